@@ -114,7 +114,8 @@ const (
 	Complaint Kind = "complaint"
 	Entry     Kind = "certification"
 	Mandate   Kind = "mandate"
-	Request   Kind = "request" // for a person's own data, at a desk
+	Request   Kind = "request"  // for a person's own data, at a desk
+	Resident  Kind = "resident" // a row in the list of residents; its code is the day of the list
 )
 
 // Item is one record of a person.

@@ -17,8 +17,8 @@ const (
 	noLooks = "The directory has no record of looks, and no form or paper. It names only who has an account: " +
 		"the nodes know the persons of the other dossiers, and what was looked at."
 	noCopies = "The directory knows where a dossier is today. It does not know which copies a machine holds as a " +
-		"portal or from an earlier consultation, nor its drafts, complaints and books. A restored backup of the " +
-		"machine does, and the other offices know what they have sent it."
+		"portal or from an earlier consultation, nor its drafts, complaints, books and list of residents. " +
+		"A restored backup of the machine does, and the other offices know what they have sent it."
 	noCache = "The directory does not list the accounts that a node has cached. Its servers' logs have a line " +
 		"\"sign-in\" or \"account read\" for each, with the office's code."
 	noFields   = "The directory does not know a dossier's field of work, so it counts all dossiers of these offices."

@@ -178,7 +178,7 @@ func assemble(c Config) *Office {
 		},
 		Personal: personal.Service{
 			Premises: here, Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Proofs: &o.Proofs,
-			Mandates: &o.Whom.Mandates, Complaints: &o.Complaints, Offices: c.Offices,
+			Mandates: &o.Whom.Mandates, Complaints: &o.Complaints, Outreach: &o.Outreach, Offices: c.Offices,
 		},
 		Complaints: complaint.Register{
 			Premises: here, Asker: &o.Asker, Press: &o.Press, Post: &o.Post, Ledger: &o.Ledger, Notifier: &o.Notifier,

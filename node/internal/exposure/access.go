@@ -16,6 +16,8 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
+	"motcua/node/internal/eligibility"
+	"motcua/node/internal/outreach"
 	"motcua/node/internal/personal"
 	"motcua/node/ledger"
 	"motcua/node/mandate"
@@ -27,8 +29,9 @@ import (
 
 // What a node cannot know.
 const (
-	inForms = "Persons who are only named inside a form or a paper, such as a child or a spouse, are not listed. " +
-		"Nor are those of the national portal's dossiers that ministries handle, and of stop notices on land."
+	inForms = "Persons who are only named inside a form, a paper or the text read from its scan, such as a child or a " +
+		"spouse, are not listed. Nor are those of the national portal's dossiers that ministries handle, and of " +
+		"stop notices on land."
 	onScreen = "A list on the screen and the page of a complaint leave no look. Names may have been read there."
 	oldRoles = "This node knows the account's roles as they are today. If one was taken or narrowed since, " +
 		"see motcua account history and ask again with --any-field."
@@ -91,16 +94,16 @@ func (x *inquiry) account() (a directory.Account, err error) {
 	return a, fmt.Errorf("this node knows no account %q: give its id, which motcua account show prints", name)
 }
 
+func worksIn(grants []directory.Grant, field string) bool {
+	return slices.ContainsFunc(grants, func(g directory.Grant) bool {
+		return g.Role != directory.Admin && (len(g.Fields) == 0 || slices.Contains(g.Fields, field))
+	})
+}
+
 // inFields lets the dossiers be seen in which this office has a part, and whose field one of some grants has.
 func (x *inquiry) inFields(grants []directory.Grant, why string) {
-	sees := func(r store.Row) bool {
-		p, _ := x.o.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-		return slices.ContainsFunc(grants, func(g directory.Grant) bool {
-			return g.Role != directory.Admin && (len(g.Fields) == 0 || slices.Contains(g.Fields, p.Field))
-		})
-	}
 	x.dossier = func(t *store.Tx, r store.Row, _ dossier.Submission) (string, error) {
-		if !sees(r) {
+		if p, _ := x.o.Catalogue.Procedure(r.Procedure, r.ProcVersion); !worksIn(grants, p.Field) {
 			return "", nil
 		}
 		if err := x.o.Ledger.RequirePart(t, r); err != nil {
@@ -142,6 +145,11 @@ func (x *inquiry) staff(a directory.Account) {
 	}
 	if x.CannotKnow(onScreen); has(directory.DeskOfficer) {
 		x.CannotKnow(atDesk)
+	}
+	if has(directory.DeskOfficer) || has(directory.Specialist) || has(directory.Signatory) {
+		x.residents = func(ctx context.Context) (outreach.List, []eligibility.Person, error) {
+			return x.o.Outreach.ResidentsShown(ctx, func(field string) bool { return worksIn(grants, field) })
+		}
 	}
 	if has(directory.Admin) {
 		x.CannotKnow(asAdmin)
@@ -287,6 +295,7 @@ func (x *inquiry) ownMachine() {
 	const held = "held on the machine"
 	x.nameMachine()
 	x.CannotKnow(ownLogs, asNode)
+	x.residents = x.o.Outreach.Residents
 	x.dossier = func(t *store.Tx, r store.Row, s dossier.Submission) (string, error) {
 		switch err := x.o.Ledger.RequirePart(t, r); {
 		case errors.Is(err, store.ErrNotFound):

@@ -43,6 +43,8 @@ type access struct {
 	books bool
 	// rest adds accounts and drafts; nil for none. It runs first: an account has the latest contacts.
 	rest func(*store.Tx) error
+	// residents is nil where nobody of the list of residents could be seen.
+	residents residents
 }
 
 // inquiry makes one report.
@@ -74,6 +76,7 @@ func Assess(ctx context.Context, o *office.Office, q breach.Query) (breach.Repor
 	if err != nil {
 		return breach.Report{}, err
 	}
+	x.addResidents(ctx)
 	if x.broken > 0 {
 		x.CannotKnow(fmt.Sprintf("%d dossiers of %s are damaged, and are listed without their persons.", x.broken, o.Code))
 	}

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/breach"
+	"motcua/directory/khanhhoa"
 	"motcua/node/apikey"
 	"motcua/node/internal/erasure"
 	"motcua/node/internal/exposure"
@@ -125,5 +126,34 @@ func TestADestroyedDossierIsNeitherListedNorCalledDamaged(t *testing.T) {
 	MustOf(n.Eraser.Destroy(t.Context(), decision, []digest.Digest{gone.Chain}, nil))
 	if r := assess(n, breach.Query{Machine: Commune}); dossiers(r) != "" || len(r.Unnamed) > 0 {
 		t.Errorf("%s, %+v", dossiers(r), r.Unnamed)
+	}
+}
+
+func TestTheListOfResidentsCouldBeSeen(t *testing.T) {
+	p, ctx := NewProvince(t), t.Context()
+	for _, x := range khanhhoa.TwoTiers.Procedures() {
+		if x.Code == "1.014027" { // the social pension
+			p.Procedures = append(p.Procedures, x)
+		}
+	}
+	n, all := p.Offices[Commune], p.Staff("all", Commune, directory.Specialist)
+	other := OnlyIn(p.Staff("other", Commune, directory.Specialist), directory.Specialist, "another field")
+	Must(t, n.Store.Update(ctx, func(t *store.Tx) error { t.PutAccount(all); return t.PutAccount(other) }))
+	MustOf(n.Outreach.Bring(ctx, all, []byte("Họ và tên,Ngày sinh,CCCD,Điện thoại\n"+
+		"Lê Văn Hải,03/04/1985,056085000002,\nVõ Thị Lành,02/11/1951,056151000102,0905000102\n")))
+	before := breach.Query{Machine: Commune, From: n.Today().AddDays(-1), To: n.Today().AddDays(-1)}
+	for q, want := range map[breach.Query]string{
+		{Machine: Commune}: "Lê Văn Hải ;Võ Thị Lành 0905000102;", {Account: "all"}: "Võ Thị Lành 0905000102;",
+		{Account: "other"}: "", before: "",
+	} {
+		r, got := assess(n, q), ""
+		for _, x := range r.Persons {
+			if x.Items[0].Kind == breach.Resident {
+				got += x.Name + " " + x.Phone + ";"
+			}
+		}
+		if got != want || strings.Contains(fmt.Sprint(r.Unknown), "list of residents (2 rows)") != (q == before) {
+			t.Errorf("%+v: %q, %q", q, got, r.Unknown)
+		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/certbook"
 	"motcua/node/internal/certify"
+	"motcua/node/internal/outreach"
 	"motcua/node/internal/retention"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -33,6 +34,8 @@ type Holding struct {
 	OtherName int `cbor:"8,keyasint,omitempty"`
 	// Cut says that a list has reached [MaxListed], and may lack older records.
 	Cut bool `cbor:"9,keyasint,omitempty"`
+	// Outreach is the row in the list of residents, the offers and a no to them.
+	Outreach outreach.Held `cbor:"10,keyasint,omitzero"`
 }
 
 // MaxListed bounds each list of one office.
@@ -40,7 +43,8 @@ const MaxListed = 1000
 
 // Empty tells whether the office holds nothing.
 func (h Holding) Empty() bool {
-	return !h.Account && h.OtherName+len(h.Dossiers)+len(h.Drafts)+len(h.Complaints)+len(h.Entries)+len(h.Visits) == 0
+	listed := len(h.Dossiers) + len(h.Drafts) + len(h.Complaints) + len(h.Entries) + len(h.Visits)
+	return !h.Account && h.OtherName+listed+h.Outreach.Count() == 0
 }
 
 // SignIn is a session that has not ended.
@@ -141,7 +145,8 @@ func (s *Service) holding(ctx context.Context, from string, who Subject) (Holdin
 		x.t = t
 		return errors.Join(x.addDossiers(), x.addDrafts(), x.addEntries(), x.addVisits())
 	})
-	if err = errors.Join(err, x.addAccount(), x.addComplaints(), x.addSizes()); err != nil || x.Empty() {
+	err = errors.Join(err, x.addAccount(), x.addComplaints(), x.addSizes(), x.addOutreach(ctx))
+	if err != nil || x.Empty() {
 		return Holding{}, err
 	}
 	var shown []digest.Digest
@@ -287,6 +292,12 @@ func (x *search) addVisits() (err error) {
 	for i := range x.Visits {
 		x.Visits[i].Identity, x.Visits[i].Name = "", ""
 	}
+	return err
+}
+
+func (x *search) addOutreach(ctx context.Context) error {
+	held, otherName, err := x.Service.Outreach.HeldAbout(ctx, x.who.Identity, x.who.Name)
+	x.Holding.Outreach, x.OtherName = held, x.OtherName+otherName
 	return err
 }
 

@@ -22,6 +22,7 @@ import (
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/complaint"
+	"motcua/node/internal/outreach"
 	"motcua/node/ledger"
 	"motcua/node/mandate"
 	"motcua/node/peer"
@@ -43,6 +44,7 @@ type Service struct {
 	Proofs     *people.Proofs
 	Mandates   *mandate.Register
 	Complaints *complaint.Register
+	Outreach   *outreach.Service
 	// Offices are those with a node. With nil, only those are asked that the directory's tracks name.
 	Offices func() []replication.Name
 

@@ -147,7 +147,7 @@ func (a *archive) addOffices() {
 	for _, h := range a.survey.Holdings {
 		out := officeData{
 			Code: h.Office, Name: a.office(h.Office), AccountCopy: h.Account, SignIns: h.SignIns, Entries: h.Entries,
-			Visits: h.Visits, OtherName: h.OtherName, Cut: h.Cut,
+			Visits: h.Visits, OtherName: h.OtherName, Cut: h.Cut, Held: h.Outreach,
 		}
 		for _, d := range h.Drafts {
 			if drafts++; a.data.Part == 1 {

@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/outreach"
 	"motcua/node/internal/personal"
 )
 
@@ -64,6 +65,7 @@ type officeData struct {
 	Visits      []personal.Visit     `json:"asked_at_desk,omitempty"`
 	OtherName   int                  `json:"records_under_another_name,omitempty"`
 	Cut         bool                 `json:"cut,omitempty"`
+	outreach.Held
 }
 
 type draftData struct {

@@ -5,6 +5,7 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/internal/certbook"
+	"motcua/node/internal/outreach"
 	"motcua/node/internal/personal"
 	"motcua/node/internal/retention"
 	"motcua/node/internal/ui"
@@ -66,11 +67,27 @@ func sampleSurvey(now personal.Moment, schedule retention.Schedule) personal.Sur
 			Entries: []personal.Entry{
 				{Book: certbook.Books()[1], Year: 2025, Number: 112, At: now, Paper: "Sơ yếu lý lịch", Keep: forEver},
 			},
-			Visits: []personal.Visit{{At: now, ClerkName: "Trần Thị Bích Ngọc", Errand: personal.View}},
+			Visits:   []personal.Visit{{At: now, ClerkName: "Trần Thị Bích Ngọc", Errand: personal.View}},
+			Outreach: sampleOutreach(a),
 		}, {Office: "B", OtherName: 1}},
 		Mandates: []directory.Mandate{{
 			Giver: directory.Party{Name: a.Name}, Agent: directory.Party{Name: "Nguyễn Văn Hải"},
 			Valid: directory.Period{From: "2026-11-01", To: "2027-10-31"},
 		}},
+	}
+}
+
+func sampleOutreach(a directory.Account) outreach.Held {
+	const day directory.Date = "2026-11-02"
+	return outreach.Held{
+		Row: &outreach.HeldRow{
+			Name: a.Name, Identity: a.Identity, Born: "1999-03-08", Sex: "female", Ethnicity: "Kinh", Phone: a.Phone,
+			Address: "Thôn An Ninh, xã Diên Khánh", Facts: []string{"poor"}, Brought: day, Until: "2027-11-02",
+		},
+		Offers: []outreach.HeldOffer{{
+			Name: directory.Text{VI: "Hỗ trợ chi phí mai táng", EN: "Help with funeral costs"}, Day: day,
+			Way: outreach.ByLetter, By: "Trần Thị Bích Ngọc", Answer: outreach.No, Answered: day, Until: "2028-11-01",
+		}},
+		Stop: &outreach.HeldStop{Day: day, Until: "2096-10-15"},
 	}
 }

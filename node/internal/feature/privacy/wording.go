@@ -150,8 +150,9 @@ func (w wording) held(v personal.Survey, link func(personal.Dossier) ui.Link) []
 			add(&visits, w.T("rights.errand."+string(x.Errand)), text.Address(w.Time(x.At.Time()), x.ClerkName, at))
 		}
 	}
-	return append([]ui.Way{w.account(v), dossiers}, slices.DeleteFunc(
-		[]ui.Way{drafts, complaints, w.mandates(v), entries, visits}, func(x ui.Way) bool { return x.Items == nil })...)
+	others := slices.DeleteFunc(
+		[]ui.Way{drafts, complaints, w.mandates(v), entries, visits}, func(x ui.Way) bool { return x.Items == nil })
+	return slices.Concat([]ui.Way{w.account(v), dossiers}, w.outreach(v), others)
 }
 
 func (w wording) struck(e personal.Entry) string {
@@ -253,7 +254,7 @@ func (w wording) mandates(v personal.Survey) ui.Way {
 // purposes says why each kind of record is held, and for how long.
 func (w wording) purposes() ui.Way {
 	out := ui.Way{Title: w.T("rights.why"), Text: w.T("privacy.why_text")}
-	for _, kind := range []string{"account", "sign_ins", "dossier", "mandate"} {
+	for _, kind := range []string{"account", "sign_ins", "dossier", "scans", "residents", "offers", "mandate"} {
 		out.Rows = append(out.Rows, ui.Row{Label: w.T("rights.kind." + kind), Value: w.T("rights.for." + kind)})
 	}
 	for _, b := range []retention.Book{

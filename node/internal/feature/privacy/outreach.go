@@ -1,0 +1,79 @@
+package privacy
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/internal/outreach"
+	"motcua/node/internal/personal"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// outreach lists the person's rows in lists of residents, and then their offers and refusals.
+func (w wording) outreach(v personal.Survey) (out []ui.Way) {
+	offers := ui.Way{Title: w.T("rights.kind.offers")}
+	for _, h := range v.Holdings {
+		at := w.heldAt([]directory.OfficeCode{h.Office})
+		if r := h.Outreach.Row; r != nil {
+			out = append(out, ui.Way{
+				Title: w.T("rights.kind.residents"), Rows: w.residentRows(*r),
+				Text: sentences(at, w.T("rights.resident_until", w.Day(r.Brought), w.Day(r.Until))),
+			})
+		}
+		if s := h.Outreach.Stop; s != nil {
+			name := w.T("rights.stop")
+			if s.Dead {
+				name = w.T("rights.stop_dead")
+			}
+			offers.Items = append(offers.Items, ui.WayItem{
+				Name: name, Note: sentences(w.Day(s.Day), at, w.T("rights.stop_until", w.Day(s.Until))),
+			})
+		}
+		for _, o := range slices.Backward(h.Outreach.Offers) {
+			offers.Items = append(offers.Items, w.offer(o, at))
+		}
+	}
+	if offers.Items != nil {
+		out = append(out, offers)
+	}
+	return out
+}
+
+func (w wording) offer(o outreach.HeldOffer, heldAt string) ui.WayItem {
+	var asked, answer string
+	if o.Way != "" {
+		asked = text.Address(w.T("rights.way."+string(o.Way)), w.Day(o.Day), o.By)
+	}
+	if o.Answer != "" {
+		answer = text.Address(w.T("rights.answer."+string(o.Answer)), o.Decision, w.Day(o.Answered), o.Noter)
+	}
+	return ui.WayItem{
+		Name: cmp.Or(o.Name.In(string(w.Lang)), w.T("offers.gone_rule")),
+		Note: sentences(asked, answer, heldAt, w.T("rights.offer_until", w.Day(o.Until))),
+	}
+}
+
+func (w wording) residentRows(r outreach.HeldRow) []ui.Row {
+	born := strings.Split(r.Born, "-") // it may lack the day and the month
+	slices.Reverse(born)
+	var facts []string
+	for _, f := range r.Facts {
+		facts = append(facts, text.Upper(w.T("offers.fact."+f)))
+	}
+	var sex, died string
+	if r.Sex != "" {
+		sex = w.T("rights.sex." + r.Sex)
+	}
+	if r.Died != "" {
+		died = w.Day(r.Died)
+	}
+	row := func(column, value string) ui.Row { return ui.Row{Label: w.T("offers.column." + column), Value: value} }
+	return slices.DeleteFunc([]ui.Row{
+		row("name", r.Name), row("number", r.Identity), row("born", strings.Join(born, "/")), row("sex", sex),
+		row("ethnicity", r.Ethnicity), row("address", r.Address), row("phone", r.Phone),
+		row("status", sentences(facts...)), row("died", died),
+	}, func(x ui.Row) bool { return x.Value == "" })
+}
