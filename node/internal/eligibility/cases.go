@@ -70,7 +70,7 @@ func (r *Rule) setsOff(f *Fact, on directory.Date) bool {
 	case r.Age == 0:
 		return f.Day != ""
 	}
-	return f.Person.Identity != "" && (f.Listed() || on <= addMonths(f.decided, residenceMonths))
+	return f.Person.numbered() && (f.Listed() || on <= addMonths(f.decided, residenceMonths))
 }
 
 // cases are those that one fact sets off.

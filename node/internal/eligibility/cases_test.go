@@ -258,3 +258,58 @@ func TestParentsAreNotRemindedOfAChildWhoMayHaveDied(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+func TestADeathUnderAnotherNumberIsNotMissed(t *testing.T) {
+	const on = "2026-12-01"
+	b, p := builtin(t), Person{Name: "Lê Thị Nở", Identity: "056140000001", Born: "1940-05-06"}
+	for _, x := range []struct{ paper, number, born, want string }{
+		{"an old card", "225001234", p.Born, "[]"},
+		{"a passport", "B1234567", p.Born, "[]"},
+		{"an old card and a year", "225001234", "1940", "[doubt true]"},
+		{"a mistyped number", "056140000010", p.Born, "[doubt true]"},
+		{"a namesake's number", "056140000010", "1940-05-07", "[doubt false]"},
+	} {
+		facts := b.Facts(Dossier{
+			Chain: digest.Of(nil), Procedure: "1.000656", Standing: Granted, Day: on,
+			Answers: Answers{"deceased.name": p.Name, "deceased.born": x.born, "deceased.paper.number": x.number},
+		}, "")
+		var got []string
+		for _, c := range b.Cases(append(facts, b.Listed([]Resident{{Person: p}}, on)...), on) {
+			got = append(got, fmt.Sprint("doubt ", c.Doubt))
+		}
+		if fmt.Sprint(got) != x.want {
+			t.Errorf("with %s: %v, want %s", x.paper, got, x.want)
+		}
+	}
+}
+
+func TestWhoHasAnOldCardAndAPersonalNumberIsAskedOnce(t *testing.T) {
+	const on = "2026-12-01"
+	b, p := builtin(t), Person{Name: "Lê Thị Nở", Identity: "056140000001", Born: "1940"}
+	facts := b.Facts(Dossier{
+		Chain: digest.Of(nil), Procedure: "1.004873", Standing: Granted, Day: on,
+		Applicant: Person{Name: p.Name, Identity: "225001234"},
+		Answers: Answers{
+			"requester.relation": "self", "person.name": p.Name, "person.born": p.Born, "person.residence.commune": "22651",
+		},
+	}, "22651")
+	if got := b.Cases(append(facts, b.Listed([]Resident{{Person: p}}, on)...), on); len(got) != 1 {
+		t.Errorf("%d cases", len(got))
+	}
+}
+
+func TestWhoOnlyHandedADossierInIsNotAsked(t *testing.T) {
+	const on = "2026-12-01"
+	b, dead := builtin(t), Person{Name: "Lê Thị Nở", Identity: "056140000001", Born: "1940-05-06"}
+	son, bearer := Person{Name: "Hồ Văn Tâm", Identity: "056070000002"}, Person{Name: "Cao Thị Mai"}
+	for applicant, want := range map[Person]Person{son: son, dead: bearer} {
+		facts := b.Facts(Dossier{
+			Chain: digest.Of(nil), Procedure: "1.000656", Standing: Granted, Day: on, Applicant: applicant, Filer: bearer,
+			Answers: Answers{"deceased.name": dead.Name, "deceased.born": dead.Born, "death.day": on},
+		}, "")
+		facts = append(facts, b.Listed([]Resident{{Person: dead, Facts: []string{Pension}}}, on)...)
+		if got := b.Cases(facts, on)[0].To; got != want {
+			t.Errorf("%s has applied, and %s is asked", applicant.Name, got.Name)
+		}
+	}
+}

@@ -1,7 +1,6 @@
 package eligibility
 
 import (
-	"cmp"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -126,12 +125,16 @@ func (s Source) takes(d Dossier) bool {
 func (s Source) fact(d Dossier) Fact {
 	f := Fact{
 		Kind: s.Fact, Person: PersonIn(d.Answers, s.Person), Day: d.Day, Standing: d.Standing,
-		Chain: d.Chain, Code: d.Code, Procedure: d.Procedure, Contact: new(cmp.Or(d.Filer, d.Applicant)),
+		Chain: d.Chain, Code: d.Code, Procedure: d.Procedure, Contact: &d.Applicant,
 		decided: d.Day, group: s.Person, ends: s.Ends,
 	}
 	if a := d.Applicant; s.Applicant && (f.Person.Name == "" || f.Person.mayBe(a)) {
-		a.Born, a.Identity = f.Person.Born, cmp.Or(a.Identity, f.Person.Identity)
+		if a.Born = f.Person.Born; a.Identity == "" || !a.numbered() && f.Person.numbered() {
+			a.Identity = f.Person.Identity
+		}
 		f.Person, f.Contact = a, &a
+	} else if d.Filer.Name != "" && f.Person.mayBe(a) { // it is in the name of a child, or of the dead
+		f.Contact = &d.Filer
 	}
 	if s.Day != "" {
 		if f.Day = directory.Date(d.Answers.At(s.Day)); f.Day.Validate() != nil {

@@ -12,8 +12,8 @@ import (
 type index struct {
 	byKind   map[string][]*Fact
 	byNumber map[string][]*Fact
-	// These two are by folded name.
-	byName, numberless map[string][]*Fact
+	// These two are by folded name. Unsure has the facts without a number for life, and all deaths.
+	byName, unsure map[string][]*Fact
 }
 
 func newIndex(facts []Fact) index {
@@ -25,9 +25,10 @@ func newIndex(facts []Fact) index {
 			continue
 		}
 		x.byKind[f.Kind], x.byName[name] = append(x.byKind[f.Kind], f), append(x.byName[name], f)
-		if n := f.Person.Identity; n == "" {
-			x.numberless[name] = append(x.numberless[name], f)
-		} else {
+		if !f.Person.numbered() || f.Kind == Death {
+			x.unsure[name] = append(x.unsure[name], f)
+		}
+		if n := f.Person.Identity; n != "" {
 			x.byNumber[n] = append(x.byNumber[n], f)
 		}
 	}
@@ -37,13 +38,14 @@ func newIndex(facts []Fact) index {
 // about returns the facts that may be about somebody, the most trusted first.
 func (x index) about(p Person) []*Fact {
 	name := fold.Name(p.Name)
-	named := x.numberless[name]
-	if p.Identity == "" {
+	named := x.unsure[name]
+	if !p.numbered() {
 		named = withoutNamesakes(p, x.byName[name])
 	}
 	out := slices.Clone(x.byNumber[p.Identity])
 	for _, f := range named {
-		if p.mayBe(f.Person) {
+		found := p.Identity != "" && p.Identity == f.Person.Identity
+		if !found && (p.mayBe(f.Person) || f.Kind == Death && p.twin(f.Person)) { // its number may be mistyped
 			out = append(out, f)
 		}
 	}
@@ -56,12 +58,12 @@ func (x index) about(p Person) []*Fact {
 func withoutNamesakes(p Person, named []*Fact) []*Fact {
 	own := map[string]bool{}
 	for _, f := range named {
-		if f.Person.Identity != "" && p.is(f.Person) {
+		if f.Person.numbered() && p.is(f.Person) {
 			own[f.Person.Identity] = true
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(named), func(f *Fact) bool {
-		return len(own) > 0 && f.Kind != Death && f.Person.Identity != "" && !own[f.Person.Identity]
+		return len(own) > 0 && f.Kind != Death && f.Person.numbered() && !own[f.Person.Identity]
 	})
 }
 

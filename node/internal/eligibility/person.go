@@ -38,17 +38,28 @@ func BirthYear(identity string) string {
 	return strconv.Itoa(19+int(identity[3]-'0')/2) + identity[4:6]
 }
 
+// numbered tells whether somebody has a number for life: a personal number or a tax code. That of an old card or a
+// passport does not tell two people apart, for one person has several.
+func (p Person) numbered() bool {
+	return BirthYear(p.Identity) != "" || directory.KindOf(p.Identity) == directory.Business
+}
+
 // is tells whether two sources surely mean one person: by their numbers, or else by name and whole date of birth.
 func (p Person) is(q Person) bool {
-	if p.Identity != "" && q.Identity != "" {
+	if p.numbered() && q.numbered() {
 		return p.Identity == q.Identity
 	}
+	return p.Identity != "" && p.Identity == q.Identity || p.twin(q)
+}
+
+// twin tells whether two sources have one name and one whole date of birth.
+func (p Person) twin(q Person) bool {
 	return len(p.Born) == len("2006-01-02") && p.Born == q.Born && fold.Name(p.Name) == fold.Name(q.Name)
 }
 
 // mayBe tells whether two sources can mean one person. Without both numbers, one name and one year of birth suffice.
 func (p Person) mayBe(q Person) bool {
-	if p.Identity != "" && q.Identity != "" {
+	if p.Identity != "" && p.Identity == q.Identity || p.numbered() && q.numbered() {
 		return p.Identity == q.Identity
 	}
 	a, b := p.year(), q.year()
