@@ -1,6 +1,7 @@
 package outreach
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -25,6 +26,9 @@ var (
 
 var guesses = &limit.Quota{Most: 10, Per: 24 * time.Hour}
 
+// maxWrong ends the online life of a code. An offer can stay open for years, in which all digits could be tried.
+const maxWrong = 30
+
 // Knows tells whether somebody was given a code.
 func (s *Service) Knows(code string) (known bool, err error) {
 	err = s.Store.View(func(t *store.Tx) error {
@@ -46,14 +50,28 @@ func (s *Service) Open(ctx context.Context, code, last string) (Item, error) {
 		return Item{}, ErrGuessed
 	}
 	it, err := s.byCode(ctx, code)
+	if it.Progress.Wrong >= maxWrong {
+		return Item{}, ErrEnded
+	}
 	if err == nil && (len(last) != 4 || !strings.HasSuffix(it.Number(), last)) {
-		return Item{}, ErrNoFit
+		return Item{}, cmp.Or(s.countWrong(ctx, code), error(ErrNoFit))
 	}
 	s.limits.Undo(s.Now(), guesses.Of(code))
 	if errors.Is(err, errNoCase) || it.State == Lapsed || it.State == Doubtful || it.Dead || it.Offer.Answer == SetAside {
 		return Item{}, ErrEnded
 	}
 	return it, err
+}
+
+func (s *Service) countWrong(ctx context.Context, code string) error {
+	return s.write(context.WithoutCancel(ctx), func(t *store.Tx) error {
+		p, _, err := progress.Get(t, code)
+		if err != nil {
+			return err
+		}
+		p.Wrong++
+		return progress.Put(t, code, p)
+	})
 }
 
 // Word is what is said about a case besides a yes. Pages post it.

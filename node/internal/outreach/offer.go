@@ -58,6 +58,7 @@ type Progress struct {
 	Served    bool           `cbor:"4,keyasint,omitempty"` // the dossier was approved
 	Seen      directory.Date `cbor:"5,keyasint,omitempty"` // the case was last found unsettled about then
 	Refused   directory.Date `cbor:"6,keyasint,omitempty"` // it is tried again on a later day
+	Wrong     int            `cbor:"7,keyasint,omitempty"` // how often its code came with wrong digits
 }
 
 // stop says that a person is not written to at all. It is stored.

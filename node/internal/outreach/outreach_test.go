@@ -251,6 +251,19 @@ func TestDigitsCannotBeGuessed(t *testing.T) {
 	if _, err := s.n.Outreach.Open(t.Context(), code, "0102"); !errors.Is(err, ErrGuessed) {
 		t.Error(err)
 	}
+	for _, day := range []directory.Date{"2026-11-28", "2026-12-01"} {
+		s.on(day)
+		for range 10 {
+			if _, err := s.n.Outreach.Open(t.Context(), code, "3000"); !errors.Is(err, ErrNoFit) {
+				t.Fatal(err)
+			}
+		}
+	}
+	s.on("2026-12-04")
+	if _, err := s.n.Outreach.Open(t.Context(), code, "0102"); !errors.Is(err, ErrEnded) {
+		t.Errorf("after 30 wrong tries: %v", err)
+	}
+	MustOf(s.n.Outreach.FileAtCounter(t.Context(), s.officer, s.items()[0].ID, s.yesToThePension(s.items()[0]), s.token()))
 }
 
 func TestAnOfficerHasOnlyTheCasesOfHisFields(t *testing.T) {
