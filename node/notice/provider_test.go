@@ -101,7 +101,7 @@ func TestEveryKindOfMessageFitsItsRegisteredTemplate(t *testing.T) {
 			n := asked
 			n.Event, n.Office, n.Until = digest.Of([]byte{byte(i)}), `Sở "A" & <B> {code}`, time.Time{}
 			n.News = notice.ParseNews(r.Kind)
-			key := strings.NewReplacer("code_", "code.to_", "mandate_", "mandate.told_").Replace(r.Kind)
+			key := strings.NewReplacer("code_", "code.to_", "mandate_", "mandate.told_", "offer", "offers.told").Replace(r.Kind)
 			if r.Kind == "trial" {
 				n = notice.Trial(text.VI, n.Office, "", asked.At)
 			} else if n.News == notice.None {

@@ -16,6 +16,7 @@ var ownTables = map[string][]string{
 	"council-fees.html": {"cells are fields of one form"},
 	"figures.html":      {"the statutory table has heads that span rows and columns"},
 	"letter.html":       {"a printed form has borders, and keeps its columns on a phone"},
+	"offers.html":       {"rows have check boxes"},
 	"offices.html":      {"heads sort the list, and each row has a head"},
 	"opinions.html":     {"a cell has the lines that a citizen typed"},
 	"outbox.html":       {"parcels have tags and several notes in a cell", "so have dossiers"},

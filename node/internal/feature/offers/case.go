@@ -147,7 +147,7 @@ func caseRows(l text.Lang, it outreach.Item) (out []ui.Row) {
 		add("offers.column.number", subject.Identity)
 		add("offers.to_do", r.Text.In(string(l)))
 	} else {
-		add("offers.addressee", text.Address(addressee(l, it.Case), it.To.Phone))
+		add("offers.addressee", text.Address(cmp.Or(it.To.Name, text.Upper(l.T("offers.the_family"))), it.To.Phone))
 	}
 	if r.Action == eligibility.Remind {
 		add("offers.content", r.Text.In(string(l)))
