@@ -263,7 +263,8 @@ func TestDigitsCannotBeGuessed(t *testing.T) {
 	if _, err := s.n.Outreach.Open(t.Context(), code, "0102"); !errors.Is(err, ErrEnded) {
 		t.Errorf("after 30 wrong tries: %v", err)
 	}
-	MustOf(s.n.Outreach.FileAtCounter(t.Context(), s.officer, s.items()[0].ID, s.yesToThePension(s.items()[0]), s.token()))
+	it := s.items()[0]
+	MustOf(s.n.Outreach.FileAtCounter(t.Context(), s.officer, it.ID, s.yesToThePension(it), s.token()))
 }
 
 func TestAnOfficerHasOnlyTheCasesOfHisFields(t *testing.T) {
