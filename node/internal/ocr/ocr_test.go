@@ -7,6 +7,7 @@ import (
 	"io"
 	"math"
 	"testing"
+	"time"
 
 	"motcua/node/internal/extract"
 )
@@ -63,6 +64,23 @@ func TestAPageWithoutInkIsNotRecognised(t *testing.T) {
 		if r, err := Read(t.Context(), failing{}, image.NewGray(size)); err != nil || r.Page.Words != nil {
 			t.Errorf("%v: %+v, %v", size, r, err)
 		}
+	}
+}
+
+type working struct{}
+
+func (working) Recognise(context.Context, *image.Gray, Mode) ([]extract.Word, error) { return nil, nil }
+
+func TestAPageIsNotBlamedForTheMachine(t *testing.T) {
+	starved, hard := overTime(2*time.Second), overTime(timeLimit)
+	if !errors.Is(starved, ErrNotNow) || hard != ErrTooHard {
+		t.Errorf("starved: %v; at work all the time: %v", starved, hard)
+	}
+	if err := blame(t.Context(), failing{}, io.EOF); !errors.Is(err, ErrNotNow) {
+		t.Errorf("an engine that reads nothing: %v", err)
+	}
+	if err := blame(t.Context(), working{}, io.EOF); err != io.EOF {
+		t.Errorf("an engine that reads other pictures: %v", err)
 	}
 }
 

@@ -24,12 +24,21 @@ var (
 	ErrNoLanguage = errors.New("Tesseract lacks a language")
 )
 
+// Why a page was not read.
+var (
+	// ErrNotNow is no fault of the page: the machine had no time for the program, or that reads no picture at all.
+	ErrNotNow = errors.New("Tesseract cannot read at present")
+	// ErrTooHard tells that the program has worked on the page for long, and would do so again.
+	ErrTooHard = errors.New("the page takes too long")
+)
+
 // The bounds of one run of the program. It has the lowest priority, so on a busy machine it waits for most of its
 // time.
 const (
 	timeLimit = 3 * time.Minute
-	maxOutput = 2 << 20 // bytes
-	maxWord   = 100     // bytes
+	fairShare = time.Minute // of the processor within timeLimit; with less, the program was starved
+	maxOutput = 2 << 20     // bytes
+	maxWord   = 100         // bytes
 )
 
 // Mode is how a picture is read.
@@ -71,9 +80,31 @@ func Find(ctx context.Context) (Tesseract, error) {
 	return t, err
 }
 
-// Read is [Read] with this program.
+// Read is [Read] with this program. It tells by [ErrNotNow] and [ErrTooHard] whether to try a page again.
 func (t Tesseract) Read(ctx context.Context, picture *image.Gray) (Result, error) {
-	return Read(ctx, t, picture)
+	r, err := Read(ctx, t, picture)
+	return r, blame(ctx, t, err)
+}
+
+// blame adds [ErrNotNow] to the error of a page, if the engine fails on an empty picture too.
+func blame(ctx context.Context, e Engine, err error) error {
+	if err == nil || errors.Is(err, ErrNotNow) || errors.Is(err, ErrTooHard) {
+		return err
+	}
+	for _, mode := range []Mode{lines, plainLines} {
+		if _, also := e.Recognise(ctx, image.NewGray(image.Rect(0, 0, 64, 64)), mode); also != nil {
+			return fmt.Errorf("%w: %w", ErrNotNow, err)
+		}
+	}
+	return err
+}
+
+// overTime is the error of a run that has reached the time limit, and has had so much of the processor.
+func overTime(worked time.Duration) error {
+	if worked < fairShare {
+		return fmt.Errorf("%w: the machine is busy", ErrNotNow)
+	}
+	return ErrTooHard
 }
 
 // Recognise runs the program once. It gets bare pixels through a pipe: it never parses a user's file.
@@ -105,6 +136,9 @@ func (t Tesseract) run(ctx context.Context, in []byte, args ...string) ([]byte, 
 	err := startIdle(cmd)
 	if err == nil {
 		err = cmd.Wait()
+	}
+	if ended := cmd.ProcessState; err != nil && ended != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return nil, overTime(ended.UserTime() + ended.SystemTime())
 	}
 	if err != nil {
 		return nil, fmt.Errorf("run Tesseract: %w", errors.Join(err, ctx.Err()))

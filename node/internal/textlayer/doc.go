@@ -14,5 +14,6 @@
 // # Limits
 //
 // It reads pictures, and the pages of a PDF that are pictures: at most [MaxPages] of a dossier. A search reads one
-// small row for each dossier that has a text layer, from the newest on, until it has found enough.
+// small row for each dossier that has a text layer, from the newest on, until it has found enough or reached the
+// bounds of its [Query].
 package textlayer

@@ -82,15 +82,8 @@ func nextRoots(t *store.Tx) (at cursor, roots []digest.Digest, after []cursor, e
 
 // advance removes the text of papers that a dossier has lost, and reads its next page. It tells whether there was one.
 func (s *Service) advance(ctx context.Context, root digest.Digest) (read bool, err error) {
-	var state dossier.State
-	var text dossierText
-	err = s.Store.View(func(t *store.Tx) (err error) {
-		if state, err = s.stateOf(t, root); err == nil {
-			text, _, _ = dossiers.Get(t, root.String()) // a damaged row is made again
-		}
-		return err
-	})
-	if err != nil { // the office has no part in it, or it is destroyed or damaged: the next dossier must not wait
+	state, text, ok := s.load(root)
+	if !ok { // the next dossier must not wait
 		return false, nil
 	}
 	all := state.Papers()
@@ -107,6 +100,17 @@ func (s *Service) advance(ctx context.Context, root digest.Digest) (read bool, e
 		}
 	}
 	return false, nil
+}
+
+// load returns a dossier and its text; false if the office has no part in it, or it is destroyed or damaged.
+func (s *Service) load(root digest.Digest) (state dossier.State, text dossierText, ok bool) {
+	err := s.Store.View(func(t *store.Tx) (err error) {
+		if state, err = s.stateOf(t, root); err == nil {
+			text, _, _ = dossiers.Get(t, root.String()) // a damaged row is made again
+		}
+		return err
+	})
+	return state, text, err == nil
 }
 
 func (s *Service) stateOf(t *store.Tx, root digest.Digest) (state dossier.State, err error) {

@@ -14,7 +14,7 @@ const (
 	words    store.Book[extract.Page] = "textlayer/words"    // by pageName
 	pieces   store.Book[[][]byte]     = "textlayer/pieces"   // by pageName: a JPEG for each fact
 	index    store.Book[[]byte]       = "textlayer/index"    // by indexName
-	cursors  store.Book[cursor]       = "textlayer/cursor"   // one row, without a name
+	cursors  store.Book[cursor]       = "textlayer/cursor"   // that of the reading has no name
 )
 
 // MaxPages bounds the pages that are read of one dossier.

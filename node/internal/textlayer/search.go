@@ -94,6 +94,9 @@ type Query struct {
 	Words  string // in this order; capitals, marks and punctuation do not count
 	Most   int    // dossiers
 	Newest int    // it looks through so many dossiers only; 0 for all
+	// Opens bounds the dossiers whose pages are read; 0 for no bound. Common words in an order that no paper has
+	// would open them all.
+	Opens int
 }
 
 // Hit is the first page of a dossier that has the words.
@@ -117,16 +120,20 @@ func (s *Service) Search(ctx context.Context, actor directory.Account, q Query) 
 		terms = pairsOf(tokens)
 	}
 	shard, hash := hashOf(slices.MaxFunc(terms, func(a, b string) int { return rarity(a) - rarity(b) }))
-	prefix, looked := fmt.Sprintf("%x/", shard), 0
+	prefix, looked, opened := fmt.Sprintf("%x/", shard), 0, 0
 	err = s.Store.View(func(t *store.Tx) error {
 		return index.Each(t, prefix, prefix, func(name string, hashes []byte) (bool, error) {
 			if looked++; hasHash(hashes, hash) && hasAll(t, name[len(prefix):], terms) {
 				root, _ := digest.Parse(name[strings.LastIndexByte(name, '/')+1:])
-				if hit, ok := s.hitIn(t, actor, root, phrase); ok {
-					out = append(out, hit)
+				if row, ok := s.rowFor(t, actor, root); ok {
+					opened++
+					if hit, ok := hitIn(t, root, phrase); ok {
+						hit.Row = row
+						out = append(out, hit)
+					}
 				}
 			}
-			return len(out) < q.Most && looked != q.Newest, ctx.Err()
+			return len(out) < q.Most && looked != q.Newest && (q.Opens == 0 || opened < q.Opens), ctx.Err()
 		})
 	})
 	return out, err
@@ -149,7 +156,8 @@ func hasAll(t *store.Tx, dossier string, terms []string) bool {
 	})
 }
 
-func (s *Service) hitIn(t *store.Tx, actor directory.Account, root digest.Digest, phrase string) (Hit, bool) {
+// rowFor is the row by which the actor's lists show a dossier.
+func (s *Service) rowFor(t *store.Tx, actor directory.Account, root digest.Digest) (store.Row, bool) {
 	row, err := t.Rows().Get(root)
 	rows := []store.Row{row}
 	if err == nil && !row.Own() {
@@ -157,13 +165,17 @@ func (s *Service) hitIn(t *store.Tx, actor directory.Account, root digest.Digest
 	}
 	seen := slices.IndexFunc(rows, func(r store.Row) bool { return r.Grave == nil && s.Rights.SeesRow(actor, r) })
 	if err != nil || seen < 0 {
-		return Hit{}, false
+		return store.Row{}, false
 	}
+	return rows[seen], true
+}
+
+func hitIn(t *store.Tx, root digest.Digest, phrase string) (Hit, bool) {
 	text, _, _ := dossiers.Get(t, root.String())
 	for _, f := range text.Files {
 		for page := range f.Pages {
 			if strings.Contains(" "+strings.Join(tokensAt(t, root, f, page), " ")+" ", " "+phrase+" ") {
-				return Hit{rows[seen], f.Blob, f.Name, page}, true
+				return Hit{File: f.Blob, Name: f.Name, Page: page}, true
 			}
 		}
 	}

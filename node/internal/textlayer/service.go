@@ -42,8 +42,8 @@ type Service struct {
 	trays trayPages
 
 	// Of the job.
-	engine   Recogniser
-	failures int // of the recogniser, in a row
+	engine Recogniser
+	tries  map[digest.Digest]int // of the pages that have failed, by their pixels
 }
 
 // The waits of the job.
@@ -70,6 +70,9 @@ func (s *Service) Step(ctx context.Context) (next time.Duration, err error) {
 		return 0, job.ErrDone
 	}
 	s.trays.forget(s.Now())
+	if more, err := s.dropStruck(ctx); more || err != nil {
+		return betweenPages, err
+	}
 	if s.engine == nil {
 		engine, err := s.Finder.Recogniser(ctx)
 		if s.on.Store(err == nil); err != nil { // the node's status tells why
@@ -105,13 +108,29 @@ func (s *Service) read(ctx context.Context, picture *image.RGBA) (r reading, err
 	if known, ok := s.trays.withPixels(r.pixels); ok {
 		return known, nil
 	}
-	if r.Result, err = s.engine.Read(ctx, grey); err != nil {
-		if s.engine, s.failures = nil, s.failures+1; s.failures < maxTries || ctx.Err() != nil {
+	r.Result, err = s.try(ctx, grey, r.pixels)
+	return r, err
+}
+
+// try has the recogniser read a page, or gives the page up. A try is counted before it begins, so a panic counts too.
+func (s *Service) try(ctx context.Context, grey *image.Gray, page digest.Digest) (r ocr.Result, err error) {
+	if s.tries == nil || len(s.tries) > maxTrayPages {
+		s.tries = map[digest.Digest]int{}
+	}
+	if s.tries[page]++; s.tries[page] > maxTries {
+		err = errors.New("the recogniser has panicked")
+	} else if r, err = s.engine.Read(ctx, grey); err != nil {
+		s.engine = nil // it may have been removed
+		if errors.Is(err, ocr.ErrNotNow) || ctx.Err() != nil {
+			s.tries[page]--
+		}
+		if s.tries[page] < maxTries && !errors.Is(err, ocr.ErrTooHard) {
 			return r, err
 		}
+	}
+	if delete(s.tries, page); err != nil {
 		s.Log.Warn("a page stays without a text layer", "err", err)
 	}
-	s.failures = 0
 	return r, nil
 }
 

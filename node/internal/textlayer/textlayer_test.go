@@ -170,6 +170,29 @@ func TestAPageThatFailsHoldsUpNoOther(t *testing.T) {
 	}
 }
 
+func TestAPageWaitsUntilTheMachineHasTime(t *testing.T) {
+	o := newOffice(t)
+	o.work()
+	o.save(o.add(ocrtest.Decision))
+	o.fake.Err = ocr.ErrNotNow
+	for range 5 {
+		o.Step(t.Context())
+	}
+	o.fake.Err = nil
+	if o.work(); o.fake.Reads != 6 || len(o.find(o.officer, "Phú Lộc")) != 1 {
+		t.Errorf("the page is given up after %d readings", o.fake.Reads)
+	}
+}
+
+func TestAPageThatTakesTooLongIsTriedOnce(t *testing.T) {
+	o := newOffice(t)
+	o.save(o.add(ocrtest.Decision))
+	o.fake.Err = ocr.ErrTooHard
+	if o.work(); o.fake.Reads != 1 {
+		t.Errorf("%d readings", o.fake.Reads)
+	}
+}
+
 func TestASearchFindsOnlyWhatTheActorMaySee(t *testing.T) {
 	o := newOffice(t)
 	o.save(o.add(ocrtest.Decision))
@@ -201,7 +224,27 @@ func TestTheNewestDossiersAreFoundFirst(t *testing.T) {
 	}
 }
 
+func TestASearchOpensOnlySoManyDossiers(t *testing.T) {
+	o := newOffice(t)
+	o.save(o.add("ủy ban nhân dân"))
+	o.Province.Now = o.Province.Now.Add(time.Minute)
+	o.chain = o.MarkedDossier("Tư", "056199000002").Chain
+	o.save(o.add("ủy ban nhân sự và nhân dân"))
+	o.work()
+	for opens, want := range map[int]int{1: 0, 2: 1} {
+		q := textlayer.Query{Words: "ủy ban nhân dân", Most: 5, Opens: opens}
+		if hits := of(o.Search(t.Context(), o.officer, q)); len(hits) != want {
+			t.Errorf("%d hits in %d dossiers, want %d", len(hits), opens, want)
+		}
+	}
+}
+
 func TestTheTextOfAStruckScanIsRemoved(t *testing.T) {
+	t.Run("with a recogniser", func(t *testing.T) { strikeAScan(t, nil) })
+	t.Run("after its removal", func(t *testing.T) { strikeAScan(t, ocr.ErrNoProgram) })
+}
+
+func strikeAScan(t *testing.T, missing error) {
 	o := newOffice(t)
 	o.Province.Now = o.Province.Now.Add(time.Minute)
 	o.save(o.add(ocrtest.Decision))
@@ -209,6 +252,8 @@ func TestTheTextOfAStruckScanIsRemoved(t *testing.T) {
 	o.work()
 	file, scan := o.find(o.officer, "Phú Lộc")[0].File, of(o.node.Ledger.Load("test", o.chain)).State.Scans[0]
 	must(t, o.node.Acts.Strike(t.Context(), o.officer, o.chain, dossier.Struck{Scan: scan.ID, Reason: "Nhầm"}, "x"))
+	o.missing = missing
+	o.start()
 	o.work()
 	shown := of(o.Text(o.chain, file, 0)) != nil || of(o.Piece(o.chain, file, 0, 0)) != nil
 	if shown || len(o.find(o.officer, "Phú Lộc")) > 0 {

@@ -14,7 +14,7 @@ type SearchSlot struct {
 	Actor directory.Account
 	Words string
 	Most  int  // dossiers that are wanted
-	Quick bool // somebody is still typing
+	Quick bool // somebody is still typing, or names and codes have found something
 	Found *[]InPaper
 }
 
@@ -57,7 +57,8 @@ func (h *listPages) addInPapers(c *site.Request, a directory.Account, l listing,
 	if l.filter.Search == "" || l.filter.From != "" {
 		return nil
 	}
-	hits, err := h.inPapers(c, SearchSlot{Actor: a, Words: l.filter.Search, Most: shownInPapers + 1})
+	s := SearchSlot{Actor: a, Words: l.filter.Search, Most: shownInPapers + 1, Quick: l.Total > 0}
+	hits, err := h.inPapers(c, s)
 	if len(hits) > shownInPapers {
 		out.InPapers = &PaperHits{hits[:shownInPapers], c.Lang.T("read.found_newest", shownInPapers)}
 	} else if len(hits) > 0 {

@@ -6,12 +6,15 @@ import (
 	"motcua/node/internal/textlayer"
 )
 
-// quickSearch is how many of the newest dossiers are looked through while somebody types.
-const quickSearch = 2000
+// The bounds of a search, in dossiers.
+const (
+	quickSearch  = 2000 // the newest, which a quick search looks through
+	opensForAHit = 10   // whose pages are read, for each that is wanted
+)
 
 // search adds the dossiers whose papers have the words.
 func (p *pages) search(c *site.Request, s desk.SearchSlot) error {
-	q := textlayer.Query{Words: s.Words, Most: s.Most}
+	q := textlayer.Query{Words: s.Words, Most: s.Most, Opens: opensForAHit * s.Most}
 	if s.Quick {
 		q.Newest = quickSearch
 	}
