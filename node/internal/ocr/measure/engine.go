@@ -4,13 +4,12 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"image"
-	"os"
 	"path/filepath"
 	"syscall"
 
 	"motcua/crypto/digest"
+	"motcua/directory/folder"
 	"motcua/node/internal/extract"
 	"motcua/node/internal/ocr"
 )
@@ -47,15 +46,14 @@ func (e *timedEngine) Recognise(ctx context.Context, m *image.Gray, mode ocr.Mod
 	var run cachedRun
 	defer func() { e.seconds += run.Seconds }()
 	path := filepath.Join(e.cache, digest.Of(m.Pix).String()+"-"+mode.String()+".json")
-	if b, err := os.ReadFile(path); e.cache != "" && err == nil {
-		err = json.Unmarshal(b, &run)
-		return run.Words, err
+	file := folder.JSONFile{Path: path, Required: true}
+	if e.cache != "" && file.Load(&run) == nil {
+		return run.Words, nil
 	}
 	before := processorSeconds(syscall.RUSAGE_CHILDREN)
 	run.Words, err = e.Engine.Recognise(ctx, m, mode)
 	if run.Seconds = processorSeconds(syscall.RUSAGE_CHILDREN) - before; err != nil || e.cache == "" {
 		return run.Words, err
 	}
-	b, _ := json.Marshal(run) // texts and numbers
-	return run.Words, os.WriteFile(path, b, 0o600)
+	return run.Words, file.Save(run)
 }
