@@ -228,7 +228,7 @@ func (p *Provider) repeats(parts ...any) bool {
 	if p.seen == nil {
 		p.seen = map[string]bool{}
 	}
-	key := fmt.Sprint(parts)
+	key := fmt.Sprintf("%#v", parts)
 	defer func() { p.seen[key] = true }()
 	return p.seen[key]
 }
