@@ -37,9 +37,10 @@ func itemOf(r store.Row) Item {
 func (i Item) waits() bool { return !i.Destroyed && i.Kept == "" }
 
 // items has the dossiers of lists in blocks, by list, part and block, in the order of their codes.
+const items store.Book[[]Item] = "records/items"
+
 const (
-	items     store.Book[[]Item] = "records/items"
-	blockSize                    = 50
+	blockSize = 50
 	// blocksAtOnce are written in one commit, and destroyed in one.
 	blocksAtOnce = 10
 )
