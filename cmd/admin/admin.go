@@ -89,10 +89,11 @@ func listen(dir string) (net.Listener, error) {
 	return l, nil
 }
 
-// Client asks the server of one data folder.
+// Client asks the server of one data folder. It gives up a frozen server within a minute, with [ErrFrozen].
 type Client struct {
-	dir  string
-	http *http.Client
+	dir      string
+	http     *http.Client
+	patience patience
 	// Remote tells that the folder is an engineer's: the directory is asked over the network, in that person's name.
 	Remote bool
 }
@@ -106,7 +107,8 @@ func NewClient(dir string) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Client{dir: dir, http: https.ClientOptions{Connections: https.Connections{Socket: path}}.Client()}, nil
+	client := https.ClientOptions{Connections: https.Connections{Socket: path}}.Client()
+	return &Client{dir: dir, http: client, patience: patience{pause: 5 * time.Second, answer: 45 * time.Second}}, nil
 }
 
 // ErrNotRunning is returned when nothing answers in the data folder.
@@ -149,6 +151,18 @@ func (c *Client) call(ctx context.Context, method, path, mediaType string, body 
 // Stream sends a body and returns the answer's body as it is, to be closed, and its size in bytes, -1 where that is
 // not known.
 func (c *Client) Stream(
+	ctx context.Context, method, path, mediaType string, body io.Reader,
+) (answer io.ReadCloser, size int64, err error) {
+	ctx, release := c.guard(ctx, path)
+	explain := func(err error) error { return c.explain(ctx, method, err) }
+	if answer, size, err = c.request(ctx, method, path, mediaType, body); err != nil {
+		defer release()
+		return nil, 0, explain(err)
+	}
+	return guardedBody{answer, explain, release}, size, nil
+}
+
+func (c *Client) request(
 	ctx context.Context, method, path, mediaType string, body io.Reader,
 ) (answer io.ReadCloser, size int64, err error) {
 	req, err := http.NewRequestWithContext(ctx, method, "http://admin"+path, body)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/cmd/admin"
 	"motcua/directory"
 	"motcua/directory/health"
 )
@@ -47,6 +48,12 @@ func Silent(kind string, err error) Finding {
 		return Finding{
 			"running", Wrong, "this user may not ask it: " + err.Error(),
 			"ask as the user that it runs as: sudo -u motcua motcua " + kind + " doctor …",
+		}
+	}
+	if errors.Is(err, admin.ErrFrozen) {
+		return Finding{
+			"running", Wrong, "its process is there, but hangs",
+			"look for a failing disk: journalctl -k -p warning; then: systemctl restart motcua-" + kind,
 		}
 	}
 	return Finding{"running", Wrong, err.Error(), "see why it ended: journalctl -u motcua-" + kind + " -n 50"}

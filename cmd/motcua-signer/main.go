@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"motcua/cmd/service"
 	"motcua/node/signer"
 )
 
@@ -56,6 +57,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 		return fail(1, err)
 	}
 	fmt.Fprintf(stdout, "ready at %s\n", *socket)
+	watchdog := service.Watch(ctx, p.Log)
+	defer watchdog.Close()
+	watchdog.Ready(ctx, service.Answers(l))
 	if err := p.Serve(ctx, l); err != nil {
 		return fail(1, err)
 	}

@@ -16,6 +16,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/rest"
+	"motcua/cmd/service"
 	"motcua/crypto/identity"
 	"motcua/crypto/job"
 	"motcua/directory"
@@ -183,6 +184,8 @@ func directoryServeCommand() *cli.Command {
 			return cli.Usagef("directory serve: --office-rate is %d, want 1 to %d", *rate, maxOfficeRate)
 		}
 		cfg := server.Config{Dir: *dir, Addr: *addr, OfficeRate: *rate, KeyFile: *key, SyncFirst: *syncFirst}
+		watchdog := service.Watch(ctx, newLog(std, false))
+		defer watchdog.Close()
 		var metrics metricsServer
 		if err := metrics.listen(std, *metricsAt); err != nil {
 			return err
@@ -201,13 +204,26 @@ func directoryServeCommand() *cli.Command {
 				return err
 			}
 			metrics.of.Store(s)
-			if err = serve(ctx, std, *dir, s, *untilEOF, *listen, rest.Run); !errors.Is(err, server.ErrRotated) {
+			err = serve(ctx, std, *dir, watchedDirectory{s, watchdog}, *untilEOF, *listen, rest.Run)
+			if !errors.Is(err, server.ErrRotated) {
 				return err
 			}
 			fmt.Fprintln(std.Err, "this server's keys were replaced; it starts again with the new ones")
 		}
 	}
 	return c
+}
+
+// watchedDirectory is ready for systemd as soon as it runs. It does not wait for a leader: the first of three servers
+// has none.
+type watchedDirectory struct {
+	*server.Server
+	watchdog *service.Watchdog
+}
+
+func (d watchedDirectory) Run(ctx context.Context) error {
+	d.watchdog.Ready(ctx, d.Probe)
+	return d.Server.Run(ctx)
 }
 
 const dataKeyHelp = "`file` with the key of tables and log, kept off the data disk (default: data.key in the folder)"

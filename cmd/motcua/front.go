@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/service"
 	"motcua/node/front"
 )
 
@@ -28,6 +29,9 @@ func frontCommand() *cli.Command {
 		}
 		defer context.AfterFunc(ctx, func() { l.Close() })()
 		fmt.Fprintf(std.Out, "The province's address is served at http://%s\n", l.Addr())
+		watchdog := service.Watch(ctx, newLog(std, false))
+		defer watchdog.Close()
+		watchdog.Ready(ctx, service.Answers(l))
 		return door.Serve(l)
 	}
 	return c

@@ -16,6 +16,7 @@ import (
 	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/internal/recordscmd"
 	"motcua/cmd/rest"
+	"motcua/cmd/service"
 	"motcua/directory"
 	"motcua/node/guardian"
 	"motcua/node/server"
@@ -50,7 +51,7 @@ func readToken(std cli.Stdio, text string) (directory.Token, error) {
 }
 
 func nodeServeCommand() *cli.Command {
-	c := cli.New("node serve", "", "run the node of this office",
+	c := cli.New("node serve", "", "run the node of this office, by hand or under "+notifies,
 		"motcua node serve --data /var/lib/motcua/node --listen :8600 --http 127.0.0.1:8080")
 	dir := c.Flags.String("data", "", "`folder` with the node's data")
 	listen := c.Flags.String("listen", "127.0.0.1:8600",
@@ -68,7 +69,7 @@ func nodeServeCommand() *cli.Command {
 		"TCP `host:port` on the office's network for phones that scan papers (plain HTTP)")
 	debug := c.Flags.Bool("debug", false, "log more")
 	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
-	serveAs := func(ctx context.Context, std cli.Stdio, program string) error {
+	serveAs := func(ctx context.Context, std cli.Stdio, program string, watchdog *service.Watchdog) error {
 		cfg := server.Config{Dir: *dir, Addr: *addr, Portal: *portal, Pages: nodepages.Of(*proxied)}
 		https, closePorts, err := secure.open(newLog(std, false))
 		if err != nil {
@@ -87,13 +88,18 @@ func nodeServeCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		return serve(ctx, std, *dir, n, *untilEOF, "http://"+*pages, rest.Doze)
+		return serve(ctx, std, *dir, n, *untilEOF, "http://"+*pages, func(ctx context.Context) {
+			watchdog.Ready(ctx, n.Probe)
+			rest.Doze(ctx)
+		})
 	}
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
-		return launch(ctx, std, c, *dir, func(program string) error { return serveAs(ctx, std, program) })
+		return launch(ctx, std, c, *dir, func(program string, watchdog *service.Watchdog) error {
+			return serveAs(ctx, std, program, watchdog)
+		})
 	}
 	return c
 }

@@ -5,10 +5,12 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"time"
 
 	"motcua/cmd/admin"
 	"motcua/cmd/export"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/service"
 	"motcua/node/dataset"
 )
 
@@ -48,8 +50,15 @@ func nodeExportCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		job.Node, job.Target.Every = exportingNode{tool}, cmp.Or(*every, job.Target.Every)
-		job.Failed = func(err error) { fmt.Fprintf(std.Err, "Trying again: %v\n", err) }
+		watchdog := service.Watch(ctx, newLog(std, false))
+		defer watchdog.Close()
+		job.Target.Every = cmp.Or(*every, job.Target.Every)
+		moved := func() { watchdog.Ready(ctx, service.Until(time.Now().Add(job.Target.Every+exportStall))) }
+		job.Node = exportingNode{tool, moved}
+		job.Failed = func(err error) {
+			moved()
+			fmt.Fprintf(std.Err, "Trying again: %v\n", err)
+		}
 		if job.Done = exportPrinter(std, !job.Once); *asJSON {
 			job.Done = func(r export.Report) { json.NewEncoder(std.Out).Encode(r) }
 		}
@@ -79,7 +88,13 @@ func exportPrinter(std cli.Stdio, follows bool) func(export.Report) {
 }
 
 // exportingNode asks the running node for its tables.
-type exportingNode struct{ *admin.Client }
+type exportingNode struct {
+	*admin.Client
+	moved func() // called before each batch
+}
+
+// exportStall is how long an export may take for one batch before it counts as hung.
+const exportStall = 30 * time.Minute
 
 func (n exportingNode) Settle(ctx context.Context, t dataset.Terms) (out dataset.Terms, err error) {
 	err = n.Post(ctx, "/export/terms", t, &out)
@@ -87,6 +102,7 @@ func (n exportingNode) Settle(ctx context.Context, t dataset.Terms) (out dataset
 }
 
 func (n exportingNode) Next(ctx context.Context, r dataset.Request) (b dataset.Batch, err error) {
+	n.moved()
 	err = n.Post(ctx, "/export", r, &b)
 	return b, err
 }

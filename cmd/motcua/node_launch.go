@@ -30,7 +30,12 @@ const launchedBy = "MOTCUA_LAUNCHED_BY"
 const trialTime = 30 * time.Minute
 
 // launch has the right program serve a data folder. If that is this one, it calls serve with its path.
-func launch(ctx context.Context, std cli.Stdio, c *cli.Command, dir string, serve func(program string) error) error {
+func launch(
+	ctx context.Context, std cli.Stdio, c *cli.Command, dir string,
+	serve func(program string, watchdog *service.Watchdog) error,
+) error {
+	watchdog := service.Watch(ctx, newLog(std, false))
+	defer watchdog.Close()
 	self, err := os.Executable()
 	if err != nil {
 		return err
@@ -46,10 +51,10 @@ func launch(ctx context.Context, std cli.Stdio, c *cli.Command, dir string, serv
 		if chosen != self {
 			line, _ := json.Marshal(installed)
 			os.Setenv(launchedBy, string(line))
-			return service.Become(ctx, chosen, knownFlags(ctx, std, chosen, installed[1:]))
+			return become(ctx, std, watchdog, chosen, installed[1:])
 		}
 	}
-	if err := serve(self); !errors.Is(err, update.ErrRestart) {
+	if err := serve(self, watchdog); !errors.Is(err, update.ErrRestart) {
 		return err
 	}
 	if ctx.Err() != nil {
@@ -85,12 +90,28 @@ func unlessReplacing(std cli.Stdio, self string) string {
 	return replaced
 }
 
-// knownFlags leaves out the flags that an earlier program lacks: the unit stays that of the later package.
-func knownFlags(ctx context.Context, std cli.Stdio, program string, args []string) []string {
+// notifies stands in the help of node serve of every version that speaks to systemd.
+const notifies = "systemd"
+
+// become has another program serve. It may be an earlier one, while the unit stays that of the later package.
+func become(ctx context.Context, std cli.Stdio, watchdog *service.Watchdog, program string, args []string) error {
 	help, err := exec.CommandContext(ctx, program, "node", "serve", "--help").Output()
+	if err == nil {
+		args = knownFlags(std, string(help), args)
+	}
+	if !strings.Contains(string(help), notifies) {
+		if err := watchdog.Waive(); err != nil {
+			newLog(std, false).Warn("systemd was not told that an earlier version serves", "err", err)
+		}
+	}
+	return service.Become(ctx, program, args)
+}
+
+// knownFlags leaves out the flags that a program's help lacks.
+func knownFlags(std cli.Stdio, help string, args []string) []string {
 	return slices.DeleteFunc(slices.Clone(args), func(arg string) bool {
 		name, _, isFlag := strings.Cut(arg, "=")
-		unknown := err == nil && isFlag && !strings.Contains(string(help), "  "+name+" ")
+		unknown := isFlag && !strings.Contains(help, "  "+name+" ")
 		if unknown {
 			newLog(std, false).Warn("the version that serves does not have " + name)
 		}

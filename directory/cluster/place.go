@@ -77,6 +77,8 @@ func readPlace(b []byte) (*place, error) {
 // places keeps the newest place. It costs nothing to take a snapshot: the tables are on disk anyway. Only for a server
 // that is so far behind that the log no longer reaches back to it are they written out and sent, as they then are.
 type places struct {
+	written atomic.Uint64 // bytes of all snapshots that have come
+
 	dir    string
 	tables *tables.Tables // set before Raft begins
 	after  tables.Steps
@@ -252,6 +254,7 @@ func (k *sink) Write(b []byte) (n int, err error) {
 		}
 	}
 	n, err = k.file.Write(b)
+	k.s.written.Add(uint64(n))
 	k.p.Received = k.file.size
 	return n, disk.Full(err)
 }

@@ -139,6 +139,9 @@ func (s *Server) adminMembers(mux *http.ServeMux) {
 	mux.HandleFunc("GET /health", answer(func(ctx context.Context, _ struct{}) (health.Province, error) {
 		return s.Health(ctx)
 	}))
+	mux.HandleFunc("GET /probe", answer(func(ctx context.Context, _ struct{}) (struct{}, error) {
+		return struct{}{}, s.Probe(ctx)
+	}))
 	mux.HandleFunc("POST /join", answer(s.letJoin))
 	mux.HandleFunc("POST /leave", answer(s.letLeave))
 	mux.HandleFunc("POST /transfer", answer(s.transfer))

@@ -266,6 +266,9 @@ func (s *Server) close() error {
 // Ready is closed when the province is founded and this server knows a leader.
 func (s *Server) Ready() <-chan struct{} { return s.duties.ready }
 
+// Probe returns nil once this server has shown that it works, with or without a majority. It waits while it hangs.
+func (s *Server) Probe(ctx context.Context) error { return s.store.cluster.Probe(ctx) }
+
 // Name is the server's name on the network.
 func (s *Server) Name() string { return s.member.self.Name }
 

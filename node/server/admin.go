@@ -135,6 +135,7 @@ func (n *Server) Status() (Status, error) {
 func (n *Server) Admin() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /status", n.adminStatus)
+	mux.HandleFunc("GET /probe", n.adminProbe)
 	mux.HandleFunc("POST /line", n.tools.adminLine)
 	mux.HandleFunc("POST /retry", n.settings.adminRetry)
 	mux.HandleFunc("POST /check", n.tools.adminCheck)

@@ -100,6 +100,7 @@ type Store struct {
 	files     dbfiles.Tables
 	merges    *dbfiles.Merges
 	checking  sync.WaitGroup // the tables, after a quick start
+	inCheck   atomic.Bool    // while checking waits
 	unchecked error          // why that check has not passed; read it after checking
 
 	attemptsBusy sync.Mutex // one at a time writes the file

@@ -22,6 +22,8 @@ const (
 
 // checkTables fails the store if a table is damaged. The next start mends it.
 func (s *Store) checkTables() {
+	s.inCheck.Store(true)
+	defer s.inCheck.Store(false)
 	switch err := s.files.Check(s.closing); {
 	case errors.Is(err, ErrDamaged):
 		s.failure.Set(err)
