@@ -1,7 +1,6 @@
 package doctor
 
 import (
-	"fmt"
 	"os"
 	"strconv"
 	"strings"
@@ -22,14 +21,17 @@ func socketBuffer() int {
 }
 
 func (m Machine) buffers() Finding {
-	f := Finding{Check: "UDP buffers", Grade: Fine, Words: "room for bursts"}
 	switch {
 	case m.Buffer == 0:
-		f.Words = "no limit is known"
+		return Found("UDP buffers", Fine, Say("no limit is known", "không thấy giới hạn nào"))
 	case m.Buffer < wantedBuffer:
-		f.Grade, f.Words = Doubt, fmt.Sprintf("%d KiB: bursts of packets are lost and sent again", m.Buffer>>10)
-		f.Do = fmt.Sprintf("set net.core.rmem_max and net.core.wmem_max to %d in /etc/sysctl.d, "+
-			"run sysctl --system, and restart the service", wantedBuffer)
+		return Found("UDP buffers", Doubt,
+			Say("%d KiB: bursts of packets are lost and sent again",
+				"%d KiB: khi dữ liệu đến dồn dập, gói tin bị mất và phải gửi lại", m.Buffer>>10),
+			Say("set net.core.rmem_max and net.core.wmem_max to %d in /etc/sysctl.d, "+
+				"run sysctl --system, and restart the service",
+				"đặt net.core.rmem_max và net.core.wmem_max bằng %d trong /etc/sysctl.d, "+
+					"chạy sysctl --system rồi khởi động lại dịch vụ", wantedBuffer))
 	}
-	return f
+	return Found("UDP buffers", Fine, Say("room for bursts", "đủ chỗ khi dữ liệu đến dồn dập"))
 }

@@ -2,7 +2,6 @@ package doctor
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 	"time"
 
@@ -21,61 +20,63 @@ func Data(r upkeep.Report, now time.Time) (out []Finding) {
 		out = append(out, damaged(g))
 	}
 	if len(out) == 0 {
-		out = append(out, Finding{Check: "stored data", Grade: Fine, Words: "whole, as far as is known"})
+		out = append(out, Found("stored data", Fine, Say("whole, as far as is known", "chưa thấy hư hỏng nào")))
 	}
 	return append(out, reading(r, now))
 }
 
 // reading tells when the data were last read through.
 func reading(r upkeep.Report, now time.Time) Finding {
-	f := Finding{Check: "read through", Grade: Fine, Words: "not yet"}
+	words := Say("not yet", "chưa lần nào")
 	if !r.Read.IsZero() {
-		f.Words = moment(r.Read)
+		words = verbatim(moment(r.Read))
 	}
 	if !r.Reading.IsZero() {
-		f.Words += "; being read since " + moment(r.Reading)
+		words = join(words, Say("being read since %s", "đang rà soát từ %s", moment(r.Reading)))
 	}
 	if last := cmp.Or(r.Read, r.Reading); !last.IsZero() && now.Sub(last) > 4*upkeep.ReadEvery {
-		f.Grade, f.Do = Doubt, "no reading has ended for four weeks; the log says why: journalctl -u motcua-node"
+		return Found("read through", Doubt, words,
+			Say("no reading has ended for four weeks; the log says why: journalctl -u motcua-node",
+				"bốn tuần nay chưa rà soát xong lần nào; xem lý do trong nhật ký: journalctl -u motcua-node"))
 	}
-	return f
+	return Found("read through", Fine, words)
 }
 
 func damaged(g damage.Group) Finding {
-	what, remedy := text.EN.Damage(g.Kind)
-	f := Finding{Check: "stored data", Grade: Fine}
-	f.Words = fmt.Sprintf("%s (%d), since %s%s", what, g.Count, moment(g.Since), codes(g))
+	var what, remedy directory.Text
+	what.EN, remedy.EN = text.EN.Damage(g.Kind)
+	what.VI, remedy.VI = text.VI.Damage(g.Kind)
+	words := Say("%s (%d), since %s%s", "%s (%d), từ %s%s", what, g.Count, moment(g.Since), codes(g))
+	if g.More {
+		words = join(words, Say("there may be more than can be listed", "có thể còn nữa mà không liệt kê hết được"))
+	}
 	if !g.After.IsZero() {
-		f.Words += "; work after " + moment(g.After) + " may be missing"
+		words = join(words, Say("work after %s may be missing", "có thể thiếu phần việc sau %s", moment(g.After)))
 	}
 	switch g.State {
 	case damage.Settled:
-		f.Words += fmt.Sprintf("; settled %s: %s", moment(g.Settled.At), g.Settled.Reason)
-		return f
+		settled := Say("settled %s: %s", "đã xử lý %s: %s", moment(g.Settled.At), g.Settled.Reason)
+		return Found("stored data", Fine, join(words, settled))
 	case damage.Mended:
-		f.Words += "; mended " + moment(g.Mended)
-		f.Grade, f.Do = Doubt, "find the cause, and check the disk (smartctl -a, journalctl -k); shown for a week"
-	default:
-		f.Grade = Wrong
-		f.Do = fmt.Sprintf("%s If it stays: motcua node settle --kind %s --reason …", remedy, g.Kind)
+		return Found("stored data", Doubt,
+			join(words, Say("mended %s", "đã sửa %s", moment(g.Mended)), verbatim(g.Detail)),
+			Say("find the cause, and check the disk (smartctl -a, journalctl -k); shown for a week",
+				"tìm nguyên nhân và kiểm tra ổ đĩa (smartctl -a, journalctl -k); dòng này hiện trong một tuần"))
 	}
-	if g.Detail != "" {
-		f.Words += "; " + g.Detail
-	}
-	return f
+	return Found("stored data", Wrong, join(words, verbatim(g.Detail)),
+		Say("%s If it stays: motcua node settle --kind %s --reason …",
+			"%s Nếu vẫn còn: motcua node settle --kind %s --reason …", remedy, g.Kind))
 }
 
-func codes(g damage.Group) (words string) {
-	if len(g.Codes) > 0 {
-		words = ": " + strings.Join(g.Codes[:min(len(g.Codes), codesShown)], " ")
+func codes(g damage.Group) directory.Text {
+	if len(g.Codes) == 0 {
+		return directory.Text{}
 	}
+	shown := ": " + strings.Join(g.Codes[:min(len(g.Codes), codesShown)], " ")
 	if left := len(g.Codes) - codesShown; left > 0 {
-		words += fmt.Sprintf(" and %d more (motcua node status --json)", left)
+		return Say("%s and %d more (motcua node status --json)", "%s và %d mã khác (motcua node status --json)", shown, left)
 	}
-	if g.More {
-		words += "; there may be more than can be listed"
-	}
-	return words
+	return verbatim(shown)
 }
 
 func moment(t time.Time) string { return t.In(directory.Zone).Format("02/01/2006 15:04") }

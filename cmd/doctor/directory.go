@@ -1,10 +1,8 @@
 package doctor
 
 import (
-	"fmt"
 	"time"
 
-	"motcua/directory"
 	"motcua/directory/server"
 )
 
@@ -18,16 +16,16 @@ func Directory(s server.Status, now time.Time) []Finding {
 
 func tables(s server.Status) Finding {
 	if s.Failure != "" {
-		return Finding{
-			"tables", Wrong, s.Failure,
+		return Found("tables", Wrong, verbatim(s.Failure), Say(
 			"see the log of this server; while the others go on, put it in order or replace it (motcua directory join --help)",
-		}
+			"xem nhật ký của máy chủ này; trong khi các máy khác vẫn chạy, hãy sửa hoặc thay nó (motcua directory join --help)"))
 	}
-	key := "whoever has this folder can read them (directory serve --key-file)"
+	key := Say("whoever has this folder can read them (directory serve --key-file)",
+		"ai có thư mục này đều đọc được (directory serve --key-file)")
 	if s.KeyApart {
-		key = "their key is kept apart"
+		key = Say("their key is kept apart", "khóa được giữ ở nơi riêng")
 	}
-	return Finding{Check: "tables", Grade: Fine, Words: fmt.Sprintf("at entry %d; %s", s.Applied, key)}
+	return Found("tables", Fine, join(Say("at entry %d", "đến mục số %d", s.Applied), key))
 }
 
 // address judges whether other machines look for this server where it is.
@@ -40,67 +38,75 @@ func address(s server.Status) Finding {
 	}
 	switch {
 	case s.Addr != known:
-		return Finding{"address", Doubt,
-			fmt.Sprintf("this server was started for %s, and the tables have %s", s.Addr, known),
-			"it is entered once a majority of the servers answers and all have this version: motcua directory status"}
+		return Found("address", Doubt,
+			Say("this server was started for %s, and the tables have %s",
+				"máy chủ này chạy với địa chỉ %s, còn danh bạ ghi %s", s.Addr, known),
+			Say("it is entered once a majority of the servers answers and all have this version: motcua directory status",
+				"địa chỉ sẽ được ghi khi đa số máy chủ trả lời và tất cả cùng phiên bản này: motcua directory status"))
 	case s.Astray:
-		return Finding{"address", Doubt,
-			fmt.Sprintf("others look for this server at %s, and it listens on %s", known, s.Listen),
-			"start it with --addr HOST:PORT, at which they reach it; also where a router passes on what comes there"}
+		return Found("address", Doubt,
+			Say("others look for this server at %s, and it listens on %s",
+				"các máy khác tìm máy chủ này ở %s, còn nó nhận kết nối ở %s", known, s.Listen),
+			Say("start it with --addr HOST:PORT, at which they reach it; also where a router passes on what comes there",
+				"chạy nó với --addr HOST:PORT mà các máy khác kết nối được, kể cả khi bộ định tuyến chuyển tiếp cổng"))
 	}
-	return Finding{Check: "address", Grade: Fine, Words: known}
+	return Found("address", Fine, verbatim(known))
 }
 
 // Servers judges whether changes are possible, and how many servers may still fail.
 func Servers(s server.Status) Finding {
 	all, up := s.Votes()
-	words := fmt.Sprintf("%d of %d answer", up, all)
+	answer := Say("%d of %d answer", "%d/%d máy trả lời", up, all)
 	switch needed := all/2 + 1; {
 	case up < needed:
-		return Finding{
-			"servers", Wrong, fmt.Sprintf("%s, and %d are needed: until then nothing can be changed", words, needed),
-			"start the others; if they are lost for good: motcua directory recover --help",
-		}
+		return Found("servers", Wrong,
+			Say("%s, and %d are needed: until then nothing can be changed",
+				"%s, cần có %d: chưa đủ thì không thay đổi được gì", answer, needed),
+			Say("start the others; if they are lost for good: motcua directory recover --help",
+				"bật các máy còn lại; nếu đã mất hẳn: motcua directory recover --help"))
 	case s.Leader == "":
-		return Finding{"servers", Doubt, words + ", and none leads just now", "ask again in some seconds"}
+		return Found("servers", Doubt, Say("%s, and none leads just now", "%s, hiện chưa máy nào dẫn đầu", answer),
+			Say("ask again in some seconds", "thử lại sau vài giây"))
 	case up == needed && up < all:
-		return Finding{
-			"servers", Doubt, words + ": when one more fails nothing can be changed",
-			"start the others, or replace the dead one: motcua directory join --help",
-		}
+		return Found("servers", Doubt,
+			Say("%s: when one more fails nothing can be changed", "%s: hỏng thêm một máy là không thay đổi được gì", answer),
+			Say("start the others, or replace the dead one: motcua directory join --help",
+				"bật các máy còn lại hoặc thay máy hỏng: motcua directory join --help"))
 	case all < 3:
-		return Finding{
-			"servers", Doubt, words + ": when one fails nothing can be changed", "grow to three: motcua directory join --help",
-		}
+		return Found("servers", Doubt,
+			Say("%s: when one fails nothing can be changed", "%s: hỏng một máy là không thay đổi được gì", answer),
+			Say("grow to three: motcua directory join --help", "tăng lên ba máy: motcua directory join --help"))
 	}
-	return Finding{Check: "servers", Grade: Fine, Words: words + ", " + s.Leader + " leads"}
+	return Found("servers", Fine, Say("%s, %s leads", "%s, %s dẫn đầu", answer, s.Leader))
 }
 
 func upgrades(s server.Status) Finding {
 	for _, m := range s.Servers {
 		if m.Version != "" && m.Version != s.Version {
-			return Finding{
-				"program", Doubt, fmt.Sprintf("%s runs %s and this server %s", m.Name, m.Version, s.Version),
-				"finish the upgrade: what is new is used once all have it",
-			}
+			return Found("program", Doubt,
+				Say("%s runs %s and this server %s", "%s chạy %s, còn máy chủ này chạy %s", m.Name, m.Version, s.Version),
+				Say("finish the upgrade: what is new is used once all have it",
+					"hoàn tất việc nâng cấp: tính năng mới chỉ dùng được khi mọi máy đều có"))
 		}
 	}
-	return Finding{Check: "program", Grade: Fine, Words: "the same everywhere"}
+	return Found("program", Fine, Say("the same everywhere", "mọi máy như nhau"))
 }
 
 // Edition judges how full editions are: every public table has to fit in one.
 func Edition(s server.Status) Finding {
-	words := fmt.Sprintf("number %d, %.1f of %d MiB", s.Edition, float64(s.EditionSize)/(1<<20), s.EditionMost>>20)
-	const todo = "withdraw what no office needs any more from the catalogue"
+	size := Say("number %d, %.1f of %d MiB", "số %d, dùng %.1f trong %d MiB",
+		s.Edition, float64(s.EditionSize)/(1<<20), s.EditionMost>>20)
+	todo := Say("withdraw what no office needs any more from the catalogue",
+		"bãi bỏ khỏi danh mục những thủ tục không cơ quan nào còn dùng")
 	switch {
 	case s.Pending && s.EditionSize > s.EditionMost:
-		return Finding{
-			"edition", Wrong, words + ": none is cut, and nodes learn of no change, not of revocations either", todo,
-		}
+		return Found("edition", Wrong, Say("%s: none is cut, and nodes learn of no change, not of revocations either",
+			"%s: không ra được ấn bản mới, các cơ quan không biết thay đổi nào, kể cả việc thu hồi khóa", size), todo)
 	case s.EditionSize > s.EditionMost/8*7:
-		return Finding{"edition", Doubt, words + ": soon publications will be refused", todo}
+		return Found("edition", Doubt, Say("%s: soon publications will be refused", "%s: sắp không công bố thêm được", size),
+			todo)
 	}
-	return Finding{Check: "edition", Grade: Fine, Words: words}
+	return Found("edition", Fine, size)
 }
 
 // askedLong is how long an office is asked about whose log did not go on from where it was. The status tells of it for
@@ -111,12 +117,14 @@ const askedLong = 30 * 24 * time.Hour
 func logs(nodes []server.NodeStatus, now time.Time) Finding {
 	for _, n := range nodes {
 		if n.LogAnew != nil && n.Revoked == nil && n.Retired == nil && now.Sub(*n.LogAnew) < askedLong {
-			return Finding{"offices' logs", Doubt, fmt.Sprintf("that of %s does not go on from where it was since %s",
-				n.Office, n.LogAnew.In(directory.Zone).Format("02/01/2006 15:04")),
-				"ask whether the office was restored from a backup; if not, somebody has rewritten what it had signed"}
+			return Found("offices' logs", Doubt,
+				Say("that of %s does not go on from where it was since %s",
+					"nhật ký của %s không nối tiếp phần trước, từ %s", n.Office, moment(*n.LogAnew)),
+				Say("ask whether the office was restored from a backup; if not, somebody has rewritten what it had signed",
+					"hỏi xem cơ quan có khôi phục từ bản sao lưu không; nếu không, có người đã sửa những gì cơ quan đã ký"))
 		}
 	}
-	return Finding{Check: "offices' logs", Grade: Fine, Words: "each was only added to for 30 days"}
+	return Found("offices' logs", Fine, Say("each was only added to for 30 days", "30 ngày qua đều chỉ được ghi thêm"))
 }
 
 // longWait is how old a parcel is that the province ought to ask its office about.
@@ -136,16 +144,16 @@ func offices(nodes []server.NodeStatus) Finding {
 			oldest = n
 		}
 	}
-	words := fmt.Sprintf("%d of %d connected here", all-len(away), all)
+	words := Say("%d of %d connected here", "%d/%d đang kết nối với máy này", all-len(away), all)
 	if len(away) > 0 {
-		return Finding{"offices", Wrong, words + "; away: " + someOf(away),
-			"motcua province status tells since when; after a start of this server, give them a minute"}
+		return Found("offices", Wrong, join(words, Say("away: %s", "mất kết nối: %s", someOf(away))),
+			Say("motcua province status tells since when; after a start of this server, give them a minute",
+				"motcua province status cho biết từ khi nào; nếu máy chủ này vừa khởi động, hãy chờ một phút"))
 	}
 	if wait := time.Duration(oldest.Oldest) * time.Second; wait > longWait {
-		return Finding{
-			"offices", Doubt, fmt.Sprintf("%s; a parcel of %s has waited for %s", words, oldest.Office, age(wait)),
-			"ask that office for: motcua node doctor",
-		}
+		return Found("offices", Doubt,
+			join(words, Say("a parcel of %s has waited for %s", "một gói chuyển của %s đã chờ %s", oldest.Office, age(wait))),
+			Say("ask that office for: motcua node doctor", "đề nghị cơ quan đó chạy: motcua node doctor"))
 	}
-	return Finding{Check: "offices", Grade: Fine, Words: words}
+	return Found("offices", Fine, words)
 }

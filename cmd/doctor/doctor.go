@@ -4,7 +4,6 @@ package doctor
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"slices"
 	"time"
@@ -24,12 +23,15 @@ const (
 	Wrong = health.Wrong
 )
 
-// Finding is what one check found, for the people who look after the machine.
+// Finding is what one check found, for the people who look after the machine. [Found] makes one in both
+// languages; the exported fields are English.
 type Finding struct {
 	Check string `json:"check"`
 	Grade Grade  `json:"grade"`
 	Words string `json:"words"`
 	Do    string `json:"do,omitempty"` // about what is not fine
+
+	wordsVI, doVI string
 }
 
 // Worst is the worst grade among findings.
@@ -45,46 +47,50 @@ func Worst(fs []Finding) Grade {
 // Silent is the finding for a server, "node" or "directory", that does not answer.
 func Silent(kind string, err error) Finding {
 	if errors.Is(err, fs.ErrPermission) {
-		return Finding{
-			"running", Wrong, "this user may not ask it: " + err.Error(),
-			"ask as the user that it runs as: sudo -u motcua motcua " + kind + " doctor …",
-		}
+		return Found("running", Wrong, Say("this user may not ask it: %v", "người dùng này không có quyền hỏi: %v", err),
+			Say("ask as the user that it runs as: sudo -u motcua motcua %s doctor …",
+				"chạy lệnh bằng người dùng của dịch vụ: sudo -u motcua motcua %s doctor …", kind))
 	}
 	if errors.Is(err, admin.ErrFrozen) {
-		return Finding{
-			"running", Wrong, "its process is there, but hangs",
-			"look for a failing disk: journalctl -k -p warning; then: systemctl restart motcua-" + kind,
-		}
+		return Found("running", Wrong, Say("its process is there, but hangs", "tiến trình vẫn còn nhưng bị treo"),
+			Say("look for a failing disk: journalctl -k -p warning; then: systemctl restart motcua-%s",
+				"xem ổ đĩa có hỏng không: journalctl -k -p warning; sau đó: systemctl restart motcua-%s", kind))
 	}
-	return Finding{"running", Wrong, err.Error(), "see why it ended: journalctl -u motcua-" + kind + " -n 50"}
+	return Found("running", Wrong, Say("%v", "dịch vụ không trả lời (%v)", err),
+		Say("see why it ended: journalctl -u motcua-%s -n 50", "xem vì sao nó dừng: journalctl -u motcua-%s -n 50", kind))
 }
 
 // running tells since when a server runs.
 func running(version string, since, now time.Time) Finding {
-	return Finding{Check: "running", Grade: Fine, Words: fmt.Sprintf("%s, for %s", version, age(now.Sub(since)))}
+	return Found("running", Fine, Say("%s, for %s", "%s, đã chạy %s", version, age(now.Sub(since))))
 }
 
 // calendar judges how far the working days reach.
 func calendar(r directory.CalendarReach) Finding {
-	const todo = "province IT publishes it: motcua calendar --help"
+	todo := Say("province IT publishes it: motcua calendar --help",
+		"bộ phận CNTT của tỉnh công bố lịch: motcua calendar --help")
 	switch {
 	case r.Version == 0:
-		return Finding{"calendar", Wrong, r.Warning, todo}
+		const vi = "chưa công bố lịch: không cơ quan nào tính được hạn trả"
+		return Found("calendar", Wrong, directory.Text{EN: r.Warning, VI: vi}, todo)
 	case r.Warning != "":
-		return Finding{"calendar", Doubt, r.Warning, todo}
+		vi := "ngày nghỉ mới công bố chính thức đến " + day(r.Final.Time()) + ": hạn trả sau ngày đó chỉ là tạm tính"
+		return Found("calendar", Doubt, directory.Text{EN: r.Warning, VI: vi}, todo)
 	}
-	return Finding{Check: "calendar", Grade: Fine, Words: "to " + r.Until.Time().Format("02/01/2006")}
+	return Found("calendar", Fine, Say("to %s", "đến %s", day(r.Until.Time())))
 }
 
+func day(t time.Time) string { return t.Format("02/01/2006") }
+
 // age says how long something has lasted, roughly.
-func age(d time.Duration) string {
+func age(d time.Duration) directory.Text {
 	switch {
 	case d < 2*time.Minute:
-		return fmt.Sprintf("%d seconds", int(d.Seconds()))
+		return Say("%d seconds", "%d giây", int(d.Seconds()))
 	case d < 2*time.Hour:
-		return fmt.Sprintf("%d minutes", int(d.Minutes()))
+		return Say("%d minutes", "%d phút", int(d.Minutes()))
 	case d < 48*time.Hour:
-		return fmt.Sprintf("%d hours", int(d.Hours()))
+		return Say("%d hours", "%d giờ", int(d.Hours()))
 	}
-	return fmt.Sprintf("%d days", int(d.Hours()/24))
+	return Say("%d days", "%d ngày", int(d.Hours()/24))
 }

@@ -1,9 +1,9 @@
 package doctor
 
 import (
-	"fmt"
 	"time"
 
+	"motcua/directory"
 	"motcua/node/drill"
 )
 
@@ -12,21 +12,25 @@ func Drills(r drill.Record, now time.Time) []Finding {
 	if r.Last().IsZero() {
 		return nil
 	}
-	f := Finding{Check: "restore drill", Grade: Fine, Words: "none yet"}
+	words, putOff := Say("none yet", "chưa lần nào"), directory.Text{}
+	if r.PutOff != "" {
+		putOff = Say("put off: %s", "đã hoãn: %s", r.PutOff)
+	}
 	switch {
 	case r.Failed():
-		f.Grade, f.Words = Wrong, fmt.Sprintf("failed %s: %s", moment(r.Last()), r.Reports[0].Problem)
-		f.Do = "a whole backup is streamed and tried again; if that fails too, check the disks here and at " +
-			r.Reports[0].Guardian
+		failed := Say("failed %s: %s", "không đạt %s: %s", moment(r.Last()), r.Reports[0].Problem)
+		return []Finding{Found("restore drill", Wrong, join(failed, putOff),
+			Say("a whole backup is streamed and tried again; if that fails too, check the disks here and at %s",
+				"máy sẽ sao lưu lại toàn bộ rồi thử lại; nếu vẫn không đạt, kiểm tra ổ đĩa ở đây và ở %s",
+				r.Reports[0].Guardian))}
 	case len(r.Reports) > 0:
-		f.Words = fmt.Sprintf("passed %s: %d dossiers, %d papers",
+		words = Say("passed %s: %d dossiers, %d papers", "đạt %s: %d hồ sơ, %d giấy tờ",
 			moment(r.Last()), r.Reports[0].Dossiers, r.Reports[0].Papers)
 	}
-	if r.PutOff != "" {
-		f.Words += "; put off: " + r.PutOff
+	if now.Sub(r.Last()) > drill.Overdue {
+		return []Finding{Found("restore drill", Doubt, join(words, putOff),
+			Say("the monthly drill is overdue: motcua node restore --verify",
+				"đã quá hạn diễn tập hằng tháng: motcua node restore --verify"))}
 	}
-	if f.Grade == Fine && now.Sub(r.Last()) > drill.Overdue {
-		f.Grade, f.Do = Doubt, "the monthly drill is overdue: motcua node restore --verify"
-	}
-	return []Finding{f}
+	return []Finding{Found("restore drill", Fine, join(words, putOff))}
 }

@@ -2,10 +2,10 @@ package doctor
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 	"time"
 
+	"motcua/directory"
 	"motcua/node/https"
 	"motcua/node/setup"
 )
@@ -15,27 +15,28 @@ func HTTPS(s *https.Status, now time.Time) []Finding {
 	if s == nil {
 		return nil
 	}
-	from := map[string]string{
-		https.FromFile: "a file", https.FromACME: "ACME", https.FromProvince: "the province's authority",
+	from := map[string]directory.Text{
+		https.FromFile: Say("a file", "một tệp"), https.FromACME: verbatim("ACME"),
+		https.FromProvince: Say("the province's authority", "tổ chức chứng thực của tỉnh"),
 	}
-	f := Finding{Check: "https", Grade: Fine, Do: strings.Join(s.Problems, "; ")}
-	f.Words = fmt.Sprintf("%s, from %s, until %s", s.Host, from[s.Source], moment(s.Ends))
-	remedy := "the province says once who certifies: motcua settings set --help"
+	words := Say("%s, from %s, until %s", "%s, lấy từ %s, có hạn đến %s", s.Host, from[s.Source], moment(s.Ends))
+	remedy := Say("the province says once who certifies: motcua settings set --help",
+		"tỉnh chọn nơi cấp chứng thư một lần: motcua settings set --help")
 	if s.Source == https.FromFile {
-		remedy = "put a renewed certificate into the file of --certificate"
+		remedy = Say("put a renewed certificate into the file of --certificate",
+			"đặt chứng thư đã gia hạn vào tệp của --certificate")
 	}
+	remedy = cmp.Or(verbatim(strings.Join(s.Problems, "; ")), remedy)
 	switch {
 	case s.Source == "":
-		f.Grade, f.Words = Wrong, s.Host+" has no certificate yet, and browsers warn"
+		words = Say("%s has no certificate yet, and browsers warn", "%s chưa có chứng thư, trình duyệt sẽ cảnh báo", s.Host)
+		return []Finding{Found("https", Wrong, words, remedy)}
 	case !now.Before(s.Ends):
-		f.Grade, f.Words = Wrong, f.Words+": it has ended"
+		return []Finding{Found("https", Wrong, Say("%s: it has ended", "%s: đã hết hạn", words), remedy)}
 	case s.Late || len(s.Problems) > 0:
-		f.Grade = Doubt
-	default:
-		return []Finding{f}
+		return []Finding{Found("https", Doubt, words, remedy)}
 	}
-	f.Do = cmp.Or(f.Do, remedy)
-	return []Finding{f}
+	return []Finding{Found("https", Fine, words)}
 }
 
 // Settings tells whose settings hold; nothing where the province has made none.
@@ -43,12 +44,13 @@ func Settings(s setup.Status) []Finding {
 	if len(s.Province) == 0 {
 		return nil
 	}
-	f := Finding{Check: "settings", Grade: Fine, Words: "the province's: " + strings.Join(s.Province, ", ")}
+	words := Say("the province's: %s", "của tỉnh: %s", strings.Join(s.Province, ", "))
 	if len(s.Own) > 0 {
-		f.Words += "; the office's own: " + strings.Join(s.Own, ", ")
+		words = join(words, Say("the office's own: %s", "của riêng cơ quan: %s", strings.Join(s.Own, ", ")))
 	}
 	if s.Problem != "" {
-		f.Grade, f.Do = Doubt, "notices wait for a secret that has not come: "+s.Problem
+		return []Finding{Found("settings", Doubt, words, Say("notices wait for a secret that has not come: %s",
+			"thông báo đang chờ một mật khẩu chưa được gửi đến: %s", s.Problem))}
 	}
-	return []Finding{f}
+	return []Finding{Found("settings", Fine, words)}
 }

@@ -1,7 +1,6 @@
 package doctor
 
 import (
-	"fmt"
 	"io/fs"
 	"math"
 	"os"
@@ -9,6 +8,7 @@ import (
 
 	"motcua/cmd/owner"
 	"motcua/crypto/disk"
+	"motcua/directory"
 	"motcua/node/blob"
 )
 
@@ -47,30 +47,29 @@ func (m Machine) Check(ahead *time.Duration) []Finding {
 
 func (m Machine) room() Finding {
 	if m.Free == math.MaxUint64 {
-		return Finding{Check: "disk", Grade: Fine, Words: "this system does not tell how much room there is"}
+		return Found("disk", Fine,
+			Say("this system does not tell how much room there is", "hệ điều hành không cho biết còn bao nhiêu chỗ trống"))
 	}
-	f := Finding{Check: "disk", Grade: Fine, Words: fmt.Sprintf("%.1f GiB left", float64(m.Free)/(1<<30))}
+	left := Say("%.1f GiB left", "còn %.1f GiB", float64(m.Free)/(1<<30))
+	todo := Say("free some space or give %s a larger disk; below %d MiB a node refuses papers",
+		"dọn bớt hoặc cấp ổ đĩa lớn hơn cho %s; dưới %d MiB, máy không nhận giấy tờ nữa", m.Dir, blob.Reserve>>20)
 	switch {
 	case m.Free < blob.Reserve:
-		f.Grade = Wrong
+		return Found("disk", Wrong, left, todo)
 	case m.Free < someRoom:
-		f.Grade = Doubt
-	default:
-		return f
+		return Found("disk", Doubt, left, todo)
 	}
-	f.Do = fmt.Sprintf("free some space or give %s a larger disk; below %d MiB a node refuses papers",
-		m.Dir, blob.Reserve>>20)
-	return f
+	return Found("disk", Fine, left)
 }
 
 func (m Machine) folder() Finding {
 	if disk.OpenToOthers(m.Mode) {
-		return Finding{
-			"data folder", Wrong, fmt.Sprintf("other users of this machine can open it (mode %#o)", m.Mode.Perm()),
-			"its keys are in it: chmod 700 " + m.Dir,
-		}
+		return Found("data folder", Wrong,
+			Say("other users of this machine can open it (mode %#o)", "người dùng khác trên máy này mở được (quyền %#o)",
+				m.Mode.Perm()),
+			Say("its keys are in it: chmod 700 %s", "thư mục chứa các khóa: chmod 700 %s", m.Dir))
 	}
-	return Finding{Check: "data folder", Grade: Fine, Words: "its owner's alone"}
+	return Found("data folder", Fine, Say("its owner's alone", "chỉ chủ thư mục mở được"))
 }
 
 // How far a clock may be off. What is signed with a wrong time is doubted later, and due dates are counted from it.
@@ -79,30 +78,34 @@ const (
 	farOff     = 10 * time.Minute
 )
 
-const setClock = "have a time service keep it: timedatectl set-ntp true"
+var setClock = Say("have a time service keep it: timedatectl set-ntp true",
+	"bật đồng bộ giờ: timedatectl set-ntp true")
 
 func (m Machine) clock(ahead *time.Duration) Finding {
-	f := Finding{Check: "clock", Grade: Fine, Words: "kept by a time service"}
+	if ahead != nil && ahead.Abs() >= aLittleOff {
+		return clockOff(*ahead)
+	}
+	var right directory.Text
+	if ahead != nil {
+		right = Say(", and right by the directory", ", khớp với giờ của danh bạ")
+	}
 	if m.Adrift {
-		f.Grade, f.Words, f.Do = Doubt, "no time service keeps it", setClock
+		return Found("clock", Doubt, Say("no time service keeps it%s", "chưa bật đồng bộ giờ%s", right), setClock)
 	}
-	if ahead == nil {
-		return f
+	return Found("clock", Fine, Say("kept by a time service%s", "được đồng bộ giờ%s", right))
+}
+
+// clockOff judges a clock that differs from the directory's.
+func clockOff(ahead time.Duration) Finding {
+	grade, side := Doubt, Say("ahead of", "nhanh")
+	if ahead < 0 {
+		side = Say("behind", "chậm")
 	}
-	off, side := ahead.Abs(), "ahead of"
-	if *ahead < 0 {
-		side = "behind"
+	if ahead.Abs() >= farOff {
+		grade = Wrong
 	}
-	switch {
-	case off < aLittleOff:
-		f.Words += ", and right by the directory"
-		return f
-	case off < farOff:
-		f.Grade = Doubt
-	default:
-		f.Grade = Wrong
-	}
-	f.Words, f.Do = fmt.Sprintf("%s %s the directory's when they were last compared", age(off), side),
-		setClock+"; they are compared every ten minutes"
-	return f
+	return Found("clock", grade,
+		Say("%s %s the directory's when they were last compared", "%[2]s %[1]s so với danh bạ ở lần so giờ gần nhất",
+			age(ahead.Abs()), side),
+		setClock, Say("they are compared every ten minutes", "máy so giờ mười phút một lần"))
 }

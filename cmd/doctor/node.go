@@ -1,7 +1,7 @@
 package doctor
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -33,69 +33,79 @@ func clockDoubt(d *server.ClockDoubt) []Finding {
 	if d == nil {
 		return nil
 	}
-	const layout = "02/01/2006 15:04"
-	shows, now := "it shows "+d.Machine.In(directory.Zone).Format(layout), d.Now.In(directory.Zone).Format(layout)
-	f := Finding{Check: "clock", Grade: Wrong, Do: setClock + ". If it is wrong after each start, replace its battery"}
+	shows := Say("it shows %s", "máy chỉ %s", moment(d.Machine))
+	todo := Say("%s. If it is wrong after each start, replace its battery",
+		"%s. Nếu lần nào bật máy cũng sai giờ, hãy thay pin đồng hồ", setClock)
 	switch d.Source {
 	case "province":
-		f.Words = shows + "; the office goes by the province's time, " + now
+		return []Finding{Found("clock", Wrong, Say("%s; the office goes by the province's time, %s",
+			"%s; cơ quan đang theo giờ của tỉnh, %s", shows, moment(d.Now)), todo)}
 	case "officer":
-		f.Words = shows + "; the office goes by the time that " + d.By + " has confirmed, " + now
-	default:
-		f.Words = shows + " and is in doubt (" + strings.ReplaceAll(d.Cause, "_", " ") + "); nothing is dated"
-		f.Do = "have an officer confirm the time at /vi/desk/clock; " + f.Do
+		return []Finding{Found("clock", Wrong, Say("%s; the office goes by the time that %s has confirmed, %s",
+			"%s; cơ quan đang theo giờ do %s xác nhận, %s", shows, d.By, moment(d.Now)), todo)}
 	}
-	return []Finding{f}
+	cause := directory.Text{EN: strings.ReplaceAll(d.Cause, "_", " "), VI: cmp.Or(clockCausesVI[d.Cause], d.Cause)}
+	return []Finding{Found("clock", Wrong,
+		Say("%s and is in doubt (%s); nothing is dated", "%s và có thể sai (%s); máy tạm ngừng ghi ngày giờ", shows, cause),
+		Say("have an officer confirm the time at /vi/desk/clock", "nhờ một công chức xác nhận giờ tại /vi/desk/clock"), todo)}
+}
+
+var clockCausesVI = map[string]string{
+	"before_last_record": "sớm hơn bản ghi cuối", "far_ahead": "vượt quá xa", "jumped": "giờ bị nhảy",
+	"differs": "khác giờ của tỉnh",
 }
 
 func keys(k server.KeyStatus) Finding {
 	switch {
 	case k.Revoked:
-		return Finding{
-			"keys", Wrong, "the province has revoked this machine's key, and nothing that it sends is accepted",
-			"ask the province, and enrol a machine for the office anew",
-		}
+		return Found("keys", Wrong,
+			Say("the province has revoked this machine's key, and nothing that it sends is accepted",
+				"tỉnh đã thu hồi khóa của máy này, mọi thứ máy gửi đi đều bị từ chối"),
+			Say("ask the province, and enrol a machine for the office anew", "hỏi tỉnh, rồi đăng ký lại máy cho cơ quan"))
 	case k.Refusal != "":
-		return Finding{"keys", Doubt, "the directory refuses the new ones: " + k.Refusal, "motcua key rotate --help"}
+		return Found("keys", Doubt, Say("the directory refuses the new ones: %s", "danh bạ từ chối khóa mới: %s", k.Refusal),
+			verbatim("motcua key rotate --help"))
 	}
-	return Finding{Check: "keys", Grade: Fine, Words: k.Key}
+	return Found("keys", Fine, verbatim(k.Key))
 }
 
 func reach(s server.Status) Finding {
-	const todo = "check the line and the firewall: UDP and TCP of the port of --listen; " +
-		"the counter works on, and parcels go on a stick with motcua bundle write"
+	todo := Say("check the line and the firewall: UDP and TCP of the port of --listen; "+
+		"the counter works on, and parcels go on a stick with motcua bundle write",
+		"kiểm tra đường truyền và tường lửa: UDP và TCP ở cổng của --listen; "+
+			"quầy vẫn làm việc, gói chuyển có thể gửi qua USB bằng motcua bundle write")
 	switch {
 	case !s.Line:
-		return Finding{"line", Doubt, "cut by hand, as a drill", "motcua demo heal"}
+		return Found("line", Doubt, Say("cut by hand, as a drill", "đang ngắt để diễn tập"), verbatim("motcua demo heal"))
 	case len(s.Connected) == 0 && s.Seen == 0:
-		return Finding{"line", Wrong, "no other machine answers", todo}
+		return Found("line", Wrong, Say("no other machine answers", "không máy nào khác trả lời"), todo)
 	case !s.Directory:
-		return Finding{"line", Doubt, fmt.Sprintf("%d machines answer, and no server of the directory", s.Seen), todo}
+		return Found("line", Doubt, Say("%d machines answer, and no server of the directory",
+			"%d máy trả lời, nhưng không có máy chủ danh bạ nào", s.Seen), todo)
 	}
-	return Finding{Check: "line", Grade: Fine, Words: fmt.Sprintf("%d machines answer, the directory among them", s.Seen)}
+	return Found("line", Fine,
+		Say("%d machines answer, the directory among them", "%d máy trả lời, trong đó có danh bạ", s.Seen))
 }
 
 func edition(s server.Status) Finding {
 	switch {
 	case s.Forks > 0:
-		return Finding{
-			"edition", Wrong, "the directory has signed editions that contradict each other",
-			"bring the files in the folder forks to the province",
-		}
+		return Found("edition", Wrong,
+			Say("the directory has signed editions that contradict each other", "danh bạ đã ký các ấn bản mâu thuẫn nhau"),
+			Say("bring the files in the folder forks to the province", "gửi các tệp trong thư mục forks cho tỉnh"))
 	case s.Edition == 0:
-		return Finding{
-			"edition", Wrong, "none has come yet, and without one no dossier is accepted",
-			"mend the line, or take one from a stick: motcua node edition install --help",
-		}
+		return Found("edition", Wrong,
+			Say("none has come yet, and without one no dossier is accepted", "chưa có ấn bản nên chưa tiếp nhận được hồ sơ"),
+			Say("mend the line, or take one from a stick: motcua node edition install --help",
+				"sửa đường truyền, hoặc nạp ấn bản từ USB: motcua node edition install --help"))
 	}
-	return Finding{Check: "edition", Grade: Fine, Words: fmt.Sprintf("number %d", s.Edition)}
+	return Found("edition", Fine, Say("number %d", "số %d", s.Edition))
 }
 
 // parcels judges what waits for its receipt. The oldest come first.
 func parcels(s server.Status, now time.Time) Finding {
-	const todo = "motcua node status tells why, motcua node retry tries now"
 	if s.Waiting == 0 || len(s.Unsent) == 0 {
-		return Finding{Check: "parcels", Grade: Fine, Words: "none waits"}
+		return Found("parcels", Fine, Say("none waits", "không gói nào đang chờ"))
 	}
 	late, over := 0, 0
 	for _, u := range s.Unsent {
@@ -105,78 +115,77 @@ func parcels(s server.Status, now time.Time) Finding {
 			late++
 		}
 	}
-	words := fmt.Sprintf("%d wait, the oldest for %s", s.Waiting, age(now.Sub(time.Unix(s.Unsent[0].Since, 0))))
+	words := Say("%d wait, the oldest for %s", "%d gói đang chờ, lâu nhất là %s",
+		s.Waiting, age(now.Sub(time.Unix(s.Unsent[0].Since, 0))))
+	todo := Say("motcua node status tells why, motcua node retry tries now",
+		"motcua node status cho biết lý do, motcua node retry gửi lại ngay")
 	switch {
 	case over > 0:
-		words += fmt.Sprintf("; %d past their time, and a person has to decide about them", over)
-		return Finding{"parcels", Wrong, words, todo}
+		return Found("parcels", Wrong, Say("%s; %d past their time, and a person has to decide about them",
+			"%s; %d gói đã quá hạn, cần có người quyết định", words, over), todo)
 	case late > 0:
-		return Finding{"parcels", Doubt, fmt.Sprintf("%s; %d should have been acknowledged by now", words, late), todo}
+		return Found("parcels", Doubt,
+			Say("%s; %d should have been acknowledged by now", "%s; %d gói lẽ ra đã có biên nhận", words, late), todo)
 	}
-	return Finding{Check: "parcels", Grade: Fine, Words: words}
+	return Found("parcels", Fine, words)
 }
 
 func refused(r []server.Refused) Finding {
 	if len(r) == 0 {
-		return Finding{Check: "refused", Grade: Fine, Words: "nothing that was sent was refused"}
+		return Found("refused", Fine, Say("nothing that was sent was refused", "không gói nào bị từ chối"))
 	}
-	words := fmt.Sprintf("%s refused a parcel for good: %s (%d refused in all)", r[0].To, r[0].Refusal, len(r))
-	return Finding{"refused", Doubt, words,
-		"the desk's outbox (Hộp gửi) names the dossier; its officer decides what to do"}
+	return Found("refused", Doubt,
+		Say("%s refused a parcel for good: %s (%d refused in all)", "%s từ chối hẳn một gói: %s (tất cả %d gói bị từ chối)",
+			r[0].To, r[0].Refusal, len(r)),
+		Say("the desk's outbox (Hộp gửi) names the dossier; its officer decides what to do",
+			"trang Hộp gửi cho biết đó là hồ sơ nào; công chức xử lý hồ sơ quyết định cách làm"))
 }
 
 // notices judges whether applicants are told what they are waiting for.
 func notices(all []server.NoticeStatus, now time.Time) Finding {
-	f := Finding{Check: "notices", Grade: Fine, Words: "no way to applicants is set up (motcua node notices)"}
+	words := Say("no way to applicants is set up (motcua node notices)",
+		"chưa thiết lập cách báo cho người nộp hồ sơ (motcua node notices)")
 	for _, n := range all {
-		switch {
+		switch wait := now.Sub(time.Unix(n.Since, 0)); {
 		case !n.On:
 			continue
-		case n.Waiting > 0 && now.Sub(time.Unix(n.Since, 0)) > longWait:
-			return Finding{
-				"notices", Doubt, fmt.Sprintf("%d wait to go by %s, the oldest for %s: %s", n.Waiting, n.Channel,
-					age(now.Sub(time.Unix(n.Since, 0))), orFine(n.Problem)), "try it: motcua node notices try --help",
-			}
+		case n.Waiting > 0 && wait > longWait:
+			return Found("notices", Doubt,
+				Say("%d wait to go by %s, the oldest for %s: %s", "%d tin đang chờ gửi qua %s, lâu nhất là %s: %s",
+					n.Waiting, n.Channel, age(wait), orFine(n.Problem)),
+				Say("try it: motcua node notices try --help", "gửi thử: motcua node notices try --help"))
 		}
-		f.Words = "applicants are told"
+		words = Say("applicants are told", "người nộp hồ sơ được báo tin")
 	}
-	return f
+	return Found("notices", Fine, words)
 }
 
 // How old the guardian's copy may be while something is left to copy.
 const (
-	oldBackup     = 24 * time.Hour
-	tooOldBackup  = 7 * 24 * time.Hour
-	backupCommand = "see manual/province/backup-and-recovery.md; the last attempt: "
+	oldBackup    = 24 * time.Hour
+	tooOldBackup = 7 * 24 * time.Hour
 )
 
 func backup(b guardian.Status, now time.Time) Finding {
+	todo := Say("see manual/province/backup-and-recovery.md; the last attempt: %s",
+		"xem manual/province/backup-and-recovery.md; lần thử gần nhất: %s", orFine(b.Problem))
+	old := now.Sub(latest(b.Until, b.Files))
+	words := Say("at %s, up to %s ago", "lưu tại %s, có dữ liệu đến cách đây %s", b.Guardian, age(old))
 	switch {
 	case b.Key == 0:
-		return Finding{
-			"backup", Doubt, "there is none: no key of the province for backups has come here yet",
-			"if it stays so, the province has none and makes one: motcua recovery init",
-		}
+		return Found("backup", Doubt,
+			Say("there is none: no key of the province for backups has come here yet",
+				"chưa có: máy chưa nhận được khóa sao lưu của tỉnh"),
+			Say("if it stays so, the province has none and makes one: motcua recovery init",
+				"nếu vẫn vậy thì tỉnh chưa có khóa và cần tạo: motcua recovery init"))
 	case b.Until.IsZero():
-		return Finding{"backup", Doubt, "not begun", backupCommand + orFine(b.Problem)}
+		return Found("backup", Doubt, Say("not begun", "chưa bắt đầu"), todo)
+	case b.Problem != "" && old > tooOldBackup:
+		return Found("backup", Wrong, words, todo)
+	case b.Problem != "" && old > oldBackup:
+		return Found("backup", Doubt, words, todo)
 	}
-	f := Finding{
-		Check: "backup", Grade: Fine,
-		Words: fmt.Sprintf("at %s, up to %s ago", b.Guardian, age(now.Sub(latest(b.Until, b.Files)))),
-	}
-	if b.Problem == "" {
-		return f
-	}
-	switch old := now.Sub(latest(b.Until, b.Files)); {
-	case old > tooOldBackup:
-		f.Grade = Wrong
-	case old > oldBackup:
-		f.Grade = Doubt
-	default:
-		return f
-	}
-	f.Do = backupCommand + b.Problem
-	return f
+	return Found("backup", Fine, words)
 }
 
 // staleBackup tells of backups that may still hold destroyed records.
@@ -184,10 +193,10 @@ func staleBackup(b guardian.Status) []Finding {
 	if b.Stale == "" {
 		return nil
 	}
-	return []Finding{{
-		"old backups", Doubt, "they may still hold destroyed records: " + b.Stale,
-		"see \"Backups forget what was destroyed\" in manual/province/backup-and-recovery.md",
-	}}
+	return []Finding{Found("old backups", Doubt,
+		Say("they may still hold destroyed records: %s", "có thể vẫn chứa tài liệu đã tiêu hủy: %s", b.Stale),
+		Say(`see "Backups forget what was destroyed" in manual/province/backup-and-recovery.md`,
+			`xem mục "Backups forget what was destroyed" trong manual/province/backup-and-recovery.md`))}
 }
 
 func latest(a, b time.Time) time.Time {
@@ -197,9 +206,6 @@ func latest(a, b time.Time) time.Time {
 	return a
 }
 
-func orFine(problem string) string {
-	if problem == "" {
-		return "none yet"
-	}
-	return problem
+func orFine(problem string) directory.Text {
+	return cmp.Or(verbatim(problem), Say("none yet", "chưa có"))
 }

@@ -1,10 +1,10 @@
 package doctor
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
+	"motcua/directory"
 	"motcua/directory/health"
 )
 
@@ -22,16 +22,16 @@ func Province(p health.Province) (out []Finding) {
 			}
 		}
 		if len(who) > 0 {
-			out = append(out, Finding{r.Name, r.Grade, someOf(who) + ": " + r.Words.EN, r.Do.EN})
+			out = append(out, Found(r.Name, r.Grade, Say("%s: %s", "%s: %s", someOf(who), r.Words), r.Do))
 		}
 	}
 	return out
 }
 
-func someOf(names []string) string {
+func someOf(names []string) directory.Text {
 	const most = 5
 	if len(names) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+		return Say("%s and %d more", "%s và %d nơi khác", strings.Join(names[:most], ", "), len(names)-most)
 	}
-	return strings.Join(names, ", ")
+	return verbatim(strings.Join(names, ", "))
 }

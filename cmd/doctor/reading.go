@@ -4,15 +4,18 @@ import "motcua/node/server"
 
 // recognition tells whether scans are read. An office may do without, so a machine that lacks Tesseract is fine.
 func recognition(s *server.ReadingStatus) []Finding {
-	const missed = ": scans get no text layer, nothing is proposed from them, and the search does not find their words"
-	const install = "apt install tesseract-ocr tesseract-ocr-vie"
-	switch {
-	case s == nil:
+	if s == nil {
 		return nil
-	case !s.Installed:
-		return []Finding{{"reading", Fine, s.Problem + missed, "to have them read: " + install}}
-	case s.Problem != "":
-		return []Finding{{"reading", Doubt, s.Problem + missed, install}}
 	}
-	return []Finding{{Check: "reading", Grade: Fine, Words: "Tesseract reads the scans, in Vietnamese"}}
+	const install = "apt install tesseract-ocr tesseract-ocr-vie"
+	missed := Say("%s: scans get no text layer, nothing is proposed from them, and the search does not find their words",
+		"bản quét không có lớp chữ, máy không gợi ý và không tìm được theo nội dung của chúng (%s)", s.Problem)
+	switch {
+	case !s.Installed:
+		return []Finding{Found("reading", Fine, missed, Say("to have them read: %s", "để máy đọc được: %s", install))}
+	case s.Problem != "":
+		return []Finding{Found("reading", Doubt, missed, verbatim(install))}
+	}
+	return []Finding{Found("reading", Fine,
+		Say("Tesseract reads the scans, in Vietnamese", "Tesseract đọc bản quét bằng tiếng Việt"))}
 }

@@ -3,6 +3,7 @@ package doctor
 import (
 	"strings"
 
+	"motcua/directory"
 	"motcua/node/ereceipt"
 	"motcua/node/text"
 	"motcua/node/till"
@@ -15,24 +16,29 @@ func receipts(s *till.Standing) []Finding {
 		return nil
 	}
 	if !s.SetUp && !s.TakesFees {
-		words := "no fee within a month; from 1 January 2027 receipts must be electronic (motcua node receipts)"
-		return []Finding{{Check: "receipts", Grade: Fine, Words: words}}
-	}
-	f := Finding{Check: "receipts", Grade: Fine, Words: "electronic; the next is " + s.Next}
-	if p := s.Provider.Name; p.IsOnline() {
-		f.Words = "electronic; " + p.Words(text.EN) + " gives the numbers"
-	} else if !s.NumbersItself() {
-		f.Words = "electronic; clerks type the provider's numbers"
-	}
-	if warnings := s.Warnings(text.EN); len(warnings) > 0 {
-		f.Grade, f.Words = Doubt, strings.Join(warnings, " ")
-		f.Do = "motcua node receipts --help, or the page Biên lai điện tử at the desk"
+		return []Finding{Found("receipts", Fine,
+			Say("no fee within a month; from 1 January 2027 receipts must be electronic (motcua node receipts)",
+				"một tháng nay không thu phí; từ 01/01/2027 phải dùng biên lai điện tử (motcua node receipts)"))}
 	}
 	p := s.Provider
+	grade, do := Fine, directory.Text{}
+	words := Say("electronic; the next is %s", "điện tử; số tiếp theo là %s", s.Next)
+	if p.Name.IsOnline() {
+		name := directory.Text{EN: p.Name.Words(text.EN), VI: p.Name.Words(text.VI)}
+		words = Say("electronic; %s gives the numbers", "điện tử; %s cấp số", name)
+	} else if !s.NumbersItself() {
+		words = Say("electronic; clerks type the provider's numbers", "điện tử; công chức nhập số của nhà cung cấp")
+	}
+	if warnings := s.Warnings(text.EN); len(warnings) > 0 {
+		grade = Doubt
+		words = directory.Text{EN: strings.Join(warnings, " "), VI: strings.Join(s.Warnings(text.VI), " ")}
+		do = Say("motcua node receipts --help, or the page Biên lai điện tử at the desk",
+			"motcua node receipts --help, hoặc trang Biên lai điện tử")
+	}
 	stuck := p.Name.IsOnline() && !p.Connected || p.Trouble == ereceipt.BadAccount || p.Trouble == ereceipt.BadSeries
 	unsigned := !s.Signer && s.Unsigned > 0 || s.WrongKey
 	if unsigned || stuck || s.NumbersItself() && s.Left == 0 || s.Refused > 0 {
-		f.Grade = Wrong
+		grade = Wrong
 	}
-	return []Finding{f}
+	return []Finding{Found("receipts", grade, words, do)}
 }

@@ -2,7 +2,6 @@ package doctor
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -15,37 +14,55 @@ const renewWithin = 60 * 24 * time.Hour
 
 // Signing judges whether the office can sign, and check what others have signed.
 func Signing(s signing.Status, now time.Time) (out []Finding) {
-	add := func(g Grade, words, do string) { out = append(out, Finding{"signing", g, words, do}) }
 	switch {
 	case !s.SetUp:
-		add(Fine, "no signing program is set up (motcua node signing)", "")
+		out = append(out, Found("signing", Fine, Say("no signing program is set up (motcua node signing)",
+			"chưa thiết lập chương trình ký số (motcua node signing)")))
 	case s.Problem != "":
-		add(Wrong, "the signing program does not answer: "+s.Problem, "see why: journalctl -u motcua-signer -n 50")
+		out = append(out, Found("signing", Wrong,
+			Say("the signing program does not answer: %s", "chương trình ký số không trả lời: %s", s.Problem),
+			Say("see why: journalctl -u motcua-signer -n 50", "xem lý do: journalctl -u motcua-signer -n 50")))
 	case !slices.ContainsFunc(s.Keys, func(k signing.KeyStatus) bool { return k.Holder == signer.Office }):
-		add(Wrong, "the signing program has no key of the office", `add one with "holder": "office" to signer.json`)
+		out = append(out, Found("signing", Wrong,
+			Say("the signing program has no key of the office", "chương trình ký số chưa có khóa của cơ quan"),
+			Say(`add one with "holder": "office" to signer.json`, `thêm một khóa có "holder": "office" vào signer.json`)))
 	}
 	for _, k := range s.Keys {
-		words := fmt.Sprintf("%s, valid until %s", k.Name, k.Until.Format("02/01/2006"))
-		switch {
-		case k.Problem != "":
-			add(Wrong, k.Name+" cannot sign: "+k.Problem, "see manual/office/signing.md, \"When nothing is signed\"")
-		case k.Until.Sub(now) < renewWithin:
-			add(Doubt, words, "ask its issuer for a new certificate")
-		case k.Missing.Name != "":
-			add(Doubt, fmt.Sprintf("%s, lacks the certificate of its issuer %q", words, k.Missing.Name),
-				"get it from "+cmp.Or(k.Missing.Address, "that issuer")+
-					", compare its fingerprint (manual/office/signing.md), "+
-					"and put it into the folder of motcua node signing --roots")
-		case !k.Trusted:
-			add(Doubt, words+", leads to no trusted root", "put its issuers into the folder of motcua node signing --roots")
-		case k.SHA1:
-			add(Doubt, words+", rests on SHA-1: no check calls its signatures valid", "ask its issuer for one with SHA-256")
-		default:
-			add(Fine, words, "")
-		}
+		out = append(out, signingKey(k, now))
 	}
 	for _, p := range s.RootProblems {
-		add(Doubt, p, "replace or remove that file in the folder of roots")
+		out = append(out, Found("signing", Doubt, verbatim(p),
+			Say("replace or remove that file in the folder of roots", "thay hoặc xóa tệp đó trong thư mục chứng thư gốc")))
 	}
 	return out
+}
+
+func signingKey(k signing.KeyStatus, now time.Time) Finding {
+	valid := Say("%s, valid until %s", "%s, có hạn đến %s", k.Name, day(k.Until))
+	switch {
+	case k.Problem != "":
+		return Found("signing", Wrong, Say("%s cannot sign: %s", "%s không ký được: %s", k.Name, k.Problem),
+			Say(`see manual/office/signing.md, "When nothing is signed"`, "xem manual/vi/ky-so.md"))
+	case k.Until.Sub(now) < renewWithin:
+		return Found("signing", Doubt, valid, Say("ask its issuer for a new certificate", "xin nơi cấp gia hạn chứng thư số"))
+	case k.Missing.Name != "":
+		return Found("signing", Doubt,
+			Say("%s, lacks the certificate of its issuer %q", "%s, thiếu chứng thư của nơi cấp %q", valid, k.Missing.Name),
+			Say("get it from %s, compare its fingerprint (manual/office/signing.md), "+
+				"and put it into the folder of motcua node signing --roots",
+				"lấy chứng thư từ %s, đối chiếu mã nhận dạng (manual/office/signing.md) "+
+					"rồi đặt vào thư mục của motcua node signing --roots",
+				cmp.Or(verbatim(k.Missing.Address), Say("that issuer", "nơi cấp đó"))))
+	case !k.Trusted:
+		return Found("signing", Doubt,
+			Say("%s, leads to no trusted root", "%s, không dẫn tới chứng thư gốc tin cậy nào", valid),
+			Say("put its issuers into the folder of motcua node signing --roots",
+				"đặt chứng thư của các nơi cấp vào thư mục của motcua node signing --roots"))
+	case k.SHA1:
+		return Found("signing", Doubt,
+			Say("%s, rests on SHA-1: no check calls its signatures valid",
+				"%s, dùng SHA-1: chữ ký sẽ không được coi là hợp lệ khi kiểm tra", valid),
+			Say("ask its issuer for one with SHA-256", "xin nơi cấp một chứng thư dùng SHA-256"))
+	}
+	return Found("signing", Fine, valid)
 }

@@ -3,7 +3,6 @@ package doctor
 import (
 	"time"
 
-	"motcua/directory"
 	"motcua/node/update"
 )
 
@@ -12,22 +11,29 @@ const lateUpdate = 4 * 24 * time.Hour
 
 // Updates judges how a node keeps up with the releases of its province.
 func Updates(s update.Status, now time.Time) Finding {
-	f := Finding{Check: "updates", Grade: Fine, Words: "nothing later is offered to this office"}
 	switch {
 	case s.Problem != "":
-		f.Grade, f.Words, f.Do = Doubt, s.Problem, "tell province IT; the office works on"
+		return Found("updates", Doubt, verbatim(s.Problem),
+			Say("tell province IT; the office works on", "báo cho bộ phận CNTT của tỉnh; cơ quan vẫn làm việc bình thường"))
 	case s.Offered != "":
-		f.Words = s.Offered + " is taken from " + s.Turn.In(directory.Zone).Format("02/01/2006 15:04") + " on"
-		if s.Waits != "" {
-			f.Words += "; the last attempt: " + s.Waits
-		}
-		if now.Sub(s.Turn) > lateUpdate {
-			f.Grade, f.Do = Doubt, "leave the machine on overnight, or ask province IT"
-		}
+		return offered(s, now)
 	case s.Failure != nil:
-		f.Grade, f.Words, f.Do = Doubt, s.Failure.Error(), "tell province IT, which offers a mended version"
+		return Found("updates", Doubt, Say("%s", "không cập nhật được (%s)", s.Failure.Error()),
+			Say("tell province IT, which offers a mended version", "báo cho bộ phận CNTT của tỉnh để có bản đã sửa"))
 	case s.Probation:
-		f.Words = s.Version + " is on probation"
+		return Found("updates", Fine, Say("%s is on probation", "%s đang chạy thử", s.Version))
 	}
-	return f
+	return Found("updates", Fine, Say("nothing later is offered to this office", "chưa có phiên bản nào mới hơn"))
+}
+
+func offered(s update.Status, now time.Time) Finding {
+	words := Say("%s is taken from %s on", "%s sẽ được cài từ %s", s.Offered, moment(s.Turn))
+	if s.Waits != "" {
+		words = join(words, Say("the last attempt: %s", "lần thử gần nhất: %s", s.Waits))
+	}
+	if now.Sub(s.Turn) > lateUpdate {
+		return Found("updates", Doubt, words,
+			Say("leave the machine on overnight, or ask province IT", "để máy chạy qua đêm, hoặc hỏi bộ phận CNTT của tỉnh"))
+	}
+	return Found("updates", Fine, words)
 }
