@@ -23,6 +23,8 @@
 //	snapshot-*/   the data as they were before the last change, for 30 days
 //	aside-*/      the data that a snapshot has replaced; a person removes them
 //
+// Data folders that have a [SharedFolder] beside them keep one copy of each program, by hard links.
+//
 // The installed program may be years older than the one that serves. So [State], [Report] and the command
 // "node update trial" keep their meaning in every version.
 package update

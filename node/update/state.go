@@ -171,6 +171,9 @@ func (f Folder) Replaced(path, version string) error {
 }
 
 func (f Folder) keepFile(path, version string) (*Program, error) {
+	if p := f.borrowProgram(path, version); p != nil {
+		return p, nil
+	}
 	in, err := os.Open(path)
 	if err != nil {
 		return nil, err
@@ -193,7 +196,11 @@ func (f Folder) keep(in io.Reader, version string) (*Program, error) {
 	if f.whole(*p) {
 		return p, nil
 	}
-	return p, errors.Join(os.Rename(part, f.Path(*p)), disk.SyncDir(f.path("")))
+	if err := os.Rename(part, f.Path(*p)); err != nil {
+		return p, err
+	}
+	f.share(p.file(), p.Digest)
+	return p, disk.SyncDir(f.path(""))
 }
 
 func (f Folder) whole(p Program) bool {

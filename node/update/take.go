@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"runtime"
 	"sync"
 	"time"
@@ -297,7 +298,13 @@ func (t *Taker) fetch(ctx context.Context, p plan) error {
 	if err := errors.Join(t.cfg.Folder.make(), t.cfg.Folder.roomForCopy()); err != nil {
 		return err
 	}
-	return t.cfg.Depot.Fetch(ctx, p.file, t.packed(p))
+	name := filepath.Base(t.packed(p))
+	t.cfg.Folder.borrow(name, p.file.Digest)
+	if err := t.cfg.Depot.Fetch(ctx, p.file, t.packed(p)); err != nil {
+		return err
+	}
+	t.cfg.Folder.share(name, p.file.Digest)
+	return nil
 }
 
 func (t *Taker) take(ctx context.Context, p plan) error {
