@@ -37,6 +37,7 @@ var ownLoops = map[string]string{
 	"node/reuse/pointer.go":             "it paces one pass of a job",
 
 	"cmd/export":                      "a command works in the foreground, and prints how it goes",
+	"cmd/internal/hostcmd/orders.go":  "a command waits for its result",
 	"cmd/receiver":                    "it is an example for other programs",
 	"cmd/motcua/directory_members.go": "a command waits for its result",
 	"cmd/motcua/node_handover.go":     "a command waits for its result",

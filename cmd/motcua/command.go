@@ -29,6 +29,7 @@ func commands() []*cli.Command {
 		demoCommands(),
 		nodeCommands(),
 		nodeUpdateCommands(),
+		hostCommands(),
 		directoryCommands(),
 		monitoringCommands(),
 		provincecmd.CatalogueCommands(),

@@ -6,6 +6,7 @@ import (
 	"os"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/host"
 	"motcua/directory/common"
 	"motcua/node/server"
 	"motcua/node/setup"
@@ -17,7 +18,7 @@ func envFlag(c *cli.Command, name, variable, usage string) *string {
 	return c.Flags.String(name, os.Getenv(variable), usage+"; or $"+variable)
 }
 
-type httpsFlags struct{ at, redirect, acme, certificate *string }
+type httpsFlags struct{ at, redirect, acme, certificate, hosted *string }
 
 func addHTTPSFlags(c *cli.Command) httpsFlags {
 	return httpsFlags{
@@ -25,15 +26,16 @@ func addHTTPSFlags(c *cli.Command) httpsFlags {
 		envFlag(c, "redirect", "MOTCUA_REDIRECT", "with --https: `host:port` where plain HTTP leads to the portal"),
 		envFlag(c, "acme", "MOTCUA_ACME", "`URL` of an ACME authority in place of the province's choice, or none"),
 		envFlag(c, "certificate", "MOTCUA_CERTIFICATE", "PEM `file` with the office's own certificate and its key"),
+		c.Flags.String("hosted", "", "`path` at which motcua host serve hands browsers over, in place of --https"),
 	}
 }
 
 // open opens the ports; it returns nil without --https. A port that is taken is no reason to close the counter.
 func (f httpsFlags) open(log *slog.Logger) (h *server.HTTPS, closeAll func(), err error) {
 	switch {
-	case *f.at == "" && *f.acme+*f.certificate != "":
+	case *f.at+*f.hosted == "" && *f.acme+*f.certificate != "":
 		return nil, nil, cli.Usagef("node serve: --acme and --certificate need --https")
-	case *f.at == "":
+	case *f.at+*f.hosted == "":
 		return nil, func() {}, nil
 	case *f.acme != "" && *f.acme != setup.None && common.Host(*f.acme) == "":
 		return nil, nil, cli.Usagef("node serve: --acme: want the https address of the authority's directory, or none")
@@ -44,6 +46,10 @@ func (f httpsFlags) open(log *slog.Logger) (h *server.HTTPS, closeAll func(), er
 		}
 	}
 	h = &server.HTTPS{ACME: *f.acme, Certificate: *f.certificate}
+	if *f.hosted != "" {
+		h.TLS, h.Redirect, err = host.Browsers(*f.hosted)
+		return h, func() { h.TLS.Close(); h.Redirect.Close() }, err
+	}
 	var open []net.Listener
 	listen := func(addr string) net.Listener {
 		l, err := listenForBrowsers(addr, log)

@@ -45,7 +45,7 @@ func TestTheNameIsReadFromAHelloAlone(t *testing.T) {
 	} {
 		browser, port := net.Pipe()
 		go speak(browser)
-		if host, read := readHello(port); host != want || read.Len() == 0 {
+		if host, read := ReadHello(port); host != want || read.Len() == 0 {
 			t.Errorf("%q after %d bytes, want %q", host, read.Len(), want)
 		}
 		port.Close()

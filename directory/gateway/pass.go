@@ -33,9 +33,24 @@ const (
 
 // Pass passes the connections of browsers on until ctx ends. It closes the listener.
 func (g *Gateway) Pass(ctx context.Context, l net.Listener) {
+	Accept(ctx, l, func(browser net.Conn) { g.pass(ctx, browser) })
+}
+
+// Accept calls serve for each browser until ctx ends, for a bounded number at once and from one address. It closes the
+// listener, and each connection once it is served.
+func Accept(ctx context.Context, l net.Listener, serve func(browser net.Conn)) {
+	var open crowd
 	var work sync.WaitGroup
 	defer work.Wait()
 	context.AfterFunc(ctx, func() { l.Close() })
+	admit := func(browser net.Conn) {
+		defer browser.Close()
+		defer context.AfterFunc(ctx, func() { browser.Close() })()
+		if leave, ok := open.enter(map[string]int{"": maxPassed, network(browser.RemoteAddr()): maxFrom}); ok {
+			defer leave()
+			serve(browser)
+		}
+	}
 	for {
 		c, err := l.Accept()
 		switch {
@@ -44,21 +59,14 @@ func (g *Gateway) Pass(ctx context.Context, l net.Listener) {
 		case err != nil: // out of file descriptors, most likely
 			time.Sleep(time.Second)
 		default:
-			work.Go(func() { g.pass(ctx, c) })
+			work.Go(func() { admit(c) })
 		}
 	}
 }
 
 func (g *Gateway) pass(ctx context.Context, browser net.Conn) {
-	defer browser.Close()
-	defer context.AfterFunc(ctx, func() { browser.Close() })()
 	from := network(browser.RemoteAddr())
-	leave, ok := g.crowd.enter(map[string]int{"": maxPassed, from: maxFrom})
-	if !ok {
-		return
-	}
-	defer leave()
-	host, hello := readHello(browser)
+	host, hello := ReadHello(browser)
 	office, _ := g.holder(host)
 	if office == "" {
 		return
@@ -105,8 +113,8 @@ func (w impatient) Write(b []byte) (int, error) {
 	return w.to.Write(b)
 }
 
-// readHello returns the name that a browser asks for, "" for none, and the bytes that were read to find it.
-func readHello(c net.Conn) (host string, read *bytes.Buffer) {
+// ReadHello returns the name that a browser asks for, "" for none, and the bytes that were read to find it.
+func ReadHello(c net.Conn) (host string, read *bytes.Buffer) {
 	read = new(bytes.Buffer)
 	c.SetReadDeadline(time.Now().Add(helloTime))
 	defer c.SetReadDeadline(time.Time{})

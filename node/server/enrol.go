@@ -155,6 +155,26 @@ func Enrolled(dir string) error {
 	return err
 }
 
+// Place says whose a data folder is, and where that office is reached.
+type Place struct {
+	Office directory.OfficeCode `json:"office"`
+	Addr   string               `json:"addr"`
+	Portal string               `json:"portal"`
+}
+
+// PlaceOf reads the place of an enrolled folder. It needs no lock.
+func PlaceOf(dir string) (Place, error) {
+	var e enrolment
+	b, err := os.ReadFile(filepath.Join(dir, enrolmentFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return Place{}, errors.New("no office is enrolled in this folder yet")
+	}
+	if err != nil || wire.Unmarshal(b, &e) != nil { // its spare may mend it
+		e, _, err = loadEnrolment(dir)
+	}
+	return Place{e.Office, e.Addr, e.Portal}, err
+}
+
 // loadEnrolment reads what Enrol stored.
 func loadEnrolment(dir string) (e enrolment, g directory.Genesis, err error) {
 	if err := mendFromSpares(dir); err != nil {

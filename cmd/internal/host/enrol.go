@@ -1,0 +1,97 @@
+package host
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/url"
+	"regexp"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/server"
+)
+
+var dnsName = regexp.MustCompile(`^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$`)
+
+// CheckServer refuses what is neither a name of the DNS in lower case nor an IP address.
+func CheckServer(name string) error {
+	if !dnsName.MatchString(name) && net.ParseIP(name) == nil {
+		return fmt.Errorf("server %q: want its name in the DNS or its IP address, as in host-1.example.vn", name)
+	}
+	return nil
+}
+
+// CheckPortal refuses a portal that has no name: the offices of a server are told apart by their names alone.
+func CheckPortal(portal string) error {
+	u, err := url.Parse(portal)
+	if err != nil || portal != "https://"+u.Host || !dnsName.MatchString(u.Hostname()) ||
+		net.ParseIP(u.Hostname()) != nil {
+		return fmt.Errorf("portal %q: want https:// and a name in lower case, as in https://dien-tho.example.vn", portal)
+	}
+	return nil
+}
+
+// enrol makes an office's folder with "motcua node enrol". A scan starts it once no enrolment is under way.
+func (h *Host) enrol(ctx context.Context, q Enrolment) error {
+	token, err := directory.ParseToken(q.Token)
+	if err = cmp.Or(err, token.Office.Validate(), CheckServer(q.Server)); err != nil {
+		return err
+	}
+	dir := h.folderOf(token.Office)
+	if _, err := server.PlaceOf(dir); err == nil {
+		return nil
+	}
+	place, err := h.reserve(token.Office, q)
+	if err != nil {
+		return err
+	}
+	cmd := h.command(ctx, []string{
+		"node", "enrol", "--data", dir, "--listen", joinAddr(h.ip, 0), "--addr", place.Addr, "--portal", place.Portal, "-",
+	})
+	cmd.Stdin = strings.NewReader(q.Token)
+	said, err := cmd.CombinedOutput()
+	h.release(token.Office)
+	if said = bytes.TrimSpace(said); err != nil && len(said) > 0 {
+		return errors.New(strings.TrimPrefix(string(said), "motcua: "))
+	}
+	return err
+}
+
+// reserve gives an office its port and its name for the time of its enrolment.
+func (h *Host) reserve(code directory.OfficeCode, q Enrolment) (p server.Place, err error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if _, busy := h.reserved[code]; busy {
+		return p, fmt.Errorf("another command enrols %s; wait for it", code)
+	}
+	if s := h.settings; s.Name != q.Server {
+		if s.Name != "" && len(h.places("")) > 0 {
+			return p, fmt.Errorf("this server is %s, and the invitation is for %s; take it there", s.Name, q.Server)
+		}
+		s.Name = q.Server
+		if err := h.save(s); err != nil {
+			return p, err
+		}
+	}
+	if err := h.checkPortal(code, q.Portal); err != nil {
+		return p, err
+	}
+	addr, err := h.addrFor(code, "")
+	if err != nil {
+		return p, err
+	}
+	h.reserved[code] = server.Place{Office: code, Addr: addr, Portal: q.Portal}
+	return h.reserved[code], nil
+}
+
+// release ends a reservation. From here on the office holds its own port and name.
+func (h *Host) release(code directory.OfficeCode) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	delete(h.reserved, code)
+	h.note(code)
+}

@@ -1,0 +1,326 @@
+package hostcmd
+
+import (
+	"bytes"
+	"context"
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"net"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
+	"motcua/crypto/disk"
+	"motcua/directory"
+	"motcua/directory/command"
+	"motcua/directory/common"
+	"motcua/directory/folder"
+	"motcua/directory/server"
+	"motcua/node/session"
+)
+
+// The files that invite writes: one for each server, and two for all.
+const (
+	invitationEnd = ".invitation"
+	adminsFile    = "admins.csv"
+	namesFile     = "dns.txt"
+)
+
+// invitation is what one server needs to enrol its offices.
+type invitation struct {
+	Server  string    `json:"server"`
+	Offices []invitee `json:"offices"`
+}
+
+type invitee struct {
+	Office directory.OfficeCode `json:"office"`
+	Portal string               `json:"portal"`
+	Token  string               `json:"token"`
+}
+
+func invitationFile(path string) folder.JSONFile {
+	return folder.JSONFile{Path: path, Required: true, Remedy: "name a file that motcua host invite has written"}
+}
+
+func inviteCommand() *cli.Command {
+	c := cli.New("host invite", "TABLE", "make the admins' accounts and the offices' tokens for a table of host plan",
+		"motcua host invite --data /var/lib/motcua/directory --out invitations offices.xlsx")
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	out := c.Flags.String("out", "invitations", "`folder` for tokens and passwords; keep it when you repeat this")
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		if len(args) != 1 {
+			return cli.Usagef("%s: name the table, as in: %s", c.Name, c.Example)
+		}
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		if err != nil {
+			return err
+		}
+		v := inviter{tool: tool, dir: *dir, out: *out, std: std}
+		if err := v.read(ctx, args[0]); err != nil {
+			return fmt.Errorf("%s: nothing was changed: %w", c.Name, err)
+		}
+		if err := v.invite(ctx); err != nil {
+			return fmt.Errorf("%s: %w; repeat the command, and it does what is left", c.Name, err)
+		}
+		return nil
+	}
+	return c
+}
+
+// inviter carries a table out.
+type inviter struct {
+	tool     *admin.Client
+	dir, out string
+	std      cli.Stdio
+	province province
+	rows     []row
+}
+
+func (v *inviter) read(ctx context.Context, path string) error {
+	s, err := readTable(path)
+	if err != nil {
+		return err
+	}
+	if v.province, err = askProvince(ctx, v.tool); err != nil {
+		return err
+	}
+	if v.rows, err = rowsOf(s, v.province); err != nil {
+		return fmt.Errorf("%s:\n%w", path, err)
+	}
+	return nil
+}
+
+func (v *inviter) invite(ctx context.Context) error {
+	if err := os.MkdirAll(v.out, 0o700); err != nil {
+		return err
+	}
+	for _, step := range []func(context.Context) error{v.enterContacts, v.makeAdmins, v.issueTokens} {
+		if err := step(ctx); err != nil {
+			return err
+		}
+	}
+	return v.writeNames()
+}
+
+func (v *inviter) enterContacts(ctx context.Context) error {
+	q := command.ChangeOffices{On: v.province.today, Decision: "host invite"}
+	for _, r := range v.rows {
+		o, _ := v.province.office(r.code)
+		change := command.OfficeChange{Kind: directory.ActContact, Office: r.code}
+		if r.phone != o.Phone {
+			change.Phone = r.phone
+		}
+		if r.address != o.Address.VI {
+			change.Address.VI = r.address
+		}
+		if change.Phone+change.Address.VI != "" {
+			q.Offices = append(q.Offices, change)
+		}
+	}
+	if len(q.Offices) == 0 {
+		return nil
+	}
+	var said strings.Builder // a line for each office, which matters only if one is refused
+	flags := provincecmd.ChangeFlags{Dir: &v.dir, Anyway: new(false), DryRun: new(false), AsJSON: new(false)}
+	err := flags.CarryOut(ctx, cli.Stdio{In: v.std.In, Out: &said, Err: v.std.Err}, "enter the contacts", q)
+	if err != nil || v.tool.Remote { // from an engineer's machine it is a proposal
+		io.WriteString(v.std.Out, said.String())
+		return err
+	}
+	fmt.Fprintf(v.std.Out, "The telephone numbers and addresses of %d offices are entered.\n", len(q.Offices))
+	return nil
+}
+
+// The columns of admins.csv that are read back.
+const (
+	loginColumn    = 4
+	passwordColumn = 5
+)
+
+var adminHeadings = []string{
+	headings[0], headings[1], headings[2], "Đăng nhập tại / Signs in at", headings[7], "Mật khẩu đầu / First password",
+}
+
+// makeAdmins writes the passwords down before it makes the accounts, so that a crash leaves no account without one.
+func (v *inviter) makeAdmins(ctx context.Context) error {
+	path := filepath.Join(v.out, adminsFile)
+	listed, err := readAdmins(path)
+	if err != nil {
+		return err
+	}
+	lacking, err := v.lackingAdmins(ctx)
+	if err != nil || len(lacking) == 0 {
+		return err
+	}
+	passwords := map[string]string{}
+	for _, r := range lacking {
+		i := slices.IndexFunc(listed, func(line []string) bool { return line[loginColumn] == r.login })
+		if i < 0 {
+			desk := ""
+			if r.server != "" {
+				desk = r.portal + "/vi/desk"
+			}
+			i, listed = len(listed), append(listed, []string{
+				string(r.code), r.name, r.admin, desk, r.login, session.FirstPassword(),
+			})
+		}
+		passwords[r.login] = listed[i][passwordColumn]
+	}
+	if err := writeAdmins(path, listed); err != nil {
+		return err
+	}
+	for _, r := range lacking {
+		grants := []directory.Grant{{Office: r.code, Role: directory.Admin}}
+		a := directory.Account{Login: r.login, Name: r.admin, Grants: grants}
+		if err := provincecmd.MakeStaffAccount(ctx, v.tool, a, passwords[r.login]); err != nil {
+			return fmt.Errorf("the admin of %s: %w", r.code, err)
+		}
+	}
+	fmt.Fprintf(v.std.Out, "%d admins have an account. Their first passwords are in %s: give each to its owner.\n",
+		len(lacking), path)
+	return nil
+}
+
+// lackingAdmins are the rows whose office has nobody of that login.
+func (v *inviter) lackingAdmins(ctx context.Context) (lacking []row, _ error) {
+	for _, r := range v.rows {
+		if r.admin == "" {
+			continue
+		}
+		var staff server.AccountList
+		if err := v.tool.Get(ctx, "/accounts?office="+url.QueryEscape(string(r.code)), &staff); err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(staff.Accounts, func(a directory.Account) bool { return a.Login == r.login }) {
+			lacking = append(lacking, r)
+		}
+	}
+	return lacking, nil
+}
+
+// byteOrderMark makes a spreadsheet read a file as UTF-8.
+const byteOrderMark = "\ufeff"
+
+func readAdmins(path string) ([][]string, error) {
+	b, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return [][]string{adminHeadings}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	r := csv.NewReader(bytes.NewReader(bytes.TrimPrefix(b, []byte(byteOrderMark))))
+	r.FieldsPerRecord = len(adminHeadings)
+	all, err := r.ReadAll()
+	if err != nil {
+		return nil, fmt.Errorf("%s is not as this command wrote it: %w; move it away", path, err)
+	}
+	return all, nil
+}
+
+func writeAdmins(path string, all [][]string) error {
+	b := bytes.NewBufferString(byteOrderMark)
+	if err := csv.NewWriter(b).WriteAll(all); err != nil {
+		return err
+	}
+	return disk.WriteFile(path, b.Bytes())
+}
+
+func (v *inviter) issueTokens(ctx context.Context) error {
+	kept, err := v.keptTokens(ctx)
+	if err != nil {
+		return err
+	}
+	byServer := map[string][]invitee{}
+	for _, r := range v.rows {
+		t, at := server.TokenAnswer{Token: kept[r.code]}, v.province.serverOf(r.code)
+		switch {
+		case r.server == "":
+			continue
+		case at != "" && at != r.server:
+			fmt.Fprintf(v.std.Err, "%s has a machine at %s, and stays there; to move it, see motcua node move\n", r.code, at)
+			continue
+		case at != "" && t.Token == "":
+			continue
+		case t.Token == "":
+			if err := v.tool.Post(ctx, "/token", server.TokenRequest{Office: r.code}, &t); err != nil {
+				return fmt.Errorf("the token of %s: %w", r.code, err)
+			}
+		}
+		byServer[r.server] = append(byServer[r.server], invitee{r.code, r.portal, t.Token})
+	}
+	for _, name := range slices.Sorted(maps.Keys(byServer)) {
+		path := filepath.Join(v.out, strings.ReplaceAll(name, ":", "-")+invitationEnd)
+		if err := invitationFile(path).Save(invitation{name, byServer[name]}); err != nil {
+			return err
+		}
+		fmt.Fprintf(v.std.Out, "%s has the tokens of %d offices, good for a day. On %s, give it to: motcua host enrol\n",
+			path, len(byServer[name]), name)
+	}
+	if len(byServer) == 0 {
+		fmt.Fprintln(v.std.Out, "No office of the table waits for a server.")
+	}
+	return nil
+}
+
+// keptTokens are those of an earlier run that are good for an hour more. So are used ones whose machine is trusted:
+// its enrolment may have broken off at the last step, and goes on with that token alone.
+func (v *inviter) keptTokens(ctx context.Context) (map[directory.OfficeCode]string, error) {
+	var all []server.TokenStatus
+	errTokens := v.tool.Get(ctx, "/tokens", &all)
+	files, err := os.ReadDir(v.out)
+	if err = errors.Join(errTokens, err); err != nil {
+		return nil, err
+	}
+	good := map[string]bool{}
+	for _, t := range all {
+		good[t.ID] = t.State == server.TokenOpen && time.Until(t.Expires) > time.Hour ||
+			t.State == server.TokenUsed && v.province.serverOf(t.Office) != ""
+	}
+	kept := map[directory.OfficeCode]string{}
+	for _, f := range files {
+		var earlier invitation
+		if filepath.Ext(f.Name()) != invitationEnd || invitationFile(filepath.Join(v.out, f.Name())).Load(&earlier) != nil {
+			continue
+		}
+		for _, o := range earlier.Offices {
+			if t, err := directory.ParseToken(o.Token); err == nil && good[t.Hash().Short()] {
+				kept[t.Office] = o.Token
+			}
+		}
+	}
+	return kept, nil
+}
+
+// writeNames writes the records that lead each portal's name to its server, as lines of a zone file.
+func (v *inviter) writeNames() error {
+	var b bytes.Buffer
+	for _, r := range v.rows {
+		if at := v.province.serverOf(r.code); r.server == "" || at != "" && at != r.server {
+			continue
+		}
+		record := "CNAME " + r.server + "."
+		if ip := net.ParseIP(r.server); ip.To4() != nil {
+			record = "A " + r.server
+		} else if ip != nil {
+			record = "AAAA " + r.server
+		}
+		fmt.Fprintf(&b, "%s. IN %s\n", common.Host(r.portal), record)
+	}
+	path := filepath.Join(v.out, namesFile)
+	if err := disk.WriteFile(path, b.Bytes()); err != nil {
+		return err
+	}
+	fmt.Fprintf(v.std.Out, "%s has the offices' records for the DNS.\n", path)
+	return nil
+}

@@ -1,0 +1,159 @@
+package hostcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/host"
+	"motcua/cmd/internal/provincecmd"
+	"motcua/directory"
+	"motcua/directory/common"
+	"motcua/directory/fold"
+	"motcua/directory/server"
+)
+
+// province is what the directory has today.
+type province struct {
+	today    directory.Date
+	offices  []directory.Office                         // that are open
+	machines map[directory.OfficeCode]server.NodeStatus // whose keys are trusted
+}
+
+func askProvince(ctx context.Context, tool *admin.Client) (province, error) {
+	var chart server.Chart
+	var status server.Status
+	if err := tool.Get(ctx, "/offices", &chart); err != nil {
+		return province{}, err
+	}
+	err := tool.Get(ctx, "/status", &status)
+	p := province{today: directory.DateOf(time.Now()), machines: map[directory.OfficeCode]server.NodeStatus{}}
+	p.offices = slices.DeleteFunc(chart.Offices, func(o directory.Office) bool { return !o.Valid.Contains(p.today) })
+	for _, n := range status.Nodes {
+		if n.Revoked == nil && n.Retired == nil {
+			p.machines[n.Office] = n
+		}
+	}
+	return p, err
+}
+
+func (p province) office(code directory.OfficeCode) (directory.Office, bool) {
+	i := slices.IndexFunc(p.offices, func(o directory.Office) bool { return o.Code == code })
+	if i < 0 {
+		return directory.Office{}, false
+	}
+	return p.offices[i], true
+}
+
+// serverOf names the machine of an office, "" if it has none.
+func (p province) serverOf(code directory.OfficeCode) string {
+	name, _, _ := net.SplitHostPort(p.machines[code].Addr)
+	return name
+}
+
+// holderOf is the office whose portal has the same name as this one, "" for none.
+func (p province) holderOf(portal string) directory.OfficeCode {
+	for code, n := range p.machines {
+		if name := common.Host(n.Portal); name != "" && name == common.Host(portal) {
+			return code
+		}
+	}
+	return ""
+}
+
+func planCommand() *cli.Command {
+	c := cli.New("host plan", "SERVER…", "share the offices without a machine out over servers, as a table to fill in",
+		"motcua host plan --data /var/lib/motcua/directory --domain motcua.example.vn --out offices.xlsx "+
+			"host-1.example.vn host-2.example.vn")
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	domain := c.Flags.String("domain", "", "`domain` below which each office gets a name, with :PORT unless that is 443")
+	out := c.Flags.String("out", "offices.xlsx", "`file` for the table, a workbook; it must not exist")
+	c.Run = func(ctx context.Context, std cli.Stdio, servers []string) error {
+		*domain, servers = strings.ToLower(*domain), strings.Fields(strings.ToLower(strings.Join(servers, " ")))
+		if len(servers) == 0 || host.CheckPortal("https://office."+*domain) != nil {
+			return cli.Usagef("%s: give --domain and the names of the servers, as in: %s", c.Name, c.Example)
+		}
+		for _, name := range servers {
+			if err := host.CheckServer(name); err != nil {
+				return cli.Usagef("%s: %v", c.Name, err)
+			}
+		}
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		if err != nil {
+			return err
+		}
+		p, err := askProvince(ctx, tool)
+		if err != nil {
+			return err
+		}
+		return writePlan(std, *out, p.plan(*domain, servers))
+	}
+	return c
+}
+
+func writePlan(std cli.Stdio, path string, rows []row) error {
+	if len(rows) == 0 {
+		return errors.New("host plan: no open office lacks a machine; to publish offices, see motcua catalogue publish")
+	}
+	b, err := workbookOf(rows)
+	if err == nil {
+		err = cli.WriteNew(path, b)
+	}
+	if err != nil {
+		return fmt.Errorf("host plan: %w; name another file with --out", err)
+	}
+	fmt.Fprintf(std.Out, "%s lists %d offices. Fill in each one's admin, telephone and address, and give the file to: "+
+		"motcua host invite\n", path, len(rows))
+	return nil
+}
+
+// plan gives each office without a machine to the server that has the fewest.
+func (p province) plan(domain string, servers []string) (rows []row) {
+	load := map[string]int{}
+	for code := range p.machines {
+		load[p.serverOf(code)]++
+	}
+	for _, o := range p.offices {
+		if _, has := p.machines[o.Code]; has {
+			continue
+		}
+		_, number, _ := strings.Cut(string(o.Code), ".")
+		number = strings.ToLower(cmp.Or(number, string(o.Code)))
+		r := row{
+			code: o.Code, name: o.NameOn(p.today).VI, phone: o.Phone, address: o.Address.VI, login: "quantri." + number,
+			server: slices.MinFunc(servers, func(a, b string) int { return load[a] - load[b] }),
+			portal: "https://" + p.labelOf(o) + "." + domain,
+		}
+		if p.holderOf(r.portal) != "" || slices.ContainsFunc(rows, func(e row) bool { return e.portal == r.portal }) {
+			r.portal = "https://" + p.labelOf(o) + "-" + strings.ReplaceAll(number, ".", "-") + "." + domain
+		}
+		load[r.server]++
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// maxLabel leaves room for an office's number in the 63 bytes of a label of the DNS.
+const maxLabel = 48
+
+// labelOf names an office after its place, as in "xa-dien-tho". One without a place goes by its own name, without the
+// place of the office above: "so-tu-phap".
+func (p province) labelOf(o directory.Office) string {
+	name := fold.Fold(o.Place.VI)
+	if name == "" {
+		above, _ := p.office(o.ParentOn(p.today))
+		name = strings.TrimSuffix(fold.Fold(o.NameOn(p.today).VI), fold.Fold(above.Place.VI))
+	}
+	words := strings.FieldsFunc(name, func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
+	for len(strings.Join(words, "-")) > maxLabel {
+		words = words[:len(words)-1]
+	}
+	return cmp.Or(strings.Join(words, "-"), "co-quan")
+}

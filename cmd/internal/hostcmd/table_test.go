@@ -1,0 +1,94 @@
+package hostcmd
+
+import (
+	"strings"
+	"testing"
+
+	"motcua/cmd/internal/host"
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/khanhhoa"
+	"motcua/directory/server"
+)
+
+func provinceOf2025() province {
+	return province{
+		today: "2026-01-05", offices: khanhhoa.Offices2025(),
+		machines: map[directory.OfficeCode]server.NodeStatus{
+			"H32.22672": {Addr: "a.example.vn:8601", Portal: "https://xa-dien-khanh.example.vn"},
+			"H32.04":    {Addr: "a.example.vn:8602", Portal: "https://noi-vu.example.vn"},
+		},
+	}
+}
+
+func filled(rows []row) catalogue.Sheet {
+	s := catalogue.Sheet{Rows: [][]string{headings}}
+	for _, r := range rows {
+		r.admin = "Lê Thị Hoa"
+		s.Rows = append(s.Rows, r.cells())
+	}
+	return s
+}
+
+func TestAPlanSharesTheOfficesOut(t *testing.T) {
+	p := provinceOf2025()
+	rows := p.plan("example.vn", []string{"a.example.vn", "b.example.vn", "c.example.vn"})
+	load, portals := map[string]int{"a.example.vn": len(p.machines)}, map[directory.OfficeCode]string{}
+	for _, r := range rows {
+		load[r.server]++
+		portals[r.code] = r.portal
+	}
+	for name, n := range load {
+		if fair := len(p.offices) / 3; n < fair || n > fair+1 {
+			t.Errorf("%s has %d of %d offices", name, n, len(p.offices))
+		}
+	}
+	for code, want := range map[directory.OfficeCode]string{
+		"H32.02": "https://so-tu-phap.example.vn", "H32.22366": "https://phuong-nha-trang.example.vn",
+		"H32.22651": "https://xa-dien-khanh-22651.example.vn", "H32.04": "",
+	} {
+		if portals[code] != want {
+			t.Errorf("%s has the portal %q, want %q", code, portals[code], want)
+		}
+	}
+	if _, err := rowsOf(filled(rows), p); err != nil {
+		t.Errorf("its own plan is refused: %v", err)
+	}
+}
+
+func TestAWrongRowIsNamed(t *testing.T) {
+	p := provinceOf2025()
+	for _, c := range []struct {
+		column     int
+		text, want string
+	}{
+		{0, "H32.99999", "no open office"},
+		{0, " h32 ", "has a row already"},
+		{2, "", "full name of its admin"},
+		{5, "https://a.example.vn", "name in the DNS"},
+		{5, "../x", "name in the DNS"},
+		{6, "https://10.0.0.1", "want https:// and a name"},
+		{6, "https://Noi-Vu.example.vn/", "is the portal of H32.04"},
+		{7, "quản trị", "login"},
+		{7, "quantri.h32", "H32 has the login"},
+	} {
+		s := filled(p.plan("example.vn", []string{"a.example.vn"}))
+		s.Rows[3][c.column] = c.text
+		if _, err := rowsOf(s, p); err == nil || !strings.HasPrefix(err.Error(), "row 4 ") ||
+			!strings.Contains(err.Error(), c.want) {
+			t.Errorf("%q in column %d: %v; want row 4 and %q", c.text, c.column, err, c.want)
+		}
+	}
+}
+
+func TestTheDoctorSaysASharedFindingOnce(t *testing.T) {
+	var s host.Status
+	for _, code := range []directory.OfficeCode{"H32.02", "H32.04"} {
+		o := host.Office{State: host.Stopped}
+		o.Office = code
+		s.Offices = append(s.Offices, o)
+	}
+	if found := Judge(s, s.Started); len(found) != 2 || !strings.HasPrefix(found[1].Words, "H32.02, H32.04;") {
+		t.Errorf("%v", found)
+	}
+}

@@ -1,0 +1,68 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"time"
+
+	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/host"
+	"motcua/cmd/internal/hostcmd"
+	"motcua/cmd/service"
+)
+
+func hostCommands() []*cli.Command {
+	const at = " --data /var/lib/motcua/host"
+	return append([]*cli.Command{
+		hostServeCommand(),
+		showCommand("host status", "/status", "list the offices of this server, and how each is",
+			"motcua host status"+at, hostcmd.PrintStatus),
+		doctorCommand("host doctor", "find out what is wrong with this server and its offices, and what to do",
+			"motcua host doctor"+at,
+			func(s host.Status, now time.Time) ([]doctor.Finding, *time.Duration) {
+				return hostcmd.Judge(s, now), nil
+			}),
+	}, hostcmd.Commands()...)
+}
+
+func hostServeCommand() *cli.Command {
+	c := cli.New("host serve", "", "run many offices on this server, behind one HTTPS port",
+		"motcua host serve --data /var/lib/motcua/host --listen :8601 --https :443 --redirect :80")
+	var cfg host.Config
+	c.Flags.StringVar(&cfg.Dir, "data", "", hostcmd.Folder)
+	c.Flags.StringVar(&cfg.Listen, "listen", "127.0.0.1:8601",
+		"`host:port` of the first office for other machines, UDP and TCP; each further office takes the next port")
+	c.Flags.DurationVar(&cfg.Patience, "patience", 2*time.Minute, "`time` after which an office that hangs is restarted")
+	secure := envFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` for the browsers of all offices")
+	plain := envFlag(c, "redirect", "MOTCUA_REDIRECT", "`host:port` where plain HTTP leads to the portals")
+	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
+		if err := cli.RequireData(c.Name, cfg.Dir); err != nil {
+			return err
+		}
+		if *secure == "" || cfg.Patience < time.Second {
+			return cli.Usagef("%s: give --https, and a --patience of 1s or more, as in: %s", c.Name, c.Example)
+		}
+		if cfg.HTTPS, err = listenTCP(*secure); err != nil {
+			return fmt.Errorf("%w\nif a directory server runs here too, see manual/province/hosting.md", err)
+		}
+		defer cfg.HTTPS.Close()
+		cfg.Version, cfg.Log, cfg.Journal = version(), newLog(std, false), std.Err
+		if cfg.Redirect, _ = listenForBrowsers(*plain, cfg.Log); cfg.Redirect != nil {
+			defer cfg.Redirect.Close()
+		}
+		if cfg.Program, err = os.Executable(); err != nil {
+			return err
+		}
+		watchdog := service.Watch(ctx, cfg.Log)
+		defer watchdog.Close()
+		h, err := host.Open(cfg)
+		if err != nil {
+			return err
+		}
+		return serve(ctx, std, cfg.Dir, h, *untilEOF, *secure, func(ctx context.Context) { watchdog.Ready(ctx, h.Probe) })
+	}
+	return c
+}
