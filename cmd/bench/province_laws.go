@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -21,7 +20,6 @@ import (
 	"motcua/directory/replica"
 	"motcua/directory/server"
 	"motcua/node/dossier"
-	"motcua/node/store"
 )
 
 // checkLaws stops the province and reads every store and file. A broken law is a figure, not an error.
@@ -157,24 +155,9 @@ func (r *provinceRun) readFiles() error {
 
 // takeCensus opens the stores of the stopped nodes. It also returns one of their replicas.
 func (r *provinceRun) takeCensus() (*census.Census, *replica.Replica, error) {
-	b, errRead := os.ReadFile(filepath.Join(r.Dir, "genesis"))
-	genesis, err := directory.ReadGenesis(b)
-	if err = cmp.Or(errRead, err); err != nil {
-		return nil, nil, err
-	}
-	nodes := census.Nodes{}
-	var n census.Node
+	folders := map[directory.OfficeCode]string{}
 	for _, name := range r.offices {
-		dir := r.demo.Folder(name)
-		if n.Replica, err = replica.Open(filepath.Join(dir, "replica"), genesis); err != nil {
-			return nil, nil, err
-		}
-		if n.Store, err = store.Open(filepath.Join(dir, "store"), store.Options{NoMerging: true}); err != nil {
-			return nil, nil, err
-		}
-		defer n.Store.Close()
-		nodes[directory.OfficeCode(name)] = n
+		folders[directory.OfficeCode(name)] = r.demo.Folder(name)
 	}
-	c, err := census.Take(nodes, r.day.Said)
-	return c, n.Replica, err
+	return census.OfFolders(filepath.Join(r.Dir, "genesis"), folders, r.day.Said)
 }

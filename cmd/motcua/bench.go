@@ -14,7 +14,7 @@ func benchCommands() []*cli.Command {
 	return []*cli.Command{
 		benchDeskCommand(), benchPortalCommand(), benchBridgeCommand(),
 		benchDirectoryCommand(), benchInterfaceCommand(), benchParcelsCommand(),
-		benchProvinceCommand(), benchTransferCommand(),
+		benchHostCommand(), benchProvinceCommand(), benchTransferCommand(),
 	}
 }
 

@@ -32,6 +32,14 @@ func Checks() map[string]func(*Census) error {
 	}
 }
 
+// OfficeChecks are the [Checks] that need nothing of the directory's servers.
+func OfficeChecks() map[string]func(*Census) error {
+	all := Checks()
+	delete(all, "the directory is one")
+	delete(all, "everybody gives one answer")
+	return all
+}
+
 // checkOneWriter: every event of a chain was written by the one office whose chain it is, from the hand-over on by the
 // one that took it, and nobody has seen a fork.
 func checkOneWriter(c *Census) error {

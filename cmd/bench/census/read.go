@@ -1,9 +1,12 @@
 package census
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
+	"os"
+	"path/filepath"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -47,6 +50,31 @@ func Take(nodes Nodes, said Promises) (*Census, error) {
 		}
 	}
 	return c, nil
+}
+
+// OfFolders is [Take] for the data folders of stopped nodes. It also returns one of their replicas.
+func OfFolders(
+	genesisFile string, folders map[directory.OfficeCode]string, said Promises,
+) (*Census, *replica.Replica, error) {
+	b, errRead := os.ReadFile(genesisFile)
+	genesis, err := directory.ReadGenesis(b)
+	if err = cmp.Or(errRead, err); err != nil {
+		return nil, nil, err
+	}
+	nodes := Nodes{}
+	var n Node
+	for code, dir := range folders {
+		if n.Replica, err = replica.Open(filepath.Join(dir, "replica"), genesis); err != nil {
+			return nil, nil, err
+		}
+		if n.Store, err = store.Open(filepath.Join(dir, "store"), store.Options{NoMerging: true}); err != nil {
+			return nil, nil, err
+		}
+		defer n.Store.Close()
+		nodes[code] = n
+	}
+	c, err := Take(nodes, said)
+	return c, n.Replica, err
 }
 
 // holdings reads the store of an office.

@@ -28,12 +28,13 @@ type browser struct {
 	err        error
 }
 
-func newBrowser(portal string) *browser {
+func (o *Office) newBrowser() *browser {
 	jar, _ := cookiejar.New(nil) // it has no error
 	options := https.ClientOptions{
 		Timeout: time.Minute, Redirects: true, Cookies: jar, Connections: https.Connections{Direct: true},
+		Transport: o.Transport,
 	}
-	return &browser{portal: portal, client: options.Client()}
+	return &browser{portal: o.Portal, client: options.Client()}
 }
 
 func (b *browser) request(ctx context.Context, method, path, mediaType string, body io.Reader) error {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"net/http"
 	"path"
 	"slices"
 	"sync"
@@ -35,6 +36,7 @@ type Day struct {
 type Office struct {
 	Code         directory.OfficeCode
 	Slug, Portal string
+	Transport    http.RoundTripper // of its browsers; nil for the network as it is
 
 	citizen, desk, specialist *browser
 	open                      []*dossier // that this office has to return
@@ -48,7 +50,7 @@ type dossier struct {
 
 // SignIn signs the staff of an office in. At a commune it also registers the citizen.
 func (d *Day) SignIn(ctx context.Context, o *Office, password string) error {
-	o.citizen, o.desk, o.specialist = newBrowser(o.Portal), newBrowser(o.Portal), newBrowser(o.Portal)
+	o.citizen, o.desk, o.specialist = o.newBrowser(), o.newBrowser(), o.newBrowser()
 	o.specialist.do(ctx, "/vi/desk/sign-in", "login", "cv."+o.Slug, "password", password)
 	if n := slices.Index(d.Communes, o); n >= 0 {
 		o.desk.do(ctx, "/vi/desk/sign-in", "login", "mc."+o.Slug, "password", password)
@@ -63,7 +65,7 @@ func (o *Office) err() error { return cmp.Or(o.citizen.err, o.desk.err, o.specia
 // File files the day's nth dossier at a portal.
 func (d *Day) File(ctx context.Context, portal *Office, n int) error {
 	lot := (n%len(d.Communes)*3 + n/len(d.Communes)) % 10 // each commune draws every lot in turn
-	to, b, x := portal, portal.citizen, &dossier{interlinked: lot == 3}
+	to, b, x := portal, portal.citizen, &dossier{interlinked: lot == 3 && len(d.Districts) > 0}
 	if lot%5 == 1 {
 		to = d.Communes[(slices.Index(d.Communes, portal)+1)%len(d.Communes)]
 	}

@@ -2,6 +2,6 @@
 // acknowledgement that they get.
 //
 // Each commune has a citizen, a desk officer and a specialist. The citizen opens every page of a filing and attaches
-// one paper. One dossier in five is filed at a neighbour's portal, and one in ten is decided at the district.
+// one paper. One dossier in five is filed at a neighbour's portal, and one in ten is decided at the district, if any.
 // Every dossier is accepted, checked, approved with an uploaded result, and returned.
 package workday
