@@ -50,6 +50,12 @@ type province map[string]machine
 func (p province) walk(t *testing.T, page string) (printed string) {
 	for _, s := range stepsOf(page) {
 		switch m := p[s.machine]; {
+		case s.machine == "servers":
+			for _, name := range []string{"server", "dir-2", "dir-3"} {
+				p[name].run(s.line)
+			}
+		case strings.Contains(s.line, "host doctor"), strings.Contains(s.line, "directory doctor"):
+			m.awaitContent(s.line)
 		case strings.Contains(s.line, "node enrol"):
 			answers, screen := dialogueOf(page)
 			out, _ := m.try(answers, s.line)
@@ -68,20 +74,18 @@ func (p province) walk(t *testing.T, page string) (printed string) {
 
 func TestTheFirstDayAsWritten(t *testing.T) {
 	t.Parallel()
-	stick := newStick(t)
-	p := province{"server": boot(t, stick), "laptop": boot(t, stick), "office": boot(t, stick)}
-	office := p["office"]
-	cable(p["server"], office)
-	ofOffice, ofProvince, _ := strings.Cut(read(t, "../../deploy/manual/start/first-day.md"), "\n## The province")
-	printed := p.walk(t, ofProvince)
+	d := firstDay(t, "H32.01", "H32.22651", "H32.22366")
+	p, office := d.province, d.add("office", "192.168.1.10")
+	_, ofOffice, _ := strings.Cut(read(t, firstDayPage), ownMachine)
+	p["server"].run(`motcua account add --office H32.22672 --role admin --name NAME quantri.22672 >password` + atDirectory)
 	p.walk(t, ofOffice)
 
 	// With no further step it has HTTPS and a backup that restores.
 	const browser = "curl -fsS --cacert /tmp/authority.crt -c /tmp/cookies -b /tmp/cookies https://192.168.1.10"
 	office.await("curl -fo /tmp/authority.crt http://192.168.1.10/authority.crt && " + browser + "/vi/")
-	password := regexp.MustCompile(`(\S+)\nThis password`).FindStringSubmatch(printed)[1]
+	password := strings.TrimSpace(office.run("head -1 password"))
 	office.signIn(browser, "quantri.22672", password)
-	office.await(nodeAnswers + " | grep 'backup  *at dir-1'")
+	office.await(nodeAnswers + " | grep 'backup  *at dir-'")
 	office.run("motcua node restore --verify" + atNode)
 	office.run("systemctl start motcua-doctor@node; systemctl is-enabled motcua-node")
 	office.run(`changed=$(dpkg --verify motcua); test -z "$changed"`) // dpkg exits with 0 whatever it finds

@@ -111,14 +111,6 @@ func newCgroup(t *testing.T) *os.File {
 	return f
 }
 
-// cable joins the province's server and an office, and nothing else.
-func cable(server, office machine) {
-	sh(server.t, "", `nsenter -t $1 -n ip link add eth0 type veth peer eth0 netns $2
-		nsenter -t $1 -n sh -ec 'ip address add 192.168.1.2/24 dev eth0; ip link set eth0 up'
-		nsenter -t $2 -n sh -ec 'ip address add 192.168.1.10/24 dev eth0; ip link set eth0 up'`,
-		server.pid, office.pid)
-}
-
 // try types a script as root in the stick's folder, and returns the output and the exit code.
 func (m machine) try(input, script string) (string, int) {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
