@@ -64,7 +64,7 @@ func firstDay(t *testing.T, codes ...directory.OfficeCode) *hostedProvince {
 	desk, login, password := line[len(line)-3], line[len(line)-2], line[len(line)-1]
 	d.province["dir-2"].signIn("curl -fsS --cacert authority.crt -c /tmp/cookies -b /tmp/cookies "+
 		"--connect-to ::host-1.example.vn: "+strings.TrimSuffix(desk, "/vi/desk"), login, password)
-	d.province["host"].run("motcua host doctor"+atHost+" | grep 'ok  *backup .*at dir-'")
+	d.province["host"].run("motcua host doctor" + atHost + " | grep 'ok  *backup .*at dir-'")
 	d.province["host"].run("systemctl start motcua-doctor@host")
 	return d
 }

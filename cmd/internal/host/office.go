@@ -8,9 +8,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/cmd/service"
+	"motcua/crypto/disk"
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/server"
@@ -27,7 +29,7 @@ const (
 	Stopped  State = "stopped" // by a person
 	Moved    State = "moved"   // it works on another machine
 	Halted   State = "halted"  // it has ended, and no restart can help
-	Waiting  State = "waiting" // its folder is not whole yet
+	Waiting  State = "waiting" // its folder is not whole yet, or another process has it
 )
 
 // steadyTime is for how long an office must have run for its earlier failures to be forgotten.
@@ -142,6 +144,9 @@ func (o *office) ended(cause, err error) time.Duration {
 	case errors.Is(cause, errOrdered), errors.Is(cause, context.Canceled):
 		o.set(Starting, "") // the order has woken the job, whose next pass says how it goes on
 		return 0
+	case cause == nil && strings.Contains(err.Error(), disk.ErrInUse.Error()): // as by a move that fills it
+		o.set(Waiting, err.Error())
+		return 3 * time.Second
 	case exited && exit.ExitCode() == service.ExitFinal:
 		o.set(Halted, err.Error())
 		h.cfg.Log.Warn("an office has ended, and is not started again", "office", o.code, "err", err)
