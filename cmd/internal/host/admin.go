@@ -129,7 +129,7 @@ func (h *Host) start(o *office, _ Order) error {
 	if err := h.setStopped(o.code, false); err != nil {
 		return err
 	}
-	if o.interrupt == nil || o.state != Running {
+	if o.interrupt == nil {
 		o.restart()
 	}
 	return nil

@@ -53,6 +53,7 @@ func takeOver(socket string) (net.Listener, error) {
 	if err != nil {
 		return nil, err
 	}
+	l.SetUnlinkOnClose(false) // by then the path may be that of the office's next process
 	return taker{l}, nil
 }
 

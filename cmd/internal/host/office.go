@@ -118,13 +118,15 @@ func (h *Host) socketsOf(code directory.OfficeCode) string {
 }
 
 // answers notes that the process is ready. It has stored its portal by then.
-func (o *office) answers() {
+func (o *office) answers(ctx context.Context) {
 	o.host.mu.Lock()
 	defer o.host.mu.Unlock()
 	if o.portal == o.place.Portal {
 		o.portal = ""
 	}
-	o.set(Running, o.problem)
+	if ctx.Err() == nil { // or it was told to end meanwhile
+		o.set(Running, o.problem)
+	}
 }
 
 // ended notes why the process has ended, and returns when to start it again. Cause is nil if it ended by itself.

@@ -45,7 +45,7 @@ func (o *office) run(ctx context.Context, args []string) error {
 	cmd.Stderr = &lines{each: log.write}
 	cmd.Stdout = &lines{each: func(line string) {
 		if strings.HasPrefix(line, "ready") {
-			o.answers()
+			o.answers(ctx)
 			endTurn()
 		}
 	}}
