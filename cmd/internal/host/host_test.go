@@ -99,9 +99,9 @@ func TestEachLineOfALogNamesItsOffice(t *testing.T) {
 	}
 }
 
-func TestAnOfficeGetsHalfOfTheProcessorsAndNoneOfTheHostsPorts(t *testing.T) {
-	got := officeEnvironment([]string{"NOTIFY_SOCKET=@x", "MOTCUA_HTTPS=:443", "MOTCUA_ACME=none"}, 8)
-	if !slices.Equal(got, []string{"MOTCUA_ACME=none", "GOMAXPROCS=4"}) {
+func TestAnOfficeGetsHalfOfTheProcessorsAndNotTheHostsWatchdog(t *testing.T) {
+	got := officeEnvironment([]string{"NOTIFY_SOCKET=@x", "WATCHDOG_USEC=1", "TZ=UTC"}, 8)
+	if !slices.Equal(got, []string{"TZ=UTC", "GOMAXPROCS=4"}) {
 		t.Error(got)
 	}
 }
