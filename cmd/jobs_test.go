@@ -40,6 +40,7 @@ var ownLoops = map[string]string{
 	"cmd/internal/hostcmd/orders.go":  "a command waits for its result",
 	"cmd/receiver":                    "it is an example for other programs",
 	"cmd/motcua/directory_members.go": "a command waits for its result",
+	"cmd/internal/cli/terminal.go":    "a command redraws its screen",
 	"cmd/motcua/node_handover.go":     "a command waits for its result",
 	"cmd/motcua/node_update.go":       "a command waits for its result",
 	"node/server/backup.go":           "the command that restores waits for the guardian",

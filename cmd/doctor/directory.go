@@ -18,7 +18,7 @@ func tables(s server.Status) Finding {
 	if s.Failure != "" {
 		return Found("tables", Wrong, verbatim(s.Failure), Say(
 			"see the log of this server; while the others go on, put it in order or replace it (motcua directory join --help)",
-			"xem nhật ký của máy chủ này; trong khi các máy khác vẫn chạy, hãy sửa hoặc thay nó (motcua directory join --help)"))
+			"xem nhật ký của máy chủ này; khi các máy khác còn chạy, hãy sửa hoặc thay nó (motcua directory join --help)"))
 	}
 	key := Say("whoever has this folder can read them (directory serve --key-file)",
 		"ai có thư mục này đều đọc được (directory serve --key-file)")

@@ -47,7 +47,8 @@ func clockDoubt(d *server.ClockDoubt) []Finding {
 	cause := directory.Text{EN: strings.ReplaceAll(d.Cause, "_", " "), VI: cmp.Or(clockCausesVI[d.Cause], d.Cause)}
 	return []Finding{Found("clock", Wrong,
 		Say("%s and is in doubt (%s); nothing is dated", "%s và có thể sai (%s); máy tạm ngừng ghi ngày giờ", shows, cause),
-		Say("have an officer confirm the time at /vi/desk/clock", "nhờ một công chức xác nhận giờ tại /vi/desk/clock"), todo)}
+		Say("have an officer confirm the time at /vi/desk/clock", "nhờ một công chức xác nhận giờ tại /vi/desk/clock"),
+		todo)}
 }
 
 var clockCausesVI = map[string]string{

@@ -44,7 +44,8 @@ func signingKey(k signing.KeyStatus, now time.Time) Finding {
 		return Found("signing", Wrong, Say("%s cannot sign: %s", "%s không ký được: %s", k.Name, k.Problem),
 			Say(`see manual/office/signing.md, "When nothing is signed"`, "xem manual/vi/ky-so.md"))
 	case k.Until.Sub(now) < renewWithin:
-		return Found("signing", Doubt, valid, Say("ask its issuer for a new certificate", "xin nơi cấp gia hạn chứng thư số"))
+		return Found("signing", Doubt, valid,
+			Say("ask its issuer for a new certificate", "xin nơi cấp gia hạn chứng thư số"))
 	case k.Missing.Name != "":
 		return Found("signing", Doubt,
 			Say("%s, lacks the certificate of its issuer %q", "%s, thiếu chứng thư của nơi cấp %q", valid, k.Missing.Name),

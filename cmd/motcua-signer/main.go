@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"motcua/cmd/internal/cli"
 	"motcua/cmd/service"
 	"motcua/node/signer"
 )
@@ -48,7 +49,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 	if err != nil {
 		return fail(exitConfig, err)
 	}
-	p.Now, p.Log = time.Now, slog.New(slog.NewTextHandler(stderr, nil))
+	p.Now, p.Log = time.Now, cli.NewLog(stderr, slog.LevelInfo)
 	if *only {
 		return check(ctx, p, stdout)
 	}

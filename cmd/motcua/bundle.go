@@ -60,7 +60,7 @@ func bundleWriteCommand() *cli.Command {
 		"motcua bundle write --data /var/lib/motcua/node /media/stick\n"+
 			"motcua bundle write --data /var/lib/motcua/node --size 7000 --part 2 /media/stick")
 	node := addNodeFlags(c)
-	to := c.Flags.String("to", "", "only for these `offices`, codes separated by commas (default: all)")
+	to := c.Flags.String("to", "", "only for these `offices`, separated by commas (default: all)")
 	size := c.Flags.Int("size", 0, "divide it among several sticks that hold so many `MiB` each (default: one bundle)")
 	part := c.Flags.Int("part", 1, "which `number` of them to write")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {

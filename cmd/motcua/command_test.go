@@ -37,6 +37,7 @@ func TestEveryCommandExplainsItself(t *testing.T) {
 }
 
 func TestWrongWords(t *testing.T) {
+	t.Setenv("MOTCUA_DATA", "")
 	for line, want := range map[string]string{
 		"":                          "which command?",
 		"frobnicate":                "unknown command",
@@ -129,7 +130,7 @@ func commandLine(line string) []string {
 
 func checkCommandLine(t *testing.T, path, line string, words []string) {
 	t.Helper()
-	c, rest := find(commands(), words)
+	c, rest := table().Find(words)
 	if c == nil {
 		t.Errorf("%s: no such command: %s", path, line)
 		return

@@ -15,7 +15,7 @@ func noError(t *testing.T, errs ...error) {
 
 func TestFolderWritersAreCommandsWithAFolder(t *testing.T) {
 	for _, name := range folderWriters {
-		if c, _ := find(commands(), strings.Fields(name)); c == nil || c.Flags.Lookup("data") == nil {
+		if c, _ := table().Find(strings.Fields(name)); c == nil || c.Flags.Lookup("data") == nil {
 			t.Errorf("there is no command %s with --data", name)
 		}
 	}

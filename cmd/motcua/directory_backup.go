@@ -204,6 +204,8 @@ func restoreServer(std cli.Stdio, f recoveryFlags, from, name, addr string) (err
 		return err
 	}
 	defer file.Close()
+	_, stop := cli.Busy(std, "restoring")
+	defer stop()
 	b, err := cluster.ReadBackup(file, q.Key)
 	if err != nil {
 		return err

@@ -4,10 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/admin"
@@ -41,6 +39,7 @@ func doctorCommand[T any](
 	c := cli.New(name, "", short, example)
 	dir := c.Flags.String("data", "", "`folder` with the server's data")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	lang := c.Language("en")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
@@ -69,31 +68,21 @@ func doctorCommand[T any](
 		if *asJSON {
 			err = cli.PrintJSON(std.Out, found)
 		} else {
-			printFindings(std.Out, found)
+			fmt.Fprint(std.Out, doctor.Paint(std.Out, doctor.Table(found, *lang)))
 		}
-		return errors.Join(err, verdict(found))
+		return errors.Join(err, verdict(found, *lang))
 	}
 	return c
 }
 
-func printFindings(w io.Writer, found []doctor.Finding) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	for _, f := range found {
-		fmt.Fprintf(t, "%s\t%s\t%s\n", f.Grade, f.Check, f.Words)
-		if f.Do != "" {
-			fmt.Fprintf(t, "\t\t→ %s\n", f.Do)
-		}
-	}
-	t.Flush()
-}
-
 // verdict makes the exit code, by which a timer or a monitor knows.
-func verdict(found []doctor.Finding) error {
+func verdict(found []doctor.Finding, lang string) error {
 	switch doctor.Worst(found) {
 	case doctor.Wrong:
-		return errors.New("something is wrong, see above")
+		return errors.New(doctor.Say("something is wrong, see above", "có sự cố, xem ở trên").In(lang))
 	case doctor.Doubt:
-		return &doubtError{"nothing is broken, and something ought to be looked at: see above"}
+		return &doubtError{doctor.Say("nothing is broken, and something ought to be looked at: see above",
+			"không có sự cố, nhưng có việc cần lưu ý: xem ở trên").In(lang)}
 	}
 	return nil
 }

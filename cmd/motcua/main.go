@@ -38,7 +38,7 @@ func run(ctx context.Context, std cli.Stdio, args []string) int {
 		std.Out = out
 	}
 	err := dispatch(ctx, std, args)
-	if err == nil || errors.Is(err, errHelp) {
+	if err == nil || errors.Is(err, cli.ErrHelp) {
 		err = out.Err()
 	}
 	var usage *cli.UsageError

@@ -109,7 +109,13 @@ func (m *move) planDossiers(ctx context.Context) (_ publisher, err error) {
 	}
 	err = m.withScans(all, func(d *movein.Dossier, scans fs.FS) error { m.book.CheckScans(d, scans); return nil })
 	return func(ctx context.Context, std cli.Stdio) error {
-		return m.withScans(all, func(d *movein.Dossier, scans fs.FS) error { return m.moveDossier(ctx, std, d, scans) })
+		bar, done := provincecmd.NewBar(std, m.words("movein.sheet.dossiers"), len(all)), 0
+		defer bar.End()
+		return m.withScans(all, func(d *movein.Dossier, scans fs.FS) error {
+			bar.At(done)
+			done++
+			return m.moveDossier(ctx, std, bar, d, scans)
+		})
 	}, err
 }
 
@@ -149,7 +155,9 @@ func (m *move) withScans(all []*movein.Dossier, visit func(*movein.Dossier, fs.F
 	return nil
 }
 
-func (m *move) moveDossier(ctx context.Context, std cli.Stdio, d *movein.Dossier, scans fs.FS) error {
+func (m *move) moveDossier(
+	ctx context.Context, std cli.Stdio, bar *provincecmd.Bar, d *movein.Dossier, scans fs.FS,
+) error {
 	for i, p := range d.Papers {
 		if p.File == "" {
 			continue
@@ -165,6 +173,7 @@ func (m *move) moveDossier(ctx context.Context, std cli.Stdio, d *movein.Dossier
 	}
 	var codes map[string]string
 	err := m.Tool.Post(ctx, "/move-in", m.order(d), &codes)
+	bar.End()
 	for earlier, code := range codes {
 		fmt.Fprintln(std.Out, m.words("movein.tool.moved", earlier, code))
 	}

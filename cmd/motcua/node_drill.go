@@ -44,6 +44,8 @@ func verifyRunning(ctx context.Context, std cli.Stdio, dir string, o drill.Order
 	if !asJSON {
 		fmt.Fprintln(std.Out, "Restoring the backup into a scratch folder. The office works on meanwhile.")
 	}
+	std, stop := cli.Busy(std, "drill")
+	defer stop()
 	var r drill.Report
 	if err := tool.Post(ctx, "/drill", o, &r); err != nil {
 		return err
@@ -57,6 +59,8 @@ func verifyFetched(ctx context.Context, std cli.Stdio, dir, answer string, asJSO
 	if err != nil {
 		return fmt.Errorf("restore: %w", err)
 	}
+	std, stop := cli.Busy(std, "verifying")
+	defer stop()
 	r, err := server.VerifyRestore(ctx, dir, b, store.Options{Log: newLog(std, false)})
 	if err != nil {
 		return err

@@ -50,6 +50,11 @@ func nodeExportCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
+		if job.Once {
+			var stop func()
+			std, stop = cli.Busy(std, "exporting")
+			defer stop()
+		}
 		watchdog := service.Watch(ctx, newLog(std, false))
 		defer watchdog.Close()
 		job.Target.Every = cmp.Or(*every, job.Target.Every)

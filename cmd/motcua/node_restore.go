@@ -110,6 +110,8 @@ func finishRestore(ctx context.Context, std cli.Stdio, dir, answer string, asJSO
 	if err != nil {
 		return fmt.Errorf("restore: %w", err)
 	}
+	std, stop := cli.Busy(std, "restoring")
+	defer stop()
 	out, err := server.FinishRestore(ctx, dir, b, store.Options{Log: newLog(std, false)})
 	if err != nil {
 		return err

@@ -24,6 +24,9 @@ func (o *output) Write(b []byte) (int, error) {
 	return n, err
 }
 
+// Unwrap lets a command see whether it writes to a terminal.
+func (o *output) Unwrap() io.Writer { return o.w }
+
 // Err is nil if everything was written.
 func (o *output) Err() error {
 	o.mu.Lock()

@@ -1,21 +1,18 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"strings"
 	"sync/atomic"
-	"text/tabwriter"
 	"time"
 
-	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
+	"motcua/cmd/internal/statuscmd"
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/directory/server"
@@ -23,86 +20,7 @@ import (
 )
 
 func monitoringCommands() []*cli.Command {
-	return []*cli.Command{provinceStatusCommand(), provinceTraceCommand(), provinceAlertsCommand()}
-}
-
-func provinceStatusCommand() *cli.Command {
-	c := cli.New("province status", "", "show all offices, worst first",
-		"motcua province status --data /var/lib/motcua/directory")
-	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
-	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
-	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
-		if err != nil {
-			return err
-		}
-		var p health.Province
-		if err := tool.Get(ctx, "/health", &p); err != nil {
-			return err
-		}
-		if *asJSON {
-			return cli.PrintJSON(std.Out, p)
-		}
-		printHealth(std.Out, p)
-		return nil
-	}
-	return c
-}
-
-func printHealth(w io.Writer, p health.Province) {
-	d := p.Directory
-	fmt.Fprintf(w, "As %s sees it at %s: %d of %d servers answer, edition %d; %d offices with a node, %d without.\n\n",
-		d.Server, p.At.In(directory.Zone).Format("02/01/2006 15:04"), d.VotersUp, d.Voters, d.Edition,
-		len(p.Offices), len(p.WithoutNode))
-	if p.Grade != health.Fine {
-		printFindings(w, doctor.Province(p))
-		fmt.Fprintln(w)
-	}
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "\tOFFICE\tNODE\tEDITION\tUNSENT\tBACKUP\tDISK\tCLOCK\tOVERDUE\tCERTIFICATE\tKEY\tVERSION\tNAME")
-	for _, o := range p.Offices {
-		state := "up"
-		if !o.Up && o.Seen.IsZero() {
-			state = "not seen"
-		} else if !o.Up {
-			state = "away since " + o.Seen.In(directory.Zone).Format("02/01 15:04")
-		}
-		version, _, _ := strings.Cut(strings.TrimPrefix(o.Version, "motcua "), ",")
-		fmt.Fprintf(t, "%s\t%s\t%s\t%d\t%s\t%s\t%s\t%s\n", o.Grade, o.Code, state, o.Edition, pulseColumns(o),
-			briefAge(p.At.Unix()-o.KeySince.Unix()), cmp.Or(version, "-"), o.Name.VI)
-	}
-	t.Flush()
-}
-
-func pulseColumns(o health.Office) string {
-	x := o.Pulse
-	if x == nil {
-		return "-\t-\t-\t-\t-\t-"
-	}
-	unsent, backup, disk, certificate := "0", "none", "-", "-"
-	if x.Unsent > 0 {
-		unsent = fmt.Sprintf("%d, %s", x.Unsent, briefAge(x.OldestUnsent))
-	}
-	if x.BackupAge != nil {
-		backup = briefAge(*x.BackupAge)
-	}
-	if x.DiskFree != nil {
-		disk = fmt.Sprintf("%.1f GiB", float64(*x.DiskFree)/(1<<30))
-	}
-	if x.CertificateEnds != 0 {
-		certificate = time.Unix(x.CertificateEnds, 0).In(directory.Zone).Format("02/01/2006")
-	}
-	return fmt.Sprintf("%s\t%s\t%s\t%+.0fs\t%d/%d\t%s", unsent, backup, disk, o.Ahead, x.Overdue, x.Open, certificate)
-}
-
-func briefAge(seconds int64) string {
-	switch {
-	case seconds < 2*3600:
-		return fmt.Sprintf("%dm", seconds/60)
-	case seconds < 48*3600:
-		return fmt.Sprintf("%dh", seconds/3600)
-	}
-	return fmt.Sprintf("%dd", seconds/86400)
+	return []*cli.Command{statuscmd.Command(), provinceTraceCommand(), provinceAlertsCommand()}
 }
 
 func provinceTraceCommand() *cli.Command {

@@ -169,7 +169,7 @@ func releaseOfferCommand() *cli.Command {
 	c := cli.New("release offer", "FOLDER", "have the offices take a signed version, one after the other at night",
 		`motcua release offer --data ~/.motcua --first H32.01 --decision "Kế hoạch 12/KH" dist/release`)
 	f := newOffering(c)
-	first := c.Flags.String("first", "", "`offices` that take it in the first night, by code, separated by commas")
+	first := c.Flags.String("first", "", "`offices` that take it in the first night, separated by commas")
 	hold := c.Flags.String("hold", "", "`offices` that stay as they are")
 	nights := c.Flags.Int("nights", 3, "`number` of nights over which the others follow")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {

@@ -31,13 +31,13 @@ func TestThePapersOfTheSecondReleaseAreVerified(t *testing.T) {
 }
 
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
-	all := commands()
+	all := table()
 	for _, release := range []string{"f54de65", "c30a3fc5"} {
 		list, err := os.ReadFile(testenv.Released(release + "-commands.txt"))
 		noError(t, err)
 		for line := range strings.Lines(string(list)) {
 			name, flags, _ := strings.Cut(strings.TrimSpace(line), " --")
-			c, _ := find(all, strings.Fields(name))
+			c, _ := all.Find(strings.Fields(name))
 			if c == nil || c.Name != name {
 				t.Errorf("%s has the command %q, which is gone", release, name)
 				continue

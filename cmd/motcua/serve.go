@@ -70,13 +70,13 @@ func serve(
 	return errors.Join(err, failed)
 }
 
-// newLog logs to standard error, in text for people and journals alike.
+// newLog logs to standard error.
 func newLog(std cli.Stdio, debug bool) *slog.Logger {
 	level := slog.LevelInfo
 	if debug {
 		level = slog.LevelDebug
 	}
-	return slog.New(slog.NewTextHandler(std.Err, &slog.HandlerOptions{Level: level}))
+	return cli.NewLog(std.Err, level)
 }
 
 // listenUDP opens the one socket for other machines.

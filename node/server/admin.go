@@ -163,6 +163,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /hand-over", n.tools.adminOrderHandOver)
 	mux.HandleFunc("POST /program-key", n.tools.adminProgramKey)
 	mux.HandleFunc("POST /rotate", n.rotation.adminRotate)
+	mux.HandleFunc("GET /offices", n.tools.adminOffices)
 	mux.HandleFunc("GET /edition", n.tools.adminWriteEdition)
 	mux.HandleFunc("POST /edition", n.tools.adminInstallEdition)
 	mux.HandleFunc("GET /bundle", n.adminWriteBundle)

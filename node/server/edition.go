@@ -1,13 +1,18 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
+	"slices"
+	"time"
 
 	"motcua/crypto/wire"
+	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/replication"
 	"motcua/replication/gossip"
@@ -41,6 +46,19 @@ func (tl *tools) adminWriteEdition(w http.ResponseWriter, _ *http.Request) {
 	}
 	w.Header().Set("Content-Type", "application/octet-stream")
 	w.Write(b)
+}
+
+// adminOffices lists today's offices and those that they took over, so that commands can take them by name.
+func (tl *tools) adminOffices(w http.ResponseWriter, _ *http.Request) {
+	all := map[directory.OfficeCode]directory.Office{}
+	for _, o := range tl.replica.Offices(directory.DateOf(time.Now())) {
+		all[o.Code] = o
+		for _, former := range tl.replica.Formerly(o.Code) {
+			all[former.Code] = former
+		}
+	}
+	byCode := func(a, b directory.Office) int { return cmp.Compare(a.Code, b.Code) }
+	answer(w, map[string]any{"offices": slices.SortedFunc(maps.Values(all), byCode)}, nil)
 }
 
 // EditionReport says which edition a node goes by after it was given one, and whether that is the one it was given.

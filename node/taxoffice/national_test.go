@@ -11,7 +11,7 @@ import (
 
 // The sample is a receiver's of the tax system, with placeholders for values. It lies beside the national records.
 func TestThePublishedResultOfACheckIsRead(t *testing.T) {
-	body, err := os.ReadFile(filepath.Join(os.Getenv("MOTCUA_DATA"), "..", "outside", "tax", "answer-01-TB-KTDL.xml"))
+	body, err := os.ReadFile(filepath.Join(os.Getenv("MOTCUA_NATIONAL"), "..", "outside", "tax", "answer-01-TB-KTDL.xml"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -37,7 +37,7 @@ func Command() *cli.Command {
 	c.Flags.StringVar(&o.dir, "data", "", "`folder` of a running node, or of a running server of the directory")
 	c.Flags.StringVar(&o.Account, "account", "", "`login` or id of a member of staff, a citizen or a business")
 	c.Flags.StringVar(&o.Key, "key", "", "`id` of a program's key, or the beginning that the desk shows")
-	c.Flags.StringVar((*string)(&o.Machine), "machine", "", "`code` of the office whose node it is")
+	c.Flags.StringVar((*string)(&o.Machine), "machine", "", "the `office` whose node it is")
 	c.Flags.StringVar((*string)(&o.From), "from", "", "first `day` of the period")
 	c.Flags.StringVar((*string)(&o.To), "to", "", "last `day` of the period (default: today)")
 	c.Flags.BoolVar(&o.AnyField, "any-field", false, "for staff: count all dossiers, whatever the roles are today")

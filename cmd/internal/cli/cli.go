@@ -1,4 +1,5 @@
-// Package cli is the command line: a command with its flags and help, and what all commands print alike.
+// Package cli is the command line: the table of commands with its help, completion and man pages, the settings that
+// all commands share, and what they print alike.
 package cli
 
 import (
@@ -61,14 +62,18 @@ func (c *Command) PrintHelp(w io.Writer) {
 			fmt.Fprintln(w, "\nFlags:")
 			first = false
 		}
-		kind, text := flag.UnquoteUsage(f)
-		fmt.Fprintf(w, "  --%-18s %s", strings.TrimSpace(f.Name+" "+kind), text)
-		if f.DefValue != "" && f.DefValue != "false" && f.DefValue != "0s" {
-			fmt.Fprintf(w, " (default %s)", f.DefValue)
-		}
-		fmt.Fprintln(w)
+		fmt.Fprintf(w, "  --%-18s %s\n", strings.TrimSpace(f.Name+" "+Kind(f)), meaning(f))
 	})
 	fmt.Fprintf(w, "\nExample:\n  %s\n", strings.ReplaceAll(c.Example, "\n", "\n  "))
+}
+
+// meaning is a flag's usage with its default. A default that stands for "not given" is left out.
+func meaning(f *flag.Flag) string {
+	_, text := flag.UnquoteUsage(f)
+	if slices.Contains([]string{"", "false", "0", "0s", "-1"}, f.DefValue) {
+		return text
+	}
+	return text + " (default " + f.DefValue + ")"
 }
 
 // PrintJSON writes v as one indented JSON value.
@@ -97,7 +102,7 @@ func WriteNew(path string, b []byte) error {
 // RequireData is the check of the flag every server command has.
 func RequireData(name, dir string) error {
 	if dir == "" {
-		return Usagef("%s: name the data folder with --data; see motcua %s --help", name, name)
+		return Usagef("%s: name the data folder with --data or MOTCUA_DATA; see motcua %s --help", name, name)
 	}
 	return nil
 }

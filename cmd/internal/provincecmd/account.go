@@ -65,7 +65,7 @@ func accountAddCommand() *cli.Command {
 			}
 			return addAccount(ctx, std, tool, directory.Account{Login: args[0], Name: *name, Grants: grants})
 		})
-	office = c.Flags.String("office", "", "`code` of the office")
+	office = c.Flags.String("office", "", "the `office`, by code or name")
 	roles = c.Flags.String("role", "", "`roles`, separated by commas: "+roleNames)
 	name = c.Flags.String("name", "", "`name` of the person")
 	fields, steps = limitFlags(c)
@@ -116,7 +116,7 @@ func accountListCommand() *cli.Command {
 				return printAccounts(std.Out, list.Accounts)
 			})
 		})
-	office = c.Flags.String("office", "", "`code` of the office")
+	office = c.Flags.String("office", "", "the `office`, by code or name")
 	twins = c.Flags.Bool("twins", false,
 		"accounts whose identity number another has, from before one number was one account")
 	resets = c.Flags.Bool("resets", false,

@@ -51,7 +51,7 @@ func limitFlags(c *cli.Command) (fields, steps *string) {
 
 // grantFlags are the flags that name a grant.
 func grantFlags(c *cli.Command) func() grantWords {
-	office := c.Flags.String("office", "", "`code` of the office")
+	office := c.Flags.String("office", "", "the `office`, by code or name")
 	role := c.Flags.String("role", "", "`role`: "+roleNames)
 	fields, steps := limitFlags(c)
 	from, to := c.Flags.String("from", "", "first `day`, yyyy-mm-dd"), c.Flags.String("to", "", "last `day`, yyyy-mm-dd")

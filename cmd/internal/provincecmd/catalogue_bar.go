@@ -54,9 +54,10 @@ func (b *Bar) At(done int) {
 	fmt.Fprintf(b.w, "\r%-*s", b.wide, line)
 }
 
-// End clears the line.
+// End clears the line. The next At draws it again.
 func (b *Bar) End() {
 	if b.w != nil && b.wide > 0 {
 		fmt.Fprintf(b.w, "\r%s\r", strings.Repeat(" ", b.wide))
+		b.shown, b.wide = time.Time{}, 0
 	}
 }

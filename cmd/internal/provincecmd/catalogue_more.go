@@ -96,7 +96,7 @@ func catalogueExportCommand() *cli.Command {
 	out := c.Flags.String("out", "", "`file` to write: .xlsx or .json")
 	date := c.Flags.String("date", "", "`date` on which it stands so (default today)")
 	field := c.Flags.String("field", "", "only procedures of a `field`, by its name or id")
-	office := c.Flags.String("office", "", "only procedures that an office, by its `code`, is in charge of")
+	office := c.Flags.String("office", "", "only procedures that this `office` is in charge of")
 	annex := c.Flags.String("annex", "", "write the annex of this `name` in place of procedures: "+centre.AnnexNames())
 	xlsx := c.Flags.Bool("xlsx", false, "write a workbook, whatever the name of the file")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {

@@ -100,7 +100,7 @@ func officeOpenCommand() *cli.Command {
 		func(c *cli.Command) planner {
 			n := nameFlags(c)
 			level, parent := c.Flags.String("level", "", "`id` of its level: see office level list"),
-				c.Flags.String("parent", "", "`code` of the office above it; none for the province")
+				c.Flags.String("parent", "", "the `office` above it; none for the province")
 			unit := c.Flags.String("unit", "", "official `code` of its administrative unit, if it has one")
 			address, phone := c.Flags.String("address", "", "`address`"), c.Flags.String("phone", "", "telephone `number`")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {

@@ -17,7 +17,7 @@ import (
 
 func officeContactCommand() *cli.Command {
 	const line = "motcua office contact --data /var/lib/motcua/directory "
-	c := cli.New("office contact", "[CODE]", "set the telephone number and address that applicants see",
+	c := cli.New("office contact", "[OFFICE]", "set the telephone number and address that applicants see",
 		line+`--phone "0258 372 7001" --address "Thôn Văn Đăng" H32.22327`+"\n"+line+"--file danh-ba.xlsx")
 	f := ChangeFlags{
 		Dir: c.Flags.String("data", "", DirectoryFolder), Anyway: new(false),

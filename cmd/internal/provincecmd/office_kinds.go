@@ -21,7 +21,8 @@ func OfficeChangeCommands() []*cli.Command {
 }
 
 func officeRenameCommand() *cli.Command {
-	return changeCommand("office rename", "CODE", "give an office another name from a day on; the old one still finds it",
+	return changeCommand("office rename", "OFFICE",
+		"give an office another name from a day on; the old one still finds it",
 		"motcua office rename --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
 			"--name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" H32.22333",
 		func(c *cli.Command) planner {
@@ -41,11 +42,11 @@ func (n names) rename(code directory.OfficeCode) changes.OfficeChange {
 }
 
 func officeMoveCommand() *cli.Command {
-	return changeCommand("office move", "CODE…", "put offices under another from a day on",
+	return changeCommand("office move", "OFFICE…", "put offices under another from a day on",
 		"motcua office move --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
 			"--parent H32 H32.22333",
 		func(c *cli.Command) planner {
-			parent := c.Flags.String("parent", "", "`code` of the office above them")
+			parent := c.Flags.String("parent", "", "the `office` above them")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				if *parent == "" {
 					return q, cli.Usagef("office move: give --parent, as in: %s", c.Example)
@@ -73,11 +74,11 @@ func closes(code directory.OfficeCode, successors []directory.OfficeCode) change
 }
 
 func officeCloseCommand() *cli.Command {
-	return changeCommand("office close", "CODE…", "close offices from a day on, and say who takes them over",
+	return changeCommand("office close", "OFFICE…", "close offices from a day on, and say who takes them over",
 		"motcua office close --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 203/2025/QH15\" "+
 			"--successor H32 H32.568 H32.569",
 		func(c *cli.Command) planner {
-			successors := c.Flags.String("successor", "", "`codes` of those who take over, separated by commas")
+			successors := c.Flags.String("successor", "", "the `offices` that take over, separated by commas")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				for _, code := range codes {
 					q.Offices = append(q.Offices, closes(code, listed(*successors)))
@@ -88,15 +89,15 @@ func officeCloseCommand() *cli.Command {
 }
 
 func officeMergeCommand() *cli.Command {
-	return changeCommand("office merge", "CODE…",
+	return changeCommand("office merge", "OFFICE…",
 		"merge offices into one that is there, which may take another name and place",
 		"motcua office merge --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
 			"--into H32.22333 --name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" "+
 			"--parent H32 H32.22327 H32.22330",
 		func(c *cli.Command) planner {
 			n := nameFlags(c)
-			into, parent := c.Flags.String("into", "", "`code` of the office that takes over"),
-				c.Flags.String("parent", "", "`code` of the office above it, if that changes")
+			into, parent := c.Flags.String("into", "", "the `office` that takes over"),
+				c.Flags.String("parent", "", "the `office` above it, if that changes")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				target := directory.OfficeCode(*into)
 				if target == "" {
@@ -119,11 +120,11 @@ func officeMergeCommand() *cli.Command {
 }
 
 func officeSplitCommand() *cli.Command {
-	return changeCommand("office split", "CODE", "divide an office between others that are there from the day on",
+	return changeCommand("office split", "OFFICE", "divide an office between others that are there from the day on",
 		"motcua office split --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
 			"--into H32.22432,H32.22453 H32.22435",
 		func(c *cli.Command) planner {
-			into := c.Flags.String("into", "", "`codes` of the offices that take over, separated by commas")
+			into := c.Flags.String("into", "", "the `offices` that take over, separated by commas")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				if to := listed(*into); len(codes) == 1 && len(to) > 1 {
 					q.Offices = []changes.OfficeChange{closes(codes[0], to)}

@@ -14,7 +14,7 @@ func ForgetBackup(node NodeFlags) *cli.Command {
 		`motcua node forget-backup --data /var/lib/motcua/node --reason "Compared with the slips." --yes-for-good`)
 	reach := node(c)
 	of := c.Flags.String("of", "",
-		"`code` of a closed office that this one has taken over from: its whole backup goes "+
+		"a closed `office` that this one has taken over from: its whole backup goes "+
 			"(default: this office's older backups)")
 	reason := c.Flags.String("reason", "", "`text` for the node's log: who has decided it, and why")
 	sure := c.Flags.Bool("yes-for-good", false, "confirm that what only those backups hold is lost for good")

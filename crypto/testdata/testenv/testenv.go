@@ -86,9 +86,9 @@ const unstuck = `;{ const run = axe.run; axe.run = (...args) => {
 // they are not in the repository.
 func National(t testing.TB, name string) string {
 	t.Helper()
-	path := filepath.Join(os.Getenv("MOTCUA_DATA"), name)
+	path := filepath.Join(os.Getenv("MOTCUA_NATIONAL"), name)
 	if _, err := os.Stat(path); err != nil {
-		t.Fatalf("this test needs %s: name its folder in MOTCUA_DATA (%v)", name, err)
+		t.Fatalf("this test needs %s: name its folder in MOTCUA_NATIONAL (%v)", name, err)
 	}
 	return path
 }

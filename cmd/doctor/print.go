@@ -1,0 +1,44 @@
+package doctor
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+
+	"motcua/cmd/internal/cli"
+)
+
+var gradesVI = map[Grade]string{Fine: "tốt", Doubt: "lưu ý", Wrong: "sự cố"}
+
+// GradeIn is the word for a grade in a language. In English it is the grade itself, which scripts look for.
+func GradeIn(g Grade, lang string) string {
+	if lang == "vi" {
+		return gradesVI[g]
+	}
+	return string(g)
+}
+
+// Table lays out findings in a language: each on a line that begins with its grade, and its remedy below.
+func Table(found []Finding, lang string) string {
+	var b strings.Builder
+	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	for _, f := range found {
+		f = f.In(lang)
+		fmt.Fprintf(t, "%s\t%s\t%s\n", GradeIn(f.Grade, lang), f.Check, f.Words)
+		if f.Do != "" {
+			fmt.Fprintf(t, "\t\t→ %s\n", f.Do)
+		}
+	}
+	t.Flush()
+	return b.String()
+}
+
+// Paint colours the grades that begin the lines of a table, if w is a terminal that wants colour.
+func Paint(w io.Writer, table string) string {
+	colours := map[string]cli.Colour{}
+	for g, colour := range map[Grade]cli.Colour{Fine: cli.Green, Doubt: cli.Yellow, Wrong: cli.Red} {
+		colours[GradeIn(g, "en")], colours[GradeIn(g, "vi")] = colour, colour
+	}
+	return cli.Paint(w, table, colours)
+}

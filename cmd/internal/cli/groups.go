@@ -1,0 +1,49 @@
+package cli
+
+// Groups are the headings of the overview, with the first words of the commands under each.
+var Groups = []Group{
+	{"Try it", []Topic{
+		{"demo", "run a small province on this machine"},
+		{"verify", "check evidence, a signed PDF or a printed sheet, with no network"},
+	}},
+	{"Run an office", []Topic{
+		{"node", "enrol, run, set up, check and restore the node of an office"},
+		{"host", "run many offices on one server"},
+		{"bundle", "carry parcels on a stick, where no line reaches"},
+		{"records", "see what is due for destruction"},
+	}},
+	{"Run the province", []Topic{
+		{"province", "see how all offices are, and who has done what"},
+		{"directory", "found, run, back up and recover the directory's servers"},
+		{"settings", "set things once for all offices"},
+		{"release", "sign a version, and have the offices take it"},
+		{"relay", "see the parcels that wait for offices that are away"},
+		{"front", "serve the province's one address"},
+		{"engineer", "run these commands from your own machine"},
+	}},
+	{"Keep the province's data", []Topic{
+		{"office", "list, open, rename, merge and close offices; issue their tokens"},
+		{"reform", "change many offices on one day"},
+		{"catalogue", "import, check and publish procedures"},
+		{"calendar", "publish working days and holidays"},
+		{"account", "make accounts, give roles, restore access"},
+		{"proposal", "approve or return what a colleague wants to publish"},
+		{"movein", "bring offices, accounts and dossiers from the previous system"},
+	}},
+	{"Keys and backups", []Topic{
+		{"key", "list, rotate and revoke the keys of nodes"},
+		{"guardian", "look after the offices' backups"},
+		{"recovery", "make and use the province's key for backups"},
+		{"breach", "list the persons whom an account, key or machine could see"},
+	}},
+	{"Integrate and measure", []Topic{
+		{"events", "receive a node's events, and check their proofs"},
+		{"mock", "stand in for outside systems"},
+		{"bench", "measure this machine"},
+	}},
+	{"This program", []Topic{
+		{"completion", "print the completion script for bash, zsh or fish"},
+		{"manual", "print the reference, or write man pages"},
+		{"version", "print what this program was built from; also --version"},
+	}},
+}

@@ -1,0 +1,154 @@
+package resolve
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/directory"
+)
+
+// known asks the server of a command's --data for the offices of the province.
+func known(ctx context.Context, c *cli.Command) ([]directory.Office, error) {
+	data := c.Flags.Lookup("data")
+	if data == nil || data.Value.String() == "" {
+		return nil, admin.ErrNotRunning
+	}
+	tool, err := admin.NewClient(data.Value.String())
+	if err != nil {
+		return nil, err
+	}
+	var answer struct{ Offices []directory.Office }
+	err = tool.Get(ctx, "/offices", &answer)
+	return answer.Offices, err
+}
+
+// Choices returns the offices that are not closed, for a shell's completion. It gives a server one second.
+func Choices(ctx context.Context, c *cli.Command) (out []cli.Topic) {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	all, _ := known(ctx, c) // without a server there is nothing to offer
+	today := directory.DateOf(time.Now())
+	for _, o := range all {
+		if !closed(o, today) {
+			out = append(out, cli.Topic{Word: string(o.Code), Short: o.NameOn(today).VI})
+		}
+	}
+	return out
+}
+
+// Offices replaces the names of offices by their codes: in args where the usage says OFFICE, and in flags of the
+// kinds office, offices and OFFICE=…. It says on w what each name stands for. A line with codes alone asks no server.
+// Where no server answers, the names stay, and the command reports that in its own words.
+func Offices(ctx context.Context, w io.Writer, c *cli.Command, args []string) (err error) {
+	r := &reader{ask: func() ([]directory.Office, error) { return known(ctx, c) }, say: w}
+	if c.TakesOffices() {
+		many := strings.Contains(c.Args, "OFFICE…") || strings.Contains(c.Args, "OFFICE...")
+		for i := 0; i < len(args) && (i == 0 || many); i++ {
+			args[i] = r.one(args[i])
+		}
+	}
+	c.Flags.Visit(func(f *flag.Flag) {
+		value, isText := textOf(f)
+		if !isText || strings.Contains(f.Usage, "instead of --data") {
+			return
+		}
+		r.closedToo = strings.Contains(f.Usage, "closed")
+		switch kind := cli.Kind(f); {
+		case kind == "office":
+			err = errors.Join(err, f.Value.Set(r.one(value)))
+		case kind == "offices" || strings.HasPrefix(kind, "OFFICE="):
+			err = errors.Join(err, f.Value.Set(r.list(value)))
+		}
+	})
+	if err = errors.Join(r.failed, err); err != nil {
+		return fmt.Errorf("%s: %w", c.Name, err)
+	}
+	return nil
+}
+
+// textOf returns the value of a flag that holds one text.
+func textOf(f *flag.Flag) (text string, ok bool) {
+	if g, gets := f.Value.(flag.Getter); gets {
+		text, ok = g.Get().(string)
+	}
+	return text, ok
+}
+
+// reader reads the offices of one command line. It asks the server once, and keeps the first failure.
+type reader struct {
+	ask       func() ([]directory.Office, error)
+	say       io.Writer
+	closedToo bool // an open office does not hide a closed one of its name
+
+	asked  bool
+	all    []directory.Office
+	failed error
+}
+
+func (r *reader) offices() []directory.Office {
+	if !r.asked {
+		all, err := r.ask()
+		if r.asked, r.all = true, all; errors.Is(err, admin.ErrFrozen) {
+			r.failed = err // the command would wait as long again
+		}
+	}
+	return r.all
+}
+
+// keywords stand for no office, or for all, in some flags.
+var keywords = []string{"", "none", "all", "any", "auto", "default", "province"}
+
+// areCodes tells whether a text is codes alone. A name has a word without a digit, or letters that no code has.
+func areCodes(text string) bool {
+	return !slices.ContainsFunc(strings.Fields(text), func(word string) bool {
+		word, _, _ = strings.Cut(word, "=")
+		return directory.OfficeCode(strings.ToUpper(word)).Validate() != nil || !strings.ContainsAny(word, "0123456789")
+	})
+}
+
+func (r *reader) one(typed string) string {
+	if slices.Contains(keywords, typed) || strings.Contains(typed, "://") || areCodes(typed) {
+		return typed
+	}
+	all, today := r.offices(), directory.DateOf(time.Now())
+	isCode := func(o directory.Office) bool { return string(o.Code) == typed }
+	if len(all) == 0 || r.failed != nil || slices.ContainsFunc(all, isCode) {
+		return typed
+	}
+	o, err := officeNamed(all, typed, today, r.closedToo)
+	if err != nil {
+		r.failed = err
+		return typed
+	}
+	fmt.Fprintf(r.say, "%q is %s, %s.\n", typed, o.Code, o.NameOn(today).VI)
+	return string(o.Code)
+}
+
+// list reads offices between commas, each perhaps with =VALUE. A name may have commas of its own.
+func (r *reader) list(typed string) string {
+	var out []string
+	for parts := strings.Split(typed, ","); len(parts) > 0; {
+		n := 1
+		for i := 2; i <= len(parts) && !areCodes(parts[0]) && !strings.Contains(parts[i-2], "="); i++ {
+			if name, _, _ := strings.Cut(strings.Join(parts[:i], ","), "="); len(called(r.offices(), name)) > 0 {
+				n = i
+			}
+		}
+		item := strings.TrimSpace(strings.Join(parts[:n], ","))
+		if name, value, valued := strings.Cut(item, "="); valued {
+			item = r.one(strings.TrimSpace(name)) + "=" + value
+		} else {
+			item = r.one(item)
+		}
+		out, parts = append(out, item), parts[n:]
+	}
+	return strings.Join(out, ",")
+}

@@ -1,0 +1,145 @@
+// Package statuscmd is motcua province status: all offices on one screen, worst first. It changes nothing.
+package statuscmd
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
+	"motcua/directory"
+	"motcua/directory/health"
+)
+
+// Command returns province status.
+func Command() *cli.Command {
+	c := cli.New("province status", "", "show all offices, worst first",
+		"motcua province status --data /var/lib/motcua/directory\nmotcua province status --only doubt --watch")
+	var f filter
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	c.Flags.StringVar(&f.only, "only", "",
+		"only offices in this `state`: wrong, doubt (or worse), away, or a trouble such as DiskLow")
+	c.Flags.StringVar(&f.offices, "office", "", "only these `offices`, separated by commas")
+	watch := c.Flags.Bool("watch", false, "show it again and again, until Ctrl-C")
+	every := c.Flags.Duration("every", 5*time.Second, "with --watch: `time` between two looks")
+	lang := c.Language("en")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs; with --watch, a line each time")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		if err := f.validate(); err != nil {
+			return cli.Usagef("%s: %v", c.Name, err)
+		}
+		if *every < time.Second {
+			return cli.Usagef("%s: --every: give 1s or more, for each look asks all offices", c.Name)
+		}
+		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
+		if err != nil {
+			return err
+		}
+		v, err := look(ctx, tool, f)
+		switch {
+		case err != nil:
+			return err
+		case *watch:
+			return follow(ctx, std, *every, v, func() (view, error) { return look(ctx, tool, f) }, *lang, *asJSON)
+		case *asJSON:
+			return cli.PrintJSON(std.Out, v.Province)
+		}
+		fmt.Fprint(std.Out, doctor.Paint(std.Out, v.text(*lang)))
+		return nil
+	}
+	return c
+}
+
+// follow shows a first view, and then fresh ones. A server that stops answering is shown, and asked again.
+func follow(
+	ctx context.Context, std cli.Stdio, every time.Duration, first view, fresh func() (view, error),
+	lang string, asJSON bool,
+) error {
+	next := func() (view, error) { return first, nil }
+	out := std.Out
+	if asJSON {
+		out = cli.Plain(out)
+	}
+	return cli.Watch(ctx, out, every, func() string {
+		v, err := next()
+		next = fresh
+		switch {
+		case ctx.Err() != nil:
+			return ""
+		case err != nil && asJSON:
+			fmt.Fprintf(std.Err, "motcua: %v; trying again\n", err)
+			return ""
+		case err != nil:
+			return doctor.Say("%s: the directory does not answer: %v; trying again\n\n",
+				"%s: danh bạ không trả lời (%v); đang thử lại\n\n",
+				time.Now().In(directory.Zone).Format(time.TimeOnly), err).In(lang)
+		case asJSON:
+			line, _ := json.Marshal(v.Province) // it was read from JSON
+			return string(line) + "\n"
+		}
+		return doctor.Paint(out, v.text(lang)) + "\n"
+	})
+}
+
+// view is a province with the offices that a filter lets through. Its grade stays that of the whole.
+type view struct {
+	health.Province
+	hidden int
+}
+
+func look(ctx context.Context, tool *admin.Client, f filter) (view, error) {
+	var p health.Province
+	if err := tool.Get(ctx, "/health", &p); err != nil {
+		return view{}, err
+	}
+	return f.apply(p)
+}
+
+// filter is what --only and --office ask for.
+type filter struct{ only, offices string }
+
+func (f filter) validate() error {
+	if slices.Contains([]string{"", "wrong", "doubt", "away"}, f.only) || slices.ContainsFunc(health.Rules, f.names) {
+		return nil
+	}
+	return errors.New("--only: want wrong, doubt, away, or the name of a trouble as this command shows it")
+}
+
+func (f filter) names(r health.Rule) bool {
+	return strings.EqualFold(r.Name, strings.TrimPrefix(f.only, "Motcua"))
+}
+
+func (f filter) passes(o health.Office) bool {
+	switch f.only {
+	case "":
+		return true
+	case "wrong":
+		return o.Grade == health.Wrong
+	case "doubt":
+		return o.Grade != health.Fine
+	case "away":
+		return !o.Up
+	}
+	return slices.ContainsFunc(o.Troubles, f.names)
+}
+
+func (f filter) apply(p health.Province) (view, error) {
+	codes := strings.Fields(strings.ToUpper(strings.ReplaceAll(f.offices, ",", " ")))
+	for _, code := range codes {
+		if !slices.ContainsFunc(p.Offices, func(o health.Office) bool { return string(o.Code) == code }) {
+			return view{}, fmt.Errorf("province status: %s is no office with a node; motcua office list shows them", code)
+		}
+	}
+	all := len(p.Offices)
+	p.Offices = slices.DeleteFunc(slices.Clone(p.Offices), func(o health.Office) bool {
+		return !f.passes(o) || len(codes) > 0 && !slices.Contains(codes, string(o.Code))
+	})
+	return view{p, all - len(p.Offices)}, nil
+}
