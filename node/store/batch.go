@@ -70,7 +70,6 @@ func (b *batch) commit() {
 	}
 	b.s.live.note(b.all)
 	if err == nil {
-		b.s.mapped.add(b.all.long)
 		for _, f := range b.all.then {
 			f(b.s)
 		}

@@ -48,7 +48,7 @@
 //	acknowledged  the version of the last commit, 8 bytes, and their CRC-32
 //	findings      damage of files that is not noted in the database yet, JSON
 //	unsynced      a sync has failed: the next start writes the logs again
-//	sound         a large store was closed in good order: its tables are checked after the next start
+//	sound         a large store knows of no damage: its tables are checked after the next start
 //	damaged/      files as they were found, for technicians
 //	ballast       room for a start on a full disk
 package store

@@ -5,6 +5,7 @@ package store
 import (
 	"context"
 	"errors"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -24,7 +25,11 @@ func TestAFailedSyncIsTheLast(t *testing.T) {
 			if err := writeAct(s, 1, 0, note); err != nil {
 				t.Fatal(err)
 			}
-			dbfilestest.BreakSync(t, s.mapped.db, kind)
+			db, unresolved := filepath.EvalSymlinks(filepath.Join(s.dir, "db"))
+			if unresolved != nil {
+				t.Fatal(unresolved)
+			}
+			dbfilestest.BreakSync(t, db, kind)
 			if err := writeAct(s, 1, 1, append(note, '1')); !errors.Is(err, ErrUnsure) {
 				t.Errorf("an act whose sync failed: %v", err)
 			}

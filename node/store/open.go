@@ -90,7 +90,6 @@ type Store struct {
 	queue     queue
 	live      liveRows
 	feed      *feedRun
-	mapped    *mapped
 	proofs    logIndex
 	noted     notedDamage
 	last      *dbfiles.Mark
@@ -178,11 +177,10 @@ func openLocked(dir string, o Options) (*Store, error) {
 	if err := s.openDatabase(quick); err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
-	if s.mapped, err = newMapped(filepath.Join(dir, "db")); err != nil {
-		return nil, errors.Join(fmt.Errorf("open store: %w", err), s.closeDatabase(), s.last.Close())
-	}
 	if quick {
 		s.checking.Go(s.checkTables)
+	} else {
+		s.markSound()
 	}
 	return s, nil
 }
@@ -218,11 +216,41 @@ func settings(dir string, secret []byte, o Options) badger.Options {
 	b = b.WithMemTableSize(o.memtable).WithNumMemtables(2).WithNumCompactors(2)
 	b = b.WithValueThreshold(o.threshold).WithValueLogFileSize(valueLogSize)
 	b = b.WithVerifyValueChecksum(true).WithChecksumVerificationMode(options.OnBlockRead)
-	b = b.WithBlockCacheSize(8 << 20).WithIndexCacheSize(16 << 20).WithCompression(options.None)
+	b = b.WithBlockCacheSize(8 << 20).WithIndexCacheSize(indexCache(tableBytes(dir))).WithCompression(options.None)
 	if o.NoMerging {
 		b = b.WithNumCompactors(0)
 	}
 	return b.WithEncryptionKey(secret).WithEncryptionKeyRotationDuration(90 * 24 * time.Hour)
+}
+
+// indexCache is the room for the decrypted indexes and Bloom filters of tables of a size. They take up to a sixteenth
+// of it. Where they do not fit, Badger decrypts a whole index for each step of a search in a table.
+func indexCache(tables int64) int64 { return min(max(16<<20, tables/16), 160<<20) }
+
+// tableBytes is the size of the tables of a store.
+func tableBytes(dir string) (size int64) {
+	files, _ := os.ReadDir(filepath.Join(dir, "db")) // a new folder has none
+	for _, f := range files {
+		if info, err := f.Info(); err == nil && filepath.Ext(f.Name()) == ".sst" {
+			size += info.Size()
+		}
+	}
+	return size
+}
+
+// fitToTables gives a store that has grown since its start a larger cache, and a quick start after a crash.
+func (s *Store) fitToTables() error {
+	if s.awaitCheck() != nil {
+		return nil
+	}
+	s.open.RLock()
+	defer s.open.RUnlock()
+	if s.db.IsClosed() {
+		return nil
+	}
+	s.markSound()
+	_, err := s.db.CacheMaxCost(badger.IndexCache, indexCache(tableBytes(s.dir)))
+	return err
 }
 
 // Close ends the updates under way and closes the database. Later calls answer ErrClosed.
@@ -240,7 +268,7 @@ func (s *Store) Close() error {
 		s.keepAttempts()
 		s.open.Lock()
 		defer s.open.Unlock()
-		s.mapped.work.Wait()
+		dropSound(s.dir)
 		if err = s.closeDatabase(); err == nil {
 			_ = dbfiles.KeepHeads(s.dir, true) // the older spares serve too
 			s.markSound()

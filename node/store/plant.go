@@ -15,6 +15,8 @@ import (
 // Plant fills a closed store with rows that it does not have, to measure it at a size that takes years to reach.
 // Each row gets its codes, lists and words as from [Rows.Put], but no chain. Instead the tables get a weight of bytes
 // for each, below 3 KiB. Nothing is synced on the way: never use it on an office's data.
+//
+// Deprecated: rows without chains say too little. Use motcua bench desk, which writes whole dossiers.
 func Plant(dir string, rows iter.Seq[Row], weight int) error {
 	secret, err := loadKey(dir, false)
 	if err != nil {

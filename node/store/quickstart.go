@@ -5,12 +5,11 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-
-	"motcua/crypto/disk"
 )
 
-// A start checks all tables, which takes seconds for each GiB. A large store that was closed in good order opens
-// first and checks them meanwhile. After a crash, a failure or a failed start, all are checked first.
+// A start checks all tables, which takes a second or more for each GiB. A large store opens first and checks them
+// meanwhile, also after a crash: Badger syncs a table before its manifest names it, so a crash tears none. After a
+// failure, or a crash during that check, all are checked first. Only then can they be mended.
 //
 // Until that check has passed, a row of a damaged table may read as missing or older. So what cannot be taken back
 // waits for it: an event on an older head would fork its chain, and a dump would carry the gap into the backup.
@@ -35,6 +34,7 @@ func (s *Store) checkTables() {
 	case <-s.closing:
 		s.unchecked = ErrClosed
 	default:
+		s.markSound()
 	}
 }
 
@@ -55,25 +55,22 @@ func (l *layer) binds() bool {
 	return false
 }
 
-// markSound notes that a large store was closed in good order. Without the note the next start is only slower.
+// markSound notes that a large store knows of no damage. Without the note the next start is only slower, so it is
+// not synced. A note that outlives a failure costs one more start, whose check finds the damage again.
 func (s *Store) markSound() {
-	files, _ := os.ReadDir(filepath.Join(s.dir, "db"))
-	size := int64(0)
-	for _, f := range files {
-		if info, err := f.Info(); err == nil && filepath.Ext(f.Name()) == ".sst" {
-			size += info.Size()
-		}
-	}
-	if place, err := s.Place(); err == nil && size >= cmp.Or(s.options.large, largeTables) && s.Err() == nil {
-		_ = disk.WriteFile(filepath.Join(s.dir, soundFile), []byte(place))
+	place, err := s.Place()
+	if err == nil && tableBytes(s.dir) >= cmp.Or(s.options.large, largeTables) && s.Err() == nil {
+		_ = os.WriteFile(filepath.Join(s.dir, soundFile), []byte(place), 0o600)
 	}
 }
 
+// dropSound removes the note, and tells whether it was there.
+func dropSound(dir string) bool { return os.Remove(filepath.Join(dir, soundFile)) == nil }
+
 // takeSound removes the note, and tells whether it was of this very folder: a copy may have been damaged on its way.
 func takeSound(dir string) bool {
-	path := filepath.Join(dir, soundFile)
-	noted, err := os.ReadFile(path)
-	if err != nil || os.Remove(path) != nil {
+	noted, err := os.ReadFile(filepath.Join(dir, soundFile))
+	if err != nil || !dropSound(dir) {
 		return false
 	}
 	place, err := placeOf(dir)

@@ -2,7 +2,9 @@ package store
 
 import (
 	"errors"
+	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"testing"
 	"testing/synctest"
@@ -59,5 +61,58 @@ func TestAnActWaitsForTheCheckOfTheTables(t *testing.T) {
 		if err := writeAct(s, 1, 0, []byte("note")); !errors.Is(err, ErrDamaged) {
 			t.Errorf("an act before the end of the check: %v", err)
 		}
+	})
+}
+
+// crash leaves the files of an open store in its folder as a killed process does, and keeps the folder's place.
+func crash(t *testing.T, s *Store) {
+	t.Helper()
+	left := copyFolder(t, s.dir)
+	err := errors.Join(s.Close(), os.RemoveAll(filepath.Join(s.dir, "db")), os.Remove(filepath.Join(left, secretFile)))
+	if dropSound(s.dir); err != nil {
+		t.Fatal(err)
+	}
+	copyInto(t, left, s.dir)
+}
+
+func TestALargeStoreStartsBeforeItsCheckAfterACrash(t *testing.T) {
+	dir, o := quickDir(t), quiet()
+	o.large, o.NoMerging = 1, true
+	start := func() *Store {
+		s, err := Open(dir, o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return s
+	}
+	write := func(s *Store, writer int) {
+		for n := range 40 { // several blocks
+			if err := writeAct(s, writer, n, fmt.Append(nil, writer, n)); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	s := start()
+	write(s, 1)
+	if err := s.Close(); err != nil {
+		t.Fatal(err)
+	}
+	s = start()
+	write(s, 2)
+	crash(t, s)
+	changeAt(t, filepath.Join(dir, "db", "000001.sst"), 40, 1)
+
+	s = start() // a check before the start would have mended the byte
+	if err := writeAct(s, 3, 0, []byte("note")); !errors.Is(err, ErrDamaged) {
+		t.Errorf("an act on the damaged table: %v", err)
+	}
+	crash(t, s)
+	s = start()
+	defer s.Close()
+	view(t, s, func(tx *Tx) (err error) {
+		for n := range 40 {
+			err = errors.Join(err, checkAct(tx, 1, n), checkAct(tx, 2, n))
+		}
+		return err
 	})
 }

@@ -179,7 +179,6 @@ func (c *copier) swap() error {
 	if err := cmp.Or(s.Err(), c.finish()); err != nil {
 		return err
 	}
-	s.mapped.work.Wait()
 	err := errors.Join(s.closeDatabase(), s.last.Close())
 	if err == nil {
 		err = dbfiles.Replace(s.dir)

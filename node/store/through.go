@@ -161,11 +161,6 @@ func (c Care) Page(from string) (p Page, err error) {
 			return true, l.read(t, k)
 		})
 	})
-	if l.bytes >= pageBytes {
-		c.s.open.RLock()               // no log may be closed meanwhile
-		_, _ = giveBack(c.s.mapped.db) // memory is all that is at stake
-		c.s.open.RUnlock()
-	}
 	p.Entries, p.Bytes = l.all, l.bytes
 	return p, err
 }
@@ -227,7 +222,8 @@ func (c Care) CheckFiles(ctx context.Context, pause func(bytes int)) error {
 	}.Run(ctx)
 }
 
-// Tend writes what a full disk has held back, and renews the ballast and the spare heads of the logs.
+// Tend writes what a full disk has held back, and renews the ballast and the spare heads of the logs. It also follows
+// the growth of the tables: see [Store.fitToTables].
 func (c Care) Tend(ctx context.Context) error {
 	if !c.s.HasRoom(c.s.options.Reserve) {
 		return nil
@@ -236,7 +232,7 @@ func (c Care) Tend(ctx context.Context) error {
 	err := c.s.Update(ctx, func(*Tx) error { return nil })
 	c.s.inPlace.RLock()
 	defer c.s.inPlace.RUnlock()
-	return errors.Join(err, dbfiles.KeepHeads(c.s.dir, true))
+	return errors.Join(err, c.s.fitToTables(), dbfiles.KeepHeads(c.s.dir, true))
 }
 
 // suspects are the subjects that readers have found damaged.

@@ -288,5 +288,5 @@ func (w *window) written() int64 {
 // ReadAll reads a file of size bytes. What the disk cannot read is filled with ones.
 func ReadAll(r io.ReaderAt, size int64) []byte {
 	w := window{r: r, end: size}
-	return append([]byte(nil), w.bytes(0, int(size))...)
+	return w.bytes(0, int(size))
 }

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"slices"
 
 	"github.com/dgraph-io/badger/v4/fb"
 	"github.com/dgraph-io/badger/v4/pb"
@@ -40,7 +41,7 @@ func MendTable(b, key []byte) (m Mended, err error) {
 			err = fmt.Errorf("%w: %v", ErrTable, p)
 		}
 	}()
-	t := table{b: b}
+	t := table{b: b, scratch: new([]byte)}
 	if key != nil {
 		if t.block, err = aes.NewCipher(key); err != nil {
 			return m, err
@@ -76,17 +77,22 @@ func MendTable(b, key []byte) (m Mended, err error) {
 }
 
 type table struct {
-	b     []byte
-	block cipher.Block
+	b       []byte
+	block   cipher.Block
+	scratch *[]byte // for the block that is being checked
 }
 
 // plain decrypts an index or a block.
-func (t table) plain(b []byte) []byte {
+func (t table) plain(b []byte) []byte { return t.plainIn(new([]byte), b) }
+
+// plainIn is plain into a buffer, which grows as needed.
+func (t table) plainIn(buffer *[]byte, b []byte) []byte {
 	if t.block == nil {
 		return b
 	}
 	to := len(b) - aes.BlockSize
-	out := make([]byte, to)
+	*buffer = slices.Grow((*buffer)[:0], to)
+	out := (*buffer)[:to]
 	cipher.NewCTR(t.block, b[to:]).XORKeyStream(out, b[:to])
 	return out
 }
@@ -109,7 +115,7 @@ func summed(b []byte) (data []byte, sum uint32, ok bool) {
 }
 
 func (t table) whole(block []byte) bool {
-	data, sum, ok := summed(t.plain(block))
+	data, sum, ok := summed(t.plainIn(t.scratch, block))
 	return ok && crc32.Checksum(data, castagnoli) == sum
 }
 
