@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	cryptorand "crypto/rand"
 	"fmt"
@@ -10,12 +11,10 @@ import (
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
-	"motcua/cmd/builtin"
 	"motcua/directory/fold"
 	"motcua/node/api"
 	"motcua/node/https"
@@ -27,41 +26,71 @@ type deskRun struct {
 	Config
 	archive
 	office   *loneOffice
-	signed   []string // chains of the dossiers that have events
+	signed   []string // chains of the newest dossiers
 	password string
 	browser  *http.Client
 	requests int // of each kind of page
 	emit     func(Measure) error
 }
 
-// Desk measures start, lists, searches and dossiers at a node that holds a number of dossiers. One officer asks for
-// one page after the other, and each is timed until its last byte. The dossiers that are opened have signed chains;
-// the others are rows that [motcua/node/store.Plant] has put in.
+// Desk measures start, lists, searches and dossiers at a node that holds a number of dossiers with signed chains. One
+// officer asks for one page after the other, and each is timed until its last byte.
 func Desk(ctx context.Context, c Config, dossiers int, emit func(Measure) error) error {
+	return Years{Dossiers: dossiers, Pages: true}.Measure(ctx, c, emit)
+}
+
+// Years says what is measured at an office with years of dossiers.
+type Years struct {
+	Dossiers int
+	// Data is a folder in which the office stays for the next run; "" for none. An interrupted filling goes on there.
+	Data string
+	// Pages are those of [Desk]. Readings go through all data: report, backup, weekly reading and export.
+	Pages, Readings bool
+}
+
+// Measure fills the office, unless it is filled, and measures it.
+func (y Years) Measure(ctx context.Context, c Config, emit func(Measure) error) (err error) {
 	if c.Progress == nil {
 		c.Progress = func(string) {}
 	}
 	r := &deskRun{Config: c, password: cryptorand.Text(), requests: 100, emit: emit}
-	r.archive = archive{dossiers, min(dossiers/2, 5000), time.Now(), builtin.Tables().Procedures}
 	if c.Short {
 		r.requests = 3
 	}
-	if err := atLoneOffice(ctx, c, &r.office, r.fill, r.starts, r.signIn, r.pages, r.crash); err != nil {
+	parts := []func(context.Context) error{r.fill}
+	if y.Pages {
+		parts = append(parts, r.starts, r.signIn, r.pages, r.crash)
+	}
+	if y.Readings {
+		parts = append(parts, r.readings)
+	}
+	run := func(dir string) error { return r.run(ctx, dir, y.Dossiers, parts) }
+	if y.Data == "" {
+		err = inScratch(c.Dir, run)
+	} else {
+		err = run(y.Data)
+	}
+	if err != nil {
 		return fmt.Errorf("bench desk: %w", err)
 	}
 	return nil
 }
 
-func (r *deskRun) fill(ctx context.Context) error {
-	k := clerk{office: r.office}
-	for range 3 * r.requests {
-		if err := k.write(ctx); err != nil {
+func (r *deskRun) run(ctx context.Context, dir string, dossiers int, parts []func(context.Context) error) (err error) {
+	if r.archive, err = archiveIn(dir, dossiers); err != nil {
+		return err
+	}
+	r.Progress("enrol an office")
+	if r.office, err = enrolLoneOffice(ctx, r.Exe, dir); err != nil {
+		return err
+	}
+	defer r.office.Stop(time.Minute)
+	for _, part := range parts {
+		if err := part(ctx); err != nil {
 			return err
 		}
 	}
-	r.signed = k.dossiers
-	r.office.Stop(stopTime)
-	return r.plant(ctx, filepath.Join(r.office.Dir, "store"), r.password, r.Progress)
+	return nil
 }
 
 // start returns the seconds until the node answers.
@@ -84,15 +113,29 @@ func (r *deskRun) starts(context.Context) (err error) {
 	return r.emit(Measure{Name: name, Unit: "s", Value: median(took)}.atMost(1))
 }
 
-func (r *deskRun) crash(context.Context) error {
-	if err := r.office.Kill(); err != nil {
+// crash kills the node. It measures until the node answers, and until it has stored an act, which waits for the check
+// of the tables.
+func (r *deskRun) crash(ctx context.Context) error {
+	k := clerk{office: r.office}
+	if err := cmp.Or(r.office.makeKey(ctx), k.write(ctx)); err != nil {
 		return err
 	}
+	use, err := memoryOf(r.office.PID())
+	if err = cmp.Or(err, r.office.Kill()); err != nil {
+		return err
+	}
+	began := time.Now()
 	took, err := r.start()
+	if err == nil {
+		err = k.write(ctx)
+	}
 	if err != nil {
 		return err
 	}
-	return r.emit(Measure{Name: "start after a crash", Unit: "s", Value: took})
+	return emitAll(r.emit,
+		Measure{Name: "memory after the pages, anonymous", Unit: "MiB", Value: round(use.anonymous)},
+		Measure{Name: "start after a crash", Unit: "s", Value: took}.atMost(2),
+		Measure{Name: "first act after a crash", Unit: "s", Value: round(time.Since(began).Seconds())})
 }
 
 func (r *deskRun) signIn(ctx context.Context) error {

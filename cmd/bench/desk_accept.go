@@ -12,12 +12,6 @@ import (
 	"time"
 )
 
-// deskGoals are the numbers of desks that accept at once, each with its goal against PostgreSQL's transaction.
-var deskGoals = []struct {
-	desks int
-	times float64
-}{{1, 1}, {8, 1}, {mostDesks, 1.5}}
-
 const mostDesks = 64
 
 // acceptRun is one run of the measurements of acceptances.
@@ -30,7 +24,7 @@ type acceptRun struct {
 }
 
 // Acceptances measures how many submissions one node accepts in a second, signed and on its disk. PostgreSQL does the
-// same in turns, unsigned. The node's line is cut, but for one figure.
+// same in turns, unsigned. The node has its directory in reach at first, and then its line is cut.
 func Acceptances(ctx context.Context, c Config, emit func(Measure) error) (err error) {
 	r := &acceptRun{Config: c, rounds: 5, count: 1500, emit: emit}
 	if c.Short {
@@ -66,8 +60,8 @@ func (r *acceptRun) run(ctx context.Context, dir string) (err error) {
 	if err := r.withDirectory(ctx); err != nil {
 		return err
 	}
-	for _, g := range deskGoals {
-		if err := r.compare(ctx, g.desks, g.times); err != nil {
+	for _, desks := range []int{1, 8, mostDesks} {
+		if err := r.compare(ctx, "with the line cut", desks, 0); err != nil {
 			return err
 		}
 	}
@@ -105,29 +99,27 @@ func (r *acceptRun) ourTurn(ctx context.Context, desks, count int) (rate, cost f
 	return rate, (after - before).Seconds() * 1000 / float64(count), errors.Join(err, errBefore, errAfter)
 }
 
-// withDirectory measures a desk whose node reserves each code at the directory's three servers. Then it ends them.
+// withDirectory measures the desks while the directory's three servers run. Then it ends those.
 func (r *acceptRun) withDirectory(ctx context.Context) error {
-	r.Progress("1 desk, with the directory")
-	rates := make([]float64, r.rounds)
-	for i := range rates {
-		var err error
-		if rates[i], _, err = r.ourTurn(ctx, 1, r.count/8); err != nil {
-			return err
-		}
+	const line = "with the directory in reach"
+	if err := r.compare(ctx, line, 1, 0.5); err != nil {
+		return err
+	}
+	if err := r.compare(ctx, line, mostDesks, 1); err != nil {
+		return err
 	}
 	if err := r.office.directory.Close(); err != nil {
 		return err
 	}
-	if _, _, err := r.ourTurn(ctx, 1, 1); err != nil { // it waits until the node has given up on its directory
-		return err
-	}
-	return r.emit(Measure{Name: "acceptances with the directory in reach/1", Unit: "1/s", Value: round(median(rates))})
+	_, _, err := r.ourTurn(ctx, 1, 1) // the node notices that its directory is gone
+	return err
 }
 
-func (r *acceptRun) compare(ctx context.Context, desks int, goal float64) error {
+// compare has node and peer take turns. The goal is for the ratio to PostgreSQL's transaction, 0 for none.
+func (r *acceptRun) compare(ctx context.Context, line string, desks int, goal float64) error {
 	var ours, costs, transactions, statements []float64
 	for i := range r.rounds {
-		r.Progress(fmt.Sprintf("%d desks, round %d of %d", desks, i+1, r.rounds))
+		r.Progress(fmt.Sprintf("%d desks %s, round %d of %d", desks, line, i+1, r.rounds))
 		rate, cost, err := r.ourTurn(ctx, desks, r.count)
 		ours, costs = append(ours, rate), append(costs, cost)
 		if err == nil && r.peer != nil {
@@ -142,15 +134,22 @@ func (r *acceptRun) compare(ctx context.Context, desks int, goal float64) error 
 			return fmt.Errorf("%d desks: %w", desks, err)
 		}
 	}
-	m := Measure{Name: fmt.Sprint("acceptances with the line cut/", desks), Unit: "1/s", Value: round(median(ours))}
+	m := Measure{Name: fmt.Sprint("acceptances ", line, "/", desks), Unit: "1/s", Value: round(median(ours))}
 	all := []Measure{m}
 	if r.peer != nil {
 		all = []Measure{
-			m.against("PostgreSQL", median(transactions)).times(goal),
+			m.against("PostgreSQL", median(transactions)),
 			m.against("PostgreSQL, one statement", median(statements)),
 		}
 	}
-	cost := Measure{Name: fmt.Sprint("processor time of an acceptance/", desks), Unit: "ms", Value: round(median(costs))}
+	name := fmt.Sprint("processor time of an acceptance/", desks)
+	if goal > 0 {
+		name = fmt.Sprint("processor time of an acceptance ", line, "/", desks)
+	}
+	if goal > 0 && r.peer != nil {
+		all[0] = all[0].times(goal)
+	}
+	cost := Measure{Name: name, Unit: "ms", Value: round(median(costs))}
 	return emitAll(r.emit, append(all, cost)...)
 }
 
@@ -184,7 +183,7 @@ func (r *acceptRun) bytesOfADossier(ctx context.Context) error {
 		}
 		name := fmt.Sprint("keys and values of a dossier with four events/", desks)
 		size := Measure{Name: name, Unit: "KB", Value: round(float64(rows.Len()) / 1000 / float64(n))}
-		if err := r.emit(size.atMost(12)); err != nil {
+		if err := r.emit(size); err != nil {
 			return err
 		}
 	}

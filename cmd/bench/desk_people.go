@@ -1,20 +1,13 @@
 package bench
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"strings"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/ledger"
-	"motcua/node/premises"
-	"motcua/node/session"
-	"motcua/node/store"
 )
 
 // archive is the made-up past of an office. Dossier 0 is the newest, and each is the same whenever it is asked for.
@@ -26,7 +19,7 @@ type archive struct {
 
 const (
 	deskStaff   = 30
-	dossiersDay = 300
+	dossiersDay = 135 // 500,000 in ten years
 )
 
 // Names are as uneven as real ones: a third are Nguyễn, and half have Thị or Văn.
@@ -62,57 +55,4 @@ func (a archive) code(i int) string {
 	return dossier.NewCode(loneCode, directory.DateOf(a.received(i)), uint32(i%dossiersDay+1))
 }
 
-func (a archive) row(l *ledger.Ledger, i int) store.Row {
-	p, at := uneven(rand.New(rand.NewPCG(uint64(i), 2)), a.procedures), a.received(i)
-	r := l.SubmissionRow(digest.Of(fmt.Append(nil, i)), dossier.Submission{
-		Code: fmt.Sprintf("A000-%04d-%04d", i/10_000, i%10_000), Office: loneCode, Applicant: a.applicant(i),
-		Procedure: p.Code, ProcVersion: p.Version, At: at.UnixMilli(),
-	})
-	r.Kind, r.Code, r.Accepted, r.Due = store.RowRoot, a.code(i), r.Updated, at.AddDate(0, 0, 15).Unix()
-	r.Bucket, r.Status, r.Terms = "", string(dossier.StatusReturned), append(r.Terms, strings.ToLower(r.Code))
-	if i < a.open {
-		r.Bucket, r.Status, r.Step = string(ledger.BucketWork), string(dossier.StatusProcessing), p.Route[0].ID
-		if i%2 == 0 {
-			r.Handling.Officer = officerID(i / 2 % deskStaff)
-		}
-	}
-	return r
-}
-
 func officerID(i int) directory.AccountID { return directory.AccountID(fmt.Sprint("officer-", i)) }
-
-// chainWeight stands for the bytes that a dossier has in the tables beside its row: keys of events, log, feed, looks.
-const chainWeight = 2000
-
-// plant puts the archive and the staff into a closed store. All of the staff have one password.
-func (a archive) plant(ctx context.Context, dir, password string, progress func(string)) error {
-	l := &ledger.Ledger{Premises: &premises.Premises{Code: loneCode}}
-	err := store.Plant(dir, func(yield func(store.Row) bool) {
-		for i := 0; i < a.size && ctx.Err() == nil && yield(a.row(l, i)); i++ {
-			if i%100_000 == 0 {
-				progress(fmt.Sprintf("fill in dossiers: %d of %d", i, a.size))
-			}
-		}
-	}, chainWeight)
-	if err != nil {
-		return err
-	}
-	verifier, err := session.NewPasswords(1).Hash(ctx, password)
-	if err != nil {
-		return err
-	}
-	s, err := store.Open(dir, store.Options{})
-	if err != nil {
-		return err
-	}
-	return errors.Join(s.Update(ctx, func(t *store.Tx) (err error) {
-		for i := range deskStaff {
-			err = errors.Join(err, t.Accounts().Put(directory.Account{
-				ID: officerID(i), Login: string(officerID(i)), Kind: directory.Staff, Name: fmt.Sprint("Cán bộ ", i),
-				Verifier: verifier, Version: 1,
-				Grants: []directory.Grant{{Office: loneCode, Role: directory.Specialist}},
-			}))
-		}
-		return err
-	}), s.Close())
-}

@@ -10,6 +10,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
 	"path/filepath"
 	"time"
 
@@ -50,23 +51,11 @@ func atLoneOffice(ctx context.Context, c Config, office **loneOffice, parts ...f
 	})
 }
 
-// openLoneOffice founds a province under dir, enrols one node, and ends the directory.
+// openLoneOffice founds a province under dir, enrols one node, and ends the directory. Then it starts the node.
 func openLoneOffice(ctx context.Context, exe, dir string) (*loneOffice, error) {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+	o, err := enrolLoneOffice(ctx, exe, dir)
 	if err != nil {
 		return nil, err
-	}
-	addr, data := free.Addr().String(), filepath.Join(dir, "node")
-	f := &fleet{dir: filepath.Join(dir, "directory")}
-	if err := errors.Join(f.enrolFolder(ctx, exe, data, addr), f.Close(), free.Close()); err != nil {
-		return nil, err
-	}
-	o := &loneOffice{
-		Process: child.Process{Name: "node", Exe: exe, Dir: data, Args: []string{
-			"node", "serve", "--until-eof", "--data", data, "--listen", addr, "--http", addr,
-		}},
-		base:   "http://" + addr + api.Base,
-		client: loadClient(programClients),
 	}
 	if err = o.Start(startTime); err == nil {
 		err = o.makeKey(ctx)
@@ -76,6 +65,29 @@ func openLoneOffice(ctx context.Context, exe, dir string) (*loneOffice, error) {
 		return nil, err
 	}
 	return o, nil
+}
+
+// enrolLoneOffice returns the node under dir, which does not run. It enrols one if there is none.
+func enrolLoneOffice(ctx context.Context, exe, dir string) (*loneOffice, error) {
+	free, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil, err
+	}
+	addr, data := free.Addr().String(), filepath.Join(dir, "node")
+	if _, err = os.Stat(data); errors.Is(err, os.ErrNotExist) {
+		f := &fleet{dir: filepath.Join(dir, "directory")}
+		err = errors.Join(f.enrolFolder(ctx, exe, data, addr), f.Close())
+	}
+	if err := errors.Join(err, free.Close()); err != nil {
+		return nil, err
+	}
+	return &loneOffice{
+		Process: child.Process{Name: "node", Exe: exe, Dir: data, Args: []string{
+			"node", "serve", "--until-eof", "--data", data, "--listen", addr, "--http", addr,
+		}},
+		base:   "http://" + addr + api.Base,
+		client: loadClient(programClients),
+	}, nil
 }
 
 // enrolFolder starts a directory with the province's tables, and makes a folder the node of a commune.

@@ -10,13 +10,15 @@ import (
 )
 
 func benchDeskCommand() *cli.Command {
-	c := cli.New("bench desk", "", "measure acceptances beside PostgreSQL, and the pages with a million dossiers",
+	c := cli.New("bench desk", "", "measure acceptances beside PostgreSQL, and an office with ten years of dossiers",
 		"motcua bench desk --only acceptances\nmotcua bench desk --only pages --dossiers 20000\n"+
+			"motcua bench desk --only readings --data /var/tmp/ten-years\n"+
 			"motcua bench desk --dir /var/tmp --json > figures.jsonl")
 	asJSON := c.Flags.Bool("json", false, "print one JSON object a line: name, unit, value, peer, ratio, goal, met")
 	short := c.Flags.Bool("short", false, "a quick look: one round, 1,000 dossiers, and each page three times")
-	only := c.Flags.String("only", "", "measure one `part`: acceptances or pages")
-	dossiers := c.Flags.Int("dossiers", 1_000_000, "`number` of dossiers for the pages; a million need 8 GB of disk")
+	only := c.Flags.String("only", "", "measure one `part`: acceptances, pages, or readings (report, backup, export…)")
+	dossiers := c.Flags.Int("dossiers", 500_000, "`number` of dossiers for pages and readings; 500,000 need 15 GB")
+	data := c.Flags.String("data", "", "`folder` in which those dossiers stay for the next run (default: none)")
 	dir := c.Flags.String("dir", "", "`folder` on whose disk the node keeps its data (default: a temporary one)")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if *short {
@@ -25,8 +27,10 @@ func benchDeskCommand() *cli.Command {
 		if *dossiers < 1000 || *dossiers > 2_000_000 {
 			return fmt.Errorf("bench desk: --dossiers %d: give a number from 1000 to 2000000", *dossiers)
 		}
-		if *only != "" && *only != "acceptances" && *only != "pages" {
-			return cli.Usagef("bench desk: --only %s: want acceptances or pages", *only)
+		wants := func(part string) bool { return *only == "" || *only == part }
+		years := bench.Years{Dossiers: *dossiers, Data: *data, Pages: wants("pages"), Readings: wants("readings")}
+		if !wants("acceptances") && !years.Pages && !years.Readings {
+			return cli.Usagef("bench desk: --only %s: want acceptances, pages or readings", *only)
 		}
 		exe, err := os.Executable()
 		if err != nil {
@@ -34,12 +38,12 @@ func benchDeskCommand() *cli.Command {
 		}
 		config := bench.Config{Exe: exe, Dir: *dir, Short: *short, Progress: bench.Progress(std.Err)}
 		return measured(std, *asJSON, func(emit func(bench.Measure) error) error {
-			if *only != "pages" {
+			if wants("acceptances") {
 				if err := bench.Acceptances(ctx, config, emit); err != nil || *only != "" {
 					return err
 				}
 			}
-			return bench.Desk(ctx, config, *dossiers, emit)
+			return years.Measure(ctx, config, emit)
 		})
 	}
 	return c

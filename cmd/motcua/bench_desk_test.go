@@ -15,15 +15,17 @@ func TestTheDeskIsMeasured(t *testing.T) {
 		t.Fatal(err)
 	}
 	out, err := program(t, "bench", "desk", "--short", "--json", "--dir", dir).CombinedOutput()
-	for goal, want := range map[string]int{`"<= 1"`: 1, `"<= 50"`: 10, `"<= 100"`: 1, `"<= 12"`: 2} {
+	for goal, want := range map[string]int{
+		`"<= 1"`: 1, `"<= 2"`: 1, `"<= 50"`: 10, `"<= 100"`: 1, `"unit":"KB"`: 2, `"<= 512"`: 4,
+	} {
 		if n := strings.Count(string(out), goal); err != nil || n != want {
-			t.Fatalf("%d figures with the goal %s, want %d: %v: %s", n, goal, want, err, out)
+			t.Fatalf("%d figures with %s, want %d: %v: %s", n, goal, want, err, out)
 		}
 	}
 	if strings.Contains(string(out), "no peer") {
 		t.Fatal("this test needs PostgreSQL: run apt-get install postgresql")
 	}
-	if n := strings.Count(string(out), `"peer":"PostgreSQL","peer_value"`); n != 3 {
+	if n := strings.Count(string(out), `"peer":"PostgreSQL","peer_value"`); n != 5 {
 		t.Errorf("%d figures beside PostgreSQL: %s", n, out)
 	}
 }

@@ -1,0 +1,145 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"sync"
+	"time"
+
+	"motcua/cmd/export"
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
+	"motcua/crypto/seal"
+	"motcua/directory"
+	"motcua/node/dataset"
+	"motcua/node/figures"
+	"motcua/node/office"
+	"motcua/node/store"
+	"motcua/node/upkeep"
+)
+
+// readingMemory is the goal for the anonymous memory of a reading, in MiB: the limit that a node's unit sets.
+const readingMemory = 512
+
+// readings measures the work that goes through many dossiers. It runs in this process, at full speed.
+func (r *deskRun) readings(ctx context.Context) error {
+	return r.office.inProcess(func(o *office.Office) error {
+		if err := o.Store.Care().Tend(ctx); err != nil { // it waits for the check of the tables
+			return err
+		}
+		for _, part := range []struct {
+			name string
+			read func(context.Context, *office.Office) error
+		}{
+			{"report of a year", r.report}, {"whole backup", backUp},
+			{"weekly reading", r.readThrough}, {"export to Parquet", r.export},
+		} {
+			if err := r.measure(ctx, part.name, func() error { return part.read(ctx, o) }); err != nil {
+				return fmt.Errorf("%s: %w", part.name, err)
+			}
+		}
+		return nil
+	})
+}
+
+// measure reports the time of some work, its processor time for each dossier, and the peak of anonymous memory.
+func (r *deskRun) measure(ctx context.Context, name string, work func() error) error {
+	r.Progress(name)
+	debug.FreeOSMemory()
+	ctx, stop := context.WithCancel(ctx)
+	var peak float64
+	var watching sync.WaitGroup
+	watching.Go(func() {
+		for ; peak == 0 || ctx.Err() == nil; pause(ctx, 20*time.Millisecond) {
+			use, err := memoryOf(os.Getpid())
+			if peak = max(peak, use.anonymous); err != nil || use.anonymous == 0 {
+				return
+			}
+		}
+	})
+	began := time.Now()
+	before, errBefore := processorOf(os.Getpid())
+	err := work()
+	took := time.Since(began)
+	after, errAfter := processorOf(os.Getpid())
+	stop()
+	watching.Wait()
+	if err = errors.Join(err, errBefore, errAfter); err != nil {
+		return err
+	}
+	cost := float64((after - before).Microseconds()) / float64(r.size)
+	return emitAll(r.emit,
+		Measure{Name: name, Unit: "s", Value: round(took.Seconds())},
+		Measure{Name: name + ", processor time a dossier", Unit: "µs", Value: round(cost)},
+		Measure{Name: name + ", peak of anonymous memory", Unit: "MiB", Value: round(peak)}.atMost(readingMemory))
+}
+
+func (r *deskRun) report(_ context.Context, o *office.Office) error {
+	last := directory.DateOf(r.now)
+	year := figures.Query{From: last.AddDays(1 - figures.MaxDays), To: last}
+	table, err := o.Figures.Count(officer(0, directory.Signatory), year)
+	if err == nil && len(table.Lines) == 0 {
+		err = errors.New("it counts no dossier")
+	}
+	return err
+}
+
+// backUp seals the first segment of a backup, which has the whole store, and sends it nowhere.
+func backUp(ctx context.Context, o *office.Office) error {
+	sealed := seal.NewCipher(seal.NewKey()).Encrypter(io.Discard, 64<<10)
+	_, _, err := o.Store.Dump(ctx, sealed, 0)
+	return errors.Join(err, sealed.Close())
+}
+
+// readThrough checks all files, values and signatures as the weekly reading does, without its pauses.
+func (r *deskRun) readThrough(ctx context.Context, o *office.Office) error {
+	own := func(digest.Digest) (*record.PublicKey, bool) { return o.Key().Public(), true }
+	err, signed := o.Store.Care().CheckFiles(ctx, nil), 0
+	for page, first := (store.Page{}), true; err == nil && (first || page.Next != ""); first = false {
+		page, err = o.Store.Care().Page(page.Next)
+		for _, e := range page.Entries {
+			verified, damaged := upkeep.Check(e, own)
+			if damaged {
+				return fmt.Errorf("%s is damaged", e.Subject())
+			}
+			if verified {
+				signed++
+			}
+		}
+		err = errors.Join(err, ctx.Err())
+	}
+	if err == nil && signed < 2*r.size {
+		err = fmt.Errorf("only %d signed records in %d dossiers", signed, r.size)
+	}
+	return err
+}
+
+// exporting is the node as an export asks it.
+type exporting struct{ dataset.Source }
+
+func (e exporting) Settle(_ context.Context, t dataset.Terms) (dataset.Terms, error) {
+	return e.Source.Settle(t)
+}
+
+func (r *deskRun) export(ctx context.Context, o *office.Office) error {
+	return inScratch(filepath.Dir(r.office.Dir), func(dir string) (err error) {
+		var written int
+		job := export.Job{
+			Node:  exporting{dataset.Source{Premises: o.Premises, Ledger: &o.Ledger, Looks: &o.Looks}},
+			Terms: dataset.Terms{Purpose: dataset.Statistics}, Once: true,
+			Done: func(done export.Report) { written = done.Dossiers },
+		}
+		if job.Target, err = export.ParseTarget("parquet:" + dir); err == nil {
+			err = job.Run(ctx)
+		}
+		if err == nil && written < r.size {
+			err = fmt.Errorf("only %d of %d dossiers were written", written, r.size)
+		}
+		return err
+	})
+}
