@@ -14,6 +14,7 @@ var ownLoops = map[string]string{
 	"replication/calls":                "it sends the frames of one stream",
 	"replication/gossip":               "it is the gossip protocol",
 	"replication/seat":                 "it holds one stream to each server, and dials again when that ends",
+	"node/internal/standby":            "it paces the rounds and heartbeats of one connection",
 	"directory/cluster":                "it is Raft, with its elections, heartbeats and changes of members",
 	"directory/gateway/pass.go":        "it accepts connections",
 	"directory/server/servesession.go": "it serves one stream",

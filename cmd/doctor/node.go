@@ -13,6 +13,9 @@ import (
 
 // Node judges the node of an office.
 func Node(s server.Status, now time.Time) []Finding {
+	if s.Standby != nil && s.Standby.Here {
+		return append(Standby(s.Standby, now), running(s.Version, time.Unix(s.Started, 0), now))
+	}
 	if s.Clock != nil {
 		now = s.Clock.Now
 	}
@@ -25,7 +28,7 @@ func Node(s server.Status, now time.Time) []Finding {
 
 // Upkeep judges what a node keeps up by itself.
 func Upkeep(s server.Status, now time.Time) []Finding {
-	return slices.Concat(Drills(s.Drills, now), HTTPS(s.HTTPS, now), Settings(s.Settings),
+	return slices.Concat(Standby(s.Standby, now), Drills(s.Drills, now), HTTPS(s.HTTPS, now), Settings(s.Settings),
 		staleBackup(s.Backup), []Finding{Updates(s.Update, now)})
 }
 

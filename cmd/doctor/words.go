@@ -81,6 +81,7 @@ var checksVI = map[string]string{
 	"servers":       "máy chủ",
 	"settings":      "thiết lập",
 	"signing":       "ký số",
+	"standby":       "máy dự phòng",
 	"stored data":   "dữ liệu đã lưu",
 	"tables":        "bảng dữ liệu",
 	"UDP buffers":   "bộ đệm UDP",

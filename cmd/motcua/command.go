@@ -12,6 +12,7 @@ import (
 	"motcua/cmd/internal/cli/resolve"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/internal/recordscmd"
+	"motcua/cmd/internal/standbycmd"
 	"motcua/cmd/service"
 )
 
@@ -26,6 +27,7 @@ func commands() []*cli.Command {
 		demoCommands(),
 		nodeCommands(),
 		nodeUpdateCommands(),
+		standbycmd.Commands(),
 		hostCommands(),
 		directoryCommands(),
 		monitoringCommands(),

@@ -70,6 +70,12 @@ func nodeServeCommand() *cli.Command {
 	debug := c.Flags.Bool("debug", false, "log more")
 	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
 	serveAs := func(ctx context.Context, std cli.Stdio, program string, watchdog *service.Watchdog) error {
+		if server.StandsBy(*dir) {
+			err := standBy(ctx, std, *dir, *pages, secure, *proxied, *untilEOF, watchdog)
+			if err != nil || server.StandsBy(*dir) {
+				return err
+			}
+		}
 		cfg := server.Config{Dir: *dir, Addr: *addr, Portal: *portal, Pages: nodepages.Of(*proxied)}
 		https, closePorts, err := secure.open(newLog(std, false))
 		if err != nil {
@@ -155,6 +161,12 @@ func backupWords(b guardian.Status) string {
 
 func printNodeStatus(w io.Writer, s server.Status) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	if s.Standby != nil && s.Standby.Here {
+		f := doctor.Standby(s.Standby, time.Now())[0]
+		fmt.Fprintf(t, "office\t%s\nprogram\t%s\n%s\t%s\n", s.Office, s.Version, f.Check, warning(f))
+		t.Flush()
+		return
+	}
 	fmt.Fprintf(t, "office\t%s\nportal\t%s\nfingerprint\t%s\nline\t%s\nedition\t%d\nparcels waiting\t%d\n"+
 		"connected to\t%s\nrunning since\t%s\nprogram\t%s\n",
 		s.Office, s.Portal, s.Fingerprint, upOrDown(true, s.Line), s.Edition, s.Waiting,

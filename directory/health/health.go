@@ -47,6 +47,14 @@ type Pulse struct {
 	DrillFailed bool   `cbor:"233,keyasint,omitempty" json:"drill_failed,omitempty"`
 	// HTTPS is nil where the node does not serve it itself.
 	HTTPS *HTTPS `cbor:"234,keyasint,omitempty" json:"https,omitempty"`
+	// Standby is nil where the office has none.
+	Standby *Standby `cbor:"250,keyasint,omitempty" json:"standby,omitempty"`
+}
+
+// Standby is how far an office's standby is behind.
+type Standby struct {
+	Lag   int64  `cbor:"1,keyasint" json:"lag_seconds"`
+	Lacks uint64 `cbor:"2,keyasint" json:"lacks"` // signed records, which a forced takeover would lose
 }
 
 // HTTPS is how the certificate of a node's pages stands.

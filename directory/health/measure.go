@@ -93,6 +93,10 @@ var Measures = []Measure{
 		told(func(x Pulse) float64 { return ifKnown(x.DrillAge) })},
 	{"office_drill_failed", "1 where its last restore drill has found the backup broken.",
 		told(func(x Pulse) float64 { return one(x.DrillFailed) })},
+	{"office_standby_lag_seconds", "Since its standby last had everything.",
+		ofStandby(func(s Standby) float64 { return float64(s.Lag) })},
+	{"office_standby_lacks", "Signed records that its standby lacks, and a forced takeover would lose.",
+		ofStandby(func(s Standby) float64 { return float64(s.Lacks) })},
 	{"office_https_left_seconds", "Until the certificate of its pages ends; 0 where it has none.", httpsLeft},
 	{"office_https_late", "1 where that certificate should have been renewed by now.",
 		told(func(x Pulse) float64 { return one(x.HTTPS != nil && x.HTTPS.Late) })},
@@ -163,4 +167,14 @@ func httpsLeft(p Province, o *Office) float64 {
 		return math.NaN()
 	}
 	return float64(max(0, o.Pulse.HTTPS.Ends-p.At.Unix()))
+}
+
+// ofStandby is a measure of the offices that have a standby.
+func ofStandby(f func(Standby) float64) func(Province, *Office) float64 {
+	return told(func(x Pulse) float64 {
+		if x.Standby == nil {
+			return math.NaN()
+		}
+		return f(*x.Standby)
+	})
 }

@@ -59,6 +59,8 @@ type Status struct {
 	Backup   guardian.Status `json:"backup"`
 	HTTPS    *https.Status   `json:"https,omitempty"`
 	Settings setup.Status    `json:"settings"`
+	// Standby is nil where the office has none. A standby itself fills only this, Office, Version and Started.
+	Standby *StandbyStatus `json:"standby,omitempty"`
 	// Drills tell whether that backup restores.
 	Drills drill.Record `json:"drills"`
 	// Data tells what is lost or damaged, and when everything was last read through.
@@ -102,7 +104,7 @@ func (n *Server) Status() (Status, error) {
 	s.Ahead, s.Clock = clockStatus(n)
 	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())
-	s.Reading = n.reading.Load()
+	s.Reading, s.Standby = n.reading.Load(), n.primary.Status()
 	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()
 	s.Update, s.Jobs = n.updates.Status(), n.jobs.Status()
 	here, _ := n.replica.Office(n.office.Code)
@@ -175,6 +177,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /backup-key", n.tools.adminBackupKey)
 	mux.HandleFunc("POST /relay/drop", n.tools.adminRelayDrop)
 	updateRoutes(mux, n.updates)
+	standbyRoutes(mux, n.primary)
 	return mux
 }
 

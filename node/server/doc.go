@@ -19,6 +19,8 @@
 //	https/         keys and certificates of the pages (package https)
 //	drill/         scratch, while a restore drill runs (package drill)
 //	update/        programs that the province has offered, and the snapshot (package update)
+//	standby.json   the office's standby or move, or that it has left this machine (package standby)
+//	standby/       in the place of all else on a standby: its copy of the office
 //	forks/         editions that contradict each other: evidence against the directory, absent where there is none
 //
 // # Order

@@ -13,6 +13,7 @@ import (
 	"motcua/directory/replica"
 	"motcua/node/blob"
 	"motcua/node/internal/clock"
+	"motcua/node/internal/standby"
 	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/spool"
@@ -28,6 +29,7 @@ type folder struct {
 	ring      *identity.Ring
 	replica   *replica.Replica
 	clock     *clock.Clock
+	primary   *standby.Primary
 	stores
 }
 
@@ -57,6 +59,11 @@ func openFolder(cfg Config, opened *closers) (*folder, error) {
 		return nil, fmt.Errorf("open node: %w", err)
 	}
 	opened.add(lock.Close)
+	primary, err := standby.OpenPrimary(cfg.Dir)
+	if err != nil {
+		return nil, fmt.Errorf("open node: %w", err)
+	}
+	cfg.Store.Fence = primary.Fence
 	if err := e.move(cfg.Dir, cfg.Addr, cfg.Portal); err != nil {
 		return nil, fmt.Errorf("open node: %w", err)
 	}
@@ -78,7 +85,7 @@ func openFolder(cfg Config, opened *closers) (*folder, error) {
 	cfg.Now = c.Now
 	return &folder{
 		cfg: cfg, log: cfg.Log, started: started, enrolment: e, genesis: genesis, ring: ring, replica: known, clock: c,
-		stores: s,
+		primary: primary, stores: s,
 	}, nil
 }
 

@@ -11,6 +11,9 @@ import (
 
 // runJobs runs all background work of the node until ctx ends. It fails at once if the outbox cannot be read.
 func (n *Server) runJobs(ctx context.Context, claim *seat.Claim) error {
+	if n.primary.AwaitLease(ctx) != nil { // a machine that was replaced must send nothing
+		return nil
+	}
 	var late sync.WaitGroup
 	defer late.Wait()
 	sending, err := n.courier.Start(ctx)

@@ -73,8 +73,8 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 		n       *Server          // the follower and the updates call it, and only once Open has returned
 	)
 	l, err := link.New(link.Config{
-		Name: f.self(), Identity: f.ring.Now(), Ring: f.ring, Resolver: f.replica, Conn: f.cfg.Conn,
-		Listener: f.cfg.TCP, Now: f.cfg.Now, Log: f.log,
+		Name: f.self(), Identity: f.ring.Now(), Ring: f.ring, Resolver: f.primary.Resolver(f.replica),
+		Conn: f.cfg.Conn, Listener: f.cfg.TCP, Now: f.cfg.Now, Log: f.log,
 	})
 	if err != nil {
 		return nil, err
@@ -137,6 +137,7 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 		}),
 	}
 	p.loadSettings()
+	p.serveStandby()
 	g, err := p.servePeers()
 	if err != nil {
 		return nil, err

@@ -37,6 +37,7 @@ func (n *parts) servePulse(ctx context.Context, from link.Caller, st *link.Strea
 	}
 	n.pulseOfSigning(ctx, &p)
 	pulseOfHTTPS(n, &p)
+	pulseOfStandby(n, &p)
 	pulseOfUpdates(&p, n.updates.Status())
 	p.Clock = n.clock.Status().Machine.UnixMilli()
 	st.SetDeadline(time.Now().Add(pulseTime))

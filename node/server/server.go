@@ -172,12 +172,14 @@ func (n *Server) Replica() *replica.Replica { return n.replica }
 // Line tells whether the line is up, as far as drills go.
 func (n *Server) Line() bool { return n.link.Line() }
 
-// Run serves until ctx ends, then closes everything. Call it once.
-func (n *Server) Run(ctx context.Context) error {
+// work serves people and runs the jobs until ctx ends, something fails, or the office has left this machine.
+func (n *Server) work(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	var work sync.WaitGroup
 	errs := make(chan error, 4)
 	claim := seat.NewClaim(n.link, n.started, n.servers)
+	claim.Outrank(n.primary.Term())
+	work.Go(func() { n.jobs.Run(ctx, n.primary.Job()) })
 	work.Go(func() { errs <- n.keepSeat(ctx, claim) })
 	work.Go(func() { errs <- n.runJobs(ctx, claim) })
 	work.Go(func() { n.store.Care().Patrol(ctx) })
@@ -186,6 +188,7 @@ func (n *Server) Run(ctx context.Context) error {
 	var err error
 	select {
 	case <-ctx.Done():
+	case <-n.primary.Gone():
 	case err = <-errs:
 	case <-n.store.Failed():
 		err = n.store.Err()
@@ -195,7 +198,7 @@ func (n *Server) Run(ctx context.Context) error {
 	if err == nil {
 		err = n.updates.Stopped()
 	}
-	return errors.Join(err, n.opened.close())
+	return err
 }
 
 // The bounds of a browser's connection.
@@ -226,7 +229,7 @@ func (n *Server) servePages(ctx context.Context) error {
 	defer stop()
 	ended := make(chan error, len(all))
 	for l, h := range all {
-		work.Go(func() { ended <- n.serveHTTP(ctx, l, h) })
+		work.Go(func() { ended <- serveHTTP(ctx, l, h, n.log) })
 	}
 	if n.https != nil {
 		work.Go(func() { n.jobs.Run(ctx, n.https.Jobs()...) })
@@ -234,10 +237,10 @@ func (n *Server) servePages(ctx context.Context) error {
 	return <-ended
 }
 
-func (n *parts) serveHTTP(ctx context.Context, l net.Listener, h http.Handler) error {
+func serveHTTP(ctx context.Context, l net.Listener, h http.Handler, log *slog.Logger) error {
 	srv := &http.Server{
 		Handler: h, ReadHeaderTimeout: headTime, ReadTimeout: bodyTime, WriteTimeout: bodyTime, IdleTimeout: idleTime,
-		MaxHeaderBytes: maxHeader, ErrorLog: slog.NewLogLogger(visitor.Hide(n.log).Handler(), slog.LevelDebug),
+		MaxHeaderBytes: maxHeader, ErrorLog: slog.NewLogLogger(visitor.Hide(log).Handler(), slog.LevelDebug),
 	}
 	done := make(chan struct{})
 	context.AfterFunc(ctx, func() {

@@ -61,8 +61,8 @@ func (s *Store) Update(ctx context.Context, fn func(*Tx) error) error {
 	return s.await(ctx, &job{fn: fn, done: make(chan answer, 1)})
 }
 
-// await hands a job to the committer and waits for its answer.
-func (s *Store) await(ctx context.Context, j *job) error {
+// submit hands a job to the committer and waits for its answer.
+func (s *Store) submit(ctx context.Context, j *job) error {
 	select {
 	case <-s.closing:
 		return ErrClosed

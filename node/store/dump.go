@@ -33,6 +33,10 @@ const (
 // the snapshot's version and the number of rows. Version 0 is before all. Together, dumps from 0 on are the database:
 // see [Fill].
 func (s *Store) Dump(ctx context.Context, w io.Writer, since uint64) (until uint64, rows int, err error) {
+	return s.dump(ctx, w, since, false)
+}
+
+func (s *Store) dump(ctx context.Context, w io.Writer, since uint64, all bool) (until uint64, rows int, err error) {
 	s.open.RLock()
 	defer s.open.RUnlock()
 	if s.db.IsClosed() {
@@ -43,8 +47,17 @@ func (s *Store) Dump(ctx context.Context, w io.Writer, since uint64) (until uint
 	}
 	out := bufio.NewWriter(w)
 	out.WriteString(dumpHead)
-	until, err = s.eachSince(since, func(item *badger.Item) error {
-		rows++
+	from := since
+	if all {
+		from = 0
+	}
+	until, err = s.eachSince(from, func(item *badger.Item) error {
+		if !all || !item.IsDeletedOrExpired() {
+			rows++
+		}
+		if item.Version() <= since {
+			return ctx.Err()
+		}
 		return errors.Join(ctx.Err(), dumpRow(out, item))
 	})
 	if err == nil {

@@ -34,6 +34,9 @@ type Options struct {
 	// NoMerging leaves tables as they are written. It is for tests, and for tools that only read.
 	// Never for a node: after some 100 MB writes stop.
 	NoMerging bool
+	// Fence is asked before each update and before its answer. It may hold the update back, or refuse it; after the
+	// commit that is [ErrUnsure]. Minor updates are those of [Store.UpdateEvenIfFull]. It may be nil.
+	Fence func(ctx context.Context, minor bool) error
 
 	// FirstRows keeps a new folder's lists as release 0.1 had them. It is for tests.
 	FirstRows bool

@@ -23,6 +23,7 @@ type Claim struct {
 	link     *link.Link
 	started  time.Time // by the machine's clock
 	made     time.Time // for its monotonic reading
+	rank     int64
 	arbiters func() []replication.Name
 	answered chan struct{}
 	once     sync.Once
@@ -33,8 +34,16 @@ func NewClaim(l *link.Link, started time.Time, arbiters func() []replication.Nam
 	return &Claim{link: l, started: started, made: time.Now(), arbiters: arbiters, answered: make(chan struct{})}
 }
 
+// Outrank gives the claim a rank, before Hold. A machine of a higher rank keeps the seat, whenever it started. The
+// rank travels as age, so arbiters of every version judge alike.
+func (c *Claim) Outrank(rank int64) { c.rank = rank }
+
+// rankAge is what one rank adds to the age: more than a machine runs without a restart.
+const rankAge = 3 * 365 * 24 * time.Hour
+
 func (c *Claim) self() Machine {
-	return Machine{Started: c.started.UnixMilli(), Age: time.Since(c.made).Milliseconds()}
+	age := time.Since(c.made).Milliseconds() + c.rank*rankAge.Milliseconds()
+	return Machine{Started: c.started.UnixMilli(), Age: age}
 }
 
 // Await returns once an arbiter has given the seat or has said that it keeps no seats, or when ctx ends.

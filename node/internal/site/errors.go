@@ -109,6 +109,10 @@ func (h *errorPages) fail(c *Request, err error) {
 		showTrouble(c, http.StatusServiceUnavailable, ui.Busy(c.Lang))
 		return
 	}
+	if errors.Is(err, store.ErrFenced) {
+		showTrouble(c, http.StatusServiceUnavailable, ui.Worded(c.Lang, "paused"))
+		return
+	}
 	if errors.Is(err, clock.ErrInDoubt) {
 		showTrouble(c, http.StatusServiceUnavailable, noTime(c))
 		return

@@ -99,5 +99,8 @@ func servers(first, usage string, args []string) []string {
 // as whom to run it.
 func installed(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, "identity.pem"))
+	if errors.Is(err, fs.ErrNotExist) {
+		_, err = os.Stat(filepath.Join(dir, "standby"))
+	}
 	return err == nil || errors.Is(err, fs.ErrPermission)
 }

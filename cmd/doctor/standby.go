@@ -1,0 +1,60 @@
+package doctor
+
+import (
+	"time"
+
+	"motcua/node/server"
+)
+
+// lateStandby is how far behind a standby may be that is in contact.
+const lateStandby = time.Minute
+
+// Standby judges an office's standby, on either machine; nothing where there is none.
+func Standby(s *server.StandbyStatus, now time.Time) []Finding {
+	if s == nil {
+		return nil
+	}
+	where := Say("at %s", "tại %s", s.Other)
+	start := Say("start the other machine, or mend the network between the two",
+		"bật máy kia, hoặc sửa mạng giữa hai máy")
+	drop := Say("to go on without it: motcua node standby --drop", "để thôi dùng nó: motcua node standby --drop")
+	if s.Here {
+		where = Say("this machine follows %s", "máy này đang theo %s", s.Other)
+		drop = Say("if the office's machine is lost: motcua node take-over", "nếu máy chính hỏng: motcua node take-over")
+	}
+	if s.Problem != "" {
+		start = join(verbatim(s.Problem), start)
+	}
+	behind := max(0, now.Sub(s.Until)).Round(time.Second)
+	lag := Say("%s behind; records that it lacks: %d", "chậm %s; số bản ghi còn thiếu: %d", behind, s.Lacks)
+	var f Finding
+	switch {
+	case s.Paused:
+		f = Found("standby", Wrong, join(where, Say("neither it nor the directory answers, so no act is stored",
+			"cả nó lẫn danh bạ đều không trả lời, nên không thao tác nào được lưu")), start,
+			Say("if you are sure that it has not taken over", "nếu chắc chắn nó chưa tiếp quản"), drop)
+	case s.Move:
+		f = Found("standby", Doubt, join(where, Say("a move is not finished", "việc chuyển máy chưa xong")),
+			Say("if it has stopped, repeat motcua node move on the new machine",
+				"nếu đã dừng, chạy lại motcua node move trên máy mới"))
+	case s.TakingOver:
+		f = Found("standby", Doubt, join(where, Say("it is taking over", "đang tiếp quản"), verbatim(s.Problem)),
+			Say("wait a minute", "chờ một phút"))
+	case !s.InContact && s.Until.IsZero():
+		f = Found("standby", Wrong, join(where, Say("no contact", "mất liên lạc")), start, drop)
+	case s.Until.IsZero():
+		f = Found("standby", Doubt, join(where, Say("its first copy is not whole yet", "bản sao đầu tiên chưa xong")),
+			Say("wait", "hãy chờ"))
+	case !s.InContact:
+		f = Found("standby", Wrong, join(where, Say("no contact", "mất liên lạc"), lag,
+			Say("a takeover would lose what was done after %s", "tiếp quản sẽ mất những việc làm sau %s",
+				moment(s.Until))), start, drop)
+	case behind > lateStandby:
+		f = Found("standby", Doubt, join(where, lag),
+			Say("check its disk, and the network between the two", "kiểm tra ổ đĩa của nó, và mạng giữa hai máy"))
+	default:
+		f = Found("standby", Fine, join(where, lag,
+			Say("while both answer, a takeover loses nothing", "khi cả hai máy trả lời, tiếp quản không mất gì")))
+	}
+	return []Finding{f}
+}

@@ -1,0 +1,40 @@
+package main
+
+import (
+	"context"
+	"net/http"
+
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/standbycmd"
+	"motcua/cmd/service"
+	"motcua/node/server"
+	"motcua/node/web"
+)
+
+// standBy runs a folder as a standby, until it has taken its office over or is stopped.
+func standBy(
+	ctx context.Context, std cli.Stdio, dir, pages string, secure httpsFlags, proxied, untilEOF bool,
+	watchdog *service.Watchdog,
+) error {
+	cfg := server.StandbyConfig{Dir: dir, Listen: standbycmd.Listen, Version: version(), Log: newLog(std, false)}
+	if proxied {
+		cfg.Wrap = func(h http.Handler) http.Handler { return web.BehindProxy(h, cfg.Log) }
+	}
+	https, closePorts, err := secure.open(cfg.Log)
+	if err != nil {
+		return err
+	}
+	defer closePorts()
+	cfg.HTTPS = https
+	if cfg.HTTP, err = listenTCP(pages); err != nil {
+		return err
+	}
+	defer cfg.HTTP.Close()
+	s, err := server.OpenStandby(cfg)
+	if err != nil {
+		return err
+	}
+	return serve(ctx, std, dir, s, untilEOF, "http://"+pages, func(ctx context.Context) {
+		watchdog.Ready(ctx, func(context.Context) error { s.Status(); return nil })
+	})
+}

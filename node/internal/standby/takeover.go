@@ -1,0 +1,191 @@
+package standby
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"motcua/crypto/disk"
+	"motcua/crypto/job"
+)
+
+// TakeOver asks for the office, and returns at once: [Follower.Run] does the rest, or [Status.Refusal] says why not.
+// Without force it needs the primary's answer.
+func (f *Follower) TakeOver(force bool) error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	switch {
+	case f.state.Move:
+		return errors.New("take over: this folder is that of a move, which ends by itself once the old machine runs")
+	case f.state.Until.IsZero():
+		return fmt.Errorf("take over: %w", ErrNoCopy)
+	case force:
+		f.wish = byForce
+	default:
+		f.wish = max(f.wish, handOver)
+	}
+	f.refusal = ""
+	f.wished.Send()
+	return nil
+}
+
+// Run follows the office. It returns nil once the folder is the office's data folder, and ctx's error if that ends
+// before. A move also ends when the primary refuses it.
+func (f *Follower) Run(ctx context.Context) error {
+	var outcome error
+	done := false
+	pass := func(ctx context.Context) error {
+		err := f.advance(ctx)
+		if _, no := errors.AsType[*refused](err); err == nil || no && f.now().Move {
+			outcome, done = err, true
+			return job.ErrDone
+		}
+		if ctx.Err() == nil {
+			f.report(err)
+		}
+		return err
+	}
+	job.Run(ctx, f.cfg.Log, job.Job{
+		Name: "standby/follow", Do: pass, Wake: f.wished.Sent, Quiet: true,
+		Retry: job.Backoff{First: every, Max: 2 * every},
+	})
+	if !done {
+		return ctx.Err()
+	}
+	return outcome
+}
+
+// report logs the first failure after a time without one.
+func (f *Follower) report(err error) {
+	first := false
+	f.note(func() { first, f.problem = f.problem == "", err.Error() })
+	if first {
+		f.cfg.Log.Warn("the office cannot be followed; this machine keeps trying", "err", err)
+	}
+}
+
+// advance goes through the phases from where the state stands.
+func (f *Follower) advance(ctx context.Context) error {
+	steps := []struct {
+		in phase
+		do func(context.Context) error
+	}{{following, f.followOrForce}, {fencing, f.fence}, {adopting, f.adopt}, {placing, f.place}}
+	for _, s := range steps {
+		if f.now().Phase != s.in {
+			continue
+		}
+		if err := s.do(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// followOrForce returns nil only when a takeover has begun.
+func (f *Follower) followOrForce(ctx context.Context) error {
+	err := f.openCopy(ctx)
+	if err == nil {
+		err = f.follow(ctx)
+	}
+	var wished wish
+	f.note(func() { wished = f.wish })
+	if err == nil || ctx.Err() != nil || wished == noWish || f.now().Move {
+		return err
+	}
+	why := err
+	if _, dropped := errors.AsType[*refused](err); wished == byForce && !dropped {
+		if why = f.beginByForce(ctx); why == nil {
+			return nil
+		}
+	}
+	f.note(func() { f.wish, f.refusal = noWish, why.Error() })
+	return err
+}
+
+func (f *Follower) beginByForce(ctx context.Context) error {
+	if err := f.openCopy(ctx); err != nil {
+		return err
+	}
+	st, term := f.now(), int64(0)
+	err := f.cfg.Directory(CopyIn(f.cfg.Dir), func(r Registry) (err error) {
+		term, err = readTerm(ctx, r, st.Office)
+		return err
+	})
+	switch {
+	case err != nil:
+		return fmt.Errorf("without the directory nothing can stop the old machine; mend the line, and repeat: %w", err)
+	case term > st.Term:
+		return errors.New("the office has dropped this standby, so its copy is out of date; wipe this folder")
+	}
+	f.cfg.Log.Warn("this standby takes over by force", "has everything until", st.Until)
+	return f.save("fencing", func(st *followerState) { st.Phase, st.Term = fencing, st.Term+takeoverStep })
+}
+
+// fence raises the term, and waits until every lease that was given before has ended.
+func (f *Follower) fence(ctx context.Context) error {
+	st := f.now()
+	err := f.cfg.Directory(CopyIn(f.cfg.Dir), func(r Registry) error { return raiseTerm(ctx, r, st.Office, st.Term) })
+	if err != nil {
+		return fmt.Errorf("tell the directory of the takeover: %w", err)
+	}
+	// A crash from here on has the term told again, and the wait begun again.
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(fenceTime):
+	}
+	return f.save("fenced", func(st *followerState) { st.Phase = adopting })
+}
+
+func (f *Follower) adopt(ctx context.Context) error {
+	st := f.now()
+	t := Takeover{Copy: CopyIn(f.cfg.Dir), Addr: st.Addr, Portal: st.Portal}
+	if st.Left != 0 {
+		t.Left = time.Unix(st.Left, 0)
+		// The primary may end before it answers. If it has not heard this, it waits, and writes nothing.
+		if s, _, err := f.dial(ctx, hello{Purpose: toConfirm}); err == nil {
+			s.Close()
+		}
+	}
+	if err := f.closeCopy(); err != nil {
+		return err
+	}
+	if err := f.cfg.Adopt(ctx, t); err != nil {
+		return err
+	}
+	if err := primaryFileIn(t.Copy).Save(primaryState{Term: st.Term}); err != nil {
+		return err
+	}
+	return f.save("adopted", func(st *followerState) { st.Phase = placing })
+}
+
+// place moves the copy up. The enrolment goes last: a folder with it is whole.
+func (f *Follower) place(context.Context) error {
+	entries, err := os.ReadDir(CopyIn(f.cfg.Dir))
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, e := range entries {
+		if e.Name() != enrolmentFile {
+			names = append(names, e.Name())
+		}
+	}
+	for _, name := range append(names, enrolmentFile) {
+		to := filepath.Join(f.cfg.Dir, name)
+		if exists(to) { // since before a crash
+			continue
+		}
+		if err := errors.Join(move(f.inCopy(name), to), f.step("placed "+name)); err != nil {
+			return err
+		}
+	}
+	if err := os.Remove(stateFileIn(f.cfg.Dir).Path); err != nil {
+		return err
+	}
+	f.cfg.Log.Info("the office is on this machine", "office", f.Office())
+	return errors.Join(disk.SyncDir(f.path("")), os.RemoveAll(f.path("")))
+}

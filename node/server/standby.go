@@ -1,0 +1,77 @@
+package server
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"time"
+
+	"motcua/directory/client"
+	"motcua/directory/health"
+	"motcua/node/internal/standby"
+)
+
+// StandbyStatus is how an office's standby stands, or the copy for a move.
+type StandbyStatus = standby.Status
+
+// Invitation lets one machine fetch an office, with its keys. It is a secret.
+type Invitation = standby.Invitation
+
+// ParseInvitation reads what [Invitation.Text] has made.
+func ParseInvitation(text string) (Invitation, error) { return standby.ParseInvitation(text) }
+
+// Wipe deletes a data folder that its office has left, or that of a standby. It refuses any other. With force it does
+// not wait for the new machine to confirm a move.
+func Wipe(dir string, force bool) error { return standby.Wipe(dir, force) }
+
+func (n *parts) serveStandby() {
+	n.primary.Serve(standby.Node{
+		Office: n.enrolment.Office, Addr: n.enrolment.Addr, Ring: n.ring, Link: n.link, Store: n.store, Blobs: n.blobs,
+		Registry: n.calls.With(client.Linearizable), Log: n.log,
+	})
+}
+
+// Run serves until ctx ends, or the office has left this machine. Then it closes everything. Call it once.
+func (n *Server) Run(ctx context.Context) (err error) {
+	select {
+	case <-n.primary.Gone():
+	default:
+		err = n.work(ctx)
+	}
+	if err == nil {
+		err = n.primary.Depart(ctx)
+	}
+	return errors.Join(err, n.opened.close())
+}
+
+func standbyRoutes(mux *http.ServeMux, p *standby.Primary) {
+	mux.HandleFunc("POST /standby/invite", func(w http.ResponseWriter, r *http.Request) {
+		var q struct{ Move bool }
+		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&q); err != nil {
+			http.Error(w, "invite a machine: malformed request", http.StatusBadRequest)
+			return
+		}
+		v, err := p.Invite(r.Context(), q.Move)
+		answer(w, map[string]string{"invitation": v.Text()}, err)
+	})
+	mux.HandleFunc("POST /standby/drop", func(w http.ResponseWriter, r *http.Request) {
+		answer(w, struct{}{}, p.Drop(r.Context()))
+	})
+	mux.HandleFunc("POST /take-over", func(w http.ResponseWriter, _ *http.Request) {
+		answer(w, nil, errors.New("take over: the office runs on this machine; type this command on its standby"))
+	})
+}
+
+// pulseOfStandby counts the lag of a standby without a copy from this node's start.
+func pulseOfStandby(n *parts, p *health.Pulse) {
+	s := n.primary.Status()
+	if s == nil || s.Move {
+		return
+	}
+	lag := running(n.folder)
+	if !s.Until.IsZero() {
+		lag = time.Since(s.Until)
+	}
+	p.Standby = &health.Standby{Lag: int64(lag.Seconds()), Lacks: s.Lacks}
+}
