@@ -175,7 +175,7 @@ func (r *hostRun) flood(ctx context.Context) error {
 // use is what the host and its offices have used: processor time in seconds, and proportional memory in MiB.
 func (r *hostRun) use(ctx context.Context) (processor, memory float64, err error) {
 	var s host.Status
-	err = r.tool.Get(ctx, "/offices", &s)
+	err = r.tool.Get(ctx, "/hosted", &s)
 	for _, o := range append(s.Offices, host.Office{PID: r.hosted.Host.PID()}) {
 		used, errUsed := processorOf(o.PID)
 		own, errOwn := proportionalOf(o.PID)
@@ -235,7 +235,7 @@ func (r *hostRun) file(ctx context.Context, from, to int) error {
 // killOne kills the first commune, and times it until its home page is back.
 func (r *hostRun) killOne(ctx context.Context) error {
 	var s host.Status
-	if err := r.tool.Get(ctx, "/offices", &s); err != nil {
+	if err := r.tool.Get(ctx, "/hosted", &s); err != nil {
 		return err
 	}
 	victim, began := r.day.Communes[0], time.Now()

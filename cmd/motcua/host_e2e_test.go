@@ -28,7 +28,7 @@ type hostedServer struct {
 func (h hostedServer) office(code directory.OfficeCode) (o host.Office) {
 	var s host.Status
 	tool, err := admin.NewClient(h.Host.Dir)
-	noError(h.t, err, tool.Get(h.t.Context(), "/offices", &s))
+	noError(h.t, err, tool.Get(h.t.Context(), "/hosted", &s))
 	if i := slices.IndexFunc(s.Offices, func(o host.Office) bool { return o.Office == code }); i >= 0 {
 		o = s.Offices[i]
 	}

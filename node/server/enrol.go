@@ -18,6 +18,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
+	"motcua/node/internal/standby"
 	"motcua/replication"
 	"motcua/replication/link"
 )
@@ -174,6 +175,9 @@ func PlaceOf(dir string) (Place, error) {
 	}
 	return Place{e.Office, e.Addr, e.Portal}, err
 }
+
+// HasLeft tells whether the office of a folder works on another machine by now.
+func HasLeft(dir string) bool { return standby.HasLeft(dir) }
 
 // loadEnrolment reads what Enrol stored.
 func loadEnrolment(dir string) (e enrolment, g directory.Genesis, err error) {

@@ -16,7 +16,7 @@ import (
 	"motcua/node/server"
 )
 
-// Status is what GET /offices answers. GET /status also asks each running office how it is.
+// Status is what GET /hosted answers. GET /status also asks each running office how it is.
 type Status struct {
 	Name    string    `json:"name"` // of the server; "" before its first enrolment
 	Folder  string    `json:"folder"`
@@ -36,7 +36,7 @@ type Office struct {
 	Node     *server.Status `json:"node,omitempty"`     // nil where it was not asked, or did not answer in time
 }
 
-// Order is what POST /start, /stop and /rename take. They return at once, and GET /offices tells what has come of it.
+// Order is what POST /start, /stop and /rename take. They return at once, and GET /hosted tells what has come of it.
 type Order struct {
 	Office directory.OfficeCode `json:"office"`
 	Portal string               `json:"portal,omitempty"` // for /rename
@@ -55,12 +55,13 @@ const askTime = 8 * time.Second
 // Admin is the handler for the commands. Serve it where only the server's keeper can ask.
 func (h *Host) Admin() http.Handler {
 	mux := http.NewServeMux()
-	mux.HandleFunc("GET /offices", func(w http.ResponseWriter, _ *http.Request) { json.NewEncoder(w).Encode(h.status()) })
+	mux.HandleFunc("GET /hosted", func(w http.ResponseWriter, _ *http.Request) { json.NewEncoder(w).Encode(h.status()) })
 	mux.HandleFunc("GET /status", func(w http.ResponseWriter, r *http.Request) {
 		s := h.status()
 		h.askNodes(r.Context(), s.Offices)
 		json.NewEncoder(w).Encode(s)
 	})
+	mux.HandleFunc("GET /offices", h.passOnOffices)
 	mux.HandleFunc("POST /enrol", carryOut(h.enrol))
 	mux.HandleFunc("POST /start", carryOut(h.order(h.start)))
 	mux.HandleFunc("POST /stop", carryOut(h.order(h.stop)))
@@ -110,6 +111,19 @@ func (h *Host) askNodes(ctx context.Context, all []Office) {
 		})
 	}
 	work.Wait()
+}
+
+// passOnOffices answers with the province's offices, as a running office knows them. So commands take their names.
+func (h *Host) passOnOffices(w http.ResponseWriter, r *http.Request) {
+	for _, o := range h.status().Offices {
+		var list json.RawMessage
+		tool, err := admin.NewClient(h.folderOf(o.Office))
+		if err == nil && o.State == Running && tool.Get(r.Context(), "/offices", &list) == nil {
+			w.Write(list)
+			return
+		}
+	}
+	http.Error(w, "no office of this server answers", http.StatusServiceUnavailable)
 }
 
 // order carries an order out under the host's lock.

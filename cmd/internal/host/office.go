@@ -142,6 +142,7 @@ func (o *office) ended(cause, err error) time.Duration {
 	}
 	o.interrupt, o.pid = nil, 0
 	exit, exited := errors.AsType[*exec.ExitError](err)
+	final := exited && exit.ExitCode() == service.ExitFinal
 	switch {
 	case errors.Is(cause, errOrdered), errors.Is(cause, context.Canceled):
 		o.set(Starting, "") // the order has woken the job, whose next pass says how it goes on
@@ -149,7 +150,10 @@ func (o *office) ended(cause, err error) time.Duration {
 	case cause == nil && strings.Contains(err.Error(), disk.ErrInUse.Error()): // as by a move that fills it
 		o.set(Waiting, err.Error())
 		return 3 * time.Second
-	case exited && exit.ExitCode() == service.ExitFinal:
+	case final && server.HasLeft(o.dir):
+		o.set(Moved, err.Error())
+		return 0
+	case final:
 		o.set(Halted, err.Error())
 		h.cfg.Log.Warn("an office has ended, and is not started again", "office", o.code, "err", err)
 		return 0

@@ -63,7 +63,7 @@ func enrol(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string
 	if len(v.Offices) == 0 {
 		return fmt.Errorf("%s invites no office; name a file that motcua host invite has written", args[0])
 	}
-	if err := tool.Get(ctx, "/offices", nil); err != nil {
+	if err := tool.Get(ctx, "/hosted", nil); err != nil {
 		return err
 	}
 	fmt.Fprintf(std.Err, "Enrolling %d offices…\n", len(v.Offices))
@@ -134,7 +134,7 @@ func await(
 ) ([]host.Office, error) {
 	for most, moved := 0, time.Now(); time.Since(moved) < stallTime; {
 		var s host.Status
-		if err := tool.Get(ctx, "/offices", &s); err != nil {
+		if err := tool.Get(ctx, "/hosted", &s); err != nil {
 			return nil, err
 		}
 		done := slices.DeleteFunc(s.Offices, func(o host.Office) bool {
@@ -219,6 +219,8 @@ func runningNote(o host.Office) string {
 		return "it does not answer"
 	case o.Failures > 0:
 		return "started again after: " + o.Problem
+	case o.Node.Standby != nil && o.Node.Standby.Here:
+		return "it is the standby of " + o.Node.Standby.Other
 	case !o.Node.Directory:
 		return "the directory is out of reach"
 	case o.Node.Waiting > 0:
