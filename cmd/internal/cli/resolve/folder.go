@@ -18,11 +18,11 @@ import (
 
 var (
 	// ownFolders are the first words whose --data is no server's folder.
-	ownFolders = []string{"demo", "mock", "bench", "host"}
+	ownFolders = []string{"demo", "mock", "bench"}
 
 	// mustName are the commands that make, replace or wipe a folder. They get none by default.
 	mustName = []string{
-		"node enrol", "node restore", "node standby", "node wipe", "node update trial", "node update from",
+		"node enrol", "node restore", "node wipe", "node update trial", "node update from",
 		"directory init", "directory restore", "directory recover", "engineer init", "engineer join",
 	}
 
@@ -83,7 +83,7 @@ func servers(first, usage string, args []string) []string {
 	case first == "movein":
 		node = slices.Contains(args, "dossiers")
 		directory = !node
-	case first == "node" || first == "directory":
+	case first == "node" || first == "directory" || first == "host" && !directory:
 		return []string{first}
 	}
 	switch {
@@ -98,9 +98,12 @@ func servers(first, usage string, args []string) []string {
 // installed tells whether a server lives in a folder. One that this user may not open counts: the command then says
 // as whom to run it.
 func installed(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, "identity.pem"))
-	if errors.Is(err, fs.ErrNotExist) {
-		_, err = os.Stat(filepath.Join(dir, "standby"))
+	marks := []string{"identity.pem", "standby"}
+	if filepath.Base(dir) == "host" { // it has no identity of its own
+		marks = []string{"run"}
 	}
-	return err == nil || errors.Is(err, fs.ErrPermission)
+	return slices.ContainsFunc(marks, func(mark string) bool {
+		_, err := os.Stat(filepath.Join(dir, mark))
+		return err == nil || errors.Is(err, fs.ErrPermission)
+	})
 }

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -44,15 +45,20 @@ func Choices(ctx context.Context, c *cli.Command) (out []cli.Topic) {
 	return out
 }
 
-// Offices replaces the names of offices by their codes: in args where the usage says OFFICE, and in flags of the
-// kinds office, offices and OFFICE=…. It says on w what each name stands for. A line with codes alone asks no server.
-// Where no server answers, the names stay, and the command reports that in its own words.
+// Offices replaces the names of offices by their codes: in args where the usage says OFFICE or GUARDIAN, and in
+// flags of the kinds office, offices and OFFICE=…. It says on w what each name stands for. A line with codes alone
+// asks no server. Where no server answers, the names stay, and the command reports that in its own words.
 func Offices(ctx context.Context, w io.Writer, c *cli.Command, args []string) (err error) {
 	r := &reader{ask: func() ([]directory.Office, error) { return known(ctx, c) }, say: w}
 	if c.TakesOffices() {
 		many := strings.Contains(c.Args, "OFFICE…") || strings.Contains(c.Args, "OFFICE...")
 		for i := 0; i < len(args) && (i == 0 || many); i++ {
 			args[i] = r.one(args[i])
+		}
+	}
+	for i, arg := range args {
+		if strings.HasPrefix(c.Args, "GUARDIAN") && !serverName.MatchString(arg) {
+			args[i] = r.one(arg)
 		}
 	}
 	c.Flags.Visit(func(f *flag.Flag) {
@@ -73,6 +79,9 @@ func Offices(ctx context.Context, w io.Writer, c *cli.Command, args []string) (e
 	}
 	return nil
 }
+
+// serverName matches the guardians that are no offices: dir-2, s3:main.
+var serverName = regexp.MustCompile(`^([a-z0-9-]+|(?i:s3):.*)$`)
 
 // textOf returns the value of a flag that holds one text.
 func textOf(f *flag.Flag) (text string, ok bool) {
@@ -115,7 +124,7 @@ func areCodes(text string) bool {
 }
 
 func (r *reader) one(typed string) string {
-	if slices.Contains(keywords, typed) || strings.Contains(typed, "://") || areCodes(typed) {
+	if slices.Contains(keywords, strings.ToLower(typed)) || strings.Contains(typed, "://") || areCodes(typed) {
 		return typed
 	}
 	all, today := r.offices(), directory.DateOf(time.Now())

@@ -37,13 +37,15 @@ func TestTheFolderThatIsLeftOut(t *testing.T) {
 		{"node restore", node, "", "mine", "node", ".", false},
 		{"node restore", node, "--verify", "", "node", "node", true},
 		{"catalogue lint", server, "", "", "directory", ".", false},
+		{"host status", "`folder` of the offices", "", "", "host node", "host", false},
+		{"host plan", server, "", "", "host directory", "directory", true},
 		{"demo", either, "", "mine", "node", ".", false},
 	} {
 		t.Setenv("MOTCUA_DATA", c.setting)
 		root := t.TempDir()
 		for name := range strings.FieldsSeq(c.installed) {
 			dir := filepath.Join(root, name)
-			if err := errors.Join(os.Mkdir(dir, 0o700), os.WriteFile(dir+"/identity.pem", nil, 0o600)); err != nil {
+			if err := errors.Join(os.MkdirAll(dir+"/run", 0o700), os.WriteFile(dir+"/identity.pem", nil, 0o600)); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -127,5 +129,14 @@ func TestAnOfficeByItsName(t *testing.T) {
 		if got := read(c[0], c[1]); !strings.Contains(got, "called") || !strings.Contains(got, c[2]) {
 			t.Errorf("%q: %s", c, got)
 		}
+	}
+}
+
+func TestAGuardianByItsName(t *testing.T) {
+	c, args := cli.New("guardian choose", "GUARDIAN…", "", ""), []string{"dir-2", "s3:main", "Diên An", "auto"}
+	c.Flags.String("data", serveOffices(t), "")
+	err := Offices(t.Context(), io.Discard, c, args)
+	if err != nil || strings.Join(args, " ") != "dir-2 s3:main H32.1 auto" {
+		t.Errorf("%q, %v", args, err)
 	}
 }
