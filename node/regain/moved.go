@@ -12,7 +12,8 @@ import (
 func MarkMoved(t *store.Tx, place string) error { return t.Set("place", []byte(place)) }
 
 // MarkTakenOver notes that the store is a standby's copy, which may lack the last acts of the office. At the next
-// start it is found in another place, so the numbers jump too.
+// start it is found in another place, so the numbers jump too. Two machines may number their files alike, so the
+// place is overwritten.
 func MarkTakenOver(t *store.Tx, now time.Time) error {
-	return errors.Join(noteOldCopy(t, now), MarkRestored(t, now))
+	return errors.Join(noteOldCopy(t, now), MarkRestored(t, now), t.Set("place", []byte("taken over")))
 }
