@@ -81,7 +81,7 @@ func (t *Tray) add(ctx context.Context, r io.Reader, s *source) (pages []Page, e
 		}
 	}
 	err = t.room.decoder().with(ctx, s.sealed, func(turn *heavy.Turn, b []byte) (err error) {
-		pages, err = t.room.check(turn, s, b)
+		pages, err = t.room.check(turn, s, b, pages)
 		return err
 	})
 	if err != nil {
@@ -105,8 +105,9 @@ func (t *Tray) add(ctx context.Context, r io.Reader, s *source) (pages []Page, e
 	return pages, nil
 }
 
-// check counts and judges the pages of a file.
-func (ts *Trays) check(t *heavy.Turn, s *source, b []byte) (pages []Page, err error) {
+// check counts and judges the pages of a file. A job that turns out to be large begins again: it goes on behind the
+// pages that it has returned.
+func (ts *Trays) check(t *heavy.Turn, s *source, b []byte, pages []Page) ([]Page, error) {
 	doc, err := budgetOf(t).Open(b)
 	switch {
 	case errors.Is(err, scan.ErrKind):
@@ -118,10 +119,10 @@ func (ts *Trays) check(t *heavy.Turn, s *source, b []byte) (pages []Page, err er
 	}
 	s.pages, s.signed = doc.Pages(), doc.IsPDF() && bytes.Contains(b, []byte("/ByteRange"))
 	s.onlyWhole = doc.OnlyWhole()
-	for i := range s.pages {
+	for i := len(pages); i < s.pages; i++ {
 		flaw, thumbnail, err := doc.Check(i, Thumbnail)
 		if err = cmp.Or(err, t.Pause()); err != nil {
-			return nil, err
+			return pages, err
 		}
 		ts.decoder().remember(drawn{s.sealed.Blob, Drawing{Page: i, Side: Thumbnail}, thumbnail, s.pages})
 		id := fmt.Sprintf("%x-%d", s.sealed.Blob[:6], i)

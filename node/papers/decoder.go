@@ -87,7 +87,7 @@ func (d decoder) draw(ctx context.Context, id digest.Digest, how Drawing, in inp
 	err := d.pool.Read(ctx, in.size, in.open, func(t *heavy.Turn, b []byte) error {
 		if doc, err := budgetOf(t).Open(b); err == nil {
 			if out.pages = doc.Pages(); how.Page >= 0 && how.Page < out.pages {
-				out.jpeg, _ = doc.Draw(how.Page, how.Turns, how.Side)
+				out.jpeg, _ = doc.Show(how.Page, how.Turns, how.Side)
 			}
 		}
 		return nil

@@ -157,6 +157,21 @@ func TestAStackBecomesSeveralPapers(t *testing.T) {
 	}
 }
 
+// Fourteen pages are more than a small job may decode, so their check begins again among the large ones.
+func TestALongScanHasEachPageOnce(t *testing.T) {
+	files := slices.Repeat([][]byte{scantest.Written("Giay chung tu")}, 14)
+	files[2], files[13] = scantest.Written(""), scantest.Written("")
+	pages := underWay(t).add(scantest.PDF(files...))
+	if len(pages) != len(files) {
+		t.Fatalf("%d pages", len(pages))
+	}
+	for i, p := range pages {
+		if (p.Flaw == scan.Blank) != (i == 2 || i == 13) || p.Flaw == scan.Unchecked {
+			t.Errorf("page %d is %q", i, p.Flaw)
+		}
+	}
+}
+
 func TestTheScannersFolder(t *testing.T) {
 	c, ctx, dir := underWay(t), t.Context(), t.TempDir()
 	c.node.Trays.Folder.Path = dir

@@ -168,6 +168,18 @@ func (d *Document) Draw(page, turns, side int) ([]byte, error) {
 	return encode(p.pose.turned(turns).apply(reduce(m, side)), screenQuality), nil
 }
 
+// Show is [Document.Draw] for a browser. A JPEG that is upright and small enough is not decoded, but returned as it is
+// stored, without what cameras add.
+func (d *Document) Show(page, turns, side int) ([]byte, error) {
+	const pixelsPerByte = 4 // a JPEG with more bytes is sent sooner when it is packed again
+	p, err := d.picture(page)
+	small := max(p.w, p.h) <= side && len(p.jpeg) <= p.w*p.h/pixelsPerByte
+	if err == nil && p.isPhoto() && small && p.pose.turned(turns) == (pose{}) {
+		return p.jpeg, nil
+	}
+	return d.Draw(page, turns, side)
+}
+
 // Beneath returns the pixels that [Document.Draw] would pack. It also takes a PDF page that has a signature's mark or
 // a note above its picture, and leaves those out. So its result is for reading, and must not be shown as the page.
 func (d *Document) Beneath(page, turns, side int) (*image.RGBA, error) {

@@ -59,6 +59,10 @@ func reduce(m image.Image, side int) *image.RGBA {
 		onWhite(out, m, b.Min)
 		return out
 	}
+	if photo, ok := m.(*image.YCbCr); ok && b.Min == (image.Point{}) && min(b.Dx(), b.Dy()) >= k {
+		reducePhoto(out, photo, k)
+		return out
+	}
 	rows := image.NewRGBA(image.Rect(0, 0, out.Rect.Dx()*k, k))
 	for y := range out.Rect.Dy() {
 		onWhite(rows, m, b.Min.Add(image.Pt(0, y*k)))
@@ -67,6 +71,32 @@ func reduce(m image.Image, side int) *image.RGBA {
 		}
 	}
 	return out
+}
+
+// reducePhoto averages the brightness of squares of k by k pixels, and takes the colour from the middle of each. So
+// only the pixels that remain are turned into red, green and blue, which is most of the work.
+func reducePhoto(to *image.RGBA, m *image.YCbCr, k int) {
+	sums, colours := make([]uint32, to.Rect.Dx()*k), make([]int, to.Rect.Dx())
+	for x := range colours {
+		colours[x] = m.COffset(x*k+k/2, 0)
+	}
+	for y := range to.Rect.Dy() {
+		clear(sums)
+		for row := range k {
+			for x, v := range m.Y[(y*k+row)*m.YStride:][:len(sums)] {
+				sums[x] += uint32(v)
+			}
+		}
+		middle, p := m.COffset(0, y*k+k/2), to.Pix[y*to.Stride:]
+		for x, colour := range colours {
+			var sum uint32
+			for _, v := range sums[x*k:][:k] {
+				sum += v
+			}
+			r, g, b := color.YCbCrToRGB(byte(sum/uint32(k*k)), m.Cb[middle+colour], m.Cr[middle+colour])
+			*(*[4]byte)(p[4*x:]) = [4]byte{r, g, b, 0xff}
+		}
+	}
 }
 
 // opaque lays a picture on white. It changes the picture itself where that spares a copy.

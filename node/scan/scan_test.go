@@ -214,3 +214,43 @@ func FuzzOpen(f *testing.F) {
 		}
 	})
 }
+
+func TestOnlyAnUprightJPEGThatFitsIsShownAsItIs(t *testing.T) {
+	page := scantest.Page("Giay khai sinh", 20)
+	for _, c := range []struct {
+		orientation byte
+		turns, side int
+		asItIs      bool
+	}{{1, 0, 2400, true}, {1, 1, 2400, false}, {6, 0, 2400, false}, {6, 3, 2400, true}, {1, 0, 240, false}} {
+		file := scantest.JPEG(page, c.orientation)
+		d := must(scan.Open(file))
+		shown, drawn := must(d.Show(0, c.turns, c.side)), must(d.Draw(0, c.turns, c.side))
+		if bytes.Equal(shown, drawn) == c.asItIs || bytes.HasSuffix(shown, file[len(file)/2:]) != c.asItIs {
+			t.Errorf("%+v: shown otherwise", c)
+		}
+		if bytes.Contains(shown, []byte("place")) {
+			t.Errorf("%+v: it says where it was taken", c)
+		}
+	}
+}
+
+func TestAReducedPhotoKeepsItsColours(t *testing.T) {
+	m, quarters := image.NewRGBA(image.Rect(0, 0, 401, 603)), []color.RGBA{
+		{200, 30, 30, 255}, {30, 200, 30, 255}, {30, 30, 200, 255}, {240, 240, 240, 255},
+	}
+	for i, c := range quarters {
+		quarter := image.Rect(0, 0, 201, 302).Add(image.Pt(i%2*200, i/2*301))
+		draw.Draw(m, quarter, image.NewUniform(c), image.Point{}, draw.Src)
+	}
+	for _, side := range []int{302, 201, 70} {
+		small := must(must(scan.Open(scantest.JPEG(m, 1))).Beneath(0, 0, side))
+		w, h := small.Rect.Dx(), small.Rect.Dy()
+		for i, want := range quarters {
+			got := small.RGBAAt(i%2*(w-1), i/2*(h-1))
+			far := func(a, b byte) bool { return max(a, b)-min(a, b) > 8 }
+			if far(got.R, want.R) || far(got.G, want.G) || far(got.B, want.B) {
+				t.Errorf("side %d: corner %d is %v, want %v", side, i, got, want)
+			}
+		}
+	}
+}
