@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
@@ -54,6 +55,18 @@ func memoryOf(pid int) (u use, err error) {
 		}
 	}
 	return u, lines.Err()
+}
+
+// onProcessor is finer than [processorOf], but forgets the threads that have ended. It is 0 where Linux does not tell.
+func onProcessor(pid int) (total time.Duration) {
+	files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", pid))
+	for _, name := range files {
+		var thread time.Duration
+		b, _ := os.ReadFile(name)
+		fmt.Sscan(string(b), &thread)
+		total += thread
+	}
+	return total
 }
 
 // tick is the unit of the times in /proc (USER_HZ).

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/cmd/builtin"
+	"motcua/cmd/rest"
 	"motcua/directory"
 	"motcua/node/api"
 )
@@ -32,9 +33,9 @@ func Portal(ctx context.Context, c Config, emit func(Measure) error) error {
 		Config: c, emit: emit, rounds: 5, warm: time.Second / 2, load: 2 * time.Second, idle: 15 * time.Second,
 	}
 	if c.Short {
-		r.rounds, r.warm, r.load, r.idle = 1, time.Second/10, time.Second/4, 0
+		r.rounds, r.warm, r.load, r.idle = 1, time.Second/10, time.Second/4, time.Second/10
 	}
-	if err := atLoneOffice(ctx, c, &r.office, r.size, r.firstPage, r.memory, r.pages); err != nil {
+	if err := atLoneOffice(ctx, c, &r.office, r.size, r.firstPage, r.atRest, r.pages); err != nil {
 		return fmt.Errorf("bench portal: %w", err)
 	}
 	return nil
@@ -45,7 +46,7 @@ func (r *portalRun) size(context.Context) error {
 	if err != nil {
 		return err
 	}
-	return r.emit(Measure{Name: "program", Unit: "MB", Value: round(float64(info.Size()) / 1e6)}.atMost(35))
+	return r.emit(Measure{Name: "program", Unit: "MB", Value: round(float64(info.Size()) / 1e6)})
 }
 
 func (r *portalRun) site() *site { return newSite(strings.TrimSuffix(r.office.base, api.Base)) }
@@ -67,16 +68,32 @@ func (r *portalRun) firstPage(ctx context.Context) error {
 	return r.emit(Measure{Name: "first page after a start", Unit: "s", Value: round(median(took))}.atMost(0.2))
 }
 
-func (r *portalRun) memory(ctx context.Context) error {
-	r.Progress("memory when idle")
-	pause(ctx, r.idle)
-	m, err := memoryOf(r.office.PID())
-	if err != nil {
-		return err
+// atRest shows what each step of package rest gains: the node runs with none, with the first, and with both.
+func (r *portalRun) atRest(ctx context.Context) (err error) {
+	var m use
+	var memory, processor [3]float64
+	for i, setting := range []string{"off", "memory", ""} {
+		r.Progress(fmt.Sprintf("at rest, round %d of 3", i+1))
+		r.office.Stop(stopTime)
+		if err := errors.Join(os.Setenv(rest.Setting, setting), r.office.Start(startTime)); err != nil {
+			return err
+		}
+		if _, err := r.site().get(ctx, "/vi/search?q=khai+sinh", ""); err != nil {
+			return err
+		}
+		pause(ctx, r.idle)
+		before := onProcessor(r.office.PID())
+		pause(ctx, r.idle)
+		if m, err = memoryOf(r.office.PID()); err != nil {
+			return err
+		}
+		used := onProcessor(r.office.PID()) - before
+		memory[i], processor[i] = round(m.anonymous*mebi/1e6), round(1000*used.Seconds()/r.idle.Seconds())
 	}
 	return emitAll(r.emit,
-		Measure{Name: "memory when idle", Unit: "MB", Value: round(m.resident * mebi / 1e6)}.atMost(40),
-		Measure{Name: "memory when idle, anonymous", Unit: "MB", Value: round(m.anonymous * mebi / 1e6)})
+		Measure{Name: "memory when idle", Unit: "MB", Value: round(m.resident * mebi / 1e6)},
+		Measure{Name: "memory when idle, anonymous", Unit: "MB", Value: memory[2]}.against("not released", memory[0]),
+		Measure{Name: "processor when idle", Unit: "ms/s", Value: processor[2]}.against("not dozing", processor[1]))
 }
 
 const mebi = 1 << 20

@@ -2,6 +2,7 @@ package rest
 
 import (
 	"context"
+	"os"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
@@ -31,21 +32,29 @@ func Run(ctx context.Context) { process{allocated, nextCollection, release, stay
 
 // Doze is Run, and also dozes on one processor then. A slow read of a mapped file may hold up all timers meanwhile, so
 // it is not for a server of Raft.
-func Doze(ctx context.Context) { process{allocated, nextCollection, release, doze}.run(ctx) }
+func Doze(ctx context.Context) {
+	switch os.Getenv(Setting) {
+	case "off":
+	case "memory":
+		Run(ctx)
+	default:
+		process{allocated, nextCollection, release, doze}.run(ctx)
+	}
+}
+
+// Setting names the variable of the environment with which [Doze] is measured: "off" does nothing, and "memory" only
+// what [Run] does.
+const Setting = "MOTCUA_REST"
 
 func stayAwake() (wake func()) { return func() {} }
 
 func (p process) run(ctx context.Context) {
 	for released, quiet := uint64(0), firstQuiet; p.awaitIdle(ctx, quiet); quiet = quietTime {
-		worth := p.allocated()-released >= worthBytes
-		if worth {
+		if p.allocated()-released >= worthBytes {
 			p.release()
 			released = p.allocated()
 		}
 		collected, wake := p.collected(), p.doze()
-		if worth {
-			releaseProgram() // last, for the steps before use pages of it
-		}
 		select {
 		case <-collected:
 		case <-ctx.Done():
