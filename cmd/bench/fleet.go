@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"time"
@@ -32,6 +33,10 @@ type fleet struct {
 	servers []*machine
 	nodes   []*node
 	killed  *machine
+
+	// A directory with a line has one server, which others reach over that line.
+	line     *Wire
+	recovery []byte // the public half of the recovery key; nil for none
 }
 
 // machine is one of the servers.
@@ -88,7 +93,7 @@ func (f *fleet) launch(ctx context.Context) error {
 
 // found makes the identities and the genesis, as province IT does.
 func (f *fleet) found(exe string) error {
-	addrs, err := freeAddrs(serverCount)
+	addrs, public, err := f.addresses()
 	if err != nil {
 		return err
 	}
@@ -106,7 +111,7 @@ func (f *fleet) found(exe string) error {
 		if err != nil {
 			return err
 		}
-		members = append(members, directory.Member{Name: name, Identity: id.Public(), Addr: addr})
+		members = append(members, directory.Member{Name: name, Identity: id.Public(), Addr: public[i]})
 		m := &machine{Process: child.Process{Name: name, Exe: exe, Dir: dir, Args: []string{
 			"directory", "serve", "--until-eof", "--data", dir, "--listen", addr, "--genesis", f.genesisPath(),
 			"--office-rate", "1000000",
@@ -119,11 +124,25 @@ func (f *fleet) found(exe string) error {
 	if f.genesis, err = server.Found(directory.Text{VI: "tỉnh Khánh Hòa"}, "H32", members, time.Now()); err != nil {
 		return err
 	}
+	f.genesis.Recovery = f.recovery
 	b, err := f.genesis.Bytes()
 	if err != nil {
 		return err
 	}
 	return os.WriteFile(f.genesisPath(), b, 0o600)
+}
+
+// addresses returns where the servers listen, and where others find them.
+func (f *fleet) addresses() (own, public []string, err error) {
+	if f.line == nil {
+		own, err = freeAddrs(serverCount)
+		return own, own, err
+	}
+	if own, err = freeAddrs(1); err != nil {
+		return nil, nil, err
+	}
+	front, err := f.line.Relay(netip.MustParseAddrPort(own[0]))
+	return own, []string{front.String()}, err
 }
 
 func (f *fleet) genesisPath() string { return filepath.Join(f.dir, "genesis") }

@@ -21,6 +21,13 @@ type LineSpec struct {
 	Dark func(time.Duration) bool
 }
 
+func (s LineSpec) withQueue() LineSpec {
+	if s.Queue == 0 {
+		s.Queue = max(int(float64(s.Rate)/8*s.RTT.Seconds()), 64<<10)
+	}
+	return s
+}
+
 // ipUDP is what IP and UDP add to a packet's payload.
 const ipUDP = 28
 
@@ -53,10 +60,7 @@ type wirePacket struct {
 
 // NewWire starts a line. Which packets are lost follows from the seed. Close it.
 func NewWire(spec LineSpec, seed uint64) *Wire {
-	if spec.Queue == 0 {
-		spec.Queue = max(int(float64(spec.Rate)/8*spec.RTT.Seconds()), 64<<10)
-	}
-	w := &Wire{spec: spec, began: time.Now()}
+	w := &Wire{spec: spec.withQueue(), began: time.Now()}
 	w.ctx, w.stop = context.WithCancel(context.Background())
 	for i := range w.ways {
 		way := &wireWay{r: rand.New(rand.NewPCG(seed, uint64(i))), queue: make(chan wirePacket, 1<<14)}
@@ -64,6 +68,15 @@ func NewWire(spec LineSpec, seed uint64) *Wire {
 		w.work.Go(func() { way.run(w.ctx) })
 	}
 	return w
+}
+
+// become makes it another line from now on.
+func (w *Wire) become(spec LineSpec) {
+	for _, way := range w.ways {
+		way.mu.Lock()
+		defer way.mu.Unlock()
+	}
+	w.spec = spec.withQueue()
 }
 
 // Close ends the line: what is on its way is lost.

@@ -12,7 +12,7 @@ import (
 
 func benchCommands() []*cli.Command {
 	return []*cli.Command{
-		benchDeskCommand(), benchPortalCommand(), benchBridgeCommand(),
+		benchClerkCommand(), benchDeskCommand(), benchPortalCommand(), benchBridgeCommand(),
 		benchDirectoryCommand(), benchInterfaceCommand(), benchParcelsCommand(),
 		benchHostCommand(), benchProvinceCommand(), benchTransferCommand(),
 	}

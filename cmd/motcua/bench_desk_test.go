@@ -32,7 +32,20 @@ func TestTheDeskIsMeasured(t *testing.T) {
 
 func TestThePortalIsMeasured(t *testing.T) {
 	out, err := program(t, "bench", "portal", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
-	for word, want := range map[string]int{`"goal"`: 5, `"ratio"`: 3, `"value":0,`: 0} {
+	for word, want := range map[string]int{`"goal"`: 3, `"ratio"`: 5, `"value":0,`: 0} {
+		if n := strings.Count(string(out), word); err != nil || n != want {
+			t.Fatalf("%s stands %d times, want %d: %v: %s", word, n, want, err, out)
+		}
+	}
+}
+
+// Every job must end on the page that confirms it, on every line.
+func TestAClerksJobsAreMeasured(t *testing.T) {
+	out, err := program(t, "bench", "clerk", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
+	for word, want := range map[string]int{
+		`"<= 50"`: 6, `"<= 1.2"`: 4, `"peer":"central system"`: 20, `"<= 1"`: 2, `"<= 10"`: 2, `"unit":"times"`: 6,
+		`"value":0}`: 0,
+	} {
 		if n := strings.Count(string(out), word); err != nil || n != want {
 			t.Fatalf("%s stands %d times, want %d: %v: %s", word, n, want, err, out)
 		}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"html"
 	"io"
 	"mime/multipart"
 	"net/http"
@@ -26,6 +25,8 @@ type browser struct {
 	path, page string // that it shows
 	status     int
 	err        error
+
+	waited func(time.Duration) // is told how long each request took, with its redirects; may be nil
 }
 
 func (o *Office) newBrowser() *browser {
@@ -46,12 +47,16 @@ func (b *browser) request(ctx context.Context, method, path, mediaType string, b
 	if body != nil {
 		req.Header.Set("Content-Type", mediaType)
 	}
+	began := time.Now()
 	resp, err := b.client.Do(req)
 	if err != nil {
 		return err
 	}
 	defer resp.Body.Close()
 	page, err := io.ReadAll(resp.Body)
+	if b.waited != nil {
+		b.waited(time.Since(began))
+	}
 	b.path, b.page, b.status = resp.Request.URL.Path, string(page), resp.StatusCode
 	if err == nil && (b.status != http.StatusOK || strings.HasSuffix(b.path, "/sign-in") && b.path != path) {
 		return fmt.Errorf("%s %s: %s: %.300s", method, req.URL, resp.Status, b.text())
@@ -80,19 +85,11 @@ func (b *browser) finds(ctx context.Context, path string) bool {
 	return b.status == http.StatusOK
 }
 
-// fill returns the hidden fields of the page's form, with pairs of names and values added.
+// fill returns the fields of the page's form as a browser would send them, with pairs of names and values typed in.
 func (b *browser) fill(action string, typed []string) url.Values {
-	form, values := "", url.Values{}
-	for _, rest := range strings.Split(b.page, `<form method="post"`)[1:] {
-		if form == "" && between(rest, ` action="`, `"`) == action {
-			form = between(rest, ">", "</form>")
-		}
-	}
-	if form == "" && b.err == nil {
+	values, ok := formOn(b.page, action)
+	if !ok && b.err == nil {
 		b.err = fmt.Errorf("%s%s has no form for %s: %.300s", b.portal, b.path, action, b.text())
-	}
-	for _, field := range strings.Split(form, `<input type="hidden"`)[1:] {
-		values.Add(between(field, `name="`, `"`), html.UnescapeString(between(field, `value="`, `"`)))
 	}
 	for i := 0; i < len(typed); i += 2 {
 		values.Set(typed[i], typed[i+1])
@@ -107,15 +104,17 @@ func (b *browser) send(ctx context.Context, action string, typed ...string) {
 	}
 }
 
-// upload sends a form of the page with a file.
+// upload sends a form of the page that takes a file; nil is none.
 func (b *browser) upload(ctx context.Context, action, field string, file []byte, typed ...string) {
 	var body bytes.Buffer // writing to it cannot fail
 	w := multipart.NewWriter(&body)
 	for name, values := range b.fill(action, typed) {
 		w.WriteField(name, values[0])
 	}
-	part, _ := w.CreateFormFile(field, "giay-to.pdf")
-	part.Write(file)
+	if file != nil {
+		part, _ := w.CreateFormFile(field, "giay-to.pdf")
+		part.Write(file)
+	}
 	if w.Close(); b.err == nil {
 		b.err = b.request(ctx, http.MethodPost, action, w.FormDataContentType(), &body)
 	}
