@@ -135,6 +135,9 @@ func (f *feeder) feed(ctx context.Context) error {
 }
 
 func (f *feeder) answer(ctx context.Context, q request) (err error) {
+	if f.p.now().Key != f.key { // another invitation has replaced it since its hello
+		return errUnknown
+	}
 	switch q.Want {
 	case wantRows:
 		return f.rows(ctx, q)
@@ -151,7 +154,7 @@ func (f *feeder) answer(ctx context.Context, q request) (err error) {
 		}
 		return err
 	case wantPause:
-		return f.pause()
+		return f.pause(ctx)
 	case wantOffice:
 		return f.leave()
 	}
@@ -265,10 +268,14 @@ func (f *feeder) send(r io.Reader) error {
 }
 
 // pause begins a hand-over. Whatever was acknowledged before it is in the next dump.
-func (f *feeder) pause() error {
+func (f *feeder) pause(ctx context.Context) error {
 	if f.resume == nil {
 		resume, limit := f.p.pause(), time.AfterFunc(pauseTime, f.s.Cancel)
 		f.resume = func() { limit.Stop(); resume() }
+	}
+	// Updates under way must be in that dump too: the courier may send what they commit, though nobody is answered.
+	if err := f.p.node.Store.Probe(ctx); err != nil {
+		return err
 	}
 	return f.s.Send(f.p.welcome())
 }
