@@ -40,7 +40,7 @@ func takeOver() *cli.Command {
 		case now.Office != "":
 			fmt.Fprintf(std.Out, "Office %s runs on this machine, and has no standby. Its portal is %s.\n",
 				now.Office, now.Portal)
-			if !last.InContact && *force {
+			if last.Here && !last.InContact && *force {
 				fmt.Fprintf(std.Out, "It has everything up to %s. Compare the last slips and receipts with the lists.\n",
 					moment(last.Until))
 			}
