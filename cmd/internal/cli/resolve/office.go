@@ -14,6 +14,7 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
+	"motcua/directory/input"
 )
 
 // known asks the server of a command's --data for the offices of the province.
@@ -115,11 +116,12 @@ func (r *reader) offices() []directory.Office {
 // keywords stand for no office, or for all, in some flags.
 var keywords = []string{"", "none", "all", "any", "auto", "default", "province"}
 
-// areCodes tells whether a text is codes alone. A name has a word without a digit, or letters that no code has.
+// areCodes tells whether a text is codes alone, between spaces or commas. A name has a word without a digit, or letters
+// that no code has.
 func areCodes(text string) bool {
-	return !slices.ContainsFunc(strings.Fields(text), func(word string) bool {
-		word, _, _ = strings.Cut(word, "=")
-		return directory.OfficeCode(strings.ToUpper(word)).Validate() != nil || !strings.ContainsAny(word, "0123456789")
+	return !slices.ContainsFunc(strings.Fields(strings.ReplaceAll(text, ",", " ")), func(word string) bool {
+		word, _, _ = strings.Cut(input.Code(word), "=")
+		return directory.OfficeCode(word).Validate() != nil || !strings.ContainsAny(word, "0123456789")
 	})
 }
 

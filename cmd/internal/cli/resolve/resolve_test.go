@@ -117,6 +117,7 @@ func TestAnOfficeByItsName(t *testing.T) {
 		{"`office`", "Nha Trang", "H32.4"}, {"`office`", "thành phố Nha Trang", "H32.6"}, {"`office`", "none", "none"},
 		{"`offices`", "dien an, Sở Văn hoá, Thể thao và Du lịch,H32.2 H32.3", "H32.1,H32.7,H32.2 H32.3"},
 		{"`OFFICE=kbit/s`", "Diên An=64,H32.2=0", "H32.1=64,H32.2=0"}, {"`name`", "Diên An", "Diên An"},
+		{"`office`", "H32.1,H32.2", "H32.1,H32.2"}, {"`office`", "h32.1\u200b", "h32.1\u200b"},
 	} {
 		if got := read(c[0], c[1]); got != c[2] {
 			t.Errorf("%q: %s", c, got)
