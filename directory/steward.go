@@ -101,4 +101,10 @@ type Operation struct {
 	Kind uint16  `cbor:"2,keyasint" json:"kind"` // of its command
 	// About is the code of an office, the id of an account, or a login and the label of a machine.
 	About string `cbor:"3,keyasint,omitempty" json:"about,omitempty"`
+	// Command is set for what was typed on a server. By then names the user of the shell, and the server as its machine.
+	Command string `cbor:"4,keyasint,omitempty" json:"command,omitempty"`
+	// Login is who had signed in before sudo or su, by the word of the command itself.
+	Login string `cbor:"5,keyasint,omitempty" json:"login,omitempty"`
+	// Unsure tells that the command broke off, and may have had no effect.
+	Unsure bool `cbor:"6,keyasint,omitempty" json:"unsure,omitempty"`
 }

@@ -14,6 +14,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -59,7 +60,8 @@ func Start(ctx context.Context, dir string, h http.Handler) (wait func() error, 
 	if err != nil {
 		return nil, err
 	}
-	srv, ended := &http.Server{Handler: h, ReadHeaderTimeout: 10 * time.Second}, make(chan error, 1)
+	srv := &http.Server{Handler: withShell(h), ConnContext: withConn, ReadHeaderTimeout: 10 * time.Second}
+	ended := make(chan error, 1)
 	done := context.AfterFunc(ctx, func() { srv.Close() })
 	go func() { ended <- srv.Serve(l) }()
 	return func() error {
@@ -170,6 +172,9 @@ func (c *Client) request(
 		return nil, 0, err
 	}
 	req.Header.Set("Content-Type", mediaType)
+	if method != http.MethodGet {
+		req.Header.Set(loginHeader, url.QueryEscape(ownLogin()))
+	}
 	resp, err := c.http.Do(req)
 	if err != nil {
 		if errors.Is(err, os.ErrNotExist) || errors.Is(err, syscall.ECONNREFUSED) {

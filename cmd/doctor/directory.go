@@ -10,7 +10,7 @@ import (
 func Directory(s server.Status, now time.Time) []Finding {
 	return append([]Finding{
 		running(s.Version, s.Started, now), tables(s), address(s), Servers(s), upgrades(s), Edition(s),
-		calendar(s.Calendar), logs(s.Nodes, now), offices(s.Nodes),
+		calendar(s.Calendar), DirectoryBackup(s.Backup, now), logs(s.Nodes, now), offices(s.Nodes),
 	}, contacts(s.NoContact)...)
 }
 

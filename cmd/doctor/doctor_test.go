@@ -110,6 +110,7 @@ func directoryOf(leader string, up ...bool) directorysrv.Status {
 		Version: "1", Started: ago(time.Hour), EditionMost: 8 << 20, Calendar: directory.CalendarReach{Version: 3},
 	}
 	s.Name, s.Leader, s.Addr = "dir-1", leader, "10.0.0.1:8600"
+	s.Backup.Folder, s.Backup.Newest = "/srv/backup", ago(time.Hour)
 	for i, alive := range up {
 		s.Servers = append(s.Servers, directorysrv.ServerStatus{
 			ServerStatus: cluster.ServerStatus{Name: "dir-" + string('1'+rune(i)), Role: "voter", Alive: alive, Version: "1"},
@@ -145,6 +146,10 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 		"damaged tables":     {harmed(func(s *directorysrv.Status) { s.Failure = "damaged" }), "tables", Wrong},
 		"half an upgrade":    {harmed(func(s *directorysrv.Status) { s.Servers[1].Version = "2" }), "program", Doubt},
 		"a full edition":     {harmed(func(s *directorysrv.Status) { s.EditionSize = s.EditionMost - 1 }), "edition", Doubt},
+		"no backups":         {harmed(func(s *directorysrv.Status) { s.Backup.Folder = "" }), "backup", Doubt},
+		"a failed backup":    {harmed(func(s *directorysrv.Status) { s.Backup.Problem = "no room" }), "backup", Doubt},
+		"an old backup": {harmed(func(s *directorysrv.Status) { s.Backup.Newest = ago(72 * time.Hour) }),
+			"backup", Doubt},
 		"too large for one": {
 			harmed(func(s *directorysrv.Status) { s.EditionSize, s.Pending = s.EditionMost+1, true }), "edition", Wrong,
 		},

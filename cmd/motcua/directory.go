@@ -192,10 +192,8 @@ func directoryServeCommand() *cli.Command {
 		}
 		defer metrics.Close()
 		if *backups != "" {
-			if err := os.MkdirAll(*backups, 0o700); err != nil {
-				return fmt.Errorf("--backups: %w", err)
-			}
-			cfg.Jobs = []job.Job{dailyBackup(*dir, *backups)}
+			daily := &dailyBackup{data: *dir, folder: *backups}
+			cfg.Jobs, cfg.Backup = []job.Job{daily.job()}, daily.status
 		}
 		for {
 			cfg.Browsers, _ = listenForBrowsers(*browsers, newLog(std, false))
@@ -276,6 +274,7 @@ func printDirectoryStatus(w io.Writer, s server.Status) {
 		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)),
 		warning(doctor.Edition(s)), upOrDown(true, s.Line), s.Started.In(directory.Zone).Format("02/01/2006 15:04"))
 	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", provincecmd.ReachWords(s.Calendar), s.Level)
+	fmt.Fprintf(t, "backup\t%s\n", warning(doctor.DirectoryBackup(s.Backup, time.Now())))
 	fmt.Fprintf(t, "jobs\t%s\n", jobsWords(s.Jobs))
 	t.Flush()
 	printServers(w, s)

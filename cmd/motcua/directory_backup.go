@@ -157,6 +157,7 @@ func directoryRestoreCommand() *cli.Command {
 		if err := restoreServer(std, f, *from, *name, *addr); err != nil {
 			return err
 		}
+		recordTyped(std, c, *f.dir)
 		fmt.Fprintf(std.Out,
 			"restored. %s is now the only server of the directory, and none of the earlier ones may ever come back.\n"+
 				"Start it with motcua directory serve, then let others join. Nodes go on with what they have. "+
@@ -166,6 +167,13 @@ func directoryRestoreCommand() *cli.Command {
 		return nil
 	}
 	return c
+}
+
+// recordTyped has a command at a stopped server stand in the history.
+func recordTyped(std cli.Stdio, c *cli.Command, dir string) {
+	if err := server.RecordTyped(dir, admin.OwnShell(), c.Name, time.Now()); err != nil {
+		fmt.Fprintf(std.Err, "The history will lack this command: %v\n", err)
+	}
 }
 
 func verifyServerBackup(std cli.Stdio, keyFile, from string) error {
@@ -271,6 +279,7 @@ func directoryRecoverCommand() *cli.Command {
 		if err := server.Recover(q); err != nil {
 			return err
 		}
+		recordTyped(std, c, *f.dir)
 		fmt.Fprintln(std.Out, "recovered. Start this server with motcua directory serve, then let others join: "+
 			"one server alone must not be left so.")
 		return nil

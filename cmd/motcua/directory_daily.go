@@ -3,26 +3,85 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"sync/atomic"
+	"syscall"
 	"time"
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/directory/health"
 )
 
 // dailyBackups is how many of them are kept.
 const dailyBackups = 14
 
-// dailyBackup returns the job that writes a backup of the server of a data folder each day.
-func dailyBackup(data, folder string) job.Job {
-	do := func(ctx context.Context) error { return backUpDay(ctx, data, folder, directory.DateOf(time.Now())) }
-	return job.Job{Name: "backup/daily", Do: do, Delay: 5 * time.Minute, Every: time.Hour}
+// dailyBackup writes a backup of the server of a data folder each day, and tells how that goes.
+type dailyBackup struct {
+	data, folder string
+	last         atomic.Pointer[health.Backup] // so that a folder that hangs does not hold up the status
+}
+
+func (d *dailyBackup) status() health.Backup {
+	if b := d.last.Load(); b != nil {
+		return *b
+	}
+	return health.Backup{Folder: d.folder}
+}
+
+func (d *dailyBackup) job() job.Job {
+	return job.Job{
+		Name: "backup/daily", Delay: 5 * time.Minute, Every: time.Hour,
+		Retry: job.Backoff{First: time.Minute, Max: 15 * time.Minute},
+		Start: func(context.Context) error { return d.note(tryFolder(d.folder)) },
+		Do: func(ctx context.Context) error {
+			return d.note(backUpDay(ctx, d.data, d.folder, directory.DateOf(time.Now())))
+		},
+	}
+}
+
+// note keeps the result of an attempt, and the time of the newest backup.
+func (d *dailyBackup) note(err error) error {
+	if errors.Is(err, syscall.EROFS) {
+		err = fmt.Errorf("%w; under systemd choose a folder below /srv/backup, or name it in ReadWritePaths", err)
+	}
+	b := d.status()
+	if b.Problem = ""; err != nil {
+		b.Problem = err.Error()
+	}
+	if all, _ := dailyFiles(d.folder); len(all) > 0 {
+		if info, err := all[len(all)-1].Info(); err == nil {
+			b.Newest = info.ModTime()
+		}
+	}
+	d.last.Store(&b)
+	return err
+}
+
+// tryFolder makes the folder, and checks that a file can be made in it.
+func tryFolder(folder string) error {
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return err
+	}
+	f, err := os.CreateTemp(folder, ".backup-*")
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.Close(), os.Remove(f.Name()))
+}
+
+// dailyFiles lists the daily backups, oldest first.
+func dailyFiles(folder string) ([]os.DirEntry, error) {
+	all, err := os.ReadDir(folder)
+	daily := regexp.MustCompile(`^daily-\d{4}-\d\d-\d\d\.backup$`)
+	return slices.DeleteFunc(all, func(e os.DirEntry) bool { return !daily.MatchString(e.Name()) }), err
 }
 
 // backUpDay writes the backup of a day unless it is there. Only then does it remove the oldest.
@@ -31,6 +90,9 @@ func backUpDay(ctx context.Context, data, folder string, on directory.Date) erro
 	if _, err := os.Stat(path); err == nil {
 		return nil
 	}
+	if err := tryFolder(folder); err != nil {
+		return err
+	}
 	tool, err := admin.NewClient(data)
 	if err != nil {
 		return err
@@ -38,9 +100,7 @@ func backUpDay(ctx context.Context, data, folder string, on directory.Date) erro
 	if _, _, err := backUp(ctx, cli.Stdio{Out: io.Discard, Err: io.Discard}, tool, path); err != nil {
 		return err
 	}
-	all, err := os.ReadDir(folder)
-	daily := regexp.MustCompile(`^daily-\d{4}-\d\d-\d\d\.backup$`)
-	all = slices.DeleteFunc(all, func(e os.DirEntry) bool { return !daily.MatchString(e.Name()) })
+	all, err := dailyFiles(folder)
 	for _, e := range all[:max(0, len(all)-dailyBackups)] {
 		err = errors.Join(err, os.Remove(filepath.Join(folder, e.Name())))
 	}

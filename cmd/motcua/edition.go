@@ -59,6 +59,9 @@ func writeEdition(ctx context.Context, std cli.Stdio, tool *admin.Client, path s
 	}
 	defer body.Close()
 	b, err := io.ReadAll(io.LimitReader(body, edition.MaxSigned+1))
+	if err == nil {
+		b, err = edition.Pack(b)
+	}
 	if err != nil {
 		return fmt.Errorf("write edition: %w", err)
 	}

@@ -11,14 +11,17 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
+	"motcua/directory/edition"
 	"motcua/node/https/acmetest"
 )
 
@@ -120,6 +123,8 @@ func TestWhatTheProvinceSetsOnceEachOfficeTakes(t *testing.T) {
 	t.Run("two editors", p.editors)
 	t.Run("line cut", p.lineCut)
 	t.Run("daily backups", p.dailyBackups)
+	t.Run("history", p.history)
+	t.Run("packed edition", p.packedEdition)
 }
 
 func (p keptProvince) authority(t *testing.T) {
@@ -244,4 +249,41 @@ func (p keptProvince) dailyBackups(t *testing.T) {
 	verify := []string{"directory", "restore", "--verify", "--recovery-key", p.dir + "/genesis.recovery", "--from"}
 	fine(t, append(verify, of(0))...)
 	refused(t, "verify backup", append(verify, of(-1))...)
+	if info, err := os.Stat(of(0)); err != nil || info.Size() > 2<<20 {
+		t.Errorf("the backup is not compressed: %v, %v", info, err)
+	}
+
+	daily := &dailyBackup{data: p.data, folder: filepath.Join(t.TempDir(), "mount")}
+	grade := func(after time.Duration) doctor.Grade {
+		return doctor.DirectoryBackup(daily.status(), time.Now().Add(after)).Grade
+	}
+	os.WriteFile(daily.folder, nil, 0o600)
+	if daily.job().Do(t.Context()) == nil || grade(0) != doctor.Doubt {
+		t.Errorf("without its folder: %+v", daily.status())
+	}
+	os.Remove(daily.folder)
+	err = daily.job().Do(t.Context())
+	if err != nil || grade(0) != doctor.Fine || grade(8*24*time.Hour) != doctor.Wrong {
+		t.Errorf("with its folder: %v, %+v", err, daily.status())
+	}
+	awaitWords(t, "writes no daily backup", "directory", "doctor", "--data", p.data)
+	awaitWords(t, "NoServerBackup", "province", "status", "--data", p.data, "--json")
+}
+
+func (p keptProvince) history(t *testing.T) {
+	token, _, _ := strings.Cut(fine(t, "office", "token", "--data", p.data, "H32.22672"), "\n")
+	said := fine(t, "province", "history", "--data", p.data)
+	line := regexp.MustCompile(`by ` + regexp.QuoteMeta(admin.OwnShell().User) + ` on dir-1.*: issue token H32.22672\n`)
+	if len(line.FindAllString(said, -1)) != 1 || strings.Contains(said, token) {
+		t.Error(said)
+	}
+}
+
+func (p keptProvince) packedEdition(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "edition")
+	fine(t, "directory", "edition", "--data", p.data, path)
+	b, _ := os.ReadFile(path)
+	if s, err := edition.Receive(b, edition.Held{}, nil); err != nil || len(b) > len(s.Body)/3 {
+		t.Errorf("%d bytes for a body of %d: %v", len(b), len(s.Body), err)
+	}
 }

@@ -1,4 +1,5 @@
 # Made by: motcua province alerts
+# The remedies in full: manual/province/alerts.md
 groups:
   - name: motcua
     rules:
@@ -23,6 +24,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: no server leads"
           description: "run motcua directory doctor on each server"
+      - alert: MotcuaServerBackupLost
+        expr: motcua_directory_backup_age_seconds > 604800
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: the directory's backup is over a week old"
+          description: "run motcua directory doctor there: it names the cause"
       - alert: MotcuaOfficeRevoked
         expr: min by (office, name) (motcua_office_revoked) > 0
         for: 15m
@@ -100,6 +108,27 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: a server of the directory is away"
           description: "start or replace it; motcua directory status names it"
+      - alert: MotcuaServerBackupFailed
+        expr: motcua_directory_backup_failed > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the directory's backup has failed"
+          description: "run motcua directory doctor there: it names the cause"
+      - alert: MotcuaServerBackupOld
+        expr: motcua_directory_backup_age_seconds > 172800
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the directory's backup is over two days old"
+          description: "run motcua directory doctor there: it names the cause"
+      - alert: MotcuaNoServerBackup
+        expr: motcua_directory_backup_daily < 1
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the server writes no daily backup"
+          description: "start it with --backups FOLDER"
       - alert: MotcuaServerDiskLow
         expr: motcua_directory_disk_free_bytes < 2147483648
         for: 15m

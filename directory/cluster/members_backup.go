@@ -17,7 +17,7 @@ import (
 
 // backupMagic begins the content of a backup: a BackupHead; then the tables, in the form in which servers send them,
 // which ends with a checksum of its own; and nothing more. Format 1 is that in clear, format 2 is that sealed by
-// package vault. Both are read.
+// package vault. Format 3 is sealed too, and has the tables compressed. All are read.
 const backupMagic = "motcua directory backup 1\n"
 
 // bufferSize is that of a reader of tables, which then makes no other buffer over it and reads nothing beyond them.
@@ -74,20 +74,25 @@ func (c *Cluster) Backup(officesKey *record.Record, size func(int64), to io.Writ
 	if err != nil {
 		return err
 	}
-	head, err := h.bytes()
+	head, err := vault.EncodeHead(packedMagic, h)
 	if err != nil {
 		return err
 	}
-	label := vault.Label{Size: int64(len(head)) + n, Rows: f.rows, Edition: h.Edition}
-	return vault.SealBackup(to, c.cfg.Genesis.Recovery, label, io.MultiReader(bytes.NewReader(head), f), size)
+	packed, err := c.places.pack(f)
+	if err != nil {
+		return fmt.Errorf("compress the tables: %w", err)
+	}
+	defer packed.Close()
+	label := vault.Label{Size: int64(len(head)) + packed.size, Rows: f.rows, Edition: h.Edition}
+	return vault.SealBackup(to, c.cfg.Genesis.Recovery, label, io.MultiReader(bytes.NewReader(head), packed), size)
 }
 
-func (h BackupHead) bytes() ([]byte, error) { return vault.EncodeHead(backupMagic, h) }
-
 // inClear tells whether a backup is of format 1.
-func inClear(r *bufio.Reader) bool {
-	start, _ := r.Peek(len(backupMagic)) // whoever reads on learns of an error
-	return string(start) == backupMagic
+func inClear(r *bufio.Reader) bool { return begins(r, backupMagic) }
+
+func begins(r *bufio.Reader, magic string) bool {
+	start, _ := r.Peek(len(magic)) // whoever reads on learns of an error
+	return string(start) == magic
 }
 
 // ReadBackup opens a backup with the province's recovery key, and reads its head. One of format 1 needs no key.
@@ -100,8 +105,19 @@ func ReadBackup(r io.Reader, recovery *record.Key) (*Backup, error) {
 		}
 		b.r = bufio.NewReaderSize(content, bufferSize)
 	}
-	if err := vault.ReadHead(b.r, backupMagic, &b.Head); err != nil {
+	magic := packedMagic
+	if begins(b.r, backupMagic) {
+		magic = backupMagic
+	}
+	if err := vault.ReadHead(b.r, magic, &b.Head); err != nil {
 		return nil, backupError(err)
+	}
+	if magic == packedMagic {
+		plain, err := unpack(b.r, b.Head.Size)
+		if err != nil {
+			return nil, backupError(err)
+		}
+		b.r = bufio.NewReaderSize(plain, bufferSize)
 	}
 	return b, nil
 }
@@ -148,8 +164,10 @@ func (b *Backup) Check() (err error) {
 	if b.Rows, err = tables.CheckSnapshot(b.r); err != nil {
 		return backupError(err)
 	}
-	if _, err := b.r.ReadByte(); !errors.Is(err, io.EOF) {
+	if _, err := b.r.ReadByte(); err == nil {
 		return errors.New("read backup: there are extra bytes at its end: it is damaged")
+	} else if err != io.EOF {
+		return backupError(err)
 	}
 	return nil
 }

@@ -19,6 +19,7 @@ import (
 	"motcua/directory/directorytest"
 	"motcua/directory/edition"
 	"motcua/directory/tables"
+	"motcua/directory/vault"
 	"motcua/replication/link"
 )
 
@@ -224,3 +225,6 @@ func FuzzReadBackup(f *testing.F) {
 		}
 	})
 }
+
+// bytes is the head of a backup whose tables are not compressed.
+func (h BackupHead) bytes() ([]byte, error) { return vault.EncodeHead(backupMagic, h) }

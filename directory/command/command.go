@@ -199,6 +199,7 @@ var kinds = map[Kind]struct {
 	KindOperate:       {"operate", func() Command { return new(Operate) }},
 	KindAdmitMachine:  {"admit machine", func() Command { return new(AdmitMachine) }},
 	KindRevokeMachine: {"revoke machine", func() Command { return new(RevokeMachine) }},
+	KindRecordTyped:   {"record typed commands", func() Command { return new(RecordTyped) }},
 
 	// Proofs.
 	KindProveIdentity: {"prove identity", func() Command { return new(ProveIdentity) }},

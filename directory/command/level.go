@@ -20,6 +20,7 @@ package command
 //	   people of the province have roles, and propose to each other: see LevelStewards
 //	   secrets and names of portals are kept beside the annexes: see Deposit
 //	7  dossiers are destroyed: see LevelDestruction; people have their accounts erased: see EraseAccount
+//	   the journal has what is typed on servers: see LevelTyped
 const Level = 7
 
 // LevelAnnex is from which level on annexes are published.

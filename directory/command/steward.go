@@ -170,7 +170,7 @@ func ofStewards(c Command) bool {
 	case *ChangeGrants:
 		return slices.ContainsFunc(slices.Concat(c.Add, c.Remove), directory.Grant.OfProvince)
 	}
-	return c.Kind()/10 == KindPropose/10
+	return c.Kind()/10 == KindPropose/10 && c.Kind() != KindRecordTyped
 }
 
 // Kind returns KindPropose.

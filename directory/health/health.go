@@ -104,6 +104,7 @@ type Directory struct {
 	DiskFree    *uint64   `json:"disk_free_bytes"`
 	// CalendarUntil is the last day of the published calendar; "" for none.
 	CalendarUntil directory.Date `json:"calendar_until"`
+	Backup        Backup         `json:"backup"`
 }
 
 // Province is all of it at one moment.

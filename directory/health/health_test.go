@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -19,7 +20,7 @@ func sound() Province {
 		At: now,
 		Directory: Directory{
 			Version: "2", Leader: "dir-1", Voters: 3, VotersUp: 3, Edition: 9, EditionCut: now.Add(-2 * time.Hour),
-			DiskFree: room, CalendarUntil: "2027-12-31",
+			DiskFree: room, CalendarUntil: "2027-12-31", Backup: Backup{Folder: "/srv/backup", Newest: now},
 		},
 		Offices: []Office{{Code: "H32.1", Name: both("xã \"Vĩnh\\\nLương\"", ""), KeySince: now, Sighting: Sighting{
 			Up: true, Seen: now, Told: now, Version: "2", Edition: 9,
@@ -33,37 +34,41 @@ func broken(trouble string) Province {
 	p := sound()
 	d, o, x := &p.Directory, &p.Offices[0], p.Offices[0].Pulse
 	map[string]func(){
-		"NoMajority":       func() { d.VotersUp = 1 },
-		"NoLeader":         func() { d.Leader = "" },
-		"ServerAway":       func() { d.VotersUp = 2 },
-		"ServerDiskLow":    func() { d.DiskFree = new(uint64(1 << 30)) },
-		"EditionFull":      func() { d.EditionFull = 0.9 },
-		"CalendarEnds":     func() { d.CalendarUntil = "2026-12-31" },
-		"OfficeRevoked":    func() { o.Revoked = true },
-		"OfficeAway":       func() { o.Sighting = Sighting{} },
-		"OfficeMute":       func() { o.Told = now.Add(-30 * time.Second) },
-		"ClockWrong":       func() { o.Ahead = -700 },
-		"ClockOff":         func() { o.Ahead = 70 },
-		"EditionBehind":    func() { o.Edition = 8 },
-		"UpdateFailed":     func() { x.UpdateFails = true },
-		"KeyOld":           func() { o.KeySince = now.AddDate(-4, 0, 0) },
-		"OtherVersion":     func() { o.Version, o.Pulse, o.Told = "1", nil, time.Time{} },
-		"DataDamaged":      func() { x.Damaged = 1 },
-		"DiskFull":         func() { x.DiskFree = new(uint64) },
-		"DiskLow":          func() { x.DiskFree = new(uint64(1 << 30)) },
-		"CertificateEnded": func() { x.CertificateEnds = now.Unix() - 1 },
-		"CertificateEnds":  func() { x.CertificateEnds = now.AddDate(0, 1, 0).Unix() },
-		"CannotSign":       func() { x.CannotSign = true },
-		"BackupLost":       func() { *x.BackupAge = 8 * day },
-		"BackupOld":        func() { *x.BackupAge = 2 * day },
-		"NoBackup":         func() { x.BackupAge = nil },
-		"ParcelWaits":      func() { x.OldestUnsent = 2 * day },
-		"DrillFailed":      func() { x.DrillFailed = true },
-		"DrillOverdue":     func() { x.DrillAge = new(int64(41 * day)) },
-		"NoHTTPS":          func() { x.HTTPS = &HTTPS{Ends: now.Unix() - 1} },
-		"HTTPSLate":        func() { x.HTTPS = &HTTPS{Ends: now.Unix() + day, Late: true} },
-		"HandOverWaits":    func() { x.Unhanded = new(1) },
-		"WorkOverdue":      func() { x.Overdue = 1 },
+		"NoMajority":         func() { d.VotersUp = 1 },
+		"NoLeader":           func() { d.Leader = "" },
+		"ServerAway":         func() { d.VotersUp = 2 },
+		"ServerBackupLost":   func() { d.Backup.Newest = now.AddDate(0, 0, -8) },
+		"ServerBackupOld":    func() { d.Backup.Newest = now.AddDate(0, 0, -3) },
+		"ServerBackupFailed": func() { d.Backup.Problem = "no room" },
+		"NoServerBackup":     func() { d.Backup = Backup{} },
+		"ServerDiskLow":      func() { d.DiskFree = new(uint64(1 << 30)) },
+		"EditionFull":        func() { d.EditionFull = 0.9 },
+		"CalendarEnds":       func() { d.CalendarUntil = "2026-12-31" },
+		"OfficeRevoked":      func() { o.Revoked = true },
+		"OfficeAway":         func() { o.Sighting = Sighting{} },
+		"OfficeMute":         func() { o.Told = now.Add(-30 * time.Second) },
+		"ClockWrong":         func() { o.Ahead = -700 },
+		"ClockOff":           func() { o.Ahead = 70 },
+		"EditionBehind":      func() { o.Edition = 8 },
+		"UpdateFailed":       func() { x.UpdateFails = true },
+		"KeyOld":             func() { o.KeySince = now.AddDate(-4, 0, 0) },
+		"OtherVersion":       func() { o.Version, o.Pulse, o.Told = "1", nil, time.Time{} },
+		"DataDamaged":        func() { x.Damaged = 1 },
+		"DiskFull":           func() { x.DiskFree = new(uint64) },
+		"DiskLow":            func() { x.DiskFree = new(uint64(1 << 30)) },
+		"CertificateEnded":   func() { x.CertificateEnds = now.Unix() - 1 },
+		"CertificateEnds":    func() { x.CertificateEnds = now.AddDate(0, 1, 0).Unix() },
+		"CannotSign":         func() { x.CannotSign = true },
+		"BackupLost":         func() { *x.BackupAge = 8 * day },
+		"BackupOld":          func() { *x.BackupAge = 2 * day },
+		"NoBackup":           func() { x.BackupAge = nil },
+		"ParcelWaits":        func() { x.OldestUnsent = 2 * day },
+		"DrillFailed":        func() { x.DrillFailed = true },
+		"DrillOverdue":       func() { x.DrillAge = new(int64(41 * day)) },
+		"NoHTTPS":            func() { x.HTTPS = &HTTPS{Ends: now.Unix() - 1} },
+		"HTTPSLate":          func() { x.HTTPS = &HTTPS{Ends: now.Unix() + day, Late: true} },
+		"HandOverWaits":      func() { x.Unhanded = new(1) },
+		"WorkOverdue":        func() { x.Overdue = 1 },
 	}[trouble]()
 	return p
 }
@@ -107,5 +112,21 @@ func TestWhatIsDeployedIsWhatThisVersionHas(t *testing.T) {
 		if !bytes.Contains(deployed(t, "manual/province/monitoring.md"), []byte(line)) {
 			t.Errorf("deploy/manual/province/monitoring.md lacks: %s", line)
 		}
+	}
+}
+
+func TestEachAlertHasItsRemedy(t *testing.T) {
+	page, alerts := deployed(t, "manual/province/alerts.md"), bytes.Split(Alerts(), []byte("- alert: "))[1:]
+	for _, alert := range alerts {
+		name, _, _ := bytes.Cut(alert, []byte("\n"))
+		if !regexp.MustCompile(`description: "[^"]{10,}"`).Match(alert) {
+			t.Errorf("%s does not say what to do", name)
+		}
+		if !regexp.MustCompile("(?m)^\\| `" + string(name) + "` \\|[^|]+\\|[^|]{20,}\\|$").Match(page) {
+			t.Errorf("deploy/manual/province/alerts.md lacks a row for %s, with its remedy", name)
+		}
+	}
+	if len(alerts) < len(Rules) {
+		t.Errorf("found only %d alerts: this test does not read them", len(alerts))
 	}
 }

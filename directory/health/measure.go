@@ -48,6 +48,12 @@ var Measures = []Measure{
 	{"directory_disk_free_bytes", "Room on the disk of this server.",
 		ofDirectory(func(d Directory) float64 { return ifKnown(d.DiskFree) })},
 	{"directory_calendar_left_seconds", "How far the published calendar reaches.", calendarLeft},
+	{"directory_backup_daily", "1 where this server writes a backup each day.",
+		ofDirectory(func(d Directory) float64 { return one(d.Backup.Folder != "") })},
+	{"directory_backup_failed", "1 where its last attempt at that has failed.",
+		ofDirectory(func(d Directory) float64 { return one(d.Backup.Problem != "") })},
+	{"directory_backup_age_seconds", "Age of its newest daily backup.",
+		func(p Province, _ *Office) float64 { return p.since(p.Directory.Backup.Newest) }},
 
 	{"office_up", "1 while its node is in reach.", func(_ Province, o *Office) float64 { return one(o.Up) }},
 	{"office_away_seconds", "Since this server last saw its node.",

@@ -47,6 +47,8 @@ type Status struct {
 	NoContact []directory.OfficeCode `json:"noContact,omitempty"`
 	// Fingerprint is what the province publishes, so that outsiders can check evidence.
 	Fingerprint directory.Fingerprint `json:"fingerprint"`
+	// Backup tells how this server's daily backup stands.
+	Backup health.Backup `json:"backup"`
 	// Jobs are this server's background jobs, by name.
 	Jobs []job.Status `json:"jobs"`
 }
@@ -130,8 +132,8 @@ func (s *Server) Admin() http.Handler {
 	mux.HandleFunc("GET /forms/readers", answer(func(ctx context.Context, _ struct{}) ([]directory.OfficeCode, error) {
 		return formReaders(s.monitor.Sightings(ctx)), nil
 	}))
-	stewardAdmin{s.store, s.member, s.publicAdmin, s.cfg.Now}.routes(mux)
-	return mux
+	stewardAdmin{s.store, s.member, s.publicAdmin, s.typist, s.cfg.Now}.routes(mux)
+	return s.typist.watch(mux)
 }
 
 func (s *Server) adminMembers(mux *http.ServeMux) {
@@ -200,6 +202,9 @@ func (s *Server) Status() (Status, error) {
 		Fingerprint: s.cfg.Genesis.Charter().Fingerprint(), Addr: s.member.self.Addr, Listen: s.link.Addr().String(),
 		Astray: s.astray(),
 		Line:   s.link.Line(), Started: s.started, Version: s.cfg.Version, Jobs: s.jobs.Status(),
+	}
+	if s.cfg.Backup != nil {
+		out.Backup = s.cfg.Backup()
 	}
 	here := map[string]bool{s.member.self.Name: true}
 	for _, n := range s.link.Connected() {

@@ -83,7 +83,7 @@ func directoryHealth(st Status, cfg Config) health.Directory {
 	d := health.Directory{
 		Server: st.Name, Version: st.Version, Leader: st.Leader, Applied: st.Applied, Edition: st.Edition,
 		EditionCut: st.EditionCut, EditionFull: float64(st.EditionSize) / float64(st.EditionMost),
-		CalendarUntil: st.Calendar.Until,
+		CalendarUntil: st.Calendar.Until, Backup: st.Backup,
 	}
 	d.Voters, d.VotersUp = st.Votes()
 	if cfg.Free == nil {

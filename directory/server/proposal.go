@@ -21,6 +21,7 @@ type stewardAdmin struct {
 	store       *store
 	member      *membership
 	publicAdmin *publicAdmin
+	typist      *typist
 	now         func() time.Time
 }
 
@@ -52,9 +53,9 @@ func (h stewardAdmin) list(ctx context.Context, _ struct{}) ([]directory.Proposa
 }
 
 func (h stewardAdmin) operations(ctx context.Context, _ struct{}) ([]directory.Operation, error) {
+	waiting := h.typist.waiting() // first: a line leaves it only once the tables have it
 	all, err := readFresh(ctx, h.store, state.Operations)
-	slices.Reverse(all)
-	return all, err
+	return joinTyped(all, waiting), err
 }
 
 func (h stewardAdmin) one(ctx context.Context, id string) (steward.Case, error) {

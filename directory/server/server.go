@@ -23,6 +23,7 @@ import (
 	"motcua/directory/depot"
 	"motcua/directory/folder"
 	"motcua/directory/gateway"
+	"motcua/directory/health"
 	"motcua/directory/monitor"
 	"motcua/directory/steward"
 	"motcua/replication"
@@ -62,6 +63,8 @@ type Config struct {
 	Free func(dir string) (uint64, error)
 	// Jobs are further jobs that the server runs, and shows in its status.
 	Jobs []job.Job
+	// Backup tells how the daily backup stands, which one of Jobs writes; nil for none. It must not wait.
+	Backup func() health.Backup
 }
 
 // GenesisFile is the name in the data folder under which a server keeps its genesis.
@@ -92,6 +95,7 @@ type Server struct {
 	accountAdmin *accountAdmin
 	publicAdmin  *publicAdmin
 	keyAdmin     *keyAdmin
+	typist       *typist
 }
 
 // newServer makes the parts that need neither disk nor network.
@@ -177,6 +181,7 @@ func (s *Server) open() (err error) {
 	if err := s.refresh(); err != nil {
 		return err
 	}
+	s.typist = openTypist(s)
 	return s.serve()
 }
 
@@ -280,7 +285,7 @@ func (s *Server) Run(ctx context.Context) error {
 	defer synced.Watch(s.cfg.Dir)()
 	var work sync.WaitGroup
 	full := make(chan error, 1)
-	own := []job.Job{s.rosterJob(), s.duties.job(), s.reformAdmin().job(), s.roomJob(full)}
+	own := []job.Job{s.rosterJob(), s.duties.job(), s.reformAdmin().job(), s.roomJob(full), s.typist.job()}
 	work.Go(func() { s.jobs.Run(ctx, slices.Concat(own, s.custody.start(ctx), s.monitor.Jobs(), s.cfg.Jobs)...) })
 	if s.cfg.Browsers != nil {
 		work.Go(func() { s.gateway.Pass(ctx, s.cfg.Browsers) })

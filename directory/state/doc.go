@@ -70,6 +70,7 @@
 //	figures/OFFICE                 what it has received and settled in the last months
 //	proposal/ID  proposed/ID/PART  what stewards have proposed; its commands, while they wait
 //	machine/KEY  operation/TIME/INDEX  stewards' own machines; what they did without a second person
+//	operation/TIME/SERVER              what was typed on a server
 //	deposit/DIGEST                 secrets that settings refer to, the authority's key, who has a portal's name
 //	mandate/CODE  mandates/NUMBER  mandates; the codes of those given by or to an identity number
 //	pointing/OFFICE  pointer/OFFICE/TAG  the name of its secret; the persons of whom it holds dossiers

@@ -90,6 +90,8 @@ func (t stewardTable) changeAsSteward(c command.Command) (any, error) {
 		return nil, t.admitMachine(c)
 	case *command.RevokeMachine:
 		return nil, t.revokeMachine(c)
+	case *command.RecordTyped:
+		return nil, t.recordTyped(c)
 	}
 	return nil, without(c)
 }
@@ -151,6 +153,13 @@ func subjectOf(c command.Command, result any) string {
 func (t stewardTable) journal(s Steward, kind command.Kind, about string) error {
 	line := directory.Operation{By: s.Signoff, Kind: uint16(kind), About: about}
 	return put(t, fmt.Sprintf("operation/%015d/%020d", t.at, t.index), line)
+}
+
+func (t stewardTable) recordTyped(c *command.RecordTyped) (err error) {
+	for _, line := range c.Lines {
+		err = errors.Join(err, put(t, fmt.Sprintf("operation/%015d/%s", line.By.At, line.By.Machine), line))
+	}
+	return err
 }
 
 // admitMachine is not open to machines, or a stolen one could outlive its revocation.

@@ -13,6 +13,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/directory/edition"
 	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/https"
@@ -309,7 +310,10 @@ func (n *Server) bundlePart(to []string, part int, most int64) (bundle.Contents,
 func (n *Server) contents(to []string) (c bundle.Contents, err error) {
 	c = bundle.Contents{
 		From: replication.Name(n.enrolment.Office), Created: n.cfg.Now().In(directory.Zone), Chunk: n.spool.Chunk,
-		Edition: n.replica.Bytes(), EditionNumber: n.replica.Number(),
+		EditionNumber: n.replica.Number(),
+	}
+	if c.Edition, err = edition.Pack(n.replica.Bytes()); err != nil {
+		return c, err
 	}
 	err = n.store.View(func(t *store.Tx) error {
 		names, err := t.Parcels().OutgoingPeers()

@@ -233,6 +233,21 @@ func proposalReturnCommand() *cli.Command {
 	return c
 }
 
+func operationWords(o directory.Operation) string {
+	if o.Command == "" {
+		return fmt.Sprintf("%s: %s %s", signoffWords(o.By), changes.Kind(o.Kind), o.About)
+	}
+	words := fmt.Sprintf("%s by %s on %s", when(o.By.At/1000), o.By.Name, o.By.Machine)
+	if o.Login != "" {
+		words += " (the shell says: signed in as " + o.Login + ")"
+	}
+	words = strings.TrimSpace(words + ": " + o.Command + " " + o.About)
+	if o.Unsure {
+		words += " (it broke off, and may have had no effect)"
+	}
+	return words
+}
+
 func provinceHistoryCommand() *cli.Command {
 	var asJSON *bool
 	c := AccountTool("province history", "", "show who proposed, approved and operated what, newest first",
@@ -246,7 +261,7 @@ func provinceHistoryCommand() *cli.Command {
 				printProposal(std.Out, p)
 			}
 			for _, o := range h.Operations {
-				fmt.Fprintf(std.Out, "%s: %s %s\n", signoffWords(o.By), changes.Kind(o.Kind), o.About)
+				fmt.Fprintln(std.Out, operationWords(o))
 			}
 			return nil
 		})

@@ -241,6 +241,12 @@ func provinceHistory(s stewardRequest) error {
 	for _, o := range h.Operations[min(skip, len(h.Operations)):min(end, len(h.Operations))] {
 		did, _ := s.Lang.Message("centre.did." + strconv.Itoa(int(o.Kind)))
 		what := ui.Cell{Text: cmp.Or(did, s.Lang.T("centre.did.account")), Small: o.About}
+		if o.Command != "" {
+			what.Small = o.Command + " " + o.About
+		}
+		if o.Unsure {
+			what.Text = s.Lang.T("centre.did.unsure")
+		}
 		journal.Lines = append(journal.Lines, lineOfCells(what, signoffCell(s, o.By)))
 	}
 	if end < max(len(h.Proposals), len(h.Operations)) {
