@@ -46,7 +46,7 @@ var pure = []string{
 	"node/report", "node/audit", "directory/fold", "node/text", "node/vietqr",
 	"node/sheet", "node/internal/formpage", "directory/law", "directory/breach",
 	"node/internal/branding", "node/internal/mention", "node/internal/topic", "node/internal/retention",
-	"node/destruction", "node/internal/extract",
+	"node/destruction", "node/internal/extract", "directory/guarding",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.
@@ -73,6 +73,7 @@ var only = map[string][]string{
 	"github.com/fxamacker/cbor/v2":          {"crypto/wire"},
 	"golang.org/x/mod/sumdb/tlog":           {"crypto/translog"},
 	"github.com/santhosh-tekuri/jsonschema": {"node/form"},
+	"github.com/minio/minio-go/v7":          {"directory/bucket"},
 	"github.com/xuri/excelize/v2":           {"directory/catalogue/sheet"},
 }
 

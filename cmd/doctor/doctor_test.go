@@ -64,8 +64,11 @@ func TestWhatIsWrongWithANodeIsNamed(t *testing.T) {
 		"untold applicants": {func(s *server.Status) {
 			s.Notices = []server.NoticeStatus{{Channel: "mail", On: true, Waiting: 3, Since: ago(50 * time.Hour).Unix()}}
 		}, "notices", Doubt},
-		"no key for backups": {func(s *server.Status) { s.Backup = guardian.Status{} }, "backup", Doubt},
-		"no backup yet":      {func(s *server.Status) { s.Backup.Until = time.Time{} }, "backup", Doubt},
+		"no key for backups":     {func(s *server.Status) { s.Backup = guardian.Status{} }, "backup", Doubt},
+		"a backup that fills up": {func(s *server.Status) { s.Backup.FullIn = new(59) }, "backup room", Doubt},
+		"a full backup":          {func(s *server.Status) { s.Backup.FullIn = new(0) }, "backup room", Wrong},
+		"no other server":        {func(s *server.Status) { s.Backup.Alone = true }, "guardian", Doubt},
+		"no backup yet":          {func(s *server.Status) { s.Backup.Until = time.Time{} }, "backup", Doubt},
 		"backup of yesterday": {func(s *server.Status) {
 			s.Backup.Until, s.Backup.Problem = ago(30*time.Hour),
 				"full"

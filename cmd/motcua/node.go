@@ -153,6 +153,12 @@ func backupWords(b guardian.Status) string {
 		until = b.Files
 	}
 	words := fmt.Sprintf("at %s, up to %s", b.Guardian, shortTime(until))
+	if b.MovingTo != "" {
+		words += "; moving to " + string(b.MovingTo)
+	}
+	if b.FullIn != nil {
+		words += fmt.Sprintf("; full in %d days", *b.FullIn)
+	}
 	if b.Problem != "" {
 		words += "; the last attempt failed: " + b.Problem
 	}

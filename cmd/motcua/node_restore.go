@@ -7,10 +7,12 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"strings"
 	"text/tabwriter"
 	"time"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/guardiancmd"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/node/drill"
@@ -123,11 +125,20 @@ func finishRestore(ctx context.Context, std cli.Stdio, dir, answer string, asJSO
 Start it with: motcua node serve --data %s
 What was done after %s is not there: go through that day's slips, and the dossiers that other offices sent back.
 `, out.Office, shortTime(out.Until), out.Missing, dir, shortTime(out.Until))
+	if s := out.Settings; s != nil {
+		fmt.Fprintf(std.Out, "These settings are back, with their secrets: %s. Try them with motcua node connections.\n",
+			strings.Join(s.Settings, ", "))
+		for _, file := range s.Lacking {
+			fmt.Fprintf(std.Out, "The backup lacks %s, which they name: put it there.\n", file)
+		}
+	}
 	return nil
 }
 
 // guardianCommands are the tools of those who keep others' backups.
-func guardianCommands() []*cli.Command { return []*cli.Command{guardianListCommand()} }
+func guardianCommands() []*cli.Command {
+	return append([]*cli.Command{guardianListCommand()}, guardiancmd.Commands()...)
+}
 
 func guardianListCommand() *cli.Command {
 	return showCommand("guardian list", "/guardian", "list the backups kept here, and up to when they go",

@@ -87,6 +87,13 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: its backup is over a week old"
           description: "run motcua node doctor there"
+      - alert: MotcuaBackupFull
+        expr: max by (office, name) (motcua_office_backup_room_seconds) < 604800
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }}: its backup is full within 7 days"
+          description: "enlarge the guardian's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)"
       - alert: MotcuaDrillFailed
         expr: min by (office, name) (motcua_office_drill_failed) > 0
         for: 15m
@@ -184,7 +191,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: its backup is over a day old"
-          description: "check the node above it, which keeps the backup"
+          description: "check its guardian, which motcua guardian show names"
+      - alert: MotcuaBackupFills
+        expr: max by (office, name) (motcua_office_backup_room_seconds) < 5184000
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: its backup is full within 60 days"
+          description: "enlarge the guardian's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)"
       - alert: MotcuaDrillOverdue
         expr: min by (office, name) (motcua_office_drill_age_seconds) > 3456000
         for: 60m

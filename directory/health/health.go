@@ -8,7 +8,8 @@ import (
 	"motcua/directory"
 )
 
-// Protocol is that by which a server of the directory asks a node: the node sends one Pulse.
+// Protocol is that by which a server of the directory asks a node: the node sends one Pulse, and then a Guarded.
+// Older nodes send only the first, and older servers read only that.
 const Protocol = "health/1"
 
 // FormsProtocol carries nothing. A node takes its streams if it reads forms with groups, tables and a first day.
@@ -57,6 +58,14 @@ type Standby struct {
 	Lacks uint64 `cbor:"2,keyasint" json:"lacks"` // signed records, which a forced takeover would lose
 }
 
+// Guarded is where a node's backup is, and how long it has room there.
+type Guarded struct {
+	Guardian string `cbor:"1,keyasint,omitempty" json:"guardian"`
+	MovingTo string `cbor:"2,keyasint,omitempty" json:"moving_to,omitempty"`
+	Bytes    int64  `cbor:"3,keyasint,omitempty" json:"bytes"`
+	FullIn   *int   `cbor:"4,keyasint,omitempty" json:"full_in_days"` // nil: that is not in sight
+}
+
 // HTTPS is how the certificate of a node's pages stands.
 type HTTPS struct {
 	Ends int64 `cbor:"1,keyasint" json:"ends"` // Unix seconds; 0 where it has none that browsers accept
@@ -76,6 +85,8 @@ type Sighting struct {
 	Ahead float64 `json:"clock_ahead_seconds"`
 	// NestedForms is true once it has taken a stream of [FormsProtocol]. Nodes of release 0.2 refuse it.
 	NestedForms bool `json:"nested_forms"`
+	// Backup is nil for a node that has never told it.
+	Backup *Guarded `json:"backup,omitempty"`
 }
 
 // Office is an office that has a node. It is open, or has closed and still holds dossiers.

@@ -61,6 +61,8 @@ func broken(trouble string) Province {
 		"CannotSign":         func() { x.CannotSign = true },
 		"BackupLost":         func() { *x.BackupAge = 8 * day },
 		"BackupOld":          func() { *x.BackupAge = 2 * day },
+		"BackupFull":         func() { o.Backup = &Guarded{FullIn: new(6)} },
+		"BackupFills":        func() { o.Backup = &Guarded{FullIn: new(59)} },
 		"NoBackup":           func() { x.BackupAge = nil },
 		"ParcelWaits":        func() { x.OldestUnsent = 2 * day },
 		"DrillFailed":        func() { x.DrillFailed = true },

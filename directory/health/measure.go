@@ -106,6 +106,7 @@ var Measures = []Measure{
 	{"office_https_left_seconds", "Until the certificate of its pages ends; 0 where it has none.", httpsLeft},
 	{"office_https_late", "1 where that certificate should have been renewed by now.",
 		told(func(x Pulse) float64 { return one(x.HTTPS != nil && x.HTTPS.Late) })},
+	{"office_backup_room_seconds", "Until its backup fills its quota or its guardian's disk.", backupRoom},
 }
 
 type number interface {
@@ -166,6 +167,13 @@ func certificateLeft(p Province, o *Office) float64 {
 		return math.NaN()
 	}
 	return float64(o.Pulse.CertificateEnds - p.At.Unix())
+}
+
+func backupRoom(_ Province, o *Office) float64 {
+	if o.Backup == nil {
+		return math.NaN()
+	}
+	return ifKnown(o.Backup.FullIn) * day
 }
 
 func httpsLeft(p Province, o *Office) float64 {

@@ -28,6 +28,17 @@ const (
 	day    = 24 * 60 * minute
 )
 
+// The days of room below which a backup is an error, and a doubt.
+const (
+	BackupFullDays  = 7
+	BackupFillsDays = 60
+)
+
+// BackupRoomRemedy is what to do about a backup that runs out of room.
+var BackupRoomRemedy = both(
+	"Thêm ổ đĩa cho nơi giữ, tăng hạn mức (motcua guardian limits) hoặc chọn nơi khác (motcua guardian choose)",
+	"enlarge the guardian's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)")
+
 // Rules are all there are, the worst first.
 var Rules = []Rule{
 	{"NoMajority", "directory_servers_spare", "<", 0, Wrong, 1,
@@ -66,6 +77,8 @@ var Rules = []Rule{
 	{"BackupLost", "office_backup_age_seconds", ">", 7 * day, Wrong, 15,
 		both("Bản sao lưu cũ hơn 7 ngày", "its backup is over a week old"),
 		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
+	{"BackupFull", "office_backup_room_seconds", "<", BackupFullDays * day, Wrong, 15,
+		both("Nơi giữ bản sao lưu sẽ đầy trong 7 ngày", "its backup is full within 7 days"), BackupRoomRemedy},
 	{"DrillFailed", "office_drill_failed", ">", 0, Wrong, 15,
 		both("Diễn tập khôi phục không đạt", "its backup has failed the restore drill"),
 		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
@@ -109,8 +122,10 @@ var Rules = []Rule{
 		both("Nếu mọi cơ quan đều vậy: motcua recovery init", "if no office has one: motcua recovery init")},
 	{"BackupOld", "office_backup_age_seconds", ">", day, Doubt, 15,
 		both("Bản sao lưu cũ hơn một ngày", "its backup is over a day old"),
-		both("Kiểm tra máy của cơ quan cấp trên, nơi giữ bản sao lưu",
-			"check the node above it, which keeps the backup")},
+		both("Kiểm tra nơi giữ bản sao lưu; xem motcua guardian show",
+			"check its guardian, which motcua guardian show names")},
+	{"BackupFills", "office_backup_room_seconds", "<", BackupFillsDays * day, Doubt, 60,
+		both("Nơi giữ bản sao lưu sẽ đầy trong 60 ngày", "its backup is full within 60 days"), BackupRoomRemedy},
 	{"DrillOverdue", "office_drill_age_seconds", ">", 40 * day, Doubt, 60,
 		both("Hơn 40 ngày chưa diễn tập khôi phục", "it has held no restore drill for 40 days"),
 		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},

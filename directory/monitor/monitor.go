@@ -154,6 +154,11 @@ func (m *Monitor) ask(ctx context.Context, code directory.OfficeCode, s *health.
 	s.Pulse, s.Told, s.Version, s.Edition = &p, m.Now(), input.Line(p.Version), p.Edition
 	// Its clock was read somewhere between the question and the answer, so a slow line makes no clock wrong.
 	s.Ahead = float64(p.Clock-min(max(p.Clock, before.UnixMilli()), s.Told.UnixMilli())) / 1000
+	var b health.Guarded
+	if s.Backup = nil; st.Receive(&b, health.MaxPulse) == nil {
+		b.Guardian, b.MovingTo = input.Line(b.Guardian), input.Line(b.MovingTo)
+		s.Backup = &b
+	}
 	if restarted || !s.NestedForms {
 		m.askForms(ctx, code, s)
 	}

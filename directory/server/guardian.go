@@ -8,6 +8,8 @@ import (
 
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/directory/bucket"
+	"motcua/directory/guarding"
 	"motcua/directory/state"
 	"motcua/replication"
 	"motcua/replication/guardian"
@@ -17,6 +19,7 @@ import (
 // The names in the data folder of the backups that are kept, and of the province's key for them.
 const (
 	guardianFolder = "guardian"
+	passingFolder  = "guardian-passing" // files on their way to an S3 store
 	backupKeyFile  = "backup.key"
 )
 
@@ -26,6 +29,8 @@ type custody struct {
 	log       *slog.Logger
 	relay     *relay.Relay
 	guardian  *guardian.Guardian
+	stores    *guardian.Stores
+	policy    *guardianPolicy
 	backupKey *guardian.KeyFile
 }
 
@@ -43,14 +48,18 @@ func (s *Server) openCustody() (err error) {
 	if err != nil {
 		return err
 	}
-	c.guardian, err = guardian.Open(guardian.Config{
+	c.policy = &guardianPolicy{store: s.store, now: s.cfg.Now, clients: map[guarding.Store]*bucket.Bucket{}}
+	cfg := guardian.Config{
 		Dir: filepath.Join(s.cfg.Dir, guardianFolder), Link: s.link, Resolver: s.roster, Key: c.backupKey,
-		Free: s.cfg.Free, Log: s.log,
+		Free: s.cfg.Free, Log: s.log, Limits: c.policy.limits,
 		Serves: func(name replication.Name) bool { return directory.OfficeCode(name).Validate() == nil },
 		Succeeds: func(heir, closed replication.Name) bool {
 			return c.succeeds(directory.OfficeCode(heir), directory.OfficeCode(closed), directory.DateOf(s.cfg.Now()))
 		},
-	})
+	}
+	c.guardian, err = guardian.Open(cfg)
+	cfg.Dir = filepath.Join(s.cfg.Dir, passingFolder)
+	c.stores = guardian.OpenStores(cfg, c.policy.bucket)
 	return err
 }
 
@@ -78,8 +87,7 @@ type Guarding struct {
 	Kept []guardian.Kept `json:"kept"`
 }
 
-func (s *custody) guarding(context.Context, struct{}) (g Guarding, err error) {
-	var names []replication.Name
+func (s *custody) everEnrolled() (names []replication.Name, err error) {
 	err = s.store.look(func(r state.Reader) error {
 		nodes, err := state.Nodes(r)
 		seen := map[directory.OfficeCode]bool{}
@@ -91,6 +99,11 @@ func (s *custody) guarding(context.Context, struct{}) (g Guarding, err error) {
 		}
 		return err
 	})
+	return names, err
+}
+
+func (s *custody) guarding(context.Context, struct{}) (g Guarding, err error) {
+	names, err := s.everEnrolled()
 	if err != nil {
 		return g, err
 	}
@@ -101,6 +114,7 @@ func (s *custody) guarding(context.Context, struct{}) (g Guarding, err error) {
 
 func (s *custody) adminGuardian(mux *http.ServeMux) {
 	mux.HandleFunc("GET /guardian", answer(s.guarding))
+	mux.HandleFunc("GET /guardian/stores", answer(s.storesKept))
 	mux.HandleFunc("POST /backup-key", answer(func(_ context.Context, q BackupKeyRequest) (BackupKeyAnswer, error) {
 		newer, err := s.backupKey.TakeBytes(q.Record)
 		if err != nil {

@@ -24,7 +24,7 @@ func (s *custody) start(ctx context.Context) []job.Job {
 	if err != nil {
 		s.log.Error("the relay has not started", "err", err)
 	}
-	return append(jobs, s.guardian.Jobs()...)
+	return append(append(jobs, s.guardian.Jobs()...), s.stores.Jobs()...)
 }
 
 // DropRequest is what POST /relay/drop takes: the first digits of a parcel's id, and why.

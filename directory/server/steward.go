@@ -25,6 +25,7 @@ import (
 func rolesFor(route string) []directory.Role {
 	switch route {
 	case "GET /catalogue", "GET /publications", "GET /offices", "GET /calendar", "GET /edition", "POST /tracks/open",
+		"GET /guardian/stores",
 		"GET /reforms", "GET /reforms/status", "POST /reform/preview", "GET /forms/readers",
 		"POST /offices/preview", "GET /proposals", "GET /proposal", "POST /proposals", "POST /proposal/approve",
 		"POST /proposal/return", "GET /machines", "POST /machines", "POST /machines/revoke", "GET /operations":

@@ -12,6 +12,7 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/common"
 	"motcua/directory/course"
+	"motcua/directory/guarding"
 	"motcua/directory/law"
 	"motcua/directory/release"
 	"motcua/directory/search"
@@ -69,6 +70,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: retention.Annex, Dated: true, builtin: retention.Builtin, lint: retention.Lint},
 		{Name: eligibility.Annex, Dated: true, builtin: eligibility.Builtin, lint: eligibility.Lint},
 		{Name: common.Annex, builtin: common.Builtin, lint: setup.Lint},
+		{Name: guarding.Annex, builtin: guarding.Builtin, lint: guarding.Lint},
 		{Name: catalogue.MarksAnnex, builtin: catalogue.BuiltinMarks, lint: catalogue.LintMarks},
 		{Name: law.Annex, builtin: law.Builtin, lint: law.Lint},
 		{Name: release.Annex, builtin: release.Builtin, lint: release.Lint},

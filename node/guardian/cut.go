@@ -61,7 +61,7 @@ func (s *Streamer) begin(st *state) error {
 	*st = state{
 		Version: 1, Guardian: st.Guardian, Start: &r, Key: data, Recovery: sealing.ID(), Signer: id.Sign.Public().ID(),
 		Head:   v.Head(r.ID()),
-		Newest: max(st.newest(), v.Made), Rewrites: done, Lineage: st.leaving(),
+		Newest: max(st.newest(), v.Made), Rewrites: done, Lineage: st.leaving(), Former: st.Former,
 	}
 	s.log.Info("backup begins", "guardian", st.Guardian, "key", key.Number)
 	return st.save(s.cfg.Dir)
@@ -108,37 +108,43 @@ func (s *Streamer) cut(ctx context.Context, st *state) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	until, rows, err := s.write(ctx, key, &seg, st.Until)
+	d, err := s.write(ctx, key, &seg, st.Until)
 	if err == nil {
 		err = s.outdated(st)
 	}
-	if err != nil || rows == 0 {
+	if err != nil || d.rows == 0 {
 		return false, err
 	}
 	r, err := sign(s.cfg.Ring.Now().Sign, guardian.SegmentLabel, seg)
 	if err != nil {
 		return false, err
 	}
-	st.Next, st.NextFile, st.NextTo = &r, guardian.File{Name: seg.File, Size: seg.Size, Segment: true}, until
+	st.Next, st.NextFile, st.NextTo = &r, guardian.File{Name: seg.File, Size: seg.Size, Segment: true}, d.until
+	st.Plain += d.bytes
 	st.Newest = max(st.newest(), seg.Made)
 	// A crash before this leaves a file that the next cut writes over.
 	return true, st.save(s.cfg.Dir)
 }
 
-// write writes the sealed rows into the segment's file, durably.
-func (s *Streamer) write(
-	ctx context.Context, key seal.Key, seg *guardian.Segment, since uint64,
-) (until uint64, rows int, err error) {
+// dumped is what a segment holds.
+type dumped struct {
+	until uint64 // version of the store
+	rows  int
+	bytes int64 // before compression
+}
+
+// write writes the compressed and sealed rows into the segment's file, durably.
+func (s *Streamer) write(ctx context.Context, key seal.Key, seg *guardian.Segment, since uint64) (d dumped, _ error) {
 	room := uint64(store.Reserve) // as long as acts are stored, they are backed up
 	if since == 0 {
 		room = reserve
 	}
 	if err := disk.Room(s.cfg.Dir, room, nil); err != nil {
-		return 0, 0, err
+		return d, err
 	}
 	f, err := os.OpenFile(filepath.Join(s.cfg.Dir, segmentFile), os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
-		return 0, 0, disk.Full(err)
+		return d, disk.Full(err)
 	}
 	defer f.Close()
 	sum, out := sha256.New(), bufio.NewWriterSize(f, 64<<10)
@@ -146,7 +152,10 @@ func (s *Streamer) write(
 	done := make(chan error, 1)
 	go func() {
 		var err error
-		until, rows, err = s.cfg.Store.Dump(ctx, in, since)
+		d.bytes, err = pack(in, func(w io.Writer) (err error) {
+			d.until, d.rows, err = s.cfg.Store.Dump(ctx, w, since)
+			return err
+		})
 		in.CloseWithError(err)
 		done <- err
 	}()
@@ -158,8 +167,8 @@ func (s *Streamer) write(
 	})
 	plain.CloseWithError(sealErr)
 	if err := errors.Join(sealErr, <-done, out.Flush(), disk.Sync(f)); err != nil {
-		return 0, 0, disk.Full(err)
+		return d, disk.Full(err)
 	}
 	seg.File = digest.Digest(sum.Sum(nil))
-	return until, rows, disk.SyncDir(s.cfg.Dir)
+	return d, disk.SyncDir(s.cfg.Dir)
 }

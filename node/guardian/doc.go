@@ -6,7 +6,7 @@
 // A segment has every row of the store that was written since the segment before. Together the segments are the whole
 // store: events, accounts, parcels and receipts. The sealed files of attachments are streamed as they lie on the
 // shelf; their keys are in the events. The node's own keys are not streamed: a machine that replaces a lost one has
-// keys of its own.
+// keys of its own. Segments are compressed before they are sealed.
 //
 // # How it is sealed
 //
@@ -24,6 +24,11 @@
 //
 // A running node reads its own backup to repair what its disk has damaged: see [Streamer.Search] and
 // [Streamer.Replay]. It also restores all of it as a drill: see [Streamer.Rehearse].
+//
+// # Another guardian
+//
+// A backup moves without a gap: the present guardian takes everything until the wanted one has a whole backup. Then it
+// deletes its copy. See [Streamer.Move].
 //
 // # Destruction
 //

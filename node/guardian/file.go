@@ -37,7 +37,7 @@ func (s *Streamer) File(ctx context.Context, name digest.Digest, size int64, w i
 	if st.Guardian == "" {
 		return ErrNoBackup
 	}
-	c, err := guardian.Dial(ctx, s.cfg.Link, st.Guardian)
+	c, err := s.route().Dial(ctx, st.Guardian)
 	if err != nil {
 		return fmt.Errorf("fetch file from guardian %s: %w", st.Guardian, err)
 	}

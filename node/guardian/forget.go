@@ -207,6 +207,7 @@ func (p *purge) guardians() []replication.Name {
 	for _, own := range p.st.Lineage.Left {
 		names = append(names, own.Guardian)
 	}
+	names = append(names, p.st.Former...)
 	slices.Sort(names)
 	names = slices.DeleteFunc(names, func(n replication.Name) bool { return n == "" || n == p.st.Guardian })
 	return append([]replication.Name{p.st.Guardian}, slices.Compact(names)...)
@@ -214,6 +215,9 @@ func (p *purge) guardians() []replication.Name {
 
 // clear has a guardian delete this office's older streams, and the files that only they need.
 func (p *purge) clear(ctx context.Context, name replication.Name) error {
+	if name == p.s.movingTo() {
+		return errMoving
+	}
 	o := guardian.Order{Office: p.s.cfg.Self}
 	has, err := p.ask(ctx, name, o)
 	if errors.Is(err, errOutdated) && p.hasNothing(ctx, name) || err == nil && has.Bytes == 0 && name != p.st.Guardian {
@@ -254,7 +258,7 @@ func (p *purge) hasNothing(ctx context.Context, name replication.Name) bool {
 	if name == p.st.Guardian || !slices.Contains(p.s.cfg.Guardians(), name) {
 		return false
 	}
-	c, err := guardian.Dial(ctx, p.s.cfg.Link, name)
+	c, err := p.s.route().Dial(ctx, name)
 	if err != nil {
 		return false
 	}
@@ -341,7 +345,7 @@ func (p *purge) ask(ctx context.Context, name replication.Name, o guardian.Order
 	if name == p.s.cfg.Self && p.s.cfg.Local != nil {
 		return p.s.cfg.Local.Obey(ctx, name, o)
 	}
-	h, err = o.Send(ctx, p.s.cfg.Link, name)
+	h, err = p.s.route().Send(ctx, name, o)
 	if refused, ok := errors.AsType[*link.Refused](err); ok && refused.Why == link.UnknownProtocol {
 		return h, errOutdated
 	}

@@ -148,7 +148,7 @@ func TestTheGuardianForgetsWhatWasDestroyed(t *testing.T) {
 func TestASegmentThatWaitsGoesWithoutTheGuardian(t *testing.T) {
 	in(t, func(t *testing.T, w *world) {
 		g, o := w.keeper("G", 10_000), w.office("O")
-		o.set("secret", strings.Repeat("Bí Mật", 10_000))
+		o.set("secret", "Bí Mật"+string(noise(60_000)))
 		waiting := filepath.Join(o.dir, "backup", "segment")
 		if err := o.round(time.Minute); err == nil || len(read(w, waiting)) == 0 {
 			t.Fatal("no segment waits")

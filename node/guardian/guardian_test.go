@@ -36,6 +36,8 @@ type world struct {
 	shares   []recovery.Share
 	key      record.Record
 	keepers  []replication.Name
+	servers  []replication.Name // through which stores are reached
+	chosen   replication.Name
 	next     int
 }
 
@@ -148,7 +150,7 @@ func (o *office) open() {
 	o.blobs.DateBy(o.now)
 	o.stream, err = guardian.New(guardian.Config{
 		Dir: filepath.Join(o.dir, "backup"), Self: o.name, Ring: identity.NewRing(o.id), Link: o.link,
-		Key: o.keyFile(), Store: o.store, Blobs: o.blobs, Now: o.now,
+		Key: o.keyFile(), Store: o.store, Blobs: o.blobs, Now: o.now, Via: o.w.via, Wanted: o.w.wanted(),
 		Guardians: func() []replication.Name { return append([]replication.Name(nil), o.w.keepers...) },
 		PutBack:   func(_ context.Context, until time.Time) error { o.copies = append(o.copies, until); return nil },
 		Rewrites:  o.rewrites, Closed: func() ([]guardian.Closed, error) { return o.closed, nil },
@@ -217,7 +219,7 @@ func (o *office) burn() *machine {
 func (m *machine) source(blobs *blob.Store) guardian.Source {
 	return guardian.Source{
 		Dir: filepath.Join(m.dir, "restore"), Self: m.name, Identity: m.id, Link: m.link, Guardians: m.w.keepers,
-		Resolver: m.w.book, Blobs: blobs,
+		Resolver: m.w.book, Blobs: blobs, Via: m.w.via,
 	}
 }
 

@@ -60,6 +60,18 @@ func (s state) leaving() *lineage {
 	return out
 }
 
+// join adds the streams of another lineage of this folder. Of a stream that both have, the later head counts.
+func (l *lineage) join(other *lineage) {
+	for _, own := range other.Left {
+		i := slices.IndexFunc(l.Left, func(v ownStream) bool { return v.Head.Stream == own.Head.Stream })
+		if i < 0 {
+			l.Left = append(l.Left, own)
+		} else if own.Head.Number >= l.Left[i].Head.Number {
+			l.Left[i] = own
+		}
+	}
+}
+
 // notes are what the store remembers about the backup. They are in the backup themselves, so a restored machine has
 // them too.
 type notes struct {

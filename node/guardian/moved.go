@@ -3,6 +3,7 @@ package guardian
 import (
 	"log/slog"
 	"os"
+	"path/filepath"
 	"time"
 )
 
@@ -10,12 +11,17 @@ import (
 // its versions anew, so another stream begins. If the store has all that the old machine had when it stopped, pass
 // that time, and else zero. It can be repeated.
 func Moved(dir string, stopped time.Time) error {
+	if _, err := os.Stat(filepath.Join(dir, moveFolder)); err == nil { // the backup was on its way to another guardian
+		if err := Moved(filepath.Join(dir, moveFolder), stopped); err != nil {
+			return err
+		}
+	}
 	s := &Streamer{cfg: Config{Dir: dir, Now: time.Now}, log: slog.New(slog.DiscardHandler)}
 	old, err := s.loadState()
 	if err != nil {
 		return err
 	}
-	st := state{Version: 1, Guardian: old.Guardian, Newest: old.newest(), Lineage: old.leaving()}
+	st := state{Version: 1, Guardian: old.Guardian, Newest: old.newest(), Lineage: old.leaving(), Former: old.Former}
 	if !stopped.IsZero() { // the old machine may have sent a last segment after this state was copied
 		st.Newest = max(st.Newest, stopped.Add(every).Unix())
 		for i, own := range st.Lineage.Left {

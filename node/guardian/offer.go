@@ -8,7 +8,6 @@ import (
 	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/replication"
-	"motcua/replication/guardian"
 )
 
 // guardiansEvery is how often a streamer looks whether the possible guardians have changed.
@@ -19,6 +18,9 @@ const guardiansEvery = 30 * time.Second
 func (s *Streamer) offerKey(changed *job.Signal) job.Job {
 	known := s.sortedGuardians()
 	offer := func(ctx context.Context) error {
+		if s.Status().MovingTo != "" {
+			s.settled.Send()
+		}
 		names := s.sortedGuardians()
 		if slices.Equal(names, known) {
 			return nil
@@ -49,7 +51,10 @@ func (s *Streamer) takeKey(theirs *record.Record) {
 
 // exchangeKey leaves both sides with the newer of their keys, and tells whether the other answered.
 func (s *Streamer) exchangeKey(ctx context.Context, name replication.Name) bool {
-	c, err := guardian.Dial(ctx, s.cfg.Link, name)
+	if name == s.movingTo() { // a second visit would end that of the move
+		return false
+	}
+	c, err := s.route().Dial(ctx, name)
 	if err != nil {
 		return false
 	}

@@ -88,7 +88,7 @@ func (r *recall) connect(ctx context.Context) error {
 	if err := r.s.visit(ctx); err != nil {
 		return err
 	}
-	c, err := guardian.Dial(ctx, r.s.cfg.Link, r.st.Guardian)
+	c, err := r.s.route().Dial(ctx, r.st.Guardian)
 	if err != nil {
 		r.s.leave()
 		return fmt.Errorf("read backup at %s: %w", r.st.Guardian, err)
@@ -178,7 +178,10 @@ func (r *recall) read(ctx context.Context, stream seal.Key, seg guardian.Segment
 	}
 	sealed, w := io.Pipe()
 	go func() { w.CloseWithError(r.c.Get(guardian.File{Name: seg.File, Size: seg.Size, Segment: true}, 0, w)) }()
-	err = each(seal.NewCipher(key).Decrypter(sealed, chunkSize))
+	rows, err := openRows(key, sealed)
+	if err == nil {
+		err = each(rows)
+	}
 	if _, broken := io.Copy(io.Discard, sealed); broken != nil { // the next answer follows the whole file
 		return broken
 	}

@@ -71,10 +71,11 @@ func (r *recall) fetch(ctx context.Context, from Source) (b *backup, key seal.Ke
 		return nil, key, err
 	}
 	// The files and the store made of them lie side by side, and must leave the counter its room.
-	need := uint64(reserve)
+	sealed := int64(0)
 	for _, file := range b.files() {
-		need += 3 * uint64(file.Size)
+		sealed += file.Size
 	}
+	need := uint64(reserve + sealed + 2*max(sealed, r.st.Plain))
 	if !r.s.cfg.Store.HasRoom(need) {
 		return nil, key, fmt.Errorf("it needs %d MiB of the disk: free some space", need>>20)
 	}

@@ -10,6 +10,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
+	"sync"
 	"time"
 
 	"motcua/crypto/digest"
@@ -26,7 +28,7 @@ import (
 	"motcua/replication/link"
 )
 
-// Source is where a backup is fetched from, and to. All fields but At and Progress are required.
+// Source is where a backup is fetched from, and to. The fields before At are required.
 type Source struct {
 	Dir       string // of what is fetched; its files may be there already in part
 	Self      replication.Name
@@ -39,6 +41,12 @@ type Source struct {
 	At time.Time
 	// Progress is told how many bytes of how many are here.
 	Progress func(done, total int64)
+	// Others are machines that may have been guardians. They are asked once, and their silence is not told.
+	Others []replication.Name
+	// Via returns the servers through which a store is reached: see [guardian.Route].
+	Via func(store replication.Name) []replication.Name
+
+	holders []replication.Name // those who have a backup
 }
 
 // Found is the backup that was fetched.
@@ -59,22 +67,31 @@ const askedAgain = 2
 // ErrNoBackup is returned where no guardian has anything of this office.
 var ErrNoBackup = errors.New("no guardian in reach has a backup of this office")
 
-// Fetch fetches the backup of this office, still sealed. It goes on where an earlier call broke off.
+// othersTime is how long the other machines have for their answers.
+const othersTime = 15 * time.Second
+
+// answer is what one guardian has to restore from.
+type answer struct {
+	guardian replication.Name
+	head     guardian.Head // its number is 0 for nothing
+	err      error
+}
+
+// Fetch fetches the backup of this office, still sealed. It goes on where an earlier call broke off. It takes the
+// newest records, and the attachments of every guardian: one that has just taken over may not have all yet.
 func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 	var best guardian.Head
+	var holders []replication.Name
 	errs := []error{ErrNoBackup}
-	for _, name := range s.Guardians {
-		h, err := s.newest(ctx, name)
-		// a bad line lets an attempt fail now and then, and another guardian may have only an old backup
-		for range askedAgain {
-			if err != nil && ctx.Err() == nil {
-				h, err = s.newest(ctx, name)
-			}
+	for i, a := range s.askAll(ctx) {
+		if a.err != nil && i < len(s.Guardians) {
+			errs, f.Silent = append(errs, fmt.Errorf("%s: %w", a.guardian, a.err)), append(f.Silent, a.guardian)
 		}
-		if err != nil {
-			errs, f.Silent = append(errs, fmt.Errorf("%s: %w", name, err)), append(f.Silent, name)
-		} else if h.Number > 0 && (f.Guardian == "" || h.Made > best.Made) {
-			f.Guardian, best = name, h
+		if a.err != nil || a.head.Number == 0 {
+			continue
+		}
+		if holders = append(holders, a.guardian); f.Guardian == "" || a.head.Made > best.Made {
+			f.Guardian, best = a.guardian, a.head
 		}
 	}
 	if f.Guardian == "" && !s.At.IsZero() && len(f.Silent) < len(s.Guardians) {
@@ -86,37 +103,67 @@ func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 	if err := os.MkdirAll(s.Dir, 0o700); err != nil {
 		return f, fmt.Errorf("fetch backup: %w", err)
 	}
+	s.holders = holders
 	if err := s.fetch(ctx, &f, best); err != nil {
 		return f, fmt.Errorf("fetch backup from %s: %w", f.Guardian, err)
 	}
 	return f, nil
 }
 
-// newest asks a guardian for the segment to restore to.
-func (s Source) newest(ctx context.Context, name replication.Name) (h guardian.Head, err error) {
-	c, err := guardian.Dial(ctx, s.Link, name)
-	if err != nil {
-		return h, err
-	}
-	defer c.Close()
-	return s.choose(c)
+func (s Source) dial(ctx context.Context, name replication.Name) (*guardian.Session, error) {
+	return guardian.Route{Link: s.Link, Via: s.Via}.Dial(ctx, name)
 }
 
-func (s Source) fetch(ctx context.Context, f *Found, best guardian.Head) error {
-	c, err := guardian.Dial(ctx, s.Link, f.Guardian)
+// askAll asks the guardians and the other machines at once. The guardians' answers come first.
+func (s Source) askAll(ctx context.Context) []answer {
+	names := slices.Clone(s.Guardians)
+	for _, name := range s.Others {
+		if name != s.Self && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	brief, cancel := context.WithTimeout(ctx, othersTime)
+	defer cancel()
+	out := make([]answer, len(names))
+	var asking sync.WaitGroup
+	for i, name := range names {
+		asking.Go(func() {
+			if i >= len(s.Guardians) {
+				out[i] = s.newest(brief, name)
+				return
+			}
+			// A bad line lets an attempt fail now and then, and another guardian may have only an old backup.
+			for range 1 + askedAgain {
+				if out[i] = s.newest(ctx, name); out[i].err == nil || ctx.Err() != nil {
+					return
+				}
+			}
+		})
+	}
+	asking.Wait()
+	return out
+}
+
+// newest asks a guardian for the segment to restore to.
+func (s Source) newest(ctx context.Context, name replication.Name) answer {
+	c, err := s.dial(ctx, name)
 	if err != nil {
-		return err
+		return answer{guardian: name, err: err}
 	}
 	defer c.Close()
-	b, err := s.records(c, best)
-	if err != nil {
-		return err
-	}
+	h, err := s.choose(c)
+	return answer{name, h, err}
+}
+
+// downloadAll fetches some segments and all attachments of a guardian, and notes the attachments that are here.
+func (s Source) downloadAll(
+	ctx context.Context, c *guardian.Session, segments []guardian.File, here map[digest.Digest]bool,
+) error {
 	files, err := attachments(c)
 	if err != nil {
 		return err
 	}
-	all := append(b.files(), files...)
+	all := append(segments, slices.DeleteFunc(files, func(v guardian.File) bool { return here[v.Name] })...)
 	done, total := int64(0), int64(0)
 	for _, v := range all {
 		total += v.Size
@@ -127,13 +174,48 @@ func (s Source) fetch(ctx context.Context, f *Found, best guardian.Head) error {
 		case err != nil:
 			return err
 		case !v.Segment:
-			f.Files++
+			here[v.Name] = true
 		}
 		done += v.Size
 		if s.Progress != nil {
 			s.Progress(done, total)
 		}
 	}
+	return nil
+}
+
+func (s Source) papersOf(ctx context.Context, name replication.Name, here map[digest.Digest]bool) error {
+	c, err := s.dial(ctx, name)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	return s.downloadAll(ctx, c, nil, here)
+}
+
+func (s Source) fetch(ctx context.Context, f *Found, best guardian.Head) error {
+	c, err := s.dial(ctx, f.Guardian)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	b, err := s.records(c, best)
+	if err != nil {
+		return err
+	}
+	here := map[digest.Digest]bool{}
+	if err := s.downloadAll(ctx, c, b.files(), here); err != nil {
+		return err
+	}
+	for _, name := range s.holders {
+		if name == f.Guardian {
+			continue
+		}
+		if err := s.papersOf(ctx, name, here); err != nil {
+			return fmt.Errorf("attachments at %s: %w", name, err)
+		}
+	}
+	f.Files = len(here)
 	f.Segments, f.Until = len(b.segments), time.Unix(b.segments[len(b.segments)-1].Made, 0)
 	f.Request, err = wire.Marshal(recovery.Request{
 		Version: 1, Office: string(s.Self), Machine: s.Identity.Public(), Key: b.start.Recovery,
@@ -144,7 +226,8 @@ func (s Source) fetch(ctx context.Context, f *Found, best guardian.Head) error {
 
 // backup is a stream's records, verified.
 type backup struct {
-	Records  []record.Record `cbor:"1,keyasint"`
+	Records  []record.Record    `cbor:"1,keyasint"`
+	Holders  []replication.Name `cbor:"2,keyasint,omitempty"` // all whose attachments were fetched
 	start    guardian.Start
 	segments []guardian.Segment
 }
@@ -195,7 +278,7 @@ func (b *backup) files() (out []guardian.File) {
 
 // records fetches the records of a stream up to its head, and keeps them.
 func (s Source) records(c *guardian.Session, best guardian.Head) (*backup, error) {
-	b := &backup{}
+	b := &backup{Holders: s.holders}
 	for uint64(len(b.Records)) <= best.Number {
 		more, err := c.Read(guardian.Place{Stream: best.Stream, Number: uint64(len(b.Records))})
 		if err != nil {
@@ -363,7 +446,8 @@ func (o Opening) noteLineage(b *backup) error {
 		return err
 	}
 	head := b.segments[len(b.segments)-1].After(b.Records[len(b.Records)-1].ID())
-	return state{Version: 1, Lineage: &lineage{Base: head.Made, Left: []ownStream{{Head: head}}}}.save(o.State)
+	from := &lineage{Base: head.Made, Left: []ownStream{{Head: head}}}
+	return state{Version: 1, Lineage: from, Former: b.Holders}.save(o.State)
 }
 
 // segment opens the rows of a segment. Close the file.
@@ -383,5 +467,6 @@ func (o Opening) segment(stream seal.Key, s guardian.Segment) (*os.File, io.Read
 	if err != nil {
 		return f, nil, err
 	}
-	return f, seal.NewCipher(key).Decrypter(bufio.NewReaderSize(f, 1<<20), chunkSize), nil
+	rows, err := openRows(key, bufio.NewReaderSize(f, 1<<20))
+	return f, rows, err
 }

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"syscall"
 
 	"motcua/crypto/digest"
@@ -40,6 +41,20 @@ type state struct {
 	// Rewrites is how often the store had been rewritten when the stream got its first segment.
 	Rewrites uint64   `cbor:"15,keyasint,omitempty"`
 	Lineage  *lineage `cbor:"16,keyasint,omitempty"` // nil only in the file of a release
+	// Former are guardians that were let go, and may still have a copy.
+	Former []replication.Name `cbor:"17,keyasint,omitempty"`
+	Plain  int64              `cbor:"18,keyasint,omitempty"` // bytes of the stream's rows before compression
+}
+
+// guarded tells whether the guardian may have a backup: of the present stream, or of one before the office moved.
+func (s state) guarded() bool {
+	return s.Start != nil || s.Guardian != "" && len(s.Lineage.Left) > 0
+}
+
+// letGo adds to the former guardians. The present one is none of them.
+func (s *state) letGo(names ...replication.Name) {
+	all := slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.Former, names))))
+	s.Former = slices.DeleteFunc(all, func(n replication.Name) bool { return n == "" || n == s.Guardian })
 }
 
 // forgot tells whether a stream of this office has gone on, or begun, without this folder's remembering it.

@@ -45,6 +45,11 @@ const (
 // file goes on where it was.
 var errNewer = errors.New("something newer goes first")
 
+var (
+	errNoGuardian = errors.New("no guardian is known on another server")
+	errUnwanted   = errors.New("another guardian was chosen meanwhile")
+)
+
 // ErrNoKey is returned while the province has no key for backups: nobody could open them.
 var ErrNoKey = errors.New("the province has no key for backups yet: see motcua recovery init")
 
@@ -73,6 +78,13 @@ type Config struct {
 	Closed func() ([]Closed, error)
 	// Local is this node's own guardian, which may have the backup of a closed office. It may be nil.
 	Local *guardian.Guardian
+	// Via returns the servers through which a store is reached: see [guardian.Route]. It may be nil.
+	Via func(store replication.Name) []replication.Name
+	// Wanted returns the guardian to which the backup is to move from its present one, or "": see [Streamer.Move].
+	// With nil, a guardian that is not among Guardians is left at once.
+	Wanted func(present replication.Name) replication.Name
+	// Before is called before each round, to put into the store what is to be backed up with it. It may be nil.
+	Before func(context.Context)
 }
 
 // Streamer streams this node's backup. It is safe for concurrent use.
@@ -85,6 +97,13 @@ type Streamer struct {
 	anew     atomic.Bool   // another stream is to begin
 	offerAll atomic.Bool   // all files are to be offered again
 	streamed job.Signal    // a round has ended well
+	settled  job.Signal    // the same, or another guardian is wanted
+	changed  job.Signal    // the guardians have changed
+	measured time.Time     // when a round last asked for the guardian's room
+
+	moving   sync.Mutex  // held during a move
+	next     *Streamer   // fills the guardian to which the backup moves
+	unwanted func() bool // of such a streamer: it is to break off
 
 	forgetting sync.Mutex  // held during a purge; it guards the next two
 	cleared    []clearedAt // since this process began
@@ -92,8 +111,12 @@ type Streamer struct {
 
 	mu     sync.Mutex
 	status Status
-	stale  string    // what the last purge has left
-	well   time.Time // when the guardian last took something or had everything, or when we began; monotonic
+	room   room
+	full   bool             // the guardian has refused the last round for lack of room
+	target replication.Name // to which the backup moves
+	stuck  string           // why the last move has failed
+	stale  string           // what the last purge has left
+	well   time.Time        // when the guardian last took something or had everything, or when we began; monotonic
 }
 
 // Status is how a node's backup stands.
@@ -106,6 +129,16 @@ type Status struct {
 	Problem  string           `json:"problem,omitempty"` // of the last attempt
 	// Stale says why backups may still hold what was destroyed; it is empty when none does.
 	Stale string `json:"stale,omitempty"`
+	// Bytes is what the guardian keeps of this office, and Quota what it may keep; both 0 if it has not told.
+	Bytes int64 `json:"bytes,omitempty"`
+	Quota int64 `json:"quota_bytes,omitempty"`
+	// FullIn is the days until the quota or the guardian's disk is used up; nil if that is not in sight.
+	FullIn *int `json:"full_in_days,omitempty"`
+	// MovingTo is the guardian that is to take over. MoveProblem is why it has not, or why a former one is not freed.
+	MovingTo    replication.Name `json:"moving_to,omitempty"`
+	MoveProblem string           `json:"move_problem,omitempty"`
+	// Alone tells that there is no guardian on another server than this node's.
+	Alone bool `json:"alone,omitempty"`
 }
 
 // New makes a streamer. Nothing is streamed before its jobs run.
@@ -126,7 +159,34 @@ func New(cfg Config) (*Streamer, error) {
 		s.well = s.well.Add(-min(max(0, cfg.Now().Sub(time.Unix(last, 0))), patience-time.Hour))
 	}
 	s.note(st, nil)
-	return s, nil
+	if s.roomFile().Load(&s.room) != nil {
+		s.room = room{} // the forecast begins again
+	}
+	s.next = s.mover()
+	next, err := s.next.loadState()
+	s.target = next.Guardian
+	return s, err
+}
+
+func (s *Streamer) route() guardian.Route { return guardian.Route{Link: s.cfg.Link, Via: s.cfg.Via} }
+
+// keepPatience notes that the guardian does its work.
+func (s *Streamer) keepPatience() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.well = time.Now()
+}
+
+func (s *Streamer) losePatience() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.well = time.Now().Add(-patience)
+}
+
+func (s *Streamer) patient() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return time.Since(s.well) < patience
 }
 
 // Status tells how the backup stands.
@@ -137,6 +197,16 @@ func (s *Streamer) Status() Status {
 	key, _, _ := s.cfg.Key.Now()
 	s.status.Key = key.Number
 	out := s.status
+	out.MoveProblem, out.Alone = s.stuck, len(s.cfg.Guardians()) == 0
+	if s.cfg.Wanted != nil && out.Guardian != "" {
+		out.MovingTo = s.cfg.Wanted(out.Guardian)
+	}
+	if s.room.Guardian == out.Guardian && out.Guardian != "" {
+		out.Bytes, out.Quota, out.FullIn = s.room.Last.Bytes, s.room.Last.Quota, s.room.fullIn()
+	}
+	if s.full {
+		out.FullIn = new(0)
+	}
 	if !clean {
 		out.Stale = cmp.Or(s.stale, errNotYet.Error())
 	}
@@ -156,12 +226,14 @@ func (s *Streamer) note(st state, err error) {
 	if err != nil {
 		s.status.Problem = err.Error()
 	}
+	denied, _ := errors.AsType[*guardian.Denied](err)
+	s.full = denied != nil && denied.Why == guardian.Full
 }
 
 // Jobs stream the backup, have guardians delete what was destroyed, and offer the province's key to possible guardians
 // when these change.
 func (s *Streamer) Jobs() []job.Job {
-	changed, wait := new(job.Signal), firstWait+rand.N(firstWait)
+	changed, wait := &s.changed, firstWait+rand.N(firstWait)
 	var asked time.Time
 	stream := func(ctx context.Context) (time.Duration, error) {
 		if _, _, known := s.cfg.Key.Now(); !known || time.Since(asked) >= keyEvery {
@@ -178,7 +250,7 @@ func (s *Streamer) Jobs() []job.Job {
 	}
 	return []job.Job{
 		{Name: "backup/stream", Start: s.compare, Delay: wait, Step: stream, Wake: changed.Sent, Quiet: true},
-		s.forgetJob(), s.offerKey(changed),
+		s.forgetJob(), s.offerKey(changed), s.moveJob(),
 	}
 }
 
@@ -255,6 +327,9 @@ func (s *Streamer) askAround(ctx context.Context) {
 // Round brings the guardian up to date: what was cut before, what was written since, and the sealed files.
 // Sealed files may take days on a slow line: what is written meanwhile goes before them, every minute.
 func (s *Streamer) Round(ctx context.Context) error {
+	if s.cfg.Before != nil {
+		s.cfg.Before(ctx)
+	}
 	st, err := s.loadState()
 	if err == nil {
 		err = s.round(ctx, &st)
@@ -264,8 +339,12 @@ func (s *Streamer) Round(ctx context.Context) error {
 	}
 	s.note(st, err)
 	if err == nil {
-		s.well = time.Now()
+		s.keepPatience()
+		if s.next != nil {
+			s.measure(ctx, st.Guardian)
+		}
 		s.streamed.Send()
+		s.settled.Send()
 	}
 	return err
 }
@@ -275,6 +354,11 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 		return err
 	}
 	defer s.leave()
+	now, err := s.loadState() // a move may have ended meanwhile
+	if err != nil {
+		return err
+	}
+	*st = now
 	if err := s.outdated(st); err != nil && !errors.Is(err, errNewer) { // also while the guardian is out of reach
 		return err
 	}
@@ -302,28 +386,37 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 
 // dial finds the guardian: the one we have, or the first that answers.
 func (s *Streamer) dial(ctx context.Context, st *state) (*guardian.Session, error) {
-	names := s.cfg.Guardians()
-	if i := slices.Index(names, st.Guardian); i >= 0 && st.Start != nil {
-		if time.Since(s.well) < patience {
+	target := s.movingTo() // the move talks with that one
+	names := slices.DeleteFunc(slices.Clone(s.cfg.Guardians()), func(n replication.Name) bool { return n == target })
+	if s.cfg.Wanted != nil && st.guarded() && !slices.Contains(names, st.Guardian) {
+		names = append(names, st.Guardian) // it serves until the backup has moved
+	}
+	if i := slices.Index(names, st.Guardian); i >= 0 && st.guarded() {
+		if s.patient() {
 			names = names[i : i+1]
 		} else {
 			names = append(slices.Delete(names, i, i+1), st.Guardian) // it may be the only one
 		}
 	}
 	if len(names) == 0 {
-		return nil, errors.New("no guardian is known")
+		return nil, errNoGuardian
 	}
 	var errs []error
 	for _, n := range names {
-		c, err := guardian.Dial(ctx, s.cfg.Link, n)
+		c, err := s.route().Dial(ctx, n)
+		if (errors.Is(err, link.ErrRevoked) || errors.Is(err, replication.ErrUnknown)) && len(names) == 1 && s.patient() {
+			s.losePatience() // it will not come back
+			return s.dial(ctx, st)
+		}
 		if err != nil {
 			errs = append(errs, fmt.Errorf("%s: %w", n, err))
 			continue
 		}
-		if n != st.Guardian && st.Start != nil {
-			*st = state{Version: 1, Newest: st.newest(), Lineage: st.leaving()}
+		if n != st.Guardian && st.guarded() {
+			*st = state{Version: 1, Newest: st.newest(), Lineage: st.leaving(), Former: append(st.Former, st.Guardian)}
 		}
 		st.Guardian = n
+		st.letGo()
 		return c, nil
 	}
 	return nil, errors.Join(errs...)
@@ -434,7 +527,7 @@ func (s *Streamer) yielding(ctx context.Context, st *state) func() error {
 	next := time.Now().Add(every)
 	return func() error {
 		now := time.Now()
-		s.well = now // the guardian is taking a file
+		s.keepPatience() // the guardian is taking a file
 		if s.urgent.Load() > 0 {
 			return errNewer
 		}
@@ -442,6 +535,9 @@ func (s *Streamer) yielding(ctx context.Context, st *state) func() error {
 			return nil
 		}
 		next = now.Add(every)
+		if s.unwanted != nil && s.unwanted() {
+			return errUnwanted
+		}
 		more, err := s.cut(ctx, st)
 		if err == nil && more {
 			err = errNewer

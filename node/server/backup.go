@@ -21,6 +21,7 @@ import (
 	"motcua/directory/replica"
 	"motcua/node/blob"
 	"motcua/node/guardian"
+	"motcua/node/internal/settingscopy"
 	"motcua/node/office"
 	"motcua/node/regain"
 	"motcua/node/store"
@@ -38,10 +39,7 @@ const (
 	requestFile   = "request"
 )
 
-// keptForOffice is how many bytes of another office's backup an office's node keeps.
-const keptForOffice = 20 << 30
-
-// backups are a node's own backup, and those that it keeps for the offices below it.
+// backups are a node's own backup, and those that it keeps for other offices.
 type backups struct {
 	backupKey *keeping.KeyFile
 	backup    *guardian.Streamer
@@ -49,7 +47,13 @@ type backups struct {
 }
 
 func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
-	// A crash at the end of a restore leaves the segments that were fetched. They must not outlive a destruction.
+	// A crash at the end of a restore leaves the segments that were fetched, and may have come before the settings.
+	if _, err := os.Stat(n.path(restoreFolder)); err == nil {
+		if _, err := settingscopy.PutBack(n.store, n.cfg.Dir); err != nil {
+			return backups{}, err
+		}
+	}
+	// The segments must not outlive a destruction.
 	if err := os.RemoveAll(n.path(restoreFolder)); err != nil {
 		return backups{}, err
 	}
@@ -57,9 +61,10 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	if err != nil {
 		return backups{}, err
 	}
+	g := &guardianship{folder: n}
 	others, err := keeping.Open(keeping.Config{
-		Dir: n.path(keepFolder), Link: l, Resolver: n.replica, Key: key, Quota: keptForOffice, Log: n.log,
-		Serves: func(name replication.Name) bool { return n.above(directory.OfficeCode(name)) == n.enrolment.Office },
+		Dir: n.path(keepFolder), Link: l, Resolver: n.replica, Key: key, Limits: g.limits, Log: n.log,
+		Serves: g.serves,
 		Succeeds: func(heir, closed replication.Name) bool {
 			return directory.Succeeds(directory.OfficeCode(heir), directory.OfficeCode(closed),
 				directory.DateOf(n.cfg.Now()), n.replica.Office)
@@ -69,23 +74,20 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 		return backups{}, err
 	}
 	own, err := guardian.New(guardian.Config{
-		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Guardians: n.guardians, Key: key,
+		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Guardians: g.guardians, Key: key,
 		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: o.Regainer.PutBack,
-		Former: func() []replication.Name { return n.everAbove(n.enrolment.Office) }, Local: others,
-		Closed: func() ([]guardian.Closed, error) { return n.closedBefore(o) }, Rewrites: n.rewrites,
+		Former: func() []replication.Name { return g.everGuarding(n.enrolment.Office) }, Local: others,
+		Closed: func() ([]guardian.Closed, error) { return n.closedBefore(o, g) }, Rewrites: n.rewrites,
+		Via: g.via, Wanted: g.wanted, Before: n.copySettings,
 	})
 	o.Eraser.BackedUp = func() bool { clean, _ := own.Clean(); return clean }
 	return backups{key, own, others}, err
 }
 
-// guardians are who may keep this node's backup: the office above, then the servers of the directory.
-func (n *folder) guardians() []replication.Name {
-	all := n.relaysFor(replication.Name(n.enrolment.Office))
-	above := replication.Name(n.above(n.enrolment.Office))
-	if last := len(all) - 1; last >= 0 && all[last] == above {
-		all = append([]replication.Name{above}, all[:last]...)
+func (n *folder) copySettings(ctx context.Context) {
+	if err := settingscopy.Keep(ctx, n.store, n.cfg.Dir); err != nil && ctx.Err() == nil {
+		n.log.Warn("the backup lacks the latest settings", "err", err)
 	}
-	return all
 }
 
 func (n *folder) rewrites() (done uint64, err error) {
@@ -93,19 +95,8 @@ func (n *folder) rewrites() (done uint64, err error) {
 	return done, err
 }
 
-// everAbove lists the offices that have been above one.
-func (n *folder) everAbove(code directory.OfficeCode) (out []replication.Name) {
-	o, _ := n.replica.Office(code)
-	for _, u := range append([]directory.Under{{Parent: o.Parent}}, o.Parents...) {
-		if name := replication.Name(u.Parent); name != "" && !slices.Contains(out, name) {
-			out = append(out, name)
-		}
-	}
-	return out
-}
-
 // closedBefore lists the closed offices that this one has taken over from, with who may have their backups.
-func (n *folder) closedBefore(own *office.Office) (out []guardian.Closed, err error) {
+func (n *folder) closedBefore(own *office.Office, g *guardianship) (out []guardian.Closed, err error) {
 	today := directory.DateOf(n.cfg.Now())
 	var destroyed map[directory.OfficeCode]time.Time
 	for todo := n.replica.Formerly(n.enrolment.Office); len(todo) > 0; todo = todo[1:] {
@@ -121,28 +112,15 @@ func (n *folder) closedBefore(own *office.Office) (out []guardian.Closed, err er
 		}
 		earlier := n.replica.Formerly(o.Code) // it has had their dossiers too
 		todo = append(todo, earlier...)
-		c := guardian.Closed{Office: replication.Name(o.Code), Guardians: n.everAbove(o.Code)}
+		c := guardian.Closed{Office: replication.Name(o.Code), Guardians: g.everGuarding(o.Code)}
 		for _, gave := range append(earlier, o) {
 			if destroyed[gave.Code].After(c.Destroyed) {
 				c.Destroyed = destroyed[gave.Code]
 			}
 		}
-		for _, m := range n.replica.Members() {
-			c.Guardians = append(c.Guardians, replication.Name(m.Name))
-		}
 		out = append(out, c)
 	}
 	return out, nil
-}
-
-// below are the offices whose backups this node may keep.
-func (n *folder) below() (out []replication.Name) {
-	for _, o := range n.replica.Nodes() {
-		if n.above(o.Office) == n.enrolment.Office {
-			out = append(out, replication.Name(o.Office))
-		}
-	}
-	return out
 }
 
 // Guarding is what a guardian says of itself.
@@ -152,7 +130,7 @@ type Guarding struct {
 }
 
 func (tl *tools) adminGuardian(w http.ResponseWriter, _ *http.Request) {
-	kept, err := tl.guardian.Kept(tl.below())
+	kept, err := tl.guardian.Kept(tl.offices())
 	key, _, _ := tl.backupKey.Now()
 	answer(w, Guarding{key.Number, append([]keeping.Kept{}, kept...)}, err)
 }
@@ -287,9 +265,10 @@ func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis
 		return f, err
 	}
 	defer l.Close()
-	places := &folder{enrolment: e, replica: known, cfg: Config{Now: time.Now}}
+	places := &guardianship{folder: &folder{enrolment: e, replica: known, cfg: Config{Now: time.Now}}}
 	return guardian.Source{
-		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l, Guardians: places.guardians(),
+		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l,
+		Guardians: places.toRestoreFrom(), Others: places.offices(), Via: places.via,
 		Resolver: known, Blobs: blobs,
 		At: r.At, Progress: r.Progress,
 	}.Fetch(ctx)
@@ -300,7 +279,12 @@ type Restored struct {
 	Office  directory.OfficeCode `json:"office"`
 	Until   time.Time            `json:"until"`   // everything up to then
 	Missing int                  `json:"missing"` // attachments that had not been streamed
+	// Settings are those of outside systems that came back; nil for none.
+	Settings *RestoredSettings `json:"settings,omitempty"`
 }
+
+// RestoredSettings names the files of settings that came back, and those that they name and the backup lacks.
+type RestoredSettings = settingscopy.Back
 
 // FinishRestore opens a backup that was fetched with the officials' answer. Then the node can be served.
 func FinishRestore(ctx context.Context, dir string, answer []byte, o store.Options) (out Restored, err error) {
@@ -312,10 +296,26 @@ func FinishRestore(ctx context.Context, dir string, answer []byte, o store.Optio
 		if out.Missing, err = afterRestore(ctx, dir, o, out.Until); err != nil {
 			return err
 		}
+		if out.Settings, err = restoreSettings(dir, o); err != nil {
+			return err
+		}
 		// A crash before this leaves what was fetched, which does no harm beside the store.
 		return os.RemoveAll(into.Dir)
 	})
 	return out, err
+}
+
+func restoreSettings(dir string, o store.Options) (*RestoredSettings, error) {
+	s, err := store.Open(filepath.Join(dir, storeFolder), o)
+	if err != nil {
+		return nil, err
+	}
+	defer s.Close()
+	back, err := settingscopy.PutBack(s, dir)
+	if len(back.Settings) == 0 {
+		return nil, err
+	}
+	return &back, err
 }
 
 // withOpening locks a folder into which a backup was fetched, and calls f with what opens it.

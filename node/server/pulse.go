@@ -41,7 +41,9 @@ func (n *parts) servePulse(ctx context.Context, from link.Caller, st *link.Strea
 	pulseOfUpdates(&p, n.updates.Status())
 	p.Clock = n.clock.Status().Machine.UnixMilli()
 	st.SetDeadline(time.Now().Add(pulseTime))
-	if err := st.Send(p); err != nil {
+	b := n.backup.Status()
+	kept := health.Guarded{Guardian: string(b.Guardian), MovingTo: string(b.MovingTo), Bytes: b.Bytes, FullIn: b.FullIn}
+	if err := cmp.Or(st.Send(p), st.Send(kept)); err != nil {
 		n.log.Debug("pulse not sent", "peer", from.Peer.Name, "err", err)
 	}
 }

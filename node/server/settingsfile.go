@@ -6,7 +6,8 @@ import (
 	datafolder "motcua/directory/folder"
 )
 
-// settingsFile names a file of settings in the data folder, and the command that writes it.
+// settingsFile names a file of settings in the data folder, and the command that writes it. Package settingscopy lists
+// those that come back with a restore.
 type settingsFile struct{ name, command string }
 
 var (

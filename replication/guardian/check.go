@@ -50,14 +50,18 @@ func (g *Guardian) Jobs() []job.Job {
 
 func (g *Guardian) checkFetched(ctx context.Context) (failed error) {
 	for ctx.Err() == nil && len(g.fetched) > 0 {
-		failed = errors.Join(failed, checker{<-g.fetched, g.cfg.Resolver, g.log}.streams(ctx))
+		f, err := g.shelf(ctx, <-g.fetched)
+		if err == nil {
+			err = checker{f, g.cfg.Resolver, g.log}.streams(ctx)
+		}
+		failed = errors.Join(failed, err)
 	}
 	return failed
 }
 
-func (g *Guardian) checkSoon(f *folder) {
+func (g *Guardian) checkSoon(office replication.Name) {
 	select {
-	case g.fetched <- f:
+	case g.fetched <- office:
 		g.wake.Send()
 	default: // the next fetch asks again
 	}
@@ -74,8 +78,8 @@ func (g *Guardian) checkDue(ctx context.Context) error {
 		}
 		f, err := g.folder(e.Name())
 		if err == nil {
-			c := checker{f, g.cfg.Resolver, g.log}
-			err = errors.Join(c.streams(ctx), c.attachments(ctx))
+			c := checker{f.shelf(), g.cfg.Resolver, g.log}
+			err = errors.Join(c.streams(ctx), c.attachments(ctx, f))
 		}
 		if err == nil {
 			err = disk.WriteFile(stamp, []byte(time.Now().Format(time.RFC3339)))
@@ -95,24 +99,24 @@ func sleep(ctx context.Context, d time.Duration) error {
 
 // checker reads one office's folder through.
 type checker struct {
-	f    *folder
+	f    shelf
 	keys replication.Resolver
 	log  *slog.Logger
 }
 
-func (c checker) attachments(ctx context.Context) error {
+func (c checker) attachments(ctx context.Context, f *folder) error {
 	for after := (digest.Digest{}); ; {
 		files, err := c.f.files(after)
 		if err != nil || len(files) == 0 {
 			return err
 		}
 		for _, v := range files {
-			if err = c.file(ctx, v.Name, false); err != nil && c.f.isGone(v.Name) {
+			if err = c.file(ctx, v.Name, false); err != nil && f.isGone(v.Name) {
 				err = nil // deleted by order since it was listed
 			} else if isDamage(err) {
-				path := c.f.filePath(v.Name, false)
+				path := f.filePath(v.Name, false)
 				c.log.Error("an attachment of a backup is damaged and is set aside", "path", path, "err", err)
-				err = c.f.setAside(path, v.Name.String())
+				err = f.setAside(path, v.Name.String())
 			}
 			if after = v.Name; err != nil {
 				return err
@@ -122,7 +126,7 @@ func (c checker) attachments(ctx context.Context) error {
 }
 
 func (c checker) file(ctx context.Context, name digest.Digest, segment bool) error {
-	f, err := os.Open(c.f.filePath(name, segment))
+	f, err := c.f.open(Range{Name: name, Segment: segment})
 	if err != nil {
 		return err
 	}
@@ -197,8 +201,8 @@ func (c checker) signed(r record.Record, office replication.Name, label string) 
 
 // cutBack ends a stream before a damaged place. Its machine then finds another head than its own, and begins anew.
 func (f *folder) cutBack(bad Place, why error, log *slog.Logger) error {
-	f.writing.Lock()
-	defer f.writing.Unlock()
+	f.Lock()
+	defer f.Unlock()
 	h, kept := f.head(bad.Stream)
 	if !kept || h.Number < bad.Number {
 		return nil // trimmed or cut meanwhile
@@ -219,7 +223,7 @@ func (f *folder) findHead(id StreamID, records uint64) error {
 	defer f.mu.Unlock()
 	delete(f.heads, id)
 	for ; records > 0; records-- {
-		h, err := f.headAt(id, records-1)
+		h, err := headAt(f, id, records-1)
 		switch {
 		case err == nil && h.Stream == id && h.Number == records-1:
 			f.heads[id] = h

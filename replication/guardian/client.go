@@ -17,9 +17,14 @@ type Session struct {
 	stop func() bool
 }
 
-// Dial begins a conversation. The context ends it.
+// Dial begins a conversation with a machine. The context ends it.
 func Dial(ctx context.Context, l *link.Link, name replication.Name) (*Session, error) {
-	s, err := l.BeginBulk(ctx, name, Protocol)
+	return Route{Link: l}.Dial(ctx, name)
+}
+
+// Dial begins a conversation with a machine or a store. The context ends it.
+func (r Route) Dial(ctx context.Context, name replication.Name) (*Session, error) {
+	s, err := r.open(ctx, name, Protocol, r.Link.BeginBulk)
 	if err != nil {
 		return nil, err
 	}

@@ -19,6 +19,11 @@
 //   - It reads what it keeps through, to find damage: see [Guardian.Run].
 //   - An office uses at most [Config.Quota]. All offices together leave Reserve bytes of the disk free.
 //
+// # S3 stores
+//
+// A [Bucket] can take the place of the disk: see [Stores]. It promises the same, but it is not read through each week.
+// Its streams are checked when they are fetched, and so is each attachment.
+//
 // # The province's key for backups
 //
 // Machines and guardians pass on the newest key that the province has signed (see crypto/recovery). It is enough to

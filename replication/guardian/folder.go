@@ -1,7 +1,6 @@
 package guardian
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -10,9 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
-	"sync"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
@@ -44,25 +41,21 @@ const (
 
 // folder is one office's.
 type folder struct {
-	dir     string
-	writing sync.Mutex // held while a stream is begun, added to or cut back
-
-	mu    sync.Mutex
-	used  int64 // bytes
-	heads map[StreamID]Head
+	tally
+	dir string
 }
 
 func folderName(office replication.Name) string { return digest.Of([]byte(office)).String()[:32] }
 
 func openFolder(dir string) (*folder, error) {
-	f := &folder{dir: dir, heads: map[StreamID]Head{}}
+	f := &folder{dir: dir, tally: tally{heads: map[StreamID]Head{}}}
 	for _, d := range []string{filesFolder, segmentFolder, partsFolder, streamsFolder} {
 		if err := os.MkdirAll(filepath.Join(dir, d), 0o700); err != nil {
 			return nil, err
 		}
 	}
 	err := filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error {
-		if err != nil || e.IsDir() {
+		if err != nil || e.IsDir() || e.Name() == checkedFile {
 			return err
 		}
 		info, err := e.Info()
@@ -110,19 +103,6 @@ func (f *folder) readHeads() error {
 	return nil
 }
 
-func (f *folder) headAt(id StreamID, n uint64) (Head, error) {
-	r, err := f.read(Place{id, n})
-	if err != nil {
-		return Head{}, err
-	}
-	if n == 0 {
-		s, err := ReadStart(r)
-		return s.Head(r.ID()), err
-	}
-	s, err := ReadSegment(r)
-	return s.After(r.ID()), err
-}
-
 func (f *folder) streamDir(id StreamID) string {
 	return filepath.Join(f.dir, streamsFolder, hex.EncodeToString(id[:]))
 }
@@ -143,26 +123,6 @@ func (f *folder) partPath(name digest.Digest) string {
 	return filepath.Join(f.dir, partsFolder, name.String())
 }
 
-func (f *folder) head(id StreamID) (Head, bool) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	h, ok := f.heads[id]
-	return h, ok
-}
-
-// list returns where the streams stand, newest first.
-func (f *folder) list() (out []Head) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	for _, h := range f.heads {
-		out = append(out, h)
-	}
-	slices.SortFunc(out, func(a, b Head) int {
-		return cmp.Or(cmp.Compare(b.Made, a.Made), slices.Compare(a.Stream[:], b.Stream[:]))
-	})
-	return out
-}
-
 func (f *folder) read(p Place) (r record.Record, err error) {
 	b, err := os.ReadFile(f.recordPath(p))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -175,22 +135,6 @@ func (f *folder) read(p Place) (r record.Record, err error) {
 		return r, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
 	return r, nil
-}
-
-// readFrom returns at most MaxRecords records of a stream from a place on.
-func (f *folder) readFrom(p Place) (out []record.Record, err error) {
-	for len(out) < MaxRecords {
-		r, err := f.read(p)
-		if _, end := errors.AsType[*Denied](err); end && len(out) > 0 {
-			break
-		}
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, r)
-		p.Number++
-	}
-	return out, nil
 }
 
 // put stores a record as the head of its stream. It is durable when put returns.
@@ -224,13 +168,26 @@ func (f *folder) removed(path string) {
 	}
 }
 
-func (f *folder) has(name digest.Digest, segment bool) (int64, bool) {
+func (f *folder) has(name digest.Digest, segment bool) (int64, bool, error) {
 	info, err := os.Stat(f.filePath(name, segment))
 	if err != nil {
-		return 0, false
+		return 0, false, nil
 	}
-	return info.Size(), true
+	return info.Size(), true, nil
 }
+
+func (f *folder) open(q Range) (io.ReadCloser, error) {
+	r, err := os.Open(f.filePath(q.Name, q.Segment))
+	if err != nil {
+		return nil, err
+	}
+	if _, err := r.Seek(q.From, io.SeekStart); err != nil {
+		return nil, errors.Join(err, r.Close())
+	}
+	return r, nil
+}
+
+func (f *folder) shelf() shelf { return shelf{&f.tally, f, f, f} }
 
 // begun returns how much of a file is here.
 func (f *folder) begun(name digest.Digest) int64 {
@@ -241,13 +198,10 @@ func (f *folder) begun(name digest.Digest) int64 {
 	return info.Size()
 }
 
-// room tells whether a file may come in: within the share of the office, and not as one of too many that have broken
-// off, of which the oldest gives way.
-func (f *folder) room(v File, quota int64) error {
-	f.mu.Lock()
-	used := f.used
-	f.mu.Unlock()
-	if v.Size <= 0 || v.Size > MaxFile || used+v.Size-f.begun(v.Name) > quota {
+// room tells whether a file may come in: within what is left of the office's quota, and not as one of too many that
+// have broken off, of which the oldest gives way.
+func (f *folder) room(v File, left int64) error {
+	if v.Size <= 0 || v.Size > MaxFile || v.Size-f.begun(v.Name) > left {
 		return deny(Full, nil)
 	}
 	parts, err := os.ReadDir(filepath.Join(f.dir, partsFolder))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 
 	"motcua/crypto/digest"
 	"motcua/replication"
@@ -38,11 +39,28 @@ type Holding struct {
 	Heads  []Head `cbor:"2,keyasint,omitempty"` // newest first
 	Oldest int64  `cbor:"3,keyasint,omitempty"` // when the oldest stream began, Unix seconds
 	Bytes  int64  `cbor:"4,keyasint,omitempty"`
+	Quota  int64  `cbor:"5,keyasint,omitempty"` // bytes that the office may have there
+	// Disk is how many bytes its disk takes before the reserve, for all offices; nil where that is not known.
+	Disk *int64 `cbor:"6,keyasint,omitempty"`
 }
 
-// Send gives an order to a guardian.
-func (o Order) Send(ctx context.Context, l *link.Link, to replication.Name) (h Holding, err error) {
-	s, err := l.Dial(ctx, to, ForgetProtocol)
+// Room is how many more bytes of the office the guardian takes.
+func (h Holding) Room() int64 {
+	room := max(0, h.Quota-h.Bytes)
+	if h.Disk != nil {
+		return min(room, *h.Disk)
+	}
+	return room
+}
+
+// Send gives an order to a machine.
+func (o Order) Send(ctx context.Context, l *link.Link, to replication.Name) (Holding, error) {
+	return Route{Link: l}.Send(ctx, to, o)
+}
+
+// Send gives an order to a machine or a store.
+func (r Route) Send(ctx context.Context, to replication.Name, o Order) (h Holding, err error) {
+	s, err := r.open(ctx, to, ForgetProtocol, r.Link.Dial)
 	if err != nil {
 		return h, err
 	}
@@ -93,11 +111,7 @@ func (g *Guardian) Obey(ctx context.Context, from replication.Name, o Order) (Ho
 		if o.Keep != nil {
 			return Holding{}, deny(NotHere, nil)
 		}
-		return Holding{}, nil
-	}
-	f, err := g.folder(folderName(o.Office))
-	if err != nil {
-		return Holding{}, err
+		return g.withRoom(Holding{}), nil
 	}
 	if o.deletes() {
 		v := &visit{g: g, office: o.Office, ended: make(chan struct{})}
@@ -105,13 +119,28 @@ func (g *Guardian) Obey(ctx context.Context, from replication.Name, o Order) (Ho
 			return Holding{}, ctx.Err()
 		}
 		defer g.leave(v)
-		if err := f.forget(o); err != nil {
+	}
+	f, err := g.shelf(ctx, o.Office)
+	if err != nil {
+		return Holding{}, err
+	}
+	if o.deletes() {
+		if err := forget(f, o); err != nil {
 			return Holding{}, fmt.Errorf("delete backup of %s: %w", o.Office, err)
 		}
 		g.log.Info("backup deleted by order", "peer", from, "office", o.Office, "streams", len(o.Streams),
 			"files", len(o.Files))
 	}
-	return f.holding(), nil
+	return g.withRoom(holding(f)), nil
+}
+
+func (g *Guardian) withRoom(h Holding) Holding {
+	quota, reserve := g.cfg.Limits()
+	h.Quota = quota
+	if free, err := g.cfg.Free(g.cfg.Dir); err == nil && free <= math.MaxInt64 && g.bucket == nil {
+		h.Disk = new(int64(free - min(free, reserve)))
+	}
+	return h
 }
 
 func (g *Guardian) mayOrder(from replication.Name, o Order) error {

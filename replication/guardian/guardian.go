@@ -1,6 +1,7 @@
 package guardian
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -25,6 +27,9 @@ const (
 	commitTime = 2 * time.Minute
 )
 
+// passingReserve is how many bytes of its disk a server leaves free while a file passes to a store.
+const passingReserve = 1 << 30
+
 // Config is what a guardian works with. Dir, Link, Resolver and Serves are required.
 type Config struct {
 	Dir      string
@@ -39,6 +44,8 @@ type Config struct {
 	Quota int64
 	// Reserve is how many bytes of the disk are left to the machine's own work; 0 for 4 GiB.
 	Reserve uint64
+	// Limits returns quota and reserve as they are set at the moment. If it is not nil, it takes the place of both.
+	Limits func() (quota int64, reserve uint64)
 	// Free tells how many bytes are left on the disk of a folder; nil asks the operating system.
 	Free func(dir string) (uint64, error)
 	Log  *slog.Logger // default: nothing
@@ -48,36 +55,86 @@ type Config struct {
 type Guardian struct {
 	cfg     Config
 	log     *slog.Logger
-	fetched chan *folder // whose streams are to be checked
-	wake    job.Signal   // there is one in fetched
+	fetched chan replication.Name  // whose streams are to be checked
+	wake    *job.Signal            // there is one in fetched
+	bucket  func() (Bucket, error) // nil unless it is a store
 
 	mu      sync.Mutex
 	folders map[string]*folder
 	visits  map[replication.Name]*visit // under way
 }
 
-// Open opens the guardian's folder, making it if there is none, and serves the link.
-func Open(cfg Config) (*Guardian, error) {
+func (cfg Config) withDefaults() Config {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	if cfg.Quota == 0 {
-		cfg.Quota = 64 << 30
+	if cfg.Free == nil {
+		cfg.Free = disk.Free
 	}
-	if cfg.Reserve == 0 {
-		cfg.Reserve = 4 << 30
+	if cfg.Limits == nil {
+		cfg.Limits = func() (int64, uint64) { return cmp.Or(cfg.Quota, 64<<30), cmp.Or(cfg.Reserve, 4<<30) }
 	}
-	g := &Guardian{cfg: cfg, log: cfg.Log, folders: map[string]*folder{}, visits: map[replication.Name]*visit{}}
-	g.fetched = make(chan *folder, maxFetched)
+	return cfg
+}
+
+func newGuardian(cfg Config, wake *job.Signal) (*Guardian, error) {
 	if err := os.MkdirAll(cfg.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("open guardian: %w", err)
+	}
+	return &Guardian{
+		cfg: cfg, log: cfg.Log, fetched: make(chan replication.Name, maxFetched), wake: wake,
+		folders: map[string]*folder{}, visits: map[replication.Name]*visit{},
+	}, nil
+}
+
+// Open opens the guardian's folder, making it if there is none, and serves the link.
+func Open(cfg Config) (*Guardian, error) {
+	g, err := newGuardian(cfg.withDefaults(), new(job.Signal))
+	if err != nil {
+		return nil, err
 	}
 	cfg.Link.Handle(Protocol, link.Known, g.serve)
 	cfg.Link.Handle(ForgetProtocol, link.Known, g.serveOrder)
 	return g, nil
 }
 
+// shelf opens the backup of an office. That of a store serves as long as ctx lasts.
+func (g *Guardian) shelf(ctx context.Context, office replication.Name) (shelf, error) {
+	f, err := g.folder(folderName(office))
+	if err != nil {
+		return shelf{}, err
+	}
+	if g.bucket == nil {
+		return f.shelf(), nil
+	}
+	b, err := g.bucket()
+	if err != nil {
+		return shelf{}, err
+	}
+	s := &bucketShelf{ctx: ctx, b: b, prefix: folderName(office) + "/", local: f, log: g.log}
+	if err := s.load(); err != nil {
+		return shelf{}, err
+	}
+	return s.shelf(), nil
+}
+
+// serves tells whether an office may read and write. One that has a backup here may, until it has moved it away.
+func (g *Guardian) serves(office replication.Name) bool {
+	if g.cfg.Serves(office) {
+		return true
+	}
+	if g.bucket != nil || !g.hasFolder(office) {
+		return false
+	}
+	f, err := g.folder(folderName(office))
+	return err == nil && len(f.list()) > 0
+}
+
+// hasFolder tells whether there may be something of an office.
 func (g *Guardian) hasFolder(office replication.Name) bool {
+	if g.bucket != nil {
+		return true
+	}
 	_, err := os.Stat(filepath.Join(g.cfg.Dir, folderName(office)))
 	return !errors.Is(err, fs.ErrNotExist)
 }
@@ -130,7 +187,7 @@ func (g *Guardian) leave(v *visit) {
 type visit struct {
 	g      *Guardian
 	office replication.Name
-	f      *folder // nil: it is not served, but may ask for the key
+	f      shelf // zero: it is not served, but may ask for the key
 	s      *link.Stream
 	ended  chan struct{}
 }
@@ -149,7 +206,7 @@ func (g *Guardian) serve(ctx context.Context, from link.Caller, s *link.Stream) 
 			s.Cancel()
 			return
 		}
-		r, err := v.answer(q)
+		r, err := v.answer(ctx, q)
 		if err != nil {
 			denied, ok := errors.AsType[*Denied](err)
 			if !ok {
@@ -170,21 +227,21 @@ func (g *Guardian) serve(ctx context.Context, from link.Caller, s *link.Stream) 
 	}
 }
 
-func (v *visit) answer(q Request) (r Reply, err error) {
+func (v *visit) answer(ctx context.Context, q Request) (r Reply, err error) {
 	if k := v.g.cfg.Key; k != nil && (q.Heads || q.Key != nil) {
 		if err := k.TakeFromPeer(q.Key); err != nil {
 			v.g.log.Error("the older key for backups stays in force", "err", err)
 		}
 		r.Key = k.Record()
 	}
-	if !v.g.cfg.Serves(v.office) {
+	if !v.g.serves(v.office) {
 		if q.Heads || q.Key != nil {
 			return r, nil
 		}
 		return r, deny(NotServed, nil)
 	}
-	if v.f == nil {
-		if v.f, err = v.g.folder(folderName(v.office)); err != nil {
+	if v.f.tally == nil {
+		if v.f, err = v.g.shelf(ctx, v.office); err != nil {
 			return r, err
 		}
 	}
@@ -196,26 +253,22 @@ func (v *visit) answer(q Request) (r Reply, err error) {
 	case q.Append != nil:
 		err = v.append(*q.Append)
 	case len(q.Missing) > 0 && len(q.Missing) <= MaxNames:
-		for _, name := range q.Missing {
-			if _, ok := v.f.has(name, false); !ok {
-				r.Missing = append(r.Missing, name)
-			}
-		}
+		r.Missing, err = missing(v.f, q.Missing)
 	case q.Put != nil:
 		return v.take(*q.Put)
 	case q.Read != nil:
 		if q.Read.Number == 0 {
-			v.g.checkSoon(v.f)
+			v.g.checkSoon(v.office)
 		}
-		r.Records, err = v.f.readFrom(*q.Read)
+		r.Records, err = readFrom(v.f, *q.Read)
 	case q.Files != nil:
 		r.Files, err = v.f.files(*q.Files)
 	case q.Get != nil:
-		size, ok := v.f.has(q.Get.Name, q.Get.Segment)
-		if !ok || q.Get.From < 0 || q.Get.From > size {
+		var ok bool
+		r.Size, ok, err = v.f.has(q.Get.Name, q.Get.Segment)
+		if err == nil && (!ok || q.Get.From < 0 || q.Get.From > r.Size) {
 			err = deny(NotHere, nil)
 		}
-		r.Size = size
 	case q.Key == nil:
 		err = deny(TooNew, nil)
 	}
@@ -238,7 +291,11 @@ func (v *visit) genuine(r record.Record, label string) error {
 }
 
 func (v *visit) space(bytes int64) error {
-	if err := disk.Room(v.g.cfg.Dir, v.g.cfg.Reserve+uint64(max(0, bytes)), v.g.cfg.Free); err != nil {
+	_, reserve := v.g.cfg.Limits()
+	if v.g.bucket != nil {
+		reserve = min(reserve, passingReserve)
+	}
+	if err := disk.Room(v.g.cfg.Dir, reserve+uint64(max(0, bytes)), v.g.cfg.Free); err != nil {
 		return deny(Full, err)
 	}
 	return nil
@@ -252,19 +309,20 @@ func (v *visit) start(r record.Record) error {
 	if err := errors.Join(v.genuine(r, StartLabel), v.space(0)); err != nil {
 		return err
 	}
-	v.f.writing.Lock()
-	defer v.f.writing.Unlock()
-	if old, err := v.f.read(Place{s.Stream, 0}); err == nil {
-		if old.ID() == r.ID() {
-			return nil // said before
+	v.f.Lock()
+	defer v.f.Unlock()
+	if _, begun := v.f.head(s.Stream); begun {
+		old, err := v.f.read(Place{s.Stream, 0})
+		if err == nil && old.ID() != r.ID() {
+			err = deny(OutOfTurn, nil)
 		}
-		return deny(OutOfTurn, nil)
+		return err // nil: said before
 	}
 	if err := v.f.put(Place{s.Stream, 0}, r, s.Head(r.ID())); err != nil {
 		return err
 	}
 	v.g.log.Info("backup begun", "peer", v.office)
-	return v.f.trim()
+	return trim(v.f)
 }
 
 func (v *visit) append(r record.Record) error {
@@ -275,10 +333,12 @@ func (v *visit) append(r record.Record) error {
 	if err := v.genuine(r, SegmentLabel); err != nil {
 		return err
 	}
-	v.f.writing.Lock()
-	defer v.f.writing.Unlock()
+	v.f.Lock()
+	defer v.f.Unlock()
 	h, ok := v.f.head(s.Stream)
-	switch size, held := v.f.has(s.File, true); {
+	switch size, held, err := v.f.has(s.File, true); {
+	case err != nil:
+		return err
 	case ok && h.ID == r.ID():
 		return nil // said before
 	case !ok || !s.Follows(v.office, h):
@@ -291,11 +351,12 @@ func (v *visit) append(r record.Record) error {
 
 // take takes a file in. Its reply is sent twice: where to go on, and that it is done.
 func (v *visit) take(file File) (Reply, error) {
-	if size, ok := v.f.has(file.Name, file.Segment); ok {
-		return Reply{Have: true, Size: size}, nil
+	if size, ok, err := v.f.has(file.Name, file.Segment); ok || err != nil {
+		return Reply{Have: true, Size: size}, err
 	}
-	from := min(v.f.begun(file.Name), file.Size)
-	if err := errors.Join(v.space(file.Size-from), v.f.room(file, v.g.cfg.Quota)); err != nil {
+	quota, _ := v.g.cfg.Limits()
+	from := min(v.f.parts.begun(file.Name), file.Size)
+	if err := errors.Join(v.space(file.Size-from), v.f.parts.room(file, quota-v.f.bytes())); err != nil {
 		return Reply{}, err
 	}
 	if err := v.s.Send(Reply{From: from}); err != nil {
@@ -309,20 +370,19 @@ func (v *visit) take(file File) (Reply, error) {
 
 // give sends the bytes of a file.
 func (v *visit) give(q Range, size int64) error {
-	f, err := os.Open(v.f.filePath(q.Name, q.Segment))
-	if errors.Is(err, fs.ErrNotExist) {
-		return io.ErrUnexpectedEOF
+	if q.From == size {
+		return nil
 	}
+	f, err := v.f.open(q)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
-	if _, err := f.Seek(q.From, io.SeekStart); err != nil {
-		return err
-	}
 	v.s.SetStall(stallTime)
 	defer v.s.SetStall(commitTime)
-	_, err = io.Copy(v.s, io.LimitReader(f, size-q.From))
+	if _, err = io.CopyN(v.s, f, size-q.From); err == nil {
+		_, err = io.Copy(io.Discard, f) // a store checks the file at its end
+	}
 	return err
 }
 
@@ -336,23 +396,27 @@ type Kept struct {
 }
 
 // Kept tells what is kept of some offices; of those with nothing it says nothing.
-func (g *Guardian) Kept(offices []replication.Name) (out []Kept, err error) {
-	for _, o := range offices {
-		if !g.hasFolder(o) {
-			continue
+func (g *Guardian) Kept(offices []replication.Name) ([]Kept, error) {
+	return g.KeptContext(context.Background(), offices)
+}
+
+// KeptContext is [Guardian.Kept] for a store, which may be slow to answer.
+func (g *Guardian) KeptContext(ctx context.Context, offices []replication.Name) ([]Kept, error) {
+	out := make([]Kept, len(offices))
+	err := inParallel(len(offices), func(i int) error {
+		if !g.hasFolder(offices[i]) {
+			return nil
 		}
-		f, err := g.folder(folderName(o))
+		f, err := g.shelf(ctx, offices[i])
 		if err != nil {
-			return nil, err
+			return err
 		}
-		k := Kept{Office: o}
+		k := Kept{Office: offices[i], Bytes: f.bytes()}
 		if heads := f.list(); len(heads) > 0 {
 			k.Streams, k.Until, k.Stream = len(heads), time.Unix(heads[0].Made, 0), fmt.Sprintf("%x", heads[0].Stream)
 		}
-		f.mu.Lock()
-		k.Bytes = f.used
-		f.mu.Unlock()
-		out = append(out, k)
-	}
-	return out, nil
+		out[i] = k
+		return nil
+	})
+	return slices.DeleteFunc(out, func(k Kept) bool { return k.Bytes == 0 }), err
 }

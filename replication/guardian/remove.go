@@ -11,11 +11,11 @@ import (
 	"motcua/crypto/disk"
 )
 
-// forget checks an order against the folder, and deletes what it names.
-func (f *folder) forget(o Order) error {
-	f.writing.Lock()
-	defer f.writing.Unlock()
-	if err := f.admits(o); err != nil {
+// forget checks an order against a shelf, and deletes what it names.
+func forget(f shelf, o Order) error {
+	f.Lock()
+	defer f.Unlock()
+	if err := admits(f, o); err != nil {
 		return err
 	}
 	for _, h := range o.Streams {
@@ -29,23 +29,27 @@ func (f *folder) forget(o Order) error {
 	if !alone && len(o.Files) > 0 {
 		return deny(OutOfTurn, nil)
 	}
-	var paths []string
-	for _, name := range o.Files {
-		paths = append(paths, f.filePath(name, false))
-	}
-	if err := f.remove(paths); err != nil || !o.Tidy {
+	if err := f.dropFiles(o.Files); err != nil || !o.Tidy {
 		return err
 	}
 	return f.tidy(alone, o.Keep == nil)
 }
 
+func (f *folder) dropFiles(names []digest.Digest) error {
+	var paths []string
+	for _, name := range names {
+		paths = append(paths, f.filePath(name, false))
+	}
+	return f.remove(paths)
+}
+
 // admits checks that the backup to keep is here, and that the caller knows all of the streams that are to go.
-func (f *folder) admits(o Order) error {
+func admits(f shelf, o Order) error {
 	if k := o.Keep; k != nil {
 		if h, ok := f.head(k.Stream); !ok || k.Number == 0 || h.Number < k.Number {
 			return deny(NotHere, nil)
 		}
-		if h, err := f.headAt(k.Stream, k.Number); err != nil || h.ID != k.ID {
+		if h, err := headAt(f, k.Stream, k.Number); err != nil || h.ID != k.ID {
 			return deny(NotHere, err)
 		}
 	}
@@ -91,17 +95,9 @@ func (f *folder) tidy(alone, keepsNothing bool) error {
 
 // sweep deletes the records of dropped streams, and the segments that no stream names.
 func (f *folder) sweep() error {
-	named := map[string]bool{}
-	for _, h := range f.list() {
-		for n := uint64(1); n <= h.Number; n++ {
-			r, err := f.read(Place{h.Stream, n})
-			if err != nil && !isDamage(err) {
-				return err
-			}
-			if s, err := ReadSegment(r); err == nil { // nobody can restore the segment of a damaged record
-				named[s.File.String()] = true
-			}
-		}
+	named, err := namedSegments(f.shelf())
+	if err != nil {
+		return err
 	}
 	dropped := filepath.Join(f.dir, droppedFolder)
 	return errors.Join(
@@ -155,7 +151,7 @@ func (f *folder) remove(paths []string) error {
 
 // trim deletes the oldest streams beyond those that are kept. The newest with a segment always stays: streams that
 // were begun and have nothing yet are no backup.
-func (f *folder) trim() error {
+func trim(f shelf) error {
 	heads := f.list()
 	if len(heads) <= maxStreams {
 		return nil
@@ -168,20 +164,18 @@ func (f *folder) trim() error {
 			}
 		}
 	}
-	return f.sweep()
+	return f.tidy(false, false)
 }
 
-func (f *folder) holding() Holding {
+func holding(f shelf) Holding {
 	out := Holding{Heads: f.list()}
 	for i, h := range out.Heads {
-		start, _ := f.headAt(h.Stream, 0) // a start that cannot be read counts as the oldest
+		start, _ := headAt(f, h.Stream, 0) // a start that cannot be read counts as the oldest
 		if i == 0 || start.Made < out.Oldest {
 			out.Oldest = start.Made
 		}
 	}
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	out.Bytes = f.used
+	out.Bytes = f.bytes()
 	return out
 }
 

@@ -64,6 +64,9 @@ func pulseColumns(o health.Office, lang string) string {
 	if x.BackupAge != nil {
 		backup = briefAge(*x.BackupAge)
 	}
+	if b := o.Backup; b != nil && b.FullIn != nil && *b.FullIn < health.BackupFillsDays {
+		backup += doctor.Say(", full in %d days", ", đầy sau %d ngày", *b.FullIn).In(lang)
+	}
 	if x.DiskFree != nil {
 		disk = fmt.Sprintf("%.1f GiB", float64(*x.DiskFree)/(1<<30))
 	}

@@ -28,7 +28,7 @@ var (
 	// ofTheMachine stay: its programs, its scratch, its clock, and what a start makes again.
 	ofTheMachine = []string{
 		primaryFile, ownFolder, "update", "drill", "restore", "backup/segment", "spool/in", "clock.json", "log",
-		"lost+found", "identity.pem.spare", "enrolment.spare",
+		"lost+found", "identity.pem.spare", "enrolment.spare", "backup/move/segment",
 	}
 	// seldom are large, and hold what belongs to other offices. They are looked through once in seldomEvery.
 	seldom = []string{"guardian", "relay"}

@@ -1,0 +1,52 @@
+package doctor
+
+import (
+	"fmt"
+
+	"motcua/directory"
+	"motcua/directory/health"
+	"motcua/node/guardian"
+)
+
+// guardians judges where the backup is, and for how long it has room there.
+func guardians(b guardian.Status) (out []Finding) {
+	if b.Alone {
+		out = append(out, Found("guardian", Doubt,
+			Say("every machine that could guard this office is on its own server",
+				"mọi máy có thể giữ bản sao lưu đều nằm trên cùng máy chủ với cơ quan"),
+			Say("the province adds a store or a second server: motcua guardian store --help",
+				"tỉnh cần thêm kho S3 hoặc máy chủ thứ hai: motcua guardian store --help")))
+	}
+	switch {
+	case b.MoveProblem != "":
+		out = append(out, Found("guardian", Doubt,
+			Say("the change of guardian waits: %s", "việc đổi nơi giữ bản sao lưu đang chờ: %s", b.MoveProblem),
+			Say("see manual/province/guardians.md", "xem manual/province/guardians.md")))
+	case b.MovingTo != "":
+		out = append(out, Found("guardian", Fine,
+			Say("the backup is moving to %s", "bản sao lưu đang chuyển sang %s", b.MovingTo)))
+	}
+	if b.Quota > 0 || b.FullIn != nil {
+		out = append(out, backupRoom(b))
+	}
+	return out
+}
+
+func backupRoom(b guardian.Status) Finding {
+	var words directory.Text
+	if b.Quota > 0 {
+		words = Say("%s of %d GiB at %s", "%s trên %d GiB tại %s",
+			fmt.Sprintf("%.1f", float64(b.Bytes)/(1<<30)), b.Quota>>30, b.Guardian)
+	}
+	if b.FullIn == nil {
+		return Found("backup room", Fine, words)
+	}
+	words = join(words, Say("full in %d days", "sẽ đầy sau %d ngày", *b.FullIn))
+	switch {
+	case *b.FullIn < health.BackupFullDays:
+		return Found("backup room", Wrong, words, health.BackupRoomRemedy)
+	case *b.FullIn < health.BackupFillsDays:
+		return Found("backup room", Doubt, words, health.BackupRoomRemedy)
+	}
+	return Found("backup room", Fine, words)
+}

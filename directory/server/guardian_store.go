@@ -1,0 +1,113 @@
+package server
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/bucket"
+	"motcua/directory/guarding"
+	"motcua/directory/state"
+	"motcua/replication"
+	"motcua/replication/guardian"
+)
+
+const (
+	// policyAge is how long the policy for guardians is used before it is read again: each file that comes asks for it.
+	policyAge = 5 * time.Second
+	listTime  = 20 * time.Second // for a store to tell what it keeps
+)
+
+// guardianPolicy reads the province's policy, and makes the clients of its stores.
+type guardianPolicy struct {
+	store *store
+	now   func() time.Time
+
+	mu      sync.Mutex
+	policy  guarding.Policy
+	read    time.Time
+	clients map[guarding.Store]*bucket.Bucket
+}
+
+func (p *guardianPolicy) get(fresh bool) guarding.Policy {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if fresh || time.Since(p.read) > policyAge {
+		p.store.lookOrLog("guardians", func(r state.Reader) error {
+			annexes, err := state.Annexes(r)
+			if err == nil {
+				p.policy = guarding.In(directory.AnnexOn(annexes, guarding.Annex, directory.DateOf(p.now())))
+				p.read = time.Now()
+			}
+			return err
+		})
+	}
+	return p.policy
+}
+
+func (p *guardianPolicy) limits() (int64, uint64) { return p.get(false).Limits() }
+
+func (p *guardianPolicy) bucket(name replication.Name) (guardian.Bucket, error) {
+	s, ok := p.get(false).Store(name)
+	if !ok {
+		s, ok = p.get(true).Store(name)
+	}
+	if !ok {
+		return nil, fmt.Errorf("the province has no store %q", name)
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if b := p.clients[s]; b != nil {
+		return b, nil
+	}
+	var deposit []byte
+	err := p.store.look(func(r state.Reader) (err error) { deposit, err = state.Deposited(r, s.Deposit()); return err })
+	if err != nil {
+		return nil, err
+	}
+	keys, err := guarding.ReadKeys(deposit)
+	if err != nil {
+		return nil, fmt.Errorf("no keys are deposited for %s: give them with motcua guardian store --keys", s.Server)
+	}
+	b, err := bucket.Open(s, keys)
+	if err != nil {
+		return nil, err
+	}
+	p.clients[s] = b
+	return b, nil
+}
+
+// StoreKept is what an S3 store keeps. GET /guardian/stores answers with one for each.
+type StoreKept struct {
+	Name    replication.Name `json:"name"`
+	Kept    []guardian.Kept  `json:"kept"`
+	Problem string           `json:"problem,omitempty"` // why this server cannot tell
+}
+
+func (s *custody) storesKept(ctx context.Context, _ struct{}) ([]StoreKept, error) {
+	names, err := s.everEnrolled()
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, listTime)
+	defer cancel()
+	stores := s.policy.get(true).Stores
+	out := make([]StoreKept, len(stores))
+	var asking sync.WaitGroup
+	for i, store := range stores {
+		asking.Go(func() {
+			out[i].Name = store.Name
+			g, err := s.stores.Guardian(store.Name)
+			if err == nil {
+				out[i].Kept, err = g.KeptContext(ctx, names)
+			}
+			if err != nil {
+				out[i].Problem = err.Error()
+			}
+		})
+	}
+	asking.Wait()
+	return out, nil
+}

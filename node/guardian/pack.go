@@ -1,0 +1,61 @@
+package guardian
+
+import (
+	"bufio"
+	"bytes"
+	"io"
+
+	"github.com/klauspost/compress/zstd"
+
+	"motcua/crypto/seal"
+	"motcua/replication/guardian"
+)
+
+// The rows of a segment are compressed before they are sealed. Only the first bytes of the opened file tell so: a
+// guardian sees no difference, and a stream may have segments of both kinds.
+
+// packedMark begins a compressed segment (RFC 8878, section 3.1.1). No dump begins so.
+const packedMark = "\x28\xb5\x2f\xfd"
+
+// packWindow is how far back the encoder looks for repeats, and what a reader holds in memory at most, in bytes.
+const packWindow = 1 << 20
+
+// pack compresses what dump writes, and returns its plain size in bytes.
+func pack(w io.Writer, dump func(io.Writer) error) (int64, error) {
+	z, err := zstd.NewWriter(w,
+		zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(packWindow), zstd.WithLowerEncoderMem(true))
+	if err != nil {
+		return 0, err
+	}
+	plain := &counter{w: z}
+	if err := dump(plain); err != nil {
+		return 0, err
+	}
+	return plain.n, z.Close()
+}
+
+type counter struct {
+	w io.Writer
+	n int64
+}
+
+func (c *counter) Write(p []byte) (int, error) {
+	c.n += int64(len(p))
+	return c.w.Write(p)
+}
+
+// openRows returns the dump in a segment's file, at most [guardian.MaxFile] bytes of it.
+func openRows(key seal.Key, sealed io.Reader) (io.Reader, error) {
+	opened := seal.NewCipher(key).Decrypter(sealed, chunkSize)
+	head := make([]byte, len(packedMark))
+	if _, err := io.ReadFull(opened, head); err != nil {
+		return nil, err
+	}
+	r := bufio.NewReader(io.MultiReader(bytes.NewReader(head), opened))
+	if string(head) != packedMark {
+		return r, nil
+	}
+	// With one decoder the library starts no goroutine, so there is nothing to close.
+	z, err := zstd.NewReader(r, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(packWindow))
+	return io.LimitReader(z, guardian.MaxFile), err
+}

@@ -1,0 +1,266 @@
+// Package settingscopy keeps a copy of a node's files of settings in its store, so that they are in its backup.
+//
+// Settings name other files: secrets and trusted roots. These are copied too. A restored machine gets them in a folder
+// of its data folder, and the settings are changed to name them there.
+package settingscopy
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/disk"
+	"motcua/crypto/wire"
+	"motcua/directory/folder"
+	"motcua/node/store"
+)
+
+// settings are the files of the data folder that come back.
+var settings = []string{
+	"bank.json", "limits.json", "national.json", "notices.json", "payment.json", "receipts.json", "signing.json",
+	"tax.json", "zalo.json",
+}
+
+// references are the keys in them whose values name a file or a folder.
+var references = []string{
+	"secret", "admin_secret", "lookup_secret", "push_secret", "secret_file", "token", "roots", "roots_folder",
+}
+
+// Folder takes the secrets and roots of a restored node.
+const Folder = "restored"
+
+const (
+	indexName = "backup/settings"
+	maxFile   = store.MaxSetting - 1<<10 // bytes
+	maxRoots  = 500                      // files of one folder
+)
+
+// index lists what is copied. The bytes of each file are a row of their own.
+type index struct {
+	Settings map[string]digest.Digest `cbor:"1,keyasint,omitempty"`
+	// Named has the files by what the settings call them, then by their names in that folder; "" for a single file.
+	Named map[string]map[string]digest.Digest `cbor:"2,keyasint,omitempty"`
+	// Lacking are the files that could not be copied.
+	Lacking []string `cbor:"3,keyasint,omitempty"`
+}
+
+func rowOf(d digest.Digest) string { return indexName + "/" + d.String() }
+
+func (x index) rows() []digest.Digest {
+	all := slices.Collect(maps.Values(x.Settings))
+	for _, files := range x.Named {
+		all = slices.AppendSeq(all, maps.Values(files))
+	}
+	return all
+}
+
+// copier reads the files of one data folder.
+type copier struct {
+	index
+	contents map[digest.Digest][]byte
+}
+
+func (c *copier) read(path string) (d digest.Digest, ok bool) {
+	info, err := os.Stat(path)
+	var b []byte
+	if err == nil && info.Mode().IsRegular() && info.Size() <= maxFile {
+		b, err = os.ReadFile(path)
+	}
+	if err != nil || len(b) == 0 {
+		c.Lacking = append(c.Lacking, strings.ToValidUTF8(path, "?"))
+		return d, false
+	}
+	d = digest.Of(b)
+	c.contents[d] = b
+	return d, true
+}
+
+// follow copies the file or folder that a setting names. A bare name is one of systemd's credentials.
+func (c *copier) follow(name string) string {
+	path := name
+	if dir := os.Getenv("CREDENTIALS_DIRECTORY"); dir != "" && filepath.Base(name) == name {
+		path = filepath.Join(dir, name)
+	}
+	names := []string{""}
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		entries, err := os.ReadDir(path)
+		if err != nil || len(entries) > maxRoots {
+			c.Lacking = append(c.Lacking, path)
+		}
+		names = nil
+		for _, e := range entries[:min(len(entries), maxRoots)] {
+			if !e.IsDir() && e.Name() == strings.ToValidUTF8(e.Name(), "") {
+				names = append(names, e.Name())
+			}
+		}
+	}
+	files := map[string]digest.Digest{}
+	for _, file := range names {
+		if d, ok := c.read(filepath.Join(path, file)); ok {
+			files[file] = d
+		}
+	}
+	if len(files) > 0 || len(names) == 0 {
+		c.Named[name] = files
+	}
+	return name
+}
+
+// eachReference decodes settings, and replaces each name of a file in them by what f returns.
+func eachReference(b []byte, f func(name string) string) (v any, err error) {
+	d := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(b, []byte("\ufeff"))))
+	d.UseNumber()
+	err = d.Decode(&v)
+	var walk func(any)
+	walk = func(v any) {
+		object, _ := v.(map[string]any)
+		for _, key := range slices.Sorted(maps.Keys(object)) {
+			if name, _ := object[key].(string); name != "" && slices.Contains(references, key) {
+				object[key] = f(name)
+			}
+			walk(object[key])
+		}
+	}
+	walk(v)
+	return v, err
+}
+
+func readIndex(s *store.Store) (x index, raw []byte, err error) {
+	err = s.View(func(t *store.Tx) (err error) { raw, _, err = t.Get(indexName); return err })
+	if err == nil && raw != nil {
+		err = wire.Unmarshal(raw, &x)
+	}
+	return x, raw, err
+}
+
+// Keep brings the copy in the store up to date. It writes nothing while no file has changed.
+func Keep(ctx context.Context, s *store.Store, dir string) error {
+	c := copier{
+		index:    index{Settings: map[string]digest.Digest{}, Named: map[string]map[string]digest.Digest{}},
+		contents: map[digest.Digest][]byte{},
+	}
+	for _, name := range settings {
+		path := filepath.Join(dir, name)
+		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		if d, ok := c.read(path); ok {
+			c.Settings[name] = d
+			eachReference(c.contents[d], c.follow) // settings that cannot be decoded are copied as they are
+		}
+	}
+	old, was, _ := readIndex(s) // a damaged one is written anew
+	now, err := wire.Marshal(c.index)
+	if err != nil || bytes.Equal(now, was) || was == nil && len(c.Settings) == 0 {
+		return err
+	}
+	return s.Update(ctx, func(t *store.Tx) error {
+		var errs []error
+		for _, d := range old.rows() {
+			if c.contents[d] == nil {
+				errs = append(errs, t.Unset(rowOf(d)))
+			}
+		}
+		for d, b := range c.contents {
+			errs = append(errs, t.Set(rowOf(d), b))
+		}
+		return errors.Join(append(errs, t.Set(indexName, now))...)
+	})
+}
+
+// Back is what has come back.
+type Back struct {
+	Settings []string `json:"settings"`
+	// Lacking are files that the settings name and that the backup does not have.
+	Lacking []string `json:"lacking,omitempty"`
+}
+
+// PutBack writes the settings of a restored store into its data folder. It replaces no file of settings, so it can be
+// repeated after a crash.
+func PutBack(s *store.Store, dir string) (Back, error) {
+	x, _, err := readIndex(s)
+	back := Back{Settings: slices.Sorted(maps.Keys(x.Settings)), Lacking: x.Lacking}
+	if err == nil {
+		dir, err = filepath.Abs(dir)
+	}
+	for _, name := range settings {
+		if d, kept := x.Settings[name]; kept && err == nil {
+			err = restorer{s, x, dir}.settings(name, d)
+		}
+	}
+	if err != nil {
+		return back, fmt.Errorf("put the settings back: %w", err)
+	}
+	return back, nil
+}
+
+type restorer struct {
+	store *store.Store
+	index index
+	dir   string
+}
+
+func (r restorer) content(d digest.Digest) (b []byte, err error) {
+	err = r.store.View(func(t *store.Tx) (err error) { b, _, err = t.Get(rowOf(d)); return err })
+	return b, err
+}
+
+func (r restorer) settings(name string, d digest.Digest) error {
+	path := filepath.Join(r.dir, name)
+	if _, err := os.Stat(path); err == nil {
+		return nil
+	}
+	b, err := r.content(d)
+	if err != nil {
+		return err
+	}
+	var failed error
+	v, err := eachReference(b, func(named string) string {
+		to, err := r.named(named)
+		failed = errors.Join(failed, err)
+		return to
+	})
+	switch {
+	case failed != nil:
+		return failed
+	case err != nil:
+		return disk.WriteFile(path, b)
+	}
+	// A crash before this leaves secrets that the next attempt writes again.
+	return folder.JSONFile{Path: path}.Save(v)
+}
+
+// named writes a file or folder that settings name, and returns its place. One that this machine has stays in use.
+func (r restorer) named(name string) (string, error) {
+	files, kept := r.index.Named[name]
+	if _, err := os.Stat(name); !kept || err == nil && filepath.IsAbs(name) {
+		return name, nil
+	}
+	to := filepath.Join(r.dir, Folder, digest.Of([]byte(name)).String()[:8], filepath.Base(name))
+	parent := to
+	if _, single := files[""]; single {
+		parent = filepath.Dir(to)
+	}
+	if err := os.MkdirAll(parent, 0o700); err != nil {
+		return to, err
+	}
+	for file, d := range files {
+		b, err := r.content(d)
+		if err == nil {
+			err = disk.WriteFile(filepath.Join(to, filepath.Base(file)), b)
+		}
+		if err != nil {
+			return to, err
+		}
+	}
+	return to, errors.Join(disk.SyncDir(filepath.Dir(to)), disk.SyncDir(filepath.Join(r.dir, Folder)))
+}
