@@ -162,7 +162,8 @@ func (s *Streamer) endMove(ctx context.Context, arrived bool) error {
 	if arrived {
 		stays, goes = goes, stays
 	}
-	if goes.Head.Stream != stays.Head.Stream { // else a crash came after the state was saved
+	// Both have the same stream if a crash came after the state was saved. After Moved, neither has one.
+	if goes.Start == nil || goes.Head.Stream != stays.Head.Stream {
 		stays.Newest = max(stays.newest(), goes.newest())
 		stays.Lineage.join(goes.leaving())
 		stays.letGo(append(goes.Former, goes.Guardian)...)
