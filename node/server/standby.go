@@ -22,7 +22,7 @@ type Invitation = standby.Invitation
 func ParseInvitation(text string) (Invitation, error) { return standby.ParseInvitation(text) }
 
 // Wipe deletes a data folder that its office has left, or that of a standby. It refuses any other. With force it does
-// not wait for the new machine to confirm a move.
+// not wait for the new machine to confirm a move, and deletes a standby's whole copy, which may be the only one.
 func Wipe(dir string, force bool) error { return standby.Wipe(dir, force) }
 
 func (n *parts) serveStandby() {

@@ -337,6 +337,19 @@ func TestAStandbyThatHasMissedADeletionFetchesEverything(t *testing.T) {
 	})
 }
 
+func TestAWholeCopyIsWipedOnlyByForce(t *testing.T) {
+	withOffice(t, func(t *testing.T, w *twoMachines, office *machine) {
+		second := w.standbyOf(office)
+		second.stop()
+		if err := Wipe(second.dir, false); err == nil || !strings.Contains(err.Error(), "only copy") {
+			t.Fatalf("without force: %v", err)
+		}
+		if w.must(Wipe(second.dir, true)); StandsBy(second.dir) {
+			t.Error("the copy is still there")
+		}
+	})
+}
+
 func TestTheHeadTakesOverByAClick(t *testing.T) {
 	withOffice(t, func(t *testing.T, w *twoMachines, office *machine) {
 		second := w.standbyOf(office)

@@ -252,7 +252,7 @@ func (e end) drop(ctx context.Context, std cli.Stdio) error {
 	}
 	if err == nil {
 		fmt.Fprintln(std.Out, "The office has no standby. The other machine still holds its dossiers and keys: "+
-			"stop the node there, and delete them with motcua node wipe.")
+			"stop the node there, and delete them with motcua node wipe --force.")
 	}
 	return err
 }

@@ -11,7 +11,8 @@ import (
 )
 
 // Wipe deletes a data folder that its office has left, or a follower's. It refuses any other. With force it also
-// deletes one whose new machine has not confirmed the move. After a crash it can be repeated.
+// deletes one whose new machine has not confirmed the move, and a follower's whole copy, which may be the only one.
+// After a crash it can be repeated.
 func Wipe(dir string, force bool) error {
 	last, err := mayWipe(dir, force)
 	if err != nil {
@@ -58,6 +59,10 @@ func mayWipe(dir string, force bool) (string, error) {
 		}
 		if st.Phase != following {
 			return "", errors.New("it is taking the office over, and may hold its only copy; start its node to finish that")
+		}
+		if !st.Until.IsZero() && !force { // the old machine may be lost, or have recorded that the office has left
+			return "", fmt.Errorf("it may hold the only copy of office %s. If the office works on another machine, "+
+				"add --force. If not, keep this folder: finish the move, or take the office over", st.Office)
 		}
 		return ownFolder, nil
 	}
