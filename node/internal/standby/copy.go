@@ -38,6 +38,12 @@ func (f *Follower) openCopy(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	if f.rows != nil && f.rows.Err() != nil { // it takes no updates until it is opened again
+		f.cfg.Log.Warn("the copy's database has failed, and is opened again", "err", f.rows.Err())
+		if err := f.closeRows(); err != nil {
+			return err
+		}
+	}
 	return f.apply(ctx)
 }
 
