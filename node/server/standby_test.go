@@ -350,6 +350,26 @@ func TestAWholeCopyIsWipedOnlyByForce(t *testing.T) {
 	})
 }
 
+func TestAHandOverThatMissesItsLastAnswerIsNotCalledRefused(t *testing.T) {
+	withOffice(t, func(t *testing.T, w *twoMachines, office *machine) {
+		second, missed := w.standbyOf(office), false
+		second.stop()
+		second.follow(func(step string) error {
+			if step != "before accepted" || missed {
+				return nil
+			}
+			missed = true
+			return errors.New("the answer is lost")
+		})
+		w.must(second.takeOver(false))
+		second.arrive()
+		if s := second.standby.Status().Standby; !missed || s.Refusal != "" {
+			t.Errorf("missed: %v, %+v", missed, s)
+		}
+		office.awaitFarewell()
+	})
+}
+
 func TestTheHeadTakesOverByAClick(t *testing.T) {
 	withOffice(t, func(t *testing.T, w *twoMachines, office *machine) {
 		second := w.standbyOf(office)

@@ -47,6 +47,10 @@ func takeOver() *cli.Command {
 			return nil
 		case last.Refusal == "":
 			return errors.New("take over: it has not ended yet, and goes on by itself; see motcua node status")
+		case last.Undecided:
+			return fmt.Errorf("take over: the old machine may have handed the office over, but its answer is lost: %s.\n"+
+				"Keep this folder. Start that machine: if the office has left it, the takeover ends by itself. "+
+				"If that machine is lost, repeat with --force", last.Refusal)
 		case *force:
 			return fmt.Errorf("take over: nothing has changed: %s", last.Refusal)
 		}

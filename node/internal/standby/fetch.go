@@ -38,6 +38,7 @@ func (f *Follower) follow(ctx context.Context) error {
 	if w.Left != 0 {
 		return f.accept(w)
 	}
+	f.note(func() { f.asked = time.Time{} })
 	var beating sync.WaitGroup
 	defer beating.Wait() // no heartbeat is answered once this has returned
 	live, end := context.WithCancelCause(ctx)
@@ -105,6 +106,7 @@ func (c *fetcher) takeOver(ctx context.Context) error {
 		return err
 	}
 	// A crash from here on leaves it open whose the office is. The next welcome tells.
+	c.note(func() { c.asked = time.Now() })
 	if err := c.ask(request{Want: wantOffice}, &w); err != nil {
 		return err
 	}

@@ -161,6 +161,7 @@ type Follower struct {
 	saved            time.Time
 	has              uint64 // signed records in the copy
 	heard            time.Time
+	asked            time.Time // for the office; zero once the primary has said that it has kept it
 	wish             wish
 	refusal, problem string
 }
@@ -303,7 +304,7 @@ func (f *Follower) Status() Status {
 	return Status{
 		Here: true, Move: st.Move, Other: st.Primary, Heard: f.heard, InContact: inContact(f.heard), Until: st.Until,
 		Lacks: lacking(st.Signed, f.has), Fetched: f.fetched.Load(), Refusal: f.refusal, Problem: f.problem,
-		TakingOver: f.wish != noWish || st.Phase != following,
+		TakingOver: f.wish != noWish || st.Phase != following, Undecided: !f.asked.IsZero() && st.Phase == following,
 	}
 }
 

@@ -24,6 +24,8 @@ type Status struct {
 	TakingOver bool   `json:"takingOver,omitempty"`
 	Refusal    string `json:"refusal,omitempty"` // why the last takeover has not happened
 	Problem    string `json:"problem,omitempty"` // of the last attempt to follow
+	// Undecided is set while the last answer of a hand-over is missing: the office may have left the other machine.
+	Undecided bool `json:"undecided,omitempty"`
 }
 
 // lag is the follower's answer to a heartbeat.

@@ -84,6 +84,9 @@ func (f *Follower) advance(ctx context.Context) error {
 	return nil
 }
 
+// undecidedTime is for how long a hand-over whose last answer is lost waits for a welcome to tell the outcome.
+const undecidedTime = 30 * time.Second
+
 // followOrForce returns nil only when a takeover has begun.
 func (f *Follower) followOrForce(ctx context.Context) error {
 	err := f.openCopy(ctx)
@@ -96,12 +99,20 @@ func (f *Follower) followOrForce(ctx context.Context) error {
 		return err
 	}
 	why := err
-	if _, dropped := errors.AsType[*refused](err); wished == byForce && !dropped {
+	_, dropped := errors.AsType[*refused](err)
+	if wished == byForce && !dropped {
 		if why = f.beginByForce(ctx); why == nil {
 			return nil
 		}
 	}
-	f.note(func() { f.wish, f.refusal = noWish, why.Error() })
+	f.note(func() {
+		if dropped {
+			f.asked = time.Time{}
+		}
+		if f.asked.IsZero() || time.Since(f.asked) > undecidedTime {
+			f.wish, f.refusal = noWish, why.Error()
+		}
+	})
 	return err
 }
 
