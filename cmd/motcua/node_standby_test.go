@@ -46,6 +46,7 @@ func TestAMoveAndAStandbyFromTheManual(t *testing.T) {
 	invitation := firstLine("node", "standby", "--data", in("a"))
 	refused(t, "cut short", "node", "standby", "--data", in("b"), "--addr", at(2), invitation[:len(invitation)-4])
 	fine(t, "node", "standby", "--data", in("b"), "--addr", at(2), invitation)
+	refused(t, "invitation is not used", "node", "standby", "--data", in("b"), "--addr", at(2), invitation)
 	wipeB := serve("b", 2)
 	for _, name := range []string{"a", "b"} {
 		awaitWords(t, "a takeover loses nothing", "node", "status", "--data", in(name))

@@ -65,9 +65,15 @@ func (e end) invite(ctx context.Context, std cli.Stdio) error {
 // maxInvitation bounds what is read from standard input.
 const maxInvitation = 4 << 10
 
-// join does nothing in a folder that has joined, so that a command can be repeated as it was.
+// join does nothing in a folder that has joined, so that a move can be repeated as it was. A standby there refuses an
+// invitation: the office may have dropped it.
 func (e end) join(ctx context.Context, std cli.Stdio, args []string) error {
 	if server.StandsBy(*e.dir) {
+		if !e.move && len(args) > 0 {
+			return fmt.Errorf("standby: %s has joined an office already, so the invitation is not used. To go on as "+
+				"before, give --data alone. If the office has dropped this standby, stop its node, empty the folder "+
+				"with motcua node wipe, and repeat", *e.dir)
+		}
 		return nil
 	}
 	if len(args) != 1 || *e.addr == "" {
@@ -238,8 +244,8 @@ func standby() *cli.Command {
 		if err := e.fill(ctx, func() error { return e.join(ctx, std, args) }); err != nil {
 			return err
 		}
-		fmt.Fprintln(std.Out, "This machine is the office's standby. It fetches its copy while its node runs; "+
-			"motcua node status says how far it has come.")
+		fmt.Fprintln(std.Out, "This machine has joined as the office's standby. It fetches its copy while its node "+
+			"runs; motcua node status says whether the office admits it, and how far it has come.")
 		return e.start(ctx, std)
 	}
 	return c
