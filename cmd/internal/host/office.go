@@ -159,6 +159,7 @@ func (o *office) ended(cause, err error) time.Duration {
 		return 0
 	}
 	err = cmp.Or(cause, err)
+	o.stamp = stampOf(o.dir) // what a failed start has written must not cut the wait short
 	o.failures++
 	o.set(Failing, err.Error())
 	h.cfg.Log.Error("an office has ended, and is started again", "office", o.code, "err", err)
