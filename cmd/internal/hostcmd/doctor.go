@@ -77,8 +77,8 @@ func judgeState(s host.Status, o host.Office) []doctor.Finding {
 	found := func(g doctor.Grade, words, do directory.Text) []doctor.Finding {
 		return []doctor.Finding{doctor.Found("running", g, words, do)}
 	}
-	journal := doctor.Say("see its log: journalctl -u motcua-host -g node=%s",
-		"xem nhật ký: journalctl -u motcua-host -g node=%s", o.Office)
+	journal := doctor.Say(`see its log: journalctl -u motcua-host -g 'node\W+%s'`,
+		`xem nhật ký: journalctl -u motcua-host -g 'node\W+%s'`, o.Office)
 	wait := doctor.Say("ask again in a minute", "hỏi lại sau một phút")
 	switch {
 	case o.State == host.Moved:
