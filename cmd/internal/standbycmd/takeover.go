@@ -48,7 +48,7 @@ func takeOver() *cli.Command {
 		case last.Refusal == "":
 			return errors.New("take over: it has not ended yet, and goes on by itself; see motcua node status")
 		case last.Undecided:
-			return fmt.Errorf("take over: the old machine may have handed the office over, but its answer is lost: %s.\n"+
+			return fmt.Errorf("take over: the office may have left the old machine, whose answer is lost: %s.\n"+
 				"Keep this folder. Start that machine: if the office has left it, the takeover ends by itself. "+
 				"If that machine is lost, repeat with --force", last.Refusal)
 		case *force:
