@@ -11,7 +11,6 @@ import (
 	"net"
 	"net/netip"
 	"net/url"
-	"os"
 	"regexp"
 	"strconv"
 	"strings"
@@ -21,7 +20,6 @@ import (
 
 const (
 	port     = "8600" // of the installed service
-	maxToken = 8 << 10
 	maxTries = 5
 )
 
@@ -91,11 +89,11 @@ func (v Interview) token() (directory.Token, error) {
 		if !ok {
 			break
 		}
-		if t, found := tokenIn(fileText(text)); found {
+		if t, err := ReadToken(text, strings.NewReader("")); err == nil {
 			return t, nil
 		}
-		for more := text; more != "" && strings.Contains(text, "motcua1.") && len(text) < maxToken; {
-			if t, found := tokenIn(text); found {
+		for more := text; more != "" && strings.Contains(text, tokenPrefix) && len(text) < maxToken; {
+			if t, err := tokenIn(text); err == nil {
 				return t, nil
 			}
 			v.Say("    phần còn lại, hoặc Enter > ", "    the rest of it, or Enter > ")
@@ -106,26 +104,6 @@ func (v Interview) token() (directory.Token, error) {
 			"    That is neither a whole token nor a file with one. Copy it from motcua1. to its end.\n")
 	}
 	return directory.Token{}, ErrNoAnswer
-}
-
-func fileText(path string) string {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || info.Size() > maxToken {
-		return ""
-	}
-	b, _ := os.ReadFile(path)
-	return strings.ReplaceAll(string(b), "\x00", "") // Notepad may have saved it as UTF-16
-}
-
-// tokenIn finds the last token among other words. Its checksum tells where it ends.
-func tokenIn(text string) (directory.Token, bool) {
-	joined := ""
-	for word := range strings.FieldsSeq(text[max(0, strings.LastIndex(text, "motcua1.")):]) {
-		joined += word
-		if t, err := directory.ParseToken(joined); err == nil {
-			return t, true
-		}
-	}
-	return directory.Token{}, false
 }
 
 func (v Interview) address(read func(string) string, local, example string) (string, error) {

@@ -36,20 +36,6 @@ func nodeCommands() []*cli.Command {
 	}
 }
 
-// maxTokenText bounds a token read from standard input.
-const maxTokenText = 8 << 10
-
-func readToken(std cli.Stdio, text string) (directory.Token, error) {
-	if text == "-" {
-		b, err := io.ReadAll(io.LimitReader(std.In, maxTokenText))
-		if err != nil {
-			return directory.Token{}, fmt.Errorf("read token: %w", err)
-		}
-		text = string(b)
-	}
-	return directory.ParseToken(text)
-}
-
 func nodeServeCommand() *cli.Command {
 	c := cli.New("node serve", "", "run the node of this office, by hand or under "+notifies,
 		"motcua node serve --data /var/lib/motcua/node --listen :8600 --http 127.0.0.1:8080")

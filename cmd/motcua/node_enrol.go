@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"time"
 
@@ -19,7 +20,7 @@ import (
 func nodeEnrolCommand() *cli.Command {
 	c := cli.New("node enrol", "[TOKEN]", "make this machine the node of an office; it asks three questions",
 		"motcua node enrol\nmotcua node enrol --data /var/lib/motcua/node --addr node.dien-an.example.vn:8600 "+
-			"--portal https://dien-an.example.vn TOKEN")
+			"--portal https://dien-an.example.vn token.txt")
 	var a enrol.Answers
 	dir := c.Flags.String("data", "", "`folder` for the node's data; the questions take that of the service")
 	c.Flags.StringVar(&a.Addr, "addr", "", "`host:port` (UDP) at which other machines reach this node")
@@ -43,20 +44,20 @@ func nodeEnrolCommand() *cli.Command {
 		if len(args) != 1 || a.Addr == "" {
 			return cli.Usagef("node enrol: " + enrolUsage)
 		}
-		if a.Token, err = readToken(std, args[0]); err != nil {
+		if a.Token, err = enrol.ReadToken(args[0], std.In); err != nil {
 			return err
 		}
 		if err := enrolNode(ctx, a, *dir, *listen); err != nil {
 			return err
 		}
-		fmt.Fprintf(std.Out, "This machine is the node of %s now. Start it with: motcua node serve --data %s\n",
-			a.Token.Office, *dir)
+		fmt.Fprintf(std.Out, "This machine is the node of %s now. Start it with: %s\n",
+			a.Token.Office, a.StartCommand(*dir))
 		return nil
 	}
 	return c
 }
 
-const enrolUsage = "give --addr and the token, or - to read the token from standard input"
+const enrolUsage = "give --addr and the token's file, or - to read the token from standard input"
 
 func enrolNode(ctx context.Context, a enrol.Answers, dir, listen string) error {
 	conn, err := listenUDP(listen)
@@ -114,14 +115,25 @@ func askUntil(ctx context.Context, v enrol.Interview, a enrol.Answers) (enrol.An
 }
 
 func startEnrolled(ctx context.Context, v enrol.Interview, dir string) error {
-	err := service.ErrNoManager
+	place, err := server.PlaceOf(dir)
+	if err != nil {
+		return err
+	}
+	a, err := enrol.Answers{Addr: place.Addr, Portal: place.Portal}, service.ErrNoManager
 	if dir == service.NodeFolder() {
 		err = service.Start(ctx)
 	}
-	if errors.Is(err, service.ErrNoManager) {
-		v.Say("Xong. Khởi động bằng lệnh: %s\n", "Done. Start it with: %s\n",
-			"motcua node serve --data "+dir+" --listen :8600 --https :443 --redirect :80")
+	switch unmanaged := errors.Is(err, service.ErrNoManager); {
+	case unmanaged && dir == service.NodeFolder() && os.Getpid() == 1: // the image has the command
+		v.Say("Xong. Hãy khởi động container với cùng volume này.\n", "Done. Start the container with this volume.\n")
 		return nil
+	case unmanaged:
+		v.Say("Xong. Khởi động bằng lệnh: %s\n", "Done. Start it with: %s\n", a.StartCommand(dir))
+		return nil
+	case !a.FitService():
+		v.Say("Dịch vụ dùng cổng 8600 và 443 (HTTPS). Hãy chuyển tiếp %s và %s đến hai cổng đó.\n",
+			"The service listens on ports 8600 and 443 (HTTPS). Have %s and %s forwarded to them.\n",
+			a.Addr, a.Portal)
 	}
 	tool, errTool := admin.NewClient(dir)
 	if err := errors.Join(err, errTool); err != nil {

@@ -11,6 +11,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"motcua/cmd/enrol"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/guardiancmd"
 	"motcua/cmd/internal/provincecmd"
@@ -72,7 +73,7 @@ func nodeRestoreCommand() *cli.Command {
 
 func fetchRestore(ctx context.Context, std cli.Stdio, r server.Restoration, args []string, asJSON bool) (err error) {
 	if len(args) == 1 {
-		if r.Token, err = readToken(std, args[0]); err != nil {
+		if r.Token, err = enrol.ReadToken(args[0], std.In); err != nil {
 			return err
 		}
 		if r.Addr == "" {

@@ -13,10 +13,13 @@ import (
 	"motcua/crypto/recovery"
 )
 
+// maxShareText bounds a share that is read from standard input.
+const maxShareText = 8 << 10
+
 // readShares reads shares from files, and from standard input for each "-": on a terminal line by line, as people type
 // them from their sheets.
 func readShares(std cli.Stdio, args []string) (out []recovery.Share, err error) {
-	in := bufio.NewReader(io.LimitReader(std.In, maxTokenText*int64(len(args))))
+	in := bufio.NewReader(io.LimitReader(std.In, maxShareText*int64(len(args))))
 	for _, a := range args {
 		s, err := readShare(std, in, a)
 		if err != nil {
