@@ -1,6 +1,6 @@
 // Package admin is the admin socket: tools use it to talk to a running server. Only one process may open a data
 // folder, so a tool never opens it. The tool asks the server over a Unix socket in that folder, which only the
-// folder's owner may open.
+// folder's owner may open. On Windows a port of 127.0.0.1 and a key in that folder do the same.
 //
 // The socket carries HTTP and JSON. Each server defines its own requests.
 package admin
@@ -17,6 +17,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"syscall"
 	"time"
@@ -74,6 +75,9 @@ func Start(ctx context.Context, dir string, h http.Handler) (wait func() error, 
 }
 
 func listen(dir string) (net.Listener, error) {
+	if runtime.GOOS == "windows" {
+		return loopbackOf(dir).listen()
+	}
 	path, err := socketPath(dir)
 	if err != nil {
 		return nil, err
@@ -105,11 +109,14 @@ func NewClient(dir string) (*Client, error) {
 	if f := engineer.Folder(dir); f.Exists() {
 		return &Client{dir: dir, http: https.ClientOptions{Transport: f}.Client(), Remote: true}, nil
 	}
-	path, err := socketPath(dir)
-	if err != nil {
-		return nil, err
+	client := https.ClientOptions{Transport: loopbackOf(dir)}.Client()
+	if runtime.GOOS != "windows" {
+		path, err := socketPath(dir)
+		if err != nil {
+			return nil, err
+		}
+		client = https.ClientOptions{Connections: https.Connections{Socket: path}}.Client()
 	}
-	client := https.ClientOptions{Connections: https.Connections{Socket: path}}.Client()
 	return &Client{dir: dir, http: client, patience: patience{pause: 5 * time.Second, answer: 45 * time.Second}}, nil
 }
 

@@ -1,5 +1,5 @@
-// Package service integrates with the service manager: systemd, or that of Windows. The part for Windows compiles, and
-// has never been run.
+// Package service integrates with the service manager: systemd, or that of Windows. The part for Windows has been run
+// under Wine only.
 package service
 
 import "errors"

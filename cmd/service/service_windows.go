@@ -8,10 +8,13 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
+	"time"
 
 	"golang.org/x/sys/windows"
 	"golang.org/x/sys/windows/svc"
+	"golang.org/x/sys/windows/svc/mgr"
 
 	"motcua/directory"
 )
@@ -19,6 +22,8 @@ import (
 const (
 	account = `NT SERVICE\` + name // Windows makes it with the service
 	maxLog  = 16 << 20
+	// asService comes before the arguments of the service, so that the program need not guess who has started it.
+	asService = "--as-service"
 )
 
 // home is below Program Files: in ProgramData any user could make the folder first.
@@ -46,31 +51,44 @@ func Prepare(ctx context.Context) error {
 
 // Start makes the service, opens its ports, and has the node run from now on, also after a power cut.
 func Start(ctx context.Context) error {
-	verb := "config"
-	if run(ctx, "sc", "query", name) != nil {
-		verb = "create"
+	s, err := register()
+	if err != nil {
+		return fmt.Errorf("make the service %s: %w", name, err)
 	}
-	line := windows.ComposeCommandLine([]string{
-		installed(), "node", "serve", "--data", NodeFolder(), "--listen", ":8600",
-		"--https", ":443", "--redirect", ":80",
-	})
-	allow := strings.Fields("netsh advfirewall firewall add rule name=motcua dir=in action=allow")
+	defer s.Close()
+	restart := []mgr.RecoveryAction{{Type: mgr.ServiceRestart, Delay: 2 * time.Second}}
+	if err := s.SetRecoveryActions(restart, 3600); err != nil {
+		return fmt.Errorf("have the service %s restart after a failure: %w", name, err)
+	}
+	const allow = "netsh advfirewall firewall add rule name=motcua dir=in action=allow "
 	for _, words := range [][]string{
-		{"sc", verb, name, "binPath=", line, "start=", "auto", "obj=", account},
-		{"sc", "failure", name, "reset=", "3600", "actions=", "restart/2000"},
-		{"sc", "failureflag", name, "1"},
 		{"icacls", NodeFolder(), "/grant", account + ":(OI)(CI)M"},
-		append(allow[:len(allow):len(allow)], "protocol=TCP", "localport=80,443,8600"),
-		append(allow, "protocol=UDP", "localport=8600"),
+		strings.Fields(allow + "protocol=TCP localport=80,443,8600"),
+		strings.Fields(allow + "protocol=UDP localport=8600"),
 	} {
 		if err := run(ctx, words...); err != nil {
 			return err
 		}
 	}
-	if err := run(ctx, "sc", "start", name); exitCode(err) != int(windows.ERROR_SERVICE_ALREADY_RUNNING) {
-		return err
+	if err := s.Start(); err != nil && !errors.Is(err, windows.ERROR_SERVICE_ALREADY_RUNNING) {
+		return fmt.Errorf("start the service %s: %w", name, err)
 	}
 	return nil
+}
+
+// register makes the service. One that is there stays as it is: its admin may have added flags.
+func register() (*mgr.Service, error) {
+	m, err := mgr.Connect()
+	if err != nil {
+		return nil, err
+	}
+	defer m.Disconnect()
+	if s, err := m.OpenService(name); !errors.Is(err, windows.ERROR_SERVICE_DOES_NOT_EXIST) {
+		return s, err
+	}
+	config := mgr.Config{DisplayName: name, StartType: mgr.StartAutomatic, ServiceStartName: account}
+	return m.CreateService(name, installed(), config,
+		asService, "node", "serve", "--data", NodeFolder(), "--listen", ":8600", "--https", ":443", "--redirect", ":80")
 }
 
 func exitCode(err error) int {
@@ -91,7 +109,9 @@ func run(ctx context.Context, words ...string) error {
 // Run calls main with a context that ends when the program is told to stop, and returns its exit code.
 // A service writes to the file "log" in NodeFolder.
 func Run(main func(context.Context) int) int {
-	if is, _ := svc.IsWindowsService(); !is {
+	if len(os.Args) > 1 && os.Args[1] == asService {
+		os.Args = slices.Delete(os.Args, 1, 2)
+	} else if is, _ := svc.IsWindowsService(); !is {
 		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 		defer stop()
 		return main(ctx)
@@ -122,10 +142,10 @@ func (h handler) Execute(_ []string, orders <-chan svc.ChangeRequest, status cha
 	for {
 		select {
 		case code := <-ended:
-			if code == ExitFinal || ctx.Err() != nil { // any code but 0 would start it again
-				code = 0
+			if code != 0 && code != ExitFinal && ctx.Err() == nil {
+				os.Exit(code) // Windows restarts a service whose process ends without having reported its stop
 			}
-			return code != 0, uint32(code)
+			return false, 0
 		case order := <-orders:
 			if order.Cmd == svc.Interrogate {
 				status <- order.CurrentStatus

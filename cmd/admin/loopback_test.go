@@ -1,0 +1,64 @@
+package admin
+
+import (
+	"crypto/ed25519"
+	"crypto/tls"
+	"errors"
+	"io"
+	"log"
+	"net/http"
+	"os"
+	"sync/atomic"
+	"testing"
+
+	"motcua/node/https"
+)
+
+func TestOnLoopbackOnlyWhoReadsTheFolderAsksOrAnswers(t *testing.T) {
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	dir := t.TempDir()
+	file := loopbackOf(dir)
+	tool := &Client{dir: dir, http: https.ClientOptions{Transport: file}.Client(), Remote: true}
+	wantNoServer := func(when string) {
+		t.Helper()
+		if err := tool.Get(t.Context(), "/", nil); !errors.Is(err, ErrNotRunning) {
+			t.Errorf("%s: %v", when, err)
+		}
+	}
+	wantNoServer("before the first start")
+
+	var asked atomic.Int32
+	count := http.HandlerFunc(func(http.ResponseWriter, *http.Request) { asked.Add(1) })
+	server := &http.Server{Handler: count, ErrorLog: log.New(io.Discard, "", 0)}
+	defer server.Close()
+	l, err := file.listen()
+	must(err)
+	go server.Serve(l)
+	must(tool.Get(t.Context(), "/", nil))
+
+	other, err := sharedKey(make([]byte, ed25519.SeedSize))
+	must(err)
+	for _, certificates := range [][]tls.Certificate{nil, other.Certificates} {
+		config := &tls.Config{Certificates: certificates, InsecureSkipVerify: true}
+		client := https.ClientOptions{Connections: https.Connections{Direct: true, TLS: config}}.Client()
+		if resp, err := client.Get("https://" + l.Addr().String()); err == nil {
+			resp.Body.Close()
+			t.Error("a user without the key is answered")
+		}
+	}
+	text, err := os.ReadFile(string(file))
+	must(err)
+	text[len(text)-2] = map[bool]byte{true: '1', false: '0'}[text[len(text)-2] == '0']
+	must(os.WriteFile(string(file), text, 0o600))
+	wantNoServer("another server has the port")
+	must(l.Close())
+	wantNoServer("after the end")
+	if asked.Load() != 1 {
+		t.Errorf("%d requests have arrived, want 1", asked.Load())
+	}
+}
