@@ -1,38 +1,43 @@
 // Command pack builds the installation packages of motcua. Run it in a clone of the repository: go run ./cmd/pack
 // --out FOLDER.
 //
-// It needs Go, git and a shell. One commit and one version of Go give the same bytes: no file carries the clock, the
-// user or a path of the machine. See deploy/manual/province/packages.md.
+// It needs Go, git and a shell, and a C compiler for the signing program. One commit and the same compilers give the
+// same bytes: no file carries the clock, the user or a path of the machine. See deploy/manual/province/packages.md.
 package main
 
 import (
-	"cmp"
-	"debug/buildinfo"
-	"errors"
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
-	"strings"
-	"time"
-
-	"golang.org/x/mod/semver"
+	"runtime"
 
 	"motcua/crypto/digest"
 )
 
-const allTargets = "linux-amd64,linux-arm64,windows-amd64"
+const (
+	allTargets = "linux-amd64,linux-arm64,windows-amd64"
+	here       = runtime.GOOS + "-" + runtime.GOARCH
+)
 
-type options struct{ source, out, targets, program, version string }
+// The programs, by their folders in cmd.
+const (
+	mainProgram    = "motcua"
+	signingProgram = "motcua-signer"
+)
+
+type options struct {
+	source, out, targets, version string
+	ready                         []string // files of programs
+}
 
 func main() {
 	var o options
 	flag.StringVar(&o.out, "out", "", "`folder` to make for the packages")
 	flag.StringVar(&o.source, "source", ".", "`folder` of the repository")
 	flag.StringVar(&o.targets, "targets", allTargets, "`platforms` to build for")
-	flag.StringVar(&o.program, "program", "", "pack this ready `file`, and build nothing")
+	flag.Func("program", "pack this ready `file` of motcua or motcua-signer; repeat it for several",
+		func(path string) error { o.ready = append(o.ready, path); return nil })
 	flag.StringVar(&o.version, "version", "", "`version` for a trial package (default: the one that git gives)")
 	if flag.Parse(); o.out == "" || flag.NArg() > 0 {
 		flag.Usage()
@@ -51,7 +56,12 @@ func pack(o options) (string, error) {
 	if entries, _ := os.ReadDir(o.out); len(entries) > 0 {
 		return "", fmt.Errorf("%s is not empty; name another folder", o.out)
 	}
-	programs, err := o.programs()
+	scratch, err := os.MkdirTemp("", "motcua-pack-")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(scratch)
+	programs, err := o.programs(scratch)
 	if err != nil {
 		return "", err
 	}
@@ -77,75 +87,4 @@ func pack(o options) (string, error) {
 		sums += fmt.Sprintf("%s  %s\n", digest.Of(all[name].body), name)
 	}
 	return sums, os.WriteFile(filepath.Join(o.out, "SHA256SUMS"), []byte(sums), 0o644)
-}
-
-// program is motcua for one platform.
-type program struct {
-	file
-	system, arch, version string
-	time                  time.Time // of its commit
-}
-
-func (o options) programs() (all []program, err error) {
-	if o.program != "" {
-		p, err := readProgram(o.program, o.version)
-		return []program{p}, err
-	}
-	targets := strings.Split(o.targets, ",")
-	for _, target := range targets {
-		if !slices.Contains(strings.Split(allTargets, ","), target) {
-			return nil, fmt.Errorf("no target %q; there are %s", target, allTargets)
-		}
-	}
-	scratch, err := os.MkdirTemp("", "motcua-pack-")
-	if err != nil {
-		return nil, err
-	}
-	defer os.RemoveAll(scratch)
-	for _, target := range targets {
-		fmt.Fprintln(os.Stderr, "building", target)
-		path := filepath.Join(scratch, target)
-		if err := build(o.source, target, path); err != nil {
-			return nil, err
-		}
-		p, err := readProgram(path, o.version)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, p)
-	}
-	return all, nil
-}
-
-func build(source, target, path string) error {
-	system, arch, _ := strings.Cut(target, "-")
-	cmd := exec.Command("sh", filepath.Join(source, "deploy/build"), path)
-	cmd.Env = append(os.Environ(), "GOOS="+system, "GOARCH="+arch)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("build %s: %w\n%s", target, err, out)
-	}
-	return nil
-}
-
-func readProgram(path, version string) (p program, err error) {
-	info, err := buildinfo.ReadFile(path)
-	if err != nil {
-		return p, err
-	}
-	settings := map[string]string{}
-	for _, s := range info.Settings {
-		settings[s.Key] = s.Value
-	}
-	p = program{system: settings["GOOS"], arch: settings["GOARCH"], version: cmp.Or(version, info.Main.Version)}
-	switch {
-	case info.Path != "motcua/cmd/motcua" || !strings.Contains(allTargets+",", p.system+"-"+p.arch+","):
-		return p, fmt.Errorf("%s is not motcua for one of %s", path, allTargets)
-	case !semver.IsValid(p.version):
-		return p, fmt.Errorf("version %q: build in a clone of the repository, or give --version v1.2.0", p.version)
-	}
-	var errTime error
-	p.time, errTime = time.Parse(time.RFC3339, cmp.Or(settings["vcs.time"], "2026-01-01T00:00:00Z"))
-	p.mode = 0o755
-	p.body, err = os.ReadFile(path)
-	return p, errors.Join(err, errTime)
 }

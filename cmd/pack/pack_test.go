@@ -9,15 +9,12 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"strings"
 	"sync"
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
 )
-
-const here = runtime.GOOS + "-" + runtime.GOARCH
 
 var scratch string
 
@@ -59,7 +56,8 @@ func clone(t *testing.T) string {
 
 func testOptions(t *testing.T) options {
 	return options{
-		source: "../..", out: filepath.Join(scratch, "dist"), version: "v1.2.0-rc-1", program: testenv.Motcua(t),
+		source: "../..", out: filepath.Join(scratch, "dist"), version: "v1.2.0-rc-1",
+		ready: []string{testenv.Motcua(t)},
 	}
 }
 

@@ -36,7 +36,11 @@ func readSource(repository string) (files, error) {
 }
 
 func (p program) addPackages(all, from files) error {
-	a, platform := &archiver{time: p.time}, p.system+"-"+p.arch
+	a, platform := &archiver{time: p.time}, p.platform()
+	if p.name == signingProgram {
+		all[platform+"/motcua-signer.deb"] = plain(p.signerDebian(a, from))
+		return a.err
+	}
 	all["release/"+platform+".gz"] = plain(a.gzip(p.body))
 	loose := files{"motcua/LICENSE": from["LICENSE"]}
 	loose.include("motcua/", from, manual...)
@@ -63,14 +67,21 @@ func (p program) debian(a *archiver, from files) []byte {
 	}
 	data.include("./usr/lib/systemd/system/", from.in("systemd"), "*.service", "*.timer")
 	data.include("./usr/share/doc/motcua/", from, manual...)
+	return p.deb(a, from.in("debian"), data)
+}
+
+// deb packs data with the control file and the scripts of a folder of deploy. Variables are further pairs of a name
+// in the control file and its value.
+func (p program) deb(a *archiver, folder, data files, variables ...string) []byte {
 	sums, kib := "", 0
 	for _, name := range data.names() {
 		sums += fmt.Sprintf("%x  %s\n", md5.Sum(data[name].body), name[len("./"):]) // for dpkg --verify
 		kib += len(data[name].body)>>10 + 1
 	}
-	fields := strings.NewReplacer("$VERSION", debianVersion(p.version), "$ARCH", p.arch, "$SIZE", strconv.Itoa(kib))
-	control := files{"./md5sums": text(sums), "./control": text(fields.Replace(string(from["debian/control"].body)))}
-	control.include("./", from.in("debian"), "pre*", "post*")
+	fields := strings.NewReplacer(
+		append(variables, "$VERSION", debianVersion(p.version), "$ARCH", p.arch, "$SIZE", strconv.Itoa(kib))...)
+	control := files{"./md5sums": text(sums), "./control": text(fields.Replace(string(folder["control"].body)))}
+	control.include("./", folder, "pre*", "post*")
 	return a.deb(control, data)
 }
 
