@@ -21,6 +21,7 @@ func TestArm64UnderEmulation(t *testing.T) {
 	sh(t, dir, `for deb in "$1"/*.deb; do test $(dpkg-deb -f "$deb" Architecture) = arm64; dpkg-deb -x "$deb" root; done`,
 		filepath.Join(dist, target))
 	contains(t, sh(t, dir, "qemu-aarch64-static -L /usr/aarch64-linux-gnu root/usr/bin/motcua-signer --help"), "-check")
+	sh(t, dir, "test -f root/usr/share/man/man1/motcua.1.gz")
 	const motcua = "qemu-aarch64-static root/usr/bin/motcua "
 	platform{
 		motcua: motcua + `"$@"`,

@@ -69,6 +69,13 @@ func pack(o options) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	help, err := o.help(programs, scratch)
+	if err != nil {
+		return "", err
+	}
+	for name, f := range help {
+		from["share/"+name] = f
+	}
 	all := files{"release/VERSION": text(programs[0].version + "\n")}
 	for _, p := range programs {
 		if err := p.addPackages(all, from); err != nil {

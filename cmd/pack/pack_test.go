@@ -80,6 +80,10 @@ func TestOtherToolsFindTheProgramInEachPackage(t *testing.T) {
 	sh(t, packed(t), "sha256sum -c SHA256SUMS")
 	sh(t, t.TempDir(), `
 		dpkg-deb -x "$1/motcua.deb" deb; cmp deb/usr/bin/motcua "$2"; test -f deb/usr/lib/sysctl.d/60-motcua.conf
+		"$2" completion bash | cmp - deb/usr/share/bash-completion/completions/motcua
+		"$2" completion zsh | cmp - deb/usr/share/zsh/vendor-completions/_motcua
+		"$2" completion fish | cmp - deb/usr/share/fish/vendor_completions.d/motcua.fish
+		"$2" manual --man man1; gunzip deb/usr/share/man/man1/*; diff -r man1 deb/usr/share/man/man1
 		dpkg --compare-versions "$(dpkg-deb -f "$1/motcua.deb" Version)" lt 1.2.0
 		tar -xf "$1/motcua.tar.gz"; cmp motcua/motcua "$2"; test -x motcua/install; test -x motcua/debian/postinst
 		skopeo --insecure-policy copy -q "oci-archive:$1/motcua.oci.tar" dir:image

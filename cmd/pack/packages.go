@@ -67,6 +67,7 @@ func (p program) debian(a *archiver, from files) []byte {
 	}
 	data.include("./usr/lib/systemd/system/", from.in("systemd"), "*.service", "*.timer")
 	data.include("./usr/share/doc/motcua/", from, manual...)
+	data.include("./usr/share/", from.in("share"), "*/*/*")
 	return p.deb(a, from.in("debian"), data)
 }
 

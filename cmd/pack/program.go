@@ -18,6 +18,7 @@ import (
 // program is motcua or its signing program, for one platform.
 type program struct {
 	file
+	path                        string
 	name, system, arch, version string
 	time                        time.Time // of its commit
 }
@@ -115,6 +116,9 @@ func readProgram(path, version string) (p program, err error) {
 		return p, fmt.Errorf("%s is not motcua for one of %s", path, allTargets)
 	case !semver.IsValid(p.version):
 		return p, fmt.Errorf("version %q: build in a clone of the repository, or give --version v1.2.0", p.version)
+	}
+	if p.path, err = filepath.Abs(path); err != nil {
+		return p, err
 	}
 	var errTime error
 	p.time, errTime = time.Parse(time.RFC3339, cmp.Or(settings["vcs.time"], "2026-01-01T00:00:00Z"))
