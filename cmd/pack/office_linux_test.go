@@ -11,9 +11,10 @@ import (
 	"regexp"
 	"runtime"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
+
+	"golang.org/x/sys/unix"
 
 	"motcua/crypto/testdata/testenv"
 )
@@ -34,12 +35,19 @@ type platform struct {
 const officeAddress = "192.168.1.10"
 
 // isolate gives the test's thread, and all that it starts, a network with nothing but loopback. So an office may take
-// its real ports. The thread ends with the test.
+// its real ports. The thread gets its network back, and must not end: the machines that other tests have booted from
+// it would be killed.
 func isolate(t *testing.T) {
 	testenv.Root(t)
 	testenv.Need(t, "ip", "curl")
 	runtime.LockOSThread()
-	check(t, syscall.Unshare(syscall.CLONE_NEWNET))
+	outside, err := os.Open("/proc/thread-self/ns/net")
+	check(t, err)
+	t.Cleanup(func() {
+		check(t, unix.Setns(int(outside.Fd()), unix.CLONE_NEWNET), outside.Close())
+		runtime.UnlockOSThread()
+	})
+	check(t, unix.Unshare(unix.CLONE_NEWNET))
 	sh(t, "", `ip link set lo up; ip address add "$1/32" dev lo`, officeAddress)
 }
 
