@@ -249,7 +249,7 @@ func (p keptProvince) dailyBackups(t *testing.T) {
 	verify := []string{"directory", "restore", "--verify", "--recovery-key", p.dir + "/genesis.recovery", "--from"}
 	fine(t, append(verify, of(0))...)
 	refused(t, "verify backup", append(verify, of(-1))...)
-	if info, err := os.Stat(of(0)); err != nil || info.Size() > 2<<20 {
+	if info, err := os.Stat(of(0)); err != nil || info.Size() > 500<<10 {
 		t.Errorf("the backup is not compressed: %v, %v", info, err)
 	}
 
