@@ -9,7 +9,7 @@ import (
 	"motcua/crypto/digest"
 )
 
-// Three kinds of tracks describe no dossier. An office leaves them with the directory for the day on which its own
+// Four kinds of tracks describe no dossier. An office leaves them with the directory for the day on which its own
 // data are put back to an older copy. They are tracks so that servers of every version keep them, under the rules of
 // all tracks: only the office writes them, and a lower AsOf never replaces a higher one. They have no applicant,
 // checks or due date, so no person is shown them and no figure counts them.
@@ -18,6 +18,7 @@ const (
 	stateReserved = "reserved " // followed by the submission code
 	stateBookmark = "bookmark"
 	stateRevoked  = "revoked " // followed by Unix seconds
+	stateLeased   = "leased "  // followed by a day and a running number
 )
 
 // Reservation says that an office is about to give a dossier code to a submission. The dossier's track replaces it.
@@ -66,6 +67,23 @@ func (t Track) Revocations() (count, at int64) {
 		return 0, 0
 	}
 	return t.AsOf, at
+}
+
+// Lease says up to which running number an office may give the dossier codes of a day before it reports them. AsOf
+// counts the office's leases. The track has no root, so no server lists it among the office's dossiers.
+func Lease(office OfficeCode, count int64, day Date, last uint32) Track {
+	return Track{Code: LeaseCode(office), Holder: office, State: fmt.Sprint(stateLeased, day, " ", last), AsOf: count}
+}
+
+// LeaseCode is the code of an office's lease. No dossier has it: its day does not exist.
+func LeaseCode(office OfficeCode) string { return string(office) + "-000000-0001" }
+
+// Leased reads a track that Lease has made. Of any other, all are zero.
+func (t Track) Leased() (count int64, day Date, last uint32) {
+	if _, err := fmt.Sscanf(t.State, stateLeased+"%s %d", &day, &last); err != nil {
+		return 0, "", 0
+	}
+	return t.AsOf, day, last
 }
 
 // TrackPage is a part of the tracks of one office.

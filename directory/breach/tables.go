@@ -92,7 +92,7 @@ func (x *tables) machine() error {
 func (x *tables) addTracks(why map[directory.OfficeCode]string) error {
 	return state.EachTrack(x.r, func(tr directory.Track) error {
 		switch {
-		case tr.IsReservation() || tr.Code == directory.BookmarkCode(tr.Root):
+		case tr.IsReservation() || tr.Code == directory.BookmarkCode(tr.Root) || tr.Code == directory.LeaseCode(tr.Holder):
 		case why[tr.Root] != "":
 			return x.addTrack(tr, why[tr.Root])
 		case why[tr.Holder] != "":

@@ -15,6 +15,8 @@ import (
 
 // machine applies the log to the tables. Raft calls it from one goroutine.
 type machine struct {
+	accounts accountChanges
+
 	t *tables.Tables
 	// restored is told when the tables were replaced; a place that waited for it is reached.
 	restored func() error
@@ -116,14 +118,16 @@ func (m *machine) ApplyBatch(logs []*raft.Log) []any {
 
 // applySome applies a first part of the logs, lets it be seen, and tells how many that were.
 func (m *machine) applySome(logs []*raft.Log, out []any) (n int, err error) {
-	var last uint64
+	var first, last uint64
+	var changes []accountChange
 	err = m.t.Update(func(b *tables.Batch, before uint64) (uint64, error) {
+		first = before
 		for ; n < len(logs) && !b.Full(); n++ {
 			l := logs[n]
 			if l.Type != raft.LogCommand || l.Index <= before {
 				continue // not ours, or already in the tables: Raft replays what it cannot know we kept
 			}
-			r, err := state.Apply(b, l.Index, l.Data)
+			r, err := state.Apply(noting{b, l.Index, &changes}, l.Index, l.Data)
 			if err != nil {
 				return 0, err
 			}
@@ -132,6 +136,7 @@ func (m *machine) applySome(logs []*raft.Log, out []any) (n int, err error) {
 		return max(last, before), nil
 	})
 	if err == nil && last > 0 {
+		m.accounts.add(first, last, changes)
 		m.advance(last)
 	}
 	return n, err

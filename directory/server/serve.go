@@ -317,8 +317,8 @@ func decodeValue[T any](r state.Result) (v T, err error) {
 // logTracks notes under its trace that an office has told of a dossier. A flood is left out.
 func (s *nodeService) logTracks(r *command.Report) {
 	for _, t := range r.Tracks {
-		if count, _ := t.Revocations(); count > 0 || t.IsReservation() { // a reservation's state holds a code
-			continue
+		if count, _ := t.Revocations(); count > 0 || t.IsReservation() || t.Code == directory.LeaseCode(r.From) {
+			continue // no dossier; and a reservation's state holds a code
 		}
 		if !s.limits.take(tracing, string(r.From)) {
 			return

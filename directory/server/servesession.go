@@ -229,6 +229,9 @@ func (c *sessionCount) enter(o directory.OfficeCode) bool {
 	if c.open[o] >= sessionsPerOffice {
 		return false
 	}
+	if c.open == nil {
+		c.open = map[directory.OfficeCode]int{}
+	}
 	c.open[o]++
 	return true
 }

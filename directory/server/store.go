@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 
 	"motcua/directory"
 	"motcua/directory/cluster"
@@ -16,6 +17,8 @@ import (
 type store struct {
 	cluster *cluster.Cluster
 	log     *slog.Logger
+
+	listeners listeners
 }
 
 // look reads the tables as this server has them.
@@ -147,6 +150,9 @@ func (s *store) amend(
 		}
 		return nil
 	})
+	if slices.ContainsFunc(list, func(a directory.Account) bool { return a.Version > 1 }) { // a new one has no sessions
+		s.awaitListeners(ctx, r.Index)
+	}
 	return list, r.Index, err
 }
 

@@ -56,7 +56,7 @@ func (r *Register) MineAt(
 	lists := make([][]Case, min(len(offices), maxAsked))
 	var asking sync.WaitGroup
 	for i := range lists {
-		asking.Go(func() { lists[i], _ = peer.Call[[]Case](ctx, r.Asker, string(offices[i]), MineTopic, id) })
+		asking.Go(func() { lists[i], _ = peer.Glance[[]Case](ctx, r.Asker, string(offices[i]), MineTopic, string(id)) })
 	}
 	asking.Wait()
 	all = append(all, slices.DeleteFunc(slices.Concat(lists...), func(c Case) bool { return c.Validate() != nil })...)

@@ -45,6 +45,13 @@ func owner(id directory.AccountID) premises.Citizen {
 // Elsewhere lists somebody's drafts at other offices. An office that may hold some and does not answer is listed
 // without an ID.
 func (m *Mover) Elsewhere(ctx context.Context, c premises.Citizen) []Listed {
+	all, _, _ := premises.Glance(ctx, m.Reach, "drafts "+string(c.ID), func(ctx context.Context) ([]Listed, error) {
+		return m.elsewhere(ctx, c), nil
+	})
+	return slices.Clone(all)
+}
+
+func (m *Mover) elsewhere(ctx context.Context, c premises.Citizen) []Listed {
 	ctx, cancel := context.WithTimeout(ctx, premises.AskTime)
 	defer cancel()
 	return slices.Concat(atOnce(m.Pointers.where(ctx, string(c.ID)), func(office string) []Listed {

@@ -3,6 +3,7 @@ package mandate
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"motcua/directory"
@@ -51,6 +52,13 @@ func (ac *Access) Roles(ctx context.Context, c premises.Citizen) (out []premises
 	return out
 }
 
+// ShownRoles is Roles for a page that offers them: see [premises.Glance]. It opens nothing. Do not change the list.
+func (ac *Access) ShownRoles(ctx context.Context, c premises.Citizen) []premises.Citizen {
+	ask := func(ctx context.Context) ([]premises.Citizen, error) { return ac.Roles(ctx, c), nil }
+	roles, _, _ := premises.Glance(ctx, ac.Register.Reach, fmt.Sprintln("roles", c.ID, c.Version, c.SignedInAt), ask)
+	return roles
+}
+
 func covers(role premises.Citizen, p directory.Procedure) bool {
 	return role.Agent == nil || role.Agent.Mandate.Covers(p)
 }
@@ -62,7 +70,7 @@ func (ac *Access) writes(role premises.Citizen, p directory.Procedure) bool {
 
 // Filing lists for whom a citizen may begin a procedure under a mandate, each giver once.
 func (ac *Access) Filing(ctx context.Context, c premises.Citizen, p directory.Procedure) (out []premises.Citizen) {
-	for _, role := range ac.Roles(ctx, c) {
+	for _, role := range ac.ShownRoles(ctx, c) {
 		listed := slices.ContainsFunc(out, func(o premises.Citizen) bool { return o.ID == role.ID })
 		if role.Agent != nil && !listed && ac.writes(role, p) {
 			out = append(out, role)

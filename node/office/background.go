@@ -38,9 +38,13 @@ func (o *Office) Jobs() []job.Job {
 		{Name: "parcels/repack", Do: o.Post.repack, Every: minute},
 		{Name: "store/sweep", Do: o.sweep, Delay: sweepEvery, Every: sweepEvery},
 	}
-	return slices.Concat(own,
+	return slices.Concat(own, o.Accounts.NewsJobs(o.anyOfficeAnswers),
 		o.Accounts.Jobs(), o.Proofs.Jobs(), o.Links.Jobs(), o.Ledger.Jobs(), o.Post.Watches.Jobs(), o.Notifier.Jobs(),
-		o.Regainer.Jobs(), o.Mender.Jobs(), o.Giver.Jobs(), o.Eraser.Jobs())
+		o.Auditor.Jobs(), o.Regainer.Jobs(), o.Mender.Jobs(), o.Giver.Jobs(), o.Eraser.Jobs())
+}
+
+func (o *Office) anyOfficeAnswers(ctx context.Context) bool {
+	return o.Regainer.Offices != nil && o.Asker.Sound(ctx, o.Regainer.Offices())
 }
 
 // FeatureJobs are for an office that runs without its pages. With pages, the features mount these jobs themselves.

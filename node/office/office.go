@@ -212,7 +212,7 @@ type Config struct {
 	// witness all of it is dated by this office's clock alone.
 	Province proof.Province
 	Witness  proof.Witness
-	// Registry is asked before a code is given, and whether this node is an old copy. It may be nil (a simulation).
+	// Registry keeps the lease of codes, and tells whether this node is an old copy. It may be nil (a simulation).
 	Registry regain.Registry
 	// Offices are those that have a node. Some of them are asked after the start what they keep of this one; nil:
 	// nobody is.

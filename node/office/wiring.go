@@ -74,6 +74,7 @@ func assemble(c Config) *Office {
 		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
 		Now: c.Now, Clock: c.Clock, Log: c.Log, BuiltinCards: khanhhoa.BuiltinCards,
 	})
+	c.Peers = peer.Sparing(c.Peers, here.Reach)
 	var (
 		revocations = revocation.New(here, c.Registry)
 		room        = quota.New(here)

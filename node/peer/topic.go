@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/premises"
 	"motcua/replication"
 )
 
@@ -39,6 +40,13 @@ func Call[A any](ctx context.Context, k *Asker, office, topic string, question a
 	return call[A](office, topic, question, func(q Question) (Answer, error) { return k.Ask(ctx, office, q) })
 }
 
+// Glance is Call for a page that shows the answer: see [premises.Glance]. Do not change the answer.
+func Glance[A any](ctx context.Context, k *Asker, office, topic, question string) (A, error) {
+	a, _, err := premises.Glance(ctx, k.Reach, fmt.Sprintln(topic, office, question),
+		func(ctx context.Context) (A, error) { return Call[A](ctx, k, office, topic, question) })
+	return a, err
+}
+
 // CallPatiently is Call for as long as ctx and the line allow. A failure does not mark the office as silent.
 func CallPatiently[A any](ctx context.Context, k *Asker, office, topic string, question any) (A, error) {
 	return call[A](office, topic, question, func(q Question) (Answer, error) {
@@ -57,8 +65,15 @@ func (k *Asker) NeedsUpgrade(ctx context.Context, office string) bool {
 	if office == "" || office == string(k.Code) {
 		return false
 	}
-	a, _ := k.Ask(ctx, office, Question{Kind: AskTopic, Code: noDossier}) // no topic: every node says no
-	return a.Error != nil && a.Error.Code == directory.NotFound
+	ask := func(ctx context.Context) (bool, error) {
+		a, err := k.Ask(ctx, office, Question{Kind: AskTopic, Code: noDossier}) // no topic: every node says no
+		if a.Error == nil {
+			return false, err
+		}
+		return a.Error.Code == directory.NotFound, nil
+	}
+	older, _, _ := premises.Glance(premises.WithPatience(ctx, premises.PortalGlance), k.Reach, "release "+office, ask)
+	return older
 }
 
 func call[A any](office, topic string, question any, ask func(Question) (Answer, error)) (out A, err error) {

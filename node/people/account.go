@@ -22,7 +22,8 @@ type Accounts struct {
 	Servers   Servers
 	Passwords Passwords
 
-	checks checks
+	checks  checks
+	current current
 }
 
 // Passwords makes and checks verifiers.

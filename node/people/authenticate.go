@@ -54,12 +54,16 @@ func (ac *Accounts) AuthenticateFrom(
 			return ac.admitted(known.copy, staff, err)
 		}
 	}
+	mark := ac.current.mark()
 	remote, busy, err := ac.signIn(ctx, login, password, from)
 	switch {
 	case busy != nil:
 		return directory.Account{}, busy
 	case err == nil:
 		err = ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, remote) })
+		if err == nil {
+			ac.noteCurrent(ctx, mark, remote)
+		}
 		return ac.admitted(remote, staff, err)
 	case directory.CodeOf(err) == directory.Conflict:
 		return directory.Account{}, ErrSeveral

@@ -235,7 +235,7 @@ func (pf *Proofs) SawCard(ctx context.Context, officer, a directory.Account) err
 	cmd := Shown{directory.ByDesk, a.Identity, a.Name}.command(a.ID)
 	cmd.By.Actor.Account, cmd.Seen = officer.ID, pf.Accounts.Now().Unix()
 	err := pf.Accounts.Store.Update(ctx, func(t *store.Tx) error { return seenCards.Put(t, a.Identity, *cmd) })
-	if err == nil && !pf.Accounts.Reach.IsSilent(premises.TheDirectory) {
+	if err == nil && pf.Accounts.Reach.IsQuick() && !pf.Accounts.Reach.IsSilent(premises.TheDirectory) {
 		soon, cancel := context.WithTimeout(ctx, premises.AskTime)
 		defer cancel()
 		pf.Report(soon)

@@ -62,6 +62,7 @@ func (ac *Accounts) RefreshStaff(ctx context.Context) {
 
 func (ac *Accounts) refreshStaff(ctx context.Context) error {
 	var list client.Roster
+	mark := ac.current.mark()
 	err := ac.Reach.Insist(ctx, premises.CallTime, func(ctx context.Context) (err error) {
 		list, err = ac.roster(ctx)
 		return err
@@ -71,6 +72,8 @@ func (ac *Accounts) refreshStaff(ctx context.Context) error {
 	}
 	if err = ac.Rights.keepStaff(ctx, list); err != nil {
 		ac.Log.Error("staff not stored", "err", err)
+	} else if !ac.noteCurrent(ctx, mark, list.Accounts...) {
+		ac.current.staffDue.Send()
 	}
 	return errors.Join(err, ac.reportSpent(ctx))
 }
@@ -85,7 +88,10 @@ func (ac *Accounts) roster(ctx context.Context) (r client.Roster, err error) {
 
 // Jobs refresh the accounts of the staff, and those of citizens who are signed in here.
 func (ac *Accounts) Jobs() []job.Job {
-	staff := job.Job{Name: "accounts/staff", Do: ac.refreshStaff, Every: premises.RefreshEvery, Quiet: true}
+	staff := job.Job{
+		Name: "accounts/staff", Do: ac.refreshStaff, Every: premises.RefreshEvery,
+		Wake: ac.current.staffDue.Sent, Rest: time.Second / 4, Quiet: true,
+	}
 	return []job.Job{staff, ac.citizensJob(), ac.erasedJob()}
 }
 
@@ -114,7 +120,11 @@ func (ac *Accounts) refreshDue(ctx context.Context) error {
 func (ac *Accounts) refreshAccount(ctx context.Context, id directory.AccountID) error {
 	call, cancel := context.WithTimeout(ctx, premises.CallTime)
 	defer cancel()
-	_, err := ac.fetchAccount(call, id)
+	mark := ac.current.mark()
+	a, err := ac.fetchAccount(call, id)
+	if err == nil {
+		ac.noteCurrent(call, mark, a)
+	}
 	if err != nil && directory.CodeOf(err) != directory.NotFound {
 		ac.Log.Debug("account not refreshed", "account", id, "err", err)
 		return err

@@ -8,7 +8,6 @@ import (
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/node/internal/revocation"
 	"motcua/node/premises"
 	"motcua/node/session"
 )
@@ -44,10 +43,13 @@ const (
 var versionPace = &limit.Rate{Burst: 200, Every: 50 * time.Millisecond}
 
 // Refresh brings this node's copy of an account up to date before a page is served, so that a change of the password
-// or a disabling at another office holds here at once. Where the directory does not answer in time, or too many pages
-// ask, the copy serves, and Accounts.Run looks it up once a minute.
+// or a disabling at another office holds here at once. It asks nothing about a copy that the directory's news keep
+// current. Where the line is slow or silent, or too many pages ask, the copy serves, and a job looks it up.
 func (s *Sessions) Refresh(ctx context.Context, id directory.AccountID) {
 	o := s.accounts
+	if o.current.has(id) {
+		return
+	}
 	held, err := o.Rights.accountHere(id)
 	if err != nil || o.Servers.Doors == nil {
 		return
@@ -65,7 +67,7 @@ func (s *Sessions) mayAsk(desk bool) bool {
 	if desk && now.Before(s.slow) {
 		return false
 	}
-	return !now.Before(s.pause) && !s.accounts.Reach.IsSilent(premises.TheDirectory) &&
+	return !now.Before(s.pause) && s.accounts.Reach.IsQuick() && !s.accounts.Reach.IsSilent(premises.TheDirectory) &&
 		s.asked.Allow(now, versionPace.Of(""))
 }
 
@@ -74,14 +76,14 @@ func (s *Sessions) compare(ctx context.Context, held directory.Account) (answere
 	o := s.accounts
 	short, cancel := context.WithTimeout(ctx, versionTime)
 	defer cancel()
-	asked := o.Now()
+	asked, mark := o.Now(), o.current.mark()
 	version, err := o.Servers.Own.AccountVersion(short, held.ID)
 	s.noteSpeed(asked, o.Now())
-	if err == nil {
-		_ = o.SignIns.Revocations.Check(ctx, revocation.Sessions, nil) // without an answer, the next report asks
-	}
 	if err == nil && version > held.Version {
 		err = o.Reach.Consult(ctx, func(ctx context.Context) error { return s.fetch(ctx, held) })
+	}
+	if err == nil {
+		o.noteCurrent(ctx, mark, held)
 	}
 	if err == nil || directory.CodeOf(err) == directory.NotFound { // one that was made here may not be there yet
 		return true

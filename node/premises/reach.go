@@ -21,6 +21,8 @@ type Reach struct {
 	contact  atomic.Int64 // Unix milliseconds of the last word from outside
 	recovery atomic.Uint64
 	report   job.Signal
+	line     line
+	glances  glances
 
 	mu     sync.Mutex
 	silent map[replication.Name]time.Time // until when
@@ -54,14 +56,18 @@ const TheDirectory replication.Name = ""
 // Consult asks the directory what somebody waits for: for a short time, or not at all while it is silent.
 func (r *Reach) Consult(ctx context.Context, ask func(context.Context) error) error {
 	q, ok := r.Begin(TheDirectory)
-	if !ok {
+	if !ok || r.Spares(ctx, TheDirectory) {
 		return NoAnswerFrom("the directory")
 	}
 	return r.asking(ctx, q, AskTime, ask)
 }
 
-// Insist asks the directory in any case, within a time, and remembers whether it answered.
+// Insist asks the directory within a time, and remembers whether it answered. Only a page is spared that, and only
+// once the background has found the directory silent for the time of a Silence.
 func (r *Reach) Insist(ctx context.Context, within time.Duration, ask func(context.Context) error) error {
+	if r.sparesAfter(ctx, TheDirectory, Silence) {
+		return NoAnswerFrom("the directory")
+	}
 	q, _ := r.Begin(TheDirectory)
 	return r.asking(ctx, q, within, ask)
 }
@@ -151,6 +157,7 @@ func OutOfReach(err error) bool {
 
 // Heard notes a word from outside, and ends all silence: the line is up.
 func (r *Reach) Heard() {
+	r.noteWord(TheDirectory)
 	r.HeardOffice()
 	r.forgetSilence()
 }
@@ -158,6 +165,7 @@ func (r *Reach) Heard() {
 // HeardFrom notes a word from an office or TheDirectory. Other offices stay silent, unless the directory was so too:
 // then it was most likely this node's line that was cut.
 func (r *Reach) HeardFrom(who replication.Name) {
+	r.noteWord(who)
 	r.mu.Lock()
 	_, wasCut := r.silent[TheDirectory]
 	delete(r.silent, who)
@@ -168,7 +176,12 @@ func (r *Reach) HeardFrom(who replication.Name) {
 }
 
 // HeardOffice notes the answer of one office, which says nothing of whether others are in reach.
-func (r *Reach) HeardOffice() { r.contact.Store(r.Now().UnixMilli()) }
+func (r *Reach) HeardOffice() {
+	r.contact.Store(r.Now().UnixMilli())
+	r.line.mu.Lock()
+	defer r.line.mu.Unlock()
+	r.line.cut = false
+}
 
 // LastContact is when a word last came from outside; zero if none has since the start.
 func (r *Reach) LastContact() time.Time { return Millis(r.contact.Load()) }

@@ -27,9 +27,10 @@ type Auditor struct {
 	Regainer *Regainer
 	Registry Registry // nil in a simulation
 
-	count  count
-	worked atomic.Bool // something was committed that no bookmark counts
-	walked uint32      // after how many losses the codes were last looked up one by one
+	count   count
+	leasing leasing
+	worked  atomic.Bool // something was committed that no bookmark counts
+	walked  uint32      // after how many losses the codes were last looked up one by one
 }
 
 // Registry is the directory as the memory of what this office has done.
@@ -82,6 +83,7 @@ func (m bookmark) since() int64 { return max(0, m.Until-regainMargin.Millisecond
 
 // Check comes before each report. It tells whether the report may follow.
 func (a *Auditor) Check(ctx context.Context) (report bool, err error) {
+	defer func() { a.leasing.noteCheck(report) }()
 	var m bookmark
 	var pending []directory.Track
 	err = a.Store.View(func(t *store.Tx) (err error) {
@@ -117,7 +119,7 @@ func (a *Auditor) Check(ctx context.Context) (report bool, err error) {
 }
 
 // Compare asks the directory whether it remembers later work than this node, and notes a loss if so. It is for the
-// moment before something is numbered, and does not wait for a line that is cut.
+// moment before something is destroyed, and does not wait for a line that is cut.
 func (a *Auditor) Compare(ctx context.Context) error {
 	if a.Registry == nil {
 		return nil
@@ -136,6 +138,15 @@ func (a *Auditor) Compare(ctx context.Context) error {
 		return err
 	}
 	return a.foundOld(ctx, theirs.AsOf)
+}
+
+// CompareIfUnsure is Compare for the moment before the desk numbers something. It asks only until the background has
+// had its first try.
+func (a *Auditor) CompareIfUnsure(ctx context.Context) error {
+	if a.isSettled() {
+		return nil
+	}
+	return a.Compare(ctx)
 }
 
 // begin notes the time of the first comparison, so that a copy from before any report knows its age too.
@@ -185,6 +196,7 @@ func (a *Auditor) foundOld(ctx context.Context, reports int64) error {
 		}))
 	})
 	if err == nil {
+		a.leasing.unsettle()
 		a.Regainer.round.askAgain()
 		a.Reach.Poke()
 	}

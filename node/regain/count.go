@@ -3,7 +3,9 @@ package regain
 import (
 	"encoding/binary"
 	"errors"
+	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -15,6 +17,8 @@ import (
 // count hands out the running numbers of a day from memory, so that one commit holds an acceptance and its number.
 // It is never behind the stored count. A crash forgets only numbers that nobody was told.
 type count struct {
+	thisRun atomic.Uint64
+
 	mu    sync.Mutex
 	day   directory.Date
 	last  uint32
@@ -76,18 +80,49 @@ func (c *count) reserved(t *store.Tx, office directory.OfficeCode, name digest.D
 	return number{code: string(old), office: office, day: c.day}, nil
 }
 
-// next is the next free number. A code that the count has forgotten in a loss may be there again already.
-func (c *count) next(t *store.Tx, here *premises.Premises) (number, error) {
-	from, _, errFrom := t.Get(numbersFrom(c.day))
-	stored, errStored := t.LastNumber(string(here.Code), string(c.day))
-	if err := errors.Join(errFrom, errStored); err != nil {
-		return number{}, err
-	}
-	after := uint32(here.Directory.Predecessors(here.Code, c.day)) * numbersOfMachine
+// standing returns after which running number the codes of a day begin, and how many of them are not free any more.
+func (c *count) standing(t *store.Tx, here *premises.Premises, day directory.Date) (after, used uint32, err error) {
+	from, _, errFrom := t.Get(numbersFrom(day))
+	used, errUsed := t.LastNumber(string(here.Code), string(day))
+	l, errLease := readLease(t)
+	after = uint32(here.Directory.Predecessors(here.Code, day)) * numbersOfMachine
 	if len(from) == 4 {
 		after += binary.BigEndian.Uint32(from)
 	}
-	for c.last = max(c.last, stored) + 1; ; c.last++ {
+	if day == c.day {
+		used = max(used, c.last)
+	}
+	if unsafe := l.unsafeOn(day, c.run()); unsafe > after {
+		used = max(used, unsafe-after)
+	}
+	return after, used, errors.Join(errFrom, errUsed, errLease)
+}
+
+// reached returns the highest running number of a day that is not free any more.
+func (c *count) reached(here *premises.Premises, day directory.Date) (n uint32, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	err = here.Store.View(func(t *store.Tx) error {
+		after, used, err := c.standing(t, here, day)
+		n = after + used
+		return err
+	})
+	return n, err
+}
+
+// run names this run of the program. It is never 0.
+func (c *count) run() uint64 {
+	c.thisRun.CompareAndSwap(0, rand.Uint64()|1)
+	return c.thisRun.Load()
+}
+
+// next is the next free number. A code that the count has forgotten in a loss may be there again already.
+func (c *count) next(t *store.Tx, here *premises.Premises) (number, error) {
+	after, used, err := c.standing(t, here, c.day)
+	if err != nil {
+		return number{}, err
+	}
+	for c.last = used + 1; ; c.last++ {
 		code := dossier.NewCode(here.Code, c.day, after+c.last)
 		if _, err := t.Rows().ByCode(code); errors.Is(err, store.ErrNotFound) {
 			return number{code, here.Code, c.day, c.last}, nil

@@ -16,9 +16,10 @@ import (
 	"motcua/node/store"
 )
 
-// The codes that an office gives to dossiers: each is given once. The node counts them, and the directory is asked
-// before each, because a node that was put back to a snapshot has forgotten its count. With the line cut the count
-// alone decides; a code that is doubled then is found when stock is taken.
+// The codes that an office gives to dossiers: each is given once. The node counts them, and leases them ahead in the
+// background (lease.go), because a node that was put back to a snapshot has forgotten its count. Only until the
+// background has had its first try does an acceptance ask the directory itself. With the line cut the count alone
+// decides; a code that is doubled then is found when stock is taken.
 
 // reserveTime is how long an acceptance waits for the directory to keep a reservation. It may have no majority.
 const reserveTime = 1500 * time.Millisecond
@@ -31,14 +32,32 @@ func (a *Auditor) CodeFor(
 	if err := a.Clock.Ready(); err != nil {
 		return "", err
 	}
+	if a.Registry != nil && !a.isSettled() {
+		return a.askForCode(ctx, c, name, submission)
+	}
+	if earlier, err := a.earlierCode(submission, directory.Track{}); err != nil || earlier != "" {
+		return earlier, err
+	}
+	n, err := a.count.take(a.Premises, name, "")
+	if err != nil {
+		return "", err
+	}
+	c.Also(n.store)
+	a.leasing.wake.Send()
+	return n.code, nil
+}
+
+// askForCode is CodeFor on a node that may be an old copy: it asks the directory about the code, and reserves it.
+func (a *Auditor) askForCode(
+	ctx context.Context, c *ledger.Change, name digest.Digest, submission string,
+) (string, error) {
+	if err := a.Reach.Consult(ctx, a.learnLease); err != nil {
+		a.Log.Debug("the lease of codes is not compared", "err", err)
+	}
 	for taken := ""; ; {
 		n, err := a.count.take(a.Premises, name, taken)
 		if err != nil {
 			return "", err
-		}
-		if a.Registry == nil {
-			c.Also(n.store)
-			return n.code, nil
 		}
 		holder, own, answered := a.askAbout(ctx, n.code, submission)
 		earlier, err := a.earlierCode(submission, own)

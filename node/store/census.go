@@ -25,7 +25,7 @@ var (
 		"mandate/copies", "recalls", "calendar", "staff", "factor-policy", "sought-in-vain", "sso/outcomes",
 		"upkeep", "drills", "bookmark", "regain", "place", "copied", "numbers", "outgoing/losses", "plot-index",
 		"published", "records/heard", "backup", "erasure/heard", "erasure/rewritten", "signing/revoked",
-		"people/erased", "offers/progress", "textlayer",
+		"people/erased", "lease", "offers/progress", "textlayer",
 	}
 )
 

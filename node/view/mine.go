@@ -3,9 +3,12 @@ package view
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"slices"
 	"sync"
 
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -74,13 +77,35 @@ func urgency(s dossier.Status) int {
 }
 
 // tracksOf asks the directory for the tracks of a citizen's dossiers.
-func (pt *Portal) tracksOf(ctx context.Context, c premises.Citizen) (out []directory.Track, err error) {
-	err = pt.Reach.Consult(ctx, func(ctx context.Context) (err error) {
-		out, err = pt.Tracks.Mine(ctx, c.ID)
-		return err
-	})
+func (pt *Portal) tracksOf(ctx context.Context, c premises.Citizen) ([]directory.Track, error) {
+	ask := func(ctx context.Context) (out []directory.Track, err error) {
+		err = pt.Reach.Consult(ctx, func(ctx context.Context) (err error) {
+			out, err = pt.Tracks.Mine(ctx, c.ID)
+			return err
+		})
+		return out, err
+	}
+	out, _, err := premises.Glance(ctx, pt.Reach, "tracks "+string(c.ID), ask)
 	// Under a code that was given twice, servers of release 0.1 list the other person's dossier.
-	return slices.DeleteFunc(out, func(tr directory.Track) bool { return !c.Is(tr.Applicant) }), err
+	return slices.DeleteFunc(slices.Clone(out), func(tr directory.Track) bool { return !c.Is(tr.Applicant) }), err
+}
+
+// glance asks an office about a citizen's dossier, for as long as a page waits. The answer is the caller's own.
+func (pt *Portal) glance(
+	ctx context.Context, c premises.Citizen, office string, q peer.Question,
+) (a peer.Answer, fresh bool, err error) {
+	key := fmt.Sprintln("dossier", c.ID, c.Person().ID, office, q.Kind, q.Code)
+	raw, fresh, err := premises.Glance(ctx, pt.Reach, key, func(ctx context.Context) ([]byte, error) {
+		a, err := pt.Asker.AskFor(ctx, c, office, q)
+		if err != nil {
+			return nil, err
+		}
+		return wire.Marshal(a)
+	})
+	if err == nil {
+		err = wire.Unmarshal(raw, &a)
+	}
+	return a, fresh, err
 }
 
 // maxRefreshed bounds the lines of one list that other offices are asked about.
@@ -101,8 +126,9 @@ func (pt *Portal) refreshMine(ctx context.Context, c premises.Citizen, out []Tra
 }
 
 func (pt *Portal) refreshLine(ctx context.Context, c premises.Citizen, m *Track) {
-	a, err := pt.Asker.AskFor(ctx, c, string(m.Office.Code), peer.Question{Kind: peer.AskLine, Code: m.Code})
-	if m.Unanswered = err != nil && premises.OutOfReach(err); err != nil || a.Track == nil {
+	a, _, err := pt.glance(ctx, c, string(m.Office.Code), peer.Question{Kind: peer.AskLine, Code: m.Code})
+	m.Unanswered = err != nil && premises.OutOfReach(err) && !errors.Is(err, premises.ErrLate)
+	if err != nil || a.Track == nil {
 		return
 	}
 	v := pt.trackOf(*a.Track)

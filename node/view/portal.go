@@ -65,6 +65,9 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 	if _, destroyed := ledger.AsDestroyed(rowErr); destroyed || ledger.SaysLost(rowErr) {
 		return Dossier{}, rowErr
 	}
+	if rowErr != nil { // nothing is known here that a page could show meanwhile
+		ctx = premises.WithPatience(ctx, 0)
+	}
 	asked, cancel := context.WithTimeout(ctx, premises.AskTime)
 	defer cancel()
 	root, tr, known, err := pt.WhereIs(asked, c, normal, row, rowErr == nil)
@@ -79,12 +82,12 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 		if known {
 			return tr
 		}
-		_, tr, _, _ := pt.WhereIs(asked, c, normal, row, false)
+		_, tr, _, _ := pt.whereIs(asked, c, normal, row, false)
 		return tr
 	})
 	defer time.AfterFunc(premises.HurriedTime, func() { lastTrack() }).Stop()
 	q := peer.Question{Kind: peer.AskSheet, Code: normal, After: peer.WithCorrections}
-	a, err := pt.Asker.AskFor(asked, c, root, q)
+	a, fresh, err := pt.glance(asked, c, root, q)
 	if destroyed, ok := ledger.AsDestroyed(err); ok {
 		return Dossier{}, &ledger.DossierDestroyed{Code: normal, On: destroyed.On}
 	}
@@ -99,7 +102,7 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 			}
 		}
 		v := pt.Sheets.View(s)
-		v.Freshness = Freshness{AsOf: s.Written.Time(), Fresh: true, Source: FromHolder}
+		v.Freshness = Freshness{AsOf: s.Written.Time(), Fresh: fresh, Source: FromHolder}
 		return v, nil
 	}
 	if rowErr != nil {
@@ -111,6 +114,11 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 // WhereIs finds the office that answers for a citizen's dossier, and what the directory says of it. The error is
 // NotFound where the directory knows of no such dossier, NoLeader where it does not answer.
 func (pt *Portal) WhereIs(ctx context.Context, c premises.Citizen, code string, row store.Row,
+	held bool) (root string, tr directory.Track, known bool, err error) {
+	return pt.whereIs(premises.WithPatience(ctx, 0), c, code, row, held)
+}
+
+func (pt *Portal) whereIs(ctx context.Context, c premises.Citizen, code string, row store.Row,
 	held bool) (root string, tr directory.Track, known bool, err error) {
 	if held && pt.Routes.IsOpen(directory.OfficeCode(row.Root)) {
 		return row.Root, tr, false, nil // its office is known; the directory is asked only if that does not answer

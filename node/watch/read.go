@@ -103,7 +103,7 @@ func (w *Watch) Of(ctx context.Context, code string, offices ...directory.Office
 	var asking sync.WaitGroup
 	for i, office := range offices {
 		if office != "" && office != w.Code && !slices.Contains(offices[:i], office) {
-			asking.Go(func() { answers[i], _ = peer.Call[[]stall.Case](ctx, w.Asker, string(office), Topic, code) })
+			asking.Go(func() { answers[i], _ = peer.Glance[[]stall.Case](ctx, w.Asker, string(office), Topic, code) })
 		}
 	}
 	asking.Wait()

@@ -59,7 +59,7 @@ type Config struct {
 	}
 	// Auditor finds out whether the office's data are an old copy of themselves, and notes it as a loss.
 	Auditor interface {
-		Compare(context.Context) error
+		CompareIfUnsure(context.Context) error
 		FoundOld(context.Context) error
 	}
 	Batches interface {

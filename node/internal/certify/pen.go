@@ -37,7 +37,7 @@ type Pen struct {
 
 // Pen waits until nobody else gives a number.
 func (b *Books) Pen(ctx context.Context, clerk directory.Account) (*Pen, error) {
-	if err := cmp.Or(b.Clock.Ready(), b.Auditor.Compare(ctx)); err != nil {
+	if err := cmp.Or(b.Clock.Ready(), b.Auditor.CompareIfUnsure(ctx)); err != nil {
 		return nil, err
 	}
 	unlock, err := b.lock(ctx)

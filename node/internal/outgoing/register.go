@@ -35,7 +35,7 @@ type Register struct {
 }
 
 // Auditor finds out whether the office's data are an old copy of themselves, and notes it as a loss.
-type Auditor interface{ Compare(context.Context) error }
+type Auditor interface{ CompareIfUnsure(context.Context) error }
 
 // New makes the register of an office.
 func New(here *premises.Premises, rights *people.Rights, staff *people.Staff, a Auditor) *Register {
@@ -113,7 +113,7 @@ func Refusal(key string, args ...any) *dossier.Rule {
 // the clock is in doubt, and with a [dossier.Rule] for a double.
 func (r *Register) Number(ctx context.Context, d Document) (n Number, err error) {
 	if err = r.Clock.Ready(); err == nil && !d.Typed {
-		err = r.auditor.Compare(ctx)
+		err = r.auditor.CompareIfUnsure(ctx)
 	}
 	if err != nil {
 		return n, err

@@ -120,7 +120,7 @@ func (r *Register) Tell(ctx context.Context, name string) {
 	}
 	defer r.here.Reach.Poke()
 	e, _, err := r.load(name)
-	if err != nil || e.Count == 0 || r.here.Reach.IsSilent(premises.TheDirectory) {
+	if err != nil || e.Count == 0 || !r.here.Reach.IsQuick() || r.here.Reach.IsSilent(premises.TheDirectory) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, tellTime)

@@ -4,6 +4,7 @@ import (
 	"motcua/node/front"
 	"motcua/node/internal/quota"
 	"motcua/node/internal/ui"
+	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/upkeep"
 	"motcua/node/view"
@@ -38,6 +39,9 @@ func (fr *framer) frame(c *Request) ui.Frame {
 		f.Notice = c.Lang.T("notice." + done)
 		c.SetNotice("", "")
 	}
+	if page := premises.PageOf(c.R.Context()); page != nil && f.Notice == "" && c.Site == ui.Portal {
+		f.Notice = behindNotice(c, page)
+	}
 	up, _ := fr.line.Reach()
 	f.Fresh.Cut = !fr.line.Line() || up == 0
 	f.Fresh.Alone = !f.Fresh.Cut && !fr.line.DirectoryInReach()
@@ -48,6 +52,18 @@ func (fr *framer) frame(c *Request) ui.Frame {
 		c.Log.Error("freshness unknown", "err", err)
 	}
 	return f
+}
+
+// behindNotice says that a page has not waited for what is elsewhere, and as of when it shows that; else it is "".
+func behindNotice(c *Request, page *premises.Page) string {
+	switch asking, asOf := page.Behind(); {
+	case !asking:
+		return ""
+	case asOf.IsZero():
+		return c.Lang.T("mine.asking")
+	default:
+		return c.Lang.T("mine.asking_as_of", c.Lang.Time(asOf))
+	}
 }
 
 // alarms returns the warnings above a page of the desk. The page of stored data lists the damage itself.

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"motcua/crypto/job"
 	"motcua/directory"
@@ -39,6 +40,7 @@ type Host struct {
 	AgentSlot *Slot[*premises.Citizen]
 
 	jobs     []job.Job
+	routes   []string
 	log      *slog.Logger
 	framer   *framer
 	kept     *unsentForms
@@ -119,11 +121,15 @@ func (h *Host) DeskEntrance(pattern string, serve Handler) { h.route(ui.Desk, pa
 func (h *Host) route(side ui.Site, pattern string, serve Handler) {
 	methods, path, _ := strings.Cut(pattern, " /")
 	for method := range strings.FieldsSeq(methods) {
+		h.routes = append(h.routes, method+" /"+path)
 		for _, l := range text.Langs() {
 			h.pages.Handle(method+" /"+string(l)+"/"+path, h.handle(l, side, serve))
 		}
 	}
 }
+
+// Routes lists the mounted pages, each as a method and a path below the language.
+func (h *Host) Routes() []string { return h.routes }
 
 // Job mounts background work. The node runs it, and shows it in its status. A name that is mounted twice panics.
 func (h *Host) Job(jobs ...job.Job) {
@@ -158,7 +164,8 @@ func (h *Host) Handler() http.Handler {
 func (h *Host) handle(l text.Lang, side ui.Site, serve Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		c := h.newRequest(w, r, l, side)
-		c.R = r.WithContext(heavy.WithSender(r.Context(), func() heavy.Sender { return senderOf(c) }))
+		ctx := premises.ForPage(r.Context(), patienceOf(r, side))
+		c.R = r.WithContext(heavy.WithSender(ctx, func() heavy.Sender { return senderOf(c) }))
 		defer c.Parts.close()
 		w.Header().Set("Cache-Control", "no-store")
 		if c.Clock = h.Office.Clock; r.Method == http.MethodPost {
@@ -168,6 +175,17 @@ func (h *Host) handle(l text.Lang, side ui.Site, serve Handler) http.Handler {
 			h.failures.fail(c, err)
 		}
 	})
+}
+
+// patienceOf is how long a request waits for a glance at what is elsewhere. An act goes by no old answer.
+func patienceOf(r *http.Request, side ui.Site) time.Duration {
+	switch {
+	case r.Method == http.MethodPost:
+		return 0
+	case side == ui.Desk:
+		return premises.DeskGlance
+	}
+	return premises.PortalGlance
 }
 
 func (h *Host) newRequest(w http.ResponseWriter, r *http.Request, l text.Lang, side ui.Site) *Request {

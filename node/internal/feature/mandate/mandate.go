@@ -53,7 +53,7 @@ func shelfURL(c *site.Request, giver directory.AccountID) string {
 
 // givers link to the dossiers of those for whom a citizen acts.
 func (h *mandatePages) givers(c *site.Request, who premises.Citizen) (out []ui.Link) {
-	for _, role := range h.access.Roles(c.R.Context(), who) {
+	for _, role := range h.access.ShownRoles(c.R.Context(), who) {
 		link := ui.Link{URL: shelfURL(c, role.ID), Label: c.Lang.T("mandate.shelf", role.Name)}
 		if role.Agent == nil {
 			link.Label = c.Lang.T("mandate.for_me")

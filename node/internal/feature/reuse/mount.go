@@ -18,7 +18,8 @@ func Mount(h *site.Host, atPortal *portal.Feature) *Feature {
 	w, draft := &h.Office.Whom, atPortal.Drafts.OrSubmitted
 	p := &WhomPages{
 		Book: w.Kinds.Book, drafts: w, filing: w.Access.Filing, find: w.Finder.Find, lookup: h.Lookup,
-		open: atPortal.Drafts.OpenDraft, procedure: h.Office.Catalogue.Procedure,
+		reach: h.Office.Reach,
+		open:  atPortal.Drafts.OpenDraft, procedure: h.Office.Catalogue.Procedure,
 	}
 	h.Job(h.Office.Whom.Pointers.Jobs()...)
 	h.Portal("GET /papers", h.Auth.Citizen(p.held))

@@ -2,7 +2,9 @@ package reuse
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -54,7 +56,19 @@ func (r *recentFinds) Get(key string, now time.Time, find func() reuse.Found) re
 // found is what the offices held a moment ago of who writes a draft.
 func (h *WhomPages) found(c *site.Request, who premises.Citizen, draft string) reuse.Found {
 	key := fmt.Sprint(draft, reuse.ClaimOf(who))
-	return h.Recent.Get(key, c.Now(), func() reuse.Found { return h.findNow(c, who) })
+	if who.ID.IsGuest() {
+		return reuse.Found{}
+	}
+	ctx, now := c.R.Context(), c.Now()
+	if c.R.Method == http.MethodPost { // the page is shown again; no act goes by this offer
+		ctx = premises.WithPatience(ctx, premises.PortalGlance)
+	}
+	ask := func(ctx context.Context) (reuse.Found, error) {
+		return h.Recent.Get(key, now, func() reuse.Found { return h.find(ctx, reuse.ClaimOf(who)) }), nil
+	}
+	found, _, err := premises.Glance(ctx, h.reach, "reuse "+key, ask)
+	found.Partial = found.Partial || err != nil
+	return found
 }
 
 // findNow asks the offices. Somebody without an account is offered nothing.
@@ -62,7 +76,7 @@ func (h *WhomPages) findNow(c *site.Request, who premises.Citizen) reuse.Found {
 	if who.ID.IsGuest() {
 		return reuse.Found{}
 	}
-	return h.find(c.R.Context(), reuse.ClaimOf(who))
+	return h.find(premises.WithPatience(c.R.Context(), 0), reuse.ClaimOf(who))
 }
 
 // reuse lists what is on offer for a draft, and takes what the citizen agrees to.

@@ -27,6 +27,7 @@ import (
 
 // WhomPages ask for whom a draft is, and offer what the offices already hold of that person.
 type WhomPages struct {
+	reach     *premises.Reach
 	Book      func() *paperkind.Book
 	drafts    *office.Whom
 	filing    func(context.Context, premises.Citizen, directory.Procedure) []premises.Citizen
