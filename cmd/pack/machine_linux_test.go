@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -63,7 +64,7 @@ func boot(t *testing.T, stick string) machine {
 	cmd.Dir, cmd.Env, cmd.Stdin = "/", guestEnv, debian
 	out, err := cmd.StdoutPipe()
 	cmd.Stderr = cmd.Stdout
-	check(t, err, cmd.Start())
+	check(t, err, startForTest(t, cmd))
 	t.Cleanup(func() { cmd.Process.Kill(); cmd.Wait() })
 	// Before this line a command would see the files of the real machine.
 	if line, _ := bufio.NewReader(out).ReadString('\n'); line != "inside\n" {
@@ -78,6 +79,20 @@ func boot(t *testing.T, stick string) machine {
 	})
 	m.await("systemctl is-active multi-user.target")
 	return m
+}
+
+// startForTest starts a process from a thread that lasts as long as the test. Pdeathsig comes when the starting thread
+// ends, and a test that enters another network ends the thread that it has used for that.
+func startForTest(t *testing.T, cmd *exec.Cmd) error {
+	started, over := make(chan error), make(chan struct{})
+	t.Cleanup(func() { close(over) })
+	go func() {
+		runtime.LockOSThread()
+		defer runtime.UnlockOSThread()
+		started <- cmd.Start()
+		<-over
+	}()
+	return <-started
 }
 
 var guestEnv = []string{"PATH=/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LANG=C.UTF-8"}
