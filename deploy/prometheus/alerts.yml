@@ -199,6 +199,13 @@ groups:
         annotations:
           summary: "{{ $labels.name }}: its backup is full within 60 days"
           description: "enlarge the guardian's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)"
+      - alert: MotcuaStandbyBehind
+        expr: min by (office, name) (motcua_office_standby_lag_seconds) > 300
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: its standby is over 5 minutes behind"
+          description: "start the standby; run motcua node doctor on it"
       - alert: MotcuaDrillOverdue
         expr: min by (office, name) (motcua_office_drill_age_seconds) > 3456000
         for: 60m
