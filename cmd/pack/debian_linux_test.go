@@ -77,7 +77,8 @@ func TestTheFirstDayAsWritten(t *testing.T) {
 	d := firstDay(t, "H32.01", "H32.22651", "H32.22366")
 	p, office := d.province, d.add("office", "192.168.1.10")
 	_, ofOffice, _ := strings.Cut(read(t, firstDayPage), ownMachine)
-	p["server"].run(`motcua account add --office H32.22672 --role admin --name NAME quantri.22672 >password` + atDirectory)
+	p["server"].run(`motcua account add --office H32.22672 --role admin --name NAME quantri.22672 >password` +
+		atDirectory)
 	p.walk(t, ofOffice)
 
 	// With no further step it has HTTPS and a backup that restores.

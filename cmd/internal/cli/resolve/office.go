@@ -116,8 +116,8 @@ func (r *reader) offices() []directory.Office {
 // keywords stand for no office, or for all, in some flags.
 var keywords = []string{"", "none", "all", "any", "auto", "default", "province"}
 
-// areCodes tells whether a text is codes alone, between spaces or commas. A name has a word without a digit, or letters
-// that no code has.
+// areCodes tells whether a text is codes alone, between spaces or commas. A name has a word without a digit, or
+// letters that no code has.
 func areCodes(text string) bool {
 	return !slices.ContainsFunc(strings.Fields(strings.ReplaceAll(text, ",", " ")), func(word string) bool {
 		word, _, _ = strings.Cut(input.Code(word), "=")
