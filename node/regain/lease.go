@@ -201,7 +201,7 @@ func (a *Auditor) endLease() {
 		l.Run = 0
 		return leases.Put(t, "", l)
 	})
-	if err != nil {
+	if err != nil && !errors.Is(err, store.ErrFenced) { // MarkMoved ends the lease of an office that has left
 		a.Log.Warn("the lease of codes is not ended: the next start leaves some numbers out", "err", err)
 	}
 }
