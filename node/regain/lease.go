@@ -133,8 +133,11 @@ func (a *Auditor) keepLease(ctx context.Context) error {
 		return nil
 	}
 	defer func() { a.leasing.settle(a.Now()) }()
-	if !answered || a.Clock.Ready() != nil {
+	if !answered {
 		return nil
+	}
+	if a.Clock.Ready() != nil { // no day to lease for; but once the clock is set, codes are given without a question
+		return a.Reach.Insist(ctx, premises.CallTime, a.learnLease)
 	}
 	l, day := &a.leasing, a.Today()
 	reached, err := a.count.reached(a.Premises, day)
