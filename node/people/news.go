@@ -98,15 +98,16 @@ func (ac *Accounts) NewsJobs(anyOffice func(context.Context) bool) []job.Job {
 		return nil
 	}
 	var after uint64
+	var anyWord bool // has come in this pass
 	heard := func(n client.AccountNews, trip time.Duration) {
-		after = n.Upto
+		after, anyWord = n.Upto, true
 		ac.takeNews(n)
 		ac.Reach.NoteTrip(trip)
 	}
 	down := false
 	follow := func(ctx context.Context) (time.Duration, error) {
 		var err error
-		if !down {
+		if anyWord = false; !down {
 			err = source.FollowAccounts(ctx, after, heard)
 		}
 		wasDown := down
@@ -117,9 +118,11 @@ func (ac *Accounts) NewsJobs(anyOffice func(context.Context) bool) []job.Job {
 		if wasDown {
 			return job.AtOnce, nil
 		}
-		if client.SendsNoNews(err) {
+		if !anyWord {
 			ac.current.end()
-			return premises.Silence, err
+		}
+		if client.SendsNoNews(err) {
+			return premises.Silence, nil // no failure: the server is not upgraded
 		}
 		return time.Second, err
 	}
