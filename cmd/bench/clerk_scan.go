@@ -30,7 +30,7 @@ func madeUpScan() ([]byte, error) {
 }
 
 func scannedPage() ([]byte, error) {
-	const width, height, grain, quality = 1654, 2339, 8, 60
+	const width, height, grain, size = 1654, 2339, 8, 2e6 / workday.ScanPages
 	scanner, err := specimen.NewScanner()
 	if err != nil {
 		return nil, err
@@ -50,6 +50,9 @@ func scannedPage() ([]byte, error) {
 		p[0], p[1], p[2] = p[0]-min(p[0], darker), p[1]-min(p[1], darker), p[2]-min(p[2], darker)
 	}
 	var out bytes.Buffer
-	err = jpeg.Encode(&out, m, &jpeg.Options{Quality: quality})
+	for quality := 75; err == nil && out.Len() < size && quality <= 100; quality += 2 {
+		out.Reset()
+		err = jpeg.Encode(&out, m, &jpeg.Options{Quality: quality})
+	}
 	return out.Bytes(), err
 }

@@ -45,7 +45,7 @@ func formOn(page, action string) (values url.Values, found bool) {
 	values = url.Values{}
 	bare, _, _ := strings.Cut(action, "?")
 	for form := range parse(page).all("form") {
-		if to := form.get("action"); form.get("method") != "post" || to != action && to != bare {
+		if to := form.get("action"); !form.posts() || to != action && to != bare {
 			continue
 		}
 		for control := range form.all("input", "select", "textarea") {
@@ -56,6 +56,12 @@ func formOn(page, action string) (values url.Values, found bool) {
 		return values, true
 	}
 	return values, false
+}
+
+// posts tells whether a form, or one of its buttons, has the method POST.
+func (e element) posts() bool {
+	byPost := func(button element) bool { return button.get("formmethod") == "post" }
+	return e.get("method") == "post" || slices.ContainsFunc(slices.Collect(e.all("button")), byPost)
 }
 
 // value is what a control sends.
