@@ -44,6 +44,7 @@ var asking = exceptions{
 	"a mandate is judged by the directory's list, not by an old one": {
 		"GET /mandates", "POST /mandates/take", "GET /mandates/{mandate}/end", "POST /mandates/{mandate}/end",
 		"GET /for/{giver}", "POST /for/{giver}/{draft}", "POST /drafts/{id}/for",
+		"POST /drafts/{id}/papers/remove", // the sweep meets a draft under a mandate here
 	},
 	"the page is a search of all offices for a person's papers or data": {
 		"GET /papers", "GET /results", "GET /drafts/{id}/reuse", "POST /drafts/{id}/reuse", "GET /account/data",
