@@ -423,6 +423,7 @@ func (m *machine) addRecovery(logins ...string) map[string]string {
 		for _, login := range logins {
 			a, _, errRead := t.Accounts().ByLogin(login)
 			var all []string
+			a.Version++
 			all, a.Recovery = session.NewRecovery(a.ID)
 			codes[login], err = all[0], errors.Join(err, errRead, t.Accounts().Put(a))
 		}

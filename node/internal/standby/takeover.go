@@ -190,6 +190,9 @@ func (f *Follower) place(context.Context) error {
 		if exists(to) { // since before a crash
 			continue
 		}
+		if err := f.step("before placed " + name); err != nil {
+			return err
+		}
 		if err := errors.Join(move(f.inCopy(name), to), f.step("placed "+name)); err != nil {
 			return err
 		}
