@@ -39,7 +39,10 @@ func TestWhatIsTypedReachesEveryServerOnce(t *testing.T) {
 		// Without a majority nobody knows whether a change will be made. Its line outlasts a restart.
 		w.stop("dir-2")
 		w.stop("dir-3")
-		w.typed("dir-1", "/account/reset", `{"who":"056090001234"}`)
+		time.Sleep(10 * time.Second) // a leader still answers reads for a moment
+		if status := w.typed("dir-1", "/account/reset", `{"who":"056090001234"}`); status/100 != 5 {
+			t.Fatal("without a majority:", status)
+		}
 		w.stopAll()
 		w.startAll()
 		time.Sleep(2 * time.Minute)
