@@ -3,6 +3,7 @@
 package main
 
 import (
+	"bytes"
 	"os"
 	"strings"
 	"testing"
@@ -30,9 +31,11 @@ func TestTheDeskIsMeasured(t *testing.T) {
 	}
 }
 
+// An idle node may use no processor time at all in so short a run. No other figure can be 0.
 func TestThePortalIsMeasured(t *testing.T) {
 	out, err := program(t, "bench", "portal", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
-	for word, want := range map[string]int{`"goal"`: 3, `"ratio"`: 5, `"value":0,`: 0} {
+	out = bytes.ReplaceAll(out, []byte(`"ms/s","value":0,`), nil)
+	for word, want := range map[string]int{`"goal"`: 3, `"peer":`: 5, `"value":0,`: 0} {
 		if n := strings.Count(string(out), word); err != nil || n != want {
 			t.Fatalf("%s stands %d times, want %d: %v: %s", word, n, want, err, out)
 		}
