@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os/exec"
 	"slices"
 	"sync"
@@ -138,6 +139,9 @@ func (r *clerkRun) playLines(ctx context.Context, office string) (err error) {
 			return err
 		}
 	}
+	for _, line := range slowest(slices.Concat(waits[0].Requests, waits[1].Requests, waits[2].Requests)) {
+		r.Progress(line)
+	}
 	r.Progress(fmt.Sprintf("%s office, %d results", office, r.results))
 	signing, err := r.clerks.SignMany(ctx, r.results)
 	if err != nil {
@@ -153,12 +157,12 @@ func (r *clerkRun) playLines(ctx context.Context, office string) (err error) {
 func (r *clerkRun) figures(good, bad, silent workday.Waits, signing time.Duration) (out []Measure) {
 	for i, w := range []workday.Waits{good, bad, silent} {
 		line := []string{"good", "bad", "silent"}[i] + " line"
-		p99 := Measure{Name: "request on the " + line + ", p99", Unit: "ms", Value: percentile(w.Requests, 99)}
+		p99 := Measure{Name: "request on the " + line + ", p99", Unit: "ms", Value: percentile(times(w.Requests), 99)}
 		out = append(out,
-			Measure{Name: "request on the " + line + ", median", Unit: "ms", Value: percentile(w.Requests, 50)},
+			Measure{Name: "request on the " + line + ", median", Unit: "ms", Value: percentile(times(w.Requests), 50)},
 			p99.atMost(requestGoal))
 		if i > 0 {
-			ratio := round(p99.Value / percentile(good.Requests, 99))
+			ratio := round(p99.Value / percentile(times(good.Requests), 99))
 			out = append(out, Measure{Name: p99.Name + " by the good line's", Unit: "times", Value: ratio}.atMost(lineGoal))
 		}
 	}
@@ -172,6 +176,28 @@ func (r *clerkRun) figures(good, bad, silent workday.Waits, signing time.Duratio
 		Measure{Name: "a scan shown, p90", Unit: "s", Value: round(scans)}.atMost(scanGoal),
 		Measure{Name: fmt.Sprint(r.results, " results signed"), Unit: "s", Value: round(signing.Seconds())}.
 			atMost(signingGoal))
+}
+
+func times(all []workday.Request) (out []time.Duration) {
+	for _, r := range all {
+		out = append(out, r.Took)
+	}
+	return out
+}
+
+// slowest has a line for each route that has missed the goal of a request, by its name.
+func slowest(all []workday.Request) (lines []string) {
+	routes := map[string][]time.Duration{}
+	for _, r := range all {
+		routes[r.Route] = append(routes[r.Route], r.Took)
+	}
+	for _, route := range slices.Sorted(maps.Keys(routes)) {
+		if took := routes[route]; percentile(took, 100) > requestGoal {
+			lines = append(lines, fmt.Sprintf("slow: %s: median %v ms, p90 %v ms, at most %v ms",
+				route, percentile(took, 50), percentile(took, 90), percentile(took, 100)))
+		}
+	}
+	return lines
 }
 
 // percentile is in milliseconds.

@@ -26,7 +26,7 @@ type browser struct {
 	status     int
 	err        error
 
-	waited func(time.Duration) // is told how long each request took, with its redirects; may be nil
+	waited func(Request) // is told of each request; may be nil
 }
 
 func (o *Office) newBrowser() *browser {
@@ -55,13 +55,24 @@ func (b *browser) request(ctx context.Context, method, path, mediaType string, b
 	defer resp.Body.Close()
 	page, err := io.ReadAll(resp.Body)
 	if b.waited != nil {
-		b.waited(time.Since(began))
+		b.waited(Request{routeOf(method, req.URL.Path), time.Since(began)})
 	}
 	b.path, b.page, b.status = resp.Request.URL.Path, string(page), resp.StatusCode
 	if err == nil && (b.status != http.StatusOK || strings.HasSuffix(b.path, "/sign-in") && b.path != path) {
 		return fmt.Errorf("%s %s: %s: %.300s", method, req.URL, resp.Status, b.text())
 	}
 	return err
+}
+
+// routeOf names a request without the codes and digests in its path.
+func routeOf(method, path string) string {
+	parts := strings.Split(path, "/")
+	for i, part := range parts {
+		if strings.ContainsAny(part, "0123456789") {
+			parts[i] = "…"
+		}
+	}
+	return method + " " + strings.Join(parts, "/")
 }
 
 var tags = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?s)^.*<main[^>]*>|(<[^>]*>|\s)+`) })

@@ -15,9 +15,15 @@ import (
 
 // Waits are the times that people have waited for their pages.
 type Waits struct {
-	Requests []time.Duration            // of each page or form with its redirects, but for the scans below
+	Requests []Request                  // all but those for the scans below
 	Jobs     map[string][]time.Duration // all waits of a job together, by its name in [Jobs]
 	Scans    []time.Duration            // from sending a scan, or opening it, until all its pages are seen
+}
+
+// Request is a page, or a form with the page that follows, or the pictures of a page.
+type Request struct {
+	Route string
+	Took  time.Duration
 }
 
 // Clerks are a clerk and a signatory at their browsers. They are not safe for concurrent use.
@@ -47,7 +53,7 @@ func SignInClerks(ctx context.Context, o *Office, password, pin string, scan []b
 
 func (c *Clerks) err() error { return cmp.Or(c.clerk.err, c.signatory.err) }
 
-func (c *Clerks) noteRequest(d time.Duration) { c.Requests, c.job = append(c.Requests, d), c.job+d }
+func (c *Clerks) noteRequest(r Request) { c.Requests, c.job = append(c.Requests, r), c.job+r.Took }
 
 // Take returns the waits so far, and begins anew.
 func (c *Clerks) Take() (w Waits) {
@@ -132,7 +138,7 @@ func (b *browser) pictures(ctx context.Context, atLeast int) {
 		work.Go(func() { errs[i] = b.picture(ctx, path); <-turns })
 	}
 	work.Wait()
-	b.waited(time.Since(began))
+	b.waited(Request{routeOf("pictures of", b.path), time.Since(began)})
 	b.err = errors.Join(errs...)
 }
 
