@@ -29,15 +29,13 @@ func batchOf(label string, r Record, root digest.Digest) digest.Digest {
 	return digest.Digest(h.Sum(nil))
 }
 
-func (c *recent) has(label string, r Record, root digest.Digest) bool {
-	b := batchOf(label, r, root)
+func (c *recent) has(b digest.Digest) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return slices.Contains(c.good, b)
 }
 
-func (c *recent) add(label string, r Record, root digest.Digest) {
-	b := batchOf(label, r, root)
+func (c *recent) add(b digest.Digest) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if len(c.good) < maxRecent {

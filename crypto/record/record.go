@@ -85,14 +85,17 @@ func (r Record) Verify(key *PublicKey, label string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", label, err)
 	}
-	if r.Size > 1 && key.good.has(label, r, root) {
-		return nil
+	var batch digest.Digest
+	if r.Size > 1 {
+		if batch = batchOf(label, r, root); key.good.has(batch) {
+			return nil
+		}
 	}
 	if err := key.verify(label, rootMessage(r.Size, root), r.Signature); err != nil {
 		return fmt.Errorf("%s: %w", label, err)
 	}
 	if r.Size > 1 {
-		key.good.add(label, r, root)
+		key.good.add(batch)
 	}
 	return nil
 }
