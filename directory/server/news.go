@@ -22,7 +22,8 @@ type listeners struct {
 	moved chan struct{}           // closed when one has heard more; nil while nobody waits
 }
 
-// pushNews serves [client.NewsProtocol] until the stream breaks.
+// pushNews serves [client.NewsProtocol] until the stream breaks. A server that knows no leader ends it: its heartbeat
+// would tell the node that no account has changed, which it cannot know.
 func (s *store) pushNews(ctx context.Context, from link.Caller, st *link.Stream) {
 	office := directory.OfficeCode(from.Peer.Name)
 	if office.Validate() != nil || !s.listeners.offices.enter(office) {
@@ -38,7 +39,8 @@ func (s *store) pushNews(ctx context.Context, from link.Caller, st *link.Stream)
 			return
 		}
 		s.listeners.note(func(heard map[*link.Stream]uint64) { heard[st] = after })
-		if st.Send(s.awaitNews(ctx, after, first)) != nil {
+		news := s.awaitNews(ctx, after, first)
+		if leader, _ := s.cluster.Leader(); leader == "" || st.Send(news) != nil {
 			return
 		}
 	}
