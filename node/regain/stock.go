@@ -22,7 +22,7 @@ import (
 const (
 	stockBatch = 50                    // tracks in one transaction
 	walkDays   = 31                    // how far back codes are looked up one by one
-	walkMisses = 3                     // unknown numbers in a row that end a day
+	walkMisses = leaseAhead + 3        // unknown numbers in a row that end a day; a power cut leaves a lease out
 	walkPause  = 25 * time.Millisecond // keeps below the rate that the directory allows an office
 )
 
