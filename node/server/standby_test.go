@@ -406,6 +406,7 @@ func TestTheHeadTakesOverByAClick(t *testing.T) {
 		}
 		offer := post("A takeover loses what was done there after", "login", "head", "password", headPassword,
 			"code", codes["head"])
+		post("is wrong", "login", "head", "password", headPassword, "code", codes["head"]) // it is spent
 		var form []string
 		for _, m := range regexp.MustCompile(`name="(ticket|force)" value="([^"]+)"`).FindAllStringSubmatch(offer, -1) {
 			form = append(form, m[1], m[2])

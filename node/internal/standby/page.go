@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -33,14 +34,16 @@ type page struct {
 	tickets   *session.Shelf[directory.AccountID]
 
 	mu    sync.Mutex
-	steps map[string]int64 // the last code of each authenticator that was taken here
+	steps map[string]int64       // the last code of each authenticator that was taken here
+	spent map[digest.Digest]bool // the recovery codes that were
 }
 
 // Page returns the handler of a standby's only page. Every other address leads to it.
 func Page(f *Follower, log *slog.Logger) http.Handler {
 	p := &page{
 		f: f, log: log, passwords: session.NewPasswords(1), limiter: session.NewLimiter(time.Now),
-		tickets: session.NewShelf[directory.AccountID](time.Now, signInLife), steps: map[string]int64{},
+		tickets: session.NewShelf[directory.AccountID](time.Now, signInLife),
+		steps:   map[string]int64{}, spent: map[digest.Digest]bool{},
 	}
 	mux, css := http.NewServeMux(), ui.CSS(ui.Desk)
 	for path, file := range map[string]struct {
@@ -177,11 +180,15 @@ func (p *page) signIn(r *http.Request, l text.Lang) (id directory.AccountID, pro
 
 // proves checks the second factor of an account that has one.
 func (p *page) proves(a directory.Account, code string) bool {
-	if _, recovery := session.CheckRecovery(a.ID, code, a.Recovery); recovery || !a.SecondFactor() {
+	if !a.SecondFactor() {
 		return true
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if hash, ok := session.CheckRecovery(a.ID, code, a.Recovery); ok && !p.spent[hash] {
+		p.spent[hash] = true
+		return true
+	}
 	for _, f := range a.Factors {
 		if f.Kind != directory.TOTP {
 			continue
