@@ -66,6 +66,8 @@ type Folder struct {
 	packs *packs.Store
 	free  func(string) (uint64, error) // nil asks the operating system
 	now   func() time.Time
+
+	latest latest
 }
 
 var _ Shelf = (*Folder)(nil)
@@ -155,6 +157,7 @@ func (p *pendingFile) Keep(name digest.Digest) error {
 	if err := p.place(name); err != nil {
 		return err
 	}
+	p.folder.latest.add(Entry{name, int64(p.written + len(p.small)), p.folder.now()})
 	return removeFile(p.folder.aside(name))
 }
 
@@ -242,6 +245,7 @@ func (f *Folder) Open(_ context.Context, name digest.Digest) (io.ReadSeekCloser,
 
 // Remove removes a file.
 func (f *Folder) Remove(_ context.Context, name digest.Digest) error {
+	f.latest.remove(name)
 	return errors.Join(f.packs.Erase(name), removeFile(f.path(name)), removeFile(f.aside(name)))
 }
 

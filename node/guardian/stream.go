@@ -500,17 +500,11 @@ func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) er
 	if s.offerAll.Swap(false) || st.Files/week != begun.Unix()/week || since > begun.Unix() {
 		since = 0
 	}
-	var fresh []guardian.File
-	err := s.cfg.Blobs.Each(ctx, func(e blob.Entry) error {
-		if e.Modified.Unix() >= since {
-			fresh = append(fresh, guardian.File{Name: e.Name, Size: e.Size})
-		}
-		return nil
-	})
+	fresh, err := s.cfg.Blobs.Since(ctx, time.Unix(since, 0))
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(fresh, func(a, b guardian.File) int { return int(min(max(a.Size-b.Size, -1), 1)) })
+	slices.SortFunc(fresh, func(a, b blob.Entry) int { return cmp.Compare(a.Size, b.Size) })
 	yield := s.yielding(ctx, st)
 	for part := range slices.Chunk(fresh, batch) {
 		if err := s.some(ctx, c, part, yield); err != nil {
@@ -559,7 +553,7 @@ func (y yielder) Read(p []byte) (int, error) {
 	return y.ReadSeekCloser.Read(p)
 }
 
-func (s *Streamer) some(ctx context.Context, c *guardian.Session, part []guardian.File, yield func() error) error {
+func (s *Streamer) some(ctx context.Context, c *guardian.Session, part []blob.Entry, yield func() error) error {
 	var names []digest.Digest
 	for _, f := range part {
 		names = append(names, f.Name)
@@ -577,7 +571,7 @@ func (s *Streamer) some(ctx context.Context, c *guardian.Session, part []guardia
 			continue
 		}
 		if err == nil {
-			err = c.Put(f, yielder{r, yield})
+			err = c.Put(guardian.File{Name: f.Name, Size: f.Size}, yielder{r, yield})
 		}
 		if err != nil {
 			return err
