@@ -20,10 +20,10 @@ func (l *List) SplitAddress(address string) (street, commune string) {
 			continue
 		}
 		// "Nha Trang, Khánh Hòa" may be the former city as well as the ward.
-		if slices.ContainsFunc(l.names(), func(n name) bool { return n.in.named(q.key) }) {
+		if slices.ContainsFunc(l.index().areas, func(a *area) bool { return a.named(q.key) }) {
 			break
 		}
-		if !slices.ContainsFunc(l.names(), q.places) {
+		if !slices.ContainsFunc(l.beginning(q), q.places) {
 			continue
 		}
 		if e, sure := l.Resolve(tail); sure {

@@ -35,6 +35,7 @@ type Entry struct {
 type List struct {
 	items []item // in the order of their codes
 	names func() []name
+	index func() index
 	home  string // the province whose communes come first
 }
 
@@ -68,12 +69,13 @@ func Named(name string) (*List, bool) {
 // newList makes a list of the items. former gives more names, and may be nil.
 func newList(items []item, former func() []name) *List {
 	slices.SortFunc(items, func(a, b item) int { return strings.Compare(a.Code, b.Code) })
-	return &List{items: items, names: sync.OnceValue(func() []name {
+	names := sync.OnceValue(func() []name {
 		if former == nil {
 			return namesOf(items)
 		}
 		return slices.Concat(namesOf(items), former())
-	})}
+	})
+	return &List{items: items, names: names, index: sync.OnceValue(func() index { return indexOf(names()) })}
 }
 
 // All returns the entries in the order of their codes.

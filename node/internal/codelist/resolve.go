@@ -97,10 +97,7 @@ func (l *List) Resolve(text string) (Entry, bool) {
 	}
 	var exact, full, spelled, all []name
 	marks := strings.Join(q.marked, " ") != fold.Fold(strings.Join(q.marked, " "))
-	for _, n := range l.names() {
-		if !strings.Contains(q.key, n.key) {
-			continue
-		}
+	for _, n := range l.beginning(q) {
 		f, ok := q.whole(n)
 		if !ok || !f.exact && !f.bare || livesOn(n, all) {
 			continue
@@ -143,7 +140,7 @@ func (l *List) Agree(code, text string) bool {
 		return known && e == want
 	}
 	q, ok := newQuery(text)
-	return ok && slices.ContainsFunc(l.names(), func(n name) bool {
+	return ok && slices.ContainsFunc(l.beginning(q), func(n name) bool {
 		_, whole := q.whole(n)
 		return whole && slices.Contains(strings.Fields(n.codes), code)
 	})
