@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"image"
-	"image/color"
 	"maps"
 	"slices"
 	"strings"
@@ -198,25 +197,4 @@ func certified(f *pdf.File) bool {
 
 func dateOf(t time.Time) string {
 	return "D:" + strings.Replace(t.Format("20060102150405-07:00'"), ":", "'", 1)
-}
-
-func addPicture(u *pdf.Update, m image.Image) pdf.Ref {
-	var colours, opacity []byte
-	r := m.Bounds()
-	for y := r.Min.Y; y < r.Max.Y; y++ {
-		for x := r.Min.X; x < r.Max.X; x++ {
-			c := color.NRGBAModel.Convert(m.At(x, y)).(color.NRGBA)
-			if c.A == 0 { // viewers that scale colour and opacity apart would draw dark edges
-				c = color.NRGBA{R: 255, G: 255, B: 255}
-			}
-			colours, opacity = append(colours, c.R, c.G, c.B), append(opacity, c.A)
-		}
-	}
-	add := func(space pdf.Name, samples []byte, mask pdf.Object) pdf.Ref {
-		return u.Add(pdf.Deflate(pdf.Dict{
-			"Type": pdf.Name("XObject"), "Subtype": pdf.Name("Image"), "Width": r.Dx(), "Height": r.Dy(),
-			"BitsPerComponent": 8, "ColorSpace": space, "SMask": mask,
-		}, samples))
-	}
-	return add("DeviceRGB", colours, add("DeviceGray", opacity, nil))
 }
