@@ -200,7 +200,7 @@ func assemble(c Config) *Office {
 		},
 
 		// Scanning and printing.
-		Viewer: papers.Viewer{Desk: &o.Desk, Mender: &o.Mender, Heavy: &c.Blobs.Heavy},
+		Viewer: papers.Viewer{Desk: &o.Desk, Mender: &o.Mender, Heavy: &c.Blobs.Heavy, Trays: &o.Trays},
 		Trays: papers.Trays{
 			Premises: here, Ledger: &o.Ledger, Holdings: &o.Holdings, Acts: &o.Acts, Rights: &o.Rights,
 			Folder: &papers.Folder{Path: c.Scans, Now: c.Now}, Addresses: c.Addresses,

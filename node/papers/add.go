@@ -119,17 +119,50 @@ func (ts *Trays) check(t *heavy.Turn, s *source, b []byte, pages []Page) ([]Page
 	}
 	s.pages, s.signed = doc.Pages(), doc.IsPDF() && bytes.Contains(b, []byte("/ByteRange"))
 	s.onlyWhole = doc.OnlyWhole()
-	for i := len(pages); i < s.pages; i++ {
-		flaw, thumbnail, err := doc.Check(i, Thumbnail)
-		if err = cmp.Or(err, t.Pause()); err != nil {
-			return pages, err
+	for len(pages) < s.pages {
+		next := checkNext(doc, len(pages))
+		paused := t.Pause()
+		for _, c := range next {
+			if err := cmp.Or(c.err, paused); err != nil {
+				return pages, err
+			}
+			i := len(pages)
+			ts.decoder().remember(drawn{s.sealed.Blob, Drawing{Page: i, Side: Thumbnail}, c.thumbnail, s.pages})
+			id := fmt.Sprintf("%x-%d", s.sealed.Blob[:6], i)
+			_, work := doc.Work(i)
+			pages = append(pages, Page{ID: id, Flaw: c.flaw, from: s, index: i, work: work})
 		}
-		ts.decoder().remember(drawn{s.sealed.Blob, Drawing{Page: i, Side: Thumbnail}, thumbnail, s.pages})
-		id := fmt.Sprintf("%x-%d", s.sealed.Blob[:6], i)
-		_, work := doc.Work(i)
-		pages = append(pages, Page{ID: id, Flaw: flaw, from: s, index: i, work: work})
 	}
 	return pages, nil
+}
+
+type checked struct {
+	flaw      scan.Flaw
+	thumbnail []byte
+	err       error
+}
+
+// checkNext checks a page. After a small one it also checks the next, and if that is small too, at the same time.
+func checkNext(doc *scan.Document, page int) []checked {
+	run := func(check func() (scan.Flaw, []byte, error)) (c checked) {
+		c.flaw, c.thumbnail, c.err = check()
+		return c
+	}
+	first, apart := doc.Checker(page, Thumbnail)
+	if !apart || page+1 == doc.Pages() {
+		return []checked{run(first)}
+	}
+	second, apart := doc.Checker(page+1, Thumbnail)
+	if !apart {
+		return []checked{run(first), run(second)}
+	}
+	beside := make(chan checked, 1)
+	go func() {
+		c := checked{err: scan.ErrUnreadable}
+		defer func() { _ = recover(); beside <- c }() // outside the request, a decoder's panic would end the node
+		c = run(second)
+	}()
+	return []checked{run(first), <-beside}
 }
 
 // repack puts a smaller file in the place of a phone's photo, if it can make one.

@@ -138,6 +138,25 @@ func TestScansReachTheAskedOfficeTheApplicantAndTheEvidence(t *testing.T) {
 	}
 }
 
+// The file is gone, so a thumbnail can only be the tray's.
+func TestTheViewerDoesNotDecodeAScanAgain(t *testing.T) {
+	c := underWay(t)
+	var photo bytes.Buffer
+	must(t, jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 1200, 1700)), nil))
+	pages := c.add(photo.Bytes())
+	c.Turn(pages[0].ID)
+	want := of(c.Draw(t.Context(), pages[0].ID, papers.Thumbnail))
+	p := papers.Paper{Pages: []string{pages[0].ID}, KeepFlawed: true}
+	p.Title, p.Owner = "Giấy chứng tử", "Nguyễn Văn A"
+	must(t, c.Save(t.Context(), c.officer, p, "token"))
+	f, _ := c.last(xa, c.chain)
+	must(t, c.node.Blobs.Remove(t.Context(), f.Blob))
+	seen := of(c.node.Viewer.Look(t.Context(), c.officer, c.chain, f.Blob, papers.Drawing{Side: papers.Thumbnail}))
+	if want == nil || !bytes.Equal(seen.JPEG, want) || seen.Pages != 1 {
+		t.Errorf("a thumbnail of %d bytes, want %d; %d pages", len(seen.JPEG), len(want), seen.Pages)
+	}
+}
+
 func TestAStackBecomesSeveralPapers(t *testing.T) {
 	c := underWay(t)
 	pages := c.add(scantest.PDF(scantest.Typed("one"), scantest.Typed("two"), scantest.Typed("three")))

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/blob"
@@ -99,7 +100,20 @@ func (ts *Trays) store(ctx context.Context, pages []Page, p Paper) (_ dossier.At
 	if err != nil {
 		return dossier.Attachment{}, err
 	}
-	return ts.Blobs.Put(ctx, bytes.NewReader(file), MaxFile)
+	made, err := ts.Blobs.Put(ctx, bytes.NewReader(file), MaxFile)
+	if err == nil && p.Sign == nil { // a signature leaves a mark
+		ts.handOnThumbnails(pages, made.Blob)
+	}
+	return made, err
+}
+
+// handOnThumbnails gives a PDF the thumbnails that its pages had in the tray.
+func (ts *Trays) handOnThumbnails(pages []Page, to digest.Digest) {
+	for i, p := range pages {
+		if d, _ := ts.pages.recall(p.from.sealed.Blob, Drawing{p.index, p.Turns, Thumbnail}); d.jpeg != nil {
+			ts.pages.remember(drawn{to, Drawing{Page: i, Side: Thumbnail}, d.jpeg, len(pages)})
+		}
+	}
 }
 
 // judge refuses pages whose file the scanner has changed since, and flawed ones unless they are to be kept. It returns

@@ -200,7 +200,7 @@ func (t *Tray) Beneath(ctx context.Context, id string, turns, side int) (m *imag
 		return nil, err
 	}
 	err = t.room.decoder().with(ctx, pages[0].from.sealed, func(turn *heavy.Turn, b []byte) error {
-		if doc, err := budgetOf(turn).Open(b); err == nil && turn.Large() == nil {
+		if doc, err := budgetOf(turn).Open(b); err == nil {
 			m, _ = doc.Beneath(pages[0].index, turns, side)
 		}
 		return nil

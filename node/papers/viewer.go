@@ -25,6 +25,8 @@ type Viewer struct {
 	}
 	// Heavy is the node's pool. Without one, the viewer uses its own.
 	Heavy *heavy.Pool
+	// Trays share their pictures with the viewer, so that a scan is decoded once. It may be nil.
+	Trays *Trays
 
 	// The cache is behind a pointer, because released programs may compare Viewers.
 	once  sync.Once
@@ -33,7 +35,7 @@ type Viewer struct {
 }
 
 func (v *Viewer) decoder() decoder {
-	v.once.Do(func() { v.pool, v.pages = cmp.Or(v.Heavy, new(heavy.Pool)), new(pageCache) })
+	v.once.Do(func() { v.pool, v.pages = cmp.Or(v.Heavy, new(heavy.Pool)), &cmp.Or(v.Trays, new(Trays)).pages })
 	return decoder{open: v.Mender.OpenWhole, pool: v.pool, pageCache: v.pages}
 }
 

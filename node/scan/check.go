@@ -23,15 +23,34 @@ func (f Flaw) Grave() bool { return f == Blank || f == Blurred || f == Tiny }
 
 // Check decodes a page and judges it. It also returns the page as [Document.Draw] does, nil if it is Unchecked.
 func (d *Document) Check(page, side int) (Flaw, []byte, error) {
-	p, m, err := d.decode(page)
-	if errors.Is(err, ErrNotPicture) {
-		return Unchecked, nil, nil
+	check, _ := d.Checker(page, side)
+	return check()
+}
+
+// apartMemory bounds a page that is checked beside another, in bytes. A4 in colour at 300 dpi is within it.
+const apartMemory = 18 << 20
+
+// Checker returns [Document.Check] for later. If apart is true, the page is a small JPEG whose budget is spent. Then
+// check may run beside one other such check, and cannot be stopped.
+func (d *Document) Checker(page, side int) (check func() (Flaw, []byte, error), apart bool) {
+	p, err := d.picture(page)
+	budget := d.budget
+	if apart = err == nil && p.jpeg != nil && p.scans == 1 && p.memory() <= apartMemory; apart {
+		err, budget = d.budget.Spend(2*int64(p.memory()), p.work()), &Budget{Pixels: p.work()}
 	}
-	if err != nil {
-		return "", nil, err
-	}
-	small := reduce(m, checkedSide)
-	return p.flaw(small), encode(p.pose.apply(reduce(small, side)), screenQuality), nil
+	return func() (Flaw, []byte, error) {
+		var m image.Image
+		if err == nil {
+			m, err = p.pixels(budget)
+		}
+		if err := d.pageError(err); errors.Is(err, ErrNotPicture) {
+			return Unchecked, nil, nil
+		} else if err != nil {
+			return "", nil, err
+		}
+		small := reduce(m, checkedSide)
+		return p.flaw(small), encode(p.pose.apply(reduce(small, side)), screenQuality), nil
+	}, apart
 }
 
 // A page is judged by its strokes: places that are darker than the paper on both sides of them. Shadows and the

@@ -133,8 +133,11 @@ func (p picture) isPhoto() bool {
 	return max(p.w, p.h) <= maxSide && p.scans > 0 && p.w*p.h <= min(maxPhoto, pixelsPerByte*len(p.jpeg))
 }
 
+// memory is what decoding takes, in bytes.
+func (p picture) memory() float64 { return float64(p.w) * float64(p.h) * max(p.cost, leastCost) }
+
 func (p picture) pixels(b *Budget) (image.Image, error) {
-	memory := float64(p.w) * float64(p.h) * max(p.cost, leastCost)
+	memory := p.memory()
 	switch {
 	case p.w <= 0 || p.h <= 0:
 		return nil, ErrUnreadable
@@ -189,6 +192,10 @@ func (d *Document) Beneath(page, turns, side int) (*image.RGBA, error) {
 	if err != nil {
 		return nil, err
 	}
+	const copies = 2 * 4 // bytes a pixel: reduced, and turned
+	if err := d.budget.Spend(int64(p.memory())+copies*int64(min(p.w, side))*int64(min(p.h, side)), 0); err != nil {
+		return nil, err
+	}
 	return p.pose.turned(turns).apply(reduce(m, side)), nil
 }
 
@@ -196,10 +203,14 @@ func (d *Document) decode(page int) (p picture, m image.Image, err error) {
 	if p, err = d.picture(page); err == nil {
 		m, err = p.pixels(d.budget)
 	}
+	return p, m, d.pageError(err)
+}
+
+func (d *Document) pageError(err error) error {
 	if err != nil && d.IsPDF() {
-		err = fmt.Errorf("%w: %w", ErrNotPicture, err) // a browser may well show it
+		return fmt.Errorf("%w: %w", ErrNotPicture, err) // a browser may well show it
 	}
-	return p, m, err
+	return err
 }
 
 // The qualities of the JPEGs that are made here, of 100.

@@ -133,6 +133,10 @@ func onWhiteInPlace(to *image.RGBA, m image.Image) *image.RGBA {
 }
 
 func onWhite(to *image.RGBA, m image.Image, from image.Point) {
+	if photo, ok := m.(*image.YCbCr); ok && to.Rect.Add(from.Sub(to.Rect.Min)).In(photo.Rect) { // it covers all
+		draw.Draw(to, to.Rect, m, from, draw.Src)
+		return
+	}
 	draw.Draw(to, to.Rect, image.White, image.Point{}, draw.Src)
 	draw.Draw(to, to.Rect, m, from, draw.Over)
 }
