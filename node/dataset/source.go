@@ -96,6 +96,9 @@ func (src Source) Next(ctx context.Context, r Request) (b Batch, err error) {
 	return src.batch(ctx, r)
 }
 
+// Before each dossier an export gives way to the desk. Calm covers the moment between a form and its next page.
+const deskCalm, deskPause = 5 * time.Millisecond, 10 * time.Millisecond
+
 // builder makes one batch.
 type builder struct {
 	Source
@@ -114,7 +117,7 @@ func (src Source) batch(ctx context.Context, r Request) (Batch, error) {
 		changed: map[digest.Digest]int64{},
 	}
 	b.tables = fieldTables(b.fields)
-	if err := src.Store.View(func(t *store.Tx) error { return b.fill(t, r.Cursor) }); err != nil {
+	if err := src.Store.View(func(t *store.Tx) error { return b.fill(ctx, t, r.Cursor) }); err != nil {
 		return Batch{}, err
 	}
 	if err := src.Looks.RecordCopies(ctx, r.look(), b.changed); err != nil {
@@ -123,7 +126,7 @@ func (src Source) batch(ctx context.Context, r Request) (Batch, error) {
 	return b.Batch, nil
 }
 
-func (b *builder) fill(t *store.Tx, from string) error {
+func (b *builder) fill(ctx context.Context, t *store.Tx, from string) error {
 	c, err := b.resume(t, from)
 	if err != nil {
 		return err
@@ -137,6 +140,7 @@ func (b *builder) fill(t *store.Tx, from string) error {
 		if slices.Contains(ids[:i], id) {
 			continue
 		}
+		b.Blobs.Heavy.GiveWay(ctx, deskCalm, deskPause)
 		if err := b.add(t, id); err != nil {
 			c.Waiting, b.Waiting = append(c.Waiting, id), append(b.Waiting, Waiting{id, err.Error()})
 		}

@@ -35,7 +35,10 @@ const bytesPerPixel = 4
 const muchMemory = 128 << 20
 
 // Pool runs jobs. The zero Pool is ready, and safe for concurrent use.
-type Pool struct{ staff, visitors, large place }
+type Pool struct {
+	staff, visitors, large place
+	desk                   desk
+}
 
 // Do runs a job when its turn has come. It calls work a second time if the job turns out to be large, so work changes
 // nothing once its turn has failed. The error is that of the turn if that has failed, and else that of work.

@@ -127,6 +127,7 @@ func (auth *Auth) Staff(at Stage, h func(*Request, directory.Account) error) Han
 		if stage == StageNone {
 			c.staff = &a
 		}
+		defer c.Pool.Attend()()
 		return h(c, a)
 	}
 }

@@ -170,6 +170,7 @@ func (s *Service) readNext(
 	if f.Done || room <= 0 {
 		return false, nil
 	}
+	s.Blobs.Heavy.GiveWay(ctx, deskCalm, deskPause)
 	picture, pages, err := s.decode(ctx, a, len(f.Pages))
 	if isLost(err) {
 		return false, nil
@@ -206,7 +207,7 @@ func (s *Service) decode(ctx context.Context, a dossier.Attachment, page int) (m
 	open := func() (io.ReadCloser, error) { return s.Blobs.Open(ctx, a.Blob, a.Key) }
 	err = s.Blobs.Heavy.Read(ctx, min(a.Size, papers.MaxFile), open, func(t *heavy.Turn, b []byte) error {
 		doc, err := (&scan.Budget{Pixels: scan.MaxPixels, Meter: t}).Open(b)
-		if err == nil && t.Large() == nil {
+		if err == nil {
 			if pages = doc.Pages(); page < pages {
 				m, _ = doc.Beneath(page, 0, ocr.Side)
 			}

@@ -51,6 +51,9 @@ const (
 	betweenPages = 100 * time.Millisecond
 	whenIdle     = 5 * time.Second
 	lookAgain    = time.Minute // for a recogniser
+	// A page of a dossier is decoded once the desk has been calm for a moment, or else after deskPause.
+	deskCalm  = 100 * time.Millisecond
+	deskPause = 5 * time.Second
 )
 
 // On tells whether pages are read here.

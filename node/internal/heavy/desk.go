@@ -1,0 +1,46 @@
+package heavy
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+)
+
+// Go has no priorities among goroutines. So work for which nobody stands at a counter looks, between its steps,
+// whether an officer waits for a page.
+
+// desk is what the pool knows of the requests of staff.
+type desk struct {
+	underWay atomic.Int32
+	ended    atomic.Pointer[time.Time] // of the last one
+}
+
+const lookEvery = 2 * time.Millisecond
+
+// Attend notes a request of staff until done is called.
+func (p *Pool) Attend() (done func()) {
+	p.desk.underWay.Add(1)
+	return func() {
+		p.desk.ended.Store(new(time.Now()))
+		p.desk.underWay.Add(-1)
+	}
+}
+
+// GiveWay waits until no request of staff has been under way for a calm time, but no longer than atMost. So the work
+// goes on however busy the desk is. A request of staff must not call it.
+func (p *Pool) GiveWay(ctx context.Context, calm, atMost time.Duration) {
+	for begun := time.Now(); p.desk.isBusy(calm) && time.Since(begun) < atMost && ctx.Err() == nil; {
+		time.Sleep(max(lookEvery, calm/10))
+	}
+}
+
+func (d *desk) isBusy(calm time.Duration) bool {
+	if d.underWay.Load() > 0 {
+		return true
+	}
+	ended := d.ended.Load()
+	return ended != nil && time.Since(*ended) < calm
+}
+
+// IsVisitors tells whether a context is that of a visitor's request.
+func IsVisitors(ctx context.Context) bool { return senderOf(ctx).Visitor }
