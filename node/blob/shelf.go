@@ -154,10 +154,10 @@ func (p *pendingFile) spill() (err error) {
 
 // Keep packs a small file. Another is named as a file of its own. It takes the place of one that was set aside.
 func (p *pendingFile) Keep(name digest.Digest) error {
-	if err := p.place(name); err != nil {
+	err := p.place(name) // the file may be there even if this fails
+	if p.folder.latest.add(Entry{name, int64(p.written + len(p.small)), p.folder.now()}); err != nil {
 		return err
 	}
-	p.folder.latest.add(Entry{name, int64(p.written + len(p.small)), p.folder.now()})
 	return removeFile(p.folder.aside(name))
 }
 

@@ -1,6 +1,7 @@
 package guardian_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -58,6 +59,33 @@ func TestSlowGuardianIsKept(t *testing.T) {
 		w.fatal(o.round(time.Minute))
 		if st := o.stream.Status(); st.Guardian != "G" {
 			t.Errorf("the backup is at %s now", st.Guardian)
+		}
+	})
+}
+
+// Asking for all files takes minutes here, and the office writes all the time.
+func TestALongOfferGoesOnWhereItWas(t *testing.T) {
+	in(t, func(t *testing.T, w *world) {
+		w.keeper("G", 0)
+		o := w.office("O")
+		const files = 1500
+		for i := range files {
+			o.attach(fmt.Append(nil, i))
+		}
+		o.ahead += 2 * time.Hour
+		w.fatal(o.round(time.Hour))
+		o.ahead += 7 * 24 * time.Hour
+		o.link.SetCeilings(link.Ceilings{All: 200})
+		done := make(chan error, 1)
+		go func() { done <- o.round(time.Hour) }()
+		for begun := o.now(); len(done) == 0; time.Sleep(time.Second) {
+			if o.now().Sub(begun) > 30*time.Minute {
+				t.Fatal("the offer does not end")
+			}
+			o.set("a", time.Now().String())
+		}
+		if st := o.stream.Status(); <-done != nil || st.Segments < 4 || o.now().Sub(st.Files) > 5*time.Minute {
+			t.Errorf("%+v", st)
 		}
 	})
 }

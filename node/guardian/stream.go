@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"math/rand/v2"
 	"os"
@@ -15,7 +14,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/crypto/identity"
 	"motcua/crypto/job"
 	"motcua/node/blob"
@@ -100,6 +98,7 @@ type Streamer struct {
 	settled  job.Signal    // the same, or another guardian is wanted
 	changed  job.Signal    // the guardians have changed
 	measured time.Time     // when a round last asked for the guardian's room
+	offer    offer         // guarded by visiting
 
 	moving   sync.Mutex  // held during a move
 	next     *Streamer   // fills the guardian to which the backup moves
@@ -490,92 +489,4 @@ func (s *Streamer) advance(st *state) error {
 	}
 	s.note(*st, nil) // the files that follow may take long
 	return os.WriteFile(filepath.Join(s.cfg.Dir, segmentFile), nil, 0o600)
-}
-
-// files hands over the sealed files that were written since they were last, the small ones first. Once a week it
-// offers all: the guardian may have found some damaged. It does so too after the time has gone back.
-func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) error {
-	begun := s.cfg.Now()
-	since, week := st.Files-int64(slack/time.Second), int64(guardian.CheckEvery/time.Second)
-	if s.offerAll.Swap(false) || st.Files/week != begun.Unix()/week || since > begun.Unix() {
-		since = 0
-	}
-	fresh, err := s.cfg.Blobs.Since(ctx, time.Unix(since, 0))
-	if err != nil {
-		return err
-	}
-	slices.SortFunc(fresh, func(a, b blob.Entry) int { return cmp.Compare(a.Size, b.Size) })
-	yield := s.yielding(ctx, st)
-	for part := range slices.Chunk(fresh, batch) {
-		if err := s.some(ctx, c, part, yield); err != nil {
-			return err
-		}
-	}
-	st.Files = begun.Unix()
-	return st.save(s.cfg.Dir)
-}
-
-// yielding makes a function to be called while files are handed over: each minute it cuts the next segment, and
-// returns errNewer if there was something for one.
-func (s *Streamer) yielding(ctx context.Context, st *state) func() error {
-	next := time.Now().Add(every)
-	return func() error {
-		now := time.Now()
-		s.keepPatience() // the guardian is taking a file
-		if s.urgent.Load() > 0 {
-			return errNewer
-		}
-		if now.Before(next) {
-			return nil
-		}
-		next = now.Add(every)
-		if s.unwanted != nil && s.unwanted() {
-			return errUnwanted
-		}
-		more, err := s.cut(ctx, st)
-		if err == nil && more {
-			err = errNewer
-		}
-		return err
-	}
-}
-
-// yielder is a file that is read as long as nothing goes before it.
-type yielder struct {
-	io.ReadSeekCloser
-	yield func() error
-}
-
-func (y yielder) Read(p []byte) (int, error) {
-	if err := y.yield(); err != nil {
-		return 0, err
-	}
-	return y.ReadSeekCloser.Read(p)
-}
-
-func (s *Streamer) some(ctx context.Context, c *guardian.Session, part []blob.Entry, yield func() error) error {
-	var names []digest.Digest
-	for _, f := range part {
-		names = append(names, f.Name)
-	}
-	missing, err := c.Missing(names)
-	if err != nil {
-		return err
-	}
-	for _, f := range part {
-		if !slices.Contains(missing, f.Name) {
-			continue
-		}
-		r, err := s.cfg.Blobs.Raw(ctx, f.Name)
-		if errors.Is(err, blob.ErrNotFound) { // swept meanwhile
-			continue
-		}
-		if err == nil {
-			err = c.Put(guardian.File{Name: f.Name, Size: f.Size}, yielder{r, yield})
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -1,0 +1,138 @@
+package guardian
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/node/blob"
+	"motcua/replication/guardian"
+)
+
+// offer is what remains of a list of sealed files that is being handed over. All papers of ten years take many rounds,
+// and must not begin again with each.
+type offer struct {
+	stream guardian.StreamID
+	listed time.Time
+	rest   []blob.Entry // the small ones first
+}
+
+// files hands over the sealed files that were written since they were last, the small ones first. Once a week it
+// offers all: the guardian may have found some damaged. It does so too after the time has gone back.
+func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) error {
+	o := &s.offer
+	if err := s.renewOffer(ctx, st); err != nil {
+		return err
+	}
+	for yield := s.yielding(ctx, st); len(o.rest) > 0; {
+		part := o.rest[:min(batch, len(o.rest))]
+		err := s.some(ctx, c, part, yield)
+		if err != nil {
+			return err
+		}
+		if o.rest = o.rest[len(part):]; len(o.rest) > 0 {
+			err = yield()
+		}
+		if err != nil {
+			return err
+		}
+	}
+	st.Files, *o = o.listed.Unix(), offer{}
+	return st.save(s.cfg.Dir)
+}
+
+// renewOffer adds the files that were written since the offer was listed, or begins one.
+func (s *Streamer) renewOffer(ctx context.Context, st *state) error {
+	o, now, week := &s.offer, s.cfg.Now(), int64(guardian.CheckEvery/time.Second)
+	goesOn, since := len(o.rest) > 0 && o.stream == st.Head.Stream, time.Unix(st.Files, 0)
+	if goesOn {
+		since = o.listed
+	}
+	all := s.offerAll.Swap(false) || !goesOn && st.Files/week != now.Unix()/week
+	if since = since.Add(-slack); all || since.After(now) {
+		since = time.Unix(0, 0)
+	}
+	list, err := s.cfg.Blobs.Since(ctx, since)
+	if err != nil {
+		s.offerAll.CompareAndSwap(false, all)
+		return err
+	}
+	if goesOn {
+		list = append(list, o.rest...)
+	}
+	slices.SortFunc(list, func(a, b blob.Entry) int {
+		return cmp.Or(cmp.Compare(a.Size, b.Size), bytes.Compare(a.Name[:], b.Name[:]))
+	})
+	*o = offer{st.Head.Stream, now, slices.CompactFunc(list, func(a, b blob.Entry) bool { return a.Name == b.Name })}
+	return nil
+}
+
+// yielding makes a function to be called while files are handed over: each minute it cuts the next segment, and
+// returns errNewer if there was something for one.
+func (s *Streamer) yielding(ctx context.Context, st *state) func() error {
+	next := time.Now().Add(every)
+	return func() error {
+		now := time.Now()
+		s.keepPatience() // the guardian is taking a file
+		if s.urgent.Load() > 0 {
+			return errNewer
+		}
+		if now.Before(next) {
+			return nil
+		}
+		next = now.Add(every)
+		if s.unwanted != nil && s.unwanted() {
+			return errUnwanted
+		}
+		more, err := s.cut(ctx, st)
+		if err == nil && more {
+			err = errNewer
+		}
+		return err
+	}
+}
+
+// yielder is a file that is read as long as nothing goes before it.
+type yielder struct {
+	io.ReadSeekCloser
+	yield func() error
+}
+
+func (y yielder) Read(p []byte) (int, error) {
+	if err := y.yield(); err != nil {
+		return 0, err
+	}
+	return y.ReadSeekCloser.Read(p)
+}
+
+func (s *Streamer) some(ctx context.Context, c *guardian.Session, part []blob.Entry, yield func() error) error {
+	var names []digest.Digest
+	for _, f := range part {
+		names = append(names, f.Name)
+	}
+	missing, err := c.Missing(names)
+	if err != nil {
+		return err
+	}
+	for _, f := range part {
+		if !slices.Contains(missing, f.Name) {
+			continue
+		}
+		r, err := s.cfg.Blobs.Raw(ctx, f.Name)
+		if errors.Is(err, blob.ErrNotFound) { // swept meanwhile
+			continue
+		}
+		if err == nil {
+			err = c.Put(guardian.File{Name: f.Name, Size: f.Size}, yielder{r, yield})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
