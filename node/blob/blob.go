@@ -24,9 +24,6 @@ const ChunkSize = 64 << 10
 
 const sealedChunk = ChunkSize + seal.Overhead
 
-// chunkPause is the most that a visitor's chunk waits for the desk. That leaves an upload 25 Mbit/s.
-const chunkPause = 20 * time.Millisecond
-
 // Store seals files onto a shelf and opens them. It is safe for concurrent use.
 type Store struct {
 	// Heavy is the node's pool for work on the contents of files.
@@ -92,11 +89,7 @@ func (s *Store) put(ctx context.Context, r io.Reader, maxBytes int64) (dossier.A
 	key := seal.NewKey()
 	in := &meter{r: io.LimitReader(r, maxBytes+1), hash: sha256.New()}
 	sum, sealed := sha256.New(), int64(0)
-	visitors := heavy.IsVisitors(ctx)
 	size, err := seal.NewCipher(key).Encrypt(in, ChunkSize, func(chunk []byte) error {
-		if visitors {
-			s.Heavy.GiveWay(ctx, 0, chunkPause)
-		}
 		if err := ctx.Err(); err != nil {
 			return err
 		}

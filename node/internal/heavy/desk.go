@@ -2,6 +2,7 @@ package heavy
 
 import (
 	"context"
+	"io"
 	"sync/atomic"
 	"time"
 )
@@ -27,7 +28,7 @@ func (p *Pool) Attend() (done func()) {
 }
 
 // GiveWay waits until no request of staff has been under way for a calm time, but no longer than atMost. So the work
-// goes on however busy the desk is. A request of staff must not call it.
+// goes on however busy the desk is. Neither a request of staff nor a job of the pool may call it.
 func (p *Pool) GiveWay(ctx context.Context, calm, atMost time.Duration) {
 	for begun := time.Now(); p.desk.isBusy(calm) && time.Since(begun) < atMost && ctx.Err() == nil; {
 		time.Sleep(max(lookEvery, calm/10))
@@ -42,5 +43,32 @@ func (d *desk) isBusy(calm time.Duration) bool {
 	return ended != nil && time.Since(*ended) < calm
 }
 
-// IsVisitors tells whether a context is that of a visitor's request.
-func IsVisitors(ctx context.Context) bool { return senderOf(ctx).Visitor }
+// An upload pauses for at most uploadPause after each uploadStep. That leaves it 25 Mbit/s.
+const (
+	uploadStep  = 64 << 10 // bytes
+	uploadPause = 20 * time.Millisecond
+)
+
+// Upload returns the body of a request as it is to be read: a visitor's gives way.
+func (p *Pool) Upload(ctx context.Context, body io.ReadCloser) io.ReadCloser {
+	if !senderOf(ctx).Visitor {
+		return body
+	}
+	return &upload{ReadCloser: body, giveWay: func() { p.GiveWay(ctx, 0, uploadPause) }}
+}
+
+type upload struct {
+	io.ReadCloser
+	giveWay func()
+	read    int // since the last pause
+}
+
+func (u *upload) Read(b []byte) (int, error) {
+	if u.read >= uploadStep {
+		u.read = 0
+		u.giveWay()
+	}
+	n, err := u.ReadCloser.Read(b)
+	u.read += n
+	return n, err
+}

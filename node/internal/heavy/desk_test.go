@@ -1,6 +1,9 @@
 package heavy
 
 import (
+	"bytes"
+	"context"
+	"io"
 	"testing"
 	"time"
 )
@@ -21,5 +24,19 @@ func TestWorkGivesWayToTheDeskForSomeTime(t *testing.T) {
 		waits(0, 3*time.Second)
 		waits(2*time.Second, 2*time.Second)
 		waits(time.Second, 0)
+	})
+}
+
+func TestOnlyAVisitorsUploadGivesWay(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		defer b.Attend()()
+		for ctx, want := range map[context.Context]time.Duration{
+			t.Context(): 0, visitor(t.Context(), "a", "s"): 4 * uploadPause,
+		} {
+			begun, body := time.Now(), io.NopCloser(bytes.NewReader(make([]byte, 4*uploadStep)))
+			if n, _ := io.Copy(io.Discard, b.Upload(ctx, body)); n != 4*uploadStep || time.Since(begun) != want {
+				t.Errorf("%d bytes in %v, want %v", n, time.Since(begun), want)
+			}
+		}
 	})
 }

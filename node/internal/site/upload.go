@@ -139,6 +139,7 @@ func (p *formParts) close() {
 // FirstFile reads a form with files up to the first file, which is nil if none was chosen. Read the rest with
 // c.Parts.
 func (c *Request) FirstFile() (url.Values, *UploadReader, error) {
+	c.R.Body = c.Pool.Upload(c.R.Context(), c.R.Body)
 	reader, err := c.R.MultipartReader()
 	if err != nil {
 		return nil, nil, ErrMalformed
