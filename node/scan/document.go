@@ -188,13 +188,17 @@ func (d *Document) Show(page, turns, side int) ([]byte, error) {
 func (d *Document) Beneath(page, turns, side int) (*image.RGBA, error) {
 	bare := *d
 	bare.withoutNotes = true
-	p, m, err := bare.decode(page)
-	if err != nil {
-		return nil, err
+	p, err := bare.picture(page)
+	if err == nil && p.memory() <= maxMemory {
+		const copies = 2 * 4 // bytes a pixel: reduced, and turned
+		err = d.budget.Spend(int64(p.memory())+copies*int64(min(p.w, side))*int64(min(p.h, side)), 0)
 	}
-	const copies = 2 * 4 // bytes a pixel: reduced, and turned
-	if err := d.budget.Spend(int64(p.memory())+copies*int64(min(p.w, side))*int64(min(p.h, side)), 0); err != nil {
-		return nil, err
+	var m image.Image
+	if err == nil {
+		m, err = p.pixels(d.budget)
+	}
+	if err != nil {
+		return nil, d.pageError(err)
 	}
 	return p.pose.turned(turns).apply(reduce(m, side)), nil
 }
