@@ -22,7 +22,7 @@ type listeners struct {
 	moved chan struct{}           // closed when one has heard more; nil while nobody waits
 }
 
-// pushNews serves [client.NewsProtocol] until the stream breaks. A server that knows no leader ends it: its heartbeat
+// pushNews serves [client.NewsProtocol] until the stream breaks. A server that knows no leader says so: its heartbeat
 // would tell the node that no account has changed, which it cannot know.
 func (s *store) pushNews(ctx context.Context, from link.Caller, st *link.Stream) {
 	office := directory.OfficeCode(from.Peer.Name)
@@ -40,7 +40,10 @@ func (s *store) pushNews(ctx context.Context, from link.Caller, st *link.Stream)
 		}
 		s.listeners.note(func(heard map[*link.Stream]uint64) { heard[st] = after })
 		news := s.awaitNews(ctx, after, first)
-		if leader, _ := s.cluster.Leader(); leader == "" || st.Send(news) != nil {
+		if leader, _ := s.cluster.Leader(); leader == "" {
+			news = client.AccountNews{Adrift: true}
+		}
+		if st.Send(news) != nil {
 			return
 		}
 	}
