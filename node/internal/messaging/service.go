@@ -258,23 +258,29 @@ func (s *Service) readersOf(h ledger.Held) []string {
 // Ready answers ReadyTopic.
 func (s *Service) Ready(context.Context, string, bool) (bool, error) { return true, nil }
 
+func (s *Service) isOlder(ctx context.Context, office string) (bool, error) {
+	_, err := peer.Call[bool](ctx, s.Asker, office, ReadyTopic, true)
+	if err == nil {
+		s.upgraded.Store(office, true)
+	}
+	said, ok := errors.AsType[*directory.Error](err)
+	if ok && said.Op == "ask" && (said.Code == directory.Newer || said.Code == directory.NotFound) {
+		return true, nil
+	}
+	return false, err
+}
+
 // unreadableAt refuses a message if one of some offices answers as an older node. One that does not answer passes: a
 // cut line keeps nobody from writing.
 func (s *Service) unreadableAt(ctx context.Context, offices ...string) *dossier.Rule {
-	older := make([]bool, len(offices))
+	ctx, older := premises.WithPatience(ctx, premises.PortalGlance), make([]bool, len(offices))
 	var asking sync.WaitGroup
 	for i, office := range offices {
 		if _, known := s.upgraded.Load(office); known || office == "" || office == string(s.Code) {
 			continue
 		}
-		asking.Go(func() {
-			_, err := peer.Call[bool](ctx, s.Asker, office, ReadyTopic, true)
-			if err == nil {
-				s.upgraded.Store(office, true)
-			}
-			said, ok := errors.AsType[*directory.Error](err)
-			older[i] = ok && said.Op == "ask" && (said.Code == directory.Newer || said.Code == directory.NotFound)
-		})
+		ask := func(ctx context.Context) (bool, error) { return s.isOlder(ctx, office) }
+		asking.Go(func() { older[i], _, _ = premises.Glance(ctx, s.Reach, "messages "+office, ask) })
 	}
 	asking.Wait()
 	i := slices.Index(older, true)
