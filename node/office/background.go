@@ -36,7 +36,7 @@ func (o *Office) Jobs() []job.Job {
 		o.reportJob(),
 		{Name: "directory/witness", Do: showLog, Delay: minute, Every: minute, Quiet: true},
 		{Name: "parcels/repack", Do: o.Post.repack, Every: minute},
-		{Name: "store/sweep", Do: o.sweep, Delay: sweepEvery, Every: sweepEvery},
+		o.sweepJob(),
 	}
 	return slices.Concat(own, o.Accounts.NewsJobs(o.anyOfficeAnswers),
 		o.Accounts.Jobs(), o.Proofs.Jobs(), o.Links.Jobs(), o.Ledger.Jobs(), o.Post.Watches.Jobs(), o.Notifier.Jobs(),
@@ -56,14 +56,30 @@ func (o *Office) FeatureJobs() []job.Job {
 		o.Public.Jobs(), o.Disposal.Jobs(), o.Signing.Jobs(), o.Outreach.Jobs())
 }
 
+// The search for orphans looks at every paper. Afterwards it rests orphanRest times as long as it took, a day at most.
+const orphanRest = 1000
+
+func (o *Office) sweepJob() job.Job {
+	var rested time.Time
+	orphans := func(ctx context.Context) (err error) {
+		if begun := time.Now(); !begun.Before(rested) {
+			err = o.sweepOrphans(ctx)
+			rested = begun.Add(min(orphanRest*time.Since(begun), 24*time.Hour))
+		}
+		return err
+	}
+	sweep := func(ctx context.Context) error { return o.sweep(ctx, orphans) }
+	return job.Job{Name: "store/sweep", Do: sweep, Delay: sweepEvery, Every: sweepEvery}
+}
+
 // sweep deletes what is too old, if the time is sure.
-func (o *Office) sweep(ctx context.Context) error {
+func (o *Office) sweep(ctx context.Context, orphans func(context.Context) error) error {
 	if !o.Clock.MaySweep() {
 		return nil
 	}
 	err := errors.Join(o.Drafts.sweepDrafts(ctx), o.Post.sweepMessages(ctx))
 	o.Quota.Recount(ctx)
-	return errors.Join(err, o.sweepOrphans(ctx))
+	return errors.Join(err, orphans(ctx))
 }
 
 func (o *Office) sweepOrphans(ctx context.Context) error {

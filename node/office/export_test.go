@@ -53,4 +53,4 @@ func (ps *Post) Stranded(p replication.Parcel) bool { return ps.stranded(p) }
 
 func (o *Office) SweepBlobs(ctx context.Context, before time.Time) { o.sweepBlobs(ctx, before) }
 
-func (o *Office) Sweep(ctx context.Context) { o.sweep(ctx) }
+func (o *Office) Sweep(ctx context.Context) { o.sweep(ctx, o.sweepOrphans) }

@@ -24,8 +24,9 @@ const (
 type fetcher struct {
 	*Follower
 	s       *link.Stream
-	checked bool      // the rows were counted, and all files and papers compared
-	listed  time.Time // when the seldom folders last were
+	checked bool          // the rows were counted, and all files and papers compared
+	listed  time.Time     // when the seldom folders last were
+	listing time.Duration // how long that took
 }
 
 // follow keeps the copy up to date until the connection fails, or the office is this machine's.
@@ -139,7 +140,7 @@ func (c *fetcher) round(ctx context.Context, last bool) error {
 	if err := c.fetchPapers(ctx, papers); err != nil {
 		return err
 	}
-	if err := c.fetchFiles(last || time.Since(c.listed) > seldomEvery); err != nil {
+	if err := c.fetchFiles(last || time.Since(c.listed) > max(seldomEvery, seldomRest*c.listing)); err != nil {
 		return err
 	}
 	reached := func(st *followerState) { st.Rows, st.Staged, st.Until = b.Until, staged, begun }
@@ -272,6 +273,7 @@ func (c *fetcher) fetchFiles(thorough bool) error {
 }
 
 func (c *fetcher) changedFiles(thorough bool) (changed []file, err error) {
+	begun := time.Now()
 	if err := c.s.Send(request{Want: wantList, Thorough: thorough}); err != nil {
 		return nil, err
 	}
@@ -282,6 +284,8 @@ func (c *fetcher) changedFiles(thorough bool) (changed []file, err error) {
 	}
 	if c.listed.IsZero() {
 		changed, err = c.surplus(changed)
+	} else if thorough { // the first list takes its time on the line
+		c.listing = time.Since(begun)
 	}
 	if thorough {
 		c.listed = time.Now()

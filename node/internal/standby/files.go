@@ -34,7 +34,8 @@ var (
 	seldom = []string{"guardian", "relay"}
 )
 
-const seldomEvery = time.Minute
+// Years of another office's papers take longer to list. Then the pause is seldomRest times as long as the listing.
+const seldomEvery, seldomRest = time.Minute, 100
 
 func isUnder(name string, folders []string) bool {
 	return slices.ContainsFunc(folders, func(f string) bool { return name == f || strings.HasPrefix(name, f+"/") })
