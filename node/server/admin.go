@@ -178,7 +178,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /backup-key", n.tools.adminBackupKey)
 	mux.HandleFunc("POST /relay/drop", n.tools.adminRelayDrop)
 	updateRoutes(mux, n.updates)
-	standbyRoutes(mux, n.primary)
+	standbyRoutes(mux, n.folder)
 	return mux
 }
 

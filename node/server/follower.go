@@ -19,6 +19,7 @@ import (
 	"motcua/directory/replica"
 	"motcua/node/guardian"
 	"motcua/node/https"
+	"motcua/node/internal/settingscopy"
 	"motcua/node/internal/standby"
 	"motcua/node/regain"
 	"motcua/node/store"
@@ -46,7 +47,7 @@ func (cfg StandbyConfig) follower() standby.Config {
 	options := store.Options{Log: log}
 	return standby.Config{
 		Dir: cfg.Dir, Listen: cfg.Listen, Store: options, Directory: cfg.asOffice, Log: log, Step: cfg.step,
-		Adopt: func(ctx context.Context, t standby.Takeover) error { return adoptCopy(ctx, t, options) },
+		Adopt: func(ctx context.Context, t standby.Takeover) error { return adoptCopy(ctx, t, cfg.Dir, options) },
 	}
 }
 
@@ -94,8 +95,8 @@ func (cfg StandbyConfig) asOffice(dir string, use func(standby.Registry) error) 
 	return use(client.New(l, known).With(client.Linearizable))
 }
 
-// adoptCopy makes a copy fit to run on this machine. Each step can be repeated.
-func adoptCopy(ctx context.Context, t standby.Takeover, o store.Options) error {
+// adoptCopy makes a copy fit to run on this machine, as dir. Each step can be repeated.
+func adoptCopy(ctx context.Context, t standby.Takeover, dir string, o store.Options) error {
 	e, _, err := loadEnrolment(t.Copy)
 	if err != nil {
 		return err
@@ -109,6 +110,9 @@ func adoptCopy(ctx context.Context, t standby.Takeover, o store.Options) error {
 		return err
 	}
 	place, err := s.Place()
+	if err == nil {
+		err = settingscopy.Repoint(s, t.Copy, dir)
+	}
 	if err == nil {
 		err = s.Update(ctx, func(tx *store.Tx) error {
 			if t.Left.IsZero() {

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory/client"
 	"motcua/directory/health"
+	"motcua/directory/steward"
 	"motcua/node/internal/standby"
 )
 
@@ -45,13 +46,17 @@ func (n *Server) Run(ctx context.Context) (err error) {
 	return errors.Join(err, n.opened.close())
 }
 
-func standbyRoutes(mux *http.ServeMux, p *standby.Primary) {
+func standbyRoutes(mux *http.ServeMux, n *folder) {
+	p := n.primary
 	mux.HandleFunc("POST /standby/invite", func(w http.ResponseWriter, r *http.Request) {
 		var q struct{ Move bool }
 		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&q); err != nil {
 			http.Error(w, "invite a machine: malformed request", http.StatusBadRequest)
 			return
 		}
+		n.copySettings(r.Context()) // their secrets travel in the store
+		who, _ := steward.ShellOf(r.Context())
+		n.log.Warn("an invitation for a second machine is asked for", "move", q.Move, "user", who.User, "login", who.Login)
 		v, err := p.Invite(r.Context(), q.Move)
 		answer(w, map[string]string{"invitation": v.Text()}, err)
 	})

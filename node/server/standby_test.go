@@ -2,6 +2,7 @@ package server
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -52,13 +53,16 @@ func TestAnOfficeMovesOutAndBack(t *testing.T) {
 			path := filepath.Join(server.dir, name)
 			w.must(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte("{}"), 0o600))
 		}
+		secret := filepath.Join(t.TempDir(), "zalo") // only the first machine has it
+		w.must(os.WriteFile(secret, []byte("the secret"), 0o600),
+			os.WriteFile(filepath.Join(server.dir, "zalo.json"), fmt.Appendf(nil, `{"secret": %q}`, secret), 0o600))
 		_, number := server.numbers()
 		var done []string
 		move := func(from, to *machine) {
 			c := w.clerk(from, 300*time.Millisecond)
 			time.Sleep(time.Second)
 			v := from.invite(true)
-			w.must(to.join(v))
+			w.must(os.Remove(secret), to.join(v))
 			if err := w.machine().join(v); err == nil {
 				t.Fatal("an invitation has admitted two machines")
 			}
@@ -70,6 +74,13 @@ func TestAnOfficeMovesOutAndBack(t *testing.T) {
 			_, next := to.numbers()
 			if number++; next != number || time.Since(c.last) > 10*time.Second {
 				t.Errorf("number %d, want %d, after a pause of %v", next, number, time.Since(c.last))
+			}
+			var zalo struct{ Secret string }
+			settings, err := os.ReadFile(filepath.Join(to.dir, "zalo.json"))
+			w.must(err, json.Unmarshal(settings, &zalo))
+			secret = zalo.Secret
+			if b, err := os.ReadFile(secret); string(b) != "the secret" || !strings.HasPrefix(secret, to.dir) {
+				t.Fatalf("the settings name %s, which has %q: %v", secret, b, err)
 			}
 			from.awaitFarewell()
 			w.until("the directory has the new address", func() bool {

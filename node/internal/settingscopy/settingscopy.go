@@ -1,7 +1,7 @@
 // Package settingscopy keeps a copy of a node's files of settings in its store, so that they are in its backup.
 //
 // Settings name other files: secrets and trusted roots. These are copied too. A restored machine gets them in a folder
-// of its data folder, and the settings are changed to name them there.
+// of its data folder, and the settings are changed to name them there. So does one to which the office has moved.
 package settingscopy
 
 import (
@@ -9,7 +9,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -18,9 +17,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
 	"motcua/crypto/wire"
-	"motcua/directory/folder"
 	"motcua/node/store"
 )
 
@@ -175,92 +172,4 @@ func Keep(ctx context.Context, s *store.Store, dir string) error {
 		}
 		return errors.Join(append(errs, t.Set(indexName, now))...)
 	})
-}
-
-// Back is what has come back.
-type Back struct {
-	Settings []string `json:"settings"`
-	// Lacking are files that the settings name and that the backup does not have.
-	Lacking []string `json:"lacking,omitempty"`
-}
-
-// PutBack writes the settings of a restored store into its data folder. It replaces no file of settings, so it can be
-// repeated after a crash.
-func PutBack(s *store.Store, dir string) (Back, error) {
-	x, _, err := readIndex(s)
-	back := Back{Settings: slices.Sorted(maps.Keys(x.Settings)), Lacking: x.Lacking}
-	if err == nil {
-		dir, err = filepath.Abs(dir)
-	}
-	for _, name := range settings {
-		if d, kept := x.Settings[name]; kept && err == nil {
-			err = restorer{s, x, dir}.settings(name, d)
-		}
-	}
-	if err != nil {
-		return back, fmt.Errorf("put the settings back: %w", err)
-	}
-	return back, nil
-}
-
-type restorer struct {
-	store *store.Store
-	index index
-	dir   string
-}
-
-func (r restorer) content(d digest.Digest) (b []byte, err error) {
-	err = r.store.View(func(t *store.Tx) (err error) { b, _, err = t.Get(rowOf(d)); return err })
-	return b, err
-}
-
-func (r restorer) settings(name string, d digest.Digest) error {
-	path := filepath.Join(r.dir, name)
-	if _, err := os.Stat(path); err == nil {
-		return nil
-	}
-	b, err := r.content(d)
-	if err != nil {
-		return err
-	}
-	var failed error
-	v, err := eachReference(b, func(named string) string {
-		to, err := r.named(named)
-		failed = errors.Join(failed, err)
-		return to
-	})
-	switch {
-	case failed != nil:
-		return failed
-	case err != nil:
-		return disk.WriteFile(path, b)
-	}
-	// A crash before this leaves secrets that the next attempt writes again.
-	return folder.JSONFile{Path: path}.Save(v)
-}
-
-// named writes a file or folder that settings name, and returns its place. One that this machine has stays in use.
-func (r restorer) named(name string) (string, error) {
-	files, kept := r.index.Named[name]
-	if _, err := os.Stat(name); !kept || err == nil && filepath.IsAbs(name) {
-		return name, nil
-	}
-	to := filepath.Join(r.dir, Folder, digest.Of([]byte(name)).String()[:8], filepath.Base(name))
-	parent := to
-	if _, single := files[""]; single {
-		parent = filepath.Dir(to)
-	}
-	if err := os.MkdirAll(parent, 0o700); err != nil {
-		return to, err
-	}
-	for file, d := range files {
-		b, err := r.content(d)
-		if err == nil {
-			err = disk.WriteFile(filepath.Join(to, filepath.Base(file)), b)
-		}
-		if err != nil {
-			return to, err
-		}
-	}
-	return to, errors.Join(disk.SyncDir(filepath.Dir(to)), disk.SyncDir(filepath.Join(r.dir, Folder)))
 }

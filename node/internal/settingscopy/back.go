@@ -1,0 +1,138 @@
+package settingscopy
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/disk"
+	"motcua/directory/folder"
+	"motcua/node/store"
+)
+
+// Back is what has come back.
+type Back struct {
+	Settings []string `json:"settings"`
+	// Lacking are files that the settings name and that the backup does not have.
+	Lacking []string `json:"lacking,omitempty"`
+}
+
+// PutBack writes the settings of a restored store into its data folder. It replaces no file of settings, so it can be
+// repeated after a crash.
+func PutBack(s *store.Store, dir string) (Back, error) {
+	x, _, err := readIndex(s)
+	back := Back{Settings: slices.Sorted(maps.Keys(x.Settings)), Lacking: x.Lacking}
+	if err == nil {
+		dir, err = filepath.Abs(dir)
+	}
+	for _, name := range settings {
+		if d, kept := x.Settings[name]; kept && err == nil {
+			err = restorer{s, x, dir, dir}.settings(name, d)
+		}
+	}
+	if err != nil {
+		return back, fmt.Errorf("put the settings back: %w", err)
+	}
+	return back, nil
+}
+
+// Repoint is for the copy of a data folder that is about to become dir on another machine. It writes the secrets and
+// roots that this machine lacks into the copy, and has the settings name them. It can be repeated after a crash.
+func Repoint(s *store.Store, copied, dir string) error {
+	x, _, _ := readIndex(s) // with a damaged one the office still moves
+	dir, err := filepath.Abs(dir)
+	for _, name := range settings {
+		if err == nil {
+			err = restorer{s, x, copied, dir}.repoint(filepath.Join(copied, name))
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("take the secrets of the settings along: %w", err)
+	}
+	return nil
+}
+
+type restorer struct {
+	store *store.Store
+	index index
+	dir   string // where it writes
+	final string // what that folder is called when the node runs
+}
+
+func (r restorer) content(d digest.Digest) (b []byte, err error) {
+	err = r.store.View(func(t *store.Tx) (err error) { b, _, err = t.Get(rowOf(d)); return err })
+	return b, err
+}
+
+func (r restorer) settings(name string, d digest.Digest) error {
+	path := filepath.Join(r.dir, name)
+	if _, err := os.Stat(path); err == nil {
+		return nil
+	}
+	b, err := r.content(d)
+	if err != nil {
+		return err
+	}
+	if written, err := r.write(path, b); err != nil || written {
+		return err
+	}
+	return disk.WriteFile(path, b)
+}
+
+func (r restorer) repoint(path string) error {
+	b, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err == nil {
+		_, err = r.write(path, b)
+	}
+	return err
+}
+
+// write writes settings with what they name, if that changes any name in them.
+func (r restorer) write(path string, b []byte) (written bool, failed error) {
+	v, err := eachReference(b, func(named string) string {
+		to, err := r.named(named)
+		written, failed = written || to != named, errors.Join(failed, err)
+		return to
+	})
+	if err != nil || failed != nil || !written {
+		return false, failed
+	}
+	// A crash before this leaves secrets that the next attempt writes again.
+	return true, folder.JSONFile{Path: path}.Save(v)
+}
+
+// named writes a file or folder that settings name, and returns its place. One that this machine has stays in use.
+func (r restorer) named(name string) (string, error) {
+	files, kept := r.index.Named[name]
+	if _, err := os.Stat(name); !kept || err == nil && filepath.IsAbs(name) {
+		return name, nil
+	}
+	place := filepath.Join(Folder, digest.Of([]byte(name)).String()[:8], filepath.Base(name))
+	to := filepath.Join(r.dir, place)
+	parent := to
+	if _, single := files[""]; single {
+		parent = filepath.Dir(to)
+	}
+	if err := os.MkdirAll(parent, 0o700); err != nil {
+		return to, err
+	}
+	for file, d := range files {
+		b, err := r.content(d)
+		if err == nil {
+			err = disk.WriteFile(filepath.Join(to, filepath.Base(file)), b)
+		}
+		if err != nil {
+			return to, err
+		}
+	}
+	err := errors.Join(disk.SyncDir(filepath.Dir(to)), disk.SyncDir(filepath.Join(r.dir, Folder)))
+	return filepath.Join(r.final, place), err
+}
