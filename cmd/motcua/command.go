@@ -66,7 +66,7 @@ func table() cli.Table {
 // longWork are the commands that may last and cannot tell how far they have come. Others show a bar of their own.
 var longWork = []string{
 	"verify", "node check", "node archive", "node connections", "node update now", "node update back",
-	"node update from", "directory recover",
+	"node update from", "node take-over", "directory recover", "host enrol",
 }
 
 // dispatch runs a command line, after it has filled in what the line leaves out.

@@ -13,6 +13,7 @@ import (
 	"motcua/cmd/admin"
 	"motcua/directory"
 	"motcua/directory/common"
+	"motcua/directory/steward"
 	"motcua/node/server"
 )
 
@@ -63,9 +64,9 @@ func (h *Host) Admin() http.Handler {
 	})
 	mux.HandleFunc("GET /offices", h.passOnOffices)
 	mux.HandleFunc("POST /enrol", carryOut(h.enrol))
-	mux.HandleFunc("POST /start", carryOut(h.order(h.start)))
-	mux.HandleFunc("POST /stop", carryOut(h.order(h.stop)))
-	mux.HandleFunc("POST /rename", carryOut(h.order(h.rename)))
+	mux.HandleFunc("POST /start", carryOut(h.order("start", h.start)))
+	mux.HandleFunc("POST /stop", carryOut(h.order("stop", h.stop)))
+	mux.HandleFunc("POST /rename", carryOut(h.order("rename", h.rename)))
 	return mux
 }
 
@@ -127,14 +128,17 @@ func (h *Host) passOnOffices(w http.ResponseWriter, r *http.Request) {
 }
 
 // order carries an order out under the host's lock.
-func (h *Host) order(do func(*office, Order) error) func(context.Context, Order) error {
-	return func(_ context.Context, q Order) error {
+func (h *Host) order(name string, do func(*office, Order) error) func(context.Context, Order) error {
+	return func(ctx context.Context, q Order) error {
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		o := h.offices[q.Office]
 		if o == nil {
 			return fmt.Errorf("this server has no office %q; motcua host status lists its offices", q.Office)
 		}
+		who, _ := steward.ShellOf(ctx)
+		h.cfg.Log.Info("typed on this server", "command", "host "+name, "office", q.Office, "user", who.User,
+			"login", who.Login)
 		return do(o, q)
 	}
 }

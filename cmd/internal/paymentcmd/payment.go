@@ -76,7 +76,7 @@ func addPaymentFlags(c *cli.Command) *server.PaymentSettings {
 	f.StringVar(&s.LookupSecret, "lookup-secret", "",
 		"`file` with the secret part of the address at which the platform asks what a dossier owes")
 	f.StringVar(&s.ServiceSuffix, "service-suffix", "", "`text` after a procedure's code in MaDVC (default .01)")
-	const codesUsage = "`list` of OFFICE=CODE or BIN=CODE for MaNHThuHuong (default: the BIN)"
+	const codesUsage = "`list` of pairs such as H32.22693=CODE or BIN=CODE for MaNHThuHuong (default: the BIN)"
 	f.Func("bank-codes", codesUsage, func(list string) error {
 		if s.BankCodes == nil {
 			s.BankCodes = map[string]string{}

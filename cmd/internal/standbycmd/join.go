@@ -159,6 +159,8 @@ func move() *cli.Command {
 			if err := e.join(ctx, std, args); err != nil {
 				return err
 			}
+			std, stop := cli.Busy(std, c.Name) // not before, for join waits for the invitation
+			defer stop()
 			return e.fetch(ctx, std)
 		})
 		if err != nil {
