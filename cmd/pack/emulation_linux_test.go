@@ -54,9 +54,11 @@ func TestWindowsUnderEmulation(t *testing.T) {
 	})
 	platform{
 		motcua: inDebian + `wine 'C:\Program Files\motcua\motcua.exe' "$@"`,
-		serve:  "[ ! -e stopped ] || " + inDebian + "wine net start motcua-node", // the enrolment has started it
-		stop:   inDebian + "wine net stop motcua-node; touch stopped",
-		data:   `C:\Program Files\motcua\node`,
+		// The enrolment has started it. Wine's net stop does not wait until the service has stopped.
+		serve: "[ ! -e stopped ] || for i in $(seq 60); do " +
+			inDebian + "wine net start motcua-node | grep successfully && break; sleep 1; done",
+		stop: inDebian + "wine net stop motcua-node; touch stopped",
+		data: `C:\Program Files\motcua\node`,
 
 		enrolled: "The node of H32.22693 runs",
 	}.takesADossier(t, dir)
