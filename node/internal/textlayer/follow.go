@@ -170,7 +170,6 @@ func (s *Service) readNext(
 	if f.Done || room <= 0 {
 		return false, nil
 	}
-	s.Blobs.Heavy.GiveWay(ctx, deskCalm, deskPause)
 	picture, pages, err := s.decode(ctx, a, len(f.Pages))
 	if isLost(err) {
 		return false, nil

@@ -51,9 +51,9 @@ const (
 	betweenPages = 100 * time.Millisecond
 	whenIdle     = 5 * time.Second
 	lookAgain    = time.Minute // for a recogniser
-	// A page of a dossier is decoded once the desk has been calm for a moment, or else after deskPause.
+	// Dossiers are read once the desk has been calm for a moment, or else after deskPause. A tray waits no longer.
 	deskCalm  = 100 * time.Millisecond
-	deskPause = 5 * time.Second
+	deskPause = 2 * time.Second
 )
 
 // On tells whether pages are read here.
@@ -87,6 +87,7 @@ func (s *Service) Step(ctx context.Context) (next time.Duration, err error) {
 	ctx = heavy.WithSender(ctx, func() heavy.Sender { return heavy.Sender{Visitor: true, Address: "text layer"} })
 	more, err := s.readInTray(ctx)
 	if err == nil && !more {
+		s.Blobs.Heavy.GiveWay(ctx, deskCalm, deskPause)
 		more, err = s.followDossiers(ctx)
 	}
 	switch {
