@@ -2,7 +2,6 @@ package store
 
 import (
 	"errors"
-	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -16,7 +15,8 @@ import (
 // that commits have written.
 type liveRows struct {
 	reading sync.Mutex
-	lists   map[string]map[digest.Digest]*Row
+	lists   map[string][]*Row
+	words   map[string]string // see keep
 
 	mu      sync.Mutex             // never held while reading, so no commit waits for it
 	changed map[digest.Digest]bool // nil: everything is to be read again
@@ -57,7 +57,7 @@ func (s *Store) LiveRows(lists ...string) (out []*Row, err error) {
 	defer lv.reading.Unlock()
 	changed := lv.takeChanged() // before the snapshot, which therefore has these changes
 	if changed == nil {
-		lv.lists = map[string]map[digest.Digest]*Row{}
+		lv.lists, lv.words = map[string][]*Row{}, map[string]string{}
 	}
 	err = s.View(func(t *Tx) error { return errors.Join(lv.reread(t, changed), lv.readMissing(t, lists)) })
 	if err != nil {
@@ -65,21 +65,27 @@ func (s *Store) LiveRows(lists ...string) (out []*Row, err error) {
 		return nil, err
 	}
 	for _, name := range lists {
-		out = slices.AppendSeq(out, maps.Values(lv.lists[name]))
+		out = append(out, lv.lists[name]...)
 	}
 	return out, nil
 }
 
 func (lv *liveRows) reread(t *Tx, changed map[digest.Digest]bool) error {
+	if len(changed) == 0 {
+		return nil
+	}
+	for name, rows := range lv.lists {
+		lv.lists[name] = slices.DeleteFunc(rows, func(r *Row) bool { return changed[r.Chain] })
+	}
 	for chain := range changed {
 		r, err := t.Rows().Get(chain)
 		if err != nil && !errors.Is(err, ErrNotFound) {
 			return err
 		}
-		r.Terms = nil
+		kept := lv.keep(r)
 		for name, rows := range lv.lists {
-			if delete(rows, chain); name == r.Bucket || name == ListNews && r.Handling.News != "" {
-				rows[chain] = &r
+			if name == r.Bucket || name == ListNews && r.Handling.News != "" {
+				lv.lists[name] = append(rows, kept)
 			}
 		}
 	}
@@ -88,18 +94,30 @@ func (lv *liveRows) reread(t *Tx, changed map[digest.Digest]bool) error {
 
 func (lv *liveRows) readMissing(t *Tx, lists []string) error {
 	for _, name := range lists {
-		if lv.lists[name] != nil {
+		if _, read := lv.lists[name]; read {
 			continue
 		}
 		rows, _, err := t.Rows().List(List{Names: []string{name}}, "", math.MaxInt32-2)
 		if err != nil {
 			return err
 		}
-		lv.lists[name] = make(map[digest.Digest]*Row, len(rows))
-		for _, r := range rows {
-			r.Terms = nil
-			lv.lists[name][r.Chain] = &r
+		lv.lists[name] = make([]*Row, len(rows))
+		for i, r := range rows {
+			lv.lists[name][i] = lv.keep(r)
 		}
 	}
 	return nil
+}
+
+// keep makes a row fit to be kept. Rows share the few words by which they are counted: every page of the desk compares
+// them in all rows, which is quicker while they stay in the processor's cache.
+func (lv *liveRows) keep(r Row) *Row {
+	r.Terms = nil
+	for _, word := range []*string{&r.Procedure, &r.Step, &r.Status, &r.Bucket, (*string)(&r.Handling.Officer)} {
+		if _, known := lv.words[*word]; !known {
+			lv.words[*word] = *word
+		}
+		*word = lv.words[*word]
+	}
+	return &r
 }
