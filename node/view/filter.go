@@ -194,8 +194,13 @@ type Choices struct {
 
 func (rd *reading) choicesOf(rows []*store.Row) Choices {
 	c := Choices{map[string]directory.Text{}, map[string]directory.Text{}, map[string]bool{}, rd.roster.Members}
+	seen := map[*stepFacts]bool{}
 	for _, r := range rows {
 		f := rd.factsOf(r)
+		if seen[f] {
+			continue
+		}
+		seen[f] = true
 		c.Procedures[r.Procedure], c.Steps[f.step.Value], c.Fields[f.field] = f.procedure.Name, f.step.Name, true
 	}
 	delete(c.Steps, "")

@@ -23,14 +23,14 @@ type stamp struct {
 	day                  directory.Date
 }
 
-func (w *Watch) stampOf(r *store.Row) stamp {
-	return stamp{r.Updated, r.Due, r.Status, r.Step, r.Bucket, w.Directory.Number(), w.Today()}
+func (w *Watch) stampOf(r *store.Row, today directory.Date) stamp {
+	return stamp{r.Updated, r.Due, r.Status, r.Step, r.Bucket, w.Directory.Number(), today}
 }
 
 // look returns a row with its waits, and with those of its earlier cases that still stand. It reads the chain only
 // where something has changed. Before may be nil.
-func (w *Watch) look(r *store.Row, before *watched) (*watched, error) {
-	x := &watched{row: r, stamp: w.stampOf(r)}
+func (w *Watch) look(r *store.Row, before *watched, today directory.Date) (*watched, error) {
+	x := &watched{row: r, stamp: w.stampOf(r, today)}
 	if before != nil && before.stamp == x.stamp && !before.unsure {
 		x.stalls, x.cases = before.stalls, before.cases
 		return x, nil

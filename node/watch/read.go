@@ -43,12 +43,15 @@ func (w *Watch) To(a directory.Account) (out []Raised, err error) {
 	if err != nil {
 		return nil, err
 	}
-	mine, head := roster.Mine(a), w.IsHead(a)
+	mine, head, today := roster.Mine(a), w.IsHead(a), w.Today()
 	if head {
 		out, err = w.raisedComplaints()
 	}
 	for _, r := range rows {
-		for _, c := range w.standing(r, s.rows[r.Chain]) {
+		if !head && !mine(r) {
+			continue
+		}
+		for _, c := range w.standing(r, s.rows[r.Chain], today) {
 			if !mine(r) && !(head && c.Level() >= stall.Head && w.heads(a, c)) {
 				continue
 			}
@@ -63,11 +66,11 @@ func (w *Watch) To(a directory.Account) (out []Raised, err error) {
 }
 
 // standing are the cases of the last sweep that a row still has.
-func (w *Watch) standing(r *store.Row, before *watched) []stall.Case {
+func (w *Watch) standing(r *store.Row, before *watched, today directory.Date) []stall.Case {
 	if before == nil || len(before.cases) == 0 {
 		return nil
 	}
-	x, err := w.look(r, before)
+	x, err := w.look(r, before, today)
 	if err != nil {
 		return before.cases
 	}
@@ -83,7 +86,7 @@ func (w *Watch) Here(code string) (out []stall.Case) {
 		var r store.Row
 		err := w.Store.View(func(t *store.Tx) (err error) { r, err = t.Rows().Get(before.row.Chain); return err })
 		if err == nil && (r.Bucket != "" || unanswered(r)) {
-			out = append(out, w.standing(&r, before)...)
+			out = append(out, w.standing(&r, before, w.Today())...)
 		}
 	}
 	return out

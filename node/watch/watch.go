@@ -98,7 +98,7 @@ func (w *Watch) Sweep(ctx context.Context) error {
 	all, err := w.lateComplaints()
 	failed = cmp.Or(failed, err)
 	for _, r := range append(rows, sent...) {
-		x, err := w.look(r, before.rows[r.Chain])
+		x, err := w.look(r, before.rows[r.Chain], w.Today())
 		if all, failed = append(all, x), cmp.Or(failed, err); ctx.Err() != nil {
 			return ctx.Err()
 		}

@@ -22,6 +22,7 @@ import (
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/team"
 )
 
 // Registry records entries and lists what waits for one. It is safe for concurrent use.
@@ -99,11 +100,14 @@ func (rg *Registry) Waiting(actor directory.Account) (out []Line, err error) {
 		}
 	}
 	approved, err := rg.approved()
-	out = slices.DeleteFunc(append(out, approved...), func(l Line) bool { return !rg.Rights.SeesRow(actor, *l.Row) })
+	sees := team.PerTask(func(r store.Row) bool { return rg.Rights.SeesRow(actor, r) })
+	out = slices.DeleteFunc(append(out, approved...), func(l Line) bool { return !sees(l.Row) })
 	slices.SortFunc(out, func(a, b Line) int {
 		x, y := a.Row, b.Row
-		return cmp.Or(cmp.Compare(x.Accepted, y.Accepted), cmp.Compare(x.Code, y.Code),
-			bytes.Compare(x.Chain[:], y.Chain[:]))
+		if x.Accepted != y.Accepted {
+			return cmp.Compare(x.Accepted, y.Accepted)
+		}
+		return cmp.Or(cmp.Compare(x.Code, y.Code), bytes.Compare(x.Chain[:], y.Chain[:]))
 	})
 	return out, err
 }
@@ -128,12 +132,13 @@ func (rg *Registry) approved() (out []Line, err error) {
 type stand struct {
 	procedure, step  string
 	version          uint32
-	accepted         directory.Date
+	day              int32 // of the acceptance, counted from 1970
 	child, elsewhere bool
 }
 
 func standOf(r *store.Row) stand {
-	day := directory.DateOf(premises.Millis(r.Accepted))
+	_, ahead := premises.Millis(r.Accepted).In(directory.Zone).Zone()
+	day := int32((r.Accepted/1000 + int64(ahead)) / (24 * 60 * 60))
 	return stand{r.Procedure, r.Step, r.ProcVersion, day, r.Kind == store.RowChild, r.Elsewhere}
 }
 

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"context"
 	"slices"
 
 	"motcua/directory"
@@ -17,15 +18,23 @@ type attention func(*Request, directory.Account) ([]ui.Count, error)
 
 // Attend adds lines to the top of the first page, where lower ranks come first. A line is shown only while its number
 // is not 0.
-func (m *Menu) Attend(rank int, count attention) {
-	m.sources = append(m.sources, rankedAttention{rank, count})
-	slices.SortStableFunc(m.sources, func(a, b rankedAttention) int { return a.rank - b.rank })
-}
-
-// FirstOf makes the first line of a feature on the first page the [Entry.Count] of the page that it leads to.
-func FirstOf(count attention) func(*Request, directory.Account) (ui.Count, error) {
-	return func(c *Request, a directory.Account) (ui.Count, error) {
+// It returns the first line as the [Entry.Count] of the page that this leads to. A page counts once for both.
+func (m *Menu) Attend(rank int, count attention) func(*Request, directory.Account) (ui.Count, error) {
+	key := new(int)
+	once := func(c *Request, a directory.Account) ([]ui.Count, error) {
+		if lines, counted := c.R.Context().Value(key).([]ui.Count); counted {
+			return lines, nil
+		}
 		lines, err := count(c, a)
+		if err == nil {
+			c.R = c.R.WithContext(context.WithValue(c.R.Context(), key, lines))
+		}
+		return lines, err
+	}
+	m.sources = append(m.sources, rankedAttention{rank, once})
+	slices.SortStableFunc(m.sources, func(a, b rankedAttention) int { return a.rank - b.rank })
+	return func(c *Request, a directory.Account) (ui.Count, error) {
+		lines, err := once(c, a)
 		if len(lines) == 0 {
 			return ui.Count{}, err
 		}

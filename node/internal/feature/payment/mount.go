@@ -153,7 +153,6 @@ func mountCredits(h *site.Host) {
 	h.Desk("POST /desk/credits/{name}", credits.settle)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 13, Label: "credit.title", Path: "/desk/credits", Icon: "bank",
-		About: "about.credit", For: o.Credits.MaySee, Count: site.FirstOf(credits.waiting),
+		About: "about.credit", For: o.Credits.MaySee, Count: h.Menu.Attend(70, credits.waiting),
 	})
-	h.Menu.Attend(70, credits.waiting)
 }

@@ -24,9 +24,8 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 	h.Desk("GET "+EntriesPath, entries.list)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuWork, Rank: 70, Label: "entry.list", Path: EntriesPath, Icon: "globe",
-		About: "about.entry_list", Count: site.FirstOf(entries.counts),
+		About: "about.entry_list", Count: h.Menu.Attend(30, entries.counts),
 	})
-	h.Menu.Attend(30, entries.counts)
 	mountResultActs(atDesk, &resultActs{results: &o.Results, queue: q, entries: entries})
 	proposals.mount(h)
 	mountSigning(h)
@@ -85,9 +84,8 @@ func mountSigning(h *site.Host) {
 	h.Menu.Add(site.Entry{
 		Group: site.MenuWork, Rank: 50, Label: "proposal.queue", Path: SigningPath, Icon: "pen",
 		About: "about.proposal_queue", For: beyondDesk, Daily: site.Roles(directory.Signatory),
-		Count: site.FirstOf(signing.counts),
+		Count: h.Menu.Attend(10, signing.counts),
 	})
-	h.Menu.Attend(10, signing.counts)
 	mountOutgoing(h, signing)
 
 	templates := &templatePages{templates: q.Drafts.Templates, made: h.Downloads, procedures: h.Procedures}
@@ -120,12 +118,11 @@ func mountOutgoing(h *site.Host, signing *signingPages) {
 	h.Desk("POST "+IssuePath+"/{chain}/back", clerk.sendBack)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuWork, Rank: 60, Label: "clerk.title", Path: IssuePath, Icon: "stamp",
-		About: "about.clerk", For: book.register.IsClerk, Count: site.FirstOf(clerk.counts),
+		About: "about.clerk", For: book.register.IsClerk, Count: h.Menu.Attend(20, clerk.counts),
 		Daily: site.Roles(directory.DeskOfficer, directory.Specialist, directory.Admin),
 	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 40, Label: "outgoing.title", Path: OutgoingPath, Icon: "book",
 		About: "about.outgoing", Daily: site.Roles(directory.Specialist),
 	})
-	h.Menu.Attend(20, clerk.counts)
 }
