@@ -102,7 +102,10 @@ func holdOneWay(t *testing.T, find func(source) []string, advice string, allowed
 
 func TestOneHTTPClient(t *testing.T) {
 	holdOneWay(t, otherClients, "make the client with node/internal/httpclient",
-		[]string{"node/internal/httpclient"},
+		[]string{
+			"node/internal/httpclient",
+			"cmd/bench/workday/guest.go", // it chooses the address from which it connects
+		},
 		`var c = &http.Client{}`, `var res, err = http.DefaultClient.Do(r)`)
 }
 

@@ -3,7 +3,10 @@ package workday
 import (
 	"context"
 	"fmt"
+	"net"
+	"net/http"
 	"path"
+	"time"
 )
 
 // Guest is somebody at a portal without an account.
@@ -12,9 +15,13 @@ type Guest struct {
 	draft   string
 }
 
-// BeginDraft has a new guest begin a draft for an office.
+// BeginDraft has a new guest begin a draft for an office on this machine. Each comes from a loopback address of her
+// own, for an office admits few guests from one.
 func BeginDraft(ctx context.Context, o *Office) (*Guest, error) {
-	b, n := o.newBrowser(), visitors.Add(1)
+	n, home := visitors.Add(1), *o
+	from := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 1, byte(n/250), byte(1+n%250))}}
+	home.Transport = &http.Transport{DialContext: from.DialContext, IdleConnTimeout: time.Second}
+	b := home.newBrowser()
 	b.do(ctx, "/vi/guest",
 		"name", "Người Nộp Thử", "identity", fmt.Sprintf("056190%06d", n), "phone", fmt.Sprintf("0905%06d", n))
 	b.do(ctx, "/vi/procedures/"+maritalStatus+"/start", "office", string(o.Code))
