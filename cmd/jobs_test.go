@@ -27,6 +27,7 @@ var ownLoops = map[string]string{
 	"directory/client/edition.go":      "it answers one long poll",
 	"directory/server/member_admin.go": "one request waits for a change of the servers",
 	"node/feed/feed.go":                "it answers one request for a stream of events",
+	"node/internal/heavy/desk.go":      "one step of other work waits for the desk",
 	"node/regain/behind.go":            "one act waits for a chain",
 	"node/upkeep/keeper.go":            "the start waits for lost rows",
 
