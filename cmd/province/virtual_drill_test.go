@@ -37,7 +37,6 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		w.fatal(filepath.WalkDir(w.machines[string(dienAn)].dir+"/blobs", func(p string, _ os.DirEntry, _ error) error {
 			return os.Chtimes(p, time.Time{}, time.Now().Add(-2*time.Hour))
 		}))
-		w.restart(string(dienAn)) // it remembers the latest, and would offer them again
 		r := admin[drill.Report](w, string(dienAn), "/drill", drill.Order{})
 		s, err := w.machines[string(dienAn)].node.Status()
 		w.fatal(err)
