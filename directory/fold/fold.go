@@ -29,11 +29,23 @@ import (
 const MaxQuery = 2000
 
 // Fold is the text in lower case without any mark, words separated by one space.
-func Fold(s string) string { return strings.Join(Words(s), " ") }
+func Fold(s string) string {
+	if folded, ok := foldLatin(s); ok {
+		return folded
+	}
+	return strings.Join(anyWords(s), " ")
+}
 
 // Words are the folded words of the text, in order.
 func Words(s string) []string {
-	var out []string
+	if folded := Fold(s); folded != "" {
+		return strings.Split(folded, " ")
+	}
+	return nil
+}
+
+// anyWords defines the folding.
+func anyWords(s string) (out []string) {
 	for _, w := range split(s) {
 		out = append(out, strip(w))
 	}

@@ -95,6 +95,23 @@ func TestSort(t *testing.T) {
 	}
 }
 
+// Stored rows depend on it.
+func TestTheTableFoldsAsNormalisingDoes(t *testing.T) {
+	around := []string{"", " ", "Ậ", "\u0301", "-\u031b", "9 "}
+	for r := range rune(len(latin()) + 16) {
+		for _, before := range around {
+			for _, after := range around {
+				if s := before + string(r) + after; !slices.Equal(Words(s), anyWords(s)) {
+					t.Fatalf("Words(%+q) = %+q, want %+q", s, Words(s), anyWords(s))
+				}
+			}
+		}
+	}
+	if _, ok := foldLatin("Đăng ký “khai sinh” – Ƀ"); !ok {
+		t.Error("the table lacks Vietnamese")
+	}
+}
+
 func FuzzFold(f *testing.F) {
 	for _, s := range []string{"so do", "đăng kỹ", "\u0301", "a\xff", strings.Repeat("ă ", 400), "Ⅷ ǅ ﬁ"} {
 		f.Add(s)
@@ -103,6 +120,9 @@ func FuzzFold(f *testing.F) {
 		if folded := Fold(q); strings.ContainsFunc(folded, func(r rune) bool { return unicode.Is(unicode.Mn, r) }) ||
 			Fold(folded) != folded {
 			t.Errorf("Fold(%q) = %q is not stable", q, folded)
+		}
+		if got, want := Words(q), anyWords(q); !slices.Equal(got, want) {
+			t.Errorf("Words(%q) = %q, want %q", q, got, want)
 		}
 	})
 }
