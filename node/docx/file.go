@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/beevik/etree"
+	"github.com/klauspost/compress/flate"
 
 	"motcua/node/internal/zipfile"
 )
@@ -152,7 +153,7 @@ func (f *File) stories() []*element {
 // Bytes writes the document.
 func (f *File) Bytes() ([]byte, error) {
 	var out bytes.Buffer
-	w := zip.NewWriter(&out)
+	w := newArchive(&out)
 	for _, entry := range f.archive.File {
 		var err error
 		if doc := f.parts[entry.Name]; doc != nil {
@@ -168,10 +169,23 @@ func (f *File) Bytes() ([]byte, error) {
 	return out.Bytes(), err
 }
 
+// newArchive compresses without tables. Setting those up takes longer than compressing a draft.
+func newArchive(out io.Writer) *zip.Writer {
+	w := zip.NewWriter(out)
+	w.RegisterCompressor(zip.Deflate, func(to io.Writer) (io.WriteCloser, error) {
+		return flate.NewStatelessWriter(to), nil
+	})
+	return w
+}
+
 func writePart(w *zip.Writer, name string, content io.WriterTo) error {
+	var whole bytes.Buffer // each write is compressed by itself
+	if _, err := content.WriteTo(&whole); err != nil {
+		return err
+	}
 	part, err := w.Create(name)
 	if err == nil {
-		_, err = content.WriteTo(part)
+		_, err = whole.WriteTo(part)
 	}
 	return err
 }
@@ -189,7 +203,7 @@ func Pack(document, styles string) ([]byte, error) {
 			`<Override PartName="/word/styles.xml" ContentType="` + mediaType + `styles+xml"/></Types>`
 	)
 	var out bytes.Buffer
-	w := zip.NewWriter(&out)
+	w := newArchive(&out)
 	for _, part := range [][2]string{
 		{"[Content_Types].xml", types}, {"_rels/.rels", fmt.Sprintf(relation, "officeDocument", "word/document.xml")},
 		{"word/_rels/document.xml.rels", fmt.Sprintf(relation, "styles", "styles.xml")},
