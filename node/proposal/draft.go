@@ -141,7 +141,7 @@ func (ds *Drafts) printable(ctx context.Context, c *Case, p Proposal, draft []by
 	}
 	draft, err := ds.marked(ctx, c, p.Content, draft)
 	if err == nil {
-		_, err = ds.Templates.print(ctx, draft, p.Number, Signatory{Day: ds.Today()})
+		_, err = ds.Templates.print(ctx, draft, ds.Templates.trialValues(p.Number))
 	}
 	return err
 }
@@ -243,23 +243,23 @@ func (ds *Drafts) shown(ctx context.Context, actor directory.Account, c *Case) (
 
 // PDF returns the draft as somebody would sign it, and records the look.
 func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by Signatory) ([]byte, error) {
-	b, err := ds.withBlanks(ctx, actor, c)
+	b, err := ds.shown(ctx, actor, c)
 	if err != nil {
 		return nil, err
 	}
-	return ds.Templates.print(ctx, b, c.Proposal.Number, by)
+	return ds.Templates.print(ctx, b, c.shownValues(by))
 }
 
 // Drawings is [Drafts.PDF] for the screen. A draft that came as a PDF has none.
 func (ds *Drafts) Drawings(
 	ctx context.Context, actor directory.Account, c *Case, by Signatory,
 ) (pages []printout.Drawing, err error) {
-	b, err := ds.withBlanks(ctx, actor, c)
+	b, err := ds.shown(ctx, actor, c)
 	if err != nil || isPDF(b) {
 		return nil, err
 	}
 	draw := func(d printout.Document) error { pages, err = d.Drawings(); return err }
-	err = ds.Templates.laidOut(ctx, b, c.Proposal.Number, by, draw)
+	err = ds.Templates.laidOut(ctx, b, c.shownValues(by), draw)
 	return pages, err
 }
 

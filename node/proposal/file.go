@@ -52,17 +52,17 @@ func (ts *Templates) read(ctx context.Context, a dossier.Attachment) ([]byte, er
 
 // filled opens a DOCX, fills it in, and gives it to use with the names of the fields that are left.
 func (ts *Templates) filled(
-	ctx context.Context, b []byte, fields []Field, use func(f *docx.File, left []string) error,
+	ctx context.Context, b []byte, values map[string]string, use func(f *docx.File, left []string) error,
 ) error {
-	return ts.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { return fill(b, fields, use) })
+	return ts.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { return fill(b, values, use) })
 }
 
-func fill(b []byte, fields []Field, use func(f *docx.File, left []string) error) error {
+func fill(b []byte, values map[string]string, use func(f *docx.File, left []string) error) error {
 	f, err := docx.Open(b)
 	if err != nil {
 		return refusalOf(err)
 	}
-	left, err := f.Fill(valuesOf(fields))
+	left, err := f.Fill(values)
 	if err == nil {
 		err = use(f, left)
 	}
@@ -76,19 +76,24 @@ func unknownFields(names []string) error {
 	return wrongField("file", "proposal.unknown_field", "{{"+strings.Join(names[:min(len(names), 5)], "}}, {{")+"}}")
 }
 
+// trialValues fill the [signingFields] of a draft that is printed only to be checked.
+func (ts *Templates) trialValues(number string) map[string]string {
+	return valuesOf(signingFields(number, Signatory{Day: ts.Today()}))
+}
+
 // print makes the PDF of a draft. The same arguments give the same bytes.
-func (ts *Templates) print(ctx context.Context, draft []byte, number string, by Signatory) (out []byte, err error) {
+func (ts *Templates) print(ctx context.Context, draft []byte, values map[string]string) (out []byte, err error) {
 	if isPDF(draft) {
 		return draft, nil
 	}
-	err = ts.laidOut(ctx, draft, number, by, func(d printout.Document) error { out, err = d.PDF(); return err })
+	err = ts.laidOut(ctx, draft, values, func(d printout.Document) error { out, err = d.PDF(); return err })
 	return out, err
 }
 
 func (ts *Templates) laidOut(
-	ctx context.Context, draft []byte, number string, by Signatory, use func(printout.Document) error,
+	ctx context.Context, draft []byte, values map[string]string, use func(printout.Document) error,
 ) error {
-	return ts.filled(ctx, draft, signingFields(number, by), func(f *docx.File, left []string) error {
+	return ts.filled(ctx, draft, values, func(f *docx.File, left []string) error {
 		d, err := f.Layout()
 		if err = cmp.Or(err, unknownFields(left)); err != nil {
 			return err
@@ -122,7 +127,7 @@ func refusalOf(err error) error {
 func (ts *Templates) proofread(
 	ctx context.Context, draft []byte, root dossier.State, number string,
 ) (doubts []Doubt, err error) {
-	file, err := ts.print(ctx, draft, number, Signatory{Day: ts.Today()})
+	file, err := ts.print(ctx, draft, ts.trialValues(number))
 	if err != nil {
 		return nil, err
 	}

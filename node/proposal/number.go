@@ -78,27 +78,17 @@ func (c *Case) numbered(number string) *Case {
 // The fields of a template that get their values when the document is issued.
 const numberField, dayField = "số", "ngày ký"
 
-// withBlanks is the draft as it is printed, with blanks for what is given only when it is issued: the number unless
-// one was typed, and the day if a records clerk issues it.
-func (ds *Drafts) withBlanks(ctx context.Context, actor directory.Account, c *Case) ([]byte, error) {
-	b, err := ds.shown(ctx, actor, c)
-	blanks := map[string]string{}
+// shownValues are those of the [signingFields], with blanks for what is given only when the draft is issued: the
+// number unless one was typed, and the day if a records clerk issues it.
+func (c *Case) shownValues(by Signatory) map[string]string {
+	values := valuesOf(signingFields(c.Proposal.Number, by))
 	if c.Proposal.Number == "" && !c.foreign() {
-		blanks[docx.Key(numberField)] = result.BlankNumber(c.sign())
+		values[docx.Key(numberField)] = result.BlankNumber(c.sign())
 	}
 	if c.ByClerk() {
-		blanks[docx.Key(dayField)] = result.BlankDay()
+		values[docx.Key(dayField)] = result.BlankDay()
 	}
-	if err != nil || isPDF(b) || len(blanks) == 0 {
-		return b, err
-	}
-	err = ds.Templates.filled(ctx, b, nil, func(f *docx.File, _ []string) (err error) {
-		if _, err = f.Fill(blanks); err == nil {
-			b, err = f.Bytes()
-		}
-		return err
-	})
-	return b, err
+	return values
 }
 
 // checkNumber refuses a proposal whose document would go out without a number on it.

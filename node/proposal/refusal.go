@@ -43,7 +43,7 @@ func (ds *Drafts) notice(ctx context.Context, c *Case) (name string, b []byte, e
 }
 
 func (ds *Drafts) fillNotice(ctx context.Context, c *Case, b []byte) ([]byte, error) {
-	err := ds.Templates.filled(ctx, b, ds.noticeFields(c), func(f *docx.File, _ []string) (err error) {
+	err := ds.Templates.filled(ctx, b, valuesOf(ds.noticeFields(c)), func(f *docx.File, _ []string) (err error) {
 		b, err = f.Bytes()
 		return err
 	})
