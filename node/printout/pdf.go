@@ -1,8 +1,11 @@
 package printout
 
 import (
+	"bytes"
+	"cmp"
 	"fmt"
 	"image"
+	"image/png"
 	"time"
 
 	"github.com/signintech/gopdf"
@@ -49,14 +52,12 @@ type writer struct {
 
 func (w *writer) draw(m mark) error {
 	if m.code != nil {
-		return w.pdf.ImageFrom(picture(m.code), m.x, m.y, &gopdf.Rect{W: m.w, H: m.h})
+		var file bytes.Buffer
+		err := (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&file, picture(m.code))
+		return cmp.Or(err, w.place(file.Bytes(), m))
 	}
 	if m.picture != nil {
-		held, err := gopdf.ImageHolderByBytes(m.picture.File)
-		if err != nil {
-			return err
-		}
-		return w.pdf.ImageByHolder(held, m.x, m.y, &gopdf.Rect{W: m.w, H: m.h})
+		return w.place(m.picture.File, m)
 	}
 	if m.text == "" {
 		w.pdf.RectFromUpperLeftWithStyle(m.x, m.y, m.w, m.h, "F")
@@ -77,14 +78,28 @@ func (w *writer) draw(m mark) error {
 	return w.write(m)
 }
 
+func (w *writer) place(picture []byte, m mark) error {
+	held, err := gopdf.ImageHolderByBytes(picture)
+	if err != nil {
+		return err
+	}
+	return w.pdf.ImageByHolder(held, m.x, m.y, &gopdf.Rect{W: m.w, H: m.h})
+}
+
 // picture is a QR code with six pixels to a module, which keeps it sharp in viewers that smooth pictures. Drawn as
 // boxes it would be harder to read: viewers and printers round each box up to whole dots.
 func picture(code *qr.Code) *image.Gray {
 	const pixels = 6
 	g := image.NewGray(image.Rect(0, 0, code.Size*pixels, code.Size*pixels))
-	for i := range g.Pix {
-		if !code.Black(i%g.Stride/pixels, i/g.Stride/pixels) {
-			g.Pix[i] = 255
+	for y := range code.Size {
+		rows := g.Pix[y*pixels*g.Stride:][:pixels*g.Stride]
+		for x := range g.Stride {
+			if !code.Black(x/pixels, y) {
+				rows[x] = 255
+			}
+		}
+		for at := g.Stride; at < len(rows); at += g.Stride {
+			copy(rows[at:], rows[:g.Stride])
 		}
 	}
 	return g
