@@ -1,26 +1,38 @@
 package pades
 
 import (
-	"crypto/sha256"
 	"image"
 	"image/color"
-	"sync"
-
-	lru "github.com/hashicorp/golang-lru/v2"
 
 	"motcua/node/pdf"
 )
 
+// packed is a picture as a PDF holds it.
+type packed struct {
+	image.Rectangle
+	colours, opacity []byte
+}
+
+// Pack compresses a picture once, for many signatures. Only this package can draw the result; others see its bounds.
+func Pack(m image.Image) image.Image { return pack(m) }
+
+func pack(m image.Image) *packed {
+	if p, ok := m.(*packed); ok {
+		return p
+	}
+	colours, opacity := samplesOf(m)
+	return &packed{m.Bounds(), pdf.Deflate(pdf.Dict{}, colours).Raw, pdf.Deflate(pdf.Dict{}, opacity).Raw}
+}
+
 func addPicture(u *pdf.Update, m image.Image) pdf.Ref {
-	r := m.Bounds()
+	p := pack(m)
 	add := func(space pdf.Name, samples []byte, mask pdf.Object) pdf.Ref {
-		return u.Add(pdf.Stream{Raw: deflated(samples), Dict: pdf.Dict{
-			"Type": pdf.Name("XObject"), "Subtype": pdf.Name("Image"), "Width": r.Dx(), "Height": r.Dy(),
+		return u.Add(pdf.Stream{Raw: samples, Dict: pdf.Dict{
+			"Type": pdf.Name("XObject"), "Subtype": pdf.Name("Image"), "Width": p.Dx(), "Height": p.Dy(),
 			"BitsPerComponent": 8, "ColorSpace": space, "SMask": mask, "Filter": pdf.Name("FlateDecode"),
 		}})
 	}
-	colours, opacity := samplesOf(m)
-	return add("DeviceRGB", colours, add("DeviceGray", opacity, nil))
+	return add("DeviceRGB", p.colours, add("DeviceGray", p.opacity, nil))
 }
 
 func samplesOf(m image.Image) (colours, opacity []byte) {
@@ -40,20 +52,4 @@ func samplesOf(m image.Image) (colours, opacity []byte) {
 		}
 	}
 	return colours, opacity
-}
-
-// packed are the last samples that were deflated, by their digest: every result bears the same seal and hand.
-var packed = sync.OnceValue(func() *lru.Cache[[sha256.Size]byte, []byte] {
-	c, _ := lru.New[[sha256.Size]byte, []byte](8) // the size is positive
-	return c
-})
-
-func deflated(samples []byte) []byte {
-	name := sha256.Sum256(samples)
-	b, ok := packed().Get(name)
-	if !ok {
-		b = pdf.Deflate(pdf.Dict{}, samples).Raw
-		packed().Add(name, b)
-	}
-	return b
 }

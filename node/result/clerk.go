@@ -14,7 +14,6 @@ import (
 	"motcua/node/pades"
 	"motcua/node/pdf"
 	"motcua/node/printout"
-	"motcua/node/signer"
 	"motcua/node/signing"
 	"motcua/node/stamp"
 	"motcua/node/text"
@@ -53,7 +52,7 @@ func (is *Issuer) SignAlone(
 	if err != nil {
 		return out, err
 	}
-	hand, err := signer.ReadPicture(keys[0].Picture)
+	hand, err := pictureOf(keys[0])
 	if err != nil {
 		return out, err
 	}
@@ -109,7 +108,7 @@ func (is *Issuer) Seal(
 	if err != nil {
 		return nil, err
 	}
-	seal, err := signer.ReadPicture(key.Picture)
+	seal, err := pictureOf(key)
 	if err != nil {
 		return nil, err
 	}

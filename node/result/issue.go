@@ -167,11 +167,11 @@ func (is *Issuer) signBoth(p signing.Paper, at place, c Case, keys [2]signing.Ke
 		return nil, err
 	}
 	o.Mark, o.Page, o.Next = is.mark(c, word), at.page, keys[1].Chain[0]
-	hand, err := signer.ReadPicture(keys[0].Picture)
+	hand, err := pictureOf(keys[0])
 	if err != nil {
 		return nil, err
 	}
-	seal, err := signer.ReadPicture(keys[1].Picture)
+	seal, err := pictureOf(keys[1])
 	if err != nil {
 		return nil, err
 	}

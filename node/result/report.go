@@ -5,7 +5,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/pades"
-	"motcua/node/signer"
 	"motcua/node/signing"
 )
 
@@ -27,11 +26,11 @@ func (is *Issuer) SignReport(ctx context.Context, actor directory.Account, p Rep
 	if err != nil {
 		return nil, err
 	}
-	hand, err := signer.ReadPicture(keys[0].Picture)
+	hand, err := pictureOf(keys[0])
 	if err != nil {
 		return nil, err
 	}
-	seal, err := signer.ReadPicture(keys[1].Picture)
+	seal, err := pictureOf(keys[1])
 	if err != nil {
 		return nil, err
 	}

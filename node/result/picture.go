@@ -1,0 +1,34 @@
+package result
+
+import (
+	"image"
+	"sync"
+
+	lru "github.com/hashicorp/golang-lru/v2"
+
+	"motcua/crypto/digest"
+	"motcua/node/pades"
+	"motcua/node/signer"
+	"motcua/node/signing"
+)
+
+// pictures are the last ones that were read, by the digest of their file: every result bears the same seal and hand.
+var pictures = sync.OnceValue(func() *lru.Cache[digest.Digest, image.Image] {
+	c, _ := lru.New[digest.Digest, image.Image](16) // the size is positive
+	return c
+})
+
+// pictureOf is the seal or hand signature of a key, ready for package pades; nil for none.
+func pictureOf(k signing.Key) (image.Image, error) {
+	name := digest.Of(k.Picture)
+	if m, ok := pictures().Get(name); ok {
+		return m, nil
+	}
+	m, err := signer.ReadPicture(k.Picture)
+	if err != nil || m == nil {
+		return nil, err
+	}
+	m = pades.Pack(m)
+	pictures().Add(name, m)
+	return m, nil
+}
