@@ -72,6 +72,7 @@ type reading struct {
 	roster     *team.Roster
 	sees, mine func(*store.Row) bool
 	holder     func(*store.Row) *directory.Account
+	narrowed   bool  // by anything that passes asks for
 	since, end int64 // of Received, Unix milliseconds
 	dueDay     int64 // the beginning of DueOn, Unix seconds
 	steps      map[stepKey]*stepFacts
@@ -104,6 +105,7 @@ func (ls *Lists) read(actor directory.Account, f Filter) (*reading, error) {
 // narrow sets the filter of a reading.
 func (rd *reading) narrow(f Filter) {
 	rd.Filter, rd.since, rd.end = f, math.MinInt64, math.MaxInt64
+	rd.narrowed = f.Procedure != "" || f.Field != "" || f.Received != directory.Period{} || f.byWork()
 	if f.Received.From != "" {
 		rd.since = f.Received.From.Time().UnixMilli()
 	}
@@ -165,6 +167,9 @@ func (rd *reading) ofProcedure(r *store.Row) bool {
 
 // passes applies the filters that narrow a list.
 func (rd *reading) passes(r *store.Row) bool {
+	if !rd.narrowed {
+		return rd.sees(r)
+	}
 	return rd.ofProcedure(r) && r.Received() >= rd.since && r.Received() < rd.end &&
 		(!rd.byWork() || r.Bucket != "") &&
 		(rd.Step == "" || rd.factsOf(r).step.Value == rd.Step) &&

@@ -144,7 +144,7 @@ func (h *listPages) show(c *site.Request, a directory.Account, l listing) error 
 	} else if l.title(c) != out.Heading {
 		out.Total = l.title(c) + ": " + out.Total
 	}
-	if err := errors.Join(h.addChips(c, a, l, &out), h.addScopes(c, a, l, &out)); err != nil {
+	if err := h.addCounted(c, a, l, &out); err != nil {
 		return err
 	}
 	if !out.Whole {

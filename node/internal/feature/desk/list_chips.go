@@ -33,29 +33,58 @@ var (
 	officeChips = []string{"progress", "overdue", "today", "tomorrow", "return"}
 )
 
-// addChips offers the other queues, with the same scope and filters.
-func (h *listPages) addChips(c *site.Request, a directory.Account, l listing, out *List) error {
-	if l.at.Has("find") { // a search looks through all queues
-		out.Menus = l.filterMenus(c, out.Filters)
+// addCounted offers the other queues and scopes of a list, each with its length.
+func (h *listPages) addCounted(c *site.Request, a directory.Account, l listing, out *List) error {
+	if out.Menus = l.filterMenus(c, out.Filters); l.at.Has("find") { // a search looks through all queues
 		return nil
 	}
-	here, chips := l.at.firstPage(), ownChips
+	others := h.otherQueues(l)
+	views, err := h.countWithRail(c, a, slices.Concat(others, l.scopes()))
+	if err != nil {
+		return err
+	}
+	l.addChips(c, others, views[:len(others)], out)
+	if l.hasScopes() {
+		out.Scopes = views[len(others):]
+		own, all := &out.Scopes[0], &out.Scopes[1]
+		own.Label, own.Here, own.Alarm = c.Lang.T("list.scope_mine"), l.isOwn(), false
+		all.Label, all.Here, all.Alarm = h.sight(c, a), !l.isOwn() && l.filter.Holder == "", false
+	}
+	return nil
+}
+
+// otherQueues are all queues with the scope and filters of a list.
+func (h *listPages) otherQueues(l listing) (all []listAddress) {
+	here := l.at.firstPage()
+	if l.filter.Holder == "" && !l.isOwn() {
+		here = here.with("scope", "all")
+	}
+	for _, q := range queues {
+		if !q.Taken || l.filter.Taken || h.taker.TookOver() {
+			all = append(all, here.with("view", q.name))
+		}
+	}
+	return all
+}
+
+// scopes are the same list of one's own work and of the office's.
+func (l listing) scopes() []listAddress {
+	if !l.hasScopes() {
+		return nil
+	}
+	at := l.at.firstPage().with("holder", "")
+	return []listAddress{at.with("scope", ""), at.with("scope", "all")}
+}
+
+// addChips gives some queues a chip, and puts the others into the first menu.
+func (l listing) addChips(c *site.Request, all []listAddress, views []ui.View, out *List) {
+	chips := ownChips
 	if !l.isOwn() {
 		chips = officeChips
 	}
 	if !slices.Contains(chips, out.View) { // it takes the place of the last, so that the chips keep to one line
 		chips = chips[:len(chips)-1]
 	}
-	if l.filter.Holder == "" && !l.isOwn() {
-		here = here.with("scope", "all")
-	}
-	var all []listAddress
-	for _, q := range queues {
-		if !q.Taken || l.filter.Taken || h.taker.TookOver() {
-			all = append(all, here.with("view", q.name))
-		}
-	}
-	views, err := count(c, h.lists, a, all...)
 	others := ui.Pop{Label: c.Lang.T("list.others"), Chip: true}
 	for i, v := range views {
 		name := all[i].Get("view")
@@ -65,23 +94,7 @@ func (h *listPages) addChips(c *site.Request, a directory.Account, l listing, ou
 			others.Items = append(others.Items, ui.PopItem{Label: v.Label, URL: v.URL, N: max(v.N, 0)})
 		}
 	}
-	out.Menus = append([]ui.Pop{others}, l.filterMenus(c, out.Filters)...)
-	return err
-}
-
-// addScopes offers the same list of one's own work and of the office's.
-func (h *listPages) addScopes(c *site.Request, a directory.Account, l listing, out *List) (err error) {
-	if !l.hasScopes() {
-		return nil
-	}
-	at := l.at.firstPage().with("holder", "")
-	if out.Scopes, err = count(c, h.lists, a, at.with("scope", ""), at.with("scope", "all")); err != nil {
-		return err
-	}
-	own, all := &out.Scopes[0], &out.Scopes[1]
-	own.Label, own.Here, own.Alarm = c.Lang.T("list.scope_mine"), l.isOwn(), false
-	all.Label, all.Here, all.Alarm = h.sight(c, a), !l.isOwn() && l.filter.Holder == "", false
-	return nil
+	out.Menus = append([]ui.Pop{others}, out.Menus...)
 }
 
 // sight names all that an officer may see: the whole office, or only some fields of work.

@@ -48,18 +48,26 @@ func (h *listPages) mountRail(m *site.Menu) {
 
 type railCountsKey struct{}
 
-// railCounts counts all lists of the rail in one reading, which the request keeps for the other entries.
-func (h *listPages) railCounts(c *site.Request, a directory.Account) ([]ui.View, error) {
-	if all, counted := c.R.Context().Value(railCountsKey{}).([]ui.View); counted {
-		return all, nil
+// railCounts counts all lists of the rail, once in a request.
+func (h *listPages) railCounts(c *site.Request, a directory.Account) (all []ui.View, err error) {
+	if c.R.Context().Value(railCountsKey{}) == nil {
+		_, err = h.countWithRail(c, a, nil)
 	}
-	var addresses []listAddress
-	for _, l := range railLists {
-		addresses = append(addresses, l.at)
-	}
-	all, err := count(c, h.lists, a, addresses...)
-	if err == nil {
-		c.R = c.R.WithContext(context.WithValue(c.R.Context(), railCountsKey{}, all))
-	}
+	all, _ = c.R.Context().Value(railCountsKey{}).([]ui.View)
 	return all, err
+}
+
+// countWithRail is [count] for a page that changes nothing. The same reading counts the rail, and the request keeps
+// that.
+func (h *listPages) countWithRail(c *site.Request, a directory.Account, own []listAddress) ([]ui.View, error) {
+	var rail []listAddress
+	for _, l := range railLists {
+		rail = append(rail, l.at)
+	}
+	all, err := count(c, h.lists, a, append(rail, own...)...)
+	if err != nil {
+		return nil, err
+	}
+	c.R = c.R.WithContext(context.WithValue(c.R.Context(), railCountsKey{}, all[:len(rail)]))
+	return all[len(rail):], nil
 }

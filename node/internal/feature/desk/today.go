@@ -46,9 +46,10 @@ func (h *listPages) today(c *site.Request, a directory.Account) error {
 
 // addCounts sets the reader's own numbers beside the office's.
 func (h *listPages) addCounts(c *site.Request, a directory.Account, out *Today) error {
-	views, err := count(c, h.lists, a,
+	views, err := h.countWithRail(c, a, []listAddress{
 		ownList("todo"), ownList("overdue"), ownList("today"), ownList("tomorrow"),
-		officeList("progress"), officeList("overdue"), officeList("today"), officeList("tomorrow"))
+		officeList("progress"), officeList("overdue"), officeList("today"), officeList("tomorrow"),
+	})
 	var all []ui.Count
 	for _, v := range views {
 		all = append(all, ui.Count{Label: v.Label, URL: v.URL, N: v.N, Alarm: v.Alarm})
