@@ -18,6 +18,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/resultkind"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -88,8 +89,9 @@ func (rg *Registry) Waiting(actor directory.Account) (out []Line, err error) {
 		return nil, err
 	}
 	ahead := map[stand]bool{} // the rail asks on every page, and most rows stand where others do
+	annexOf := rg.annexes()
 	for _, r := range rows {
-		at := standOf(r)
+		at := stand{r.Procedure, r.Step, annexOf(r), r.ProcVersion, r.Kind == store.RowChild, r.Elsewhere}
 		is, known := ahead[at]
 		if !known {
 			is = rg.entryAhead(r)
@@ -131,15 +133,24 @@ func (rg *Registry) approved() (out []Line, err error) {
 // stand is all that [Registry.entryAhead] reads of a row.
 type stand struct {
 	procedure, step  string
+	annex            directory.Date
 	version          uint32
-	day              int32 // of the acceptance, counted from 1970
 	child, elsewhere bool
 }
 
-func standOf(r *store.Row) stand {
-	_, ahead := premises.Millis(r.Accepted).In(directory.Zone).Zone()
-	day := int32((r.Accepted/1000 + int64(ahead)) / (24 * 60 * 60))
-	return stand{r.Procedure, r.Step, r.ProcVersion, day, r.Kind == store.RowChild, r.Elsewhere}
+// annexes tells from which day the annex of results holds under which a row was accepted.
+func (rg *Registry) annexes() func(*store.Row) directory.Date {
+	_, ahead := rg.Now().In(directory.Zone).Zone()
+	known := map[int64]directory.Date{}
+	return func(r *store.Row) directory.Date {
+		day := (r.Accepted/1000 + int64(ahead)) / (24 * 60 * 60)
+		from, ok := known[day]
+		if !ok {
+			a, _ := rg.Catalogue.Annex(resultkind.Annex, directory.DateOf(premises.Millis(r.Accepted)))
+			from, known[day] = a.From, a.From
+		}
+		return from
+	}
 }
 
 // entryAhead is [dossier.Plan.EntryAhead] by a row alone: the first page of the desk must not load every chain.
