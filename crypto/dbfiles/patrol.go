@@ -1,11 +1,8 @@
 package dbfiles
 
 import (
-	"cmp"
 	"errors"
 	"log/slog"
-	"runtime"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -23,31 +20,13 @@ type Tables struct {
 	Log    *slog.Logger
 }
 
-// Check reads all tables at once and on all processors, or until stop is closed. Damage is an error that wraps
-// ErrDamaged.
-func (t Tables) Check(stop <-chan struct{}) error {
-	errs := make([]error, min(runtime.NumCPU(), 4)) // each holds a table in memory
-	var work sync.WaitGroup
-	for i := range errs {
-		work.Go(func() { errs[i] = t.checkShare(stop, func(int) {}, share{i, len(errs)}) })
-	}
-	work.Wait()
-	return cmp.Or(errs[max(0, slices.IndexFunc(errs, isDamage))], cmp.Or(errs...))
-}
-
-func isDamage(err error) bool { return errors.Is(err, ErrDamaged) }
-
-// share is the tables whose numbers leave a rest when they are divided.
-type share struct{ rest, divisor int }
+// Check reads all tables at once, or until stop is closed. Damage is an error that wraps ErrDamaged.
+func (t Tables) Check(stop <-chan struct{}) error { return t.check(stop, func(int) {}) }
 
 // check reads all tables, or until stop is closed. It calls pause after each with its size.
 func (t Tables) check(stop <-chan struct{}, pause func(bytes int)) error {
-	return t.checkShare(stop, pause, share{0, 1})
-}
-
-func (t Tables) checkShare(stop <-chan struct{}, pause func(bytes int), s share) error {
 	m := newMender(t.Dir, t.Secret, t.Log)
-	m.running, m.stop, m.pause, m.share = true, stop, pause, s
+	m.running, m.stop, m.pause = true, stop, pause
 	// A table that is merged away while it is read looks damaged, but only once.
 	for seen := map[string]bool{}; ; {
 		err := m.openKeys()
@@ -125,7 +104,7 @@ func (g *mergeGuard) Debugf(format string, _ ...any) {
 	if begun.Before(g.holds) {
 		return
 	}
-	if err := g.tables.check(nil, func(int) {}); errors.Is(err, ErrDamaged) {
+	if err := g.tables.Check(nil); errors.Is(err, ErrDamaged) {
 		g.failure.Set(err)
 		select {}
 	}
