@@ -114,3 +114,27 @@ func TestTheCacheOfIndexesFollowsTheTables(t *testing.T) {
 		}
 	}
 }
+
+// The memory of a merge goes by the size of the tables that it builds. Here a level is full at a few kilobytes.
+func TestTablesDoNotGrowWithTheStore(t *testing.T) {
+	o := settings(quickDir(t), make([]byte, keySize), Options{memtable: 1 << 20, threshold: threshold})
+	o = o.WithBaseLevelSize(4 << 10).WithCompactL0OnClose(true).WithLogger(nil)
+	db, err := badger.Open(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := db.NewWriteBatch()
+	for i := range uint64(2000) {
+		err = errors.Join(err, rows.Set(tRow.key().number(i), make([]byte, 100)))
+	}
+	if err := errors.Join(err, rows.Flush(), db.Close()); err != nil {
+		t.Fatal(err)
+	}
+	if db, err = badger.Open(o); err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	if last := db.Levels()[o.MaxLevels-1]; last.IsBaseLevel || last.TargetFileSize != o.BaseTableSize {
+		t.Errorf("want several levels, and tables of %d bytes in the last: %+v", o.BaseTableSize, last)
+	}
+}
