@@ -51,6 +51,7 @@ type mender struct {
 	heads   map[string][]byte // spare ones, by the name of their log
 	pause   func(bytes int)
 	stop    <-chan struct{} // closed when no more tables are to be read
+	buffer  []byte          // of the file at hand
 }
 
 func newMender(dir string, secret []byte, log *slog.Logger) *mender {
@@ -178,7 +179,7 @@ func (m *mender) tables() error {
 
 func (m *mender) table(name string, key []byte) error {
 	path := filepath.Join(m.db, name)
-	b, err := readAll(path)
+	b, err := m.readAll(path)
 	if m.running && errors.Is(err, os.ErrNotExist) {
 		return nil // it was merged meanwhile
 	}
@@ -207,7 +208,8 @@ func (m *mender) table(name string, key []byte) error {
 	return disk.WriteFile(path, b)
 }
 
-func readAll(path string) ([]byte, error) {
+// readAll returns bytes that are valid until its next call.
+func (m *mender) readAll(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
@@ -217,7 +219,11 @@ func readAll(path string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return salvage.ReadAll(f, info.Size()), nil
+	m.buffer = slices.Grow(m.buffer[:0], int(info.Size()))[:info.Size()]
+	if _, err := f.ReadAt(m.buffer, 0); err != nil {
+		return salvage.ReadAll(f, info.Size()), nil
+	}
+	return m.buffer, nil
 }
 
 // lose notes a loss, and keeps the file as it was found.
