@@ -11,6 +11,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/beevik/etree"
 	"github.com/klauspost/compress/flate"
@@ -169,25 +170,36 @@ func (f *File) Bytes() ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// newArchive compresses without tables. Setting those up takes longer than compressing a draft.
+func writePart(w *zip.Writer, name string, content io.WriterTo) error {
+	part, err := w.Create(name)
+	if err == nil {
+		_, err = content.WriteTo(part)
+	}
+	return err
+}
+
+// newArchive compresses at the quickest level. It reuses compressors: setting one up takes longer than a draft.
 func newArchive(out io.Writer) *zip.Writer {
 	w := zip.NewWriter(out)
 	w.RegisterCompressor(zip.Deflate, func(to io.Writer) (io.WriteCloser, error) {
-		return flate.NewStatelessWriter(to), nil
+		c := compressors.Get().(compressor)
+		c.Reset(to)
+		return c, nil
 	})
 	return w
 }
 
-func writePart(w *zip.Writer, name string, content io.WriterTo) error {
-	var whole bytes.Buffer // each write is compressed by itself
-	if _, err := content.WriteTo(&whole); err != nil {
-		return err
-	}
-	part, err := w.Create(name)
-	if err == nil {
-		_, err = whole.WriteTo(part)
-	}
-	return err
+var compressors = sync.Pool{New: func() any {
+	w, _ := flate.NewWriter(nil, flate.BestSpeed) // the level is valid
+	return compressor{w}
+}}
+
+// compressor goes back to its pool when it is closed, which package zip does once.
+type compressor struct{ *flate.Writer }
+
+func (c compressor) Close() error {
+	defer compressors.Put(c)
+	return c.Writer.Close()
 }
 
 // Pack makes a document of the XML of its main part and of its styles.
