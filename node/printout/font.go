@@ -7,6 +7,7 @@ import (
 	"sync"
 	"unicode"
 
+	"github.com/signintech/gopdf"
 	"github.com/signintech/gopdf/fontmaker/core"
 	"golang.org/x/text/unicode/norm"
 )
@@ -36,6 +37,17 @@ func Fonts() (regular, bold, italic []byte) { return regularFile, boldFile, ital
 func (f face) name() string {
 	return [...]string{"MotcuaSerif", "MotcuaSerif-Bold", "MotcuaSerif-Italic"}[f]
 }
+
+// fonts are the faces, parsed once. Each PDF notes the characters that it uses in a copy of its own.
+var fonts = sync.OnceValue(func() *gopdf.FontContainer {
+	all := new(gopdf.FontContainer)
+	for _, f := range []face{regular, bold, italic} {
+		if err := all.AddTTFFontData(f.name(), f.file()); err != nil {
+			panic(err) // embedded files: a fault shows in every test
+		}
+	}
+	return all
+})
 
 // advances are the widths of the characters of each face, in thousandths of the size, as the PDF states them.
 var advances = sync.OnceValue(func() (out [3]map[rune]uint) {

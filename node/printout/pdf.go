@@ -64,7 +64,7 @@ func (w *writer) draw(m mark) error {
 		return nil
 	}
 	if !w.embedded[m.face] {
-		if err := w.pdf.AddTTFFontData(m.face.name(), m.face.file()); err != nil {
+		if err := w.pdf.AddTTFFontFromFontContainer(m.face.name(), fonts()); err != nil {
 			return err
 		}
 		w.embedded[m.face] = true

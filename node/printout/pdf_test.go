@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -18,6 +19,22 @@ func TestTheFontHasTheWidthsOfTimes(t *testing.T) {
 			t.Errorf("%q is %v wide, want %v", s, got, want)
 		}
 	}
+}
+
+// All PDFs share the parsed fonts, and none may get the letters of another.
+func TestASheetIsTheSameBesideOthers(t *testing.T) {
+	sheet := Sheet{Title: "Giấy tiếp nhận", Blocks: []Block{{Text: "Nguyễn Thị Thử"}}}
+	first, _ := PDF(sheet, A4)
+	var work sync.WaitGroup
+	for _, other := range []string{"ЖЩЮ", "ΨΩξ", "ǅǄƕ"} {
+		work.Go(func() {
+			_, errOther := PDF(Sheet{Title: other, Blocks: []Block{{Text: other}}}, A4)
+			if again, err := PDF(sheet, A4); errOther != nil || err != nil || !slices.Equal(again, first) {
+				t.Errorf("after %s it has %d bytes, and had %d: %v, %v", other, len(again), len(first), errOther, err)
+			}
+		})
+	}
+	work.Wait()
 }
 
 func TestPagesBreakWhereAReaderExpects(t *testing.T) {
