@@ -94,16 +94,8 @@ func CaseOf(h ledger.Held) Case {
 
 // Role returns the title that goes with the actor's key, or the [signer.Refusal] why the actor cannot sign.
 func (is *Issuer) Role(ctx context.Context, actor directory.Account) (string, error) {
-	keys, err := is.keys(ctx, signing.Purpose{Actor: actor}, "")
+	keys, err := is.Keys.BothKeys(ctx, signing.Purpose{Actor: actor}, "")
 	return keys[0].Title, err
-}
-
-// keys are the official's and the office's.
-func (is *Issuer) keys(ctx context.Context, p signing.Purpose, pin string) (keys [2]signing.Key, err error) {
-	if keys[0], err = is.Keys.OwnKey(ctx, p, pin); err == nil {
-		keys[1], err = is.Keys.OfficeKey(ctx, p)
-	}
-	return keys, err
 }
 
 // Preview is the result as [Issuer.Sign] would lay it out, without its code and its signatures.
@@ -127,7 +119,7 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	if err := is.reading(ctx, d, func() error { return d.CheckSignatures(is.Now()) }); err != nil {
 		return nil, err
 	}
-	keys, err := is.keys(ctx, signing.Purpose{Actor: actor, What: "result", Subject: c.Code}, pin)
+	keys, err := is.Keys.BothKeys(ctx, signing.Purpose{Actor: actor, What: "result", Subject: c.Code}, pin)
 	if err != nil {
 		return nil, err
 	}

@@ -89,6 +89,26 @@ func (s *story) checked(at directory.OfficeCode, file []byte) evidence.Signed {
 	return ot.MustOf(s.Offices[at].Signatures.File(s.T.Context(), file))
 }
 
+// countedProgram counts how often the signing program sends its keys.
+type countedProgram struct {
+	*signer.Program
+	listings int
+}
+
+func (p *countedProgram) Keys(ctx context.Context) ([]signer.Key, error) {
+	p.listings++
+	return p.Program.Keys(ctx)
+}
+
+func TestAResultAsksForTheKeysOnce(t *testing.T) {
+	s := begin(t)
+	p := &countedProgram{Program: s.program}
+	s.district.Signing.Connect(p)
+	if err := s.decide(s.leader, trial.PIN); err != nil || p.listings != 1 {
+		t.Errorf("asked %d times: %v", p.listings, err)
+	}
+}
+
 func TestEachUseOfAKeyIsRecorded(t *testing.T) {
 	s := begin(t)
 	specialist := s.Staff("cv", ot.District, directory.Specialist)

@@ -90,12 +90,37 @@ func (k Key) Sign(_ io.Reader, digest []byte, opts crypto.SignerOpts) ([]byte, e
 
 // OfficeKey returns the office's key. Its errors wrap a [signer.Refusal].
 func (ks *Keys) OfficeKey(ctx context.Context, p Purpose) (Key, error) {
-	return ks.key(ctx, signer.Office, "", p)
+	return ks.key(ctx, ks.listing(ctx), signer.Office, "", p)
 }
 
 // OwnKey returns the key of the purpose's actor. The PIN is checked when the key signs. A certificate that is
 // bound to the account comes before a key of the signing program; for its PIN, see [Awaited].
 func (ks *Keys) OwnKey(ctx context.Context, p Purpose, pin string) (Key, error) {
+	return ks.ownKey(ctx, ks.listing(ctx), p, pin)
+}
+
+// BothKeys returns [Keys.OwnKey] and [Keys.OfficeKey], and asks the signing program once. If only the office's key
+// fails, the actor's comes with the error.
+func (ks *Keys) BothKeys(ctx context.Context, p Purpose, pin string) (keys [2]Key, err error) {
+	l := ks.listing(ctx)
+	if keys[0], err = ks.ownKey(ctx, l, p, pin); err == nil {
+		keys[1], err = ks.key(ctx, l, signer.Office, "", p)
+	}
+	return keys, err
+}
+
+// listing is the signing program, nil for none, and its keys. They come with all their pictures.
+type listing struct {
+	program Program
+	keys    func() ([]signer.Key, error)
+}
+
+func (ks *Keys) listing(ctx context.Context) listing {
+	p := ks.connected()
+	return listing{p, sync.OnceValues(func() ([]signer.Key, error) { return p.Keys(ctx) })}
+}
+
+func (ks *Keys) ownKey(ctx context.Context, l listing, p Purpose, pin string) (Key, error) {
 	h, err := ks.HolderOf(p.Actor.ID)
 	if err != nil {
 		return Key{}, err
@@ -103,15 +128,14 @@ func (ks *Keys) OwnKey(ctx context.Context, p Purpose, pin string) (Key, error) 
 	if h.Place != AtNode {
 		return ks.heldKey(ctx, h, p, pin)
 	}
-	return ks.key(ctx, string(p.Actor.ID), pin, p)
+	return ks.key(ctx, l, string(p.Actor.ID), pin, p)
 }
 
-func (ks *Keys) key(ctx context.Context, holder, pin string, p Purpose) (Key, error) {
-	program := ks.connected()
-	if program == nil {
+func (ks *Keys) key(ctx context.Context, l listing, holder, pin string, p Purpose) (Key, error) {
+	if l.program == nil {
 		return Key{}, signer.ErrNotSetUp
 	}
-	all, err := program.Keys(ctx)
+	all, err := l.keys()
 	if err != nil {
 		return Key{}, err
 	}
@@ -126,7 +150,7 @@ func (ks *Keys) key(ctx context.Context, holder, pin string, p Purpose) (Key, er
 	sign := func(digest []byte) ([]byte, error) {
 		u := useOf(holder, chain[0], p)
 		u.Digest = digest
-		return ks.sign(ctx, program, pin, u)
+		return ks.sign(ctx, l.program, pin, u)
 	}
 	return Key{Chain: chain, Title: all[i].Title, Picture: all[i].Picture, List: judged.List, sign: sign}, nil
 }

@@ -213,7 +213,12 @@ func (h *signingPages) queueOf(
 	}
 	from, _ := strconv.Atoi(c.R.URL.Query().Get("from"))
 	from = max(0, min(from, len(all)))
-	to, by := min(from+proposal.MaxBatch, len(all)), h.queue.Signatory(c.R.Context(), a)
+	to := min(from+proposal.MaxBatch, len(all))
+	items, err := h.queue.Items(a, all[from:to])
+	var by proposal.Signatory
+	if slices.ContainsFunc(items, proposal.Item.Signable) { // else the page has no use for a key
+		by = h.queue.Signatory(c.R.Context(), a)
+	}
 	at := func(from int) string { return c.Base() + SigningPath + "?from=" + strconv.Itoa(from) + only }
 	out := SignQueue{Sign: signForm(c, by, "proposal.sign"), All: at(from) + "&all", None: at(from) + "&none"}
 	if out.Once, out.OnlyBack = site.NewOnce(), onlyBack; to < len(all) {
@@ -222,7 +227,6 @@ func (h *signingPages) queueOf(
 	if from > 0 {
 		out.Sign.Action = at(from)
 	}
-	items, err := h.queue.Items(a, all[from:to])
 	var ready []*proposal.Case
 	for _, it := range items {
 		line := queueLine(c, it.Case, by)
