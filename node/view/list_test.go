@@ -198,6 +198,33 @@ func TestPeopleOfOneNameAreAllFound(t *testing.T) {
 	}
 }
 
+// A count stops after some thousands of entries. A page that has all that is found needs none.
+func TestASearchSaysWhetherItHasCountedAll(t *testing.T) {
+	p := officetest.NewProvince(t)
+	n := p.Offices[xa]
+	for part := range slices.Chunk(testenv.Rand(0).Perm(8400), 200) {
+		must(t, n.Store.Update(t.Context(), func(t *store.Tx) (err error) {
+			for _, i := range part {
+				r := store.Row{
+					Chain: digest.Of(fmt.Append(nil, i)), Kind: store.RowRoot, Procedure: "1.001776", ProcVersion: 1,
+					Applicant: []string{"Lê An", "Võ Hà"}[i%2], Updated: int64(i),
+				}
+				if i < 3 {
+					r.Applicant = "Lê Hà"
+				}
+				err = errors.Join(err, t.Rows().Put(r))
+			}
+			return err
+		}))
+	}
+	for typed, want := range map[string]view.Page{"le ha": {Total: 3}, "vo an": {}, "le an": {Total: 4000, Over: true}} {
+		got, err := n.Lists.List(t.Context(), p.Officer(xa), view.Filter{Search: typed})
+		if err != nil || got.Total != want.Total || got.Over != want.Over {
+			t.Errorf("%q finds %d, and more: %t: %v", typed, got.Total, got.Over, err)
+		}
+	}
+}
+
 func TestYearOfBirthOfANumber(t *testing.T) {
 	l := ledger.Ledger{Premises: &premises.Premises{}}
 	for id, want := range map[string]int{"056190000001": 1990, "056085000001": 1985, "056201000001": 2001,
