@@ -11,7 +11,7 @@ import (
 
 func benchClerkCommand() *cli.Command {
 	c := cli.New("bench clerk", "", "measure ten jobs of a clerk on a good, a bad and a silent line",
-		"motcua bench clerk\nmotcua bench clerk --json > figures.jsonl")
+		"motcua bench clerk\nmotcua bench clerk --before /usr/bin/motcua\nmotcua bench clerk --json > figures.jsonl")
 	asJSON := c.Flags.Bool("json", false, "print one JSON object a line: name, unit, value, peer, ratio, goal, met")
 	short := c.Flags.Bool("short", false, "a quick look: one round, three results, and a bad line ten times as quick")
 	rounds := c.Flags.Int("rounds", 10, "`number` of times that each job is done on each line")
@@ -29,5 +29,5 @@ func benchClerkCommand() *cli.Command {
 			return bench.Clerk(ctx, config, *rounds, emit)
 		})
 	}
-	return c
+	return withBefore(c, asJSON)
 }

@@ -13,6 +13,7 @@ func benchDeskCommand() *cli.Command {
 	c := cli.New("bench desk", "", "measure acceptances beside PostgreSQL, and an office with ten years of dossiers",
 		"motcua bench desk --only acceptances\nmotcua bench desk --only pages --dossiers 20000\n"+
 			"motcua bench desk --only readings --data /var/tmp/ten-years\n"+
+			"motcua bench desk --only pages --data /var/tmp/ten-years --before /usr/bin/motcua\n"+
 			"motcua bench desk --dir /var/tmp --json > figures.jsonl")
 	asJSON := c.Flags.Bool("json", false, "print one JSON object a line: name, unit, value, peer, ratio, goal, met")
 	short := c.Flags.Bool("short", false, "a quick look: one round, 1,000 dossiers, and each page three times")
@@ -46,5 +47,5 @@ func benchDeskCommand() *cli.Command {
 			return years.Measure(ctx, config, emit)
 		})
 	}
-	return c
+	return withBefore(c, asJSON)
 }

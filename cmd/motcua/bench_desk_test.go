@@ -54,3 +54,22 @@ func TestAClerksJobsAreMeasured(t *testing.T) {
 		}
 	}
 }
+
+func TestABuildIsMeasuredBesideAnother(t *testing.T) {
+	beside := func(build string) (string, error) {
+		out, err := program(t, "bench", "desk", "--short", "--only", "pages", "--json", "--dir", shortTemp(t),
+			"--turns", "1", "--before", build).CombinedOutput()
+		return string(out), err
+	}
+	out, err := beside(program(t).Path)
+	if err != nil || strings.Count(out, `"name"`) != 15 || strings.Count(out, `"peer":"before","peer_value"`) != 15 {
+		t.Errorf("want the 15 figures of the pages, each beside that of the other build: %v: %s", err, out)
+	}
+	for build, want := range map[string]string{
+		"true": "printed no measure", "echo": "is no measure", "false": "exit status 1", "./none": "no such file",
+	} {
+		if out, err := beside(build); err == nil || !strings.Contains(out, want) {
+			t.Errorf("beside %s: %v: %s", build, err, out)
+		}
+	}
+}
