@@ -113,8 +113,8 @@ func (r *deskRun) starts(context.Context) (err error) {
 	return r.emit(Measure{Name: name, Unit: "s", Value: median(took)}.atMost(1))
 }
 
-// crash kills the node. It measures until the node answers, and until it has stored an act, which waits for the check
-// of the tables.
+// crash kills the node. It measures until the node answers, and until it has stored an act. That waits for the check
+// of the tables, and for the node's attempt to compare its clock with the directory, which is gone.
 func (r *deskRun) crash(ctx context.Context) error {
 	k := clerk{office: r.office}
 	if err := cmp.Or(r.office.makeKey(ctx), k.write(ctx)); err != nil {
