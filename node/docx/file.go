@@ -182,7 +182,7 @@ func writePart(w *zip.Writer, name string, content io.WriterTo) error {
 func newArchive(out io.Writer) *zip.Writer {
 	w := zip.NewWriter(out)
 	w.RegisterCompressor(zip.Deflate, func(to io.Writer) (io.WriteCloser, error) {
-		c := compressors.Get().(compressor)
+		c := compressors.Get().(*compressor)
 		c.Reset(to)
 		return c, nil
 	})
@@ -191,13 +191,13 @@ func newArchive(out io.Writer) *zip.Writer {
 
 var compressors = sync.Pool{New: func() any {
 	w, _ := flate.NewWriter(nil, flate.BestSpeed) // the level is valid
-	return compressor{w}
+	return &compressor{w}
 }}
 
 // compressor goes back to its pool when it is closed, which package zip does once.
 type compressor struct{ *flate.Writer }
 
-func (c compressor) Close() error {
+func (c *compressor) Close() error {
 	defer compressors.Put(c)
 	return c.Writer.Close()
 }
