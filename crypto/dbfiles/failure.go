@@ -125,7 +125,7 @@ func (m *mender) renew(names []string) error {
 		return nil
 	}
 	for _, name := range names {
-		b, err := m.readAll(filepath.Join(m.db, name))
+		b, err := readAll(filepath.Join(m.db, name))
 		if err == nil {
 			err = disk.WriteFile(filepath.Join(m.db, name), b)
 		}

@@ -51,7 +51,6 @@ type mender struct {
 	heads   map[string][]byte // spare ones, by the name of their log
 	pause   func(bytes int)
 	stop    <-chan struct{} // closed when no more tables are to be read
-	buffer  []byte          // of the file at hand
 }
 
 func newMender(dir string, secret []byte, log *slog.Logger) *mender {
@@ -179,7 +178,7 @@ func (m *mender) tables() error {
 
 func (m *mender) table(name string, key []byte) error {
 	path := filepath.Join(m.db, name)
-	b, err := m.readAll(path)
+	b, err := readAll(path)
 	if m.running && errors.Is(err, os.ErrNotExist) {
 		return nil // it was merged meanwhile
 	}
@@ -208,8 +207,7 @@ func (m *mender) table(name string, key []byte) error {
 	return disk.WriteFile(path, b)
 }
 
-// readAll returns bytes that are valid until its next call.
-func (m *mender) readAll(path string) ([]byte, error) {
+func readAll(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
@@ -219,11 +217,7 @@ func (m *mender) readAll(path string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	m.buffer = slices.Grow(m.buffer[:0], int(info.Size()))[:info.Size()]
-	if _, err := f.ReadAt(m.buffer, 0); err != nil {
-		return salvage.ReadAll(f, info.Size()), nil
-	}
-	return m.buffer, nil
+	return salvage.ReadAll(f, info.Size()), nil
 }
 
 // lose notes a loss, and keeps the file as it was found.

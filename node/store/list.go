@@ -325,10 +325,6 @@ func (rs Rows) each(l List, fn func(Row)) error {
 // merge calls fn with the keys under several beginnings, and with what follows there, in the order of that, until it
 // returns false. About n are wanted.
 func (rs Rows) merge(ways []key, start key, n int, fn func(k, tail key) (more bool, err error)) error {
-	if len(ways) == 1 { // nothing has to be read ahead
-		way := ways[0]
-		return rs.tx.scan(way, slices.Concat(way, start), func(k key) (bool, error) { return fn(k, k[len(way):]) })
-	}
 	shares := slices.Repeat([]int{n/max(1, len(ways)) + 1}, len(ways))
 	ahead := make([][]key, len(ways))
 	read := func(i int, from key) (err error) {

@@ -198,7 +198,7 @@ func TestPeopleOfOneNameAreAllFound(t *testing.T) {
 	}
 }
 
-// A count stops after some thousands of entries. A page that has all that is found needs none.
+// A count stops after some thousands of entries. A page that has all that is found is exact anyway.
 func TestASearchSaysWhetherItHasCountedAll(t *testing.T) {
 	p := officetest.NewProvince(t)
 	n := p.Offices[xa]

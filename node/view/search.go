@@ -43,18 +43,16 @@ const maxSuggested = 3
 
 func (rd *reading) searchNames(t *store.Tx) (Page, error) {
 	q := store.Search{Name: rd.Search, Sees: func(r store.Row) bool { return rd.ofProcedure(&r) }}
-	p, err := rd.indexed(t, 0, func(from store.Cursor, n int) ([]store.Row, store.Cursor, error) {
+	total, whole, err := t.Rows().CountFound(q)
+	if err != nil || total == 0 && whole && rd.From == "" { // a wrong cursor is named in any case
+		return Page{}, err
+	}
+	p, err := rd.indexed(t, total, func(from store.Cursor, n int) ([]store.Row, store.Cursor, error) {
 		return t.Rows().Found(q, from, n)
 	})
-	if err != nil || rd.needsAllRows() {
-		return p, err
+	if !whole && !rd.needsAllRows() {
+		p.Total, p.Over = max(total, len(p.Lines)), p.Next != "" || rd.From != ""
 	}
-	if rd.From == "" && p.Next == "" { // the page has them all
-		p.Total = len(p.Lines)
-		return p, nil
-	}
-	total, whole, err := t.Rows().CountFound(q)
-	p.Total, p.Over = max(total, len(p.Lines)), !whole
 	return p, err
 }
 
