@@ -10,14 +10,19 @@ import (
 	"motcua/cmd/internal/cli"
 )
 
+const usualTurns = 3
+
 // withBefore lets a benchmark compare this build with another one.
 func withBefore(c *cli.Command, asJSON *bool) *cli.Command {
 	before := c.Flags.String("before", "", "`file` of another build of motcua, which runs in turns with this one")
-	turns := c.Flags.Int("turns", 3, "odd `number` of runs of each build, with --before")
+	turns := c.Flags.Int("turns", usualTurns, "odd `number` of runs of each build, with --before")
 	alone := c.Run
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if *turns < 1 || *turns > 99 || *turns%2 == 0 {
 			return cli.Usagef("%s: --turns %d: give an odd number from 1 to 99, for the middle run counts", c.Name, *turns)
+		}
+		if *before == "" && *turns != usualTurns {
+			return cli.Usagef("%s: --turns needs --before, which names the other build", c.Name)
 		}
 		if *before == "" {
 			return alone(ctx, std, args)

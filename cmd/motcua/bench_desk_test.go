@@ -5,6 +5,7 @@ package main
 import (
 	"bytes"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -61,12 +62,23 @@ func TestABuildIsMeasuredBesideAnother(t *testing.T) {
 			"--turns", "1", "--before", build).CombinedOutput()
 		return string(out), err
 	}
-	out, err := beside(program(t).Path)
-	if err != nil || strings.Count(out, `"name"`) != 15 || strings.Count(out, `"peer":"before","peer_value"`) != 15 {
-		t.Errorf("want the 15 figures of the pages, each beside that of the other build: %v: %s", err, out)
+	const figure = `{"name":"start after a crash","unit":"s","value":777}`
+	other := filepath.Join(t.TempDir(), "other")
+	if err := os.WriteFile(other, []byte("#!/bin/sh\necho '"+figure+"'\n"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	for build, want := range map[string]struct {
+		peer  string
+		times int
+	}{program(t).Path: {`"peer":"before","peer_value"`, 15}, other: {`"peer":"before","peer_value":777,`, 1}} {
+		out, err := beside(build)
+		if err != nil || strings.Count(out, `"name"`) != 15 || strings.Count(out, want.peer) != want.times {
+			t.Errorf("want the 15 figures of the pages, and %+v: %v: %s", want, err, out)
+		}
 	}
 	for build, want := range map[string]string{
 		"true": "printed no measure", "echo": "is no measure", "false": "exit status 1", "./none": "no such file",
+		"": "--turns needs --before",
 	} {
 		if out, err := beside(build); err == nil || !strings.Contains(out, want) {
 			t.Errorf("beside %s: %v: %s", build, err, out)
