@@ -178,7 +178,7 @@ func writePart(w *zip.Writer, name string, content io.WriterTo) error {
 	return err
 }
 
-// newArchive compresses at the quickest level. It reuses compressors: setting one up takes longer than a draft.
+// newArchive compresses at the quickest level. It reuses compressors, which are slow to set up.
 func newArchive(out io.Writer) *zip.Writer {
 	w := zip.NewWriter(out)
 	w.RegisterCompressor(zip.Deflate, func(to io.Writer) (io.WriteCloser, error) {

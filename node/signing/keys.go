@@ -109,9 +109,9 @@ func (ks *Keys) BothKeys(ctx context.Context, p Purpose, pin string) (keys [2]Ke
 	return keys, err
 }
 
-// listing is the signing program, nil for none, and its keys. They come with all their pictures.
+// listing asks the signing program for its keys at most once: the answer is large, for it has all their pictures.
 type listing struct {
-	program Program
+	program Program // nil for none
 	keys    func() ([]signer.Key, error)
 }
 

@@ -217,7 +217,7 @@ func settings(dir string, secret []byte, o Options) badger.Options {
 	b := badger.DefaultOptions(filepath.Join(dir, "db"))
 	b = b.WithSyncWrites(true).WithDetectConflicts(false).WithMetricsEnabled(false)
 	b = b.WithMemTableSize(o.memtable).WithNumMemtables(2).WithNumCompactors(2)
-	// A merge builds a dozen tables at once, each in up to six times its size. So those of deep levels are no larger.
+	// Tables have one size on all levels. A merge holds a dozen in memory, and each takes up to six times its size.
 	b.TableSizeMultiplier = 1
 	b = b.WithValueThreshold(o.threshold).WithValueLogFileSize(valueLogSize)
 	b = b.WithVerifyValueChecksum(true).WithChecksumVerificationMode(options.OnBlockRead)
