@@ -56,7 +56,7 @@ func entriesForm(u *pdf.Update, o Options) pdf.Ref {
 	for i, e := range all {
 		x, y, name := e.Rect.X-o.Rect.X, e.Rect.Y-o.Rect.Y, pdf.Name(fmt.Sprint("E", i))
 		if e.Picture != nil {
-			pictures[name] = addPicture(u, e.Picture)
+			pictures[name] = pdf.PictureOf(e.Picture).AddTo(u)
 			form.Raw = fmt.Appendf(form.Raw, "q %.2f 0 0 %.2f %.2f %.2f cm /%s Do Q\n", e.Rect.W, e.Rect.H, x, y, name)
 			continue
 		}

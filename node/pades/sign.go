@@ -152,7 +152,7 @@ func prepare(file []byte, o Options, gap pdf.Keyword) ([]byte, error) {
 	}
 	signature := u.Add(pdf.Dict{
 		"Type": pdf.Name("Sig"), "Filter": pdf.Name("Adobe.PPKLite"), "SubFilter": pdf.Name("ETSI.CAdES.detached"),
-		"ByteRange": pdf.Keyword(emptyRange), "Contents": gap, "M": pdf.String(dateOf(o.At)),
+		"ByteRange": pdf.Keyword(emptyRange), "Contents": gap, "M": pdf.Date(o.At),
 		"Name": pdf.Text(o.Chain[0].Subject.CommonName), "Reason": pdf.Text(o.Reason), markKey: pdf.String(o.Mark),
 		nextKey: nameOf(o.Next),
 	})
@@ -193,8 +193,4 @@ func certified(f *pdf.File) bool {
 	return slices.ContainsFunc(f.Array(author["Reference"]), func(o pdf.Object) bool {
 		return f.Name(f.Dict(o)["TransformMethod"]) == "DocMDP" && f.Int(f.Dict(f.Dict(o)["TransformParams"])["P"]) == 1
 	})
-}
-
-func dateOf(t time.Time) string {
-	return "D:" + strings.Replace(t.Format("20060102150405-07:00'"), ":", "'", 1)
 }

@@ -8,8 +8,11 @@ import (
 	"slices"
 )
 
-// Binder makes one file of pages of other files. Their streams are copied as they are, whatever their filters.
+// Binder makes a file of its caller's pages, and of those of other files. Their streams are copied as they are,
+// whatever their filters.
 type Binder struct {
+	Info Dict // the file's title, author and the like; nil for none
+
 	body    []byte
 	offsets []int // of the objects, from number 1
 	pages   Array
@@ -120,12 +123,16 @@ func (b *Binder) Size() int { return len(b.body) }
 // Bytes ends the file and returns it.
 func (b *Binder) Bytes() []byte {
 	b.write(pageTree, Dict{"Type": Name("Pages"), "Kids": b.pages, "Count": len(b.pages)})
-	root := b.Add(Dict{"Type": Name("Catalog"), "Pages": pageTree})
+	trailer := Dict{"Root": b.Add(Dict{"Type": Name("Catalog"), "Pages": pageTree})}
+	if b.Info != nil {
+		trailer["Info"] = b.Add(b.Info)
+	}
+	trailer["Size"] = len(b.offsets) + 1
 	out := fmt.Appendf(b.body, "xref\n0 %d\n0000000000 65535 f \n", len(b.offsets)+1)
 	for _, at := range b.offsets {
 		out = fmt.Appendf(out, "%010d 00000 n \n", at)
 	}
-	out = appendObject(append(out, "trailer\n"...), Dict{"Size": len(b.offsets) + 1, "Root": root})
+	out = appendObject(append(out, "trailer\n"...), trailer)
 	return fmt.Appendf(out, "\nstartxref\n%d\n%%%%EOF\n", len(b.body))
 }
 

@@ -4,7 +4,7 @@
 // Files come from strangers: depth, inflated bytes and parsed objects are bounded, and nothing panics. An earlier
 // revision is read by opening the bytes up to its end, which is how signatures are checked.
 //
-// A [Binder] copies pages into a file of their own, for scans.
+// A [Binder] makes a whole file, for scans and printed sheets.
 //
 // It does not render pages, and the only filter that it knows is Flate. [View] decrypts the streams of a file that
 // opens without a password. Nothing else reads an encrypted file, and nothing changes one.

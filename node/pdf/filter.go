@@ -6,6 +6,9 @@ import (
 	"compress/zlib"
 	"fmt"
 	"io"
+	"sync"
+
+	quick "github.com/klauspost/compress/zlib"
 )
 
 // maxStream bounds an inflated stream, in bytes: an A4 page in colour at 300 dpi fits.
@@ -108,10 +111,25 @@ func predict(kind byte, left, up, corner int) int {
 	return 0
 }
 
+// smallStream is the size up to which a stream is compressed quickly, in bytes: the text of a page, or its font. A
+// thorough compressor would take longer to clear its megabyte of tables, and save some hundred bytes.
+const smallStream = 64 << 10
+
+var quickCompressors = sync.Pool{New: func() any {
+	w, _ := quick.NewWriterLevel(nil, quick.BestSpeed) // the level is valid
+	return w
+}}
+
 // Deflate makes a compressed stream. It keeps d.
 func Deflate(d Dict, content []byte) Stream {
 	var b bytes.Buffer
-	w := zlib.NewWriter(&b)
+	var w io.WriteCloser = zlib.NewWriter(&b)
+	if len(content) <= smallStream {
+		reused := quickCompressors.Get().(*quick.Writer)
+		defer quickCompressors.Put(reused)
+		reused.Reset(&b)
+		w = reused
+	}
 	w.Write(content)
 	w.Close()
 	d["Filter"] = Name("FlateDecode")

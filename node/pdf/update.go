@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf16"
 )
 
@@ -127,7 +128,8 @@ func (u *Update) copy(from *File, o Object, copied map[Ref]Ref) Object {
 
 // Bytes returns the file with the revision. Its cross-reference section is of the same sort as the one before.
 func (u *Update) Bytes() []byte {
-	b := append(slices.Clip(u.f.b), '\n')
+	const room = 64 << 10 // for a signature with its picture
+	b := append(append(make([]byte, 0, len(u.f.b)+room), u.f.b...), '\n')
 	var table, rows []byte
 	var index Array
 	list := func(ref Ref) {
@@ -162,6 +164,8 @@ func appendObject(b []byte, o Object) []byte {
 		return append(b, "null"...)
 	case float64:
 		return strconv.AppendFloat(b, o, 'f', -1, 64)
+	case Keyword:
+		return append(b, o...)
 	case Name:
 		return appendName(b, o)
 	case String:
@@ -188,7 +192,8 @@ func appendObject(b []byte, o Object) []byte {
 		d := Dict{}
 		maps.Copy(d, o.Dict)
 		d["Length"] = len(o.Raw)
-		return fmt.Appendf(appendObject(b, d), "\nstream\n%s\nendstream", o.Raw)
+		b = append(appendObject(b, d), "\nstream\n"...)
+		return append(append(b, o.Raw...), "\nendstream"...)
 	}
 	return fmt.Append(b, o)
 }
@@ -203,6 +208,11 @@ func appendName(b []byte, n Name) []byte {
 		}
 	}
 	return b
+}
+
+// Date makes a date (ISO 32000-1, 7.9.4).
+func Date(t time.Time) String {
+	return String("D:" + strings.Replace(t.Format("20060102150405-07:00'"), ":", "'", 1))
 }
 
 // Text makes a string that people read.

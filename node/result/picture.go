@@ -7,7 +7,7 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"motcua/crypto/digest"
-	"motcua/node/pades"
+	"motcua/node/pdf"
 	"motcua/node/signer"
 	"motcua/node/signing"
 )
@@ -28,7 +28,7 @@ func pictureOf(k signing.Key) (image.Image, error) {
 	if err != nil || m == nil {
 		return nil, err
 	}
-	m = pades.Pack(m)
+	m = pdf.PictureOf(m)
 	pictures().Add(name, m)
 	return m, nil
 }

@@ -45,10 +45,7 @@ func (d *Document) Bind(b *pdf.Binder, page, turns int) error {
 }
 
 func (p picture) stream(budget *Budget) (pdf.Stream, error) {
-	d := pdf.Dict{
-		"Type": pdf.Name("XObject"), "Subtype": pdf.Name("Image"), "Width": p.w, "Height": p.h,
-		"BitsPerComponent": 8, "ColorSpace": p.colours, "Filter": pdf.Name("DCTDecode"),
-	}
+	d := pdf.ImageDict(p.w, p.h, p.colours, "DCTDecode")
 	if p.jpeg != nil {
 		return pdf.Stream{Dict: d, Raw: p.jpeg}, nil
 	}
