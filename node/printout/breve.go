@@ -6,7 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/signintech/gopdf"
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -28,29 +27,24 @@ const (
 )
 
 // write writes a text in the font that is set.
-func (w *writer) write(m mark) error {
-	for {
+func (w *writer) write(m mark) {
+	for m.text != "" {
 		before, rest, found := strings.Cut(m.text, breve)
-		w.pdf.SetXY(m.x, m.y)
-		if err := w.pdf.Text(before); err != nil || !found {
-			return err
+		if w.show(before, m); !found {
+			return
 		}
-		m.x += m.face.width(before, m.size) + m.pitch*float64(utf8.RuneCountInString(before))
+		m.x += m.widthOf(before)
 		letter, _ := utf8.DecodeLastRuneInString(before)
-		w.pdf.Polygon(m.breveOver(letter), "F")
-		w.pdf.SaveGraphicsState()
-		w.pdf.ClipPolygon([]gopdf.Point{{X: 0, Y: 0}, {X: 0.1, Y: 0}, {X: 0, Y: 0.1}})
-		w.pdf.SetXY(m.x, m.y)
-		err := w.pdf.Text(breve)
-		w.pdf.RestoreGraphicsState()
-		if m.text, m.x = rest, m.x+m.pitch; err != nil || rest == "" {
-			return err
-		}
+		w.fill(m.breveOver(letter))
+		w.do("q 0 0 0.1 0.1 re W n") // nothing is seen outside this corner
+		w.show(breve, m)
+		w.do("Q")
+		m.text, m.x = rest, m.x+m.pitch
 	}
 }
 
 // breveOver is the outline of the breve of a letter that ends where the mark begins.
-func (m mark) breveOver(letter rune) (outline []gopdf.Point) {
+func (m mark) breveOver(letter rune) (outline []point) {
 	parts, top := []rune(norm.NFD.String(string(letter))), breveTop
 	if unicode.IsUpper(letter) {
 		top += capitalRise
@@ -69,7 +63,7 @@ func (m mark) breveOver(letter rune) (outline []gopdf.Point) {
 			if m.face == italic {
 				x += italicSlant * (y - italicAxis)
 			}
-			outline = append(outline, gopdf.Point{X: m.x - m.pitch + x*m.size, Y: m.y - y*m.size})
+			outline = append(outline, point{m.x - m.pitch + x*m.size, m.y - y*m.size})
 		}
 	}
 	thickness := 0.06

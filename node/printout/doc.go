@@ -13,5 +13,5 @@
 // A [Document] keeps its author's layout instead: sections with their own paper, columns, and rows that break between
 // lines. It is refused if it does not fit, or if the font lacks a character and has no equivalent for it.
 //
-// The font is a cut of Liberation Serif: see font/LICENSE and font/make.py.
+// The font is a cut of Liberation Serif: see font/LICENSE and font/make.py. Each PDF has only the glyphs that it uses.
 package printout

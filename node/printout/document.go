@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/signintech/gopdf"
 )
 
 // Document is a text that its author has laid out, as in a word processor. Lengths are in points. Its fields are those
@@ -97,22 +95,13 @@ func (d Document) PDF() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	var w writer
-	first := gopdf.Rect{W: pages[0].section.Width, H: pages[0].section.Height}
-	w.pdf.Start(gopdf.Config{PageSize: first})
+	w := newWriter()
 	for _, page := range pages {
-		if size := (gopdf.Rect{W: page.section.Width, H: page.section.Height}); size == first {
-			w.pdf.AddPage()
-		} else {
-			w.pdf.AddPageWithOption(gopdf.PageOption{PageSize: &size})
-		}
-		for _, m := range page.marks {
-			if err := w.draw(m); err != nil {
-				return nil, fmt.Errorf("print document: %w", err)
-			}
+		if err := w.addPage(page.section.Width, page.section.Height, page.marks); err != nil {
+			return nil, fmt.Errorf("print document: %w", err)
 		}
 	}
-	return w.pdf.GetBytesPdfReturnErr()
+	return w.bytes(), nil
 }
 
 // finished are the pages, numbered and checked.
@@ -179,7 +168,7 @@ func (d Document) flowAt(y float64) *flow {
 // check refuses a mark that nobody could read.
 func (d Document) check(m mark) error {
 	for _, r := range m.text {
-		if _, ok := advances()[m.face][r]; !ok {
+		if !m.face.has(r) {
 			return MissingLetter(r)
 		}
 	}

@@ -7,8 +7,7 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/signintech/gopdf"
-	"github.com/signintech/gopdf/fontmaker/core"
+	"golang.org/x/image/font/sfnt"
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -38,38 +37,51 @@ func (f face) name() string {
 	return [...]string{"MotcuaSerif", "MotcuaSerif-Bold", "MotcuaSerif-Italic"}[f]
 }
 
-// fonts are the faces, parsed once. Each PDF notes the characters that it uses in a copy of its own.
-var fonts = sync.OnceValue(func() *gopdf.FontContainer {
-	all := new(gopdf.FontContainer)
-	for _, f := range []face{regular, bold, italic} {
-		if err := all.AddTTFFontData(f.name(), f.file()); err != nil {
-			panic(err) // embedded files: a fault shows in every test
-		}
-	}
-	return all
-})
+// font is a face as it was read from its file.
+type font struct {
+	trueType
+	characters *[lastCharacter + 1]character
+}
 
-// advances are the widths of the characters of each face, in thousandths of the size, as the PDF states them.
-var advances = sync.OnceValue(func() (out [3]map[rune]uint) {
-	for f := range out {
-		var p core.TTFParser
-		if err := p.ParseFontData(face(f).file()); err != nil {
-			panic(err) // embedded files: a fault shows in every test
-		}
-		out[f] = map[rune]uint{}
-		for r, glyph := range p.Chars() {
-			out[f][rune(r)] = p.Widths()[glyph] * 1000 / p.UnitsPerEm()
+// lastCharacter is the highest that font/make.py keeps.
+const lastCharacter = '□'
+
+// character is zero where the font lacks it. Its width is in thousandths of the size, as the PDF states it.
+type character struct{ glyph, width uint16 }
+
+var fonts = sync.OnceValue(func() *[3]font { return &[3]font{regular.read(), bold.read(), italic.read()} })
+
+func (f face) font() font { return fonts()[f] }
+
+func (f face) read() font {
+	parsed, err := sfnt.Parse(f.file())
+	if err != nil {
+		panic(err) // embedded files: a fault shows in every test
+	}
+	out := font{readTrueType(f.file()), new([lastCharacter + 1]character)}
+	for r := range out.characters {
+		if glyph, _ := parsed.GlyphIndex(nil, rune(r)); glyph != 0 {
+			advance, _ := out.metrics(uint16(glyph))
+			out.characters[r] = character{uint16(glyph), uint16(out.length("hmtx", advance))}
 		}
 	}
 	return out
-})
+}
+
+func (f font) of(r rune) character {
+	if r > lastCharacter {
+		return character{}
+	}
+	return f.characters[r]
+}
+
+func (f face) has(r rune) bool { return f.font().of(r).glyph != 0 }
 
 // width is that of a printable text, in points.
 func (f face) width(s string, size float64) float64 {
-	var sum uint
-	of := advances()[f]
+	sum, font := 0, f.font()
 	for _, r := range s {
-		sum += of[r]
+		sum += int(font.of(r).width)
 	}
 	return float64(sum) * size / 1000
 }
@@ -78,7 +90,7 @@ func (f face) width(s string, size float64) float64 {
 func (f face) printable(s string) string {
 	var b strings.Builder
 	for _, r := range s {
-		if _, ok := advances()[f][r]; ok {
+		if f.has(r) {
 			b.WriteRune(r)
 		} else {
 			fmt.Fprintf(&b, "[%U]", r)

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/signintech/gopdf"
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/node/printout/printtest"
@@ -58,8 +57,8 @@ func TestABreveStandsAboveItsLetter(t *testing.T) {
 	// In thousandths of the size, from the font's outlines: the middle of the vowel, and the top of what is below.
 	for letter, want := range map[rune][2]float64{'ơ': {250, 471}, 'ê': {222, 696}, 'Ư': {361, 655}, 'Ô': {361, 859}} {
 		outline := mark{x: regular.width(string(letter), 1000), size: 1000}.breveOver(letter)
-		lowest := slices.MaxFunc(outline, func(a, b gopdf.Point) int { return cmp.Compare(a.Y, b.Y) })
-		if gap := -lowest.Y - want[1]; math.Abs(lowest.X-want[0]) > 1 || gap < 15 || gap > 80 {
+		lowest := slices.MaxFunc(outline, func(a, b point) int { return cmp.Compare(a.y, b.y) })
+		if gap := -lowest.y - want[1]; math.Abs(lowest.x-want[0]) > 1 || gap < 15 || gap > 80 {
 			t.Errorf("the breve of %c comes down to %+v", letter, lowest)
 		}
 	}

@@ -20,9 +20,8 @@ var standIns = map[rune]string{
 func (f face) withStandIns(s string) string {
 	var b strings.Builder
 	for _, r := range s {
-		_, has := advances()[f][r]
 		switch {
-		case has || unicode.In(r, unicode.No, unicode.Lm, unicode.Sm) && standIns[r] == "":
+		case f.has(r) || unicode.In(r, unicode.No, unicode.Lm, unicode.Sm) && standIns[r] == "":
 			b.WriteRune(r)
 		case standIns[r] != "":
 			b.WriteString(standIns[r])
