@@ -45,8 +45,12 @@ func (s Signatory) Keyless() bool {
 
 // Signatory asks the signing program about somebody.
 func (q *Queue) Signatory(ctx context.Context, actor directory.Account) Signatory {
-	title, err := q.Issuer.Role(ctx, actor)
-	s := Signatory{Name: actor.Name, Title: title, Day: q.Drafts.Today(), Place: q.Issuer.Keys.PlaceOf(actor.ID)}
+	return q.signatory(ctx, actor, nil)
+}
+
+func (q *Queue) signatory(ctx context.Context, actor directory.Account, l *signing.Listing) Signatory {
+	keys, err := q.Issuer.Keys.BothKeys(ctx, l, signing.Purpose{Actor: actor}, "")
+	s := Signatory{Name: actor.Name, Title: keys[0].Title, Day: q.Drafts.Today(), Place: q.Issuer.Keys.PlaceOf(actor.ID)}
 	if err != nil {
 		s.Refusal = signer.RefusalOf(err)
 	}

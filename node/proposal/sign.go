@@ -61,6 +61,7 @@ type batch struct {
 	by     Signatory
 	pin    string
 	stamps result.Stamping
+	keys   signing.Listing
 }
 
 // Sign decides as proposed, in the order of the choices. The caller has asked for the actor's second factor. It ends
@@ -92,8 +93,8 @@ func checkBatch(all []Choice) error {
 }
 
 func (q *Queue) newBatch(ctx context.Context, actor directory.Account, pin string) (*batch, error) {
-	b := &batch{Queue: q, actor: actor, by: q.Signatory(ctx, actor), pin: pin}
-	if b.by.Refusal != "" && !b.by.Keyless() {
+	b := &batch{Queue: q, actor: actor, pin: pin}
+	if b.by = q.signatory(ctx, actor, &b.keys); b.by.Refusal != "" && !b.by.Keyless() {
 		return nil, b.by.Refusal
 	}
 	return b, nil
@@ -205,7 +206,7 @@ func (b *batch) signAlone(ctx context.Context, c *Case) (result.Unsealed, error)
 func (b *batch) draft(c *Case, number string, file []byte) result.Draft {
 	return result.Draft{
 		Number: number, Title: c.Proposal.DocumentTitle(), Role: cmp.Or(b.by.Title, text.VI.T("proposal.head")),
-		PDF: file, Stamping: &b.stamps,
+		PDF: file, Stamping: &b.stamps, Keys: &b.keys,
 	}
 }
 

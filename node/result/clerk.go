@@ -36,7 +36,7 @@ type Unsealed struct {
 func (is *Issuer) SignAlone(
 	ctx context.Context, actor directory.Account, c Case, d Draft, pin string,
 ) (out Unsealed, err error) {
-	keys, err := is.Keys.BothKeys(ctx, signing.Purpose{Actor: actor, What: "result", Subject: c.Code}, pin)
+	keys, err := is.Keys.BothKeys(ctx, d.Keys, signing.Purpose{Actor: actor, What: "result", Subject: c.Code}, pin)
 	if err != nil {
 		return out, err
 	}

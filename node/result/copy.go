@@ -25,7 +25,7 @@ type Copy struct {
 // SignCopy returns the scan, followed by the formula with its QR code and both signatures. Nothing is put on a page of
 // the scan. Checks and recalls treat the file as a result. It fails like [Issuer.Sign].
 func (is *Issuer) SignCopy(ctx context.Context, actor directory.Account, c Copy, pin string) ([]byte, error) {
-	keys, err := is.Keys.BothKeys(ctx, signing.Purpose{Actor: actor, What: "certified copy", Subject: c.Code}, pin)
+	keys, err := is.Keys.BothKeys(ctx, nil, signing.Purpose{Actor: actor, What: "certified copy", Subject: c.Code}, pin)
 	if err != nil {
 		return nil, err
 	}

@@ -43,8 +43,9 @@ type Draft struct {
 	Role   string // the signatory's, one or more lines
 	Text   string
 	PDF    []byte
-	// Stamping is shared by the drafts of one batch; nil for a draft that is signed alone.
+	// Stamping and Keys are shared by the drafts of one batch; nil for a draft that is signed alone.
 	Stamping *Stamping
+	Keys     *signing.Listing
 }
 
 // FileName names the signed file.
@@ -94,7 +95,7 @@ func CaseOf(h ledger.Held) Case {
 
 // Role returns the title that goes with the actor's key, or the [signer.Refusal] why the actor cannot sign.
 func (is *Issuer) Role(ctx context.Context, actor directory.Account) (string, error) {
-	keys, err := is.Keys.BothKeys(ctx, signing.Purpose{Actor: actor}, "")
+	keys, err := is.Keys.BothKeys(ctx, nil, signing.Purpose{Actor: actor}, "")
 	return keys[0].Title, err
 }
 
@@ -119,7 +120,7 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	if err := is.reading(ctx, d, func() error { return d.CheckSignatures(is.Now()) }); err != nil {
 		return nil, err
 	}
-	keys, err := is.Keys.BothKeys(ctx, signing.Purpose{Actor: actor, What: "result", Subject: c.Code}, pin)
+	keys, err := is.Keys.BothKeys(ctx, d.Keys, signing.Purpose{Actor: actor, What: "result", Subject: c.Code}, pin)
 	if err != nil {
 		return nil, err
 	}

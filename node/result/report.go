@@ -18,7 +18,7 @@ type Report struct {
 
 // SignReport signs a report as the official, and then as the office. Its error wraps a [signer.Refusal].
 func (is *Issuer) SignReport(ctx context.Context, actor directory.Account, p Report, pin string) ([]byte, error) {
-	keys, err := is.Keys.BothKeys(ctx, signing.Purpose{Actor: actor, What: "report", Subject: p.Subject}, pin)
+	keys, err := is.Keys.BothKeys(ctx, nil, signing.Purpose{Actor: actor, What: "report", Subject: p.Subject}, pin)
 	if err != nil {
 		return nil, err
 	}

@@ -1,13 +1,13 @@
 package signing
 
 import (
+	"cmp"
 	"context"
 	"crypto"
 	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"sync"
 	"time"
 
@@ -90,37 +90,26 @@ func (k Key) Sign(_ io.Reader, digest []byte, opts crypto.SignerOpts) ([]byte, e
 
 // OfficeKey returns the office's key. Its errors wrap a [signer.Refusal].
 func (ks *Keys) OfficeKey(ctx context.Context, p Purpose) (Key, error) {
-	return ks.key(ctx, ks.listing(ctx), signer.Office, "", p)
+	return ks.key(ctx, new(Listing), signer.Office, "", p)
 }
 
 // OwnKey returns the key of the purpose's actor. The PIN is checked when the key signs. A certificate that is
 // bound to the account comes before a key of the signing program; for its PIN, see [Awaited].
 func (ks *Keys) OwnKey(ctx context.Context, p Purpose, pin string) (Key, error) {
-	return ks.ownKey(ctx, ks.listing(ctx), p, pin)
+	return ks.ownKey(ctx, new(Listing), p, pin)
 }
 
-// BothKeys returns [Keys.OwnKey] and [Keys.OfficeKey], and asks the signing program once. If only the office's key
-// fails, the actor's comes with the error.
-func (ks *Keys) BothKeys(ctx context.Context, p Purpose, pin string) (keys [2]Key, err error) {
-	l := ks.listing(ctx)
+// BothKeys returns [Keys.OwnKey] and [Keys.OfficeKey] from one listing, which is nil outside a batch. If only the
+// office's key fails, the actor's comes with the error.
+func (ks *Keys) BothKeys(ctx context.Context, l *Listing, p Purpose, pin string) (keys [2]Key, err error) {
+	l = cmp.Or(l, new(Listing))
 	if keys[0], err = ks.ownKey(ctx, l, p, pin); err == nil {
 		keys[1], err = ks.key(ctx, l, signer.Office, "", p)
 	}
 	return keys, err
 }
 
-// listing asks the signing program for its keys at most once: the answer is large, for it has all their pictures.
-type listing struct {
-	program Program // nil for none
-	keys    func() ([]signer.Key, error)
-}
-
-func (ks *Keys) listing(ctx context.Context) listing {
-	p := ks.connected()
-	return listing{p, sync.OnceValues(func() ([]signer.Key, error) { return p.Keys(ctx) })}
-}
-
-func (ks *Keys) ownKey(ctx context.Context, l listing, p Purpose, pin string) (Key, error) {
+func (ks *Keys) ownKey(ctx context.Context, l *Listing, p Purpose, pin string) (Key, error) {
 	h, err := ks.HolderOf(p.Actor.ID)
 	if err != nil {
 		return Key{}, err
@@ -131,28 +120,17 @@ func (ks *Keys) ownKey(ctx context.Context, l listing, p Purpose, pin string) (K
 	return ks.key(ctx, l, string(p.Actor.ID), pin, p)
 }
 
-func (ks *Keys) key(ctx context.Context, l listing, holder, pin string, p Purpose) (Key, error) {
-	if l.program == nil {
-		return Key{}, signer.ErrNotSetUp
-	}
-	all, err := l.keys()
-	if err != nil {
-		return Key{}, err
-	}
-	i := slices.IndexFunc(all, func(k signer.Key) bool { return k.Holder == holder })
-	if i < 0 {
-		return Key{}, signer.ErrNoKey
-	}
-	chain, judged, err := ks.judge(all[i])
+func (ks *Keys) key(ctx context.Context, l *Listing, holder, pin string, p Purpose) (Key, error) {
+	k, err := l.find(ctx, ks, holder)
 	if err != nil {
 		return Key{}, err
 	}
 	sign := func(digest []byte) ([]byte, error) {
-		u := useOf(holder, chain[0], p)
+		u := useOf(holder, k.chain[0], p)
 		u.Digest = digest
 		return ks.sign(ctx, l.program, pin, u)
 	}
-	return Key{Chain: chain, Title: all[i].Title, Picture: all[i].Picture, List: judged.List, sign: sign}, nil
+	return Key{Chain: k.chain, Title: k.Title, Picture: k.Picture, List: k.List, sign: sign}, nil
 }
 
 // judge checks a certificate before it signs.
