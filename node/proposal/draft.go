@@ -114,7 +114,7 @@ func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error)
 	if !p.HasDraft() {
 		return p, nil
 	}
-	name, draft, entries, err := ds.compose(ctx, c, p, e.File)
+	name, draft, entries, err := ds.compose(ctx, c, p, e.File, ds.newFiller(c, p.Content))
 	p.Own, p.Filled = p.Source == FromFile, !slices.ContainsFunc(entries, hasFault)
 	switch {
 	case err != nil:
@@ -139,7 +139,7 @@ func (ds *Drafts) printable(ctx context.Context, c *Case, p Proposal, draft []by
 	if !p.Own {
 		return nil
 	}
-	draft, err := ds.marked(ctx, c, p.Content, draft)
+	draft, _, err := ds.fillIn(ctx, draft, ds.newMarker(c, p.Content))
 	if err == nil {
 		_, err = ds.Templates.print(ctx, draft, ds.Templates.trialValues(p.Number))
 	}
@@ -147,9 +147,9 @@ func (ds *Drafts) printable(ctx context.Context, c *Case, p Proposal, draft []by
 }
 
 // compose fills the dossier's data into an upload, the file that was uploaded before, or the template. A field
-// without a value stays in it.
+// without a value stays in it, unless the filler marks.
 func (ds *Drafts) compose(
-	ctx context.Context, c *Case, p Proposal, u *blob.Upload,
+	ctx context.Context, c *Case, p Proposal, u *blob.Upload, f *filler,
 ) (name string, b []byte, entries []Entry, err error) {
 	switch {
 	case u != nil:
@@ -169,7 +169,7 @@ func (ds *Drafts) compose(
 		b, err = ds.Templates.choose(ctx, c.State.Procedure, d)
 	}
 	if err == nil {
-		b, entries, err = ds.fillIn(ctx, b, ds.newFiller(c, p.Content))
+		b, entries, err = ds.fillIn(ctx, b, f)
 	}
 	return name, b, entries, err
 }
@@ -216,6 +216,13 @@ func noteProposal(t *store.Tx, c *Case, p Proposal) error {
 // Source returns the draft as it is edited, DOCX or PDF, and records the look. Before a draft was saved, and once
 // it is outdated or was sent back and corrected, it is what saving would give.
 func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) (name string, b []byte, err error) {
+	return ds.source(ctx, actor, c, nil)
+}
+
+// source marks the unfilled fields, if it has a marker.
+func (ds *Drafts) source(
+	ctx context.Context, actor directory.Account, c *Case, marker *filler,
+) (name string, b []byte, err error) {
 	if err := ds.Looks.Record(ctx, c.Root.Chain, actor, ds.Looks.AtDesk(ledger.LookFile)); err != nil {
 		return "", nil, err
 	}
@@ -224,21 +231,28 @@ func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) 
 		return ds.notice(ctx, c)
 	}
 	if p.File.Blob.IsZero() || p.Stage == Outdated || p.Stage == SentBack && p.Corrections < len(c.Root.Corrections) {
-		name, b, _, err = ds.compose(ctx, c, p, nil)
+		f := marker
+		if f == nil {
+			f = ds.newFiller(c, p.Content)
+		}
+		name, b, _, err = ds.compose(ctx, c, p, nil, f)
 		return name, b, err
 	}
-	b, err = ds.Templates.read(ctx, p.File)
+	if b, err = ds.Templates.read(ctx, p.File); err == nil && marker != nil {
+		b, _, err = ds.fillIn(ctx, b, marker)
+	}
 	return p.File.Name, b, err
 }
 
 // shown is the source as it is printed. A proposed draft is never marked: with a field left it cannot be printed, and
 // so it cannot be signed.
 func (ds *Drafts) shown(ctx context.Context, actor directory.Account, c *Case) ([]byte, error) {
-	_, b, err := ds.Source(ctx, actor, c)
-	if p := c.Proposal; err != nil || p.Stage == Proposed || p.Stage == Signed || p.Outcome == dossier.Rejected {
-		return b, err
+	var marker *filler
+	if p := c.Proposal; p.Stage != Proposed && p.Stage != Signed {
+		marker = ds.newMarker(c, p.Content)
 	}
-	return ds.marked(ctx, c, c.Proposal.Content, b)
+	_, b, err := ds.source(ctx, actor, c, marker)
+	return b, err
 }
 
 // PDF returns the draft as somebody would sign it, and records the look.

@@ -61,7 +61,7 @@ func (ds *Drafts) Entries(ctx context.Context, c *Case, in Content) ([]Entry, er
 	if p.Content = in; !p.HasDraft() || in.Source == FromFile && !p.Own {
 		p.Source = FromTemplate // the page can change back to it
 	}
-	_, _, entries, err := ds.compose(ctx, c, p, nil)
+	_, _, entries, err := ds.compose(ctx, c, p, nil, ds.newFiller(c, p.Content))
 	return entries, err
 }
 
@@ -212,12 +212,11 @@ func (ds *Drafts) fillIn(ctx context.Context, b []byte, f *filler) (_ []byte, en
 	return b, entries, err
 }
 
-// marked is a draft whose unfilled fields say so in words.
-func (ds *Drafts) marked(ctx context.Context, c *Case, in Content, b []byte) ([]byte, error) {
+// newMarker is a filler that has unfilled fields say so in words.
+func (ds *Drafts) newMarker(c *Case, in Content) *filler {
 	f := ds.newFiller(c, in)
 	f.marking = true
-	b, _, err := ds.fillIn(ctx, b, f)
-	return b, err
+	return f
 }
 
 // Departures are the fields in which the draft says something else than the form.
