@@ -60,9 +60,15 @@ func (f Field) HintsAtFormat() bool {
 }
 
 // At returns the JSON of the answer to a question, group or cell, and "" if there is none.
-func At(answers []byte, id string) string {
+func At(answers []byte, id string) string { return Lookup(answers)(id) }
+
+// Lookup is [At] for many ids. It reads the answers once.
+func Lookup(answers []byte) func(id string) string {
 	tree, _ := parse(answers)
-	var at any = tree
+	return func(id string) string { return below(tree, id) }
+}
+
+func below(at any, id string) string {
 	for name := range strings.SplitSeq(id, ".") {
 		object, _ := at.(map[string]any)
 		list, _ := at.([]any)

@@ -19,9 +19,9 @@ func typedAnswers(c *site.Request, v view.Dossier) []ui.Group {
 	if err != nil {
 		return nil
 	}
-	rows := f.Show(v.Answers)
+	rows, answer := f.Show(v.Answers), form.Lookup(v.Answers)
 	for i, r := range rows {
-		if form.At(v.Answers, r.ID) == "" {
+		if answer(r.ID) == "" {
 			rows[i].Value = directory.Text{}
 		}
 	}

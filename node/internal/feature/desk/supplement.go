@@ -55,9 +55,10 @@ func askFields(x *ActRequest) []ui.Field {
 		papers = append(papers, f)
 	}
 	if f, err := form.Compile(v.Procedure.Form); err == nil {
+		answer := form.Lookup(v.Answers)
 		for _, r := range f.Show(v.Answers) {
 			q, _ := f.Field(r.ID)
-			if v.Intake != nil && form.At(v.Answers, r.ID) == "" {
+			if v.Intake != nil && answer(r.ID) == "" {
 				r.Value = directory.Text{} // an empty box is no "no": the paper may say otherwise
 			}
 			answers = append(answers, ui.Field{
