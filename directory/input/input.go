@@ -19,7 +19,7 @@ import (
 // make one name look like another. Line ends and tabs stay.
 func Visible(s string) string {
 	return strings.Map(func(r rune) rune {
-		if r != '\n' && r != '\r' && r != '\t' && unicode.In(r, invisible...) {
+		if (r < ' ' || r > '~') && r != '\n' && r != '\r' && r != '\t' && unicode.In(r, invisible...) {
 			return -1
 		}
 		return r
