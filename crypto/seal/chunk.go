@@ -63,7 +63,11 @@ func (c *Cipher) Open(index uint64, last bool, sealed []byte) ([]byte, error) {
 	return c.openInto(nil, index, last, sealed)
 }
 
-// openInto appends the plain bytes to dst, which may be sealed[:0].
+// OpenInPlace is Open, and overwrites sealed.
+func (c *Cipher) OpenInPlace(index uint64, last bool, sealed []byte) ([]byte, error) {
+	return c.openInto(sealed[:0], index, last, sealed)
+}
+
 func (c *Cipher) openInto(dst []byte, index uint64, last bool, sealed []byte) ([]byte, error) {
 	b, err := c.gcm.Open(dst, nonce(index, last), sealed, nil)
 	if err != nil {
@@ -146,7 +150,7 @@ func (d *decrypter) next() {
 		return
 	}
 	d.done = peek == io.EOF
-	d.plain, d.err = d.c.openInto(d.buf[:0], d.index, d.done, d.buf[:n])
+	d.plain, d.err = d.c.OpenInPlace(d.index, d.done, d.buf[:n])
 	if d.index > 0 && len(d.plain) == 0 && d.err == nil {
 		d.err = ErrOpen // an empty chunk stands for an empty whole only: one plain text has one chunking
 	}

@@ -31,7 +31,7 @@ func newReader(f io.ReadSeekCloser, k seal.Key) (*reader, error) {
 		return nil, seal.ErrOpen
 	}
 	return &reader{f: f, c: seal.NewCipher(k), sealed: sealed, size: size, next: -1, index: -1,
-		buf: make([]byte, sealedChunk)}, nil
+		buf: make([]byte, min(sealed, sealedChunk))}, nil
 }
 
 // Read yields only what has been authenticated. The end is reported only after the last chunk has been, so a file cut
@@ -68,7 +68,7 @@ func (r *reader) load(i int64) error {
 	if _, err := io.ReadFull(r.f, b); err != nil {
 		return err
 	}
-	plain, err := r.c.Open(uint64(i), i == r.last(), b)
+	plain, err := r.c.OpenInPlace(uint64(i), i == r.last(), b)
 	if err != nil {
 		return err
 	}
