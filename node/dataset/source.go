@@ -96,9 +96,6 @@ func (src Source) Next(ctx context.Context, r Request) (b Batch, err error) {
 	return src.batch(ctx, r)
 }
 
-// Before each dossier an export gives way to the desk. Calm covers the moment between a form and its next page.
-const deskCalm, deskPause = 5 * time.Millisecond, 10 * time.Millisecond
-
 // builder makes one batch.
 type builder struct {
 	Source
@@ -140,7 +137,7 @@ func (b *builder) fill(ctx context.Context, t *store.Tx, from string) error {
 		if slices.Contains(ids[:i], id) {
 			continue
 		}
-		b.Blobs.Heavy.GiveWay(ctx, deskCalm, deskPause)
+		b.Blobs.Heavy.BeforeStep(ctx)
 		if err := b.add(t, id); err != nil {
 			c.Waiting, b.Waiting = append(c.Waiting, id), append(b.Waiting, Waiting{id, err.Error()})
 		}

@@ -43,18 +43,21 @@ func (d *desk) isBusy(calm time.Duration) bool {
 	return ended != nil && time.Since(*ended) < calm
 }
 
-// An upload pauses for at most uploadPause after each uploadStep. That leaves it 25 Mbit/s.
-const (
-	uploadStep  = 64 << 10 // bytes
-	uploadPause = 20 * time.Millisecond
-)
+// A short step waits as long as a page may take. Its calm covers the moment between a form and the next page.
+const stepCalm, stepPause = 5 * time.Millisecond, 50 * time.Millisecond
+
+// BeforeStep is [Pool.GiveWay] for work that goes in steps of about a millisecond.
+func (p *Pool) BeforeStep(ctx context.Context) { p.GiveWay(ctx, stepCalm, stepPause) }
+
+// uploadStep is in bytes. It leaves an upload 10 Mbit/s beside a desk that never rests.
+const uploadStep = 64 << 10
 
 // Upload returns the body of a request as it is to be read: a visitor's gives way.
 func (p *Pool) Upload(ctx context.Context, body io.ReadCloser) io.ReadCloser {
 	if !senderOf(ctx).Visitor {
 		return body
 	}
-	return &upload{ReadCloser: body, giveWay: func() { p.GiveWay(ctx, 0, uploadPause) }}
+	return &upload{ReadCloser: body, giveWay: func() { p.BeforeStep(ctx) }}
 }
 
 type upload struct {

@@ -31,7 +31,7 @@ func TestOnlyAVisitorsUploadGivesWay(t *testing.T) {
 	inBubble(t, func(t *testing.T, b *bench) {
 		defer b.Attend()()
 		for ctx, want := range map[context.Context]time.Duration{
-			t.Context(): 0, visitor(t.Context(), "a", "s"): 4 * uploadPause,
+			t.Context(): 0, visitor(t.Context(), "a", "s"): 4 * stepPause,
 		} {
 			begun, body := time.Now(), io.NopCloser(bytes.NewReader(make([]byte, 4*uploadStep)))
 			if n, _ := io.Copy(io.Discard, b.Upload(ctx, body)); n != 4*uploadStep || time.Since(begun) != want {
