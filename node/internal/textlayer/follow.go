@@ -33,14 +33,18 @@ const batch = 100
 // cursor is stored repeats only the look at those dossiers.
 func (s *Service) followDossiers(ctx context.Context) (more bool, err error) {
 	var at cursor
-	var roots []digest.Digest
-	var after []cursor // each root
-	err = s.Store.View(func(t *store.Tx) (err error) { at, roots, after, err = nextRoots(t); return err })
+	var chains []digest.Digest
+	var after []cursor // each chain
+	err = s.Store.View(func(t *store.Tx) (err error) { at, chains, after, err = nextChains(t); return err })
 	if err != nil || after == nil {
 		return false, err
 	}
 	seen := map[digest.Digest]bool{}
-	for i, root := range roots {
+	for i, chain := range chains {
+		var root digest.Digest // is looked up only here, for most steps end at the first dossier
+		if err := s.Store.View(func(t *store.Tx) error { root = t.Feed().RootOf(chain); return nil }); err != nil {
+			return false, err
+		}
 		if !seen[root] {
 			if read, err := s.advance(ctx, root); err != nil {
 				return false, err
@@ -54,9 +58,9 @@ func (s *Service) followDossiers(ctx context.Context) (more bool, err error) {
 	return true, s.Store.Update(ctx, func(t *store.Tx) error { return cursors.Put(t, "", after[len(after)-1]) })
 }
 
-// nextRoots returns the cursor, the dossiers that are next, and the cursor behind each. If only the cursor is to move,
-// there is one behind no dossier.
-func nextRoots(t *store.Tx) (at cursor, roots []digest.Digest, after []cursor, err error) {
+// nextChains returns the cursor, the chains that are next, and the cursor behind each. If only the cursor is to move,
+// there is one behind no chain.
+func nextChains(t *store.Tx) (at cursor, chains []digest.Digest, after []cursor, err error) {
 	at, begun, err := cursors.Get(t, "")
 	if err != nil || !begun {
 		last, errLast := t.Feed().Last()
@@ -64,20 +68,20 @@ func nextRoots(t *store.Tx) (at cursor, roots []digest.Digest, after []cursor, e
 	}
 	entries, err := t.Feed().After(at.Feed, batch)
 	for _, e := range entries {
-		roots = append(roots, t.Feed().RootOf(e.Chain))
+		chains = append(chains, e.Chain)
 		after = append(after, cursor{e.Position.Number, at.Old, at.OldIsDone})
 	}
 	if err != nil || len(entries) > 0 || at.OldIsDone {
-		return at, roots, after, err
+		return at, chains, after, err
 	}
-	chains, err := t.Feed().Chains(at.Old, batch)
+	chains, err = t.Feed().Chains(at.Old, batch)
 	for _, chain := range chains {
-		roots, after = append(roots, t.Feed().RootOf(chain)), append(after, cursor{Feed: at.Feed, Old: chain})
+		after = append(after, cursor{Feed: at.Feed, Old: chain})
 	}
 	if len(chains) == 0 {
 		after = []cursor{{Feed: at.Feed, OldIsDone: true}}
 	}
-	return at, roots, after, err
+	return at, chains, after, err
 }
 
 // advance removes the text of papers that a dossier has lost, and reads its next page. It tells whether there was one.

@@ -22,7 +22,7 @@ func (s *Service) dropStruck(ctx context.Context) (more bool, err error) {
 			return nil
 		}
 		at, _, _ := cursors.Get(t, struckCursor)
-		entries, err = t.Feed().After(max(at.Feed, read.Feed), batch)
+		entries, err = t.Feed().After(max(at.Feed, read.Feed, s.passed), batch)
 		for _, e := range entries {
 			root := t.Feed().RootOf(e.Chain)
 			if _, hasText, _ := dossiers.Get(t, root.String()); hasText && !slices.Contains(roots, root) {
@@ -31,8 +31,13 @@ func (s *Service) dropStruck(ctx context.Context) (more bool, err error) {
 		}
 		return err
 	})
-	if err != nil || len(roots) == 0 && len(entries) < batch {
+	if err != nil || len(entries) == 0 {
 		return false, err
+	}
+	at := cursor{Feed: entries[len(entries)-1].Position.Number}
+	if len(roots) == 0 && len(entries) < batch {
+		s.passed = at.Feed
+		return false, nil
 	}
 	for _, root := range roots {
 		if state, text, ok := s.load(root); ok {
@@ -41,7 +46,6 @@ func (s *Service) dropStruck(ctx context.Context) (more bool, err error) {
 			}
 		}
 	}
-	at := cursor{Feed: entries[len(entries)-1].Position.Number}
 	err = s.Store.Update(ctx, func(t *store.Tx) error { return cursors.Put(t, struckCursor, at) })
 	return len(entries) == batch, err
 }
