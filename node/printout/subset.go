@@ -40,6 +40,7 @@ func (s *subset) embed(b *pdf.Binder, f face) pdf.Ref {
 	for _, r := range s.letters {
 		glyphs, widths = append(glyphs, font.of(r).glyph), append(widths, int(font.of(r).width))
 	}
+	glyphs = append(glyphs, font.of('.').glyph) // a font of blanks alone has an empty table, which readers may refuse
 	file, descriptor := font.only(glyphs).file(), f.descriptor()
 	descriptor["FontName"], descriptor["FontFile2"] = name, b.Add(pdf.Deflate(pdf.Dict{"Length1": len(file)}, file))
 	descendant := b.Add(pdf.Dict{
