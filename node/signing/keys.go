@@ -125,10 +125,11 @@ func (ks *Keys) key(ctx context.Context, l *Listing, holder, pin string, p Purpo
 	if err != nil {
 		return Key{}, err
 	}
+	program := l.program
 	sign := func(digest []byte) ([]byte, error) {
 		u := useOf(holder, k.chain[0], p)
 		u.Digest = digest
-		return ks.sign(ctx, l.program, pin, u)
+		return ks.sign(ctx, program, pin, u)
 	}
 	return Key{Chain: k.chain, Title: k.Title, Picture: k.Picture, List: k.List, sign: sign}, nil
 }
