@@ -46,7 +46,8 @@ func TestEveryKindOfPictureIsPrintedUpright(t *testing.T) {
 			}
 		}
 		page := printtest.Picture(t, w.bytes(), true)
-		for at, black := range map[image.Point]bool{{75, 75}: true, {225, 75}: false, {75, 225}: false, {75, 375}: false} {
+		want := map[image.Point]bool{{140, 140}: true, {160, 140}: false, {5, 160}: false, {75, 375}: false}
+		for at, black := range want {
 			if grey := page.GrayAt(at.X, at.Y).Y; black && grey > 10 || !black && grey < 245 {
 				t.Errorf("%s: %d at %v", name, grey, at)
 			}
