@@ -45,7 +45,6 @@ func (o *linedOffice) open(ctx context.Context, exe, dir string, line *Wire) (er
 	o.directory = &fleet{dir: filepath.Join(dir, "directory"), line: line}
 	o.Code, o.Slug, o.password = clerkCode, "thu", session.FirstPassword()
 	o.Name, o.Exe, o.Dir = "node", exe, filepath.Join(dir, "node")
-	o.Env = []string{"GOMEMLIMIT=512MiB", "GOGC=300"} // as deploy/systemd/motcua-node.service has them
 	for _, step := range []func(context.Context) error{o.found, o.enrol, o.hire} {
 		if err := step(ctx); err != nil {
 			return err

@@ -25,7 +25,6 @@ type Process struct {
 	Exe  string   // the program
 	Args []string // it prints "ready" when it answers, and ends when its standard input closes
 	Dir  string   // data folder; its output goes to the file "log" beside what it keeps
-	Env  []string // added to this process's own
 
 	mu     sync.Mutex
 	cmd    *exec.Cmd
@@ -65,7 +64,6 @@ func (p *Process) Launch() error {
 		return fmt.Errorf("%s runs already", p.Name)
 	}
 	cmd := exec.Command(p.Exe, p.Args...)
-	cmd.Env = append(os.Environ(), p.Env...)
 	detach(cmd)
 	said := &tail{}
 	log, err := os.OpenFile(filepath.Join(p.Dir, "log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)

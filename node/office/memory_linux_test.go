@@ -61,7 +61,7 @@ func TestTheWorstFilesFitInMemory(t *testing.T) {
 		officetest.Must(t, os.WriteFile(filepath.Join(dir, w.name), w.make(), 0o600))
 	}
 	child := exec.CommandContext(t.Context(), os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$")
-	child.Env = append(os.Environ(), "MOTCUA_TEST_FOLDER="+dir, "GOMEMLIMIT=512MiB", "GOGC=300", "GOMAXPROCS=2")
+	child.Env = append(os.Environ(), "MOTCUA_TEST_FOLDER="+dir, "GOMEMLIMIT=512MiB", "GOMAXPROCS=2")
 	out, err := child.CombinedOutput()
 	if t.Logf("%s", out); err != nil {
 		t.Fatal(err)
