@@ -44,7 +44,7 @@ type Service struct {
 	// Of the job.
 	engine Recogniser
 	tries  map[digest.Digest]int // of the pages that have failed, by their pixels
-	passed uint64                // in the feed: how far nothing was to be dropped, which is worth no commit
+	passed uint64                // how far dropStruck has read the feed without storing its cursor
 }
 
 // The waits of the job.
