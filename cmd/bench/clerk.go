@@ -172,7 +172,9 @@ func (r *clerkRun) figures(good, bad, silent workday.Waits, signing time.Duratio
 		out = append(out, m.goal("ratio <= ", 1.0/peerGoal, m.Value*peerGoal <= m.PeerValue))
 	}
 	scans := percentile(slices.Concat(good.Scans, bad.Scans, silent.Scans), 90) / 1000
+	filed := percentile(slices.Concat(good.Filed, bad.Filed, silent.Filed), 90) / 1000
 	return append(out,
+		Measure{Name: "a scan from the portal shown, p90", Unit: "s", Value: round(filed)}.atMost(scanGoal),
 		Measure{Name: "a scan shown, p90", Unit: "s", Value: round(scans)}.atMost(scanGoal),
 		Measure{Name: fmt.Sprint(r.results, " results signed"), Unit: "s", Value: round(signing.Seconds())}.
 			atMost(signingGoal))

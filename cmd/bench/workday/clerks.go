@@ -18,6 +18,7 @@ type Waits struct {
 	Requests []Request                  // all but those for the scans below
 	Jobs     map[string][]time.Duration // all waits of a job together, by its name in [Jobs]
 	Scans    []time.Duration            // from sending a scan, or opening it, until all its pages are seen
+	Filed    []time.Duration            // the same for a scan from the portal, of which the node has drawn nothing yet
 }
 
 // Request is a page, or a form with the page that follows, or the pictures of a page.
@@ -69,7 +70,8 @@ func (c *Clerks) together(f func()) time.Duration {
 	return c.job - before
 }
 
-// Round does each of the ten jobs once. Submission is the code of one that waits at the desk.
+// Round does each of the ten jobs once. Submission is the code of one that waits at the desk. At last the clerk
+// opens its scan.
 func (c *Clerks) Round(ctx context.Context, submission string) error {
 	x := &round{Clerks: c, submission: submission, card: nextCard()}
 	for _, job := range jobs() {
@@ -79,7 +81,9 @@ func (c *Clerks) Round(ctx context.Context, submission string) error {
 		}
 		c.Jobs[job.name] = append(c.Jobs[job.name], c.job)
 	}
-	return nil
+	c.together(func() { c.clerk.open(ctx, x.online) })
+	c.Filed = append(c.Filed, x.openScan(ctx))
+	return c.err()
 }
 
 // SignMany proposes so many results, and returns how long the signatory waits after the PIN for all of them.

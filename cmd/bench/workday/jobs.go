@@ -7,6 +7,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 )
 
 // ScanPages is how many pages the scan of [Clerks] has.
@@ -128,13 +129,19 @@ func (x *round) find(ctx context.Context) {
 	b.open(ctx, b.link("a", "href", x.dossier))
 }
 
-func (x *round) read(ctx context.Context) {
+// openScan waits for the viewer of the page, with its first page and all thumbnails.
+func (x *round) openScan(ctx context.Context) time.Duration {
 	b := x.clerk
 	viewer := b.link("iframe", "src", "/desk/view/")
-	x.Scans = append(x.Scans, x.together(func() {
+	return x.together(func() {
 		b.open(ctx, viewer)
 		b.pictures(ctx, ScanPages+1)
-	}))
+	})
+}
+
+func (x *round) read(ctx context.Context) {
+	b := x.clerk
+	x.Scans = append(x.Scans, x.openScan(ctx))
 	for page := 2; page <= 3; page++ {
 		b.open(ctx, b.link("a", "href", fmt.Sprintf("&page=%d&", page)))
 		b.pictures(ctx, ScanPages+1)
