@@ -101,13 +101,16 @@ func (s *Streamer) yielding(ctx context.Context, st *state) func() error {
 type yielder struct {
 	io.ReadSeekCloser
 	yield func() error
+	moved func(n int) // gives way to the desk
 }
 
 func (y yielder) Read(p []byte) (int, error) {
 	if err := y.yield(); err != nil {
 		return 0, err
 	}
-	return y.ReadSeekCloser.Read(p)
+	n, err := y.ReadSeekCloser.Read(p)
+	y.moved(n)
+	return n, err
 }
 
 func (s *Streamer) some(ctx context.Context, c *guardian.Session, part []blob.Entry, yield func() error) error {
@@ -119,6 +122,7 @@ func (s *Streamer) some(ctx context.Context, c *guardian.Session, part []blob.En
 	if err != nil {
 		return err
 	}
+	moved := s.cfg.Blobs.Heavy.Stream(ctx)
 	for _, f := range part {
 		if !slices.Contains(missing, f.Name) {
 			continue
@@ -128,7 +132,7 @@ func (s *Streamer) some(ctx context.Context, c *guardian.Session, part []blob.En
 			continue
 		}
 		if err == nil {
-			err = c.Put(guardian.File{Name: f.Name, Size: f.Size}, yielder{r, yield})
+			err = c.Put(guardian.File{Name: f.Name, Size: f.Size}, yielder{r, yield, moved})
 		}
 		if err != nil {
 			return err

@@ -40,6 +40,32 @@ func TestEventsGoBeforeFiles(t *testing.T) {
 	})
 }
 
+func TestFilesGiveWayToTheDeskAndRecordsDoNot(t *testing.T) {
+	in(t, func(t *testing.T, w *world) {
+		w.keeper("G", 0)
+		o := w.office("O")
+		round := func() time.Duration {
+			begun := time.Now()
+			w.fatal(o.round(time.Minute))
+			return time.Since(begun)
+		}
+		round()
+		const size = 4 << 20
+		const atTheSlowest = size * 8 * time.Second / 10e6 // 10 Mbit/s
+		o.attach(noise(size))
+		free := round()
+		defer o.blobs.Heavy.Attend()()
+		o.attach(noise(size))
+		if took := round(); took < atTheSlowest*9/10 || took > free+atTheSlowest || free > atTheSlowest/2 {
+			t.Errorf("a file took %v beside a busy desk, and %v without", took, free)
+		}
+		o.set("a", string(noise(200<<10)))
+		if took := round(); took > free {
+			t.Errorf("records took %v beside a busy desk", took)
+		}
+	})
+}
+
 // TestSlowGuardianIsKept: one that takes a little every day is not left for another, which would be given everything
 // anew.
 func TestSlowGuardianIsKept(t *testing.T) {

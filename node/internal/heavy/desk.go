@@ -49,29 +49,35 @@ const stepCalm, stepPause = 5 * time.Millisecond, 50 * time.Millisecond
 // BeforeStep is [Pool.GiveWay] for work that goes in steps of about a millisecond.
 func (p *Pool) BeforeStep(ctx context.Context) { p.GiveWay(ctx, stepCalm, stepPause) }
 
-// uploadStep is in bytes. It leaves an upload 10 Mbit/s beside a desk that never rests.
-const uploadStep = 64 << 10
+// streamStep is in bytes. It leaves a stream 10 Mbit/s beside a desk that never rests.
+const streamStep = 64 << 10
 
 // Upload returns the body of a request as it is to be read: a visitor's gives way.
 func (p *Pool) Upload(ctx context.Context, body io.ReadCloser) io.ReadCloser {
 	if !senderOf(ctx).Visitor {
 		return body
 	}
-	return &upload{ReadCloser: body, giveWay: func() { p.BeforeStep(ctx) }}
+	return &upload{body, p.Stream(ctx)}
+}
+
+// Stream returns a function to be told each time how many bytes a stream has moved. It gives way after each step.
+func (p *Pool) Stream(ctx context.Context) (moved func(n int)) {
+	step := 0
+	return func(n int) {
+		if step += n; step >= streamStep {
+			step = 0
+			p.BeforeStep(ctx)
+		}
+	}
 }
 
 type upload struct {
 	io.ReadCloser
-	giveWay func()
-	read    int // since the last pause
+	moved func(int)
 }
 
 func (u *upload) Read(b []byte) (int, error) {
-	if u.read >= uploadStep {
-		u.read = 0
-		u.giveWay()
-	}
 	n, err := u.ReadCloser.Read(b)
-	u.read += n
+	u.moved(n)
 	return n, err
 }

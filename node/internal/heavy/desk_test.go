@@ -33,8 +33,8 @@ func TestOnlyAVisitorsUploadGivesWay(t *testing.T) {
 		for ctx, want := range map[context.Context]time.Duration{
 			t.Context(): 0, visitor(t.Context(), "a", "s"): 4 * stepPause,
 		} {
-			begun, body := time.Now(), io.NopCloser(bytes.NewReader(make([]byte, 4*uploadStep)))
-			if n, _ := io.Copy(io.Discard, b.Upload(ctx, body)); n != 4*uploadStep || time.Since(begun) != want {
+			begun, body := time.Now(), io.NopCloser(bytes.NewReader(make([]byte, 4*streamStep)))
+			if n, _ := io.Copy(io.Discard, b.Upload(ctx, body)); n != 4*streamStep || time.Since(begun) != want {
 				t.Errorf("%d bytes in %v, want %v", n, time.Since(begun), want)
 			}
 		}

@@ -14,7 +14,7 @@
 // # What it promises
 //
 //   - Staff go before visitors. A visitor who has many jobs in the pool goes behind one who has few.
-//   - Strangers' uploads, exports and the reading of scans pause while staff wait for a page: see [Pool.GiveWay].
+//   - Strangers' uploads, backups, exports and the reading of scans pause while staff wait: see [Pool.GiveWay].
 //   - A small job never waits for a large one.
 //   - The queues, the time in a queue and the time of a job are bounded. Beyond them the answer is [ErrBusy].
 //   - A job whose request was cancelled leaves its queue. If it runs, its [Turn] fails from then on.
