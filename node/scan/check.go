@@ -48,8 +48,8 @@ func (d *Document) Checker(page, side int) (check func() (Flaw, []byte, error), 
 		} else if err != nil {
 			return "", nil, err
 		}
-		small := reduce(m, checkedSide)
-		return p.flaw(small), encode(p.pose.apply(reduce(small, side)), screenQuality), nil
+		green, rest := greenOf(m, checkedSide) // green is dark under black, blue and red ink
+		return p.flaw(green), encode(p.pose.apply(reduce(rest, side)), screenQuality), nil
 	}, apart
 }
 
@@ -73,7 +73,7 @@ const (
 	a4Side    = 2280 // pixels: A4 at lawfulDPI
 )
 
-func (p picture) flaw(m *image.RGBA) Flaw {
+func (p picture) flaw(m *image.Gray) Flaw {
 	edges, side := strokeEdges(m), max(m.Rect.Dx(), m.Rect.Dy())
 	long, fine := max(p.w, p.h), min(p.dpiX, p.dpiY) >= lawfulDPI
 	wide := func(widths []float64) bool { // a portrait or a seal may be soft: the sharpest third counts
@@ -104,7 +104,7 @@ func isBare(edges [2][]float64, side int) bool {
 }
 
 // hasFog tells whether a page is darker between its margins, as where writing is blurred beyond any stroke.
-func hasFog(m *image.RGBA) bool {
+func hasFog(m *image.Gray) bool {
 	small, rows := reduce(m, 2*tile), 0
 	line := make([]int, small.Rect.Dx())
 	for y := range small.Rect.Dy() {
@@ -119,12 +119,12 @@ func hasFog(m *image.RGBA) bool {
 }
 
 // strokeEdges measures the squares that have strokes, across and down. It leaves out the margins, where holes are.
-func strokeEdges(m *image.RGBA) (edges [2][]float64) {
+func strokeEdges(m *image.Gray) (edges [2][]float64) {
 	w, h := m.Rect.Dx(), m.Rect.Dy()
 	for y := h / 25; y+tile < h-h/25; y += tile {
 		for x := w / 12; x+tile < w-w/12; x += tile {
 			square := m.Pix[m.PixOffset(x, y):]
-			for i, steps := range [2][2]int{{4, m.Stride}, {m.Stride, 4}} {
+			for i, steps := range [2][2]int{{1, m.Stride}, {m.Stride, 1}} {
 				if width, ok := edgeIn(square, steps[0], steps[1]); ok {
 					edges[i] = append(edges[i], width)
 				}
@@ -139,12 +139,17 @@ func edgeIn(square []byte, along, across int) (width float64, hasStrokes bool) {
 	var lines, contrast, steps int
 	var line [tile]int
 	for i := range tile {
-		for j := range line { // green is dark under black, blue and red ink; two lines halve the noise
-			at := i*across + j*along + 1
+		low, high := 0xff, 0
+		for j := range line { // two lines halve the noise
+			at := i*across + j*along
 			line[j] = (int(square[at]) + int(square[at+across])) / 2
+			low, high = min(low, line[j]), max(high, line[j])
+		}
+		if high-low < minDepth {
+			continue
 		}
 		if depth, step := valley(line[:]); depth >= minDepth {
-			lines, contrast, steps = lines+1, contrast+slices.Max(line[:])-slices.Min(line[:]), steps+step
+			lines, contrast, steps = lines+1, contrast+high-low, steps+step
 		}
 	}
 	return float64(contrast) / float64(max(steps, 1)), lines >= minLines

@@ -49,56 +49,6 @@ func (p pose) move(x, y, w, h int) (int, int) {
 	return x, y
 }
 
-// reduce lays a picture on white, and averages squares of pixels until no side is longer than side. It holds a few
-// rows at a time, where the scalers of x/image/draw take 32 bytes a pixel.
-func reduce(m image.Image, side int) *image.RGBA {
-	b := m.Bounds()
-	k := (max(b.Dx(), b.Dy()) + side - 1) / side
-	out := image.NewRGBA(image.Rect(0, 0, max(1, b.Dx()/k), max(1, b.Dy()/k)))
-	if k == 1 {
-		onWhite(out, m, b.Min)
-		return out
-	}
-	if photo, ok := m.(*image.YCbCr); ok && b.Min == (image.Point{}) && min(b.Dx(), b.Dy()) >= k {
-		reducePhoto(out, photo, k)
-		return out
-	}
-	rows := image.NewRGBA(image.Rect(0, 0, out.Rect.Dx()*k, k))
-	for y := range out.Rect.Dy() {
-		onWhite(rows, m, b.Min.Add(image.Pt(0, y*k)))
-		for x := range out.Rect.Dx() {
-			*(*[4]byte)(out.Pix[out.PixOffset(x, y):]) = average(rows, x*k, k)
-		}
-	}
-	return out
-}
-
-// reducePhoto averages the brightness of squares of k by k pixels, and takes the colour from the middle of each. So
-// only the pixels that remain are turned into red, green and blue, which is most of the work.
-func reducePhoto(to *image.RGBA, m *image.YCbCr, k int) {
-	sums, colours := make([]uint32, to.Rect.Dx()*k), make([]int, to.Rect.Dx())
-	for x := range colours {
-		colours[x] = m.COffset(x*k+k/2, 0)
-	}
-	for y := range to.Rect.Dy() {
-		clear(sums)
-		for row := range k {
-			for x, v := range m.Y[(y*k+row)*m.YStride:][:len(sums)] {
-				sums[x] += uint32(v)
-			}
-		}
-		middle, p := m.COffset(0, y*k+k/2), to.Pix[y*to.Stride:]
-		for x, colour := range colours {
-			var sum uint32
-			for _, v := range sums[x*k:][:k] {
-				sum += v
-			}
-			r, g, b := color.YCbCrToRGB(byte(sum/uint32(k*k)), m.Cb[middle+colour], m.Cr[middle+colour])
-			*(*[4]byte)(p[4*x:]) = [4]byte{r, g, b, 0xff}
-		}
-	}
-}
-
 // opaque lays a picture on white. It changes the picture itself where that spares a copy.
 func opaque(m image.Image) image.Image {
 	switch m := m.(type) {
@@ -133,7 +83,7 @@ func onWhiteInPlace(to *image.RGBA, m image.Image) *image.RGBA {
 }
 
 func onWhite(to *image.RGBA, m image.Image, from image.Point) {
-	if photo, ok := m.(*image.YCbCr); ok && to.Rect.Add(from.Sub(to.Rect.Min)).In(photo.Rect) { // it covers all
+	if covers(m, to.Rect.Add(from.Sub(to.Rect.Min))) {
 		draw.Draw(to, to.Rect, m, from, draw.Src)
 		return
 	}
@@ -141,13 +91,13 @@ func onWhite(to *image.RGBA, m image.Image, from image.Point) {
 	draw.Draw(to, to.Rect, m, from, draw.Over)
 }
 
-// average is the colour of the square of k by k pixels that begins at column x.
-func average(rows *image.RGBA, x, k int) [4]byte {
-	var r, g, b int
-	for y := range k {
-		for p := rows.Pix[rows.PixOffset(x, y):][:4*k]; len(p) >= 4; p = p[4:] {
-			r, g, b = r+int(p[0]), g+int(p[1]), b+int(p[2])
-		}
+// covers is true only if a picture has an opaque pixel everywhere in a rectangle.
+func covers(m image.Image, r image.Rectangle) bool {
+	switch m := m.(type) {
+	case *image.YCbCr, *image.Gray:
+		return r.In(m.Bounds())
+	case *image.RGBA:
+		return r.In(m.Rect) && m.SubImage(r).(*image.RGBA).Opaque()
 	}
-	return [4]byte{byte(r / (k * k)), byte(g / (k * k)), byte(b / (k * k)), 0xff}
+	return false
 }
