@@ -29,7 +29,8 @@ type Store struct {
 	// Heavy is the node's pool for work on the contents of files.
 	Heavy heavy.Pool
 
-	shelf Shelf
+	shelf    Shelf
+	unsigned *unsignedFiles
 
 	mu   sync.Mutex
 	used map[digest.Digest]time.Time // when this process last said yes about a file; older ones are forgotten by Sweep
@@ -39,7 +40,9 @@ type Store struct {
 }
 
 // New makes a store on a shelf.
-func New(s Shelf) *Store { return &Store{shelf: s, used: make(map[digest.Digest]time.Time)} }
+func New(s Shelf) *Store {
+	return &Store{shelf: s, unsigned: newUnsignedFiles(), used: make(map[digest.Digest]time.Time)}
+}
 
 // Open opens the store of a local folder. Close it.
 func Open(dir string) (*Store, error) {
@@ -88,16 +91,8 @@ func (s *Store) put(ctx context.Context, r io.Reader, maxBytes int64) (dossier.A
 	defer p.Drop()
 	key := seal.NewKey()
 	in := &meter{r: io.LimitReader(r, maxBytes+1), hash: sha256.New()}
-	sum, sealed := sha256.New(), int64(0)
-	size, err := seal.NewCipher(key).Encrypt(in, ChunkSize, func(chunk []byte) error {
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-		sum.Write(chunk)
-		sealed += int64(len(chunk))
-		_, err := p.Write(chunk)
-		return err
-	})
+	sum, mark := sha256.New(), markFinder{}
+	size, err := sealTo(io.MultiWriter(p, sum), key, io.TeeReader(&withContext{ctx, in}, &mark))
 	if err != nil {
 		return dossier.Attachment{}, err
 	}
@@ -107,10 +102,24 @@ func (s *Store) put(ctx context.Context, r io.Reader, maxBytes int64) (dossier.A
 	kind, _ := Sniff(in.head)
 	out := dossier.Attachment{
 		Blob: digest.Digest(sum.Sum(nil)), Plain: digest.Digest(in.hash.Sum(nil)),
-		Size: size, Sealed: sealed, Key: key[:], MediaType: kind,
+		Size: size, Sealed: size + max(1, (size+ChunkSize-1)/ChunkSize)*seal.Overhead, Key: key[:], MediaType: kind,
 	}
-	s.use(out.Blob)
+	if s.use(out.Blob); kind == PDF && !mark.found {
+		s.unsigned.Add(out.Blob, struct{}{})
+	}
 	return out, p.Keep(out.Blob)
+}
+
+// sealTo returns the number of plain bytes.
+func sealTo(w io.Writer, key seal.Key, r io.Reader) (int64, error) {
+	buffer := copies.Get().(*[32 << 10]byte)
+	defer copies.Put(buffer)
+	sealed := seal.NewCipher(key).Encrypter(w, ChunkSize)
+	size, err := io.CopyBuffer(sealed, r, buffer[:])
+	if err != nil {
+		return 0, err
+	}
+	return size, sealed.Close()
 }
 
 type meterKey struct{}

@@ -99,7 +99,9 @@ const (
 )
 
 // LooksSigned is false for a file that is no PDF or has no signature. It is fast.
-func LooksSigned(file []byte) bool { return pdf.Is(file) && bytes.Contains(file, []byte("/ByteRange")) }
+func LooksSigned(file []byte) bool {
+	return pdf.Is(file) && bytes.Contains(file, []byte(pdf.SignatureMark))
+}
 
 // Check checks the signatures of a file, and lists them from the first to the last. The error is one of package pdf.
 func Check(file []byte, t Trust, now time.Time) ([]Signature, error) {

@@ -14,6 +14,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/heavy"
+	"motcua/node/pdf"
 	"motcua/node/scan"
 )
 
@@ -60,7 +61,7 @@ func (t *Tray) DrawFound(ctx context.Context, id digest.Digest) []byte {
 		return nil
 	}
 	open := func() (io.ReadCloser, error) { return os.OpenInRoot(t.room.Folder.Path, f.Name) }
-	d, _ := t.room.decoder().draw(ctx, id, Drawing{Side: Thumbnail}, input{f.Size, open})
+	d, _ := t.room.decoder().draw(ctx, id, Drawing{Side: Thumbnail}, input{size: f.Size, open: open})
 	return d.jpeg
 }
 
@@ -117,7 +118,7 @@ func (ts *Trays) check(t *heavy.Turn, s *source, b []byte, pages []Page) ([]Page
 	case doc.Pages() > dossier.MaxScanPages:
 		return nil, ErrFull
 	}
-	s.pages, s.signed = doc.Pages(), doc.IsPDF() && bytes.Contains(b, []byte("/ByteRange"))
+	s.pages, s.signed = doc.Pages(), doc.IsPDF() && bytes.Contains(b, []byte(pdf.SignatureMark))
 	s.onlyWhole = doc.OnlyWhole()
 	for len(pages) < s.pages {
 		next := checkNext(doc, len(pages))

@@ -38,6 +38,9 @@ type File struct {
 	listedTwice int  // the offset of the last section that lists a number twice
 }
 
+// SignatureMark stands as it is in every PDF that has a signature: what is signed cannot be packed.
+const SignatureMark = "/ByteRange"
+
 // Is tells whether the header of a PDF begins in the first 1,024 bytes.
 func Is(b []byte) bool { return bytes.Contains(b[:min(len(b), 1023+len("%PDF-"))], []byte("%PDF-")) }
 

@@ -91,7 +91,7 @@ func (ck *Checker) Papers(ctx context.Context, chain digest.Digest) (map[digest.
 	defer cancel()
 	out := map[digest.Digest]Paper{}
 	for _, a := range files {
-		if a.MediaType != "application/pdf" {
+		if a.MediaType != "application/pdf" || ck.Blobs.IsUnsigned(a.Blob) {
 			continue
 		}
 		p := ck.paper(ctx, soon, a)
