@@ -58,8 +58,7 @@ func may(c *x509.Certificate, use x509.KeyUsage) bool {
 func (a ancestry) paths(roots []*x509.Certificate, at time.Time) [][]*x509.Certificate {
 	o := x509.VerifyOptions{
 		Roots: x509.NewCertPool(), Intermediates: x509.NewCertPool(),
-		CurrentTime: at.Add(time.Nanosecond), // the zero time would mean the clock's
-		KeyUsages:   []x509.ExtKeyUsage{x509.ExtKeyUsageAny},
+		CurrentTime: clockAt(at), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageAny},
 	}
 	copies := make([]*x509.Certificate, len(a.all))
 	for i, c := range a.all {
@@ -82,6 +81,9 @@ func (a ancestry) paths(roots []*x509.Certificate, at time.Time) [][]*x509.Certi
 	}
 	return paths
 }
+
+// clockAt is a time for package x509, to which the zero time would mean the clock's.
+func clockAt(at time.Time) time.Time { return at.Add(time.Nanosecond) }
 
 // standIn is no secret: it signs only the copies in [ancestry.paths].
 func standIn(c *x509.Certificate) ed25519.PrivateKey {

@@ -16,6 +16,8 @@ type Trust struct {
 	// Online returns what an issuer has last answered about a certificate, and must not wait. It is asked only about
 	// certificates on a path to a root. It may be nil.
 	Online func(c, issuer *x509.Certificate) Answer
+
+	known *lineages // nil until Add is called
 }
 
 // Answer is an issuer's word on one certificate (OCSP, RFC 6960). It is zero where there is none.
@@ -27,6 +29,7 @@ type Answer struct {
 // Add adds the authorities' certificates and the revocation lists in a file, which is PEM or DER. It may be a bundle
 // of PKCS #7 (.p7b), as some authorities publish them.
 func (t *Trust) Add(file []byte) error {
+	t.known = newLineages()
 	for _, b := range unbundled(Blocks(file)) {
 		if list, err := x509.ParseRevocationList(b); err == nil {
 			t.Lists = append(t.Lists, list)
@@ -109,9 +112,9 @@ func (t Trust) Judge(c *x509.Certificate, others []*x509.Certificate, at time.Ti
 	case c.KeyUsage != 0 && c.KeyUsage&(x509.KeyUsageDigitalSignature|x509.KeyUsageContentCommitment) == 0:
 		return Judgement{Standing: NotForSigning}
 	}
-	a := ancestryOf(c, slices.Concat(t.Roots, others))
-	paths := a.paths(t.Roots, at)
-	if len(paths) == 0 {
+	all := slices.Concat(t.Roots, others, []*x509.Certificate{c})
+	l, a := t.lineageOf(all, at)
+	if l.path == nil {
 		j := Judgement{Standing: UnknownIssuer, SHA1Certificate: isSHA1(c.SignatureAlgorithm) || restsOnSHA1(a.all)}
 		j.Missing, j.Disowned = a.gap(t.Roots)
 		if len(t.Roots) == 0 {
@@ -119,33 +122,29 @@ func (t Trust) Judge(c *x509.Certificate, others []*x509.Certificate, at time.Ti
 		}
 		return j
 	}
-	j := t.revocations(slices.MaxFunc(paths, func(a, b []*x509.Certificate) int { return len(a) - len(b) }))
-	j.SHA1Certificate = !slices.ContainsFunc(paths, func(p []*x509.Certificate) bool { return !restsOnSHA1(p) })
-	if j.Standing = Trusted; !j.Revoked.IsZero() && !j.Revoked.After(at) {
+	j := t.revocations(l, all)
+	if j.Standing, j.SHA1Certificate = Trusted, l.onSHA1; !j.Revoked.IsZero() && !j.Revoked.After(at) {
 		j.Standing = Revoked
 	}
 	return j
 }
 
-func (t Trust) revocations(chain []*x509.Certificate) (j Judgement) {
-	for i, issuer := range chain[1:] {
-		for _, list := range t.Lists {
-			if !bytes.Equal(list.RawIssuer, issuer.RawSubject) || !may(issuer, x509.KeyUsageCRLSign) ||
-				!hasSigned(issuer, list.SignatureAlgorithm, list.RawTBSRevocationList, list.Signature) {
-				continue
-			}
+func (t Trust) revocations(l lineage, all []*x509.Certificate) (j Judgement) {
+	for i, lists := range l.lists {
+		c, issuer := all[l.path[i]], all[l.path[i+1]]
+		for _, list := range lists {
 			if i == 0 && list.ThisUpdate.After(j.ListedAt) {
 				j.ListedAt, j.List, j.SHA1List = list.ThisUpdate, list.Raw, isSHA1(list.SignatureAlgorithm)
 			}
 			for _, e := range list.RevokedCertificateEntries {
 				earlier := j.Revoked.IsZero() || e.RevocationTime.Before(j.Revoked)
-				if earlier && e.SerialNumber.Cmp(chain[i].SerialNumber) == 0 {
+				if earlier && e.SerialNumber.Cmp(c.SerialNumber) == 0 {
 					j.Revoked = e.RevocationTime
 				}
 			}
 		}
 		if t.Online != nil {
-			j.add(t.Online(chain[i], issuer), i == 0)
+			j.add(t.Online(c, issuer), i == 0)
 		}
 	}
 	return j

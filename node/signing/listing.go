@@ -12,7 +12,7 @@ import (
 )
 
 // Listing is the keys of the signing program, as one request has read and judged them. The documents of a batch share
-// it: the program's answer has all pictures, and a judgement verifies whole revocation lists. The zero Listing has
+// it: the program's answer has all pictures, and a judgement searches whole revocation lists. The zero Listing has
 // asked for nothing. It is not safe for concurrent use.
 type Listing struct {
 	program Program
