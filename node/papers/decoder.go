@@ -3,8 +3,6 @@ package papers
 import (
 	"context"
 	"io"
-	"slices"
-	"sync"
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
@@ -35,34 +33,16 @@ type decoder struct {
 	*pageCache
 }
 
-// pageCache remembers the pages that were drawn last, because no browser may keep them.
-type pageCache struct {
-	mu     sync.Mutex
-	recent []drawn // oldest first
-}
-
-type drawn struct {
-	blob digest.Digest
-	Drawing
-	jpeg  []byte // nil for a page that cannot be drawn
-	pages int    // of the file; 0 for one that cannot be read
-}
-
-// The bounds of a pageCache.
-const (
-	recentBytes = 6 << 20
-	recentCount = 512
-)
-
 // input is a file that can be opened again and again.
 type input struct {
-	size int64
-	open func() (io.ReadCloser, error)
+	size    int64
+	open    func() (io.ReadCloser, error)
+	browsed bool // who asks for one page will ask for its neighbours
 }
 
 func (d decoder) sealed(ctx context.Context, a dossier.Attachment) input {
 	size := min(a.Size, MaxFile) // a larger one is cut short, and so not decoded
-	return input{size, func() (io.ReadCloser, error) { return d.open(ctx, a) }}
+	return input{size, func() (io.ReadCloser, error) { return d.open(ctx, a) }, true}
 }
 
 // with runs a job on the bytes of a file: see [heavy.Pool.Read].
@@ -85,10 +65,22 @@ func (d decoder) draw(ctx context.Context, id digest.Digest, how Drawing, in inp
 		return out, nil
 	}
 	err := d.pool.Read(ctx, in.size, in.open, func(t *heavy.Turn, b []byte) error {
-		if doc, err := budgetOf(t).Open(b); err == nil {
-			if out.pages = doc.Pages(); how.Page >= 0 && how.Page < out.pages {
-				out.jpeg, _ = doc.Show(how.Page, how.Turns, how.Side)
-			}
+		if out, ok = d.recall(id, how); ok { // a job before this one has drawn it
+			return nil
+		}
+		doc, err := budgetOf(t).Open(b)
+		if err != nil {
+			return nil
+		}
+		if out.pages = doc.Pages(); how.Page < 0 || how.Page >= out.pages {
+			return nil
+		}
+		if in.browsed {
+			d.readAhead(doc, out)
+			out.jpeg = d.drawPair(doc, out)
+		}
+		if out.jpeg == nil {
+			out.jpeg, _ = doc.Show(how.Page, how.Turns, how.Side)
 		}
 		return nil
 	})
@@ -98,33 +90,40 @@ func (d decoder) draw(ctx context.Context, id digest.Digest, how Drawing, in inp
 	return out, err
 }
 
-func (c *pageCache) recall(id digest.Digest, how Drawing) (drawn, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	i := slices.IndexFunc(c.recent, func(x drawn) bool { return x.blob == id && x.Drawing == how })
-	if i < 0 {
-		return drawn{blob: id, Drawing: how}, false
+// drawPair draws the thumbnails of two neighbours at the same time, for a browser asks for all of them. It returns
+// the one that x names, nil if it has not drawn that.
+func (d decoder) drawPair(doc *scan.Document, x drawn) (jpeg []byte) {
+	wanted := x.Page
+	x.Page -= x.Page % 2
+	if _, known := d.recall(x.blob, x.Drawing); known || x.Side != Thumbnail || x.Turns != 0 {
+		return nil
 	}
-	found := c.recent[i]
-	c.recent = append(slices.Delete(c.recent, i, i+1), found)
-	return found, true
+	for _, page := range checkNext(doc, x.Page) {
+		if x.jpeg = page.thumbnail; x.Page == wanted {
+			jpeg = x.jpeg
+		} else if x.jpeg != nil {
+			d.remember(x)
+		}
+		x.Page++
+	}
+	return jpeg
 }
 
-func (c *pageCache) forget(id digest.Digest) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.recent = slices.DeleteFunc(c.recent, func(x drawn) bool { return x.blob == id })
-}
+// The bounds of what is read ahead at once.
+const (
+	aheadBytes = recentBytes / 4
+	aheadCount = 16
+)
 
-func (c *pageCache) remember(x drawn) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.recent = append(c.recent, x)
-	size := 0
-	for i, x := range slices.Backward(c.recent) {
-		if size += cap(x.jpeg); size > recentBytes || len(c.recent)-i > recentCount {
-			c.recent = slices.Delete(c.recent, 0, i+1)
+// readAhead remembers the pages behind one, as far as they need no decoding. A reader turns to them next, and would
+// wait at each turn until the whole file has been checked and read again.
+func (d decoder) readAhead(doc *scan.Document, x drawn) {
+	for left := aheadBytes; x.Side == Screen && x.Page+1 < x.pages; {
+		x.Page++
+		x.jpeg = doc.Ready(x.Page, x.Turns, x.Side)
+		if left -= max(cap(x.jpeg), aheadBytes/aheadCount); x.jpeg == nil || left < 0 {
 			return
 		}
+		d.remember(x)
 	}
 }

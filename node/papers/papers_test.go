@@ -157,6 +157,45 @@ func TestTheViewerDoesNotDecodeAScanAgain(t *testing.T) {
 	}
 }
 
+// The file is gone after the first page, so the others can only have been read with it.
+func TestTheViewerReadsAhead(t *testing.T) {
+	c := underWay(t)
+	var pages [][]byte
+	for _, words := range []string{"Mot", "Hai", "Ba"} {
+		pages = append(pages, scantest.Written(words))
+	}
+	must(t, c.save(c.add(scantest.PDF(pages...))...))
+	f, file := c.last(xa, c.chain)
+	for page := range pages {
+		how := papers.Drawing{Page: page, Side: papers.Screen}
+		seen := of(c.node.Viewer.Look(t.Context(), c.officer, c.chain, f.Blob, how))
+		if want := of(of(scan.Open(file)).Show(page, 0, papers.Screen)); !bytes.Equal(seen.JPEG, want) || seen.Pages != 3 {
+			t.Errorf("page %d of %d has %d bytes, want %d", page, seen.Pages, len(seen.JPEG), len(want))
+		}
+		if page == 0 {
+			must(t, c.node.Blobs.Remove(t.Context(), f.Blob))
+		}
+	}
+}
+
+// This viewer has none of the tray's thumbnails. The file is gone when one page of each pair has been asked for.
+func TestThumbnailsAreDrawnInPairs(t *testing.T) {
+	c := underWay(t)
+	pages := [][]byte{scantest.Written("Mot"), scantest.Written("Hai"), scantest.Written("Ba"), scantest.Written("Bon")}
+	must(t, c.save(c.add(scantest.PDF(pages...))...))
+	f, file := c.last(xa, c.chain)
+	viewer := papers.Viewer{Desk: c.node.Viewer.Desk, Mender: c.node.Viewer.Mender}
+	for i, page := range []int{1, 2, 0, 3} {
+		seen := of(viewer.Look(t.Context(), c.officer, c.chain, f.Blob, papers.Drawing{Page: page, Side: papers.Thumbnail}))
+		if want := of(of(scan.Open(file)).Draw(page, 0, papers.Thumbnail)); !bytes.Equal(seen.JPEG, want) {
+			t.Errorf("page %d has %d bytes, want %d", page, len(seen.JPEG), len(want))
+		}
+		if i == 1 {
+			must(t, c.node.Blobs.Remove(t.Context(), f.Blob))
+		}
+	}
+}
+
 func TestAStackBecomesSeveralPapers(t *testing.T) {
 	c := underWay(t)
 	pages := c.add(scantest.PDF(scantest.Typed("one"), scantest.Typed("two"), scantest.Typed("three")))

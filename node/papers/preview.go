@@ -22,6 +22,7 @@ func (v *Viewer) Preview(ctx context.Context, a dossier.Attachment) (Sight, erro
 // PreviewBytes is [Viewer.Preview] for a file that is not stored here.
 func (v *Viewer) PreviewBytes(ctx context.Context, file []byte) (Sight, error) {
 	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(file)), nil }
-	d, err := v.decoder().draw(ctx, digest.Of(file), Drawing{Side: previewSide}, input{int64(len(file)), open})
+	in := input{size: int64(len(file)), open: open}
+	d, err := v.decoder().draw(ctx, digest.Of(file), Drawing{Side: previewSide}, in)
 	return Sight{Pages: d.pages, JPEG: d.jpeg}, err
 }

@@ -171,16 +171,24 @@ func (d *Document) Draw(page, turns, side int) ([]byte, error) {
 	return encode(p.pose.turned(turns).apply(reduce(m, side)), screenQuality), nil
 }
 
-// Show is [Document.Draw] for a browser. A JPEG that is upright and small enough is not decoded, but returned as it is
-// stored, without what cameras add.
+// Show is [Document.Draw] for a browser. It decodes only a page that is not [Document.Ready].
 func (d *Document) Show(page, turns, side int) ([]byte, error) {
+	if stored := d.Ready(page, turns, side); stored != nil {
+		return stored, nil
+	}
+	return d.Draw(page, turns, side)
+}
+
+// Ready returns a JPEG that is upright and small enough as it is stored, without what cameras add; nil for any other
+// page.
+func (d *Document) Ready(page, turns, side int) []byte {
 	const pixelsPerByte = 4 // a JPEG with more bytes is sent sooner when it is packed again
 	p, err := d.picture(page)
 	small := max(p.w, p.h) <= side && len(p.jpeg) <= p.w*p.h/pixelsPerByte
 	if err == nil && p.isPhoto() && small && p.pose.turned(turns) == (pose{}) {
-		return p.jpeg, nil
+		return p.jpeg
 	}
-	return d.Draw(page, turns, side)
+	return nil
 }
 
 // Beneath returns the pixels that [Document.Draw] would pack. It also takes a PDF page that has a signature's mark or
