@@ -10,7 +10,7 @@
 //     is set aside, and can be put again.
 //   - What Open yields has been authenticated, chunk by chunk.
 //   - [Store.PutPaper] takes no file that [Judge] refuses.
-//   - [Store.IsUnsigned] is never true of a file that has a signature.
+//   - [Store.IsUnsigned] is never true of a file that holds [pdf.SignatureMark].
 //   - Nobody reads a file without its key, which this package does not keep.
 //
 // # Limits

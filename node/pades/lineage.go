@@ -46,7 +46,8 @@ func (t Trust) lineageOf(all []*x509.Certificate, at time.Time) (lineage, ancest
 	return l, a
 }
 
-// grounds is a digest of all that a lineage depends on. The time counts only by which certificates are valid at it.
+// grounds is a digest of what a lineage depends on. A list counts by its signature, and the time only by which
+// certificates are valid at it.
 func (t Trust) grounds(all []*x509.Certificate, at time.Time) [sha256.Size]byte {
 	h, at := sha256.New(), clockAt(at)
 	fmt.Fprintln(h, len(t.Roots), len(all))

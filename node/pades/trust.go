@@ -12,6 +12,7 @@ import (
 // Trust is what a reader has from elsewhere. The zero Trust trusts nobody.
 type Trust struct {
 	Roots []*x509.Certificate // of authorities; each is trusted by itself
+	// Lists are known by their signatures once [Trust.Add] has been called: do not change one in its place.
 	Lists []*x509.RevocationList
 	// Online returns what an issuer has last answered about a certificate, and must not wait. It is asked only about
 	// certificates on a path to a root. It may be nil.

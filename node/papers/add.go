@@ -145,10 +145,6 @@ type checked struct {
 
 // checkNext checks a page. After a small one it also checks the next, and if that is small too, at the same time.
 func checkNext(doc *scan.Document, page int) []checked {
-	run := func(check func() (scan.Flaw, []byte, error)) (c checked) {
-		c.flaw, c.thumbnail, c.err = check()
-		return c
-	}
 	first, apart := doc.Checker(page, Thumbnail)
 	if !apart || page+1 == doc.Pages() {
 		return []checked{run(first)}
@@ -157,6 +153,16 @@ func checkNext(doc *scan.Document, page int) []checked {
 	if !apart {
 		return []checked{run(first), run(second)}
 	}
+	return runBoth(first, second)
+}
+
+func run(check func() (scan.Flaw, []byte, error)) (c checked) {
+	c.flaw, c.thumbnail, c.err = check()
+	return c
+}
+
+// runBoth runs two checks at the same time.
+func runBoth(first, second func() (scan.Flaw, []byte, error)) []checked {
 	beside := make(chan checked, 1)
 	go func() {
 		c := checked{err: scan.ErrUnreadable}

@@ -75,12 +75,14 @@ func (d decoder) draw(ctx context.Context, id digest.Digest, how Drawing, in inp
 		if out.pages = doc.Pages(); how.Page < 0 || how.Page >= out.pages {
 			return nil
 		}
-		if in.browsed {
-			d.readAhead(doc, out)
+		if in.browsed && in.size <= pairedFile {
 			out.jpeg = d.drawPair(doc, out)
 		}
 		if out.jpeg == nil {
 			out.jpeg, _ = doc.Show(how.Page, how.Turns, how.Side)
+		}
+		if in.browsed && t.Err() == nil {
+			d.readAhead(doc, out)
 		}
 		return nil
 	})
@@ -88,42 +90,4 @@ func (d decoder) draw(ctx context.Context, id digest.Digest, how Drawing, in inp
 		d.remember(out)
 	}
 	return out, err
-}
-
-// drawPair draws the thumbnails of two neighbours at the same time, for a browser asks for all of them. It returns
-// the one that x names, nil if it has not drawn that.
-func (d decoder) drawPair(doc *scan.Document, x drawn) (jpeg []byte) {
-	wanted := x.Page
-	x.Page -= x.Page % 2
-	if _, known := d.recall(x.blob, x.Drawing); known || x.Side != Thumbnail || x.Turns != 0 {
-		return nil
-	}
-	for _, page := range checkNext(doc, x.Page) {
-		if x.jpeg = page.thumbnail; x.Page == wanted {
-			jpeg = x.jpeg
-		} else if x.jpeg != nil {
-			d.remember(x)
-		}
-		x.Page++
-	}
-	return jpeg
-}
-
-// The bounds of what is read ahead at once.
-const (
-	aheadBytes = recentBytes / 4
-	aheadCount = 16
-)
-
-// readAhead remembers the pages behind one, as far as they need no decoding. A reader turns to them next, and would
-// wait at each turn until the whole file has been checked and read again.
-func (d decoder) readAhead(doc *scan.Document, x drawn) {
-	for left := aheadBytes; x.Side == Screen && x.Page+1 < x.pages; {
-		x.Page++
-		x.jpeg = doc.Ready(x.Page, x.Turns, x.Side)
-		if left -= max(cap(x.jpeg), aheadBytes/aheadCount); x.jpeg == nil || left < 0 {
-			return
-		}
-		d.remember(x)
-	}
 }

@@ -17,6 +17,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/heavy"
 	"motcua/node/internal/papertest"
 	"motcua/node/office/officetest"
 	"motcua/node/papers"
@@ -194,6 +195,29 @@ func TestThumbnailsAreDrawnInPairs(t *testing.T) {
 			must(t, c.node.Blobs.Remove(t.Context(), f.Blob))
 		}
 	}
+}
+
+// The place of large jobs is taken, and the second page would need it.
+func TestALargeNeighbourDoesNotHoldUpAPage(t *testing.T) {
+	c := underWay(t)
+	large := scantest.JPEG(image.NewGray(image.Rect(0, 0, 5000, 5100)), 1)
+	p := papers.Paper{KeepFlawed: true}
+	p.Title, p.Owner = "Giấy chứng tử", "Nguyễn Văn A"
+	for _, page := range c.add(scantest.PDF(scantest.Written("Mot"), large)) {
+		p.Pages = append(p.Pages, page.ID)
+	}
+	must(t, c.Save(t.Context(), c.officer, p, "token"))
+	f, _ := c.last(xa, c.chain)
+	viewer := papers.Viewer{Desk: c.node.Viewer.Desk, Mender: c.node.Viewer.Mender, Heavy: new(heavy.Pool)}
+	must(t, viewer.Heavy.DoLarge(t.Context(), func(*heavy.Turn) error {
+		for _, side := range []int{papers.Thumbnail, papers.Screen} {
+			seen, err := viewer.Look(t.Context(), c.officer, c.chain, f.Blob, papers.Drawing{Side: side})
+			if err != nil || seen.JPEG == nil {
+				t.Errorf("side %d: %d bytes, %v", side, len(seen.JPEG), err)
+			}
+		}
+		return nil
+	}))
 }
 
 func TestAStackBecomesSeveralPapers(t *testing.T) {

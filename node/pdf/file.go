@@ -38,7 +38,7 @@ type File struct {
 	listedTwice int  // the offset of the last section that lists a number twice
 }
 
-// SignatureMark stands as it is in every PDF that has a signature: what is signed cannot be packed.
+// SignatureMark is the name by which a signed PDF is known at a glance. Signing programs neither pack nor escape it.
 const SignatureMark = "/ByteRange"
 
 // Is tells whether the header of a PDF begins in the first 1,024 bytes.

@@ -90,6 +90,14 @@ func (b *Budget) Open(file []byte) (_ *Document, err error) {
 	return d, nil
 }
 
+// Aside is the same file with a budget of its own and no meter. It is for work that may be left undone: where that
+// takes too much, it fails by itself and the job goes on.
+func (d *Document) Aside(pixels int64) *Document {
+	aside := *d
+	aside.budget = &Budget{Pixels: pixels}
+	return &aside
+}
+
 // Pages is the number of pages, at least 1. The methods below count them from 0.
 func (d *Document) Pages() int { return len(d.pictures) + len(d.pdfPages) + d.unread }
 
