@@ -47,7 +47,7 @@ func TestThePortalIsMeasured(t *testing.T) {
 func TestAClerksJobsAreMeasured(t *testing.T) {
 	out, err := program(t, "bench", "clerk", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
 	for word, want := range map[string]int{
-		`"<= 50"`: 6, `"<= 1.2"`: 4, `"peer":"central system"`: 20, `"<= 1"`: 2, `"<= 10"`: 2, `"unit":"times"`: 6,
+		`"<= 50"`: 6, `"<= 1.2"`: 4, `"peer":"central system"`: 20, `"<= 1"`: 4, `"<= 10"`: 2, `"unit":"times"`: 6,
 		`"value":0}`: 0,
 	} {
 		if n := strings.Count(string(out), word); err != nil || n != want {
