@@ -59,9 +59,13 @@ func TestAProvinceThatIsBrokenOnPurpose(t *testing.T) {
 	metrics := httptest.NewRecorder()
 	inProvince(t, func(w *world) {
 		w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts).end()
-		if p := w.health(); p.Grade == health.Wrong || len(p.Offices) != len(offices) || w.doctor() == doctor.Wrong {
-			w.t.Fatalf("before anything is broken: %+v", p)
-		}
+		// The last office has its edition from any server. This one hears of it a moment later, by gossip.
+		w.fatal(eventually(time.Minute, "all is well before anything is broken", func() error {
+			if p := w.health(); p.Grade == health.Wrong || len(p.Offices) != len(offices) || w.doctor() == doctor.Wrong {
+				return fmt.Errorf("%+v", p)
+			}
+			return nil
+		}))
 		died := time.Now()
 		w.powerCut(string(locTho))
 		w.tell(funeral).submits(dienAn, locTho).end()
