@@ -55,11 +55,12 @@ func Sign(file []byte, o Options) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	signature, err := o.Key.Sign(nil, u.Digest(o.Chain[0]), crypto.SHA256)
+	attributes := u.attributes(o.Chain[0])
+	signature, err := o.Key.Sign(nil, digestOf(attributes), crypto.SHA256)
 	if err != nil {
 		return nil, err
 	}
-	return u.Complete(signature, o)
+	return u.complete(attributes, signature, o)
 }
 
 // Unsigned is a PDF with a gap for a signature. It lets a key sign later, or many files at once.
@@ -88,18 +89,23 @@ func Prepare(file []byte, o Options) (Unsigned, error) {
 	return Unsigned{out, from, to}, nil
 }
 
+// attributes reads the whole file.
 func (u Unsigned) attributes(own *x509.Certificate) []byte {
 	return signedAttributes(sum(crypto.SHA256, u.File[:u.From], u.File[u.To:]), own)
 }
 
 // Digest is the SHA-256 digest that the key of a certificate must sign.
-func (u Unsigned) Digest(own *x509.Certificate) []byte {
-	return sum(crypto.SHA256, der(tagSet, u.attributes(own)))
-}
+func (u Unsigned) Digest(own *x509.Certificate) []byte { return digestOf(u.attributes(own)) }
+
+func digestOf(attributes []byte) []byte { return sum(crypto.SHA256, der(tagSet, attributes)) }
 
 // Complete writes the signature of the digest into the gap, and returns File. Of the options it reads Chain and Stamp.
 func (u Unsigned) Complete(signature []byte, o Options) ([]byte, error) {
-	data, err := detached(u.attributes(o.Chain[0]), signature, o)
+	return u.complete(u.attributes(o.Chain[0]), signature, o)
+}
+
+func (u Unsigned) complete(attributes, signature []byte, o Options) ([]byte, error) {
+	data, err := detached(attributes, signature, o)
 	if err != nil {
 		return nil, err
 	}
