@@ -153,23 +153,14 @@ func checkNext(doc *scan.Document, page int) []checked {
 	if !apart {
 		return []checked{run(first), run(second)}
 	}
-	return runBoth(first, second)
+	pair := make([]checked, 2)
+	heavy.Both(func() { pair[0] = run(first) }, func() { pair[1] = run(second) })
+	return pair
 }
 
 func run(check func() (scan.Flaw, []byte, error)) (c checked) {
 	c.flaw, c.thumbnail, c.err = check()
 	return c
-}
-
-// runBoth runs two checks at the same time.
-func runBoth(first, second func() (scan.Flaw, []byte, error)) []checked {
-	beside := make(chan checked, 1)
-	go func() {
-		c := checked{err: scan.ErrUnreadable}
-		defer func() { _ = recover(); beside <- c }() // outside the request, a decoder's panic would end the node
-		c = run(second)
-	}()
-	return []checked{run(first), <-beside}
 }
 
 // repack puts a smaller file in the place of a phone's photo, if it can make one.

@@ -1,6 +1,9 @@
 package papers
 
-import "motcua/node/scan"
+import (
+	"motcua/node/internal/heavy"
+	"motcua/node/scan"
+)
 
 // The bounds of what is done for the neighbours of a page. It never makes a job a large one.
 const (
@@ -23,16 +26,16 @@ func (d decoder) drawPair(doc *scan.Document, x drawn) []byte {
 		return nil
 	}
 	doc = doc.Aside(pairPixels)
-	first, firstSmall := doc.Checker(x.Page, Thumbnail)
-	second, secondSmall := doc.Checker(other.Page, Thumbnail)
+	first, firstSmall := doc.Drawer(x.Page, Thumbnail)
+	second, secondSmall := doc.Drawer(other.Page, Thumbnail)
 	if !firstSmall || !secondSmall {
 		return nil
 	}
-	pair := runBoth(first, second)
-	if other.jpeg = pair[1].thumbnail; other.jpeg != nil {
+	heavy.Both(func() { x.jpeg = first() }, func() { other.jpeg = second() })
+	if other.jpeg != nil {
 		d.remember(other)
 	}
-	return pair[0].thumbnail
+	return x.jpeg
 }
 
 // readAhead remembers the pages behind one, as far as they need no decoding. A reader turns to them next, and would

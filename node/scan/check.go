@@ -33,23 +33,43 @@ const apartMemory = 18 << 20
 // Checker returns [Document.Check] for later. If apart is true, the page is a small JPEG whose budget is spent. Then
 // check may run beside one other such check, and cannot be stopped.
 func (d *Document) Checker(page, side int) (check func() (Flaw, []byte, error), apart bool) {
-	p, err := d.picture(page)
-	budget := d.budget
-	if apart = err == nil && p.jpeg != nil && p.scans == 1 && p.memory() <= apartMemory; apart {
-		err, budget = d.budget.Spend(2*int64(p.memory()), p.work()), &Budget{Pixels: p.work()}
-	}
+	p, decode, apart := d.later(page)
 	return func() (Flaw, []byte, error) {
-		var m image.Image
-		if err == nil {
-			m, err = p.pixels(budget)
-		}
-		if err := d.pageError(err); errors.Is(err, ErrNotPicture) {
+		m, err := decode()
+		if errors.Is(err, ErrNotPicture) {
 			return Unchecked, nil, nil
 		} else if err != nil {
 			return "", nil, err
 		}
 		green, rest := greenOf(m, checkedSide) // green is dark under black, blue and red ink
 		return p.flaw(green), encode(p.pose.apply(reduce(rest, side)), screenQuality), nil
+	}, apart
+}
+
+// Drawer is [Document.Checker] without the judgement. Draw returns nil for a page that cannot be drawn.
+func (d *Document) Drawer(page, side int) (draw func() []byte, apart bool) {
+	p, decode, apart := d.later(page)
+	return func() []byte {
+		m, err := decode()
+		if err != nil {
+			return nil
+		}
+		return encode(p.pose.apply(reduce(m, side)), screenQuality)
+	}, apart
+}
+
+// later is [Document.decode] for later.
+func (d *Document) later(page int) (p picture, decode func() (image.Image, error), apart bool) {
+	p, err := d.picture(page)
+	budget := d.budget
+	if apart = err == nil && p.jpeg != nil && p.scans == 1 && p.memory() <= apartMemory; apart {
+		err, budget = d.budget.Spend(2*int64(p.memory()), p.work()), &Budget{Pixels: p.work()}
+	}
+	return p, func() (m image.Image, _ error) {
+		if err == nil {
+			m, err = p.pixels(budget)
+		}
+		return m, d.pageError(err)
 	}, apart
 }
 
