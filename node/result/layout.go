@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/heavy"
 	"motcua/node/pades"
 	"motcua/node/pdf"
 	"motcua/node/printout"
@@ -30,18 +31,30 @@ func layOut(
 	draft []byte, s printout.Sheet, finish func(printout.Sheet) (printout.Sheet, error),
 ) (file []byte, at place, err error) {
 	name := s.Signs[0].Name
-	if draft != nil {
-		if at, err = findPlace(draft, name); err != nil || pades.LooksSigned(draft) {
-			return draft, at, err
+	page := func(s printout.Sheet) ([]byte, error) {
+		s, err := finish(s)
+		if err != nil {
+			return nil, err
 		}
-		if at.gap > 0 {
-			s.Signs = nil
+		return printout.PDF(s, printout.A4)
+	}
+	if pades.LooksSigned(draft) {
+		at, err = findPlace(draft, name)
+		return draft, at, err
+	}
+	if draft != nil { // most have the place, so the page without one is printed while it is looked for
+		var unprinted error
+		plain := s
+		plain.Signs = nil
+		heavy.Both(func() { at, err = findPlace(draft, name) }, func() { file, unprinted = page(plain) })
+		if err = cmp.Or(err, unprinted); err != nil {
+			return nil, at, err
 		}
 	}
-	if s, err = finish(s); err != nil {
-		return nil, at, err
+	if at.gap == 0 {
+		file, err = page(s)
 	}
-	if file, err = printout.PDF(s, printout.A4); err == nil && draft != nil {
+	if err == nil && draft != nil {
 		file, err = join(draft, file)
 	}
 	if err == nil && at.gap == 0 {
