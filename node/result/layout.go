@@ -42,7 +42,7 @@ func layOut(
 		at, err = findPlace(draft, name)
 		return draft, at, err
 	}
-	if draft != nil { // most have the place, so the page without one is printed while it is looked for
+	if draft != nil { // most drafts have the place, so the sheet is printed without one during the search
 		var unprinted error
 		plain := s
 		plain.Signs = nil

@@ -32,7 +32,7 @@ func TestSignaturesStandAboveTheName(t *testing.T) {
 	} {
 		s := printout.Sheet{
 			Title: "QUYẾT ĐỊNH", Blocks: []printout.Block{{Text: strings.Repeat(c.name+"\n", c.lines)}},
-			Signs: []printout.Sign{{Role: "CHỦ TỊCH", Name: c.name}}, Sealed: true,
+			Signs: []printout.Sign{{Role: "NGƯỜI KÝ", Name: c.name}}, Sealed: true,
 		}
 		file, at, err := layOut(c.draft, s, func(s printout.Sheet) (printout.Sheet, error) { return s, nil })
 		if err != nil {
@@ -42,6 +42,9 @@ func TestSignaturesStandAboveTheName(t *testing.T) {
 		pages, _ := f.Pages()
 		if len(pages) != c.pages || at.page != c.page || at.x < 140*mm || at.x > 165*mm || at.gap < 20*mm {
 			t.Errorf("%s: %d pages, signed at %+v", c.name, len(pages), at)
+		}
+		if words, _ := Words(file); c.draft != nil && strings.Contains(words, "NGƯỜI KÝ") != (c.page == c.pages-1) {
+			t.Errorf("%s: the last page must have a place for the signature if, and only if, the draft has none", c.name)
 		}
 		hand, seal := at.hand(nil), at.seal(nil, nil)
 		if covered := (seal.X + seal.W - hand.X) / hand.W; math.Abs(covered-1./3) > 0.01 || hand.H > at.gap {

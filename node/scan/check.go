@@ -46,7 +46,7 @@ func (d *Document) Checker(page, side int) (check func() (Flaw, []byte, error), 
 	}, apart
 }
 
-// Drawer is [Document.Checker] without the judgement. Draw returns nil for a page that cannot be drawn.
+// Drawer is [Document.Checker] without the judgement. Its function returns nil for a page that cannot be drawn.
 func (d *Document) Drawer(page, side int) (draw func() []byte, apart bool) {
 	p, decode, apart := d.later(page)
 	return func() []byte {
@@ -58,7 +58,7 @@ func (d *Document) Drawer(page, side int) (draw func() []byte, apart bool) {
 	}, apart
 }
 
-// later is [Document.decode] for later.
+// later returns a page, and the step that decodes it. For apart, see [Document.Checker].
 func (d *Document) later(page int) (p picture, decode func() (image.Image, error), apart bool) {
 	p, err := d.picture(page)
 	budget := d.budget

@@ -5,8 +5,8 @@ import (
 	"runtime/debug"
 )
 
-// Both does two steps of one job at the same time. A panic of either is the caller's: outside its request, it would
-// end the node.
+// Both does two steps of one job at the same time. If the second panics, Both does so in the caller's goroutine,
+// where it ends only the request.
 func Both(first, second func()) {
 	fault := make(chan any, 1)
 	go func() {
