@@ -33,7 +33,7 @@ const apartMemory = 18 << 20
 // Checker returns [Document.Check] for later. If apart is true, the page is a small JPEG whose budget is spent. Then
 // check may run beside one other such check, and cannot be stopped.
 func (d *Document) Checker(page, side int) (check func() (Flaw, []byte, error), apart bool) {
-	p, decode, apart := d.later(page)
+	p, decode, apart := d.later(page, max(side, checkedSide))
 	return func() (Flaw, []byte, error) {
 		m, err := decode()
 		if errors.Is(err, ErrNotPicture) {
@@ -48,7 +48,7 @@ func (d *Document) Checker(page, side int) (check func() (Flaw, []byte, error), 
 
 // Drawer is [Document.Checker] without the judgement. Its function returns nil for a page that cannot be drawn.
 func (d *Document) Drawer(page, side int) (draw func() []byte, apart bool) {
-	p, decode, apart := d.later(page)
+	p, decode, apart := d.later(page, side)
 	return func() []byte {
 		m, err := decode()
 		if err != nil {
@@ -58,8 +58,8 @@ func (d *Document) Drawer(page, side int) (draw func() []byte, apart bool) {
 	}, apart
 }
 
-// later returns a page, and the step that decodes it. For apart, see [Document.Checker].
-func (d *Document) later(page int) (p picture, decode func() (image.Image, error), apart bool) {
+// later returns a page, and the step that decodes it to be reduced to a side. For apart, see [Document.Checker].
+func (d *Document) later(page, side int) (p picture, decode func() (image.Image, error), apart bool) {
 	p, err := d.picture(page)
 	budget := d.budget
 	if apart = err == nil && p.jpeg != nil && p.scans == 1 && p.memory() <= apartMemory; apart {
@@ -67,7 +67,7 @@ func (d *Document) later(page int) (p picture, decode func() (image.Image, error
 	}
 	return p, func() (m image.Image, _ error) {
 		if err == nil {
-			m, err = p.pixels(budget)
+			m, err = p.toward(side).pixels(budget)
 		}
 		return m, d.pageError(err)
 	}, apart

@@ -172,7 +172,7 @@ func (p picture) pixels(b *Budget) (image.Image, error) {
 // Draw returns a page as a JPEG: upright, then turned clockwise by quarters, and no side longer than side pixels.
 // Nothing else of the file is in it, such as where a photo was taken.
 func (d *Document) Draw(page, turns, side int) ([]byte, error) {
-	p, m, err := d.decode(page)
+	p, m, err := d.decode(page, side)
 	if err != nil {
 		return nil, err
 	}
@@ -219,9 +219,10 @@ func (d *Document) Beneath(page, turns, side int) (*image.RGBA, error) {
 	return p.pose.turned(turns).apply(reduce(m, side)), nil
 }
 
-func (d *Document) decode(page int) (p picture, m image.Image, err error) {
+// decode returns pixels that are to be reduced to a side.
+func (d *Document) decode(page, side int) (p picture, m image.Image, err error) {
 	if p, err = d.picture(page); err == nil {
-		m, err = p.pixels(d.budget)
+		m, err = p.toward(side).pixels(d.budget)
 	}
 	return p, m, d.pageError(err)
 }

@@ -15,7 +15,7 @@ func (b *Budget) Judge(file []byte) error {
 	}
 	d, err := b.Open(file)
 	for page := 0; err == nil && page < d.Pages(); page++ {
-		_, _, err = d.decode(page)
+		_, _, err = d.decode(page, 1)
 	}
 	if errors.Is(err, ErrNotPicture) {
 		return nil

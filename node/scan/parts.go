@@ -12,7 +12,7 @@ import (
 
 // Pixels decodes a page as it is stored, which may not be upright.
 func (d *Document) Pixels(page int) (image.Image, error) {
-	_, m, err := d.decode(page)
+	_, m, err := d.decode(page, maxSide)
 	return m, err
 }
 

@@ -9,6 +9,8 @@ import (
 	"image/jpeg"
 	"image/png"
 	"slices"
+
+	"motcua/node/scan/internal/halfjpeg"
 )
 
 const jpegMark = "\xff\xd8\xff"
@@ -91,6 +93,22 @@ func (p *picture) setJPEG(bare, frame []byte) error {
 		p.cost = 8
 	}
 	return nil
+}
+
+// toward returns a picture that is decoded at half its size, where it is to be reduced to a side by an even factor. From
+// a large odd one that costs a ninth of the side at most.
+func (p picture) toward(side int) picture {
+	const large = 9
+	k, _ := reduction(image.Rect(0, 0, max(p.w, 1), p.h), side)
+	if whole := p.decode; p.jpeg != nil && (k%2 == 0 || k >= large) {
+		p.decode = func(b *Budget) (image.Image, error) {
+			if m := halfjpeg.Decode(p.jpeg, func() bool { return b.Spend(0, 0) == nil }); m != nil {
+				return m, nil
+			}
+			return whole(b)
+		}
+	}
+	return p
 }
 
 func samplesPerPixel(frame []byte) float64 {

@@ -107,12 +107,8 @@ func photoRows(m *image.YCbCr, k int) iter.Seq2[int, *image.YCbCr] {
 
 // meanSquares averages one row of squares of k by k samples. Sums is room for one row of samples.
 func meanSquares(to, samples []byte, stride, k int, sums []uint32) {
-	if k == 2 { // a page of A4 at 200 or 300 dpi, as it is checked
-		upper, lower := samples[:2*len(to)], samples[stride:][:2*len(to)]
-		for x := range to {
-			a, b := upper[2*x:][:2], lower[2*x:][:2]
-			to[x] = byte((uint32(a[0]) + uint32(a[1]) + uint32(b[0]) + uint32(b[1])) / 4)
-		}
+	if k == 1 { // a page of A4 at 200 or 300 dpi that was decoded at half its size, as it is checked
+		copy(to, samples)
 		return
 	}
 	clear(sums)
