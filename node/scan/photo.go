@@ -95,8 +95,8 @@ func (p *picture) setJPEG(bare, frame []byte) error {
 	return nil
 }
 
-// toward returns a picture that is decoded at half its size, where it is to be reduced to a side by an even factor. From
-// a large odd one that costs a ninth of the side at most.
+// toward prepares a picture that is to be reduced to a side. A JPEG is decoded at half its size if the factor is even,
+// or so large that the next even one leaves nine tenths of the side.
 func (p picture) toward(side int) picture {
 	const large = 9
 	k, _ := reduction(image.Rect(0, 0, max(p.w, 1), p.h), side)

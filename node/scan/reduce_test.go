@@ -51,3 +51,21 @@ func TestWhatIsTransparentIsReducedOnWhite(t *testing.T) {
 		t.Errorf("black and nothing have become %v", got.Pix)
 	}
 }
+
+func TestAJPEGIsDecodedAtHalfItsSizeWhereThatCostsNoPixels(t *testing.T) {
+	d, err := Open(encode(image.NewGray(image.Rect(0, 0, 60, 90)), keptQuality))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for side, want := range map[int][2]int{ // the long side: decoded, and reduced
+		90: {90, 90}, 45: {45, 45}, 30: {90, 30}, 23: {45, 22}, 13: {90, 12}, 10: {45, 9},
+	} {
+		_, m, err := d.decode(0, side)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := [2]int{m.Bounds().Dy(), reduce(m, side).Rect.Dy()}; got != want {
+			t.Errorf("for %d: %v, want %v", side, got, want)
+		}
+	}
+}
