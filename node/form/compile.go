@@ -162,14 +162,24 @@ func (f *Form) Title() string { return f.title }
 
 // Field finds a question, a group, or the cell of a row by its id.
 func (f *Form) Field(id string) (Field, bool) {
-	if i := slices.IndexFunc(f.fields, func(x Field) bool { return under(id, x.ID) }); i >= 0 {
+	if i := indexAbove(f.fields, id); i >= 0 {
 		return f.fields[i].find(id)
 	}
 	return findPart(f.parts, id)
 }
 
+// indexAbove finds the field that has an id, or holds it; -1 for none. It copies no field, for they are large.
+func indexAbove(fields []Field, id string) int {
+	for i := range fields {
+		if under(id, fields[i].ID) {
+			return i
+		}
+	}
+	return -1
+}
+
 func findPart(parts []Field, id string) (Field, bool) {
-	if i := slices.IndexFunc(parts, func(x Field) bool { return under(id, x.ID) }); i >= 0 {
+	if i := indexAbove(parts, id); i >= 0 {
 		return parts[i].find(id)
 	}
 	return Field{}, false

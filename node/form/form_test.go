@@ -125,7 +125,8 @@ func TestValidateRefusesWhatDecodeNeverMakes(t *testing.T) {
 	for name, answers := range map[string]string{
 		"unknown member": swap(`{`, `{"spy":"x",`), "blank": swap(`"Nguyễn Thị Hoà"`, `"   "`),
 		"control": swap("một", `\u0007`), "unticked": swap(`"agree":true,`, ``),
-		"wrong type": swap(`1250`, `"1250"`), "date of another form": swap("1985-02-03", "03/02/1985"),
+		"colon and quote": swap(`{`, `{"a:":"\":\\",`),
+		"wrong type":      swap(`1250`, `"1250"`), "date of another form": swap("1985-02-03", "03/02/1985"),
 	} {
 		if p, err := f.Validate([]byte(answers)); err != nil || len(p) == 0 {
 			t.Errorf("%s: problems %v, error %v", name, p, err)
@@ -134,6 +135,8 @@ func TestValidateRefusesWhatDecodeNeverMakes(t *testing.T) {
 	for name, answers := range map[string]string{
 		"array": "[]", "nested": swap(`1250`, `{}`), "null": swap(`1250`, `null`), "repeated": swap(`{`, `{"agree":true,`),
 		"trailing": golden + "{}", "fraction": swap("1250", "1250.0"), "bomb": swap("1250", "1e999999999"),
+		"repeated in another spelling": swap(`{`, `{"\u0061gree":true,`), "repeated null": swap(`{`, `{"agree":null,`),
+		"repeated behind a quote": swap(`{`, `{"a\"":"\\","agree":true,`), "deep": swap(`1250`, `[[[[[[[[1]]]]]]]]`),
 		"cut":   golden[:40],
 		"large": `{"note":"` + strings.Repeat("x", MaxAnswers) + `"}`, "empty": "",
 	} {

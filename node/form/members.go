@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"iter"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -57,7 +59,7 @@ func (m members) take(parts []Field, prefix string, object map[string]any) (fits
 	fits = true
 	for name, value := range object {
 		var field Field
-		if i := slices.IndexFunc(parts, func(p Field) bool { return p.ID == prefix+name }); i >= 0 {
+		if i := indexAbove(parts, prefix+name); i >= 0 && parts[i].ID == prefix+name {
 			field = parts[i]
 		}
 		inner, isObject := value.(map[string]any)
@@ -161,76 +163,73 @@ func parse(answers []byte) (map[string]any, error) {
 	if len(answers) > MaxAnswers {
 		return nil, fmt.Errorf("%w: %d bytes, the limit is %d", ErrAnswers, len(answers), MaxAnswers)
 	}
+	var value any
 	d := json.NewDecoder(bytes.NewReader(answers))
 	d.UseNumber()
-	value, err := parseValue(d, maxDepth+3) // the form, the list of a table, and an entry
-	if err != nil {
+	if err := d.Decode(&value); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrAnswers, err)
 	}
-	object, ok := value.(map[string]any)
-	if !ok {
+	object, isObject := value.(map[string]any)
+	n, err := countMembers(value, maxDepth+3) // the form, the list of a table, and an entry
+	switch _, end := d.Token(); {
+	case err != nil:
+		return nil, fmt.Errorf("%w: %w", ErrAnswers, err)
+	case !isObject:
 		return nil, fmt.Errorf("%w: not a JSON object", ErrAnswers)
-	}
-	if _, err := d.Token(); err != io.EOF {
+	case end != io.EOF:
 		return nil, fmt.Errorf("%w: something follows the object", ErrAnswers)
+	case n != colons(answers): // the decoder keeps only the last one
+		return nil, fmt.Errorf("%w: a member is repeated", ErrAnswers)
 	}
 	return object, nil
 }
 
-func parseValue(d *json.Decoder, depth int) (any, error) {
-	token, err := d.Token()
-	if err != nil {
-		return nil, err
-	}
-	switch t := token.(type) {
+// countMembers checks a value, and counts the members of all objects in it.
+func countMembers(value any, depth int) (n int, _ error) {
+	var inner iter.Seq[any]
+	switch v := value.(type) {
 	case nil:
-		return nil, errors.New("a member is null")
+		return 0, errors.New("a member is null")
 	case json.Number:
-		if !canonical.MatchString(t.String()) {
-			return nil, errors.New("a number is not in canonical form, or has over 15 digits or two decimals")
+		if !canonical.MatchString(v.String()) {
+			return 0, errors.New("a number is not in canonical form, or has over 15 digits or two decimals")
 		}
-	case json.Delim:
-		if depth == 0 {
-			return nil, errors.New("they are nested too deeply")
+		return 0, nil
+	case map[string]any:
+		if inner, n = maps.Values(v), len(v); n > MaxFields {
+			return 0, fmt.Errorf("an object has over %d members", MaxFields)
 		}
-		if t == '{' {
-			return parseObject(d, depth-1)
+	case []any:
+		if inner = slices.Values(v); len(v) > MaxOptions+1 {
+			return 0, fmt.Errorf("a list has over %d items", MaxOptions+1)
 		}
-		return parseList(d, depth-1)
+	default:
+		return 0, nil
 	}
-	return token, nil
+	if depth == 0 {
+		return 0, errors.New("they are nested too deeply")
+	}
+	for item := range inner {
+		more, err := countMembers(item, depth-1)
+		if n += more; err != nil {
+			return 0, err
+		}
+	}
+	return n, nil
 }
 
-func parseObject(d *json.Decoder, depth int) (any, error) {
-	out := map[string]any{}
-	for d.More() {
-		token, err := d.Token()
-		if err != nil {
-			return nil, err
-		}
-		key := token.(string) // the decoder allows nothing else as a key
-		if out[key] != nil || len(out) >= MaxFields {
-			return nil, fmt.Errorf("a member is repeated, or there are over %d", MaxFields)
-		}
-		if out[key], err = parseValue(d, depth); err != nil {
-			return nil, err
+// colons counts those outside the strings of valid JSON. Each member has one.
+func colons(b []byte) (n int) {
+	inString := false
+	for i := 0; i < len(b); i++ {
+		switch {
+		case b[i] == '\\':
+			i++
+		case b[i] == '"':
+			inString = !inString
+		case b[i] == ':' && !inString:
+			n++
 		}
 	}
-	_, err := d.Token()
-	return out, err
-}
-
-func parseList(d *json.Decoder, depth int) (any, error) {
-	out := []any{}
-	for d.More() {
-		item, err := parseValue(d, depth)
-		if err != nil {
-			return nil, err
-		}
-		if out = append(out, item); len(out) > MaxOptions+1 {
-			return nil, fmt.Errorf("a list has over %d items", MaxOptions+1)
-		}
-	}
-	_, err := d.Token()
-	return out, err
+	return n
 }

@@ -133,8 +133,10 @@ func (found faults) take(f Field) jsonschema.ErrorKind {
 func (f *Form) problem(q Field, answers members, fault jsonschema.ErrorKind) (directory.Text, bool) {
 	value := answers[q.ID]
 	if i := slices.IndexFunc(q.applies, func(c Condition) bool { return !c.holds(answers) }); i >= 0 {
-		return phrase("Để trống “%s”, trừ khi %s", "Leave “%s” empty unless %s", q.FullLabel(), f.say(q.applies[i])),
-			answered(value)
+		if !answered(value) {
+			return directory.Text{}, false
+		}
+		return phrase("Để trống “%s”, trừ khi %s", "Leave “%s” empty unless %s", q.FullLabel(), f.say(q.applies[i])), true
 	}
 	text, isText := value.(string)
 	blank := !answered(value) || isText && strings.TrimSpace(text) == ""

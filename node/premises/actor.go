@@ -29,10 +29,11 @@ func (pr *Premises) System() dossier.Act { return pr.Act(directory.Account{}) }
 
 // Roles are those that an account has in this office today.
 func (pr *Premises) Roles(a directory.Account) (out []directory.Role) {
+	today := pr.Today()
 	for _, r := range []directory.Role{
 		directory.DeskOfficer, directory.Specialist, directory.Signatory, directory.Admin,
 	} {
-		if a.Has(pr.Code, r, pr.Today()) {
+		if a.Has(pr.Code, r, today) {
 			out = append(out, r)
 		}
 	}
