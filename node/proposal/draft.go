@@ -114,7 +114,12 @@ func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error)
 	if !p.HasDraft() {
 		return p, nil
 	}
-	name, draft, entries, err := ds.compose(ctx, c, p, e.File, ds.newFiller(c, p.Content))
+	f := ds.newFiller(c, p.Content)
+	name, draft, err := ds.unfilled(ctx, c, p, e.File)
+	if err == nil {
+		draft, err = ds.fillIn(ctx, draft, f)
+	}
+	entries := f.entries()
 	p.Own, p.Filled = p.Source == FromFile, !slices.ContainsFunc(entries, hasFault)
 	switch {
 	case err != nil:
@@ -139,18 +144,14 @@ func (ds *Drafts) printable(ctx context.Context, c *Case, p Proposal, draft []by
 	if !p.Own {
 		return nil
 	}
-	draft, _, err := ds.fillIn(ctx, draft, ds.newMarker(c, p.Content))
-	if err == nil {
-		_, err = ds.Templates.print(ctx, draft, ds.Templates.trialValues(p.Number))
-	}
+	_, err := ds.Templates.print(ctx, draft, ds.newMarker(c, p.Content), ds.Templates.trialValues(p.Number))
 	return err
 }
 
-// compose fills the dossier's data into an upload, the file that was uploaded before, or the template. A field
-// without a value stays in it, unless the filler marks.
-func (ds *Drafts) compose(
-	ctx context.Context, c *Case, p Proposal, u *blob.Upload, f *filler,
-) (name string, b []byte, entries []Entry, err error) {
+// unfilled is what the dossier's data are filled into: an upload, the file that was uploaded before, or the template.
+func (ds *Drafts) unfilled(
+	ctx context.Context, c *Case, p Proposal, u *blob.Upload,
+) (name string, b []byte, err error) {
 	switch {
 	case u != nil:
 		name = u.Name
@@ -168,10 +169,7 @@ func (ds *Drafts) compose(
 		}
 		b, err = ds.Templates.choose(ctx, c.State.Procedure, d)
 	}
-	if err == nil {
-		b, entries, err = ds.fillIn(ctx, b, f)
-	}
-	return name, b, entries, err
+	return name, b, err
 }
 
 func (ds *Drafts) commit(ctx context.Context, actor directory.Account, c *Case, p Proposal, e Edit) (string, error) {
@@ -216,64 +214,68 @@ func noteProposal(t *store.Tx, c *Case, p Proposal) error {
 // Source returns the draft as it is edited, DOCX or PDF, and records the look. Before a draft was saved, and once
 // it is outdated or was sent back and corrected, it is what saving would give.
 func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) (name string, b []byte, err error) {
-	return ds.source(ctx, actor, c, nil)
+	name, b, f, err := ds.source(ctx, actor, c, nil)
+	if err == nil {
+		b, err = ds.fillIn(ctx, b, f)
+	}
+	return name, b, err
 }
 
-// source marks the unfilled fields, if it has a marker.
+// source is [Drafts.Source] before the filler that it returns has filled it in; nil for none. A marker is that filler
+// for every draft of an approval.
 func (ds *Drafts) source(
 	ctx context.Context, actor directory.Account, c *Case, marker *filler,
-) (name string, b []byte, err error) {
+) (name string, b []byte, _ *filler, err error) {
 	if err := ds.Looks.Record(ctx, c.Root.Chain, actor, ds.Looks.AtDesk(ledger.LookFile)); err != nil {
-		return "", nil, err
+		return "", nil, nil, err
 	}
 	p := c.Proposal
 	if p.Outcome == dossier.Rejected {
-		return ds.notice(ctx, c)
+		name, b, err = ds.notice(ctx, c)
+		return name, b, nil, err
 	}
 	if p.File.Blob.IsZero() || p.Stage == Outdated || p.Stage == SentBack && p.Corrections < len(c.Root.Corrections) {
 		f := marker
 		if f == nil {
 			f = ds.newFiller(c, p.Content)
 		}
-		name, b, _, err = ds.compose(ctx, c, p, nil, f)
-		return name, b, err
+		name, b, err = ds.unfilled(ctx, c, p, nil)
+		return name, b, f, err
 	}
-	if b, err = ds.Templates.read(ctx, p.File); err == nil && marker != nil {
-		b, _, err = ds.fillIn(ctx, b, marker)
-	}
-	return p.File.Name, b, err
+	b, err = ds.Templates.read(ctx, p.File)
+	return p.File.Name, b, marker, err
 }
 
 // shown is the source as it is printed. A proposed draft is never marked: with a field left it cannot be printed, and
 // so it cannot be signed.
-func (ds *Drafts) shown(ctx context.Context, actor directory.Account, c *Case) ([]byte, error) {
+func (ds *Drafts) shown(ctx context.Context, actor directory.Account, c *Case) ([]byte, *filler, error) {
 	var marker *filler
 	if p := c.Proposal; p.Stage != Proposed && p.Stage != Signed {
 		marker = ds.newMarker(c, p.Content)
 	}
-	_, b, err := ds.source(ctx, actor, c, marker)
-	return b, err
+	_, b, f, err := ds.source(ctx, actor, c, marker)
+	return b, f, err
 }
 
 // PDF returns the draft as somebody would sign it, and records the look.
 func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by Signatory) ([]byte, error) {
-	b, err := ds.shown(ctx, actor, c)
+	b, f, err := ds.shown(ctx, actor, c)
 	if err != nil {
 		return nil, err
 	}
-	return ds.Templates.print(ctx, b, c.shownValues(by))
+	return ds.Templates.print(ctx, b, f, c.shownValues(by))
 }
 
 // Drawings is [Drafts.PDF] for the screen. A draft that came as a PDF has none.
 func (ds *Drafts) Drawings(
 	ctx context.Context, actor directory.Account, c *Case, by Signatory,
 ) (pages []printout.Drawing, err error) {
-	b, err := ds.shown(ctx, actor, c)
+	b, f, err := ds.shown(ctx, actor, c)
 	if err != nil || isPDF(b) {
 		return nil, err
 	}
 	draw := func(d printout.Document) error { pages, err = d.Drawings(); return err }
-	err = ds.Templates.laidOut(ctx, b, c.shownValues(by), draw)
+	err = ds.Templates.laidOut(ctx, b, f, c.shownValues(by), draw)
 	return pages, err
 }
 

@@ -61,8 +61,13 @@ func (ds *Drafts) Entries(ctx context.Context, c *Case, in Content) ([]Entry, er
 	if p.Content = in; !p.HasDraft() || in.Source == FromFile && !p.Own {
 		p.Source = FromTemplate // the page can change back to it
 	}
-	_, _, entries, err := ds.compose(ctx, c, p, nil, ds.newFiller(c, p.Content))
-	return entries, err
+	_, b, err := ds.unfilled(ctx, c, p, nil)
+	if err != nil || isPDF(b) {
+		return nil, err
+	}
+	f := ds.newFiller(c, p.Content)
+	err = ds.Templates.filled(ctx, b, nil, nil, func(_ *docx.File, names []string) error { f.values(names); return nil })
+	return f.entries(), err
 }
 
 // WholeText tells whether the specialist's text takes the place of the procedure's document. That is so for a text
@@ -181,35 +186,45 @@ func (f *filler) say(name string) (string, bool) {
 	}), true
 }
 
-// fill fills in the named fields of a DOCX, and returns the entries that it needed.
-func (f *filler) fill(file *docx.File, names []string) (entries []Entry, err error) {
+// values are those that some fields have, by their keys.
+func (f *filler) values(names []string) map[string]string {
 	values := map[string]string{}
 	for _, name := range names {
 		if value, ok := f.say(name); ok {
 			values[docx.Key(name)] = value
 		}
 	}
-	for _, e := range f.order {
-		if f.needed[e] {
-			entries = append(entries, *e)
-		}
-	}
-	_, err = file.Fill(values)
-	return entries, err
+	return values
 }
 
-// fillIn fills in a draft. A PDF stays as it is.
-func (ds *Drafts) fillIn(ctx context.Context, b []byte, f *filler) (_ []byte, entries []Entry, err error) {
-	if isPDF(b) {
-		return b, nil, nil
-	}
-	err = ds.Templates.filled(ctx, b, nil, func(file *docx.File, names []string) (err error) {
-		if entries, err = f.fill(file, names); err == nil {
-			b, err = file.Bytes()
+// entries are those that the filler has needed so far.
+func (f *filler) entries() (all []Entry) {
+	for _, e := range f.order {
+		if f.needed[e] {
+			all = append(all, *e)
 		}
+	}
+	return all
+}
+
+func (f *filler) fill(file *docx.File) error {
+	names, err := file.Fill(nil)
+	if err == nil {
+		_, err = file.Fill(f.values(names))
+	}
+	return err
+}
+
+// fillIn fills in a draft. A PDF stays as it is, and so does any draft without a filler.
+func (ds *Drafts) fillIn(ctx context.Context, b []byte, f *filler) (_ []byte, err error) {
+	if isPDF(b) || f == nil {
+		return b, nil
+	}
+	err = ds.Templates.filled(ctx, b, f, nil, func(file *docx.File, _ []string) (err error) {
+		b, err = file.Bytes()
 		return err
 	})
-	return b, entries, err
+	return b, err
 }
 
 // newMarker is a filler that has unfilled fields say so in words.

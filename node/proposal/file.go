@@ -50,23 +50,27 @@ func (ts *Templates) read(ctx context.Context, a dossier.Attachment) ([]byte, er
 	return io.ReadAll(r)
 }
 
-// filled opens a DOCX, fills it in, and gives it to use with the names of the fields that are left.
+// filled opens a DOCX, and fills in what a filler says, unless it is nil, and then some values. It gives the file to
+// use with the names of the fields that are left.
 func (ts *Templates) filled(
-	ctx context.Context, b []byte, values map[string]string, use func(f *docx.File, left []string) error,
+	ctx context.Context, b []byte, fl *filler, values map[string]string, use func(f *docx.File, left []string) error,
 ) error {
-	return ts.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { return fill(b, values, use) })
+	return ts.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { return refusalOf(fill(b, fl, values, use)) })
 }
 
-func fill(b []byte, values map[string]string, use func(f *docx.File, left []string) error) error {
+func fill(b []byte, fl *filler, values map[string]string, use func(f *docx.File, left []string) error) error {
 	f, err := docx.Open(b)
+	if err == nil && fl != nil {
+		err = fl.fill(f)
+	}
 	if err != nil {
-		return refusalOf(err)
+		return err
 	}
 	left, err := f.Fill(values)
-	if err == nil {
-		err = use(f, left)
+	if err != nil {
+		return err
 	}
-	return refusalOf(err)
+	return use(f, left)
 }
 
 func unknownFields(names []string) error {
@@ -82,18 +86,20 @@ func (ts *Templates) trialValues(number string) map[string]string {
 }
 
 // print makes the PDF of a draft. The same arguments give the same bytes.
-func (ts *Templates) print(ctx context.Context, draft []byte, values map[string]string) (out []byte, err error) {
+func (ts *Templates) print(
+	ctx context.Context, draft []byte, fl *filler, values map[string]string,
+) (out []byte, err error) {
 	if isPDF(draft) {
 		return draft, nil
 	}
-	err = ts.laidOut(ctx, draft, values, func(d printout.Document) error { out, err = d.PDF(); return err })
+	err = ts.laidOut(ctx, draft, fl, values, func(d printout.Document) error { out, err = d.PDF(); return err })
 	return out, err
 }
 
 func (ts *Templates) laidOut(
-	ctx context.Context, draft []byte, values map[string]string, use func(printout.Document) error,
+	ctx context.Context, draft []byte, fl *filler, values map[string]string, use func(printout.Document) error,
 ) error {
-	return ts.filled(ctx, draft, values, func(f *docx.File, left []string) error {
+	return ts.filled(ctx, draft, fl, values, func(f *docx.File, left []string) error {
 		d, err := f.Layout()
 		if err = cmp.Or(err, unknownFields(left)); err != nil {
 			return err
@@ -127,7 +133,7 @@ func refusalOf(err error) error {
 func (ts *Templates) proofread(
 	ctx context.Context, draft []byte, root dossier.State, number string,
 ) (doubts []Doubt, err error) {
-	file, err := ts.print(ctx, draft, ts.trialValues(number))
+	file, err := ts.print(ctx, draft, nil, ts.trialValues(number))
 	if err != nil {
 		return nil, err
 	}

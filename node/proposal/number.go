@@ -97,7 +97,7 @@ func (ds *Drafts) checkNumber(ctx context.Context, actor directory.Account, c *C
 	if next.Proposal, next.Proposal.Stage = p, Drafted; !p.HasDocument() || p.Number != "" {
 		return nil
 	}
-	_, b, err := ds.Source(ctx, actor, &next)
+	_, b, fl, err := ds.source(ctx, actor, &next, nil)
 	missing := wrongField("number", "proposal.need_number")
 	switch {
 	case err != nil:
@@ -107,7 +107,7 @@ func (ds *Drafts) checkNumber(ctx context.Context, actor directory.Account, c *C
 	case isPDF(b):
 		return missing
 	}
-	return ds.Templates.filled(ctx, b, nil, func(_ *docx.File, left []string) error {
+	return ds.Templates.filled(ctx, b, fl, nil, func(_ *docx.File, left []string) error {
 		if !slices.ContainsFunc(left, func(name string) bool { return docx.Key(name) == docx.Key(numberField) }) {
 			return missing
 		}

@@ -43,7 +43,8 @@ func (ds *Drafts) notice(ctx context.Context, c *Case) (name string, b []byte, e
 }
 
 func (ds *Drafts) fillNotice(ctx context.Context, c *Case, b []byte) ([]byte, error) {
-	err := ds.Templates.filled(ctx, b, valuesOf(ds.noticeFields(c)), func(f *docx.File, _ []string) (err error) {
+	values := valuesOf(ds.noticeFields(c))
+	err := ds.Templates.filled(ctx, b, nil, values, func(f *docx.File, _ []string) (err error) {
 		b, err = f.Bytes()
 		return err
 	})
