@@ -3,6 +3,7 @@ package signer
 import (
 	"context"
 	"crypto/x509"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -34,10 +35,12 @@ type serviceAnswer struct {
 
 func (s Service) call(ctx context.Context, method string, in map[string]any) (a serviceAnswer, err error) {
 	in["credentialID"] = s.Credential
-	status, err := postJSON(ctx, outward(), strings.TrimSuffix(s.URL, "/")+"/"+method, s.Bearer, in, &a)
+	status, body, err := postJSON(ctx, outward(), strings.TrimSuffix(s.URL, "/")+"/"+method, s.Bearer, in)
 	switch {
 	case err != nil:
 		return a, fmt.Errorf("signing service: %w", err)
+	case json.Unmarshal(body, &a) != nil:
+		return a, fmt.Errorf("signing service: the answer (status %d) is not the expected JSON", status)
 	case status == http.StatusOK:
 		return a, nil
 	case a.Error == "invalid_pin", a.Error == "invalid_authentication_data": // its words may warn of a lock

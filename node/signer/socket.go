@@ -11,7 +11,9 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"motcua/node/internal/httpclient"
@@ -84,17 +86,38 @@ func handle[In, Out any](mux *http.ServeMux, name string, do func(context.Contex
 }
 
 // Client calls the program at a socket. Its methods are those of [Program]; every error wraps a [Refusal].
-type Client struct{ http *http.Client }
+type Client struct {
+	http *http.Client
+	last atomic.Pointer[listing]
+}
+
+// listing is an answer with keys. It has all pictures and seldom changes, so the same one is decoded only once.
+type listing struct {
+	body []byte
+	keys []Key
+}
 
 // NewClient connects anew for each call, so the program may start later than the node.
 func NewClient(socket string) *Client {
 	conns := httpclient.Connections{Socket: socket, SingleUse: true}
-	return &Client{httpclient.Options{MaxAnswer: maxAnswer, Connections: conns}.Client()}
+	return &Client{http: httpclient.Options{MaxAnswer: maxAnswer, Connections: conns}.Client()}
 }
 
-// Keys is [Program.Keys].
+// Keys is [Program.Keys]. Calls share the bytes of the keys, as they do there.
 func (c *Client) Keys(ctx context.Context) ([]Key, error) {
-	return call[[]Key](ctx, c, "keys", askTime, struct{}{})
+	body, err := c.ask(ctx, "keys", askTime, struct{}{})
+	if err != nil {
+		return nil, err
+	}
+	last := c.last.Load()
+	if last == nil || !bytes.Equal(last.body, body) {
+		last = &listing{body: body}
+		if last.keys, err = valueOf[[]Key](body); err != nil {
+			return nil, err
+		}
+		c.last.Store(last)
+	}
+	return slices.Clone(last.keys), nil
 }
 
 // Ready is [Program.Ready].
@@ -113,13 +136,29 @@ func (c *Client) Stamp(ctx context.Context, request []byte) ([]byte, error) {
 	return call[[]byte](ctx, c, "stamp", askTime, request)
 }
 
-func call[Out any](ctx context.Context, c *Client, name string, limit time.Duration, in any) (Out, error) {
+func call[Out any](ctx context.Context, c *Client, name string, limit time.Duration, in any) (out Out, _ error) {
+	body, err := c.ask(ctx, name, limit, in)
+	if err != nil {
+		return out, err
+	}
+	return valueOf[Out](body)
+}
+
+func (c *Client) ask(ctx context.Context, name string, limit time.Duration, in any) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
+	_, body, err := postJSON(ctx, c.http, "http://signer/v1/"+name, "", in)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %v", ErrUnavailable, err)
+	}
+	return body, nil
+}
+
+func valueOf[Out any](body []byte) (Out, error) {
 	var a answer[Out]
-	switch _, err := postJSON(ctx, c.http, "http://signer/v1/"+name, "", in, &a); {
+	switch err := json.Unmarshal(body, &a); {
 	case err != nil:
-		return a.Value, fmt.Errorf("%w: %v", ErrUnavailable, err)
+		return a.Value, fmt.Errorf("%w: the answer is not the expected JSON", ErrUnavailable)
 	case a.Refusal == "":
 		return a.Value, nil
 	case a.Detail == "":
@@ -128,23 +167,17 @@ func call[Out any](ctx context.Context, c *Client, name string, limit time.Durat
 	return a.Value, fmt.Errorf("%w: %s", a.Refusal, a.Detail)
 }
 
-// postJSON decodes the answer into out, whatever its status is.
-func postJSON(ctx context.Context, c *http.Client, url, bearer string, in, out any) (status int, err error) {
+// postJSON returns the answer, whatever its status is.
+func postJSON(ctx context.Context, c *http.Client, url, bearer string, in any) (status int, _ []byte, _ error) {
 	body, err := json.Marshal(in)
 	if err != nil {
-		return 0, err
+		return 0, nil, err
 	}
 	header := http.Header{"Content-Type": {"application/json"}}
 	if bearer != "" {
 		header.Set("Authorization", "Bearer "+bearer)
 	}
-	if status, body, err = post(ctx, c, url, header, body); err != nil {
-		return 0, err
-	}
-	if json.Unmarshal(body, out) != nil {
-		return status, fmt.Errorf("the answer (status %d) is not the expected JSON", status)
-	}
-	return status, nil
+	return post(ctx, c, url, header, body)
 }
 
 func post(ctx context.Context, c *http.Client, url string, h http.Header, body []byte) (int, []byte, error) {
