@@ -77,10 +77,15 @@ func Playing(part Part) Person {
 	return cast[slices.IndexFunc(cast, func(p Person) bool { return p.Part == part })]
 }
 
-// titleOf is what stands above the signature of somebody in the cast.
+// titleOf is what stands above the signature of somebody in the cast. A deputy signs for the head: Decree
+// 30/2020/NĐ-CP, article 13 and annex I.
 func titleOf(name string) string {
 	cast := Cast()
-	return strings.ToUpper(cast[slices.IndexFunc(cast, func(p Person) bool { return p.Name == name })].Title)
+	title := strings.ToUpper(cast[slices.IndexFunc(cast, func(p Person) bool { return p.Name == name })].Title)
+	if head, isDeputy := strings.CutPrefix(title, "PHÓ "); isDeputy {
+		return "KT. " + head + "\n" + title
+	}
+	return title
 }
 
 func (p Part) roles() []directory.Role {
