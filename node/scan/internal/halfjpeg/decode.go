@@ -8,7 +8,7 @@ import "image"
 func Decode(file []byte, goOn func() bool) image.Image {
 	var f frame
 	data := f.read(file)
-	if data == nil {
+	if data == nil || len(data) > f.w*f.h+maxHead { // they are copied, and the pixels alone shall bound the memory
 		return nil
 	}
 	wide, high := 8*f.components[0].across, 8*f.components[0].down

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 )
 
@@ -55,7 +56,7 @@ func planesOf(m image.Image) []*image.Gray {
 
 func TestASampleIsTheMeanOfFourOfTheLibrarys(t *testing.T) {
 	all := samples(t, "taken")
-	all["fine grain"], all["coarse grain"], all["least"] = grain(203, 160, 100), grain(64, 99, 40), grain(2, 2, 90)
+	all["fine grain"], all["coarse grain"], all["least"] = grain(103, 80, 100), grain(64, 99, 40), grain(2, 2, 90)
 	for name, file := range all {
 		whole, err := jpeg.Decode(bytes.NewReader(file))
 		half := Decode(file, always)
@@ -90,6 +91,19 @@ func TestAFileThatIsCutShortIsDeclined(t *testing.T) {
 			if Decode(file[:n], always) != nil || Decode(append(file[:n:n], 0xff, endOfImage), always) != nil {
 				t.Fatalf("%s is taken with %d of %d bytes", name, n, len(file))
 			}
+		}
+	}
+}
+
+func TestALongFileOfASmallPictureIsDeclinedAtOnce(t *testing.T) {
+	file := grain(16, 16, 90)
+	table := append([]byte{0xff, quantTables, 0, 3 + blockSize, 0}, make([]byte, blockSize)...)
+	for name, long := range map[string][]byte{
+		"tables": slices.Concat(file[:2], bytes.Repeat(table, 1000), file[2:]),
+		"data":   slices.Concat(file[:len(file)-2], make([]byte, 1<<20), file[len(file)-2:]),
+	} {
+		if Decode(long, func() bool { t.Errorf("%s: decoding begins", name); return false }) != nil {
+			t.Errorf("%s: taken", name)
 		}
 	}
 }

@@ -41,12 +41,15 @@ type component struct {
 	last    int // the DC coefficient of the block before
 }
 
+// maxHead bounds the bytes before the scan, for a table takes much longer than its bytes. Encoders write about 600.
+const maxHead = 8 << 10
+
 // read returns the data of the scan, nil for a file that is declined.
-func (f *frame) read(b []byte) []byte {
-	b, ok := bytes.CutPrefix(b, []byte("\xff\xd8"))
+func (f *frame) read(file []byte) []byte {
+	b, ok := bytes.CutPrefix(file, []byte("\xff\xd8"))
 	for ok && len(b) >= 4 && b[0] == 0xff {
 		marker, end := b[1], 2+int(binary.BigEndian.Uint16(b[2:]))
-		if end < 4 || end > len(b) || !f.segment(marker, b[4:end]) {
+		if end < 4 || end > len(b) || len(file)-len(b)+end > maxHead || !f.segment(marker, b[4:end]) {
 			return nil
 		}
 		if b = b[end:]; marker == startOfScan {
