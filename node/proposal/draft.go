@@ -221,8 +221,7 @@ func (ds *Drafts) Source(ctx context.Context, actor directory.Account, c *Case) 
 	return name, b, err
 }
 
-// source is [Drafts.Source] before the filler that it returns has filled it in; nil for none. A marker is that filler
-// for every draft of an approval.
+// source returns the draft unfilled, and its filler, nil if it needs none. A marker takes the filler's place.
 func (ds *Drafts) source(
 	ctx context.Context, actor directory.Account, c *Case, marker *filler,
 ) (name string, b []byte, _ *filler, err error) {

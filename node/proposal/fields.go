@@ -141,7 +141,10 @@ func (ts *Templates) Fields(p directory.Procedure) []Field {
 
 // asText parts double braces, so that nothing which somebody has typed is ever taken for a field.
 func asText(s string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(input.Text(s), "{{", "{ {"), "{{", "{ {")
+	if s = input.Text(s); strings.HasSuffix(s, "{") { // the next field's value may begin with one
+		s += " "
+	}
+	return strings.ReplaceAll(strings.ReplaceAll(s, "{{", "{ {"), "{{", "{ {")
 }
 
 func valuesOf(fields []Field) map[string]string {
