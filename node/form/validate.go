@@ -136,7 +136,8 @@ func (f *Form) problem(q Field, answers members, fault jsonschema.ErrorKind) (di
 		if !answered(value) {
 			return directory.Text{}, false
 		}
-		return phrase("Để trống “%s”, trừ khi %s", "Leave “%s” empty unless %s", q.FullLabel(), f.say(q.applies[i])), true
+		when := f.say(q.applies[i])
+		return phrase("Để trống “%s”, trừ khi %s", "Leave “%s” empty unless %s", q.FullLabel(), when), true
 	}
 	text, isText := value.(string)
 	blank := !answered(value) || isText && strings.TrimSpace(text) == ""

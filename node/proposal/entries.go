@@ -186,7 +186,7 @@ func (f *filler) say(name string) (string, bool) {
 	}), true
 }
 
-// values are those that some fields have, by their keys.
+// values returns the values of the named fields by their keys, and notes the entries that they need.
 func (f *filler) values(names []string) map[string]string {
 	values := map[string]string{}
 	for _, name := range names {

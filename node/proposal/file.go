@@ -50,8 +50,8 @@ func (ts *Templates) read(ctx context.Context, a dossier.Attachment) ([]byte, er
 	return io.ReadAll(r)
 }
 
-// filled opens a DOCX, and fills in what a filler says, unless it is nil, and then some values. It gives the file to
-// use with the names of the fields that are left.
+// filled opens a DOCX and fills it in: first by the filler, if there is one, then with the values. It gives the file
+// to use with the names of the fields that are left.
 func (ts *Templates) filled(
 	ctx context.Context, b []byte, fl *filler, values map[string]string, use func(f *docx.File, left []string) error,
 ) error {

@@ -52,7 +52,7 @@ func TestWhatIsTransparentIsReducedOnWhite(t *testing.T) {
 	}
 }
 
-func TestAJPEGIsDecodedAtHalfItsSizeWhereThatCostsNoPixels(t *testing.T) {
+func TestAJPEGIsHalvedForAnEvenOrALargeFactor(t *testing.T) {
 	d, err := Open(encode(image.NewGray(image.Rect(0, 0, 60, 90)), keptQuality))
 	if err != nil {
 		t.Fatal(err)

@@ -10,8 +10,8 @@ const (
 
 // block is the coefficients of a halved block, row by row.
 //
-// Wave u of a block is cos((2x+1)uπ/16). Its mean over x = 2m and 2m+1 is cos(uπ/16)·cos((2m+1)uπ/8), which is a wave
-// of four samples. Of those, wave 4 is zero and wave 8-u is the negative of wave u. So eight waves fold into four.
+// Wave u of a block is cos((2x+1)uπ/16). Its mean over x = 2m and 2m+1 is cos(uπ/16)·cos((2m+1)uπ/8): a wave of
+// four samples. Of those, wave 4 is zero and wave 8-u is the negative of wave u. So eight waves fold into four.
 type block [side * side]float32
 
 // weights say where each coefficient goes in a block, in the order of the file.

@@ -3,12 +3,11 @@ package halfjpeg
 import "image"
 
 // Decode returns an *image.Gray or an *image.YCbCr without an odd last row or column. It returns nil for a file that
-// it declines, and once goOn, which it asks before each row of blocks, is false. The file has no segments of Exif or
-// comments.
+// it declines, as one with Exif or a comment. It asks goOn before each row of blocks, and stops if that is false.
 func Decode(file []byte, goOn func() bool) image.Image {
 	var f frame
 	data := f.read(file)
-	if data == nil || len(data) > f.w*f.h+maxHead { // they are copied, and the pixels alone shall bound the memory
+	if data == nil || len(data) > f.w*f.h+maxHead { // the data are copied: keep that within what the pixels cost
 		return nil
 	}
 	wide, high := 8*f.components[0].across, 8*f.components[0].down

@@ -136,7 +136,9 @@ func BenchmarkDecode(b *testing.B) {
 	page := grain(1654, 2339, 12)
 	b.Run("half", func(b *testing.B) {
 		for b.Loop() {
-			Decode(page, always)
+			if Decode(page, always) == nil {
+				b.Fatal("the page is declined")
+			}
 		}
 	})
 	b.Run("library", func(b *testing.B) {

@@ -135,10 +135,8 @@ func (f *frame) readScan(b []byte) bool {
 		if id != c.id || dc > 1 || ac > 1 {
 			return false
 		}
-		if c.weights, c.dc, c.ac = f.quant[c.table], f.codes[0][dc], f.codes[1][ac]; c.weights == nil {
-			return false
-		}
-		if c.dc == nil || c.ac == nil {
+		c.weights, c.dc, c.ac = f.quant[c.table], f.codes[0][dc], f.codes[1][ac]
+		if c.weights == nil || c.dc == nil || c.ac == nil {
 			return false
 		}
 	}
