@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"flag"
 	"os"
 	"strings"
@@ -11,28 +12,59 @@ import (
 	"motcua/crypto/testdata/testenv"
 )
 
-func TestThePapersOfTheSecondReleaseAreVerified(t *testing.T) {
-	const province = "5a68a0c7-6342b7d0-847dde6f-03366fbd-7734c032-1b6c752a-8b42ec4c-303c5a08"
-	dir := t.TempDir()
-	testenv.Unpack(t, "c30a3fc5-papers.tar.zst", dir)
-	t.Chdir(dir)
-	synctest.Test(t, func(t *testing.T) {
-		time.Sleep(time.Until(time.Date(2027, 1, 4, 0, 0, 0, 0, time.UTC))) // the certificates are valid then
-		for line, want := range map[string]string{
-			"--province " + province + " evidence.motcua result.pdf": "đúng là kết quả của hồ sơ H32.22651-261226-0002",
-			"--roots data/roots result.pdf":                          "Chữ ký số hợp lệ: Nguyễn Thị Ngọc Ánh",
-			"--edition motcua.keys receipt.pdf":                      "Mã hồ sơ: H32.22651-261226-0005",
-		} {
-			if out := worked(t, strings.Fields("verify "+line)...); !strings.Contains(out, want) {
-				t.Errorf("verify %s does not say %q:\n%s", line, want, out)
+func TestReleasedDocumentsAreVerified(t *testing.T) {
+	const (
+		second = "--province 5a68a0c7-6342b7d0-847dde6f-03366fbd-7734c032-1b6c752a-8b42ec4c-303c5a08"
+		third  = "--province 7c8615f4-98b0541a-b86f56c3-35dde249-89d791f1-0ab43e75-1423494a-5eb5b62f"
+	)
+	for release, lines := range map[string]map[string]string{
+		"c30a3fc5": {
+			second + " evidence.motcua result.pdf": "đúng là kết quả của hồ sơ H32.22651-261226-0002",
+			"--roots data/roots result.pdf":        "Chữ ký số hợp lệ: Nguyễn Thị Ngọc Ánh",
+			"--edition motcua.keys receipt.pdf":    "Mã hồ sơ: H32.22651-261226-0005",
+		},
+		"3e76347d": {
+			third + " evidence.motcua result.pdf":                    "đúng là kết quả của hồ sơ H32.22651-261130-0003",
+			"--roots data/roots result.pdf":                          "Chữ ký số hợp lệ: Phạm Thị Ngọc Ánh",
+			"--edition motcua.keys receipt.pdf":                      "Mã hồ sơ: H32.22651-261229-0017",
+			third + " --edition motcua.keys H32.22651-2026-11.month": "133",
+		},
+	} {
+		dir := t.TempDir()
+		testenv.Unpack(t, release+"-papers.tar.zst", dir)
+		t.Chdir(dir)
+		synctest.Test(t, func(t *testing.T) {
+			time.Sleep(time.Until(time.Date(2027, 1, 4, 0, 0, 0, 0, time.UTC))) // the certificates are valid then
+			for line, want := range lines {
+				if out := worked(t, strings.Fields("verify "+line)...); !strings.Contains(out, want) {
+					t.Errorf("%s: verify %s does not say %q:\n%s", release, line, want, out)
+				}
 			}
+		})
+	}
+}
+
+func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
+	document, err := os.ReadFile("../../deploy/openapi.json")
+	noError(t, err)
+	var api struct {
+		Paths map[string]map[string]struct{ OperationID string }
+	}
+	noError(t, json.Unmarshal(document, &api))
+	list, err := os.ReadFile(testenv.Released("3e76347d-operations.txt"))
+	noError(t, err)
+	for line := range strings.Lines(string(list)) {
+		fields := strings.Fields(line)
+		path, method, want := fields[0], fields[1], fields[2]
+		if got := api.Paths[path][method].OperationID; got != want {
+			t.Errorf("%s %s is the operation %q, want %q", method, path, got, want)
 		}
-	})
+	}
 }
 
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 	all := table()
-	for _, release := range []string{"f54de65", "c30a3fc5"} {
+	for _, release := range []string{"f54de65", "c30a3fc5", "3e76347d"} {
 		list, err := os.ReadFile(testenv.Released(release + "-commands.txt"))
 		noError(t, err)
 		for line := range strings.Lines(string(list)) {
