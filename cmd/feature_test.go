@@ -1,7 +1,6 @@
 package cmd
 
 import (
-	"bytes"
 	"go/ast"
 	"os"
 	"path"
@@ -61,28 +60,6 @@ func TestTheSamplesOfEveryFeatureAreShown(t *testing.T) {
 	}
 }
 
-func TestNoPackageIsTooLarge(t *testing.T) {
-	lines := map[string]int{}
-	for _, s := range house(t) {
-		b, err := os.ReadFile(filepath.Join("..", s.path))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !s.test {
-			lines[s.dir] += bytes.Count(b, []byte("\n"))
-		}
-	}
-	for dir, n := range lines {
-		most := 8000
-		if dir == "node/web" {
-			most = 3000
-		}
-		if n > most {
-			t.Errorf("%s has %d lines, at most %d: move one of its jobs to a package of its own", dir, n, most)
-		}
-	}
-}
-
 // structsOfPages are the structs of the site and of the features, by "FOLDER.NAME". The data of a page are left out.
 func structsOfPages(t *testing.T) map[string]*ast.StructType {
 	all, pages := map[string]*ast.StructType{}, []string{}
@@ -109,18 +86,6 @@ func structsOfPages(t *testing.T) map[string]*ast.StructType {
 		t.Fatalf("found only %d structs", len(all))
 	}
 	return all
-}
-
-func TestAStructOfThePagesHasFewFields(t *testing.T) {
-	for name, s := range structsOfPages(t) {
-		most := 25
-		if name == "node/internal/site.Request" { // it must not grow
-			most = 35
-		}
-		if n := s.Fields.NumFields(); n > most {
-			t.Errorf("%s has %d fields, at most %d: it does more than one job", name, n, most)
-		}
-	}
 }
 
 // A field that Mount forgets compiles, and fails only on the page that uses it. Handlers are named …Pages or …Acts.

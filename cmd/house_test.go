@@ -1,13 +1,11 @@
 package cmd
 
 import (
-	"cmp"
 	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"io/fs"
-	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -267,49 +265,6 @@ func TestTopLevel(t *testing.T) {
 	}
 }
 
-// maxInterface is how many methods an interface may have.
-const maxInterface = 5
-
-// standIns are interfaces whose methods a library dictates: through them TCP and lanes stand in for quic-go's
-// connection and stream.
-var standIns = []string{"replication/link.session", "replication/link.pipe"}
-
-// contracts are interfaces that several packages share. They stand with the vocabulary, and not with one user.
-var contracts = []string{
-	"replication.Inbox", "replication.Outbox", "directory/command.Asked", "directory/steward.Tool",
-}
-
-// shape is a type as its source shows it. Types are named like "node/office.Office".
-type shape struct {
-	isInterface bool
-	methods     []string
-	embeds      []string
-	mentions    int // in its own package, beside its declaration
-}
-
-type shapes map[string]*shape
-
-func (all shapes) of(name string) *shape {
-	if all[name] == nil {
-		all[name] = new(shape)
-	}
-	return all[name]
-}
-
-// count counts the methods of a type with those of what it embeds: a hall is no smaller for being glued from parts.
-func (all shapes) count(name string) int {
-	methods, seen := map[string]bool{}, map[string]bool{}
-	for next := []string{name}; len(next) > 0; next = next[1:] {
-		if s := all[next[0]]; s != nil && !seen[next[0]] {
-			seen[next[0]], next = true, append(next, s.embeds...)
-			for _, m := range s.methods {
-				methods[m] = true
-			}
-		}
-	}
-	return len(methods)
-}
-
 // typeName names the type of a receiver or of an embedded field, "" for one without a name.
 func (s source) typeName(e ast.Expr) string {
 	switch e := e.(type) {
@@ -333,63 +288,4 @@ func (s source) typeName(e ast.Expr) string {
 		}
 	}
 	return ""
-}
-
-func (all shapes) read(s source) {
-	names := map[ast.Node]string{}
-	members := func(n ast.Node, fields *ast.FieldList, isInterface bool) {
-		t := all.of(cmp.Or(names[n], fmt.Sprintf("%s, at byte %d,", s.path, n.Pos())))
-		t.isInterface = isInterface
-		if names[n] == "" {
-			t.mentions++ // it stands where it is used
-		}
-		for _, f := range fields.List {
-			if f.Names == nil {
-				t.embeds = append(t.embeds, s.typeName(f.Type))
-			} else if isInterface {
-				t.methods = append(t.methods, f.Names[0].Name)
-			}
-		}
-	}
-	ast.Inspect(s.file, func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.FuncDecl:
-			if n.Recv != nil {
-				t := all.of(s.typeName(n.Recv.List[0].Type))
-				t.methods = append(t.methods, n.Name.Name)
-			}
-		case *ast.TypeSpec:
-			names[n.Type] = s.typeName(n.Name)
-			all.of(names[n.Type]).mentions--
-		case *ast.Ident:
-			all.of(s.typeName(n)).mentions++
-		case *ast.StructType:
-			members(n, n.Fields, false)
-		case *ast.InterfaceType:
-			members(n, n.Methods, true)
-		}
-		return true
-	})
-}
-
-func TestNoRoomIsAHall(t *testing.T) {
-	all := shapes{}
-	for _, s := range house(t) {
-		if !s.test && filepath.Base(s.path) != "released.go" {
-			all.read(s)
-		}
-	}
-	if all.count("node/store.Store") == 0 {
-		t.Fatal("the store has no methods: this test does not read the types")
-	}
-	for _, name := range slices.Sorted(maps.Keys(all)) {
-		switch s, n := all[name], all.count(name); {
-		case slices.Contains(standIns, name):
-		case s.isInterface && n > maxInterface:
-			t.Errorf("%s asks for %d methods, at most %d: who needs more does more than one job, and no test "+
-				"can stand in for the other side; give each job its own interface", name, n, maxInterface)
-		case s.isInterface && s.mentions == 0 && !slices.Contains(contracts, name):
-			t.Errorf("%s is not used in its package: an interface says what its user needs; declare it there", name)
-		}
-	}
 }

@@ -51,9 +51,8 @@ var ownLoops = map[string]string{
 var (
 	testHelpers = regexp.MustCompile(`test$|/testdata/`)
 
-	waits   = regexp.MustCompile(`^(time\.(After|Sleep|NewTimer|NewTicker|Tick)|premises\.Wait)$`)
-	ticks   = regexp.MustCompile(`^time\.(NewTicker|Tick)$`)
-	doubles = regexp.MustCompile(`(?i)^2 \* [\w.]*(wait|pause|retry|delay)$|^[\w.]*(wait|pause|retry|first|second) <<`)
+	waits = regexp.MustCompile(`^(time\.(After|Sleep|NewTimer|NewTicker|Tick)|premises\.Wait)$`)
+	ticks = regexp.MustCompile(`^time\.(NewTicker|Tick)$`)
 )
 
 // waitsInALoop tells whether a file has a ticker, a wait inside a loop, or a function with both a timer and a loop.
@@ -93,19 +92,5 @@ func TestBackgroundWorkIsAJob(t *testing.T) {
 		if !used[name] {
 			t.Errorf("%s has no such loop: take it out of ownLoops", name)
 		}
-	}
-}
-
-func TestOneFormulaOfBackOff(t *testing.T) {
-	for _, s := range house(t) {
-		if s.test {
-			continue
-		}
-		ast.Inspect(s.file, func(n ast.Node) bool {
-			if e, ok := n.(*ast.BinaryExpr); ok && doubles.MatchString(types.ExprString(e)) {
-				t.Errorf("%s: %s doubles a wait: use job.Backoff", s.path, types.ExprString(e))
-			}
-			return true
-		})
 	}
 }

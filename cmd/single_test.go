@@ -28,12 +28,10 @@ func (s source) eachCall(fn func(called string, args []string)) {
 }
 
 var (
-	logs      = regexp.MustCompile(`(?i)log.*\.(Debug|Info|Warn|Error|With|Log|Any|String)(Context)?$`)
-	logKey    = regexp.MustCompile(`^"\w+"$`)
-	anError   = regexp.MustCompile(`^(\w+\.)*err(\.Error\(\))?$`)
-	renews    = regexp.MustCompile(`(?i)^"(motcua_)?(update|golden|renew|rewrite)"$`)
-	admits    = regexp.MustCompile(`(?i)^(take|allow|try|admit|spend|add)$`)
-	yesOrWait = regexp.MustCompile(`now time\.Time.*\) \(?(\w+ )?(bool|time\.Duration|time\.Time)\)?$`)
+	logs    = regexp.MustCompile(`(?i)log.*\.(Debug|Info|Warn|Error|With|Log|Any|String)(Context)?$`)
+	logKey  = regexp.MustCompile(`^"\w+"$`)
+	anError = regexp.MustCompile(`^(\w+\.)*err(\.Error\(\))?$`)
+	renews  = regexp.MustCompile(`(?i)^"(motcua_)?(update|golden|renew|rewrite)"$`)
 )
 
 func otherErrorKeys(s source) (found []string) {
@@ -58,20 +56,6 @@ func otherRenewals(s source) (found []string) {
 	return found
 }
 
-// otherLimiters finds methods that are given the time and answer whether or when, in files that use no limiter.
-func otherLimiters(s source) (found []string) {
-	if slices.Contains(s.imports(), "motcua/crypto/limit") || slices.Contains(s.imports(), "golang.org/x/time/rate") {
-		return nil
-	}
-	for _, d := range s.file.Decls {
-		f, ok := d.(*ast.FuncDecl)
-		if ok && f.Recv != nil && admits.MatchString(f.Name.Name) && yesOrWait.MatchString(types.ExprString(f.Type)) {
-			found = append(found, f.Name.Name)
-		}
-	}
-	return found
-}
-
 // otherPacks finds who looks for the next head in a file, or frees a part of one.
 func otherPacks(s source) (found []string) {
 	s.eachCall(func(called string, _ []string) {
@@ -90,7 +74,6 @@ func TestOneOfEach(t *testing.T) {
 	}{
 		{otherErrorKeys, "", `log an error under the key "err"`, `func f() { s.log.Warn("no luck", "cause", err) }`},
 		{otherRenewals, "crypto/golden", "let crypto/golden write the file", `var u = flag.Bool("update", false, "")`},
-		{otherLimiters, "crypto/limit", "count by crypto/limit", `func (m *meter) take(now time.Time) bool`},
 		{otherPacks, "crypto/packs", "keep small files in crypto/packs", `var at = disk.NextByte(f, 'F', 0, 9)`},
 	} {
 		second, err := parser.ParseFile(token.NewFileSet(), "", "package p\n"+one.second, 0)

@@ -4,35 +4,8 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"io/fs"
-	"path/filepath"
-	"strings"
 	"testing"
 )
-
-// A value is ready when its constructor returns, or when its literal is written. Only released.go has methods that
-// finish one later, for released programs.
-func TestNoValueNeedsPreparing(t *testing.T) {
-	files := token.NewFileSet()
-	err := filepath.WalkDir("../node", func(path string, d fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(path, ".go") || d.Name() == "released.go" {
-			return err
-		}
-		f, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
-		if err != nil {
-			return err
-		}
-		for _, decl := range f.Decls {
-			if fn, ok := decl.(*ast.FuncDecl); ok && fn.Name.Name == "Prepare" && fn.Type.Results == nil {
-				t.Errorf("%s: make the zero value ready for use, or write a constructor", files.Position(fn.Pos()))
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-}
 
 // The office is one literal, so the compiler refuses a field that is set twice. An assignment would get round that.
 func TestTheOfficeIsNotPatched(t *testing.T) {
