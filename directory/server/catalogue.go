@@ -9,6 +9,7 @@ import (
 	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/state"
+	"motcua/directory/steward"
 )
 
 // WithdrawRequest is what POST /withdraw takes.
@@ -17,20 +18,15 @@ type WithdrawRequest struct {
 	Terms       directory.Terms        `json:"terms"`
 }
 
-// Catalogue is what GET /catalogue answers: the public tables that an editor works on, as the majority has them.
-type Catalogue struct {
-	Levels     []directory.Level      `json:"levels"`
-	Offices    []directory.Office     `json:"offices"`
-	Fields     []directory.Field      `json:"fields"`
-	Procedures []directory.Procedure  `json:"procedures"` // every version, by code and version
-	Withdrawn  []directory.Withdrawal `json:"withdrawn"`
-	Calendar   *directory.Calendar    `json:"calendar,omitempty"`
-	Annexes    []directory.Annex      `json:"annexes,omitempty"`
-	// Open is what each office last said about its dossiers in progress.
-	Open []directory.OpenDossiers `json:"open"`
-	// Nodes are the offices that have a node in use: those of them not in Open have said nothing yet.
-	Nodes []directory.OfficeCode `json:"nodes"`
-}
+// Nodes use these requests and answers too. They are declared in package steward, so that a node's packages need
+// not import the server.
+type (
+	Catalogue     = steward.Catalogue
+	OfficeRequest = steward.OfficeRequest
+	OfficeAnswer  = steward.OfficeAnswer
+	TracksRequest = steward.TracksRequest
+	ReformRequest = steward.ReformRequest
+)
 
 // PublicationRows is a publication with the keys of the rows it changed.
 type PublicationRows struct {

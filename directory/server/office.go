@@ -21,33 +21,6 @@ type Chart struct {
 	Nodes   []directory.OfficeCode `json:"nodes"`
 }
 
-// OfficeRequest is what POST /offices takes. With DryRun nothing is changed. A decision that somebody should think
-// twice about (see state.OfficePreview.Blocked) is carried out with Anyway alone.
-type OfficeRequest struct {
-	command.ChangeOffices
-	DryRun bool `json:"dry_run,omitempty"`
-	Anyway bool `json:"anyway,omitempty"`
-	// Ended are the states of dossiers that are no longer worked on. If given, the open dossiers of the offices that
-	// close are counted.
-	Ended []string `json:"ended,omitempty"`
-}
-
-// OfficeAnswer is what it answers.
-type OfficeAnswer struct {
-	Preview state.OfficePreview `json:"preview"`
-	// Dossiers are the open dossiers of the offices that close, if they were asked for.
-	Dossiers []state.OpenTracks `json:"dossiers,omitempty"`
-	Changed  int                `json:"changed"` // rows
-	// Blocked tells that nothing was changed, for want of Anyway.
-	Blocked bool `json:"blocked,omitempty"`
-}
-
-// TracksRequest is what POST /tracks/open takes: the states that count as ended, and one root office, or none for all.
-type TracksRequest struct {
-	Ended []string             `json:"ended"`
-	Root  directory.OfficeCode `json:"root,omitempty"`
-}
-
 func (s *publicAdmin) handleOffices(mux *http.ServeMux) {
 	mux.HandleFunc("GET /offices", answer(func(context.Context, struct{}) (Chart, error) { return s.chart() }))
 	mux.HandleFunc("POST /offices", answer(s.changeOffices))

@@ -17,13 +17,6 @@ import (
 	"motcua/directory/verdict"
 )
 
-// ReformRequest is what POST /reform/preview takes. POST /reform takes the command alone.
-type ReformRequest struct {
-	command.Reform
-	// Ended are the states of dossiers that are not in progress. Without them no dossiers are counted.
-	Ended []string `json:"ended,omitempty"`
-}
-
 // reformAdmin has the requests about reforms, and revokes the keys of the offices that they have closed.
 type reformAdmin struct {
 	store   *store

@@ -7,7 +7,6 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/reform/workbook"
-	"motcua/directory/server"
 	"motcua/directory/steward"
 	"motcua/node/centre"
 	ot "motcua/node/office/officetest"
@@ -18,7 +17,7 @@ import (
 type afterTheReform struct{ steward.Tool }
 
 func (afterTheReform) Get(_ context.Context, _ string, out any) error {
-	if c, ok := out.(*server.Catalogue); ok {
+	if c, ok := out.(*steward.Catalogue); ok {
 		c.Levels, c.Offices = khanhhoa.TwoTiers.Levels(), khanhhoa.TwoTiers.Offices()
 	}
 	return nil

@@ -14,7 +14,6 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/law"
 	"motcua/directory/reform"
-	"motcua/directory/server"
 	"motcua/directory/state"
 	"motcua/directory/steward"
 	"motcua/node/dossier"
@@ -23,7 +22,7 @@ import (
 
 // Tables reads what is published, and which offices have a node.
 func Tables(ctx context.Context, t steward.Tool, on directory.Date) (catalogue.Tables, []directory.OfficeCode, error) {
-	var c server.Catalogue
+	var c steward.Catalogue
 	err := t.Get(ctx, "/catalogue", &c)
 	return catalogue.Tables{
 		Levels: c.Levels, Offices: c.Offices, Fields: c.Fields, Procedures: c.Procedures, Withdrawn: c.Withdrawn,
@@ -71,7 +70,7 @@ func EndedStates() []string {
 // Running counts the dossiers of an office whose clock runs; for "" those of all.
 func Running(ctx context.Context, t steward.Tool, root directory.OfficeCode) (open []state.OpenTracks, err error) {
 	idle := append(EndedStates(), string(dossier.StatusSupplement))
-	err = t.Post(ctx, "/tracks/open", server.TracksRequest{Ended: idle, Root: root}, &open)
+	err = t.Post(ctx, "/tracks/open", steward.TracksRequest{Ended: idle, Root: root}, &open)
 	return open, err
 }
 
@@ -89,7 +88,7 @@ type Review struct {
 	Annexes  []catalogue.AnnexChange `json:"annexes,omitempty"`
 	Findings []catalogue.Finding     `json:"-"`
 	Law      *LawReview              `json:"law,omitempty"`
-	Offices  *server.OfficeAnswer    `json:"offices,omitempty"`
+	Offices  *steward.OfficeAnswer   `json:"offices,omitempty"`
 	Reform   []reform.Preview        `json:"reform,omitempty"`
 	Calendar *CalendarPreview        `json:"calendar,omitempty"`
 	// Stale tells that somebody has published the same thing since the order was made.
@@ -112,10 +111,10 @@ func Examine(ctx context.Context, t steward.Tool, o steward.Order, now time.Time
 	switch {
 	case o.Empty():
 	case o.Offices != nil:
-		q := server.OfficeRequest{ChangeOffices: *o.Offices, Ended: EndedStates()}
+		q := steward.OfficeRequest{ChangeOffices: *o.Offices, Ended: EndedStates()}
 		err = r.noteRefusal(t.Post(ctx, "/offices/preview", q, &r.Offices))
 	case o.Reform != nil:
-		q := server.ReformRequest{Reform: *o.Reform, Ended: closedStates()}
+		q := steward.ReformRequest{Reform: *o.Reform, Ended: closedStates()}
 		err = r.noteRefusal(t.Post(ctx, "/reform/preview", q, &r.Reform))
 	case o.Calendar != nil:
 		err = r.calendar(ctx, t, *o.Calendar, now)
