@@ -30,7 +30,7 @@ type Store struct {
 	Heavy heavy.Pool
 
 	shelf    Shelf
-	unsigned *unsignedFiles
+	unsigned unsignedFiles
 
 	mu   sync.Mutex
 	used map[digest.Digest]time.Time // when this process last said yes about a file; older ones are forgotten by Sweep

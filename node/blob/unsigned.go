@@ -3,23 +3,22 @@ package blob
 import (
 	"bytes"
 
-	lru "github.com/hashicorp/golang-lru/v2"
-
 	"motcua/crypto/digest"
+	"motcua/node/internal/cache"
 	"motcua/node/pdf"
 )
 
 // unsignedFiles are the last PDFs that were put and bear no signature.
-type unsignedFiles = lru.Cache[digest.Digest, struct{}]
+type unsignedFiles = cache.LRU[digest.Digest, struct{}]
 
-func newUnsignedFiles() *unsignedFiles {
-	c, _ := lru.New[digest.Digest, struct{}](4096) // the size is positive
-	return c
-}
+func newUnsignedFiles() unsignedFiles { return cache.NewLRU[digest.Digest, struct{}](4096) }
 
 // IsUnsigned is true if this process has put a PDF lately, and has seen no signature in it. So a page that tells of
 // signatures need not read megabytes of scans. False says nothing.
-func (s *Store) IsUnsigned(blob digest.Digest) bool { return s.unsigned.Contains(blob) }
+func (s *Store) IsUnsigned(blob digest.Digest) bool {
+	_, ok := s.unsigned.Get(blob)
+	return ok
+}
 
 // markFinder looks for [pdf.SignatureMark] in what is written to it.
 type markFinder struct {

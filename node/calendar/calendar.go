@@ -49,9 +49,15 @@ type Calendar struct {
 	final    map[int]bool // years published, with whether they are announced
 
 	published directory.Calendar
-	completed *sync.Map // year to []directory.DayOff, for years that are not announced
+	completed syncMap // year to []directory.DayOff, for years that are not announced
 	// firstRules counts as release 0.1 did: by published days alone, and always to the same clock time.
 	firstRules bool
+}
+
+// syncMap is a *sync.Map. As a field, that type would be compiled again in every package that imports this one.
+type syncMap interface {
+	Load(key any) (value any, ok bool)
+	LoadOrStore(key, value any) (actual any, loaded bool)
 }
 
 // New prepares a published calendar. The error is that of its Validate.

@@ -55,7 +55,7 @@ func (ws *Webhooks) deliveries(w store.Webhook) probe.Finding {
 	const check = "delivering events"
 	if v, failing := ws.failures.Load(revisionOf(w)); failing {
 		return probe.Finding{
-			Check: check, Verdict: probe.Differs, Says: "the last attempt failed: " + v.(Failure).Cause,
+			Check: check, Verdict: probe.Differs, Says: "the last attempt failed: " + v.Cause,
 			Remedy: "Tell whoever runs the receiving program. Its events wait, and none is lost.",
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/apikey"
 	"motcua/node/cloudevent"
+	"motcua/node/internal/cache"
 	"motcua/node/store"
 )
 
@@ -22,7 +23,7 @@ type Webhooks struct {
 	Transport http.RoundTripper
 
 	changed  job.Signal
-	failures sync.Map // by revision: Failure
+	failures cache.Map[revision, Failure]
 }
 
 // revision names a webhook as it was set once.
@@ -107,9 +108,7 @@ func (ws *Webhooks) check(ctx context.Context, key string) error {
 // Get returns the webhook of a key, which has no URL if there is none. Its Failure is zero while all is well.
 func (ws *Webhooks) Get(key string) (w store.Webhook, f Failure, err error) {
 	err = ws.Feed.Store.View(func(t *store.Tx) error { w, err = t.Feed().Webhook(key); return err })
-	if v, failing := ws.failures.Load(revisionOf(w)); failing {
-		f = v.(Failure)
-	}
+	f, _ = ws.failures.Load(revisionOf(w))
 	return w, f, err
 }
 

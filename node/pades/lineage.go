@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	lru "github.com/hashicorp/golang-lru/v2"
+	"motcua/node/internal/cache"
 )
 
 // lineage is the part of a judgement that verifies signatures. A revocation list may have megabytes, and the pages of
@@ -23,12 +23,9 @@ type lineage struct {
 }
 
 // lineages are the last ones that led to a root, by [Trust.grounds].
-type lineages = lru.Cache[[sha256.Size]byte, lineage]
+type lineages = cache.LRU[[sha256.Size]byte, lineage]
 
-func newLineages() *lineages {
-	c, _ := lru.New[[sha256.Size]byte, lineage](256) // the size is positive
-	return c
-}
+func newLineages() lineages { return cache.NewLRU[[sha256.Size]byte, lineage](256) }
 
 // lineageOf finds the way from a certificate to a root. Where there is none, the ancestry tells how far it goes.
 func (t Trust) lineageOf(all []*x509.Certificate, at time.Time) (lineage, ancestry) {

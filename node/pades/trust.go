@@ -18,7 +18,7 @@ type Trust struct {
 	// certificates on a path to a root. It may be nil.
 	Online func(c, issuer *x509.Certificate) Answer
 
-	known *lineages // nil until Add is called
+	known lineages // nil until Add is called
 }
 
 // Answer is an issuer's word on one certificate (OCSP, RFC 6960). It is zero where there is none.

@@ -1,7 +1,6 @@
 package premises
 
 import (
-	"bytes"
 	"sync"
 
 	"motcua/directory"
@@ -18,12 +17,6 @@ func (pr *Premises) FormOf(p directory.Procedure) (*form.Form, error) {
 	return f.On(pr.Today()), nil
 }
 
-// parsedLists are the shared lists with the body of their annex.
-type parsedLists struct {
-	body []byte
-	set  *codelist.Set
-}
-
 // builtinLists hold while no annex is published.
 var builtinLists = sync.OnceValue(func() *codelist.Set {
 	set, _ := codelist.Read(codelist.Builtin()) // a test reads it
@@ -36,13 +29,11 @@ func (r *Routes) SharedLists() *codelist.Set {
 	if !published {
 		return builtinLists()
 	}
-	if last := r.lists.Load(); last != nil && bytes.Equal(last.body, a.Body) {
-		return last.set
-	}
-	set, err := codelist.Read(a.Body)
-	if err != nil {
-		r.Log.Error("a part of the published annex lists cannot be read, and does not hold", "err", err)
-	}
-	r.lists.Store(&parsedLists{a.Body, set})
-	return set
+	return parsed(&r.lists, a.Body, func() *codelist.Set {
+		set, err := codelist.Read(a.Body)
+		if err != nil {
+			r.Log.Error("a part of the published annex lists cannot be read, and does not hold", "err", err)
+		}
+		return set
+	})
 }

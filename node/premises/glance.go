@@ -5,9 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/hashicorp/golang-lru/v2/simplelru"
-
 	"motcua/directory"
+	"motcua/node/internal/cache"
 )
 
 // A page shows what is elsewhere by a glance: it waits a moment on a quick line, and not at all on another. The
@@ -84,7 +83,7 @@ func (p *Page) left() time.Duration {
 type glances struct {
 	mu      sync.Mutex
 	asking  map[string]*answer
-	answers *simplelru.LRU[string, *answer]
+	answers cache.LRU[string, *answer]
 }
 
 // answer may be read once done is closed.
@@ -144,7 +143,7 @@ func (r *Reach) begin(key string, ask func() (any, error)) (a, last *answer) {
 	defer g.mu.Unlock()
 	if g.answers == nil {
 		g.asking = map[string]*answer{}
-		g.answers, _ = simplelru.NewLRU[string, *answer](maxAnswers, nil) // the size is positive
+		g.answers = cache.NewLRU[string, *answer](maxAnswers)
 	}
 	last, _ = g.answers.Get(key)
 	if a = g.asking[key]; a != nil {

@@ -42,11 +42,11 @@ type Premises struct {
 	mu       sync.Mutex
 	calendar *calendar.Calendar // of the version in it
 	raw      uint32
-	lists    atomic.Pointer[parsedLists]
-	tariffs  atomic.Pointer[parsedTariffs]
-	courses  atomic.Pointer[parsedCourses]
+	lists    annexCache
+	tariffs  annexCache
+	courses  annexCache
 	cards    atomic.Pointer[parsedCards]
-	results  atomic.Pointer[parsedResults]
+	results  annexCache
 	ownRates atomic.Pointer[[]tariff.Rate]
 }
 

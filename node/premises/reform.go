@@ -1,29 +1,16 @@
 package premises
 
 import (
-	"bytes"
-
 	"motcua/directory"
 	"motcua/directory/reform"
 	"motcua/node/dossier"
 )
 
-// readRules is the annex of reforms, read once for each body.
-type readRules struct {
-	body []byte
-	reform.Rules
-}
-
 // Heirs tells who has the work of whom today.
 func (r *Routes) Heirs() reform.Map {
 	m := reform.Map{On: r.Today(), Find: r.Directory.Office}
 	if a, published := r.Catalogue.Annex(reform.Annex, m.On); published {
-		known := r.rules.Load()
-		if known == nil || !bytes.Equal(known.body, a.Body) {
-			known = &readRules{a.Body, reform.ReadRules(a)}
-			r.rules.Store(known)
-		}
-		m.Rules = known.Rules
+		m.Rules = parsed(&r.rules, a.Body, func() reform.Rules { return reform.ReadRules(a) })
 	}
 	return m
 }

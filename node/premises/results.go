@@ -1,28 +1,15 @@
 package premises
 
 import (
-	"bytes"
-
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/resultkind"
 )
 
-// parsedResults is the annex that was read last, with its published body.
-type parsedResults struct {
-	body []byte
-	book resultkind.Book
-}
-
 // ResultKinds says where the results of the dossiers come from that were accepted on a day. Do not modify it.
 func (r *Routes) ResultKinds(on directory.Date) resultkind.Book {
 	a, _ := r.Catalogue.Annex(resultkind.Annex, on)
-	last := r.results.Load()
-	if last == nil || !bytes.Equal(last.body, a.Body) {
-		last = &parsedResults{a.Body, resultkind.Read(a.Body)}
-		r.results.Store(last)
-	}
-	return last.book
+	return parsed(&r.results, a.Body, func() resultkind.Book { return resultkind.Read(a.Body) })
 }
 
 // Register is the decision of a procedure that a ministry's register issues, for dossiers accepted on a day.

@@ -1,7 +1,6 @@
 package premises
 
 import (
-	"sync/atomic"
 	"time"
 
 	"motcua/directory"
@@ -14,7 +13,7 @@ import (
 type Routes struct {
 	*Premises
 
-	rules atomic.Pointer[readRules]
+	rules annexCache
 }
 
 // PlanNow places the steps of a submission's procedure, as if this office accepted it today.

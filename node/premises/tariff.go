@@ -1,17 +1,9 @@
 package premises
 
 import (
-	"bytes"
-
 	"motcua/directory"
 	"motcua/directory/tariff"
 )
-
-// parsedTariffs is a book with the body of its annex, nil for the built-in one.
-type parsedTariffs struct {
-	body []byte
-	book tariff.Book
-}
 
 // Tariffs returns the rates and exemptions that hold on a date, with the office's own rates. Do not modify them.
 func (r *Routes) Tariffs(on directory.Date) tariff.Book {
@@ -27,17 +19,15 @@ func (r *Routes) SetOwnRates(all []tariff.Rate) { r.ownRates.Store(&all) }
 
 func (r *Routes) publishedTariffs(on directory.Date) tariff.Book {
 	a, published := r.Catalogue.Annex(tariff.Annex, on)
-	if last := r.tariffs.Load(); last != nil && bytes.Equal(last.body, a.Body) {
-		return last.book
-	}
-	body := a.Body
-	if !published {
-		body = tariff.Builtin()
-	}
-	book, err := tariff.Parse(body)
-	if err != nil {
-		r.Log.Error("the published tariffs cannot be read: fees are proposed as the procedures have them", "err", err)
-	}
-	r.tariffs.Store(&parsedTariffs{a.Body, book})
-	return book
+	return parsed(&r.tariffs, a.Body, func() tariff.Book {
+		body := a.Body
+		if !published {
+			body = tariff.Builtin()
+		}
+		book, err := tariff.Parse(body)
+		if err != nil {
+			r.Log.Error("the published tariffs cannot be read: fees are proposed as the procedures have them", "err", err)
+		}
+		return book
+	})
 }

@@ -2,26 +2,21 @@ package result
 
 import (
 	"image"
-	"sync"
-
-	lru "github.com/hashicorp/golang-lru/v2"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/cache"
 	"motcua/node/pdf"
 	"motcua/node/signer"
 	"motcua/node/signing"
 )
 
 // pictures are the last ones that were read, by the digest of their file: every result bears the same seal and hand.
-var pictures = sync.OnceValue(func() *lru.Cache[digest.Digest, image.Image] {
-	c, _ := lru.New[digest.Digest, image.Image](16) // the size is positive
-	return c
-})
+var pictures = cache.NewLRU[digest.Digest, image.Image](16)
 
 // pictureOf is the seal or hand signature of a key, ready for package pades; nil for none.
 func pictureOf(k signing.Key) (image.Image, error) {
 	name := digest.Of(k.Picture)
-	if m, ok := pictures().Get(name); ok {
+	if m, ok := pictures.Get(name); ok {
 		return m, nil
 	}
 	m, err := signer.ReadPicture(k.Picture)
@@ -29,6 +24,6 @@ func pictureOf(k signing.Key) (image.Image, error) {
 		return nil, err
 	}
 	m = pdf.PictureOf(m)
-	pictures().Add(name, m)
+	pictures.Add(name, m)
 	return m, nil
 }

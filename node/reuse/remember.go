@@ -4,10 +4,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/hashicorp/golang-lru/v2/simplelru"
-
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/cache"
 	"motcua/node/store"
 )
 
@@ -26,7 +25,7 @@ type pastKey struct {
 // remembered are the dossiers that were listed last. The zero value is ready.
 type remembered struct {
 	mu  sync.Mutex
-	all *simplelru.LRU[pastKey, Past]
+	all cache.LRU[pastKey, Past]
 }
 
 func (m *remembered) get(k pastKey) (p Past, ok bool) {
@@ -43,7 +42,7 @@ func (m *remembered) put(k pastKey, p Past) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.all == nil {
-		m.all, _ = simplelru.NewLRU[pastKey, Past](maxRemembered, nil) // the size is positive
+		m.all = cache.NewLRU[pastKey, Past](maxRemembered)
 	}
 	p.Papers = slices.Clone(p.Papers)
 	m.all.Add(k, p)

@@ -66,7 +66,7 @@ func (b *batch) commit() {
 	b.base.release()
 	err := b.write()
 	if len(b.all.writes) > 0 {
-		b.s.snapshots.renew(b.s.db, b.s.held.Load())
+		b.s.snapshots.renew(engineOf(b.s).db.NewTransaction(false), b.s.held.Load())
 	}
 	b.s.live.note(b.all)
 	if err == nil {
@@ -91,7 +91,7 @@ func (b *batch) write() error {
 	if len(b.all.writes) == 0 {
 		return nil
 	}
-	if err := b.s.failure.Err(); err != nil {
+	if err := engineOf(b.s).failure.Err(); err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
 	if b.all.binds() {
@@ -103,9 +103,9 @@ func (b *batch) write() error {
 		b.s.held.Store(b.all.clone())
 		return nil
 	}
-	txn := b.s.db.NewTransaction(true)
+	txn := engineOf(b.s).db.NewTransaction(true)
 	defer txn.Discard()
-	if err := b.all.writeTo(txn); err != nil {
+	if err := writeLayer(txn, b.all); err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
 	err := txn.Commit()
@@ -115,17 +115,17 @@ func (b *batch) write() error {
 		return fmt.Errorf("store: %w", err)
 	}
 	if err := disk.Synced(b.s.dir, err); err != nil {
-		b.s.failure.Set(disk.Full(err))
+		engineOf(b.s).failure.Set(disk.Full(err))
 	}
-	if err := b.s.failure.Err(); err != nil { // Badger does not return that of the value log
+	if err := engineOf(b.s).failure.Err(); err != nil { // Badger does not return that of the value log
 		return fmt.Errorf("store: %w: %w", ErrUnsure, err)
 	}
 	b.s.held.Store(nil)
-	b.s.last.Advance(b.s.db)
+	engineOf(b.s).last.Advance(engineOf(b.s).db)
 	return nil
 }
 
-func (l *layer) writeTo(txn *badger.Txn) error {
+func writeLayer(txn *badger.Txn, l *layer) error {
 	for k, v := range l.writes {
 		if err := write(txn, []byte(k), v); err != nil {
 			return err

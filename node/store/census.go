@@ -35,7 +35,7 @@ func (s *Store) Census() (map[string]digest.Digest, error) {
 	s.open.RLock()
 	defer s.open.RUnlock()
 	census := map[string]digest.Digest{}
-	return census, s.db.View(func(txn *badger.Txn) error {
+	return census, engineOf(s).db.View(func(txn *badger.Txn) error {
 		it := txn.NewIterator(badger.IteratorOptions{})
 		defer it.Close()
 		var row []byte

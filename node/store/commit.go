@@ -145,7 +145,7 @@ func (c *committer) run(j *job) {
 		j.done <- answer{err: j.alone()}
 		return
 	}
-	if c.s.db.IsClosed() { // a rewrite has failed half-way
+	if engineOf(c.s).db.IsClosed() { // a rewrite has failed half-way
 		j.done <- answer{err: fmt.Errorf("store: %w", c.s.Err())}
 		return
 	}

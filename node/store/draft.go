@@ -139,7 +139,7 @@ func (c Care) deadDraft(k []byte, version uint64) (dead bool) {
 		return false
 	}
 	err := c.view(func(t *Tx) error {
-		item, err := t.txn.Get(k)
+		item, err := txnOf(t).Get(k)
 		dead = errors.Is(err, badger.ErrKeyNotFound) || err == nil && item.Version() > version
 		return nil
 	})

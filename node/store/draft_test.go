@@ -14,7 +14,7 @@ func inValueLog(t *testing.T, s *Store) (keys []string) {
 	t.Helper()
 	secret, err := loadKey(s.dir, false)
 	err = errors.Join(err, dbfiles.Checker{
-		Dir: s.dir, Secret: secret, Log: s.options.Log, Failure: s.failure,
+		Dir: s.dir, Secret: secret, Log: s.options.Log, Failure: engineOf(s).failure,
 		Erase: func(k []byte, _ uint64) bool { keys = append(keys, string(k)); return false },
 	}.Run(t.Context()))
 	if err != nil {

@@ -39,7 +39,7 @@ func (s *Store) Dump(ctx context.Context, w io.Writer, since uint64) (until uint
 func (s *Store) dump(ctx context.Context, w io.Writer, since uint64, all bool) (until uint64, rows int, err error) {
 	s.open.RLock()
 	defer s.open.RUnlock()
-	if s.db.IsClosed() {
+	if engineOf(s).db.IsClosed() {
 		return 0, 0, ErrClosed
 	}
 	if err := s.awaitCheck(); err != nil {
@@ -51,7 +51,7 @@ func (s *Store) dump(ctx context.Context, w io.Writer, since uint64, all bool) (
 	if all {
 		from = 0
 	}
-	until, err = s.eachSince(from, func(item *badger.Item) error {
+	until, err = eachSince(engineOf(s).db, from, func(item *badger.Item) error {
 		if !all || !item.IsDeletedOrExpired() {
 			rows++
 		}
@@ -73,8 +73,8 @@ func (s *Store) dump(ctx context.Context, w io.Writer, since uint64, all bool) (
 
 // eachSince calls fn with every row that was written or deleted after a version, as of one snapshot, and returns the
 // snapshot's version.
-func (s *Store) eachSince(since uint64, fn func(*badger.Item) error) (until uint64, err error) {
-	err = s.db.View(func(txn *badger.Txn) error {
+func eachSince(db *badger.DB, since uint64, fn func(*badger.Item) error) (until uint64, err error) {
+	err = db.View(func(txn *badger.Txn) error {
 		until = txn.ReadTs()
 		it := txn.NewIterator(badger.IteratorOptions{AllVersions: true, SinceTs: since})
 		defer it.Close()

@@ -20,13 +20,13 @@ var (
 
 // Failed is closed when a write to the disk has failed: [Store.Err] says why. The process must then end, and start
 // again.
-func (s *Store) Failed() <-chan struct{} { return s.failure.Done() }
+func (s *Store) Failed() <-chan struct{} { return engineOf(s).failure.Done() }
 
 // Err says why the store takes no more updates, nil while it does.
-func (s *Store) Err() error { return s.failure.Err() }
+func (s *Store) Err() error { return engineOf(s).failure.Err() }
 
 // WatchSyncs makes a failed sync of any file in a folder a failure of the store, until stop is called.
-func (s *Store) WatchSyncs(dir string) (stop func()) { return s.failure.Watch(dir) }
+func (s *Store) WatchSyncs(dir string) (stop func()) { return engineOf(s).failure.Watch(dir) }
 
 // failedCloseTime is how long a database may take to close after the disk has failed.
 const failedCloseTime = 10 * time.Second
@@ -34,7 +34,10 @@ const failedCloseTime = 10 * time.Second
 // closeDatabase closes Badger. That tries for ever to write its last table, and must not keep the process from ending.
 func (s *Store) closeDatabase() error {
 	closed := make(chan error, 1)
-	go func() { s.merges.Close(); closed <- s.db.Close() }()
+	go func() {
+		engineOf(s).merges.Close()
+		closed <- engineOf(s).db.Close()
+	}()
 	select {
 	case err := <-closed:
 		return err
@@ -66,7 +69,7 @@ func mendFiles(dir string, secret []byte, log *slog.Logger, butTables bool) erro
 func (c Care) Patrol(ctx context.Context) {
 	for {
 		if err := c.patrol(ctx); err != nil {
-			c.s.failure.Set(err)
+			engineOf(c.s).failure.Set(err)
 			return
 		}
 		select {
@@ -84,5 +87,5 @@ func (c Care) patrol(ctx context.Context) error {
 	c.s.inPlace.RLock()
 	defer c.s.inPlace.RUnlock()
 	c.s.stopPatrol.Store(&stop)
-	return c.s.files.Patrol(ctx.Done(), c.s.db)
+	return engineOf(c.s).files.Patrol(ctx.Done(), engineOf(c.s).db)
 }

@@ -99,7 +99,7 @@ func TestWorkGrowsNoFasterThanTheData(t *testing.T) {
 func TestTheCacheOfIndexesFollowsTheTables(t *testing.T) {
 	s := open(t, quickDir(t))
 	room := func() int64 {
-		n, err := s.db.CacheMaxCost(badger.IndexCache, -1)
+		n, err := engineOf(s).db.CacheMaxCost(badger.IndexCache, -1)
 		if err != nil {
 			t.Fatal(err)
 		}

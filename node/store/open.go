@@ -75,7 +75,7 @@ const (
 // Store is an open database. It is safe for concurrent use. Only one process may have a folder open.
 type Store struct {
 	dir     string
-	db      *badger.DB
+	engine  any // see engineOf
 	lock    *os.File
 	options Options
 
@@ -95,15 +95,11 @@ type Store struct {
 	feed      *feedRun
 	proofs    logIndex
 	noted     notedDamage
-	last      *dbfiles.Mark
 	suspects  *suspects
 	held      atomic.Pointer[layer] // what a full disk has not taken; replaced, never changed
-	failure   *dbfiles.Failure
-	files     dbfiles.Tables
-	merges    *dbfiles.Merges
-	checking  sync.WaitGroup // the tables, after a quick start
-	inCheck   atomic.Bool    // while checking waits
-	unchecked error          // why that check has not passed; read it after checking
+	checking  sync.WaitGroup        // the tables, after a quick start
+	inCheck   atomic.Bool           // while checking waits
+	unchecked error                 // why that check has not passed; read it after checking
 
 	attemptsBusy sync.Mutex // one at a time writes the file
 	mu           sync.Mutex
@@ -171,7 +167,8 @@ func openLocked(dir string, o Options) (*Store, error) {
 		return nil, fmt.Errorf("open store: %w", err)
 	}
 	s := &Store{
-		dir: dir, options: o, failure: dbfiles.NewFailure(dir), files: dbfiles.Tables{Dir: dir, Secret: secret, Log: o.Log},
+		dir: dir, options: o,
+		engine:   &engine{failure: dbfiles.NewFailure(dir), files: dbfiles.Tables{Dir: dir, Secret: secret, Log: o.Log}},
 		suspects: &suspects{all: map[Subject]bool{}, wake: make(chan struct{}, 1)},
 		jobs:     make(chan *job), closing: make(chan struct{}), stopped: make(chan struct{}),
 		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(),
@@ -190,20 +187,21 @@ func openLocked(dir string, o Options) (*Store, error) {
 
 // openDatabase mends the files, but for the tables if it is to be quick, and opens Badger.
 func (s *Store) openDatabase(quick bool) error {
-	dir, secret, o := s.dir, s.files.Secret, s.options
+	e := engineOf(s)
+	dir, secret, o := s.dir, e.files.Secret, s.options
 	if err := mendFiles(dir, secret, o.Log, quick); err != nil {
 		return fmt.Errorf("%w: if store.key is another folder's, put the right one back; "+
 			"else restore from the guardian (motcua node restore)", err)
 	}
-	merges := dbfiles.NewMerges(s.files.GuardMerges(s.failure))
+	merges := dbfiles.NewMerges(e.files.GuardMerges(e.failure))
 	b := settings(dir, secret, o).WithLogger(merges)
 	db, last, err := dbfiles.OpenMarked(dir, b, badger.NewEntry(tFiller.key(), mark))
 	if err != nil {
 		return fmt.Errorf("%s: %w: if store.key is another folder's, put the right one back; "+
 			"else restore from the backup", dir, err)
 	}
-	s.db, s.last, s.merges = db, last, merges
-	s.snapshots.renew(db, nil)
+	e.db, e.last, e.merges = db, last, merges
+	s.snapshots.renew(db.NewTransaction(false), nil)
 	if !o.NoMerging {
 		merges.Start(db)
 	}
@@ -250,11 +248,11 @@ func (s *Store) fitToTables() error {
 	}
 	s.open.RLock()
 	defer s.open.RUnlock()
-	if s.db.IsClosed() {
+	if engineOf(s).db.IsClosed() {
 		return nil
 	}
 	s.markSound()
-	_, err := s.db.CacheMaxCost(badger.IndexCache, indexCache(tableBytes(s.dir)))
+	_, err := engineOf(s).db.CacheMaxCost(badger.IndexCache, indexCache(tableBytes(s.dir)))
 	return err
 }
 
@@ -279,7 +277,7 @@ func (s *Store) Close() error {
 			s.markSound()
 			retakeBallast(s.dir)
 		}
-		err = errors.Join(err, s.last.Close(), s.lock.Close())
+		err = errors.Join(err, engineOf(s).last.Close(), s.lock.Close())
 	})
 	if err != nil {
 		return fmt.Errorf("close store: %w", err)

@@ -28,7 +28,7 @@ func openWithDamagedTable(t *testing.T) (s *Store, acts int) {
 func TestAMergeKeepsADamagedTable(t *testing.T) {
 	s, acts := openWithDamagedTable(t) // it cannot be closed once a merge is held up
 	merged := make(chan error, 1)
-	go func() { merged <- s.db.Flatten(1) }()
+	go func() { merged <- engineOf(s).db.Flatten(1) }()
 	select {
 	case err := <-merged:
 		t.Errorf("the damaged table was merged: %v", err)

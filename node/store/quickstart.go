@@ -23,9 +23,9 @@ const (
 func (s *Store) checkTables() {
 	s.inCheck.Store(true)
 	defer s.inCheck.Store(false)
-	switch err := s.files.Check(s.closing); {
+	switch err := engineOf(s).files.Check(s.closing); {
 	case errors.Is(err, ErrDamaged):
-		s.failure.Set(err)
+		engineOf(s).failure.Set(err)
 		s.unchecked = s.Err()
 	case err != nil:
 		s.options.Log.Warn("tables of the database not checked", "err", err)

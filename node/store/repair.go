@@ -213,7 +213,7 @@ func (f *Refill) lacks(t *Tx, e Entry) bool {
 			return false
 		}
 	}
-	it := t.txn.NewKeyIterator(k, badger.IteratorOptions{}) // unlike Get, it shows a deletion
+	it := txnOf(t).NewKeyIterator(k, badger.IteratorOptions{}) // unlike Get, it shows a deletion
 	defer it.Close()
 	it.Rewind()
 	if it.Valid() {

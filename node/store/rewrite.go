@@ -101,7 +101,7 @@ func (c *copier) begin() (err error) {
 	c.failure = dbfiles.NewFailure("")
 	o := c.s.options
 	o.NoMerging = false
-	c.to, err = badger.OpenManaged(settings(dir, c.s.files.Secret, o).WithLogger(c.failure.Logger(o.Log)))
+	c.to, err = badger.OpenManaged(settings(dir, engineOf(c.s).files.Secret, o).WithLogger(c.failure.Logger(o.Log)))
 	return err
 }
 
@@ -116,9 +116,9 @@ func (c *copier) catchUp(ctx context.Context) error {
 			break
 		}
 	}
-	err := c.s.files.Check(c.s.closing)
+	err := engineOf(c.s).files.Check(c.s.closing)
 	if errors.Is(err, ErrDamaged) {
-		c.s.failure.Set(err)
+		engineOf(c.s).failure.Set(err)
 	}
 	if err == nil {
 		_, err = c.pass(ctx)
@@ -131,7 +131,7 @@ func (c *copier) pass(ctx context.Context) (rows int, err error) {
 	batch := c.to.NewManagedWriteBatch()
 	defer batch.Cancel()
 	first := c.until == 0
-	c.until, err = c.s.eachSince(c.until, func(item *badger.Item) error {
+	c.until, err = eachSince(engineOf(c.s).db, c.until, func(item *badger.Item) error {
 		select {
 		case <-c.s.closing:
 			return ErrClosed
@@ -179,7 +179,7 @@ func (c *copier) swap() error {
 	if err := cmp.Or(s.Err(), c.finish()); err != nil {
 		return err
 	}
-	err := errors.Join(s.closeDatabase(), s.last.Close())
+	err := errors.Join(s.closeDatabase(), engineOf(s).last.Close())
 	if err == nil {
 		err = dbfiles.Replace(s.dir)
 	}
@@ -187,7 +187,7 @@ func (c *copier) swap() error {
 		err = s.openDatabase(true)
 	}
 	if err != nil {
-		s.failure.Set(err) // the next start finds one of the two
+		engineOf(s).failure.Set(err) // the next start finds one of the two
 		return err
 	}
 	if err := dbfiles.KeepHeads(s.dir, false); err != nil {

@@ -3,8 +3,6 @@ package store
 import (
 	"sync"
 	"sync/atomic"
-
-	"github.com/dgraph-io/badger/v4"
 )
 
 // View runs fn on a snapshot of the database, which has every update that has returned. Writing in it fails. It does
@@ -12,7 +10,7 @@ import (
 func (s *Store) View(fn func(*Tx) error) error {
 	s.open.RLock()
 	defer s.open.RUnlock()
-	if s.db.IsClosed() {
+	if engineOf(s).db.IsClosed() {
 		return ErrClosed
 	}
 	now := s.snapshots.take()
@@ -23,7 +21,7 @@ func (s *Store) View(fn func(*Tx) error) error {
 // snapshot is the database behind one commit. All readers share it, for a transaction of their own would wait in
 // Badger until the next commit is on the disk. One that only reads may be used by several at once.
 type snapshot struct {
-	txn   *badger.Txn
+	txn   transaction
 	held  *layer // what a full disk has not taken
 	users atomic.Int64
 }
@@ -48,9 +46,9 @@ func (ss *snapshots) take() *snapshot {
 	return ss.newest
 }
 
-// renew makes a snapshot of what is committed.
-func (ss *snapshots) renew(db *badger.DB, held *layer) {
-	next := &snapshot{txn: db.NewTransaction(false), held: held}
+// renew makes a read-only transaction the newest snapshot.
+func (ss *snapshots) renew(txn transaction, held *layer) {
+	next := &snapshot{txn: txn, held: held}
 	next.users.Store(1)
 	ss.mu.Lock()
 	defer ss.mu.Unlock()

@@ -218,7 +218,7 @@ func (c Care) CheckFiles(ctx context.Context, pause func(bytes int)) error {
 		return err
 	}
 	return dbfiles.Checker{
-		Dir: c.s.dir, Secret: secret, Log: c.s.options.Log, Failure: c.s.failure, Pause: pause, Erase: c.deadDraft,
+		Dir: c.s.dir, Secret: secret, Log: c.s.options.Log, Failure: engineOf(c.s).failure, Pause: pause, Erase: c.deadDraft,
 	}.Run(ctx)
 }
 

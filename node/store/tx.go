@@ -15,7 +15,7 @@ import (
 
 // Tx is one update or view. It is valid within its function only, on that goroutine.
 type Tx struct {
-	txn    *badger.Txn
+	txn    transaction
 	before *layer            // what the commit under way writes; it may be nil
 	below  *layer            // what earlier updates wrote that is not in Badger yet; it may be nil
 	own    *layer            // what this update wrote; nil in a view
@@ -140,7 +140,7 @@ const maxRead = 16 << 10
 
 // stored is get of what Badger has.
 func (t *Tx) stored(k key) ([]byte, bool, error) {
-	item, err := t.txn.Get(k)
+	item, err := txnOf(t).Get(k)
 	if errors.Is(err, badger.ErrKeyNotFound) {
 		return nil, false, nil
 	}
@@ -209,7 +209,7 @@ func (t *Tx) scan(prefix, start key, fn func(k key) (more bool, err error)) erro
 	if bytes.Compare(start, prefix) < 0 {
 		start = prefix
 	}
-	it := t.txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
+	it := txnOf(t).NewIterator(badger.IteratorOptions{Prefix: prefix})
 	defer it.Close()
 	it.Seek(start)
 	pending := t.pending(prefix, start)

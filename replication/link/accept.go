@@ -74,7 +74,7 @@ func (a *acceptor) admit(ctx context.Context, who *quic.ClientInfo) (context.Con
 	return context.WithValue(ctx, leaveKey{}, leave), nil
 }
 
-func (a *acceptor) accept(listener *quic.Listener) {
+func acceptQUIC(a *acceptor, listener *quic.Listener) {
 	for {
 		q, err := listener.Accept(a.ctx)
 		if err != nil {

@@ -1,6 +1,7 @@
 package link
 
 import (
+	"net"
 	"sync/atomic"
 	"time"
 
@@ -36,8 +37,14 @@ func newConn(s session) (*conn, error) {
 	return c, nil
 }
 
+// quicConn is a *quic.Conn. See quicTransport.
+type quicConn interface {
+	RemoteAddr() net.Addr
+	ConnectionStats() quic.ConnectionStats
+}
+
 // udp is the connection below, nil where it runs over TCP.
-func (c *conn) udp() *quic.Conn {
+func (c *conn) udp() quicConn {
 	if q, ok := c.s.(quicSession); ok {
 		return q.Conn
 	}

@@ -87,13 +87,21 @@ type Link struct {
 	stop     context.CancelFunc
 }
 
+// quicTransport is a *quic.Transport. If a Link's fields or methods led to quic.Conn, Go would compile the generic
+// types of quic-go again in every package that imports this one.
+type quicTransport interface {
+	WriteTo([]byte, net.Addr) (int, error)
+	ReadNonQUICPacket(context.Context, []byte) (int, net.Addr, error)
+	Close() error
+}
+
 // endpoint is what the parts of a link share: the socket, the keys and the link's lifetime. Each part has its own
 // lock, and takes no other part's while it holds it.
 type endpoint struct {
 	cfg   Config
 	log   *slog.Logger
 	gate  *gate
-	quic  *quic.Transport
+	quic  quicTransport
 	certs *certificates
 
 	ctx     context.Context
@@ -150,20 +158,21 @@ func New(cfg Config) (*Link, error) {
 		return nil, fmt.Errorf("open link: %w", err)
 	}
 	l := newLink(cfg)
-	l.quic = &quic.Transport{
+	transport := &quic.Transport{
 		Conn:                l.gate.conn(),
 		StatelessResetKey:   key,
 		VerifySourceAddress: l.acceptor.doubt,
 		ConnContext:         l.acceptor.admit,
 	}
-	listener, err := l.quic.Listen(listenTLS(l.certs), quicConfig())
+	l.quic = transport
+	listener, err := transport.Listen(listenTLS(l.certs), quicConfig())
 	if err != nil {
 		l.stop()
 		return nil, fmt.Errorf("open link on %s: %w", cfg.Conn.LocalAddr(), err)
 	}
 	l.Handle(packetProtocol, Known, l.takePackets)
 	l.Handle(jointProtocol, Known, l.acceptor.takeJoint)
-	l.work.Go(func() { l.acceptor.accept(listener) })
+	l.work.Go(func() { acceptQUIC(l.acceptor, listener) })
 	l.work.Go(l.readPackets)
 	if cfg.Listener != nil {
 		l.work.Go(l.acceptor.acceptTCP)

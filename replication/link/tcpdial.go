@@ -9,6 +9,8 @@ import (
 	"net"
 	"time"
 
+	"github.com/quic-go/quic-go"
+
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/replication"
@@ -109,7 +111,7 @@ func abandon(out <-chan attempt, n int) {
 
 func (d *dialer) dialUDP(ctx context.Context, t target, to *net.UDPAddr) (*conn, error) {
 	begun := time.Now()
-	q, err := d.quic.Dial(ctx, to, dialTLS(d.certs, t.id), quicConfig())
+	q, err := d.quic.(*quic.Transport).Dial(ctx, to, dialTLS(d.certs, t.id), quicConfig())
 	if err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/cache"
 	"motcua/node/internal/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -42,7 +43,7 @@ type Service struct {
 	Desk     *view.Desk
 	Portal   *view.Portal
 
-	upgraded sync.Map // the codes of the offices that have said that they read messages
+	upgraded cache.Map[string, bool] // the codes of the offices that have said that they read messages
 }
 
 // Draft is what somebody wants to send.

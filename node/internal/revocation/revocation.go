@@ -13,10 +13,10 @@ package revocation
 import (
 	"context"
 	"errors"
-	"sync"
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/cache"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -32,8 +32,8 @@ type Directory interface {
 type Register struct {
 	here      *premises.Premises
 	directory Directory
-	asked     sync.Map // by name: the ledger.LastLoss under which this process got an answer
-	failed    sync.Map // by name: the time.Time at which a question last got none
+	asked     cache.Map[string, int64]     // by name: the ledger.LastLoss under which this process got an answer
+	failed    cache.Map[string, time.Time] // by name: when a question last got none
 }
 
 // New makes the register of an office. It is nil without a directory.
@@ -139,7 +139,7 @@ func (r *Register) Check(ctx context.Context, name string, again func(t *store.T
 		return nil
 	}
 	own, loss, err := r.load(name)
-	if asked, _ := r.asked.Load(name); err != nil || asked == loss {
+	if asked, ok := r.asked.Load(name); err != nil || ok && asked == loss {
 		return err
 	}
 	if own.Loss == loss && r.failedLately(name) {
@@ -174,7 +174,7 @@ func (r *Register) Check(ctx context.Context, name string, again func(t *store.T
 // failedLately tells whether the directory has left a question about a name unanswered within retryTime.
 func (r *Register) failedLately(name string) bool {
 	at, ok := r.failed.Load(name)
-	return ok && r.here.Now().Sub(at.(time.Time)).Abs() < retryTime
+	return ok && r.here.Now().Sub(at).Abs() < retryTime
 }
 
 // ask returns the directory's count of a name, and the time of the last revocation.

@@ -1,0 +1,29 @@
+package store
+
+import (
+	"github.com/dgraph-io/badger/v4"
+
+	"motcua/crypto/dbfiles"
+)
+
+// No field or method of Store and Tx names a type of Badger, not even a private one. Go compiles Badger's generic
+// caches again in every package that can reach them from an imported type, and over a hundred import this one.
+
+// engine is Badger, with what watches over its files.
+type engine struct {
+	db      *badger.DB
+	last    *dbfiles.Mark
+	failure *dbfiles.Failure
+	files   dbfiles.Tables
+	merges  *dbfiles.Merges
+}
+
+func engineOf(s *Store) *engine { return s.engine.(*engine) }
+
+// transaction is a *badger.Txn.
+type transaction interface {
+	ReadTs() uint64
+	Discard()
+}
+
+func txnOf(t *Tx) *badger.Txn { return t.txn.(*badger.Txn) }
