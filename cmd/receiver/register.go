@@ -54,7 +54,8 @@ func (r *Register) load() error {
 	for in, whole := bufio.NewReader(r.file), int64(0); ; {
 		line, err := in.ReadBytes('\n')
 		if err == io.EOF {
-			return errors.Join(r.file.Truncate(whole), r.file.Sync())
+			// By its name: Windows does not shorten a file through a handle that appends.
+			return errors.Join(os.Truncate(r.file.Name(), whole), r.file.Sync())
 		}
 		var e cloudevent.Event
 		if err != nil || json.Unmarshal(line, &e) != nil || e.Cursor == "" {

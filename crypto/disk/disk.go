@@ -54,7 +54,7 @@ func Room(dir string, reserve uint64, free func(string) (uint64, error)) error {
 
 // Full marks the errors of a full disk with ErrFull.
 func Full(err error) error {
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
+	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || fullOnWindows(err) {
 		return fmt.Errorf("%w: free some space and try again: %w", ErrFull, err)
 	}
 	return err
@@ -71,16 +71,19 @@ func WriteFile(path string, b []byte) error {
 	if err := errors.Join(err, Sync(f), f.Close()); err != nil {
 		return Full(err)
 	}
-	if err := os.Rename(f.Name(), path); err != nil {
+	if err := replace(f.Name(), path); err != nil {
 		return Full(err)
 	}
 	return SyncDir(filepath.Dir(path))
 }
 
+// Open is os.Open for a file that may be removed or renamed while it is read. After os.Open, Windows refuses both.
+func Open(path string) (*os.File, error) { return open(path) }
+
 // SyncDir makes the names in a folder durable.
 func SyncDir(dir string) error {
 	if runtime.GOOS == "windows" { // it refuses to sync a folder that is open for reading
-		return nil
+		return Synced(dir, nil)
 	}
 	d, err := os.Open(dir)
 	if err != nil {
@@ -92,3 +95,12 @@ func SyncDir(dir string) error {
 // OpenToOthers tells whether a mode lets others than the owner in. On Windows a mode says nothing about that: the
 // access list of the data folder keeps them out.
 func OpenToOthers(mode os.FileMode) bool { return runtime.GOOS != "windows" && mode.Perm()&0o077 != 0 }
+
+// ShortTempDir is os.TempDir for a folder that will hold sockets. A socket's path has at most 103 bytes on macOS, and
+// 107 on Linux. Where the temporary folder takes more than half of that, the result is /tmp.
+func ShortTempDir() string {
+	if dir := os.TempDir(); len(dir) <= 103/2 || runtime.GOOS == "windows" {
+		return dir
+	}
+	return "/tmp"
+}

@@ -3,11 +3,15 @@ package disk
 import (
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
+	"testing/synctest"
+	"time"
 )
 
 func TestLockIsForOne(t *testing.T) {
@@ -42,7 +46,7 @@ func TestFilesAreReplacedWhole(t *testing.T) {
 			t.Errorf("have %q, want %q: %v", b, text, err)
 		}
 	}
-	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
+	if info, err := os.Stat(path); err != nil || runtime.GOOS != "windows" && info.Mode().Perm() != 0o600 {
 		t.Errorf("mode %v: %v", info.Mode(), err)
 	}
 	blocked := filepath.Join(dir, "folder")
@@ -80,4 +84,36 @@ func TestFullDiskIsNamed(t *testing.T) {
 	if n, err := Free(t.TempDir()); err != nil || n == 0 {
 		t.Errorf("%d bytes free: %v", n, err)
 	}
+}
+
+func TestAFileIsRemovedWhileItIsRead(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "file")
+	if err := WriteFile(path, []byte("text")); err != nil {
+		t.Fatal(err)
+	}
+	f, err := Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	if err := os.Remove(path); err != nil {
+		t.Fatal(err)
+	}
+	if b, err := io.ReadAll(f); string(b) != "text" {
+		t.Errorf("read %q: %v", b, err)
+	}
+}
+
+func TestAFileIsReplacedWhileItIsRead(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, err := os.Create(filepath.Join(t.TempDir(), "file"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer f.Close()
+		time.AfterFunc(time.Second, func() { f.Close() })
+		if err := WriteFile(f.Name(), []byte("text")); err != nil {
+			t.Error(err)
+		}
+	})
 }

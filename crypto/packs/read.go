@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/disk"
 )
 
 // Reader reads one file. It is not safe for concurrent use.
@@ -46,7 +47,7 @@ func (r *source) ReadAt(b []byte, at int64) (n int, err error) {
 		r.borrowed = nil
 	}
 	if r.own == nil {
-		if r.own, err = os.Open(r.store.path(r.pack)); err != nil {
+		if r.own, err = disk.Open(r.store.path(r.pack)); err != nil {
 			return 0, err
 		}
 	}

@@ -285,10 +285,10 @@ func (k *sink) keepFile() (err error) {
 	if err = k.file.rewind(); err == nil {
 		k.p.Stands, err = tables.SnapshotIndex(k.file)
 	}
-	if err == nil {
-		err = k.file.keepAs(filepath.Join(k.s.dir, receivedFile))
+	if err != nil {
+		return errors.Join(err, k.file.Close())
 	}
-	if err := errors.Join(err, k.file.Close()); err != nil {
+	if err := k.file.keepAs(filepath.Join(k.s.dir, receivedFile)); err != nil {
 		return err
 	}
 	// A crash here leaves the file without its place: it is written again, or stands further on than a place wants.

@@ -35,7 +35,7 @@ func createTableFile(dir string, key vault.Key) (*tableFile, error) {
 }
 
 func openTableFile(path string, key vault.Key) (*tableFile, error) {
-	file, err := os.Open(path)
+	file, err := disk.Open(path)
 	if err != nil {
 		return nil, err
 	}
@@ -66,14 +66,16 @@ func (f *tableFile) rewind() (err error) {
 	return err
 }
 
-// keepAs syncs the file and gives it a lasting name. The caller syncs the folder.
+// keepAs syncs the file, closes it and gives it a lasting name, or else removes it. The caller syncs the folder.
 func (f *tableFile) keepAs(path string) error {
-	err := disk.Sync(f.file)
+	err := errors.Join(disk.Sync(f.file), f.file.Close()) // Windows renames no open file
 	if err == nil {
 		err = os.Rename(f.file.Name(), path)
 	}
-	f.temporary = err != nil
-	return err
+	if err != nil {
+		return errors.Join(err, os.Remove(f.file.Name()))
+	}
+	return nil
 }
 
 func (f *tableFile) Close() error {

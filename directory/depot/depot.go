@@ -136,7 +136,7 @@ func (d *Depot) serve(ctx context.Context, from link.Caller, s *link.Stream) {
 }
 
 func (d *Depot) send(s *link.Stream, q request) {
-	f, err := os.Open(filepath.Join(d.cfg.Dir, q.File.String()))
+	f, err := disk.Open(filepath.Join(d.cfg.Dir, q.File.String()))
 	if err != nil {
 		s.Send(reply{"it does not have the program"})
 		return

@@ -233,7 +233,7 @@ func (f *Folder) Open(_ context.Context, name digest.Digest) (io.ReadSeekCloser,
 	} else if !errors.Is(err, packs.ErrNotFound) {
 		return nil, fmt.Errorf("attachment %s: %w", name.Short(), err)
 	}
-	file, err := os.Open(f.path(name))
+	file, err := disk.Open(f.path(name))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("attachment %s: %w", name.Short(), ErrNotFound)
 	}

@@ -336,7 +336,7 @@ func (s Source) download(ctx context.Context, c *guardian.Session, v guardian.Fi
 		return err
 	}
 	if err := whole(f, v); err != nil {
-		os.Remove(path)
+		closeAndRemove(f)
 		return err
 	}
 	if v.Segment {
@@ -348,8 +348,11 @@ func (s Source) download(ctx context.Context, c *guardian.Session, v guardian.Fi
 	if err := s.Blobs.PutSealed(ctx, f, v.Name, v.Size); err != nil {
 		return err
 	}
-	return os.Remove(path)
+	return closeAndRemove(f)
 }
+
+// closeAndRemove closes first, because Windows removes no open file.
+func closeAndRemove(f *os.File) error { return errors.Join(f.Close(), os.Remove(f.Name())) }
 
 var errAltered = errors.New("is not the one that was streamed")
 

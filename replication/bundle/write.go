@@ -268,7 +268,7 @@ func medium(dir string, err error) error {
 		return nil
 	case errors.Is(err, syscall.EROFS) || errors.Is(err, fs.ErrPermission):
 		return fmt.Errorf("write bundle to %s: it cannot be written to: unlock or change the stick: %w", dir, err)
-	case errors.Is(err, syscall.ENOSPC):
+	case errors.Is(disk.Full(err), disk.ErrFull):
 		return fmt.Errorf("write bundle to %s: it is full: make room or change the stick: %w", dir, err)
 	case errors.Is(err, fs.ErrNotExist):
 		return fmt.Errorf("write bundle to %s: there is no such folder, or the stick was pulled out: %w", dir, err)

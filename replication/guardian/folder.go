@@ -177,7 +177,7 @@ func (f *folder) has(name digest.Digest, segment bool) (int64, bool, error) {
 }
 
 func (f *folder) open(q Range) (io.ReadCloser, error) {
-	r, err := os.Open(f.filePath(q.Name, q.Segment))
+	r, err := disk.Open(f.filePath(q.Name, q.Segment))
 	if err != nil {
 		return nil, err
 	}
@@ -245,7 +245,9 @@ func (f *folder) keep(v File, w *os.File) error {
 	if _, err := w.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
-	if n, err := io.Copy(sum, w); err != nil || n != v.Size || digest.Digest(sum.Sum(nil)) != v.Name {
+	n, err := io.Copy(sum, w)
+	w.Close() // it is synced, and Windows neither removes nor renames an open file
+	if err != nil || n != v.Size || digest.Digest(sum.Sum(nil)) != v.Name {
 		f.removed(f.partPath(v.Name))
 		return deny(NotGenuine, err)
 	}

@@ -9,7 +9,6 @@ import (
 	"io"
 	"os"
 	"sync"
-	"syscall"
 	"time"
 
 	"motcua/crypto/digest"
@@ -34,11 +33,8 @@ func (s *Spool) Pack(
 	d Draft, signer *record.Key, to *seal.PublicKey, body []byte, files []replication.File,
 ) (replication.Parcel, error) {
 	p, err := s.pack(d, signer, to, body, files)
-	if errors.Is(err, syscall.ENOSPC) {
-		err = fmt.Errorf("%w: the disk is full; free some space: %w", ErrNoRoom, err)
-	}
 	if err != nil {
-		return replication.Parcel{}, fmt.Errorf("pack parcel for %s: %w", d.To, err)
+		return replication.Parcel{}, fmt.Errorf("pack parcel for %s: %w", d.To, noRoom(err))
 	}
 	return p, nil
 }

@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
-	"syscall"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
@@ -186,7 +185,7 @@ func (t *Partial) chunk(i int) ([]byte, error) {
 
 // noRoom marks the errors of a full disk.
 func noRoom(err error) error {
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
+	if errors.Is(disk.Full(err), disk.ErrFull) {
 		return fmt.Errorf("%w: the disk is full; free some space: %w", ErrNoRoom, err)
 	}
 	return err

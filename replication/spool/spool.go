@@ -140,7 +140,7 @@ func (s *Spool) Chunk(id digest.Digest, i int) ([]byte, error) {
 }
 
 func readChunk(path string, i int) ([]byte, error) {
-	f, err := os.Open(path)
+	f, err := disk.Open(path)
 	if err != nil {
 		return nil, err
 	}

@@ -363,7 +363,12 @@ func TestPruneRemovesWhatNobodySendsAnyMore(t *testing.T) {
 	a, b := open(t, t.TempDir()), open(t, t.TempDir())
 	p := pack(t, a, key, noise(2*replication.ChunkSize))
 	carry(t, a, b, p, 0)
-	if n, err := b.Prune(time.Now().Add(time.Hour)); n != 0 || err != nil {
+	info, err := os.Stat(b.inDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	now := info.ModTime() // by the clock that dates files
+	if n, err := b.Prune(now.Add(time.Hour)); n != 0 || err != nil {
 		t.Errorf("while it is coming in: %d, %v", n, err)
 	}
 	if err := b.Release(p.ID()); err != nil {
@@ -373,10 +378,10 @@ func TestPruneRemovesWhatNobodySendsAnyMore(t *testing.T) {
 		t.Errorf("released, it is taken up again: %v", err)
 	}
 	b.Release(p.ID())
-	if n, err := b.Prune(time.Now().Add(-time.Hour)); n != 0 || err != nil {
+	if n, err := b.Prune(now.Add(-time.Hour)); n != 0 || err != nil {
 		t.Errorf("too early: %d, %v", n, err)
 	}
-	if n, err := b.Prune(time.Now().Add(time.Hour)); n != 1 || err != nil {
+	if n, err := b.Prune(now.Add(time.Hour)); n != 1 || err != nil {
 		t.Errorf("in time: %d, %v", n, err)
 	}
 	left(t, b.inDir(), 0)

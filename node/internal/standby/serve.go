@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/disk"
 	"motcua/crypto/identity"
 	"motcua/directory/input"
 	"motcua/node/blob"
@@ -231,7 +231,7 @@ func (f *feeder) file(name string) error {
 	if _, ok := f.listed[name]; !ok {
 		return fmt.Errorf("file %q was not listed", name)
 	}
-	r, err := os.Open(filepath.Join(f.p.dir, name))
+	r, err := disk.Open(filepath.Join(f.p.dir, name))
 	if errors.Is(err, fs.ErrNotExist) {
 		return f.s.Send(part{Last: true, Missing: true})
 	}
