@@ -9,12 +9,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
 
 	"motcua/crypto/disk"
 	"motcua/directory/cluster"
 	"motcua/directory/directorytest"
+	"motcua/directory/raftlog"
 )
 
 // badDisk is a disk on which writing can fail, and syncing can take its time.
@@ -28,7 +28,7 @@ type badDisk struct {
 	dropped  atomic.Int64 // a place whose sync failed and that was not written since; 0: none
 }
 
-func newBadDisk() *badDisk { return &badDisk{VFS: fs.New()} }
+func newBadDisk() *badDisk { return &badDisk{VFS: raftlog.DiskFiles()} }
 
 func (d *badDisk) Create(dir, name string, size uint64) (types.WritableFile, error) {
 	if d.full.Load() {

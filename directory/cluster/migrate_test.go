@@ -10,15 +10,17 @@ import (
 	"testing"
 
 	"github.com/dgraph-io/badger/v4"
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
-	wal "github.com/hashicorp/raft-wal"
 
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
 	"motcua/directory/folder"
+	"motcua/directory/raftlog"
 	"motcua/directory/state"
 	"motcua/directory/tables"
+	"motcua/directory/vault"
 )
 
 const secretLogin = "login-that-nobody-may-read"
@@ -54,8 +56,9 @@ func clearFolder(t *testing.T) (dir string, want flat) {
 		os.WriteFile(filepath.Join(snapshots, placeFile), must(p.bytes()), 0o600),
 		os.WriteFile(filepath.Join(snapshots, receivedFile), file.Bytes(), 0o600),
 		os.WriteFile(filepath.Join(snapshots, "sending-1.part"), file.Bytes(), 0o600))
-	w, err := wal.Open(filepath.Join(dir, logFolder), wal.WithSegmentSize(64<<10))
+	log, err := raftlog.Open(filepath.Join(dir, logFolder), vault.NewKey(), raftlog.DiskFiles(), hclog.NewNullLogger())
 	noError(t, err)
+	w := log.WAL // which does not encrypt
 	noError(t, w.StoreLogs(logs[1:]), w.SetUint64([]byte("CurrentTerm"), 5), w.SetUint64([]byte("LastVoteTerm"), 4),
 		w.Set([]byte("LastVoteCand"), []byte("dir-2")), w.Close())
 	if found := directorytest.InClear(t, dir, secretLogin); len(found) != 4 {

@@ -2,6 +2,7 @@ package raftlog
 
 import (
 	"os"
+	"path/filepath"
 
 	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
@@ -28,6 +29,14 @@ func (v logFiles) Create(dir, name string, size uint64) (types.WritableFile, err
 // OpenWriter implements types.VFS.
 func (v logFiles) OpenWriter(dir, name string) (types.WritableFile, error) {
 	return ahead(v.VFS.OpenWriter(dir, name))
+}
+
+// Delete implements types.VFS.
+func (v logFiles) Delete(dir, name string) error {
+	if err := v.VFS.Delete(dir, name); !deniedFolderSync(err, dir) {
+		return err
+	}
+	return nil
 }
 
 // logFile is a file of the log. It is written from its beginning to its end, by one goroutine.
@@ -84,6 +93,9 @@ func (f *logFile) Sync() error {
 		return disk.SyncData(f.os)
 	}
 	err := f.WritableFile.Sync()
+	if deniedFolderSync(err, filepath.Dir(f.os.Name())) {
+		err = nil
+	}
 	f.synced = err == nil
 	return err
 }

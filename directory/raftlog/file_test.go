@@ -26,7 +26,7 @@ func TestAFileOfTheLogReadsTheSame(t *testing.T) {
 			if n, err := f.WriteAt(b, at); err != nil || n != len(b) {
 				t.Fatal(n, err)
 			}
-			if err := f.Sync(); err != nil {
+			if err := f.Sync(); err != nil && !deniedFolderSync(err, dir) {
 				t.Fatal(err)
 			}
 			if at += int64(len(b)); i == 15 {

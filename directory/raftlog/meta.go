@@ -36,6 +36,9 @@ type logMeta struct {
 // Load implements types.MetaStore.
 func (m *logMeta) Load(dir string) (types.PersistentState, error) {
 	s, err := m.BoltMetaDB.Load(dir)
+	if deniedFolderSync(err, dir) {
+		s, err = m.BoltMetaDB.Load(dir) // the list was made, and is not open yet
+	}
 	n := len(s.Segments)
 	if err != nil || n == 0 || !s.Segments[n-1].SealTime.IsZero() {
 		return s, err
