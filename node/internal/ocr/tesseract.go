@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"image"
+	"image/png"
 	"io"
 	"os"
 	"os/exec"
@@ -108,13 +109,16 @@ func overTime(worked time.Duration) error {
 }
 
 // Recognise runs the program once. It gets bare pixels through a pipe: it never parses a user's file.
+//
+// The pixels go as a PNG, which its library Leptonica reads in memory. On Windows it writes a PGM to a temporary file.
 func (t Tesseract) Recognise(ctx context.Context, m *image.Gray, mode Mode) ([]extract.Word, error) {
 	w, h := m.Rect.Dx(), m.Rect.Dy()
-	pgm := fmt.Appendf(make([]byte, 0, w*h+32), "P5 %d %d 255\n", w, h)
-	for y := range h {
-		pgm = append(pgm, m.Pix[y*m.Stride:][:w]...)
+	var in bytes.Buffer
+	encoder := png.Encoder{CompressionLevel: png.NoCompression}
+	if err := encoder.Encode(&in, m); err != nil {
+		return nil, err
 	}
-	table, err := t.run(ctx, pgm, "stdin", "stdout", "-l", mode.language, "--psm", mode.layout, "--dpi", "200",
+	table, err := t.run(ctx, in.Bytes(), "stdin", "stdout", "-l", mode.language, "--psm", mode.layout, "--dpi", "200",
 		"-c", "tessedit_create_tsv=1", "-c", "tessedit_do_invert=0")
 	if err != nil {
 		return nil, err
