@@ -62,14 +62,15 @@ func TestShellsComplete(t *testing.T) {
 		t.Fatal(err)
 	}
 	for shell, c := range map[string]struct{ flags, load string }{
-		"bash": {"--norc -i", "source <(motcua completion bash)"},
+		"bash":                 {"--norc -i", "source <(motcua completion bash)"},
+		"bash without compopt": {"--norc -i", `enable -n compopt; eval "$(motcua completion bash)"`}, // as on macOS
 		"zsh": {"-f -i", "bindkey -e; motcua completion zsh >_motcua; fpath=(~ $fpath); " +
 			"autoload compinit; compinit -u -D"},
 		"fish": {"--no-config -i", "motcua completion fish | source"},
 	} {
 		t.Run(shell, func(t *testing.T) {
 			person, program := pseudoTerminal(t)
-			sh := exec.Command(shell, strings.Fields(c.flags)...)
+			sh := exec.Command(strings.Fields(shell)[0], strings.Fields(c.flags)...)
 			sh.Dir, sh.Env = home, []string{"HOME=" + home, "TERM=vt100", "PATH=" + home + ":" + os.Getenv("PATH")}
 			sh.Stdin, sh.Stdout, sh.Stderr = program, program, program
 			sh.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
