@@ -26,18 +26,26 @@ import (
 	"motcua/node/https"
 )
 
-// socketName is the name of the socket in the data folder.
-const socketName = "admin.sock"
+// onLoopback tells that a port and a key stand in for the socket.
+const onLoopback = runtime.GOOS == "windows"
 
-// maxSocketPath is what the kernel takes in an address (sun_path less its final zero).
-const maxSocketPath = 107
+// socketName is the name of the socket in the data folder.
+func socketName() string {
+	if onLoopback {
+		return "admin.port"
+	}
+	return "admin.sock"
+}
+
+// maxSocketPath is what the kernel takes in an address, less the final zero: 107 bytes on Linux, 103 on macOS.
+const maxSocketPath = len(syscall.RawSockaddrUnix{}.Path) - 1
 
 // maxAnswer bounds what a tool reads of a JSON answer.
 const maxAnswer = 256 << 20
 
 func socketPath(dir string) (string, error) {
-	path := filepath.Join(dir, socketName)
-	if len(path) > maxSocketPath {
+	path := filepath.Join(dir, socketName())
+	if len(path) > maxSocketPath && !onLoopback {
 		return "", fmt.Errorf(
 			"admin socket %s: the path has %d bytes, a socket takes %d; choose a shorter data folder", path, len(path),
 			maxSocketPath)
@@ -57,9 +65,13 @@ func Serve(ctx context.Context, dir string, h http.Handler) error {
 // Start opens the data folder's socket, and answers on it until ctx ends. Tools can connect as soon as it returns. The
 // caller owns the folder (holds its lock), so a socket found there was left by a crash and is replaced.
 func Start(ctx context.Context, dir string, h http.Handler) (wait func() error, err error) {
-	l, err := listen(dir)
+	path, err := socketPath(dir)
 	if err != nil {
 		return nil, err
+	}
+	l, err := listen(path)
+	if err != nil {
+		return nil, fmt.Errorf("admin socket: %w", err)
 	}
 	srv := &http.Server{Handler: withShell(h), ConnContext: withConn, ReadHeaderTimeout: 10 * time.Second}
 	ended := make(chan error, 1)
@@ -74,23 +86,19 @@ func Start(ctx context.Context, dir string, h http.Handler) (wait func() error, 
 	}, nil
 }
 
-func listen(dir string) (net.Listener, error) {
-	if runtime.GOOS == "windows" {
-		return loopbackOf(dir).listen()
-	}
-	path, err := socketPath(dir)
-	if err != nil {
-		return nil, err
+func listen(path string) (net.Listener, error) {
+	if onLoopback {
+		return https.ListenLoopback(path)
 	}
 	if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("admin socket: %w", err)
+		return nil, err
 	}
 	l, err := net.Listen("unix", path) // the folder is 0700 already
 	if err != nil {
-		return nil, fmt.Errorf("admin socket: %w", err)
+		return nil, err
 	}
 	if err := os.Chmod(path, 0o600); err != nil {
-		return nil, errors.Join(fmt.Errorf("admin socket: %w", err), l.Close())
+		return nil, errors.Join(err, l.Close())
 	}
 	return l, nil
 }
@@ -109,14 +117,11 @@ func NewClient(dir string) (*Client, error) {
 	if f := engineer.Folder(dir); f.Exists() {
 		return &Client{dir: dir, http: https.ClientOptions{Transport: f}.Client(), Remote: true}, nil
 	}
-	client := https.ClientOptions{Transport: loopbackOf(dir)}.Client()
-	if runtime.GOOS != "windows" {
-		path, err := socketPath(dir)
-		if err != nil {
-			return nil, err
-		}
-		client = https.ClientOptions{Connections: https.Connections{Socket: path}}.Client()
+	path, err := socketPath(dir)
+	if err != nil {
+		return nil, err
 	}
+	client := https.ClientOptions{Connections: https.Connections{Socket: path, SingleUse: onLoopback}}.Client()
 	return &Client{dir: dir, http: client, patience: patience{pause: 5 * time.Second, answer: 45 * time.Second}}, nil
 }
 

@@ -4,25 +4,24 @@ import (
 	"context"
 	"net/http"
 	"os"
+	"path/filepath"
 	"runtime"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // A server says "ready" after Start, and a tool asks in the same moment.
 func TestAToolIsAnsweredAsSoonAsStartReturns(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // so that no other goroutine opens the socket meanwhile
-	dir, err := os.MkdirTemp("", "mc")              // the path of a socket is short
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer os.RemoveAll(dir)
+	dir := testenv.SocketDir(t)
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	wait, err := Start(ctx, dir, http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := os.Stat(dir + "/" + socketName); err != nil {
+	if _, err := os.Stat(filepath.Join(dir, socketName())); err != nil {
 		t.Fatal(err)
 	}
 	tool, err := NewClient(dir)

@@ -7,10 +7,12 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 func served(t *testing.T, p patience, h http.HandlerFunc) *Client {
-	dir := t.TempDir()
+	dir := testenv.SocketDir(t)
 	if _, err := Start(t.Context(), dir, h); err != nil {
 		t.Fatal(err)
 	}

@@ -1,16 +1,18 @@
 package admin
 
 import (
-	"crypto/ed25519"
 	"crypto/tls"
 	"errors"
 	"io"
 	"log"
 	"net/http"
+	"net/http/httptest"
 	"os"
+	"path/filepath"
 	"sync/atomic"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/https"
 )
 
@@ -21,9 +23,10 @@ func TestOnLoopbackOnlyWhoReadsTheFolderAsksOrAnswers(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	dir := t.TempDir()
-	file := loopbackOf(dir)
-	tool := &Client{dir: dir, http: https.ClientOptions{Transport: file}.Client(), Remote: true}
+	dir := testenv.SocketDir(t)
+	file := filepath.Join(dir, "admin.port")
+	client := https.ClientOptions{Connections: https.Connections{Socket: file, SingleUse: true}}.Client()
+	tool := &Client{dir: dir, http: client, Remote: true}
 	wantNoServer := func(when string) {
 		t.Helper()
 		if err := tool.Get(t.Context(), "/", nil); !errors.Is(err, ErrNotRunning) {
@@ -36,25 +39,26 @@ func TestOnLoopbackOnlyWhoReadsTheFolderAsksOrAnswers(t *testing.T) {
 	count := http.HandlerFunc(func(http.ResponseWriter, *http.Request) { asked.Add(1) })
 	server := &http.Server{Handler: count, ErrorLog: log.New(io.Discard, "", 0)}
 	defer server.Close()
-	l, err := file.listen()
+	l, err := https.ListenLoopback(file)
 	must(err)
 	go server.Serve(l)
 	must(tool.Get(t.Context(), "/", nil))
 
-	other, err := sharedKey(make([]byte, ed25519.SeedSize))
-	must(err)
-	for _, certificates := range [][]tls.Certificate{nil, other.Certificates} {
-		config := &tls.Config{Certificates: certificates, InsecureSkipVerify: true}
+	other := httptest.NewTLSServer(count) // for its certificate
+	other.Close()
+	for _, certificate := range []*tls.Certificate{{}, &other.TLS.Certificates[0]} {
+		show := func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return certificate, nil }
+		config := &tls.Config{GetClientCertificate: show, InsecureSkipVerify: true}
 		client := https.ClientOptions{Connections: https.Connections{Direct: true, TLS: config}}.Client()
 		if resp, err := client.Get("https://" + l.Addr().String()); err == nil {
 			resp.Body.Close()
 			t.Error("a user without the key is answered")
 		}
 	}
-	text, err := os.ReadFile(string(file))
+	text, err := os.ReadFile(file)
 	must(err)
 	text[len(text)-2] = map[bool]byte{true: '1', false: '0'}[text[len(text)-2] == '0']
-	must(os.WriteFile(string(file), text, 0o600))
+	must(os.WriteFile(file, text, 0o600))
 	wantNoServer("another server has the port")
 	must(l.Close())
 	wantNoServer("after the end")

@@ -16,6 +16,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/child"
+	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/directory/folder"
 	"motcua/directory/khanhhoa"
@@ -157,7 +158,7 @@ func (d *Demo) start(ctx context.Context, o Options) error {
 func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 	if d.dir == "" {
 		d.temporary = true
-		if d.dir, err = os.MkdirTemp("", "motcua-demo-"); err != nil {
+		if d.dir, err = os.MkdirTemp(disk.ShortTempDir(), "motcua-demo-"); err != nil {
 			return false, fmt.Errorf("demo folder: %w", err)
 		}
 	}

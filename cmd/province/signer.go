@@ -6,9 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"runtime"
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/https"
 	"motcua/node/server"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
@@ -83,7 +85,11 @@ func (d *Demo) openSigners(founded []directory.Account) error {
 func (d *Demo) serveSigner(o OfficePlan, p *signer.Program) error {
 	dir := d.folder(string(o.Code))
 	socket := dir + ".sign"
-	l, err := signer.Listen(socket)
+	listen := signer.Listen
+	if runtime.GOOS == "windows" {
+		listen = https.ListenLoopback
+	}
+	l, err := listen(socket)
 	if err != nil {
 		return err
 	}

@@ -41,7 +41,7 @@ type Options struct {
 // cheap to make for each request. Any other client has a pool of its own: keep the client, or set SingleUse.
 type Connections struct {
 	Direct bool        // uses no proxy
-	Socket string      // the path of a Unix socket that takes all requests; implies Direct
+	Socket string      // takes all requests: a Unix socket, or the file of ListenLoopback; implies Direct
 	TLS    *tls.Config // for other roots than the system's
 	// CheckAddress refuses a connection before it is made, after the host's name is resolved. It implies Direct, for
 	// a proxy would hide the address.
@@ -83,6 +83,9 @@ func (c Connections) transport() http.RoundTripper {
 }
 
 func (c Connections) dialSocket(ctx context.Context, _, _ string) (net.Conn, error) {
+	if isLoopbackFile(c.Socket) {
+		return dialLoopback(ctx, c.Socket)
+	}
 	return new(net.Dialer).DialContext(ctx, "unix", c.Socket)
 }
 

@@ -17,6 +17,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // newServer makes a server on loopback that is not started yet. It answers "hello", and sends /moved on to /.
@@ -107,16 +109,13 @@ func TestRoots(t *testing.T) {
 }
 
 func TestSocket(t *testing.T) {
-	dir, err := os.MkdirTemp("", "") // t.TempDir may be too long for a socket
+	s, path := newServer(t), filepath.Join(testenv.SocketDir(t), "s")
+	s.Listener.Close()
+	l, err := net.Listen("unix", path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer os.RemoveAll(dir)
-	s, path := newServer(t), filepath.Join(dir, "s")
-	s.Listener.Close()
-	if s.Listener, err = net.Listen("unix", path); err != nil {
-		t.Fatal(err)
-	}
+	s.Listener = l
 	s.Start()
 	closed := newServer(t) // its port answers nothing: only the socket can
 	closed.Listener.Close()

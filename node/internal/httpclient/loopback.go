@@ -1,6 +1,7 @@
-package admin
+package httpclient
 
 import (
+	"context"
 	"crypto/ed25519"
 	"crypto/rand"
 	"crypto/tls"
@@ -9,68 +10,65 @@ import (
 	"fmt"
 	"math/big"
 	"net"
-	"net/http"
 	"os"
-	"path/filepath"
+	"runtime"
 	"time"
 
 	"motcua/crypto/disk"
-	"motcua/node/https"
 )
-
-// loopback stands in for the socket on Windows, of which only some versions have Unix sockets. The server listens on a
-// port of 127.0.0.1, and writes port and a fresh key into a file of its folder. Both ends prove by TLS that they have
-// that key. So only who can read the folder can ask, and a tool tells nothing to a stranger who has taken the port.
-//
-// The value is the path of that file.
-type loopback string
-
-func loopbackOf(dir string) loopback { return loopback(filepath.Join(dir, "admin.port")) }
 
 const loopbackFormat = "127.0.0.1:%d %x\n"
 
-func (file loopback) listen() (net.Listener, error) {
+// ListenLoopback stands in for a Unix socket on Windows, of which only some versions have them. It listens on a port
+// of 127.0.0.1, and writes the port and a fresh key into a file. A client names that file as its socket.
+//
+// Both ends prove by TLS that they have the key. So only who can read the file can ask, and a client tells nothing to
+// a stranger who has taken the port.
+func ListenLoopback(file string) (net.Listener, error) {
 	seed := make([]byte, ed25519.SeedSize)
 	rand.Read(seed)
 	config, err := sharedKey(seed)
 	if err != nil {
-		return nil, fmt.Errorf("admin socket: %w", err)
+		return nil, err
 	}
 	l, err := tls.Listen("tcp", "127.0.0.1:0", config)
 	if err != nil {
-		return nil, fmt.Errorf("admin socket: %w", err)
+		return nil, err
 	}
 	text := fmt.Appendf(nil, loopbackFormat, l.Addr().(*net.TCPAddr).Port, seed)
-	if err := disk.WriteFile(string(file), text); err != nil {
-		return nil, errors.Join(fmt.Errorf("admin socket: %w", err), l.Close())
+	if err := disk.WriteFile(file, text); err != nil {
+		return nil, errors.Join(err, l.Close())
 	}
 	return l, nil
 }
 
-// RoundTrip reads the file for each request, because each start of the server changes it. Where the server is not
-// there, the error is os.ErrNotExist, as for a socket.
-func (file loopback) RoundTrip(req *http.Request) (*http.Response, error) {
-	host, config, err := file.read()
+// isLoopbackFile tells whether a path is that of [ListenLoopback]. On Windows a missing file counts as one.
+func isLoopbackFile(path string) bool {
+	info, err := os.Lstat(path)
 	if err != nil {
-		if req.Body != nil {
-			req.Body.Close()
-		}
-		return nil, err
+		return runtime.GOOS == "windows"
 	}
-	req = req.Clone(req.Context())
-	req.URL.Scheme, req.URL.Host = "https", host
-	client := https.ClientOptions{Connections: https.Connections{Direct: true, TLS: config, SingleUse: true}}.Client()
-	resp, err := client.Transport.RoundTrip(req)
-	op, failed := errors.AsType[*net.OpError](err)
-	_, stranger := errors.AsType[*tls.CertificateVerificationError](err)
-	if req.Context().Err() == nil && (stranger || failed && op.Op == "dial") {
-		return nil, fmt.Errorf("%w: %w", os.ErrNotExist, err)
-	}
-	return resp, err
+	return info.Mode().IsRegular()
 }
 
-func (file loopback) read() (host string, config *tls.Config, err error) {
-	text, err := os.ReadFile(string(file))
+// dialLoopback reads the file for each connection, because each start of the server changes it. Where the server is
+// not there, the error is os.ErrNotExist, as for a socket.
+func dialLoopback(ctx context.Context, file string) (net.Conn, error) {
+	host, config, err := readLoopback(file)
+	if err != nil {
+		return nil, err
+	}
+	conn, err := (&tls.Dialer{Config: config}).DialContext(ctx, "tcp", host)
+	op, failed := errors.AsType[*net.OpError](err)
+	_, stranger := errors.AsType[*tls.CertificateVerificationError](err)
+	if ctx.Err() == nil && (stranger || failed && op.Op == "dial") {
+		return nil, fmt.Errorf("%w: %w", os.ErrNotExist, err)
+	}
+	return conn, err
+}
+
+func readLoopback(file string) (host string, config *tls.Config, err error) {
+	text, err := os.ReadFile(file)
 	if err != nil {
 		return "", nil, err
 	}
