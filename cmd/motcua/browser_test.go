@@ -49,7 +49,8 @@ func newBrowser(t *testing.T) *browser {
 	o := append([]chromedp.ExecAllocatorOption{}, chromedp.DefaultExecAllocatorOptions[:]...)
 	o = append(o, chromedp.ExecPath(exe), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
 		chromedp.Flag("disable-quic", true), chromedp.UserDataDir(t.TempDir()), chromedp.WSURLReadTimeout(patience))
-	o = append(o, chromedp.Flag("host-resolver-rules", "MAP "+lanHost+" 127.0.0.1"),
+	// Like Safari, this browser finds no name below localhost.
+	o = append(o, chromedp.Flag("host-resolver-rules", "MAP "+lanHost+" 127.0.0.1, MAP *.localhost ~NOTFOUND"),
 		chromedp.Flag("no-proxy-server", true))
 	// A click would miss while a page scrolls smoothly to its anchor.
 	o = append(o, chromedp.Flag("force-prefers-reduced-motion", true))

@@ -16,6 +16,8 @@ import (
 
 	"motcua/cmd/internal/tour"
 	"motcua/cmd/internal/tour/dashboard"
+	"motcua/cmd/internal/tour/history"
+	"motcua/cmd/province"
 	"motcua/directory"
 )
 
@@ -32,20 +34,32 @@ func TestTheTourInABrowser(t *testing.T) {
 	page, err := dashboard.Start(running)
 	noError(t, err)
 	t.Cleanup(page.Close)
-	b := newBrowser(t)
-	for _, step := range []struct {
-		name string
-		do   func(visitor)
-	}{
+	visitTour(t, running.Demo, page.URL, []tourStep{
 		{"pictures", visitor.takesPictures}, {"parts", visitor.entersAsEverybody},
 		{"follow", visitor.follows}, {"accept", visitor.accepts}, {"sign", visitor.signs}, {"cut", visitor.cutsTheLine},
-		{"machines", visitor.killsMachines}, {"week", visitor.letsAWeekPass},
+		{"machines", visitor.killsMachines}, {"week", visitor.letsAWeekPass}, {"pension", visitor.offersAPension},
 		{"reform", visitor.reformsAndUndoes}, {"year", visitor.beginsTheYear},
-	} {
+	})
+}
+
+type tourStep struct {
+	name string
+	do   func(visitor)
+}
+
+// visitTour takes steps at a tour's page. The six things to try need no demo: they use the browser alone.
+func visitTour(t *testing.T, demo *province.Demo, home string, steps []tourStep) {
+	b := newBrowser(t)
+	b.open(home)
+	portals := map[string]string{}
+	for _, p := range tour.Cast() {
+		portals[p.Office] = b.eval(`document.getElementById('portal-` + p.Office + `').origin`)
+	}
+	for _, step := range steps {
 		t.Run(step.name, func(t *testing.T) {
 			own := *b
 			own.t = t
-			step.do(visitor{&own, &journey{t: t, demo: running.Demo}, page.URL})
+			step.do(visitor{&own, &journey{t: t, demo: demo}, home, portals})
 			b.n = own.n
 		})
 	}
@@ -56,6 +70,7 @@ type visitor struct {
 	*browser
 	journey *journey
 	home    string
+	portals map[string]string // by the short names of the offices
 }
 
 // does presses a button or link of the tour's page. What would open in another tab opens in this one.
@@ -82,10 +97,11 @@ func (v visitor) awaits(phrase string) {
 	v.journey.again(v.browser, v.eval("location.origin + location.pathname + location.search"), phrase)
 }
 
-func (v visitor) isAt(host string) {
+// isAt sees that the browser is at the address which the tour's page has for an office.
+func (v visitor) isAt(office string) {
 	v.t.Helper()
-	if got := v.eval("location.hostname"); got != host {
-		v.t.Fatalf("the browser is at %s, want %s", v.eval("location.href"), host)
+	if v.eval("location.origin") != v.portals[office] {
+		v.t.Fatalf("the browser is at %s, want %s", v.eval("location.href"), v.portals[office])
 	}
 }
 
@@ -111,7 +127,8 @@ func (v visitor) code() string {
 	return code
 }
 
-// entersAsEverybody enters as the head three times, which is more often than his phone has codes.
+// entersAsEverybody enters as the head three times, which is more often than his phone has codes. The last person at
+// each desk stays signed in beside the others, and so does the citizen.
 func (v visitor) entersAsEverybody() {
 	for _, lang := range []string{"vi", "en"} {
 		v.open(v.home + "/" + lang + "/")
@@ -123,20 +140,25 @@ func (v visitor) entersAsEverybody() {
 	} {
 		p := tour.Playing(part)
 		v.does(p.Name)
-		v.isAt(p.Office + ".localhost")
+		v.isAt(p.Office)
 		if v.sees(p.Name); strings.Contains(v.eval("location.pathname"), "/confirm") {
 			v.t.Errorf("%s is asked for the second factor", p.Login)
 		}
 	}
+	for part, path := range map[tour.Part]string{tour.Citizen: "/dossiers", tour.Head: "/desk", tour.IT: "/desk"} {
+		p := tour.Playing(part)
+		v.open(v.portals[p.Office] + "/vi" + path)
+		v.sees(p.Name)
+	}
 }
 
-// follows sees that only the province's address carries the session: another browser is asked for a password.
+// follows sees that the session is good at another office, and that another browser is asked for a password.
 func (v visitor) follows() {
 	v.does("Hồ sơ của tôi")
-	v.isAt("dien-khanh.localhost")
+	v.isAt(tour.Home)
 	code := v.code()
 	v.does("Xem ở Trường Sa")
-	v.isAt("truong-sa.localhost")
+	v.isAt(tour.Island)
 	v.sees(tour.Playing(tour.Citizen).Name, code)
 	stranger := v.person()
 	stranger.open(v.eval("location.href"))
@@ -172,7 +194,7 @@ func (v visitor) cutsTheLine() {
 	}
 	v.does("Nối lại")
 	v.does("Xem ở Sở")
-	v.isAt("so-nnmt.localhost")
+	v.isAt(tour.Land)
 	v.awaits(code)
 }
 
@@ -220,12 +242,24 @@ func (v visitor) withScripts() func() {
 // codes are those of the commune's dossiers on the page.
 func (v visitor) codes() int { return len(homeCode.FindAllString(v.text(), -1)) }
 
+const dayOnPage = "02/01/2006"
+
+// today is the day that the tour's page shows.
+func (v visitor) today() time.Time {
+	v.t.Helper()
+	v.open(v.home + "/vi/")
+	day, err := time.Parse(dayOnPage, v.eval(`document.getElementById('time').innerText.match(/[\d/]{10}/)[0]`))
+	noError(v.t, err)
+	return day
+}
+
 // letsAWeekPass sees lateness grow, the jobs raise it, and the old session end.
 func (v visitor) letsAWeekPass() {
+	inAWeek := v.today().AddDate(0, 0, 7).Format(dayOnPage)
 	v.does("Hồ sơ quá hạn")
 	list, late := v.eval("location.href"), v.codes()
 	v.does("Tua một tuần")
-	v.sees("23/12/2026")
+	v.sees(inAWeek)
 	v.open(list)
 	v.sees("Mật khẩu")
 	if v.does("Hồ sơ quá hạn"); late == 0 || v.codes() <= late {
@@ -234,7 +268,17 @@ func (v visitor) letsAWeekPass() {
 	v.does("Trang điều hành")
 	v.sees("Tình hình", "Cần bạn xử lý")
 	v.does("Việc được nhắc")
-	v.awaits("lúc 23/12/2026")
+	v.awaits("lúc " + inAWeek)
+}
+
+// offersAPension sees the grandmother's case, and makes a letter for the next who is due.
+func (v visitor) offersAPension() {
+	v.does("Hồ sơ của cụ")
+	v.sees(history.GrandmotherName)
+	v.does("Ai đến diện")
+	v.ticksRows(1)
+	v.press("Lập thư mời")
+	v.sees("Đã lập 1 thư mời")
 }
 
 func (v visitor) reformsAndUndoes() {

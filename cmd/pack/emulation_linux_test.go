@@ -3,11 +3,11 @@
 package main
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
 	"testing"
 
+	"motcua/cmd/internal/winetest"
 	"motcua/crypto/testdata/testenv"
 )
 
@@ -38,14 +38,11 @@ func TestWindowsUnderEmulation(t *testing.T) {
 	dist := packedFrom(t, built(t, "MOTCUA_WINDOWS", mainProgram, "windows-amd64"))
 	dir := shortFolder(t)
 	isolate(t)
-	sh(t, "", `cp testdata/wine "$1"; ln -s "$2" "$1/debian"; mkdir "$1/prefix"`, dir, testenv.Installed(t, "wine"))
-	const inDebian, programs = "./wine debian/ ", "prefix/drive_c/Program Files"
-	// Wine's server ends with its last program, unless it is told to persist.
-	sh(t, dir, inDebian+"wineserver -p </dev/null >/dev/null 2>&1")
-	t.Cleanup(func() { sh(t, dir, inDebian+"wineserver -k; "+inDebian+"wineserver -w") })
-	sh(t, dir, inDebian+`wine wineboot >log-boot 2>&1; unzip -q "$1"/windows-amd64/*.zip -d "$2"`, dist, programs)
+	const inDebian, programs = winetest.InDebian, "prefix/drive_c/Program Files"
+	winetest.Start(t, dir)
+	sh(t, dir, `unzip -q "$1"/windows-amd64/*.zip -d "$2"`, dist, programs)
 	exe := filepath.Join(dir, programs, "motcua/motcua.exe")
-	fitForWine(t, exe)
+	winetest.Fit(t, exe, exe)
 	check(t, os.WriteFile(exe+".manifest", []byte(asAdministrator), 0o644))
 	t.Cleanup(func() {
 		if log, err := os.ReadFile(filepath.Join(dir, programs, "motcua/node/log")); err == nil && t.Failed() {
@@ -69,14 +66,3 @@ const asAdministrator = `<assembly xmlns="urn:schemas-microsoft-com:asm.v1" mani
 <trustInfo xmlns="urn:schemas-microsoft-com:asm.v3"><security><requestedPrivileges>
 <requestedExecutionLevel level="requireAdministrator"/>
 </requestedPrivileges></security></trustInfo></assembly>`
-
-// fitForWine changes one byte of a program. Go sets SIO_UDP_CONNRESET and SIO_UDP_NETRESET on each UDP socket. Wine 10
-// refuses the second, so that no Go program can use UDP there. After the change it sets the first twice.
-func fitForWine(t *testing.T, path string) {
-	netReset, connReset := []byte{0xbb, 0x0f, 0, 0, 0x98}, []byte{0xbb, 0x0c, 0, 0, 0x98} // MOVL $code, BX
-	program := []byte(read(t, path))
-	if n := bytes.Count(program, netReset); n != 1 {
-		t.Fatalf("the program names SIO_UDP_NETRESET %d times, want once", n)
-	}
-	check(t, os.WriteFile(path, bytes.Replace(program, netReset, connReset, 1), 0o755))
-}

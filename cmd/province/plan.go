@@ -38,7 +38,7 @@ type OfficePlan struct {
 	Slug string               `json:"slug"` // what a person types: "dien-an"
 	Name string               `json:"name"`
 	Addr string               `json:"addr"` // UDP; the portal listens on the same number in TCP
-	// Host is the portal's name and port, where it has a name of its own.
+	// Host is the portal's name and port, where it has a name.
 	Host string `json:"host,omitempty"`
 }
 
@@ -96,15 +96,16 @@ func NewPlan(state khanhhoa.State, base int, today directory.Date) (Plan, error)
 	return p, nil
 }
 
-// keepOffices leaves only the offices with these short names, on the ports from ten above base. Each gets a host
-// name under "localhost", and so does the province. Browsers then keep their cookies apart, as in a real province.
+// keepOffices leaves only the offices with these short names, on the ports from ten above base. All are at
+// "localhost", which every browser finds; Safari finds no name below it. Cookies ignore ports, so the portals share
+// the citizen's session. Each desk names its cookie after its office.
 func (p *Plan) keepOffices(slugs []string, base int) {
 	p.Offices = slices.DeleteFunc(p.Offices, func(o OfficePlan) bool { return !slices.Contains(slugs, o.Slug) })
 	for i := range p.Offices {
 		o := &p.Offices[i]
-		o.Addr, o.Host = address(base+10+i), fmt.Sprintf("%s.localhost:%d", o.Slug, base+10+i)
+		o.Addr, o.Host = address(base+10+i), fmt.Sprintf("localhost:%d", base+10+i)
 	}
-	p.Entrance = fmt.Sprintf("http://khanh-hoa.localhost:%d", base+8)
+	p.Entrance = fmt.Sprintf("http://localhost:%d", base+8)
 }
 
 func address(port int) string { return fmt.Sprintf("127.0.0.1:%d", port) }

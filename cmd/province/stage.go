@@ -9,7 +9,7 @@ import (
 
 // Stage is what another kind of demo decides for itself. All fields are required.
 type Stage struct {
-	// Offices are the short names of those that run. Each gets a host name of its own.
+	// Offices are the short names of those that run. Their portals are at "localhost".
 	Offices []string
 	// Now is the time of the province, and of the mocks around it.
 	Now func() time.Time

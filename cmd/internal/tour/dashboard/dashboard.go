@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/tour"
+	"motcua/cmd/province"
 	"motcua/node/session"
 	"motcua/node/text"
 )
@@ -102,21 +103,28 @@ func (d *Dashboard) handler() http.Handler {
 			own.Handle(fmt.Sprintf(pattern, lang), d.inLanguage(lang, serve))
 		}
 	}
-	hosts := map[string]http.Handler{"localhost:" + d.port: own, "127.0.0.1:" + d.port: own}
+	own.HandleFunc("GET /arrive", d.arrive)
+	atOffice := http.NewServeMux()
+	atOffice.HandleFunc("GET /arrive", d.arrive)
+	hosts := map[string]http.Handler{}
 	for _, o := range d.tour.Plan.Offices {
-		atOffice := http.NewServeMux()
-		atOffice.HandleFunc("GET /arrive", d.arrive)
-		hosts[d.hostAt(o.Slug)] = atOffice
+		hosts[d.hostAt(o)] = atOffice
 	}
+	hosts["localhost:"+d.port] = own
+	hosts["127.0.0.1:"+d.port] = own
 	return guard(hosts, d.URL)
 }
 
-// hostAt is the dashboard's port under the host name of an office.
-func (d *Dashboard) hostAt(office string) string { return office + ".localhost:" + d.port }
+// hostAt is the dashboard's port under the host name of an office. That is "localhost", or a name below it in a tour
+// that release 0.3 has founded.
+func (d *Dashboard) hostAt(o province.OfficePlan) string {
+	name, _, _ := strings.Cut(o.Host, ":")
+	return name + ":" + d.port
+}
 
 // policy lets a form's answer lead to the offices.
 const policy = "default-src 'none'; style-src 'self'; img-src 'self'; script-src 'self'; connect-src 'self'; " +
-	"frame-src 'self'; frame-ancestors 'self'; base-uri 'none'; form-action 'self' http://*.localhost:*"
+	"frame-src 'self'; frame-ancestors 'self'; base-uri 'none'; form-action 'self' http://localhost:* http://*.localhost:*"
 
 // guard serves each host name by its handler. Another name may be a stranger's that points to this machine.
 func guard(hosts map[string]http.Handler, address string) http.Handler {

@@ -97,7 +97,7 @@ func (d *Dashboard) enter(r request) error {
 	if person.Part == tour.Citizen { // as after any sign-in, the province's address gets her session
 		path = front.EnterPath + "?next=" + url.QueryEscape(base+path)
 	}
-	host := d.hostAt(person.Office)
+	host := d.hostAt(office)
 	ticket := d.arrivals.Put(arrival{host, cookies, office.Portal() + base + path})
 	return r.redirect("http://" + host + "/arrive?ticket=" + url.QueryEscape(ticket))
 }
