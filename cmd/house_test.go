@@ -124,7 +124,7 @@ var parseHouse = sync.OnceValues(func() ([]source, error) {
 		if err != nil {
 			return err
 		}
-		rel := filepath.ToSlash(strings.TrimPrefix(path, "../"))
+		rel := strings.TrimPrefix(filepath.ToSlash(path), "../")
 		out = append(out, source{filepath.ToSlash(filepath.Dir(rel)), rel, f, strings.HasSuffix(path, "_test.go")})
 		return nil
 	})

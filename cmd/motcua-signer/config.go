@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/crypto/disk"
 	"motcua/directory/folder"
 	"motcua/node/pades"
 	"motcua/node/signer"
@@ -149,7 +150,7 @@ func (dir configDir) secret(member, name string) (string, error) {
 		return "", fmt.Errorf("give %q", member)
 	}
 	path := dir.path(name)
-	if info, err := os.Stat(path); err == nil && info.Mode().Perm()&0o077 != 0 {
+	if info, err := os.Stat(path); err == nil && disk.OpenToOthers(info.Mode()) {
 		return "", fmt.Errorf("others can read a secret: chmod 600 %s", path)
 	}
 	b, err := os.ReadFile(path)

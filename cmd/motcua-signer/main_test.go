@@ -16,6 +16,7 @@ import (
 
 	"github.com/digitorus/timestamp"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
 )
@@ -30,7 +31,7 @@ type machine struct {
 }
 
 func newMachine(t *testing.T) *machine {
-	m := &machine{T: t, dir: t.TempDir(), ca: trial.NewAuthority(trial.ECDSA(), time.Now)}
+	m := &machine{T: t, dir: testenv.SocketDir(t), ca: trial.NewAuthority(trial.ECDSA(), time.Now)}
 	m.keys = map[string]*trial.Key{"office": m.ca.Issue("UBND", trial.RSA()), "an": m.ca.Issue("An", trial.ECDSA())}
 	for _, holder := range []string{"office", "an"} {
 		m.Keys = append(m.Keys, keyConfig{Holder: holder, Certificate: holder + ".cer"})
@@ -141,7 +142,7 @@ func TestAWrongConfigurationSaysWhy(t *testing.T) {
 	m := newMachine(t)
 	m.useService()
 	good := m.Keys[1]
-	for want, edit := range map[string]func(*keyConfig){
+	edits := map[string]func(*keyConfig){
 		"types the PIN":     func(k *keyConfig) { k.PINFile = "pin" },
 		"https://":          func(k *keyConfig) { k.Service = strings.Replace(k.Service, "http", "ftp", 1) },
 		"has a key already": func(k *keyConfig) { k.Holder = "office" },
@@ -149,8 +150,11 @@ func TestAWrongConfigurationSaysWhy(t *testing.T) {
 		"PEM or DER":        func(k *keyConfig) { k.Certificate = "pin" },
 		"must be a PNG":     func(k *keyConfig) { k.Picture = "pin" },
 		"give either":       func(k *keyConfig) { k.Credential = "" },
-		"chmod 600":         func(k *keyConfig) { k.BearerFile = m.write("open", nil); os.Chmod(k.BearerFile, 0o644) },
-	} {
+	}
+	if testenv.HasModes {
+		edits["chmod 600"] = func(k *keyConfig) { k.BearerFile = m.write("open", nil); os.Chmod(k.BearerFile, 0o644) }
+	}
+	for want, edit := range edits {
 		m.Keys[1] = good
 		edit(&m.Keys[1])
 		if code, said := m.check(); code != exitConfig || !strings.Contains(said, want) {

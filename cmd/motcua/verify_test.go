@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
 	"motcua/directory"
@@ -69,7 +70,7 @@ func TestVerify(t *testing.T) {
 		{1, "Tệp của tỉnh khác", []string{"--province", directorytest.Genesis(2).Charter().Fingerprint().String(), good}},
 		{1, "thiếu phần cuối", []string{file("short.motcua", b[:len(b)-9])}},
 		{1, "This is no evidence", []string{"--lang", "en", result}},
-		{1, "no such file", []string{filepath.Join(dir, "none")}},
+		{1, syscall.ENOENT.Error(), []string{filepath.Join(dir, "none")}},
 		{2, "Mã xác thực gồm 64", []string{"--province", "12 34", good}},
 		{2, "name the file", nil},
 		{2, "vi or en", []string{"--lang", "fr", good}},

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // manager stands in for systemd.
@@ -22,7 +24,7 @@ type manager struct {
 }
 
 func newManager(t *testing.T) manager {
-	path := filepath.Join(t.TempDir(), "n")
+	path := filepath.Join(testenv.SocketDir(t), "n")
 	conn, err := net.ListenPacket("unixgram", path)
 	if err != nil {
 		t.Fatal(err)

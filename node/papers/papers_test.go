@@ -10,6 +10,7 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"testing"
 	"time"
@@ -260,7 +261,10 @@ func TestTheScannersFolder(t *testing.T) {
 	name, outside := filepath.Join(dir, "quầy 1", "SCAN1.PDF"), filepath.Join(t.TempDir(), "x.pdf")
 	first := scantest.Typed("one")
 	must(t, os.Mkdir(filepath.Dir(name), 0o700), os.WriteFile(outside, first, 0o600),
-		os.Symlink(outside, filepath.Join(dir, "link.pdf")), os.WriteFile(name+".part", first, 0o600))
+		os.WriteFile(name+".part", first, 0o600))
+	if runtime.GOOS != "windows" { // there only an administrator may make a link
+		must(t, os.Symlink(outside, filepath.Join(dir, "link.pdf")))
+	}
 	write := func(b []byte) digest.Digest { // by a scanner whose clock is ahead
 		must(t, os.WriteFile(name, b, 0o600), os.Chtimes(name, c.Now, c.Now.Add(time.Hour)))
 		found := of(c.Waiting())

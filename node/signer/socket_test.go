@@ -6,10 +6,12 @@ import (
 	"net/http"
 	"path/filepath"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 func TestTheClientGivesTheKeysOfEachAnswer(t *testing.T) {
-	socket, titles := filepath.Join(t.TempDir(), "s"), make(chan string, 1)
+	socket, titles := filepath.Join(testenv.SocketDir(t), "s"), make(chan string, 1)
 	l, err := Listen(socket)
 	if err != nil {
 		t.Fatal(err)

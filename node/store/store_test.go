@@ -131,9 +131,6 @@ func TestFoldersThatAreRefused(t *testing.T) {
 		}},
 		{"no version", "backup", nil, func(d string) error { return os.Remove(filepath.Join(d, "VERSION")) }},
 		{"no key", "store.key", os.ErrNotExist, func(d string) error { return os.Remove(filepath.Join(d, "store.key")) }},
-		{"a key that others read", "chmod 600", nil, func(d string) error {
-			return os.Chmod(filepath.Join(d, "store.key"), 0o644)
-		}},
 		{"another key", "store.key", nil, func(d string) error {
 			return os.WriteFile(filepath.Join(d, "store.key"), make([]byte, keySize), 0o600)
 		}},

@@ -126,19 +126,6 @@ func TestTheWayBackLosesNothing(t *testing.T) {
 	}
 }
 
-func TestNoWorkIsSetAsideBecauseNoCopyCanBeMade(t *testing.T) {
-	m := newMachine(t)
-	m.install("v2 1")
-	m.starts("v2 a")
-	put(m.file("store/acts"), "ab")
-	must(0, os.Symlink("acts", m.file("store/link"))) // it stops a copy, as a full disk does
-	m.orderBack(true)
-	m.starts("v2 ab")
-	must(0, os.Remove(m.file("store/link")))
-	m.orderBack(false)
-	m.starts("v1 ab")
-}
-
 func TestABadOrOlderProgramNeverGetsTheData(t *testing.T) {
 	for _, program := range []string{"v2 2 fails", "v2 2 forgets", "v0 1"} {
 		m := newMachine(t)

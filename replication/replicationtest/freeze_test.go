@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // TestFreeze sees that a frozen folder is the folder.
@@ -21,7 +23,7 @@ func TestFreeze(t *testing.T) {
 		defer func() {
 			got, err := os.ReadFile(filepath.Join(to, name))
 			info, _ := os.Stat(filepath.Join(to, name))
-			if err != nil || !bytes.Equal(got, b) || info.Mode().Perm() != 0o600 {
+			if err != nil || !bytes.Equal(got, b) || testenv.HasModes && info.Mode().Perm() != 0o600 {
 				t.Errorf("%s: %d bytes, want %d: %v", name, len(got), len(b), err)
 			}
 		}()

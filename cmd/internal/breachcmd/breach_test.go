@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/breach"
 )
@@ -58,7 +59,7 @@ func TestTheReportNamesNoWholeNumberAndObeysNoName(t *testing.T) {
 	if err := writeSheet(path, b.Done()); err != nil {
 		t.Fatal(err)
 	}
-	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
+	if info, err := os.Stat(path); err != nil || testenv.HasModes && info.Mode().Perm() != 0o600 {
 		t.Errorf("the workbook is not its owner's alone: %v, %v", info, err)
 	}
 }

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/server"
 )
@@ -25,8 +25,7 @@ func must[T any](v T, err error) T {
 
 // testHost has offices that do not run, on the ports from one that is free.
 func testHost(t *testing.T, addrs map[directory.OfficeCode]string) *Host {
-	dir := must(os.MkdirTemp("", "mc")) // a socket's path is short
-	t.Cleanup(func() { os.RemoveAll(dir) })
+	dir := testenv.SocketDir(t)
 	h := must(Open(Config{Dir: dir, Listen: "127.0.0.1:19001"}))
 	t.Cleanup(func() { h.lock.Close() })
 	h.settings.Name = "here"

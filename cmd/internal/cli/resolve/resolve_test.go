@@ -15,6 +15,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 )
 
@@ -80,10 +81,7 @@ func serveOffices(t *testing.T) string {
 		}
 		all = append(all, o)
 	}
-	dir, err := os.MkdirTemp("", "mc") // short enough for a socket
-	if err != nil {
-		t.Fatal(err)
-	}
+	dir := testenv.SocketDir(t)
 	ctx, stop := context.WithCancel(context.Background())
 	wait, err := admin.Start(ctx, dir, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		json.NewEncoder(w).Encode(map[string]any{"offices": all})
@@ -91,7 +89,7 @@ func serveOffices(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { stop(); wait(); os.RemoveAll(dir) })
+	t.Cleanup(func() { stop(); wait() })
 	return dir
 }
 
