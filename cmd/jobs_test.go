@@ -10,6 +10,7 @@ import (
 
 // ownLoops are the files and folders that may wait in a loop, and why their loops are no jobs.
 var ownLoops = map[string]string{
+	"crypto/disk/file_windows.go":      "one write waits for a reader",
 	"replication/link":                 "it accepts, paces and probes connections",
 	"replication/calls":                "it sends the frames of one stream",
 	"replication/gossip":               "it is the gossip protocol",

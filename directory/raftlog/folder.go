@@ -8,7 +8,7 @@ import (
 )
 
 // deniedFolderSync tells whether an error is only Windows' refusal to sync a folder. raft-wal tries that as the last
-// step when it makes its list, first syncs a file, or deletes one. So the work is done, as far as disk.SyncDir does it.
+// step when it makes its list, first syncs a file, or deletes one. So the work is done: disk.SyncDir does no more.
 func deniedFolderSync(err error, dir string) bool {
 	failed, ok := errors.AsType[*fs.PathError](err)
 	if !ok || runtime.GOOS != "windows" {

@@ -124,7 +124,8 @@ func (d *Dashboard) hostAt(o province.OfficePlan) string {
 
 // policy lets a form's answer lead to the offices.
 const policy = "default-src 'none'; style-src 'self'; img-src 'self'; script-src 'self'; connect-src 'self'; " +
-	"frame-src 'self'; frame-ancestors 'self'; base-uri 'none'; form-action 'self' http://localhost:* http://*.localhost:*"
+	"frame-src 'self'; frame-ancestors 'self'; base-uri 'none'; " +
+	"form-action 'self' http://localhost:* http://*.localhost:*"
 
 // guard serves each host name by its handler. Another name may be a stranger's that points to this machine.
 func guard(hosts map[string]http.Handler, address string) http.Handler {
