@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"motcua/crypto/identity"
@@ -19,8 +20,20 @@ import (
 	"motcua/directory"
 )
 
+// identities are derived once: each takes about a millisecond, and every genesis needs several.
+var identities [256]struct {
+	once sync.Once
+	id   *identity.Private
+}
+
 // Identity returns the identity of a number. It is no secret.
 func Identity(n byte) *identity.Private {
+	known := &identities[n]
+	known.once.Do(func() { known.id = deriveIdentity(n) })
+	return known.id
+}
+
+func deriveIdentity(n byte) *identity.Private {
 	b, err := wire.Marshal(struct {
 		Sign []byte `cbor:"1,keyasint"`
 		Seal []byte `cbor:"2,keyasint"`

@@ -30,6 +30,14 @@ import (
 	"motcua/node/view"
 )
 
+// How long a notice waits, and how often it is tried.
+const (
+	noticeLife  = 30 * 24 * time.Hour
+	noticeRetry = 10 * time.Minute
+	noticeRest  = 12 * time.Hour
+	noticeTries = 15
+)
+
 // letterbox is a mail server and gateway on the loopback, with what came: "subject or text" by address.
 type letterbox struct {
 	*mailbox.Box
@@ -98,8 +106,8 @@ func (b *letterbox) says(words ...string) {
 
 // tellAll is what the background does at each look.
 func tellAll(n *officetest.Node, ctx context.Context) {
-	for _, c := range notice.Channels() {
-		n.Notifier.TellOnce(ctx, c)
+	for _, j := range n.Notifier.Jobs() {
+		j.Do(ctx)
 	}
 }
 
@@ -248,7 +256,7 @@ func TestOldNewsIsNoNews(t *testing.T) {
 	b.die()
 	code, err = root.Acts.Accept(ctx, officer, untold(p, c), "e")
 	must(t, err)
-	p.Now = p.Now.Add(notify.NoticeLife)
+	p.Now = p.Now.Add(noticeLife)
 	tellAll(root, ctx)
 	if v := toldAt(root, code); len(v) != 1 || v[0].State != store.NoticeWaits {
 		t.Errorf("a month without a server: %+v", v)
@@ -299,11 +307,11 @@ func TestABadAddressIsShownAndLeftAlone(t *testing.T) {
 		t.Errorf("tried at once again: %v", tries)
 	}
 	for day := 0; day < 20; day++ {
-		p.Now = p.Now.Add(notify.NoticeRest)
+		p.Now = p.Now.Add(noticeRest)
 		tellAll(root, ctx)
 	}
 	if v := toldAt(root, codes[1]); len(v) != 1 || v[0].State != store.NoticeRefused ||
-		tries[grey.Email] != notify.NoticeTries || tries[bad.Email] != 1 {
+		tries[grey.Email] != noticeTries || tries[bad.Email] != 1 {
 		t.Errorf("in the end: %+v, tries %v", v, tries)
 	}
 }
@@ -418,7 +426,7 @@ func TestOneMessageHoldsUpNoOther(t *testing.T) {
 	tellAll(root, ctx)
 	b.says("anh@vidu.vn")
 	b.Refuse = nil
-	p.Now = p.Now.Add(notify.NoticeRetry)
+	p.Now = p.Now.Add(noticeRetry)
 	tellAll(root, ctx)
 	b.says("bay@vidu.vn Hồ sơ " + code)
 }

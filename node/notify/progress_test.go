@@ -1,4 +1,4 @@
-package notify
+package notify_test
 
 import (
 	"testing"
@@ -8,6 +8,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/notice"
+	"motcua/node/office/officetest"
 )
 
 func TestTheApplicantHearsOfProgressAtAnotherOffice(t *testing.T) {
@@ -15,6 +16,8 @@ func TestTheApplicantHearsOfProgressAtAnotherOffice(t *testing.T) {
 		Procedure: directory.Procedure{Route: []directory.Step{{ID: "birth"}, {ID: "return"}}},
 		Course:    course.Course{Steps: []course.Step{{ID: "birth", Result: directory.Text{VI: "Giấy khai sinh"}}}},
 	}
+	p := officetest.NewProvince(t)
+	tells(p)
 	var before dossier.State
 	for _, c := range []struct {
 		told dossier.Progress
@@ -27,7 +30,12 @@ func TestTheApplicantHearsOfProgressAtAnotherOffice(t *testing.T) {
 		{dossier.Progress{Ready: []string{"birth"}, Holder: "H32.03"}, notice.None},
 	} {
 		next := dossier.State{Children: []dossier.Child{{First: "birth", Last: "birth", Progress: c.told}}}
-		if got := newsOf(before, next, pl, dossier.Event{Kind: act.Progressed}); got != c.want {
+		next.Submission.Applicant.Email = "anh@vidu.vn"
+		got := notice.None
+		for _, n := range p.Offices[xa].Notifier.Notices(before, next, pl, dossier.Event{Kind: act.Progressed}) {
+			got = notice.News(n.News)
+		}
+		if got != c.want {
 			t.Errorf("%+v: %q, want %q", c.told, got, c.want)
 		}
 		before = next

@@ -61,7 +61,7 @@ func (p *province) Fields(directory.Date) []directory.Field {
 	if p.fields != nil {
 		return slices.Clone(p.fields)
 	}
-	return khanhhoa.Fields()
+	return slices.Clone(allFields())
 }
 
 func (p *province) Procedures(directory.Date) []directory.Procedure {
@@ -77,10 +77,15 @@ func (p *province) catalogue() []directory.Procedure {
 
 func (p *province) Predecessors(directory.OfficeCode, directory.Date) int { return 0 }
 
-func (p *province) Calendar() (directory.Calendar, bool) { return khanhhoa.Calendar(), true }
+func (p *province) Calendar() (directory.Calendar, bool) { return theCalendar(), true }
 
 // The tables are parsed once: a list looks up each of its rows.
-var allOffices, allProcedures = sync.OnceValue(khanhhoa.Offices), sync.OnceValue(khanhhoa.Procedures)
+var (
+	allOffices    = sync.OnceValue(khanhhoa.Offices)
+	allProcedures = sync.OnceValue(khanhhoa.Procedures)
+	allFields     = sync.OnceValue(khanhhoa.Fields)
+	theCalendar   = sync.OnceValue(khanhhoa.Calendar)
+)
 
 func (p *province) Office(c directory.OfficeCode) (directory.Office, bool) {
 	for _, o := range p.offices {

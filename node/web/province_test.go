@@ -128,7 +128,7 @@ func (p *province) open(c directory.OfficeCode, id *identity.Private) *node {
 	n.Office = office.New(office.Config{
 		Code: c, Identity: id, Store: st, Blobs: bl, Spool: sp, Directory: p, Catalogue: p,
 		Calls: office.Calls{People: servers, Tracks: a, Reports: a, Numbers: a}, Peers: peers{p, c}, Province: p,
-		Passwords: session.NewPasswords(2), Now: p.clock,
+		Passwords: passwords, Now: p.clock,
 		Log: slog.New(slog.NewTextHandler(&p.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	})
 	persons := officetest.Persons{
@@ -235,7 +235,7 @@ func (p *province) setLine(c directory.OfficeCode, up bool) {
 
 // staff makes an account with every role in an office.
 func (p *province) staff(login string, c directory.OfficeCode) {
-	v, err := session.NewPasswords(1).Hash(p.t.Context(), password)
+	v, err := passwords.Hash(p.t.Context(), password)
 	must(p.t, err)
 	a := directory.Account{
 		ID: directory.AccountID("id-" + login), Login: login, Kind: directory.Staff, Name: "Cán bộ " + login,
