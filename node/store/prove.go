@@ -117,7 +117,8 @@ func (x *logIndex) extend(t *Tx, size uint64) error {
 	if uint64(len(x.marks)) >= size {
 		return nil
 	}
-	it := txnOf(t).NewIterator(badger.IteratorOptions{Prefix: tLogLeaf.key(), PrefetchValues: true, PrefetchSize: chunkSize})
+	leaves := badger.IteratorOptions{Prefix: tLogLeaf.key(), PrefetchValues: true, PrefetchSize: chunkSize}
+	it := txnOf(t).NewIterator(leaves)
 	defer it.Close()
 	for it.Seek(tLogLeaf.key().number(uint64(len(x.marks)))); uint64(len(x.marks)) < size; it.Next() {
 		next := tLogLeaf.key().number(uint64(len(x.marks)))
