@@ -20,10 +20,8 @@ jobs:
     timeout-minutes: 90
     container:
       image: golang:1.26-bookworm
-      # The tests of the packages boot a Debian in namespaces of their own, on overlays in /tmp.
+      # The tests of the packages boot a Debian in namespaces of their own.
       options: --privileged --init --shm-size 2g
-      volumes:
-        - /tmp
     steps:
       - uses: actions/checkout@v5
         with:

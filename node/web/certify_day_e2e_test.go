@@ -18,6 +18,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/dossier"
@@ -64,9 +65,9 @@ type clerk struct {
 	cash  map[directory.Date]int64 // đồng in her drawer
 }
 
-// TestADayOfThreeHundredCertifications has three clerks work at once, with the line cut, while the year ends. The
+// TestADayOfCertifications has three clerks work at once, with the line cut, while the year ends. The
 // node's process is killed five times: three times during a post, and once its disk is then put back to a copy.
-func TestADayOfThreeHundredCertifications(t *testing.T) {
+func TestADayOfCertifications(t *testing.T) {
 	if dir := os.Getenv(wardFolder); dir != "" {
 		beWard(t, dir)
 		return
@@ -76,6 +77,10 @@ func TestADayOfThreeHundredCertifications(t *testing.T) {
 	for _, login := range wardClerks {
 		k := (&node{url: m.url}).inChromium(t).open(certifyPath).signIn(login)
 		d.clerks = append(d.clerks, &clerk{k, d, login, map[directory.Date]int64{}})
+	}
+	lastRounds, papers := 1, 180
+	if testenv.Long() {
+		lastRounds, papers = 5, 300
 	}
 	lan := d.clerks[0]
 	d.openBooks()
@@ -91,7 +96,7 @@ func TestADayOfThreeHundredCertifications(t *testing.T) {
 
 	d.crossMidnight()
 	m.killWhen(onceItStored, certifyPath+"/deed")
-	for range 5 {
+	for range lastRounds {
 		d.round()
 	}
 	for _, c := range d.clerks[1:] {
@@ -99,7 +104,7 @@ func TestADayOfThreeHundredCertifications(t *testing.T) {
 	}
 	d.closeCash(nil)
 	d.signAndClose()
-	if t.Logf("%d papers in %d visits", len(d.given), d.visits); len(d.given) < 300 || m.kills != 5 || d.resends < 3 {
+	if t.Logf("%d papers in %d visits", len(d.given), d.visits); len(d.given) < papers || m.kills != 5 || d.resends < 3 {
 		t.Errorf("%d kills, %d forms sent again", m.kills, d.resends)
 	}
 	m.kill()

@@ -9,16 +9,9 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"motcua/crypto/testdata/testenv"
 	"motcua/node/printout/printtest"
 	"motcua/node/signer/trial"
 )
-
-func TestEveryCountEqualsItsListInLongerHistories(t *testing.T) {
-	for seed := range testenv.MoreSeeds(2) {
-		countsEqualLists(t, seed, 60, 2, 5)
-	}
-}
 
 // rowsInSight counts the rows that are wholly visible. The page itself must not scroll.
 func (k *keyboard) rowsInSight() int {

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build e2e && long
 
 package web
 
@@ -11,5 +11,11 @@ import (
 func TestTheHeadsNumbersAreTheirListsInMoreHistories(t *testing.T) {
 	for seed := range testenv.MoreSeeds(6) {
 		headsNumbersAreTheirLists(t, seed)
+	}
+}
+
+func TestEveryCountEqualsItsListInLongerHistories(t *testing.T) {
+	for seed := range testenv.MoreSeeds(2) {
+		countsEqualLists(t, seed, 60, 2, 5)
 	}
 }
