@@ -24,12 +24,6 @@ import (
 	"motcua/replication/link"
 )
 
-// The goals of a restart: seconds, and MiB that belong to no file.
-const (
-	restartGoal = 5
-	memoryGoal  = 256
-)
-
 // hotTracks is how many dossiers the local reads are about: those that a province has in progress.
 const hotTracks = 16_000
 
@@ -120,11 +114,8 @@ func (r *run) restarts(ctx context.Context, f *fleet) error {
 	}
 	what := fmt.Sprintf("%d accounts, %d tracks", r.size.Accounts, r.size.Tracks)
 	ready := Measure{Name: "restart with " + what + ", worst of 3", Unit: "s", Value: round(slices.Max(took))}
-	if err := r.emit(ready.atMost(restartGoal)); err != nil {
-		return err
-	}
 	memory := Measure{Name: "memory after it, anonymous", Unit: "MiB", Value: round(slices.Max(anonymous))}
-	return r.emit(memory.atMost(memoryGoal))
+	return emitAll(r.emit, ready, memory)
 }
 
 // localReads opens a server's tables in this process and looks dossiers up in them. No other server runs: a local read
@@ -156,7 +147,7 @@ func (r *run) localReads(ctx context.Context, f *fleet) error {
 	if err = errors.Join(err, c.Close()); err != nil {
 		return err
 	}
-	return r.emit(Measure{Name: "local reads in process", Unit: "1/s", Value: round(perSecond)}.atLeast(200_000))
+	return r.emit(Measure{Name: "local reads in process", Unit: "1/s", Value: round(perSecond)})
 }
 
 // readTrack reads one dossier's track.

@@ -18,12 +18,12 @@ import (
 
 // The goals of a clerk's work.
 const (
-	requestGoal = 50  // ms, for 99 requests of 100
-	lineGoal    = 1.2 // times the good line's
-	peerGoal    = 20  // times quicker than a central system on the bad line
-	scanGoal    = 1   // s
-	signingGoal = 10  // s
+	lineGoal = 1.2 // times the good line's
+	peerGoal = 20  // times quicker than a central system on the bad line
 )
+
+// slowRequest is the time, in milliseconds, above which a route is named in the progress output.
+const slowRequest = 50
 
 // clerkRun is one run of the measurements of a clerk's jobs.
 type clerkRun struct {
@@ -160,7 +160,7 @@ func (r *clerkRun) figures(good, bad, silent workday.Waits, signing time.Duratio
 		p99 := Measure{Name: "request on the " + line + ", p99", Unit: "ms", Value: percentile(times(w.Requests), 99)}
 		out = append(out,
 			Measure{Name: "request on the " + line + ", median", Unit: "ms", Value: percentile(times(w.Requests), 50)},
-			p99.atMost(requestGoal))
+			p99)
 		if i > 0 {
 			ratio := round(p99.Value / percentile(times(good.Requests), 99))
 			out = append(out, Measure{Name: p99.Name + " by the good line's", Unit: "times", Value: ratio}.atMost(lineGoal))
@@ -174,10 +174,9 @@ func (r *clerkRun) figures(good, bad, silent workday.Waits, signing time.Duratio
 	scans := percentile(slices.Concat(good.Scans, bad.Scans, silent.Scans), 90) / 1000
 	filed := percentile(slices.Concat(good.Filed, bad.Filed, silent.Filed), 90) / 1000
 	return append(out,
-		Measure{Name: "a scan from the portal shown, p90", Unit: "s", Value: round(filed)}.atMost(scanGoal),
-		Measure{Name: "a scan shown, p90", Unit: "s", Value: round(scans)}.atMost(scanGoal),
-		Measure{Name: fmt.Sprint(r.results, " results signed"), Unit: "s", Value: round(signing.Seconds())}.
-			atMost(signingGoal))
+		Measure{Name: "a scan from the portal shown, p90", Unit: "s", Value: round(filed)},
+		Measure{Name: "a scan shown, p90", Unit: "s", Value: round(scans)},
+		Measure{Name: fmt.Sprint(r.results, " results signed"), Unit: "s", Value: round(signing.Seconds())})
 }
 
 func times(all []workday.Request) (out []time.Duration) {
@@ -187,14 +186,14 @@ func times(all []workday.Request) (out []time.Duration) {
 	return out
 }
 
-// slowest has a line for each route that has missed the goal of a request, by its name.
+// slowest has a line for each route that has had a slow request, sorted by name.
 func slowest(all []workday.Request) (lines []string) {
 	routes := map[string][]time.Duration{}
 	for _, r := range all {
 		routes[r.Route] = append(routes[r.Route], r.Took)
 	}
 	for _, route := range slices.Sorted(maps.Keys(routes)) {
-		if took := routes[route]; percentile(took, 100) > requestGoal {
+		if took := routes[route]; percentile(took, 100) > slowRequest {
 			lines = append(lines, fmt.Sprintf("slow: %s: median %v ms, p90 %v ms, at most %v ms",
 				route, percentile(took, 50), percentile(took, 90), percentile(took, 100)))
 		}

@@ -110,7 +110,7 @@ func (r *deskRun) starts(context.Context) (err error) {
 		}
 	}
 	name := fmt.Sprintf("start with %d dossiers, %d in progress", r.size, r.open)
-	return r.emit(Measure{Name: name, Unit: "s", Value: median(took)}.atMost(1))
+	return r.emit(Measure{Name: name, Unit: "s", Value: median(took)})
 }
 
 // crash kills the node. It measures until the node answers, and until it has stored an act. That waits for the check
@@ -134,7 +134,7 @@ func (r *deskRun) crash(ctx context.Context) error {
 	}
 	return emitAll(r.emit,
 		Measure{Name: "memory after the pages, anonymous", Unit: "MiB", Value: round(use.anonymous)},
-		Measure{Name: "start after a crash", Unit: "s", Value: took}.atMost(2),
+		Measure{Name: "start after a crash", Unit: "s", Value: took},
 		Measure{Name: "first act after a crash", Unit: "s", Value: round(time.Since(began).Seconds())})
 }
 
@@ -177,19 +177,18 @@ func (r *deskRun) load(ctx context.Context, p deskPage) error {
 	return err
 }
 
-// pageKind makes the requests of one measure. Its goal is in milliseconds.
+// pageKind makes the requests of one measure.
 type pageKind struct {
 	name string
-	goal float64
 	page func(i int) deskPage
 }
 
 func (r *deskRun) kinds() []pageKind {
 	get := func(name, path string, ends ...string) pageKind {
-		return pageKind{name, 50, func(i int) deskPage { return deskPage{path: path + ends[i%len(ends)]} }}
+		return pageKind{name, func(i int) deskPage { return deskPage{path: path + ends[i%len(ends)]} }}
 	}
 	search := func(by string, words func(dossier int) string) pageKind {
-		return pageKind{"search by " + by, 50, func(int) deskPage {
+		return pageKind{"search by " + by, func(int) deskPage {
 			return deskPage{"/list", url.Values{"q": {words(rand.IntN(r.size))}}}
 		}}
 	}
@@ -205,7 +204,7 @@ func (r *deskRun) kinds() []pageKind {
 		search("phone", func(i int) string { return r.applicant(i).Phone }),
 		search("identity number", func(i int) string { return r.applicant(i).Identity }),
 		search("procedure", func(i int) string { return r.procedures[i%3].Name.VI }),
-		{"dossier, first look", 100, func(i int) deskPage { return deskPage{path: "/dossiers/" + r.signed[i]} }},
+		{"dossier, first look", func(i int) deskPage { return deskPage{path: "/dossiers/" + r.signed[i]} }},
 	}
 }
 
@@ -224,7 +223,7 @@ func (r *deskRun) pages(ctx context.Context) error {
 		}
 		slices.Sort(took)
 		p95 := Measure{Name: k.name + ", p95", Unit: "ms", Value: round(took[(len(took)*95-1)/100])}
-		if err := r.emit(p95.atMost(k.goal)); err != nil {
+		if err := r.emit(p95); err != nil {
 			return err
 		}
 	}

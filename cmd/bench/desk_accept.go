@@ -14,6 +14,12 @@ import (
 
 const mostDesks = 64
 
+// The states of the node's connection, as the names of measures give them.
+const (
+	online  = "with the directory in reach"
+	offline = "with the line cut"
+)
+
 // acceptRun is one run of the measurements of acceptances.
 type acceptRun struct {
 	Config
@@ -61,7 +67,7 @@ func (r *acceptRun) run(ctx context.Context, dir string) (err error) {
 		return err
 	}
 	for _, desks := range []int{1, 8, mostDesks} {
-		if err := r.compare(ctx, "with the line cut", desks, 0); err != nil {
+		if err := r.compare(ctx, offline, desks); err != nil {
 			return err
 		}
 	}
@@ -101,12 +107,10 @@ func (r *acceptRun) ourTurn(ctx context.Context, desks, count int) (rate, cost f
 
 // withDirectory measures the desks while the directory's three servers run. Then it ends those.
 func (r *acceptRun) withDirectory(ctx context.Context) error {
-	const line = "with the directory in reach"
-	if err := r.compare(ctx, line, 1, 0.5); err != nil {
-		return err
-	}
-	if err := r.compare(ctx, line, mostDesks, 1); err != nil {
-		return err
+	for _, desks := range []int{1, mostDesks} {
+		if err := r.compare(ctx, online, desks); err != nil {
+			return err
+		}
 	}
 	if err := r.office.directory.Close(); err != nil {
 		return err
@@ -115,8 +119,8 @@ func (r *acceptRun) withDirectory(ctx context.Context) error {
 	return err
 }
 
-// compare has node and peer take turns. The goal is for the ratio to PostgreSQL's transaction, 0 for none.
-func (r *acceptRun) compare(ctx context.Context, line string, desks int, goal float64) error {
+// compare has node and peer take turns. Their ratio has no goal, because PostgreSQL signs nothing.
+func (r *acceptRun) compare(ctx context.Context, line string, desks int) error {
 	var ours, costs, transactions, statements []float64
 	for i := range r.rounds {
 		r.Progress(fmt.Sprintf("%d desks %s, round %d of %d", desks, line, i+1, r.rounds))
@@ -143,11 +147,8 @@ func (r *acceptRun) compare(ctx context.Context, line string, desks int, goal fl
 		}
 	}
 	name := fmt.Sprint("processor time of an acceptance/", desks)
-	if goal > 0 {
+	if line == online {
 		name = fmt.Sprint("processor time of an acceptance ", line, "/", desks)
-	}
-	if goal > 0 && r.peer != nil {
-		all[0] = all[0].times(goal)
 	}
 	cost := Measure{Name: name, Unit: "ms", Value: round(median(costs))}
 	return emitAll(r.emit, append(all, cost)...)

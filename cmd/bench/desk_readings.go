@@ -23,9 +23,6 @@ import (
 	"motcua/node/upkeep"
 )
 
-// readingMemory is the goal for the anonymous memory of a reading, in MiB: the limit that a node's unit sets.
-const readingMemory = 512
-
 // readings measures the work that goes through many dossiers. It runs in this process, at full speed.
 func (r *deskRun) readings(ctx context.Context) error {
 	return r.office.inProcess(func(o *office.Office) error {
@@ -76,7 +73,7 @@ func (r *deskRun) measure(ctx context.Context, name string, work func() error) e
 	return emitAll(r.emit,
 		Measure{Name: name, Unit: "s", Value: round(took.Seconds())},
 		Measure{Name: name + ", processor time a dossier", Unit: "µs", Value: round(cost)},
-		Measure{Name: name + ", peak of anonymous memory", Unit: "MiB", Value: round(peak)}.atMost(readingMemory))
+		Measure{Name: name + ", peak of anonymous memory", Unit: "MiB", Value: round(peak)})
 }
 
 func (r *deskRun) report(_ context.Context, o *office.Office) error {

@@ -160,14 +160,11 @@ func (r *run) openTargets(ctx context.Context) error {
 	return nil
 }
 
-// report gives the figure of the first target, once beside each peer's, or alone. Goal says what is aimed at, nil for
-// nothing.
+// report gives the figure of the first target, once beside each peer's, or alone. Goal judges the ratio to a peer,
+// and may be nil.
 func (r *run) report(name, unit string, values []float64, goal func(Measure) Measure) error {
 	m := Measure{Name: name, Unit: unit, Value: round(values[0])}
 	if len(values) == 1 {
-		if goal != nil {
-			m = goal(m)
-		}
 		return r.emit(m)
 	}
 	for i, v := range values[1:] {

@@ -31,7 +31,8 @@ type Measure struct {
 	Peer      string  `json:"peer,omitempty"`
 	PeerValue float64 `json:"peer_value,omitempty"`
 	Ratio     float64 `json:"ratio,omitempty"`
-	// Goal is what the project aims at, as in "ratio >= 2" or "<= 400"; Met tells whether this run reached it.
+	// Goal is what the project aims at, as in "ratio >= 2" or "<= 0"; Met tells whether this run reached it.
+	// Only ratios within one run, and counts that show correctness, have a goal.
 	Goal string `json:"goal,omitempty"`
 	Met  *bool  `json:"met,omitempty"`
 }
@@ -45,7 +46,7 @@ func (m Measure) against(peer string, value float64) Measure {
 	return m
 }
 
-// atLeast and atMost set a goal for the value.
+// atLeast and atMost set a goal for a value that is itself a ratio, or that shows correctness.
 func (m Measure) atLeast(goal float64) Measure { return m.goal(">= ", goal, m.Value >= goal) }
 func (m Measure) atMost(goal float64) Measure  { return m.goal("<= ", goal, m.Value <= goal) }
 

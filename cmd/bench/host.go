@@ -168,7 +168,7 @@ func (r *hostRun) flood(ctx context.Context) error {
 	stop()
 	clients.Wait()
 	r.all = append(r.all,
-		provinceFigure("p99 of a page beside a flooded office", "ms", beside).against("no flood", alone).atMost(100))
+		provinceFigure("p99 of a page beside a flooded office", "ms", beside).against("no flood", alone))
 	return cmp.Or(errAlone, err)
 }
 
@@ -215,8 +215,7 @@ func (r *hostRun) workDay(ctx context.Context) error {
 	r.note("dossiers filed, decided and returned", "1/s", float64(r.Dossiers)/time.Since(began).Seconds())
 	r.note("processor time of all offices for a dossier", "ms", 1000*used/float64(r.Dossiers))
 	share := used / float64(r.Dossiers) * dayOfDossiers / (workingHours * 3600) / float64(runtime.NumCPU())
-	r.all = append(r.all,
-		provinceFigure("at that cost, 8,000 dossiers in eight hours", "% of the cores", 100*share).atMost(25))
+	r.note("at that cost, 8,000 dossiers in eight hours", "% of the cores", 100*share)
 	r.note("evening/memory of the host and all offices", "MiB", memory)
 	return cmp.Or(err, r.untilEach(ctx, "all parcels have left", func(o host.Office) bool { return o.Node.Waiting == 0 }))
 }

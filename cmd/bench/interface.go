@@ -45,8 +45,8 @@ func Interface(ctx context.Context, c Config, emit func(Measure) error) (err err
 	return nil
 }
 
-// measure emits the median rate of an operation. A goal of 0 is none.
-func (r *interfaceRun) measure(ctx context.Context, name string, goal float64, op Op) error {
+// measure emits the median rate of an operation.
+func (r *interfaceRun) measure(ctx context.Context, name string, op Op) error {
 	r.Progress(name)
 	rounds, warm, load := 3, 500*time.Millisecond, 2*time.Second
 	if r.Short {
@@ -60,9 +60,6 @@ func (r *interfaceRun) measure(ctx context.Context, name string, goal float64, o
 		}
 	}
 	m := Measure{Name: fmt.Sprintf("%s/%d", name, programClients), Unit: "1/s", Value: round(median(rates))}
-	if goal > 0 {
-		m = m.atLeast(goal)
-	}
 	return r.emit(m)
 }
 
@@ -78,7 +75,7 @@ func (r *interfaceRun) writes(ctx context.Context) error {
 		return err
 	}
 	write := func(ctx context.Context, i int, _ uint64) error { return clerks[i].write(ctx) }
-	err = r.measure(ctx, "writes", 500, write)
+	err = r.measure(ctx, "writes", write)
 	for _, c := range clerks {
 		r.dossiers = append(r.dossiers, c.dossiers...)
 	}
@@ -93,11 +90,11 @@ func (r *interfaceRun) reads(ctx context.Context) error {
 		}
 	}
 	dossier := func() string { return "/dossiers/" + r.dossiers[rand.IntN(len(r.dossiers))] }
-	if err := r.measure(ctx, "reads", 2000, get(dossier)); err != nil {
+	if err := r.measure(ctx, "reads", get(dossier)); err != nil {
 		return err
 	}
-	if err := r.measure(ctx, "reads of a state", 0, get(func() string { return dossier() + "/state" })); err != nil {
+	if err := r.measure(ctx, "reads of a state", get(func() string { return dossier() + "/state" })); err != nil {
 		return err
 	}
-	return r.measure(ctx, "lists of 50", 0, get(func() string { return "/dossiers" }))
+	return r.measure(ctx, "lists of 50", get(func() string { return "/dossiers" }))
 }

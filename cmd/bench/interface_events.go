@@ -24,7 +24,7 @@ type eventRun struct {
 	receivers []*sampleReceiver
 }
 
-// eventRate is how many acts a second are offered while the lag is measured: the goal for writes.
+// eventRate is how many acts a second are offered while the lag is measured.
 const eventRate = 500
 
 func (r *interfaceRun) events(ctx context.Context) (err error) {
@@ -93,7 +93,7 @@ func (e *eventRun) lag(ctx context.Context) error {
 		}
 		name, lags := "events behind, "+s.name, s.lags[len(s.lags)-acts:]
 		err = errors.Join(err, e.emit(Measure{Name: name + ", median", Unit: "ms", Value: round(median(lags))}),
-			e.emit(Measure{Name: name + ", most", Unit: "ms", Value: round(slices.Max(lags))}.atMost(1000)), s.start())
+			e.emit(Measure{Name: name + ", most", Unit: "ms", Value: round(slices.Max(lags))}), s.start())
 	}
 	return err
 }

@@ -118,9 +118,9 @@ func (l parcelLoad) emit(emit func(Measure) error, ends []parcelProcess) error {
 		return float64(l.took[min(len(l.took)-1, int(q*float64(len(l.took))))].Microseconds()) / 1000
 	}
 	out := []Measure{
-		Measure{Name: "parcels/32", Unit: "1/s", Value: round(l.perSecond)}.atLeast(1000),
+		{Name: "parcels/32", Unit: "1/s", Value: round(l.perSecond)},
 		{Name: "parcels/32, median", Unit: "ms", Value: round(at(0.5))},
-		Measure{Name: "parcels/32, p99", Unit: "ms", Value: round(at(0.99))}.atMost(100),
+		{Name: "parcels/32, p99", Unit: "ms", Value: round(at(0.99))},
 	}
 	for i, end := range ends {
 		m, err := memoryOf(end.pid)
@@ -132,7 +132,7 @@ func (l parcelLoad) emit(emit func(Measure) error, ends []parcelProcess) error {
 				Name: "processor time of the " + end.name, Unit: "ms a parcel",
 				Value: round(float64(l.processor[i].Microseconds()) / 1000 / float64(l.count)),
 			},
-			Measure{Name: "memory of the " + end.name, Unit: "MiB", Value: round(m.resident)}.atMost(150),
+			Measure{Name: "memory of the " + end.name, Unit: "MiB", Value: round(m.resident)},
 			Measure{Name: "memory of the " + end.name + ", anonymous", Unit: "MiB", Value: round(m.anonymous)},
 		)
 	}

@@ -17,6 +17,12 @@ import (
 // portalVisitors is how many requests are in progress at full load.
 const portalVisitors = 32
 
+// The goals for the pages of procedures, as shares of the peer's rate.
+const (
+	cachedGoal   = 0.3
+	uncachedGoal = 0.11
+)
+
 // portalRun is one run of the measurements of a node's portal.
 type portalRun struct {
 	Config
@@ -65,7 +71,7 @@ func (r *portalRun) firstPage(ctx context.Context) error {
 		}
 		took[i] = time.Since(began).Seconds()
 	}
-	return r.emit(Measure{Name: "first page after a start", Unit: "s", Value: round(median(took))}.atMost(0.2))
+	return r.emit(Measure{Name: "first page after a start", Unit: "s", Value: round(median(took))})
 }
 
 // atRest shows what each step of package rest gains: the node runs with none, with the first, and with both.
@@ -133,7 +139,8 @@ func (r *portalRun) pages(ctx context.Context) error {
 		return Measure{Name: name, Unit: unit, Value: round(median(ours))}.against("net/http, ready bytes", median(theirs))
 	}
 	return emitAll(r.emit,
-		figure(fmt.Sprint("procedure pages/", portalVisitors), "1/s", ours, theirs).atLeast(6000),
-		figure("procedure pages at half load, p99", "ms", ourP99, theirP99).atMost(20),
-		figure(fmt.Sprint("procedure pages, each made afresh/", portalVisitors), "1/s", afresh, theirs))
+		figure(fmt.Sprint("procedure pages/", portalVisitors), "1/s", ours, theirs).times(cachedGoal),
+		figure("procedure pages at half load, p99", "ms", ourP99, theirP99),
+		figure(fmt.Sprint("procedure pages, each made afresh/", portalVisitors), "1/s", afresh, theirs).
+			times(uncachedGoal))
 }

@@ -67,7 +67,7 @@ func Province(ctx context.Context, c ProvinceConfig, emit func(Measure) error) e
 		all = slices.Concat(whole.beside(peers[0], (*provinceRun).measures),
 			growth("offices", whole, peers[0], 1.5), growth("dossiers", peers[0], peers[1], 10))
 	}
-	for _, m := range append(all, provinceFigure("whole run", "s", time.Since(began).Seconds()).atMost(600)) {
+	for _, m := range append(all, provinceFigure("whole run", "s", time.Since(began).Seconds())) {
 		if err := emit(m); err != nil {
 			return err
 		}
@@ -130,28 +130,28 @@ func (r *provinceRun) measures() []Measure {
 	g, figure := r.got, provinceFigure
 	all := []Measure{
 		figure("founded and enrolled", "s", g.founded),
-		figure("all offices ready", "s", g.ready).atMost(30),
-		figure(atRestAfter, "s", g.settled).atMost(60),
+		figure("all offices ready", "s", g.ready),
+		figure(atRestAfter, "s", g.settled),
 		figure("at rest/processor", "% of a core", 100*(g.nodesLoad+g.serversLoad)),
 		figure("at rest/processor of the directory", "% of a core", 100*g.serversLoad),
-		figure("at rest/memory of all", "GB", g.morning.all/1000).atMost(9),
+		figure("at rest/memory of all", "GB", g.morning.all/1000),
 		figure("at rest/memory of an office", "MB", g.morning.resident),
-		figure("at rest/memory of an office, anonymous", "MB", g.morning.anonymous).atMost(50),
+		figure("at rest/memory of an office, anonymous", "MB", g.morning.anonymous),
 		figure("at rest/memory of an office, proportional", "MB", g.morning.proportional),
 		figure("at rest/memory of the largest office", "MB", g.morning.largest),
 		figure("at rest/sent by an office", "B/s", g.idleWire),
-		figure("filing through the pages", "1/s", g.soundFiling).atLeast(100),
+		figure("filing through the pages", "1/s", g.soundFiling),
 		figure("filing, whole day with its faults", "1/s", float64(r.Dossiers)/g.filing),
 		figure("working day", "s", g.day),
 		figure("caught up after the cut", "s", g.caughtUp),
-		figure("evening/memory of all", "GB", g.evening.all/1000).atMost(9),
+		figure("evening/memory of all", "GB", g.evening.all/1000),
 		figure("evening/memory of an office", "MB", g.evening.resident),
-		figure("evening/memory of an office, anonymous", "MB", g.evening.anonymous).atMost(50),
+		figure("evening/memory of an office, anonymous", "MB", g.evening.anonymous),
 		figure("evening/memory of the largest office", "MB", g.evening.largest),
 		figure("evening/memory of a directory server", "MB", g.evening.server),
 		figure("evening/disk of all", "MB", g.allDisks/1e6),
 		figure("evening/tables of the directory", "MB", g.tables/1e6),
-		figure("first page after a kill", "s", g.firstPage).atMost(0.2),
+		figure("first page after a kill", "s", g.firstPage),
 		figure("law/the counter never stops", "dossiers filed with the line cut", r.filedWhileCut()).atLeast(1),
 	}
 	for _, law := range slices.Sorted(maps.Keys(g.laws)) {

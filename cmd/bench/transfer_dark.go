@@ -76,7 +76,7 @@ func (d darkLine) measure(ctx context.Context) ([]Measure, error) {
 	}
 	name := fmt.Sprintf("dark/%d Mbit/s: ", d.rate/1e6)
 	return []Measure{
-		Measure{Name: name + "first new byte after 60 s", Unit: "s", Value: round(waited.Seconds())}.atMost(2),
+		{Name: name + "first new byte after 60 s", Unit: "s", Value: round(waited.Seconds())},
 		Measure{Name: name + "bytes sent again", Unit: "B",
 			Value: float64(from[0].State.Again - before.Again)}.atMost(replication.ChunkSize),
 		{Name: name + "bytes that came twice", Unit: "B", Value: float64(to[0].State.Duplicate)}, // of all of the transfer

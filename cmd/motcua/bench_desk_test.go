@@ -17,11 +17,11 @@ func TestTheDeskIsMeasured(t *testing.T) {
 		t.Fatal(err)
 	}
 	out, err := program(t, "bench", "desk", "--short", "--json", "--dir", dir).CombinedOutput()
-	for goal, want := range map[string]int{
-		`"<= 1"`: 1, `"<= 2"`: 1, `"<= 50"`: 10, `"<= 100"`: 1, `"unit":"KB"`: 2, `"<= 512"`: 4,
+	for word, want := range map[string]int{
+		`"name":"start `: 2, `, p95"`: 11, `"unit":"KB"`: 2, `peak of anonymous memory"`: 4, `"goal"`: 0,
 	} {
-		if n := strings.Count(string(out), goal); err != nil || n != want {
-			t.Fatalf("%d figures with %s, want %d: %v: %s", n, goal, want, err, out)
+		if n := strings.Count(string(out), word); err != nil || n != want {
+			t.Fatalf("%d figures with %s, want %d: %v: %s", n, word, want, err, out)
 		}
 	}
 	if strings.Contains(string(out), "no peer") {
@@ -36,7 +36,7 @@ func TestTheDeskIsMeasured(t *testing.T) {
 func TestThePortalIsMeasured(t *testing.T) {
 	out, err := program(t, "bench", "portal", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
 	out = bytes.ReplaceAll(out, []byte(`"ms/s","value":0,`), nil)
-	for word, want := range map[string]int{`"goal"`: 3, `"peer":`: 5, `"value":0,`: 0} {
+	for word, want := range map[string]int{`"name"`: 8, `"goal"`: 2, `"ratio >= `: 2, `"peer":`: 5, `"value":0,`: 0} {
 		if n := strings.Count(string(out), word); err != nil || n != want {
 			t.Fatalf("%s stands %d times, want %d: %v: %s", word, n, want, err, out)
 		}
@@ -47,8 +47,8 @@ func TestThePortalIsMeasured(t *testing.T) {
 func TestAClerksJobsAreMeasured(t *testing.T) {
 	out, err := program(t, "bench", "clerk", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
 	for word, want := range map[string]int{
-		`"<= 50"`: 6, `"<= 1.2"`: 4, `"peer":"central system"`: 20, `"<= 1"`: 4, `"<= 10"`: 2, `"unit":"times"`: 6,
-		`"value":0}`: 0,
+		`, p99"`: 6, `"<= 1.2"`: 4, `"peer":"central system"`: 20, `, p90"`: 4, `results signed"`: 2,
+		`"unit":"times"`: 6, `"goal"`: 24, `"value":0}`: 0,
 	} {
 		if n := strings.Count(string(out), word); err != nil || n != want {
 			t.Fatalf("%s stands %d times, want %d: %v: %s", word, n, want, err, out)

@@ -115,11 +115,12 @@ func TestTheInterfaceIsMeasured(t *testing.T) {
 			t.Errorf("over kill -9 on both sides: %s", line)
 		}
 	}
-	if goals["events behind, stream, most"] != "<= 1000" || goals["events not applied once, webhook"] != "<= 0" {
-		t.Errorf("figures of events: %v", goals)
-	}
-	if goals["writes/32"] != ">= 500" || goals["reads/32"] != ">= 2000" {
-		t.Errorf("figures and their goals: %v", goals)
+	for name, want := range map[string]string{
+		"writes/32": "", "reads/32": "", "events behind, stream, most": "", "events not applied once, webhook": "<= 0",
+	} {
+		if got, ok := goals[name]; !ok || got != want {
+			t.Errorf("%s: measured = %v, goal = %q, want %q", name, ok, got, want)
+		}
 	}
 	if left, err := filepath.Glob(filepath.Join(dir, "*")); err != nil || len(left) > 0 {
 		t.Errorf("%v is left behind (%v)", left, err)

@@ -50,7 +50,7 @@ func TestBenchBridgeFindsNoDifference(t *testing.T) {
 		dossiers = "10000"
 	}
 	out, err := program(t, "bench", "bridge", "--json", "--dossiers", dossiers).CombinedOutput()
-	if err != nil || strings.Count(string(out), `"met":true`) != 5 {
+	if err != nil || strings.Count(string(out), `"met":true`) != 4 {
 		t.Errorf("%v:\n%s", err, out)
 	}
 }
