@@ -1,4 +1,5 @@
 // Package bench runs benchmarks: it measures this program, and other systems beside it if the caller brings some.
+// deploy/manual/reference/measuring.md has the results.
 //
 // # What it promises
 //
@@ -6,126 +7,55 @@
 // number of connections. Each has a write on the disks of a majority before it answers. They take turns within a
 // round, so a busy machine slows all of them alike. If one call of a load fails, the result is an error and no figure.
 //
-// # Limits
+// All servers and clients run on one machine with one disk, and the figures say nothing about another machine. So only
+// ratios within one run, and counts that show correctness, get a verdict.
 //
-// All servers and clients run on one machine with one disk. The figures say nothing about another machine.
+// In a [Comparison], each build runs its own code of the benchmark, and measures are paired by name. Builds that share
+// a data folder find the tables as the other has left them.
+//
+// # The desk
+//
+// [Acceptances] runs the node in this process, with all its background work, and calls it as the pages do. PostgreSQL
+// stores an unsigned dossier of 1.5 KiB with three indexes, and an event, over loopback. The ratio has no goal: at one
+// desk, the signature and one sync take as long as PostgreSQL's whole transaction. At 64 desks, events share signatures
+// and commits, and the processor is the limit. Lists, search words and statistics stay in the commit. Writing them
+// later would save about a quarter at best, and would need a second state in memory and a replay after a crash.
+//
+// [Clerk] puts a simulated connection between a node and its directory, which is also its backup target: a good one
+// (100 Mbit/s, 10 ms), a bad one (4 Mbit/s, 600 ms, 10 % loss), and one that silently drops everything. Each dossier
+// gets a scan of ten colour pages at 200 dpi, as sequential JPEGs; progressive ones would be slower. A request is a
+// page, a form with the page that follows, or the pictures of a page. A job is the sum of its waits, without typing.
+// The p99 is the fourth slowest of 310 requests, so a few slow ones move it. The central system plays each job once,
+// over a transport that is better than a real one: no handshake, no slow start, and no lower rate after a loss.
+//
+// [Years] fills an office with dossiers that the real rules have decided. Fifty share their signatures and a commit,
+// and all share one document. One of 30 officers asks for each kind of page 100 times. The readings run without pauses
+// and without a memory limit; the backup is encrypted, but not sent. This work grows with the store, and is not
+// measured:
+//   - rewriting the database after an erasure, and sending it to backup target and standby;
+//   - reading the database through after each start;
+//   - listing all documents for a backup, a drill or a standby, and looking for orphans among them;
+//   - reading all rows for the archive's page of years, and for the survey before a destruction.
+//
+// # The API
+//
+// [Interface] times an event from the action until a receiver has it checked and on disk, while 500 actions a second
+// are offered. Then it kills node and receivers at random, and compares each receiver's file with the node's chains.
+//
+// # A province
+//
+// [Province] first watches all processes at rest, where processor time goes to heartbeats, gossip and keep-alives.
+// Then eight people at a time file dossiers through the pages, with nine requests each. Failures begin in the third of
+// eight hours. [Host] sends all pages through one HTTPS port, floods one commune, and kills one at noon. Both end with
+// checks that read the stores. The time of [Bridge] grows with the adapter's delay: a dossier takes about five calls,
+// and 16 calls run at once.
+//
+// # The directory and transfers
+//
+// In [Directory], "writes" are reports of single dossiers. Those that one office makes at the same time share a log
+// entry; "single writes" have an entry each.
+//
+// [Transfer] simulates connections between local sockets, in real time. "goodput/600ms-2%-4M" is the used share of
+// 4 Mbit/s at a round trip of 600 ms and 2 % loss. "late" says by how many milliseconds the machine delayed packets;
+// more than a few mean that it was too busy. "shared" puts two transfers and one flow of a peer on one connection.
 package bench
-
-import (
-	"cmp"
-	"encoding/json"
-	"fmt"
-	"io"
-	"os"
-	"slices"
-	"strconv"
-	"text/tabwriter"
-)
-
-// Measure is one figure: with --json one line.
-type Measure struct {
-	Name  string  `json:"name"`  // "writes/16": at 16 clients
-	Unit  string  `json:"unit"`  // "1/s", "ms", "s", "MiB"
-	Value float64 `json:"value"` // ours
-	// Peer is another system that was given the same to do in the same run, and Ratio ours by theirs.
-	Peer      string  `json:"peer,omitempty"`
-	PeerValue float64 `json:"peer_value,omitempty"`
-	Ratio     float64 `json:"ratio,omitempty"`
-	// Goal is what the project aims at, as in "ratio >= 2" or "<= 0"; Met tells whether this run reached it.
-	// Only ratios within one run, and counts that show correctness, have a goal.
-	Goal string `json:"goal,omitempty"`
-	Met  *bool  `json:"met,omitempty"`
-}
-
-// against sets what another system reached.
-func (m Measure) against(peer string, value float64) Measure {
-	m.Peer, m.PeerValue = peer, round(value)
-	if value > 0 {
-		m.Ratio = round(m.Value / value)
-	}
-	return m
-}
-
-// atLeast and atMost set a goal for a value that is itself a ratio, or that shows correctness.
-func (m Measure) atLeast(goal float64) Measure { return m.goal(">= ", goal, m.Value >= goal) }
-func (m Measure) atMost(goal float64) Measure  { return m.goal("<= ", goal, m.Value <= goal) }
-
-// times sets a goal for the ratio.
-func (m Measure) times(goal float64) Measure { return m.goal("ratio >= ", goal, m.Ratio >= goal) }
-
-func (m Measure) goal(words string, goal float64, met bool) Measure {
-	m.Goal, m.Met = words+strconv.FormatFloat(goal, 'f', -1, 64), &met
-	return m
-}
-
-// round keeps three digits that mean something, and whole numbers from a hundred up.
-func round(v float64) float64 {
-	digits := 0
-	switch {
-	case v < 1:
-		digits = 3
-	case v < 10:
-		digits = 2
-	case v < 100:
-		digits = 1
-	}
-	out, err := strconv.ParseFloat(strconv.FormatFloat(v, 'f', digits, 64), 64)
-	if err != nil {
-		return v
-	}
-	return out
-}
-
-// median of values in no order; 0 of none.
-func median[T cmp.Ordered](values []T) (m T) {
-	if len(values) == 0 {
-		return m
-	}
-	sorted := slices.Sorted(slices.Values(values))
-	return sorted[(len(sorted)-1)/2]
-}
-
-// JSON writes each measure as one line.
-func JSON(w io.Writer) func(Measure) error {
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	return func(m Measure) error { return e.Encode(m) }
-}
-
-// Table writes measures for people once all are taken.
-func Table(w io.Writer, all []Measure) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "measure\tvalue\tunit\tpeer\tits value\tratio\tgoal\t")
-	for _, m := range all {
-		peer, ratio := "", ""
-		if m.Peer != "" {
-			peer, ratio = number(m.PeerValue), number(m.Ratio)
-		}
-		met := ""
-		if m.Met != nil {
-			met = map[bool]string{true: "met", false: "NOT MET"}[*m.Met]
-		}
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n", m.Name, number(m.Value), m.Unit, m.Peer, peer, ratio, m.Goal, met)
-	}
-	return t.Flush()
-}
-
-func number(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }
-
-// Progress shows on w what is being done: over one line where a person watches, else each step on its own.
-func Progress(w io.Writer) func(step string) {
-	if !watched(w) {
-		return func(step string) { fmt.Fprintln(w, step) }
-	}
-	return func(step string) { fmt.Fprintf(w, "\r\x1b[K%s", step) }
-}
-
-// watched tells whether w is a terminal.
-func watched(w io.Writer) bool {
-	f, ok := w.(*os.File)
-	if !ok {
-		return false
-	}
-	info, err := f.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
-}

@@ -11,9 +11,13 @@
 // on the disks of a majority before it answers, as the directory does. It needs Linux, a C compiler for rqlite, and
 // the network for its first run.
 //
+// etcd runs twice: with certificates on both sides, like the directory, and "in clear". "bare raft" is the directory's
+// Raft library with a map in place of tables and rules. It shows the most that the directory could reach.
+//
 // For transfers, all systems run at once, each on its own simulated line with the same settings. The kernel's TCP and
 // rsync run between two network namespaces; that needs Linux, root, /dev/net/tun, ip and rsync. The TCP of gVisor runs
-// in this process and needs nothing.
+// in this process and needs nothing, but has only CUBIC. On a shared line, transfers and CUBIC each get their share.
+// BBR takes several times as much as a transfer, as it does beside CUBIC.
 //
 // The desk is measured beside this machine's PostgreSQL, and the portal beside Go's HTTP server serving prepared
 // bytes.

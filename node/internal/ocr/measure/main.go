@@ -9,6 +9,18 @@
 // The folder has pictures of pages, and labels.csv with the columns file, kind, number, date, issuer, names and
 // identities. An empty label says that the page has no such value, "~" that it is handwritten, and "?" that it is not
 // judged. Semicolons part names and identity numbers. A page that begins no paper has the kind "+".
+//
+// The folder testdata has model-labelled pages of public repositories, each with its repository and Git blob, but not
+// the pictures. Copy held-out.csv into a folder as labels.csv, and make each picture there:
+//
+//	git -C CLONE cat-file blob BLOB | pdftoppm -f 1 -l 1 -scale-to 2339 -jpeg -jpegopt quality=85 -singlefile - NAME
+//
+// The pages were split by a hash before any was seen. The rules were made on building.csv; change none for a held-out
+// page. The aims for numbers and dates are at least 90 % right, at most 2 % wrong, and nothing from handwriting. The 48
+// held-out values are too few to prove them, and 28 are of one department.
+//
+// The phone is simulated: up to 5° of skew, perspective, uneven light, a shadow, blur, noise and JPEG. No page is bent.
+// The made-up certificates have the layouts and the font on which the rules were made, so they say little of real ones.
 package main
 
 import (
