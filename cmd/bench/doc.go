@@ -17,7 +17,7 @@
 //
 // [Acceptances] runs the node in this process, with all its background work, and calls it as the pages do. PostgreSQL
 // stores an unsigned dossier of 1.5 KiB with three indexes, and an event, over loopback. The ratio has no goal: at one
-// desk, the signature and one sync take as long as PostgreSQL's whole transaction. At 64 desks, events share signatures
+// desk, the signature and one sync take as long as PostgreSQL's transaction. At 64 desks, events share signatures
 // and commits, and the processor is the limit. Lists, search words and statistics stay in the commit. Writing them
 // later would save about a quarter at best, and would need a second state in memory and a replay after a crash.
 //

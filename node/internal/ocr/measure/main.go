@@ -16,11 +16,11 @@
 //	git -C CLONE cat-file blob BLOB | pdftoppm -f 1 -l 1 -scale-to 2339 -jpeg -jpegopt quality=85 -singlefile - NAME
 //
 // The pages were split by a hash before any was seen. The rules were made on building.csv; change none for a held-out
-// page. The aims for numbers and dates are at least 90 % right, at most 2 % wrong, and nothing from handwriting. The 48
-// held-out values are too few to prove them, and 28 are of one department.
+// page. The aims for numbers and dates are at least 90 % right, at most 2 % wrong, and nothing from handwriting. The
+// 48 held-out values are too few to prove them, and 28 are of one department.
 //
-// The phone is simulated: up to 5° of skew, perspective, uneven light, a shadow, blur, noise and JPEG. No page is bent.
-// The made-up certificates have the layouts and the font on which the rules were made, so they say little of real ones.
+// The phone is simulated: up to 5° of skew, perspective, uneven light, a shadow, blur, noise and JPEG. Pages are flat.
+// The made-up certificates have the layouts and font on which the rules were made, so they say little of real ones.
 package main
 
 import (
