@@ -44,7 +44,7 @@ var pure = []string{
 	"node/report", "node/audit", "directory/fold", "node/text", "node/vietqr",
 	"node/sheet", "node/internal/formpage", "directory/law", "directory/breach",
 	"node/internal/branding", "node/internal/mention", "node/internal/topic", "node/internal/retention",
-	"node/destruction", "node/internal/extract", "directory/guarding",
+	"node/destruction", "node/internal/extract", "directory/guarding", "directory/internal/lazy",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.

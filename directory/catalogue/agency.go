@@ -1,22 +1,22 @@
 package catalogue
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // nextAgency matches a comma before the name of an agency. Other commas are part of a name: "Văn hóa, Thể thao".
-var nextAgency = regexp.MustCompile(`,\s*((?:Sở|Bộ|Cục|Chi [cC]ục|Chi nhánh|Ban|Phòng|Văn phòng|Trung tâm|Cơ quan|` +
+var nextAgency = lazy.Regexp(`,\s*((?:Sở|Bộ|Cục|Chi [cC]ục|Chi nhánh|Ban|Phòng|Văn phòng|Trung tâm|Cơ quan|` +
 	`Công an|Cảng vụ|Ủy ban|Uỷ ban|UBND|Chủ tịch)\s)`)
 
 // divided takes apart the texts that name several agencies. One that the editor's map names stays whole.
 func (m *Map) divided(texts []string) (out []string) {
 	for _, s := range texts {
 		if _, mapped := m.agencies[fold.Fold(s)]; !mapped {
-			s = nextAgency.ReplaceAllString(s, "\n$1")
+			s = nextAgency().ReplaceAllString(s, "\n$1")
 		}
 		for name := range strings.SplitSeq(s, "\n") {
 			if !slices.Contains(out, name) {

@@ -6,19 +6,19 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/directory"
+	"motcua/directory/internal/lazy"
 )
 
-var annexStart = regexp.MustCompile(`^\s*\{\s*"(annex|from|body)"\s*:`)
+var annexStart = lazy.Regexp(`^\s*\{\s*"(annex|from|body)"\s*:`)
 
 // IsAnnex tells by its first bytes whether a file is meant as an annex.
-func IsAnnex(file []byte) bool { return annexStart.Match(plainJSON(file[:min(len(file), 4<<10)])) }
+func IsAnnex(file []byte) bool { return annexStart().Match(plainJSON(file[:min(len(file), 4<<10)])) }
 
 // ReadAnnex reads the file of an annex: {"annex": NAME, "body": …}. The body comes compact and in NFC.
 func ReadAnnex(file []byte) (a directory.Annex, err error) {

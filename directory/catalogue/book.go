@@ -3,13 +3,13 @@ package catalogue
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // Book is a workbook as plain cells.
@@ -279,7 +279,7 @@ func (r *bookReader) row(s Sheet, ids []string, i int) row {
 }
 
 // formulaError is what a spreadsheet shows in the place of a value that it cannot compute or fit.
-var formulaError = regexp.MustCompile(`^#(REF!|N/A|NAME\?|VALUE!|DIV/0!|NUM!|NULL!|SPILL!|ERROR!|#{3,})$`)
+var formulaError = lazy.Regexp(`^#(REF!|N/A|NAME\?|VALUE!|DIV/0!|NUM!|NULL!|SPILL!|ERROR!|#{3,})$`)
 
 // cell returns the text of a cell, and a fault if the spreadsheet has changed what was typed.
 func (s Sheet) cell(at Cell, wantDate bool) (string, Fault) {
@@ -289,10 +289,10 @@ func (s Sheet) cell(at Cell, wantDate bool) (string, Fault) {
 		return string(d.Date), ""
 	case isDate:
 		return d.Typed, DateForText
-	case wantDate && serial.MatchString(v): // a date that has lost its format
+	case wantDate && serial().MatchString(v): // a date that has lost its format
 		days, _ := strconv.ParseFloat(v, 64)
 		return strconv.Itoa(int(days) + s.Epoch), ""
-	case formulaError.MatchString(v):
+	case formulaError().MatchString(v):
 		return v, FormulaError
 	}
 	return v, ""
@@ -329,7 +329,7 @@ func single(cells, ids []string) (string, bool) {
 	text := ""
 	for j, c := range cells {
 		c = Clean(c)
-		if c == "" || c == text || j >= len(ids) || ids[j] == "" || listNumber.MatchString(c) {
+		if c == "" || c == text || j >= len(ids) || ids[j] == "" || listNumber().MatchString(c) {
 			continue
 		}
 		if text != "" {
@@ -341,7 +341,7 @@ func single(cells, ids []string) (string, bool) {
 }
 
 // listNumber is what stands before a heading: "I", "II.", "1", "A)".
-var listNumber = regexp.MustCompile(`^([A-Za-z]|[IVX]{1,4}|\d{1,2})[.)]?$`)
+var listNumber = lazy.Regexp(`^([A-Za-z]|[IVX]{1,4}|\d{1,2})[.)]?$`)
 
 // numbered tells whether a row only numbers the columns: (1) (2) (3).
 func numbered(cells []string) bool {

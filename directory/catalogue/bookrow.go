@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // procedure reads a row of the sheet of procedures. One without code and name goes on with the record above.
@@ -53,7 +54,7 @@ func (r *bookReader) procedure(x row) {
 	e.Decision = text("decision")
 	e.Valid = directory.Period{From: e.date("valid.from", text("from")), To: e.date("valid.to", text("to"))}
 	e.readField(source{map[string]any{"field": text("field")}}, r.m)
-	e.readSubjects(items(strings.ReplaceAll(brackets.ReplaceAllString(text("subjects"), " "), ",", "\n")), r.m)
+	e.readSubjects(items(strings.ReplaceAll(brackets().ReplaceAllString(text("subjects"), " "), ",", "\n")), r.m)
 	e.office(text("level"), text("office"), r.m)
 	e.limitCell(text("limit"), r.m.Unit(text("unit")))
 	e.marksCell(text("check"))
@@ -99,18 +100,18 @@ func values(x row) (out []string) {
 
 // padded gives a code back the zeros, or takes off the noise, that a cell with a number costs it.
 func padded(s string) string {
-	if power.MatchString(s) {
+	if power().MatchString(s) {
 		if v, err := strconv.ParseFloat(s, 64); err == nil {
 			return strconv.FormatFloat(v, 'f', 6, 64)
 		}
 	}
-	if points := strings.ReplaceAll(s, ",", "."); shortCode.MatchString(points) {
+	if points := strings.ReplaceAll(s, ",", "."); shortCode().MatchString(points) {
 		s = points
 	}
 	switch {
-	case shortCode.MatchString(s):
+	case shortCode().MatchString(s):
 		return s + strings.Repeat("0", 8-len(s))
-	case longCode.MatchString(s):
+	case longCode().MatchString(s):
 		if v, err := strconv.ParseFloat(s, 64); err == nil {
 			return strconv.FormatFloat(v, 'f', 6, 64)
 		}
@@ -119,9 +120,9 @@ func padded(s string) string {
 }
 
 var (
-	power     = regexp.MustCompile(`^[0-9](\.[0-9]+)?[eE][+-]?0+$`)
-	shortCode = regexp.MustCompile(`^[0-9]\.[0-9]{1,5}$`)
-	longCode  = regexp.MustCompile(`^[0-9]\.[0-9]{9,}$`)
+	power     = lazy.Regexp(`^[0-9](\.[0-9]+)?[eE][+-]?0+$`)
+	shortCode = lazy.Regexp(`^[0-9]\.[0-9]{1,5}$`)
+	longCode  = lazy.Regexp(`^[0-9]\.[0-9]{9,}$`)
 )
 
 // items are the lines of a cell.
@@ -135,15 +136,15 @@ func items(s string) (out []string) {
 }
 
 var (
-	dmy    = regexp.MustCompile(`^(?:ngày\s+)?(\d{1,2})\s*(?:[/.-]|tháng)\s*(\d{1,2})\s*(?:[/.-]|năm)\s*(\d{4}|\d{2}$)`)
-	ymd    = regexp.MustCompile(`^(\d{4})[/.-](\d{1,2})[/.-](\d{1,2})\b`)
-	serial = regexp.MustCompile(`^\d{5}(\.\d+)?$`)
+	dmy    = lazy.Regexp(`^(?:ngày\s+)?(\d{1,2})\s*(?:[/.-]|tháng)\s*(\d{1,2})\s*(?:[/.-]|năm)\s*(\d{4}|\d{2}$)`)
+	ymd    = lazy.Regexp(`^(\d{4})[/.-](\d{1,2})[/.-](\d{1,2})\b`)
+	serial = lazy.Regexp(`^\d{5}(\.\d+)?$`)
 )
 
 // date reads a date as people or spreadsheets write it; what it cannot read it leaves, for lint to tell.
 func (e *Entry) date(path, s string) directory.Date {
 	d := directory.Date(s)
-	switch m := dmy.FindStringSubmatch(strings.ToLower(s)); {
+	switch m := dmy().FindStringSubmatch(strings.ToLower(s)); {
 	case s == "" || none(s) == "":
 		return ""
 	case m != nil:
@@ -151,10 +152,10 @@ func (e *Entry) date(path, s string) directory.Date {
 			m[3] = "20" + m[3]
 		}
 		d = dateOf(m[3], m[2], m[1])
-	case ymd.MatchString(s):
-		m := ymd.FindStringSubmatch(s)
+	case ymd().MatchString(s):
+		m := ymd().FindStringSubmatch(s)
 		d = dateOf(m[1], m[2], m[3])
-	case serial.MatchString(s): // days since 30/12/1899, as spreadsheets count
+	case serial().MatchString(s): // days since 30/12/1899, as spreadsheets count
 		n, _ := strconv.ParseFloat(s, 64)
 		d = directory.DateOf(time.Date(1899, 12, 30, 0, 0, 0, 0, directory.Zone).AddDate(0, 0, int(n)))
 	}
@@ -166,7 +167,7 @@ func dateOf(year, month, day string) directory.Date {
 	return directory.Date(year + "-" + pad(month) + "-" + pad(day))
 }
 
-var officeCell = regexp.MustCompile(`^([A-Z0-9]{1,8}(?:\.[A-Z0-9]{1,8}){0,4})(?:\s+[–-]\s.*)?$`)
+var officeCell = lazy.Regexp(`^([A-Z0-9]{1,8}(?:\.[A-Z0-9]{1,8}){0,4})(?:\s+[–-]\s.*)?$`)
 
 // office reads who is in charge from the cells of level and office.
 func (e *Entry) office(level, office string, m *Map) {
@@ -180,7 +181,7 @@ func (e *Entry) office(level, office string, m *Map) {
 	if office == "" {
 		return
 	}
-	if c := officeCell.FindStringSubmatch(strings.ReplaceAll(office, "\n", " ")); c != nil {
+	if c := officeCell().FindStringSubmatch(strings.ReplaceAll(office, "\n", " ")); c != nil {
 		e.Office = directory.OfficeCode(c[1])
 		if e.Level == "" {
 			e.Level = m.placeOf(e.Office).level
@@ -310,7 +311,7 @@ func (r *bookReader) step(e *Entry, key string, x row) {
 	}
 	if o := x.get("office"); o != "" {
 		s.Office = directory.OfficeCode(o)
-		if c := officeCell.FindStringSubmatch(o); c != nil {
+		if c := officeCell().FindStringSubmatch(o); c != nil {
 			s.Office = directory.OfficeCode(c[1])
 		} else if code, ok := r.m.Office(o); ok {
 			s.Office = code
@@ -454,14 +455,14 @@ func (e *Entry) feesCell(f feeReading) {
 }
 
 var (
-	bullet    = regexp.MustCompile(`^\s*([-+*•]|\d{1,2}[.)]|[a-zđ][.)])\s*`)
-	originals = regexp.MustCompile(`(?i)\(?0?(\d{1,2})\s*(?:\([^)]*\)\s*)?(?:bản|bộ)?\s*(?:chính|gốc)\)?`)
-	copies    = regexp.MustCompile(`(?i)\(?0?(\d{1,2})\s*(?:\([^)]*\)\s*)?(?:bản|bộ)?\s*(?:sao|chụp|photo)\)?`)
+	bullet    = lazy.Regexp(`^\s*([-+*•]|\d{1,2}[.)]|[a-zđ][.)])\s*`)
+	originals = lazy.Regexp(`(?i)\(?0?(\d{1,2})\s*(?:\([^)]*\)\s*)?(?:bản|bộ)?\s*(?:chính|gốc)\)?`)
+	copies    = lazy.Regexp(`(?i)\(?0?(\d{1,2})\s*(?:\([^)]*\)\s*)?(?:bản|bộ)?\s*(?:sao|chụp|photo)\)?`)
 )
 
 // paperLine reads one paper of a list in a cell: "- Đơn đề nghị (01 bản chính)".
 func paperLine(s string) directory.Requirement {
-	q := directory.Requirement{Name: directory.Text{VI: strings.TrimRight(bullet.ReplaceAllString(s, ""), "; ")}}
+	q := directory.Requirement{Name: directory.Text{VI: strings.TrimRight(bullet().ReplaceAllString(s, ""), "; ")}}
 	number := func(re *regexp.Regexp) uint8 {
 		m := re.FindStringSubmatch(s)
 		if m == nil {
@@ -470,7 +471,7 @@ func paperLine(s string) directory.Requirement {
 		n, _ := strconv.Atoi(m[1])
 		return uint8(n)
 	}
-	q.Originals, q.Copies = number(originals), number(copies)
+	q.Originals, q.Copies = number(originals()), number(copies())
 	if q.Originals+q.Copies == 0 {
 		q.Originals = 1
 	}

@@ -1,7 +1,6 @@
 package catalogue
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // maxCell is how many UTF-16 units a cell is given; a spreadsheet takes 32,767.
@@ -92,13 +92,13 @@ func (w *bookWriter) long(column, text string) {
 // minLastPart is the fewest bytes that stand behind a cut.
 const minLastPart = 16
 
-var twoLetters = regexp.MustCompile(`^[a-zA-Z]{2}`)
+var twoLetters = lazy.Regexp(`^[a-zA-Z]{2}`)
 
 // safeCut moves the end of a part back into a word. A spreadsheet would trim blanks there, or take the next part for a
 // formula, a number or a ditto.
 func safeCut(text string, at int) int {
 	for n := min(at, len(text)-minLastPart); n > at/2; n-- {
-		if twoLetters.MatchString(text[n-1 : n+1]) {
+		if twoLetters().MatchString(text[n-1 : n+1]) {
 			return n
 		}
 	}

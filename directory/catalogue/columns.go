@@ -152,7 +152,7 @@ func columnOf(k SheetKind, heading string) (string, bool) {
 	}
 	w := fold.Fold(heading)
 	whole := w
-	if bare := brackets.ReplaceAllString(heading, " "); bare != heading {
+	if bare := brackets().ReplaceAllString(heading, " "); bare != heading {
 		w = fold.Fold(bare)
 	}
 	for _, c := range headingsOf()[k] {

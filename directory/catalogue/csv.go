@@ -5,7 +5,8 @@ import (
 	"cmp"
 	"encoding/csv"
 	"io"
-	"regexp"
+
+	"motcua/directory/internal/lazy"
 )
 
 // NewCSV reads CSV as spreadsheets write it: with a byte-order mark, in one of their encodings, with the separator of
@@ -54,11 +55,11 @@ func separator(b []byte) rune {
 const separators = ",;\t"
 
 // inQuotes matches a cell in quotation marks, in which any sign is text.
-var inQuotes = regexp.MustCompile(`"[^"]*("|$)`)
+var inQuotes = lazy.Regexp(`"[^"]*("|$)`)
 
 // frequent is the separator that most rows have. Among equals it is the one that the first of them has most often.
 func frequent(text []byte) rune {
-	rows := bytes.Split(inQuotes.ReplaceAll(text, nil), []byte("\n"))
+	rows := bytes.Split(inQuotes().ReplaceAll(text, nil), []byte("\n"))
 	best, most, first := ',', 0, 0
 	for _, c := range separators {
 		having, times := 0, 0

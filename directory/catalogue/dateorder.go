@@ -25,7 +25,7 @@ func doubtDateOrder(rows []row) {
 func eachDate(rows []row, visit func(x *row, text string, first, second int)) {
 	for i := range rows {
 		for _, column := range []string{"from", "to"} {
-			if m := dmy.FindStringSubmatch(rows[i].get(column)); m != nil {
+			if m := dmy().FindStringSubmatch(rows[i].get(column)); m != nil {
 				first, _ := strconv.Atoi(m[1])
 				second, _ := strconv.Atoi(m[2])
 				visit(&rows[i], m[0], first, second)

@@ -1,13 +1,13 @@
 package catalogue
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // The names of fees where a source gives none.
@@ -19,19 +19,19 @@ var (
 
 var (
 	// money is an amount with its currency, on folded text.
-	money = regexp.MustCompile(`(\d[\d.,]*)\s*(trieu|nghin|ngan)?\s*(dong|vnd|vnđ|d\b|₫|usd|\$|eur)?`)
+	money = lazy.Regexp(`(\d[\d.,]*)\s*(trieu|nghin|ngan)?\s*(dong|vnd|vnđ|d\b|₫|usd|\$|eur)?`)
 	// feeParts divides a text before each fee it names.
-	feeParts = regexp.MustCompile(`(?i)(lệ phí|phí)\s*:`)
-	nothing  = regexp.MustCompile(
+	feeParts = lazy.Regexp(`(?i)(lệ phí|phí)\s*:`)
+	nothing  = lazy.Regexp(
 		`^(0|0 (dong|vnd)|khong|khong co|khong thu|khong thu (phi|le phi)|mien phi|mien|free|none)( dong| vnd)?\.?$`)
-	byRule = regexp.MustCompile(
+	byRule = lazy.Regexp(
 		`theo quy dinh|theo luat|hoi dong nhan dan|quy dinh tai|thong tu|nghi quyet|nghi dinh|bieu phi|muc thu`)
 )
 
 // Amount reads an amount of money and its currency ("VND", "USD", …; "" if none is named) from a text like "50.000
 // đồng" or "02 triệu đồng". ok is false where there is no number, or one that cannot be an amount.
 func Amount(s string) (amount uint64, currency string, ok bool) {
-	m := money.FindStringSubmatch(fold.Line(s))
+	m := money().FindStringSubmatch(fold.Line(s))
 	if m == nil {
 		return 0, "", false
 	}
@@ -86,7 +86,7 @@ func ReadFees(s string) (fees []directory.Fee, faults []Fault) {
 func parseFees(s string) feeReading {
 	var out feeReading
 	s = Clean(s)
-	starts := feeParts.FindAllStringIndex(s, -1)
+	starts := feeParts().FindAllStringIndex(s, -1)
 	if len(starts) == 0 {
 		out.each("", s)
 		return out
@@ -113,7 +113,7 @@ func (f *feeReading) each(name, s string) {
 		return
 	}
 	parts := strings.FieldsFunc(s, func(r rune) bool { return r == ';' || r == '\n' })
-	if bounded.MatchString(fold.Line(s)) || slices.ContainsFunc(parts, func(p string) bool {
+	if bounded().MatchString(fold.Line(s)) || slices.ContainsFunc(parts, func(p string) bool {
 		return priceCount(p) != 1
 	}) {
 		f.rule(feeOf(name, s), s, FeeSeveral)
@@ -122,7 +122,7 @@ func (f *feeReading) each(name, s string) {
 	named := feeOf(name, s)
 	for _, p := range parts {
 		p = strings.Trim(p, " -+*•")
-		fee, at := named, priced.FindStringIndex(p)[0]
+		fee, at := named, priced().FindStringIndex(p)[0]
 		amount, currency, ok := Amount(p[at:])
 		switch {
 		case !ok || currency != "VND":
@@ -138,15 +138,15 @@ func (f *feeReading) each(name, s string) {
 }
 
 // bounded marks amounts that are steps or bounds of one price, on folded text: a ceiling is nothing that anybody pays.
-var bounded = regexp.MustCompile(`\b(toi da|toi thieu|khong qua|tiep theo|tu \w+ thu)\b`)
+var bounded = lazy.Regexp(`\b(toi da|toi thieu|khong qua|tiep theo|tu \w+ thu)\b`)
 
 // priced is an amount with its currency, as it is written.
-var priced = regexp.MustCompile(`(?i)\d[\d.,]*\s*(triệu|nghìn|ngàn)?\s*(đồng|vnđ|vnd|đ([^\p{L}]|$)|₫|usd|\$|eur)`)
+var priced = lazy.Regexp(`(?i)\d[\d.,]*\s*(triệu|nghìn|ngàn)?\s*(đồng|vnđ|vnd|đ([^\p{L}]|$)|₫|usd|\$|eur)`)
 
 // priceCount counts the different amounts that a text names outside brackets.
 func priceCount(s string) int {
 	found := map[string]bool{}
-	for _, m := range priced.FindAllString(brackets.ReplaceAllString(s, " "), -1) {
+	for _, m := range priced().FindAllString(brackets().ReplaceAllString(s, " "), -1) {
 		found[strings.ToLower(strings.Join(strings.Fields(m), ""))] = true
 	}
 	return len(found)
@@ -161,27 +161,27 @@ func feeOf(name, s string) directory.Fee {
 
 // These match the folded words around an amount.
 var (
-	plainLead = regexp.MustCompile(`^(\W|le phi|phi|muc|thu|la|so tien|fee)*$`)
-	boundLead = regexp.MustCompile(`\b(toi da|toi thieu|khong qua|tu|den|giam)\W*$`)
+	plainLead = lazy.Regexp(`^(\W|le phi|phi|muc|thu|la|so tien|fee)*$`)
+	boundLead = lazy.Regexp(`\b(toi da|toi thieu|khong qua|tu|den|giam)\W*$`)
 	// secondAmount has no currency of its own: "50.000 đồng; cấp lại 25.000".
-	secondAmount = regexp.MustCompile(`\b\d{1,3}(\.\d{3})*\.\d00 ?($|[;/]|[.,]( |$))`)
+	secondAmount = lazy.Regexp(`\b\d{1,3}(\.\d{3})*\.\d00 ?($|[;/]|[.,]( |$))`)
 )
 
 // add reads one fee: an amount first, its note in brackets or behind it; or nothing; or a rule.
 func (f *feeReading) add(name, s string) {
 	fee := feeOf(name, s)
 	folded := strings.TrimSpace(fold.Line(s))
-	at := money.FindStringIndex(folded)
+	at := money().FindStringIndex(folded)
 	amount, currency, ok := Amount(s)
 	switch {
 	case folded == "" || folded == "dong":
 		f.rule(fee, "", FeeUnstated)
-	case nothing.MatchString(strings.TrimSpace(strings.SplitN(folded, "(", 2)[0])):
+	case nothing().MatchString(strings.TrimSpace(strings.SplitN(folded, "(", 2)[0])):
 		if name == "" {
 			f.free = true
 		}
-	case at == nil || at[0] > 12 || byRule.MatchString(folded[:at[0]]) || currency == "" && len(folded) > 40 &&
-		byRule.MatchString(folded):
+	case at == nil || at[0] > 12 || byRule().MatchString(folded[:at[0]]) || currency == "" && len(folded) > 40 &&
+		byRule().MatchString(folded):
 		f.rule(fee, s, FeeByRule)
 	case currency != "" && currency != "VND":
 		f.rule(fee, s, FeeForeign)
@@ -191,13 +191,13 @@ func (f *feeReading) add(name, s string) {
 	case currency == "":
 		f.raw = s
 		f.find(FeeNoCurrency, s)
-	case boundLead.MatchString(folded[:at[0]]):
+	case boundLead().MatchString(folded[:at[0]]):
 		f.rule(fee, s, FeeByRule)
-	case secondAmount.MatchString(brackets.ReplaceAllString(folded[at[1]:], " ")):
+	case secondAmount().MatchString(brackets().ReplaceAllString(folded[at[1]:], " ")):
 		f.rule(fee, s, FeeSeveral)
 	default:
 		fee.Amount, fee.Note.VI = amount, behind(s)
-		if !plainLead.MatchString(folded[:at[0]]) { // "Mỗi bản 8.000 đồng", "Cấp lại 25.000 đồng"
+		if !plainLead().MatchString(folded[:at[0]]) { // "Mỗi bản 8.000 đồng", "Cấp lại 25.000 đồng"
 			fee.Note.VI = s
 		}
 		f.fees = append(f.fees, fee)
@@ -218,11 +218,11 @@ func (f *feeReading) rule(fee directory.Fee, note string, why Fault) {
 }
 
 // tail is what follows an amount and its currency.
-var tail = regexp.MustCompile(`(?i)^[^\d]*\d[\d.,]*\s*(triệu|nghìn|ngàn)?\s*(đồng|vnđ|vnd|đ|₫)?[\s:;,.-]*`)
+var tail = lazy.Regexp(`(?i)^[^\d]*\d[\d.,]*\s*(triệu|nghìn|ngàn)?\s*(đồng|vnđ|vnd|đ|₫)?[\s:;,.-]*`)
 
 // behind is the note after an amount, out of its brackets.
 func behind(s string) string {
-	s = strings.TrimSpace(tail.ReplaceAllString(s, ""))
+	s = strings.TrimSpace(tail().ReplaceAllString(s, ""))
 	if strings.HasPrefix(s, "(") && strings.HasSuffix(s, ")") && strings.Count(s, "(") == 1 {
 		s = s[1 : len(s)-1]
 	}

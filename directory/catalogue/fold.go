@@ -3,7 +3,6 @@ package catalogue
 import (
 	"bytes"
 	"html"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
@@ -15,6 +14,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // hasWords tells whether words stand in a folded text, as whole words.
@@ -60,10 +60,10 @@ func unique(id string, taken map[string]int) string {
 }
 
 var (
-	blanks = regexp.MustCompile(`[\t\p{Zs}]+`)
-	breaks = regexp.MustCompile(`(?i)<br\s*/?>|</p>|</li>|</div>`)
-	tags   = regexp.MustCompile(`(?i)</?(p|b|i|u|em|strong|span|div|li|ul|ol|font|a|br|table|tbody|tr|td)(\s[^<>]*)?>`)
-	lines  = regexp.MustCompile(` *\n[\n ]*`)
+	blanks = lazy.Regexp(`[\t\p{Zs}]+`)
+	breaks = lazy.Regexp(`(?i)<br\s*/?>|</p>|</li>|</div>`)
+	tags   = lazy.Regexp(`(?i)</?(p|b|i|u|em|strong|span|div|li|ul|ol|font|a|br|table|tbody|tr|td)(\s[^<>]*)?>`)
+	lines  = lazy.Regexp(` *\n[\n ]*`)
 )
 
 // Clean is a text as it may be published: NFC, no control or unseen characters, no white space at its ends, single
@@ -83,12 +83,12 @@ func Clean(s string) string {
 		return r
 	}, strings.ToValidUTF8(s, "\uFFFD"))
 	s = norm.NFC.String(s)
-	return strings.TrimSpace(lines.ReplaceAllString(blanks.ReplaceAllString(s, " "), "\n"))
+	return strings.TrimSpace(lines().ReplaceAllString(blanks().ReplaceAllString(s, " "), "\n"))
 }
 
 // unmarkup takes the tags and entities of a web page out of a text, and tells whether there were any.
 func unmarkup(s string) (string, bool) {
-	out := tags.ReplaceAllString(breaks.ReplaceAllString(s, "\n"), " ")
+	out := tags().ReplaceAllString(breaks().ReplaceAllString(s, "\n"), " ")
 	if strings.Contains(out, "&") {
 		out = html.UnescapeString(out)
 	}
@@ -175,13 +175,13 @@ func someLetter(b []byte) bool {
 }
 
 // broken are signs of UTF-8 that was read as Windows-1252, and of letters that were never Unicode (TCVN3, VNI).
-var broken = regexp.MustCompile(
+var broken = lazy.Regexp(
 	"\uFFFD|Ã[\u0080-\u00BF\u0192\u2018-\u2122]|á[º»][\u0080-\u00BF\u2018-\u203A]?|Ä[\u0090\u2018]|" +
 		"Ä[ƒŒ\u008D”•¬\u00AD]|Å[Ž\u008F¬\u00AD]|Æ€|Éƒ|Ì†|Ê¼|â€[˜™]|" + // ă, the highland letters, apostrophes
 		"Æ[°¡¯]|[a-zA-Z][µ¸¶·¹¨©ª«¬®¦§][a-zA-Z ]|\\p{L}[\u00AD\u00B8\u00B5]\\p{L}")
 
 // Mojibake tells whether a text shows letters that came out of a wrong encoding.
-func Mojibake(s string) bool { return strings.ContainsFunc(s, mayBeBroken) && broken.MatchString(s) }
+func Mojibake(s string) bool { return strings.ContainsFunc(s, mayBeBroken) && broken().MatchString(s) }
 
 // mayBeBroken is true of a sign in each match of broken. Looking for one is many times quicker.
 func mayBeBroken(r rune) bool { return r >= '¦' && r <= 'Ì' || r == '€' || r == utf8.RuneError }

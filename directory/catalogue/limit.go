@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // units are the words for units of time, folded, longer ones first, and what one of them is in a published unit.
@@ -44,30 +45,30 @@ var units = []struct {
 }
 
 // sameDay are the words for "at once, the same working day", folded.
-var sameDay = regexp.MustCompile(
+var sameDay = lazy.Regexp(
 	`\b(trong ngay|tra ngay|giai quyet ngay|ngay khi|ngay sau khi|ngay tai thoi diem|same day|at once|tuc thoi)\b`)
 
 // unstated are what people write where they have no number.
-var unstated = regexp.MustCompile(
+var unstated = lazy.Regexp(
 	`^(-+|\.+|/|khong|khong co|khong co thong tin|khong quy dinh( cu the)?|chua quy dinh( cu the)?|khong xac dinh|chua co|n/a|null|none|not stated)?\.?$`)
 
 // timeOfDay is an hour of the clock, which is no length of time: "nhận sau 15 giờ", "trước 10 giờ 30 phút". With the
 // words behind it, it is one.
-var timeOfDay = regexp.MustCompile(
+var timeOfDay = lazy.Regexp(
 	`\b(?:sau|truoc|luc|after|before)\s+(?:[01]?\d|2[0-3])\s*(?:gio|h|:)(?:\s*\d{2}(?:\s*phut)?)?\b(\s+(?:lam viec|ke tu))?`)
 
 // clockByContext is an hour of the clock that the words after it give away: "16 giờ cùng ngày", "15 giờ trở đi".
-var clockByContext = regexp.MustCompile(`\b(?:[01]?\d|2[0-3]) ?(?:gio|h|:)(?: ?\d{2}(?: ?phut)?)? ` +
+var clockByContext = lazy.Regexp(`\b(?:[01]?\d|2[0-3]) ?(?:gio|h|:)(?: ?\d{2}(?: ?phut)?)? ` +
 	`(?:sang|trua|chieu|tro di|tro ve|cung ngay|hang ngay|(?:cua )?ngay (?:hom|lam viec|ke tiep|tiep theo))\b`)
 
 // dated is the date of a decree. Its "ngày", "tháng" and "năm" are no units of the numbers before them.
-var dated = regexp.MustCompile(`\bngay \d\d?(?:[-/.]\d\d?[-/.]| thang \d\d? nam )\d{4}\b`)
+var dated = lazy.Regexp(`\bngay \d\d?(?:[-/.]\d\d?[-/.]| thang \d\d? nam )\d{4}\b`)
 
 // withoutClock drops the hours of the clock and the dates from a text.
 func withoutClock(folded string) string {
-	folded = clockByContext.ReplaceAllString(dated.ReplaceAllString(folded, ";"), ";")
-	return timeOfDay.ReplaceAllStringFunc(folded, func(s string) string {
-		if timeOfDay.FindStringSubmatch(s)[1] != "" {
+	folded = clockByContext().ReplaceAllString(dated().ReplaceAllString(folded, ";"), ";")
+	return timeOfDay().ReplaceAllStringFunc(folded, func(s string) string {
+		if timeOfDay().FindStringSubmatch(s)[1] != "" {
 			return s
 		}
 		return " "
@@ -77,9 +78,9 @@ func withoutClock(folded string) string {
 const number = `(\d+(?:[.,]\d+)?(?:/\d+)?)`
 
 var (
-	amounts = regexp.MustCompile(number + `\s*(?:\([^()]*\)\s*)?(?:(?:-|–|den|to)\s*` + number +
+	amounts = lazy.Regexp(number + `\s*(?:\([^()]*\)\s*)?(?:(?:-|–|den|to)\s*` + number +
 		`\s*(?:\([^()]*\)\s*)?)?(` + unitWords() + `)\b`)
-	bare    = regexp.MustCompile(`^` + number + `(?:\s*(?:-|–|den)\s*` + number + `)?$`)
+	bare    = lazy.Regexp(`^` + number + `(?:\s*(?:-|–|den)\s*` + number + `)?$`)
 	maxDays = 3650.0
 )
 
@@ -130,15 +131,15 @@ func readText(s string) reading {
 	r := reading{text: strings.TrimSpace(s)}
 	f := fold.Line(s)
 	f = strings.TrimSuffix(strings.TrimSpace(withoutClock(f)), ".")
-	found := amounts.FindAllStringSubmatch(f, -1)
+	found := amounts().FindAllStringSubmatch(f, -1)
 	switch {
-	case len(found) == 0 && unstated.MatchString(f):
+	case len(found) == 0 && unstated().MatchString(f):
 		r.fault = NoLimit
 		return r
-	case len(found) == 0 && bare.MatchString(f):
+	case len(found) == 0 && bare().MatchString(f):
 		r.fault = LimitNoUnit
 		return r
-	case len(found) == 0 && sameDay.MatchString(f):
+	case len(found) == 0 && sameDay().MatchString(f):
 		r.limit = directory.Limit{Unit: directory.WorkingDay}
 		return r
 	case len(found) == 0:
@@ -147,7 +148,7 @@ func readText(s string) reading {
 	}
 	r = r.longest(found)
 	single := r.fault == "" || r.fault == LimitConverted
-	if single && r.limit.Unit == directory.WorkingHour && r.limit.Amount > dayHours && sameDay.MatchString(f) {
+	if single && r.limit.Unit == directory.WorkingHour && r.limit.Amount > dayHours && sameDay().MatchString(f) {
 		r.limit, r.fault = directory.Limit{}, LimitUnreadable // an hour of the clock, in words that are unknown here
 	}
 	return r

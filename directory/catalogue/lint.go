@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // MaxRow bounds the bytes of a procedure, so that it fits one command to the directory.
@@ -133,7 +133,7 @@ func (l *linter) validate(from int) {
 
 func (l *linter) code() {
 	c := l.e.Code
-	if !codeForm.MatchString(c) || len(c) > 64 {
+	if !codeForm().MatchString(c) || len(c) > 64 {
 		l.add(BadCode, "code", excerpt(c))
 		return
 	}
@@ -274,13 +274,13 @@ func (l *linter) fees() {
 	}
 }
 
-var idForm = regexp.MustCompile(`^[a-z0-9_]{1,40}$`)
+var idForm = lazy.Regexp(`^[a-z0-9_]{1,40}$`)
 
 func (l *linter) requirements() {
 	seen := map[string]bool{}
 	for i, q := range l.e.Requirements {
 		at := path("requirements", i)
-		if q.Name.VI == "" || !idForm.MatchString(q.ID) || seen[q.ID] {
+		if q.Name.VI == "" || !idForm().MatchString(q.ID) || seen[q.ID] {
 			l.add(BadRequirement, at, q.ID)
 		}
 		seen[q.ID] = true

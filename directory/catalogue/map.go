@@ -320,7 +320,7 @@ var subjectIDs = []string{"citizen", "business", "organisation"}
 
 // subject finds what kind of applicant a phrase means.
 func (m *Map) subject(s string) (string, bool) {
-	w := fold.Fold(brackets.ReplaceAllString(s, " "))
+	w := fold.Fold(brackets().ReplaceAllString(s, " "))
 	if id, ok := m.subjects[fold.Fold(s)]; ok {
 		return id, true
 	}

@@ -40,13 +40,13 @@ func (e *Entry) readMethods(s source, m *Map) {
 	var all []method
 	for _, x := range s.objects("methods") {
 		unit := x.text("time_unit")
-		if unit == "" && bare.MatchString(fold.Line(x.text("time_text"))) {
+		if unit == "" && bare().MatchString(fold.Line(x.text("time_text"))) {
 			unit = m.Unit("")
 		} else {
 			unit = m.Unit(unit)
 		}
 		amount := x.text("time_value")
-		if amount == "" && unit != "" && bare.MatchString(fold.Line(x.text("time_text"))) &&
+		if amount == "" && unit != "" && bare().MatchString(fold.Line(x.text("time_text"))) &&
 			x.text("fee_kind") != "time_fee_glued" {
 			amount = x.text("time_text")
 		}

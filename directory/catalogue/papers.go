@@ -1,12 +1,12 @@
 package catalogue
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 
 	"motcua/directory"
 	"motcua/directory/catalogue/internal/phrase"
+	"motcua/directory/internal/lazy"
 )
 
 // mendPapers makes papers of rows that a crawler or a cell's lines have divided. It tells and marks each change.
@@ -45,12 +45,12 @@ func (e *Entry) mendPapers() {
 	e.requireUncounted()
 }
 
-var paperPath = regexp.MustCompile(`^requirements\[(\d+)\](.*)`)
+var paperPath = lazy.Regexp(`^requirements\[(\d+)\](.*)`)
 
 // renumber leads what is told and kept of rows to the papers that they became, or to the list if they are gone.
 func (e *Entry) renumber(became map[int]int) {
 	moved := func(at string) string {
-		m := paperPath.FindStringSubmatch(at)
+		m := paperPath().FindStringSubmatch(at)
 		if m == nil {
 			return at
 		}
@@ -77,10 +77,10 @@ func (e *Entry) requireUncounted() {
 		return
 	}
 	for i, q := range e.Requirements {
-		if q.Originals+q.Copies == 0 && !conditional.MatchString(q.Name.VI+" "+q.Note.VI) {
+		if q.Originals+q.Copies == 0 && !conditional().MatchString(q.Name.VI+" "+q.Note.VI) {
 			e.Requirements[i].Optional = false
 		}
 	}
 }
 
-var conditional = regexp.MustCompile(`(?i)trường hợp|đối với|nếu|riêng`)
+var conditional = lazy.Regexp(`(?i)trường hợp|đối với|nếu|riêng`)

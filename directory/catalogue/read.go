@@ -8,12 +8,12 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/directory/internal/lazy"
 )
 
 // MaxFile bounds a file of JSON, in bytes; MaxRecords bounds its records.
@@ -196,14 +196,14 @@ func (r *reader) broken(raw []byte, row int, err error) Entry {
 	e := Entry{Place: Place{File: r.file, Row: row}}
 	text := strings.ToValidUTF8(string(raw), "\uFFFD")
 	e.keep("", text)
-	if m := codeInText.FindString(text); m != "" {
+	if m := codeInText().FindString(text); m != "" {
 		e.Code = m
 	}
 	e.find(Unreadable, "", fmt.Sprintf("%.200s", err))
 	return e
 }
 
-var codeInText = regexp.MustCompile(`\b[0-9]\.[0-9]{6}\b`)
+var codeInText = lazy.Regexp(`\b[0-9]\.[0-9]{6}\b`)
 
 // maxLoose is how many numbers of one procedure may be written as texts or with a point.
 const maxLoose = 500
@@ -225,7 +225,7 @@ func decodeEntry(raw []byte) (e Entry, err error) {
 }
 
 // loose does not take three zeros after the point: 15.000 is fifteen to a program, and fifteen thousand in Vietnam.
-var loose = regexp.MustCompile(`("\s*\d{1,15}(\.00?|\.0{4,})?\s*"|\d{1,15}(\.00?|\.0{4,}))$`)
+var loose = lazy.Regexp(`("\s*\d{1,15}(\.00?|\.0{4,})?\s*"|\d{1,15}(\.00?|\.0{4,}))$`)
 
 // wantsWhole tells whether a decoder has found something else where a whole number belongs.
 func wantsWhole(err error) (*json.UnmarshalTypeError, bool) {
@@ -239,7 +239,7 @@ func wholeNumber(raw []byte, err error) ([]byte, bool) {
 	if !ok || wrong.Offset > int64(len(raw)) {
 		return raw, false
 	}
-	at := loose.FindIndex(raw[:wrong.Offset])
+	at := loose().FindIndex(raw[:wrong.Offset])
 	if at == nil {
 		return raw, false
 	}

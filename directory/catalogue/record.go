@@ -5,13 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // record reads a record of the portal: code, name, field, ministry, level[], agency{}, methods[], documents[], steps,
@@ -169,26 +169,26 @@ func splitLines(s string) (out []string) {
 
 // none is a text, or nothing where it says "không có".
 func none(s string) string {
-	if unstated.MatchString(strings.TrimSpace(fold.Line(s))) {
+	if unstated().MatchString(strings.TrimSpace(fold.Line(s))) {
 		return ""
 	}
 	return s
 }
 
-var codeForm = regexp.MustCompile(`^[0-9]\.[0-9]{6}(\.[0-9A-Z]{1,8})*$`)
+var codeForm = lazy.Regexp(`^[0-9]\.[0-9]{6}(\.[0-9A-Z]{1,8})*$`)
 
 // mendCode brings a code to its form where only spaces, a comma for the dot or small letters stand in the way.
 func (e *Entry) mendCode(s string) string {
 	better := strings.ToUpper(strings.ReplaceAll(strings.Join(strings.Fields(Clean(s)), ""), ",", "."))
 	better = strings.Trim(better, ".'`\"")
-	if better != s && codeForm.MatchString(better) {
+	if better != s && codeForm().MatchString(better) {
 		e.find(CodeMended, "code", s)
 		return better
 	}
 	return s
 }
 
-var numbering = regexp.MustCompile(`^\d{1,3}[.)]\s+`)
+var numbering = lazy.Regexp(`^\d{1,3}[.)]\s+`)
 
 // oneLine takes the line breaks out of a name, which pages and sheets leave where a cell was narrow.
 func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
@@ -196,7 +196,7 @@ func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
 // readName takes the number of a list off a name.
 func (e *Entry) readName(s string) {
 	e.Name.VI = s
-	if better := numbering.ReplaceAllString(s, ""); better != s && better != "" {
+	if better := numbering().ReplaceAllString(s, ""); better != s && better != "" {
 		e.Name.VI = better
 		e.mark(MarkText)
 	}
@@ -333,4 +333,4 @@ func agenciesOf(s source) (out []string) {
 	return out
 }
 
-var brackets = regexp.MustCompile(`\([^()]*\)`)
+var brackets = lazy.Regexp(`\([^()]*\)`)

@@ -32,7 +32,7 @@ func (l *linter) route() {
 // stepFault says what is wrong with the form of a step, "" if nothing.
 func stepFault(s directory.Step, first, last, repeated bool) string {
 	switch {
-	case !idForm.MatchString(s.ID) || repeated:
+	case !idForm().MatchString(s.ID) || repeated:
 		return "mã bước sai hoặc trùng (malformed or repeated id)"
 	case s.Name.VI == "":
 		return "thiếu tên (no name)"

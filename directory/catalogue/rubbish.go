@@ -2,13 +2,13 @@ package catalogue
 
 import (
 	"encoding/json"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/catalogue/internal/phrase"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // rubbish refuses what the directory would take and a citizen could not use. Where the published procedure has the
@@ -102,7 +102,7 @@ func hasOwnForm(p directory.Procedure) bool {
 
 var (
 	// ofDistrict matches the words for a district's bodies, but not the name of a place.
-	ofDistrict = regexp.MustCompile(`(?i)(?:cấp|UBND|HĐND|nhân dân|chủ tịch|công an) (?:huyện|quận|thị xã)`)
+	ofDistrict = lazy.Regexp(`(?i)(?:cấp|UBND|HĐND|nhân dân|chủ tịch|công an) (?:huyện|quận|thị xã)`)
 	// districtRooms are the rooms of a district's committee (Nghị định 37/2014/NĐ-CP) whose names no commune's room has.
 	districtRooms = []string{
 		"Phòng Tài chính - Kế hoạch", "Phòng Quản lý đô thị", "Phòng Tài nguyên và Môi trường", "Phòng Tư pháp",
@@ -121,7 +121,7 @@ func (l *linter) endedBodies(p directory.Procedure) (out []Finding) {
 	for i, s := range p.Route {
 		names, body := past.offices, ""
 		if past.districts {
-			body = ofDistrict.FindString(Clean(s.Name.VI))
+			body = ofDistrict().FindString(Clean(s.Name.VI))
 			if s.Office == "" && (p.Office == "" || s.Level != "") {
 				names = slices.Concat(names, districtRooms)
 			}
@@ -156,7 +156,7 @@ func (l *linter) pastOn(day directory.Date) past {
 		}
 		if o.Valid.Contains(day) {
 			open += " | " + fold.Fold(o.NameOn(day).VI)
-			p.districts = p.districts && o.Level != "district" && !ofDistrict.MatchString(o.NameOn(day).VI)
+			p.districts = p.districts && o.Level != "district" && !ofDistrict().MatchString(o.NameOn(day).VI)
 		}
 	}
 	for _, o := range l.t.Offices {

@@ -1,10 +1,10 @@
 package catalogue
 
 import (
-	"regexp"
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // section is what the rows between the procedures say of those under them: "B. THỦ TỤC CẤP XÃ", "I. LĨNH VỰC HỘ TỊCH".
@@ -52,8 +52,8 @@ func fieldHeading(s string) (string, bool) {
 }
 
 var (
-	ofLevel    = regexp.MustCompile(`\b(?:(?:ubnd|nhan dan)(?: cap)?|cap) (trung uong|[a-z]+)\b`)
-	levelTitle = regexp.MustCompile(
+	ofLevel    = lazy.Regexp(`\b(?:(?:ubnd|nhan dan)(?: cap)?|cap) (trung uong|[a-z]+)\b`)
+	levelTitle = lazy.Regexp(
 		`^(phan )?([a-z]|[ivx]+|\d{1,2})? ?((danh muc |cac )?(thu tuc|tthc)\b.*|(cap|ubnd) [a-z]+( .*)?)$`)
 )
 
@@ -62,11 +62,11 @@ var (
 // level of the section before.
 func levelHeading(s string, m *Map) (string, bool) {
 	words := fold.Fold(s)
-	if len(words) > 150 || !levelTitle.MatchString(words) {
+	if len(words) > 150 || !levelTitle().MatchString(words) {
 		return "", false
 	}
 	level := ""
-	for _, found := range ofLevel.FindAllStringSubmatch(words, -1) {
+	for _, found := range ofLevel().FindAllStringSubmatch(words, -1) {
 		id, known := m.Level(found[1])
 		switch {
 		case known && (level == "" || level == string(id)):

@@ -1,12 +1,13 @@
 package catalogue
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"motcua/directory/internal/lazy"
 )
 
 // onsets are how a Vietnamese syllable begins, besides with a vowel; rimes are how it goes on, without its tone.
@@ -63,10 +64,10 @@ func syllable(word string) bool {
 // The shapes of highland names, in lower case.
 var (
 	// toneless has a vowel, and beyond ASCII only letters that these languages share with Vietnamese, or ñ.
-	toneless = regexp.MustCompile(`^[a-zđñ]*[aeiouyăâêôơư][a-zđñăâêôơư]*$`)
+	toneless = lazy.Regexp(`^[a-zđñ]*[aeiouyăâêôơư][a-zđñăâêôơư]*$`)
 	// vniPair is how VNI writes â, ê, ô and ă.
-	vniPair = regexp.MustCompile(`[aeo]â|aê`)
-	cluster = regexp.MustCompile(`^[b-df-hj-np-tv-xzđ]{2,}`)
+	vniPair = lazy.Regexp(`[aeo]â|aê`)
+	cluster = lazy.Regexp(`^[b-df-hj-np-tv-xzđ]{2,}`)
 )
 
 // highlandName tells whether a word is written like a name of the highlands that is no Vietnamese syllable: Niê, Mlô,
@@ -76,13 +77,13 @@ func highlandName(word string) bool {
 	_, first := utf8.DecodeRuneInString(word)
 	rest := word[first:]
 	capitalised := lower != word && (rest == strings.ToLower(rest) || word == strings.ToUpper(word))
-	if !capitalised || vniPair.MatchString(lower) {
+	if !capitalised || vniPair().MatchString(lower) {
 		return false
 	}
 	if stem, ok := strings.CutSuffix(lower, "k"); ok {
 		lower = stem + "c"
 	}
-	return toneless.MatchString(lower) || syllable(cluster.ReplaceAllString(lower, ""))
+	return toneless().MatchString(lower) || syllable(cluster().ReplaceAllString(lower, ""))
 }
 
 // metric are units with a letter beyond ASCII, which are no words.

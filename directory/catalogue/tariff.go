@@ -124,7 +124,7 @@ func meet[T comparable](a, b []T) bool {
 
 func reliefFault(r tariff.Relief, earlier []tariff.Relief) directory.Text {
 	switch {
-	case !idForm.MatchString(r.ID) || slices.ContainsFunc(earlier, func(e tariff.Relief) bool { return e.ID == r.ID }):
+	case !idForm().MatchString(r.ID) || slices.ContainsFunc(earlier, func(e tariff.Relief) bool { return e.ID == r.ID }):
 		return because("mã diện %q: không được trùng, chỉ gồm chữ a đến z, chữ số và _",
 			"id %q: want one of its own, of letters a to z, digits and _", r.ID)
 	case r.Name.VI == "" || len(r.Name.VI) > maxTariffText:

@@ -2,13 +2,13 @@ package phrase
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"motcua/directory"
+	"motcua/directory/internal/lazy"
 )
 
 // Paper is a paper after mending.
@@ -40,7 +40,7 @@ func Mend(rows []directory.Requirement) (out []Paper) {
 		}
 		if text := strings.TrimRight(heading.Name.VI, ": "); text != "" {
 			p.Note.VI, p.Joined = lines(p.Note.VI, text), true
-			p.Optional = p.Optional || condition.MatchString(text)
+			p.Optional = p.Optional || condition().MatchString(text)
 		}
 		p.finish()
 		if i := slices.IndexFunc(out, func(q Paper) bool { return q.Requirement == p.Requirement }); i >= 0 {
@@ -53,7 +53,7 @@ func Mend(rows []directory.Requirement) (out []Paper) {
 }
 
 // condition matches a text that begins with the case in which it holds.
-var condition = regexp.MustCompile(`^(?i:(?:trong |riêng )?trường hợp|đối với|nếu)\s`)
+var condition = lazy.Regexp(`^(?i:(?:trong |riêng )?trường hợp|đối với|nếu)\s`)
 
 // join puts together the rows that were one sentence.
 func join(rows []directory.Requirement) (out []Paper) {
@@ -79,24 +79,24 @@ func bare(name string) string { return unlabelled(strings.TrimLeft(unlabelled(na
 func belongsTo(before, row string) bool {
 	first, _ := utf8.DecodeRuneInString(row)
 	lower, end := unicode.IsLower(first) && unlabelled(row) == row, tail(before)
-	if halfCount.MatchString(end) && (lower || openBrackets(before) > 0 || countAlone.MatchString(end)) {
+	if halfCount().MatchString(end) && (lower || openBrackets(before) > 0 || countAlone().MatchString(end)) {
 		return true
 	}
 	rest := bare(row)
-	return Continues(row) && (Continues(rest) || condition.MatchString(rest))
+	return Continues(row) && (Continues(rest) || condition().MatchString(rest))
 }
 
 // halfCount matches the zero that is left where "01 bản chính" was taken out of a sentence.
-var halfCount = regexp.MustCompile(`(?:^|[\s(:])0$`)
+var halfCount = lazy.Regexp(`(?:^|[\s(:])0$`)
 
 // countAlone matches a count that the name of its paper follows: "nộp 0" of "nộp 01 bản chính Tờ khai".
-var countAlone = regexp.MustCompile(`(?:^|^[Nn]ộp |\svà )0$`)
+var countAlone = lazy.Regexp(`(?:^|^[Nn]ộp |\svà )0$`)
 
 // take appends the next row. A crawler that cut at "01 bản chính" left the zero, and counted the rest as originals.
 // The last piece has the numbers of the whole row.
 func (p *Paper) take(next Paper, originals uint8) {
 	name, rest := p.Name.VI, next.Name.VI
-	if halfCount.MatchString(tail(name)) {
+	if halfCount().MatchString(tail(name)) {
 		name += fmt.Sprintf("%d bản chính", max(1, originals))
 		if next.Originals+next.Copies > 0 {
 			p.Originals, p.Copies = next.Originals, next.Copies
@@ -118,14 +118,14 @@ func (p *Paper) take(next Paper, originals uint8) {
 }
 
 // looseEnd matches an end that promises more: dots, the zero of a count, "bao gồm:".
-var looseEnd = regexp.MustCompile(`(?i)(?:[\s:;,(+-]*(?:nộp|và)?[\s(:]0|\s*(?:…|\.\.\.)[.…]*|[\s,;]+(?:và|hoặc)|\s*\(|` +
+var looseEnd = lazy.Regexp(`(?i)(?:[\s:;,(+-]*(?:nộp|và)?[\s(:]0|\s*(?:…|\.\.\.)[.…]*|[\s,;]+(?:và|hoặc)|\s*\(|` +
 	`[\s,]+(?:(?:bao )?gồm|trong đó|cụ thể|như sau)[^,:;()]{0,60}:+|[\s,]+(?:bao )?gồm)$`)
 
 // finish gives the name a proper end and a length that a list can show.
 func (p *Paper) finish() {
 	name := p.Name.VI
 	for IsCutOff(name) {
-		end := looseEnd.FindString(name)
+		end := looseEnd().FindString(name)
 		if end == "" || end == name {
 			break
 		}
@@ -149,9 +149,9 @@ func (p *Paper) finish() {
 }
 
 var (
-	fileType = regexp.MustCompile(`(?i)\.(?:docx?|pdf|xlsx?|rtf|zip|rar)`)
+	fileType = lazy.Regexp(`(?i)\.(?:docx?|pdf|xlsx?|rtf|zip|rar)`)
 	// fileStart matches where the name of a file runs into a text. Its group is the last of the text.
-	fileStart = regexp.MustCompile(`(\p{Ll}{2}|\d)(?:\p{Lu}\p{Ll}|PH|\p{Lu}\p{Lu}+ )|(\p{Ll}{2})(?:\p{Lu}|\d)|` +
+	fileStart = lazy.Regexp(`(\p{Ll}{2}|\d)(?:\p{Lu}\p{Ll}|PH|\p{Lu}\p{Lu}+ )|(\p{Ll}{2})(?:\p{Lu}|\d)|` +
 		`([;)]\.?|(?:\p{Ll}|\p{Lu}{2}|\s|/\d{4})\.)[\p{L}\d]|(\d\.)\p{Lu}\p{Ll}|` +
 		`(-(?:CP|TTg|BTC|BTP|BCA|BQP|BYT|BXD|BCT|NHNN|BNNMT|BNNPTNT)|theo [mM]ẫu|quy định)[\p{L}\d]`)
 )
@@ -161,7 +161,7 @@ const maxFile = 170
 
 // IsFile tells whether a text ends with the name of a file.
 func IsFile(s string) bool {
-	all := fileType.FindAllStringIndex(tail(s), -1)
+	all := fileType().FindAllStringIndex(tail(s), -1)
 	return len(all) > 0 && all[len(all)-1][1] == len(tail(s))
 }
 
@@ -170,12 +170,12 @@ func withoutFiles(name string) (text, files string) {
 	if !IsFile(name) {
 		return name, ""
 	}
-	end := fileType.FindStringIndex(name)[0]
+	end := fileType().FindStringIndex(name)[0]
 	from := max(end-maxFile, len(name)-len(bare(name)))
 	for from < end && !utf8.RuneStart(name[from]) {
 		from++
 	}
-	if at := fileStart.FindStringSubmatchIndex(name[min(from, end):]); at != nil && from+at[0] < end {
+	if at := fileStart().FindStringSubmatchIndex(name[min(from, end):]); at != nil && from+at[0] < end {
 		cut := from + slices.Max(at[2:])
 		return strings.TrimSpace(name[:cut]), name[cut:]
 	}

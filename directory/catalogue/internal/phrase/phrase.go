@@ -4,14 +4,15 @@
 package phrase
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"motcua/directory/internal/lazy"
 )
 
 // label matches the dash, number or letter before an item of a list: "-", "2.", "(iv)", "b.1)".
-var label = regexp.MustCompile(`^(?:[-–—+*•·\x{f000}-\x{f8ff}]+\)?|` +
+var label = lazy.Regexp(`^(?:[-–—+*•·\x{f000}-\x{f8ff}]+\)?|` +
 	`\(?(?:[a-zđ]|[A-Z]|[ivx]{2,5}|[IVX]{2,5}|\d{1,2})(?:\.?\d{1,2}){0,3}\.?\)|` +
 	`(?:[a-zđ]|[ivx]{2,5}|[IVX]{1,4}|\d{1,2})(?:\.\d{1,2}){0,3}[./](?:\s|$))\s*`)
 
@@ -19,7 +20,7 @@ var label = regexp.MustCompile(`^(?:[-–—+*•·\x{f000}-\x{f8ff}]+\)?|` +
 func unlabelled(name string) string {
 	for {
 		name = strings.TrimSpace(name)
-		n := len(label.FindString(name))
+		n := len(label().FindString(name))
 		if n == 0 {
 			return name
 		}
@@ -29,17 +30,17 @@ func unlabelled(name string) string {
 
 var (
 	// continuing matches a first word that needs something before it. Most can also begin a sentence, with a capital.
-	continuing = regexp.MustCompile(`^(?:(?i:hoặc|và|hay là)|nếu|khi|đối với|có|kèm|thì|của|theo|để|trong|với|trừ|` +
+	continuing = lazy.Regexp(`^(?:(?i:hoặc|và|hay là)|nếu|khi|đối với|có|kèm|thì|của|theo|để|trong|với|trừ|` +
 		`tại|do|trường hợp)(?:[\s,:]|$)`)
 	// aside matches a remark in brackets that no name follows.
-	aside   = regexp.MustCompile(`^\([^()]*(?:\([^()]*\)[^()]*)*(?:\)\s*(?:[.,;:(]|$)|$)`)
-	heading = regexp.MustCompile(`(?i)(?:(?:gồm|gồm có|sau|sau đây|dưới đây)|^(?:trường hợp|đối với|lưu ý|ghi chú)` +
+	aside   = lazy.Regexp(`^\([^()]*(?:\([^()]*\)[^()]*)*(?:\)\s*(?:[.,;:(]|$)|$)`)
+	heading = lazy.Regexp(`(?i)(?:(?:gồm|gồm có|sau|sau đây|dưới đây)|^(?:trường hợp|đối với|lưu ý|ghi chú)` +
 		`[^:]*)\s*:+$`)
 	// isPaper matches the first words of most papers' names.
-	isPaper = regexp.MustCompile(`(?i)^(?:\d+ (?:\(\S+\) )?)?(?:đơn (?:đề|xin|đăng)|tờ (?:khai|trình)|văn bản|bản |bảng|` +
+	isPaper = lazy.Regexp(`(?i)^(?:\d+ (?:\(\S+\) )?)?(?:đơn (?:đề|xin|đăng)|tờ (?:khai|trình)|văn bản|bản |bảng|` +
 		`giấy (?:[^t]|t[^ờ]|tờ (?:chứng|về|tùy))|phương án|đề án|báo cáo|dự thảo|sơ đồ|quyết định|kế hoạch|thuyết minh|` +
 		`hợp đồng|biên bản|danh sách|phiếu|chứng|tài liệu (?:kỹ thuật|chứng minh))`)
-	nothing = regexp.MustCompile(`(?i)^(?:không|không có|không quy định|không yêu cầu|không có thông tin|` +
+	nothing = lazy.Regexp(`(?i)^(?:không|không có|không quy định|không yêu cầu|không có thông tin|` +
 		`chưa quy định|không có thành phần hồ sơ)[.;]*$`)
 )
 
@@ -48,24 +49,24 @@ func Continues(name string) bool {
 	s := unlabelled(name)
 	first, _ := utf8.DecodeRuneInString(s)
 	return !strings.ContainsFunc(s, unicode.IsLetter) || strings.ContainsRune(")].,;:", first) ||
-		continuing.MatchString(s) || aside.MatchString(s)
+		continuing().MatchString(s) || aside().MatchString(s)
 }
 
 // IsHeading tells whether a name only announces a list: "Hồ sơ gồm:".
 func IsHeading(name string) bool {
 	s := unlabelled(name)
-	return strings.HasSuffix(s, ":") && heading.MatchString(s) && !isPaper.MatchString(s)
+	return strings.HasSuffix(s, ":") && heading().MatchString(s) && !isPaper().MatchString(s)
 }
 
 // IsNone tells whether a name says that there is no paper: "Không có".
-func IsNone(name string) bool { return nothing.MatchString(unlabelled(name)) }
+func IsNone(name string) bool { return nothing().MatchString(unlabelled(name)) }
 
 var (
-	ellipsis = regexp.MustCompile(`\s*(?:…|\.\.\.)[.…]*$`)
+	ellipsis = lazy.Regexp(`\s*(?:…|\.\.\.)[.…]*$`)
 	// andSoOn matches the last item of a list that dots leave open: "hộ chiếu, căn cước…".
-	andSoOn = regexp.MustCompile(`,(?:\s*[^\s,]+){0,4}\s*$`)
+	andSoOn = lazy.Regexp(`,(?:\s*[^\s,]+){0,4}\s*$`)
 	// dangling matches an end after which a sentence must go on.
-	dangling = regexp.MustCompile(`(?:\s(?:và|hoặc|của|gồm)|[(“]|(?:[(:]\s?|[.;]\s|\s(?:nộp|và) |^Nộp )0|` +
+	dangling = lazy.Regexp(`(?:\s(?:và|hoặc|của|gồm)|[(“]|(?:[(:]\s?|[.;]\s|\s(?:nộp|và) |^Nộp )0|` +
 		`\s(?:gồm|gồm có|sau|sau đây)\s*:+)$`)
 )
 
@@ -77,11 +78,11 @@ const maxOpenList = 150
 func IsCutOff(name string) bool {
 	s := strings.TrimSpace(name)
 	end := tail(s)
-	if dots := ellipsis.FindString(end); dots != "" {
-		return utf8.RuneCountInString(s) > maxOpenList || !andSoOn.MatchString(strings.TrimSuffix(s, dots))
+	if dots := ellipsis().FindString(end); dots != "" {
+		return utf8.RuneCountInString(s) > maxOpenList || !andSoOn().MatchString(strings.TrimSuffix(s, dots))
 	}
 	ended := strings.HasSuffix(s, ".") || strings.HasSuffix(s, ";") || strings.HasSuffix(s, ")")
-	return dangling.MatchString(end) || !ended && openBrackets(s) > 0
+	return dangling().MatchString(end) || !ended && openBrackets(s) > 0
 }
 
 // tail is the last few words of a text, for patterns that would otherwise try every place of a long one.
