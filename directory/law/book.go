@@ -5,11 +5,11 @@ import (
 	"cmp"
 	_ "embed"
 	"encoding/json"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/internal/lazy"
 )
 
 // Annex is the name under which a [Book] is published.
@@ -160,7 +160,7 @@ func (b Book) Differing(before Book) (entered, removed []Act) {
 	return entered, removed
 }
 
-var lineDay = regexp.MustCompile(`(?:ke )?(?:tu|from) ` + dayPattern + `$`)
+var lineDay = lazy.Regexp(`(?:ke )?(?:tu|from) ` + dayPattern + `$`)
 
 // ParseChange reads a change as an editor types it: the articles if any, the act, and a day if it has its own.
 //
@@ -176,8 +176,8 @@ func ParseChange(how How, line string) (Change, bool) {
 	if len(all) != 1 || all[0].loose {
 		return Change{}, false
 	}
-	c := Change{Number: all[0].spelled(t), How: how, From: dayIn(lineDay, t.plain)}
-	if c.From == "" && lineDay.MatchString(t.plain) {
+	c := Change{Number: all[0].spelled(t), How: how, From: dayIn(lineDay(), t.plain)}
+	if c.From == "" && lineDay().MatchString(t.plain) {
 		return Change{}, false
 	}
 	c.Parts = partsOf(t.cut(0, all[0].start))

@@ -1,10 +1,11 @@
 package law
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
+
+	"motcua/directory/internal/lazy"
 )
 
 // depth is the place of a clause in the outline of an act.
@@ -30,12 +31,12 @@ type clause struct {
 var (
 	markup = strings.NewReplacer("*", "", "#", "", "`", "", ">", "", "_", " ", "|", " ")
 	// mark captures one group for each depth.
-	mark = regexp.MustCompile(`^(?:dieu (\d{1,3})[a-z]? ?[.:]|(\d{1,2})[a-z]?\.|([a-z]) ?\)|([a-z])\.?\d{1,2}\)|([-+?]))` +
+	mark = lazy.Regexp(`^(?:dieu (\d{1,3})[a-z]? ?[.:]|(\d{1,2})[a-z]?\.|([a-z]) ?\)|([a-z])\.?\d{1,2}\)|([-+?]))` +
 		`(?: |$)`)
 	// chapter is a line that begins the heading of a chapter.
-	chapter = regexp.MustCompile(`^chuong [ivx]+(?:$|: |\. \w)`)
+	chapter = lazy.Regexp(`^chuong [ivx]+(?:$|: |\. \w)`)
 	// stop is where a sentence or an item of a list may end.
-	stop = regexp.MustCompile(`[.;:]"? `)
+	stop = lazy.Regexp(`[.;:]"? `)
 )
 
 // clausesOf cuts a text into clauses. Line ends count only before a mark or after a heading: a text that is copied
@@ -44,7 +45,7 @@ func clausesOf(text string) (out []clause) {
 	var o outline
 	for _, block := range blocksOf(text) {
 		for _, s := range sentencesOf(spanOf(block)) {
-			if rest, ok := strings.CutPrefix(s.plain, "- "); ok && mark.MatchString(rest) {
+			if rest, ok := strings.CutPrefix(s.plain, "- "); ok && mark().MatchString(rest) {
 				s = s.from(len("- "))
 			}
 			if c, ok := o.place(s); ok {
@@ -63,9 +64,9 @@ func blocksOf(text string) (out []string) {
 		if s.plain == "" {
 			continue
 		}
-		m := mark.FindStringSubmatch(s.plain)
+		m := mark().FindStringSubmatch(s.plain)
 		newSentence := heading && unicode.IsUpper(s.runes[0]) && !leavesOpen(block[len(block)-1])
-		if m != nil || newSentence || chapter.MatchString(s.plain) ||
+		if m != nil || newSentence || chapter().MatchString(s.plain) ||
 			strings.HasPrefix(s.plain, "can cu ") && unicode.IsUpper(s.runes[0]) {
 			out, block, heading = append(out, strings.Join(block, " ")), nil, m != nil && m[1] != ""
 		}
@@ -74,18 +75,18 @@ func blocksOf(text string) (out []string) {
 	return append(out, strings.Join(block, " "))
 }
 
-var openEnd = regexp.MustCompile(`\b(cua|va|tai|theo|so|nghi|thong|luat|bo)$|,$`)
+var openEnd = lazy.Regexp(`\b(cua|va|tai|theo|so|nghi|thong|luat|bo)$|,$`)
 
 // leavesOpen tells whether a line of a heading ends in the middle of a phrase.
-func leavesOpen(line string) bool { return openEnd.MatchString(spanOf(line).plain) }
+func leavesOpen(line string) bool { return openEnd().MatchString(spanOf(line).plain) }
 
 func sentencesOf(s span) (out []span) {
 	from := 0
-	for _, m := range stop.FindAllStringIndex(s.plain, -1) {
-		if own := mark.FindString(s.plain[from:]); m[1] <= from+len(own) {
+	for _, m := range stop().FindAllStringIndex(s.plain, -1) {
+		if own := mark().FindString(s.plain[from:]); m[1] <= from+len(own) {
 			continue
 		}
-		next := mark.FindStringSubmatch(s.plain[m[1]:])
+		next := mark().FindStringSubmatch(s.plain[m[1]:])
 		fullStop := s.plain[m[0]] == '.'
 		// "…; Điều 20." ends a list of articles, and is no heading.
 		if next != nil && (fullStop || next[1] == "") || fullStop && unicode.IsUpper(s.runes[m[1]]) {
@@ -106,7 +107,7 @@ type outline struct {
 // place makes a clause of a sentence. It is false for quoted wording.
 func (o *outline) place(s span) (c clause, ok bool) {
 	c = clause{span: s, depth: prose}
-	m := mark.FindStringSubmatch(s.plain)
+	m := mark().FindStringSubmatch(s.plain)
 	for d := article; m != nil && d < prose; d++ {
 		if m[d+1] != "" {
 			c.depth, c.span = d, s.from(len(m[0]))

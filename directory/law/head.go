@@ -2,39 +2,39 @@ package law
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"motcua/directory"
+	"motcua/directory/internal/lazy"
 )
 
 var (
 	// headEnd is where the head of an act ends: at its bases or its first article.
-	headEnd  = regexp.MustCompile(`\b(?:can cu (?:luat|hien phap|bo luat|nghi|phap lenh|thong tu)|dieu 1\.)`)
-	ownLabel = regexp.MustCompile(`\bso(?:(?: ky)? hieu ?:?| ?:) ?$`)
-	signedOn = regexp.MustCompile(`(?:, ngay|ngay ban hanh:?) ` + dayPattern)
-	kindLine = regexp.MustCompile(`\b(?:thong tu lien tich|thong tu|nghi dinh|nghi quyet|quyet dinh|phap lenh|` +
+	headEnd  = lazy.Regexp(`\b(?:can cu (?:luat|hien phap|bo luat|nghi|phap lenh|thong tu)|dieu 1\.)`)
+	ownLabel = lazy.Regexp(`\bso(?:(?: ky)? hieu ?:?| ?:) ?$`)
+	signedOn = lazy.Regexp(`(?:, ngay|ngay ban hanh:?) ` + dayPattern)
+	kindLine = lazy.Regexp(`\b(?:thong tu lien tich|thong tu|nghi dinh|nghi quyet|quyet dinh|phap lenh|` +
 		`(bo luat|luat)) `)
-	titleEnd = regexp.MustCompile(`--|\bchuong i\b|\bcan cu\b`)
+	titleEnd = lazy.Regexp(`--|\bchuong i\b|\bcan cu\b`)
 	inForce  = `^(?:` + kindPattern + `)(?: nay)? co hieu luc(?: thi hanh)?,?(?: ke)? tu `
 	// firstDay and fromSigning are the two ways in which an act names its first day.
-	firstDay    = regexp.MustCompile(inForce + dayPattern)
-	fromSigning = regexp.MustCompile(inForce + `ngay (?:ky|ban hanh)`)
+	firstDay    = lazy.Regexp(inForce + dayPattern)
+	fromSigning = lazy.Regexp(inForce + `ngay (?:ky|ban hanh)`)
 )
 
 // headOf reads what an act says of itself.
 func headOf(text string, clauses []clause) Reading {
 	const longestHead = 3000
 	head := spanOf(markup.Replace(shorten(text, longestHead)))
-	end := headEnd.FindStringIndex(head.plain)
+	end := headEnd().FindStringIndex(head.plain)
 	if end != nil {
 		head = head.cut(0, end[0])
 	}
-	r := Reading{Found: []Found{}, From: firstDayOf(clauses, dayIn(signedOn, head.plain))}
+	r := Reading{Found: []Found{}, From: firstDayOf(clauses, dayIn(signedOn(), head.plain))}
 	all := references(head.plain)
-	i := slices.IndexFunc(all, func(r reference) bool { return ownLabel.MatchString(head.plain[:r.digits]) })
+	i := slices.IndexFunc(all, func(r reference) bool { return ownLabel().MatchString(head.plain[:r.digits]) })
 	if i < 0 && end != nil && len(all) > 0 && (all[0].start == 0 || all[0].start == all[0].digits) {
 		i = 0 // a web page begins with the name of the act, and a scan may have lost the colon
 	}
@@ -49,7 +49,7 @@ func headOf(text string, clauses []clause) Reading {
 
 func firstDayOf(clauses []clause, signed directory.Date) (day directory.Date) {
 	for _, c := range clauses {
-		if day = cmp.Or(day, dayIn(firstDay, c.plain)); day == "" && fromSigning.MatchString(c.plain) {
+		if day = cmp.Or(day, dayIn(firstDay(), c.plain)); day == "" && fromSigning().MatchString(c.plain) {
 			day = signed
 		}
 	}
@@ -58,9 +58,9 @@ func firstDayOf(clauses []clause, signed directory.Date) (day directory.Date) {
 
 // titleOf finds the words after the kind of the act, which the gazette sets in capitals on a line of its own.
 func titleOf(head span) string {
-	for _, m := range kindLine.FindAllStringSubmatchIndex(head.plain, -1) {
+	for _, m := range kindLine().FindAllStringSubmatchIndex(head.plain, -1) {
 		kind, title := head.cut(m[0], m[1]).String(), head.from(m[1])
-		if end := titleEnd.FindStringIndex(title.plain); end != nil {
+		if end := titleEnd().FindStringIndex(title.plain); end != nil {
 			title = title.cut(0, end[0])
 		}
 		title = title.trim()

@@ -1,20 +1,23 @@
 package law
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"motcua/directory"
+	"motcua/directory/internal/lazy"
 )
 
-// Index finds the acts of a book in free text. It does not change once it is made.
+// Index finds the acts of a book in free text. It remembers each text that it has read, so give it only those of a
+// catalogue. It is safe for concurrent use.
 type Index struct {
 	effects []Effect
 	known   map[[2]string][]number // by serial and year
 	on      map[number][]int       // into effects, by the changed act
 	by      []number               // of each effect
 	laws    []namedLaw
+	read    sync.Map // the []citation of each text
 }
 
 // namedLaw is a law that texts may cite by name and year: "Luật Hộ tịch năm 2014".
@@ -57,15 +60,24 @@ type citation struct {
 
 var (
 	// superseded comes before an act that a text names only as the predecessor of its basis.
-	superseded = regexp.MustCompile(`\b(thay the|thay cho|thay|bai bo|replaces|replacing)( cho)? $`)
-	yearAfter  = regexp.MustCompile(`^,? \(?(?:nam |ngay \d{1,2}(?: thang |/)\d{1,2}(?: nam |/))?(\d{4})\b`)
+	superseded = lazy.Regexp(`\b(thay the|thay cho|thay|bai bo|replaces|replacing)( cho)? $`)
+	yearAfter  = lazy.Regexp(`^,? \(?(?:nam |ngay \d{1,2}(?: thang |/)\d{1,2}(?: nam |/))?(\d{4})\b`)
 )
 
-// cited lists the acts that a text names.
-func (x *Index) cited(text string) (out []citation) {
+// cited lists the acts that a text names. The caller must not change the list.
+func (x *Index) cited(text string) []citation {
+	if known, ok := x.read.Load(text); ok {
+		return known.([]citation)
+	}
+	found := x.findCitations(text)
+	x.read.Store(text, found)
+	return found
+}
+
+func (x *Index) findCitations(text string) (out []citation) {
 	plain := spanOf(text).plain
 	for _, r := range references(plain) {
-		if superseded.MatchString(plain[max(r.start-20, 0):r.start]) {
+		if superseded().MatchString(plain[max(r.start-20, 0):r.start]) {
 			continue
 		}
 		fits := slices.DeleteFunc(slices.Clone(x.known[[2]string{r.serial, r.year}]), func(n number) bool {
@@ -77,7 +89,7 @@ func (x *Index) cited(text string) (out []citation) {
 	}
 	for _, l := range x.laws {
 		if _, after, ok := strings.Cut(plain, l.name); ok {
-			if m := yearAfter.FindStringSubmatch(after); m != nil && m[1] == l.year {
+			if m := yearAfter().FindStringSubmatch(after); m != nil && m[1] == l.year {
 				out = append(out, citation{number: l.number})
 			}
 		}
@@ -94,15 +106,15 @@ type hit struct {
 // hits lists the effects on a basis, the strongest first. It leaves out:
 //   - all but the first end of an act, and the amendments and partial repeals of an act that has ended by today;
 //   - amendments and partial repeals by an act that the basis names too: whoever wrote it knew of them.
-func (x *Index) hits(basis []string, today directory.Date, cited func(string) []citation) (out []hit) {
+func (x *Index) hits(basis []string, today directory.Date) (out []hit) {
 	named := map[number]bool{}
 	for _, line := range basis {
-		for _, c := range cited(line) {
+		for _, c := range x.cited(line) {
 			named[c.number] = true
 		}
 	}
 	for i, line := range basis {
-		for _, c := range cited(line) {
+		for _, c := range x.cited(line) {
 			for j, at := range x.on[c.number] {
 				e, first := x.effects[at], x.effects[x.on[c.number][0]]
 				ended := j > 0 && first.How == Repeals && (e.How == Repeals || first.From <= max(today, e.From))
@@ -120,7 +132,7 @@ func (x *Index) hits(basis []string, today directory.Date, cited func(string) []
 // Ended lists the acts of a legal basis that have wholly ended by a day. It is for citizens, so it passes over a
 // reference that might mean another act.
 func (x *Index) Ended(basis []string, on directory.Date) (out []Effect) {
-	for _, h := range x.hits(basis, on, x.cited) {
+	for _, h := range x.hits(basis, on) {
 		if e := x.effects[h.effect]; e.How == Repeals && e.From <= on && !h.loose {
 			out = append(out, e)
 		}

@@ -88,7 +88,7 @@ func Lint(body []byte, _ catalogue.Tables) (out []catalogue.Finding) {
 // LintBases warns of each entry whose basis, fee or form names an act that is repealed, wholly or in part, or that
 // will be while the entry holds.
 func LintBases(c catalogue.Catalogue, t catalogue.Tables) (out []catalogue.Finding) {
-	w := watcher{Index: Among(t.Annexes, t.On).Index(), read: map[string][]citation{}}
+	w := watcher{Index: Among(t.Annexes, t.On).Index()}
 	codes := map[Standing]catalogue.Fault{
 		Ended: catalogue.BasisEnded, WillEnd: catalogue.BasisEnds, PartlyEnded: catalogue.BasisPartlyEnded,
 	}

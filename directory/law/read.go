@@ -3,12 +3,12 @@ package law
 import (
 	"cmp"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/directory/internal/lazy"
 )
 
 // Bounds of a text that is read.
@@ -53,7 +53,7 @@ func Read(text string) (Reading, error) {
 	r.own, _ = parseNumber(r.Number)
 	first := slices.IndexFunc(clauses, func(c clause) bool { return c.place == "Điều 1" })
 	clauses = clauses[max(first, 0):]
-	if title := spanOf(r.Title); amends.MatchString(title.plain) { // it may name what the articles take as known
+	if title := spanOf(r.Title); amends().MatchString(title.plain) { // it may name what the articles take as known
 		clauses = append(clauses, clause{span: title, depth: article})
 	}
 	for _, c := range clauses {
@@ -88,42 +88,43 @@ type statement struct {
 }
 
 var (
-	transitionalTitle = regexp.MustCompile(`^(?:(?:cac )?(?:dieu khoan|quy dinh|xu ly) )?chuyen tiep`)
+	transitionalTitle = lazy.Regexp(`^(?:(?:cac )?(?:dieu khoan|quy dinh|xu ly) )?chuyen tiep`)
 	// noRule begins a sentence that names acts without changing them.
-	noRule = regexp.MustCompile(`^(?:can cu|theo de nghi|truong hop|trong truong hop|khi|neu|doi voi|trong qua trinh)\b`)
+	noRule = lazy.Regexp(`^(?:can cu|theo de nghi|truong hop|trong truong hop|khi|neu|doi voi|trong qua trinh)\b`)
 	// goesOn marks a rule that keeps something in force.
-	goesOn = regexp.MustCompile(`\b(?:tiep tuc|cho den khi|den khi|truoc ngay|truoc khi|sau khi|cho den ngay)\b`)
-	since  = regexp.MustCompile(`^(?:ke )?tu (?:ngay|thoi diem) [^,]{1,90}, `)
-	ends   = regexp.MustCompile(`\b(?:het|cham dut) hieu luc(?: thi hanh)?|\b(?:bi|duoc) bai bo(?: toan bo)?(?:[.;:]| ke tu| tu)`)
+	goesOn = lazy.Regexp(`\b(?:tiep tuc|cho den khi|den khi|truoc ngay|truoc khi|sau khi|cho den ngay)\b`)
+	since  = lazy.Regexp(`^(?:ke )?tu (?:ngay|thoi diem) [^,]{1,90}, `)
+	ends   = lazy.Regexp(`\b(?:het|cham dut) hieu luc(?: thi hanh)?|` +
+		`\b(?:bi|duoc) bai bo(?: toan bo)?(?:[.;:]| ke tu| tu)`)
 	// repeals and amends end where the list of acts begins.
-	repeals = regexp.MustCompile(`^(?:(?:nay )?bai bo|huy bo|thay the)\b(?: toan bo| cho)?|` +
+	repeals = lazy.Regexp(`^(?:(?:nay )?bai bo|huy bo|thay the)\b(?: toan bo| cho)?|` +
 		`^(?:` + kindPattern + `) nay (?:[^;"]{0,120}?(?:va|,|;|dong thoi) )?(?:thay the|bai bo)\b(?: toan bo| cho)?`)
-	amends        = regexp.MustCompile(`^(?:sua doi|bo sung|bo cum tu|thay cum tu)\b(?:,? (?:va )?(?:bo sung|bai bo|thay the))*`)
-	amendedAs     = regexp.MustCompile(`\bduoc (?:sua doi|bo sung)(?:, bo sung)? nhu sau`)
-	changesWords  = regexp.MustCompile(`^ ?(?:mot so |cac )?(?:cum tu|tu ")`)
-	replacesParts = regexp.MustCompile(`^thay the (?:mot so |cac )?(?:phu luc|mau|bieu|dieu|khoan|diem)\b`)
-	fromDay       = regexp.MustCompile(`^ ?(?:ke )?tu ` + dayPattern)
-	exception     = regexp.MustCompile(`[,(] ?(tru (?:cac )?(?:quy dinh tai )?` + partPattern + `[^.)]*)`)
-	aboutActs     = regexp.MustCompile(`^(?:$|` + partPattern + `|(?:cac |nhung |toan bo )?(?:` + kindPattern +
+	amends        = lazy.Regexp(`^(?:sua doi|bo sung|bo cum tu|thay cum tu)\b(?:,? (?:va )?(?:bo sung|bai bo|thay the))*`)
+	amendedAs     = lazy.Regexp(`\bduoc (?:sua doi|bo sung)(?:, bo sung)? nhu sau`)
+	changesWords  = lazy.Regexp(`^ ?(?:mot so |cac )?(?:cum tu|tu ")`)
+	replacesParts = lazy.Regexp(`^thay the (?:mot so |cac )?(?:phu luc|mau|bieu|dieu|khoan|diem)\b`)
+	fromDay       = lazy.Regexp(`^ ?(?:ke )?tu ` + dayPattern)
+	exception     = lazy.Regexp(`[,(] ?(tru (?:cac )?(?:quy dinh tai )?` + partPattern + `[^.)]*)`)
+	aboutActs     = lazy.Regexp(`^(?:$|` + partPattern + `|(?:cac |nhung |toan bo )?(?:` + kindPattern +
 		`|van ban|quy dinh|quy che|dieu le|noi dung|danh muc)\b)`)
-	quotation = regexp.MustCompile(`"[^"]*"`)
+	quotation = lazy.Regexp(`"[^"]*"`)
 )
 
 // statementOf reads a sentence that has a verb of its own. It is nil for any other.
 func statementOf(s span) *statement {
-	st := &statement{how: Repeals, sentence: s.String(), about: -1, day: dayIn(fromDay, s.plain)}
-	s = s.from(len(since.FindString(s.plain)))
-	if m := amends.FindString(s.plain); m != "" {
+	st := &statement{how: Repeals, sentence: s.String(), about: -1, day: dayIn(fromDay(), s.plain)}
+	s = s.from(len(since().FindString(s.plain)))
+	if m := amends().FindString(s.plain); m != "" {
 		st.how, st.list = Amends, s.from(len(m))
-	} else if m := repeals.FindString(s.plain); m != "" {
+	} else if m := repeals().FindString(s.plain); m != "" {
 		st.list = s.from(len(m))
-		if changesWords.MatchString(st.list.plain) || replacesParts.MatchString(s.plain) {
+		if changesWords().MatchString(st.list.plain) || replacesParts().MatchString(s.plain) {
 			st.how = Amends
 		}
-	} else if m := amendedAs.FindStringIndex(s.plain); m != nil {
+	} else if m := amendedAs().FindStringIndex(s.plain); m != nil {
 		st.how, st.list = Amends, s.cut(0, m[0])
-	} else if m := ends.FindStringIndex(s.plain); m != nil && isSubject(s.plain[:m[0]]) {
-		st.list, st.day = s.cut(0, m[0]), cmp.Or(dayIn(fromDay, s.plain[m[1]:]), st.day)
+	} else if m := ends().FindStringIndex(s.plain); m != nil && isSubject(s.plain[:m[0]]) {
+		st.list, st.day = s.cut(0, m[0]), cmp.Or(dayIn(fromDay(), s.plain[m[1]:]), st.day)
 		if colon := strings.IndexByte(s.plain[m[1]:], ':'); colon >= 0 && references(st.list.plain) == nil {
 			st.list = s.from(m[1] + colon + 1)
 		}
@@ -135,24 +136,24 @@ func statementOf(s span) *statement {
 
 // isSubject tells whether the words before "hết hiệu lực" are about acts, and not about what was issued under one.
 func isSubject(before string) bool {
-	if all := references(before); all != nil && !aboutActs.MatchString(before[:all[0].start]) {
+	if all := references(before); all != nil && !aboutActs().MatchString(before[:all[0].start]) {
 		return false
 	}
-	return !goesOn.MatchString(before) && !inBrackets(before)
+	return !goesOn().MatchString(before) && !inBrackets(before)
 }
 
 func (r *reader) read(c clause) {
 	if c.depth == article {
-		r.transitional = transitionalTitle.MatchString(c.plain)
+		r.transitional = transitionalTitle().MatchString(c.plain)
 	}
 	if c.depth != prose {
 		r.depth = c.depth
 		clear(r.leads[c.depth:])
 	}
-	if r.transitional || noRule.MatchString(c.plain) {
+	if r.transitional || noRule().MatchString(c.plain) {
 		return
 	}
-	c.plain = quotation.ReplaceAllStringFunc(c.plain, func(q string) string {
+	c.plain = quotation().ReplaceAllStringFunc(c.plain, func(q string) string {
 		return `"` + strings.Repeat("?", len(q)-2) + `"`
 	})
 	st, lead := statementOf(c.span), r.lead()
@@ -175,7 +176,7 @@ func (r *reader) read(c clause) {
 // beginsList tells whether a sentence without a mark is an item of a list of acts: it begins with an act or its parts.
 func beginsList(s span) bool {
 	all := references(s.plain)
-	return len(all) > 0 && beginsItem.MatchString(s.plain[:all[0].start])
+	return len(all) > 0 && beginsItem().MatchString(s.plain[:all[0].start])
 }
 
 // readPart reads a clause that names no act, in a list about one act. st is nil if it has no verb of its own.
@@ -183,7 +184,7 @@ func (r *reader) readPart(lead, st *statement, c clause) {
 	switch f := r.Found[lead.about]; {
 	case st == nil && lead.how == Repeals && c.depth != prose:
 		r.addParts(lead.about, c.span)
-	case st != nil && st.how == Repeals && beginsItem.MatchString(st.list.trim().plain) && st.list.trim().plain != "":
+	case st != nil && st.how == Repeals && beginsItem().MatchString(st.list.trim().plain) && st.list.trim().plain != "":
 		f.How, f.Parts, f.Place = RepealsPart, partsOf(st.list), c.place
 		f.Sentence = shorten(lead.sentence, maxLead) + " … " + shorten(st.sentence, maxSentence-maxLead)
 		r.add(r.numbers[lead.about], f)
@@ -231,7 +232,7 @@ func (r *reader) note(st *statement, c clause) bool {
 
 // exceptionIn returns the parts that a repeal spares: "trừ Điều 12". Those of the repealing act itself do not count.
 func exceptionIn(s span) string {
-	m := exception.FindStringSubmatchIndex(s.plain)
+	m := exception().FindStringSubmatchIndex(s.plain)
 	if m == nil || strings.Contains(s.plain[m[2]:m[3]], " nay") {
 		return ""
 	}
@@ -255,7 +256,7 @@ func (r *reader) add(n number, f Found) int {
 
 func (r *reader) addParts(i int, more span) {
 	f := &r.Found[i]
-	if f.How == RepealsPart && namesPart.MatchString(more.plain) && !strings.HasSuffix(f.Parts, "…") {
+	if f.How == RepealsPart && namesPart().MatchString(more.plain) && !strings.HasSuffix(f.Parts, "…") {
 		f.Parts = shorten(f.Parts+"; "+more.trim().String(), MaxParts)
 	}
 }

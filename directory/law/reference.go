@@ -1,8 +1,9 @@
 package law
 
 import (
-	"regexp"
 	"strings"
+
+	"motcua/directory/internal/lazy"
 )
 
 // number identifies an act, whatever its spelling: "175/2024/NĐ-CP" is {"175", "2024", "ndcp"}.
@@ -26,15 +27,15 @@ const kindPattern = `thong tu lien tich|thong tu|nghi dinh|nghi quyet|quyet dinh
 
 var (
 	// numberPattern captures serial, year and sign. Scanned texts have stray blanks, and typed ones other separators.
-	numberPattern = regexp.MustCompile(`(\d{1,5}(?:\.\d{1,2})?[a-z]?)(?:(?: ?[/-] ?| nam )((?:19|20)\d\d))?` +
+	numberPattern = lazy.Regexp(`(\d{1,5}(?:\.\d{1,2})?[a-z]?)(?:(?: ?[/-] ?| nam )((?:19|20)\d\d))?` +
 		`(?: ?[/-] ?(qh(?:[il\d]{1,3})?|(?:pl-)?ubtvqh\d*|ndcp|` +
 		`(?:ttlt|tt|nd|nq|qd|ct|vbhn)(?: ?- ?|/)[a-z][a-z\d&]*(?:-[a-z][a-z\d&]*)*))?\b`)
 	// kindBefore matches the words before a number: the kind, and of a law its name.
-	kindBefore = regexp.MustCompile(`\b(?:(` + kindPattern + `)\.? ?|(bo luat|luat|phap lenh) [a-z ,-]{1,70} )` +
+	kindBefore = lazy.Regexp(`\b(?:(` + kindPattern + `)\.? ?|(bo luat|luat|phap lenh) [a-z ,-]{1,70} )` +
 		`(?:(?:so|no)[.:]? ?)?$`)
 	// tornSerial is the first piece of a serial that a scan has cut in two: "số 3 1/2021".
-	tornSerial = regexp.MustCompile(`\bso (\d{1,2}) $`)
-	lastKind   = regexp.MustCompile(`^.*\b(bo luat|nghi dinh|thong tu|nghi quyet|quyet dinh|phap lenh) |^.*\b(luat) `)
+	tornSerial = lazy.Regexp(`\bso (\d{1,2}) $`)
+	lastKind   = lazy.Regexp(`^.*\b(bo luat|nghi dinh|thong tu|nghi quyet|quyet dinh|phap lenh) |^.*\b(luat) `)
 )
 
 // signOf is the sign that a kind stands for, and whether several issuers make acts of that kind.
@@ -58,6 +59,8 @@ func signOf(kind string) (sign string, loose bool) {
 	return "qd", true
 }
 
+var signSeparators = strings.NewReplacer("-", "", " ", "", "/", "")
+
 func cleanSign(sign string) string {
 	switch {
 	case strings.Contains(sign, "ubtvqh"):
@@ -65,20 +68,20 @@ func cleanSign(sign string) string {
 	case strings.HasPrefix(sign, "qh"):
 		return "qh"
 	}
-	return strings.NewReplacer("-", "", " ", "", "/", "").Replace(sign)
+	return signSeparators.Replace(sign)
 }
 
 // references finds the numbers of acts in a plain text. A number counts if it has a sign, or a year and a kind.
 func references(plain string) (out []reference) {
 	const longestKind = 90
-	for _, m := range numberPattern.FindAllStringSubmatchIndex(plain, -1) {
+	for _, m := range numberPattern().FindAllStringSubmatchIndex(plain, -1) {
 		group := func(i int) string { return plain[max(m[2*i], 0):max(m[2*i+1], 0)] }
 		if group(2) == "" && group(3) == "" {
 			continue
 		}
 		r := reference{start: m[0], digits: m[0], end: m[1]}
 		r.number = number{strings.TrimLeft(group(1), "0"), group(2), cleanSign(group(3))}
-		if torn := tornSerial.FindStringSubmatch(plain[max(m[0]-8, 0):m[0]]); torn != nil {
+		if torn := tornSerial().FindStringSubmatch(plain[max(m[0]-8, 0):m[0]]); torn != nil {
 			r.start = m[0] - len(torn[1]) - 1
 			r.digits, r.serial = r.start, strings.TrimLeft(torn[1]+group(1), "0")
 		}
@@ -100,7 +103,7 @@ func references(plain string) (out []reference) {
 // kindOf finds the kind of act that a text ends with, and where its words begin. Without a sign, digits after the name
 // of a law may be a date: they count only if no word says so.
 func kindOf(before string, signed bool) (kind string, at int) {
-	m := kindBefore.FindStringSubmatchIndex(before)
+	m := kindBefore().FindStringSubmatchIndex(before)
 	switch {
 	case m == nil:
 		return "", 0
@@ -111,7 +114,7 @@ func kindOf(before string, signed bool) (kind string, at int) {
 	}
 	// "Luật Đất đai và Nghị định số": the name of a law ends where another kind begins.
 	at = m[0]
-	if k := lastKind.FindStringSubmatchIndex(before[at:]); k != nil && k[2] >= 0 {
+	if k := lastKind().FindStringSubmatchIndex(before[at:]); k != nil && k[2] >= 0 {
 		return before[at+k[2] : at+k[3]], at + k[2]
 	}
 	return before[m[4]:m[5]], at
@@ -153,7 +156,7 @@ func (r reference) spelled(in span) string {
 	if r.year != "" {
 		out += "/" + r.year
 	}
-	m := numberPattern.FindStringSubmatchIndex(in.plain[r.digits:r.end])
+	m := numberPattern().FindStringSubmatchIndex(in.plain[r.digits:r.end])
 	switch {
 	case r.sign == "ndcp":
 		return out + "/NĐ-CP"

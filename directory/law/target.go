@@ -1,8 +1,9 @@
 package law
 
 import (
-	"regexp"
 	"strings"
+
+	"motcua/directory/internal/lazy"
 )
 
 // target is an act that a list names as one of its items, with the words for its parts.
@@ -15,17 +16,17 @@ const partPattern = `(?:cac )?(?:(?:dieu|khoan) \d|diem [a-z]\d?\b|(?:chuong|muc
 	`(?:bieu )?mau (?:so|\d)|gach dau dong|cum tu|mot so|mot phan|dieu, khoan|(?:quy dinh|noi dung) (?:ve|tai|sau|lien))`
 
 var (
-	namesPart = regexp.MustCompile(`\b` + partPattern)
+	namesPart = lazy.Regexp(`\b` + partPattern)
 	// beginsItem is how an item of a list of acts begins.
-	beginsItem = regexp.MustCompile(`^(?:$|` + partPattern + `)`)
+	beginsItem = lazy.Regexp(`^(?:$|` + partPattern + `)`)
 	// lastParts is the end of a text that has nothing but words and numbers for the parts of an act.
-	lastParts = regexp.MustCompile(`\b(?:(?:cac|dieu|khoan|diem|chuong|muc|phan|phu luc|mau|so|va|cua|tai|den|` +
+	lastParts = lazy.Regexp(`\b(?:(?:cac|dieu|khoan|diem|chuong|muc|phan|phu luc|mau|so|va|cua|tai|den|` +
 		`ban hanh|kem theo|[ivx]+|[a-z]|\d+[a-z]?)[ ,;]+)*$`)
-	separator = regexp.MustCompile(`;[ .)]*(?:va )?|, (?:va )?| va `)
+	separator = lazy.Regexp(`;[ .)]*(?:va )?|, (?:va )?| va `)
 	// amendedBy comes before the acts that have amended an item. They are no items themselves.
-	amendedBy = regexp.MustCompile(`\bduoc (?:sua doi|bo sung|thay the|bai bo|dinh chinh)|` +
+	amendedBy = lazy.Regexp(`\bduoc (?:sua doi|bo sung|thay the|bai bo|dinh chinh)|` +
 		`\b(?:sua doi|bo sung) (?:boi|theo)\b`)
-	partsEnd = regexp.MustCompile(`(?:^| )(?:cua|tai|thuoc|trong|(?:ban hanh )?kem theo|theo)$`)
+	partsEnd = lazy.Regexp(`(?:^| )(?:cua|tai|thuoc|trong|(?:ban hanh )?kem theo|theo)$`)
 )
 
 // targetsIn finds the items of a list of acts. The difficulty is that the title of an item names other acts too:
@@ -40,10 +41,10 @@ func targetsIn(s span) (out []target) {
 		gap := s.cut(from, max(r.start, from))
 		from = r.end
 		lead, strong, begins := itemIn(gap, len(out)+len(inTitle) == 0)
-		amenders = !strong && amenders || amendedBy.MatchString(lead.plain) ||
-			!strong && amendedBy.MatchString(gap.plain)
+		amenders = !strong && amenders || amendedBy().MatchString(lead.plain) ||
+			!strong && amendedBy().MatchString(gap.plain)
 		t := target{r, ""}
-		if namesPart.MatchString(lead.plain) || partsEnd.MatchString(lead.trim().plain) {
+		if namesPart().MatchString(lead.plain) || partsEnd().MatchString(lead.trim().plain) {
 			t.parts = partsOf(lead)
 		}
 		aside := inBrackets(s.plain[max(r.start-MaxParts, 0):r.start])
@@ -74,10 +75,10 @@ func itemIn(gap span, first bool) (lead span, strong, ok bool) {
 		return gap, true, true
 	}
 	gap = gap.from(max(len(gap.plain)-2*MaxParts, 0))
-	parts := len(gap.plain) - len(lastParts.FindString(gap.plain))
-	for _, m := range separator.FindAllStringIndex(gap.plain, -1) {
+	parts := len(gap.plain) - len(lastParts().FindString(gap.plain))
+	for _, m := range separator().FindAllStringIndex(gap.plain, -1) {
 		lead, strong = gap.from(m[1]), gap.plain[m[0]] == ';'
-		if beginsItem.MatchString(lead.plain) && (strong || m[1] >= parts) {
+		if beginsItem().MatchString(lead.plain) && (strong || m[1] >= parts) {
 			return lead, strong, true
 		}
 	}
@@ -103,7 +104,7 @@ func belongsToTitle(t target, items []target, inTitle []reference) bool {
 // partsOf words the parts that stand before an act.
 func partsOf(lead span) string {
 	lead = lead.trim()
-	if m := partsEnd.FindStringIndex(lead.plain); m != nil {
+	if m := partsEnd().FindStringIndex(lead.plain); m != nil {
 		lead = lead.cut(0, m[0]).trim()
 	}
 	return shorten(lead.String(), MaxParts)

@@ -139,7 +139,7 @@ type Report struct {
 // and tariffs.
 func Watch(b Book, t catalogue.Tables, nodes []directory.OfficeCode, others func(directory.Date) []Use) Report {
 	x, counted := b.Index(), t.Touches("", nodes)
-	w := watcher{Index: x, today: t.On, read: map[string][]citation{}, impacts: []Impact{}}
+	w := watcher{Index: x, today: t.On, impacts: []Impact{}}
 	days := map[directory.Date]bool{}
 	for _, e := range x.effects {
 		w.impacts, days[max(e.From, t.On)] = append(w.impacts, Impact{e, e.On(t.On), []Use{}, []OpenCount{}}), true
@@ -170,22 +170,14 @@ type version struct {
 	number uint32
 }
 
-// watcher fills the impacts of an index's effects. It reads each text once.
+// watcher fills the impacts of an index's effects.
 type watcher struct {
 	*Index
 	today   directory.Date
-	read    map[string][]citation
 	impacts []Impact
 }
 
-func (w *watcher) hitsOf(u Use) []hit {
-	return w.hits(u.Basis, w.today, func(text string) []citation {
-		if _, ok := w.read[text]; !ok {
-			w.read[text] = w.cited(text)
-		}
-		return w.read[text]
-	})
-}
+func (w *watcher) hitsOf(u Use) []hit { return w.hits(u.Basis, w.today) }
 
 func (w *watcher) addUses(all []Use, day directory.Date) {
 	for _, u := range all {
