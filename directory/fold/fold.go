@@ -53,7 +53,15 @@ func anyWords(s string) (out []string) {
 }
 
 // Line is the folded text with its punctuation, for reading what stands in it: white space is one space.
-func Line(s string) string { return strip(strings.Join(strings.Fields(lower(s)), " ")) }
+func Line(s string) string {
+	if folded, ok := lineLatin(s); ok {
+		return folded
+	}
+	return anyLine(s)
+}
+
+// anyLine defines [Line].
+func anyLine(s string) string { return strip(strings.Join(strings.Fields(lower(s)), " ")) }
 
 // Plain is the text without any mark and else as it is, for where each letter with one costs.
 func Plain(s string) string { return strings.ReplaceAll(strip(norm.NFD.String(Respell(s))), "Đ", "D") }

@@ -101,7 +101,11 @@ func TestTheTableFoldsAsNormalisingDoes(t *testing.T) {
 	for r := range rune(len(latin()) + 16) {
 		for _, before := range around {
 			for _, after := range around {
-				if s := before + string(r) + after; !slices.Equal(Words(s), anyWords(s)) {
+				s := before + string(r) + after
+				if Line(s) != anyLine(s) {
+					t.Fatalf("Line(%+q) = %+q, want %+q", s, Line(s), anyLine(s))
+				}
+				if !slices.Equal(Words(s), anyWords(s)) {
 					t.Fatalf("Words(%+q) = %+q, want %+q", s, Words(s), anyWords(s))
 				}
 			}
@@ -120,6 +124,9 @@ func FuzzFold(f *testing.F) {
 		if folded := Fold(q); strings.ContainsFunc(folded, func(r rune) bool { return unicode.Is(unicode.Mn, r) }) ||
 			Fold(folded) != folded {
 			t.Errorf("Fold(%q) = %q is not stable", q, folded)
+		}
+		if got, want := Line(q), anyLine(q); got != want {
+			t.Errorf("Line(%q) = %q, want %q", q, got, want)
 		}
 		if got, want := Words(q), anyWords(q); !slices.Equal(got, want) {
 			t.Errorf("Words(%q) = %q, want %q", q, got, want)

@@ -3,6 +3,7 @@ package fold
 import (
 	"strings"
 	"sync"
+	"unicode"
 )
 
 // What a character is folded to, if not to a letter or digit.
@@ -46,6 +47,29 @@ func foldLatin(s string) (folded string, ok bool) {
 			}
 			out.WriteRune(table[r])
 			apart = false
+		}
+	}
+	return out.String(), true
+}
+
+// lineLatin is [Line] for a text of ASCII and the table's letters.
+func lineLatin(s string) (folded string, ok bool) {
+	table := latin()
+	var out strings.Builder
+	out.Grow(len(s))
+	for word := range strings.FieldsSeq(s) {
+		if out.Len() > 0 {
+			out.WriteByte(' ')
+		}
+		for _, r := range word {
+			switch {
+			case int(r) < len(table) && table[r] > between:
+				out.WriteRune(table[r])
+			case r <= unicode.MaxASCII:
+				out.WriteRune(r)
+			default:
+				return "", false
+			}
 		}
 	}
 	return out.String(), true

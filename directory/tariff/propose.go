@@ -65,7 +65,7 @@ func (b Book) Propose(p directory.Procedure, c Case) (out Proposal) {
 		if len(r.Channels) > 0 && !slices.Contains(r.Channels, c.Channel) || slices.ContainsFunc(out.Lines, priced) {
 			continue
 		}
-		l := Line{Place: i, Fee: f, Rate: r, Listed: listed, Own: own, Open: !listed && (f.ByRule || uncounted(f))}
+		l := Line{Place: i, Fee: f, Rate: r, Listed: listed, Own: own, Open: !listed && (f.ByRule || uncounted(f, r))}
 		out.Lines = append(out.Lines, l.counted(c))
 	}
 	if len(out.Lines) == 0 { // the notes say nothing of this channel, which does not make it free

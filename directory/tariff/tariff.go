@@ -68,10 +68,13 @@ func noted(f directory.Fee) Rate {
 	return r
 }
 
-// uncounted tells whether a fee's note makes it depend on a quantity in words that noted cannot compute.
-func uncounted(f directory.Fee) bool {
+// uncounted tells whether a fee's note makes it depend on a quantity in words that its noted rate cannot compute.
+func uncounted(f directory.Fee, noted Rate) bool {
+	if noted.Per != Once {
+		return false
+	}
 	note := fold.Line(f.Note.VI)
-	return noted(f).Per == Once && (stepped.MatchString(note) || measured.MatchString(note))
+	return stepped.MatchString(note) || measured.MatchString(note)
 }
 
 // Price is what one copy of so many pages costs, in đồng. The caller bounds pages and the fee's amount.
