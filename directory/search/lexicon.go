@@ -17,6 +17,7 @@ const filler = -1
 // lexicon finds the phrases of the Words in a text.
 type lexicon struct {
 	root    branch
+	next    map[edge]*branch // one map for the whole tree: most branches have a single edge
 	phrases int
 	terms   []term
 	owners  map[string][]int // by word: the first few terms that have it in a phrase
@@ -31,12 +32,16 @@ type term struct {
 
 // branch is a node of the tree of phrases, by bare words.
 type branch struct {
-	next    map[string]*branch
 	phrases []phrase
 }
 
+type edge struct {
+	from *branch
+	bare string
+}
+
 type phrase struct {
-	words []word
+	marks []string // of each word; the way through the tree gives its letters
 	term  int
 }
 
@@ -55,12 +60,12 @@ func (s *span) add(term int, sure float32) {
 }
 
 func newLexicon(w Words, texts splitter, spelling *speller) *lexicon {
-	x := &lexicon{owners: map[string][]int{}}
+	x := &lexicon{next: map[edge]*branch{}, owners: map[string][]int{}}
 	add := func(entries []string, term int) {
 		for _, entry := range entries {
 			for _, text := range variants(entry) {
 				if words := texts.split(text); len(words) > 0 && x.phrases < maxPhrases {
-					x.add(phrase{words, term})
+					x.add(words, term)
 					spelling.learn(words)
 				}
 			}
@@ -95,17 +100,17 @@ func variants(entry string) []string {
 	return out
 }
 
-func (x *lexicon) add(p phrase) {
-	x.own(p)
+func (x *lexicon) add(words []word, term int) {
+	x.own(words, term)
+	p := phrase{make([]string, len(words)), term}
 	at := &x.root
-	for _, w := range p.words {
-		if at.next == nil {
-			at.next = map[string]*branch{}
+	for i, w := range words {
+		p.marks[i] = w.marks
+		e := edge{at, w.bare}
+		if x.next[e] == nil {
+			x.next[e] = &branch{}
 		}
-		if at.next[w.bare] == nil {
-			at.next[w.bare] = &branch{}
-		}
-		at = at.next[w.bare]
+		at = x.next[e]
 	}
 	at.phrases = append(at.phrases, p)
 	x.phrases++
@@ -160,11 +165,11 @@ func (x *lexicon) inner(words []word, outer []span) (out []span) {
 func (x *lexicon) longest(words []word, from int, least float32) (found span) {
 	at := &x.root
 	for to := from + 1; to <= len(words); to++ {
-		if at = at.next[words[to-1].bare]; at == nil {
+		if at = x.next[edge{at, words[to-1].bare}]; at == nil {
 			break
 		}
 		for _, p := range at.phrases {
-			switch sure := agreement(words[from:to], p.words); {
+			switch sure := agreement(words[from:to], p.marks); {
 			case sure < least:
 			case to == from+1 && to == found.to && words[from].loose: // "phai" is no likelier "phai" than "phải"
 				found.add(p.term, sure)
@@ -187,14 +192,14 @@ const (
 )
 
 // agreement compares the marks of words that have the same letters.
-func agreement(typed, want []word) float32 {
+func agreement(typed []word, want []string) float32 {
 	missing, wrong, forgotten := 0, 0, 0
 	for i, w := range typed {
 		switch {
-		case w.marks == want[i].marks:
+		case w.marks == want[i]:
 		case w.loose, w.marks == "" && !syllable.MatchString(w.bare):
 			missing++
-		case fewerMarks(w.marks, want[i].marks): // one slip, however many words
+		case fewerMarks(w.marks, want[i]): // one slip, however many words
 			forgotten = 1
 		default:
 			wrong++
@@ -227,11 +232,11 @@ const (
 )
 
 // own notes the words of a phrase as parts of its term.
-func (x *lexicon) own(p phrase) {
-	for _, w := range p.words {
+func (x *lexicon) own(words []word, term int) {
+	for _, w := range words {
 		for _, key := range []string{w.bare, exactKey(w)} {
-			if terms := x.owners[key]; len(terms) <= maxOwners && !slices.Contains(terms, p.term) {
-				x.owners[key] = append(terms, p.term)
+			if terms := x.owners[key]; len(terms) <= maxOwners && !slices.Contains(terms, term) {
+				x.owners[key] = append(terms, term)
 			}
 		}
 	}

@@ -97,7 +97,7 @@ func (x *literalIndex) find(words []word, size int) (docs []int) {
 func (x *lexicon) withMarks(words []word) []word {
 	at := &x.root
 	for _, w := range words {
-		if at = at.next[w.bare]; at == nil || w.marks != "" {
+		if at = x.next[edge{at, w.bare}]; at == nil || w.marks != "" {
 			return words
 		}
 	}
@@ -105,8 +105,8 @@ func (x *lexicon) withMarks(words []word) []word {
 		return words
 	}
 	words = slices.Clone(words)
-	for i, w := range at.phrases[0].words {
-		words[i].marks = w.marks
+	for i, marks := range at.phrases[0].marks {
+		words[i].marks = marks
 	}
 	return words
 }

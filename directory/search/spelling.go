@@ -16,22 +16,33 @@ const (
 
 // speller repairs words by the texts that it has learnt.
 type speller struct {
-	counts map[string]int    // by bare word
-	bare   map[string]string // by word as it is typed
-	pairs  map[[2]string]int
-	sorted []string // the keys of bare
+	counts map[string]int     // by bare word
+	bare   map[string]string  // by word as it is typed
+	ids    map[string]int32   // of the bare words, from 1
+	pairs  map[[2]int32]int32 // how often one follows another
+	sorted []string           // the keys of bare
 }
 
 func newSpeller() *speller {
-	return &speller{counts: map[string]int{}, bare: map[string]string{}, pairs: map[[2]string]int{}}
+	return &speller{
+		counts: map[string]int{}, bare: map[string]string{}, ids: map[string]int32{}, pairs: map[[2]int32]int32{},
+	}
+}
+
+// follows counts how often the second bare word was seen after the first.
+func (s *speller) follows(first, second string) int {
+	return int(s.pairs[[2]int32{s.ids[first], s.ids[second]}])
 }
 
 func (s *speller) learn(words []word) {
 	for i, w := range words {
+		if s.ids[w.bare] == 0 {
+			s.ids[w.bare] = int32(len(s.ids) + 1)
+		}
 		s.counts[w.bare]++
 		s.bare[w.typed] = w.bare
 		if i > 0 {
-			s.pairs[[2]string{words[i-1].bare, w.bare}]++
+			s.pairs[[2]int32{s.ids[words[i-1].bare], s.ids[w.bare]}]++
 		}
 	}
 }
@@ -42,10 +53,10 @@ func (s *speller) finish() { s.sorted = slices.Sorted(maps.Keys(s.bare)) }
 func (s *speller) company(words []word, i int, bare string) int {
 	before, after := 0, 0
 	if i > 0 {
-		before = s.pairs[[2]string{words[i-1].bare, bare}]
+		before = s.follows(words[i-1].bare, bare)
 	}
 	if i+1 < len(words) {
-		after = s.pairs[[2]string{bare, words[i+1].bare}]
+		after = s.follows(bare, words[i+1].bare)
 	}
 	return before + after + 10*before*after
 }
@@ -188,7 +199,7 @@ func (s *speller) completions(typed string) (out []string) {
 func (s *speller) unglue(before, typed string) []word {
 	for n := len(typed); n >= 2; n-- {
 		bare, ok := s.bare[typed[:n]]
-		if !ok || before != "" && s.pairs[[2]string{before, bare}] == 0 {
+		if !ok || before != "" && s.follows(before, bare) == 0 {
 			continue
 		}
 		if rest := s.unglue(bare, typed[n:]); rest != nil || n == len(typed) {

@@ -106,11 +106,11 @@ func (x *lexicon) allSpans(words []word) map[int]span {
 	for from := range words {
 		at := &x.root
 		for to := from + 1; to <= len(words); to++ {
-			if at = at.next[words[to-1].bare]; at == nil {
+			if at = x.next[edge{at, words[to-1].bare}]; at == nil {
 				break
 			}
 			for _, p := range at.phrases {
-				sure := agreement(words[from:to], p.words)
+				sure := agreement(words[from:to], p.marks)
 				if old := found[p.term]; sure >= guessedMarks && to-from > old.to-old.from {
 					found[p.term] = span{from, to, []int{p.term}, sure}
 				}
