@@ -2,6 +2,8 @@ package khanhhoa
 
 import (
 	"cmp"
+	"encoding/json"
+	"fmt"
 	"sync"
 
 	"motcua/directory"
@@ -47,8 +49,8 @@ var builtinCards = sync.OnceValue(func() map[string][]card.Builtin {
 	}]("cards.json") {
 		add(e.Procedure, e.For, e.Card)
 	}
-	for _, f := range fieldFiles() {
-		for _, e := range f.Procedures {
+	for _, file := range fieldFileNames() {
+		for _, e := range readCards(file) {
 			if e.Card == nil {
 				continue
 			}
@@ -59,3 +61,25 @@ var builtinCards = sync.OnceValue(func() map[string][]card.Builtin {
 	}
 	return out
 })
+
+// cardEntry is the part of an [entry] that its card needs.
+type cardEntry struct {
+	Code string         `json:"code"`
+	Name directory.Text `json:"name"`
+	Card *card.Card     `json:"card"`
+}
+
+// readCards decodes only the cards of a field file. Running nodes read them, and the rest is many times as large.
+func readCards(name string) []cardEntry {
+	var file struct {
+		Procedures []cardEntry `json:"procedures"`
+	}
+	b, err := files.ReadFile(name)
+	if err == nil {
+		err = json.Unmarshal(b, &file)
+	}
+	if err != nil {
+		panic(fmt.Sprintf("khanhhoa: read %s: %v", name, err))
+	}
+	return file.Procedures
+}

@@ -41,9 +41,13 @@ type system struct {
 	URL       string `json:"url"`
 }
 
-func fieldFiles() (out []fieldFile) {
+func fieldFileNames() []string {
 	names, _ := fs.Glob(files, "2025/procedures/*.json") // the pattern is well formed
-	for _, name := range names {
+	return names
+}
+
+func fieldFiles() (out []fieldFile) {
+	for _, name := range fieldFileNames() {
 		f := read[fieldFile](name)
 		f.id = strings.TrimSuffix(path.Base(name), ".json")
 		out = append(out, f)
