@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"golang.org/x/net/html"
@@ -115,26 +116,38 @@ const (
 	accented
 )
 
-var (
-	bareSyllable = regexp.MustCompile(`^(ngh?|[gknptc]h|gi|qu|tr|[b-dghk-npr-tvx])?` +
-		`(a[imouy]?|an[gh]?|e[mo]?|eng?|i[amu]?|inh?|o[aeim]?|oa[iy]|oan[gh]?|ong?|u[aimy]?|ung?|y)$`)
-	alsoEnglish = strings.Fields("a am an be by can day do go he i in may me my no on pay say so than the them then to")
-	// oneSyllable tells "Hòa" from "José" and "café".
-	oneSyllable = regexp.MustCompile(`^[b-df-hj-np-tv-xz]*[aeiouyàáâãèéêìíòóôõùúý]+[cghmnpt]*$`)
-)
+// plainWords has the class of each word without accents that may be Vietnamese.
+var plainWords = sync.OnceValue(func() map[string]wordClass {
+	const (
+		onsets = "b c ch d g gh gi h k kh l m n ng ngh nh p ph qu r s t th tr v x"
+		rhymes = "a ai am an ang anh ao au ay e em en eng eo i ia im in inh iu " +
+			"o oa oai oan oang oanh oay oe oi om on ong u ua ui um un ung uy y"
+		alsoEnglish = "a am an be by can day do go he i in may me my no on pay say so than the them then to"
+	)
+	all := map[string]wordClass{"": either}
+	for rhyme := range strings.FieldsSeq(rhymes) {
+		all[rhyme] = bare
+		for onset := range strings.FieldsSeq(onsets) {
+			all[onset+rhyme] = bare
+		}
+	}
+	for word := range strings.FieldsSeq(alsoEnglish) {
+		all[word] = either
+	}
+	return all
+})
+
+// oneSyllable tells "Hòa" from "José" and "café".
+var oneSyllable = regexp.MustCompile(`^[b-df-hj-np-tv-xz]*[aeiouyàáâãèéêìíòóôõùúý]+[cghmnpt]*$`)
 
 func classOf(word string) wordClass {
 	word = strings.TrimFunc(strings.ToLower(html.UnescapeString(word)), func(r rune) bool { return !unicode.IsLetter(r) })
 	switch {
-	case word == "" || slices.Contains(alsoEnglish, word):
-		return either
+	case !strings.ContainsFunc(word, func(r rune) bool { return r > unicode.MaxASCII }):
+		return plainWords()[word]
 	case strings.ContainsFunc(word, onlyVietnamese):
 		return accented
-	case len(word) > len("nghiêng"):
-		return notVietnamese
-	case bareSyllable.MatchString(word):
-		return bare
-	case strings.ContainsFunc(word, func(r rune) bool { return r > unicode.MaxASCII }) && oneSyllable.MatchString(word):
+	case len(word) <= len("nghiêng") && oneSyllable.MatchString(word):
 		return accented
 	}
 	return notVietnamese
