@@ -18,7 +18,8 @@ type Feature struct {
 // Mount mounts the work with the national portal and with the systems of ministries.
 func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) *Feature {
 	o := h.Office
-	f, facts := &Feature{&MinistryPages{mirrors: &o.Mirrors}}, &nationFacts{&o.Branch}
+	f := &Feature{&MinistryPages{mirrors: &o.Mirrors}}
+	facts := &nationFacts{&o.Branch, site.NewAnnex(h.Edition, bridge.Annex, readElsewhere)}
 	differences, strays := &differencePages{branch: &o.Branch, bridge: &o.Bridge}, &strayPages{bridge: &o.Bridge}
 	h.Job(o.Bridge.Jobs()...)
 	h.Job(o.Branch.Jobs()...)

@@ -2,6 +2,7 @@ package national
 
 import (
 	"cmp"
+	"encoding/json"
 	"net/http"
 	"net/url"
 	"slices"
@@ -20,7 +21,10 @@ import (
 )
 
 // nationFacts is what any page may say about the nation.
-type nationFacts struct{ *bridge.Branch }
+type nationFacts struct {
+	*bridge.Branch
+	handlers *site.Annex[[]bridge.Elsewhere]
+}
 
 // lines tell of each system that is down, and what that means for the reader.
 func (n *nationFacts) lines(c *site.Request) (out []ui.DownLine) {
@@ -49,23 +53,31 @@ func (n *nationFacts) lines(c *site.Request) (out []ui.DownLine) {
 	return out
 }
 
-// elsewhere names the systems that handle procedures, by their codes. While such a system or the Portal is down, its
-// procedures are received here.
-func (n *nationFacts) elsewhere(c *site.Request) map[string]ui.Link {
-	all := bridge.TermsAt(n.Premises).Elsewhere
-	if len(all) == 0 {
+// readElsewhere reads the annex of the bridge's terms. While none is published, or it cannot be read, no other system
+// handles a procedure.
+func readElsewhere(annex []byte) []bridge.Elsewhere {
+	var terms bridge.Terms
+	if json.Unmarshal(annex, &terms) != nil {
 		return nil
 	}
-	down, _ := n.Outages.Lasting()
-	out := make(map[string]ui.Link, len(all))
-	for _, e := range slices.Backward(all) { // the first entry of a code counts
-		out[e.Procedure] = ui.Link{URL: e.URL, Label: c.Lang.T("national.elsewhere", e.System)}
-		bars := func(o outage.Outage) bool { return o.System == e.System || o.System == outage.National }
-		if slices.ContainsFunc(down, bars) {
-			out[e.Procedure] = ui.Link{Label: c.Lang.T("national.fallback", e.System)}
-		}
+	return terms.Elsewhere
+}
+
+// elsewhere links to the other system that handles a procedure, if any. While that system or the Portal is down, the
+// procedure is received here.
+func (n *nationFacts) elsewhere(c *site.Request, code string) ui.Link {
+	all := n.handlers.On(c.Date())
+	i := slices.IndexFunc(all, func(e bridge.Elsewhere) bool { return e.Procedure == code })
+	if i < 0 {
+		return ui.Link{}
 	}
-	return out
+	e := all[i]
+	down, _ := n.Outages.Lasting()
+	bars := func(o outage.Outage) bool { return o.System == e.System || o.System == outage.National }
+	if slices.ContainsFunc(down, bars) {
+		return ui.Link{Label: c.Lang.T("national.fallback", e.System)}
+	}
+	return ui.Link{URL: e.URL, Label: c.Lang.T("national.elsewhere", e.System)}
 }
 
 // differencePages name where province and nation differ, and have it mended.

@@ -155,7 +155,7 @@ func (h *ProcedurePages) Service(c *site.Request, p directory.Procedure) ui.Serv
 
 // Hits words procedures and listed entries for a list, each with who handles it.
 func (h *ProcedurePages) Hits(c *site.Request, hits []search.Hit) (out []ui.Service) {
-	cards, elsewhere := h.lookup.Cards(), h.slots.Elsewhere(c)
+	cards := h.lookup.Cards()
 	for _, hit := range hits {
 		if hit.Listed != nil {
 			out = append(out, h.listedService(c, *hit.Listed))
@@ -165,7 +165,8 @@ func (h *ProcedurePages) Hits(c *site.Request, hits []search.Hit) (out []ui.Serv
 		k := cards.Of(p)
 		out = append(out, ui.Service{
 			Code: p.Code, Name: c.In(k.Name(p.Name)), Purpose: c.In(k.Purpose), Level: h.decides(c, p),
-			Limit: c.Lang.Limit(p.Limit), Free: p.Free(), Interlinked: p.Interlinked(), Elsewhere: elsewhere[p.Code],
+			Limit: c.Lang.Limit(p.Limit), Free: p.Free(), Interlinked: p.Interlinked(),
+			Elsewhere: h.slots.Elsewhere(c, p.Code),
 		})
 	}
 	return out

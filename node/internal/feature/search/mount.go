@@ -22,8 +22,8 @@ type Slots struct {
 	// Home fills Needs and Figures. It runs for every visit of the home page, so it must be cheap.
 	Home      site.Slot[*Home]
 	Procedure site.Slot[ProcedureSlot]
-	// Elsewhere says by their codes which procedures another system handles. At first there are none.
-	Elsewhere func(*site.Request) map[string]ui.Link
+	// Elsewhere links to the other system that handles a procedure. It is zero where there is none.
+	Elsewhere func(c *site.Request, code string) ui.Link
 }
 
 // ProcedureSlot is the page of a procedure. It is cached for all visitors, so it must not depend on who asks.
@@ -34,7 +34,7 @@ type ProcedureSlot struct {
 
 // Mount mounts the home page, the search, and the pages of topics, procedures and life events.
 func Mount(h *site.Host) *Feature {
-	o, slots := h.Office, &Slots{Elsewhere: func(*site.Request) map[string]ui.Link { return nil }}
+	o, slots := h.Office, &Slots{Elsewhere: func(*site.Request, string) ui.Link { return ui.Link{} }}
 	p := &ProcedurePages{
 		Catalogue: &Catalogue{finder: h.Finder, misses: &o.Misses, offices: h.Offices}, days: o.Days,
 		drafts: &o.Drafts, auth: h.Auth, heirs: o.Routes.Heirs, lookup: h.Lookup, offices: h.Offices,
