@@ -1,6 +1,7 @@
 package web
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -42,4 +43,18 @@ func TestAFinishedPageFollowsTheLineAndTheClock(t *testing.T) {
 	}
 	p.later(24 * time.Hour)
 	b.get(path).sees("26/11/2026")
+}
+
+func TestAFinishedPageFollowsItsFormAndLanguage(t *testing.T) {
+	p, n := officialProvince(t)
+	b, path := n.browser(t), "/procedures/"+birthCode
+	b.get("/vi" + path).omits("Bên nữ; Bên nam")
+	marriage, _ := p.procedure("1.000894")
+	changed := slices.Clone(p.procedures)
+	for i := range changed {
+		changed[i].Form = marriage.Form
+	}
+	p.procedures = changed
+	b.get("/vi" + path).sees("Bên nữ; Bên nam")
+	b.get("/en" + path).sees("Several people")
 }

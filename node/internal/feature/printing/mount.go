@@ -60,9 +60,10 @@ func mountRegisters(h *site.Host) {
 
 // offerPrints puts the links to what can be printed on the pages of procedures, drafts and dossiers.
 func offerPrints(inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) {
+	blanks := &blankLinks{}
 	inSearch.Slots.Procedure.Add(func(c *site.Request, s search.ProcedureSlot) error {
-		if p := s.Procedure; !s.Page.Ended {
-			s.Page.Blank = OfferForm(c, c.Lang.T("formprint.blank"), "/procedures/"+p.Code+"/print", p, nil)
+		if !s.Page.Ended {
+			s.Page.Blank = blanks.of(c, s.Procedure)
 		}
 		return nil
 	})

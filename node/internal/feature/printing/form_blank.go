@@ -1,0 +1,33 @@
+package printing
+
+import (
+	"bytes"
+	"sync"
+
+	"motcua/directory"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+// blankLinks caches the link to each procedure's blank form. Making one compiles the form, and visitors read more
+// procedures than package form keeps compiled.
+type blankLinks struct {
+	byAddress sync.Map // of *blankLink; the address names language and procedure
+}
+
+type blankLink struct {
+	schema []byte
+	link   *ui.Print
+}
+
+// of returns the link for the form that p has. The caller must not change it.
+func (b *blankLinks) of(c *site.Request, p directory.Procedure) *ui.Print {
+	path := "/procedures/" + p.Code + "/print"
+	cached, _ := b.byAddress.Load(c.Base() + path)
+	if last, ok := cached.(*blankLink); ok && bytes.Equal(last.schema, p.Form) {
+		return last.link
+	}
+	link := OfferForm(c, c.Lang.T("formprint.blank"), path, p, nil)
+	b.byAddress.Store(c.Base()+path, &blankLink{p.Form, link})
+	return link
+}
