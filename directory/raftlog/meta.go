@@ -15,10 +15,11 @@ import (
 // openWAL opens Raft's log in a folder, in files of about size bytes each.
 func openWAL(dir string, files types.VFS, size int, log hclog.Logger) (*wal.WAL, error) {
 	meta := &logMeta{files: newSegments(dir, files)}
+	opened := &openedSegments{segments: meta.files}
 	w, err := wal.Open(dir, wal.WithSegmentSize(size), wal.WithLogger(log), wal.WithMetaStore(meta),
-		wal.WithSegmentFiler(meta.files))
+		wal.WithSegmentFiler(opened))
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("log in %s: %w", dir, err), meta.Close())
+		return nil, errors.Join(fmt.Errorf("log in %s: %w", dir, err), opened.close(), meta.Close())
 	}
 	return w, nil
 }

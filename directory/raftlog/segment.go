@@ -62,3 +62,26 @@ func (s segments) rewrite(info types.SegmentInfo) error {
 	}
 	return errors.Join(err, f.Sync(), f.Close())
 }
+
+// openedSegments remembers the sealed files that raft-wal opens at its start. If a later one is damaged, raft-wal
+// leaves them open, and Windows then lets nobody move their folder.
+type openedSegments struct {
+	segments
+	readers []types.SegmentReader
+}
+
+// Open implements types.SegmentFiler.
+func (s *openedSegments) Open(info types.SegmentInfo) (types.SegmentReader, error) {
+	r, err := s.segments.Open(info)
+	if err == nil {
+		s.readers = append(s.readers, r)
+	}
+	return r, err
+}
+
+func (s *openedSegments) close() (err error) {
+	for _, r := range s.readers {
+		err = errors.Join(err, r.Close())
+	}
+	return err
+}
