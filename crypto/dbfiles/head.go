@@ -105,10 +105,39 @@ func (m *mender) head(name string) error {
 	if err := m.lose(Loss{File: name, Rows: filepath.Ext(name) == ".mem", Detail: "a log cannot be read"}); err != nil {
 		return err
 	}
+	f.Close() // Windows replaces no open file
+	return writeEmptyLog(f.Name())
+}
+
+// beginLogs gives a head to each log without a byte, as a process leaves it that is killed while it makes one. Badger
+// would do that and fail, with its logs still mapped. On Windows it could then not be opened a second time.
+func (m *mender) beginLogs() error {
+	files, err := os.ReadDir(m.db)
+	if err != nil || m.dataKey(1) == nil { // without a key, nothing was ever written
+		return err
+	}
+	for _, f := range files {
+		kind := filepath.Ext(f.Name())
+		if kind != ".mem" && kind != ".vlog" {
+			continue
+		}
+		path := filepath.Join(m.db, f.Name())
+		info, err := os.Stat(path) // on Windows the size in a listing may be out of date
+		if err == nil && info.Size() == 0 {
+			err = writeEmptyLog(path)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func writeEmptyLog(path string) error {
 	empty := make([]byte, salvage.HeadSize)
 	binary.BigEndian.PutUint64(empty, 1) // the first data key is always there
 	rand.Read(empty[8:])
-	return disk.WriteFile(f.Name(), empty)
+	return disk.WriteFile(path, empty)
 }
 
 // mendHead returns the data key of a log, nil for a log without a head.

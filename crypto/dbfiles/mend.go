@@ -92,8 +92,10 @@ func (m *mender) mend() ([]Loss, error) {
 	if err := errors.Join(m.manifest(), m.tables()); err != nil {
 		return nil, err
 	}
-	err := m.logs()
-	return m.lost, err
+	if err := m.logs(); err != nil {
+		return m.lost, err
+	}
+	return m.lost, m.beginLogs()
 }
 
 func (m *mender) dataKey(number uint64) []byte {
@@ -354,6 +356,7 @@ func (m *mender) memtable(name string) error {
 	if err := l.Rewrite(&b, s, salvage.KeyNumber(salvage.ReadAll(f, salvage.HeadSize)), iv); err != nil {
 		return err
 	}
+	f.Close() // Windows replaces no open file
 	return disk.WriteFile(f.Name(), b.Bytes())
 }
 

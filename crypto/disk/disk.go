@@ -78,7 +78,12 @@ func WriteFile(path string, b []byte) error {
 }
 
 // Open is os.Open for a file that may be removed or renamed while it is read. After os.Open, Windows refuses both.
-func Open(path string) (*os.File, error) { return open(path) }
+func Open(path string) (*os.File, error) { return openFile(path, os.O_RDONLY, 0) }
+
+// OpenFile is to os.OpenFile what [Open] is to os.Open.
+func OpenFile(path string, flag int, mode os.FileMode) (*os.File, error) {
+	return openFile(path, flag, mode)
+}
 
 // SyncDir makes the names in a folder durable.
 func SyncDir(dir string) error {

@@ -4,7 +4,9 @@ package disk
 
 import "os"
 
-func open(path string) (*os.File, error) { return os.Open(path) }
+func openFile(path string, flag int, mode os.FileMode) (*os.File, error) {
+	return os.OpenFile(path, flag, mode)
+}
 
 func replace(from, to string) error { return os.Rename(from, to) }
 

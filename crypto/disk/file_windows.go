@@ -3,22 +3,20 @@ package disk
 import (
 	"errors"
 	"os"
+	"path/filepath"
 	"time"
 
 	"golang.org/x/sys/windows"
 )
 
-func open(path string) (*os.File, error) {
-	name, err := windows.UTF16PtrFromString(path)
+// openFile goes through os.Root, which opens with FILE_SHARE_DELETE.
+func openFile(path string, flag int, mode os.FileMode) (*os.File, error) {
+	dir, err := os.OpenRoot(filepath.Dir(path))
 	if err != nil {
-		return nil, &os.PathError{Op: "open", Path: path, Err: err}
+		return nil, err
 	}
-	const share = windows.FILE_SHARE_READ | windows.FILE_SHARE_WRITE | windows.FILE_SHARE_DELETE
-	h, err := windows.CreateFile(name, windows.GENERIC_READ, share, nil, windows.OPEN_EXISTING, 0, 0)
-	if err != nil {
-		return nil, &os.PathError{Op: "open", Path: path, Err: err}
-	}
-	return os.NewFile(uintptr(h), path), nil
+	defer dir.Close()
+	return dir.OpenFile(filepath.Base(path), flag, mode)
 }
 
 // replace is os.Rename, and tries for two seconds. Windows refuses while a reader or a virus scanner has either file

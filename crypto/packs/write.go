@@ -137,7 +137,7 @@ func (s *Store) finish(batch []*File, err error) {
 // startPack closes the pack being written, and makes the next.
 func (s *Store) startPack() error {
 	s.closePack()
-	f, err := os.OpenFile(s.path(s.last+1), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
+	f, err := disk.OpenFile(s.path(s.last+1), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 func InClear(t testing.TB, root string, words ...string) (files []string) {
 	t.Helper()
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || !d.Type().IsRegular() {
+		if err != nil || !d.Type().IsRegular() || d.Name() == "LOCK" { // which Windows lets nobody read
 			return err
 		}
 		b, err := os.ReadFile(path)

@@ -83,6 +83,9 @@ func CopyFolder(t testing.TB, to, from string) {
 		if d.IsDir() {
 			return os.MkdirAll(filepath.Join(to, rel), 0o755)
 		}
+		if d.Name() == "LOCK" { // on Windows nobody can read that of an open database
+			return nil
+		}
 		return copyFile(filepath.Join(to, rel), path)
 	})
 	if err != nil {

@@ -76,7 +76,7 @@ func openBadger(dir string, b badger.Options, log *slog.Logger) (db *DB, err err
 			db.merges.Start(db.DB)
 			return db, nil
 		}
-		if strings.Contains(err.Error(), "Cannot acquire directory lock") {
+		if strings.Contains(err.Error(), "Another process is using this Badger database") {
 			err = ErrBusy
 		}
 	}

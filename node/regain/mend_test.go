@@ -25,7 +25,7 @@ func spoil(n *officetest.Node, name digest.Digest) {
 	must(n.Province.T, err, r.Close())
 	found := false
 	must(n.Province.T, filepath.WalkDir(n.Dir, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
+		if err != nil || d.IsDir() || d.Name() == "LOCK" { // which Windows lets nobody read
 			return err
 		}
 		b, err := os.ReadFile(path)

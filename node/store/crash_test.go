@@ -146,6 +146,9 @@ func copyInto(t *testing.T, from, to string) string {
 		if d.IsDir() {
 			return os.MkdirAll(filepath.Join(to, rel), 0o700)
 		}
+		if d.Name() == "LOCK" { // on Windows nobody can read that of an open database
+			return nil
+		}
 		return copySparse(path, filepath.Join(to, rel))
 	})
 	if err != nil {

@@ -23,7 +23,7 @@ func Freeze(from, to string) error {
 		switch {
 		case d.IsDir():
 			return os.MkdirAll(dst, info.Mode().Perm())
-		case !info.Mode().IsRegular():
+		case !info.Mode().IsRegular(), d.Name() == "LOCK": // on Windows nobody can read that of an open database
 			return nil
 		}
 		return freezeFile(path, dst, info)

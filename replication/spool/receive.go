@@ -67,7 +67,7 @@ func (s *Spool) comingFrom(sender replication.Name) (n int) {
 // stage opens the file of a partial, or makes it at its full size.
 func (s *Spool) stage(t *Partial, id digest.Digest) (err error) {
 	if path := s.files[id]; path != "" {
-		if t.file, err = os.OpenFile(path, os.O_RDWR, 0); err != nil {
+		if t.file, err = disk.OpenFile(path, os.O_RDWR, 0); err != nil {
 			return err
 		}
 		return t.recount()
@@ -82,7 +82,7 @@ func (s *Spool) stage(t *Partial, id digest.Digest) (err error) {
 		return noRoom(err)
 	}
 	path := filepath.Join(dir, id.String())
-	if t.file, err = os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_TRUNC, 0o600); err != nil {
+	if t.file, err = disk.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_TRUNC, 0o600); err != nil {
 		return noRoom(err)
 	}
 	if err := t.file.Truncate(size); err != nil {

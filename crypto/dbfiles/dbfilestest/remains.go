@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,7 +23,7 @@ func Remains(t testing.TB, dir string, secret []byte) []byte {
 	must(t, filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err == nil && e.Name() == badger.ManifestFilename {
 			db := t.TempDir()
-			must(t, os.CopyFS(db, os.DirFS(filepath.Dir(path))))
+			must(t, os.CopyFS(db, withoutLock{os.DirFS(filepath.Dir(path))}))
 			readLogs(t, db, secret, &all)
 			readTables(t, db, secret, &all)
 			must(t, os.RemoveAll(db))
@@ -34,6 +35,14 @@ func Remains(t testing.TB, dir string, secret []byte) []byte {
 		t.Fatalf("no database below %s", dir)
 	}
 	return all.Bytes()
+}
+
+// withoutLock hides the lock of a database, which Windows lets nobody read while the database is open.
+type withoutLock struct{ fs.FS }
+
+func (w withoutLock) ReadDir(name string) ([]fs.DirEntry, error) {
+	all, err := fs.ReadDir(w.FS, name)
+	return slices.DeleteFunc(all, func(e fs.DirEntry) bool { return e.Name() == "LOCK" }), err
 }
 
 func must(t testing.TB, err error) {
