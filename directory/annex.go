@@ -23,11 +23,11 @@ const MaxAnnex = 192 << 10
 func (a Annex) Validate() error {
 	switch {
 	case !slug.MatchString(a.Name):
-		return fmt.Errorf("annex %.40q: malformed name, want letters a to z, digits and _", a.Name)
+		return fmt.Errorf("configuration table %.40q: malformed name, want letters a to z, digits and _", a.Name)
 	case len(a.Body) > MaxAnnex:
-		return fmt.Errorf("annex %s: %d bytes, at most %d; shorten it", a.Name, len(a.Body), MaxAnnex)
+		return fmt.Errorf("configuration table %s: %d bytes, at most %d; shorten it", a.Name, len(a.Body), MaxAnnex)
 	case !json.Valid(a.Body):
-		return fmt.Errorf("annex %s: its body is missing or not JSON", a.Name)
+		return fmt.Errorf("configuration table %s: its body is missing or not JSON", a.Name)
 	}
 	return Period{From: a.From}.Validate()
 }

@@ -33,5 +33,5 @@ func (m Machine) buffers() Finding {
 				"đặt net.core.rmem_max và net.core.wmem_max bằng %d trong /etc/sysctl.d, "+
 					"chạy sysctl --system rồi khởi động lại dịch vụ", wantedBuffer))
 	}
-	return Found("UDP buffers", Fine, Say("room for bursts", "đủ chỗ khi dữ liệu đến dồn dập"))
+	return Found("UDP buffers", Fine, Say("large enough for bursts", "đủ chỗ khi dữ liệu đến dồn dập"))
 }

@@ -20,23 +20,23 @@ func Data(r upkeep.Report, now time.Time) (out []Finding) {
 		out = append(out, damaged(g))
 	}
 	if len(out) == 0 {
-		out = append(out, Found("stored data", Fine, Say("whole, as far as is known", "chưa thấy hư hỏng nào")))
+		out = append(out, Found("stored data", Fine, Say("no damage is known", "chưa thấy hư hỏng nào")))
 	}
 	return append(out, reading(r, now))
 }
 
 // reading tells when the data were last read through.
 func reading(r upkeep.Report, now time.Time) Finding {
-	words := Say("not yet", "chưa lần nào")
+	words := Say("none has finished yet; one runs every week", "chưa lần nào")
 	if !r.Read.IsZero() {
 		words = verbatim(moment(r.Read))
 	}
 	if !r.Reading.IsZero() {
-		words = join(words, Say("being read since %s", "đang rà soát từ %s", moment(r.Reading)))
+		words = join(words, Say("running since %s", "đang rà soát từ %s", moment(r.Reading)))
 	}
 	if last := cmp.Or(r.Read, r.Reading); !last.IsZero() && now.Sub(last) > 4*upkeep.ReadEvery {
 		return Found("read through", Doubt, words,
-			Say("no reading has ended for four weeks; the log says why: journalctl -u motcua-node",
+			Say("no integrity check has finished for four weeks; the log says why: journalctl -u motcua-node",
 				"bốn tuần nay chưa rà soát xong lần nào; xem lý do trong nhật ký: journalctl -u motcua-node"))
 	}
 	return Found("read through", Fine, words)
@@ -59,7 +59,7 @@ func damaged(g damage.Group) Finding {
 		return Found("stored data", Fine, join(words, settled))
 	case damage.Mended:
 		return Found("stored data", Doubt,
-			join(words, Say("mended %s", "đã sửa %s", moment(g.Mended)), verbatim(g.Detail)),
+			join(words, Say("repaired %s", "đã sửa %s", moment(g.Mended)), verbatim(g.Detail)),
 			Say("find the cause, and check the disk (smartctl -a, journalctl -k); shown for a week",
 				"tìm nguyên nhân và kiểm tra ổ đĩa (smartctl -a, journalctl -k); dòng này hiện trong một tuần"))
 	}

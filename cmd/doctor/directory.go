@@ -100,7 +100,8 @@ func Edition(s server.Status) Finding {
 		"bãi bỏ khỏi danh mục những thủ tục không cơ quan nào còn dùng")
 	switch {
 	case s.Pending && s.EditionSize > s.EditionMost:
-		return Found("edition", Wrong, Say("%s: none is cut, and nodes learn of no change, not of revocations either",
+		return Found("edition", Wrong, Say(
+			"%s: no edition is issued, and nodes learn of no change, not of revocations either",
 			"%s: không ra được ấn bản mới, các cơ quan không biết thay đổi nào, kể cả việc thu hồi khóa", size), todo)
 	case s.EditionSize > s.EditionMost/8*7:
 		return Found("edition", Doubt, Say("%s: soon publications will be refused", "%s: sắp không công bố thêm được", size),
@@ -146,13 +147,14 @@ func offices(nodes []server.NodeStatus) Finding {
 	}
 	words := Say("%d of %d connected here", "%d/%d đang kết nối với máy này", all-len(away), all)
 	if len(away) > 0 {
-		return Found("offices", Wrong, join(words, Say("away: %s", "mất kết nối: %s", someOf(away))),
+		return Found("offices", Wrong, join(words, Say("unreachable: %s", "mất kết nối: %s", someOf(away))),
 			Say("motcua province status tells since when; after a start of this server, give them a minute",
 				"motcua province status cho biết từ khi nào; nếu máy chủ này vừa khởi động, hãy chờ một phút"))
 	}
 	if wait := time.Duration(oldest.Oldest) * time.Second; wait > longWait {
 		return Found("offices", Doubt,
-			join(words, Say("a parcel of %s has waited for %s", "một gói chuyển của %s đã chờ %s", oldest.Office, age(wait))),
+			join(words, Say(
+				"a transfer of %s has waited for %s", "một gói chuyển của %s đã chờ %s", oldest.Office, age(wait))),
 			Say("ask that office for: motcua node doctor", "đề nghị cơ quan đó chạy: motcua node doctor"))
 	}
 	return Found("offices", Fine, words)

@@ -24,7 +24,7 @@ func Drills(r drill.Record, now time.Time) []Finding {
 				"máy sẽ sao lưu lại toàn bộ rồi thử lại; nếu vẫn không đạt, kiểm tra ổ đĩa ở đây và ở %s",
 				r.Reports[0].Guardian))}
 	case len(r.Reports) > 0:
-		words = Say("passed %s: %d dossiers, %d papers", "đạt %s: %d hồ sơ, %d giấy tờ",
+		words = Say("passed %s: %d dossiers, %d documents", "đạt %s: %d hồ sơ, %d giấy tờ",
 			moment(r.Last()), r.Reports[0].Dossiers, r.Reports[0].Papers)
 	}
 	if now.Sub(r.Last()) > drill.Overdue {

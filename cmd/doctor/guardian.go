@@ -20,7 +20,7 @@ func guardians(b guardian.Status) (out []Finding) {
 	switch {
 	case b.MoveProblem != "":
 		out = append(out, Found("guardian", Doubt,
-			Say("the change of guardian waits: %s", "việc đổi nơi giữ bản sao lưu đang chờ: %s", b.MoveProblem),
+			Say("the change of backup target waits: %s", "việc đổi nơi giữ bản sao lưu đang chờ: %s", b.MoveProblem),
 			Say("see manual/province/guardians.md", "xem manual/province/guardians.md")))
 	case b.MovingTo != "":
 		out = append(out, Found("guardian", Fine,

@@ -48,10 +48,10 @@ func (m Machine) Check(ahead *time.Duration) []Finding {
 func (m Machine) room() Finding {
 	if m.Free == math.MaxUint64 {
 		return Found("disk", Fine,
-			Say("this system does not tell how much room there is", "hệ điều hành không cho biết còn bao nhiêu chỗ trống"))
+			Say("this system does not report its free disk space", "hệ điều hành không cho biết còn bao nhiêu chỗ trống"))
 	}
 	left := Say("%.1f GiB left", "còn %.1f GiB", float64(m.Free)/(1<<30))
-	todo := Say("free some space or give %s a larger disk; below %d MiB a node refuses papers",
+	todo := Say("free some space or give %s a larger disk; below %d MiB a node refuses documents",
 		"dọn bớt hoặc cấp ổ đĩa lớn hơn cho %s; dưới %d MiB, máy không nhận giấy tờ nữa", m.Dir, blob.Reserve>>20)
 	switch {
 	case m.Free < blob.Reserve:
@@ -69,7 +69,7 @@ func (m Machine) folder() Finding {
 				m.Mode.Perm()),
 			Say("its keys are in it: chmod 700 %s", "thư mục chứa các khóa: chmod 700 %s", m.Dir))
 	}
-	return Found("data folder", Fine, Say("its owner's alone", "chỉ chủ thư mục mở được"))
+	return Found("data folder", Fine, Say("only its owner can read it", "chỉ chủ thư mục mở được"))
 }
 
 // How far a clock may be off. What is signed with a wrong time is doubted later, and due dates are counted from it.

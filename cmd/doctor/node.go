@@ -49,7 +49,8 @@ func clockDoubt(d *server.ClockDoubt) []Finding {
 	}
 	cause := directory.Text{EN: strings.ReplaceAll(d.Cause, "_", " "), VI: cmp.Or(clockCausesVI[d.Cause], d.Cause)}
 	return []Finding{Found("clock", Wrong,
-		Say("%s and is in doubt (%s); nothing is dated", "%s và có thể sai (%s); máy tạm ngừng ghi ngày giờ", shows, cause),
+		Say(
+			"%s and may be wrong (%s); nothing is dated", "%s và có thể sai (%s); máy tạm ngừng ghi ngày giờ", shows, cause),
 		Say("have an officer confirm the time at /vi/desk/clock", "nhờ một công chức xác nhận giờ tại /vi/desk/clock"),
 		todo)}
 }
@@ -74,13 +75,14 @@ func keys(k server.KeyStatus) Finding {
 }
 
 func reach(s server.Status) Finding {
-	todo := Say("check the line and the firewall: UDP and TCP of the port of --listen; "+
-		"the counter works on, and parcels go on a stick with motcua bundle write",
+	todo := Say("check the connection and the firewall: UDP and TCP of the port of --listen; "+
+		"the counter keeps working, and transfers go on a USB drive with motcua bundle write",
 		"kiểm tra đường truyền và tường lửa: UDP và TCP ở cổng của --listen; "+
 			"quầy vẫn làm việc, gói chuyển có thể gửi qua USB bằng motcua bundle write")
 	switch {
 	case !s.Line:
-		return Found("line", Doubt, Say("cut by hand, as a drill", "đang ngắt để diễn tập"), verbatim("motcua demo heal"))
+		return Found("line", Doubt, Say(
+			"disconnected by hand, as a drill", "đang ngắt để diễn tập"), verbatim("motcua demo heal"))
 	case len(s.Connected) == 0 && s.Seen == 0:
 		return Found("line", Wrong, Say("no other machine answers", "không máy nào khác trả lời"), todo)
 	case !s.Directory:
@@ -100,7 +102,7 @@ func edition(s server.Status) Finding {
 	case s.Edition == 0:
 		return Found("edition", Wrong,
 			Say("none has come yet, and without one no dossier is accepted", "chưa có ấn bản nên chưa tiếp nhận được hồ sơ"),
-			Say("mend the line, or take one from a stick: motcua node edition install --help",
+			Say("repair the connection, or install one from a USB drive: motcua node edition install --help",
 				"sửa đường truyền, hoặc nạp ấn bản từ USB: motcua node edition install --help"))
 	}
 	return Found("edition", Fine, Say("number %d", "số %d", s.Edition))
@@ -139,7 +141,8 @@ func refused(r []server.Refused) Finding {
 		return Found("refused", Fine, Say("nothing that was sent was refused", "không gói nào bị từ chối"))
 	}
 	return Found("refused", Doubt,
-		Say("%s refused a parcel for good: %s (%d refused in all)", "%s từ chối hẳn một gói: %s (tất cả %d gói bị từ chối)",
+		Say("%s refused a transfer permanently: %s (%d refused in all)",
+			"%s từ chối hẳn một gói: %s (tất cả %d gói bị từ chối)",
 			r[0].To, r[0].Refusal, len(r)),
 		Say("the desk's outbox (Hộp gửi) names the dossier; its officer decides what to do",
 			"trang Hộp gửi cho biết đó là hồ sơ nào; công chức xử lý hồ sơ quyết định cách làm"))
@@ -147,7 +150,7 @@ func refused(r []server.Refused) Finding {
 
 // notices judges whether applicants are told what they are waiting for.
 func notices(all []server.NoticeStatus, now time.Time) Finding {
-	words := Say("no way to applicants is set up (motcua node notices)",
+	words := Say("no e-mail or SMS to applicants is set up (motcua node notices)",
 		"chưa thiết lập cách báo cho người nộp hồ sơ (motcua node notices)")
 	for _, n := range all {
 		switch wait := now.Sub(time.Unix(n.Since, 0)); {

@@ -15,7 +15,7 @@ func Standby(s *server.StandbyStatus, now time.Time) []Finding {
 		return nil
 	}
 	where := Say("at %s", "tại %s", s.Other)
-	start := Say("start the other machine, or mend the network between the two",
+	start := Say("start the other machine, or fix the network between the two",
 		"bật máy kia, hoặc sửa mạng giữa hai máy")
 	drop := Say("to go on without it: motcua node standby --drop", "để thôi dùng nó: motcua node standby --drop")
 	if s.Here {
@@ -30,7 +30,7 @@ func Standby(s *server.StandbyStatus, now time.Time) []Finding {
 	var f Finding
 	switch {
 	case s.Paused:
-		f = Found("standby", Wrong, join(where, Say("neither it nor the directory answers, so no act is stored",
+		f = Found("standby", Wrong, join(where, Say("neither it nor the directory answers, so no action is stored",
 			"cả nó lẫn danh bạ đều không trả lời, nên không thao tác nào được lưu")), start,
 			Say("if you are sure that it has not taken over", "nếu chắc chắn nó chưa tiếp quản"), drop)
 	case s.Move:

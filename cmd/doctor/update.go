@@ -19,7 +19,7 @@ func Updates(s update.Status, now time.Time) Finding {
 		return offered(s, now)
 	case s.Failure != nil:
 		return Found("updates", Doubt, Say("%s", "không cập nhật được (%s)", s.Failure.Error()),
-			Say("tell province IT, which offers a mended version", "báo cho bộ phận CNTT của tỉnh để có bản đã sửa"))
+			Say("tell province IT, which offers a fixed version", "báo cho bộ phận CNTT của tỉnh để có bản đã sửa"))
 	case s.Probation:
 		return Found("updates", Fine, Say("%s is on probation", "%s đang chạy thử", s.Version))
 	}

@@ -49,8 +49,20 @@ func Found(check string, g Grade, words directory.Text, do ...directory.Text) Fi
 func (f Finding) In(lang string) Finding {
 	if lang == "vi" {
 		f.Check, f.Words, f.Do = cmp.Or(checksVI[f.Check], f.Check), cmp.Or(f.wordsVI, f.Words), cmp.Or(f.doVI, f.Do)
+		return f
 	}
+	f.Check = cmp.Or(checksEN[f.Check], f.Check)
 	return f
+}
+
+// checksEN are the English names that differ from a check's name in JSON, which scripts match.
+var checksEN = map[string]string{
+	"backup room":  "backup space",
+	"guardian":     "backup target",
+	"line":         "connection",
+	"parcels":      "transfers",
+	"read through": "integrity check",
+	"reading":      "text recognition",
 }
 
 // checksVI are the Vietnamese names of the checks.

@@ -21,10 +21,10 @@ func benchCommands() []*cli.Command {
 func benchDirectoryCommand() *cli.Command {
 	c := cli.New("bench directory", "",
 		"measure the directory: three servers, their clients and their disk on this machine",
-		"motcua bench directory --short\nmotcua bench directory --json > figures.jsonl")
+		"motcua bench directory --short\nmotcua bench directory --json > measurements.jsonl")
 	asJSON := c.Flags.Bool("json", false,
 		"print one JSON object a line: name, unit, value, and where there is one goal, met")
-	short := c.Flags.Bool("short", false, "a quick look of some seconds instead of some minutes")
+	short := c.Flags.Bool("short", false, "a quick run of some seconds instead of some minutes")
 	dir := c.Flags.String("dir", "",
 		"`folder` on whose disk the servers keep their data meanwhile (default: that of temporary files)")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
@@ -44,12 +44,12 @@ func benchDirectoryCommand() *cli.Command {
 const receiveWord = "receive"
 
 func benchParcelsCommand() *cli.Command {
-	c := cli.New("bench parcels", "", "measure how many signed, durable parcels of 20 KiB one office sends another",
-		"motcua bench parcels --short\nmotcua bench parcels --json > figures.jsonl")
+	c := cli.New("bench parcels", "", "measure how many signed, durable transfers of 20 KiB one office sends another",
+		"motcua bench parcels --short\nmotcua bench parcels --json > measurements.jsonl")
 	c.Args = " " // it takes words: see receiveWord
 	asJSON := c.Flags.Bool("json", false,
 		"print one JSON object a line: name, unit, value, and where there is one goal, met")
-	short := c.Flags.Bool("short", false, "a quick look of some seconds instead of half a minute")
+	short := c.Flags.Bool("short", false, "a quick run of some seconds instead of half a minute")
 	dir := c.Flags.String("dir", "",
 		"`folder` on whose disk both offices keep their data meanwhile (default: that of temporary files)")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {

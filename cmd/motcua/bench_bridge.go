@@ -10,10 +10,10 @@ import (
 )
 
 func benchBridgeCommand() *cli.Command {
-	c := cli.New("bench bridge", "", "measure how province and nation come to agree after a dark day",
-		"motcua bench bridge --short\nmotcua bench bridge --json > figures.jsonl")
+	c := cli.New("bench bridge", "", "measure how the National Portal catches up after a day's outage",
+		"motcua bench bridge --short\nmotcua bench bridge --json > measurements.jsonl")
 	asJSON := c.Flags.Bool("json", false, "print one JSON object a line: name, unit, value, and any goal, met")
-	short := c.Flags.Bool("short", false, "a quick look with 200 dossiers")
+	short := c.Flags.Bool("short", false, "a quick run with 200 dossiers")
 	dossiers := c.Flags.Int("dossiers", 10_000, "`number` of dossiers in the dark day")
 	seed := c.Flags.Uint64("seed", 1, "`number` from which the faults are drawn")
 	dir := c.Flags.String("dir", "", "`folder` on whose disk the nodes keep their data (default: a temporary one)")

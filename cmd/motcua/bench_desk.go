@@ -11,12 +11,13 @@ import (
 
 func benchDeskCommand() *cli.Command {
 	c := cli.New("bench desk", "", "measure acceptances beside PostgreSQL, and an office with ten years of dossiers",
-		"motcua bench desk --only acceptances\nmotcua bench desk --only pages --dossiers 20000\n"+
+		"motcua bench desk --only acceptances\n"+
+			"motcua bench desk --only pages --dossiers 20000\n"+
 			"motcua bench desk --only readings --data /var/tmp/ten-years\n"+
 			"motcua bench desk --only pages --data /var/tmp/ten-years --before /usr/bin/motcua\n"+
-			"motcua bench desk --dir /var/tmp --json > figures.jsonl")
+			"motcua bench desk --dir /var/tmp --json > measurements.jsonl")
 	asJSON := c.Flags.Bool("json", false, "print one JSON object a line: name, unit, value, peer, ratio, goal, met")
-	short := c.Flags.Bool("short", false, "a quick look: one round, 1,000 dossiers, and each page three times")
+	short := c.Flags.Bool("short", false, "a quick run: one round, 1,000 dossiers, and each page three times")
 	only := c.Flags.String("only", "", "measure one `part`: acceptances, pages, or readings (report, backup, export…)")
 	dossiers := c.Flags.Int("dossiers", 500_000, "`number` of dossiers for pages and readings; 500,000 need 15 GB")
 	data := c.Flags.String("data", "", "`folder` in which those dossiers stay for the next run (default: none)")

@@ -12,11 +12,12 @@ import (
 )
 
 func benchHostCommand() *cli.Command {
-	c := cli.New("bench host", "", "run all offices of 2025 on one server through a working day, and check the laws",
-		"motcua bench host\nmotcua bench host --dossiers 8000 --json > figures.jsonl")
+	c := cli.New("bench host", "",
+		"run all offices of 2025 on one server through a working day, and check the invariants",
+		"motcua bench host\nmotcua bench host --dossiers 8000 --json > measurements.jsonl")
 	asJSON := c.Flags.Bool("json", false, "print one JSON object a line: name, unit, value, peer, ratio, goal, met")
 	var p bench.ProvinceConfig
-	c.Flags.BoolVar(&p.Short, "short", false, "a quick look: 3 offices and 8 dossiers")
+	c.Flags.BoolVar(&p.Short, "short", false, "a quick run: 3 offices and 8 dossiers")
 	c.Flags.StringVar(&p.Dir, "dir", "", "`folder` for the data, 7 GB (default: that of temporary files)")
 	c.Flags.IntVar(&p.Offices, "offices", 0, "`number` of offices (default: all of 2025)")
 	c.Flags.IntVar(&p.Dossiers, "dossiers", 0, "`number` of dossiers; a whole day has 8000 (default 320)")

@@ -10,10 +10,10 @@ import (
 )
 
 func benchInterfaceCommand() *cli.Command {
-	c := cli.New("bench interface", "", "measure what a program gets from one office whose line is down",
-		"motcua bench interface --short\nmotcua bench interface --json > figures.jsonl")
+	c := cli.New("bench interface", "", "measure the API of one office that is offline",
+		"motcua bench interface --short\nmotcua bench interface --json > measurements.jsonl")
 	asJSON := c.Flags.Bool("json", false, "print one JSON object a line: name, unit, value, and any goal, met")
-	short := c.Flags.Bool("short", false, "a quick look of some seconds instead of some minutes")
+	short := c.Flags.Bool("short", false, "a quick run of some seconds instead of some minutes")
 	dir := c.Flags.String("dir", "", "`folder` on whose disk the node keeps its data (default: a temporary one)")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		exe, err := os.Executable()

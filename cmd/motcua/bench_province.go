@@ -11,11 +11,11 @@ import (
 )
 
 func benchProvinceCommand() *cli.Command {
-	c := cli.New("bench province", "", "run all offices of a province through a working day, and check the laws",
-		"motcua bench province --short\nmotcua bench province --json > figures.jsonl")
+	c := cli.New("bench province", "", "run all offices of a province through a working day, and check the invariants",
+		"motcua bench province --short\nmotcua bench province --json > measurements.jsonl")
 	asJSON := c.Flags.Bool("json", false, "print one JSON object a line: name, unit, value, peer, ratio, goal, met")
 	var p bench.ProvinceConfig
-	c.Flags.BoolVar(&p.Short, "short", false, "a quick look: 5 offices, 24 dossiers, and no peer")
+	c.Flags.BoolVar(&p.Short, "short", false, "a quick run: 5 offices, 24 dossiers, and no peer")
 	c.Flags.StringVar(&p.Dir, "dir", "", "`folder` for the data, 10 GB (default: that of temporary files)")
 	c.Flags.IntVar(&p.Offices, "offices", 0, "`number` of offices (default 172)")
 	c.Flags.IntVar(&p.Dossiers, "dossiers", 0, "`number` of dossiers in the day (default 8000)")

@@ -13,17 +13,18 @@ import (
 
 func benchTransferCommand() *cli.Command {
 	c := cli.New("bench transfer", "",
-		"measure transfers over long and lossy lines, simulated between sockets of this machine",
+		"measure transfers over long and lossy connections, simulated between sockets of this machine",
 		"motcua bench transfer --short\nmotcua bench transfer --line 600ms-2%-4M --line dark --json")
 	asJSON := c.Flags.Bool("json", false,
 		"print one JSON object a line: name, unit, value, and where there is one goal, met")
-	short := c.Flags.Bool("short", false, "a quick look of some seconds instead of some minutes")
+	short := c.Flags.Bool("short", false, "a quick run of some seconds instead of some minutes")
 	var lines []string
-	c.Flags.Func("line", "measure this `line` only, given once or more, of "+strings.Join(bench.TransferLines(), ", ")+
-		" (default: all but the last, which takes an hour)",
+	c.Flags.Func("line",
+		"measure this `connection` only, given once or more, of "+strings.Join(bench.TransferLines(), ", ")+
+			" (default: all but the last, which takes an hour)",
 		func(s string) error {
 			if !slices.Contains(bench.TransferLines(), s) {
-				return errors.New("there is no such line")
+				return errors.New("there is no such connection")
 			}
 			lines = append(lines, s)
 			return nil

@@ -56,19 +56,20 @@ func (f nodeFlags) client(ctx context.Context, name string) (*admin.Client, erro
 
 func bundleWriteCommand() *cli.Command {
 	c := cli.New("bundle write", "FOLDER",
-		"write what waits for other offices, and the receipts owed to them, onto a stick",
-		"motcua bundle write --data /var/lib/motcua/node /media/stick\n"+
-			"motcua bundle write --data /var/lib/motcua/node --size 7000 --part 2 /media/stick")
+		"write what waits for other offices, and the receipts owed to them, onto a USB drive",
+		"motcua bundle write --data /var/lib/motcua/node /media/usb\n"+
+			"motcua bundle write --data /var/lib/motcua/node --size 7000 --part 2 /media/usb")
 	node := addNodeFlags(c)
 	to := c.Flags.String("to", "", "only for these `offices`, separated by commas (default: all)")
-	size := c.Flags.Int("size", 0, "divide it among several sticks that hold so many `MiB` each (default: one bundle)")
+	size := c.Flags.Int("size", 0,
+		"divide it among several USB drives that hold so many `MiB` each (default: one bundle)")
 	part := c.Flags.Int("part", 1, "which `number` of them to write")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if *size < 0 || *part < 1 || *part > 1 && *size == 0 {
 			return cli.Usagef("bundle write: --part counts from 1 and goes with --size, as in: %s", c.Example)
 		}
 		if len(args) != 1 {
-			return cli.Usagef("bundle write: name the folder of the stick, as in: %s", c.Example)
+			return cli.Usagef("bundle write: name the folder of the USB drive, as in: %s", c.Example)
 		}
 		tool, err := node.client(ctx, c.Name)
 		if err != nil {
@@ -81,8 +82,8 @@ func bundleWriteCommand() *cli.Command {
 		path, rep, err := writeBundle(ctx, std, tool,
 			url.Values{"to": offices, "size": {strconv.Itoa(*size)}, "part": {strconv.Itoa(*part)}}, args[0])
 		if err == nil {
-			fmt.Fprintf(std.Out, "wrote %s: %d parcels and %d receipts for %s, edition %d\n"+
-				"At the other office: motcua bundle read --data FOLDER %s\n",
+			fmt.Fprintf(std.Out, "wrote %s: %d transfers and %d receipts for %s, edition %d\nAt the other office: "+
+				"motcua bundle read --data FOLDER %s\n",
 				path, rep.Parcels, rep.Receipts, cli.Dash(joinNames(rep.Index.To)), rep.Index.Edition, args[0])
 		}
 		return err
@@ -129,13 +130,13 @@ func writeBundle(
 }
 
 func bundleReadCommand() *cli.Command {
-	c := cli.New("bundle read", "FILE|FOLDER…", "take in what a stick brings for this office",
-		"motcua bundle read --data /var/lib/motcua/node /media/stick")
+	c := cli.New("bundle read", "FILE|FOLDER…", "import this office's transfers from a USB drive",
+		"motcua bundle read --data /var/lib/motcua/node /media/usb")
 	node := addNodeFlags(c)
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) == 0 {
-			return cli.Usagef("bundle read: name bundles or the folder of the stick, as in: %s", c.Example)
+			return cli.Usagef("bundle read: name bundles or the folder of the USB drive, as in: %s", c.Example)
 		}
 		tool, err := node.client(ctx, c.Name)
 		if err != nil {
@@ -159,7 +160,7 @@ func bundlesIn(args []string) ([]string, error) {
 	for _, a := range args {
 		info, err := os.Stat(a)
 		if err != nil {
-			return nil, fmt.Errorf("read bundle: %w; is the stick plugged in?", err)
+			return nil, fmt.Errorf("read bundle: %w; is the USB drive plugged in?", err)
 		}
 		if !info.IsDir() {
 			out = append(out, a)
@@ -173,7 +174,7 @@ func bundlesIn(args []string) ([]string, error) {
 		out = append(out, found...)
 	}
 	if len(out) == 0 {
-		return nil, fmt.Errorf("read bundle: no file named *%s there; is it the right stick?", bundle.Suffix)
+		return nil, fmt.Errorf("read bundle: no file named *%s there; is it the right USB drive?", bundle.Suffix)
 	}
 	return out, nil
 }
@@ -198,7 +199,7 @@ func readBundles(ctx context.Context, std cli.Stdio, tool *admin.Client, files [
 			continue
 		}
 		if !asJSON && rep.From != "" { // what is no bundle says so below, and no more
-			fmt.Fprintf(std.Out, "%s from %s: %d parcels and %d receipts taken, %d passed over (taken before, "+
+			fmt.Fprintf(std.Out, "%s from %s: %d transfers and %d receipts taken, %d passed over (taken before, "+
 				"or for other offices)\n", path, rep.From, rep.Parcels, rep.Receipts, rep.Passed)
 		}
 		for _, f := range rep.Faults {

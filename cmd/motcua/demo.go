@@ -19,20 +19,21 @@ import (
 func demoCommands() []*cli.Command {
 	return []*cli.Command{
 		demoCommand(), demoStatusCommand(),
-		demoOrderCommand("cut", "pull an office's line: it loses every peer, its own desks still reach it"),
-		demoOrderCommand("heal", "plug an office's line in again"),
+		demoOrderCommand("cut", "take an office offline: it loses every peer, but its own desks still reach it"),
+		demoOrderCommand("heal", "bring an office back online"),
 		demoOrderCommand("stop", "kill an office or directory server at once (its data is kept)"),
 		demoOrderCommand("start", "start an office or directory server that was stopped"),
 	}
 }
 
 func demoCommand() *cli.Command {
-	c := cli.New("demo", "", "run a small province on this machine, and stop it with Ctrl-C",
-		"motcua demo --tour\nmotcua demo\nmotcua demo --data ~/motcua-demo     # keeps its data, and resumes from it")
+	c := cli.New("demo", "", "run a small province on this machine until Ctrl-C; begin with --tour",
+		"motcua demo --tour\nmotcua demo --state 2025                  # empty offices, one process each\n"+
+			"motcua demo --tour --data ~/motcua-tour   # keeps its data, and resumes from it")
 	dir := c.Flags.String("data", "",
 		"keep the province's data in this `folder` and resume from it (default: a temporary one)")
 	port := c.Flags.Int("port", province.DefaultPort, "first of the `ports` used on 127.0.0.1 (UDP and TCP)")
-	phones := c.Flags.String("phones", "", "this machine's `IP` address on your network, for a phone to scan papers")
+	phones := c.Flags.String("phones", "", "this machine's `IP` address on your network, for a phone to scan documents")
 	state := provincecmd.StateFlag(c)
 	asTour := c.Flags.Bool("tour", false, "run today's Khánh Hòa, with three months of made-up dossiers behind it")
 	seed := c.Flags.Uint64("seed", tour.DefaultSeed, "`number` from which a tour makes up its people and dossiers")
@@ -96,7 +97,7 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 		t.Flush()
 	}
 	if _, err := os.Stat(d.RecoveryFolder()); err == nil {
-		fmt.Fprintf(w, "\nEvery office streams its sealed backup to a guardian. "+
+		fmt.Fprintf(w, "\nEvery office streams its encrypted backup to a backup target. "+
 			"The shares that open one (of this demo only): %s\n", d.RecoveryFolder())
 	}
 	fmt.Fprintf(w, "\nSignatories sign results with the PIN %s. To check one: motcua verify --roots %s FILE.pdf\n",
@@ -114,7 +115,7 @@ func printProvince(w io.Writer, d *province.Demo, took time.Duration) {
 }
 
 func demoStatusCommand() *cli.Command {
-	c := cli.New("demo status", "", "show who is up, who is cut off, and what waits to be sent",
+	c := cli.New("demo status", "", "show which servers run, which are offline, and what waits to be sent",
 		"motcua demo status --json")
 	dir := c.Flags.String("data", "", "`folder` of the demo (default: the one started last)")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
@@ -151,7 +152,7 @@ func upOrDown(up, line bool) string {
 	case !up:
 		return "stopped"
 	case !line:
-		return "line cut"
+		return "offline"
 	}
 	return "up"
 }
@@ -164,11 +165,11 @@ func number(known bool, n uint64) string {
 }
 
 func demoOrderCommand(verb, short string) *cli.Command {
-	c := cli.New("demo "+verb, "OFFICE|SERVER", short, "motcua demo "+verb+" dien-an")
+	c := cli.New("demo "+verb, "OFFICE|SERVER", short, "motcua demo "+verb+" dien-khanh")
 	dir := c.Flags.String("data", "", "`folder` of the demo (default: the one started last)")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
-			return cli.Usagef("demo %s: name one office or server, as in: motcua demo %s dien-an", verb, verb)
+			return cli.Usagef("demo %s: name one office or server, as in: motcua demo %s dien-khanh", verb, verb)
 		}
 		said, err := province.Order(ctx, *dir, verb, args[0])
 		if err == nil {

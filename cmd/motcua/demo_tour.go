@@ -14,7 +14,7 @@ import (
 
 func runTour(ctx context.Context, std cli.Stdio, o province.Options, seed uint64) error {
 	if o.State == khanhhoa.ThreeTiers {
-		return cli.Usagef("demo: the tour shows the State of %s; leave --state out", khanhhoa.TwoTiers)
+		return cli.Usagef("demo: the tour shows the %s data set; leave --state out", khanhhoa.TwoTiers)
 	}
 	begun := time.Now()
 	t, err := tour.Start(ctx, tour.Options{

@@ -115,7 +115,7 @@ func directoryFoundCommand() *cli.Command {
 const foundWords = `wrote %s: bring it to every server; it holds a secret of the province
 wrote %s: the recovery key. Whoever has it can open the directory's backups and replace all its servers;
 without it, no backup opens, and a directory that lost a majority of its servers for good cannot be recovered unless
-every node is enrolled anew. Put it on two USB sticks or print it, lock them in two safes, try to read one back, and
+every node is enrolled anew. Put it on two USB drives or print it, lock them in two safes, try to read one back, and
 delete it here. Never keep it on a server.
 Before you lock it away, run motcua recovery init with it: until then no office is backed up.
 The fingerprint of the province, by which anybody checks evidence. Publish it, on paper too:
@@ -270,7 +270,7 @@ func directoryStatusCommand() *cli.Command {
 func printDirectoryStatus(w io.Writer, s server.Status) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t,
-		"province\t%s (%s)\nfingerprint\t%s\nleader\t%s\nservers\t%s\nedition\t%s\nline\t%s\nrunning since\t%s\n",
+		"province\t%s (%s)\nfingerprint\t%s\nleader\t%s\nservers\t%s\nedition\t%s\nconnection\t%s\nrunning since\t%s\n",
 		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)),
 		warning(doctor.Edition(s)), upOrDown(true, s.Line), s.Started.In(directory.Zone).Format("02/01/2006 15:04"))
 	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", provincecmd.ReachWords(s.Calendar), s.Level)
@@ -299,7 +299,7 @@ func saysOfItself(n server.NodeStatus) string {
 		words += fmt.Sprintf(", edition %d", n.Edition)
 	}
 	if n.Oldest > 0 {
-		words += fmt.Sprintf(", a parcel has waited for %s", time.Duration(n.Oldest)*time.Second)
+		words += fmt.Sprintf(", a transfer has waited for %s", time.Duration(n.Oldest)*time.Second)
 	}
 	if n.LogAnew != nil {
 		words += fmt.Sprintf(", its log does not go on from where it was since %s: restored, or REWRITTEN",

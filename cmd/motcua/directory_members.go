@@ -114,7 +114,7 @@ func awaitGone(ctx context.Context, std cli.Stdio, tool *admin.Client, name stri
 }
 
 func directoryTransferCommand() *cli.Command {
-	c := cli.New("directory transfer", "[NAME]", "have another server lead, before work on the one that does",
+	c := cli.New("directory transfer", "[NAME]", "make another server the leader, for example before maintenance",
 		"motcua directory transfer --data /var/lib/motcua/directory dir-2")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {

@@ -81,7 +81,7 @@ func verdict(found []doctor.Finding, lang string) error {
 	case doctor.Wrong:
 		return errors.New(doctor.Say("something is wrong, see above", "có sự cố, xem ở trên").In(lang))
 	case doctor.Doubt:
-		return &doubtError{doctor.Say("nothing is broken, and something ought to be looked at: see above",
+		return &doubtError{doctor.Say("no errors, but there are warnings: see above",
 			"không có sự cố, nhưng có việc cần lưu ý: xem ở trên").In(lang)}
 	}
 	return nil

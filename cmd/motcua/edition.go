@@ -18,8 +18,8 @@ import (
 
 func directoryEditionCommand() *cli.Command {
 	c := cli.New("directory edition", "FILE",
-		"write the newest edition to a file, for offices that no line reaches",
-		"motcua directory edition --data /var/lib/motcua/directory /media/stick/edition")
+		"write the newest edition to a file, for offices that are offline",
+		"motcua directory edition --data /var/lib/motcua/directory /media/usb/edition")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
@@ -36,7 +36,7 @@ func directoryEditionCommand() *cli.Command {
 
 func nodeEditionCommand() *cli.Command {
 	c := cli.New("node edition", "FILE", "write the edition that a node has to a file, for another office",
-		"motcua node edition --data /var/lib/motcua/node /media/stick/edition")
+		"motcua node edition --data /var/lib/motcua/node /media/usb/edition")
 	node := addNodeFlags(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
@@ -76,7 +76,7 @@ func writeEdition(ctx context.Context, std cli.Stdio, tool *admin.Client, path s
 func nodeEditionInstallCommand() *cli.Command {
 	c := cli.New("node edition install", "FILE",
 		"have a running node verify an edition from a file and take it into use",
-		"motcua node edition install --data /var/lib/motcua/node /media/stick/edition")
+		"motcua node edition install --data /var/lib/motcua/node /media/usb/edition")
 	node := addNodeFlags(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
@@ -88,7 +88,7 @@ func nodeEditionInstallCommand() *cli.Command {
 		}
 		f, err := os.Open(args[0])
 		if err != nil {
-			return fmt.Errorf("install edition: %w; is the stick plugged in?", err)
+			return fmt.Errorf("install edition: %w; is the USB drive plugged in?", err)
 		}
 		defer f.Close()
 		var out server.EditionReport

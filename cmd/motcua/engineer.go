@@ -121,7 +121,7 @@ func engineerListCommand() *cli.Command {
 }
 
 func engineerRevokeCommand() *cli.Command {
-	return provincecmd.AccountTool("engineer revoke", "KEY", "end the trust in a machine, at once and for good",
+	return provincecmd.AccountTool("engineer revoke", "KEY", "revoke a machine's access, at once and permanently",
 		"motcua engineer revoke --data ~/.motcua KEY", 1,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			key, err := machineKeyOf(args[0])

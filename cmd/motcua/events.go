@@ -16,8 +16,7 @@ import (
 
 func eventsReceiveCommand() *cli.Command {
 	c := cli.New("events receive", "", "take a node's events, check their proofs, and write each once to a file",
-		"motcua events receive --from http://127.0.0.1:8080 --office H32.22693 "+
-			"--province FINGERPRINT --out register")
+		"motcua events receive --from http://127.0.0.1:8080 --office H32.22651 --province FINGERPRINT --out register")
 	from := c.Flags.String("from", "", "`URL` of the node; the program's key is taken from $MOTCUA_KEY")
 	office := c.Flags.String("office", "", "`code` of the node's office")
 	province := c.Flags.String("province", "", "`fingerprint` of the province, as motcua node status shows it")

@@ -24,7 +24,7 @@ func shortTime(t time.Time) string { return t.In(directory.Zone).Format("02/01/2
 
 func keyListCommand() *cli.Command {
 	c := cli.New("key list", "[OFFICE…]", "list the keys of offices' nodes: in use, retired and revoked",
-		"motcua key list --data /var/lib/motcua/directory H32.22693")
+		"motcua key list --data /var/lib/motcua/directory H32.22651")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
@@ -75,7 +75,7 @@ func keyState(n server.NodeStatus) string {
 
 func keyRevokeCommand() *cli.Command {
 	c := cli.New("key revoke", "OFFICE", "stop trusting the key of an office's node",
-		"motcua key revoke --data /var/lib/motcua/directory --reason \"máy bị mất\" H32.22693")
+		"motcua key revoke --data /var/lib/motcua/directory --reason \"máy bị mất\" H32.22651")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	reason := c.Flags.String("reason", "", "`why`; everyone can read it")
 	key := c.Flags.String("key", "",
@@ -127,7 +127,7 @@ func keyRotateCommand() *cli.Command {
 			fmt.Fprintf(std.Out, "The directory is out of reach. The node goes on under %s, "+
 				"and takes %s by itself once the directory has agreed.\n", s.Key, s.Next)
 		default:
-			fmt.Fprintf(std.Out, "The node acts under the key %s now. What it signed before stays valid.\n", s.Key)
+			fmt.Fprintf(std.Out, "The node signs with the key %s now. What it signed before stays valid.\n", s.Key)
 		}
 		return nil
 	}

@@ -21,15 +21,15 @@ const moveKinds = "offices|accounts|dossiers"
 func moveInCommands() []*cli.Command {
 	return []*cli.Command{
 		moveTemplateCommand(),
-		moveCommand("lint", "name every fault of workbooks from the system before", ""),
-		moveCommand("diff", "show what moving them in would add and change", ""),
-		moveCommand("publish", "move them in; what is here already is not made twice",
+		moveCommand("lint", "name every error of workbooks from the previous system", ""),
+		moveCommand("diff", "show what migrating the workbooks would add and change", ""),
+		moveCommand("publish", "migrate the workbooks; rows that were migrated before are skipped",
 			` --system "Một cửa điện tử" --author "Trần Thị Bình"`),
 	}
 }
 
 func moveTemplateCommand() *cli.Command {
-	c := cli.New("movein template", moveKinds, "write a workbook for what the system before holds",
+	c := cli.New("movein template", moveKinds, "write a workbook for the data of the previous system",
 		"motcua movein template dossiers --out ho-so.xlsx")
 	e := &provincecmd.Editor{C: c, Lang: c.Flags.String("lang", "vi", "`language` of the headings: vi or en")}
 	out := c.Flags.String("out", "", "`file` to write, .xlsx")
@@ -65,13 +65,14 @@ func moveCommand(verb, short, more string) *cli.Command {
 	m := &move{verb: verb, Editor: &provincecmd.Editor{
 		C:    c,
 		Data: c.Flags.String("data", "", "`folder` of the running directory server; for dossiers, of the node"),
-		Lang: c.Flags.String("lang", "vi", "`language` of what is told: vi or en"),
+		Lang: c.Flags.String("lang", "vi", "`language` of the output: vi or en"),
 		Json: c.Flags.Bool("json", false, "print JSON"),
 	}}
 	c.Flags.StringVar(&m.office, "office", "", "dossiers: an `office` of the running demo, instead of --data")
-	c.Flags.StringVar(&m.scans, "scans", "", "dossiers: `folder` of the papers' files (default: that of the workbook)")
+	c.Flags.StringVar(&m.scans, "scans", "",
+		"dossiers: `folder` of the documents' files (default: that of the workbook)")
 	if verb == "publish" {
-		c.Flags.StringVar(&m.system, "system", "", "dossiers: `name` of the system before, kept with each")
+		c.Flags.StringVar(&m.system, "system", "", "dossiers: `name` of the previous system, kept with each")
 		c.Flags.StringVar(&m.author, "author", "", "dossiers: your `name`, kept with each")
 		c.Flags.StringVar(&m.decision, "decision", "", "offices: the `decision` that it rests on")
 		c.Flags.StringVar(&m.passwords, "passwords", "", "accounts: new `file` for their first passwords, CSV")
@@ -104,7 +105,7 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 		return err
 	}
 	if n := m.book.Errors(); n > 0 {
-		return fmt.Errorf("%s: errors: %d; mend them, for nothing is moved in until then", m.C.Name, n)
+		return fmt.Errorf("%s: errors: %d; fix them, for nothing is migrated until then", m.C.Name, n)
 	}
 	if m.verb != "publish" || len(m.book.Changes) == 0 {
 		return nil

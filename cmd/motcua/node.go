@@ -52,7 +52,7 @@ func nodeServeCommand() *cli.Command {
 	scans := c.Flags.String("scans", "",
 		"`folder` into which the scanner writes; scans that were saved are deleted from it")
 	phones := c.Flags.String("phones", "",
-		"TCP `host:port` on the office's network for phones that scan papers (plain HTTP)")
+		"TCP `host:port` on the office's network for phones that scan documents (plain HTTP)")
 	debug := c.Flags.Bool("debug", false, "log more")
 	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
 	serveAs := func(ctx context.Context, std cli.Stdio, program string, watchdog *service.Watchdog) error {
@@ -159,7 +159,7 @@ func printNodeStatus(w io.Writer, s server.Status) {
 		t.Flush()
 		return
 	}
-	fmt.Fprintf(t, "office\t%s\nportal\t%s\nfingerprint\t%s\nline\t%s\nedition\t%d\nparcels waiting\t%d\n"+
+	fmt.Fprintf(t, "office\t%s\nportal\t%s\nfingerprint\t%s\nconnection\t%s\nedition\t%d\ntransfers waiting\t%d\n"+
 		"connected to\t%s\nrunning since\t%s\nprogram\t%s\n",
 		s.Office, s.Portal, s.Fingerprint, upOrDown(true, s.Line), s.Edition, s.Waiting,
 		cli.Dash(strings.Join(s.Connected, " ")),

@@ -27,7 +27,7 @@ func nodeBridgeCommand() *cli.Command {
 			"--push-from 10.0.0.5\n"+
 			"motcua node bridge --data /var/lib/motcua/node --mend")
 	node, s := addNodeFlags(c), addBridgeFlags(c)
-	mend := c.Flags.Bool("mend", false, "have every dossier compared and mended")
+	mend := c.Flags.Bool("mend", false, "compare and repair every dossier")
 	page := c.Flags.Int("page", 1, "`number` of the page of differences")
 	catalogue := c.Flags.String("catalogue", "",
 		"write the nation's procedures that differ to a `file`, for catalogue import")

@@ -10,7 +10,7 @@ import (
 )
 
 func nodeCheckCommand() *cli.Command {
-	c := cli.New("node check", "", "read all stored data through at once, instead of once a week",
+	c := cli.New("node check", "", "check the integrity of all stored data now; the node does so once a week",
 		"motcua node check --data /var/lib/motcua/node")
 	node := addNodeFlags(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
@@ -28,7 +28,7 @@ func nodeCheckCommand() *cli.Command {
 }
 
 func nodeSettleCommand() *cli.Command {
-	c := cli.New("node settle", "", "end the alarm about damage that cannot be mended; it stays on record",
+	c := cli.New("node settle", "", "end the alarm about damage that cannot be repaired; it stays on record",
 		`motcua node settle --data /var/lib/motcua/node --kind paper --reason "The applicant has brought it again."`)
 	node := addNodeFlags(c)
 	kind := c.Flags.String("kind", "", fmt.Sprint("`kind` of the damage, one of ", damage.Kinds()))
@@ -58,6 +58,6 @@ func nodeSettleCommand() *cli.Command {
 
 // roomWords say what a disk that is filling up does not take.
 var roomWords = map[upkeep.Room]string{
-	upkeep.NoPapers: "nearly full: papers are refused",
+	upkeep.NoPapers: "nearly full: documents are refused",
 	upkeep.Full:     "full: people can only sign in and read",
 }

@@ -76,7 +76,7 @@ func printDrill(std cli.Stdio, r drill.Report, asJSON bool) (err error) {
 		t := tabwriter.NewWriter(std.Out, 0, 0, 2, ' ', 0)
 		fmt.Fprintf(t, "backup up to\t%s\nrows read\t%d\nsignatures verified\t%d\ndossiers replayed\t%d\n",
 			shortTime(r.Until), r.Rows, r.Signed, r.Dossiers)
-		fmt.Fprintf(t, "papers\t%d: %d read, %d missing, %d not streamed yet\ntook\t%s\n",
+		fmt.Fprintf(t, "documents\t%d: %d read, %d missing, %d not streamed yet\ntook\t%s\n",
 			r.Papers, r.Fetched, r.Missing, r.Pending, time.Duration(r.Seconds)*time.Second)
 		if r.Passed {
 			fmt.Fprintln(t, "The backup restores. The office's data were not changed.")

@@ -19,8 +19,9 @@ import (
 
 func nodeEnrolCommand() *cli.Command {
 	c := cli.New("node enrol", "[TOKEN]", "make this machine the node of an office; it asks three questions",
-		"motcua node enrol\nmotcua node enrol --data /var/lib/motcua/node --addr node.dien-an.example.vn:8600 "+
-			"--portal https://dien-an.example.vn token.txt")
+		"motcua node enrol\n"+
+			"motcua node enrol --data /var/lib/motcua/node --addr node.dien-khanh.example.vn:8600 "+
+			"--portal https://dien-khanh.example.vn token.txt")
 	var a enrol.Answers
 	dir := c.Flags.String("data", "", "`folder` for the node's data; the questions take that of the service")
 	c.Flags.StringVar(&a.Addr, "addr", "", "`host:port` (UDP) at which other machines reach this node")
@@ -88,7 +89,7 @@ func enrolByQuestions(
 		v.Say("Đang đăng ký với tỉnh…\n", "Enrolling with the province…\n")
 		if err = enrolNode(ctx, a, dir, listen); err != nil {
 			v.Say("Chưa đăng ký được. Kiểm tra mạng rồi làm lại, hoặc đọc dòng dưới đây cho CNTT tỉnh.\n",
-				"That has failed. Check the line and try again, or read the following to province IT.\n")
+				"That has failed. Check the connection and try again, or read the following to province IT.\n")
 		}
 		return err
 	})

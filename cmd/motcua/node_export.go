@@ -17,7 +17,7 @@ import (
 func nodeExportCommand() *cli.Command {
 	c := cli.New("node export", "", "keep tables of the dossiers up to date in PostgreSQL, SQLite or Parquet",
 		"motcua node export --data /var/lib/motcua/node --to postgres://motcua@db.example.vn/thong_ke\n"+
-			"motcua node export --office dien-an --to sqlite:thong-ke.db --once")
+			"motcua node export --office dien-khanh --to sqlite:thong-ke.db --once")
 	node, job := addNodeFlags(c), &export.Job{}
 	to := c.Flags.String("to", "", "`target`: postgres://USER@HOST/DATABASE, sqlite:FILE or parquet:FOLDER")
 	c.Flags.StringVar((*string)(&job.Terms.Purpose), "purpose", string(dataset.Statistics),

@@ -17,8 +17,8 @@ import (
 func nodeHandOverCommand() *cli.Command {
 	c := cli.New("node hand-over", "[CODE...]",
 		"hand over the dossiers of this office, once it has closed; without --to, show how that stands",
-		"motcua node hand-over --data /var/lib/motcua/node --to H32.22333\n"+
-			"motcua node hand-over --data /var/lib/motcua/node --to H32.22435 H32.22450-270520-0031 H32.22450-270611-0007")
+		"motcua node hand-over --data /var/lib/motcua/node --to H32.22366\n"+
+			"motcua node hand-over --data /var/lib/motcua/node --to H32.22366 H32.22651-270520-0031 H32.22651-270611-0007")
 	node := addNodeFlags(c)
 	to := c.Flags.String("to", "", "`office` that takes over by the directory's edition")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
@@ -122,7 +122,7 @@ func handOverWords(h server.HandOver) string {
 			"keep the node running until none is left."
 	case h.To != "":
 		return "All is handed over; the node sends it until the other office has acknowledged it. " +
-			"It can go on a stick: motcua bundle write"
+			"It can go on a USB drive: motcua bundle write"
 	case h.Past && h.Left+h.Ended == 0:
 		return "Nothing is left here."
 	case h.Past:

@@ -22,12 +22,14 @@ type noticeFlags struct {
 
 func nodeNoticesCommand() *cli.Command {
 	c := cli.New("node notices", "",
-		"say by which mail server and SMS gateway applicants are told what is new; without flags, show it",
-		"motcua node notices --data /var/lib/motcua/node --mail smtp://mail.example.vn:587 --from "+
-			"dien-an@example.vn --user dien-an --secret smtp\n"+
+		"set or show the mail server and SMS gateway that notify applicants",
+		"motcua node notices --data /var/lib/motcua/node --mail smtp://mail.example.vn:587 --from dien-khanh@example.vn "+
+			"--user dien-khanh --secret smtp\n"+
 			"motcua node notices --data /var/lib/motcua/node --sms https://lgsp.example.vn/sms --sms-secret sms "+
-			"--sms-news asked,ready\nmotcua node notices --data /var/lib/motcua/node --sms-provider esms "+
-			"--sms-account brandname=NAME --sms-secret sms\nmotcua node notices --data /var/lib/motcua/node --sms none")
+			"--sms-news asked,ready\n"+
+			"motcua node notices --data /var/lib/motcua/node --sms-provider esms --sms-account brandname=NAME "+
+			"--sms-secret sms\n"+
+			"motcua node notices --data /var/lib/motcua/node --sms none")
 	node := addNodeFlags(c)
 	var in noticeFlags
 	c.Flags.StringVar(&in.mail, "mail", "",

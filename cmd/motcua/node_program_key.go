@@ -13,12 +13,12 @@ import (
 )
 
 func nodeProgramKeyCommand() *cli.Command {
-	c := cli.New("node program-key", "", "make a key for a program and print it; the desk lists and revokes keys",
+	c := cli.New("node program-key", "", "create an API key and print it; the desk lists and revokes keys",
 		`motcua node program-key --data /var/lib/motcua/node --name "Sổ hộ tịch" --purpose "ghi sổ hộ tịch" `+
 			`--fields civil_status --roles specialist --personal all`)
 	node := addNodeFlags(c)
 	name := c.Flags.String("name", "", "`name` of the program, which histories show")
-	purpose := c.Flags.String("purpose", "", "`text` that applicants read beside each look")
+	purpose := c.Flags.String("purpose", "", "`text` that applicants read in the access log")
 	fields := c.Flags.String("fields", "", "`ids` of fields of work, with commas, or all")
 	roles := c.Flags.String("roles", "", "`roles` with commas: desk, specialist (default: it only reads)")
 	personal := c.Flags.String("personal", "none", "personal `data` that it sees: none, name or all")

@@ -23,21 +23,22 @@ import (
 
 func nodeRestoreCommand() *cli.Command {
 	c := cli.New("node restore", "[TOKEN]",
-		"bring a lost office back on this new machine, from its guardian: "+
-			"fetch with a token, then open with the officials' answer",
-		"motcua node restore --data /var/lib/motcua/node --from-guardian --addr node.dien-an.example.vn:8600 "+
-			"--portal https://dien-an.example.vn TOKEN\n"+
+		"restore a lost office on this machine from its backup target: fetch with a token, "+
+			"then decrypt with the officials' answer",
+		"motcua node restore --data /var/lib/motcua/node --from-guardian --addr node.dien-khanh.example.vn:8600 "+
+			"--portal https://dien-khanh.example.vn TOKEN\n"+
 			"motcua node restore --data /var/lib/motcua/node --answer answer\n"+
 			"motcua node restore --data /var/lib/motcua/node --verify")
 	dir := c.Flags.String("data", "", "`folder` for the node's data (made if missing)")
-	from := c.Flags.Bool("from-guardian", false, "fetch the backup, still sealed; again after a failure: it goes on")
+	from := c.Flags.Bool("from-guardian", false,
+		"fetch the backup, still encrypted; repeat it to resume after a failure")
 	answer := c.Flags.String("answer", "", "`file` of the officials' answer: open what was fetched")
 	addr := c.Flags.String("addr", "", "`host:port` (UDP) at which other machines reach this node")
 	portal := c.Flags.String("portal", "", "`URL` that people type")
 	listen := c.Flags.String("listen", ":0", "UDP `host:port` used for the restoring itself")
 	verify := c.Flags.Bool("verify", false,
 		"restore into a scratch folder, check all and report: on a running node, or with --answer")
-	allPapers := c.Flags.Bool("all-papers", false, "with --verify: fetch every paper, not a sample")
+	allPapers := c.Flags.Bool("all-papers", false, "with --verify: fetch every document, not a sample")
 	when := c.Flags.String("at", "", "restore to this `time`, as in \"24/11/2026 16:30\" (default: the newest)")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
@@ -101,7 +102,7 @@ func fetchRestore(ctx context.Context, std cli.Stdio, r server.Restoration, args
 		fmt.Fprintf(std.Out, "%s could not be asked, and may have a newer backup. "+
 			"To ask again, repeat the command without the token.\n", name)
 	}
-	fmt.Fprintf(std.Out, `Fetched from %s: %d segments up to %s, and %d attachments. All of it is sealed.
+	fmt.Fprintf(std.Out, `Fetched from %s: %d segments up to %s, and %d attachments. All of it is encrypted.
 Bring the file %s to the officials (motcua recovery open), and their answer back:
   motcua node restore --data %s --answer FILE
 `, f.Guardian, f.Segments, shortTime(f.Until), f.Files, request, r.Dir)
@@ -142,7 +143,7 @@ func guardianCommands() []*cli.Command {
 }
 
 func guardianListCommand() *cli.Command {
-	return showCommand("guardian list", "/guardian", "list the backups kept here, and up to when they go",
+	return showCommand("guardian list", "/guardian", "list the backups stored here, and how recent each is",
 		"motcua guardian list --data /var/lib/motcua/directory", printGuarding)
 }
 

@@ -20,7 +20,7 @@ func nodeSigningCommand() *cli.Command {
 	c := cli.New("node signing", "", "set up the signing program, trusted roots and phones; without flags, show them",
 		"motcua node signing --data /var/lib/motcua/node --socket /run/motcua-signer/socket --roots /etc/motcua/roots\n"+
 			"motcua node signing --data /var/lib/motcua/node --phone smartca --url https://ca.example.vn/sca/sp769 "+
-			"--client dien-an --secret smartca")
+			"--client dien-khanh --secret smartca")
 	node := addNodeFlags(c)
 	socket := c.Flags.String("socket", "", "`path` at which motcua-signer answers, or none (default: as before)")
 	roots := c.Flags.String("roots", "", "`folder` with the certificates and revocation lists of authorities, or none")

@@ -17,8 +17,8 @@ import (
 )
 
 func nodeRetryCommand() *cli.Command {
-	c := cli.New("node retry", "", "try now what waits for other offices, instead of at the planned time",
-		"motcua node retry --data /var/lib/motcua/node --to H32.22327")
+	c := cli.New("node retry", "", "retry the waiting transfers now",
+		"motcua node retry --data /var/lib/motcua/node --to H32.22366")
 	node := addNodeFlags(c)
 	to := c.Flags.String("to", "", "only what waits for this `office` (default: all)")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
@@ -46,13 +46,13 @@ func nodeRetryCommand() *cli.Command {
 
 func nodeLimitsCommand() *cli.Command {
 	c := cli.New("node limits", "",
-		"say how much of the line parcels and backups may take, and at which hours large parcels go; without flags, show it",
-		"motcua node limits --data /var/lib/motcua/node --rate 2000 --to H32.22693=256 --hours 20:00-06:00\n"+
+		"set or show the bandwidth of transfers and backups, and the hours for large transfers",
+		"motcua node limits --data /var/lib/motcua/node --rate 2000 --to H32.22651=256 --hours 20:00-06:00\n"+
 			"motcua node limits --data /var/lib/motcua/node --rate 0 --hours any")
 	node := addNodeFlags(c)
 	rate := c.Flags.Int64("rate", -1, "`kbit/s` to all offices together, 0 for no limit (default: as before)")
-	to := c.Flags.String("to", "", "`OFFICE=kbit/s` for single offices, separated by commas; 0 takes a limit away")
-	hours := c.Flags.String("hours", "", "`HH:MM-HH:MM` at which large parcels go, or any (default: as before)")
+	to := c.Flags.String("to", "", "`OFFICE=kbit/s` for single offices, separated by commas; 0 removes a limit")
+	hours := c.Flags.String("hours", "", "`HH:MM-HH:MM` at which large transfers go, or any (default: as before)")
 	province := c.Flags.Bool("province", false, "drop the office's own limits, and take those of the province")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
@@ -99,7 +99,7 @@ func newLimits(l courier.Limits, rate int64, to, hours string) (courier.Limits, 
 		office, text, _ := strings.Cut(word, "=")
 		n, err := strconv.ParseInt(text, 10, 32)
 		if err != nil || n < 0 {
-			return l, cli.Usagef("node limits: --to %s: want OFFICE=kbit/s, as in H32.22693=256", word)
+			return l, cli.Usagef("node limits: --to %s: want OFFICE=kbit/s, as in H32.22651=256", word)
 		}
 		if l.To == nil {
 			l.To = map[replication.Name]int64{}
@@ -134,12 +134,12 @@ func limitWords(l courier.Limits) string {
 		words = append(words, fmt.Sprintf("%d kbit/s to %s", r/kbit, office))
 	}
 	if l.From != l.Until {
-		words = append(words, fmt.Sprintf("large parcels from %02d:%02d until %02d:%02d", l.From/60, l.From%60,
+		words = append(words, fmt.Sprintf("large transfers from %02d:%02d until %02d:%02d", l.From/60, l.From%60,
 			l.Until/60, l.Until%60))
 	} else {
-		words = append(words, "large parcels at any hour")
+		words = append(words, "large transfers at any hour")
 	}
-	return "Of the line: " + strings.Join(words, ", ") + "."
+	return "Bandwidth: " + strings.Join(words, ", ") + "."
 }
 
 // shownParcels bounds each list of the status in words. Its JSON has all.
@@ -149,7 +149,7 @@ const shownParcels = 200
 func printUnsent(w io.Writer, s server.Status) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	if len(s.Unsent) > 0 {
-		fmt.Fprintln(t, "\nPARCEL\tTO\tWHAT\tSINCE\tSENT\tATTEMPTS\tBY\tWHY\tNEXT\t")
+		fmt.Fprintln(t, "\nTRANSFER\tTO\tWHAT\tSINCE\tSENT\tATTEMPTS\tBY\tWHY\tNEXT\t")
 	}
 	for _, u := range s.Unsent[:min(len(s.Unsent), shownParcels)] {
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d of %d KiB\t%d\t%s\t%s\t%s\t%s\n", u.Parcel, u.To, u.Kind, clock(u.Since),
@@ -177,7 +177,7 @@ func clock(unix int64) string { return time.Unix(unix, 0).In(directory.Zone).For
 func nextWords(u server.Unsent, line bool) string {
 	switch {
 	case u.Sending && !line:
-		return "when the line is back"
+		return "when the connection is back"
 	case u.Sending:
 		return "being sent"
 	case u.Next == 0:
@@ -190,7 +190,7 @@ func nextWords(u server.Unsent, line bool) string {
 func mark(u server.Unsent) string {
 	switch {
 	case u.Overdue:
-		return "PAST ITS LIFETIME: decide on the page Outbox, or carry it on a stick"
+		return "PAST ITS LIFETIME: decide on the page Outbox, or carry it on a USB drive"
 	case u.Raised:
 		return "LATE"
 	}

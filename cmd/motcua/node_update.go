@@ -53,7 +53,7 @@ func nodeUpdateNowCommand() *cli.Command {
 }
 
 func nodeUpdateBackCommand() *cli.Command {
-	c := cli.New("node update back", "", "go back to the version before, if that loses nothing",
+	c := cli.New("node update back", "", "roll back to the previous version, if that loses nothing",
 		"motcua node update back --data /var/lib/motcua/node")
 	dir := c.Flags.String("data", "", "`folder` with the node's data")
 	setAside := c.Flags.Bool("set-aside", false, "if need be, return to the snapshot and set the later work aside")
@@ -61,13 +61,13 @@ func nodeUpdateBackCommand() *cli.Command {
 		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
-		folder, order := update.Folder(*dir), update.Back{Why: "a person has asked to go back", SetAside: *setAside}
+		folder, order := update.Folder(*dir), update.Back{Why: "a person has asked to roll back", SetAside: *setAside}
 		if s, err := folder.State(); err != nil || s.Before == nil {
 			return fmt.Errorf("%s: %w", c.Name, errors.Join(err, update.ErrNoWayBack))
 		}
 		switch err := folder.Edit(func(s *update.State) error { return s.OrderBack(order) }); {
 		case err == nil:
-			fmt.Fprintln(std.Out, "The node is not running. It goes back at its next start.")
+			fmt.Fprintln(std.Out, "The node is not running. It rolls back at its next start.")
 			return nil
 		case !errors.Is(err, disk.ErrInUse):
 			return fmt.Errorf("%s: %w", c.Name, err)
@@ -77,7 +77,7 @@ func nodeUpdateBackCommand() *cli.Command {
 			return fmt.Errorf("%s: %w", c.Name, err)
 		}
 		if s.Failure != nil && s.Failure.Stays != "" {
-			return fmt.Errorf("%s stays: %s; ask the province for a mended version, or see --set-aside in the manual",
+			return fmt.Errorf("%s stays: %s; ask the province for a fixed version, or see --set-aside in the manual",
 				s.Running.Version, s.Failure.Stays)
 		}
 		fmt.Fprintf(std.Out, "%s serves again.\n", s.Running.Version)
@@ -121,7 +121,7 @@ func awaitNode(ctx context.Context, tool *admin.Client, limit time.Duration, hol
 }
 
 func nodeUpdateFromCommand() *cli.Command {
-	c := cli.New("node update from", "PROGRAM", "keep a replaced program as the way back, as the package does",
+	c := cli.New("node update from", "PROGRAM", "keep a replaced program for a rollback, as the package does",
 		"motcua node update from --data /var/lib/motcua/node /usr/bin/motcua.replaced")
 	dir := c.Flags.String("data", "", "`folder` of the stopped node")
 	c.Run = func(ctx context.Context, _ cli.Stdio, args []string) error {

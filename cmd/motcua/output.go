@@ -34,6 +34,6 @@ func (o *output) Err() error {
 	if o.failed == nil {
 		return nil
 	}
-	return fmt.Errorf("the command has done its work, but its output is not whole: %w; "+
-		"make room, or send the output elsewhere", o.failed)
+	return fmt.Errorf("the command has done its work, but its output is not whole: %w; free some space, "+
+		"or send the output elsewhere", o.failed)
 }

@@ -25,7 +25,7 @@ func monitoringCommands() []*cli.Command {
 
 func provinceTraceCommand() *cli.Command {
 	c := cli.New("province trace", "CODE", "print the id under which all machines log a dossier",
-		"motcua province trace --data /var/lib/motcua/directory H32.22327-261125-0001")
+		"motcua province trace --data /var/lib/motcua/directory H32.22366-261125-0001")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder+"; not needed for a submission code")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		code, ok := dossier.NormalCode(strings.Join(args, " "))

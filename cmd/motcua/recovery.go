@@ -56,7 +56,7 @@ func recoveryInitCommand() *cli.Command {
 		}
 		fmt.Fprintf(std.Out, `Wrote %d shares to %s, any %d of which open a backup, and %s, which is public.
 Each is a sheet to print (share-1.html, in any browser) and the same as a file (share-1.txt). Give each official one share, on paper or on
-a stick of their own, and destroy these files then.
+a USB drive of their own, and destroy these files then.
 Now check them (motcua recovery check), and publish the key: motcua recovery publish --data FOLDER %s
 `, len(shares), *out, *k, ceremony.KeyFile, filepath.Join(*out, ceremony.KeyFile))
 		return nil
@@ -108,7 +108,7 @@ func recoveryPublishCommand() *cli.Command {
 		}
 		if a.Newer {
 			fmt.Fprintln(std.Out, "Published. Every node begins to stream its backup when it hears of the key: "+
-				"within the hour where a line is up.")
+				"within the hour if it is online.")
 		} else {
 			fmt.Fprintln(std.Out, "This key, or a newer one, is known already.")
 		}
@@ -157,7 +157,7 @@ func recoveryCheckCommand() *cli.Command {
 				err = shown
 			}
 		case v.Opens:
-			fmt.Fprintf(std.Out, "These shares open backups sealed to the key %s.\n", v.Key)
+			fmt.Fprintf(std.Out, "These shares open backups encrypted to the key %s.\n", v.Key)
 		case few:
 			fmt.Fprintf(std.Out, "Whole: share %s of %d of the key %s. It takes %d to open a backup.\n",
 				strings.Join(numbers, ", "), v.Shares, v.Key, v.Threshold)

@@ -25,7 +25,7 @@ func relayTool(name, dir string) (*admin.Client, error) {
 }
 
 func relayListCommand() *cli.Command {
-	c := cli.New("relay list", "", "list the sealed parcels kept here for offices that are away",
+	c := cli.New("relay list", "", "list the encrypted transfers kept here for unreachable offices",
 		"motcua relay list --data /var/lib/motcua/directory --overdue")
 	dir := c.Flags.String("data", "", relayFolder)
 	overdue := c.Flags.Bool("overdue", false, "only those that have waited too long: a person decides about them")
@@ -58,7 +58,7 @@ func relayListCommand() *cli.Command {
 }
 
 func printRelay(w io.Writer, l relay.List) {
-	fmt.Fprintf(w, "%d parcels wait here for their recipients, %d MiB of at most %d parcels and %d MiB\n", l.Parcels,
+	fmt.Fprintf(w, "%d transfers wait here for their recipients, %d MiB of at most %d transfers and %d MiB\n", l.Parcels,
 		l.Bytes>>20, l.Most, l.Largest>>20)
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	for _, i := range l.Items {
@@ -82,14 +82,14 @@ func relayState(i relay.Item) string {
 
 func relayDropCommand() *cli.Command {
 	c := cli.New("relay drop", "PARCEL",
-		"take a parcel off this relay; its sender still has it, and is told why it is not here",
+		"take a transfer off this relay; its sender still has it, and is told why it is not here",
 		"motcua relay drop --data /var/lib/motcua/directory --reason \"cơ quan nhận đã giải thể\" 9f27bb6d8c76")
 	dir := c.Flags.String("data", "", relayFolder)
 	reason := c.Flags.String("reason", "", "`why`")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 || *reason == "" {
-			return cli.Usagef("relay drop: give --reason and the first digits of the parcel, as in: %s", c.Example)
+			return cli.Usagef("relay drop: give --reason and the first digits of the transfer, as in: %s", c.Example)
 		}
 		tool, err := relayTool(c.Name, *dir)
 		if err != nil {
@@ -106,8 +106,8 @@ func relayDropCommand() *cli.Command {
 		if *asJSON {
 			return cli.PrintJSON(std.Out, i)
 		}
-		fmt.Fprintf(std.Out, "Parcel %.12s from %s to %s is not kept here any more. "+
-			"%s still has it, and goes on trying.\n", i.Parcel, i.From, i.To, i.From)
+		fmt.Fprintf(std.Out, "Transfer %.12s from %s to %s is not kept here any more. %s still has it, "+
+			"and goes on trying.\n", i.Parcel, i.From, i.To, i.From)
 		return nil
 	}
 	return c

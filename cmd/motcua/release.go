@@ -260,7 +260,7 @@ func (f offering) publishOffer(ctx context.Context, std cli.Stdio, terms directo
 }
 
 func releaseWithdrawCommand() *cli.Command {
-	c := cli.New("release withdraw", "", "end the offer, and have the offices that took it go back at once",
+	c := cli.New("release withdraw", "", "end the offer, and have the offices that took it roll back at once",
 		`motcua release withdraw --data ~/.motcua --decision "Thông báo 31/TB"`)
 	f := newOffering(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
@@ -277,7 +277,7 @@ func releaseWithdrawCommand() *cli.Command {
 		case o.Version == "" || o.Withdrawn:
 			return fmt.Errorf("%s: no version is on offer", c.Name)
 		}
-		fmt.Fprintf(std.Err, "Offices that run %s go back at once, where that loses nothing.\n", o.Version)
+		fmt.Fprintf(std.Err, "Offices that run %s roll back at once, where that loses nothing.\n", o.Version)
 		if err := f.Confirm(std, *f.Yes || *f.Dry, "Withdraw it?"); err != nil || *f.Dry {
 			return err
 		}

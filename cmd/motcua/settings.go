@@ -104,13 +104,14 @@ func addSettingsFlags(c *cli.Command) *settingsFlags {
 	f.provider.Add(c)
 	text(&f.smsSecret, "sms-secret", "", "`file` with the gateway's token")
 	text(&f.smsNews, "sms-news", "", "`news` worth an SMS, separated by commas: "+strings.Join(notice.Words(), " "))
-	text(&f.hours, "hours", "", "`HH:MM-HH:MM` at which large parcels go, or any")
+	text(&f.hours, "hours", "", "`HH:MM-HH:MM` at which large transfers go, or any")
 	c.Flags.Int64Var(&f.rate, "rate", -1, "`kbit/s` that each office may send, 0 for no limit (default: as before)")
 	return f
 }
 
 func settingsSetCommand() *cli.Command {
-	c := cli.New("settings set", "", "set HTTPS, mail, SMS and limits once for all offices; an office's own win",
+	c := cli.New("settings set", "",
+		"set HTTPS, mail, SMS and limits once for all offices; an office's own settings override them",
 		`motcua settings set --data /var/lib/motcua/directory --author NAME --decision "Kế hoạch 12/KH" `+
 			"--authority motcua.example.vn")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)

@@ -15,7 +15,7 @@ import (
 func officeTokenCommand() *cli.Command {
 	c := cli.New("office token", "OFFICE",
 		"issue a token with which one machine becomes an office's node, once; list them; take one back",
-		"motcua office token --data /var/lib/motcua/directory H32.22693\n"+
+		"motcua office token --data /var/lib/motcua/directory H32.22651\n"+
 			"motcua office token --data /var/lib/motcua/directory --list\n"+
 			"motcua office token --data /var/lib/motcua/directory --void 3f9ac2d1")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)

@@ -23,19 +23,20 @@ import (
 
 func verifyCommand() *cli.Command {
 	c := cli.New("verify", "EVIDENCE [FILE…] | SHEET | SIGNED.pdf | MONTH… [RECEIPT | EVIDENCE] | CERTIFICATE | ARCHIVE",
-		"check evidence, a signed PDF, a printed sheet by its QR code, published figures, a certificate of "+
-			"destruction, or packages for the archive; needs no network",
-		"motcua verify --province 3b1f0c22-… H32.22327-261125-0001.motcua\n"+
-			"motcua verify H32.22327-261125-0001.motcua \"quyết định.pdf\""+
-			"\nmotcua verify --edition motcua.keys receipt.pdf\nmotcua verify --roots /etc/motcua/roots result.pdf"+
-			"\nmotcua verify --edition motcua.keys H32.22327-2026-12.month receipt.pdf")
+		"check evidence, a signed PDF, a printed sheet by its QR code, published statistics, "+
+			"a certificate of destruction, or packages for the archive; needs no network",
+		"motcua verify --province 3b1f0c22-… H32.22366-261125-0001.motcua\n"+
+			"motcua verify H32.22366-261125-0001.motcua \"quyết định.pdf\"\n"+
+			"motcua verify --edition motcua.keys receipt.pdf\n"+
+			"motcua verify --roots /etc/motcua/roots result.pdf\n"+
+			"motcua verify --edition motcua.keys H32.22366-2026-12.month receipt.pdf")
 	province := c.Flags.String("province", "",
 		"the province's `fingerprint`, from where the province publishes it (default: the file vouches for itself)")
 	newer := c.Flags.String("edition", "",
 		"`file` with a later edition of the directory (motcua node edition), to know of keys revoked since"+
 			"; or the key file of a portal (/vi/verify/keys), which also lists recalled results")
 	roots := c.Flags.String("roots", "", "`folder` or file with the authorities and revocation lists for a signed PDF")
-	lang := c.Flags.String("lang", "vi", "`language` of what is told: vi or en")
+	lang := c.Flags.String("lang", "vi", "`language` of the output: vi or en")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
 		l, ok := text.ParseLang(*lang)
@@ -270,7 +271,7 @@ func (v *verification) verdict(path string) error {
 			return fmt.Errorf("verify %s: this result was corrected or recalled", evidence.Plain(c.Path))
 		}
 		if !c.Good {
-			return fmt.Errorf("verify %s: no paper or result of this dossier", evidence.Plain(c.Path))
+			return fmt.Errorf("verify %s: no document or result of this dossier", evidence.Plain(c.Path))
 		}
 	}
 	if len(v.Doubts) > 0 {

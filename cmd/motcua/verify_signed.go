@@ -74,7 +74,7 @@ func (c signedCheck) run(w io.Writer, args []string, file []byte) error {
 	case s.Verdict() == pades.Invalid:
 		return fmt.Errorf("verify %s: do not rely on it; the reasons are above", name)
 	case s.OnlySHA1():
-		return &doubtError{fmt.Sprintf("verify %s: the signatures hold; the only doubt is that they rest on SHA-1", name)}
+		return &doubtError{fmt.Sprintf("verify %s: the signatures hold; the only warning is that they rest on SHA-1", name)}
 	case c.roots == "":
 		return &doubtError{fmt.Sprintf("verify %s: name the authorities that you trust with --roots", name)}
 	}

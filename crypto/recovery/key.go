@@ -101,7 +101,7 @@ func ReadRequest(b []byte) (q Request, err error) {
 func (q Request) Answer(key *seal.PrivateKey) ([]byte, error) {
 	if key.Public().ID() != q.Key {
 		return nil, fmt.Errorf(
-			"answer recovery request: it is sealed to the key %x, these are shares of %x: bring those", short(q.Key),
+			"answer recovery request: it is encrypted to the key %x, these are shares of %x: bring those", short(q.Key),
 			short(key.Public().ID()))
 	}
 	k, err := key.OpenKey(q.Purpose, q.Sealed)

@@ -14,8 +14,8 @@ import (
 
 // What the directory cannot know.
 const (
-	noLooks = "The directory has no record of looks, and no form or paper. It names only who has an account: " +
-		"the nodes know the persons of the other dossiers, and what was looked at."
+	noLooks = "The directory has no access log, and no form or document. It names only who has an account: " +
+		"the nodes know the persons of the other dossiers, and what was accessed."
 	noCopies = "The directory knows where a dossier is today. It does not know which copies a machine holds as a " +
 		"portal or from an earlier consultation, nor its drafts, complaints, books and list of residents. " +
 		"A restored backup of the machine does, and the other offices know what they have sent it."

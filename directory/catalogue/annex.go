@@ -70,7 +70,7 @@ func (c AnnexChange) String() string {
 func DiffAnnex(before []byte, a directory.Annex) ([]AnnexChange, error) {
 	var old, now any
 	if err := errors.Join(json.Unmarshal(before, &old), json.Unmarshal(a.Body, &now)); err != nil {
-		return nil, fmt.Errorf("annex %s: %w", a.Name, err)
+		return nil, fmt.Errorf("configuration table %s: %w", a.Name, err)
 	}
 	return diffJSON(a.Name, old, now), nil
 }

@@ -75,7 +75,7 @@ func placed(b []byte, err error) error {
 		}
 	}
 	line := 1 + bytes.Count(before, []byte("\n"))
-	return fmt.Errorf("line %d, column %d: %w; mend it there", line, len(before)-bytes.LastIndexByte(before, '\n'), err)
+	return fmt.Errorf("line %d, column %d: %w; fix it there", line, len(before)-bytes.LastIndexByte(before, '\n'), err)
 }
 
 type reader struct {
@@ -127,7 +127,7 @@ func (r *reader) own(b []byte) (Catalogue, bool, error) {
 				Finding{Code: BadEncoding, Place: Place{File: r.file}, Path: what, Args: []string{"\uFFFD"}})
 		}
 		if err := json.Unmarshal(raw, into); err != nil {
-			return Catalogue{}, true, fmt.Errorf("read %s: %s: %w; mend the table", r.file, what, err)
+			return Catalogue{}, true, fmt.Errorf("read %s: %s: %w; fix the table", r.file, what, err)
 		}
 	}
 	r.each(b, head.Procedures, r.ownEntry)

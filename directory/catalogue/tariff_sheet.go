@@ -99,7 +99,8 @@ func ReadTariffs(s Sheet) (tariff.Book, map[string]Place, error) {
 	for _, name := range tariffColumns {
 		x.at[name] = slices.IndexFunc(s.Rows[0], func(h string) bool { return fold.Fold(h) == fold.Fold(name) })
 		if x.at[name] < 0 {
-			return b, nil, fmt.Errorf("row 1 lacks the column %q; export the annex for a workbook that has all", name)
+			return b, nil, fmt.Errorf(
+				"row 1 lacks the column %q; export the configuration table for a workbook that has all", name)
 		}
 	}
 	places, said := map[string]Place{}, map[string]int{}

@@ -50,7 +50,7 @@ func Enrol(ctx context.Context, l *link.Link, t directory.Token, a Applicant) (W
 		errs = append(errs, fmt.Errorf("%s: %w", at.Addr, err))
 	}
 	return Welcome{}, fmt.Errorf(
-		"enrol %s: no server of the directory answered: %w; check the line and try again, the token stays good",
+		"enrol %s: no server of the directory answered: %w; check the connection and try again, the token stays good",
 		t.Office, errors.Join(errs...))
 }
 

@@ -68,7 +68,7 @@ type Step struct {
 // Parse reads the body of the annex.
 func Parse(body []byte) (b Book, err error) {
 	if err := json.Unmarshal(body, &b); err != nil {
-		return Book{}, fmt.Errorf("annex %s: %w", Annex, err)
+		return Book{}, fmt.Errorf("configuration table %s: %w", Annex, err)
 	}
 	return b, nil
 }

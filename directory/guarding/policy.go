@@ -142,7 +142,8 @@ func (s Store) validate(others []Store) error {
 	case !storeName.MatchString(string(s.Name)):
 		return errors.New("the name of a store is s3: and up to 32 small letters, digits and hyphens, as in s3:main")
 	case !strings.HasPrefix(s.Secret, common.ReferencePrefix):
-		return errors.New("anybody can read an annex: give the keys of a store with motcua guardian store --keys")
+		return errors.New(
+			"anybody can read a configuration table: give the keys of a store with motcua guardian store --keys")
 	case strings.Contains(s.Roots, "PRIVATE KEY"):
 		return errors.New("roots: want certificates as PEM, and no key among them")
 	case slices.ContainsFunc(others, func(o Store) bool { return o.Name == s.Name || o.Server == s.Server }):

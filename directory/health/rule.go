@@ -37,7 +37,8 @@ const (
 // BackupRoomRemedy is what to do about a backup that runs out of room.
 var BackupRoomRemedy = both(
 	"Thêm ổ đĩa cho nơi giữ, tăng hạn mức (motcua guardian limits) hoặc chọn nơi khác (motcua guardian choose)",
-	"enlarge the guardian's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)")
+	"enlarge the backup target's disk, raise the quota (motcua guardian limits), "+
+		"or choose another (motcua guardian choose)")
 
 // Rules are all there are, the worst first.
 var Rules = []Rule{
@@ -55,15 +56,15 @@ var Rules = []Rule{
 		both("Khóa của máy đã bị thu hồi", "its key is revoked"),
 		both("Đăng ký máy khác cho cơ quan", "enrol another machine for the office")},
 	{"OfficeAway", "office_up", "<", 1, Wrong, 5,
-		both("Mất liên lạc", "its node is away"),
-		both("Gọi cơ quan: kiểm tra điện, máy và đường truyền", "call the office: check power, machine and line")},
+		both("Mất liên lạc", "its node is unreachable"),
+		both("Gọi cơ quan: kiểm tra điện, máy và đường truyền", "call the office: check power, machine and connection")},
 	{"DataDamaged", "office_damages", ">", 0, Wrong, 15,
 		both("Dữ liệu hỏng hoặc thiếu", "data are damaged or lost"),
 		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
 	{"DiskFull", "office_disk_free_bytes", "<", 512 << 20, Wrong, 5,
 		both("Ổ đĩa đầy", "its disk is full"),
 		both("Dọn hoặc thay ổ đĩa: máy không nhận giấy tờ nữa",
-			"free or enlarge the disk: the node refuses papers")},
+			"free or enlarge the disk: the node refuses documents")},
 	{"ClockWrong", "office_clock_error_seconds", ">", 10 * minute, Wrong, 5,
 		both("Đồng hồ lệch hơn 10 phút", "its clock is over 10 minutes off"),
 		both("Bật đồng bộ giờ: timedatectl set-ntp true", "have a time service keep it: timedatectl set-ntp true")},
@@ -86,7 +87,7 @@ var Rules = []Rule{
 		both("Không có chứng thư HTTPS còn hạn", "its pages have no valid certificate"),
 		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
 	{"ServerAway", "directory_servers_away", ">", 0, Doubt, 5,
-		both("Có máy chủ danh bạ không trả lời", "a server of the directory is away"),
+		both("Có máy chủ danh bạ không trả lời", "a server of the directory is unreachable"),
 		both("Bật hoặc thay máy đó; xem motcua directory status",
 			"start or replace it; motcua directory status names it")},
 	{"ServerBackupFailed", "directory_backup_failed", ">", 0, Doubt, 30,
@@ -112,8 +113,8 @@ var Rules = []Rule{
 		both("Có kết nối nhưng không trả lời", "it is in reach and does not answer"),
 		both("Chạy motcua node doctor tại cơ quan", "run motcua node doctor there")},
 	{"ParcelWaits", "office_oldest_unsent_seconds", ">", day, Doubt, 15,
-		both("Có gói chuyển chờ hơn một ngày", "a parcel has waited over a day"),
-		both("Xem Hộp gửi của cơ quan; có thể chuyển bằng USB", "see the office's outbox; a stick can carry it")},
+		both("Có gói chuyển chờ hơn một ngày", "a transfer has waited over a day"),
+		both("Xem Hộp gửi của cơ quan; có thể chuyển bằng USB", "see the office's outbox; a USB drive can carry it")},
 	{"HandOverWaits", "office_unhanded", ">", 0, Doubt, 60,
 		both("Đã ngừng hoạt động, chưa bàn giao xong", "it has closed and still holds dossiers"),
 		both("Để máy chạy; motcua node hand-over cho biết lý do", "leave its node on; motcua node hand-over says why")},
@@ -123,7 +124,7 @@ var Rules = []Rule{
 	{"BackupOld", "office_backup_age_seconds", ">", day, Doubt, 15,
 		both("Bản sao lưu cũ hơn một ngày", "its backup is over a day old"),
 		both("Kiểm tra nơi giữ bản sao lưu; xem motcua guardian show",
-			"check its guardian, which motcua guardian show names")},
+			"check its backup target, which motcua guardian show names")},
 	{"BackupFills", "office_backup_room_seconds", "<", BackupFillsDays * day, Doubt, 60,
 		both("Nơi giữ bản sao lưu sẽ đầy trong 60 ngày", "its backup is full within 60 days"), BackupRoomRemedy},
 	{"StandbyBehind", "office_standby_lag_seconds", ">", 5 * minute, Doubt, 15,

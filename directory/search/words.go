@@ -72,7 +72,7 @@ func Builtin() []byte { return []byte(builtin) }
 // Read reads the body of an annex. It passes over members that a later version may add.
 func Read(body []byte) (w Words, err error) {
 	if err := json.Unmarshal(body, &w); err != nil {
-		return Words{}, fmt.Errorf("annex %s: %w", Annex, err)
+		return Words{}, fmt.Errorf("configuration table %s: %w", Annex, err)
 	}
 	return w, nil
 }

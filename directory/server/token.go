@@ -89,9 +89,9 @@ func (s *keyAdmin) inReach(name replication.Name) bool {
 // inUse refuses to put another machine in the place of one that runs, unless that is what is wanted.
 func inUse(op string, n NodeStatus) error {
 	return directory.Errorf(op, directory.Conflict,
-		"%s has a machine that runs: key %s at %s, enrolled on %s; "+
-			"to replace it, ask for a token that may (motcua office token --replace %s): "+
-			"it goes on working until the other has enrolled", n.Office, n.Key, n.Addr,
+		"%s has a machine that runs: key %s at %s, enrolled on %s; to replace it, "+
+			"ask for a replacement token (motcua office token --replace %s): it goes on working until the other has enrolled",
+		n.Office, n.Key, n.Addr,
 		n.Enrolled.In(directory.Zone).Format("02/01/2006 15:04"), n.Office)
 }
 

@@ -86,7 +86,7 @@ func Ask[S any](
 		}
 	}
 	return Reply{}, directory.Errorf("ask the directory", directory.NoLeader,
-		"no server takes the request (%v): check the line, and that the servers are upgraded", last)
+		"no server takes the request (%v): check the connection, and that the servers are upgraded", last)
 }
 
 func converse(ctx context.Context, s *link.Stream, c Call, body []byte) (_ Reply, final bool, _ error) {

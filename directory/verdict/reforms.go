@@ -28,7 +28,8 @@ var reformRules = map[Rule]wording{
 	ReformOwns:      {directory.Conflict, "this is part of the plan of %s: see motcua reform --help"},
 	ReformOverlaps:  {directory.Conflict, "office %s closes by another decision: take that back, or leave it out"},
 	ReformOpened:    {directory.Conflict, "office %s has opened, and keeps its level and unit: open another instead"},
-	ReformAnnex:     {directory.Denied, "the directory writes this annex itself: see motcua reform --help"},
-	PostingUnknown:  {directory.NotFound, "posting %s names nobody who serves at an office that closes on %s"},
-	PostingRole:     {directory.Conflict, "posting %s names the role %s, which that person does not have"},
+	ReformAnnex: {directory.Denied,
+		"the directory writes this configuration table itself: see motcua reform --help"},
+	PostingUnknown: {directory.NotFound, "posting %s names nobody who serves at an office that closes on %s"},
+	PostingRole:    {directory.Conflict, "posting %s names the role %s, which that person does not have"},
 }

@@ -101,7 +101,7 @@ func (x *actCall) state() (state, error) {
 // explain words the refusal of an act on a request that has no chain yet: the office says that there is no dossier.
 func (x *actCall) explain(err error) error {
 	if ledger.Bucket(x.row.Bucket) == ledger.BucketArrived && directory.CodeOf(err) == directory.NotFound {
-		return refuse(http.StatusConflict, "conflict", "take the request in hand first, with the act receive")
+		return refuse(http.StatusConflict, "conflict", "take the request in hand first, with the action receive")
 	}
 	return err
 }
@@ -158,7 +158,7 @@ func (x *actCall) forward(in noteInput) error {
 }
 
 type stepInput struct {
-	Step string `json:"step" doc:"The step at hand. If the dossier has moved on, the act is refused."`
+	Step string `json:"step" doc:"The step at hand. If the dossier has moved on, the action is refused."`
 	noteInput
 }
 
@@ -169,7 +169,7 @@ func (x *actCall) finishStep(in stepInput) error {
 }
 
 type decisionInput struct {
-	Step    string       `json:"step" doc:"The step at hand. If the dossier has moved on, the act is refused."`
+	Step    string       `json:"step" doc:"The step at hand. If the dossier has moved on, the action is refused."`
 	Outcome string       `json:"outcome" enum:"approved,rejected"`
 	Reason  string       `json:"reason,omitempty" doc:"Required for a rejection."`
 	Result  *namedUpload `json:"result,omitempty" doc:"An approval needs it, or a recorded entry in a register."`

@@ -93,7 +93,7 @@ func (x *actCall) brought(wants []dossier.Want, papers []wantedPaper) func() (*b
 		}
 		p := papers[i]
 		if p.Want >= len(wants) || wants[p.Want].Field != "" {
-			return nil, faultAt(fmt.Sprintf("/papers/%d/want", i), "is not the place of a paper among the wants")
+			return nil, faultAt(fmt.Sprintf("/papers/%d/want", i), "is not the place of a document among the wants")
 		}
 		u, err := x.service.open(x.call, p.namedUpload)
 		if err == nil {

@@ -34,12 +34,13 @@ func (s *service) addCertification() {
 		Doc: "An entry changes when it is signed or struck out, and keeps its place.",
 	}, s.listBook)
 	add(s, operation{
-		ID: "searchCertifications", Route: "GET /certifications", Summary: "Search the books by number, person or paper",
-		Doc: "It finds the latest 200. A search by personal number covers all years, and applicants see it as a look.",
+		ID: "searchCertifications", Route: "GET /certifications", Summary: "Search the books by number, person or document",
+		Doc: "It finds the latest 200. A search by personal number covers all years, " +
+			"and applicants see it in their access log.",
 	}, s.searchCertifications)
 	add(s, operation{
 		ID: "getCertification", Route: "GET /certifications/{id}", Summary: "Read an entry of a book of certification",
-		Doc: "The applicant sees this look. Personal data that the key does not see is left out.",
+		Doc: "The applicant sees this access. Personal data that the key does not see is left out.",
 	}, s.getCertification)
 	s.addCertifying()
 }

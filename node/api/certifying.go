@@ -18,10 +18,11 @@ import (
 
 func (s *service) addCertifying() {
 	add(s, operation{
-		ID: "certify", Route: "POST /dossiers/{id}/certify", Summary: "Enter a dossier's papers in a book of certification",
-		Doc: "Each paper gets the next number, and waits for its signer. Charge the fee first. With the role desk, a " +
-			"dossier that came in person ends with this, and must be paid. A dossier that has entries takes more " +
-			"only in the place of struck ones.",
+		ID: "certify", Route: "POST /dossiers/{id}/certify", Summary: "Enter a dossier's documents in a book of " +
+			"certification",
+		Doc: "Each document gets the next number, and waits for its signer. Charge the fee first. With the role desk, " +
+			"a dossier that came in person ends with this, and must be paid. " +
+			"A dossier that has entries takes more only in the place of struck ones.",
 	}, s.certify)
 	add(s, operation{
 		ID: "strikeCertification", Route: "POST /certifications/{id}/strike", Summary: "Strike a wrong entry out",

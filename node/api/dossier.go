@@ -22,7 +22,7 @@ func (s *service) addDossiers() {
 	}, s.listDossiers)
 	add(s, operation{
 		ID: "getDossier", Route: "GET /dossiers/{id}", Summary: "Read a dossier, and what may be done with it",
-		Doc: "The applicant sees this look with the key's name and purpose. " +
+		Doc: "The applicant sees this access with the key's name and purpose. " +
 			"Personal data that the key does not see is left out.",
 	}, s.getDossier)
 	add(s, operation{
@@ -50,7 +50,7 @@ type dossierDetail struct {
 	Papers    []dossierFile   `json:"papers"`
 	Results   []dossierFile   `json:"results"`
 
-	Received    []received   `json:"received,omitempty" doc:"The papers that an officer has received on paper."`
+	Received    []received   `json:"received,omitempty" doc:"The documents that an officer has received on paper."`
 	Corrections []correction `json:"corrections,omitempty" doc:"Oldest first. All other members are as corrected."`
 	Sent        *correction  `json:"correction_sent,omitempty" doc:"By this office; the root has not recorded it."`
 
@@ -67,7 +67,7 @@ type dossierDetail struct {
 
 	Steps   []stepState   `json:"steps"`
 	History []historyLine `json:"history"`
-	Allowed []string      `json:"allowed" doc:"The acts that this key may do now: POST /dossiers/{id}/ACT."`
+	Allowed []string      `json:"allowed" doc:"The actions that this key may do now: POST /dossiers/{id}/ACTION."`
 }
 
 type person struct {
@@ -86,16 +86,16 @@ type dossierFile struct {
 	Requirement string        `json:"requirement,omitempty"`
 	Added       time.Time     `json:"added,omitzero" doc:"When it came, if after the submission."`
 	Here        bool          `json:"available" doc:"Its bytes are on this node."`
-	Scan        *scanFacts    `json:"scan,omitempty" doc:"Of a paper that the office has digitised."`
+	Scan        *scanFacts    `json:"scan,omitempty" doc:"Of a document that the office has digitised."`
 	Amended     *amendment    `json:"amended,omitempty" doc:"Of a result that does not hold any more."`
 }
 
 // want converts to and from dossier.Want.
 type want struct {
-	Requirement string `json:"requirement,omitempty" doc:"A paper of the procedure. Give this, field or title."`
+	Requirement string `json:"requirement,omitempty" doc:"A document of the procedure. Give this, field or title."`
 	Field       string `json:"field,omitempty" doc:"An answer of the form."`
-	Title       string `json:"title,omitempty" doc:"Another paper."`
-	Reason      string `json:"reason" doc:"What is wrong, and how to mend it."`
+	Title       string `json:"title,omitempty" doc:"Another document."`
+	Reason      string `json:"reason" doc:"What is wrong, and how to fix it."`
 }
 
 type bill struct {

@@ -59,7 +59,7 @@ type collectorInput struct {
 	Name      string `json:"name" min:"1"`
 	Identity  string `json:"identity" min:"1"`
 	Authority string `json:"authority,omitempty" enum:"authorised,related,representing"`
-	Number    string `json:"number,omitempty" doc:"Of the paper of authority."`
+	Number    string `json:"number,omitempty" doc:"Of the letter of authority."`
 	Relation  string `json:"relation,omitempty" doc:"The kinship, or the post in the organisation."`
 }
 

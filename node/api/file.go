@@ -30,28 +30,28 @@ const bytesType = "application/octet-stream"
 func (s *service) addFiles() {
 	add(s, operation{
 		ID: "uploadFile", Route: "POST /files", Takes: bytesType, Status: http.StatusCreated,
-		Summary: "Send a paper or result, to name it in an act",
-		Doc: "The body is the file: PDF, JPEG, PNG, DOCX or ODT; up to 20 MiB for a paper, 50 MiB for a result. " +
+		Summary: "Send a document or result, to name it in an action",
+		Doc: "The body is the file: PDF, JPEG, PNG, DOCX or ODT; up to 20 MiB for a document, 50 MiB for a result. " +
 			"Use it within an hour, with the same key. The same bytes get the same id, so a repeat is harmless.",
 	}, s.uploadFile)
 	add(s, operation{
-		ID: "getFile", Route: "GET /dossiers/{id}/files/{file}", Gives: "*/*", Summary: "Download a paper or result",
-		Doc: "It takes a key that sees all personal data. The applicant sees this look.",
+		ID: "getFile", Route: "GET /dossiers/{id}/files/{file}", Gives: "*/*", Summary: "Download a document or result",
+		Doc: "It takes a key that sees all personal data. The applicant sees this access.",
 	}, s.getFile)
 	add(s, operation{
 		ID: "getEvidence", Route: "GET /dossiers/{id}/evidence", Gives: "*/*",
 		Summary: "Download the signed chain, which motcua verify checks",
-		Doc:     "It takes a key that sees all personal data. The applicant sees this look.",
+		Doc:     "It takes a key that sees all personal data. The applicant sees this access.",
 	}, s.getEvidence)
 	add(s, operation{
 		ID: "getSheet", Route: "GET /dossiers/{id}/sheets/{kind}", Gives: blob.PDF,
 		Summary: "Download the receipt slip or a letter, as the desk prints it",
-		Doc:     "It takes a key that sees all personal data. The applicant sees this look.",
+		Doc:     "It takes a key that sees all personal data. The applicant sees this access.",
 	}, s.getSheet)
 	add(s, operation{
 		ID: "printForm", Route: "GET /dossiers/{id}/print", Gives: blob.PDF,
 		Summary: "Download a dossier's form, filled in, to be signed",
-		Doc:     "It takes a key that sees all personal data. The applicant sees this look.",
+		Doc:     "It takes a key that sees all personal data. The applicant sees this access.",
 	}, s.printForm)
 }
 
@@ -164,7 +164,7 @@ func (s *service) open(c *call, u namedUpload) (*blob.Upload, error) {
 
 type filePath struct {
 	dossierPath
-	File digest.Digest `path:"file" doc:"The id of one of its papers or results."`
+	File digest.Digest `path:"file" doc:"The id of one of its documents or results."`
 }
 
 func (s *service) getFile(c *call, in filePath) (none, error) {

@@ -37,7 +37,7 @@ type state struct {
 	Due     time.Time      `json:"due,omitzero" doc:"Left out while its clock has not started, or stands."`
 	Updated time.Time      `json:"updated"`
 
-	Warnings []warning `json:"warnings,omitempty" doc:"In the answer to an act: it is done, but somebody should know this."`
+	Warnings []warning `json:"warnings,omitempty" doc:"In the answer to an action: it is done, but somebody should know this."`
 }
 
 type warning struct {

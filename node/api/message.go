@@ -21,11 +21,11 @@ func (s *service) addMessages() {
 	}, s.listUnanswered)
 	add(s, operation{
 		ID: "getMessages", Route: "GET /dossiers/{id}/messages", Summary: "Read the messages of a dossier",
-		Doc: "The applicant sees this look. Personal data that the key does not see is left out.",
+		Doc: "The applicant sees this access. Personal data that the key does not see is left out.",
 	}, s.getMessages)
 	add(s, operation{
 		ID: "sendMessage", Route: "POST /dossiers/{id}/messages", Summary: "Write to the applicant",
-		Doc: "Signs the event message_sent. It stops no clock and asks for no supplement: the act ask does. " + rights,
+		Doc: "Signs the event message_sent. It stops no clock and asks for no supplement: the action ask does. " + rights,
 	}, s.sendMessage)
 	add(s, operation{
 		ID: "settleMessages", Route: "POST /dossiers/{id}/messages/settle",
@@ -56,7 +56,7 @@ type threadMessage struct {
 	Office directory.OfficeCode `json:"office" doc:"Where it was written."`
 	Name   string               `json:"name,omitempty"`
 	Text   string               `json:"text,omitempty"`
-	Files  []messageFile        `json:"files" doc:"They are no papers of the dossier."`
+	Files  []messageFile        `json:"files" doc:"They are no documents of the dossier."`
 	State  string               `json:"state" doc:"waiting, declined, recorded, unanswered, answered or settled."`
 	Why    string               `json:"declined,omitempty" doc:"Why the root has not recorded it."`
 }

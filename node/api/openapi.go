@@ -12,8 +12,8 @@ import (
 	"motcua/node/api/schema"
 )
 
-const introduction = "The door for programs at one office's node. It works while the line to the province is down. " +
-	"Acts follow the rules for people and are signed into the dossier's chain. The applicant sees each look. " +
+const introduction = "The API of one office's node. It works while the connection to the province is down. " +
+	"Actions follow the rules for people and are signed into the dossier's chain. The applicant sees each access. " +
 	"Every failure is a Problem (RFC 9457). Later versions add members and values: ignore those that you do not know."
 
 // object is a part of the OpenAPI document.
@@ -40,7 +40,7 @@ func (s *service) describe(op operation, in inputShape, out reflect.Type) {
 	if op.needsToken() {
 		in.parameters = append(slices.Clone(in.parameters), parameter{
 			Name: tokenHeader, In: "header", Required: true,
-			Description: "Names this act. A repeat has no second effect and gets the same answer.",
+			Description: "Names this action. A repeat has no second effect and gets the same answer.",
 			Schema:      &schema.Schema{Type: "string", MinLength: new(int64(1)), MaxLength: new(int64(maxToken))},
 		})
 	}

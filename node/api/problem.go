@@ -31,8 +31,8 @@ type problem struct {
 	Status int            `json:"status"`
 	Code   string         `json:"code" doc:"What a program tells failures apart by. It never changes."`
 	Detail string         `json:"detail" doc:"For people: why it failed, and what to do."`
-	Rule   string         `json:"rule,omitempty" doc:"With the code rule: which rule of the dossier forbids the act."`
-	Errors []schema.Fault `json:"errors,omitempty" doc:"With the code invalid: each thing to mend."`
+	Rule   string         `json:"rule,omitempty" doc:"With the code rule: which rule of the dossier forbids the action."`
+	Errors []schema.Fault `json:"errors,omitempty" doc:"With the code invalid: each thing to fix."`
 }
 
 func (p *problem) Error() string { return p.Code + ": " + p.Detail }
@@ -71,8 +71,9 @@ var sentinels = []struct {
 	{apikey.ErrUnknown, 401, "key_unknown", "a key works only at the office that made it"},
 	{apikey.ErrRevoked, 401, "key_revoked", "ask the office's admin for another"},
 	{apikey.ErrExpired, 401, "key_expired", "ask the office's admin for another"},
-	{apikey.ErrUnsure, 503, "key_unconfirmed", "try again when the line is back, or ask the admin for another key"},
-	{blob.ErrTooLarge, 413, "too_large", "a paper may have 20 MiB and a result 50 MiB"},
+	{apikey.ErrUnsure, 503, "key_unconfirmed",
+		"try again when the connection is back, or ask the admin for another key"},
+	{blob.ErrTooLarge, 413, "too_large", "a document may have 20 MiB and a result 50 MiB"},
 	{heavy.ErrBusy, 503, "busy", "send the request again in a moment"},
 	{store.ErrHeadMoved, 409, "conflict", "read the dossier again"},
 	{disk.ErrFull, 507, "disk_full", "tell the office's admin, and send the request again later"},

@@ -23,7 +23,7 @@ func (s *service) addProcedures() {
 		Doc: "The portal's search: it needs no accents, and knows everyday words. Any key sees all fields here.",
 	}, s.listProcedures)
 	add(s, operation{
-		ID: "getProcedure", Route: "GET /procedures/{code}", Summary: "Read a procedure's form, papers and route",
+		ID: "getProcedure", Route: "GET /procedures/{code}", Summary: "Read a procedure's form, documents and route",
 	}, s.getProcedure)
 	add(s, operation{
 		ID: "printBlankForm", Route: "GET /procedures/{code}/print", Gives: blob.PDF,
@@ -52,7 +52,7 @@ type procedureLine struct {
 	Office  directory.OfficeCode `json:"office,omitempty" doc:"Where only one office is in charge."`
 	Limit   directory.Limit      `json:"limit" doc:"The time to decide. The amount 0 means the same day."`
 
-	Short     directory.Text `json:"short_name,omitzero" doc:"The everyday name. Papers carry the legal one."`
+	Short     directory.Text `json:"short_name,omitzero" doc:"The everyday name. Documents carry the legal one."`
 	Purpose   directory.Text `json:"purpose,omitzero" doc:"One sentence on what it is for."`
 	Online    card.Online    `json:"online,omitempty" doc:"whole or partly. Left out where it is not known."`
 	Why       card.Why       `json:"online_reason,omitempty" doc:"Such as nothing_in_person, sign or originals."`

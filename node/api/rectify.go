@@ -22,8 +22,8 @@ type rectifyInput struct {
 	Filer     personChange    `json:"filer,omitzero" doc:"An empty name removes the filer, with the authority."`
 	Authority *authority      `json:"authority,omitempty" doc:"Replaces that of the filer."`
 	Answers   json.RawMessage `json:"answers,omitempty" doc:"Those that change. Null takes one back, or all of a group."`
-	Received  *[]received     `json:"received,omitempty" doc:"Replaces the whole list of papers received."`
-	Seen      *int            `json:"corrections_seen,omitempty" doc:"Refuses the act if the dossier has another count."`
+	Received  *[]received     `json:"received,omitempty" doc:"Replaces the whole list of documents received."`
+	Seen      *int            `json:"corrections_seen,omitempty" doc:"Refuses the action if the dossier has another count."`
 	reasonInput
 }
 
@@ -38,13 +38,13 @@ type personChange struct {
 
 // received converts to and from dossier.Handed.
 type received struct {
-	Requirement string `json:"requirement,omitempty" doc:"A paper of the procedure. Give this or title."`
-	Title       string `json:"title,omitempty" doc:"Another paper."`
+	Requirement string `json:"requirement,omitempty" doc:"A document of the procedure. Give this or title."`
+	Title       string `json:"title,omitempty" doc:"Another document."`
 	Originals   uint8  `json:"originals,omitempty" max:"99"`
 	Certified   uint8  `json:"certified,omitempty" max:"99"`
 	Copies      uint8  `json:"copies,omitempty" max:"99"`
 	Held        bool   `json:"held,omitempty" doc:"The office had it already."`
-	Shown       bool   `json:"shown,omitempty" doc:"It was looked at and given back."`
+	Shown       bool   `json:"shown,omitempty" doc:"It was inspected and given back."`
 }
 
 type correction struct {

@@ -18,7 +18,7 @@ const (
 )
 
 var errReused = refuse(http.StatusUnprocessableEntity, "idempotency_key_reused",
-	"this %s was used for another request, which stands; give each act a key of its own", tokenHeader)
+	"this %s was used for another request, which stands; give each action a key of its own", tokenHeader)
 
 // repeats gives a request that comes again the answer that it got the first time.
 type repeats struct {
@@ -31,7 +31,7 @@ func (rp *repeats) once(c *call, request any, do func() ([]byte, error)) ([]byte
 	token := strings.Trim(c.r.Header.Get(tokenHeader), `"`)
 	if token == "" || len(token) > maxToken {
 		return nil, refuse(http.StatusBadRequest, "idempotency_key_missing",
-			"send the header %s with 1 to %d characters that name this act, such as a UUID", tokenHeader, maxToken)
+			"send the header %s with 1 to %d characters that name this action, such as a UUID", tokenHeader, maxToken)
 	}
 	content, err := fingerprint(request)
 	if err != nil {

@@ -46,7 +46,7 @@ func (x *actCall) correct(in correctionInput) error {
 }
 
 type undoInput struct {
-	Step string `json:"step" doc:"The step that was finished last. If the dossier has moved on, the act is refused."`
+	Step string `json:"step" doc:"The step that was finished last. If the dossier has moved on, the action is refused."`
 	reasonInput
 }
 

@@ -13,7 +13,7 @@ import (
 
 // particulars converts to and from dossier.Particulars.
 type particulars struct {
-	Title    string         `json:"title" min:"1" doc:"The kind of paper, in words."`
+	Title    string         `json:"title" min:"1" doc:"The kind of document, in words."`
 	KindCode string         `json:"kind_code,omitempty" doc:"In the national list, such as KQ.G15.000031."`
 	Number   string         `json:"number,omitempty"`
 	Date     directory.Date `json:"date,omitempty" format:"date" doc:"Of issue."`
@@ -65,7 +65,7 @@ func (x *actCall) scan(in scanInput) error {
 }
 
 type strikeInput struct {
-	Scan digest.Digest `json:"scan" doc:"The id of a paper's scan."`
+	Scan digest.Digest `json:"scan" doc:"The id of a document's scan."`
 	reasonInput
 }
 

@@ -99,7 +99,7 @@ func AnnexKindOf(name string) (AnnexKind, error) {
 			return k, nil
 		}
 	}
-	return AnnexKind{}, fmt.Errorf("no annex is named %q; there are: %s", name, AnnexNames())
+	return AnnexKind{}, fmt.Errorf("no configuration table is named %q; there are: %s", name, AnnexNames())
 }
 
 // BodyOn returns the body that holds on a date.
@@ -146,7 +146,8 @@ func ReadAnnex(path string, b []byte) (f AnnexFile, err error) {
 		}
 	}
 	if !catalogue.IsAnnex(b) {
-		return f, fmt.Errorf("%s is no annex: give annexes and files of procedures in separate commands", path)
+		return f, fmt.Errorf(
+			"%s is not a configuration table: give configuration tables and files of procedures in separate commands", path)
 	}
 	f.Path = path
 	if f.Annex, err = catalogue.ReadAnnex(b); err == nil {

@@ -87,7 +87,8 @@ func (l *cardLint) check(at, code string, c card.Card, invalid error) {
 	case code == "" || l.seen[code]:
 		l.add(catalogue.AnnexID, at, code, code)
 	case want != l.annex:
-		l.add(catalogue.BadAnnex, at, code, fmt.Sprintf("%s belongs in the annex %s; move it there", code, want))
+		l.add(catalogue.BadAnnex, at, code, fmt.Sprintf(
+			"%s belongs in the configuration table %s; move it there", code, want))
 	}
 	l.seen[code] = true
 	same := l.named[fold.Key(c.Short.VI)]

@@ -38,7 +38,7 @@ func (r *Register) Limits(k Kind, on directory.Date) (Limits, error) {
 	}
 	var all map[Kind]Limits
 	if err := json.Unmarshal(body, &all); err != nil {
-		return Limits{}, fmt.Errorf("read the annex %s: %w", Annex, err)
+		return Limits{}, fmt.Errorf("read the configuration table %s: %w", Annex, err)
 	}
 	return all[k], nil
 }

@@ -83,12 +83,12 @@ func (v Visit) checkPapers(p directory.Procedure) error {
 		switch {
 		case h.Validate() != nil:
 			return refusal(RulePapers, "Ghi tên và số bản của từng giấy tờ đã nhận.",
-				"Give the title and the number of each paper that was handed in.")
+				"Give the title and the number of each document that was handed in.")
 		case i >= 0:
 			open = slices.Delete(open, i, i+1)
 		case h.Requirement != "":
 			return refusal(RulePapers, "Danh mục giấy tờ của thủ tục đã thay đổi. Hãy đánh dấu lại.",
-				"The procedure's list of papers has changed. Tick them again.")
+				"The procedure's list of documents has changed. Tick them again.")
 		}
 	}
 	return nil

@@ -64,7 +64,7 @@ func putParticulars(e *entry, c certbook.Entry) {
 		identities = append(identities, p.Identity)
 	}
 	language, deed := cmp.Or(c.Translation, &certbook.Language{}), cmp.Or(c.Deed, &certbook.Deed{})
-	e.put("ten_giay_to", words(c.Paper).as(detail), "Tên giấy tờ, văn bản", "The title of the paper")
+	e.put("ten_giay_to", words(c.Paper).as(detail), "Tên giấy tờ, văn bản", "The title of the document")
 	e.put("nguoi_yeu_cau", words(c.Names()).as(detail), "Những người yêu cầu, hoặc các bên", "Who asked, or the parties")
 	e.put("so_dinh_danh", words(strings.Join(identities, ", ")).as(detail),
 		"Số định danh hoặc hộ chiếu của họ, theo cùng thứ tự", "Their personal numbers or passports, in that order")

@@ -197,7 +197,7 @@ func (s *subject) putTimes(e *entry) {
 	e.put("ngay_tra", moment(r.EndedAt).when(r.Status == dossier.StatusReturned),
 		"Thời điểm trả kết quả", "When the result was returned")
 	e.put("ngay_cap_nhat", moment(r.Dated()),
-		"Thao tác cuối của cơ quan tiếp nhận", "The last act of the receiving office")
+		"Thao tác cuối của cơ quan tiếp nhận", "The last action of the receiving office")
 	e.put("tien_do", words(punctuality(f)).when(settled),
 		"Trước hạn, Đúng hạn hoặc Quá hạn; trống khi chưa xong", "Early, on time or late; null until settled")
 	e.put("so_phut_giai_quyet", number(int64(f.Worked/time.Minute)).when(settled),

@@ -21,7 +21,7 @@ func (s *subject) events() []dossier.Signed {
 }
 
 func (s *subject) eventRow(signed dossier.Signed) Table {
-	e := newEntry(s.purpose, "qua_trinh_xu_ly", "Mỗi thao tác đã ký trên hồ sơ", "Each signed act")
+	e := newEntry(s.purpose, "qua_trinh_xu_ly", "Mỗi thao tác đã ký trên hồ sơ", "Each signed action")
 	v, facts := signed.Event, dossier.FactsOf(signed.Event)
 	e.put("id_su_kien", words(signed.ID().String()), "Mã băm của bản ghi đã ký", "The digest of the signed record")
 	s.putCode(e)
@@ -30,12 +30,12 @@ func (s *subject) eventRow(signed dossier.Signed) Table {
 	e.put("thu_tu", number(v.Seq+1), "Thứ tự trong hồ sơ gốc hoặc phần việc", "Its position in its chain")
 	e.put("thoi_diem", moment(v.At), "Thời điểm thực hiện", "When it was done")
 	e.put("ma_co_quan", words(v.Office), "Cơ quan thực hiện", "The office that did it")
-	e.put("ma_thao_tac", words(act.Of(v.Kind).Event), "Mã thao tác", "The act, as programs name it")
-	e.put("thao_tac", words(text.VI.Act(v.Kind)), "Thao tác", "The act, in words")
+	e.put("ma_thao_tac", words(act.Of(v.Kind).Event), "Mã thao tác", "The action, as programs name it")
+	e.put("thao_tac", words(text.VI.Act(v.Kind)), "Thao tác", "The action, in words")
 	e.put("buoc", s.stepName(facts.Step), "Bước xử lý đã xong", "The step that was done")
 	e.put("ket_qua", words(text.VI.Outcome(facts.Outcome)), "Quyết định", "The decision")
 	e.put("ma_co_quan_nhan", words(dossier.SentTo(v)), "Cơ quan được chuyển đến", "The office that it goes to")
-	e.put("ngay_hen_tra", moment(facts.Due*1000), "Hạn trả mà thao tác này đặt", "The due date that this act sets")
+	e.put("ngay_hen_tra", moment(facts.Due*1000), "Hạn trả mà thao tác này đặt", "The due date that this action sets")
 	e.put("so_tien", number(facts.Amount).when(facts.Amount > 0), "Số tiền (đồng)", "The amount in đồng")
 	e.put("vai_tro", words(text.VI.Role(directory.Role(v.Actor.Role))), "Vai trò người thực hiện", "The actor's role")
 	e.put("nguoi_thuc_hien", words(v.Actor.Name).as(detail), "Người thực hiện", "Who did it")
@@ -70,7 +70,7 @@ func (s *subject) partRow(c dossier.Child) Table {
 
 func (s *subject) paymentRow(p dossier.Payment) Table {
 	e := newEntry(s.purpose, "thu_phi", "Mỗi lần thu phí, lệ phí", "Each payment")
-	e.put("id_su_kien", words(p.ID.String()), "Thao tác thu tiền", "The act that records it")
+	e.put("id_su_kien", words(p.ID.String()), "Thao tác thu tiền", "The action that records it")
 	s.putCode(e)
 	e.put("ma_co_quan", words(p.Office), "Cơ quan thu", "The office that took it")
 	e.put("ngay_thu", moment(p.At), "Thời điểm thu", "When it was paid")
@@ -137,8 +137,8 @@ func (s *subject) fileRow(f file) Table {
 	e.put("con_hieu_luc", yesNo(f.issue.Amended.IsZero() && !f.scan.Struck),
 		"Chưa bị đính chính, thu hồi hay loại bỏ", "Not corrected, recalled or struck out")
 	e.put("ma_so_hoa", words(f.scan.Code), "Mã kết quả số hóa", "The code of a scan by the office")
-	e.put("ten_giay_to", words(f.scan.Paper.Title).as(detail), "Tên giấy tờ đã số hóa", "What a scanned paper is")
-	e.put("so_giay_to", words(f.scan.Paper.Number).as(detail), "Số, ký hiệu của giấy tờ đó", "That paper's number")
+	e.put("ten_giay_to", words(f.scan.Paper.Title).as(detail), "Tên giấy tờ đã số hóa", "What a scanned document is")
+	e.put("so_giay_to", words(f.scan.Paper.Number).as(detail), "Số, ký hiệu của giấy tờ đó", "That document's number")
 	e.put("thanh_phan", words(required), "Thành phần hồ sơ", "The requirement that it answers")
 	e.put("dinh_dang", words(f.MediaType), "Định dạng tệp", "Its media type")
 	e.put("so_byte", number(f.Size), "Kích thước tệp", "Its size in bytes")

@@ -148,7 +148,7 @@ func (c Collector) Checked(entitled []Collector) (Collector, error) {
 		VI: "Số giấy tờ không phải của chủ hồ sơ hay người đã nộp. Kiểm tra lại số; nếu là người nhận thay, " +
 			"ghi họ tên, tư cách và giấy ủy quyền hoặc quan hệ.",
 		EN: "The number is neither the applicant's nor the filer's. Check it. Of somebody else, give the name, " +
-			"the right to collect, and the paper of authority or the relation.",
+			"the right to collect, and the letter of authority or the relation.",
 	}}
 }
 

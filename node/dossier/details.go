@@ -53,7 +53,7 @@ func (d Details) Validate() error {
 	case len(d.Answers) > 0 && !json.Valid(d.Answers) || len(d.Answers) > MaxAnswers:
 		return fmt.Errorf("answers are no JSON or over %d bytes", MaxAnswers)
 	case len(d.Papers) > MaxAttachments:
-		return fmt.Errorf("%d papers, at most %d", len(d.Papers), MaxAttachments)
+		return fmt.Errorf("%d documents, at most %d", len(d.Papers), MaxAttachments)
 	}
 	errs := []error{
 		d.Applicant.bounded(), d.Filer.bounded(), validNames(d.Authority.Relation, d.Authority.Number),

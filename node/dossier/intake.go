@@ -120,7 +120,7 @@ func (in Intake) Validate() error {
 	case (in.Filer.Name == "") != (in.Authority.Kind == 0):
 		return errors.New("who files for another has a name and an authority")
 	case len(in.Papers) > MaxAttachments:
-		return fmt.Errorf("%d papers, at most %d", len(in.Papers), MaxAttachments)
+		return fmt.Errorf("%d documents, at most %d", len(in.Papers), MaxAttachments)
 	}
 	errs := []error{
 		validText("subject", in.Subject, false), in.Filer.bounded(), in.Helper.bounded(),
@@ -148,9 +148,9 @@ func (in Intake) Validate() error {
 func (h Handed) Validate() error {
 	switch {
 	case (h.Requirement == "") == (h.Title == "") || len(h.Requirement) > 40:
-		return errors.New("a paper has either a requirement or a title")
+		return errors.New("a document has either a requirement or a title")
 	case max(h.Originals, h.Certified, h.Copies) == 0 && !h.Held && !h.Shown:
-		return errors.New("a paper of which nothing was handed in")
+		return errors.New("a document of which nothing was handed in")
 	}
 	return validNames(h.Title)
 }

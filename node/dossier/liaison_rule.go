@@ -45,7 +45,7 @@ var liaisonTexts = map[RuleCode]directory.Text{
 	},
 	RuleSource: {
 		VI: "Nhập số hoặc nội dung văn bản, hoặc đính kèm bản quét.",
-		EN: "Enter the number or the words of the paper, or attach a scan of it.",
+		EN: "Enter the number or the words of the document, or attach a scan of it.",
 	},
 	RuleDuty: {
 		VI: "Đang chờ cơ quan thuế và người nộp thực hiện nghĩa vụ tài chính.",

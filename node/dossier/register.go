@@ -167,7 +167,7 @@ func RecordEntry(s State, pl Plan, a Act, in Registered) (Event, error) {
 	case in.Day == "" || in.Day > directory.DateOf(time.UnixMilli(a.At)):
 		return Event{}, &Rule{RuleEntryDay, directory.Text{
 			VI: "Ngày đăng ký không được sau hôm nay. Nhập ngày ghi trên giấy.",
-			EN: "The day of the entry cannot lie after today. Enter the day that the paper bears.",
+			EN: "The day of the entry cannot lie after today. Enter the day that the document bears.",
 		}}
 	case decided && !in.File.Blob.IsZero():
 		return Event{}, &Rule{RuleNoResult, directory.Text{
@@ -179,7 +179,7 @@ func RecordEntry(s State, pl Plan, a Act, in Registered) (Event, error) {
 	case in.File.Blob.IsZero() && before.Number == "":
 		return Event{}, &Rule{RuleResult, directory.Text{
 			VI: "Chọn tệp mà hệ thống của bộ đã cấp, hoặc bản quét của giấy đã in từ đó.",
-			EN: "Choose the file that the ministry's system issued, or a scan of the paper printed from it.",
+			EN: "Choose the file that the ministry's system issued, or a scan of the document printed from it.",
 		}}
 	case in.File.Blob.IsZero():
 		in.File = before.File

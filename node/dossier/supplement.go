@@ -91,7 +91,7 @@ func validWants(ws []Want) error {
 	for _, w := range ws {
 		if n := len(w.Requirement) + len(w.Field) + len(w.Title); n == 0 ||
 			n != max(len(w.Requirement), len(w.Field), len(w.Title)) {
-			return errors.New("a paper or an answer is asked for, one at a time")
+			return errors.New("a document or an answer is asked for, one at a time")
 		}
 		if len(w.Requirement) > 40 || len(w.Field) > maxAnswerID || len(w.Title) > MaxName ||
 			!utf8.ValidString(w.Title) {

@@ -121,7 +121,7 @@ func undoableBy(k act.Kind) needCheck {
 		if len(t.Issues) >= maxIssues || t.Length > maxUndoLength {
 			return &Rule{RuleOften, directory.Text{
 				VI: "Hồ sơ đã sửa quá nhiều lần. Hãy dừng giải quyết và lập hồ sơ mới.",
-				EN: "The dossier was mended too often. Stop it, and begin another.",
+				EN: "The dossier was corrected too often. Stop it, and begin another.",
 			}}
 		}
 		return nil

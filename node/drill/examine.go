@@ -78,7 +78,7 @@ func (x *examination) entry(e store.Entry) {
 // Conclude says by the counts whether the backup has passed.
 func (r *Report) Conclude() {
 	if r.Problem == "" && r.Damaged+r.Missing > 0 {
-		r.Problem = fmt.Sprintf("dossiers or values damaged: %d; papers missing or damaged: %d", r.Damaged, r.Missing)
+		r.Problem = fmt.Sprintf("dossiers or values damaged: %d; documents missing or damaged: %d", r.Damaged, r.Missing)
 	}
 	r.Passed = r.Problem == ""
 }

@@ -130,7 +130,7 @@ func (m *Mover) copyOf(ctx context.Context, at ledger.DraftPlace) (ledger.Draft,
 			return d, err
 		}
 		if err != nil || d.Papers[i].Plain != f.Plain {
-			return d, directory.Errorf("fetch draft", directory.NoLeader, "a paper broke off on its way; try again")
+			return d, directory.Errorf("fetch draft", directory.NoLeader, "a document broke off on its way; try again")
 		}
 		if j := slices.IndexFunc(d.Reused, func(r dossier.Reused) bool { return r.Blob == f.Blob }); j >= 0 {
 			d.Reused[j].Blob = d.Papers[i].Blob

@@ -39,7 +39,7 @@ func (s *Streamer) File(ctx context.Context, name digest.Digest, size int64, w i
 	}
 	c, err := s.route().Dial(ctx, st.Guardian)
 	if err != nil {
-		return fmt.Errorf("fetch file from guardian %s: %w", st.Guardian, err)
+		return fmt.Errorf("fetch file from backup target %s: %w", st.Guardian, err)
 	}
 	defer c.Close()
 	return c.Get(guardian.File{Name: name, Size: size}, 0, w)

@@ -109,7 +109,7 @@ func joinLeft(all []leftover, office replication.Name) (err error) {
 		if office != "" && l.office != office {
 			continue
 		}
-		one := fmt.Errorf("guardian %s of %s: %w", l.guardian, l.office, l.why)
+		one := fmt.Errorf("backup target %s of %s: %w", l.guardian, l.office, l.why)
 		if err != nil {
 			one = fmt.Errorf("%w; %w", err, one)
 		}

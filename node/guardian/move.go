@@ -103,7 +103,7 @@ func (s *Streamer) beginMove(ctx context.Context, to replication.Name) error {
 	// A guardian that cannot tell its room is tried all the same.
 	there, err := s.route().Send(ctx, to, guardian.Order{Office: s.cfg.Self})
 	if need := s.Status().Bytes - there.Bytes; err == nil && need > there.Room() {
-		return fmt.Errorf("it needs %d MiB and has room for %d: enlarge its disk or the quota, or choose another",
+		return fmt.Errorf("it needs %d MiB and has space for %d: enlarge its disk or the quota, or choose another",
 			need>>20, there.Room()>>20)
 	}
 	st, err := s.loadState()

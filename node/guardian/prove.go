@@ -14,7 +14,7 @@ import (
 )
 
 var errDamaged = errors.New(
-	"data of this node are damaged, and older backups may repair them: this waits until that is mended or settled")
+	"data of this node are damaged, and older backups may repair them: this waits until that is repaired or settled")
 
 // prove checks that the stream of a state can stand alone. The store has no damage that an older stream might mend.
 // Every segment comes back and opens. The guardian has every file that the store names and that is here.

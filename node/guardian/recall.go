@@ -15,7 +15,7 @@ import (
 // it has the keys. Nobody else has them, so what opens under them is what this node has written.
 
 // errSending postpones a reading: the backup is about to have more.
-var errSending = errors.New("a segment is on its way to the guardian")
+var errSending = errors.New("a segment is on its way to the backup target")
 
 // Replay calls each with the dumps of the present stream, oldest first. Together they are the store as it was at the
 // version until. It fails with ErrNoBackup where nothing was streamed.
@@ -113,7 +113,7 @@ func (r *recall) search(ctx context.Context, h guardian.Head, each func(io.Reade
 	segments, err := r.segments(ctx, h)
 	for _, seg := range slices.Backward(segments) {
 		if err = r.read(ctx, key, seg, each); errors.Is(err, seal.ErrOpen) {
-			r.s.log.Error("a segment of the backup is damaged at the guardian", "guardian", r.st.Guardian)
+			r.s.log.Error("a segment of the backup is damaged at the backup target", "guardian", r.st.Guardian)
 			err = nil
 		}
 		if err != nil || enough() {

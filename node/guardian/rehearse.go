@@ -56,7 +56,7 @@ func (r *recall) fetch(ctx context.Context, from Source) (b *backup, key seal.Ke
 	case err != nil:
 		return nil, key, err
 	case from.At.IsZero() && head.Made < r.st.Head.Made:
-		return nil, key, fmt.Errorf("%w: the guardian has lost what was streamed last", ErrBroken)
+		return nil, key, fmt.Errorf("%w: the backup target has lost what was streamed last", ErrBroken)
 	case head.Number == 0:
 		return nil, key, ErrTooEarly
 	}

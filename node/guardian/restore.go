@@ -65,7 +65,7 @@ const recordsFile = "records"
 const askedAgain = 2
 
 // ErrNoBackup is returned where no guardian has anything of this office.
-var ErrNoBackup = errors.New("no guardian in reach has a backup of this office")
+var ErrNoBackup = errors.New("no backup target in reach has a backup of this office")
 
 // othersTime is how long the other machines have for their answers.
 const othersTime = 15 * time.Second
@@ -364,7 +364,7 @@ func whole(f *os.File, v guardian.File) error {
 	sum := sha256.New()
 	n, err := io.Copy(sum, f)
 	if err == nil && (n != v.Size || !bytes.Equal(sum.Sum(nil), v.Name[:])) {
-		err = fmt.Errorf("file %s %w; fetch it again in some minutes, or from another guardian",
+		err = fmt.Errorf("file %s %w; fetch it again in some minutes, or from another backup target",
 			v.Name.Short(), errAltered)
 	}
 	return err

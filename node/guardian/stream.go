@@ -44,8 +44,8 @@ const (
 var errNewer = errors.New("something newer goes first")
 
 var (
-	errNoGuardian = errors.New("no guardian is known on another server")
-	errUnwanted   = errors.New("another guardian was chosen meanwhile")
+	errNoGuardian = errors.New("no backup target is known on another server")
+	errUnwanted   = errors.New("another backup target was chosen meanwhile")
 )
 
 // ErrNoKey is returned while the province has no key for backups: nobody could open them.

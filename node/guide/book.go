@@ -147,7 +147,7 @@ func Builtin() []byte { return []byte(builtin) }
 // Read reads the body of an annex. It passes over members that a later version may add.
 func Read(body []byte) (b Book, err error) {
 	if err := json.Unmarshal(body, &b); err != nil {
-		return Book{}, fmt.Errorf("annex %s: %w", Annex, err)
+		return Book{}, fmt.Errorf("configuration table %s: %w", Annex, err)
 	}
 	return b, nil
 }

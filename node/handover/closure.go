@@ -102,7 +102,7 @@ func (g *Giver) mayHandOver(to directory.OfficeCode) (dossier.Closing, error) {
 	}
 	if p, err := g.Directory.Resolve(replication.Name(to)); err != nil || p.Keys == nil {
 		return c, directory.Errorf("hand over", directory.NotFound,
-			"office %s has no enrolled node in edition %d, so nothing can be sealed to it; ask the province",
+			"office %s has no enrolled node in edition %d, so nothing can be encrypted to it; ask the province",
 			to, g.Directory.Number())
 	}
 	return c, nil

@@ -85,7 +85,7 @@ func (r round) askReady(ctx context.Context, to directory.OfficeCode) error {
 	switch {
 	case err != nil:
 		return fmt.Errorf("office %s has not confirmed that it takes over, so its dossiers stay here: %w; "+
-			"check its line and version, or order it with motcua node hand-over --to", to, err)
+			"check its connection and version, or order it with motcua node hand-over --to", to, err)
 	case edition > own:
 		return fmt.Errorf("office %s has edition %d, which may change the plan: waiting for it", to, edition)
 	}

@@ -26,7 +26,7 @@ const LostDossierOp = "lost dossier"
 // Unwrap gives it a code.
 func (e *DossierLost) Unwrap() error {
 	return directory.Errorf(LostDossierOp, directory.NotFound,
-		"office %s was put back to older data and lacks %s; bring the receipt to its desk", e.Office.Code, e.Code)
+		"office %s was rolled back to older data and lacks %s; bring the receipt to its desk", e.Office.Code, e.Code)
 }
 
 // SaysLost tells whether an error, of this node or of another, is about a lost dossier.

@@ -130,7 +130,7 @@ func mailFault(check string, err error, remedy string) probe.Finding {
 	case refused:
 		f.Says = strings.TrimSpace(fmt.Sprint("refused with ", refusal.Code, " ", enhanced.FindString(refusal.Msg)))
 		if f.Remedy = remedy; refusal.Code < 500 {
-			f.Verdict, f.Remedy = probe.Silent, "The server calls this a passing fault. Try again later."
+			f.Verdict, f.Remedy = probe.Silent, "The server calls this a temporary error. Try again later."
 		}
 	case foreign:
 		f.Says, f.Remedy = "its answer is none of SMTP", "Check the port: 587 for smtp://, 465 for smtps://."

@@ -266,7 +266,7 @@ func (dr *Drafts) Attach(ctx context.Context, c premises.Citizen, id, requiremen
 		return err
 	}
 	if !v.AsksFor(requirement) {
-		return directory.Errorf("attach", directory.Invalid, "the procedure does not ask for such a paper")
+		return directory.Errorf("attach", directory.Invalid, "the procedure does not ask for such a document")
 	}
 	if len(v.Papers) >= ledger.MaxPapers {
 		return tooManyPapers()
@@ -315,7 +315,7 @@ func roomFor(t *store.Tx, c premises.Citizen, size int64) error {
 	}
 	if size > ledger.MaxHeld {
 		return directory.Errorf("attach", directory.Exhausted,
-			"the papers in all your drafts here take over %d MB; hand in or delete a draft first", ledger.MaxHeld>>20)
+			"the documents in all your drafts here take over %d MB; hand in or delete a draft first", ledger.MaxHeld>>20)
 	}
 	return nil
 }

@@ -34,7 +34,7 @@ func (ps *Post) Pack(
 	peer, err := ps.Directory.Resolve(replication.Name(to))
 	if err != nil || peer.Keys == nil {
 		return ledger.Outgoing{}, directory.Errorf("send "+k.String(), directory.NotFound,
-			"office %s has no enrolled node in edition %d, so nothing can be sealed to it; ask the province",
+			"office %s has no enrolled node in edition %d, so nothing can be encrypted to it; ask the province",
 			to, ps.Directory.Number())
 	}
 	now := ps.Now()

@@ -83,7 +83,7 @@ func (ps *Post) CommitNow(ctx context.Context, c ledger.Change) (string, error) 
 	}
 	if errors.Is(err, store.ErrHeadMoved) {
 		return "", directory.Errorf("append", directory.Conflict,
-			"somebody else has acted on the dossier meanwhile; reload it and look again")
+			"somebody else has acted on the dossier meanwhile; read it again before you retry")
 	}
 	if err != nil {
 		return "", err

@@ -46,7 +46,7 @@ type Book struct {
 func Read(body []byte) (*Book, error) {
 	b := new(Book)
 	if err := json.Unmarshal(body, b); err != nil {
-		return nil, fmt.Errorf("read annex %s: %w", Annex, err)
+		return nil, fmt.Errorf("read configuration table %s: %w", Annex, err)
 	}
 	lists := [][]string{b.LeadWords, b.Anew, b.Own, b.Authority}
 	b.written = map[string]string{}

@@ -61,7 +61,7 @@ const maxDossiers = 30
 
 // ErrNotHeld is returned for a pick that is not on offer.
 var ErrNotHeld = directory.Errorf("reuse paper", directory.Conflict,
-	"the office does not hold this paper of this person, or it has expired; reload the page")
+	"the office does not hold this document of this person, or it has expired; reload the page")
 
 // Offer lists the valid papers and results of a person in the dossiers that the actor may see, and the person's
 // certified copies. Those that fit a requirement of the procedure come first, then the newest.

@@ -15,7 +15,7 @@ import (
 // as they have served, and do not wait for a sweep.
 
 // ErrNotPaper refuses, in a loose tray, a PDF that is signed or protected. It is no picture of a paper.
-var ErrNotPaper = errors.New("a signed or protected PDF is no scan of a paper")
+var ErrNotPaper = errors.New("a signed or protected PDF is no scan of a document")
 
 // OpenLoose returns an officer's loose tray for a dossier. The caller has checked the officer's right.
 func (ts *Trays) OpenLoose(officer directory.AccountID, chain digest.Digest) *Tray {

@@ -82,7 +82,7 @@ func (pr *Premises) Days() (*calendar.Calendar, error) {
 	pub, ok := pr.Catalogue.Calendar()
 	if !ok {
 		return nil, directory.Errorf("due date", directory.NotFound,
-			"no calendar in edition %d: connect this node to the directory, or read a newer edition from a stick",
+			"no calendar in edition %d: connect this node to the directory, or read a newer edition from a USB drive",
 			pr.Directory.Number())
 	}
 	pr.mu.Lock()

@@ -96,8 +96,8 @@ func (r *Routes) procedure(code string, version uint32) (directory.Procedure, er
 	p, ok := r.Catalogue.Procedure(code, version)
 	if !ok {
 		return p, directory.Errorf("find procedure", directory.NotFound,
-			"version %d of procedure %s is not in this node's edition %d: "+
-				"connect it to the directory, or read a newer edition from a stick", version, code,
+			"version %d of procedure %s is not in this node's edition %d: connect it to the directory, "+
+				"or read a newer edition from a USB drive", version, code,
 			r.Directory.Number())
 	}
 	return p, nil

@@ -76,7 +76,7 @@ func (s sink) Parcel(ctx context.Context, p replication.Parcel, chunk func(i int
 	}
 	v, err := replication.ReadReceipt(r)
 	if err == nil && v.Outcome == replication.Refused {
-		err = fmt.Errorf("parcel %s of %s was refused (%s %s); its sender is told with the next receipts",
+		err = fmt.Errorf("transfer %s of %s was refused (%s %s); its sender is told with the next receipts",
 			p.ID().Short(), p.Manifest.From, v.Refusal, v.Note)
 	}
 	return err

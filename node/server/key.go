@@ -77,7 +77,7 @@ func loadFormer(dir string) (out []*identity.Private, err error) {
 	for _, f := range files {
 		id, bad := identity.Load(f)
 		if bad != nil {
-			return nil, fmt.Errorf("%w; move the file away if nothing is sealed to that key any more", bad)
+			return nil, fmt.Errorf("%w; move the file away if nothing is encrypted to that key any more", bad)
 		}
 		out = append(out, id)
 	}

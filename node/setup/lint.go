@@ -71,7 +71,8 @@ func validACME(a common.ACME) error {
 
 func validService(s common.Service) error {
 	if s.Secret != "" && !strings.HasPrefix(s.Secret, common.ReferencePrefix) {
-		return errors.New("anybody can read an annex: give a password with motcua settings set, never in the file")
+		return errors.New(
+			"anybody can read a configuration table: give a password with motcua settings set, never in the file")
 	}
 	if strings.HasPrefix(strings.ToLower(s.Server), "file:") {
 		return errors.New("a folder cannot be set for all offices: name a server")

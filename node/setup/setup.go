@@ -59,10 +59,10 @@ func (s *Setup) Load() error {
 	}
 	limits := limitsFile(s.Dir)
 	if err := limits.Load(&s.limits); err != nil {
-		return fmt.Errorf("limits of the line: %w", err)
+		return fmt.Errorf("bandwidth limits: %w", err)
 	}
 	if err := s.apply(); err != nil {
-		return fmt.Errorf("limits of the line in %s: %w; %s", limits.Path, err, limits.Remedy)
+		return fmt.Errorf("bandwidth limits in %s: %w; %s", limits.Path, err, limits.Remedy)
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func (ks *Keys) probe(ctx context.Context, place Place, subscriber string) []pro
 	if place == OnPC {
 		return []probe.Finding{{
 			Check: "signing", Verdict: probe.Untried, Says: "The program runs on officials' PCs, which the node cannot call.",
-			Remedy: "Sign one paper at such a PC.",
+			Remedy: "Sign one document at such a PC.",
 		}}
 	}
 	service, err := ks.service(place)

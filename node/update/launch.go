@@ -56,7 +56,7 @@ func (l Launcher) Launch(ctx context.Context) (string, error) {
 	case err != nil || ctx.Err() != nil:
 		return "", errors.Join(err, ctx.Err())
 	case s.Back != nil && s.Back.Aside != "":
-		return "", errors.New("the snapshot is put back only in part; mend the cause above, and start again")
+		return "", errors.New("the snapshot is restored only in part; fix the cause above, and start again")
 	case s.Running.Digest == installed:
 		return l.Installed, nil
 	case damaged && !l.Folder.whole(*s.Running):

@@ -85,9 +85,9 @@ func (i Index) validate() error {
 var (
 	ErrNotBundle = errors.New("this is not a bundle: choose a file named *" + Suffix)
 	ErrNewer     = errors.New("the bundle was written by a newer version: upgrade this node")
-	ErrTruncated = errors.New("the bundle is cut off: copy it again, and eject the stick before pulling it out")
+	ErrTruncated = errors.New("the bundle is cut off: copy it again, and eject the USB drive before pulling it out")
 	ErrForeign   = errors.New("nothing in it is for this office") // a sink says so of an index
-	ErrDamaged   = errors.New("the bundle is damaged: write it again, on another stick if it happens twice")
+	ErrDamaged   = errors.New("the bundle is damaged: write it again, on another USB drive if it happens twice")
 )
 
 // sectionHead is how many bytes come before those of a section.

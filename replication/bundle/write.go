@@ -184,7 +184,7 @@ func writeChunks(w io.Writer, c Contents, p replication.Parcel) error {
 	for i := range p.Manifest.Chunks {
 		b, err := c.Chunk(p.ID(), i)
 		if err == nil && !p.Manifest.Fits(i, b) {
-			err = fmt.Errorf("chunk %d of parcel %s is damaged in the spool", i, p.ID().Short())
+			err = fmt.Errorf("chunk %d of transfer %s is damaged in the spool", i, p.ID().Short())
 		}
 		if err == nil {
 			err = writeSection(w, kindChunk, b)
@@ -267,11 +267,11 @@ func medium(dir string, err error) error {
 	case err == nil:
 		return nil
 	case errors.Is(err, syscall.EROFS) || errors.Is(err, fs.ErrPermission):
-		return fmt.Errorf("write bundle to %s: it cannot be written to: unlock or change the stick: %w", dir, err)
+		return fmt.Errorf("write bundle to %s: it cannot be written to: unlock or change the USB drive: %w", dir, err)
 	case errors.Is(disk.Full(err), disk.ErrFull):
-		return fmt.Errorf("write bundle to %s: it is full: make room or change the stick: %w", dir, err)
+		return fmt.Errorf("write bundle to %s: it is full: free some space or change the USB drive: %w", dir, err)
 	case errors.Is(err, fs.ErrNotExist):
-		return fmt.Errorf("write bundle to %s: there is no such folder, or the stick was pulled out: %w", dir, err)
+		return fmt.Errorf("write bundle to %s: there is no such folder, or the USB drive was pulled out: %w", dir, err)
 	}
 	return fmt.Errorf("write bundle to %s: %w", dir, err)
 }

@@ -102,7 +102,7 @@ func (f *KeyFile) TakeBytes(b []byte) (bool, error) {
 	newer, err := f.Take(v)
 	if now, _, _ := f.Now(); err == nil && !newer && f.Record().ID() != v.ID() {
 		err = fmt.Errorf("another key is in force, number %d of %s, and this one is not newer: "+
-			"backups will not be sealed to it; make one with --number %d, and keep the shares of the present key",
+			"backups will not be encrypted to it; make one with --number %d, and keep the shares of the present key",
 			now.Number, time.Unix(now.Made, 0).UTC().Format("2006-01-02 15:04 MST"), now.Number+1)
 	}
 	return newer, err

@@ -138,7 +138,7 @@ const (
 // Denied is the error for a denial.
 type Denied struct{ Why Denial }
 
-func (e *Denied) Error() string { return fmt.Sprintf("the guardian refuses: %s", e.Why) }
+func (e *Denied) Error() string { return fmt.Sprintf("the backup target refuses: %s", e.Why) }
 
 func deny(why Denial, err error) error {
 	if err == nil {

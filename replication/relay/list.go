@@ -61,14 +61,14 @@ func (r *Relay) List() List {
 func (r *Relay) Drop(id, reason string) (Item, error) {
 	if len(id) < 8 {
 		return Item{}, fmt.Errorf(
-			"drop parcel: %q is too short: give at least 8 digits of its id, as relay list --json shows it", id)
+			"drop transfer: %q is too short: give at least 8 digits of its id, as relay list --json shows it", id)
 	}
 	if reason = strings.TrimSpace(reason); reason == "" || len(reason) > maxReason {
-		return Item{}, fmt.Errorf("drop parcel %s: give a reason of at most %d bytes", id, maxReason)
+		return Item{}, fmt.Errorf("drop transfer %s: give a reason of at most %d bytes", id, maxReason)
 	}
 	found := r.shelf.list(func(i *item) bool { return i.state == Waiting && strings.HasPrefix(i.id.String(), id) })
 	if len(found) != 1 {
-		return Item{}, fmt.Errorf("drop parcel %s: this matches the ids of %d waiting parcels; relay list shows them",
+		return Item{}, fmt.Errorf("drop transfer %s: this matches the ids of %d waiting transfers; relay list shows them",
 			id, len(found))
 	}
 	i := found[0]
@@ -79,7 +79,7 @@ func (r *Relay) Drop(id, reason string) (Item, error) {
 		err = r.spool.Drop(i.id) // after a crash before this they are swept
 	}
 	if err != nil {
-		return Item{}, fmt.Errorf("drop parcel %s: %w", id, err)
+		return Item{}, fmt.Errorf("drop transfer %s: %w", id, err)
 	}
 	r.log.Warn("parcel dropped from the relay", "parcel", i.id.Short(), "from", i.from, "to", i.to, "reason", reason)
 	at := r.cfg.Now()

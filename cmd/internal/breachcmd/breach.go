@@ -31,8 +31,7 @@ func Command() *cli.Command {
 	c := cli.New("breach", "", "after a breach: list the persons whom an account, key or machine could see in a period",
 		"motcua breach --data /var/lib/motcua/node --account hoa.thu --from 01/11/2026 --by \"Lê Văn Nam\" "+
 			"--sheet persons.xlsx\n"+
-			"motcua breach --data /var/lib/motcua/directory --machine H32.22693 --from 20/11/2026 --by \"Lê Văn Nam\" "+
-			"--json")
+			"motcua breach --data /var/lib/motcua/directory --machine H32.22651 --from 20/11/2026 --by \"Lê Văn Nam\" --json")
 	var o options
 	c.Flags.StringVar(&o.dir, "data", "", "`folder` of a running node, or of a running server of the directory")
 	c.Flags.StringVar(&o.Account, "account", "", "`login` or id of a member of staff, a citizen or a business")
@@ -41,7 +40,7 @@ func Command() *cli.Command {
 	c.Flags.StringVar((*string)(&o.From), "from", "", "first `day` of the period")
 	c.Flags.StringVar((*string)(&o.To), "to", "", "last `day` of the period (default: today)")
 	c.Flags.BoolVar(&o.AnyField, "any-field", false, "for staff: count all dossiers, whatever the roles are today")
-	c.Flags.StringVar(&o.By, "by", "", "your `name`; it is recorded, and applicants read it under \"who looked\"")
+	c.Flags.StringVar(&o.By, "by", "", "your `name`; it is recorded, and applicants read it in the access log")
 	c.Flags.Func("with", "add the report in a `file` that --json wrote on another machine; give it again for more",
 		func(path string) error { o.with = append(o.with, path); return nil })
 	c.Flags.StringVar(&o.sheet, "sheet", "", "also write the report as a workbook into this `file`")

@@ -39,7 +39,7 @@ func summary(r breach.Report) []string {
 	out := []string{
 		fmt.Sprintf("%s: %s", r.Subject, r.About),
 		fmt.Sprintf("From %s to %s.", day(r.Query.From), day(r.Query.To)),
-		fmt.Sprintf("Persons looked at: %d. Others who could be seen: %d. Without any contact: %d.",
+		fmt.Sprintf("Persons accessed: %d. Others who could be seen: %d. Without any contact: %d.",
 			len(seen), len(others), len(unreachable)),
 	}
 	if len(r.Unnamed) > 0 {
@@ -65,8 +65,8 @@ func printReport(w io.Writer, r breach.Report, workbook string) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, strings.Join(summary(r), "\n"))
 	seen, others := split(r.Persons)
-	printPersons(t, "Looked at", seen)
-	printPersons(t, "Could be seen; no look is recorded", others)
+	printPersons(t, "Accessed", seen)
+	printPersons(t, "Could be seen; no access is recorded", others)
 	if len(r.Unnamed) > 0 {
 		fmt.Fprintln(t, "\nDossiers whose person is not known here:")
 		for _, x := range r.Unnamed[:min(len(r.Unnamed), maxPrinted)] {
@@ -148,7 +148,7 @@ func writeSheet(path string, r breach.Report) error {
 	for _, p := range r.Persons {
 		state, records := "could be seen", []string{}
 		if p.Seen {
-			state = "looked at"
+			state = "accessed"
 		}
 		for _, x := range p.Items[:min(len(p.Items), maxInCell)] {
 			records = append(records, itemWords(x))

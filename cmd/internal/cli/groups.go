@@ -9,7 +9,7 @@ var Groups = []Group{
 	{"Run an office", []Topic{
 		{"node", "enrol, run, set up, check and restore the node of an office"},
 		{"host", "run many offices on one server"},
-		{"bundle", "carry parcels on a stick, where no line reaches"},
+		{"bundle", "carry transfers on a USB drive, for offices that are offline"},
 		{"records", "see what is due for destruction"},
 	}},
 	{"Run the province", []Topic{
@@ -17,7 +17,7 @@ var Groups = []Group{
 		{"directory", "found, run, back up and recover the directory's servers"},
 		{"settings", "set things once for all offices"},
 		{"release", "sign a version, and have the offices take it"},
-		{"relay", "see the parcels that wait for offices that are away"},
+		{"relay", "see the transfers that wait for unreachable offices"},
 		{"front", "serve the province's one address"},
 		{"engineer", "run these commands from your own machine"},
 	}},
@@ -32,7 +32,7 @@ var Groups = []Group{
 	}},
 	{"Keys and backups", []Topic{
 		{"key", "list, rotate and revoke the keys of nodes"},
-		{"guardian", "look after the offices' backups"},
+		{"guardian", "manage the backup targets, which store the offices' backups"},
 		{"recovery", "make and use the province's key for backups"},
 		{"breach", "list the persons whom an account, key or machine could see"},
 	}},

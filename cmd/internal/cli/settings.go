@@ -46,7 +46,7 @@ func (c *Command) Given(name string) (given bool) {
 
 // Language adds --lang, which takes vi or en and refuses all else.
 func (c *Command) Language(byDefault string) *string {
-	c.Flags.Var((*language)(&byDefault), "lang", "`language` of what is told: vi or en")
+	c.Flags.Var((*language)(&byDefault), "lang", "`language` of the output: vi or en")
 	return &byDefault
 }
 

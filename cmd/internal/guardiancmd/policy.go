@@ -93,9 +93,10 @@ func (p *province) publish(ctx context.Context, std cli.Stdio, terms directory.T
 }
 
 func limitsCommand() *cli.Command {
-	c := cli.New("guardian limits", "", "set how much guardians keep", "motcua guardian limits"+onServer+"--quota 1024")
-	quota := c.Flags.Int64("quota", 0, "`GiB` that a guardian keeps of one office (default: as before)")
-	reserve := c.Flags.Int64("reserve", 0, "`GiB` of its disk that a guardian leaves free (default: as before)")
+	c := cli.New("guardian limits", "",
+		"set how much backup targets store", "motcua guardian limits"+onServer+"--quota 1024")
+	quota := c.Flags.Int64("quota", 0, "`GiB` that a backup target keeps of one office (default: as before)")
+	reserve := c.Flags.Int64("reserve", 0, "`GiB` of its disk that a backup target leaves free (default: as before)")
 	share := c.Flags.Int64("share", 0, "`number` of offices that one node guards at most (default: as before)")
 	return changes(c, func(_ context.Context, p *province, _ []string) error {
 		if *quota == 0 && *reserve == 0 && *share == 0 {
@@ -110,12 +111,12 @@ func limitsCommand() *cli.Command {
 func chooseCommand() *cli.Command {
 	c := cli.New("guardian choose", "GUARDIAN…",
 		"choose who keeps backups: a store, a server of the directory, an office's node, or auto",
-		"motcua guardian choose"+onServer+"--all s3:main\nmotcua guardian choose"+onServer+"--office H32.22693 dir-2")
-	all := c.Flags.Bool("all", false, "for all offices without a choice of their own; several guardians share them")
+		"motcua guardian choose"+onServer+"--all s3:main\nmotcua guardian choose"+onServer+"--office H32.22651 dir-2")
+	all := c.Flags.Bool("all", false, "for all offices without a choice of their own; several backup targets share them")
 	office := c.Flags.String("office", "", "for this `office` alone")
 	return changes(c, func(ctx context.Context, p *province, args []string) error {
 		if *all == (*office != "") || len(args) == 0 || !*all && len(args) > 1 {
-			return cli.Usagef("guardian choose: give --all with guardians, or --office with one, as in: %s", c.Example)
+			return cli.Usagef("guardian choose: give --all with backup targets, or --office with one, as in: %s", c.Example)
 		}
 		names, err := p.guardians(ctx, args)
 		if err != nil || *all {
@@ -172,7 +173,7 @@ func (p *province) guardians(ctx context.Context, typed []string) (names []repli
 			i, known = len(known), append(known, word)
 		}
 		if i < 0 {
-			return nil, cli.Usagef("guardian choose: %q is no guardian; name %s, or the code of an office with a node",
+			return nil, cli.Usagef("guardian choose: %q is not a backup target; name %s, or the code of an office with a node",
 				word, strings.Join(others, ", "))
 		}
 		names = append(names, replication.Name(known[i]))

@@ -65,7 +65,7 @@ func showCommand() *cli.Command {
 func printPolicy(w io.Writer, p guarding.Policy) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	quota, reserve := p.Limits()
-	fmt.Fprintf(t, "quota\t%d GiB for each office\nreserve\t%d GiB of a guardian's disk\n", quota>>30, reserve>>30)
+	fmt.Fprintf(t, "quota\t%d GiB for each office\nreserve\t%d GiB of a backup target's disk\n", quota>>30, reserve>>30)
 	fmt.Fprintf(t, "share\t%d offices for each node\n", cmp.Or(p.Share, guarding.DefaultShare))
 	all := strings.Trim(fmt.Sprint(p.All), "[]")
 	fmt.Fprintf(t, "all offices\t%s\n", cmp.Or(all, "auto: the office above, then the directory's servers"))
@@ -86,7 +86,7 @@ func (v overview) print(w io.Writer) {
 		}
 	}
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "\nOFFICE\tGUARDIAN\tMOVING TO\tGiB\tFULL IN\tNAME")
+	fmt.Fprintln(t, "\nOFFICE\tBACKUP TARGET\tMOVING TO\tGiB\tFULL IN\tNAME")
 	for _, o := range v.Offices {
 		full := "-"
 		if o.FullIn != nil {
@@ -98,8 +98,8 @@ func (v overview) print(w io.Writer) {
 	t.Flush()
 	for _, o := range v.Offices {
 		if chosen := string(v.Policy.Chosen[o.Office]); chosen != "" && chosen != cmp.Or(o.MovingTo, o.Guardian) {
-			fmt.Fprintf(w, "%s does not use %s. It lacks the edition or an upgrade, or that guardian is on its own "+
-				"server or has its share.\n", o.Office, chosen)
+			fmt.Fprintf(w, "%s does not use %s. It lacks the edition or an upgrade, "+
+				"or that backup target is on its own server or already backs up its limit of offices.\n", o.Office, chosen)
 		}
 	}
 }

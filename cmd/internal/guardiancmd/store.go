@@ -27,7 +27,7 @@ type storeFlags struct {
 }
 
 func storeCommand() *cli.Command {
-	c := cli.New("guardian store", "NAME", "add an S3 store as a guardian, change its keys, or remove it",
+	c := cli.New("guardian store", "NAME", "add an S3 store as a backup target, change its keys, or remove it",
 		"motcua guardian store"+onServer+"--url https://s3.example.vn/motcua-backups --keys keys.txt s3:main")
 	var f storeFlags
 	c.Flags.StringVar(&f.url, "url", "", "`URL` of the bucket: https://HOST/BUCKET, or https://HOST/BUCKET/FOLDER")
@@ -99,7 +99,8 @@ func (f storeFlags) removeStore(ctx context.Context, p *province, name replicati
 		return cli.Usagef("guardian store: there is no store %s; motcua guardian show names them", name)
 	}
 	if slices.Contains(p.policy.Named(), name) {
-		return cli.Usagef("guardian store: %s is chosen; first choose another guardian with motcua guardian choose", name)
+		return cli.Usagef(
+			"guardian store: %s is chosen; first choose another backup target with motcua guardian choose", name)
 	}
 	if p.dropStore(name); f.unchecked {
 		return nil

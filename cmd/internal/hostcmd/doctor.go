@@ -65,7 +65,7 @@ func judgeOffice(s host.Status, o host.Office, now time.Time) []doctor.Finding {
 	}
 	if slices.ContainsFunc(s.Offices, here) {
 		found = append(found, doctor.Found("backup", doctor.Wrong,
-			doctor.Say("its guardian %s is on this same server", "nơi giữ bản sao lưu (%s) nằm trên chính máy chủ này",
+			doctor.Say("its backup target %s is on this same server", "nơi giữ bản sao lưu (%s) nằm trên chính máy chủ này",
 				o.Node.Backup.Guardian),
 			doctor.Say("choose one elsewhere: see manual/province/backup-and-recovery.md",
 				"chọn nơi khác: xem manual/province/backup-and-recovery.md")))

@@ -85,7 +85,7 @@ func enrol(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string
 	}
 	fmt.Fprintf(std.Out, "%d of %d offices run on %s.\n", running, len(v.Offices), v.Server)
 	if len(refused) > 0 {
-		return fmt.Errorf("mend the following, and repeat the command:\n%s", strings.Join(refused, "\n"))
+		return fmt.Errorf("fix the following, and repeat the command:\n%s", strings.Join(refused, "\n"))
 	}
 	return nil
 }
@@ -167,7 +167,7 @@ func stopCommand() *cli.Command {
 
 func renameCommand() *cli.Command {
 	return orderCommand("rename", "OFFICE PORTAL", "give an office's portal another name; the office restarts",
-		"H32.22672 https://dien-tho.motcua.example.vn", host.Running)
+		"H32.22366 https://nha-trang.motcua.example.vn", host.Running)
 }
 
 // orderCommand gives the host an order about one office, and waits until the office is as wanted.
@@ -224,7 +224,7 @@ func runningNote(o host.Office) string {
 	case !o.Node.Directory:
 		return "the directory is out of reach"
 	case o.Node.Waiting > 0:
-		return fmt.Sprintf("parcels waiting: %d", o.Node.Waiting)
+		return fmt.Sprintf("transfers waiting: %d", o.Node.Waiting)
 	}
 	return ""
 }

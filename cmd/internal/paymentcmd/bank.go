@@ -13,7 +13,7 @@ import (
 
 // Bank is motcua node bank.
 func Bank(addNode NodeFlags) *cli.Command {
-	c := cli.New("node bank", "", "have the bank's notices find their fees; without flags, show whether it answers",
+	c := cli.New("node bank", "", "match the bank's payment notices to fees; without flags, show whether it answers",
 		"motcua node bank --data /var/lib/motcua/node --provider sepay --secret bank\n"+
 			"motcua node bank --data /var/lib/motcua/node --url https://bank.example.vn/transactions --secret bank")
 	reach, s := addNode(c), new(server.BankSettings)

@@ -32,7 +32,7 @@ func Payment(addNode NodeFlags) *cli.Command {
 		"connect the province to the national payment platform; without flags, show how it stands",
 		"motcua node payment --data /var/lib/motcua/node --partner CODE --secret payment \\\n"+
 			"  --init-url https://pay.example.vn/init --query-url https://pay.example.vn/query\n"+
-			"motcua node payment --data /var/lib/motcua/node --receipt H32.22327-261125-0001 --out receipt.pdf")
+			"motcua node payment --data /var/lib/motcua/node --receipt H32.22366-261125-0001 --out receipt.pdf")
 	reach, s := addNode(c), addPaymentFlags(c)
 	code := c.Flags.String("receipt", "", "fetch the platform's receipt for the dossier with this `code`")
 	out := c.Flags.String("out", "", "`file` for that receipt")
@@ -76,7 +76,7 @@ func addPaymentFlags(c *cli.Command) *server.PaymentSettings {
 	f.StringVar(&s.LookupSecret, "lookup-secret", "",
 		"`file` with the secret part of the address at which the platform asks what a dossier owes")
 	f.StringVar(&s.ServiceSuffix, "service-suffix", "", "`text` after a procedure's code in MaDVC (default .01)")
-	const codesUsage = "`list` of pairs such as H32.22693=CODE or BIN=CODE for MaNHThuHuong (default: the BIN)"
+	const codesUsage = "`list` of pairs such as H32.22651=CODE or BIN=CODE for MaNHThuHuong (default: the BIN)"
 	f.Func("bank-codes", codesUsage, func(list string) error {
 		if s.BankCodes == nil {
 			s.BankCodes = map[string]string{}

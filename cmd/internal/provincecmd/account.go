@@ -52,8 +52,8 @@ func AccountTool(
 func accountAddCommand() *cli.Command {
 	var office, roles, name, fields, steps *string
 	c := AccountTool("account add", "LOGIN", "make an account for a member of staff; its first password is printed once",
-		"motcua account add --data /var/lib/motcua/directory --office H32.22693 --role desk --name \"Nguyễn Thị "+
-			"Hoa\" hoa.dienan", 1,
+		"motcua account add --data /var/lib/motcua/directory --office H32.22651 --role desk "+
+			"--name \"Nguyễn Thị Hoa\" hoa.dienkhanh", 1,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			if *office == "" || *roles == "" || *name == "" {
 				return cli.Usagef("account add: give --office, --role, --name and the login; " +
@@ -96,7 +96,7 @@ func accountListCommand() *cli.Command {
 	c := AccountTool("account list", "",
 		"list the staff of an office, accounts of one identity number that should be merged, "+
 			"or reset codes given to citizens",
-		"motcua account list --data /var/lib/motcua/directory --office H32.22693 --json", 0,
+		"motcua account list --data /var/lib/motcua/directory --office H32.22651 --json", 0,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) error {
 			path, err := accountsPath(*office, *since, *twins, *resets)
 			if err != nil {
@@ -253,7 +253,7 @@ func printAccount(w io.Writer, a directory.Account, login Logins) error {
 
 func accountEditCommand() *cli.Command {
 	var name, identity, phone, email, address *string
-	c := cli.New("account edit", "WHO", "change the particulars of an account; an empty value takes one away",
+	c := cli.New("account edit", "WHO", "change the particulars of an account; an empty value removes one",
 		"motcua account edit --data /var/lib/motcua/directory --phone 0905123456 hoa.dienan")
 	dir := c.Flags.String("data", "", DirectoryFolder)
 	name, identity = c.Flags.String("name", "", "`name` of the person"),

@@ -13,9 +13,9 @@ import (
 
 // accountCloseCommand disables an account, or enables one.
 func accountCloseCommand(open bool) *cli.Command {
-	name, short, said := "account disable", "let an account in no more, everywhere; its delegations end", "is disabled"
+	name, short, said := "account disable", "disable an account at all offices; its delegations end", "is disabled"
 	if open {
-		name, short, said = "account enable", "let a disabled account in again", "is enabled"
+		name, short, said = "account enable", "enable a disabled account", "is enabled"
 	}
 	var reason *string
 	c := AccountTool(name, "WHO", short,
@@ -29,7 +29,7 @@ func accountCloseCommand(open bool) *cli.Command {
 				&a); err != nil {
 				return err
 			}
-			fmt.Fprintf(std.Out, "%s %s. An office whose line is cut hears of it when the line is back.\n", a.Login, said)
+			fmt.Fprintf(std.Out, "%s %s. An office that is offline learns of it when it reconnects.\n", a.Login, said)
 			return nil
 		})
 	reason = c.Flags.String("reason", "", "`why`; the person can read it")
@@ -101,7 +101,7 @@ func accountFactorListCommand() *cli.Command {
 }
 
 func accountFactorRemoveCommand() *cli.Command {
-	return AccountTool("account factor remove", "WHO FACTOR", "take a lost second factor away; be sure who asks for it",
+	return AccountTool("account factor remove", "WHO FACTOR", "remove a lost second factor; first check who asks for it",
 		"motcua account factor remove --data /var/lib/motcua/directory nam.dienan 6f1c0a", 2,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var a directory.Account

@@ -91,8 +91,8 @@ func accountGrantCommand() *cli.Command {
 	var read func() grantWords
 	var reason *string
 	c := AccountTool("account grant", "WHO", "give a role in an office, for all its work or for some fields and steps",
-		"motcua account grant --data /var/lib/motcua/directory --office H32.22693 --role signatory --fields land "+
-			"--steps decide nam.dienan", 1,
+		"motcua account grant --data /var/lib/motcua/directory --office H32.22651 --role signatory --fields land "+
+			"--steps decide nam.dienkhanh", 1,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account grant", read())
 			if err != nil || len(grants) == 0 {
@@ -137,8 +137,8 @@ func changeGrants(ctx context.Context, std cli.Stdio, tool *admin.Client, q serv
 func accountUngrantCommand() *cli.Command {
 	var read func() grantWords
 	var reason *string
-	c := AccountTool("account ungrant", "WHO", "take roles in an office away: all that the flags fit",
-		"motcua account ungrant --data /var/lib/motcua/directory --office H32.22693 --role signatory nam.dienan", 1,
+	c := AccountTool("account ungrant", "WHO", "remove an account's roles in an office: all that match the flags",
+		"motcua account ungrant --data /var/lib/motcua/directory --office H32.22651 --role signatory nam.dienkhanh", 1,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			w := read()
 			if w.office == "" {
@@ -177,8 +177,8 @@ func accountDelegateCommand() *cli.Command {
 	var decision *string
 	c := AccountTool("account delegate", "FROM TO",
 		"let somebody act for another of the same office, within a role of the other's own, for some days",
-		"motcua account delegate --data /var/lib/motcua/directory --office H32.22693 --role signatory --from "+
-			"2026-12-01 --to 2026-12-14 --decision \"QĐ 12/QĐ-UBND\" nam.dienan lan.dienan", 2,
+		"motcua account delegate --data /var/lib/motcua/directory --office H32.22651 --role signatory --from 2026-12-01 "+
+			"--to 2026-12-14 --decision \"QĐ 12/QĐ-UBND\" nam.dienkhanh lan.dienkhanh", 2,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account delegate", read())
 			if err != nil || len(grants) != 1 || *decision == "" {

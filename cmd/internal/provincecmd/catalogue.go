@@ -54,7 +54,7 @@ func newEditor(c *cli.Command) *Editor {
 		Data: c.Flags.String("data", "", "`folder` of a running directory server, for what is published"),
 		mapping: c.Flags.String("map", "",
 			"CSV `file` that says what a source's words for levels, fields, agencies and units mean"),
-		Lang:  c.Flags.String("lang", "vi", "`language` of what is told: vi or en"),
+		Lang:  c.Flags.String("lang", "vi", "`language` of the output: vi or en"),
 		Json:  c.Flags.Bool("json", false, "print JSON"),
 		state: StateFlag(c),
 	}
@@ -62,7 +62,7 @@ func newEditor(c *cli.Command) *Editor {
 
 func StateFlag(c *cli.Command) *khanhhoa.State {
 	s := new(khanhhoa.State)
-	c.Flags.Var(s, "state", "`year` of the embedded State: 2025 (two tiers) or 2019 (three tiers, the default)")
+	c.Flags.Var(s, "state", "`year` of the embedded data set: 2025 (two tiers) or 2019 (three tiers, the default)")
 	return s
 }
 

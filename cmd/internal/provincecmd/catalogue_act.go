@@ -59,14 +59,15 @@ func catalogueActCommand() *cli.Command {
 
 func newActFlags(c *cli.Command) *actFlags {
 	f := &actFlags{
-		text:        c.Flags.String("text", "", "`file` with the text of the act, in UTF-8"),
-		confirm:     c.Flags.String("confirm", "", "the `items` found in the text that are right, as in 1,3,4"),
-		number:      c.Flags.String("number", "", "its `number` (default: that in the text)"),
-		title:       c.Flags.String("title", "", "its `title` (default: that in the list or the text)"),
-		from:        c.Flags.String("from", "", "its first `day` (default: that in the text or the list)"),
-		to:          c.Flags.String("to", "", "its last `day`, if it names one itself"),
-		source:      c.Flags.String("source", "", "`words` that say what was read"),
-		out:         c.Flags.String("out", "", "`file` for the annex law with the act, for catalogue publish"),
+		text:    c.Flags.String("text", "", "`file` with the text of the act, in UTF-8"),
+		confirm: c.Flags.String("confirm", "", "the `items` found in the text that are right, as in 1,3,4"),
+		number:  c.Flags.String("number", "", "its `number` (default: that in the text)"),
+		title:   c.Flags.String("title", "", "its `title` (default: that in the list or the text)"),
+		from:    c.Flags.String("from", "", "its first `day` (default: that in the text or the list)"),
+		to:      c.Flags.String("to", "", "its last `day`, if it names one itself"),
+		source:  c.Flags.String("source", "", "`words` that say what was read"),
+		out: c.Flags.String("out", "",
+			"`file` for the configuration table “law” with the act, for catalogue publish"),
 		reviewed:    c.Flags.Bool("reviewed", false, "all that its amendments and partial repeals touch is reviewed"),
 		unconfirmed: c.Flags.Bool("unconfirmed", false, "nobody has compared the entry with the act's own text"),
 	}
@@ -142,9 +143,9 @@ func (e *Editor) writeAct(std cli.Stdio, path string, a law.Act, b law.Book, t c
 		return err
 	}
 	if err := os.WriteFile(path, out.Bytes(), 0o644); err != nil {
-		return fmt.Errorf("write annex: %w", err)
+		return fmt.Errorf("write configuration table: %w", err)
 	}
 	fmt.Fprintf(std.Err, e.say("Đã ghi phụ lục %s vào %s; công bố bằng motcua catalogue publish\n",
-		"Annex %s written to %s; motcua catalogue publish publishes it\n"), law.Annex, path)
+		"Configuration table %s written to %s; motcua catalogue publish publishes it\n"), law.Annex, path)
 	return e.printLaw(std.Out, centre.WatchLaw(b, t, e.Nodes).About(a.Number), true)
 }

@@ -46,7 +46,7 @@ func FileStart(path string, most int64) ([]byte, error) {
 func readAnnexFile(path string) (f centre.AnnexFile, err error) {
 	b, err := FileStart(path, catalogue.MaxFile)
 	if err != nil {
-		return f, fmt.Errorf("read annex: %w", err)
+		return f, fmt.Errorf("read configuration table: %w", err)
 	}
 	return centre.ReadAnnex(path, b)
 }
@@ -68,7 +68,7 @@ func (e *Editor) readAnnexes(
 		}
 		f.From = cmp.Or(f.From, from, t.On)
 		if slices.ContainsFunc(files, func(g centre.AnnexFile) bool { return g.Name == f.Name && g.From == f.From }) {
-			return nil, t, fmt.Errorf("%s: the annex %s is given twice; name one file", path, f.Name)
+			return nil, t, fmt.Errorf("%s: the configuration table %s is given twice; name one file", path, f.Name)
 		}
 		files = append(files, f)
 	}
@@ -98,7 +98,8 @@ func (e *Editor) diffAnnexes(ctx context.Context, std cli.Stdio, paths []string,
 			return err
 		}
 		if len(files) > 1 || files[0].Name != old.Name {
-			return cli.Usagef("catalogue diff: %s is the annex %s; compare it with one file of that annex",
+			return cli.Usagef(
+				"catalogue diff: %s is the configuration table %s; compare it with one file of that configuration table",
 				against, old.Name)
 		}
 		t.Annexes = []directory.Annex{{Name: old.Name, Body: old.Body}}
@@ -138,13 +139,13 @@ func (e *Editor) publishable(std cli.Stdio, files []centre.AnnexFile, t catalogu
 		case f.From < t.On:
 			return fmt.Errorf(`publish: %s: its day %s has passed; remove "from" for today`, f.Path, f.From)
 		case f.From > t.On && !f.Kind.Dated:
-			return fmt.Errorf("publish: the annex %s holds as soon as it is published; give it no date", f.Name)
+			return fmt.Errorf("publish: the configuration table %s holds as soon as it is published; give it no date", f.Name)
 		}
 	}
 	found := centre.AnnexFindings(files, t)
 	e.printTally(std.Err, found)
 	if n := catalogue.Count(found, catalogue.Error); n > 0 {
-		return fmt.Errorf("publish: %d errors; motcua catalogue lint names each with its place: mend them first", n)
+		return fmt.Errorf("publish: %d errors; motcua catalogue lint names each with its place: fix them first", n)
 	}
 	return nil
 }
@@ -195,7 +196,7 @@ func (e *Editor) exportAnnex(ctx context.Context, std cli.Stdio, name, date, pat
 	}
 	asWorkbook := name == tariff.Annex && strings.EqualFold(filepath.Ext(path), ".xlsx")
 	if !asWorkbook && !strings.EqualFold(filepath.Ext(path), ".json") {
-		return cli.Usagef("catalogue export: an annex is JSON; name a file that ends in .json with --out")
+		return cli.Usagef("catalogue export: a configuration table is JSON; name a file that ends in .json with --out")
 	}
 	if err := WantNew(e.C, path); err != nil {
 		return err
@@ -219,8 +220,8 @@ func (e *Editor) exportAnnex(ctx context.Context, std cli.Stdio, name, date, pat
 		}
 	}
 	if err := os.WriteFile(path, b, 0o644); err != nil {
-		return fmt.Errorf("write annex: %w", err)
+		return fmt.Errorf("write configuration table: %w", err)
 	}
-	fmt.Fprintf(std.Out, e.say("Đã ghi phụ lục %s vào %s\n", "Annex %s written to %s\n"), name, path)
+	fmt.Fprintf(std.Out, e.say("Đã ghi phụ lục %s vào %s\n", "Configuration table %s written to %s\n"), name, path)
 	return nil
 }

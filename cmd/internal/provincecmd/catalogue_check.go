@@ -16,7 +16,8 @@ import (
 )
 
 func catalogueLintCommand() *cli.Command {
-	c := cli.New("catalogue lint", "FILE…", "name every fault in files of procedures or annexes, with its place",
+	c := cli.New("catalogue lint", "FILE…",
+		"name every error in files of procedures or configuration tables, with its place",
 		"motcua catalogue lint thu-tuc.xlsx\nmotcua catalogue lint --data /var/lib/motcua/directory --json procedures.jsonl")
 	e := newEditor(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
@@ -75,7 +76,7 @@ func (e *Editor) printLint(std cli.Stdio, t catalogue.Tables, records int, found
 		e.printWithoutContact(std, lacking)
 	}
 	if errs > 0 {
-		return fmt.Errorf("lint: %d errors: each is named above with its place; mend them and lint again", errs)
+		return fmt.Errorf("lint: %d errors: each is named above with its place; fix them and lint again", errs)
 	}
 	return nil
 }
@@ -140,8 +141,8 @@ func (e *Editor) printImport(std cli.Stdio, cat catalogue.Catalogue, j catalogue
 		n[o]++
 	}
 	if sum := n[catalogue.Imported] + n[catalogue.WithWarnings] + n[catalogue.HeldBack]; sum != len(cat.Entries) {
-		return fmt.Errorf("import: %d records read, %d accounted for: this is a fault of the program, "+
-			"report it with the file", len(cat.Entries), sum)
+		return fmt.Errorf("import: %d records read, %d accounted for: this is a bug, report it with the file",
+			len(cat.Entries), sum)
 	}
 	if *e.Json {
 		return cli.PrintJSON(std.Out, map[string]any{
@@ -158,7 +159,7 @@ func (e *Editor) printImport(std cli.Stdio, cat catalogue.Catalogue, j catalogue
 	fmt.Fprintf(std.Out, e.say("Bản nháp: %s\n", "Drafts: %s\n"), out)
 	if n[catalogue.HeldBack] > 0 {
 		fmt.Fprintf(std.Out, e.say("Giữ lại: %s (sửa theo cột “Lỗi cần sửa” rồi nhập lại)\n",
-			"Held back: %s (mend what the column “Lỗi cần sửa” says, and import it again)\n"), report)
+			"Held back: %s (fix what the column “Lỗi cần sửa” says, and import it again)\n"), report)
 	}
 	return nil
 }

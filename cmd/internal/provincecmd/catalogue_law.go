@@ -55,7 +55,7 @@ func (e *Editor) lawBook(ctx context.Context, paths []string) (b law.Book, t cat
 	case len(files) == 0:
 		return law.Among(t.Annexes, t.On), t, nil
 	case len(files) > 1 || files[0].Name != law.Annex:
-		return b, t, cli.Usagef("%s: name at most one file, that of the annex %s", e.C.Name, law.Annex)
+		return b, t, cli.Usagef("%s: name at most one file, that of the configuration table %s", e.C.Name, law.Annex)
 	}
 	if found := centre.AnnexFindings(files, t); len(found) > 0 {
 		return b, t, fmt.Errorf("%s: %s: %s", files[0].Path, found[0].Path, found[0].Words(*e.Lang))

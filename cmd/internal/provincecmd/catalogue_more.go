@@ -91,13 +91,14 @@ func catalogueExportCommand() *cli.Command {
 	c := cli.New("catalogue export", "", "write what is published to a workbook or JSON, as it stands on a date",
 		"motcua catalogue export --data /var/lib/motcua/directory --out danh-muc.xlsx\n"+
 			"motcua catalogue export --data /var/lib/motcua/directory --date 01/01/2027 --field \"Hộ tịch\" "+
-			"--office H32.22327 --out ho-tich.json")
+			"--office H32.22366 --out ho-tich.json")
 	e := newEditor(c)
 	out := c.Flags.String("out", "", "`file` to write: .xlsx or .json")
 	date := c.Flags.String("date", "", "`date` on which it stands so (default today)")
 	field := c.Flags.String("field", "", "only procedures of a `field`, by its name or id")
 	office := c.Flags.String("office", "", "only procedures that this `office` is in charge of")
-	annex := c.Flags.String("annex", "", "write the annex of this `name` in place of procedures: "+centre.AnnexNames())
+	annex := c.Flags.String("annex", "",
+		"write the configuration table of this `name` in place of procedures: "+centre.AnnexNames())
 	xlsx := c.Flags.Bool("xlsx", false, "write a workbook, whatever the name of the file")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if err := e.Check(); err != nil {

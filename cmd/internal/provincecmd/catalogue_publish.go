@@ -81,7 +81,7 @@ func parseDate(s string, otherwise directory.Date) (directory.Date, error) {
 
 func cataloguePublishCommand() *cli.Command {
 	c := cli.New("catalogue publish", "[FILE…]",
-		"put the procedures or annexes of files in force; without a file the embedded tables of Khánh Hòa",
+		"put the procedures or configuration tables of files in force; without a file the embedded tables of Khánh Hòa",
 		"motcua catalogue publish --data /var/lib/motcua/directory --state 2025\n"+
 			"motcua catalogue publish --data /var/lib/motcua/directory --author \"Trần Thị Bình\" --decision "+
 			"\"Quyết định 1234/QĐ-UBND\" --from 01/01/2027 nhap.xlsx")
@@ -195,7 +195,7 @@ func (e *Editor) plan(
 	bar.End()
 	if n := catalogue.Count(found, catalogue.Error); n > 0 {
 		e.printTally(std.Err, found)
-		return plan, fmt.Errorf("publish: %d errors; motcua catalogue lint names each with its place: mend them first", n)
+		return plan, fmt.Errorf("publish: %d errors; motcua catalogue lint names each with its place: fix them first", n)
 	}
 	plan = catalogue.PlanOf(cat, t, e.Nodes, terms.From, terms.Decision)
 	if n := plan.MarksAmong(found); n > 0 && !accept {
@@ -327,7 +327,7 @@ func (e *Editor) Confirm(std cli.Stdio, yes bool, question string) error {
 		return nil
 	}
 	if !IsTerminal(std.In) {
-		return cli.Usagef("%s: nobody is at a terminal to confirm; give --yes, or --dry-run to only look", e.C.Name)
+		return cli.Usagef("%s: nobody is at a terminal to confirm; give --yes, or --dry-run to preview", e.C.Name)
 	}
 	fmt.Fprintf(std.Err, "%s [c/K, y/N] ", question)
 	line, err := bufio.NewReader(std.In).ReadString('\n')

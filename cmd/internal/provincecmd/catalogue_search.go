@@ -12,7 +12,7 @@ import (
 )
 
 func catalogueMissedCommand() *cli.Command {
-	c := cli.New("catalogue missed", "", "list the words sought in vain at all offices, this month and the last",
+	c := cli.New("catalogue missed", "", "list the searches that found nothing at any office, this month and the last",
 		"motcua catalogue missed --data /var/lib/motcua/directory")
 	e := newEditor(c)
 	top := c.Flags.Uint("top", 100, "list at most this `number` of phrases")
@@ -48,7 +48,8 @@ func catalogueSearchCommand() *cli.Command {
 		"motcua catalogue search mở quán phở\n"+
 			"motcua catalogue search --data /var/lib/motcua/directory --words tu-ngu.json ba tôi mất")
 	e := newEditor(c)
-	words := c.Flags.String("words", "", "`file` of the annex words to try in place of the published one")
+	words := c.Flags.String("words", "",
+		"`file` of the configuration table “words” to try in place of the published one")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if err := e.Check(); err != nil {
 			return err
@@ -77,7 +78,8 @@ func (e *Editor) searchSource(ctx context.Context, path string) (search.Source, 
 		return s, err
 	}
 	if f.Name != search.Annex {
-		return s, cli.Usagef("catalogue search: --words: %s is the annex %s, want %s", path, f.Name, search.Annex)
+		return s, cli.Usagef(
+			"catalogue search: --words: %s is the configuration table %s, want %s", path, f.Name, search.Annex)
 	}
 	s.Words, err = search.Read(f.Body)
 	return s, err

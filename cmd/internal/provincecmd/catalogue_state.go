@@ -45,10 +45,10 @@ var keptReasons = []struct {
 	{builtin.Withdrawn, "tỉnh đã bãi bỏ nên không khôi phục", "the province has withdrawn it, so it stays withdrawn"},
 	{builtin.InTariff,
 		"biểu phí của tỉnh không khớp các khoản thu đã đính chính; hãy sửa phụ lục tariffs rồi công bố lại",
-		"the province's tariffs do not fit its corrected fees; mend the annex tariffs and publish again"},
+		"the province's tariffs do not fit its corrected fees; fix the configuration table “tariffs” and publish again"},
 	{builtin.InGuide,
 		"phụ lục guides hoặc courses của tỉnh còn dùng giấy tờ hoặc bước sẽ bị bỏ; hãy sửa phụ lục rồi công bố lại",
-		"the province's own line in guides or courses names a paper or step that would go; mend it and publish again"},
+		"the province's own line in guides or courses names a document or step that would go; fix it and publish again"},
 	{builtin.Waiting, "phải chờ vì có máy chưa đọc được tờ khai; hãy công bố lại khi đã nâng cấp, hoặc thêm --anyway",
 		"it waits, for some node cannot read its next form; publish again after the upgrade, or give --anyway"},
 	{builtin.Dropped,
@@ -78,7 +78,8 @@ func (e *Editor) warnOfKept(std cli.Stdio, u builtin.Update) {
 	if len(u.Kept)+len(u.KeptLines) > 0 {
 		fmt.Fprintf(std.Err, e.say(
 			"Giữ nguyên %d thủ tục và %d dòng phụ lục; xem bằng motcua catalogue diff --state 2025.\n",
-			"%d procedures and %d lines of annexes stay as they are; motcua catalogue diff --state 2025 shows them.\n"),
+			"%d procedures and %d lines of configuration tables stay as they are; "+
+				"motcua catalogue diff --state 2025 shows them.\n"),
 			len(u.Kept), len(u.KeptLines))
 	}
 }
@@ -148,7 +149,8 @@ func (e *Editor) diffEmbedded(ctx context.Context, std cli.Stdio, from string) e
 	}
 	e.printPlan(std, plan)
 	for _, a := range annexes {
-		fmt.Fprintf(std.Out, e.say("* phụ lục %s: %d thay đổi\n", "* annex %s: %d changes\n"), a.Name, a.Changes)
+		fmt.Fprintf(std.Out, e.say("* phụ lục %s: %d thay đổi\n",
+			"* configuration table %s: %d changes\n"), a.Name, a.Changes)
 	}
 	e.printKept(std.Out, kept, u.KeptLines)
 	return nil
@@ -204,12 +206,12 @@ func (e *Editor) printKept(w io.Writer, kept []keptProcedure, lines []string) {
 	}
 	for _, line := range lines {
 		fmt.Fprintf(w, e.say("! phụ lục %s: giữ nguyên, khác với bản có sẵn\n",
-			"! annex %s: stays, and differs from the State's\n"), line)
+			"! configuration table %s: stays, and differs from the embedded data set\n"), line)
 	}
 	if len(kept)+len(lines) > 0 {
 		fmt.Fprintf(w, e.say(
 			"Giữ nguyên %d thủ tục và %d dòng phụ lục. Lấy bản có sẵn: motcua catalogue export --state 2025 [--annex TÊN]\n",
-			"%d procedures and %d lines of annexes stay. For the State's: motcua catalogue export --state 2025 "+
-				"[--annex NAME]\n"), len(kept), len(lines))
+			"%d procedures and %d lines of configuration tables stay. For the embedded version: "+
+				"motcua catalogue export --state 2025 [--annex NAME]\n"), len(kept), len(lines))
 	}
 }

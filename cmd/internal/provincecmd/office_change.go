@@ -95,8 +95,8 @@ func (f ChangeFlags) CarryOut(ctx context.Context, std cli.Stdio, name string, c
 
 func officeOpenCommand() *cli.Command {
 	return changeCommand("office open", "CODE", "open an office from a day on",
-		"motcua office open --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
-			"--level commune --parent H32 --unit 22333 --name \"Ủy ban nhân dân phường Bắc Nha Trang\" H32.22333",
+		"motcua office open --data /var/lib/motcua/directory --on 01/07/2027 --decision \"NQ 12/NQ-UBTVQH16\" "+
+			"--level commune --parent H32 --unit 22999 --name \"Ủy ban nhân dân phường Sông Cái\" H32.22999",
 		func(c *cli.Command) planner {
 			n := nameFlags(c)
 			level, parent := c.Flags.String("level", "", "`id` of its level: see office level list"),

@@ -18,7 +18,7 @@ import (
 func officeContactCommand() *cli.Command {
 	const line = "motcua office contact --data /var/lib/motcua/directory "
 	c := cli.New("office contact", "[OFFICE]", "set the telephone number and address that applicants see",
-		line+`--phone "0258 372 7001" --address "Thôn Văn Đăng" H32.22327`+"\n"+line+"--file danh-ba.xlsx")
+		line+`--phone "0258 372 7001" --address "12 Trần Phú" H32.22366`+"\n"+line+"--file danh-ba.xlsx")
 	f := ChangeFlags{
 		Dir: c.Flags.String("data", "", DirectoryFolder), Anyway: new(false),
 		DryRun: c.Flags.Bool("dry-run", false, "check it, and change nothing"),

@@ -23,8 +23,8 @@ func OfficeChangeCommands() []*cli.Command {
 func officeRenameCommand() *cli.Command {
 	return changeCommand("office rename", "OFFICE",
 		"give an office another name from a day on; the old one still finds it",
-		"motcua office rename --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
-			"--name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" H32.22333",
+		"motcua office rename --data /var/lib/motcua/directory --on 01/07/2027 --decision \"NQ 12/NQ-UBTVQH16\" "+
+			"--name \"Ủy ban nhân dân phường Diên Khánh\" --place \"phường Diên Khánh\" H32.22651",
 		func(c *cli.Command) planner {
 			n := nameFlags(c)
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
@@ -43,8 +43,8 @@ func (n names) rename(code directory.OfficeCode) changes.OfficeChange {
 
 func officeMoveCommand() *cli.Command {
 	return changeCommand("office move", "OFFICE…", "put offices under another from a day on",
-		"motcua office move --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
-			"--parent H32 H32.22333",
+		"motcua office move --data /var/lib/motcua/directory --on 01/07/2027 --decision \"NQ 12/NQ-UBTVQH16\" "+
+			"--parent H32 H32.22651",
 		func(c *cli.Command) planner {
 			parent := c.Flags.String("parent", "", "the `office` above them")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
@@ -75,8 +75,8 @@ func closes(code directory.OfficeCode, successors []directory.OfficeCode) change
 
 func officeCloseCommand() *cli.Command {
 	return changeCommand("office close", "OFFICE…", "close offices from a day on, and say who takes them over",
-		"motcua office close --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 203/2025/QH15\" "+
-			"--successor H32 H32.568 H32.569",
+		"motcua office close --data /var/lib/motcua/directory --on 01/07/2027 --decision \"NQ 12/NQ-UBTVQH16\" "+
+			"--successor H32.22366 H32.22651",
 		func(c *cli.Command) planner {
 			successors := c.Flags.String("successor", "", "the `offices` that take over, separated by commas")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
@@ -91,9 +91,8 @@ func officeCloseCommand() *cli.Command {
 func officeMergeCommand() *cli.Command {
 	return changeCommand("office merge", "OFFICE…",
 		"merge offices into one that is there, which may take another name and place",
-		"motcua office merge --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
-			"--into H32.22333 --name \"Ủy ban nhân dân phường Bắc Nha Trang\" --place \"phường Bắc Nha Trang\" "+
-			"--parent H32 H32.22327 H32.22330",
+		"motcua office merge --data /var/lib/motcua/directory --on 01/07/2027 --decision \"NQ 12/NQ-UBTVQH16\" "+
+			"--into H32.22366 --name \"Ủy ban nhân dân phường Sông Cái\" --place \"phường Sông Cái\" --parent H32 H32.22651",
 		func(c *cli.Command) planner {
 			n := nameFlags(c)
 			into, parent := c.Flags.String("into", "", "the `office` that takes over"),
@@ -121,8 +120,8 @@ func officeMergeCommand() *cli.Command {
 
 func officeSplitCommand() *cli.Command {
 	return changeCommand("office split", "OFFICE", "divide an office between others that are there from the day on",
-		"motcua office split --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 1667/NQ-UBTVQH15\" "+
-			"--into H32.22432,H32.22453 H32.22435",
+		"motcua office split --data /var/lib/motcua/directory --on 01/07/2027 --decision \"NQ 12/NQ-UBTVQH16\" "+
+			"--into H32.22366,H32.22672 H32.22651",
 		func(c *cli.Command) planner {
 			into := c.Flags.String("into", "", "the `offices` that take over, separated by commas")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {

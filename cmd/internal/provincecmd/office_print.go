@@ -245,7 +245,7 @@ func readChart(ctx context.Context, name, dir string) (c server.Chart, err error
 func officeShowCommand() *cli.Command {
 	c := cli.New("office show", "OFFICE",
 		"show an office with its history: names, offices above, decisions, successors",
-		"motcua office show --data /var/lib/motcua/directory H32.22333")
+		"motcua office show --data /var/lib/motcua/directory H32.22366")
 	dir, asJSON := c.Flags.String("data", "", DirectoryFolder), c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {

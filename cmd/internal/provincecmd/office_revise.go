@@ -25,7 +25,7 @@ func reviseCommands() (out []*cli.Command) {
 		example := fmt.Sprintf(`%s --data /var/lib/motcua/directory %s --decision "CV 12/UBND"`, r.kind, r.days)
 		out = append(out,
 			changeCommand("office "+string(r.kind), "OFFICE…", fmt.Sprintf(r.short, "offices"),
-				"motcua office "+example+" H32.22333", func(c *cli.Command) planner { return reviseOffices(c, r.kind) }),
+				"motcua office "+example+" H32.22651", func(c *cli.Command) planner { return reviseOffices(c, r.kind) }),
 			changeCommand("office level "+string(r.kind), "ID…", fmt.Sprintf(r.short, "levels"),
 				"motcua office level "+example+" district", func(c *cli.Command) planner { return reviseLevels(c, r.kind) }),
 		)

@@ -172,7 +172,7 @@ func PrintCalendarChanges(w io.Writer, old, next directory.Calendar) {
 	}
 }
 
-const langUsage = "`language` of what is told of procedures: vi or en"
+const langUsage = "`language` of errors, and of changes to procedures and reforms: vi or en"
 
 func proposalShowCommand() *cli.Command {
 	e := new(Editor)
@@ -197,7 +197,7 @@ func proposalApproveCommand() *cli.Command {
 			case err != nil:
 				return err
 			case !r.Sound():
-				return errors.New("proposal approve: it has the faults above; motcua proposal return ends it")
+				return errors.New("proposal approve: it has the errors above; motcua proposal return ends it")
 			case !*yes && !IsTerminal(std.In):
 				return cli.Usagef("proposal approve: nobody is at a terminal to confirm; give --yes")
 			}

@@ -27,7 +27,7 @@ func ReformCommands() []*cli.Command {
 	const decided = `--on 01/07/2027 --decision "CV 12/UBND"`
 	return []*cli.Command{
 		reformExportCommand(),
-		reformLookCommand("check", "find the faults of a workbook, and what nobody would inherit"),
+		reformLookCommand("check", "find the errors of a workbook, and what nobody would inherit"),
 		reformLookCommand("preview", "show all that a workbook would do to offices, dossiers, staff and procedures"),
 		reformFileCommand(reform.Publish, "publish a workbook at once, in place of the plan that its day had", ""),
 		reformDayCommand(reform.Postpone, "move a plan whose day has not come to another", decided+" --to 01/01/2028"),
@@ -58,7 +58,7 @@ func newReformTool(
 			r.std, r.Tool = std, tool
 			return FirstError(r.Check(), func() error { return run(ctx, r, args) })
 		})
-	r.Lang = r.C.Flags.String("lang", "vi", "`language` of what is told: vi or en")
+	r.Lang = r.C.Flags.String("lang", "vi", "`language` of the output: vi or en")
 	r.Json = r.C.Flags.Bool("json", false, "print JSON, for programs")
 	return r
 }

@@ -10,7 +10,7 @@ import (
 
 // ForgetBackup is the command that gives up the backups which a node does not delete by itself.
 func ForgetBackup(node NodeFlags) *cli.Command {
-	c := cli.New("node forget-backup", "", "have the guardians delete backups with work that this node may lack",
+	c := cli.New("node forget-backup", "", "have the backup targets delete backups with work that this node may lack",
 		`motcua node forget-backup --data /var/lib/motcua/node --reason "Compared with the slips." --yes-for-good`)
 	reach := node(c)
 	of := c.Flags.String("of", "",
@@ -31,7 +31,7 @@ func ForgetBackup(node NodeFlags) *cli.Command {
 		if err := tool.Post(ctx, "/forget-backup", order, nil); err != nil {
 			return err
 		}
-		fmt.Fprintln(std.Out, "No guardian in service has those backups.")
+		fmt.Fprintln(std.Out, "No backup target in service has those backups.")
 		return nil
 	}
 	return c

@@ -100,9 +100,9 @@ func pending(s server.Records) (out []string) {
 	add(e.Erasing > 0, "Rows of destroyed dossiers are still being deleted.")
 	add(e.Unpublished > 0, "The directory has not been told of all destructions: other offices still have their copies.")
 	add(!e.Rewritten, "The database's files still hold deleted rows, until they are written anew.")
-	add(e.Rewritten && !e.BackedUp, "The guardian still keeps a backup from before.")
+	add(e.Rewritten && !e.BackedUp, "The backup target still keeps an earlier backup.")
 	add(len(out) == 0, "Nothing waits to be erased on this node or in its backup.")
-	add(s.ClockOff, "The clock is in doubt: nothing is destroyed until it is sure.")
+	add(s.ClockOff, "The clock may be wrong: nothing is destroyed until the time is confirmed.")
 	return out
 }
 

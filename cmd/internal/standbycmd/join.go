@@ -101,11 +101,11 @@ func (e end) join(ctx context.Context, std cli.Stdio, args []string) error {
 func (e end) checkPlace() error {
 	host, port, _ := net.SplitHostPort(*e.addr)
 	if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 || host == "" {
-		return cli.Usagef("%s: --addr %q: want HOST:PORT, as in node.dien-an.example.vn:8600", e.name, *e.addr)
+		return cli.Usagef("%s: --addr %q: want HOST:PORT, as in node.dien-khanh.example.vn:8600", e.name, *e.addr)
 	}
 	u, err := url.Parse(*e.portal)
 	if *e.portal != "" && (err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https") {
-		return cli.Usagef("%s: --portal %q: want an address such as https://dien-an.example.vn", e.name, *e.portal)
+		return cli.Usagef("%s: --portal %q: want an address such as https://dien-khanh.example.vn", e.name, *e.portal)
 	}
 	return nil
 }
@@ -145,8 +145,8 @@ func (e end) start(ctx context.Context, std cli.Stdio) error {
 
 func move() *cli.Command {
 	c := cli.New("node move", "[-]", "move an office: type it at the office, and then on the new machine",
-		"motcua node move --data /var/lib/motcua/host/H32.22693\n"+
-			"motcua node move --data /var/lib/motcua/node --addr node.dien-an.example.vn:8600 -")
+		"motcua node move --data /var/lib/motcua/host/H32.22651\n"+
+			"motcua node move --data /var/lib/motcua/node --addr node.dien-khanh.example.vn:8600 -")
 	e := addFlags(c, true)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if err := cli.RequireData(c.Name, *e.dir); err != nil {
@@ -218,7 +218,7 @@ func progress(std cli.Stdio, s *server.Standby, giveUp func(error)) job.Job {
 			well, fetched = time.Now(), now.Fetched
 			fmt.Fprintf(std.Err, "%d MiB are here\n", fetched>>20)
 		case time.Since(well) > patience:
-			giveUp(fmt.Errorf("%s; mend that, and repeat the command to go on", now.Problem))
+			giveUp(fmt.Errorf("%s; fix that, and repeat the command to go on", now.Problem))
 		default:
 			fmt.Fprintf(std.Err, "%s; trying again\n", now.Problem)
 		}

@@ -86,7 +86,7 @@ func await(ctx context.Context, tool *admin.Client) (last server.StandbyStatus, 
 
 func wipe() *cli.Command {
 	c := cli.New("node wipe", "", "delete the data that an office has left behind, or a standby's copy",
-		"motcua node wipe --data /var/lib/motcua/host/H32.22693")
+		"motcua node wipe --data /var/lib/motcua/host/H32.22651")
 	dir := c.Flags.String("data", "", "`folder` to delete; that of a working office is refused")
 	force := c.Flags.Bool("force", false, "the office works on another machine: delete what could be its only copy")
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {

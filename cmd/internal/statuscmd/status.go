@@ -25,10 +25,10 @@ func Command() *cli.Command {
 	var f filter
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	c.Flags.StringVar(&f.only, "only", "",
-		"only offices in this `state`: wrong, doubt (or worse), away, or a trouble such as DiskLow")
+		"only offices in this `state`: wrong, doubt (a warning or worse), away (unreachable), or a trouble such as DiskLow")
 	c.Flags.StringVar(&f.offices, "office", "", "only these `offices`, separated by commas")
 	watch := c.Flags.Bool("watch", false, "show it again and again, until Ctrl-C")
-	every := c.Flags.Duration("every", 5*time.Second, "with --watch: `time` between two looks")
+	every := c.Flags.Duration("every", 5*time.Second, "with --watch: `time` between updates")
 	lang := c.Language("en")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs; with --watch, a line each time")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
@@ -36,7 +36,7 @@ func Command() *cli.Command {
 			return cli.Usagef("%s: %v", c.Name, err)
 		}
 		if *every < time.Second {
-			return cli.Usagef("%s: --every: give 1s or more, for each look asks all offices", c.Name)
+			return cli.Usagef("%s: --every: give 1s or more, because each update asks all offices", c.Name)
 		}
 		tool, err := provincecmd.DirectoryTool(c.Name, *dir)
 		if err != nil {

@@ -49,7 +49,7 @@ func reach(o health.Office) directory.Text {
 	case o.Seen.IsZero():
 		return doctor.Say("not seen", "chưa thấy")
 	}
-	return doctor.Say("away since %s", "mất kết nối từ %s", o.Seen.In(directory.Zone).Format("02/01 15:04"))
+	return doctor.Say("unreachable since %s", "mất kết nối từ %s", o.Seen.In(directory.Zone).Format("02/01 15:04"))
 }
 
 func pulseColumns(o health.Office, lang string) string {

@@ -101,7 +101,7 @@ type Fault struct {
 type Faults []Fault
 
 func (f Faults) Error() string {
-	return fmt.Sprintf("%d faults, such as %s: %s %q", len(f), f[0].Place, f[0].Code, f[0].Value)
+	return fmt.Sprintf("%d errors, such as %s: %s %q", len(f), f[0].Place, f[0].Code, f[0].Value)
 }
 
 // Bounds of what is read.

@@ -62,7 +62,7 @@ const (
 // ErrInDoubt refuses what would be dated while the office has no time. The same request succeeds later.
 var ErrInDoubt error = &directory.Error{
 	Op: "tell the time", Code: directory.NoLeader,
-	Message: "this office's clock is in doubt; an officer must confirm the time at the desk, then try again",
+	Message: "this office's clock may be wrong; an officer must confirm the time at the desk, then try again",
 }
 
 // Config is what a Clock works with.

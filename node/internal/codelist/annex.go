@@ -62,11 +62,11 @@ func (s *Set) Named(name string) (*List, bool) {
 func Read(body []byte) (*Set, error) {
 	var b Book
 	if err := json.Unmarshal(body, &b); err != nil {
-		return nil, fmt.Errorf("read annex %s: %w", Annex, err)
+		return nil, fmt.Errorf("read configuration table %s: %w", Annex, err)
 	}
 	s, faults := b.Set()
 	if len(faults) > 0 {
-		return s, fmt.Errorf("read annex %s: %s: want %s", Annex, faults[0].Path, faults[0].Want)
+		return s, fmt.Errorf("read configuration table %s: %s: want %s", Annex, faults[0].Path, faults[0].Want)
 	}
 	return s, nil
 }

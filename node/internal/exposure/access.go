@@ -29,23 +29,25 @@ import (
 
 // What a node cannot know.
 const (
-	inForms = "Persons who are only named inside a form, a paper or the text read from its scan, such as a child or a " +
-		"spouse, are not listed. Nor are those of the national portal's dossiers that ministries handle, and of " +
-		"stop notices on land."
-	onScreen = "A list on the screen and the page of a complaint leave no look. Names may have been read there."
+	inForms = "Persons who are only named inside a form, a document or the text read from its scan, " +
+		"such as a child or a spouse, are not listed. Nor are those of the national portal's dossiers that ministries " +
+		"handle, and of stop notices on land."
+	onScreen = "A list on the screen and the page of a complaint are not in the access log. " +
+		"Names may have been read there."
 	oldRoles = "This node knows the account's roles as they are today. If one was taken or narrowed since, " +
 		"see motcua account history and ask again with --any-field."
-	atDesk = "A desk officer can look up any account by its identity number, and can have papers and a person's own " +
-		"data fetched from other offices. Those offices have the looks."
+	atDesk = "A desk officer can look up any account by its identity number, " +
+		"and can have documents and a person's own data fetched from other offices. Those offices have the access logs."
 	asAdmin = "An admin can give roles, make program keys and issue reset codes for citizens' accounts. " +
 		"See motcua account history and motcua account list --resets."
-	feedKey = "Events about a dossier that has not changed are sent again without a second look."
-	ownLogs = "Whoever controls a machine leaves no looks on it, so none are shown. A backup lacks what came after it."
-	asNode  = "A machine with a valid key can ask the directory for accounts, and each other office for the dossiers " +
-		"of up to 300 persons an hour. Those offices have the looks: ask them with --machine."
-	otherNode = "This node knows what it has exchanged with that machine, and the looks that came through it. " +
-		"It cannot tell a citizen's look at that portal from an intruder's."
-	ownLists   = "The account's own lists and drafts leave no looks. Drafts at other offices are not listed."
+	feedKey = "Events about a dossier that has not changed are sent again without a second entry in the access log."
+	ownLogs = "Control of a machine bypasses its access log, so no access is shown. A backup lacks what came after it."
+	asNode  = "A machine with a valid key can ask the directory for accounts, " +
+		"and each other office for the dossiers of up to 300 persons an hour. Those offices have the access logs: " +
+		"ask them with --machine."
+	otherNode = "This node knows what it has exchanged with that machine, and the requests that came through it. " +
+		"It cannot tell a citizen's access at that portal from an intruder's."
+	ownLists   = "The account's own lists and drafts are not in the access log. Drafts at other offices are not listed."
 	noMandates = "The directory has not answered, so the account's mandates may be missing."
 )
 

@@ -64,7 +64,7 @@ func Assess(ctx context.Context, o *office.Office, q breach.Query) (breach.Repor
 	}
 	x := &inquiry{o: o, lastDay: q.To}
 	x.Query, x.Sources = q, []breach.Source{{
-		Name: string(o.Code), At: o.Now(), Recorded: "the node's log and store, and \"who looked\" of each dossier",
+		Name: string(o.Code), At: o.Now(), Recorded: "the node's log and store, and the access log of each dossier",
 	}}
 	if err := x.findAccess(ctx); err != nil {
 		return breach.Report{}, err
@@ -162,7 +162,7 @@ func (x *inquiry) addLooks(t *store.Tx, id digest.Digest, item *breach.Item) err
 		}
 	}
 	if item.Looks > 0 {
-		item.Why = cmp.Or(item.Why, "it was looked at")
+		item.Why = cmp.Or(item.Why, "it was accessed")
 	}
 	return err
 }

@@ -12,7 +12,7 @@ import (
 // What a node cannot know of lists of residents.
 const (
 	oldLists = "A list of residents that was replaced or deleted is gone, and whoever brought a list had its file. " +
-		"A look at a resident's case is not recorded."
+		"Access to a resident's case is not recorded."
 	laterList  = "The list of residents (%d rows) was brought on %s, after the period. Its persons are not listed."
 	unreadList = "The list of residents cannot be read, so its persons are not listed: %v."
 )

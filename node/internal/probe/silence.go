@@ -44,12 +44,12 @@ func Unreachable(check string, err error) Finding {
 		f.Says, f.Remedy = "the connection was refused", "Check host and port, and ask whether the service runs."
 	case isTimeout(err):
 		f.Says = "no answer came in time"
-		f.Remedy = "Check the line and the firewall, and ask whether the service admits this machine's address."
+		f.Remedy = "Check the connection and the firewall, and ask whether the service admits this machine's address."
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, syscall.ECONNRESET):
 		f.Says = "the connection was closed without an answer"
 		f.Remedy = "Check the port and whether it expects TLS. Then try again."
 	default:
-		f.Says, f.Remedy = err.Error(), "Check the address and the line. Then try again."
+		f.Says, f.Remedy = err.Error(), "Check the address and the connection. Then try again."
 	}
 	return f
 }

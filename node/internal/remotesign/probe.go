@@ -12,7 +12,7 @@ import (
 func Probe(ctx context.Context, s Service, subscriber string) []probe.Finding {
 	return []probe.Finding{probeCredentials(ctx, s, subscriber), {
 		Check: "signing", Verdict: probe.Untried, Says: "A request would reach an official's phone.",
-		Remedy: "Sign one paper at the desk.",
+		Remedy: "Sign one document at the desk.",
 	}}
 }
 
@@ -26,7 +26,7 @@ func probeCredentials(ctx context.Context, s Service, subscriber string) probe.F
 	all, err := s.Credentials(ctx, subscriber)
 	switch f.Says = fmt.Sprint(err); {
 	case errors.Is(err, ErrUnreachable):
-		f.Verdict, f.Remedy = probe.Silent, "Check the line, and the address that motcua node signing shows."
+		f.Verdict, f.Remedy = probe.Silent, "Check the connection, and the address that motcua node signing shows."
 	case errors.Is(err, ErrRefused):
 		f.Remedy = "Check --client, --secret and --profile of motcua node signing, and the official's subscription."
 	case err != nil:

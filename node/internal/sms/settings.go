@@ -165,8 +165,8 @@ func (s Settings) Validate(kinds []string) error {
 	case s.protects(s.URL):
 		return nil
 	case strings.HasPrefix(s.URL, "http://") && slices.Contains(p.optional, plainHTTP):
-		return fmt.Errorf("--sms: the password would travel in clear; ask %s for an address with https, or on a "+
-			"private line add --sms-account %s=yes", p.name, plainHTTP)
+		return fmt.Errorf("--sms: the password would travel in clear; ask %s for an address with https, "+
+			"or on a private network add --sms-account %s=yes", p.name, plainHTTP)
 	}
 	return fmt.Errorf("--sms: want the address of %s as https://HOST/PATH", p.name)
 }

@@ -90,7 +90,7 @@ var (
 	wrongTemplate = meaning{BadMessage, "the template differs or is not approved; see motcua node notices templates"}
 	wrongNetwork  = meaning{BadMessage, "the brand name is not registered with the addressee's network"}
 	wrongNumber   = meaning{BadNumber, "the number is not valid"}
-	busy          = meaning{Passing, "the provider is busy or has a fault"}
+	busy          = meaning{Passing, "the provider is busy or has an error"}
 	sentBefore    = meaning{repeated, ""}
 )
 

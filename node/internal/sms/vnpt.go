@@ -15,7 +15,7 @@ import (
 func vnptCodes() map[code]meaning {
 	wrongContract := meaning{BadAccount, "the contract or the agent is not valid; check --sms-account"}
 	return map[code]meaning{
-		"-1": {BadMessage, "the request is too long, or the provider has a fault"},
+		"-1": {BadMessage, "the request is too long, or the provider has an error"},
 		"1":  {BadAccount, "the credentials or this machine's IP address are refused; check --sms-account and --sms-secret"},
 		"7":  wrongTemplate, "9": wrongContract, "10": wrongAccount, "13": wrongContract, "14": wrongBrand,
 		"15": wrongContract, "16": busy, "20": noCredit, "21": noCredit, "22": noCredit, "23": wrongNumber,

@@ -50,9 +50,9 @@ func primaryFileIn(dir string) folder.JSONFile {
 func (s primaryState) farewell(dir string) error {
 	at := s.Left.In(directory.Zone).Format("02/01/2006 15:04")
 	if s.Forced {
-		return directory.Final(fmt.Errorf("the standby has taken this office over, as this machine learned on %s, so "+
-			"it stops for good. Its folder may hold the last acts before the takeover: once the office has compared "+
-			"its slips, delete it with motcua node wipe --data %s", at, dir))
+		return directory.Final(fmt.Errorf("the standby has taken this office over, as this machine learned on %s, "+
+			"so it stops for good. Its folder may hold the last actions before the takeover: "+
+			"once the office has compared its slips, delete it with motcua node wipe --data %s", at, dir))
 	}
 	return directory.Final(fmt.Errorf("this office moved to %s on %s, so this machine stops for good. "+
 		"Once the office works there, delete its old data with motcua node wipe --data %s", s.Addr, at, dir))

@@ -127,7 +127,7 @@ func (f *Follower) beginByForce(ctx context.Context) error {
 	})
 	switch {
 	case err != nil:
-		return fmt.Errorf("without the directory nothing can stop the old machine; mend the line, and repeat: %w", err)
+		return fmt.Errorf("without the directory nothing can stop the old machine; fix the connection, and repeat: %w", err)
 	case term > st.Term:
 		return errors.New("the office has dropped this standby, so its copy is out of date; wipe this folder")
 	}

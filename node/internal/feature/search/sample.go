@@ -96,7 +96,7 @@ func sampleTopics(s *sampler.Sampler, home Home) {
 	home.Common = slices.Repeat([]ui.Service{birth}, homeServices)
 	home.Common[1].Name = s.Say("Giấy xác nhận độc thân, tình trạng hôn nhân", "Certificate of single or marital status")
 	home.Common[2].Name = s.Say("Bản sao giấy khai sinh, trích lục hộ tịch", "Copy of a birth, marriage or death record")
-	need := Need{About: birth.Name, Text: s.Say("Cần bổ sung một giấy tờ", "One more paper is needed"), URL: "/x"}
+	need := Need{About: birth.Name, Text: s.Say("Cần bổ sung một giấy tờ", "One more document is needed"), URL: "/x"}
 	home.Needs = []Need{need, need}
 	home.Figures = &Figures{
 		About: s.Say("Toàn tỉnh, năm 2026", "The province in 2026"),
