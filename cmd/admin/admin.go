@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"motcua/cmd/engineer"
+	"motcua/cmd/internal/cli"
 	"motcua/node/https"
 )
 
@@ -189,11 +190,7 @@ func (c *Client) request(
 	}
 	resp, err := c.http.Do(req)
 	if err != nil {
-		if errors.Is(err, os.ErrNotExist) || errors.Is(err, syscall.ECONNREFUSED) {
-			return nil, 0, fmt.Errorf("folder %s: %w; start it first, or name its data folder with --data", c.dir,
-				ErrNotRunning)
-		}
-		return nil, 0, fmt.Errorf("ask the server of %s: %w", c.dir, err)
+		return nil, 0, c.unreachable(err)
 	}
 	if resp.StatusCode >= 300 {
 		defer resp.Body.Close()
@@ -201,4 +198,15 @@ func (c *Client) request(
 		return nil, 0, errors.New(strings.TrimSpace(string(text)))
 	}
 	return resp.Body, resp.ContentLength, nil
+}
+
+// unreachable explains why a request got no answer.
+func (c *Client) unreachable(cause error) error {
+	if !errors.Is(cause, os.ErrNotExist) && !errors.Is(cause, syscall.ECONNREFUSED) {
+		return cli.Errorf("ask the server of %s: %w", c.dir, cause)
+	}
+	if _, err := os.Stat(c.dir); errors.Is(err, os.ErrNotExist) {
+		return cli.Errorf("folder %s does not exist, so %w; check the path of --data", c.dir, ErrNotRunning)
+	}
+	return cli.Errorf("folder %s: %w; start it first, or name its data folder with --data", c.dir, ErrNotRunning)
 }

@@ -207,7 +207,7 @@ func TestWhatIsWrongWithTheMachineIsNamed(t *testing.T) {
 		"no room":              {func(m *Machine) { m.Free = 100 << 20 }, nil, "disk", Wrong},
 		"keys for all to read": {func(m *Machine) { m.Mode = fs.ModeDir | 0o755 }, nil, "data folder", Wrong},
 		"Linux as it comes":    {func(m *Machine) { m.Buffer = 2 * 212992 }, nil, "UDP buffers", Doubt},
-		"room for bursts":      {func(m *Machine) { m.Buffer = 7 << 20 }, nil, "", Fine},
+		"large enough for bursts":      {func(m *Machine) { m.Buffer = 7 << 20 }, nil, "", Fine},
 		"no time service":      {func(m *Machine) { m.Adrift = true }, off(0), "clock", Doubt},
 		"a clock behind":       {func(*Machine) {}, off(-5 * time.Minute), "clock", Doubt},
 		"another day":          {func(*Machine) {}, off(25 * time.Hour), "clock", Wrong},

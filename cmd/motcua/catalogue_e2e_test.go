@@ -44,7 +44,7 @@ func TestAnEditorChangesTheCatalogue(t *testing.T) {
 	refused("--yes", append([]string{"catalogue", "publish", file}, say...)...)
 	refused("--author", "catalogue", "publish", "--data", dir, "--yes", file)
 	for _, what := range []string{"publish", "withdraw"} {
-		refused("01/01/2020 has passed", "catalogue", what, "--data", dir, "--author", "Bình", "--decision", "QĐ 5",
+		refused("01/01/2020 đã qua", "catalogue", what, "--data", dir, "--author", "Bình", "--decision", "QĐ 5",
 			"--from", "01/01/2020", "--yes", file)
 	}
 	worked(t, append([]string{"catalogue", "publish", "--dry-run", file}, say...)...)
@@ -74,7 +74,7 @@ func TestAnEditorChangesTheCatalogue(t *testing.T) {
 		c.Entries[0].Limit.Amount = 66
 	})
 	then := []string{"--data", dir, "--author", "Cúc", "--decision", "QĐ 6", "--from", "02/01/2099"}
-	refused("1 changes were edited from an older version",
+	refused("1 thay đổi được sửa từ bản cũ",
 		append([]string{"catalogue", "publish", "--yes", late}, then...)...)
 	worked(t, append([]string{"catalogue", "publish", "--yes", "--anyway", late}, then...)...)
 	history := worked(t, "catalogue", "history", "--data", dir)

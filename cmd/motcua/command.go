@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"path/filepath"
@@ -15,11 +14,6 @@ import (
 	"motcua/cmd/internal/standbycmd"
 	"motcua/cmd/service"
 )
-
-// doubtError is that nothing is wrong for certain.
-type doubtError struct{ message string }
-
-func (e *doubtError) Error() string { return e.message }
 
 // commands lists every command, in the order help shows them.
 func commands() []*cli.Command {
@@ -59,7 +53,7 @@ func commands() []*cli.Command {
 func table() cli.Table {
 	return cli.Table{
 		About: "the one-stop public-service system of a province, as a federation of offices", Commands: commands(),
-		Groups: cli.Groups,
+		Groups: cli.Groups, Sections: cli.Sections,
 	}
 }
 
@@ -69,7 +63,7 @@ var longWork = []string{
 	"node update from", "node take-over", "directory recover", "host enrol",
 }
 
-// dispatch runs a command line, after it has filled in what the line leaves out.
+// dispatch runs a command line. The error is in the language of the command.
 func dispatch(ctx context.Context, std cli.Stdio, args []string) error {
 	installed := filepath.Dir(service.NodeFolder())
 	if len(args) > 0 && args[0] == cli.CompleteWord {
@@ -85,7 +79,17 @@ func dispatch(ctx context.Context, std cli.Stdio, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(c.ChooseLanguage(), resolve.Folder(std.Err, c, args, installed)); err != nil {
+	if err := c.ChooseLanguage(); err != nil {
+		return err
+	}
+	std.Lang = c.Lang()
+	err = execute(ctx, std, c, args, installed)
+	return c.Lang().Translate(err)
+}
+
+// execute runs a command, after it has filled in the data folder and the codes of offices.
+func execute(ctx context.Context, std cli.Stdio, c *cli.Command, args []string, installed string) error {
+	if err := resolve.Folder(std.Err, c, args, installed); err != nil {
 		return err
 	}
 	if err := resolve.Offices(ctx, std.Err, c, args); err != nil {

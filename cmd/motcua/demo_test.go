@@ -311,7 +311,7 @@ func TestAProvinceFromTheManual(t *testing.T) {
 	must("directory", "found", "--out", genesis, "--province", "Khánh Hòa", "--prefix", "H32",
 		filepath.Join(data, "dir-1.card"))
 	background(t, "directory", "serve", "--data", data, "--listen", at(0), "--genesis", genesis)
-	if out := must("catalogue", "publish", "--data", data); !strings.Contains(out, "published") {
+	if out := must("catalogue", "publish", "--data", data); !strings.Contains(out, "đã công bố") {
 		t.Error(out)
 	}
 	text, _, _ := strings.Cut(must("office", "token", "--data", data, "H32.22736"), "\n")
@@ -322,7 +322,7 @@ func TestAProvinceFromTheManual(t *testing.T) {
 		"http://"+at(2))
 	must("account", "add", "--data", data, "--office", "H32.22736", "--role", "desk,admin", "--name", "Nguyễn Thị Hoa",
 		"hoa.truongsa")
-	if out := must("node", "status", "--data", node); !strings.Contains(out, "H32.22736") ||
+	if out := must("node", "status", "--data", node, "--jobs"); !strings.Contains(out, "H32.22736") ||
 		!strings.Contains(out, "dir-1") || !strings.Contains(out, "backup/stream") {
 		t.Errorf("node status:\n%s", out)
 	}

@@ -46,7 +46,7 @@ func doctorCommand[T any](
 		}
 		machine, err := doctor.Examine(*dir)
 		if err != nil {
-			return fmt.Errorf("%s: %w; name the folder that the server runs with", c.Name, err)
+			return cli.Errorf("%s: %w; name the folder that the server runs with", c.Name, err)
 		}
 		tool, err := admin.NewClient(*dir)
 		if err != nil {
@@ -70,19 +70,18 @@ func doctorCommand[T any](
 		} else {
 			fmt.Fprint(std.Out, doctor.Paint(std.Out, doctor.Table(found, *lang)))
 		}
-		return errors.Join(err, verdict(found, *lang))
+		return errors.Join(err, verdict(found))
 	}
 	return c
 }
 
 // verdict makes the exit code, by which a timer or a monitor knows.
-func verdict(found []doctor.Finding, lang string) error {
+func verdict(found []doctor.Finding) error {
 	switch doctor.Worst(found) {
 	case doctor.Wrong:
-		return errors.New(doctor.Say("something is wrong, see above", "có sự cố, xem ở trên").In(lang))
+		return cli.Errorf("something is wrong, see above")
 	case doctor.Doubt:
-		return &doubtError{doctor.Say("no errors, but there are warnings: see above",
-			"không có sự cố, nhưng có việc cần lưu ý: xem ở trên").In(lang)}
+		return cli.Warningf("no errors, but there are warnings: see above")
 	}
 	return nil
 }

@@ -476,10 +476,10 @@ func (j *journey) carry(from, to string) {
 		line []string
 		says string
 	}{
-		{[]string{"bundle", "write", "--data", j.demo.Folder(from), stick}, "1 parcels"},
+		{[]string{"bundle", "write", "--data", j.demo.Folder(from), stick}, "1 transfers"},
 		{nil, ""},
-		{[]string{"bundle", "read", "--data", j.demo.Folder(to), stick}, "1 parcels"},
-		{[]string{"bundle", "read", "--data", j.demo.Folder(to), stick}, "0 parcels"},
+		{[]string{"bundle", "read", "--data", j.demo.Folder(to), stick}, "1 transfers"},
+		{[]string{"bundle", "read", "--data", j.demo.Folder(to), stick}, "0 transfers"},
 	} {
 		if step.line == nil {
 			protect(j.t, stick)

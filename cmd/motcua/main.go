@@ -41,22 +41,19 @@ func run(ctx context.Context, std cli.Stdio, args []string) int {
 	if err == nil || errors.Is(err, cli.ErrHelp) {
 		err = out.Err()
 	}
-	var usage *cli.UsageError
-	var doubt *doubtError
-	switch {
-	case err == nil:
+	if err == nil {
 		return 0
+	}
+	fmt.Fprintf(std.Err, "motcua: %v\n", err)
+	var usage *cli.UsageError
+	var warning *cli.Warning
+	switch {
 	case errors.As(err, &usage):
-		fmt.Fprintf(std.Err, "motcua: %s\n", usage.Message)
 		return 2
-	case errors.As(err, &doubt):
-		fmt.Fprintf(std.Err, "motcua: %s\n", doubt.message)
+	case errors.As(err, &warning):
 		return 3
 	case errors.Is(err, directory.ErrFinal):
-		fmt.Fprintf(std.Err, "motcua: %v\n", err)
 		return service.ExitFinal
-	default:
-		fmt.Fprintf(std.Err, "motcua: %v\n", err)
-		return 1
 	}
+	return 1
 }

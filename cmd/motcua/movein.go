@@ -95,7 +95,7 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 	for _, path := range args[1:] {
 		b, err := provincecmd.FileStart(path, sheet.MaxPacked+1)
 		if err = provincecmd.FirstError(err, func() error { return m.book.Read(filepath.Base(path), b) }); err != nil {
-			return fmt.Errorf("%s: %w", m.C.Name, err)
+			return cli.Errorf("%s: %w", m.C.Name, err)
 		}
 	}
 	publish, err := map[movein.Kind]func(context.Context) (publisher, error){
@@ -105,7 +105,7 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 		return err
 	}
 	if n := m.book.Errors(); n > 0 {
-		return fmt.Errorf("%s: errors: %d; fix them, for nothing is migrated until then", m.C.Name, n)
+		return cli.Errorf("%s: errors: %d; fix them, for nothing is migrated until then", m.C.Name, n)
 	}
 	if m.verb != "publish" || len(m.book.Changes) == 0 {
 		return nil

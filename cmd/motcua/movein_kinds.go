@@ -34,7 +34,7 @@ func (m *move) planOffices(ctx context.Context) (publisher, error) {
 	if len(q.Offices) > 0 && m.book.Errors() == 0 {
 		review, err := centre.Examine(ctx, m.Tool, steward.Order{Offices: &q}, time.Now())
 		if err != nil || review.Refusal != "" {
-			return nil, cmp.Or(err, fmt.Errorf("%s: %s", m.C.Name, review.Refusal))
+			return nil, cmp.Or(err, cli.Errorf("%s: %s", m.C.Name, review.Refusal))
 		}
 		p := review.Offices.Preview
 		p.Past = false // a move always holds from today
@@ -65,7 +65,7 @@ func (m *move) planAccounts(ctx context.Context) (publisher, error) {
 func (m *move) makeAccounts(ctx context.Context, std cli.Stdio, all []directory.Account) error {
 	f, err := os.OpenFile(m.passwords, os.O_WRONLY|os.O_CREATE|os.O_EXCL|os.O_SYNC, 0o600)
 	if err != nil {
-		return fmt.Errorf("%s: %w; name a new file with --passwords", m.C.Name, err)
+		return cli.Errorf("%s: %w; name a new file with --passwords", m.C.Name, err)
 	}
 	defer f.Close()
 	rows := [][]string{strings.Split("\uFEFF"+m.words("movein.tool.password_heads"), ",")}
@@ -80,7 +80,7 @@ func (m *move) makeAccounts(ctx context.Context, std cli.Stdio, all []directory.
 	for i, a := range all {
 		if err := provincecmd.MakeStaffAccount(ctx, m.Tool, a, rows[i+1][0]); err != nil {
 			bar.End()
-			return fmt.Errorf("%s: %s: %w; the first %d of %s are made: keep that file, and repeat with another",
+			return cli.Errorf("%s: %s: %w; the first %d of %s are made: keep that file, and repeat with another",
 				m.C.Name, a.Login, err, i, m.passwords)
 		}
 		bar.At(i + 1)
@@ -127,7 +127,7 @@ func (m *move) toCome(ctx context.Context, all []*movein.Dossier) (out []*movein
 	for some := range slices.Chunk(all, checkedAtOnce) {
 		var r movein.Report
 		if err := m.Tool.Post(ctx, "/move-in/check", m.order(some...), &r); err != nil {
-			return nil, fmt.Errorf("%s: ask the office's node: %w", m.C.Name, err)
+			return nil, cli.Errorf("%s: ask the office's node: %w", m.C.Name, err)
 		}
 		m.book.Add(r)
 		for _, d := range some {
@@ -143,12 +143,12 @@ func (m *move) toCome(ctx context.Context, all []*movein.Dossier) (out []*movein
 func (m *move) withScans(all []*movein.Dossier, visit func(*movein.Dossier, fs.FS) error) error {
 	root, err := os.OpenRoot(m.scans)
 	if err != nil {
-		return fmt.Errorf("%s: --scans: %w", m.C.Name, err)
+		return cli.Errorf("%s: --scans: %w", m.C.Name, err)
 	}
 	defer root.Close()
 	for _, d := range all {
 		if err := visit(d, root.FS()); err != nil {
-			return fmt.Errorf("%s: %s: %w; those before it are in: repeat the command for the rest",
+			return cli.Errorf("%s: %s: %w; those before it are in: repeat the command for the rest",
 				m.C.Name, d.Place, err)
 		}
 	}
@@ -168,7 +168,7 @@ func (m *move) moveDossier(
 			f.Close()
 		}
 		if err != nil {
-			return fmt.Errorf("%s: %w", p.File, err)
+			return cli.Errorf("%s: %w", p.File, err)
 		}
 	}
 	var codes map[string]string

@@ -4,21 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"strings"
-	"text/tabwriter"
-	"time"
 
-	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/nodepages"
 	"motcua/cmd/internal/paymentcmd"
-	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/internal/recordscmd"
 	"motcua/cmd/rest"
 	"motcua/cmd/service"
-	"motcua/directory"
-	"motcua/node/guardian"
 	"motcua/node/server"
 	"motcua/node/web"
 	"motcua/replication/link"
@@ -119,73 +111,4 @@ func openNode(std cli.Stdio, cfg server.Config, listen, pages string, debug bool
 		return nil, errors.Join(err, cfg.HTTP.Close())
 	}
 	return n, nil
-}
-
-func nodeStatusCommand() *cli.Command {
-	return showCommand("node status", "/status", "ask the running node how it is",
-		"motcua node status --data /var/lib/motcua/node", printNodeStatus)
-}
-
-// backupWords say how far the guardian has the node's backup.
-func backupWords(b guardian.Status) string {
-	switch {
-	case b.Key == 0:
-		return "none: the province has no key for backups yet (motcua recovery init)"
-	case b.Until.IsZero():
-		return "not begun: " + cli.Dash(b.Problem)
-	}
-	until := b.Until
-	if b.Files.After(until) { // nothing was written in between
-		until = b.Files
-	}
-	words := fmt.Sprintf("at %s, up to %s", b.Guardian, shortTime(until))
-	if b.MovingTo != "" {
-		words += "; moving to " + string(b.MovingTo)
-	}
-	if b.FullIn != nil {
-		words += fmt.Sprintf("; full in %d days", *b.FullIn)
-	}
-	if b.Problem != "" {
-		words += "; the last attempt failed: " + b.Problem
-	}
-	return words
-}
-
-func printNodeStatus(w io.Writer, s server.Status) {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	if s.Standby != nil && s.Standby.Here {
-		f := doctor.Standby(s.Standby, time.Now())[0]
-		fmt.Fprintf(t, "office\t%s\nprogram\t%s\n%s\t%s\n", s.Office, s.Version, f.Check, warning(f))
-		t.Flush()
-		return
-	}
-	fmt.Fprintf(t, "office\t%s\nportal\t%s\nfingerprint\t%s\nconnection\t%s\nedition\t%d\ntransfers waiting\t%d\n"+
-		"connected to\t%s\nrunning since\t%s\nprogram\t%s\n",
-		s.Office, s.Portal, s.Fingerprint, upOrDown(true, s.Line), s.Edition, s.Waiting,
-		cli.Dash(strings.Join(s.Connected, " ")),
-		time.Unix(s.Started, 0).In(directory.Zone).Format("02/01/2006 15:04"), s.Version)
-	if s.Keys.Revoked {
-		fmt.Fprintf(t, "key\t%s is REVOKED: nothing that this machine sends is accepted; "+
-			"ask the province, and enrol a machine for the office anew\n", s.Keys.Key)
-	}
-	fmt.Fprintf(t, "calendar\t%s\n", provincecmd.ReachWords(s.Calendar))
-	fmt.Fprintf(t, "backup\t%s\n", backupWords(s.Backup))
-	for _, f := range append(doctor.Upkeep(s, time.Now()), doctor.Data(s.Data, time.Now())...) {
-		fmt.Fprintf(t, "%s\t%s\n", f.Check, warning(f))
-	}
-	if words := roomWords[s.Data.Room]; words != "" {
-		fmt.Fprintf(t, "disk\tWARNING: %s; free some space\n", words)
-	}
-	for _, v := range s.Notices {
-		fmt.Fprintf(t, "applicants by %s\t%s\n", v.Channel, noticeWords(v))
-	}
-	if s.Forks > 0 {
-		fmt.Fprintf(t, "evidence\tthe directory has signed editions that contradict each other: "+
-			"bring the %d files in the folder forks to the province\n", s.Forks)
-	}
-	fmt.Fprintf(t, "jobs\t%s\n", jobsWords(s.Jobs))
-	t.Flush()
-	fmt.Fprintln(w, limitWords(s.Limits))
-	printUnsent(w, s)
-	printJobs(w, s.Jobs, time.Now())
 }

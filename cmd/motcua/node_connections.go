@@ -43,7 +43,7 @@ func nodeConnectionsCommand() *cli.Command {
 			return fmt.Errorf("these differ: %s; see above for what to do", strings.Join(names, ", "))
 		}
 		if names := r.Silent(); len(names) > 0 {
-			return &doubtError{"nothing differs, but these did not answer: " + strings.Join(names, ", ")}
+			return cli.Warningf("nothing differs, but these did not answer: %s", strings.Join(names, ", "))
 		}
 		return nil
 	}

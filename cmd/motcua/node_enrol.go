@@ -39,11 +39,12 @@ func nodeEnrolCommand() *cli.Command {
 			*dir = filepath.Clean(cmp.Or(*dir, service.NodeFolder()))
 			return enrolByQuestions(ctx, c, v, a, *dir, *listen)
 		}
+		*lang = "en" // the flag is for the questions: without them, success and failure are in English
 		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
 		if len(args) != 1 || a.Addr == "" {
-			return cli.Usagef("node enrol: " + enrolUsage)
+			return cli.Usagef("node enrol: give --addr and the token's file, or - to read the token from standard input")
 		}
 		if a.Token, err = enrol.ReadToken(args[0], std.In); err != nil {
 			return err
@@ -57,8 +58,6 @@ func nodeEnrolCommand() *cli.Command {
 	}
 	return c
 }
-
-const enrolUsage = "give --addr and the token's file, or - to read the token from standard input"
 
 func enrolNode(ctx context.Context, a enrol.Answers, dir, listen string) error {
 	conn, err := listenUDP(listen)
@@ -84,7 +83,8 @@ func enrolByQuestions(
 		}
 		a, err := askUntil(ctx, v, given)
 		if err != nil {
-			return cli.Usagef("node enrol: %v, and nothing has changed; in a script, name --data, %s", err, enrolUsage)
+			return cli.Usagef("node enrol: %v, and nothing has changed; "+
+				"in a script, give --data, --addr and the token's file", err)
 		}
 		v.Say("Đang đăng ký với tỉnh…\n", "Enrolling with the province…\n")
 		if err = enrolNode(ctx, a, dir, listen); err != nil {
@@ -138,7 +138,7 @@ func startEnrolled(ctx context.Context, v enrol.Interview, dir string) error {
 	}
 	tool, errTool := admin.NewClient(dir)
 	if err := errors.Join(err, errTool); err != nil {
-		return fmt.Errorf("the machine is enrolled, but its service does not start: %w", err)
+		return cli.Errorf("the machine is enrolled, but its service does not start: %w", err)
 	}
 	var s server.Status
 	patience := time.Now().Add(15 * time.Second) // for the line, which the doctor is asked about next

@@ -51,7 +51,7 @@ func TestStatusShowsWhatWaits(t *testing.T) {
 	}
 	printNodeStatus(&b, status)
 	for _, want := range []string{"9f27bb6d8c76", "1024 of 5120 KiB", "unreachable", "relay", "LATE", "being sent",
-		"PAST ITS LIFETIME", "no such dossier", "Of the line: no limit"} {
+		"PAST ITS LIFETIME", "no such dossier", "Bandwidth: no limit"} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("%q is missing in\n%s", want, b.String())
 		}
@@ -59,7 +59,7 @@ func TestStatusShowsWhatWaits(t *testing.T) {
 	b.Reset()
 	status.Line = false
 	if printNodeStatus(&b, status); strings.Contains(b.String(), "being sent") ||
-		!strings.Contains(b.String(), "when the line is back") {
+		!strings.Contains(b.String(), "when the connection is back") {
 		t.Errorf("with the line cut:\n%s", b.String())
 	}
 }

@@ -131,7 +131,7 @@ func (r *reforming) change(words ...string) (string, error) {
 	line := append(strings.Fields(words[0]), "--data", r.dir, "--on", "01/07/2027", "--decision", "NQ 1667/NQ-UBTVQH15")
 	code, out, errs := typed(r.t, append(line, words[1:]...)...)
 	if code != 0 {
-		return out, &cli.UsageError{Message: errs}
+		return out, cli.Usagef("%s", errs)
 	}
 	return out, nil
 }

@@ -47,7 +47,7 @@ func TestRestoreFromTheManual(t *testing.T) {
 	}
 	fine(t, "key", "revoke", "--data", data, "--reason", "cháy trụ sở", "H32.22736")
 	fetch := []string{"node", "restore", "--data", machine, "--from-guardian", "--addr", at(1)}
-	if out := fine(t, append(fetch, token())...); !strings.Contains(out, "All of it is sealed") {
+	if out := fine(t, append(fetch, token())...); !strings.Contains(out, "All of it is encrypted") {
 		t.Error(out)
 	}
 	refused(t, "goes back to that time", append(fetch, "--at", "2020-01-01 08:00")...)
@@ -69,10 +69,10 @@ func TestRestoreFromTheManual(t *testing.T) {
 	}
 	background(t, "node", "serve", "--data", machine, "--listen", at(1), "--http", at(1))
 	awaitBackup(t, data, machine)
-	if out := fine(t, "relay", "list", "--data", data); !strings.Contains(out, "0 parcels wait here") {
+	if out := fine(t, "relay", "list", "--data", data); !strings.Contains(out, "0 transfers wait here") {
 		t.Error(out)
 	}
-	refused(t, "0 waiting parcels", "relay", "drop", "--data", data, "--reason", "không còn nơi nhận", "0123456789ab")
+	refused(t, "0 waiting transfers", "relay", "drop", "--data", data, "--reason", "không còn nơi nhận", "0123456789ab")
 }
 
 // holdCeremony makes, checks and publishes the key for backups, and returns the files of the shares.

@@ -35,7 +35,11 @@ func lastWord(s string) string { words := strings.Fields(s); return words[len(wo
 
 func (m terminal) proposes(line string) (id string) {
 	m.t.Helper()
-	return lastWord(m.says(0, "not in force yet", line))
+	want := "not in force yet"
+	if c, _ := table().Find(strings.Fields(line)); c.Lang() == "vi" {
+		want = "chưa có hiệu lực"
+	}
+	return lastWord(m.says(0, want, line))
 }
 
 func newTerminal(t *testing.T) terminal {

@@ -92,7 +92,7 @@ func verifyDestruction(std cli.Stdio, l text.Lang, known evidence.Known, args []
 	}
 	revoked, err := recordscmd.Verify(std.Out, l, known, b, asJSON)
 	if err == nil && revoked {
-		return &doubtError{"verify: the signature holds, but its key was revoked"}
+		return cli.Warningf("verify: the signature holds, but its key was revoked")
 	}
 	return err
 }
@@ -116,12 +116,12 @@ func knownFrom(l text.Lang, province, newer string) (k evidence.Known, err error
 func readBounded(path string, most int64) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, fmt.Errorf("verify: %w", err)
+		return nil, cli.Errorf("verify: %w", err)
 	}
 	defer f.Close()
 	b, err := io.ReadAll(io.LimitReader(f, most+1))
 	if err != nil {
-		return nil, fmt.Errorf("verify: %w", err)
+		return nil, cli.Errorf("verify: %w", err)
 	}
 	return b, nil
 }
@@ -154,7 +154,7 @@ func (v *verification) check(path string, known evidence.Known) error {
 	packed := isPacked(b)
 	if packed {
 		if b, err = v.unpack(path); err != nil {
-			return fmt.Errorf("verify: %w", err)
+			return cli.Errorf("verify: %w", err)
 		}
 	}
 	e, err := evidence.Read(b)
@@ -169,7 +169,7 @@ func (v *verification) check(path string, known evidence.Known) error {
 		v.Report, err = e.Check(known)
 	}
 	if err != nil {
-		return fmt.Errorf("verify %s: %s (%s)", evidence.Plain(path), evidence.Why(v.l, err), evidence.Plain(err.Error()))
+		return cli.Errorf("verify %s: %s (%s)", evidence.Plain(path), evidence.Why(v.l, err), evidence.Plain(err.Error()))
 	}
 	if packed {
 		v.miss()
@@ -182,11 +182,11 @@ func (v *verification) compare(paths []string) error {
 	for _, path := range paths {
 		f, err := os.Open(path)
 		if err != nil {
-			return fmt.Errorf("verify: %w", err)
+			return cli.Errorf("verify: %w", err)
 		}
 		d, err := sumOf(f)
 		if err = errors.Join(err, f.Close()); err != nil {
-			return fmt.Errorf("verify: %w", err)
+			return cli.Errorf("verify: %w", err)
 		}
 		v.Compared = append(v.Compared, compared{Path: path, Digest: d})
 	}
@@ -258,26 +258,25 @@ func printList(w io.Writer, title string, lines []string) {
 // verdict is the error where something is not good.
 func (v *verification) verdict(path string) error {
 	if !v.Good {
-		return fmt.Errorf("verify %s: not genuine; the reasons are above", evidence.Plain(path))
+		return cli.Errorf("verify %s: not genuine; the reasons are above", evidence.Plain(path))
 	}
 	if v.Void() {
-		return fmt.Errorf("verify %s: the result was corrected or recalled", evidence.Plain(path))
+		return cli.Errorf("verify %s: the result was corrected or recalled", evidence.Plain(path))
 	}
 	for _, c := range v.Compared {
 		if c.Is != nil && !c.Is.Amended.IsZero() {
 			if c.packed { // a whole dossier keeps its earlier results
 				continue
 			}
-			return fmt.Errorf("verify %s: this result was corrected or recalled", evidence.Plain(c.Path))
+			return cli.Errorf("verify %s: this result was corrected or recalled", evidence.Plain(c.Path))
 		}
 		if !c.Good {
-			return fmt.Errorf("verify %s: no document or result of this dossier", evidence.Plain(c.Path))
+			return cli.Errorf("verify %s: no document or result of this dossier", evidence.Plain(c.Path))
 		}
 	}
 	if len(v.Doubts) > 0 {
-		return &doubtError{
-			fmt.Sprintf("verify %s: the signatures hold, but somebody has to look into the points above", evidence.Plain(path)),
-		}
+		return cli.Warningf("verify %s: the signatures hold, but somebody has to look into the points above",
+			evidence.Plain(path))
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"errors"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/recordscmd"
@@ -11,9 +10,9 @@ import (
 // tellArchive prints what the check of a hand-over to the archive has found, and gives the verdict.
 func tellArchive(std cli.Stdio, r *recordscmd.ArchiveReport, asJSON bool) (verdict error) {
 	if !r.Good {
-		verdict = errors.New("verify: not genuine, or not whole; the reasons are above")
+		verdict = cli.Errorf("verify: not genuine, or not whole; the reasons are above")
 	} else if len(r.Doubts) > 0 {
-		verdict = &doubtError{"verify: the signatures hold, but somebody has to look into the points above"}
+		verdict = cli.Warningf("verify: the signatures hold, but somebody has to look into the points above")
 	}
 	if asJSON {
 		return cmp.Or(cli.PrintJSON(std.Out, r), verdict)

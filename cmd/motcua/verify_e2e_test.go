@@ -34,7 +34,7 @@ func (j *journey) evidence(b *browser, code string) {
 	}
 	j.receipt(b, code, path)
 	if exit, _, errs = typed(j.t, "verify", "--lang", "en", path, os.Args[0]); exit != 1 ||
-		!strings.Contains(errs, "no paper or result") {
+		!strings.Contains(errs, "no document or result") {
 		j.t.Errorf("verify another file: exit %d, %s", exit, errs)
 	}
 }

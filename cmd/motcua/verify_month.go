@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -103,7 +102,7 @@ func verifyMonths(std cli.Stdio, l text.Lang, known evidence.Known, args []strin
 
 func (c *monthCheck) fail(path string, err error) error {
 	if why := cmp.Or(audit.Why(c.l, err), stamp.Why(c.l, err)); why != "" {
-		return fmt.Errorf("verify %.80s: %s (%s)", evidence.Plain(path), why, evidence.Plain(err.Error()))
+		return cli.Errorf("verify %.80s: %s (%s)", evidence.Plain(path), why, evidence.Plain(err.Error()))
 	}
 	return err
 }
@@ -137,10 +136,10 @@ func (c *monthCheck) openKeys() (err error) {
 			"Every portal gives them at /vi/verify/keys")
 	}
 	if got := f.Charter.Fingerprint(); c.known.Province != nil && got != *c.known.Province {
-		return fmt.Errorf("verify: the keys are of the province %s, not of the one that --province names", got)
+		return cli.Errorf("verify: the keys are of the province %s, not of the one that --province names", got)
 	}
 	if c.tables, err = evidence.OpenTables(f.Charter, f.Edition); err != nil {
-		return fmt.Errorf("verify: --edition: %w; fetch the file again", err)
+		return cli.Errorf("verify: --edition: %w; fetch the file again", err)
 	}
 	return nil
 }
@@ -160,7 +159,7 @@ func (c *monthCheck) openEvidence(path string) error {
 		opened, err = e.Open(known)
 	}
 	if err != nil {
-		return fmt.Errorf("verify %s: %s", evidence.Plain(path), evidence.Why(c.l, err))
+		return cli.Errorf("verify %s: %s", evidence.Plain(path), evidence.Why(c.l, err))
 	}
 	claim, err := audit.FromEvidence(opened)
 	c.tables, c.claim = opened.Tables, &claim
@@ -254,9 +253,9 @@ func (c *monthCheck) officeName(code directory.OfficeCode) string {
 func (r monthReport) verdict() error {
 	switch {
 	case r.Dossier != nil && r.Dossier.Verdict == audit.Wrong:
-		return errors.New("verify: the office has miscounted this dossier; the reasons are above")
+		return cli.Errorf("verify: the office has miscounted this dossier; the reasons are above")
 	case len(r.Doubts) > 0 || r.Dossier != nil && r.Dossier.Verdict != audit.Right:
-		return &doubtError{"verify: the signatures hold, but somebody has to look into the points above"}
+		return cli.Warningf("verify: the signatures hold, but somebody has to look into the points above")
 	}
 	return nil
 }

@@ -57,12 +57,12 @@ func sheetKeys(known evidence.Known) (k stamp.Keys, err error) {
 	}
 	switch {
 	case err != nil:
-		return k, fmt.Errorf("verify: --edition: %w; fetch the file again", err)
+		return k, cli.Errorf("verify: --edition: %w; fetch the file again", err)
 	case known.Province == nil:
 	case k.Fingerprint == nil:
 		return k, cli.Usagef("verify: a bare edition cannot be held against --province; take the file at /vi/verify/keys")
 	case *k.Fingerprint != *known.Province:
-		return k, fmt.Errorf("verify: the keys are of the province %s, not of the one that --province names",
+		return k, cli.Errorf("verify: the keys are of the province %s, not of the one that --province names",
 			k.Fingerprint)
 	}
 	return k, nil
@@ -79,7 +79,7 @@ func verifySheet(std cli.Stdio, l text.Lang, known evidence.Known, args []string
 	keys, noKeys := sheetKeys(known)
 	r, err := keys.Examine(b)
 	if err != nil { // keys would not help
-		return fmt.Errorf("verify: %s (%w)", stamp.Why(l, err), err)
+		return cli.Errorf("verify: %s (%w)", stamp.Why(l, err), err)
 	}
 	if noKeys != nil {
 		return noKeys
@@ -116,7 +116,7 @@ func sheetVerdict(v stamp.Verdict) error {
 	case v == stamp.Genuine:
 		return nil
 	case v.Doubtful():
-		return &doubtError{"verify: the signature of the sheet holds, but somebody has to look into the point above"}
+		return cli.Warningf("verify: the signature of the sheet holds, but somebody has to look into the point above")
 	}
-	return errors.New("verify: the sheet is not proved valid; the reason is above")
+	return cli.Errorf("verify: the sheet is not proved valid; the reason is above")
 }

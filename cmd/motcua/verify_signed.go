@@ -54,11 +54,11 @@ func (c signedCheck) run(w io.Writer, args []string, file []byte) error {
 	case len(c.known.Edition) > 0 && !isKeyFile:
 		return cli.Usagef("verify: for a signed PDF, --edition takes the whole file from a portal's /vi/verify/keys")
 	case len(file) > maxSignedPDF:
-		return fmt.Errorf("verify %s: %s", name, pades.Why(c.l, pdf.ErrTooLarge))
+		return cli.Errorf("verify %s: %s", name, pades.Why(c.l, pdf.ErrTooLarge))
 	}
 	s, err := evidence.CheckSigned(file, roots.Trust, time.Now())
 	if err != nil {
-		return fmt.Errorf("verify %s: %s", name, pades.Why(c.l, err))
+		return cli.Errorf("verify %s: %s", name, pades.Why(c.l, err))
 	}
 	if isKeyFile {
 		keys, err := sheetKeys(c.known)
@@ -72,13 +72,13 @@ func (c signedCheck) run(w io.Writer, args []string, file []byte) error {
 	case err != nil || s.Verdict() == pades.Valid:
 		return err
 	case s.Verdict() == pades.Invalid:
-		return fmt.Errorf("verify %s: do not rely on it; the reasons are above", name)
+		return cli.Errorf("verify %s: do not rely on it; the reasons are above", name)
 	case s.OnlySHA1():
-		return &doubtError{fmt.Sprintf("verify %s: the signatures hold; the only warning is that they rest on SHA-1", name)}
+		return cli.Warningf("verify %s: the signatures hold; the only warning is that they rest on SHA-1", name)
 	case c.roots == "":
-		return &doubtError{fmt.Sprintf("verify %s: name the authorities that you trust with --roots", name)}
+		return cli.Warningf("verify %s: name the authorities that you trust with --roots", name)
 	}
-	return &doubtError{fmt.Sprintf("verify %s: the signatures hold, but look into the points above", name)}
+	return cli.Warningf("verify %s: the signatures hold, but look into the points above", name)
 }
 
 func (c signedCheck) print(w io.Writer, s evidence.Signed) error {

@@ -3,12 +3,12 @@ package main
 import (
 	"archive/zip"
 	"errors"
-	"fmt"
 	"io"
 	"path"
 	"slices"
 	"strings"
 
+	"motcua/cmd/internal/cli"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
 )
@@ -23,11 +23,11 @@ func isPacked(b []byte) bool { return strings.HasPrefix(string(b[:min(len(b), 4)
 func (v *verification) unpack(file string) (b []byte, err error) {
 	z, err := zip.OpenReader(file)
 	if err != nil {
-		return nil, fmt.Errorf("open %s: %w: download it again", file, err)
+		return nil, cli.Errorf("open %s: %w: download it again", file, err)
 	}
 	defer z.Close()
 	if len(z.File) > maxPacked {
-		return nil, fmt.Errorf("open %s: %d files in it, at most %d", file, len(z.File), maxPacked)
+		return nil, cli.Errorf("open %s: %d files in it, at most %d", file, len(z.File), maxPacked)
 	}
 	for _, f := range z.File {
 		if !strings.HasSuffix(f.Name, "/") {
@@ -40,7 +40,7 @@ func (v *verification) unpack(file string) (b []byte, err error) {
 func (v *verification) unpackOne(f *zip.File, b *[]byte) error {
 	r, err := f.Open()
 	if err != nil {
-		return fmt.Errorf("open %q: %w", f.Name, err)
+		return cli.Errorf("open %q: %w", f.Name, err)
 	}
 	defer r.Close()
 	if path.Ext(f.Name) == evidence.Extension && *b == nil {
@@ -51,7 +51,7 @@ func (v *verification) unpackOne(f *zip.File, b *[]byte) error {
 		v.Compared = append(v.Compared, c)
 	}
 	if err != nil {
-		return fmt.Errorf("read %q: %w", f.Name, err)
+		return cli.Errorf("read %q: %w", f.Name, err)
 	}
 	return nil
 }

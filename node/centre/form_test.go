@@ -77,7 +77,7 @@ func TestTheReviewSaysWhatChangesInAFormAndWarns(t *testing.T) {
 	}
 	all := strings.Join(words, "\n")
 	for _, want := range []string{
-		"– Sex” is removed", "“Note of doubt” is set: Hỏi lại Sở", "First day of the form: ", "Printed layout: ",
+		"– Sex” is removed", "“Warning note” is set: Hỏi lại Sở", "First day of the form: ", "Printed layout: ",
 		"holds from 25/11/2026, but the first day of its form is 01/03/2027", "not heard from: 1 (H32.2)",
 		"is to be compared with the gazette: Hỏi lại Sở",
 	} {

@@ -186,7 +186,7 @@ func TestNothingGoesBeforeTheFreshBackupIsWhole(t *testing.T) {
 			}))
 			return func() {}
 		},
-		"mended or settled": func(_ *machine, o *office) func() {
+		"repaired or settled": func(_ *machine, o *office) func() {
 			change := func(f func(*store.Tx) error) { o.w.fatal(o.store.Update(o.w.t.Context(), f)) }
 			change(func(t *store.Tx) error {
 				return t.NoteDamage(damage.Damage{Kind: damage.Events, Key: "chain", Since: time.Now()})

@@ -88,7 +88,7 @@ func TestAMoveThatCannotEndLeavesTheBackupWhereItIs(t *testing.T) {
 		g, o, _ := w.guarded()
 		h := w.keeper("H", 100_000)
 		w.choose("H")
-		if o.move(time.Hour); !strings.Contains(o.stream.Status().MoveProblem, "has room for") || h.bytes() > 0 {
+		if o.move(time.Hour); !strings.Contains(o.stream.Status().MoveProblem, "has space for") || h.bytes() > 0 {
 			t.Errorf("%+v", o.stream.Status())
 		}
 		h.keep(400_000)

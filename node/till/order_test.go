@@ -232,7 +232,7 @@ func TestARefusedReceiptWaitsForAPersonAndHoldsUpNoOther(t *testing.T) {
 		mended, typed, _ := d.take(1000), d.take(2000), d.take(3000)
 		must(t, d.order(), d.order())
 		d.issued(3000)
-		d.warns("refused or need a look: 2")
+		d.warns("refused or need review: 2")
 		d.refused(d.typeNumber(typed, 0, "26TBB", "1"), "is recorded for dossier")
 		must(t, d.typeNumber(typed, 0, "26TBB", "2"))
 		must(t, d.Receipts.Retry(t.Context(), d.officer, mended, ereceipt.Party{Name: "Lê Hai"}), d.order())
@@ -277,7 +277,7 @@ func TestAReceiptThatKeepsFailingIsHandedToAPerson(t *testing.T) {
 	for d.order() != nil {
 		d.wait(6 * time.Minute)
 	}
-	d.warns("need a look: 1")
+	d.warns("need review: 1")
 	d.refused(d.typeNumber(payment, 0, "26TBB", "1"), "Make no further receipt") // the last order may still arrive
 	d.wait(5 * time.Minute)
 	must(t, d.order(), d.typeNumber(payment, 0, "26TBB", "1"))
@@ -310,7 +310,7 @@ func TestAReceiptWithoutANumberHoldsUpNoOther(t *testing.T) {
 		d.refused(d.typeNumber(first, 0, "26TBB", "1"), "Make no further receipt")
 		d.wait(time.Hour)
 		must(t, d.order())
-		d.warns("need a look: 1")
+		d.warns("need review: 1")
 		must(t, d.typeNumber(first, 0, "26TBB", "1"), d.order())
 		d.issued(1000, 2000)
 	})

@@ -25,7 +25,7 @@ func TestAnOfferThroughThePages(t *testing.T) {
 	xa.get("/en/desk/offers").sees("Nobody is due", "There is no list of residents").link("/offers/residents")
 	xa.attach(xa.form("/residents"), "a.csv", []byte("Tên,Tuổi\nA,80\n")).says("no row of headings")
 	xa.attach(xa.form("/residents"), "a.csv", []byte(residents)).
-		sees("The list has 2 people", "1 row needs mending", "Personal number: it cannot be read for sure")
+		sees("The list has 2 people", "1 row needs fixing", "Personal number: it cannot be read for sure")
 	blank := xa.get("/en/desk/offers/residents/blank").body
 	xa.attach(xa.get("/en/desk/offers/residents").form("/residents"), "a.xlsx", []byte(blank)).
 		says("no row about a person")

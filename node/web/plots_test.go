@@ -16,7 +16,7 @@ func TestAStopNoticeOnLandThroughThePages(t *testing.T) {
 	xa.fill("/stops/new", "issuer", "Tòa án <b>1</b>", "number", "15/QĐ", "day", "31/11/2026", "reason", "Tranh chấp",
 		"plot1-serial", "CS 123456", "more", "1")
 	xa.fill("/stops/new", "plot2-parcel", "12", "plot2-sheet", "5")
-	xa.says("Enter the day of the paper", "Enter the commune of the plot")
+	xa.says("Enter the day of the document", "Enter the commune of the plot")
 	xa.fill("/stops/new", "day", "20112026", "plot2-commune", "xã Vĩnh Lương")
 	xa.sees("Stop notice 15/QĐ", "It holds", "Thửa đất số 12, tờ bản đồ số 5", "Tranh chấp")
 

@@ -113,7 +113,7 @@ func TestAReceiptCatchesAnOfficeThatMiscounts(t *testing.T) {
 
 	b.get("/en/track").fill("/track", "code", code, "last", "3456").link("/figures/check?code=")
 	b.fill("/check/code", "last", "0000").says("There is a problem").fill("/check/code", "last", "3456")
-	b.sees("Counted: settled late", "No paper was compared")
+	b.sees("Counted: settled late", "No document was compared")
 	hai := p.nodes[commune].browser(t).get("/en/sign-in").fill("/sign-in", "login", "hai.nguyen", "password", password)
 	hai.get("/en/dossiers/"+code).link("/counted").sees("Counted: settled late", "computed again")
 

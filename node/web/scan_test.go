@@ -52,18 +52,18 @@ func TestScansAreCheckedSavedAndLookedAt(t *testing.T) {
 	}
 	desk.attach(desk.form("/scan"), "a.pdf", scantest.PDF(good, scantest.Written(""), scantest.Typed("Ban dich")))
 	desk.sees("3 pages not saved yet", "Page 2: blank", "Page 3: cannot be checked")
-	desk.fill("/scan", "do", "save", "paper", "-", "date", "31/02/2020").says("Enter the kind of paper", "Enter a date")
+	desk.fill("/scan", "do", "save", "paper", "-", "date", "31/02/2020").says("Enter the kind of document", "Enter a date")
 	desk.fill("/scan", "do", "save", "title", "Trích lục <b>", "date", "04032020", "issuer", "UBND xã").says("Remove it")
 	f := desk.fill("/scan", "do", "blanks").sees("2 pages not saved yet").form("/scan")
 	for range 2 {
-		desk.send(f, "", nil, "do", "save").sees("The paper was saved", "2 pages · 12/TLKT · 04/03/2020 · UBND xã")
+		desk.send(f, "", nil, "do", "save").sees("The document was saved", "2 pages · 12/TLKT · 04/03/2020 · UBND xã")
 	}
 	for _, page := range []string{"/step", "/ask", ""} {
 		desk.get(at + page).hasViewer()
 	}
 	citizen.get("/en/dossiers").link("/dossiers/H32").sees("Trích lục <b> 12-TLKT.pdf", "Scanned by")
 	next := func() *browser { return desk.get(desk.first(`id="next" href="([^"]+)`)) }
-	desk.link("/desk/view/").sees("to khai.pdf", "Paper 1 of 2")
+	desk.link("/desk/view/").sees("to khai.pdf", "Document 1 of 2")
 	picture := next().sees("page 1 of 2", "-SH01", "From a file").first(`<img src="([^"]+)`)
 	typed := next().sees("page 2 of 2").first(`<object data="([^"#]+)`)
 	for url, kind := range map[string]string{picture: "image/jpeg", typed: "application/pdf"} {
@@ -111,5 +111,5 @@ func TestAPhoneSeesNothingOfTheDossier(t *testing.T) {
 		t.Errorf("a closed link answers %d", phone.status)
 	}
 	desk.fill("/scan", "do", "save").says("tick at least one page", "1 page not saved yet") // unseen pages stay out
-	desk.fill("/scan", "do", "save").sees("The paper was saved")
+	desk.fill("/scan", "do", "save").sees("The document was saved")
 }

@@ -46,7 +46,7 @@ func TestTheReportNamesNoWholeNumberAndObeysNoName(t *testing.T) {
 	}
 	text := strings.Join(strings.Fields(out.String()), " ")
 	for _, want := range []string{
-		"Persons looked at: 1. Others who could be seen: 1. Without any contact: 1.", "--with: H32.08",
+		"Persons accessed: 1. Others who could be seen: 1. Without any contact: 1.", "--with: H32.08",
 		"Trần Thị Sáu …0123 0905123456 dossier first: file, 02/11/2026 09:30", "draft: held on the machine",
 	} {
 		if !strings.Contains(text, want) {

@@ -148,7 +148,7 @@ func writeSheet(path string, r breach.Report) error {
 	for _, p := range r.Persons {
 		state, records := "could be seen", []string{}
 		if p.Seen {
-			state = "accessed"
+			state = "looked at"
 		}
 		for _, x := range p.Items[:min(len(p.Items), maxInCell)] {
 			records = append(records, itemWords(x))

@@ -25,14 +25,6 @@ type Command struct {
 	Run     func(ctx context.Context, std Stdio, args []string) error
 }
 
-// UsageError is a wrong command line.
-type UsageError struct{ Message string }
-
-func (e *UsageError) Error() string { return e.Message }
-
-// Usagef returns a [UsageError].
-func Usagef(format string, a ...any) error { return &UsageError{fmt.Sprintf(format, a...)} }
-
 // New makes a command. Its maker adds the flags, and Run, which reads them.
 func New(name, args, short, example string) *Command {
 	c := &Command{
@@ -87,6 +79,7 @@ func PrintJSON(w io.Writer, v any) error {
 type Stdio struct {
 	In       io.Reader
 	Out, Err io.Writer
+	Lang     Lang // the language of the running command
 }
 
 // WriteNew writes a file that only its owner reads. It replaces nothing.

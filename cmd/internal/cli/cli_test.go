@@ -43,8 +43,8 @@ func TestASlipIsAnsweredWithTheNearestWords(t *testing.T) {
 		if c != nil || !ok {
 			t.Fatalf("%s: %v", line, err)
 		}
-		if _, got, _ := strings.Cut(usage.Message, "Did you mean?\n  "); got != want {
-			t.Errorf("%s: %q, want %q", line, usage.Message, want)
+		if _, got, _ := strings.Cut(usage.Error(), "Did you mean?\n  "); got != want {
+			t.Errorf("%s: %q, want %q", line, usage.Error(), want)
 		}
 	}
 }

@@ -3,7 +3,7 @@ package cli
 // Groups are the headings of the overview, with the first words of the commands under each.
 var Groups = []Group{
 	{"Try it", []Topic{
-		{"demo", "run a small province on this machine"},
+		{"demo", "run a small province on this machine; begin with motcua demo --tour"},
 		{"verify", "check evidence, a signed PDF or a printed sheet, with no network"},
 	}},
 	{"Run an office", []Topic{
@@ -28,7 +28,7 @@ var Groups = []Group{
 		{"calendar", "publish working days and holidays"},
 		{"account", "make accounts, give roles, restore access"},
 		{"proposal", "approve or return what a colleague wants to publish"},
-		{"movein", "bring offices, accounts and dossiers from the previous system"},
+		{"movein", "migrate offices, accounts and dossiers from the previous system"},
 	}},
 	{"Keys and backups", []Topic{
 		{"key", "list, rotate and revoke the keys of nodes"},

@@ -14,6 +14,7 @@ type Table struct {
 	About    string // one line on the program
 	Commands []*Command
 	Groups   []Group
+	Sections map[string][]Section // by first word
 }
 
 // Group is a heading of the overview.
@@ -111,8 +112,13 @@ func (t Table) noCommand(w io.Writer, args []string) error {
 	if near := nearest(typed, names(group)); len(near) > 0 && known < len(args) {
 		return Usagef("no command %q; motcua %s --help lists them%s", typed, args[0], didYouMean("motcua ", near))
 	}
-	printCommands(w, group)
-	if asksHelp(args[len(args)-1]) {
+	all := slices.Contains(args, "--all")
+	if sections := t.Sections[args[0]]; sections != nil && known == 1 {
+		printSections(w, args[0], sections, group, all)
+	} else {
+		printCommands(w, group)
+	}
+	if slices.ContainsFunc(args, asksHelp) || all && len(args) == known+1 {
 		return ErrHelp
 	}
 	return Usagef("no command %q; see the list above, and motcua COMMAND --help", typed)
@@ -196,8 +202,8 @@ func (t Table) printOverview(w io.Writer) {
 	for _, s := range settings {
 		fmt.Fprintf(w, "  %-11s %s\n", s.Word, s.Short)
 	}
-	fmt.Fprint(w, "\nTry it: motcua demo\n"+
-		"motcua node --help lists the commands of a word, and motcua help --all those of all words.\n"+
+	fmt.Fprint(w, "\nNew here? Take the tour: motcua demo --tour\n"+
+		"motcua node --help lists the commands that begin with \"node\"; motcua help --all lists every command.\n"+
 		"motcua node status --help explains one command, with an example.\n")
 }
 

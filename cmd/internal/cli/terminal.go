@@ -111,7 +111,7 @@ func Busy(std Stdio, what string) (_ Stdio, stop func()) {
 			}
 		}
 	})
-	return Stdio{In: std.In, Out: pastBusy{b, std.Out}, Err: pastBusy{b, std.Err}}, func() {
+	return Stdio{In: std.In, Out: pastBusy{b, std.Out}, Err: pastBusy{b, std.Err}, Lang: std.Lang}, func() {
 		close(quit)
 		moving.Wait()
 		b.clear()

@@ -127,11 +127,11 @@ func (e *Editor) read(std cli.Stdio, t catalogue.Tables, files []string) (out ca
 func extendMap(m *catalogue.Map, path string) error {
 	book, err := readTables(path)
 	if err != nil {
-		return fmt.Errorf("read map: %w", err)
+		return cli.Errorf("read map: %w", err)
 	}
 	for _, s := range book.Sheets {
 		if err := m.ExtendBy(s); err != nil {
-			return fmt.Errorf("%s: %w", catalogue.Place{File: path, Sheet: s.Name}, err)
+			return cli.Errorf("%s: %w", catalogue.Place{File: path, Sheet: s.Name}, err)
 		}
 	}
 	return nil
@@ -150,12 +150,12 @@ func readTables(path string) (catalogue.Book, error) {
 func (e *Editor) readFile(std cli.Stdio, path string, m *catalogue.Map) (catalogue.Catalogue, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return catalogue.Catalogue{}, fmt.Errorf("read catalogue: %w", err)
+		return catalogue.Catalogue{}, cli.Errorf("read catalogue: %w", err)
 	}
 	defer f.Close()
 	b, err := io.ReadAll(io.LimitReader(f, catalogue.MaxFile+1))
 	if err != nil {
-		return catalogue.Catalogue{}, fmt.Errorf("read catalogue: %w", err)
+		return catalogue.Catalogue{}, cli.Errorf("read catalogue: %w", err)
 	}
 	name := filepath.Base(path)
 	bar := NewBar(std, e.say("đọc ", "reading ")+name, 0)
@@ -181,7 +181,7 @@ func (e *Editor) write(path string, c catalogue.Catalogue, t catalogue.Tables, i
 		return err
 	}
 	if err := os.WriteFile(path, b, 0o644); err != nil {
-		return fmt.Errorf("write catalogue: %w", err)
+		return cli.Errorf("write catalogue: %w", err)
 	}
 	return nil
 }
@@ -198,7 +198,7 @@ func wantFormat(c *cli.Command, flag, path string) error {
 // WantNew refuses to write over a file: an editor may have worked on it for days.
 func WantNew(c *cli.Command, path string) error {
 	if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%s: %s is there already, and what was edited in it would be lost: name a new file", c.Name, path)
+		return cli.Errorf("%s: %s is there already, and what was edited in it would be lost: name a new file", c.Name, path)
 	}
 	return nil
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"strconv"
@@ -78,7 +77,7 @@ func newActFlags(c *cli.Command) *actFlags {
 		c.Flags.Func(name, "an `act` that it "+what+"; may be repeated", func(line string) error {
 			change, ok := law.ParseChange(how, line)
 			if !ok {
-				return errors.New("want the full number of one act, such as 04/2020/TT-BTP")
+				return cli.Errorf("want the full number of one act, such as 04/2020/TT-BTP")
 			}
 			f.changes = append(f.changes, change)
 			return nil
@@ -94,14 +93,14 @@ func readActText(path string) (law.Reading, error) {
 	}
 	b, err := FileStart(path, law.MaxText+1)
 	if err != nil {
-		return law.Reading{}, fmt.Errorf("read act: %w", err)
+		return law.Reading{}, cli.Errorf("read act: %w", err)
 	}
 	if len(b) <= law.MaxText && (!utf8.Valid(b) || bytes.ContainsRune(b, 0) || bytes.HasPrefix(b, []byte("%PDF"))) {
-		return law.Reading{}, fmt.Errorf("%s is not plain text in UTF-8: copy the act's text into such a file", path)
+		return law.Reading{}, cli.Errorf("%s is not plain text in UTF-8: copy the act's text into such a file", path)
 	}
 	r, err := law.Read(string(b))
 	if err != nil {
-		return r, fmt.Errorf("%s: %w", path, err)
+		return r, cli.Errorf("%s: %w", path, err)
 	}
 	return r, nil
 }
@@ -115,15 +114,15 @@ func (f *actFlags) act(r law.Reading, b law.Book) (a law.Act, err error) {
 	a.Source, a.Reviewed = cmp.Or(input.Line(*f.source), a.Source), a.Reviewed || *f.reviewed
 	a.Unconfirmed = *f.unconfirmed || a.Unconfirmed && *f.text == ""
 	if a.From, err = parseDate(*f.from, cmp.Or(r.From, a.From)); err != nil {
-		return a, fmt.Errorf("--from: %w", err)
+		return a, cli.Errorf("--from: %w", err)
 	}
 	if a.To, err = parseDate(*f.to, a.To); err != nil {
-		return a, fmt.Errorf("--to: %w", err)
+		return a, cli.Errorf("--to: %w", err)
 	}
 	for item := range strings.FieldsSeq(strings.ReplaceAll(*f.confirm, ",", " ")) {
 		i, _ := strconv.Atoi(item)
 		if i < 1 || i > len(r.Found) {
-			return a, fmt.Errorf("--confirm: there is no item %q; %d were found in the text", item, len(r.Found))
+			return a, cli.Errorf("--confirm: there is no item %q; %d were found in the text", item, len(r.Found))
 		}
 		a = a.With(r.Found[i-1].Change)
 	}
@@ -131,7 +130,7 @@ func (f *actFlags) act(r law.Reading, b law.Book) (a law.Act, err error) {
 		a = a.With(c)
 	}
 	if p := a.Problems(); p != nil {
-		return a, fmt.Errorf("--%s: %s", strings.ReplaceAll(p[0].Member, "_", "-"), p[0].Why.EN)
+		return a, cli.Errorf("--%s: %s", strings.ReplaceAll(p[0].Member, "_", "-"), p[0].Why.EN)
 	}
 	return a, nil
 }
@@ -143,7 +142,7 @@ func (e *Editor) writeAct(std cli.Stdio, path string, a law.Act, b law.Book, t c
 		return err
 	}
 	if err := os.WriteFile(path, out.Bytes(), 0o644); err != nil {
-		return fmt.Errorf("write configuration table: %w", err)
+		return cli.Errorf("write configuration table: %w", err)
 	}
 	fmt.Fprintf(std.Err, e.say("Đã ghi phụ lục %s vào %s; công bố bằng motcua catalogue publish\n",
 		"Configuration table %s written to %s; motcua catalogue publish publishes it\n"), law.Annex, path)

@@ -46,7 +46,7 @@ func FileStart(path string, most int64) ([]byte, error) {
 func readAnnexFile(path string) (f centre.AnnexFile, err error) {
 	b, err := FileStart(path, catalogue.MaxFile)
 	if err != nil {
-		return f, fmt.Errorf("read configuration table: %w", err)
+		return f, cli.Errorf("read configuration table: %w", err)
 	}
 	return centre.ReadAnnex(path, b)
 }
@@ -68,7 +68,7 @@ func (e *Editor) readAnnexes(
 		}
 		f.From = cmp.Or(f.From, from, t.On)
 		if slices.ContainsFunc(files, func(g centre.AnnexFile) bool { return g.Name == f.Name && g.From == f.From }) {
-			return nil, t, fmt.Errorf("%s: the configuration table %s is given twice; name one file", path, f.Name)
+			return nil, t, cli.Errorf("%s: the configuration table %s is given twice; name one file", path, f.Name)
 		}
 		files = append(files, f)
 	}
@@ -137,15 +137,15 @@ func (e *Editor) publishable(std cli.Stdio, files []centre.AnnexFile, t catalogu
 	for _, f := range files {
 		switch {
 		case f.From < t.On:
-			return fmt.Errorf(`publish: %s: its day %s has passed; remove "from" for today`, f.Path, f.From)
+			return cli.Errorf(`publish: %s: its day %s has passed; remove "from" for today`, f.Path, f.From)
 		case f.From > t.On && !f.Kind.Dated:
-			return fmt.Errorf("publish: the configuration table %s holds as soon as it is published; give it no date", f.Name)
+			return cli.Errorf("publish: the configuration table %s holds as soon as it is published; give it no date", f.Name)
 		}
 	}
 	found := centre.AnnexFindings(files, t)
 	e.printTally(std.Err, found)
 	if n := catalogue.Count(found, catalogue.Error); n > 0 {
-		return fmt.Errorf("publish: %d errors; motcua catalogue lint names each with its place: fix them first", n)
+		return cli.Errorf("publish: %d errors; motcua catalogue lint names each with its place: fix them first", n)
 	}
 	return nil
 }
@@ -220,7 +220,7 @@ func (e *Editor) exportAnnex(ctx context.Context, std cli.Stdio, name, date, pat
 		}
 	}
 	if err := os.WriteFile(path, b, 0o644); err != nil {
-		return fmt.Errorf("write configuration table: %w", err)
+		return cli.Errorf("write configuration table: %w", err)
 	}
 	fmt.Fprintf(std.Out, e.say("Đã ghi phụ lục %s vào %s\n", "Configuration table %s written to %s\n"), name, path)
 	return nil

@@ -76,7 +76,7 @@ func (e *Editor) printLint(std cli.Stdio, t catalogue.Tables, records int, found
 		e.printWithoutContact(std, lacking)
 	}
 	if errs > 0 {
-		return fmt.Errorf("lint: %d errors: each is named above with its place; fix them and lint again", errs)
+		return cli.Errorf("lint: %d errors: each is named above with its place; fix them and lint again", errs)
 	}
 	return nil
 }
@@ -141,7 +141,7 @@ func (e *Editor) printImport(std cli.Stdio, cat catalogue.Catalogue, j catalogue
 		n[o]++
 	}
 	if sum := n[catalogue.Imported] + n[catalogue.WithWarnings] + n[catalogue.HeldBack]; sum != len(cat.Entries) {
-		return fmt.Errorf("import: %d records read, %d accounted for: this is a bug, report it with the file",
+		return cli.Errorf("import: %d records read, %d accounted for: this is a bug, report it with the file",
 			len(cat.Entries), sum)
 	}
 	if *e.Json {

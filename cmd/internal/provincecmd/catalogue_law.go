@@ -36,7 +36,7 @@ func catalogueLawCommand() *cli.Command {
 			return cli.Usagef("%s: --act %q is not the full number of an act, such as 217/2026/NĐ-CP", c.Name, *act)
 		}
 		if _, listed := b.Act(*act); !listed && len(r.About(*act).Impacts) == 0 {
-			return fmt.Errorf("%s: the list of acts knows nothing of %s; motcua catalogue act enters it", c.Name, *act)
+			return cli.Errorf("%s: the list of acts knows nothing of %s; motcua catalogue act enters it", c.Name, *act)
 		}
 		return e.printLaw(std.Out, r.About(*act), true)
 	}
@@ -58,7 +58,7 @@ func (e *Editor) lawBook(ctx context.Context, paths []string) (b law.Book, t cat
 		return b, t, cli.Usagef("%s: name at most one file, that of the configuration table %s", e.C.Name, law.Annex)
 	}
 	if found := centre.AnnexFindings(files, t); len(found) > 0 {
-		return b, t, fmt.Errorf("%s: %s: %s", files[0].Path, found[0].Path, found[0].Words(*e.Lang))
+		return b, t, cli.Errorf("%s: %s: %s", files[0].Path, found[0].Path, found[0].Words(*e.Lang))
 	}
 	return law.Parse(files[0].Body), t, nil
 }

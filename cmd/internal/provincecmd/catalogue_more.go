@@ -155,7 +155,7 @@ func exported(t catalogue.Tables, field string, office directory.OfficeCode) (ou
 	out = catalogue.Catalogue{Format: catalogue.Format, AsOf: t.On}
 	i := slices.IndexFunc(t.Offices, func(o directory.Office) bool { return o.Code == office })
 	if office != "" && i < 0 {
-		return out, fmt.Errorf("export: no office %s; motcua office list names them", office)
+		return out, cli.Errorf("export: no office %s; motcua office list names them", office)
 	}
 	id, fields := "", map[string]bool{}
 	for _, f := range t.Fields {
@@ -164,7 +164,7 @@ func exported(t catalogue.Tables, field string, office directory.OfficeCode) (ou
 		}
 	}
 	if field != "" && id == "" {
-		return out, fmt.Errorf("export: no field %q; give its name or id as published", field)
+		return out, cli.Errorf("export: no field %q; give its name or id as published", field)
 	}
 	marks := t.OpenMarks()
 	for _, p := range t.Current(t.On) {
@@ -210,7 +210,7 @@ func catalogueWithdrawCommand() *cli.Command {
 		for _, code := range args {
 			old, ok := newest[code]
 			if !ok {
-				return fmt.Errorf("withdraw: no procedure %s is published; motcua catalogue export lists them", code)
+				return cli.Errorf("withdraw: no procedure %s is published; motcua catalogue export lists them", code)
 			}
 			plan.Missing = append(plan.Missing, catalogue.Change{
 				Kind: catalogue.Missing, Code: code, Name: old.Name, Old: old.Version, Touches: t.Touches(code, e.Nodes),

@@ -3,7 +3,6 @@ package provincecmd
 import (
 	"bufio"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -76,7 +75,7 @@ func parseDate(s string, otherwise directory.Date) (directory.Date, error) {
 			return directory.DateOf(d), nil
 		}
 	}
-	return "", fmt.Errorf("date %q: want dd/mm/yyyy or yyyy-mm-dd", s)
+	return "", cli.Errorf("date %q: want dd/mm/yyyy or yyyy-mm-dd", s)
 }
 
 func cataloguePublishCommand() *cli.Command {
@@ -117,7 +116,7 @@ func cataloguePublishCommand() *cli.Command {
 		}
 		if n := plan.Undoing(); n > 0 && *p.Yes && !*anyway && !*p.Dry {
 			e.printPlan(std, plan)
-			return fmt.Errorf("publish: %d changes were edited from an older version than the one published since, "+
+			return cli.Errorf("publish: %d changes were edited from an older version than the one published since, "+
 				"and would undo it; look at those marked above, or give --anyway", n)
 		}
 		var ended []directory.Withdrawal
@@ -152,7 +151,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 	e.warnOfKept(std, update)
 	tables := update.Publication
 	if *p.Dry {
-		fmt.Fprintf(std.Out, "would publish %d offices, %d fields, %d procedures\n", len(tables.Offices),
+		std.Lang.Sayf(std.Out, "would publish %d offices, %d fields, %d procedures", len(tables.Offices),
 			len(tables.Fields), len(tables.Procedures))
 		e.printState(std)
 		return nil
@@ -164,7 +163,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 	if err := tool.Post(ctx, "/publish", tables, &out); err != nil {
 		return err
 	}
-	fmt.Fprintf(std.Out, "published; rows new or changed: %d\n", out.Changed)
+	std.Lang.Sayf(std.Out, "published; rows new or changed: %d", out.Changed)
 	e.printState(std)
 	return nil
 }
@@ -173,7 +172,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 func (e *Editor) printState(std cli.Stdio) {
 	fmt.Fprintf(std.Err, "State: %s.\n", e.state.Title())
 	if n := len(catalogue.Tables{Annexes: e.state.Annexes()}.OpenMarks().Marks); n > 0 {
-		fmt.Fprintf(std.Err, "%d of its procedures have marks for the editor; motcua catalogue export shows them.\n", n)
+		std.Lang.Sayf(std.Err, "%d of its procedures have marks for the editor; motcua catalogue export shows them.", n)
 	}
 }
 
@@ -195,11 +194,11 @@ func (e *Editor) plan(
 	bar.End()
 	if n := catalogue.Count(found, catalogue.Error); n > 0 {
 		e.printTally(std.Err, found)
-		return plan, fmt.Errorf("publish: %d errors; motcua catalogue lint names each with its place: fix them first", n)
+		return plan, cli.Errorf("publish: %d errors; motcua catalogue lint names each with its place: fix them first", n)
 	}
 	plan = catalogue.PlanOf(cat, t, e.Nodes, terms.From, terms.Decision)
 	if n := plan.MarksAmong(found); n > 0 && !accept {
-		return plan, fmt.Errorf(
+		return plan, cli.Errorf(
 			"publish: %d marks of what a person must check are left; "+
 				"look at each and remove it (column “Cần kiểm tra”, or member \"check\"), or give --accept-marks", n)
 	}
@@ -248,7 +247,7 @@ func fits(t catalogue.Tables, plan catalogue.Plan) error {
 		size += len(b)
 	}
 	if most := edition.MaxBody - 2<<20; size > most {
-		return fmt.Errorf("publish: all versions of all procedures would take %d bytes of an edition, at most %d; "+
+		return cli.Errorf("publish: all versions of all procedures would take %d bytes of an edition, at most %d; "+
 			"publish fewer, or shorten long texts", size, most)
 	}
 	return nil
@@ -338,7 +337,7 @@ func (e *Editor) Confirm(std cli.Stdio, yes bool, question string) error {
 	case "c", "có", "co", "y", "yes":
 		return nil
 	}
-	return errors.New("publish: not confirmed; nothing has changed")
+	return cli.Errorf("publish: not confirmed; nothing has changed")
 }
 
 func (e *Editor) printPlan(std cli.Stdio, plan catalogue.Plan) {

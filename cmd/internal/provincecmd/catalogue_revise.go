@@ -2,7 +2,6 @@ package provincecmd
 
 import (
 	"context"
-	"fmt"
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
@@ -54,7 +53,7 @@ func (e *Editor) revise(ctx context.Context, std cli.Stdio, p Publishing, r cata
 	}
 	plan, ended, err := r.Plan(t, e.Nodes)
 	if err != nil {
-		return fmt.Errorf("%s: %w", e.C.Name, err)
+		return cli.Errorf("%s: %w", e.C.Name, err)
 	}
 	terms, err := p.Terms(e.C)
 	if err != nil {

@@ -61,7 +61,7 @@ func dateOf(s string) (directory.Date, error) {
 			return directory.DateOf(t), nil
 		}
 	}
-	return "", fmt.Errorf("date %q: want 2025-07-01 or 01/07/2025", s)
+	return "", cli.Errorf("date %q: want 2025-07-01 or 01/07/2025", s)
 }
 
 func (f ChangeFlags) CarryOut(ctx context.Context, std cli.Stdio, name string, change changes.ChangeOffices) error {

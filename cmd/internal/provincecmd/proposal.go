@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"io"
 	"net/url"
@@ -39,10 +38,10 @@ func Propose(ctx context.Context, std cli.Stdio, tool *admin.Client, o steward.O
 		return FirstError(err, func() error { return cli.PrintJSON(std.Out, p) })
 	}
 	if p.Until != "" {
-		fmt.Fprintf(std.Out, "It must be approved by %s.\n", Day(p.Until))
+		std.Lang.Sayf(std.Out, "It must be approved by %s.", Day(p.Until))
 	}
-	fmt.Fprintf(std.Out, "Proposed, and not in force yet. A second person approves it on the pages, or with:\n"+
-		"motcua proposal approve --data ~/.motcua %s\n", p.ID)
+	std.Lang.Sayf(std.Out, "Proposed, and not in force yet. A second person approves it on the pages, or with:")
+	fmt.Fprintf(std.Out, "motcua proposal approve --data ~/.motcua %s\n", p.ID)
 	return nil
 }
 
@@ -63,7 +62,7 @@ func (f ChangeFlags) propose(ctx context.Context, std cli.Stdio, tool *admin.Cli
 	case err != nil || *f.DryRun:
 		return err
 	case blocked:
-		return errors.New("nothing was proposed, for the reasons above: put them in order first, or give --anyway")
+		return cli.Errorf("nothing was proposed, for the reasons above: put them in order first, or give --anyway")
 	}
 	return Propose(ctx, std, tool, order, *f.AsJSON)
 }
@@ -197,7 +196,7 @@ func proposalApproveCommand() *cli.Command {
 			case err != nil:
 				return err
 			case !r.Sound():
-				return errors.New("proposal approve: it has the errors above; motcua proposal return ends it")
+				return cli.Errorf("proposal approve: it has the errors above; motcua proposal return ends it")
 			case !*yes && !IsTerminal(std.In):
 				return cli.Usagef("proposal approve: nobody is at a terminal to confirm; give --yes")
 			}

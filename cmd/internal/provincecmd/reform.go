@@ -185,7 +185,7 @@ func (r *reformTool) readPlans(ctx context.Context, path string) (*changes.Refor
 	if !faulty {
 		return c, err
 	}
-	err = fmt.Errorf("%s: nothing was changed: correct what is listed above (%d)", r.C.Name, len(faults))
+	err = cli.Errorf("%s: nothing was changed: correct what is listed above (%d)", r.C.Name, len(faults))
 	if *r.Json {
 		return nil, errors.Join(err, cli.PrintJSON(r.std.Out, map[string]any{"faults": faults}))
 	}
@@ -199,7 +199,7 @@ func (r *reformTool) preview(ctx context.Context, c changes.Reform) (centre.Revi
 	order := centre.ReformOrder(c, directory.Terms{Decision: c.Decision})
 	review, err := centre.Examine(ctx, r.Tool, order, time.Now())
 	if err == nil && review.Refusal != "" {
-		err = fmt.Errorf("%s: %s", r.C.Name, review.Refusal)
+		err = cli.Errorf("%s: %s", r.C.Name, review.Refusal)
 	}
 	if err == nil && !*r.Json {
 		printPreviews(r.std.Out, r.words(), review.Reform, r.brief && !r.dryRun)
@@ -232,7 +232,7 @@ func (r *reformTool) carryOut(ctx context.Context, c changes.Reform) error {
 		return r.answer(review, false)
 	case review.Doubtful() && !r.anyway:
 		return errors.Join(r.answer(review, false),
-			fmt.Errorf("%s: put in order what is marked with !, or repeat it with --anyway", r.C.Name))
+			cli.Errorf("%s: put in order what is marked with !, or repeat it with --anyway", r.C.Name))
 	case r.Tool.Remote:
 		return Propose(ctx, r.std, r.Tool, centre.ReformOrder(c, directory.Terms{Decision: c.Decision}), *r.Json)
 	}

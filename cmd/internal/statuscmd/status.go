@@ -4,7 +4,6 @@ package statuscmd
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -74,7 +73,7 @@ func follow(
 		case ctx.Err() != nil:
 			return ""
 		case err != nil && asJSON:
-			fmt.Fprintf(std.Err, "motcua: %v; trying again\n", err)
+			std.Lang.Sayf(std.Err, "motcua: %v; trying again", err)
 			return ""
 		case err != nil:
 			return doctor.Say("%s: the directory does not answer: %v; trying again\n\n",
@@ -109,7 +108,7 @@ func (f filter) validate() error {
 	if slices.Contains([]string{"", "wrong", "doubt", "away"}, f.only) || slices.ContainsFunc(health.Rules, f.names) {
 		return nil
 	}
-	return errors.New("--only: want wrong, doubt, away, or the name of a trouble as this command shows it")
+	return cli.Errorf("--only: want wrong, doubt, away, or the name of a trouble as this command shows it")
 }
 
 func (f filter) names(r health.Rule) bool {
@@ -134,7 +133,7 @@ func (f filter) apply(p health.Province) (view, error) {
 	codes := strings.Fields(strings.ToUpper(strings.ReplaceAll(f.offices, ",", " ")))
 	for _, code := range codes {
 		if !slices.ContainsFunc(p.Offices, func(o health.Office) bool { return string(o.Code) == code }) {
-			return view{}, fmt.Errorf("province status: %s is no office with a node; motcua office list shows them", code)
+			return view{}, cli.Errorf("province status: %s is no office with a node; motcua office list shows them", code)
 		}
 	}
 	all := len(p.Offices)

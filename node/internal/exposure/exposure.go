@@ -162,7 +162,7 @@ func (x *inquiry) addLooks(t *store.Tx, id digest.Digest, item *breach.Item) err
 		}
 	}
 	if item.Looks > 0 {
-		item.Why = cmp.Or(item.Why, "it was accessed")
+		item.Why = cmp.Or(item.Why, "it was looked at")
 	}
 	return err
 }

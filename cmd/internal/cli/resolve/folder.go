@@ -5,7 +5,6 @@ package resolve
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -49,7 +48,7 @@ func Folder(w io.Writer, c *cli.Command, args []string, root string) error {
 		slices.Contains(mustName, c.Name) && !drill || namesDemo(c) || c.Given(inPlaceOfData[c.Name]) {
 		return nil
 	}
-	dir, source := cli.Setting("MOTCUA_DATA"), "MOTCUA_DATA"
+	dir, using := cli.Setting("MOTCUA_DATA"), "Using %s, the folder of MOTCUA_DATA."
 	if dir == "" && !slices.Contains(needNoServer, c.Name) {
 		found := slices.DeleteFunc(servers(words[0], data.Usage, args), func(name string) bool {
 			return !installed(filepath.Join(root, name))
@@ -59,14 +58,14 @@ func Folder(w io.Writer, c *cli.Command, args []string, root string) error {
 				c.Name, filepath.Join(root, found[0]), filepath.Join(root, found[1]))
 		}
 		if len(found) == 1 {
-			dir, source = filepath.Join(root, found[0]), "the installed service"
+			dir, using = filepath.Join(root, found[0]), "Using %s, the folder of the installed service."
 		}
 	}
 	if dir == "" {
 		return nil
 	}
 	if !slices.Contains(looks, words[len(words)-1]) {
-		fmt.Fprintf(w, "Using %s, the folder of %s.\n", dir, source)
+		c.Lang().Sayf(w, using, dir)
 	}
 	return c.Flags.Set("data", dir)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/fold"
 )
@@ -22,7 +23,7 @@ func officeNamed(all []directory.Office, name string, today directory.Date, clos
 	case len(found) == 1:
 		return found[0], nil
 	case len(found) > 1:
-		return directory.Office{}, fmt.Errorf("%d offices are called %q, so nothing was done; name one by its code:%s",
+		return directory.Office{}, cli.Errorf("%d offices are called %q, so nothing was done; name one by its code:%s",
 			len(found), name, listed(found, today))
 	}
 	for _, o := range all {
@@ -31,10 +32,10 @@ func officeNamed(all []directory.Office, name string, today directory.Date, clos
 		}
 	}
 	if len(found) > 0 {
-		return directory.Office{}, fmt.Errorf("no office is called %q; give the code or the whole name, perhaps of:%s",
+		return directory.Office{}, cli.Errorf("no office is called %q; give the code or the whole name, perhaps of:%s",
 			name, listed(found, today))
 	}
-	return directory.Office{}, fmt.Errorf("no office is called %q; motcua office list shows codes and names", name)
+	return directory.Office{}, cli.Errorf("no office is called %q; motcua office list shows codes and names", name)
 }
 
 func closed(o directory.Office, today directory.Date) bool {

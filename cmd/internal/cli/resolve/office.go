@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"flag"
-	"fmt"
 	"io"
 	"regexp"
 	"slices"
@@ -50,7 +49,7 @@ func Choices(ctx context.Context, c *cli.Command) (out []cli.Topic) {
 // flags of the kinds office, offices and OFFICE=…. It says on w what each name stands for. A line with codes alone
 // asks no server. Where no server answers, the names stay, and the command reports that in its own words.
 func Offices(ctx context.Context, w io.Writer, c *cli.Command, args []string) (err error) {
-	r := &reader{ask: func() ([]directory.Office, error) { return known(ctx, c) }, say: w}
+	r := &reader{ask: func() ([]directory.Office, error) { return known(ctx, c) }, say: w, lang: c.Lang()}
 	if c.TakesOffices() {
 		many := strings.Contains(c.Args, "OFFICE…") || strings.Contains(c.Args, "OFFICE...")
 		for i := 0; i < len(args) && (i == 0 || many); i++ {
@@ -76,7 +75,7 @@ func Offices(ctx context.Context, w io.Writer, c *cli.Command, args []string) (e
 		}
 	})
 	if err = errors.Join(r.failed, err); err != nil {
-		return fmt.Errorf("%s: %w", c.Name, err)
+		return cli.Errorf("%s: %w", c.Name, err)
 	}
 	return nil
 }
@@ -96,6 +95,7 @@ func textOf(f *flag.Flag) (text string, ok bool) {
 type reader struct {
 	ask       func() ([]directory.Office, error)
 	say       io.Writer
+	lang      cli.Lang
 	closedToo bool // an open office does not hide a closed one of its name
 
 	asked  bool
@@ -139,7 +139,7 @@ func (r *reader) one(typed string) string {
 		r.failed = err
 		return typed
 	}
-	fmt.Fprintf(r.say, "%q is %s, %s.\n", typed, o.Code, o.NameOn(today).VI)
+	r.lang.Sayf(r.say, "%q is %s, %s.", typed, o.Code, o.NameOn(today).VI)
 	return string(o.Code)
 }
 

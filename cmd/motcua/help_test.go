@@ -1,0 +1,68 @@
+package main
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestHelpLeadsToTheTour(t *testing.T) {
+	if _, out, _ := typed(t, "--help"); !strings.Contains(out, "Take the tour: motcua demo --tour") {
+		t.Errorf("the overview does not recommend the tour:\n%s", out)
+	}
+	abolished := regexp.MustCompile(`Diên An|dien-?an\b|H32\.(22693|22327|5\d\d)\b`)
+	if _, out, _ := typed(t, "manual"); abolished.MatchString(out) {
+		t.Errorf("the help names %s, which the 2025 data set lacks", abolished.FindString(out))
+	}
+}
+
+func TestNodeHelpListsRareCommandsOnRequest(t *testing.T) {
+	_, short, _ := typed(t, "node", "--help")
+	for text, want := range map[string]bool{
+		"Check and repair:\n  motcua node status": true, "--all": true, "node wipe": false,
+	} {
+		if got := strings.Contains(short, text); got != want {
+			t.Errorf("node --help has %q: %t, want %t", text, got, want)
+		}
+	}
+	for _, line := range []string{"node --help --all", "node --all", "help node --all", "help --all"} {
+		code, out, errs := typed(t, strings.Fields(line)...)
+		if code != 0 {
+			t.Errorf("%s: exit %d, %s", line, code, errs)
+		}
+		for _, c := range commands() {
+			if n := strings.Count(out, "  motcua "+c.Name+"  "); n != 1 && strings.HasPrefix(c.Name, "node ") {
+				t.Errorf("%s lists %s %d times: put it in one of cli.Sections", line, c.Name, n)
+			}
+		}
+	}
+}
+
+// TestACommandFailsInItsOwnLanguage runs every command that has --lang without its arguments and its folder.
+func TestACommandFailsInItsOwnLanguage(t *testing.T) {
+	t.Setenv("MOTCUA_LANG", "")
+	missing := filepath.Join(shortTemp(t), "missing")
+	signs := map[string]*regexp.Regexp{
+		"vi": regexp.MustCompile(`không|cần|hãy`),
+		"en": regexp.MustCompile(` (the|no|not|give|name|want) `),
+	}
+	for _, c := range commands() {
+		lang := c.Flags.Lookup("lang")
+		if lang == nil {
+			continue
+		}
+		for flags, want := range map[string]string{"": lang.DefValue, "--lang vi": "vi", "--lang en": "en"} {
+			line := strings.Fields(c.Name + " " + flags)
+			if c.Flags.Lookup("data") != nil {
+				line = append(line, "--data", missing)
+			}
+			_, _, errs := typed(t, line...)
+			for language, sign := range signs {
+				if sign.MatchString(errs) != (language == want) {
+					t.Errorf("%s %s: want a failure in %s alone, got %q", c.Name, flags, want, errs)
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,140 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"motcua/cmd/doctor"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
+	"motcua/directory"
+	"motcua/node/guardian"
+	"motcua/node/server"
+)
+
+func nodeStatusCommand() *cli.Command {
+	c := cli.New("node status", "", "show the state of the running node, problems first",
+		"motcua node status --data /var/lib/motcua/node\nmotcua node status --office dien-khanh --jobs")
+	node := addNodeFlags(c)
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	allJobs := c.Flags.Bool("jobs", false, "list every background job, also the healthy ones")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := node.client(ctx, c.Name)
+		if err != nil {
+			return err
+		}
+		var s server.Status
+		if err := tool.Get(ctx, "/status", &s); err != nil {
+			return err
+		}
+		if *asJSON {
+			return cli.PrintJSON(std.Out, s)
+		}
+		printNodeStatus(std.Out, s)
+		if *allJobs {
+			printJobs(std.Out, s.Jobs, time.Now())
+		}
+		return nil
+	}
+	return c
+}
+
+func printNodeStatus(w io.Writer, s server.Status) {
+	now := time.Now()
+	problems := nodeProblems(s, now)
+	if len(problems) == 0 {
+		problems = []string{"The node reports no problems."}
+	}
+	fmt.Fprintf(w, "%s\n\n", strings.Join(problems, "\n"))
+
+	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintf(t, "office\t%s\nprogram\t%s\n", s.Office, s.Version)
+	if s.Standby != nil && s.Standby.Here {
+		printHealthy(t, doctor.Standby(s.Standby, now))
+		t.Flush()
+		return
+	}
+	fmt.Fprintf(t, "running since\t%s\n", time.Unix(s.Started, 0).In(directory.Zone).Format("02/01/2006 15:04"))
+	fmt.Fprintf(t, "portal\t%s\nfingerprint\t%s\n", s.Portal, s.Fingerprint)
+	fmt.Fprintf(t, "connection\t%s\n", upOrDown(true, s.Line))
+	fmt.Fprintf(t, "connected to\t%s\n", cli.Dash(strings.Join(s.Connected, " ")))
+	fmt.Fprintf(t, "edition\t%d\ntransfers waiting\t%d\n", s.Edition, s.Waiting)
+	if s.Keys.Revoked {
+		fmt.Fprintf(t, "key\t%s is REVOKED\n", s.Keys.Key)
+	}
+	fmt.Fprintf(t, "calendar\t%s\n", provincecmd.ReachWords(s.Calendar))
+	fmt.Fprintf(t, "backup\t%s\n", backupWords(s.Backup))
+	printHealthy(t, doctor.Upkeep(s, now))
+	printHealthy(t, doctor.Data(s.Data, now))
+	for _, v := range s.Notices {
+		fmt.Fprintf(t, "applicants by %s\t%s\n", v.Channel, noticeWords(v))
+	}
+	fmt.Fprintf(t, "jobs\t%d; --jobs lists them\n", len(s.Jobs))
+	t.Flush()
+	fmt.Fprintln(w, limitWords(s.Limits))
+	printUnsent(w, s)
+}
+
+// nodeProblems returns a line for each problem: errors first, then warnings.
+func nodeProblems(s server.Status, now time.Time) []string {
+	var errs, warnings []string
+	if words := roomWords[s.Data.Room]; words != "" {
+		errs = append(errs, "ERROR: disk: "+words+"\n  → free some space")
+	}
+	for _, f := range doctor.Node(s, now) {
+		line := f.In("en").Check + ": " + f.Words
+		if f.Do != "" {
+			line += "\n  → " + f.Do
+		}
+		switch f.Grade {
+		case doctor.Wrong:
+			errs = append(errs, "ERROR: "+line)
+		case doctor.Doubt:
+			warnings = append(warnings, "WARNING: "+line)
+		}
+	}
+	for _, j := range s.Jobs {
+		if j.Failures > 0 {
+			warnings = append(warnings, "WARNING: job "+j.Name+": "+lastError(j, now))
+		}
+	}
+	return append(errs, warnings...)
+}
+
+// printHealthy prints the findings that [nodeProblems] leaves out, as rows of a table.
+func printHealthy(w io.Writer, found []doctor.Finding) {
+	for _, f := range found {
+		if f.Grade == doctor.Fine {
+			fmt.Fprintf(w, "%s\t%s\n", f.In("en").Check, f.Words)
+		}
+	}
+}
+
+// backupWords say how far the guardian has the node's backup.
+func backupWords(b guardian.Status) string {
+	switch {
+	case b.Key == 0:
+		return "none: the province has no key for backups yet (motcua recovery init)"
+	case b.Until.IsZero():
+		return "not begun: " + cli.Dash(b.Problem)
+	}
+	until := b.Until
+	if b.Files.After(until) { // nothing was written in between
+		until = b.Files
+	}
+	words := fmt.Sprintf("at %s, up to %s", b.Guardian, shortTime(until))
+	if b.MovingTo != "" {
+		words += "; moving to " + string(b.MovingTo)
+	}
+	if b.FullIn != nil {
+		words += fmt.Sprintf("; full in %d days", *b.FullIn)
+	}
+	if b.Problem != "" {
+		words += "; the last attempt failed: " + b.Problem
+	}
+	return words
+}

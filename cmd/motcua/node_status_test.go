@@ -1,0 +1,34 @@
+package main
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"motcua/crypto/job"
+	"motcua/node/server"
+)
+
+func TestNodeStatusLeadsWithWhatIsWrong(t *testing.T) {
+	var out strings.Builder
+	printNodeStatus(&out, server.Status{Office: "H32.22651", Jobs: []job.Status{
+		{Name: "store/tend"},
+		{Name: "notices/sms", Failures: 4, Error: "refused"},
+	}})
+	const order = `(?s)^ERROR: edition: .*\nWARNING: connection: .*\nWARNING: job notices/sms: .*refused\n\noffice +H32`
+	if !regexp.MustCompile(order).MatchString(out.String()) {
+		t.Errorf("want errors, then warnings, then the office:\n%s", &out)
+	}
+	if strings.Contains(out.String(), "store/tend") {
+		t.Errorf("a healthy job is listed:\n%s", &out)
+	}
+}
+
+func TestNodeStatusNamesAMissingFolder(t *testing.T) {
+	missing := filepath.Join(shortTemp(t), "missing")
+	code, _, errs := typed(t, "node", "status", "--data", missing)
+	if code != 1 || !strings.Contains(errs, missing+" does not exist") {
+		t.Errorf("exit %d, %q", code, errs)
+	}
+}
