@@ -43,8 +43,8 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.name }}: its node is away"
-          description: "call the office: check power, machine and line"
+          summary: "{{ $labels.name }}: its node is unreachable"
+          description: "call the office: check power, machine and connection"
       - alert: MotcuaDataDamaged
         expr: min by (office, name) (motcua_office_damages) > 0
         for: 15m
@@ -58,7 +58,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }}: its disk is full"
-          description: "free or enlarge the disk: the node refuses papers"
+          description: "free or enlarge the disk: the node refuses documents"
       - alert: MotcuaClockWrong
         expr: min by (office, name) (motcua_office_clock_error_seconds) > 600
         for: 5m
@@ -93,7 +93,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }}: its backup is full within 7 days"
-          description: "enlarge the guardian's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)"
+          description: "enlarge the backup target's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)"
       - alert: MotcuaDrillFailed
         expr: min by (office, name) (motcua_office_drill_failed) > 0
         for: 15m
@@ -113,7 +113,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: a server of the directory is away"
+          summary: "{{ $labels.instance }}: a server of the directory is unreachable"
           description: "start or replace it; motcua directory status names it"
       - alert: MotcuaServerBackupFailed
         expr: motcua_directory_backup_failed > 0
@@ -169,8 +169,8 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.name }}: a parcel has waited over a day"
-          description: "see the office's outbox; a stick can carry it"
+          summary: "{{ $labels.name }}: a transfer has waited over a day"
+          description: "see the office's outbox; a USB drive can carry it"
       - alert: MotcuaHandOverWaits
         expr: min by (office, name) (motcua_office_unhanded) > 0
         for: 60m
@@ -191,14 +191,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: its backup is over a day old"
-          description: "check its guardian, which motcua guardian show names"
+          description: "check its backup target, which motcua guardian show names"
       - alert: MotcuaBackupFills
         expr: max by (office, name) (motcua_office_backup_room_seconds) < 5184000
         for: 60m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: its backup is full within 60 days"
-          description: "enlarge the guardian's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)"
+          description: "enlarge the backup target's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)"
       - alert: MotcuaStandbyBehind
         expr: min by (office, name) (motcua_office_standby_lag_seconds) > 300
         for: 15m
