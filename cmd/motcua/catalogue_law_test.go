@@ -28,8 +28,8 @@ func TestAnActIsReadConfirmedAndWatched(t *testing.T) {
 		t.Errorf("the reading: %s", read)
 	}
 	for want, flags := range map[string][]string{
-		"no item \"3\"":       {"--text", text, "--confirm", "3", "--out", out},
-		"--out to write":      {"--text", text, "--confirm", "1"},
+		"không có mục \"3\"":  {"--text", text, "--confirm", "3", "--out", out},
+		"--out để ghi":        {"--text", text, "--confirm", "1"},
 		"needs its first day": {"--number", "NĐ 900/2026", "--title", "x", "--amends", "NĐ 23/2015", "--out", out},
 	} {
 		if code, _, errs := typed(t, append([]string{"catalogue", "act"}, flags...)...); code == 0 ||

@@ -80,7 +80,7 @@ func importsEveryRecord(t *testing.T, path string) {
 		}
 		before, _ := os.ReadFile(taken)
 		code, _, errs := typed(t, line...)
-		if after, _ := os.ReadFile(taken); code != 1 || !strings.Contains(errs, "is there already") ||
+		if after, _ := os.ReadFile(taken); code != 1 || !strings.Contains(errs, "đã có tệp") ||
 			!bytes.Equal(before, after) {
 			t.Errorf("written over %s: exit %d, %s", taken, code, errs)
 		}

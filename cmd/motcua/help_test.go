@@ -44,7 +44,7 @@ func TestACommandFailsInItsOwnLanguage(t *testing.T) {
 	t.Setenv("MOTCUA_LANG", "")
 	missing := filepath.Join(shortTemp(t), "missing")
 	signs := map[string]*regexp.Regexp{
-		"vi": regexp.MustCompile(`không|cần|hãy`),
+		"vi": regexp.MustCompile(`không|cần|hãy|hoặc`),
 		"en": regexp.MustCompile(` (the|no|not|give|name|want) `),
 	}
 	for _, c := range commands() {

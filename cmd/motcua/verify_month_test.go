@@ -65,7 +65,7 @@ func TestVerifyCatchesAnOfficeThatMiscounts(t *testing.T) {
 		exit int
 		says string
 	}{
-		{[]string{honest, next}, 0, "its list bears out its figures.\n    Carried over: 0\n    Received: 5"},
+		{[]string{honest, next}, 0, "its list bears out its statistics.\n    Carried over: 0\n    Received: 5"},
 		{[]string{honest, receipt}, 0, "Counted: settled late"},
 		{[]string{evidence, honest}, 0, "Counted: settled late"},
 		{[]string{left, receipt}, 1, "✗ The dossier was left out"},

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"motcua/directory"
@@ -65,14 +64,14 @@ func TestVerify(t *testing.T) {
 			[]string{"--province", province, "--edition", revoked, good, result}},
 		{1, "không phải giấy tờ hay kết quả", []string{evil}},
 		{1, "không phải tệp bằng chứng", []string{file("other.zip", zipped(t, "a.txt", "a"))}},
-		{1, "download it again", []string{file("damaged.zip", zipped(t, "a.motcua", "a")[:40])}},
+		{1, "hãy tải lại", []string{file("damaged.zip", zipped(t, "a.motcua", "a")[:40])}},
 		{1, "không phải giấy tờ hay kết quả", []string{good, good}},
 		{1, "Tệp của tỉnh khác", []string{"--province", directorytest.Genesis(2).Charter().Fingerprint().String(), good}},
 		{1, "thiếu phần cuối", []string{file("short.motcua", b[:len(b)-9])}},
 		{1, "This is no evidence", []string{"--lang", "en", result}},
-		{1, syscall.ENOENT.Error(), []string{filepath.Join(dir, "none")}},
+		{1, "không có tệp", []string{filepath.Join(dir, "none")}},
 		{2, "Mã xác thực gồm 64", []string{"--province", "12 34", good}},
-		{2, "name the file", nil},
+		{2, "cần tệp", nil},
 		{2, "vi or en", []string{"--lang", "fr", good}},
 	} {
 		if exit, out, errs := typed(t, append([]string{"verify"}, c.line...)...); exit != c.exit ||

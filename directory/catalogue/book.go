@@ -101,7 +101,7 @@ func ReadBook(name string, b Book, m *Map, progress func(done int)) (Catalogue, 
 	if len(tables) == 0 {
 		return Catalogue{}, fmt.Errorf(
 			"read %s: no sheet has headings like “Mã thủ tục” and “Tên thủ tục”; "+
-				"see what motcua catalogue export --xlsx writes", name)
+				"see what motcua catalogue export --out FILE.xlsx writes", name)
 	}
 	if r.copied > maxCopied {
 		return Catalogue{}, fmt.Errorf("read %s: its ditto marks and headings repeat more than %d MB of text; "+

@@ -144,7 +144,7 @@ func TestAnAnnexOfCardsIsLinted(t *testing.T) {
 	for body, want := range map[string]string{
 		`{"cards": [{"procedure": "1.001193", "short": {"vi": "Khai sinh"}}]}`: "",
 		`{"cards": [{"procedure": "1.001193", "shrot": {}}]}`:                  "shrot",
-		`{"cards": [{"procedure": "1.000894"}]}`:                               "belongs in the annex cards_4",
+		`{"cards": [{"procedure": "1.000894"}]}`:                               "belongs in the configuration table cards_4",
 		`{"cards": [{"procedure": "1.001193"}, {"procedure": "1.001193"}]}`:    "repeated",
 		`{"cards": [{"procedure": "1.001193", "short": {"vi": "bản sao"}}]}`:   "same name as procedure 2.000635",
 		`{"cards": [{"procedure": "9.999993"}]}`:                               "has no",

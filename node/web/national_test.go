@@ -82,7 +82,8 @@ func TestTheBridgeThroughThePages(t *testing.T) {
 	j.nation.Darken(time.Hour)
 	j.pass()
 	xa.get("/vi/procedures/1.001193").sees("gián đoạn từ", "Hồ sơ được tiếp nhận tại đây")
-	xa.get("/en/desk/counter").sees("Documents may be asked for").link("/desk/outages/").sees("Cổng Dịch vụ công quốc gia")
+	xa.get("/en/desk/counter").sees("Documents may be asked for").
+		link("/desk/outages/").sees("Cổng Dịch vụ công quốc gia")
 	j.setLine(commune, false)
 	xa.get("/en/desk/national").sees("cannot be reached")
 }

@@ -52,7 +52,8 @@ func TestScansAreCheckedSavedAndLookedAt(t *testing.T) {
 	}
 	desk.attach(desk.form("/scan"), "a.pdf", scantest.PDF(good, scantest.Written(""), scantest.Typed("Ban dich")))
 	desk.sees("3 pages not saved yet", "Page 2: blank", "Page 3: cannot be checked")
-	desk.fill("/scan", "do", "save", "paper", "-", "date", "31/02/2020").says("Enter the kind of document", "Enter a date")
+	desk.fill("/scan", "do", "save", "paper", "-", "date", "31/02/2020").
+		says("Enter the kind of document", "Enter a date")
 	desk.fill("/scan", "do", "save", "title", "Trích lục <b>", "date", "04032020", "issuer", "UBND xã").says("Remove it")
 	f := desk.fill("/scan", "do", "blanks").sees("2 pages not saved yet").form("/scan")
 	for range 2 {

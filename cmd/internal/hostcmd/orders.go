@@ -156,13 +156,13 @@ func await(
 }
 
 func startCommand() *cli.Command {
-	return orderCommand("start", "OFFICE", "start an office that is stopped, or try a failing one at once", "H32.22672",
+	return orderCommand("start", "OFFICE", "start an office that is stopped, or try a failing one at once", "H32.22366",
 		host.Running)
 }
 
 func stopCommand() *cli.Command {
 	return orderCommand("stop", "OFFICE", "stop an office until host start, also across restarts of the server",
-		"H32.22672", host.Stopped)
+		"H32.22366", host.Stopped)
 }
 
 func renameCommand() *cli.Command {

@@ -183,7 +183,7 @@ func standing(a directory.Account) string {
 func accountShowCommand() *cli.Command {
 	var asJSON *bool
 	c := AccountTool("account show", "WHO", "show an account, by login, id or identity number",
-		"motcua account show --data /var/lib/motcua/directory --json hoa.dienan", 1,
+		"motcua account show --data /var/lib/motcua/directory --json hoa.dienkhanh", 1,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			a, err := getAccount(ctx, tool, args[0])
 			if err != nil || *asJSON {
@@ -254,7 +254,7 @@ func printAccount(w io.Writer, a directory.Account, login Logins) error {
 func accountEditCommand() *cli.Command {
 	var name, identity, phone, email, address *string
 	c := cli.New("account edit", "WHO", "change the particulars of an account; an empty value removes one",
-		"motcua account edit --data /var/lib/motcua/directory --phone 0905123456 hoa.dienan")
+		"motcua account edit --data /var/lib/motcua/directory --phone 0905123456 hoa.dienkhanh")
 	dir := c.Flags.String("data", "", DirectoryFolder)
 	name, identity = c.Flags.String("name", "", "`name` of the person"),
 		c.Flags.String("identity", "", "identity `number` or tax code")
@@ -295,7 +295,7 @@ func editAccount(ctx context.Context, std cli.Stdio, c *cli.Command, dir, who st
 func accountRenameCommand() *cli.Command {
 	return AccountTool("account rename", "WHO LOGIN",
 		"give an account another login; the old one is kept from others for a year",
-		"motcua account rename --data /var/lib/motcua/directory hoa.dienan hoa.nguyen", 2,
+		"motcua account rename --data /var/lib/motcua/directory hoa.dienkhanh hoa.nguyen", 2,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var a directory.Account
 			q := server.EditRequest{Who: args[0], Profile: dircommand.Profile{Login: &args[1]}}
@@ -310,7 +310,7 @@ func accountRenameCommand() *cli.Command {
 func accountHistoryCommand() *cli.Command {
 	var asJSON *bool
 	c := AccountTool("account history", "WHO", "show who changed what of an account, and when, newest first",
-		"motcua account history --data /var/lib/motcua/directory hoa.dienan", 1,
+		"motcua account history --data /var/lib/motcua/directory hoa.dienkhanh", 1,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var lines []directory.Change
 			if err := tool.Get(ctx, "/account/history?who="+url.QueryEscape(args[0]), &lines); err != nil {

@@ -201,7 +201,7 @@ func accountUndelegateCommand() *cli.Command {
 	var reason *string
 	c := AccountTool("account undelegate", "FROM DELEGATION",
 		"end a delegation before its time; motcua account show has its id",
-		"motcua account undelegate --data /var/lib/motcua/directory --reason \"đã đi làm lại\" nam.dienan 6f1c0a", 2,
+		"motcua account undelegate --data /var/lib/motcua/directory --reason \"đã đi làm lại\" nam.dienkhanh 6f1c0a", 2,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			if *reason == "" {
 				return cli.Usagef("account undelegate: give --reason")
