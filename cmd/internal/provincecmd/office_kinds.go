@@ -44,7 +44,7 @@ func (n names) rename(code directory.OfficeCode) changes.OfficeChange {
 func officeMoveCommand() *cli.Command {
 	return changeCommand("office move", "OFFICE…", "put offices under another from a day on",
 		"motcua office move --data /var/lib/motcua/directory --on 01/07/2027 --decision \"NQ 12/NQ-UBTVQH16\" "+
-			"--parent H32 H32.22651",
+			"--parent H32.08 H32.21",
 		func(c *cli.Command) planner {
 			parent := c.Flags.String("parent", "", "the `office` above them")
 			return func(codes []directory.OfficeCode) (q changes.ChangeOffices, err error) {
@@ -92,7 +92,7 @@ func officeMergeCommand() *cli.Command {
 	return changeCommand("office merge", "OFFICE…",
 		"merge offices into one that is there, which may take another name and place",
 		"motcua office merge --data /var/lib/motcua/directory --on 01/07/2027 --decision \"NQ 12/NQ-UBTVQH16\" "+
-			"--into H32.22366 --name \"Ủy ban nhân dân phường Sông Cái\" --place \"phường Sông Cái\" --parent H32 H32.22651",
+			"--into H32.22366 --name \"Ủy ban nhân dân phường Sông Cái\" --place \"phường Sông Cái\" H32.22651",
 		func(c *cli.Command) planner {
 			n := nameFlags(c)
 			into, parent := c.Flags.String("into", "", "the `office` that takes over"),
