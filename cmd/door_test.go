@@ -11,10 +11,13 @@ import (
 	"testing"
 )
 
-const contributing = ".github/CONTRIBUTING.md"
+const testingPage = ".github/TESTING.md"
 
-// doors are the pages that a newcomer reads first.
-var doors = []string{"README.md", contributing}
+// entryPages lists the pages that a newcomer reads first: the README and those for contributors.
+func entryPages(t *testing.T) []string {
+	t.Helper()
+	return append(globTop(t, ".github/*.md"), "README.md")
+}
 
 // readTop reads a file by its path from the top of the repository.
 func readTop(t *testing.T, name string) string {
@@ -57,7 +60,7 @@ func TestTheDoorsNameWhatExists(t *testing.T) {
 		}
 	}
 	paths := "(?:[` ]|\\./)((?:" + strings.Join(floors, "|") + `|deploy|\.ci)/[\w./-]*)`
-	for _, door := range doors {
+	for _, door := range entryPages(t) {
 		text := readTop(t, door)
 		for _, p := range captures(paths, text) {
 			if _, err := os.Stat("../" + p); err != nil {
@@ -94,7 +97,7 @@ func selects(declared map[string][]source, dir, tag string, run *regexp.Regexp) 
 
 func TestEverySwitchIsListed(t *testing.T) {
 	const name = `(MOTCUA_[A-Z_]+)`
-	listed, used := captures(name, readTop(t, contributing)), ""
+	listed, used := captures(name, readTop(t, testingPage)), ""
 	files := slices.DeleteFunc(globTop(t, ".ci/*"), func(f string) bool { return f == ".ci/apicheck" })
 	for _, s := range house(t) {
 		if s.test || strings.HasSuffix(s.dir, "test") || within(s.dir, "crypto/golden", "crypto/testdata") {
@@ -105,13 +108,13 @@ func TestEverySwitchIsListed(t *testing.T) {
 		text := readTop(t, file)
 		for _, s := range captures(`["${]`+name, text) {
 			if used += s + " "; !slices.Contains(listed, s) {
-				t.Errorf("%s uses %s: list it in %s", file, s, contributing)
+				t.Errorf("%s uses %s: list it in %s", file, s, testingPage)
 			}
 		}
 	}
-	for _, s := range captures("`"+name+"=", readTop(t, contributing)) {
+	for _, s := range captures("`"+name+"=", readTop(t, testingPage)) {
 		if !strings.Contains(used, s+" ") {
-			t.Errorf("%s lists %s, which no test reads", contributing, s)
+			t.Errorf("%s lists %s, which no test reads", testingPage, s)
 		}
 	}
 }

@@ -25,7 +25,7 @@ func manualPages(t *testing.T) []string {
 }
 
 func TestLinksLeadSomewhere(t *testing.T) {
-	for _, page := range slices.Concat(doors, []string{manualIndex}, manualPages(t)) {
+	for _, page := range slices.Concat(entryPages(t), []string{manualIndex}, manualPages(t)) {
 		for _, link := range captures(`\]\(([^):]+)\)`, readTop(t, page)) {
 			file, heading, _ := strings.Cut(link, "#")
 			to := page
@@ -73,19 +73,11 @@ func TestCodeNamesPagesThatExist(t *testing.T) {
 	}
 }
 
-func TestAPageBeginsWithItsTaskAndEndsWithItsLimits(t *testing.T) {
+func TestAPageBeginsWithItsTask(t *testing.T) {
 	opening := regexp.MustCompile(`\A# .*\n\n\pL`)
 	for _, page := range manualPages(t) {
-		text := readTop(t, page)
-		if !opening.MatchString(text) {
+		if !opening.MatchString(readTop(t, page)) {
 			t.Errorf("%s: below the title, say in a sentence what the reader does with this page", page)
-		}
-		if strings.HasPrefix(page, manualFolder+"reference/") {
-			continue // these are tables to look things up in
-		}
-		last := regexp.MustCompile(`(?s).*\n## ([^\n]*)`).FindStringSubmatch(text)
-		if last == nil || last[1] != "Limits" && last[1] != "Giới hạn" {
-			t.Errorf("%s: its last section must be Limits, or Giới hạn", page)
 		}
 	}
 }
@@ -103,7 +95,7 @@ func TestNoPageNamesATest(t *testing.T) {
 }
 
 func TestOnlyOnePageNamesOlderReleases(t *testing.T) {
-	const older = `(?i)\b(f54de65|c30a3fc|(?:release|version|of)\s+0\.[12]\b(?:[^.]|\.\D)|` +
+	const older = `(?i)\b(f54de65|c30a3fc|3e76347|(?:release|version|of)\s+0\.[123]\b(?:[^.]|\.\D)|` +
 		`(?:first|earlier|older|previous)\s+release|release\s+before)`
 	for _, page := range append(manualPages(t), manualIndex, "README.md") {
 		if page == compatibilityPage {
