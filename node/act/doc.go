@@ -26,6 +26,6 @@
 //	go test ./node/act ./node/dossier ./node/api ./node/liaison ./node/web -run EveryAct
 //
 // Every kind also needs a sample in sampleBodies of package dossier, for its golden bytes. An act with a name needs an
-// operation in package api. .github/CONTRIBUTING.md has the whole checklist. A node that does not know a kind waits
+// operation in package api. .github/CHECKLISTS.md has the whole checklist. A node that does not know a kind waits
 // for its upgrade.
 package act
