@@ -21,7 +21,7 @@ func guardians(b guardian.Status) (out []Finding) {
 	case b.MoveProblem != "":
 		out = append(out, Found("guardian", Doubt,
 			Say("the change of backup target waits: %s", "việc đổi nơi giữ bản sao lưu đang chờ: %s", b.MoveProblem),
-			Say("see manual/province/guardians.md", "xem manual/province/guardians.md")))
+			Say("see manual/province/backup-and-recovery.md", "xem manual/province/backup-and-recovery.md")))
 	case b.MovingTo != "":
 		out = append(out, Found("guardian", Fine,
 			Say("the backup is moving to %s", "bản sao lưu đang chuyển sang %s", b.MovingTo)))

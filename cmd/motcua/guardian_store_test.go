@@ -70,8 +70,8 @@ func startS3(t *testing.T, base int) (*minio.Client, string) {
 	}
 }
 
-// TestAStoreGuardsAnOffice follows deploy/manual/province/guardians.md with a real S3 server: backup, drill, and a
-// restore onto an empty machine that brings the settings back.
+// TestAStoreGuardsAnOffice follows deploy/manual/province/backup-and-recovery.md with a real S3 server: backup,
+// drill, and a restore onto an empty machine that brings the settings back.
 func TestAStoreGuardsAnOffice(t *testing.T) {
 	t.Parallel()
 	dir, base := shortTemp(t), freePorts(t)

@@ -41,4 +41,8 @@
 //
 // Acts of the last minutes before a machine is lost may not have been streamed yet, even if they were acknowledged.
 // They are missing from the backup. Whoever restores it is told up to which time it reaches.
+//
+// A restore names the expected backup targets that do not answer: servers, stores, offices above and the chosen one.
+// Any other node has 15 seconds to answer, and its silence is not reported. A folder that is rolled back to before a
+// move uses the former target. The chosen one tells it that it is an old copy only when the move begins again.
 package guardian

@@ -14,4 +14,7 @@
 //
 // Damaged data that had not yet left the machine are lost. When the database has lost whole rows, nothing can prove
 // that all have come back: that note stays until an admin settles it. Papers are brought back by package regain.
+//
+// A repair from the backup may download all its records, and starts again when the connection breaks. Without a
+// backup, the counts above the desk's lists may be wrong after rows were lost.
 package upkeep

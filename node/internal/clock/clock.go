@@ -14,6 +14,9 @@
 // A clock that starts some days ahead looks like a holiday with the machine off, and is believed until somebody
 // contradicts it. Nothing is deleted on that clock's time alone: see [Clock.MaySweep].
 //
+// What the clock remembers is in clock.json in the data folder, which is not in the backup. Without that file the node
+// compares its clock with the newest dossier at the start, and evidence does not say who entered a time.
+//
 // A nil *Clock has no doubts. It serves simulations, which set the time themselves.
 package clock
 

@@ -26,4 +26,8 @@
 //
 // Replication is asynchronous: a forced takeover loses what was not fetched. Leases assume that no machine's clock
 // stands still while its program runs on, as when a virtual machine is suspended.
+//
+// The backups that the office keeps for others are listed once more during the pause of a hand-over, so years of them
+// make it longer. A recovery code that is used on the standby's page stays valid at the office, and works on that page
+// again after the standby restarts.
 package standby
