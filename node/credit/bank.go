@@ -120,7 +120,17 @@ func (cs *Credits) fetchAccount(ctx context.Context, b Bank, a till.AccountSet) 
 	return cs.Store.Update(ctx, func(t *store.Tx) error { return cursors.Put(t, a.Bank+a.Number, next) })
 }
 
-// Gateway is a [Bank] behind an address. deploy/manual/office/payments.md describes the exchange.
+// Gateway is a [Bank] behind an address. The protocol is this project's own; no bank offers it. The node asks every
+// ten seconds:
+//
+//	GET /transactions?account=0123456789&after=CURSOR&limit=200
+//	Authorization: Bearer SECRET
+//
+//	{"next": "CURSOR", "transactions": [
+//	  {"id": "FT26329001", "amount": 8000, "time": "2026-11-25T09:00:00+07:00", "text": "HS226512611250001"}]}
+//
+// The cursor is empty at first. An id is unique for the account, and a repeat is ignored. Amounts are whole đồng, and
+// negative ones are skipped. A transaction that cannot be read stops the list there.
 type Gateway struct {
 	URL    string      `json:"url"`
 	Secret string      `json:"secret"` // the file with the bearer token

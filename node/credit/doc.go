@@ -5,4 +5,8 @@
 // The payment, its electronic receipt and the note on the [Credit] are one commit, so no đồng is booked twice. Money
 // that finds no fee, or exceeds the fee, stays open with its reason. It is closed when it finds a fee, or when the
 // desk settles it. Nothing is guessed from names or amounts.
+//
+// Statements may overlap each other and a feed. A line is a repeat if a transfer of the same amount has its number
+// within three days, or its text on the same day. Between a statement and a feed, the same dossier code on the same
+// day is enough. Each known transfer accounts for one line, so two equal payments stay two.
 package credit

@@ -15,4 +15,12 @@
 // alone.
 //
 // SHA-1 is verified and named. A signature that rests on it is never Valid: see [Signature.OnlySHA1].
+//
+// SHA-1 in a revocation list does not lower the verdict. In a signature's time stamp it does so only once the
+// signer's certificate has expired or been revoked. A time stamp may refer to the signature by its SHA-1 digest, as
+// most of the State's do, because nobody can choose the bytes of a valid signature.
+//
+// The check differs from Poppler's pdfsig in three cases. It accepts white space or validation data after the last
+// signature. It accepts RSA without the NULL parameter, though the office's own token must write that. And it calls a
+// signature invalid if content was changed before the next one.
 package pades

@@ -17,6 +17,6 @@
 //     catalogue does not know: see [Origin].
 //   - A PIN that is wrong is tried once, however many proposals were chosen.
 //   - Each decision is a commit of its own. After a crash the same choices sign what is left, and nothing twice.
-//   - Drafts and proposals stay in the office: they are not events, and work offline. They are in its backups, and do
-//     not move to the successor of an office that closes.
+//   - Drafts and proposals stay in the office: they are not events, and work offline. They are in its backups, and
+//     move to the successor of an office that closes.
 package proposal

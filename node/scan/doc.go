@@ -9,4 +9,6 @@
 // Any other page is counted and bound as it is, but drawing it gives [ErrNotPicture], and checking it gives
 // [Unchecked]. The pages of a PDF that is encrypted, or too odd to be read here, are not bound: such a file is kept
 // whole.
+//
+// The checks of page quality are tuned to generated pages. No real scanner or phone has been tried.
 package scan

@@ -20,4 +20,17 @@
 // # Revocations
 //
 // Besides the lists in the folder of roots, a job asks authorities by OCSP. Nothing waits for it.
+//
+// It asks hourly about the office's own certificates, and about others when a check meets them. A revocation survives
+// a restart. No OCSP answer is put into a signed file.
+//
+// # VGCA Sign Service
+//
+// The waiting page calls that program on the PC at wss://127.0.0.1:8987. The program has no session, so each document
+// has a random address that lasts 30 minutes at most. A returned file is refused if the signature's picture covers a
+// fifth of a page or more than 80 letters. A smaller picture over text is not noticed.
+//
+// SignApproved, SignFiles and the field uploadfile follow VietOpenCPS/opencps-v2, nguyentvtk/eSign.Files and other
+// projects on GitHub. The error codes are unknown, so the page shows the program's own message. That it signs by an
+// incremental update is inferred from 11 documents that the Government has published.
 package signing

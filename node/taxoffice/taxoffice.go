@@ -1,12 +1,26 @@
 // Package taxoffice is the tax office's client: it sends the day's summary of receipts through a gateway of the
-// province or of a service provider. Package till has the outbox; deploy/manual/office/fee-receipts.md describes the
-// exchange.
+// province or of a service provider. Package till has the outbox.
 //
 // With a sender's code, the summary goes in the tax office's envelope, and the answers are the tax office's own: see
 // envelope.go. Without one it goes bare, and the gateway answers in JSON.
 //
 // A summary counts as delivered only when an answer says so and names it. Whatever else comes is an error, and the
 // same bytes are sent again under the same key.
+//
+// # The gateway's protocol
+//
+// The protocol is this project's own. The node posts the signed XML over HTTPS, with a bearer token and the summary's
+// SHA-256 as Idempotency-Key. The gateway must pass it on once for each key. It answers a bare summary with status
+// 200 and this, or with "refused" and the reason as text:
+//
+//	{"key": "the same SHA-256", "status": "accepted", "text": "the tax office's reference"}
+//
+// The envelope TDiep has kind 400, the receiver TCT, and the same MTDiep at every attempt. The gateway returns the
+// tax office's last answer, whose signature the node does not verify:
+//
+//   - 999 with TTTNhan 0 means received. The node posts again about every five minutes, to get the result.
+//   - 204 with KQKTra 1, or without it and with LTBao 2, means accepted.
+//   - Any other 204, 999 with TTTNhan 1, and -1 mean refused.
 package taxoffice
 
 import (

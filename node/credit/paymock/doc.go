@@ -1,6 +1,6 @@
 // Package paymock has mock servers for money: the national payment platform, SePay and Casso.
 //
-// Each is an http.Handler that speaks the format which its adapter's page in the manual describes, and shares no code
+// Each is an http.Handler that speaks the format which its adapter's package comment describes, and shares no code
 // with that adapter. Where the sources name no code for a fault, the mock's codes are its own. Faults strike every
 // n-th request, so a test is the same each time.
 package paymock

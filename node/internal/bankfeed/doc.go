@@ -12,5 +12,9 @@
 // SePay takes three requests a second from one address, and a province may have one address for all its offices. So
 // the offices take turns by the clock, half a second apart, and need not talk to each other.
 //
-// Neither client has met the real service. See deploy/manual/office/payments.md.
+// Neither client has met the real service.
+//
+// SePay's client follows version 2 of the documentation at developer.sepay.vn, with parameter names from public
+// clients. It does not read virtual accounts. Casso's follows public clients of oauth.casso.vn/v2/transactions; its
+// rate limit is unknown.
 package bankfeed

@@ -13,4 +13,8 @@
 // that was paid, even if nothing or another amount was owed. One that names no office goes to the bridge's own desk.
 //
 // An attempt holds no name or personal number, and is deleted 45 days after its last change.
+//
+// The bridge sends QUERY after 15 seconds, then after a quarter of the attempt's age, and at least daily. It stops
+// when the attempt is paid, has failed and is an hour old, or is 31 days old, but never while the platform is
+// unreachable.
 package checkout

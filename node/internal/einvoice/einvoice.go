@@ -1,9 +1,22 @@
 // Package einvoice is the client of e-invoice providers, which number, sign and report an office's receipts: VNPT
-// Invoice and Viettel S-Invoice. Package till has the queue. deploy/manual/office/receipt-providers.md says what each
-// call rests on.
+// Invoice and Viettel S-Invoice. Package till has the queue.
 //
 // An order has a key, and a provider issues one receipt for a key. No call is repeated here, except after a sign-in
 // that has expired.
+//
+// # Sources
+//
+// Neither client has met the real system. The provincial systems below are HuanVu201/DichVuCong_KhoaLuan_PASETO
+// (Thanh Hóa) and VietOpenCPS/opencps-v2 on GitHub.
+//
+//   - VNPT's ImportAndPublishInv is in both. Error codes other than 1, 3, 5, 13 and 20 come from other public
+//     clients.
+//   - listInvByCusFkey and replaceInv follow the service description in Thanh Hóa's system, and public clients for
+//     invoices. An empty list, no content and ERR:6 are assumed to mean an unknown key. The answer of replaceInv is
+//     unknown, so the node searches for the key afterwards.
+//   - One client shows that VNPT's lookup code is the key. No field for a payer's identity number is known.
+//   - Viettel's calls follow Thanh Hóa's system and a public copy of Viettel's integration guide, which does not show
+//     the answer for an unknown key.
 package einvoice
 
 import (

@@ -18,4 +18,6 @@
 //
 // It cannot see handwriting: very neat digits pass as print. The marks of a name in capitals may be wrong. It knows
 // no tables, and no paper in another language.
+//
+// No real identity card or land certificate has been tried.
 package extract

@@ -16,4 +16,7 @@
 //
 // Older nodes cannot read a chain with a message. So the first message of a dossier is declined while an office that
 // is to get the chain answers as an older node.
+//
+// A portal keeps its copy of a thread for 90 days after the last message. It fetches the files from the dossier's
+// office, so it cannot show them offline.
 package messaging

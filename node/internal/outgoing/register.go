@@ -5,6 +5,10 @@
 // has it. The register stays in the office and its backups, and works offline.
 //
 // Whoever issues a document calls [Register.Lock], then [Register.Number], and commits what [Number.Write] writes.
+//
+// A document's title gives its kind. QĐ, TB and the like are from the decree's annex III, and the register's columns
+// from annex IV; neither was compared with the gazette. GP, GPXD, GXN and GCN are in common use. Any other title is
+// in the series CV.
 package outgoing
 
 import (

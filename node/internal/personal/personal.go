@@ -8,6 +8,9 @@
 // dossier's "who looked".
 //
 // It does not search forms and papers: somebody who is only mentioned in another person's dossier is not found.
+//
+// A record with the person's number under another name is counted but not shown, because it may be somebody else's.
+// At a desk, ratings and the text and codes of complaints are left out, because they may be about the clerk.
 package personal
 
 import (

@@ -6,6 +6,11 @@
 // number or a sentence of the service.
 //
 // The formats were read in public code that uses the services. No client has met a real one.
+//
+//   - SmartCA follows huy1692003/BE-PCHY_2024 on GitHub and four or more other projects. Only one shows the messages
+//     REJECTED and EXPIRED. If they differ, a declined request expires after five minutes.
+//   - MySign follows five or more public clients. Most that do not wait send async 1, as this one does; one sends 2.
+//   - How many digests either service takes at once is unknown.
 package remotesign
 
 import (

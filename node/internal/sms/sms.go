@@ -5,6 +5,16 @@
 //
 // Every repeat of a message has the same request id. eSMS refuses a repeat on the same day, and Viettel and VNPT's
 // interface for banks have a refusal for one: these count as success. Zalo has none.
+//
+// # Sources
+//
+// No client has met its real provider. Thanh Hóa's system is HuanVu201/DichVuCong_KhoaLuan_PASETO on GitHub.
+//
+//   - VNPT: Thanh Hóa and other public clients agree on request and codes. One client shows the list of templates.
+//   - Viettel: Thanh Hóa's client, generated from the WSDL, agrees with VietOpenCPS/opencps-v2 and others. That
+//     errCode 0 of the balance means success is assumed.
+//   - eSMS: its documentation, devesms/gitbook_esms_for_develop_v2.
+//   - Zalo: five or more public clients. Token renewal follows Thanh Hóa, and one client shows a refused renewal.
 package sms
 
 import (

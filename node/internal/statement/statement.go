@@ -7,6 +7,9 @@
 // but looks wrong is a doubt, which a person must confirm. The statement's own totals and balances serve as checks.
 //
 // The package has no clock, and stores nothing.
+//
+// No real statement has been read. The headings are those that public parsers of Vietcombank's and VietinBank's
+// statements look for, and common bookkeeping terms. No sample from the Treasury was found.
 package statement
 
 import (

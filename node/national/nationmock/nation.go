@@ -3,6 +3,8 @@
 //
 // Its page at / sets the faults, and acts as citizen, ministry and payer. That page asks for no password, so the mock
 // is for made-up data on one machine.
+//
+// The rates of the faults are chosen, not measured at the real adapter.
 package nationmock
 
 import (

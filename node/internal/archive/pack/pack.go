@@ -1,5 +1,5 @@
 // Package pack writes submission packages for an archive: BagIt bags (RFC 8493) of closed dossiers. They open without
-// this program. The manual's page office/archive.md describes their files.
+// this program.
 //
 // A node may write nowhere but in its own folder. So a package leaves as a tar stream, and the command stores it.
 //
@@ -14,6 +14,28 @@
 // # Limits
 //
 // Papers stay in the formats in which they came. Nothing is encrypted.
+//
+// # Layout
+//
+// All text is UTF-8, file names are ASCII, and pages are Vietnamese HTML without script.
+//
+//	H32.22651-2026-1/
+//	  index.html                 links to the packages
+//	  record.pdf, record.json    the record of the hand-over
+//	  motcua.keys                the province's public keys
+//	  H32.22651-2026-1-001/      a package
+//	    bagit.txt, bag-info.txt, manifest-sha256.txt, tagmanifest-sha256.txt
+//	    data/
+//	      README.txt, index.html, index.csv, motcua.keys
+//	      H32.22651-261125-0001/
+//	        index.html           applicant, form, history and messages
+//	        metadata.json        "motcua archive dossier v1": see metadata.go
+//	        evidence.motcua      the signed events
+//	        papers/, results/, messages/
+//
+// record.json has the member "record", whose exact bytes the node has signed, and the "signature". It names each
+// package by the SHA-256 of its tag manifest, so the signature covers every file. The metadata has no fonds, access
+// level or page count.
 package pack
 
 import (

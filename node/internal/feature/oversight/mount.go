@@ -1,4 +1,7 @@
 // Package oversight is the pages of oversight: figures, the head's board, escalation, and ratings.
+//
+// To estimate what a faster stage would gain, the overview replays the period's decided dossiers, or 500 of them.
+// None stays at that stage longer than the median of its procedure, and the other stages keep their times.
 package oversight
 
 import (
