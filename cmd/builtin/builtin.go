@@ -3,6 +3,9 @@
 //
 // A province that has published an earlier State of 2025 takes its corrections by an [Update]. That is a three-way
 // merge of what an earlier program carried, what this one carries, and what the province has made of it.
+//
+// Configuration tables are merged entry by entry. An entry that the province has added, changed or removed stays so.
+// Its search words are joined with the built-in ones. Publishing twice changes nothing.
 package builtin
 
 import (

@@ -1,6 +1,7 @@
 // Checks the proofs of events with nothing but Node.js: the P-256 half of the signature.
 // See ../manual/integration/events.md.
-// Usage: node verify-event.mjs KEY < events.jsonl, where KEY is the office's public key in base64.
+// Usage: node verify-event.mjs KEY, where KEY is the office's public key in base64. Standard input has one event a
+// line, as the API gives them.
 import { createHash, createPublicKey, verify } from 'node:crypto';
 import { createInterface } from 'node:readline';
 

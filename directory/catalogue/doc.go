@@ -21,6 +21,13 @@
 // prevents publishing; a [Warning] does not. A [Check] is a marked guess. The codes are in codes.go and are
 // append-only. Rubbish (pieces of sentences, a body that has ended) is an error, unless it is published already.
 //
+// # Repairs on import
+//
+// A row such as "B. CẤP XÃ" applies to the rows below it, and "-nt-" repeats the cell above. In a list of documents,
+// pieces of a sentence and alternatives are joined, and headings go to the notes. A sheet with a row for each
+// document is taken as typed. The office follows from the agency, never from the ministry. A fee "by rule" is never
+// taken as free. A published procedure keeps the route, form and search words that the source does not mention.
+//
 // # Limits
 //
 // It opens no file and asks no server. It knows neither dossiers nor forms: the caller brings a checker for forms.

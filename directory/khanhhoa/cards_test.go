@@ -110,19 +110,14 @@ func TestTheSixtyMostUsedAreRankedSourcedAndInEnglish(t *testing.T) {
 
 const mostUsedIntro = `# The 60 most used procedures
 
-Check these first when you publish the [State of 2025](../province/embedded-data.md). The table says what was read for
-each, and what is still open. It is made from the embedded [cards](../catalogue/cards.md).
+Check these first when you publish the [2025 data set](../catalogue/embedded-data.md). The table says what was read
+for each, and what is still open. It is made from the embedded [cards](../catalogue/portal.md#cards).
+
+A language model read the sources and wrote the entries. No editor of the province has confirmed them. No count of
+dossiers by procedure is published: rank 1 rests on the counts of two wards, and all other ranks are estimates.
 
 | rank | code | short name | online | source | open doubts | marks |
 |---|---|---|---|---|---|---|
-`
-
-const mostUsedLimits = `
-## Limits
-
-- A language model read the sources and wrote the entries. No editor of the province has confirmed them.
-- No count of dossiers by procedure is published. Rank 1 rests on the counts of two wards; all other ranks are an
-  estimate.
 `
 
 func TestTheTableOfTheMostUsedIsTheData(t *testing.T) {
@@ -143,6 +138,5 @@ func TestTheTableOfTheMostUsedIsTheData(t *testing.T) {
 		fmt.Fprintf(page, "| %d | %s | %s<br>%s | %s | %s | %s | %s |\n", c.Rank, p.Code, c.Short.EN, c.Short.VI, online,
 			c.Source, cmp.Or(c.Doubts.EN, "–"), cmp.Or(strings.Join(marks[p.Code], ", "), "–"))
 	}
-	page.WriteString(mostUsedLimits)
 	golden.Generated(t, "../../deploy/manual/reference/most-used.md", page.Bytes())
 }

@@ -10,4 +10,8 @@
 //
 // The package knows acts, not their articles. Of an act that is amended or repealed in part it cannot tell whether a
 // procedure rests on the part that changed. It does not know of an act that nobody has entered.
+//
+// The list cannot say that an act is suspended: the editor removes its changes meanwhile. In a legal basis, an act
+// after "thay thế" is a predecessor and no basis. Ministries use the same numbers, so "TT 04/2020" counts only if the
+// list has one such circular. [Read] finds only acts that the text names by number.
 package law

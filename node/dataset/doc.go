@@ -18,4 +18,7 @@
 // # Limits
 //
 // Tables for statistics are not anonymous: the office can find the person by the dossier's code.
+//
+// A part that was reported has a due date and a day of settlement only if nothing but the return is left. When the
+// province renames a field of work, its rows move to tables of the other name.
 package dataset

@@ -16,4 +16,11 @@
 // Stored sheets are in backups, but travel in no parcel. Another office that holds the events (a successor, or a
 // portal with the line cut) prints a copy. A copy says so below its code, has that office's stamp, and has no running
 // number.
+//
+// A letter whose event was recovered after the loss of a disk is numbered after its dossier. With a full disk a sheet
+// is printed, and stored at the next print. The payment stub beside a receipt is not part of it: it shows the current
+// amount and account, so that nobody pays twice or to a former account.
+//
+// In a scanned PDF, the QR code is looked for on the first two pages. Pictures with a palette, in strips, or as
+// ASCII85, JBIG2 or JPEG 2000 are not read.
 package press

@@ -20,4 +20,7 @@
 // A holder trusts an enrolled office about who asks and who has agreed, as it does for any applicant. It bounds how
 // many persons an office asks for, and the person sees the access log. Whoever has both an office's secret and the
 // directory's tables can try out numbers. The directory sees which tags are asked for together.
+//
+// A tag is HMAC-SHA-256 under the office's secret, cut to 16 bytes. Province IT can get the secrets by enrolling a
+// node. An office that loses its secret makes another, and sends its tags again.
 package reuse

@@ -6,6 +6,10 @@
 //
 // The lists are embedded and read when they are first used. lists/README.md gives their format and sources. The
 // province publishes later changes as a dated annex: see [Book].
+//
+// The lists lack communes that ended before 30 June 2025, and business lines. Countries are those of ISO 3166, not
+// the State's list of nationalities. When an officer corrects a dossier, a commune that has ended becomes its
+// successor.
 package codelist
 
 import (

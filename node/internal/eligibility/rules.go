@@ -13,6 +13,13 @@
 //     be that of the subject or the addressee, the case is in doubt.
 //   - A person has one case for a matter, however many rules and sources lead to it.
 //   - The order of the facts does not change the result.
+//
+// # The built-in rules
+//
+// A language model wrote them. Articles 21 and 22 of Law 41/2024 were read; the decrees are known from records of
+// procedures and from quotations. No law says how long a case stays open. Somebody with a monthly allowance is not
+// offered the pension: the law gives the higher of the two, and the data do not say which that is. After a birth
+// there is only a reminder, because the police and the social insurance have their own systems.
 package eligibility
 
 import (

@@ -4,6 +4,9 @@
 //
 // The controls are named by the ids of their questions, after a prefix, so [form.Form.Decode] reads what is posted.
 // None is marked as required in HTML, and so a hidden control never keeps a browser from sending the form.
+//
+// What somebody has typed is never overwritten. A page hides parts for at most 36 conditions of a form, and four of
+// each row. Further parts are always shown, below a line that says when to fill them in.
 package formpage
 
 import (

@@ -4,6 +4,16 @@
 //
 // The wording is dated data. The catalogue's editor publishes it as the annex "certification". Where none is
 // published, certification.json applies.
+//
+// # The built-in wording
+//
+// Decree 280/2025 replaces all forms of Decree 23/2015 from 1 November 2025. Where it has a second form for a centre
+// of public services, in which the receiving clerk signs too, that one is built in. It also applies to earlier days,
+// and at a node that cannot read the published table. The decree's own forms and Decree 18/2026 were not read. The 15
+// days of posting are the rule for notaries. The lines on property, the deceased and the posting are additions.
+//
+// An entry does not record the kind of an identity document, the hour of a certification outside the office, or how
+// many originals each party gets. The formulas use a general word, or leave a dotted line.
 package formula
 
 import (

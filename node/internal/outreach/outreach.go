@@ -14,6 +14,9 @@
 // # Limits
 //
 // An office knows only its own dossiers and its list. Offers and refusals do not go to a successor.
+//
+// After two years without a list, the offers that rested on it are forgotten. A yes stays a yes if its dossier is
+// withdrawn or refused. Somebody who can read the store and knows an identity number can find its rows.
 package outreach
 
 import (

@@ -10,6 +10,13 @@
 // The same question brings the office's [Board], which is not signed and is not passed on.
 //
 // Pages read only what this node holds, and wait for nobody.
+//
+// # Limits
+//
+// Each day a node counts the last 24 months again. A portal keeps the figures of a month's first and last eleven
+// versions, but only the last list. Comparing two versions may show how the few dossiers stood that differ. No
+// directory server witnesses the time of a signature. Figures signed with a revoked key stay on the pages until the
+// office signs the month again.
 package publish
 
 import (

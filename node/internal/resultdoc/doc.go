@@ -1,7 +1,7 @@
 // Package resultdoc holds the templates of the office's own results: decisions, permits and confirmations. It is pure.
 //
 // The wording is dated data. The catalogue's editor publishes it as the annex "documents", in the format of
-// deploy/manual/catalogue/result-documents.md. A procedure that the annex does not name has that of documents.json.
+// deploy/manual/catalogue/printed-documents.md. A procedure that the annex does not name has that of documents.json.
 //
 // A [Document] has fields. Each is taken from the form or typed by the specialist, and becomes an [Entry]. No field
 // has a value in advance. A document is laid out as a Word template ([Document.XML]), so it is filled, printed and
