@@ -7,4 +7,8 @@
 // [Replace] puts another database in its place.
 //
 // The package does not know what rows mean, and does not bring back lost ones.
+//
+// Damage to a table of an open database is found before that table is merged. After a read from it, it is found
+// within ten seconds, or half a second for each MiB of tables if that is longer. Until then its rows may read as
+// missing or outdated.
 package dbfiles

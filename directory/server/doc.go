@@ -60,6 +60,11 @@
 // the chain of successions in its folder for its next start. A server whose keys were replaced ends with [ErrRotated]
 // and must be started again. A server that has left ends with the reason. Whoever comes with replaced keys is told
 // so, and is otherwise treated as a stranger.
+//
+// # Time
+//
+// The directory's time never goes back. If most servers were once ahead, it refuses to issue a token that would
+// expire before the date that they showed.
 package server
 
 import (

@@ -30,4 +30,6 @@
 //
 // The adapter has no idempotency key, so the national portal may list a step twice. An office without any line is not
 // reported until it has one: visits do not travel on sticks.
+//
+// The status of a pushed filing is never compared.
 package bridge

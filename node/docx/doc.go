@@ -13,4 +13,7 @@
 //   - Nothing is fetched and nothing is run. A file unpacks to at most [MaxXML] bytes of XML and 12 million pixels.
 //
 // The layout is close to Word's, not the same: there is one font, in black, and pages may break elsewhere.
+//
+// A table row that does not fit its page is split between two lines. It moves to the next page whole if the document
+// says so, or if it has no borders and is at most 9 cm high, as a signature block is.
 package docx

@@ -14,6 +14,9 @@
 // peer.
 //
 // Nothing in a file or ticket is trusted: it is checked like typed input.
+//
+// A deleted draft leaves the disk only when the database next merges its table. Backups keep it as long as their
+// stream.
 package filing
 
 import (

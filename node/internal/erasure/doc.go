@@ -15,4 +15,6 @@
 //
 // It decides nothing: package retention and its pages do. Books that have a retention of their own keep their entries:
 // see policy.go. A node that never reaches the directory learns of no certificate but its own.
+//
+// The signed receipts for transfers stay. They hold no personal data, and take about 4 KB each.
 package erasure

@@ -5,6 +5,8 @@
 // root chain has come back, the asked office shows the old values, and says that its correction waits.
 //
 // A correction changes no result, no fee that was set and no sheet that was printed.
+//
+// It does not reach an office that has closed, nor the successor of an office that had finished its part.
 package rectify
 
 import (

@@ -2,6 +2,8 @@
 //
 // Settings name other files: secrets and trusted roots. These are copied too. A restored machine gets them in a folder
 // of its data folder, and the settings are changed to name them there. So does one to which the office has moved.
+//
+// A file above 255 KiB, such as a long revocation list, is not copied.
 package settingscopy
 
 import (

@@ -1,5 +1,10 @@
 // Package privacy is the pages of a person's rights over their data, at the portal and at the desk: what is held and
 // why, the download of all of it, its correction, and the closing of the account.
+//
+// The download leaves out other people's data: a filer's number, contacts and proof of relationship, the other
+// parties of a certification, the other party's number in a mandate, and the content of a dossier that the person
+// handed in for somebody else at a counter. It also leaves out the text recognised in scans, and the code of an
+// offer. Holds are not shown.
 package privacy
 
 import (
