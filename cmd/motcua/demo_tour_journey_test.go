@@ -38,7 +38,7 @@ func TestTheTourInABrowser(t *testing.T) {
 		{"pictures", visitor.takesPictures}, {"parts", visitor.entersAsEverybody},
 		{"follow", visitor.follows}, {"accept", visitor.accepts}, {"sign", visitor.signs}, {"cut", visitor.cutsTheLine},
 		{"machines", visitor.killsMachines}, {"week", visitor.letsAWeekPass}, {"pension", visitor.offersAPension},
-		{"reform", visitor.reformsAndUndoes}, {"year", visitor.beginsTheYear},
+		{"reform", visitor.reformsAndUndoes}, {"year", visitor.beginsTheYear}, {"integrator", visitor.integrates},
 	})
 }
 

@@ -3,12 +3,9 @@
 package main
 
 import (
-	"crypto/rand"
 	"encoding/json"
-	"io"
-	"net/http"
-	"net/http/cookiejar"
-	"net/url"
+	"fmt"
+	"net/netip"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,78 +16,80 @@ import (
 	"time"
 
 	"motcua/cmd/bench"
+	"motcua/cmd/internal/tour"
 	"motcua/cmd/province"
 	"motcua/crypto/testdata/testenv"
 )
 
-// postAs signs in at a desk of the demo, sends one form, and returns the page that follows.
-func postAs(t *testing.T, d *province.Demo, desk, login, path string, form url.Values) string {
+// inIntegrationPage returns the matches of a pattern in a page of the manual. There must be some.
+func inIntegrationPage(t *testing.T, page, pattern string) [][]string {
 	t.Helper()
-	jar, _ := cookiejar.New(nil)
-	post := func(path string, form url.Values) string {
-		form.Set("once", rand.Text())
-		r, err := (&http.Client{Jar: jar}).PostForm(desk+path, form)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer r.Body.Close()
-		page, err := io.ReadAll(r.Body)
-		if err != nil || r.StatusCode != http.StatusOK {
-			t.Fatalf("%s: %s, %v\n%s", path, r.Status, err, page)
-		}
-		return string(page)
+	text, err := os.ReadFile("../../deploy/manual/integration/" + page)
+	noError(t, err)
+	found := regexp.MustCompile(pattern).FindAllStringSubmatch(string(text), -1)
+	if found == nil {
+		t.Fatalf("%s has no %s", page, pattern)
 	}
-	account := d.Accounts[slices.IndexFunc(d.Accounts, func(a province.Login) bool { return a.Login == login })]
-	post("/sign-in", url.Values{"login": {login}, "password": {account.Password}})
-	return post(path, form)
+	return found
 }
 
-// The commands of deploy/manual/integration/api.md are run as they stand there.
-func TestTheIntegratorsFirstPageWorksAgainstTheDemo(t *testing.T) {
+// makesAPIKey follows steps 2 and 3 of the API tutorial, and returns the key.
+func (v visitor) makesAPIKey() string {
+	v.doesIn("en", tour.Playing(tour.Head).Name)
+	v.open(v.journey.url(tour.Home, "/en/desk/keys"))
+	v.press("Make a key")
+	v.choose("As the desk and as a specialist")
+	v.choose("All, with forms")
+	v.choose("Civil status")
+	v.enters("Make a key", "Name of the program", "Sổ khai sinh", "Purpose", "ghi sổ")
+	key := v.eval(`document.querySelector('main .copy').innerText`)
+	v.press("Let it decide on my behalf")
+	v.enters("Let it decide on my behalf", "Number of the decision", "12/QĐ")
+	return key
+}
+
+// tutorialAPI returns the address of the API at the tour's commune. The tutorial must name it for the default ports.
+func tutorialAPI(t *testing.T, plan province.Plan) string {
+	t.Helper()
+	home := plan.Offices[slices.IndexFunc(plan.Offices, func(o province.OfficePlan) bool { return o.Slug == tour.Home })]
+	offset := netip.MustParseAddrPort(home.Addr).Port() - netip.MustParseAddrPort(plan.Servers[0].Addr).Port()
+	inIntegrationPage(t, "api.md", fmt.Sprintf("MOTCUA_API=http://127.0.0.1:%d/", province.DefaultPort+offset))
+	return "http://" + home.Addr + "/api/v1"
+}
+
+// integrates runs the commands of deploy/manual/integration/api.md as they stand there, and then the manual's SQL.
+func (v visitor) integrates() {
+	t := v.t
 	testenv.Need(t, "curl", "jq", "python3")
-	manual, err := os.ReadFile("../../deploy/manual/integration/api.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	d := startProvince(t, shortTemp(t))
-	i := slices.IndexFunc(d.Plan.Offices, func(o province.OfficePlan) bool { return o.Slug == "dien-an" })
-	usual, err := province.NewPlan(d.Plan.State, province.DefaultPort, d.Plan.Founded)
-	if err != nil || !strings.Contains(string(manual), "MOTCUA_API="+usual.Offices[i].Portal()) {
-		t.Errorf("the page does not name the demo's address of Diên An (%v)", err)
-	}
-	portal := d.Plan.Offices[i].Portal()
-	made := postAs(t, d, portal+"/en/desk", "quantri.dien-an", "/keys/make", url.Values{
-		"name": {"Sổ khai sinh"}, "purpose": {"ghi sổ"}, "roles": {"desk-specialist"}, "personal": {"all"},
-		"field-civil_status": {"true"}, "until": {time.Now().AddDate(0, 1, 0).Format(time.DateOnly)},
-	})
-	key := regexp.MustCompile(`motcua_(\w{16})_\w+`).FindStringSubmatch(made)
-	if key == nil {
-		t.Fatalf("no key in %s", made)
-	}
-	postAs(t, d, portal+"/en/desk", "cv.dien-an", "/keys/"+key[1]+"/mandate", url.Values{"decision": {"12/QĐ"}})
-	if _, err := d.Order(t.Context(), "cut", "dien-an"); err != nil {
-		t.Fatal(err)
-	}
+	key := v.makesAPIKey()
+	v.journey.order("cut", tour.Home)
+	defer v.journey.order("heal", tour.Home)
+
 	script := ""
-	for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllSubmatch(manual, -1) {
-		script += string(block[1])
+	for _, block := range inIntegrationPage(t, "api.md", "(?s)```sh\n(.*?)```") {
+		script += block[1]
 	}
-	reader := fine(t, "node", "program-key", "--data", d.Folder("dien-an"), "--name", "a", "--purpose", "b",
-		"--fields", "land")
+	data := v.journey.demo.Folder(tour.Home)
+	days := int(time.Until(tourToday.AddDate(1, 0, 0)).Hours() / 24) // the command counts from the machine's date
+	reader := fine(t, "node", "program-key", "--data", data, "--name", "a", "--purpose", "b", "--fields", "land",
+		fmt.Sprint("--days=", days))
 	shell := exec.Command("sh", "-ec", script+"MOTCUA_KEY="+reader+"\napi /dossiers/$id")
 	shell.Dir = "../.."
-	shell.Env = append(os.Environ(), "MOTCUA_API="+portal+"/api/v1", "MOTCUA_KEY="+key[0], "TMPDIR="+t.TempDir())
+	shell.Env = append(os.Environ(),
+		"MOTCUA_API="+tutorialAPI(t, v.journey.demo.Plan), "MOTCUA_KEY="+key, "TMPDIR="+t.TempDir())
 	out, err := shell.CombinedOutput()
 	t.Logf("%s", out)
+	noError(t, err)
 	for _, want := range []string{
 		`["1.001193",`, `"step": "appraise"`, `"rule": "steps_left"`, "approved as number 1", `["returned",`,
 		`["decided","Sổ khai sinh","`, `"other_field"`,
 	} {
-		if err != nil || !strings.Contains(string(out), want) {
-			t.Errorf("%s is missing (%v)", want, err)
+		if !strings.Contains(string(out), want) {
+			t.Errorf("%s is missing", want)
 		}
 	}
-	exportsABirth(t, d.Folder("dien-an"))
+	exportsABirth(t, data, homeCode.FindString(string(out)))
+	answersTheManualsQueries(t, data)
 }
 
 // Every figure is taken, and nothing is left behind. How good they are says nothing here.

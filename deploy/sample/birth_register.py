@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
 """Keeps a register of the births at a motcua node, and writes their results. See ../manual/integration/api.md.
 
-usage: MOTCUA_API=http://127.0.0.1:8617/api/v1 MOTCUA_KEY=motcua_... birth_register.py REGISTER.db
-Run it as often as you like, and kill it whenever you like: nothing is done twice.
-"""
+usage: MOTCUA_API=http://127.0.0.1:8613/api/v1 MOTCUA_KEY=motcua_... birth_register.py REGISTER.db
+Run it as often as you like, and kill it whenever you like: nothing is done twice."""
 import html, io, json, os, sqlite3, sys, urllib.error, urllib.request, zipfile
 
 
 def call(path, body=None, once=""):
-    """GETs, or POSTs a file or JSON. `once` names an act, so that the node knows a repeat."""
+    """GETs, or POSTs a file or JSON. `once` names an action, so that the node knows a repeat."""
     kind = "application/octet-stream"
     if isinstance(body, dict):
         body, kind = json.dumps(body).encode(), "application/json"
@@ -43,7 +42,8 @@ def document(*lines):
 
 def hold(db, d):
     """Returns the birth and its number in the register, if it can have one. A supplement may have changed it."""
-    birth = [d.get("answers", {}).get(name) for name in ("child_name", "child_born", "mother_name")]
+    form, asked = d.get("answers", {}), [("child", "name"), ("child", "born"), ("mother", "name")]
+    birth = [form.get(who, {}).get(what) or form.get(f"{who}_{what}") for who, what in asked]  # 2019 has no groups
     row = [*birth, d["id"]]
     db.execute("INSERT OR IGNORE INTO births (child, born, mother, dossier) VALUES (?, ?, ?, ?)", row)
     db.execute("UPDATE OR IGNORE births SET (child, born, mother) = (?, ?, ?) WHERE dossier = ?", row)
