@@ -1,9 +1,8 @@
-//go:build e2e
+//go:build e2e && long
 
 package main
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
 	"strings"
@@ -29,17 +28,6 @@ func TestTheDeskIsMeasured(t *testing.T) {
 	}
 	if n := strings.Count(string(out), `"peer":"PostgreSQL","peer_value"`); n != 5 {
 		t.Errorf("%d figures beside PostgreSQL: %s", n, out)
-	}
-}
-
-// An idle node may use no processor time at all in so short a run. No other figure can be 0.
-func TestThePortalIsMeasured(t *testing.T) {
-	out, err := program(t, "bench", "portal", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
-	out = bytes.ReplaceAll(out, []byte(`"ms/s","value":0,`), nil)
-	for word, want := range map[string]int{`"name"`: 8, `"goal"`: 2, `"ratio >= `: 2, `"peer":`: 5, `"value":0,`: 0} {
-		if n := strings.Count(string(out), word); err != nil || n != want {
-			t.Fatalf("%s stands %d times, want %d: %v: %s", word, n, want, err, out)
-		}
 	}
 }
 

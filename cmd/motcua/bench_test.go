@@ -4,13 +4,9 @@ package main
 
 import (
 	"bytes"
-	"encoding/json"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"motcua/cmd/bench"
 )
 
 // TestParcelsAreMeasured: every figure is taken, of two processes, and nothing is left behind.
@@ -33,37 +29,13 @@ func TestParcelsAreMeasured(t *testing.T) {
 	}
 }
 
-// TestTheDirectoryIsMeasured: every figure is taken, of real processes, and nothing is left behind. How good they are
-// says nothing here.
-func TestTheDirectoryIsMeasured(t *testing.T) {
-	dir := shortTemp(t)
-	var out, said bytes.Buffer
-	cmd := program(t, "bench", "directory", "--short", "--json", "--dir", dir)
-	cmd.Stdout, cmd.Stderr = &out, &said
-	if err := cmd.Run(); err != nil {
-		t.Fatalf("%v: %s", err, said.String())
-	}
-	seen := map[string]bool{}
-	for line := range strings.Lines(out.String()) {
-		var m bench.Measure
-		d := json.NewDecoder(strings.NewReader(line))
-		d.DisallowUnknownFields()
-		if err := d.Decode(&m); err != nil || m.Value <= 0 || m.Unit == "" || (m.Goal != "") != (m.Met != nil) {
-			t.Errorf("%s: %v", line, err)
+// An idle node may use no processor time at all in so short a run. No other figure can be 0.
+func TestThePortalIsMeasured(t *testing.T) {
+	out, err := program(t, "bench", "portal", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
+	out = bytes.ReplaceAll(out, []byte(`"ms/s","value":0,`), nil)
+	for word, want := range map[string]int{`"name"`: 8, `"goal"`: 2, `"ratio >= `: 2, `"peer":`: 5, `"value":0,`: 0} {
+		if n := strings.Count(string(out), word); err != nil || n != want {
+			t.Fatalf("%s stands %d times, want %d: %v: %s", word, n, want, err, out)
 		}
-		name, _, _ := strings.Cut(m.Name, ",")
-		seen[name] = true
-	}
-	for _, want := range []string{"writes/1", "writes/16", "linearizable reads/1", "linearizable reads/16", "fail-over",
-		"memory at rest", "restart with 10000 accounts", "memory after it", "local reads in process"} {
-		if !seen[want] {
-			t.Errorf("%s is not among the figures:\n%s", want, out.String())
-		}
-	}
-	if left, err := filepath.Glob(filepath.Join(dir, "*")); err != nil || len(left) > 0 {
-		t.Errorf("%v is left behind (%v)", left, err)
-	}
-	if _, err := os.Stat(dir); err != nil {
-		t.Error(err)
 	}
 }

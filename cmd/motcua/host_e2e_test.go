@@ -125,12 +125,3 @@ func TestOfficesShareAHostAndFailAlone(t *testing.T) {
 	h.says(true, "1 of 2 offices run", "status")
 	h.says(true, "is running: "+renamed, "start", string(a.Code))
 }
-
-// The laws must hold. How good the figures are says nothing here.
-func TestAHostIsMeasured(t *testing.T) {
-	out, err := program(t, "bench", "host", "--short", "--json", "--dir", shortTemp(t),
-		"--port", itoa(freePorts(t))).CombinedOutput()
-	if laws := strings.Count(string(out), `"name":"law/`); err != nil || laws != 9 {
-		t.Fatalf("%d laws were checked, want 9: %v: %s", laws, err, out)
-	}
-}

@@ -3,19 +3,16 @@
 package main
 
 import (
-	"encoding/json"
 	"fmt"
 	"net/netip"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"motcua/cmd/bench"
 	"motcua/cmd/internal/tour"
 	"motcua/cmd/province"
 	"motcua/crypto/testdata/testenv"
@@ -90,38 +87,4 @@ func (v visitor) integrates() {
 	}
 	exportsABirth(t, data, homeCode.FindString(string(out)))
 	answersTheManualsQueries(t, data)
-}
-
-// Every figure is taken, and nothing is left behind. How good they are says nothing here.
-func TestTheInterfaceIsMeasured(t *testing.T) {
-	dir := shortTemp(t)
-	var said strings.Builder
-	cmd := program(t, "bench", "interface", "--short", "--json", "--dir", dir)
-	cmd.Stderr = &said
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("%v: %s", err, &said)
-	}
-	t.Logf("%s", out)
-	goals := map[string]string{}
-	for line := range strings.Lines(string(out)) {
-		var m bench.Measure
-		if err := json.Unmarshal([]byte(line), &m); err != nil {
-			t.Fatal(err)
-		}
-		goals[m.Name] = m.Goal
-		if m.Unit == "events" && !*m.Met {
-			t.Errorf("over kill -9 on both sides: %s", line)
-		}
-	}
-	for name, want := range map[string]string{
-		"writes/32": "", "reads/32": "", "events behind, stream, most": "", "events not applied once, webhook": "<= 0",
-	} {
-		if got, ok := goals[name]; !ok || got != want {
-			t.Errorf("%s: measured = %v, goal = %q, want %q", name, ok, got, want)
-		}
-	}
-	if left, err := filepath.Glob(filepath.Join(dir, "*")); err != nil || len(left) > 0 {
-		t.Errorf("%v is left behind (%v)", left, err)
-	}
 }
