@@ -57,8 +57,10 @@ func TestACalendarIsDraftedPreviewedAndPublished(t *testing.T) {
 			t.Errorf("the preview does not say %q:\n%s", want, out)
 		}
 	}
+	yesterday := directory.DateOf(time.Now()).AddDays(-1) // how far a calendar reaches that has ended
+	reach := max("2028-12-31", yesterday).Time().Format("02/01/2006")
 	if out := run(0, "calendar", "publish", "--data", dir, "--file", file, "--decision",
-		"TB 2/TB-BNV"); !strings.Contains(out, "published version 2; it reaches to 31/12/2028") {
+		"TB 2/TB-BNV"); !strings.Contains(out, "published version 2; it reaches to "+reach) {
 		t.Errorf("published: %s", out)
 	}
 	if out := run(1, "calendar", "publish", "--data", dir, "--file", file, "--decision",
@@ -75,7 +77,7 @@ func TestACalendarIsDraftedPreviewedAndPublished(t *testing.T) {
 		t.Errorf("the first version is not kept: %v, %+v", err, first)
 	}
 	if out := run(0, "directory", "status", "--data", dir); !strings.Contains(out, "calendar") ||
-		!strings.Contains(out, "version 2, to 31/12/2028") {
+		!strings.Contains(out, "version 2, to "+reach) {
 		t.Errorf("status: %s", out)
 	}
 	if out := run(0, "calendar", "show", "--data", dir, "--year", "2034"); !strings.Contains(out, "20/02/2034") {

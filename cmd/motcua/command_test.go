@@ -70,17 +70,17 @@ func TestAGroupOfCommandsListsThem(t *testing.T) {
 }
 
 func TestFailuresSayWhatToDo(t *testing.T) {
-	empty := t.TempDir()
+	empty := shortTemp(t)
 	for line, want := range map[string]string{
-		"demo status --data " + empty:                                                "start it first",
-		"demo cut --data " + empty + " dir-1":                                        "start it first",
-		"node serve --data " + empty:                                                 "node enrol",
-		"directory serve --data " + empty:                                            "directory init",
-		"directory status --data " + empty:                                           "start it first",
-		"bundle read --data " + empty + " x":                                         "start it first",
-		"account add --data " + empty + " --office H32.1 --role desk --name Hoa hoa": "start it first",
+		"demo status --data EMPTY":                                           "start it first",
+		"demo cut --data EMPTY dir-1":                                        "start it first",
+		"node serve --data EMPTY":                                            "node enrol",
+		"directory serve --data EMPTY":                                       "directory init",
+		"directory status --data EMPTY":                                      "start it first",
+		"bundle read --data EMPTY x":                                         "start it first",
+		"account add --data EMPTY --office H32.1 --role desk --name Hoa hoa": "start it first",
 	} {
-		code, _, errs := typed(t, strings.Fields(line)...)
+		code, _, errs := typed(t, argumentsOf(line, "EMPTY", empty)...)
 		if code != 1 || !strings.Contains(errs, want) {
 			t.Errorf("motcua %s: exit %d, %q; want exit 1 and %q", line, code, errs, want)
 		}

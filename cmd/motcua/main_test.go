@@ -2,6 +2,7 @@ package main
 
 import (
 	"strconv"
+	"strings"
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
@@ -11,3 +12,12 @@ import (
 func shortTemp(t *testing.T) string { return testenv.SocketDir(t) }
 
 func itoa(n int) string { return strconv.Itoa(n) }
+
+// argumentsOf splits a line, and then replaces names by paths, which may have spaces.
+func argumentsOf(line string, namesAndPaths ...string) []string {
+	args := strings.Fields(line)
+	for i := range args {
+		args[i] = strings.NewReplacer(namesAndPaths...).Replace(args[i])
+	}
+	return args
+}

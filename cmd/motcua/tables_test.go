@@ -16,7 +16,7 @@ func TestCommandsSayWhatTheyLeaveOutOfATable(t *testing.T) {
 	says := func(content []byte, status int, line string, want ...string) {
 		t.Helper()
 		noError(t, os.WriteFile(file, content, 0o600))
-		args := strings.Fields(strings.NewReplacer("FILE", file, "FOLDER", folder).Replace(line))
+		args := argumentsOf(line, "FILE", file, "FOLDER", folder)
 		code, out, errs := typed(t, append(args, "--data", dir)...)
 		for _, w := range want {
 			if code != status || !strings.Contains(out+errs, w) {
