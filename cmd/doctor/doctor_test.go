@@ -199,18 +199,18 @@ func TestWhatIsWrongWithTheMachineIsNamed(t *testing.T) {
 		check string
 		grade Grade
 	}{
-		"all is well":          {func(*Machine) {}, nil, "", Fine},
-		"room is not known":    {func(m *Machine) { m.Free = math.MaxUint64 }, off(-time.Second), "", Fine},
-		"little room":          {func(m *Machine) { m.Free = 1 << 30 }, nil, "disk", Doubt},
-		"just room for papers": {func(m *Machine) { m.Free = 512 << 20 }, nil, "disk", Doubt},
-		"no room for papers":   {func(m *Machine) { m.Free = 512<<20 - 1 }, nil, "disk", Wrong},
-		"no room":              {func(m *Machine) { m.Free = 100 << 20 }, nil, "disk", Wrong},
-		"keys for all to read": {func(m *Machine) { m.Mode = fs.ModeDir | 0o755 }, nil, "data folder", Wrong},
-		"Linux as it comes":    {func(m *Machine) { m.Buffer = 2 * 212992 }, nil, "UDP buffers", Doubt},
-		"large enough for bursts":      {func(m *Machine) { m.Buffer = 7 << 20 }, nil, "", Fine},
-		"no time service":      {func(m *Machine) { m.Adrift = true }, off(0), "clock", Doubt},
-		"a clock behind":       {func(*Machine) {}, off(-5 * time.Minute), "clock", Doubt},
-		"another day":          {func(*Machine) {}, off(25 * time.Hour), "clock", Wrong},
+		"all is well":             {func(*Machine) {}, nil, "", Fine},
+		"room is not known":       {func(m *Machine) { m.Free = math.MaxUint64 }, off(-time.Second), "", Fine},
+		"little room":             {func(m *Machine) { m.Free = 1 << 30 }, nil, "disk", Doubt},
+		"just room for papers":    {func(m *Machine) { m.Free = 512 << 20 }, nil, "disk", Doubt},
+		"no room for papers":      {func(m *Machine) { m.Free = 512<<20 - 1 }, nil, "disk", Wrong},
+		"no room":                 {func(m *Machine) { m.Free = 100 << 20 }, nil, "disk", Wrong},
+		"keys for all to read":    {func(m *Machine) { m.Mode = fs.ModeDir | 0o755 }, nil, "data folder", Wrong},
+		"Linux as it comes":       {func(m *Machine) { m.Buffer = 2 * 212992 }, nil, "UDP buffers", Doubt},
+		"large enough for bursts": {func(m *Machine) { m.Buffer = 7 << 20 }, nil, "", Fine},
+		"no time service":         {func(m *Machine) { m.Adrift = true }, off(0), "clock", Doubt},
+		"a clock behind":          {func(*Machine) {}, off(-5 * time.Minute), "clock", Doubt},
+		"another day":             {func(*Machine) {}, off(25 * time.Hour), "clock", Wrong},
 	} {
 		m := fine
 		c.harm(&m)
