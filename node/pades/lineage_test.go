@@ -36,8 +36,9 @@ func TestWhatWasJudgedBeforeChangesNoJudgement(t *testing.T) {
 			t.Fatalf("%s at %v: %+v, want %+v", c.Subject.CommonName, at, got, want)
 		}
 	}
-	if !seen[Trusted] || !seen[Revoked] || !seen[UnknownIssuer] || known.Len() == 0 {
-		t.Errorf("the cases are %v, and %d are remembered", seen, known.Len())
+	remembered := known.(interface{ Len() int }).Len()
+	if !seen[Trusted] || !seen[Revoked] || !seen[UnknownIssuer] || remembered == 0 {
+		t.Errorf("the cases are %v, and %d are remembered", seen, remembered)
 	}
 }
 
