@@ -325,7 +325,7 @@ func TestFormerGuardiansForget(t *testing.T) {
 			g.off()
 			o.destroy(doomed)
 			w.fatal(o.round(time.Minute))
-			o.waits("guardian G of O")
+			o.waits("backup target G of O")
 			if h.holds(1, 1); revoked {
 				w.book.Revoke("G", time.Now())
 				o.becomesClean()
