@@ -50,7 +50,8 @@ func TestAReleasedProvinceTakesTheCorrections(t *testing.T) {
 	}
 	diff := state("diff")
 	for _, want := range []string{
-		"\n* " + untouched, "\n! " + changed, "the province: time limit from 3 working days to 2", "* annex guides",
+		"\n* " + untouched, "\n! " + changed, "the province: time limit from 3 working days to 2",
+		"* configuration table guides",
 		"correction: in charge: from Department of Justice",
 	} {
 		if !strings.Contains(diff, want) {
