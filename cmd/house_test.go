@@ -259,7 +259,7 @@ func TestTopLevel(t *testing.T) {
 	}
 	for _, p := range found {
 		name := filepath.Base(p)
-		if !strings.HasPrefix(name, ".") && name != "screenshots" && !slices.Contains(want, name) {
+		if !strings.HasPrefix(name, ".") && !slices.Contains(want, name) {
 			t.Errorf("%s stands at the top level, where only %s belong", name, strings.Join(want, " "))
 		}
 	}

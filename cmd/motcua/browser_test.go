@@ -23,12 +23,11 @@ import (
 // A browser drives a real Chromium the way a person does: by what the page says, never by ids or classes, and with
 // scripts switched off.
 type browser struct {
-	t     *testing.T
-	ctx   context.Context
-	shots string // folder for screenshots
-	axe   string // source of axe-core
-	n     int
-	lan   bool // it opens the nodes under lanHost
+	t   *testing.T
+	ctx context.Context
+	axe string // source of axe-core
+	n   int
+	lan bool // it opens the nodes under lanHost
 }
 
 // lanHost stands for a name in an office's network; Chromium maps it to the loopback. Browsers trust 127.0.0.1 as they
@@ -39,13 +38,6 @@ const lanHost = "dien-an.test"
 func newBrowser(t *testing.T) *browser {
 	t.Helper()
 	exe, axe := testenv.Program(t, "chromium"), testenv.Axe(t)
-	shots, err := filepath.Abs("../../screenshots")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.MkdirAll(shots, 0o755); err != nil {
-		t.Fatal(err)
-	}
 	o := append([]chromedp.ExecAllocatorOption{}, chromedp.DefaultExecAllocatorOptions[:]...)
 	o = append(o, chromedp.ExecPath(exe), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
 		chromedp.Flag("disable-quic", true), chromedp.UserDataDir(t.TempDir()), chromedp.WSURLReadTimeout(patience))
@@ -56,7 +48,7 @@ func newBrowser(t *testing.T) *browser {
 	o = append(o, chromedp.Flag("force-prefers-reduced-motion", true))
 	ctx, cancel := chromedp.NewExecAllocator(t.Context(), o...)
 	t.Cleanup(cancel)
-	b := &browser{t: t, shots: shots, axe: axe}
+	b := &browser{t: t, axe: axe}
 	return b.tab(ctx)
 }
 
@@ -69,7 +61,7 @@ func (b *browser) tab(parent context.Context, o ...chromedp.ContextOption) *brow
 	b.t.Helper()
 	ctx, cancel := chromedp.NewContext(parent, o...)
 	b.t.Cleanup(cancel)
-	next := &browser{t: b.t, ctx: ctx, shots: b.shots, axe: b.axe, lan: b.lan}
+	next := &browser{t: b.t, ctx: ctx, axe: b.axe, lan: b.lan}
 	if err := chromedp.Do(ctx); err != nil { // the browser lives as long as the context of its first action
 		b.t.Fatalf("start Chromium: %v", err)
 	}
@@ -277,8 +269,8 @@ func (b *browser) download(words, section string) string {
 	return string(got)
 }
 
-// shot judges the page as it stands: axe finds nothing, it weighs little, and a picture of it is kept at the widths of
-// a desktop and of a small phone.
+// shot judges the page at the widths of a desktop and of a small phone: it fits, and axe finds nothing. With
+// MOTCUA_SHOTS, a picture of each is kept.
 func (b *browser) shot(name string) {
 	b.t.Helper()
 	for _, v := range []struct {
@@ -289,7 +281,9 @@ func (b *browser) shot(name string) {
 		if wide := b.eval("String(document.documentElement.scrollWidth)"); v.width == 360 && wide != "360" {
 			b.t.Errorf("%s: the page is %s px wide on a phone of 360", name, wide)
 		}
-		b.picture(filepath.Join(b.shots, name+"-"+v.suffix+".png"))
+		if dir := os.Getenv("MOTCUA_SHOTS"); dir != "" {
+			b.picture(filepath.Join(dir, name+"-"+v.suffix+".png"))
+		}
 		b.accessible(name + " on a " + v.suffix)
 	}
 	b.do("resize", chromedp.EmulateViewport(1280, 900))
