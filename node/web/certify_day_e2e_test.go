@@ -18,7 +18,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/dossier"
@@ -65,9 +64,9 @@ type clerk struct {
 	cash  map[directory.Date]int64 // đồng in her drawer
 }
 
-// TestADayOfCertifications has three clerks work at once, with the line cut, while the year ends. The
+// TestADayOfThreeHundredCertifications has three clerks work at once, with the line cut, while the year ends. The
 // node's process is killed five times: three times during a post, and once its disk is then put back to a copy.
-func TestADayOfCertifications(t *testing.T) {
+func TestADayOfThreeHundredCertifications(t *testing.T) {
 	if dir := os.Getenv(wardFolder); dir != "" {
 		beWard(t, dir)
 		return
@@ -77,10 +76,6 @@ func TestADayOfCertifications(t *testing.T) {
 	for _, login := range wardClerks {
 		k := (&node{url: m.url}).inChromium(t).open(certifyPath).signIn(login)
 		d.clerks = append(d.clerks, &clerk{k, d, login, map[directory.Date]int64{}})
-	}
-	lastRounds, papers := 1, 180
-	if testenv.Long() {
-		lastRounds, papers = 5, 300
 	}
 	lan := d.clerks[0]
 	d.openBooks()
@@ -96,7 +91,7 @@ func TestADayOfCertifications(t *testing.T) {
 
 	d.crossMidnight()
 	m.killWhen(onceItStored, certifyPath+"/deed")
-	for range lastRounds {
+	for range 5 {
 		d.round()
 	}
 	for _, c := range d.clerks[1:] {
@@ -104,7 +99,7 @@ func TestADayOfCertifications(t *testing.T) {
 	}
 	d.closeCash(nil)
 	d.signAndClose()
-	if t.Logf("%d papers in %d visits", len(d.given), d.visits); len(d.given) < papers || m.kills != 5 || d.resends < 3 {
+	if t.Logf("%d papers in %d visits", len(d.given), d.visits); len(d.given) < 300 || m.kills != 5 || d.resends < 3 {
 		t.Errorf("%d kills, %d forms sent again", m.kills, d.resends)
 	}
 	m.kill()
