@@ -136,7 +136,7 @@ func officeSplitCommand() *cli.Command {
 
 func levelAddCommand() *cli.Command {
 	return changeCommand("office level add", "ID", "add a level of administration from a day on",
-		"motcua office level add --data /var/lib/motcua/directory --on 01/07/2025 --decision \"Luật 72/2025/QH15\" "+
+		"motcua office level add --data /var/lib/motcua/directory --on 01/07/2027 --decision \"Luật 72/2025/QH15\" "+
 			"--name \"Đặc khu\" --rank 1 special",
 		func(c *cli.Command) planner {
 			n := nameFlags(c)
@@ -154,8 +154,8 @@ func levelAddCommand() *cli.Command {
 
 func levelCloseCommand() *cli.Command {
 	return changeCommand("office level close", "ID", "close a level of administration that no office has any more",
-		"motcua office level close --data /var/lib/motcua/directory --on 01/07/2025 --decision \"NQ 203/2025/QH15\" "+
-			"district",
+		"motcua office level close --data /var/lib/motcua/directory --on 01/07/2030 --decision \"NQ 12/NQ-UBTVQH16\" "+
+			"special",
 		func(*cli.Command) planner {
 			return func(ids []directory.OfficeCode) (q changes.ChangeOffices, err error) {
 				for _, id := range ids {

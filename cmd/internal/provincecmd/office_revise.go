@@ -27,7 +27,7 @@ func reviseCommands() (out []*cli.Command) {
 			changeCommand("office "+string(r.kind), "OFFICE…", fmt.Sprintf(r.short, "offices"),
 				"motcua office "+example+" H32.22651", func(c *cli.Command) planner { return reviseOffices(c, r.kind) }),
 			changeCommand("office level "+string(r.kind), "ID…", fmt.Sprintf(r.short, "levels"),
-				"motcua office level "+example+" district", func(c *cli.Command) planner { return reviseLevels(c, r.kind) }),
+				"motcua office level "+example+" special", func(c *cli.Command) planner { return reviseLevels(c, r.kind) }),
 		)
 	}
 	return out
