@@ -42,7 +42,7 @@ func redactor(secrets []string) func(string) string {
 	slices.SortFunc(forms, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // the whole before its parts
 	var known []*regexp.Regexp
 	for _, form := range forms {
-		pattern := regexp.QuoteMeta(strings.ToValidUTF8(form, "\ufffd"))
+		pattern := regexp.QuoteMeta(string([]rune(form))) // regexp reads each invalid byte as one U+FFFD
 		if len(form) < minPart {
 			pattern = `(?:\b|^)` + pattern + `(?:\b|$)`
 		}
