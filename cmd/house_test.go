@@ -29,22 +29,22 @@ var why = map[string]string{
 
 // pure are the packages that take time, ids and the actor as arguments.
 var pure = []string{
-	"node/idcard", "node/stall", "directory/health", "node/internal/formedit", "node/internal/chart",
-	"crypto/digest", "crypto/wire", "crypto/record", "crypto/translog", "replication", "replication/line", "directory",
-	"directory/command", "directory/population", "directory/state", "directory/edition",
-	"directory/catalogue", "directory/catalogue/sheet", "directory/holiday", "directory/input", "directory/verdict",
-	"directory/release", "directory/search", "directory/card", "node/guide",
-	"directory/reform", "directory/reform/workbook", "directory/course", "directory/tariff", "node/ereceipt",
-	"node/act", "node/docx", "node/pades", "node/pdf",
-	"node/internal/resultdoc", "node/internal/eligibility", "node/internal/residents", "node/internal/mailmerge",
-	"node/formset", "node/internal/formprint", "node/pocket", "node/printout", "node/scan", "node/stamp",
-	"node/paperkind", "node/internal/codelist", "node/internal/zipfile", "node/internal/resultkind",
-	"node/internal/spell", "node/internal/certbook", "node/internal/formula", "node/internal/land",
-	"node/calendar", "node/damage", "node/dossier", "node/evidence", "node/form", "node/hall", "node/letter",
-	"node/report", "node/audit", "directory/fold", "node/text", "node/vietqr",
-	"node/sheet", "node/internal/formpage", "directory/law", "directory/breach",
-	"node/internal/branding", "node/internal/mention", "node/internal/topic", "node/internal/retention",
-	"node/destruction", "node/internal/extract", "directory/guarding", "directory/internal/lazy",
+	"crypto/digest", "crypto/record", "crypto/translog", "crypto/wire", "directory", "directory/breach",
+	"directory/card", "directory/catalogue", "directory/catalogue/sheet", "directory/command", "directory/course",
+	"directory/edition", "directory/fold", "directory/guarding", "directory/health", "directory/holiday",
+	"directory/input", "directory/internal/lazy", "directory/law", "directory/population", "directory/reform",
+	"directory/reform/workbook", "directory/release", "directory/search", "directory/state", "directory/tariff",
+	"directory/verdict", "node/act", "node/audit", "node/calendar", "node/damage", "node/destruction", "node/docx",
+	"node/dossier", "node/ereceipt", "node/evidence", "node/form", "node/formset", "node/guide", "node/hall",
+	"node/idcard", "node/internal/base/mailmerge", "node/internal/base/spell", "node/internal/base/zipfile",
+	"node/internal/casework/resultdoc", "node/internal/casework/resultkind", "node/internal/catalogue/branding",
+	"node/internal/catalogue/codelist", "node/internal/catalogue/formedit", "node/internal/catalogue/formprint",
+	"node/internal/catalogue/topic", "node/internal/certification/certbook", "node/internal/certification/formula",
+	"node/internal/certification/land", "node/internal/offers/eligibility", "node/internal/offers/residents",
+	"node/internal/reading/extract", "node/internal/records/mention", "node/internal/records/retention",
+	"node/internal/ui/chart", "node/internal/ui/formpage", "node/letter", "node/pades", "node/paperkind", "node/pdf",
+	"node/pocket", "node/printout", "node/report", "node/scan", "node/sheet", "node/stall", "node/stamp", "node/text",
+	"node/vietqr", "replication", "replication/line",
 }
 
 // impure are imports that bring a clock, a disk, a network, a process or randomness.

@@ -101,9 +101,9 @@ func holdOneWay(t *testing.T, find func(source) []string, advice string, allowed
 }
 
 func TestOneHTTPClient(t *testing.T) {
-	holdOneWay(t, otherClients, "make the client with node/internal/httpclient",
+	holdOneWay(t, otherClients, "make the client with node/internal/base/httpclient",
 		[]string{
-			"node/internal/httpclient",
+			"node/internal/base/httpclient",
 			"cmd/bench/workday/guest.go", // it chooses the address from which it connects
 		},
 		`var c = &http.Client{}`, `var res, err = http.DefaultClient.Do(r)`)

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 	ot "motcua/node/office/officetest"
 )
 

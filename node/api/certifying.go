@@ -11,8 +11,8 @@ import (
 	"motcua/directory/input"
 	"motcua/node/api/schema"
 	"motcua/node/apikey"
-	"motcua/node/internal/certbook"
-	"motcua/node/internal/land"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/land"
 	"motcua/node/ledger"
 )
 

@@ -16,7 +16,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/form"
-	"motcua/node/internal/formprint"
+	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/letter"
 	"motcua/node/office"
 	"motcua/node/peer"

@@ -16,7 +16,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/form"
-	"motcua/node/internal/papertest"
+	"motcua/node/internal/base/papertest"
 	ot "motcua/node/office/officetest"
 	"motcua/node/scan"
 )

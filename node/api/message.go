@@ -10,7 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/apikey"
 	"motcua/node/blob"
-	"motcua/node/internal/messaging"
+	"motcua/node/internal/casework/messaging"
 )
 
 func (s *service) addMessages() {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"motcua/node/apikey"
-	"motcua/node/internal/messaging"
+	"motcua/node/internal/casework/messaging"
 	ot "motcua/node/office/officetest"
 )
 

@@ -7,8 +7,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/apikey"
-	"motcua/node/internal/outgoing"
-	"motcua/node/internal/serial"
+	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/serial"
 )
 
 func (s *service) addOutgoing() {

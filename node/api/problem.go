@@ -15,7 +15,7 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/store"

@@ -11,7 +11,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/blob"
 	"motcua/node/bridge"
-	"motcua/node/internal/formprint"
+	"motcua/node/internal/catalogue/formprint"
 )
 
 // Search finds the procedures in force on a day, the best first. Without words it finds all; a field narrows them.

@@ -11,7 +11,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/api/schema"
 	"motcua/node/dossier"
-	"motcua/node/internal/rectify"
+	"motcua/node/internal/casework/rectify"
 	"motcua/node/premises"
 	"motcua/node/text"
 	"motcua/node/view"

@@ -7,7 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 func (s *service) addSharedLists() {

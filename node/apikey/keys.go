@@ -14,7 +14,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/input"
-	"motcua/node/internal/revocation"
+	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
 )

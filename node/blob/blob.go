@@ -16,7 +16,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/seal"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 )
 
 // ChunkSize is the plain size of every chunk but the last, in bytes.

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
-	"motcua/node/internal/zipfile"
+	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/zipfile"
 	"motcua/node/scan"
 )
 

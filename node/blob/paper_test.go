@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/papertest"
+	"motcua/node/internal/base/papertest"
 )
 
 // archiveOf is a ZIP file whose entries have a size each.

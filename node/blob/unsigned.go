@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/cache"
+	"motcua/node/internal/base/cache"
 	"motcua/node/pdf"
 )
 

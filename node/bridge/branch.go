@@ -12,7 +12,7 @@ import (
 	signed "motcua/crypto/record"
 	"motcua/node/credit"
 	"motcua/node/dossier"
-	"motcua/node/internal/techid"
+	"motcua/node/internal/provider/techid"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/outage"

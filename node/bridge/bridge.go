@@ -8,7 +8,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/national"
 	"motcua/node/notice"
 	"motcua/node/premises"

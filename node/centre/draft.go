@@ -18,7 +18,7 @@ import (
 	"motcua/directory/law"
 	"motcua/directory/reform"
 	"motcua/directory/steward"
-	"motcua/node/internal/formprint"
+	"motcua/node/internal/catalogue/formprint"
 )
 
 // Draft is a change that one steward prepares. Its role says which parts it has.

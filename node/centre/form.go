@@ -15,8 +15,8 @@ import (
 	"motcua/directory/steward"
 	"motcua/directory/tariff"
 	"motcua/node/form"
-	"motcua/node/internal/formedit"
-	"motcua/node/internal/formprint"
+	"motcua/node/internal/catalogue/formedit"
+	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/text"
 )
 

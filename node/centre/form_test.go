@@ -16,8 +16,8 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/steward"
 	"motcua/node/centre"
-	"motcua/node/internal/formedit"
-	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/internal/catalogue/formedit"
 	"motcua/node/text"
 )
 

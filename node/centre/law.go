@@ -13,7 +13,7 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/counter"
 	"motcua/node/formset"
-	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/casework/resultdoc"
 )
 
 // WatchLaw tells what rests on the acts that a book repeals or amends.

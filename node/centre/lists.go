@@ -2,7 +2,7 @@ package centre
 
 import (
 	"motcua/directory/catalogue"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // lintLists checks the body of the annex [codelist.Annex].

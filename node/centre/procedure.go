@@ -9,8 +9,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/internal/formedit"
-	"motcua/node/internal/formprint"
+	"motcua/node/internal/catalogue/formedit"
+	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/text"
 )
 

@@ -17,7 +17,7 @@ import (
 	"motcua/directory/state"
 	"motcua/directory/steward"
 	"motcua/node/dossier"
-	"motcua/node/internal/formprint"
+	"motcua/node/internal/catalogue/formprint"
 )
 
 // Tables reads what is published, and which offices have a node.

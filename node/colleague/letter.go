@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/mailmerge"
+	"motcua/node/internal/base/mailmerge"
 	"motcua/node/letter"
 	"motcua/node/printout"
 	"motcua/node/text"

@@ -14,7 +14,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/certify"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"

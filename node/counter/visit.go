@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
-	"motcua/node/internal/certbook"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/till"
 )
 

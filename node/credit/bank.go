@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"motcua/node/dossier"
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 	"motcua/node/national"
 	"motcua/node/notice"
 	"motcua/node/store"

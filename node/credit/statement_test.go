@@ -10,8 +10,8 @@ import (
 	"motcua/node/credit"
 	"motcua/node/credit/paymock"
 	"motcua/node/dossier"
-	"motcua/node/internal/bankfeed"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/bankfeed"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/national/nationmock"
 	ot "motcua/node/office/officetest"
 )

@@ -11,7 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // filled are the answers of a dossier, or those of one row. The zero value has none.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"motcua/node/internal/certbook"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/text"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/certbook"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/office/officetest"
 )
 

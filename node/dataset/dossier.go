@@ -7,7 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/certbook"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/report"
 	"motcua/node/text"

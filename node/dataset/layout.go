@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // formLayout is the table of a procedure, as far as one version of it needs it.

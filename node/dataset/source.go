@@ -10,8 +10,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/internal/certify"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"testing"
 
-	"motcua/node/internal/papertest"
+	"motcua/node/internal/base/papertest"
 )
 
 func TestScansOfAPictureAndEntriesOfTheArchiveAreBounded(t *testing.T) {

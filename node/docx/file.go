@@ -16,7 +16,7 @@ import (
 	"github.com/beevik/etree"
 	"github.com/klauspost/compress/flate"
 
-	"motcua/node/internal/zipfile"
+	"motcua/node/internal/base/zipfile"
 )
 
 // MaxXML bounds all XML that is read of one file, in bytes. A page of text has some 30 KB.

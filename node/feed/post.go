@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"motcua/node/cloudevent"
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 	"motcua/node/store"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"net/http"
 
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/store"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/node/apikey"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/office/officetest"
 	"motcua/node/store"
 )

@@ -12,7 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/apikey"
 	"motcua/node/cloudevent"
-	"motcua/node/internal/cache"
+	"motcua/node/internal/base/cache"
 	"motcua/node/store"
 )
 

@@ -10,7 +10,7 @@ import (
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/revocation"
+	"motcua/node/internal/recovery/revocation"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"

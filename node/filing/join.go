@@ -7,7 +7,7 @@ import (
 
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/ledger"
 	"motcua/node/pdf"
 	"motcua/node/scan"

@@ -8,7 +8,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/filing"
-	"motcua/node/internal/papertest"
+	"motcua/node/internal/base/papertest"
 	"motcua/node/ledger"
 	"motcua/node/office/officetest"
 	"motcua/node/premises"

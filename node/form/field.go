@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 type rawField struct {

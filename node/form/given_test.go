@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"motcua/node/form"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 const givenForm = `{"type": "object", "additionalProperties": false, "required": ["name"], "properties": {

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // rawObject is what the form, a group and a row have in common.

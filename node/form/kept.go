@@ -3,7 +3,7 @@ package form
 import (
 	"sync"
 
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // maxKept bounds the compiled forms that are kept. An office uses some dozens in a day.

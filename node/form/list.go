@@ -2,7 +2,7 @@ package form
 
 import (
 	"motcua/directory"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // Entries is the shared list of a field that has one.

@@ -12,7 +12,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
-	"motcua/node/internal/spell"
+	"motcua/node/internal/base/spell"
 )
 
 // Row is one line of the page that shows answers: check-answers, slips, the desk.

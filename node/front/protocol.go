@@ -12,7 +12,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 )
 
 // The pages of a portal that a door sends browsers to, below a language.

@@ -8,7 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // JointForm asks the fields of several forms, each fact once.

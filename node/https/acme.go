@@ -18,8 +18,8 @@ import (
 
 	"motcua/crypto/authority"
 	"motcua/directory/common"
-	"motcua/node/internal/httpclient"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/base/httpclient"
+	"motcua/node/internal/provider/probe"
 )
 
 const orderTime = 3 * time.Minute

@@ -3,7 +3,7 @@ package https
 import (
 	"net"
 
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 )
 
 // The options of an HTTP client, for the commands, which cannot import the node's internal packages.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"motcua/directory/common"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 )
 
 func TestAnAuthorityIsProbedByItsDirectory(t *testing.T) {

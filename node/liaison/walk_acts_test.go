@@ -10,7 +10,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
-	"motcua/node/internal/rectify"
+	"motcua/node/internal/casework/rectify"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/office"

@@ -13,7 +13,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/hall"
-	"motcua/node/internal/revocation"
+	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
 )

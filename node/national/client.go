@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 	"motcua/node/notice"
 )
 

@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"strings"
 
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/notice"
 )
 

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"motcua/directory"
-	"motcua/node/internal/sms"
+	"motcua/node/internal/provider/sms"
 )
 
 // pace is the least time between two notices over one line: what comes in a burst is easily taken for spam.

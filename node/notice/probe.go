@@ -9,8 +9,8 @@ import (
 	"net/textproto"
 	"strings"
 
-	"motcua/node/internal/probe"
-	"motcua/node/internal/sms"
+	"motcua/node/internal/provider/probe"
+	"motcua/node/internal/provider/sms"
 )
 
 // SecretsIn reads files of secrets as [ReadSecret] does, so that a report can strike them out. It skips those that

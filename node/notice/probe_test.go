@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/notice"
 	"motcua/node/notice/mailbox"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory/input"
-	"motcua/node/internal/sms"
+	"motcua/node/internal/provider/sms"
 )
 
 // providerLine sends by VNPT, Viettel, eSMS or Zalo.

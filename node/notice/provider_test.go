@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/probe"
-	"motcua/node/internal/sms/smsmock"
+	"motcua/node/internal/provider/probe"
+	"motcua/node/internal/provider/sms/smsmock"
 	"motcua/node/notice"
 	"motcua/node/text"
 )

@@ -15,7 +15,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/internal/sms"
+	"motcua/node/internal/provider/sms"
 )
 
 // Settings are the ways that an office has. A nil one is not set up. They hold no secrets, but the names of files that

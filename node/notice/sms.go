@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/httpclient"
-	"motcua/node/internal/sms"
+	"motcua/node/internal/base/httpclient"
+	"motcua/node/internal/provider/sms"
 )
 
 // smsTime bounds one request to the gateway.

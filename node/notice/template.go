@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory/fold"
-	"motcua/node/internal/sms"
+	"motcua/node/internal/provider/sms"
 	"motcua/node/text"
 )
 

@@ -18,7 +18,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/messaging"
+	"motcua/node/internal/casework/messaging"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/notice/mailbox"

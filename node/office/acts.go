@@ -11,7 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/registry"
+	"motcua/node/internal/casework/registry"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"

@@ -10,7 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
-	"motcua/node/internal/personal"
+	"motcua/node/internal/records/personal"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"

@@ -10,7 +10,7 @@ import (
 
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/clock"
+	"motcua/node/internal/base/clock"
 	"motcua/node/office/officetest"
 	"motcua/replication/replicationtest"
 )

@@ -17,8 +17,8 @@ import (
 
 	"motcua/node/blob"
 	"motcua/node/docx"
-	"motcua/node/internal/heavy"
-	"motcua/node/internal/papertest"
+	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/papertest"
 	"motcua/node/office/officetest"
 	"motcua/node/pdf"
 	"motcua/node/scan"

@@ -6,7 +6,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/revocation"
+	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
 )

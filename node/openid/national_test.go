@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/openid"
 	"motcua/node/openid/mock"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
 
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 )
 
 // Probe opens the service's page, and offers it a code that is none. Nobody is signed in.

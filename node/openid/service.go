@@ -17,7 +17,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 	"motcua/node/notice"
 )
 

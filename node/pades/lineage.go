@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"motcua/node/internal/cache"
+	"motcua/node/internal/base/cache"
 )
 
 // lineage is the part of a judgement that verifies signatures. A revocation list may have megabytes, and the pages of

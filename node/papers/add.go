@@ -13,7 +13,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/pdf"
 	"motcua/node/scan"
 )

@@ -6,7 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/scan"
 )
 

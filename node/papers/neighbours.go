@@ -1,7 +1,7 @@
 package papers
 
 import (
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/scan"
 )
 

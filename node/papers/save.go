@@ -12,7 +12,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/ledger"
 	"motcua/node/pdf"
 	"motcua/node/premises"

@@ -10,7 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/pdf"
 	"motcua/node/scan"
 )

@@ -8,7 +8,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/client"
-	"motcua/node/internal/revocation"
+	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 )
 

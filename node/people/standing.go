@@ -10,7 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/node/internal/revocation"
+	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 	"motcua/node/session"
 	"motcua/node/store"

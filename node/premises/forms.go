@@ -5,7 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // FormOf is the form of a procedure as it is filled in today.

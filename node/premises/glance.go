@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/cache"
+	"motcua/node/internal/base/cache"
 )
 
 // A page shows what is elsewhere by a glance: it waits a moment on a quick line, and not at all on another. The

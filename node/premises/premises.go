@@ -15,7 +15,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/blob"
 	"motcua/node/calendar"
-	"motcua/node/internal/clock"
+	"motcua/node/internal/base/clock"
 	"motcua/node/store"
 	"motcua/replication"
 )

@@ -3,7 +3,7 @@ package premises
 import (
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/resultkind"
+	"motcua/node/internal/casework/resultkind"
 )
 
 // ResultKinds says where the results of the dossiers come from that were accepted on a day. Do not modify it.

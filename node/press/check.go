@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/edition"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/premises"
 	"motcua/node/proof"
 	"motcua/node/result"

@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/rectify"
+	"motcua/node/internal/casework/rectify"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/premises"

@@ -18,7 +18,7 @@ import (
 	"motcua/directory/edition"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"

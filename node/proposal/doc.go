@@ -12,7 +12,7 @@
 //   - The signed file begins with the very bytes of the PDF that was shown, if its number was typed, a records clerk
 //     gives it, or the key is not at the node. Otherwise it begins with the same draft, printed again with the number
 //     in its blank.
-//   - A number is taken in the commit of its decision: see [motcua/node/internal/outgoing].
+//   - A number is taken in the commit of its decision: see [motcua/node/internal/casework/outgoing].
 //   - No template gives a paper that only a ministry's register issues, and none is offered for a result that the
 //     catalogue does not know: see [Origin].
 //   - A PIN that is wrong is tried once, however many proposals were chosen.

@@ -13,7 +13,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/blob"
 	"motcua/node/form/testdata/formtest"
-	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/printout/printtest"
 	"motcua/node/proposal"
 	"motcua/node/result"

@@ -11,7 +11,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/office"
 	"motcua/node/proposal"
 	"motcua/node/result"

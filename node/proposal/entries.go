@@ -9,7 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/docx"
-	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/result"
 	"motcua/node/text"
 )

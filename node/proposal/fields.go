@@ -13,7 +13,7 @@ import (
 	"motcua/node/docx"
 	"motcua/node/dossier"
 	"motcua/node/form"
-	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/letter"
 	"motcua/node/result"
 	"motcua/node/text"

@@ -13,7 +13,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/docx"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/pades"
 	"motcua/node/pdf"
 	"motcua/node/premises"

@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/docx"
 	"motcua/node/dossier"
-	"motcua/node/internal/outgoing"
+	"motcua/node/internal/casework/outgoing"
 	"motcua/node/result"
 	"motcua/node/store"
 )

@@ -10,7 +10,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/docx"
 	"motcua/node/dossier"
-	"motcua/node/internal/resultkind"
+	"motcua/node/internal/casework/resultkind"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"

@@ -9,7 +9,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/blob"
 	"motcua/node/dossier"
-	"motcua/node/internal/rectify"
+	"motcua/node/internal/casework/rectify"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
 	"motcua/node/proposal"

@@ -9,7 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
-	"motcua/node/internal/outgoing"
+	"motcua/node/internal/casework/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )

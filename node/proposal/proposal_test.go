@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/messaging"
+	"motcua/node/internal/casework/messaging"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
 	"motcua/node/people"

@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/rectify"
+	"motcua/node/internal/casework/rectify"
 	"motcua/node/store"
 	"motcua/node/text"
 )

@@ -10,7 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/outgoing"
+	"motcua/node/internal/casework/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/result"
 	"motcua/node/signing"

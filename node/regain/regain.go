@@ -13,7 +13,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/clock"
+	"motcua/node/internal/base/clock"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"

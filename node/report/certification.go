@@ -9,7 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
-	"motcua/node/internal/certbook"
+	"motcua/node/internal/certification/certbook"
 )
 
 // CertificationAnnex names the annex that has the [Certification] form.

@@ -11,7 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/ledger"
 	"motcua/node/pades"
 	"motcua/node/pdf"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"motcua/directory"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/pdf"
 	"motcua/node/printout"
 	"motcua/node/signing"

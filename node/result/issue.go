@@ -14,7 +14,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/pades"

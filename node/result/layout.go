@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory/fold"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/pades"
 	"motcua/node/pdf"
 	"motcua/node/printout"

@@ -4,7 +4,7 @@ import (
 	"image"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/cache"
+	"motcua/node/internal/base/cache"
 	"motcua/node/pdf"
 	"motcua/node/signer"
 	"motcua/node/signing"

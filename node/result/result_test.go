@@ -19,7 +19,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
-	"motcua/node/internal/clock"
+	"motcua/node/internal/base/clock"
 	"motcua/node/office"
 	ot "motcua/node/office/officetest"
 	"motcua/node/pades"

@@ -8,7 +8,7 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/form"
-	"motcua/node/internal/formpage"
+	"motcua/node/internal/ui/formpage"
 	ot "motcua/node/office/officetest"
 	"motcua/node/paperkind"
 	"motcua/node/premises"

@@ -6,7 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/internal/cache"
+	"motcua/node/internal/base/cache"
 	"motcua/node/store"
 )
 

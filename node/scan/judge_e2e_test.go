@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
-	"motcua/node/internal/papertest"
+	"motcua/node/internal/base/papertest"
 )
 
 func TestAPDFIsTakenIfPopplerOpensIt(t *testing.T) {

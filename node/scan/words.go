@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"motcua/node/internal/zipfile"
+	"motcua/node/internal/base/zipfile"
 )
 
 // The bounds of Paragraphs, in bytes.

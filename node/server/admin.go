@@ -17,7 +17,7 @@ import (
 	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/https"
-	"motcua/node/internal/archive/pack"
+	"motcua/node/internal/records/archive/pack"
 	"motcua/node/setup"
 	"motcua/node/signing"
 	"motcua/node/store"

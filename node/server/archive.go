@@ -9,8 +9,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/evidence"
-	"motcua/node/internal/archive"
-	"motcua/node/internal/archive/pack"
+	"motcua/node/internal/records/archive"
+	"motcua/node/internal/records/archive/pack"
 )
 
 // What motcua node archive sends.

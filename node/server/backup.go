@@ -21,7 +21,7 @@ import (
 	"motcua/directory/replica"
 	"motcua/node/blob"
 	"motcua/node/guardian"
-	"motcua/node/internal/settingscopy"
+	"motcua/node/internal/recovery/settingscopy"
 	"motcua/node/office"
 	"motcua/node/regain"
 	"motcua/node/store"

@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"motcua/directory/breach"
-	"motcua/node/internal/exposure"
+	"motcua/node/internal/records/exposure"
 )
 
 // adminBreach answers with the report of an inquiry into a breach.

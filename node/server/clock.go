@@ -10,7 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/replica"
-	"motcua/node/internal/clock"
+	"motcua/node/internal/base/clock"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/replication"

@@ -8,7 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/https"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/notice"
 	"motcua/node/signer"
 	"motcua/node/signing"

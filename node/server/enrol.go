@@ -18,7 +18,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
-	"motcua/node/internal/standby"
+	"motcua/node/internal/recovery/standby"
 	"motcua/replication"
 	"motcua/replication/link"
 )

@@ -9,10 +9,10 @@ import (
 	"slices"
 
 	"motcua/node/credit"
-	"motcua/node/internal/bankfeed"
-	"motcua/node/internal/checkout"
-	"motcua/node/internal/paygate"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/bankfeed"
+	"motcua/node/internal/provider/checkout"
+	"motcua/node/internal/provider/paygate"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/notice"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"motcua/node/internal/ocr"
-	"motcua/node/internal/textlayer"
+	"motcua/node/internal/reading/ocr"
+	"motcua/node/internal/reading/textlayer"
 )
 
 // ReadingStatus tells whether the words of scans are read.

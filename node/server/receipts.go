@@ -12,7 +12,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/ereceipt"
 	"motcua/node/form"
-	"motcua/node/internal/einvoice"
+	"motcua/node/internal/provider/einvoice"
 	"motcua/node/taxoffice"
 	"motcua/node/till"
 )

@@ -3,7 +3,7 @@ package server
 import (
 	"net/http"
 
-	"motcua/node/internal/disposal"
+	"motcua/node/internal/records/disposal"
 )
 
 // Records is what a node says of the end of its records: what is due, held and destroyed.

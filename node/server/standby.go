@@ -10,7 +10,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/health"
 	"motcua/directory/steward"
-	"motcua/node/internal/standby"
+	"motcua/node/internal/recovery/standby"
 )
 
 // StandbyStatus is how an office's standby stands, or the copy for a move.

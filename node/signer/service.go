@@ -9,7 +9,7 @@ import (
 	"net/http"
 	"strings"
 
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 )
 
 // Service is a key at a signing service that speaks version 1 of the Cloud Signature Consortium's API, with explicit

@@ -16,7 +16,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 )
 
 // Bounds of a call. A signing service may wait for its holder to confirm on a phone.

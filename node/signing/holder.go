@@ -12,7 +12,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
-	"motcua/node/internal/remotesign"
+	"motcua/node/internal/provider/remotesign"
 	"motcua/node/pades"
 	"motcua/node/signer"
 	"motcua/node/store"

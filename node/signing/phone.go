@@ -11,7 +11,7 @@ import (
 	"net/url"
 	"time"
 
-	"motcua/node/internal/remotesign"
+	"motcua/node/internal/provider/remotesign"
 	"motcua/node/signer"
 	"motcua/node/text"
 )

@@ -5,9 +5,9 @@ import (
 	"crypto/x509"
 	"slices"
 
-	"motcua/node/internal/certstatus"
-	"motcua/node/internal/probe"
-	"motcua/node/internal/remotesign"
+	"motcua/node/internal/provider/certstatus"
+	"motcua/node/internal/provider/probe"
+	"motcua/node/internal/provider/remotesign"
 	"motcua/node/pades"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
-	"motcua/node/internal/certstatus"
+	"motcua/node/internal/provider/certstatus"
 	"motcua/node/pades"
 	"motcua/node/store"
 )

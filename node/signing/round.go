@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/remotesign"
+	"motcua/node/internal/provider/remotesign"
 	"motcua/node/signer"
 )
 

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/pades"
 	"motcua/node/signer"
 )

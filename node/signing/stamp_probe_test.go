@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
 	"motcua/node/signing"

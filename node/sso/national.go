@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"strings"
 
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/notice"
 	"motcua/node/openid"
 	"motcua/node/premises"

@@ -17,7 +17,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/internal/revocation"
+	"motcua/node/internal/recovery/revocation"
 	"motcua/node/ledger"
 	"motcua/node/openid"
 	"motcua/node/premises"

@@ -9,7 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
-	"motcua/node/internal/mention"
+	"motcua/node/internal/records/mention"
 )
 
 // Erasure says what [Store.Erase] deletes.

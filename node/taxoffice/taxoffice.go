@@ -34,8 +34,8 @@ import (
 	"net/url"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/httpclient"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/base/httpclient"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/notice"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"motcua/crypto/xades"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/signer/trial"
 	"motcua/node/taxoffice/taxmock"
 )

@@ -9,8 +9,8 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/einvoice"
-	"motcua/node/internal/probe"
+	"motcua/node/internal/provider/einvoice"
+	"motcua/node/internal/provider/probe"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/text"

@@ -17,7 +17,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/einvoice"
+	"motcua/node/internal/provider/einvoice"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/printout"

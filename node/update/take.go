@@ -17,7 +17,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/release"
-	"motcua/node/internal/clock"
+	"motcua/node/internal/base/clock"
 )
 
 // ErrRestart ends a node whose next start has a change to carry out.

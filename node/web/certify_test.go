@@ -12,8 +12,8 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/certbook"
-	"motcua/node/internal/certify"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/office/officetest"
 	"motcua/node/till"
 )

@@ -15,7 +15,7 @@ import (
 	"motcua/crypto/testdata/testenv"
 	"motcua/directory/input"
 	"motcua/node/dossier"
-	"motcua/node/internal/present"
+	"motcua/node/internal/ui/present"
 	"motcua/node/ledger"
 	"motcua/node/scan/scantest"
 	"motcua/node/view"

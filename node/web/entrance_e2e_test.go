@@ -15,7 +15,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"motcua/directory"
-	"motcua/node/internal/techid"
+	"motcua/node/internal/provider/techid"
 	"motcua/node/openid/mock"
 )
 

@@ -17,8 +17,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/tariff"
-	"motcua/node/internal/branding"
-	"motcua/node/internal/topic"
+	"motcua/node/internal/catalogue/branding"
+	"motcua/node/internal/catalogue/topic"
 )
 
 // brandAnnex sets all that a province can set of its portal.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/papertest"
+	"motcua/node/internal/base/papertest"
 	"motcua/node/scan"
 )
 

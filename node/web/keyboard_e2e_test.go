@@ -21,7 +21,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/crypto/testdata/testenv"
-	"motcua/node/internal/present"
+	"motcua/node/internal/ui/present"
 )
 
 // keyboard is an officer at a real Chromium, without a mouse.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/messaging"
+	"motcua/node/internal/casework/messaging"
 )
 
 var railMessages = regexp.MustCompile(`(?s)href="/vi/desk/messages".*?</a>`)

@@ -3,7 +3,7 @@ package web
 import (
 	"context"
 
-	"motcua/node/internal/cache"
+	"motcua/node/internal/base/cache"
 	"motcua/node/session"
 )
 

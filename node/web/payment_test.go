@@ -11,7 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/bridge"
 	"motcua/node/credit/paymock"
-	"motcua/node/internal/paygate"
+	"motcua/node/internal/provider/paygate"
 	"motcua/node/office/officetest"
 	"motcua/node/vietqr"
 )

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/outgoing"
+	"motcua/node/internal/casework/outgoing"
 	"motcua/node/pades"
 	"motcua/node/signer/trial"
 )

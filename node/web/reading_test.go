@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"motcua/crypto/job"
-	"motcua/node/internal/ocr/ocrtest"
-	"motcua/node/internal/textlayer"
+	"motcua/node/internal/reading/ocr/ocrtest"
+	"motcua/node/internal/reading/textlayer"
 	"motcua/node/office/officetest"
 	"motcua/node/scan/scantest"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"motcua/node/ereceipt"
-	"motcua/node/internal/einvoice/einvoicemock"
+	"motcua/node/internal/provider/einvoice/einvoicemock"
 	"motcua/node/printout/printtest"
 )
 

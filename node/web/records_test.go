@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/disposal"
+	"motcua/node/internal/records/disposal"
 )
 
 func TestAWithdrawnSubmissionIsDestroyedThroughThePages(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 func TestPagesTakeACommuneThatTheAnnexAdds(t *testing.T) {

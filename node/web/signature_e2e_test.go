@@ -14,7 +14,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"motcua/node/internal/signmock"
+	"motcua/node/internal/provider/signmock"
 	"motcua/node/printout/printtest"
 	"motcua/node/signing"
 )

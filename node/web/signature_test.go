@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/signmock"
+	"motcua/node/internal/provider/signmock"
 	"motcua/node/pades"
 	"motcua/node/printout/printtest"
 	"motcua/node/scan/scantest"

@@ -14,7 +14,7 @@ import (
 	"motcua/node/counter"
 	counterpages "motcua/node/internal/feature/counter"
 	"motcua/node/internal/feature/result"
-	"motcua/node/internal/present"
+	"motcua/node/internal/ui/present"
 	"motcua/node/signer/trial"
 )
 

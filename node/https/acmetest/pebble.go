@@ -17,7 +17,7 @@ import (
 
 	"motcua/crypto/authority"
 	"motcua/crypto/testdata/testenv"
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 )
 
 // Pebble is a running server.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/branding"
+	"motcua/node/internal/catalogue/branding"
 	"motcua/node/internal/ui"
 )
 

@@ -3,7 +3,7 @@ package site
 import (
 	"net/http"
 
-	"motcua/node/internal/clock"
+	"motcua/node/internal/base/clock"
 	"motcua/node/internal/ui"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
-	"motcua/node/internal/formpage"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 )
 
 // CompileForm reads a procedure's form, with the shared lists of today.

@@ -2,7 +2,7 @@ package site
 
 import (
 	"motcua/node/front"
-	"motcua/node/internal/quota"
+	"motcua/node/internal/base/quota"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"
 	"motcua/node/store"

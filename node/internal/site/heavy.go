@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/netip"
 
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/ui"
 )
 

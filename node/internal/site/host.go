@@ -9,8 +9,8 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/branding"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/catalogue/branding"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
 	"motcua/node/people"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/ui"
 	"motcua/node/session"
 	"motcua/node/text"

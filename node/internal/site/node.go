@@ -7,7 +7,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/finder"
-	"motcua/node/internal/textlayer"
+	"motcua/node/internal/reading/textlayer"
 	"motcua/node/session"
 )
 

@@ -8,8 +8,8 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/form"
-	"motcua/node/internal/heavy"
-	"motcua/node/internal/quota"
+	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/quota"
 	"motcua/node/internal/ui"
 	"motcua/node/unsent"
 )

@@ -3,7 +3,7 @@ package ui
 import (
 	"cmp"
 
-	"motcua/node/internal/chart"
+	"motcua/node/internal/ui/chart"
 )
 
 // Chart is what the templates "columns", "bars" and "line" draw: an SVG, and behind it the same values as a table.

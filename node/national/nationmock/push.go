@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/httpclient"
+	"motcua/node/internal/base/httpclient"
 )
 
 type pushTarget struct {

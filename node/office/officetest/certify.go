@@ -7,8 +7,8 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/certbook"
-	"motcua/node/internal/certify"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/store"
 	"motcua/node/till"
 )

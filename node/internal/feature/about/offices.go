@@ -7,7 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
-	"motcua/node/internal/codelist"
+	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/clock"
+	"motcua/node/internal/base/clock"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/provider/techid"
 	"motcua/node/internal/site"
-	"motcua/node/internal/techid"
 	"motcua/node/internal/ui"
 	"motcua/node/openid"
 	"motcua/node/people"

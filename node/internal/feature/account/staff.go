@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/people"
 	"motcua/node/text"
 )

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"motcua/node/evidence"
-	"motcua/node/internal/archive"
+	"motcua/node/internal/records/archive"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -4,7 +4,7 @@ package archive
 
 import (
 	"motcua/directory"
-	"motcua/node/internal/archive"
+	"motcua/node/internal/records/archive"
 	"motcua/node/internal/site"
 )
 

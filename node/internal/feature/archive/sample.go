@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"motcua/node/evidence"
-	"motcua/node/internal/archive"
+	"motcua/node/internal/records/archive"
 	"motcua/node/internal/ui/sampler"
 )
 

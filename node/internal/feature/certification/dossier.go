@@ -6,7 +6,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/certbook"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"

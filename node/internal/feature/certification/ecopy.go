@@ -10,7 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/certbook"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/printout"

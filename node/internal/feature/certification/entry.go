@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/certbook"
-	"motcua/node/internal/certify"
-	"motcua/node/internal/formula"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/certification/formula"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

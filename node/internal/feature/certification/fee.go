@@ -10,7 +10,7 @@ import (
 	"motcua/directory/tariff"
 	reception "motcua/node/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/certbook"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/feature/counter"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/text"

@@ -3,7 +3,7 @@ package certification
 
 import (
 	"motcua/directory"
-	"motcua/node/internal/certify"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/feature/counter"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/oversight"

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/node/internal/certbook"
-	"motcua/node/internal/certify"
-	"motcua/node/internal/formula"
-	"motcua/node/internal/formula/formulatest"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/certification/formula"
+	"motcua/node/internal/certification/formula/formulatest"
 )
 
 func TestThePartsOfAMonthHaveEachLineOnce(t *testing.T) {

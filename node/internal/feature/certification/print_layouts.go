@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/internal/certbook"
-	"motcua/node/internal/certify"
-	"motcua/node/internal/certprint"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/certification/certprint"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -6,8 +6,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/internal/certbook"
-	"motcua/node/internal/certify"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/printout"

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/certbook"
-	"motcua/node/internal/certify"
-	"motcua/node/internal/serial"
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/report"

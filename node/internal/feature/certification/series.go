@@ -8,9 +8,9 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
-	"motcua/node/internal/certbook"
-	"motcua/node/internal/certify"
-	"motcua/node/internal/serial"
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -6,9 +6,9 @@ import (
 
 	"motcua/directory"
 	"motcua/node/complaint"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/premises"
 	"motcua/node/store"
 )

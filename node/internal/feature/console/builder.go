@@ -12,13 +12,13 @@ import (
 	editing "motcua/directory/catalogue"
 	"motcua/node/centre"
 	"motcua/node/form"
+	"motcua/node/internal/catalogue/formedit"
+	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/feature/printing"
-	"motcua/node/internal/formedit"
-	"motcua/node/internal/formpage"
-	"motcua/node/internal/formprint"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
+	"motcua/node/internal/ui/present"
 )
 
 // builderRequest is a request about the form of a draft's procedure.

@@ -17,8 +17,8 @@ import (
 	"motcua/directory/steward"
 	"motcua/node/centre"
 	"motcua/node/form"
-	"motcua/node/internal/heavy"
-	"motcua/node/internal/outreach"
+	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )

@@ -14,7 +14,7 @@ import (
 	xlsx "motcua/directory/catalogue/sheet"
 	"motcua/directory/tariff"
 	"motcua/node/centre"
-	"motcua/node/internal/eligibility"
+	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )

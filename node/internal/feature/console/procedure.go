@@ -15,12 +15,12 @@ import (
 	"motcua/directory/input"
 	"motcua/node/centre"
 	"motcua/node/form"
-	"motcua/node/internal/formedit"
-	"motcua/node/internal/formpage"
-	"motcua/node/internal/formprint"
-	"motcua/node/internal/present"
+	"motcua/node/internal/catalogue/formedit"
+	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
+	"motcua/node/internal/ui/present"
 )
 
 // newItem stands in an address for a procedure or question that is not there yet.

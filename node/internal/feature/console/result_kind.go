@@ -3,8 +3,8 @@ package console
 import (
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
+	"motcua/node/internal/casework/resultkind"
 	"motcua/node/internal/feature/result"
-	"motcua/node/internal/resultkind"
 	"motcua/node/internal/ui"
 )
 

@@ -4,8 +4,8 @@ import (
 	"errors"
 
 	"motcua/directory"
-	"motcua/node/internal/eligibility"
-	"motcua/node/internal/outreach"
+	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/ui/sampler"
 )
 

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"motcua/node/form"
-	"motcua/node/internal/formedit"
-	"motcua/node/internal/formpage"
+	"motcua/node/internal/catalogue/formedit"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 )
 
 // settingsPage asks the settings of a form or of one of its parts.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/eligibility"
-	"motcua/node/internal/outreach"
+	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -10,9 +10,9 @@ import (
 	"motcua/node/form"
 	"motcua/node/idcard"
 	"motcua/node/internal/feature/payment"
-	"motcua/node/internal/formpage"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 	"motcua/node/persons"
 )
 

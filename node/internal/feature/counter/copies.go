@@ -14,12 +14,12 @@ import (
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/form"
-	"motcua/node/internal/certify"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/till"
 )
 

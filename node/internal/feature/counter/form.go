@@ -15,9 +15,9 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/idcard"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 

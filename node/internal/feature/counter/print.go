@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/printing"
-	"motcua/node/internal/formprint"
 	"motcua/node/internal/ui"
 )
 

@@ -7,9 +7,9 @@ import (
 	"motcua/directory/input"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/office"
 )
 

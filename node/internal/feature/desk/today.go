@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"motcua/directory"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/ledger"
 	"motcua/node/view"
 )

@@ -3,9 +3,9 @@ package messages
 import (
 	"time"
 
+	"motcua/node/internal/casework/messaging"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/portal"
-	"motcua/node/internal/messaging"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/sheet"

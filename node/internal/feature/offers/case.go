@@ -8,8 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/eligibility"
-	"motcua/node/internal/outreach"
+	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"motcua/node/form"
-	"motcua/node/internal/formpage"
-	"motcua/node/internal/outreach"
+	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 	"motcua/node/text"
 )
 

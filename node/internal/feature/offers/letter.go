@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/eligibility"
-	"motcua/node/internal/mailmerge"
-	"motcua/node/internal/outreach"
+	"motcua/node/internal/base/mailmerge"
+	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
 	"motcua/node/letter"
 	"motcua/node/printout"

@@ -5,7 +5,7 @@ package offers
 import (
 	"motcua/directory"
 	"motcua/node/internal/feature/portal"
-	"motcua/node/internal/outreach"
+	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -8,9 +8,9 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/filing"
-	"motcua/node/internal/eligibility"
 	"motcua/node/internal/feature/portal"
-	"motcua/node/internal/outreach"
+	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -7,9 +7,9 @@ import (
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/form"
-	"motcua/node/internal/eligibility"
-	"motcua/node/internal/outreach"
-	"motcua/node/internal/residents"
+	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/offers/outreach"
+	"motcua/node/internal/offers/residents"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 )

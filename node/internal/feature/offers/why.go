@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/internal/eligibility"
-	"motcua/node/internal/outreach"
+	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )

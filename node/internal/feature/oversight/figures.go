@@ -11,9 +11,9 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/figures"
 	"motcua/node/internal/feature/national"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/report"
 	"motcua/node/view"
 )

@@ -6,9 +6,9 @@ import (
 
 	"motcua/directory"
 	"motcua/node/figures"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/people"

@@ -9,7 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/figures"
-	"motcua/node/internal/outgoing"
+	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"

@@ -10,8 +10,8 @@ import (
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/national"
 	"motcua/node/internal/feature/portal"
-	"motcua/node/internal/periodic"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/periodic"
 )
 
 // Feature is what later features use of oversight.

@@ -10,7 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/complaint"
 	"motcua/node/figures"
-	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/office"

@@ -9,9 +9,9 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/feature/search"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/till"
 	"motcua/node/view"
 )

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"motcua/node/credit"
-	"motcua/node/internal/statement"
+	"motcua/node/internal/provider/statement"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 )

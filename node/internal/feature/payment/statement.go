@@ -15,8 +15,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/credit"
+	"motcua/node/internal/provider/statement"
 	"motcua/node/internal/site"
-	"motcua/node/internal/statement"
 	"motcua/node/internal/ui"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/credit"
-	"motcua/node/internal/present"
-	"motcua/node/internal/statement"
+	"motcua/node/internal/provider/statement"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 

@@ -9,9 +9,9 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 	"motcua/node/till"
 )

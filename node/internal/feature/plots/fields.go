@@ -5,7 +5,7 @@ import (
 	"net/url"
 
 	"motcua/node/form"
-	"motcua/node/internal/plots"
+	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

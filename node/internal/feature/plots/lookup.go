@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/plots"
+	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

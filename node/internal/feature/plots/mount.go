@@ -3,7 +3,7 @@
 package plots
 
 import (
-	"motcua/node/internal/plots"
+	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/site"
 )
 

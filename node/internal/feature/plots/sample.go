@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/plots"
+	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 )

@@ -10,8 +10,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
-	"motcua/node/internal/land"
-	"motcua/node/internal/plots"
+	"motcua/node/internal/certification/land"
+	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

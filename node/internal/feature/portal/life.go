@@ -9,9 +9,9 @@ import (
 	"motcua/node/form"
 	"motcua/node/guide"
 	"motcua/node/internal/feature/search"
-	"motcua/node/internal/formpage"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 	"motcua/node/office"
 	"motcua/node/premises"
 )

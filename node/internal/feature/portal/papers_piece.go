@@ -11,7 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/blob"
 	"motcua/node/filing"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/site"
 	"motcua/node/premises"
 )

@@ -5,8 +5,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
-	"motcua/node/internal/formpage"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 	"motcua/node/internal/ui/sampler"
 )
 

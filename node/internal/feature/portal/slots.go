@@ -2,9 +2,9 @@ package portal
 
 import (
 	"motcua/directory"
-	"motcua/node/internal/formpage"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 	"motcua/node/premises"
 	"motcua/node/view"
 )

@@ -14,7 +14,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/counter"
 	"motcua/node/dossier"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/letter"

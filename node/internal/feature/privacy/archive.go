@@ -18,7 +18,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
-	"motcua/node/internal/personal"
+	"motcua/node/internal/records/personal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"

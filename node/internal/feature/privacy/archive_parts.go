@@ -7,9 +7,9 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/personal"
-	"motcua/node/internal/present"
+	"motcua/node/internal/records/personal"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/text"

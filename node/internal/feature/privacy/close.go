@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"motcua/directory"
-	"motcua/node/internal/personal"
+	"motcua/node/internal/records/personal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"

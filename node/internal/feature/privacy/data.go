@@ -5,8 +5,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/outreach"
-	"motcua/node/internal/personal"
+	"motcua/node/internal/offers/outreach"
+	"motcua/node/internal/records/personal"
 )
 
 // data is the file data.json of a download. Its members are promised to programs: only add to them. Texts are in the

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/internal/personal"
+	"motcua/node/internal/records/personal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -5,8 +5,8 @@ import (
 	"net/http"
 
 	"motcua/directory"
-	"motcua/node/internal/personal"
-	"motcua/node/internal/retention"
+	"motcua/node/internal/records/personal"
+	"motcua/node/internal/records/retention"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"

@@ -10,7 +10,7 @@ package privacy
 import (
 	"motcua/directory"
 	"motcua/node/internal/feature/account"
-	"motcua/node/internal/personal"
+	"motcua/node/internal/records/personal"
 	"motcua/node/internal/site"
 	"motcua/node/people"
 	"motcua/node/session"

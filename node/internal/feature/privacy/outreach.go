@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/outreach"
-	"motcua/node/internal/personal"
+	"motcua/node/internal/offers/outreach"
+	"motcua/node/internal/records/personal"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/personal"
-	"motcua/node/internal/present"
-	"motcua/node/internal/retention"
+	"motcua/node/internal/records/personal"
+	"motcua/node/internal/records/retention"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 

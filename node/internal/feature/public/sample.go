@@ -6,7 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/audit"
-	"motcua/node/internal/publish"
+	"motcua/node/internal/statistics/publish"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/report"

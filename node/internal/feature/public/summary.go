@@ -5,8 +5,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/audit"
-	"motcua/node/internal/publish"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/publish"
 	"motcua/node/report"
 )
 

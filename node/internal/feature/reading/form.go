@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/internal/extract"
 	"motcua/node/internal/feature/correction"
 	"motcua/node/internal/feature/payment"
-	"motcua/node/internal/formpage"
+	"motcua/node/internal/reading/extract"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 )
 
 // maxProposals bounds the proposals below one field.

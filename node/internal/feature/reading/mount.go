@@ -6,8 +6,8 @@ import (
 	"motcua/node/internal/feature/correction"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/scanning"
+	"motcua/node/internal/reading/textlayer"
 	"motcua/node/internal/site"
-	"motcua/node/internal/textlayer"
 	"motcua/node/papers"
 	"motcua/node/view"
 )

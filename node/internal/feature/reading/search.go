@@ -2,8 +2,8 @@ package reading
 
 import (
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/reading/textlayer"
 	"motcua/node/internal/site"
-	"motcua/node/internal/textlayer"
 )
 
 // The bounds of a search, in dossiers.

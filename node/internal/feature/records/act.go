@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/disposal"
+	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"net/url"
 
-	"motcua/node/internal/disposal"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

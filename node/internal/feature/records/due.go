@@ -8,8 +8,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/destruction"
-	"motcua/node/internal/disposal"
-	"motcua/node/internal/retention"
+	"motcua/node/internal/records/disposal"
+	"motcua/node/internal/records/retention"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

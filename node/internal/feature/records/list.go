@@ -6,8 +6,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/destruction"
-	"motcua/node/internal/disposal"
-	"motcua/node/internal/erasure"
+	"motcua/node/internal/records/disposal"
+	"motcua/node/internal/records/erasure"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"

@@ -4,9 +4,9 @@ package records
 
 import (
 	"motcua/directory"
-	"motcua/node/internal/disposal"
 	"motcua/node/internal/feature/desk"
-	"motcua/node/internal/retention"
+	"motcua/node/internal/records/disposal"
+	"motcua/node/internal/records/retention"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

@@ -7,7 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
-	"motcua/node/internal/disposal"
+	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"

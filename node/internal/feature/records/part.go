@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"motcua/directory"
-	"motcua/node/internal/disposal"
+	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"motcua/node/internal/disposal"
-	"motcua/node/internal/erasure"
 	"motcua/node/internal/feature/desk"
-	"motcua/node/internal/retention"
+	"motcua/node/internal/records/disposal"
+	"motcua/node/internal/records/erasure"
+	"motcua/node/internal/records/retention"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 )

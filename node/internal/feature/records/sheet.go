@@ -9,7 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/destruction"
-	"motcua/node/internal/disposal"
+	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/site"
 	"motcua/node/letter"
 	"motcua/node/printout"

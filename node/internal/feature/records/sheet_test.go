@@ -8,7 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/destruction"
-	"motcua/node/internal/disposal"
+	"motcua/node/internal/records/disposal"
 	"motcua/node/letter"
 	"motcua/node/printout"
 	"motcua/node/printout/printtest"

@@ -8,11 +8,11 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/registry"
 	outagepages "motcua/node/internal/feature/outage"
-	"motcua/node/internal/present"
-	"motcua/node/internal/registry"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/ledger"
 	"motcua/node/outage"
 )

@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"motcua/directory"
-	"motcua/node/internal/outgoing"
-	"motcua/node/internal/serial"
+	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/proposal"

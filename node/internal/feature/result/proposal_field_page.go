@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/internal/resultdoc"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )

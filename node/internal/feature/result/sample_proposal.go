@@ -5,8 +5,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/feature/desk"
-	"motcua/node/internal/resultdoc"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/printout"

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"motcua/node/dossier"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/persons"
 	"motcua/node/premises"
 	"motcua/node/reuse"

@@ -9,9 +9,9 @@ import (
 	"motcua/directory/input"
 	"motcua/directory/tariff"
 	"motcua/node/guide"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/catalogue/topic"
 	"motcua/node/internal/site"
-	"motcua/node/internal/topic"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )

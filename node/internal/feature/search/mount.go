@@ -5,8 +5,8 @@ package search
 import (
 	"motcua/directory"
 	"motcua/directory/law"
+	"motcua/node/internal/catalogue/topic"
 	"motcua/node/internal/site"
-	"motcua/node/internal/topic"
 	"motcua/node/internal/ui"
 )
 

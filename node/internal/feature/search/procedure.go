@@ -13,9 +13,9 @@ import (
 	"motcua/directory/reform"
 	"motcua/directory/tariff"
 	"motcua/node/calendar"
-	"motcua/node/internal/present"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/office"
 	"motcua/node/text"
 )

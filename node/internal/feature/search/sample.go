@@ -5,8 +5,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/card"
+	"motcua/node/internal/catalogue/topic"
 	"motcua/node/internal/feature/account"
-	"motcua/node/internal/topic"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 )

@@ -5,8 +5,8 @@ import (
 	"sync"
 
 	"motcua/directory"
+	"motcua/node/internal/catalogue/topic"
 	"motcua/node/internal/site"
-	"motcua/node/internal/topic"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )

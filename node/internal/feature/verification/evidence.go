@@ -15,7 +15,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/pades"

@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"strings"
 
-	"motcua/node/internal/heavy"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/pades"

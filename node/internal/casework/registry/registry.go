@@ -1,0 +1,176 @@
+// Package registry handles entries in ministries' registers: civil status, land and business. No program connects to
+// those systems, and this package works offline. An officer copies the answers there ([Items]), and records the number
+// and the file that come back ([Registry.Record]). [Registry.Waiting] lists what is not entered yet.
+//
+// The entry is a signed event of the dossier. The file is kept byte for byte, and the approval gives it as the result.
+package registry
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"math"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/resultkind"
+	"motcua/node/ledger"
+	"motcua/node/people"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/node/team"
+)
+
+// Registry records entries and lists what waits for one. It is safe for concurrent use.
+type Registry struct {
+	*premises.Premises
+	Rights *people.Rights
+	Acts   interface {
+		Do(context.Context, directory.Account, act.Kind, digest.Digest, string,
+			func(*ledger.Batch, dossier.Act) error) error
+		Add(context.Context, *ledger.Batch, dossier.Event) error
+		Seal(context.Context, blob.Upload) (dossier.Attachment, error)
+	}
+}
+
+// Record records the number, volume, day and note of an entry, with its file or nil. Actor, token and errors are as
+// with office.Acts. The file stays unread where anything else is wrong.
+func (rg *Registry) Record(
+	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Registered, file *blob.Upload,
+	token string,
+) error {
+	return rg.Acts.Do(ctx, actor, act.Registered, chain, token, func(b *ledger.Batch, by dossier.Act) error {
+		if b.State.Ended() && rg.HasClosed() {
+			return directory.Errorf("register", directory.Conflict, "the office has closed, and the dossier has ended")
+		}
+		e, err := dossier.RecordEntry(b.State, b.Plan, by, in)
+		rule, _ := errors.AsType[*dossier.Rule](err)
+		if file != nil && (err == nil || rule != nil && rule.Code == dossier.RuleResult) {
+			if in.File, err = rg.Acts.Seal(ctx, *file); err == nil {
+				e, err = dossier.RecordEntry(b.State, b.Plan, by, in)
+			}
+		}
+		if err != nil {
+			return err
+		}
+		return rg.Acts.Add(ctx, b, e)
+	})
+}
+
+// owed has the dossiers that were approved without an entry, by chain. They may have ended, and be in no other list.
+const owed = store.Book[digest.Digest]("registry/owed")
+
+// Follow lets a change of a root chain keep the list of dossiers that were approved without an entry.
+func Follow(c *ledger.Change, before, next dossier.State, pl dossier.Plan) {
+	switch was, is := pl.EntryOwed(before), pl.EntryOwed(next); {
+	case is && !was:
+		c.Also(func(t *store.Tx) error { return owed.Put(t, next.Chain.String(), next.Chain) })
+	case was && !is:
+		c.Also(func(t *store.Tx) error { return owed.Delete(t, next.Chain.String()) })
+	}
+}
+
+// Line is a dossier that is not entered in its register.
+type Line struct {
+	Row      *store.Row
+	Approved bool // with another file, as on paper during an outage
+}
+
+// Waiting lists what an officer may see of the dossiers that this office has to enter, the oldest first. It leaves
+// out those that wait for the applicant or for another office.
+func (rg *Registry) Waiting(actor directory.Account) (out []Line, err error) {
+	rows, err := rg.Store.LiveRows(string(ledger.BucketWork))
+	if err != nil {
+		return nil, err
+	}
+	ahead := map[stand]bool{} // the rail asks on every page, and most rows stand where others do
+	annexOf := rg.annexes()
+	for _, r := range rows {
+		at := stand{r.Procedure, r.Step, annexOf(r), r.ProcVersion, r.Kind == store.RowChild, r.Elsewhere}
+		is, known := ahead[at]
+		if !known {
+			is = rg.entryAhead(r)
+			ahead[at] = is
+		}
+		if is && !r.Entered {
+			out = append(out, Line{Row: r})
+		}
+	}
+	approved, err := rg.approved()
+	sees := team.PerTask(func(r store.Row) bool { return rg.Rights.SeesRow(actor, r) })
+	out = slices.DeleteFunc(append(out, approved...), func(l Line) bool { return !sees(l.Row) })
+	slices.SortFunc(out, func(a, b Line) int {
+		x, y := a.Row, b.Row
+		if x.Accepted != y.Accepted {
+			return cmp.Compare(x.Accepted, y.Accepted)
+		}
+		return cmp.Or(cmp.Compare(x.Code, y.Code), bytes.Compare(x.Chain[:], y.Chain[:]))
+	})
+	return out, err
+}
+
+func (rg *Registry) approved() (out []Line, err error) {
+	err = rg.Store.View(func(t *store.Tx) error {
+		chains, err := owed.List(t, "", math.MaxInt)
+		for _, chain := range chains {
+			switch r, err := t.Rows().Get(chain); {
+			case err == nil && r.Root == string(rg.Code):
+				out = append(out, Line{Row: &r, Approved: true})
+			case err != nil && !errors.Is(err, store.ErrNotFound):
+				return err
+			}
+		}
+		return err
+	})
+	return out, err
+}
+
+// stand is all that [Registry.entryAhead] reads of a row.
+type stand struct {
+	procedure, step  string
+	annex            directory.Date
+	version          uint32
+	child, elsewhere bool
+}
+
+// annexes tells from which day the annex of results holds under which a row was accepted.
+func (rg *Registry) annexes() func(*store.Row) directory.Date {
+	_, ahead := rg.Now().In(directory.Zone).Zone()
+	known := map[int64]directory.Date{}
+	return func(r *store.Row) directory.Date {
+		day := (r.Accepted/1000 + int64(ahead)) / (24 * 60 * 60)
+		from, ok := known[day]
+		if !ok {
+			a, _ := rg.Catalogue.Annex(resultkind.Annex, directory.DateOf(premises.Millis(r.Accepted)))
+			from, known[day] = a.From, a.From
+		}
+		return from
+	}
+}
+
+// entryAhead is [dossier.Plan.EntryAhead] by a row alone: the first page of the desk must not load every chain.
+func (rg *Registry) entryAhead(r *store.Row) bool {
+	p, _ := rg.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+	index := func(id string) int {
+		return slices.IndexFunc(p.Route, func(s directory.Step) bool { return s.ID == id })
+	}
+	first, last := index(r.Step), index(rg.Routes.Register(p, directory.DateOf(premises.Millis(r.Accepted))).Step)
+	if first < 0 || last < first || r.Elsewhere {
+		return false
+	}
+	office, _ := rg.Directory.Office(rg.Code)
+	return !slices.ContainsFunc(p.Route[first:last+1], func(s directory.Step) bool {
+		if s.Office == rg.Code || s.Level == office.Level {
+			return false
+		}
+		if r.Kind == store.RowChild {
+			return s.Office != p.Route[first].Office || s.Level != p.Route[first].Level
+		}
+		return s.Elsewhere()
+	})
+}

@@ -1,0 +1,39 @@
+package codelist_test
+
+import (
+	"strings"
+	"testing"
+
+	"motcua/node/internal/catalogue/codelist"
+)
+
+func TestSplitAddressResolvesOnlyWhatIsSure(t *testing.T) {
+	communes, _ := codelist.Named(codelist.Communes)
+	const ward = "Phường Nha Trang, tỉnh Khánh Hòa"
+	for address, want := range map[string][2]string{
+		"12 Trần Phú, Lộc Thọ, Nha Trang, Khánh Hòa":         {"12 Trần Phú", ward},
+		"Tổ 3, 12 Trần Phú, P. Lộc Thọ, TP. Nha Trang":       {"Tổ 3, 12 Trần Phú", ward},
+		"12 Trần Phú, phường Nha Trang, Khánh Hòa, Việt Nam": {"12 Trần Phú", ward},
+		"Lộc Thọ, Nha Trang, Khánh Hòa":                      {"", ward},
+		"5 Hàng Bông, Cửa Nam, Hoàn Kiếm, Hà Nội":            {"5 Hàng Bông", "Cửa Nam, Hoàn Kiếm, Hà Nội"}, // split
+		"Thôn 1, xã Tân Thành":                               {"Thôn 1", "xã Tân Thành"},
+		"Thôn Văn Đăng, Vĩnh Lươngg, Nha Trang, Khánh Hòa":   {"Thôn Văn Đăng, Vĩnh Lươngg, Nha Trang, Khánh Hòa", ""},
+		"12 Trần Phú, Nha Trang, Khánh Hòa":                  {"12 Trần Phú, Nha Trang, Khánh Hòa", ""},
+		"12, Lộc Thọ":                                        {"12, Lộc Thọ", ""},
+		"":                                                   {},
+	} {
+		if street, commune := communes.SplitAddress(address); [2]string{street, commune} != want {
+			t.Errorf("%q is %q in %q, want %q", address, street, commune, want)
+		}
+	}
+}
+
+func FuzzSplitAddress(f *testing.F) {
+	communes, _ := codelist.Named(codelist.Communes)
+	f.Add("12 Trần Phú, P.1, Q.3, TP HCM")
+	f.Fuzz(func(t *testing.T, address string) {
+		if street, _ := communes.SplitAddress(address); !strings.HasPrefix(strings.TrimSpace(address), street) {
+			t.Errorf("%q has the street %q", address, street)
+		}
+	})
+}

@@ -1,0 +1,181 @@
+// Package certify keeps an office's books of certification ([motcua/node/internal/certification/certbook]).
+//
+// # What it promises
+//
+//   - A number is written in the commit that takes the fee and ends the dossier. So counters that work at once, and a
+//     crash, leave neither a gap nor a double. Nothing here needs a line.
+//   - A book never guesses its next number. It asks for the last one when it is first used, and when the office's data
+//     turn out to be an old copy. The counters' browsers remember the last numbers that they have seen, so they find
+//     an old copy out even with the line cut: see [Books.Witness].
+//   - A wrong entry is struck out and keeps its number. A closed year changes only by a signer's confirmation.
+//   - Of an electronic copy only the signed file is kept, for its person: see [ECopy].
+//
+// # Limits
+//
+// The books stay in the office and its backups. They travel in no parcel, and do not pass to a successor.
+package certify
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/formula"
+	"motcua/node/internal/certification/plots"
+	"motcua/node/ledger"
+	"motcua/node/papers"
+	"motcua/node/people"
+	"motcua/node/premises"
+	"motcua/node/result"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// Books is safe for concurrent use.
+type Books struct {
+	*premises.Premises
+	Config
+	turn     chan struct{} // held by whoever gives numbers or changes a series
+	wordings formula.Cache
+}
+
+// Config is what the books need of their office.
+type Config struct {
+	Rights *people.Rights
+	Staff  *people.Staff
+	Looks  *ledger.Looks
+	Plots  *plots.Register
+	Trays  *papers.Trays
+	Issuer *result.Issuer
+	Files  interface {
+		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
+	}
+	// Auditor finds out whether the office's data are an old copy of themselves, and notes it as a loss.
+	Auditor interface {
+		CompareIfUnsure(context.Context) error
+		FoundOld(context.Context) error
+	}
+	Batches interface {
+		Do(ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest, token string,
+			decide func(*ledger.Batch, dossier.Act) error) error
+		Add(context.Context, *ledger.Batch, dossier.Event) error
+	}
+}
+
+// New makes the books of an office.
+func New(here *premises.Premises, c Config) *Books {
+	return &Books{Premises: here, Config: c, turn: make(chan struct{}, 1)}
+}
+
+// The tables.
+const (
+	numbers   = serial.Book[certbook.Entry]("certify")
+	tallies   = store.Book[certbook.Tally]("certify/tallies")    // by series and month
+	byDossier = store.Book[certbook.Ref]("certify/dossiers")     // by chain and entry
+	byPerson  = store.Book[certbook.Ref]("certify/persons")      // by identity number and entry
+	piles     = store.Book[certbook.Ref]("certify/piles")        // by signer and entry, until it is confirmed
+	doubled   = store.Book[certbook.Ref]("certify/doubled")      // by entry, until it is struck out or checked
+	prepared  = store.Book[[]certbook.Entry]("certify/prepared") // by chain, until they are entered
+)
+
+func seriesOf(s certbook.Series) serial.Series {
+	return serial.Series{Year: s.Year, Kind: string(s.Book)}
+}
+
+// The rules of the books.
+const (
+	RuleEntry  dossier.RuleCode = "certification"
+	RuleNumber dossier.RuleCode = "certification_number"
+	RuleSigner dossier.RuleCode = "certification_signer"
+)
+
+// refusal is a rule in the words of a key of package text.
+func refusal(code dossier.RuleCode, key string, args ...any) error {
+	return &dossier.Rule{Code: code, Message: inBoth(key, args...)}
+}
+
+func inBoth(key string, args ...any) directory.Text {
+	return directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}
+}
+
+// ErrDenied refuses somebody who has no work in certification, or not the role for an act.
+var ErrDenied error = directory.Errorf("books of certification", directory.Denied, "you have no role for this")
+
+// ErrNoEntry says that a book has no such number.
+var ErrNoEntry error = directory.Errorf("books of certification", directory.NotFound, "no such number is entered")
+
+func (b *Books) lock(ctx context.Context) (unlock func(), err error) {
+	select {
+	case b.turn <- struct{}{}:
+		return func() { <-b.turn }, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// update changes the books while nobody gives a number.
+func (b *Books) update(ctx context.Context, change func(*store.Tx) error) error {
+	if err := b.Clock.Ready(); err != nil {
+		return err
+	}
+	unlock, err := b.lock(ctx)
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	return b.Store.Update(ctx, change)
+}
+
+// Wording is the dated data of a day.
+func (b *Books) Wording(day directory.Date) formula.Set { return b.wordings.On(b.Catalogue, day) }
+
+// Procedure is today's procedure of a kind, false where the catalogue has none.
+func (b *Books) Procedure(k certbook.Kind) (directory.Procedure, bool) {
+	today := b.Today()
+	for _, code := range b.Wording(today).Kinds[k].Procedures {
+		if p, ok := b.Catalogue.Current(code, today); ok {
+			return p, true
+		}
+	}
+	return directory.Procedure{}, false
+}
+
+// MayRead tells whether somebody has work in certification, or is one of the office's signers.
+func (b *Books) MayRead(a directory.Account) bool {
+	return slices.ContainsFunc(certbook.Kinds(), func(k certbook.Kind) bool {
+		p, ok := b.Procedure(k)
+		return ok && b.Rights.Sees(a, p)
+	}) || b.MaySign(a)
+}
+
+func find(t *store.Tx, r certbook.Ref) (certbook.Entry, error) {
+	e, found, err := numbers.Find(t, seriesOf(r.Series), r.Number, "")
+	if err == nil && !found {
+		err = ErrNoEntry
+	}
+	return e.Of, err
+}
+
+func replace(t *store.Tx, e certbook.Entry) error {
+	return errors.Join(numbers.Replace(t, seriesOf(e.Ref.Series), e.Ref.Number, e), logChange(t, e))
+}
+
+// listed reads at most n of the entries that an index names.
+func listed(t *store.Tx, by store.Book[certbook.Ref], prefix string, n int) (out []certbook.Entry, err error) {
+	refs, err := by.List(t, prefix, n)
+	for _, r := range refs {
+		e, err := find(t, r)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, e)
+	}
+	return out, err
+}

@@ -1,0 +1,135 @@
+package certify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// Case is what the books have of one dossier.
+type Case struct {
+	Entries  []certbook.Entry
+	Prepared []certbook.Entry // typed when the dossier was received, and not entered yet
+}
+
+// Replaceable are the struck entries for which no other was made.
+func (c Case) Replaceable() (out []certbook.Entry) {
+	for _, e := range c.Entries {
+		replaced := slices.ContainsFunc(c.Entries, func(x certbook.Entry) bool { return x.Replaces == e.Ref })
+		if e.Struck != nil && !replaced {
+			out = append(out, e)
+		}
+	}
+	return out
+}
+
+func byTime(a, b certbook.Entry) int { return cmp.Compare(a.At, b.At) }
+
+// CaseOf reads what the books have of a dossier. The caller has checked that the reader may see that dossier.
+func (b *Books) CaseOf(chain digest.Digest) (c Case, err error) {
+	err = b.Store.View(func(t *store.Tx) error {
+		var errPrepared error
+		c.Prepared, _, errPrepared = prepared.Get(t, chain.String())
+		c.Entries, err = listed(t, byDossier, chain.String(), MaxListed)
+		return errors.Join(errPrepared, err)
+	})
+	return c, err
+}
+
+// EnterFor enters the papers of a dossier that the office has accepted before. If it came to the counter, a desk
+// officer ends it with that; any other goes on along its route. A dossier that has entries takes others only in
+// the place of struck ones, and one that has ended on the paper book takes none.
+//
+// The same token again has no effect.
+func (b *Books) EnterFor(
+	ctx context.Context, actor directory.Account, chain digest.Digest, typed []certbook.Entry, token string,
+) error {
+	pen, err := b.Pen(ctx, actor)
+	if err != nil {
+		return err
+	}
+	defer pen.Close()
+	return b.Batches.Do(ctx, actor, act.Served, chain, token, func(batch *ledger.Batch, by dossier.Act) error {
+		c, errCase := b.CaseOf(chain)
+		entries, err := b.Check(actor, batch.Plan.Procedure, typed)
+		if err = cmp.Or(errCase, b.mayEnter(batch.Held, c, by, len(typed)), err); err != nil {
+			return err
+		}
+		pair(entries, c.Replaceable())
+		note, err := pen.Enter(batch.State, by, entries)
+		if err != nil {
+			return err
+		}
+		batch.Change.Also(pen.Write)
+		by.Booked = true
+		if !dossier.EndsAtCounter(batch.State, batch.Plan, by) || !isDeskOfficer(by) {
+			return nil
+		}
+		e, err := dossier.Record(act.Served, batch.State, batch.Plan, by, note)
+		if err != nil {
+			return err
+		}
+		return b.Batches.Add(ctx, batch, e)
+	})
+}
+
+// pair gives entries the places and fees of struck ones: first by their titles, and the rest in their order.
+func pair(entries, struck []certbook.Entry) {
+	for _, byTitle := range []bool{true, false} {
+		for i, e := range entries {
+			at := slices.IndexFunc(struck, func(x certbook.Entry) bool {
+				return !byTitle || fold.Fold(x.Paper) == fold.Fold(e.Paper)
+			})
+			if at >= 0 && e.Replaces.Number == 0 {
+				entries[i].Replaces, entries[i].Fee = struck[at].Ref, struck[at].Fee
+				struck = slices.Delete(struck, at, at+1)
+			}
+		}
+	}
+}
+
+// isDeskOfficer counts somebody who stands in for one.
+func isDeskOfficer(by dossier.Act) bool {
+	return slices.Contains(by.Roles, directory.DeskOfficer) ||
+		slices.ContainsFunc(by.Acting, func(a dossier.Acting) bool { return a.Role == directory.DeskOfficer })
+}
+
+// paidBack tells whether a fee was returned, and not taken again.
+func paidBack(bill dossier.Bill) bool {
+	return bill.Left() > 0 && slices.ContainsFunc(bill.Payments, func(p dossier.Payment) bool { return p.Back != 0 })
+}
+
+func (b *Books) mayEnter(h ledger.Held, c Case, by dossier.Act, papers int) error {
+	s := h.State
+	switch {
+	case len(by.Roles)+len(by.Acting) == 0:
+		return ErrDenied
+	case b.HasClosed():
+		return refusal(RuleEntry, "certify.office_closed")
+	case papers == 0:
+		return refusal(RuleEntry, "certify.fault.paper")
+	case s.Code == "" || s.Chain != h.Root.Chain || s.Submission.ForAnother() != "" || s.Paused(),
+		s.Outcome != dossier.Approved && (s.Outcome != 0 || s.Status.Ended()):
+		return refusal(RuleEntry, "certify.not_open")
+	case (len(c.Entries) > 0 || s.Status.Ended() && !b.KeptAt(h.Plan.Procedure, s.DecidedAt)) &&
+		papers > len(c.Replaceable()):
+		return refusal(RuleEntry, "certify.entered")
+	case len(c.Entries) > 0 && paidBack(s.Bill):
+		return refusal(RuleEntry, "certify.paid_back")
+	case !s.Status.Ended() && dossier.PostingAhead(s, h.Plan):
+		return refusal(RuleEntry, "certify.posting_step")
+	case !s.Bill.Said && !h.Plan.Procedure.Free():
+		return refusal(RuleEntry, "certify.uncharged")
+	}
+	return nil
+}

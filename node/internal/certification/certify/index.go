@@ -1,0 +1,75 @@
+package certify
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"motcua/directory/fold"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/store"
+)
+
+// The text index has the folded words of each entry. One row holds a block of numbers, so that a search of a busy year
+// reads about a thousand small rows, and decodes only the entries that it returns.
+const (
+	textIndex = store.Book[[]indexed]("certify/words") // by series and block, in the order of the numbers
+	blockSize = 32
+)
+
+// indexed is the words of one entry, each between spaces. Keys are append only.
+type indexed struct {
+	Number uint32 `cbor:"1,keyasint"`
+	Names  string `cbor:"2,keyasint"`
+	Rest   string `cbor:"3,keyasint"` // title, dossier code and property
+}
+
+func blockKey(s certbook.Series, block int) string { return fmt.Sprintf("%s/%06d", s, block) }
+
+func spaced(texts ...string) string { return " " + fold.Fold(strings.Join(texts, " ")) + " " }
+
+// index adds an entry to the text index. Its words never change.
+func index(t *store.Tx, e certbook.Entry) error {
+	names, rest := []string{}, []string{e.Paper, e.Code}
+	for _, p := range e.Everybody() {
+		names = append(names, p.Name)
+	}
+	if e.Deed != nil {
+		rest = append(rest, e.Deed.Deceased, e.Deed.Holdings())
+	}
+	key := blockKey(e.Ref.Series, int(e.Ref.Number/blockSize))
+	block, _, err := textIndex.Get(t, key)
+	block = append(block, indexed{e.Ref.Number, spaced(names...), spaced(rest...)})
+	slices.SortFunc(block, func(a, b indexed) int { return cmp.Compare(a.Number, b.Number) })
+	return errors.Join(err, textIndex.Put(t, key, block))
+}
+
+// searchWords finds the last entries of a series that have all words of a query: one more than a search shows.
+func searchWords(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry, err error) {
+	var wanted []string
+	for _, w := range fold.Words(q.Words) {
+		wanted = append(wanted, " "+w+" ")
+	}
+	var found []uint32
+	err = textIndex.Each(t, s.String()+"/", blockKey(s, 0), func(_ string, block []indexed) (bool, error) {
+		for _, x := range block {
+			lacks := func(w string) bool {
+				return !strings.Contains(x.Names, w) && (q.NamesOnly || !strings.Contains(x.Rest, w))
+			}
+			if !slices.ContainsFunc(wanted, lacks) {
+				found = append(found, x.Number)
+			}
+		}
+		return true, nil
+	})
+	for _, n := range found[max(len(found)-MaxListed-1, 0):] {
+		e, err := find(t, certbook.Ref{Series: s, Number: n})
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, e)
+	}
+	return out, err
+}

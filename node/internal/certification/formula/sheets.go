@@ -1,0 +1,171 @@
+package formula
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"motcua/node/formset"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/letter"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+func amount[N uint32 | uint64](n N) string { return text.VI.Number(int64(n)) }
+
+// Slip words what a person takes home of some entries, at least one. Lookup says where the receipts are found.
+func (s Set) Slip(entries []certbook.Entry, office, lookup string) Passage {
+	var fee uint64
+	var who, codes, receipts []string
+	add := func(all []string, one string) []string {
+		if one == "" || slices.Contains(all, one) {
+			return all
+		}
+		return append(all, one)
+	}
+	for _, e := range entries {
+		who = add(who, names(e.Persons[:min(1, len(e.Persons))]))
+		fee, codes, receipts = fee+e.Fee, add(codes, e.Code), add(receipts, e.Receipt)
+	}
+	return s.passage(slip, office, formset.Values{
+		"names": strings.Join(who, ", "), "day": text.VI.Day(entries[0].Day()), "numbers": s.numbers(entries),
+		"fee": amount(fee), "code": strings.Join(codes, ", "), "receipt": strings.Join(receipts, ", "), "lookup": lookup,
+	})
+}
+
+// numbers names entries volume by volume. Numbers that follow each other are a range.
+func (s Set) numbers(entries []certbook.Entry) string {
+	byVolume := map[string][]uint32{}
+	for _, e := range entries {
+		byVolume[s.Volume(e)] = append(byVolume[s.Volume(e)], e.Ref.Number)
+	}
+	var out []string
+	for _, volume := range slices.Sorted(maps.Keys(byVolume)) {
+		var ranges []string
+		for rest := slices.Sorted(slices.Values(byVolume[volume])); len(rest) > 0; {
+			n := 1
+			for n < len(rest) && rest[n] == rest[n-1]+1 {
+				n++
+			}
+			ranges, rest = append(ranges, span(rest[0], rest[n-1])), rest[n:]
+		}
+		out = append(out, strings.Join(ranges, ", ")+" quyển số "+volume)
+	}
+	return strings.Join(out, "; ")
+}
+
+// span is "05–12", "05" for one number, and "" for none.
+func span(first, last uint32) string {
+	switch last {
+	case 0:
+		return ""
+	case first:
+		return certbook.Digits(first)
+	}
+	return certbook.Digits(first) + "–" + certbook.Digits(last)
+}
+
+// Posting words the public notice of an estate, dated on the first day of its posting. It shows no identity number.
+func (s Set) Posting(e certbook.Entry, h letter.Head) printout.Sheet {
+	return s.fill(s.Forms[posting].Form, h, e.Deed.Posting.From.Time(), s.valuesOf(e), nil)
+}
+
+// Row is the cells of an entry in its book. Remarks are what the book says of it.
+func (s Set) Row(e certbook.Entry, remarks string) (cells []string) {
+	v := formset.Values{
+		"number": certbook.Digits(e.Ref.Number), "day": text.VI.Day(e.Day()), "names": e.Names(), "paper": e.Paper,
+		"signer": e.Signer.Name, "signer_title": e.Signer.Title, "fee": amount(e.Fee), "receipt": e.Receipt,
+		"code": e.Code, "outside": e.Place, "remarks": remarks,
+	}
+	if e.Copies > 0 {
+		v["copies"] = amount(e.Copies)
+	}
+	if e.Pages > 0 {
+		v["pages"] = amount(e.Pages)
+	}
+	var persons []string
+	for _, p := range e.Persons {
+		persons = append(persons, strings.TrimSuffix(p.Name+", "+p.Identity, ", "))
+	}
+	v["persons"] = strings.Join(persons, "\n")
+	if t := e.Translation; t != nil {
+		v["from"], v["to"], v["translator"] = t.From, t.To, t.Translator.Name
+	}
+	if d := e.Deed; d != nil {
+		v["property"], v["deceased"], v["amends"] = d.Holdings(), d.Deceased, d.Amends
+	}
+	for _, c := range s.Books[e.Ref.Book].Columns {
+		cells = append(cells, formset.Say(c.Text, v))
+	}
+	return cells
+}
+
+// Year is a book in one year, as far as it has come.
+type Year struct {
+	certbook.Series
+	Volumes []uint32 // those of which a sheet speaks, in order
+	Months  [12]certbook.Tally
+	Opened  time.Time         // when its first entry was made; zero where it began on paper
+	Closing *certbook.Closing // nil while it is open
+}
+
+// VolumeNames is "01/2026", or "01, 02/2026" for two volumes.
+func (y Year) VolumeNames() string {
+	var all []string
+	for _, v := range y.Volumes {
+		all = append(all, certbook.Digits(v))
+	}
+	return fmt.Sprintf("%s/%d", cmp.Or(strings.Join(all, ", "), shortDots), y.Year)
+}
+
+func tallyValues(t certbook.Tally) formset.Values {
+	return formset.Values{
+		"entries": amount(t.Entries), "struck": amount(t.Struck), "copies": amount(t.Copies), "fee": amount(t.Fees),
+		"numbers": span(t.First, t.Last),
+	}
+}
+
+func (s Set) valuesOfYear(y Year, t certbook.Tally) formset.Values {
+	v := tallyValues(t)
+	v["book"], v["sign"] = s.Books[y.Book].Title, s.Books[y.Book].Sign
+	v["volume"], v["year"] = y.VolumeNames(), strconv.Itoa(y.Year)
+	if !y.Opened.IsZero() {
+		v["opened"] = dayWords(y.Opened)
+	}
+	if c := y.Closing; c != nil {
+		v["closed"] = dayWords(time.UnixMilli(c.At))
+		v["signer"], v["signer_title"] = c.By.Name, cmp.Or(c.By.Title, formset.Dots)
+	}
+	return v
+}
+
+// Month words what stands below the lines of a month, from 1 to 12: its count, and the places to sign.
+func (s Set) Month(y Year, m int, office string) Passage {
+	v := s.valuesOfYear(y, y.Months[m-1])
+	v["month"] = strconv.Itoa(m)
+	return s.passage(month, office, v)
+}
+
+// Cover words the cover of a year.
+func (s Set) Cover(y Year, office string) Passage {
+	return s.passage(cover, office, s.valuesOfYear(y, certbook.Tally{}))
+}
+
+// Closing words the act that has closed a year. Passed says which numbers have no entry and why, a run a line.
+func (s Set) Closing(y Year, h letter.Head, passed string) printout.Sheet {
+	var rows []formset.Values
+	for i, t := range y.Months {
+		rows = append(rows, tallyValues(t))
+		rows[i]["month"] = strconv.Itoa(i + 1)
+	}
+	v := s.valuesOfYear(y, y.Closing.Tally)
+	v["passed"] = passed
+	out := s.fill(s.Forms[closing].Form, h, time.UnixMilli(y.Closing.At), v, rows)
+	out.At = y.Closing.At / 1000
+	return out
+}

@@ -1,0 +1,172 @@
+package outreach
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/offers/residents"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// List describes the list of residents that an office holds. It is stored. Keys are append only.
+type List struct {
+	File    dossier.Attachment `cbor:"1,keyasint"` // the residents as JSON, sealed
+	Day     directory.Date     `cbor:"2,keyasint"` // on which it was brought; "" for no list
+	By      string             `cbor:"3,keyasint"`
+	People  int                `cbor:"4,keyasint"`
+	Dead    int                `cbor:"5,keyasint,omitempty"` // among them
+	Columns []residents.Column `cbor:"6,keyasint"`
+	Left    int                `cbor:"7,keyasint,omitempty"` // rows that were left out
+}
+
+// Until is the last day on which the list is used. People move and die, and an old list would have them written to.
+func (l List) Until() directory.Date { return l.Day.AddDays(listDays) }
+
+const (
+	listDays = 365
+	// deathDays is for how long a death is remembered that later lists lack.
+	deathDays = 2 * 365
+	// MaxSkipped bounds the rows that are named of those left out.
+	MaxSkipped = 1000
+	maxSealed  = 256 << 20
+)
+
+const (
+	lists   = store.Book[List]("offers/list") // has one row
+	skipped = store.Book[residents.Skipped]("offers/skipped")
+)
+
+// HeldList returns the list that the office holds, and the first of the rows that were left out of it.
+func (s *Service) HeldList(actor directory.Account) (l List, left []residents.Skipped, err error) {
+	if err := require(s.MayBring(actor)); err != nil {
+		return l, nil, err
+	}
+	err = s.Store.View(func(t *store.Tx) (err error) {
+		if l, _, err = lists.Get(t, ""); err == nil {
+			left, err = skipped.List(t, "", MaxSkipped)
+		}
+		return err
+	})
+	return l, left, err
+}
+
+// ErrNobody refuses a list in which no row can be used.
+var ErrNobody = directory.Errorf(op, directory.Invalid, "no row of the list can be used")
+
+// Bring reads a spreadsheet, and puts it in the place of the list before. The file itself is not kept. See
+// [residents.Read] for its errors; with [ErrNobody] come the rows that were left out.
+func (s *Service) Bring(ctx context.Context, actor directory.Account, file []byte) ([]residents.Skipped, error) {
+	if err := cmp.Or(require(s.MayBring(actor)), s.Clock.Ready()); err != nil {
+		return nil, err
+	}
+	read, err := residents.Read(file, s.Today())
+	if err != nil {
+		return nil, err
+	}
+	if len(read.People) == 0 {
+		return read.Skipped, ErrNobody
+	}
+	s.acting.Lock()
+	defer s.acting.Unlock()
+	l := List{Day: s.Today(), By: actor.Name, People: len(read.People), Columns: read.Columns, Left: len(read.Skipped)}
+	for _, r := range read.People {
+		if r.Dead() {
+			l.Dead++
+		}
+	}
+	if l.File, err = s.seal(ctx, read.People); err != nil {
+		return nil, err
+	}
+	// A crash here leaves a sealed file without a key, which a sweep removes.
+	return nil, s.replaceList(ctx, l, read.Skipped[:min(l.Left, MaxSkipped)])
+}
+
+// seal stores residents, with the deaths that only the list before has.
+func (s *Service) seal(ctx context.Context, all []eligibility.Resident) (dossier.Attachment, error) {
+	var old List
+	err := s.Store.View(func(t *store.Tx) (err error) { old, _, err = lists.Get(t, ""); return err })
+	if err != nil {
+		return dossier.Attachment{}, err
+	}
+	before, err := s.residentsOf(ctx, old)
+	if err != nil && !errors.Is(err, blob.ErrNotFound) { // a damaged list must be replaceable
+		return dossier.Attachment{}, err
+	}
+	text, err := json.Marshal(append(all, droppedDeaths(before, all, s.Today())...))
+	if err != nil {
+		return dossier.Attachment{}, err
+	}
+	return s.Blobs.Put(ctx, bytes.NewReader(text), maxSealed)
+}
+
+func droppedDeaths(before, now []eligibility.Resident, today directory.Date) (out []eligibility.Resident) {
+	key := func(r eligibility.Resident) string { return cmp.Or(r.Identity, fold.Name(r.Name)+r.Born) }
+	listed := map[string]bool{}
+	for _, r := range now {
+		listed[key(r)] = true
+	}
+	for _, r := range before {
+		if r.Dropped = cmp.Or(r.Dropped, today); r.Dead() && !listed[key(r)] && today <= r.Dropped.AddDays(deathDays) {
+			out = append(out, r)
+		}
+	}
+	return out
+}
+
+// residentsOf reads a list, and nothing of one that is too old.
+func (s *Service) residentsOf(ctx context.Context, l List) (all []eligibility.Resident, _ error) {
+	if l.Day == "" || s.Today() > l.Until() {
+		return nil, nil
+	}
+	file, err := s.Blobs.Open(ctx, l.File.Blob, l.File.Key)
+	if err != nil {
+		return nil, fmt.Errorf("read the list of residents: %w", err)
+	}
+	defer file.Close()
+	err = json.NewDecoder(file).Decode(&all)
+	return all, err
+}
+
+// RemoveList deletes the list of residents.
+func (s *Service) RemoveList(ctx context.Context, actor directory.Account) error {
+	if err := require(s.MayBring(actor)); err != nil {
+		return err
+	}
+	s.acting.Lock()
+	defer s.acting.Unlock()
+	return s.replaceList(ctx, List{}, nil)
+}
+
+// replaceList deletes the list before, with its key. The zero List is none.
+func (s *Service) replaceList(ctx context.Context, l List, left []residents.Skipped) error {
+	const room = "offers"
+	defer s.queued.Send() // the job's survey renews the count in the rail
+	return s.write(ctx, func(t *store.Tx) error {
+		old, had, err := lists.Get(t, "")
+		errs := []error{err}
+		if had {
+			errs = append(errs, t.ReleaseBlob(old.File.Blob, ledger.RoomOwner(room, old.File)), lists.Delete(t, ""),
+				t.WantRewrite())
+		}
+		for i := range min(old.Left, MaxSkipped) {
+			errs = append(errs, skipped.Delete(t, fmt.Sprintf("%04d", i)))
+		}
+		for i, row := range left {
+			errs = append(errs, skipped.Put(t, fmt.Sprintf("%04d", i), row))
+		}
+		if l.Day != "" {
+			errs = append(errs, t.HoldBlob(l.File.Blob, ledger.RoomOwner(room, l.File)), lists.Put(t, "", l))
+		}
+		return errors.Join(errs...)
+	})
+}

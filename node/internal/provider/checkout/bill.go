@@ -1,0 +1,86 @@
+package checkout
+
+import (
+	"context"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/credit"
+	"motcua/node/dossier"
+	"motcua/node/internal/provider/paygate"
+	"motcua/node/ledger"
+	"motcua/node/national"
+)
+
+// The part of the dossier's office.
+
+// billQuestion names a dossier. A portal must also know its chain, which only those do who have seen the dossier.
+type billQuestion struct {
+	Code  string        `cbor:"1,keyasint"`
+	Chain digest.Digest `cbor:"2,keyasint,omitzero"` // zero when the platform asks
+}
+
+type bill struct {
+	Order     paygate.Order `cbor:"1,keyasint,omitzero"` // zero if nothing can be paid
+	Code      string        `cbor:"2,keyasint,omitzero"` // the office's own
+	Payments  int           `cbor:"3,keyasint,omitzero"` // how many the dossier has
+	NoAccount bool          `cbor:"4,keyasint,omitzero"`
+}
+
+func (s *Service) serveBill(ctx context.Context, from string, q billQuestion) (bill, error) {
+	if err := s.requireBridge(from); err != nil {
+		return bill{}, err
+	}
+	row, err := s.Ledger.RowByCode("pay", q.Code, s.Ledger.AnswersFor)
+	if err != nil {
+		return bill{}, err
+	}
+	if !q.Chain.IsZero() && q.Chain != row.Chain {
+		return bill{}, directory.Errorf("pay", directory.NotFound, "no such dossier")
+	}
+	if row.Code == "" {
+		return bill{}, nil // it is charged after its acceptance
+	}
+	h, err := s.Ledger.Load("pay", row.Chain)
+	if err != nil {
+		return bill{}, err
+	}
+	owed := s.Ledger.BillOf(h.State, h.Plan)
+	account, known, err := s.Till.FeeAccount()
+	if err != nil || owed.Owed() == 0 || !known {
+		return bill{NoAccount: owed.Owed() > 0}, err
+	}
+	code, err := s.Disclose(ctx, h.State)
+	who := h.State.Submission.Applicant
+	return bill{Code: h.State.Code, Payments: len(owed.Payments), Order: paygate.Order{
+		Code: code, Office: string(s.Code), OfficeName: s.Ref(string(s.Code), s.Today()).Name.VI,
+		Procedure: h.Plan.Procedure.Code, ProcedureName: h.Plan.Procedure.Name.VI,
+		Account: account.Account, Items: unpaid(owed),
+		Payer: who.Name, Identity: who.Identity, Address: national.Cut(who.Address, 400),
+	}}, err
+}
+
+// unpaid lists what is left of each fee, if payments go to the first fees first.
+func unpaid(b dossier.Bill) (out []dossier.Charge) {
+	received := b.Received()
+	for _, item := range b.Items {
+		covered := min(received, item.Amount)
+		received -= covered
+		if item.Amount -= covered; item.Amount > 0 {
+			out = append(out, item)
+		}
+	}
+	return out
+}
+
+// takePaid also believes a former bridge, for as long as that may ask about its attempts.
+func (s *Service) takePaid(ctx context.Context, from string, n credit.Notice) (ledger.Change, error) {
+	if _, age := s.offerOf(from); age > askedFor+time.Hour && from != string(s.Code) {
+		if err := s.requireBridge(from); err != nil {
+			return ledger.Change{}, err
+		}
+	}
+	n.Source = credit.Platform
+	return s.Credits.Arrive(ctx, n)
+}

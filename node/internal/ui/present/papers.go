@@ -1,0 +1,146 @@
+package present
+
+import (
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/evidence"
+	"motcua/node/internal/casework/rectify"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/sheet"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// HandedWords describes a paper that was handed in, a line for each detail.
+func HandedWords(l text.Lang, h dossier.Handed) string {
+	return strings.Join(rectify.PaperWords(l, h), "\n")
+}
+
+// TypedForm tells whether a paper is the procedure's form, and complete answers stand in its place.
+func TypedForm(c *site.Request, p directory.Procedure, requirement string, answers []byte) bool {
+	if requirement != FormPaper {
+		return false
+	}
+	f, err := site.CompileForm(c, p)
+	if err != nil {
+		return false
+	}
+	problems, err := f.Validate(answers)
+	return err == nil && len(problems) == 0 && len(f.Values(answers)) > 0
+}
+
+// ReceivedPaper is how a paper of the procedure was received on paper; false if it was not.
+func ReceivedPaper(v view.Dossier, requirement string) (dossier.Handed, bool) {
+	for _, h := range v.Details().Papers {
+		if h.Requirement == requirement {
+			return h, true
+		}
+	}
+	return dossier.Handed{}, false
+}
+
+// FormPaper is the requirement that stands for the form itself. It is optional only because it can be typed.
+const FormPaper = "request"
+
+// CountNames are the suffixes of a paper's three count fields, and of the keys of their labels.
+var CountNames = [3]string{"originals", "certified", "plain"}
+
+// PaperSlots puts files with the papers they answer, and those that answer none at the end. Where link is nil files
+// are named but not linked.
+func PaperSlots(
+	c *site.Request, rs []directory.Requirement, files []sheet.File, link func(digest.Digest) string,
+) (out []ui.Slot) {
+	for _, r := range rs {
+		s := ui.Slot{
+			ID: r.ID, Name: c.In(r.Name), Count: CopiesWords(c.Lang, r), Note: c.In(r.Note), Optional: r.Optional,
+		}
+		for _, f := range files {
+			if f.Requirement == r.ID {
+				s.Files = append(s.Files, FileRow(c.Lang, f, link))
+			}
+		}
+		out = append(out, s)
+	}
+	other := ui.Slot{ID: "other", Name: c.Lang.T("papers.others"), Optional: true}
+	for _, f := range files {
+		if f.Requirement == "" {
+			other.Files = append(other.Files, FileRow(c.Lang, f, link))
+		}
+	}
+	if len(other.Files) > 0 {
+		out = append(out, other)
+	}
+	return out
+}
+
+// FileRow makes the row of a file in a list. If link is nil, the row has no link.
+func FileRow(l text.Lang, f sheet.File, link func(digest.Digest) string) ui.Download {
+	out := ui.Download{File: f, Type: site.FileKinds[f.MediaType], Detail: scanLine(l, f.Scan)}
+	if link != nil {
+		out.URL = link(f.Blob)
+	}
+	return out
+}
+
+// FileRows is [FileRow] for several files.
+func FileRows(l text.Lang, fs []sheet.File, link func(digest.Digest) string) (out []ui.Download) {
+	for _, f := range fs {
+		out = append(out, FileRow(l, f, link))
+	}
+	return out
+}
+
+// CopiesWords says how many originals and copies are wanted.
+func CopiesWords(l text.Lang, r directory.Requirement) string {
+	var parts []string
+	if r.Originals > 0 {
+		parts = append(parts, l.N("paper.originals", int(r.Originals)))
+	}
+	if r.Copies > 0 {
+		parts = append(parts, l.N("paper.copies", int(r.Copies)))
+	}
+	if len(parts) == 0 {
+		return l.T("paper.any")
+	}
+	return text.Address(parts...)
+}
+
+// AmendedWords warns that a result was amended after it was issued. It returns "" if it was not.
+func AmendedWords(l text.Lang, f sheet.File) string {
+	if f.Amended.IsZero() {
+		return ""
+	}
+	return evidence.Standing{Amended: f.Amended}.Words(l)
+}
+
+// ResultRows lists the results of a dossier: with a proof where they hold, and else with the reason why not.
+func ResultRows(l text.Lang, v view.Dossier, link func(digest.Digest) string) []ui.Download {
+	rows := FileRows(l, v.Results, link)
+	for i, f := range rows {
+		if rows[i].Worth.Warning = AmendedWords(l, f.File); f.Amended.IsZero() {
+			rows[i].Worth.Proof = f.URL + "/proof"
+		} else if e := slices.IndexFunc(v.History, func(e sheet.Event) bool {
+			return (e.Kind.Amends() || e.Kind.Undoes()) && int64(e.At) == f.Amended.At
+		}); e >= 0 {
+			rows[i].Worth.Standing = l.T("label.reason") + ": " + v.History[e].Note
+		}
+	}
+	return rows
+}
+
+// scanLine sums up a scan in a list of files.
+func scanLine(l text.Lang, s *sheet.Scan) string {
+	if s == nil {
+		return ""
+	}
+	pages := ""
+	if s.Pages > 0 {
+		pages = l.N("scan.page_count", s.Pages)
+	}
+	return text.Address(pages, s.Number, OptionalDay(l, s.Date), s.Issuer, s.Owner, l.T("scan.by")+": "+s.By)
+}
