@@ -2,30 +2,33 @@ package store
 
 import "motcua/crypto/record"
 
-// Book is a table that one room keeps for itself: values of one type, ordered by their names.
-// Its own name is stored, so it never changes. Begin it with that of the room: "outage/declared".
+// Book is a table that one service keeps for itself: values of one type, ordered by their names.
+// Its own name is stored, so it never changes. Begin it with that of the service: "outage/declared".
+// The service declares its life cycle: see [motcua/node/internal/records/lifecycle].
 type Book[T any] string
 
-func (b Book[T]) key(name string) key { return append(tBook.named(string(b)), name...) }
+func (b Book[T]) key(t *Tx, name string) key {
+	return append(bookKey(t.inheritedFrom, string(b)), name...)
+}
 
 // Put stores a value in the place of the one before.
-func (b Book[T]) Put(t *Tx, name string, v T) error { return t.put(b.key(name), v) }
+func (b Book[T]) Put(t *Tx, name string, v T) error { return t.put(b.key(t, name), v) }
 
 // Get returns a value, false if there is none.
-func (b Book[T]) Get(t *Tx, name string) (T, bool, error) { return load[T](t, b.key(name)) }
+func (b Book[T]) Get(t *Tx, name string) (T, bool, error) { return load[T](t, b.key(t, name)) }
 
 // Delete removes a value, if there is one.
-func (b Book[T]) Delete(t *Tx, name string) error { return t.set(b.key(name), nil) }
+func (b Book[T]) Delete(t *Tx, name string) error { return t.set(b.key(t, name), nil) }
 
 // List returns at most n values whose names begin with a prefix.
 func (b Book[T]) List(t *Tx, prefix string, n int) ([]T, error) {
-	return collect[T](t, b.key(prefix), n)
+	return collect[T](t, b.key(t, prefix), n)
 }
 
 // Each calls fn with the values whose names begin with a prefix, from the name start on, until it returns false.
 func (b Book[T]) Each(t *Tx, prefix, start string, fn func(name string, v T) (more bool, err error)) error {
-	skip := len(b.key(""))
-	return t.scan(b.key(prefix), b.key(start), func(k key) (bool, error) {
+	skip := len(b.key(t, ""))
+	return t.scan(b.key(t, prefix), b.key(t, start), func(k key) (bool, error) {
 		v, ok, err := load[T](t, k)
 		if !ok {
 			return true, err

@@ -26,6 +26,10 @@ type Tx struct {
 	suspects *suspects // told of damage that is met; it may be nil
 
 	unnumbered unnumbered
+
+	// Of a transaction that [Tx.Inherited] has made: the one that it was made of, and the office.
+	whole         *Tx
+	inheritedFrom string
 }
 
 // layer is a set of writes not yet in Badger. A nil value is a deletion.
@@ -102,10 +106,7 @@ func (t *Tx) set(k key, v []byte) error {
 				(t.own.bytes+t.own.long)>>10, ErrTooLarge)
 		}
 	}
-	if err != nil && t.failed == nil {
-		t.failed = err
-	}
-	return err
+	return t.fail(err)
 }
 
 func (t *Tx) admit(k key, v []byte) error {
@@ -174,6 +175,9 @@ func (t *Tx) put(k key, v any) error {
 
 // fail marks the update as failed, so that it is not stored even if its function drops the error.
 func (t *Tx) fail(err error) error {
+	if t.whole != nil {
+		return t.whole.fail(err)
+	}
 	if t.failed == nil && t.own != nil {
 		t.failed = err
 	}
