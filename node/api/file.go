@@ -82,7 +82,7 @@ func (s *service) spend(k apikey.Key, bytes int64) bool {
 }
 
 func uploadName(k apikey.Key, id digest.Digest) string {
-	return "program-file/" + k.ID + "/" + id.String()
+	return apikey.UploadPrefix + k.ID + "/" + id.String()
 }
 
 // wholeBody fails as errCutShort where a request breaks off. Readers of chunks take io.ErrUnexpectedEOF for the end.

@@ -239,7 +239,7 @@ func (ks *Keys) stamp(a directory.Account) Stamp {
 	return Stamp{Account: a.ID, Name: a.Name, At: ks.Now().UnixMilli()}
 }
 
-func settingName(id string) string { return "program-key/" + id }
+func settingName(id string) string { return keyPrefix + id }
 
 func read(t *store.Tx, id string) (k Key, err error) {
 	if len(id) != idLength {

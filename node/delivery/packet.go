@@ -116,7 +116,7 @@ const placements store.Book[placed] = "delivery/placed" // by chain
 // Watch follows the dossiers whose result is to be collected at another desk.
 func (rs *Returns) Watch() ledger.Watch {
 	return ledger.Watch{
-		Marks: "delivery/elsewhere", After: []act.Kind{act.Accepted, act.DeliveryChosen, act.Reopened}, Step: rs.place,
+		Marks: placeMarks, After: []act.Kind{act.Accepted, act.DeliveryChosen, act.Reopened}, Step: rs.place,
 		Needs: func(s dossier.State) bool { return s.Code != "" && !s.Ended() && dossier.DeliveryOf(s).Desk != "" },
 	}
 }

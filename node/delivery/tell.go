@@ -41,7 +41,7 @@ func deciders(requests []dossier.Child) (out []string) {
 // Telling follows returned dossiers until the offices that decided know. Its steps wait for the line.
 func (rs *Returns) Telling() ledger.Watch {
 	return ledger.Watch{
-		Marks: "delivery/telling", After: []act.Kind{act.Returned, act.Reopened}, Step: rs.tell, Slow: true,
+		Marks: tellMarks, After: []act.Kind{act.Returned, act.Reopened}, Step: rs.tell, Slow: true,
 		Needs: func(s dossier.State) bool { return (s.Ended() || s.Reopenings > 0) && len(deciders(s.Children)) > 0 },
 	}
 }

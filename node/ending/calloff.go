@@ -28,7 +28,7 @@ type CallOff struct {
 // Watch follows the chains whose stop concerns other offices.
 func (en *Endings) Watch() ledger.Watch {
 	return ledger.Watch{
-		Marks: "ending/stopping", Step: en.step,
+		Marks: stopMarks, Step: en.step,
 		After: []act.Kind{act.StopAsked, act.Noted, act.Stopped, act.Discontinued, act.CalledOff},
 		Needs: func(s dossier.State) bool { return s.Stopping.Waits() || len(dossier.ToCallOff(s)) > 0 },
 	}

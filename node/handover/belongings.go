@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -32,24 +33,20 @@ type Belonging struct {
 func Keeping[T any](
 	pack func(*store.Tx, store.Row) ([]T, []dossier.Attachment, error), take func(*store.Tx, digest.Digest, T) error,
 ) Belonging {
-	return Belonging{
-		pack: func(t *store.Tx, row store.Row) (wire.Raw, []dossier.Attachment, error) {
-			all, files, err := pack(t, row)
-			if err != nil || len(all) == 0 {
-				return nil, nil, err
-			}
-			raw, err := wire.Marshal(all)
-			return raw, files, err
-		},
-		take: func(t *store.Tx, chain digest.Digest, raw wire.Raw) error {
-			var all []T
-			err := wire.Unmarshal(raw, &all)
-			for _, x := range all {
-				err = cmp.Or(err, take(t, chain, x))
-			}
-			return err
-		},
+	m := lifecycle.Joined("", pack, take)
+	return Belonging{m.Pack, m.Take}
+}
+
+// kinds returns the kinds of belongings by their names: those that the tables declare, and further ones.
+func kinds(tables *lifecycle.Registry, further map[string]Belonging) map[string]Belonging {
+	all := map[string]Belonging{}
+	for _, table := range tables.All() {
+		if m := table.Merger; m.Kind == lifecycle.MergerJoined {
+			all[m.Name] = Belonging{m.Pack, m.Take}
+		}
 	}
+	maps.Copy(all, further)
+	return all
 }
 
 // Belongings is the body of the message.
@@ -66,7 +63,7 @@ const early store.Book[Belongings] = "handover/early"
 func (g *Giver) sendBelongings(ctx context.Context, c *ledger.Change, to string, row store.Row) error {
 	b := Belongings{Chain: row.Chain, Parts: map[string]wire.Raw{}}
 	err := g.Store.View(func(t *store.Tx) error {
-		for name, kind := range g.Belongings {
+		for name, kind := range kinds(g.LifeCycles, g.Belongings) {
 			raw, files, err := kind.pack(t, row)
 			if err != nil {
 				return fmt.Errorf("hand over %s: %w", name, err)
@@ -101,7 +98,7 @@ func (r round) giveCommon(ctx context.Context, to directory.OfficeCode) error {
 // TakeBelongings is the [ledger.Reader] of BelongingsTopic.
 func (tk *Taker) TakeBelongings(_ context.Context, from string, b Belongings) (ledger.Change, error) {
 	for name := range b.Parts {
-		if _, known := tk.Belongings[name]; !known {
+		if _, known := kinds(tk.LifeCycles, tk.Belongings)[name]; !known {
 			return ledger.Change{}, fmt.Errorf("belongings of the kind %.40q: %w", name, wire.ErrNewer)
 		}
 	}
@@ -129,7 +126,7 @@ func (tk *Taker) unpackEarly(t *store.Tx, chain digest.Digest) error {
 
 func (tk *Taker) unpack(t *store.Tx, b Belongings) (err error) {
 	for _, name := range slices.Sorted(maps.Keys(b.Parts)) {
-		err = cmp.Or(err, tk.Belongings[name].take(t, b.Chain, b.Parts[name]))
+		err = cmp.Or(err, kinds(tk.LifeCycles, tk.Belongings)[name].take(t, b.Chain, b.Parts[name]))
 	}
 	return err
 }

@@ -44,7 +44,7 @@ type Giver struct {
 		RequireAdmin(op string, a directory.Account) error
 	}
 	Asker      *peer.Asker
-	Belongings map[string]Belonging
+	Belongings map[string]Belonging // beside those that the tables declare
 
 	wake     job.Signal             // there may be something to hand over
 	hindered atomic.Pointer[string] // why not all could be handed over, the last time

@@ -31,7 +31,7 @@ type Taker struct {
 	Post interface {
 		StatusParcel(context.Context, dossier.State, dossier.Plan, []dossier.Signed) ([]ledger.Outgoing, error)
 	}
-	Belongings map[string]Belonging
+	Belongings map[string]Belonging // beside those that the tables declare
 	// AskDirectory fails unless a server of the directory answers.
 	AskDirectory func(context.Context) error
 }

@@ -111,7 +111,7 @@ func id(p replication.Parcel) []byte {
 
 // SentName names the last parcel of a kind about something.
 func SentName(k content.Kind, key digest.Digest) string {
-	return "sent/" + k.String() + "/" + key.String()
+	return sentPrefix + k.String() + "/" + key.String()
 }
 
 // LastSent is the state of the last parcel of a kind about something, false if none was sent.

@@ -36,7 +36,7 @@ func SaysLost(err error) bool {
 }
 
 // LostName names the setting that keeps the track of a lost dossier.
-func LostName(code string) string { return "lost/" + code }
+func LostName(code string) string { return lostPrefix + code }
 
 // LostTrack returns what the directory knew of a dossier when this node found it missing, by either of its codes.
 func LostTrack(t *store.Tx, code string) (tr directory.Track, ok bool, err error) {

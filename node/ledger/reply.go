@@ -37,7 +37,7 @@ func KeepReply(t *store.Tx, chain digest.Digest, r record.Record) error {
 	return err
 }
 
-func repliesName(chain digest.Digest) string { return "replies/" + chain.String() }
+func repliesName(chain digest.Digest) string { return repliesPrefix + chain.String() }
 
 // RepliesOf are the replies about a dossier that this portal has sent to another office.
 func RepliesOf(t *store.Tx, chain digest.Digest) (out []record.Record, err error) {

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/internal/base/module"
 	"motcua/node/internal/records/personal"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -28,7 +29,8 @@ type Answers struct {
 	Looks    *ledger.Looks
 	Mover    *filing.Mover
 	Ratings  *Ratings
-	Topics   peer.Topics
+	Topics   peer.Topics // of the office's own services
+	added    *module.Set // see [Office.Declare]
 	Recalls  *result.Recalls
 	Personal *personal.Service
 	Accounts interface {
@@ -95,7 +97,11 @@ func (an *Answers) serve(
 	}
 	switch q.Kind {
 	case peer.AskTopic:
-		a, err := an.Topics.Serve(ctx, string(from), q)
+		topics := an.Topics
+		if topics[q.After] == nil {
+			topics = an.added.Answering(q.After)
+		}
+		a, err := topics.Serve(ctx, string(from), q)
 		return a, nil, err
 	case peer.AskRecalls:
 		a, err := an.Recalls.Serve(q)

@@ -12,6 +12,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/clock"
+	"motcua/node/internal/base/module"
 	"motcua/node/internal/base/quota"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -22,7 +23,8 @@ import (
 // Arrivals decides what the parcels of other offices change here.
 type Arrivals struct {
 	*premises.Premises
-	Topics map[string]ledger.Reader
+	Topics map[string]ledger.Reader // of the office's own services
+	added  *module.Set              // see [Office.Declare]
 
 	Acts     *Acts
 	Drafts   *Drafts

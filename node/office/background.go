@@ -28,8 +28,8 @@ func (o *Office) Background(ctx context.Context) {
 	job.Run(ctx, o.Log, slices.Concat(o.Jobs(), o.FeatureJobs())...)
 }
 
-// Jobs are the background work of the office that belongs to no feature. Acts wait until they run.
-func (o *Office) Jobs() []job.Job {
+// ownJobs are those that belong to no service.
+func (o *Office) ownJobs() []job.Job {
 	const minute = premises.RefreshEvery
 	showLog := func(ctx context.Context) error { return o.Prover.ShowLog(ctx, proof.ShowEvery) }
 	own := []job.Job{
@@ -38,22 +38,11 @@ func (o *Office) Jobs() []job.Job {
 		{Name: "parcels/repack", Do: o.Post.repack, Every: minute},
 		o.sweepJob(),
 	}
-	return slices.Concat(own, o.Accounts.NewsJobs(o.anyOfficeAnswers),
-		o.Accounts.Jobs(), o.Proofs.Jobs(), o.Links.Jobs(), o.Ledger.Jobs(), o.Post.Watches.Jobs(), o.Notifier.Jobs(),
-		o.Auditor.Jobs(), o.Regainer.Jobs(), o.Mender.Jobs(), o.Giver.Jobs(), o.Eraser.Jobs())
+	return append(own, o.Accounts.NewsJobs(o.anyOfficeAnswers)...)
 }
 
 func (o *Office) anyOfficeAnswers(ctx context.Context) bool {
 	return o.Regainer.Offices != nil && o.Asker.Sound(ctx, o.Regainer.Offices())
-}
-
-// FeatureJobs are for an office that runs without its pages. With pages, the features mount these jobs themselves.
-func (o *Office) FeatureJobs() []job.Job {
-	return slices.Concat(
-		o.Misses.Jobs(), o.Filing.Pointers.Jobs(), o.Credits.Jobs(), o.Reporter.Jobs(), o.Recalls.Jobs(),
-		o.Clocks.Jobs(), o.Liaison.Jobs(), o.Whom.Pointers.Jobs(), o.Bridge.Jobs(), o.Branch.Jobs(),
-		o.Figures.Jobs(), o.Watch.Jobs(), o.Complaints.Jobs(), o.Feed.Jobs(), o.Webhooks.Jobs(), o.Messages.Jobs(),
-		o.Public.Jobs(), o.Disposal.Jobs(), o.Signing.Jobs(), o.Outreach.Jobs())
 }
 
 // The search for orphans looks at every paper. Afterwards it rests orphanRest times as long as it took, a day at most.

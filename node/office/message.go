@@ -49,8 +49,11 @@ func (ps *Post) Send(
 }
 
 func (ar *Arrivals) takeMessage(ctx context.Context, from string, m content.Message) (ledger.Change, error) {
-	read, known := ar.Topics[m.Topic]
-	if !known {
+	read := ar.Topics[m.Topic]
+	if read == nil {
+		read = ar.added.Reader(m.Topic)
+	}
+	if read == nil {
 		return ledger.Change{}, fmt.Errorf("message about %.40q: %w", m.Topic, wire.ErrNewer)
 	}
 	return read(ctx, from, m.Body)

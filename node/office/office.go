@@ -184,6 +184,7 @@ func New(c Config) *Office {
 		c.Ring = identity.NewRing(c.Identity)
 	}
 	o := assemble(c)
+	o.Store.SetHousekeeping(o.LifeCycles.IsRebuilt)
 	o.Mender.WatchFiles()
 	o.Post.sweepSpool()
 	o.Auditor.NotePlace()

@@ -18,6 +18,7 @@ import (
 	"motcua/node/filing"
 	"motcua/node/finder"
 	"motcua/node/handover"
+	"motcua/node/internal/base/module"
 	"motcua/node/internal/base/quota"
 	"motcua/node/internal/casework/messaging"
 	"motcua/node/internal/casework/outgoing"
@@ -83,9 +84,10 @@ func assemble(c Config) *Office {
 		onLand      = &plots.Register{Premises: here, Asker: &o.Asker, Rights: &o.Rights, Offices: withNode(here, c.Offices)}
 		batches     = Batches{&o.Acts}
 		perform     = performer(&o.Acts)
-		questions   = o.questions(here)
-		messages    = o.messages()
-		belongings  = o.belongings()
+		questions   = peer.Topics{}
+		messages    = map[string]ledger.Reader{}
+		added       = module.NewSet(here.LifeCycles)
+		belongings  = map[string]handover.Belonging{}
 		line        = &bridge.Line{
 			Premises: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,
 		}
@@ -128,12 +130,13 @@ func assemble(c Config) *Office {
 		Arrivals: Arrivals{
 			Premises: here, Topics: messages, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks, Post: &o.Post,
 			Notifier: &o.Notifier, Regainer: &o.Regainer, Taker: &o.Taker, Acts: &o.Acts, Quota: room,
+			added: added,
 		},
 		Answers: Answers{
 			Premises: here, Topics: questions, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings,
 			Accounts: &o.Accounts, Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover,
 			Press: &o.Press, Links: &o.Links, Recalls: &o.Recalls, Mover: &o.Filing.Mover, Holder: &o.Whom.Holder,
-			Personal: &o.Personal,
+			Personal: &o.Personal, added: added,
 		},
 		Liaison: liaison.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
@@ -293,7 +296,7 @@ func assemble(c Config) *Office {
 			Offices: withNode(here, c.Offices),
 		},
 
-		Disposal: o.disposal(here, books, register, c),
+		Disposal: o.disposal(here, register, c),
 		Eraser: erasure.Eraser{
 			Premises: here, Ledger: &o.Ledger, Servers: c.Destructions, Spool: c.Spool, Pointers: &o.Whom.Pointers,
 			Registers: &o.Press, SweepFiles: o.sweepOrphans,
@@ -317,6 +320,7 @@ func assemble(c Config) *Office {
 			},
 		},
 	}
+	o.declareOwn()
 	return o
 }
 
@@ -360,23 +364,12 @@ func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Wh
 }
 
 // disposal is assemble's value for [Office.Disposal].
-func (o *Office) disposal(
-	here *premises.Premises, books *certify.Books, register *outgoing.Register, c Config,
-) *disposal.Service {
+func (o *Office) disposal(here *premises.Premises, register *outgoing.Register, c Config) *disposal.Service {
 	return &disposal.Service{
 		Premises: here, Ledger: &o.Ledger, Rights: &o.Rights, Eraser: &o.Eraser, Asker: &o.Asker,
 		Offices: withNode(here, c.Offices), IsClerk: register.IsClerk, Compare: o.Auditor.Compare,
 		KeyFile: o.Checker.KeyFile, Archived: archive.HandedOver,
-		Books: map[retention.Book][]store.Walk{
-			retention.Notices:       {store.WalkNotices},
-			retention.Looks:         {store.WalkLooks, plots.AgedLooks(), personal.AgedVisits()},
-			retention.Journals:      {team.Aged()},
-			retention.Complaints:    {o.Complaints.Aged()},
-			retention.Certification: {books.Aged()},
-			retention.Receipts:      till.Aged(),
-			retention.Credits:       {credit.Aged()},
-			retention.Outgoing:      {outgoing.Aged()},
-		},
+		Books: map[retention.Book][]store.Walk{},
 	}
 }
 

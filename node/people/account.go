@@ -160,7 +160,7 @@ type knownAccounts struct {
 // maxLogin bounds a login that is looked up, in bytes.
 const maxLogin = 256
 
-func ownName(login string) string { return "own/" + login }
+func ownName(login string) string { return ownPrefix + login }
 
 func (ac *Accounts) accountsHere(login string) (out knownAccounts, err error) {
 	if len(login) > maxLogin {

@@ -88,7 +88,7 @@ const (
 	maxAgent   = 40
 )
 
-func standingName(id directory.AccountID) string { return "standing/" + string(id) }
+func standingName(id directory.AccountID) string { return standingPrefix + string(id) }
 
 func readStanding(t *store.Tx, id directory.AccountID) (s standing, err error) {
 	b, ok, err := t.Get(standingName(id))

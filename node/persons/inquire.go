@@ -31,7 +31,7 @@ const (
 var hintForm = regexp.MustCompile(`^[0-9a-f]{6}$`)
 
 // hintName names the list of the offices that have sent a hint.
-func hintName(hint string) string { return "persons/hint/" + hint }
+func hintName(hint string) string { return hintPrefix + hint }
 
 // Serve answers [peer.AskLink] and [peer.AskConfirmed]. After an error the other office asks again.
 func (lk *Links) Serve(ctx context.Context, from replication.Name, q peer.Question) (a peer.Answer, err error) {

@@ -62,7 +62,7 @@ type confirmation struct {
 	At      int64               `cbor:"6,keyasint"`           // Unix milliseconds
 }
 
-func confirmationName(person digest.Digest) string { return "persons/account/" + person.String() }
+func confirmationName(person digest.Digest) string { return confirmationPrefix + person.String() }
 
 // Confirm records that a desk officer has seen a person with the identity card, who named an account: by its [Code],
 // or by its login if it has signed in at this office. A later confirmation takes the place of an earlier one.

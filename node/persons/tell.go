@@ -27,7 +27,7 @@ const (
 )
 
 func queuedName(n uint64) string              { return madeName + "/" + strconv.FormatUint(n, 10) }
-func toldName(office replication.Name) string { return "persons/told/" + string(office) }
+func toldName(office replication.Name) string { return toldPrefix + string(office) }
 
 func enqueue(t *store.Tx, c confirmation) error {
 	n, err := get[uint64](t, madeName)

@@ -78,8 +78,8 @@ func (p *Press) Keep(ctx context.Context, name string, paper printout.Paper,
 	})
 }
 
-func pdfName(name string, paper printout.Paper) string { return "pdf/" + name + "/" + string(paper) }
-func wordsName(name string) string                     { return "words/" + name }
+func pdfName(name string, paper printout.Paper) string { return pdfPrefix + name + "/" + string(paper) }
+func wordsName(name string) string                     { return wordsPrefix + name }
 
 // worded is the sheet of a name as it was first worded.
 func (p *Press) worded(ctx context.Context, name string,

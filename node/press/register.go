@@ -38,8 +38,8 @@ func (r Register) Time() time.Time { return time.UnixMilli(r.At) }
 // Registers are kept by their ID, and listed for the office and for each dossier that was handed over.
 const issuedName = "issued/"
 
-func registerName(id string) string         { return "register/" + id }
-func carriedName(root digest.Digest) string { return "carried/" + root.String() + "/" }
+func registerName(id string) string         { return registerPrefix + id }
+func carriedName(root digest.Digest) string { return carriedPrefix + root.String() + "/" }
 
 // issue numbers, words and keeps a register in one commit, once for a token. It returns the ID.
 func (p *Press) issue(ctx context.Context, d draft, r Register, lists []string, token string) (id string, err error) {

@@ -40,7 +40,7 @@ func (n number) store(t *store.Tx) error {
 	return t.RaiseNumber(string(n.office), string(n.day), n.count)
 }
 
-func reservedName(name digest.Digest) string { return "code/" + name.String() }
+func reservedName(name digest.Digest) string { return reservedPrefix + name.String() }
 
 // take returns today's number for a name: the same however often it is asked, unless that one is refused.
 func (c *count) take(here *premises.Premises, name digest.Digest, refused string) (n number, err error) {

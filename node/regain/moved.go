@@ -15,12 +15,12 @@ func MarkMoved(t *store.Tx, place string) error {
 		l.Run = 0
 		err = leases.Put(t, "", l)
 	}
-	return errors.Join(err, t.Set("place", []byte(place)))
+	return errors.Join(err, t.Set(placeName, []byte(place)))
 }
 
 // MarkTakenOver notes that the store is a standby's copy, which may lack the last acts of the office. At the next
 // start it is found in another place, so the numbers jump too. Two machines may number their files alike, so the
 // place is overwritten.
 func MarkTakenOver(t *store.Tx, now time.Time) error {
-	return errors.Join(noteOldCopy(t, now), MarkRestored(t, now), t.Set("place", []byte("taken over")))
+	return errors.Join(noteOldCopy(t, now), MarkRestored(t, now), t.Set(placeName, []byte("taken over")))
 }

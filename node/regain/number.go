@@ -163,7 +163,7 @@ func (a *Auditor) NotePlace() {
 	place, err := a.Store.Place()
 	if err == nil {
 		err = a.Store.UpdateEvenIfFull(context.Background(), func(t *store.Tx) error {
-			last, known, err := t.Get("place")
+			last, known, err := t.Get(placeName)
 			if err != nil || string(last) == place {
 				return err
 			}
@@ -172,7 +172,7 @@ func (a *Auditor) NotePlace() {
 					"the dossiers of this day get higher numbers")
 				err = errors.Join(a.setNumbersApart(t), ledger.SetCopied(t, a.Now()))
 			}
-			return errors.Join(err, t.Set("place", []byte(place)))
+			return errors.Join(err, t.Set(placeName, []byte(place)))
 		})
 	}
 	if err != nil {
@@ -190,7 +190,7 @@ func (a *Auditor) setNumbersApart(t *store.Tx) error {
 }
 
 // numbersFrom names the setting that says after which number those of a day begin.
-func numbersFrom(day directory.Date) string { return "numbers/" + string(day) }
+func numbersFrom(day directory.Date) string { return numbersPrefix + string(day) }
 
 // The numbers of a day on which data were lost, all below numbersOfMachine.
 const (

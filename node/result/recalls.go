@@ -117,7 +117,7 @@ func (rc *Recalls) Ask(ctx context.Context, office directory.OfficeCode, ref str
 	return s, err
 }
 
-func heardKey(office directory.OfficeCode) string { return "recalls/" + string(office) }
+func heardKey(office directory.OfficeCode) string { return heardPrefix + string(office) }
 
 // heard is when an office last gave its list, zero if it never has.
 func (rc *Recalls) heard(office directory.OfficeCode) time.Time {

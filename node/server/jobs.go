@@ -27,6 +27,7 @@ func (n *Server) runJobs(ctx context.Context, claim *seat.Claim) error {
 	late.Go(func() {
 		n.upkeep.AwaitRefill(ctx) // acts wait for the office's jobs
 		late.Go(func() { n.runFeatureJobs(ctx) })
+		n.awaitPages(ctx) // destruction and hand-over must know the tables that features declare
 		n.jobs.Run(ctx, n.office.Jobs()...)
 	})
 	late.Go(func() {
@@ -43,13 +44,17 @@ func (n *Server) AddJobs(jobs ...job.Job) { n.mounted = append(n.mounted, jobs..
 // HurryJobs starts at once every job that waits for a time. It is for whoever has made [Config.Now] skip.
 func (n *Server) HurryJobs() { n.jobs.Hurry() }
 
-// runFeatureJobs waits for the pages, and runs what the features have mounted. If they have not, as on a node without
-// pages, the office names their jobs.
-func (n *Server) runFeatureJobs(ctx context.Context) {
+func (n *Server) awaitPages(ctx context.Context) {
 	select {
 	case <-n.ready:
 	case <-ctx.Done():
 	}
+}
+
+// runFeatureJobs waits for the pages, and runs what the features have mounted. If they have not, as on a node without
+// pages, the office names their jobs.
+func (n *Server) runFeatureJobs(ctx context.Context) {
+	n.awaitPages(ctx)
 	select {
 	case <-n.ready: // also on the way out: a job's Stop ends the streams that the pages have opened
 	default:

@@ -98,6 +98,7 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 		Wake:     func(to replication.Name) { carrier.Wake(to) },
 		Progress: func(to replication.Name, q replication.Queued) replication.Progress { return carrier.Progress(to, q) },
 	})
+	declareOwn(o)
 	o.Reach.SetRecovery(f.replica.Recovered())
 	if copies, err = f.openBackups(l, o); err != nil {
 		return nil, err

@@ -80,15 +80,15 @@ func Trial(ctx context.Context, cfg Config) (r update.Report, err error) {
 	if r.Signed, err = signedIn(n.store); err != nil {
 		return r, fmt.Errorf("count the signed records: %w", err)
 	}
+	pages, err := cfg.Pages(n.office, n) // the census must know the tables that features declare
+	if err != nil {
+		return r, err
+	}
 	if r.Census, err = n.store.Census(); err != nil {
 		return r, err
 	}
 	if _, err := n.office.Ledger.InProgress(); err != nil {
 		return r, fmt.Errorf("read the work in progress: %w", err)
-	}
-	pages, err := cfg.Pages(n.office, n)
-	if err != nil {
-		return r, err
 	}
 	return r, errors.Join(tryPage(ctx, pages, "/vi/"), tryPage(ctx, pages, "/vi/sign-in"))
 }

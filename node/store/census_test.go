@@ -11,6 +11,9 @@ func TestTheCensusSeesWorkAndNoHousekeeping(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
+	s.SetHousekeeping(func(p Place) bool {
+		return SettingPlace("calendar/").Contains(p) || p == BookPlace("watch/told") || p == CorePlace("upkeep")
+	})
 	const unheardOf = Book[int]("watch/of-a-later-version")
 	for i, step := range []struct {
 		work  bool

@@ -18,9 +18,17 @@ type Erasure struct {
 	Chains []digest.Digest
 	// Names are their ids and codes, and the ids of their events.
 	Names *mention.Set
-	// Goes decides of every row of a book, setting or printed sheet. The place of a book's row is the book's name, a
-	// zero byte and the row's name. Value reads the row; it gives nil for a damaged one.
+	// Owned are the tables of services whose rows belong to dossiers. Inherited books are cleared too.
+	Owned []Owned
+	// Goes may be nil. It decides of every row of a book, setting or printed sheet. The place of a book's row is the
+	// book's name, a zero byte and the row's name. Value reads the row; it gives nil for a damaged one.
 	Goes func(place string, value func() []byte) bool
+}
+
+// Owned says which rows of a place go.
+type Owned struct {
+	Place Place
+	Goes  func(Stored) bool
 }
 
 // Erased is what [Store.Erase] has done.
@@ -43,21 +51,20 @@ const erasedAtOnce = 200
 // After a crash, call it again: the events, from which Names are made, go last.
 func (s *Store) Erase(ctx context.Context, e Erasure) (Erased, error) {
 	x := &eraser{Erasure: e, s: s}
+	if err := x.eraseOwned(ctx); err != nil || len(e.Chains) == 0 {
+		return x.Erased, err
+	}
 	for _, step := range []struct {
 		tables []table
 		goes   func(*Tx, key) bool
 		erase  func(*Tx, key) error
 	}{
-		{[]table{tBook, tSetting, tPrint}, x.placeGoes, eraseWithFiles},
 		{[]table{tOutgoing}, x.valueNames, x.eraseParcel},
 		{[]table{tFeed, tOnce}, x.valueNames, eraseRow},
 		{[]table{tDamage}, x.valueNames, eraseDamage},
 		{[]table{tMoney, tMoneyReceipt, tTrack, tTrackWaits, tNoticeList, tPrintNumber, tBlob}, x.keyNames, eraseRow},
 	} {
 		for _, tb := range step.tables {
-			if len(e.Chains) == 0 && tb != tBook && tb != tSetting && tb != tPrint {
-				continue
-			}
 			if err := x.sweep(ctx, []key{tb.key()}, step.goes, step.erase); err != nil {
 				return x.Erased, err
 			}
@@ -69,6 +76,28 @@ func (s *Store) Erase(ctx context.Context, e Erasure) (Erased, error) {
 		err = x.sweep(ctx, x.prefixes(tLook, tNotice, tRequest, tFork, tSubmission, tHead, tEvent), all, eraseRow)
 	}
 	return x.Erased, err
+}
+
+// eraseOwned erases the rows that services keep.
+func (x *eraser) eraseOwned(ctx context.Context) error {
+	var keepers []*Tx
+	if err := x.s.Care().view(func(t *Tx) (err error) { keepers, err = t.WithInherited(); return err }); err != nil {
+		return err
+	}
+	for _, keeper := range keepers {
+		for _, owned := range x.Owned {
+			for _, prefix := range owned.Place.prefixes(keeper.inheritedFrom) {
+				goes := func(t *Tx, k key) bool { return owned.Goes(owned.Place.stored(t, prefix, k)) }
+				if err := x.sweep(ctx, []key{prefix}, goes, eraseWithFiles); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	if x.Goes == nil {
+		return nil
+	}
+	return x.sweep(ctx, []key{tBook.key(), tSetting.key(), tPrint.key()}, x.placeGoes, eraseWithFiles)
 }
 
 func (x *eraser) prefixes(tables ...table) (out []key) {

@@ -105,6 +105,7 @@ type Store struct {
 	mu           sync.Mutex
 	attempts     map[digest.Digest]Attempt // of parcels
 	attemptsKept time.Time                 // when they were last written
+	housekeeping func(Place) bool
 }
 
 // Open opens the store in a folder, making both when they are missing. Close it.

@@ -30,6 +30,12 @@ const (
 	takeOvers  store.Book[record.Record]    = "taken"          // name of the closing
 )
 
+// The settings with the series and the number that each cashier typed last, by account.
+const (
+	seriesPrefix = "receipts-of/"
+	numberPrefix = "receipt-number-of/"
+)
+
 // maxListed bounds what is read of a book at once.
 const maxListed = 20_000
 

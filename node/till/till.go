@@ -98,5 +98,5 @@ func (tl *Till) receiptUsed(t *store.Tx, to dossier.State, in dossier.Paid) erro
 // ReceiptNumber matches a search that may be the number of a receipt.
 var ReceiptNumber = regexp.MustCompile(`^[0-9]{1,15}$`)
 
-func seriesName(a directory.AccountID) string { return "receipts-of/" + string(a) }
-func numberName(a directory.AccountID) string { return "receipt-number-of/" + string(a) }
+func seriesName(a directory.AccountID) string { return seriesPrefix + string(a) }
+func numberName(a directory.AccountID) string { return numberPrefix + string(a) }

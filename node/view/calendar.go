@@ -12,7 +12,7 @@ import (
 )
 
 func calendarName(version uint32) string {
-	return "calendar/" + strconv.FormatUint(uint64(version), 10)
+	return calendarPrefix + strconv.FormatUint(uint64(version), 10)
 }
 
 // KeepCalendar stores the calendar in force, once for each version. An edition has only the last one, and a slip

@@ -6,6 +6,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/node/finder"
+	"motcua/node/internal/base/module"
 	"motcua/node/internal/site"
 )
 
@@ -27,19 +28,21 @@ func (n *node) tables(jobs site.JobRunner) Node {
 	}
 }
 
-func TestTheFeaturesMountEveryJobOfTheirLibraries(t *testing.T) {
+func TestEveryJobRunsOnce(t *testing.T) {
 	n := newProvince(t).nodes[commune]
-	var mounted, want jobNames
-	_, err := New(n.Office, n.tables(&mounted))
+	var names jobNames
+	_, err := New(n.Office, n.tables(&names))
 	must(t, err)
-	want.AddJobs(n.Office.FeatureJobs()...)
-	for _, name := range want {
-		if !slices.Contains(mounted, name) {
-			t.Errorf("the job %s runs only on a node without pages: mount it in its feature", name)
+	names.AddJobs(n.Office.Jobs()...)
+	for _, want := range []string{"records/erase", "plots/compare", "reading/pages"} {
+		if !slices.Contains(names, want) {
+			t.Errorf("the job %s does not run", want)
 		}
 	}
-	if len(want) == 0 {
-		t.Error("the libraries have no jobs")
+	for i := 1; i < len(names); i++ {
+		if names[i] == names[i-1] {
+			t.Errorf("the job %s runs twice", names[i])
+		}
 	}
 }
 
@@ -50,7 +53,8 @@ func TestNothingIsMountedTwice(t *testing.T) {
 	must(t, mountFeatures(h))
 	for what, again := range map[string]func(){
 		"route": func() { h.Portal("GET /track", func(*site.Request) error { return nil }) },
-		"job":   func() { h.Job(n.Office.Complaints.Jobs()...) },
+		"topic": func() { n.Declare(module.Module{Name: "twice", Questions: n.Office.Complaints.Module().Questions}) },
+		"table": func() { n.Declare(module.Module{Name: "twice", Tables: n.Office.Complaints.Module().Tables}) },
 	} {
 		t.Run(what, func(t *testing.T) {
 			defer func() {

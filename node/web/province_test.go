@@ -142,6 +142,7 @@ func (p *province) open(c directory.OfficeCode, id *identity.Private) *node {
 	n.url = srv.URL
 	t.Cleanup(func() {
 		srv.Close()
+		n.checkAllDeclared(t)
 		must(t, errors.Join(st.Close(), bl.Close()))
 	})
 	return n

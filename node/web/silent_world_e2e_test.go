@@ -124,7 +124,7 @@ func (w *silentWorld) start(n *silentNode) {
 				return nil, err
 			}
 			err = mountFeatures(n.host)
-			s.AddJobs(n.host.MountedJobs()...)
+			s.AddJobs(n.host.Office.FeatureJobs()...)
 			n.pages = n.host.Handler()
 			return n.pages, err
 		},

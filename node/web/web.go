@@ -50,7 +50,7 @@ func New(o *office.Office, n Node) (http.Handler, error) {
 		return nil, err
 	}
 	if n.Jobs != nil {
-		n.Jobs.AddJobs(h.MountedJobs()...)
+		n.Jobs.AddJobs(o.FeatureJobs()...)
 	}
 	return h.Handler(), nil
 }

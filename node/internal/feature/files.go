@@ -1,8 +1,9 @@
 // Package feature has the files that the features keep beside their code. Each folder below is one feature: its
 // handlers, templates, words, styles, scripts, samples and jobs.
 //
-// A feature has a function Mount, which gives routes, menu entries and jobs to a [motcua/node/internal/site.Host], and
-// fills the slots of the features before it. Package web lists them in order. A feature imports only earlier ones.
+// A feature has a function Mount, which gives routes and menu entries to a [motcua/node/internal/site.Host], and fills
+// the slots of the features before it. It gives its own tables, jobs and topics to
+// [motcua/node/office.Office.Declare]. Package web lists them in order. A feature imports only earlier ones.
 //
 // Its files are found by their names, so nothing is registered:
 //

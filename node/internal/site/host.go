@@ -3,11 +3,9 @@ package site
 import (
 	"log/slog"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
-	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/catalogue/branding"
@@ -39,7 +37,6 @@ type Host struct {
 	// AgentSlot may replace a citizen by the person in whose name they open a draft or dossier.
 	AgentSlot *Slot[*premises.Citizen]
 
-	jobs     []job.Job
 	routes   []string
 	log      *slog.Logger
 	framer   *framer
@@ -130,19 +127,6 @@ func (h *Host) route(side ui.Site, pattern string, serve Handler) {
 
 // Routes lists the mounted pages, each as a method and a path below the language.
 func (h *Host) Routes() []string { return h.routes }
-
-// Job mounts background work. The node runs it, and shows it in its status. A name that is mounted twice panics.
-func (h *Host) Job(jobs ...job.Job) {
-	for _, j := range jobs {
-		if slices.ContainsFunc(h.jobs, func(other job.Job) bool { return other.Name == j.Name }) {
-			panic("site: two features mount the job " + j.Name)
-		}
-		h.jobs = append(h.jobs, j)
-	}
-}
-
-// MountedJobs returns the jobs of all features.
-func (h *Host) MountedJobs() []job.Job { return h.jobs }
 
 // ProgramRoutes returns the mux for routes that programs call. They have no language, and none of the headers of
 // pages.

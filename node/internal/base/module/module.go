@@ -53,7 +53,7 @@ func (s *Set) Add(m Module) error {
 	defer s.mu.Unlock()
 	others := slices.DeleteFunc(slices.Clone(s.all), func(other Module) bool { return other.Name == m.Name })
 	for _, other := range others {
-		if shareTopic(m.Questions, other.Questions) || shareTopic(m.Messages, other.Messages) {
+		if m.SharesTopic(other) {
 			return fmt.Errorf("modules %q and %q declare the same topic", m.Name, other.Name)
 		}
 	}
@@ -62,6 +62,11 @@ func (s *Set) Add(m Module) error {
 	}
 	s.all = append(others, m)
 	return nil
+}
+
+// SharesTopic tells whether two modules would answer the same question or read the same message.
+func (m Module) SharesTopic(other Module) bool {
+	return shareTopic(m.Questions, other.Questions) || shareTopic(m.Messages, other.Messages)
 }
 
 func shareTopic[T any](a, b map[string]T) bool {

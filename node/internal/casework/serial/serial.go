@@ -65,6 +65,14 @@ type count struct {
 	Runs    []Run  `cbor:"4,keyasint"` // those with a known cause, ascending
 }
 
+// Places returns where a book has its entries, the last number of each series, and what it knows of lost data.
+func (b Book[T]) Places() (entries, counts, losses store.Place) {
+	entries = store.BookPlace(string(b.entries()))
+	counts = store.BookPlace(string(b.counts()))
+	losses = store.BookPlace(string(b.lossTable()))
+	return entries, counts, losses
+}
+
 func (b Book[T]) entries() store.Book[Entry[T]] { return store.Book[Entry[T]](b + "/entries") }
 func (b Book[T]) counts() store.Book[count]     { return store.Book[count](b + "/counts") }
 

@@ -103,8 +103,8 @@ func (r *Register) Looks(a directory.Account, day directory.Date) (out []Look, e
 	return out, err
 }
 
-// AgedLooks walks the access log, for the end of its retention.
-func AgedLooks() store.Walk {
+// agedLooks walks the access log, for the end of its retention.
+func agedLooks() store.Walk {
 	return looks.Walk(func(t *store.Tx, name string, l Look) (store.Aged, error) {
 		return store.Aged{At: l.By.At, Delete: func() error { return looks.Delete(t, name) }}, nil
 	})

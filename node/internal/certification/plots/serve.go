@@ -59,8 +59,8 @@ type server struct {
 	asked limit.Limiter
 }
 
-// Topics are the questions about plots that an office answers.
-func Topics(pr *premises.Premises) peer.Topics {
+// topics are the questions about plots that an office answers.
+func topics(pr *premises.Premises) peer.Topics {
 	s := &server{Premises: pr}
 	return peer.Topics{
 		totalsTopic: serving(s, s.totals), partsTopic: serving(s, s.parts), pageTopic: serving(s, s.page),

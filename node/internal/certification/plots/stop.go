@@ -210,8 +210,8 @@ func (s Stop) has(wanted []string) bool {
 	return !slices.ContainsFunc(wanted, func(w string) bool { return !slices.Contains(words, w) })
 }
 
-// PackStops reads the details of all stop notices for the successor of a closed office. They go with no dossier.
-func PackStops(t *store.Tx, row store.Row) (out []Details, _ []dossier.Attachment, err error) {
+// packStops reads the details of all stop notices for the successor of a closed office. They go with no dossier.
+func packStops(t *store.Tx, row store.Row) (out []Details, _ []dossier.Attachment, err error) {
 	if row.Chain.IsZero() {
 		err = details.Each(t, "", "", func(_ string, d Details) (bool, error) {
 			out = append(out, d)
@@ -221,8 +221,8 @@ func PackStops(t *store.Tx, row store.Row) (out []Details, _ []dossier.Attachmen
 	return out, nil, err
 }
 
-// TakeStop stores such details at the successor, which may have lifted the notice before they came.
-func TakeStop(t *store.Tx, _ digest.Digest, d Details) error {
+// takeStop stores such details at the successor, which may have lifted the notice before they came.
+func takeStop(t *store.Tx, _ digest.Digest, d Details) error {
 	own, _, err := details.Get(t, d.ID)
 	if own.Ground != "" {
 		d.Ground, d.Lifter = own.Ground, own.Lifter

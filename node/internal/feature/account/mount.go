@@ -7,6 +7,7 @@ import (
 	"motcua/node/colleague"
 	"motcua/node/internal/site"
 	"motcua/node/session"
+	"motcua/node/sso"
 )
 
 // Feature is what later features use of accounts.
@@ -33,6 +34,7 @@ type Recovered struct {
 
 // Mount mounts the ways to sign in, a user's own account, and the admin's pages for staff.
 func Mount(h *site.Host) *Feature {
+	h.Office.Declare(sso.Module())
 	o, secrets := h.Office, site.NewRepeats() // shown once, by account and form
 	staff := &members{lookup: h.Lookup, repeats: h.Repeats, staff: &o.Staff}
 	factors := &factorPages{

@@ -17,7 +17,6 @@ func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature, le
 		quota: o.Quota, made: h.Downloads, auth: h.Auth, ledger: &o.Ledger, limiter: h.Limiter, lookup: h.Lookup,
 		register: &o.Complaints, raised: leaders.Raised, codes: accounts.Codes,
 	}
-	h.Job(o.Complaints.Jobs()...)
 	h.Portal("GET POST "+complaintsPath, p.home)
 	h.Portal("GET POST "+complaintsPath+"/new", p.writeAtPortal)
 	h.Portal("GET "+complaintsPath+"/{case}", p.found(p.show))

@@ -13,7 +13,6 @@ import (
 // Mount mounts the acts that involve other offices and outside bodies, and shows their state on the pages of a
 // dossier.
 func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payments *payment.Feature) {
-	h.Job(h.Office.Liaison.Jobs()...)
 	mountConsultationActs(atDesk.Acts, &liaisonActs{liaison: &h.Office.Liaison, fees: payments.Acts})
 	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
 		s.Page.Liaison, s.Page.Standing.Do = LiaisonOf(c, s.Dossier), liaisonAdvice(c.Lang, s.Dossier, s.Page.Standing.Do)

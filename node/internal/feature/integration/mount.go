@@ -10,8 +10,6 @@ func Mount(h *site.Host) {
 		keys: &o.Keys, lookup: h.Lookup, mandates: &o.Keys, repeats: h.Repeats, secrets: site.NewRepeats(),
 		webhooks: &o.Webhooks,
 	}
-	h.Job(o.Feed.Jobs()...)
-	h.Job(o.Webhooks.Jobs()...)
 	h.Desk("GET /desk/keys", p.list)
 	h.Desk("GET /desk/keys/make", site.Reauthenticated(p.makeForm))
 	h.Desk("POST /desk/keys/make", site.Reauthenticated(p.makeDo))

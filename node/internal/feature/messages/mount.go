@@ -11,7 +11,6 @@ import (
 // Mount mounts both sides of a thread, and puts it on the pages of its dossier.
 func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) {
 	service := &h.Office.Messages
-	h.Job(service.Jobs()...)
 
 	applicant := &portalPages{messages: service, auth: h.Auth}
 	h.Portal("GET POST /dossiers/{code}/messages", h.Auth.Applicant(applicant.thread))

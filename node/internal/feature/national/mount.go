@@ -21,8 +21,6 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	f := &Feature{&MinistryPages{mirrors: &o.Mirrors}}
 	facts := &nationFacts{&o.Branch, site.NewAnnex(h.Edition, bridge.Annex, readElsewhere)}
 	differences, strays := &differencePages{branch: &o.Branch, bridge: &o.Bridge}, &strayPages{bridge: &o.Bridge}
-	h.Job(o.Bridge.Jobs()...)
-	h.Job(o.Branch.Jobs()...)
 	h.Portal("GET /national/results/{code}/{token}", differences.result)
 	h.Desk("GET /desk/national", differences.show)
 	h.Desk("POST /desk/national", differences.mend)

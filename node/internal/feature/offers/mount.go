@@ -26,7 +26,6 @@ func address(l text.Lang, path string) string { return "/" + string(l) + path }
 // Mount mounts the desk's pages and the person's, and the jobs that send and follow offers.
 func Mount(h *site.Host, atPortal *portal.Feature) {
 	service := &h.Office.Outreach
-	h.Job(service.Jobs()...)
 	mountDesk(h, service)
 
 	p := &portalPages{service, h.Auth}

@@ -6,7 +6,6 @@ import "motcua/node/internal/site"
 // Mount mounts the register of outages.
 func Mount(h *site.Host) {
 	p := &outagePages{outages: &h.Office.Outages, clocks: &h.Office.Clocks, lookup: h.Lookup}
-	h.Job(h.Office.Clocks.Jobs()...)
 	h.Desk("GET /desk/outages", p.list)
 	h.Desk("POST /desk/outages", p.declare)
 	h.Desk("GET /desk/outages/{id}", p.one)

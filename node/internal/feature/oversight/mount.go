@@ -29,11 +29,10 @@ type FiguresSlot struct {
 
 // Mount mounts the figures, the head's board, escalation and ratings.
 func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation *national.Feature) *Feature {
+	h.Office.Declare(periodic.Module())
 	o := h.Office
 	raised := &EscalationPages{here: o.Premises, made: h.Downloads, watch: &o.Watch, lists: &o.Lists}
 	why := &whyPages{dossiers: atDesk.Dossiers, raised: raised, figures: &o.Figures}
-	h.Job(o.Figures.Jobs()...)
-	h.Job(o.Watch.Jobs()...)
 	h.Desk("GET /desk/raised", raised.list)
 	h.Desk("GET /desk/time/{chain}", why.show)
 	h.Menu.Add(site.Entry{

@@ -22,7 +22,6 @@ type Feature struct {
 // Mount mounts the pages, and the exchange of pointers with other offices.
 func Mount(h *site.Host) *Feature {
 	f := &Feature{h.Office.Plots}
-	h.Job(f.Register.Jobs()...)
 	h.Desk("GET POST "+lookupPath, f.lookup)
 	h.Desk("GET "+looksPath, f.looks)
 	h.Desk("GET "+stopsPath, f.stops)

@@ -29,7 +29,6 @@ func Mount(h *site.Host, accounts *account.Feature, inSearch *search.Feature) *F
 		carrier: &o.Filing.Carrier, catalogue: o.Catalogue, draftPages: drafts, drafts: &o.Drafts, lookup: h.Lookup,
 		mover: &o.Filing.Mover,
 	}}
-	h.Job(o.Filing.Pointers.Jobs()...)
 	f.mountStart(h, inSearch)
 	f.mountDrafts(h)
 	f.mountDossiers(h, inSearch)

@@ -22,7 +22,6 @@ func Mount(h *site.Host, catalogue *search.Feature, applicants *portal.Feature, 
 		auth: h.Auth, lookup: h.Lookup, limiter: h.Limiter, service: &o.Public, sheets: sheets, checker: &o.Checker,
 		prover: &o.Prover,
 	}
-	h.Job(o.Public.Jobs()...)
 	h.Portal("GET /figures", figures.province)
 	h.Portal("GET /figures/months/{month}", figures.province)
 	h.Portal("GET /figures/months/{month}/offices", figures.ranking)

@@ -25,7 +25,7 @@ func Mount(h *site.Host, atDesk *desk.Feature, scans *scanning.Feature, correcti
 	o := h.Office
 	texts := &textlayer.Service{Premises: o.Premises, Ledger: &o.Ledger, Rights: &o.Rights, Finder: h.OCR}
 	p := &pages{texts: texts, desk: &o.Desk, kinds: o.Holdings.Kinds, trays: &o.Trays}
-	h.Job(texts.Job())
+	o.Declare(texts.Module())
 	h.Desk("GET /desk/dossiers/{chain}/scan/{page}/pieces/{fact}", p.trayPiece)
 	h.Desk("GET /desk/view/{chain}/{blob}/pieces/{fact}", p.filePiece)
 

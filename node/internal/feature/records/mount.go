@@ -28,7 +28,6 @@ type pages struct {
 // Mount mounts the pages, and the job that carries out approved lists.
 func Mount(h *site.Host, atDesk *desk.Feature) {
 	p := &pages{h.Office.Disposal, h.Downloads}
-	h.Job(p.Jobs()...)
 	h.Desk("GET POST "+duePath, p.due)
 	h.Desk("GET "+classesPath, p.classes)
 	h.Desk("GET "+listsPath, p.lists)

@@ -20,7 +20,6 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 	proposals := &proposalPages{
 		drafts: q.Drafts, queue: q, made: h.Downloads, dossierPages: atDesk.Dossiers, trails: atDesk.Trails,
 	}
-	h.Job(o.Recalls.Jobs()...)
 	h.Desk("GET "+EntriesPath, entries.list)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuWork, Rank: 70, Label: "entry.list", Path: EntriesPath, Icon: "globe",

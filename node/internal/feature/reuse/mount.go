@@ -21,7 +21,6 @@ func Mount(h *site.Host, atPortal *portal.Feature) *Feature {
 		reach: h.Office.Reach,
 		open:  atPortal.Drafts.OpenDraft, procedure: h.Office.Catalogue.Procedure,
 	}
-	h.Job(h.Office.Whom.Pointers.Jobs()...)
 	h.Portal("GET /papers", h.Auth.Citizen(p.held))
 	copies := &copyPages{auth: h.Auth, finder: &w.Finder, limiter: h.Limiter}
 	h.Portal("GET /papers/{blob}", h.Auth.Citizen(copies.download))

@@ -44,7 +44,6 @@ func Mount(h *site.Host) *Feature {
 	guides := &GuidePages{
 		catalogue: p.Catalogue, auth: h.Auth, portalPages: p, procedures: h.Procedures, tariffs: o.Routes.Tariffs,
 	}
-	h.Job(o.Misses.Jobs()...)
 	h.Portal("GET /{$}", p.home)
 	h.Portal("GET /search", p.search)
 	h.Portal("GET /topics/{topic}", p.topic)

@@ -17,7 +17,6 @@ const (
 func Mount(h *site.Host) {
 	o := h.Office
 	rounds, holders := roundPages{&o.Signing}, holderPages{&o.Signing, &o.Staff}
-	h.Job(o.Signing.Jobs()...)
 	h.Desk("GET "+roundPath+"{round}", rounds.show)
 	h.Desk("POST "+roundPath+"{round}/files", rounds.upload)
 	h.Desk("POST "+roundPath+"{round}/cancel", rounds.cancel)

@@ -30,7 +30,7 @@ const (
 
 const (
 	accounts store.Book[Account] = "techid/accounts" // by account
-	dossiers store.Book[Filed]   = "techid/dossiers" // by root chain, so each is destroyed with its dossier
+	dossiers store.Book[Filed]   = "techid/dossiers" // by root chain
 )
 
 // Account is an account with the number under which it has signed in. A question has no TechID.
@@ -127,8 +127,8 @@ func (r *Register) find(ctx context.Context, who premises.Citizen) string {
 	return techID
 }
 
-// Take stores what a portal has sent. It may come before its submission.
-func Take(_ context.Context, from string, f Filed) (ledger.Change, error) {
+// take stores what a portal has sent. It may come before its submission.
+func take(_ context.Context, from string, f Filed) (ledger.Change, error) {
 	if !form.MatchString(f.TechID) {
 		return ledger.Change{}, content.Refuse("the national account's id is malformed", nil)
 	}
@@ -136,8 +136,8 @@ func Take(_ context.Context, from string, f Filed) (ledger.Change, error) {
 	return ledger.Change{Extra: func(t *store.Tx) error { return Inherit(t, f.Chain, f) }}, nil
 }
 
-// Pack reads what goes to a successor with a dossier.
-func Pack(t *store.Tx, row store.Row) ([]Filed, []dossier.Attachment, error) {
+// pack reads what goes to a successor with a dossier.
+func pack(t *store.Tx, row store.Row) ([]Filed, []dossier.Attachment, error) {
 	f, ok, err := dossiers.Get(t, row.Chain.String())
 	if !ok {
 		return nil, nil, err

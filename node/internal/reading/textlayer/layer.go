@@ -8,7 +8,7 @@ import (
 	"motcua/node/store"
 )
 
-// The books. Their names are among the housekeeping of package store.
+// The tables.
 const (
 	dossiers store.Book[dossierText]  = "textlayer/dossiers" // by root chain
 	words    store.Book[extract.Page] = "textlayer/words"    // by pageName

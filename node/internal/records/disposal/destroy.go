@@ -119,7 +119,11 @@ func (r *run) part(ctx context.Context, i int) (err error) {
 	for first := 0; err == nil && first < p.blocks(); first += blocksAtOnce {
 		err = r.dossiers(ctx, i, first)
 	}
-	for _, walk := range r.Books[p.Book] {
+	var walks []store.Walk
+	if err == nil {
+		err = r.Store.View(func(t *store.Tx) (err error) { walks, err = r.walks(t, p.Book); return err })
+	}
+	for _, walk := range walks {
 		for from, more := "", true; err == nil && more; {
 			from, more, err = r.entries(ctx, i, walk, from)
 		}

@@ -42,7 +42,7 @@ type Service struct {
 	Asker  *peer.Asker
 	// Offices are those that may hold a complaint.
 	Offices func() []directory.OfficeCode
-	// Books has the walks of all books that end by a list.
+	// Books has further walks, beside those that the tables declare.
 	Books map[retention.Book][]store.Walk
 	// IsClerk tells whether somebody is a records clerk.
 	IsClerk func(directory.Account) bool

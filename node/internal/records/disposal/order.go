@@ -157,9 +157,9 @@ func inForce(t *store.Tx) ([]Order, error) {
 	return slices.DeleteFunc(all, func(o Order) bool { return !o.Holds() }), err
 }
 
-// PackOrders reads the orders that go to a successor with a dossier. Each becomes an order for that dossier alone,
+// packOrders reads the orders that go to a successor with a dossier. Each becomes an order for that dossier alone,
 // because the hand-over changes the year of its last act.
-func PackOrders(t *store.Tx, row store.Row) (out []Order, _ []dossier.Attachment, err error) {
+func packOrders(t *store.Tx, row store.Row) (out []Order, _ []dossier.Attachment, err error) {
 	if row.Chain.IsZero() || row.Kind == store.RowChild {
 		return nil, nil, nil
 	}
@@ -184,9 +184,9 @@ func (o Order) spans(r store.Row) bool {
 	return yearOf(cmp.Or(r.Accepted, last)) <= o.Year && o.Year <= yearOf(last)
 }
 
-// TakeOrder stores an order that has come with a dossier. It joins those that came of the same order, until one of
+// takeOrder stores an order that has come with a dossier. It joins those that came of the same order, until one of
 // them is full or lifted.
-func TakeOrder(t *store.Tx, chain digest.Digest, o Order) error {
+func takeOrder(t *store.Tx, chain digest.Digest, o Order) error {
 	all, err := orders.List(t, o.ID, math.MaxInt)
 	if err != nil {
 		return err

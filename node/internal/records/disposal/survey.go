@@ -126,7 +126,11 @@ func (s *Service) count(ctx context.Context, names []string) (*counting, error) 
 		if err := s.countDossiers(ctx, t, c, names); err != nil {
 			return err
 		}
-		for book, walks := range s.Books {
+		for _, book := range retention.Books() {
+			walks, err := s.walks(t, book)
+			if err != nil {
+				return err
+			}
 			if err := c.countBook(ctx, t, book, walks); err != nil {
 				return fmt.Errorf("book %s: %w", book, err)
 			}

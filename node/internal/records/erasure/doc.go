@@ -13,8 +13,8 @@
 //
 // # Limits
 //
-// It decides nothing: package retention and its pages do. Books that have a retention of their own keep their entries:
-// see policy.go. A node that never reaches the directory learns of no certificate but its own.
+// It decides nothing: package retention and its pages do. A row goes only if its table declares the dossier as its
+// owner. A node that never reaches the directory learns of no certificate but its own.
 //
 // The signed receipts for transfers stay. They hold no personal data, and take about 4 KB each.
 package erasure

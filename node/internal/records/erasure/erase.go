@@ -22,7 +22,7 @@ const itemsAtOnce = 5000
 // Erase carries out the certificates that wait.
 func (e *Eraser) Erase(ctx context.Context) error {
 	for after := ""; ; {
-		b := &batch{Eraser: e, codes: map[digest.Digest]string{}}
+		b := &batch{Eraser: e, names: newNames(), codes: map[digest.Digest]string{}}
 		err := b.gather(&after)
 		if err != nil || len(b.done) == 0 {
 			return err
@@ -99,7 +99,9 @@ func (b *batch) erase(ctx context.Context) error {
 	if err := cmp.Or(inUpdates(ctx, b.Store, b.messages, forget), b.Registers.StrikeOut(ctx, b.codes)); err != nil {
 		return err
 	}
-	erased, err := b.Store.Erase(ctx, store.Erasure{Chains: b.chains, Names: &b.held, Goes: b.goes})
+	erased, err := b.Store.Erase(ctx, store.Erasure{
+		Chains: b.chains, Names: &b.mentioned, Owned: b.owned(b.LifeCycles.All()),
+	})
 	for _, id := range erased.Parcels {
 		err = errors.Join(err, b.Spool.Drop(id)) // after a crash here, the next start sweeps the spool
 	}
@@ -153,15 +155,15 @@ func (b *batch) collect(t *store.Tx) error {
 		return nil
 	}
 	err := t.FilesHeld(func(blob digest.Digest, owner []byte) {
-		if b.held.In(owner) {
-			b.files.AddID(blob)
+		if b.mentioned.In(owner) {
+			b.held[blob.String()] = true
 		}
 	})
 	return errors.Join(err, ledger.EachMessage(t, "", "", func(_ string, id digest.Digest) (bool, error) {
 		m, err := ledger.MessageOf(t, id)
-		if err == nil && b.held.In(m.Message.Body) {
+		if err == nil && b.mentioned.In(m.Message.Body) {
 			b.messages = append(b.messages, m)
-			b.held.AddID(id)
+			b.addID(id)
 		}
 		return true, ledger.UnlessGone(err)
 	}))
@@ -174,20 +176,24 @@ func (b *batch) collectOne(t *store.Tx, o order) error {
 	case !errors.Is(err, store.ErrNotFound):
 		return ledger.UnlessDamaged(err)
 	default:
-		b.passing.AddID(o.Chain)
+		b.foreign[o.Chain.String()] = true
 		if office, _, _ := strings.Cut(o.Code, "-"); b.Routes.SpeaksFor(o.by.Office, office) || o.Alias == "" {
-			addFree(t, &b.passing, o.Code, o.Alias)
+			for _, code := range freeCodes(t, o.Code, o.Alias) {
+				b.foreign[code] = true
+			}
 		}
 		return nil
 	}
-	addFree(t, &b.held, row.Code, row.Alias)
+	for _, code := range freeCodes(t, row.Code, row.Alias) {
+		b.addCode(code)
+	}
 	for _, chain := range append(row.Grave.Below, o.Chain) {
 		events, err := t.EventIDs(chain)
 		if err != nil {
 			return err
 		}
 		for _, id := range append(events, chain) {
-			b.held.AddID(id)
+			b.addID(id)
 		}
 		b.chains, b.codes[chain] = append(b.chains, chain), row.Grave.Code
 	}

@@ -127,8 +127,8 @@ type Visit struct {
 // Visits are this desk's, by the term of the number, time and errand.
 const Visits = store.Book[Visit]("personal/visits")
 
-// AgedVisits is the [store.Walk] of the visits. They end with the log of who looked.
-func AgedVisits() store.Walk {
+// agedVisits is the [store.Walk] of the visits. They end with the log of who looked.
+func agedVisits() store.Walk {
 	return Visits.Walk(func(t *store.Tx, name string, v Visit) (store.Aged, error) {
 		return store.Aged{At: int64(v.At), Delete: func() error { return Visits.Delete(t, name) }}, nil
 	})

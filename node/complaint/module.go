@@ -1,0 +1,65 @@
+package complaint
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/retention"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/store"
+)
+
+// Module declares the register of complaints.
+func (r *Register) Module() module.Module {
+	return module.Module{
+		Name: "complaint",
+		Jobs: r.Jobs,
+		Questions: peer.Topics{
+			DisputedTopic: peer.Serving(r.ServeDisputed),
+			MineTopic:     peer.Serving(r.ServeMine),
+			ShowTopic:     peer.Serving(r.Show),
+		},
+		Messages: map[string]ledger.Reader{
+			CaseTopic: ledger.Reading(r.TakeCase),
+			WordTopic: ledger.Reading(r.TakeWord),
+		},
+		Tables: r.tables(),
+	}
+}
+
+func (r *Register) tables() []lifecycle.Table {
+	title := directory.Text{VI: "Khiếu nại, phản ánh", EN: "Complaints and feedback"}
+	stays := lifecycle.Stays(directory.Text{
+		VI: "Chỉ vụ việc đang mở được chuyển đi: giữ bản sao lưu cho các vụ việc còn lại.",
+		EN: "Only open cases are passed on: keep a backup for the others.",
+	})
+	lost := lifecycle.Lost(directory.Text{
+		VI: "Tiếp nhận lại các vụ việc còn thiếu theo giấy tờ đã lưu.",
+		EN: "Enter the missing cases again from their documents.",
+	})
+	return []lifecycle.Table{
+		{
+			Place: lifecycle.Book(cases),
+			Parts: []store.Place{lifecycle.Book(open), lifecycle.Book(byArrival), lifecycle.Book(byAccount)},
+			Title: title,
+			Owner: lifecycle.Office,
+			Persons: lifecycle.Public(directory.Text{
+				VI: "Họ tên, thông tin liên hệ và nội dung của người gửi",
+				EN: "The sender's name, contact details and text",
+			}),
+			Kept:   lifecycle.Scheduled(retention.Complaints, r.Aged()),
+			Merger: stays,
+			Loss:   lost,
+		},
+		{
+			Place:   lifecycle.Book(counted),
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  stays,
+			Loss:    lost,
+		},
+	}
+}

@@ -1,0 +1,20 @@
+package ending
+
+import (
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
+)
+
+const stopMarks = "ending/stopping"
+
+// Module declares the calling off of work at other offices.
+func (en *Endings) Module() module.Module {
+	return module.Module{
+		Name:     "ending",
+		Messages: map[string]ledger.Reader{Topic: ledger.Reading(en.Take)},
+		Tables: []lifecycle.Table{
+			lifecycle.DossierCache(lifecycle.Book(stopMarks), lifecycle.Dossier(lifecycle.ByName)),
+		},
+	}
+}

@@ -1,0 +1,8 @@
+package figures
+
+import "motcua/node/internal/base/module"
+
+// Module declares the counting of statistics.
+func (ct *Counter) Module() module.Module {
+	return module.Module{Name: "figures", Jobs: ct.Jobs}
+}

@@ -1,0 +1,14 @@
+package guardian
+
+import (
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares a node's notes on its backups.
+func Module() module.Module {
+	return module.Module{Name: "guardian", Tables: []lifecycle.Table{
+		lifecycle.Cache(store.SettingPlace(notesName)),
+	}}
+}

@@ -1,0 +1,84 @@
+package plots
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/retention"
+	"motcua/node/store"
+)
+
+// Module declares the index of plots, its stop notices and its access log.
+func (r *Register) Module() module.Module {
+	return module.Module{
+		Name:      "plots",
+		Jobs:      r.Jobs,
+		Questions: topics(r.Premises),
+		Tables:    tables(),
+	}
+}
+
+func tables() []lifecycle.Table {
+	title := directory.Text{VI: "Chỉ mục thửa đất", EN: "Index of plots"}
+	return []lifecycle.Table{
+		{ // Every office has the whole index.
+			Place: lifecycle.Book(pointers),
+			Parts: []store.Place{
+				lifecycle.Book(keys), lifecycle.Book(tagged), lifecycle.Book(stopped),
+				lifecycle.Book(ended), lifecycle.Book(sums),
+			},
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
+			Loss:    lifecycle.Rebuilt,
+		},
+		{
+			Place:   lifecycle.Book(mentioned),
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.UntilReplaced,
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
+				EN: "Keep the machine or a backup for reference.",
+			}),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Đối chiếu với sổ chứng thực.",
+				EN: "Compare it with the certification books.",
+			}),
+		},
+		{
+			Place: lifecycle.Book(details),
+			Title: directory.Text{VI: "Chi tiết văn bản ngăn chặn", EN: "Details of stop notices"},
+			Owner: lifecycle.Office,
+			Persons: lifecycle.Public(directory.Text{
+				VI: "Thửa đất và lý do ngăn chặn",
+				EN: "The plots and the reason for the notice",
+			}),
+			Kept:   lifecycle.Permanent,
+			Merger: lifecycle.Joined("stops", packStops, takeStop),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Đối chiếu danh sách ngăn chặn với văn bản gốc.",
+				EN: "Compare the list of stop notices with their originals.",
+			}),
+		},
+		{
+			Place:   lifecycle.Book(looks),
+			Title:   directory.Text{VI: "Nhật ký tra cứu thửa đất", EN: "Access log of plots"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.Scheduled(retention.Looks, agedLooks()),
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
+				EN: "Keep the machine or a backup for reference.",
+			}),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Ghi nhận khoảng thời gian bị thiếu vào biên bản sự cố.",
+				EN: "Note the missing period in the incident record.",
+			}),
+		},
+		lifecycle.Cache(lifecycle.Book(hearings)),
+	}
+}

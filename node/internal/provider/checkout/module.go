@@ -1,0 +1,42 @@
+package checkout
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares the payments through the national platform.
+func (s *Service) Module() module.Module {
+	return module.Module{
+		Name:      "checkout",
+		Jobs:      s.Jobs,
+		Questions: s.Topics(),
+		Messages:  s.Readers(),
+		Tables:    tables(),
+	}
+}
+
+func tables() []lifecycle.Table {
+	paidFor := func(a Attempt) []string { return []string{a.Code, a.Chain.String()} }
+	return []lifecycle.Table{
+		{
+			Place:   lifecycle.Book(attempts),
+			Parts:   []store.Place{lifecycle.Book(due)},
+			Title:   directory.Text{VI: "Giao dịch thanh toán trực tuyến", EN: "Online payment attempts"},
+			Owner:   lifecycle.Dossier(lifecycle.ByValue(paidFor)),
+			Persons: lifecycle.OfDossier,
+			Kept:    lifecycle.Expiring(directory.Text{VI: "45 ngày sau khi kết thúc", EN: "45 days after their end"}),
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Để máy chạy đến khi các giao dịch kết thúc.",
+				EN: "Keep the node running until they have ended.",
+			}),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Đối soát với nền tảng thanh toán.",
+				EN: "Reconcile them with the payment platform.",
+			}),
+		},
+		lifecycle.Cache(lifecycle.Book(offers)),
+	}
+}

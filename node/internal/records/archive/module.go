@@ -1,0 +1,31 @@
+package archive
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares the hand-overs to an archive. Their lists outlive the dossiers.
+func Module() module.Module {
+	return module.Module{Name: "archive", Tables: []lifecycle.Table{{
+		Place: lifecycle.Book(handOvers),
+		Parts: []store.Place{
+			lifecycle.Book(listed), lifecycle.Book(offers), lifecycle.Book(packages),
+			lifecycle.Book(marks), lifecycle.Book(records),
+		},
+		Title:   directory.Text{VI: "Nộp lưu hồ sơ", EN: "Hand-overs to the archive"},
+		Owner:   lifecycle.Office,
+		Persons: lifecycle.Nobody,
+		Kept:    lifecycle.Permanent,
+		Merger: lifecycle.Stays(directory.Text{
+			VI: "Hoàn tất đợt nộp lưu và bàn giao các biên bản.",
+			EN: "Finish the hand-over to the archive, and pass its records on.",
+		}),
+		Loss: lifecycle.Lost(directory.Text{
+			VI: "Đối chiếu với các gói mà cơ quan lưu trữ đã nhận.",
+			EN: "Compare them with the packages that the archive has received.",
+		}),
+	}}}
+}

@@ -1,0 +1,46 @@
+package disposal
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares the lists for destruction and the legal holds.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "disposal", Jobs: s.Jobs, Tables: []lifecycle.Table{
+		{
+			Place: lifecycle.Book(lists),
+			Parts: []store.Place{lifecycle.Book(unfinished), lifecycle.Book(items), lifecycle.Book(certificates)},
+			Title: directory.Text{
+				VI: "Danh mục và biên bản tiêu hủy",
+				EN: "Lists and records of destruction",
+			},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.Permanent,
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "In các danh mục và biên bản để bàn giao.",
+				EN: "Print the lists and records, and hand them over.",
+			}),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Lập và phê duyệt lại các danh mục chưa thực hiện.",
+				EN: "Make and approve again the lists that were not carried out.",
+			}),
+		},
+		{
+			Place:   lifecycle.Book(orders),
+			Title:   directory.Text{VI: "Lệnh tạm giữ", EN: "Legal holds"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.Joined("holds", packOrders, takeOrder),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Nhập lại trước khi tiêu hủy bất kỳ hồ sơ nào.",
+				EN: "Enter them again before anything is destroyed.",
+			}),
+		},
+		lifecycle.Cache(lifecycle.Book(hearings)),
+	}}
+}

@@ -1,0 +1,25 @@
+package erasure
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares the eraser. The directory keeps the certificates of all offices.
+func (e *Eraser) Module() module.Module {
+	return module.Module{Name: "erasure", Jobs: e.Jobs, Tables: []lifecycle.Table{
+		{
+			Place:   lifecycle.Book(own),
+			Parts:   []store.Place{lifecycle.Book(unfiled), lifecycle.Book(waiting)},
+			Title:   directory.Text{VI: "Chứng nhận tiêu hủy hồ sơ", EN: "Certificates of destroyed dossiers"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.Follows,
+			Loss:    lifecycle.Regained,
+		},
+		lifecycle.Cache(lifecycle.Book(heard), lifecycle.Book(rewritten)),
+	}}
+}

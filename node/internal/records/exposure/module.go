@@ -1,0 +1,29 @@
+package exposure
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+)
+
+// Module declares the log of inquiries.
+func Module() module.Module {
+	return module.Module{Name: "exposure", Tables: []lifecycle.Table{{
+		Place: lifecycle.Book(runs),
+		Title: directory.Text{
+			VI: "Nhật ký rà soát lộ dữ liệu",
+			EN: "Log of inquiries into data breaches",
+		},
+		Owner:   lifecycle.Office,
+		Persons: lifecycle.Public(directory.Text{VI: "Tài khoản được rà soát", EN: "The account that was examined"}),
+		Kept:    lifecycle.Permanent,
+		Merger: lifecycle.Stays(directory.Text{
+			VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
+			EN: "Keep the machine or a backup for reference.",
+		}),
+		Loss: lifecycle.Lost(directory.Text{
+			VI: "Ghi nhận khoảng thời gian bị thiếu vào biên bản sự cố.",
+			EN: "Note the missing period in the incident record.",
+		}),
+	}}}
+}

@@ -1,0 +1,30 @@
+package personal
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/retention"
+)
+
+// Module declares the requests for a person's own data.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "personal", Questions: s.Topics(), Tables: []lifecycle.Table{{
+		Place: lifecycle.Book(Visits),
+		Title: directory.Text{
+			VI: "Yêu cầu về dữ liệu cá nhân tại quầy",
+			EN: "Requests for personal data at the desk",
+		},
+		Owner:   lifecycle.Office,
+		Persons: lifecycle.Public(directory.Text{VI: "Họ tên và số định danh", EN: "Name and identity number"}),
+		Kept:    lifecycle.Scheduled(retention.Looks, agedVisits()),
+		Merger: lifecycle.Stays(directory.Text{
+			VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
+			EN: "Keep the machine or a backup for reference.",
+		}),
+		Loss: lifecycle.Lost(directory.Text{
+			VI: "Ghi nhận khoảng thời gian bị thiếu vào biên bản sự cố.",
+			EN: "Note the missing period in the incident record.",
+		}),
+	}}}
+}

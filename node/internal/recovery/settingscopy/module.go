@@ -1,0 +1,14 @@
+package settingscopy
+
+import (
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares the copy, which [Keep] makes again from the files.
+func Module() module.Module {
+	return module.Module{Name: "settingscopy", Tables: []lifecycle.Table{
+		lifecycle.Cache(store.SettingPlace(indexName), store.SettingPlace(indexName+"/")),
+	}}
+}

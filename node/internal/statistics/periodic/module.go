@@ -1,0 +1,28 @@
+package periodic
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares the signed reports.
+func Module() module.Module {
+	return module.Module{Name: "periodic", Tables: []lifecycle.Table{{
+		Place:   lifecycle.Book(signed),
+		Parts:   []store.Place{lifecycle.Book(files)},
+		Title:   directory.Text{VI: "Báo cáo định kỳ đã ký", EN: "Signed periodic reports"},
+		Owner:   lifecycle.Office,
+		Persons: lifecycle.Staff,
+		Kept:    lifecycle.Permanent,
+		Merger: lifecycle.Stays(directory.Text{
+			VI: "Tải các báo cáo về và bàn giao.",
+			EN: "Download them and hand them over.",
+		}),
+		Loss: lifecycle.Lost(directory.Text{
+			VI: "Ký lại các báo cáo còn thiếu.",
+			EN: "Sign the missing reports again.",
+		}),
+	}}}
+}

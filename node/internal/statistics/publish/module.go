@@ -1,0 +1,23 @@
+package publish
+
+import (
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+)
+
+// Module declares the published statistics. Every office has those of all.
+func (s *Service) Module() module.Module {
+	return module.Module{
+		Name:      "publish",
+		Jobs:      s.Jobs,
+		Questions: s.Topics(),
+		Tables:    tables(),
+	}
+}
+
+func tables() []lifecycle.Table {
+	return []lifecycle.Table{
+		lifecycle.Cache(lifecycle.Book(files), lifecycle.Book(versions), lifecycle.Book(boards)),
+		lifecycle.Cache(lifecycle.Book(signed)),
+	}
+}

@@ -1,0 +1,226 @@
+package ledger
+
+import (
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/retention"
+	"motcua/node/store"
+)
+
+// These names are stored, so they never change.
+const (
+	sentPrefix    = "sent/"
+	lostPrefix    = "lost/"
+	repliesPrefix = "replies/"
+)
+
+// Tables declares the dossiers, and the records that all services share.
+func Tables() []lifecycle.Table {
+	return slices.Concat(dossierTables(), logTables(), transferTables(), applicantTables(), caches())
+}
+
+func dossierTables() []lifecycle.Table {
+	return []lifecycle.Table{
+		{ // Only those come back of which another office has a copy.
+			Place:   store.CorePlace("dossiers"),
+			Title:   directory.Text{VI: "Hồ sơ", EN: "Dossiers"},
+			Owner:   lifecycle.Dossier(nil),
+			Persons: lifecycle.OfDossier,
+			Kept:    lifecycle.WithOwner,
+			Merger:  lifecycle.Follows,
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Đối chiếu hồ sơ với giấy tiếp nhận và nhập lại phần còn thiếu.",
+				EN: "Compare the dossiers with the receipts, and enter what is missing.",
+			}),
+		},
+		{
+			Place:   store.CorePlace("payments"),
+			Title:   directory.Text{VI: "Các khoản đã thu", EN: "Fees taken"},
+			Owner:   lifecycle.Dossier(nil),
+			Persons: lifecycle.OfDossier,
+			Kept:    lifecycle.WithOwner,
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "In bảng kê các khoản đã thu trước khi bàn giao.",
+				EN: "Print the list of fees taken before the hand-over.",
+			}),
+			Loss: lifecycle.Regained,
+		},
+		{
+			Place:   store.CorePlace("numbers"),
+			Title:   directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Đối chiếu các số đã cấp với bản giấy.",
+				EN: "Compare the numbers given with the printed sheets.",
+			}),
+		},
+		{
+			Place:   store.SettingPlace(lostPrefix),
+			Title:   directory.Text{VI: "Hồ sơ bị mất", EN: "Lost dossiers"},
+			Owner:   lifecycle.Dossier(lifecycle.ByValue(lostCodes)),
+			Persons: lifecycle.OfDossier,
+			Kept:    lifecycle.WithOwner,
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Báo cho cơ quan kế nhiệm các hồ sơ còn thiếu.",
+				EN: "Tell the successor which dossiers are missing.",
+			}),
+			Loss: lifecycle.Regained,
+		},
+	}
+}
+
+func logTables() []lifecycle.Table {
+	gap := lifecycle.Lost(directory.Text{
+		VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
+		EN: "Note the missing period in the incident report.",
+	})
+	return []lifecycle.Table{
+		{
+			Place:   store.CorePlace("log"),
+			Title:   directory.Text{VI: "Nhật ký chống sửa đổi", EN: "Tamper-evident log"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
+			Loss:    gap,
+		},
+		{
+			Place:   store.CorePlace("access log"),
+			Title:   directory.Text{VI: "Nhật ký truy cập", EN: "Access log"},
+			Owner:   lifecycle.Dossier(nil),
+			Persons: lifecycle.OfDossier,
+			Kept:    lifecycle.Scheduled(retention.Looks, store.WalkLooks),
+			Merger:  lifecycle.Follows,
+			Loss:    gap,
+		},
+	}
+}
+
+func transferTables() []lifecycle.Table {
+	title := directory.Text{VI: "Dữ liệu trao đổi giữa các cơ quan", EN: "Transfers between offices"}
+	return []lifecycle.Table{
+		{
+			Place:   store.CorePlace("parcels received"),
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
+			Loss:    lifecycle.Regained,
+		},
+		{
+			Place: lifecycle.Book(sentMessages),
+			Parts: []store.Place{lifecycle.Book(messagesByPeer)},
+			Title: title,
+			Owner: lifecycle.Dossier(messageInName),
+			Persons: lifecycle.Public(directory.Text{
+				VI: "nội dung đã gửi cho cơ quan khác",
+				EN: "what was sent to another office",
+			}),
+			Kept:   lifecycle.Expiring(directory.Text{VI: "90 ngày", EN: "90 days"}),
+			Merger: lifecycle.NotNeeded,
+			Loss:   lifecycle.Rebuilt,
+		},
+		{
+			Place:   store.SettingPlace(troublesName),
+			Parts:   []store.Place{store.SettingPlace(troublesName + "/")},
+			Title:   directory.Text{VI: "Dữ liệu bị cơ quan khác từ chối", EN: "Refused transfers"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Hỏi lại cơ quan nhận về các hồ sơ còn chờ.",
+				EN: "Ask the other offices about dossiers that still wait.",
+			}),
+		},
+	}
+}
+
+func applicantTables() []lifecycle.Table {
+	return []lifecycle.Table{
+		{
+			Place: store.CorePlace("drafts"),
+			Title: directory.Text{VI: "Bản nháp của người nộp", EN: "Applicants' drafts"},
+			Owner: lifecycle.Account(nil),
+			Persons: lifecycle.Public(directory.Text{
+				VI: "tờ khai và giấy tờ chưa nộp",
+				EN: "forms and documents not yet submitted",
+			}),
+			Kept: lifecycle.Expiring(directory.Text{
+				VI: "theo thời hạn lưu bản nháp",
+				EN: "the term that is set for drafts",
+			}),
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Nhắc người nộp hoàn tất bản nháp trước khi tắt máy.",
+				EN: "Ask applicants to finish their drafts before the node is shut down.",
+			}),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Đề nghị người nộp khai lại.",
+				EN: "Ask the applicants to fill them in again.",
+			}),
+		},
+		{
+			Place: store.SettingPlace(repliesPrefix),
+			Title: directory.Text{
+				VI: "Phản hồi của người nộp gửi cơ quan khác",
+				EN: "Applicants' replies to other offices",
+			},
+			Owner:   lifecycle.AnyDossier(lifecycle.ByName),
+			Persons: lifecycle.OfDossier,
+			Kept:    lifecycle.WithOwner,
+			Merger:  lifecycle.NotNeeded,
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Đề nghị người nộp gửi lại phản hồi chưa đến nơi.",
+				EN: "Ask applicants to repeat a reply that has not arrived.",
+			}),
+		},
+		{ // Destruction deletes the words and leaves the grade.
+			Place:   store.CorePlace("ratings"),
+			Title:   directory.Text{VI: "Đánh giá của người nộp", EN: "Applicants' ratings"},
+			Owner:   lifecycle.Dossier(nil),
+			Persons: lifecycle.OfDossier,
+			Kept:    lifecycle.WithOwner,
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Xuất báo cáo đánh giá trước khi bàn giao.",
+				EN: "Export the report on ratings before the hand-over.",
+			}),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Mời người nộp đánh giá lại.",
+				EN: "Invite the applicants to rate again.",
+			}),
+		},
+	}
+}
+
+func caches() []lifecycle.Table {
+	return []lifecycle.Table{
+		lifecycle.DossierCache(store.CorePlace("lists"), lifecycle.Dossier(nil)),
+		lifecycle.DossierCache(store.CorePlace("transfers"), lifecycle.Dossier(nil)),
+		lifecycle.DossierCache(store.SettingPlace(sentPrefix), lifecycle.Dossier(lifecycle.BySegment(1))),
+		lifecycle.DossierCache(lifecycle.Book(DraftCodes), lifecycle.Dossier(lifecycle.ByName)),
+		lifecycle.DossierCache(lifecycle.Book(unanswered), lifecycle.AnyDossier(lifecycle.ByName)),
+		lifecycle.Cache(store.CorePlace("upkeep"), store.SettingPlace(figuresName)),
+		lifecycle.Cache(store.SettingPlace(RestoredName), store.SettingPlace(copiedName)),
+	}
+}
+
+func lostCodes(setting []byte) []string {
+	var track directory.Track
+	if wire.Unmarshal(setting, &track) != nil {
+		return nil
+	}
+	return []string{track.Code, track.Submission()}
+}
+
+// messageInName reads the id with which the name of a row ends.
+func messageInName(row store.Stored) []string {
+	return []string{row.Name[max(0, len(row.Name)-2*digest.Size):]}
+}

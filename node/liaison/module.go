@@ -1,0 +1,15 @@
+package liaison
+
+import (
+	"motcua/node/internal/base/module"
+	"motcua/node/peer"
+)
+
+// Module declares the watch on consultations that get no answer.
+func (l *Liaison) Module() module.Module {
+	return module.Module{
+		Name:      "liaison",
+		Jobs:      l.Jobs,
+		Questions: peer.Topics{SilentTopic: peer.Serving(l.Silent)},
+	}
+}

@@ -1,0 +1,28 @@
+package lobby
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares the waiting hall.
+func Module() module.Module {
+	settings := directory.Text{VI: "Thiết lập sảnh chờ", EN: "Settings of the waiting hall"}
+	return module.Module{Name: "lobby", Tables: []lifecycle.Table{
+		lifecycle.Setting(settings, store.SettingPlace(hallLinesName), store.SettingPlace(hallKeyName)),
+		{
+			Place:   store.CorePlace("tickets"),
+			Title:   directory.Text{VI: "Số thứ tự", EN: "Queue tickets"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Mời người đang chờ lấy lại số.",
+				EN: "Ask those who wait to take another ticket.",
+			}),
+		},
+	}}
+}

@@ -1,0 +1,27 @@
+package notify
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/retention"
+	"motcua/node/store"
+)
+
+// Module declares the notices to applicants.
+func (nt *Notifier) Module() module.Module {
+	return module.Module{Name: "notify", Jobs: nt.Jobs, Tables: []lifecycle.Table{
+		{
+			Place:   store.CorePlace("notices"),
+			Title:   directory.Text{VI: "Thông báo cho người nộp", EN: "Notices to applicants"},
+			Owner:   lifecycle.Dossier(nil),
+			Persons: lifecycle.OfDossier,
+			Kept:    lifecycle.Scheduled(retention.Notices, store.WalkNotices),
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Chờ gửi hết thông báo rồi mới tắt máy.",
+				EN: "Keep the node running until all are sent.",
+			}),
+			Loss: lifecycle.Rebuilt,
+		},
+	}}
+}

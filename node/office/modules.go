@@ -1,0 +1,131 @@
+package office
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"motcua/crypto/job"
+	"motcua/node/apikey"
+	"motcua/node/bridge"
+	"motcua/node/centre"
+	"motcua/node/filing"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/base/quota"
+	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/registry"
+	"motcua/node/internal/records/archive"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/recovery/revocation"
+	"motcua/node/ledger"
+	"motcua/node/lobby"
+	"motcua/node/mandate"
+	"motcua/node/press"
+	"motcua/node/proposal"
+	"motcua/node/store"
+	"motcua/node/team"
+	"motcua/node/till"
+	"motcua/node/view"
+)
+
+// Declare adds a service that the office has not made, in the place of the one with its name. Call it before the jobs
+// start. It panics if a table's life cycle is incomplete, or if another service has one of its tables or topics.
+func (o *Office) Declare(m module.Module) {
+	own := module.Module{Questions: o.Answers.Topics, Messages: o.Arrivals.Topics}
+	if m.SharesTopic(own) {
+		panic(fmt.Sprintf("office: module %q declares a topic that the office has", m.Name))
+	}
+	m.Name = "added/" + m.Name
+	mustAdd(o.Arrivals.added, m)
+}
+
+// Jobs are the background work of the office that belongs to no feature. Acts wait until they run.
+func (o *Office) Jobs() []job.Job { return module.Jobs(o.coreModules()) }
+
+// FeatureJobs are the rest of the background work, also that of the services given to [Office.Declare].
+func (o *Office) FeatureJobs() []job.Job {
+	return module.Jobs(slices.Concat(o.featureModules(), o.Arrivals.added.All()))
+}
+
+// declareOwn enters the tables and topics of the services that the office has made.
+func (o *Office) declareOwn() {
+	own := module.NewSet(o.LifeCycles)
+	for _, m := range slices.Concat(o.coreModules(), o.featureModules()) {
+		mustAdd(own, m)
+		maps.Copy(o.Answers.Topics, m.Questions)
+		maps.Copy(o.Arrivals.Topics, m.Messages)
+	}
+}
+
+func mustAdd(to *module.Set, m module.Module) {
+	if err := to.Add(m); err != nil {
+		panic("office: " + err.Error())
+	}
+}
+
+func (o *Office) coreModules() []module.Module {
+	return []module.Module{
+		{Name: "office", Jobs: o.ownJobs, Tables: []lifecycle.Table{lifecycle.Cache(store.SettingPlace(retoldName))}},
+		{Name: "ledger", Jobs: o.Ledger.Jobs, Tables: ledger.Tables()},
+		{Name: "ledger/watches", Jobs: o.Post.Watches.Jobs},
+		o.Accounts.Module(),
+		o.Auditor.Module(),
+		o.Eraser.Module(),
+		o.Giver.Module(),
+		o.Links.Module(),
+		o.Mender.Module(),
+		o.Notifier.Module(),
+		o.Proofs.Module(),
+		o.Regainer.Module(),
+		o.Taker.Module(),
+	}
+}
+
+// featureModules are those of the services that have a field in Office. Others declare themselves.
+func (o *Office) featureModules() []module.Module {
+	return []module.Module{
+		apikey.Module(),
+		archive.Module(),
+		bridge.Module(&o.Bridge, &o.Branch, &o.Mirrors),
+		centre.Module(),
+		filing.Module(&o.Filing.Pointers, &o.Filing.Mover, &o.Filing.Guests),
+		lobby.Module(),
+		mandate.Module(),
+		o.Checkout.Module(),
+		o.Clocks.Module(),
+		o.Complaints.Module(),
+		o.Corrections.Module(),
+		o.Credits.Module(),
+		o.Disposal.Module(),
+		o.Endings.Module(),
+		o.Feed.Module(),
+		o.Figures.Module(),
+		o.Liaison.Module(),
+		o.Messages.Module(),
+		o.Misses.Module(),
+		o.Outreach.Module(),
+		o.Personal.Module(),
+		o.Plots.Module(),
+		o.Public.Module(),
+		o.Recalls.Module(),
+		o.Reception.Books.Module(),
+		o.Reporter.Module(),
+		o.Returns.Module(),
+		o.Shelf.Module(),
+		o.Signing.Module(),
+		o.TechIDs.Module(),
+		o.Watch.Module(),
+		o.Webhooks.Module(),
+		o.Whom.Holder.Module(),
+		o.Whom.Pointers.Module(),
+		outgoing.Module(),
+		press.Module(),
+		proposal.Module(),
+		quota.Module(),
+		registry.Module(),
+		revocation.Module(),
+		team.Module(),
+		till.Module(),
+		view.Module(),
+	}
+}

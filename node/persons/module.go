@@ -1,0 +1,76 @@
+package persons
+
+import (
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// These names are stored, so they never change.
+const (
+	hintPrefix         = "persons/hint/"
+	confirmationPrefix = "persons/account/"
+	toldPrefix         = "persons/told/"
+)
+
+// Module declares the links between persons and their accounts.
+func (lk *Links) Module() module.Module {
+	return module.Module{
+		Name:   "persons",
+		Jobs:   lk.Jobs,
+		Tables: tables(),
+	}
+}
+
+func tables() []lifecycle.Table {
+	title := directory.Text{VI: "Xác nhận danh tính tại quầy", EN: "Identity checks at the desk"}
+	data := lifecycle.Public(directory.Text{
+		VI: "mã băm của họ tên và số định danh, tài khoản",
+		EN: "digest of name and identity number, account",
+	})
+	again := directory.Text{
+		VI: "Kiểm tra lại thẻ căn cước khi người dân đến quầy.",
+		EN: "Check the identity card again at the next visit.",
+	}
+	return []lifecycle.Table{
+		lifecycle.Cache(store.SettingPlace(askedSinceName), store.SettingPlace(toldPrefix)),
+		{
+			Place:   store.SettingPlace(confirmationPrefix),
+			Title:   title,
+			Owner:   lifecycle.Account(lifecycle.ByValue(confirmedAccount)),
+			Persons: data,
+			Kept:    lifecycle.WithOwner,
+			Merger:  lifecycle.Stays(again),
+			Loss:    lifecycle.Lost(again),
+		},
+		{ // The queue is read by number, so no row leaves it.
+			Place:   store.SettingPlace(madeName + "/"),
+			Parts:   []store.Place{store.SettingPlace(madeName), store.SettingPlace(hintPrefix)},
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: data,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
+			Loss:    lifecycle.Lost(again),
+		},
+		{
+			Place:   store.SettingPlace(inquiriesName),
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: data,
+			Kept:    lifecycle.Expiring(directory.Text{VI: "đến khi được trả lời", EN: "until answered"}),
+			Merger:  lifecycle.NotNeeded,
+			Loss:    lifecycle.Lost(again),
+		},
+	}
+}
+
+func confirmedAccount(setting []byte) []string {
+	var c confirmation
+	if wire.UnmarshalKept(setting, &c) != nil {
+		return nil
+	}
+	return []string{string(c.Account)}
+}

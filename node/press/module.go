@@ -1,0 +1,74 @@
+package press
+
+import (
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// These names are stored, so they never change.
+const (
+	pdfPrefix      = "pdf/"
+	wordsPrefix    = "words/"
+	registerPrefix = "register/"
+	carriedPrefix  = "carried/"
+)
+
+// Module declares the printed sheets of all services, and the registers.
+func Module() module.Module {
+	phone := directory.Text{VI: "Số điện thoại in trên phiếu", EN: "Telephone number on printed sheets"}
+	return module.Module{Name: "press", Tables: []lifecycle.Table{
+		lifecycle.Setting(phone, store.SettingPlace(phoneSetting)),
+		sheetTable(wordsPrefix, lifecycle.Dossier(anySegment)),
+		sheetTable(pdfPrefix, lifecycle.AnyDossier(anySegment)), // a portal keeps those of other offices too
+		sheetTable(carriedPrefix, lifecycle.Dossier(lifecycle.BySegment(0))),
+		registerTable(),
+	}}
+}
+
+func sheetTable(prefix string, owner lifecycle.Owner) lifecycle.Table {
+	return lifecycle.Table{
+		Place: store.PrintPlace(prefix),
+		Title: directory.Text{VI: "Giấy, phiếu đã in", EN: "Printed sheets"},
+		Owner: owner,
+		Persons: lifecycle.Public(directory.Text{
+			VI: "họ tên, thông tin liên hệ, nội dung đã in",
+			EN: "name, contacts, what was printed",
+		}),
+		Kept: lifecycle.WithOwner,
+		Merger: lifecycle.Stays(directory.Text{
+			VI: "Giữ lại một bản sao lưu để tra cứu.",
+			EN: "Keep a backup for reference.",
+		}),
+		Loss: lifecycle.Lost(directory.Text{VI: "In lại khi cần.", EN: "Print them again when needed."}),
+	}
+}
+
+// registerTable outlives the dossiers that it lists: see [Press.StrikeOut].
+func registerTable() lifecycle.Table {
+	return lifecycle.Table{
+		Place: store.PrintPlace(registerPrefix),
+		Parts: []store.Place{store.PrintPlace(issuedName)},
+		Title: directory.Text{
+			VI: "Sổ theo dõi và phiếu bàn giao",
+			EN: "Follow-up books and hand-over sheets",
+		},
+		Owner:   lifecycle.Office,
+		Persons: lifecycle.Staff,
+		Kept:    lifecycle.Permanent,
+		Merger: lifecycle.Stays(directory.Text{
+			VI: "In và giao cho cơ quan kế nhiệm.",
+			EN: "Print them for the successor.",
+		}),
+		Loss: lifecycle.Lost(directory.Text{
+			VI: "Giữ bản giấy, hoặc lập lại.",
+			EN: "Keep the printed ones, or issue them again.",
+		}),
+	}
+}
+
+// anySegment reads the name of a sheet. Each kind has the id of its chain or payment in another place.
+func anySegment(row store.Stored) []string { return strings.Split(row.Name, "/") }

@@ -1,0 +1,47 @@
+package regain
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// These names are stored, so they never change.
+const (
+	placeName      = "place"
+	reservedPrefix = "code/"
+	numbersPrefix  = "numbers/"
+)
+
+// Module declares the comparison with the directory, and the codes that are reserved.
+func (a *Auditor) Module() module.Module {
+	return module.Module{Name: "regain/auditor", Jobs: a.Jobs, Tables: []lifecycle.Table{
+		lifecycle.Cache(store.SettingPlace(bookmarkName), store.SettingPlace(placeName)),
+		lifecycle.Cache(lifecycle.Book(leases), store.SettingPlace(numbersPrefix)),
+		{
+			Place:   store.SettingPlace(reservedPrefix),
+			Title:   directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
+			Owner:   lifecycle.Dossier(lifecycle.ByName),
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.WithOwner,
+			Merger:  lifecycle.NotNeeded,
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Đối chiếu các số đã cấp với bản giấy.",
+				EN: "Compare the numbers given with the printed sheets.",
+			}),
+		},
+	}}
+}
+
+// Module declares the recovery from other offices.
+func (rg *Regainer) Module() module.Module {
+	return module.Module{Name: "regain/regainer", Jobs: rg.Jobs, Tables: []lifecycle.Table{
+		lifecycle.Cache(store.SettingPlace(regainName)),
+	}}
+}
+
+// Module declares the repair of damage.
+func (m *Mender) Module() module.Module {
+	return module.Module{Name: "regain/mender", Jobs: m.Jobs}
+}

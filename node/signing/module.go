@@ -1,0 +1,45 @@
+package signing
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares the signatories' keys and their uses.
+func (ks *Keys) Module() module.Module {
+	return module.Module{Name: "signing", Jobs: ks.Jobs, Tables: []lifecycle.Table{
+		lifecycle.Cache(lifecycle.Book(revokedBook)),
+		{
+			Place:   lifecycle.Book(holders),
+			Title:   directory.Text{VI: "Chứng thư chữ ký số", EN: "Signing certificates"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.UntilReplaced,
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Đăng ký lại tại cơ quan kế nhiệm.",
+				EN: "Register them again at the successor.",
+			}),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Kiểm tra lại danh sách người ký và chứng thư.",
+				EN: "Check the list of signatories and certificates.",
+			}),
+		},
+		{
+			Place:   store.CorePlace("key uses"),
+			Title:   directory.Text{VI: "Nhật ký sử dụng khóa ký", EN: "Log of uses of signing keys"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.Permanent,
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Giữ lại một bản sao lưu để tra cứu.",
+				EN: "Keep a backup for reference.",
+			}),
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
+				EN: "Note the missing period in the incident report.",
+			}),
+		},
+	}}
+}

@@ -1,0 +1,16 @@
+package view
+
+import (
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+const calendarPrefix = "calendar/"
+
+// Module declares the copies of calendars.
+func Module() module.Module {
+	return module.Module{Name: "view", Tables: []lifecycle.Table{
+		lifecycle.Cache(store.SettingPlace(calendarPrefix)),
+	}}
+}
