@@ -10,7 +10,7 @@ import (
 // The office is one literal, so the compiler refuses a field that is set twice. An assignment would get round that.
 func TestTheOfficeIsNotPatched(t *testing.T) {
 	files := token.NewFileSet()
-	for _, name := range []string{"office.go", "wiring.go", "topics.go"} {
+	for _, name := range []string{"office.go", "wiring.go", "modules.go"} {
 		f, err := parser.ParseFile(files, "../node/office/"+name, nil, parser.SkipObjectResolution)
 		if err != nil {
 			t.Fatal(err)
