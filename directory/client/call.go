@@ -84,7 +84,8 @@ func (r *race) run(ctx context.Context) (attempt, bool) {
 		if a.raw != nil {
 			a.response, a.err = a.raw.response()
 		}
-		if a.conclusive() || r.q.Op.WithProofs() && directory.CodeOf(a.err) == directory.Newer {
+		needsAllUpgraded := r.q.Op.WithProofs() || r.q.Op.ofDeposits()
+		if a.conclusive() || needsAllUpgraded && directory.CodeOf(a.err) == directory.Newer {
 			return a, true
 		}
 		r.running--

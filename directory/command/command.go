@@ -188,6 +188,7 @@ var kinds = map[Kind]struct {
 
 	// What is destroyed.
 	KindFileDestruction: {"file destruction", func() Command { return new(FileDestruction) }},
+	KindChangeDeposits:  {"change deposits", func() Command { return new(ChangeDeposits) }},
 	KindUnpoint:         {"unpoint", func() Command { return new(Unpoint) }},
 
 	KindDeposit: {"deposit", func() Command { return new(Deposit) }},

@@ -47,6 +47,10 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 		},
 		"kind-163": &command.IndexContacts{},
 
+		"kind-233": &command.ChangeDeposits{Office: "H32.22327", Change: directory.DepositChange{
+			Add:    []directory.Deposit{{ID: directory.Tag{1}, Encrypted: make([]byte, directory.MinDeposit)}},
+			Remove: []directory.Tag{{2}},
+		}},
 		"kind-240": &command.FileDestruction{From: "H32.22327", Certificate: record.Record{Body: destruction}},
 		"kind-241": &command.Unpoint{Office: "H32.22327", Tags: []directory.Tag{{1}}},
 

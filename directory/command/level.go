@@ -21,7 +21,8 @@ package command
 //	   secrets and names of portals are kept beside the annexes: see Deposit
 //	7  dossiers are destroyed: see LevelDestruction; people have their accounts erased: see EraseAccount
 //	   the journal has what is typed on servers: see LevelTyped
-const Level = 7
+//	8  offices deposit what must survive a loss of their data: see LevelOfficeDeposits
+const Level = 8
 
 // LevelAnnex is from which level on annexes are published.
 const LevelAnnex = 6

@@ -102,7 +102,8 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover:
 		return s.accounts.answerAccount(ctx, c)
 	case client.OpReport, client.OpAnnounce, client.OpReportOpen, client.OpReportFigures, client.OpRotate,
-		client.OpChangeMandate, client.OpPoint, client.OpReportSought, client.OpFileDestruction, client.OpUnpoint:
+		client.OpChangeMandate, client.OpPoint, client.OpReportSought, client.OpFileDestruction, client.OpUnpoint,
+		client.OpChangeDeposits:
 		return s.answerChange(ctx, c)
 	}
 	return s.answerRead(ctx, c)
@@ -144,6 +145,9 @@ func (c caller) change() (command.Command, error) {
 	case client.OpFileDestruction:
 		cmd := &command.FileDestruction{From: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Certificate)
+	case client.OpChangeDeposits:
+		cmd := &command.ChangeDeposits{Office: c.office}
+		return cmd, wire.Unmarshal(c.q.Body, &cmd.Change)
 	case client.OpUnpoint:
 		cmd := &command.Unpoint{Office: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Tags)
@@ -216,6 +220,11 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 		})
 	case client.OpMandates, client.OpFollow:
 		return readPersons(t, c)
+	case client.OpDeposits:
+		return find(c, "deposits", "", func(q directory.DepositQuery) (directory.DepositPage, bool, error) {
+			page, err := state.DepositsOf(t, c.office, q)
+			return page, true, err
+		})
 	case client.OpDestructions:
 		return find(c, "destructions", "", func(skip uint64) (directory.DestructionPage, bool, error) {
 			page, err := state.Destructions(t, skip)

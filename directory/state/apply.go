@@ -77,6 +77,9 @@ func (t *transition) change(c command.Command) (any, error) {
 	case command.KindPropose / 10:
 		return t.stewards().changeAsSteward(c)
 	case command.KindDeposit / 10:
+		if c, ok := c.(*command.ChangeDeposits); ok {
+			return nil, t.reports().changeDeposits(c)
+		}
 		return nil, deposit(t, c)
 	case command.KindAdmit / 10:
 		return t.changeServers(c)

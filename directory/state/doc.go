@@ -50,6 +50,7 @@
 //	track/CODE  alias/CODE  mine/ACCOUNT/CODE
 //	places/ACCOUNT/OFFICE[/PLACE]  what an office has put on an applicant's list
 //	destroyed/CODE                 codes that get no track again
+//	deposited/OFFICE/ID  depositor/OFFICE  the encrypted deposits of an office, their sum and size
 //	destruction/NUMBER  destruction-of/ID  meta/destructions  certificates of destruction, their numbers, how many
 //	edition/SLOT/head  edition/SLOT/sign/MEMBER
 //	bulk/edition/SLOT/PIECE        bodies, in a ring of slots; means nothing without its head

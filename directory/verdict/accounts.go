@@ -6,6 +6,7 @@ import "motcua/directory"
 const (
 	NoMandate       Rule = "no_mandate"
 	TooManyMandates Rule = "too_many_mandates"
+	TooManyDeposits Rule = "too_many_deposits"
 	TooManyPointers Rule = "too_many_pointers"
 )
 
@@ -72,6 +73,7 @@ const (
 var accountRules = map[Rule]wording{
 	NoMandate:       {directory.NotFound, "no such mandate waits for this account"},
 	TooManyMandates: {directory.Exhausted, "one of the two has %s mandates already: end one first"},
+	TooManyDeposits: {directory.Exhausted, "the office has deposited %s bytes, and may deposit no more"},
 	TooManyPointers: {directory.Exhausted, "the office has %s pointers, and may have no more"},
 
 	AccountIDTaken:        {directory.Conflict, "the account's id is taken"},
