@@ -20,6 +20,7 @@ const (
 
 // SetRestored notes when the store was brought back, or found to have lost something.
 func SetRestored(t *store.Tx, now time.Time) error {
+	store.DepositsOf(t).Wake()
 	return t.Set(RestoredName, binary.BigEndian.AppendUint64(nil, uint64(now.Unix())))
 }
 

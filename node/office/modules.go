@@ -70,6 +70,7 @@ func (o *Office) coreModules() []module.Module {
 		{Name: "ledger/watches", Jobs: o.Post.Watches.Jobs},
 		o.Accounts.Module(),
 		o.Auditor.Module(),
+		o.Auditor.Deposits.Module(),
 		o.Eraser.Module(),
 		o.Giver.Module(),
 		o.Links.Module(),

@@ -36,6 +36,7 @@ import (
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/records/erasure"
 	"motcua/node/internal/records/personal"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/internal/statistics/publish"
 	"motcua/node/ledger"
@@ -259,6 +260,8 @@ type Calls struct {
 		erasure.Servers
 		Unpoint(context.Context, []directory.Tag) error
 	}
+	// Deposits may be nil in a simulation.
+	Deposits deposit.Servers
 	// Steward asks for the people of the province; nil in a simulation that has none.
 	Steward func(directory.Account) steward.Tool
 }
@@ -269,7 +272,7 @@ func CallsOf(c *client.Client) Calls {
 		People: people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c, Erasures: c},
 		Tracks: c, Reports: c, Numbers: c, Steward: c.AsSteward,
 		Mandates: client.Persons{Client: c}, Pointers: client.Persons{Client: c},
-		Destructions: client.Destructions{Client: c},
+		Destructions: client.Destructions{Client: c}, Deposits: client.Deposits{Client: c},
 	}
 }
 

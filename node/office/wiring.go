@@ -34,6 +34,7 @@ import (
 	"motcua/node/internal/records/erasure"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/records/retention"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/internal/statistics/publish"
 	"motcua/node/ledger"
@@ -305,8 +306,11 @@ func assemble(c Config) *Office {
 		// Recovery of lost data, and the hand-over to a successor.
 		Regainer: regain.NewRegainer(here, &o.Auditor, &o.Ledger, watches, c.Peers, c.Offices, &o.Arrivals, &o.Post),
 		Mender:   regain.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
-		Auditor:  regain.Auditor{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry},
-		Keeper:   regain.Keeper{Premises: here, Post: &o.Post},
+		Auditor: regain.Auditor{
+			Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry,
+			Deposits: &deposit.Keeper{Premises: here, Servers: c.Deposits, Worked: o.Auditor.Worked},
+		},
+		Keeper: regain.Keeper{Premises: here, Post: &o.Post},
 		Giver: handover.Giver{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Mender: &o.Mender, Post: &o.Post, Rights: &o.Rights,
 			Asker: &o.Asker, Belongings: belongings,

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/damage"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -26,6 +27,7 @@ type Auditor struct {
 	Ledger   *ledger.Ledger
 	Regainer *Regainer
 	Registry Registry // nil in a simulation
+	Deposits *deposit.Keeper
 
 	count   count
 	leasing leasing

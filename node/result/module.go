@@ -13,17 +13,16 @@ const heardPrefix = "recalls/"
 func (rc *Recalls) Module() module.Module {
 	return module.Module{Name: "result", Jobs: rc.Jobs, Tables: []lifecycle.Table{
 		lifecycle.Cache(store.SettingPlace(heardPrefix)),
-		{ // Every office fetches those of the others, but never its own.
+		{ // Every office fetches those of the others, and deposits its own.
 			Place:   store.CorePlace("recalls"),
 			Title:   directory.Text{VI: "Kết quả bị thu hồi", EN: "Recalled results"},
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,
 			Merger:  lifecycle.Follows,
-			Loss: lifecycle.Lost(directory.Text{
-				VI: "Thu hồi lại các kết quả mà cơ quan đã thu hồi.",
-				EN: "Repeat the recalls that this office has made.",
-			}),
+			Loss:    lifecycle.Deposited(restoreRecall),
 		},
 	}}
 }
+
+func restoreRecall(t *store.Tx, _ string, r store.Recall) error { return store.RecallsOf(t).Put(r) }

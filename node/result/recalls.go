@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/stamp"
@@ -119,9 +120,15 @@ func (rc *Recalls) Ask(ctx context.Context, office directory.OfficeCode, ref str
 
 func heardKey(office directory.OfficeCode) string { return heardPrefix + string(office) }
 
+// caughtUp tells whether this office knows all its own recalls. After a loss of data they first have to come back.
+func (rc *Recalls) caughtUp() bool {
+	status, err := deposit.StatusOf(rc.Store)
+	return err == nil && status.CaughtUp()
+}
+
 // heard is when an office last gave its list, zero if it never has.
 func (rc *Recalls) heard(office directory.OfficeCode) time.Time {
-	if office == rc.Code {
+	if office == rc.Code && rc.caughtUp() {
 		return rc.Now()
 	}
 	var b []byte
@@ -143,6 +150,9 @@ func (rc *Recalls) listOf(office directory.OfficeCode) ([]byte, error) {
 
 // Serve answers [peer.AskRecalls]. It leaves the list out where the asker has it.
 func (rc *Recalls) Serve(q peer.Question) (a peer.Answer, err error) {
+	if !rc.caughtUp() { // the asker would take the list as up to date
+		return a, directory.Errorf("list recalls", directory.Conflict, "the office is recovering from a loss of data")
+	}
 	if a.Recalls, err = rc.listOf(rc.Code); digest.Of(a.Recalls) == q.Blob {
 		a.Recalls = nil
 	}

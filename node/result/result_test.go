@@ -203,6 +203,27 @@ func TestARecallIsKnownAtOtherNodesAsOfATime(t *testing.T) {
 	}
 }
 
+func TestARecallComesBackToAnOldDisk(t *testing.T) {
+	s := begin(t)
+	id, file := s.reported()
+	rollBack := s.district.DiskImage()
+	ot.Must(t, s.district.Results.Recall(t.Context(), s.leader, s.kid, id, "Sai thẩm quyền", "x"))
+	s.Report()
+	rollBack()
+	portals := []directory.OfficeCode{ot.District, ot.Island}
+	for _, at := range portals {
+		if got := s.checked(at, file); !got.AsOf.IsZero() || !got.Amended.IsZero() {
+			t.Errorf("%s, before the recall is back: %+v, want nothing known", at, got.Standing)
+		}
+	}
+	s.Report()
+	for _, at := range portals {
+		if got := s.checked(at, file); got.Verdict() != pades.Invalid || !got.AsOf.Equal(s.Now) {
+			t.Errorf("%s: %+v, want it recalled", at, got.Standing)
+		}
+	}
+}
+
 func TestACorrectionReachesTheApplicantInAnyOrder(t *testing.T) {
 	for _, late := range []bool{true, false} {
 		s, ctx := begin(t), t.Context()

@@ -48,6 +48,9 @@ func (t *Tx) Append(chain, expected digest.Digest, events []dossier.Signed) erro
 		if err := t.Prints().number(e); err != nil {
 			return err
 		}
+		if err := withRecall(e.Event, RecallsOf(t).Issue); err != nil {
+			return err
+		}
 		if err := t.addToLog(e.ID()); err != nil {
 			return err
 		}
@@ -72,7 +75,7 @@ func (t *Tx) link(chain digest.Digest, h Head, e dossier.Signed) (Head, error) {
 	if err := t.put(tEvent.of(chain).number(v.Seq), e.Record); err != nil {
 		return h, err
 	}
-	if err := RecallsOf(t).index(v); err != nil {
+	if err := withRecall(v, RecallsOf(t).Put); err != nil {
 		return h, err
 	}
 	t.unnumbered.events = append(t.unnumbered.events, v)
@@ -128,6 +131,9 @@ func (t *Tx) Regain(chain digest.Digest, events []dossier.Signed) (Copied, error
 		if err == nil && done.Added > 0 && e.Event.Seq >= h.Length {
 			if _, err = t.Prints().count(e.Event); err == nil {
 				err = t.addToLog(e.ID())
+			}
+			if err == nil {
+				err = withRecall(e.Event, RecallsOf(t).Issue)
 			}
 		}
 	}

@@ -101,6 +101,8 @@ type Store struct {
 	inCheck   atomic.Bool           // while checking waits
 	unchecked error                 // why that check has not passed; read it after checking
 
+	depositsDue chan struct{}
+
 	attemptsBusy sync.Mutex // one at a time writes the file
 	mu           sync.Mutex
 	attempts     map[digest.Digest]Attempt // of parcels
@@ -172,7 +174,7 @@ func openLocked(dir string, o Options) (*Store, error) {
 		engine:   &engine{failure: dbfiles.NewFailure(dir), files: dbfiles.Tables{Dir: dir, Secret: secret, Log: o.Log}},
 		suspects: &suspects{all: map[Subject]bool{}, wake: make(chan struct{}, 1)},
 		jobs:     make(chan *job), closing: make(chan struct{}), stopped: make(chan struct{}),
-		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(),
+		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(), depositsDue: make(chan struct{}, 1),
 	}
 	quick := takeSound(dir)
 	if err := s.openDatabase(quick); err != nil {

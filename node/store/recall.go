@@ -1,6 +1,7 @@
 package store
 
 import (
+	"fmt"
 	"math"
 
 	"motcua/node/act"
@@ -34,12 +35,21 @@ func (rs Recalls) Put(r Recall) error {
 	return rs.tx.put(k, r)
 }
 
-// index adds the recall that an event makes.
-func (rs Recalls) index(e dossier.Event) error {
+// Issue adds a recall that this office makes, and deposits it.
+func (rs Recalls) Issue(r Recall) error {
+	if err := rs.Put(r); err != nil {
+		return err
+	}
+	name := fmt.Sprintf("%s/%s/%d/%t", r.Ref, r.Office, r.At, r.Corrected) // none replaces another: Put joins them
+	return CorePlace("recalls").Deposit(rs.tx.Inherited(""), name, r.At, r)
+}
+
+// withRecall calls add with the recall that an event makes, if it makes one.
+func withRecall(e dossier.Event, add func(Recall) error) error {
 	if !e.Kind.Amends() && (!e.Kind.Undoes() || dossier.FactsOf(e).Amends == "") {
 		return nil
 	}
-	return rs.Put(Recall{dossier.FactsOf(e).Amends, e.Office, e.At, e.Kind == act.Corrected})
+	return add(Recall{dossier.FactsOf(e).Amends, e.Office, e.At, e.Kind == act.Corrected})
 }
 
 // List returns the recalls of a reference, and all for "".

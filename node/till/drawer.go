@@ -297,7 +297,7 @@ func CancelRefunded(t *store.Tx, s dossier.State) error {
 		if ok && p.Back > 0 && r.CancelledAt == 0 {
 			r.CancelledAt, r.Reason = p.Back, p.Reason
 			err = errors.Join(putRefunded(t, r),
-				store.RecallsOf(t).Put(store.Recall{Ref: stampRef(r), Office: p.Office, At: p.Back}))
+				store.RecallsOf(t).Issue(store.Recall{Ref: stampRef(r), Office: p.Office, At: p.Back}))
 		}
 		if err != nil {
 			return err

@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/damage"
+	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/text"
 )
@@ -84,4 +85,17 @@ func TestADamagedDossierIsExplained(t *testing.T) {
 	if len(n.Office.Store.Care().TakeSuspects()) == 0 {
 		t.Error("the damage is reported to nobody")
 	}
+}
+
+func TestThePageOfALossTellsWhatComesBack(t *testing.T) {
+	p := newProvince(t)
+	p.staff("xa", commune)
+	n := p.nodes[commune]
+	xa := n.officer(t, "xa")
+	if strings.Contains(xa.get("/en/desk/data").text(), "Legal holds") {
+		t.Error("the page tells of a loss before there is one")
+	}
+	must(t, n.Office.Store.Update(t.Context(), func(tx *store.Tx) error { return ledger.SetRestored(tx, p.clock()) }))
+	must(t, n.Office.Auditor.Deposits.Sync(t.Context()))
+	xa.get("/en/desk/data").sees("Legal holds", "Recalled results", "Recovered", "Check these settings.")
 }

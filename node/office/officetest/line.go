@@ -181,7 +181,7 @@ func (p *Province) Take(from, to directory.OfficeCode, parcel replication.Parcel
 func (p *Province) Report() {
 	p.T.Helper()
 	for _, n := range p.Offices {
-		if err := errors.Join(n.ReportTracks(p.T.Context()),
+		if err := errors.Join(n.ReportTracks(p.T.Context()), n.Auditor.Deposits.Sync(p.T.Context()),
 			n.Accounts.ConfirmProvisional(p.T.Context())); err != nil && !errors.Is(err, ErrLine) {
 			p.T.Fatal(err)
 		}

@@ -49,6 +49,7 @@ func (n *Node) Open(c directory.OfficeCode) {
 	persons := Persons{&n.Province.Persons, c, s.Line, func() time.Time { return n.Province.Now }}
 	calls.Mandates, calls.Pointers = persons, persons
 	calls.Destructions = Destructions{persons, n.Province}
+	calls.Deposits = Deposits{persons}
 	cfg := office.Config{
 		Code: c, Identity: n.Identity, Store: st, Blobs: bl, Spool: n.Spool, Directory: n.Province.Tables(),
 		Catalogue: n.Province.Tables(), Calls: calls, Peers: n.Province.Peers(c),

@@ -15,7 +15,7 @@ import (
 	"motcua/directory/verdict"
 )
 
-// PersonTables are the directory's tables of mandates and pointers, in memory. The zero value is empty.
+// PersonTables are the directory's tables of mandates, pointers and deposits, in memory. The zero value is empty.
 type PersonTables struct {
 	mu   sync.Mutex
 	rows rows

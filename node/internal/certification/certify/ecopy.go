@@ -236,7 +236,7 @@ func (b *Books) strikeECopy(t *store.Tx, e certbook.Entry) (erase func(context.C
 	})
 	if e.SignedAt != 0 {
 		recall := store.Recall{Ref: recallRef(e), Office: string(b.Code), At: e.Struck.At}
-		err = errors.Join(err, store.RecallsOf(t).Put(recall))
+		err = errors.Join(err, store.RecallsOf(t).Issue(recall))
 	}
 	return func(ctx context.Context) {
 		b.erase(ctx, freed)

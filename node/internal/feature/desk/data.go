@@ -2,14 +2,17 @@ package desk
 
 import (
 	"errors"
+	"slices"
 	"strconv"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/damage"
 	"motcua/node/drill"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/upkeep"
 )
@@ -18,6 +21,7 @@ import (
 type dataPages struct {
 	rights site.Admins
 	store  *store.Store
+	ledger *ledger.Ledger
 }
 
 func (h *dataPages) showStoredData(c *site.Request, _ directory.Account) error {
@@ -27,11 +31,28 @@ func (h *dataPages) showStoredData(c *site.Request, _ directory.Account) error {
 		return err
 	}
 	p := NewStoredData(c.Lang, r.Damage, r.Read)
+	if p.Loss, err = h.loss(c, r.Damage); err != nil {
+		return err
+	}
 	drills, _ := drill.RecordOf(h.store) // damage to it is listed like any other
 	for _, d := range drills.Reports {
 		p.Drills = append(p.Drills, Drill{At: d.At, Passed: d.Passed, Dossiers: d.Dossiers, Papers: d.Papers})
 	}
 	return c.Show(p)
+}
+
+// loss is nil unless data were lost lately, or a loss is not dealt with.
+func (h *dataPages) loss(c *site.Request, groups []damage.Group) (p *Loss, err error) {
+	isOpen := func(g damage.Group) bool { return g.Kind == damage.OldCopy && g.State == damage.Open }
+	err = h.store.View(func(t *store.Tx) error {
+		status, errStatus := deposit.StatusIn(t)
+		lately, errLately := h.ledger.RestoredLately(t)
+		if lately || !status.CaughtUp() || slices.ContainsFunc(groups, isOpen) {
+			p = newLoss(c.Lang, h.ledger.LifeCycles.All(), status)
+		}
+		return errors.Join(errStatus, errLately)
+	})
+	return p, ledger.UnlessDamaged(err)
 }
 
 // decisionOf begins an admin's decision about the kind of damage that the address names.

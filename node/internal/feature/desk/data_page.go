@@ -13,6 +13,7 @@ type StoredData struct {
 	Damage []DamageCard
 	Read   time.Time // when everything was last read through; zero for never
 	Drills []Drill   // newest first
+	Loss   *Loss     // nil if there was none
 }
 
 // Drill is a trial restore of the office's backup.

@@ -123,7 +123,7 @@ func mountHousekeeping(h *site.Host) {
 		About: "about.outbox",
 	})
 
-	data := &dataPages{rights: &o.Rights, store: o.Store}
+	data := &dataPages{rights: &o.Rights, store: o.Store, ledger: &o.Ledger}
 	h.Desk("GET /desk/data", data.showStoredData)
 	h.Desk("GET /desk/data/{kind}", site.Reauthenticated(data.settleForm))
 	h.Desk("POST /desk/data/{kind}", site.Reauthenticated(data.settleDamage))

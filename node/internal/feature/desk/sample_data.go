@@ -4,9 +4,13 @@ import (
 	"fmt"
 	"time"
 
+	"motcua/directory"
 	"motcua/node/damage"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
+	"motcua/node/store"
 )
 
 func sampleStoredData(s *sampler.Sampler) {
@@ -26,7 +30,15 @@ func sampleStoredData(s *sampler.Sampler) {
 	groups := damage.Groups(all, s.Now)
 	f := s.Frame(ui.Desk, "Trần Thị Bích Ngọc")
 	f.Admin = true
-	s.Put("data-damaged", f, NewStoredData(s.Lang, groups, found))
+	damaged := NewStoredData(s.Lang, groups, found)
+	deposited := lifecycle.Loss{Kind: lifecycle.LossDeposited}
+	damaged.Loss = newLoss(s.Lang, []lifecycle.Table{
+		{Title: directory.Text{VI: "Lệnh tạm giữ", EN: "Legal holds"}, Loss: deposited},
+		{Title: directory.Text{VI: "Hồ sơ", EN: "Dossiers"}, Loss: lifecycle.Regained},
+		lifecycle.Setting(directory.Text{VI: "Mức phí", EN: "Fee rates"}, store.Place{}),
+		lifecycle.Setting(directory.Text{VI: "Mẫu kết quả", EN: "Templates of results"}, store.Place{}),
+	}, deposit.Waiting)
+	s.Put("data-damaged", f, damaged)
 	drilled := NewStoredData(s.Lang, nil, found)
 	drilled.Drills = []Drill{{At: s.Now, Passed: true, Dossiers: 412, Papers: 977}, {At: s.Now.AddDate(0, 0, -1)}}
 	s.Put("data-drills", f, drilled)

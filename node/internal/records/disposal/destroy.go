@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/node/internal/records/erasure"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/store"
 )
 
@@ -89,6 +90,9 @@ func (r *run) all(ctx context.Context) error {
 
 // check reads the list, and fails unless it is due beyond doubt.
 func (r *run) check(t *store.Tx) (err error) {
+	if status, err := deposit.StatusIn(t); !status.CaughtUp() { // a hold may be missing
+		return cmp.Or(err, errNotDue)
+	}
 	if r.list, err = getList(t, r.number); err == nil && !(r.Clock.MaySweep() && r.isDue(r.list)) {
 		return errNotDue
 	}

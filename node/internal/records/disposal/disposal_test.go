@@ -352,6 +352,7 @@ func TestAfterARestoreAListMustBeApprovedAgain(t *testing.T) {
 	s.must(s.n.Disposal.CallOff(t.Context(), s.head, number, "Chờ thanh tra"))
 	restore()
 	s.must(s.n.Store.Update(t.Context(), func(t *store.Tx) error { return ledger.SetRestored(t, s.Now) }))
+	s.Report()
 	if l := s.after(disposal.Wait, number); l.State() != disposal.Proposed || len(l.Voided) != 2 || s.buried(m) {
 		t.Fatalf("the lost call-off is ignored: %+v", l)
 	}

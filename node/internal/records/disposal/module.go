@@ -36,10 +36,7 @@ func (s *Service) Module() module.Module {
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
 			Merger:  lifecycle.Joined("holds", packOrders, takeOrder),
-			Loss: lifecycle.Lost(directory.Text{
-				VI: "Nhập lại trước khi tiêu hủy bất kỳ hồ sơ nào.",
-				EN: "Enter them again before anything is destroyed.",
-			}),
+			Loss:    lifecycle.Deposited(s.restoreOrder),
 		},
 		lifecycle.Cache(lifecycle.Book(hearings)),
 	}}

@@ -16,6 +16,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -92,7 +93,7 @@ func (s *Service) Hold(ctx context.Context, a directory.Account, in Order, token
 			o.Codes = append(o.Codes, code)
 		}
 		o.Codes = slices.Compact(slices.Sorted(slices.Values(o.Codes)))
-		return orders.Put(t, o.ID, o)
+		return errors.Join(orders.Put(t, o.ID, o), depositOrder(t, "entered", o))
 	})
 }
 
@@ -136,7 +137,7 @@ func (s *Service) Lift(ctx context.Context, a directory.Account, id, ground stri
 			return err
 		}
 		o.Lifted, o.Ground = s.stamp(a), ground
-		return orders.Put(t, id, o)
+		return errors.Join(orders.Put(t, id, o), depositOrder(t, "lifted", o))
 	})
 }
 
@@ -191,10 +192,60 @@ func takeOrder(t *store.Tx, chain digest.Digest, o Order) error {
 	if err != nil {
 		return err
 	}
+	// After a loss of data the dossier comes again, and its order may be back already.
+	taken := func(own Order) bool { return own.ID != o.ID && len(o.codesBeyond(own)) == 0 }
+	if slices.ContainsFunc(all, taken) {
+		return nil
+	}
 	if i := slices.IndexFunc(all, func(o Order) bool { return o.Holds() && len(o.Codes) < MaxCodes }); i >= 0 {
 		all[i].Codes = append(all[i].Codes, o.Codes...)
-		return orders.Put(t, all[i].ID, all[i])
+		o.ID = all[i].ID
+		return errors.Join(orders.Put(t, o.ID, all[i]), depositOrder(t, chain.String(), o))
 	}
 	o.ID += "-" + chain.Short()
-	return orders.Put(t, o.ID, o)
+	return errors.Join(orders.Put(t, o.ID, o), depositOrder(t, chain.String(), o))
+}
+
+// codesBeyond are the codes of an order that another does not have.
+func (o Order) codesBeyond(other Order) []string {
+	return slices.DeleteFunc(slices.Clone(o.Codes), func(c string) bool { return slices.Contains(other.Codes, c) })
+}
+
+// depositOrder deposits one step of an order: its entry, a dossier that joins it, or its lifting.
+func depositOrder(t *store.Tx, step string, o Order) error {
+	return lifecycle.Book(orders).Deposit(t, o.ID+"/"+step, max(o.Entered.At, o.Lifted.At), o)
+}
+
+func (s *Service) restoreOrder(t *store.Tx, _ string, o Order) error {
+	s.surveys.forget()
+	return mergeOrder(t, o)
+}
+
+// mergeOrder joins a deposited step with the stored order. Steps may come in any order. A lifting frees only the
+// dossiers that the head saw in the order: each of the others stays held, by an order of its own.
+func mergeOrder(t *store.Tx, step Order) error {
+	o, known, err := orders.Get(t, step.ID)
+	if err != nil {
+		return err
+	}
+	if !known {
+		return orders.Put(t, step.ID, step)
+	}
+	if o.Holds() == step.Holds() {
+		o.Codes = append(o.Codes, step.codesBeyond(o)...)
+		return orders.Put(t, o.ID, o)
+	}
+	lifted, held := o, step
+	if o.Holds() {
+		lifted, held = step, o
+	}
+	for _, code := range held.codesBeyond(lifted) {
+		single := held
+		single.ID += "-" + digest.Of([]byte(code)).Short()
+		single.Codes = []string{code}
+		if err := mergeOrder(t, single); err != nil {
+			return err
+		}
+	}
+	return orders.Put(t, lifted.ID, lifted)
 }

@@ -3,14 +3,18 @@ package lifecycle
 import (
 	"errors"
 
+	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/store"
 )
 
 // Loss says what becomes of rows that were written after the disk image or backup from which a node runs.
 type Loss struct {
 	Kind LossKind
-	// Advice is that of [Lost].
+	// Advice is that of [Lost] or [Loss.AndLost].
 	Advice directory.Text
+	// Restore is the function of [Deposited], on an encoded value.
+	Restore func(t *store.Tx, name string, value []byte) error
 }
 
 // LossKind is the kind of a [Loss].
@@ -18,9 +22,10 @@ type LossKind string
 
 // The kinds.
 const (
-	LossRebuilt  LossKind = "rebuilt"
-	LossRegained LossKind = "regained"
-	LossLost     LossKind = "lost"
+	LossRebuilt   LossKind = "rebuilt"
+	LossRegained  LossKind = "regained"
+	LossDeposited LossKind = "deposited"
+	LossLost      LossKind = "lost"
 )
 
 var (
@@ -34,9 +39,34 @@ var (
 // Lost rows do not come back. The advice tells the office what to do.
 func Lost(advice directory.Text) Loss { return Loss{Kind: LossLost, Advice: advice} }
 
+// Deposited rows forbid something, and come back from the directory. The service calls [store.Place.Deposit] in the
+// transaction that makes such a fact.
+//
+// After a loss, restore gets each forgotten fact, unless the node has a later one of that name. Different names come
+// in any order. The transaction has the books that the fact was made in, own or inherited. Restore must be idempotent,
+// and deposits nothing. The record that the fact is about may be lost. After an error the fact is offered again, and
+// until then the node has not caught up.
+func Deposited[T any](restore func(t *store.Tx, name string, fact T) error) Loss {
+	return Loss{Kind: LossDeposited, Restore: func(t *store.Tx, name string, value []byte) error {
+		var fact T
+		if err := wire.Unmarshal(value, &fact); err != nil {
+			return err
+		}
+		return restore(t, name, fact)
+	}}
+}
+
+// AndLost says that the rest of a [Deposited] table does not come back. The advice tells the office what to do.
+func (l Loss) AndLost(advice directory.Text) Loss {
+	l.Advice = advice
+	return l
+}
+
 func (l Loss) validate() error {
+	advises := l.Kind == LossLost || l.Advice != directory.Text{}
 	return errors.Join(
 		require(l.Kind != "", "Loss has no answer"),
-		require(l.Kind != LossLost || inBoth(l.Advice), "Loss needs both languages"),
+		require(l.Kind != LossDeposited || l.Restore != nil, "Deposited needs a function"),
+		require(!advises || inBoth(l.Advice), "Loss needs both languages"),
 	)
 }

@@ -1,0 +1,81 @@
+package desk
+
+import (
+	"slices"
+	"strings"
+
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/recovery/deposit"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Loss tells which kinds of records come back after a loss of data, and what to do about the others.
+type Loss struct {
+	Deposited, Regained string // titles
+	Tag                 ui.Tag // whether the deposited ones are back
+	Meaning             string
+	Lost                []ui.Row // titles, and their advice
+}
+
+// newLoss words the declarations of the tables.
+func newLoss(l text.Lang, tables []lifecycle.Table, status deposit.Status) *Loss {
+	titles := map[lifecycle.LossKind][]string{}
+	advice := map[string][]string{} // by title
+	for _, t := range tables {
+		title := t.Title.In(string(l))
+		if todo := t.Loss.Advice.In(string(l)); todo != "" {
+			advice[title] = appendOnce(advice[title], todo)
+			titles[lifecycle.LossLost] = appendOnce(titles[lifecycle.LossLost], title)
+			if t.Loss.Kind == lifecycle.LossDeposited {
+				title = l.T("data.loss.in_part", title)
+			}
+		}
+		titles[t.Loss.Kind] = appendOnce(titles[t.Loss.Kind], title)
+	}
+	regained := titles[lifecycle.LossRegained]
+	for i, title := range regained {
+		if advice[title] != nil {
+			regained[i] = l.T("data.loss.in_part", title)
+		}
+	}
+	p := &Loss{
+		Deposited: strings.Join(titles[lifecycle.LossDeposited], "; "),
+		Regained:  strings.Join(regained, "; "),
+		Lost:      byAdvice(titles[lifecycle.LossLost], advice),
+	}
+	p.Tag, p.Meaning = depositWords(l, status)
+	return p
+}
+
+// byAdvice gives titles with the same advice one row.
+func byAdvice(titles []string, advice map[string][]string) (rows []ui.Row) {
+	for _, title := range titles {
+		todo := strings.Join(advice[title], " ")
+		if i := slices.IndexFunc(rows, func(r ui.Row) bool { return r.Value == todo }); i >= 0 {
+			rows[i].Label += "; " + title
+		} else {
+			rows = append(rows, ui.Row{Label: title, Value: todo})
+		}
+	}
+	return rows
+}
+
+func depositWords(l text.Lang, status deposit.Status) (tag ui.Tag, meaning string) {
+	switch status {
+	case deposit.Complete:
+		return ui.Tag{Label: l.T("data.loss.back"), Tone: text.Good}, l.T("data.loss.back_do")
+	case deposit.Waiting:
+		return ui.Tag{Label: l.T("data.loss.waiting"), Tone: text.Wait}, l.T("data.loss.waiting_do")
+	case deposit.Settled:
+		return ui.Tag{Label: l.T("data.settled"), Tone: text.Wait}, ""
+	}
+	return ui.Tag{Label: l.T("data.loss.unreadable"), Tone: text.Bad}, l.T("data.loss.unreadable_do")
+}
+
+func appendOnce(all []string, s string) []string {
+	if slices.Contains(all, s) {
+		return all
+	}
+	return append(all, s)
+}

@@ -1,0 +1,56 @@
+package disposal_test
+
+import (
+	"testing"
+
+	"motcua/directory"
+	"motcua/node/internal/records/disposal"
+	. "motcua/node/office/officetest"
+)
+
+func TestDestructionWaitsUntilHoldsAreBack(t *testing.T) {
+	s := newStory(t)
+	all := s.closed(2)
+	freed, held := all[0], all[1]
+	s.on("2029-01-02")
+	number := s.propose(dossiers)
+	rollBack := s.n.DiskImage()
+	s.must(s.n.Disposal.Hold(t.Context(), s.head, disposal.Order{Reference: "1", Codes: []string{freed.Code}}, "a"))
+	s.must(s.n.Disposal.Lift(t.Context(), s.head, MustOf(s.n.Disposal.Orders(s.head))[0].ID, "Đã xong"))
+	s.must(s.n.Disposal.Hold(t.Context(), s.head, disposal.Order{Reference: "2", Codes: []string{held.Code}}, "b"))
+	s.Report()
+	rollBack()
+	s.after(disposal.Wait, s.approve(number))
+	if s.buried(freed) || s.buried(held) {
+		t.Fatal("destroyed before the holds are back")
+	}
+	s.Report()
+	s.after(0, number)
+	if !s.buried(freed) {
+		t.Error("a lifted hold is in force again")
+	}
+	if s.buried(held) {
+		t.Error("a held dossier is destroyed")
+	}
+}
+
+func TestAnInheritedHoldComesBack(t *testing.T) {
+	s := newStory(t)
+	s.closed(2)
+	s.must(s.n.Disposal.Hold(t.Context(), s.head, disposal.Order{Reference: "58/TTr", Year: 2026}, "a"))
+	s.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{Commune: Successor})
+	heir := s.Offices[Successor]
+	rollBack := heir.DiskImage()
+	s.HandOver(Commune, Successor)
+	for s.Carry() > 0 {
+	}
+	s.Report()
+	rollBack()
+	if got := MustOf(heir.Disposal.Orders(s.Officer(Successor))); len(got) != 0 {
+		t.Fatalf("the old disk has %+v", got)
+	}
+	s.Report()
+	if got := MustOf(heir.Disposal.Orders(s.Officer(Successor))); len(got) != 1 || len(got[0].Codes) != 2 {
+		t.Errorf("orders = %+v, want one with two dossiers", got)
+	}
+}

@@ -1,0 +1,27 @@
+package deposit
+
+import (
+	"motcua/directory"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// Module declares the deposits. Each is a copy from another table, which answers for the persons in it, and withdraws
+// it with its record.
+func (k *Keeper) Module() module.Module {
+	all, index, queue := store.DepositPlaces()
+	return module.Module{Name: "deposit", Jobs: k.jobs, Tables: []lifecycle.Table{
+		lifecycle.Cache(queue, lifecycle.Book(progresses), store.SettingPlace(keyName)),
+		{
+			Place:   all,
+			Parts:   []store.Place{index},
+			Title:   directory.Text{VI: "Bản lưu các lệnh ngăn chặn", EN: "Copies of prohibitions"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.UntilReplaced,
+			Merger:  lifecycle.NotNeeded,
+			Loss:    lifecycle.Regained,
+		},
+	}}
+}
