@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/damage"
 	"motcua/node/internal/records/lifecycle"
@@ -192,4 +194,16 @@ func TestARefusedFactIsOfferedAgain(t *testing.T) {
 	s.refuses = ""
 	s.sync()
 	s.want(deposit.Complete, "a b")
+}
+
+func TestTheJobSendsADepositAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := begin(t)
+		go job.Run(t.Context(), s.n.Log, s.n.Auditor.Deposits.Module().Jobs()...)
+		time.Sleep(10 * time.Second)
+		s.wantDeposits(0)
+		s.set("a", "banned")
+		time.Sleep(2 * time.Second)
+		s.wantDeposits(1)
+	})
 }
