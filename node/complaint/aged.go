@@ -96,7 +96,8 @@ func (r *Register) ServeDisputed(_ context.Context, from string, _ bool) (codes 
 	all, err := r.waiting()
 	for _, c := range all {
 		code, notDossier := dossier.ParseCode(c.Dossier)
-		if c.Dossier != "" && (notDossier != nil || string(code.Office) == from || r.IsClosed(code.Office)) {
+		mayHold := notDossier != nil || r.Routes.MayHold(from, string(code.Office), c.Dossier)
+		if c.Dossier != "" && (mayHold || r.IsClosed(code.Office)) {
 			codes = append(codes, c.Dossier)
 		}
 	}

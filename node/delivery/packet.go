@@ -244,7 +244,7 @@ func (rs *Returns) past(tree ledger.Tree, c dossier.Collected) (chosen, recorded
 	for _, e := range tree.Chain {
 		s, _ = dossier.Apply(s, e) // the tree has replayed it
 		desk := dossier.DeliveryOf(s).Desk
-		chosen = chosen || desk != "" && rs.Routes.SpeaksFor(c.Desk, desk)
+		chosen = chosen || desk != "" && rs.Routes.MayHold(c.Desk, desk, tree.Root.Code)
 		if e.Event.Kind == act.Collected {
 			b, _ := dossier.BodyOf[dossier.Collected](e.Event)
 			recorded = recorded || b == c

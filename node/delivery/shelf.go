@@ -74,13 +74,13 @@ func (sh *Shelf) Take(_ context.Context, from string, p Packet) (ledger.Change, 
 		return ledger.Change{}, content.Refuse("the result has too many files", nil)
 	}
 	code, err := dossier.ParseCode(p.Offer.Code)
-	if p.Offer.Code != "" && (err != nil || !sh.Routes.SpeaksFor(from, string(code.Office))) {
+	if p.Offer.Code != "" && (err != nil || !sh.Routes.MayHold(from, string(code.Office), p.Offer.Code)) {
 		return ledger.Change{}, fmt.Errorf("edition %d does not say that office %s has this dossier",
 			sh.Directory.Number(), from)
 	}
 	return ledger.Change{Chain: p.Chain, Files: p.Files(), Extra: func(t *store.Tx) error {
 		old, known, err := items.Get(t, p.Chain.String())
-		if err != nil || known && (old.Length > p.Length || !sh.Routes.SpeaksFor(from, old.Root)) {
+		if err != nil || known && (old.Length > p.Length || !sh.Routes.MayHold(from, old.Root, old.Offer.Code)) {
 			return err
 		}
 		same := p.Offer.Reopenings == old.Offer.Reopenings && p.Offer.result() == old.Offer.result() &&

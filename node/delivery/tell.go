@@ -70,7 +70,7 @@ func (rs *Returns) Hear(ctx context.Context, from string, m Returned) (bool, err
 	switch {
 	case err != nil:
 		return false, premises.AsNotFound("returned", err)
-	case !rs.Routes.SpeaksFor(from, root.Answers()):
+	case !rs.Routes.MayHold(from, root.Answers(), root.Code):
 		return false, directory.Errorf("returned", directory.Denied, "the dossier is another office's")
 	case m.Method != "" && dossier.Returned{Method: m.Method}.Validate() != nil:
 		return false, directory.Errorf("returned", directory.Newer, "this way of returning is not known here")

@@ -121,7 +121,7 @@ func (en *Endings) part(ctx context.Context, from string, m CallOff) (*ledger.Ba
 		return nil, err
 	case !known:
 		return nil, errOvertook
-	case !en.Routes.SpeaksFor(from, parent.Answers()) && !en.Routes.SpeaksFor(from, asked.To):
+	case !en.Routes.MayHold(from, parent.Answers(), parent.Code) && !en.Routes.MayHold(from, asked.To, parent.Code):
 		return nil, fmt.Errorf("edition %d does not say that office %s has this dossier", en.Directory.Number(), from)
 	}
 	b := new(ledger.Batch)

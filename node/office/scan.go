@@ -137,7 +137,7 @@ func (ps *Post) scansAnew(ctx context.Context, to string, h ledger.Held) (ledger
 	}
 	files := ledger.Attachments(append([][]dossier.Signed{h.Chain}, kids...)...)
 	for _, c := range slices.Backward(d.Requests()) {
-		if ps.Routes.SpeaksFor(to, c.To) {
+		if ps.Routes.MayHold(to, c.To, d.Root.Code) {
 			return ps.scansParcel(ctx, to, c, h.Chain, kids, files)
 		}
 	}

@@ -131,37 +131,6 @@ func (r *Routes) ancestor(origin string, x reform.Matter, l directory.LevelID, o
 		l, origin, on, r.Directory.Number())
 }
 
-// TookOver tells whether an office has taken over from one that closes, be it closed itself by now: what was on its
-// way to it is still its own, to be handed on. That holds too where the closing was corrected since.
-func (r *Routes) TookOver(f directory.Office, heir directory.OfficeCode) bool {
-	on, seen := max(r.Today(), f.Valid.To.AddDays(1)), map[directory.OfficeCode]bool{}
-	for todo := []directory.Office{f}; len(todo) > 0; todo = todo[1:] {
-		c := todo[0]
-		if seen[c.Code] {
-			continue
-		}
-		seen[c.Code] = true
-		heirs := c.FormerSuccessors("")
-		if c.Valid.To != "" && c.Valid.To < on {
-			heirs = append(heirs, c.Successors...)
-		}
-		for _, code := range heirs {
-			if code == heir {
-				return true
-			}
-			next, _ := r.Directory.Office(code)
-			todo = append(todo, next)
-		}
-	}
-	return false
-}
-
-// SpeaksFor tells whether an office is another one, or has taken over from it.
-func (r *Routes) SpeaksFor(office, other string) bool {
-	f, _ := r.Directory.Office(directory.OfficeCode(other))
-	return office == other || r.TookOver(f, directory.OfficeCode(office))
-}
-
 // Receives tells whether an office is open and has a node to which something can be sent.
 func (r *Routes) Receives(office string) bool {
 	p, err := r.Directory.Resolve(replication.Name(office))

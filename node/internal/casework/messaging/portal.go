@@ -88,7 +88,7 @@ func (s *Service) TakeThread(_ context.Context, from string, c Copy) (ledger.Cha
 	}
 	return ledger.Change{Extra: func(t *store.Tx) error {
 		row, err := t.Rows().Get(c.Chain)
-		if err == nil && !s.Routes.SpeaksFor(from, row.Root) {
+		if err == nil && !s.Routes.MayHold(from, row.Root, row.Code) {
 			return nil
 		}
 		return cmp.Or(ledger.UnlessNotFound(err), c.keep(t))

@@ -182,7 +182,7 @@ func (s *Service) inTurn(root dossier.State, id, after digest.Digest, patient bo
 func (s *Service) checkWriter(ctx context.Context, h ledger.Held, m dossier.Message) error {
 	stranger := refusal(RuleClosed, "messages.stranger")
 	if m.Kind != act.MessageReceived {
-		speaksFor := func(office string) bool { return s.Routes.SpeaksFor(m.Office, office) }
+		speaksFor := func(office string) bool { return s.Routes.MayHold(m.Office, office, h.State.Code) }
 		asked := func(c dossier.Child) bool { return !c.Consults() && speaksFor(c.To) }
 		nested := len(h.State.Children) > 0 && slices.ContainsFunc(h.Plan.Places, speaksFor)
 		if nested || slices.ContainsFunc(h.State.Children, asked) || ledger.Wrote(h.Chain, m.Office) {

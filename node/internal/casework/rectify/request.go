@@ -139,7 +139,7 @@ func (cs *Corrections) checkSender(h ledger.Held, from string, r Request) error 
 		return errors.New("the part that corrects is not known here yet") // the root chain may be put back later
 	case asked.Consults() || r.Correction.From.Officer == "":
 		return content.Refuse("only an officer of an office that was asked for steps corrects a dossier", nil)
-	case !cs.Routes.SpeaksFor(office, asked.To):
+	case !cs.Routes.MayHold(office, asked.To, h.State.Code):
 		return fmt.Errorf("edition %d does not say that office %s has this dossier", cs.Directory.Number(), office)
 	}
 	return nil
@@ -152,7 +152,7 @@ func (cs *Corrections) TakeDeclined(_ context.Context, from string, m Request) (
 	case err != nil:
 		return ledger.Change{}, err
 	case m.Declined.VI == "" || len(m.Declined.VI)+len(m.Declined.EN) > dossier.MaxNote,
-		!ledger.Wrote(chain, from) && !cs.Routes.SpeaksFor(from, root.Answers()):
+		!ledger.Wrote(chain, from) && !cs.Routes.MayHold(from, root.Answers(), root.Code):
 		return ledger.Change{}, content.Refuse("the answer has no reason, or is of another office", nil)
 	}
 	return ledger.Change{Extra: func(t *store.Tx) error {

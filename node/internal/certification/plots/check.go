@@ -123,16 +123,16 @@ func (r *Register) find(t *store.Tx, sought [][]term, except []string) (out []Fi
 		return nil, err
 	}
 	for _, name := range slices.Sorted(maps.Keys(hits)) {
-		p, endedAt, err := actAt(t, name)
+		p, end, err := r.endedAct(t, name)
 		if err != nil {
 			return nil, err
 		}
-		if endedAt != 0 && !p.Act.IsStop() {
+		if end.at != 0 && !p.Act.IsStop() {
 			continue
 		}
 		f := hits[name]
-		f.Act, f.Office, f.Lifted = *p.Act, p.Office, premises.Millis(endedAt)
-		f.Holds = f.IsStop() && endedAt == 0 && !f.hasRunOut(r.Today())
+		f.Act, f.Office, f.Lifted = *p.Act, p.Office, premises.Millis(end.at)
+		f.Holds = f.IsStop() && end.at == 0 && !f.hasRunOut(r.Today())
 		slices.Sort(f.Plots)
 		f.Plots = slices.Compact(f.Plots)
 		out = append(out, f)

@@ -20,7 +20,7 @@ const (
 	keys     store.Book[reuse.Secret] = "plot-index/keys"     // by the name of their pointer
 	tagged   store.Book[bool]         = "plot-index/tags"     // by tag and the name of a pointer
 	stopped  store.Book[bool]         = "plot-index/stops"    // by the name of a pointer
-	ended    store.Book[int64]        = "plot-index/ends"     // when, by the name of the pointer that has ended
+	ended    store.Book[int64]        = "plot-index/ends"     // when: see keepEnd
 	sums     store.Book[sum]          = "plot-index/sums"     // by span.key
 	hearings store.Book[hearing]      = "plot-index/heard"    // by office
 )
@@ -91,7 +91,7 @@ func keep(t *store.Tx, p pointer) error {
 	case p.Key != nil:
 		err = keys.Put(t, name, *p.Key)
 	case p.End != nil:
-		err = ended.Put(t, p.End.Of, p.At)
+		err = keepEnd(t, p)
 	case p.Act.IsStop():
 		err = stopped.Put(t, name, true)
 	}
@@ -120,17 +120,13 @@ func addToSums(t *store.Tx, office directory.OfficeCode, name string) error {
 	return nil
 }
 
-// actAt reads the pointer of an act, and when that was ended: 0 for never.
-func actAt(t *store.Tx, name string) (p pointer, endedAt int64, err error) {
-	p, _, err = pointers.Get(t, name)
+// actAt reads the pointer of an act.
+func actAt(t *store.Tx, name string) (pointer, error) {
+	p, _, err := pointers.Get(t, name)
 	if err == nil && p.Act == nil {
 		err = fmt.Errorf("pointer %s is missing: %w", name, store.ErrDamaged)
 	}
-	if err != nil {
-		return p, 0, err
-	}
-	endedAt, _, err = ended.Get(t, name)
-	return p, endedAt, err
+	return p, err
 }
 
 // indexed lists the offices of which anything is known here, and some more. Each stands once, in the order of codes.

@@ -79,7 +79,7 @@ func (a Act) wellFormed() bool {
 	return a.Number != "" && a.Day.Validate() == nil && (a.Until == "" || a.Until.Validate() == nil)
 }
 
-// verify checks a pointer before it is kept. An office ends its own acts, and those of an office that it took over.
+// verify checks a pointer before it is kept. Whether a successor's end counts is for [Register.endedAct].
 func (p pointer) verify(pr *premises.Premises) error {
 	if _, known := pr.Directory.Office(p.Office); !known || p.At <= 0 || p.At > dossier.MaxAt {
 		return errMalformed

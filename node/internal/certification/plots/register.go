@@ -69,7 +69,7 @@ func (r *Register) Note(t *store.Tx, m Mention) error {
 		return err
 	}
 	if noted {
-		old, _, err := actAt(t, name)
+		old, err := actAt(t, name)
 		if err != nil || *old.Act == *p.Act && slices.Equal(old.Tags, p.Tags) {
 			return err
 		}

@@ -29,6 +29,8 @@ type Stop struct {
 	// Lifted is when it was lifted. Holds says that it is neither lifted nor past its last day.
 	Lifted time.Time
 	Holds  bool
+	// LiftedBy is the office that has lifted it. Who did, and on which ground, is recorded there.
+	LiftedBy directory.OfficeCode
 }
 
 // Details are what stays at the office of a stop notice. After a restore there may be a notice without them.
@@ -147,7 +149,7 @@ func (r *Register) Lift(ctx context.Context, a directory.Account, id, ground str
 	})
 }
 
-// Stop returns a stop notice of this office, or of one that it took over.
+// Stop returns a stop notice of this office, or of a closed one that it took over.
 func (r *Register) Stop(a directory.Account, id string) (s Stop, err error) {
 	if err := r.RequireLooker(a); err != nil {
 		return s, err
@@ -157,20 +159,23 @@ func (r *Register) Stop(a directory.Account, id string) (s Stop, err error) {
 }
 
 func (r *Register) answersFor(id string) bool {
-	return r.Routes.SpeaksFor(string(r.Code), string(officeOf(id)))
+	return r.Routes.ActedFor(r.Code, officeOf(id), r.Now())
 }
 
 func (r *Register) stopAt(t *store.Tx, id string) (Stop, error) {
 	if _, is, err := stopped.Get(t, id); !is || !r.answersFor(id) {
 		return Stop{}, cmp.Or(err, error(directory.Errorf("stop notice", directory.NotFound, "there is none such here")))
 	}
-	p, endedAt, err := actAt(t, id)
+	p, end, err := r.endedAct(t, id)
 	d, _, errDetails := details.Get(t, id)
 	if err = errors.Join(err, errDetails); err != nil {
 		return Stop{}, err
 	}
 	d.ID = id
-	return Stop{*p.Act, d, p.Office, premises.Millis(endedAt), endedAt == 0 && !p.Act.hasRunOut(r.Today())}, nil
+	return Stop{
+		Act: *p.Act, Details: d, Office: p.Office, Lifted: premises.Millis(end.at), LiftedBy: end.office,
+		Holds: end.at == 0 && !p.Act.hasRunOut(r.Today()),
+	}, nil
 }
 
 // Stops lists the stop notices that [Register.Stop] returns and that have all the words: first those that hold, and

@@ -170,6 +170,10 @@ func (f *Feature) stop(c *site.Request, a directory.Account) error {
 	}
 	c.OwnPath = stopsPath + "/" + id
 	page := stopPage(c.Lang, s, f.officeName(c)(s.Office, ""))
+	if s.LiftedBy != "" && s.LiftedBy != s.Office {
+		row := ui.Row{Label: c.Lang.T("plots.lifted_at"), Value: f.officeName(c)(s.LiftedBy, "")}
+		page.Sections[0].Rows = append(page.Sections[0].Rows, row)
+	}
 	if page.Form = form; s.Lifted.IsZero() && f.Register.MayStop(a) {
 		page.Sections = append(page.Sections, liftSection(c.Lang, id, site.Typed(v, "ground"), form.Problems))
 	}
