@@ -2,6 +2,7 @@ package records
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -94,10 +95,8 @@ func duePage(l text.Lang, s retention.Schedule, v disposal.Survey, ticked []stri
 // heldWords counts dossiers by their reasons, "" for none.
 func heldWords(l text.Lang, held map[disposal.Reason]int) string {
 	var parts []string
-	for _, r := range []disposal.Reason{
-		disposal.Ordered, disposal.Disputed, disposal.Unpaid, disposal.Open, disposal.NotDue, disposal.Gone,
-	} {
-		if held[r] > 0 {
+	for _, r := range slices.Sorted(maps.Keys(held)) {
+		if r != "" && held[r] > 0 {
 			parts = append(parts, text.Lower(reason(l, r))+" ("+count(l, held[r])+")")
 		}
 	}

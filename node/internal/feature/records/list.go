@@ -3,6 +3,7 @@ package records
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/destruction"
@@ -95,6 +96,7 @@ type review struct {
 	unarchived int
 	bar        string // why the reader cannot approve it
 	clockOff   bool
+	awaited    []string // the names of the offices whose answer it waits for
 	erasure    erasure.Standing
 }
 
@@ -119,6 +121,13 @@ func (p *pages) list(c *site.Request, a directory.Account, list disposal.List) e
 	r, err := p.review(a, list)
 	if err != nil {
 		return err
+	}
+	awaited, err := p.Awaited(list)
+	if err != nil {
+		return err
+	}
+	for _, office := range awaited {
+		r.awaited = append(r.awaited, c.OfficeName(p.Ref(string(office), p.Today())))
 	}
 	return c.Show(r.page(c.Lang))
 }
@@ -185,6 +194,9 @@ func (r review) warnings(l text.Lang) (out []string) {
 	}
 	if len(r.Voided) > 0 && r.State() == disposal.Proposed {
 		out = append(out, l.T("records.warn.restored"))
+	}
+	if len(r.awaited) > 0 {
+		out = append(out, l.T("records.warn.awaited", strings.Join(r.awaited, ", ")))
 	}
 	if r.clockOff {
 		out = append(out, l.T("records.warn.clock"))

@@ -8,8 +8,10 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/internal/records/disposal"
+	"motcua/node/internal/records/erasure"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/premises"
 	"motcua/node/text"
 )
 
@@ -19,11 +21,45 @@ func (p *pages) orders(c *site.Request, a directory.Account) error {
 		return err
 	}
 	shown, pager := site.Paged(c, ordersPath, "orders", all)
-	return c.Show(ordersPage(c.Lang, shown, pager, p.Leads(a)))
+	page := ordersPage(c.Lang, shown, pager, p.Leads(a))
+	copies, n, err := p.Eraser.Deferred(copiesShown)
+	if err != nil {
+		return err
+	}
+	if n > 0 {
+		name := func(office string) string { return c.OfficeName(p.Ref(office, p.Today())) }
+		page.Sections = append(page.Sections, copiesSection(c.Lang, copies, n, name))
+	}
+	return c.Show(page)
+}
+
+const copiesShown = 100
+
+// copiesSection lists the first of n copies that are kept although other offices have destroyed their dossiers.
+func copiesSection(l text.Lang, first []erasure.Deferred, n int, name func(office string) string) ui.BoardSection {
+	s := ui.BoardSection{
+		ID: "copies", Title: l.T("records.copies", count(l, n)), Notes: []string{l.T("records.copies_note")},
+		Heads: []string{l.T("records.dossiers"), l.T("records.state.destroyed"), l.T("records.col.state")},
+	}
+	for _, d := range first {
+		why := ui.Cell{Text: reason(l, disposal.Ordered)}
+		if d.Awaits != "" {
+			why = ui.Cell{Text: reason(l, disposal.Unanswered), Small: name(string(d.Awaits))}
+		}
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
+			{Text: d.Item.Code, Code: true},
+			{Text: name(d.Office), Small: d.Number + ", " + l.Date(premises.Millis(d.At))},
+			why,
+		}})
+	}
+	return s
 }
 
 // covers says what an order holds.
 func covers(l text.Lang, o disposal.Order) string {
+	if o.Scope() != "" && o.Year != 0 {
+		return l.T("records.year_of", o.Year, string(o.Scope()))
+	}
 	all := slices.Clone(o.Codes)
 	if o.Year != 0 {
 		all = slices.Insert(all, 0, l.T("records.whole_year", o.Year))

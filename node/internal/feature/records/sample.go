@@ -144,7 +144,12 @@ func orderSamples(s *sampler.Sampler) {
 			Ground: "Bản án đã có hiệu lực",
 		},
 	}
-	s.AddDesk("records-orders", ordersPage(s.Lang, all, ui.Pager{}, true))
+	page := ordersPage(s.Lang, all, ui.Pager{}, true)
+	kept := erasure.Deferred{Item: erasure.Item{Code: "H32.22327-230412-0017"}, Number: "HTL-260105-01"}
+	kept.At = s.Now.UnixMilli()
+	name := func(string) string { return s.Say("UBND phường Vĩnh Hòa", "Vĩnh Hòa Ward") }
+	page.Sections = append(page.Sections, copiesSection(s.Lang, []erasure.Deferred{kept}, 1, name))
+	s.AddDesk("records-orders", page)
 	s.AddDesk("records-orders-empty", ordersPage(s.Lang, nil, ui.Pager{}, false))
 	addAsk(s, "records-hold", holdForm(s.Lang, ""))
 	addAsk(s, "records-lift", liftForm(s.Lang, all[0]))

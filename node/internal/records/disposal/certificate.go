@@ -128,7 +128,7 @@ func (s *Service) Status(ctx context.Context) (Status, error) {
 		return Status{}, err
 	}
 	out := Status{
-		Survey: c.survey(s.Now()), Orders: len(c.orders), Lists: []ListStatus{}, Erasure: Erasure(standing),
+		Survey: c.survey(s.Now()), Orders: c.own, Lists: []ListStatus{}, Erasure: Erasure(standing),
 		ClockOff: !s.Clock.MaySweep(),
 	}
 	err := s.Store.View(func(t *store.Tx) error {

@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
+	"motcua/directory"
 	"motcua/node/internal/records/erasure"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/store"
@@ -20,12 +21,18 @@ func (s *Service) Jobs() []job.Job {
 	return []job.Job{{Name: "records/lists", Do: s.CarryOut, Delay: 10 * time.Minute, Every: time.Hour}}
 }
 
-// CarryOut destroys what is on the lists whose wait is over. After a crash it goes on where it was. While a list is
-// open it also asks other offices for their complaints, so that the list's page shows them.
+// CarryOut destroys what is on the lists whose wait is over. After a crash it goes on where it was. It also asks other
+// offices for their complaints and holds: while a list is open, and until it has heard that those have ended.
 func (s *Service) CarryOut(ctx context.Context) error {
 	var open []List
-	err := s.Store.View(func(t *store.Tx) (err error) { open, err = openLists(t); return err })
-	if err != nil || len(open) == 0 || !s.Clock.MaySweep() {
+	var heldElsewhere bool
+	err := s.Store.View(func(t *store.Tx) (err error) {
+		if open, err = openLists(t); err == nil {
+			heldElsewhere, err = s.heardOfAny(t)
+		}
+		return err
+	})
+	if err != nil || len(open) == 0 && !heldElsewhere || !s.Clock.MaySweep() {
 		return err
 	}
 	due := slices.DeleteFunc(open, func(l List) bool { return !s.isDue(l) })
@@ -46,7 +53,7 @@ func (s *Service) CarryOut(ctx context.Context) error {
 	return err
 }
 
-// hearEvery is how often other offices are asked for their complaints while no list is due.
+// hearEvery is how often other offices are asked while no list is due.
 const hearEvery = 24 * time.Hour
 
 // isDue tells whether a list is to be carried out now. One that was called off half way still needs its certificate.
@@ -66,20 +73,24 @@ type run struct {
 	number string
 	silent int
 	list   List // as the last commit has left it
+	// unanswered are the offices that have not told their holds. Waits says that the part at hand concerns one.
+	unanswered []directory.OfficeCode
+	waits      bool
 }
 
 func (r *run) all(ctx context.Context) error {
 	defer r.surveys.forget()
-	err := r.step(ctx, func(*store.Tx) (bool, error) {
+	err := r.step(ctx, func(t *store.Tx) (_ bool, err error) {
 		r.list.Begun, r.list.Silent = cmp.Or(r.list.Begun, r.Now().UnixMilli()), r.silent
-		return true, nil
+		r.unanswered, err = r.unheard(t, r.list)
+		return true, err
 	})
 	for i := 0; err == nil && i < len(r.list.Parts); i++ {
 		if !r.list.Parts[i].Done {
 			err = r.part(ctx, i)
 		}
 	}
-	if err != nil {
+	if err != nil || slices.ContainsFunc(r.list.Parts, func(p Part) bool { return !p.Done }) {
 		return err
 	}
 	return r.step(ctx, func(t *store.Tx) (bool, error) {
@@ -120,19 +131,24 @@ func (r *run) commit(ctx context.Context, fn func(*store.Tx) (bool, error)) erro
 
 func (r *run) part(ctx context.Context, i int) (err error) {
 	p := r.list.Parts[i]
+	r.waits = false
 	for first := 0; err == nil && first < p.blocks(); first += blocksAtOnce {
 		err = r.dossiers(ctx, i, first)
 	}
-	var walks []store.Walk
+	var walks []bookWalk
 	if err == nil {
 		err = r.Store.View(func(t *store.Tx) (err error) { walks, err = r.walks(t, p.Book); return err })
 	}
 	for _, walk := range walks {
+		if slices.Contains(r.unanswered, walk.from) {
+			r.waits = true
+			continue
+		}
 		for from, more := "", true; err == nil && more; {
 			from, more, err = r.entries(ctx, i, walk, from)
 		}
 	}
-	if err != nil {
+	if err != nil || r.waits {
 		return err
 	}
 	return r.step(ctx, func(*store.Tx) (bool, error) { r.list.Parts[i].Done = true; return true, nil })
@@ -170,6 +186,8 @@ func (r *run) dossiers(ctx context.Context, part, first int) error {
 				}
 				all[i].Destroyed, all[i].Kept = true, ""
 				r.list.Parts[part].Destroyed++
+			case kept[all[i].Chain] == Unanswered:
+				r.waits = true
 			default:
 				all[i].Kept = cmp.Or(all[i].Kept, kept[all[i].Chain], Gone)
 			}
@@ -198,7 +216,7 @@ func (r *run) destroy(ctx context.Context, all []Item) (map[digest.Digest]Reason
 				return true, err
 			}
 		}
-		if kept[chain], err = j.dossier(t, listed[chain]); !r.list.Open() {
+		if kept[chain], err = j.dossier(t, listed[chain], r.unanswered); !r.list.Open() {
 			kept[chain] = Stopped
 		}
 		return kept[chain] != "", err
@@ -241,7 +259,7 @@ const (
 
 // entries deletes some records of a book from a place on, and returns the place from which to go on.
 func (r *run) entries(
-	ctx context.Context, part int, walk store.Walk, from string,
+	ctx context.Context, part int, walk bookWalk, from string,
 ) (next string, more bool, err error) {
 	err = r.step(ctx, func(t *store.Tx) (bool, error) {
 		p := &r.list.Parts[part]
@@ -250,7 +268,7 @@ func (r *run) entries(
 		}
 		var found []store.Aged
 		read := 0
-		err := walk(t, from, func(place string, a store.Aged) bool {
+		err := walk.each(t, from, func(place string, a store.Aged) bool {
 			if next, more = place, read == readAtOnce || len(found) == deletedAtOnce; more {
 				return false
 			}
@@ -262,7 +280,7 @@ func (r *run) entries(
 		if err != nil || len(found) == 0 {
 			return false, err
 		}
-		n, err := r.delete(t, found)
+		n, err := r.delete(t, found, walk.from)
 		p.Destroyed += n
 		return n > 0, err
 	})
@@ -270,12 +288,12 @@ func (r *run) entries(
 }
 
 // delete removes the records that nothing holds, and counts them.
-func (r *run) delete(t *store.Tx, all []store.Aged) (n int, err error) {
+func (r *run) delete(t *store.Tx, all []store.Aged, from directory.OfficeCode) (n int, err error) {
 	j, err := r.judge(t)
 	held := map[digest.Digest]bool{}
 	for i := 0; err == nil && i < len(all); i++ {
 		var keeps bool
-		if keeps, err = j.keeps(t, all[i], held); !keeps {
+		if keeps, err = j.keeps(t, all[i], from, held); !keeps {
 			n, err = n+1, all[i].Delete()
 		}
 	}

@@ -7,6 +7,8 @@
 //   - A list waits for [Wait] after its second approval. Until it is carried out, it can be called off, and single
 //     dossiers can be taken out of it. Nothing is ever added to it.
 //   - The commit that destroys a record checks its term and its holds again: see [Reason].
+//   - The holds of all offices count. A record waits while an open office that had a part in it has not told its
+//     holds since the list was approved.
 //   - Nothing is destroyed while the clock is in doubt. After data were lost, which may have held a call-off or an
 //     order, a list must be approved again.
 //   - A list that was carried out ends with a signed certificate: see [motcua/node/destruction].
@@ -40,7 +42,7 @@ type Service struct {
 	Rights *people.Rights
 	Eraser *erasure.Eraser
 	Asker  *peer.Asker
-	// Offices are those that may hold a complaint.
+	// Offices are those that may have a complaint or a hold: all that are open and have a node.
 	Offices func() []directory.OfficeCode
 	// Books has further walks, beside those that the tables declare.
 	Books map[retention.Book][]store.Walk

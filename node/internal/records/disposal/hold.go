@@ -1,11 +1,9 @@
 package disposal
 
 import (
-	"context"
 	"errors"
 	"slices"
 	"strings"
-	"sync"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -13,18 +11,18 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/credit"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"
-	"motcua/node/peer"
 	"motcua/node/store"
 )
 
 // Reason is why a record is not destroyed. It is stored, and names its words.
 type Reason string
 
-// The reasons. The first four are holds.
+// The reasons. The first four are holds. A table may declare another: see [lifecycle.Hold].
 const (
-	Ordered  Reason = "ordered"  // an [Order] is in force
+	Ordered  Reason = "ordered"  // an [Order] is in force, here or at another office
 	Disputed Reason = "disputed" // an open complaint names the dossier, here or at another office
 	Unpaid   Reason = "unpaid"   // a fee is owed, too much was paid, or an open credit names it
 	Open     Reason = "open"     // it was opened again, or something is still to be done with it
@@ -32,20 +30,25 @@ const (
 	Gone     Reason = "gone"     // it was handed over, or destroyed by another list
 	TakenOut Reason = "taken_out"
 	Stopped  Reason = "stopped" // the list was called off half way
+	// Unanswered records stay on their list until an office that had a part in them tells its holds.
+	Unanswered Reason = "unanswered"
+	CashOpen          = Reason(lifecycle.CashOpen)
 )
 
 // judge says what keeps records, by what one transaction has read.
 type judge struct {
 	schedule retention.Schedule
 	today    directory.Date
-	ledger   *ledger.Ledger
-	orders   []Order
+	service  *Service
+	orders   []Order // of all offices
+	own      int     // how many of them are this office's
+	tables   []tableHold
 	disputed map[string]bool // codes
 	credits  []credit.Credit // with the texts as [plain] gives them
 }
 
 func (s *Service) judge(t *store.Tx) (*judge, error) {
-	j := &judge{schedule: s.schedule(), today: s.Today(), ledger: s.Ledger, disputed: map[string]bool{}}
+	j := &judge{schedule: s.schedule(), today: s.Today(), service: s, disputed: map[string]bool{}}
 	heardAt := map[string]int64{}
 	dispute := func(codes []string) {
 		for _, typed := range codes {
@@ -62,13 +65,17 @@ func (s *Service) judge(t *store.Tx) (*judge, error) {
 	})
 	codes, errCases := complaint.Disputed(t, func(office string) int64 { return heardAt[office] })
 	dispute(codes)
-	var errOrders, errCredits error
+	var errOrders, errTables, errCredits error
 	j.orders, errOrders = inForce(t)
+	j.own = len(j.orders)
+	others, errOthers := s.heardOrders(t)
+	j.orders = append(j.orders, others...)
+	j.tables, errTables = s.tableHolds(t)
 	j.credits, errCredits = credit.Unsettled(t)
 	for i := range j.credits {
 		j.credits[i].Notice.Text = plain(j.credits[i].Notice.Text)
 	}
-	return j, errors.Join(errHeard, errCases, errOrders, errCredits)
+	return j, errors.Join(errHeard, errCases, errOrders, errOthers, errTables, errCredits)
 }
 
 // plain is the text of a transfer without what banks drop or add between its letters.
@@ -76,31 +83,49 @@ func plain(s string) string {
 	return strings.NewReplacer("-", "", ".", "", " ", "").Replace(input.Code(s))
 }
 
-// order is the first order that holds a dossier.
-func (j *judge) order(r store.Row) (Order, bool) {
-	i := slices.IndexFunc(j.orders, func(o Order) bool {
-		return o.names(r) || o.spans(r) || o.Year == yearOf(r.Updated)
-	})
-	if i < 0 {
-		return Order{}, false
+// tableHold is the hold that a table declares, ready for one transaction.
+type tableHold struct {
+	reason Reason
+	held   lifecycle.Held
+}
+
+func (s *Service) tableHolds(t *store.Tx) (all []tableHold, _ error) {
+	for _, table := range s.LifeCycles.All() {
+		if hold := table.Kept.Hold; hold.Read != nil {
+			held, err := hold.Read(t)
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, tableHold{Reason(hold.Reason), held})
+		}
 	}
-	return j.orders[i], true
+	return all, nil
+}
+
+// order is the first order of any office that holds a dossier.
+func (j *judge) order(t *store.Tx, r store.Row) (Order, bool, error) {
+	return j.service.firstHolding(t, j.orders, r)
 }
 
 // hold is the hold on a dossier, "" for none.
-func (j *judge) hold(r store.Row) Reason {
-	_, ordered := j.order(r)
+func (j *judge) hold(t *store.Tx, r store.Row) (Reason, error) {
+	_, ordered, err := j.order(t, r)
 	switch {
-	case ordered:
-		return Ordered
+	case ordered || err != nil:
+		return Ordered, err
 	case j.disputed[r.Code] || j.disputed[r.Alias]:
-		return Disputed
+		return Disputed, nil
 	case !dossier.Status(r.Status).Ended():
-		return Open
+		return Open, nil
 	case j.unpaid(r):
-		return Unpaid
+		return Unpaid, nil
 	}
-	return ""
+	for _, table := range j.tables {
+		if held, err := table.held(r); held || err != nil {
+			return table.reason, err
+		}
+	}
+	return "", nil
 }
 
 func (j *judge) unpaid(r store.Row) bool {
@@ -117,73 +142,48 @@ func (j *judge) unpaid(r store.Row) bool {
 }
 
 // dossier is why a listed dossier must stay, "" if it may be destroyed. One that was changed since it was listed
-// stays, for its approvers have not seen that.
-func (j *judge) dossier(t *store.Tx, item Item) (Reason, error) {
+// stays, for its approvers have not seen that. Silent are the offices that its list has not heard.
+func (j *judge) dossier(t *store.Tx, item Item, silent []directory.OfficeCode) (Reason, error) {
 	r, err := t.Rows().Get(item.Chain)
-	if err != nil || !j.ledger.AnswersFor(r) {
+	if err != nil || !j.service.Ledger.AnswersFor(r) {
 		return Gone, ledger.UnlessNotFound(err)
 	}
-	if hold := j.hold(r); hold != "" {
-		return hold, nil
+	if hold, err := j.hold(t, r); hold != "" {
+		return hold, err
 	}
 	if r.Updated != item.Ended || !j.schedule.Dossier(r).Over(j.today) {
 		return NotDue, nil
 	}
+	if awaited, err := j.service.concerned(t, r.Chain, silent); len(awaited) > 0 || err != nil {
+		return Unanswered, err
+	}
 	return "", nil
 }
 
-// keeps tells whether a record of a book or log must stay. It does while a dossier that it belongs to is held.
-func (j *judge) keeps(t *store.Tx, a store.Aged, held map[digest.Digest]bool) (bool, error) {
-	if a.Unsettled || slices.ContainsFunc(j.orders, func(o Order) bool { return o.Year == yearOf(a.At) }) {
+// keeps tells whether a record of a book or log must stay. It does while a dossier that it belongs to is held. From is
+// the office whose book it was, "" for this one.
+func (j *judge) keeps(
+	t *store.Tx, a store.Aged, from directory.OfficeCode, held map[digest.Digest]bool,
+) (bool, error) {
+	covers := func(o Order) bool { return o.Year == yearOf(a.At) && (o.Scope() == "" || o.Scope() == from) }
+	if a.Unsettled || slices.ContainsFunc(j.orders, covers) {
 		return true, nil
 	}
 	for _, chain := range a.About {
 		if _, known := held[chain]; !known {
+			var hold Reason
 			r, err := t.Rows().Get(chain)
+			if err == nil {
+				hold, err = j.hold(t, r)
+			}
 			if ledger.UnlessNotFound(err) != nil {
 				return true, err
 			}
-			held[chain] = err == nil && j.hold(r) != ""
+			held[chain] = hold != ""
 		}
 		if held[chain] {
 			return true, nil
 		}
 	}
 	return false, nil
-}
-
-// hearing is what another office has last said of the complaints that it holds. Keys are append only.
-type hearing struct {
-	At    int64    `cbor:"1,keyasint"` // Unix milliseconds
-	Codes []string `cbor:"2,keyasint,omitempty"`
-}
-
-const hearings store.Book[hearing] = "records/heard" // by office
-
-// hear asks all other offices which dossiers their open complaints name, and returns how many gave no answer. What
-// those have said before stands.
-func (s *Service) hear(ctx context.Context) (silent int, err error) {
-	offices := slices.DeleteFunc(s.Offices(), func(o directory.OfficeCode) bool { return o == s.Code })
-	heard := make([]hearing, len(offices))
-	var asking sync.WaitGroup
-	for i, office := range offices {
-		asking.Go(func() {
-			if codes, err := peer.Call[[]string](ctx, s.Asker, string(office), complaint.DisputedTopic, true); err == nil {
-				heard[i] = hearing{s.Now().UnixMilli(), codes}
-			}
-		})
-	}
-	asking.Wait()
-	defer s.surveys.forget()
-	err = s.Store.Update(ctx, func(t *store.Tx) (err error) {
-		for i, h := range heard {
-			if h.At == 0 {
-				silent++
-			} else {
-				err = errors.Join(err, hearings.Put(t, string(offices[i]), h))
-			}
-		}
-		return err
-	})
-	return silent, err
 }

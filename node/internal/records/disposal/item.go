@@ -101,6 +101,10 @@ func (s *Service) Lines(a directory.Account, l List, part int) (out []Line, err 
 		return nil, err
 	}
 	err = s.Store.View(func(t *store.Tx) error {
+		silent, err := s.unheard(t, l)
+		if err != nil {
+			return err
+		}
 		j, errJudge := s.judge(t)
 		all, err := getBlocks(t, l, part, 0, math.MaxInt)
 		class := s.schedule().Class(l.Parts[part].Class)
@@ -108,7 +112,7 @@ func (s *Service) Lines(a directory.Account, l List, part int) (out []Line, err 
 			line := Line{Item: all[i]}
 			if l.Open() && line.waits() {
 				var errArchive error
-				line.Hold, err = j.dossier(t, line.Item)
+				line.Hold, err = j.dossier(t, line.Item, silent)
 				line.Unarchived, errArchive = s.unarchived(t, class, line.Chain)
 				err = errors.Join(err, errArchive)
 			}

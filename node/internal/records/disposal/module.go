@@ -9,7 +9,7 @@ import (
 
 // Module declares the lists for destruction and the legal holds.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "disposal", Jobs: s.Jobs, Tables: []lifecycle.Table{
+	return module.Module{Name: "disposal", Jobs: s.Jobs, Questions: s.topics(), Tables: []lifecycle.Table{
 		{
 			Place: lifecycle.Book(lists),
 			Parts: []store.Place{lifecycle.Book(unfinished), lifecycle.Book(items), lifecycle.Book(certificates)},
@@ -35,9 +35,9 @@ func (s *Service) Module() module.Module {
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
-			Merger:  lifecycle.Joined("holds", packOrders, takeOrder),
+			Merger:  lifecycle.Joined("holds", s.packHolds, takeOrder),
 			Loss:    lifecycle.Deposited(s.restoreOrder),
 		},
-		lifecycle.Cache(lifecycle.Book(hearings)),
+		lifecycle.Cache(lifecycle.Book(hearings), lifecycle.Book(heardHolds)),
 	}}
 }

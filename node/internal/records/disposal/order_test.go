@@ -1,6 +1,7 @@
 package disposal_test
 
 import (
+	"slices"
 	"testing"
 
 	"motcua/directory"
@@ -50,7 +51,9 @@ func TestAnInheritedHoldComesBack(t *testing.T) {
 		t.Fatalf("the old disk has %+v", got)
 	}
 	s.Report()
-	if got := MustOf(heir.Disposal.Orders(s.Officer(Successor))); len(got) != 1 || len(got[0].Codes) != 2 {
-		t.Errorf("orders = %+v, want one with two dossiers", got)
+	got := MustOf(heir.Disposal.Orders(s.Officer(Successor)))
+	slices.SortFunc(got, func(a, b disposal.Order) int { return a.Year - b.Year })
+	if len(got) != 2 || len(got[0].Codes) != 2 || got[1].Scope() != Commune {
+		t.Errorf("orders = %+v, want one with two dossiers, and one for the commune's books", got)
 	}
 }

@@ -183,10 +183,10 @@ func (s *Service) countDossier(t *store.Tx, c *counting, r store.Row, names []st
 	}
 	g := Group{Class: term.Class.ID, Year: yearOf(r.Updated)}
 	due := c.dueOf(g)
-	if hold := c.hold(r); hold != "" {
+	if hold, err := c.hold(t, r); hold != "" {
 		due.Held++
 		c.held[hold]++
-		return nil
+		return err
 	}
 	due.Free++
 	if len(names) > 0 && slices.Contains(names, g.Name()) {
@@ -208,7 +208,7 @@ func (s *Service) unarchived(t *store.Tx, class retention.Class, chain digest.Di
 	return !archived, err
 }
 
-func (c *counting) countBook(ctx context.Context, t *store.Tx, book retention.Book, walks []store.Walk) (err error) {
+func (c *counting) countBook(ctx context.Context, t *store.Tx, book retention.Book, walks []bookWalk) (err error) {
 	class, held := c.schedule.OfBook(book), map[digest.Digest]bool{}
 	if class.Until(c.today) == "" {
 		return nil
@@ -217,12 +217,13 @@ func (c *counting) countBook(ctx context.Context, t *store.Tx, book retention.Bo
 	for !c.schedule.Year(book, last).Over(c.today) {
 		last--
 	}
+	var walk bookWalk
 	meet := func(_ string, a store.Aged) bool {
 		if a.At == 0 || yearOf(a.At) > last {
 			return ctx.Err() == nil
 		}
 		var keeps bool
-		keeps, err = c.keeps(t, a, held)
+		keeps, err = c.keeps(t, a, walk.from, held)
 		if due := c.dueOf(Group{class.ID, book, yearOf(a.At)}); keeps {
 			due.Held++
 		} else {
@@ -230,8 +231,8 @@ func (c *counting) countBook(ctx context.Context, t *store.Tx, book retention.Bo
 		}
 		return err == nil
 	}
-	for _, walk := range walks {
-		errWalk := walk(t, "", meet)
+	for _, walk = range walks {
+		errWalk := walk.each(t, "", meet)
 		if fault := cmp.Or(errWalk, err, ctx.Err()); fault != nil {
 			return fault
 		}
@@ -273,8 +274,10 @@ func (s *Service) FateOf(chain digest.Digest) (f Fate, ok bool, err error) {
 		if err != nil {
 			return err
 		}
-		f.Hold = j.hold(r)
-		if f.Order, _ = j.order(r); f.Over(j.today) {
+		if f.Hold, err = j.hold(t, r); err != nil {
+			return err
+		}
+		if f.Order, _, err = j.order(t, r); err == nil && f.Over(j.today) {
 			f.List, err = listWith(t, r)
 		}
 		return err

@@ -1,38 +1,43 @@
 package disposal
 
 import (
-	"slices"
-
+	"motcua/directory"
 	"motcua/node/internal/records/retention"
 	"motcua/node/store"
 )
 
+// bookWalk is the walk of a book that was inherited from an office, or of this office's own for "".
+type bookWalk struct {
+	walk store.Walk
+	from directory.OfficeCode
+}
+
+func (w bookWalk) each(t *store.Tx, start string, fn func(string, store.Aged) bool) error {
+	return w.walk(t.Inherited(string(w.from)), start, fn)
+}
+
 // walks returns the walks of the tables that declare a class of the schedule, and of those inherited from others.
-func (s *Service) walks(t *store.Tx, class retention.Book) ([]store.Walk, error) {
+func (s *Service) walks(t *store.Tx, class retention.Book) (all []bookWalk, _ error) {
 	keepers, err := t.WithInherited()
 	if err != nil {
 		return nil, err
 	}
-	all := slices.Clone(s.Books[class])
+	for _, walk := range s.Books[class] {
+		all = append(all, bookWalk{walk: walk})
+	}
 	for _, table := range s.LifeCycles.All() {
 		if table.Kept.Class != class {
 			continue
 		}
 		for _, walk := range table.Kept.Walks {
-			all = append(all, walk)
+			all = append(all, bookWalk{walk: walk})
 			if !table.Place.IsBook() {
 				continue
 			}
 			for _, inherited := range keepers[1:] {
-				all = append(all, walkInherited(walk, inherited.InheritedFrom()))
+				all = append(all, bookWalk{walk, directory.OfficeCode(inherited.InheritedFrom())})
 			}
 		}
 	}
 	return all, nil
-}
-
-func walkInherited(walk store.Walk, office string) store.Walk {
-	return func(t *store.Tx, from string, fn func(string, store.Aged) bool) error {
-		return walk(t.Inherited(office), from, fn)
-	}
 }

@@ -6,7 +6,9 @@
 //
 // # What it promises
 //
-//   - A node obeys a certificate only for dossiers that the signer answers for, or has taken over.
+//   - A node obeys a certificate only for dossiers that the signer answers for, or was handed. After a split
+//     or an undone merger it first asks the other offices that may have them.
+//   - A copy under a legal hold of this office stays until the hold is lifted.
 //   - A destroyed chain is never stored again, whichever parcel, peer or backup brings it.
 //   - Each step can be repeated. After a crash the work goes on from the certificates that wait.
 //   - The files of the database are written anew within [RewriteEvery] of a deletion.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
+	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -19,12 +21,16 @@ import (
 // of its dossiers' events in memory.
 const itemsAtOnce = 5000
 
-// Erase carries out the certificates that wait.
+// Erase carries out the certificates that wait, and what earlier ones had to leave.
 func (e *Eraser) Erase(ctx context.Context) error {
+	return errors.Join(e.inBatches(ctx, (*batch).gatherDeferred), e.inBatches(ctx, (*batch).gather))
+}
+
+func (e *Eraser) inBatches(ctx context.Context, gather func(b *batch, after *string) error) error {
 	for after := ""; ; {
-		b := &batch{Eraser: e, names: newNames(), codes: map[digest.Digest]string{}}
-		err := b.gather(&after)
-		if err != nil || len(b.done) == 0 {
+		b := &batch{Eraser: e, names: newNames(), codes: map[digest.Digest]string{}, resumed: map[string]bool{}}
+		err := gather(b, &after)
+		if err != nil || len(b.done)+len(b.orders) == 0 {
 			return err
 		}
 		if err := b.erase(ctx); err != nil {
@@ -43,6 +49,8 @@ type batch struct {
 	chains   []digest.Digest          // that are buried here, children too
 	codes    map[digest.Digest]string // of their dossiers
 	messages []ledger.SentMessage
+	claims   map[claim]bool  // what rivals have answered
+	resumed  map[string]bool // the names of deferred orders that are not deferred again
 }
 
 // order is one dossier of a certificate.
@@ -89,8 +97,14 @@ func (e *Eraser) verify(r record.Record) (Certificate, error) {
 }
 
 func (b *batch) erase(ctx context.Context) error {
+	if err := b.askRivals(ctx); err != nil {
+		return err
+	}
 	if err := inUpdates(ctx, b.Store, b.orders, b.bury); err != nil {
 		return err
+	}
+	if len(b.done)+len(b.resumed) == 0 {
+		return nil // all is deferred again
 	}
 	if err := b.Store.View(b.collect); err != nil {
 		return err
@@ -112,6 +126,9 @@ func (b *batch) erase(ctx context.Context) error {
 	if err == nil {
 		err = inUpdates(ctx, b.Store, b.mine, keepOwn)
 	}
+	if err == nil {
+		err = inUpdates(ctx, b.Store, slices.Collect(maps.Keys(b.resumed)), deferred.Delete)
+	}
 	if err != nil {
 		return err
 	}
@@ -132,14 +149,16 @@ func (b *batch) bury(t *store.Tx, o order) error {
 	switch {
 	case ledger.UnlessGone(err) != nil:
 		return err
-	case row.Chain.IsZero() && b.Routes.SpeaksFor(string(b.Code), o.by.Office):
+	case row.Chain.IsZero() && b.Routes.MayHold(string(b.Code), o.by.Office, o.Code):
 		row = store.Row{Chain: o.Chain, Kind: store.RowRoot, Code: o.Code, Alias: o.Alias, Root: o.by.Office}
 	case row.Chain.IsZero():
 		return nil
-	case row.Kind == store.RowChild || !b.Routes.SpeaksFor(o.by.Office, row.Root):
-		b.Log.Error("a certificate of destruction names a dossier of another office, which is kept",
-			"office", o.by.Office, "chain", o.Chain.Short())
+	case row.Kind == store.RowChild:
 		return nil
+	case row.Grave == nil:
+		if obey, err := b.obeys(t, o, row); err != nil || !obey {
+			return err
+		}
 	}
 	return errors.Join(b.Pointers.Leave(t, row), t.Bury(row, o.by.grave(o.Item)))
 }
@@ -177,7 +196,7 @@ func (b *batch) collectOne(t *store.Tx, o order) error {
 		return ledger.UnlessDamaged(err)
 	default:
 		b.foreign[o.Chain.String()] = true
-		if office, _, _ := strings.Cut(o.Code, "-"); b.Routes.SpeaksFor(o.by.Office, office) || o.Alias == "" {
+		if office, _, _ := strings.Cut(o.Code, "-"); b.Routes.MayHold(o.by.Office, office, o.Code) || o.Alias == "" {
 			for _, code := range freeCodes(t, o.Code, o.Alias) {
 				b.foreign[code] = true
 			}

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -22,6 +23,9 @@ type Eraser struct {
 	Ledger  *ledger.Ledger
 	Servers Servers // nil in a simulation without a directory
 	Spool   interface{ Drop(digest.Digest) error }
+	Asker   *peer.Asker
+	// Held tells whether a legal hold of this office keeps its copy of a dossier.
+	Held func(*store.Tx, store.Row) (bool, error)
 	// Pointers remove the directory's pointers to persons of whom the office holds nothing any more.
 	Pointers interface {
 		Leave(*store.Tx, store.Row) error
@@ -80,6 +84,9 @@ func (e *Eraser) destroyOne(
 	row, err := t.Rows().Get(chain)
 	if err != nil || !e.Ledger.AnswersFor(row) || !dossier.Status(row.Status).Ended() {
 		return ledger.UnlessNotFound(err)
+	}
+	if keeper, err := e.Ledger.KeeperOf(t, row); err != nil || keeper != string(e.Code) {
+		return err
 	}
 	if spare != nil {
 		if spared, err := spare(t, chain); spared || err != nil {

@@ -9,7 +9,7 @@ import (
 
 // Module declares the eraser. The directory keeps the certificates of all offices.
 func (e *Eraser) Module() module.Module {
-	return module.Module{Name: "erasure", Jobs: e.Jobs, Tables: []lifecycle.Table{
+	return module.Module{Name: "erasure", Jobs: e.Jobs, Questions: e.topics(), Tables: []lifecycle.Table{
 		{
 			Place:   lifecycle.Book(own),
 			Parts:   []store.Place{lifecycle.Book(unfiled), lifecycle.Book(waiting)},
@@ -20,6 +20,6 @@ func (e *Eraser) Module() module.Module {
 			Merger:  lifecycle.Follows,
 			Loss:    lifecycle.Regained,
 		},
-		lifecycle.Cache(lifecycle.Book(heard), lifecycle.Book(rewritten)),
+		lifecycle.Cache(lifecycle.Book(heard), lifecycle.Book(rewritten), lifecycle.Book(deferred)),
 	}}
 }

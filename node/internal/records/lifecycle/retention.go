@@ -16,6 +16,31 @@ type Retention struct {
 	Walks []store.Walk
 	// Term says for how long, where no schedule does.
 	Term directory.Text
+	// Hold is that of [Retention.Holding].
+	Hold Hold
+}
+
+// Hold keeps dossiers from destruction while a table has unfinished business with them.
+type Hold struct {
+	Reason HoldReason
+	// Read is called once for a transaction, and what it returns is called for each dossier in it. So read the few
+	// open rows in Read, or look one key up for a dossier.
+	Read func(*store.Tx) (Held, error)
+}
+
+// Held tells whether the dossier of a row is held.
+type Held func(store.Row) (bool, error)
+
+// HoldReason says why a table holds a dossier. It is stored, and its words are records.reason.REASON.
+type HoldReason string
+
+// CashOpen holds a dossier whose cash is not closed.
+const CashOpen HoldReason = "cash_open"
+
+// Holding adds a [Hold] to a retention.
+func (r Retention) Holding(why HoldReason, read func(*store.Tx) (Held, error)) Retention {
+	r.Hold = Hold{why, read}
+	return r
 }
 
 // RetentionKind is the kind of a [Retention].
@@ -49,6 +74,7 @@ func Expiring(term directory.Text) Retention { return Retention{Kind: KeptExpiri
 func (r Retention) validate(t Table) error {
 	return errors.Join(
 		require(r.Kind != "", "Kept has no answer"),
+		require((r.Hold.Reason == "") == (r.Hold.Read == nil), "Holding needs a reason and a function"),
 		require(r.Kind != KeptWithOwner || t.Owner.Kind != OwnerOffice, "WithOwner needs a dossier or an account"),
 		require(r.Kind != KeptForEver || t.Owner.Kind == OwnerOffice, "Permanent needs the office as Owner"),
 		require(r.Kind != KeptScheduled || r.Class != "" && len(r.Walks) > 0, "Scheduled needs a class and a walk"),
