@@ -212,6 +212,9 @@ func (rs *Returns) TakeHanded(ctx context.Context, from string, m Handed) (c led
 	if err != nil {
 		return c, fmt.Errorf("the dossier may still be on its way here: %w", err)
 	}
+	if tree.Root, err = rs.Ledger.WithKeeper(tree.Root); err != nil {
+		return c, err
+	}
 	chosen, recorded := rs.past(tree, m.Collected)
 	switch s := tree.Root; {
 	case !chosen || from != m.Collected.Desk && !slices.Contains(s.Former, from):

@@ -258,6 +258,9 @@ func (a Act) event(s State, k act.Kind, body interface{ Validate() error }) (Eve
 		Actor: actor, Edition: a.Edition, Kind: k, Body: b,
 	}
 	e.Version, e.Back = e.format(), s.Length > 0 && e.At < s.Dated()
+	if s.Keeper != "" {
+		e.KeptFor = s.Office
+	}
 	return e, nil
 }
 

@@ -104,6 +104,9 @@ type Event struct {
 	// Back says that At lies before the date of the event before: that one had a wrong clock. The key makes an older
 	// node wait for its upgrade.
 	Back bool `cbor:"33,keyasint,omitempty"`
+	// KeptFor is the office at which the chain ended, where its keeper writes: see [State.Keeper]. The key makes an
+	// older node wait for its upgrade.
+	KeptFor string `cbor:"34,keyasint,omitempty"`
 }
 
 // Attachment is a paper or result kept as a sealed file.

@@ -50,7 +50,7 @@ type attempt struct {
 }
 
 func (t *attempt) permit(e act.Entry) *Rule {
-	if r := t.writable(e.Place); r != nil {
+	if r := t.writable(e); r != nil {
 		return r
 	}
 	if r := notStopping(t); r != nil && e.Group == act.Route {
@@ -68,16 +68,18 @@ func (t *attempt) permit(e act.Entry) *Rule {
 	return rule(RuleRole)
 }
 
-// writable checks that the actor's office may add an event of such a place to the chain.
-func (t *attempt) writable(p act.Place) *Rule {
-	switch {
+// writable checks that the actor's office may add an event of an act to the chain.
+func (t *attempt) writable(e act.Entry) *Rule {
+	switch p := e.Place; {
 	case t.Length == 0:
 		return unless(inPlace(t.State, p), RuleNotBegun)
 	case p == act.First, p == act.Admission && t.Status != StatusSubmitted:
 		return rule(RuleBegun)
 	case t.Ended() && p < act.BeyondEnd:
 		return rule(RuleEnded)
-	case t.Successor != "" && t.by.Office == t.Office:
+	case t.Keeper != "" && t.by.Office == t.Keeper:
+		return unless(byKeeper(e.Kind), RuleEnded)
+	case t.Answers() != t.Office && t.by.Office == t.Office:
 		return rule(RuleHandedOver)
 	}
 	return unless(t.Holds(t.by.Office), RuleOffice)

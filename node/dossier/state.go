@@ -56,6 +56,9 @@ type State struct {
 	Former []string // the writers before it, the first of them first
 	// Successor is the office that it was handed over to and that has not taken it; "" for none. As long, nobody writes.
 	Successor string
+	// Keeper is the office that it was handed to after its end, "" for none. It alone writes, and only to amend results.
+	// The chain shows it from its first event on; before that only the two offices know.
+	Keeper string
 	// At orders the states of a chain, and never falls. It is the date of the last event in Unix milliseconds, unless
 	// an earlier one is dated ahead of that: then BackAt is. See Dated.
 	At, BackAt int64
@@ -155,10 +158,12 @@ func (s State) AcceptedAt() int64 {
 }
 
 // Holds tells whether an office may go on with the chain: it is the one writer, and has not handed it over.
-func (s State) Holds(office string) bool { return s.Office == office && s.Successor == "" }
+func (s State) Holds(office string) bool {
+	return s.Office == office && s.Successor == "" && s.Keeper == ""
+}
 
 // Answers is the office that has the chain, or is about to: the one to ask and to write to.
-func (s State) Answers() string { return cmp.Or(s.Successor, s.Office) }
+func (s State) Answers() string { return cmp.Or(s.Successor, s.Keeper, s.Office) }
 
 // ErrChain is wrapped by every error about an event that does not follow from those before it.
 var ErrChain = errors.New("event does not follow")
@@ -170,6 +175,13 @@ func Apply(s State, e Signed) (State, error) {
 	v := e.Event
 	if err := follows(s, v); err != nil {
 		return s, fmt.Errorf("event %d of chain %s: %w", v.Seq, v.Chain.Short(), err)
+	}
+	if v.KeptFor != "" {
+		if !s.Ended() || v.KeptFor != s.Office {
+			return s, fmt.Errorf("event %d of chain %s: it has not ended at %q: %w", v.Seq, v.Chain.Short(), v.KeptFor,
+				ErrChain)
+		}
+		s.Keeper = v.Office
 	}
 	if s.Length == 0 {
 		s.Chain, s.Office, s.Origin, s.Begun = v.Chain, v.Office, v.Office, v.At
@@ -210,7 +222,9 @@ func follows(s State, e Event) error {
 		return fmt.Errorf("stands at place %d, want %d: %w", e.Seq, s.Length, ErrChain)
 	case e.Prev != s.Head:
 		return fmt.Errorf("hangs on %s, the head is %s: %w", e.Prev.Short(), s.Head.Short(), ErrChain)
-	case e.Office == "" || s.Length > 0 && e.Office != s.Answers():
+	case e.KeptFor == "" && s.Keeper != "", e.KeptFor != "" && !byKeeper(e.Kind):
+		return fmt.Errorf("a chain that was handed over after its end is only amended, by its keeper: %w", ErrChain)
+	case e.Office == "" || s.Length > 0 && e.Office != s.Answers() && e.KeptFor == "":
 		return fmt.Errorf("written by %q, the chain is %q's: %w", e.Office, s.Answers(), ErrChain)
 	case (e.Kind == act.Taken) != (s.Successor != ""):
 		return fmt.Errorf("a hand-over is followed by its taking, and nothing else is: %w", ErrChain)

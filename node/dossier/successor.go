@@ -1,9 +1,12 @@
 package dossier
 
 import (
+	"fmt"
 	"slices"
+	"time"
 
 	"motcua/directory"
+	"motcua/node/act"
 )
 
 // Successors lists the offices to which a dossier of an office may have passed by a day, also through others. Had is
@@ -26,4 +29,22 @@ func Successors(
 		}
 	}
 	return all
+}
+
+// byKeeper tells whether the keeper of an ended chain may write events of a kind.
+func byKeeper(k act.Kind) bool { return k.Amends() || k == act.AmendmentNoted || k == act.Progressed }
+
+// ErrKeeper says that an office has amended an ended chain, and is not known as a successor of its last writer.
+var ErrKeeper = fmt.Errorf("its office is not known to have taken the chain over: %w", ErrChain)
+
+func verifyKeeper(before, e Event, find func(directory.OfficeCode) (directory.Office, bool)) error {
+	if e.KeptFor == "" || e.Office == before.Office {
+		return nil
+	}
+	last, _ := find(directory.OfficeCode(before.Office))
+	heirs := Successors(last, directory.DateOf(time.UnixMilli(before.At)), directory.DateOf(time.UnixMilli(e.At)), find)
+	if !slices.Contains(heirs, directory.OfficeCode(e.Office)) {
+		return ErrKeeper
+	}
+	return nil
 }

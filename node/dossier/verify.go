@@ -6,6 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/directory"
 	"motcua/node/act"
 )
 
@@ -17,6 +18,8 @@ type KeyOf func(office string, at int64, signer digest.Digest) (*record.PublicKe
 // before, that the office changes only from a hand-over to its taking by the office named there, and that a submission
 // or reply inside was signed by its portal. What the events mean is for Replay. The error wraps
 // record.ErrSignature, ErrChain, ErrMalformed or that of key.
+//
+// It refuses the events of a keeper, whose right only the directory shows: use [VerifiedAmong] for those.
 func Verify(chain []Signed, key KeyOf) error {
 	_, err := Verified(chain, key)
 	return err
@@ -24,8 +27,20 @@ func Verify(chain []Signed, key KeyOf) error {
 
 // Verified is Verify that also tells how many events are good, from the first on.
 func Verified(chain []Signed, key KeyOf) (good int, err error) {
+	return VerifiedAmong(chain, key, func(directory.OfficeCode) (none directory.Office, _ bool) { return none, false })
+}
+
+// VerifiedAmong is Verified with the offices of the directory. A chain that has ended may go on at a successor of its
+// last writer; for any other office the error wraps ErrKeeper.
+func VerifiedAmong(
+	chain []Signed, key KeyOf, find func(directory.OfficeCode) (directory.Office, bool),
+) (good int, err error) {
 	for i, e := range chain {
-		if err := verifyOne(chain, i, key); err != nil {
+		err := verifyOne(chain, i, key)
+		if err == nil && i > 0 {
+			err = verifyKeeper(chain[i-1].Event, e.Event, find)
+		}
+		if err != nil {
 			return i, fmt.Errorf("event %d of chain %s: %w", i, e.Event.Chain.Short(), err)
 		}
 	}

@@ -34,7 +34,7 @@ func (c *checker) chain(i int, rs []record.Record) (s dossier.State, err error) 
 	if i == 0 {
 		c.root = chain
 	}
-	good, bad := dossier.Verified(chain, c.keys.of)
+	good, bad := dossier.VerifiedAmong(chain, c.keys.of, c.keys.office)
 	if bad != nil {
 		c.broken(chain[good].Event, first+good, uint64(good), bad)
 	}

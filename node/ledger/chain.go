@@ -55,7 +55,11 @@ func (l *Ledger) VerifyChain(rs []record.Record) ([]dossier.Signed, dossier.Stat
 	if err != nil {
 		return nil, dossier.State{}, content.UnlessLater("a chain cannot be read", err)
 	}
-	if err := dossier.Verify(chain, l.KeyOf); err != nil {
+	_, err = dossier.VerifiedAmong(chain, l.KeyOf, l.Directory.Office)
+	if errors.Is(err, dossier.ErrKeeper) { // a later edition may know it
+		return nil, dossier.State{}, fmt.Errorf("edition %d: %w", l.Directory.Number(), err)
+	}
+	if err != nil {
 		return nil, dossier.State{}, content.UnlessLater("a chain does not verify", err)
 	}
 	s, err := dossier.Replay(chain)

@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"motcua/node/content"
+	"motcua/node/dossier"
 	"motcua/node/store"
 )
 
@@ -22,4 +23,23 @@ func (l *Ledger) KeeperOf(t *store.Tx, r store.Row) (string, error) {
 		}
 	}
 	return keeper, nil
+}
+
+// WithKeeper sets the keeper of an ended chain that this office has handed over, or was handed. No event records that.
+func (l *Ledger) WithKeeper(s dossier.State) (dossier.State, error) {
+	if !s.Ended() {
+		return s, nil
+	}
+	var keeper string
+	err := l.Store.View(func(t *store.Tx) error {
+		row, err := t.Rows().Get(s.Chain)
+		if err == nil {
+			keeper, err = l.KeeperOf(t, row)
+		}
+		return err
+	})
+	if here := string(l.Code); err == nil && (keeper == here) != (s.Answers() == here) {
+		s.Keeper = keeper
+	}
+	return s, UnlessNotFound(err)
 }

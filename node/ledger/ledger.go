@@ -47,6 +47,9 @@ func (l *Ledger) Load(op string, id digest.Digest) (h Held, err error) {
 	if err != nil {
 		return h, premises.AsNotFound(op, err)
 	}
+	if h.State, err = l.WithKeeper(h.State); err != nil {
+		return h, err
+	}
 	if h.Plan, err = l.Routes.PlanOf(h.Root); err == nil && h.State.IsChild {
 		h.Plan = h.Plan.Asked(h.State)
 	}

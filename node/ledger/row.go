@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,7 +16,8 @@ import (
 func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
 	sub := s.Submission
 	r := store.Row{
-		Chain: s.Chain, Kind: store.RowRoot, Code: s.Code, Alias: sub.Code, Root: s.Office, Holder: Holder(s),
+		Chain: s.Chain, Kind: store.RowRoot, Code: s.Code, Alias: sub.Code, Root: cmp.Or(s.Keeper, s.Office),
+		Holder:    Holder(s),
 		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Applicant: sub.Applicant.Name,
 		Account: string(sub.Applicant.Account),
 		Status:  string(pl.StatusIn(s)), Step: stepID(pl, s), Due: DueNow(s), Updated: s.At, Decided: s.DecidedAt,
@@ -25,7 +27,7 @@ func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
 	if b := l.BillOf(s, pl); s.Code != "" && (b.Owed() > 0 || BillIsTold(s)) {
 		r.Extra = Extra{Bill: &b}.Pack()
 	}
-	r.Copy = s.Office != string(l.Code) && !slices.Contains(s.Former, string(l.Code))
+	r.Copy = r.Root != string(l.Code) && s.Office != string(l.Code) && !slices.Contains(s.Former, string(l.Code))
 	r.Born, r.Place = toldApart(sub.Applicant)
 	_, r.Entered = dossier.EntryOf(s, pl.Register.Step)
 	r.Accepted, r.Figure = s.AcceptedAt(), l.figureOf(s, pl)
@@ -38,7 +40,7 @@ func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
 	if s.Status == dossier.StatusSubmitted && r.Bucket != "" {
 		r.Kind = store.RowSubmission
 	}
-	if len(s.Former) > 0 {
+	if len(s.Former) > 0 || s.Keeper != "" {
 		r.Terms = append(r.Terms, TakenTerm)
 	}
 	return r
@@ -67,7 +69,7 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 			r.Elsewhere = left && i < len(pl.Places) && pl.Places[i] != child.Office
 		}
 	}
-	if len(child.Former) > 0 {
+	if len(child.Former) > 0 || child.Keeper != "" {
 		r.Terms = append(r.Terms, TakenTerm)
 	}
 	return r
@@ -123,6 +125,7 @@ func (l *Ledger) AnswersFor(r store.Row) bool {
 
 // figureOf is what figures count a root chain of this office by, nil for one that they leave out.
 func (l *Ledger) figureOf(s dossier.State, pl dossier.Plan) []byte {
+	s.Keeper = "" // it counts where it ended
 	days, err := l.Days()
 	if err != nil || s.Code == "" || !s.Holds(string(l.Code)) {
 		return nil
@@ -133,6 +136,7 @@ func (l *Ledger) figureOf(s dossier.State, pl dossier.Plan) []byte {
 // requestFigure is figureOf for work that another office asks of this one.
 func (l *Ledger) requestFigure(root dossier.State, asked dossier.Child, child dossier.State) []byte {
 	days, err := l.Days()
+	child.Keeper = ""
 	mine := child.Holds(string(l.Code)) || child.Length == 0 && asked.To == string(l.Code)
 	if err != nil || !mine {
 		return nil

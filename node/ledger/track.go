@@ -15,6 +15,9 @@ func (l *Ledger) TrackOf(s dossier.State, pl dossier.Plan) directory.Track {
 		Code: s.Code, Alias: sub.Code, Root: directory.OfficeCode(s.Office), Holder: directory.OfficeCode(Holder(s)),
 		State: string(pl.StatusIn(s)), Due: DueNow(s), AsOf: s.At, Applicant: sub.Applicant.Account,
 	}
+	if s.Keeper == string(l.Code) {
+		tr.Root = l.Code
+	}
 	if tr.Code == "" { // refused, or not accepted yet: there is no dossier code
 		tr.Code, tr.Alias = sub.Code, ""
 	}

@@ -108,6 +108,9 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 	} else {
 		err = ac.followRoot(ctx, &c, h.State, next, h.Plan, chain)
 	}
+	if err == nil && next.Keeper != "" {
+		err = ac.Post.followKept(ctx, &c, next, chain, h.Brought)
+	}
 	if err == nil && c.Rows[0].Kind == store.RowSubmission {
 		c.Rows[0].Extra = h.Row.Extra // which tells it from another of the same code
 		if e.Kind.OfMessages() {      // a submission waits by this time, and a question must not cost it its turn
@@ -148,6 +151,12 @@ func (ac *Acts) followChild(
 	if err != nil {
 		return err
 	}
+	if asker, err = ac.Ledger.WithKeeper(asker); err != nil {
+		return err
+	}
+	if root, err = ac.Ledger.WithKeeper(root); err != nil {
+		return err
+	}
 	c.Rows = append(c.Rows, ac.Ledger.ChildRow(root, asked, next, h.Plan))
 	if err := ac.Post.followRequest(ctx, c, next, chain); err != nil {
 		return err
@@ -157,10 +166,10 @@ func (ac *Acts) followChild(
 	switch {
 	case !news:
 		return nil
-	case asker.Holds(string(ac.Code)):
+	case asker.Holds(string(ac.Code)), asker.Keeper == string(ac.Code):
 		return ac.Arrivals.noteHere(ctx, c, h)
 	case next.Ended() && next.Head != next.End && to == string(ac.Code):
-		return nil // a result is amended, and the asker is only kept here
+		return nil // a result is amended, and only a copy of the asker has outlived its office
 	}
 	out, err := ac.Post.reportParcel(ctx, h, to)
 	c.Sends = append(c.Sends, out)

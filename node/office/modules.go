@@ -66,6 +66,7 @@ func mustAdd(to *module.Set, m module.Module) {
 func (o *Office) coreModules() []module.Module {
 	return []module.Module{
 		{Name: "office", Jobs: o.ownJobs, Tables: []lifecycle.Table{lifecycle.Cache(store.SettingPlace(retoldName))}},
+		{Name: "office/kept", Messages: map[string]ledger.Reader{keptTopic: ledger.Reading(o.Arrivals.takeKept)}},
 		{Name: "ledger", Jobs: o.Ledger.Jobs, Tables: ledger.Tables()},
 		{Name: "ledger/watches", Jobs: o.Post.Watches.Jobs},
 		o.Accounts.Module(),

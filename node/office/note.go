@@ -23,7 +23,7 @@ func (ar *Arrivals) takeReport(
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	if child.Office != from || !child.IsChild {
+	if child.Office != from && child.Keeper != from || !child.IsChild {
 		return ledger.Change{}, content.Refuse("the report is another office's", nil)
 	}
 	if !child.Ended() && !b.Interim {
@@ -38,7 +38,7 @@ func (ar *Arrivals) takeReport(
 		return ledger.Change{}, err
 	}
 	h.Brought = append([][]dossier.Signed{kid}, below...)
-	if h.State.IsChild { // its own asker may be sent these files at once
+	if h.State.IsChild || h.State.Keeper != "" { // another office may be sent these files at once
 		if err := ar.storeFiles(ctx, ledger.Attachments(h.Brought...), files); err != nil {
 			return ledger.Change{}, err
 		}
@@ -118,16 +118,20 @@ func (ar *Arrivals) note(ctx context.Context, b *ledger.Batch, child dossier.Sta
 	s := b.State
 	asked, _ := ledger.ChildOf(s, child.Chain)
 	reported := asked.Noted && !asked.Lapsed && (asked.Head == child.End || !child.Ended())
-	switch holds := s.Holds(string(ar.Code)); {
+	here := string(ar.Code)
+	wrote := s.Office == here && s.Successor == ""
+	switch holds := s.Holds(here) || s.Keeper == here && reported; {
 	case reported && !amended(b.Brought[0], asked):
-		if holds && s.IsChild && len(b.Brought) > 1 { // it may have been passed up
+		if wrote && s.IsChild && len(b.Brought) > 1 { // it may have been passed up
 			return ar.passUp(ctx, b)
 		}
 		return nil
 	case !holds && !s.Ended():
 		return &content.Unwelcome{Why: replication.HandedOver, Note: s.Answers()}
-	case s.Ended() && s.IsChild && holds && ar.HasClosed() && reported:
+	case s.Ended() && s.IsChild && wrote && ar.HasClosed() && reported:
 		return ar.passUp(ctx, b)
+	case !holds && s.Keeper != "" && reported:
+		return &content.Unwelcome{Why: replication.HandedOver, Note: s.Keeper}
 	case s.Ended() && (!holds || ar.HasClosed() || !asked.Noted):
 		return nil // nobody writes on this chain any more, or waits for the answer
 	}

@@ -89,7 +89,8 @@ func (ar *Arrivals) reportTo(ctx context.Context, chain digest.Digest, to string
 		return c, err
 	}
 	if to == string(ar.Code) {
-		if _, root, errRoot := ar.Ledger.ChainHere(h.State.Asker); errRoot != nil || !root.Holds(to) {
+		asker, errRoot := ar.Ledger.Load("report", h.State.Asker)
+		if errRoot != nil || !asker.State.Holds(to) && asker.State.Keeper != to {
 			return c, errors.Join(errRoot,
 				directory.Errorf("report", directory.Conflict, "the dossier is still on its way here"))
 		}

@@ -49,7 +49,12 @@ func withRecall(e dossier.Event, add func(Recall) error) error {
 	if !e.Kind.Amends() && (!e.Kind.Undoes() || dossier.FactsOf(e).Amends == "") {
 		return nil
 	}
-	return add(Recall{dossier.FactsOf(e).Amends, e.Office, e.At, e.Kind == act.Corrected})
+	r := Recall{dossier.FactsOf(e).Amends, e.Office, e.At, e.Kind == act.Corrected}
+	if err := add(r); err != nil || e.KeptFor == "" {
+		return err
+	}
+	r.Office = e.KeptFor // which is asked about its results again if its closing is undone
+	return add(r)
 }
 
 // List returns the recalls of a reference, and all for "".

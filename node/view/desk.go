@@ -155,7 +155,10 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 }
 
 // addRoot adds what the desk sees of a root chain.
-func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor directory.Account) error {
+func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor directory.Account) (err error) {
+	if d.Root, err = dk.Ledger.WithKeeper(d.Root); err != nil {
+		return err
+	}
 	v.Allowed = dk.allowed(actor, d.Root, d.Plan)
 	dk.allowAmending(v, actor, d.Root, d.Plan)
 	dk.allowRectifying(v, actor, d.Root, d.Plan.Procedure)
@@ -233,6 +236,9 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 	if kid, ok := d.Kids[row.Chain]; ok {
 		var err error
 		if child, err = dossier.Replay(kid); err != nil {
+			return err
+		}
+		if child, err = dk.Ledger.WithKeeper(child); err != nil {
 			return err
 		}
 		v.Results = slices.DeleteFunc(v.Results, func(f sheet.File) bool {

@@ -106,7 +106,8 @@ func (p *Province) SameEverywhere(chain digest.Digest) {
 			return err
 		}))
 	}
-	Must(p.T, dossier.Verify(longest, p.Offices[Commune].KeyOf))
+	_, err := dossier.VerifiedAmong(longest, p.Offices[Commune].KeyOf, p.Tables().Office)
+	Must(p.T, err)
 }
 
 // CheckKeptResult checks what a citizen gets at an office of a dossier that has ended and that the successor keeps.
