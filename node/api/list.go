@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"slices"
@@ -167,7 +168,12 @@ type dossierPath struct {
 // find returns the row of a dossier in a field of the key.
 func (s *service) find(c *call, id string) (row store.Row, err error) {
 	const op = "find dossier"
-	err = s.office.Store.View(func(t *store.Tx) error { row, err = rowNamed(t, id); return err })
+	err = s.office.Store.View(func(t *store.Tx) error {
+		if row, err = rowNamed(t, id); errors.Is(err, store.ErrNotFound) {
+			return cmp.Or(destroyed(t, id), err)
+		}
+		return err
+	})
 	if err == nil {
 		err = s.requirePart(row)
 	}
@@ -175,6 +181,21 @@ func (s *service) find(c *call, id string) (row store.Row, err error) {
 		return row, premises.AsNotFound(op, err)
 	}
 	return row, s.office.Rights.RequireSight(op, s.office.Keys.Actor(c.key), row.Procedure, row.ProcVersion)
+}
+
+// destroyed returns a [ledger.DossierDestroyed] if an id or a code has a grave, else nil.
+func destroyed(t *store.Tx, id string) (err error) {
+	var g store.Grave
+	var buried bool
+	if chain, notID := digest.Parse(strings.ToLower(id)); notID == nil {
+		g, buried, err = t.Grave(chain)
+	} else if code, ok := dossier.NormalCode(id); ok {
+		g, buried, err = t.GraveOfCode(code)
+	}
+	if !buried {
+		return err
+	}
+	return &ledger.DossierDestroyed{Code: g.Code, On: directory.DateOf(premises.Millis(g.At))}
 }
 
 // requirePart returns store.ErrNotFound for a dossier that this node holds only as the applicant's portal.

@@ -32,6 +32,7 @@ type problem struct {
 	Code   string         `json:"code" doc:"What a program tells failures apart by. It never changes."`
 	Detail string         `json:"detail" doc:"For people: why it failed, and what to do."`
 	Rule   string         `json:"rule,omitempty" doc:"With the code rule: which rule of the dossier forbids the action."`
+	Cause  string         `json:"cause,omitempty" doc:"With the code not_found: destroyed, if the dossier was."`
 	Errors []schema.Fault `json:"errors,omitempty" doc:"With the code invalid: each thing to fix."`
 }
 
@@ -102,6 +103,11 @@ func problemOf(err error, lang string) *problem {
 	}
 	if e, ok := errors.AsType[*people.NotMine](err); ok {
 		return refuse(http.StatusForbidden, "other_field", "the key is not for the field of work %q", e.Field)
+	}
+	if e, ok := ledger.AsDestroyed(err); ok {
+		p := refuse(http.StatusNotFound, "not_found", "dossier %s was destroyed on %s", e.Code, e.On)
+		p.Cause = "destroyed"
+		return p
 	}
 	if errors.Is(err, blob.ErrKind) {
 		return refuse(http.StatusUnsupportedMediaType, "file_kind", "%v", err)

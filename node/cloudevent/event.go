@@ -20,6 +20,7 @@ const SourcePrefix = "urn:motcua:office:"
 const (
 	TypePrefix = "vn.motcua.dossier."
 	HandedIn   = TypePrefix + "handed_in"    // a submission has reached the office
+	Destroyed  = TypePrefix + "destroyed"    // the dossier was destroyed by a recorded decision
 	Unreadable = "vn.motcua.feed.unreadable" // stands for an event of a dossier that the disk has damaged
 )
 
@@ -28,7 +29,7 @@ type Event struct {
 	SpecVersion string    `json:"specversion"`
 	ID          string    `json:"id" doc:"The digest of the signed record. It never changes: apply each id once."`
 	Source      string    `json:"source" doc:"urn:motcua:office: and the code of the sending office."`
-	Type        string    `json:"type" doc:"Such as vn.motcua.dossier.accepted."`
+	Type        string    `json:"type" doc:"Such as vn.motcua.dossier.accepted or vn.motcua.dossier.destroyed."`
 	Subject     string    `json:"subject" doc:"The id of the dossier. Events of one subject come in order."`
 	Time        time.Time `json:"time,omitzero"`
 	Sequence    string    `json:"sequence" doc:"Its number at this node, in 20 digits."`
@@ -43,7 +44,7 @@ type Event struct {
 // Facts are what happened, and where the dossier stood right after it.
 type Facts struct {
 	Chain       string    `json:"chain" doc:"The subject, or the id of a part that another office was asked for."`
-	Position    uint64    `json:"position" doc:"In its chain, from 1 on. 0 for handed_in."`
+	Position    uint64    `json:"position" doc:"In its chain, from 1 on. 0 for handed_in and destroyed."`
 	Office      string    `json:"office" doc:"Where it happened."`
 	Code        string    `json:"code,omitempty" doc:"The dossier's code, from its acceptance on."`
 	Submission  string    `json:"submission_code"`

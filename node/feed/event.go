@@ -40,6 +40,10 @@ func (p *page) event(t *store.Tx, entry store.FeedEntry) (e cloudevent.Event, vi
 		SpecVersion: "1.0", Source: cloudevent.SourcePrefix + string(p.Code), ContentType: "application/json",
 		Sequence: cloudevent.Sequence(entry.Position.Number), Cursor: Cursor(entry.Position), Audience: p.key.ID,
 	}
+	if entry.Destroyed() {
+		err = p.putDestroyed(&e, t, entry.Chain)
+		return e, p.mayConcern(t, entry.Chain), err
+	}
 	h, err := p.history(t, entry.Chain)
 	if err != nil {
 		if _, destroyed, _ := t.Grave(t.Feed().RootOf(entry.Chain)); destroyed {
@@ -68,7 +72,25 @@ func (p *page) event(t *store.Tx, entry store.FeedEntry) (e cloudevent.Event, vi
 	return e, true, err
 }
 
-// mayConcern tells whether a damaged chain can be of the key's fields.
+// putDestroyed tells what the grave of a dossier has kept. That names no person.
+func (p *page) putDestroyed(e *cloudevent.Event, t *store.Tx, root digest.Digest) error {
+	e.ID = digest.Of(append([]byte("motcua destroyed v1\n"), root[:]...)).String()
+	e.Type = cloudevent.Destroyed
+	e.Subject = root.String()
+	row, err := t.Rows().Get(root)
+	procedure, _ := p.Catalogue.Procedure(row.Procedure, row.ProcVersion)
+	e.Data = &cloudevent.Facts{
+		Chain: e.Subject, Code: row.Code, Submission: row.Alias, Procedure: row.Procedure, ProcVersion: row.ProcVersion,
+		Field: procedure.Field, Status: row.Status,
+	}
+	if row.Grave != nil {
+		e.Time = timeOf(row.Grave.At)
+		e.Data.Office = row.Grave.Office
+	}
+	return ledger.UnlessGone(err)
+}
+
+// mayConcern tells whether a damaged or destroyed chain can be of the key's fields.
 func (p *page) mayConcern(t *store.Tx, chain digest.Digest) bool {
 	row, _ := t.Rows().Get(chain)
 	procedure, known := p.Catalogue.Procedure(row.Procedure, row.ProcVersion)

@@ -60,7 +60,8 @@ func (s *Store) Erase(ctx context.Context, e Erasure) (Erased, error) {
 		erase  func(*Tx, key) error
 	}{
 		{[]table{tOutgoing}, x.valueNames, x.eraseParcel},
-		{[]table{tFeed, tOnce}, x.valueNames, eraseRow},
+		{[]table{tFeed}, x.entryGoes, eraseRow},
+		{[]table{tOnce}, x.valueNames, eraseRow},
 		{[]table{tDamage}, x.valueNames, eraseDamage},
 		{[]table{tMoney, tMoneyReceipt, tTrack, tTrackWaits, tNoticeList, tPrintNumber, tBlob}, x.keyNames, eraseRow},
 	} {
@@ -155,6 +156,14 @@ func valueOf(t *Tx, k key) []byte {
 func (x *eraser) keyNames(_ *Tx, k key) bool { return x.Names.In(k) }
 
 func (x *eraser) valueNames(t *Tx, k key) bool { return x.Names.In(k) || x.Names.In(valueOf(t, k)) }
+
+func (x *eraser) entryGoes(t *Tx, k key) bool {
+	if !x.valueNames(t, k) {
+		return false
+	}
+	e, _, _ := load[FeedEntry](t, k)
+	return !e.Destroyed()
+}
 
 func (x *eraser) placeGoes(t *Tx, k key) bool {
 	return x.Goes(string(k[1:]), func() []byte { return valueOf(t, k) })

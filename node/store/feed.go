@@ -40,6 +40,17 @@ type FeedEntry struct {
 	Submission bool          `cbor:"4,keyasint,omitempty"`
 }
 
+// destroyedSeq is the Seq of the entry that tells of a dossier's destruction.
+const destroyedSeq = math.MaxUint64
+
+// Destroyed tells that the entry names no event, but the destruction of the dossier that has the id Chain.
+func (e FeedEntry) Destroyed() bool { return e.Seq == destroyedSeq }
+
+// AddDestroyed numbers the destruction of a dossier. [Store.Erase] leaves that entry.
+func (f Feed) AddDestroyed(root digest.Digest) {
+	f.tx.unnumbered.events = append(f.tx.unnumbered.events, dossier.Event{Chain: root, Seq: destroyedSeq})
+}
+
 // feedState is how far the feed has come.
 type feedState struct {
 	Last Position `cbor:"1,keyasint"`
@@ -209,7 +220,7 @@ func (f Feed) number(run uint64) error {
 		return err
 	}
 	for _, e := range entries {
-		if !s.Complete && compareIDs(f.RootOf(e.Chain), s.Through) > 0 {
+		if !s.Complete && !e.Destroyed() && compareIDs(f.RootOf(e.Chain), s.Through) > 0 {
 			continue
 		}
 		s.Last = Position{s.Last.Number + 1, run}

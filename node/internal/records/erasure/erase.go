@@ -160,7 +160,10 @@ func (b *batch) bury(t *store.Tx, o order) error {
 			return err
 		}
 	}
-	return errors.Join(b.Pointers.Leave(t, row), t.Bury(row, o.by.grave(o.Item)))
+	if err := errors.Join(b.Pointers.Leave(t, row), t.Bury(row, o.by.grave(o.Item))); err != nil {
+		return err
+	}
+	return b.announce(t, o.Chain)
 }
 
 // collect finds all that names the dossiers.

@@ -111,7 +111,7 @@ func TestFiguresStayAndExportsAndFeedForget(t *testing.T) {
 	for _, step := range []string{"buried", "erased"} {
 		events, _, err := MustOf(n.Feed.Open(key, "")).Read(t.Context(), 100)
 		for _, e := range events {
-			if e.Type == cloudevent.Unreadable || e.Subject == gone.Chain.String() {
+			if e.Type == cloudevent.Unreadable || e.Subject == gone.Chain.String() && e.Type != cloudevent.Destroyed {
 				t.Errorf("%s: the feed gives %s", step, e.ID)
 			}
 		}
@@ -242,5 +242,39 @@ func TestASuccessorsDestructionReachesTheClosedOffice(t *testing.T) {
 		if p.Offices[code].Erase(); holds(p.Offices[code], gone) {
 			t.Errorf("%s keeps the dossier", code)
 		}
+	}
+}
+
+func TestTheFeedTellsOfADestructionOnce(t *testing.T) {
+	p := NewProvince(t).WithFields()
+	gone := p.MarkedDossier("Gonemark", "056199000001")
+	destroy(p.Offices[Commune], gone)
+	p.Offices[Commune].Erase()
+	ids := map[string]bool{}
+	for code, want := range map[directory.OfficeCode]int{Commune: 1, District: 1, Island: 0} {
+		n := p.Offices[code]
+		n.Erase()
+		read := func(fields ...string) []cloudevent.Event {
+			key, _ := n.ReadingKey(apikey.PersonalAll, fields...)
+			events, _, err := MustOf(n.Feed.Open(key, "")).Read(t.Context(), 100)
+			Must(t, err)
+			return events
+		}
+		events := read()
+		if len(events) != want {
+			t.Errorf("%s: %d events, want %d", code, len(events), want)
+		}
+		for _, e := range events {
+			ids[e.ID] = true
+			if e.Type != cloudevent.Destroyed || e.Data.Code != gone.Code || e.Data.Applicant != "" {
+				t.Errorf("%s: %s with %+v", code, e.Type, e.Data)
+			}
+		}
+		if len(read("civil_status")) != 0 {
+			t.Errorf("%s tells a key of another field", code)
+		}
+	}
+	if len(ids) != 1 {
+		t.Errorf("%d ids, want one at all offices", len(ids))
 	}
 }

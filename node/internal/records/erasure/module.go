@@ -21,5 +21,6 @@ func (e *Eraser) Module() module.Module {
 			Loss:    lifecycle.Regained,
 		},
 		lifecycle.Cache(lifecycle.Book(heard), lifecycle.Book(rewritten), lifecycle.Book(deferred)),
+		lifecycle.Cache(lifecycle.Book(announced)),
 	}}
 }
