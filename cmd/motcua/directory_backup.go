@@ -164,10 +164,23 @@ func directoryRestoreCommand() *cli.Command {
 				"They do not know its key yet: give one of them\n"+
 				"the next edition (motcua directory edition, motcua node edition install), "+
 				"and the others take it from each other.\n", *name)
+		fmt.Fprint(std.Out, lostAccess)
 		return nil
 	}
 	return c
 }
+
+// lostAccess ends the output of both kinds of recovery.
+const lostAccess = `
+Nodes file again what they know of the lost period: closed accounts, ended sessions and mandates, and
+their own staff's disabled accounts, lost roles and ended delegations. Connect them all within 30 days.
+These work again until you end them yourself:
+  - node keys and enrolment tokens that were revoked or replaced, and revoked machines of province staff
+  - earlier passwords, used reset and recovery codes, removed passkeys and second factors
+  - accounts of citizens and businesses that were disabled or merged
+  - the staff's access at an office whose node is lost or not upgraded
+See "After either recovery" in manual/province/backup-and-recovery.md.
+`
 
 // recordTyped has a command at a stopped server stand in the history.
 func recordTyped(std cli.Stdio, c *cli.Command, dir string) {
@@ -282,6 +295,7 @@ func directoryRecoverCommand() *cli.Command {
 		recordTyped(std, c, *f.dir)
 		fmt.Fprintln(std.Out, "recovered. Start this server with motcua directory serve, then let others join: "+
 			"one server alone must not be left so.")
+		fmt.Fprint(std.Out, lostAccess)
 		return nil
 	}
 	return c

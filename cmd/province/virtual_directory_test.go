@@ -15,9 +15,11 @@ import (
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/cluster"
+	"motcua/directory/command"
 	"motcua/directory/directorytest"
 	"motcua/directory/server"
 	"motcua/node/dossier"
+	"motcua/node/people"
 	node "motcua/node/server"
 )
 
@@ -58,6 +60,64 @@ func TestTheProvinceGoesOnAfterItsDirectoryWasLost(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestEndedAccessStaysEndedAfterARestore(t *testing.T) {
+	inProvince(t, func(w *world) {
+		ctx := w.t.Context()
+		r := people.Registration{Kind: directory.Citizen, Login: "lan", Password: "một mật khẩu dài", Name: "Lan"}
+		lan, _, err := w.node(dienAn).Accounts.Register(ctx, r)
+		w.fatal(err)
+		signsIn := func(at directory.OfficeCode) bool {
+			_, err := w.node(at).Accounts.Authenticate(ctx, r.Login, r.Password, false)
+			return err == nil
+		}
+		time.Sleep(10 * time.Second)
+		if !signsIn(centre) {
+			w.t.Fatal("the open account does not sign in")
+		}
+		backup, err := w.ask("dir-3", http.MethodGet, "/backup", nil)
+		w.fatal(err)
+		w.cut(string(centre)) // it does not hear of the closing
+		w.fatal(w.node(dienAn).Accounts.CloseOwn(ctx, lan, r.Password))
+		clerk := w.staff[dienAn]
+		_, err = w.ask("dir-1", http.MethodPost, "/account/close", server.CloseRequest{Who: clerk.Login, Reason: "left"})
+		w.fatal(err)
+		time.Sleep(10 * time.Second)
+		for _, name := range servers {
+			w.powerCut(name)
+		}
+		w.heal(string(centre))
+		w.restoreDirectory(backup)
+
+		accounts := &w.node(dienAn).Accounts
+		w.fatal(eventually(5*time.Minute, "the disabling from the restored directory", func() error {
+			accounts.RefreshStaff(ctx)
+			held, err := accounts.Account(ctx, clerk.ID)
+			w.fatal(err)
+			if !held.Disabled {
+				w.t.Fatal("the clerk is enabled again")
+			}
+			if signsIn(dienAn) {
+				w.t.Fatal("the closed account signs in where it was closed")
+			}
+			if held.Version < command.VersionsAnEpoch {
+				return fmt.Errorf("the copy has version %d", held.Version)
+			}
+			return nil
+		}))
+		w.fatal(eventually(5*time.Minute, "the list of erased accounts", func() error {
+			return w.node(centre).Accounts.ForgetErased(ctx)
+		}))
+		held, err := w.node(centre).Accounts.Account(ctx, lan.ID)
+		w.fatal(err)
+		if !held.Erased() {
+			w.t.Error("another office keeps the closed account")
+		}
+		if signsIn(centre) {
+			w.t.Error("the closed account signs in at another office")
+		}
+	})
 }
 
 func (w *world) recoveryOf(m *machine) server.Recovery {

@@ -21,6 +21,7 @@ const (
 	OpJoin          Op = 26 // directory.Account → the same as it now stands
 	OpVersion       Op = 27 // directory.AccountID → its version
 	OpErased        Op = 28 // ErasedAfter → []directory.Account, all tombstones
+	OpRestrictAgain Op = 29 // []command.Restriction → []directory.AccountID that wait
 )
 
 // Device is where somebody signs in, as an office tells devices apart. Tries are counted by it, so that strangers who

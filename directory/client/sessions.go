@@ -41,3 +41,12 @@ func (c *Client) Erased(ctx context.Context, after ErasedAfter) (out []directory
 	err = c.ask(ctx, "erased accounts", OpErased, after, &out)
 	return out, err
 }
+
+// RestrictAgain files what this office's copies of accounts forbade before a recovery. It returns the accounts that
+// must be filed again on another day.
+func (c *Client) RestrictAgain(
+	ctx context.Context, all []command.Restriction,
+) (waiting []directory.AccountID, err error) {
+	err = c.ask(ctx, "restrict again", OpRestrictAgain, all, &waiting)
+	return waiting, err
+}

@@ -180,6 +180,7 @@ var kinds = map[Kind]struct {
 	KindDelegate:      {"delegate", func() Command { return new(Delegate) }},
 	KindAddColleague:  {"add colleague", func() Command { return new(AddColleague) }},
 	KindEraseAccount:  {"erase account", func() Command { return new(EraseAccount) }},
+	KindRestrictAgain: {"restrict again", func() Command { return new(RestrictAgain) }},
 	KindEndSessions:   {"end sessions", func() Command { return new(EndSessions) }},
 	KindCloseAccount:  {"close account", func() Command { return new(CloseAccount) }},
 	KindIssueReset:    {"issue reset", func() Command { return new(IssueReset) }},

@@ -33,6 +33,10 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 			ID: "a2", Login: "hoa", Kind: directory.Staff, Name: "Hoa", Verifier: "verifier",
 			Grants: []directory.Grant{{Office: "H32.22693", Role: directory.DeskOfficer}},
 		}},
+		"kind-52": &command.RestrictAgain{From: "H32.22327", Accounts: []command.Restriction{{
+			ID: "a1", Version: 2, Erased: true, Since: 3, Disabled: &directory.Closed{Reason: "left"},
+			Grants: []directory.Grant{{Office: "H32.22327", Role: directory.DeskOfficer}}, Delegations: []string{"d"},
+		}}},
 		"kind-51": &command.EraseAccount{ID: "a1", By: by()},
 		"kind-50": &command.EndSessions{ID: "a1", By: by()},
 		"kind-41": &command.VoidToken{Hash: digest.Of([]byte("token"))},

@@ -92,7 +92,7 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
 	switch c.q.Op.Older() {
-	case client.OpGiveMandate:
+	case client.OpGiveMandate, client.OpRestrictAgain:
 		if err := s.accounts.mayChange(c); err != nil {
 			return client.Response{}, err
 		}
@@ -148,6 +148,9 @@ func (c caller) change() (command.Command, error) {
 	case client.OpChangeDeposits:
 		cmd := &command.ChangeDeposits{Office: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Change)
+	case client.OpRestrictAgain:
+		cmd := &command.RestrictAgain{From: c.office}
+		return cmd, wire.Unmarshal(c.q.Body, &cmd.Accounts)
 	case client.OpUnpoint:
 		cmd := &command.Unpoint{Office: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Tags)

@@ -144,6 +144,8 @@ func (t accountTable) changeAccounts(c command.Command) (any, error) {
 		return t.access().endSessions(c)
 	case *command.EraseAccount:
 		return t.eraseAccount(c)
+	case *command.RestrictAgain:
+		return t.restrictAgain(c)
 	case *command.CloseAccount:
 		return t.closeAccount(c)
 	case *command.IssueReset:

@@ -20,16 +20,21 @@ func (t accountTable) eraseAccount(c *command.EraseAccount) (any, error) {
 	if err == nil && (d.now.Kind == directory.Staff || !r.own && !atDesk) {
 		err = verdict.EraseDenied.Refuse()
 	}
-	if err == nil {
-		err = t.countErasure(c.By.Actor.Office)
-	}
 	if err != nil {
 		return nil, err
 	}
-	out := Amended{IDs: append([]directory.AccountID{c.ID}, d.now.Former...)}
-	errs := []error{t.endMandatesOf(d.now)}
+	return t.eraseWithFormer(d.now, c.By.Actor)
+}
+
+// eraseWithFormer erases an account and those that have become part of it, and ends its mandates.
+func (t accountTable) eraseWithFormer(a directory.Account, by directory.Actor) (Amended, error) {
+	if err := t.countErasure(by.Office); err != nil {
+		return Amended{}, err
+	}
+	out := Amended{IDs: append([]directory.AccountID{a.ID}, a.Former...)}
+	errs := []error{t.endMandatesOf(a)}
 	for _, id := range out.IDs {
-		errs = append(errs, t.erase(id, c.By.Actor))
+		errs = append(errs, t.erase(id, by))
 	}
 	return out, errors.Join(errs...)
 }

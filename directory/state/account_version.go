@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"motcua/directory"
+	"motcua/directory/command"
 	"motcua/directory/edition"
 )
 
@@ -13,7 +14,7 @@ import (
 // base, and goes on from there.
 const (
 	basesKey        = "meta/accounts"
-	versionsAnEpoch = 1000
+	versionsAnEpoch = command.VersionsAnEpoch
 )
 
 // versionBase is below all versions given since the last recovery, 0 before the first. The epoch of a recovery is at

@@ -15,6 +15,7 @@ const (
 	DelegatorLostRole Reason = "reason:delegator_lost_role"
 	DelegateLeft      Reason = "reason:delegate_left"
 	HandedOver        Reason = "reason:handed_over"
+	RestrictedAgain   Reason = "reason:restricted_again"
 )
 
 var reasons = map[Reason]string{
@@ -26,6 +27,7 @@ var reasons = map[Reason]string{
 	DelegatorLostRole: "the delegator has the role no more",
 	DelegateLeft:      "who received it serves in the office no more",
 	HandedOver:        "the office has closed, and has handed everything over",
+	RestrictedAgain:   "repeated after a recovery of the directory",
 }
 
 // Words returns the reason for people. What a person wrote stays as it is.

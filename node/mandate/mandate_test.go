@@ -1,12 +1,14 @@
 package mandate_test
 
 import (
+	"context"
 	"errors"
 	"strings"
 	"testing"
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/command"
 	"motcua/node/dossier"
 	"motcua/node/mandate"
 	"motcua/node/office/officetest"
@@ -161,4 +163,45 @@ func TestADeskRecordsMandatesOnlyForItsField(t *testing.T) {
 		refused(t, give(matter[0], matter[1]), mandate.RuleOther)
 	}
 	officetest.Must(t, give("land", ""))
+}
+
+// forgetful is a directory that has lost the ends of its mandates.
+type forgetful struct {
+	mandate.Servers
+	told int
+}
+
+func (f *forgetful) ChangeMandate(_ context.Context, c command.ChangeMandate) error {
+	if c.End {
+		f.told++
+	}
+	return c.Validate()
+}
+
+func (f *forgetful) Mandates(ctx context.Context, identity string) ([]directory.Mandate, error) {
+	all, err := f.Servers.Mandates(ctx, identity)
+	for i := range all {
+		all[i].Ended = directory.Deed{}
+	}
+	return all, err
+}
+
+func TestAnEndedMandateIsFiledAgainAfterARecovery(t *testing.T) {
+	s, ctx := newScene(t), t.Context()
+	officetest.Must(t, s.here.End(ctx, s.firm.Account, s.give(terms(s.lan, directory.MaySend, ""))))
+	s.give(terms(s.minh, directory.MaySend, ""))
+	d := &forgetful{Servers: s.here.Servers}
+	s.here.Servers = d
+	for _, m := range s.here.Of(ctx, s.firm.Account).All {
+		if ended := m.Ended.At != 0; ended != (m.Agent.Name == s.lan.Name) {
+			t.Errorf("mandate of %s: ended = %v", m.Agent.Name, ended)
+		}
+	}
+	for _, want := range []int{0, 1, 1} {
+		officetest.Must(t, s.here.EndAgain(ctx))
+		if d.told != want {
+			t.Errorf("ends filed = %d, want %d", d.told, want)
+		}
+		s.here.Reach.SetRecovery(1000)
+	}
 }

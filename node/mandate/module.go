@@ -1,14 +1,17 @@
 package mandate
 
 import (
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/internal/base/module"
 	"motcua/node/internal/records/lifecycle"
 )
 
 // Module declares the copies of the directory's mandates.
-func Module() module.Module {
-	return module.Module{Name: "mandate", Tables: []lifecycle.Table{
+func (r *Register) Module() module.Module {
+	jobs := func() []job.Job { return []job.Job{r.endAgainJob()} }
+	return module.Module{Name: "mandate", Jobs: jobs, Tables: []lifecycle.Table{
+		lifecycle.Cache(lifecycle.Book(ends)),
 		{
 			Place: lifecycle.Book(copies),
 			Title: directory.Text{VI: "Ủy quyền", EN: "Mandates"},

@@ -79,6 +79,9 @@ func (r *Register) under(ctx context.Context, identity string) (l List) {
 		return List{kept.All, kept.AsOf, true}
 	}
 	slices.Reverse(l.All)
+	if err := r.keepEnded(ctx, l.All); err != nil {
+		r.Log.Warn("ends of mandates not kept", "err", err)
+	}
 	l.AsOf = r.Now().UnixMilli()
 	if !slices.Equal(l.All, kept.All) || len(l.All) > 0 && age > time.Hour {
 		if err := r.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return copies.Put(t, name, l) }); err != nil {

@@ -19,7 +19,6 @@ import (
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/ledger"
 	"motcua/node/lobby"
-	"motcua/node/mandate"
 	"motcua/node/press"
 	"motcua/node/proposal"
 	"motcua/node/store"
@@ -92,7 +91,7 @@ func (o *Office) featureModules() []module.Module {
 		centre.Module(),
 		filing.Module(&o.Filing.Pointers, &o.Filing.Mover, &o.Filing.Guests),
 		lobby.Module(),
-		mandate.Module(),
+		o.Whom.Mandates.Module(),
 		o.Checkout.Module(),
 		o.Clocks.Module(),
 		o.Complaints.Module(),

@@ -23,7 +23,10 @@ func keep(t *store.Tx, a directory.Account) error {
 	if a.Erased() {
 		return errors.Join(dropCopy(t, a.ID), t.Accounts().Put(a))
 	}
-	return errors.Join(t.Accounts().Put(a), listAliases(t, a))
+	if err := putCopy(t, a); err != nil {
+		return err
+	}
+	return listAliases(t, a)
 }
 
 func listAliases(t *store.Tx, a directory.Account) error {

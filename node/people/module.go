@@ -32,7 +32,7 @@ func accountTables() []lifecycle.Table {
 		EN: "name, identity number, contacts",
 	})
 	return []lifecycle.Table{
-		lifecycle.Cache(lifecycle.Book(erasedUpTo), store.SettingPlace(policyName)),
+		lifecycle.Cache(lifecycle.Book(erasedUpTo), store.SettingPlace(policyName), lifecycle.Book(recovered)),
 		{
 			Place:   store.CorePlace("accounts"),
 			Title:   title,
@@ -44,6 +44,7 @@ func accountTables() []lifecycle.Table {
 		},
 		{
 			Place:   store.SettingPlace(staffName),
+			Parts:   []store.Place{lifecycle.Book(restrictions)},
 			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,

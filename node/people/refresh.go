@@ -92,7 +92,7 @@ func (ac *Accounts) Jobs() []job.Job {
 		Name: "accounts/staff", Do: ac.refreshStaff, Every: premises.RefreshEvery,
 		Wake: ac.current.staffDue.Sent, Rest: time.Second / 4, Quiet: true,
 	}
-	return []job.Job{staff, ac.citizensJob(), ac.erasedJob()}
+	return []job.Job{staff, ac.citizensJob(), ac.erasedJob(), ac.restrictJob()}
 }
 
 func (ac *Accounts) citizensJob() job.Job {

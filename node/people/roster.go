@@ -100,7 +100,7 @@ func (rt *Rights) keepStaff(ctx context.Context, list client.Roster) error {
 	}
 	return rt.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		for _, a := range list.Accounts {
-			if err := t.Accounts().Put(a); err != nil {
+			if err := putCopy(t, a); err != nil {
 				return err
 			}
 		}

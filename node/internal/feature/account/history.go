@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/verdict"
 	"motcua/node/internal/site"
 	"motcua/node/people"
 	"motcua/node/text"
@@ -50,6 +51,9 @@ func (h *historyPages) all(c *site.Request, a directory.Account) ([]HistoryLine,
 func (h *historyPages) by(c *site.Request, a directory.Account, x directory.Change) string {
 	switch x.Act {
 	case directory.ActProved, directory.ActRecovered, directory.ActNumberLost:
+		return h.lookup.OfficeName(c, x.By.Office)
+	}
+	if x.Reason == verdict.RestrictedAgain.Words() && x.By.Account == "" {
 		return h.lookup.OfficeName(c, x.By.Office)
 	}
 	return h.members.changedBy(c, a, x.By)

@@ -1,0 +1,159 @@
+package state_test
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"testing"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/command"
+	"motcua/directory/directorytest"
+	"motcua/directory/edition"
+	"motcua/directory/state"
+)
+
+func recoverable(t *testing.T) *tables {
+	g := directorytest.Genesis(3)
+	g.Recovery = directorytest.RecoveryKey(200).Public().Bytes()
+	g.Level = command.Level
+	s := &tables{t: t, memory: memory{}, at: start}
+	s.fine(&command.Found{Genesis: g})
+	s.fine(publication())
+	s.fine(&command.Publish{Offices: []directory.Office{office(district)}})
+	s.enrol(commune, 110)
+	s.enrol(district, 120)
+	return s
+}
+
+// lose makes changes, and restores the tables from before them. It returns an office's copies of some accounts.
+func (s *tables) lose(change func(), ids ...directory.AccountID) (copies []command.Restriction) {
+	backup := maps.Clone(s.memory)
+	s.pass(time.Hour)
+	change()
+	for _, id := range ids {
+		copies = append(copies, command.RestrictionOf(s.account(id)))
+	}
+	s.pass(time.Hour)
+	s.memory = backup
+	v, err := state.DrawUpRecovery(s, directorytest.Members(2), s.at)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	signed := directorytest.Sign(s.t, *v, 2)
+	key, err := edition.SignRecovery(directorytest.RecoveryKey(200), v.Epoch, signed.Digest())
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	signed.Cosignatures = append(signed.Cosignatures, key)
+	if err := state.Recover(s.memory, s.index, signed); err != nil {
+		s.t.Fatal(err)
+	}
+	return copies
+}
+
+func (s *tables) restrict(from directory.OfficeCode, copies ...command.Restriction) []directory.AccountID {
+	return value[[]directory.AccountID](s.t, s.fine(&command.RestrictAgain{From: from, Accounts: copies}))
+}
+
+func TestLostRestrictionsComeBack(t *testing.T) {
+	s := recoverable(t)
+	desk := role(commune, directory.DeskOfficer)
+	shorter := role(commune, directory.DeskOfficer)
+	shorter.Valid.To = "2030-01-01"
+	elsewhere := role(district, directory.Specialist)
+	ids := []directory.AccountID{
+		s.join("closed", anIdentity), s.join("out", ""),
+		s.hire("left", desk), s.hire("cut", desk, elsewhere), s.hire("giver", desk),
+	}
+	lent := delegation("d", "giver", "cut", desk, "2026-11-18", "2026-12-18")
+	s.fine(&command.Delegate{Delegation: lent})
+	copies := s.lose(func() {
+		s.fine(s.erasure("closed", "closed"))
+		s.fine(&command.EndSessions{ID: "out", By: s.as("out", commune)})
+		s.fine(&command.CloseAccount{ID: "left", Reason: "dismissed"})
+		s.fine(&command.Delegate{Delegation: lent, End: "back at work"})
+		s.fine(&command.ChangeGrants{
+			ID: "cut", Remove: []directory.Grant{desk, elsewhere}, Reason: "other work",
+			Add: []directory.Grant{shorter, role(commune, directory.Signatory)},
+		})
+	}, ids...)
+	check := func(want bool) {
+		t.Helper()
+		for what, got := range map[string]bool{
+			"erased":                      s.account("closed").Erased(),
+			"signed out":                  s.account("out").Since == copies[1].Since,
+			"disabled by the province":    s.account("left").Disabled && s.account("left").Closed.By.Province(),
+			"delegation ended":            len(s.account("cut").Acting) == 0,
+			"only this office's role cut": reflect.DeepEqual(s.account("cut").Grants, []directory.Grant{elsewhere, shorter}),
+		} {
+			if got != want {
+				t.Errorf("%s = %v, want %v", what, got, want)
+			}
+		}
+	}
+	check(false)
+	s.restrict(commune, copies...)
+	check(true)
+	version := s.account("cut").Version
+	s.restrict(commune, copies...)
+	if s.account("cut").Version != version {
+		t.Error("a repeat changes the account")
+	}
+	s.fine(&command.CloseAccount{ID: "left", Open: true, Reason: "hired again"})
+	s.fine(&command.ChangeGrants{ID: "cut", Add: []directory.Grant{desk}, Reason: "as before"})
+	s.restrict(commune, copies...)
+	if s.account("left").Disabled {
+		t.Error("an enabling since the recovery is undone")
+	}
+	if n := len(s.account("cut").Grants); n != 3 {
+		t.Errorf("grants = %d, want 3 with the one given since the recovery", n)
+	}
+}
+
+func TestRestrictionsKeepToTheLostPeriodAndTheOwnStaff(t *testing.T) {
+	s := recoverable(t)
+	s.hire("clerk", role(commune, directory.DeskOfficer))
+	s.join("citizen", "")
+	ignored := func(why string, from directory.OfficeCode, r command.Restriction) {
+		t.Helper()
+		before := s.account(r.ID).Version
+		r.Disabled = &directory.Closed{}
+		s.restrict(from, r)
+		if s.account(r.ID).Version != before {
+			t.Errorf("%s: the account has changed", why)
+		}
+	}
+	ignored("no recovery", commune, command.Restriction{ID: "citizen", Version: 9, Erased: true})
+	s.lose(func() {})
+	ignored("made since", commune, command.Restriction{ID: s.join("later", ""), Version: 9, Erased: true})
+	ignored("another's staff", district, command.Restriction{ID: "clerk", Version: 9})
+	ignored("copy that the backup has", commune, command.Restriction{ID: "clerk", Version: 1})
+	ignored("copy from afterwards", commune, command.Restriction{ID: "clerk", Version: s.account("clerk").Version})
+	ignored("erased staff", commune, command.Restriction{ID: "clerk", Version: 9, Erased: true})
+	ignored("disabled citizen", commune, command.Restriction{ID: "citizen", Version: 9})
+	s.restrict(commune, command.Restriction{ID: "citizen", Version: 9, Since: s.at + 9999})
+	if since := s.account("citizen").Since; since > s.at {
+		t.Errorf("sessions end until %d, after the recovery", since)
+	}
+	s.pass(31 * 24 * time.Hour)
+	ignored("too late", commune, command.Restriction{ID: "clerk", Version: 9})
+}
+
+func TestRestrictionsCountAsErasuresOfTheDay(t *testing.T) {
+	s := recoverable(t)
+	var copies []command.Restriction
+	for i := range directory.MaxErasures + 1 {
+		copies = append(copies, command.Restriction{ID: s.join(fmt.Sprint("many", i), ""), Version: 2, Erased: true})
+	}
+	s.lose(func() {})
+	waiting := s.restrict(commune, copies...)
+	if len(waiting) != 1 {
+		t.Fatalf("waiting = %v, want one", waiting)
+	}
+	s.restrict(district, copies...)
+	if !s.account(waiting[0]).Erased() {
+		t.Error("the next office does not erase the rest")
+	}
+}
