@@ -14,6 +14,7 @@ import (
 	"io"
 	"io/fs"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/minio/minio-go/v7"
@@ -32,6 +33,7 @@ const (
 type Bucket struct {
 	client       *minio.Client
 	name, prefix string
+	noted        atomic.Bool // an upload with a version was looked into
 }
 
 // Open makes the client of a store. It does not use the network.
@@ -54,7 +56,7 @@ func Open(s guarding.Store, keys guarding.Keys) (*Bucket, error) {
 		Creds: credentials.NewStaticV4(keys.ID, keys.Secret, ""), Secure: at.Secure, Region: s.Region,
 		Transport: transport, MaxRetries: attempts,
 	})
-	return &Bucket{c, at.Bucket, at.Prefix}, err
+	return &Bucket{client: c, name: at.Bucket, prefix: at.Prefix}, err
 }
 
 func mapMissing(err error) error {
@@ -66,12 +68,21 @@ func mapMissing(err error) error {
 
 // Put stores an object, whole or not at all.
 func (b *Bucket) Put(ctx context.Context, key string, r io.Reader, size int64) error {
+	versioned, err := b.upload(ctx, key, r, size)
+	if err != nil || !versioned {
+		return err
+	}
+	return b.noteVersions(ctx)
+}
+
+// upload tells whether the store has given the object a version.
+func (b *Bucket) upload(ctx context.Context, key string, r io.Reader, size int64) (versioned bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTime+time.Duration(size/slowest)*time.Second)
 	defer cancel()
 	// Every store checks an MD5 sum. Not every store reads a body that is signed in chunks.
-	_, err := b.client.PutObject(ctx, b.name, b.prefix+key, r, size,
+	info, err := b.client.PutObject(ctx, b.name, b.prefix+key, r, size,
 		minio.PutObjectOptions{SendContentMd5: true, DisableContentSha256: true})
-	return err
+	return info.VersionID != "" && info.VersionID != "null", err
 }
 
 // Get reads an object from an offset on.
@@ -153,12 +164,13 @@ func (b *Bucket) Delete(ctx context.Context, key string) error {
 func (b *Bucket) Try(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
-	// Not every store knows versions, and not every key may ask.
-	if v, err := b.client.GetBucketVersioning(ctx, b.name); err == nil && v.Enabled() {
-		return errors.New("the bucket keeps versions, so destroyed records would stay in it: use one without versioning")
+	enabled, never := b.versioning(ctx)
+	if enabled {
+		return ErrVersions
 	}
 	key := "trial-" + rand.Text()
-	if err := b.Put(ctx, key, strings.NewReader(key), int64(len(key))); err != nil {
+	versioned, err := b.upload(ctx, key, strings.NewReader(key), int64(len(key)))
+	if err != nil {
 		return fmt.Errorf("write to bucket %s: %w", b.name, err)
 	}
 	r, errRead := b.Get(ctx, key, 0)
@@ -168,6 +180,9 @@ func (b *Bucket) Try(ctx context.Context) error {
 	errList := b.List(ctx, key, "", func(string, int64) bool { return false })
 	if err := cmp.Or(b.Delete(ctx, key), errRead, errList); err != nil {
 		return fmt.Errorf("read, list and delete in bucket %s: %w", b.name, err)
+	}
+	if versioned && !never {
+		return ErrVersions
 	}
 	return nil
 }

@@ -84,6 +84,8 @@ type StoreKept struct {
 	Name    replication.Name `json:"name"`
 	Kept    []guardian.Kept  `json:"kept"`
 	Problem string           `json:"problem,omitempty"` // why this server cannot tell
+	// KeepsVersions tells that the bucket may still hold what was deleted in it.
+	KeepsVersions bool `json:"keeps_versions,omitempty"`
 }
 
 func (s *custody) storesKept(ctx context.Context, _ struct{}) ([]StoreKept, error) {
@@ -102,6 +104,9 @@ func (s *custody) storesKept(ctx context.Context, _ struct{}) ([]StoreKept, erro
 			g, err := s.stores.Guardian(store.Name)
 			if err == nil {
 				out[i].Kept, err = g.KeptContext(ctx, names)
+			}
+			if err == nil {
+				out[i].KeepsVersions, err = g.KeepsVersions(ctx)
 			}
 			if err != nil {
 				out[i].Problem = err.Error()

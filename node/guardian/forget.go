@@ -19,6 +19,7 @@ import (
 var (
 	errNotYet   = errors.New("the backup without them is not complete yet")
 	errOutdated = errors.New("its program cannot delete backups: this waits for its upgrade")
+	errVersions = errors.New("its bucket keeps versions of what is deleted")
 	errSpared   = errors.New("it has a backup with work that this machine may lack")
 )
 
@@ -126,6 +127,8 @@ type purge struct {
 	spared  []guardian.StreamID
 	proved  bool
 	proof   error // why that backup is not known to be whole
+
+	versioned []replication.Name // the stores that have said that they keep versions
 }
 
 // clearedAt names a guardian that was cleared after a rewrite.
@@ -147,6 +150,8 @@ func (p *purge) run(ctx context.Context) (left []leftover, err error) {
 		}
 		if err := p.clear(ctx, name); err != nil {
 			left = append(left, leftover{self, name, err})
+		} else if slices.Contains(p.versioned, name) {
+			left = append(left, leftover{self, name, errVersions})
 		} else {
 			p.s.cleared = append(p.s.cleared, at)
 		}
@@ -236,6 +241,9 @@ func (p *purge) clear(ctx context.Context, name replication.Name) error {
 			spared = fmt.Errorf("%w, up to %s: restore that, or give it up with motcua node forget-backup",
 				errSpared, day(h.Made))
 		}
+	}
+	if has.No == guardian.KeepsVersions && name == p.st.Guardian && len(o.Streams) == 0 {
+		return spared // each further attempt would read the whole backup, and free nothing
 	}
 	if spared != nil && len(o.Streams) == 0 {
 		return spared
@@ -346,6 +354,9 @@ func (p *purge) ask(ctx context.Context, name replication.Name, o guardian.Order
 		return p.s.cfg.Local.Obey(ctx, name, o)
 	}
 	h, err = p.s.route().Send(ctx, name, o)
+	if h.No == guardian.KeepsVersions {
+		p.versioned = append(p.versioned, name)
+	}
 	if refused, ok := errors.AsType[*link.Refused](err); ok && refused.Why == link.UnknownProtocol {
 		return h, errOutdated
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -432,5 +433,41 @@ func TestStreamsWithoutASegmentPushNoBackupOut(t *testing.T) {
 		if back, _ := o.burn().restore(); w.rows(back.store) != want {
 			t.Error("the backup is not the one that was whole")
 		}
+	})
+}
+
+// versioned is a bucket that tells whether it keeps versions.
+type versioned struct {
+	memory
+	keeps atomic.Bool
+}
+
+func (v *versioned) KeepsVersions(context.Context) (bool, error) { return v.keeps.Load(), nil }
+
+func TestABucketWithVersionsHasNotForgotten(t *testing.T) {
+	in(t, func(t *testing.T, w *world) {
+		b := &versioned{memory: memory{objects: map[string][]byte{}}}
+		w.server("S1", b)
+		w.choose("s3:main")
+		w.keepers = []replication.Name{"s3:main"}
+		o := w.office("O")
+		for _, keeps := range []bool{false, true} {
+			b.keeps.Store(keeps)
+			time.Sleep(2 * time.Hour)
+			o.set("secret", fmt.Sprint("Bí Mật ", keeps))
+			w.fatal(o.round(time.Hour))
+			if got := o.stream.Status().KeepsVersions; got != keeps {
+				t.Errorf("KeepsVersions = %v, want %v", got, keeps)
+			}
+		}
+		o.destroy()
+		w.fatal(o.round(time.Hour))
+		o.waits("keeps versions")
+		o.waits("keeps versions")
+		if o.finds() {
+			t.Error("the older stream is not deleted")
+		}
+		b.keeps.Store(false)
+		o.becomesClean()
 	})
 }

@@ -25,6 +25,8 @@ type room struct {
 	Guardian replication.Name `json:"guardian"`
 	Samples  []sample         `json:"samples"` // oldest first
 	Last     sample           `json:"last"`
+	// KeepsVersions is what the guardian said with the last sample.
+	KeepsVersions bool `json:"keeps_versions,omitempty"`
 }
 
 type sample struct {
@@ -53,6 +55,7 @@ func (s *Streamer) measure(ctx context.Context, name replication.Name) {
 		return
 	}
 	r = r.with(name, sample{At: now, Bytes: h.Bytes, Quota: h.Quota, Disk: h.Disk})
+	r.KeepsVersions = h.No == guardian.KeepsVersions
 	if err := s.roomFile().Save(r); err != nil {
 		s.log.Warn("the growth of the backup is not noted", "err", err)
 	}

@@ -138,6 +138,8 @@ type Status struct {
 	MoveProblem string           `json:"move_problem,omitempty"`
 	// Alone tells that there is no guardian on another server than this node's.
 	Alone bool `json:"alone,omitempty"`
+	// KeepsVersions tells that the guardian is a bucket that keeps what is deleted.
+	KeepsVersions bool `json:"keeps_versions,omitempty"`
 }
 
 // New makes a streamer. Nothing is streamed before its jobs run.
@@ -202,6 +204,7 @@ func (s *Streamer) Status() Status {
 	}
 	if s.room.Guardian == out.Guardian && out.Guardian != "" {
 		out.Bytes, out.Quota, out.FullIn = s.room.Last.Bytes, s.room.Last.Quota, s.room.fullIn()
+		out.KeepsVersions = s.room.KeepsVersions
 	}
 	if s.full {
 		out.FullIn = new(0)

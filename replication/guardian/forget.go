@@ -58,7 +58,7 @@ func (o Order) Send(ctx context.Context, l *link.Link, to replication.Name) (Hol
 	return Route{Link: l}.Send(ctx, to, o)
 }
 
-// Send gives an order to a machine or a store.
+// Send gives an order to a machine or a store. [KeepsVersions] is no error: the caller finds it in the holding.
 func (r Route) Send(ctx context.Context, to replication.Name, o Order) (h Holding, err error) {
 	s, err := r.open(ctx, to, ForgetProtocol, r.Link.Dial)
 	if err != nil {
@@ -73,7 +73,7 @@ func (r Route) Send(ctx context.Context, to replication.Name, o Order) (h Holdin
 	if err := s.Receive(&h, maxMessage); err != nil {
 		return h, err
 	}
-	if h.No != "" {
+	if h.No != "" && h.No != KeepsVersions {
 		return h, &Denied{h.No}
 	}
 	return h, nil
@@ -131,7 +131,27 @@ func (g *Guardian) Obey(ctx context.Context, from replication.Name, o Order) (Ho
 		g.log.Info("backup deleted by order", "peer", from, "office", o.Office, "streams", len(o.Streams),
 			"files", len(o.Files))
 	}
-	return g.withRoom(holding(f)), nil
+	h := g.withRoom(holding(f))
+	keeps, err := g.KeepsVersions(ctx)
+	if keeps {
+		h.No = KeepsVersions
+	}
+	return h, err
+}
+
+// KeepsVersions tells whether the guardian is a bucket that may still hold what was deleted in it.
+func (g *Guardian) KeepsVersions(ctx context.Context) (bool, error) {
+	if g.bucket == nil {
+		return false, nil
+	}
+	b, err := g.bucket()
+	versioned, tells := b.(interface {
+		KeepsVersions(context.Context) (bool, error)
+	})
+	if err != nil || !tells {
+		return false, err
+	}
+	return versioned.KeepsVersions(ctx)
 }
 
 func (g *Guardian) withRoom(h Holding) Holding {

@@ -133,6 +133,8 @@ const (
 	Failed     Denial = "failed"      // its own log says why
 	TooNew     Denial = "too_new"
 	InService  Denial = "in_service" // the closed office's machine still has a key in force
+	// KeepsVersions comes with a whole [Holding]: the order is carried out, but the bucket keeps what is deleted.
+	KeepsVersions Denial = "keeps_versions"
 )
 
 // Denied is the error for a denial.

@@ -84,6 +84,10 @@ func (v overview) print(w io.Writer) {
 		if s.Problem != "" {
 			fmt.Fprintf(w, "\nThis server cannot use %s: %s\n", s.Name, s.Problem)
 		}
+		if s.KeepsVersions {
+			fmt.Fprintf(w, "\n%s keeps versions, so destroyed records stay in it: "+
+				"see manual/province/backup-and-recovery.md\n", s.Name)
+		}
 	}
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "\nOFFICE\tBACKUP TARGET\tMOVING TO\tGiB\tFULL IN\tNAME")

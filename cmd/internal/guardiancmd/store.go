@@ -87,6 +87,9 @@ func (f storeFlags) setStore(ctx context.Context, p *province, name replication.
 	if err == nil && !f.unchecked {
 		err = client.Try(ctx)
 	}
+	if errors.Is(err, bucket.ErrVersions) {
+		return fmt.Errorf("guardian store: %s cannot be used: %w", url, err)
+	}
 	if err != nil {
 		return fmt.Errorf("guardian store: %s cannot be used: %w; check address, bucket and keys", url, err)
 	}
