@@ -27,6 +27,9 @@ func nodeUpdateCommands() []*cli.Command {
 }
 
 func printUpdate(w io.Writer, s update.Status) {
+	if s.NoSnapshot {
+		s.Before += ", if it can read the present data: no snapshot is kept"
+	}
 	fmt.Fprintf(w, "serves    %s\nway back  %s\nupdates   %s\n",
 		s.Version, cli.Dash(s.Before), warning(doctor.Updates(s, time.Now())))
 }

@@ -130,7 +130,7 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 	p := &parts{
 		folder: f, link: l, calls: calls, office: o, courier: carrier, relays: relays, relay: ownRelay, backups: copies,
 		upkeep: keeper, drills: f.newDriller(o, copies.backup), setup: inForce, https: certificates, post: post,
-		updates: f.newUpdates(l, func() bool { return n.DirectoryInReach() }),
+		updates: f.newUpdates(l, o, func() bool { return n.DirectoryInReach() }),
 		follower: follow.New(follow.Config{
 			Replica: f.replica, Link: l, Client: calls, Dir: f.cfg.Dir, Log: f.log,
 			Installed: func() error { return n.useEdition() },

@@ -10,18 +10,35 @@ import (
 
 	"motcua/directory/depot"
 	"motcua/directory/health"
+	"motcua/node/office"
 	"motcua/node/store"
 	"motcua/node/update"
 	"motcua/replication/link"
 )
 
-func (n *folder) newUpdates(l *link.Link, directoryInReach func() bool) *update.Taker {
-	return update.New(update.Config{
+func (n *folder) newUpdates(l *link.Link, o *office.Office, directoryInReach func() bool) *update.Taker {
+	taker := update.New(update.Config{
 		Folder: update.Folder(n.cfg.Dir), Program: n.cfg.Program, Version: n.cfg.Release, Office: n.enrolment.Office,
 		Recovery: n.genesis.Recovery, Edition: n.replica, Depot: depot.Client{Link: l, Servers: n.servers},
 		InReach: directoryInReach, Signed: n.signed, Now: n.cfg.Now, Log: n.log,
-		Clock: n.clock,
+		Clock: n.clock, Deletions: n.deletions,
 	})
+	if err := taker.DateCopies(); err != nil {
+		n.log.Warn("the copy from the last update has no date, and may be removed early", "err", err)
+	}
+	o.Eraser.StaleCopies = taker.StaleCopies
+	return taker
+}
+
+func (n *folder) deletions() (count uint64, inFiles bool, err error) {
+	err = n.store.View(func(t *store.Tx) (err error) {
+		if count, err = t.Deletions(); err != nil {
+			return err
+		}
+		inFiles, _, err = t.Rewrites()
+		return err
+	})
+	return count, inFiles, err
 }
 
 // signed is 0 where the log cannot be read.

@@ -21,7 +21,10 @@
 //	packed-*      a program on its way
 //	trial/        the copy that a program is tried on
 //	snapshot-*/   the data as they were before the last change, for 30 days
-//	aside-*/      the data that a snapshot has replaced; a person removes them
+//	aside-*/      the data that a snapshot has replaced
+//
+// Once the store has deleted personal data, the running node removes these copies. The snapshot stays until the
+// probation ends. Set-aside data that may hold work of their own stay until a person removes them: see [Status].
 //
 // Data folders that have a [SharedFolder] beside them keep one copy of each program, by hard links.
 //

@@ -155,6 +155,9 @@ func (l Launcher) back(ctx context.Context, s State) (State, error) {
 		if err := l.Folder.putBack(l.Folder.path(s.Snapshot.Name), l.Folder.path(aside)); err != nil {
 			return s, err
 		}
+		if !s.Back.SetAside {
+			_ = disk.WriteFile(l.Folder.path(aside+"/"+noWorkFile), nil) // without the mark, a person removes the folder
+		}
 		s.Failure.Why += "; its data are in " + l.Folder.path(aside)
 	}
 	return State{Installed: s.Installed, Running: s.Before, Since: l.Now(), Key: s.Key, Failure: s.Failure}, nil
@@ -178,7 +181,7 @@ func (l Launcher) needsSnapshot(ctx context.Context, s State) (bool, error) {
 	cannot := s.Before.Version + " cannot read the present data, and "
 	switch {
 	case s.Snapshot == nil || !exists(l.Folder.path(s.Snapshot.Name+"/store")):
-		return false, errors.New(cannot + "the snapshot is gone")
+		return false, errors.New(cannot + "the snapshot is gone: it is kept for 30 days, or until personal data are deleted")
 	case s.Back.SetAside:
 		return true, nil
 	case unknown != nil:

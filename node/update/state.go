@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -232,7 +231,7 @@ func (f Folder) tidy(s State) {
 	}
 	entries, _ := os.ReadDir(f.path(""))
 	for _, e := range entries {
-		if !named[e.Name()] && !strings.HasPrefix(e.Name(), "aside-") {
+		if !named[e.Name()] && !isAside(e.Name()) {
 			os.RemoveAll(f.path(e.Name()))
 		}
 	}

@@ -61,6 +61,8 @@ type Config struct {
 	Now              func() time.Time
 	Clock            *clock.Clock // tells when Now is in doubt; nil: never
 	Log              *slog.Logger
+	// Deletions counts the store's deletions of personal data, and tells whether its files still have any; nil: none.
+	Deletions func() (count uint64, inFiles bool, err error)
 }
 
 // Taker follows the directory's offer, in a running node. It is safe for concurrent use.
@@ -85,6 +87,10 @@ type Status struct {
 	Waits     string    `json:"waits,omitempty"`   // why that was not taken at the last attempt
 	Problem   string    `json:"problem,omitempty"` // with the offer or the state
 	Failure   *Failure  `json:"failure,omitempty"`
+	// NoSnapshot tells that Before can return only if it reads the present data.
+	NoSnapshot bool `json:"no_snapshot,omitempty"`
+	// SetAside is a folder that holds up a destruction until a person removes it.
+	SetAside string `json:"set_aside,omitempty"`
 }
 
 // Status asks nobody outside.
@@ -93,7 +99,9 @@ func (t *Taker) Status() Status {
 	out := Status{Version: p.version, Probation: p.state.Probation, Failure: p.state.Failure}
 	if p.state.Before != nil {
 		out.Before = p.state.Before.Version
+		out.NoSnapshot = p.state.Snapshot == nil
 	}
+	out.SetAside = t.heldAside()
 	if err != nil {
 		out.Problem = err.Error()
 	}
@@ -171,7 +179,7 @@ func (t *Taker) plan() (p plan, err error) {
 	return p, nil
 }
 
-// Jobs follow the directory's offer. Whoever runs them also calls AwaitRestart.
+// Jobs follow the directory's offer, and remove stale copies. Whoever runs them also calls AwaitRestart.
 func (t *Taker) Jobs() []job.Job {
 	w := watch{started: time.Now(), idleSince: t.cfg.Now()}
 	step := func(ctx context.Context) (time.Duration, error) {
@@ -181,7 +189,10 @@ func (t *Taker) Jobs() []job.Job {
 		}
 		return wait, err
 	}
-	return []job.Job{{Name: "program/update", Step: step, Wake: t.cfg.Edition.Watch, Quiet: true}} // look logs
+	return []job.Job{
+		{Name: "program/update", Step: step, Wake: t.cfg.Edition.Watch, Quiet: true}, // look logs
+		{Name: "program/copies", Do: t.dropStaleCopies, Every: pause},
+	}
 }
 
 // AwaitRestart returns ErrRestart when the node has to stop for a change, and nil when ctx ends.

@@ -38,6 +38,8 @@ type Eraser struct {
 	SweepFiles func(context.Context) error
 	// BackedUp tells whether the guardian keeps nothing from before the last rewrite; nil: there is no guardian.
 	BackedUp func() bool
+	// StaleCopies names the copies of the data that updates have left, and that may hold deleted rows. It may be nil.
+	StaleCopies func() ([]string, error)
 
 	toErase, toFile, toRewrite job.Signal
 }
@@ -171,7 +173,7 @@ func (e *Eraser) Rewrite(ctx context.Context) error {
 
 // Standing is how far all destructions have come on this node.
 type Standing struct {
-	Erasing     int  // certificates of whose dossiers rows may be left
+	Erasing     int  // certificates of whose dossiers rows may be left, and stale copies of the data
 	Unpublished int  // certificates of this office that the directory does not have yet
 	Rewritten   bool // no file of the database has deleted rows
 	BackedUp    bool // nor has the guardian
@@ -188,5 +190,10 @@ func (e *Eraser) Standing() (s Standing, err error) {
 		return err
 	})
 	s.BackedUp = s.Rewritten && (e.BackedUp == nil || e.BackedUp())
+	if err != nil || e.StaleCopies == nil {
+		return s, err
+	}
+	stale, err := e.StaleCopies()
+	s.Erasing += len(stale)
 	return s, err
 }

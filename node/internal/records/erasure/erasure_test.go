@@ -94,6 +94,16 @@ func TestADestructionReachesPortalAndAskedOffice(t *testing.T) {
 	}
 }
 
+func TestAStaleCopyIsStillToBeErased(t *testing.T) {
+	n := NewProvince(t).Offices[Commune]
+	for want, stale := range [][]string{nil, {"snapshot-1"}} {
+		n.Eraser.StaleCopies = func() ([]string, error) { return stale, nil }
+		if got := MustOf(n.Eraser.Standing()).Erasing; got != want {
+			t.Errorf("Erasing = %d, want %d", got, want)
+		}
+	}
+}
+
 func TestFiguresStayAndExportsAndFeedForget(t *testing.T) {
 	p := NewProvince(t).WithFields()
 	gone, n := p.MarkedDossier("Gonemark", "056199000001"), p.Offices[Commune]
