@@ -78,7 +78,9 @@ func printDrill(std cli.Stdio, r drill.Report, asJSON bool) (err error) {
 			shortTime(r.Until), r.Rows, r.Signed, r.Dossiers)
 		fmt.Fprintf(t, "documents\t%d: %d read, %d missing, %d not streamed yet\ntook\t%s\n",
 			r.Papers, r.Fetched, r.Missing, r.Pending, time.Duration(r.Seconds)*time.Second)
-		if r.Passed {
+		if r.Passed && r.Lacking != "" {
+			fmt.Fprintf(t, "The records restore, but the backup LACKS files that the settings name: %s\n", r.Lacking)
+		} else if r.Passed {
 			fmt.Fprintln(t, "The backup restores. The office's data were not changed.")
 		}
 		err = t.Flush()

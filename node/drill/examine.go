@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/node/damage"
 	"motcua/node/dossier"
+	"motcua/node/internal/recovery/settingscopy"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/upkeep"
@@ -41,6 +43,7 @@ func (r *Report) Examine(
 			delete(x.damaged, store.Subject(d.Key))
 		}
 	}
+	r.Lacking = strings.Join(settingscopy.Lacking(s), ", ")
 	papers = map[digest.Digest]bool{}
 	err = s.Blobs(func(name digest.Digest) error { papers[name] = true; return nil })
 	r.Papers, r.Damaged = len(papers), len(x.damaged)

@@ -25,6 +25,8 @@ type Report struct {
 	Missing  int       `json:"papers_missing"` // or damaged
 	// Pending papers have come since the last round of streaming, or the office itself does not hold them.
 	Pending int `json:"papers_pending"`
+	// Lacking lists the files that the settings name and the backup does not have. The records pass without them.
+	Lacking string `json:"lacking,omitempty"`
 }
 
 // Record is what a node remembers of its drills.

@@ -18,6 +18,7 @@ import (
 	"motcua/node/guardian"
 	"motcua/node/https"
 	"motcua/node/internal/records/archive/pack"
+	"motcua/node/internal/recovery/settingscopy"
 	"motcua/node/setup"
 	"motcua/node/signing"
 	"motcua/node/store"
@@ -62,6 +63,8 @@ type Status struct {
 	Settings setup.Status    `json:"settings"`
 	// Standby is nil where the office has none. A standby itself fills only this, Office, Version and Started.
 	Standby *StandbyStatus `json:"standby,omitempty"`
+	// UnreadFiles are those of the settings that cannot be read for the backup.
+	UnreadFiles []UnreadFile `json:"unread_files,omitempty"`
 	// Drills tell whether that backup restores.
 	Drills drill.Record `json:"drills"`
 	// Data tells what is lost or damaged, and when everything was last read through.
@@ -102,6 +105,7 @@ func (n *Server) Status() (Status, error) {
 		Directory: n.DirectoryInReach(), Forks: n.follower.Forks(),
 		Keys: n.rotation.keyStatus(), Backup: n.backup.Status(),
 	}
+	s.UnreadFiles = settingscopy.Check(n.store, n.cfg.Dir)
 	s.Ahead, s.Clock = clockStatus(n)
 	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())

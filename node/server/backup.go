@@ -84,6 +84,9 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	return backups{key, own, others}, err
 }
 
+// UnreadFile is a file of the settings that cannot be read, and whether the backup has its last copy.
+type UnreadFile = settingscopy.Unread
+
 func (n *folder) copySettings(ctx context.Context) {
 	if err := settingscopy.Keep(ctx, n.store, n.cfg.Dir); err != nil && ctx.Err() == nil {
 		n.log.Warn("the backup lacks the latest settings", "err", err)

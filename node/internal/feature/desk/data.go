@@ -36,7 +36,9 @@ func (h *dataPages) showStoredData(c *site.Request, _ directory.Account) error {
 	}
 	drills, _ := drill.RecordOf(h.store) // damage to it is listed like any other
 	for _, d := range drills.Reports {
-		p.Drills = append(p.Drills, Drill{At: d.At, Passed: d.Passed, Dossiers: d.Dossiers, Papers: d.Papers})
+		p.Drills = append(p.Drills, Drill{
+			At: d.At, Passed: d.Passed, Dossiers: d.Dossiers, Papers: d.Papers, Lacking: d.Lacking != "",
+		})
 	}
 	return c.Show(p)
 }

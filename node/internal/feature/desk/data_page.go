@@ -18,6 +18,7 @@ type StoredData struct {
 
 // Drill is a trial restore of the office's backup.
 type Drill struct {
+	Lacking          bool // files that the settings name
 	At               time.Time
 	Passed           bool
 	Dossiers, Papers int

@@ -64,17 +64,12 @@ type restorer struct {
 	final string // what that folder is called when the node runs
 }
 
-func (r restorer) content(d digest.Digest) (b []byte, err error) {
-	err = r.store.View(func(t *store.Tx) (err error) { b, _, err = t.Get(rowOf(d)); return err })
-	return b, err
-}
-
 func (r restorer) settings(name string, d digest.Digest) error {
 	path := filepath.Join(r.dir, name)
 	if _, err := os.Stat(path); err == nil {
 		return nil
 	}
-	b, err := r.content(d)
+	b, err := content(r.store, d)
 	if err != nil {
 		return err
 	}
@@ -125,7 +120,7 @@ func (r restorer) named(name string) (string, error) {
 		return to, err
 	}
 	for file, d := range files {
-		b, err := r.content(d)
+		b, err := content(r.store, d)
 		if err == nil {
 			err = disk.WriteFile(filepath.Join(to, filepath.Base(file)), b)
 		}

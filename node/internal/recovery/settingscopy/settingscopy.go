@@ -3,6 +3,7 @@
 // Settings name other files: secrets and trusted roots. These are copied too. A restored machine gets them in a folder
 // of its data folder, and the settings are changed to name them there. So does one to which the office has moved.
 //
+// A file that is moved, emptied or unreadable keeps its last copy for as long as a setting names it.
 // A file above 255 KiB, such as a long revocation list, is not copied.
 package settingscopy
 
@@ -62,25 +63,76 @@ func (x index) rows() []digest.Digest {
 	return all
 }
 
+// Unread is a file or folder of the settings that cannot be read.
+type Unread struct {
+	Path string `json:"path"`
+	Kept bool   `json:"kept"` // the store has its last copy
+}
+
 // copier reads the files of one data folder.
 type copier struct {
 	index
+	store    *store.Store
+	old      index
 	contents map[digest.Digest][]byte
+	unread   []Unread
 }
 
-func (c *copier) read(path string) (d digest.Digest, ok bool) {
+// read copies a file. If that fails, it keeps the last copy, which is zero for none.
+func (c *copier) read(path string, last digest.Digest) (d digest.Digest, ok bool) {
 	info, err := os.Stat(path)
 	var b []byte
-	if err == nil && info.Mode().IsRegular() && info.Size() <= maxFile {
+	if err == nil && info.Mode().IsRegular() {
+		if info.Size() > maxFile {
+			c.Lacking = append(c.Lacking, strings.ToValidUTF8(path, "?"))
+			return d, false
+		}
 		b, err = os.ReadFile(path)
 	}
 	if err != nil || len(b) == 0 {
-		c.Lacking = append(c.Lacking, strings.ToValidUTF8(path, "?"))
-		return d, false
+		kept := c.retain(last)
+		c.noteUnread(path, kept)
+		return last, kept
 	}
 	d = digest.Of(b)
 	c.contents[d] = b
 	return d, true
+}
+
+func (c *copier) noteUnread(path string, kept bool) {
+	file := Unread{Path: strings.ToValidUTF8(path, "?"), Kept: kept}
+	if slices.Contains(c.unread, file) {
+		return
+	}
+	c.unread = append(c.unread, file)
+	if !kept {
+		c.Lacking = append(c.Lacking, file.Path)
+	}
+}
+
+// retain keeps a file that the store has.
+func (c *copier) retain(d digest.Digest) bool {
+	b, err := content(c.store, d)
+	if err != nil || len(b) == 0 {
+		return false
+	}
+	c.contents[d] = b
+	return true
+}
+
+// retainNamed keeps all that the store has of a file or folder, and tells whether there is anything.
+func (c *copier) retainNamed(name string) bool {
+	files := maps.Clone(c.old.Named[name])
+	maps.DeleteFunc(files, func(_ string, d digest.Digest) bool { return !c.retain(d) })
+	if len(files) > 0 {
+		c.Named[name] = files
+	}
+	return len(files) > 0
+}
+
+func content(s *store.Store, d digest.Digest) (b []byte, err error) {
+	err = s.View(func(t *store.Tx) (err error) { b, _, err = t.Get(rowOf(d)); return err })
+	return b, err
 }
 
 // follow copies the file or folder that a setting names. A bare name is one of systemd's credentials.
@@ -89,10 +141,18 @@ func (c *copier) follow(name string) string {
 	if dir := os.Getenv("CREDENTIALS_DIRECTORY"); dir != "" && filepath.Base(name) == name {
 		path = filepath.Join(dir, name)
 	}
+	var entries []os.DirEntry
+	info, err := os.Stat(path)
+	if err == nil && info.IsDir() {
+		entries, err = os.ReadDir(path)
+	}
+	if err != nil {
+		c.noteUnread(path, c.retainNamed(name))
+		return name
+	}
 	names := []string{""}
-	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		entries, err := os.ReadDir(path)
-		if err != nil || len(entries) > maxRoots {
+	if info.IsDir() {
+		if len(entries) > maxRoots {
 			c.Lacking = append(c.Lacking, path)
 		}
 		names = nil
@@ -104,7 +164,7 @@ func (c *copier) follow(name string) string {
 	}
 	files := map[string]digest.Digest{}
 	for _, file := range names {
-		if d, ok := c.read(filepath.Join(path, file)); ok {
+		if d, ok := c.read(filepath.Join(path, file), c.old.Named[name][file]); ok {
 			files[file] = d
 		}
 	}
@@ -141,23 +201,41 @@ func readIndex(s *store.Store) (x index, raw []byte, err error) {
 	return x, raw, err
 }
 
-// Keep brings the copy in the store up to date. It writes nothing while no file has changed.
-func Keep(ctx context.Context, s *store.Store, dir string) error {
-	c := copier{
-		index:    index{Settings: map[string]digest.Digest{}, Named: map[string]map[string]digest.Digest{}},
-		contents: map[digest.Digest][]byte{},
+// readAll reads the settings of a data folder and what they name.
+func readAll(s *store.Store, old index, dir string) *copier {
+	c := &copier{
+		index: index{Settings: map[string]digest.Digest{}, Named: map[string]map[string]digest.Digest{}},
+		store: s, old: old, contents: map[digest.Digest][]byte{},
 	}
 	for _, name := range settings {
 		path := filepath.Join(dir, name)
 		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
-		if d, ok := c.read(path); ok {
+		if d, ok := c.read(path, old.Settings[name]); ok {
 			c.Settings[name] = d
 			eachReference(c.contents[d], c.follow) // settings that cannot be decoded are copied as they are
 		}
 	}
+	return c
+}
+
+// Check lists the files that [Keep] cannot read. It writes nothing.
+func Check(s *store.Store, dir string) []Unread {
+	old, _, _ := readIndex(s) // with a damaged one, no copy counts as kept
+	return readAll(s, old, dir).unread
+}
+
+// Lacking lists the files that the settings in a store name, and that it has no copy of.
+func Lacking(s *store.Store) []string {
+	x, _, _ := readIndex(s) // damage has its own alarm
+	return x.Lacking
+}
+
+// Keep brings the copy in the store up to date. It writes nothing while no file has changed.
+func Keep(ctx context.Context, s *store.Store, dir string) error {
 	old, was, _ := readIndex(s) // a damaged one is written anew
+	c := readAll(s, old, dir)
 	now, err := wire.Marshal(c.index)
 	if err != nil || bytes.Equal(now, was) || was == nil && len(c.Settings) == 0 {
 		return err

@@ -41,7 +41,19 @@ func TestSettingsComeBackWithWhatTheyName(t *testing.T) {
 	if must(Keep(t.Context(), s, lost)); !s.Unchanged(version) || strings.Contains(rows.String(), "an old secret") {
 		t.Error("the store is written without a change, or keeps a secret that was replaced")
 	}
+	gone := Unread{Path: filepath.Join(etc, "gone")}
+	if got := Check(s, lost); !slices.Equal(got, []Unread{gone}) {
+		t.Errorf("unread = %v, want only %v", got, gone)
+	}
 	must(os.RemoveAll(etc))
+	must(Keep(t.Context(), s, lost))
+	unread := []Unread{{roots, true}, {filepath.Join(etc, "phone"), true}, gone}
+	if got := Check(s, lost); !slices.Equal(got, unread) {
+		t.Errorf("unread = %v, want %v", got, unread)
+	}
+	if got := Lacking(s); !slices.Equal(got, []string{gone.Path}) {
+		t.Errorf("lacking = %v, want only %s", got, gone.Path)
+	}
 
 	back, err := PutBack(s, fresh)
 	must(err)
