@@ -26,6 +26,9 @@ func Drills(r drill.Record, now time.Time) []Finding {
 	case len(r.Reports) > 0:
 		words = Say("passed %s: %d dossiers, %d documents", "đạt %s: %d hồ sơ, %d giấy tờ",
 			moment(r.Last()), r.Reports[0].Dossiers, r.Reports[0].Papers)
+		if lacking := r.Reports[0].Lacking; lacking != "" {
+			words = join(words, Say("but the backup lacked %s", "nhưng bản sao lưu thiếu %s", lacking))
+		}
 	}
 	if now.Sub(r.Last()) > drill.Overdue {
 		return []Finding{Found("restore drill", Doubt, join(words, putOff),

@@ -6,6 +6,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/node/guardian"
+	"motcua/node/server"
 )
 
 // guardians judges where the backup is, and for how long it has room there.
@@ -16,6 +17,12 @@ func guardians(b guardian.Status) (out []Finding) {
 				"mọi máy có thể giữ bản sao lưu đều nằm trên cùng máy chủ với cơ quan"),
 			Say("the province adds a store or a second server: motcua guardian store --help",
 				"tỉnh cần thêm kho S3 hoặc máy chủ thứ hai: motcua guardian store --help")))
+	}
+	if b.KeepsVersions {
+		out = append(out, Found("guardian", Doubt,
+			Say("%s keeps versions, so destroyed records stay in it",
+				"%s giữ các phiên bản cũ, nên tài liệu đã tiêu hủy vẫn còn trong đó", b.Guardian),
+			Say("see manual/province/backup-and-recovery.md", "xem manual/province/backup-and-recovery.md")))
 	}
 	switch {
 	case b.MoveProblem != "":
@@ -49,4 +56,18 @@ func backupRoom(b guardian.Status) Finding {
 		return Found("backup room", Doubt, words, health.BackupRoomRemedy)
 	}
 	return Found("backup room", Fine, words)
+}
+
+// unreadFiles tells of the secrets and roots that the settings name, and that the backup cannot read.
+func unreadFiles(all []server.UnreadFile) (out []Finding) {
+	for _, f := range all {
+		words := Say("%s cannot be read, and the backup lacks it", "không đọc được %s, và bản sao lưu thiếu tệp này", f.Path)
+		if f.Kept {
+			words = Say("%s cannot be read; the backup keeps its last copy",
+				"không đọc được %s; bản sao lưu vẫn giữ bản gần nhất", f.Path)
+		}
+		out = append(out, Found("backup files", Doubt, words,
+			Say("put the file back, or change the setting that names it", "đặt lại tệp, hoặc sửa thiết lập dùng tệp này")))
+	}
+	return out
 }

@@ -29,7 +29,8 @@ func Node(s server.Status, now time.Time) []Finding {
 // Upkeep judges what a node keeps up by itself.
 func Upkeep(s server.Status, now time.Time) []Finding {
 	return slices.Concat(Standby(s.Standby, now), Drills(s.Drills, now), HTTPS(s.HTTPS, now), Settings(s.Settings),
-		staleBackup(s.Backup), guardians(s.Backup), []Finding{Updates(s.Update, now)})
+		staleBackup(s.Backup), guardians(s.Backup), unreadFiles(s.UnreadFiles), updateCopies(s.Update),
+		[]Finding{Updates(s.Update, now)})
 }
 
 func clockDoubt(d *server.ClockDoubt) []Finding {

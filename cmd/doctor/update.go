@@ -37,3 +37,15 @@ func offered(s update.Status, now time.Time) Finding {
 	}
 	return Found("updates", Fine, words)
 }
+
+// updateCopies tells of set-aside data that hold up a destruction.
+func updateCopies(s update.Status) []Finding {
+	if s.SetAside == "" {
+		return nil
+	}
+	return []Finding{Found("set aside", Doubt,
+		Say("%s may hold destroyed records, and work that exists nowhere else",
+			"%s có thể chứa tài liệu đã tiêu hủy, và công việc không còn ở nơi nào khác", s.SetAside),
+		Say("make sure that this work is entered again, then delete the folder; no destruction is complete before",
+			"bảo đảm công việc đó đã được nhập lại, rồi xóa thư mục; trước đó việc tiêu hủy chưa hoàn tất"))}
+}

@@ -83,6 +83,8 @@ var checksVI = map[string]string{
 	"notices":       "thông báo",
 	"offices":       "các cơ quan",
 	"offices' logs": "nhật ký cơ quan",
+	"backup files":  "tệp sao lưu",
+	"set aside":     "dữ liệu để riêng",
 	"old backups":   "bản sao lưu cũ",
 	"parcels":       "gói chuyển",
 	"program":       "phiên bản",
