@@ -1,11 +1,9 @@
 package store
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -82,7 +80,7 @@ func (s *Store) Erase(ctx context.Context, e Erasure) (Erased, error) {
 // eraseOwned erases the rows that services keep.
 func (x *eraser) eraseOwned(ctx context.Context) error {
 	var keepers []*Tx
-	if err := x.s.Care().view(func(t *Tx) (err error) { keepers, err = t.WithInherited(); return err }); err != nil {
+	if err := x.s.Care().view(func(t *Tx) (err error) { keepers, err = t.withAllBooks(); return err }); err != nil {
 		return err
 	}
 	for _, keeper := range keepers {
@@ -197,22 +195,11 @@ const roomOwner = "room/"
 
 // eraseWithFiles deletes a row, and lets go of the sealed files that it names and that a room holds.
 func eraseWithFiles(t *Tx, k key) error {
-	for rest, found := valueOf(t, k), true; found; {
-		if _, rest, found = bytes.Cut(rest, digestHead); len(rest) < digest.Size {
-			break
-		}
-		blob := digest.Digest(rest)
-		owners, err := t.BlobOwners(blob)
-		for _, owner := range owners {
-			if strings.HasPrefix(owner, roomOwner) {
-				err = errors.Join(err, t.ReleaseBlob(blob, owner))
-			}
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return t.set(k, nil)
+	var failed error
+	err := Stored{tx: t, key: k}.Files(func(blob digest.Digest, owner string) {
+		failed = errors.Join(failed, t.ReleaseBlob(blob, owner))
+	})
+	return errors.Join(err, failed, t.set(k, nil))
 }
 
 func (x *eraser) eraseParcel(t *Tx, k key) error {
