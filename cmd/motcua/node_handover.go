@@ -98,16 +98,38 @@ func printHandOver(w io.Writer, h server.HandOver) {
 		"not acknowledged\t%d\ntaken over\t%d\nended, not taken over\t%d\nended, taken over\t%d\n",
 		when, h.Closed, h.Decision, cli.Dash(strings.Join(h.Successors, " ")), cli.Dash(h.To), h.Left, h.Submissions,
 		h.UnderWay, h.Taken, h.Ended, h.EndedTaken)
+	fmt.Fprintf(t, "books kept by\t%s\n  transfers taken over\t%d\n", cli.Dash(h.Keeper), h.PagesTaken)
 	t.Flush()
+	printRemainder(w, h)
 	if h.Hindrance != "" {
 		fmt.Fprintf(w, "In the way: %s\n", h.Hindrance)
 	}
 	fmt.Fprintln(w, handOverWords(h))
 }
 
+func printRemainder(w io.Writer, h server.HandOver) {
+	if len(h.Stays) > 0 {
+		fmt.Fprintln(w, "These records stay on this machine:")
+	}
+	for _, s := range h.Stays {
+		fmt.Fprintf(w, "  %s: %s\n", s.Title.EN, s.Advice.EN)
+	}
+	for _, work := range h.Unsettled {
+		fmt.Fprintln(w, "!", work.EN)
+	}
+	for _, office := range h.NeedUpgrade {
+		fmt.Fprintf(w, "! Books and other records wait until the node of %s is upgraded.\n", office)
+	}
+}
+
 // handOverWords say what to do next.
 func handOverWords(h server.HandOver) string {
+	dossiersTaken := h.Past && h.Left+h.UnderWay+h.Ended == 0
 	switch {
+	case dossiersTaken && h.BooksLeft && (h.Planned || h.To != ""):
+		return "The dossiers are taken over, but not all books: keep the node running."
+	case dossiersTaken && !h.BooksLeft && len(h.Unsettled) > 0:
+		return "Settle what is marked with ! before the node is shut down."
 	case h.Planned && h.Done():
 		return "All is taken over. Leave the node on until the directory has revoked its key: motcua reform status"
 	case h.Planned && h.To == "":
@@ -123,8 +145,8 @@ func handOverWords(h server.HandOver) string {
 	case h.To != "":
 		return "All is handed over; the node sends it until the other office has acknowledged it. " +
 			"It can go on a USB drive: motcua bundle write"
-	case h.Past && h.Left+h.Ended == 0:
-		return "Nothing is left here."
+	case h.Past && h.Left+h.Ended+h.Tasks() == 0:
+		return "Nothing is left here to hand over."
 	case h.Past:
 		return "Hand over with: motcua node hand-over --to OFFICE, or on the desk's page “Bàn giao hồ sơ”"
 	}

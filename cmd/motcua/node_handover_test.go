@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/directory"
+	"motcua/node/handover"
 	"motcua/node/server"
 )
 
@@ -24,7 +26,18 @@ func TestHandOverIsSaidInWords(t *testing.T) {
 	follows.UnderWay, follows.Ended = 0, 12480
 	done := ordered
 	done.UnderWay, done.Taken = 0, 31
+	books := done
+	books.BooksLeft = true
+	books.NeedUpgrade = []directory.OfficeCode{"H32.22333"}
+	cash := done
+	cash.Unsettled = []directory.Text{{EN: "Cash is not closed."}}
+	cash.Stays = []handover.Staying{{Title: directory.Text{EN: "Keys"}, Advice: directory.Text{EN: "Ask for others."}}}
+	if books.Done() || cash.Done() {
+		t.Error("it is done while books or cash are left")
+	}
 	for want, h := range map[string]server.HandOver{
+		"but not all books": books, "H32.22333 is upgraded": books,
+		"! Cash is not closed.": cash, "Settle what is marked": cash, "Keys: Ask for others.": cash,
 		"What has ended follows": follows, "not taken over 12480": follows,
 		"closes after": h, "before the office has closed": h, "hand-over --to": past,
 		"until the other office has acknowledged": ordered,

@@ -59,11 +59,28 @@ type Belongings struct {
 // early are belongings that have come before their chain, by chain.
 const early store.Book[Belongings] = "handover/early"
 
-// sendBelongings adds those of a row to a change, if it has any.
+// sendBelongings adds those of a row to a change, if it has any. Each of the [addedKinds] gets its own message.
 func (g *Giver) sendBelongings(ctx context.Context, c *ledger.Change, to string, row store.Row) error {
+	together := kinds(g.LifeCycles, g.Belongings)
+	for name := range addedKinds(g.LifeCycles) {
+		alone := map[string]Belonging{name: together[name]}
+		delete(together, name)
+		if row.Chain.IsZero() {
+			continue
+		}
+		if err := g.sendKinds(ctx, c, to, row, alone); err != nil {
+			return err
+		}
+	}
+	return g.sendKinds(ctx, c, to, row, together)
+}
+
+func (g *Giver) sendKinds(
+	ctx context.Context, c *ledger.Change, to string, row store.Row, some map[string]Belonging,
+) error {
 	b := Belongings{Chain: row.Chain, Parts: map[string]wire.Raw{}}
 	err := g.Store.View(func(t *store.Tx) error {
-		for name, kind := range kinds(g.LifeCycles, g.Belongings) {
+		for name, kind := range some {
 			raw, files, err := kind.pack(t, row)
 			if err != nil {
 				return fmt.Errorf("hand over %s: %w", name, err)
@@ -103,6 +120,11 @@ func (tk *Taker) TakeBelongings(_ context.Context, from string, b Belongings) (l
 		}
 	}
 	token := ledger.ActToken("belongings", from+"/"+b.Chain.String())
+	for name := range addedKinds(tk.LifeCycles) {
+		if len(b.Parts) == 1 && b.Parts[name] != nil {
+			token += "/" + name
+		}
+	}
 	return ledger.Change{Chain: b.Chain, Files: b.Files, Extra: func(t *store.Tx) error {
 		if _, came, err := t.Once(token); err != nil || came {
 			return err
@@ -111,8 +133,20 @@ func (tk *Taker) TakeBelongings(_ context.Context, from string, b Belongings) (l
 		if b.Chain.IsZero() || err == nil && row.Own() {
 			return cmp.Or(t.SetOnce(token, ""), tk.unpack(t, b))
 		}
-		return cmp.Or(ledger.UnlessNotFound(err), t.SetOnce(token, ""), early.Put(t, b.Chain.String(), b))
+		return cmp.Or(ledger.UnlessNotFound(err), t.SetOnce(token, ""), keepEarly(t, b))
 	}}, tk.takesOverFrom(from)
+}
+
+// keepEarly adds belongings to those that wait for the same chain.
+func keepEarly(t *store.Tx, b Belongings) error {
+	before, _, err := early.Get(t, b.Chain.String())
+	if err != nil {
+		return err
+	}
+	all := Belongings{Chain: b.Chain, Parts: map[string]wire.Raw{}, Files: append(before.Files, b.Files...)}
+	maps.Copy(all.Parts, before.Parts)
+	maps.Copy(all.Parts, b.Parts)
+	return early.Put(t, b.Chain.String(), all)
 }
 
 // unpackEarly follows the taking of a chain.

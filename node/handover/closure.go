@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -19,6 +20,7 @@ type Closure struct {
 	Past     bool        // that day is over
 	To       []sheet.Ref // who may take over
 	Ordered  sheet.Ref   // who does, once an admin has said so; zero before
+	Keeper   sheet.Ref   // who keeps the books; zero if nobody takes over
 	Planned  bool        // a plan says who gets what, so no order is needed
 	Counted  bool        // all that has ended is among the numbers below
 	// Left is what is to be handed over still, Submissions those among it that nobody has accepted or refused,
@@ -43,6 +45,10 @@ func (g *Giver) Closure() (c Closure, closes bool, err error) {
 	}
 	for _, code := range g.heirs(f) {
 		c.To = append(c.To, g.Ref(string(code), max(g.Today(), c.Closed.AddDays(1))))
+	}
+	day := max(g.Today(), c.Closed.AddDays(1))
+	if keeper := custody.On(g.Premises, g.Code, day).Keeper(); keeper != g.Code {
+		c.Keeper = g.Ref(string(keeper), day)
 	}
 	err = g.Store.View(func(t *store.Tx) error {
 		v, ordered, err := readOrder(t)

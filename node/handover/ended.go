@@ -97,21 +97,28 @@ func (g *Giver) EndedParcel(ctx context.Context, to string, id digest.Digest) (l
 	if err != nil {
 		return ledger.Outgoing{}, err
 	}
-	var here []dossier.Attachment
+	if files, err = g.present(ctx, files); err != nil {
+		return ledger.Outgoing{}, err
+	}
+	return g.Post.Pack(ctx, to, id, content.KindEnded, body, files)
+}
+
+// present returns those files that are here, or can be fetched again.
+func (g *Giver) present(ctx context.Context, files []dossier.Attachment) (here []dossier.Attachment, _ error) {
 	for _, f := range files {
 		held, err := g.Blobs.Has(ctx, f.Blob)
 		if err == nil && !held {
 			if err := g.Mender.Mend(ctx, f.Blob); err != nil {
-				g.Log.Warn("a dossier is handed over without a lost paper", "file", f.Blob.Short(), "err", err)
+				g.Log.Warn("a record is handed over without a lost file", "file", f.Blob.Short(), "err", err)
 			}
 			held, err = g.Blobs.Has(ctx, f.Blob)
 		}
 		if err != nil {
-			return ledger.Outgoing{}, err
+			return nil, err
 		}
 		if held {
 			here = append(here, f)
 		}
 	}
-	return g.Post.Pack(ctx, to, id, content.KindEnded, body, here)
+	return here, nil
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"motcua/crypto/digest"
@@ -46,6 +47,7 @@ type Giver struct {
 	Asker      *peer.Asker
 	Belongings map[string]Belonging // beside those that the tables declare
 
+	giving   sync.Mutex             // one round at a time
 	wake     job.Signal             // there may be something to hand over
 	hindered atomic.Pointer[string] // why not all could be handed over, the last time
 	window   int                    // chains under way at once; zero for handOverWindow
@@ -87,6 +89,12 @@ func handedOn() []ledger.Bucket {
 // GiveAll hands over what order or plan says, the unfinished first, as long as not too much is under way. What fails
 // is tried again the next time, and does not hold up the rest.
 func (g *Giver) GiveAll(ctx context.Context) error {
+	g.giving.Lock()
+	defer g.giving.Unlock()
+	return errors.Join(g.returnBooks(ctx), g.giveIfClosed(ctx))
+}
+
+func (g *Giver) giveIfClosed(ctx context.Context) error {
 	if err := g.listEnded(ctx); err != nil {
 		return err
 	}
@@ -104,10 +112,15 @@ func (g *Giver) GiveAll(ctx context.Context) error {
 		heirs = []directory.OfficeCode{v.To}
 	case g.planned() && len(heirs) > 0:
 		r.order = order{}
+	case v.To != "" || v.Sent+v.Ended > 0: // the successor has closed too, or dossiers go by their codes
+		return r.giveRecords(ctx)
 	default:
 		return nil
 	}
-	return r.giveAll(ctx, heirs)
+	// The outbox sends the pages before the dossiers that have ended.
+	fault := r.giveAll(ctx, heirs)
+	err = r.giveRecords(ctx)
+	return cmp.Or(fault, err)
 }
 
 func (r round) giveAll(ctx context.Context, heirs []directory.OfficeCode) (fault error) {

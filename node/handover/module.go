@@ -3,6 +3,7 @@ package handover
 import (
 	"motcua/directory"
 	"motcua/node/internal/base/module"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -12,6 +13,7 @@ import (
 // Module declares the hand-over of a closed office.
 func (g *Giver) Module() module.Module {
 	return module.Module{Name: "handover/giver", Jobs: g.Jobs, Tables: []lifecycle.Table{
+		lifecycle.Cache(lifecycle.Book(shipments), lifecycle.Book(marks)),
 		{
 			Place:   store.SettingPlace(orderName),
 			Title:   directory.Text{VI: "Lệnh bàn giao", EN: "Hand-over order"},
@@ -27,10 +29,18 @@ func (g *Giver) Module() module.Module {
 // Module declares what a successor receives.
 func (tk *Taker) Module() module.Module {
 	return module.Module{
-		Name:      "handover/taker",
-		Questions: peer.Topics{ReadyTopic: peer.Serving(tk.Ready)},
-		Messages:  map[string]ledger.Reader{BelongingsTopic: ledger.Reading(tk.TakeBelongings)},
+		Name: "handover/taker",
+		Questions: peer.Topics{
+			ReadyTopic:         peer.Serving(tk.Ready),
+			progressTopic:      peer.Serving(tk.progress),
+			custody.WholeTopic: peer.Serving(tk.isWhole),
+		},
+		Messages: map[string]ledger.Reader{
+			BelongingsTopic: ledger.Reading(tk.TakeBelongings),
+			pageTopic:       ledger.Reading(tk.takePage),
+		},
 		Tables: []lifecycle.Table{
+			lifecycle.Cache(lifecycle.Book(custody.Copies), lifecycle.Book(store.Withdrawn)),
 			{
 				Place: lifecycle.Book(early),
 				Title: directory.Text{

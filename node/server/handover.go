@@ -27,11 +27,14 @@ type HandOver struct {
 	Planned bool `json:"planned,omitempty"`
 	// Hindrance is why some of it could not be handed over when that was last tried.
 	Hindrance string `json:"hindrance,omitempty"`
+	// Keeper is the successor that keeps the books.
+	Keeper string `json:"keeper,omitempty"`
+	handover.Remainder
 }
 
-// Done tells whether everything has been acknowledged.
+// Done tells whether everything has been acknowledged, and nothing is unsettled.
 func (h HandOver) Done() bool {
-	return (h.To != "" || h.Planned && h.Past) && h.Left+h.UnderWay+h.Ended == 0
+	return (h.To != "" || h.Planned && h.Past) && h.Left+h.UnderWay+h.Ended+h.Tasks() == 0
 }
 
 // adminHandOver tells how it stands.
@@ -41,14 +44,18 @@ func (tl *tools) adminHandOver(w http.ResponseWriter, _ *http.Request) {
 		err = fmt.Errorf("hand over: edition %d of the directory does not say that office %s closes; "+
 			"only an office that does hands over", tl.replica.Number(), tl.enrolment.Office)
 	}
-	answer(w, handOverOf(c), err)
+	h := handOverOf(c)
+	if err == nil {
+		h.Remainder, err = tl.office.Giver.Remainder()
+	}
+	answer(w, h, err)
 }
 
 func handOverOf(c handover.Closure) HandOver {
 	h := HandOver{
 		Closed: string(c.Closed), Decision: c.Decision, Past: c.Past, Successors: []string{}, To: string(c.Ordered.Code),
-		Planned: c.Planned,
-		Left:    c.Left, UnderWay: c.UnderWay, Taken: c.Taken, Submissions: c.Submissions, Ended: c.Ended,
+		Planned: c.Planned, Keeper: string(c.Keeper.Code),
+		Left: c.Left, UnderWay: c.UnderWay, Taken: c.Taken, Submissions: c.Submissions, Ended: c.Ended,
 		EndedTaken: c.EndedTaken, Hindrance: c.Hindrance,
 	}
 	for _, to := range c.To {

@@ -74,7 +74,11 @@ func (n *parts) pulseOfWork(p *health.Pulse) error {
 	}
 	c, _, errClosure := n.office.Giver.Closure()
 	if c.Past && c.Counted && errClosure == nil {
-		p.Unhanded = new(c.Left + c.UnderWay + c.Ended)
+		rest, errRest := n.office.Giver.Remainder()
+		if errRest != nil {
+			return cmp.Or(err, errRest)
+		}
+		p.Unhanded = new(c.Left + c.UnderWay + c.Ended + rest.Tasks())
 	}
 	return cmp.Or(err, errClosure)
 }

@@ -72,9 +72,11 @@ func (Today) PageTitle(l text.Lang) string { return l.T("today.title") }
 type HandOver struct {
 	Lead, State string
 	Rows        []ui.Row
-	Submissions bool   // some were not accepted yet
-	Hindrance   string // why it does not go on, for who looks after the machine; "" where it does
-	Order       string // address of the form that orders it, "" where this reader cannot
+	Submissions bool     // some were not accepted yet
+	Hindrance   string   // why it does not go on, for who looks after the machine; "" where it does
+	Order       string   // address of the form that orders it, "" where this reader cannot
+	Warnings    []string // what must be done before the machine is switched off
+	Stays       []ui.Row // records that go to nobody, with advice
 }
 
 func (HandOver) PageFile() string             { return "handover" }

@@ -26,6 +26,10 @@ func (h *handOverPages) handOver(c *site.Request, a directory.Account) error {
 	if !closes {
 		return site.ErrNotFound
 	}
+	rest, err := h.giver.Remainder()
+	if err != nil {
+		return err
+	}
 	out := HandOver{Lead: c.Lang.T("handover.lead", c.Lang.Day(v.Closed), v.Decision)}
 	add := func(label, value string) { out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T(label), Value: value}) }
 	for _, to := range successors(v) {
@@ -42,6 +46,11 @@ func (h *handOverPages) handOver(c *site.Request, a directory.Account) error {
 		add("handover.ended", c.Lang.Number(int64(v.Ended)))
 		add("handover.ended_taken", c.Lang.Number(int64(v.EndedTaken)))
 	}
+	if v.Keeper.Code != "" {
+		add("handover.keeper", c.OfficeName(v.Keeper))
+	}
+	out.addRemainder(c, rest)
+	dossiers := v.Left + v.UnderWay + v.Ended
 	switch moves := v.Ordered.Code != "" || v.Planned; {
 	case len(v.To) == 0:
 		out.State = c.Lang.T("handover.nobody")
@@ -49,7 +58,7 @@ func (h *handOverPages) handOver(c *site.Request, a directory.Account) error {
 		out.State = c.Lang.T("reform.by_itself", c.Lang.Day(v.Closed))
 	case !v.Past:
 		out.State = c.Lang.T("handover.wait", c.Lang.Day(v.Closed))
-	case moves && v.Left+v.UnderWay+v.Ended == 0:
+	case moves && dossiers+rest.Tasks() == 0:
 		out.State = c.Lang.T("handover.done")
 	case moves && v.Hindrance != "" && !h.rights.IsAdmin(a):
 		out.State = c.Lang.T("handover.tell_admin")
@@ -58,6 +67,10 @@ func (h *handOverPages) handOver(c *site.Request, a directory.Account) error {
 		if v.Ordered.Code == "" { // so that they can go on a stick
 			out.Order = c.Base() + "/desk/hand-over/order"
 		}
+	case moves && dossiers == 0 && rest.BooksLeft:
+		out.State = c.Lang.T("handover.books_left")
+	case moves && dossiers == 0:
+		out.State = c.Lang.T("handover.unsettled")
 	case moves && v.Left+v.UnderWay == 0:
 		out.State = c.Lang.T("handover.follows")
 	case moves:
@@ -68,6 +81,19 @@ func (h *handOverPages) handOver(c *site.Request, a directory.Account) error {
 		out.Order = c.Base() + "/desk/hand-over/order"
 	}
 	return c.Show(out)
+}
+
+func (p *HandOver) addRemainder(c *site.Request, rest handover.Remainder) {
+	lang := string(c.Lang)
+	for _, s := range rest.Stays {
+		p.Stays = append(p.Stays, ui.Row{Label: s.Title.In(lang), Value: s.Advice.In(lang)})
+	}
+	for _, work := range rest.Unsettled {
+		p.Warnings = append(p.Warnings, work.In(lang))
+	}
+	for _, office := range rest.NeedUpgrade {
+		p.Warnings = append(p.Warnings, c.Lang.T("handover.upgrade", string(office)))
+	}
 }
 
 // successors are the office that takes over, or those that may while nobody has said which.

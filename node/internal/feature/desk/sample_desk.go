@@ -81,6 +81,8 @@ func sampleHandOver(s *sampler.Sampler, today Today) {
 	s.AddDesk("hand-over-ordered", p)
 	p.State, p.Hindrance = l.T("handover.hindered"),
 		"hand over chain 47e99e656aa1: open file 9f86d081884c: no space left on device"
+	p.Warnings = []string{l.T("handover.upgrade", "H32.22333")}
+	p.Stays = []ui.Row{{Label: s.Say("Khóa API", "API keys"), Value: s.Say("Xin cấp khóa khác.", "Ask for others.")}}
 	s.AddDesk("hand-over-hindered", p)
 }
 

@@ -18,8 +18,27 @@ type Merger struct {
 	Name string
 	Pack func(*store.Tx, store.Row) (wire.Raw, []dossier.Attachment, error)
 	Take func(*store.Tx, digest.Digest, wire.Raw) error
+	// Items is Pack for the office as a whole, with each value encoded by itself.
+	Items func(*store.Tx) ([]wire.Raw, []dossier.Attachment, error)
 	// Advice is that of [Stays].
 	Advice directory.Text
+	// Unsettled and Arrived may be nil: see [Merger.WithUnsettled] and [Merger.OnArrival].
+	Unsettled func(*store.Tx) ([]directory.Text, error)
+	Arrived   func(t *store.Tx, book store.Place, name string) error
+}
+
+// WithUnsettled names work that must be done before the office's machine is switched off. The hand-over is not
+// finished while list returns any.
+func (m Merger) WithUnsettled(list func(*store.Tx) ([]directory.Text, error)) Merger {
+	m.Unsettled = list
+	return m
+}
+
+// OnArrival calls fn for each [ReadOnly] row that another office adds, changes or deletes here. It runs in that
+// update, on the books that have the row. Rows come in any order. It may write a few rows, but none of those books.
+func (m Merger) OnArrival(fn func(t *store.Tx, book store.Place, name string) error) Merger {
+	m.Arrived = fn
+	return m
 }
 
 // MergerKind is the kind of a [Merger].
@@ -40,6 +59,8 @@ var (
 	// Follows declares rows that reach the successor with other records, or by their service's own messages.
 	Follows = Merger{Kind: MergerFollows}
 	// ReadOnly books are copied whole, and kept apart from the successor's own: see [store.Tx.Inherited].
+	// A row brings the files that it names and that are held by a ledger.RoomOwner. Later changes follow. If two
+	// offices change one row, the version of the later keeper wins. Package custody tells who that is.
 	ReadOnly = Merger{Kind: MergerReadOnly}
 )
 
@@ -49,6 +70,9 @@ func Stays(advice directory.Text) Merger { return Merger{Kind: MergerStays, Advi
 // Joined rows become the successor's own. Pack reads what goes with a chain, and its files. Take stores that at the
 // successor, once and after the chain. The zero row and the zero chain stand for the office as a whole. The name is
 // sent with the rows, so it never changes.
+//
+// The office-wide rows of a kind that release 0.3 lacks go to every successor, and all of them again when one has
+// changed. So Take must bear repeats, keep what the successor has decided since, and hold the files itself.
 func Joined[T any](
 	name string,
 	pack func(*store.Tx, store.Row) ([]T, []dossier.Attachment, error),
@@ -62,6 +86,14 @@ func Joined[T any](
 		}
 		raw, err := wire.Marshal(all)
 		return raw, files, err
+	}
+	m.Items = func(t *store.Tx) ([]wire.Raw, []dossier.Attachment, error) {
+		all, files, err := pack(t, store.Row{})
+		items := make([]wire.Raw, len(all))
+		for i := 0; err == nil && i < len(all); i++ {
+			items[i], err = wire.Marshal(all[i])
+		}
+		return items, files, err
 	}
 	m.Take = func(t *store.Tx, chain digest.Digest, raw wire.Raw) error {
 		var all []T
