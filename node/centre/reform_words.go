@@ -160,6 +160,9 @@ func (w previewWords) closing() Chapter {
 			what := strings.Join(strings.Fields(s.Procedure+" "+s.Field+" "+s.Area), " ")
 			lines = append(lines, what+" → "+w.name(string(s.To)))
 		}
+		if len(e.After.To) > 1 {
+			lines = append(lines, w.l.T("reform.keeper", w.name(string(e.After.To[0]))))
+		}
 		if e.Dossiers+e.Asked > 0 {
 			lines = append(lines, w.l.T("reform.dossiers", e.Dossiers, e.Asked))
 		}

@@ -133,7 +133,9 @@ func (e *Editor) showProposal(
 		}
 		printOfficeAnswer(std.Out, *r.Offices, true)
 	case r.Reform != nil:
-		printPreviews(std.Out, text.Lang(*e.Lang), r.Reform, false)
+		if err := printPreviews(std.Out, text.Lang(*e.Lang), r.Reform, false); err != nil {
+			return r, err
+		}
 	case r.Calendar != nil:
 		PrintCalendarChanges(std.Out, r.InForce, *c.Order.Calendar)
 		PrintCalendarPreview(std.Out, *r.Calendar)

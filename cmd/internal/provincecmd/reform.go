@@ -21,6 +21,7 @@ import (
 	"motcua/directory/reform/workbook"
 	"motcua/node/centre"
 	"motcua/node/text"
+	"motcua/node/web"
 )
 
 func ReformCommands() []*cli.Command {
@@ -202,14 +203,20 @@ func (r *reformTool) preview(ctx context.Context, c changes.Reform) (centre.Revi
 		err = cli.Errorf("%s: %s", r.C.Name, review.Refusal)
 	}
 	if err == nil && !*r.Json {
-		printPreviews(r.std.Out, r.words(), review.Reform, r.brief && !r.dryRun)
+		err = printPreviews(r.std.Out, r.words(), review.Reform, r.brief && !r.dryRun)
 	}
 	return review, err
 }
 
 func (r *reformTool) answer(review centre.Review, done bool) error {
 	if *r.Json {
-		return cli.PrintJSON(r.std.Out, map[string]any{"plans": review.Reform, "doubtful": review.Doubtful(), "done": done})
+		tables, err := web.LifeCycles()
+		if err != nil {
+			return err
+		}
+		return cli.PrintJSON(r.std.Out, map[string]any{
+			"plans": review.Reform, "doubtful": review.Doubtful(), "done": done, "records": centre.InheritanceOf(tables),
+		})
 	}
 	if l := r.words(); done {
 		fmt.Fprintln(r.std.Out, l.T("reform.done"))
@@ -242,9 +249,13 @@ func (r *reformTool) carryOut(ctx context.Context, c changes.Reform) error {
 	return FirstError(r.Tool.Post(ctx, "/reform", c, nil), func() error { return r.answer(review, true) })
 }
 
-func printPreviews(w io.Writer, l text.Lang, all []reform.Preview, brief bool) {
+func printPreviews(w io.Writer, l text.Lang, all []reform.Preview, brief bool) error {
+	tables, err := web.LifeCycles()
+	if err != nil {
+		return err
+	}
 	for _, p := range all {
-		chapters := centre.PreviewChapters(l, p)
+		chapters := centre.InheritanceOf(tables).Chapters(l, p)
 		if brief {
 			chapters = chapters[:centre.BriefChapters]
 		}
@@ -252,6 +263,7 @@ func printPreviews(w io.Writer, l text.Lang, all []reform.Preview, brief bool) {
 			printChapter(w, c)
 		}
 	}
+	return nil
 }
 
 func printChapter(w io.Writer, c centre.Chapter) {

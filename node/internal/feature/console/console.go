@@ -29,6 +29,7 @@ type consolePages struct {
 	offices  site.OfficeTables
 	made     *site.Downloads
 	outreach *outreach.Service
+	records  func() centre.Inheritance
 }
 
 // stewardRequest is a request of somebody with a role of the province.

@@ -6,12 +6,16 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/centre"
 	"motcua/node/internal/site"
 )
 
 // Mount mounts the console, where the province's stewards edit the catalogue and watch the machines.
 func Mount(h *site.Host) {
-	p := &consolePages{centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads, outreach: &h.Office.Outreach}
+	p := &consolePages{
+		centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads, outreach: &h.Office.Outreach,
+		records: func() centre.Inheritance { return centre.InheritanceOf(h.Office.LifeCycles.All()) },
+	}
 	route := func(methods, path string, serve func(*site.Request, directory.Account) error) {
 		h.Desk(methods+" "+site.ProvincePath+path, serve)
 	}

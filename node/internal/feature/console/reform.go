@@ -30,8 +30,9 @@ func chapterSection(s stewardRequest, c centre.Chapter) ui.BoardSection {
 const maxUnfolded = 12
 
 func previewSections(s stewardRequest, all []reform.Preview) (out []ui.BoardSection) {
+	records := s.records()
 	for _, p := range all {
-		for i, c := range centre.PreviewChapters(s.Lang, p) {
+		for i, c := range records.Chapters(s.Lang, p) {
 			section := chapterSection(s, c)
 			if i >= centre.BriefChapters && len(c.Items) > maxUnfolded {
 				section.Folded = s.Lang.T("reform.unfold", len(c.Items))
