@@ -59,7 +59,7 @@ type Report struct {
 	Sources []Source `json:"sources"`
 	// Persons has first those who were looked at.
 	Persons []Person `json:"persons"`
-	// Unnamed are dossiers whose person the sources do not know.
+	// Unnamed are records whose person the sources do not know.
 	Unnamed []Item `json:"unnamed"`
 	// Elsewhere are offices that may know of more. Unknown is what no source can know.
 	Elsewhere []directory.OfficeCode `json:"ask_also"`
@@ -106,7 +106,7 @@ type Person struct {
 // Kind is the kind of an [Item].
 type Kind string
 
-// The kinds.
+// The kinds. The tables of a node declare further ones.
 const (
 	Dossier   Kind = "dossier"
 	Account   Kind = "account"

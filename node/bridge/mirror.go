@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/ledger"
@@ -240,7 +239,7 @@ func (ms *Mirrors) Open(ctx context.Context, a directory.Account, code string) (
 	if err != nil || m.Code == "" || !ms.sees(a, m) {
 		return Mirror{}, premises.AsNotFound("open", cmp.Or(err, store.ErrNotFound))
 	}
-	return m, ms.Looks.Record(ctx, digest.Of([]byte(string(mirrors)+code)), a, ms.Looks.AtDesk(ledger.LookWork))
+	return m, ms.Looks.Record(ctx, mirrorLog(code), a, ms.Looks.AtDesk(ledger.LookWork))
 }
 
 // Hand records that somebody has taken the paper result, and tells the nation. It needs no line.

@@ -60,7 +60,10 @@ func strayTable(dossier lifecycle.Reference, place store.Place) lifecycle.Table 
 		Persons: lifecycle.Public(directory.Text{
 			VI: "hồ sơ và thông báo thuế chưa đến cơ quan nào",
 			EN: "filings and tax notices that have reached no office",
-		}),
+		}, lifecycle.Unsearchable(directory.Text{
+			VI: "Được giữ nguyên như khi nhận, nên không liệt kê được người liên quan.",
+			EN: "They are kept as they came, so their persons are not listed.",
+		})),
 		Kept: lifecycle.WithOwner,
 		Merger: lifecycle.Stays(directory.Text{
 			VI: "Xử lý hết chênh lệch trước khi bàn giao.",
@@ -101,7 +104,7 @@ func branchTables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "họ tên, số định danh, điện thoại, thủ tục",
 				EN: "name, identity number, telephone, procedure",
-			}),
+			}, mirrorSearch()),
 			Kept:   lifecycle.WithOwner,
 			Merger: lifecycle.Follows,
 			Loss: lifecycle.Lost(directory.Text{

@@ -47,7 +47,7 @@ func (r *Register) tables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Họ tên, thông tin liên hệ và nội dung của người gửi",
 				EN: "The sender's name, contact details and text",
-			}),
+			}, r.caseSearch()),
 			Kept:   lifecycle.Scheduled(retention.Complaints, r.Aged()),
 			Merger: stays,
 			Loss:   lost,

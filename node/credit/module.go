@@ -40,7 +40,7 @@ func tables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Số tiền và nội dung chuyển khoản",
 				EN: "The amount and text of a bank transfer",
-			}),
+			}, creditSearch()),
 			Kept:   lifecycle.Scheduled(retention.Credits, Aged()),
 			Merger: stays,
 			Loss:   lost,

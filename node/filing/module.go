@@ -21,7 +21,7 @@ func Module(p *Pointers, m *Mover, g *Guests) module.Module {
 				Persons: lifecycle.Public(directory.Text{
 					VI: "nơi bản nháp được chuyển đến",
 					EN: "where a draft has moved",
-				}),
+				}, lifecycle.WithAccount),
 				Kept:   lifecycle.WithOwner,
 				Merger: lifecycle.NotNeeded,
 				Loss: lifecycle.Lost(directory.Text{
@@ -36,7 +36,7 @@ func Module(p *Pointers, m *Mover, g *Guests) module.Module {
 				Persons: lifecycle.Public(directory.Text{
 					VI: "họ tên, số định danh, thông tin liên hệ",
 					EN: "name, identity number, contacts",
-				}),
+				}, guestSearch()),
 				Kept:   lifecycle.Expiring(directory.Text{VI: "24 giờ", EN: "24 hours"}),
 				Merger: lifecycle.NotNeeded,
 				Loss: lifecycle.Lost(directory.Text{

@@ -123,7 +123,10 @@ func transferTables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "nội dung đã gửi cho cơ quan khác",
 				EN: "what was sent to another office",
-			}),
+			}, lifecycle.Unsearchable(directory.Text{
+				VI: "Nội dung đã gửi không được tra. Nó lặp lại bản ghi của các bảng khác.",
+				EN: "What was sent is not searched. It repeats records of other tables.",
+			})),
 			Kept:   lifecycle.Expiring(directory.Text{VI: "90 ngày", EN: "90 days"}),
 			Merger: lifecycle.NotNeeded,
 			Loss:   lifecycle.Rebuilt,
@@ -149,11 +152,11 @@ func applicantTables() []lifecycle.Table {
 		{
 			Place: store.CorePlace("drafts"),
 			Title: directory.Text{VI: "Bản nháp của người nộp", EN: "Applicants' drafts"},
-			Owner: lifecycle.Account(nil),
+			Owner: lifecycle.AccountBy(draftDeletions),
 			Persons: lifecycle.Public(directory.Text{
 				VI: "tờ khai và giấy tờ chưa nộp",
 				EN: "forms and documents not yet submitted",
-			}),
+			}, draftSearch()),
 			Kept: lifecycle.Expiring(directory.Text{
 				VI: "theo thời hạn lưu bản nháp",
 				EN: "the term that is set for drafts",

@@ -58,12 +58,16 @@ type List struct {
 // copies are the lists that were read last, by a digest of the identity number.
 const copies = store.Book[List]("mandate/copies")
 
+func copyName(identity string) string {
+	return digest.Of([]byte("motcua mandates v1\n" + identity)).String()
+}
+
 // under returns the mandates by or to an identity number.
 func (r *Register) under(ctx context.Context, identity string) (l List) {
 	if identity == "" || r.Servers == nil {
 		return l
 	}
-	name, kept := digest.Of([]byte("motcua mandates v1\n"+identity)).String(), List{}
+	name, kept := copyName(identity), List{}
 	if err := r.Store.View(func(t *store.Tx) (err error) { kept, _, err = copies.Get(t, name); return }); err != nil {
 		r.Log.Warn("copy of mandates not read", "err", err)
 	}

@@ -12,7 +12,6 @@ import (
 	"motcua/node/filing"
 	"motcua/node/internal/base/module"
 	"motcua/node/internal/base/quota"
-	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/records/archive"
 	"motcua/node/internal/records/lifecycle"
@@ -91,7 +90,6 @@ func (o *Office) featureModules() []module.Module {
 		centre.Module(),
 		filing.Module(&o.Filing.Pointers, &o.Filing.Mover, &o.Filing.Guests),
 		lobby.Module(),
-		o.Whom.Mandates.Module(),
 		o.Checkout.Module(),
 		o.Clocks.Module(),
 		o.Complaints.Module(),
@@ -118,8 +116,9 @@ func (o *Office) featureModules() []module.Module {
 		o.Watch.Module(),
 		o.Webhooks.Module(),
 		o.Whom.Holder.Module(),
+		o.Whom.Mandates.Module(),
 		o.Whom.Pointers.Module(),
-		outgoing.Module(),
+		o.Results.Outgoing.Module(),
 		press.Module(),
 		proposal.Module(),
 		quota.Module(),

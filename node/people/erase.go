@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -36,7 +37,7 @@ func (ac *Accounts) CloseOwn(ctx context.Context, a directory.Account, password 
 		return cmp.Or[error](err, ErrPassword)
 	}
 	if ac.Conflicted(ctx, a.ID) { // the directory has never had it
-		return ac.forget(ctx, mine.Tombstone(ac.Now().Unix(), directory.Actor{Office: ac.Code, Account: a.ID}))
+		return ac.forgetNow(ctx, mine.Tombstone(ac.Now().Unix(), directory.Actor{Office: ac.Code, Account: a.ID}))
 	}
 	return ac.Erase(ctx, a, a.ID)
 }
@@ -52,10 +53,7 @@ func (ac *Accounts) Erase(ctx context.Context, actor directory.Account, id direc
 		})
 	})
 	// A crash here leaves this node's copy until ForgetErased runs.
-	for _, a := range gone {
-		err = errors.Join(err, ac.forget(ctx, a))
-	}
-	return err
+	return errors.Join(err, ac.forgetNow(ctx, gone...))
 }
 
 func (ac *Accounts) erasedJob() job.Job {
@@ -64,6 +62,12 @@ func (ac *Accounts) erasedJob() job.Job {
 
 // ForgetErased deletes what this node keeps of the accounts that were erased at any office.
 func (ac *Accounts) ForgetErased(ctx context.Context) error {
+	err := ac.followErased(ctx)
+	return errors.Join(err, ac.sweepClosed(ctx))
+}
+
+// followErased fetches the tombstones that this node lacks.
+func (ac *Accounts) followErased(ctx context.Context) error {
 	if ac.Servers.Erasures == nil {
 		return nil
 	}
@@ -110,82 +114,60 @@ func (ac *Accounts) forgetAfter(ctx context.Context, at client.ErasedAfter) (cli
 	}
 }
 
-// traces are the rows of this node that belong to an account, beside its copy.
-type traces struct {
-	aliases []string
-	drafts  []store.Draft
-	copy    bool // with particulars
-	signIns bool
-	cleared bool // the tombstone is here
-}
-
-func findTraces(t *store.Tx, id directory.AccountID) (x traces, err error) {
-	held, _, errCopy := t.Accounts().ByID(id)
-	x.cleared = held.Erased()
-	x.copy = errCopy == nil && !x.cleared
-	_, signedIn, errStanding := t.Get(standingName(id))
-	x.signIns = signedIn
-	x.drafts, err = t.Drafts().Of(string(id), 2*ledger.MaxDrafts)
-	if held.ID != "" { // a former telephone number is listed too, so only reading all finds every alias
-		err = errors.Join(err, aliases.Each(t, "", "", func(name string, owner directory.AccountID) (bool, error) {
-			if owner == id {
-				x.aliases = append(x.aliases, name)
-			}
-			return true, nil
-		}))
-	}
-	return x, ledger.UnlessDamaged(errors.Join(err, errStanding, ledger.UnlessNotFound(errCopy)))
-}
-
-// forget keeps the tombstone of an account, which ends its sessions here, and deletes its aliases, sign-ins and
-// drafts. A repeat writes nothing.
-func (ac *Accounts) forget(ctx context.Context, gone directory.Account) error {
-	var x traces
-	if err := ac.Store.View(func(t *store.Tx) (err error) { x, err = findTraces(t, gone.ID); return err }); err != nil {
-		return err
-	}
-	personal := x.copy || x.signIns || len(x.aliases)+len(x.drafts) > 0
-	if x.cleared && !personal {
+// forgetNow deletes all that this node keeps of some accounts.
+func (ac *Accounts) forgetNow(ctx context.Context, gone ...directory.Account) error {
+	if len(gone) == 0 {
 		return nil
 	}
-	steps := []func(*store.Tx) error{func(t *store.Tx) error {
-		errs := []error{keep(t, gone), t.Unset(standingName(gone.ID))}
-		for _, name := range x.aliases {
-			errs = append(errs, aliases.Delete(t, name))
-		}
-		return errors.Join(errs...)
-	}}
-	for _, k := range x.drafts { // one commit each: a long draft has a hundred parts
-		steps = append(steps, func(t *store.Tx) error { return dropDraft(t, gone, k.ID) })
-	}
-	// A crash between two steps leaves drafts, which the next run finds.
-	for _, step := range steps {
-		err := ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
-			if err := step(t); err != nil || !personal {
-				return err
-			}
-			return t.WantRewrite()
-		})
-		if err != nil {
+	closed := map[directory.AccountID]bool{}
+	for _, a := range gone {
+		if err := ac.forget(ctx, a); err != nil {
 			return err
 		}
+		closed[a.ID] = true
 	}
-	return nil
+	return ac.deleteRowsOf(ctx, func(_ *store.Tx, id directory.AccountID) (bool, error) { return closed[id], nil })
 }
 
-func dropDraft(t *store.Tx, owner directory.Account, id string) error {
-	d, _, err := ledger.GetDraft(t, premises.Citizen{Account: owner}, id)
-	if directory.CodeOf(err) == directory.NotFound {
-		return nil
+// forget keeps the tombstone of an account, which ends its sessions here, and deletes the records that an index finds.
+// [Accounts.sweepClosed] deletes the others. A repeat writes nothing.
+func (ac *Accounts) forget(ctx context.Context, gone directory.Account) error {
+	var cleared bool
+	var deletions []lifecycle.Deletion
+	err := ac.Store.View(func(t *store.Tx) (err error) {
+		cleared, err = hasTombstone(t, gone.ID)
+		for _, table := range ac.LifeCycles.All() {
+			if table.Owner.Deletions != nil {
+				found, errTable := table.Owner.Deletions(t, gone.ID)
+				deletions = append(deletions, found...)
+				err = errors.Join(err, ledger.UnlessDamaged(errTable))
+			}
+		}
+		return err
+	})
+	if err == nil && !cleared {
+		err = ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, gone) })
 	}
-	return cmp.Or(err, ledger.DropDraft(t, id, d))
+	// A crash between two commits leaves records, which the next run finds.
+	for i := 0; err == nil && i < len(deletions); i++ {
+		err = ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+			return errors.Join(deletions[i](t), t.WantRewrite())
+		})
+	}
+	return err
 }
 
 // dropCopy prepares the replacement of an account's copy by its tombstone. It has the copy's bytes removed from the
 // files, and deletes the row that has the login of an account which was registered here with the line cut.
 func dropCopy(t *store.Tx, id directory.AccountID) error {
 	held, _, err := t.Accounts().ByID(id)
-	if err != nil || held.Erased() {
+	if held.Erased() {
+		return nil
+	}
+	if err := sweeps.Put(t, lastClosed, string(id)); err != nil {
+		return err
+	}
+	if err != nil {
 		return ledger.UnlessDamaged(ledger.UnlessNotFound(err))
 	}
 	if err := t.WantRewrite(); err != nil {

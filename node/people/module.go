@@ -21,23 +21,24 @@ func (ac *Accounts) Module() module.Module {
 	return module.Module{
 		Name:   "people/accounts",
 		Jobs:   ac.Jobs,
-		Tables: slices.Concat(accountTables(), signInTables()),
+		Tables: slices.Concat(ac.accountTables(), signInTables()),
 	}
 }
 
-func accountTables() []lifecycle.Table {
+func (ac *Accounts) accountTables() []lifecycle.Table {
 	title := directory.Text{VI: "Tài khoản", EN: "Accounts"}
-	particulars := lifecycle.Public(directory.Text{
+	particulars := directory.Text{
 		VI: "họ tên, số định danh, thông tin liên hệ",
 		EN: "name, identity number, contacts",
-	})
+	}
 	return []lifecycle.Table{
 		lifecycle.Cache(lifecycle.Book(erasedUpTo), store.SettingPlace(policyName), lifecycle.Book(recovered)),
+		lifecycle.Cache(lifecycle.Book(sweeps)),
 		{
 			Place:   store.CorePlace("accounts"),
 			Title:   title,
 			Owner:   lifecycle.Account(nil),
-			Persons: particulars,
+			Persons: lifecycle.Public(particulars, ac.accountSearch()),
 			Kept:    lifecycle.WithOwner,
 			Merger:  lifecycle.NotNeeded,
 			Loss:    lifecycle.Rebuilt,
@@ -57,7 +58,7 @@ func accountTables() []lifecycle.Table {
 			Parts:   []store.Place{store.CorePlace("registrations")},
 			Title:   directory.Text{VI: "Tài khoản đăng ký khi mất kết nối", EN: "Accounts registered offline"},
 			Owner:   lifecycle.Account(lifecycle.ByValue(func(id []byte) []string { return []string{string(id)} })),
-			Persons: particulars,
+			Persons: lifecycle.Public(particulars, lifecycle.WithAccount),
 			Kept:    lifecycle.WithOwner,
 			Merger: lifecycle.Stays(directory.Text{
 				VI: "Kết nối với máy chủ danh bạ trước khi tắt máy.",
@@ -83,7 +84,7 @@ func signInTables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "phiên đăng nhập, yếu tố xác thực đã dùng",
 				EN: "sessions, second factors used",
-			}),
+			}, lifecycle.WithAccount),
 			Kept:   lifecycle.WithOwner,
 			Merger: lifecycle.NotNeeded,
 			Loss:   again,
@@ -95,7 +96,7 @@ func signInTables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "các tên dùng để đăng nhập",
 				EN: "names used to sign in",
-			}),
+			}, lifecycle.WithAccount),
 			Kept:   lifecycle.WithOwner,
 			Merger: lifecycle.NotNeeded,
 			Loss:   again,
@@ -115,7 +116,7 @@ func (pf *Proofs) Module() module.Module {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "họ tên, số định danh",
 				EN: "name, identity number",
-			}),
+			}, lifecycle.WithAccount),
 			Kept: lifecycle.Expiring(directory.Text{
 				VI: "đến khi danh bạ ghi nhận",
 				EN: "until the directory has them",

@@ -29,7 +29,10 @@ func tables() []lifecycle.Table {
 	data := lifecycle.Public(directory.Text{
 		VI: "mã băm của họ tên và số định danh, tài khoản",
 		EN: "digest of name and identity number, account",
-	})
+	}, lifecycle.Unsearchable(directory.Text{
+		VI: "Chỉ có mã băm và mã tài khoản, không cho biết họ tên.",
+		EN: "Those with only a digest and an account id give no name.",
+	}))
 	again := directory.Text{
 		VI: "Kiểm tra lại thẻ căn cước khi người dân đến quầy.",
 		EN: "Check the identity card again at the next visit.",
@@ -38,6 +41,7 @@ func tables() []lifecycle.Table {
 		lifecycle.Cache(store.SettingPlace(askedSinceName), store.SettingPlace(toldPrefix)),
 		{
 			Place:   store.SettingPlace(confirmationPrefix),
+			Parts:   []store.Place{store.SettingPlace(madeName + "/")},
 			Title:   title,
 			Owner:   lifecycle.Account(lifecycle.ByValue(confirmedAccount)),
 			Persons: data,
@@ -45,9 +49,9 @@ func tables() []lifecycle.Table {
 			Merger:  lifecycle.Stays(again),
 			Loss:    lifecycle.Lost(again),
 		},
-		{ // The queue is read by number, so no row leaves it.
-			Place:   store.SettingPlace(madeName + "/"),
-			Parts:   []store.Place{store.SettingPlace(madeName), store.SettingPlace(hintPrefix)},
+		{
+			Place:   store.SettingPlace(hintPrefix),
+			Parts:   []store.Place{store.SettingPlace(madeName)},
 			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: data,

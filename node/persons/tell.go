@@ -100,7 +100,7 @@ func (lk *Links) untold(to replication.Name) (n uint64, c confirmation, err erro
 		if n, err = get[uint64](t, toldName(to)); err != nil {
 			return err
 		}
-		if c, err = get[confirmation](t, queuedName(n)); err != nil || c.Account == "" {
+		if n, c, err = nextQueued(t, n); err != nil || c.Account == "" {
 			return err
 		}
 		_, provisional, errAccount := t.Accounts().ByID(c.Account)
@@ -111,6 +111,17 @@ func (lk *Links) untold(to replication.Name) (n uint64, c confirmation, err erro
 		return errors.Join(errAccount, errRefused)
 	})
 	return n, c, err
+}
+
+// nextQueued is the first confirmation from a number on. Those of closed accounts are deleted.
+func nextQueued(t *store.Tx, n uint64) (uint64, confirmation, error) {
+	made, err := get[uint64](t, madeName)
+	for ; n < made; n++ {
+		if c, err := get[confirmation](t, queuedName(n)); err != nil || c.Account != "" {
+			return n, c, err
+		}
+	}
+	return n, confirmation{}, err
 }
 
 func (lk *Links) ask(ctx context.Context, to replication.Name, q peer.Question) (peer.Answer, error) {

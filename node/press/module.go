@@ -37,7 +37,10 @@ func sheetTable(prefix string, owner lifecycle.Owner) lifecycle.Table {
 		Persons: lifecycle.Public(directory.Text{
 			VI: "họ tên, thông tin liên hệ, nội dung đã in",
 			EN: "name, contacts, what was printed",
-		}),
+		}, lifecycle.Unsearchable(directory.Text{
+			VI: "Nội dung bản in không được tra. Bản in lặp lại hồ sơ, biên lai hoặc phản ánh.",
+			EN: "Their text is not searched. It repeats a dossier, a receipt or a complaint.",
+		})),
 		Kept: lifecycle.WithOwner,
 		Merger: lifecycle.Stays(directory.Text{
 			VI: "Giữ lại một bản sao lưu để tra cứu.",

@@ -22,7 +22,10 @@ func (p *Pointers) Module() module.Module {
 				Persons: lifecycle.Public(directory.Text{
 					VI: "khóa tra cứu của một người",
 					EN: "the search key of a person",
-				}),
+				}, lifecycle.Unsearchable(directory.Text{
+					VI: "Chỉ có mã băm, không cho biết họ tên.",
+					EN: "They have only a digest, which gives no name.",
+				})),
 				Kept: lifecycle.Expiring(directory.Text{
 					VI: "đến khi danh bạ xóa chỉ dẫn",
 					EN: "until the directory has removed them",

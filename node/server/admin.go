@@ -152,6 +152,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /export/terms", n.tools.adminExportTerms)
 	mux.HandleFunc("POST /breach", n.tools.adminBreach)
 	mux.HandleFunc("GET /breach/runs", n.tools.adminBreachRuns)
+	mux.HandleFunc("GET /inventory", n.tools.adminInventory)
 	mux.HandleFunc("POST /limits", n.settings.adminLimits)
 	mux.HandleFunc("POST /limits/province", n.settings.adminProvinceLimits)
 	mux.HandleFunc("POST /identity", n.settings.adminIdentity)

@@ -155,6 +155,9 @@ func (s Stored) Bytes() ([]byte, error) {
 	return b, err
 }
 
+// Delete removes the row. Its transaction must be an update.
+func (s Stored) Delete() error { return s.tx.set(s.key, nil) }
+
 // Decode reads the value of a row. That of a setting or a printed sheet is a []byte.
 func Decode[T any](s Stored) (T, error) { return found[T](s.tx, s.key, "row") }
 
@@ -171,4 +174,21 @@ func (p Place) Each(t *Tx, start string, fn func(Stored) (more bool, err error))
 		}
 	}
 	return nil
+}
+
+// Count counts the rows of a place by their keys. Of the store's own parts it counts the main table, not its indexes.
+func (p Place) Count(t *Tx) (n int, err error) {
+	prefixes := p.prefixes(t.inheritedFrom)
+	if len(prefixes) == 0 {
+		return 0, nil
+	}
+	main := prefixes[0]
+	if p == CorePlace("dossiers") {
+		main = tRow.key()
+	}
+	err = t.scan(main, nil, func(key) (bool, error) {
+		n++
+		return true, nil
+	})
+	return n, err
 }

@@ -118,6 +118,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "archive.verify.") // of commands alone
 	made = append(made, "rights.kind.", "rights.for.", "rights.errand.", "rights.gap.", "rights.tie.")
 	made = append(made, "rights.way.", "rights.answer.", "rights.sex.")
+	made = append(made, "inventory.persons.", "inventory.merger.", "inventory.loss.")
 	made = append(made, "offers.view.", "offers.empty.", "offers.fact.", "offers.word.", "offers.way.", "offers.column.",
 		"offers.fault.", "offers.hint.")
 	used := map[string]bool{}

@@ -37,7 +37,7 @@ func Module() module.Module {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Thông tin người nộp và số tiền",
 				EN: "The payer's details and the amount",
-			}),
+			}, receiptSearch()),
 			Kept:   lifecycle.Scheduled(retention.Receipts, Aged()...),
 			Merger: stays,
 			Loss:   lost,

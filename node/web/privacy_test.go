@@ -184,3 +184,28 @@ func TestAListOnTheScreenIsNoLookButItsPrintIs(t *testing.T) {
 	xa.link("print=all").sees(code)
 	hai.get("/vi/dossiers/" + code).sees("in một danh sách")
 }
+
+func TestADownloadHasTheCertifiedCopies(t *testing.T) {
+	w := signedCopy(t)
+	far := w.nodes[island]
+	far.Personal.Offices = func() []replication.Name { return []replication.Name{replication.Name(commune)} }
+	sau := far.portalOf(t, "sau")
+	signed := sau.get("/vi/papers").link("/papers/").body
+	files, _ := unpacked(t, sau.get("/vi/account/data").sees("Bản sao điện tử được chứng thực").fill("/account/data"))
+	for name, content := range files {
+		if content == signed && strings.Contains(files["data.json"], name) {
+			return
+		}
+	}
+	t.Errorf("the copy is missing: %s", files["data.json"])
+}
+
+func TestTheHeadReadsTheInventoryOfPersonalData(t *testing.T) {
+	w := signedCopy(t)
+	w.chair.get("/vi/desk/inventory").sees("Sổ chứng thực", "Phải lưu vĩnh viễn", "Khi sáp nhập").omits(sauName)
+	w.staff("quay", commune)
+	clerk := w.accounts["quay"]
+	clerk.Grants = []directory.Grant{{Office: commune, Role: directory.DeskOfficer}}
+	w.accounts["quay"] = clerk
+	w.node.officer(t, "quay").get("/vi/desk/inventory").isRefused(http.StatusForbidden)
+}

@@ -43,7 +43,7 @@ func summary(r breach.Report) []string {
 			len(seen), len(others), len(unreachable)),
 	}
 	if len(r.Unnamed) > 0 {
-		out = append(out, fmt.Sprintf("Dossiers whose person is not known here: %d.", len(r.Unnamed)))
+		out = append(out, fmt.Sprintf("Records whose person is not known here: %d.", len(r.Unnamed)))
 	}
 	return append(out, noticeDue)
 }
@@ -68,7 +68,7 @@ func printReport(w io.Writer, r breach.Report, workbook string) error {
 	printPersons(t, "Accessed", seen)
 	printPersons(t, "Could be seen; no access is recorded", others)
 	if len(r.Unnamed) > 0 {
-		fmt.Fprintln(t, "\nDossiers whose person is not known here:")
+		fmt.Fprintln(t, "\nRecords whose person is not known here:")
 		for _, x := range r.Unnamed[:min(len(r.Unnamed), maxPrinted)] {
 			fmt.Fprintf(t, "  %s\t%s\n", input.Line(x.Code), x.Why)
 		}

@@ -34,7 +34,7 @@ var Sections = map[string][]Section{"node": {
 	{
 		Title:  "Use the data",
 		Common: []string{"program-key", "export"},
-		Rare:   []string{"archive"},
+		Rare:   []string{"archive", "inventory"},
 	},
 	{
 		Title:  "Update",

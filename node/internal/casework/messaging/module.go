@@ -33,7 +33,10 @@ func tables() []lifecycle.Table {
 	persons := lifecycle.Public(directory.Text{
 		VI: "Tài khoản và nội dung tin nhắn",
 		EN: "The account and the text of its messages",
-	})
+	}, lifecycle.Unsearchable(directory.Text{
+		VI: "Tin nhắn được tra cùng hồ sơ, tại cơ quan giữ hồ sơ.",
+		EN: "A message is found with its dossier, at the office that holds it.",
+	}))
 	kept := lifecycle.Expiring(directory.Text{VI: "90 ngày", EN: "90 days"})
 	return []lifecycle.Table{
 		{

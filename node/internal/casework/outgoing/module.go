@@ -9,7 +9,7 @@ import (
 )
 
 // Module declares the register of outgoing documents.
-func Module() module.Module {
+func (r *Register) Module() module.Module {
 	entries, counts, losses := book.Places()
 	title := directory.Text{VI: "Sổ văn bản đi", EN: "Register of outgoing documents"}
 	settingsTitle := directory.Text{VI: "Thiết lập sổ văn bản đi", EN: "Settings of outgoing documents"}
@@ -26,7 +26,7 @@ func Module() module.Module {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Người nhận và trích yếu văn bản",
 				EN: "The recipient and the subject of a document",
-			}),
+			}, r.documentSearch()),
 			Kept:   lifecycle.Scheduled(retention.Outgoing, aged()),
 			Merger: stays,
 			Loss:   lost,

@@ -64,11 +64,6 @@ func ChangedAfter(t *store.Tx, p Position, n int) (chains []digest.Digest, last 
 	return chains, last, err
 }
 
-// EntriesNaming reads at most n entries that have an identity number. The caller has checked who asks.
-func EntriesNaming(t *store.Tx, identity string, n int) ([]certbook.Entry, error) {
-	return listed(t, byPerson, identity+"/", n)
-}
-
 // EntriesOf reads the entries of a dossier. The caller has checked that the reader may see that dossier.
 func EntriesOf(t *store.Tx, chain digest.Digest) ([]certbook.Entry, error) {
 	return listed(t, byDossier, chain.String(), MaxListed)

@@ -33,7 +33,7 @@ func (b *Books) Module() module.Module {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Họ tên, số định danh của các bên và nội dung chứng thực",
 				EN: "The names and identity numbers of the parties, and what was certified",
-			}),
+			}, b.entrySearch()),
 			Kept:   lifecycle.Scheduled(retention.Certification, b.Aged()),
 			Merger: stays,
 			Loss:   lost,
@@ -68,7 +68,7 @@ func (b *Books) Module() module.Module {
 				EN: "Certified electronic copies",
 			},
 			Owner:   lifecycle.Dossier(byLeadingChain),
-			Persons: lifecycle.OfDossier,
+			Persons: b.ecopyPersons(),
 			Kept:    lifecycle.WithOwner,
 			Merger: lifecycle.Stays(directory.Text{
 				VI: "Đề nghị người dân tải bản sao về trước khi bàn giao.",

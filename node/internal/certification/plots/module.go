@@ -56,7 +56,10 @@ func tables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Thửa đất và lý do ngăn chặn",
 				EN: "The plots and the reason for the notice",
-			}),
+			}, lifecycle.Unsearchable(directory.Text{
+				VI: "Lý do là văn bản tự do; người được nhắc đến trong đó không được liệt kê.",
+				EN: "The reason is free text. Persons whom it names are not listed.",
+			})),
 			Kept:   lifecycle.Permanent,
 			Merger: lifecycle.Joined("stops", packStops, takeStop),
 			Loss: lifecycle.Lost(directory.Text{

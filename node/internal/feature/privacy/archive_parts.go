@@ -148,6 +148,7 @@ func (a *archive) addOffices() {
 		out := officeData{
 			Code: h.Office, Name: a.office(h.Office), AccountCopy: h.Account, SignIns: h.SignIns, Entries: h.Entries,
 			Visits: h.Visits, OtherName: h.OtherName, Cut: h.Cut, Held: h.Outreach,
+			Records: a.addRecords(h), Namesakes: h.Namesakes,
 		}
 		for _, d := range h.Drafts {
 			if drafts++; a.data.Part == 1 {

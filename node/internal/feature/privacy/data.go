@@ -24,6 +24,8 @@ type data struct {
 	NoDirectory bool           `json:"directory_not_answered,omitempty"`
 	Missing     []string       `json:"missing"`
 	Unfound     []string       `json:"dossiers_not_found,omitempty"`
+	// InPart are the offices that have searched only some of their tables. Complete is then false too.
+	InPart []directory.OfficeCode `json:"answered_in_part,omitempty"`
 
 	Name string `json:"name"`
 	// ByNumber tells whether records were sought by the identity number too.
@@ -65,7 +67,21 @@ type officeData struct {
 	Visits      []personal.Visit     `json:"asked_at_desk,omitempty"`
 	OtherName   int                  `json:"records_under_another_name,omitempty"`
 	Cut         bool                 `json:"cut,omitempty"`
+	Records     []recordData         `json:"records,omitempty"`
+	Namesakes   int                  `json:"records_with_the_name_only,omitempty"`
 	outreach.Held
+}
+
+type recordData struct {
+	Kind  string               `json:"kind"`
+	Title string               `json:"title"`
+	At    personal.Moment      `json:"at,omitzero"`
+	Code  string               `json:"code,omitempty"`
+	What  string               `json:"what,omitempty"`
+	From  directory.OfficeCode `json:"inherited_from,omitempty"`
+	Keep  personal.Keep        `json:"kept,omitzero"`
+	Term  string               `json:"kept_for,omitempty"`
+	Files []fileData           `json:"files,omitempty"` // only in the first part
 }
 
 type draftData struct {

@@ -19,9 +19,10 @@ import (
 )
 
 const (
-	ownPath   = "/account/data"
-	closePath = "/account/close"
-	deskPath  = "/desk/personal"
+	ownPath       = "/account/data"
+	closePath     = "/account/close"
+	deskPath      = "/desk/personal"
+	inventoryPath = "/desk/inventory"
 )
 
 type pages struct {
@@ -49,6 +50,11 @@ func Mount(h *site.Host, accounts *account.Feature) {
 	h.Desk("POST "+deskPath+"/{visit}", p.visiting(personal.Download, p.download))
 	h.Desk("GET "+deskPath+"/{visit}/close", p.visiting(personal.View, p.askCloseAtDesk))
 	h.Desk("POST "+deskPath+"/{visit}/close", p.closeAtDesk)
+	h.Desk("GET "+inventoryPath, p.showInventory)
+	h.Menu.Add(site.Entry{
+		Group: site.MenuOffice, Rank: 95, Label: "inventory.title", Path: inventoryPath, Icon: "person",
+		About: "about.inventory", For: o.Rights.Leads,
+	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuCounter, Rank: 85, Label: "rights.desk", Path: deskPath, Icon: "person",
 		About: "about.rights", For: o.Personal.Serves,

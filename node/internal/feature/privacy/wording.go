@@ -81,6 +81,9 @@ func (w wording) gaps(v personal.Survey) (out []ui.Way) {
 	if v.Unfound != nil {
 		out = append(out, ui.Way{Warning: w.T("rights.unfound", strings.Join(v.Unfound, ", "))})
 	}
+	if v.InPart != nil {
+		out = append(out, ui.Way{Warning: w.T("rights.in_part", w.officeNames(v.InPart))})
+	}
 	if v.NoDirectory {
 		out = append(out, ui.Way{Warning: w.T("rights.no_directory")})
 	}
@@ -90,6 +93,9 @@ func (w wording) gaps(v personal.Survey) (out []ui.Way) {
 	for _, h := range v.Holdings {
 		if h.Cut {
 			out = append(out, ui.Way{Warning: w.T("rights.cut", w.office(h.Office), personal.MaxListed)})
+		}
+		if h.Namesakes > 0 {
+			out = append(out, ui.Way{Warning: w.T("rights.namesakes", w.office(h.Office), h.Namesakes)})
 		}
 		if h.OtherName > 0 {
 			out = append(out, ui.Way{Warning: w.T("rights.other_name", w.office(h.Office), h.OtherName)})
@@ -144,7 +150,8 @@ func (w wording) held(v personal.Survey, link func(personal.Dossier) ui.Link) []
 		}
 		for _, e := range h.Entries {
 			book := w.T("certify.series", w.T("certify.book."+string(e.Book)), e.Year)
-			add(&entries, e.Paper, w.T("rights.entry", book, e.Number, w.Date(e.At.Time())), w.struck(e), at, w.keep(e.Keep))
+			add(&entries, e.Paper, w.T("rights.entry", book, e.Number, w.Date(e.At.Time())), w.struck(e),
+				w.inheritedFrom(e.From), at, w.keep(e.Keep))
 		}
 		for _, x := range slices.Backward(h.Visits) {
 			add(&visits, w.T("rights.errand."+string(x.Errand)), text.Address(w.Time(x.At.Time()), x.ClerkName, at))
@@ -152,7 +159,7 @@ func (w wording) held(v personal.Survey, link func(personal.Dossier) ui.Link) []
 	}
 	others := slices.DeleteFunc(
 		[]ui.Way{drafts, complaints, w.mandates(v), entries, visits}, func(x ui.Way) bool { return x.Items == nil })
-	return slices.Concat([]ui.Way{w.account(v), dossiers}, w.outreach(v), others)
+	return slices.Concat([]ui.Way{w.account(v), dossiers}, w.outreach(v), others, w.records(v))
 }
 
 func (w wording) struck(e personal.Entry) string {
@@ -173,11 +180,15 @@ func sentences(all ...string) (out string) {
 }
 
 func (w wording) heldAt(offices []directory.OfficeCode) string {
+	return w.T("rights.held_at", w.officeNames(offices))
+}
+
+func (w wording) officeNames(offices []directory.OfficeCode) string {
 	var names []string
 	for _, o := range offices {
 		names = append(names, w.office(o))
 	}
-	return w.T("rights.held_at", strings.Join(names, "; "))
+	return strings.Join(names, "; ")
 }
 
 func (w wording) account(v personal.Survey) ui.Way {
@@ -217,27 +228,7 @@ func (w wording) dossierNote(d personal.Dossier) string {
 	return sentences(w.dossierSummary(d), tie, w.heldAt(d.Holders), stale, w.keep(d.Keep))
 }
 
-// keep says how long the law makes an office keep a record.
-func (w wording) keep(k personal.Keep) (out string) {
-	switch {
-	case k.Permanent:
-		out = w.T("rights.keep_permanent")
-	case k.Until != "" && k.Until < w.today:
-		out = w.T("rights.keep_over", w.Day(k.Until))
-	case k.Until != "":
-		out = w.T("rights.keep_until", w.Day(k.Until))
-	case k.Years > 0:
-		out = w.N("rights.keep_years", k.Years)
-	case k.Days > 0:
-		out = w.N("rights.keep_days", k.Days)
-	default:
-		return w.T("rights.keep_unset")
-	}
-	if k.Unconfirmed {
-		out = w.T("rights.keep_unconfirmed", out)
-	}
-	return w.T("rights.keep_basis", out, k.Basis)
-}
+func (w wording) keep(k personal.Keep) string { return k.Words(w.Lang, w.today) }
 
 func (w wording) mandates(v personal.Survey) ui.Way {
 	out := ui.Way{Title: w.T("mandate.title")}
@@ -314,7 +305,10 @@ func complaintsOf(v personal.Survey) (out []heldComplaint) {
 			if k.Case != nil && x.Case != nil && len(k.Case.Entries) > len(x.Case.Entries) {
 				x.Case, x.Keep = k.Case, k.Keep
 			}
-			x.holders, x.Looks = append(x.holders, h.Office), slices.Concat(x.Looks, k.Looks)
+			if !slices.Contains(x.holders, h.Office) { // it may have an inherited copy too
+				x.holders = append(x.holders, h.Office)
+				x.Looks = slices.Concat(x.Looks, k.Looks)
+			}
 		}
 	}
 	return out

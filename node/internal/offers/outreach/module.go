@@ -14,11 +14,11 @@ func (s *Service) Module() module.Module {
 		Name:      "outreach",
 		Jobs:      s.Jobs,
 		Questions: peer.Topics{TrialTopic: s.ServeTrial()},
-		Tables:    tables(),
+		Tables:    s.tables(),
 	}
 }
 
-func tables() []lifecycle.Table {
+func (s *Service) tables() []lifecycle.Table {
 	title := directory.Text{VI: "Dịch vụ chủ động", EN: "Proactive services"}
 	kept := lifecycle.Expiring(directory.Text{VI: "2 năm sau khi kết thúc", EN: "2 years after their end"})
 	return []lifecycle.Table{
@@ -29,7 +29,7 @@ func tables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Mã băm của số định danh và câu trả lời",
 				EN: "A hash of the identity number, and the answer",
-			}),
+			}, byHashOnly()),
 			Kept: kept,
 			Merger: lifecycle.Stays(directory.Text{
 				VI: "Báo cho cơ quan kế nhiệm những ai đã được mời và đã trả lời.",
@@ -59,7 +59,7 @@ func tables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Mã băm của số định danh, việc đã mất hoặc từ chối",
 				EN: "A hash of the identity number, and the death or refusal",
-			}),
+			}, byHashOnly()),
 			Kept: lifecycle.Expiring(directory.Text{VI: "70 năm", EN: "70 years"}),
 			Merger: lifecycle.Stays(directory.Text{
 				VI: "Báo cho cơ quan kế nhiệm trước khi họ gửi lời mời.",
@@ -78,7 +78,7 @@ func tables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Họ tên, số định danh, ngày sinh, địa chỉ và các cột khác của danh sách",
 				EN: "Name, identity number, date of birth, address and the other columns of the list",
-			}),
+			}, s.residentSearch()),
 			Kept: lifecycle.Expiring(directory.Text{VI: "1 năm", EN: "1 year"}),
 			Merger: lifecycle.Stays(directory.Text{
 				VI: "Cơ quan kế nhiệm cần tải lên danh sách của mình.",

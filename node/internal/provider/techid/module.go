@@ -32,7 +32,7 @@ func tables() []lifecycle.Table {
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Số định danh và mã tài khoản quốc gia",
 				EN: "Identity number and national account id",
-			}),
+			}, accountSearch()),
 			Kept:   lifecycle.WithOwner,
 			Merger: lifecycle.NotNeeded,
 			Loss: lifecycle.Lost(directory.Text{

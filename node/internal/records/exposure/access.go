@@ -1,11 +1,9 @@
 package exposure
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,15 +12,11 @@ import (
 	"motcua/directory"
 	"motcua/directory/breach"
 	"motcua/node/apikey"
-	"motcua/node/complaint"
 	"motcua/node/dossier"
-	"motcua/node/internal/offers/eligibility"
-	"motcua/node/internal/offers/outreach"
-	"motcua/node/internal/records/personal"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/mandate"
 	"motcua/node/persons"
-	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
 )
@@ -30,8 +24,7 @@ import (
 // What a node cannot know.
 const (
 	inForms = "Persons who are only named inside a form, a document or the text read from its scan, " +
-		"such as a child or a spouse, are not listed. Nor are those of the national portal's dossiers that ministries " +
-		"handle, and of stop notices on land."
+		"such as a child or a spouse, are not listed."
 	onScreen = "A list on the screen and the page of a complaint are not in the access log. " +
 		"Names may have been read there."
 	oldRoles = "This node knows the account's roles as they are today. If one was taken or narrowed since, " +
@@ -67,6 +60,9 @@ func (x *inquiry) findAccess(ctx context.Context) error {
 	}
 	x.Subject, x.About = breach.OfAccount(a)
 	x.looked = func(l sheet.Look) bool { return a.Is(directory.AccountID(l.Account)) }
+	if a.Login != "" {
+		x.AddAccount(a, breach.Item{Kind: breach.Account, Code: a.Login, Why: "the account itself"})
+	}
 	if a.Kind == directory.Staff {
 		x.staff(a)
 	} else {
@@ -113,11 +109,6 @@ func (x *inquiry) inFields(grants []directory.Grant, why string) {
 		}
 		return why, nil
 	}
-	today := directory.Account{Kind: directory.Staff, Grants: slices.Clone(grants)}
-	for i := range today.Grants {
-		today.Grants[i].Valid = directory.Period{}
-	}
-	x.books = x.o.Reception.Books.MayRead(today)
 }
 
 func (x *inquiry) staff(a directory.Account) {
@@ -148,21 +139,10 @@ func (x *inquiry) staff(a directory.Account) {
 	if x.CannotKnow(onScreen); has(directory.DeskOfficer) {
 		x.CannotKnow(atDesk)
 	}
-	if has(directory.DeskOfficer) || has(directory.Specialist) || has(directory.Signatory) {
-		x.residents = func(ctx context.Context) (outreach.List, []eligibility.Person, error) {
-			return x.o.Outreach.ResidentsShown(ctx, func(field string) bool { return worksIn(grants, field) })
-		}
-	}
 	if has(directory.Admin) {
 		x.CannotKnow(asAdmin)
 	}
-	if has(directory.Admin) || has(directory.Signatory) {
-		x.complaint = func(c complaint.Case) string {
-			return when(slices.ContainsFunc(c.Entries, func(e complaint.Entry) bool { return e.To == string(here) }),
-				"who leads the office reads its complaints")
-		}
-	}
-	x.rest = func(t *store.Tx) error { return x.addStaffsRest(t, a, has(directory.Admin)) }
+	x.table = x.byGrants(a.ID, grants)
 }
 
 func when(is bool, why string) string {
@@ -170,30 +150,6 @@ func when(is bool, why string) string {
 		return why
 	}
 	return ""
-}
-
-func (x *inquiry) addStaffsRest(t *store.Tx, a directory.Account, admin bool) error {
-	x.AddAccount(a, breach.Item{Kind: breach.Account, Code: a.Login, Why: "the account itself"})
-	err := x.addVisits(t, func(v personal.Visit, item *breach.Item) bool {
-		item.AddLook(v.At.Time(), string(v.Errand))
-		return v.Clerk == a.ID && x.within(int64(v.At))
-	})
-	if err != nil || !admin {
-		return err
-	}
-	return x.addAccounts(t, func(b directory.Account) string {
-		return when(b.Serves(x.o.Code), "an admin sees the staff")
-	})
-}
-
-func (x *inquiry) addAccounts(t *store.Tx, why func(directory.Account) string) error {
-	all, err := t.Accounts().List("", math.MaxInt)
-	for _, a := range all {
-		if reason := why(a); reason != "" && !a.Erased() {
-			x.AddAccount(a, breach.Item{Kind: breach.Account, Code: a.Login, Why: reason})
-		}
-	}
-	return err
 }
 
 func (x *inquiry) key() error {
@@ -217,6 +173,7 @@ func (x *inquiry) key() error {
 		a.Grants = nil
 	}
 	x.inFields(a.Grants, "in a field of the key")
+	x.table = x.byGrants(a.ID, a.Grants)
 	x.lastDay = min(x.lastDay, valid.To)
 	x.looked = func(l sheet.Look) bool { return l.Account == string(a.ID) }
 	x.CannotKnow(feedKey)
@@ -249,42 +206,15 @@ func (x *inquiry) citizen(ctx context.Context, a directory.Account) {
 		}
 		return why, nil
 	}
-	x.complaint = func(c complaint.Case) string { return when(a.Is(c.Sender.Account), "in the account") }
-	x.rest = func(t *store.Tx) error {
-		if a.Login != "" {
-			x.AddAccount(a, breach.Item{Kind: breach.Account, Code: a.Login, Why: "the account itself"})
-		}
-		for _, m := range list.All {
-			for _, p := range []directory.Party{m.Giver, m.Agent} {
-				x.Add(p.Identity, breach.Contact{Name: p.Name}, breach.Item{Kind: breach.Mandate, Why: "named in a mandate"})
-			}
-		}
-		return x.addDrafts(t, a.Is, "in the account")
+	x.owner = a
+	x.table = func(lifecycle.Search) reason {
+		return func(r lifecycle.Readers) string { return when(r.Account != "" && a.Is(r.Account), "in the account") }
 	}
-}
-
-// addDrafts adds who wrote the drafts of some accounts, and for whom.
-func (x *inquiry) addDrafts(t *store.Tx, of func(directory.AccountID) bool, why string) error {
-	all, err := t.Drafts().Old(math.MaxInt64, math.MaxInt)
-	for _, k := range all {
-		id := directory.AccountID(k.Account)
-		if err != nil || !of(id) {
-			continue
-		}
-		owner, _, errOwner := t.Accounts().ByID(id)
-		d, _, errDraft := ledger.GetDraft(t, premises.Citizen{Account: directory.Account{ID: id}}, k.ID)
-		err = cmp.Or(ledger.UnlessNotFound(errOwner), ledger.UnlessDamaged(errDraft))
-		everybody := []*dossier.Applicant{new(premises.Details(owner)), d.Person, d.Giver}
-		if d.For != nil {
-			everybody = append(everybody, &d.For.Subject)
-		}
-		for _, p := range everybody {
-			if p != nil && p.Name != "" {
-				x.Add(p.Identity, contactOf(*p), breach.Item{Kind: breach.Draft, Why: why})
-			}
+	for _, m := range list.All {
+		for _, p := range []directory.Party{m.Giver, m.Agent} {
+			x.Add(p.Identity, breach.Contact{Name: p.Name}, breach.Item{Kind: breach.Mandate, Why: "named in a mandate"})
 		}
 	}
-	return err
 }
 
 func (x *inquiry) nameMachine() {
@@ -294,10 +224,8 @@ func (x *inquiry) nameMachine() {
 
 // ownMachine lets all be seen that this node holds.
 func (x *inquiry) ownMachine() {
-	const held = "held on the machine"
 	x.nameMachine()
 	x.CannotKnow(ownLogs, asNode)
-	x.residents = x.o.Outreach.Residents
 	x.dossier = func(t *store.Tx, r store.Row, s dossier.Submission) (string, error) {
 		switch err := x.o.Ledger.RequirePart(t, r); {
 		case errors.Is(err, store.ErrNotFound):
@@ -310,12 +238,9 @@ func (x *inquiry) ownMachine() {
 			return "the office answers for it", err
 		}
 	}
-	x.complaint = func(complaint.Case) string { return held }
-	x.rest = func(t *store.Tx) error {
-		return errors.Join(
-			x.addAccounts(t, func(directory.Account) string { return "cached on the machine" }),
-			x.addDrafts(t, func(directory.AccountID) bool { return true }, held),
-			x.addVisits(t, func(personal.Visit, *breach.Item) bool { return true }))
+	x.table = func(s lifecycle.Search) reason {
+		why := wordingOf(s.Kind).machine
+		return func(lifecycle.Readers) string { return why }
 	}
 }
 
@@ -348,10 +273,10 @@ func (x *inquiry) otherMachine() error {
 		slices.Sort(as)
 		return when(as != nil, "held as "+strings.Join(as, " and ")), err
 	}
-	x.complaint = func(c complaint.Case) string {
-		return when(slices.ContainsFunc(c.Entries, func(e complaint.Entry) bool {
-			return e.Office == other || e.To == other
-		}), "it went through that office")
+	x.table = func(lifecycle.Search) reason {
+		return func(r lifecycle.Readers) string {
+			return when(slices.Contains(r.Offices, other), "it went through that office")
+		}
 	}
 	return nil
 }

@@ -1,8 +1,8 @@
 // Package exposure assesses a data breach from a node's store: which persons an account, a program's key or a machine
 // could see in a period, and at whom it has looked. Package [breach] has the report.
 //
-// It reads every dossier of the node once. It asks no other office: a question that returns persons in bulk would be
-// the worst tool in the hands of a breached node.
+// It reads every dossier of the node once, and every table that declares a search. It asks no other office: a question
+// that returns persons in bulk would be the worst tool in the hands of a breached node.
 package exposure
 
 import (
@@ -17,10 +17,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/breach"
-	"motcua/node/complaint"
 	"motcua/node/dossier"
-	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/records/personal"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/premises"
@@ -35,16 +33,12 @@ const runs = store.Book[[]byte]("breach/runs")
 type access struct {
 	// dossier says why a dossier could be seen, "" if it could not.
 	dossier func(*store.Tx, store.Row, dossier.Submission) (string, error)
-	// complaint is the same for a complaint; nil for none.
-	complaint func(complaint.Case) string
+	// table says the same of the records of a table; nil for none.
+	table func(lifecycle.Search) reason
 	// looked tells the subject's looks from those of others; nil where it leaves none.
 	looked func(sheet.Look) bool
-	// books tells that the entries of the books of certification could be read, also of dossiers that could not.
-	books bool
-	// rest adds accounts and drafts; nil for none. It runs first: an account has the latest contacts.
-	rest func(*store.Tx) error
-	// residents is nil where nobody of the list of residents could be seen.
-	residents residents
+	// owner is the citizen whose own data could be downloaded; zero for none.
+	owner directory.Account
 }
 
 // inquiry makes one report.
@@ -53,8 +47,10 @@ type inquiry struct {
 	access
 	o       *office.Office
 	lastDay directory.Date  // on which the subject had access
-	listed  []digest.Digest // the dossiers and complaints that the report names
-	broken  int             // dossiers that cannot be read
+	listed  []digest.Digest // the access logs of what the report names
+	// dossiers are all that the node has. Those that could not be seen are nil.
+	dossiers map[digest.Digest]*breach.Item
+	broken   int // dossiers that cannot be read
 }
 
 // Assess makes the report of a node. It records the run, and enters it in "who looked" of every dossier that it names.
@@ -62,21 +58,16 @@ func Assess(ctx context.Context, o *office.Office, q breach.Query) (breach.Repor
 	if err := q.Validate(); err != nil {
 		return breach.Report{}, err
 	}
-	x := &inquiry{o: o, lastDay: q.To}
+	x := &inquiry{o: o, lastDay: q.To, dossiers: map[digest.Digest]*breach.Item{}}
 	x.Query, x.Sources = q, []breach.Source{{
 		Name: string(o.Code), At: o.Now(), Recorded: "the node's log and store, and the access log of each dossier",
 	}}
 	if err := x.findAccess(ctx); err != nil {
 		return breach.Report{}, err
 	}
-	cases, err := o.Complaints.All()
-	if err == nil {
-		err = o.Store.View(func(t *store.Tx) error { return x.read(ctx, t, cases) })
-	}
-	if err != nil {
+	if err := x.read(ctx); err != nil {
 		return breach.Report{}, err
 	}
-	x.addResidents(ctx)
 	if x.broken > 0 {
 		x.CannotKnow(fmt.Sprintf("%d dossiers of %s are damaged, and are listed without their persons.", x.broken, o.Code))
 	}
@@ -116,12 +107,26 @@ func Runs(o *office.Office) (out []breach.Run, err error) {
 	return out, err
 }
 
-func (x *inquiry) read(ctx context.Context, t *store.Tx, cases []complaint.Case) error {
-	if x.rest != nil {
-		if err := x.rest(t); err != nil {
-			return err
+// read adds accounts first, because they have the latest contacts. Other records may be seen through their dossiers.
+func (x *inquiry) read(ctx context.Context) error {
+	var others []lifecycle.Table
+	for _, table := range x.o.LifeCycles.All() {
+		if breach.Kind(table.Persons.Search.Kind) == breach.Account {
+			x.addTable(ctx, table)
+		} else {
+			others = append(others, table)
 		}
 	}
+	if err := x.o.Store.View(func(t *store.Tx) error { return x.addDossiers(ctx, t) }); err != nil {
+		return err
+	}
+	for _, table := range others {
+		x.addTable(ctx, table)
+	}
+	return ctx.Err()
+}
+
+func (x *inquiry) addDossiers(ctx context.Context, t *store.Tx) error {
 	for at := store.Cursor(""); ; {
 		rows, next, err := t.Rows().Newest(at, 500)
 		for i := 0; err == nil && i < len(rows); i++ {
@@ -131,15 +136,9 @@ func (x *inquiry) read(ctx context.Context, t *store.Tx, cases []complaint.Case)
 			return err
 		}
 		if at = next; at == "" {
-			break
+			return nil
 		}
 	}
-	for _, c := range cases {
-		if err := x.addComplaint(t, c); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // byThen tells whether something of a time, Unix milliseconds, was there by the end of the period.
@@ -150,7 +149,7 @@ func (x *inquiry) within(at int64) bool {
 	return x.byThen(at) && directory.DateOf(time.UnixMilli(at).Add(10*time.Minute)) >= x.Query.From
 }
 
-// addLooks counts the subject's looks at a dossier or complaint.
+// addLooks counts the subject's looks at a dossier or another record.
 func (x *inquiry) addLooks(t *store.Tx, id digest.Digest, item *breach.Item) error {
 	if x.looked == nil {
 		return nil
@@ -187,14 +186,13 @@ func (x *inquiry) addDossier(t *store.Tx, r store.Row) error {
 	if err != nil {
 		return err
 	}
+	x.dossiers[r.Chain] = nil
 	if item.Why != "" {
 		x.addPersons(s, item)
 		x.listed = append(x.listed, r.Chain)
+		x.dossiers[r.Chain] = &item
 	}
-	if item.Why == "" && !x.books {
-		return nil
-	}
-	return x.addEntries(t, r.Chain, item)
+	return nil
 }
 
 func contactOf(a dossier.Applicant) breach.Contact {
@@ -219,47 +217,4 @@ func (x *inquiry) addPersons(s dossier.Submission, item breach.Item) {
 			x.Add(other.Identity, contactOf(other), item)
 		}
 	}
-}
-
-// addEntries adds everybody who stands in the dossier's entries of the books of certification.
-func (x *inquiry) addEntries(t *store.Tx, chain digest.Digest, of breach.Item) error {
-	entries, err := certify.EntriesOf(t, chain)
-	for _, e := range entries {
-		if !x.byThen(e.At) {
-			continue
-		}
-		of.Kind, of.Code, of.Why = breach.Entry, e.Ref.String(), cmp.Or(of.Why, "in a book of certification")
-		for _, p := range e.Everybody() {
-			x.Add(p.Identity, breach.Contact{Name: p.Name}, of)
-		}
-		x.listed = append(x.listed, chain)
-	}
-	return err
-}
-
-// addComplaint names a complaint by its day: its code would open it to whoever reads the report.
-func (x *inquiry) addComplaint(t *store.Tx, c complaint.Case) error {
-	item := breach.Item{Kind: breach.Complaint, Code: string(directory.DateOf(time.UnixMilli(c.Entries[0].At)))}
-	if x.complaint != nil && x.byThen(c.Entries[0].At) {
-		item.Why = x.complaint(c)
-	}
-	err := x.addLooks(t, c.ID(), &item)
-	if item.Why == "" || err != nil {
-		return err
-	}
-	sender, _, err := t.Accounts().ByID(c.Sender.Account) // a complaint has no identity number of its own
-	x.Add(sender.Identity, contactOf(c.Sender), item)
-	x.listed = append(x.listed, c.ID())
-	return ledger.UnlessNotFound(err)
-}
-
-// addVisits adds the persons whose cards were entered at this desk, as far as see takes them.
-func (x *inquiry) addVisits(t *store.Tx, see func(personal.Visit, *breach.Item) bool) error {
-	return personal.Visits.Each(t, "", "", func(_ string, v personal.Visit) (bool, error) {
-		item := breach.Item{Kind: breach.Request, Why: "their own data was asked for at the desk"}
-		if x.byThen(int64(v.At)) && see(v, &item) {
-			x.Add(v.Identity, breach.Contact{Name: v.Name}, item)
-		}
-		return true, nil
-	})
 }

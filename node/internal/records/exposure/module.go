@@ -14,9 +14,15 @@ func Module() module.Module {
 			VI: "Nhật ký rà soát lộ dữ liệu",
 			EN: "Log of inquiries into data breaches",
 		},
-		Owner:   lifecycle.Office,
-		Persons: lifecycle.Public(directory.Text{VI: "Tài khoản được rà soát", EN: "The account that was examined"}),
-		Kept:    lifecycle.Permanent,
+		Owner: lifecycle.Office,
+		Persons: lifecycle.Public(directory.Text{
+			VI: "Tài khoản được rà soát",
+			EN: "The account that was examined",
+		}, lifecycle.Unsearchable(directory.Text{
+			VI: "Chỉ ghi tài khoản được rà soát, không ghi những người được tìm thấy.",
+			EN: "It has only the account that was examined, not the persons who were found.",
+		})),
+		Kept: lifecycle.Permanent,
 		Merger: lifecycle.Stays(directory.Text{
 			VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
 			EN: "Keep the machine or a backup for reference.",

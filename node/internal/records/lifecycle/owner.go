@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory"
 	"motcua/node/store"
 )
 
@@ -16,6 +17,8 @@ type Owner struct {
 	// Foreign says that there are rows of dossiers which this node does not hold. Nothing here can show who answers
 	// for those, so a certificate of destruction reaches them in no other table.
 	Foreign bool
+	// Deletions is that of [AccountBy].
+	Deletions func(*store.Tx, directory.AccountID) ([]Deletion, error)
 }
 
 // OwnerKind is the kind of an [Owner].
@@ -40,6 +43,14 @@ func AnyDossier(of Reference) Owner { return Owner{Kind: OwnerDossier, Of: of, F
 
 // Account owns rows that are deleted when it is closed. The reference gives its id.
 func Account(of Reference) Owner { return Owner{Kind: OwnerAccount, Of: of} }
+
+// Deletion deletes one record, in a commit of its own. The record may be gone by then.
+type Deletion func(*store.Tx) error
+
+// AccountBy is [Account] for records that hold files or have several rows. List finds those of an account by an index.
+func AccountBy(list func(*store.Tx, directory.AccountID) ([]Deletion, error)) Owner {
+	return Owner{Kind: OwnerAccount, Deletions: list}
+}
 
 // Reference reads the names of a row's owner. They are compared whole, and one that matches is enough.
 type Reference func(store.Stored) []string
@@ -74,6 +85,6 @@ func (o Owner) validate(t Table) error {
 	needsReference := o.Kind != OwnerOffice && slices.ContainsFunc(t.Places(), ofService)
 	return errors.Join(
 		require(o.Kind != "", "Owner has no answer"),
-		require(o.Of != nil || !needsReference, "Owner needs a reference"),
+		require(o.Of != nil || o.Deletions != nil || !needsReference, "Owner needs a reference"),
 	)
 }

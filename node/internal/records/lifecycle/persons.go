@@ -8,8 +8,9 @@ import (
 
 // Persons says whom the rows of a table name.
 type Persons struct {
-	Kind PersonsKind
-	Data directory.Text // what they tell of a member of the public
+	Kind   PersonsKind
+	Data   directory.Text // what they tell of a member of the public
+	Search Search
 }
 
 // PersonsKind is the kind of a [Persons].
@@ -33,12 +34,15 @@ var (
 )
 
 // Public declares rows that name members of the public, also where no dossier leads to them.
-func Public(data directory.Text) Persons { return Persons{Kind: PersonsPublic, Data: data} }
+func Public(data directory.Text, search Search) Persons {
+	return Persons{Kind: PersonsPublic, Data: data, Search: search}
+}
 
 func (p Persons) validate(t Table) error {
 	return errors.Join(
 		require(p.Kind != "", "Persons has no answer"),
 		require(p.Kind != PersonsDossier || t.Owner.Kind == OwnerDossier, "OfDossier needs a dossier as Owner"),
 		require(p.Kind != PersonsPublic || inBoth(p.Data), "Persons needs both languages"),
+		require(p.Kind != PersonsPublic || p.Search.isAnswer(t), "Public needs a search, or the reason why it has none"),
 	)
 }

@@ -1,7 +1,6 @@
 package personal
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -11,8 +10,8 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
-	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/offers/outreach"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -36,15 +35,21 @@ type Holding struct {
 	Cut bool `cbor:"9,keyasint,omitempty"`
 	// Outreach is the row in the list of residents, the offers and a no to them.
 	Outreach outreach.Held `cbor:"10,keyasint,omitzero"`
+	// Records are those of all other tables.
+	Records []Record `cbor:"11,keyasint,omitempty"`
+	// Namesakes counts the records that have the person's name, and nothing to tell whose they are.
+	Namesakes int `cbor:"12,keyasint,omitempty"`
+	// Predecessors are the closed offices whose books this one inherits, and whether those have all arrived.
+	Predecessors map[directory.OfficeCode]bool `cbor:"13,keyasint,omitempty"`
 }
 
 // MaxListed bounds each list of one office.
-const MaxListed = 1000
+const MaxListed = lifecycle.MaxFound
 
 // Empty tells whether the office holds nothing.
 func (h Holding) Empty() bool {
-	listed := len(h.Dossiers) + len(h.Drafts) + len(h.Complaints) + len(h.Entries) + len(h.Visits)
-	return !h.Account && h.OtherName+listed+h.Outreach.Count() == 0
+	listed := len(h.Dossiers) + len(h.Drafts) + len(h.Complaints) + len(h.Entries) + len(h.Visits) + len(h.Records)
+	return !h.Account && h.OtherName+h.Namesakes+listed+h.Outreach.Count() == 0
 }
 
 // SignIn is a session that has not ended.
@@ -124,15 +129,17 @@ type Entry struct {
 	Paper  string        `cbor:"5,keyasint" json:"paper"`
 	Struck bool          `cbor:"6,keyasint,omitempty" json:"struck_out,omitempty"`
 	Keep   Keep          `cbor:"7,keyasint,omitzero" json:"kept"`
+	// From is the closed office whose book has it.
+	From directory.OfficeCode `cbor:"8,keyasint,omitempty" json:"inherited_from,omitempty"`
 }
 
-// search fills the Holding of this office in one transaction.
+// search fills the Holding of this office.
 type search struct {
 	*Service
 	Holding
-	t        *store.Tx
 	who      Subject
 	schedule retention.Schedule
+	logs     []digest.Digest // the access logs of the Records
 }
 
 // holding answers a question of [HeldTopic].
@@ -140,16 +147,17 @@ func (s *Service) holding(ctx context.Context, from string, who Subject) (Holdin
 	if err := s.check(from, who); err != nil {
 		return Holding{}, err
 	}
-	x := search{Service: s, who: who, schedule: retention.On(s.Catalogue, s.Today())}
-	err := s.Store.View(func(t *store.Tx) error {
-		x.t = t
-		return errors.Join(x.addDossiers(), x.addDrafts(), x.addEntries(), x.addVisits())
-	})
-	err = errors.Join(err, x.addAccount(), x.addComplaints(), x.addSizes(), x.addOutreach(ctx))
-	if err != nil || x.Empty() {
+	x, err := s.searchDossiers(who)
+	if err != nil {
 		return Holding{}, err
 	}
-	var shown []digest.Digest
+	if err := errors.Join(x.addSizes(), x.addTables(ctx), x.addPredecessors()); err != nil {
+		return Holding{}, err
+	}
+	if x.Empty() {
+		return x.Holding, nil
+	}
+	shown := x.logs
 	for _, l := range x.Dossiers {
 		if who.AtDesk() || l.Tie != ByAccount { // the list of one's own account is no look
 			shown = append(shown, l.Chain)
@@ -164,6 +172,12 @@ func (s *Service) holding(ctx context.Context, from string, who Subject) (Holdin
 		return Holding{}, err
 	}
 	return x.Holding, s.record(ctx, from, who, shown...)
+}
+
+// searchDossiers begins a search. Other tables find some of their records by the person's dossiers.
+func (s *Service) searchDossiers(who Subject) (*search, error) {
+	x := &search{Service: s, who: who, schedule: retention.On(s.Catalogue, s.Today())}
+	return x, s.Store.View(x.addDossiers)
 }
 
 // tieOf tells how a dossier is the subject's, "" if it is not.
@@ -181,23 +195,23 @@ func (s Subject) tieOf(r store.Row, in dossier.Submission) Tie {
 	return ""
 }
 
-func (x *search) rows() (all []store.Row, err error) {
+func (x *search) rows(t *store.Tx) (all []store.Row, err error) {
 	add := func(rows []store.Row, fault error) {
 		all, err, x.Cut = append(all, rows...), errors.Join(err, fault), x.Cut || len(rows) == MaxListed
 	}
 	for _, id := range x.who.Accounts {
-		rows, _, err := x.t.Rows().ByAccount(string(id), "", MaxListed)
+		rows, _, err := t.Rows().ByAccount(string(id), "", MaxListed)
 		add(rows, err)
 	}
 	if x.who.Identity != "" {
-		add(ledger.RowsOf(x.t, x.who.Identity, MaxListed))
-		add(ledger.RowsFiledBy(x.t, x.who.Identity, MaxListed))
+		add(ledger.RowsOf(t, x.who.Identity, MaxListed))
+		add(ledger.RowsFiledBy(t, x.who.Identity, MaxListed))
 	}
 	return all, err
 }
 
-func (x *search) addDossiers() error {
-	rows, err := x.rows()
+func (x *search) addDossiers(t *store.Tx) error {
+	rows, err := x.rows(t)
 	seen := map[digest.Digest]bool{}
 	for _, r := range rows {
 		if err != nil || seen[r.Chain] || r.Kind == store.RowChild {
@@ -205,7 +219,7 @@ func (x *search) addDossiers() error {
 		}
 		seen[r.Chain] = true
 		var in dossier.Submission
-		in, err = ledger.HandedIn(x.t, r.Chain)
+		in, err = ledger.HandedIn(t, r.Chain)
 		tie, term := x.who.tieOf(r, in), x.schedule.Dossier(r)
 		if tie == "" {
 			x.OtherName++
@@ -242,104 +256,4 @@ func (s Subject) owner() (c premises.Citizen) {
 		c.ID, c.Former = s.Accounts[0], s.Accounts[1:]
 	}
 	return c
-}
-
-func (x *search) addDrafts() error {
-	class := retention.Class{Days: x.schedule.DraftDays()}
-	for _, id := range x.who.Accounts {
-		all, err := x.t.Drafts().Of(string(id), ledger.MaxDrafts)
-		for i := 0; err == nil && i < len(all); i++ {
-			var d ledger.Draft
-			d, _, err = ledger.GetDraft(x.t, x.who.owner(), all[i].ID)
-			at := Moment(all[i].Updated)
-			x.Drafts = append(x.Drafts, Draft{
-				all[i].ID, d.Procedure, d.ProcVersion, at, d.Answers, sheet.Files(d.Papers),
-				KeepOf(class, directory.DateOf(at.Time())),
-			})
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (x *search) addEntries() error {
-	if x.who.Identity == "" {
-		return nil
-	}
-	all, err := certify.EntriesNaming(x.t, x.who.Identity, MaxListed)
-	x.Cut = x.Cut || len(all) == MaxListed
-	for _, e := range all {
-		if !slices.ContainsFunc(e.Everybody(), func(p certbook.Person) bool { return x.who.names(p.Identity, p.Name) }) {
-			x.OtherName++
-			continue
-		}
-		term := x.schedule.Year(retention.Certification, e.Ref.Year)
-		x.Entries = append(x.Entries, Entry{
-			e.Ref.Book, e.Ref.Year, e.Ref.Number, Moment(e.At), e.Paper, e.Struck != nil, KeepOf(term.Class, term.Ended),
-		})
-	}
-	return err
-}
-
-func (x *search) addVisits() (err error) {
-	if x.who.Identity == "" {
-		return nil
-	}
-	x.Visits, err = Visits.List(x.t, ledger.SubjectTerm(x.who.Identity)+"/", MaxListed)
-	x.Cut = x.Cut || len(x.Visits) == MaxListed
-	for i := range x.Visits {
-		x.Visits[i].Identity, x.Visits[i].Name = "", ""
-	}
-	return err
-}
-
-func (x *search) addOutreach(ctx context.Context) error {
-	held, otherName, err := x.Service.Outreach.HeldAbout(ctx, x.who.Identity, x.who.Name)
-	x.Holding.Outreach, x.OtherName = held, x.OtherName+otherName
-	return err
-}
-
-func (x *search) addAccount() error {
-	if len(x.who.Accounts) == 0 {
-		return nil
-	}
-	var a directory.Account
-	err := x.Store.View(func(t *store.Tx) (err error) { a, _, err = t.Accounts().ByID(x.who.Accounts[0]); return err })
-	if err != nil || a.Erased() || a.Kind == directory.Staff {
-		return ledger.UnlessNotFound(err)
-	}
-	x.Account = true
-	all, err := x.Proofs.Accounts.SignIns.List(a)
-	for _, in := range all {
-		x.SignIns = append(x.SignIns, SignIn{Moment(in.At.UnixMilli()), in.Agent, in.Place})
-	}
-	return err
-}
-
-func (x *search) addComplaints() error {
-	for _, id := range x.who.Accounts {
-		all, err := x.Service.Complaints.Mine(id)
-		x.Cut = x.Cut || len(all) > MaxListed
-		for _, k := range all[:min(len(all), MaxListed)] {
-			out := Complaint{Filed: Moment(k.Entries[0].At), Kind: k.Kind}
-			var ended directory.Date
-			if !k.Open() {
-				ended = directory.DateOf(premises.Millis(k.Entries[len(k.Entries)-1].At))
-			}
-			if out.Keep = KeepOf(x.schedule.OfBook(retention.Complaints), ended); !x.who.AtDesk() {
-				out.Case = &k
-				err = cmp.Or(err, x.Store.View(func(t *store.Tx) (err error) {
-					out.Looks, err = t.Looks(k.ID(), MaxListed)
-					return err
-				}))
-			}
-			x.Holding.Complaints = append(x.Holding.Complaints, out)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

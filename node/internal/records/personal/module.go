@@ -15,9 +15,12 @@ func (s *Service) Module() module.Module {
 			VI: "Yêu cầu về dữ liệu cá nhân tại quầy",
 			EN: "Requests for personal data at the desk",
 		},
-		Owner:   lifecycle.Office,
-		Persons: lifecycle.Public(directory.Text{VI: "Họ tên và số định danh", EN: "Name and identity number"}),
-		Kept:    lifecycle.Scheduled(retention.Looks, agedVisits()),
+		Owner: lifecycle.Office,
+		Persons: lifecycle.Public(directory.Text{
+			VI: "Họ tên và số định danh",
+			EN: "Name and identity number",
+		}, visitSearch()),
+		Kept: lifecycle.Scheduled(retention.Looks, agedVisits()),
 		Merger: lifecycle.Stays(directory.Text{
 			VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
 			EN: "Keep the machine or a backup for reference.",

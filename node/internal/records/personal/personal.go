@@ -7,6 +7,7 @@
 // about who has signed in. Each office bounds for how many persons another may ask, and enters each look in the
 // dossier's "who looked".
 //
+// Beside dossiers, it searches every table that declares how: see [motcua/node/internal/records/lifecycle.Search].
 // It does not search forms and papers: somebody who is only mentioned in another person's dossier is not found.
 //
 // A record with the person's number under another name is counted but not shown, because it may be somebody else's.
@@ -40,12 +41,13 @@ import (
 // Service asks the offices about a person, and answers their questions. It is safe for concurrent use.
 type Service struct {
 	*premises.Premises
-	Asker      *peer.Asker
-	Ledger     *ledger.Ledger
-	Looks      *ledger.Looks
-	Portal     *view.Portal
-	Proofs     *people.Proofs
-	Mandates   *mandate.Register
+	Asker    *peer.Asker
+	Ledger   *ledger.Ledger
+	Looks    *ledger.Looks
+	Portal   *view.Portal
+	Proofs   *people.Proofs
+	Mandates *mandate.Register
+	// Complaints and Outreach may be nil: their tables declare their own searches.
 	Complaints *complaint.Register
 	Outreach   *outreach.Service
 	// Offices are those with a node. With nil, only those are asked that the directory's tracks name.
@@ -64,6 +66,8 @@ type Subject struct {
 	// Clerk has seen the person's card at a desk.
 	Clerk     directory.AccountID `cbor:"5,keyasint,omitempty"`
 	ClerkName string              `cbor:"6,keyasint,omitempty"`
+	// AllTables says that the asking office reads the keys of [Holding] from 11 on. Release 0.3 refuses it.
+	AllTables bool `cbor:"7,keyasint,omitempty"`
 }
 
 // AtDesk tells whether a clerk asks.

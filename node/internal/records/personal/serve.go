@@ -29,12 +29,13 @@ func (s *Service) Topics() peer.Topics {
 	return peer.Topics{HeldTopic: peer.Serving(s.holding), DossierTopic: peer.Serving(s.content)}
 }
 
-// wish names a dossier or draft of a person, and perhaps one of its files.
+// wish names a dossier, draft or kind of record of a person, and perhaps one of its files.
 type wish struct {
 	Subject Subject       `cbor:"1,keyasint"`
 	Chain   digest.Digest `cbor:"2,keyasint,omitzero"`
 	Draft   string        `cbor:"3,keyasint,omitempty"`
 	Blob    digest.Digest `cbor:"4,keyasint,omitzero"`
+	Kind    string        `cbor:"5,keyasint,omitempty"` // of a [Record]
 }
 
 // Content is a dossier as its person may see it.
@@ -165,6 +166,9 @@ func (s *Service) file(ctx context.Context, from string, w wish) (peer.File, io.
 
 // filesOf are the files among which a wish may choose.
 func (s *Service) filesOf(ctx context.Context, from string, w wish) ([]dossier.Attachment, error) {
+	if w.Kind != "" {
+		return s.recordFiles(ctx, from, w)
+	}
 	if w.Draft != "" {
 		if err := s.check(from, w.Subject); err != nil {
 			return nil, err

@@ -31,12 +31,14 @@ type Survey struct {
 	Mandates []directory.Mandate
 	// NoDirectory says that the directory did not answer. Account and mandates may then be old or missing.
 	NoDirectory bool
+	// InPart are the offices whose version searches only some of their tables.
+	InPart []directory.OfficeCode
 }
 
 // Complete tells whether everybody has answered in full.
 func (v Survey) Complete() bool {
 	cut := slices.ContainsFunc(v.Holdings, func(h Holding) bool { return h.Cut })
-	return len(v.Gaps)+len(v.Unfound) == 0 && !v.NoDirectory && !cut
+	return len(v.Gaps)+len(v.Unfound)+len(v.InPart) == 0 && !v.NoDirectory && !cut
 }
 
 // Gap is an office that has not answered.
@@ -55,6 +57,7 @@ const (
 	Unreachable Why = "unreachable"
 	Older       Why = "older" // its version does not know the question
 	Refused     Why = "refused"
+	Closed      Why = "closed" // and no successor has its books
 )
 
 func whyOf(err error) Why {
@@ -103,23 +106,31 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 	tracks := s.askDirectory(ctx, &v)
 	offices := s.officesFor(tracks)
 	holdings, errs := make([]Holding, len(offices)), make([]error, len(offices))
+	inPart := make([]bool, len(offices))
 	turns := make(chan struct{}, atOnce)
 	var asking sync.WaitGroup
 	for i, office := range offices {
 		turns <- struct{}{}
 		asking.Go(func() {
-			holdings[i], errs[i] = ask(ctx, s, office, HeldTopic, p.Subject, s.holding)
+			holdings[i], inPart[i], errs[i] = s.askHolding(ctx, office, p.Subject)
 			<-turns
 		})
 	}
 	asking.Wait()
+	arrived := booksArrived(holdings)
 	for i, office := range offices {
 		holdings[i].Office = office
+		if inPart[i] {
+			v.InPart = append(v.InPart, office)
+		}
 		switch gap := gapAt(office, errs[i], tracks); {
 		case errs[i] != nil && office == s.Code:
 			return v, errs[i]
-		case errs[i] != nil && s.IsClosed(office) && gap.Codes == nil: // its successor has what it held
+		case errs[i] != nil && s.IsClosed(office) && arrived[office] && gap.Codes == nil:
 			continue
+		case errs[i] != nil && s.IsClosed(office) && gap.Why == Unreachable:
+			gap.Why = Closed
+			v.Gaps = append(v.Gaps, gap)
 		case errs[i] != nil:
 			v.Gaps = append(v.Gaps, gap)
 		case !holdings[i].Empty():
@@ -127,9 +138,24 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 		}
 		v.Asked++
 	}
+	v.addStranded(arrived, offices)
 	v.Dossiers = dossiersOf(v.Holdings)
 	v.Unfound = v.unfound(tracks)
 	return v, nil
+}
+
+// askHolding asks for all tables. An office that does not know that question is asked for those that it can search.
+func (s *Service) askHolding(
+	ctx context.Context, office directory.OfficeCode, who Subject,
+) (h Holding, inPart bool, err error) {
+	who.AllTables = true
+	h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
+	if directory.CodeOf(err) != directory.Newer {
+		return h, false, err
+	}
+	who.AllTables = false
+	h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
+	return h, err == nil, err
 }
 
 // unfound are the tracks that neither a dossier nor a gap stands for. Their office may have lost data.
@@ -222,7 +248,13 @@ func dossiersOf(holdings []Holding) (out []Dossier) {
 				out[i].Holders = append(out[i].Holders, h.Office)
 			}
 		}
-		for _, d := range h.Drafts { // the first part has them
+		// The first part has the files of records and drafts.
+		for _, r := range h.Records {
+			for _, f := range r.Files {
+				bytes += f.Size
+			}
+		}
+		for _, d := range h.Drafts {
 			for _, f := range d.Papers {
 				bytes += f.Size
 			}
@@ -291,6 +323,13 @@ func (s *Service) DraftFile(
 	ctx context.Context, p Person, office directory.OfficeCode, draft string, f sheet.File,
 ) ([]byte, error) {
 	return s.fetch(ctx, office, wish{Subject: p.Subject, Draft: draft, Blob: f.Blob}, f.Size)
+}
+
+// RecordFile fetches a file of a record.
+func (s *Service) RecordFile(
+	ctx context.Context, p Person, office directory.OfficeCode, r Record, f sheet.File,
+) ([]byte, error) {
+	return s.fetch(ctx, office, wish{Subject: p.Subject, Kind: r.Kind, Blob: f.Blob}, f.Size)
 }
 
 func (s *Service) fetch(ctx context.Context, office directory.OfficeCode, w wish, size int64) ([]byte, error) {

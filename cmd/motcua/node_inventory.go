@@ -1,0 +1,46 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+
+	"motcua/cmd/internal/cli"
+	"motcua/node/server"
+	"motcua/node/text"
+)
+
+func nodeInventoryCommand() *cli.Command {
+	c := cli.New("node inventory", "", "list the personal data that the office holds, and how long they are kept",
+		"motcua node inventory --data /var/lib/motcua/node --lang vi")
+	node := addNodeFlags(c)
+	lang := c.Language("en")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := node.client(ctx, c.Name)
+		if err != nil {
+			return err
+		}
+		var v server.Inventory
+		if err := tool.Get(ctx, "/inventory?lang="+*lang, &v); err != nil {
+			return err
+		}
+		if *asJSON {
+			return cli.PrintJSON(std.Out, v)
+		}
+		printInventory(std.Out, text.Lang(*lang), v)
+		return nil
+	}
+	return c
+}
+
+func printInventory(w io.Writer, l text.Lang, v server.Inventory) {
+	fmt.Fprintln(w, l.T("inventory.title"))
+	fmt.Fprintln(w, v.Lead(l))
+	for _, section := range v.Sections(l) {
+		fmt.Fprintf(w, "\n%s\n", section.Title)
+		for _, line := range section.Lines {
+			fmt.Fprintf(w, "  %s: %s\n", line.Label, line.Value)
+		}
+	}
+}

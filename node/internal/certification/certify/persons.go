@@ -1,0 +1,107 @@
+package certify
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+func (b *Books) sight(a directory.Account) lifecycle.Sight {
+	if b.MayRead(a) {
+		return lifecycle.SeesAll
+	}
+	return lifecycle.SeesNone
+}
+
+func (b *Books) entrySearch() lifecycle.Search {
+	entries, _, _ := numbers.Places()
+	read := func(_ *store.Tx, e serial.Entry[certbook.Entry]) ([]lifecycle.Record, error) {
+		return []lifecycle.Record{recordOf(e.Of, e.Of.Everybody())}, nil
+	}
+	s := lifecycle.Rows("certification", entries, read).Indexed(findEntries)
+	s.Sight = b.sight
+	s.ByKey = true
+	return s
+}
+
+func recordOf(e certbook.Entry, named []certbook.Person) lifecycle.Record {
+	r := lifecycle.Record{
+		At: e.At, Code: e.Ref.String(), What: directory.Text{VI: e.Paper, EN: e.Paper}, Value: e,
+		Readers: lifecycle.Readers{Dossier: e.Chain},
+	}
+	for _, p := range named {
+		r.Persons = append(r.Persons, dossier.Applicant{Name: p.Name, Identity: p.Identity})
+	}
+	return r
+}
+
+func entriesOfSubject(t *store.Tx, who lifecycle.Subject) ([]certbook.Entry, error) {
+	if who.Identity == "" {
+		return nil, nil
+	}
+	return listed(t, byPerson, who.Identity+"/", lifecycle.MaxFound)
+}
+
+func findEntries(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
+	entries, err := entriesOfSubject(t, who)
+	for _, e := range entries {
+		all = append(all, recordOf(e, e.Everybody()))
+	}
+	return all, err
+}
+
+func (b *Books) ecopyPersons() lifecycle.Persons {
+	s := lifecycle.Rows("certified_copy", lifecycle.Book(ecopies), ecopyRecords).Indexed(findECopies)
+	s.Sight = b.sight
+	data := directory.Text{VI: "Bản chụp giấy tờ của một người", EN: "The image of a person's document"}
+	return lifecycle.Public(data, s)
+}
+
+// ecopyRecords gives a copy to the person of its dossier, which may have been corrected. Without the dossier, the
+// book says whose it is.
+func ecopyRecords(t *store.Tx, c ECopy) ([]lifecycle.Record, error) {
+	if c.Signed.Size == 0 && !c.Scanned() {
+		return nil, nil
+	}
+	e, err := find(t, c.Ref)
+	if err != nil {
+		return nil, err
+	}
+	r := recordOf(e, e.Persons)
+	r.Value = nil
+	if c.Signed.Size > 0 {
+		r.Files = []dossier.Attachment{c.Signed}
+	}
+	applicant, err := ledger.ApplicantOf(t, e.Chain)
+	if applicant.Name != "" {
+		r.Persons = []dossier.Applicant{applicant}
+	}
+	return []lifecycle.Record{r}, err
+}
+
+func findECopies(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
+	entries, err := entriesOfSubject(t, who)
+	chains := map[string]bool{}
+	for _, e := range entries {
+		chains[e.Chain.String()] = true
+	}
+	for _, chain := range who.Dossiers {
+		chains[chain.String()] = true
+	}
+	for _, chain := range slices.Sorted(maps.Keys(chains)) {
+		err = errors.Join(err, ecopies.Each(t, chain, "", func(_ string, c ECopy) (bool, error) {
+			found, err := ecopyRecords(t, c)
+			all = append(all, found...)
+			return true, err
+		}))
+	}
+	return all, err
+}

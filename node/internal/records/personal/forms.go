@@ -1,0 +1,80 @@
+package personal
+
+import (
+	"motcua/directory"
+	"motcua/node/complaint"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/offers/outreach"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/retention"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/sheet"
+	"motcua/node/store"
+)
+
+// addInOwnForm adds a record of a kind that has its own field in [Holding]. Those fields are released. Every other
+// kind is a [Record].
+func (x *search) addInOwnForm(r lifecycle.Record) (added bool, _ error) {
+	switch v := r.Value.(type) {
+	case directory.Account:
+		return true, x.addAccount(v)
+	case complaint.Case:
+		return true, x.addComplaint(v)
+	case certbook.Entry:
+		x.addEntry(v, r.From)
+	case outreach.Held:
+		x.Holding.Outreach = v
+	case ledger.Draft:
+		at := Moment(r.At)
+		keep := KeepOf(retention.Class{Days: x.schedule.DraftDays()}, directory.DateOf(at.Time()))
+		x.Drafts = append(x.Drafts, Draft{r.Code, v.Procedure, v.ProcVersion, at, v.Answers, sheet.Files(v.Papers), keep})
+	case Visit:
+		if r.From != "" { // a Visit cannot say at which desk it was
+			return false, nil
+		}
+		x.Visits = append(x.Visits, Visit{At: v.At, Clerk: v.Clerk, ClerkName: v.ClerkName, Errand: v.Errand})
+	default:
+		return false, nil
+	}
+	return true, nil
+}
+
+func (x *search) addAccount(a directory.Account) error {
+	x.Account = true
+	all, err := x.Proofs.Accounts.SignIns.List(a)
+	for _, in := range all {
+		x.SignIns = append(x.SignIns, SignIn{Moment(in.At.UnixMilli()), in.Agent, in.Place})
+	}
+	return err
+}
+
+func (x *search) addEntry(e certbook.Entry, from string) {
+	term := x.schedule.Year(retention.Certification, e.Ref.Year)
+	out := Entry{
+		Book: e.Ref.Book, Year: e.Ref.Year, Number: e.Ref.Number, At: Moment(e.At), Paper: e.Paper,
+		Struck: e.Struck != nil, Keep: KeepOf(term.Class, term.Ended),
+	}
+	if x.who.AllTables {
+		out.From = directory.OfficeCode(from)
+	}
+	x.Entries = append(x.Entries, out)
+}
+
+func (x *search) addComplaint(k complaint.Case) (err error) {
+	var ended directory.Date
+	if !k.Open() {
+		ended = directory.DateOf(premises.Millis(k.Entries[len(k.Entries)-1].At))
+	}
+	out := Complaint{Filed: Moment(k.Entries[0].At), Kind: k.Kind}
+	out.Keep = KeepOf(x.schedule.OfBook(retention.Complaints), ended)
+	if !x.who.AtDesk() {
+		out.Case = &k
+		err = x.Store.View(func(t *store.Tx) (err error) {
+			out.Looks, err = t.Looks(k.ID(), MaxListed)
+			return err
+		})
+	}
+	x.Holding.Complaints = append(x.Holding.Complaints, out)
+	return err
+}

@@ -1,0 +1,27 @@
+package mandate
+
+import (
+	"context"
+	"time"
+
+	"motcua/crypto/job"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+func (r *Register) expireJob() job.Job {
+	return job.Job{Name: "mandates/expire", Do: r.expire, Delay: time.Hour, Every: time.Hour, Quiet: true}
+}
+
+// expire deletes the copies that are older than [TrustFor].
+func (r *Register) expire(ctx context.Context) error {
+	if !r.Clock.MaySweep() {
+		return nil
+	}
+	oldest := r.Now().Add(-TrustFor).UnixMilli()
+	return lifecycle.DeleteWhere(ctx, r.Store, lifecycle.Book(copies), func(_ *store.Tx, row store.Stored) (bool, error) {
+		l, err := store.Decode[List](row)
+		return l.AsOf < oldest, ledger.UnlessDamaged(err)
+	})
+}
