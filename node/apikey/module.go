@@ -25,7 +25,7 @@ func Module() module.Module {
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
 			Merger: lifecycle.Stays(directory.Text{
-				VI: "Đề nghị cơ quan kế nhiệm cấp khóa khác.",
+				VI: "Đề nghị cơ quan tiếp quản cấp khóa khác.",
 				EN: "Ask the successor for other keys.",
 			}),
 			Loss: lifecycle.Lost(directory.Text{

@@ -68,7 +68,7 @@ func dossierTables() []lifecycle.Table {
 			Persons: lifecycle.OfDossier,
 			Kept:    lifecycle.WithOwner,
 			Merger: lifecycle.Stays(directory.Text{
-				VI: "Báo cho cơ quan kế nhiệm các hồ sơ còn thiếu.",
+				VI: "Báo cho cơ quan tiếp quản các hồ sơ còn thiếu.",
 				EN: "Tell the successor which dossiers are missing.",
 			}),
 			Loss: lifecycle.Regained,

@@ -63,7 +63,7 @@ func registerTable() lifecycle.Table {
 		Persons: lifecycle.Staff,
 		Kept:    lifecycle.Permanent,
 		Merger: lifecycle.Stays(directory.Text{
-			VI: "In và giao cho cơ quan kế nhiệm.",
+			VI: "In và giao cho cơ quan tiếp quản.",
 			EN: "Print them for the successor.",
 		}),
 		Loss: lifecycle.Lost(directory.Text{

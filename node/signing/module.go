@@ -18,7 +18,7 @@ func (ks *Keys) Module() module.Module {
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.UntilReplaced,
 			Merger: lifecycle.Stays(directory.Text{
-				VI: "Đăng ký lại tại cơ quan kế nhiệm.",
+				VI: "Đăng ký lại tại cơ quan tiếp quản.",
 				EN: "Register them again at the successor.",
 			}),
 			Loss: lifecycle.Lost(directory.Text{

@@ -20,7 +20,7 @@ func (cs *Corrections) Module() module.Module {
 		Persons: lifecycle.OfDossier,
 		Kept:    lifecycle.WithOwner,
 		Merger: lifecycle.Stays(directory.Text{
-			VI: "Báo cho cơ quan kế nhiệm các đề nghị chưa được trả lời.",
+			VI: "Báo cho cơ quan tiếp quản các đề nghị chưa được trả lời.",
 			EN: "Tell the successor which requests have no answer yet.",
 		}),
 		Loss: lifecycle.Lost(directory.Text{

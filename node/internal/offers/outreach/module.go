@@ -32,7 +32,7 @@ func (s *Service) tables() []lifecycle.Table {
 			}, byHashOnly()),
 			Kept: kept,
 			Merger: lifecycle.Stays(directory.Text{
-				VI: "Báo cho cơ quan kế nhiệm những ai đã được mời và đã trả lời.",
+				VI: "Báo cho cơ quan tiếp quản những ai đã được mời và đã trả lời.",
 				EN: "Tell the successor who was asked and who has answered.",
 			}),
 			Loss: lifecycle.Lost(directory.Text{
@@ -62,7 +62,7 @@ func (s *Service) tables() []lifecycle.Table {
 			}, byHashOnly()),
 			Kept: lifecycle.Expiring(directory.Text{VI: "70 năm", EN: "70 years"}),
 			Merger: lifecycle.Stays(directory.Text{
-				VI: "Báo cho cơ quan kế nhiệm trước khi họ gửi lời mời.",
+				VI: "Báo cho cơ quan tiếp quản trước khi họ gửi lời mời.",
 				EN: "Tell the successor before it sends offers.",
 			}),
 			Loss: lifecycle.Lost(directory.Text{
