@@ -117,6 +117,9 @@ func printRemainder(w io.Writer, h server.HandOver) {
 	for _, work := range h.Unsettled {
 		fmt.Fprintln(w, "!", work.EN)
 	}
+	if h.DamagedRows+h.LostFiles > 0 {
+		fmt.Fprintf(w, "! The books went incomplete (damaged rows: %d, lost files: %d).\n", h.DamagedRows, h.LostFiles)
+	}
 	for _, office := range h.NeedUpgrade {
 		fmt.Fprintf(w, "! Books and other records wait until the node of %s is upgraded.\n", office)
 	}
@@ -130,6 +133,8 @@ func handOverWords(h server.HandOver) string {
 		return "The dossiers are taken over, but not all books: keep the node running."
 	case dossiersTaken && !h.BooksLeft && len(h.Unsettled) > 0:
 		return "Settle what is marked with ! before the node is shut down."
+	case h.Done() && h.DamagedRows+h.LostFiles > 0:
+		return "The rest is taken over. Keep the backups, and tell the successor that the books are incomplete."
 	case h.Planned && h.Done():
 		return "All is taken over. Leave the node on until the directory has revoked its key: motcua reform status"
 	case h.Planned && h.To == "":

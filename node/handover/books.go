@@ -96,6 +96,7 @@ func (g *Giver) nextPage(ctx context.Context, s *shipment) (*scan, error) {
 		}
 		return next.fill(ctx)
 	})
+	s.Header.Whole = s.Header.Whole && len(s.Damaged) == 0
 	s.Header.Last = !next.page.isFull()
 	return next, err
 }

@@ -353,3 +353,16 @@ func TestTheRemainderNamesOnlyWhatIsThere(t *testing.T) {
 		}
 	}
 }
+
+func TestTheStatusCountsALostFile(t *testing.T) {
+	p, old, _ := withBooks(t, nil)
+	file := ot.MustOf(old.Blobs.Put(t.Context(), bytes.NewReader(ot.PDF), 1<<20))
+	must(t, old.Blobs.Remove(t.Context(), file.Blob))
+	must(t, old.Store.Update(t.Context(), func(tx *store.Tx) error {
+		return errors.Join(scans.Put(tx, "a", file), tx.HoldBlob(file.Blob, ledger.RoomOwner("trial", file)))
+	}))
+	p.Merge(xa, moi)
+	if got := ot.MustOf(old.Giver.Remainder()).LostFiles; got != 1 {
+		t.Errorf("lost files = %d, want 1", got)
+	}
+}

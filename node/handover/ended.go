@@ -15,8 +15,8 @@ import (
 )
 
 // What has ended at an office that closes goes to its successor too, behind all that is unfinished: people ask for an
-// old result where their office is now. Nothing follows the end of a chain, so it gets no other writer. The successor
-// keeps it as it is, answers for it and gives out what is in it, and hands it on when it closes itself.
+// old result where their office is now. No event records this hand-over. The successor answers for the chain, gives
+// out what is in it, corrects or recalls its result, and hands it on when it closes itself.
 
 // endedShare of the window is for them: a fifth.
 const endedShare = 5

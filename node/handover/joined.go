@@ -78,8 +78,14 @@ func (r round) giveJoined(ctx context.Context, to directory.OfficeCode) error {
 	var pages []page
 	var stamps map[string]uint64
 	err = r.Store.View(func(t *store.Tx) (err error) { pages, stamps, err = r.joinedPages(t, s); return err })
-	if err != nil || len(pages)+s.Header.Number == 0 {
+	if err != nil {
 		return err
+	}
+	if len(pages) == 0 && !s.Header.Last { // the successor waits to hear that there is nothing
+		s.Header.Last = true
+		if err := r.save(ctx, s); err != nil {
+			return err
+		}
 	}
 	if len(pages) == 0 {
 		return r.confirm(ctx, s)
@@ -87,7 +93,8 @@ func (r round) giveJoined(ctx context.Context, to directory.OfficeCode) error {
 	if _, err := r.closingFor(ctx, to); err != nil {
 		return err
 	}
-	for _, p := range pages {
+	for i, p := range pages {
+		s.Header.Last = i == len(pages)-1
 		if err := r.sendPage(ctx, s, p, ledger.Change{}); err != nil {
 			return err
 		}

@@ -22,6 +22,9 @@ type Remainder struct {
 	Stays []Staying `json:"stays,omitempty"`
 	// Unsettled is work that must be done before the machine is switched off.
 	Unsettled []directory.Text `json:"unsettled,omitempty"`
+	// DamagedRows and LostFiles were left out of the books. They keep no machine on, since they may be beyond repair.
+	DamagedRows int `json:"damaged_rows,omitempty"`
+	LostFiles   int `json:"lost_files,omitempty"`
 }
 
 // Staying is a kind of record that stays on the closed office's machine, and what to do about it.
@@ -52,6 +55,10 @@ func (g *Giver) Remainder() (r Remainder, err error) {
 		}
 		for _, s := range all {
 			r.PagesTaken += s.Header.Number - len(s.Waiting)
+			r.LostFiles += s.LostFiles
+			for _, n := range s.Damaged {
+				r.DamagedRows += n
+			}
 			waiting = append(waiting, s.Waiting...)
 		}
 		r.BooksLeft = unsent || len(waiting) > 0

@@ -46,6 +46,7 @@ func (s *scan) fill(ctx context.Context) error {
 			continue
 		}
 		s.shipment.Cursor = cursor{Book: book, Stamp: stamp}
+		delete(s.shipment.Damaged, book)
 		if err := s.readBook(ctx); err != nil {
 			return err
 		}
@@ -78,6 +79,7 @@ func (s *scan) readRows(ctx context.Context, at *cursor) error {
 		switch {
 		case errors.Is(err, store.ErrDamaged): // it follows once it is repaired
 			s.Log.Warn("books are handed over without a damaged row", "office", s.office, "err", err)
+			s.shipment.countDamaged(at.Book)
 			err = nil
 		case err == nil && value != nil:
 			err = s.add(row{Book: at.Book, ID: rowID(stored.Name), Name: []byte(stored.Name), Value: value})

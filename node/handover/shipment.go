@@ -23,6 +23,9 @@ type shipment struct {
 	Waiting []digest.Digest      `cbor:"3,keyasint,omitempty"` // messages without a receipt
 	Stamps  map[string]uint64    `cbor:"4,keyasint,omitempty"` // of each book or kind when it was last sent
 	Cursor  cursor               `cbor:"5,keyasint"`
+	// Damaged counts by book the rows that its last scan could not read. LostFiles counts those that pages lacked.
+	Damaged   map[string]int `cbor:"6,keyasint,omitempty"`
+	LostFiles int            `cbor:"7,keyasint,omitempty"`
 
 	taken []digest.Digest // acknowledged since it was stored
 }
@@ -48,12 +51,21 @@ func (s *shipment) hasRoom() bool {
 
 func (s *shipment) isTaken() bool { return s.Header.Last && len(s.Waiting) == 0 }
 
+func (s *shipment) countDamaged(book string) {
+	if s.Damaged == nil {
+		s.Damaged = map[string]int{}
+	}
+	s.Damaged[book]++
+}
+
 func (s *shipment) restart(now time.Time) {
 	h := s.Header
 	s.Header = header{Office: h.Office, Joined: h.Joined, Term: h.Term, Shipment: max(now.UnixMilli(), h.Shipment+1)}
 	s.Waiting = nil
 	s.Stamps = map[string]uint64{}
 	s.Cursor = cursor{}
+	s.Damaged = nil
+	s.LostFiles = 0
 }
 
 // shipmentOf reads a shipment, and the receipts that have come for it.
@@ -126,9 +138,11 @@ func (g *Giver) save(ctx context.Context, s *shipment) error {
 func (g *Giver) sendPage(ctx context.Context, s *shipment, p page, c ledger.Change) (err error) {
 	s.Header.Number++
 	p.Header = s.Header
+	named := len(p.Files)
 	if p.Files, err = g.present(ctx, p.Files); err != nil {
 		return err
 	}
+	s.LostFiles += named - len(p.Files)
 	if err := g.Post.Send(ctx, &c, string(s.To), pageTopic, p, p.Files...); err != nil {
 		return fmt.Errorf("hand over the records of %s: %w", s.Header.Office, err)
 	}

@@ -91,6 +91,9 @@ func (p *HandOver) addRemainder(c *site.Request, rest handover.Remainder) {
 	for _, work := range rest.Unsettled {
 		p.Warnings = append(p.Warnings, work.In(lang))
 	}
+	if rest.DamagedRows+rest.LostFiles > 0 {
+		p.Warnings = append(p.Warnings, c.Lang.T("handover.left_out", rest.DamagedRows, rest.LostFiles))
+	}
 	for _, office := range rest.NeedUpgrade {
 		p.Warnings = append(p.Warnings, c.Lang.T("handover.upgrade", string(office)))
 	}
