@@ -141,6 +141,9 @@ func caseRows(l text.Lang, it outreach.Item) (out []ui.Row) {
 	}
 	r, subject, state := it.Rule, it.Cause.Person, standing(l, it)
 	add("offers.state", text.Address(state.Text, state.Small))
+	if it.NotedBy != "" && !it.Silenced && !it.Dead {
+		add("offers.wish_again", text.Address(l.Day(it.Noted), it.NotedBy))
+	}
 	add("offers.why", why(l, it.Case)+". "+sources(l, it.Case))
 	add("offers.column.born", born(subject.Born))
 	if r.Action == eligibility.Task {
@@ -159,7 +162,7 @@ func caseRows(l text.Lang, it outreach.Item) (out []ui.Row) {
 }
 
 func caseLinks(l text.Lang, it outreach.Item) (out []ui.Link) {
-	if it.State == outreach.Asked && it.Offer.Way == outreach.ByLetter {
+	if it.State == outreach.Asked && it.Offer.Way == outreach.ByLetter && !it.Paused {
 		out = append(out, ui.Link{Label: l.T("offers.print_again"), URL: address(l, lettersPath+it.ID)})
 	}
 	for _, f := range slices.Concat([]*eligibility.Fact{it.Filed, it.Cause}, it.Grounds) {

@@ -23,7 +23,8 @@ func (p deskPages) letters(c *site.Request, a directory.Account) error {
 	}
 	batch := c.R.PathValue("batch")
 	all = slices.DeleteFunc(all, func(it outreach.Item) bool {
-		return it.State != outreach.Asked || it.Offer.Way != outreach.ByLetter || it.Offer.Batch != batch && it.ID != batch
+		printable := it.State == outreach.Asked && it.Offer.Way == outreach.ByLetter && !it.Paused
+		return !printable || it.Offer.Batch != batch && it.ID != batch
 	})
 	if len(all) == 0 {
 		return site.ErrNotFound

@@ -120,7 +120,7 @@ func (p deskPages) list(c *site.Request, a directory.Account) error {
 	shown, pages := site.Paged(c, listPath, "page", q.choose(all))
 	page := pageOfList(c.Lang, q, all, shown, p.MaySend)
 	page.Form, page.Pages = ui.Form{Once: site.NewOnce(), Problems: faults}, pages
-	page.Tools, page.Warnings = p.tools(c.Lang, a), warnings(c.Lang, survey, p.MayBring(a))
+	page.Tools, page.Warnings = p.tools(c.Lang, survey, a), warnings(c.Lang, survey, p.MayBring(a))
 	page.tellSent(c.Lang, asked.Get("batch"), all)
 	if page.Ticked = asked.Has("all"); page.Toggle != "" {
 		page.Toggle = toggle(c.Lang, asked)
@@ -137,14 +137,14 @@ func toggle(l text.Lang, v url.Values) string {
 	return address(l, listPath+"?"+v.Encode())
 }
 
-func (p deskPages) tools(l text.Lang, a directory.Account) (out []ui.Link) {
+func (p deskPages) tools(l text.Lang, v *outreach.Survey, a directory.Account) (out []ui.Link) {
 	add := func(may bool, key, path string) {
 		if may {
 			out = append(out, ui.Link{Label: l.T(key), URL: address(l, path)})
 		}
 	}
 	add(p.MayBring(a), "offers.residents", residentsPath)
-	add(true, "offers.silence", silencePath)
+	add(p.MaySilence(v, a), "offers.silence", silencePath)
 	add(p.Rights.Leads(a), "offers.figures_short", figuresPath)
 	return out
 }
@@ -249,6 +249,12 @@ func (p *listPage) tellSent(l text.Lang, batch string, all []outreach.Item) {
 
 // warnings say what the office does not know, and so where the list may be wrong.
 func warnings(l text.Lang, v *outreach.Survey, mayBring bool) (out []string) {
+	if v.Pause().Loss {
+		out = append(out, l.T("offers.paused_loss"))
+	}
+	if office := v.Pause().Office; office != "" {
+		out = append(out, l.T("offers.paused_merger", string(office)))
+	}
 	if !v.Usable {
 		out = append(out, l.T("offers.unusable"))
 	}

@@ -81,17 +81,23 @@ func standing(l text.Lang, it outreach.Item) ui.Cell {
 		}
 		return ui.Cell{Text: l.T(key), Small: text.Address(l.Day(o.Answered), cmp.Or(o.Noter, l.T("offers.online")))}
 	}
+	stopped := func(key string) ui.Cell {
+		if it.NotedBy == "" {
+			return noted(key)
+		}
+		return ui.Cell{Text: l.T(key), Small: text.Address(l.Day(it.Noted), it.NotedBy)}
+	}
 	switch {
 	case it.State == outreach.Filed:
 		return filedCell(l, it)
 	case it.Dead:
-		return noted("offers.is_dead")
+		return stopped("offers.is_dead")
 	case o.Answer == outreach.Done:
 		return ui.Cell{Text: l.T("offers.is_done", o.Decision), Small: text.Address(l.Day(o.Answered), o.Noter)}
 	case o.Answer == outreach.SetAside:
 		return noted("offers.is_unfit")
 	case it.Silenced:
-		return noted("offers.is_silenced")
+		return stopped("offers.is_silenced")
 	case o.Answer == outreach.No:
 		return noted("offers.is_declined")
 	case it.State == outreach.Doubtful:

@@ -140,41 +140,22 @@ func (s *Service) take(ctx context.Context, it Item, w Word, noter, decision str
 		return ErrOutdated
 	}
 	answer := map[Word]Answer{Decline: No, DeclineAll: No, Unfit: SetAside, HasDied: SetAside, Finished: Done}[w]
-	o, person := s.answered(it, answer, noter), s.fingerprint(it.To.Identity)
+	o := s.answered(it, answer, noter)
 	o.Decision = decision
-	return s.write(ctx, func(t *store.Tx) (err error) {
-		switch w {
-		case DeclineAll, HasDied:
-			err = stops.Put(t, person, stop{Day: s.Today(), Dead: w == HasDied})
-		case Reopen:
-			if it.Dead || it.Offer.Answer != SetAside { // a no for all outlasts an officer's slip
-				err = stops.Delete(t, person)
-			}
-			if o.Way == "" {
-				return errors.Join(err, offers.Delete(t, o.Code))
-			}
-		}
-		return errors.Join(err, offers.Put(t, o.Code, o))
-	})
-}
-
-// Silence notes at the counter that somebody wants no offer at all, or with false that offers are welcome again.
-func (s *Service) Silence(ctx context.Context, actor directory.Account, identity string, silent bool) error {
-	if err := require(s.MayWork(actor)); err != nil {
+	v, err := s.survey(ctx)
+	if err != nil {
 		return err
 	}
-	if identity = directory.NormalIdentity(identity); !directory.ValidIdentity(identity) {
-		return form.Wrong("identity", "offers.no_identity")
-	}
-	s.acting.Lock()
-	defer s.acting.Unlock()
-	return s.write(ctx, func(t *store.Tx) error {
-		switch old, _, err := stops.Get(t, s.fingerprint(identity)); {
-		case err != nil || old.Dead:
-			return err
-		case silent:
-			return stops.Put(t, s.fingerprint(identity), stop{Day: s.Today()})
+	return s.write(ctx, func(t *store.Tx) (err error) {
+		switch {
+		case w == DeclineAll || w == HasDied:
+			err = s.putStop(t, s.fingerprint(it.To.Identity), stop{Dead: w == HasDied, By: noter})
+		case w == Reopen && (it.Dead || it.Offer.Answer != SetAside): // a no for all outlasts an officer's slip
+			err = s.liftStops(t, v, it.To.Identity, noter)
 		}
-		return stops.Delete(t, s.fingerprint(identity))
+		if err != nil {
+			return err
+		}
+		return s.record(t, entry{Name: o.Code, Offer: &o, Progress: it.Progress})
 	})
 }

@@ -167,7 +167,7 @@ func (a agreed) visit(here directory.OfficeCode, yes Consent) counter.Visit {
 }
 
 func (s *Service) put(ctx context.Context, o Offer) error {
-	return s.write(ctx, func(t *store.Tx) error { return offers.Put(t, o.Code, o) })
+	return s.write(ctx, func(t *store.Tx) error { return o.put(t) })
 }
 
 // Answerable tells whether a case waits for the person's yes or no.

@@ -55,7 +55,9 @@ func (s *Service) Figures(ctx context.Context, actor directory.Account, year int
 		}
 	}
 	for code, o := range v.offers {
-		of(o.Rule, o.Day).add(o, noted[code])
+		if !o.isVoid() && cmp.Or(o.From, s.Code) == s.Code {
+			of(o.Rule, o.Day).add(o, noted[code])
+		}
 	}
 	return ordered(counts, v.Rules), nil
 }

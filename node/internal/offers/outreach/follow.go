@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"motcua/node/internal/offers/eligibility"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -101,18 +102,32 @@ func (s *Service) Sweep(ctx context.Context) error {
 		}
 	}
 	for name, halt := range v.stops {
-		if v.stamp.day > halt.Day.AddDays(stopDays) {
+		if v.stamp.day > halt.until() {
 			oldStops = append(oldStops, name)
 		}
 	}
-	if v.List.Day != "" && v.stamp.day > v.List.Until() {
-		err = s.replaceList(ctx, List{}, nil)
-	}
-	return errors.Join(err,
+	return errors.Join(s.sweepLists(ctx), lifecycle.DeleteWhere(ctx, s.Store, lifecycle.Book(sinceMerger), s.isOld),
 		s.writeEach(ctx, oldOffers, func(t *store.Tx, code string) error {
-			return errors.Join(offers.Delete(t, code), progress.Delete(t, code), t.WantRewrite())
+			err := errors.Join(versions.Delete(t, code), lifecycle.Book(offers).Withdraw(t, code))
+			return errors.Join(err, offers.Delete(t, code), progress.Delete(t, code), t.WantRewrite())
 		}),
 		s.writeEach(ctx, oldStops, func(t *store.Tx, name string) error {
-			return errors.Join(stops.Delete(t, name), t.WantRewrite())
+			err := errors.Join(versions.Delete(t, name), lifecycle.Book(stops).Withdraw(t, name))
+			return errors.Join(err, stops.Delete(t, name), lifted.Delete(t, name), t.WantRewrite())
 		}))
+}
+
+func (s *Service) sweepLists(ctx context.Context) error {
+	all, err := s.allLists()
+	for _, l := range all {
+		if s.Today() > l.Until() {
+			err = errors.Join(err, s.replaceList(ctx, l.from, List{}, nil))
+		}
+	}
+	return err
+}
+
+func (s *Service) isOld(_ *store.Tx, row store.Stored) (bool, error) {
+	e, err := store.Decode[entry](row)
+	return err == nil && e.changedAt() < s.Now().AddDate(0, 0, -offerDays).UnixMilli(), err
 }

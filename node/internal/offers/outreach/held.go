@@ -84,7 +84,7 @@ func (s *Service) HeldAbout(ctx context.Context, identity, name string) (h Held,
 	if err != nil {
 		return h, 0, err
 	}
-	row, err := s.rowOf(ctx, v.List, identity)
+	row, err := s.firstRowOf(ctx, identity)
 	if err != nil {
 		return h, 0, err
 	}
@@ -107,10 +107,11 @@ func (s *Service) HeldAbout(ctx context.Context, identity, name string) (h Held,
 			}
 		}
 	}
-	nameless, keys := ownName || !strangeName, s.keysOf(v.Rules, identity)
+	nameless, keys := ownName || !strangeName, v.keysOf(identity)
 	for code, o := range v.offers {
 		own, hasName := named[code]
 		switch {
+		case o.isVoid():
 		case !hasName && !slices.ContainsFunc(o.Keys, func(key string) bool { return keys[key] }):
 		case own || !hasName && nameless:
 			h.Offers = append(h.Offers, v.heldOffer(o))
@@ -121,8 +122,8 @@ func (s *Service) HeldAbout(ctx context.Context, identity, name string) (h Held,
 	slices.SortFunc(h.Offers, func(a, b HeldOffer) int {
 		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Rule, b.Rule))
 	})
-	if halt, ok := v.stops[s.fingerprint(identity)]; ok && nameless {
-		h.Stop = &HeldStop{halt.Day, halt.Dead, halt.Day.AddDays(stopDays)}
+	if halt, ok := v.stopOf(identity); ok && nameless {
+		h.Stop = &HeldStop{halt.Day, halt.Dead, halt.until()}
 	} else if ok {
 		otherName++
 	}
@@ -130,10 +131,12 @@ func (s *Service) HeldAbout(ctx context.Context, identity, name string) (h Held,
 }
 
 // keysOf are the fingerprints that the cases of a number have, whatever their matter.
-func (s *Service) keysOf(b eligibility.Body, identity string) map[string]bool {
+func (v *Survey) keysOf(identity string) map[string]bool {
 	out := map[string]bool{}
-	for _, r := range b.Rules {
-		out[s.fingerprint(r.Matter+"/number/"+identity)] = true
+	for _, r := range v.Rules.Rules {
+		for _, name := range v.fingerprints(r.Matter + "/number/" + identity) {
+			out[name] = true
+		}
 	}
 	return out
 }
@@ -142,6 +145,17 @@ func (v *Survey) heldOffer(o Offer) HeldOffer {
 	r, _ := v.Rules.Rule(o.Rule)
 	until := max(o.Day, o.Answered, v.progress[o.Code].Seen).AddDays(offerDays)
 	return HeldOffer{o.Rule, r.Name, o.Day, o.Way, o.By, o.Answer, o.Answered, o.Noter, o.Decision, until}
+}
+
+// firstRowOf searches the office's own list, and then the inherited ones.
+func (s *Service) firstRowOf(ctx context.Context, identity string) (*HeldRow, error) {
+	all, err := s.allLists()
+	for _, l := range all {
+		if row, err := s.rowOf(ctx, l.List, identity); row != nil || err != nil {
+			return row, err
+		}
+	}
+	return nil, err
 }
 
 // rowOf is nil where a list lacks a number.

@@ -88,7 +88,7 @@ func (s *Service) Bring(ctx context.Context, actor directory.Account, file []byt
 		return nil, err
 	}
 	// A crash here leaves a sealed file without a key, which a sweep removes.
-	return nil, s.replaceList(ctx, l, read.Skipped[:min(l.Left, MaxSkipped)])
+	return nil, s.replaceList(ctx, "", l, read.Skipped[:min(l.Left, MaxSkipped)])
 }
 
 // seal stores residents, with the deaths that only the list before has.
@@ -144,14 +144,15 @@ func (s *Service) RemoveList(ctx context.Context, actor directory.Account) error
 	}
 	s.acting.Lock()
 	defer s.acting.Unlock()
-	return s.replaceList(ctx, List{}, nil)
+	return s.replaceList(ctx, "", List{}, nil)
 }
 
 // replaceList deletes the list before, with its key. The zero List is none.
-func (s *Service) replaceList(ctx context.Context, l List, left []residents.Skipped) error {
+func (s *Service) replaceList(ctx context.Context, from string, l List, left []residents.Skipped) error {
 	const room = "offers"
 	defer s.queued.Send() // the job's survey renews the count in the rail
 	return s.write(ctx, func(t *store.Tx) error {
+		t = t.Inherited(from)
 		old, had, err := lists.Get(t, "")
 		errs := []error{err}
 		if had {
@@ -169,4 +170,28 @@ func (s *Service) replaceList(ctx context.Context, l List, left []residents.Skip
 		}
 		return errors.Join(errs...)
 	})
+}
+
+// keptList is a list with the closed office that it is from, "" for this one. An inherited list leads to no offer,
+// since its people may belong to another successor.
+type keptList struct {
+	List
+	from string
+}
+
+func (s *Service) allLists() (all []keptList, err error) {
+	err = s.Store.View(func(t *store.Tx) error {
+		books, err := t.WithInherited()
+		for _, t := range books {
+			l, known, err := lists.Get(t, "")
+			if err != nil {
+				return err
+			}
+			if known {
+				all = append(all, keptList{l, t.InheritedFrom()})
+			}
+		}
+		return err
+	})
+	return all, err
 }

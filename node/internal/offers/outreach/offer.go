@@ -48,6 +48,18 @@ type Offer struct {
 	Answered directory.Date `cbor:"9,keyasint,omitempty"`
 	Noter    string         `cbor:"10,keyasint,omitempty"` // the officer who took the answer; "" online
 	Decision string         `cbor:"11,keyasint,omitempty"` // its number, with Done
+
+	At   int64                `cbor:"12,keyasint,omitempty"` // of its last change, in Unix milliseconds
+	From directory.OfficeCode `cbor:"13,keyasint,omitempty"` // that has made it; set when it leaves that office
+}
+
+// isVoid tells that nobody was asked and an officer's word was taken back. The row keeps that word from returning.
+func (o Offer) isVoid() bool { return o.Way == "" && o.Answer == "" }
+
+// changed gives an offer a time that is later than its last.
+func (s *Service) changed(o Offer) Offer {
+	o.At = max(s.Now().UnixMilli(), o.At+1)
+	return o
 }
 
 // Progress is what the node has noted of an offer by itself. It is stored. Keys are append only.
@@ -61,12 +73,6 @@ type Progress struct {
 	Wrong     int            `cbor:"7,keyasint,omitempty"` // how often its code came with wrong digits
 }
 
-// stop says that a person is not written to at all. It is stored.
-type stop struct {
-	Day  directory.Date `cbor:"1,keyasint"`
-	Dead bool           `cbor:"2,keyasint,omitempty"` // by an officer's word; otherwise it is the person's wish
-}
-
 const (
 	offers   = store.Book[Offer]("offers/made")        // by code
 	progress = store.Book[Progress]("offers/progress") // by code
@@ -74,8 +80,18 @@ const (
 )
 
 // fingerprint stands for a key in the store and in addresses. It differs from office to office.
-func (s *Service) fingerprint(key string) string {
-	return digest.Of([]byte("motcua offer v1\n" + string(s.Code) + "\n" + key)).String()[:32]
+func (s *Service) fingerprint(key string) string { return fingerprintAt(s.Code, key) }
+
+// fingerprints are those of a key at this office, and then at the others whose rows are here.
+func (v *Survey) fingerprints(key string) (all []string) {
+	for _, office := range v.offices {
+		all = append(all, fingerprintAt(office, key))
+	}
+	return all
+}
+
+func fingerprintAt(office directory.OfficeCode, key string) string {
+	return digest.Of([]byte("motcua offer v1\n" + string(office) + "\n" + key)).String()[:32]
 }
 
 // offerOf is the offer of an item, or a fresh one. It has all keys that the case is known by.
@@ -87,7 +103,7 @@ func (s *Service) offerOf(it Item) Offer {
 		o = Offer{Code: dossier.SubmissionCode(random), Rule: it.Rule.ID, Day: s.Today()}
 	}
 	o.Keys = slices.Compact(slices.Sorted(slices.Values(slices.Concat(o.Keys, it.keys))))
-	return o
+	return s.changed(o)
 }
 
 // answered is the offer of an item with an answer. Who answers unasked does so at the counter.

@@ -9,11 +9,12 @@
 //     that comes in between ends the offer.
 //   - No profile is stored. Who is due is worked out in memory. An [Offer] has fingerprints in place of a person, and
 //     neither answers nor the code of a dossier.
+//   - Deaths and refusals reach every successor, and come back after a loss of data: see [Pause].
 //   - Other offices get counts alone: see [Service.Try].
 //
 // # Limits
 //
-// An office knows only its own dossiers and its list. Offers and refusals do not go to a successor.
+// An office knows only its own dossiers and its list.
 //
 // After two years without a list, the offers that rested on it are forgotten. A yes stays a yes if its dossier is
 // withdrawn or refused. Somebody who can read the store and knows an identity number can find its rows.

@@ -38,17 +38,25 @@ func (s *Service) scanResidents(ctx context.Context, _ *store.Store, scan lifecy
 	if err != nil {
 		return err
 	}
-	if v.List.Day > scan.LastDay {
-		scan.CannotKnow(fmt.Sprintf(laterList, v.List.People, v.List.Day))
-		return nil
+	all, err := s.allLists()
+	for _, l := range all {
+		if l.Day > scan.LastDay {
+			scan.CannotKnow(fmt.Sprintf(laterList, l.People, l.Day))
+		} else if err := s.scanList(ctx, v, l, scan); err != nil {
+			return err
+		}
 	}
-	all, err := s.residentsOf(ctx, v.List)
+	return err
+}
+
+func (s *Service) scanList(ctx context.Context, v *Survey, l keptList, scan lifecycle.Scan) error {
+	all, err := s.residentsOf(ctx, l.List)
 	add := func(p eligibility.Person, readers lifecycle.Readers) {
 		if err != nil {
 			return
 		}
 		err = scan.Add(lifecycle.Record{
-			Code: string(v.List.Day), Readers: readers,
+			Code: string(l.Day), From: l.from, Readers: readers,
 			Persons: []dossier.Applicant{{Name: p.Name, Identity: p.Identity, Phone: p.Phone, Address: p.Address}},
 		})
 	}
@@ -57,7 +65,7 @@ func (s *Service) scanResidents(ctx context.Context, _ *store.Store, scan lifecy
 	}
 	for _, it := range v.cases {
 		for _, f := range append([]*eligibility.Fact{it.Cause}, it.Grounds...) {
-			if f.Listed() {
+			if f.Listed() && l.from == "" {
 				add(f.Person, lifecycle.Readers{Field: it.field})
 			}
 		}

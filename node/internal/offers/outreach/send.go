@@ -42,7 +42,7 @@ func (s *Service) Send(
 			}
 			o := s.offerOf(it)
 			o.Way, o.By, o.Batch, o.Day = way, actor.Name, batch, s.Today()
-			if err := errors.Join(offers.Put(t, o.Code, o), progress.Delete(t, o.Code)); err != nil {
+			if err := errors.Join(o.put(t), progress.Delete(t, o.Code)); err != nil {
 				return err
 			}
 		}
@@ -52,7 +52,7 @@ func (s *Service) Send(
 
 // MaySend tells whether a case is due, and a way reaches its addressee.
 func (s *Service) MaySend(it Item, way Way) bool {
-	if it.State != Due || it.Rule.Action == eligibility.Task {
+	if it.State != Due || it.Paused || it.Rule.Action == eligibility.Task {
 		return false
 	}
 	_, to := s.channel(it)
@@ -120,7 +120,7 @@ func (s *Service) deliver(ctx context.Context, waiting []Item) error {
 }
 
 func (it Item) waitsToGo() bool {
-	return it.State == Asked && it.Offer.Way == ByMessage && it.Progress.Delivered == ""
+	return it.State == Asked && it.Offer.Way == ByMessage && it.Progress.Delivered == "" && !it.Paused
 }
 
 // tell sends one message. An error means that the way is closed for all.

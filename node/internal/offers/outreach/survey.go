@@ -1,6 +1,7 @@
 package outreach
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -34,6 +35,10 @@ type Item struct {
 	Progress Progress
 	// Silenced tells of a no for all, and Dead of an officer's word that the addressee has died.
 	Silenced, Dead bool
+	// Noted and NotedBy say when and by which officer either was last noted or taken back.
+	Noted   directory.Date
+	NotedBy string
+	Paused  bool // see [Pause]
 
 	keys  []string // fingerprints
 	field string   // of work
@@ -49,7 +54,8 @@ type Survey struct {
 
 	stamp    stamp
 	revision uint64
-	cases    []Item // without what has been done
+	offices  []directory.OfficeCode // whose fingerprints the rows have
+	cases    []Item                 // without what has been done
 	items    []Item
 	offers   map[string]Offer
 	progress map[string]Progress
@@ -65,6 +71,7 @@ type stamp struct {
 	annex, list        digest.Digest
 	feed               store.Position
 	deletions, repairs uint64
+	pause              Pause
 }
 
 // survey returns the cases as they are now. It costs little while nothing has changed.
@@ -74,7 +81,7 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 	published, _ := s.Catalogue.Annex(eligibility.Annex, s.Today())
 	v := &Survey{revision: s.revision.Load()}
 	v.stamp = stamp{day: s.Today(), edition: s.Directory.Number(), annex: digest.Of(published.Body)}
-	if err := s.Store.View(v.readStamp); err != nil {
+	if err := s.Store.View(func(t *store.Tx) error { return s.readStamp(t, v) }); err != nil {
 		return nil, err
 	}
 	last := s.last.Load()
@@ -91,7 +98,7 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 			return nil, err
 		}
 	}
-	if err := s.Store.View(v.readBooks); err != nil {
+	if err := s.Store.View(func(t *store.Tx) error { return s.readBooks(t, v) }); err != nil {
 		return nil, err
 	}
 	s.join(v)
@@ -99,21 +106,26 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 	return v, nil
 }
 
-func (v *Survey) readStamp(t *store.Tx) error {
-	var errs [4]error
+func (s *Service) readStamp(t *store.Tx, v *Survey) error {
+	var errs [6]error
+	var arrived uint64
 	v.List, _, errs[0] = lists.Get(t, "")
 	v.stamp.list = v.List.File.Blob
 	v.stamp.feed, errs[1] = t.Feed().Last()
 	v.stamp.deletions, errs[2] = t.Deletions()
 	v.stamp.repairs, errs[3] = t.Repairs()
+	v.stamp.pause, errs[4] = s.readPause(t)
+	arrived, _, errs[5] = arrivals.Get(t, "")
+	v.revision += arrived
 	return errors.Join(errs[:]...)
 }
 
-func (v *Survey) readBooks(t *store.Tx) error {
-	var errs [3]error
-	v.offers, errs[0] = readAll(t, offers)
+func (s *Service) readBooks(t *store.Tx, v *Survey) error {
+	var errs [4]error
+	v.offers, errs[0] = readOffers(t)
 	v.progress, errs[1] = readAll(t, progress)
-	v.stops, errs[2] = readAll(t, stops)
+	v.stops, errs[2] = readStops(t)
+	v.offices, errs[3] = s.knownOffices(t)
 	return errors.Join(errs[:]...)
 }
 
@@ -164,24 +176,29 @@ func (s *Service) inCharge(b eligibility.Body, on directory.Date) eligibility.Bo
 
 // join gives each case its offer and state. It leaves out those who have applied without being asked.
 func (s *Service) join(v *Survey) {
-	byKey := map[string]string{}
+	byKey := map[string][]string{}
 	for code, o := range v.offers {
 		for _, key := range o.Keys {
-			byKey[key] = max(byKey[key], code)
+			if !o.isVoid() {
+				byKey[key] = append(byKey[key], code)
+			}
 		}
 	}
 	v.due, v.waiting = map[string]int{}, map[string][]Item{}
 	for _, it := range v.cases {
-		if i := slices.IndexFunc(it.keys, func(key string) bool { return byKey[key] != "" }); i >= 0 {
-			code := byKey[it.keys[i]]
+		if code := v.codeOf(it, byKey); code != "" {
 			it.Offer, it.Progress = v.offers[code], v.progress[code]
 			if o := it.Offer; o.Answer == SetAside && o.Rule != it.Rule.ID { // who was not poor at 70 is due at 75
-				it.Offer = Offer{Code: code, Keys: o.Keys, Rule: it.Rule.ID, Day: v.stamp.day}
+				it.Offer = Offer{Code: code, Keys: o.Keys, Rule: it.Rule.ID, Day: v.stamp.day, At: o.At}
 			}
 		} else if it.Filed != nil {
 			continue
 		}
-		if halt, ok := v.stops[s.fingerprint(it.To.Identity)]; ok {
+		halt, inForce := v.stopOf(it.To.Identity)
+		it.Noted = halt.Day
+		it.NotedBy = halt.By
+		it.Paused = v.Pause() != Pause{}
+		if inForce {
 			it.Silenced, it.Dead = !halt.Dead, halt.Dead
 		}
 		it.State = it.stateOn(v.stamp.day)
@@ -193,6 +210,24 @@ func (s *Service) join(v *Survey) {
 			v.waiting[it.To.Identity] = append(v.waiting[it.To.Identity], it)
 		}
 	}
+}
+
+// codeOf finds the offer of a case, "" for none. Where several offices have made one, a no counts first.
+func (v *Survey) codeOf(it Item, byKey map[string][]string) string {
+	var codes []string
+	for _, key := range it.Keys {
+		for _, name := range v.fingerprints(key) {
+			codes = append(slices.Sorted(slices.Values(byKey[name])), codes...)
+		}
+	}
+	first := ""
+	for _, code := range slices.Backward(codes) {
+		if v.offers[code].Answer == No {
+			return code
+		}
+		first = cmp.Or(first, code)
+	}
+	return first
 }
 
 func (it Item) stateOn(day directory.Date) State {
