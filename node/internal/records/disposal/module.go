@@ -9,6 +9,7 @@ import (
 
 // Module declares the lists for destruction and the legal holds.
 func (s *Service) Module() module.Module {
+	holds := directory.Text{VI: "Lệnh tạm giữ", EN: "Legal holds"}
 	return module.Module{Name: "disposal", Jobs: s.Jobs, Questions: s.topics(), Tables: []lifecycle.Table{
 		{
 			Place: lifecycle.Book(lists),
@@ -31,13 +32,22 @@ func (s *Service) Module() module.Module {
 		},
 		{
 			Place:   lifecycle.Book(orders),
-			Title:   directory.Text{VI: "Lệnh tạm giữ", EN: "Legal holds"},
+			Title:   holds,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
-			Merger:  lifecycle.Joined("holds", s.packHolds, takeOrder),
+			Merger:  lifecycle.Joined("holds", packOrders, takeOrder),
 			Loss:    lifecycle.Deposited(s.restoreOrder),
 		},
-		lifecycle.Cache(lifecycle.Book(hearings), lifecycle.Book(heardHolds)),
+		{ // Only open offices are asked for their holds, so one that closes leaves its years to its successors.
+			Place:   lifecycle.Book(heardHolds),
+			Title:   holds,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.UntilReplaced,
+			Merger:  lifecycle.Joined("year-holds", s.packYears, s.takeYear),
+			Loss:    lifecycle.Rebuilt,
+		},
+		lifecycle.Cache(lifecycle.Book(hearings)),
 	}}
 }

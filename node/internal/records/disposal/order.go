@@ -105,16 +105,17 @@ func cleanCode(typed string) string {
 	return input.Code(typed)
 }
 
-// ownCode cleans the code of a dossier that this office answers for.
+// ownCode cleans the code of a dossier in which this office has a part.
 func (s *Service) ownCode(t *store.Tx, typed string) (string, error) {
 	code := cleanCode(typed)
+	hasPart := func(r store.Row) bool { return s.Ledger.AnswersFor(r) || s.Ledger.RequirePart(t, r) == nil }
 	rows, err := t.Rows().AllByCode(code, math.MaxInt)
 	switch {
 	case errors.Is(err, store.ErrDestroyed):
 		return "", form.Wrong("codes", "records.fault.destroyed", code)
 	case err != nil && !errors.Is(err, store.ErrNotFound):
 		return "", err
-	case !slices.ContainsFunc(rows, s.Ledger.AnswersFor):
+	case !slices.ContainsFunc(rows, hasPart):
 		return "", form.Wrong("codes", "records.fault.code", string([]rune(typed)[:min(utf8.RuneCountInString(typed), 40)]))
 	}
 	return code, nil
@@ -192,6 +193,7 @@ func takeOrder(t *store.Tx, chain digest.Digest, o Order) error {
 	if err != nil {
 		return err
 	}
+	all = slices.DeleteFunc(all, func(own Order) bool { return own.Year != 0 })
 	// After a loss of data the dossier comes again, and its order may be back already.
 	taken := func(own Order) bool { return own.ID != o.ID && len(o.codesBeyond(own)) == 0 }
 	if slices.ContainsFunc(all, taken) {

@@ -57,3 +57,31 @@ func TestAnInheritedHoldComesBack(t *testing.T) {
 		t.Errorf("orders = %+v, want one with two dossiers, and one for the commune's books", got)
 	}
 }
+
+func TestAYearsHoldReachesEverySuccessorAndStaysLifted(t *testing.T) {
+	s := newStory(t)
+	s.holdAt(Commune, 2026)
+	s.Merge(Commune, Successor, Island)
+	s.liftAt(Island)
+	s.holdAt(Commune, 2025)
+	s.FinishHandOvers()
+	got := MustOf(s.Offices[Island].Disposal.Orders(s.Officer(Island)))
+	if len(got) != 2 || got[0].Year != 2025 || got[1].Holds() {
+		t.Errorf("orders = %+v, want 2025 in force and 2026 lifted", got)
+	}
+}
+
+func TestAReopenedOfficeHoldsWhatItHandedOver(t *testing.T) {
+	s := newStory(t)
+	all := s.closed(2)
+	s.merge()
+	s.Reopen(Commune, s.Now)
+	s.holdAt(Commune, 0, all[0].Code)
+	s.on("2029-01-02")
+	s.after(disposal.Wait, s.approve(s.propose(dossiers)))
+	for i, m := range all {
+		if s.buried(m) != (i == 1) {
+			t.Errorf("dossier %d: destroyed = %t", i, s.buried(m))
+		}
+	}
+}

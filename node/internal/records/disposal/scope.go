@@ -34,10 +34,10 @@ func (o Order) scopedTo(office directory.OfficeCode) Order {
 	return o
 }
 
-// packHolds adds the orders for whole years to what a successor gets. They hold the books that it inherits.
-func (s *Service) packHolds(t *store.Tx, row store.Row) (out []Order, _ []dossier.Attachment, err error) {
+// packYears reads the orders for whole years. Every successor gets them: they hold the books that it inherits.
+func (s *Service) packYears(t *store.Tx, row store.Row) (out []Order, _ []dossier.Attachment, err error) {
 	if !row.Chain.IsZero() {
-		return packOrders(t, row)
+		return nil, nil, nil
 	}
 	all, err := inForce(t)
 	for _, o := range all {
@@ -47,6 +47,15 @@ func (s *Service) packHolds(t *store.Tx, row store.Row) (out []Order, _ []dossie
 		}
 	}
 	return out, nil, err
+}
+
+// takeYear stores such an order once, so that it stays lifted.
+func (s *Service) takeYear(t *store.Tx, _ digest.Digest, o Order) error {
+	if _, known, err := orders.Get(t, o.ID); known || err != nil {
+		return err
+	}
+	s.surveys.forget()
+	return errors.Join(orders.Put(t, o.ID, o), depositOrder(t, "entered", o))
 }
 
 // firstHolding finds the first of some orders that holds a dossier.
