@@ -19,7 +19,7 @@ const counted store.Book[Case] = "complaint/counted"
 // was passed on: that hears of no end.
 func (r *Register) Aged() store.Walk {
 	return cases.Walk(func(t *store.Tx, id string, c Case) (store.Aged, error) {
-		follows := r.holds(c) || c.Entries[0].Office == string(r.Code)
+		follows := t.InheritedFrom() == "" && (r.holds(c) || c.Entries[0].Office == string(r.Code))
 		a := store.Aged{
 			At: c.Entries[len(c.Entries)-1].At, Unsettled: c.Open() && follows,
 			Delete: func() error { return r.destroy(t, id, c) },
@@ -36,6 +36,9 @@ func (r *Register) Aged() store.Walk {
 }
 
 func (r *Register) destroy(t *store.Tx, id string, c Case) (err error) {
+	if err := dropLetters(t, c); err != nil {
+		return err
+	}
 	bare := Case{Head: Head{Kind: c.Kind, Dossier: c.Dossier}}
 	if c.Earlier != "" {
 		bare.Earlier = "-"
@@ -45,7 +48,7 @@ func (r *Register) destroy(t *store.Tx, id string, c Case) (err error) {
 		bare.Entries = append(bare.Entries, e)
 		err = errors.Join(err, byArrival.Delete(t, string(dayOf(e))+id))
 	}
-	if r.holds(c) {
+	if r.holds(c) && t.InheritedFrom() == "" {
 		err = errors.Join(err, counted.Put(t, string(dayOf(c.Arrival()))+id, bare))
 	}
 	return errors.Join(err, cases.Delete(t, id), byAccount.Delete(t, accountKey(c, id)))

@@ -170,3 +170,15 @@ func TestAFullCaseIsStillPassedOn(t *testing.T) {
 	}
 	must(t, s.do(commune, complaint.PassOn))
 }
+
+func TestAnInheritedCaseAnswersItsCode(t *testing.T) {
+	s := send(officetest.NewProvince(t), complaint.Feedback)
+	must(t, s.do(commune, complaint.Answer))
+	s.Merge(commune, successor)
+	s.Cut[commune] = true
+	for _, at := range []directory.OfficeCode{successor, district} {
+		if s.seenAt(at).Open() {
+			t.Errorf("%s lacks the answer", at)
+		}
+	}
+}

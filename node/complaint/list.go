@@ -2,11 +2,13 @@ package complaint
 
 import (
 	"cmp"
+	"errors"
 	"math"
 	"slices"
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
 
@@ -85,8 +87,33 @@ func (r *Register) received(from, to directory.Date) ([]Case, error) {
 
 // Mine lists the cases of an account that this node knows, the latest first.
 func (r *Register) Mine(id directory.AccountID) ([]Case, error) {
-	all, err := r.listed(byAccount, string(id)+"/", string(id)+"/", func(string, Case) bool { return true })
-	slices.Reverse(all)
+	var all []Case
+	err := r.Store.View(func(t *store.Tx) error {
+		books, err := t.WithInherited()
+		for _, t := range books {
+			some, errList := casesOf(t, id, math.MaxInt)
+			all = append(all, some...)
+			err = errors.Join(err, errList)
+		}
+		return err
+	})
+	slices.SortStableFunc(all, func(a, b Case) int { return cmp.Compare(b.Entries[0].At, a.Entries[0].At) })
+	return all, err
+}
+
+// casesOf lists the last n cases of an account in one office's books, unless others have a later version.
+func casesOf(t *store.Tx, id directory.AccountID, n int) (all []Case, _ error) {
+	codes, err := byAccount.List(t, string(id)+"/", lifecycle.MaxScanned)
+	slices.Reverse(codes)
+	for _, code := range codes[:min(len(codes), n)] {
+		c, in, err := latest(t, code)
+		if err != nil {
+			return nil, err
+		}
+		if in != nil && in.InheritedFrom() == t.InheritedFrom() {
+			all = append(all, c)
+		}
+	}
 	return all, err
 }
 

@@ -30,10 +30,6 @@ func (r *Register) Module() module.Module {
 
 func (r *Register) tables() []lifecycle.Table {
 	title := directory.Text{VI: "Khiếu nại, phản ánh", EN: "Complaints and feedback"}
-	stays := lifecycle.Stays(directory.Text{
-		VI: "Chỉ vụ việc đang mở được chuyển đi: giữ bản sao lưu cho các vụ việc còn lại.",
-		EN: "Only open cases are passed on: keep a backup for the others.",
-	})
 	lost := lifecycle.Lost(directory.Text{
 		VI: "Tiếp nhận lại các vụ việc còn thiếu theo giấy tờ đã lưu.",
 		EN: "Enter the missing cases again from their documents.",
@@ -49,7 +45,7 @@ func (r *Register) tables() []lifecycle.Table {
 				EN: "The sender's name, contact details and text",
 			}, r.caseSearch()),
 			Kept:   lifecycle.Scheduled(retention.Complaints, r.Aged()),
-			Merger: stays,
+			Merger: lifecycle.ReadOnly,
 			Loss:   lost,
 		},
 		{
@@ -58,7 +54,7 @@ func (r *Register) tables() []lifecycle.Table {
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,
-			Merger:  stays,
+			Merger:  lifecycle.NotNeeded,
 			Loss:    lost,
 		},
 	}

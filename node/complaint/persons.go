@@ -14,7 +14,12 @@ import (
 )
 
 func (r *Register) caseSearch() lifecycle.Search {
-	read := func(_ *store.Tx, c Case) ([]lifecycle.Record, error) { return []lifecycle.Record{r.recordOf(c)}, nil }
+	read := func(t *store.Tx, c Case) ([]lifecycle.Record, error) {
+		if counts, err := isLatest(t, c.Code); !counts {
+			return nil, err
+		}
+		return []lifecycle.Record{r.recordOf(c)}, nil
+	}
 	s := lifecycle.Rows("complaint", lifecycle.Book(cases), read).Indexed(r.findCases)
 	s.Sight = lifecycle.ForRoles(directory.Signatory, directory.Admin)
 	return s
@@ -35,19 +40,12 @@ func (r *Register) recordOf(c Case) lifecycle.Record {
 
 func (r *Register) findCases(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
 	for _, id := range who.Accounts {
-		codes, err := byAccount.List(t, string(id)+"/", lifecycle.MaxScanned)
+		some, err := casesOf(t, id, lifecycle.MaxFound)
 		if err != nil {
 			return nil, err
 		}
-		slices.Reverse(codes)
-		for _, code := range codes[:min(len(codes), lifecycle.MaxFound)] {
-			c, known, err := cases.Get(t, idOf(code).String())
-			if err != nil {
-				return nil, err
-			}
-			if known {
-				all = append(all, r.recordOf(c))
-			}
+		for _, c := range some {
+			all = append(all, r.recordOf(c))
 		}
 	}
 	if !who.AtDesk {
@@ -72,6 +70,9 @@ func (r *Register) ofClosedAccounts(t *store.Tx, who lifecycle.Subject) (all []l
 		}
 		c, known, err := cases.Get(t, idOf(code).String())
 		if !known || fold.Name(c.Sender.Name) != fold.Name(who.Name) {
+			return true, err
+		}
+		if counts, err := isLatest(t, code); !counts {
 			return true, err
 		}
 		sure, err := isApplicantIn(t, c.Sender, who.Dossiers)

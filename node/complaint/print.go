@@ -10,6 +10,7 @@ import (
 	"motcua/node/formset"
 	"motcua/node/letter"
 	"motcua/node/press"
+	"motcua/node/store"
 	"motcua/node/text"
 )
 
@@ -54,4 +55,12 @@ func (c Case) DueLabel(l text.Lang) string {
 		return l.T("complaint.take_up_by")
 	}
 	return l.T("complaint.answer_by")
+}
+
+// dropLetters deletes the printed letters of a case, unless a later version of it stays.
+func dropLetters(t *store.Tx, c Case) error {
+	if last, err := isLatest(t, c.Code); !last {
+		return err
+	}
+	return press.DropForms(t.Inherited(""), c.ID().String()+"/", letter.ComplaintReceipt, letter.ComplaintAnswer)
 }

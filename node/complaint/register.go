@@ -64,11 +64,13 @@ func (r *Register) put(t *store.Tx, c Case) error {
 	return errors.Join(append(errs, open.Delete(t, id))...)
 }
 
+var errNoCase = directory.Errorf("complaint", directory.NotFound, "no feedback or complaint has this code")
+
 func (r *Register) load(id digest.Digest) (c Case, err error) {
 	known := false
 	err = r.Store.View(func(t *store.Tx) (err error) { c, known, err = cases.Get(t, id.String()); return err })
 	if err == nil && !known {
-		err = directory.Errorf("complaint", directory.NotFound, "no feedback or complaint has this code")
+		err = errNoCase
 	}
 	return c, err
 }

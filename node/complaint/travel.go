@@ -11,7 +11,6 @@ import (
 	"motcua/node/content"
 	"motcua/node/form"
 	"motcua/node/ledger"
-	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -43,7 +42,7 @@ func (r *Register) TakeCase(_ context.Context, from string, c Case) (ledger.Chan
 
 // Show answers another portal, at which somebody has typed the code.
 func (r *Register) Show(_ context.Context, _, code string) (Case, error) {
-	c, err := r.load(idOf(code))
+	c, err := r.loadLatest(code)
 	return c.public(), err
 }
 
@@ -51,11 +50,11 @@ func (r *Register) Show(_ context.Context, _, code string) (Case, error) {
 // that holds it did not answer. The error is NotFound, or NoLeader where nobody who may know can be reached.
 func (r *Register) Find(ctx context.Context, typed string) (c Case, fresh bool, err error) {
 	code, at, ok := ParseCode(typed)
-	if c, err = r.load(idOf(code)); !ok || err != nil && directory.CodeOf(err) != directory.NotFound {
+	if c, err = r.loadLatest(code); !ok || err != nil && directory.CodeOf(err) != directory.NotFound {
 		return c, false, err
 	}
 	for at = cmp.Or(c.Holder(), at); at != string(r.Code); at = c.Holder() {
-		later, fault := peer.Call[Case](ctx, r.Asker, r.Routes.Addressee(at), ShowTopic, code)
+		later, fault := r.ask(ctx, at, code)
 		switch _, known := r.Directory.Office(directory.OfficeCode(at)); {
 		case err != nil && fault != nil && known && directory.CodeOf(fault) != directory.NotFound:
 			return c, false, directory.Errorf("complaint", directory.NoLeader, "office %s cannot be reached now", at)
@@ -81,6 +80,10 @@ type Word struct {
 
 func (w Word) entry(c Case) Entry {
 	return Entry{Act: w.Act, At: w.At, Text: w.Text, Office: c.Holder()}
+}
+
+func (w Word) isIn(c Case) bool {
+	return slices.ContainsFunc(c.Entries, func(e Entry) bool { return w == Word{w.Code, e.Act, e.At, e.Text} })
 }
 
 // Say does an act of the sender.
@@ -109,8 +112,12 @@ func (r *Register) TakeWord(ctx context.Context, _ string, w Word) (ch ledger.Ch
 		return ch, content.Refuse("this is no act of a sender", nil)
 	}
 	c, err := r.load(idOf(w.Code)) // where it is missing, the word has overtaken it and comes again
-	same := func(e Entry) bool { return w == Word{w.Code, e.Act, e.At, e.Text} }
-	if err != nil || slices.ContainsFunc(c.Entries, same) {
+	if errors.Is(err, errNoCase) {
+		if kept, fault := r.loadLatest(w.Code); fault == nil && !kept.Open() {
+			return addToInherited(w), nil
+		}
+	}
+	if err != nil || w.isIn(c) {
 		return ch, err
 	}
 	if to := c.Holder(); r.Routes.Addressee(to) != string(r.Code) {

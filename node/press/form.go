@@ -2,11 +2,13 @@ package press
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"motcua/node/formset"
 	"motcua/node/letter"
 	"motcua/node/printout"
+	"motcua/node/store"
 )
 
 // PrintForm prints a sheet that is about no dossier, as an office gave it at a moment. It is kept under its name.
@@ -16,4 +18,13 @@ func (p *Press) PrintForm(
 	d := draft{name: string(k) + "/" + name, kind: k, office: office, at: at, values: v}
 	b, err := p.Keep(ctx, d.name, printout.A4, func() (printout.Sheet, error) { return p.word(d) })
 	return File{fileName(v["code"], k), b}, err
+}
+
+// DropForms deletes the sheets of [Press.PrintForm] whose names begin with a prefix.
+func DropForms(t *store.Tx, prefix string, kinds ...letter.Kind) (err error) {
+	for _, k := range kinds {
+		name := string(k) + "/" + prefix
+		err = errors.Join(err, t.Prints().Drop(pdfPrefix+name), t.Prints().Drop(wordsPrefix+name))
+	}
+	return err
 }

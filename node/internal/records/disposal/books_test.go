@@ -86,6 +86,7 @@ func TestClosedComplaintsEndAndTheirCountStays(t *testing.T) {
 	s := newStory(t)
 	code := s.complain(Commune, Commune, "")
 	s.answer(Commune, code)
+	MustOf(s.n.Complaints.Print(t.Context(), MustOf(s.n.Complaints.AtDesk(s.head, code)), 0))
 	s.on("2029-01-02")
 	before := MustOf(s.n.Complaints.Count("2026-01-01", "2026-12-31"))
 	s.destroyBooks()

@@ -1,0 +1,77 @@
+package complaint
+
+import (
+	"context"
+
+	"motcua/directory"
+	"motcua/node/internal/records/custody"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/store"
+)
+
+// latest returns the longest version of a case, and the books that have it, own or inherited; nil if none has.
+func latest(t *store.Tx, code string) (c Case, in *store.Tx, _ error) {
+	all, err := t.WithInherited()
+	for _, books := range all {
+		other, _, err := cases.Get(books, idOf(code).String())
+		if err != nil {
+			return c, nil, err
+		}
+		if len(other.Entries) > len(c.Entries) {
+			c, in = other, books
+		}
+	}
+	return c, in, err
+}
+
+// isLatest tells whether a transaction's books have the version of a case that counts.
+func isLatest(t *store.Tx, code string) (bool, error) {
+	_, in, err := latest(t, code)
+	return in != nil && in.InheritedFrom() == t.InheritedFrom(), err
+}
+
+// loadLatest is [Register.load] with the inherited cases.
+func (r *Register) loadLatest(code string) (c Case, err error) {
+	err = r.Store.View(func(t *store.Tx) (err error) { c, _, err = latest(t, code); return err })
+	if err == nil && c.Code == "" {
+		err = errNoCase
+	}
+	return c, err
+}
+
+// ask asks an office for a case. If it has closed and gives no answer, the keeper of its books is asked.
+func (r *Register) ask(ctx context.Context, office, code string) (Case, error) {
+	from := func(to string) (Case, error) {
+		if to == string(r.Code) {
+			return r.Show(ctx, to, code)
+		}
+		return peer.Call[Case](ctx, r.Asker, to, ShowTopic, code)
+	}
+	first := r.Routes.Addressee(office)
+	c, err := from(first)
+	keeper := string(custody.Of(r.Premises, directory.OfficeCode(office)).Keeper())
+	if err == nil || keeper == first {
+		return c, err
+	}
+	if kept, fault := from(keeper); fault == nil {
+		return kept, nil
+	}
+	return c, err
+}
+
+// addToInherited adds a sender's word to a case that has ended at a closed office. A repeat changes nothing.
+func addToInherited(w Word) ledger.Change {
+	return ledger.Change{Extra: func(t *store.Tx) error {
+		c, in, err := latest(t, w.Code)
+		if in == nil || w.isIn(c) {
+			return err
+		}
+		e := w.entry(c)
+		e.Due = c.Due().Unix()
+		if next, refused := c.with(e); refused == nil {
+			return cases.Put(in, c.ID().String(), next)
+		}
+		return nil
+	}}
+}
