@@ -18,7 +18,11 @@ const sweeps = store.Book[string]("people/sweeps")
 const (
 	lastClosed = "closed" // the id of the last tombstone
 	lastSwept  = "swept"  // the day of the last sweep, and that id at its start
+	firstDay   = "first"  // on which a sweep was due
 )
+
+// snapshotDays outlasts the snapshot of an update, which any deletion of personal data removes.
+const snapshotDays = 31
 
 func hasTombstone(t *store.Tx, id directory.AccountID) (bool, error) {
 	a, _, err := t.Accounts().ByID(id)
@@ -26,11 +30,15 @@ func hasTombstone(t *store.Tx, id directory.AccountID) (bool, error) {
 }
 
 // sweepClosed deletes the rows of all accounts that have a tombstone here, in one pass. It does so after a closing,
-// and once a day: a row may have come later, or an earlier release may have left it.
+// and once a day: a row may have come later, or an earlier release may have left it. Without a closing the
+// first sweep waits, so that the node can still go back to that release.
 func (ac *Accounts) sweepClosed(ctx context.Context) error {
-	var closed, swept string
+	var closed, swept, first string
 	err := ac.Store.View(func(t *store.Tx) (err error) {
 		if closed, _, err = sweeps.Get(t, lastClosed); err != nil {
+			return err
+		}
+		if first, _, err = sweeps.Get(t, firstDay); err != nil {
 			return err
 		}
 		swept, _, err = sweeps.Get(t, lastSwept)
@@ -39,6 +47,14 @@ func (ac *Accounts) sweepClosed(ctx context.Context) error {
 	mark := string(ac.Today()) + " " + closed
 	if err = ledger.UnlessDamaged(err); err != nil || swept == mark {
 		return err
+	}
+	if closed == "" && first == "" {
+		return ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+			return sweeps.Put(t, firstDay, string(ac.Today()))
+		})
+	}
+	if closed == "" && ac.Today() < directory.Date(first).AddDays(snapshotDays) {
+		return nil
 	}
 	if err := ac.deleteRowsOf(ctx, hasTombstone); err != nil {
 		return err

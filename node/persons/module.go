@@ -41,12 +41,20 @@ func tables() []lifecycle.Table {
 		lifecycle.Cache(store.SettingPlace(askedSinceName), store.SettingPlace(toldPrefix)),
 		{
 			Place:   store.SettingPlace(confirmationPrefix),
-			Parts:   []store.Place{store.SettingPlace(madeName + "/")},
 			Title:   title,
 			Owner:   lifecycle.Account(lifecycle.ByValue(confirmedAccount)),
 			Persons: data,
 			Kept:    lifecycle.WithOwner,
 			Merger:  lifecycle.Stays(again),
+			Loss:    lifecycle.Lost(again),
+		},
+		{
+			Place:   store.SettingPlace(madeName + "/"),
+			Title:   title,
+			Owner:   lifecycle.AccountBy(queuedDeletions),
+			Persons: data,
+			Kept:    lifecycle.WithOwner,
+			Merger:  lifecycle.NotNeeded,
 			Loss:    lifecycle.Lost(again),
 		},
 		{

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"motcua/crypto/job"
+	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -113,15 +115,39 @@ func (lk *Links) untold(to replication.Name) (n uint64, c confirmation, err erro
 	return n, c, err
 }
 
-// nextQueued is the first confirmation from a number on. Those of closed accounts are deleted.
+// nextQueued is the first confirmation from a number on. Those of closed accounts have no person.
 func nextQueued(t *store.Tx, n uint64) (uint64, confirmation, error) {
 	made, err := get[uint64](t, madeName)
 	for ; n < made; n++ {
-		if c, err := get[confirmation](t, queuedName(n)); err != nil || c.Account != "" {
+		if c, err := get[confirmation](t, queuedName(n)); err != nil || !c.Person.IsZero() {
 			return n, c, err
 		}
 	}
 	return n, confirmation{}, err
+}
+
+// queuedDeletions empties the confirmations of an account, and of those that were closed before. A row keeps the id
+// that the tombstone has too, because release 0.3 tells nothing behind a gap.
+func queuedDeletions(t *store.Tx, id directory.AccountID) (all []lifecycle.Deletion, _ error) {
+	made, err := get[uint64](t, madeName)
+	for n := range made {
+		c, err := get[confirmation](t, queuedName(n))
+		if ledger.UnlessDamaged(err) != nil {
+			return nil, err
+		}
+		if c.Person.IsZero() {
+			continue
+		}
+		a, _, err := t.Accounts().ByID(c.Account)
+		if ledger.UnlessGone(err) != nil {
+			return nil, err
+		}
+		if c.Account == id || a.Erased() {
+			empty := confirmation{Account: c.Account}
+			all = append(all, func(t *store.Tx) error { return put(t, queuedName(n), empty) })
+		}
+	}
+	return all, err
 }
 
 func (lk *Links) ask(ctx context.Context, to replication.Name, q peer.Question) (peer.Answer, error) {

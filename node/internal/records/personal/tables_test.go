@@ -155,6 +155,9 @@ func TestRowsThatAnEarlierClosingLeftAreDeleted(t *testing.T) {
 	equal(t, "records before", kindsIn(heldAt(n, personal.Own(c))), "national_account")
 	equal(t, "linked before", MustOf(n.Links.AccountOf(premises.Details(c.Account))), c.ID)
 
+	Must(t, n.Accounts.ForgetErased(ctx), n.Accounts.ForgetErased(ctx))
+	equal(t, "rows while the node can go back", bookingRows(n), rows)
+	p.Now = p.Now.AddDate(0, 0, 31)
 	Must(t, n.Accounts.ForgetErased(ctx))
 	equal(t, "rows", bookingRows(n), 0)
 	equal(t, "records", kindsIn(heldAt(n, personal.Own(c))), "")
