@@ -26,6 +26,11 @@ func (s Stored) Erase() error { return eraseWithFiles(s.tx, s.key) }
 
 // Files calls fn with each encrypted file that the row names and a service holds.
 func (s Stored) Files(fn func(blob digest.Digest, owner string)) error {
+	return s.filesHeldBy(roomOwner, fn)
+}
+
+// filesHeldBy is [Stored.Files] for the owners that begin with a prefix.
+func (s Stored) filesHeldBy(prefix string, fn func(blob digest.Digest, owner string)) error {
 	for rest := valueOf(s.tx, s.key); ; {
 		_, rest, _ = bytes.Cut(rest, digestHead)
 		if len(rest) < digest.Size {
@@ -37,7 +42,7 @@ func (s Stored) Files(fn func(blob digest.Digest, owner string)) error {
 			return err
 		}
 		for _, owner := range owners {
-			if strings.HasPrefix(owner, roomOwner) {
+			if strings.HasPrefix(owner, prefix) {
 				fn(blob, owner)
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -193,11 +194,16 @@ var digestHead = []byte{0x58, digest.Size}
 // roomOwner begins the owners of sealed files that a row of a book holds.
 const roomOwner = "room/"
 
-// eraseWithFiles deletes a row, and lets go of the sealed files that it names and that a room holds.
+// pushOwner begins the owners of the files of a push that a bridge keeps.
+const pushOwner = "push/"
+
+// eraseWithFiles deletes a row, and lets go of the sealed files that it names and that a service holds.
 func eraseWithFiles(t *Tx, k key) error {
 	var failed error
-	err := Stored{tx: t, key: k}.Files(func(blob digest.Digest, owner string) {
-		failed = errors.Join(failed, t.ReleaseBlob(blob, owner))
+	err := Stored{tx: t, key: k}.filesHeldBy("", func(blob digest.Digest, owner string) {
+		if strings.HasPrefix(owner, roomOwner) || strings.HasPrefix(owner, pushOwner) {
+			failed = errors.Join(failed, t.ReleaseBlob(blob, owner))
+		}
 	})
 	return errors.Join(err, failed, t.set(k, nil))
 }
