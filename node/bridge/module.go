@@ -116,7 +116,10 @@ func branchTables() []lifecycle.Table {
 }
 
 func settings() []lifecycle.Table {
-	title := directory.Text{VI: "Kết nối Cổng quốc gia", EN: "Connection to the National Portal"}
+	title := directory.Text{
+		VI: "Thiết lập sảnh chờ, phiếu in, Cổng quốc gia",
+		EN: "Settings of hall, sheets and National Portal",
+	}
 	return []lifecycle.Table{
 		lifecycle.Setting(title, lifecycle.Book(renamed), lifecycle.Book(ticketKeys)),
 		lifecycle.Cache(lifecycle.Book(visitors), lifecycle.Book(cursors), lifecycle.Book(rounds)),

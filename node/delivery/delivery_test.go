@@ -179,3 +179,16 @@ func TestADeskFetchesOnlyTheResultsOfItsField(t *testing.T) {
 	must(t, fetch("social"))
 	s.wantWaiting(district, 1)
 }
+
+func TestAWaitingResultIsUnsettledWork(t *testing.T) {
+	s := begin(t)
+	for _, want := range []int{1, 0} {
+		if got := officetest.MustOf(s.Offices[island].Giver.Remainder()).Unsettled; len(got) != want {
+			t.Errorf("unsettled = %v, want %d", got, want)
+		}
+		if want == 1 {
+			s.choose(commune)
+			s.wantWaiting(island, 0)
+		}
+	}
+}

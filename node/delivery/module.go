@@ -28,7 +28,7 @@ func (rs *Returns) Module() module.Module {
 			{
 				Place:   lifecycle.Book(placements),
 				Parts:   []store.Place{lifecycle.Book(placeMarks), lifecycle.Book(tellMarks)},
-				Title:   directory.Text{VI: "Nơi trả kết quả", EN: "Where results are collected"},
+				Title:   directory.Text{VI: "Trả kết quả", EN: "Collection of results"},
 				Owner:   lifecycle.AnyDossier(lifecycle.ByName),
 				Persons: lifecycle.OfDossier,
 				Kept:    lifecycle.WithOwner,
@@ -37,7 +37,7 @@ func (rs *Returns) Module() module.Module {
 			},
 			{
 				Place:   lifecycle.Book(returned),
-				Title:   directory.Text{VI: "Tin báo đã trả kết quả", EN: "Reports of collected results"},
+				Title:   directory.Text{VI: "Trả kết quả", EN: "Collection of results"},
 				Owner:   lifecycle.AnyDossier(lifecycle.ByName),
 				Persons: lifecycle.OfDossier,
 				Kept:    lifecycle.WithOwner,
@@ -64,10 +64,7 @@ func (sh *Shelf) Module() module.Module {
 				Owner:   lifecycle.AnyDossier(lifecycle.ByName),
 				Persons: lifecycle.OfDossier,
 				Kept:    lifecycle.WithOwner,
-				Merger: lifecycle.Stays(directory.Text{
-					VI: "Đề nghị cơ quan gửi chọn nơi trả khác cho kết quả chưa trả.",
-					EN: "Ask the sending offices to choose another desk for results that wait.",
-				}),
+				Merger:  lifecycle.NotNeeded.WithUnsettled(resultsWaiting),
 				Loss: lifecycle.Lost(directory.Text{
 					VI: "Ghi nhận lại các kết quả đã trả.",
 					EN: "Record again which results were handed out.",
@@ -75,4 +72,14 @@ func (sh *Shelf) Module() module.Module {
 			},
 		},
 	}
+}
+
+func resultsWaiting(t *store.Tx) ([]directory.Text, error) {
+	if some, err := waiting.List(t, "", 1); len(some) == 0 {
+		return nil, err
+	}
+	return []directory.Text{{
+		VI: "Còn kết quả trả thay cơ quan khác: hãy trả, hoặc đề nghị cơ quan gửi chọn nơi trả khác.",
+		EN: "Results of other offices wait here: hand them out, or ask those offices to choose another desk.",
+	}}, nil
 }

@@ -84,7 +84,7 @@ func logTables() []lifecycle.Table {
 	return []lifecycle.Table{
 		{
 			Place:   store.CorePlace("log"),
-			Title:   directory.Text{VI: "Nhật ký chống sửa đổi", EN: "Tamper-evident log"},
+			Title:   directory.Text{VI: "Nhật ký của cơ quan", EN: "The office's logs"},
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,
@@ -132,9 +132,12 @@ func transferTables() []lifecycle.Table {
 			Loss:   lifecycle.Rebuilt,
 		},
 		{
-			Place:   store.SettingPlace(troublesName),
-			Parts:   []store.Place{store.SettingPlace(troublesName + "/")},
-			Title:   directory.Text{VI: "Dữ liệu bị cơ quan khác từ chối", EN: "Refused transfers"},
+			Place: store.SettingPlace(troublesName),
+			Parts: []store.Place{store.SettingPlace(troublesName + "/")},
+			Title: directory.Text{
+				VI: "Dữ liệu trao đổi giữa các cơ quan",
+				EN: "Transfers between offices",
+			},
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,

@@ -9,7 +9,10 @@ import (
 
 // Module declares the waiting hall.
 func Module() module.Module {
-	settings := directory.Text{VI: "Thiết lập sảnh chờ", EN: "Settings of the waiting hall"}
+	settings := directory.Text{
+		VI: "Thiết lập sảnh chờ, phiếu in, Cổng quốc gia",
+		EN: "Settings of hall, sheets and National Portal",
+	}
 	return module.Module{Name: "lobby", Tables: []lifecycle.Table{
 		lifecycle.Setting(settings, store.SettingPlace(hallLinesName), store.SettingPlace(hallKeyName)),
 		{

@@ -60,10 +60,7 @@ func (ac *Accounts) accountTables() []lifecycle.Table {
 			Owner:   lifecycle.Account(lifecycle.ByValue(func(id []byte) []string { return []string{string(id)} })),
 			Persons: lifecycle.Public(particulars, lifecycle.WithAccount),
 			Kept:    lifecycle.WithOwner,
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "Kết nối với máy chủ danh bạ trước khi tắt máy.",
-				EN: "Let the node reach the directory before it is shut down.",
-			}),
+			Merger:  lifecycle.NotNeeded.WithUnsettled(registrationsWaiting),
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Đề nghị người không đăng nhập được đăng ký lại.",
 				EN: "Ask those who cannot sign in to register again.",
@@ -134,3 +131,13 @@ func (pf *Proofs) Module() module.Module {
 }
 
 func provenAccount(c command.ProveIdentity) []string { return []string{string(c.ID)} }
+
+func registrationsWaiting(t *store.Tx) ([]directory.Text, error) {
+	if some, err := t.Accounts().Provisional(1); len(some) == 0 {
+		return nil, err
+	}
+	return []directory.Text{{
+		VI: "Còn tài khoản đăng ký khi mất kết nối chưa được xác nhận: hãy kết nối với máy chủ danh bạ.",
+		EN: "Accounts that were registered offline are not confirmed: let the node reach the directory.",
+	}}, nil
+}

@@ -19,7 +19,10 @@ const (
 
 // Module declares the printed sheets of all services, and the registers.
 func Module() module.Module {
-	phone := directory.Text{VI: "Số điện thoại in trên phiếu", EN: "Telephone number on printed sheets"}
+	phone := directory.Text{
+		VI: "Thiết lập sảnh chờ, phiếu in, Cổng quốc gia",
+		EN: "Settings of hall, sheets and National Portal",
+	}
 	return module.Module{Name: "press", Tables: []lifecycle.Table{
 		lifecycle.Setting(phone, store.SettingPlace(phoneSetting)),
 		sheetTable(wordsPrefix, lifecycle.Dossier(anySegment)),

@@ -132,7 +132,7 @@ func (ks *Keys) Bind(ctx context.Context, admin, official directory.Account, h H
 		if slices.ContainsFunc(all, taken) {
 			return ErrTaken
 		}
-		return errors.Join(err, holders.Put(t, string(h.Account), h))
+		return errors.Join(err, ks.setHolder(t, h))
 	})
 }
 
@@ -150,7 +150,7 @@ func (ks *Keys) Unbind(ctx context.Context, admin directory.Account, id director
 		return err
 	}
 	return ks.recordWith(ctx, bindingUse(admin, h, chain[0], "unbinding"), func(t *store.Tx) error {
-		return holders.Delete(t, string(id))
+		return ks.setHolder(t, Holder{Account: id})
 	})
 }
 

@@ -21,14 +21,14 @@ func (ks *Keys) Module() module.Module {
 				VI: "Đăng ký lại tại cơ quan tiếp quản.",
 				EN: "Register them again at the successor.",
 			}),
-			Loss: lifecycle.Lost(directory.Text{
-				VI: "Kiểm tra lại danh sách người ký và chứng thư.",
-				EN: "Check the list of signatories and certificates.",
+			Loss: lifecycle.Deposited(restoreBinding).AndLost(directory.Text{
+				VI: "Đăng ký lại các chứng thư còn thiếu.",
+				EN: "Register the missing certificates again.",
 			}),
 		},
 		{
 			Place:   store.CorePlace("key uses"),
-			Title:   directory.Text{VI: "Nhật ký sử dụng khóa ký", EN: "Log of uses of signing keys"},
+			Title:   directory.Text{VI: "Nhật ký của cơ quan", EN: "The office's logs"},
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,

@@ -41,8 +41,8 @@ func tables() []lifecycle.Table {
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.UntilReplaced,
 			Merger: lifecycle.Stays(directory.Text{
-				VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
-				EN: "Keep the machine or a backup for reference.",
+				VI: "Giữ lại một bản sao lưu để tra cứu.",
+				EN: "Keep a backup for reference.",
 			}),
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Đối chiếu với sổ chứng thực.",
@@ -69,17 +69,17 @@ func tables() []lifecycle.Table {
 		},
 		{
 			Place:   lifecycle.Book(looks),
-			Title:   directory.Text{VI: "Nhật ký tra cứu thửa đất", EN: "Access log of plots"},
+			Title:   directory.Text{VI: "Nhật ký của cơ quan", EN: "The office's logs"},
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Scheduled(retention.Looks, agedLooks()),
 			Merger: lifecycle.Stays(directory.Text{
-				VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
-				EN: "Keep the machine or a backup for reference.",
+				VI: "Giữ lại một bản sao lưu để tra cứu.",
+				EN: "Keep a backup for reference.",
 			}),
 			Loss: lifecycle.Lost(directory.Text{
-				VI: "Ghi nhận khoảng thời gian bị thiếu vào biên bản sự cố.",
-				EN: "Note the missing period in the incident record.",
+				VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
+				EN: "Note the missing period in the incident report.",
 			}),
 		},
 		lifecycle.Cache(lifecycle.Book(hearings)),

@@ -27,5 +27,13 @@ func Module() module.Module {
 			VI: "Đối chiếu với các gói mà cơ quan lưu trữ đã nhận.",
 			EN: "Compare them with the packages that the archive has received.",
 		}),
+	}, {
+		Place:   lifecycle.Book(inheritedMarks),
+		Title:   directory.Text{VI: "Hồ sơ", EN: "Dossiers"},
+		Owner:   lifecycle.Dossier(lifecycle.ByName),
+		Persons: lifecycle.Nobody,
+		Kept:    lifecycle.WithOwner,
+		Merger:  lifecycle.Joined("archived", packMark, takeMark),
+		Loss:    lifecycle.Regained,
 	}}}
 }

@@ -83,16 +83,27 @@ const (
 
 // HandedOver tells whether a dossier, as it stands, is in a package of a signed hand-over.
 func HandedOver(t *store.Tx, root digest.Digest) (bool, error) {
-	m, ok, err := marks.Get(t, root.String())
-	if err != nil || !ok {
-		return false, err
-	}
-	h, _, err := handOvers.Get(t, m.Number)
-	if err != nil || h.Signed == 0 || h.Void {
+	last, known, err := archivedHead(t, root)
+	if !known {
 		return false, err
 	}
 	head, err := t.Head(root)
-	return err == nil && (head.ID == m.Head || head.Length == 0), err // a destroyed chain has no head
+	return err == nil && (head.ID == last || head.Length == 0), err // a destroyed chain has no head
+}
+
+// archivedHead is the last event of a dossier that the archive has, from this office or from a closed one.
+func archivedHead(t *store.Tx, root digest.Digest) (_ digest.Digest, known bool, _ error) {
+	m, marked, err := marks.Get(t, root.String())
+	if err != nil {
+		return m.Head, false, err
+	}
+	if marked {
+		h, _, err := handOvers.Get(t, m.Number)
+		if err != nil || h.Signed != 0 && !h.Void {
+			return m.Head, err == nil, err
+		}
+	}
+	return inheritedMarks.Get(t, root.String())
 }
 
 // HandOvers lists all hand-overs, the latest year and turn first.

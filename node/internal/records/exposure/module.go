@@ -24,12 +24,12 @@ func Module() module.Module {
 		})),
 		Kept: lifecycle.Permanent,
 		Merger: lifecycle.Stays(directory.Text{
-			VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
-			EN: "Keep the machine or a backup for reference.",
+			VI: "Giữ lại một bản sao lưu để tra cứu.",
+			EN: "Keep a backup for reference.",
 		}),
 		Loss: lifecycle.Lost(directory.Text{
-			VI: "Ghi nhận khoảng thời gian bị thiếu vào biên bản sự cố.",
-			EN: "Note the missing period in the incident record.",
+			VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
+			EN: "Note the missing period in the incident report.",
 		}),
 	}}}
 }

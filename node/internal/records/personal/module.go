@@ -20,14 +20,11 @@ func (s *Service) Module() module.Module {
 			VI: "Họ tên và số định danh",
 			EN: "Name and identity number",
 		}, visitSearch()),
-		Kept: lifecycle.Scheduled(retention.Looks, agedVisits()),
-		Merger: lifecycle.Stays(directory.Text{
-			VI: "Giữ lại máy hoặc bản sao lưu để tra cứu.",
-			EN: "Keep the machine or a backup for reference.",
-		}),
+		Kept:   lifecycle.Scheduled(retention.Looks, agedVisits()),
+		Merger: lifecycle.ReadOnly,
 		Loss: lifecycle.Lost(directory.Text{
-			VI: "Ghi nhận khoảng thời gian bị thiếu vào biên bản sự cố.",
-			EN: "Note the missing period in the incident record.",
+			VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
+			EN: "Note the missing period in the incident report.",
 		}),
 	}}}
 }

@@ -14,14 +14,20 @@ func (k *Keeper) Module() module.Module {
 	return module.Module{Name: "deposit", Jobs: k.jobs, Tables: []lifecycle.Table{
 		lifecycle.Cache(queue, lifecycle.Book(progresses), store.SettingPlace(keyName)),
 		{
-			Place:   all,
-			Parts:   []store.Place{index},
-			Title:   directory.Text{VI: "Bản lưu các lệnh ngăn chặn", EN: "Copies of prohibitions"},
-			Owner:   lifecycle.Office,
-			Persons: lifecycle.Staff,
-			Kept:    lifecycle.UntilReplaced,
-			Merger:  lifecycle.NotNeeded,
-			Loss:    lifecycle.Regained,
+			Place: all,
+			Parts: []store.Place{index},
+			Title: directory.Text{VI: "Bản lưu các lệnh ngăn chặn", EN: "Copies of prohibitions"},
+			Owner: lifecycle.Office,
+			Persons: lifecycle.Public(directory.Text{
+				VI: "mã băm của số định danh, việc đã mất hoặc từ chối, lý do ngăn chặn",
+				EN: "hashes of identity numbers, deaths and refusals, reasons for prohibitions",
+			}, lifecycle.Unsearchable(directory.Text{
+				VI: "Chúng lặp lại bản ghi của các bảng khác.",
+				EN: "They repeat records of other tables.",
+			})),
+			Kept:   lifecycle.UntilReplaced,
+			Merger: lifecycle.NotNeeded,
+			Loss:   lifecycle.Regained,
 		},
 	}}
 }

@@ -316,3 +316,16 @@ func TestDamageIsNeverPassedOver(t *testing.T) {
 		t.Errorf("record: %+v", r.ArchiveRecord)
 	}
 }
+
+func TestASuccessorKnowsWhatIsArchived(t *testing.T) {
+	c := newCommune(t, "Một")
+	c.begin("")
+	c.writeAll()
+	Must(t, c.finish())
+	later := c.Province.MarkedDossier("Hai", "056199000009")
+	c.Province.Merge(Commune, Successor)
+	c.Node = c.Province.Offices[Successor]
+	if !c.handedOver(c.dossiers[0]) || c.handedOver(later) {
+		t.Error("want only the first dossier archived")
+	}
+}
