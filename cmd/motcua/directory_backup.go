@@ -172,10 +172,12 @@ func directoryRestoreCommand() *cli.Command {
 
 // lostAccess ends the output of both kinds of recovery.
 const lostAccess = `
-Nodes file again what they know of the lost period: closed accounts, ended sessions and mandates, and
-their own staff's disabled accounts, lost roles and ended delegations. Connect them all within 30 days.
+Nodes file again what they know of the lost period: revoked node keys, closed accounts, ended sessions
+and mandates, and their own staff's disabled accounts, lost roles and ended delegations.
+Connect them all within 30 days.
 These work again until you end them yourself:
-  - node keys and enrolment tokens that were revoked or replaced, and revoked machines of province staff
+  - node keys whose revocation no upgraded node had received
+  - enrolment tokens that were used or voided, and revoked machines of province staff
   - earlier passwords, used reset and recovery codes, removed passkeys and second factors
   - accounts of citizens and businesses that were disabled or merged
   - the staff's access at an office whose node is lost or not upgraded

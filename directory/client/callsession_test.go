@@ -363,3 +363,19 @@ func TestNobodyAnswers(t *testing.T) {
 		}
 	})
 }
+
+func TestOlderServersAreNotTakenForUnreachable(t *testing.T) {
+	play(t, 3, func(s *stage) {
+		unknown := marshal(t, Response{Failure: directory.Errorf("answer", directory.Newer, "not known")})
+		for _, a := range s.withSessions().servers {
+			a.does(func(_ *actor, s *script, c Call, _ Request) {
+				s.say(Answers{Answers: []Answer{{Number: c.Number, Response: unknown}}})
+			})
+		}
+		for _, op := range []Op{OpDeposits, OpChangeDeposits, OpRestrictAgain} {
+			if err := s.client.ask(s.t.Context(), "test", op, "", nil); directory.CodeOf(err) != directory.Newer {
+				t.Errorf("operation %d: %v, want to hear of the upgrade", op, err)
+			}
+		}
+	})
+}

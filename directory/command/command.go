@@ -210,8 +210,9 @@ var kinds = map[Kind]struct {
 	KindIndexContacts: {"index contacts", func() Command { return new(IndexContacts) }},
 
 	// Keys.
-	KindTakeKeys:  {"take new keys", func() Command { return new(TakeKeys) }},
-	KindVoidToken: {"void token", func() Command { return new(VoidToken) }},
+	KindTakeKeys:    {"take new keys", func() Command { return new(TakeKeys) }},
+	KindRevokeAgain: {"revoke again", func() Command { return new(RevokeAgain) }},
+	KindVoidToken:   {"void token", func() Command { return new(VoidToken) }},
 }
 
 func (k Kind) String() string {

@@ -11,8 +11,9 @@ import (
 
 // The kinds of keys.
 const (
-	KindTakeKeys  Kind = 40
-	KindVoidToken Kind = 41
+	KindTakeKeys    Kind = 40
+	KindVoidToken   Kind = 41
+	KindRevokeAgain Kind = 42
 )
 
 // TakeKeys has an office's node go on under the keys that it names itself. The old ones stay known: what they signed
@@ -62,4 +63,25 @@ func (c *VoidToken) Validate() error {
 		return errors.New("token: no hash")
 	}
 	return nil
+}
+
+// RevokeAgain repeats a revocation that a recovery has lost. Only a server proposes it, after it has verified an
+// edition that shows the revocation.
+type RevokeAgain struct {
+	Revoke Revoke `cbor:"1,keyasint"`
+	At     int64  `cbor:"2,keyasint"` // of the first revocation, Unix seconds
+}
+
+// Kind returns KindRevokeAgain.
+func (*RevokeAgain) Kind() Kind { return KindRevokeAgain }
+
+// Level is the upgrade level that the command needs.
+func (*RevokeAgain) Level() uint32 { return LevelRestrict }
+
+// Validate checks the time, the reason and the office.
+func (c *RevokeAgain) Validate() error {
+	if c.At <= 0 {
+		return errors.New("revocation: no time")
+	}
+	return c.Revoke.Validate()
 }

@@ -39,6 +39,7 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 		}}},
 		"kind-51": &command.EraseAccount{ID: "a1", By: by()},
 		"kind-50": &command.EndSessions{ID: "a1", By: by()},
+		"kind-42": &command.RevokeAgain{At: 1, Revoke: command.Revoke{Office: "H32.22327", Reason: "stolen"}},
 		"kind-41": &command.VoidToken{Hash: digest.Of([]byte("token"))},
 
 		"kind-160": &command.ProveIdentity{

@@ -22,7 +22,7 @@ package command
 //	7  dossiers are destroyed: see LevelDestruction; people have their accounts erased: see EraseAccount
 //	   the journal has what is typed on servers: see LevelTyped
 //	8  offices deposit what must survive a loss of their data: see LevelOfficeDeposits
-//	   offices take away the access that a recovery has brought back: see RestrictAgain
+//	   offices take away the access that a recovery has brought back: see RestrictAgain and RevokeAgain
 const Level = 8
 
 // LevelAnnex is from which level on annexes are published.

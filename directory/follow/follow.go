@@ -49,9 +49,9 @@ func New(cfg Config) *Follower {
 	return f
 }
 
-// Jobs fetch editions from the directory and from peers.
+// Jobs fetch editions from the directory and from peers, and have revived keys revoked again.
 func (f *Follower) Jobs(peers Gossip) []job.Job {
-	return []job.Job{editionJob(f.awaitEdition, &f.sighted), f.peersJob(peers)}
+	return []job.Job{editionJob(f.awaitEdition, &f.sighted), f.peersJob(peers), f.revivedJob()}
 }
 
 // Install verifies an edition, in any form that [edition.Receive] reads, and installs it if it is newer.

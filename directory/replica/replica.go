@@ -7,6 +7,7 @@
 //   - It installs only a newer edition that a majority of the directory's members has signed. It does not matter
 //     whether a server, another node or a USB stick brings it.
 //   - If it has missed changes of the members, it follows their signed successions from the members that it trusts.
+//   - A key that it knows to be revoked stays revoked after a recovery of the directory.
 //   - An installed edition survives a crash.
 //   - A reader sees one whole edition, never a mixture of two.
 //
@@ -48,6 +49,7 @@ type Replica struct {
 	trust   edition.Trust
 	keys    *keyring
 	steps   []edition.Step // that lead to the edition in use, oldest first
+	lost    []lostEdition  // at most one for each recovery, oldest first
 }
 
 var _ replication.Resolver = (*Replica)(nil)
@@ -66,6 +68,9 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 	if r.chain, r.trust, err = readChain(dir, g); err != nil {
 		return nil, fmt.Errorf(
 			"open replica: %w; remove the file and the edition beside it, and the node fetches both anew", err)
+	}
+	if r.lost, err = readLost(dir, g); err != nil {
+		return nil, fmt.Errorf("open replica: %w", err)
 	}
 	b, err := os.ReadFile(filepath.Join(dir, editionFile))
 	if errors.Is(err, os.ErrNotExist) {
@@ -105,8 +110,11 @@ func (r *Replica) reopen(b []byte) (*view, error) {
 }
 
 func (r *Replica) view(e *edition.Edition, s edition.Signed) (*view, error) {
+	signedNodes := e.Nodes
+	e.Nodes = r.withLostRevocations(signedNodes)
 	v, err := newView(e, r.keys)
 	if err == nil {
+		v.signedNodes = signedNodes
 		v.digest, v.signed = s.Digest(), s
 		v.signed.Body = nil
 	}
@@ -137,6 +145,9 @@ func (r *Replica) install(b []byte) error {
 	if err != nil {
 		return err
 	}
+	if err := r.keepIfLost(v, e); err != nil {
+		return err
+	}
 	all := extend(r.chain, s.Chain, r.trust.Epoch, t.Epoch)
 	next, err := r.view(e, edition.Signed{Body: s.Body, Cosignatures: s.Cosignatures, Chain: all, Epoch: s.Epoch})
 	if err != nil {
@@ -149,6 +160,7 @@ func (r *Replica) install(b []byte) error {
 	// A crash here leaves the new edition on disk, which the next Open takes into use.
 	r.chain, r.trust, r.steps = all, t, steps
 	r.now.Store(next)
+	r.dropLost(next)
 	close(r.changed)
 	r.changed = make(chan struct{})
 	writeSteps(r.dir, r.steps)

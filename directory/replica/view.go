@@ -21,6 +21,8 @@ type view struct {
 	e      *edition.Edition
 	digest digest.Digest  // of the body; zero for none
 	signed edition.Signed // with the whole chain; its body is on the disk
+	// signedNodes are those of the body. Those of e also have the revocations that a recovery has lost.
+	signedNodes []directory.Node
 
 	offices    map[directory.OfficeCode]directory.Office
 	formerly   map[directory.OfficeCode][]directory.Office

@@ -18,6 +18,7 @@ var (
 	resets   = &limit.Rate{Burst: 10, Every: 6 * time.Minute}   // reset codes tried for a login from one device
 	scanning = &limit.Rate{Burst: 500, Every: 10 * time.Second} // pages of an office's own tracks
 	tracing  = &limit.Rate{Burst: 500, Every: time.Second / 5}  // lines in the log about an office's dossiers
+	showing  = &limit.Rate{Burst: 2, Every: 5 * time.Minute}    // editions from before a recovery
 	tryCode  = &limit.Rate{Burst: 10, Every: 6 * time.Minute}   // wrong numbers for a code
 )
 

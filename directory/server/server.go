@@ -191,6 +191,7 @@ func (s *Server) serve() (err error) {
 	s.link.Handle(client.SessionProtocol, link.Known, s.nodes.converse)
 	s.link.Handle(client.EditionProtocol, link.Known, s.shelf.handOut)
 	s.link.Handle(client.NewsProtocol, link.Known, s.store.pushNews)
+	s.link.Handle(client.LostEditionProtocol, link.Known, (&lostEditions{nodes: s.nodes}).serve)
 	client.ServeTime(s.link, s.nodes.now)
 	seat.Serve(s.link, s.log)
 	s.link.Splice()

@@ -14,6 +14,7 @@ import (
 //
 //   - Erasures count towards the office's daily limit.
 //   - Of staff it reaches the office's own, and only their roles and delegations at that office.
+//   - It disables only staff who serve nowhere else. Others lose their roles at that office instead.
 //   - It ends no session from after the recovery, and undoes nothing that was decided since.
 //   - All but erasures must come within restrictFor.
 
@@ -25,13 +26,10 @@ func (t accountTable) restrictAgain(c *command.RestrictAgain) (any, error) {
 	if _, err := t.nodes().activeNode(c.From); err != nil {
 		return nil, err
 	}
-	base, errBase := versionBase(t)
-	g, _, errGenesis := Genesis(t)
-	if err := errors.Join(errBase, errGenesis); err != nil {
+	last, err := lastRecoveryOf(t)
+	if err != nil {
 		return nil, err
 	}
-	// The epoch of a recovery counts the seconds since the genesis: see DrawUpRecovery.
-	last := lastRecovery{base: base, at: g.Created + int64(base/versionsAnEpoch)}
 	waiting := []directory.AccountID{}
 	for _, r := range c.Accounts {
 		err := t.restrict(c.From, r, last)
@@ -50,6 +48,13 @@ func (t accountTable) restrictAgain(c *command.RestrictAgain) (any, error) {
 type lastRecovery struct {
 	base uint64 // above every version from before it; 0 if there was none
 	at   int64  // Unix seconds
+}
+
+func lastRecoveryOf(r Reader) (lastRecovery, error) {
+	base, errBase := versionBase(r)
+	g, _, errGenesis := Genesis(r)
+	// The epoch of a recovery counts the seconds since the genesis: see DrawUpRecovery.
+	return lastRecovery{base: base, at: g.Created + int64(base/versionsAnEpoch)}, errors.Join(errBase, errGenesis)
 }
 
 func (t accountTable) restrict(from directory.OfficeCode, r command.Restriction, last lastRecovery) error {
@@ -77,7 +82,9 @@ func (t accountTable) restrict(from directory.OfficeCode, r command.Restriction,
 	}
 	x.endSessions(last.at)
 	if a.Kind == directory.Staff {
-		x.disable()
+		if err := x.disable(); err != nil {
+			return err
+		}
 		x.cutGrants()
 		if err := x.endDelegations(); err != nil {
 			return err
@@ -117,26 +124,35 @@ type restricting struct {
 	later []directory.Change // since the recovery
 }
 
-func (x restricting) record(act directory.Act, grants ...directory.Grant) {
+func (x *restricting) record(act directory.Act, grants ...directory.Grant) {
 	x.note(x.draft, directory.Change{Act: act, Grants: grants, Reason: string(verdict.RestrictedAgain)})
 }
 
 // decidedSince tells whether the account has had such a change since the recovery, or was replaced as a whole.
-func (x restricting) decidedSince(is func(directory.Change) bool) bool {
+func (x *restricting) decidedSince(is func(directory.Change) bool) bool {
 	return slices.ContainsFunc(x.later, func(c directory.Change) bool { return c.Act == directory.ActReplaced || is(c) })
 }
 
-func (x restricting) endSessions(recovered int64) {
+func (x *restricting) endSessions(recovered int64) {
 	if since := min(x.copy.Since, recovered); since > x.draft.now.Since {
 		x.draft.now.Since = since
 		x.record(directory.ActSignedOut)
 	}
 }
 
-func (x restricting) disable() {
+// disable leaves an account that another office shares to cutGrants. The last of its offices then disables it.
+func (x *restricting) disable() error {
 	enabled := func(c directory.Change) bool { return c.Act == directory.ActEnabled }
 	if x.copy.Disabled == nil || x.draft.now.Disabled || x.decidedSince(enabled) {
-		return
+		return nil
+	}
+	grants, err := x.reforms().withoutClosed(x.draft.now.Grants, x.by.Office)
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(grants, func(g directory.Grant) bool { return g.Office != x.by.Office }) {
+		x.copy.Grants = nil
+		return nil
 	}
 	closed := directory.Closed{Reason: x.copy.Disabled.Reason, At: x.seconds()}
 	if x.copy.Disabled.By.Office == x.by.Office { // otherwise only the province enables it again
@@ -145,10 +161,11 @@ func (x restricting) disable() {
 	x.draft.now.Disabled = true
 	x.draft.now.Closed = &closed
 	x.record(directory.ActDisabled)
+	return nil
 }
 
 // cutGrants leaves of each grant at the office what the copy has of it.
-func (x restricting) cutGrants() {
+func (x *restricting) cutGrants() {
 	var left, taken, parts []directory.Grant
 	for _, g := range x.draft.now.Grants {
 		granted := func(c directory.Change) bool {
@@ -175,7 +192,7 @@ func (x restricting) cutGrants() {
 	}
 }
 
-func (x restricting) endDelegations() error {
+func (x *restricting) endDelegations() error {
 	for _, n := range slices.Clone(x.draft.now.Given) {
 		made := func(c directory.Change) bool { return c.Delegation == n.ID }
 		if n.Grant.Office != x.by.Office || slices.Contains(x.copy.Delegations, n.ID) || x.decidedSince(made) {

@@ -157,3 +157,60 @@ func TestRestrictionsCountAsErasuresOfTheDay(t *testing.T) {
 		t.Error("the next office does not erase the rest")
 	}
 }
+
+func TestSharedStaffAreDisabledOnlyByAllTheirOffices(t *testing.T) {
+	s := recoverable(t)
+	id := s.hire("shared", role(commune, directory.Signatory), role(district, directory.Specialist))
+	copies := s.lose(func() { s.fine(&command.CloseAccount{ID: id, Reason: "dismissed"}) }, id)
+	if !s.account(id).Serves(commune) {
+		t.Fatal("the restored account has no role")
+	}
+	for range 2 {
+		s.restrict(commune, copies...)
+	}
+	if a := s.account(id); a.Disabled || !a.Serves(district) {
+		t.Error("one office ends the access at another")
+	}
+	if s.account(id).Serves(commune) {
+		t.Error("the role at the office that filed stays")
+	}
+	s.restrict(district, copies...)
+	if !s.account(id).Disabled {
+		t.Error("the last office does not disable the account")
+	}
+}
+
+func TestALostLastRoleIsTakenAgain(t *testing.T) {
+	s := recoverable(t)
+	id := s.hire("moved", role(commune, directory.Signatory))
+	s.lose(func() {})
+	elsewhere := []directory.Grant{role(district, directory.Signatory)}
+	s.restrict(commune, command.Restriction{ID: id, Version: 9, Grants: elsewhere})
+	if left := s.account(id).Grants; len(left) != 0 {
+		t.Errorf("grants = %v, want none", left)
+	}
+}
+
+func TestLostEditionsCountForAMonthAndForEarlierMachines(t *testing.T) {
+	s := recoverable(t)
+	taken := func(when string, want bool) {
+		if _, got, err := state.LostTrust(s, s.at); err != nil || got != want {
+			t.Errorf("%s: taken = %v, want %v: %v", when, got, want, err)
+		}
+	}
+	taken("before a recovery", false)
+	s.lose(func() {})
+	taken("after it", true)
+	s.pass(time.Hour)
+	s.enrol(district, 130)
+	for office, want := range map[directory.OfficeCode]int64{commune: start + 1, district: 0} {
+		n, _, _ := state.NodeOf(s, office)
+		revoke := command.Revoke{Office: office, Key: n.Identity.ID(), Reason: "stolen"}
+		s.fine(&command.RevokeAgain{Revoke: revoke, At: start + 1})
+		if n, _, _ = state.NodeOf(s, office); n.Revoked != want {
+			t.Errorf("%s is revoked at %d, want %d", office, n.Revoked, want)
+		}
+	}
+	s.pass(31 * 24 * time.Hour)
+	taken("too late", false)
+}

@@ -161,6 +161,8 @@ func (t nodeTable) changeKeys(c command.Command) (any, error) {
 	switch c := c.(type) {
 	case *command.TakeKeys:
 		return t.takeKeys(c)
+	case *command.RevokeAgain:
+		return nil, t.revokeAgain(c)
 	case *command.VoidToken:
 		return nil, t.voidToken(c)
 	}

@@ -82,6 +82,7 @@ func Recover(s Store, index uint64, signed edition.SignedSuccession) error {
 	}
 	return errors.Join(
 		put(t, successionKey(v.Epoch), signed),
+		put(t, restoredKey, Standing{Epoch: before.Epoch, Head: before.Head, Members: before.Members, Floor: before.Floor}),
 		put(t, "meta/standing", next),
 		put(t, pendingKey, Pending{}),
 		put(t, "meta/cut", cut),
