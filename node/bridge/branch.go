@@ -161,7 +161,7 @@ func (br *Branch) newsAfter(t *store.Tx, v visit) (n news, err error) {
 // read returns the record of a chain, false if this office has nothing to tell of it.
 func (br *Branch) read(t *store.Tx, chain digest.Digest) (r record, ours bool, err error) {
 	d, err := br.Ledger.ReadInvolvement(t, chain)
-	if err != nil || !d.Root.Holds(string(br.Code)) {
+	if err != nil || !d.Root.Holds(string(br.Code)) && d.Root.Keeper != string(br.Code) {
 		return r, false, ledger.UnlessNotFound(err)
 	}
 	origin, _, err := origins.Get(t, d.Root.Submission.Code)

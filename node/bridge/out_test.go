@@ -258,3 +258,19 @@ func TestACatalogueThatIsRefusedIsNoAgreement(t *testing.T) {
 	ot.Must(t, w.bridge.Mend(t.Context(), ""))
 	says(t, w.pass(1).Fault, "LayDanhSachTTHC")
 }
+
+func TestAKeepersRecallReachesTheNation(t *testing.T) {
+	for _, undone := range []bool{false, true} {
+		w := newWorld(t)
+		_, code, held := w.Returned()
+		w.agree()
+		w.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{ot.Commune: ot.Successor})
+		w.HandOver(ot.Commune, ot.Successor)
+		equal(t, "results before", len(w.shows(code, national.Returned).Results), 1)
+		if undone {
+			w.Reopen(ot.Commune, w.Now)
+		}
+		w.Recalls(held.State.Children[0].ID)
+		equal(t, "results after the recall", len(w.shows(code, national.Returned).Results), 0)
+	}
+}

@@ -206,7 +206,7 @@ func (b *Bridge) keep(t *store.Tx, r record) error {
 	code := r.Dossier.Code
 	old, known, errOld := records.Get(t, code)
 	stray := r.stray(b.Now())
-	moved := old.Office != r.Office && !b.IsClosed(directory.OfficeCode(old.Office))
+	moved := !b.Routes.MayHold(r.Office, old.Office, old.Dossier.Slip) && !b.IsClosed(directory.OfficeCode(old.Office))
 	switch err = cmp.Or(err, errOld, noteFiling(t, r)); {
 	case err != nil || code == "":
 		return err

@@ -100,12 +100,12 @@ func (s *subject) files() (out []file) {
 	for _, scan := range s.Root.Scans {
 		add(file{scan: scan}, scan.File)
 	}
-	for _, issue := range s.Root.Issues {
+	for _, issue := range s.Recalled.Mark(s.Root.Issues) {
 		add(file{issue: issue}, issue.Files...)
 	}
 	for _, c := range s.Requests() {
 		part, _ := dossier.Replay(s.Kids[c.ID])
-		for _, issue := range part.Issues {
+		for _, issue := range s.Recalled.Mark(part.Issues) {
 			add(file{issue: issue, partEvents: int(part.Length)}, issue.Files...)
 		}
 	}
@@ -116,7 +116,7 @@ func (s *subject) files() (out []file) {
 func (s *subject) recalled() bool {
 	issues := s.Issues()
 	for _, p := range s.own {
-		issues = append(issues, p.State.Issues...)
+		issues = append(issues, s.Recalled.Mark(p.State.Issues)...)
 	}
 	return slices.ContainsFunc(issues, func(i dossier.Issue) bool {
 		return !i.Amended.IsZero() && !i.Amended.Corrected

@@ -51,6 +51,7 @@ func (en *Endings) Reopen(
 			if err != nil {
 				return e, err
 			}
+			tree.Recalled = nil // the chains must show each recall before the step is done again
 			// The notice of a rejection grants nothing, so it need not be recalled first.
 			notices := noticesOf(b.State)
 			for _, events := range tree.Kids {

@@ -91,6 +91,8 @@ type Statement struct {
 	Log        translog.Head        `cbor:"7,keyasint"`
 	Slim       *Slim                `cbor:"55,keyasint,omitempty"`
 	Borrowed   []Borrowed           `cbor:"8,keyasint,omitempty"`
+	// Behind says that the file may lack a recall by the office, which has lost data.
+	Behind bool `cbor:"9,keyasint,omitempty"`
 }
 
 // Borrowed names an event of the office that was dated while its own clock was wrong: by the time that an officer had

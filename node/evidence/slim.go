@@ -66,7 +66,8 @@ func (c *checker) standing(event int, is dossier.Issue) {
 	for i := range c.r.Files {
 		if f := &c.r.Files[i]; f.Event == event {
 			f.Ref, f.Amended = is.Ref, is.Amended
-			if c.r.Maker.Code == c.r.Events[event].Office.Code { // another office's recall may be on its way
+			own := c.r.Maker.Code == c.r.Events[event].Office.Code // another office's recall may be on its way
+			if own && c.said != nil && !c.said.Behind {
 				f.AsOf = c.r.Made
 			}
 		}

@@ -23,7 +23,7 @@ func (d Tree) Issues() []dossier.Issue {
 			}
 		}
 	}
-	return out
+	return d.Recalled.Mark(out)
 }
 
 // ValidResults are the [Tree.Results] that were neither corrected nor recalled.

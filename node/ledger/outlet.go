@@ -39,7 +39,7 @@ func (l *Ledger) ReadInvolvement(t *store.Tx, id digest.Digest) (d Involvement, 
 	case d.Root.IsChild:
 		err = store.ErrNotFound
 	case err == nil:
-		d.Kids, err = Children(t, d.Root)
+		err = l.readBelowRoot(t, &d.Tree)
 	}
 	if err != nil {
 		return d, err

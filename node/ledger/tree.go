@@ -20,6 +20,8 @@ type Tree struct {
 	Kids  map[digest.Digest][]dossier.Signed
 	Plan  dossier.Plan
 	Looks []sheet.Look
+
+	Recalled Recalled
 }
 
 // Results are those of the root chain, of the children that were taken note of, and the partial results of others.
@@ -75,7 +77,7 @@ func (l *Ledger) tree(t *store.Tx, root digest.Digest) (d Tree, err error) {
 	if d.Chain, d.Root, err = ReadChain(t, root); err != nil {
 		return d, err
 	}
-	if d.Kids, err = Children(t, d.Root); err != nil {
+	if err = l.readBelowRoot(t, &d); err != nil {
 		return d, err
 	}
 	if d.Looks, err = LooksAt(t, root); err != nil {

@@ -210,7 +210,7 @@ func (pv *Prover) prove(root, result digest.Digest) (p *proof, err error) {
 	p.said = evidence.Statement{Office: pv.Code, At: pv.Now().UnixMilli()}
 	err = pv.Store.View(func(t *store.Tx) error {
 		if !result.IsZero() {
-			return p.slim(t, root, result)
+			return p.slim(t, pv.Premises, root, result)
 		}
 		chain, s, err := ledger.ReadChain(t, root)
 		if errors.Is(err, store.ErrNotFound) {
@@ -220,11 +220,13 @@ func (pv *Prover) prove(root, result digest.Digest) (p *proof, err error) {
 			return err
 		}
 		p.code = cmp.Or(s.Code, s.Submission.Code)
-		p.chain(chain, pv.Code)
+		if err := p.chain(t, pv.Premises, chain); err != nil {
+			return err
+		}
 		kids, err := ledger.Children(t, s)
 		for _, c := range dossier.Requests(s, kids) {
 			if len(kids[c.ID]) > 0 {
-				p.chain(kids[c.ID], pv.Code)
+				err = errors.Join(err, p.chain(t, pv.Premises, kids[c.ID]))
 			}
 		}
 		return err
@@ -261,10 +263,10 @@ func (p *proof) submission(t *store.Tx, id digest.Digest) error {
 }
 
 // chain enters a chain.
-func (p *proof) chain(chain []dossier.Signed, own directory.OfficeCode) {
+func (p *proof) chain(t *store.Tx, here *premises.Premises, chain []dossier.Signed) error {
 	var rs []record.Record
 	for _, x := range chain {
-		if rs = append(rs, x.Record); x.Event.Office == string(own) {
+		if rs = append(rs, x.Record); x.Event.Office == string(here.Code) {
 			p.own = append(p.own, x)
 		}
 	}
@@ -273,6 +275,12 @@ func (p *proof) chain(chain []dossier.Signed, own directory.OfficeCode) {
 	p.said.Ends = append(p.said.Ends, evidence.End{
 		Chain: last.Event.Chain, Length: uint64(len(chain)), Head: last.ID(),
 	})
+	recalled, err := ledger.RecalledIn(t, here, p.code, chain)
+	if err != nil {
+		return err
+	}
+	s, _ := dossier.Replay(chain) // it was verified when it was stored
+	return p.noteBehind(t, s.Issues, chain, recalled)
 }
 
 // proveLogged enters the places of this office's events in its node's log: each in the first log that a server of the

@@ -4,12 +4,14 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/ledger"
+	"motcua/node/premises"
 	"motcua/node/store"
 )
 
 // slim enters the event that gave the result with a file, and nothing else of the dossier.
-func (p *proof) slim(t *store.Tx, root, file digest.Digest) error {
+func (p *proof) slim(t *store.Tx, here *premises.Premises, root, file digest.Digest) error {
 	chain, s, err := ledger.ReadChain(t, root)
 	if err != nil {
 		return err
@@ -24,14 +26,35 @@ func (p *proof) slim(t *store.Tx, root, file digest.Digest) error {
 		if err != nil {
 			return err
 		}
-		if is, ok := dossier.IssueOf(state.Issues, file); ok {
+		recalled, err := ledger.RecalledIn(t, here, s.Code, chain)
+		if err != nil {
+			return err
+		}
+		if is, ok := dossier.IssueOf(recalled.Mark(state.Issues), file); ok {
 			e := chain[is.Seq]
 			p.code, p.Result, p.own = s.Code+"-ket-qua", &e.Record, []dossier.Signed{e}
 			p.said.Slim = &evidence.Slim{
 				Event: e.ID(), Code: s.Code, Procedure: s.Procedure, ProcVersion: s.ProcVersion, Amended: is.Amended,
 			}
-			return nil
+			return p.noteBehind(t, []dossier.Issue{is}, chain, recalled)
 		}
 	}
 	return store.ErrNotFound
+}
+
+// noteBehind has the statement say if the office cannot vouch for a result of its own that the file shows as valid.
+func (p *proof) noteBehind(t *store.Tx, shown []dossier.Issue, chain []dossier.Signed, rc ledger.Recalled) error {
+	for _, is := range shown {
+		if !is.Amended.IsZero() || chain[is.Seq].Event.Office != string(p.said.Office) {
+			continue
+		}
+		status, err := deposit.StatusIn(t)
+		if err != nil {
+			return err
+		}
+		if !status.CaughtUp() || !rc[is.Ref].IsZero() {
+			p.said.Behind = true
+		}
+	}
+	return nil
 }

@@ -84,15 +84,32 @@ func (rc *Recalls) list(ref string) (all []store.Recall, err error) {
 	return all, err
 }
 
-// heirs answer for an office's results: itself, or those that have taken over from it.
+// heirs answer for an office's results: itself, or those that have taken over from it. After an undo the former
+// successors do too, because they keep what they were handed.
 func (rc *Recalls) heirs(office directory.OfficeCode) []directory.OfficeCode {
+	all := directory.Holders(office, "", rc.Today(), rc.Directory.Office)
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// standing is an office while it is open, and else its successors.
+func (rc *Recalls) standing(office directory.OfficeCode) []directory.OfficeCode {
 	return directory.Standing(office, rc.Today(), rc.Directory.Office)
 }
 
-// concerns tells whether a recall is by an office, or by one before or after it.
+// concerns tells whether a recall is by an office, or by one before or after it. It decides what that office's list
+// may hold, so a reopened office does not speak for its former successor.
 func (rc *Recalls) concerns(r store.Recall, office directory.OfficeCode) bool {
-	shared := func(heir directory.OfficeCode) bool { return slices.Contains(rc.heirs(office), heir) }
-	return r.Office == string(office) || slices.ContainsFunc(rc.heirs(directory.OfficeCode(r.Office)), shared)
+	shared := func(heir directory.OfficeCode) bool { return slices.Contains(rc.standing(office), heir) }
+	return r.Office == string(office) || slices.ContainsFunc(rc.standing(directory.OfficeCode(r.Office)), shared)
+}
+
+// toAsk are the heirs, without the former successors that have no node and would never answer.
+func (rc *Recalls) toAsk(office directory.OfficeCode) []directory.OfficeCode {
+	return slices.DeleteFunc(rc.heirs(office), func(heir directory.OfficeCode) bool {
+		node, err := rc.Directory.Resolve(replication.Name(heir))
+		return (err != nil || !node.Revoked.IsZero()) && !slices.Contains(rc.standing(office), heir)
+	})
 }
 
 // Ask tells whether a result of an office holds. It asks that office first; without an answer it tells what it heard
@@ -101,7 +118,7 @@ func (rc *Recalls) Ask(ctx context.Context, office directory.OfficeCode, ref str
 	if _, known := rc.Directory.Office(office); !known || len(ref) != dossier.RefLength {
 		return s, nil
 	}
-	for i, heir := range rc.heirs(office) {
+	for i, heir := range rc.toAsk(office) {
 		if err := rc.refresh(ctx, heir); err != nil {
 			rc.Log.Debug("recalled results not refreshed", "err", err)
 		}
@@ -111,7 +128,7 @@ func (rc *Recalls) Ask(ctx context.Context, office directory.OfficeCode, ref str
 	}
 	all, err := rc.list(ref)
 	for _, r := range all {
-		if rc.concerns(r, office) {
+		if rc.concerns(r, office) || slices.Contains(rc.heirs(office), directory.OfficeCode(r.Office)) {
 			s.Amended = dossier.Amendment{At: r.At, Corrected: r.Corrected || s.Amended.Corrected}
 		}
 	}

@@ -43,8 +43,12 @@ func (p *province) Genesis() directory.Genesis { return directorytest.Genesis(3)
 
 // Update is the edition as the directory signs it.
 func (p *province) Update(edition.Held) ([]byte, error) {
-	e := edition.Edition{Number: p.Number(), Cut: p.Cut(), Offices: khanhhoa.Offices(), Procedures: khanhhoa.Procedures()}
+	e := edition.Edition{Number: p.Number(), Cut: p.Cut(), Procedures: khanhhoa.Procedures()}
+	e.Offices = slices.Clone(khanhhoa.Offices())
 	e.Calendar = new(khanhhoa.Calendar())
+	for i, o := range e.Offices {
+		e.Offices[i] = p.closing(o)
+	}
 	for c, n := range p.nodes {
 		e.Nodes = append(e.Nodes, directory.Node{Office: c, Identity: n.id.Public()})
 	}

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"motcua/directory"
 	"motcua/node/pades"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
@@ -134,4 +136,54 @@ func TestPortalAndDeskTellOfSHA1AndOfAMissingIssuer(t *testing.T) {
 	p.carry()
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk").link("/desk/submissions/")
 	xa.sees("dùng thuật toán cũ SHA-1", "không phải dấu hiệu giả mạo")
+}
+
+func TestASuccessorCorrectsAndRecallsThroughThePages(t *testing.T) {
+	const mine = "/vi/dossiers/H32.22327-261125-0001"
+	p := newProvince(t)
+	p.staff("xa", commune)
+	p.staff("huyen", district)
+	p.staff("moi", island)
+	p.admin("quan.tri", district)
+	p.signing(t)
+	settle := func() {
+		for i := 0; i < 10 && p.carry() > 0; i++ {
+		}
+	}
+	hai := p.nodes[commune].registered(t, "hai.nguyen")
+	code := file(t, hai, "Vĩnh Hòa")
+	settle()
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + code).fill("/accept")
+	xa.link("/step").fill("/step").link("/forward").fill("/forward")
+	settle()
+	huyen := p.nodes[district].officer(t, "huyen")
+	part := huyen.get("/vi/desk").link("/desk/dossiers/").link("/receive").fill("/receive").path
+	huyen.attach(huyen.link("/decide").form("/decide"), "", nil,
+		"outcome", "approved", "title", "Quyết định", "number", "125/QĐ-UBND", "content", "Cấp.", "pin", trial.PIN)
+	huyen.link("/report").fill("/report")
+	settle()
+	first := hai.get(mine).link("/proof").body
+
+	p.heirs = map[directory.OfficeCode]directory.OfficeCode{district: island}
+	p.later(6 * 24 * time.Hour)
+	must(t, p.nodes[district].Giver.Order(t.Context(), p.accounts["quan.tri"], island))
+	must(t, p.nodes[district].Giver.GiveAll(t.Context()))
+	settle()
+	bank := p.nodes[commune].browser(t)
+	check(t, bank, first, "", nil).sees("Chưa bị đính chính hay thu hồi")
+
+	moi := p.nodes[island].officer(t, "moi")
+	form := moi.get(part).link("/correct").form("/correct")
+	moi.attach(form, "dung.pdf", pdf, "reason", "Sai năm sinh").sees("Đã cấp bản thay thế")
+	check(t, bank, first, "", nil).sees("đã được thay bằng bản đính chính")
+	settle()
+	hai = p.nodes[commune].browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.nguyen", "password", password)
+	second := hai.get(mine).sees("đã được thay bằng bản đính chính", "Sai năm sinh", "dung.pdf").link("/proof").body
+	check(t, bank, second, "", nil).sees("Hợp lệ", "Chưa bị đính chính hay thu hồi")
+
+	moi.get(part).link("/recall").fill("/recall", "reason", "Sai thẩm quyền").sees("Đã thu hồi kết quả")
+	check(t, bank, second, "", nil).sees("Không còn giá trị", "đã bị thu hồi")
+	settle()
+	hai.get(mine).sees("đã bị thu hồi", "Sai thẩm quyền")
+	check(t, bank, hai.get(mine+"/evidence").body, "", nil).sees("Hợp lệ", "đã bị thu hồi")
 }

@@ -31,6 +31,8 @@ type Holdings struct {
 	Troubles int // parcels refused by their recipient
 	Sent     []SentParcel
 	Key      dossier.KeyOf // by this office's own replica
+
+	offices func(directory.OfficeCode) (directory.Office, bool) // likewise
 }
 
 // SentParcel is a parcel that must have been sent, and what both ends know of it.

@@ -2,6 +2,7 @@ package census
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -51,6 +52,9 @@ func checkOneWriter(c *Census) error {
 		for id, chain := range h.Chains {
 			want := c.writer(id)
 			for _, e := range chain {
+				if e.Event.KeptFor != "" { // checkSignatures judges whether it is a successor
+					want = e.Event.Office
+				}
 				if e.Event.Office != want {
 					errs = append(errs, fmt.Errorf("event %d of chain %s, %s's, was written by %s", e.Event.Seq,
 						id.Short(), want, e.Event.Office))
@@ -189,7 +193,8 @@ func (c *Census) Longest(id digest.Digest) (out []dossier.Signed) {
 func checkCopies(c *Census) error {
 	var errs []error
 	for id := range c.chainIDs() {
-		writer := c.Offices[directory.OfficeCode(c.StateOf(id).Office)]
+		s := c.StateOf(id)
+		writer := c.Offices[directory.OfficeCode(cmp.Or(s.Keeper, s.Office))]
 		if writer == nil {
 			errs = append(errs, fmt.Errorf("chain %s has no writer", id.Short()))
 			continue
@@ -225,7 +230,7 @@ func checkSignatures(c *Census) error {
 	var errs []error
 	for code, h := range c.Offices {
 		for _, chain := range h.Chains {
-			if err := dossier.Verify(chain, h.Key); err != nil {
+			if _, err := dossier.VerifiedAmong(chain, h.Key, h.offices); err != nil {
 				errs = append(errs, fmt.Errorf("at %s: %w", code, err))
 			}
 		}

@@ -79,7 +79,7 @@ func OfFolders(
 
 // holdings reads the store of an office.
 func (n Node) holdings() (*Holdings, error) {
-	h := &Holdings{Chains: map[digest.Digest][]dossier.Signed{}, Key: keyOf(n.Replica)}
+	h := &Holdings{Chains: map[digest.Digest][]dossier.Signed{}, Key: keyOf(n.Replica), offices: n.Replica.Office}
 	err := n.Store.View(func(t *store.Tx) (err error) {
 		ws, err := t.Parcels().WaitingFor("", 1000)
 		if err != nil {

@@ -1,0 +1,56 @@
+package ledger
+
+import (
+	"maps"
+	"slices"
+
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// Recalled is what the table of recalls says of some results, by reference. It may know more than their chains: the
+// event was lost with a disk, or is on its way. Actions go by the chain alone, so a lost one can be repeated.
+type Recalled map[string]dossier.Amendment
+
+// RecalledIn reads the recalls of the results in a dossier's chains. Only offices that may hold them count.
+func RecalledIn(t *store.Tx, here *premises.Premises, code string, chains ...[]dossier.Signed) (Recalled, error) {
+	out := Recalled{}
+	for _, e := range slices.Concat(chains...) {
+		if k := e.Event.Kind; k != act.Decided && k != act.Corrected && k != act.Answered {
+			continue
+		}
+		all, err := store.RecallsOf(t).List(dossier.RefAfter(e.Event.Prev))
+		if UnlessDamaged(err) != nil {
+			return nil, err
+		}
+		for _, r := range all {
+			if here.Routes.MayHold(r.Office, e.Event.Office, code) {
+				out[r.Ref] = dossier.Amendment{At: r.At, Corrected: r.Corrected || out[r.Ref].Corrected}
+			}
+		}
+	}
+	return out, nil
+}
+
+// Mark returns the results with the amendments that their chains lack.
+func (rc Recalled) Mark(issues []dossier.Issue) []dossier.Issue {
+	issues = slices.Clone(issues)
+	for i, is := range issues {
+		if is.Amended.IsZero() {
+			issues[i].Amended = rc[is.Ref]
+		}
+	}
+	return issues
+}
+
+// readBelowRoot adds the children and the recalls to a tree that has its root chain.
+func (l *Ledger) readBelowRoot(t *store.Tx, d *Tree) (err error) {
+	if d.Kids, err = Children(t, d.Root); err != nil {
+		return err
+	}
+	chains := append(slices.Collect(maps.Values(d.Kids)), d.Chain)
+	d.Recalled, err = RecalledIn(t, l.Premises, d.Root.Code, chains...)
+	return err
+}
