@@ -37,7 +37,8 @@ func TestARevokedKeyStaysRevokedAfterARestore(t *testing.T) {
 		n := w.join(commune, 1)
 		backup, err := checked(w.backup("dir-1"))
 		fine(err)
-		must[server.NodeStatus](w, "dir-1", http.MethodPost, "/revoke", server.RevokeRequest{Office: other, Reason: "stolen"})
+		must[server.NodeStatus](w, "dir-1", http.MethodPost, "/revoke",
+			server.RevokeRequest{Office: other, Reason: "stolen"})
 		time.Sleep(10 * time.Second)
 		lost := w.edition("dir-1", n.replica.Number(), 0)
 		fine(n.replica.Install(lost))
