@@ -45,12 +45,19 @@ func (s *service) addCertification() {
 	s.addCertifying()
 }
 
+// formerOffice chooses among the books that an office keeps. Left empty, it is no part of a request's fingerprint.
+type formerOffice struct {
+	Office string `query:"office" json:",omitempty" max:"40" doc:"A closed office whose books are kept here."`
+}
+
 type seriesPath struct {
 	Series string `path:"series" max:"40" doc:"The year and copies, signatures, translations or transactions: 2026-copies."`
+	formerOffice
 }
 
 type certificationPath struct {
 	ID string `path:"id" max:"60" doc:"Year, book and number: 2026-copies-125."`
+	formerOffice
 }
 
 type bookStanding struct {
@@ -97,6 +104,7 @@ type certificationLine struct {
 	At      time.Time     `json:"at"`
 	Dossier digest.Digest `json:"dossier"`
 	Code    string        `json:"code" doc:"Of the dossier."`
+	Office  string        `json:"office,omitempty" doc:"The closed office whose book has it. Send it with the id."`
 
 	Paper   string `json:"paper,omitempty" doc:"Its title, for a key that sees all personal data."`
 	Names   string `json:"names,omitempty" doc:"Of those who asked, for a key that sees names."`
@@ -161,10 +169,10 @@ type plot struct {
 }
 
 // books returns the books of certification for a key of their field of work.
-func (s *service) books(c *call) (*certify.Books, error) {
+func (s *service) books(c *call, in formerOffice) (*certify.Books, error) {
 	books := s.office.Reception.Books
 	if books.MayRead(s.office.Keys.Actor(c.key)) {
-		return books, nil
+		return books.Of(directory.OfficeCode(in.Office))
 	}
 	if p, ok := books.Procedure(certbook.Copy); ok {
 		return nil, &people.NotMine{Field: p.Field, Op: "books of certification"}
@@ -189,7 +197,7 @@ func (in certificationPath) parse() (certbook.Ref, error) {
 }
 
 func (s *service) getBook(c *call, in seriesPath) (bookStanding, error) {
-	books, errKey := s.books(c)
+	books, errKey := s.books(c, in.formerOffice)
 	series, err := in.parse()
 	if err = cmp.Or(errKey, err); err != nil {
 		return bookStanding{}, err
@@ -206,9 +214,13 @@ func (s *service) getBook(c *call, in seriesPath) (bookStanding, error) {
 		Missing: each(runs, func(r serial.Run) passedNumbers { return passedNumbers{r.First, r.Last, string(r.Cause)} }),
 		Signers: each(signers, c.signerOf),
 	}
+	if books.From() != "" {
+		out.State = "closed"
+		out.Signers = []signerOfRecord{}
+	}
 	if now.Closing != nil {
 		out.State, out.Closed = "closed", momentOf(now.Closing.At)
-	} else if now.Doubt == "" {
+	} else if out.State == "" {
 		out.State, out.Next = "open", now.Next
 	}
 	return out, errors.Join(errStanding, errMonths, errRuns, err)
@@ -239,7 +251,7 @@ type certificationPage struct {
 
 // listBook pages by number: the cursor is the first number of a page.
 func (s *service) listBook(c *call, q bookQuery) (certificationPage, error) {
-	books, errKey := s.books(c)
+	books, errKey := s.books(c, q.formerOffice)
 	series, err := q.parse()
 	if err = cmp.Or(errKey, err); err != nil {
 		return certificationPage{}, err
@@ -269,6 +281,7 @@ type certificationQuery struct {
 	Year   int    `query:"year" min:"2000" max:"9999" doc:"By default this year."`
 	Book   string `query:"book" enum:"copies,signatures,translations,transactions" doc:"By default all."`
 	paging
+	formerOffice
 }
 
 var bookNumber = regexp.MustCompile(`^\d{1,6}$`)
@@ -295,7 +308,7 @@ func (q certificationQuery) query(c *call, today directory.Date) (certify.Query,
 
 // searchCertifications pages by the id of a page's last entry.
 func (s *service) searchCertifications(c *call, q certificationQuery) (certificationPage, error) {
-	books, errKey := s.books(c)
+	books, errKey := s.books(c, q.formerOffice)
 	query, err := q.query(c, s.office.Today())
 	if err = cmp.Or(errKey, err); err != nil {
 		return certificationPage{}, err
@@ -329,6 +342,7 @@ func (s *service) certificationLines(c *call, entries []certbook.Entry) []certif
 			Kind: string(e.Kind), At: momentOf(e.At), Dossier: e.Chain, Code: e.Code, Paper: c.private(e.Paper),
 			Names: c.name(e.Names()), Pages: e.Pages, Copies: e.Copies, Fee: e.Fee, Receipt: e.Receipt,
 			Signer: c.signerOf(e.Signer), Signed: momentOf(e.SignedAt), Typed: e.Typed, Doubled: e.Doubled != 0,
+			Office: string(e.From),
 		}
 		if e.Struck != nil {
 			out.Struck = momentOf(e.Struck.At)
@@ -347,7 +361,7 @@ func (s *service) certificationsOf(c *call, chain digest.Digest) ([]certificatio
 }
 
 func (s *service) getCertification(c *call, in certificationPath) (certificationDetail, error) {
-	books, errKey := s.books(c)
+	books, errKey := s.books(c, in.formerOffice)
 	ref, err := in.parse()
 	if err = cmp.Or(errKey, err); err != nil {
 		return certificationDetail{}, err

@@ -107,3 +107,19 @@ func TestAProgramEntersAndStrikesOut(t *testing.T) {
 	g.post(at+"/certify", sale(`, "warned": 1`)).is(200)
 	g.get("/certifications/2026-transactions-2").is(200, "deed.warned", "1", "deed.plots.0.serial", "CS 123456")
 }
+
+func TestAProgramReadsInheritedBooks(t *testing.T) {
+	const former = "?office=" + string(ot.Commune)
+	p := ot.NewProvince(t)
+	e := p.Certifying().CertifiesCopies("Học bạ")
+	p.Merge(ot.Commune, ot.Successor)
+	g := newProgram(p, ot.Successor).mandated()
+	g.get("/books/2026-copies").is(200, "total.entries", "0")
+	g.get("/books/2026-copies"+former).is(200, "total.entries", "1", "state", "closed", "next", "")
+	g.get("/books/2026-copies/entries"+former).is(200, "items.0.office", string(ot.Commune))
+	g.get("/certifications"+former+"&q=1").is(200, "items.0.code", e.Code)
+	g.get("/certifications/2026-copies-1").is(404)
+	g.get("/outgoing?office=" + string(ot.District)).is(404)
+	g.post("/certifications/2026-copies-1/strike"+former, `{"reason": "Giả"}`).is(200)
+	g.get("/books/2026-copies"+former).is(200, "total.struck", "1")
+}

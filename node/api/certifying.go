@@ -195,7 +195,7 @@ type strikeCertificationInput struct {
 }
 
 func (s *service) strikeCertification(c *call, in strikeCertificationInput) (certificationDetail, error) {
-	books, errKey := s.books(c)
+	books, errKey := s.books(c, in.formerOffice)
 	ref, err := in.parse()
 	if err = cmp.Or(errKey, err); err != nil {
 		return certificationDetail{}, err

@@ -21,6 +21,7 @@ func (s *service) addOutgoing() {
 type outgoingQuery struct {
 	Kind string `query:"kind" doc:"The abbreviation of the kind of document. By default QĐ."`
 	Year int    `query:"year" min:"0" max:"9999" doc:"By default this year."`
+	formerOffice
 }
 
 type outgoingSeries struct {
@@ -47,8 +48,11 @@ type missingNumbers struct {
 }
 
 func (s *service) listOutgoing(c *call, q outgoingQuery) (outgoingSeries, error) {
-	register := s.office.Results.Outgoing
-	series := serial.SeriesOn(register.Today(), cmp.Or(q.Kind, outgoing.Decision))
+	register, err := s.office.Results.Outgoing.Of(directory.OfficeCode(q.Office))
+	if err != nil {
+		return outgoingSeries{}, err
+	}
+	series := serial.SeriesOn(s.office.Today(), cmp.Or(q.Kind, outgoing.Decision))
 	series.Year = cmp.Or(q.Year, series.Year)
 	lines, err := register.Lines(s.office.Keys.Actor(c.key), series)
 	out := outgoingSeries{Documents: []outgoingDocument{}, Missing: []missingNumbers{}}

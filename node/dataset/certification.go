@@ -2,9 +2,14 @@ package dataset
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
+	"motcua/crypto/digest"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/records/custody"
+	"motcua/node/store"
 	"motcua/node/text"
 )
 
@@ -15,7 +20,7 @@ func (s *subject) certificationRow(c certbook.Entry) Table {
 		"Each number in the books of certification")
 	e.put("id_chung_thuc", words(c.Chain.String()+"-"+c.Ref.String()), "Khóa", "Its key")
 	s.putCode(e)
-	e.put("ma_co_quan", words(s.source), "Cơ quan giữ sổ", "The office that keeps the book")
+	e.put("ma_co_quan", words(cmp.Or(string(c.From), s.source)), "Cơ quan lập sổ", "The office that wrote the book")
 	e.put("ma_so", words(string(c.Ref.Book)), "Sổ: copies, signatures, translations hoặc transactions",
 		"The book: copies, signatures, translations or transactions")
 	e.put("nam", number(c.Ref.Year), "Năm của sổ", "The year of the book")
@@ -34,7 +39,7 @@ func (s *subject) certificationRow(c certbook.Entry) Table {
 	e.put("ngoai_tru_so", yesNo(c.Place != ""), "Chứng thực ngoài trụ sở", "It was done outside the office")
 	putStanding(e, c)
 	putParticulars(e, c)
-	return s.end(e, 0)
+	return s.end(e, stepsOf(c))
 }
 
 func kindName(k certbook.Kind) value {
@@ -77,10 +82,35 @@ func putParticulars(e *entry, c certbook.Entry) {
 	e.put("nguoi_vao_so", words(c.Clerk.Name).as(detail), "Người vào sổ", "Who entered it")
 }
 
-// certifiedAt is when the last of a dossier's entries was made, signed or struck out; 0 without any.
-func (s *subject) certifiedAt() (last int64) {
-	for _, c := range s.certified {
-		last = max(last, c.At, c.SignedAt, cmp.Or(c.Struck, &certbook.Strike{}).At)
+// stepsOf grows when an entry is signed or struck out.
+func stepsOf(c certbook.Entry) int {
+	switch {
+	case c.Struck != nil:
+		return 3
+	case c.SignedAt != 0:
+		return 2
 	}
-	return last
+	return 1
+}
+
+// addCertifications adds the entries of a dossier. They outlive it, so nothing of their rows comes from it. Of two
+// offices that export an entry at the same step, the later keeper has the higher rank.
+func (b *builder) addCertifications(t *store.Tx, id digest.Digest) error {
+	const maxKeepers = 100 // in one succession
+	entries, err := certify.EntriesOf(t, id)
+	for _, c := range entries {
+		if !b.terms.covers(certify.ProcedureOf(b.Premises, t, &b.wordings, c).Field) {
+			continue
+		}
+		keepers := custody.Of(b.Premises, cmp.Or(c.From, b.Code))
+		s := subject{purpose: b.terms.Purpose, source: string(b.Code)}
+		s.Root.Chain = c.Chain
+		s.Root.Code = c.Code
+		if place := slices.Index(keepers.Offices, b.Code); place >= 0 {
+			s.Root.Length = uint64(keepers.Term[0]*maxKeepers + place)
+		}
+		b.merge(s.certificationRow(c))
+		b.changed[id] = max(b.changed[id], c.At, c.SignedAt, cmp.Or(c.Struck, &certbook.Strike{}).At)
+	}
+	return err
 }

@@ -1,14 +1,18 @@
 package dataset
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/erasure"
 	"motcua/node/office/officetest"
+	"motcua/node/store"
 )
 
 // certifications are some columns of a batch's rows in the books.
@@ -63,4 +67,39 @@ func TestOnlyARegisterGetsWhoAndWhatWasCertified(t *testing.T) {
 			t.Error("the field of work has lost the name of its table")
 		}
 	}
+}
+
+func TestEntriesAreExportedAsLongAsTheirBookIsKept(t *testing.T) {
+	p, ctx := officetest.NewProvince(t), t.Context()
+	n, r := p.Certifying(), Request{Terms: Terms{Purpose: Statistics, Fields: []string{"authentication"}}}
+	e := n.CertifiesCopies("Học bạ")
+	row := fmt.Sprintf("%s|%s|", e.Code, n.Code)
+	expect := func(want string, sweeps bool) {
+		t.Helper()
+		b := officetest.MustOf(next(n, r))
+		r.Cursor = b.Cursor
+		if got := certifications(b, "ma_ho_so", "ma_co_quan", "con_hieu_luc"); got != want || (b.Sweep != nil) != sweeps {
+			t.Errorf("got %q, want %q; sweep %v", got, want, b.Sweep)
+		}
+	}
+	expect(row+"true|", true)
+	officetest.MustOf(n.Eraser.Destroy(ctx, erasure.Decision{Number: "5/QĐ"}, []digest.Digest{e.Chain}, nil))
+	expect(row+"true|", true)
+
+	p.CloseOffices(nil)
+	n = p.Offices[officetest.Successor]
+	expect("", true)
+	p.Merge(officetest.Commune, n.Code)
+	expect(row+"true|", true)
+	kept := officetest.MustOf(n.Reception.Books.Of(officetest.Commune))
+	officetest.Must(t, kept.Strike(ctx, p.Officer(n.Code), e.Ref, "sai"))
+	expect(row+"false|", false)
+
+	officetest.Must(t, n.Store.Update(ctx, func(tx *store.Tx) error {
+		var entry store.Aged
+		first := func(_ string, a store.Aged) bool { entry = a; return false }
+		err := kept.Aged()(tx.Inherited(string(officetest.Commune)), "", first)
+		return errors.Join(err, entry.Delete(), tx.WantRewrite())
+	}))
+	expect("", true)
 }

@@ -24,7 +24,6 @@ type subject struct {
 	layout     formLayout
 	answers    filled
 	own        []ledger.OwnPart
-	certified  []certbook.Entry
 	course
 }
 
@@ -58,9 +57,6 @@ func (s *subject) rows() []Table {
 	}
 	for _, f := range s.files() {
 		out = append(out, s.fileRow(f))
-	}
-	for _, c := range s.certified {
-		out = append(out, s.certificationRow(c))
 	}
 	return out
 }

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/certification/formula"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -105,6 +106,8 @@ type builder struct {
 	tables  map[string]string     // by field
 	layouts map[string]formLayout // by procedure and version
 	changed map[digest.Digest]int64
+
+	wordings formula.Cache
 }
 
 func (src Source) batch(ctx context.Context, r Request) (Batch, error) {
@@ -138,7 +141,7 @@ func (b *builder) fill(ctx context.Context, t *store.Tx, from string) error {
 			continue
 		}
 		b.Blobs.Heavy.BeforeStep(ctx)
-		if err := b.add(t, id); err != nil {
+		if err := errors.Join(b.add(t, id), b.addCertifications(t, id)); err != nil {
 			c.Waiting, b.Waiting = append(c.Waiting, id), append(b.Waiting, Waiting{id, err.Error()})
 		}
 	}
@@ -161,9 +164,13 @@ func (b *builder) resume(t *store.Tx, from string) (c cursor, err error) {
 	if err != nil {
 		return c, err
 	}
+	arrivals, err := certify.Arrivals(t)
+	if err != nil {
+		return c, err
+	}
 	text, err := json.Marshal([]any{
 		b.Version, b.terms.look(), b.terms.Fields, b.Tables, b.fields, days.Version, office,
-		b.Routes.Tariffs(b.Today()), lists.Body, deletions,
+		b.Routes.Tariffs(b.Today()), lists.Body, deletions, arrivals,
 	})
 	if err != nil {
 		return c, err
@@ -185,7 +192,7 @@ func (b *builder) resume(t *store.Tx, from string) (c cursor, err error) {
 func (b *builder) advance(t *store.Tx, c *cursor) (ids []digest.Digest, err error) {
 	if c.Swept != lastID {
 		b.Sweep, b.More = &Range{c.Swept, lastID}, true
-		if ids, err = t.Feed().Chains(c.Swept, batchSize); len(ids) == batchSize {
+		if ids, err = chainsAfter(t, c.Swept); len(ids) == batchSize {
 			b.Sweep.Through = ids[batchSize-1]
 		}
 		c.Swept = b.Sweep.Through
@@ -199,6 +206,16 @@ func (b *builder) advance(t *store.Tx, c *cursor) (ids []digest.Digest, err erro
 	certified, last, errBooks := certify.ChangedAfter(t, c.Books, batchSize)
 	b.More, c.Books = len(entries) == batchSize || len(certified) == batchSize, last
 	return append(ids, certified...), errors.Join(err, errBooks)
+}
+
+// chainsAfter lists the next dossiers of a sweep: those that are here, and those of which a book has rows.
+func chainsAfter(t *store.Tx, after digest.Digest) ([]digest.Digest, error) {
+	here, errHere := t.Feed().Chains(after, batchSize)
+	certified, err := certify.ChainsAfter(t, after, batchSize)
+	all := slices.Concat(here, certified)
+	slices.SortFunc(all, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
+	all = slices.Compact(all)
+	return all[:min(len(all), batchSize)], errors.Join(errHere, err)
 }
 
 // addFieldTables gives each field its table, so that a query works before the first dossier has come.
@@ -236,16 +253,13 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	if err != nil && root.Code != "" {
 		return err
 	}
-	if s.certified, err = certify.EntriesOf(t, id); err != nil {
-		return err
-	}
 	s.answers = s.layout.read(root.Submission.Answers, b.Routes.SharedLists())
 	s.own = b.Ledger.OwnParts(d.Tree)
 	s.course = courseOf(d.Tree, s.own, days)
 	for _, row := range s.rows() {
 		b.merge(row)
 	}
-	b.changed[id] = max(d.Changed(), s.certifiedAt())
+	b.changed[id] = d.Changed()
 	return nil
 }
 

@@ -73,7 +73,7 @@ func (an *Answers) Serve(ctx context.Context, from replication.Name, q peer.Ques
 			a.Error.Op = ledger.LostFileOp
 		} else if ledger.SaysLost(err) {
 			a.Error.Op = ledger.LostDossierOp
-		} else if _, destroyed := ledger.AsDestroyed(err); destroyed {
+		} else if e, ok := errors.AsType[*directory.Error](err); ok && e.Op == ledger.DestroyedDossierOp {
 			a.Error.Op = ledger.DestroyedDossierOp
 		}
 	}

@@ -94,7 +94,7 @@ func assemble(c Config) *Office {
 		}
 		books = certify.New(here, certify.Config{
 			Rights: &o.Rights, Staff: &o.Staff, Looks: &o.Looks, Plots: onLand, Auditor: &o.Auditor, Batches: batches,
-			Trays: &o.Trays, Issuer: &o.Issuer, Files: &o.Mender,
+			Trays: &o.Trays, Issuer: &o.Issuer, Files: &o.Mender, Pointers: &o.Whom.Pointers,
 		})
 	)
 	*o = Office{
@@ -358,6 +358,7 @@ func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Wh
 		},
 		Pointers: reuse.Pointers{
 			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Servers: c.Pointers, Removals: c.Destructions,
+			Copies: copies,
 		},
 		Holder: reuse.Holder{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Kinds: &w.Kinds, Mender: &o.Mender,

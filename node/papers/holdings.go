@@ -120,14 +120,10 @@ func (h *Holdings) dossiersOf(
 		rows, err = ledger.AcceptedOf(t, identity, maxDossiers)
 		return err
 	})
+	if err == nil {
+		copies, err = h.copiesOf(identity, rows)
+	}
 	for _, r := range rows {
-		if h.Copies != nil {
-			some, err := h.Copies.CertifiedIn(r.Chain)
-			if err != nil {
-				return nil, copies, err
-			}
-			copies = Certified{append(copies.Held, some.Held...), append(copies.Void, some.Void...)}
-		}
 		if !h.Rights.SeesRow(actor, r) {
 			continue
 		}

@@ -2,15 +2,19 @@ package reuse
 
 import (
 	"context"
+	"errors"
 	"io"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/custody"
+	"motcua/node/internal/recovery/deposit"
 	"motcua/node/ledger"
 	"motcua/node/papers"
 	"motcua/node/peer"
+	"motcua/node/store"
 	"motcua/node/text"
 )
 
@@ -53,21 +57,44 @@ func (h *Holder) pickUp(ctx context.Context, from string, w Wish) (none dossier.
 	if err := RequireOffice(h.Premises, from); err != nil && from != string(h.Code) {
 		return none, nil, err
 	}
-	row, err := h.Ledger.RowByCode("pick up", w.Code, h.Ledger.AnswersFor)
-	if err != nil || h.Copies == nil {
-		return none, nil, errNotHeld
+	var a dossier.Attachment
+	chain, err := h.chainOf(w.Code)
+	if err == nil {
+		a, err = h.Copies.PickUp(chain, w.PickUp)
 	}
-	a, err := h.Copies.PickUp(row.Chain, w.PickUp)
+	if err == nil && h.mayLackStrikes() || directory.CodeOf(err) == directory.NotFound && h.lacksBooksOf(w.Code) {
+		err = errSilent
+	}
 	if err != nil {
 		return none, nil, err
 	}
 	bearer := directory.Account{ID: "pick-up", Name: text.VI.T("ecopy.bearer"), Kind: directory.Citizen}
 	origin := ledger.LookOrigin{Office: from, Purpose: ledger.LookApplicant}
-	if err := h.Looks.Record(ctx, row.Chain, bearer, origin); err != nil {
+	if err := h.Looks.Record(ctx, chain, bearer, origin); err != nil {
 		return none, nil, err
 	}
 	r, err := h.Mender.OpenWhole(ctx, a)
 	return a, r, err
+}
+
+// mayLackStrikes tells whether the office has lost data, and still waits for what it had deposited.
+func (h *Holder) mayLackStrikes() bool {
+	status, err := deposit.StatusOf(h.Store)
+	return err != nil || status == deposit.Waiting
+}
+
+// lacksBooksOf tells whether this office is to keep the books of the one that gave a code, and does not have them all.
+func (h *Holder) lacksBooksOf(code string) bool {
+	parsed, err := dossier.ParseCode(code)
+	if err != nil || custody.Of(h.Premises, parsed.Office).Keeper() != h.Code {
+		return false
+	}
+	whole := false
+	err = h.Store.View(func(t *store.Tx) error {
+		whole, err = custody.IsWhole(h.Premises, t, parsed.Office)
+		return err
+	})
+	return err != nil || !whole
 }
 
 // Download opens a certified copy that was found for a claim, for its owner to keep. Close the reader.
@@ -87,7 +114,7 @@ func (f *Finder) Download(
 
 var errSilent = directory.Errorf("reuse", directory.NoLeader, "the office that holds the copy does not answer")
 
-// PickUp opens the certified copy of a dossier's code and a pick-up code, at whichever office has signed it. It fails
+// PickUp opens the certified copy of a dossier's code and a pick-up code, at whichever office keeps it. It fails
 // with directory.NotFound for wrong codes, Conflict for a copy that is not signed yet, and NoLeader where that office
 // does not answer. Close the reader.
 func (f *Finder) PickUp(ctx context.Context, dossierCode, code string) (peer.File, io.ReadCloser, error) {
@@ -95,13 +122,30 @@ func (f *Finder) PickUp(ctx context.Context, dossierCode, code string) (peer.Fil
 	if _, known := f.Directory.Office(parsed.Office); err != nil || !known || code == "" {
 		return peer.File{}, nil, errNotHeld
 	}
-	info, r, err := f.open(ctx, parsed.Office, Wish{Code: dossierCode, PickUp: code})
-	switch cause := directory.CodeOf(err); {
-	case cause == directory.Newer: // a node of a release, which has signed no copy
-		err = errNotHeld
-	case err != nil && cause != directory.NotFound && cause != directory.Conflict && parsed.Office != f.Code:
-		f.Log.Debug("a certified copy was not fetched", "peer", parsed.Office, "err", err)
-		err = errSilent
+	// The keeper has the copies of a closed office. Any successor may have signed one for a dossier that it was handed.
+	keeper := custody.Of(f.Premises, parsed.Office).Keeper()
+	others := slices.DeleteFunc(f.Routes.Holders(string(parsed.Office), dossierCode), func(o directory.OfficeCode) bool {
+		return o == keeper || f.Routes.IsGone(string(o))
+	})
+	var why error = errNotHeld
+	for _, office := range slices.Insert(others, 0, keeper) {
+		info, r, err := f.open(ctx, office, Wish{Code: dossierCode, PickUp: code})
+		switch cause := directory.CodeOf(err); {
+		case err == nil || cause == directory.Conflict || IsDestroyed(err):
+			return info, r, err
+		case cause == directory.NotFound || cause == directory.Newer: // the latter is a node that signs no copies
+		case office == f.Code:
+			why = err
+		case office == keeper || !f.IsClosed(office):
+			f.Log.Debug("a certified copy was not fetched", "peer", office, "err", err)
+			why = errSilent
+		}
 	}
-	return info, r, err
+	return peer.File{}, nil, why
+}
+
+// IsDestroyed tells whether [Finder.PickUp] has failed because the copy was destroyed with its dossier.
+func IsDestroyed(err error) bool {
+	e, ok := errors.AsType[*directory.Error](err)
+	return ok && e.Op == ledger.DestroyedDossierOp
 }

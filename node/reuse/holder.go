@@ -93,7 +93,8 @@ func (h *Holder) List(ctx context.Context, from string, c Claim) (out []Past, _ 
 		}
 		out = append(out, p)
 	}
-	return out, err
+	detached, errDetached := h.listDetached(ctx, from, c)
+	return append(out, detached...), errors.Join(err, errDetached)
 }
 
 func (h *Holder) rowsOf(c Claim) (rows []store.Row, err error) {
@@ -225,18 +226,21 @@ func (h *Holder) values(d ledger.Tree) map[string]string {
 	return values
 }
 
+func (w Wish) purpose() string {
+	if w.Download {
+		return ledger.LookApplicant
+	}
+	return ledger.LookReuse
+}
+
 // use reads the dossier of a wish, and records the look.
 func (h *Holder) use(ctx context.Context, from string, w Wish) (d ledger.Tree, err error) {
 	if err := h.admit(from, w.Claim); err != nil {
 		return d, err
 	}
 	r, err := h.Ledger.RowByCode("reuse", w.Code, func(r store.Row) bool { return h.opens(w.Claim, r) })
-	purpose := ledger.LookReuse
-	if w.Download {
-		purpose = ledger.LookApplicant
-	}
 	if err == nil {
-		err = h.record(ctx, from, w.Claim, r.Chain, purpose)
+		err = h.record(ctx, from, w.Claim, r.Chain, w.purpose())
 	}
 	if err != nil {
 		return d, err
@@ -271,6 +275,9 @@ func (h *Holder) open(ctx context.Context, from string, w Wish) (none dossier.At
 		return h.pickUp(ctx, from, w)
 	}
 	d, err := h.use(ctx, from, w)
+	if err != nil && directory.CodeOf(err) == directory.NotFound {
+		d.Root.Chain, err = h.useDetached(ctx, from, w)
+	}
 	if err != nil {
 		return none, nil, err
 	}
@@ -286,6 +293,9 @@ func (h *Holder) open(ctx context.Context, from string, w Wish) (none dossier.At
 	i := slices.IndexFunc(held, func(v papers.Held) bool { return v.Sealed.Blob == w.Blob })
 	if i < 0 {
 		return none, nil, errNotHeld
+	}
+	if i < len(copies.Held) && h.mayLackStrikes() {
+		return none, nil, errSilent
 	}
 	r, err := h.Mender.OpenWhole(ctx, held[i].Sealed)
 	return held[i].Sealed, r, err

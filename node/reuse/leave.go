@@ -17,12 +17,37 @@ const leaving = store.Book[string]("reuse/leaving")
 // maxOfPerson bounds the rows of one person among which a dossier of this office is looked for.
 const maxOfPerson = 2000
 
-// Leave notes that the dossier of a row is destroyed. If it was its person's last here, their pointer goes too.
+// Leave notes that the dossier of a row is about to be destroyed. If it is its person's last here, their pointer goes
+// too, unless it leads to a certified copy.
 func (p *Pointers) Leave(t *store.Tx, r store.Row) error {
-	if term := ledger.SubjectOf(r); term != "" && r.Code != "" && p.Removals != nil && !r.Copy {
-		return leaving.Put(t, term, term)
+	if r.Code == "" {
+		return nil
 	}
-	return nil
+	who, err := ledger.ApplicantOf(t, r.Chain)
+	if kept, ok := p.Copies.(books); ok && err == nil {
+		err = kept.Detach(t, r.Chain, who)
+	}
+	if err != nil || r.Copy {
+		return ledger.UnlessDamaged(err)
+	}
+	return p.release(t, ledger.SubjectOf(r), who.Identity)
+}
+
+// Release notes that a person's certified copy is destroyed. Their pointer goes if nothing else of theirs is here.
+func (p *Pointers) Release(t *store.Tx, identity string) error {
+	return p.release(t, ledger.SubjectTerm(identity), identity)
+}
+
+func (p *Pointers) release(t *store.Tx, term, identity string) error {
+	if term == "" || p.Removals == nil {
+		return nil
+	}
+	if kept, ok := p.Copies.(books); ok {
+		if left, err := kept.CopiesOf(t, identity); err != nil || len(left) > 0 {
+			return ledger.UnlessDamaged(err)
+		}
+	}
+	return leaving.Put(t, term, term)
 }
 
 // unpoint has the directory remove the pointers of some persons of whom no dossier is left.

@@ -14,7 +14,7 @@ func (p *Pointers) Module() module.Module {
 		Jobs:      p.Jobs,
 		Questions: peer.Topics{SecretTopic: peer.Serving(p.ServeSecret)},
 		Tables: []lifecycle.Table{
-			lifecycle.Cache(lifecycle.Book(secrets), lifecycle.Book(told)),
+			lifecycle.Cache(lifecycle.Book(secrets), lifecycle.Book(told), lifecycle.Book(ownersTold)),
 			{
 				Place: lifecycle.Book(leaving),
 				Title: directory.Text{VI: "Chỉ dẫn đến hồ sơ đã tiêu hủy", EN: "Pointers to destroyed dossiers"},

@@ -38,6 +38,7 @@ type Pointers struct {
 	Removals interface {
 		Unpoint(context.Context, []directory.Tag) error
 	}
+	Copies Copies // nil where none are certified
 }
 
 // Secret keys the tags of one office.
@@ -136,7 +137,7 @@ func (p *Pointers) Tell(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(p.unpoint(ctx, secret), p.point(ctx, secret))
+	return errors.Join(p.unpoint(ctx, secret), p.point(ctx, secret), p.pointOwners(ctx, secret))
 }
 
 func (p *Pointers) point(ctx context.Context, secret Secret) error {

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/serial"
+	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
@@ -15,32 +16,69 @@ type Line struct {
 	serial.Line[Document]
 	Subject directory.Text // the name of its procedure
 	Amended dossier.Amendment
+	// HasDossier is false where its dossier is destroyed, or with another successor.
+	HasDossier bool
+}
+
+// Reader reads the register of one office.
+type Reader struct {
+	register *Register
+	From     directory.OfficeCode // the closed office, "" for this one
+}
+
+// Inherited lists the closed offices whose registers are kept here.
+func (r *Register) Inherited() ([]directory.OfficeCode, error) { return book.Inherited(r.Premises) }
+
+// Of returns the register of one of those, or this office's own for "". It fails with [serial.ErrNotInherited].
+func (r *Register) Of(office directory.OfficeCode) (Reader, error) {
+	from, err := book.Choose(r.Premises, office)
+	return Reader{r, from}, err
+}
+
+// Lines is [Reader.Lines] for this office.
+func (r *Register) Lines(actor directory.Account, s serial.Series) ([]Line, error) {
+	return Reader{register: r}.Lines(actor, s)
+}
+
+// Standings is [Reader.Standings] for this office.
+func (r *Register) Standings(year int) ([]Standing, error) {
+	return Reader{register: r}.Standings(year)
 }
 
 // Lines lists a series for a member of staff. Recipients outside his or her fields are left out, except for a records
 // clerk.
-func (r *Register) Lines(actor directory.Account, s serial.Series) (out []Line, err error) {
+func (rd Reader) Lines(actor directory.Account, s serial.Series) (out []Line, err error) {
+	r := rd.register
 	if err := r.RequireStaff("outgoing register", actor); err != nil {
 		return nil, err
 	}
 	var recalls []store.Recall
-	var all []serial.Line[Document]
-	err = r.Store.View(func(t *store.Tx) (err error) {
-		if all, err = book.Lines(t, s); err == nil {
-			recalls, err = store.RecallsOf(t).List("")
+	err = r.Store.View(func(t *store.Tx) error {
+		all, err := book.Lines(t.Inherited(string(rd.From)), s)
+		if err != nil {
+			return err
 		}
+		for _, l := range all {
+			_, err := t.Rows().Get(l.Of.Chain)
+			if ledger.UnlessGone(err) != nil {
+				return err
+			}
+			out = append(out, Line{Line: l, HasDossier: err == nil})
+		}
+		recalls, err = store.RecallsOf(t).List("")
 		return err
 	})
 	amended, clerk := map[string]dossier.Amendment{}, r.IsClerk(actor)
 	for _, rc := range recalls {
 		amended[rc.Ref] = dossier.Amendment{At: rc.At, Corrected: rc.Corrected}
 	}
-	for _, l := range all {
+	for i, l := range out {
 		p, _ := r.Catalogue.Procedure(l.Of.Procedure, l.Of.ProcVersion)
 		if !clerk && !r.rights.Sees(actor, p) {
-			l.Of.Recipient = ""
+			out[i].Of.Recipient = ""
 		}
-		out = append(out, Line{l, p.Name, amended[l.Of.Ref]})
+		out[i].Subject = p.Name
+		out[i].Amended = amended[l.Of.Ref]
 	}
 	return out, err
 }
@@ -55,10 +93,11 @@ type Standing struct {
 }
 
 // Standings lists all [Kinds] in a year, and behind them the signs that were only typed.
-func (r *Register) Standings(year int) (out []Standing, err error) {
+func (rd Reader) Standings(year int) (out []Standing, err error) {
+	r := rd.register
 	err = r.Store.View(func(t *store.Tx) error {
 		s, errSettings := r.settings(t)
-		used, err := book.Kinds(t, year)
+		used, err := book.Kinds(t.Inherited(string(rd.From)), year)
 		kinds := Kinds()
 		for _, sign := range used {
 			if !slices.ContainsFunc(kinds, func(k Kind) bool { return k.Sign == sign }) {
@@ -66,6 +105,10 @@ func (r *Register) Standings(year int) (out []Standing, err error) {
 			}
 		}
 		for _, k := range kinds {
+			if rd.From != "" { // it has no next number
+				out = append(out, Standing{Kind: k, Used: slices.Contains(used, k.Sign)})
+				continue
+			}
 			st, errOne := standingOf(t, serial.Series{Year: year, Kind: k.Sign}, s.Office)
 			st.Kind, st.Used = k, slices.Contains(used, k.Sign)
 			out, err = append(out, st), errors.Join(err, errOne)

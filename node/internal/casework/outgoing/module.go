@@ -13,7 +13,6 @@ func (r *Register) Module() module.Module {
 	entries, counts, losses := book.Places()
 	title := directory.Text{VI: "Sổ văn bản đi", EN: "Register of outgoing documents"}
 	settingsTitle := directory.Text{VI: "Thiết lập sổ văn bản đi", EN: "Settings of outgoing documents"}
-	stays := lifecycle.Stays(directory.Text{VI: "Xuất sổ và bàn giao.", EN: "Export the register and hand it over."})
 	lost := lifecycle.Lost(directory.Text{
 		VI: "Đối chiếu sổ với các văn bản đã ban hành.",
 		EN: "Compare the register with the documents that were issued.",
@@ -28,12 +27,21 @@ func (r *Register) Module() module.Module {
 				EN: "The recipient and the subject of a document",
 			}, r.documentSearch()),
 			Kept:   lifecycle.Scheduled(retention.Outgoing, aged()),
-			Merger: stays,
+			Merger: lifecycle.ReadOnly,
 			Loss:   lost,
 		},
 		{
 			Place:   counts,
-			Parts:   []store.Place{lifecycle.Book(holders), lifecycle.Book(holds)},
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.ReadOnly,
+			Loss:    lost,
+		},
+		{
+			Place:   lifecycle.Book(holders),
+			Parts:   []store.Place{lifecycle.Book(holds)},
 			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,

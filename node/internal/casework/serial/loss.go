@@ -43,7 +43,7 @@ func (l losses) after(loss int64) losses {
 func (b Book[T]) losses(t *store.Tx) (losses, error) {
 	l, _, errOwn := b.lossTable().Get(t, "")
 	loss, err := ledger.LastLoss(t)
-	if loss != l.Loss && loss != 0 {
+	if loss != l.Loss && loss != 0 && t.InheritedFrom() == "" { // a keeper gives no number in an inherited book
 		l = l.after(loss)
 	}
 	return l, errors.Join(errOwn, err)

@@ -49,6 +49,9 @@ type Entry struct {
 
 	// Electronic says that one of the Copies is a signed file.
 	Electronic bool `cbor:"30,keyasint,omitempty"`
+
+	// From is the closed office in whose book it was read, "" for this office's own. It is not stored.
+	From directory.OfficeCode `cbor:"-" json:"-"`
 }
 
 // PaperCopies are the Copies that get their formula on paper.

@@ -10,16 +10,17 @@ import (
 )
 
 // Aged walks the books, for the end of their retention. The months' tallies stay. An entry stays while it waits for
-// its signer or for a check, and as long as its electronic copy does.
+// its signer or for a check, which in inherited books nobody makes. Its electronic copy ends with it.
 func (b *Books) Aged() store.Walk {
 	return numbers.Walk(func(t *store.Tx, e certbook.Entry) (store.Aged, error) {
 		_, waits, errPile := piles.Get(t, pileKey(e))
 		_, isDoubled, errDoubled := doubled.Get(t, keyOf(e.Ref))
-		_, hasCopy, errCopy := ecopies.Get(t, ecopyKey(e))
 		return store.Aged{
-			About: []digest.Digest{e.Chain}, Unsettled: waits || isDoubled || hasCopy,
-			Delete: func() error { return b.unindex(t, e) },
-		}, errors.Join(errPile, errDoubled, errCopy)
+			About: []digest.Digest{e.Chain}, Unsettled: (waits || isDoubled) && t.InheritedFrom() == "",
+			Delete: func() error {
+				return errors.Join(b.deleteECopy(t, e), b.unindex(t, e), entriesPlace().Withdraw(t, ecopyKey(e)))
+			},
+		}, errors.Join(errPile, errDoubled)
 	})
 }
 
@@ -34,5 +35,7 @@ func (b *Books) unindex(t *store.Tx, e certbook.Entry) error {
 	for _, who := range e.Everybody() {
 		err = errors.Join(err, byPerson.Delete(t, who.Identity+"/"+keyOf(e.Ref)))
 	}
+	err = errors.Join(err, piles.Delete(t, pileKey(e)), doubled.Delete(t, keyOf(e.Ref)),
+		unscanned.Delete(t, keyOf(e.Ref)))
 	return errors.Join(err, byDossier.Delete(t, e.Chain.String()+keyOf(e.Ref)), b.Plots.Withdraw(t, e.Ref.String()))
 }

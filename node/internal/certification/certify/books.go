@@ -9,10 +9,8 @@
 //     an old copy out even with the line cut: see [Books.Witness].
 //   - A wrong entry is struck out and keeps its number. A closed year changes only by a signer's confirmation.
 //   - Of an electronic copy only the signed file is kept, for its person: see [ECopy].
-//
-// # Limits
-//
-// The books stay in the office and its backups. They travel in no parcel, and do not pass to a successor.
+//   - Entries and copies outlive their dossiers. After a merger one successor keeps them: see [Books.Of].
+//   - A dossier that one office has numbered gets no number at another: see [Case].
 package certify
 
 import (
@@ -43,7 +41,8 @@ type Books struct {
 	*premises.Premises
 	Config
 	turn     chan struct{} // held by whoever gives numbers or changes a series
-	wordings formula.Cache
+	wordings *formula.Cache
+	from     directory.OfficeCode // see [Books.Of]
 }
 
 // Config is what the books need of their office.
@@ -56,6 +55,10 @@ type Config struct {
 	Issuer *result.Issuer
 	Files  interface {
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
+	}
+	// Pointers lead other offices to a person's electronic copies. They may be nil.
+	Pointers interface {
+		Release(t *store.Tx, identity string) error
 	}
 	// Auditor finds out whether the office's data are an old copy of themselves, and notes it as a loss.
 	Auditor interface {
@@ -71,7 +74,7 @@ type Config struct {
 
 // New makes the books of an office.
 func New(here *premises.Premises, c Config) *Books {
-	return &Books{Premises: here, Config: c, turn: make(chan struct{}, 1)}
+	return &Books{Premises: here, Config: c, turn: make(chan struct{}, 1), wordings: new(formula.Cache)}
 }
 
 // The tables.
@@ -120,8 +123,16 @@ func (b *Books) lock(ctx context.Context) (unlock func(), err error) {
 	}
 }
 
-// update changes the books while nobody gives a number.
+// update is commit for what only the office that wrote the books may do.
 func (b *Books) update(ctx context.Context, change func(*store.Tx) error) error {
+	if b.from != "" {
+		return ErrDenied
+	}
+	return b.commit(ctx, change)
+}
+
+// commit changes the books while nobody gives a number.
+func (b *Books) commit(ctx context.Context, change func(*store.Tx) error) error {
 	if err := b.Clock.Ready(); err != nil {
 		return err
 	}
@@ -130,7 +141,7 @@ func (b *Books) update(ctx context.Context, change func(*store.Tx) error) error 
 		return err
 	}
 	defer unlock()
-	return b.Store.Update(ctx, change)
+	return b.Store.Update(ctx, func(t *store.Tx) error { return change(t.Inherited(string(b.from))) })
 }
 
 // Wording is the dated data of a day.
@@ -160,7 +171,7 @@ func find(t *store.Tx, r certbook.Ref) (certbook.Entry, error) {
 	if err == nil && !found {
 		err = ErrNoEntry
 	}
-	return e.Of, err
+	return readIn(t, e.Of), err
 }
 
 func replace(t *store.Tx, e certbook.Entry) error {
@@ -172,6 +183,9 @@ func listed(t *store.Tx, by store.Book[certbook.Ref], prefix string, n int) (out
 	refs, err := by.List(t, prefix, n)
 	for _, r := range refs {
 		e, err := find(t, r)
+		if errors.Is(err, ErrNoEntry) { // the rows of a hand-over come in any order
+			continue
+		}
 		if err != nil {
 			return nil, err
 		}

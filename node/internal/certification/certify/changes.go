@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/node/internal/certification/certbook"
@@ -33,8 +34,9 @@ const (
 
 func changeKey(n uint64) string { return fmt.Sprintf("%016x", n) }
 
-// logChange notes that an entry was made or changed.
+// logChange notes that an entry was made or changed. Own and inherited books share one log.
 func logChange(t *store.Tx, e certbook.Entry) error {
+	t = t.Inherited("")
 	last, errLast := LastChange(t)
 	said, err := json.Marshal([]any{last.Sum, e})
 	next := Position{last.Number + 1, digest.Of(said)}
@@ -64,7 +66,29 @@ func ChangedAfter(t *store.Tx, p Position, n int) (chains []digest.Digest, last 
 	return chains, last, err
 }
 
-// EntriesOf reads the entries of a dossier. The caller has checked that the reader may see that dossier.
-func EntriesOf(t *store.Tx, chain digest.Digest) ([]certbook.Entry, error) {
-	return listed(t, byDossier, chain.String(), MaxListed)
+// EntriesOf reads the entries of a dossier, own and inherited. The caller has checked that the reader may see them.
+func EntriesOf(t *store.Tx, chain digest.Digest) (out []certbook.Entry, err error) {
+	err = eachOffice(t, func(t *store.Tx) error {
+		some, err := listed(t, byDossier, chain.String(), MaxListed)
+		out = append(out, some...)
+		return err
+	})
+	return out, err
+}
+
+// ChainsAfter lists the next n dossiers that have entries, in the order of their ids. They need not be here.
+func ChainsAfter(t *store.Tx, after digest.Digest, n int) (out []digest.Digest, err error) {
+	err = eachOffice(t, func(t *store.Tx) error {
+		first := len(out)
+		return byDossier.Each(t, "", after.String()+"~", func(name string, _ certbook.Ref) (bool, error) {
+			chain, err := digest.Parse(name[:min(len(name), 2*digest.Size)])
+			if !slices.Contains(out[first:], chain) {
+				out = append(out, chain)
+			}
+			return len(out) < first+n, err
+		})
+	})
+	slices.SortFunc(out, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
+	out = slices.Compact(out)
+	return out[:min(len(out), n)], err
 }

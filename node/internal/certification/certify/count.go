@@ -31,7 +31,7 @@ func (all Parts) Sum() (sum certbook.Tally) {
 
 // Count counts a book in a period, which has both its days. It names nobody, so it asks for no right.
 func (b *Books) Count(book certbook.Book, p directory.Period) (out Parts, err error) {
-	err = b.Store.View(func(t *store.Tx) error { out, err = count(t, book, p); return err })
+	err = b.read(func(t *store.Tx) error { out, err = count(t, book, p); return err })
 	return out, err
 }
 
@@ -42,7 +42,7 @@ func count(t *store.Tx, book certbook.Book, p directory.Period) (out Parts, err 
 		last := directory.DateOf(time.Date(at.Year(), at.Month()+1, 0, 0, 0, 0, 0, directory.Zone))
 		part := Part{Period: directory.Period{From: day, To: min(last, p.To)}}
 		if at.Day() == 1 && part.To == last {
-			part.Tally, _, err = tallies.Get(t, tallyKey(certbook.Series{Year: at.Year(), Book: book}, int(at.Month())))
+			part.Tally, err = tallyOf(t, tallyKey(certbook.Series{Year: at.Year(), Book: book}, int(at.Month())))
 		} else {
 			err = eachOf(t, book, part.Period, func(e certbook.Entry) { part.Tally = part.Plus(certbook.TallyOf(e)) })
 		}
@@ -64,7 +64,7 @@ func eachOf(t *store.Tx, book certbook.Book, days directory.Period, visit func(c
 	}
 	return numbers.Each(t, seriesOf(s), month.First, func(e serial.Entry[certbook.Entry]) (bool, error) {
 		if days.Contains(e.Of.Day()) {
-			visit(e.Of)
+			visit(readIn(t, e.Of))
 		}
 		return e.Number < month.Last, nil
 	})
@@ -105,7 +105,7 @@ type Gap struct {
 // Gaps tells for which days of a period a count may be too low: the book was on paper, or has lost entries.
 func (b *Books) Gaps(book certbook.Book, p directory.Period) (out []Gap, err error) {
 	p.To = min(p.To, b.Today())
-	err = b.Store.View(func(t *store.Tx) error {
+	err = b.read(func(t *store.Tx) error {
 		until, err := onPaperUntil(t, book, p)
 		out = []Gap{{directory.Period{From: p.From, To: until}, serial.Run{Cause: serial.Paper}}}
 		for year := p.From.Time().Year(); year <= p.To.Time().Year() && err == nil; year++ {
@@ -172,7 +172,7 @@ func newYear(year int) time.Time { return time.Date(year, time.January, 1, 0, 0,
 // PassedOver lists the runs of a series that are in a paper book, or were lost. One without a time is a loss whose
 // last number nobody has named yet.
 func (b *Books) PassedOver(s certbook.Series) (out []serial.Run, err error) {
-	err = b.Store.View(func(t *store.Tx) error { out, err = passedOver(t, s); return err })
+	err = b.read(func(t *store.Tx) error { out, err = passedOver(t, s); return err })
 	return out, err
 }
 

@@ -3,7 +3,6 @@ package certify
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -13,20 +12,13 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
-	"motcua/node/store"
 )
 
-// Case is what the books have of one dossier.
-type Case struct {
-	Entries  []certbook.Entry
-	Prepared []certbook.Entry // typed when the dossier was received, and not entered yet
-}
-
-// Replaceable are the struck entries for which no other was made.
+// Replaceable are the struck entries for which no other was made, and can be made here.
 func (c Case) Replaceable() (out []certbook.Entry) {
 	for _, e := range c.Entries {
 		replaced := slices.ContainsFunc(c.Entries, func(x certbook.Entry) bool { return x.Replaces == e.Ref })
-		if e.Struck != nil && !replaced {
+		if e.Struck != nil && !replaced && c.Bar == "" {
 			out = append(out, e)
 		}
 	}
@@ -34,17 +26,6 @@ func (c Case) Replaceable() (out []certbook.Entry) {
 }
 
 func byTime(a, b certbook.Entry) int { return cmp.Compare(a.At, b.At) }
-
-// CaseOf reads what the books have of a dossier. The caller has checked that the reader may see that dossier.
-func (b *Books) CaseOf(chain digest.Digest) (c Case, err error) {
-	err = b.Store.View(func(t *store.Tx) error {
-		var errPrepared error
-		c.Prepared, _, errPrepared = prepared.Get(t, chain.String())
-		c.Entries, err = listed(t, byDossier, chain.String(), MaxListed)
-		return errors.Join(errPrepared, err)
-	})
-	return c, err
-}
 
 // EnterFor enters the papers of a dossier that the office has accepted before. If it came to the counter, a desk
 // officer ends it with that; any other goes on along its route. A dossier that has entries takes others only in
@@ -121,7 +102,9 @@ func (b *Books) mayEnter(h ledger.Held, c Case, by dossier.Act, papers int) erro
 	case s.Code == "" || s.Chain != h.Root.Chain || s.Submission.ForAnother() != "" || s.Paused(),
 		s.Outcome != dossier.Approved && (s.Outcome != 0 || s.Status.Ended()):
 		return refusal(RuleEntry, "certify.not_open")
-	case (len(c.Entries) > 0 || s.Status.Ended() && !b.KeptAt(h.Plan.Procedure, s.DecidedAt)) &&
+	case c.Bar != "":
+		return c.Bar.refusal()
+	case (len(c.Entries) > 0 || s.Status.Ended() && !c.Unnumbered && !b.KeptAt(h.Plan.Procedure, s.DecidedAt)) &&
 		papers > len(c.Replaceable()):
 		return refusal(RuleEntry, "certify.entered")
 	case len(c.Entries) > 0 && paidBack(s.Bill):

@@ -65,9 +65,13 @@ func beginECopy(t *store.Tx, e certbook.Entry) error {
 	return errors.Join(ecopies.Put(t, ecopyKey(e), c), unscanned.Put(t, keyOf(e.Ref), e.Ref))
 }
 
-// ECopyOf reads the electronic copy of an entry that the caller has read.
+// ECopyOf reads the electronic copy of an entry that the caller has read. It is zero for one that release 0.3
+// has destroyed with its dossier.
 func (b *Books) ECopyOf(e certbook.Entry) (c ECopy, err error) {
-	err = b.Store.View(func(t *store.Tx) error { c, _, err = ecopies.Get(t, ecopyKey(e)); return err })
+	err = b.Store.View(func(t *store.Tx) error {
+		c, _, err = ecopies.Get(t.Inherited(string(e.From)), ecopyKey(e))
+		return err
+	})
 	return c, err
 }
 
@@ -111,7 +115,8 @@ func (b *Books) checkECopy(e certbook.Entry) error {
 
 // MayScan tells whether somebody may scan the original of an entry, or scan it again.
 func (b *Books) MayScan(a directory.Account, e certbook.Entry) bool {
-	return e.Electronic && Waits(e) && slices.Contains(b.Roles(a), directory.DeskOfficer) && b.MayRead(a)
+	return e.From == "" && e.Electronic && Waits(e) &&
+		slices.Contains(b.Roles(a), directory.DeskOfficer) && b.MayRead(a)
 }
 
 // Tray is where a clerk gathers the pages of all originals of an entry's dossier.
@@ -148,7 +153,7 @@ func (b *Books) SaveScan(ctx context.Context, clerk directory.Account, e certboo
 // UnscannedIn lists the entries of a dossier whose original is still to be scanned.
 func (b *Books) UnscannedIn(chain digest.Digest) (out []certbook.Entry, err error) {
 	err = b.eachECopy(chain, func(e certbook.Entry, c ECopy) {
-		if Waits(e) && !c.Scanned() {
+		if e.From == "" && Waits(e) && !c.Scanned() {
 			out = append(out, e)
 		}
 	})
@@ -157,16 +162,31 @@ func (b *Books) UnscannedIn(chain digest.Digest) (out []certbook.Entry, err erro
 
 func (b *Books) eachECopy(chain digest.Digest, fn func(certbook.Entry, ECopy)) error {
 	return b.Store.View(func(t *store.Tx) error {
-		all, err := ecopies.List(t, chain.String(), MaxListed)
-		for _, c := range all {
-			e, err := find(t, c.Ref)
-			if err != nil {
-				return err
-			}
-			fn(e, c)
-		}
-		return err
+		return eachOffice(t, func(t *store.Tx) error { return ecopiesIn(t, chain, fn) })
 	})
+}
+
+func ecopiesIn(t *store.Tx, chain digest.Digest, fn func(certbook.Entry, ECopy)) error {
+	all, err := ecopies.List(t, chain.String(), MaxListed)
+	for _, c := range all {
+		e, err := find(t, c.Ref)
+		if errors.Is(err, ErrNoEntry) { // the rows of a hand-over come in any order
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		if e.Struck != nil {
+			c = c.struckOut()
+		}
+		fn(e, c)
+	}
+	return err
+}
+
+// struckOut is what is left of a copy after a strike.
+func (c ECopy) struckOut() ECopy {
+	return ECopy{Ref: c.Ref, Recalled: cmp.Or(c.Recalled, c.Signed.Plain)}
 }
 
 // changeECopy changes the copy of an entry that still waits, and then erases the file that it has given up.
@@ -195,6 +215,7 @@ func (b *Books) changeECopy(
 func rewrite(t *store.Tx, e certbook.Entry, change func(*ECopy) error) (freed []digest.Digest, _ error) {
 	before, _, err := ecopies.Get(t, ecopyKey(e))
 	after := before
+	after.Ref = e.Ref
 	if err = cmp.Or(err, change(&after)); err != nil {
 		return nil, err
 	}
@@ -222,8 +243,7 @@ func (b *Books) erase(ctx context.Context, freed []digest.Digest) {
 	}
 }
 
-// strikeECopy gives up the files of an entry that is being struck out, and recalls what was signed. Call the function
-// that it returns after the commit.
+// strikeECopy gives up the files of an entry that is being struck out. Call erase after the commit.
 func (b *Books) strikeECopy(t *store.Tx, e certbook.Entry) (erase func(context.Context), err error) {
 	if !e.Electronic {
 		return func(context.Context) {}, nil
@@ -231,17 +251,22 @@ func (b *Books) strikeECopy(t *store.Tx, e certbook.Entry) (erase func(context.C
 	inTray := false
 	freed, err := rewrite(t, e, func(c *ECopy) error {
 		inTray = e.SignedAt == 0 && !c.Scanned()
-		*c = ECopy{Ref: c.Ref, Recalled: c.Signed.Plain}
+		*c = c.struckOut()
 		return unscanned.Delete(t, keyOf(e.Ref))
 	})
-	if e.SignedAt != 0 {
-		recall := store.Recall{Ref: recallRef(e), Office: string(b.Code), At: e.Struck.At}
-		err = errors.Join(err, store.RecallsOf(t).Issue(recall))
-	}
 	return func(ctx context.Context) {
 		b.erase(ctx, freed)
 		b.eraseTrays(ctx, e.Chain, inTray)
 	}, err
+}
+
+// recall adds the recall of a struck entry's signed copy, in the name of the office that signed it.
+func (b *Books) recall(t *store.Tx, e certbook.Entry, add func(store.Recalls, store.Recall) error) error {
+	mayBeSigned := e.SignedAt != 0 || b.wasMerged(b.writer(t)) // the closed office may have signed it meanwhile
+	if !e.Electronic || !mayBeSigned {
+		return nil
+	}
+	return add(store.RecallsOf(t), store.Recall{Ref: recallRef(e), Office: string(b.writer(t)), At: e.Struck.At})
 }
 
 // eraseTrays ends the trays of a dossier, unless they are needed for its other papers and hold nothing that must go.

@@ -3,6 +3,7 @@ package certify
 import (
 	"cmp"
 	"crypto/subtle"
+	"errors"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -61,6 +62,9 @@ func (b *Books) PickUp(chain digest.Digest, typed string) (file dossier.Attachme
 			why = errUnsigned
 		}
 	})
+	if err == nil && errors.Is(why, ErrNoEntry) {
+		err = b.Store.View(func(t *store.Tx) error { return b.whyMissing(t, chain) })
+	}
 	return file, cmp.Or(err, why)
 }
 
@@ -68,7 +72,8 @@ func (b *Books) PickUp(chain digest.Digest, typed string) (file dossier.Attachme
 // served the person, and only until the end of the day on which the copy is signed.
 func (b *Books) MaySlip(a directory.Account, e certbook.Entry, c ECopy) bool {
 	inTime := e.SignedAt == 0 || directory.DateOf(premises.Millis(e.SignedAt)) == b.Today()
-	return c.PickUp != "" && inTime && (a.ID == e.Clerk.Account || a.ID == c.ScannedBy) && b.MayRead(a)
+	return e.From == "" && c.PickUp != "" && inTime &&
+		(a.ID == e.Clerk.Account || a.ID == c.ScannedBy) && b.MayRead(a)
 }
 
 // Slip is the paper that tells a person how to get the copies of a dossier. Page is the address at which they are

@@ -66,6 +66,9 @@ func searchWords(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry,
 	})
 	for _, n := range found[max(len(found)-MaxListed-1, 0):] {
 		e, err := find(t, certbook.Ref{Series: s, Number: n})
+		if errors.Is(err, ErrNoEntry) { // the rows of a hand-over come in any order
+			continue
+		}
 		if err != nil {
 			return nil, err
 		}

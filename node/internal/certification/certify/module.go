@@ -1,7 +1,6 @@
 package certify
 
 import (
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/base/module"
 	"motcua/node/internal/records/lifecycle"
@@ -13,10 +12,6 @@ import (
 func (b *Books) Module() module.Module {
 	entries, counts, losses := numbers.Places()
 	title := directory.Text{VI: "Sổ chứng thực", EN: "Certification books"}
-	stays := lifecycle.Stays(directory.Text{
-		VI: "Khóa sổ, in và bàn giao sổ.",
-		EN: "Close the books, print them and hand them over.",
-	})
 	lost := lifecycle.Lost(directory.Text{
 		VI: "Đối chiếu sổ với bản in và giấy tờ đã lưu.",
 		EN: "Compare the books with their printed pages and the documents on file.",
@@ -35,48 +30,59 @@ func (b *Books) Module() module.Module {
 				EN: "The names and identity numbers of the parties, and what was certified",
 			}, b.entrySearch()),
 			Kept:   lifecycle.Scheduled(retention.Certification, b.Aged()),
-			Merger: stays,
-			Loss:   lost,
+			Merger: lifecycle.ReadOnly.WithUnsettled(unsigned).OnArrival(b.entryArrived),
+			Loss:   lifecycle.Deposited(b.restoreStrike).AndLost(lost.Advice),
 		},
 		{
 			Place: counts,
 			Parts: []store.Place{
 				losses, lifecycle.Book(covers), lifecycle.Book(opened),
-				lifecycle.Book(tallies), lifecycle.Book(signedDays), lifecycle.Book(changes),
-				lifecycle.Book(lastChange),
+				lifecycle.Book(tallies), lifecycle.Book(signedDays), lifecycle.Book(deductions),
 			},
 			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
-			Merger:  stays,
+			Merger:  lifecycle.ReadOnly,
+			Loss:    lost,
+		},
+		{
+			Place:   lifecycle.Book(changes),
+			Parts:   []store.Place{lifecycle.Book(lastChange)},
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
 			Loss:    lost,
 		},
 		{
 			Place:   lifecycle.Book(prepared),
+			Parts:   []store.Place{lifecycle.Book(handedCases)},
 			Title:   title,
 			Owner:   lifecycle.Dossier(lifecycle.ByName),
 			Persons: lifecycle.OfDossier,
 			Kept:    lifecycle.WithOwner,
-			Merger:  stays,
+			Merger:  lifecycle.Joined("certification", b.packCase, takeCase),
 			Loss:    lost,
 		},
 		{
 			Place: lifecycle.Book(ecopies),
+			Parts: []store.Place{lifecycle.Book(owners), lifecycle.Book(byOwner)},
 			Title: directory.Text{
 				VI: "Bản sao điện tử được chứng thực",
 				EN: "Certified electronic copies",
 			},
-			Owner:   lifecycle.Dossier(byLeadingChain),
+			Owner:   lifecycle.Office,
 			Persons: b.ecopyPersons(),
-			Kept:    lifecycle.WithOwner,
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "Đề nghị người dân tải bản sao về trước khi bàn giao.",
-				EN: "Ask their owners to download them before the hand-over.",
+			Kept: lifecycle.Expiring(directory.Text{
+				VI: "đến khi số chứng thực bị gạch bỏ hoặc hết thời hạn bảo quản",
+				EN: "until their entry is struck out or destroyed",
 			}),
+			Merger: lifecycle.ReadOnly,
 			Loss: lifecycle.Lost(directory.Text{
-				VI: "Cấp lại bản sao còn thiếu và hủy lại bản sao đã hủy.",
-				EN: "Issue missing copies again, and strike out again those that were struck out.",
+				VI: "Cấp lại bản sao còn thiếu.",
+				EN: "Issue missing copies again.",
 			}),
 		},
 		{
@@ -95,7 +101,7 @@ func (b *Books) Module() module.Module {
 	}}
 }
 
-// byLeadingChain reads the chain with which a row's name begins.
-func byLeadingChain(row store.Stored) []string {
-	return []string{row.Name[:min(len(row.Name), 2*len(digest.Digest{}))]}
+func entriesPlace() store.Place {
+	entries, _, _ := numbers.Places()
+	return entries
 }

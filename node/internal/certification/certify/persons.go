@@ -10,7 +10,6 @@ import (
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/lifecycle"
-	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
@@ -22,11 +21,10 @@ func (b *Books) sight(a directory.Account) lifecycle.Sight {
 }
 
 func (b *Books) entrySearch() lifecycle.Search {
-	entries, _, _ := numbers.Places()
 	read := func(_ *store.Tx, e serial.Entry[certbook.Entry]) ([]lifecycle.Record, error) {
 		return []lifecycle.Record{recordOf(e.Of, e.Of.Everybody())}, nil
 	}
-	s := lifecycle.Rows("certification", entries, read).Indexed(findEntries)
+	s := lifecycle.Rows("certification", entriesPlace(), read).Indexed(findEntries)
 	s.Sight = b.sight
 	s.ByKey = true
 	return s
@@ -65,35 +63,32 @@ func (b *Books) ecopyPersons() lifecycle.Persons {
 	return lifecycle.Public(data, s)
 }
 
-// ecopyRecords gives a copy to the person of its dossier, which may have been corrected. Without the dossier, the
-// book says whose it is.
+// ecopyRecords gives a copy to its owner.
 func ecopyRecords(t *store.Tx, c ECopy) ([]lifecycle.Record, error) {
 	if c.Signed.Size == 0 && !c.Scanned() {
 		return nil, nil
 	}
 	e, err := find(t, c.Ref)
+	if errors.Is(err, ErrNoEntry) { // the rows of a hand-over come in any order
+		return nil, nil
+	}
 	if err != nil {
 		return nil, err
 	}
-	r := recordOf(e, e.Persons)
+	r := recordOf(e, nil)
 	r.Value = nil
 	if c.Signed.Size > 0 {
 		r.Files = []dossier.Attachment{c.Signed}
 	}
-	applicant, err := ledger.ApplicantOf(t, e.Chain)
-	if applicant.Name != "" {
-		r.Persons = []dossier.Applicant{applicant}
-	}
+	applicant, err := ownerOf(t, e)
+	r.Persons = []dossier.Applicant{applicant}
 	return []lifecycle.Record{r}, err
 }
 
 func findECopies(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
-	entries, err := entriesOfSubject(t, who)
+	named, err := chainsNaming(t, who.Identity)
 	chains := map[string]bool{}
-	for _, e := range entries {
-		chains[e.Chain.String()] = true
-	}
-	for _, chain := range who.Dossiers {
+	for _, chain := range append(named, who.Dossiers...) {
 		chains[chain.String()] = true
 	}
 	for _, chain := range slices.Sorted(maps.Keys(chains)) {

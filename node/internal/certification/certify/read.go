@@ -29,7 +29,7 @@ func (b *Books) view(actor directory.Account, read func(*store.Tx) error) error 
 	if !b.MayRead(actor) {
 		return ErrDenied
 	}
-	return b.Store.View(read)
+	return b.read(read)
 }
 
 // Months are the tallies of a series, January first.
@@ -49,7 +49,7 @@ func tallyKey(s certbook.Series, month int) string { return fmt.Sprintf("%s/%02d
 
 func monthsOf(t *store.Tx, s certbook.Series) (out Months, err error) {
 	for i := range out {
-		if out[i], _, err = tallies.Get(t, tallyKey(s, i+1)); err != nil {
+		if out[i], err = tallyOf(t, tallyKey(s, i+1)); err != nil {
 			return out, err
 		}
 	}
@@ -58,7 +58,7 @@ func monthsOf(t *store.Tx, s certbook.Series) (out Months, err error) {
 
 // Months counts a series. It names nobody, so it asks for no right.
 func (b *Books) Months(s certbook.Series) (out Months, err error) {
-	err = b.Store.View(func(t *store.Tx) error { out, err = monthsOf(t, s); return err })
+	err = b.read(func(t *store.Tx) error { out, err = monthsOf(t, s); return err })
 	return out, err
 }
 
@@ -87,7 +87,7 @@ func (b *Books) Month(actor directory.Account, s certbook.Series, month int) (ou
 			runs, err := numbers.Runs(t, seriesOf(s), next, e.Number-1)
 			out, next = withRuns(out, runs), max(next, e.Number+1)
 			if int(e.Of.Time().Month()) == month { // at midnight, and on paper, the numbers of two months can mix
-				out = append(out, Line{Entry: e.Of})
+				out = append(out, Line{Entry: readIn(t, e.Of)})
 			}
 			return true, err
 		})
@@ -121,7 +121,9 @@ func (b *Books) Each(
 	actor directory.Account, s certbook.Series, from uint32, fn func(certbook.Entry) (more bool, err error),
 ) error {
 	return b.view(actor, func(t *store.Tx) error {
-		return numbers.Each(t, seriesOf(s), from, func(e serial.Entry[certbook.Entry]) (bool, error) { return fn(e.Of) })
+		return numbers.Each(t, seriesOf(s), from, func(e serial.Entry[certbook.Entry]) (bool, error) {
+			return fn(readIn(t, e.Of))
+		})
 	})
 }
 
@@ -177,6 +179,9 @@ func searchIn(t *store.Tx, s certbook.Series, q Query) (out []certbook.Entry, er
 			return true, nil
 		}
 		e, err := find(t, r)
+		if errors.Is(err, ErrNoEntry) { // the rows of a hand-over come in any order
+			return true, nil
+		}
 		out = lastOf(out, e)
 		return true, err
 	})

@@ -70,7 +70,7 @@ const afterSeen = 500
 
 // Standing tells how far a series has come.
 func (b *Books) Standing(s certbook.Series) (out Standing, err error) {
-	err = b.Store.View(func(t *store.Tx) error { out, err = standing(t, s); return err })
+	err = b.read(func(t *store.Tx) error { out, err = standing(t, s); return err })
 	return out, err
 }
 
@@ -90,7 +90,7 @@ func (b *Books) Keeps(p directory.Procedure) bool {
 func (b *Books) KeptAt(p directory.Procedure, at int64) bool {
 	kind, certifies := b.Wording(b.Today()).KindOf(p.Code)
 	var since int64
-	err := b.Store.View(func(t *store.Tx) (err error) { since, _, err = opened.Get(t, string(kind.Book())); return err })
+	err := b.read(func(t *store.Tx) (err error) { since, _, err = opened.Get(t, string(kind.Book())); return err })
 	return certifies && err == nil && since != 0 && since <= at
 }
 
@@ -106,7 +106,7 @@ type GoOn struct {
 // MayGoOn tells whether somebody may say where a series stands. A clerk answers a doubt; only those who lead the
 // office move a series that has none. A book is opened by this year's last number, for it goes on from that.
 func (b *Books) MayGoOn(a directory.Account, s Standing) bool {
-	if s.Doubt == Unopened && s.Series != b.Current(s.Book) {
+	if b.from != "" || s.Doubt == Unopened && s.Series != b.Current(s.Book) {
 		return false
 	}
 	return s.Closing == nil && (b.Rights.Leads(a) || s.Doubt != "" && b.MayRead(a))
@@ -222,7 +222,7 @@ func doubtRule(s Standing) error {
 
 // Unclosed lists last year's series that have entries and are not closed.
 func (b *Books) Unclosed() (out []certbook.Series, err error) {
-	err = b.Store.View(func(t *store.Tx) error {
+	err = b.read(func(t *store.Tx) error {
 		for _, book := range certbook.Books() {
 			s := certbook.Series{Year: b.Current(book).Year - 1, Book: book}
 			c, _, errCover := covers.Get(t, s.String())

@@ -50,7 +50,7 @@ func (b *Books) Serve(ctx context.Context, actor directory.Account, chain digest
 func (p *Pen) enterImplied(batch *ledger.Batch, by dossier.Act, note string) (string, error) {
 	sub := batch.State.Submission
 	c, err := p.books.CaseOf(batch.State.Chain)
-	if err != nil || len(c.Entries) > 0 {
+	if err != nil || len(c.Entries) > 0 || c.Bar == NumberedBefore {
 		return note, err
 	}
 	plain := PlainEntry(sub.Applicant, cmp.Or(sub.Intake, &dossier.Intake{}).Subject,
@@ -58,6 +58,9 @@ func (p *Pen) enterImplied(batch *ledger.Batch, by dossier.Act, note string) (st
 	entries, err := p.books.Implied(batch.Plan.Procedure, plain, note)
 	if err != nil || len(entries) == 0 {
 		return note, err
+	}
+	if c.Bar == NotKnownYet {
+		return "", c.Bar.refusal()
 	}
 	batch.Change.Also(p.Write)
 	numbers, err := p.Enter(batch.State, by, entries)

@@ -197,7 +197,7 @@ func (b *Books) Reassign(ctx context.Context, actor directory.Account, r certboo
 		return err
 	}
 	return b.change(ctx, r, func(t *store.Tx, e *certbook.Entry) error {
-		if !Waits(*e) {
+		if !Waits(*e) || e.From != "" {
 			return refusal(RuleSigner, "certify.signed")
 		}
 		err := piles.Delete(t, pileKey(*e))

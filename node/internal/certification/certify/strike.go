@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"unicode/utf8"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/premises"
@@ -15,7 +17,7 @@ import (
 
 // change changes an entry of a year that is not closed.
 func (b *Books) change(ctx context.Context, r certbook.Ref, do func(*store.Tx, *certbook.Entry) error) error {
-	return b.update(ctx, func(t *store.Tx) error {
+	return b.commit(ctx, func(t *store.Tx) error {
 		e, errEntry := find(t, r)
 		c, _, err := covers.Get(t, r.Series.String())
 		if err = cmp.Or(errEntry, err); err != nil {
@@ -33,6 +35,9 @@ func (b *Books) change(ctx context.Context, r certbook.Ref, do func(*store.Tx, *
 
 // MayStrike tells whether somebody may strike an entry out: a signer of its book, or its clerk until it is signed.
 func (b *Books) MayStrike(a directory.Account, e certbook.Entry) bool {
+	if e.From != "" && !b.isKeeper(e.From) {
+		return false
+	}
 	return e.Struck == nil && (e.Clerk.Account == a.ID && e.SignedAt == 0 || b.MaySignIn(a, e.Ref.Book))
 }
 
@@ -50,21 +55,97 @@ func (b *Books) Strike(ctx context.Context, actor directory.Account, r certbook.
 		return refusal(RuleEntry, "certify.why_struck", certbook.MaxLine)
 	}
 	var erase func(context.Context)
-	err = b.change(ctx, r, func(t *store.Tx, e *certbook.Entry) (errCopy error) {
+	err = b.change(ctx, r, func(t *store.Tx, e *certbook.Entry) error {
 		if e.Struck != nil {
 			return nil
 		}
 		if e.SignedAt != seen.SignedAt {
 			return refusal(RuleSigner, "certify.signed")
 		}
-		month, _, err := tallies.Get(t, monthKey(*e))
+		if awaited, err := b.awaits(t, b.writer(t)); err != nil || awaited {
+			return cmp.Or(err, refusal(RuleEntry, "certify.arriving"))
+		}
 		e.Struck = &certbook.Strike{Why: why, By: actor.Name, At: b.Now().UnixMilli()}
-		erase, errCopy = b.strikeECopy(t, *e)
-		return errors.Join(err, errCopy, tallies.Put(t, monthKey(*e), month.Striking(*e)), piles.Delete(t, pileKey(*e)),
-			doubled.Delete(t, keyOf(r)), b.Plots.Withdraw(t, r.String()))
+		var err error
+		if erase, err = b.strikeOut(t, *e); err != nil {
+			return err
+		}
+		fact := struck{Ref: r, Chain: e.Chain, At: e.At, Strike: *e.Struck, SignedAt: e.SignedAt}
+		return errors.Join(b.recall(t, *e, store.Recalls.Issue),
+			entriesPlace().Deposit(t, ecopyKey(*e), e.Struck.At, fact))
 	})
 	if err == nil && erase != nil {
 		erase(ctx)
 	}
 	return err
+}
+
+// strikeOut makes all that is kept beside an entry follow its strike. Call erase after the commit.
+func (b *Books) strikeOut(t *store.Tx, e certbook.Entry) (erase func(context.Context), err error) {
+	erase, err = b.strikeECopy(t, e)
+	return erase, errors.Join(err, b.uncount(t, e), piles.Delete(t, pileKey(e)), doubled.Delete(t, keyOf(e.Ref)),
+		b.Plots.Withdraw(t, e.Ref.String()))
+}
+
+// deductions are strikes that their month's tally does not have, by month and number. After a merger two offices can
+// strike entries of one month out, and only one version of its tally would survive.
+const deductions = store.Book[deduction]("certify/deductions")
+
+// deduction is what a struck entry had counted. Keys are append only.
+type deduction struct {
+	Copies uint32 `cbor:"1,keyasint"`
+	Fee    uint64 `cbor:"2,keyasint"`
+}
+
+func (b *Books) uncount(t *store.Tx, e certbook.Entry) error {
+	if b.wasMerged(b.writer(t)) {
+		return deductions.Put(t, fmt.Sprintf("%s/%d", monthKey(e), e.Ref.Number), deduction{e.Copies, e.Fee})
+	}
+	month, _, err := tallies.Get(t, monthKey(e))
+	if err != nil {
+		return err
+	}
+	return tallies.Put(t, monthKey(e), month.Striking(e))
+}
+
+func tallyOf(t *store.Tx, month string) (certbook.Tally, error) {
+	tally, _, err := tallies.Get(t, month)
+	if err != nil || tally.Entries == 0 {
+		return tally, err
+	}
+	err = deductions.Each(t, month+"/", "", func(_ string, d deduction) (bool, error) {
+		tally = tally.Striking(certbook.Entry{Copies: d.Copies, Fee: d.Fee})
+		return tally.Entries > 0, nil
+	})
+	return tally, err
+}
+
+// struck is the deposit of a strike. Keys are append only.
+type struck struct {
+	Ref certbook.Ref `cbor:"1,keyasint"`
+	// Chain and At tell the entry from one that has got its number after a loss.
+	Chain    digest.Digest   `cbor:"2,keyasint"`
+	At       int64           `cbor:"3,keyasint"`
+	Strike   certbook.Strike `cbor:"4,keyasint"`
+	SignedAt int64           `cbor:"5,keyasint,omitempty"`
+}
+
+// restoreStrike strikes an entry out again after a loss. The sweep takes its files.
+func (b *Books) restoreStrike(t *store.Tx, _ string, s struck) error {
+	if awaited, err := b.awaits(t, b.writer(t)); err != nil || awaited {
+		return cmp.Or(err, errArriving)
+	}
+	e, err := find(t, s.Ref)
+	if errors.Is(err, ErrNoEntry) {
+		return nil
+	}
+	if err != nil || e.Struck != nil || e.Chain != s.Chain || e.At != s.At {
+		return err
+	}
+	e.Struck = &s.Strike
+	e.SignedAt = cmp.Or(e.SignedAt, s.SignedAt)
+	if _, err := b.strikeOut(t, e); err != nil {
+		return err
+	}
+	return errors.Join(b.recall(t, e, store.Recalls.Put), replace(t, e))
 }

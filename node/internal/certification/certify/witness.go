@@ -24,7 +24,7 @@ type Seen struct {
 
 // Latest is what a counter is to remember: the last entry of each book, in this year and the one before.
 func (b *Books) Latest() (out []Seen, err error) {
-	err = b.Store.View(func(t *store.Tx) error {
+	err = b.read(func(t *store.Tx) error {
 		for _, book := range certbook.Books() {
 			since, _, err := opened.Get(t, string(book))
 			for s := b.Current(book); err == nil && s.Year >= b.Current(book).Year-1; s.Year-- {
@@ -46,7 +46,7 @@ func (b *Books) Latest() (out []Seen, err error) {
 // entries that have got that number or a lower one meanwhile are marked as doubled.
 func (b *Books) Witness(ctx context.Context, actor directory.Account, remembered []Seen) error {
 	var news []Seen
-	err := b.Store.View(func(t *store.Tx) error {
+	err := b.read(func(t *store.Tx) error {
 		for _, s := range remembered {
 			change, err := compare(t, s)
 			if err != nil {
@@ -96,7 +96,7 @@ func (b *Books) noteLoss(ctx context.Context, lost []Seen) error {
 	}
 	defer unlock()
 	var known int64 // in whole seconds
-	err = b.Store.View(func(t *store.Tx) error { known, err = ledger.LastLoss(t); return err })
+	err = b.read(func(t *store.Tx) error { known, err = ledger.LastLoss(t); return err })
 	if err != nil || !slices.ContainsFunc(lost, func(s Seen) bool { return s.At >= known+1000 }) {
 		return err
 	}
@@ -155,7 +155,7 @@ func givenAgain(t *store.Tx, seen Seen) (out []certbook.Entry, _ error) {
 
 // Doubled lists the entries whose number was also given in lost work, until each is struck out or checked.
 func (b *Books) Doubled() (out []certbook.Entry, err error) {
-	err = b.Store.View(func(t *store.Tx) error { out, err = listed(t, doubled, "", MaxListed); return err })
+	err = b.read(func(t *store.Tx) error { out, err = listed(t, doubled, "", MaxListed); return err })
 	return out, err
 }
 

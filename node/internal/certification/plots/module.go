@@ -40,10 +40,7 @@ func tables() []lifecycle.Table {
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.UntilReplaced,
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "Giữ lại một bản sao lưu để tra cứu.",
-				EN: "Keep a backup for reference.",
-			}),
+			Merger:  lifecycle.ReadOnly,
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Đối chiếu với sổ chứng thực.",
 				EN: "Compare it with the certification books.",

@@ -83,7 +83,7 @@ func (r *Register) Withdraw(t *store.Tx, id string) error {
 	if err != nil || !noted {
 		return err
 	}
-	return cmp.Or(r.end(t, name), mentioned.Delete(t, id))
+	return cmp.Or(r.end(t.Inherited(""), name), mentioned.Delete(t, id))
 }
 
 func (r *Register) communes() *codelist.List {

@@ -26,6 +26,8 @@ import (
 type Book struct {
 	ui.Form
 	Heading  string
+	From     directory.OfficeCode // the closed office whose book it is
+	Offices  []ui.View
 	Books    []ui.View // the four books, and other years
 	Months   []ui.View
 	Search   ui.Field
@@ -65,18 +67,25 @@ func (p *pages) book(c *site.Request, a directory.Account) error {
 		return err
 	}
 	months, errMonths := p.books.Months(s.Series)
+	offices, errOffices := p.officeViews(c, c.Base()+seriesPath(s.Series))
+	arriving, errArriving := p.arriving(c.Lang)
 	warnings, err := p.warnings(c, a, s)
-	if err = errors.Join(errMonths, err); err != nil {
+	if err = errors.Join(errMonths, errOffices, errArriving, err); err != nil {
 		return err
 	}
 	words := site.Typed(in, "q")
 	out := Book{
-		Form: ui.Form{Once: site.NewOnce()}, Heading: bookName(c.Lang, s.Series), Books: p.bookViews(c, s.Series),
+		Form: ui.Form{Once: site.NewOnce()}, Heading: p.titled(c, bookName(c.Lang, s.Series)),
+		From: p.books.From(), Offices: offices, Books: p.bookViews(c, s.Series),
 		Series: s.Series.String(), Warnings: warnings, Summary: summary(c.Lang, s, months.Sum()),
 		Search: ui.Field{Name: "q", Label: c.Lang.T("certify.search"), Kind: ui.TextField, Value: words, Auto: "off"},
 	}
+	if out.From != "" && s.Closing == nil {
+		out.Summary = out.Summary[:1] // it has no next number
+	}
+	out.Summary = append(out.Summary, arriving...)
 	month := monthAsked(c, months)
-	out.Months, out.Buttons = monthViews(c, s.Series, months, month), p.bookButtons(c, a, s, months, month)
+	out.Months, out.Buttons = p.monthViews(c, s.Series, months, month), p.bookButtons(c, a, s, months, month)
 	if words != "" {
 		return p.search(c, a, out, s.Year, words)
 	}
@@ -131,7 +140,7 @@ func (p *pages) search(c *site.Request, a directory.Account, out Book, year int,
 	if err != nil {
 		return err
 	}
-	out.Heading, out.Over = c.Lang.T("certify.books"), c.Lang.T("certify.found", len(found), year)
+	out.Heading, out.Over = p.titled(c, c.Lang.T("certify.books")), c.Lang.T("certify.found", len(found), year)
 	if more {
 		out.Over = c.Lang.T("certify.found_more", len(found))
 	}
@@ -148,7 +157,7 @@ func linesOf(entries []certbook.Entry) (out []certify.Line) {
 
 func (p *pages) bookViews(c *site.Request, here certbook.Series) (out []ui.View) {
 	add := func(s certbook.Series, label string) {
-		out = append(out, ui.View{URL: c.Base() + seriesPath(s), Label: label, Here: s == here})
+		out = append(out, ui.View{URL: p.link(c, seriesPath(s)), Label: label, Here: s == here})
 	}
 	for _, book := range certbook.Books() {
 		add(certbook.Series{Year: here.Year, Book: book}, c.Lang.T("certify.book."+string(book)))
@@ -161,11 +170,11 @@ func (p *pages) bookViews(c *site.Request, here certbook.Series) (out []ui.View)
 	return out
 }
 
-func monthViews(c *site.Request, s certbook.Series, months certify.Months, here int) (out []ui.View) {
+func (p *pages) monthViews(c *site.Request, s certbook.Series, months certify.Months, here int) (out []ui.View) {
 	for i, t := range months {
 		if t.Last > 0 {
 			out = append(out, ui.View{
-				URL: c.Base() + seriesPath(s) + "?month=" + strconv.Itoa(i+1), Here: i+1 == here,
+				URL: p.link(c, seriesPath(s)+"?month="+strconv.Itoa(i+1)), Here: i+1 == here,
 				Label: fmt.Sprintf("%s (%d)", c.Lang.T("certify.month", i+1), t.Entries),
 			})
 		}
@@ -186,6 +195,9 @@ func summary(l text.Lang, s certify.Standing, year certbook.Tally) []string {
 
 // warnings are what needs somebody in a series, each with the page on which it is settled.
 func (p *pages) warnings(c *site.Request, a directory.Account, s certify.Standing) (out []ui.Link, err error) {
+	if p.books.From() != "" {
+		return nil, nil
+	}
 	if s.Doubt == certify.Lost || s.Doubt != "" && s.Series == p.books.Current(s.Book) {
 		out = append(out, ui.Link{URL: c.Base() + seriesPath(s.Series) + "/last", Label: doubtWords(c.Lang, s)})
 	}
@@ -205,6 +217,7 @@ func doubledWords(l text.Lang, e certbook.Entry) string {
 func (p *pages) bookButtons(
 	c *site.Request, a directory.Account, s certify.Standing, months certify.Months, month int,
 ) (out []ui.Link) {
+	from := p.books.From()
 	at := c.Base() + seriesPath(s.Series)
 	add := func(shown bool, url, label string) {
 		if shown {
@@ -213,14 +226,14 @@ func (p *pages) bookButtons(
 	}
 	hasLines, isPast := months[month-1].Last > 0 && p.books.MayRead(a), s.Year < p.books.Current(s.Book).Year
 	workbook := site.WorkbookLink(c, "all")
-	add(hasLines, at+"/pdf?month="+strconv.Itoa(month), c.Lang.T("certify.print_month", month))
+	add(hasLines, withOffice(at+"/pdf?month="+strconv.Itoa(month), from), c.Lang.T("certify.print_month", month))
 	add(hasLines, workbook.URL, workbook.Label)
-	add(hasLines, at+"/cover", c.Lang.T("certify.print_cover"))
-	add(s.Closing != nil, at+"/closing", c.Lang.T("certify.print_closing"))
-	add(s.Closing == nil && isPast && months.Sum().Last > 0 && p.books.MaySignIn(a, s.Book), at+"/close",
+	add(hasLines, withOffice(at+"/cover", from), c.Lang.T("certify.print_cover"))
+	add(s.Closing != nil, withOffice(at+"/closing", from), c.Lang.T("certify.print_closing"))
+	add(from == "" && s.Closing == nil && isPast && months.Sum().Last > 0 && p.books.MaySignIn(a, s.Book), at+"/close",
 		c.Lang.T("certify.close"))
 	add(!isPast && p.books.MayGoOn(a, s), at+"/last", c.Lang.T("certify.set_last"))
-	add(p.books.MayRead(a), reportURL(c, "", wholeYear(s.Year)), c.Lang.T("certify.report"))
+	add(p.books.MayRead(a), reportURL(c, from, "", wholeYear(s.Year)), c.Lang.T("certify.report"))
 	add(true, c.Base()+settingsPath, c.Lang.T("certify.settings"))
 	return out
 }
@@ -243,7 +256,7 @@ func entryTable(c *site.Request, lines []certify.Line, mixed bool) ui.Table {
 			out.Rows = append(out.Rows, ui.TableRow{Cells: cells})
 			continue
 		}
-		cells[0] = ui.Cell{Text: certbook.Digits(x.Ref.Number), URL: entryURL(c, x.Ref)}
+		cells[0] = ui.Cell{Text: certbook.Digits(x.Ref.Number), URL: withOffice(entryURL(c, x.Ref), x.From)}
 		if mixed {
 			cells[0].Small = l.T("certify.book." + string(x.Ref.Book))
 		}

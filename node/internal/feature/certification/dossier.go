@@ -7,6 +7,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -31,15 +32,7 @@ func (p *pages) onDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier])
 	if err != nil {
 		return err
 	}
-	for _, e := range held.Entries {
-		s.Page.Delivery = append(s.Page.Delivery, ui.Group{
-			Title: c.Lang.T("certify.entry", p.books.Wording(e.Day()).Number(e)), Change: entryURL(c, e.Ref),
-			Rows: []ui.Row{
-				{Label: c.Lang.T("certify.paper"), Value: e.Paper + ", " + countWords(c.Lang, e)},
-				{Label: c.Lang.T("certify.signer"), Value: nameAndTitle(e.Signer) + " (" + stateOf(c.Lang, e).Label + ")"},
-			},
-		})
-	}
+	s.Page.Delivery = append(s.Page.Delivery, p.numbersOf(c, held)...)
 	if slices.ContainsFunc(holding(held.Entries), func(e certbook.Entry) bool { return !e.Typed && onPaper(e) }) {
 		s.Page.Prints = append(s.Page.Prints, formulasPrint(c, v.Chain))
 	}
@@ -50,8 +43,15 @@ func (p *pages) onDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier])
 		}
 		return nil
 	}
+	if held.Bar == certify.NotKnownYet {
+		s.Page.News = append(s.Page.News, c.Lang.T("certify.not_known_yet"))
+	}
+	if held.Bar != "" {
+		return nil
+	}
 	enter := ui.Act{Label: c.Lang.T("certify.enter"), URL: enterURL(c, kind, v.Chain), Main: true}
-	overdue := len(held.Entries) == 0 && v.Outcome == dossier.Approved && p.books.KeptAt(v.Procedure, int64(v.Decided))
+	overdue := len(held.Entries) == 0 && v.Outcome == dossier.Approved &&
+		(held.Unnumbered || p.books.KeptAt(v.Procedure, int64(v.Decided)))
 	if overdue {
 		s.Page.News = append(s.Page.News, c.Lang.T("certify.unentered"))
 	}
@@ -74,7 +74,7 @@ func (p *pages) onDecision(c *site.Request, s desk.ActSlot) error {
 		return nil
 	}
 	held, err := p.books.CaseOf(v.Chain)
-	if kind, _ := p.books.Wording(c.Date()).KindOf(v.ProcCode); len(held.Entries) == 0 {
+	if kind, _ := p.books.Wording(c.Date()).KindOf(v.ProcCode); len(held.Entries) == 0 && held.Bar == "" {
 		s.Page.Before = append(s.Page.Before, ui.Link{URL: enterURL(c, kind, v.Chain), Label: c.Lang.T("certify.enter")})
 	}
 	return err

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -130,12 +131,21 @@ func (p *pages) describeECopy(c *site.Request, a directory.Account, e certbook.E
 		return nil
 	}
 	held, err := p.books.ECopyOf(e)
+	if err != nil {
+		return err
+	}
+	missing := held.Ref != e.Ref
+	whole, err := serial.IsWhole(p.books.Premises, e.From)
 	state, scan := "ecopy.unscanned", "ecopy.scan"
 	switch {
 	case e.Struck != nil && e.SignedAt != 0:
 		state = "ecopy.recalled"
 	case e.Struck != nil:
 		state = "ecopy.erased"
+	case missing && !whole:
+		state = "certify.arriving"
+	case missing:
+		state = "ecopy.destroyed"
 	case e.SignedAt != 0:
 		state = "ecopy.given"
 	case held.Scanned():
@@ -145,7 +155,7 @@ func (p *pages) describeECopy(c *site.Request, a directory.Account, e certbook.E
 	out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T("ecopy.tick"), Value: c.Lang.T(state)})
 	var buttons []ui.Link
 	add := func(shown bool, url, label string) {
-		if shown {
+		if shown && !missing && e.From == "" {
 			buttons = append(buttons, ui.Link{URL: url, Label: c.Lang.T(label)})
 		}
 	}

@@ -37,12 +37,16 @@ func (p *pages) entry(c *site.Request, a directory.Account) error {
 		return err
 	}
 	out := entryPage(c.Lang, p.books.Wording(e.Day()), e)
-	out.Once, out.Back = site.NewOnce(), c.Base()+seriesPath(e.Ref.Series)
-	out.Links = []ui.Link{{URL: c.Base() + "/desk/dossiers/" + e.Chain.String(), Label: c.Lang.T("certify.open_dossier")}}
+	out.Once, out.Back = site.NewOnce(), p.link(c, seriesPath(e.Ref.Series))
+	out.Over = p.titled(c, out.Over)
+	if held.HasDossier {
+		at := c.Base() + "/desk/dossiers/" + e.Chain.String()
+		out.Links = []ui.Link{{URL: at, Label: c.Lang.T("certify.open_dossier")}}
+	}
 	isThis := func(x certbook.Entry) bool { return x.Ref == e.Ref }
 	add := func(shown bool, url, label string) {
 		if shown {
-			out.Buttons = append(out.Buttons, ui.Link{URL: url, Label: c.Lang.T(label)})
+			out.Buttons = append(out.Buttons, ui.Link{URL: withOffice(url, e.From), Label: c.Lang.T(label)})
 		}
 	}
 	if slices.ContainsFunc(held.Replaceable(), isThis) {
@@ -52,9 +56,9 @@ func (p *pages) entry(c *site.Request, a directory.Account) error {
 	at, isOpen := entryURL(c, e.Ref), standing.Closing == nil
 	add(e.Struck == nil && !e.Typed && onPaper(e), c.Base()+printPath+"?entry="+e.Ref.String(), "certify.print")
 	add(e.Struck == nil && !e.Typed && onPaper(e), c.Base()+choosePath+"?entry="+e.Ref.String(), "certify.print_other")
-	add(isOpen && certify.Waits(e), at+"/signer", "certify.reassign")
+	add(isOpen && e.From == "" && certify.Waits(e), at+"/signer", "certify.reassign")
 	add(isOpen && p.books.MayStrike(a, e), at+"/strike", "certify.strike")
-	if slices.ContainsFunc(doubled, isThis) && p.books.Rights.Leads(a) {
+	if e.From == "" && slices.ContainsFunc(doubled, isThis) && p.books.Rights.Leads(a) {
 		out.Ask = &ui.TillForm{
 			Text: c.Lang.T("certify.doubled_help"), Action: at + "/checked", Button: c.Lang.T("certify.checked"),
 		}
@@ -143,14 +147,16 @@ func (p *pages) strike(c *site.Request, a directory.Account) error {
 	}
 	form := func(in url.Values) ui.Ask {
 		return ui.Ask{
-			Heading: c.Lang.T("certify.strike_of", p.books.Wording(e.Day()).Number(e)), Text: e.Names() + ": " + e.Paper,
+			Heading: p.titled(c, c.Lang.T("certify.strike_of", p.books.Wording(e.Day()).Number(e))),
+			Action:  p.link(c, site.PathOf(c)), Text: e.Names() + ": " + e.Paper,
 			Warning: warning, Button: c.Lang.T("certify.strike"), Danger: true,
 			Fields: []ui.Field{{
 				Name: "why", Label: c.Lang.T("certify.why"), Kind: ui.TextField, Value: site.Typed(in, "why"), Focus: true,
 			}},
 		}
 	}
-	return submit(c, entriesPath+"/"+e.Ref.String(), "why", form, func(in url.Values) ([]ui.Problem, error) {
+	back := withOffice(entriesPath+"/"+e.Ref.String(), e.From)
+	return submit(c, back, "why", form, func(in url.Values) ([]ui.Problem, error) {
 		return nil, p.books.Strike(c.R.Context(), a, e.Ref, site.Typed(in, "why"))
 	})
 }

@@ -72,7 +72,11 @@ func (p *pages) entriesOf(c *site.Request, a directory.Account, id string) ([]ce
 	if err != nil || len(held.Entries) == 0 {
 		return nil, cmp.Or[error](err, site.ErrNotFound)
 	}
-	_, err = p.books.Entry(c.R.Context(), a, held.Entries[0].Ref) // it records the look
+	books, err := p.books.Of(held.Entries[0].From)
+	if err != nil {
+		return nil, err
+	}
+	_, err = books.Entry(c.R.Context(), a, held.Entries[0].Ref) // it records the look
 	return held.Entries, err
 }
 
@@ -101,7 +105,8 @@ func (p *pages) printFormulas(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	job.Slip = p.books.Wording(entries[0].Day()).Slip(entries, p.headAt(entries[0].Time()).Name, lookup)
+	first := entries[0]
+	job.Slip = p.books.Wording(first.Day()).Slip(entries, p.headAt(first.From, first.Time()).Name, lookup)
 	document, err := job.Document()
 	if faults = append(faults, printFaults(c.Lang, err)...); len(faults) > 0 {
 		return showChoices(c, entries, settings.Layouts, faults)
@@ -119,8 +124,8 @@ func nothingToPrint(c *site.Request) error {
 	}}
 }
 
-func (p *pages) headAt(at time.Time) letter.Head {
-	return letter.HeadAt(p.books.Code, at, p.books.Directory.Office)
+func (p *pages) headAt(from directory.OfficeCode, at time.Time) letter.Head {
+	return letter.HeadAt(cmp.Or(from, p.books.Code), at, p.books.Directory.Office)
 }
 
 // arrange words each entry by its own day, in the layouts that were chosen for this print or else the usual ones.
@@ -144,7 +149,7 @@ func (p *pages) arrange(
 		layout := certprint.Layout(cmp.Or(in.Get(lengthOf(e.Kind)), string(usual.Of(e.Kind))))
 		if layout.Valid() {
 			job.Items = append(job.Items, certprint.Item{
-				Passages: p.books.Wording(e.Day()).Formula(e, p.headAt(e.Time()).Name), Layout: layout,
+				Passages: p.books.Wording(e.Day()).Formula(e, p.headAt(e.From, e.Time()).Name), Layout: layout,
 				Count: cmp.Or(each, int(e.PaperCopies()), 1),
 			})
 		}

@@ -39,7 +39,8 @@ func (p *pages) binderOf(c *site.Request, a directory.Account, month int) (b bin
 	if at.After(c.Now()) {
 		at = c.Now()
 	}
-	b.Series, b.Closing, b.wording, b.head = s.Series, s.Closing, p.books.Wording(directory.DateOf(at)), p.headAt(at)
+	b.Series, b.Closing, b.wording = s.Series, s.Closing, p.books.Wording(directory.DateOf(at))
+	b.head = p.headAt(p.books.From(), at)
 	b.Months, err = p.books.Months(s.Series)
 	return b, err
 }
@@ -79,7 +80,7 @@ func (p *pages) printMonth(c *site.Request, a directory.Account) error {
 	tally := b.Months[month-1]
 	parts := max(1, (int(tally.Entries+tally.Struck)+certprint.MaxEntries-1)/certprint.MaxEntries)
 	if parts > 1 && !q.Has("part") {
-		return c.Show(partsPage(c, b.Series, month, parts))
+		return c.Show(p.partsPage(c, b.Series, month, parts))
 	}
 	part, _ := strconv.Atoi(cmp.Or(q.Get("part"), "1"))
 	if part < 1 || part > parts {
@@ -97,17 +98,19 @@ func (p *pages) printMonth(c *site.Request, a directory.Account) error {
 	})
 }
 
-func partsPage(c *site.Request, s certbook.Series, month, parts int) ui.Board {
+func (p *pages) partsPage(c *site.Request, s certbook.Series, month, parts int) ui.Board {
 	list := ui.BoardSection{
 		Title: c.Lang.T("certify.print_month", month), Text: c.Lang.T("certify.parts_text", certprint.MaxEntries),
 	}
 	for part := 1; part <= parts; part++ {
 		list.Links = append(list.Links, ui.Link{
-			URL:   fmt.Sprintf("%s%s/pdf?month=%d&part=%d", c.Base(), seriesPath(s), month, part),
+			URL:   p.link(c, fmt.Sprintf("%s/pdf?month=%d&part=%d", seriesPath(s), month, part)),
 			Label: text.Upper(c.Lang.T("certify.part", part, parts)),
 		})
 	}
-	return ui.Board{Heading: bookName(c.Lang, s), Back: c.Base() + seriesPath(s), Sections: []ui.BoardSection{list}}
+	return ui.Board{
+		Heading: p.titled(c, bookName(c.Lang, s)), Back: p.link(c, seriesPath(s)), Sections: []ui.BoardSection{list},
+	}
 }
 
 // month words one part of a month's lines. The parts are about equal.
@@ -181,6 +184,7 @@ func (p *pages) printClosing(c *site.Request, a directory.Account) error {
 		if err != nil {
 			return nil, err
 		}
-		return printout.PDF(b.wording.Closing(b.Year, p.headAt(time.UnixMilli(b.Closing.At)), passed), printout.A4)
+		head := p.headAt(p.books.From(), time.UnixMilli(b.Closing.At))
+		return printout.PDF(b.wording.Closing(b.Year, head, passed), printout.A4)
 	})
 }

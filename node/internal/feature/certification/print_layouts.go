@@ -66,13 +66,14 @@ func printChoices(l text.Lang, entries []certbook.Entry, usual certify.Layouts, 
 // namedIn is the part of an address that says what is printed.
 func namedIn(c *site.Request) url.Values {
 	q := c.R.URL.Query()
-	return url.Values{"dossier": q["dossier"], "entry": q["entry"]}
+	return url.Values{"dossier": q["dossier"], "entry": q["entry"], "office": q["office"]}
 }
 
 func showChoices(c *site.Request, entries []certbook.Entry, usual certify.Layouts, faults []ui.Problem) error {
 	out := printChoices(c.Lang, entries, usual, c.R.URL.Query())
 	out.Form, out.Text = ui.Form{Once: site.NewOnce(), Problems: faults}, entries[0].Names()
-	out.Action, out.Back = c.Base()+choosePath+"?"+namedIn(c).Encode(), entryURL(c, entries[0].Ref)
+	out.Action = c.Base() + choosePath + "?" + namedIn(c).Encode()
+	out.Back = withOffice(entryURL(c, entries[0].Ref), entries[0].From)
 	for i, f := range out.Fields {
 		out.Fields[i].Error = out.Fault(f.Name)
 	}

@@ -55,7 +55,7 @@ func (p *pages) printPosting(c *site.Request, a directory.Account) error {
 		return cmp.Or[error](err, site.ErrNotFound)
 	}
 	day := e.Deed.Posting.From
-	sheet := p.books.Wording(day).Posting(e, p.headAt(day.Time()))
+	sheet := p.books.Wording(day).Posting(e, p.headAt("", day.Time()))
 	sheet.At = c.Now().Unix()
 	pdf, err := printout.PDF(sheet, printout.A4)
 	if err != nil {

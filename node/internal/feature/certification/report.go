@@ -1,6 +1,7 @@
 package certification
 
 import (
+	"cmp"
 	"errors"
 	"net/url"
 	"slices"
@@ -23,8 +24,8 @@ import (
 const reportPath = visitPath + "/report"
 
 func (p *pages) mountReport(h *site.Host, leaders *oversight.Feature) {
-	h.Desk("GET "+reportPath, p.report)
-	h.Desk("GET "+reportPath+"/{book}", p.counted)
+	h.Desk("GET "+reportPath, p.inBooks((*pages).report))
+	h.Desk("GET "+reportPath+"/{book}", p.inBooks((*pages).counted))
 	h.Menu.Add(site.Entry{
 		Group: site.MenuLead, Rank: 25, Label: "certify.report", Path: reportPath, Icon: "file",
 		About: "about.certify_report", For: p.books.MayRead,
@@ -35,6 +36,7 @@ func (p *pages) mountReport(h *site.Host, leaders *oversight.Feature) {
 // statement is the statutory form, filled in for a period.
 type statement struct {
 	report.Certification
+	from   directory.OfficeCode // the closed office whose books it counts
 	period directory.Period
 	counts map[certbook.Book]certify.Parts
 	notes  []string // why a number may be too low
@@ -47,6 +49,7 @@ func (p *pages) formOn(day directory.Date) report.Certification {
 
 func (p *pages) statementOf(l text.Lang, period directory.Period) (statement, error) {
 	out := statement{Certification: p.formOn(period.To), period: period, counts: map[certbook.Book]certify.Parts{}}
+	out.from = p.books.From()
 	gaps := map[certbook.Book][]certify.Gap{}
 	for _, book := range certbook.Books() {
 		parts, errCount := p.books.Count(book, period)
@@ -56,11 +59,12 @@ func (p *pages) statementOf(l text.Lang, period directory.Period) (statement, er
 		}
 		out.counts[book], gaps[book] = parts, own
 	}
-	out.notes = gapWords(l, gaps)
+	arriving, err := p.arriving(l)
+	out.notes = append(arriving, gapWords(l, gaps)...)
 	if n := out.counts[certbook.Copies].Sum().Uncounted; n > 0 {
 		out.notes = append(out.notes, l.T("certify.report_uncounted", n))
 	}
-	return out, nil
+	return out, err
 }
 
 // gapWords has one sentence for the books that lack the same days for the same reason.
@@ -94,16 +98,16 @@ func gapWords(l text.Lang, gaps map[certbook.Book][]certify.Gap) (out []string) 
 	return out
 }
 
-func reportURL(c *site.Request, book certbook.Book, p directory.Period) string {
+func reportURL(c *site.Request, from directory.OfficeCode, book certbook.Book, p directory.Period) string {
 	q := url.Values{"from": {string(p.From)}, "to": {string(p.To)}}
-	return strings.TrimSuffix(c.Base()+reportPath+"/"+string(book), "/") + "?" + q.Encode()
+	return withOffice(strings.TrimSuffix(c.Base()+reportPath+"/"+string(book), "/")+"?"+q.Encode(), from)
 }
 
 // total is the form's one line.
 func (s statement) total(c *site.Request) (out []ui.Figure) {
 	for _, col := range s.Columns {
 		out = append(out, ui.Figure{
-			N: col.Of(s.counts[col.Book].Sum()), Label: c.In(col.Name), URL: reportURL(c, col.Book, s.period),
+			N: col.Of(s.counts[col.Book].Sum()), Label: c.In(col.Name), URL: reportURL(c, s.from, col.Book, s.period),
 		})
 	}
 	return out
@@ -157,12 +161,17 @@ func (p *pages) report(c *site.Request, a directory.Account) error {
 	if period.To >= c.Date() {
 		s.notes = append(s.notes, c.Lang.T("figures.until_now", c.Lang.Time(c.Now())))
 	}
-	office := c.In(p.books.Ref(string(c.Here), min(period.To, c.Date())).Name)
+	office := p.officeName(c, s.from, min(period.To, c.Date()))
 	if site.WantsWorkbook(c) {
 		return p.sendStatement(c, s, office)
 	}
+	offices, err := p.officeViews(c, reportURL(c, "", "", period))
+	if err != nil {
+		return err
+	}
 	out := s.page(c, office, c.Date())
-	out.Links = []ui.Link{site.WorkbookLink(c, "form"), {URL: c.Base() + booksPath, Label: c.Lang.T("certify.books")}}
+	out.Terms = append(out.Terms, offices...)
+	out.Links = []ui.Link{site.WorkbookLink(c, "form"), {URL: p.link(c, booksPath), Label: c.Lang.T("certify.books")}}
 	return c.Show(out)
 }
 
@@ -187,7 +196,7 @@ func (s statement) page(c *site.Request, office string, today directory.Date) ui
 		row := ui.TableRow{Cells: []ui.Cell{{Text: c.Lang.Day(month.From) + " – " + c.Lang.Day(month.To)}}}
 		for _, col := range s.Columns {
 			n := col.Of(s.counts[col.Book][i].Tally)
-			row.Cells = append(row.Cells, figureCell(c.Lang, n, reportURL(c, col.Book, month.Period)))
+			row.Cells = append(row.Cells, figureCell(c.Lang, n, reportURL(c, s.from, col.Book, month.Period)))
 		}
 		if slices.ContainsFunc(row.Cells, func(x ui.Cell) bool { return x.URL != "" }) {
 			table.Lines = append(table.Lines, row)
@@ -214,11 +223,11 @@ func (s statement) termViews(c *site.Request, today directory.Date) (out []ui.Vi
 	for _, t := range s.Terms {
 		p := t.In(year)
 		label := c.In(t.Name) + " (" + c.Lang.Day(p.From)[:5] + " – " + c.Lang.Day(p.To)[:5] + ")"
-		out = append(out, ui.View{Label: label, URL: reportURL(c, "", p), Here: p == s.period})
+		out = append(out, ui.View{Label: label, URL: reportURL(c, s.from, "", p), Here: p == s.period})
 	}
 	for _, other := range []int{year - 1, year + 1} {
 		if p := wholeYear(other); p.From <= today {
-			out = append(out, ui.View{Label: c.Lang.T("certify.year", other), URL: reportURL(c, "", p)})
+			out = append(out, ui.View{Label: c.Lang.T("certify.year", other), URL: reportURL(c, s.from, "", p)})
 		}
 	}
 	return out
@@ -238,7 +247,8 @@ func (p *pages) sendStatement(c *site.Request, s statement, office string) error
 	if err != nil {
 		return err
 	}
-	name := strings.Join([]string{string(c.Here), c.In(s.Name), string(s.period.From), string(s.period.To)}, " ")
+	code := cmp.Or(s.from, c.Here)
+	name := strings.Join([]string{string(code), c.In(s.Name), string(s.period.From), string(s.period.To)}, " ")
 	return p.downloads.Send(c, name+".xlsx", site.WorkbookType, b)
 }
 
@@ -264,11 +274,12 @@ func (p *pages) counted(c *site.Request, a directory.Account) error {
 		return err
 	}
 	s := certbook.Series{Year: period.To.Time().Year(), Book: book}
+	heading := l.T("certify.book."+string(book)) + ", " + l.T("takings.period", l.Day(period.From), l.Day(period.To))
 	return c.Show(Book{
 		Form: ui.Form{Once: site.NewOnce()}, Series: s.String(), Books: p.bookViews(c, s),
-		Heading: l.T("certify.book."+string(book)) + ", " + l.T("takings.period", l.Day(period.From), l.Day(period.To)),
+		Heading: p.titled(c, heading), From: p.books.From(),
 		Search:  ui.Field{Name: "q", Label: l.T("certify.search"), Kind: ui.TextField, Auto: "off"},
-		Buttons: []ui.Link{{URL: reportURL(c, "", period), Label: l.T("certify.report")}},
+		Buttons: []ui.Link{{URL: reportURL(c, p.books.From(), "", period), Label: l.T("certify.report")}},
 		Over: l.T("certify.report_counted", l.Number(int64(sum.Entries)), l.Number(int64(sum.Copies)),
 			l.Money(sum.Fees), sum.Struck),
 		Table: entryTable(c, linesOf(entries), false), Pages: pager,

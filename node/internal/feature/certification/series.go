@@ -1,6 +1,7 @@
 package certification
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -115,7 +116,7 @@ func submit(
 	}
 	out := form(in)
 	out.Form, out.Back = ui.Form{Once: site.NewOnce(), Problems: faults}, c.Base()+back
-	out.Action = c.Base() + site.PathOf(c)
+	out.Action = cmp.Or(out.Action, c.Base()+site.PathOf(c))
 	for i, f := range out.Fields {
 		out.Fields[i].Error = out.Fault(f.Name)
 	}

@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/letter"
 	"motcua/node/printout"
 	"motcua/node/text"
 )
@@ -31,10 +32,12 @@ const OutgoingPath = "/desk/outgoing"
 // shownSeries is the part of the register that an address asks for.
 type shownSeries struct {
 	serial.Series
-	month int // 0 for all
-	all   []outgoing.Standing
-	own   outgoing.Standing
-	lines []outgoing.Line
+	month  int // 0 for all
+	all    []outgoing.Standing
+	own    outgoing.Standing
+	lines  []outgoing.Line
+	from   directory.OfficeCode // the closed office whose register it is
+	issuer string
 }
 
 func (h *outgoingPages) asked(c *site.Request, a directory.Account) (s shownSeries, err error) {
@@ -45,7 +48,13 @@ func (h *outgoingPages) asked(c *site.Request, a directory.Account) (s shownSeri
 	if s.Year < 0 || s.Year > 9999 || s.month < 0 || s.month > 12 {
 		return s, site.ErrNotFound
 	}
-	if s.all, err = h.register.Standings(s.Year); err != nil {
+	register, err := h.register.Of(directory.OfficeCode(q.Get("office")))
+	if err != nil {
+		return s, err
+	}
+	s.from = register.From
+	s.issuer = letter.HeadAt(cmp.Or(s.from, c.Here), c.Now(), h.register.Directory.Office).Name
+	if s.all, err = register.Standings(s.Year); err != nil {
 		return s, err
 	}
 	kind := q.Get("kind")
@@ -55,7 +64,7 @@ func (h *outgoingPages) asked(c *site.Request, a directory.Account) (s shownSeri
 	}
 	s.own = s.all[max(i, 0)]
 	s.Kind = s.own.Sign
-	s.lines, err = h.register.Lines(a, s.Series)
+	s.lines, err = register.Lines(a, s.Series)
 	s.lines = slices.DeleteFunc(s.lines, func(l outgoing.Line) bool {
 		return s.month != 0 && (l.At == 0 || int(time.UnixMilli(l.At).In(directory.Zone).Month()) != s.month)
 	})
@@ -72,7 +81,10 @@ func kindName(k outgoing.Kind) string {
 func (s shownSeries) title(l text.Lang) string {
 	title := l.T("outgoing.series", kindName(s.own.Kind), s.Year)
 	if s.month != 0 {
-		return l.T("outgoing.of_month", title, s.month)
+		title = l.T("outgoing.of_month", title, s.month)
+	}
+	if s.from != "" {
+		title += " – " + s.issuer
 	}
 	return title
 }
@@ -99,11 +111,41 @@ func (s shownSeries) query(l text.Lang) []ui.Field {
 	return []ui.Field{kindField(l, s.all, s.Kind), year, month}
 }
 
+// values ask for a series of the same year and office.
+func (s shownSeries) values(kind string) url.Values {
+	q := url.Values{"kind": {kind}, "year": {strconv.Itoa(s.Year)}}
+	if s.from != "" {
+		q.Set("office", string(s.from))
+	}
+	return q
+}
+
+// offerInherited adds the choice of an office, where a register was inherited.
+func (h *outgoingPages) offerInherited(c *site.Request, s shownSeries, out *ui.Docket) error {
+	former, err := h.register.Inherited()
+	if err != nil || len(former) == 0 {
+		return err
+	}
+	f := ui.Field{Name: "office", Label: c.Lang.T("outgoing.office"), Kind: ui.SelectField}
+	for _, office := range slices.Insert(former, 0, c.Here) {
+		name := c.In(h.register.Ref(string(office), c.Date()).Name)
+		f.Options = append(f.Options, ui.Option{
+			Value: string(office), Label: name, Chosen: office == cmp.Or(s.from, c.Here),
+		})
+	}
+	out.Query = append(out.Query, f)
+	whole, err := serial.IsWhole(h.register.Premises, s.from)
+	if !whole {
+		out.Warnings = append(out.Warnings, c.Lang.T("outgoing.arriving"))
+	}
+	return err
+}
+
 // links lead to the series that are in use.
 func (s shownSeries) links(c *site.Request) (out []ui.Link) {
 	for _, x := range s.all {
 		if x.Used || x.Sign == outgoing.Decision {
-			q := url.Values{"kind": {x.Sign}, "year": {strconv.Itoa(s.Year)}}
+			q := s.values(x.Sign)
 			out = append(out, ui.Link{URL: c.Base() + OutgoingPath + "?" + q.Encode(), Label: kindName(x.Kind)})
 		}
 	}
@@ -128,6 +170,9 @@ func (h *outgoingPages) list(c *site.Request, a directory.Account) error {
 	if s.own.Lost && s.Year == c.Date().Time().Year() {
 		out.Warnings = []string{c.Lang.T("outgoing.lost", s.own.Next)}
 	}
+	if err := h.offerInherited(c, s, &out); err != nil {
+		return err
+	}
 	out.Buttons, out.Links = h.buttons(c, a, s), s.links(c)
 	heads := bookHeads(c.Lang)
 	out.List.Heads = append(heads[:5], heads[9])
@@ -140,6 +185,9 @@ func (h *outgoingPages) list(c *site.Request, a directory.Account) error {
 }
 
 func (h *outgoingPages) facts(c *site.Request, s shownSeries) (out []ui.Row, err error) {
+	if s.from != "" {
+		return nil, nil
+	}
 	settings, errSettings := h.register.Settings()
 	staff, err := h.register.Staff()
 	var clerks []string
@@ -160,12 +208,15 @@ func (h *outgoingPages) facts(c *site.Request, s shownSeries) (out []ui.Row, err
 
 func (h *outgoingPages) buttons(c *site.Request, a directory.Account, s shownSeries) (out []ui.Link) {
 	at := c.Base() + OutgoingPath
-	q := url.Values{"kind": {s.Kind}, "year": {strconv.Itoa(s.Year)}, "month": {strconv.Itoa(s.month)}}.Encode()
+	q := s.values(s.Kind).Encode() + "&month=" + strconv.Itoa(s.month)
 	if h.register.IsClerk(a) {
 		out = append(out, ui.Link{URL: c.Base() + IssuePath, Label: c.Lang.T("clerk.title")})
 	}
 	if len(s.lines) > 0 {
 		out = append(out, ui.Link{URL: at + "/pdf?" + q, Label: c.Lang.T("outgoing.print")}, site.WorkbookLink(c, "all"))
+	}
+	if s.from != "" {
+		return out
 	}
 	if h.register.MaySetLast(a) {
 		out = append(out, ui.Link{URL: at + "/last?kind=" + url.QueryEscape(s.Kind), Label: c.Lang.T("outgoing.go_on")})
@@ -246,7 +297,7 @@ func bookCells(c *site.Request, x outgoing.Line) (out []ui.Cell) {
 		first, rest, _ := strings.Cut(cell, "\n")
 		out = append(out, ui.Cell{Text: first, Small: strings.ReplaceAll(rest, "\n", "; ")})
 	}
-	if !x.Of.Chain.IsZero() { // the link stands for the dossier's code, which only the paper needs
+	if x.HasDossier { // the link stands for the dossier's code, which only the paper needs
 		out[0].URL, out[2].Small = c.Base()+"/desk/dossiers/"+x.Of.Chain.String(), ""
 	}
 	return out
@@ -282,7 +333,7 @@ func (h *outgoingPages) pdf(c *site.Request, a directory.Account) error {
 		table.Rows = append(table.Rows, bookRow(vi, l))
 	}
 	sheet := printout.Sheet{
-		Issuer: h.register.Head().Name, Nation: vi.T("sheet.nation"), Motto: vi.T("sheet.motto"), Wide: true,
+		Issuer: s.issuer, Nation: vi.T("sheet.nation"), Motto: vi.T("sheet.motto"), Wide: true,
 		Title: vi.T("outgoing.book"), Subtitle: s.title(vi), Blocks: []printout.Block{{Table: table}}, At: c.Now().Unix(),
 	}
 	var file []byte

@@ -76,6 +76,9 @@ func (h *copyPages) pickUp(c *site.Request) error {
 		defer body.Close()
 		return site.SendFile(c, digest.Of([]byte(code+secret)), info, body)
 	}
+	if reuse.IsDestroyed(err) {
+		return refuse("", "ecopy.pickup_destroyed")
+	}
 	switch directory.CodeOf(err) {
 	case directory.NotFound:
 		return refuse("secret", "ecopy.wrong_code")
