@@ -6,11 +6,11 @@ import (
 	"motcua/node/store"
 )
 
-// Aged walks the credits, for the end of their retention. An open one stays.
+// Aged walks the credits, for the end of their retention. An open one stays, unless it is inherited.
 func Aged() store.Walk {
 	return credits.Walk(func(t *store.Tx, name string, c Credit) (store.Aged, error) {
-		a := store.Aged{At: c.Notice.At, Unsettled: c.Open(), Delete: func() error {
-			return errors.Join(credits.Delete(t, name), byDay.Delete(t, c.place()))
+		a := store.Aged{At: c.Notice.At, Unsettled: c.Open() && t.InheritedFrom() == "", Delete: func() error {
+			return errors.Join(credits.Delete(t, name), byDay.Delete(t, c.place()), open.Delete(t, c.place()))
 		}}
 		for _, u := range c.Uses {
 			a.About = append(a.About, u.Chain)

@@ -1,6 +1,7 @@
 package credit
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -136,6 +137,22 @@ func (cs *Credits) Jobs() []job.Job {
 	}
 }
 
+func (cs *Credits) rebuildJob() job.Job {
+	once := func(ctx context.Context) error { return cmp.Or(cs.RebuildTakings(ctx), job.ErrDone) }
+	retry := job.Backoff{First: time.Minute, Max: time.Hour}
+	return job.Job{Name: "payment/rebuild", Do: once, Retry: retry, Patient: true}
+}
+
+// RebuildTakings is [till.Till.RebuildTakings], with the credits as its last source.
+func (cs *Credits) RebuildTakings(ctx context.Context) error {
+	return cs.Till.RebuildTakings(ctx, till.SourceOf(credits, func(t *store.Tx, c Credit) (err error) {
+		for _, u := range c.Uses {
+			err = errors.Join(err, cs.Till.RebuildTransfer(t, u.Chain, u.Receipt, u.Amount, c.Notice.At))
+		}
+		return err
+	}))
+}
+
 func (cs *Credits) step(ctx context.Context) (time.Duration, error) {
 	cs.askBank(ctx)
 	err := cs.bookOpen(ctx)
@@ -154,7 +171,7 @@ func (cs *Credits) Turn(ctx context.Context) error {
 
 // bookOpen tries a credit for a month: its fee may be charged after it came.
 func (cs *Credits) bookOpen(ctx context.Context) error {
-	all, err := cs.list(open, "")
+	all, err := list(cs.Till.Books(""), open, "")
 	for _, c := range all {
 		if c.Why.VI == "" || len(c.Uses) == 0 && cs.Now().Sub(time.UnixMilli(c.Notice.At)) < 31*24*time.Hour {
 			err = errors.Join(err, cs.change(c.Notice.Name(), func(c Credit) error { return cs.match(ctx, c) }))
@@ -163,8 +180,8 @@ func (cs *Credits) bookOpen(ctx context.Context) error {
 	return err
 }
 
-func (cs *Credits) list(index store.Book[string], prefix string) (out []Credit, err error) {
-	err = cs.Store.View(func(t *store.Tx) error {
+func list(in till.Books, index store.Book[string], prefix string) (out []Credit, err error) {
+	err = in.View(func(t *store.Tx) error {
 		return index.Each(t, prefix, "", func(_, name string) (bool, error) {
 			c, _, err := credits.Get(t, name)
 			out = append(out, c)
@@ -174,8 +191,8 @@ func (cs *Credits) list(index store.Book[string], prefix string) (out []Credit, 
 	return out, err
 }
 
-func (cs *Credits) get(name string) (c Credit, err error) {
-	err = cs.Store.View(func(t *store.Tx) (err error) { c, _, err = credits.Get(t, name); return err })
+func get(in till.Books, name string) (c Credit, err error) {
+	err = in.View(func(t *store.Tx) (err error) { c, _, err = credits.Get(t, name); return err })
 	if err == nil && c.Notice.ID == "" {
 		err = directory.Errorf("credit", directory.NotFound, "no such transfer")
 	}
@@ -186,7 +203,7 @@ func (cs *Credits) get(name string) (c Credit, err error) {
 func (cs *Credits) change(name string, f func(Credit) error) error {
 	cs.booking.Lock()
 	defer cs.booking.Unlock()
-	c, err := cs.get(name)
+	c, err := get(cs.Till.Books(""), name)
 	if err != nil || !c.Open() {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/till"
 )
 
 // MaySee tells whether somebody takes money, or answers for it.
@@ -24,26 +25,41 @@ func (cs *Credits) require(a directory.Account) error {
 
 // Unbooked lists the open credits, the oldest first.
 func (cs *Credits) Unbooked(a directory.Account) ([]Credit, error) {
+	return cs.UnbookedIn(cs.Till.Books(""), a)
+}
+
+// UnbookedIn is Unbooked for the books of any office.
+func (cs *Credits) UnbookedIn(books till.Books, a directory.Account) ([]Credit, error) {
 	if err := cs.require(a); err != nil {
 		return nil, err
 	}
-	return cs.list(open, "")
+	return list(books, open, "")
 }
 
 // OfDay lists all credits of a day.
 func (cs *Credits) OfDay(a directory.Account, day directory.Date) ([]Credit, error) {
+	return cs.OfDayIn(cs.Till.Books(""), a, day)
+}
+
+// OfDayIn is OfDay for the books of any office.
+func (cs *Credits) OfDayIn(books till.Books, a directory.Account, day directory.Date) ([]Credit, error) {
 	if err := cs.require(a); err != nil {
 		return nil, err
 	}
-	return cs.list(byDay, string(day))
+	return list(books, byDay, string(day))
 }
 
 // Get returns a credit by the name of its notice.
 func (cs *Credits) Get(a directory.Account, name string) (Credit, error) {
+	return cs.GetIn(cs.Till.Books(""), a, name)
+}
+
+// GetIn is Get for the books of any office.
+func (cs *Credits) GetIn(books till.Books, a directory.Account, name string) (Credit, error) {
 	if err := cs.require(a); err != nil {
 		return Credit{}, err
 	}
-	return cs.get(name)
+	return get(books, name)
 }
 
 // Assign books a credit for a dossier, named by its code or reference. A refusal is a *dossier.Rule.

@@ -1,19 +1,21 @@
 package credit
 
 import (
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/internal/base/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // Module declares the credits that banks report.
 func (cs *Credits) Module() module.Module {
 	return module.Module{
 		Name: "credit",
-		Jobs: cs.Jobs,
+		Jobs: func() []job.Job { return append(cs.Jobs(), cs.rebuildJob()) },
 		Messages: map[string]ledger.Reader{
 			PassedTopic: ledger.Reading(cs.TakePassed),
 		},
@@ -23,10 +25,6 @@ func (cs *Credits) Module() module.Module {
 
 func tables() []lifecycle.Table {
 	title := directory.Text{VI: "Báo có của ngân hàng", EN: "Bank credits"}
-	stays := lifecycle.Stays(directory.Text{
-		VI: "Xử lý hết các khoản báo có còn mở.",
-		EN: "Settle the credits that are still open.",
-	})
 	lost := lifecycle.Lost(directory.Text{
 		VI: "Đối chiếu với sao kê ngân hàng.",
 		EN: "Compare them with the bank statement.",
@@ -42,7 +40,7 @@ func tables() []lifecycle.Table {
 				EN: "The amount and text of a bank transfer",
 			}, creditSearch()),
 			Kept:   lifecycle.Scheduled(retention.Credits, Aged()),
-			Merger: stays,
+			Merger: lifecycle.ReadOnly.WithUnsettled(openWords),
 			Loss:   lost,
 		},
 		{
@@ -52,9 +50,22 @@ func tables() []lifecycle.Table {
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,
-			Merger:  stays,
+			Merger:  lifecycle.ReadOnly,
 			Loss:    lost,
 		},
 		lifecycle.Cache(lifecycle.Book(cursors)),
 	}
+}
+
+func openWords(t *store.Tx) ([]directory.Text, error) {
+	all, err := Unsettled(t)
+	if len(all) == 0 {
+		return nil, err
+	}
+	var sum uint64
+	for _, c := range all {
+		sum += c.Rest()
+	}
+	words := func(l text.Lang) string { return l.T("credit.left", len(all), l.Money(sum)) }
+	return []directory.Text{{VI: words(text.VI), EN: words(text.EN)}}, err
 }

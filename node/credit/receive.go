@@ -113,7 +113,7 @@ func (cs *Credits) around(all []Transfer) (out []Credit, _ error) {
 			if read[day] {
 				continue
 			}
-			some, err := cs.list(byDay, string(day))
+			some, err := list(cs.Till.Books(""), byDay, string(day))
 			if err != nil {
 				return nil, err
 			}

@@ -16,6 +16,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/till"
 )
 
 // Source makes the tables of one office. It keeps nothing: each database knows how far it has come.
@@ -168,9 +169,13 @@ func (b *builder) resume(t *store.Tx, from string) (c cursor, err error) {
 	if err != nil {
 		return c, err
 	}
+	extracts, err := till.ExtractsVersion(t)
+	if err != nil {
+		return c, err
+	}
 	text, err := json.Marshal([]any{
 		b.Version, b.terms.look(), b.terms.Fields, b.Tables, b.fields, days.Version, office,
-		b.Routes.Tariffs(b.Today()), lists.Body, deletions, arrivals,
+		b.Routes.Tariffs(b.Today()), lists.Body, deletions, arrivals, extracts,
 	})
 	if err != nil {
 		return c, err
@@ -208,14 +213,15 @@ func (b *builder) advance(t *store.Tx, c *cursor) (ids []digest.Digest, err erro
 	return append(ids, certified...), errors.Join(err, errBooks)
 }
 
-// chainsAfter lists the next dossiers of a sweep: those that are here, and those of which a book has rows.
+// chainsAfter returns the next dossiers of a sweep, also those of which only certifications or payments are here.
 func chainsAfter(t *store.Tx, after digest.Digest) ([]digest.Digest, error) {
 	here, errHere := t.Feed().Chains(after, batchSize)
 	certified, err := certify.ChainsAfter(t, after, batchSize)
-	all := slices.Concat(here, certified)
+	paid, errPaid := till.ExtractedAfter(t, after, batchSize)
+	all := slices.Concat(here, certified, paid)
 	slices.SortFunc(all, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
 	all = slices.Compact(all)
-	return all[:min(len(all), batchSize)], errors.Join(errHere, err)
+	return all[:min(len(all), batchSize)], errors.Join(errHere, err, errPaid)
 }
 
 // addFieldTables gives each field its table, so that a query works before the first dossier has come.
@@ -232,8 +238,11 @@ func (b *builder) addFieldTables() {
 // add adds the rows of a dossier, if the office has a part in it and the terms cover it.
 func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	d, err := b.Ledger.ReadInvolvement(t, id)
+	if ledger.UnlessNotFound(err) != nil {
+		return err
+	}
 	if err != nil || d.Since < 0 {
-		return ledger.UnlessNotFound(err)
+		return b.addExtracted(t, id)
 	}
 	p, root := d.Plan.Procedure, d.Root
 	i := slices.IndexFunc(b.fields, func(f directory.Field) bool { return f.ID == p.Field })

@@ -37,17 +37,14 @@ func dossierTables() []lifecycle.Table {
 				EN: "Compare the dossiers with the receipts, and enter what is missing.",
 			}),
 		},
-		{
+		{ // Indexes of events. Package till keeps what outlives a dossier.
 			Place:   store.CorePlace("payments"),
 			Title:   directory.Text{VI: "Các khoản đã thu", EN: "Fees taken"},
 			Owner:   lifecycle.Dossier(nil),
 			Persons: lifecycle.OfDossier,
 			Kept:    lifecycle.WithOwner,
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "In bảng kê các khoản đã thu trước khi bàn giao.",
-				EN: "Print the list of fees taken before the hand-over.",
-			}),
-			Loss: lifecycle.Regained,
+			Merger:  lifecycle.Follows,
+			Loss:    lifecycle.Regained,
 		},
 		{
 			Place:   store.CorePlace("numbers"),

@@ -76,6 +76,12 @@ func (f feeAct) change(ctx context.Context, ac *Acts, decide func(feeAct) error)
 	err := ac.followRoot(ctx, &c, before, next, f.Plan, slices.Concat(f.Chain, c.Events))
 	c.Also(func(t *store.Tx) error { return till.CancelRefunded(t, next) })
 	c.Also(f.drawer.Write)
+	if err != nil {
+		return c, err
+	}
+	err = f.drawer.TellKeepers(f.State.Bill, next.Bill, func(to string, refund till.Cancellation) error {
+		return ac.Post.Send(ctx, &c, to, till.CancelTopic, refund)
+	})
 	return c, err
 }
 

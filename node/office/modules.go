@@ -125,7 +125,7 @@ func (o *Office) featureModules() []module.Module {
 		registry.Module(),
 		revocation.Module(),
 		team.Module(),
-		till.Module(),
+		till.Module(&o.Till),
 		view.Module(),
 	}
 }

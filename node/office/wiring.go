@@ -301,7 +301,8 @@ func assemble(c Config) *Office {
 		Eraser: erasure.Eraser{
 			Premises: here, Ledger: &o.Ledger, Servers: c.Destructions, Spool: c.Spool, Pointers: &o.Whom.Pointers,
 			Registers: &o.Press, SweepFiles: o.sweepOrphans, Asker: &o.Asker,
-			Held: func(t *store.Tx, r store.Row) (bool, error) { return o.Disposal.HoldsCopy(t, r) },
+			Takings: &o.Till,
+			Held:    func(t *store.Tx, r store.Row) (bool, error) { return o.Disposal.HoldsCopy(t, r) },
 		},
 
 		// Recovery of lost data, and the hand-over to a successor.

@@ -77,4 +77,10 @@ func registerTable() lifecycle.Table {
 }
 
 // anySegment reads the name of a sheet. Each kind has the id of its chain or payment in another place.
-func anySegment(row store.Stored) []string { return strings.Split(row.Name, "/") }
+// The sheet of a fee receipt has no dossier as its owner: package till deletes it with the receipt.
+func anySegment(row store.Stored) []string {
+	if strings.HasPrefix(row.Name, "money/") {
+		return nil
+	}
+	return strings.Split(row.Name, "/")
+}

@@ -7,13 +7,15 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/press"
 	"motcua/node/store"
 	"motcua/node/taxoffice"
 )
 
 // Aged walks the receipts and their summaries, for the end of their retention. What the tax office has not accepted
 // stays, as does a provider's receipt that needs something. So do the last numbers of the series, and the closings of
-// the cash, which name no payer.
+// the cash, which name no payer. Nothing waits in inherited books, for their keeper cannot send it.
 func Aged() []store.Walk { return []store.Walk{receipts.Walk(agedReceipt), reports.Walk(agedReport)} }
 
 func agedReceipt(t *store.Tx, name string, r ereceipt.Receipt) (store.Aged, error) {
@@ -30,18 +32,39 @@ func agedReceipt(t *store.Tx, name string, r ereceipt.Receipt) (store.Aged, erro
 	}
 	remove := func() (err error) {
 		for _, n := range all {
-			err = errors.Join(err, byDay.Delete(t, string(n.Day)+"/"+name))
+			err = errors.Join(err, byDay.Delete(t, string(n.Day)+"/"+name), unreported.Delete(t, n.name()))
 		}
 		return errors.Join(err, receipts.Delete(t, name), files.Delete(t, name), byLookup.Delete(t, r.Lookup),
-			byPayment.Delete(t, r.Payment.String()))
+			byPayment.Delete(t, r.Payment.String()), byPayer.Delete(t, payerName(r)),
+			unsigned.Delete(t, name), queue.Delete(t, queueName(r)),
+			press.DropForms(t, r.Payment.String()+"/", sheetKind),
+			lifecycle.Book(receipts).Withdraw(t, r.Payment.String()))
 	}
+	waits = waits && t.InheritedFrom() == ""
 	at := max(r.At, r.CancelledAt)
 	return store.Aged{At: at, About: []digest.Digest{r.Chain}, Unsettled: waits, Delete: remove}, err
 }
 
 func agedReport(t *store.Tx, name string, r Report) (store.Aged, error) {
 	return store.Aged{
-		At: r.Summary.At, Unsettled: r.Status != taxoffice.Accepted,
-		Delete: func() error { return errors.Join(reports.Delete(t, name), files.Delete(t, name)) },
+		At: r.Summary.At, Unsettled: r.Status != taxoffice.Accepted && t.InheritedFrom() == "",
+		Delete: func() error {
+			return errors.Join(reports.Delete(t, name), files.Delete(t, name), unsent.Delete(t, name))
+		},
 	}, nil
+}
+
+func agedExtract(t *store.Tx, name string, x Extract) (store.Aged, error) {
+	a := store.Aged{About: []digest.Digest{x.Chain}}
+	for _, b := range x.Bookings {
+		a.At = max(a.At, b.At)
+	}
+	a.Delete = func() error {
+		err := extracts.Delete(t, name)
+		for _, b := range x.Bookings {
+			err = errors.Join(err, extractDays.Delete(t, x.dayName(b)))
+		}
+		return err
+	}
+	return a, nil
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/ereceipt"
@@ -28,6 +29,14 @@ const (
 	byNumber   store.Book[ereceipt.Ref]     = "receipt/number" // a provider's number and series
 	closings   store.Book[record.Record]    = "closing"        // its name
 	takeOvers  store.Book[record.Record]    = "taken"          // name of the closing
+
+	byPayer        store.Book[ereceipt.Ref]   = "receipt/payer"   // identity number, receipt; only beside an extract
+	extracts       store.Book[Extract]        = "till/extracts"   // chain
+	extractDays    store.Book[digest.Digest]  = "till/days"       // day of a booking, chain
+	extractChanges store.Book[int]            = "till/changes"    // ""
+	incomplete     store.Book[directory.Date] = "till/incomplete" // first day of a period; the value is its last
+	clearances     store.Book[Clearance]      = "till/clearances" // its last day
+	progress       store.Book[directory.Date] = "till/progress"   // rebuiltName, uncheckedName
 )
 
 // The settings with the series and the number that each cashier typed last, by account.
@@ -62,8 +71,13 @@ func isLost(err error) bool {
 		err != nil && directory.CodeOf(err) == directory.NotFound
 }
 
+// viewer is the store, or the [Books] of one office.
+type viewer interface {
+	View(func(*store.Tx) error) error
+}
+
 // read returns one value of a book, directory.NotFound if there is none.
-func read[T any](s *store.Store, book store.Book[T], name string) (v T, err error) {
+func read[T any](s viewer, book store.Book[T], name string) (v T, err error) {
 	var ok bool
 	err = s.View(func(t *store.Tx) (err error) { v, ok, err = book.Get(t, name); return err })
 	if err == nil && !ok {
@@ -72,7 +86,7 @@ func read[T any](s *store.Store, book store.Book[T], name string) (v T, err erro
 	return v, err
 }
 
-func list[T any](s *store.Store, book store.Book[T], prefix string) (all []T, err error) {
+func list[T any](s viewer, book store.Book[T], prefix string) (all []T, err error) {
 	err = s.View(func(t *store.Tx) (err error) { all, err = book.List(t, prefix, maxListed); return err })
 	return all, err
 }

@@ -106,9 +106,14 @@ func (c Closing) Sum(m dossier.Means) (sum int64) {
 
 // Day returns the closings of a day, and for each cashier one without a Number with what is not closed yet.
 func (ca *Cash) Day(actor directory.Account, day directory.Date) (closed, open []Closing, err error) {
-	all, _, err := ca.takings(actor, day, day, func(store.Row) bool { return true })
+	return ca.Books("").CashOf(actor, day)
+}
+
+// CashOf is [Cash.Day] for these books.
+func (b Books) CashOf(actor directory.Account, day directory.Date) (closed, open []Closing, err error) {
+	all, _, err := b.takings(actor, day, day, anyRow)
 	if err == nil {
-		err = ca.Store.View(func(t *store.Tx) (err error) { closed, err = closingsOf(t, string(day)); return err })
+		err = b.View(func(t *store.Tx) (err error) { closed, err = closingsOf(t, string(day)); return err })
 	}
 	return closed, unclosed(day, all, closed), err
 }
@@ -127,13 +132,18 @@ func closingsOf(t *store.Tx, prefix string) (out []Closing, _ error) {
 	return out, err
 }
 
-func unclosed(day directory.Date, all []Taking, closed []Closing) (open []Closing) {
+func eventsIn(closed []Closing) map[digest.Digest]bool {
 	done := map[digest.Digest]bool{}
 	for _, c := range closed {
 		for _, e := range c.Entries {
 			done[e.Event] = true
 		}
 	}
+	return done
+}
+
+func unclosed(day directory.Date, all []Taking, closed []Closing) (open []Closing) {
+	done := eventsIn(closed)
 	for _, t := range all {
 		if done[t.Event] || t.Cashier == "" { // no cashier answers for what the node has booked
 			continue
@@ -158,7 +168,7 @@ type Handing struct {
 // Close closes what the actor has taken on a day, once for a token, and returns the closing's name. The day's
 // receipts are then reported, since the machine may be switched off next. A refusal is a *dossier.Rule.
 func (ca *Cash) Close(ctx context.Context, actor directory.Account, in Handing, token string) (name string, _ error) {
-	all, _, err := ca.takings(actor, in.Day, in.Day, func(store.Row) bool { return true })
+	all, _, err := ca.Books("").takings(actor, in.Day, in.Day, anyRow)
 	if err != nil {
 		return "", err
 	}
@@ -218,10 +228,15 @@ func (ca *Cash) putSigned(t *store.Tx, book store.Book[record.Record], name, lab
 
 // Closing returns a closing by its name.
 func (ca *Cash) Closing(actor directory.Account, name string) (c Closing, err error) {
-	if err := ca.RequireStaff("closing", actor); err != nil {
+	return ca.Books("").Closing(actor, name)
+}
+
+// Closing returns a closing by its name.
+func (b Books) Closing(actor directory.Account, name string) (c Closing, err error) {
+	if err := b.till.RequireStaff("closing", actor); err != nil {
 		return c, err
 	}
-	err = ca.Store.View(func(t *store.Tx) (err error) { c, _, err = closingNamed(t, name); return err })
+	err = b.View(func(t *store.Tx) (err error) { c, _, err = closingNamed(t, name); return err })
 	return c, err
 }
 

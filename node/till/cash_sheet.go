@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/printout"
@@ -61,8 +62,13 @@ func (c Count) notesWords(l text.Lang) string {
 
 // PDF is the sheet that cashier and receiver sign.
 func (ca *Cash) PDF(ctx context.Context, c Closing, paper printout.Paper) ([]byte, error) {
-	return ca.Press.Keep(ctx, fmt.Sprintf("cash/%s/%d", c.Name(), c.Taken.At), paper, func() (printout.Sheet, error) {
-		o, _ := ca.Directory.Office(ca.Code)
+	books := ca.Books(directory.OfficeCode(c.Office))
+	name := fmt.Sprintf("cash/%s/%d", c.Name(), c.Taken.At)
+	if !books.AreOwn() {
+		name += "/" + c.Office
+	}
+	return ca.Press.Keep(ctx, name, paper, func() (printout.Sheet, error) {
+		o, _ := ca.Directory.Office(books.Office())
 		return stamp.Put(ca.Key(), c.sheet(o.NameOn(c.Day).VI), stamp.Claim{
 			Kind: "cash", Number: c.Name(), Name: c.By, At: time.UnixMilli(c.At), Amount: c.Count.Amount,
 		})

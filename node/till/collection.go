@@ -214,7 +214,7 @@ func (rs *Receipts) editCollection(ctx context.Context, actor directory.Account,
 	return rs.Store.Update(ctx, func(t *store.Tx) error {
 		r, _, errReceipt := receipts.Get(t, found.Ref.String())
 		setup, _, err := setups.Get(t, "")
-		if err = cmp.Or(errReceipt, err); err != nil || !r.AtProvider() {
+		if err = cmp.Or(errReceipt, err); err != nil || !r.AtProvider() || r.Payment != found.Payment {
 			return cmp.Or(err, errNotKept())
 		}
 		if err := edit(t, &r, setup.Provider); err != nil {
@@ -339,12 +339,12 @@ func (rs *Receipts) Pending(actor directory.Account, most int) (out []ereceipt.R
 	return out, err
 }
 
-// Collected returns the provider's receipts of a payment, false if it has no collection code or another office took
+// Collected returns the provider's receipts of a payment, false if it has no collection code or another office keeps
 // it. The caller checks who may see the dossier.
 func (tl *Till) Collected(payment digest.Digest) (r ereceipt.Receipt, ok bool) {
 	// What cannot be read is shown by its collection code. Package upkeep reports damage.
-	_ = tl.Store.View(func(t *store.Tx) (err error) { r, ok, err = receiptFor(t, payment); return err })
-	return r, ok && r.AtProvider()
+	_ = tl.Store.View(func(t *store.Tx) (err error) { r, _, err = locate(t, byPayment, payment.String()); return err })
+	return r, r.AtProvider()
 }
 
 // Numbered returns a payment with the series and numbers that a provider has given it, once it has given all. The
@@ -375,11 +375,15 @@ func ByProviderNumber(t *store.Tx, number string) (chains []digest.Digest, _ err
 	if err != nil {
 		return nil, nil
 	}
-	refs, err := byNumber.List(t, providerNumberName(ereceipt.Ref{Number: uint32(n)}), maxListed)
-	for _, ref := range refs {
-		if r, ok, _ := receipts.Get(t, ref.String()); ok {
-			chains = append(chains, r.Chain)
+	books, err := t.WithInherited()
+	for _, t := range books {
+		refs, errList := byNumber.List(t, providerNumberName(ereceipt.Ref{Number: uint32(n)}), maxListed)
+		for _, ref := range refs {
+			if r, ok, _ := receipts.Get(t, ref.String()); ok {
+				chains = append(chains, r.Chain)
+			}
 		}
+		err = errors.Join(err, errList)
 	}
 	return chains, err
 }

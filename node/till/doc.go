@@ -7,4 +7,5 @@
 //   - Where a provider gives the numbers, the payment gets a collection code, and [Receipts.Order] asks for them.
 //   - [Reporter] makes the day's summary for the tax office, and keeps it until that has answered.
 //   - [Cash] closes a cashier's day. Closing and taking over are signed by the node and entered in its log.
+//   - [Books] reads all that for this office or a former one. An [Extract] stands in for a destroyed dossier.
 package till

@@ -288,20 +288,3 @@ func putRefunded(t *store.Tx, r ereceipt.Receipt) error {
 	day := directory.DateOf(premises.Millis(r.CancelledAt))
 	return errors.Join(receipts.Put(t, r.Ref.String(), r), news{day, r.Ref, true}.put(t))
 }
-
-// CancelRefunded cancels the receipts of the payments of a dossier that were taken back. Call it in the transaction
-// that stores the refund.
-func CancelRefunded(t *store.Tx, s dossier.State) error {
-	for _, p := range s.Bill.Payments {
-		r, ok, err := receiptFor(t, p.ID)
-		if ok && p.Back > 0 && r.CancelledAt == 0 {
-			r.CancelledAt, r.Reason = p.Back, p.Reason
-			err = errors.Join(putRefunded(t, r),
-				store.RecallsOf(t).Issue(store.Recall{Ref: stampRef(r), Office: p.Office, At: p.Back}))
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}

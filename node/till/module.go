@@ -1,20 +1,67 @@
 package till
 
 import (
+	"time"
+
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/internal/base/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
+	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
 // Module declares the tables of fees, receipts and cash.
-func Module() module.Module {
+func Module(tl *Till) module.Module {
+	return module.Module{
+		Name:     "till",
+		Jobs:     tl.jobs,
+		Messages: map[string]ledger.Reader{CancelTopic: ledger.Reading(tl.takeCancellation)},
+		Tables:   append(tl.tables(), tl.takingTables()...),
+	}
+}
+
+func (tl *Till) jobs() []job.Job {
+	return []job.Job{
+		{Name: "payment/split", Do: tl.ExtractForSplit, Every: time.Minute},
+		{Name: "payment/cash", Do: tl.checkCash, Delay: time.Hour, Every: 24 * time.Hour, Patient: true},
+	}
+}
+
+func (tl *Till) takingTables() []lifecycle.Table {
+	title := directory.Text{VI: "Các khoản đã thu", EN: "Fees taken"}
+	arrived := func(t *store.Tx, _ store.Place, _ string) error { return countExtractChange(t) }
+	return []lifecycle.Table{
+		{ // An old disk has the dossier, and makes its extract when it is destroyed again.
+			Place: lifecycle.Book(extracts),
+			Parts: []store.Place{lifecycle.Book(extractDays), lifecycle.Book(byPayer)},
+			Title: title,
+			Owner: lifecycle.Office,
+			Persons: lifecycle.Public(directory.Text{
+				VI: "Họ tên, thủ tục và số tiền; số định danh trên biên lai",
+				EN: "Name, procedure and amount; the identity number on a receipt",
+			}, extractSearch()),
+			Kept:   lifecycle.Scheduled(retention.Receipts, extracts.Walk(agedExtract)),
+			Merger: lifecycle.ReadOnly.WithUnsettled(tl.unsettledExtracts).OnArrival(arrived),
+			Loss:   lifecycle.Rebuilt,
+		},
+		{
+			Place:   lifecycle.Book(incomplete),
+			Title:   title,
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.ReadOnly,
+			Loss:    lifecycle.Rebuilt,
+		},
+		lifecycle.Cache(lifecycle.Book(progress), lifecycle.Book(extractChanges)),
+	}
+}
+
+func (tl *Till) tables() []lifecycle.Table {
+	cancel := func(t *store.Tx, _ string, c Cancellation) error { return c.apply(t) }
 	title := directory.Text{VI: "Biên lai và bảng tổng hợp", EN: "Receipts and their summaries"}
-	stays := lifecycle.Stays(directory.Text{
-		VI: "Gửi hết bảng tổng hợp cho cơ quan thuế và giữ bản sao lưu.",
-		EN: "Send all summaries to the tax office and keep a backup.",
-	})
 	lost := lifecycle.Lost(directory.Text{
 		VI: "Đối chiếu với cơ quan thuế hoặc nhà cung cấp biên lai.",
 		EN: "Compare them with those of the tax office or the provider.",
@@ -24,7 +71,7 @@ func Module() module.Module {
 		VI: "Kiểm tra ký hiệu biên lai, mức thu và tài khoản thu phí.",
 		EN: "Check the receipt series, the rates and the bank accounts.",
 	})
-	return module.Module{Name: "till", Tables: []lifecycle.Table{
+	return []lifecycle.Table{
 		{
 			Place: lifecycle.Book(receipts),
 			Parts: []store.Place{
@@ -39,39 +86,27 @@ func Module() module.Module {
 				EN: "The payer's details and the amount",
 			}, receiptSearch()),
 			Kept:   lifecycle.Scheduled(retention.Receipts, Aged()...),
-			Merger: stays,
-			Loss:   lost,
+			Merger: lifecycle.ReadOnly.WithUnsettled(unsettledReceipts),
+			Loss:   lifecycle.Deposited(cancel).AndLost(lost.Advice),
 		},
 		{
 			Place:   lifecycle.Book(counts),
-			Parts:   []store.Place{lifecycle.Book(byNumber)},
+			Parts:   []store.Place{lifecycle.Book(byNumber), lifecycle.Book(gaps)},
 			Title:   title,
 			Owner:   lifecycle.Office,
-			Persons: lifecycle.Nobody,
-			Kept:    lifecycle.Permanent,
-			Merger:  stays,
-			Loss:    lost,
-		},
-		{ // Only a number that was given twice has a dossier. The other gaps stay.
-			Place:   lifecycle.Book(gaps),
-			Title:   title,
-			Owner:   lifecycle.Dossier(lifecycle.ByValue(func(g Gap) []string { return []string{g.Doubled} })),
 			Persons: lifecycle.Staff,
-			Kept:    lifecycle.WithOwner,
-			Merger:  stays,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.ReadOnly,
 			Loss:    lost,
 		},
 		{
 			Place:   lifecycle.Book(closings),
-			Parts:   []store.Place{lifecycle.Book(takeOvers)},
+			Parts:   []store.Place{lifecycle.Book(takeOvers), lifecycle.Book(clearances)},
 			Title:   directory.Text{VI: "Chốt quỹ cuối ngày", EN: "Cash closings"},
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
-			Kept:    lifecycle.Permanent,
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "Chốt quỹ, nộp tiền và in các bảng chốt quỹ.",
-				EN: "Close the cash, hand it in and print the closings.",
-			}),
+			Kept:    lifecycle.Permanent.Holding(lifecycle.CashOpen, tl.cashHold),
+			Merger:  lifecycle.ReadOnly.WithUnsettled(tl.unsettledCash),
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Kiểm đếm tiền, đối chiếu với bản in và chốt quỹ lại.",
 				EN: "Count the cash, compare it with the printed closings and close it again.",
@@ -97,7 +132,7 @@ func Module() module.Module {
 			Merger:  lifecycle.NotNeeded,
 			Loss:    check,
 		},
-	}}
+	}
 }
 
 // Module declares the reports to the tax office.

@@ -2,7 +2,9 @@ package till
 
 import (
 	"errors"
+	"slices"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
@@ -15,14 +17,14 @@ import (
 func receiptSearch() lifecycle.Search {
 	s := lifecycle.Rows("receipt", lifecycle.Book(receipts), receiptRecords).Indexed(findReceipts)
 	s.Misses = directory.Text{
-		VI: "Yêu cầu của một người chỉ tìm được biên lai của hồ sơ chưa tiêu hủy.",
-		EN: "A person's own request finds only the receipts of dossiers that are not destroyed.",
+		VI: "Biên lai của hồ sơ đã tiêu hủy chỉ tìm được theo số định danh ghi trên đó.",
+		EN: "The receipt of a destroyed dossier is found only by the identity number on it.",
 	}
 	return s
 }
 
 func receiptRecords(t *store.Tx, r ereceipt.Receipt) ([]lifecycle.Record, error) {
-	row, err := t.Rows().Get(r.Chain)
+	row, err := rowOf(t, r.Chain)
 	payer := dossier.Applicant{
 		Account: directory.AccountID(row.Account),
 		Name:    r.Payer.Name, Identity: r.Payer.TaxCode, Phone: r.Payer.Phone, Address: r.Payer.Address,
@@ -42,15 +44,59 @@ func receiptRecords(t *store.Tx, r ereceipt.Receipt) ([]lifecycle.Record, error)
 
 func findReceipts(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
 	payments, err := ledger.PaymentsIn(t, who.Dossiers)
+	refs, errPayer := byPayer.List(t, who.Identity+"/", lifecycle.MaxFound)
+	err = errors.Join(err, errPayer)
+	cut := len(refs) == lifecycle.MaxFound
 	for _, p := range payments {
 		ref, _, errRef := byPayment.Get(t, p.ID.String())
+		err = errors.Join(err, errRef)
+		if !slices.Contains(refs, ref) {
+			refs = append(refs, ref)
+		}
+	}
+	for _, ref := range refs {
 		r, kept, errReceipt := receipts.Get(t, ref.String())
-		err = errors.Join(err, errRef, errReceipt)
+		err = errors.Join(err, errReceipt)
 		if kept {
 			found, errRecord := receiptRecords(t, r)
 			all = append(all, found...)
 			err = errors.Join(err, errRecord)
 		}
 	}
+	if err == nil && cut {
+		return all, lifecycle.ErrCut
+	}
 	return all, err
+}
+
+func payerName(r ereceipt.Receipt) string { return r.Payer.TaxCode + "/" + r.Name() }
+
+// indexPayer lets the receipt of a payment be found without its dossier.
+func indexPayer(t *store.Tx, payment digest.Digest) error {
+	r, _, err := receiptFor(t, payment)
+	if r.Payer.TaxCode == "" {
+		return ledger.UnlessDamaged(err)
+	}
+	return byPayer.Put(t, payerName(r), r.Ref)
+}
+
+// extractSearch lists extracts for the report of a breach. A name alone does not tell whose one is.
+func extractSearch() lifecycle.Search {
+	read := func(_ *store.Tx, x Extract) ([]lifecycle.Record, error) {
+		r := lifecycle.Record{
+			Code: x.Code, Persons: []dossier.Applicant{{Name: x.Applicant}},
+			Readers: lifecycle.Readers{Procedure: x.Procedure, Version: x.Version, Dossier: x.Chain},
+		}
+		if len(x.Bookings) > 0 {
+			r.At = x.Bookings[0].At
+		}
+		return []lifecycle.Record{r}, nil
+	}
+	none := func(*store.Tx, lifecycle.Subject) ([]lifecycle.Record, error) { return nil, nil }
+	s := lifecycle.Rows("taking", lifecycle.Book(extracts), read).Indexed(none)
+	s.Misses = directory.Text{
+		VI: "Khoản thu của hồ sơ đã tiêu hủy chỉ ghi họ tên, nên yêu cầu của một người không tìm được.",
+		EN: "The takings of a destroyed dossier have only a name, so a person's own request does not find them.",
+	}
+	return s
 }

@@ -19,7 +19,6 @@ import (
 	"motcua/node/ereceipt"
 	"motcua/node/internal/provider/einvoice"
 	"motcua/node/ledger"
-	"motcua/node/premises"
 	"motcua/node/printout"
 	"motcua/node/signing"
 	"motcua/node/stamp"
@@ -111,12 +110,16 @@ func (rs *Receipts) LookUp(code string) (ereceipt.Receipt, error) {
 	return rs.find(byLookup, code)
 }
 
-func (rs *Receipts) find(index store.Book[ereceipt.Ref], name string) (ereceipt.Receipt, error) {
-	ref, err := read(rs.Store, index, name)
-	if err != nil {
-		return ereceipt.Receipt{}, err
-	}
-	return read(rs.Store, receipts, ref.String())
+func (rs *Receipts) find(index store.Book[ereceipt.Ref], name string) (r ereceipt.Receipt, err error) {
+	err = rs.Store.View(func(t *store.Tx) error {
+		found, in, err := locate(t, index, name)
+		if in == nil {
+			return cmp.Or(err, errNotKept())
+		}
+		r = withRefund(in, found)
+		return nil
+	})
+	return r, err
 }
 
 // AtDesk finds the receipt of a payment, by the ID of its event, and records the look.
@@ -125,11 +128,15 @@ func (rs *Receipts) AtDesk(ctx context.Context, actor directory.Account, payment
 		return ereceipt.Receipt{}, err
 	}
 	r, err := rs.find(byPayment, payment)
+	if err != nil {
+		return r, err
+	}
+	books, err := rs.BooksOf(r)
 	if err == nil {
-		err = rs.Store.View(func(t *store.Tx) error {
-			row, err := t.Rows().Get(r.Chain)
+		err = books.View(func(t *store.Tx) error {
+			row, err := rowOf(t, r.Chain)
 			if err != nil {
-				return premises.AsNotFound("receipt", err)
+				return err
 			}
 			return rs.Rights.RequireSight("receipt", actor, row.Procedure, row.ProcVersion)
 		})
@@ -163,11 +170,11 @@ func ofFile(t *store.Tx, chain, id digest.Digest) (ereceipt.Receipt, error) {
 	_, s, err := ledger.ReadChain(t, chain)
 	for _, p := range s.Bill.Payments {
 		if id == FileID(p.ID, "pdf") || id == FileID(p.ID, "xml") {
-			r, kept, err := receiptFor(t, p.ID)
-			if err == nil && !kept {
-				err = NoFile()
+			r, in, err := locate(t, byPayment, p.ID.String())
+			if in == nil {
+				return r, cmp.Or(err, error(NoFile()))
 			}
-			return r, err
+			return withRefund(in, r), nil
 		}
 	}
 	return ereceipt.Receipt{}, cmp.Or(ledger.UnlessNotFound(err), errNotKept())
@@ -175,13 +182,18 @@ func ofFile(t *store.Tx, chain, id digest.Digest) (ereceipt.Receipt, error) {
 
 // OfDay lists the receipts that were made or cancelled on a day, as far as an officer may see their dossiers.
 func (rs *Receipts) OfDay(actor directory.Account, day directory.Date) (out []ereceipt.Receipt, whole bool, _ error) {
-	if err := rs.RequireStaff("receipts", actor); err != nil {
+	return rs.Books("").ReceiptsOf(actor, day)
+}
+
+// ReceiptsOf is [Receipts.OfDay] for these books.
+func (b Books) ReceiptsOf(actor directory.Account, day directory.Date) (out []ereceipt.Receipt, whole bool, _ error) {
+	if err := b.till.RequireStaff("receipts", actor); err != nil {
 		return nil, false, err
 	}
-	err := rs.Store.View(func(t *store.Tx) error {
+	err := b.View(func(t *store.Tx) error {
 		refs, err := byDay.List(t, string(day)+"/", maxListed)
 		if err == nil {
-			out, err = rs.visible(t, actor, refs)
+			out, err = b.till.visible(t, actor, refs)
 		}
 		whole = len(out) == len(refs)
 		return err
@@ -193,13 +205,13 @@ func (rs *Receipts) OfDay(actor directory.Account, day directory.Date) (out []er
 }
 
 // visible reads the receipts whose dossiers an officer may see.
-func (rs *Receipts) visible(t *store.Tx, actor directory.Account, refs []ereceipt.Ref) ([]ereceipt.Receipt, error) {
+func (tl *Till) visible(t *store.Tx, actor directory.Account, refs []ereceipt.Ref) ([]ereceipt.Receipt, error) {
 	var out []ereceipt.Receipt
 	for _, ref := range refs {
-		r, _, errReceipt := receipts.Get(t, ref.String())
-		row, errRow := t.Rows().Get(r.Chain)
-		if err := cmp.Or(errReceipt, errRow); err == nil && rs.Rights.SeesRow(actor, row) {
-			out = append(out, r)
+		r, kept, errReceipt := receipts.Get(t, ref.String())
+		row, errRow := rowOf(t, r.Chain)
+		if err := cmp.Or(errReceipt, errRow); err == nil && kept && tl.Rights.SeesRow(actor, row) {
+			out = append(out, withRefund(t, r))
 		} else if err != nil && !isLost(err) {
 			return nil, err
 		}
@@ -211,6 +223,9 @@ func (rs *Receipts) visible(t *store.Tx, actor directory.Account, refs []ereceip
 func (rs *Receipts) signedNow(ctx context.Context, r ereceipt.Receipt) (ereceipt.Receipt, error) {
 	if r.SignedAt > 0 || r.AtProvider() {
 		return r, nil
+	}
+	if books, err := rs.BooksOf(r); err != nil || !books.AreOwn() {
+		return r, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, printWait)
 	defer cancel()
@@ -231,7 +246,11 @@ func (rs *Receipts) XML(ctx context.Context, r ereceipt.Receipt) ([]byte, error)
 	case r.SignedAt == 0:
 		return nil, NoFile()
 	}
-	return read(rs.Store, files, r.Ref.String())
+	books, err := rs.BooksOf(r)
+	if err != nil {
+		return nil, err
+	}
+	return read(books, files, r.Ref.String())
 }
 
 // PDF shows a receipt as it stands: signed or not yet, cancelled, replaced. Each of these is kept as it was given.
@@ -240,7 +259,7 @@ func (rs *Receipts) PDF(ctx context.Context, r ereceipt.Receipt, paper printout.
 	if err != nil {
 		return nil, err
 	}
-	name := fmt.Sprintf("money/%s/%d/%d/%d", r.Payment, r.SignedAt, r.CancelledAt, r.ReplacedBy.Number)
+	name := fmt.Sprintf("%s/%s/%d/%d/%d", sheetKind, r.Payment, r.SignedAt, r.CancelledAt, r.ReplacedBy.Number)
 	if r.AtProvider() {
 		name += "/" + digest.Of(fmt.Append(nil, r.Sheet("").Blocks)).String()
 	}
@@ -255,6 +274,9 @@ func (rs *Receipts) PDF(ctx context.Context, r ereceipt.Receipt, paper printout.
 		})
 	})
 }
+
+// sheetKind begins the names of the sheets of receipts.
+const sheetKind = "money"
 
 // stampRef is the name under which a cancelled receipt is recalled, so that a check of its QR says so.
 func stampRef(r ereceipt.Receipt) string { return dossier.RefAfter(FileID(r.Payment, "ref")) }

@@ -179,10 +179,10 @@ func (rp *Reporter) change(ctx context.Context, name string, edit func(*Report))
 
 // open returns the reports that the tax office has not accepted, oldest first, and counts those that the disk has
 // lost.
-func (rp *Reporter) open() (out []Report, lost int, _ error) {
-	names, err := list(rp.Store, unsent, "")
+func (b Books) open() (out []Report, lost int, _ error) {
+	names, err := list(b, unsent, "")
 	for _, name := range names {
-		switch r, err := read(rp.Store, reports, name); {
+		switch r, err := read(b, reports, name); {
 		case isLost(err):
 			lost++
 		case err != nil:
@@ -200,7 +200,7 @@ func (r Report) isDue(now time.Time) bool {
 }
 
 func (rp *Reporter) deliver(ctx context.Context) error {
-	all, _, err := rp.open()
+	all, _, err := rp.Books("").open()
 	g := rp.gateway.Load()
 	for _, r := range all {
 		if !r.isDue(rp.Now()) || r.Signed && g == nil {
@@ -257,21 +257,39 @@ func (rp *Reporter) signedFile(ctx context.Context, r Report) ([]byte, error) {
 
 // Reports lists the summaries of a day, and those of other days that the tax office has not accepted.
 func (rp *Reporter) Reports(actor directory.Account, day directory.Date) ([]Report, error) {
-	if err := rp.RequireStaff("summaries", actor); err != nil {
+	return rp.Books("").Reports(actor, day)
+}
+
+// Reports is [Reporter.Reports] for these books.
+func (b Books) Reports(actor directory.Account, day directory.Date) ([]Report, error) {
+	if err := b.till.RequireStaff("summaries", actor); err != nil {
 		return nil, err
 	}
-	open, _, errOpen := rp.open()
-	all, err := list(rp.Store, reports, string(day))
+	open, _, errOpen := b.open()
+	all, err := list(b, reports, string(day))
 	open = slices.DeleteFunc(open, func(r Report) bool { return r.Summary.Day == day })
 	return append(all, open...), errors.Join(errOpen, ledger.UnlessDamaged(err))
 }
 
 // Report returns a summary by its name.
 func (rp *Reporter) Report(actor directory.Account, name string) (Report, error) {
-	if err := rp.requireCashier("summary", actor); err != nil {
+	return rp.Books("").Report(actor, name)
+}
+
+// Report returns a summary by its name.
+func (b Books) Report(actor directory.Account, name string) (Report, error) {
+	if err := b.till.requireCashier("summary", actor); err != nil {
 		return Report{}, err
 	}
-	return read(rp.Store, reports, name)
+	return read(b, reports, name)
+}
+
+// SignedReport is the file of a summary, if its office has signed it. Else the error is [NoFile].
+func (b Books) SignedReport(r Report) ([]byte, error) {
+	if !r.Signed {
+		return nil, NoFile()
+	}
+	return read(b, files, r.Name())
 }
 
 // ReportXML is the signed file of a summary. While the token is away the error is a *dossier.Rule.

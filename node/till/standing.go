@@ -89,7 +89,7 @@ func (rp *Reporter) Standing() (Standing, error) {
 	today := rp.Today()
 	s := Standing{Mandatory: today >= ereceipt.Mandatory, Signer: rp.Receipts.Keys.SetUp()}
 	s.Gateway, s.WrongKey = rp.gateway.Load() != nil, rp.Receipts.wrongKey.Load()
-	open, lost, err := rp.open()
+	open, lost, err := rp.Books("").open()
 	s.Late = lost
 	for _, r := range open {
 		if r.Status == taxoffice.Refused {

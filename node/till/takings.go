@@ -7,10 +7,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
-	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -36,81 +34,88 @@ const MaxTakingDays = 31
 
 // Takings are what this office has taken from one day to another, both among them, in the order in which it was
 // recorded. Whole is false where some of it is for dossiers that the officer may not look at. They are read from the
-// signed chains, so they agree with every dossier.
+// signed chains, so they agree with every dossier. A destroyed dossier is read from its [Extract].
 func (tl *Till) Takings(actor directory.Account, from, to directory.Date) (out []Taking, whole bool, err error) {
-	return tl.takings(actor, from, to, func(r store.Row) bool { return tl.Rights.SeesRow(actor, r) })
+	return tl.Books("").Takings(actor, from, to)
 }
 
-func (tl *Till) takings(
+// Takings is [Till.Takings] for these books.
+func (b Books) Takings(actor directory.Account, from, to directory.Date) (out []Taking, whole bool, err error) {
+	return b.takings(actor, from, to, func(r store.Row) bool { return b.till.Rights.SeesRow(actor, r) })
+}
+
+func anyRow(store.Row) bool { return true }
+
+func (b Books) takings(
 	actor directory.Account, from, to directory.Date, wanted func(store.Row) bool,
 ) (out []Taking, whole bool, err error) {
-	if err := tl.RequireStaff("takings", actor); err != nil {
+	if err := b.till.RequireStaff("takings", actor); err != nil {
 		return nil, false, err
 	}
 	if from.Validate() != nil || to.Validate() != nil || to < from || to >= from.AddDays(MaxTakingDays) {
 		return nil, false, directory.Errorf("takings", directory.Invalid, "from %s to %s is no period of up to %d days",
 			from, to, MaxTakingDays)
 	}
-	first, last := from.Time().UnixMilli(), to.AddDays(1).Time().UnixMilli()
-	whole = true
-	err = tl.Store.View(func(t *store.Tx) error {
-		chains, err := t.Rows().MoneyOf(string(tl.Code), first, last)
-		for _, chain := range chains {
-			r, err := t.Rows().Get(chain)
-			if err != nil {
-				return err
-			}
-			if !wanted(r) {
-				whole = false
-				continue
-			}
-			of, err := tl.takingsOf(t, r, first, last)
-			if err != nil {
-				return err
-			}
-			out = append(out, of...)
-		}
+	err = b.View(func(t *store.Tx) (err error) {
+		out, whole, err = b.takingsIn(t, from, to, wanted)
 		return err
 	})
+	identifyCashiers(out, actor)
+	return out, whole, err
+}
+
+func (b Books) takingsIn(
+	t *store.Tx, from, to directory.Date, wanted func(store.Row) bool,
+) (out []Taking, whole bool, _ error) {
+	chains, err := b.paidIn(t, from, to)
+	whole = true
+	for _, chain := range chains {
+		x, err := b.extractOf(t, chain)
+		if err != nil {
+			return nil, false, err
+		}
+		if !wanted(x.row()) {
+			whole = false
+			continue
+		}
+		for _, booking := range x.Bookings {
+			if day := booking.day(); from <= day && day <= to {
+				out = append(out, b.till.taking(t, x, booking))
+			}
+		}
+	}
 	slices.SortStableFunc(out, func(a, b Taking) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Code, b.Code)) })
 	return out, whole, err
 }
 
-// takingsOf are those of one dossier in [first, last), Unix milliseconds.
-func (tl *Till) takingsOf(t *store.Tx, r store.Row, first, last int64) (out []Taking, err error) {
-	chain, s, err := ledger.ReadChain(t, r.Chain)
+// paidIn lists the dossiers with a booking in a period, each once.
+func (b Books) paidIn(t *store.Tx, from, to directory.Date) ([]digest.Digest, error) {
+	end := to.AddDays(1)
+	chains, err := t.Rows().MoneyOf(string(b.Office()), from.Time().UnixMilli(), end.Time().UnixMilli())
 	if err != nil {
 		return nil, err
 	}
-	p, _ := tl.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-	for _, e := range chain {
-		v := e.Event
-		if v.At < first || v.At >= last || v.Office != string(tl.Code) ||
-			v.Kind != act.Paid && v.Kind != act.Refunded {
-			continue
+	err = extractDays.Each(t, "", string(from), func(name string, chain digest.Digest) (bool, error) {
+		if name >= string(end) {
+			return false, nil
 		}
-		line := Taking{
-			At: premises.Millis(v.At), Chain: r.Chain, Code: s.Code, Applicant: r.Applicant, Procedure: p.Name,
-			By: cashierName(v.Actor), Cashier: v.Actor.Account, Event: e.ID(),
-		}
-		id, sign := e.ID(), int64(1)
-		if v.Kind == act.Refunded {
-			b, err := dossier.BodyOf[dossier.Refunded](v)
-			if err != nil {
-				return nil, err
-			}
-			id, sign, line.Reason = b.Payment, -1, b.Reason
-		}
-		i := slices.IndexFunc(s.Bill.Payments, func(p dossier.Payment) bool { return p.ID == id })
-		line.Paid = s.Bill.Payments[i].Paid // of a chain that was folded
-		if _, ok := ereceipt.CollectionOf(line.Paid); ok {
-			r, _, _ := receiptFor(t, id) // one that is lost keeps its collection code
-			line.Paid = numbered(line.Paid, r)
-		}
-		line.Sum = sign * int64(line.Amount)
-		out = append(out, line)
+		chains = append(chains, chain)
+		return true, nil
+	})
+	slices.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
+	return slices.Compact(chains), err
+}
+
+func (tl *Till) taking(t *store.Tx, x Extract, b Booking) Taking {
+	if _, ok := ereceipt.CollectionOf(b.Paid); ok {
+		r, _, _ := locate(t, byPayment, b.Payment.String()) // one that is lost keeps its collection code
+		b.Paid = numbered(b.Paid, r)
 	}
-	return out, nil
+	p, _ := tl.Catalogue.Procedure(x.Procedure, x.Version)
+	return Taking{
+		Paid: b.Paid, At: premises.Millis(b.At), Event: b.Event, Chain: x.Chain, Code: x.Code, Applicant: x.Applicant,
+		Procedure: p.Name, Sum: b.sum(), By: b.By, Cashier: b.Cashier, Reason: b.Reason,
+	}
 }
 
 // cashierName names who took a payment, which may be the node.

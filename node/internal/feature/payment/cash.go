@@ -57,15 +57,26 @@ func (h *cashPages) day(c *site.Request, a directory.Account) error {
 }
 
 func (h *cashPages) showDay(c *site.Request, a directory.Account, in url.Values, faults []ui.Problem) error {
-	out, day := dayPage(c, "cash.title", in)
-	if out.Problems != nil {
+	books := chosenBooks(c, h.cash.Till)
+	out, day, err := booksPage(c, h.cash.Till, "cash.title", in)
+	if err != nil {
+		return err
+	}
+	if out.Problems != nil || !books.AreHere() {
 		return c.Show(out)
 	}
-	closed, open, err := h.cash.Day(a, day)
+	closed, open, err := books.CashOf(a, day)
 	if err != nil {
 		return err
 	}
 	out.Text, out.Lists = c.Lang.T("cash.nothing"), []ui.TillList{closingList(c, append(closed, open...))}
+	if err := h.addClearance(c, a, day, &out); err != nil {
+		return err
+	}
+	if !books.AreOwn() {
+		out.Text = ""
+		return c.Show(out)
+	}
 	for _, x := range open {
 		if x.Cashier == a.ID {
 			out.Text, out.Rows, out.Ask = "", closingRows(c.Lang, x), closeForm(c.Lang, x, in)
@@ -81,6 +92,9 @@ func (h *cashPages) showDay(c *site.Request, a directory.Account, in url.Values,
 func (h *cashPages) forgotten(c *site.Request, a directory.Account, day directory.Date) (out []string, _ error) {
 	for range forgottenDays {
 		day = day.AddDays(-1)
+		if cleared, err := h.cash.Books("").Clearance(day); err != nil || cleared.At > 0 {
+			return out, err
+		}
 		_, open, err := h.cash.Day(a, day)
 		for _, x := range open {
 			out = append(out, c.Lang.T("cash.forgotten", x.By, c.Lang.Day(day)))
@@ -101,7 +115,7 @@ func closingList(c *site.Request, all []till.Closing) ui.TillList {
 		state := ui.Cell{Text: c.Lang.T("cash.open")}
 		if x.Number > 0 {
 			state = ui.Cell{
-				Text: c.Lang.T("cash.one", x.Name()), URL: c.Base() + "/desk/cash/" + x.Name(),
+				Text: c.Lang.T("cash.one", x.Name()), URL: inBooks(c, c.Base()+"/desk/cash/"+x.Name()),
 				Small: c.Lang.T("cash.waits", x.To),
 			}
 		}
@@ -197,7 +211,7 @@ func (h *cashPages) closing(c *site.Request, a directory.Account) error {
 }
 
 func (h *cashPages) showClosing(c *site.Request, a directory.Account, in url.Values, faults []ui.Problem) error {
-	x, err := h.cash.Closing(a, c.R.PathValue("name"))
+	x, err := chosenBooks(c, h.cash.Till).Closing(a, c.R.PathValue("name"))
 	if err != nil {
 		return err
 	}
@@ -205,7 +219,11 @@ func (h *cashPages) showClosing(c *site.Request, a directory.Account, in url.Val
 		Heading: c.Lang.T("cash.one", x.Name()), Back: c.Base() + "/desk/cash?day=" + url.QueryEscape(c.Lang.Day(x.Day)),
 		Rows: closingRows(c.Lang, x), Buttons: paperButtons(c.Lang, c.Base()+"/desk/cash/"+x.Name()),
 	}
-	switch {
+	out.Back = inBooks(c, out.Back)
+	out.Buttons = linksInBooks(c, out.Buttons)
+	switch books := chosenBooks(c, h.cash.Till); {
+	case !books.AreOwn():
+		out.Text = keeperWords(c, h.cash.Till, books)
 	case x.Taken.At > 0:
 	case x.Cashier == a.ID:
 		out.Text = c.Lang.T("cash.closed_text")
@@ -239,7 +257,7 @@ func (h *cashPages) takeOver(c *site.Request, a directory.Account) error {
 }
 
 func (h *cashPages) sheet(c *site.Request, a directory.Account) error {
-	x, err := h.cash.Closing(a, c.R.PathValue("name"))
+	x, err := chosenBooks(c, h.cash.Till).Closing(a, c.R.PathValue("name"))
 	paper, ok := printout.ParsePaper(c.R.URL.Query().Get("paper"))
 	if err != nil || !ok {
 		return cmp.Or(err, error(site.ErrNotFound))

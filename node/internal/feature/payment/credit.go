@@ -29,20 +29,29 @@ func (h *creditPages) waiting(c *site.Request, a directory.Account) ([]ui.Count,
 }
 
 func (h *creditPages) list(c *site.Request, a directory.Account) error {
-	out, day := dayPage(c, "credit.title", c.R.URL.Query())
-	open, err := h.credits.Unbooked(a)
+	if !h.credits.MaySee(a) {
+		return directory.Errorf("credit", directory.Denied, "transfers are for the desk and the signatories")
+	}
+	books := chosenBooks(c, h.credits.Till)
+	out, day, err := booksPage(c, h.credits.Till, "credit.title", c.R.URL.Query())
 	if err != nil {
 		return err
 	}
-	if out.Problems != nil {
+	if out.Problems != nil || !books.AreHere() {
 		return c.Show(out)
 	}
-	all, err := h.credits.OfDay(a, day)
+	open, err := h.credits.UnbookedIn(books, a)
 	if err != nil {
 		return err
 	}
-	out.Text = h.credits.Contact().Words(c.Lang)
-	out.Buttons = []ui.Link{{URL: c.Base() + statementPath, Label: c.Lang.T("statement.title")}}
+	all, err := h.credits.OfDayIn(books, a, day)
+	if err != nil {
+		return err
+	}
+	if books.AreOwn() {
+		out.Text = h.credits.Contact().Words(c.Lang)
+		out.Buttons = []ui.Link{{URL: c.Base() + statementPath, Label: c.Lang.T("statement.title")}}
+	}
 	out.Lists = []ui.TillList{
 		creditList(c, "credit.open", open[:min(len(open), 200)]), creditList(c, "credit.of_day", all),
 	}
@@ -58,7 +67,7 @@ func creditList(c *site.Request, title string, all []credit.Credit) ui.TillList 
 	for _, x := range all {
 		n := x.Notice
 		out.Rows = append(out.Rows, []ui.Cell{
-			{Text: creditNumber(l, x), URL: c.Base() + "/desk/credits/" + n.Name(), Small: creditTime(l, n)},
+			{Text: creditNumber(l, x), URL: inBooks(c, c.Base()+"/desk/credits/"+n.Name()), Small: creditTime(l, n)},
 			{Text: n.Text, Small: creditSource(l, x)}, {Text: creditState(c, x)}, {Text: l.Number(int64(n.Amount))},
 		})
 	}
@@ -112,21 +121,24 @@ func creditFields(l text.Lang, v url.Values) []ui.Field {
 }
 
 func (h *creditPages) showOne(c *site.Request, a directory.Account, v url.Values, faults []ui.Problem) error {
-	x, err := h.credits.Get(a, c.R.PathValue("name"))
+	books := chosenBooks(c, h.credits.Till)
+	x, err := h.credits.GetIn(books, a, c.R.PathValue("name"))
 	if err != nil {
 		return err
 	}
 	l, n := c.Lang, x.Notice
 	out := ui.TillPage{
-		Heading: l.T("credit.transaction") + " " + creditNumber(l, x), Back: c.Base() + "/desk/credits",
+		Heading: l.T("credit.transaction") + " " + creditNumber(l, x), Back: inBooks(c, c.Base()+"/desk/credits"),
 		Text: creditSource(l, x),
 		Rows: present.FilledRows(l, "credit.amount", l.Money(n.Amount), "national.since", creditTime(l, n),
 			"credit.text", n.Text, "col.state", creditState(c, x)),
 	}
 	for _, u := range x.Uses {
-		out.Links = append(out.Links, ui.Link{URL: c.Base() + "/desk/dossiers/" + u.Chain.String(), Label: u.Code})
+		if address := dossierURL(c, h.credits.Till, u.Chain); address != "" {
+			out.Links = append(out.Links, ui.Link{URL: address, Label: u.Code})
+		}
 	}
-	if x.Open() {
+	if x.Open() && books.AreOwn() {
 		out.Ask = &ui.TillForm{Button: l.T("credit.save"), Fields: creditFields(l, v)}
 	}
 	return site.ShowTill(c, out, faults)

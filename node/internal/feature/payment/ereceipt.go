@@ -70,6 +70,13 @@ func (h *receiptPages) lookUp(c *site.Request) error {
 		return err
 	case c.R.URL.Query().Has("code"):
 		out.Problems = []ui.Problem{{Field: "code", Text: c.Lang.T("bl.lookup_none")}}
+		former, err := h.receipts.Former()
+		if err != nil {
+			return err
+		}
+		for _, b := range slices.DeleteFunc(former, till.Books.AreHere) {
+			out.Warnings = append(out.Warnings, keeperWords(c, h.receipts.Till, b))
+		}
 	}
 	out.Query = ui.Beside([]ui.Field{f}, out.Problems)
 	return c.Show(out)
@@ -124,17 +131,43 @@ func (h *receiptPages) seeConfirmation(c *site.Request) error {
 	if err != nil {
 		return err
 	}
-	return c.Redirect(fmt.Sprintf("/desk/sheets/%s/paid?n=%d&paper=%s", chain, n, url.QueryEscape(q.Get("paper"))))
+	books, err := h.receipts.BooksOfPayment(chain, n)
+	if err != nil {
+		return err
+	}
+	confirmation := fmt.Sprintf("/desk/sheets/%s/paid?n=%d&paper=%s", chain, n, url.QueryEscape(q.Get("paper")))
+	if books.AreHere() || books.Keeper() == books.Office() || c.R.PathValue("format") != "" {
+		return c.Redirect(confirmation)
+	}
+	return c.Show(ui.TillPage{
+		Heading: c.Lang.T("bl.title"), Text: keeperWords(c, h.receipts.Till, books),
+		Buttons: []ui.Link{{URL: c.Base() + confirmation, Label: c.Lang.T("bl.confirmation")}},
+	})
 }
 
 func (h *receiptPages) show(c *site.Request, r ereceipt.Receipt) error {
-	if r.AtProvider() {
+	books, err := h.receipts.BooksOf(r)
+	if err != nil {
+		return err
+	}
+	out := deskReceiptPage(c, r)
+	if !books.AreOwn() {
+		out.Text = keeperWords(c, h.receipts.Till, books) + " " + c.Lang.T("bl.inherited")
+	} else if r.AtProvider() {
 		s, err := h.standing.Standing()
 		if err != nil {
 			return err
 		}
-		return c.Show(deskCollectionPage(c.Lang, c.Base(), r, s.Provider))
+		out = deskCollectionPage(c.Lang, c.Base(), r, s.Provider)
 	}
+	if !h.receipts.HasDossier(r.Chain) {
+		out.Back = c.Base() + "/desk/receipts"
+		out.Links = nil
+	}
+	return c.Show(out)
+}
+
+func deskReceiptPage(c *site.Request, r ereceipt.Receipt) ui.TillPage {
 	at := c.Base() + receiptPath(r)
 	out := receiptPage(c, r, at)
 	out.Back = c.Base() + "/desk/dossiers/" + r.Chain.String()
@@ -142,7 +175,7 @@ func (h *receiptPages) show(c *site.Request, r ereceipt.Receipt) error {
 	if r.CancelledAt == 0 {
 		out.Links = correctionLinks(c.Lang, at, out.Back)
 	}
-	return c.Show(out)
+	return out
 }
 
 // correctionLinks lead from the address of a receipt and that of its dossier to a replacement and to a refund.

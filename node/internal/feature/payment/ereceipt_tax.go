@@ -12,6 +12,7 @@ import (
 	"motcua/node/ereceipt"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/ledger"
 	"motcua/node/taxoffice"
 	"motcua/node/text"
 	"motcua/node/till"
@@ -26,23 +27,32 @@ type taxPages struct {
 }
 
 func (h *taxPages) day(c *site.Request, a directory.Account) error {
-	out, day := dayPage(c, "bl.title", c.R.URL.Query())
-	if out.Problems != nil {
+	books := chosenBooks(c, h.receipts.Till)
+	out, day, err := booksPage(c, h.receipts.Till, "bl.title", c.R.URL.Query())
+	if err != nil {
+		return err
+	}
+	if out.Problems != nil || !books.AreHere() {
 		return c.Show(out)
 	}
 	s, err := h.standing.Standing()
-	all, whole, errAll := h.receipts.OfDay(a, day)
-	reports, errReports := h.reporter.Reports(a, day)
+	all, whole, errAll := books.ReceiptsOf(a, day)
+	reports, errReports := books.Reports(a, day)
+	gaps, errGaps := books.Gaps()
 	pending, errPending := h.receipts.Pending(a, mostPending)
-	if err = cmp.Or(err, errAll, errReports, errPending); err != nil {
+	if err = cmp.Or(err, errAll, errReports, ledger.UnlessDamaged(errGaps), errPending); err != nil {
 		return err
 	}
 	list := receiptList(c, all, s.Provider.Name)
 	if !whole {
 		list.Notes = []string{c.Lang.T("takings.part")}
 	}
-	for _, g := range s.Gaps {
+	for _, g := range gaps {
 		list.Notes = append(list.Notes, g.Words(c.Lang))
+	}
+	if !books.AreOwn() {
+		out.Lists = []ui.TillList{list, reportList(c, reports)}
+		return c.Show(out)
 	}
 	out.Warnings, out.Lists = s.Warnings(c.Lang), []ui.TillList{list}
 	out.Links = []ui.Link{{URL: c.Base() + "/desk/receipts/setup", Label: c.Lang.T("bl.setup")}}
@@ -115,7 +125,7 @@ func reportList(c *site.Request, all []till.Report) ui.TillList {
 	}
 	for _, r := range all {
 		out.Rows = append(out.Rows, []ui.Cell{
-			{Text: r.Name(), URL: c.Base() + "/desk/summaries/" + r.Name()}, {Text: reportState(c.Lang, r)},
+			{Text: r.Name(), URL: inBooks(c, c.Base()+"/desk/summaries/"+r.Name())}, {Text: reportState(c.Lang, r)},
 			{Text: strconv.Itoa(len(r.Summary.Lines))},
 		})
 	}
@@ -162,7 +172,8 @@ func referenceField(l text.Lang, value string) ui.Field {
 }
 
 func (h *taxPages) showSummary(c *site.Request, a directory.Account, reference string, faults []ui.Problem) error {
-	r, err := h.reporter.Report(a, c.R.PathValue("name"))
+	books := chosenBooks(c, h.reporter.Till)
+	r, err := books.Report(a, c.R.PathValue("name"))
 	if err != nil {
 		return err
 	}
@@ -179,7 +190,11 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, reference s
 	if r.Status == "" && r.Text != "" {
 		out.Rows = append(out.Rows, ui.Row{Label: l.T("bl.problem"), Value: r.Text})
 	}
-	if r.Status != taxoffice.Accepted {
+	out.Back = inBooks(c, out.Back)
+	out.Buttons = linksInBooks(c, out.Buttons)
+	if !books.AreOwn() {
+		out.Text = keeperWords(c, h.reporter.Till, books)
+	} else if r.Status != taxoffice.Accepted {
 		out.Ask = &ui.TillForm{Button: l.T("bl.settle"), Fields: []ui.Field{referenceField(l, reference)}}
 	}
 	return site.ShowTill(c, out, faults)
@@ -201,7 +216,8 @@ func (h *taxPages) settle(c *site.Request, a directory.Account) error {
 }
 
 func (h *taxPages) file(c *site.Request, a directory.Account) error {
-	r, err := h.reporter.Report(a, c.R.PathValue("name"))
+	books := chosenBooks(c, h.reporter.Till)
+	r, err := books.Report(a, c.R.PathValue("name"))
 	if err != nil {
 		return err
 	}
@@ -210,7 +226,11 @@ func (h *taxPages) file(c *site.Request, a directory.Account) error {
 	switch format {
 	case "xml":
 		mediaType = "application/xml"
-		b, err = h.reporter.ReportXML(c.R.Context(), r)
+		if books.AreOwn() {
+			b, err = h.reporter.ReportXML(c.R.Context(), r)
+		} else {
+			b, err = books.SignedReport(r)
+		}
 	case "xlsx":
 		heads, rows := r.Summary.Table()
 		b, err = sheet.Table("01-TH-BLĐT", heads, []float64{6, 12, 10, 12, 14, 36, 14, 8, 12, 14, 26, 30, 30}, rows)

@@ -19,6 +19,10 @@ type Takings struct {
 	// "" if it does.
 	Accounts []string
 	Doubt    string
+
+	Notes     []string // are printed too
+	Office    string   // the code of the chosen one, "" for this one
+	Elsewhere bool     // another successor keeps its books
 }
 
 // Taking is a payment, or one taken back.

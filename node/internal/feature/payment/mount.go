@@ -85,9 +85,11 @@ func mountCash(h *site.Host) {
 
 	cash := &cashPages{cash: &h.Office.Cash}
 	h.Desk("GET /desk/cash", cash.day)
-	h.Desk("POST /desk/cash", cash.close)
+	h.Desk("POST /desk/cash", ownBooksOnly(cash.cash.Till, cash.close))
+	h.Desk("GET "+clearPath, cash.clearForm)
+	h.Desk("POST "+clearPath, cash.clear)
 	h.Desk("GET /desk/cash/{name}", cash.closing)
-	h.Desk("POST /desk/cash/{name}", cash.takeOver)
+	h.Desk("POST /desk/cash/{name}", ownBooksOnly(cash.cash.Till, cash.takeOver))
 	h.Desk("GET /desk/cash/{name}/pdf", cash.sheet)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 11, Label: "cash.title", Path: "/desk/cash", Icon: "check",
@@ -125,7 +127,7 @@ func mountReceipts(h *site.Host) {
 		h.Desk("POST /desk/receipts/{payment}/"+path, receipts.serve(form))
 	}
 	h.Desk("GET /desk/summaries/{name}", tax.summary)
-	h.Desk("POST /desk/summaries/{name}", tax.settle)
+	h.Desk("POST /desk/summaries/{name}", ownBooksOnly(&o.Till, tax.settle))
 	h.Desk("GET /desk/summaries/{name}/{format}", tax.file)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 12, Label: "bl.title", Path: "/desk/receipts", Icon: "file",
@@ -147,7 +149,7 @@ func mountCredits(h *site.Host) {
 	h.Desk("POST "+statementPath, statements.read)
 	h.Desk("GET POST "+statementPath+"/{id}", statements.preview)
 	h.Desk("GET /desk/credits/{name}", credits.one)
-	h.Desk("POST /desk/credits/{name}", credits.settle)
+	h.Desk("POST /desk/credits/{name}", ownBooksOnly(&o.Till, credits.settle))
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 13, Label: "credit.title", Path: "/desk/credits", Icon: "bank",
 		About: "about.credit", For: o.Credits.MaySee, Count: h.Menu.Attend(70, credits.waiting),

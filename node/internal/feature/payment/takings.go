@@ -27,33 +27,61 @@ type takingsPages struct {
 func (h *takingsPages) takings(c *site.Request, a directory.Account) error {
 	q := c.R.URL.Query()
 	from, to, faults := typedRange(c, q)
-	out := Takings{Form: ui.Form{Problems: faults}}
-	if len(faults) == 0 {
-		lines, whole, err := h.till.Takings(a, from, to)
-		if err != nil {
-			return err
-		}
-		all, doubtful, err := h.till.FeeAccounts()
-		if err != nil {
-			return err
-		}
-		if out.Accounts = accountLines(c.Lang, all); doubtful {
-			out.Doubt = c.Lang.T("giro.doubtful_desk")
-		}
-		if !whole {
-			out.Part = c.Lang.T("takings.part")
-		}
-		out.Heading = h.lookup.PeriodHeading(c, from, to)
-		out.Sums = sumRows(c.Lang, lines)
-		for _, t := range lines {
-			out.Lines = append(out.Lines, takingRow(c, t))
-		}
-		out.Table = c.Base() + "/desk/takings/table?" + url.Values{
-			"from": {c.Lang.Day(from)}, "to": {c.Lang.Day(to)},
-		}.Encode()
+	choice, notes, err := h.notes(c, from, to)
+	if err != nil {
+		return err
 	}
-	out.Fields = present.PeriodFields(c.Lang, q, from, to, faults)
+	out := Takings{Form: ui.Form{Problems: faults}, Notes: notes, Office: q.Get("office")}
+	out.Fields = append(present.PeriodFields(c.Lang, q, from, to, faults), choice...)
+	books := chosenBooks(c, h.till)
+	out.Elsewhere = !books.AreHere()
+	if len(faults) > 0 || out.Elsewhere {
+		return c.Show(out)
+	}
+	lines, whole, err := books.Takings(a, from, to)
+	if err != nil {
+		return err
+	}
+	if !whole {
+		out.Part = c.Lang.T("takings.part")
+	}
+	out.Sums = sumRows(c.Lang, lines)
+	for _, t := range lines {
+		line := takingRow(c, t)
+		line.URL = dossierURL(c, h.till, t.Chain)
+		out.Lines = append(out.Lines, line)
+	}
+	period := url.Values{"from": {c.Lang.Day(from)}, "to": {c.Lang.Day(to)}}
+	out.Table = inBooks(c, c.Base()+"/desk/takings/table?"+period.Encode())
+	if !books.AreOwn() {
+		days := c.Lang.T("takings.period", c.Lang.Day(from), c.Lang.Day(to))
+		out.Heading = officeName(c, h.till, books.Office()) + ", " + days
+		return c.Show(out)
+	}
+	out.Heading = h.lookup.PeriodHeading(c, from, to)
+	all, doubtful, err := h.till.FeeAccounts()
+	if err != nil {
+		return err
+	}
+	out.Accounts = accountLines(c.Lang, all)
+	if doubtful {
+		out.Doubt = c.Lang.T("giro.doubtful_desk")
+	}
 	return c.Show(out)
+}
+
+// notes is officeChoice with the warning that a period may lack payments.
+func (h *takingsPages) notes(c *site.Request, from, to directory.Date) ([]ui.Field, []string, error) {
+	books := chosenBooks(c, h.till)
+	choice, notes, err := officeChoice(c, h.till)
+	if err != nil || !books.AreHere() {
+		return choice, notes, err
+	}
+	mayLack, err := books.MayLack(from, to)
+	if mayLack {
+		notes = append(notes, c.Lang.T("takings.may_lack"))
+	}
+	return choice, notes, err
 }
 
 // typedRange reads the days from and to, today for each that is not said.
@@ -78,7 +106,7 @@ func takingRow(c *site.Request, t till.Taking) Taking {
 		Payment: ui.Payment{
 			At: t.At, Amount: t.Amount, Means: meansName(c.Lang, t.Means), Receipt: receipt(t.Paid), By: t.By,
 		},
-		Code: t.Code, URL: c.Base() + "/desk/dossiers/" + t.Chain.String(), Applicant: t.Applicant,
+		Code: t.Code, Applicant: t.Applicant,
 		Sum: c.Lang.Number(t.Sum),
 	}
 	if _, ok := ereceipt.CollectionOf(t.Paid); ok {
@@ -135,7 +163,12 @@ func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error 
 	if len(faults) > 0 {
 		return site.ErrNotFound
 	}
-	lines, whole, err := h.till.Takings(a, from, to)
+	_, notes, err := h.notes(c, from, to)
+	if err != nil {
+		return err
+	}
+	books := chosenBooks(c, h.till)
+	lines, whole, err := books.Takings(a, from, to)
 	if err != nil {
 		return err
 	}
@@ -146,7 +179,10 @@ func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error 
 	}
 	var rows [][]any
 	if !whole {
-		rows = append(rows, []any{"", "", "", "", "", "", "", c.Lang.T("takings.part")})
+		notes = append(notes, c.Lang.T("takings.part"))
+	}
+	for _, note := range notes {
+		rows = append(rows, []any{"", "", "", "", "", "", "", note})
 	}
 	for _, t := range lines {
 		x := takingRow(c, t)
@@ -161,5 +197,5 @@ func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error 
 	if err := site.RecordList(c, h.made, lines, func(t till.Taking) digest.Digest { return t.Chain }); err != nil {
 		return err
 	}
-	return h.made.Send(c, string(c.Here)+" "+string(from)+" "+string(to)+".xlsx", site.WorkbookType, b)
+	return h.made.Send(c, string(books.Office())+" "+string(from)+" "+string(to)+".xlsx", site.WorkbookType, b)
 }

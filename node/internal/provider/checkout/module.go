@@ -31,7 +31,7 @@ func tables() []lifecycle.Table {
 			Merger: lifecycle.Stays(directory.Text{
 				VI: "Để máy chạy đến khi các giao dịch kết thúc.",
 				EN: "Keep the node running until they have ended.",
-			}),
+			}).WithUnsettled(underWay),
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Đối soát với nền tảng thanh toán.",
 				EN: "Reconcile them with the payment platform.",
@@ -39,4 +39,12 @@ func tables() []lifecycle.Table {
 		},
 		lifecycle.Cache(lifecycle.Book(offers)),
 	}
+}
+
+func underWay(t *store.Tx) ([]directory.Text, error) {
+	n, err := lifecycle.Book(due).Count(t)
+	if n == 0 {
+		return nil, err
+	}
+	return []directory.Text{{VI: "Còn giao dịch thanh toán trực tuyến.", EN: "Online payments are under way."}}, err
 }

@@ -129,6 +129,7 @@ func TestBooksEndAndTheirNumbersStay(t *testing.T) {
 	months := MustOf(books.Months(entry.Ref.Series))
 
 	s.on("2029-01-02")
+	s.must(s.n.Till.Books("").Clear(ctx, s.head, day, "Sổ quỹ"))
 	due := s.due()
 	for _, name := range []string{"certification", "receipts", "outgoing", "credits"} {
 		if due["book-"+name+"-2026"].Free == 0 {

@@ -160,6 +160,9 @@ func (b *batch) bury(t *store.Tx, o order) error {
 			return err
 		}
 	}
+	if err := b.Takings.KeepExtracts(t, row); err != nil {
+		return err
+	}
 	if err := errors.Join(b.Pointers.Leave(t, row), t.Bury(row, o.by.grave(o.Item))); err != nil {
 		return err
 	}

@@ -30,6 +30,10 @@ type Eraser struct {
 	Pointers interface {
 		Leave(*store.Tx, store.Row) error
 	}
+	// Takings keep what the accounts need of a dossier.
+	Takings interface {
+		KeepExtracts(*store.Tx, store.Row) error
+	}
 	// Registers strike dossiers from the sheets that list many.
 	Registers interface {
 		StrikeOut(context.Context, map[digest.Digest]string) error
@@ -100,7 +104,7 @@ func (e *Eraser) destroyOne(
 		item = Item{Chain: chain, Code: row.Alias}
 	}
 	c.Items = append(c.Items, item)
-	return errors.Join(e.Pointers.Leave(t, row), t.Bury(row, c.grave(item)))
+	return errors.Join(e.Takings.KeepExtracts(t, row), e.Pointers.Leave(t, row), t.Bury(row, c.grave(item)))
 }
 
 // certify signs a certificate that has dossiers, and keeps it.

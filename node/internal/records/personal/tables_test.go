@@ -192,7 +192,10 @@ func TestWhatOutlivesADossierIsFound(t *testing.T) {
 	MustOf(n.Eraser.Destroy(ctx, decision, []digest.Digest{e.Chain}, nil))
 	n.Erase()
 	equal(t, "after destruction", exposed(n, machine, sau.Name),
-		"certification ministry_dossier outgoing_document receipt")
+		"certification ministry_dossier outgoing_document receipt taking")
+	if got := kindsIn(heldAt(n, withCard(p, sau.Identity, sau.Name))); !strings.Contains(got, "receipt") {
+		t.Errorf("her records after destruction = %q, want a receipt", got)
+	}
 	equal(t, "without a name", exposed(n, machine, ""), "credit")
 }
 

@@ -1,0 +1,24 @@
+package dataset
+
+import (
+	"motcua/crypto/digest"
+	"motcua/node/dossier"
+	"motcua/node/store"
+	"motcua/node/till"
+)
+
+// addExtracted adds the payments of a dossier that is destroyed, or is at another successor. They name no person.
+func (b *builder) addExtracted(t *store.Tx, id digest.Digest) error {
+	all, err := till.ExtractsOf(t, id)
+	for _, x := range all {
+		if p, _ := b.Catalogue.Procedure(x.Procedure, x.Version); !b.terms.covers(p.Field) {
+			continue
+		}
+		s := subject{purpose: b.terms.Purpose, source: string(b.Code)}
+		s.Root = dossier.State{Chain: id, Code: x.Code, Office: x.Root, Length: x.Length}
+		for _, p := range x.Payments {
+			b.merge(s.paymentRow(p))
+		}
+	}
+	return err
+}

@@ -1,0 +1,106 @@
+package payment
+
+import (
+	"net/url"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/till"
+)
+
+// chosenBooks are those of the office that the address names, the own as a rule.
+func chosenBooks(c *site.Request, tl *till.Till) till.Books {
+	return tl.Books(directory.OfficeCode(c.R.URL.Query().Get("office")))
+}
+
+// inBooks keeps the choice of the office in an address.
+func inBooks(c *site.Request, address string) string {
+	office := c.R.URL.Query().Get("office")
+	if office == "" {
+		return address
+	}
+	if strings.Contains(address, "?") {
+		return address + "&office=" + url.QueryEscape(office)
+	}
+	return address + "?office=" + url.QueryEscape(office)
+}
+
+func linksInBooks(c *site.Request, links []ui.Link) []ui.Link {
+	for i := range links {
+		links[i].URL = inBooks(c, links[i].URL)
+	}
+	return links
+}
+
+// ownBooksOnly refuses a form that is sent for inherited books. It would change the own record of that name.
+func ownBooksOnly(
+	tl *till.Till, next func(*site.Request, directory.Account) error,
+) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) error {
+		if !chosenBooks(c, tl).AreOwn() {
+			return site.ErrNotFound
+		}
+		return next(c, a)
+	}
+}
+
+func officeName(c *site.Request, tl *till.Till, office directory.OfficeCode) string {
+	return c.In(tl.Ref(string(office), c.Date()).Name)
+}
+
+// keeperWords say who keeps the books of a former office.
+func keeperWords(c *site.Request, tl *till.Till, b till.Books) string {
+	return c.Lang.T("takings.kept_by", officeName(c, tl, b.Office()), officeName(c, tl, b.Keeper()))
+}
+
+// officeChoice returns the field that chooses the office, if any was taken over, and what to know of the chosen one.
+func officeChoice(c *site.Request, tl *till.Till) (fields []ui.Field, notes []string, _ error) {
+	chosen := chosenBooks(c, tl)
+	former, err := tl.Former()
+	if err != nil {
+		return nil, nil, err
+	}
+	options := []ui.Option{{Value: string(c.Here), Label: officeName(c, tl, c.Here), Chosen: chosen.AreOwn()}}
+	for _, b := range former {
+		name := officeName(c, tl, b.Office())
+		options = append(options, ui.Option{Value: string(b.Office()), Label: name, Chosen: b == chosen})
+	}
+	if len(former) > 0 {
+		fields = []ui.Field{{Name: "office", Label: c.Lang.T("takings.office"), Kind: ui.SelectField, Options: options}}
+	}
+	switch {
+	case chosen.AreOwn():
+		return fields, nil, nil
+	case chosen.Keeper() == chosen.Office():
+		return nil, nil, site.ErrNotFound
+	}
+	notes = []string{keeperWords(c, tl, chosen)}
+	if !chosen.AreHere() {
+		return fields, notes, nil
+	}
+	whole, err := chosen.AreWhole()
+	if !whole {
+		notes = append(notes, c.Lang.T("takings.arriving"))
+	}
+	return fields, notes, err
+}
+
+// booksPage is dayPage with the choice of the office.
+func booksPage(c *site.Request, tl *till.Till, title string, in url.Values) (ui.TillPage, directory.Date, error) {
+	out, day := dayPage(c, title, in)
+	fields, notes, err := officeChoice(c, tl)
+	out.Query = append(out.Query, fields...)
+	out.Warnings = notes
+	return out, day, err
+}
+
+// dossierURL is "" for a dossier that is destroyed, or is at another successor.
+func dossierURL(c *site.Request, tl *till.Till, chain digest.Digest) string {
+	if !tl.HasDossier(chain) {
+		return ""
+	}
+	return c.Base() + "/desk/dossiers/" + chain.String()
+}

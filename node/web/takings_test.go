@@ -1,0 +1,117 @@
+package web
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/records/erasure"
+	"motcua/node/office/officetest"
+	"motcua/node/signer"
+	"motcua/node/signer/trial"
+	"motcua/node/store"
+)
+
+const takingsOfFirstDay = "/vi/desk/takings?from=25/11/2026&to=25/11/2026"
+
+// paidForCopies ends a dossier with cash and a signed receipt.
+func paidForCopies(t *testing.T) (*province, *browser, ereceipt.Receipt) {
+	p := newProvince(t)
+	p.staff("xa", commune)
+	n := p.nodes[commune]
+	n.makeReceipts()
+	b := n.officer(t, "xa").get("/vi/desk/counter/copies")
+	b.enter("p1-name", "Lê Hai", "p1-pages", "3", "p1-copies", "2").enter()
+	ca := trial.NewAuthority(trial.ECDSA(), p.clock)
+	n.Signing.Connect(ca.Program(ca.Issue("UBND", trial.RSA()).Slot(signer.Office)))
+	all, _, err := n.Receipts.OfDay(p.accounts["xa"], n.Today())
+	must(t, err, n.Reporter.Work(t.Context()))
+	return p, b, all[0]
+}
+
+func (n *node) destroyDossierOf(r ereceipt.Receipt) {
+	ctx := n.p.t.Context()
+	officetest.MustOf(n.Eraser.Destroy(ctx, erasure.Decision{Number: "1"}, []digest.Digest{r.Chain}, nil))
+	must(n.p.t, n.Eraser.Erase(ctx))
+}
+
+func TestMoneyPagesOutliveTheDossier(t *testing.T) {
+	p, b, r := paidForCopies(t)
+	receipt := "/vi/desk/receipts/" + r.Payment.String()
+	b.get(takingsOfFirstDay).sent(r.Chain.String())
+	files := map[string]string{}
+	for _, path := range []string{receipt + "/pdf", receipt + "/xml", "/vi/desk/takings/table"} {
+		files[path] = b.get(path).body
+	}
+	p.nodes[commune].destroyDossierOf(r)
+	for _, path := range []string{takingsOfFirstDay, "/vi/desk/receipts", receipt} {
+		b.get(path).sees("Lê Hai", r.Name(), "10.000").omits("có thể thiếu")
+		if strings.Contains(b.body, r.Chain.String()) {
+			t.Errorf("%s links to the destroyed dossier", path)
+		}
+	}
+	for path, want := range files {
+		if b.get(path).body != want || b.status != http.StatusOK {
+			t.Errorf("%s has changed, status %d", path, b.status)
+		}
+	}
+}
+
+type withoutExtracts struct{}
+
+func (withoutExtracts) KeepExtracts(*store.Tx, store.Row) error { return nil }
+
+func TestMoneyThatWasRebuiltSaysSo(t *testing.T) {
+	p, b, r := paidForCopies(t)
+	n := p.nodes[commune]
+	n.Eraser.Takings = withoutExtracts{}
+	n.destroyDossierOf(r)
+	b.get(takingsOfFirstDay).omits(r.Name())
+	must(t, n.Credits.RebuildTakings(t.Context()))
+	b.get(takingsOfFirstDay).sees(r.Name(), "Lê Hai", "có thể thiếu")
+	b.get("/vi/desk/cash").fill("/cash", "counted", "10.000", "to", "Thủ quỹ").sees("Mười nghìn")
+}
+
+func TestMoneyOfAFormerOfficeIsReadAtItsKeeper(t *testing.T) {
+	p, b, r := paidForCopies(t)
+	p.staff("dao", island)
+	old, keeper := p.nodes[commune], p.nodes[island]
+	b.get("/vi/desk/cash").omits("Sổ của cơ quan").fill("/cash", "counted", "10.000", "to", "Thủ quỹ")
+	must(t, old.Reporter.Work(t.Context()))
+	former := "&office=" + string(commune)
+	keeper.officer(t, "dao").findsNone(takingsOfFirstDay + former)
+	p.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+	p.later(6 * 24 * time.Hour)
+	must(t, old.Giver.OrderHere(t.Context(), island))
+	for range 3 {
+		must(t, old.Giver.GiveAll(t.Context()))
+		p.carry()
+	}
+	p.setLine(commune, false)
+
+	b = keeper.officer(t, "dao")
+	b.get(takingsOfFirstDay).sees("Sổ của cơ quan").omits(r.Name())
+	b.get(takingsOfFirstDay+former).sees(r.Name(), "lưu giữ").omits("chưa chuyển đến đủ")
+	b.link("/desk/dossiers/").link(r.Payment.String() + "?").sees(r.Name()).link("/xml").sent("Lê Hai")
+	day := "?day=25/11/2026" + former
+	b.get("/vi/desk/receipts" + day).sees(r.Name()).link("/summaries/").link("/xml").sent("26TAA")
+	b.get("/vi/desk/cash" + day).link("/cash/2026").sees("Thủ quỹ").link("/pdf").sent("%PDF")
+	b.get("/vi/desk/credits" + day).sees("lưu giữ")
+	keeper.browser(t).get("/vi/receipts?code=" + r.Lookup).sees(r.Name())
+
+	b.get("/vi/desk/cash"+day).link("/clear").enter("day", "25/11/2036", "reason", "Biên bản 7").says("trước hôm nay")
+	b.enter("day", "25/11/2026").sees("Biên bản 7")
+	b.get("/vi/desk/cash?day=25/11/2026").omits("Biên bản 7")
+}
+
+// sent checks the bytes of an answer.
+func (b *browser) sent(want string) {
+	b.t.Helper()
+	if b.status != http.StatusOK || !strings.Contains(b.body, want) {
+		b.t.Errorf("%s lacks %q, status %d", b.path, want, b.status)
+	}
+}
