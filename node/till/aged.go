@@ -8,7 +8,6 @@ import (
 	"motcua/directory"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/records/lifecycle"
-	"motcua/node/press"
 	"motcua/node/store"
 	"motcua/node/taxoffice"
 )
@@ -37,12 +36,18 @@ func agedReceipt(t *store.Tx, name string, r ereceipt.Receipt) (store.Aged, erro
 		return errors.Join(err, receipts.Delete(t, name), files.Delete(t, name), byLookup.Delete(t, r.Lookup),
 			byPayment.Delete(t, r.Payment.String()), byPayer.Delete(t, payerName(r)),
 			unsigned.Delete(t, name), queue.Delete(t, queueName(r)),
-			press.DropForms(t, r.Payment.String()+"/", sheetKind),
+			dropSheets(t, r),
 			lifecycle.Book(receipts).Withdraw(t, r.Payment.String()))
 	}
 	waits = waits && t.InheritedFrom() == ""
 	at := max(r.At, r.CancelledAt)
 	return store.Aged{At: at, About: []digest.Digest{r.Chain}, Unsettled: waits, Delete: remove}, err
+}
+
+// dropSheets deletes what package press keeps of a receipt. That package stands above this one.
+func dropSheets(t *store.Tx, r ereceipt.Receipt) error {
+	name := sheetKind + "/" + r.Payment.String() + "/"
+	return errors.Join(t.Prints().Drop("pdf/"+name), t.Prints().Drop("words/"+name))
 }
 
 func agedReport(t *store.Tx, name string, r Report) (store.Aged, error) {
