@@ -7,7 +7,7 @@ import (
 )
 
 // RoomOwner names a room as the holder of a sealed file that no chain has. The name bears the file's size, by which a
-// damaged file is asked back from the backup.
+// damaged file is asked back from the backup. The room is the word with which the names of its tables begin.
 func RoomOwner(room string, a dossier.Attachment) string {
 	return fmt.Sprintf("room/%d/%s", a.Sealed, room)
 }

@@ -197,11 +197,15 @@ const roomOwner = "room/"
 // pushOwner begins the owners of the files of a push that a bridge keeps.
 const pushOwner = "push/"
 
-// eraseWithFiles deletes a row, and lets go of the sealed files that it names and that a service holds.
+// eraseWithFiles deletes a row, and lets go of the sealed files that it names and that its own service holds.
+// Another service may keep the same file for longer.
 func eraseWithFiles(t *Tx, k key) error {
+	_, book := splitInherited(placeOfKey(k).name)
+	service, _, _ := strings.Cut(book, "/")
 	var failed error
 	err := Stored{tx: t, key: k}.filesHeldBy("", func(blob digest.Digest, owner string) {
-		if strings.HasPrefix(owner, roomOwner) || strings.HasPrefix(owner, pushOwner) {
+		own := strings.HasPrefix(owner, roomOwner) && strings.HasSuffix(owner, "/"+service)
+		if own || strings.HasPrefix(owner, pushOwner) {
 			failed = errors.Join(failed, t.ReleaseBlob(blob, owner))
 		}
 	})

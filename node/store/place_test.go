@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+
+	"motcua/crypto/digest"
 )
 
 func TestEveryTableOfTheStoreIsInAPlace(t *testing.T) {
@@ -59,5 +61,28 @@ func TestInheritedBooksAreKeptApartAndErasedAlike(t *testing.T) {
 	})
 	if want := []string{"b", "H1.2b", "H1b"}; err != nil || !slices.Equal(left, want) {
 		t.Errorf("left = %q, want %q: %v", left, want, err)
+	}
+}
+
+func TestAnErasedRowLeavesAFileThatAnotherServiceKeeps(t *testing.T) {
+	s, err := Open(t.TempDir(), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	file := digest.Of([]byte("a certified copy that a dossier has reused"))
+	var owners []string
+	err = s.Update(t.Context(), func(tx *Tx) (err error) {
+		written := errors.Join(
+			Book[digest.Digest]("proposal/drafts").Put(tx, "a", file),
+			tx.HoldBlob(file, "room/9/proposal"),
+			tx.HoldBlob(file, "room/9/certify"),
+			BookRow(tx, "proposal/drafts", "a").Erase(),
+		)
+		owners, err = tx.BlobOwners(file)
+		return errors.Join(written, err)
+	})
+	if want := []string{"room/9/certify"}; err != nil || !slices.Equal(owners, want) {
+		t.Errorf("owners = %q, want %q: %v", owners, want, err)
 	}
 }
