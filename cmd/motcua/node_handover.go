@@ -131,10 +131,10 @@ func handOverWords(h server.HandOver) string {
 	switch {
 	case dossiersTaken && h.BooksLeft && (h.Planned || h.To != ""):
 		return "The dossiers are taken over, but not all books: keep the node running."
-	case dossiersTaken && !h.BooksLeft && len(h.Unsettled) > 0:
-		return "Settle what is marked with ! before the node is shut down."
 	case h.Done() && h.DamagedRows+h.LostFiles > 0:
 		return "The rest is taken over. Keep the backups, and tell the successor that the books are incomplete."
+	case h.Done() && len(h.Unsettled) > 0:
+		return "All is taken over. Settle what is marked with ! before the node is shut down."
 	case h.Planned && h.Done():
 		return "All is taken over. Leave the node on until the directory has revoked its key: motcua reform status"
 	case h.Planned && h.To == "":
@@ -150,7 +150,7 @@ func handOverWords(h server.HandOver) string {
 	case h.To != "":
 		return "All is handed over; the node sends it until the other office has acknowledged it. " +
 			"It can go on a USB drive: motcua bundle write"
-	case h.Past && h.Left+h.Ended+h.Tasks() == 0:
+	case h.Past && h.Left+h.Ended == 0 && !h.BooksLeft:
 		return "Nothing is left here to hand over."
 	case h.Past:
 		return "Hand over with: motcua node hand-over --to OFFICE, or on the desk's page “Bàn giao hồ sơ”"

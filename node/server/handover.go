@@ -32,9 +32,9 @@ type HandOver struct {
 	handover.Remainder
 }
 
-// Done tells whether everything has been acknowledged, and nothing is unsettled.
+// Done tells whether everything has been acknowledged. Some work may still be unsettled.
 func (h HandOver) Done() bool {
-	return (h.To != "" || h.Planned && h.Past) && h.Left+h.UnderWay+h.Ended+h.Tasks() == 0
+	return (h.To != "" || h.Planned && h.Past) && h.Left+h.UnderWay+h.Ended == 0 && !h.BooksLeft
 }
 
 // adminHandOver tells how it stands.
