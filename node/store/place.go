@@ -27,11 +27,11 @@ func CorePlace(name string) Place { return Place{name: name} }
 
 // coreParts divide the store's own tables by their life cycle.
 var coreParts = map[string][]table{
-	"dossiers":         {tEvent, tHead, tFork, tSubmission, tRequest, tRowCode, tRowAlias, tOnce, tBlob},
+	"dossiers":         {tEvent, tHead, tFork, tSubmission, tRequest, tRowCode, tRowAlias, tOnce, tBlob, tPrintNumber},
 	"lists":            {tRow, tRowBucket, tRowAccount, tRowNewest, tRowTerm, tRowFigure, tDerived, tRowPlace, tRowCount},
 	"payments":         {tMoney, tMoneyReceipt},
 	"log":              {tLog, tLogLeaf},
-	"numbers":          {tCounter, tPrintSeries, tPrintNumber},
+	"numbers":          {tCounter, tPrintSeries},
 	"access log":       {tLook},
 	"transfers":        {tParcel, tOutgoing, tWaiting, tSettlement, tTrack, tTrackWaits},
 	"parcels received": {tReceipt, tReceiptTo},
