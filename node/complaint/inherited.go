@@ -40,6 +40,25 @@ func (r *Register) loadLatest(code string) (c Case, err error) {
 	return c, err
 }
 
+// loadInherited returns a case that ended at a closed office whose books are kept here.
+func (r *Register) loadInherited(code string) (found Case, err error) {
+	err = r.Store.View(func(t *store.Tx) error {
+		all, err := t.WithInherited()
+		if err != nil {
+			return err
+		}
+		for _, books := range all[1:] {
+			c, known, err := cases.Get(books, idOf(code).String())
+			if err != nil || known && c.Holder() == books.InheritedFrom() {
+				found = c
+				return err
+			}
+		}
+		return errNoCase
+	})
+	return found, err
+}
+
 // ask asks an office for a case. If it has closed and gives no answer, the keeper of its books is asked.
 func (r *Register) ask(ctx context.Context, office, code string) (Case, error) {
 	from := func(to string) (Case, error) {

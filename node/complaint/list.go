@@ -25,10 +25,17 @@ func (r *Register) AtDesk(a directory.Account, code string) (Case, error) {
 		return Case{}, err
 	}
 	c, err := r.load(idOf(code))
-	if err == nil && !slices.ContainsFunc(c.Entries, func(e Entry) bool { return e.To == string(r.Code) }) {
-		return Case{}, directory.Errorf("complaint", directory.NotFound, "the case is another office's")
+	switch {
+	case err == nil && c.wasSentTo(string(r.Code)):
+		return c, nil
+	case err != nil && directory.CodeOf(err) != directory.NotFound:
+		return Case{}, err
 	}
-	return c, err
+	return r.loadInherited(code)
+}
+
+func (c Case) wasSentTo(office string) bool {
+	return slices.ContainsFunc(c.Entries, func(e Entry) bool { return e.To == office })
 }
 
 // listed reads the cases of an index whose names lie between two prefixes, and keeps some of them.
