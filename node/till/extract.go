@@ -197,6 +197,22 @@ func rowOf(t *store.Tx, chain digest.Digest) (store.Row, error) {
 	return x.row(), err
 }
 
+// KeptPayments returns the payments of a dossier as its extracts have them, in own and inherited books.
+func (tl *Till) KeptPayments(chain digest.Digest) (all []dossier.Payment, err error) {
+	err = tl.Store.View(func(t *store.Tx) error {
+		books, err := t.WithInherited()
+		for _, t := range books {
+			extract, _, err := extracts.Get(t, chain.String())
+			if err != nil {
+				return err
+			}
+			all = append(all, extract.Payments...)
+		}
+		return err
+	})
+	return all, err
+}
+
 // HasDossier tells whether a link to a dossier leads somewhere.
 func (tl *Till) HasDossier(chain digest.Digest) bool {
 	err := tl.Store.View(func(t *store.Tx) error {

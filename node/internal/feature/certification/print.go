@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
@@ -186,12 +187,24 @@ func (p *pages) lookup(c *site.Request, a directory.Account, entries []certbook.
 	return text.VI.T("certify.lookup", ereceipt.LookupAt(p.receipts.Portal), strings.Join(codes, ", ")), nil
 }
 
-func (p *pages) lookupCodes(c *site.Request, a directory.Account, chain digest.Digest) (out []string, err error) {
+// payments are those of a dossier, also after its destruction.
+func (p *pages) payments(c *site.Request, a directory.Account, chain digest.Digest) ([]dossier.Payment, error) {
+	if !p.receipts.HasDossier(chain) {
+		return p.receipts.KeptPayments(chain)
+	}
 	v, err := p.desk.Dossier(c.R.Context(), a, chain)
 	if err != nil || v.Bill == nil {
 		return nil, err
 	}
-	for _, paid := range v.Bill.Payments {
+	return v.Bill.Payments, nil
+}
+
+func (p *pages) lookupCodes(c *site.Request, a directory.Account, chain digest.Digest) (out []string, err error) {
+	payments, err := p.payments(c, a, chain)
+	if err != nil {
+		return nil, err
+	}
+	for _, paid := range payments {
 		r, err := p.receipts.AtDesk(c.R.Context(), a, paid.ID.String())
 		if err != nil && directory.CodeOf(err) != directory.NotFound { // a receipt on paper is not kept
 			return nil, err
