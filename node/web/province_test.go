@@ -48,6 +48,8 @@ type province struct {
 	phones  map[directory.OfficeCode]string
 	persons officetest.PersonTables
 
+	configure func(*office.Config, officetest.Persons) // may be nil
+
 	*replicationtest.Book
 	t     *testing.T
 	nodes map[directory.OfficeCode]*node
@@ -101,19 +103,21 @@ func provinceOf(t *testing.T, offices []directory.Office, nodes ...directory.Off
 		months: map[directory.OfficeCode][]directory.MonthFigures{}, resets: map[string]string{},
 		gone: map[directory.OfficeCode]bool{}, full: map[directory.OfficeCode]bool{},
 	}
-	for _, c := range nodes {
-		id, err := identity.Generate()
-		if err != nil {
-			t.Fatal(err)
-		}
-		p.Book.Add(replication.Name(c), "", id.Public())
-		p.nodes[c] = p.open(c, id)
-	}
+	p.addNodes(nodes...)
 	return p
 }
 
-func (p *province) open(c directory.OfficeCode, id *identity.Private) *node {
-	t, dir := p.t, p.t.TempDir()
+func (p *province) addNodes(codes ...directory.OfficeCode) {
+	for _, c := range codes {
+		id, err := identity.Generate()
+		must(p.t, err)
+		p.Book.Add(replication.Name(c), "", id.Public())
+		p.nodes[c] = p.open(c, id, p.t.TempDir())
+	}
+}
+
+func (p *province) open(c directory.OfficeCode, id *identity.Private, dir string) *node {
+	t := p.t
 	st, err := store.Open(filepath.Join(dir, "store"), store.Options{Free: func(string) (uint64, error) {
 		return p.room(c), nil
 	}})
@@ -125,15 +129,19 @@ func (p *province) open(c directory.OfficeCode, id *identity.Private) *node {
 	n := &node{id: id, p: p, sp: sp, code: c}
 	a := accounts{calls{p, c}}
 	servers := people.Servers{Logins: a, Doors: a, Own: a, Factors: a, Grants: a, Access: a}
-	n.Office = office.New(office.Config{
+	cfg := office.Config{
 		Code: c, Identity: id, Store: st, Blobs: bl, Spool: sp, Directory: p, Catalogue: p,
 		Calls: office.Calls{People: servers, Tracks: a, Reports: a, Numbers: a}, Peers: peers{p, c}, Province: p,
 		Passwords: passwords, Now: p.clock,
 		Log: slog.New(slog.NewTextHandler(&p.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
-	})
+	}
 	persons := officetest.Persons{
 		Tables: &p.persons, From: c, Now: p.clock, Line: func() error { return a.locked(func() error { return nil }) },
 	}
+	if p.configure != nil {
+		p.configure(&cfg, persons)
+	}
+	n.Office = office.New(cfg)
 	n.Whom.Mandates.Servers, n.Whom.Pointers.Servers = persons, persons
 	n.Plots.Offices = func() []directory.OfficeCode { return slices.Sorted(maps.Keys(p.nodes)) }
 	h, err := p.pagesOf(n)

@@ -1,0 +1,65 @@
+//go:build e2e
+
+package web
+
+import (
+	"regexp"
+	"strings"
+)
+
+// ties say whose records a source shows: a pattern for the beginning of its address, then the tables. The first match
+// counts. A source without a tie must never change. A page may vanish only with the first of its tables.
+var ties = [][]string{
+	// These warn after a restore, or skip the numbers that may have been given.
+	{`/desk/(takings|receipts)($|\?)`, "receipt", "restored"},
+	{`/desk/fee-account`, "setup", "restored"},
+	{`/desk/certify(/deed)?$|/desk/certify/(books|report)|/api/v1/books/[^/]*$`, "certify/entries", "restored"},
+	{`/desk/figures|/desk/dossiers/\w+/draft$`, "dossiers", "restored"},
+	{`/desk$|/desk/report($|\?)|/desk/certify(/deed)?\?dossier=`, "dossiers", "restored"},
+
+	// These have a remark or link that depends on the dossier.
+	{`/desk/credits/`, "credit/all", "dossiers"},
+	{`/desk/certify/entries/2026-copies-126$`, "certify/entries", "dossiers"},
+	{`/desk/outgoing\?kind=TB&year`, "outgoing/entries", "dossiers", "restored"},
+
+	{`/desk/national`, "bridge/strays", "bridge/records"},
+	{`/data.zip`, "dossiers", "access log", "standing/"},
+	{`/desk/registers/hand-over`, "dossiers"},
+	{`(/desk)?/complaints`, "complaint/cases"},
+	{`/desk/(takings|receipts|summaries)|/receipts`, "receipt"},
+	{`/desk/inventory`, "dossiers", "accounts", "restored"}, // it counts the rows of all tables
+	{`/desk/data`, "restored"},
+	{`/desk/hall`, "hall-lines"},
+	{`/desk/archive`, "archive/hand-overs", "dossiers"},
+	{`/desk/cash`, "closing"},
+	{`/desk/credits`, "credit/all"},
+	{`/desk/certify/settings`, "certify/settings"},
+	{`/desk/certify/(entries|print)|/api/v1/(books|certifications)|/export/so_chung_thuc`, "certify/entries"},
+	{`/desk/outgoing|/api/v1/outgoing`, "outgoing/entries", "restored"},
+	{`/desk/offers`, "offers/list", "offers/made", "offers/stops"},
+	{`/desk/records/holds`, "records/orders"},
+	{`/desk/records`, "records/lists", "dossiers"},
+	{`/desk/registers`, "register/"},
+	{`/desk/(dossiers|submissions|list|work|files|view|evidence|slips|sheets|letters|print|time|next)\b`, "dossiers"},
+	{`/desk/(lead|messages|return|signing|entries|raised|team)\b`, "dossiers"},
+	{`/papers`, "dossiers", "certify/ecopies"},
+	{`/results|/api/v1/(dossiers|messages|events)|/export/`, "dossiers"},
+	{`/dossiers|/account/(data|close)`, "dossiers", "access log"},
+}
+
+// neverShown are the office's tables that name persons, and that no page, API or export shows.
+var neverShown = map[string][]string{
+	"it only suggests a value in a form": {"receipts-of/"},
+	"only a command shows it":            {"breach/runs", "key uses"},
+	"only the node reads it":             {"deposits/all", "persons/hint/", "reuse/leaving", "offers/since-merger"},
+	"the operation itself writes it":     {"hand-over", "erasure/certificates"},
+}
+
+func tablesShownBy(s source) []string {
+	for _, tie := range ties {
+		if regexp.MustCompile(`^(` + tie[0] + `)`).MatchString(strings.TrimPrefix(s.address, "/vi")) {
+			return tie[1:]
+		}
+	}
+	return nil
+}
