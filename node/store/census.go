@@ -50,5 +50,5 @@ func (s *Store) Census() (map[string]digest.Digest, error) {
 func (s *Store) isHousekeeping(p Place) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.housekeeping != nil && s.housekeeping(p)
+	return p == CorePlace("upkeep") || s.housekeeping != nil && s.housekeeping(p)
 }

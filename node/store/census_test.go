@@ -12,7 +12,7 @@ func TestTheCensusSeesWorkAndNoHousekeeping(t *testing.T) {
 	}
 	defer s.Close()
 	s.SetHousekeeping(func(p Place) bool {
-		return SettingPlace("calendar/").Contains(p) || p == BookPlace("watch/told") || p == CorePlace("upkeep")
+		return SettingPlace("calendar/").Contains(p) || p == BookPlace("watch/told")
 	})
 	const unheardOf = Book[int]("watch/of-a-later-version")
 	for i, step := range []struct {

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"testing"
 
 	"motcua/crypto/digest"
@@ -47,7 +49,7 @@ func TestGoldenTables(t *testing.T) {
 		if !did.Forked {
 			t.Error("no fork")
 		}
-		for _, k := range tx.pending(nil, nil) {
+		for _, k := range slices.Sorted(maps.Keys(tx.own.writes)) {
 			if table(k[0]) != tLog && table(k[0]) != tLogLeaf { // salted: see TestTheLogIsTheTreeOfTheStandard
 				fmt.Fprintf(&dump, "%x = %x\n", k, tx.own.writes[k])
 			}
@@ -75,7 +77,7 @@ func TestGoldenDerivedRows(t *testing.T) {
 		row.Copy, row.Born, row.Place = true, 1985, "Thôn 1"
 		handle := func(h *Handling) { *h = Handling{Officer: "officer", News: "back", Notes: 2} }
 		err := errors.Join(tx.Rows().Put(row), tx.Rows().Handle(row.Chain, handle))
-		for _, k := range tx.pending(nil, nil) {
+		for _, k := range slices.Sorted(maps.Keys(tx.own.writes)) {
 			fmt.Fprintf(&dump, "%x = %x\n", k, tx.own.writes[k])
 		}
 		return err
