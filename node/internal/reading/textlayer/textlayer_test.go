@@ -49,6 +49,7 @@ func newOffice(t *testing.T) *office {
 
 func (o *office) start() {
 	o.Service = &textlayer.Service{Premises: o.node.Premises, Ledger: &o.node.Ledger, Rights: &o.node.Rights, Finder: o}
+	o.node.Declare(o.Module())
 }
 
 func (o *office) Recogniser(context.Context) (textlayer.Recogniser, error) { return o.fake, o.missing }
