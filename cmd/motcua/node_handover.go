@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -114,7 +115,7 @@ func printRemainder(w io.Writer, h server.HandOver) {
 	for _, s := range h.Stays {
 		fmt.Fprintf(w, "  %s: %s\n", s.Title.EN, s.Advice.EN)
 	}
-	for _, work := range h.Unsettled {
+	for _, work := range slices.Concat(h.Unsettled, h.Reminders) {
 		fmt.Fprintln(w, "!", work.EN)
 	}
 	if h.DamagedRows+h.LostFiles > 0 {

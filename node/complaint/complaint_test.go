@@ -182,3 +182,18 @@ func TestAnInheritedCaseAnswersItsCode(t *testing.T) {
 		}
 	}
 }
+
+func TestTheKeeperListsInheritedCases(t *testing.T) {
+	s := send(officetest.NewProvince(t), complaint.Feedback)
+	must(t, s.do(commune, complaint.Answer))
+	keeper := s.Offices[district]
+	day := keeper.Today()
+	listed := func() int { return len(officetest.MustOf(keeper.Complaints.Received(s.Officer(district), day, day))) }
+	before := listed()
+	s.Merge(commune, district)
+	merged := listed()
+	s.UndoMerger(commune)
+	if undone := listed(); before != 0 || merged != 1 || undone != 0 {
+		t.Errorf("cases before the merger, after it and after its undo = %d, %d, %d", before, merged, undone)
+	}
+}

@@ -2,6 +2,7 @@ package complaint
 
 import (
 	"context"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/internal/records/custody"
@@ -57,6 +58,28 @@ func (r *Register) loadInherited(code string) (found Case, err error) {
 		return errNoCase
 	})
 	return found, err
+}
+
+// inherited lists the cases that came to such offices from one day to another, and ended there.
+func (r *Register) inherited(from, to directory.Date) (out []Case, err error) {
+	err = r.Store.View(func(t *store.Tx) error {
+		all, err := t.WithInherited()
+		for i := 1; err == nil && i < len(all); i++ {
+			err = byArrival.Each(all[i], "", string(from), func(name, code string) (bool, error) {
+				if name >= string(to.AddDays(1)) {
+					return false, nil
+				}
+				c, in, err := latest(t, code)
+				isTheirs := in != nil && c.Holder() == all[i].InheritedFrom()
+				if isTheirs && strings.HasPrefix(name, string(dayOf(c.Arrival()))) {
+					out = append(out, c)
+				}
+				return true, err
+			})
+		}
+		return err
+	})
+	return out, err
 }
 
 // ask asks an office for a case. If it has closed and gives no answer, the keeper of its books is asked.

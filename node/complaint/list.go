@@ -76,14 +76,16 @@ func (r *Register) Overdue() ([]Case, error) {
 	return r.listed(open, "", "", func(_ string, c Case) bool { return r.holds(c) && c.Overdue(r.Now()) })
 }
 
-// Received lists the cases that [Register.Count] counts, the latest first.
+// Received lists the cases that [Register.Count] counts and the inherited ones, the latest first.
 func (r *Register) Received(a directory.Account, from, to directory.Date) ([]Case, error) {
 	if err := r.requireLeader(a); err != nil {
 		return nil, err
 	}
 	all, err := r.received(from, to)
+	inherited, errInherited := r.inherited(from, to)
+	all = append(all, inherited...)
 	slices.SortFunc(all, func(a, b Case) int { return cmp.Compare(b.Arrival().At, a.Arrival().At) })
-	return all, err
+	return all, errors.Join(err, errInherited)
 }
 
 func (r *Register) received(from, to directory.Date) ([]Case, error) {

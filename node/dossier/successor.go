@@ -32,7 +32,9 @@ func Successors(
 }
 
 // byKeeper tells whether the keeper of an ended chain may write events of a kind.
-func byKeeper(k act.Kind) bool { return k.Amends() || k == act.AmendmentNoted || k == act.Progressed }
+func byKeeper(k act.Kind) bool {
+	return k.Amends() || k.OfFee() || k == act.AmendmentNoted || k == act.Progressed
+}
 
 // ErrKeeper says that an office has amended an ended chain, and is not known as a successor of its last writer.
 var ErrKeeper = fmt.Errorf("its office is not known to have taken the chain over: %w", ErrChain)

@@ -16,7 +16,7 @@ func Module(p *Pointers, m *Mover, g *Guests) module.Module {
 			lifecycle.Cache(lifecycle.Book(pointers)),
 			{
 				Place: lifecycle.Book(moves),
-				Title: directory.Text{VI: "Bản nháp của người nộp", EN: "Applicants' drafts"},
+				Title: directory.Text{VI: "Bản nháp đã chuyển nơi khác", EN: "Moved drafts"},
 				Owner: lifecycle.Account(lifecycle.BySegment(0)),
 				Persons: lifecycle.Public(directory.Text{
 					VI: "nơi bản nháp được chuyển đến",

@@ -22,6 +22,8 @@ type Remainder struct {
 	Stays []Staying `json:"stays,omitempty"`
 	// Unsettled is work that must be done before the machine is switched off.
 	Unsettled []directory.Text `json:"unsettled,omitempty"`
+	// Reminders are work that should be done by then, and keeps no machine on.
+	Reminders []directory.Text `json:"reminders,omitempty"`
 	// DamagedRows and LostFiles were left out of the books. They keep no machine on, since they may be beyond repair.
 	DamagedRows int `json:"damaged_rows,omitempty"`
 	LostFiles   int `json:"lost_files,omitempty"`
@@ -132,6 +134,13 @@ func (r *Remainder) addTable(t *store.Tx, table lifecycle.Table) error {
 		for _, text := range texts {
 			r.Unsettled = appendOnce(r.Unsettled, text)
 		}
+	}
+	if m.Reminders != nil {
+		texts, err := m.Reminders(t)
+		if err != nil {
+			return err
+		}
+		r.Reminders = append(r.Reminders, texts...)
 	}
 	if m.Kind != lifecycle.MergerStays {
 		return nil

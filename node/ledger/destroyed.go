@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/store"
 )
@@ -47,4 +48,15 @@ func destroyedHere(t *store.Tx, code string) error {
 		return err
 	}
 	return &DossierDestroyed{code, directory.DateOf(time.UnixMilli(g.At))}
+}
+
+// Destroyed returns a [DossierDestroyed] if a chain has a grave with a code, else nil.
+func (l *Ledger) Destroyed(chain digest.Digest) error {
+	return l.Store.View(func(t *store.Tx) error {
+		g, buried, err := t.Grave(chain)
+		if err != nil || !buried || g.Code == "" {
+			return err
+		}
+		return &DossierDestroyed{g.Code, directory.DateOf(time.UnixMilli(g.At))}
+	})
 }

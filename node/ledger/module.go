@@ -44,7 +44,10 @@ func dossierTables() []lifecycle.Table {
 			Persons: lifecycle.OfDossier,
 			Kept:    lifecycle.WithOwner,
 			Merger:  lifecycle.Follows,
-			Loss:    lifecycle.Regained,
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Ghi lại các khoản thu còn thiếu theo biên lai.",
+				EN: "Enter the missing payments again from their receipts.",
+			}),
 		},
 		{
 			Place:   store.CorePlace("numbers"),

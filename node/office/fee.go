@@ -73,7 +73,11 @@ func (f feeAct) change(ctx context.Context, ac *Acts, decide func(feeAct) error)
 	if err := decide(f); err != nil {
 		return c, err
 	}
-	err := ac.followRoot(ctx, &c, before, next, f.Plan, slices.Concat(f.Chain, c.Events))
+	chain := slices.Concat(f.Chain, c.Events)
+	err := ac.followRoot(ctx, &c, before, next, f.Plan, chain)
+	if err == nil && next.Keeper != "" {
+		err = ac.Post.followKept(ctx, &c, next, chain, f.Brought)
+	}
 	c.Also(func(t *store.Tx) error { return till.CancelRefunded(t, next) })
 	c.Also(f.drawer.Write)
 	if err != nil {

@@ -44,7 +44,10 @@ func sheetTable(prefix string, owner lifecycle.Owner) lifecycle.Table {
 			VI: "Nội dung bản in không được tra. Bản in lặp lại hồ sơ, biên lai hoặc phản ánh.",
 			EN: "Their text is not searched. It repeats a dossier, a receipt or a complaint.",
 		})),
-		Kept: lifecycle.WithOwner,
+		Kept: lifecycle.Expiring(directory.Text{
+			VI: "cùng hồ sơ hoặc biên lai được in; bản in sổ và bản chốt quỹ được lưu vĩnh viễn",
+			EN: "as long as their dossier or receipt; those of registers and cash closings permanently",
+		}),
 		Merger: lifecycle.Stays(directory.Text{
 			VI: "Giữ lại một bản sao lưu để tra cứu.",
 			EN: "Keep a backup for reference.",

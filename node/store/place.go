@@ -184,7 +184,11 @@ func (p Place) Count(t *Tx) (n int, err error) {
 	}
 	main := prefixes[0]
 	if p == CorePlace("dossiers") {
-		main = tRow.key()
+		now, err := t.Rows().standing()
+		if err != nil {
+			return 0, err
+		}
+		main = now.Number.table(tRow)
 	}
 	err = t.scan(main, nil, func(key) (bool, error) {
 		n++

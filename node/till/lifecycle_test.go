@@ -13,9 +13,11 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/records/erasure"
+	"motcua/node/internal/records/inventory"
 	ot "motcua/node/office/officetest"
 	"motcua/node/printout"
 	"motcua/node/store"
+	"motcua/node/text"
 	"motcua/node/till"
 )
 
@@ -157,6 +159,7 @@ func TestOpenCashHoldsItsDossierAndTheHandOver(t *testing.T) {
 		same(t, "a clerk's clearance", directory.CodeOf(err), directory.Denied)
 		same(t, "held", d.isHeldAt(d.Node), true)
 		same(t, "named", d.leavesUnsettled("13,000 ₫"), true)
+		same(t, "says where", d.leavesUnsettled("on this machine"), true)
 		if way == "closing" {
 			d.closeCash(r.Day())
 			same(t, "summary named", d.leavesUnsettled("has not accepted: 1"), true)
@@ -231,4 +234,42 @@ func TestACancellationSurvivesAnOldDisk(t *testing.T) {
 	same(t, "reason on the old disk", d.today()[0].Reason, "")
 	d.Province.Report()
 	same(t, "reason", d.today()[0].Reason, "Nhầm")
+}
+
+func TestTheKeeperCorrectsThePaymentOfAnEndedDossier(t *testing.T) {
+	for _, replaces := range []bool{false, true} {
+		d, r := paidDesk(t)
+		p := d.Province
+		p.Merge(ot.Commune, ot.District)
+		next, officer := p.Offices[ot.District], p.Officer(ot.District)
+		received := func(n *ot.Node) uint64 { return ot.MustOf(n.Ledger.Load("test", d.chain)).State.Bill.Received() }
+		same(t, "received before", received(next), 13_000)
+		want := uint64(5000)
+		if replaces {
+			right := till.Tender{Paid: dossier.Paid{Amount: 1000, Means: dossier.Cash, Series: "BB/26P", Number: "1"}}
+			wrong := dossier.Refunded{Payment: r.Payment, Reason: "Nhầm"}
+			must(t, next.Acts.ReplaceReceipt(t.Context(), officer, d.chain, wrong, right, "k"))
+			want += right.Amount
+		} else {
+			must(t, next.Acts.Refund(t.Context(), officer, d.chain, r.Payment, "Nhầm", "k"))
+		}
+		same(t, "received", received(next), want)
+		p.Carry()
+		p.UndoMerger(ot.Commune)
+		same(t, "received, in the reopened office's copy", received(d.Node), want)
+		same(t, "reason there", ot.MustOf(d.Receipts.LookUp(r.Lookup)).Reason, "Nhầm")
+	}
+}
+
+func TestTheInventoryCountsAPaidDossierAndGivesOneTerm(t *testing.T) {
+	d, _ := paidDesk(t)
+	kinds := map[string]inventory.Kind{}
+	for _, k := range ot.MustOf(inventory.Take(t.Context(), d.Premises, text.EN)).Kinds {
+		kinds[k.Title] = k
+		same(t, "terms of "+k.Title, len(k.Kept), 1)
+	}
+	same(t, "dossiers", kinds["Dossiers"].Rows, 1)
+	same(t, "receipts' term", strings.Contains(kinds["Receipts and their summaries"].Kept[0], "10 years"), true)
+	same(t, "some sheets stay", strings.Contains(kinds["Printed sheets"].Kept[0], "permanently"), true)
+	same(t, "fees after a loss", kinds["Fees taken"].Loss[0], text.EN.T("inventory.loss.lost"))
 }

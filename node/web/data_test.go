@@ -98,4 +98,13 @@ func TestThePageOfALossTellsWhatComesBack(t *testing.T) {
 	must(t, n.Office.Store.Update(t.Context(), func(tx *store.Tx) error { return ledger.SetRestored(tx, p.clock()) }))
 	must(t, n.Office.Auditor.Deposits.Sync(t.Context()))
 	xa.get("/en/desk/data").sees("Legal holds", "Recalled results", "Recovered", "Check these settings.")
+	rest := xa.get("/en/desk/data").text()
+	for _, next := range []string{
+		"What does not come back", "Dossiers.", "Fees taken.", "Other records and settings", "Check these settings.",
+	} {
+		var found bool
+		if _, rest, found = strings.Cut(rest, next); !found {
+			t.Fatalf("%q is missing, or comes too early", next)
+		}
+	}
 }

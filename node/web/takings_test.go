@@ -115,3 +115,14 @@ func (b *browser) sent(want string) {
 		b.t.Errorf("%s lacks %q, status %d", b.path, want, b.status)
 	}
 }
+
+func TestTheDeskExplainsADestroyedDossier(t *testing.T) {
+	p, b, r := paidForCopies(t)
+	page := "/en/desk/dossiers/" + r.Chain.String()
+	b.get(page).sees("Lê Hai").omits("was destroyed on")
+	p.nodes[commune].destroyDossierOf(r)
+	b.get(page).isRefused(http.StatusNotFound)
+	if !strings.Contains(b.body, "was destroyed on") {
+		t.Errorf("the page says %s", b.text())
+	}
+}

@@ -122,7 +122,11 @@ func (h *errorPages) fail(c *Request, err error) {
 		return
 	}
 	if gone, ok := errors.AsType[*ledger.DossierDestroyed](err); ok {
-		showTrouble(c, http.StatusGone, ui.Worded(c.Lang, "destroyed", gone.Code, c.Lang.Day(gone.On)))
+		code := http.StatusGone
+		if errors.Is(err, ErrNotFound) { // the route promises that status
+			code = http.StatusNotFound
+		}
+		showTrouble(c, code, ui.Worded(c.Lang, "destroyed", gone.Code, c.Lang.Day(gone.On)))
 		return
 	}
 	if lost, ok := errors.AsType[*ledger.DossierLost](err); ok {

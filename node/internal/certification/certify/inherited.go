@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/records/custody"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // Inherited lists the closed offices whose books are kept here.
@@ -93,26 +94,50 @@ func unsigned(t *store.Tx) ([]directory.Text, error) {
 	if t.InheritedFrom() != "" {
 		return nil, nil
 	}
-	var first []string
+	var first []certbook.Ref
 	n := 0
 	err := piles.Each(t, "", "", func(_ string, r certbook.Ref) (bool, error) {
 		n++
 		if n <= named {
-			first = append(first, r.String())
+			first = append(first, r)
 		}
 		return true, nil
 	})
 	if n == 0 {
 		return nil, err
 	}
-	list := strings.Join(first, ", ")
-	if n > named {
-		list += ", …"
+	words := func(l text.Lang) string {
+		var names []string
+		for _, r := range first {
+			names = append(names, l.T("certify.left_entry", SeriesName(l, r.Series), certbook.Digits(r.Number)))
+		}
+		if n > named {
+			names = append(names, "…")
+		}
+		return l.T("certify.left_unsigned", n, strings.Join(names, "; "))
 	}
-	return []directory.Text{{
-		VI: fmt.Sprintf("Lượt chứng thực chưa ký: %d (%s). Hãy ký hoặc gạch bỏ.", n, list),
-		EN: fmt.Sprintf("Unsigned certifications: %d (%s). Sign them or strike them out.", n, list),
-	}}, err
+	return []directory.Text{{VI: words(text.VI), EN: words(text.EN)}}, err
+}
+
+// remindToClose names last year's books that are not closed.
+func (b *Books) remindToClose(t *store.Tx) ([]directory.Text, error) {
+	all, err := b.unclosed(t)
+	if len(all) == 0 {
+		return nil, err
+	}
+	words := func(l text.Lang) string {
+		var names []string
+		for _, s := range all {
+			names = append(names, SeriesName(l, s))
+		}
+		return l.T("certify.left_unclosed", strings.Join(names, "; "))
+	}
+	return []directory.Text{{VI: words(text.VI), EN: words(text.EN)}}, nil
+}
+
+// SeriesName names a book of one year.
+func SeriesName(l text.Lang, s certbook.Series) string {
+	return l.T("certify.series", l.T("certify.book."+string(s.Book)), s.Year)
 }
 
 // entryArrived recalls a copy that another office has struck out, for this one is asked whether it holds.

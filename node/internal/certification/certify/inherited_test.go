@@ -137,7 +137,7 @@ func TestAHandOverNamesUnsignedEntries(t *testing.T) {
 		must(t, w.Store.View(func(tx *store.Tx) error {
 			table, _ := w.LifeCycles.Find(store.BookPlace("certify/entries"))
 			all, err := table.Merger.Unsettled(tx)
-			is = strings.Contains(fmt.Sprint(all), e.Ref.String())
+			is = strings.Contains(fmt.Sprintf("%#v", all), "2026, số "+certbook.Digits(e.Ref.Number))
 			return err
 		}))
 		return is
@@ -165,5 +165,23 @@ func TestAStrikeComesBackAfterAnOldDisk(t *testing.T) {
 	w.reads(2026, 11, "1x")
 	if sum := officetest.MustOf(w.books().Months(kept.Ref.Series)).Sum(); sum.Entries != 0 || sum.Struck != 1 {
 		t.Errorf("tally = %+v, want 1 struck", sum)
+	}
+}
+
+func TestAHandOverNamesUnclosedBooksAndDoesNotWaitForThem(t *testing.T) {
+	w := online(t)
+	e := w.certify(w.copyOf("Học bạ"))[0]
+	officetest.MustOf(w.books().Confirm(t.Context(), w.chair, []certbook.Ref{e.Ref}))
+	w.Province.Merge(commune, officetest.Successor)
+	w.Province.Now = w.Province.Now.AddDate(0, 3, 0)
+	inherited := officetest.MustOf(w.successor(officetest.Successor).books().Of(commune))
+	if open := officetest.MustOf(inherited.Unclosed()); len(open) > 0 {
+		t.Errorf("the keeper is asked to close %v", open)
+	}
+	before := officetest.MustOf(w.Giver.Remainder())
+	must(t, w.books().Close(t.Context(), w.chair, e.Ref.Series))
+	after := officetest.MustOf(w.Giver.Remainder())
+	if len(before.Reminders) != 1 || len(after.Reminders) != 0 || len(before.Unsettled) != len(after.Unsettled) {
+		t.Errorf("before closing the book: %+v; after: %+v", before, after)
 	}
 }

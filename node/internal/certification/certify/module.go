@@ -43,7 +43,7 @@ func (b *Books) Module() module.Module {
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
-			Merger:  lifecycle.ReadOnly,
+			Merger:  lifecycle.ReadOnly.WithReminders(b.remindToClose),
 			Loss:    lost,
 		},
 		{

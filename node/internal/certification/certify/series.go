@@ -222,19 +222,27 @@ func doubtRule(s Standing) error {
 
 // Unclosed lists last year's series that have entries and are not closed.
 func (b *Books) Unclosed() (out []certbook.Series, err error) {
-	err = b.read(func(t *store.Tx) error {
-		for _, book := range certbook.Books() {
-			s := certbook.Series{Year: b.Current(book).Year - 1, Book: book}
-			c, _, errCover := covers.Get(t, s.String())
-			months, err := monthsOf(t, s)
-			if err = errors.Join(errCover, err); err != nil {
-				return err
-			}
-			if c.Closing == nil && slices.ContainsFunc(months[:], func(m certbook.Tally) bool { return m.Last > 0 }) {
-				out = append(out, s)
-			}
-		}
-		return nil
+	err = b.read(func(t *store.Tx) (err error) {
+		out, err = b.unclosed(t)
+		return err
 	})
 	return out, err
+}
+
+func (b *Books) unclosed(t *store.Tx) (out []certbook.Series, _ error) {
+	if t.InheritedFrom() != "" { // a keeper cannot close them
+		return nil, nil
+	}
+	for _, book := range certbook.Books() {
+		s := certbook.Series{Year: b.Current(book).Year - 1, Book: book}
+		c, _, errCover := covers.Get(t, s.String())
+		months, err := monthsOf(t, s)
+		if err = errors.Join(errCover, err); err != nil {
+			return nil, err
+		}
+		if c.Closing == nil && slices.ContainsFunc(months[:], func(m certbook.Tally) bool { return m.Last > 0 }) {
+			out = append(out, s)
+		}
+	}
+	return out, nil
 }

@@ -75,7 +75,7 @@ func (p *pages) book(c *site.Request, a directory.Account) error {
 	}
 	words := site.Typed(in, "q")
 	out := Book{
-		Form: ui.Form{Once: site.NewOnce()}, Heading: p.titled(c, bookName(c.Lang, s.Series)),
+		Form: ui.Form{Once: site.NewOnce()}, Heading: p.titled(c, certify.SeriesName(c.Lang, s.Series)),
 		From: p.books.From(), Offices: offices, Books: p.bookViews(c, s.Series),
 		Series: s.Series.String(), Warnings: warnings, Summary: summary(c.Lang, s, months.Sum()),
 		Search: ui.Field{Name: "q", Label: c.Lang.T("certify.search"), Kind: ui.TextField, Value: words, Auto: "off"},

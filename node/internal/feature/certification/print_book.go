@@ -109,7 +109,8 @@ func (p *pages) partsPage(c *site.Request, s certbook.Series, month, parts int) 
 		})
 	}
 	return ui.Board{
-		Heading: p.titled(c, bookName(c.Lang, s)), Back: p.link(c, seriesPath(s)), Sections: []ui.BoardSection{list},
+		Heading: p.titled(c, certify.SeriesName(c.Lang, s)), Back: p.link(c, seriesPath(s)),
+		Sections: []ui.BoardSection{list},
 	}
 }
 

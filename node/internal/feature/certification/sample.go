@@ -108,11 +108,12 @@ func sampleBooks(s *sampler.Sampler) {
 		tally = tally.Plus(certbook.TallyOf(e))
 	}
 	page := Book{
-		Form: ui.Form{Once: "sample"}, Heading: bookName(l, standing.Series), Summary: summary(l, standing, tally),
-		Books:  []ui.View{{URL: "/x", Label: l.T("certify.book.copies"), Here: true}},
-		Search: ui.Field{Name: "q", Label: l.T("certify.search"), Kind: ui.TextField},
-		Over:   l.T("certify.month", 11) + ": " + tallyWords(l, tally),
-		Table:  entryTable(&site.Request{Lang: l}, append(linesOf(entries), certify.Line{Run: paper}), false),
+		Form: ui.Form{Once: "sample"}, Heading: certify.SeriesName(l, standing.Series),
+		Summary: summary(l, standing, tally),
+		Books:   []ui.View{{URL: "/x", Label: l.T("certify.book.copies"), Here: true}},
+		Search:  ui.Field{Name: "q", Label: l.T("certify.search"), Kind: ui.TextField},
+		Over:    l.T("certify.month", 11) + ": " + tallyWords(l, tally),
+		Table:   entryTable(&site.Request{Lang: l}, append(linesOf(entries), certify.Line{Run: paper}), false),
 	}
 	s.AddDesk("certify-book", page)
 	standing.Doubt = certify.Unopened

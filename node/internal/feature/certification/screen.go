@@ -202,7 +202,7 @@ func (s *screen) askDoubts() {
 			continue
 		}
 		prefix := string(book) + "-"
-		s.Begin(bookName(s.Lang, standing.Series))
+		s.Begin(certify.SeriesName(s.Lang, standing.Series))
 		s.Note(ui.Tag{Label: doubtWords(s.Lang, standing), Tone: text.Wait})
 		s.Add(goOnFields(s.Lang, standing, prefix, s.Values)...)
 		answer, faults := readGoOn(s.Lang, standing, prefix, s.Values)

@@ -19,10 +19,6 @@ import (
 
 func seriesPath(s certbook.Series) string { return booksPath + "/" + s.String() }
 
-func bookName(l text.Lang, s certbook.Series) string {
-	return l.T("certify.series", l.T("certify.book."+string(s.Book)), s.Year)
-}
-
 // standingAsked is the series of a request's path, or else this year's copies.
 func (p *pages) standingAsked(c *site.Request, a directory.Account) (certify.Standing, error) {
 	s, ok := p.books.Current(certbook.Copies), true
@@ -134,7 +130,8 @@ func (p *pages) goOn(c *site.Request, a directory.Account) error {
 	}
 	form := func(in url.Values) ui.Ask {
 		return ui.Ask{
-			Heading: bookName(c.Lang, s.Series), Text: doubtWords(c.Lang, s), Button: c.Lang.T("certify.go_on"),
+			Heading: certify.SeriesName(c.Lang, s.Series),
+			Text:    doubtWords(c.Lang, s), Button: c.Lang.T("certify.go_on"),
 			Fields: goOnFields(c.Lang, s, "", in),
 		}
 	}
@@ -162,7 +159,8 @@ func (p *pages) close(c *site.Request, a directory.Account) error {
 	}
 	form := func(url.Values) ui.Ask {
 		return ui.Ask{
-			Heading: c.Lang.T("certify.close_of", bookName(c.Lang, s.Series)), Text: tallyWords(c.Lang, months.Sum()),
+			Heading: c.Lang.T("certify.close_of", certify.SeriesName(c.Lang, s.Series)),
+			Text:    tallyWords(c.Lang, months.Sum()),
 			Warning: c.Lang.T("certify.close_warning"), Button: c.Lang.T("certify.close"),
 		}
 	}

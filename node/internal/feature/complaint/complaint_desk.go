@@ -62,6 +62,9 @@ func (h *complaintPages) list(c *site.Request, a directory.Account) error {
 		return err
 	}
 	out.Text = c.Lang.T("complaint.sums", n.Received, n.Settled, n.InTime, n.Overdue)
+	if slices.ContainsFunc(all, func(k complaint.Case) bool { return k.Holder() != string(h.register.Code) }) {
+		out.Text += " " + c.Lang.T("complaint.with_inherited")
+	}
 	return h.showCases(c, out, "complaint.all", all)
 }
 

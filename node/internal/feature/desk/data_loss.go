@@ -7,6 +7,7 @@ import (
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/ui"
+	"motcua/node/store"
 	"motcua/node/text"
 )
 
@@ -16,6 +17,7 @@ type Loss struct {
 	Tag                 ui.Tag // whether the deposited ones are back
 	Meaning             string
 	Lost                []ui.Row // titles, and their advice
+	Other               []ui.Row // the same for lesser records
 }
 
 // newLoss words the declarations of the tables.
@@ -39,13 +41,30 @@ func newLoss(l text.Lang, tables []lifecycle.Table, status deposit.Status) *Loss
 			regained[i] = l.T("data.loss.in_part", title)
 		}
 	}
+	main, other := mainRecords(l, tables, titles[lifecycle.LossLost])
 	p := &Loss{
 		Deposited: strings.Join(titles[lifecycle.LossDeposited], "; "),
 		Regained:  strings.Join(regained, "; "),
-		Lost:      byAdvice(titles[lifecycle.LossLost], advice),
+		Lost:      byAdvice(main, advice),
+		Other:     byAdvice(other, advice),
 	}
 	p.Tag, p.Meaning = depositWords(l, status)
 	return p
+}
+
+// mainRecords parts titles: the dossiers and then the records with a class of retention, and all others.
+func mainRecords(l text.Lang, tables []lifecycle.Table, titles []string) (main, other []string) {
+	for _, t := range tables {
+		switch title := t.Title.In(string(l)); {
+		case !slices.Contains(titles, title):
+		case t.Place == store.CorePlace("dossiers"):
+			main = slices.Insert(main, 0, title)
+		case t.Kept.Kind == lifecycle.KeptScheduled:
+			main = appendOnce(main, title)
+		}
+	}
+	isMain := func(title string) bool { return slices.Contains(main, title) }
+	return main, slices.DeleteFunc(slices.Clone(titles), isMain)
 }
 
 // byAdvice gives titles with the same advice one row.

@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"time"
 
@@ -249,6 +250,11 @@ func (h *DossierPages) Load(c *site.Request, a directory.Account) (view.Dossier,
 	v, err := h.desk.Dossier(c.R.Context(), a, chain)
 	if err == nil {
 		h.trails.enter(c, a, chain)
+	}
+	if directory.CodeOf(err) == directory.NotFound {
+		if gone := h.desk.Ledger.Destroyed(chain); gone != nil {
+			err = errors.Join(site.ErrNotFound, gone)
+		}
 	}
 	return v, err
 }

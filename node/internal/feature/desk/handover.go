@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"slices"
 	"strings"
 
 	"motcua/directory"
@@ -88,7 +89,7 @@ func (p *HandOver) addRemainder(c *site.Request, rest handover.Remainder) {
 	for _, s := range rest.Stays {
 		p.Stays = append(p.Stays, ui.Row{Label: s.Title.In(lang), Value: s.Advice.In(lang)})
 	}
-	for _, work := range rest.Unsettled {
+	for _, work := range slices.Concat(rest.Unsettled, rest.Reminders) {
 		p.Warnings = append(p.Warnings, work.In(lang))
 	}
 	if rest.DamagedRows+rest.LostFiles > 0 {

@@ -10,6 +10,7 @@ import (
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
+	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
@@ -35,6 +36,7 @@ func sampleStoredData(s *sampler.Sampler) {
 	damaged.Loss = newLoss(s.Lang, []lifecycle.Table{
 		{Title: directory.Text{VI: "Lệnh tạm giữ", EN: "Legal holds"}, Loss: deposited},
 		{Title: directory.Text{VI: "Hồ sơ", EN: "Dossiers"}, Loss: lifecycle.Regained},
+		ledger.Tables()[0],
 		lifecycle.Setting(directory.Text{VI: "Mức phí", EN: "Fee rates"}, store.Place{}),
 		lifecycle.Setting(directory.Text{VI: "Mẫu kết quả", EN: "Templates of results"}, store.Place{}),
 	}, deposit.Waiting)

@@ -38,6 +38,9 @@ func (h *cashPages) askClearance(c *site.Request, in url.Values, faults []ui.Pro
 	if err != nil {
 		return err
 	}
+	if !chosenBooks(c, h.cash.Till).AreOwn() {
+		notes = append(notes, c.Lang.T("cash.clear_inherited"))
+	}
 	return c.Show(ui.TillPage{
 		Form:    ui.Form{Once: site.NewOnce(), Problems: faults},
 		Heading: c.Lang.T("cash.clear"), Text: c.Lang.T("cash.clear_text"), Warnings: notes,

@@ -207,7 +207,8 @@ func (r review) warnings(l text.Lang) (out []string) {
 	if held := heldWords(l, r.held); held != "" {
 		out = append(out, l.T("records.warn.held", held))
 	}
-	if slices.ContainsFunc(r.Parts, func(p disposal.Part) bool { return p.Unconfirmed }) {
+	isUnconfirmed := func(p disposal.Part) bool { return p.Unconfirmed }
+	if r.State() == disposal.Proposed && slices.ContainsFunc(r.Parts, isUnconfirmed) {
 		out = append(out, l.T("records.warn.unconfirmed"))
 	}
 	return out

@@ -61,8 +61,8 @@ func (s *Service) known(it Item) (k eligibility.Known, results []dossier.Attachm
 		if err != nil {
 			return err
 		}
-		var source eligibility.Dossier
-		source, results, err = s.readDossier(t, row)
+		source, err := readSource(t, row)
+		results = source.results
 		k.Answers = source.Answers
 		return err
 	})

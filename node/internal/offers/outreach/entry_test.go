@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/dossier"
 	. "motcua/node/internal/offers/outreach"
 	. "motcua/node/office/officetest"
 	"motcua/node/store"
@@ -115,5 +116,30 @@ func TestAWishNeedsWorkInTheOffersFieldsAndNamesItsOfficer(t *testing.T) {
 	s.must(s.n.Outreach.Silence(t.Context(), s.officer, "056151000102", true))
 	if got := s.has(closed)[0].NotedBy; got != s.officer.Name {
 		t.Errorf("noted by %q", got)
+	}
+}
+
+func TestAfterAnUndoOnlyTheOfficeThatDecidedMakesTheOffer(t *testing.T) {
+	for _, ended := range []bool{false, true} {
+		s := newStory(t)
+		goTo := func(office directory.OfficeCode) {
+			s.n = s.Offices[office]
+			s.officer = s.Officer(office)
+		}
+		s.bring(sen)
+		death := s.receiveDeath(sen)
+		s.approve(death)
+		if ended {
+			s.must(s.n.Acts.Return(t.Context(), s.officer, death, dossier.AtDesk, s.token()))
+		}
+		s.Merge(Commune, Island)
+		goTo(Island)
+		s.bring(sen)
+		s.has("funeral_pension due", "pension_end due")
+		s.UndoMerger(Commune)
+		s.Now = s.Now.AddDate(0, 0, 1)
+		s.has()
+		goTo(Commune)
+		s.has("funeral_pension due", "pension_end due")
 	}
 }

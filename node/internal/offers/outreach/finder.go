@@ -28,6 +28,15 @@ type readDossier struct {
 	updated int64
 	status  string
 	facts   []eligibility.Fact
+	charge  charge
+	decides bool // when it was read
+}
+
+// charge says which office is in charge of a dossier.
+type charge struct {
+	receivedFor directory.OfficeCode // "" unless it was received for another office
+	decidedBy   directory.OfficeCode // "" until it is decided
+	isStep      bool
 }
 
 // rowsAtOnce bounds the rows of one view of the store.
@@ -65,34 +74,47 @@ func (f *finder) facts(ctx context.Context, s *Service, l List) ([]eligibility.F
 }
 
 func (f *finder) dossier(s *Service, t *store.Tx, r store.Row) readDossier {
-	if old, ok := f.dossiers[r.Chain]; ok && old.updated == r.Updated && old.status == r.Status {
+	old, ok := f.dossiers[r.Chain]
+	if ok && old.updated == r.Updated && old.status == r.Status && old.decides == s.decides(old.charge) {
 		return old
 	}
 	out := readDossier{updated: r.Updated, status: r.Status}
-	d, _, err := s.readDossier(t, r)
+	d, err := readSource(t, r)
 	if err != nil { // it counts as one that names nobody, and is read again
 		s.Log.Warn("a dossier was not read for offers", "chain", r.Chain.Short(), "err", err)
 		out.updated = 0
 	}
+	out.charge = d.charge
+	out.decides = s.decides(d.charge)
+	if !out.decides {
+		d.Standing = eligibility.Pending
+	}
 	here, _ := s.Directory.Office(s.Code)
-	out.facts = f.rules.Facts(d, here.Unit)
+	out.facts = f.rules.Facts(d.Dossier, here.Unit)
 	return out
 }
 
-// readDossier returns what rules read of a row's dossier, and the files of its result. With an error it has what the
-// row says.
-func (s *Service) readDossier(t *store.Tx, r store.Row) (d eligibility.Dossier, _ []dossier.Attachment, err error) {
-	d = eligibility.Dossier{
+// sourceDossier is what rules read of a dossier, with the files of its result.
+type sourceDossier struct {
+	eligibility.Dossier
+	results []dossier.Attachment
+	charge  charge
+}
+
+// readSource reads the dossier of a row. With an error it has what the row says.
+func readSource(t *store.Tx, r store.Row) (d sourceDossier, err error) {
+	d.Dossier = eligibility.Dossier{
 		Chain: r.Chain, Code: cmp.Or(r.Code, r.Alias), Procedure: r.Procedure, Standing: eligibility.Pending,
 		Day: directory.DateOf(time.UnixMilli(r.Updated)),
 	}
 	var root, own dossier.State
+	var events []dossier.Signed
 	switch r.Kind {
 	case store.RowSubmission:
 		root.Submission, err = ledger.SubmissionOf(t, r.Chain)
 		own.Status = dossier.Status(r.Status)
 	case store.RowRoot:
-		_, root, err = ledger.ReadChain(t, r.Chain)
+		events, root, err = ledger.ReadChain(t, r.Chain)
 		own = root
 	default:
 		if _, root, err = ledger.ReadChain(t, r.Parent); err == nil {
@@ -100,25 +122,35 @@ func (s *Service) readDossier(t *store.Tx, r store.Row) (d eligibility.Dossier, 
 		}
 	}
 	if err != nil {
-		return d, nil, err
+		return d, err
 	}
 	sub := root.Submission
 	d.Answers, d.Applicant = eligibility.ReadAnswers(sub.Answers), personOf(sub.Applicant)
 	if in := sub.Handing(); in != nil {
 		d.Filer = personOf(in.Filer)
 	}
-	if d.Day = directory.DateOf(time.UnixMilli(cmp.Or(own.DecidedAt, sub.At))); s.decides(r, sub) {
-		d.Standing = standingOf(own)
+	d.Day = directory.DateOf(time.UnixMilli(cmp.Or(own.DecidedAt, sub.At)))
+	d.Standing = standingOf(own)
+	d.results = own.Results
+	d.charge = charge{receivedFor: directory.OfficeCode(sub.ForAnother()), isStep: r.Kind == store.RowChild}
+	decided := cmp.Or(own.DecidedAt, own.EndedAt)
+	i := slices.IndexFunc(events, func(e dossier.Signed) bool { return e.Event.At >= decided })
+	if i >= 0 && decided > 0 {
+		d.charge.decidedBy = directory.OfficeCode(events[i].Event.Office)
 	}
-	return d, own.Results, nil
+	return d, nil
 }
 
 // decides tells whether this office is in charge of a dossier, and has not only received it or been asked for a step.
-func (s *Service) decides(r store.Row, sub dossier.Submission) bool {
-	if other := sub.ForAnother(); other != "" {
-		return s.Routes.StandsFor(directory.OfficeCode(other)) == s.Code
+// After an undone merger two offices have the dossier. Its offers are then made by the one that decided it.
+func (s *Service) decides(c charge) bool {
+	switch {
+	case c.receivedFor != "":
+		return s.Routes.StandsFor(c.receivedFor) == s.Code
+	case c.decidedBy != "" && c.decidedBy != s.Code:
+		return directory.Succeeds(s.Code, c.decidedBy, s.Today(), s.Directory.Office)
 	}
-	return r.Kind != store.RowChild
+	return !c.isStep
 }
 
 func standingOf(s dossier.State) eligibility.Standing {

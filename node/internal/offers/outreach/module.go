@@ -81,7 +81,7 @@ func (s *Service) listTable() lifecycle.Table {
 	return lifecycle.Table{
 		Place: lifecycle.Book(lists),
 		Parts: []store.Place{lifecycle.Book(skipped)},
-		Title: directory.Text{VI: "Danh sách dân cư", EN: "List of residents"},
+		Title: directory.Text{VI: "Tệp danh sách dân cư", EN: "Files that list residents"},
 		Owner: lifecycle.Office,
 		Persons: lifecycle.Public(directory.Text{
 			VI: "Họ tên, số định danh, ngày sinh, địa chỉ và các cột khác của danh sách",

@@ -28,7 +28,7 @@ type Inventory struct {
 	Undeclared map[string]int `json:"undeclared"`
 }
 
-// Kind is the tables of one title that name somebody. Each list has their different answers.
+// Kind is the tables of one title that name somebody. The main one answers for term, merger and loss.
 type Kind struct {
 	Title  string   `json:"title"`
 	Tables []string `json:"tables"`
@@ -38,6 +38,8 @@ type Kind struct {
 	Merger []string `json:"merger"`
 	Loss   []string `json:"loss"`
 	Misses []string `json:"not_searched,omitempty"`
+
+	isRebuilt bool // by the answer in Loss
 }
 
 // Take makes the inventory of an office.
@@ -51,7 +53,7 @@ func Take(ctx context.Context, here *premises.Premises, l text.Lang) (Inventory,
 		v.Schedule = append(v.Schedule, Line{class.Name.In(string(l)), classWords(l, class)})
 	}
 	err := here.Store.View(func(t *store.Tx) error {
-		for _, table := range here.LifeCycles.All() {
+		for _, table := range mainFirst(here.LifeCycles.All()) {
 			if table.Persons.Kind == lifecycle.PersonsNone {
 				continue
 			}
@@ -71,6 +73,20 @@ func Take(ctx context.Context, here *premises.Premises, l text.Lang) (Inventory,
 	})
 	slices.SortFunc(v.Kinds, func(a, b Kind) int { return cmp.Compare(fold.Fold(a.Title), fold.Fold(b.Title)) })
 	return v, err
+}
+
+// mainFirst puts the main table of each title first. It names the public, and holds somebody's work.
+func mainFirst(tables []lifecycle.Table) []lifecycle.Table {
+	persons := []lifecycle.PersonsKind{lifecycle.PersonsPublic, lifecycle.PersonsDossier, lifecycle.PersonsStaff}
+	loss := []lifecycle.LossKind{
+		lifecycle.LossDeposited, lifecycle.LossLost, lifecycle.LossRegained, lifecycle.LossRebuilt,
+	}
+	return slices.SortedStableFunc(slices.Values(tables), func(a, b lifecycle.Table) int {
+		return cmp.Or(
+			slices.Index(persons, a.Persons.Kind)-slices.Index(persons, b.Persons.Kind),
+			slices.Index(loss, a.Loss.Kind)-slices.Index(loss, b.Loss.Kind),
+		)
+	})
 }
 
 // kind finds or adds the kind of a title.

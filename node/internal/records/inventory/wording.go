@@ -51,7 +51,7 @@ func (v Inventory) Sections(l text.Lang) (all []Section) {
 	return append(all, Section{l.T("inventory.schedule"), v.Schedule})
 }
 
-// describe adds the answers of a table.
+// describe adds the answers of a table. The main one comes first.
 func (k *Kind) describe(l text.Lang, t lifecycle.Table, schedule retention.Schedule) {
 	lang := string(l)
 	kept := personal.TermOf(t).In(lang)
@@ -60,9 +60,14 @@ func (k *Kind) describe(l text.Lang, t lifecycle.Table, schedule retention.Sched
 	}
 	k.Tables = append(k.Tables, t.Place.String())
 	k.Data = with(k.Data, cmp.Or(t.Persons.Data.In(lang), kindWords(l, "inventory.persons.", string(t.Persons.Kind))))
-	k.Kept = with(k.Kept, kept)
-	k.Merger = with(k.Merger, kindWords(l, "inventory.merger.", string(t.Merger.Kind)), t.Merger.Advice.In(lang))
-	k.Loss = with(k.Loss, kindWords(l, "inventory.loss.", string(t.Loss.Kind)), t.Loss.Advice.In(lang))
+	if len(k.Tables) == 1 {
+		k.Kept = with(k.Kept, kept)
+		k.Merger = with(k.Merger, kindWords(l, "inventory.merger.", string(t.Merger.Kind)), t.Merger.Advice.In(lang))
+	}
+	if len(k.Tables) == 1 || k.isRebuilt { // what is rebuilt is lost with its source
+		k.isRebuilt = t.Loss.Kind == lifecycle.LossRebuilt
+		k.Loss = with(nil, kindWords(l, "inventory.loss.", string(t.Loss.Kind)), t.Loss.Advice.In(lang))
+	}
 	k.Misses = with(k.Misses, t.Persons.Search.Misses.In(lang))
 }
 

@@ -25,6 +25,14 @@ type Merger struct {
 	// Unsettled and Arrived may be nil: see [Merger.WithUnsettled] and [Merger.OnArrival].
 	Unsettled func(*store.Tx) ([]directory.Text, error)
 	Arrived   func(t *store.Tx, book store.Place, name string) error
+	// Reminders may be nil: see [Merger.WithReminders].
+	Reminders func(*store.Tx) ([]directory.Text, error)
+}
+
+// WithReminders names work that only the closing office can do, and that does not hold up the hand-over.
+func (m Merger) WithReminders(list func(*store.Tx) ([]directory.Text, error)) Merger {
+	m.Reminders = list
+	return m
 }
 
 // WithUnsettled names work that must be done before the office's machine is switched off. The hand-over is not
