@@ -99,7 +99,10 @@ func TestAReformIsUndoneAfterItsDay(t *testing.T) {
 	})
 }
 
-// smallReplay runs a district, four of its communes and two departments.
+// keeperOfCamLam is the district's first successor. The district's books wait until it has a node.
+const keeperOfCamLam directory.OfficeCode = "H32.22435"
+
+// smallReplay runs a district, four of its communes, the keeper of its books and two departments.
 func smallReplay(w *world) *replay {
 	return &replay{
 		world: w, cases: map[string]*replayed{}, dossiers: 30, became: khanhhoa.Became(),
@@ -166,6 +169,9 @@ func (r *replay) found() {
 	})
 	r.tables = t
 	codes := append([]directory.OfficeCode{labour, land}, r.units...)
+	if !slices.Contains(codes, keeperOfCamLam) {
+		codes = append(codes, keeperOfCamLam)
+	}
 	for i, code := range codes {
 		r.hire(code)
 		r.machines[string(code)] = &machine{
@@ -389,6 +395,8 @@ func (r *replay) midnight() {
 		r.cut(string(code))
 	}
 	had := len(r.inProgress(camHaiTay))
+	time.Sleep(2 * time.Second)
+	r.clearCash()
 	r.await(reform.Finished, func(c reform.Change) bool {
 		involved := func(code directory.OfficeCode) bool { return code == c.Office || slices.Contains(c.To, code) }
 		return slices.ContainsFunc(r.cutOff, involved)
@@ -403,6 +411,13 @@ func (r *replay) midnight() {
 	}
 	r.await(reform.Finished, nil)
 	r.carried()
+}
+
+// clearCash has each head confirm the cash of the eve, without which no office has finished.
+func (r *replay) clearCash() {
+	for _, code := range r.units {
+		r.fatal(r.node(code).Till.Books("").Clear(r.t.Context(), r.staff[code], khanhhoa.ReformDay.AddDays(-1), "Sổ quỹ"))
+	}
 }
 
 // checkKept finds each dossier at its heir as it was, each name at its successors, and the staff there too.
