@@ -273,10 +273,10 @@ func TestTheTextIsDestroyedWithItsDossier(t *testing.T) {
 		t.Fatal("the word was not stored")
 	}
 	o.node = o.Offices[officetest.Commune]
+	o.start()
 	decision := erasure.Decision{Number: "1/QĐ-TH", Proposer: "Văn thư", Approvers: []string{"Chủ tịch", "Phó chủ tịch"}}
 	of(o.node.Eraser.Destroy(t.Context(), decision, []digest.Digest{o.chain}, nil))
 	o.node.Erase()
-	o.start()
 	o.work()
 	remains := o.node.Remains()
 	if bytes.Contains(remains, []byte("Gonemark")) || bytes.Contains(remains, []byte("textlayer/index")) {
