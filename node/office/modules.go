@@ -47,7 +47,7 @@ func (o *Office) FeatureJobs() []job.Job {
 
 // declareOwn enters the tables and topics of the services that the office has made.
 func (o *Office) declareOwn() {
-	own := module.NewSet(o.LifeCycles)
+	own := module.NewSet(o.LifeCycles, o.Warnings)
 	for _, m := range slices.Concat(o.coreModules(), o.featureModules()) {
 		mustAdd(own, m)
 		maps.Copy(o.Answers.Topics, m.Questions)

@@ -87,7 +87,7 @@ func assemble(c Config) *Office {
 		perform     = performer(&o.Acts)
 		questions   = peer.Topics{}
 		messages    = map[string]ledger.Reader{}
-		added       = module.NewSet(here.LifeCycles)
+		added       = module.NewSet(here.LifeCycles, here.Warnings)
 		belongings  = map[string]handover.Belonging{}
 		line        = &bridge.Line{
 			Premises: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,

@@ -16,6 +16,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/calendar"
 	"motcua/node/internal/base/clock"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 	"motcua/replication"
@@ -34,10 +35,11 @@ type Premises struct {
 	Now   func() time.Time
 	Clock *clock.Clock
 	Log   *slog.Logger
-	// Reach, Routes and LifeCycles are made by New.
+	// Reach, Routes, LifeCycles and Warnings are made by New.
 	Reach      *Reach
 	Routes     *Routes
 	LifeCycles *lifecycle.Registry // of all tables in Store
+	Warnings   *warning.Checks     // of all services
 
 	builtinCards func() map[string][]card.Builtin
 
@@ -73,7 +75,7 @@ func New(c Config) *Premises {
 	*pr = Premises{
 		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
 		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: &Reach{Premises: pr}, Routes: &Routes{Premises: pr},
-		LifeCycles: new(lifecycle.Registry), builtinCards: c.BuiltinCards,
+		LifeCycles: new(lifecycle.Registry), Warnings: &warning.Checks{Log: c.Log}, builtinCards: c.BuiltinCards,
 	}
 	return pr
 }

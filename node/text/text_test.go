@@ -84,7 +84,7 @@ func TestKeys(t *testing.T) {
 	made := []string{
 		"weekday.", "limit.", "state.", "act.", "role.", "subject.", "method.", "notice.", "problem.", "parcel.",
 		"letter.", "outcome.", "look.", "history.", "grant.", "evidence.bad.", "evidence.note.", "evidence.doubt.",
-		"account.kind.", "cell.", "told.",
+		"account.kind.", "cell.", "told.", "warning.",
 	}
 	made = append(made, "complaint.kind.", "complaint.did.", "complaint.do.", "complaint.finding.", "complaint.further.")
 	made = append(made, "ask.", "case.tab.", "menu.size_")

@@ -1,4 +1,4 @@
-// Package module is how a service declares itself to its office: its jobs, its topics and its tables, in one value.
+// Package module is how a service declares itself to its office: its jobs, topics, tables and warnings, in one value.
 //
 // The declaration is in the service's file module.go. The office declares the services that it has made. A feature
 // declares its own when it is mounted, so package office need not know it.
@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"motcua/crypto/job"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -24,6 +25,8 @@ type Module struct {
 	Questions peer.Topics
 	Messages  map[string]ledger.Reader
 	Tables    []lifecycle.Table
+	// Warnings find what the service knows against a dossier or a book entry.
+	Warnings []warning.Check
 }
 
 // Jobs makes the jobs of some modules.
@@ -38,14 +41,17 @@ func Jobs(modules []Module) (all []job.Job) {
 
 // Set has the modules of one office. It is safe for concurrent use. A nil Set is empty.
 type Set struct {
-	tables *lifecycle.Registry
+	tables   *lifecycle.Registry
+	warnings *warning.Checks
 
 	mu  sync.RWMutex
 	all []Module // replaced, never changed
 }
 
-// NewSet makes a set that enters the tables of its modules in a registry.
-func NewSet(tables *lifecycle.Registry) *Set { return &Set{tables: tables} }
+// NewSet makes a set that enters the tables and checks of its modules in those of an office.
+func NewSet(tables *lifecycle.Registry, warnings *warning.Checks) *Set {
+	return &Set{tables: tables, warnings: warnings}
+}
 
 // Add adds a module, in the place of the one with its name. It refuses a topic or table that another module has.
 func (s *Set) Add(m Module) error {
@@ -60,6 +66,7 @@ func (s *Set) Add(m Module) error {
 	if err := s.tables.Declare(m.Name, m.Tables); err != nil {
 		return fmt.Errorf("module %q: %w", m.Name, err)
 	}
+	s.warnings.Declare(m.Name, m.Warnings)
 	s.all = append(others, m)
 	return nil
 }
