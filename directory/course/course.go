@@ -37,6 +37,8 @@ type Course struct {
 	// Duty allows to ask the tax office at any step, while the clock stands.
 	Duty    bool    `json:"duty,omitempty"`
 	Consult Consult `json:"consult,omitzero"`
+	// ReplyDays are the working days that the law gives an applicant to supplement, 0 where it gives none.
+	ReplyDays uint8 `json:"reply_days,omitempty"`
 	// Steps holds for every version of the procedure that has a step of that id.
 	Steps []Step `json:"steps,omitempty"`
 }
