@@ -198,6 +198,7 @@ type Facts struct {
 	Answers                 map[string]string // as words, by id
 	Name, Identity, Address string            // of the applicant
 	Today                   directory.Date
+	Rate                    Rate // of its allowance today, zero for none
 }
 
 // personField is the id of the field that names whom a document is for.
@@ -214,7 +215,12 @@ func (d Document) Entries(facts Facts, typed map[string]string) (all []Entry) {
 		return facts.Answers[id]
 	}
 	for _, f := range d.Fields {
-		e := Enter(f, f.take(answer), typed, facts.Today)
+		taken := f.take(answer)
+		if rate := facts.Rate; f.ID == AmountField && rate.Amount > 0 {
+			taken = text.VI.Number(int64(rate.Amount))
+			f.Hint = directory.Text{VI: rate.Basis, EN: rate.Basis}
+		}
+		e := Enter(f, taken, typed, facts.Today)
 		if f.ID == personField && strings.EqualFold(e.read, input.Line(facts.Name)) {
 			applicant["dossier.identity"], applicant["dossier.address"] = facts.Identity, facts.Address
 		}

@@ -54,6 +54,9 @@ func Lint(body []byte, _ catalogue.Tables) []catalogue.Finding {
 	for _, code := range slices.Sorted(maps.Keys(s.Documents)) {
 		l.document("documents."+code, s.Documents[code])
 	}
+	for _, code := range slices.Sorted(maps.Keys(s.Allowances)) {
+		l.allowance("allowances."+code, code, s.Allowances[code])
+	}
 	return l.found
 }
 

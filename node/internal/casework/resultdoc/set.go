@@ -21,8 +21,9 @@ const Annex = "documents"
 type Set struct {
 	Laws map[string]Law `json:"laws,omitempty"` // by number: "60/2014/QH13"
 	// Heads are the titles of those who lead offices, by the first words of an office's name.
-	Heads     map[string]string   `json:"heads,omitempty"`
-	Documents map[string]Document `json:"documents,omitempty"` // by the code of the procedure
+	Heads      map[string]string    `json:"heads,omitempty"`
+	Documents  map[string]Document  `json:"documents,omitempty"`  // by the code of the procedure
+	Allowances map[string]Allowance `json:"allowances,omitempty"` // by that too
 }
 
 // Law is a legal text that results cite.
@@ -95,10 +96,11 @@ func On(a Annexes, day directory.Date) Set {
 
 // with is the set with the members of another in the place of its own.
 func (s Set) with(other Set) Set {
-	s = Set{maps.Clone(s.Laws), maps.Clone(s.Heads), maps.Clone(s.Documents)}
+	s = Set{maps.Clone(s.Laws), maps.Clone(s.Heads), maps.Clone(s.Documents), maps.Clone(s.Allowances)}
 	maps.Copy(s.Laws, other.Laws)
 	maps.Copy(s.Heads, other.Heads)
 	maps.Copy(s.Documents, other.Documents)
+	maps.Copy(s.Allowances, other.Allowances)
 	return s
 }
 
