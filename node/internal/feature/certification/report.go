@@ -235,7 +235,7 @@ func (s statement) termViews(c *site.Request, today directory.Date) (out []ui.Vi
 
 func (p *pages) sendStatement(c *site.Request, s statement, office string) error {
 	form := sheet.Form{
-		Name: c.In(s.Name), Above: append([]string{strings.ToUpper(c.In(s.Title)), s.over(c.Lang, office), s.basis(c)},
+		Name: c.In(s.Name), Above: append([]string{strings.ToUpper(c.In(s.Title)), s.over(c.Lang, office), c.In(s.Basis)},
 			s.notes...),
 		Rows: [][]any{nil}, Below: []string{c.Lang.T("figures.made_by"), c.Lang.T("figures.head")},
 	}

@@ -73,7 +73,10 @@ func (fp *figurePages) overview(c *site.Request, a directory.Account) error {
 	if len(fp.lookup.OfficesBeneath(c)) > 0 {
 		out.Beneath = c.Base() + "/desk/figures/offices"
 	}
-	out.Files = filesMenu(c, in, fp.figures.IsHead(a) && in.Field == "")
+	out.Files = filesMenu(c, in, false)
+	if fp.figures.IsHead(a) {
+		out.Tabs = reportTabs(c, in, false)
+	}
 	return c.Show(out)
 }
 
@@ -106,7 +109,8 @@ func (fp *figurePages) fill(
 	out.Heading, out.Notes = fp.lookup.PeriodHeading(c, in.From, in.To), figuresNotes(c, in, f)
 	out.Of, out.All = fp.lookup.FieldName(c, in.Field), figuresURL(c, "", figures.Query{From: in.From, To: in.To})
 	form := fp.figures.Definitions(in.To).FormOn(in.To)
-	out.FormTitle, out.Basis, out.Heads = c.In(form.Title), basisOf(c, form), HeadsOf(c.Lang, form.Columns)
+	out.FormTitle, out.Basis, out.Heads = c.In(form.Title), c.In(form.Basis), HeadsOf(c.Lang, form.Columns)
+	out.Unconfirmed = c.In(form.Unconfirmed)
 	if f.Total[report.Received] > 0 {
 		out.Lines, out.Facts = figureLines(c, in, f, form), figureFacts(c, in, f)
 		out.Index, out.ofTable = indexFacts(c, in, f.Total), len(out.Facts)
@@ -309,10 +313,6 @@ func headings(c *site.Request, columns []report.Column) (out []sheet.Heading) {
 	return out
 }
 
-func basisOf(c *site.Request, f report.Form) string {
-	return strings.TrimSpace(c.In(f.Basis) + " " + c.In(f.Unconfirmed))
-}
-
 // statutory fills in the form that holds for the period.
 func (fp *figurePages) statutory(c *site.Request, in figures.Query, f figures.Table) sheet.Form {
 	form := fp.figures.Definitions(in.To).FormOn(in.To)
@@ -325,7 +325,7 @@ func (fp *figurePages) statutory(c *site.Request, in figures.Query, f figures.Ta
 	}
 	out := sheet.Form{
 		Name:  c.In(form.Name),
-		Above: append(append(about, c.Lang.T("figures.unit"), basisOf(c, form)), figuresNotes(c, in, f)...),
+		Above: append(append(about, c.Lang.T("figures.unit"), c.In(form.Basis)), figuresNotes(c, in, f)...),
 		Head:  append([]sheet.Heading{first}, headings(c, form.Columns)...),
 		Below: []string{c.Lang.T("figures.made_by"), c.Lang.T("figures.head")},
 	}

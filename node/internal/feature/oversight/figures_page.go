@@ -14,10 +14,13 @@ type Figures struct {
 	ui.Form
 	Fields []ui.Field // of the period
 	Period Terms
-	Field  string // ID of the field of work that it is about, "" for all
-	Of     string // its name
-	All    string // address of the same for all fields
-	Notes  []string
+	Tabs   ui.Chips
+	// Unconfirmed says what was not compared with the law. It is for the screen only.
+	Unconfirmed string
+	Field       string // ID of the field of work that it is about, "" for all
+	Of          string // its name
+	All         string // address of the same for all fields
+	Notes       []string
 	// Heading names office and period on paper.
 	Heading string
 	// FormTitle, Basis and Heads are those of the statutory form.
@@ -68,7 +71,7 @@ type FigureLine struct {
 }
 
 func (Figures) PageFile() string             { return "figures" }
-func (Figures) PageTitle(l text.Lang) string { return l.T("figures.title") }
+func (Figures) PageTitle(l text.Lang) string { return l.T("periodic.title") }
 
 // Counted are the dossiers behind a number.
 type Counted struct {

@@ -57,6 +57,7 @@ func (p LeadPart) PageTitle(text.Lang) string { return p.Heading }
 // Report is the form of a periodic report, beside its text.
 type Report struct {
 	ui.Form
+	Tabs    ui.Chips
 	Terms   Terms
 	Action  string
 	Subject string

@@ -93,10 +93,6 @@ func mountReports(h *site.Host, numbers *figurePages) {
 	h.Desk("GET "+reportPath, p.write)
 	h.Desk("POST "+reportPath, p.write)
 	h.Desk("GET "+reportPath+"/{id}", p.signed)
-	h.Menu.Add(site.Entry{
-		Group: site.MenuLead, Rank: 15, Label: "periodic.title", Path: reportPath, Icon: "file",
-		About: "about.periodic", For: o.IsHead, Daily: site.Roles(directory.Signatory),
-	})
 }
 
 func mountFigures(h *site.Host, why *whyPages, nation *national.Feature) *site.Slot[FiguresSlot] {
@@ -110,8 +106,8 @@ func mountFigures(h *site.Host, why *whyPages, nation *national.Feature) *site.S
 	h.Desk("GET /desk/figures/table", p.figuresTable)
 	h.Desk("GET /desk/figures/offices", beneath.compare)
 	h.Menu.Add(site.Entry{
-		Group: site.MenuLead, Rank: 20, Label: "figures.title", Path: "/desk/figures", Icon: "grid",
-		About: "about.figures", For: o.Figures.MaySee, Daily: site.Roles(directory.Signatory),
+		Group: site.MenuLead, Rank: 20, Label: "periodic.title", Path: "/desk/figures", Also: []string{reportPath},
+		Icon: "file", About: "about.periodic", For: o.Figures.MaySee, Daily: site.Roles(directory.Signatory),
 	})
 	mountReports(h, p)
 	return &p.slot

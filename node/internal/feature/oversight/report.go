@@ -40,6 +40,15 @@ const reportPath = "/desk/report"
 
 func reportURL(c *site.Request, in figures.Query) string { return periodURL(c, reportPath, in) }
 
+// reportTabs lead between the two parts of a period's report: its statistics, and the text that the head signs.
+func reportTabs(c *site.Request, in figures.Query, atText bool) ui.Chips {
+	period := figures.Query{From: in.From, To: in.To}
+	return ui.Chips{Label: c.Lang.T("periodic.title"), Views: []ui.View{
+		{Label: c.Lang.T("figures.title"), URL: figuresURL(c, "", period), N: -1, Here: !atText},
+		{Label: c.Lang.T("periodic.make"), URL: reportURL(c, period), N: -1, Here: atText},
+	}}
+}
+
 // reportForm is one request about the report of a period.
 type reportForm struct {
 	*site.Request
@@ -213,7 +222,7 @@ func (x reportForm) show(faults []ui.Problem) error {
 	out := Report{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Action: reportURL(c, x.in), Signs: x.unable == nil,
 		Terms:   termsOf(c, x.in, func(in figures.Query) string { return reportURL(c, in) }),
-		Subject: r.Subject, Notes: r.notes, Seen: r.seen,
+		Subject: r.Subject, Notes: r.notes, Seen: r.seen, Tabs: reportTabs(c, x.in, true),
 		Fields: ui.Beside(reportFields(c.Lang, x.typed, x.unable == nil), faults),
 	}
 	if out.Signs {

@@ -73,7 +73,11 @@ func (x reportForm) compose(whole bool) (r composed, err error) {
 	} else {
 		r.Subject += " " + days
 	}
-	if r.notes = figuresNotes(x.Request, x.in, facts.table); !whole {
+	r.notes = figuresNotes(x.Request, x.in, facts.table)
+	if unconfirmed := x.In(facts.rules.FormOn(x.in.To).Unconfirmed); unconfirmed != "" {
+		r.notes = append(r.notes, unconfirmed)
+	}
+	if !whole {
 		return r, nil
 	}
 	if len(r.Recipients) > 0 {
@@ -244,7 +248,7 @@ func (f reported) statutoryAppendix(c *site.Request, in figures.Query, period st
 	form := f.rules.FormOn(in.To)
 	out := resultdoc.Appendix{
 		Name: c.Lang.T("periodic.annex", "I") + " – " + form.Name.VI, Title: form.Title.VI, Sum: true,
-		Above: []string{period, c.Lang.T("figures.unit")}, Below: []string{basisOf(c, form), c.Lang.T("figures.own_count")},
+		Above: []string{period, c.Lang.T("figures.unit")}, Below: []string{form.Basis.VI, c.Lang.T("figures.own_count")},
 		Columns: append([]resultdoc.Column{
 			{Head: c.Lang.T("periodic.row"), Width: 8, Align: "center"},
 			{Head: c.Lang.T("figures.field"), Width: 32, Align: "left"},
