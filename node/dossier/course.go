@@ -48,6 +48,7 @@ func (p Plan) marks(s State, serial bool) map[int]mark {
 			}
 		}
 	}
+	p.markLetters(s, out)
 	for _, f := range s.Steps { // after a merger, an office does itself what came back undone
 		if i := p.index(f.Step); out[i] == undone {
 			delete(out, i)

@@ -156,7 +156,7 @@ var checks = map[act.Need]needCheck{
 
 	act.StepsDone:     func(t *attempt) *Rule { return unless(!t.stepLeft(), RuleStepsLeft) },
 	act.StepLeft:      func(t *attempt) *Rule { return unless(t.stepLeft(), RuleNoStep) },
-	act.StepHere:      atStep(func(t *attempt, i int) *Rule { return unless(t.here(i), RuleElsewhere) }),
+	act.StepHere:      atStep(stepHere),
 	act.StepElsewhere: atStep(func(t *attempt, i int) *Rule { return unless(!t.here(i), RuleHere) }),
 	act.CheckStep:     stepIs(directory.StepCheck, RuleKind),
 	act.DecideStep:    stepIs(directory.StepDecide, RuleKind),
@@ -214,6 +214,11 @@ func atStep(f func(t *attempt, i int) *Rule) needCheck {
 
 func stepIs(k directory.StepKind, otherwise RuleCode) needCheck {
 	return atStep(func(t *attempt, i int) *Rule { return unless(t.plan.Procedure.Route[i].Kind == k, otherwise) })
+}
+
+// stepHere holds also for a step that this office has done by letter.
+func stepHere(t *attempt, i int) *Rule {
+	return unless(t.here(i) || t.plan.ByLetter(i) != "", RuleElsewhere)
 }
 
 func (t *attempt) here(step int) bool { return t.plan.Places[step] == t.Office }

@@ -17,6 +17,8 @@ type Plan struct {
 	Tariffs   tariff.Book   // of the day of filing
 	Course    course.Course // of the day of acceptance
 	Register  Register      // of that day too
+	// WithoutNode has the names of the places that have no node today, by their codes. Their steps go by letter.
+	WithoutNode map[string]string
 }
 
 // NewPlan places the steps of a procedure for a root office. Ancestor returns the office above the root at a level; a

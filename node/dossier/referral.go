@@ -92,11 +92,13 @@ func (b Answered) facts() Facts {
 	return Facts{Body: b.Body, Step: b.Step, Note: b.Opinion.Text, Verdict: b.Opinion.Verdict, Outcome: b.Outcome}
 }
 
-// OutsideAct is the act that the step at hand calls for if an outside body does it: act.Referred or act.DutyAsked.
-// It is 0 for any other step, and once the letter is out.
+// OutsideAct is the act that the step at hand calls for if an outside body or an office without a node does it:
+// act.Referred or act.DutyAsked. It is 0 for any other step, and once the letter is out.
 func (p Plan) OutsideAct(s State) act.Kind {
 	switch i, left := p.Next(s); {
-	case !left || p.How(i).Outside == "" || p.Places[i] != s.Office || p.Away(s, i):
+	case !left || p.Away(s, i):
+		return 0
+	case p.ByLetter(i) == "" && (p.How(i).Outside == "" || p.Places[i] != s.Office):
 		return 0
 	case p.How(i).Duty:
 		return act.DutyAsked
@@ -114,9 +116,10 @@ func Refer(k act.Kind, s State, pl Plan, a Act, q Question) (Event, error) {
 		return Event{}, r
 	}
 	b := Letter{Body: strings.TrimSpace(q.To), Question: strings.TrimSpace(q.Text), Due: q.Due}
-	if i, _ := pl.Next(s); pl.OutsideAct(s) == k {
-		b.Step = pl.Procedure.Route[i].ID
-	} else if k == act.Referred {
+	if pl.OutsideAct(s) == k {
+		b.Step = pl.stepOfLetter(s, b.Body)
+	}
+	if b.Step == "" && k == act.Referred {
 		b.Silence = q.silence(pl)
 	}
 	return a.event(s, k, b)
@@ -145,6 +148,9 @@ func Answer(s State, pl Plan, a Act, in Answered) (Event, error) {
 	case pl.Procedure.Route[i].Kind != directory.StepDecide:
 		b.Step = r.Step
 	case in.Opinion.Verdict == Agrees:
+		if pl.How(i).Outside == "" && pl.finalDecision(i) && len(in.Files) == 0 {
+			return Event{}, rule(RuleResult)
+		}
 		b.Step, b.Outcome = r.Step, Approved
 	default:
 		b.Step, b.Outcome, b.Apart = r.Step, Rejected, pl.standsApart(s, r.Step)

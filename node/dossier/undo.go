@@ -105,7 +105,7 @@ const RuleNotLast RuleCode = "not_last"
 
 func notLast() *Rule {
 	return &Rule{RuleNotLast, directory.Text{
-		VI: "Chỉ hủy được bước vừa hoàn thành tại cơ quan mình, khi hồ sơ chưa chuyển đi. Mở lại hồ sơ để xem.",
+		VI: "Chỉ hủy được bước vừa hoàn thành tại cơ quan mình, khi hồ sơ chưa chuyển đi. Về trang hồ sơ để xem.",
 		EN: "Only the last step of this office is taken back, before the dossier goes elsewhere. Open it again.",
 	}}
 }

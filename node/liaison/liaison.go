@@ -49,7 +49,8 @@ func (l *Liaison) do(ctx context.Context, on On, k act.Kind, file *blob.Upload, 
 	return l.Acts.Do(ctx, on.Actor, k, on.Chain, on.Token, func(b *ledger.Batch, a dossier.Act) error {
 		e, err := decide(b.Held, a, nil)
 		rule, _ := errors.AsType[*dossier.Rule](err)
-		if file != nil && (err == nil || rule != nil && rule.Code == dossier.RuleSource) {
+		wantsFile := rule != nil && (rule.Code == dossier.RuleSource || rule.Code == dossier.RuleResult)
+		if file != nil && (err == nil || wantsFile) {
 			var sealed dossier.Attachment
 			if sealed, err = l.Acts.Seal(ctx, *file); err == nil {
 				e, err = decide(b.Held, a, []dossier.Attachment{sealed})

@@ -2,6 +2,7 @@ package liaison
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -43,6 +44,8 @@ func (l *Liaison) Propose(k act.Kind, chain digest.Digest) (Proposal, error) {
 func (l *Liaison) propose(k act.Kind, h ledger.Held) (p Proposal, err error) {
 	var limit directory.Limit
 	switch i, _ := h.Plan.Next(h.State); {
+	case h.Plan.OutsideAct(h.State) == k && h.Plan.How(i).Outside == "":
+		return l.proposeLetter(h, i)
 	case h.Plan.OutsideAct(h.State) == k:
 		how, step := h.Plan.How(i), h.Plan.Procedure.Route[i]
 		p.Name, p.Question = how.Outside, step.Name.VI
@@ -55,6 +58,25 @@ func (l *Liaison) propose(k act.Kind, h ledger.Held) (p Proposal, err error) {
 	due, _, err := l.Due(l.Now(), cmp.Or(limit, directory.Limit{Amount: usualDays, Unit: directory.WorkingDay}))
 	if own := time.Unix(h.State.Due, 0); limit.Unit == "" && k != act.DutyAsked && own.After(l.Now()) {
 		due = time.Unix(min(due.Unix(), own.Unix()), 0)
+	}
+	p.Day = directory.DateOf(due)
+	return p, err
+}
+
+// proposeLetter asks an office without a node for the steps from i on. It gets their budget, or else the time that is
+// left.
+func (l *Liaison) proposeLetter(h ledger.Held, i int) (p Proposal, err error) {
+	_, last := h.Plan.LetterSteps(h.State, i)
+	var steps []string
+	for _, step := range h.Plan.Procedure.Route[i : last+1] {
+		steps = append(steps, step.Name.VI)
+	}
+	p.Name = h.Plan.ByLetter(i)
+	p.Question = text.VI.T("liaison.letter_question", strings.Join(steps, "; "))
+	days := (h.Plan.Budget(i, last) + 3) / 4
+	due, _, err := l.Due(l.Now(), directory.Limit{Amount: uint16(cmp.Or(days, usualDays)), Unit: directory.WorkingDay})
+	if own := time.Unix(h.State.Due, 0); own.After(l.Now()) && (days == 0 || own.Before(due)) {
+		due = own
 	}
 	p.Day = directory.DateOf(due)
 	return p, err

@@ -43,7 +43,26 @@ func (r *Routes) PlanOf(root dossier.State) (dossier.Plan, error) {
 		return pl, err
 	}
 	pl.Tariffs = r.Tariffs(directory.DateOf(time.UnixMilli(root.Submission.At)))
-	return pl.Asked(root), nil
+	pl = pl.Asked(root)
+	pl.WithoutNode = r.withoutNode(pl.Places, root.Office)
+	return pl, nil
+}
+
+// withoutNode names the offices that have never had a node. It is nil if there are none.
+func (r *Routes) withoutNode(offices []string, root string) (names map[string]string) {
+	for _, office := range offices {
+		if office == root || office == string(r.Code) {
+			continue
+		}
+		if _, err := r.Directory.Resolve(replication.Name(office)); err == nil {
+			continue
+		}
+		if names == nil {
+			names = map[string]string{}
+		}
+		names[office] = r.Ref(office, r.Today()).Name.VI
+	}
+	return names
 }
 
 // begunBy places the steps of a dossier that an office accepted on a date and another has now. The offices are those

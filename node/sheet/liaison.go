@@ -92,8 +92,16 @@ func markOutside(steps []Step, pl dossier.Plan, states []dossier.State) {
 	for _, s := range states {
 		for _, r := range s.Referrals {
 			i := slices.IndexFunc(pl.Procedure.Route, func(st directory.Step) bool { return st.ID == r.Step })
-			if i >= 0 {
-				steps[i].Body, steps[i].Due = r.Body, Seconds(r.Due)
+			if i < 0 {
+				continue
+			}
+			steps[i].Body, steps[i].Due = r.Body, Seconds(r.Due)
+			first, _ := pl.LetterSteps(s, i)
+			for covered := first; covered < i; covered++ {
+				if state := steps[covered].State; state == StepSent || state == StepSkipped {
+					steps[covered] = steps[i]
+					steps[covered].Note = ""
+				}
 			}
 		}
 	}
