@@ -210,13 +210,13 @@ func (x *actCall) sendBack(in wantsInput) error {
 
 type askInput struct {
 	wantsInput
-	Until directory.Date `json:"until,omitempty" format:"date" doc:"For the reply; by default in 7 working days."`
+	Until directory.Date `json:"until,omitempty" format:"date" doc:"For the reply; by default as the catalogue says, or in 7 working days."`
 }
 
 func (x *actCall) ask(in askInput) error {
 	return x.acts.Ask(x.ctx, x.actor, x.row.Chain, office.Demand{
 		Wants: each(in.Wants, want.cleaned), Note: input.Text(in.Note),
-		Until: cmp.Or(in.Until, x.acts.NextDay(office.ReplyDays)),
+		Until: cmp.Or(in.Until, x.acts.ReplyDay(x.procedure)),
 	}, x.token)
 }
 

@@ -27,6 +27,11 @@ import (
 // ReplyDays is how many working days an applicant is given to reply where nobody says otherwise.
 const ReplyDays = 7
 
+// ReplyDay is the last day that is proposed for a supplement to a dossier of a procedure.
+func (ac *Acts) ReplyDay(p directory.Procedure) directory.Date {
+	return ac.NextDay(cmp.Or(int(ac.Routes.Course(p, ac.Today()).ReplyDays), ReplyDays))
+}
+
 // Demand is what an applicant is asked for.
 type Demand struct {
 	Wants []dossier.Want

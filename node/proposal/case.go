@@ -33,7 +33,7 @@ type Case struct {
 
 // ErrNoDecision refuses a dossier that does not come to a decision of this office next.
 var ErrNoDecision = &dossier.Rule{Code: dossier.RuleKind, Message: directory.Text{
-	VI: "Hồ sơ hiện không chờ quyết định của cơ quan mình. Mở lại hồ sơ để xem.",
+	VI: "Hồ sơ hiện không chờ quyết định của cơ quan mình. Về trang hồ sơ để xem.",
 	EN: "The dossier does not wait for a decision of this office. Open it again to see where it is.",
 }}
 

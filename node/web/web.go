@@ -75,7 +75,7 @@ func mountFeatures(h *site.Host) error {
 	nation := national.Mount(h, catalogue, applicants, staff)
 	leaders := oversight.Mount(h, applicants, staff, nation)
 	public.Mount(h, catalogue, applicants, checks)
-	complaint.Mount(h, accounts, applicants, leaders)
+	complaint.Mount(h, accounts, applicants, staff, leaders)
 	walkIn := counter.Mount(h, catalogue, applicants, mandates, held)
 	corrections := correction.Mount(h, applicants, staff)
 	reading.Mount(h, staff, scans, corrections)

@@ -21,7 +21,7 @@ type Asked struct {
 
 // DayField asks for a day.
 func DayField(l text.Lang, name, label, value string) Field {
-	return Field{Name: name, Label: l.T(label), Hint: l.T("date.hint"), Kind: DateField, Value: value, Width: "s"}
+	return Field{Name: name, Label: l.T(label), Hint: l.T("date.order"), Kind: DateField, Value: value, Width: "s"}
 }
 
 // WhyField asks for the reason that the applicant reads.

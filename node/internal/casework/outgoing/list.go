@@ -74,7 +74,7 @@ func (rd Reader) Lines(actor directory.Account, s serial.Series) (out []Line, er
 	}
 	for i, l := range out {
 		p, _ := r.Catalogue.Procedure(l.Of.Procedure, l.Of.ProcVersion)
-		if !clerk && !r.rights.Sees(actor, p) {
+		if !clerk && !l.Of.IsOther() && !r.rights.Sees(actor, p) {
 			out[i].Of.Recipient = ""
 		}
 		out[i].Subject = p.Name

@@ -3,6 +3,7 @@ package outgoing
 import (
 	"motcua/directory"
 	"motcua/node/internal/base/module"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
 	"motcua/node/store"
@@ -17,7 +18,7 @@ func (r *Register) Module() module.Module {
 		VI: "Đối chiếu sổ với các văn bản đã ban hành.",
 		EN: "Compare the register with the documents that were issued.",
 	})
-	return module.Module{Name: "outgoing", Tables: []lifecycle.Table{
+	return module.Module{Name: "outgoing", Warnings: []warning.Check{r.checkJump}, Tables: []lifecycle.Table{
 		{
 			Place: entries,
 			Title: title,

@@ -38,7 +38,7 @@ func (r *Register) documentSearch() lifecycle.Search {
 
 func documentRecords(t *store.Tx, e serial.Entry[Document]) ([]lifecycle.Record, error) {
 	d := e.Of
-	if d.Chain == (digest.Digest{}) { // a report to another office
+	if d.Chain.IsZero() && !d.IsOther() { // a report to another office
 		return nil, nil
 	}
 	recipient, err := ledger.ApplicantOf(t, d.Chain)

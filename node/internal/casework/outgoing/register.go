@@ -62,6 +62,7 @@ type Document struct {
 	Digital     bool          `cbor:"12,keyasint,omitempty"` // it was signed and sealed here
 	// Corrects is the Ref of the document that it replaces, "" for none. It may bear the number of that one.
 	Corrects string `cbor:"13,keyasint,omitempty"`
+	Struck   Strike `cbor:"14,keyasint,omitzero"`
 }
 
 // DocumentOf is the document that the next event of a chain gives.
@@ -180,7 +181,7 @@ func (n Number) checkTyped(t *store.Tx) error {
 	other, entered, err := book.Find(t, s, n.Place.Number, n.Label)
 	if err != nil || entered {
 		day := text.VI.Date(time.UnixMilli(other.At))
-		return cmp.Or(err, error(Refusal("outgoing.double", other.Of.Number, day, other.Of.Code)))
+		return cmp.Or(err, error(Refusal("outgoing.double", other.Of.Number, day, cmp.Or(other.Of.Code, other.Of.Title))))
 	}
 	holder, err := holderOf(t, n.holdName())
 	switch {

@@ -98,6 +98,7 @@ func Mount(
 	})
 	h.Menu.Attend(15, p.counts)
 	h.Menu.Attend(16, p.countUnscanned)
+	atDesk.Slots.Search.Add(p.findEntries)
 	p.mountReport(h, leaders)
 	atDesk.Slots.Dossier.Add(p.onDossier)
 	atDesk.Slots.Act.Add(p.onDecision)

@@ -5,13 +5,17 @@ import (
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/internal/feature/account"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/oversight"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
 )
 
 // Mount mounts complaints and feedback, at the portal and at the desk.
-func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature, leaders *oversight.Feature) {
+func Mount(
+	h *site.Host, accounts *account.Feature, atPortal *portal.Feature, atDesk *desk.Feature, leaders *oversight.Feature,
+) {
 	o := h.Office
 	p := &complaintPages{
 		quota: o.Quota, made: h.Downloads, auth: h.Auth, ledger: &o.Ledger, limiter: h.Limiter, lookup: h.Lookup,
@@ -38,6 +42,22 @@ func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature, le
 	offerComplaining(atPortal.Slots)
 	atPortal.Slots.Wallet.Add(p.fillWallet)
 	atPortal.Slots.Needs.Add(p.addNeeds)
+	atDesk.Slots.Search.Add(p.findByCode)
+}
+
+// findByCode adds a complaint to the desk's search, for those who may read it.
+func (p *complaintPages) findByCode(c *site.Request, s desk.SearchSlot) error {
+	code, _, isCode := complaint.ParseCode(s.Words)
+	if !isCode {
+		return nil
+	}
+	_, err := p.register.AtDesk(s.Actor, code)
+	if why := directory.CodeOf(err); why == directory.NotFound || why == directory.Denied {
+		return nil
+	}
+	at := c.Base() + deskComplaintsPath + "/" + code
+	s.Add(desk.PaperHit{Name: code, URL: at, Page: ui.Link{URL: at, Label: c.Lang.T("complaint.title")}})
+	return err
 }
 
 // offerComplaining leads from a dossier to a complaint about it, and from the code of a complaint to its page.

@@ -252,6 +252,13 @@ func readPart(x *desk.ActRequest) []ui.Problem {
 	return append(x.FaultUnless(x.Typed.Get("part") != "", "part", "liaison.choose"), payment.ReadMethod(x)...)
 }
 
+func leadOfLetter(x *desk.ActRequest, key string) string {
+	if desk.GoesByLetter(x.Dossier) {
+		return x.Lang.T("liaison.by_letter", text.Upper(x.OfficeName(x.Dossier.Forward)))
+	}
+	return x.Lang.T(key)
+}
+
 func leadWithQuestion(x *desk.ActRequest, key string) string {
 	for _, e := range x.Dossier.Exchanges {
 		if e.ID == x.Dossier.Chain {

@@ -31,7 +31,7 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payment
 func mountConsultationActs(acts *desk.ActPages, h *liaisonActs) {
 	acts.Handle(act.Consulted, desk.ActHandler{Do: h.consultOffices})
 	acts.Handle(act.Opined, desk.ActHandler{Do: h.giveOpinion, Lead: leadWithQuestion})
-	acts.Handle(act.Referred, desk.ActHandler{Do: h.writeOutside})
+	acts.Handle(act.Referred, desk.ActHandler{Do: h.writeOutside, Lead: leadOfLetter})
 	acts.Handle(act.DutyAsked, desk.ActHandler{Do: h.writeOutside})
 	acts.Handle(act.Answered, desk.ActHandler{Do: h.recordAnswer})
 	acts.Handle(act.Lapsed, desk.ActHandler{Do: h.stopWaiting})

@@ -46,7 +46,8 @@ type counterPages struct {
 	confirmed *site.Repeats // what a confirmation has done, until the next page has said it
 	ifToday   func(*site.Request, directory.Limit) *ui.Due
 	inCharge  func(*site.Request, directory.Procedure) []directory.Office
-	nextDay   func(days int) directory.Date
+	lists     *view.Lists
+	replyDay  func(directory.Procedure) directory.Date
 	roles     func(directory.Account) []directory.Role
 }
 
@@ -58,6 +59,9 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	}
 	if digits := g.Values.Get("identity"); g.Posts && filing.IsTicket(digits) {
 		return h.brought.scan(c, premises.Citizen{Account: a}, digits)
+	}
+	if code := receiptCode(g.Values.Get("identity")); g.Posts && code != "" {
+		return h.openReceipt(c, a, code)
 	}
 	f := &visitForm{Form: g}
 	c.AsksForm = true // the counter's script brings the form in later

@@ -29,7 +29,8 @@ func Mount(
 	p := &counterPages{
 		brought: brought, catalogue: inSearch.Pages.Catalogue, confirmed: site.NewRepeats(), desk: &o.Desk,
 		holdings: &o.Holdings, ifToday: inSearch.Pages.IfToday, inCharge: inSearch.Pages.InCharge, links: &o.Links,
-		lookup: h.Lookup, services: inSearch.Pages, nextDay: o.Acts.NextDay, offices: h.Offices, reception: &o.Reception,
+		lookup: h.Lookup, services: inSearch.Pages, replyDay: o.Acts.ReplyDay, lists: &o.Lists,
+		offices: h.Offices, reception: &o.Reception,
 		register: &o.Persons, roles: o.Roles, till: &o.Till,
 		province: counterWhom{
 			between: mandates.Pages.Desk.Between, finder: &o.Whom.Finder, matter: mandates.Pages.Matter,

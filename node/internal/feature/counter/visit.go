@@ -21,7 +21,6 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/ledger"
-	"motcua/node/office"
 	"motcua/node/papers"
 	"motcua/node/persons"
 	"motcua/node/text"
@@ -273,7 +272,7 @@ func (f *visitForm) askWants() {
 	f.Line("title-0", "counter.want_title")
 	f.Line("other-0", "counter.want_why")
 	if !f.Values.Has("until") {
-		f.Values.Set("until", f.Lang.Day(f.nextDay(office.ReplyDays)))
+		f.Values.Set("until", f.Lang.Day(f.replyDay(f.procedure)))
 	}
 	f.Line("until", "ask.until")
 	f.Add(desk.GroundFields(f.Call, act.Asked, view.Dossier{}, f.Values.Get("standard"))...)

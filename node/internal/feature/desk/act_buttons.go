@@ -50,6 +50,9 @@ func (h *DossierPages) acts(c *site.Request, v view.Dossier) []ui.Act {
 			if (e.Detail == act.StepName || e.Kind == v.OutsideAct) && v.Next != nil {
 				button.Label += ": " + c.In(v.Next.Step.Name)
 			}
+			if e.Kind == act.Referred && GoesByLetter(v) {
+				button.Label = c.Lang.T("act.by_letter", c.OfficeName(v.Forward))
+			}
 			button.URL = c.Base() + ActPath(v, e.Kind)
 			at := len(may)
 			if comesFirst(v, e.Kind) {
@@ -113,6 +116,9 @@ func hasButton(e act.Entry, why *dossier.Rule) bool {
 	}
 	return e.Group == act.Route
 }
+
+// GoesByLetter tells whether the step at hand is that of an office without a node, and its letter is not out.
+func GoesByLetter(v view.Dossier) bool { return v.OutsideAct == act.Referred && v.Forward.Code != "" }
 
 // unreachable tells whether an act is for the step of another office, and that office has no node.
 func (h *DossierPages) unreachable(c *site.Request, v view.Dossier, e act.Entry) bool {

@@ -9,7 +9,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
-	"motcua/node/office"
 )
 
 // ActField shows and reads a field of the table of acts.
@@ -77,7 +76,7 @@ func decisionFields(x *ActRequest) []ui.Field {
 func replyDayFields(x *ActRequest) []ui.Field {
 	day := x.Typed.Get("until")
 	if len(x.Typed) == 0 {
-		day = x.Lang.Day(x.pages.acts.NextDay(office.ReplyDays))
+		day = x.Lang.Day(x.pages.acts.ReplyDay(x.Dossier.Procedure))
 	}
 	return []ui.Field{ReplyDayField(x.Lang, day)}
 }

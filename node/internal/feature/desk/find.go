@@ -134,7 +134,7 @@ func (f finder) suggest(c *site.Request, a directory.Account) error {
 			if err != nil {
 				return err
 			}
-			for _, p := range inPapers {
+			for _, p := range inPapers.Hits {
 				hits = append(hits, hit{Name: p.Name, About: text.Address(p.Page.Label, p.About), URL: p.URL})
 			}
 		}

@@ -58,6 +58,7 @@ func (f *Feature) mountLists(h *site.Host, team *teamPages) {
 		roles: o.Roles, scans: site.NewRepeats(),
 	}
 	mountFind(h, lists)
+	mountSubjects(h, f.Slots)
 	h.Desk("GET /desk", lists.today)
 	h.Desk("GET /desk/list", lists.list)
 	h.Desk("POST /desk/list", lists.lookFor)

@@ -12,7 +12,7 @@ type Slots struct {
 	List    site.Slot[StaffSlot[List]]
 	Dossier site.Slot[DossierSlot[DeskDossier]] // of a submission too, and beside every act
 	Act     site.Slot[ActSlot]
-	Search  site.Slot[SearchSlot] // adds the dossiers whose papers have the words
+	Search  site.Slot[SearchSlot] // adds what has the words in a scan, a form or a register
 	// Results binds the valid results of a dossier into one PDF, nil if it has none.
 	Results func(*site.Request, directory.Account, view.Dossier) ([]byte, error)
 }

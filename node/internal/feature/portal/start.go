@@ -130,7 +130,9 @@ func (h *StartPages) startDo(c *site.Request, who premises.Citizen) error {
 		return h.showStart(c, who, v.Get("for"), []ui.Problem{{Field: "office", Text: c.Lang.T("fault.office")}})
 	}
 	if o, ok := h.Offices.Office(code); ok && !h.lookup.Enrolled(c, code) {
-		return &site.Refusal{Code: http.StatusConflict, Page: ui.Absent(c.Lang, c.In(o.NameOn(c.Date())))}
+		page := ui.Absent(c.Lang, c.In(o.NameOn(c.Date())))
+		page.Do = c.Lang.T("problem.absent.start")
+		return &site.Refusal{Code: http.StatusConflict, Page: page}
 	}
 	p, err := h.portalPages.Current(c)
 	if err != nil {

@@ -23,9 +23,7 @@ func (p *pages) search(c *site.Request, s desk.SearchSlot) error {
 		c.Log.Error("papers are not searched", "err", err)
 	}
 	for _, h := range hits {
-		*s.Found = append(*s.Found, desk.InPaper{
-			Row: h.Row, Where: c.Lang.T("read.source", h.Name, h.Page+1), URL: pageURL(c, h.Row.Chain, h.File, h.Page),
-		})
+		s.AddDossier(c, h.Row, c.Lang.T("read.source", h.Name, h.Page+1), pageURL(c, h.Row.Chain, h.File, h.Page))
 	}
 	return nil
 }

@@ -28,6 +28,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 	mountResultActs(atDesk, &resultActs{results: &o.Results, queue: q, entries: entries})
 	proposals.mount(h)
 	mountSigning(h)
+	atDesk.Slots.Search.Add(findOutgoing(o.Results.Outgoing))
 
 	inSearch.Slots.Procedure.Add(func(c *site.Request, s search.ProcedureSlot) error {
 		s.Page.Origin = ResultKindWords(c, o.Routes.ResultKinds(c.Date()), s.Procedure)
@@ -102,6 +103,10 @@ func mountOutgoing(h *site.Host, signing *signingPages) {
 	book, clerk := signing.book, clerkPages{signing}
 	h.Desk("GET "+OutgoingPath, book.list)
 	h.Desk("GET "+OutgoingPath+"/pdf", book.pdf)
+	h.Desk("GET "+otherPath, book.other)
+	h.Desk("POST "+otherPath, book.otherDo)
+	h.Desk("GET "+strikePath, book.strike)
+	h.Desk("POST "+strikePath, book.strikeDo)
 	h.Desk("GET "+OutgoingPath+"/last", book.last)
 	h.Desk("POST "+OutgoingPath+"/last", book.lastDo)
 	h.Desk("GET "+OutgoingPath+"/settings", book.settings)

@@ -174,12 +174,13 @@ func (h *outgoingPages) list(c *site.Request, a directory.Account) error {
 		return err
 	}
 	out.Buttons, out.Links = h.buttons(c, a, s), s.links(c)
+	h.showOther(c, a, s, &out)
 	heads := bookHeads(c.Lang)
 	out.List.Heads = append(heads[:5], heads[9])
 	slices.Reverse(s.lines)
 	s.lines, out.Pages = site.Paged(c, OutgoingPath, "page", s.lines)
 	for _, l := range s.lines {
-		out.List.Rows = append(out.List.Rows, bookCells(c, l))
+		out.List.Rows = append(out.List.Rows, s.cells(c, l))
 	}
 	return c.Show(out)
 }
@@ -211,6 +212,10 @@ func (h *outgoingPages) buttons(c *site.Request, a directory.Account, s shownSer
 	q := s.values(s.Kind).Encode() + "&month=" + strconv.Itoa(s.month)
 	if h.register.IsClerk(a) {
 		out = append(out, ui.Link{URL: c.Base() + IssuePath, Label: c.Lang.T("clerk.title")})
+	}
+	if s.from == "" && h.register.MayNumberOther(a) {
+		take := c.Base() + otherPath + "?kind=" + url.QueryEscape(s.Kind)
+		out = append(out, ui.Link{URL: take, Label: c.Lang.T("outgoing.other")})
 	}
 	if len(s.lines) > 0 {
 		out = append(out, ui.Link{URL: at + "/pdf?" + q, Label: c.Lang.T("outgoing.print")}, site.WorkbookLink(c, "all"))
@@ -276,6 +281,9 @@ func remarksOf(l text.Lang, x outgoing.Line) (out []string) {
 	case !x.Amended.IsZero():
 		out = append(out, l.T("outgoing.recalled", day))
 	}
+	if s := x.Of.Struck; s.At != 0 {
+		out = append(out, l.T("outgoing.struck", l.Date(time.UnixMilli(s.At)), s.By, s.Reason))
+	}
 	if x.Of.Corrects != "" {
 		out = append(out, l.T("outgoing.corrects"))
 	}
@@ -285,17 +293,20 @@ func remarksOf(l text.Lang, x outgoing.Line) (out []string) {
 	if x.Of.Typed {
 		out = append(out, l.T("outgoing.typed"))
 	}
-	if !x.Of.Digital {
+	if !x.Of.Digital && !x.Of.IsOther() {
 		out = append(out, l.T("outgoing.unsigned"))
 	}
 	return out
 }
 
-func bookCells(c *site.Request, x outgoing.Line) (out []ui.Cell) {
+func (s shownSeries) cells(c *site.Request, x outgoing.Line) (out []ui.Cell) {
 	row := bookRow(c.Lang, x)
 	for _, cell := range append(row[:5], row[9]) {
 		first, rest, _ := strings.Cut(cell, "\n")
 		out = append(out, ui.Cell{Text: first, Small: strings.ReplaceAll(rest, "\n", "; ")})
+	}
+	if x.Of.IsOther() {
+		out[0].URL = s.numberURL(c, OutgoingPath, x.Number)
 	}
 	if x.HasDossier { // the link stands for the dossier's code, which only the paper needs
 		out[0].URL, out[2].Small = c.Base()+"/desk/dossiers/"+x.Of.Chain.String(), ""

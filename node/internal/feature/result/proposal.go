@@ -102,7 +102,7 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.
 // stepWaits tells that proposing cannot finish the step at hand: a posting lasts, or another body has to answer.
 func stepWaits(v view.Dossier) bool {
 	why, _ := desk.Allowed(v, act.StepDone)
-	waits := []dossier.RuleCode{dossier.RulePosted, dossier.RuleOutside, dossier.RuleWaiting}
+	waits := []dossier.RuleCode{dossier.RulePosted, dossier.RuleOutside, dossier.RuleWaiting, dossier.RuleDuty}
 	return why != nil && slices.Contains(waits, why.Code)
 }
 

@@ -146,7 +146,7 @@ func withEntryFirst(c *site.Request, k *proposal.Case, v view.Dossier, acts []ui
 	enter := acts[i]
 	acts = slices.Delete(acts, i, i+1)
 	other := ui.Act{Label: c.Lang.T("origin.propose"), URL: c.Base() + desk.DossierPath(v) + "/draft"}
-	if len(acts) > 0 && (k.Checks > 1 || k.State.Paused() || len(v.Wished) > 0) {
+	if len(acts) > 0 && (k.Checks > 1 || stepWaits(v) || k.State.Paused() || len(v.Wished) > 0) {
 		return slices.Insert(acts, 1, enter, other), true
 	}
 	for i := range acts {

@@ -27,8 +27,8 @@ func TestTimeLeftCountsWorkingDays(t *testing.T) {
 		{friday, at("2026-11-25", 8), dossier.StatusDecided, "Còn 3 ngày", text.Info},
 		{at("2026-11-21", 8), friday, dossier.StatusProcessing, "Quá hạn 1 ngày", text.Bad},
 		{at("2026-11-23", 8), friday, dossier.StatusProcessing, "Quá hạn 1 ngày", text.Bad},
-		{friday, at("2026-11-18", 17), dossier.StatusSupplement, "Đang dừng", text.Quiet},
-		{friday, time.Time{}, dossier.StatusWaiting, "Đang dừng", text.Quiet},
+		{friday, at("2026-11-18", 17), dossier.StatusSupplement, "Tạm dừng tính hạn", text.Quiet},
+		{friday, time.Time{}, dossier.StatusWaiting, "Tạm dừng tính hạn", text.Quiet},
 		{friday, at("2026-11-18", 17), dossier.StatusDone, "", ""},
 		{friday, at("2026-11-25", 17), dossier.StatusSubmitted, "", ""},
 	} {

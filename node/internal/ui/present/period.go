@@ -47,5 +47,5 @@ func PeriodFields(l text.Lang, q url.Values, from, to directory.Date, faults []u
 
 // DayField returns a short field for a date.
 func DayField(l text.Lang, name, label, value string) ui.Field {
-	return ui.Field{Name: name, Label: label, Hint: l.T("date.hint"), Kind: ui.DateField, Value: value, Width: "s"}
+	return ui.Field{Name: name, Label: label, Hint: l.T("date.order"), Kind: ui.DateField, Value: value, Width: "s"}
 }

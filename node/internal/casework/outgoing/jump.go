@@ -1,0 +1,49 @@
+package outgoing
+
+import (
+	"context"
+	"strconv"
+	"strings"
+
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/casework/warning"
+	"motcua/node/store"
+)
+
+// Jump warns that a typed number moves its series far ahead.
+const Jump warning.Kind = "number_jump"
+
+// minJump is more numbers than proposals usually hold beside each other.
+const minJump = 10
+
+// checkJump looks at the number that a proposal holds. The first number of a series may be any.
+func (r *Register) checkJump(_ context.Context, s warning.Subject) (found warning.List, err error) {
+	if s.Dossier == nil {
+		return nil, nil
+	}
+	err = r.Store.View(func(t *store.Tx) error {
+		name, held, err := holds.Get(t, s.Dossier.Chain.String())
+		if err != nil || !held {
+			return err
+		}
+		holder, err := holderOf(t, name)
+		if err != nil || holder.Chain != s.Dossier.Chain {
+			return err
+		}
+		series, typed := heldIn(name)
+		next, err := nextIn(t, series)
+		if next > 1 && typed >= next+minJump {
+			found = warning.List{warning.New(Jump, Digits(typed)+"/"+series.Kind)}
+		}
+		return err
+	})
+	return found, err
+}
+
+// heldIn reads what holdName has written.
+func heldIn(name string) (serial.Series, uint32) {
+	parts := strings.Split(name, "/")
+	year, _ := strconv.Atoi(parts[0])
+	number, _ := strconv.ParseUint(parts[2], 10, 32)
+	return serial.Series{Year: year, Kind: parts[1]}, uint32(number)
+}

@@ -1,0 +1,26 @@
+package desk
+
+import (
+	"motcua/node/internal/casework/subjects"
+	"motcua/node/internal/site"
+)
+
+// mountSubjects lets a search find dossiers by all whom they name, and by their numbers in ministries' registers.
+func mountSubjects(h *site.Host, slots *Slots) {
+	index := subjects.Index{Store: h.Office.Store, Rights: &h.Office.Rights}
+	h.Office.Declare(index.Module())
+	slots.Search.Add(func(c *site.Request, s SearchSlot) error {
+		hits, whole, err := index.Search(s.Actor, s.Words, s.Most)
+		if !whole {
+			s.Found.Note = c.Lang.T("find.indexing")
+		}
+		for _, hit := range hits {
+			where := c.Lang.T("find.in_form", hit.Text)
+			if hit.Register != "" {
+				where = hit.Register + ": " + hit.Text
+			}
+			s.AddDossier(c, hit.Row, where, c.Base()+rowPath(hit.Row))
+		}
+		return err
+	})
+}

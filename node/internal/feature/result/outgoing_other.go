@@ -1,0 +1,163 @@
+package result
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"motcua/directory"
+	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// The forms that take a number for a document without a dossier, and strike one out.
+const (
+	otherPath  = OutgoingPath + "/other"
+	strikePath = OutgoingPath + "/strike"
+)
+
+func (h *outgoingPages) other(c *site.Request, a directory.Account) error {
+	return h.askOther(c, a, url.Values{"kind": {c.R.URL.Query().Get("kind")}}, nil)
+}
+
+func otherFields(l text.Lang, v url.Values) []ui.Field {
+	return []ui.Field{
+		{Name: "subject", Label: l.T("outgoing.subject"), Value: site.Typed(v, "subject"), Max: 500},
+		{Name: "signatory", Label: l.T("outgoing.c_signer"), Value: site.Typed(v, "signatory"), Max: 100},
+		{Name: "recipient", Label: l.T("outgoing.c_to"), Value: site.Typed(v, "recipient"), Max: 300},
+	}
+}
+
+// requiredFaults checks fields that must all be filled in.
+func requiredFaults(l text.Lang, fields ...ui.Field) (faults []ui.Problem) {
+	for _, f := range fields {
+		if f.Value == "" {
+			faults = append(faults, ui.Problem{Field: f.Name, Text: l.T("outgoing.need", f.Label)})
+		}
+		faults = append(faults, ui.Overlong(l, f)...)
+	}
+	return faults
+}
+
+func (h *outgoingPages) askOther(c *site.Request, a directory.Account, v url.Values, faults []ui.Problem) error {
+	if !h.register.MayNumberOther(a) {
+		return outgoing.ErrDenied
+	}
+	all, err := h.register.Standings(c.Date().Time().Year())
+	if err != nil {
+		return err
+	}
+	kind := kindField(c.Lang, all[:len(outgoing.Kinds())], v.Get("kind"))
+	for i := range kind.Options {
+		kind.Options[i].Label = c.Lang.T("outgoing.kind_next", all[i].Name, all[i].Next)
+	}
+	return c.AskForm(ui.Ask{
+		Heading: c.Lang.T("outgoing.other"), Text: c.Lang.T("outgoing.other_how"), Button: c.Lang.T("outgoing.take"),
+		Back: c.Base() + OutgoingPath, Fields: append([]ui.Field{kind}, otherFields(c.Lang, v)...),
+	}, faults)
+}
+
+func (h *outgoingPages) otherDo(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	if faults := requiredFaults(c.Lang, otherFields(c.Lang, v)...); len(faults) > 0 {
+		return h.askOther(c, a, v, faults)
+	}
+	document := outgoing.Other{
+		Kind: v.Get("kind"), Subject: site.Typed(v, "subject"),
+		Signatory: site.Typed(v, "signatory"), Recipient: site.Typed(v, "recipient"),
+	}
+	number, err := h.register.NumberOther(c.R.Context(), a, document, c.Token(a, v))
+	switch faults, err := ruleFault(c, "kind", err); {
+	case err != nil:
+		return err
+	case len(faults) > 0:
+		return h.askOther(c, a, v, faults)
+	}
+	return c.RedirectDone(fmt.Sprintf("%s?kind=%s&number=%d", OutgoingPath, url.QueryEscape(document.Kind), number),
+		"outgoing")
+}
+
+// otherAsked is the document without a dossier that the address names.
+func (s shownSeries) otherAsked(c *site.Request) (outgoing.Line, bool) {
+	number, _ := strconv.ParseUint(c.R.URL.Query().Get("number"), 10, 32)
+	i := slices.IndexFunc(s.lines, func(l outgoing.Line) bool { return l.Number == uint32(number) && l.Of.IsOther() })
+	if i < 0 {
+		return outgoing.Line{}, false
+	}
+	return s.lines[i], true
+}
+
+// numberURL is the address of a page about one number of the series.
+func (s shownSeries) numberURL(c *site.Request, path string, number uint32) string {
+	return fmt.Sprintf("%s%s?%s&number=%d", c.Base(), path, s.values(s.Kind).Encode(), number)
+}
+
+// showOther puts that document above the register.
+func (h *outgoingPages) showOther(c *site.Request, a directory.Account, s shownSeries, out *ui.Docket) {
+	l, asked := s.otherAsked(c)
+	if !asked {
+		return
+	}
+	given := ui.Row{Label: c.Lang.T("outgoing.given"), Value: l.Of.Number + " – " + l.Of.Title}
+	out.Rows = slices.Insert(out.Rows, 0, given)
+	if s.from == "" && l.Of.Struck.At == 0 && h.register.MayNumberOther(a) {
+		label := c.Lang.T("outgoing.strike", l.Of.Number)
+		out.Buttons = append(out.Buttons, ui.Link{URL: s.numberURL(c, strikePath, l.Number), Label: label})
+	}
+}
+
+func strikeField(l text.Lang, v url.Values) ui.Field {
+	return ui.Field{Name: "reason", Label: l.T("outgoing.strike_why"), Value: site.Typed(v, "reason"), Max: 300}
+}
+
+// toStrike finds the number that the address names.
+func (h *outgoingPages) toStrike(c *site.Request, a directory.Account) (shownSeries, outgoing.Line, error) {
+	s, err := h.asked(c, a)
+	l, asked := s.otherAsked(c)
+	if err == nil && (!asked || s.from != "") {
+		err = site.ErrNotFound
+	}
+	return s, l, err
+}
+
+func (h *outgoingPages) strike(c *site.Request, a directory.Account) error {
+	return h.askStrike(c, a, nil, nil)
+}
+
+func (h *outgoingPages) askStrike(c *site.Request, a directory.Account, v url.Values, faults []ui.Problem) error {
+	s, l, err := h.toStrike(c, a)
+	if err != nil {
+		return err
+	}
+	heading := c.Lang.T("outgoing.strike", l.Of.Number)
+	return c.AskForm(ui.Ask{
+		Heading: heading, Text: c.Lang.T("outgoing.strike_how", l.Of.Title), Button: heading,
+		Action: s.numberURL(c, strikePath, l.Number), Back: s.numberURL(c, OutgoingPath, l.Number),
+		Fields: []ui.Field{strikeField(c.Lang, v)},
+	}, faults)
+}
+
+func (h *outgoingPages) strikeDo(c *site.Request, a directory.Account) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	s, l, err := h.toStrike(c, a)
+	if err != nil {
+		return err
+	}
+	reason := strikeField(c.Lang, v)
+	if faults := requiredFaults(c.Lang, reason); len(faults) > 0 {
+		return h.askStrike(c, a, v, faults)
+	}
+	if err := h.register.StrikeOther(c.R.Context(), a, s.Series, l.Number, reason.Value); err != nil {
+		return err
+	}
+	return c.RedirectDone(OutgoingPath+"?"+s.values(s.Kind).Encode(), "outgoing")
+}

@@ -1,0 +1,90 @@
+package web
+
+import (
+	"strings"
+	"testing"
+
+	"motcua/directory"
+	"motcua/directory/khanhhoa"
+)
+
+// The only office with a node, and the department of home affairs.
+const firstWard, homeAffairs directory.OfficeCode = "H32.22651", "H32.04"
+
+// wardAlone is the 2025 data set with one node, which is offline, and its officer "xa".
+func wardAlone(t *testing.T) (*province, *browser) {
+	state := khanhhoa.TwoTiers
+	p := provinceOf(t, state.Offices(), firstWard)
+	p.procedures, p.annexes = state.Procedures(), state.Annexes()
+	for _, o := range p.offices {
+		p.gone[o.Code] = o.Code != firstWard
+	}
+	p.staff("xa", firstWard)
+	b := p.nodes[firstWard].officer(t, "xa")
+	p.setLine(firstWard, false)
+	return p, b
+}
+
+// mainAction opens what the page of a dossier offers first.
+func (b *browser) mainAction(dossier string) *browser {
+	b.t.Helper()
+	return b.get(b.get(dossier).first(`case-main" href="([^"]+)"`))
+}
+
+// answersWithFile records the answer to the one open letter.
+func (b *browser) answersWithFile(verdict string) *browser {
+	b.t.Helper()
+	scan := []byte("%PDF-1.4\n%%EOF\n")
+	return b.attach(b.form("/answer"), "55.pdf", scan, "verdict", verdict, "reason", "Theo văn bản 55")
+}
+
+func TestStepsOfAnOfficeWithoutANodeGoByLetter(t *testing.T) {
+	p, b := wardAlone(t)
+	atTheLetter := func(person int) string {
+		at := b.takesIn(person, "1.010775", "confirm", "store") // the department examines, then decides
+		b.mainAction(at).fill("/step").sees("Chuyển bằng giấy đến Sở Nội vụ")
+		return at
+	}
+	at := atTheLetter(1)
+	b.mainAction(at).fill("/refer", "body", "Công an xã")
+	b.link("/answer").answersWithFile("1").sees("Chuyển bằng giấy đến") // an opinion does no step
+	b.mainAction(at).sees("chưa có máy chủ").fill("/refer")
+	b.mainAction(at).answersWithFile("3").sees("Chuyển bằng giấy đến")
+	b.mainAction(at).fill("/refer")
+	b.mainAction(at).fill("/answer", "verdict", "1", "reason", "Đã quyết định").omits("Đã có kết quả")
+
+	refused, lapsed := atTheLetter(2), atTheLetter(3)
+	b.mainAction(refused).fill("/refer").mainAction(refused).answersWithFile("2").sees("Theo văn bản 55")
+	b.mainAction(refused).isAt(refused + "/return")
+	b.mainAction(lapsed).fill("/refer").link("/lapse").fill("/lapse", "reason", "Sở đã có máy chủ")
+
+	p.gone[homeAffairs] = false
+	p.addNodes(homeAffairs)
+	b.mainAction(at).answersWithFile("1").sees("Đã có kết quả", "55.pdf")
+	if strings.Contains(b.body, "skipped") {
+		t.Error("a step of the letter is shown as skipped")
+	}
+	b.mainAction(at).isAt(at + "/return")
+	b.mainAction(lapsed).fill("/forward").sees("Sở Nội vụ")
+}
+
+func TestOtherDocumentsShareTheRegister(t *testing.T) {
+	p := newProvince(t)
+	_, b, paths := p.atDistrict(t, 2)
+	b.get(bookPage).link("/other").sees("01/QĐ-UBND").fill("/other", "subject", "Lập tổ <bầu cử>").says("chưa nhập")
+	sent := b.form("/other")
+	for range 2 {
+		b.send(sent, "", nil, "signatory", "Trần Quốc Bảo", "recipient", "Các thôn")
+		b.sees("01/QĐ-UBND – Quyết định: Lập tổ <bầu cử>")
+	}
+	b.link("/strike").enter("reason", "Lấy nhầm").sees("Gạch bỏ ngày 25/11/2026", "Lấy nhầm", "02/QĐ-UBND")
+	b.get(paths[0]+"/draft").proposes("", nil, "number", "01/QĐ-UBND").says("đã cấp ngày")
+	b.get(paths[0]+"/draft").proposes("", nil, "number", "03/QĐ-UBND").get(queuePage).omits("vượt xa")
+	b.get(paths[1]+"/draft").proposes("", nil, "number", "3000/QĐ-UBND").get(queuePage).sees("3000/QĐ vượt xa")
+}
+
+func TestAPermitsSupplementHasTheDaysOfItsDecree(t *testing.T) {
+	_, b := wardAlone(t)
+	b.get(b.takesIn(1, "1.013225", "confirm", "store", "pay-means", "0")+"/ask").holds("until", "27/11/2026")
+	b.get(b.takesIn(2, "1.010775", "confirm", "store")+"/ask").holds("until", "04/12/2026")
+}

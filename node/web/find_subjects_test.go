@@ -1,0 +1,54 @@
+package web
+
+import (
+	"testing"
+
+	"motcua/node/internal/casework/subjects"
+	"motcua/node/signer/trial"
+)
+
+func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
+	p, b := wardAlone(t)
+	n := p.nodes[firstWard]
+	const code = "H32.22651-261125-0001"
+	at := b.takesIn(1, "1.000656", "confirm", "store", "pay-means", "0", "form-deceased.name", "Huỳnh Văn Thọ",
+		"form-deceased.paper.kind", "card", "form-deceased.paper.number", "056045007777")
+	b.records(at, []byte("%PDF-1.4\n%%EOF\n"), "061", "25/11/2026")
+	p.setLine(firstWard, true)
+	p.staff("dat", firstWard)
+	for i := range p.accounts["dat"].Grants {
+		p.accounts["dat"].Grants[i].Fields = []string{"land"}
+	}
+	ofLand := n.officer(t, "dat")
+	for range 2 { // before and after it is indexed
+		for _, typed := range []string{"huynh van tho", "Thọ", "056045007777", "số 61", "61/2026"} {
+			b.seeksInBox(typed).sees(code)
+			ofLand.seeksInBox(typed).omits(code)
+		}
+		b.seeksInBox("Trần Văn Thọ").omits(code)
+		must(t, subjects.Index{Store: n.Store}.CatchUp(t.Context()))
+	}
+	b.get(at+"/rectify").enter("form-deceased.name", "Huỳnh Văn Lộc", "reason", "Nhầm tên").sees()
+	b.seeksInBox("Huỳnh Văn Thọ").omits(code).seeksInBox("Huỳnh Văn Lộc").sees(code)
+
+	b.get(counterPath).enter("identity", code).isAt(at)
+}
+
+func TestSearchFindsOutgoingNumbers(t *testing.T) {
+	p := newProvince(t)
+	_, b, paths := p.atDistrict(t, 1)
+	b.seeksInBox("1/QD-UBND").omits(firstCode)
+	b.get(paths[0]+"/draft").proposes("", nil).link("/review").fill(queuePage, "pin", trial.PIN)
+	b.seeksInBox("1/QD-UBND").sees(firstCode, "số 01/QĐ-UBND").seeksInBox("01/TB-UBND").omits(firstCode)
+}
+
+func TestSearchFindsCertifications(t *testing.T) {
+	p, b := certifying(t)
+	p.opensBooks()
+	b.get(certifyPath).enter("identity", haiCard).enter("p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "3")
+	b.enter().sees("Bản sao: số 01")
+	for _, typed := range []string{"01/2026", "số 1", "van hai"} {
+		b.seeksInBox(typed).sees("Học bạ").link("/entries/").sees("Học bạ")
+	}
+	b.seeksInBox("01/2025").omits("Học bạ")
+}
