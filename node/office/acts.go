@@ -12,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/registry"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -46,6 +47,8 @@ type Acts struct {
 	Books interface {
 		Serve(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error
 	}
+
+	entries *certify.Books // follow the bills of their dossiers
 }
 
 // Every act below takes the actor, who must have a role here, and a token of the form it came from: the same token has

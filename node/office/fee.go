@@ -78,15 +78,25 @@ func (f feeAct) change(ctx context.Context, ac *Acts, decide func(feeAct) error)
 	if err == nil && next.Keeper != "" {
 		err = ac.Post.followKept(ctx, &c, next, chain, f.Brought)
 	}
-	c.Also(func(t *store.Tx) error { return till.CancelRefunded(t, next) })
-	c.Also(f.drawer.Write)
 	if err != nil {
 		return c, err
 	}
-	err = f.drawer.TellKeepers(f.State.Bill, next.Bill, func(to string, refund till.Cancellation) error {
-		return ac.Post.Send(ctx, &c, to, till.CancelTopic, refund)
-	})
+	if ac.entries != nil {
+		c.Also(func(t *store.Tx) error { return ac.entries.FollowBill(t, f.State, next, f.Plan) })
+	}
+	err = ac.followReceipts(ctx, &c, f.drawer, f.State.Bill, next)
 	return c, err
+}
+
+// followReceipts has a change cancel the receipts of its refunds, and store those of its payments.
+func (ac *Acts) followReceipts(
+	ctx context.Context, c *ledger.Change, d *till.Drawer, before dossier.Bill, next dossier.State,
+) error {
+	c.Also(func(t *store.Tx) error { return till.CancelRefunded(t, next) })
+	c.Also(d.Write)
+	return d.TellKeepers(before, next.Bill, func(to string, refund till.Cancellation) error {
+		return ac.Post.Send(ctx, c, to, till.CancelTopic, refund)
+	})
 }
 
 // record adds an event, unless it was refused.

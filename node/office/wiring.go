@@ -95,6 +95,7 @@ func assemble(c Config) *Office {
 		books = certify.New(here, certify.Config{
 			Rights: &o.Rights, Staff: &o.Staff, Looks: &o.Looks, Plots: onLand, Auditor: &o.Auditor, Batches: batches,
 			Trays: &o.Trays, Issuer: &o.Issuer, Files: &o.Mender, Pointers: &o.Whom.Pointers,
+			Fees: corrector{&o.Acts},
 		})
 	)
 	*o = Office{
@@ -122,6 +123,7 @@ func assemble(c Config) *Office {
 		Acts: Acts{
 			Premises: here, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
 			Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Asker: &o.Asker, Books: books,
+			entries: books,
 		},
 		Post: Post{
 			Premises: here, Arrivals: &o.Arrivals, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks,

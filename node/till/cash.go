@@ -104,6 +104,9 @@ func (c Closing) Sum(m dossier.Means) (sum int64) {
 	return sum
 }
 
+// toHandOver is the cash that the cashier should have. Who has refunded more than she took has none.
+func (c Closing) toHandOver() int64 { return max(c.Sum(dossier.Cash), 0) }
+
 // Day returns the closings of a day, and for each cashier one without a Number with what is not closed yet.
 func (ca *Cash) Day(actor directory.Account, day directory.Date) (closed, open []Closing, err error) {
 	return ca.Books("").CashOf(actor, day)
@@ -211,7 +214,7 @@ func (in Handing) closing(own []Closing) (Closing, error) {
 	}
 	c := own[0]
 	c.Count, c.To = in.Count, in.To
-	return c, c.Count.check(c.Sum(dossier.Cash))
+	return c, c.Count.check(c.toHandOver())
 }
 
 func (ca *Cash) putSigned(t *store.Tx, book store.Book[record.Record], name, label string, v any) error {

@@ -29,13 +29,16 @@ func (c Closing) Facts(l text.Lang) (out [][2]string) {
 	add("cash.entries", strconv.Itoa(len(c.Entries)))
 	add("takings.transfers", dong(c.Sum(dossier.Transfer)))
 	add("cash.booked", dong(c.Sum(dossier.Cash)))
+	if sum := c.Sum(dossier.Cash); sum < 0 {
+		add("cash.advanced", dong(-sum))
+	}
 	if c.Number == 0 {
 		return out
 	}
 	add("cash.counted", dong(int64(c.Count.Amount)))
 	add("bl.in_words", ereceipt.InWords(c.Count.Amount))
 	add("cash.notes", c.Count.notesWords(l))
-	if over := int64(c.Count.Amount) - c.Sum(dossier.Cash); over > 0 {
+	if over := int64(c.Count.Amount) - c.toHandOver(); over > 0 {
 		add("cash.over", dong(over))
 	} else if over < 0 {
 		add("cash.short", dong(-over))

@@ -3,6 +3,7 @@
 //
 //   - [Till] has the bank account, the book of payments, and the numbers of electronic receipts.
 //   - A [Drawer] takes money. A receipt gets its number and is stored in the commit of its payment.
+//   - A [Correction] changes a bill and settles the difference, with a replacement for a receipt.
 //   - [Receipts] signs them afterwards, and gives them out. No payment waits for the token or the line.
 //   - Where a provider gives the numbers, the payment gets a collection code, and [Receipts.Order] asks for them.
 //   - [Reporter] makes the day's summary for the tax office, and keeps it until that has answered.

@@ -8,6 +8,7 @@
 //     turn out to be an old copy. The counters' browsers remember the last numbers that they have seen, so they find
 //     an old copy out even with the line cut: see [Books.Witness].
 //   - A wrong entry is struck out and keeps its number. A closed year changes only by a signer's confirmation.
+//   - An entry changes in the commit that changes its bill. [Books.Compare] lists what is left to be settled.
 //   - Of an electronic copy only the signed file is kept, for its person: see [ECopy].
 //   - Entries and copies outlive their dossiers. After a merger one successor keeps them: see [Books.Of].
 //   - A dossier that one office has numbered gets no number at another: see [Case].
@@ -51,6 +52,7 @@ type Config struct {
 	Staff  *people.Staff
 	Looks  *ledger.Looks
 	Plots  *plots.Register
+	Fees   Fees
 	Trays  *papers.Trays
 	Issuer *result.Issuer
 	Files  interface {

@@ -31,27 +31,45 @@ func byTime(a, b certbook.Entry) int { return cmp.Compare(a.At, b.At) }
 // officer ends it with that; any other goes on along its route. A dossier that has entries takes others only in
 // the place of struck ones, and one that has ended on the paper book takes none.
 //
+// A replacement is priced again, and the bill follows. No money moves.
+//
 // The same token again has no effect.
 func (b *Books) EnterFor(
 	ctx context.Context, actor directory.Account, chain digest.Digest, typed []certbook.Entry, token string,
+) error {
+	return b.enterFor(ctx, actor, chain, typed, nil, token)
+}
+
+func (b *Books) enterFor(
+	ctx context.Context, actor directory.Account, chain digest.Digest, typed []certbook.Entry, in *Settlement,
+	token string,
 ) error {
 	pen, err := b.Pen(ctx, actor)
 	if err != nil {
 		return err
 	}
 	defer pen.Close()
+	desk := cashier{books: b, actor: actor}
+	defer desk.close()
 	return b.Batches.Do(ctx, actor, act.Served, chain, token, func(batch *ledger.Batch, by dossier.Act) error {
 		c, errCase := b.CaseOf(chain)
 		entries, err := b.Check(actor, batch.Plan.Procedure, typed)
 		if err = cmp.Or(errCase, b.mayEnter(batch.Held, c, by, len(typed)), err); err != nil {
 			return err
 		}
-		pair(entries, c.Replaceable())
+		if in == nil && len(c.Entries) > 0 && paidBack(batch.State.Bill) {
+			return refusal(RuleEntry, "certify.paid_back")
+		}
+		if err := desk.charge(ctx, batch, c.Entries, entries, in); err != nil {
+			return err
+		}
+		pen.entries = nil // of an attempt that was not committed
 		note, err := pen.Enter(batch.State, by, entries)
 		if err != nil {
 			return err
 		}
 		batch.Change.Also(pen.Write)
+		b.followBatch(batch)
 		by.Booked = true
 		if !dossier.EndsAtCounter(batch.State, batch.Plan, by) || !isDeskOfficer(by) {
 			return nil
@@ -107,8 +125,6 @@ func (b *Books) mayEnter(h ledger.Held, c Case, by dossier.Act, papers int) erro
 	case (len(c.Entries) > 0 || s.Status.Ended() && !c.Unnumbered && !b.KeptAt(h.Plan.Procedure, s.DecidedAt)) &&
 		papers > len(c.Replaceable()):
 		return refusal(RuleEntry, "certify.entered")
-	case len(c.Entries) > 0 && paidBack(s.Bill):
-		return refusal(RuleEntry, "certify.paid_back")
 	case !s.Status.Ended() && dossier.PostingAhead(s, h.Plan):
 		return refusal(RuleEntry, "certify.posting_step")
 	case !s.Bill.Said && !h.Plan.Procedure.Free():

@@ -38,6 +38,7 @@ func (b *Books) Module() module.Module {
 			Parts: []store.Place{
 				losses, lifecycle.Book(covers), lifecycle.Book(opened),
 				lifecycle.Book(tallies), lifecycle.Book(signedDays), lifecycle.Book(deductions),
+				lifecycle.Book(feeChanges),
 			},
 			Title:   title,
 			Owner:   lifecycle.Office,

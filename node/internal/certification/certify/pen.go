@@ -131,15 +131,9 @@ func withShares(entries []certbook.Entry, bill dossier.Bill, earlier []certbook.
 	}
 	unreplaced := Case{Entries: slices.Concat(earlier, entries)}.Replaceable()
 	agrees := reckoned == left || reckoned < left && len(unreplaced) > 0
-	var receipts []string
-	for _, paid := range bill.Payments {
-		if paid.Back == 0 && paid.Number != "" {
-			receipts = append(receipts, strings.TrimSpace(paid.Series+" "+paid.Number))
-		}
-	}
 	entries = slices.Clone(entries)
 	for i := range entries {
-		entries[i].Receipt = strings.Join(receipts, ", ")
+		entries[i].Receipt = receiptsOf(bill)
 		if !agrees {
 			entries[i].Fee = 0
 		}

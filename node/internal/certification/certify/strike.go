@@ -42,7 +42,7 @@ func (b *Books) MayStrike(a directory.Account, e certbook.Entry) bool {
 }
 
 // Strike strikes a wrong entry out. It keeps its number, and stays in the book with the reason. The dossier's bill
-// does not change: enter the paper again, or pay the fee back.
+// does not change: [Books.EnterAgain] or [Books.Settle] follows.
 func (b *Books) Strike(ctx context.Context, actor directory.Account, r certbook.Ref, why string) error {
 	seen, err := b.Entry(ctx, actor, r)
 	why = strings.TrimSpace(premises.Visible(why))
@@ -111,6 +111,13 @@ func (b *Books) uncount(t *store.Tx, e certbook.Entry) error {
 func tallyOf(t *store.Tx, month string) (certbook.Tally, error) {
 	tally, _, err := tallies.Get(t, month)
 	if err != nil || tally.Entries == 0 {
+		return tally, err
+	}
+	err = feeChanges.Each(t, month+"/", "", func(_ string, change int64) (bool, error) {
+		tally.Fees = uint64(int64(tally.Fees) + change)
+		return true, nil
+	})
+	if err != nil {
 		return tally, err
 	}
 	err = deductions.Each(t, month+"/", "", func(_ string, d deduction) (bool, error) {

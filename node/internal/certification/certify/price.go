@@ -1,0 +1,110 @@
+package certify
+
+import (
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/ledger"
+	"motcua/node/store"
+	"motcua/node/till"
+)
+
+// CountsOf is what the fee of a paper depends on. Each copy of a signed paper is a case; a deed is one, however many
+// originals it has.
+func CountsOf(e certbook.Entry) till.Choice {
+	if e.Kind.Book() == certbook.Transactions {
+		return till.Choice{Pages: uint64(e.Pages), Copies: 1, Cases: 1}
+	}
+	return till.Choice{Pages: uint64(e.Pages), Copies: uint64(e.Copies), Cases: uint64(e.Copies)}
+}
+
+// price is what a paper costs by the rates and the relief of its dossier, 0 where an officer must say that.
+func price(s dossier.State, pl dossier.Plan, e certbook.Entry) uint64 {
+	granted, _ := till.ChoiceOf(s.Bill.Charged, pl.Propose(s))
+	counts := CountsOf(e)
+	counts.Relief = granted.Relief
+	c := s.Submission.FeeCase()
+	c.Pages, c.Copies = 0, 0 // those of the entry count, not those of the form
+	return pl.Tariffs.Propose(pl.Procedure, counts.Case(c)).Total()
+}
+
+// feesOf adds up the entries that hold, in đồng.
+func feesOf(entries []certbook.Entry) (sum uint64) {
+	for _, e := range entries {
+		sum += certbook.TallyOf(e).Fees
+	}
+	return sum
+}
+
+// unreplaced are the struck entries for which no other was made.
+func unreplaced(entries []certbook.Entry) []certbook.Entry {
+	return Case{Entries: entries}.Replaceable()
+}
+
+// priceAgain gives entries the places of struck ones, and their fees. A paper whose price by the rates is the same
+// keeps the fee that it had, and so does one that was exempt. It tells whether a fee has changed.
+func priceAgain(s dossier.State, pl dossier.Plan, earlier, entries []certbook.Entry, exempt bool) (changed bool) {
+	pair(entries, unreplaced(earlier))
+	for i, e := range entries {
+		at := slices.IndexFunc(earlier, func(x certbook.Entry) bool { return x.Ref == e.Replaces })
+		wasExempt := e.Fee == 0 && s.Bill.Total() == 0
+		switch now := price(s, pl, e); {
+		case exempt || wasExempt:
+			entries[i].Fee = 0
+		case at < 0 && e.Fee == 0, at >= 0 && now != price(s, pl, earlier[at]):
+			entries[i].Fee = now
+		}
+		changed = changed || entries[i].Fee != e.Fee
+	}
+	return changed
+}
+
+// Balance is a dossier's bill beside what its entries cost.
+type Balance struct {
+	Bill dossier.Bill
+	Due  uint64 // đồng
+}
+
+// Difference is what is left to be taken, in đồng. Below 0 it is to be refunded.
+func (b Balance) Difference() int64 { return int64(b.Due) - int64(b.Bill.Received()) }
+
+// Refunds are those that settle it.
+func (b Balance) Refunds() []till.Refund { return till.RefundsDownTo(b.Bill, b.Due) }
+
+// BalanceOf charges nothing for a struck entry. Apart from that the bill counts.
+func BalanceOf(bill dossier.Bill, entries []certbook.Entry) Balance {
+	if len(unreplaced(entries)) == 0 {
+		return Balance{bill, bill.Total()}
+	}
+	return Balance{bill, min(bill.Total(), feesOf(entries))}
+}
+
+func balanceAfter(bill dossier.Bill, earlier, entries []certbook.Entry) Balance {
+	return Balance{bill, BalanceOf(bill, earlier).Due + feesOf(entries)}
+}
+
+// Quote is the balance that [Books.EnterAgain] would settle. The caller has checked that the reader may see the
+// dossier.
+func (b *Books) Quote(chain digest.Digest, typed []certbook.Entry, exempt bool) (Balance, error) {
+	var s dossier.State
+	var earlier []certbook.Entry
+	err := b.Store.View(func(t *store.Tx) (err error) {
+		if _, s, err = ledger.ReadChain(t, chain); err != nil {
+			return err
+		}
+		earlier, err = EntriesOf(t, chain)
+		return err
+	})
+	if err != nil {
+		return Balance{}, err
+	}
+	plan, err := b.Routes.PlanOf(s)
+	if err != nil {
+		return Balance{}, err
+	}
+	entries := slices.Clone(typed)
+	priceAgain(s, plan, earlier, entries, exempt)
+	return balanceAfter(plan.Bill(s), earlier, entries), nil
+}
