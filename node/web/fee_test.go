@@ -94,7 +94,7 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	}
 	xa.get(dossier).link("/refund").fill("/refund", "payment", paymentNamed(t, xa, "0000008"), "reason",
 		"").says("Nhập lý do")
-	xa.fill("/refund", "payment", paymentNamed(t, xa, "0000008"), "reason", "Ghi nhầm số").sees("Đã hủy khoản thu",
+	xa.fill("/refund", "payment", paymentNamed(t, xa, "0000008"), "reason", "Ghi nhầm số").sees("ghi nhận hoàn tiền",
 		"Còn phải nộp 16.000", "đã hủy hoặc hoàn trả lúc")
 
 	xa.get("/vi/desk/list?view=work").sees("Còn phải nộp 16.000")
@@ -111,7 +111,7 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	p.carry()
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Đã nộp đủ", "biên lai AA/26P 0000009")
 
-	xa.get("/vi/desk").link("/takings").sees("Sổ thu phí", "Nguyễn Văn Hải", "Hủy, hoàn trả: Ghi nhầm số", "−16.000",
+	xa.get("/vi/desk").link("/cash").sees("Sổ thu phí", "Nguyễn Văn Hải", "Hủy, hoàn trả: Ghi nhầm số", "−16.000",
 		"Tất cả 24.000", "Tiền mặt 0", "Chuyển khoản 24.000")
 	xa.sees("phường Vĩnh Hòa, từ ngày 25/11/2026 đến ngày 25/11/2026", "Thủ quỹ",
 		"Vietcombank 0123456789, UBND phường Vĩnh Hòa – Cán bộ xa đặt lúc")

@@ -11,15 +11,18 @@ import (
 // counts. A source without a tie must never change. A page may vanish only with the first of its tables.
 var ties = [][]string{
 	// These warn after a restore, or skip the numbers that may have been given.
-	{`/desk/(takings|receipts)($|\?)`, "receipt", "restored"},
+	{`/desk/takings\?from=01`, "receipt", "restored"},
+	{`/desk/(takings|receipts|cash)($|\?)`, "receipt", "closing", "dossiers", "restored"}, // a day is compared
+	{`/desk/certify/books/.*/close$`, "certify/entries", "dossiers", "restored"},
 	{`/desk/fee-account`, "setup", "restored"},
 	{`/desk/certify(/deed)?$|/desk/certify/(books|report)|/api/v1/books/[^/]*$`, "certify/entries", "restored"},
 	{`/desk/figures|/desk/dossiers/\w+/draft$`, "dossiers", "restored"},
 	{`/desk$|/desk/report($|\?)|/desk/certify(/deed)?\?dossier=`, "dossiers", "restored"},
 
 	// These have a remark or link that depends on the dossier.
+	{`/desk/certify/settle/`, "dossiers"},
 	{`/desk/credits/`, "credit/all", "dossiers"},
-	{`/desk/certify/entries/2026-copies-126$`, "certify/entries", "dossiers"},
+	{`/desk/certify/entries/(2026-copies-12[56]|.*/strike)$`, "certify/entries", "dossiers"},
 	{`/desk/outgoing\?kind=TB&year`, "outgoing/entries", "dossiers", "restored"},
 
 	{`/desk/national`, "bridge/strays", "bridge/records"},

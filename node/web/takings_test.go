@@ -16,7 +16,8 @@ import (
 	"motcua/node/store"
 )
 
-const takingsOfFirstDay = "/vi/desk/takings?from=25/11/2026&to=25/11/2026"
+// takingsOfFirstDay asks for two days, so that the page has no list of receipts.
+const takingsOfFirstDay = "/vi/desk/takings?from=24/11/2026&to=25/11/2026"
 
 // paidForCopies ends a dossier with cash and a signed receipt.
 func paidForCopies(t *testing.T) (*province, *browser, ereceipt.Receipt) {

@@ -16,6 +16,7 @@ type Ask struct {
 	Fields                 []Field
 	Help                   string
 	Done                   string // what the form before has done
+	Findings               []Link // what does not agree, before something is closed
 }
 
 func (Ask) PageFile() string               { return "ask" }

@@ -50,7 +50,6 @@ func (p *pages) entry(c *site.Request, a directory.Account) error {
 		}
 	}
 	if slices.ContainsFunc(held.Replaceable(), isThis) {
-		out.Warnings = append(out.Warnings, c.Lang.T("certify.struck_open"))
 		add(p.certifiesAtCounter(a), enterURL(c, e.Kind, e.Chain), "certify.enter_again")
 	}
 	at, isOpen := entryURL(c, e.Ref), standing.Closing == nil
@@ -62,6 +61,9 @@ func (p *pages) entry(c *site.Request, a directory.Account) error {
 		out.Ask = &ui.TillForm{
 			Text: c.Lang.T("certify.doubled_help"), Action: at + "/checked", Button: c.Lang.T("certify.checked"),
 		}
+	}
+	if err := p.describeFee(c, a, e, &out); err != nil {
+		return err
 	}
 	if err := p.describeECopy(c, a, e, &out); err != nil {
 		return err
@@ -156,8 +158,18 @@ func (p *pages) strike(c *site.Request, a directory.Account) error {
 		}
 	}
 	back := withOffice(entriesPath+"/"+e.Ref.String(), e.From)
-	return submit(c, back, "why", form, func(in url.Values) ([]ui.Problem, error) {
-		return nil, p.books.Strike(c.R.Context(), a, e.Ref, site.Typed(in, "why"))
+	balance, err := p.balanceWithout(a, e)
+	if err != nil {
+		return err
+	}
+	withRefund := func(in url.Values) ui.Ask { return p.offerRefund(c.Lang, a, balance, in, form(in)) }
+	return submit(c, back, "why", withRefund, func(in url.Values) ([]ui.Problem, error) {
+		err := p.books.Strike(c.R.Context(), a, e.Ref, site.Typed(in, "why"))
+		if err != nil || in.Get("then") != "refund" {
+			return nil, err
+		}
+		// A crash here leaves a difference, which the entry and the closings show.
+		return p.settleAsTyped(c, a, e.Chain, in)
 	})
 }
 

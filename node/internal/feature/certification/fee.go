@@ -11,8 +11,10 @@ import (
 	reception "motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/feature/counter"
 	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/site"
 	"motcua/node/text"
 	"motcua/node/till"
 )
@@ -47,6 +49,7 @@ func (s *screen) askFees() {
 	if !offers[0].Electronic && s.total > 0 {
 		s.AskPad(offers[0], s.visits, amounts)
 	}
+	s.askExemption()
 }
 
 func isKind(k certbook.Kind) func(certbook.Entry) bool {
@@ -62,13 +65,21 @@ func (s *screen) offer(p directory.Procedure, ch till.Choice) till.Offer {
 	return s.till.Offer(s.actor, p, ch.Case(tariff.Case{Channel: dossier.InPerson.Tariff()}))
 }
 
-// countsOf is what the fee of a paper depends on. Each copy of a signed paper is a case; a deed is one, however many
-// originals it has.
-func countsOf(e certbook.Entry) till.Choice {
-	if e.Kind.Book() == certbook.Transactions {
-		return till.Choice{Pages: uint64(e.Pages), Copies: 1, Cases: 1}
+// askExemption asks for the ground on which no fee is charged.
+func (s *screen) askExemption() {
+	s.Begin(s.Lang.T("settle.exempt"))
+	s.Line("exemption", "settle.ground")
+	s.Part().Fields[0].Max = certbook.MaxLine
+	s.FoldIfEmpty()
+}
+
+// exempt is the choice that charges nothing, on a ground.
+func exempt(offer till.Offer, ground string) till.Choice {
+	out := till.Choice{Amounts: map[int]uint64{}, Reason: text.VI.T("till.exempt", ground)}
+	for _, l := range offer.Lines {
+		out.Amounts[l.Place] = 0
 	}
-	return till.Choice{Pages: uint64(e.Pages), Copies: uint64(e.Copies), Cases: uint64(e.Copies)}
+	return out
 }
 
 // visitOf is the dossier of one procedure. Each of its papers is priced by itself, and the bill is their sum.
@@ -77,21 +88,28 @@ func (s *screen) visitOf(offer till.Offer) (v reception.Visit, amount uint64) {
 	kind, _ := s.wording.KindOf(p.Code)
 	v = reception.Visit{Procedure: p.Code, InCharge: s.Call.Here, Applicant: s.applicant, Done: !s.later}
 	relief, full := offer.Grant(s.Values.Get("relief")).Relief.ID, map[int]uint64{}
+	ground := site.Typed(s.Values, "exemption")
 	var counted []string
 	for i, e := range s.entries {
 		if e.Kind != kind {
 			continue
 		}
-		v.Fee = countsOf(e)
+		v.Fee = certify.CountsOf(e)
 		v.Fee.Relief = relief
 		own := s.offer(p, v.Fee)
-		s.entries[i].Fee, _ = counter.ChargedSum(v.Fee, own)
+		if ground == "" {
+			s.entries[i].Fee, _ = counter.ChargedSum(v.Fee, own)
+		}
 		for _, l := range own.Lines {
 			full[l.Place] += l.Full
 		}
 		v.Certifies, counted = append(v.Certifies, s.entries[i]), append(counted, countWords(text.VI, e))
 	}
 	v.Intake.Subject = subjectOf(v.Certifies)
+	if ground != "" {
+		v.Fee = exempt(offer, ground)
+		return v, 0
+	}
 	if len(v.Certifies) > 1 {
 		v.Fee = till.Choice{
 			Relief: relief, Amounts: full, Reason: text.VI.T("certify.by_paper", strings.Join(counted, "; ")),

@@ -7,6 +7,7 @@ import (
 	"motcua/node/internal/feature/counter"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/oversight"
+	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/plots"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/site"
@@ -44,7 +45,7 @@ type pages struct {
 // Mount mounts certification.
 func Mount(
 	h *site.Host, atDesk *desk.Feature, atCounter *counter.Feature, onLand *plots.Feature, leaders *oversight.Feature,
-	scans *scanning.Feature,
+	scans *scanning.Feature, fees *payment.Feature,
 ) {
 	o := h.Office
 	p := &pages{
@@ -67,6 +68,7 @@ func Mount(
 	route("GET "+entriesPath+"/{entry}/scan/{page}", p.trayPicture)
 	route("GET "+entriesPath+"/{entry}/page", p.scanPicture)
 	route("GET "+entriesPath+"/{entry}/draft", p.draft)
+	route("GET POST "+settlePath+"{chain}", p.settle)
 	route("GET "+slipPath, p.slip)
 	route("GET "+settingsPath, p.settings)
 	h.Menu.Add(site.Entry{
@@ -99,6 +101,8 @@ func Mount(
 	h.Menu.Attend(15, p.counts)
 	h.Menu.Attend(16, p.countUnscanned)
 	atDesk.Slots.Search.Add(p.findEntries)
+	fees.Closing.Add(p.onClosing)
+	atDesk.Slots.Dossier.Add(p.onBill)
 	p.mountReport(h, leaders)
 	atDesk.Slots.Dossier.Add(p.onDossier)
 	atDesk.Slots.Act.Add(p.onDecision)

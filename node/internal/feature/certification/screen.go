@@ -49,7 +49,8 @@ type screen struct {
 	*pages
 	actor   directory.Account
 	wording formula.Set
-	earlier *view.Dossier // that was accepted before; nil for a visit that makes its dossiers
+	earlier *view.Dossier    // that was accepted before; nil for a visit that makes its dossiers
+	balance *certify.Balance // nil unless entries are made again
 
 	applicant dossier.Applicant
 	entries   []certbook.Entry
@@ -235,6 +236,8 @@ func (s *screen) askEnd() {
 	}
 	if s.earlier == nil {
 		s.askFees()
+	} else {
+		s.askDifference()
 	}
 	if !s.later {
 		s.askDoubts()
@@ -296,6 +299,9 @@ func (s *screen) sums() []ui.Row {
 	if s.earlier == nil {
 		rows = append(rows, ui.Row{Label: s.Lang.T("counter.fee"), Value: s.Lang.Money(s.total)})
 	}
+	if s.balance != nil {
+		rows = append(rows, balanceRows(s.Lang, *s.balance)...)
+	}
 	return rows
 }
 
@@ -309,7 +315,7 @@ func (s *screen) store() error {
 	if s.earlier == nil {
 		return s.Store(s.visits, url.Values{})
 	}
-	if err := s.books.EnterFor(ctx, s.actor, s.earlier.Chain, s.entries, s.Values.Get("once")); err != nil {
+	if err := s.enterEarlier(); err != nil {
 		return err
 	}
 	return s.Call.Redirect(site.PathOf(s.Call) + "?done=" + s.earlier.Chain.String())

@@ -157,11 +157,16 @@ func (p *pages) close(c *site.Request, a directory.Account) error {
 	if !p.books.MaySignIn(a, s.Book) {
 		return certify.ErrDenied
 	}
+	findings, err := p.findings(c, a, certify.Scope{Period: wholeYear(s.Year), Books: []certbook.Book{s.Book}})
+	if err != nil {
+		return err
+	}
 	form := func(url.Values) ui.Ask {
 		return ui.Ask{
 			Heading: c.Lang.T("certify.close_of", certify.SeriesName(c.Lang, s.Series)),
 			Text:    tallyWords(c.Lang, months.Sum()),
 			Warning: c.Lang.T("certify.close_warning"), Button: c.Lang.T("certify.close"),
+			Findings: findings,
 		}
 	}
 	return submit(c, seriesPath(s.Series), "", form, func(url.Values) ([]ui.Problem, error) {

@@ -45,6 +45,9 @@ func (h *counterPages) copies(c *site.Request, a directory.Account) error {
 	if !f.askWork() {
 		return c.Show(Copies{})
 	}
+	if err := f.fillFromDossier(); err != nil {
+		return err
+	}
 	f.askLines()
 	if g.Stores() {
 		if err = g.Store(f.visits, url.Values{"procedure": {f.offer.Procedure.Code}}); err == nil {

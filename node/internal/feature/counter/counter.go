@@ -92,9 +92,10 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	}
 	if f.unconfirmed && f.accepts() && out.Ready {
 		out.Ready, out.Advice = false, c.Lang.T("counter.confirm_next")
+		focused := out.AtEnd && g.Values.Get("look") != "stay" // after a choice the script leaves the focus there
 		if f.warned {
 			out.Advice, out.Warns = c.Lang.T("counter.unconfirmed"), true
-		} else if !out.AtEnd && f.outcome == "accept" { // a second Enter must not press it
+		} else if !focused && f.outcome == "accept" { // a second Enter must not press it
 			out.Confirms = ui.Row{Label: c.Lang.T("counter.confirm_accept"), Value: confirmAndStore}
 		}
 	}
@@ -215,6 +216,9 @@ func GivenOf(c *site.Request, v view.Dossier) ui.Given {
 		return out
 	}
 	for _, p := range v.Bill.Payments {
+		if p.Back > 0 {
+			continue
+		}
 		out.Facts = append(out.Facts, c.Lang.T("counter.paid", c.Lang.Money(p.Amount)))
 		at := payment.ReceiptURL(c, p)
 		out.Sheets = append(out.Sheets,

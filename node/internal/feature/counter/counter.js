@@ -29,7 +29,7 @@
     try {
       answer = await fetch(form().action, {
         method: "POST",
-        body: new URLSearchParams([sent, new URLSearchParams(choice), how === "enter" ? "" : "look=1"].join("&")),
+        body: new URLSearchParams([sent, new URLSearchParams(choice), how === "enter" ? "" : "look=" + how].join("&")),
         signal: AbortSignal.timeout?.(30000),
       });
       page = new DOMParser().parseFromString(await answer.text(), "text/html");

@@ -43,6 +43,8 @@ type GrowingForm struct {
 	Faults []ui.Problem // of what was typed
 	lacks  []ui.Problem // what is not typed yet: Enter leads there, and only then is it a fault
 	Err    error        // the first that is not the officer's
+
+	prefilled bool // the first page shows all, so its post may be stored
 }
 
 // Form is such a form at the counter. Later features make their own of it.
@@ -80,7 +82,7 @@ func (h *counterPages) open(c *site.Request, a directory.Account) (g *Form, err 
 // changed keeps a value in a hidden field, and tells whether the form before had another.
 func (g *GrowingForm) changed(name, value string) bool {
 	name = "was-" + name
-	if !g.Posts {
+	if !g.Posts && !g.prefilled {
 		value = g.Values.Get(name)
 	}
 	if value != "" {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/mandate"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/feature/reuse"
@@ -21,6 +22,7 @@ type Feature struct {
 // Mount mounts the receiving of dossiers from people who come in person.
 func Mount(
 	h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, mandates *mandate.Feature, held *reuse.Feature,
+	atDesk *desk.Feature,
 ) *Feature {
 	o := h.Office
 	brought := &broughtPages{
@@ -49,5 +51,6 @@ func Mount(
 	h.Desk("GET /desk/counter/draft", brought.atCounter(brought.ask))
 	h.Desk("POST /desk/counter/draft", brought.atCounter(brought.open))
 	h.Desk("GET /desk/counter/draft/{id}/{blob}", brought.atCounter(atPortal.Carry.Paper))
+	atDesk.Slots.Dossier.Add(p.offerCopies)
 	return &Feature{Open: p.open}
 }

@@ -52,40 +52,31 @@ var cashFields = map[dossier.RuleCode]string{
 	dossier.RuleAmount: "counted", dossier.RuleReason: "reason", dossier.RuleAddressee: "to",
 }
 
-func (h *cashPages) day(c *site.Request, a directory.Account) error {
-	return h.showDay(c, a, c.R.URL.Query(), nil)
-}
-
-func (h *cashPages) showDay(c *site.Request, a directory.Account, in url.Values, faults []ui.Problem) error {
+// section has the closings of a day, and the form for the reader's own.
+func (h *cashPages) section(
+	c *site.Request, a directory.Account, day directory.Date, in url.Values, out *ui.TillPage,
+) error {
 	books := chosenBooks(c, h.cash.Till)
-	out, day, err := booksPage(c, h.cash.Till, "cash.title", in)
-	if err != nil {
-		return err
-	}
-	if out.Problems != nil || !books.AreHere() {
-		return c.Show(out)
-	}
 	closed, open, err := books.CashOf(a, day)
 	if err != nil {
 		return err
 	}
 	out.Text, out.Lists = c.Lang.T("cash.nothing"), []ui.TillList{closingList(c, append(closed, open...))}
-	if err := h.addClearance(c, a, day, &out); err != nil {
+	if err := h.addClearance(c, a, day, out); err != nil {
 		return err
 	}
 	if !books.AreOwn() {
 		out.Text = ""
-		return c.Show(out)
+		return nil
 	}
 	for _, x := range open {
 		if x.Cashier == a.ID {
 			out.Text, out.Rows, out.Ask = "", closingRows(c.Lang, x), closeForm(c.Lang, x, in)
+			out.Ask.Action = c.Base() + "/desk/cash"
 		}
 	}
-	if out.Warnings, err = h.forgotten(c, a, day); err != nil {
-		return err
-	}
-	return site.ShowTill(c, out, faults)
+	out.Warnings, err = h.forgotten(c, a, day)
+	return err
 }
 
 // forgotten names who has not closed one of the days before a day.
@@ -184,7 +175,7 @@ func typedCash(l text.Lang, in url.Values) (till.Count, []ui.Problem) {
 	return out, faults
 }
 
-func (h *cashPages) close(c *site.Request, a directory.Account) error {
+func (h *takingsPages) close(c *site.Request, a directory.Account) error {
 	in, err := c.Post()
 	if err != nil {
 		return err
@@ -192,13 +183,13 @@ func (h *cashPages) close(c *site.Request, a directory.Account) error {
 	p, day := dayPage(c, "cash.title", in)
 	count, faults := typedCash(c.Lang, in)
 	if len(faults)+len(p.Problems) > 0 {
-		return h.showDay(c, a, in, faults)
+		return h.show(c, a, in, faults)
 	}
 	seen, _ := strconv.Atoi(in.Get("entries"))
 	handing := till.Handing{Day: day, Entries: seen, Count: count, To: site.Typed(in, "to")}
-	name, err := h.cash.Close(c.R.Context(), a, handing, c.Token(a, in))
+	name, err := h.cash.cash.Close(c.R.Context(), a, handing, c.Token(a, in))
 	if faults := ruleFaults(c, err, cashFields); faults != nil {
-		return h.showDay(c, a, in, faults)
+		return h.show(c, a, in, faults)
 	}
 	if err != nil {
 		return err

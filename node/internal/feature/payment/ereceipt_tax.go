@@ -26,15 +26,9 @@ type taxPages struct {
 	reporter *till.Reporter
 }
 
-func (h *taxPages) day(c *site.Request, a directory.Account) error {
+// section has the receipts of a day, and what waits for the provider or the tax office.
+func (h *taxPages) section(c *site.Request, a directory.Account, day directory.Date, out *ui.TillPage) error {
 	books := chosenBooks(c, h.receipts.Till)
-	out, day, err := booksPage(c, h.receipts.Till, "bl.title", c.R.URL.Query())
-	if err != nil {
-		return err
-	}
-	if out.Problems != nil || !books.AreHere() {
-		return c.Show(out)
-	}
 	s, err := h.standing.Standing()
 	all, whole, errAll := books.ReceiptsOf(a, day)
 	reports, errReports := books.Reports(a, day)
@@ -52,7 +46,7 @@ func (h *taxPages) day(c *site.Request, a directory.Account) error {
 	}
 	if !books.AreOwn() {
 		out.Lists = []ui.TillList{list, reportList(c, reports)}
-		return c.Show(out)
+		return nil
 	}
 	out.Warnings, out.Lists = s.Warnings(c.Lang), []ui.TillList{list}
 	out.Links = []ui.Link{{URL: c.Base() + "/desk/receipts/setup", Label: c.Lang.T("bl.setup")}}
@@ -65,6 +59,7 @@ func (h *taxPages) day(c *site.Request, a directory.Account) error {
 	if s.NumbersItself() {
 		out.Rows = []ui.Row{{Label: c.Lang.T("bl.next"), Value: s.Next}}
 		out.Ask = &ui.TillForm{Text: c.Lang.T("bl.report_text"), Button: c.Lang.T("bl.report")}
+		out.Ask.Action = c.Base() + "/desk/receipts"
 	}
 	if s.NumbersItself() && !s.Gateway {
 		out.Lists[1].Notes = []string{c.Lang.T("bl.by_hand")}
@@ -72,7 +67,7 @@ func (h *taxPages) day(c *site.Request, a directory.Account) error {
 	if len(pending) > 0 {
 		out.Lists = slices.Insert(out.Lists, 0, pendingList(c, pending, s.Provider.Name))
 	}
-	return site.ShowTill(c, out, nil)
+	return nil
 }
 
 // mostPending bounds the list of payments whose receipts need something.

@@ -1,12 +1,14 @@
 package payment
 
 import (
+	"cmp"
 	"context"
 	"net/url"
 	"strconv"
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/directory/input"
 	"motcua/directory/tariff"
 	"motcua/node/act"
 	"motcua/node/dossier"
@@ -33,6 +35,7 @@ type feeInput struct {
 	paid     till.Tender
 	settling till.Choice
 	payment  digest.Digest
+	part     dossier.Paid // of the payment that is refunded; zero where that was recorded wrongly
 }
 
 func entered(x *desk.ActRequest) *feeInput { return desk.InputOf[feeInput](x) }
@@ -42,6 +45,10 @@ func (h *FeeActs) pay(ctx context.Context, x *desk.ActRequest, token string) err
 }
 
 func (h *FeeActs) refund(ctx context.Context, x *desk.ActRequest, token string) error {
+	if in := entered(x); in.part.Amount > 0 {
+		of := dossier.Refunded{Payment: in.payment, Reason: x.Input.Reason}
+		return office.Batches{Acts: h.acts}.RefundPart(ctx, x.Actor, x.Dossier.Chain, of, in.part, token)
+	}
 	return h.acts.Refund(ctx, x.Actor, x.Dossier.Chain, entered(x).payment, x.Input.Reason, token)
 }
 
@@ -204,8 +211,8 @@ func left(v view.Dossier) uint64 {
 	return v.Bill.Left()
 }
 
-// refundFields ask which payment is taken back.
-func refundFields(x *desk.ActRequest) []ui.Field {
+// refundFields ask which payment is taken back, and how much of it.
+func (h *FeeActs) refundFields(x *desk.ActRequest) []ui.Field {
 	l, v, in := x.Lang, x.Dossier, x.Typed
 	f := ui.Field{Name: "payment", Label: l.T("fee.payment"), Kind: ui.RadioField}
 	var bill dossier.Bill // of a free procedure there is none
@@ -219,11 +226,34 @@ func refundFields(x *desk.ActRequest) []ui.Field {
 			f.Options = append(f.Options, ui.Option{Value: id, Label: label, Chosen: in.Get("payment") == id})
 		}
 	}
-	return []ui.Field{f}
+	amount := ui.Field{
+		Name: "amount", Label: l.T("refund.amount"), Hint: l.T("refund.amount_hint"), Kind: ui.NumberField,
+		Value: in.Get("amount"), Width: "m", Auto: "off", Optional: true,
+	}
+	offer := h.till.Offer(x.Actor, v.Procedure, tariff.Case{})
+	return append([]ui.Field{f, amount}, NextReceiptFields(l, offer, in)...)
+}
+
+// NextReceiptFields ask for the receipt that a correction needs. There are none where the node makes it.
+func NextReceiptFields(l text.Lang, o till.Offer, in url.Values) []ui.Field {
+	if o.Electronic {
+		return nil
+	}
+	out := PayFields(l, "", "", cmp.Or(in.Get("series"), o.Series), cmp.Or(in.Get("number"), o.Number))[2:]
+	out[0].Hint = l.T("refund.receipt_hint")
+	return out
 }
 
 func readPayment(x *desk.ActRequest) []ui.Problem {
 	id, err := digest.Parse(x.Typed.Get("payment"))
 	entered(x).payment = id
-	return x.FaultUnless(err == nil, "payment", "fault.payment")
+	faults := x.FaultUnless(err == nil, "payment", "fault.payment")
+	if site.Typed(x.Typed, "amount") == "" {
+		return faults
+	}
+	amount, ok := site.TypedMoney(x.Typed, "amount")
+	entered(x).part = dossier.Paid{
+		Amount: amount, Series: input.Plain(x.Typed.Get("series")), Number: site.TypedCode(x.Typed, "number"),
+	}
+	return append(faults, x.FaultUnless(ok && amount > 0, "amount", "fault.money")...)
 }

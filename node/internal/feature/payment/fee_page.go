@@ -21,8 +21,12 @@ type Takings struct {
 	Doubt    string
 
 	Notes     []string // are printed too
-	Office    string   // the code of the chosen one, "" for this one
 	Elsewhere bool     // another successor keeps its books
+	Damaged   bool     // not all could be read
+
+	Findings       []ui.Link    // what does not agree
+	Cash, Receipts *ui.TillPage // nil unless the period is one day
+	Unfolded       bool         // the receipts were asked for
 }
 
 // Taking is a payment, or one taken back.
@@ -49,7 +53,7 @@ func (p Takings) LinesTable(l text.Lang) ui.Table {
 }
 
 func (Takings) PageFile() string             { return "takings" }
-func (Takings) PageTitle(l text.Lang) string { return l.T("takings.title") }
+func (Takings) PageTitle(l text.Lang) string { return l.T("cash.page") }
 
 // PayFields ask for a payment and its official receipt.
 func PayFields(l text.Lang, amount, means, series, number string) []ui.Field {

@@ -13,7 +13,15 @@ import (
 
 // Feature gives later features the fee's fields in the forms of their acts.
 type Feature struct {
-	Acts *FeeActs
+	Acts    *FeeActs
+	Closing *site.Slot[ClosingSlot]
+}
+
+// ClosingSlot lets a feature list what does not agree, before the cash of a day is closed.
+type ClosingSlot struct {
+	Actor directory.Account
+	Day   directory.Date
+	Page  *Takings
 }
 
 // Mount mounts fees, their payment, receipts and the cash book.
@@ -25,13 +33,17 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	atDesk.Acts.Handle(act.Refunded, desk.ActHandler{Do: acts.refund})
 	atDesk.Acts.Field(act.Charges, desk.ActField{Show: chargeFields, Read: readCharges})
 	atDesk.Acts.Field(act.Payment, desk.ActField{Show: acts.payFields, Read: readPaid})
-	atDesk.Acts.Field(act.PaymentMade, desk.ActField{Show: refundFields, Read: readPayment})
+	atDesk.Acts.Field(act.PaymentMade, desk.ActField{Show: acts.refundFields, Read: readPayment})
 	fillPayment(o, inSearch, atPortal, atDesk)
 	mountFees(h)
-	mountCash(h)
-	mountReceipts(h)
+	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter}
+	takings := &takingsPages{
+		lookup: h.Lookup, made: h.Downloads, till: &o.Till, cash: &cashPages{cash: &o.Cash}, tax: tax,
+	}
+	mountCash(h, takings)
+	mountReceipts(h, tax)
 	mountCredits(h)
-	return &Feature{acts}
+	return &Feature{acts, &takings.closing}
 }
 
 func fillPayment(o *office.Office, inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) {
@@ -74,40 +86,34 @@ func mountFees(h *site.Host) {
 	})
 }
 
-func mountCash(h *site.Host) {
-	takings := &takingsPages{lookup: h.Lookup, made: h.Downloads, till: &h.Office.Till}
+func mountCash(h *site.Host, takings *takingsPages) {
+	cash := takings.cash
+	h.Desk("GET /desk/cash", takings.takings)
+	h.Desk("GET /desk/receipts", takings.takings)
 	h.Desk("GET /desk/takings", takings.takings)
 	h.Desk("GET /desk/takings/table", takings.takingsTable)
-	h.Menu.Add(site.Entry{
-		Group: site.MenuBooks, Rank: 10, Label: "takings.title", Path: "/desk/takings", Icon: "money",
-		About: "about.takings", Daily: site.Roles(directory.DeskOfficer),
-	})
-
-	cash := &cashPages{cash: &h.Office.Cash}
-	h.Desk("GET /desk/cash", cash.day)
-	h.Desk("POST /desk/cash", ownBooksOnly(cash.cash.Till, cash.close))
+	h.Desk("POST /desk/cash", ownBooksOnly(cash.cash.Till, takings.close))
 	h.Desk("GET "+clearPath, cash.clearForm)
 	h.Desk("POST "+clearPath, cash.clear)
 	h.Desk("GET /desk/cash/{name}", cash.closing)
 	h.Desk("POST /desk/cash/{name}", ownBooksOnly(cash.cash.Till, cash.takeOver))
 	h.Desk("GET /desk/cash/{name}/pdf", cash.sheet)
 	h.Menu.Add(site.Entry{
-		Group: site.MenuBooks, Rank: 11, Label: "cash.title", Path: "/desk/cash", Icon: "check",
+		Group: site.MenuBooks, Rank: 11, Label: "cash.page", Path: "/desk/cash", Icon: "money",
+		Also:  []string{"/desk/takings", "/desk/receipts", "/desk/summaries"},
 		About: "about.cash", Daily: site.Roles(directory.DeskOfficer),
 	})
 }
 
 // mountReceipts mounts electronic receipts, and their reports to the tax office.
-func mountReceipts(h *site.Host) {
+func mountReceipts(h *site.Host, tax *taxPages) {
 	o := h.Office
 	receipts := &receiptPages{
 		acts: &o.Acts, auth: h.Auth, made: h.Downloads, receipts: &o.Receipts, standing: &o.Reporter,
 	}
-	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter}
 	issuer := &issuerPages{offices: o.Directory, rights: &o.Rights, standing: &o.Reporter, till: &o.Till}
 	h.Portal("GET /receipts", receipts.lookUp)
 	h.Portal("GET /receipts/{code}/{format}", receipts.file)
-	h.Desk("GET /desk/receipts", tax.day)
 	h.Desk("POST /desk/receipts", tax.report)
 	h.Desk("GET /desk/receipts/setup", site.Reauthenticated(issuer.setup))
 	h.Desk("POST /desk/receipts/setup", site.Reauthenticated(issuer.setupDo))
@@ -129,10 +135,6 @@ func mountReceipts(h *site.Host) {
 	h.Desk("GET /desk/summaries/{name}", tax.summary)
 	h.Desk("POST /desk/summaries/{name}", ownBooksOnly(&o.Till, tax.settle))
 	h.Desk("GET /desk/summaries/{name}/{format}", tax.file)
-	h.Menu.Add(site.Entry{
-		Group: site.MenuBooks, Rank: 12, Label: "bl.title", Path: "/desk/receipts", Icon: "file",
-		About: "about.bl",
-	})
 }
 
 // mountCredits mounts payment on the national platform, and the money that comes without a dossier.

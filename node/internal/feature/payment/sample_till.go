@@ -14,20 +14,20 @@ func sampleTill(s *sampler.Sampler) {
 		Title: l.T("bl.of_day"), Empty: l.T("bl.none"),
 		Heads: []string{l.T("takings.receipt"), l.T("col.state"), l.T("takings.sum")},
 	}
-	s.AddDesk("receipts-none", ui.TillPage{
-		Heading: l.T("bl.title"), Back: "/x", Warnings: []string{l.T("bl.warn_soon")}, Query: day,
-		Lists: []ui.TillList{list}, Links: []ui.Link{{URL: "/x", Label: l.T("bl.setup")}},
-	})
+	s.AddDesk("receipts-none", Takings{Fields: day, Unfolded: true, Receipts: &ui.TillPage{
+		Warnings: []string{l.T("bl.warn_soon")},
+		Lists:    []ui.TillList{list}, Links: []ui.Link{{URL: "/x", Label: l.T("bl.setup")}},
+	}})
 	list.Rows = [][]ui.Cell{
 		{{Text: number, URL: "/x", Small: l.Time(s.Now)}, {Text: l.T("bl.unsigned")}, {Text: l.Number(24_000)}},
 	}
 	list.Notes = []string{l.T("bl.gap_lost", "27TAA 00000003", "00000011", l.Date(s.Now))}
-	s.AddDesk("receipts", ui.TillPage{
-		Heading: l.T("bl.title"), Back: "/x", Query: day, Rows: []ui.Row{{Label: l.T("bl.next"), Value: number}},
+	s.AddDesk("receipts", Takings{Fields: day, Unfolded: true, Receipts: &ui.TillPage{
+		Rows:  []ui.Row{{Label: l.T("bl.next"), Value: number}},
 		Lists: []ui.TillList{list},
 		Ask:   &ui.TillForm{Text: l.T("bl.report_text"), Action: "/x", Button: l.T("bl.report")},
 		Form:  ui.Form{Once: "x2"},
-	})
+	}})
 	s.Add("money-receipt", "", ui.TillPage{
 		Heading: l.T("bl.one", number), Warnings: []string{l.T("bl.replaced_by", "27TAA 00000013")},
 		Rows: []ui.Row{{Label: l.T("bl.total"), Value: l.Money(24_000)}}, Buttons: []ui.Link{
@@ -39,8 +39,9 @@ func sampleTill(s *sampler.Sampler) {
 		if problems != nil {
 			name = "cash-wrong"
 		}
-		s.AddDesk(name, ui.TillPage{
-			Form: ui.Form{Once: "x2", Problems: problems}, Heading: l.T("cash.title"), Query: day,
+		findings := []ui.Link{{URL: "/x", Label: l.T("fee.over", l.Money(4000))}}
+		s.AddDesk(name, Takings{Form: ui.Form{Problems: problems}, Fields: day, Findings: findings, Cash: &ui.TillPage{
+			Form: ui.Form{Once: "x2"},
 			Rows: []ui.Row{{Label: l.T("cash.booked"), Value: l.Money(24_000)}},
 			Ask: &ui.TillForm{
 				Action: "/x", Button: l.T("cash.close"), MoreTitle: l.T("cash.by_notes"),
@@ -50,6 +51,6 @@ func sampleTill(s *sampler.Sampler) {
 				}, problems),
 				More: []ui.Field{{Name: "note-10000", Label: l.Money(10_000), Kind: ui.NumberField, Width: "s", Value: "2"}},
 			},
-		})
+		}})
 	}
 }

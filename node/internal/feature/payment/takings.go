@@ -1,6 +1,8 @@
 package payment
 
 import (
+	"cmp"
+	"errors"
 	"net/url"
 
 	"motcua/crypto/digest"
@@ -12,26 +14,40 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
+	"motcua/node/ledger"
+	"motcua/node/store"
 	"motcua/node/text"
 	"motcua/node/till"
 )
 
-// takingsPages show the fees that were paid and refunded in a period.
+// takingsPages show the fees that were paid and refunded in a period. A single day also has its closings and
+// receipts.
 type takingsPages struct {
-	made   *site.Downloads
-	lookup *site.Lookup
-	till   *till.Till
+	made    *site.Downloads
+	lookup  *site.Lookup
+	till    *till.Till
+	cash    *cashPages
+	tax     *taxPages
+	closing site.Slot[ClosingSlot]
 }
 
 // takings shows what the desk has taken, today unless another period is asked for.
 func (h *takingsPages) takings(c *site.Request, a directory.Account) error {
-	q := c.R.URL.Query()
+	return h.show(c, a, c.R.URL.Query(), nil)
+}
+
+// show takes an address, or the form of a closing with what was refused of it.
+func (h *takingsPages) show(c *site.Request, a directory.Account, q url.Values, refused []ui.Problem) error {
+	if q.Has("day") {
+		q.Set("from", q.Get("day"))
+		q.Set("to", q.Get("day"))
+	}
 	from, to, faults := typedRange(c, q)
 	choice, notes, err := h.notes(c, from, to)
 	if err != nil {
 		return err
 	}
-	out := Takings{Form: ui.Form{Problems: faults}, Notes: notes, Office: q.Get("office")}
+	out := Takings{Form: ui.Form{Problems: faults}, Notes: notes}
 	out.Fields = append(present.PeriodFields(c.Lang, q, from, to, faults), choice...)
 	books := chosenBooks(c, h.till)
 	out.Elsewhere = !books.AreHere()
@@ -39,7 +55,14 @@ func (h *takingsPages) takings(c *site.Request, a directory.Account) error {
 		return c.Show(out)
 	}
 	lines, whole, err := books.Takings(a, from, to)
-	if err != nil {
+	if from == to && ledger.UnlessDamaged(err) == nil {
+		out.Problems = refused
+		err = cmp.Or(h.addDay(c, a, from, q, &out), err)
+	}
+	if errors.Is(err, store.ErrDamaged) { // the receipts must still reach the tax office
+		out.Notes = append(out.Notes, c.Lang.T("takings.damaged"))
+		out.Damaged = true
+	} else if err != nil {
 		return err
 	}
 	if !whole {
@@ -68,6 +91,32 @@ func (h *takingsPages) takings(c *site.Request, a directory.Account) error {
 		out.Doubt = c.Lang.T("giro.doubtful_desk")
 	}
 	return c.Show(out)
+}
+
+// addDay adds the receipts, the closings, and what does not agree.
+func (h *takingsPages) addDay(
+	c *site.Request, a directory.Account, day directory.Date, in url.Values, out *Takings,
+) error {
+	out.Receipts = &ui.TillPage{Form: ui.Form{Once: site.NewOnce()}}
+	out.Unfolded = site.PathOf(c) == "/desk/receipts"
+	if err := h.tax.section(c, a, day, out.Receipts); err != nil {
+		return err
+	}
+	cash := &ui.TillPage{Form: ui.Form{Once: site.NewOnce()}}
+	if err := h.cash.section(c, a, day, in, cash); err != nil {
+		return err
+	}
+	out.Cash = cash
+	if !chosenBooks(c, h.till).AreOwn() {
+		return nil
+	}
+	err := h.closing.Fill(c, ClosingSlot{a, day, out})
+	if f := cash.Ask; f != nil {
+		f.Fields[0].Focus = len(out.Findings) == 0 && !out.Unfolded // the focus would scroll past them
+		f.Fields = ui.Beside(f.Fields, out.Problems)
+		f.More = ui.Beside(f.More, out.Problems)
+	}
+	return err
 }
 
 // notes is officeChoice with the warning that a period may lack payments.

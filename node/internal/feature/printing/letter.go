@@ -11,6 +11,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/ereceipt"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -51,9 +53,19 @@ func letterLabel(c *site.Request, all []letter.Letter, l letter.Letter) (label s
 	return label, several
 }
 
+// hasElectronicReceipt tells whether a payment needs no confirmation.
+func hasElectronicReceipt(p dossier.Paid) bool {
+	_, numbered := ereceipt.RefOf(p)
+	_, collected := ereceipt.CollectionOf(p)
+	return numbered || collected
+}
+
 // letterLinks are all that the desk can print of a dossier.
 func letterLinks(c *site.Request, v view.Dossier) (out []ui.Print) {
 	for _, l := range withoutPlainRejection(v, v.Letters) {
+		if l.Kind == letter.Paid && hasElectronicReceipt(l.Payment) {
+			continue
+		}
 		label, several := letterLabel(c, v.Letters, l)
 		if !several {
 			l.N = 0

@@ -1,0 +1,83 @@
+package certification
+
+import (
+	"errors"
+
+	"motcua/directory"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// mostUnsigned bounds the unsigned entries that a closing names.
+const mostUnsigned = 10
+
+// findings list what does not agree, each with the page on which it is put right.
+func (p *pages) findings(c *site.Request, a directory.Account, scope certify.Scope) (out []ui.Link, _ error) {
+	l := c.Lang
+	found, err := p.books.Compare(c.R.Context(), scope)
+	if errors.Is(err, store.ErrDamaged) {
+		return []ui.Link{{Label: l.T("compare.damaged")}}, nil
+	}
+	for _, x := range found.Accounts {
+		at := c.Base() + "/desk/dossiers/" + x.Chain.String()
+		if p.maySettle(a, x) {
+			at = settleURL(c, x.Chain)
+		}
+		out = append(out, ui.Link{URL: at, Label: x.Code + ": " + mismatchWords(l, x)})
+	}
+	named := found.Unsigned[:min(len(found.Unsigned), mostUnsigned)]
+	for _, r := range named {
+		words := l.T("compare.unsigned", certify.SeriesName(l, r.Series), certbook.Digits(r.Number))
+		out = append(out, ui.Link{URL: entryURL(c, r), Label: words})
+	}
+	if more := found.More + len(found.Unsigned) - len(named); more > 0 {
+		out = append(out, ui.Link{Label: l.T("compare.more", more)})
+	}
+	return out, err
+}
+
+func mismatchWords(l text.Lang, x certify.Account) string {
+	charged, paid := l.Money(x.Bill.Total()), l.Money(x.Bill.Received())
+	switch {
+	case x.Mismatch == certify.Unreadable:
+		return l.T("compare.damaged")
+	case x.Mismatch == certify.WrongReceipt:
+		return l.T("compare.receipts", l.Money(x.Receipted), paid)
+	case x.Mismatch == certify.FixedBook:
+		return l.T("compare.fixed", l.Money(x.Booked), paid)
+	case x.HasEntries:
+		return l.T("compare.unsettled", l.Money(x.Booked), charged, paid)
+	}
+	return l.T("fee.over", l.Money(uint64(-x.Difference())))
+}
+
+// onClosing compares a day before its cash is closed.
+func (p *pages) onClosing(c *site.Request, s payment.ClosingSlot) error {
+	day := directory.Period{From: s.Day, To: s.Day}
+	found, err := p.findings(c, s.Actor, certify.Scope{Period: day, Books: certbook.Books(), Takings: true})
+	s.Page.Findings = append(s.Page.Findings, found...)
+	return err
+}
+
+// onBill says beside a dossier's fee that the book has another.
+func (p *pages) onBill(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+	bill := s.Page.Bill
+	if bill == nil {
+		return nil
+	}
+	x, err := p.books.AccountOf(s.Dossier.Chain)
+	if x.Mismatch == "" || !x.HasEntries {
+		return err
+	}
+	bill.Note = mismatchWords(c.Lang, x)
+	if p.maySettle(s.Actor, x) {
+		bill.Acts = append(bill.Acts, ui.Act{Label: c.Lang.T("settle.title"), URL: settleURL(c, x.Chain)})
+	}
+	return err
+}

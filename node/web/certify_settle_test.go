@@ -1,0 +1,99 @@
+package web
+
+import (
+	"testing"
+	"time"
+
+	"motcua/directory/khanhhoa"
+	"motcua/node/counter"
+	"motcua/node/dossier"
+)
+
+const (
+	copyEntry = certifyPath + "/entries/2026-copies-"
+	disagrees = "Các mục chưa khớp"
+)
+
+func TestSettlingAnEntryThatIsMadeAgain(t *testing.T) {
+	p, b := certifying(t)
+	p.opensBooks()
+	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "20").enter().sees("Đã thu 80.000")
+	b.get(copyEntry+"1/strike").enter("why", "Gõ nhầm").link("/certify?dossier=")
+	b.enter("p1-copies", "2").stays().sees("Phí tính lại 8.000", "Hoàn tiền mặt 72.000")
+	sent := *b.last()
+	b.send(sent, "", nil).send(sent, "", nil).sees("Bản sao: số 02", "Đã thu 8.000")
+	b.get(copyEntry+"2").sees(" 8.000", "26TAA 00000002").omits("26TAA 00000001")
+	b.link("/strike").enter("why", "Thêm bản").link("/certify?dossier=").enter("p1-copies", "3").sees("Thu thêm 4.000")
+	b.enter("means", "2").sees("Đã thu 12.000")
+	b.get(certifyPath + "/books").sees("phí 12.000")
+	for _, path := range []string{"cash", "takings", "receipts"} {
+		b.get("/vi/desk/"+path).sees("Tiền mặt 8.000", "Chuyển khoản 4.000", "thay thế bằng biên lai 26TAA 00000002",
+			"Chốt quỹ và bàn giao")
+	}
+}
+
+func TestSettlingOneOfTwoPapers(t *testing.T) {
+	p, b := certifying(t)
+	p.opensBooks()
+	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "1", "p1-copies", "9",
+		"p2-paper", "Hộ chiếu", "p2-pages", "1", "p2-copies", "5").enter().sees("Đã thu 28.000")
+	b.get(copyEntry+"1/strike").sees("Hoàn tiền mặt 18.000").enter("why", "Không lấy", "then", "refund")
+	b.omits("Xử lý chênh lệch").link("/receipts/").sent("%PDF")
+	b.get(copyEntry+"2").sees("10.000", "26TAA 00000002").link("/desk/dossiers/").sees("Đã nộp đủ")
+	b.omits("Giấy xác nhận thu phí").link("/refund")
+	b.fill("/refund", "payment", paymentNamed(t, b, "00000002"), "amount", "11.000", "reason", "Giảm").says("vượt quá")
+	b.fill("/refund", "amount", "3.000").sees("Đã nộp đủ")
+	b.get(copyEntry+"2").sees("7.000", "26TAA 00000003")
+	b.get("/vi/desk/cash").sees("Tất cả 7.000")
+}
+
+func TestSettlingWhatTheClosingsList(t *testing.T) {
+	p, b := certifying(t)
+	p.opensBooks()
+	b.get("/vi/desk/cash").omits(disagrees).get(certifyPath)
+	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "1", "p1-copies", "9",
+		"p2-paper", "Hộ chiếu", "p2-pages", "1", "p2-copies", "5").enter()
+	b.get(copyEntry+"1/strike").enter("why", "Sai")
+	b.get("/vi/desk/cash").sees(disagrees, "Sổ chứng thực ghi 10.000", "đã thu 28.000", "số 02 chưa ký")
+	b.fill("/cash", "counted", "28.000", "to", "Thủ quỹ").isAt("/vi/desk/cash/")
+
+	p.advance(40 * 24 * time.Hour)
+	p.setLine(commune, true)
+	b = p.nodes[commune].officer(t, "vinh")
+	closing := certifyPath + "/books/2026-copies/close"
+	b.get(closing).sees("Sổ chứng thực ghi 10.000", "số 02 chưa ký")
+	b.link("/settle/").sees("Hoàn tiền mặt 18.000").enter().sees("Đã nộp đủ")
+	b.get(closing).sees("số 02 chưa ký").omits("Sổ chứng thực ghi")
+	b.get("/vi/desk/cash").omits(disagrees).fill("/cash", "counted", "0", "to", "Thủ quỹ")
+	b.isAt("/vi/desk/cash/").sees("chi từ quỹ 18.000")
+}
+
+func TestAnExemptCertificationNamesItsGround(t *testing.T) {
+	p, b := certifying(t)
+	p.opensBooks()
+	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "3").sees("12.000")
+	b.enter("exemption", "theo Quyết định 12").stays().omits("12.000").enter().sees("Bản sao: số 01")
+	b.get(copyEntry+"1/strike").enter("why", "Sai").link("/certify?dossier=").enter("p1-copies", "4").enter()
+	b.get(copyEntry + "2").sees("theo Quyết định 12")
+	b.get("/vi/desk/cash").sees("Không có khoản thu nào").omits("Sổ chứng thực ghi")
+}
+
+func TestTheCopiesOfABirthAreCharged(t *testing.T) {
+	p, b := certifying(t)
+	p.procedures = khanhhoa.TwoTiers.Procedures()
+	s, err := p.nodes[commune].Reception.Receive(t.Context(), p.accounts["lan"], counter.Visit{
+		Procedure: "1.001193", Applicant: dossier.Applicant{Name: "Lê Ba"},
+		Answers: []byte(`{"copies_wanted": true, "copies": 3}`),
+	}, "")
+	must(t, err)
+	b.get("/vi/desk/dossiers/" + s.Chain.String()).sees("Thu phí 3 bản sao").link("/counter/copies?")
+	b.holds("p1-name", "Lê Ba", "p1-copies", "3").enter().sees("Đã thu 24.000")
+}
+
+func TestPayingLaterKeepsTheButtonThatConfirmsDocuments(t *testing.T) {
+	_, b := atCounter(t)
+	const confirms = "Đủ giấy tờ bắt buộc: tiếp nhận"
+	b.enter("identity", haiCard, "q", "1.000894").sees(confirms)
+	b.enter("pay-means", "0", "look", "stay").sees(confirms)
+	b.enter("look", "next").omits(confirms)
+}
