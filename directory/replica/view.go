@@ -202,6 +202,17 @@ func (r *Replica) Predecessors(office directory.OfficeCode, on directory.Date) (
 	return count
 }
 
+// Replacements returns when each machine of an office but its first was enrolled, in Unix seconds, ascending.
+func (r *Replica) Replacements(office directory.OfficeCode) (times []int64) {
+	for _, n := range r.now.Load().e.Nodes {
+		if n.Office == office && n.Retired == 0 {
+			times = append(times, n.Enrolled)
+		}
+	}
+	slices.Sort(times)
+	return times[min(1, len(times)):]
+}
+
 // Nodes returns the nodes in use, in the order of their offices.
 func (r *Replica) Nodes() []directory.Node {
 	v := r.now.Load()

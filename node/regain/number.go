@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -30,6 +31,9 @@ func (a *Auditor) CodeFor(
 	ctx context.Context, c *ledger.Change, name digest.Digest, submission string,
 ) (string, error) {
 	if err := a.Clock.Ready(); err != nil {
+		return "", err
+	}
+	if err := a.Store.AskFence(ctx); err != nil { // a paused office uses up no code
 		return "", err
 	}
 	if a.Registry != nil && !a.isSettled() {
@@ -186,7 +190,23 @@ func (a *Auditor) NotePlace() {
 func (a *Auditor) setNumbersApart(t *store.Tx) error {
 	at := a.Now().In(directory.Zone)
 	from := uint32(numbersBefore + numbersAMinute*(60*at.Hour()+at.Minute()))
-	return t.Set(numbersFrom(a.Today()), binary.BigEndian.AppendUint32(nil, from))
+	if err := t.Set(numbersFrom(a.Today()), binary.BigEndian.AppendUint32(nil, from)); err != nil {
+		return err
+	}
+	return a.skipSheetNumbers(t, at)
+}
+
+// skipSheetNumbers leaves out the numbers that slips, letters and registers may have got since the last report.
+func (a *Auditor) skipSheetNumbers(t *store.Tx, now time.Time) error {
+	m, err := readBookmark(t)
+	if ledger.UnlessDamaged(err) != nil {
+		return err
+	}
+	gap, err := serial.Gap(t, m.At, now.UnixMilli())
+	if err != nil {
+		return err
+	}
+	return t.Prints().LeaveOut(string(a.Code), now.Year(), gap)
 }
 
 // numbersFrom names the setting that says after which number those of a day begin.

@@ -53,3 +53,25 @@ func TestDataPutBackGiveNoCodeTwice(t *testing.T) {
 		t.Errorf("the code after the data were put back is %s, want %s", next, want)
 	}
 }
+
+func TestSheetsSkipNumbersOnceAfterALoss(t *testing.T) {
+	o := officetest.NewProvince(t).Offices[xa]
+	next := func() (n uint32) {
+		officetest.Must(t, o.Store.Update(t.Context(), func(t *store.Tx) (err error) {
+			n, err = t.Prints().Next(string(xa), "slip", o.Now().UnixMilli())
+			return err
+		}))
+		return n
+	}
+	if n := next(); n != 1 {
+		t.Fatalf("first number = %d", n)
+	}
+	officetest.Must(t, o.Auditor.FoundOld(t.Context()))
+	after := next()
+	if after <= 201 {
+		t.Errorf("number after the loss = %d, want over 201", after)
+	}
+	if n := next(); n != after+1 {
+		t.Errorf("%d follows %d", n, after)
+	}
+}

@@ -14,4 +14,5 @@ func declareOwn(o *office.Office) {
 	o.Declare(guardian.Module())
 	o.Declare(settingscopy.Module())
 	o.Declare(upkeep.Module())
+	o.Declare(numbersModule())
 }

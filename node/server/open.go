@@ -57,6 +57,7 @@ func Open(cfg Config) (_ *Server, err error) {
 	if err := keys.adopt(); err != nil { // a crash may have come between the edition and this
 		return nil, err
 	}
+	f.guardNumbers()
 	n, err := connect(f, keys, &opened)
 	if err != nil {
 		return nil, fmt.Errorf("open node: %w", err)

@@ -22,6 +22,14 @@ func (s *Store) Apply(ctx context.Context, dump io.Reader) error { return s.fill
 var ErrFenced = errors.New("this machine stores nothing now: the office has left it, " +
 	"or it hears neither its standby nor the directory")
 
+// AskFence fails as the fence would fail an update. It is for what must not begin in vain, such as taking a number.
+func (s *Store) AskFence(ctx context.Context) error {
+	if s.options.Fence == nil {
+		return nil
+	}
+	return s.options.Fence(ctx, false)
+}
+
 // await runs a job between two questions to the fence.
 func (s *Store) await(ctx context.Context, j *job) error {
 	fence := s.options.Fence

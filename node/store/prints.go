@@ -58,12 +58,18 @@ func (ps Prints) Under(prefix string, n int) ([][]byte, error) {
 // Next takes the next number of an office's series for a kind of sheet. Each year begins with 1. At is in Unix
 // milliseconds.
 func (ps Prints) Next(office string, k letter.Kind, at int64) (uint32, error) {
-	series := tPrintSeries.named(office).text(string(k)).number(uint64(time.UnixMilli(at).In(directory.Zone).Year()))
+	year := time.UnixMilli(at).In(directory.Zone).Year()
+	series := tPrintSeries.named(office).text(string(k)).number(uint64(year))
 	n, _, err := load[uint32](ps.tx, series)
 	if err != nil {
 		return 0, ps.tx.fail(err)
 	}
-	return n + 1, ps.tx.put(series, n+1)
+	gap, err := ps.takeGap(office, year, k)
+	if err != nil {
+		return 0, ps.tx.fail(err)
+	}
+	n += gap + 1
+	return n, ps.tx.put(series, n)
 }
 
 // NumberOf is the number of the letter of an event, 0 if it was given none here.

@@ -18,8 +18,7 @@ import (
 // from a backup does not know which numbers it gave since. It leaves out more than it can have given, and records that
 // as a Gap. An admin who knows the last number says so, and then nothing more is left out.
 
-// How many numbers are left out after a loss. The later the loss, the more: so a second restore of the same backup
-// does not meet the numbers of the first.
+// How many numbers are left out after a loss. The later the loss, the more. See also [ledger.GapsAfterLoss].
 const (
 	leftOut        = 1000
 	leftOutAMinute = 5
@@ -79,7 +78,9 @@ func (s Setup) numbering(t *store.Tx, day directory.Date) (numbering, error) {
 	}
 	loss, errLoss := ledger.LastLoss(t)
 	if loss != c.Loss && loss >= newYear {
-		n.lost = leftOut + leftOutAMinute*uint32(max(loss-c.At, 0)/time.Minute.Milliseconds())
+		var times uint32
+		times, errLoss = ledger.GapsAfterLoss(t, c.At)
+		n.lost = times * (leftOut + leftOutAMinute*uint32(max(loss-c.At, 0)/time.Minute.Milliseconds()))
 	}
 	n.count = count{max(c.Last, s.Issuer.First-1), c.At, loss}
 	return n, errors.Join(err, errLoss)

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/ledger"
 	"motcua/node/office/officetest"
 	"motcua/node/store"
 	"motcua/node/till"
@@ -133,5 +134,20 @@ func TestAnOfficeWithoutReceiptsKnowsWhetherItTakesFees(t *testing.T) {
 	must(t, n.Acts.Pay(t.Context(), p.Officer(n.Code), h.State.Chain, paid, "pay"))
 	if after := officetest.MustOf(n.Reporter.Standing()); before.TakesFees || !after.TakesFees {
 		t.Errorf("before its first fee %v, after it %v", before.TakesFees, after.TakesFees)
+	}
+}
+
+func TestTwoRestoresInARowDoubleNoNumber(t *testing.T) {
+	d := newDesk(t)
+	d.wait(time.Second)
+	d.pay("26TAA 00000001")
+	restore := d.backup()
+	var replaced []int64
+	for _, next := range []string{"26TAA 00001002", "26TAA 00004002", "26TAA 00007002"} {
+		d.wait(time.Second)
+		replaced = append(replaced, d.Now().Unix())
+		restore()
+		must(t, d.Store.Update(t.Context(), func(t *store.Tx) error { return ledger.SetLostMachines(t, replaced) }))
+		d.pay(next)
 	}
 }

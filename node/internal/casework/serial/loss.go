@@ -29,24 +29,47 @@ func (l losses) leftOutIn(year int) uint32 {
 	return l.LeftOut
 }
 
-// leftOut is more than an office gives of one kind in some time: 380 for an hour, 1,081 for a day, 2,533 for a week.
-// It grows with the time, so a second restore of the same backup begins above the first.
-func leftOut(ms int64) uint32 { return 200 + uint32(3*math.Sqrt(float64(max(ms, 0)/1000))) }
-
-// after adds a loss. All since the book was last written may be missing.
-func (l losses) after(loss int64) losses {
+// Gap is how many numbers a yearly series leaves out, if all between two times in Unix milliseconds may be lost. It is
+// more than an office gives of one kind: 380 for an hour, 1,081 for a day, 2,533 for a week. See also
+// [ledger.GapsAfterLoss].
+func Gap(t *store.Tx, written, loss int64) (uint32, error) {
 	newYear := time.Date(yearOf(loss), time.January, 1, 0, 0, 0, 0, directory.Zone).UnixMilli()
-	out := l.leftOutIn(yearOf(loss)) + leftOut(loss-max(l.At, newYear))
-	return losses{At: loss, Loss: loss, LeftOut: out, Year: yearOf(loss)}
+	written = max(written, newYear)
+	seconds := max(loss-written, 0) / 1000
+	gaps, err := ledger.GapsAfterLoss(t, written)
+	return gaps * (200 + uint32(3*math.Sqrt(float64(seconds)))), err
+}
+
+// after adds a gap for all that may have been given since the book was last written.
+func (l losses) after(t *store.Tx, at int64) (losses, error) {
+	gap, err := Gap(t, l.At, at)
+	return losses{At: at, Loss: l.Loss, LeftOut: l.leftOutIn(yearOf(at)) + gap, Year: yearOf(at)}, err
 }
 
 func (b Book[T]) losses(t *store.Tx) (losses, error) {
 	l, _, errOwn := b.lossTable().Get(t, "")
 	loss, err := ledger.LastLoss(t)
 	if loss != l.Loss && loss != 0 && t.InheritedFrom() == "" { // a keeper gives no number in an inherited book
-		l = l.after(loss)
+		l.Loss = loss
+		l, err = l.after(t, loss)
 	}
 	return l, errors.Join(errOwn, err)
+}
+
+// NoteInterruption notes that numbers may have been given outside the book since it was last written. Its series go on
+// as after a loss. A book that was never written stays so.
+func (b Book[T]) NoteInterruption(t *store.Tx, now time.Time) error {
+	if begun, err := b.Begun(t); err != nil || !begun {
+		return err
+	}
+	l, err := b.losses(t)
+	if err != nil {
+		return err
+	}
+	if l, err = l.after(t, now.UnixMilli()); err != nil {
+		return err
+	}
+	return b.lossTable().Put(t, "", l)
 }
 
 // Begun tells whether [Book.Begin] was called on these data.
@@ -60,8 +83,8 @@ func (b Book[T]) Begun(t *store.Tx) (bool, error) {
 func (b Book[T]) Begin(t *store.Tx, now time.Time, replaces bool) error {
 	loss, err := ledger.LastLoss(t)
 	l := losses{At: now.UnixMilli()}
-	if replaces {
-		l = losses{}.after(now.UnixMilli())
+	if replaces && err == nil {
+		l, err = losses{}.after(t, now.UnixMilli())
 	}
 	l.Loss = loss
 	return errors.Join(err, b.lossTable().Put(t, "", l))

@@ -148,3 +148,15 @@ func TestDestroyedNumbersAreAccountedForAndNeverGivenAgain(t *testing.T) {
 		d.gets(serial.ErrBehind, book.GoOnFrom(d.tx, series, 5, serial.Paper, "An", noon))
 	})
 }
+
+func TestASecondRestoreBeginsAboveTheFirst(t *testing.T) {
+	replaced := []int64{noon.AddDate(0, -1, 0).Unix()} // a loss of long ago does not count
+	for _, next := range []uint32{382, 1522} {
+		replaced = append(replaced, noon.Add(time.Hour).Unix())
+		atDesk(t, false, func(d desk) {
+			d.takes(series, 1, nil)
+			d.gets(nil, ledger.SetLostMachines(d.tx, replaced), ledger.SetRestored(d.tx, noon.Add(time.Hour)))
+			d.takes(series, next, nil)
+		})
+	}
+}
