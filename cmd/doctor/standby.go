@@ -27,12 +27,20 @@ func Standby(s *server.StandbyStatus, now time.Time) []Finding {
 	}
 	behind := max(0, now.Sub(s.Until)).Round(time.Second)
 	lag := Say("%s behind; records that it lacks: %d", "chậm %s; số bản ghi còn thiếu: %d", behind, s.Lacks)
+	if s.Here && !s.InContact { // it cannot count what it lacks
+		lag = Say("%s behind", "chậm %s", behind)
+	}
+	if s.Barred {
+		where = join(where, Say("barred until it has caught up, so the office also works offline",
+			"bị cấm tiếp quản đến khi theo kịp, nên cơ quan vẫn làm việc khi mất kết nối"))
+	}
 	var f Finding
 	switch {
 	case s.Paused:
 		f = Found("standby", Wrong, join(where, Say("neither it nor the directory answers, so no action is stored",
 			"cả nó lẫn danh bạ đều không trả lời, nên không thao tác nào được lưu")), start,
-			Say("if you are sure that it has not taken over", "nếu chắc chắn nó chưa tiếp quản"), drop)
+			Say("if it has not taken over, and is switched off: motcua node standby --drop --risk-two-writers",
+				"nếu nó chưa tiếp quản và đã tắt: motcua node standby --drop --risk-two-writers"))
 	case s.Move:
 		f = Found("standby", Doubt, join(where, Say("a move is not finished", "việc chuyển máy chưa xong")),
 			Say("if it has stopped, repeat motcua node move on the new machine",
@@ -47,7 +55,7 @@ func Standby(s *server.StandbyStatus, now time.Time) []Finding {
 			Say("wait", "hãy chờ"))
 	case !s.InContact:
 		f = Found("standby", Wrong, join(where, Say("no contact", "mất liên lạc"), lag,
-			Say("a takeover would lose what was done after %s", "tiếp quản sẽ mất những việc làm sau %s",
+			Say("a takeover may lose what was done after %s", "tiếp quản có thể mất những việc làm sau %s",
 				moment(s.Until))), start, drop)
 	case behind > lateStandby:
 		f = Found("standby", Doubt, join(where, lag),

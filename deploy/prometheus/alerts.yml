@@ -200,11 +200,11 @@ groups:
           summary: "{{ $labels.name }}: its backup is full within 60 days"
           description: "enlarge the backup target's disk, raise the quota (motcua guardian limits), or choose another (motcua guardian choose)"
       - alert: MotcuaStandbyBehind
-        expr: min by (office, name) (motcua_office_standby_lag_seconds) > 300
+        expr: min by (office, name) (motcua_office_standby_lag_seconds) > 60
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.name }}: its standby is over 5 minutes behind"
+          summary: "{{ $labels.name }}: its standby is down, or over a minute behind"
           description: "start the standby; run motcua node doctor on it"
       - alert: MotcuaDrillOverdue
         expr: min by (office, name) (motcua_office_drill_age_seconds) > 3456000

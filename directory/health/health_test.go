@@ -66,7 +66,7 @@ func broken(trouble string) Province {
 		"NoBackup":           func() { x.BackupAge = nil },
 		"ParcelWaits":        func() { x.OldestUnsent = 2 * day },
 		"DrillFailed":        func() { x.DrillFailed = true },
-		"StandbyBehind":      func() { x.Standby = &Standby{Lag: 10 * minute} },
+		"StandbyBehind":      func() { x.Standby = &Standby{Lag: 70} },
 		"DrillOverdue":       func() { x.DrillAge = new(int64(41 * day)) },
 		"NoHTTPS":            func() { x.HTTPS = &HTTPS{Ends: now.Unix() - 1} },
 		"HTTPSLate":          func() { x.HTTPS = &HTTPS{Ends: now.Unix() + day, Late: true} },

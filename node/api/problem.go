@@ -76,6 +76,7 @@ var sentinels = []struct {
 		"try again when the connection is back, or ask the admin for another key"},
 	{blob.ErrTooLarge, 413, "too_large", "a document may have 20 MiB and a result 50 MiB"},
 	{heavy.ErrBusy, 503, "busy", "send the request again in a moment"},
+	{store.ErrFenced, 503, "paused", "tell the office's admin, and send the same request again later"},
 	{store.ErrHeadMoved, 409, "conflict", "read the dossier again"},
 	{disk.ErrFull, 507, "disk_full", "tell the office's admin, and send the request again later"},
 	{spool.ErrNoRoom, 507, "disk_full", "tell the office's admin, and send the request again later"},

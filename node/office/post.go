@@ -58,6 +58,10 @@ type Spool interface {
 // that did not happen are dropped.
 func (ps *Post) Commit(ctx context.Context, c ledger.Change) (string, error) {
 	if len(c.Events) > 0 {
+		if err := ps.Store.AskFence(ctx); err != nil { // a node that starts paused asks nobody, so the wait would not end
+			ps.drop(c.Sends)
+			return "", err
+		}
 		ps.Regainer.AwaitChain(ctx, c.Chain)
 	}
 	return ps.CommitNow(ctx, c)

@@ -59,7 +59,11 @@ func openFolder(cfg Config, opened *closers) (*folder, error) {
 		return nil, fmt.Errorf("open node: %w", err)
 	}
 	opened.add(lock.Close)
-	primary, err := standby.OpenPrimary(cfg.Dir)
+	openPrimary := standby.OpenPrimary
+	if cfg.readOnly {
+		openPrimary = standby.OpenLeft
+	}
+	primary, err := openPrimary(cfg.Dir)
 	if err != nil {
 		return nil, fmt.Errorf("open node: %w", err)
 	}

@@ -13,18 +13,13 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/identity"
-	"motcua/directory/client"
 	"motcua/directory/common"
-	"motcua/directory/replica"
 	"motcua/node/guardian"
 	"motcua/node/https"
 	"motcua/node/internal/recovery/settingscopy"
 	"motcua/node/internal/recovery/standby"
 	"motcua/node/regain"
 	"motcua/node/store"
-	"motcua/replication"
-	"motcua/replication/link"
 )
 
 // StandbyConfig is how the second machine of an office is run: its standby, or the one to which it moves.
@@ -46,7 +41,7 @@ func (cfg StandbyConfig) follower() standby.Config {
 	log := cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	options := store.Options{Log: log}
 	return standby.Config{
-		Dir: cfg.Dir, Listen: cfg.Listen, Store: options, Directory: cfg.asOffice, Log: log, Step: cfg.step,
+		Dir: cfg.Dir, Listen: cfg.Listen, Store: options, Province: cfg.asOffice, Log: log, Step: cfg.step,
 		Adopt: func(ctx context.Context, t standby.Takeover) error { return adoptCopy(ctx, t, cfg.Dir, options) },
 	}
 }
@@ -62,38 +57,6 @@ func (cfg StandbyConfig) Join(ctx context.Context, v Invitation, addr, portal st
 
 // StandsBy tells whether a folder has joined an office, and has not taken it over yet.
 func StandsBy(dir string) bool { return standby.IsFollower(dir) }
-
-// openCopy reads who the office of a copy is.
-func openCopy(dir string) (enrolment, *replica.Replica, error) {
-	e, g, err := loadEnrolment(dir)
-	if err != nil {
-		return e, nil, err
-	}
-	known, err := replica.Open(filepath.Join(dir, replicaFolder), g)
-	return e, known, err
-}
-
-// asOffice reaches the directory under the keys in a copy.
-func (cfg StandbyConfig) asOffice(dir string, use func(standby.Registry) error) error {
-	e, known, err := openCopy(dir)
-	if err != nil {
-		return err
-	}
-	id, err := identity.Load(filepath.Join(dir, identityFile))
-	if err != nil {
-		return err
-	}
-	conn, err := cfg.Listen()
-	if err != nil {
-		return err
-	}
-	l, err := link.New(link.Config{Name: replication.Name(e.Office), Identity: id, Resolver: known, Conn: conn})
-	if err != nil {
-		return errors.Join(err, conn.Close())
-	}
-	defer l.Close()
-	return use(client.New(l, known).With(client.Linearizable))
-}
 
 // adoptCopy makes a copy fit to run on this machine, as dir. Each step can be repeated.
 func adoptCopy(ctx context.Context, t standby.Takeover, dir string, o store.Options) error {
@@ -242,12 +205,12 @@ func (s *Standby) Admin() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /status", func(w http.ResponseWriter, _ *http.Request) { answer(w, s.Status(), nil) })
 	mux.HandleFunc("POST /take-over", func(w http.ResponseWriter, r *http.Request) {
-		var q struct{ Force bool }
+		var q standby.Order
 		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&q); err != nil {
 			http.Error(w, "take over: malformed request", http.StatusBadRequest)
 			return
 		}
-		answer(w, struct{}{}, s.follower.TakeOver(q.Force))
+		answer(w, struct{}{}, s.follower.TakeOver(q))
 	})
 	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
 		answer(w, nil, fmt.Errorf("this machine is a standby: type the command where office %s runs, at %s",

@@ -64,6 +64,8 @@ type Config struct {
 	Version string
 	Now     func() time.Time // the machine's clock; default time.Now
 	Log     *slog.Logger     // default: nothing
+
+	readOnly bool // see ReadLeft
 }
 
 // Server is a node.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"io"
 	"net/http"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"motcua/directory/health"
 	"motcua/directory/steward"
 	"motcua/node/internal/recovery/standby"
+	"motcua/node/internal/site"
 )
 
 // StandbyStatus is how an office's standby stands, or the copy for a move.
@@ -29,9 +31,17 @@ func Wipe(dir string, force bool) error { return standby.Wipe(dir, force) }
 func (n *parts) serveStandby() {
 	n.primary.Serve(standby.Node{
 		Office: n.enrolment.Office, Addr: n.enrolment.Addr, Ring: n.ring, Link: n.link, Store: n.store, Blobs: n.blobs,
-		Registry: n.calls.With(client.Linearizable), Log: n.log,
+		Registry: n.calls.With(client.Linearizable), Log: n.log, Recovered: n.replica.Recovered,
 	})
 }
+
+var _ site.Failover = (*Server)(nil)
+
+// Paused tells whether the node stores no actions, as while it hears neither its standby nor the directory.
+func (n *Server) Paused() bool { return n.primary.Paused() }
+
+// StandbyDown tells whether the office has a standby that has been silent for a minute.
+func (n *Server) StandbyDown() bool { return n.primary.StandbyDown() }
 
 // Run serves until ctx ends, or the office has left this machine. Then it closes everything. Call it once.
 func (n *Server) Run(ctx context.Context) (err error) {
@@ -61,7 +71,12 @@ func standbyRoutes(mux *http.ServeMux, n *folder) {
 		answer(w, map[string]string{"invitation": v.Text()}, err)
 	})
 	mux.HandleFunc("POST /standby/drop", func(w http.ResponseWriter, r *http.Request) {
-		answer(w, struct{}{}, p.Drop(r.Context()))
+		var q struct{ RiskTwoWriters bool }
+		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1024)).Decode(&q); err != nil && err != io.EOF {
+			http.Error(w, "drop standby: malformed request", http.StatusBadRequest)
+			return
+		}
+		answer(w, struct{}{}, p.Drop(r.Context(), q.RiskTwoWriters))
 	})
 	mux.HandleFunc("POST /take-over", func(w http.ResponseWriter, _ *http.Request) {
 		answer(w, nil, errors.New("take over: the office runs on this machine; type this command on its standby"))

@@ -191,7 +191,7 @@ func TestATakeoverSurvivesAKillAtEveryStep(t *testing.T) {
 		old.kill()
 		next.kill()
 		k.run(next, func() { w.must(next.takeOver(true)) }, func() {})
-		k.mustHaveMet(t, "before fencing", "fencing", "before fenced", "fenced", "adopted", "placed enrolment")
+		k.mustHaveMet(t, "before fencing", "fencing", "claimed", "before fenced", "fenced", "adopted", "placed enrolment")
 		w.must(next.serve())
 		next.mustHave(c.done...)
 		next.kill() // the old machine must learn it from the directory alone
@@ -265,7 +265,11 @@ func TestAnOfficePausesOnlyWithoutStandbyAndDirectory(t *testing.T) {
 		w.network.Meet(office.addr(), twoDirectory)
 		works("with the directory", true)
 		w.network.Part(office.addr(), twoDirectory)
-		w.must(w.order(office.node.Admin(), "/standby/drop", nil, nil))
+		err := w.order(office.node.Admin(), "/standby/drop", nil, nil)
+		if err == nil || !strings.Contains(err.Error(), "--risk-two-writers") {
+			t.Fatalf("a drop without the directory: %v", err)
+		}
+		w.must(w.order(office.node.Admin(), "/standby/drop", map[string]bool{"riskTwoWriters": true}, nil))
 		works("alone, without a standby", true)
 
 		w.network.Meet(office.addr(), twoDirectory)

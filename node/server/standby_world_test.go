@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"motcua/crypto/identity"
+	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	dirserver "motcua/directory/server"
@@ -41,6 +42,10 @@ type twoMachines struct {
 	directory http.Handler
 	running   []*process
 	machines  int
+
+	server   *process // of the directory
+	config   dirserver.Config
+	recovery *record.Key
 }
 
 // process is a server from its start to its end.
@@ -139,17 +144,25 @@ func (w *twoMachines) found() {
 	id, errID := identity.Generate()
 	members := []directory.Member{{Name: "dir-1", Identity: id.Public(), Addr: twoDirectory}}
 	genesis, errGenesis := dirserver.Found(directory.Text{VI: "tỉnh Khánh Hòa"}, "H32", members, time.Now())
-	s, err := dirserver.New(dirserver.Config{
-		Dir: w.t.TempDir(), Conn: w.network.Listen(twoDirectory), Genesis: genesis, Identity: id,
-	})
+	key, _, err := dirserver.NewRecoveryKey()
 	w.must(errID, errGenesis, err)
-	w.run(s.Run)
-	<-s.Ready()
-	w.directory = s.Admin()
+	genesis.Recovery = key.Public().Bytes()
+	w.recovery = key
+	w.config = dirserver.Config{Dir: w.t.TempDir(), Genesis: genesis, Identity: id}
+	w.startDirectory()
 	state := khanhhoa.TwoTiers
 	w.must(w.order(w.directory, "/publish", dirserver.Publication{
 		Levels: state.Levels(), Offices: state.Offices(), Calendar: new(khanhhoa.Calendar()),
 	}, nil))
+}
+
+func (w *twoMachines) startDirectory() {
+	w.config.Conn = w.network.Listen(twoDirectory)
+	s, err := dirserver.New(w.config)
+	w.must(err)
+	w.server = w.run(s.Run)
+	<-s.Ready()
+	w.directory = s.Admin()
 }
 
 func (w *twoMachines) machine() *machine {

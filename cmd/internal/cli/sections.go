@@ -44,7 +44,7 @@ var Sections = map[string][]Section{"node": {
 	{
 		Title:  "Recover and move",
 		Common: []string{"restore", "standby", "take-over"},
-		Rare:   []string{"move", "hand-over", "forget-backup", "wipe"},
+		Rare:   []string{"move", "hand-over", "forget-backup", "read", "wipe"},
 	},
 }}
 

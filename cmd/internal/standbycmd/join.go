@@ -22,7 +22,7 @@ import (
 )
 
 // Commands returns them all.
-func Commands() []*cli.Command { return []*cli.Command{move(), standby(), takeOver(), wipe()} }
+func Commands() []*cli.Command { return []*cli.Command{move(), standby(), takeOver(), read(), wipe()} }
 
 // Listen opens the socket from which a second machine dials.
 func Listen() (net.PacketConn, error) { return net.ListenPacket("udp", ":0") }
@@ -233,13 +233,16 @@ func standby() *cli.Command {
 			"motcua node standby --data /var/lib/motcua/node --addr standby.trung-tam.example.vn:8600 -")
 	e := addFlags(c, false)
 	drop := c.Flags.Bool("drop", false, "at the office: do without its standby, or call a move off")
+	risk := c.Flags.Bool(riskFlag, false, "with --drop, offline: the standby has not taken over, and is switched off")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if err := cli.RequireData(c.Name, *e.dir); err != nil {
 			return err
 		}
 		switch {
 		case *drop:
-			return e.drop(ctx, std)
+			return e.drop(ctx, std, *risk)
+		case *risk:
+			return cli.Usagef("%s: --%s needs --drop", c.Name, riskFlag)
 		case e.invites(args):
 			return e.invite(ctx, std)
 		}
@@ -253,10 +256,10 @@ func standby() *cli.Command {
 	return c
 }
 
-func (e end) drop(ctx context.Context, std cli.Stdio) error {
+func (e end) drop(ctx context.Context, std cli.Stdio, risk bool) error {
 	tool, err := admin.NewClient(*e.dir)
 	if err == nil {
-		err = tool.Post(ctx, "/standby/drop", nil, nil)
+		err = tool.Post(ctx, "/standby/drop", map[string]bool{"riskTwoWriters": risk}, nil)
 	}
 	if err == nil {
 		fmt.Fprintln(std.Out, "The office has no standby. The other machine still holds its dossiers and keys: "+

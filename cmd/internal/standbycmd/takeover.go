@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"motcua/cmd/admin"
@@ -18,31 +19,38 @@ const (
 	lookEvery    = 250 * time.Millisecond
 )
 
+// riskFlag is the only way to two machines that both work as the office.
+const riskFlag = "risk-two-writers"
+
 func takeOver() *cli.Command {
 	c := cli.New("node take-over", "", "let this standby take its office over",
 		"motcua node take-over --data /var/lib/motcua/node")
 	dir := c.Flags.String("data", "", "`folder` with the node's data")
 	force := c.Flags.Bool("force", false, "go on if the office's machine does not answer, and lose what was not fetched")
+	risk := c.Flags.Bool(riskFlag, false, "with --force, on a barred standby: the office's machine is off, and stays off")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
+		if *risk && !*force {
+			return cli.Usagef("%s: --%s needs --force", c.Name, riskFlag)
+		}
 		tool, err := admin.NewClient(*dir)
 		if err == nil {
-			err = tool.Post(ctx, "/take-over", map[string]bool{"force": *force}, nil)
+			err = tool.Post(ctx, "/take-over", map[string]bool{"force": *force, "riskTwoWriters": *risk}, nil)
 		}
 		if err != nil {
 			return err
 		}
-		fmt.Fprintln(std.Err, "Taking over. That takes less than a minute.")
+		fmt.Fprintln(std.Err, "Taking over. That takes about a minute, and longer if the backup is fetched.")
 		last, now := await(ctx, tool)
 		switch {
 		case now.Office != "":
 			fmt.Fprintf(std.Out, "Office %s runs on this machine, and has no standby. Its portal is %s.\n",
 				now.Office, now.Portal)
 			if last.Here && !last.InContact && *force {
-				fmt.Fprintf(std.Out, "It has everything up to %s. Compare the last slips and receipts with the lists.\n",
-					moment(last.Until))
+				fmt.Fprintf(std.Out, "%s.\nCompare the last slips and receipts with the lists. "+
+					"On the old machine, motcua node read shows its work.\n", lossOf(last))
 			}
 			return nil
 		case last.Refusal == "":
@@ -52,13 +60,46 @@ func takeOver() *cli.Command {
 				"Keep this folder. Start that machine: if the office has left it, the takeover ends by itself. "+
 				"If that machine is lost, repeat with --force", last.Refusal)
 		case *force:
-			return fmt.Errorf("take over: nothing has changed: %s", last.Refusal)
+			return fmt.Errorf("take over: this machine is still the standby: %s.\n%s", last.Refusal, lossOf(last))
 		}
-		return fmt.Errorf("take over: nothing has changed: %s.\nWith --force this standby goes on without that machine, "+
-			"and what was done there after %s is lost (records known to be missing: %d)",
-			last.Refusal, moment(last.Until), last.Lacks)
+		next := "With --force this standby goes on without that machine"
+		if last.Loss != nil && last.Loss.Barred {
+			next = "That machine may still work offline. Make sure that it is off and stays off, " +
+				"and repeat with --force --" + riskFlag
+		}
+		return fmt.Errorf("take over: this machine is still the standby: %s.\n%s.\n%s", last.Refusal, lossOf(last), next)
 	}
 	return c
+}
+
+// lossOf says what a forced takeover loses, one sentence a line.
+func lossOf(s server.StandbyStatus) string {
+	lines := []string{"It has everything up to " + moment(s.Until) + ", and lacks whatever was done later"}
+	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
+	l := s.Loss
+	if l == nil {
+		return lines[0]
+	}
+	if l.BackupProblem != "" {
+		add("The backup could not be read, so a restore may lose less: %s", l.BackupProblem)
+	} else {
+		add("No backup has later work")
+	}
+	switch {
+	case l.DirectoryProblem != "":
+		add("The directory could not tell what is missing: %s", l.DirectoryProblem)
+	case l.Dossiers > 0:
+		add("Dossiers of which the directory knows more: %d, including %s", l.Dossiers, strings.Join(l.Codes, ", "))
+	default:
+		add("The directory knows of nothing later, but it does not know of work done offline")
+	}
+	if l.Documents > 0 {
+		add("Missing documents: %d", l.Documents)
+	}
+	if s.Lacks > 0 {
+		add("Missing signed records: at least %d", s.Lacks)
+	}
+	return strings.Join(lines, ".\n")
 }
 
 func moment(t time.Time) string { return t.In(directory.Zone).Format("02/01/2006 15:04:05") }

@@ -46,6 +46,10 @@ func (fr *framer) frame(c *Request) ui.Frame {
 	f.Fresh.Cut = !fr.line.Line() || up == 0
 	f.Fresh.Alone = !f.Fresh.Cut && !fr.line.DirectoryInReach()
 	f.Fresh.Revoked = fr.line.Revoked()
+	if node, ok := fr.line.(Failover); ok {
+		f.Fresh.Paused = node.Paused()
+		f.Fresh.ReadOnly = node.ReadOnly()
+	}
 	if strip, err := fr.sendings.Strip(); err == nil {
 		f.Fresh.Synced, f.Fresh.Waiting = strip.Contact, strip.Waiting
 	} else {
@@ -85,7 +89,18 @@ func (fr *framer) alarms(c *Request) (out []ui.Alarm) {
 			out = append(out, ui.Alarm{Text: c.Lang.T("data.portal_full")})
 		}
 	}
-	return out
+	return append(out, fr.standbyAlarms(c)...)
+}
+
+func (fr *framer) standbyAlarms(c *Request) []ui.Alarm {
+	switch node, ok := fr.line.(Failover); {
+	case !ok || node.ReadOnly():
+	case node.Paused():
+		return []ui.Alarm{{Text: c.Lang.T("standby.paused")}}
+	case node.StandbyDown():
+		return []ui.Alarm{{Text: c.Lang.T("standby.down")}}
+	}
+	return nil
 }
 
 // provinceAddress is the one address of the province's portal, "" where it has none.

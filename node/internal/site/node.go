@@ -80,6 +80,15 @@ type Line interface {
 	Revoked() bool
 }
 
+// Failover is what a [Line] may also report.
+type Failover interface {
+	// Paused tells whether the node stores no actions, and ReadOnly whether that is for good.
+	Paused() bool
+	ReadOnly() bool
+	// StandbyDown tells whether the office has a standby that does not answer.
+	StandbyDown() bool
+}
+
 // Sticks carry parcels between offices by hand.
 type Sticks interface {
 	// Bundle tells the name of a bundle of what waits for offices, all where none is named, and returns what writes it.

@@ -77,13 +77,18 @@ type Office struct {
 
 // Fresh is how far this node is with the rest of the province.
 type Fresh struct {
-	Synced  time.Time // last word from the directory; zero for never
-	Waiting int       // dossiers whose parcels are not acknowledged yet
-	Cut     bool      // no peer can be reached
-	Alone   bool      // peers can be reached, but no server of the directory
-	Since   time.Time // when the line was lost, if known
-	Revoked bool      // the province trusts this machine's key no longer, and takes nothing from it
+	Synced   time.Time // last word from the directory; zero for never
+	Waiting  int       // dossiers whose parcels are not acknowledged yet
+	Cut      bool      // no peer can be reached
+	Alone    bool      // peers can be reached, but no server of the directory
+	Since    time.Time // when the line was lost, if known
+	Revoked  bool      // the province trusts this machine's key no longer, and takes nothing from it
+	Paused   bool      // the office hears neither its standby nor the directory, and stores no actions
+	ReadOnly bool      // the office works on another machine
 }
+
+// Warns tells whether the page begins with a banner.
+func (f Fresh) Warns() bool { return f.Cut || f.Revoked || f.Paused || f.ReadOnly }
 
 // Page is the data of a page. One with a form embeds [Form].
 type Page interface {

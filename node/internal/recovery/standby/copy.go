@@ -22,10 +22,11 @@ import (
 // the state. Then they are applied, again after a crash. The papers and files that they need come in between.
 
 const (
-	rowsFile   = "rows"
-	nextFolder = "next"
-	tempFile   = "fetching"
-	sealSize   = 64 << 10
+	rowsFile      = "rows"
+	nextFolder    = "next"
+	scratchFolder = "scratch"
+	tempFile      = "fetching"
+	sealSize      = 64 << 10
 )
 
 // wholeStaged is followerState.Staged while nextFolder is to replace the copy's database.
@@ -95,7 +96,8 @@ func (f *Follower) apply(ctx context.Context) (err error) {
 		has := signedIn(f.rows)
 		f.note(func() { f.has = has })
 	}
-	return errors.Join(os.RemoveAll(f.path(rowsFile)), os.RemoveAll(f.path(nextFolder)))
+	return errors.Join(os.RemoveAll(f.path(rowsFile)), os.RemoveAll(f.path(nextFolder)),
+		os.RemoveAll(f.path(scratchFolder)))
 }
 
 func (f *Follower) replaceRows() error {

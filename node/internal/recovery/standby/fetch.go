@@ -31,7 +31,7 @@ type fetcher struct {
 
 // follow keeps the copy up to date until the connection fails, or the office is this machine's.
 func (f *Follower) follow(ctx context.Context) error {
-	s, w, err := f.dial(ctx, hello{Purpose: toFollow})
+	s, w, err := f.dial(ctx, hello{Purpose: toFollow, Addr: f.now().Addr})
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,11 @@ func (f *Follower) follow(ctx context.Context) error {
 	if w.Left != 0 {
 		return f.accept(w)
 	}
-	f.note(func() { f.asked = time.Time{} })
+	f.note(func() {
+		f.asked = time.Time{}
+		f.loss = nil
+		f.surveying = false
+	})
 	var beating sync.WaitGroup
 	defer beating.Wait() // no heartbeat is answered once this has returned
 	live, end := context.WithCancelCause(ctx)
@@ -115,7 +119,11 @@ func (c *fetcher) takeOver(ctx context.Context) error {
 }
 
 func (f *Follower) accept(w welcome) error {
-	return f.save("accepted", func(st *followerState) { st.Phase, st.Left, st.Term = adopting, w.Left, w.Term })
+	return f.save("accepted", func(st *followerState) {
+		st.Phase = adopting
+		st.Left = w.Left
+		st.Term = max(w.Term, st.Claimed)
+	})
 }
 
 func (c *fetcher) ask(q request, answer any) error {

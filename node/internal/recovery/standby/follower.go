@@ -26,7 +26,7 @@ import (
 	"motcua/replication/link"
 )
 
-// phase is how far a takeover has come. There is no way back from any but the first.
+// phase is how far a takeover has come. Only a bar leads back, from fencing.
 type phase string
 
 const (
@@ -45,6 +45,10 @@ type followerState struct {
 	Addr    string               `json:"addr"`
 	Portal  string               `json:"portal,omitempty"`
 	Term    int64                `json:"term"`
+	// Claimed is the term of a takeover that has met a bar. The directory may have it.
+	Claimed int64 `json:"claimed,omitempty"`
+	// Overrules is set while fencing, if the order was to risk two writers.
+	Overrules bool `json:"overrules,omitempty"`
 
 	Rows position `json:"rows"`
 	// Staged is set while rows wait to be applied: the key of their file, or wholeStaged.
@@ -85,8 +89,8 @@ type Config struct {
 	Dir    string
 	Listen func() (net.PacketConn, error) // opens a socket at any port
 	Store  store.Options
-	// Directory calls use with the directory, which it reaches under the office's keys in the copy.
-	Directory func(copy string, use func(Registry) error) error
+	// Province calls use with the other machines, which it reaches under the office's keys in the copy.
+	Province func(copy string, use func(Province) error) error
 	// Adopt makes the copy fit to run here. After a crash it is called again.
 	Adopt func(context.Context, Takeover) error
 	Log   *slog.Logger
@@ -142,6 +146,7 @@ const (
 	noWish wish = iota
 	handOver
 	byForce // a hand-over if the primary answers
+	despiteBar
 )
 
 // Follower is the side of the second machine. It is safe for concurrent use.
@@ -149,6 +154,7 @@ type Follower struct {
 	cfg     Config
 	lock    *os.File
 	link    *link.Link
+	key     digest.Digest // its own
 	blobs   *blob.Store
 	fetched atomic.Int64
 	wished  job.Signal
@@ -164,6 +170,8 @@ type Follower struct {
 	asked            time.Time // for the office; zero once the primary has said that it has kept it
 	wish             wish
 	refusal, problem string
+	surveying        bool // somebody waits for loss
+	loss             *Loss
 }
 
 // OpenFollower opens a folder that has joined. Close it.
@@ -205,6 +213,7 @@ func (f *Follower) open() (err error) {
 	if err != nil {
 		return err
 	}
+	f.key = identity.TLSID(id.Public().TLS)
 	conn, err := f.cfg.Listen()
 	if err != nil {
 		return err
@@ -305,6 +314,7 @@ func (f *Follower) Status() Status {
 		Here: true, Move: st.Move, Other: st.Primary, Heard: f.heard, InContact: inContact(f.heard), Until: st.Until,
 		Lacks: lacking(st.Signed, f.has), Fetched: f.fetched.Load(), Refusal: f.refusal, Problem: f.problem,
 		TakingOver: f.wish != noWish || st.Phase != following, Undecided: !f.asked.IsZero() && st.Phase == following,
+		Loss: f.loss,
 	}
 }
 

@@ -11,11 +11,13 @@ import (
 const (
 	leaseWait    = 3 * time.Second // of an update; a lease that is on its way comes within it
 	askEvery     = 2 * time.Second // while the standby is silent
-	compareEvery = time.Minute     // once there is no standby any more
+	compareEvery = time.Minute     // while nothing is to be changed
 )
 
 // leased tells whether no standby can have begun by force. The lock is held.
-func (p *Primary) leased() bool { return !p.state.Leased || time.Now().Before(p.lease) }
+func (p *Primary) leased() bool {
+	return !p.state.Leased || p.state.Barred && p.tried || time.Now().Before(p.lease)
+}
 
 // renew extends the lease for an answer to a question that was sent at a time.
 func (p *Primary) renew(asked time.Time) {
@@ -85,17 +87,14 @@ func (p *Primary) pause() (resume func()) {
 	return func() { add(-1) }
 }
 
-// Job asks the directory for the lease while the standby is silent. It does nothing in an office that never had one.
+// Job asks the directory for the lease while the standby is silent, and sets and lifts its bar. It does nothing in an
+// office that never had one.
 func (p *Primary) Job() job.Job {
 	step := func(ctx context.Context) (time.Duration, error) {
-		p.mu.Lock()
-		s, silent := p.state, time.Since(p.heard) > askEvery
-		p.mu.Unlock()
-		switch {
-		case s.Leased && silent:
-			return askEvery, p.askDirectory(ctx)
+		defer p.takeTurn()()
+		switch s := p.now(); {
 		case s.Leased:
-			return askEvery, nil
+			return askEvery, p.watchStandby(ctx)
 		case s.Term > 0:
 			return compareEvery, p.askDirectory(ctx)
 		}
@@ -104,10 +103,43 @@ func (p *Primary) Job() job.Job {
 	return job.Job{Name: "standby/lease", Step: step, Wake: p.wake.Sent, Quiet: true}
 }
 
+// watchStandby is one pass of the job. The caller has the turn.
+func (p *Primary) watchStandby(ctx context.Context) error {
+	if err := p.doubtBar(); err != nil {
+		return err
+	}
+	p.mu.Lock()
+	silent := time.Since(p.heard) > askEvery
+	wanted := p.wantsBar()
+	due := wanted != p.state.Barred || wanted != isBar(p.state.Bar) || time.Since(p.compared) > compareEvery
+	p.mu.Unlock()
+	if !silent && !due {
+		return nil
+	}
+	err := p.askDirectory(ctx)
+	p.noteTried()
+	if err != nil || !due || !p.now().Left.IsZero() {
+		return err
+	}
+	p.compared = time.Time{}
+	if err := p.setBar(ctx, wanted); err != nil {
+		return err
+	}
+	p.compared = time.Now()
+	return nil
+}
+
+func (p *Primary) noteTried() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.tried = true
+	p.announce()
+}
+
 // askDirectory compares the terms. It renews the lease, or records that the office was taken over.
 func (p *Primary) askDirectory(ctx context.Context) error {
 	asked, n := time.Now(), p.node
-	term, err := readTerm(ctx, n.Registry, n.Office)
+	term, err := termOf(n.Registry, n.Office).read(ctx)
 	if err != nil {
 		return err
 	}
@@ -120,7 +152,7 @@ func (p *Primary) askDirectory(ctx context.Context) error {
 			return nil
 		})
 	case term < own.Term:
-		err = raiseTerm(ctx, n.Registry, n.Office, own.Term)
+		err = termOf(n.Registry, n.Office).raise(ctx, own.Term)
 	}
 	p.renew(asked)
 	return err

@@ -2,10 +2,12 @@ package standby
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"log/slog"
 	"net"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -20,6 +22,7 @@ import (
 
 const (
 	signInLife = 10 * time.Minute
+	surveyTime = 45 * time.Second // less than a proxy waits
 	maxForm    = 4 << 10
 	refresh    = "5" // seconds
 )
@@ -75,7 +78,7 @@ func (p *page) show(w http.ResponseWriter, l text.Lang, content ui.Page) {
 	frame := ui.Frame{
 		Lang: l, Site: ui.Desk, Path: pagePath, Now: time.Now(), CSS: ui.CSS(ui.Desk).Path,
 		Office: ui.Office{Code: office, Name: l.T("standby.of", office), Place: office},
-		Fresh:  ui.Fresh{Synced: s.Until, Cut: !s.InContact, Since: s.Heard},
+		Fresh:  ui.Fresh{Synced: s.Until, Cut: !s.InContact, Since: s.Heard, ReadOnly: true},
 	}
 	var b bytes.Buffer
 	if err := ui.Templates().Render(&b, frame, content); err != nil {
@@ -121,17 +124,23 @@ func (p *page) post(r *http.Request, l text.Lang) ui.Page {
 		if problem != "" {
 			return p.first(l, ui.Problem{Field: "login", Text: problem})
 		}
+		ctx, cancel := context.WithTimeout(r.Context(), surveyTime)
+		defer cancel()
+		if !p.f.Status().InContact {
+			p.f.awaitSurvey(ctx)
+		}
 		return p.offer(l, p.tickets.Put(id))
 	}
 	id, ok := p.tickets.Take(ticket)
 	if !ok {
 		return p.first(l, ui.Problem{Field: "login", Text: l.T("standby.again")})
 	}
-	force := r.PostFormValue("force") != ""
-	if err := p.f.TakeOver(force); err != nil {
+	order := Order{Force: r.PostFormValue("force") != "", RiskTwoWriters: r.PostFormValue("unplugged") != ""}
+	if err := p.f.TakeOver(order); err != nil {
 		return p.first(l, ui.Problem{Text: l.T("standby.no_copy")})
 	}
-	p.log.Warn("a takeover is ordered on the standby's page", "account", id, "force", force)
+	p.log.Warn("a takeover is ordered on the standby's page", "account", id, "force", order.Force,
+		"despite a bar", order.RiskTwoWriters)
 	return p.first(l)
 }
 
@@ -144,11 +153,37 @@ func (p *page) offer(l text.Lang, ticket string) ui.Page {
 		Button: l.T("standby.do"), Danger: true, Action: pathIn(l), Back: pathIn(l),
 		Hidden: []ui.Row{{Label: "ticket", Value: ticket}},
 	}
-	if !s.InContact {
-		ask.Warning = l.T("standby.loses", until, l.Number(int64(s.Lacks)))
-		ask.Help, ask.Hidden = l.T("standby.after"), append(ask.Hidden, ui.Row{Label: "force", Value: "yes"})
+	if s.InContact {
+		return ask
+	}
+	ask.Warning = l.T("standby.loses", until) + " " + lossIn(l, s.Loss)
+	ask.Help = l.T("standby.after")
+	ask.Hidden = append(ask.Hidden, ui.Row{Label: "force", Value: "yes"})
+	if s.Loss != nil && s.Loss.Barred {
+		ask.Text += " " + ask.Warning
+		ask.Warning = l.T("standby.barred")
+		ask.Button = l.T("standby.do_barred")
+		ask.Hidden = append(ask.Hidden, ui.Row{Label: "unplugged", Value: "yes"})
 	}
 	return ask
+}
+
+// lossIn words what the directory and the backup have told.
+func lossIn(l text.Lang, loss *Loss) string {
+	if loss == nil || loss.DirectoryProblem != "" {
+		return l.T("standby.loss_unknown")
+	}
+	all := []string{l.T("standby.loss_none")}
+	if loss.Dossiers > 0 {
+		all[0] = l.T("standby.loss_dossiers", l.Number(int64(loss.Dossiers)), strings.Join(loss.Codes, ", "))
+	}
+	if loss.Documents > 0 {
+		all = append(all, l.T("standby.loss_documents", l.Number(int64(loss.Documents))))
+	}
+	if loss.BackupProblem != "" {
+		all = append(all, l.T("standby.loss_backup"))
+	}
+	return strings.Join(all, " ")
 }
 
 // signIn returns who has signed in, or why nobody has.

@@ -33,6 +33,12 @@ type primaryState struct {
 	Addr string        `json:"addr,omitempty"`
 	// Leased is set before a standby gets its first row: from then on it may take over by force.
 	Leased bool `json:"leased,omitempty"`
+	// ReadsBar is set for a standby that asks for its bar before a takeover. Bar is the count that the directory is to
+	// have. Barred is set once it has confirmed an odd one, and Recovery is its last recovery before that.
+	ReadsBar bool   `json:"readsBar,omitempty"`
+	Bar      int64  `json:"bar,omitempty"`
+	Barred   bool   `json:"barred,omitempty"`
+	Recovery uint64 `json:"recovery,omitempty"`
 	// Left is when the office left this machine, and Forced tells how. Told is set once the follower knows it.
 	Left   time.Time `json:"left,omitzero"`
 	Forced bool      `json:"forced,omitempty"`
@@ -52,7 +58,7 @@ func (s primaryState) farewell(dir string) error {
 	if s.Forced {
 		return directory.Final(fmt.Errorf("the standby has taken this office over, as this machine learned on %s, "+
 			"so it stops for good. Its folder may hold the last actions before the takeover: "+
-			"once the office has compared its slips, delete it with motcua node wipe --data %s", at, dir))
+			"look at them with motcua node read, and then delete it with motcua node wipe --data %s", at, dir))
 	}
 	return directory.Final(fmt.Errorf("this office moved to %s on %s, so this machine stops for good. "+
 		"Once the office works there, delete its old data with motcua node wipe --data %s", s.Addr, at, dir))
@@ -65,13 +71,20 @@ type Primary struct {
 	gone chan struct{} // closed when the office has left
 	wake job.Signal
 
+	turn     chan struct{} // see takeTurn
+	compared time.Time     // when the directory last had the right bar; it needs the turn
+
 	mu      sync.Mutex
 	state   primaryState
 	changed chan struct{} // closed and replaced when anything here changes
 	lease   time.Time     // its end, by the monotonic clock
 	pausing int           // hand-overs that hold updates back
 	heard   time.Time
-	lag     lag // as of heard
+	lag     lag       // as of heard
+	started time.Time // of this run, or of its first standby's copy
+	// tried is set once this run has asked the directory, even in vain. Until then a bar does not replace the lease:
+	// a person may have overruled it while this machine was off.
+	tried bool
 }
 
 // Node is what a primary needs of the running node.
@@ -84,11 +97,20 @@ type Node struct {
 	Blobs    *blob.Store
 	Registry Registry
 	Log      *slog.Logger
+	// Recovered returns the epoch in which the directory was last recovered.
+	Recovered func() uint64
+}
+
+func newPrimary(dir string) *Primary {
+	return &Primary{
+		dir: dir, gone: make(chan struct{}), changed: make(chan struct{}), turn: make(chan struct{}, 1),
+		started: time.Now(),
+	}
 }
 
 // OpenPrimary reads the state in a locked data folder. Its error wraps [directory.ErrFinal] if the office has left.
 func OpenPrimary(dir string) (*Primary, error) {
-	p := &Primary{dir: dir, gone: make(chan struct{}), changed: make(chan struct{})}
+	p := newPrimary(dir)
 	if err := primaryFileIn(dir).Load(&p.state); err != nil {
 		return nil, err
 	}
@@ -149,6 +171,9 @@ func (p *Primary) change(edit func(*primaryState) error) error {
 	if leaves {
 		close(p.gone)
 	}
+	if next.Leased && !p.state.Leased {
+		p.started = time.Now()
+	}
 	p.state = next
 	p.listen()
 	p.announce()
@@ -165,7 +190,7 @@ func (p *Primary) Invite(ctx context.Context, move bool) (Invitation, error) {
 	term := int64(0)
 	if !move {
 		var err error
-		if term, err = readTerm(ctx, n.Registry, n.Office); err != nil {
+		if term, err = termOf(n.Registry, n.Office).read(ctx); err != nil {
 			return v, fmt.Errorf("invite a standby: the directory must be in reach: %w", err)
 		}
 	}
@@ -186,9 +211,26 @@ func (p *Primary) Invite(ctx context.Context, move bool) (Invitation, error) {
 
 func (p *Primary) key() digest.Digest { return identity.TLSID(p.node.Ring.Now().Public().TLS) }
 
-// Drop forgets the follower or the invitation. The office needs no lease any more.
-func (p *Primary) Drop(ctx context.Context) error {
-	_ = p.askDirectory(ctx) // it may know of a takeover; with the line cut, the person answers for that
+// barForGood makes sure that a standby has not taken over, and never will. The caller has the turn.
+func (p *Primary) barForGood(ctx context.Context) error {
+	if !p.now().Leased {
+		return nil
+	}
+	if err := p.askDirectory(ctx); err != nil || !p.now().Left.IsZero() {
+		return err
+	}
+	return p.setBar(ctx, true)
+}
+
+// Drop forgets the follower or the invitation. The office needs no lease any more. Without the directory, a standby is
+// dropped only if the caller risks two writers.
+func (p *Primary) Drop(ctx context.Context, riskTwoWriters bool) error {
+	defer p.takeTurn()()
+	if err := p.barForGood(ctx); err != nil && !riskTwoWriters && p.now().Left.IsZero() {
+		return fmt.Errorf("drop standby: the directory could not be asked whether the standby has taken over, so nothing "+
+			"has changed: %w.\nIf it has, both machines would give codes, and the work on this one would be lost. "+
+			"Make sure that it has not, switch it off, and repeat with --risk-two-writers", err)
+	}
 	err := p.change(func(s *primaryState) error {
 		switch {
 		case !s.Left.IsZero():
@@ -238,12 +280,26 @@ func (p *Primary) Status() *Status {
 	defer p.mu.Unlock()
 	s := &Status{
 		Move: p.state.Move, Other: p.state.Addr, Heard: p.heard, InContact: inContact(p.heard), Paused: !p.leased(),
-		Lacks: lacking(signed, p.lag.Signed),
+		Lacks: lacking(signed, p.lag.Signed), Barred: p.state.Barred,
 	}
 	if p.lag.Whole {
 		s.Until = p.heard.Add(-p.lag.Behind)
 	}
 	return s
+}
+
+// Paused tells whether the office stores no actions, for lack of a lease.
+func (p *Primary) Paused() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return !p.leased()
+}
+
+// StandbyDown tells whether the office has a standby that has been silent for a minute.
+func (p *Primary) StandbyDown() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.state.Leased && !p.state.Key.IsZero() && p.isDown()
 }
 
 // signedIn counts the records in a store's log; 0 where that is damaged, which package upkeep reports.

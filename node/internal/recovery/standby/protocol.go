@@ -38,7 +38,8 @@ const (
 type hello struct {
 	Purpose purpose `cbor:"1,keyasint"`
 	Secret  []byte  `cbor:"2,keyasint,omitempty"` // of the invitation
-	Addr    string  `cbor:"3,keyasint,omitempty"` // where the follower will serve
+	// Addr is where the follower will serve. One that reads bars repeats it with toFollow, where release 0.3 ignores it.
+	Addr string `cbor:"3,keyasint,omitempty"`
 }
 
 // welcome also answers a request for the office.

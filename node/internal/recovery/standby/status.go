@@ -18,6 +18,8 @@ type Status struct {
 	Lacks uint64 `json:"lacks"`
 	// Paused is set on an office that hears neither its standby nor the directory, and so stores no acts.
 	Paused bool `json:"paused,omitempty"`
+	// Barred is set on an office that has barred its standby, and so works offline without it.
+	Barred bool `json:"barred,omitempty"`
 
 	// The rest is known on the standby alone.
 	Fetched    int64  `json:"fetched,omitempty"` // bytes, since it started
@@ -26,6 +28,8 @@ type Status struct {
 	Problem    string `json:"problem,omitempty"` // of the last attempt to follow
 	// Undecided is set while the last answer of a hand-over is missing: the office may have left the other machine.
 	Undecided bool `json:"undecided,omitempty"`
+	// Loss is nil until somebody has asked for a takeover that the office's machine did not answer.
+	Loss *Loss `json:"loss,omitempty"`
 }
 
 // lag is the follower's answer to a heartbeat.

@@ -12,9 +12,15 @@ import (
 	"motcua/crypto/job"
 )
 
+// Order is what a person allows a takeover.
+type Order struct {
+	Force bool // to go on without the primary's answer
+	// RiskTwoWriters lets Force overrule a bar. The person answers for the primary's being off.
+	RiskTwoWriters bool
+}
+
 // TakeOver asks for the office, and returns at once: [Follower.Run] does the rest, or [Status.Refusal] says why not.
-// Without force it needs the primary's answer.
-func (f *Follower) TakeOver(force bool) error {
+func (f *Follower) TakeOver(o Order) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	switch {
@@ -22,7 +28,9 @@ func (f *Follower) TakeOver(force bool) error {
 		return errors.New("take over: this folder is that of a move, which ends by itself once the old machine runs")
 	case f.state.Until.IsZero():
 		return fmt.Errorf("take over: %w", ErrNoCopy)
-	case force:
+	case o.Force && o.RiskTwoWriters:
+		f.wish = despiteBar
+	case o.Force:
 		f.wish = byForce
 	default:
 		f.wish = max(f.wish, handOver)
@@ -94,14 +102,22 @@ func (f *Follower) followOrForce(ctx context.Context) error {
 		err = f.follow(ctx)
 	}
 	var wished wish
-	f.note(func() { wished = f.wish })
-	if err == nil || ctx.Err() != nil || wished == noWish || f.now().Move {
+	var surveying bool
+	f.note(func() { wished, surveying = f.wish, f.surveying })
+	if err == nil || ctx.Err() != nil || wished == noWish && !surveying || f.now().Move {
 		return err
 	}
 	why := err
 	_, dropped := errors.AsType[*refused](err)
-	if wished == byForce && !dropped {
-		if why = f.beginByForce(ctx); why == nil {
+	if !dropped {
+		f.survey(ctx)
+	}
+	f.note(func() { f.surveying = false })
+	if wished == noWish {
+		return err
+	}
+	if wished >= byForce && !dropped {
+		if why = f.beginByForce(ctx, wished == despiteBar); why == nil {
 			return nil
 		}
 	}
@@ -116,29 +132,99 @@ func (f *Follower) followOrForce(ctx context.Context) error {
 	return err
 }
 
-func (f *Follower) beginByForce(ctx context.Context) error {
-	if err := f.openCopy(ctx); err != nil {
-		return err
+var (
+	errDropped = errors.New("the office has dropped this standby, so its copy is out of date; wipe this folder")
+	errBarred  = errors.New("the office has gone on without this standby, or the directory was recovered and cannot " +
+		"tell, so the old machine may still work offline. Make sure that it is off and stays off, and repeat with " +
+		"--force --risk-two-writers")
+)
+
+// isBarred tells whether the primary may work without a lease.
+func (f *Follower) isBarred(ctx context.Context, p Province) (bool, error) {
+	bar, err := barOf(p, f.Office(), f.key).read(ctx)
+	if err != nil || isBar(bar) {
+		return isBar(bar), err
 	}
-	st, term := f.now(), int64(0)
-	err := f.cfg.Directory(CopyIn(f.cfg.Dir), func(r Registry) (err error) {
-		term, err = readTerm(ctx, r, st.Office)
-		return err
-	})
+	defer os.RemoveAll(f.path(scratchFolder))
+	return p.RecoveredSinceCopy(ctx, f.path(scratchFolder))
+}
+
+// mayForce fails with errDropped, errBarred, or because the directory does not answer.
+func (f *Follower) mayForce(ctx context.Context, p Province, overrules bool) error {
+	st := f.now()
+	term, err := termOf(p, st.Office).read(ctx)
+	if err == nil && term > st.Term && term != st.Claimed {
+		return errDropped
+	}
+	barred := false
+	if err == nil && !overrules {
+		barred, err = f.isBarred(ctx, p)
+	}
 	switch {
 	case err != nil:
 		return fmt.Errorf("without the directory nothing can stop the old machine; fix the connection, and repeat: %w", err)
-	case term > st.Term:
-		return errors.New("the office has dropped this standby, so its copy is out of date; wipe this folder")
+	case barred:
+		return errBarred
 	}
-	f.cfg.Log.Warn("this standby takes over by force", "has everything until", st.Until)
-	return f.save("fencing", func(st *followerState) { st.Phase, st.Term = fencing, st.Term+takeoverStep })
+	return nil
+}
+
+func (f *Follower) beginByForce(ctx context.Context, overrules bool) error {
+	if err := f.openCopy(ctx); err != nil {
+		return err
+	}
+	err := f.cfg.Province(CopyIn(f.cfg.Dir), func(p Province) error { return f.mayForce(ctx, p, overrules) })
+	if err != nil {
+		return err
+	}
+	f.cfg.Log.Warn("this standby takes over by force", "has everything until", f.now().Until, "despite a bar", overrules)
+	return f.save("fencing", func(st *followerState) {
+		st.Phase = fencing
+		st.Term += takeoverStep
+		st.Overrules = overrules
+	})
+}
+
+// claim raises the term between two readings of the bar. The first spares an office that has gone on while this
+// machine was off.
+func (f *Follower) claim(ctx context.Context, p Province) error {
+	st := f.now()
+	if err := f.mayForce(ctx, p, st.Overrules); err != nil {
+		return err
+	}
+	if err := f.step("before claimed"); err != nil {
+		return err
+	}
+	if err := termOf(p, st.Office).raise(ctx, st.Term); err != nil {
+		return err
+	}
+	if err := f.step("claimed"); err != nil {
+		return err
+	}
+	return f.mayForce(ctx, p, st.Overrules)
+}
+
+// withdraw ends a takeover that may not go on, and returns why.
+func (f *Follower) withdraw(why error) error {
+	term := f.now().Term
+	err := f.save("withdrawn", func(st *followerState) {
+		st.Phase = following
+		st.Term = term - takeoverStep
+		st.Claimed = term
+	})
+	if err != nil {
+		return err
+	}
+	f.note(func() { f.wish, f.refusal = noWish, why.Error() })
+	return why
 }
 
 // fence raises the term, and waits until every lease that was given before has ended.
 func (f *Follower) fence(ctx context.Context) error {
-	st := f.now()
-	err := f.cfg.Directory(CopyIn(f.cfg.Dir), func(r Registry) error { return raiseTerm(ctx, r, st.Office, st.Term) })
+	err := f.cfg.Province(CopyIn(f.cfg.Dir), func(p Province) error { return f.claim(ctx, p) })
+	if errors.Is(err, errBarred) || errors.Is(err, errDropped) {
+		return f.withdraw(err)
+	}
 	if err != nil {
 		return fmt.Errorf("tell the directory of the takeover: %w", err)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 )
 
@@ -23,23 +24,37 @@ type Registry interface {
 
 const termTime = 5 * time.Second // for one call
 
-func termTrack(office directory.OfficeCode, term int64) directory.Track {
-	return directory.Revocations(office, "machine", term, time.Now().Unix())
+// count is a number at the directory that only grows.
+type count struct {
+	registry Registry
+	office   directory.OfficeCode
+	name     string // it is stored
 }
 
-func readTerm(ctx context.Context, r Registry, office directory.OfficeCode) (int64, error) {
+func termOf(r Registry, office directory.OfficeCode) count { return count{r, office, "machine"} }
+
+// barOf is the bar of the follower with a key.
+func barOf(r Registry, office directory.OfficeCode, key digest.Digest) count {
+	return count{r, office, "standby " + key.String()}
+}
+
+func (c count) track(n int64) directory.Track {
+	return directory.Revocations(c.office, c.name, n, time.Now().Unix())
+}
+
+func (c count) read(ctx context.Context) (int64, error) {
 	ctx, cancel := context.WithTimeout(ctx, termTime)
 	defer cancel()
-	t, err := r.Lookup(ctx, termTrack(office, 0).Code)
+	t, err := c.registry.Lookup(ctx, c.track(0).Code)
 	if directory.CodeOf(err) == directory.NotFound {
 		return 0, nil
 	}
-	term, _ := t.Revocations()
-	return term, err
+	n, _ := t.Revocations()
+	return n, err
 }
 
-func raiseTerm(ctx context.Context, r Registry, office directory.OfficeCode, term int64) error {
+func (c count) raise(ctx context.Context, n int64) error {
 	ctx, cancel := context.WithTimeout(ctx, termTime)
 	defer cancel()
-	return r.Report(ctx, []directory.Track{termTrack(office, term)})
+	return c.registry.Report(ctx, []directory.Track{c.track(n)})
 }
