@@ -191,6 +191,8 @@ func (a *Auditor) foundOld(ctx context.Context, reports int64) error {
 		err := errors.Join(ledger.SetRestored(t, a.Now()), noteOldCopy(t, a.Now()))
 		if a.Directory.Predecessors(a.Code, a.Today()) == 0 || reports == 0 { // else it has a range of its own
 			err = errors.Join(err, a.setNumbersApart(t))
+		} else {
+			err = errors.Join(err, a.skipSheetNumbers(t, a.Now()))
 		}
 		return errors.Join(err, changeBookmark(t, func(m *bookmark) error {
 			m.Reports = max(m.Reports, reports)

@@ -206,7 +206,7 @@ func (a *Auditor) skipSheetNumbers(t *store.Tx, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	return t.Prints().LeaveOut(string(a.Code), now.Year(), gap)
+	return t.Prints().LeaveOut(string(a.Code), now.In(directory.Zone).Year(), gap)
 }
 
 // numbersFrom names the setting that says after which number those of a day begin.
