@@ -60,7 +60,7 @@ func (n *folder) noteProgram(t *store.Tx, s update.State) error {
 	return errors.Join(err, lastServed.Put(t, "", now))
 }
 
-// lacksBooks tells whether clerks may have numbered by hand under a program. Release 0.3 has brought the books. A build
+// lacksBooks tells whether clerks may have numbered by hand under a program. Release 0.3 brought the books. A build
 // without a release's version is suspect if it has served in between, and left no mark.
 func lacksBooks(p update.Program, last served) bool {
 	if semver.Compare(p.Version, "v0.1.0") >= 0 {

@@ -30,7 +30,7 @@ func read() *cli.Command {
 			defer claim.Restore() // the database makes files
 		}
 		return server.ReadLeft(ctx, cfg, func() {
-			fmt.Fprintf(std.Out, "ready: sign in at http://%s/vi/desk. No action is stored or sent. Ctrl-C ends it.\n", l.Addr())
+			fmt.Fprintf(std.Out, "ready: sign in at http://%s/vi/desk. No action is stored. Ctrl-C ends it.\n", l.Addr())
 		})
 	}
 	return c

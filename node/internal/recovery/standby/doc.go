@@ -20,10 +20,10 @@
 //
 // # The bar
 //
-// The directory keeps two counts that only grow: the office's term, and a bar for each standby. An odd bar forbids that
+// The directory keeps two counts that only grow: the office's term, and a bar for each standby. An odd bar denies that
 // standby a forced takeover. Both are tracks, so servers of every release keep them.
 //
-// To bar, the primary stores an odd count, reports it, and then reads the term. If the term is still its own, it stores
+// To bar, the primary stores an odd count, reports it, then reads the term. If the term is still its own, it stores
 // that it needs no lease. To take over, the follower raises the term, and then reads the bar. Each writes before it
 // reads, so at least one sees the other. If both do, both stop, and a person decides. To make that rare, each also
 // reads first.
