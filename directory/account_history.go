@@ -62,5 +62,14 @@ type Change struct {
 	Delegation string    `cbor:"12,keyasint,omitempty" json:"delegation,omitempty"`
 }
 
+// TouchesAccess tells whether somebody other than the owner has changed a way into the account, or its particulars.
+func (c Change) TouchesAccess() bool {
+	switch c.Act {
+	case ActReplaced, ActEdited, ActPasswordSet, ActResetIssued, ActFactorGone, ActProved:
+		return c.By.Province() || c.By.Account != "" && c.By.Account != c.Account
+	}
+	return false
+}
+
 // MaxHistory bounds how many lines of a history are returned at once, the newest.
 const MaxHistory = 1000

@@ -32,6 +32,9 @@ func (j *journey) counterKnows(open string, elsewhere *browser, office string) {
 	elsewhere.fill("Tên đăng nhập hoặc mã", account)
 	elsewhere.choose("Tôi đã đối chiếu")
 	elsewhere.press("Xác nhận tài khoản")
+	j.upper.open(j.url(office, "/vi/desk/confirmations"))
+	j.upper.press("Xác nhận việc này")
+	elsewhere.press("Tiếp tục")
 	elsewhere.sees("Đã xác nhận")
 	j.again(j.citizen, j.url(third, "/vi/dossiers/"+code), "Tiếp nhận tại quầy")
 }

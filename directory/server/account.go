@@ -85,7 +85,10 @@ func (s *accountService) history(t state.Reader, c caller, by command.By) ([]dir
 		return nil, false, err
 	}
 	lines, err := state.HistoryOf(t, a)
-	return lines, true, err
+	if err != nil {
+		return nil, false, err
+	}
+	return lines, true, nameOfficers(t, lines)
 }
 
 // params is the first of allParams. So a node that knows only logins lets people in by their numbers too.

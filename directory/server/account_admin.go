@@ -113,6 +113,9 @@ func (s *accountAdmin) decree(ctx context.Context, c command.Command) (directory
 	if err := c.Validate(); err != nil {
 		return directory.Account{}, directory.Errorf(c.Kind().String(), directory.Invalid, "%v", err)
 	}
+	if err := s.requireSecondOperator(ctx, c); err != nil {
+		return directory.Account{}, err
+	}
 	list, _, err := s.store.amend(ctx, cluster.NewRequest(), c)
 	if err != nil || len(list) == 0 {
 		return directory.Account{}, err

@@ -102,6 +102,7 @@ func TestEveryKindOfMessageFitsItsRegisteredTemplate(t *testing.T) {
 			n.Event, n.Office, n.Until = digest.Of([]byte{byte(i)}), `Sở "A" & <B> {code}`, time.Time{}
 			n.News = notice.ParseNews(r.Kind)
 			key := strings.NewReplacer("code_", "code.to_", "mandate_", "mandate.told_", "offer", "offers.told").Replace(r.Kind)
+			key = strings.Replace(key, "on_behalf", "behalf.told", 1)
 			if r.Kind == "trial" {
 				n = notice.Trial(text.VI, n.Office, "", asked.At)
 			} else if n.News == notice.None {
@@ -383,8 +384,8 @@ func TestAProvidersSettingsAreChangedAndChecked(t *testing.T) {
 
 func TestOnlyTheTemplatesOfTheChosenNewsAreNeeded(t *testing.T) {
 	g := notice.Gateway{URL: "vnpt+https://a.vn#template.asked=5", News: []string{"asked", "ready"}}
-	want := "ready arrived complaint complained filed trial code_confirm code_open code_phone code_recover " +
-		"mandate_ended mandate_given offer"
+	want := "ready arrived complaint complained filed trial on_behalf code_allow code_confirm code_open " +
+		"code_phone code_recover mandate_ended mandate_given offer"
 	if got := strings.Join(g.Unregistered(), " "); got != want {
 		t.Errorf("got %s", got)
 	}

@@ -18,6 +18,8 @@ type Template = sms.Template
 func wordings() map[string]Template {
 	code, mandate := []string{"otp", "ending"}, []string{"giver", "agent"}
 	return map[string]Template{
+		"behalf.told":        {Kind: "on_behalf", Params: []string{"action", "officer"}},
+		"code.to_allow":      {Kind: "code_allow", Params: []string{"otp", "action"}},
 		"code.to_confirm":    {Kind: "code_confirm", Params: code},
 		"code.to_open":       {Kind: "code_open", Params: code},
 		"code.to_phone":      {Kind: "code_phone", Params: code},

@@ -87,14 +87,20 @@ func (ac *Accounts) Shared(name string) bool {
 	if directory.Alias(name) == "" {
 		return false
 	}
+	ids, err := ac.Named(name)
+	return len(ids) > 1 || err != nil
+}
+
+// Named lists the accounts known here that a typed name means.
+func (ac *Accounts) Named(name string) (ids []directory.AccountID, _ error) {
 	known, errKnown := ac.accountsHere(name)
 	staff, err := ac.Rights.staffByAlias(name)
-	ids := map[directory.AccountID]bool{known.copy.ID: true, known.own.ID: true}
-	for _, a := range slices.Concat(known.copies, known.owns, staff) {
-		ids[a.ID] = true
+	for _, a := range slices.Concat([]directory.Account{known.copy, known.own}, known.copies, known.owns, staff) {
+		if a.ID != "" && !slices.Contains(ids, a.ID) {
+			ids = append(ids, a.ID)
+		}
 	}
-	delete(ids, "")
-	return len(ids) > 1 || errors.Join(errKnown, err) != nil
+	return ids, errors.Join(errKnown, err)
 }
 
 // MadeUpLogin is the login of somebody who chose none. The same seed gives the same login, so that a form which is

@@ -62,6 +62,7 @@ type Codes struct {
 // sending is the codes of one request. A family's telephone gets one for each account.
 type sending struct {
 	purpose string // the key of its words
+	about   string // what the message names in the place of the account
 	way     directory.Way
 	codes   map[string]directory.Account
 	tries   atomic.Int32
@@ -151,7 +152,7 @@ func (cd *Codes) send(ctx context.Context, l text.Lang, s *sending, all ...direc
 			return "", ErrManyCodes
 		}
 		code := newCode()
-		if err := line.Send(ctx, to, cd.message(l, s.purpose, code, a)); err != nil {
+		if err := line.Send(ctx, to, cd.message(l, s, code, a)); err != nil {
 			return "", cd.notSent(err)
 		}
 		s.codes[code] = a
@@ -187,12 +188,12 @@ func newCode() string {
 }
 
 // message names the account by the end of its number, which is enough within a family.
-func (cd *Codes) message(l text.Lang, purpose, code string, a directory.Account) notice.Notice {
+func (cd *Codes) message(l text.Lang, s *sending, code string, a directory.Account) notice.Notice {
 	ac, whose := cd.proofs.Accounts, cmp.Or(a.Identity, a.Login)
 	return notice.Notice{
 		Event: digest.Of([]byte(rand.Text())), At: ac.Now(), Lang: l,
 		Office: ac.Ref(string(ac.Code), ac.Today()).Name.In(string(l)),
-		Words:  notice.Worded(l, "code.subject", purpose, code, whose[len(whose)-3:]),
+		Words:  notice.Worded(l, "code.subject", s.purpose, code, cmp.Or(s.about, whose[len(whose)-3:])),
 	}
 }
 
@@ -215,6 +216,16 @@ func (cd *Codes) use(ticket, purpose, typed string, do func(directory.Account, d
 		return nil
 	}
 	return ErrWrongCode
+}
+
+// SentTo lists the accounts whose codes were sent under a ticket.
+func (cd *Codes) SentTo(ticket string) (ids []directory.AccountID) {
+	if s, ok := cd.sent.Get(ticket); ok {
+		for _, a := range s.codes {
+			ids = append(ids, a.ID)
+		}
+	}
+	return ids
 }
 
 // Confirm takes the code of AskToConfirm.

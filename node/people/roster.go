@@ -29,6 +29,9 @@ func (rt *Rights) staffHere() (out []directory.Account, err error) {
 	return out, err
 }
 
+// Staff lists the accounts that have a role here today.
+func (rt *Rights) Staff() ([]directory.Account, error) { return rt.staffHere() }
+
 // everyStaff are the accounts that have, or ever had, a role here, disabled ones too, by name.
 func (rt *Rights) everyStaff() (out []directory.Account, err error) {
 	err = rt.Store.View(func(t *store.Tx) error {

@@ -3,6 +3,7 @@ package people
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"slices"
 	"time"
 
@@ -163,6 +164,23 @@ func newResetCode(now time.Time) ResetCode {
 	var random [10]byte
 	rand.Read(random[:])
 	return ResetCode{Code: directory.OneTimeCode(random), Until: now.Add(resetLife).Truncate(time.Minute)}
+}
+
+// ToReset finds the account of a login for the office's admin: at the directory, or else among this node's copies.
+// It is the zero account if neither has it.
+func (s *Staff) ToReset(ctx context.Context, actor directory.Account, login string) (directory.Account, error) {
+	if err := s.Rights.RequireAdmin("reset", actor); err != nil {
+		return directory.Account{}, err
+	}
+	all, err := (&Proofs{s.Accounts}).find(ctx, login)
+	if len(all) > 0 && all[0].Login == login {
+		return all[0], nil
+	}
+	if err != nil && !errors.Is(err, errNoProofs) { // the owner could not be told
+		return directory.Account{}, err
+	}
+	known, err := s.Accounts.accountsHere(login)
+	return known.copy, err
 }
 
 // IssueReset makes a code for this office's staff by id, or for a citizen at the desk by login.

@@ -98,7 +98,8 @@ func TestTheAdminLooksAfterStaff(t *testing.T) {
 	if hoa.get("/vi/desk/account"); strings.Contains(hoa.text(), "Được ủy quyền") {
 		t.Error("a delegation goes on after its end")
 	}
-	b.get("/vi/desk/staff/id-lan").link("/reset").fill("/reset").sees("Mã đặt lại mật khẩu", "Cán bộ lan", "26/11/2026")
+	b.get("/vi/desk/staff/id-lan").link("/reset").fill("/reset").confirmedBy(hoa).
+		sees("Mã đặt lại mật khẩu", "Cán bộ lan", "26/11/2026")
 	code, again := codeText.FindString(b.text()), b.path
 	if b.get(again); strings.Contains(b.text(), code) {
 		t.Error("the code is shown twice")
@@ -166,7 +167,7 @@ func TestTheOwnerIsToldOfACode(t *testing.T) {
 	n := p.nodes[commune]
 	n.registered(t, "hai")
 	admin := n.officer(t, "quan.tri")
-	admin.get("/vi/desk/staff/reset").fill("/reset", "login", "hai").sees("Mã đặt lại mật khẩu")
+	admin.get("/vi/desk/staff/reset").fill("/reset", "login", "hai").secondedAt(n).sees("Mã đặt lại mật khẩu")
 	code := codeText.FindString(admin.text())
 	b := n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password",
 		password).sees("Gần đây có mã đặt lại mật khẩu")
@@ -363,6 +364,7 @@ func TestLogsNameNobody(t *testing.T) {
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	p.staff("hoa.tran", commune)
+	p.staff("vinh", commune)
 	n := p.nodes[commune]
 	n.background(t)
 	hoa := n.officer(t, "hoa.tran")
@@ -370,7 +372,7 @@ func TestLogsNameNobody(t *testing.T) {
 	b := n.officer(t, "quan.tri")
 	b.get("/vi/desk/staff/id-hoa.tran/disable").fill("/disable", "reason", "Nghỉ hưu trước tuổi")
 	b.get("/vi/desk/staff/id-hoa.tran/enable").fill("/enable", "reason", "nhầm")
-	b.get("/vi/desk/staff/id-hoa.tran/reset").fill("/reset")
+	b.get("/vi/desk/staff/id-hoa.tran/reset").fill("/reset").confirmedBy(n.officer(t, "vinh"))
 	reset := codeText.FindString(b.text())
 	hai := n.registered(t, "hai.nguyen")
 	hai.get("/vi/account/profile").fill("/profile", "phone", "0905999888", "email", "hai@vidu.vn", "address",

@@ -284,8 +284,10 @@ func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
 
 	p.staff("huyen", district)
 	desk := p.nodes[district].officer(t, "huyen").get(counterPath).link("/counter/account")
-	desk.enter("identity", sauCard, "account", id, "seen", "true").says("Không thấy tài khoản")
-	desk.enter("identity", haiCard, "seen", "").enter().says("Đối chiếu thẻ").enter("seen", "true").sees("Đã xác nhận")
+	desk.enter("identity", sauCard, "account", id, "seen", "true").secondedAt(p.nodes[district]).
+		says("Không thấy tài khoản")
+	desk.enter("identity", haiCard, "seen", "").enter().says("Đối chiếu thẻ").enter("seen", "true")
+	desk.secondedAt(p.nodes[district]).sees("Đã xác nhận")
 	for _, up := range []bool{false, true, true} {
 		p.setLine(commune, up)
 		p.nodes[district].Links.Tell(t.Context(), replication.Name(commune), replication.Name(island))
@@ -299,7 +301,7 @@ func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
 	p.carry()
 
 	b.get(counterPath+"/account").enter("identity", haiNumber, "account", "HAI", "seen", "true")
-	b.sees("đã vào tài khoản: 2", "cơ quan cũ: 1")
+	b.secondedAt(p.nodes[commune]).sees("đã vào tài khoản: 2", "cơ quan cũ: 1")
 	b.get(counterPath).enter("identity", haiCard, "q", "1.001653").confirms().enter().sees("-0003")
 	all := p.nodes[commune].roots()
 	if all[0].Length != 3 || all[0].Status != dossier.StatusStopped ||

@@ -112,20 +112,26 @@ func (w *entranceWorld) lostPasswordAtADesk(t *testing.T) {
 	}
 	desk := w.a.desk(t, "desk").get("/en/desk/menu").link("/desk/identity").submit("identity", scan).sees("… 021")
 	desk.submit("phone", "", "do", "reset").says("There is a problem").submit("phone", "", "seen", "desk")
+	w.b.signIn(t, "0905000021", password).isAt("/en/dossiers")
+	w.seconded(desk)
 	w.b.signIn(t, "0905000021", password).says("is not right")
-	w.useDeskCode(t, desk, "056190000021").sees("Proved at a one-stop desk", ownerName)
+	w.useDeskCode(t, desk, "056190000021").sees("Proved at a one-stop desk", ownerName).
+		link("/history").sees("Cán bộ desk")
 }
 
 func (w *entranceWorld) deskAgainstClaimer(t *testing.T) {
 	claimer := w.a.register(t, "Lê Văn Khác", "056190000031", "0905000031", "login", "khac")
 	desk := w.a.desk(t, "desk").get("/en/desk/identity").submit("identity", "056190000031")
-	desk.submit("name", ownerName, "do", "reset", "seen", "chip").says("another person’s name")
-	w.useDeskCode(t, desk.submit("phone", "0905000032", "do", "open"), "056190000031").sees("by the card’s chip")
+	desk.submit("name", ownerName, "do", "reset", "seen", "chip")
+	w.seconded(desk).says("another person’s name")
+	w.seconded(desk.submit("phone", "0905000032", "do", "open"))
+	w.useDeskCode(t, desk, "056190000031").sees("by the card’s chip")
 	claimer.get("/en/account").sees("another account proved")
 
 	desk.get("/en/desk/identity").submit("identity", "056090000033", "login", "khac")
-	desk.submit("name", "Lê Văn Khác", "do", "prove", "seen", "desk").sees("is proved")
-	claimer.get("/en/account").sees("056090000033", "Proved").link("/history").sees("Identity number lost")
+	desk.submit("name", "Lê Văn Khác", "do", "prove", "seen", "desk")
+	w.seconded(desk).sees("is proved")
+	claimer.get("/en/account").sees("056090000033", "Proved").link("/history").sees("Identity number lost", "Cán bộ desk")
 }
 
 func (w *entranceWorld) nationalIdentity(t *testing.T) {
@@ -272,7 +278,8 @@ func (w *entranceWorld) lineCut(t *testing.T) {
 	w.order(w.a.Admin(), "/line", map[string]bool{"up": false})
 	w.a.signIn(t, "0905000081", password).sees(ownerName)
 	desk := w.a.desk(t, deskIdentity).get("/en/desk/counter/account")
-	desk.submit("identity", "056190000081", "account", "ngoc81", "seen", "yes").sees(ownerName)
+	desk.submit("identity", "056190000081", "account", "ngoc81", "seen", "yes")
+	w.seconded(desk).sees(ownerName)
 	w.b.signIn(t, "0905000081", password).get("/en/account").sees("Not proved")
 	w.order(w.a.Admin(), "/line", map[string]bool{"up": true})
 	w.a.Office().Proofs.Report(t.Context())

@@ -23,7 +23,7 @@ func (w *entranceWorld) namesakeAtADesk(t *testing.T) {
 	w.a.register(t, ownerName, "056190000112", "0905000112", "login", "ngoc112")
 	reset := func(number string) *browser {
 		b := w.a.desk(t, "desk").get("/en/desk/identity").submit("identity", number, "login", "ngoc112")
-		return b.sees("has another number").submit("name", ownerName, "do", "reset", "seen", "desk")
+		return w.seconded(b.sees("has another number").submit("name", ownerName, "do", "reset", "seen", "desk"))
 	}
 	reset("056185004567").says("another person’s name")
 	w.a.signIn(t, "056190000112", password).sees(ownerName)
@@ -98,8 +98,8 @@ func (w *entranceWorld) mandatesAfterRecovery(t *testing.T) {
 	owner := w.a.register(t, ownerName, number, "0905000250")
 	owner.get("/en/account").link("/confirm/phone").fill("phone").submit("code", w.code(t, phone))
 	atDesk := func(do string) *browser {
-		return w.a.desk(t, "desk").get("/en/desk/identity").submit("identity", number).
-			submit("name", ownerName, "do", do, "seen", "desk")
+		b := w.a.desk(t, "desk").get("/en/desk/identity").submit("identity", number)
+		return w.seconded(b.submit("name", ownerName, "do", do, "seen", "desk"))
 	}
 	atDesk("prove").sees("is proved")
 	form := owner.get("/en/mandates/give").form("/give")
@@ -118,6 +118,31 @@ func (w *entranceWorld) mandatesAfterRecovery(t *testing.T) {
 	w.b.signIn(t, number, password).isAt("/en/dossiers")
 
 	desk := w.a.desk(t, "desk").get("/en/desk/mandates").submit("identity", number, "seen", "true").link("/give")
-	desk.submit("giver", ownerName, "name", lanName, "identity", lanNumber, "matter", "*", "power", "send").sees()
+	desk.submit("giver", ownerName, "name", lanName, "identity", lanNumber, "matter", "*", "power", "send")
+	w.seconded(desk).sees()
 	w.code(t, phone)
+}
+
+func TestBehalfAnOfficerIsToldOfAResetByProvinceIT(t *testing.T) {
+	w := newEntranceWorld(t)
+	n := &node{Office: w.a.Office()}
+	look := func() {
+		n.Accounts.RefreshStaff(t.Context())
+		n.doJob(t, "behalf/staff")
+	}
+	look()
+	const own = "chu.tich@example.vn"
+	w.a.desk(t, "signatory").get("/en/desk/account/profile").submit("email", own).sees(own)
+	look()
+	w.order(w.directory, "/account/edit", map[string]any{"who": "signatory", "profile": map[string]string{"email": ""}})
+	w.order(w.directory, "/account/reset", map[string]string{"who": "signatory"})
+	look()
+	select {
+	case m := <-w.told:
+		if m.To != own {
+			t.Errorf("the notice went to %s, want the earlier address", m.To)
+		}
+	case <-time.After(time.Minute):
+		t.Error("nobody is told")
+	}
 }

@@ -23,6 +23,7 @@ import (
 
 	"motcua/crypto/identity"
 	"motcua/directory"
+	"motcua/directory/fold"
 	"motcua/directory/khanhhoa"
 	dirserver "motcua/directory/server"
 	"motcua/node/finder"
@@ -47,6 +48,7 @@ type entranceWorld struct {
 	door, nation  string
 	doorOff, dark atomic.Bool
 	letters       chan mailbox.Message
+	told          chan mailbox.Message // of actions in a person's name, which a job sends
 	notices       notice.Settings
 }
 
@@ -113,11 +115,18 @@ func serveUnless(off *atomic.Bool, l net.Listener, h http.Handler) {
 }
 
 func newEntranceWorld(t *testing.T) *entranceWorld {
-	w := &entranceWorld{t: t, letters: make(chan mailbox.Message, 100)}
+	w := &entranceWorld{t: t, letters: make(chan mailbox.Message, 100), told: make(chan mailbox.Message, 100)}
 	doorListener, doorURL := w.tcp(2)
 	w.door = doorURL
 	w.found()
-	box := &mailbox.Box{Take: func(m mailbox.Message) error { w.letters <- m; return nil }}
+	box := &mailbox.Box{Take: func(m mailbox.Message) error {
+		if strings.Contains(fold.Plain(m.Text), "nhan danh") {
+			w.told <- m
+		} else {
+			w.letters <- m
+		}
+		return nil
+	}}
 	sms, smsURL := w.tcp(1)
 	mail, _ := w.tcp(1)
 	go http.Serve(sms, box)
@@ -148,7 +157,7 @@ func (w *entranceWorld) found() {
 		Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), Calendar: new(khanhhoa.Calendar()),
 		Annexes: []directory.Annex{{Name: front.Annex, Body: []byte(`{"address": "` + w.door + `"}`)}},
 	})
-	for i, role := range []directory.Role{directory.DeskOfficer, directory.Admin} {
+	for i, role := range []directory.Role{directory.DeskOfficer, directory.Admin, directory.Signatory} {
 		w.order(w.directory, "/account", dirserver.AccountRequest{Verifier: verifier, Account: directory.Account{
 			ID: directory.AccountID(role), Login: string(role), Kind: directory.Staff, Name: "Cán bộ " + string(role),
 			Identity: fmt.Sprint(deskIdentity[:11], i+1), Grants: []directory.Grant{{Office: commune, Role: role}},
@@ -239,6 +248,12 @@ func (n *realNode) signIn(t *testing.T, name, password string) *browser {
 func (n *realNode) desk(t *testing.T, name string) *browser {
 	t.Helper()
 	return n.browser(t).get("/en/desk/sign-in").fill("/sign-in", "login", name, "password", password).sees()
+}
+
+// seconded has the signatory confirm what a page of the desk asks for.
+func (w *entranceWorld) seconded(b *browser) *browser {
+	b.t.Helper()
+	return b.confirmedBy(w.a.desk(b.t, "signatory"))
 }
 
 // submit sends the form that has a field.

@@ -91,7 +91,7 @@ func TestFilingFromTheFileOfAnotherAsksForWhom(t *testing.T) {
 func TestFilingUnderAMandateEndsAtADesk(t *testing.T) {
 	n := family(t).nodes[commune]
 	desk := n.officer(t, "xa").get("/vi/desk/mandates").enter("identity", sauCard, "seen", "true").link("/give")
-	desk.enter("name", lanName, "identity", lanNumber, "matter", mandate.EveryMatter, "power", "send")
+	desk.enter("name", lanName, "identity", lanNumber, "matter", mandate.EveryMatter, "power", "send").secondedAt(n)
 	mandate := mandateCode.FindString(desk.sees().body)
 	lan := n.portalOf(t, "lan").beginsFor(mandate, funeral, commune)
 	at := lan.path

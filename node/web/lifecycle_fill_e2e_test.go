@@ -235,6 +235,7 @@ func (w *fullProvince) stopPlot() {
 func (w *fullProvince) giveMandate() {
 	b := w.clerk.get("/vi/desk/mandates").enter("identity", sauCard).enter("seen", "true").link("/give")
 	b.enter("name", "nguyen van hai", "identity", haiNumber, "matter", "social_protection", "power", "send")
+	b.confirmedBy(w.chair)
 	w.expect("mandate/copies", portalPage("sau", "/mandates"), mandateCode.FindString(b.sees().body))
 	b.link("/end").enter().sees()
 }
@@ -338,6 +339,9 @@ func (w *fullProvince) report() {
 
 func (w *fullProvince) answerForData() {
 	w.clerk.get("/vi/desk/personal").fill("/desk/personal", "identity", sauNumber, "name", sauName, "seen", "true").sees()
+	w.clerk.confirmedBy(w.chair).sees()
+	w.noteFilled()
+	w.expect("behalf/records", ownData("sau"), "có Cán bộ vinh xác nhận")
 	w.expect("personal/visits", ownData("sau"), "Cán bộ xa")
 	query := breach.Query{Account: "vinh", From: "2026-11-25", To: "2026-11-25", By: "Thanh tra"}
 	_, err := exposure.Assess(w.t.Context(), w.node.Office, query)

@@ -146,7 +146,7 @@ var (
 	// crawled are the links that lead to records, and not to the catalogue.
 	crawled = regexp.MustCompile(`^/vi/(desk|dossiers|papers|results|mandates|complaints|account|receipts)`)
 	// ofSession are pages that differ with each sign-in.
-	ofSession = regexp.MustCompile(`/account$|/account/factors/`)
+	ofSession = regexp.MustCompile(`/account$|/account/factors/|/sign-in-log$`)
 	// variable are the parts in which addresses of one kind differ.
 	variable = regexp.MustCompile(`\?.*|[^/?]*\d[^/?]*`)
 )

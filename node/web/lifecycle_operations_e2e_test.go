@@ -268,7 +268,7 @@ func (w *fullProvince) mergeAndUndo() {
 		writes: []string{
 			"hand-over", "log", "parcels received", "offers/since-merger",
 			"deposits/all", "outage/all", // the successor enters the holds and the open outages that it has taken
-			"standing/", "program-key/", // the readers sign in
+			"standing/", "signinlog/entries", "program-key/", // the readers sign in
 		},
 		removes: func(fact) bool { return false },
 	})

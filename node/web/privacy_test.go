@@ -156,7 +156,8 @@ func TestADeskServesTheHolderOfACard(t *testing.T) {
 	p.staff("huyen", district)
 	clerk := p.nodes[district].officer(t, "huyen").get("/vi/desk/personal")
 	clerk.fill("/desk/personal", "identity", "056 185 000 123", "name", "nguyen van hai").says("Phải xem thẻ")
-	clerk.fill("/desk/personal", "seen", "true").sees(code, "Xem danh sách dữ liệu")
+	clerk.fill("/desk/personal", "seen", "true").lacks(code)
+	clerk.secondedAt(p.nodes[district]).sees(code, "Xem danh sách dữ liệu")
 	visit := clerk.path
 	if files, complete := unpacked(t, clerk.fill(visit)); !complete || len(files) != 3 {
 		t.Errorf("%d files: %s", len(files), files["data.json"])
@@ -172,8 +173,10 @@ func TestADeskServesTheHolderOfACard(t *testing.T) {
 	}
 	clerk.get(visit).sees("Lượt tra đã hết").lacks(code)
 	clerk.fill("/desk/personal", "identity", "056185000123", "name", "Nguyễn Văn Hải", "seen", "true")
-	clerk.link("/close").fill("/close").says("Chỉ đóng khi")
-	clerk.fill("/close", "asked", "true").sees("Đã đóng tài khoản", "Không có tài khoản nào", code)
+	clerk.secondedAt(p.nodes[district]).link("/close").fill("/close").says("Chỉ đóng khi")
+	clerk.fill("/close", "asked", "true")
+	hai.in("/vi/account", true)
+	clerk.secondedAt(p.nodes[district]).sees("Đã đóng tài khoản", "Không có tài khoản nào", code)
 	hai.in("/vi/account", false)
 }
 

@@ -105,7 +105,8 @@ func TestAResetNamesThePerson(t *testing.T) {
 	p.nodes[island].registered(t, "hai")
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/staff/reset")
 	p.advance(time.Hour) // the admin has to show the password again, and the form is kept
-	xa.fill("/staff/reset", "login", "hai").signInAs("xa").fill("/staff/reset").sees("Nguyễn Văn Hải", "056185000123")
+	xa.fill("/staff/reset", "login", "hai").signInAs("xa").fill("/staff/reset")
+	xa.secondedAt(p.nodes[commune]).sees("Nguyễn Văn Hải", "056185000123")
 }
 
 func TestAResetThatIsRefusedSaysWhy(t *testing.T) {
@@ -114,8 +115,8 @@ func TestAResetThatIsRefusedSaysWhy(t *testing.T) {
 	p.accounts["xa"] = withRole(p.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
 	p.accounts["hai"] = directory.Account{ID: "hai", Login: "hai", Disabled: true}
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/staff/reset")
-	xa.fill("/staff/reset", "login", "khong.ai").says("Không có tên đăng nhập này")
-	xa.fill("/staff/reset", "login", "hai").says("đang bị khóa")
+	xa.fill("/staff/reset", "login", "khong.ai").secondedAt(p.nodes[commune]).says("Không có tên đăng nhập này")
+	xa.fill("/staff/reset", "login", "hai").secondedAt(p.nodes[commune]).says("đang bị khóa")
 }
 
 // TestFormsUnderAHostName: without Sec-Fetch-Site, as over plain HTTP, the origin decides.

@@ -99,7 +99,7 @@ func TestAMandateFromADeskHoldsAtPortalAndCounterUntilItIsEnded(t *testing.T) {
 	far := p.nodes[island].officer(t, "dao").get(counterPath).link("/desk/mandates")
 	far.enter("identity", sauCard).says("Đối chiếu").enter("seen", "true").link("/give").holds("giver", sauName)
 	far.enter("name", "nguyen van hai", "identity", haiNumber, "matter", "social_protection", "power", "send")
-	code := mandateCode.FindString(far.sees("Đang có hiệu lực").body)
+	code := mandateCode.FindString(far.secondedAt(p.nodes[island]).sees("Đang có hiệu lực").body)
 
 	desk := p.nodes[commune].officer(t, "xa")
 	comes := func() *browser {

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/front"
+	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
@@ -24,21 +25,26 @@ type entrance struct {
 	passkeys passkeyPages
 	codes    CodePages
 	cards    cardPages
+	behalf   BehalfPages
 	tools    *toolPages
 }
 
 func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 	o, e := h.Office, new(entrance)
 	tools := &sso.Tools{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
+	codes := people.NewCodes(&o.Proofs, o.Notifier.Carrier, h.Limiter)
 	*e = entrance{
+		behalf: BehalfPages{Service: &behalf.Service{
+			Premises: o.Premises, Proofs: &o.Proofs, Rights: &o.Rights, Codes: codes, Notifier: &o.Notifier,
+		}},
 		signIn: SignInPages{
 			Accounts: &o.Accounts, auth: h.Auth, Limiter: h.Limiter, sessions: h.Sessions, signIns: &o.SignIns,
 			signer: h.Signer, door: &e.door, national: &e.national, passkeys: &e.passkeys, slots: slots,
-			codes: &e.codes,
+			codes: &e.codes, log: factors.log,
 		},
 		door: frontPages{
 			edition: h.Edition, auth: h.Auth, here: o.Code, offices: h.Offices, sessions: h.Sessions,
-			signIns: &o.SignIns, today: o.Today, office: front.NewOffice(&e.door, o.Now),
+			signIns: &o.SignIns, today: o.Today, office: front.NewOffice(&e.door, o.Now), log: factors.log,
 		},
 		national: nationalIdentityPages{
 			factors: factors, links: &o.Links, proofs: &o.Proofs, settings: sso.National{Premises: o.Premises},
@@ -49,12 +55,12 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 			signIn: &e.signIn,
 		},
 		codes: CodePages{
-			Codes: people.NewCodes(&o.Proofs, o.Notifier.Carrier, h.Limiter), national: &e.national,
+			Codes: codes, national: &e.national,
 			Repeats: h.Repeats, signIn: &e.signIn, sends: o.Notifier.SendsCodes,
 		},
 		cards: cardPages{
 			codes: session.NewShelf[people.ResetCode](o.Now, people.AccountFresh), door: &e.door, links: &o.Links,
-			proofs: &o.Proofs, repeats: h.Repeats, roles: o.Roles,
+			proofs: &o.Proofs, repeats: h.Repeats, roles: o.Roles, behalf: &e.behalf,
 		},
 		tools: newToolPages(tools, &e.door, h.Auth, h.Repeats),
 	}
@@ -155,6 +161,7 @@ func refusedWays(c *site.Request, p ui.Ways, field string, err error) error {
 	for cause, key := range map[error]string{
 		people.ErrNotSent: "code.not_sent", people.ErrManyCodes: "code.many", people.ErrWrongCode: "code.wrong",
 		people.ErrOldCode: "code.old", people.ErrOtherPerson: "card.other_person", session.ErrKey: "passkey.refused",
+		behalf.ErrUnconfirmed: "behalf.not_yet",
 	} {
 		if errors.Is(err, cause) {
 			return showWays(c, p, ui.Problem{Field: field, Text: c.Lang.T(key)})

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
@@ -17,6 +18,7 @@ import (
 
 // cardPages let any desk officer find the account of somebody who shows the card, prove it, and give it back.
 type cardPages struct {
+	behalf  *BehalfPages
 	codes   *session.Shelf[people.ResetCode]
 	door    *frontPages
 	links   adopter
@@ -77,18 +79,24 @@ func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.V
 	if len(faults) > 0 {
 		return showWays(c, p, faults...)
 	}
-	code, err := h.repeats.Once(c.R.Context(), "card/"+c.Token(officer, v), func() (_ string, err error) {
+	code, err := h.repeats.Once(c.R.Context(), "card/"+c.Token(officer, v), func() (code string, err error) {
 		if string(a.ID) != v.Get("found") {
 			return "", errOtherAccount
 		}
-		if do == CardOpen {
-			if a, err = h.proofs.Open(c.R.Context(), s, to, ""); err != nil {
-				return "", err
+		err = h.behalf.Do(c, officer, cardAction(do, a, s, to), func() (err error) {
+			if do == CardOpen {
+				if a, err = h.proofs.Open(c.R.Context(), s, to, ""); err != nil {
+					return err
+				}
 			}
-		}
-		return h.prove(c, officer, a, s, do != CardProve)
+			code, err = h.prove(c, officer, a, s, do != CardProve)
+			return err
+		})
+		return code, err
 	})
 	switch {
+	case errors.Is(err, ErrAsked):
+		return nil
 	case errors.Is(err, errOtherAccount):
 		return showWays(c, p, ui.Problem{Text: c.Lang.T("card.changed")})
 	case directory.CodeOf(err) == directory.Exhausted:
@@ -97,6 +105,17 @@ func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.V
 		return refusedWays(c, p, "do", err)
 	}
 	return c.RedirectDone(path.Join("/desk/identity", code), "proved")
+}
+
+func cardAction(do string, a directory.Account, s people.Shown, to people.Contact) behalf.Action {
+	if do == CardOpen {
+		return behalf.Action{Kind: behalf.OpenAccount, Name: s.Name, Identity: s.Identity, Detail: to.Phone}
+	}
+	kind := behalf.ProveAccount
+	if do == CardReset {
+		kind = behalf.ResetPassword
+	}
+	return behalf.Action{Kind: kind, Name: s.Name, Identity: s.Identity, Account: a, Detail: a.Login}
 }
 
 // prove returns the name under which the reset code waits to be shown, "" where there is none.

@@ -3,12 +3,14 @@ package account
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/http"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
@@ -85,6 +87,9 @@ func (h *CodePages) recover(c *site.Request) error {
 		a, err = h.Codes.Recover(c.R.Context(), ticket, v.Get("code"), v.Get("new"))
 		return "", err
 	})
+	if errors.Is(err, people.ErrWrongCode) {
+		h.signIn.log.Failed(c.R.Context(), signinlog.SentCode, c.Origin(), h.Codes.SentTo(ticket)...)
+	}
 	switch {
 	case err != nil:
 		return refusedWays(c, e.ForgotCode(), "code", err)
@@ -92,7 +97,7 @@ func (h *CodePages) recover(c *site.Request) error {
 		c.SetNotice(e.To("/sign-in"), "reset")
 		return goTo(c, e.To("/sign-in"))
 	}
-	return h.signIn.enter(c, a, e.Next, "recovered")
+	return h.signIn.enter(c, a, signinlog.SentCode, e.Next, "recovered")
 }
 
 func contactPage(c *site.Request, a directory.Account) (ui.Ways, directory.Way) {

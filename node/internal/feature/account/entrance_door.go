@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/front"
+	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
@@ -19,6 +20,7 @@ const tripCookie = "motcua-trip"
 
 // frontPages share a citizen's session with the province's one address: see package front.
 type frontPages struct {
+	log      signinlog.Log
 	edition  site.Edition
 	auth     *site.Auth
 	here     directory.OfficeCode
@@ -170,6 +172,7 @@ func (d *frontPages) back(c *site.Request) error {
 	if !ok {
 		return goTo(c, trip.Out)
 	}
+	d.log.Succeeded(c.R.Context(), signinlog.OtherPortal, c.Origin(), a.ID)
 	c.SetSession(lent, s)
 	done, err := d.auth.ClaimVisit(c, a)
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/provider/techid"
+	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/openid"
@@ -64,7 +65,7 @@ func (h *nationalIdentityPages) enter(c *site.Request, a directory.Account, v vi
 	if err := h.techIDs.Keep(c.R.Context(), a, v.techID); err != nil {
 		c.Log.Warn("the id of a national account was not kept", "account", a, "err", err)
 	}
-	return h.signIn.enter(c, a, next, notice)
+	return h.signIn.enter(c, a, signinlog.National, next, notice)
 }
 
 func (h *nationalIdentityPages) entrance(c *site.Request) ui.Entrance {
@@ -171,7 +172,7 @@ func (h *nationalIdentityPages) officer(c *site.Request, s people.Shown, next st
 	if err != nil {
 		return err
 	}
-	return h.signIn.enter(c, a, next, "")
+	return h.signIn.enter(c, a, signinlog.National, next, "")
 }
 
 // citizen never opens an account that only claims the number: a stranger may have made it, and may know its password.
@@ -190,6 +191,7 @@ func (h *nationalIdentityPages) citizen(c *site.Request, s visitor, why, next st
 	case proves:
 		return h.prove(c, who.Account, s, cmp.Or(next, c.Base()+"/account"))
 	case holder.Proved() && holder.Disabled:
+		h.signIn.log.Failed(c.R.Context(), signinlog.National, c.Origin(), holder.ID)
 		return h.refuse(c, next, "fault.closed")
 	case holder.Proved() && why != toRecover:
 		return h.enter(c, holder, s, next, "")

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
@@ -65,10 +66,13 @@ func (h *passkeyPages) signInDo(c *site.Request) error {
 			return err
 		}
 	}
+	if fault != "" && a.ID != "" && !a.Erased() {
+		h.signIn.log.Failed(c.R.Context(), signinlog.Passkey, c.Origin(), a.ID)
+	}
 	if fault != "" {
 		return h.signIn.show(c, "", next, ui.Problem{Text: c.Lang.T(fault)})
 	}
-	return h.signIn.enter(c, a, next, "")
+	return h.signIn.enter(c, a, signinlog.Passkey, next, "")
 }
 
 // owner checks the answer of a passkey. The fault is the words for a no.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
@@ -17,6 +18,7 @@ import (
 
 // factorPages let staff show, add and remove second factors.
 type factorPages struct {
+	log        signinlog.Log
 	accounts   *people.Accounts
 	ceremonies *session.Ceremonies
 	limiter    *session.Limiter
@@ -173,7 +175,11 @@ func (fp *factorPages) showFactor(
 		return "", "", err
 	}
 	if !ok {
+		fp.log.Failed(c.R.Context(), signinlog.SecondFactor, c.Origin(), a.ID)
 		return "", fault, nil
+	}
+	if c.Session.Factor == 0 {
+		fp.log.Succeeded(c.R.Context(), signinlog.SecondFactor, c.Origin(), a.ID)
 	}
 	fp.limiter.RightCode(string(a.ID), c.Address())
 	return done, "", nil

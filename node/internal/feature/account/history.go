@@ -1,11 +1,13 @@
 package account
 
 import (
+	"slices"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/directory/verdict"
+	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/people"
 	"motcua/node/text"
@@ -13,6 +15,7 @@ import (
 
 // historyPages list the changes of an account.
 type historyPages struct {
+	behalf   *behalf.Service
 	accounts *people.Accounts
 	lookup   *site.Lookup
 	members  *members
@@ -30,8 +33,16 @@ func (h *historyPages) changes(c *site.Request, a directory.Account) error {
 	}
 	out := History{Back: c.Base() + c.AccountPath()}
 	out.Cut = len(list) >= directory.MaxHistory
-	list, out.Pages = site.Paged(c, c.AccountPath()+"/history", "page", list)
-	out.Lines = h.lines(c, a, list)
+	actions, err := h.behalf.Of(a)
+	if err != nil {
+		return err
+	}
+	lines := h.lines(c, a, list)
+	for _, r := range actions {
+		lines = append(lines, HistoryLine{At: time.UnixMilli(r.At), What: r.Kind.In(c.Lang), By: r.By(c.Lang)})
+	}
+	slices.SortStableFunc(lines, func(x, y HistoryLine) int { return y.At.Compare(x.At) })
+	out.Lines, out.Pages = site.Paged(c, c.AccountPath()+"/history", "page", lines)
 	return c.Show(out)
 }
 

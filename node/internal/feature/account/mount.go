@@ -5,6 +5,7 @@ package account
 import (
 	"motcua/directory"
 	"motcua/node/colleague"
+	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/session"
 	"motcua/node/sso"
@@ -12,8 +13,9 @@ import (
 
 // Feature is what later features use of accounts.
 type Feature struct {
-	Slots Slots
-	Codes *CodePages
+	Slots  Slots
+	Codes  *CodePages
+	Behalf *BehalfPages
 	// AtCounter tells whether somebody may look up a person by their card.
 	AtCounter func(directory.Account) bool
 	// History is that of somebody's own account, in words.
@@ -37,14 +39,17 @@ func Mount(h *site.Host) *Feature {
 	h.Office.Declare(sso.Module())
 	o, secrets := h.Office, site.NewRepeats() // shown once, by account and form
 	staff := &members{lookup: h.Lookup, repeats: h.Repeats, staff: &o.Staff}
+	log := signinlog.Log{Office: o.Premises}
 	factors := &factorPages{
 		accounts: &o.Accounts, ceremonies: session.NewCeremonies(o.Now), limiter: h.Limiter, lookup: h.Lookup,
-		offices: h.Offices, repeats: h.Repeats, secrets: secrets, signIns: &o.SignIns, signer: h.Signer,
+		offices: h.Offices, repeats: h.Repeats, secrets: secrets, signIns: &o.SignIns, signer: h.Signer, log: log,
 	}
-	history := &historyPages{accounts: &o.Accounts, lookup: h.Lookup, members: staff, staff: &o.Staff}
 	f := new(Feature)
 	e := newEntrance(h, factors, &f.Slots)
-	*f = Feature{Codes: &e.codes, AtCounter: e.cards.atDesk, History: history.all}
+	history := &historyPages{
+		accounts: &o.Accounts, behalf: e.behalf.Service, lookup: h.Lookup, members: staff, staff: &o.Staff,
+	}
+	*f = Feature{Behalf: &e.behalf, Codes: &e.codes, AtCounter: e.cards.atDesk, History: history.all}
 	own := &accountPages{
 		accounts: &o.Accounts, codes: &e.codes, door: &e.door, limiter: h.Limiter, lookup: h.Lookup, members: staff,
 		sessions: h.Sessions, signIns: &o.SignIns, signer: h.Signer, staff: &o.Staff,
@@ -58,11 +63,13 @@ func Mount(h *site.Host) *Feature {
 	h.Portal("GET /account/login", h.Auth.Self(site.StageNone, WithPassword(own.login)))
 	h.Portal("POST /account/login", h.Auth.Self(site.StageNone, own.loginDo))
 	h.Portal("GET /account/pass", h.Auth.Citizen(accountPass))
-	mountReset(h)
+	mountBehalf(h, f.Behalf)
+	mountLog(h, logPages{log: log, members: staff})
+	mountReset(h, log)
 	mountFactors(h, factors, &e.signIn)
 	mountStaff(h, delegation, &staffPages{
 		accounts: &o.Accounts, delegatePages: delegation, lookup: h.Lookup, members: staff, offices: h.Offices,
-		rights: &o.Rights, secrets: secrets, staff: &o.Staff,
+		rights: &o.Rights, secrets: secrets, staff: &o.Staff, behalf: f.Behalf,
 	})
 	mountColleagues(h)
 	return f
@@ -84,8 +91,8 @@ func mountOwnAccount(
 	add("GET "+at+"/history", self(site.StageNone, WithPassword(history.changes)))
 }
 
-func mountReset(h *site.Host) {
-	p := &resetPages{accounts: &h.Office.Accounts, auth: h.Auth, limiter: h.Limiter}
+func mountReset(h *site.Host, log signinlog.Log) {
+	p := &resetPages{accounts: &h.Office.Accounts, auth: h.Auth, limiter: h.Limiter, log: log}
 	h.Portal("GET /reset", p.reset)
 	h.Portal("POST /reset", p.resetDo)
 	h.DeskEntrance("GET /desk/reset", p.reset)

@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
@@ -13,6 +14,7 @@ import (
 
 // resetPages let people choose a password with a code that an admin gave them.
 type resetPages struct {
+	log      signinlog.Log
 	accounts *people.Accounts
 	auth     *site.Auth
 	limiter  *session.Limiter
@@ -48,11 +50,16 @@ func (h *resetPages) resetDo(c *site.Request) error {
 	}
 	err = h.accounts.ResetPassword(c.R.Context(), login, device(c, h.limiter, login), site.TypedCode(v, "code"),
 		v.Get("new"))
+	meant, _ := h.accounts.Named(login) // as many as can be read
 	switch directory.CodeOf(err) {
 	case "":
+		if len(meant) == 1 { // at a shared name, the sign-in that follows tells whose code it was
+			h.log.Succeeded(c.R.Context(), signinlog.ResetCode, c.Origin(), meant...)
+		}
 		h.limiter.VoidReset(login, c.Address())
 		return c.RedirectDone(strings.TrimPrefix(site.EntranceOf(c).To(signInPath(c)), c.Base()), "reset")
 	case directory.Denied, directory.NotFound, directory.Invalid:
+		h.log.Failed(c.R.Context(), signinlog.ResetCode, c.Origin(), meant...)
 		return h.askReset(c, login, []ui.Problem{{Field: "code", Text: c.Lang.T("fault.reset")}})
 	}
 	h.limiter.VoidReset(login, c.Address())

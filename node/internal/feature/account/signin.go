@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
@@ -17,6 +18,7 @@ import (
 
 // SignInPages let people register, sign in and sign out.
 type SignInPages struct {
+	log      signinlog.Log
 	codes    *CodePages
 	Accounts *people.Accounts
 	auth     *site.Auth
@@ -68,7 +70,7 @@ func (h *SignInPages) signInDo(c *site.Request) error {
 	if fault != "" {
 		return h.show(c, login, next, ui.Problem{Field: "login", Text: c.Lang.T(fault)})
 	}
-	return h.enter(c, a, next, "")
+	return h.enter(c, a, signinlog.Password, next, "")
 }
 
 // prove checks a login and password within the bounds of guessing. The fault is the words for a no, "" for a yes.
@@ -85,6 +87,10 @@ func (h *SignInPages) prove(c *site.Request, name, password string) (a directory
 		return a, "fault.too_many", nil
 	}
 	a, err = h.Accounts.AuthenticateFrom(ctx, name, password, desk, device(c, h.Limiter, login))
+	if directory.CodeOf(err) == directory.Denied {
+		meant, _ := h.Accounts.Named(name) // as many as can be read
+		h.log.Failed(ctx, signinlog.Password, c.Origin(), meant...)
+	}
 	switch directory.CodeOf(err) {
 	case "":
 		h.Right(c, name)
@@ -149,12 +155,13 @@ func (h *SignInPages) openSession(c *site.Request, a directory.Account) (token s
 }
 
 // enter opens a session and goes on.
-func (h *SignInPages) enter(c *site.Request, a directory.Account, next, done string) error {
+func (h *SignInPages) enter(c *site.Request, a directory.Account, way signinlog.Way, next, done string) error {
 	h.national.forget(c)
 	token, err := h.openSession(c, a)
 	if err != nil {
 		return err
 	}
+	h.log.Succeeded(c.R.Context(), way, c.Origin(), a.ID)
 	c.SetSession(token, c.Session)
 	if s := h.auth.Stage(c, a); s == site.StageFactor {
 		return c.Redirect("/desk/confirm?next=" + url.QueryEscape(next))
@@ -251,7 +258,7 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 	if !provisional { // only the directory can note that a number is confirmed
 		next, done = h.codes.welcome(c, a, v.Get("once"), next)
 	}
-	return h.enter(c, a, next, done)
+	return h.enter(c, a, signinlog.Password, next, done)
 }
 
 // own finds the account of a form that was sent twice: whoever knows the password is who made it. Here too a password

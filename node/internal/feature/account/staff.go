@@ -2,6 +2,7 @@ package account
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -18,6 +20,7 @@ import (
 
 // staffPages let the office's admin manage its staff and reset passwords.
 type staffPages struct {
+	behalf        *BehalfPages
 	accounts      *people.Accounts
 	delegatePages *delegatePages
 	lookup        *site.Lookup
@@ -294,11 +297,34 @@ var citizenResetFaults = map[directory.Code]string{
 	directory.Denied:    "fault.reset_denied",
 }
 
+func (h *staffPages) confirmedReset(
+	c *site.Request, admin directory.Account, id directory.AccountID, login string,
+) (r people.ResetCode, err error) {
+	var owner directory.Account
+	if id != "" {
+		owner, err = h.staff.Member(admin, id)
+	} else {
+		owner, err = h.staff.ToReset(c.R.Context(), admin, login)
+	}
+	if err != nil {
+		return r, err
+	}
+	action := behalf.Action{Kind: behalf.ResetPassword, Account: owner, Detail: cmp.Or(login, owner.Login)}
+	err = h.behalf.Do(c, admin, action, func() (err error) {
+		r, err = h.staff.IssueReset(c.R.Context(), admin, id, login)
+		return err
+	})
+	return r, err
+}
+
 // issueReset makes a code for a new password and shows it, once.
 func (h *staffPages) issueReset(
 	c *site.Request, a directory.Account, id directory.AccountID, login, back string, v url.Values,
 ) error {
-	r, err := h.staff.IssueReset(c.R.Context(), a, id, login)
+	r, err := h.confirmedReset(c, a, id, login)
+	if errors.Is(err, ErrAsked) {
+		return nil
+	}
 	if fault := citizenResetFaults[directory.CodeOf(err)]; id == "" && fault != "" {
 		return askCitizenReset(c, login, []ui.Problem{{Field: "login", Text: c.Lang.T(fault)}})
 	}

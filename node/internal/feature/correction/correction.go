@@ -1,6 +1,7 @@
 package correction
 
 import (
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/rectify"
+	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -22,6 +24,7 @@ import (
 
 // correctionPages let staff correct the details of a dossier.
 type correctionPages struct {
+	behalf      *account.BehalfPages
 	corrections *rectify.Corrections
 	dossiers    *desk.DossierPages
 	slot        *site.Slot[FormSlot]
@@ -54,8 +57,11 @@ func (h *correctionPages) rectify(c *site.Request, a directory.Account) (err err
 	}
 	if f.ask(); f.Stores() {
 		e := rectify.Edit{Was: v.Details(), Now: f.now, Reason: site.Multiline(typed, "reason")}
-		if err = h.corrections.Correct(c.R.Context(), a, v.Chain, e, c.Token(a, typed)); err == nil {
+		if err = h.correct(c, a, v, e, c.Token(a, typed)); err == nil {
 			return c.RedirectDone(desk.DossierPath(v), rectifiedNotice(v))
+		}
+		if errors.Is(err, account.ErrAsked) {
+			return nil
 		}
 		if f.Refused(err, func(dossier.RuleCode) string { return "" }); f.Err != nil {
 			return f.Err

@@ -5,6 +5,7 @@ import (
 	"net/url"
 
 	"motcua/node/act"
+	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
@@ -24,9 +25,11 @@ type FormSlot struct {
 }
 
 // Mount mounts the correction of a dossier's details, and says on its pages what was corrected.
-func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) *Feature {
+func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature, atDesk *desk.Feature) *Feature {
 	f := new(Feature)
-	p := &correctionPages{corrections: &h.Office.Corrections, dossiers: atDesk.Dossiers, slot: &f.Form}
+	p := &correctionPages{
+		behalf: accounts.Behalf, corrections: &h.Office.Corrections, dossiers: atDesk.Dossiers, slot: &f.Form,
+	}
 	h.Desk("GET POST /desk/dossiers/{chain}/rectify", p.rectify)
 
 	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {

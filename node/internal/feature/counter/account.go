@@ -5,6 +5,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/idcard"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/persons"
@@ -23,11 +25,19 @@ func (h *counterPages) confirmAccount(c *site.Request, a directory.Account) erro
 	g.Begin("")
 	g.Fault(fault != "", "identity", fault)
 	g.Need(g.Line("identity", "counter.identity") == "" && fault == "", "identity", "counter.bad_identity")
-	account := g.Line("account", "link.account")
-	g.Need(account == "", "account", "link.no_account")
+	named := g.Line("account", "link.account")
+	g.Need(named == "", "account", "link.no_account")
 	g.Need(!g.Tick("seen", "link.seen"), "seen", "link.not_seen")
 	if g.Stores() {
-		done, err := h.links.Confirm(c.R.Context(), a, card.Identity, account)
+		var done persons.Confirmed
+		action := behalf.Action{Kind: behalf.ProveAccount, Identity: card.Identity, Detail: named}
+		err := h.behalf.Do(c, a, action, func() (err error) {
+			done, err = h.links.Confirm(c.R.Context(), a, card.Identity, named)
+			return err
+		})
+		if errors.Is(err, account.ErrAsked) {
+			return nil
+		}
 		if err == nil {
 			h.confirmed.Put(string(a.ID), confirmedWords(c, done))
 			return c.Redirect(site.PathOf(c))

@@ -14,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/printing"
 	"motcua/node/internal/feature/search"
@@ -30,6 +31,7 @@ import (
 
 // counterPages receive people who come with paper. form.go says how their forms work.
 type counterPages struct {
+	behalf    *account.BehalfPages
 	brought   *broughtPages
 	catalogue *search.Catalogue
 	desk      *view.Desk

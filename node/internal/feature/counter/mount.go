@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/mandate"
 	"motcua/node/internal/feature/portal"
@@ -23,6 +24,7 @@ type Feature struct {
 func Mount(
 	h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, mandates *mandate.Feature, held *reuse.Feature,
 	atDesk *desk.Feature,
+	accounts *account.Feature,
 ) *Feature {
 	o := h.Office
 	brought := &broughtPages{
@@ -33,7 +35,7 @@ func Mount(
 		holdings: &o.Holdings, ifToday: inSearch.Pages.IfToday, inCharge: inSearch.Pages.InCharge, links: &o.Links,
 		lookup: h.Lookup, services: inSearch.Pages, replyDay: o.Acts.ReplyDay, lists: &o.Lists,
 		offices: h.Offices, reception: &o.Reception,
-		register: &o.Persons, roles: o.Roles, till: &o.Till,
+		register: &o.Persons, roles: o.Roles, till: &o.Till, behalf: accounts.Behalf,
 		province: counterWhom{
 			between: mandates.Pages.Desk.Between, finder: &o.Whom.Finder, matter: mandates.Pages.Matter,
 			pages: held.Pages,

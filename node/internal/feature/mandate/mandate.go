@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/feature/account"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -21,6 +22,7 @@ import (
 
 // mandatePages let people give, see, use and end mandates, at the portal and at a desk.
 type mandatePages struct {
+	behalf    *account.BehalfPages
 	access    *mandate.Access
 	catalogue premises.Catalogue
 	Desk      mandate.Desk

@@ -3,10 +3,13 @@ package mandate
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/mandate"
@@ -92,10 +95,23 @@ func (h *mandatePages) deskGive(c *site.Request, v mandateVisit) error {
 		return c.AskForm(form, faults)
 	}
 	m.Giver = v.Party
-	if err := h.Desk.Give(c.R.Context(), v.officer, m, posted.Get("once")); err != nil {
+	action := behalf.Action{Kind: behalf.GiveMandate, Name: v.Name, Identity: v.Identity, Detail: h.termsOf(c, m)}
+	err = h.behalf.Do(c, v.officer, action, func() error {
+		return h.Desk.Give(c.R.Context(), v.officer, m, posted.Get("once"))
+	})
+	if errors.Is(err, account.ErrAsked) {
+		return nil
+	}
+	if err != nil {
 		return besideField(c, form, err)
 	}
 	return c.RedirectDone(v.path, "mandate_given")
+}
+
+// termsOf says who may do what, and when.
+func (h *mandatePages) termsOf(c *site.Request, m directory.Mandate) string {
+	period := c.Lang.T("mandate.period", c.Lang.Day(m.Valid.From), c.Lang.Day(m.Valid.To))
+	return text.Address(m.Agent.Name, m.Agent.Identity, h.Matter(c, m), c.Lang.T(powerWords[m.Power-1]), period)
 }
 
 func (h *mandatePages) deskEnd(c *site.Request, v mandateVisit) error {

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/feature/account"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
@@ -49,7 +50,7 @@ func (p deskPages) oneCase(c *site.Request, a directory.Account) error {
 		return err
 	case v == nil, v.Has(markControl) && d.Form != nil && !d.agrees():
 	case v.Has(markControl):
-		chain, refused := p.FileAtCounter(ctx, a, it.ID, d.consent(c.Lang), v.Get("once"))
+		chain, refused := p.file(c, a, it, d, v.Get("once"))
 		if err = refused; err == nil {
 			return c.RedirectDone("/desk/dossiers/"+chain.String(), "offer_filed")
 		}
@@ -57,6 +58,9 @@ func (p deskPages) oneCase(c *site.Request, a directory.Account) error {
 		if err = p.Note(ctx, a, it.ID, word, v.Get("decision")); err == nil {
 			return c.RedirectDone(c.OwnPath, "offer_noted")
 		}
+	}
+	if errors.Is(err, account.ErrAsked) {
+		return nil
 	}
 	if errors.Is(err, outreach.ErrOutdated) { // as when a form is sent twice
 		return c.Redirect(c.OwnPath)

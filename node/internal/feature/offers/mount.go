@@ -4,6 +4,7 @@ package offers
 
 import (
 	"motcua/directory"
+	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
@@ -24,21 +25,24 @@ const (
 func address(l text.Lang, path string) string { return "/" + string(l) + path }
 
 // Mount mounts the desk's pages and the person's, and the jobs that send and follow offers.
-func Mount(h *site.Host, atPortal *portal.Feature) {
+func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature) {
 	service := &h.Office.Outreach
-	mountDesk(h, service)
+	mountDesk(h, deskPages{service, accounts.Behalf})
 
-	p := &portalPages{service, h.Auth}
+	p := &portalPages{service, h.Auth, accounts.Behalf.Service}
 	h.Portal("GET POST "+offerPath, p.offer)
 	h.Portal("GET POST "+offerPath+"/{code}", p.offer)
 	atPortal.Slots.OtherCode.Add(p.tracked)
 	atPortal.Slots.Needs.Add(p.needs)
 }
 
-type deskPages struct{ *outreach.Service }
+type deskPages struct {
+	*outreach.Service
+	behalf *account.BehalfPages
+}
 
-func mountDesk(h *site.Host, service *outreach.Service) {
-	p := deskPages{service}
+func mountDesk(h *site.Host, p deskPages) {
+	service := p.Service
 	h.Desk("GET POST "+listPath, p.list)
 	h.Desk("GET POST "+listPath+"/{id}", p.oneCase)
 	h.Desk("GET "+lettersPath+"{batch}", p.letters)

@@ -8,9 +8,11 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/form"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/offers/outreach"
+	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -19,7 +21,8 @@ import (
 // portalPages let whoever has an offer read and answer it, with or without an account.
 type portalPages struct {
 	*outreach.Service
-	auth *site.Auth
+	auth   *site.Auth
+	behalf *behalf.Service
 }
 
 // offerPage shows an offer to its addressee.
@@ -96,7 +99,7 @@ func (p *portalPages) answer(c *site.Request, code, last string, v url.Values) e
 	}
 	switch word := outreach.Word(v.Get(doControl)); {
 	case d.agrees():
-		if err = p.file(c, code, last, d); err == nil {
+		if err = p.file(c, it, last, d); err == nil {
 			return nil
 		}
 	case word == outreach.Reopen && it.State == outreach.Closed:
@@ -104,7 +107,7 @@ func (p *portalPages) answer(c *site.Request, code, last string, v url.Values) e
 			return p.answer(c, code, last, nil)
 		}
 	case (word == outreach.Decline || word == outreach.DeclineAll) && it.Answerable():
-		if err = p.Reply(ctx, code, last, word); err == nil {
+		if err = p.decline(c, it, last, word); err == nil {
 			return c.RedirectDone(c.OwnPath, "offer_"+string(word))
 		}
 	}
@@ -123,11 +126,26 @@ func (p *portalPages) answer(c *site.Request, code, last string, v url.Values) e
 	return c.Show(page)
 }
 
+func (p *portalPages) decline(c *site.Request, it outreach.Item, last string, word outreach.Word) error {
+	mayBeOfficer := p.mayBeOfficer(c, it)
+	if err := p.Reply(c.R.Context(), it.Offer.Code, last, word); err != nil || !mayBeOfficer {
+		return err
+	}
+	return p.noteAnswer(c, it, "")
+}
+
 // file hands the draft in, and leads to the confirmation that every guest gets.
-func (p *portalPages) file(c *site.Request, code, last string, d typedDraft) error {
-	filed, visit, err := p.FileOnline(c.R.Context(), code, last, d.consent(c.Lang))
+func (p *portalPages) file(c *site.Request, it outreach.Item, last string, d typedDraft) error {
+	mayBeOfficer := p.mayBeOfficer(c, it)
+	if mayBeOfficer && d.payee() != "" {
+		return form.Wrong("", "offers.payee_unproved")
+	}
+	filed, visit, err := p.FileOnline(c.R.Context(), it.Offer.Code, last, d.consent(c.Lang))
 	if filed == "" {
 		return err
+	}
+	if mayBeOfficer {
+		err = errors.Join(err, p.noteAnswer(c, it, filed))
 	}
 	if err = errors.Join(err, p.auth.EndVisit(c)); err != nil { // the dossier is filed all the same
 		c.Log.Error("a yes to an offer was not noted in full", "err", err)

@@ -5,6 +5,8 @@ import (
 	"net/http"
 
 	"motcua/directory"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -56,7 +58,11 @@ func (p *pages) closeAtDesk(c *site.Request, clerk directory.Account) error {
 			return p.askClose(c, who, []ui.Problem{{Field: "asked", Text: c.Lang.T("rights.not_asked")}})
 		})(c, clerk)
 	}
-	switch err := p.service.CloseAtDesk(c.R.Context(), clerk, card); {
+	action := behalf.Action{Kind: behalf.CloseAccount, Name: card.Name, Identity: card.Identity}
+	err = p.behalf.Do(c, clerk, action, func() error { return p.service.CloseAtDesk(c.R.Context(), clerk, card) })
+	switch {
+	case errors.Is(err, account.ErrAsked):
+		return nil
 	case err == nil:
 		return c.RedirectDone(homeOf(c), "account_closed")
 	case directory.CodeOf(err) == directory.NotFound: // the form was sent twice

@@ -2,12 +2,15 @@ package privacy
 
 import (
 	"cmp"
+	"errors"
 	"net/url"
 	"strconv"
 	"strings"
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/feature/account"
+	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -43,7 +46,17 @@ func (p *pages) askCard(c *site.Request, clerk directory.Account) error {
 	}
 	visit := site.NewOnce()
 	ends := strconv.FormatInt(p.service.Now().Add(visitLife).Unix(), 10)
-	p.cards.Put(string(clerk.ID)+"/"+visit, ends+"\n"+card.Identity+"\n"+name)
+	action := behalf.Action{Kind: behalf.ReadData, Name: name, Identity: card.Identity}
+	err = p.behalf.Do(c, clerk, action, func() error {
+		p.cards.Put(string(clerk.ID)+"/"+visit, ends+"\n"+card.Identity+"\n"+name)
+		return nil
+	})
+	if errors.Is(err, account.ErrAsked) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
 	return c.Redirect(deskPath + "/" + visit)
 }
 

@@ -26,6 +26,7 @@ const (
 )
 
 type pages struct {
+	behalf   *account.BehalfPages
 	accounts *people.Accounts
 	cards    *site.Repeats // those that clerks have seen, by clerk and visit
 	history  func(*site.Request, directory.Account) ([]account.HistoryLine, error)
@@ -40,7 +41,7 @@ func Mount(h *site.Host, accounts *account.Feature) {
 	o := h.Office
 	p := &pages{
 		accounts: &o.Accounts, cards: site.NewRepeats(), history: accounts.History, limiter: h.Limiter,
-		service: &o.Personal, sheets: &o.Sheets,
+		service: &o.Personal, sheets: &o.Sheets, behalf: accounts.Behalf,
 	}
 	h.Portal("GET "+ownPath, h.Auth.Self(site.StageNone, own(p.show)))
 	h.Portal("POST "+ownPath, h.Auth.Self(site.StageNone, own(p.download)))

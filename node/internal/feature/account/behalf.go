@@ -1,0 +1,152 @@
+package account
+
+import (
+	"errors"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/internal/records/behalf"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+const confirmationsPath = "/desk/confirmations"
+
+// The controls that [BehalfPages.Do] adds to a form.
+const (
+	stepControl = "behalf-step"
+	codeControl = "behalf-code"
+)
+
+// BehalfPages have the person or a second officer confirm what an officer does in the person's name.
+type BehalfPages struct{ Service *behalf.Service }
+
+// ErrAsked says that [BehalfPages.Do] has answered the request. The handler returns nil.
+var ErrAsked = errors.New("the page asks for a confirmation")
+
+func mountBehalf(h *site.Host, p *BehalfPages) {
+	h.Office.Declare(p.Service.Module())
+	h.Desk("GET POST "+confirmationsPath, site.Reauthenticated(p.confirmations))
+	count := func(c *site.Request, a directory.Account) ([]ui.Count, error) {
+		n := len(p.Service.Waiting(a))
+		return []ui.Count{{Label: c.Lang.T("behalf.list"), URL: c.Base() + confirmationsPath, N: n, Alarm: true}}, nil
+	}
+	h.Menu.Add(site.Entry{
+		Group: site.MenuCounter, Rank: 90, Label: "behalf.list", About: "behalf.about", Path: confirmationsPath,
+		Icon: "check", Count: h.Menu.Attend(5, count),
+	})
+}
+
+// Do calls act if the action is confirmed. Otherwise it shows a page that posts the same form again, and returns
+// [ErrAsked]. The handler has read its form, and checked the officer's role.
+func (p *BehalfPages) Do(c *site.Request, officer directory.Account, a behalf.Action, act func() error) error {
+	ctx, v := c.R.Context(), c.R.PostForm
+	r, err := p.Service.Ask(ctx, officer, a)
+	if err != nil {
+		return err
+	}
+	var refusal error
+	sent := r.CodeSent()
+	switch v.Get(stepControl) {
+	case "send":
+		refusal = p.Service.SendCode(ctx, r)
+		sent = sent || refusal == nil
+	case "code":
+		refusal = p.Service.TakeCode(r, v.Get(codeControl))
+	case "second":
+		refusal = behalf.ErrUnconfirmed
+	}
+	if err := p.Service.Do(ctx, r.ID, act); !errors.Is(err, behalf.ErrUnconfirmed) {
+		return err
+	}
+	seconds, err := p.Service.Seconds(officer)
+	if err != nil {
+		return err
+	}
+	page := askConfirmation(c.Lang, r, v, sent, seconds)
+	if refusal == nil {
+		err = showWays(c, page)
+	} else {
+		err = refusedWays(c, page, "", refusal)
+	}
+	if err != nil {
+		return err
+	}
+	return ErrAsked
+}
+
+// maxSeconds bounds the colleagues that a page names.
+const maxSeconds = 6
+
+func askConfirmation(l text.Lang, r behalf.Request, v url.Values, sent bool, seconds []string) ui.Ways {
+	page := ui.Ways{Heading: l.T("behalf.title"), Text: l.T("behalf.lead"), Parts: []ui.Way{{Rows: requestRows(l, r)}}}
+	code := ui.Way{Title: l.T("behalf.code"), Text: l.T("behalf.code_text")}
+	switch {
+	case sent:
+		code.Button, code.Hidden = l.T("behalf.confirm"), postedAgain(v, "code")
+		code.Fields = []ui.Field{
+			{Name: codeControl, Label: l.T("behalf.code_label"), Kind: ui.NumberField, Width: "m", Auto: "off", Focus: true},
+		}
+		page.Parts = append(page.Parts, code, ui.Way{Button: l.T("behalf.send_again"), Hidden: postedAgain(v, "send")})
+	case len(r.CodeWays()) > 0:
+		code.Button, code.Hidden = l.T("behalf.send"), postedAgain(v, "send")
+		page.Parts = append(page.Parts, code)
+	}
+	second := ui.Way{Title: l.T("behalf.second"), Button: l.T("continue"), Hidden: postedAgain(v, "second")}
+	if len(seconds) == 0 {
+		second.Warning = l.T("behalf.nobody")
+	} else {
+		second.Text = l.T("behalf.second_text", strings.Join(seconds[:min(len(seconds), maxSeconds)], ", "))
+	}
+	page.Parts = append(page.Parts, second)
+	return page
+}
+
+// postedAgain are the hidden fields that repeat a form.
+func postedAgain(v url.Values, step string) []ui.Row {
+	rows := []ui.Row{{Label: stepControl, Value: step}}
+	for _, name := range slices.Sorted(maps.Keys(v)) {
+		if name == "once" || name == stepControl || name == codeControl {
+			continue
+		}
+		for _, value := range v[name] {
+			rows = append(rows, ui.Row{Label: name, Value: value})
+		}
+	}
+	return rows
+}
+
+func requestRows(l text.Lang, r behalf.Request) []ui.Row {
+	rows := []ui.Row{
+		{Label: l.T("behalf.action"), Value: r.Kind.In(l)},
+		{Label: l.T("behalf.person"), Value: text.Address(r.Name, r.Identity)},
+		{Label: l.T("behalf.detail"), Value: r.Detail},
+		{Label: l.T("behalf.officer"), Value: text.Address(r.Officer.Name, l.Time(r.At))},
+	}
+	return slices.DeleteFunc(rows, func(row ui.Row) bool { return row.Value == "" })
+}
+
+// confirmations is where the second officer confirms, in a session of their own.
+func (p *BehalfPages) confirmations(c *site.Request, a directory.Account) error {
+	v, err := site.PostedForm(c)
+	if err != nil {
+		return err
+	}
+	if v != nil && p.Service.Confirm(a, v.Get("request")) {
+		return c.RedirectDone(confirmationsPath, "seconded")
+	}
+	page := ui.Ways{Heading: c.Lang.T("behalf.list"), Text: c.Lang.T("behalf.list_lead")}
+	for _, r := range p.Service.Waiting(a) {
+		page.Parts = append(page.Parts, ui.Way{
+			Rows: requestRows(c.Lang, r), Button: c.Lang.T("behalf.confirm"), Hidden: []ui.Row{{Label: "request", Value: r.ID}},
+		})
+	}
+	if page.Parts == nil {
+		page.Text = c.Lang.T("behalf.none")
+	}
+	return showWays(c, page, site.FaultIf(v != nil, "", c.Lang.T("behalf.gone"))...)
+}

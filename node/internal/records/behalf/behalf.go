@@ -1,0 +1,62 @@
+// Package behalf is dual control for what an officer does in another person's name, or to get into their account.
+//
+// Such an [Action] waits until the person gives a code, or a second officer confirms it. Then it is recorded with the
+// officers' names, and a notice goes to the contacts that were known before. A second officer needs no connection,
+// and the notice waits for one.
+//
+// Requests that wait are in memory. After a restart the officer asks again.
+package behalf
+
+import (
+	"sync"
+
+	"motcua/crypto/job"
+	"motcua/directory"
+	"motcua/node/notify"
+	"motcua/node/people"
+	"motcua/node/premises"
+)
+
+// Service is the dual control of one office. It is safe for concurrent use.
+type Service struct {
+	*premises.Premises
+	Proofs   *people.Proofs
+	Rights   *people.Rights
+	Codes    *people.Codes
+	Notifier *notify.Notifier
+
+	mu       sync.Mutex
+	requests map[string]*Request // by ID
+	queued   job.Signal
+}
+
+// Kind is what is done. It is stored, and its words are behalf.kind.KIND.
+type Kind string
+
+// The kinds.
+const (
+	ReadData      Kind = "data"
+	CloseAccount  Kind = "close"
+	ProveAccount  Kind = "prove"
+	OpenAccount   Kind = "open"
+	ResetPassword Kind = "reset"
+	GiveMandate   Kind = "mandate"
+	AnswerOffer   Kind = "offer"
+	UseOfferCode  Kind = "offer_code" // online, by a code that the officer may know
+	ChangeContact Kind = "contact"    // of a dossier
+	ChangePayee   Kind = "payee"
+	ChangeAccess  Kind = "access" // of staff, by province IT
+)
+
+// Action is something that an officer is about to do.
+type Action struct {
+	Kind           Kind
+	Name, Identity string
+	Account        directory.Account // that is changed
+	// Detail is all else that the second officer agrees to. It is not stored.
+	Detail string
+	// Known is a further contact to tell. It gets no code: an officer may have entered it.
+	Known people.Contact
+	// Submission is the code of what was filed. Only its digest is stored.
+	Submission string
+}

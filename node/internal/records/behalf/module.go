@@ -1,0 +1,99 @@
+package behalf
+
+import (
+	"time"
+
+	"motcua/crypto/job"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/casework/warning"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/retention"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// Module declares the records of actions in a person's name, and their notices.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "behalf", Jobs: s.jobs, Tables: tables(), Warnings: []warning.Check{s.checkSubmission}}
+}
+
+func (s *Service) jobs() []job.Job {
+	return []job.Job{
+		{Name: "behalf/staff", Do: s.watchStaff, Delay: 10 * time.Second, Every: time.Minute, Quiet: true},
+		{Name: "behalf/tell", Do: s.tell, Every: 10 * time.Minute, Wake: s.queued.Sent, Quiet: true},
+	}
+}
+
+func tables() []lifecycle.Table {
+	staff := lifecycle.Cache(lifecycle.Book(watchedStaff))
+	staff.Persons = lifecycle.Staff
+	return []lifecycle.Table{
+		staff,
+		{
+			Place: lifecycle.Book(records),
+			Title: directory.Text{VI: "Việc cán bộ làm thay", EN: "Actions in a person’s name"},
+			Owner: lifecycle.Office,
+			Persons: lifecycle.Public(directory.Text{
+				VI: "Họ tên và số định danh",
+				EN: "Name and identity number",
+			}, search()),
+			Kept:   lifecycle.Scheduled(retention.Looks, records.Walk(aged)),
+			Merger: lifecycle.ReadOnly,
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
+				EN: "Note the missing period in the incident report.",
+			}),
+		},
+		{
+			Place: lifecycle.Book(unsent),
+			Title: directory.Text{VI: "Thông báo về việc làm thay", EN: "Notices of actions in a person’s name"},
+			Owner: lifecycle.Office,
+			Persons: lifecycle.Public(directory.Text{
+				VI: "Số định danh, thông tin liên hệ",
+				EN: "Identity number, contacts",
+			}, lifecycle.Unsearchable(directory.Text{
+				VI: "Người nhận đã có trong danh sách việc cán bộ làm thay.",
+				EN: "Their persons are listed with the actions.",
+			})),
+			Kept: lifecycle.Expiring(directory.Text{VI: "đến khi gửi, tối đa 30 ngày", EN: "until sent, at most 30 days"}),
+			Merger: lifecycle.Stays(directory.Text{
+				VI: "Chờ gửi hết thông báo rồi mới tắt máy.",
+				EN: "Keep the node running until all are sent.",
+			}),
+			Loss: lifecycle.Rebuilt,
+		},
+	}
+}
+
+func aged(t *store.Tx, name string, r Record) (store.Aged, error) {
+	return store.Aged{At: r.At, Delete: func() error { return records.Delete(t, name) }}, nil
+}
+
+func search() lifecycle.Search {
+	read := func(_ *store.Tx, r Record) ([]lifecycle.Record, error) { return r.listed(), nil }
+	find := func(t *store.Tx, who lifecycle.Subject) (found []lifecycle.Record, _ error) {
+		all, err := recordsOf(t, who.Identity, who.Accounts)
+		for _, r := range all {
+			r.Name = who.Name // a person learns who has entered their number, under whichever name
+			found = append(found, r.listed()...)
+		}
+		return found, err
+	}
+	s := lifecycle.Rows("on_behalf", lifecycle.Book(records), read).Indexed(find)
+	s.Sight = lifecycle.NoStaff
+	return s
+}
+
+// listed is empty for a record about staff.
+func (r Record) listed() []lifecycle.Record {
+	if r.Name == "" && r.Identity == "" {
+		return nil
+	}
+	what := func(l text.Lang) string { return r.Kind.In(l) + ": " + r.By(l) }
+	return []lifecycle.Record{{
+		At: r.At, What: directory.Text{VI: what(text.VI), EN: what(text.EN)},
+		Persons: []dossier.Applicant{{Name: r.Name, Identity: r.Identity, Account: r.Account}},
+	}}
+}

@@ -1,0 +1,48 @@
+package behalf
+
+import (
+	"slices"
+
+	"motcua/directory"
+)
+
+// maySecond tells whether two accounts are surely two people. An admin makes clerks' accounts and sees their first
+// passwords, while only the province appoints signatories and admins. So one of the two is a signatory who is no
+// admin, or the province has appointed both.
+func (s *Service) maySecond(officer, second directory.Account) bool {
+	if officer.ID == second.ID || second.MustChange || len(s.Roles(second)) == 0 {
+		return false
+	}
+	return s.isIndependent(officer) || s.isIndependent(second) || s.isAppointed(officer) && s.isAppointed(second)
+}
+
+func (s *Service) isAppointed(a directory.Account) bool {
+	return !a.MustChange && (s.Rights.IsAdmin(a) || a.HasOwn(s.Code, directory.Signatory, s.Today()))
+}
+
+// isIndependent tells whether somebody is a signatory and no admin, or stands in for such a one.
+func (s *Service) isIndependent(a directory.Account) bool {
+	if a.MustChange || s.Rights.IsAdmin(a) {
+		return false
+	}
+	return s.isAppointed(a) || slices.ContainsFunc(a.Acting, s.isFromIndependent)
+}
+
+func (s *Service) isFromIndependent(d directory.Delegation) bool {
+	if g := d.Grant; g.Office != s.Code || g.Role != directory.Signatory || !g.Valid.Contains(s.Today()) {
+		return false
+	}
+	staff, _ := s.Rights.Staff() // in doubt it is not
+	return slices.ContainsFunc(staff, func(a directory.Account) bool { return a.ID == d.From && !s.Rights.IsAdmin(a) })
+}
+
+// Seconds names those who may confirm an officer's requests.
+func (s *Service) Seconds(officer directory.Account) (names []string, _ error) {
+	staff, err := s.Rights.Staff()
+	for _, a := range staff {
+		if s.maySecond(officer, a) {
+			names = append(names, a.Name)
+		}
+	}
+	return names, err
+}
