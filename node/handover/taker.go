@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/replacement"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -157,6 +158,7 @@ func (tk *Taker) takeOver(ctx context.Context, from string, in handedOver, looks
 	}
 	c.Extra = func(t *store.Tx) error { return tk.storeTaken(t, in, signed, next, pl, from, looks) }
 	c.Also(func(t *store.Tx) error { return tk.Watches.Mark(t, next) })
+	c.Also(func(t *store.Tx) error { return replacement.Mark(t, next, in.root) })
 	c.Also(func(t *store.Tx) error { return tk.unpackEarly(t, next.Chain) })
 	return c, nil
 }
@@ -236,6 +238,7 @@ func (tk *Taker) TakeEnded(from string, b content.HandOver, files []replication.
 	}
 	c.Extra = func(t *store.Tx) error { return tk.storeEnded(t, in, b.Looks) }
 	c.Also(func(t *store.Tx) error { return tk.unpackEarly(t, in.state.Chain) })
+	c.Also(func(t *store.Tx) error { return replacement.Mark(t, in.state, in.root) })
 	return c, nil
 }
 

@@ -121,6 +121,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Results.Outgoing.Module(),
 		press.Module(),
 		proposal.Module(),
+		o.Proposals.Drafts.Replacements().Module(),
 		quota.Module(),
 		registry.Module(),
 		revocation.Module(),

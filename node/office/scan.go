@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/replacement"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -59,6 +60,7 @@ func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.S
 		}
 		// A part may have been handed over to this office.
 		c.Also(func(t *store.Tx) error { return ledger.FollowCorrections(t, root.Chain, len(root.Corrections)-1) })
+		c.Also(func(t *store.Tx) error { return replacement.MarkParts(t, root) })
 	}
 	for _, asked := range toTell(root, chain) {
 		if err := ps.sendScan(ctx, c, asked, chain, kids); err != nil {
@@ -187,6 +189,11 @@ func (ar *Arrivals) putRoot(t *store.Tx, chain []dossier.Signed, root dossier.St
 	_, before, err := ledger.ReadChain(t, root.Chain)
 	if err := cmp.Or(ledger.UnlessNotFound(err), ar.Ledger.PutCopy(t, chain)); err != nil {
 		return err
+	}
+	if len(root.Corrections) > len(before.Corrections) {
+		if err := replacement.MarkParts(t, root); err != nil {
+			return err
+		}
 	}
 	return ledger.FollowCorrections(t, root.Chain, len(before.Corrections))
 }

@@ -24,6 +24,7 @@ import (
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/rectify"
 	"motcua/node/internal/casework/registry"
+	"motcua/node/internal/casework/replacement"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/offers/outreach"
@@ -81,7 +82,8 @@ func assemble(c Config) *Office {
 		revocations = revocation.New(here, c.Registry)
 		room        = quota.New(here)
 		register    = outgoing.New(here, &o.Rights, &o.Staff, &o.Auditor)
-		watches     = ledger.NewWatches(here, o.Endings.Watch(), o.Returns.Watch(), o.Returns.Telling())
+		replaced    = replacement.Service{Premises: here, Ledger: &o.Ledger}
+		watches     = ledger.NewWatches(here, o.Endings.Watch(), o.Returns.Watch(), o.Returns.Telling(), replaced.Watch())
 		onLand      = &plots.Register{Premises: here, Asker: &o.Asker, Rights: &o.Rights, Offices: withNode(here, c.Offices)}
 		batches     = Batches{&o.Acts}
 		perform     = performer(&o.Acts)

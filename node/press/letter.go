@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/formset"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/premises"
@@ -33,7 +34,8 @@ func (p *Press) about(s dossier.State, k letter.Kind, office string, at time.Tim
 	}
 	d.values = formset.Values{
 		"code": cmp.Or(s.Code, sub.Code), "serial": cmp.Or(serial, sub.Code), "name": who.Name, "handed_by": who.Name,
-		"identity": text.VI.Identity(who.Identity), "address": who.Address, "phone": who.Phone, "email": who.Email,
+		"identity": text.VI.Identity(who.Identity), "phone": who.Phone, "email": who.Email,
+		"address":   resultdoc.InAddresses(who.Address),
 		"procedure": procedure.Name.VI, "procedure_code": sub.Procedure, "field": p.fieldName(procedure.Field),
 		"limit": text.VI.Limit(procedure.Limit), "in_charge": p.officeName(cmp.Or(sub.ForAnother(), s.Office), at),
 		"elsewhere": sub.ForAnother(), "received": formset.Moment(d.formsOf), "due": formset.Moment(d.due),
@@ -75,7 +77,7 @@ func addIntake(v formset.Values, in dossier.Intake) {
 		return
 	}
 	v["handed_by"], v["filer"], v["filer_identity"] = f.Name, f.Name, vi.Identity(f.Identity)
-	v["filer_address"], v["filer_phone"], v["filer_email"] = f.Address, f.Phone, f.Email
+	v["filer_address"], v["filer_phone"], v["filer_email"] = resultdoc.InAddresses(f.Address), f.Phone, f.Email
 	v["authority"] = vi.T("letter.authority_" + strconv.Itoa(int(a.Kind)))
 	v["authority_number"], v["relation"] = a.Number, a.Relation
 	if a.Date != "" {

@@ -28,6 +28,7 @@ type Case struct {
 	WhyNotDraft, WhyNotDecide error
 
 	document resultdoc.Document // that the decision gives; zero for none
+	replaces *replaced          // nil for a decision
 	numbering
 }
 
@@ -39,10 +40,7 @@ var ErrNoDecision = &dossier.Rule{Code: dossier.RuleKind, Message: directory.Tex
 
 // Case loads a chain for somebody who may see it. It records no look.
 func (ds *Drafts) Case(actor directory.Account, chain digest.Digest) (*Case, error) {
-	h, err := ds.Ledger.Load("draft", chain)
-	if err == nil {
-		err = ds.Rights.RequireSight("draft", actor, h.State.Procedure, h.State.ProcVersion)
-	}
+	h, err := ds.load(actor, chain)
 	if err != nil {
 		return nil, err
 	}
@@ -50,12 +48,10 @@ func (ds *Drafts) Case(actor directory.Account, chain digest.Digest) (*Case, err
 }
 
 func (ds *Drafts) caseOf(actor directory.Account, h ledger.Held) (c *Case, err error) {
-	chain := h.State.Chain
 	if c = (&Case{Held: h}); !c.findDecision(string(ds.Code)) {
 		return nil, ErrNoDecision
 	}
-	err = ds.Store.View(func(t *store.Tx) error { c.Proposal, _, err = proposals.Get(t, chain.String()); return err })
-	c.findDocument(resultdoc.On(ds.Catalogue, directory.DateOf(time.UnixMilli(h.Root.AcceptedAt()))))
+	err = ds.readProposal(c)
 	c.judgeProposal()
 	if err = cmp.Or(err, ds.judgeOrigin(c), ds.Store.View(c.judgeCorrections)); err == nil {
 		err = c.readNumbering(ds)
@@ -69,6 +65,23 @@ func (ds *Drafts) caseOf(actor directory.Account, h ledger.Held) (c *Case, err e
 		}
 	}
 	return c, err
+}
+
+func (ds *Drafts) load(actor directory.Account, chain digest.Digest) (ledger.Held, error) {
+	h, err := ds.Ledger.Load("draft", chain)
+	if err != nil {
+		return h, err
+	}
+	return h, ds.Rights.RequireSight("draft", actor, h.State.Procedure, h.State.ProcVersion)
+}
+
+// readProposal gives a case its document, and the proposal as it is stored.
+func (ds *Drafts) readProposal(c *Case) error {
+	c.findDocument(resultdoc.On(ds.Catalogue, directory.DateOf(time.UnixMilli(c.Root.AcceptedAt()))))
+	return ds.Store.View(func(t *store.Tx) (err error) {
+		c.Proposal, _, err = proposals.Get(t, c.State.Chain.String())
+		return err
+	})
 }
 
 func (ds *Drafts) actAt(actor directory.Account, h ledger.Held) dossier.Act {
@@ -107,13 +120,19 @@ func (c *Case) findDecision(office string) bool {
 	route := c.Plan.Procedure.Route
 	for i := next; left && c.State.Holds(office) && i < len(route) && c.Plan.Places[i] == office; i++ {
 		if decides(route[i]) {
-			c.Decision, c.Checks, c.Result = route[i], i-next, c.Plan.How(i).Result.VI
-			c.Final = c.Result != "" || !slices.ContainsFunc(route[i+1:], decides)
+			c.setDecision(i)
+			c.Checks = i - next
 			return c.Plan.How(i).Outside == ""
 		}
 		left = route[i].ID != c.State.Last
 	}
 	return false
+}
+
+func (c *Case) setDecision(i int) {
+	route := c.Plan.Procedure.Route
+	c.Decision, c.Result = route[i], c.Plan.How(i).Result.VI
+	c.Final = c.Result != "" || !slices.ContainsFunc(route[i+1:], decides)
 }
 
 func (c *Case) findDocument(in resultdoc.Set) {

@@ -3,7 +3,7 @@
 //   - [Templates] keeps the office's DOCX templates. One is built in.
 //   - [Drafts] fills a template with the data of a dossier, takes a DOCX or PDF back, and proposes a decision.
 //   - [Queue] lists what waits for a decision, signs many proposals at once, or sends one back. It also lists
-//     what waits for the records clerk, and issues that.
+//     what waits for the records clerk, and issues that. A [Direct] result is signed without a proposal.
 //
 // # What it promises
 //

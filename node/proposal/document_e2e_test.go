@@ -17,6 +17,7 @@ import (
 	"motcua/node/printout/printtest"
 	"motcua/node/proposal"
 	"motcua/node/result"
+	"motcua/node/stamp"
 )
 
 func untyped(e *proposal.Edit) { e.Typed = "" }
@@ -42,6 +43,7 @@ func lacks(t *testing.T, err error, ids string) {
 // TestEveryDocumentIsSignedOnlyWhenFilled keeps its results where MOTCUA_SHEETS says.
 func TestEveryDocumentIsSignedOnlyWhenFilled(t *testing.T) {
 	c := newCommune(t)
+	c.ConnectSigner()
 	for code, d := range resultdoc.On(c.Catalogue, c.Today()).Documents {
 		chain := c.received(khanhhoa.TwoTiers, code, "")
 		refused(t, c.propose(chain, untyped), "unfilled fields")
@@ -50,6 +52,7 @@ func TestEveryDocumentIsSignedOnlyWhenFilled(t *testing.T) {
 		c.signs(1, choice)
 		file := c.result(chain)
 		printtest.Save(t, "result-"+code+".pdf", file)
+		hasFullLastSheet(t, code, file)
 		words, err := result.Words(file)
 		if err != nil || strings.ContainsAny(words, "{}[]⟦") || !strings.Contains(words, strings.ToUpper(d.Title)) ||
 			!strings.Contains(words, "Căn cứ") {
@@ -159,3 +162,39 @@ func TestWhatTheFormSaysStandsInTheResult(t *testing.T) {
 }
 
 func bare(s string) string { return strings.ToUpper(strings.Join(strings.Fields(s), "")) }
+
+// hasFullLastSheet holds that a signed result ends with text, its signature and its QR code.
+func hasFullLastSheet(t *testing.T, name string, file []byte) {
+	t.Helper()
+	pages := printtest.Pages(t, file)
+	body, _, signed := strings.Cut(pages[len(pages)-1], "Nơi nhận")
+	if !signed {
+		t.Errorf("%s: a sheet follows the signature", name)
+	}
+	if n := len(strings.Fields(body)); n < 40 {
+		t.Errorf("%s: the last sheet has %d words above the signature", name, n)
+	}
+}
+
+func TestNoLengthOfTextLeavesANearlyEmptySheet(t *testing.T) {
+	c := newCommune(t)
+	c.ConnectSigner()
+	for lines := range 10 {
+		chain := c.received(khanhhoa.TwoTiers, "1.004873", "")
+		must(t, c.propose(chain, typing("sex", "female", "residence", "Thôn Đông, Xã Diên Khánh, tỉnh Khánh Hòa"),
+			func(e *proposal.Edit) {
+				e.Text = strings.Repeat("Một dòng ghi thêm của chuyên viên về hồ sơ này.\n", lines)
+			}))
+		choice, _ := c.read(chain)
+		c.signs(1, choice)
+		file := c.result(chain)
+		hasFullLastSheet(t, fmt.Sprint(lines, " lines"), file)
+		printtest.Says(t, file, "của bà Trần Thị Sáu", "Thôn Đông, xã Diên Khánh")
+		if lines > 0 {
+			continue
+		}
+		code, err := stamp.Parse(printtest.Scan(t, printtest.Photo(t, printtest.Picture(t, file, true))))
+		must(t, err)
+		printtest.Says(t, file, code.Mark())
+	}
+}

@@ -163,7 +163,7 @@ func (ds *Drafts) unfilled(
 		err = ds.templateFault(c, p.Content)
 	default:
 		name = "du-thao-" + c.Root.Code + ".docx"
-		d := c.document
+		d := c.document.Addressing(ds.facts(c), p.Typed.Values())
 		if c.WholeText(p.Content) {
 			d = resultdoc.Document{}
 		}

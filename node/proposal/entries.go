@@ -99,23 +99,20 @@ func (ds *Drafts) newFiller(c *Case, in Content) *filler {
 	f := &filler{
 		slots: map[string]slot{}, needed: map[*Entry]bool{}, typed: in.Typed.Values(), today: ds.Today(), budget: 5000,
 	}
-	said, who := ts.said(c.Root, p), c.Root.Submission.Applicant
-	facts := resultdoc.Facts{
-		Answers: said, Name: who.Name, Identity: text.VI.Identity(who.Identity), Address: who.Address, Today: f.today,
-	}
+	facts := ds.facts(c)
 	for _, e := range c.document.Entries(facts, f.typed) {
 		f.order = append(f.order, &e)
 		for _, part := range e.Parts() {
 			f.slots[docx.Key(resultdoc.Prefix+e.ID+"."+part)] = slot{entry: &e, part: part}
 		}
 	}
-	for id, words := range said {
+	for id, words := range facts.Answers {
 		f.fix(answerPrefix+id, words)
 	}
 	for _, field := range ts.dossierFields(c.Root, p, c.document, in) {
 		switch {
 		case field.Name == textField && c.document.Lines != nil && !c.WholeText(in):
-			f.slots[docx.Key(textField)] = slot{wording: c.document.Body()}
+			f.slots[docx.Key(textField)] = slot{wording: c.document.Addressing(facts, f.typed).Body()}
 		case field.optional || field.Value != "" && field.kind != resultdoc.Bases:
 			f.fix(field.Name, field.Value)
 		default:
@@ -123,6 +120,14 @@ func (ds *Drafts) newFiller(c *Case, in Content) *filler {
 		}
 	}
 	return f
+}
+
+func (ds *Drafts) facts(c *Case) resultdoc.Facts {
+	who := c.Root.Submission.Applicant
+	return resultdoc.Facts{
+		Answers: ds.Templates.said(c.Root, c.Plan.Procedure), Today: ds.Today(),
+		Name: who.Name, Identity: text.VI.Identity(who.Identity), Address: who.Address,
+	}
 }
 
 func (f *filler) fix(name, value string) { f.slots[docx.Key(name)] = slot{wording: asText(value)} }
@@ -191,7 +196,7 @@ func (f *filler) values(names []string) map[string]string {
 	values := map[string]string{}
 	for _, name := range names {
 		if value, ok := f.say(name); ok {
-			values[docx.Key(name)] = value
+			values[docx.Key(name)] = resultdoc.InAddresses(value)
 		}
 	}
 	return values

@@ -104,7 +104,7 @@ func (ts *Templates) laidOut(
 		if err = cmp.Or(err, unknownFields(left)); err != nil {
 			return err
 		}
-		return use(d)
+		return use(balanced(d))
 	})
 }
 

@@ -9,11 +9,15 @@ import (
 	"motcua/node/store"
 )
 
-// PackDraft reads the proposal of a chain that is handed over.
+// PackDraft reads the proposal of a chain that is handed over. Of one that has ended it takes what was typed, for a
+// replacement of the result.
 func PackDraft(t *store.Tx, row store.Row) (_ []Proposal, files []dossier.Attachment, _ error) {
 	p, ok, err := proposals.Get(t, row.Chain.String())
-	if !ok || dossier.Status(row.Status).Ended() {
+	if !ok {
 		return nil, nil, err
+	}
+	if dossier.Status(row.Status).Ended() {
+		p.File, p.Own, p.Source = dossier.Attachment{}, false, FromTemplate
 	}
 	if !p.File.Blob.IsZero() {
 		files = append(files, p.File)

@@ -145,7 +145,7 @@ func TestARecordsClerkIssuesWhatWasSigned(t *testing.T) {
 	file := c.result(good.Chain)
 	printtest.Save(t, "issued.pdf", file)
 	laidOut := strings.Join(strings.Fields(printtest.Run(t, file, "pdftotext", "-layout", "-", "-")), " ")
-	for _, words := range []string{"Số: 01/QĐ-UBND", "ngày 26 tháng 11 năm 2026", "Ngày ban hành: 26/11/2026"} {
+	for _, words := range []string{"Số: 01/QĐ-UBND", "ngày 26 tháng 11 năm 2026"} {
 		if !strings.Contains(laidOut, words) {
 			t.Errorf("it lacks %q: %s", words, laidOut)
 		}

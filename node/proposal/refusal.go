@@ -59,7 +59,7 @@ func (ds *Drafts) noticeFields(c *Case) (out []Field) {
 		person[0] = vi.T("refusal.person", who.Name, vi.Identity(who.Identity))
 	}
 	if who.Address != "" {
-		person = append(person, vi.T("refusal.address", who.Address))
+		person = append(person, vi.T("refusal.address", resultdoc.InAddresses(who.Address)))
 	}
 	laws := c.document.Bases
 	if laws == nil {

@@ -217,6 +217,9 @@ func (q *Queue) number(ctx context.Context, d *decision, clerk string) (err erro
 	}
 	doc := outgoing.DocumentOf(d.Held, d.Proposal.DocumentTitle(), d.Proposal.Number, d.signatory.Name)
 	doc.Clerk, doc.Digital = clerk, d.digital
+	if d.replaces != nil {
+		doc.Corrects = d.replaces.Ref
+	}
 	d.number, err = q.Drafts.Outgoing.Number(ctx, doc)
 	return err
 }
@@ -240,7 +243,7 @@ func (q *Queue) decide(ctx context.Context, d decision) (string, error) {
 		}
 		in.Results, answer = append(in.Results, file), answer+" "+d.numberText()
 	}
-	e, err := dossier.Decide(d.State, d.Plan, ds.actAt(d.signatory, d.Held), in)
+	e, err := ds.event(d, in)
 	acts := &ledger.Batch{Held: d.Held}
 	if err == nil {
 		err = ds.Acts.Add(ctx, acts, e)
@@ -253,6 +256,9 @@ func (q *Queue) decide(ctx context.Context, d decision) (string, error) {
 	p.Stage, p.Claim, p.Doubts, p.BackFor, p.Number = Outdated, "", nil, "", ""
 	acts.Change.Token, acts.Change.Answer = d.token, answer
 	acts.Change.Also(func(t *store.Tx) error {
+		if d.replaces != nil && d.replaces.laterStep {
+			return nil
+		}
 		return cmp.Or(put(t, chain, p), ticks.Delete(t, tickName(chain, d.signatory)))
 	})
 	if !d.number.At.IsZero() {

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"rsc.io/qr"
-
 	"motcua/directory"
 	"motcua/node/pades"
 	"motcua/node/pdf"
@@ -43,6 +41,10 @@ func (is *Issuer) SignAlone(
 	var file []byte
 	var at place
 	err = is.reading(ctx, d, func() (err error) {
+		if room, found := roomInDraft(d.PDF, actor.Name); found {
+			file, at = d.PDF, room.at
+			return nil
+		}
 		if err = d.CheckSignatures(is.Now()); err == nil {
 			asItIs := func(s printout.Sheet) (printout.Sheet, error) { return s, nil }
 			file, at, err = layOut(d.PDF, is.blankSheet(actor, c, d), asItIs)
@@ -174,37 +176,17 @@ func (is *Issuer) fills(u Unsealed, c stamp.Claim) (out []fill, err error) {
 			out = withEntries(out, i, p.days(c.At)...)
 		}
 		if lines := p.onSheet(c.Number, c.At); i == len(pages)-1 && len(lines) > 0 {
-			code, err := is.code(c, lines[len(lines)-1].Rect.Y)
+			foot := lines[len(lines)-1].Rect.Y - 5*mm - codeSide
+			code, err := is.codeEntries(c, pdf.Rect{X: 25 * mm, Y: foot, W: codeSide, H: codeSide})
 			return withEntries(out, i, append(lines, code...)...), err
 		}
+	}
+	if room, found := findRoom(u.PDF, u.Signatory); found {
+		code, err := is.codeEntries(c, room.square)
+		return withEntries(out, room.at.page, code...), err
 	}
 	if len(out) == 0 { // the draft had a signature already, and got no page
 		out = []fill{{}}
 	}
 	return out, nil
-}
-
-// code is the QR code with its caption, below a line of the page that follows the draft.
-func (is *Issuer) code(c stamp.Claim, below float64) ([]pades.Entry, error) {
-	const pixels, module, left = 6, 6 * 72 / 300.0, 25 * mm
-	signed, err := stamp.Sign(is.Key(), c)
-	if err != nil {
-		return nil, err
-	}
-	code, err := qr.Encode(signed, qr.M)
-	if err != nil {
-		return nil, err
-	}
-	g := image.NewGray(image.Rect(0, 0, code.Size*pixels, code.Size*pixels))
-	for i := range g.Pix {
-		if !code.Black(i%g.Stride/pixels, i/g.Stride/pixels) {
-			g.Pix[i] = 255
-		}
-	}
-	side := float64(code.Size) * module
-	foot := below - 5*mm - side
-	return []pades.Entry{
-		{Rect: pdf.Rect{X: left, Y: foot, W: side, H: side}, Picture: g},
-		pades.TextEntry(left, foot-5*mm, 9, 1, c.Mark()),
-	}, nil
 }

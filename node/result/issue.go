@@ -104,6 +104,9 @@ func (is *Issuer) Preview(actor directory.Account, c Case, d Draft) ([]byte, err
 	if err := is.refuseImitation(d); err != nil {
 		return nil, err
 	}
+	if _, found := roomInDraft(d.PDF, actor.Name); found {
+		return d.PDF, nil
+	}
 	s := is.sheet(actor, c, d)
 	s.Form = text.VI.T("result.sheet_draft")
 	file, _, err := layOut(d.PDF, s, func(s printout.Sheet) (printout.Sheet, error) { return s, nil })
@@ -129,6 +132,12 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	var file []byte
 	var at place
 	err = is.reading(ctx, d, func() (err error) {
+		if room, found := roomInDraft(d.PDF, actor.Name); found {
+			claim.Title, claim.Digest = strings.ToUpper(d.Title), stamp.DigestOf(d.PDF)
+			at = room.at
+			file, err = is.withCode(d.PDF, room, claim)
+			return err
+		}
 		file, at, err = layOut(d.PDF, is.sheet(actor, c, d), func(s printout.Sheet) (printout.Sheet, error) {
 			return stamp.Put(is.Key(), s, claim)
 		})

@@ -92,7 +92,7 @@ func crossToDistrict(t *testing.T, p *province, xa, huyen *browser) {
 		"Đã nhận yêu cầu")
 	huyen.link("/decide")
 	huyen.attach(huyen.form("/decide"), "", nil).says("Chọn quyết định")
-	huyen.attach(huyen.form("/decide"), "", nil, "outcome", "approved").says("Đính kèm kết quả")
+	huyen.attach(huyen.form("/decide"), "", nil, "outcome", "approved").says("Có nội dung cần sửa", "Mức hỗ trợ")
 	huyen.attach(huyen.form("/decide"), "quyết định.pdf", pdf, "outcome", "approved").sees("Đã ghi nhận quyết định",
 		"quyết định.pdf")
 	huyen.link("/report").fill("/report").sees("Đã báo kết quả")

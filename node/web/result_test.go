@@ -44,7 +44,7 @@ func TestAResultIsSignedCheckedCorrectedAndRecalled(t *testing.T) {
 
 	typed := []string{"outcome", "approved", "title", "Quyết định", "number", "125/QĐ-UBND", "content", "Điều 1. Cấp."}
 	with := func(more ...string) []string { return slices.Concat(typed, more) }
-	form := huyen.link("/decide").sees("Xem trước").form("/decide")
+	form := huyen.link("/decide").sees("Xem trước").form("/decide").asReleased()
 	preview := form
 	preview.action += "?preview"
 	if b := huyen.attach(preview, "", nil, typed...).body; !strings.HasPrefix(b, "%PDF") || pades.LooksSigned([]byte(b)) {
@@ -158,7 +158,7 @@ func TestASuccessorCorrectsAndRecallsThroughThePages(t *testing.T) {
 	settle()
 	huyen := p.nodes[district].officer(t, "huyen")
 	part := huyen.get("/vi/desk").link("/desk/dossiers/").link("/receive").fill("/receive").path
-	huyen.attach(huyen.link("/decide").form("/decide"), "", nil,
+	huyen.attach(huyen.link("/decide").form("/decide").asReleased(), "", nil,
 		"outcome", "approved", "title", "Quyết định", "number", "125/QĐ-UBND", "content", "Cấp.", "pin", trial.PIN)
 	huyen.link("/report").fill("/report")
 	settle()

@@ -119,7 +119,11 @@ func TestADecisionAtItsOwnFormIsSignedWhereTheKeyIs(t *testing.T) {
 				{nil, []string{"outcome", "rejected", "reason", "Chưa đủ điều kiện"}},
 			} {
 				name := map[bool]string{true: "du thao.pdf"}[c.file != nil]
-				k.signs(b.attach(b.get(paths[i]+"/decide").form("/decide"), name, c.file, c.typed...)).sees()
+				form := b.get(paths[i] + "/decide").form("/decide")
+				if i == 0 {
+					form = form.asReleased()
+				}
+				k.signs(b.attach(form, name, c.file, c.typed...)).sees()
 				file := resultAt(b, paths[i])
 				k.hasSigned(file, 2)
 				check(t, p.nodes[island].browser(t), file, "", nil).sees("Chữ ký số hợp lệ")

@@ -294,7 +294,8 @@ func TestANumberThatWasTakenMeanwhileIsNotIssuedTwice(t *testing.T) {
 	_, b, paths := p.atDistrict(t, 2)
 	k := p.nodes[district].newOwnKey(t, p.signing(t), "huyen").at(signing.OnPC)
 	decide := func(at, name string, file []byte, typed ...string) *browser {
-		return b.attach(b.get(at+"/decide").form("/decide"), name, file, append(typed, "outcome", "approved")...)
+		form := b.get(at + "/decide").form("/decide").asReleased()
+		return b.attach(form, name, file, append(typed, "outcome", "approved")...)
 	}
 	round := k.signsOnPC(decide(paths[0], "", nil, "title", "Quyết định", "content", "Cấp.")).sees("01/QĐ-UBND").path
 	decide(paths[1], "ky tay.pdf", registersPDF(t), "printed", "01/QĐ-UBND").sees()

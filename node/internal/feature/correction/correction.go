@@ -18,7 +18,6 @@ import (
 	"motcua/node/internal/ui/present"
 	"motcua/node/premises"
 	"motcua/node/proposal"
-	"motcua/node/sheet"
 	"motcua/node/view"
 )
 
@@ -128,11 +127,6 @@ func (h *correctionPages) detailWarnings(c *site.Request, v view.Dossier) ([]str
 	if isEmpty(v) && !v.Status.Ended() {
 		out = append(out, c.Lang.T("rectify.empty"))
 	}
-	if correctedAfterResult(c, v) {
-		out = append(out, c.Lang.T("rectify.after_result"))
-	} else if mayHaveCrossedResult(c, v) {
-		out = append(out, c.Lang.T("rectify.crossed_result"))
-	}
 	return out, err
 }
 
@@ -140,43 +134,6 @@ func (h *correctionPages) detailWarnings(c *site.Request, v view.Dossier) ([]str
 func isEmpty(v view.Dossier) bool {
 	answers := strings.Trim(string(v.Answers), "{} ")
 	return len(v.Papers)+len(v.Details().Papers) == 0 && answers == ""
-}
-
-// lastResult is the event that gave the last result; zero for none.
-func lastResult(v view.Dossier) (given sheet.Event) {
-	for _, e := range v.History {
-		gives := e.Kind == act.Registered || len(v.Results) > 0 && (e.Kind == act.Decided || e.Kind == act.Corrected)
-		if gives && e.At >= given.At {
-			given = e
-		}
-	}
-	return given
-}
-
-// correctedInSubstance tells whether some of the corrections have changed something that a result can bear.
-func correctedInSubstance(c *site.Request, v view.Dossier, counts func(dossier.Correction) bool) bool {
-	some := slices.DeleteFunc(slices.Clone(v.Corrections), func(k dossier.Correction) bool { return !counts(k) })
-	return slices.ContainsFunc(rectify.Net(c.Lang, v.Procedure, some), rectify.Change.OfSubstance)
-}
-
-// correctedAfterResult tells that something which a result can bear was corrected since the last one was given.
-func correctedAfterResult(c *site.Request, v view.Dossier) bool {
-	given := int64(lastResult(v).At)
-	return given > 0 && correctedInSubstance(c, v, func(k dossier.Correction) bool { return k.At >= given })
-}
-
-// mayHaveCrossedResult tells of such a correction that was made elsewhere while the deciding office had the dossier.
-// No chain says when it arrived there: a cut line or a node that waits for its upgrade holds it up.
-func mayHaveCrossedResult(c *site.Request, v view.Dossier) bool {
-	given, asked := lastResult(v), int64(0)
-	for _, e := range v.History {
-		if e.Kind == act.Requested && e.To.Code == given.Office.Code && e.At <= given.At {
-			asked = int64(e.At)
-		}
-	}
-	return given.Child && !v.Status.Ended() && correctedInSubstance(c, v, func(k dossier.Correction) bool {
-		return k.At >= asked && k.From.Office != string(given.Office.Code)
-	})
 }
 
 // DraftCorrections tell specialist and signatory what was corrected since a draft was made, with both values.

@@ -60,12 +60,13 @@ func mountReturn(h *site.Host, atDesk *desk.Feature) {
 	o := h.Office
 	p := &returnPages{
 		acts: atDesk.Acts, desk: &o.Desk, lists: &o.Lists, shelf: &o.Shelf, lookup: h.Lookup, made: h.Downloads,
-		searches: site.NewRepeats(),
+		searches: site.NewRepeats(), replacements: o.Proposals.Drafts.Replacements(),
 	}
 	atDesk.Slots.List.Add(p.countForCard)
 	h.Desk("GET "+returnPath, p.open)
 	h.Desk("POST "+returnPath, p.lookFor)
 	h.Desk("POST "+returnPath+"/{chain}/{act}", p.handOver)
+	h.Desk("POST "+returnPath+"/{chain}/replacement", p.handOverReplacement)
 	h.Desk("GET "+shelfPath, func(c *site.Request, a directory.Account) error { return p.askFetch(c, a, nil, nil) })
 	h.Desk("POST "+shelfPath, p.findSent)
 	h.Desk("GET "+shelfPath+"/{chain}", func(c *site.Request, a directory.Account) error {

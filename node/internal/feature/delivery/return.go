@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/replacement"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -27,6 +28,8 @@ type returnPages struct {
 	lookup   *site.Lookup
 	made     *site.Downloads
 	searches *site.Repeats
+
+	replacements replacement.Service
 }
 
 const returnPath = "/desk/return"

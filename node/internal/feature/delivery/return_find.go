@@ -95,8 +95,12 @@ func (h *returnPages) count(_ *site.Request, a directory.Account) (ui.Count, err
 	if err != nil {
 		return ui.Count{}, err
 	}
+	replaced, err := h.replacements.ToHandOver(a)
+	if err != nil {
+		return ui.Count{}, err
+	}
 	sent, err := h.shelf.Waiting(a)
-	return ui.Count{N: own[0] + len(sent)}, err
+	return ui.Count{N: own[0] + len(replaced) + len(sent)}, err
 }
 
 // countForCard tells a list that was found by a card how many results wait for its holder.
@@ -127,6 +131,9 @@ func (h *returnPages) find(c *site.Request, a directory.Account, s sought) (out 
 	}
 	for _, l := range own.Lines {
 		out = append(out, ownEntry(c, l))
+	}
+	if out, err = h.withReplacements(c, a, s, out); err != nil {
+		return nil, false, err
 	}
 	sent, err := h.shelf.Waiting(a)
 	for _, i := range sent {

@@ -42,6 +42,9 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 			out.Warnings = append(out.Warnings, r.In(why.Message))
 		}
 	}
+	if err := r.askReplacement(out, v); err != nil || out.Action != "" {
+		return err
+	}
 	if !present.Ended(v.Status) {
 		out.Warnings = append(out.Warnings, r.Lang.T("return.not_ready"))
 	}

@@ -281,11 +281,13 @@ func typedCollector(l text.Lang, v url.Values) (dossier.Collector, []ui.Problem)
 }
 
 // collectorFields ask at the root's desk who takes the result.
-func collectorFields(x *desk.ActRequest) []ui.Field {
-	who := CollectorFields(x.Lang, x.Typed.Get)
-	who[0].Optional, who[0].Hint = true, who[0].Hint+" "+x.Lang.T("delivery.in_person")
+func collectorFields(x *desk.ActRequest) []ui.Field { return handingFields(x.Lang, x.Typed) }
+
+func handingFields(l text.Lang, typed url.Values) []ui.Field {
+	who := CollectorFields(l, typed.Get)
+	who[0].Optional, who[0].Hint = true, who[0].Hint+" "+l.T("delivery.in_person")
 	return append([]ui.Field{{
-		Name: "item", Label: x.Lang.T("delivery.item"), Value: x.Typed.Get("item"), Optional: true, Max: 40, Width: "m",
+		Name: "item", Label: l.T("delivery.item"), Value: typed.Get("item"), Optional: true, Max: 40, Width: "m",
 	}}, who...)
 }
 

@@ -90,6 +90,10 @@ func (h *ActPages) actDo(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
+	if x.handler.Again != nil && x.handler.Again(x) {
+		c.Unsent.EndUpload(c, true)
+		return x.showForm(ui.Overlong(c.Lang, x.controls()...))
+	}
 	if len(faults) == 0 {
 		err = x.handler.Do(c.R.Context(), x, c.Token(a, x.Typed))
 		if errors.Is(err, ErrAnswered) {

@@ -22,6 +22,7 @@ type ActHandler struct {
 	// words an error beside a control; nil for one that it does not know
 	Fault func(*ActRequest, error) []ui.Problem
 	Next  func(*ActRequest) string // where it leads, if not to the dossier
+	Again func(*ActRequest) bool   // the post asks only for its form, with what was typed
 }
 
 // actHandlers are those of the acts that belong to no later feature.

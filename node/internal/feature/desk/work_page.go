@@ -20,7 +20,8 @@ type List struct {
 	Menus                []ui.Pop  // the other queues, and the most used filters
 	Suggested            []ui.Link // procedures that the words may mean
 	Warning              string
-	Scanned              *Scanned // nil unless a card was scanned
+	Tasks                []ui.Link // of the reader, on dossiers that may have ended
+	Scanned              *Scanned  // nil unless a card was scanned
 
 	Filters []ui.Field
 	Kept    []ui.Row // what the form of the filters carries along, by name

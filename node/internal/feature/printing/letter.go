@@ -41,7 +41,11 @@ func printLink(label, address string, n int) ui.Print {
 }
 
 func DeskPrint(c *site.Request, chain digest.Digest, k letter.Kind, n int) ui.Print {
-	return printLink(c.Lang.T("letter."+string(k)), c.Base()+"/desk/sheets/"+chain.String()+"/"+string(k), n)
+	out := printLink(c.Lang.T("letter."+string(k)), c.Base()+"/desk/sheets/"+chain.String()+"/"+string(k), n)
+	if k == letter.Control || k == letter.Cover { // they are filed with the dossier
+		out.Roll = ""
+	}
+	return out
 }
 
 // letterLabel names a letter. Several of one kind have number and time.

@@ -29,6 +29,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 	proposals.mount(h)
 	mountSigning(h)
 	atDesk.Slots.Search.Add(findOutgoing(o.Results.Outgoing))
+	mountOutdated(h, atDesk)
 
 	inSearch.Slots.Procedure.Add(func(c *site.Request, s search.ProcedureSlot) error {
 		s.Page.Origin = ResultKindWords(c, o.Routes.ResultKinds(c.Date()), s.Procedure)

@@ -47,7 +47,7 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 	if err = cmp.Or(k.WhyNotDraft, err); err != nil {
 		return err
 	}
-	in := x.content(v)
+	in := typedContent(x.item.Proposal.Typed, v)
 	entries, _ := x.drafts.Entries(x.R.Context(), k, in) // the preview says what is wrong with the template
 	if unfilled != nil {
 		entries = unfilled.Entries
@@ -61,7 +61,7 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 			{Label: x.Lang.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true, Key: "S"},
 		},
 	}
-	x.addEntries(&form, in, entries)
+	addEntries(x.Request, k, &form, in, entries, "note")
 	form.Fields = ui.Beside(form.Fields, faults)
 	if x.Around.Next != "" {
 		next := ProposalButton{Label: x.Lang.T("work.propose_next"), Action: x.url("/draft?propose&onward"), Key: "X"}
@@ -90,12 +90,12 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 	}, proposal.Signatory{Day: x.Date()}, x.url("/draft/pdf"), faults)
 }
 
-func (x *proposalRequest) content(v url.Values) proposal.Content {
+func typedContent(before proposal.Typed, v url.Values) proposal.Content {
 	return proposal.Content{
 		Outcome: desk.TypedOutcome(v), Reason: site.Multiline(v, "reason"), Note: site.Multiline(v, "note"),
 		Source: cmp.Or(proposal.Source(v.Get("source")), proposal.FromTemplate),
 		Title:  site.Typed(v, "title"), Number: site.Typed(v, "number"), Text: site.Multiline(v, "content"),
-		Typed: typedEntries(x.item.Proposal.Typed, v),
+		Typed: typedEntries(before, v),
 	}
 }
 
@@ -105,7 +105,7 @@ func (x *proposalRequest) save() error {
 		return err
 	}
 	e := proposal.Edit{File: file, Propose: x.R.URL.Query().Has("propose"), Token: x.Token(x.actor, v)}
-	e.Content = x.content(v)
+	e.Content = typedContent(x.item.Proposal.Typed, v)
 	if _, err := fmt.Sscanf(v.Get("version"), "%d.%d", &e.Version, &e.Checks); err != nil {
 		return site.ErrMalformed
 	}

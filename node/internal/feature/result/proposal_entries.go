@@ -36,33 +36,35 @@ func typedEntries(before proposal.Typed, v url.Values) proposal.Typed {
 	return proposal.TypedOf(all)
 }
 
-// addEntries puts the fields of a draft before the specialist's text.
-func (x *proposalRequest) addEntries(form *ProposalForm, in proposal.Content, entries []proposal.Entry) {
+// addEntries puts the fields of a draft before the field with a name.
+func addEntries(
+	c *site.Request, k *proposal.Case, form *ProposalForm, in proposal.Content, entries []proposal.Entry, before string,
+) {
 	var fields []ui.Field
-	hasDocument, focused := false, x.R.Method != http.MethodGet
+	hasDocument, focused := false, c.R.Method != http.MethodGet || form.Fields[0].Focus
 	for _, e := range entries {
 		if e.ID != proposal.TextEntry {
-			f := draftField(x.Lang, e)
+			f := draftField(c.Lang, e)
 			if e.Fault != "" && !focused { // typing begins at the first that is left to be filled in
 				f.Focus, focused = true, true
 			}
 			fields = append(fields, f)
 			form.Hidden = append(form.Hidden, ui.Row{Label: takenPrefix + e.ID, Value: e.Taken})
 		}
-		hasDocument = hasDocument || x.item.InDocument(e)
+		hasDocument = hasDocument || k.InDocument(e)
 	}
 	switch content := ui.Named(form.Fields, "content"); {
 	case hasDocument:
-		content.Label, content.Hint, content.Optional = x.Lang.T("draft_field.content"), x.Lang.T("draft_field.content_how"),
+		content.Label, content.Hint, content.Optional = c.Lang.T("draft_field.content"), c.Lang.T("draft_field.content_how"),
 			true
-	case x.item.WholeText(in):
-		content.Hint = x.Lang.T("draft_field.whole_text")
+	case k.WholeText(in):
+		content.Hint = c.Lang.T("draft_field.whole_text")
 	}
 	if len(fields) > 0 {
-		fields[0].Section = x.Lang.T("draft_field.section")
-		ui.Named(form.Fields, "note").Section = x.Lang.T("draft_field.rest")
+		fields[0].Section = c.Lang.T("draft_field.section")
+		ui.Named(form.Fields, before).Section = c.Lang.T("draft_field.rest")
 	}
-	at := slices.IndexFunc(form.Fields, func(f ui.Field) bool { return f.Name == "note" })
+	at := slices.IndexFunc(form.Fields, func(f ui.Field) bool { return f.Name == before })
 	form.Fields = slices.Insert(form.Fields, at, fields...)
 }
 

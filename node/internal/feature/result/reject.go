@@ -18,7 +18,7 @@ import (
 // wantsNotice tells whether the form of a decision asks to sign or show the notice of a rejection. With a text or a
 // file of its own, the signatory writes that notice instead.
 func wantsNotice(x *desk.ActRequest) bool {
-	own := site.Typed(x.Typed, "content") != "" || x.Input.File != nil
+	own := !fromPage(x) && site.Typed(x.Typed, "content") != "" || x.Input.File != nil
 	return x.Entry.Kind == act.Decided && desk.TypedOutcome(x.Typed) == dossier.Rejected && !own && wantsSignature(x)
 }
 

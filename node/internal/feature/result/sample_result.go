@@ -2,6 +2,7 @@ package result
 
 import (
 	"net/url"
+	"slices"
 
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/ui"
@@ -23,10 +24,11 @@ func sampleDecision(s *sampler.Sampler) {
 	desk.SampleBeside(s, "act-decide-wrong", decide)
 }
 
-// sampleSigning is the page on which a result is signed.
+// sampleSigning is the page on which a file is signed.
 func sampleSigning(s *sampler.Sampler, decide desk.Do) {
 	decide.Fields = append(ui.DecideFields(s.Lang, "approved", ""),
 		SignFields(s.Lang, url.Values{"role": {"CHỦ TỊCH"}})...)
+	decide.Fields = slices.DeleteFunc(decide.Fields, func(f ui.Field) bool { return f.Name == "content" })
 	decide.Preview, decide.Problems = true, []ui.Problem{{Field: "pin", Text: s.Lang.T("signer.wrong_pin")}}
 	decide.Fields = ui.Beside(decide.Fields, decide.Problems)
 	desk.SampleBeside(s, "act-sign", decide)

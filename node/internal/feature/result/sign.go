@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net/url"
+	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -23,6 +24,7 @@ import (
 	"motcua/node/result"
 	"motcua/node/signer"
 	"motcua/node/signing"
+	"motcua/node/text"
 )
 
 // resultActs are the acts that give, correct and recall a result.
@@ -37,6 +39,7 @@ type resultInput struct {
 	given  office.Given
 	result digest.Digest // its blob
 	place  signing.Place // of the actor's key, if it can sign
+	role   string        // the title that goes with that key, "" if it cannot
 }
 
 func entered(x *desk.ActRequest) *resultInput { return desk.InputOf[resultInput](x) }
@@ -49,26 +52,32 @@ const printedControl = "printed"
 func wantsSignature(x *desk.ActRequest) bool {
 	t := x.Typed
 	notice := entered(x).place != signing.AtNode && x.Input.File == nil && desk.TypedOutcome(t) == dossier.Rejected
+	if fromPage(x) { // its title and text are filled in beforehand
+		pin := site.Typed(t, site.PINControl)
+		return notice || wantsPreview(x) || pin != "" || entered(x).role != "" && site.Typed(t, "number") != ""
+	}
 	return notice || wantsPreview(x) || strings.TrimSpace(t.Get("title")+t.Get("number")+t.Get("content")+
 		t.Get(site.PINControl)) != ""
 }
 
 func wantsPreview(x *desk.ActRequest) bool { return x.R.URL.Query().Has("preview") }
 
-// notePlace looks where the actor's key is.
-func (h *resultActs) notePlace(x *desk.ActRequest) {
-	place := h.results.Issuer.Keys.PlaceOf(x.Actor.ID)
-	if place == entered(x).place {
+// noteKey looks whether the actor has a key, and where.
+func (h *resultActs) noteKey(x *desk.ActRequest) {
+	in := entered(x)
+	if in.role != "" {
 		return
 	}
-	if _, err := h.results.Issuer.Role(x.R.Context(), x.Actor); err == nil {
-		entered(x).place = place
+	if role, err := h.results.Issuer.Role(x.R.Context(), x.Actor); err == nil {
+		in.place = h.results.Issuer.Keys.PlaceOf(x.Actor.ID)
+		in.role = cmp.Or(strings.ReplaceAll(role, "\n", ";"), text.VI.T("proposal.head"))
 	}
 }
 
+// resultFields ask for a result that comes as a file.
 func (h *resultActs) resultFields(x *desk.ActRequest) []ui.Field {
-	h.notePlace(x)
-	if wantsSignature(x) {
+	h.noteKey(x)
+	if fromPage(x) || wantsSignature(x) {
 		return signFields(x, x.Typed)
 	}
 	if fields := h.entries.entryResultFields(x); fields != nil {
@@ -89,20 +98,29 @@ func (h *resultActs) resultFields(x *desk.ActRequest) []ui.Field {
 
 func signFields(x *desk.ActRequest, v url.Values) []ui.Field {
 	all := SignFields(x.Lang, v)
-	pin := ui.Named(all, site.PINControl)
+	*ui.Named(all, site.PINControl) = keyField(x, entered(x).place)
+	return slices.DeleteFunc(all, func(f ui.Field) bool { return f.Name == "content" })
+}
+
+func keyField(x *desk.ActRequest, place signing.Place) ui.Field {
+	pin := PINField(x.Lang)
 	if x.Entry.Kind == act.Decided {
 		pin.Hint += " " + x.Lang.T("refusal.pin_how")
 	}
-	*pin = signature.KeyField(x.Lang, entered(x).place, *pin)
-	return all
+	return signature.KeyField(x.Lang, place, pin)
 }
 
 func (h *resultActs) readResult(x *desk.ActRequest) (faults []ui.Problem) {
-	h.notePlace(x)
+	h.noteKey(x)
 	needsPIN := !wantsPreview(x) && h.results.Issuer.Keys.PlaceOf(x.Actor.ID) == signing.AtNode
 	entered(x).given = office.Given{File: x.Input.File, Number: site.Typed(x.Typed, printedControl)}
-	if !wantsSignature(x) || wantsNotice(x) {
-		return nil
+	if fromPage(x) {
+		entered(x).given.Number = cmp.Or(entered(x).given.Number, site.Typed(x.Typed, "number"))
+		x.Typed.Set("role", cmp.Or(entered(x).role, text.VI.T("proposal.head")))
+	}
+	faults = ui.Overlong(x.Lang, *ui.Named(SignFields(x.Lang, x.Typed), "content"))
+	if fromTemplate(x) || !wantsSignature(x) || wantsNotice(x) {
+		return faults
 	}
 	need := func(control, value string) string {
 		if value == "" && (control != site.PINControl || needsPIN) {
@@ -115,6 +133,9 @@ func (h *resultActs) readResult(x *desk.ActRequest) (faults []ui.Problem) {
 		Title: line("title"), Number: site.Typed(x.Typed, "number"), Role: strings.ReplaceAll(line("role"), ";", "\n"),
 		Text: strings.TrimSpace(premises.Visible(site.Multiline(x.Typed, "content"))),
 	}
+	if fromPage(x) { // its file takes the place of the template
+		d.Text = ""
+	}
 	entered(x).given = office.Given{
 		Draft: d, PIN: need(site.PINControl, strings.TrimSpace(x.Typed.Get(site.PINControl))),
 	}
@@ -123,8 +144,15 @@ func (h *resultActs) readResult(x *desk.ActRequest) (faults []ui.Problem) {
 
 // withResult reads the draft's file, and then shows the preview or does the act.
 func (h *resultActs) withResult(do func(context.Context, *desk.ActRequest, string) error) desk.ActHandler {
-	return desk.ActHandler{Fault: resultFault, Do: func(ctx context.Context, x *desk.ActRequest,
-		token string) (err error) {
+	return desk.ActHandler{Fault: resultFault, Show: h.showDirect, Again: wantsView, Do: func(
+		ctx context.Context, x *desk.ActRequest, token string,
+	) (err error) {
+		if fromTemplate(x) && wantsPreview(x) {
+			return h.sendPreview(ctx, x)
+		}
+		if fromTemplate(x) {
+			return awaitKey(x, h.signFromTemplate(ctx, x, token))
+		}
 		if wantsNotice(x) {
 			return awaitKey(x, h.rejectWithNotice(ctx, x, token))
 		}
@@ -201,6 +229,9 @@ func signingFault(x *desk.ActRequest, err error) []ui.Problem {
 func givenFields(x *desk.ActRequest) []ui.Field {
 	f := ui.Field{Name: "result", Label: x.Lang.T("result.which"), Kind: ui.RadioField}
 	for _, r := range x.Dossier.Given {
+		if x.Entry.Kind == act.Corrected && r.Blob != replacedFile(x) {
+			continue // it has another document, and so a page of its own
+		}
 		if id := r.Blob.String(); r.Amended.Takes(x.Entry.Kind) {
 			f.Options = append(f.Options, ui.Option{
 				Value: id, Label: r.Name, Hint: present.AmendedWords(x.Lang, r), Chosen: x.Typed.Get("result") == id,
@@ -222,7 +253,10 @@ func readGiven(x *desk.ActRequest) []ui.Problem {
 // resultFault words why a result was not given. A fault of its number stands beside the number that was typed.
 func resultFault(x *desk.ActRequest, err error) []ui.Problem {
 	rule, ok := errors.AsType[*dossier.Rule](err)
-	if ok && desk.RuleControls[rule.Code] == "number" && entered(x).given.Number != "" {
+	if fromTemplate(x) && !ok {
+		return templateFault(x, err)
+	}
+	if ok && desk.RuleControls[rule.Code] == "number" && entered(x).given.Number != "" && !fromPage(x) {
 		return []ui.Problem{{Field: printedControl, Text: x.In(rule.Message)}}
 	}
 	return append(signingFault(x, err), noticeFault(x, err)...)

@@ -1,0 +1,97 @@
+package delivery
+
+import (
+	"net/url"
+	"slices"
+	"strconv"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// A replacement waits at the return desk, though its dossier has ended.
+
+func replacementTag(l text.Lang) ui.Tag { return site.Tag(l, "replacement.waits", text.Good) }
+
+// withReplacements marks the dossiers whose replacement waits. Without a search it adds all of them.
+func (h *returnPages) withReplacements(
+	c *site.Request, a directory.Account, s sought, found []entry,
+) ([]entry, error) {
+	all, err := h.replacements.ToHandOver(a)
+	for _, l := range all {
+		e := ownEntry(c, h.lists.Line(l.Row))
+		e.stage, e.Tag = ready, replacementTag(c.Lang)
+		e.since, e.Since = l.Waits, c.Lang.Date(premises.Millis(l.Waits))
+		if i := slices.IndexFunc(found, func(other entry) bool { return other.chain == e.chain }); i >= 0 {
+			found[i] = e
+		} else if s.words == "" {
+			found = append(found, e)
+		}
+	}
+	return found, err
+}
+
+// askReplacement adds the form that hands over a replacement, if one waits.
+func (r *returning) askReplacement(out *Handover, v view.Dossier) error {
+	if v.Status != dossier.StatusReturned {
+		return nil
+	}
+	status, err := r.replacements.Status(v.Chain)
+	if err != nil || status.Waits == 0 {
+		return err
+	}
+	out.arrange(handingFields(r.Lang, r.filledIn(dossier.AtDesk)), r.page.Problems)
+	out.Action = r.Base() + r.within(returnPath+"/"+v.Chain.String()+"/replacement", url.Values{})
+	out.Hidden = append(out.Hidden, ui.Row{Label: "seen", Value: strconv.FormatUint(status.State.Length, 10)})
+	out.Tag, out.Button = replacementTag(r.Lang), r.Lang.T("replacement.hand_over")
+	out.Files = resultFiles(r.Request, v)
+	out.Rows = append(out.Rows, entitledRow(r.Lang, status.State.Submission.Entitled()))
+	out.Warnings = append(out.Warnings, r.Lang.T("replacement.old_is_void"))
+	if v.Bill != nil {
+		out.Owed = payment.BillTag(r.Lang, *v.Bill).Label
+	}
+	return nil
+}
+
+func (h *returnPages) handOverReplacement(c *site.Request, a directory.Account) error {
+	chain, err := digest.Parse(c.R.PathValue("chain"))
+	if err != nil {
+		return site.ErrNotFound
+	}
+	r := h.begin(c, a)
+	if r.typed, err = c.Post(); err != nil {
+		return err
+	}
+	if r.page.Problems, err = r.recordReplacement(chain); err != nil {
+		return err
+	}
+	if len(r.page.Problems) == 0 {
+		return r.seeDone(chain)
+	}
+	if err := r.chooseOwn(chain); err != nil {
+		return err
+	}
+	return r.show()
+}
+
+func (r *returning) recordReplacement(chain digest.Digest) ([]ui.Problem, error) {
+	who, faults := typedCollector(r.Lang, r.typed)
+	if who == (dossier.Collector{}) { // the applicant in person
+		faults = nil
+	}
+	faults = append(faults, ui.Overlong(r.Lang, handingFields(r.Lang, r.typed)...)...)
+	if len(faults) > 0 {
+		return faults, nil
+	}
+	in := replacement.Handing{Collector: who, PostItem: site.TypedCode(r.typed, "item")}
+	in.Seen, _ = strconv.ParseUint(r.typed.Get("seen"), 10, 64)
+	return ruleAsFault(r.Request, r.replacements.HandOver(r.R.Context(), r.actor, chain, in, r.Token(r.actor, r.typed)))
+}

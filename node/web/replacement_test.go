@@ -1,0 +1,194 @@
+package web
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/casework/warning"
+	"motcua/node/printout/printtest"
+	"motcua/node/result"
+	"motcua/node/signer/trial"
+	"motcua/node/signing"
+)
+
+// asReleased is the form of a decision or correction as a script of release 0.3 sends it: its text is the result.
+func (f formSeen) asReleased() formSeen {
+	f.values.Del("seen")
+	f.values.Del("title")
+	f.values.Set("role", "CHỦ TỊCH")
+	return f
+}
+
+// previews types into the form of a decision or correction, and reads the document.
+func (b *browser) previews(action string, typed ...string) *browser {
+	b.t.Helper()
+	f := b.form(action)
+	f.action += "?view"
+	return b.attach(f, "", nil, typed...).sees()
+}
+
+// resultSays reads the valid result of a dossier.
+func (b *browser) resultSays(at string, words ...string) {
+	b.t.Helper()
+	file := []byte(resultAt(b, at))
+	printtest.Save(b.t, strings.ReplaceAll(b.t.Name(), "/", "-")+".pdf", file)
+	all, err := result.Words(file)
+	must(b.t, err)
+	for _, w := range words {
+		if !strings.Contains(strings.ReplaceAll(all, " ", ""), strings.ReplaceAll(w, " ", "")) {
+			b.t.Errorf("the result lacks %q: %s", w, all)
+		}
+	}
+}
+
+const (
+	compareTask      = "Kết quả cần đối chiếu"
+	replacementWaits = "Có bản thay thế"
+)
+
+// returnedFuneral is a dossier that the district has decided without a draft, and the commune has returned.
+type returnedFuneral struct {
+	*province
+	t              *testing.T
+	hai, xa, huyen *browser
+	root, part     string
+}
+
+func newReturnedFuneral(t *testing.T) returnedFuneral {
+	p := newProvince(t)
+	hai, huyen, paths := p.atDistrict(t, 1)
+	root := "/vi/desk/dossiers/" + p.nodes[commune].roots()[0].Chain.String()
+	f := returnedFuneral{p, t, hai, p.nodes[commune].officer(t, "xa"), huyen, root, paths[0]}
+	huyen.get(f.part+"/decide").fill("/decide", "outcome", "approved", "content", "Đồng ý.", "pin", trial.PIN).
+		says("Có nội dung cần sửa", "[chưa điền: Mức hỗ trợ]")
+	huyen.fill("/decide", append([]string{"content", "", "pin", trial.PIN}, funeralFields...)...).
+		says("Hãy đọc lại văn bản")
+	huyen.fill("/decide", "pin", trial.PIN).sees("Chữ ký số hợp lệ").link("/report").fill("/report")
+	f.settle()
+	f.xa.get(root+"/return").fill("/return", "method", "desk").sees("Đã trả kết quả")
+	f.settle()
+	return f
+}
+
+func (f returnedFuneral) settle() {
+	for i := 0; i < 10 && f.carry() > 0; i++ {
+	}
+	for _, n := range f.nodes {
+		n.Post.Watches.Sweep(f.t.Context())
+	}
+	f.later(time.Second)
+}
+
+func (f returnedFuneral) rectify(field, value string) {
+	f.xa.get(f.root+"/rectify").enter(field, value, "reason", "Theo thẻ").sees("Đã đính chính")
+	f.settle()
+}
+
+func (f returnedFuneral) hasWarnings(want int) {
+	f.t.Helper()
+	n := f.nodes[commune]
+	h, err := n.Ledger.Load("test", n.roots()[0].Chain)
+	must(f.t, err)
+	list := n.Warnings.About(f.t.Context(), warning.Subject{Dossier: &h.State, Plan: &h.Plan})
+	list = slices.DeleteFunc(list, func(w warning.Warning) bool { return w.Kind != replacement.KindOutdated })
+	if len(list) != want {
+		f.t.Errorf("warnings = %v, want %d", list, want)
+	}
+}
+
+func TestAnOutdatedResultIsReplacedFromItsTemplateAndCollected(t *testing.T) {
+	f := newReturnedFuneral(t)
+	f.rectify("phone", "0905003456")
+	f.hasWarnings(0)
+	f.huyen.get("/vi/desk").omits(compareTask)
+	f.rectify("name", "Nguyễn Văn Hài")
+	f.hasWarnings(1)
+	f.xa.get(returnPath).omits(replacementWaits)
+
+	f.huyen.get("/vi/desk").sees(compareTask).get("/vi/desk/list?view=todo").sees(compareTask + ": Nguyễn Văn Hài")
+	f.huyen.link(f.part).link("/correct?result=").fill("/correct", "pin", trial.PIN).says("Nhập lý do")
+	f.huyen.fill("/correct", "reason", "Sai tên", "pin", trial.PIN).sees("Đã cấp bản thay thế", "02-QĐ")
+	f.huyen.resultSays(f.part, "Nguyễn Văn Hài", "10.800.000", "Thôn Đông")
+	f.huyen.get("/vi/desk").omits(compareTask)
+	f.settle()
+	f.hasWarnings(0)
+	f.hai.get(endMine).sees("02-QĐ", "Sai tên")
+
+	stale := f.xa.get(returnPath).sees(replacementWaits).link("?dossier=").sees("02-QĐ").omits("01-QĐ").
+		form("/replacement")
+	f.xa.get(returnPath).looksFor(haiNumber).fill(f.xa.forms[len(f.xa.forms)-1].action, "collector", numberOf(3)).
+		says("không phải của chủ hồ sơ")
+	f.xa.get(returnPath).link("?dossier=").fill("/replacement").sees().omits(replacementWaits)
+	f.xa.send(stale, "", nil).says("đã có người làm")
+	f.xa.get(f.root).sees("Đã trả bản thay thế: Nguyễn Văn Hài")
+}
+
+func TestAResultStandsUntilTheNextCorrection(t *testing.T) {
+	f := newReturnedFuneral(t)
+	f.rectify("address", "Thôn Nam")
+	stale := f.xa.get(f.root).link("/stands").sees("Thôn Nam").fill("/stands").says("Nhập lý do").form("/stands")
+	f.rectify("address", "Thôn Bắc")
+	f.xa.send(stale, "", nil, "reason", "Không ghi địa chỉ").says("Hồ sơ vừa thay đổi")
+	f.hasWarnings(1)
+	f.xa.fill("/stands").sees("kết quả vẫn đúng: Không ghi địa chỉ").get("/vi/desk").omits(compareTask)
+	f.hasWarnings(0)
+	f.rectify("name", "Nguyễn Văn Hài")
+	f.xa.get("/vi/desk").sees(compareTask)
+}
+
+func TestACorrectedValueWinsOverTheOneTypedForTheReplacedResult(t *testing.T) {
+	f := newReturnedFuneral(t)
+	f.huyen.resultSays(f.part, "NGUYỄN VĂN TÁM")
+	f.rectify("form-deceased_name", "Nguyễn Văn Chín")
+	f.huyen.get(f.part+"/correct").fill("/correct", "reason", "Sai tên", "pin", trial.PIN).sees()
+	f.huyen.resultSays(f.part, "NGUYỄN VĂN CHÍN")
+}
+
+func TestAReplacementIsSignedWhereTheKeyIs(t *testing.T) {
+	for _, place := range []signing.Place{signing.OnPC, signing.MySign} {
+		t.Run(string(place), func(t *testing.T) {
+			f := newReturnedFuneral(t)
+			k := f.nodes[district].newOwnKey(t, f.signing(t), "huyen").at(place)
+			f.huyen.get(f.part+"/correct").previews("/correct", "field-amount", "9000000", "reason", "Sai mức")
+			k.signs(f.huyen.fill("/correct")).sees("Đã cấp bản thay thế")
+			f.huyen.resultSays(f.part, "9.000.000", "Thôn Đông")
+			check(t, f.nodes[island].browser(t), resultAt(f.huyen, f.part), "", nil).sees("Tệp đúng như khi được ký")
+		})
+	}
+}
+
+func TestASuccessorReplacesFromWhatWasTypedAndHandsOver(t *testing.T) {
+	f := newReturnedFuneral(t)
+	f.rectify("name", "Nguyễn Văn Hài")
+	f.staff("moi", island)
+	f.heirs = map[directory.OfficeCode]directory.OfficeCode{district: island, commune: island}
+	f.later(6 * 24 * time.Hour)
+	for login, closed := range map[string]directory.OfficeCode{"qt.huyen": district, "qt.xa": commune} {
+		f.admin(login, closed)
+		must(t, f.nodes[closed].Giver.Order(t.Context(), f.accounts[login], island))
+		must(t, f.nodes[closed].Giver.GiveAll(t.Context()))
+	}
+	f.settle()
+	moi := f.nodes[island].officer(t, "moi").get("/vi/desk").sees(compareTask)
+	moi.get(f.part+"/correct").fill("/correct", "reason", "Sai tên").sees("Đã cấp bản thay thế")
+	moi.resultSays(f.part, "Nguyễn Văn Hài", "10.800.000")
+	f.settle()
+	moi.get(returnPath).sees(replacementWaits).link("?dossier=").fill("/replacement").sees().omits(replacementWaits)
+}
+
+func TestARecordsClerkIssuesADirectDecisionAndANoticeIsReplaced(t *testing.T) {
+	_, b, paths := newProvince(t).atDistrict(t, 2)
+	b.get(paths[1]+"/decide").fill("/decide", "outcome", "rejected", "reason", "Đã nhận hỗ trợ", "pin", trial.PIN).sees()
+	b.get(bookPage+"/settings").fill("/settings", "sign", "UBND", "clerk-huyen", "true")
+	b.get(paths[0]+"/decide").previews("/decide", funeralFields...).
+		fill("/decide", "outcome", "approved", "pin", trial.PIN)
+	b.sees().get(issuePage+"?all").fill(issuePage).sees("01/QĐ-UBND").resultSays(paths[0], "10.800.000")
+
+	b.get(paths[1]+"/correct").fill("/correct", "reason", "Sai số", "pin", trial.PIN).says("Nhập số do văn thư cấp")
+	b.previews("/correct", "number", "02/TB-UBND").fill("/correct", "pin", trial.PIN).sees("Đã cấp bản thay thế")
+	b.resultSays(paths[1], "THÔNG BÁO", "Đã nhận hỗ trợ")
+}
