@@ -22,6 +22,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
+	"motcua/node/text"
 )
 
 func (s *service) addCertification() {
@@ -119,6 +120,9 @@ type certificationLine struct {
 	Replaces string         `json:"replaces,omitempty" doc:"The id of a struck entry."`
 	Typed    bool           `json:"typed" doc:"The number is from a paper book."`
 	Doubled  bool           `json:"doubled" doc:"The number was also given in work that the office has lost."`
+
+	Recalled time.Time `json:"recalled,omitzero" doc:"When it was recalled, after its year was closed."`
+	Remarks  []string  `json:"remarks,omitempty" doc:"Corrections, amendments, recall. For a key that sees all data."`
 }
 
 type certificationDetail struct {
@@ -129,6 +133,19 @@ type certificationDetail struct {
 	Deed        *deed        `json:"deed,omitempty"`
 	Clerk       string       `json:"clerk,omitempty"`
 	Why         string       `json:"struck_reason,omitempty"`
+
+	Warnings []entryWarning `json:"warnings,omitempty" doc:"What speaks against signing it, while it is unsigned."`
+}
+
+type entryWarning struct {
+	Code  string   `json:"code" doc:"Such as stop_notice, second_sale, land_outside, entry_corrected."`
+	Facts []string `json:"facts,omitempty" doc:"Names, numbers and dates, for a key that sees all personal data."`
+}
+
+type organisation struct {
+	Name     string `json:"name" min:"1" max:"300"`
+	Code     string `json:"code,omitempty" max:"300" doc:"Its enterprise or tax code."`
+	Capacity string `json:"capacity,omitempty" max:"300" doc:"The representative's post, or letter of authority."`
 }
 
 type party struct {
@@ -136,6 +153,8 @@ type party struct {
 	Identity string `json:"identity,omitempty" doc:"Personal number or passport. Whoever signs needs one."`
 	Way      string `json:"way,omitempty" doc:"signed, fingerprint, both or unable. Whoever signs needs one."`
 	Side     string `json:"side,omitempty" doc:"A or B, in a transaction."`
+
+	For organisation `json:"represents,omitzero" doc:"The party to a transaction for which this person signs."`
 }
 
 type translation struct {
@@ -326,7 +345,8 @@ func (s *service) searchCertifications(c *call, q certificationQuery) (certifica
 	}
 	var listed []digest.Digest
 	for _, e := range found[from:to] {
-		if slices.ContainsFunc(e.Everybody(), func(p certbook.Person) bool { return p.Identity == query.Words }) {
+		named := e.Corrected().Everybody()
+		if slices.ContainsFunc(named, func(p certbook.Person) bool { return p.Identity == query.Words }) {
 			err = cmp.Or(err, o.Looks.Record(c.ctx, e.Chain, reader, o.Looks.AtDesk(ledger.LookWork)))
 		} else {
 			listed = append(listed, e.Chain)
@@ -346,6 +366,11 @@ func (s *service) certificationLines(c *call, entries []certbook.Entry) []certif
 		}
 		if e.Struck != nil {
 			out.Struck = momentOf(e.Struck.At)
+		} else if recall := e.Void(); recall != nil {
+			out.Recalled = momentOf(recall.At)
+		}
+		if c.key.Sees(apikey.PersonalAll) {
+			out.Remarks = certify.RemarksOf(text.VI, e)
 		}
 		if e.Replaces.Number > 0 {
 			out.Replaces = e.Replaces.String()
@@ -380,11 +405,21 @@ func (s *service) getCertification(c *call, in certificationPath) (certification
 	if e.Deed != nil {
 		out.Deed = c.deedOf(e.Kind, *e.Deed)
 	}
+	if !certify.Waits(e) {
+		return out, nil
+	}
+	for _, w := range books.WarningsOf(c.ctx, s.office.Keys.Actor(c.key), e) {
+		if !c.key.Sees(apikey.PersonalAll) {
+			w.Facts = nil
+		}
+		out.Warnings = append(out.Warnings, entryWarning{string(w.Kind), w.Facts})
+	}
 	return out, nil
 }
 
 func (c *call) partyOf(p certbook.Person) party {
-	return party{c.name(p.Name), c.private(p.Identity), c.private(string(p.Way)), string(p.Side)}
+	represents := organisation{c.name(p.For.Name), c.private(p.For.Code), c.private(p.For.Capacity)}
+	return party{c.name(p.Name), c.private(p.Identity), c.private(string(p.Way)), string(p.Side), represents}
 }
 
 func (c *call) deedOf(kind certbook.Kind, d certbook.Deed) *deed {

@@ -160,7 +160,13 @@ func (r *entryReader) person(at string, p party) certbook.Person {
 	r.fault(p.Way != "" && !slices.Contains(certbook.Ways(), certbook.Way(p.Way)), at+"/way",
 		fmt.Sprint("must be one of ", certbook.Ways()))
 	r.fault(p.Side != "" && p.Side != "A" && p.Side != "B", at+"/side", "must be A or B")
-	return certbook.Person{Name: who.Name, Identity: who.Identity, Way: certbook.Way(p.Way), Side: certbook.Side(p.Side)}
+	r.fault(p.For != organisation{} && p.Side == "", at+"/represents", "is for a side of a transaction")
+	return certbook.Person{
+		Name: who.Name, Identity: who.Identity, Way: certbook.Way(p.Way), Side: certbook.Side(p.Side),
+		For: certbook.Organisation{
+			Name: input.Line(p.For.Name), Code: input.Line(p.For.Code), Capacity: input.Line(p.For.Capacity),
+		},
+	}
 }
 
 func (r *entryReader) persons(at string, all []party) (out []certbook.Person) {

@@ -37,6 +37,8 @@ type state struct {
 	Step    string         `json:"step,omitempty" doc:"The id of the step at hand."`
 	Due     time.Time      `json:"due,omitzero" doc:"Left out while its clock has not started, or stands."`
 	Updated time.Time      `json:"updated"`
+	// Certification qualifies the status "returned".
+	Certification string `json:"certification,omitempty" doc:"Of a returned certification: unsigned, signed or void."`
 
 	Warnings []warning `json:"warnings,omitempty" doc:"In the answer to an action: it is done, but somebody should know this."`
 }
@@ -53,6 +55,7 @@ func (s *service) stateOf(r store.Row) state {
 		Field: p.Field, Office: r.Root, Holder: r.Holder, Status: dossier.Status(r.Status), List: r.Bucket,
 		Step: r.Step, Updated: local(premises.Millis(min(r.Updated, s.office.Now().UnixMilli()))),
 	}
+	out.Certification = string(s.office.Lists.Certification(r))
 	if r.Due > 0 && out.Status != dossier.StatusSupplement { // else the row has the last day for the reply
 		out.Due = local(time.Unix(r.Due, 0))
 	}

@@ -39,7 +39,23 @@ func (s *subject) certificationRow(c certbook.Entry) Table {
 	e.put("ngoai_tru_so", yesNo(c.Place != ""), "Chứng thực ngoài trụ sở", "It was done outside the office")
 	putStanding(e, c)
 	putParticulars(e, c)
-	return s.end(e, stepsOf(c))
+	putAdditions(e, c)
+	return s.end(e, stepsOf(c)+len(c.Remarks))
+}
+
+func putAdditions(e *entry, c certbook.Entry) {
+	var organisations []string
+	for _, p := range c.Persons {
+		if p.For.Name != "" {
+			organisations = append(organisations, p.For.String())
+		}
+	}
+	e.put("to_chuc", words(strings.Join(organisations, "; ")).as(detail), "Các bên là tổ chức, kèm mã số",
+		"The parties that are organisations, with their codes")
+	e.put("ngay_thu_hoi", moment(cmp.Or(c.Void(), &certbook.Strike{}).At).when(c.Struck == nil && c.Void() != nil),
+		"Thời điểm thu hồi sau khi khóa sổ", "When it was recalled, after its year was closed")
+	e.put("ghi_chu", words(strings.Join(certify.RemarksOf(text.VI, c), "; ")).as(detail),
+		"Đính chính, sửa đổi, hủy bỏ, thu hồi", "Remarks: corrections, amendments, cancellation, recall")
 }
 
 func kindName(k certbook.Kind) value {
@@ -111,6 +127,9 @@ func (b *builder) addCertifications(t *store.Tx, id digest.Digest) error {
 		}
 		b.merge(s.certificationRow(c))
 		b.changed[id] = max(b.changed[id], c.At, c.SignedAt, cmp.Or(c.Struck, &certbook.Strike{}).At)
+		for _, r := range c.Remarks {
+			b.changed[id] = max(b.changed[id], r.At)
+		}
 	}
 	return err
 }

@@ -95,6 +95,7 @@ func assemble(c Config) *Office {
 			Premises: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,
 		}
 		books = certify.New(here, certify.Config{
+			Team:   &o.Team,
 			Rights: &o.Rights, Staff: &o.Staff, Looks: &o.Looks, Plots: onLand, Auditor: &o.Auditor, Batches: batches,
 			Trays: &o.Trays, Issuer: &o.Issuer, Files: &o.Mender, Pointers: &o.Whom.Pointers,
 			Fees: corrector{&o.Acts},
@@ -147,6 +148,7 @@ func assemble(c Config) *Office {
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
 		Corrections: rectify.Corrections{
 			Premises: here, Ledger: &o.Ledger, Acts: batches, Post: &o.Post, Links: &o.Links, Asker: &o.Asker,
+			Books: books,
 		},
 		Messages: messaging.Service{
 			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post, Accounts: &o.Accounts, Rights: &o.Rights,
@@ -155,10 +157,10 @@ func assemble(c Config) *Office {
 
 		// Dossiers and lists as desk and portal show them.
 		Sendings: view.Sendings{Premises: here, Progress: c.Progress},
-		Sheets:   view.Sheets{Premises: here, Ledger: &o.Ledger, Till: &o.Till},
+		Sheets:   view.Sheets{Premises: here, Ledger: &o.Ledger, Till: &o.Till, Books: books},
 		Lists: view.Lists{
 			Premises: here, Ledger: &o.Ledger, Sendings: &o.Sendings, Notifier: &o.Notifier, Rights: &o.Rights,
-			Team: &o.Team,
+			Team: &o.Team, Books: books,
 		},
 		Desk: view.Desk{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Sendings: &o.Sendings, Sheets: &o.Sheets,

@@ -112,7 +112,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "online.level.", "online.why.", "unsure.mark.", "agency.", "editor.per.", "editor.by.")
 	made = append(made, "movein.column.", "movein.sheet.", "movein.status.", "movein.guide.", "movein.tool.")
 	made = append(made, "certify.fault.", "certify.kind.", "certify.book.", "certify.way.", "certify.outcome.",
-		"certify.persons.", "certify.run.", "certify.layout.", "certify.formulas.", "certify.choice.")
+		"certify.persons.", "certify.run.", "certify.layout.", "certify.formulas.", "certify.choice.", "certify.remark.")
 	made = append(made, "audit.by.", "audit.is.", "audit.means.", "audit.state.", "audit.flaw.", "audit.figure.",
 		"audit.command.")
 	made = append(made, "records.book.", "records.reason.", "records.state.")

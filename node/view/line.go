@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -36,6 +37,8 @@ type Line struct {
 	// Officer is who holds it in this office, and Viewers are colleagues who have it open. Only lists fill them in.
 	Officer string
 	Viewers []team.Visit
+
+	Certification certbook.State // see [Lists.Certification]
 }
 
 // changed is when a row last changed, for people. After an act with a wrong clock, the row's own time lies ahead.
@@ -50,7 +53,7 @@ func (ls *Lists) Line(r store.Row) Line {
 	l := Line{
 		Row: r, Chain: r.Chain, Kind: r.Kind, Code: ledger.LineCode(r), Applicant: r.Applicant,
 		Status: dossier.Status(r.Status), Root: ls.Ref(r.Root, on), Holder: ls.Ref(r.Holder, on),
-		Updated: updated, Procedure: directory.Text{VI: r.Procedure},
+		Updated: updated, Procedure: directory.Text{VI: r.Procedure}, Certification: ls.Certification(r),
 	}
 	if r.Grave != nil { // figures still count it
 		l.Applicant = "—"

@@ -18,6 +18,7 @@ import (
 type Lists struct {
 	*premises.Premises
 	Ledger   *ledger.Ledger
+	Books    books // may be nil
 	Sendings *Sendings
 	Team     *team.Team
 	Notifier interface {

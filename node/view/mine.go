@@ -144,6 +144,7 @@ func (pt *Portal) mineRow(r store.Row) Track {
 	m := Track{
 		Freshness: Freshness{AsOf: l.Updated, Source: FromCopy}, Code: l.Code, Alias: r.Alias, Procedure: l.Procedure,
 		Status: l.Status, Office: l.Root, Holder: l.Holder, Due: l.Due, Subject: r.Applicant,
+		Certification: l.Certification,
 	}
 	if bill, _ := ledger.RowBill(r); bill != nil {
 		m.Owed = bill.Owed()

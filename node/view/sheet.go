@@ -13,6 +13,7 @@ import (
 type Sheets struct {
 	*premises.Premises
 	Ledger *ledger.Ledger
+	Books  books // may be nil
 	Till   interface {
 		FeeAccount() (till.AccountSet, bool, error)
 	}
@@ -52,6 +53,7 @@ func (sh *Sheets) sheetOf(d ledger.Tree) sheet.Sheet {
 	out := sheet.Of(d.Root, d.Plan, d.Chain, d.Kids)
 	out.Holder, out.Results, out.LookLog = sheet.RefTo(ledger.Holder(d.Root)), sheet.Results(d.Issues()), d.Looks
 	sh.putBill(&out, d)
+	sh.putSigner(&out, d)
 	out.Papers = append(out.Papers, sheet.Files(d.Enclosures())...)
 	if days, err := sh.Days(); err == nil && d.Root.Code != "" {
 		out.Parts = sheet.Parts(d.Root, d.Plan, days)

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -202,7 +203,7 @@ func (pt *Portal) rowTrack(r store.Row) Track {
 	l := pt.Lists.Line(r)
 	v := Track{
 		Freshness: Freshness{AsOf: l.Updated, Source: FromCopy}, Code: l.Code, Alias: r.Alias, Status: l.Status,
-		Office: l.Root, Holder: l.Holder, Due: l.Due, Procedure: l.Procedure,
+		Office: l.Root, Holder: l.Holder, Due: l.Due, Procedure: l.Procedure, Certification: l.Certification,
 		ProcCode: r.Procedure, ProcVersion: r.ProcVersion, Corrected: premises.Millis(pt.correctedAt(r)),
 	}
 	if r.Root == string(pt.Code) {
@@ -249,6 +250,8 @@ type Track struct {
 	Unanswered bool
 
 	Corrected time.Time // when the office last corrected it; zero for never, and where only the directory answers
+
+	Certification certbook.State // see [Lists.Certification]
 }
 
 func (pt *Portal) trackOf(tr directory.Track) Track {

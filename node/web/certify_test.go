@@ -139,7 +139,7 @@ func TestTheSamePlotIsNotSoldTwiceUnawares(t *testing.T) {
 	b.enter().enter().stays().says("Xem cảnh báo về thửa đất").enter("warned", "true")
 	sent := *b.last()
 	b.send(sent, "", nil).send(sent, "", nil).sees("Giao dịch: số 02") // the first answer was lost
-	p.nodes[commune].officer(t, "vinh").get(certifyPath + "/pile").sees("1 cảnh báo về thửa đất")
+	p.nodes[commune].officer(t, "vinh").get(certifyPath+"/pile").sees("còn có trong số chứng thực 01", "chứng thực 02")
 }
 
 func TestAnEstateIsReceivedPostedAndCertified(t *testing.T) {

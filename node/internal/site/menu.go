@@ -25,6 +25,8 @@ type Entry struct {
 	Path         string   // below the language; it may have a query
 	Also         []string // paths of other pages that belong to it
 	Icon         string
+	// TabOf is the path of another entry. Whoever may open both gets one line in the rail, with both counts.
+	TabOf string
 
 	// For tells who may open it; nil is all staff of the office.
 	For func(directory.Account) bool
@@ -33,6 +35,8 @@ type Entry struct {
 	Daily []directory.Role
 	// Count gives N, the length of the page's list, and Alarm. It runs for every page of the desk, so it reads little.
 	Count func(*Request, directory.Account) (ui.Count, error)
+
+	tabs []Entry // see joinTabs
 }
 
 // Group is the key of a heading in the rail.
@@ -78,9 +82,9 @@ func (m *Menu) Add(e Entry) {
 
 // Open returns the pages that somebody may open.
 func (m *Menu) Open(c *Request, a directory.Account) []Entry {
-	return slices.DeleteFunc(slices.Clone(m.entries), func(e Entry) bool {
+	return joinTabs(slices.DeleteFunc(slices.Clone(m.entries), func(e Entry) bool {
 		return c.stewardOnly && e.Group != MenuProvince && e.Group != MenuOwn || e.For != nil && !e.For(a)
-	})
+	}))
 }
 
 // Link is the entry in the reader's language, without its count.
@@ -160,6 +164,7 @@ func (m *Menu) shell(c *Request, a directory.Account) ui.Shell {
 				c.Log.Error("a count of the rail is not known", "page", e.Path, "err", err)
 			}
 		}
+		e.countTabs(c, a, &l.Count)
 		daily := slices.ContainsFunc(roles, func(r directory.Role) bool { return slices.Contains(e.Daily, r) })
 		return l, daily || l.Here || l.N > 0
 	})

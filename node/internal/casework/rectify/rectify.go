@@ -41,6 +41,10 @@ type Corrections struct {
 	}
 	Links *persons.Links
 	Asker *peer.Asker
+	// Books are those of certification. They may be nil.
+	Books interface {
+		FollowCorrection(*store.Tx, digest.Digest, dossier.Correction) error
+	}
 }
 
 // Edit is what an officer has changed, from the details that were shown to those that are right.
@@ -104,7 +108,13 @@ func (cs *Corrections) record(ctx context.Context, b *ledger.Batch, by dossier.A
 	if b.State.Submission.Intake != nil { // another office may have confirmed an account of the right person
 		b.Change.Also(func(t *store.Tx) error { return cs.Links.Expect(t, body.Now.Applicant) })
 	}
-	return cs.Acts.Add(ctx, b, e)
+	if err := cs.Acts.Add(ctx, b, e); err != nil || cs.Books == nil {
+		return err
+	}
+	s := b.State
+	last := s.Corrections[len(s.Corrections)-1]
+	b.Change.Also(func(t *store.Tx) error { return cs.Books.FollowCorrection(t, s.Chain, last) })
+	return nil
 }
 
 // judge returns the correction that an edit comes to, if the dossier and its procedure allow it.

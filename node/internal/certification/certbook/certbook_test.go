@@ -39,8 +39,11 @@ func FuzzParseRef(f *testing.F) {
 func sale() Entry {
 	return Entry{
 		Kind: Transaction, Paper: "Hợp đồng chuyển nhượng", Pages: 4, Copies: 3,
-		Persons: []Person{{"Lê Hai", "056080000001", Signed, "A"}, {"Lê Ba", "056080000002", Fingerprint, "B"}},
-		Deed:    &Deed{Sheets: 2, Plots: []land.Plot{{Serial: "CS 123456"}}},
+		Persons: []Person{
+			{Name: "Lê Hai", Identity: "056080000001", Way: Signed, Side: "A"},
+			{Name: "Lê Ba", Identity: "056080000002", Way: Fingerprint, Side: "B"},
+		},
+		Deed: &Deed{Sheets: 2, Plots: []land.Plot{{Serial: "CS 123456"}}},
 	}
 }
 

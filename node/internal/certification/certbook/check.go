@@ -95,7 +95,7 @@ func namesTwice(all []Person) bool {
 func (e Entry) tooLong() bool {
 	lines := []string{e.Paper, e.Place}
 	for _, p := range e.Everybody() {
-		lines = append(lines, p.Name, p.Identity)
+		lines = append(lines, p.Name, p.Identity, p.For.Name, p.For.Code, p.For.Capacity)
 	}
 	if t := e.Translation; t != nil {
 		lines = append(lines, t.From, t.To)

@@ -52,6 +52,13 @@ type Entry struct {
 
 	// From is the closed office in whose book it was read, "" for this office's own. It is not stored.
 	From directory.OfficeCode `cbor:"-" json:"-"`
+
+	// The rest is stored in tables of its own, so that release 0.3 can read the entry.
+	Contract Contract `cbor:"-" json:",omitzero"`  // of an amendment
+	Remarks  []Remark `cbor:"-" json:",omitempty"` // the oldest first
+	Warnings Warnings `cbor:"-" json:"-"`
+	// Shown are the IDs of the warnings on the clerk's form. They are not stored.
+	Shown []string `cbor:"-" json:"-"`
 }
 
 // PaperCopies are the Copies that get their formula on paper.
@@ -68,6 +75,10 @@ type Person struct {
 	Identity string `cbor:"2,keyasint,omitempty"` // as in [directory.Account]
 	Way      Way    `cbor:"3,keyasint,omitempty"`
 	Side     Side   `cbor:"4,keyasint,omitempty"`
+
+	// These are stored in [Additions].
+	Honorific string       `cbor:"-" json:",omitempty"` // "Ông" or "Bà", where a card gave the sex
+	For       Organisation `cbor:"-" json:",omitzero"`  // the party, if the person only represents it
 }
 
 // Way is how a person has signed. It is stored.
@@ -151,7 +162,7 @@ func (e Entry) Day() directory.Date { return directory.DateOf(e.Time()) }
 func (e Entry) Names() string {
 	var names []string
 	for _, p := range e.Persons {
-		names = append(names, p.Name)
+		names = append(names, p.Party())
 	}
 	return strings.Join(names, ", ")
 }

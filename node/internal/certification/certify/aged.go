@@ -32,9 +32,8 @@ func (b *Books) unindex(t *store.Tx, e certbook.Entry) error {
 	} else {
 		err = errors.Join(err, textIndex.Delete(t, key))
 	}
-	for _, who := range e.Everybody() {
-		err = errors.Join(err, byPerson.Delete(t, who.Identity+"/"+keyOf(e.Ref)))
-	}
+	e, errWhole := complete(t, e)
+	err = errors.Join(err, errWhole, unindexPersons(t, e), deleteAdditions(t, e))
 	err = errors.Join(err, piles.Delete(t, pileKey(e)), doubled.Delete(t, keyOf(e.Ref)),
 		unscanned.Delete(t, keyOf(e.Ref)))
 	return errors.Join(err, byDossier.Delete(t, e.Chain.String()+keyOf(e.Ref)), b.Plots.Withdraw(t, e.Ref.String()))

@@ -10,6 +10,7 @@
 //   - A wrong entry is struck out and keeps its number. A closed year changes only by a signer's confirmation.
 //   - An entry changes in the commit that changes its bill. [Books.Compare] lists what is left to be settled.
 //   - Of an electronic copy only the signed file is kept, for its person: see [ECopy].
+//   - A correction, an amendment and a recall after the closing are dated remarks: see [certbook.Remark].
 //   - Entries and copies outlive their dossiers. After a merger one successor keeps them: see [Books.Of].
 //   - A dossier that one office has numbered gets no number at another: see [Case].
 package certify
@@ -34,6 +35,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/result"
 	"motcua/node/store"
+	"motcua/node/team"
 	"motcua/node/text"
 )
 
@@ -50,6 +52,7 @@ type Books struct {
 type Config struct {
 	Rights *people.Rights
 	Staff  *people.Staff
+	Team   *team.Team
 	Looks  *ledger.Looks
 	Plots  *plots.Register
 	Fees   Fees
@@ -173,7 +176,10 @@ func find(t *store.Tx, r certbook.Ref) (certbook.Entry, error) {
 	if err == nil && !found {
 		err = ErrNoEntry
 	}
-	return readIn(t, e.Of), err
+	if err != nil {
+		return certbook.Entry{}, err
+	}
+	return complete(t, e.Of)
 }
 
 func replace(t *store.Tx, e certbook.Entry) error {

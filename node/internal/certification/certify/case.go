@@ -55,9 +55,10 @@ type Citation struct {
 
 // handedCase goes with a dossier to its successor, which may never get the books. Keys are append only.
 type handedCase struct {
-	Numbers  []Citation       `cbor:"1,keyasint,omitempty"`
-	Numbered bool             `cbor:"2,keyasint,omitempty"` // also on paper
-	Prepared []certbook.Entry `cbor:"3,keyasint,omitempty"`
+	Numbers   []Citation           `cbor:"1,keyasint,omitempty"`
+	Numbered  bool                 `cbor:"2,keyasint,omitempty"` // also on paper
+	Prepared  []certbook.Entry     `cbor:"3,keyasint,omitempty"`
+	Additions []certbook.Additions `cbor:"4,keyasint,omitempty"` // of Prepared
 }
 
 const handedCases = store.Book[handedCase]("certify/handed") // by chain, without Prepared
@@ -72,7 +73,7 @@ func (b *Books) CaseOf(chain digest.Digest) (c Case, err error) {
 }
 
 func (b *Books) caseOf(t *store.Tx, chain digest.Digest) (Case, error) {
-	typed, _, errTyped := prepared.Get(t, chain.String())
+	typed, errTyped := preparedOf(t, chain)
 	handed, told, errHanded := handedCases.Get(t, chain.String())
 	row, errRow := t.Rows().Get(chain)
 	entries, err := EntriesOf(t, chain)
@@ -144,7 +145,7 @@ func (b *Books) packCase(t *store.Tx, row store.Row) ([]handedCase, []dossier.At
 	if err = errors.Join(errCase, errChain, err); err != nil || c.Bar == NotKnownYet {
 		return nil, nil, err
 	}
-	out := handedCase{Numbers: c.Elsewhere, Prepared: c.Prepared}
+	out := handedCase{Numbers: c.Elsewhere, Prepared: c.Prepared, Additions: additionsOf(c.Prepared)}
 	for _, e := range c.Entries {
 		out.Numbers = append(out.Numbers, b.cite(e))
 	}
@@ -155,11 +156,12 @@ func (b *Books) packCase(t *store.Tx, row store.Row) ([]handedCase, []dossier.At
 func takeCase(t *store.Tx, chain digest.Digest, c handedCase) error {
 	entered, err := byDossier.List(t, chain.String(), 1)
 	if err == nil && len(entered) == 0 && len(c.Prepared) > 0 {
-		err = Prepare(t, chain, c.Prepared)
+		err = Prepare(t, chain, withAdditions(c.Prepared, c.Additions))
 	}
 	if err != nil {
 		return err
 	}
 	c.Prepared = nil
+	c.Additions = nil
 	return handedCases.Put(t, chain.String(), c)
 }

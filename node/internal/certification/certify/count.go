@@ -64,7 +64,7 @@ func eachOf(t *store.Tx, book certbook.Book, days directory.Period, visit func(c
 	}
 	return numbers.Each(t, seriesOf(s), month.First, func(e serial.Entry[certbook.Entry]) (bool, error) {
 		if days.Contains(e.Of.Day()) {
-			visit(readIn(t, e.Of))
+			visit(e.Of)
 		}
 		return e.Number < month.Last, nil
 	})
@@ -87,6 +87,11 @@ func (b *Books) Counted(
 			if skip >= int(part.Entries) || len(out) == n {
 				skip -= int(part.Entries)
 			} else if err := eachOf(t, book, part.Period, take); err != nil {
+				return err
+			}
+		}
+		for i, e := range out {
+			if out[i], err = complete(t, e); err != nil {
 				return err
 			}
 		}

@@ -55,7 +55,9 @@ const PickUpLength = 16
 func ecopyKey(e certbook.Entry) string { return e.Chain.String() + keyOf(e.Ref) }
 
 // recallRef names a copy in its signatures and its QR code, and in the lists of recalls.
-func recallRef(e certbook.Entry) string { return dossier.RefAfter(digest.Of([]byte(ecopyKey(e)))) }
+func recallRef(e certbook.Entry) string { return recallRefAt(ecopyKey(e)) }
+
+func recallRefAt(key string) string { return dossier.RefAfter(digest.Of([]byte(key))) }
 
 func beginECopy(t *store.Tx, e certbook.Entry) error {
 	if !e.Electronic {
@@ -176,7 +178,7 @@ func ecopiesIn(t *store.Tx, chain digest.Digest, fn func(certbook.Entry, ECopy))
 		if err != nil {
 			return err
 		}
-		if e.Struck != nil {
+		if e.Void() != nil {
 			c = c.struckOut()
 		}
 		fn(e, c)
@@ -266,7 +268,7 @@ func (b *Books) recall(t *store.Tx, e certbook.Entry, add func(store.Recalls, st
 	if !e.Electronic || !mayBeSigned {
 		return nil
 	}
-	return add(store.RecallsOf(t), store.Recall{Ref: recallRef(e), Office: string(b.writer(t)), At: e.Struck.At})
+	return add(store.RecallsOf(t), store.Recall{Ref: recallRef(e), Office: string(b.writer(t)), At: e.Void().At})
 }
 
 // eraseTrays ends the trays of a dossier, unless they are needed for its other papers and hold nothing that must go.

@@ -19,7 +19,7 @@ import (
 // A copy belongs to the person of its dossier. It is detached once this office does not answer for that dossier: it
 // was destroyed, or is with another office after a merger. Packages reuse and papers find such a copy in the book.
 
-// A correction changes the dossier and not the book. So a corrected person is noted when the dossier is destroyed.
+// A correction leaves the entry as it is. So a corrected person is noted when the dossier is destroyed.
 const (
 	owners  = store.Book[certbook.Person]("certify/owners") // by chain and entry
 	byOwner = store.Book[certbook.Ref]("certify/owned")     // by identity number and entry
@@ -166,7 +166,7 @@ func (b *Books) whyMissing(t *store.Tx, chain digest.Digest) error {
 		switch err = errors.Join(errCopy, err); {
 		case err != nil:
 			return err
-		case kept || !e.Electronic || e.Struck != nil:
+		case kept || !e.Electronic || e.Void() != nil:
 		case whole:
 			return errDestroyed
 		default:

@@ -10,6 +10,7 @@ import (
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/formula"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -42,11 +43,6 @@ func eachOffice(t *store.Tx, fn func(*store.Tx) error) error {
 		}
 	}
 	return err
-}
-
-func readIn(t *store.Tx, e certbook.Entry) certbook.Entry {
-	e.From = directory.OfficeCode(t.InheritedFrom())
-	return e
 }
 
 // writer is the office that wrote the books of a transaction.
@@ -142,6 +138,9 @@ func SeriesName(l text.Lang, s certbook.Series) string {
 
 // entryArrived recalls a copy that another office has struck out, for this one is asked whether it holds.
 func (b *Books) entryArrived(t *store.Tx, book store.Place, name string) error {
+	if book == lifecycle.Book(remarks) {
+		return b.remarkArrived(t, name)
+	}
 	if book != entriesPlace() {
 		return nil
 	}

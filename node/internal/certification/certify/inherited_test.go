@@ -168,6 +168,31 @@ func TestAStrikeComesBackAfterAnOldDisk(t *testing.T) {
 	}
 }
 
+func TestARecallComesBackAfterAnOldDisk(t *testing.T) {
+	w := online(t)
+	e := w.certify(w.copyOf("Học bạ"))[0]
+	w.refuses(w.books().Recall(t.Context(), w.chair, e.Ref, "giả"), certify.RuleEntry, "not closed")
+	w.Province.Now = w.Province.Now.AddDate(0, 3, 0)
+	must(t, w.books().Close(t.Context(), w.chair, e.Ref.Series))
+	w.Province.Report()
+	rollBack := w.DiskImage()
+	if err := w.books().Recall(t.Context(), w.clerk, e.Ref, "giả"); !errors.Is(err, certify.ErrDenied) {
+		t.Errorf("a clerk recalls: %v", err)
+	}
+	must(t, w.books().Recall(t.Context(), w.chair, e.Ref, "giả"))
+	w.Province.Report()
+	rollBack()
+	w.Node = w.Province.Offices[commune]
+	for _, want := range []bool{false, true} {
+		got := officetest.MustOf(w.books().Entry(t.Context(), w.chair, e.Ref)).Void() != nil
+		if got != want {
+			t.Errorf("recalled = %v, want %v", got, want)
+		}
+		w.Province.Report()
+	}
+	w.reads(2026, 11, "1")
+}
+
 func TestAHandOverNamesUnclosedBooksAndDoesNotWaitForThem(t *testing.T) {
 	w := online(t)
 	e := w.certify(w.copyOf("Học bạ"))[0]

@@ -16,12 +16,13 @@ func (b *Books) Module() module.Module {
 		VI: "Đối chiếu sổ với bản in và giấy tờ đã lưu.",
 		EN: "Compare the books with their printed pages and the documents on file.",
 	})
-	return module.Module{Name: "certify", Tables: []lifecycle.Table{
+	return module.Module{Name: "certify", Warnings: b.checks(), Tables: []lifecycle.Table{
 		{
 			Place: entries,
 			Parts: []store.Place{
 				lifecycle.Book(textIndex), lifecycle.Book(byDossier), lifecycle.Book(byPerson),
 				lifecycle.Book(piles), lifecycle.Book(doubled), lifecycle.Book(unscanned),
+				lifecycle.Book(additions), lifecycle.Book(remarks),
 			},
 			Title: title,
 			Owner: lifecycle.Office,
@@ -59,7 +60,7 @@ func (b *Books) Module() module.Module {
 		},
 		{
 			Place:   lifecycle.Book(prepared),
-			Parts:   []store.Place{lifecycle.Book(handedCases)},
+			Parts:   []store.Place{lifecycle.Book(handedCases), lifecycle.Book(preparedAdditions)},
 			Title:   title,
 			Owner:   lifecycle.Dossier(lifecycle.ByName),
 			Persons: lifecycle.OfDossier,

@@ -47,7 +47,7 @@ func (b *Books) Pen(ctx context.Context, clerk directory.Account) (*Pen, error) 
 	return &Pen{books: b, clerk: clerk, Close: unlock}, nil
 }
 
-// Check judges what a clerk has typed for a procedure, and fills in the signer's name and title. A fault is a
+// Check judges what a clerk has typed for a procedure, and fills in the signer and the warnings. A fault is a
 // [dossier.Rule].
 func (b *Books) Check(
 	clerk directory.Account, p directory.Procedure, typed []certbook.Entry,
@@ -70,7 +70,11 @@ func (b *Books) Check(
 		if err = cmp.Or(err, b.checkTranslator(e), b.checkECopy(e)); err != nil {
 			return nil, err
 		}
+		if _, err := b.ContractOf(e); err != nil {
+			return nil, err
+		}
 		out[i].Signer = signer
+		out[i].Warnings.Clerk = recorded(b.WarningsOf(context.Background(), clerk, e), e.Shown)
 	}
 	return out, nil
 }
@@ -195,10 +199,14 @@ func (b *Books) notePlots(t *store.Tx, e certbook.Entry) error {
 	if e.Deed == nil || e.Kind == certbook.Will {
 		return nil
 	}
-	return b.Plots.Note(t, plots.Mention{
+	mention := plots.Mention{
 		ID: e.Ref.String(), Number: b.Wording(e.Day()).Number(e), Day: e.Day(),
 		Kind: inBoth("certify.kind." + string(e.Kind)), Plots: e.Deed.Plots,
-	})
+	}
+	if err := b.amend(t, e, &mention); err != nil {
+		return err
+	}
+	return b.Plots.Note(t, mention)
 }
 
 func write(t *store.Tx, e certbook.Entry) error {
@@ -220,12 +228,7 @@ func write(t *store.Tx, e certbook.Entry) error {
 	if !e.Typed { // what has a number of the paper book is signed there
 		err = errors.Join(err, piles.Put(t, pileKey(e), e.Ref))
 	}
-	for _, who := range e.Everybody() {
-		if who.Identity != "" {
-			err = errors.Join(err, byPerson.Put(t, who.Identity+"/"+keyOf(e.Ref), e.Ref))
-		}
-	}
-	return err
+	return errors.Join(err, indexPersons(t, e), putAdditions(t, e), preparedAdditions.Delete(t, e.Chain.String()))
 }
 
 // keyOf orders entries by year, book and number.
@@ -234,5 +237,6 @@ func keyOf(r certbook.Ref) string { return fmt.Sprintf("%s/%010d", r.Series, r.N
 // Prepare keeps what a clerk has typed for a dossier that is certified later. Call it in the transaction that accepts
 // the dossier.
 func Prepare(t *store.Tx, chain digest.Digest, entries []certbook.Entry) error {
-	return prepared.Put(t, chain.String(), entries)
+	return errors.Join(prepared.Put(t, chain.String(), entries),
+		preparedAdditions.Put(t, chain.String(), additionsOf(entries)))
 }

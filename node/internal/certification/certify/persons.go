@@ -21,8 +21,9 @@ func (b *Books) sight(a directory.Account) lifecycle.Sight {
 }
 
 func (b *Books) entrySearch() lifecycle.Search {
-	read := func(_ *store.Tx, e serial.Entry[certbook.Entry]) ([]lifecycle.Record, error) {
-		return []lifecycle.Record{recordOf(e.Of, e.Of.Everybody())}, nil
+	read := func(t *store.Tx, e serial.Entry[certbook.Entry]) ([]lifecycle.Record, error) {
+		whole, err := complete(t, e.Of)
+		return []lifecycle.Record{recordOf(whole, whole.Corrected().Everybody())}, err
 	}
 	s := lifecycle.Rows("certification", entriesPlace(), read).Indexed(findEntries)
 	s.Sight = b.sight
@@ -51,7 +52,7 @@ func entriesOfSubject(t *store.Tx, who lifecycle.Subject) ([]certbook.Entry, err
 func findEntries(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
 	entries, err := entriesOfSubject(t, who)
 	for _, e := range entries {
-		all = append(all, recordOf(e, e.Everybody()))
+		all = append(all, recordOf(e, e.Corrected().Everybody()))
 	}
 	return all, err
 }

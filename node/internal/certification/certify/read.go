@@ -87,7 +87,9 @@ func (b *Books) Month(actor directory.Account, s certbook.Series, month int) (ou
 			runs, err := numbers.Runs(t, seriesOf(s), next, e.Number-1)
 			out, next = withRuns(out, runs), max(next, e.Number+1)
 			if int(e.Of.Time().Month()) == month { // at midnight, and on paper, the numbers of two months can mix
-				out = append(out, Line{Entry: readIn(t, e.Of)})
+				whole, errWhole := complete(t, e.Of)
+				err = errors.Join(err, errWhole)
+				out = append(out, Line{Entry: whole})
 			}
 			return true, err
 		})
@@ -122,7 +124,11 @@ func (b *Books) Each(
 ) error {
 	return b.view(actor, func(t *store.Tx) error {
 		return numbers.Each(t, seriesOf(s), from, func(e serial.Entry[certbook.Entry]) (bool, error) {
-			return fn(readIn(t, e.Of))
+			whole, err := complete(t, e.Of)
+			if err != nil {
+				return false, err
+			}
+			return fn(whole)
 		})
 	})
 }

@@ -74,16 +74,22 @@ func (b *Books) signers(clerk directory.AccountID, kinds ...certbook.Kind) (Sett
 	return s, may, errors.Join(errSettings, err)
 }
 
-// Signers lists whom a clerk may name as the signer of all of some kinds.
+// Signers lists whom a clerk may name as the signer of all of some kinds. It leaves out who is on leave,
+// unless all are.
 func (b *Books) Signers(clerk directory.AccountID, kinds ...certbook.Kind) (out []certbook.Official, err error) {
 	s, may, err := b.signers(clerk, kinds...)
+	away, errAway := b.deputies()
+	present := slices.DeleteFunc(slices.Clone(may), func(a directory.Account) bool { return away[a.ID] != "" })
+	if len(present) > 0 {
+		may = present
+	}
 	for _, a := range may {
 		out = append(out, s.official(a))
 	}
-	return out, err
+	return out, errors.Join(err, errAway)
 }
 
-// LastSigner is whom a clerk has named last today, "" for nobody.
+// LastSigner is whom a clerk has named last today, or the deputy during a leave; "" for nobody.
 func (b *Books) LastSigner(clerk directory.AccountID) (id directory.AccountID, err error) {
 	err = b.Store.View(func(t *store.Tx) error {
 		last, _, err := lastSigners.Get(t, string(clerk))
@@ -92,7 +98,8 @@ func (b *Books) LastSigner(clerk directory.AccountID) (id directory.AccountID, e
 		}
 		return err
 	})
-	return id, err
+	away, errAway := b.deputies()
+	return cmp.Or(away[id], id), errors.Join(err, errAway)
 }
 
 // named is a signer that a clerk has named. Keys are append only.
@@ -183,7 +190,7 @@ func (b *Books) Confirm(ctx context.Context, actor directory.Account, refs []cer
 }
 
 // Waits tells whether an entry is in a signer's pile.
-func Waits(e certbook.Entry) bool { return e.SignedAt == 0 && e.Struck == nil && !e.Typed }
+func Waits(e certbook.Entry) bool { return e.SignedAt == 0 && e.Void() == nil && !e.Typed }
 
 // Reassign names another signer for an entry that still waits. Its formula must then be printed again.
 func (b *Books) Reassign(ctx context.Context, actor directory.Account, r certbook.Ref, to directory.AccountID) error {

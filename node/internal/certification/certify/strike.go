@@ -38,7 +38,7 @@ func (b *Books) MayStrike(a directory.Account, e certbook.Entry) bool {
 	if e.From != "" && !b.isKeeper(e.From) {
 		return false
 	}
-	return e.Struck == nil && (e.Clerk.Account == a.ID && e.SignedAt == 0 || b.MaySignIn(a, e.Ref.Book))
+	return e.Void() == nil && (e.Clerk.Account == a.ID && e.SignedAt == 0 || b.MaySignIn(a, e.Ref.Book))
 }
 
 // Strike strikes a wrong entry out. It keeps its number, and stays in the book with the reason. The dossier's bill
@@ -84,7 +84,7 @@ func (b *Books) Strike(ctx context.Context, actor directory.Account, r certbook.
 func (b *Books) strikeOut(t *store.Tx, e certbook.Entry) (erase func(context.Context), err error) {
 	erase, err = b.strikeECopy(t, e)
 	return erase, errors.Join(err, b.uncount(t, e), piles.Delete(t, pileKey(e)), doubled.Delete(t, keyOf(e.Ref)),
-		b.Plots.Withdraw(t, e.Ref.String()))
+		b.Plots.Withdraw(t, e.Ref.String()), b.reinstate(t, e))
 }
 
 // deductions are strikes that their month's tally does not have, by month and number. After a merger two offices can
@@ -135,6 +135,7 @@ type struck struct {
 	At       int64           `cbor:"3,keyasint"`
 	Strike   certbook.Strike `cbor:"4,keyasint"`
 	SignedAt int64           `cbor:"5,keyasint,omitempty"`
+	Recall   bool            `cbor:"6,keyasint,omitempty"` // it is a remark in a closed year
 }
 
 // restoreStrike strikes an entry out again after a loss. The sweep takes its files.
@@ -146,7 +147,11 @@ func (b *Books) restoreStrike(t *store.Tx, _ string, s struck) error {
 	if errors.Is(err, ErrNoEntry) {
 		return nil
 	}
-	if err != nil || e.Struck != nil || e.Chain != s.Chain || e.At != s.At {
+	if err != nil || e.Void() != nil || e.Chain != s.Chain || e.At != s.At {
+		return err
+	}
+	if s.Recall {
+		_, err := b.applyRecall(t, e, s, store.Recalls.Put)
 		return err
 	}
 	e.Struck = &s.Strike

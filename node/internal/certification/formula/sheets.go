@@ -90,7 +90,10 @@ func (s Set) Row(e certbook.Entry, remarks string) (cells []string) {
 	}
 	var persons []string
 	for _, p := range e.Persons {
-		persons = append(persons, strings.TrimSuffix(p.Name+", "+p.Identity, ", "))
+		if p.For.Name != "" {
+			persons = append(persons, p.For.String()+"; đại diện:")
+		}
+		persons = append(persons, p.Label())
 	}
 	v["persons"] = strings.Join(persons, "\n")
 	if t := e.Translation; t != nil {

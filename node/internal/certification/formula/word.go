@@ -46,7 +46,7 @@ type Passage struct {
 // Office is the office's name on the entry's day. What nobody has entered is a dotted line. A struck entry has no
 // formula.
 func (s Set) Formula(e certbook.Entry, office string) (out []Passage) {
-	if e.Struck != nil {
+	if e.Void() != nil {
 		return nil
 	}
 	v := s.valuesOf(e)
@@ -169,7 +169,13 @@ func (s Set) addPersons(v formset.Values, all []certbook.Person) {
 	v["unable"] = names(only(func(p certbook.Person) bool { return p.Way == certbook.Unable }))
 }
 
-func names(all []certbook.Person) string { return certbook.Entry{Persons: all}.Names() }
+func names(all []certbook.Person) string {
+	var out []string
+	for _, p := range all {
+		out = append(out, p.Name)
+	}
+	return strings.Join(out, ", ")
+}
 
 // list names persons. Where each has a line, several are numbered.
 func (s Set) list(all []certbook.Person, between string, withWay bool) string {
@@ -187,5 +193,15 @@ func (s Set) person(p certbook.Person, withWay bool) string {
 	if withWay {
 		v["way"] = s.Ways[cmp.Or(p.Way, certbook.Signed)]
 	}
-	return formset.Say(s.Person, v)
+	named := formset.Say(s.Person, v)
+	if p.Honorific != "" {
+		named = strings.Replace(named, "Ông/bà", p.Honorific, 1)
+	}
+	if p.For.Name == "" {
+		return named
+	}
+	return formset.Say(represented, formset.Values{"party": p.For.String(), "capacity": p.For.Capacity}) + " " + named
 }
+
+// represented stands before a representative. It was not compared with the decree's forms.
+const represented = "{party}; người đại diện[ ({capacity})]:"

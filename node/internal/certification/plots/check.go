@@ -67,7 +67,7 @@ func (r *Register) Check(ctx context.Context, a directory.Account, on []Plot, ex
 	if err := r.recordLook(ctx, a, on); err != nil {
 		return out, err
 	}
-	r.askAll(ctx)
+	r.AskAll(ctx)
 	sought := make([][]term, len(on))
 	for i, plot := range on {
 		plot = plot.Clean()
@@ -84,8 +84,8 @@ func (r *Register) Check(ctx context.Context, a directory.Account, on []Plot, ex
 	return out, err
 }
 
-// askAll fetches the news of all offices at once. It sends them nothing of the plots.
-func (r *Register) askAll(ctx context.Context) {
+// AskAll fetches the news of all offices at once. It sends them nothing of the plots.
+func (r *Register) AskAll(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, Patience)
 	defer cancel()
 	var group sync.WaitGroup

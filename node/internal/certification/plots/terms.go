@@ -37,16 +37,21 @@ type scopes struct {
 	known         bool // the list has the commune
 }
 
-func scopesOf(communes *codelist.List, commune string) (s scopes) {
+// unitsOf finds the communes that a name may stand for, and returns the name without its kind and remarks.
+func unitsOf(communes *codelist.List, commune string) (units []codelist.Unit, bare string) {
 	commune = land.WithoutRemarks(commune)
 	first, _, _ := strings.Cut(commune, ",")
-	bare := codelist.BareName(first)
-	var units []codelist.Unit
+	bare = codelist.BareName(first)
 	for _, text := range []string{commune, first, bare} {
 		if units = communes.Units(text); len(units) > 0 {
 			break
 		}
 	}
+	return units, bare
+}
+
+func scopesOf(communes *codelist.List, commune string) (s scopes) {
+	units, bare := unitsOf(communes, commune)
 	if len(units) == 0 || len(units) > maxUnits {
 		return scopes{noted: []string{"name " + bare}, sought: []string{"name " + bare}}
 	}

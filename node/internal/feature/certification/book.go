@@ -262,7 +262,7 @@ func entryTable(c *site.Request, lines []certify.Line, mixed bool) ui.Table {
 		}
 		cells[1].Text, cells[2].Text, cells[4].Text = l.Date(x.Time()), x.Names(), x.Signer.Name
 		cells[3].Text = strings.TrimPrefix(x.Paper+", "+countWords(l, x.Entry), ", ")
-		cells[5] = ui.Cell{Text: strings.Join(remarks(l, x.Entry), "; "), Late: x.Struck != nil || x.Doubled != 0}
+		cells[5] = ui.Cell{Text: strings.Join(remarks(l, x.Entry), "; "), Late: x.Void() != nil || x.Doubled != 0}
 		if certify.Waits(x.Entry) && cells[5].Text == "" {
 			cells[5].Text = l.T("certify.waits")
 		}
@@ -304,7 +304,7 @@ func remarks(l text.Lang, e certbook.Entry) (out []string) {
 	if e.Electronic {
 		out = append(out, l.T("ecopy.remark"))
 	}
-	return out
+	return append(out, certify.RemarksOf(l, e)...)
 }
 
 func (p *pages) export(c *site.Request, title string, lines []certify.Line) error {

@@ -57,7 +57,7 @@ func (s *screen) askDeed(kinds []certbook.Kind) certbook.Entry {
 	s.Need(e.Paper == "", "paper", "certify.fault.paper")
 	switch {
 	case e.Kind == certbook.Amendment:
-		e.Deed.Amends = s.Line("amends", "certify.amends")
+		s.askContract(&e)
 		s.Need(e.Deed.Amends == "", "amends", "certify.fault.amended")
 	case e.Kind.OfEstate():
 		e.Deed.Deceased = s.Line("deceased", "certify.deceased")
@@ -77,6 +77,7 @@ func (s *screen) askParties(kind certbook.Kind) []certbook.Person {
 	case certbook.Division, certbook.Claim, certbook.Disclaimer:
 		return s.askPersons("a", "certify.persons.heirs", true, true)
 	}
+	s.hasSides = true
 	a := s.askPersons("a", "certify.persons.a", true, true)
 	b := s.askPersons("b", "certify.persons.b", true, kind == certbook.Transaction)
 	all := slices.Concat(a, b)
@@ -86,6 +87,20 @@ func (s *screen) askParties(kind certbook.Kind) []certbook.Person {
 		}
 	}
 	return all
+}
+
+// askOrganisation asks for whom a person signs, if for an organisation.
+func (s *screen) askOrganisation(prefix string) certbook.Organisation {
+	s.Begin(s.Lang.T("certify.represents"))
+	o := certbook.Organisation{
+		Name:     s.Line(prefix+"org", "certify.org"),
+		Code:     s.Line(prefix+"org-code", "certify.org_code"),
+		Capacity: s.Line(prefix+"capacity", "certify.capacity"),
+	}
+	s.FoldIfEmpty()
+	s.Need(o.Name == "" && o != certbook.Organisation{}, prefix+"org", "certify.need_org")
+	s.Need(o.Name != "" && o.Capacity == "", prefix+"capacity", "certify.need_capacity")
+	return o
 }
 
 func plotPrefix(i int) string { return fmt.Sprintf("plot%d-", i+1) }
@@ -107,7 +122,7 @@ func (s *screen) askProperty(e *certbook.Entry) {
 		}
 	}
 	if s.warningAt = len(s.Parts); len(s.Faults) == wrong {
-		s.warn(e.Deed)
+		s.warn(e.Deed, e.Contract)
 	}
 	s.Begin("")
 	f := s.Field("property", s.Lang.T("certify.property_words"), ui.TextField)
@@ -117,13 +132,17 @@ func (s *screen) askProperty(e *certbook.Entry) {
 }
 
 // warn tells what the province knows of the plots. What was found needs a tick, and a further finding takes it back.
-func (s *screen) warn(d *certbook.Deed) {
+func (s *screen) warn(d *certbook.Deed, amended certbook.Contract) {
 	if s.Again { // its answer was lost: a lookup would find the deed itself, and make another form of it
 		n, _ := strconv.ParseUint(s.Values.Get("was-warnings"), 10, 32)
 		d.Warned = uint32(n)
 		return
 	}
-	s.warning = s.land.Warn(s.Call, s.actor, d.Plots)
+	var except []string
+	if amended.Office == s.Call.Here {
+		except = append(except, amended.Ref.String())
+	}
+	s.warning = s.land.Warn(s.Call, s.actor, d.Plots, except...)
 	if d.Warned = uint32(len(s.warning.Found.Rows)); d.Warned == 0 {
 		return
 	}
@@ -206,8 +225,15 @@ func (s *screen) checkDeed(e certbook.Entry) {
 	}
 }
 
-func fillDeed(v url.Values, known []certbook.Entry) {
-	e := known[0]
+func fillPlots(v url.Values, all []land.Plot) {
+	for i, plot := range all {
+		for _, f := range plots.Fields(text.VI, plotPrefix(i), plot) {
+			v.Set(f.Name, f.Value)
+		}
+	}
+}
+
+func fillSides(v url.Values, e certbook.Entry) {
 	onSideB := func(p certbook.Person) bool { return p.Side == "B" }
 	b := slices.IndexFunc(e.Persons, onSideB)
 	if b < 0 {
@@ -215,6 +241,12 @@ func fillDeed(v url.Values, known []certbook.Entry) {
 	}
 	fillPersons(v, "a", e.Persons[:b])
 	fillPersons(v, "b", e.Persons[b:])
+}
+
+func fillDeed(v url.Values, known []certbook.Entry) {
+	e := known[0]
+	fillSides(v, e)
+	fillContract(v, e.Contract)
 	fillCount(v, "pages", e.Pages)
 	fillCount(v, "copies", e.Copies)
 	v.Set("paper", e.Paper)
@@ -226,11 +258,7 @@ func fillDeed(v url.Values, known []certbook.Entry) {
 	fillCount(v, "sheets", d.Sheets)
 	fillPersons(v, "w", d.Witnesses)
 	fillPerson(v, "i-", d.Interpreter)
-	for i, plot := range d.Plots {
-		for _, f := range plots.Fields(text.VI, plotPrefix(i), plot) {
-			v.Set(f.Name, f.Value)
-		}
-	}
+	fillPlots(v, d.Plots)
 	v.Set("property", d.Property)
 	v.Set("deceased", d.Deceased)
 	v.Set("amends", d.Amends)

@@ -11,6 +11,7 @@ import (
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/sheet"
 )
 
 // enterURL is the screen on which the papers of an accepted dossier are entered.
@@ -33,6 +34,9 @@ func (p *pages) onDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier])
 		return err
 	}
 	s.Page.Delivery = append(s.Page.Delivery, p.numbersOf(c, held)...)
+	if err := p.showEntries(c, s, held); err != nil {
+		return err
+	}
 	if slices.ContainsFunc(holding(held.Entries), func(e certbook.Entry) bool { return !e.Typed && onPaper(e) }) {
 		s.Page.Prints = append(s.Page.Prints, formulasPrint(c, v.Chain))
 	}
@@ -65,6 +69,31 @@ func (p *pages) onDossier(c *site.Request, s desk.DossierSlot[desk.DeskDossier])
 		s.Page.Acts = slices.Insert(withoutServing(c, s), 0, enter)
 	}
 	return nil
+}
+
+// showEntries puts the entries in the place of the route, with their warnings and what is to be done about them.
+func (p *pages) showEntries(c *site.Request, s desk.DossierSlot[desk.DeskDossier], held certify.Case) error {
+	served := slices.ContainsFunc(s.Dossier.History, func(e sheet.Event) bool { return e.Kind == act.Served })
+	if served && s.Dossier.Status.Ended() && len(held.Entries) > 0 {
+		s.Page.Brief = true
+		s.Page.Steps = nil
+	}
+	s.Page.News = append(s.Page.News, p.warningsOf(c, s.Actor, held.Entries...)...)
+	for _, e := range refused(held) {
+		label := c.Lang.T("certify.print_refusal") + " (" + certbook.Digits(e.Ref.Number) + ")"
+		s.Page.Prints = append(s.Page.Prints, ui.Print{Label: label, A4: entryURL(c, e.Ref) + "/refusal"})
+	}
+	i := slices.IndexFunc(held.Entries, isOutdated)
+	if i < 0 || held.Bar != "" {
+		return nil
+	}
+	e := held.Entries[i]
+	standing, err := p.books.Standing(e.Ref.Series)
+	if standing.Closing == nil && p.books.MayStrike(s.Actor, e) {
+		strike := ui.Act{Label: c.Lang.T("certify.strike_outdated"), URL: entryURL(c, e.Ref) + "/strike", Main: true}
+		s.Page.Acts = slices.Insert(s.Page.Acts, 0, strike)
+	}
+	return err
 }
 
 // onDecision reminds whoever decides a certification that its number comes from the book.

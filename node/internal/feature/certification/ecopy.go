@@ -138,9 +138,9 @@ func (p *pages) describeECopy(c *site.Request, a directory.Account, e certbook.E
 	whole, err := serial.IsWhole(p.books.Premises, e.From)
 	state, scan := "ecopy.unscanned", "ecopy.scan"
 	switch {
-	case e.Struck != nil && e.SignedAt != 0:
+	case e.Void() != nil && e.SignedAt != 0:
 		state = "ecopy.recalled"
-	case e.Struck != nil:
+	case e.Void() != nil:
 		state = "ecopy.erased"
 	case missing && !whole:
 		state = "certify.arriving"

@@ -54,10 +54,10 @@ func withScan(l text.Lang, line Piled, e certbook.Entry, c certify.ECopy) Piled 
 // Signable tells whether the line can be ticked.
 func (p Piled) Signable() bool { return p.Scan == nil || p.Scan.ID != "" }
 
-// Signable counts the lines that can be ticked.
+// Signable counts the lines that "sign all" takes.
 func (p Pile) Signable() (n int) {
 	for _, line := range p.Papers {
-		if line.Signable() {
+		if line.Signable() && len(line.Warnings.Lines) == 0 {
 			n++
 		}
 	}

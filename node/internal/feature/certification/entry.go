@@ -39,6 +39,7 @@ func (p *pages) entry(c *site.Request, a directory.Account) error {
 	out := entryPage(c.Lang, p.books.Wording(e.Day()), e)
 	out.Once, out.Back = site.NewOnce(), p.link(c, seriesPath(e.Ref.Series))
 	out.Over = p.titled(c, out.Over)
+	out.Warnings = append(p.warningsOf(c, a, e), out.Warnings...)
 	if held.HasDossier {
 		at := c.Base() + "/desk/dossiers/" + e.Chain.String()
 		out.Links = []ui.Link{{URL: at, Label: c.Lang.T("certify.open_dossier")}}
@@ -53,10 +54,13 @@ func (p *pages) entry(c *site.Request, a directory.Account) error {
 		add(p.certifiesAtCounter(a), enterURL(c, e.Kind, e.Chain), "certify.enter_again")
 	}
 	at, isOpen := entryURL(c, e.Ref), standing.Closing == nil
-	add(e.Struck == nil && !e.Typed && onPaper(e), c.Base()+printPath+"?entry="+e.Ref.String(), "certify.print")
-	add(e.Struck == nil && !e.Typed && onPaper(e), c.Base()+choosePath+"?entry="+e.Ref.String(), "certify.print_other")
+	add(isOpen && isOutdated(e) && p.books.MayStrike(a, e), at+"/strike", "certify.strike_outdated")
+	add(e.Void() == nil && !e.Typed && onPaper(e), c.Base()+printPath+"?entry="+e.Ref.String(), "certify.print")
+	add(e.Void() == nil && !e.Typed && onPaper(e), c.Base()+choosePath+"?entry="+e.Ref.String(), "certify.print_other")
 	add(isOpen && e.From == "" && certify.Waits(e), at+"/signer", "certify.reassign")
-	add(isOpen && p.books.MayStrike(a, e), at+"/strike", "certify.strike")
+	add(isOpen && !isOutdated(e) && p.books.MayStrike(a, e), at+"/strike", "certify.strike")
+	add(!isOpen && p.books.MayRecall(a, e), at+"/recall", "certify.recall")
+	add(slices.ContainsFunc(refused(held), isThis), at+"/refusal", "certify.print_refusal")
 	if e.From == "" && slices.ContainsFunc(doubled, isThis) && p.books.Rights.Leads(a) {
 		out.Ask = &ui.TillForm{
 			Text: c.Lang.T("certify.doubled_help"), Action: at + "/checked", Button: c.Lang.T("certify.checked"),
@@ -75,6 +79,8 @@ func stateOf(l text.Lang, e certbook.Entry) ui.Tag {
 	switch {
 	case e.Struck != nil:
 		return site.Tag(l, "certify.is_struck", text.Bad)
+	case e.Void() != nil:
+		return site.Tag(l, "certify.is_recalled", text.Bad)
 	case certify.Waits(e):
 		return site.Tag(l, "certify.waits", text.Wait)
 	case e.Typed:
@@ -100,7 +106,11 @@ func entryPage(l text.Lang, wording formula.Set, e certbook.Entry) ui.Docket {
 		add("certify.translator", personsWords(l, t.Translator))
 	}
 	if d := e.Deed; d != nil {
-		add("certify.amends", d.Amends)
+		if e.Contract.Cancels {
+			add("certify.cancels", d.Amends)
+		} else {
+			add("certify.amends", d.Amends)
+		}
 		add("certify.deceased", d.Deceased)
 		add("certify.property", d.Holdings())
 		add("certify.persons.witnesses", personsWords(l, d.Witnesses...))
@@ -115,7 +125,9 @@ func entryPage(l text.Lang, wording formula.Set, e certbook.Entry) ui.Docket {
 	add("counter.fee", l.Money(e.Fee))
 	add("certify.receipt", e.Receipt)
 	add("certify.dossier", e.Code)
-	if out.Warnings = remarks(l, e); e.Deed != nil && e.Deed.Warned > 0 {
+	out.Groups = recordedWarnings(l, e)
+	out.Warnings = remarks(l, e)
+	if e.Deed != nil && e.Deed.Warned > 0 && len(e.Warnings.Clerk) == 0 {
 		out.Warnings = append(out.Warnings, l.T("certify.warned", e.Deed.Warned))
 	}
 	return out
@@ -124,7 +136,10 @@ func entryPage(l text.Lang, wording formula.Set, e certbook.Entry) ui.Docket {
 func personsWords(l text.Lang, all ...certbook.Person) string {
 	var out []string
 	for _, p := range all {
-		parts := []string{p.Name, p.Identity}
+		parts := []string{p.Name, p.Identity, p.For.Capacity}
+		if p.For.Name != "" {
+			parts[0] = l.T("certify.represented", p.For.String(), p.Name)
+		}
 		if p.Side != "" {
 			parts = append(parts, l.T("certify.persons."+strings.ToLower(string(p.Side))))
 		}

@@ -61,7 +61,7 @@ func yearsSought(s desk.SearchSlot, thisYear int) (years []int) {
 func entryHit(c *site.Request, e certbook.Entry) desk.PaperHit {
 	l, at := c.Lang, withOffice(entryURL(c, e.Ref), e.From)
 	book := l.T("certify.book." + string(e.Ref.Book))
-	where := l.T("certify.found", book, certbook.Digits(e.Ref.Number), l.Date(e.Time()))
+	where := l.T("certify.hit", book, certbook.Digits(e.Ref.Number), l.Date(e.Time()))
 	return desk.PaperHit{
 		Name: e.Names(), About: text.Address(append([]string{e.Paper}, remarks(l, e)...)...), URL: at,
 		Page: ui.Link{URL: at, Label: where},

@@ -85,6 +85,9 @@ func (p *pages) numbersOf(c *site.Request, held certify.Case) (out []ui.Group) {
 			{Label: l.T("certify.paper"), Value: e.Paper + ", " + countWords(l, e)},
 			{Label: l.T("certify.signer"), Value: nameAndTitle(e.Signer) + " (" + stateOf(l, e).Label + ")"},
 		}
+		if said := remarks(l, e); len(said) > 0 {
+			rows = append(rows, ui.Row{Label: l.T("certify.remark"), Value: strings.Join(said, "; ")})
+		}
 		if e.From != "" {
 			rows = append(rows, ui.Row{Label: l.T("certify.book_of"), Value: p.officeName(c, e.From, e.Day())})
 		}

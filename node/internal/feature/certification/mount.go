@@ -9,6 +9,7 @@ import (
 	"motcua/node/internal/feature/oversight"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/plots"
+	"motcua/node/internal/feature/result"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/site"
 	"motcua/node/papers"
@@ -39,6 +40,7 @@ type pages struct {
 	land      *plots.Feature
 	scans     *scanning.Feature
 	kinds     *papers.Kinds
+	menu      *site.Menu
 	open      func(*site.Request, directory.Account) (*counter.Form, error)
 }
 
@@ -50,12 +52,13 @@ func Mount(
 	o := h.Office
 	p := &pages{
 		books: o.Reception.Books, desk: &o.Desk, till: &o.Till, downloads: h.Downloads, land: onLand, open: atCounter.Open,
-		receipts: &o.Receipts, scans: scans, kinds: &o.Whom.Kinds,
+		receipts: &o.Receipts, scans: scans, kinds: &o.Whom.Kinds, menu: h.Menu,
 	}
 	route := func(pattern string, serve handler) { h.Desk(pattern, p.witnessed(serve)) }
 	route("GET POST "+visitPath, p.visit)
 	route("GET POST "+deedPath, p.deed)
 	route("GET POST "+pilePath, p.pile)
+	route("POST "+pilePath+"/take", p.takeOver)
 	route("GET POST "+booksPath, p.inBooks((*pages).book))
 	route("GET "+booksPath+"/{series}", p.inBooks((*pages).book))
 	route("GET POST "+booksPath+"/{series}/last", p.goOn)
@@ -63,6 +66,8 @@ func Mount(
 	route("GET "+entriesPath+"/{entry}", p.inBooks((*pages).entry))
 	route("GET POST "+entriesPath+"/{entry}/strike", p.inBooks((*pages).strike))
 	route("GET POST "+entriesPath+"/{entry}/signer", p.reassign)
+	route("GET POST "+entriesPath+"/{entry}/recall", p.inBooks((*pages).recall))
+	route("GET "+entriesPath+"/{entry}/refusal", p.printRefusal)
 	route("POST "+entriesPath+"/{entry}/checked", p.checkDoubled)
 	route("GET POST "+entriesPath+"/{entry}/scan", p.scan)
 	route("GET "+entriesPath+"/{entry}/scan/{page}", p.trayPicture)
@@ -91,7 +96,7 @@ func Mount(
 		About: "about.certify", For: p.certifiesAtCounter, Daily: site.Roles(directory.DeskOfficer),
 	})
 	h.Menu.Add(site.Entry{
-		Group: site.MenuWork, Rank: 52, Label: "certify.pile", Path: pilePath, Icon: "stamp",
+		Group: site.MenuWork, Rank: 52, Label: "certify.pile", Path: pilePath, Icon: "stamp", TabOf: result.SigningPath,
 		About: "about.certify_pile", For: p.books.MaySign, Daily: site.Roles(directory.Signatory), Count: p.countPile,
 	})
 	h.Menu.Add(site.Entry{

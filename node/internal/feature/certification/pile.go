@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/feature/result"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/signing"
@@ -20,9 +21,12 @@ import (
 // Pile is what waits for one signer, as one list.
 type Pile struct {
 	ui.Form
-	Done   string // what the post before has done
-	Papers []Piled
-	Place  signing.Place // of the signer's key
+	Done       string // what the post before has done
+	Papers     []Piled
+	Place      signing.Place // of the signer's key
+	Tabs       []ui.View
+	Unattended string      // says what waits for signers on leave
+	Shown      ui.Warnings // only the IDs, each behind its entry
 }
 
 // Piled is a paper of a [Pile].
@@ -31,14 +35,36 @@ type Piled struct {
 	Persons, Paper, Clerk  string
 	Time                   string
 	Warning                string
+	Warnings               ui.Warnings
+	Print                  string // the address of a formula that is to be printed again
 	Ticked                 bool
 	Scan                   *PiledScan // nil without an electronic copy
+}
+
+// Warned tells whether a line has a warning.
+func (p Pile) Warned() bool {
+	return slices.ContainsFunc(p.Papers, func(line Piled) bool { return len(line.Warnings.Lines) > 0 })
+}
+
+// All labels the button that signs all without a warning.
+func (p Pile) All(l text.Lang) string {
+	one, several, unwarned := "certify.confirm_one", "certify.confirm_all", "certify.confirm_unwarned"
+	if p.PIN(l) != nil {
+		one, several, unwarned = "ecopy.sign_one", "ecopy.sign_all", "ecopy.sign_unwarned"
+	}
+	switch {
+	case p.Warned() || p.Signable() == 1 && len(p.Papers) > 1:
+		return l.T(unwarned, p.Signable())
+	case p.Signable() == 1:
+		return l.T(one)
+	}
+	return l.T(several, p.Signable())
 }
 
 func (Pile) PageFile() string             { return "certify-pile" }
 func (Pile) PageTitle(l text.Lang) string { return l.T("certify.pile") }
 
-// pile lists what waits. A post confirms the ticked papers, or all that the page has shown.
+// pile lists what waits. A post confirms the ticked papers, or all that it has shown without a warning.
 func (p *pages) pile(c *site.Request, a directory.Account) error {
 	if c.R.Method == http.MethodPost {
 		return p.confirm(c, a)
@@ -49,7 +75,7 @@ func (p *pages) pile(c *site.Request, a directory.Account) error {
 
 // showPile keeps the ticks of a post that has faults.
 func (p *pages) showPile(
-	c *site.Request, a directory.Account, signed int, ticked []string, faults []ui.Problem,
+	c *site.Request, a directory.Account, signed int, ticked []certbook.Ref, faults []ui.Problem,
 ) error {
 	entries, err := p.books.Pile(a)
 	if err != nil {
@@ -62,9 +88,25 @@ func (p *pages) showPile(
 	if signed > 0 || c.R.URL.Query().Has("signed") {
 		out.Done = c.Lang.T("certify.confirmed", signed)
 	}
+	out.Tabs = p.menu.Tabs(c, a, result.SigningPath)
+	if err := p.describeLeave(c, a, &out); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(entries, certify.HasLand) {
+		p.books.Plots.AskAll(c.R.Context())
+	}
+	taken := c.R.URL.Query()[takenKey]
 	for _, e := range entries {
 		line := piled(c.Lang, e, entryURL(c, e.Ref), c.Now())
-		if line.Ticked = slices.Contains(ticked, line.Ref); e.Electronic {
+		list := p.books.WarningsOf(c.R.Context(), a, e)
+		line.Warnings = ui.WarningsOf(c.Lang, list)
+		for _, id := range list.IDs() {
+			out.Shown.IDs += line.Ref + ":" + id + " "
+		}
+		if slices.Contains(taken, line.Ref) && onPaper(e) {
+			line.Print = c.Base() + printPath + "?entry=" + line.Ref
+		}
+		if line.Ticked = slices.Contains(ticked, e.Ref); e.Electronic {
 			held, err := p.books.ECopyOf(e)
 			if err != nil {
 				return err
@@ -77,14 +119,10 @@ func (p *pages) showPile(
 }
 
 func piled(l text.Lang, e certbook.Entry, url string, now time.Time) Piled {
-	out := Piled{
+	return Piled{
 		Ref: e.Ref.String(), URL: url, Number: certbook.Digits(e.Ref.Number), Book: l.T("certify.kind." + string(e.Kind)),
 		Persons: e.Names(), Paper: e.Paper + ", " + countWords(l, e), Clerk: e.Clerk.Name, Time: l.Moment(e.Time(), now),
 	}
-	if e.Deed != nil && e.Deed.Warned > 0 {
-		out.Warning = l.T("certify.warned", e.Deed.Warned)
-	}
-	return out
 }
 
 func (p *pages) confirm(c *site.Request, a directory.Account) error {
@@ -104,6 +142,10 @@ func (p *pages) confirm(c *site.Request, a directory.Account) error {
 		}
 		refs = append(refs, ref)
 	}
+	refs, unseen, err := p.review(c, a, refs, in)
+	if err != nil {
+		return err
+	}
 	scans := chosenScans(in, refs)
 	if sent, err := provesAgain(c, a, scans); sent {
 		return err
@@ -119,15 +161,16 @@ func (p *pages) confirm(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	if len(faults) > 0 {
-		return p.showPile(c, a, n+signed, names, faults)
+	if faults = append(faults, unseen...); len(faults) > 0 {
+		return p.showPile(c, a, n+signed, refs, faults)
 	}
 	return c.Redirect(pilePath + "?signed=" + strconv.Itoa(n+signed))
 }
 
 func (p *pages) countPile(_ *site.Request, a directory.Account) (ui.Count, error) {
-	pile, err := p.books.Pile(a)
-	return ui.Count{N: len(pile)}, err
+	pile, errPile := p.books.Pile(a)
+	unattended, err := p.books.Unattended(a)
+	return ui.Count{N: len(pile) + len(unattended)}, errors.Join(errPile, err)
 }
 
 // counts are the lines of the first page: the pile, books to close, and numbers that were given twice.
@@ -135,10 +178,10 @@ func (p *pages) counts(c *site.Request, a directory.Account) ([]ui.Count, error)
 	if !p.books.MayRead(a) {
 		return nil, nil
 	}
-	pile, errPile := p.books.Pile(a)
+	pile, errPile := p.countPile(c, a)
 	unclosed, errClosed := p.books.Unclosed()
 	doubled, err := p.books.Doubled()
-	out := []ui.Count{{Label: c.Lang.T("certify.pile"), URL: c.Base() + pilePath, N: len(pile)}}
+	out := []ui.Count{{Label: c.Lang.T("certify.pile"), URL: c.Base() + pilePath, N: pile.N}}
 	if len(unclosed) > 0 && p.books.MaySignIn(a, unclosed[0].Book) {
 		out = append(out, ui.Count{
 			Label: c.Lang.T("certify.unclosed"), URL: c.Base() + seriesPath(unclosed[0]), N: len(unclosed),

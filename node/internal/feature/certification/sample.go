@@ -5,6 +5,7 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/land"
@@ -27,7 +28,11 @@ func Samples(s *sampler.Sampler) {
 	pile := Pile{Form: ui.Form{Once: "sample"}, Done: s.Lang.T("certify.confirmed", 12)}
 	s.AddDesk("certify-pile-empty", pile)
 	for _, e := range sampleEntries(s.Now) {
-		pile.Papers = append(pile.Papers, piled(s.Lang, e, "/x", s.Now))
+		line := piled(s.Lang, e, "/x", s.Now)
+		if e.Deed != nil {
+			line.Warnings = ui.WarningsOf(s.Lang, warning.List{warning.New(certify.LandOutside, "xã Diên Khánh")})
+		}
+		pile.Papers = append(pile.Papers, line)
 	}
 	s.AddDesk("certify-pile", pile)
 	sampleECopies(s, pile)

@@ -32,6 +32,7 @@ type Screen struct {
 	Parts           []ui.Part
 	Warning         plots.Warning // on the plots; it stands between Parts and Later
 	Later           []ui.Part
+	Warnings        ui.Warnings
 	Papers          []string // the usual titles
 	Empty           string   // why nothing can be certified here, "" where something can
 }
@@ -61,6 +62,11 @@ type screen struct {
 	visits    []reception.Visit
 	total     uint64 // đồng
 	rest      string // the field that has the focus once nothing is missing; "" for the button
+
+	honorific string // of the applicant
+	hasSides  bool   // so a party may be an organisation
+	listed    ui.Warnings
+	unseen    bool // one of those was not on the form that is posted
 }
 
 // begin reads a request. For a dossier that was accepted before, fill turns what is known of it into the form's
@@ -103,6 +109,9 @@ func (p *pages) knownOf(v view.Dossier, wording formula.Set) ([]certbook.Entry, 
 	}
 	c, err := p.books.CaseOf(v.Chain)
 	if known := slices.Concat(c.Replaceable(), c.Prepared); len(known) > 0 {
+		for i, e := range known {
+			known[i] = e.Corrected()
+		}
 		return known, err
 	}
 	person := certbook.Person{Name: v.Applicant.Name, Identity: v.Applicant.Identity}
@@ -231,6 +240,7 @@ func (s *screen) typedAnswers() (out []string) {
 
 // askEnd asks for what every visit ends with: signer, money, and the doubts of its books.
 func (s *screen) askEnd() {
+	s.showWarnings()
 	if s.Begin(""); !s.later {
 		s.askSigner()
 	}
@@ -247,6 +257,8 @@ func (s *screen) askEnd() {
 // finish stores the form if it is complete and was seen, and otherwise shows it again.
 func (s *screen) finish(out Screen, blank bool) error {
 	s.Shows(fingerprint(s.entries, s.typedAnswers()), s.total, s.later, s.Lacks())
+	s.Fault(s.unseen && !s.Grew, "", "warning.arrived")
+	out.Warnings = s.listed
 	if s.Stores() {
 		err := s.store()
 		if err == nil {
@@ -366,7 +378,7 @@ func paidFacts(c *site.Request, v view.Dossier) []string {
 }
 
 func holding(all []certbook.Entry) []certbook.Entry {
-	return slices.DeleteFunc(slices.Clone(all), func(e certbook.Entry) bool { return e.Struck != nil })
+	return slices.DeleteFunc(slices.Clone(all), func(e certbook.Entry) bool { return e.Void() != nil })
 }
 
 // numbersWords name the entries of one dossier, which are all in one book.

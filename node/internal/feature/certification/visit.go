@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"motcua/directory"
+	"motcua/node/idcard"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/site"
@@ -34,7 +35,9 @@ func (p *pages) visit(c *site.Request, a directory.Account) error {
 		return c.Show(out)
 	}
 	s.Begin(c.Lang.T("certify.requester"))
-	s.applicant = s.Whole("", s.Person("", "copies.identity", "register.name"))
+	who := s.Person("", "copies.identity", "register.name")
+	s.applicant = s.Whole("", who)
+	s.honorific = honorifics[who.Sex()]
 	s.Need(s.applicant.Name == "" && s.applicant.Identity == "", "identity", "certify.no_person")
 	s.Need(s.applicant.Name == "", "name", "counter.no_name")
 	s.NextPane()
@@ -85,11 +88,17 @@ func (s *screen) askLines(kinds []certbook.Kind) (parts []int) {
 	return parts
 }
 
+// signedPaper is the usual paper that people bring to sign, not to copy.
+const signedPaper = "Sơ yếu lý lịch"
+
 // askPaper asks for what every line has. A number in the place of the title stands for one of the usual papers.
 func (s *screen) askPaper(prefix string, kinds []certbook.Kind, needed bool) (e certbook.Entry) {
 	n, err := strconv.Atoi(site.Typed(s.Values, prefix+"paper"))
 	if err == nil && n >= 1 && n <= len(s.wording.Papers) {
 		s.Values.Set(prefix+"paper", s.wording.Papers[n-1])
+		if s.wording.Papers[n-1] == signedPaper && !s.typed(prefix, "kind", "electronic") {
+			s.Values.Set(prefix+"kind", string(certbook.Signature))
+		}
 		s.Grew = true
 	} else {
 		s.Fault(err == nil, prefix+"paper", "certify.no_such_paper", len(s.wording.Papers))
@@ -120,6 +129,7 @@ func (s *screen) askEntry(prefix string, kinds []certbook.Kind) certbook.Entry {
 	switch e.Persons = []certbook.Person{person}; e.Kind.Book() {
 	case certbook.Signatures:
 		s.Begin("")
+		e.Persons[0].Honorific = s.honorific
 		e.Persons[0].Way = s.pickWay(prefix + "way")
 		e.Persons = append(e.Persons, s.askPersons(prefix+"with", "certify.persons.with", true, false)...)
 	case certbook.Translations:
@@ -128,6 +138,8 @@ func (s *screen) askEntry(prefix string, kinds []certbook.Kind) certbook.Entry {
 	}
 	return e
 }
+
+var honorifics = map[string]string{idcard.Male: "Ông", idcard.Female: "Bà"}
 
 func personPrefix(list string, i int) string { return fmt.Sprintf("%s%d-", list, i+1) }
 
@@ -144,11 +156,13 @@ func (s *screen) askPersons(list, title string, withWay, needed bool) (out []cer
 	s.Begin(s.Lang.T(title))
 	for i := range lines {
 		prefix, isUsed := personPrefix(list, i), used(i)
-		if i > 0 {
+		if i > 0 && s.typed(personPrefix(list, i-1), "org") { // or the line would seem to belong to that organisation
+			s.Begin(s.Lang.T(title))
+		} else if i > 0 {
 			s.Begin("")
 		}
 		who := s.Person(prefix, "copies.identity", "register.name")
-		person := certbook.Person{Name: who.Name, Identity: who.Identity}
+		person := certbook.Person{Name: who.Name, Identity: who.Identity, Honorific: honorifics[who.Sex()]}
 		if withWay {
 			person.Way = s.pickWay(prefix + "way")
 		}
@@ -159,6 +173,9 @@ func (s *screen) askPersons(list, title string, withWay, needed bool) (out []cer
 		s.Need(person.Name == "", prefix+"name", "counter.no_name")
 		if whole := s.Whole(prefix, who); s.applicant.Name == "" {
 			s.applicant = whole
+		}
+		if s.hasSides && withWay {
+			person.For = s.askOrganisation(prefix)
 		}
 		out = append(out, person)
 	}
@@ -247,6 +264,14 @@ func fillPerson(v url.Values, prefix string, p certbook.Person) {
 	v.Set("was-"+prefix+"identity", p.Identity)
 	v.Set(prefix+"name", p.Name)
 	v.Set(prefix+"way", string(p.Way))
+	v.Set(prefix+"org", p.For.Name)
+	v.Set(prefix+"org-code", p.For.Code)
+	v.Set(prefix+"capacity", p.For.Capacity)
+	for sex, honorific := range honorifics {
+		if honorific == p.Honorific {
+			v.Set(prefix+"card-details", url.Values{"of": {p.Identity}, "sex": {sex}}.Encode())
+		}
+	}
 }
 
 func fillPersons(v url.Values, list string, all []certbook.Person) {

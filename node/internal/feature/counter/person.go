@@ -28,6 +28,9 @@ type Attendee struct {
 	cardAddress string // of a filer
 }
 
+// Sex is what the scanned card says, "" without one.
+func (a Attendee) Sex() string { return a.card.Sex }
+
 // Person asks for number and name, and fills in what card and register say. The names of its fields have a prefix.
 func (g *Form) Person(prefix, numberLabel, nameLabel string) (who Attendee) {
 	g.takeKnown(prefix)

@@ -61,7 +61,22 @@ func (p DeskDossier) AllTabs(l text.Lang, viewer string, act ui.Page) (out []Tab
 	add(p.Team.At != "", NotesTab, "case.tab.notes", "case-journal", p.Team, p.countNotes())
 	add(true, HistoryTab, "case.tab.history", "case-history", p, 0)
 	add(len(p.Others) > 0, PersonTab, "case.tab.person", "case-others", p.Others, len(p.Others))
+	if p.Brief {
+		out = p.briefTabs(out)
+	}
 	out[max(0, slices.IndexFunc(out, func(t Tab) bool { return t.ID == p.Open }))].Open = true
+	return out
+}
+
+func (p DeskDossier) briefTabs(all []Tab) (out []Tab) {
+	for _, t := range all {
+		switch {
+		case t.ID == ResultsTab:
+			out = slices.Insert(out, 0, t)
+		case slices.Contains([]string{FormTab, FeeTab, HistoryTab, p.Open}, t.ID), t.Count > 0 && t.ID != PersonTab:
+			out = append(out, t)
+		}
+	}
 	return out
 }
 

@@ -84,6 +84,9 @@ func (HandOver) PageTitle(l text.Lang) string { return l.T("handover.title") }
 
 // DeskDossier is a dossier as the desk sees it: a submission, the root, or a child of it.
 type DeskDossier struct {
+	// Brief is for work that has ended at the counter: its results come first, and empty tabs are left out.
+	Brief bool
+
 	Tabs    []Tab  // of later features
 	Open    string // the ID of the tab that is open; the first for ""
 	Others  []Case // of the same person

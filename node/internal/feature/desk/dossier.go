@@ -36,7 +36,7 @@ func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
 	b := ui.Bar{
 		Heading: c.Lang.T("label.dossier"), Code: v.Code, Procedure: c.Short(v.Procedure), Applicant: v.Applicant.Name,
 		Detail: phone,
-		Tag:    ui.StateTag(c.Lang, v.Status), Due: v.Due.Time(),
+		Tag:    present.StandingTag(c.Lang, v.Status, v.Certification()), Due: v.Due.Time(),
 	}
 	switch {
 	case v.IsChild:

@@ -34,7 +34,7 @@ func caseRows(c *site.Request, ls []view.Line) (out []Case) {
 }
 
 func caseRow(c *site.Request, l view.Line) Case {
-	left, status := timeOf(c, l), ui.StateTag(c.Lang, l.Status)
+	left, status := timeOf(c, l), present.StandingTag(c.Lang, l.Status, l.Certification)
 	k := Case{
 		Code: l.Code, URL: c.Base() + rowPath(l.Row), Applicant: l.Applicant, Procedure: c.In(l.Procedure),
 		Tag: stateOf(c.Lang, l), Due: l.Due, Late: l.Overdue, Left: left.Label, Tone: left.Tone,
@@ -106,7 +106,7 @@ func stateOf(lang text.Lang, l view.Line) ui.Tag {
 	case l.StepKind == directory.StepCheck:
 		return site.Tag(lang, "row.check", text.Info)
 	}
-	return ui.StateTag(lang, l.Status)
+	return present.StandingTag(lang, l.Status, l.Certification)
 }
 
 // timeOf is the time that is left of a line. Before the acceptance it says when it was filed, and once the result is
@@ -168,8 +168,9 @@ func listWorkbook(c *site.Request, lines []view.Line) ([]byte, error) {
 		if clockRuns(l) {
 			hours = math.Round(l.Left.Hours()*10) / 10
 		}
+		status := present.Standing(c.Lang, l.Status, l.Certification)
 		rows = append(rows, []any{
-			k.Code, k.Applicant, k.Procedure, c.Lang.State(l.Status).Label, c.In(stepOf(l)), c.OfficeName(l.Holder),
+			k.Code, k.Applicant, k.Procedure, status.Label, c.In(stepOf(l)), c.OfficeName(l.Holder),
 			k.Officer, k.Received, k.Due, hours, int64(l.Owed),
 		})
 	}

@@ -174,10 +174,32 @@ func (f *Feature) stop(c *site.Request, a directory.Account) error {
 		row := ui.Row{Label: c.Lang.T("plots.lifted_at"), Value: f.officeName(c)(s.LiftedBy, "")}
 		page.Sections[0].Rows = append(page.Sections[0].Rows, row)
 	}
+	hits, err := f.hitsOf(c, s)
+	if err != nil {
+		return err
+	}
+	page.Sections = append(page.Sections, hits...)
 	if page.Form = form; s.Lifted.IsZero() && f.Register.MayStop(a) {
 		page.Sections = append(page.Sections, liftSection(c.Lang, id, site.Typed(v, "ground"), form.Problems))
 	}
 	return c.Show(page)
+}
+
+// hitsOf lists the transactions of all offices on the plots of a stop notice that holds.
+func (f *Feature) hitsOf(c *site.Request, s plots.Stop) ([]ui.BoardSection, error) {
+	if !s.Holds {
+		return nil, nil
+	}
+	f.Register.AskAll(c.R.Context())
+	found, err := f.Register.Known(s.Plots)
+	found = slices.DeleteFunc(found, plots.Finding.IsStop)
+	if len(found) == 0 {
+		return nil, err
+	}
+	table := wording{c.Lang, s.Plots, f.officeName(c)}.warning(plots.Findings{Found: found}).Found
+	return []ui.BoardSection{{
+		Title: c.Lang.T("plots.hits"), Text: c.Lang.T("plots.hits_text"), Heads: table.Heads, Lines: table.Rows,
+	}}, err
 }
 
 func stopPage(l text.Lang, s plots.Stop, office string) ui.Board {

@@ -131,7 +131,7 @@ func (h *myPages) filed(c *site.Request, who premises.Citizen, t view.Track) Fil
 	name := cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")+" "+t.Code)
 	out := Filed{
 		Code: t.Code, Procedure: present.WithSubject(name, cmp.Or(h.portal.Concerns(who, t.Code), t.Subject), who),
-		Holder: c.OfficeName(t.Holder), Tag: ui.StateTag(c.Lang, t.Status),
+		Holder: c.OfficeName(t.Holder), Tag: present.StandingTag(c.Lang, t.Status, t.Certification),
 	}
 	if !present.Ended(t.Status) {
 		out.Due = t.Due
@@ -160,7 +160,9 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	out := Dossier{
 		Code: code, Procedure: TitleOf(c, who, v), Root: c.OfficeName(v.Office), Holder: c.OfficeName(v.Holder),
 		Accepted:  v.Code != "" && v.Code != v.Alias,
-		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(), Standing: c.Lang.State(v.Status),
+		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(),
+		Standing: present.Standing(c.Lang, v.Status, v.Certification()),
+
 		Due:  present.DueOf(c, v),
 		AsOf: v.AsOf, Fresh: v.Fresh, Steps: applicantsSteps(c, v), Groups: present.FiledGroups(c, v),
 	}

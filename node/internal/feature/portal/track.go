@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -145,7 +146,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	return Tracked{
 		Short: short, Do: do, Steps: trackedSteps(c, t),
 		Code: t.Code, Procedure: c.In(t.Procedure), Root: c.OfficeName(t.Office), Holder: holder,
-		Standing: c.Lang.State(t.Status),
+		Standing: present.Standing(c.Lang, t.Status, t.Certification),
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),
 	}
@@ -170,6 +171,9 @@ func trackedSteps(c *site.Request, t view.Track) []ui.Step {
 	case dossier.StatusDone:
 		done = 2
 	case dossier.StatusReturned:
+		if t.Certification == certbook.Unsigned || t.Certification == certbook.Void {
+			return nil
+		}
 		done = 3
 	default:
 		return nil

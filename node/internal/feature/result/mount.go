@@ -76,7 +76,7 @@ func mountSigning(h *site.Host) {
 		return slices.ContainsFunc(o.Roles(a), func(r directory.Role) bool { return r != directory.DeskOfficer })
 	}
 	signing := &signingPages{
-		queue: q, made: h.Downloads, team: &o.Team, batches: site.NewRepeats(),
+		queue: q, made: h.Downloads, team: &o.Team, batches: site.NewRepeats(), menu: h.Menu,
 		book:   &outgoingPages{register: q.Drafts.Outgoing, made: h.Downloads},
 		toSign: &signable{queue: q, known: map[directory.AccountID]signableRows{}},
 	}

@@ -25,6 +25,7 @@ type SignQueue struct {
 	First         string // address of the first proposal that is not ticked
 	All, None     string // addresses that tick and untick
 	More          string
+	Tabs          []ui.View
 }
 
 // doneList says what has become of some dossiers.

@@ -53,7 +53,7 @@ func (x *search) addEntry(e certbook.Entry, from string) {
 	term := x.schedule.Year(retention.Certification, e.Ref.Year)
 	out := Entry{
 		Book: e.Ref.Book, Year: e.Ref.Year, Number: e.Ref.Number, At: Moment(e.At), Paper: e.Paper,
-		Struck: e.Struck != nil, Keep: KeepOf(term.Class, term.Ended),
+		Struck: e.Void() != nil, Keep: KeepOf(term.Class, term.Ended),
 	}
 	if x.who.AllTables {
 		out.From = directory.OfficeCode(from)

@@ -1,0 +1,19 @@
+package certbook
+
+// State is what the books say of a dossier that has ended at the counter. The API returns it.
+type State string
+
+// The states. A dossier without entries has none.
+const (
+	Unsigned  State = "unsigned" // an entry waits for its signer
+	Certified State = "signed"
+	Void      State = "void" // all entries are struck out or recalled
+)
+
+// Progress sums up the entries of a dossier.
+type Progress struct {
+	State   State
+	Signers []string
+	At      int64    // of the last signature, Unix milliseconds
+	Lines   []string // one for each entry, in the words of the book
+}

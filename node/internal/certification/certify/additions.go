@@ -1,0 +1,65 @@
+package certify
+
+import (
+	"errors"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/store"
+)
+
+const (
+	additions         = store.Book[certbook.Additions]("certify/additions") // by chain and entry
+	preparedAdditions = store.Book[[]certbook.Additions]("certify/added")   // by chain
+)
+
+// complete adds to a stored entry its office, its additions and its remarks.
+func complete(t *store.Tx, e certbook.Entry) (certbook.Entry, error) {
+	e.From = directory.OfficeCode(t.InheritedFrom())
+	added, found, err := additions.Get(t, ecopyKey(e))
+	if err != nil {
+		return e, err
+	}
+	if found {
+		e = e.With(added)
+	}
+	e.Remarks, err = remarks.List(t, ecopyKey(e)+"#", maxRemarks)
+	return e, err
+}
+
+func putAdditions(t *store.Tx, e certbook.Entry) error {
+	added := e.Additions()
+	if added.IsEmpty() {
+		return additions.Delete(t, ecopyKey(e))
+	}
+	return additions.Put(t, ecopyKey(e), added)
+}
+
+func deleteAdditions(t *store.Tx, e certbook.Entry) error {
+	err := additions.Delete(t, ecopyKey(e))
+	for _, r := range e.Remarks {
+		err = errors.Join(err, remarks.Delete(t, remarkKey(e, r)))
+	}
+	return err
+}
+
+func additionsOf(entries []certbook.Entry) (out []certbook.Additions) {
+	for _, e := range entries {
+		out = append(out, e.Additions())
+	}
+	return out
+}
+
+func withAdditions(entries []certbook.Entry, added []certbook.Additions) []certbook.Entry {
+	for i := range min(len(entries), len(added)) {
+		entries[i] = entries[i].With(added[i])
+	}
+	return entries
+}
+
+func preparedOf(t *store.Tx, chain digest.Digest) ([]certbook.Entry, error) {
+	entries, _, errEntries := prepared.Get(t, chain.String())
+	added, _, err := preparedAdditions.Get(t, chain.String())
+	return withAdditions(entries, added), errors.Join(errEntries, err)
+}

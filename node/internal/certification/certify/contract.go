@@ -1,0 +1,108 @@
+package certify
+
+import (
+	"errors"
+	"regexp"
+	"strconv"
+
+	"motcua/directory"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/plots"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// citedYear finds the year in "125/2026" and in "125 ngày 05/02/2026".
+var citedYear = regexp.MustCompile(`\D(20\d\d)\b`)
+
+func isAmendable(e certbook.Entry) bool { return e.Deed != nil && e.Void() == nil }
+
+// Contracts finds what an amendment may change, in all books that are kept here: by a number, of this year unless it
+// names another, and by a party's identity number. A will is found only by its number.
+func (b *Books) Contracts(actor directory.Account, number, identity string) (out []certbook.Entry, err error) {
+	ref := certbook.Ref{Series: b.Current(certbook.Transactions), Number: certbook.NumberIn(number)}
+	if years := citedYear.FindAllStringSubmatch(number, -1); years != nil {
+		ref.Year, _ = strconv.Atoi(years[len(years)-1][1]) // four digits
+	}
+	search := func(t *store.Tx) error {
+		if t.InheritedFrom() != "" && !b.isKeeper(b.writer(t)) {
+			return nil
+		}
+		numbered, err := find(t, ref)
+		if err != nil && !errors.Is(err, ErrNoEntry) {
+			return err
+		}
+		if isAmendable(numbered) {
+			out = append(out, numbered)
+		}
+		named, err := entriesOfSubject(t, lifecycle.Subject{Identity: identity})
+		for _, e := range named {
+			if isAmendable(e) && e.Ref != ref && e.Kind != certbook.Will {
+				out = append(out, e)
+			}
+		}
+		return err
+	}
+	err = b.view(actor, func(t *store.Tx) error { return eachOffice(t, search) })
+	return out[:min(len(out), MaxListed)], err
+}
+
+// ContractOf reads the entry that an amendment has chosen, zero for none. It refuses one that does not hold.
+func (b *Books) ContractOf(e certbook.Entry) (contract certbook.Entry, err error) {
+	if e.Contract == (certbook.Contract{}) {
+		return contract, nil
+	}
+	err = b.Store.View(func(t *store.Tx) error {
+		contract, err = b.contractOf(t, e)
+		return err
+	})
+	if err == nil && (e.Kind != certbook.Amendment || !isAmendable(contract)) {
+		err = refusal(RuleEntry, "certify.no_contract")
+	}
+	return contract, err
+}
+
+// contractOf is zero where the entry has no contract, or that is not kept here.
+func (b *Books) contractOf(t *store.Tx, e certbook.Entry) (certbook.Entry, error) {
+	office := e.Contract.Office
+	if office == b.Code {
+		office = ""
+	} else if office == "" || !b.isKeeper(office) {
+		return certbook.Entry{}, nil
+	}
+	contract, err := find(t.Inherited(string(office)), e.Contract.Ref)
+	if errors.Is(err, ErrNoEntry) {
+		err = nil
+	}
+	return contract, err
+}
+
+// amend notes an amendment beside its contract, and makes its mention name that contract and its plots.
+func (b *Books) amend(t *store.Tx, e certbook.Entry, m *plots.Mention) error {
+	contract, err := b.contractOf(t, e)
+	if err != nil || contract.Deed == nil {
+		return err
+	}
+	r := certbook.Remark{Kind: certbook.Amended, At: e.At, By: e.Clerk.Name, Text: m.Number}
+	m.Kind = inBoth("certify.amending", b.cite(contract).Number)
+	if e.Contract.Cancels {
+		r.Kind = certbook.Cancelled
+		m.Kind = inBoth("certify.cancelling", b.cite(contract).Number)
+	}
+	if contract.Kind == certbook.Will {
+		m.Plots = nil
+	} else if len(m.Plots) == 0 {
+		m.Plots = contract.Deed.Plots
+	}
+	return addRemark(t, &contract, r)
+}
+
+// reinstate notes beside a contract that its amendment was struck out.
+func (b *Books) reinstate(t *store.Tx, e certbook.Entry) error {
+	contract, err := b.contractOf(t, e)
+	if err != nil || contract.Deed == nil {
+		return err
+	}
+	r := certbook.Remark{Kind: certbook.Reinstated, At: e.Struck.At, By: e.Struck.By, Text: b.cite(e).Number}
+	return addRemark(t, &contract, r)
+}

@@ -1,0 +1,79 @@
+package certify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// MayRecall tells whether somebody may recall a copy once its year is closed: a signer of the office that keeps it.
+func (b *Books) MayRecall(a directory.Account, e certbook.Entry) bool {
+	return e.Kind == certbook.Copy && b.MayStrike(a, e) && b.MaySignIn(a, e.Ref.Book)
+}
+
+// Recall voids a false copy of a closed year by a remark. Counts and fees stay. A repeat has no effect.
+func (b *Books) Recall(ctx context.Context, actor directory.Account, r certbook.Ref, why string) error {
+	seen, err := b.Entry(ctx, actor, r)
+	why = strings.TrimSpace(premises.Visible(why))
+	switch {
+	case err != nil || seen.Void() != nil:
+		return err
+	case !b.MayRecall(actor, seen):
+		return ErrDenied
+	case why == "" || tooLong(why):
+		return refusal(RuleEntry, "certify.why_recalled", certbook.MaxLine)
+	}
+	var erase func(context.Context)
+	err = b.commit(ctx, func(t *store.Tx) error {
+		e, errEntry := find(t, r)
+		awaited, errAwaited := b.awaits(t, b.writer(t))
+		c, _, err := covers.Get(t, r.Series.String())
+		switch err = errors.Join(errEntry, errAwaited, err); {
+		case err != nil || e.Void() != nil:
+			return err
+		case awaited:
+			return refusal(RuleEntry, "certify.arriving")
+		case c.Closing == nil:
+			return refusal(RuleEntry, "certify.still_open")
+		}
+		fact := struck{Ref: r, Chain: e.Chain, At: e.At, SignedAt: e.SignedAt, Recall: true}
+		fact.Strike = certbook.Strike{Why: why, By: actor.Name, At: b.Now().UnixMilli()}
+		if erase, err = b.applyRecall(t, e, fact, store.Recalls.Issue); err != nil {
+			return err
+		}
+		return entriesPlace().Deposit(t, ecopyKey(e), fact.Strike.At, fact)
+	})
+	if err == nil && erase != nil {
+		erase(ctx)
+	}
+	return err
+}
+
+// applyRecall writes the remark, and gives up the electronic copy. Call erase after the commit.
+func (b *Books) applyRecall(
+	t *store.Tx, e certbook.Entry, fact struck, add func(store.Recalls, store.Recall) error,
+) (erase func(context.Context), err error) {
+	e.SignedAt = cmp.Or(e.SignedAt, fact.SignedAt)
+	s := fact.Strike
+	if err := addRemark(t, &e, certbook.Remark{Kind: certbook.Recalled, At: s.At, By: s.By, Text: s.Why}); err != nil {
+		return nil, err
+	}
+	erase, err = b.strikeECopy(t, e)
+	return erase, errors.Join(err, replace(t, e), piles.Delete(t, pileKey(e)), b.recall(t, e, add))
+}
+
+// remarkArrived repeats another office's recall. Its entry may come later.
+func (b *Books) remarkArrived(t *store.Tx, name string) error {
+	r, _, err := remarks.Get(t, name)
+	if err != nil || r.Kind != certbook.Recalled {
+		return err
+	}
+	key, _, _ := strings.Cut(name, "#")
+	return store.RecallsOf(t).Issue(store.Recall{Ref: recallRefAt(key), Office: string(b.writer(t)), At: r.At})
+}

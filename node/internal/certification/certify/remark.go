@@ -1,0 +1,90 @@
+package certify
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// remarks has a row for each, by chain, entry and time. So those of two offices both survive a merger and its undo.
+const remarks = store.Book[certbook.Remark]("certify/remarks")
+
+// maxRemarks bounds those of one entry. The last is kept for a recall.
+const maxRemarks = 200
+
+func remarkKey(e certbook.Entry, r certbook.Remark) string {
+	return fmt.Sprintf("%s#%012x%s", ecopyKey(e), r.At, r.Kind)
+}
+
+// addRemark writes a remark, and makes the indexes follow.
+func addRemark(t *store.Tx, e *certbook.Entry, r certbook.Remark) error {
+	t = t.Inherited(string(e.From))
+	n := len(e.Remarks)
+	if n >= maxRemarks-1 && r.Kind != certbook.Recalled {
+		return refusal(RuleEntry, "certify.too_many", maxRemarks)
+	}
+	if n > 0 {
+		r.At = max(r.At, e.Remarks[n-1].At+1)
+	}
+	before := *e
+	e.Remarks = append(slices.Clip(e.Remarks), r)
+	err := errors.Join(remarks.Put(t, remarkKey(*e, r), r), logChange(t, *e))
+	if err != nil || r.Kind != certbook.Corrected {
+		return err
+	}
+	return errors.Join(unindexPersons(t, before), indexPersons(t, *e), index(t, *e))
+}
+
+// RemarksOf puts the remarks of an entry into words.
+func RemarksOf(l text.Lang, e certbook.Entry) (out []string) {
+	for _, r := range e.Remarks {
+		facts := []any{l.Date(premises.Millis(r.At)), r.By, r.Text}
+		if r.Kind == certbook.Corrected {
+			facts = []any{facts[0], r.By, r.Was.Label(), r.Now.Label(), r.Text}
+		}
+		out = append(out, l.T("certify.remark."+string(r.Kind), facts...))
+	}
+	return out
+}
+
+// FollowCorrection notes a corrected applicant beside the entries that name that person, and corrects what is only
+// prepared. Call it in the transaction that corrects the dossier.
+func (b *Books) FollowCorrection(t *store.Tx, chain digest.Digest, c dossier.Correction) error {
+	r := certbook.Remark{
+		Kind: certbook.Corrected, At: c.At, By: c.By, Text: c.Reason,
+		Was: certbook.Person{Name: c.Was.Applicant.Name, Identity: c.Was.Applicant.Identity},
+		Now: certbook.Person{Name: c.Now.Applicant.Name, Identity: c.Now.Applicant.Identity},
+	}
+	if r.Was == r.Now {
+		return nil
+	}
+	entries, err := EntriesOf(t, chain)
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
+		before := e.Corrected()
+		same := slices.Equal(before.Everybody(), before.Correcting(r.Was, r.Now).Everybody())
+		if same || e.From != "" && !b.isKeeper(e.From) {
+			continue
+		}
+		if err := addRemark(t, &e, r); err != nil {
+			return err
+		}
+	}
+	typed, err := preparedOf(t, chain)
+	if err != nil || len(typed) == 0 {
+		return err
+	}
+	for i, e := range typed {
+		typed[i] = e.Correcting(r.Was, r.Now)
+	}
+	return Prepare(t, chain, typed)
+}

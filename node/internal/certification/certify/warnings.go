@@ -1,0 +1,90 @@
+package certify
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/internal/casework/warning"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/land"
+	"motcua/node/text"
+)
+
+// The kinds of warnings about an entry.
+const (
+	StopNotice     warning.Kind = "stop_notice"
+	SecondSale     warning.Kind = "second_sale"
+	LandOutside    warning.Kind = "land_outside"
+	EntryCorrected warning.Kind = "entry_corrected"
+	PartyMissing   warning.Kind = "party_missing" // of the contract that is amended
+)
+
+// WarningsOf lists what speaks against an entry, stored or only typed.
+func (b *Books) WarningsOf(ctx context.Context, actor directory.Account, e certbook.Entry) warning.List {
+	s := warning.Subject{Actor: actor, Entry: &e}
+	for _, p := range e.Corrected().Everybody() {
+		s.Parties = append(s.Parties, warning.Party{Name: p.Name, Identity: p.Identity})
+	}
+	return b.Warnings.About(ctx, s)
+}
+
+func (b *Books) checks() []warning.Check {
+	return []warning.Check{b.checkLand, b.checkParties, checkCorrected}
+}
+
+// HasLand tells whether an entry names plots.
+func HasLand(e certbook.Entry) bool { return e.Deed != nil && len(e.Deed.Plots) > 0 }
+
+func (b *Books) checkLand(_ context.Context, s warning.Subject) (out warning.List, _ error) {
+	if s.Entry == nil || !HasLand(*s.Entry) || land.ValidateAll(s.Entry.Deed.Plots) != nil {
+		return nil, nil
+	}
+	e := *s.Entry
+	contract, _ := b.ContractOf(e) // checkParties reports the error
+	found, err := b.Plots.Known(e.Deed.Plots)
+	for _, f := range found {
+		cited := Citation{f.Office, f.Number, f.Day}
+		switch {
+		case f.Holds:
+			out = append(out, warning.New(StopNotice, f.Number, text.VI.Day(f.Day), f.Issuer))
+		case !f.IsStop() && cited != b.cite(e) && cited != b.cite(contract):
+			office := b.Ref(string(f.Office), f.Day).Name.VI
+			out = append(out, warning.New(SecondSale, f.Number, text.VI.Day(f.Day), office, f.Kind.VI))
+		}
+	}
+	for _, plot := range e.Deed.Plots {
+		if e.Kind != certbook.Will && b.Plots.LiesOutside(plot) {
+			out = append(out, warning.New(LandOutside, plot.Commune))
+		}
+	}
+	return out, err
+}
+
+func (b *Books) checkParties(_ context.Context, s warning.Subject) (out warning.List, _ error) {
+	if s.Entry == nil {
+		return nil, nil
+	}
+	contract, err := b.ContractOf(*s.Entry)
+	party := func(p certbook.Person) string { return cmp.Or(p.For.Code, p.For.Name, p.Identity) }
+	for _, p := range contract.Corrected().Persons {
+		if !slices.ContainsFunc(s.Entry.Persons, func(x certbook.Person) bool { return party(x) == party(p) }) {
+			out = append(out, warning.New(PartyMissing, cmp.Or(p.For.Name, p.Name)))
+		}
+	}
+	return out, err
+}
+
+func checkCorrected(_ context.Context, s warning.Subject) (out warning.List, _ error) {
+	if s.Entry == nil {
+		return nil, nil
+	}
+	right := s.Entry.Corrected().Everybody()
+	for i, p := range s.Entry.Everybody() {
+		if p.Label() != right[i].Label() {
+			out = append(out, warning.New(EntryCorrected, p.Label(), right[i].Label()))
+		}
+	}
+	return out, nil
+}

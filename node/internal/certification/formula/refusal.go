@@ -1,0 +1,32 @@
+package formula
+
+import (
+	"time"
+
+	"motcua/node/formset"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/letter"
+	"motcua/node/printout"
+)
+
+// Refusal words the notice that a struck entry is not certified. It follows no prescribed form.
+func (s Set) Refusal(e certbook.Entry, h letter.Head) printout.Sheet {
+	form := formset.Form{
+		Title: "Thông báo", Subtitle: "Về việc từ chối chứng thực", Head: "office",
+		Lines: []formset.Line{
+			{Label: "Kính gửi", Text: "{names}", Bold: true},
+			{Text: "{office} từ chối chứng thực giấy tờ, văn bản sau đây, đã tiếp nhận ngày {day}:"},
+			{Label: "Giấy tờ, văn bản", Text: "{paper}"},
+			{Label: "Mã hồ sơ", Text: "{code}"},
+			{Label: "Lý do", Text: "{why}", Bold: true},
+			{Text: "{numbered} đã được gạch bỏ trong sổ."},
+		},
+		Signs: []formset.Sign{{Role: "Người thực hiện chứng thực", Hint: "(Ký, ghi rõ họ tên và đóng dấu)"}},
+	}
+	v := s.valuesOf(e)
+	v["names"] = e.Corrected().Names()
+	v["why"] = e.Struck.Why
+	out := s.fill(form, h, time.UnixMilli(e.Struck.At), v, nil)
+	out.At = e.Struck.At / 1000
+	return out
+}

@@ -1,0 +1,85 @@
+package certification
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+func contractID(c certbook.Contract) string { return string(c.Office) + "/" + c.Ref.String() }
+
+// askContract asks what an amendment changes. It offers the entries of the typed number and of the first party. A
+// contract that the books do not have is named in words.
+func (s *screen) askContract(e *certbook.Entry) {
+	e.Deed.Amends = s.Line("amends", "certify.amends")
+	card, _ := site.TypedCard(s.Values.Get("a1-identity")) // its own field reports a fault
+	found, err := s.books.Contracts(s.actor, e.Deed.Amends, card.Identity)
+	s.Err = cmp.Or(s.Err, err)
+	if len(found) == 0 {
+		return
+	}
+	options := []option{{"", s.Lang.T("certify.other_contract")}}
+	var chosen certbook.Entry
+	for _, x := range found {
+		link := certbook.Contract{Office: cmp.Or(x.From, s.Call.Here), Ref: x.Ref}
+		label := fmt.Sprintf("%s/%d: %s (%s)", certbook.Digits(x.Ref.Number), x.Ref.Year, x.Paper, x.Names())
+		options = append(options, option{contractID(link), label})
+		if s.Values.Get("contract") == contractID(link) {
+			chosen = x
+			e.Contract = link
+		}
+	}
+	if !s.Values.Has("contract") {
+		s.GoTo("contract")
+	}
+	s.Begin("")
+	id := s.pick("contract", "certify.contract", options)
+	if id != "" {
+		e.Contract.Cancels = s.Tick("cancels", "certify.cancels")
+		e.Deed.Amends = s.cite(chosen)
+		s.takeContract(id, chosen)
+	}
+	s.Begin("")
+}
+
+func (s *screen) cite(e certbook.Entry) string {
+	cited := text.VI.T("certify.cited", s.books.Wording(e.Day()).Number(e), text.VI.Day(e.Day()))
+	if e.From != "" {
+		cited += ", " + s.headAt(e.From, e.Time()).Name
+	}
+	return cited
+}
+
+// takeContract fills in the parties and plots of a contract that was just chosen, where none are typed. That counts
+// as an access to its dossier.
+func (s *screen) takeContract(id string, e certbook.Entry) {
+	s.Hidden = append(s.Hidden, ui.Row{Label: "was-contract", Value: id})
+	if s.Values.Get("was-contract") == id {
+		return
+	}
+	s.Grew = true
+	_, err := s.entriesOf(s.Call, s.actor, e.Chain.String())
+	s.Err = cmp.Or(s.Err, err)
+	if !s.typed("", "a1-identity", "b1-identity") {
+		fillSides(s.Values, e.Corrected())
+	}
+	if e.Kind != certbook.Will && !s.typed(plotPrefix(0), "serial", "book", "parcel") {
+		fillPlots(s.Values, e.Deed.Plots)
+	}
+}
+
+func fillContract(v url.Values, c certbook.Contract) {
+	if c.Office == "" {
+		return
+	}
+	v.Set("contract", contractID(c))
+	v.Set("was-contract", contractID(c))
+	if c.Cancels {
+		v.Set("cancels", "true")
+	}
+}

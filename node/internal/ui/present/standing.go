@@ -1,0 +1,29 @@
+package present
+
+import (
+	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Standing words the state of a dossier. A certification that is unsigned or void does not read as returned.
+func Standing(l text.Lang, s dossier.Status, books certbook.State) text.StateWords {
+	switch books {
+	case certbook.Unsigned:
+		return text.StateWords{
+			Label: l.T("certify.waits"), Means: l.T("certify.waits_means"), Do: l.T("certify.ask_desk"), Tone: text.Wait,
+		}
+	case certbook.Void:
+		return text.StateWords{
+			Label: l.T("certify.void"), Means: l.T("certify.void_means"), Do: l.T("certify.ask_desk"), Tone: text.Bad,
+		}
+	}
+	return l.State(s)
+}
+
+// StandingTag is the label of [Standing].
+func StandingTag(l text.Lang, s dossier.Status, books certbook.State) ui.Tag {
+	words := Standing(l, s, books)
+	return ui.Tag{Label: words.Label, Tone: words.Tone}
+}
