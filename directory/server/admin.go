@@ -145,6 +145,7 @@ func (s *Server) adminMembers(mux *http.ServeMux) {
 		return struct{}{}, s.Probe(ctx)
 	}))
 	mux.HandleFunc("POST /join", answer(s.letJoin))
+	mux.HandleFunc("POST /join/token", answer(s.joins.issue))
 	mux.HandleFunc("POST /leave", answer(s.letLeave))
 	mux.HandleFunc("POST /transfer", answer(s.transfer))
 	mux.HandleFunc("GET /backup", s.sendBackup)

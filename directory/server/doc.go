@@ -11,7 +11,7 @@
 //	shelf                                  hands out editions
 //	custody                                keeps parcels and backups for offices
 //	nodeService, accountService            answer enrolled nodes
-//	enrolService                           answers machines that come with a token
+//	enrolService, joinService              answer machines that come with a token
 //	accountAdmin, publicAdmin, keyAdmin    answer province IT
 //	reformAdmin                            previews and follows reforms; revokes the keys of closed offices
 //	stewardDoor, stewardAdmin              answer stewards
@@ -21,7 +21,7 @@
 //   - An enrolled node registers accounts, reports its own dossiers and reads tracks by code, at a limited rate. It
 //     gets an account when its visitor has given the password. By id it gets the account without the verifier. It
 //     gets the staff of its own office only. The server logs the id of every account that it hands out.
-//   - A stranger may only enrol with a token.
+//   - A stranger may only enrol as a node, or join as a server, with a token.
 //   - Province IT uses the admin handler, on a socket in the data folder that only the folder's owner can open.
 //   - Stewards reach a part of that handler over the link: see package steward.
 //

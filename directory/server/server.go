@@ -95,6 +95,7 @@ type Server struct {
 	accountAdmin *accountAdmin
 	publicAdmin  *publicAdmin
 	keyAdmin     *keyAdmin
+	joins        *joinService
 	typist       *typist
 }
 
@@ -116,6 +117,7 @@ func newServer(cfg Config) *Server {
 	}
 	s.accountAdmin = &accountAdmin{store: s.store, log: s.log, now: cfg.Now}
 	s.publicAdmin = &publicAdmin{store: s.store, limits: s.limits, now: cfg.Now}
+	s.joins = &joinService{member: s.member, admit: s.letJoin, log: s.log, now: cfg.Now}
 	return s
 }
 
@@ -217,6 +219,7 @@ func (s *Server) serve() (err error) {
 	enrolments := &enrolService{store: s.store, member: s.member, keyAdmin: s.keyAdmin, shelf: s.shelf, log: s.log}
 	s.link.Handle(client.EnrolProtocol, link.Anyone, enrolments.enrol)
 	s.link.Handle(client.OldEnrolProtocol, link.Anyone, enrolments.enrolAtOnce)
+	s.link.Handle(joinProtocol, link.Anyone, s.joins.serve)
 	door := stewardDoor{s.store, s.member, s.limits, s.log, s.cfg.Now, s.Admin()}
 	s.link.Handle(steward.Protocol, link.Anyone, door.serve)
 	return nil

@@ -25,6 +25,7 @@ var typedCommands = map[string]string{
 	"/rotate": "rotate server's keys", "/line": "switch line", "/release": "store program",
 	"/publish": "publish", "/offices": "change offices", "/calendar": "publish calendar", "/proposals": "propose",
 	"/secret": "deposit secret", "/authority": "make certificate authority", "/machines": "admit machine",
+	"/join/token": "issue server's token",
 }
 
 func commandOf(path string) string {
