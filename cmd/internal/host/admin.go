@@ -12,7 +12,6 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/directory"
-	"motcua/directory/common"
 	"motcua/directory/steward"
 	"motcua/node/server"
 )
@@ -184,11 +183,11 @@ func (h *Host) rename(o *office, q Order) error {
 
 // checkPortal refuses a portal that browsers could not be led to. The caller holds the lock.
 func (h *Host) checkPortal(code directory.OfficeCode, portal string) error {
-	if err := CheckPortal(portal); err != nil {
+	if err := CheckPortalAt(h.settings.Name, portal); err != nil {
 		return err
 	}
 	for _, p := range h.places(code) {
-		if common.Host(p.Portal) == common.Host(portal) {
+		if SamePortal(p.Portal, portal) {
 			return fmt.Errorf("%s is the portal of %s; each office needs a name of its own", portal, p.Office)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"math"
 	"net"
 	"net/http"
 	"net/url"
@@ -42,22 +43,32 @@ func Browsers(sockets string) (secure, plain net.Listener, err error) {
 	return secure, plain, nil
 }
 
-// socketsFor finds the running office whose portal has a name.
+// socketsFor finds the running office whose portal has a name. Of several at one IP address, it takes the one with
+// the lowest port.
 func (h *Host) socketsFor(name string) (sockets string, ok bool) {
 	name = strings.TrimSuffix(strings.ToLower(name), ".")
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	lowest := math.MaxInt
 	for code, o := range h.offices {
-		if o.pid != 0 && name != "" && common.Host(o.place.Portal) == name {
-			return h.socketsOf(code), true
+		if o.pid == 0 || name == "" || common.Host(o.place.Portal) != name {
+			continue
+		}
+		if port := PortOf(o.place.Portal); port < lowest {
+			lowest = port
+			sockets = h.socketsOf(code)
 		}
 	}
-	return "", false
+	return sockets, sockets != ""
 }
 
 func (h *Host) handOverTLS(browser net.Conn) {
 	name, hello := gateway.ReadHello(browser)
-	if sockets, ok := h.socketsFor(name); !ok || handOver(sockets+tlsSocket, browser, hello.Bytes()) != nil {
+	sockets, ok := h.socketsFor(name)
+	if name == "" || net.ParseIP(name) != nil { // browsers send no name for an IP address
+		sockets, ok = h.socketsAt(browser.LocalAddr())
+	}
+	if !ok || handOver(sockets+tlsSocket, browser, hello.Bytes()) != nil {
 		io.WriteString(browser, unrecognizedName)
 	}
 }

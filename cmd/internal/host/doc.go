@@ -19,6 +19,7 @@
 //   - An office uses at most half of the processors.
 //   - The host reads the name that a browser asks for, and hands the connection itself to that office. It has no key,
 //     and carries no page. So nothing queues behind a slow office.
+//   - An office whose portal is the server's IP address is found by its port, which the host opens.
 //
 // # Limits
 //

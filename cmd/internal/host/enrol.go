@@ -25,7 +25,7 @@ func CheckServer(name string) error {
 	return nil
 }
 
-// CheckPortal refuses a portal that has no name: the offices of a server are told apart by their names alone.
+// CheckPortal refuses a portal that has no name. Offices that share a port are told apart by their names.
 func CheckPortal(portal string) error {
 	u, err := url.Parse(portal)
 	if err != nil || portal != "https://"+u.Host || !dnsName.MatchString(u.Hostname()) ||

@@ -40,6 +40,12 @@ func (o *office) run(ctx context.Context, args []string) error {
 	defer endTurn()
 	defer time.AfterFunc(turnTime, endTurn).Stop()
 
+	closePort, err := h.openPort(ctx, o)
+	if err != nil {
+		return err
+	}
+	defer closePort()
+
 	log := &officeLog{code: string(o.code), to: h.cfg.Journal}
 	cmd := h.command(ctx, args)
 	cmd.Stderr = &lines{each: log.write}
@@ -49,7 +55,7 @@ func (o *office) run(ctx context.Context, args []string) error {
 			endTurn()
 		}
 	}}
-	_, err := cmd.StdinPipe() // it closes if the host is killed, and the office then ends too
+	_, err = cmd.StdinPipe() // it closes if the host is killed, and the office then ends too
 	if err == nil {
 		err = cmd.Start()
 	}
