@@ -14,6 +14,7 @@ import (
 	"motcua/node/internal/feature/counter"
 	"motcua/node/internal/feature/delivery"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/golive"
 	"motcua/node/internal/feature/integration"
 	"motcua/node/internal/feature/mandate"
 	"motcua/node/internal/feature/messages"
@@ -90,5 +91,6 @@ func mountFeatures(h *site.Host) error {
 	archive.Mount(h)
 	integration.Mount(h)
 	console.Mount(h)
+	golive.Mount(h, fees)
 	return staff.Acts.Check()
 }

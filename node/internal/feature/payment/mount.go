@@ -15,6 +15,8 @@ import (
 type Feature struct {
 	Acts    *FeeActs
 	Closing *site.Slot[ClosingSlot]
+	// OpenFees counts the fees of the office's own procedures that have no amount yet.
+	OpenFees func(*site.Request) int
 }
 
 // ClosingSlot lets a feature list what does not agree, before the cash of a day is closed.
@@ -35,7 +37,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	atDesk.Acts.Field(act.Payment, desk.ActField{Show: acts.payFields, Read: readPaid})
 	atDesk.Acts.Field(act.PaymentMade, desk.ActField{Show: acts.refundFields, Read: readPayment})
 	fillPayment(o, inSearch, atPortal, atDesk)
-	mountFees(h)
+	rates := mountFees(h)
 	tax := &taxPages{made: h.Downloads, receipts: &o.Receipts, reporter: &o.Reporter, standing: &o.Reporter}
 	takings := &takingsPages{
 		lookup: h.Lookup, made: h.Downloads, till: &o.Till, cash: &cashPages{cash: &o.Cash}, tax: tax,
@@ -43,7 +45,8 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	mountCash(h, takings)
 	mountReceipts(h, tax)
 	mountCredits(h)
-	return &Feature{acts, &takings.closing}
+	openFees := func(c *site.Request) int { return len(rates.openFees(c, false).Rows) }
+	return &Feature{Acts: acts, Closing: &takings.closing, OpenFees: openFees}
 }
 
 func fillPayment(o *office.Office, inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) {
@@ -67,7 +70,7 @@ func fillPayment(o *office.Office, inSearch *search.Feature, atPortal *portal.Fe
 }
 
 // mountFees mounts the office's bank account and its own rates.
-func mountFees(h *site.Host) {
+func mountFees(h *site.Host) *ratePages {
 	o := h.Office
 	account := &feePages{staff: &o.Staff, till: &o.Till}
 	h.Desk("GET /desk/fee-account", site.Reauthenticated(account.feeAccount))
@@ -84,6 +87,7 @@ func mountFees(h *site.Host) {
 		Group: site.MenuOffice, Rank: 40, Label: "own_rate.title", Path: RatesPath, Icon: "money",
 		About: "about.own_rate",
 	})
+	return rates
 }
 
 func mountCash(h *site.Host, takings *takingsPages) {

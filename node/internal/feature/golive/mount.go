@@ -1,0 +1,58 @@
+// Package golive is the admin's page of what is left before an office goes live. It stores nothing, and nothing on it
+// is ticked by hand: each line is computed from what the office has.
+package golive
+
+import (
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/feature/payment"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+const path = "/desk/go-live"
+
+// remindFor is for how long after the node's enrolment the admin's first page counts what is left.
+const remindFor = 30 * 24 * time.Hour
+
+// Mount mounts the page, and its line on the first page.
+func Mount(h *site.Host, fees *payment.Feature) {
+	o := h.Office
+	p := &checklistPages{
+		offices: h.Offices, rights: &o.Rights, staff: &o.Staff, books: o.Reception.Books, outgoing: o.Results.Outgoing,
+		keys: &o.Signing, store: o.Store, openFees: fees.OpenFees, inCharge: o.Drafts.InCharge,
+	}
+	h.Desk("GET "+path, p.show)
+	h.Menu.Add(site.Entry{
+		Group: site.MenuOffice, Rank: 5, Label: "golive.title", Path: path, Icon: "check",
+		About: "golive.about", For: o.Rights.IsAdmin,
+	})
+	h.Menu.Attend(90, p.remind)
+}
+
+func (p *checklistPages) show(c *site.Request, a directory.Account) error {
+	if err := p.rights.RequireAdmin("go-live checklist", a); err != nil {
+		return err
+	}
+	left, done, err := p.check(c)
+	if err != nil {
+		return err
+	}
+	return c.Show(ui.Cards{
+		Heading: c.Lang.T("golive.title"), Lead: c.Lang.T("golive.lead"),
+		Sections: []ui.CardSection{
+			{Title: c.Lang.T("golive.left"), Empty: c.Lang.T("golive.none_left"), Cards: left},
+			{Title: c.Lang.T("golive.done"), Cards: done},
+		},
+	})
+}
+
+func (p *checklistPages) remind(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	node, _ := p.offices.Node(c.Here)
+	if !p.rights.IsAdmin(a) || c.Now().Sub(time.Unix(node.Enrolled, 0)) > remindFor {
+		return nil, nil
+	}
+	left, _, err := p.check(c)
+	return []ui.Count{{Label: c.Lang.T("golive.title"), URL: c.Base() + path, N: len(left)}}, err
+}
