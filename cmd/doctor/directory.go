@@ -75,7 +75,7 @@ func Servers(s server.Status) Finding {
 	case all < 3:
 		return Found("servers", Doubt,
 			Say("%s: when one fails nothing can be changed", "%s: hỏng một máy là không thay đổi được gì", answer),
-			Say("grow to three: motcua directory join --help", "tăng lên ba máy: motcua directory join --help"))
+			Say("grow to three: motcua directory token --help", "tăng lên ba máy: motcua directory token --help"))
 	}
 	return Found("servers", Fine, Say("%s, %s leads", "%s, %s dẫn đầu", answer, s.Leader))
 }

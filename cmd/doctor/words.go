@@ -94,6 +94,8 @@ var checksVI = map[string]string{
 	"refused":       "bị từ chối",
 	"restore drill": "diễn tập khôi phục",
 	"running":       "hoạt động",
+	"one machine":   "một máy",
+	"recovery kit":  "bộ khôi phục",
 	"servers":       "máy chủ",
 	"settings":      "thiết lập",
 	"signing":       "ký số",

@@ -9,6 +9,7 @@ import (
 	"motcua/cmd/internal/breachcmd"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/cli/resolve"
+	"motcua/cmd/internal/pilot"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/internal/recordscmd"
 	"motcua/cmd/internal/standbycmd"
@@ -19,6 +20,7 @@ import (
 func commands() []*cli.Command {
 	return slices.Concat(
 		demoCommands(),
+		pilot.Commands(dispatch),
 		nodeCommands(),
 		nodeUpdateCommands(),
 		standbycmd.Commands(),
@@ -89,6 +91,9 @@ func dispatch(ctx context.Context, std cli.Stdio, args []string) error {
 
 // execute runs a command, after it has filled in the data folder and the codes of offices.
 func execute(ctx context.Context, std cli.Stdio, c *cli.Command, args []string, installed string) error {
+	if err := checkPlaceholders(std, c); err != nil {
+		return err
+	}
 	if err := resolve.Folder(std.Err, c, args, installed); err != nil {
 		return err
 	}

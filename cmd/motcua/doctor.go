@@ -11,6 +11,7 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/pilot"
 	directory "motcua/directory/server"
 	node "motcua/node/server"
 )
@@ -64,6 +65,7 @@ func doctorCommand[T any](
 				return f.Check == "clock" && slices.ContainsFunc(found, func(g doctor.Finding) bool { return g.Check == f.Check })
 			}
 			found = append(found, slices.DeleteFunc(machine.Check(ahead), told)...)
+			found = append(found, pilot.Findings(ctx, *dir)...)
 		}
 		if *asJSON {
 			err = cli.PrintJSON(std.Out, found)

@@ -78,7 +78,7 @@ func enrolByQuestions(
 	}
 	err := forOwner(c, func() error { // the service must own the folder before it starts
 		if server.Enrolled(dir) == nil {
-			v.Say("Máy này đã được đăng ký.\n", "This machine is enrolled already.\n")
+			v.Say("Máy này đã được đăng ký.\n", "This machine is enrolled.\n")
 			return nil
 		}
 		a, err := askUntil(ctx, v, given)

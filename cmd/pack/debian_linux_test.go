@@ -56,10 +56,11 @@ func (p province) walk(t *testing.T, page string) (printed string) {
 			}
 		case strings.Contains(s.line, "host doctor"), strings.Contains(s.line, "directory doctor"):
 			m.awaitContent(s.line)
-		case strings.Contains(s.line, "node enrol"):
+		case strings.Contains(s.line, "node enrol"), strings.Contains(s.line, "motcua setup"):
 			answers, screen := dialogueOf(page)
 			out, _ := m.try(answers, s.line)
 			contains(t, out, screen...)
+			printed += out
 		case strings.Contains(s.line, "node doctor"):
 			m.run(s.line + " || [ $? = 3 ]")
 		case strings.Contains(s.line, "update now"):
@@ -72,11 +73,11 @@ func (p province) walk(t *testing.T, page string) (printed string) {
 	return printed
 }
 
-func TestTheFirstDayAsWritten(t *testing.T) {
+func TestTheCeremonyAsWritten(t *testing.T) {
 	t.Parallel()
-	d := firstDay(t, "H32.01", "H32.22651", "H32.22366")
+	d := byCeremony(t, "H32.01", "H32.22651", "H32.22366")
 	p, office := d.province, d.add("office", "192.168.1.10")
-	_, ofOffice, _ := strings.Cut(read(t, firstDayPage), ownMachine)
+	_, ofOffice, _ := strings.Cut(read(t, ceremonyPage), ownMachine)
 	p["server"].run(`motcua account add --office H32.22672 --role admin --name NAME quantri.22672 >password` +
 		atDirectory)
 	p.walk(t, ofOffice)

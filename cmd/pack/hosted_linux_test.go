@@ -18,10 +18,8 @@ import (
 )
 
 const (
-	firstDayPage = "../../deploy/manual/start/first-day.md"
-	ownMachine   = "\n## An office with its own machine"
-	hostFolder   = "/var/lib/motcua/host"
-	atHost       = " --data " + hostFolder
+	hostFolder = "/var/lib/motcua/host"
+	atHost     = " --data " + hostFolder
 )
 
 // hostedProvince is what the first day leaves.
@@ -32,18 +30,25 @@ type hostedProvince struct {
 	offices []demo.HostedOffice
 }
 
-// firstDay follows the province's part of the page. It hosts the offices of these codes; without any, all of 2025.
-func firstDay(t *testing.T, codes ...directory.OfficeCode) *hostedProvince {
+// newNetwork boots the first server, which has the switch.
+func newNetwork(t *testing.T) *hostedProvince {
 	d := &hostedProvince{t: t, stick: newStick(t)}
-	d.province = province{"server": boot(t, d.stick), "laptop": boot(t, d.stick)}
+	d.province = province{"server": boot(t, d.stick)}
 	sh(t, "", `nsenter -t $1 -n sh -ec 'ip link add switch type bridge; ip address add 192.168.1.2/24 dev switch
 		ip link set switch up'`, d.province["server"].pid)
 	d.province["server"].join("dir-1")
+	return d
+}
+
+// byCeremony follows the province's part of the page. It hosts the offices of these codes; without any, all of 2025.
+func byCeremony(t *testing.T, codes ...directory.OfficeCode) *hostedProvince {
+	d := newNetwork(t)
+	d.province["laptop"] = boot(t, d.stick)
 	d.add("dir-2", "192.168.1.3")
 	d.add("dir-3", "192.168.1.4")
 	d.province["host"] = d.add("host-1", "192.168.1.5")
 
-	page, _, _ := strings.Cut(read(t, firstDayPage), ownMachine)
+	page, _, _ := strings.Cut(read(t, ceremonyPage), ownMachine)
 	untilTable, rest, _ := strings.Cut(page, "\nOpen `offices.xlsx`")
 	d.walk(t, untilTable)
 	d.province["server"].run(`year=$(date +%Y)

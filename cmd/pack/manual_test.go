@@ -27,7 +27,7 @@ func read(t *testing.T, path string) string {
 type step struct{ machine, line string }
 
 func stepsOf(page string) (all []step) {
-	for _, block := range regexp.MustCompile("(?s)```sh (\\w+)\n(.*?)\n```").FindAllStringSubmatch(page, -1) {
+	for _, block := range regexp.MustCompile("(?s)```sh ([\\w-]+)\n(.*?)\n```").FindAllStringSubmatch(page, -1) {
 		for line := range strings.SplitSeq(block[2], "\n") {
 			all = append(all, step{block[1], line})
 		}
@@ -35,10 +35,25 @@ func stepsOf(page string) (all []step) {
 	return all
 }
 
+const (
+	firstDayPage = "../../deploy/manual/start/first-day.md"
+	ceremonyPage = "../../deploy/manual/province/ceremony.md"
+	ownMachine   = "\n## An office with its own machine"
+)
+
 func TestBothLanguagesTypeTheSame(t *testing.T) {
-	english := stepsOf(strings.ReplaceAll(read(t, "../../deploy/manual/start/first-day.md"), " --lang en", ""))
-	if vi := stepsOf(read(t, "../../deploy/manual/vi/ngay-dau.md")); len(vi) == 0 || !slices.Equal(english, vi) {
-		t.Errorf("first-day.md has\n%v\nngay-dau.md has\n%v", english, vi)
+	for page, twin := range map[string]string{firstDayPage: "ngay-dau.md", ceremonyPage: "tao-khoa.md"} {
+		english := stepsOf(strings.ReplaceAll(read(t, page), " --lang en", ""))
+		if vi := stepsOf(read(t, "../../deploy/manual/vi/"+twin)); len(vi) == 0 || !slices.Equal(english, vi) {
+			t.Errorf("%s has\n%v\n%s has\n%v", page, english, twin, vi)
+		}
+	}
+}
+
+func TestThreeServersAndAHostTakeTenLines(t *testing.T) {
+	page, _, _ := strings.Cut(read(t, firstDayPage), ownMachine)
+	if n := len(stepsOf(page)); n == 0 || n > 10 {
+		t.Errorf("the first day has %d lines to type, want at most 10", n)
 	}
 }
 

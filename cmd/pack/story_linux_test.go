@@ -34,10 +34,10 @@ const (
 )
 
 func TestThreeHostedOfficesLoseNothing(t *testing.T) {
-	firstDay(t, centre, leaver, stayer).losesNothing()
+	byCeremony(t, centre, leaver, stayer).losesNothing()
 }
 
-func TestAllOfficesOf2025StartOnOneServerAndLoseNothing(t *testing.T) { firstDay(t).losesNothing() }
+func TestAllOfficesOf2025StartOnOneServerAndLoseNothing(t *testing.T) { byCeremony(t).losesNothing() }
 
 // desk is the people of one office. Their browsers stand beside the machine that has the office at the time.
 type desk struct {

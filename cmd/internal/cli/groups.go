@@ -6,6 +6,10 @@ var Groups = []Group{
 		{"demo", "run a small province on this machine; begin with motcua demo --tour"},
 		{"verify", "check evidence, a signed PDF or a printed sheet, with no network"},
 	}},
+	{"Install it", []Topic{
+		{"setup", "make a real province on this machine"},
+		{"join", "add this machine to a province, with a token"},
+	}},
 	{"Run an office", []Topic{
 		{"node", "enrol, run, set up, check and restore the node of an office"},
 		{"host", "run many offices on one server"},

@@ -37,7 +37,7 @@ func TestTranslateWordsTheCausesToo(t *testing.T) {
 var bilingual = []string{
 	"resolve/*.go", "../statuscmd/*.go", "../provincecmd/catalogue*.go", "../provincecmd/reform.go",
 	"../provincecmd/proposal.go", "../../motcua/verify*.go", "../../motcua/movein*.go", "../../motcua/doctor.go",
-	"../../motcua/node_enrol.go",
+	"../../motcua/node_enrol.go", "../../motcua/placeholder.go", "../pilot/*.go",
 }
 
 // TestEveryMessageHasItsVietnamese reads the source, because no run meets every failure.

@@ -63,6 +63,24 @@ func enrol(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string
 	if len(v.Offices) == 0 {
 		return fmt.Errorf("%s invites no office; name a file that motcua host invite has written", args[0])
 	}
+	return v.carryOut(ctx, std, tool)
+}
+
+// Enrol does what "host enrol" does, for offices that all name the same server.
+func Enrol(ctx context.Context, std cli.Stdio, tool *admin.Client, all []host.Enrolment) error {
+	var v invitation
+	for _, e := range all {
+		t, err := directory.ParseToken(e.Token)
+		if err != nil {
+			return err
+		}
+		v.Server = e.Server
+		v.Offices = append(v.Offices, invitee{Office: t.Office, Portal: e.Portal, Token: e.Token})
+	}
+	return v.carryOut(ctx, std, tool)
+}
+
+func (v invitation) carryOut(ctx context.Context, std cli.Stdio, tool *admin.Client) error {
 	if err := tool.Get(ctx, "/hosted", nil); err != nil {
 		return err
 	}

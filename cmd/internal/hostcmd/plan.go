@@ -12,6 +12,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/cli/resolve"
 	"motcua/cmd/internal/host"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
@@ -75,6 +76,7 @@ func planCommand() *cli.Command {
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	domain := c.Flags.String("domain", "", "`domain` below which each office gets a name, with :PORT unless that is 443")
 	out := c.Flags.String("out", "offices.xlsx", "`file` for the table, a workbook; it must not exist")
+	only := c.Flags.String("offices", "", "only these `offices`, by code or name, separated by commas")
 	c.Run = func(ctx context.Context, std cli.Stdio, servers []string) error {
 		*domain, servers = strings.ToLower(*domain), strings.Fields(strings.ToLower(strings.Join(servers, " ")))
 		if len(servers) == 0 || host.CheckPortal("https://office."+*domain) != nil {
@@ -93,7 +95,13 @@ func planCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		return writePlan(std, *out, p.plan(*domain, servers))
+		var chosen []directory.OfficeCode
+		if *only != "" {
+			if chosen, err = resolve.Among(p.offices, *only); err != nil {
+				return cli.Usagef("%s: --offices: %v", c.Name, err)
+			}
+		}
+		return writePlan(std, *out, p.plan(*domain, servers, chosen...))
 	}
 	return c
 }
@@ -114,25 +122,42 @@ func writePlan(std cli.Stdio, path string, rows []row) error {
 	return nil
 }
 
-// plan gives each office without a machine to the server that has the fewest.
-func (p province) plan(domain string, servers []string) (rows []row) {
+// Portals proposes a portal below a domain for each open office that has no machine.
+func Portals(ctx context.Context, tool *admin.Client, domain string) (map[directory.OfficeCode]string, error) {
+	p, err := askProvince(ctx, tool)
+	portals := map[directory.OfficeCode]string{}
+	for _, r := range p.plan(domain, []string{""}) {
+		portals[r.code] = r.portal
+	}
+	return portals, err
+}
+
+// AdminLogin proposes the login of an office's admin.
+func AdminLogin(code directory.OfficeCode) string { return "quantri." + numberOf(code) }
+
+// numberOf is an office's code without the province's.
+func numberOf(code directory.OfficeCode) string {
+	_, number, _ := strings.Cut(string(code), ".")
+	return strings.ToLower(cmp.Or(number, string(code)))
+}
+
+// plan gives each office without a machine, or only some of them, to the server that has the fewest.
+func (p province) plan(domain string, servers []string, only ...directory.OfficeCode) (rows []row) {
 	load := map[string]int{}
 	for code := range p.machines {
 		load[p.serverOf(code)]++
 	}
 	for _, o := range p.offices {
-		if _, has := p.machines[o.Code]; has {
+		if _, has := p.machines[o.Code]; has || only != nil && !slices.Contains(only, o.Code) {
 			continue
 		}
-		_, number, _ := strings.Cut(string(o.Code), ".")
-		number = strings.ToLower(cmp.Or(number, string(o.Code)))
 		r := row{
-			code: o.Code, name: o.NameOn(p.today).VI, phone: o.Phone, address: o.Address.VI, login: "quantri." + number,
+			code: o.Code, name: o.NameOn(p.today).VI, phone: o.Phone, address: o.Address.VI, login: AdminLogin(o.Code),
 			server: slices.MinFunc(servers, func(a, b string) int { return load[a] - load[b] }),
 			portal: "https://" + p.labelOf(o) + "." + domain,
 		}
 		if p.holderOf(r.portal) != "" || slices.ContainsFunc(rows, func(e row) bool { return e.portal == r.portal }) {
-			r.portal = "https://" + p.labelOf(o) + "-" + strings.ReplaceAll(number, ".", "-") + "." + domain
+			r.portal = "https://" + p.labelOf(o) + "-" + strings.ReplaceAll(numberOf(o.Code), ".", "-") + "." + domain
 		}
 		load[r.server]++
 		rows = append(rows, r)

@@ -92,3 +92,10 @@ func TestTheDoctorSaysASharedFindingOnce(t *testing.T) {
 		t.Errorf("%v", found)
 	}
 }
+
+func TestAPlanListsOnlyTheChosenOffices(t *testing.T) {
+	rows := provinceOf2025().plan("example.vn", []string{"a.example.vn"}, "H32.22366", "H32.04")
+	if len(rows) != 1 || rows[0].code != "H32.22366" {
+		t.Errorf("rows = %v, want the one chosen office that has no machine", rows)
+	}
+}

@@ -221,13 +221,20 @@ func (e *Editor) warnOfForms(
 	for _, p := range next {
 		c.Entries = append(c.Entries, catalogue.Entry{Procedure: p})
 	}
+	bases := law.LintBases(c, t)
+	if len(t.Procedures) == 0 && len(bases) > 0 { // the first publication is typed by IT, and these are the editor's
+		std.Lang.Sayf(std.Err,
+			"Some procedures cite legal acts that end or have ended; motcua catalogue law lists them.")
+		bases = nil
+	}
 	codes := map[string][]string{}
-	for _, f := range append(centre.FormFindings(ctx, e.Tool, c, t, e.Nodes), law.LintBases(c, t)...) {
+	for _, f := range append(centre.FormFindings(ctx, e.Tool, c, t, e.Nodes), bases...) {
 		if f.Code == catalogue.FormUnread {
 			unread = append(unread, f.Procedure)
 		}
-		if f.Code != catalogue.FormUnsure {
-			codes[f.Words(*e.Lang)] = append(codes[f.Words(*e.Lang)], f.Procedure)
+		words := f.Words(*e.Lang)
+		if f.Code != catalogue.FormUnsure && !slices.Contains(codes[words], f.Procedure) {
+			codes[words] = append(codes[words], f.Procedure)
 		}
 	}
 	for _, words := range slices.Sorted(maps.Keys(codes)) {

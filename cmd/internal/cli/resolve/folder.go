@@ -17,7 +17,7 @@ import (
 
 var (
 	// ownFolders are the first words whose --data is no server's folder.
-	ownFolders = []string{"demo", "mock", "bench"}
+	ownFolders = []string{"demo", "mock", "bench", "setup", "join"}
 
 	// mustName are the commands that make, replace or wipe a folder. They get none by default.
 	mustName = []string{
@@ -36,7 +36,7 @@ var (
 	}
 
 	// looks are the last words of commands that change nothing.
-	looks = []string{"status", "doctor", "list", "show", "history", "trace", "preview", "diff", "uses"}
+	looks = []string{"status", "doctor", "list", "show", "history", "trace", "preview", "diff", "uses", "wait"}
 )
 
 // Folder sets a command's --data where it is left out: to MOTCUA_DATA, or else to the folder of the service that is

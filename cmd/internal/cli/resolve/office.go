@@ -80,6 +80,26 @@ func Offices(ctx context.Context, w io.Writer, c *cli.Command, args []string) (e
 	return nil
 }
 
+// Among reads names and codes between commas, of offices that are in a list and open. It returns each office once.
+func Among(all []directory.Office, typed string) (codes []directory.OfficeCode, _ error) {
+	r := &reader{asked: true, all: all, say: io.Discard}
+	list := r.list(strings.Trim(typed, ", "))
+	if r.failed != nil {
+		return nil, r.failed
+	}
+	today := directory.DateOf(time.Now())
+	for word := range strings.SplitSeq(list, ",") {
+		code := directory.OfficeCode(input.Code(word))
+		if !slices.ContainsFunc(all, func(o directory.Office) bool { return o.Code == code && !closed(o, today) }) {
+			return nil, cli.Errorf("%q is no open office: want names or codes, as in Nha Trang, H32.22651", word)
+		}
+		if !slices.Contains(codes, code) {
+			codes = append(codes, code)
+		}
+	}
+	return codes, nil
+}
+
 // serverName matches the guardians that are no offices: dir-2, s3:main.
 var serverName = regexp.MustCompile(`^([a-z0-9-]+|(?i:s3):.*)$`)
 

@@ -1,0 +1,145 @@
+package pilot
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"motcua/cmd/ceremony"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
+	"motcua/directory"
+	"motcua/directory/bucket"
+	"motcua/directory/common"
+	"motcua/directory/guarding"
+	node "motcua/node/server"
+)
+
+const storeName = "s3:main"
+
+// hiddenFolders are those that systemd hides from the services, or that do not outlast a boot.
+var hiddenFolders = []string{"/home", "/root", "/run", "/tmp", "/var/tmp", "/dev"}
+
+func isBucket(destination string) bool { return strings.Contains(destination, "://") }
+
+// destination is the URL or the absolute path that a text means.
+func destination(text string) string {
+	if isBucket(text) {
+		return strings.TrimRight(text, "/")
+	}
+	return absolute(text)
+}
+
+// backupFolder is "" for a bucket.
+func (p Plan) backupFolder() string {
+	if isBucket(p.Backups) {
+		return ""
+	}
+	return p.Backups
+}
+
+// dailyFolder is where the directory server writes its own backups.
+func (m *machine) dailyFolder() string { return cmp.Or(m.Backups, m.folder("backups")) }
+
+func (p Plan) store() guarding.Store {
+	s := guarding.Store{Name: storeName}
+	s.Server = p.Backups
+	s.Secret = common.ReferencePrefix
+	return s
+}
+
+func (p *Plan) takeBackups(text string, m *machine) error {
+	p.Backups = destination(text)
+	if isBucket(text) {
+		return guarding.Policy{Stores: []guarding.Store{p.store()}}.Validate()
+	}
+	dir := p.Backups
+	hides := func(top string) bool { return within(dir, top) }
+	switch {
+	case !filepath.IsAbs(text) || strings.ContainsAny(filepath.ToSlash(dir), "\"\\%$\n"):
+		return cli.Errorf("want the full path of a folder, as in /srv/backup/motcua")
+	case within(dir, m.root) || within(m.root, dir) || within(p.Kit, dir) || within(dir, p.Kit):
+		return cli.Errorf("keep the backups apart from the data, and from the kit in %s", p.Kit)
+	case m.systemd && (slices.ContainsFunc(hiddenFolders, hides) || !othersMayEnter(filepath.Dir(dir))):
+		return cli.Errorf("the services cannot reach %s: mount the disk at /srv/backup", dir)
+	case !isEmpty(dir):
+		return cli.Errorf("%s is not empty: name a folder of its own", dir)
+	}
+	return checkWritable(dir)
+}
+
+// othersMayEnter tells whether every user can pass through a folder, as far as it exists, and those above it.
+func othersMayEnter(dir string) bool {
+	if info, err := os.Stat(dir); err == nil && info.Mode().Perm()&0o001 == 0 {
+		return false
+	}
+	return dir == filepath.Dir(dir) || othersMayEnter(filepath.Dir(dir))
+}
+
+// isEmpty is also true of a missing folder, and of a disk that was just formatted.
+func isEmpty(dir string) bool {
+	all, err := os.ReadDir(dir)
+	if err != nil {
+		return errors.Is(err, fs.ErrNotExist)
+	}
+	return !slices.ContainsFunc(all, func(e os.DirEntry) bool { return e.Name() != "lost+found" })
+}
+
+// takeKeys tries the bucket.
+func (p *Plan) takeKeys(ctx context.Context, file string) error {
+	p.Keys = absolute(file)
+	b, err := provincecmd.FileStart(p.Keys, 1<<10)
+	if err != nil { // the error would repeat a key that was typed in the place of the file
+		return cli.Errorf("that file cannot be read: put the keys into a file, and name that")
+	}
+	keys, err := guarding.ReadKeys(b)
+	if err != nil {
+		return err
+	}
+	store := p.store()
+	if p.Roots != "" {
+		roots, err := provincecmd.FileStart(p.Roots, directory.MaxAnnex)
+		if err != nil {
+			return err
+		}
+		store.Roots = strings.TrimPrefix(string(roots), "\ufeff")
+	}
+	client, err := bucket.Open(store, keys)
+	if err != nil {
+		return err
+	}
+	return client.Try(ctx)
+}
+
+// chooseBackups comes before the offices start, so that their first backups go to the right place.
+func (s *setup) chooseBackups(ctx context.Context) error {
+	if isBucket(s.Backups) {
+		args := s.terms("--url", s.Backups, "--keys", filepath.Join(s.Kit, kitBucketKeys))
+		if s.Roots != "" {
+			args = append(args, "--roots", filepath.Join(s.Kit, kitBucketRoots))
+		}
+		if err := s.m.atDirectory(ctx, "guardian store", append(args, storeName)...); err != nil {
+			return err
+		}
+		if err := s.m.atDirectory(ctx, "guardian choose", s.terms("--all", storeName)...); err != nil {
+			return err
+		}
+	} else if err := s.m.atDirectory(ctx, "guardian choose", s.terms("--all", firstServer)...); err != nil {
+		return err
+	}
+	return s.m.atDirectory(ctx, "recovery publish", filepath.Join(s.Kit, kitCeremony, ceremony.KeyFile))
+}
+
+func (s *setup) awaitBackups(ctx context.Context) error {
+	return s.m.awaitOffices(ctx, s.Invited, func(n node.Status) error {
+		if n.Backup.Until.IsZero() {
+			return cli.Errorf("%s has no backup: see motcua host doctor", n.Office)
+		}
+		return nil
+	})
+}

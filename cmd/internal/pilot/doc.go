@@ -1,0 +1,37 @@
+// Package pilot sets a province up on one machine, and lets further machines join it with a token each.
+//
+// A pilot is one directory server and one host, in the folders and services that a large province has too. So it grows
+// without starting again. Setup runs the commands that an operator would type, in this process.
+//
+// # The folder
+//
+//	directory/, host/     the data folders of the two servers
+//	setup/machine.json    the address and ports of this machine
+//	setup/plan.json       the answers, and the steps that are done
+//
+// # What it promises
+//
+//   - The answers are checked before anything is made.
+//   - After a kill at any moment, the same command does what is left. Each step bears being repeated.
+//   - The province's recovery keys are written to the kit alone, and a kit is never replaced.
+//   - Setup ends only when every office has its certificate and its first backup.
+//
+// Without systemd, or in another folder than the package's, the servers are children of the command. It then goes on
+// until it is stopped.
+package pilot
+
+import (
+	"context"
+
+	"motcua/cmd/internal/cli"
+)
+
+// Runner runs a command line of the program in this process.
+type Runner func(ctx context.Context, std cli.Stdio, args []string) error
+
+// Commands are those that set a pilot up and let it grow.
+func Commands(run Runner) []*cli.Command {
+	return []*cli.Command{
+		setupCommand(run), serveCommand(run), joinCommand(run), serverTokenCommand(), hostTokenCommand(), waitCommand(),
+	}
+}

@@ -1,0 +1,52 @@
+package pilot
+
+import (
+	"context"
+	"path/filepath"
+
+	"motcua/cmd/doctor"
+	"motcua/directory/server"
+)
+
+// Findings say what a pilot is not protected against. Dir is a data folder; one of another kind of machine has none.
+func Findings(ctx context.Context, dir string) (found []doctor.Finding) {
+	m := &machine{root: filepath.Dir(absolute(dir))}
+	if !exists(m.folder(setupFolder)) || !exists(m.folder(hostService)) {
+		return nil
+	}
+	var p Plan
+	m.file(planFile).Load(&p) // only who has run setup can read it, and see the kit
+	var s server.Status
+	if get(ctx, m.folder(directoryService), "/status", &s) == nil && len(s.Servers) == 1 {
+		found = append(found, doctor.Found("one machine", doctor.Doubt,
+			doctor.Say("if it fails, its offices and the directory stop until a restore, and work since the last backup "+
+				"is lost; an office that cannot reach it cannot work; whoever has its disk can read all their dossiers",
+				"máy hỏng thì các cơ quan trên máy và danh bạ đều dừng đến khi khôi phục, và mất việc làm sau lần sao lưu "+
+					"cuối; cơ quan mất kết nối tới máy thì không làm việc được; ai có ổ đĩa đều đọc được mọi hồ sơ"),
+			doctor.Say("add two servers, and give offices their own machines: manual/start/first-day.md",
+				"thêm hai máy chủ và cấp máy riêng cho các cơ quan: manual/vi/ngay-dau.md")))
+	}
+	if backups := s.Backup.Folder; backups != "" && !within(backups, m.root) && len(s.Servers) == 1 {
+		found = append(found, backupsNearby(backups, m.root))
+	}
+	if p.Kit != "" && exists(filepath.Join(p.Kit, kitRecoveryKey)) {
+		found = append(found, doctor.Found("recovery kit", doctor.Doubt,
+			doctor.Say("it is still in %s, and would be lost or stolen with this machine",
+				"vẫn còn ở %s, nên sẽ mất hoặc bị lấy cắp cùng máy này", p.Kit),
+			doctor.Say("lock two copies away, and take it off this machine",
+				"cất hai bản vào két rồi đưa nó ra khỏi máy này")))
+	}
+	return found
+}
+
+func backupsNearby(backups, root string) doctor.Finding {
+	words := doctor.Say("fire, theft or ransomware can take the backups in %s together with the data",
+		"cháy, trộm hoặc mã độc tống tiền có thể làm mất bản sao lưu trong %s cùng với dữ liệu", backups)
+	if sameDisk(backups, root) {
+		words = doctor.Say("the backups in %s are on the same disk as the data: if it fails, all is lost",
+			"bản sao lưu trong %s nằm cùng ổ đĩa với dữ liệu: ổ hỏng là mất tất cả", backups)
+	}
+	return doctor.Found("one machine", doctor.Doubt, words,
+		doctor.Say("keep backups in another building: manual/province/backup-and-recovery.md",
+			"giữ bản sao lưu ở tòa nhà khác: manual/province/backup-and-recovery.md"))
+}

@@ -1,0 +1,178 @@
+package pilot
+
+import (
+	"context"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"motcua/cmd/enrol"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/host"
+	"motcua/directory"
+	"motcua/directory/server"
+	node "motcua/node/server"
+)
+
+func joinCommand(run Runner) *cli.Command {
+	c := cli.New("join", "TOKEN", "make this machine a directory server, a host or an office's node, as its token says",
+		"motcua join dir-2.token")
+	var f machineFlags
+	f.add(c)
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		if len(args) != 1 {
+			return cli.Usagef("join: give the token's file, or - to read the token from standard input")
+		}
+		t, err := readToken(args[0], std.In)
+		if err != nil {
+			return err
+		}
+		m, err := f.machine(ctx, std, run)
+		if err != nil {
+			return err
+		}
+		if err := m.findAddress(ctx, t); err != nil {
+			return err
+		}
+		switch {
+		case t.Server != nil:
+			return m.joinAsServer(ctx, *t.Server)
+		case t.Office != nil:
+			return m.joinAsOffice(ctx, *t.Office)
+		}
+		return m.joinAsHost(ctx, t.Hosted)
+	}
+	return c
+}
+
+// findAddress takes the name that this machine's host has, or else the address by which it reaches the directory.
+func (m *machine) findAddress(ctx context.Context, t token) error {
+	var hosted host.Status
+	if m.Address == "" && get(ctx, m.folder(hostService), "/hosted", &hosted) == nil {
+		m.Address = hosted.Name
+	}
+	for _, s := range t.servers() {
+		if m.Address == "" {
+			m.Address = enrol.LocalAddress(s.Addr)
+		}
+	}
+	if m.Address == "" {
+		return cli.Errorf("this machine has no route to the directory: check its network")
+	}
+	if err := checkAddress(m.Address, len(t.Hosted) == 0 || t.Hosted[0].Name != ""); err != nil {
+		return cli.Usagef("--address %s: %w", m.Address, err)
+	}
+	return nil
+}
+
+func (m *machine) joinAsServer(ctx context.Context, t server.JoinToken) error {
+	dir := m.folder(directoryService)
+	if m.hasGenesis() && !m.wasWelcomed(t) {
+		return cli.Errorf("%s has another server already: use the token on another machine", dir)
+	}
+	if err := m.open(ctx); err != nil {
+		return err
+	}
+	defer m.close()
+	id, err := m.serverIdentity(ctx, t.Name)
+	if err != nil {
+		return err
+	}
+	if !m.hasGenesis() {
+		conn, err := net.ListenPacket("udp", m.listen(m.directoryPort())) // so a taken port costs no token
+		if err != nil {
+			return err
+		}
+		welcome, err := t.Redeem(ctx, conn, id, m.directoryAddr())
+		if err != nil {
+			return err
+		}
+		// After a crash here, the same identity gets its welcome again.
+		if err := m.installGenesis(welcome); err != nil {
+			return err
+		}
+	}
+	std := m.std
+	std.Lang.Sayf(std.Out, "Copying the directory…")
+	if err := m.start(ctx, directoryService); err != nil {
+		return err
+	}
+	if err := m.reportServers(ctx); err != nil {
+		return err
+	}
+	return m.stay(ctx)
+}
+
+// wasWelcomed tells whether this machine's server is the one of a token.
+func (m *machine) wasWelcomed(t server.JoinToken) bool {
+	b, _ := os.ReadFile(filepath.Join(m.folder(directoryService), "genesis")) // without it, it is not
+	g, w, err := server.ReadWelcome(b)
+	return err == nil && w != nil && w.Self.Name == t.Name && g.Digest() == t.Genesis
+}
+
+func (m *machine) reportServers(ctx context.Context) error {
+	dir := m.folder(directoryService)
+	if err := awaitDirectory(ctx, dir); err != nil {
+		return err
+	}
+	var s server.Status
+	if err := get(ctx, dir, "/status", &s); err != nil {
+		return err
+	}
+	std := m.std
+	voters, _ := s.Votes()
+	std.Lang.Sayf(std.Out, "%s has joined. The directory has %d servers.", s.Name, voters)
+	if voters == 2 {
+		std.Lang.Sayf(std.Out, "Add the third soon: with two, the directory stops when either fails.")
+	}
+	return nil
+}
+
+func (m *machine) joinAsHost(ctx context.Context, invited []invitee) error {
+	if m.answers(ctx, hostService) { // it takes further offices, and whoever runs it goes on doing so
+		return m.addOffices(ctx, invited)
+	}
+	if err := m.open(ctx); err != nil {
+		return err
+	}
+	defer m.close()
+	if err := m.start(ctx, hostService); err != nil {
+		return err
+	}
+	if err := m.addOffices(ctx, invited); err != nil {
+		return err
+	}
+	return m.stay(ctx)
+}
+
+func (m *machine) addOffices(ctx context.Context, invited []invitee) error {
+	std := m.std
+	std.Lang.Sayf(std.Out, "Starting the offices…")
+	if err := m.enrol(ctx, invited); err != nil {
+		return err
+	}
+	var hosted host.Status
+	err := get(ctx, m.folder(hostService), "/hosted", &hosted)
+	m.listPortals(ctx, hosted.Offices)
+	return err
+}
+
+// joinAsOffice answers the questions of node enrol.
+func (m *machine) joinAsOffice(ctx context.Context, t directory.Token) error {
+	dir := m.folder("node")
+	place, err := node.PlaceOf(dir)
+	if len(m.servers()) > 0 || err == nil && place.Office != t.Office {
+		return cli.Errorf("%s has another server already: use the token on another machine", m.root)
+	}
+	if err != nil {
+		_, err := m.motcua(ctx, "node", "enrol", "--data", dir, "--listen", m.listen(0), "--addr", m.directoryAddr(),
+			"--portal", portalAt(m.Address, m.httpsPort()), t.String())
+		if err != nil {
+			return err
+		}
+	}
+	std := m.std
+	std.In = strings.NewReader("") // for an enrolled machine it asks nothing, and starts the service
+	return m.run(ctx, std, []string{"node", "enrol", "--data", dir, "--lang", string(std.Lang)})
+}

@@ -1,0 +1,252 @@
+package pilot
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/host"
+	"motcua/crypto/disk"
+	"motcua/directory/server"
+	"motcua/node/session"
+)
+
+const firstLogin = "quantri"
+
+// progress is plan.json.
+type progress struct {
+	Plan
+	Done []string `json:"done,omitempty"` // the names of steps
+	// The secrets are here only until the last step is done.
+	Password string    `json:"password,omitempty"`
+	Invited  []invitee `json:"invited,omitempty"`
+}
+
+// setup is one run of the command.
+type setup struct {
+	progress
+	m *machine
+}
+
+type step struct {
+	name  string // it is stored; "" for a step of every run
+	words error  // see [cli.Errorf]
+	do    func(context.Context) error
+}
+
+func setupCommand(run Runner) *cli.Command {
+	c := cli.New("setup", "", "make a real province on this machine; it asks for what the flags leave open",
+		"motcua setup\n"+
+			`motcua setup --offices "Nha Trang, Diên Khánh" --admin "Nguyễn Thị Hoa" --backups /srv/backup/motcua`)
+	var a answers
+	a.add(c)
+	text := c.Flags.StringVar
+	text(&a.offices, "offices", "", "`names` or codes of the offices that take part, separated by commas")
+	text(&a.admin, "admin", "", "full `name` of the first admin")
+	text(&a.backups, "backups", "", "empty `folder` on a second disk, or https://HOST/BUCKET")
+	text(&a.keys, "keys", "", "for a bucket: `file` with two lines, the access key's id and its secret")
+	text(&a.roots, "roots", "", "for a bucket: PEM `file` with the authorities that vouch for it")
+	text(&a.domain, "domain", "", domainHelp)
+	text(&a.kit, "kit", usualKit, "`folder` to make for the recovery kit, best on a USB drive")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		m, err := a.machine(ctx, std, run)
+		if err != nil {
+			return err
+		}
+		s := &setup{m: m}
+		if err := s.prepare(ctx, a); err != nil {
+			return err
+		}
+		if err := m.open(ctx); err != nil {
+			return err
+		}
+		defer m.close()
+		if err := s.carryOut(ctx); err != nil {
+			return cli.Errorf("%w; repeat the command, and it does what is left", err)
+		}
+		return m.stay(ctx)
+	}
+	return c
+}
+
+// prepare takes up the plan of an earlier run, or makes one.
+func (s *setup) prepare(ctx context.Context, a answers) (err error) {
+	m := s.m
+	if err := m.load(planFile, &s.progress); err != nil {
+		return err
+	}
+	if len(s.Offices) > 0 && (len(s.Done) > 0 || exists(m.folder(directoryService))) {
+		if m.isOwnKit(a.kit) { // after a boot, its drive may be mounted elsewhere
+			s.Kit = absolute(a.kit)
+		}
+		if flag := a.contradicted(s.Plan); flag != "" {
+			return cli.Usagef(
+				"setup has begun here with another --%s: leave it out to go on; to add offices, see motcua host token", flag)
+		}
+		return nil
+	}
+	for _, name := range []string{directoryService, hostService, "node"} {
+		if !isEmpty(m.folder(name)) {
+			return cli.Errorf("%s has data already: setup needs a machine without any", m.folder(name))
+		}
+	}
+	if s.Plan, err = a.plan(ctx, m); err != nil {
+		return err
+	}
+	s.Password = session.FirstPassword()
+	m.Address = s.Address
+	m.Backups = s.backupFolder()
+	return m.checkPorts(m.directoryPort(), m.httpsPort())
+}
+
+func (s *setup) save() error { return s.m.file(planFile).Save(s.progress) }
+
+func (s *setup) steps() []step {
+	return []step{
+		{"keys", cli.Errorf("Making the province's keys"), s.makeKeys},
+		{"", cli.Errorf("Starting the servers"), s.startServers},
+		{"catalogue", cli.Errorf("Publishing the catalogue"), s.publishCatalogue},
+		{"https", cli.Errorf("Setting up HTTPS"), s.makeAuthority},
+		{"backups", cli.Errorf("Setting up backups"), s.chooseBackups},
+		{"admin", cli.Errorf("Creating the first admin"), s.makeAdmin},
+		{"offices", cli.Errorf("Starting the offices"), s.startOffices},
+		{"first backups", cli.Errorf("Making the first backups"), s.awaitBackups},
+	}
+}
+
+func (s *setup) carryOut(ctx context.Context) error {
+	if err := s.save(); err != nil {
+		return err
+	}
+	std := s.m.std
+	steps := s.steps()
+	for i, step := range steps {
+		if slices.Contains(s.Done, step.name) {
+			continue
+		}
+		fmt.Fprintf(std.Out, "[%d/%d] %v…\n", i+1, len(steps), std.Lang.Translate(step.words))
+		if err := step.do(ctx); err != nil {
+			return err
+		}
+		// A crash here has the step repeated.
+		if step.name != "" {
+			s.Done = append(s.Done, step.name)
+		}
+		if err := s.save(); err != nil {
+			return err
+		}
+	}
+	if err := s.report(ctx); err != nil {
+		return err
+	}
+	s.Password = ""
+	s.Invited = nil
+	return s.save()
+}
+
+func (s *setup) startServers(ctx context.Context) error {
+	m := s.m
+	if m.Backups != "" && !slices.Contains(s.Done, "backups") { // later, a missing folder means a missing disk
+		if err := m.makeFolder(m.Backups); err != nil {
+			return err
+		}
+	}
+	if err := m.makeFolder(m.folder(hostService)); err != nil {
+		return err
+	}
+	if err := m.start(ctx, directoryService); err != nil {
+		return err
+	}
+	if err := m.start(ctx, hostService); err != nil {
+		return err
+	}
+	return awaitDirectory(ctx, m.folder(directoryService))
+}
+
+// terms are stored with what setup publishes. It claims no official decision.
+func (s *setup) terms(args ...string) []string {
+	return append([]string{"--author", s.Admin, "--decision", "motcua setup"}, args...)
+}
+
+func (s *setup) publishCatalogue(ctx context.Context) error {
+	return s.m.atDirectory(ctx, "catalogue publish", "--state", "2025", "--lang", "en")
+}
+
+func (s *setup) makeAuthority(ctx context.Context) error {
+	if err := s.m.atDirectory(ctx, "settings set", s.terms("--authority", s.authorityDomain())...); err != nil {
+		return err
+	}
+	root, err := s.m.motcua(ctx, "settings", "show", "--data", s.m.folder(directoryService), "--authority")
+	if err != nil {
+		return err
+	}
+	return disk.WriteFile(filepath.Join(s.Kit, kitAuthority), []byte(root))
+}
+
+func (s *setup) makeAdmin(ctx context.Context) error {
+	tool, err := admin.NewClient(s.m.folder(directoryService))
+	if err != nil {
+		return err
+	}
+	lacking, err := withoutAdmin(ctx, tool, s.Offices)
+	if err != nil || len(lacking) == 0 {
+		return err
+	}
+	return addAdmin(ctx, tool, lacking, firstLogin, s.Admin, s.Password)
+}
+
+func (s *setup) startOffices(ctx context.Context) error {
+	tool, err := admin.NewClient(s.m.folder(directoryService))
+	if err != nil {
+		return err
+	}
+	if s.Invited, err = invite(ctx, tool, s.Offices, s.Domain, s.Invited); err != nil {
+		return err
+	}
+	if err := s.save(); err != nil {
+		return err
+	}
+	// A crash from here on may leave an enrolment that goes on with its own token alone.
+	return s.m.enrol(ctx, s.Invited)
+}
+
+// report says where to sign in, and what to do with the kit.
+func (s *setup) report(ctx context.Context) error {
+	var hosted host.Status
+	if err := get(ctx, s.m.folder(hostService), "/hosted", &hosted); err != nil {
+		return err
+	}
+	var province server.Status
+	if err := get(ctx, s.m.folder(directoryService), "/status", &province); err != nil {
+		return err
+	}
+	std := s.m.std
+	fmt.Fprintln(std.Out)
+	if len(hosted.Offices) > 1 {
+		s.m.listPortals(ctx, hosted.Offices)
+		fmt.Fprintln(std.Out)
+	}
+	for _, o := range hosted.Offices {
+		if o.Office == s.Offices[0] {
+			std.Lang.Sayf(std.Out, "Sign in at:      %s/en/desk", o.Portal)
+		}
+	}
+	std.Lang.Sayf(std.Out, "Login:           %s", firstLogin)
+	if s.Password != "" {
+		std.Lang.Sayf(std.Out, "First password:  %s", s.Password)
+	} else {
+		std.Lang.Sayf(std.Out, "First password:  see README.txt in the recovery kit")
+	}
+	std.Lang.Sayf(std.Out, "Recovery kit:    %s", s.Kit)
+	std.Lang.Sayf(std.Out, "Fingerprint:     %s", province.Fingerprint)
+	fmt.Fprintln(std.Out)
+	std.Lang.Sayf(std.Out, "Install the kit's authority.crt on each PC, or browsers will warn.")
+	std.Lang.Sayf(std.Out, "Take the kit off this machine, and lock two copies away. Without it, no backup opens.")
+	if s.m.Backups != "" && sameDisk(s.m.Backups, s.m.root) {
+		std.Lang.Sayf(std.Out, "WARNING: the backups in %s are on the same disk as the data.", s.m.Backups)
+	}
+	return nil
+}

@@ -1,0 +1,71 @@
+package pilot
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
+	"motcua/directory"
+	"motcua/directory/server"
+)
+
+// patience is for how long a step waits for the servers.
+const patience = 4 * time.Minute
+
+// await repeats a check until it passes. After the limit it returns the check's last error.
+func await(ctx context.Context, limit time.Duration, check func() error) error {
+	end := time.Now().Add(limit)
+	for {
+		err := check()
+		if err == nil || time.Now().After(end) {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-time.After(250 * time.Millisecond):
+		}
+	}
+}
+
+// get asks the running server of a data folder.
+func get(ctx context.Context, dir, path string, answer any) error {
+	tool, err := admin.NewClient(dir)
+	if err != nil {
+		return err
+	}
+	return tool.Get(ctx, path, answer)
+}
+
+// awaitDirectory waits until the server of a folder votes, and the directory takes changes.
+func awaitDirectory(ctx context.Context, dir string) error {
+	return await(ctx, patience, func() error {
+		var s server.Status
+		if err := get(ctx, dir, "/status", &s); err != nil {
+			return err
+		}
+		votes := slices.ContainsFunc(s.Servers, func(v server.ServerStatus) bool {
+			return v.Name == s.Name && v.State == directory.Voting.String() && v.Role != "non-voter"
+		})
+		if !votes || s.Leader == "" || s.Edition == 0 {
+			return cli.Errorf("the directory is not ready: check that its servers run and reach %s", s.Addr)
+		}
+		return nil
+	})
+}
+
+func waitCommand() *cli.Command {
+	c := cli.New("directory wait", "", "wait up to four minutes until this server votes and the directory takes changes",
+		"motcua directory wait")
+	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
+	c.Run = func(ctx context.Context, _ cli.Stdio, _ []string) error {
+		if err := cli.RequireData(c.Name, *dir); err != nil {
+			return err
+		}
+		return awaitDirectory(ctx, *dir)
+	}
+	return c
+}

@@ -1,0 +1,38 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestSetupChecksItsAnswersBeforeItMakesAnything(t *testing.T) {
+	dir := shortTemp(t)
+	noError(t, os.MkdirAll(filepath.Join(dir, "used", "host", "H32.01"), 0o700))
+	const good = "setup --lang en --data DIR/data --kit DIR/kit --offices H32.22366 --admin Hoa --address 127.0.0.1 "
+	for line, want := range map[string]string{
+		good:                                                   "give --backups",
+		good + "--offices Atlantis":                            "no office is called",
+		good + "--offices H32.99999":                           "is no open office",
+		good + "--admin NAME":                                  "full name of a person",
+		good + "--address 203.0.113.7":                         "needs --domain",
+		good + "--domain not_a_domain":                         "--domain",
+		good + "--port 80":                                     "from 1024",
+		good + "--kit DIR/used":                                "not there yet",
+		good + "--kit DIR/data/kit":                            "outside",
+		good + "--backups here":                                "full path",
+		good + "--backups DIR/used":                            "is not empty",
+		good + "--backups DIR/data/b":                          "apart from the data",
+		good + "--backups DIR/kit":                             "from the kit",
+		good + "--data DIR/used":                               "has data already",
+		"join --lang en --data DIR/data motcua-join1.AAAAAAAA": "neither a whole token",
+	} {
+		if code, _, errs := typed(t, argumentsOf(line, "DIR", dir)...); code == 0 || !strings.Contains(errs, want) {
+			t.Errorf("%s: exit %d, %q; want %q", line, code, errs, want)
+		}
+	}
+	if left, _ := os.ReadDir(dir); len(left) != 1 {
+		t.Errorf("the folder has %v, want only what it had", left)
+	}
+}
