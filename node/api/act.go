@@ -14,6 +14,7 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/store"
@@ -85,6 +86,10 @@ func addAct[B any](s *service, k act.Kind, id string, do func(*actCall, B) error
 		}
 		x := &actCall{call: c, service: s, acts: &s.office.Acts, kind: k, actor: s.office.Keys.Actor(c.key), row: row}
 		x.procedure, _ = s.office.Catalogue.Procedure(row.Procedure, row.ProcVersion)
+		if warned.Concerns(k) {
+			x.warnings = each(warned.Of(c.ctx, x.acts.Ledger, x.actor, row.Chain), c.warningOf)
+			c.ctx = warned.Showing(c.ctx, x.actor, warned.Shown{})
+		}
 		if err := do(x, in.Body); err != nil {
 			return state{}, x.explain(err)
 		}

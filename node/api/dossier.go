@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/apikey"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/sheet"
 	"motcua/node/view"
 )
@@ -64,6 +65,8 @@ type dossierDetail struct {
 
 	Exchanges []exchange      `json:"exchanges,omitempty" doc:"Consultations, and letters to outside bodies."`
 	Parts     []partialResult `json:"partial_results,omitempty"`
+
+	Warned []warningRecord `json:"warning_records,omitempty" doc:"The warnings that it had at this office's actions."`
 
 	Steps   []stepState   `json:"steps"`
 	History []historyLine `json:"history"`
@@ -205,6 +208,12 @@ func (s *service) getDossier(c *call, in dossierPath) (dossierDetail, error) {
 		out.Bill.Payments[i].Receipt = s.office.Till.Numbered(v.Bill.Payments[i]).Receipt()
 	}
 	out.state = s.stateOf(row)
+	out.Warnings = each(warned.Of(c.ctx, &s.office.Ledger, s.office.Keys.Reader(c.key), row.Chain), c.warningOf)
+	records, err := warned.Records(s.office.Store, row.Chain)
+	if err != nil {
+		return out, err
+	}
+	out.Warned = each(records, c.warningRecordOf)
 	out.Received, out.Corrections = each(v.Details().Papers, c.receivedOf), c.correctionsOf(v)
 	if out.Sent, err = s.sentCorrection(c, v); err != nil {
 		return out, err

@@ -40,11 +40,11 @@ type state struct {
 	// Certification qualifies the status "returned".
 	Certification string `json:"certification,omitempty" doc:"Of a returned certification: unsigned, signed or void."`
 
-	Warnings []warning `json:"warnings,omitempty" doc:"In the answer to an action: it is done, but somebody should know this."`
+	Warnings []warning `json:"warnings,omitempty" doc:"What speaks against a dossier that is read, or an action that is done."`
 }
 
 type warning struct {
-	Code   string `json:"code" doc:"answer_after_due: an answer is asked for by a day after the dossier is due."`
+	Code   string `json:"code" doc:"Such as died, objection, missing_document, two_names or answer_after_due."`
 	Detail string `json:"detail"`
 }
 

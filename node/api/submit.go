@@ -13,6 +13,7 @@ import (
 	"motcua/node/api/schema"
 	"motcua/node/counter"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/office"
 	"motcua/node/people"
 )
@@ -74,15 +75,18 @@ func (s *service) submit(c *call, in struct{ Body submission }) (state, error) {
 	if v.Applicant.Account, err = s.office.Links.AccountOf(v.Applicant); err != nil {
 		return state{}, err
 	}
+	actor := s.office.Keys.Actor(c.key)
 	// The counter stores what was said in the dossier's own commit. So it knows a changed repeat even after a crash.
-	received, err := s.office.Reception.Receive(c.ctx, s.office.Keys.Actor(c.key), v, c.keyToken)
+	received, err := s.office.Reception.Receive(warned.Showing(c.ctx, actor, warned.Shown{}), actor, v, c.keyToken)
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == dossier.RuleSent {
 		err = errReused
 	}
 	if err != nil {
 		return state{}, err
 	}
-	return s.getState(c, dossierPath{received.Chain.String()})
+	out, err := s.getState(c, dossierPath{received.Chain.String()})
+	out.Warnings = each(warned.Of(c.ctx, &s.office.Ledger, actor, received.Chain), c.warningOf)
+	return out, err
 }
 
 // visit is a submission without its answers and files. A program sees no identity card.

@@ -22,6 +22,7 @@ func (rs *Returns) Module() module.Module {
 		Questions: peer.Topics{
 			ReturnedTopic: peer.Serving(rs.Hear),
 			WishTopic:     peer.Serving(rs.Grant),
+			warningsTopic: peer.Serving(rs.tellWarnings),
 		},
 		Messages: map[string]ledger.Reader{HandedTopic: ledger.Reading(rs.TakeHanded)},
 		Tables: []lifecycle.Table{

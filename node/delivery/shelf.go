@@ -15,6 +15,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/people"
@@ -197,6 +198,12 @@ func (sh *Shelf) HandOut(
 			now.Collected = m.Collected
 			return now.put(t)
 		}}
+		list, _ := sh.WarningsOf(ctx, a, i)
+		recordWarnings, err := warned.FollowList(ctx, sh.Returns.Ledger, chain, warned.HandOver, list)
+		if err != nil {
+			return "", err
+		}
+		c.Also(recordWarnings)
 		if err := sh.Post.Send(ctx, &c, i.Root, HandedTopic, m); err != nil {
 			return "", err
 		}

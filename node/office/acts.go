@@ -12,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/registry"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/people"
@@ -102,6 +103,10 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 		return ledger.Change{}, err
 	}
 	c := ledger.Change{Chain: next.Chain, Events: append(slices.Clip(h.Begun), signed), State: &next}
+	recordWarnings, err := warned.FollowEvent(ctx, ac.Ledger, e.Kind, next)
+	if err != nil {
+		return ledger.Change{}, err
+	}
 	if len(h.Begun) == 0 {
 		c.Expect = h.State.Head
 	}
@@ -111,6 +116,7 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 	} else {
 		err = ac.followRoot(ctx, &c, h.State, next, h.Plan, chain)
 	}
+	c.Also(recordWarnings)
 	if err == nil && next.Keeper != "" {
 		err = ac.Post.followKept(ctx, &c, next, chain, h.Brought)
 	}

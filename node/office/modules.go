@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/base/module"
 	"motcua/node/internal/base/quota"
 	"motcua/node/internal/casework/registry"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/records/archive"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/revocation"
@@ -105,6 +106,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Outreach.Module(),
 		o.Personal.Module(),
 		o.Plots.Module(),
+		o.Proposals.Checks(),
 		o.Public.Module(),
 		o.Recalls.Module(),
 		o.Reception.Books.Module(),
@@ -128,5 +130,6 @@ func (o *Office) featureModules() []module.Module {
 		team.Module(),
 		till.Module(&o.Till),
 		view.Module(),
+		warned.Module(o.Premises),
 	}
 }

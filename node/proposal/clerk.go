@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/result"
 	"motcua/node/signer"
@@ -66,6 +67,10 @@ func (c *Case) ToIssue() Choice {
 func (b *batch) passToClerk(ctx context.Context, c *Case, token string) (string, error) {
 	ds, chain := b.Drafts, c.State.Chain
 	s := signature{Chain: chain, By: ds.Templates.hand(b.actor), Title: b.by.Title, Office: c.office}
+	recordWarnings, err := warned.Follow(ctx, ds.Ledger, chain, warned.Sign)
+	if err != nil {
+		return "", err
+	}
 	if !b.by.Keyless() {
 		u, err := b.signAlone(ctx, c)
 		if err == nil {
@@ -85,7 +90,7 @@ func (b *batch) passToClerk(ctx context.Context, c *Case, token string) (string,
 			return err
 		}
 		return errors.Join(swapFile(t, dossier.Attachment{}, s.File), signatures.Put(t, chain.String(), s),
-			ticks.Delete(t, tickName(chain, b.actor)))
+			ticks.Delete(t, tickName(chain, b.actor)), recordWarnings(t))
 	}})
 }
 

@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -111,6 +112,11 @@ func (ds *Drafts) edited(ctx context.Context, c *Case, e Edit) (Proposal, error)
 	if p.Outcome == dossier.Approved {
 		p.Reason = "" // that of a rejection which was proposed before
 	}
+	if p.Source == FromRegister {
+		var err error
+		p.Doubts, err = ds.proofreadEntry(ctx, c)
+		return p, err
+	}
 	if !p.HasDraft() {
 		return p, nil
 	}
@@ -174,6 +180,13 @@ func (ds *Drafts) unfilled(
 
 func (ds *Drafts) commit(ctx context.Context, actor directory.Account, c *Case, p Proposal, e Edit) (string, error) {
 	b := &ledger.Batch{Held: c.Held}
+	if e.Propose {
+		recordWarnings, err := warned.Follow(ctx, ds.Ledger, c.State.Chain, warned.Propose)
+		if err != nil {
+			return "", err
+		}
+		b.Change.Also(recordWarnings)
+	}
 	if e.Propose && c.Checks > 0 {
 		done, err := dossier.Record(act.StepDone, c.State, c.Plan, ds.actAt(actor, c.Held), "")
 		if err == nil {

@@ -83,7 +83,7 @@ type Proposal struct {
 	Filled      bool `cbor:"20,keyasint,omitempty"`  // File was found to have no empty field
 }
 
-// Doubt is something that specialist and signatory should look at. It names its words in package text.
+// Doubt is something that specialist and signatory should look at. It is shown as a warning of the dossier.
 type Doubt string
 
 // The doubts.

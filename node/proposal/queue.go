@@ -14,6 +14,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/result"
 	"motcua/node/signer"
@@ -152,8 +153,13 @@ func (q *Queue) Item(actor directory.Account, chain digest.Digest) (it Item, err
 	if it.Case, err = q.Drafts.Case(actor, chain); err != nil {
 		return it, err
 	}
+	return q.itemOf(actor, it.Case)
+}
+
+func (q *Queue) itemOf(actor directory.Account, c *Case) (it Item, err error) {
+	it.Case = c
 	err = q.Drafts.Store.View(func(t *store.Tx) error {
-		read, ticked, err := ticks.Get(t, tickName(chain, actor))
+		read, ticked, err := ticks.Get(t, tickName(c.State.Chain, actor))
 		if it.Ticked = read == it.substance(); ticked && !it.Ticked && it.Signable() {
 			it.Proposal.Doubts = append(it.Proposal.Doubts, SinceRead)
 		}
@@ -223,8 +229,12 @@ func (q *Queue) Tick(ctx context.Context, actor directory.Account, choice Choice
 	if err != nil {
 		return err
 	}
+	recordWarnings, err := warned.Follow(ctx, q.Drafts.Ledger, choice.Chain, warned.Review)
+	if err != nil {
+		return err
+	}
 	return q.Drafts.Store.Update(ctx, func(t *store.Tx) error {
-		return ticks.Put(t, tickName(choice.Chain, actor), c.substance())
+		return errors.Join(recordWarnings(t), ticks.Put(t, tickName(choice.Chain, actor), c.substance()))
 	})
 }
 

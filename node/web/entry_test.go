@@ -120,9 +120,9 @@ func TestTheCorrectedValueIsCopied(t *testing.T) {
 	corrects("Nguyễn Bảo Ann").records(at, pdf, "9", "25/11/2026").omits(stale)
 	corrects("Nguyễn Bảo An").get(at).sees(stale).get(at + "/review").sees(stale)
 	b.get(at + "/decide").sees(stale)
-	b.get(at+"/register").openAct().sees(stale, "Nguyễn Bảo An Chép").omits("Bảo Ann")
-	b.records(at, pdf, "9", "25/11/2026").omits(stale).get(at +
-		"/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
+	b.get(at + "/register").sees(stale).openAct().sees("Nguyễn Bảo An Chép").omits("Bảo Ann")
+	b.records(at, pdf, "9", "25/11/2026").sees("Cảnh báo khi ghi số").get(queuePage).omits(stale)
+	b.get(at + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")
 }
 
 func TestAResultThatIsNotKnownHasNoDraft(t *testing.T) {

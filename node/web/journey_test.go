@@ -102,6 +102,17 @@ func crossToDistrict(t *testing.T, p *province, xa, huyen *browser) {
 // file goes from the first page to the confirmation and returns the submission code.
 func file(t *testing.T, b *browser, place string) string {
 	t.Helper()
+	return fileWith(t, b, place, "request")
+}
+
+// fileWhole is file with the one required document, so that the dossier has no warning.
+func fileWhole(t *testing.T, b *browser, place string) string {
+	t.Helper()
+	return fileWith(t, b, place, "death_record")
+}
+
+func fileWith(t *testing.T, b *browser, place, requirement string) string {
+	t.Helper()
 	b.get("/vi/search?q=mai+tang").sees("mai táng").link("/procedures/"+funeral).sees("Thời hạn",
 		"Nộp hồ sơ").link("/start")
 	b.sees("Chọn cơ quan giải quyết")
@@ -114,7 +125,9 @@ func file(t *testing.T, b *browser, place string) string {
 	b.fill("/form").says("Có nội dung cần sửa")
 	b.mend().sees("Đã lưu", "Giấy tờ kèm theo")
 	b.attach(b.forms[uploadForm(b)], "trang.html", []byte("<html><script>")).says("Không nhận loại tệp này")
-	b.attach(b.forms[uploadForm(b)], "to khai.pdf", pdf).sees("Đã lưu tệp", "to khai.pdf")
+	upload := b.forms[uploadForm(b)]
+	upload.file = "file-" + requirement
+	b.attach(upload, "to khai.pdf", pdf).sees("Đã lưu tệp", "to khai.pdf")
 	b.fill("/papers", "continue", "true").sees("Kiểm tra trước khi nộp", "Nguyễn Văn Hải", "to khai.pdf")
 	b.fill("/submit").sees("Đã nộp hồ sơ")
 	code := regexp.MustCompile(`[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}`).FindString(b.text())

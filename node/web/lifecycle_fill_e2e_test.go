@@ -93,7 +93,7 @@ func (w *fullProvince) setUp() {
 // decideAtDistrict takes a dossier through three offices, with a message, a correction and a rating.
 func (w *fullProvince) decideAtDistrict() {
 	hai := w.citizen("hai")
-	alias := file(w.t, hai, "")
+	alias := fileWhole(w.t, hai, "")
 	w.settle()
 	xa := w.clerk
 	at := xa.get("/vi/desk/submissions/" + alias).fill("/accept").first(`(/vi/desk/dossiers/\w+)`)
@@ -178,6 +178,7 @@ func (w *fullProvince) registerBirth() {
 		w.runJobs("reading/pages")
 	}
 	b.decides(at, "1", pdf)
+	w.expect("warned/records", deskPage("/dossiers/"+path.Base(at)), "Cảnh báo khi tiếp nhận") // it lacks a document
 	b.get(returnPath).looksFor(cardOf(1)).enter().sees("Đã ghi nhận trả kết quả")
 }
 

@@ -48,7 +48,7 @@ func threeAccepted(t *testing.T) (p *province, an, binh, applicant *browser) {
 	n := p.nodes[commune]
 	applicant = n.registered(t, "hai")
 	for range 3 {
-		file(t, applicant, "")
+		fileWhole(t, applicant, "")
 	}
 	an, binh = n.officer(t, "an"), n.officer(t, "binh")
 	p.setLine(commune, false)

@@ -18,7 +18,7 @@ func (p *province) atDistrict(t *testing.T, n int) (citizen, huyen *browser, pat
 	citizen = p.nodes[island].registered(t, "hai.nguyen")
 	xa, huyen := p.nodes[commune].officer(t, "xa"), p.nodes[district].officer(t, "huyen")
 	for range n {
-		code := file(t, citizen, "Vĩnh Hòa")
+		code := fileWhole(t, citizen, "Vĩnh Hòa")
 		p.carry()
 		xa.get("/vi/desk/submissions/" + code).fill("/accept").
 			link("/step").fill("/step").link("/forward").fill("/forward")

@@ -11,6 +11,8 @@ type Around struct {
 	Within   Page   // the dossier's own page, inside which the page of an act is shown; nil for none
 	Left     Link   // the dossier from which an act has led here
 	Viewers  []string
+
+	Warnings Warnings // of the dossier
 }
 
 // actKeys are the access keys of frequent acts. Browsers keep D, E and F for themselves, and the viewer has N, P, R,

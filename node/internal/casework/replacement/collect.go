@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/text"
 )
@@ -54,6 +55,11 @@ func (sv Service) HandOver(
 		if err != nil {
 			return "", err
 		}
+		recordWarnings, err := warned.Follow(ctx, sv.Ledger, chain, warned.HandOver)
+		if err != nil {
+			return "", err
+		}
+		b.Change.Also(recordWarnings)
 		s.settled.Length = in.Seen
 		said := text.Address(who.Name, who.Authority.Relation, who.Authority.Number, in.PostItem)
 		note := text.VI.T("replacement.noted_handed", said)

@@ -23,6 +23,10 @@ type Subject struct {
 	Dossier *dossier.State
 	Plan    *dossier.Plan
 	Entry   *certbook.Entry
+	// Root has the applicant, answers and documents. It differs from Dossier where another office has asked for work.
+	Root *dossier.State
+	// Events are those of Dossier. A submission may have none.
+	Events []dossier.Signed
 }
 
 // Check finds the warnings of one service. It runs outside any transaction, and once for each line of a queue.

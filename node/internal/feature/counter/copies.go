@@ -49,6 +49,7 @@ func (h *counterPages) copies(c *site.Request, a directory.Account) error {
 		return err
 	}
 	f.askLines()
+	warnings := g.warn(f.offer.Procedure, f.visits...)
 	if g.Stores() {
 		if err = g.Store(f.visits, url.Values{"procedure": {f.offer.Procedure.Code}}); err == nil {
 			return nil
@@ -64,7 +65,7 @@ func (h *counterPages) copies(c *site.Request, a directory.Account) error {
 			return f.prefixes[fault.Visit] + "name"
 		})
 	}
-	out := Copies{Growing: g.Finish(f.rest), Parts: g.Parts}
+	out := Copies{Growing: g.Finish(f.rest), Parts: g.Parts, Warnings: warnings}
 	if out.Ready {
 		var sum uint64
 		for _, n := range f.amounts {

@@ -13,6 +13,7 @@ import (
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/payment"
@@ -74,6 +75,10 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	}
 	blank := f.visit.Applicant == dossier.Applicant{} && site.Typed(g.Values, "q") == "" &&
 		f.whom == "self" && f.visit.Intake.Channel == dossier.InPerson
+	var warnings ui.Warnings
+	if f.visit.Procedure != "" && f.accepts() {
+		warnings = g.warn(f.procedure, f.visit)
+	}
 	if g.Stores() {
 		if err = f.reuseHeld(); err == nil {
 			err = g.Store([]counter.Visit{f.visit}, url.Values{})
@@ -87,7 +92,7 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	if blank && !g.Posts {
 		g.GoTo("identity")
 	}
-	out := Counter{Growing: g.Finish(f.rest), Parts: g.Parts}
+	out := Counter{Growing: g.Finish(f.rest), Parts: g.Parts, Warnings: warnings}
 	out.Known, out.Open, out.Brought = f.subject.Identity != "", f.openDossiers(), f.draft.id != ""
 	if out.Print, out.Chosen = offerVisitForm(f), f.visit.Procedure != ""; !out.Chosen {
 		out.Usual = f.usual()
@@ -125,7 +130,11 @@ func (g *Form) Store(visits []counter.Visit, query url.Values) (err error) {
 			return err
 		}
 	}
-	all, err := g.reception.ReceiveAll(g.Call.R.Context(), g.actor, visits, g.Values.Get("once"))
+	ctx := g.Call.R.Context()
+	if g.shown != nil {
+		ctx = warned.Showing(ctx, g.actor, *g.shown)
+	}
+	all, err := g.reception.ReceiveAll(ctx, g.actor, visits, g.Values.Get("once"))
 	if err != nil {
 		return err
 	}

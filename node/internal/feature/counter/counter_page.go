@@ -16,6 +16,8 @@ type Counter struct {
 	Chosen  bool        // there is a procedure
 	Brought bool        // the form goes on with a draft that the person has brought
 	Usual   []ui.Option // the procedures that are buttons until then
+
+	Warnings ui.Warnings
 }
 
 // Pane returns the parts of a pane: the person, the procedure with its papers, and the outcome with the fee.
@@ -36,7 +38,8 @@ func (Counter) PageTitle(l text.Lang) string { return l.T("nav.counter") }
 // Copies records same-day work for several people.
 type Copies struct {
 	ui.Growing
-	Parts []ui.Part // none where the office has no such procedure
+	Parts    []ui.Part // none where the office has no such procedure
+	Warnings ui.Warnings
 }
 
 func (Copies) PageFile() string             { return "copies" }

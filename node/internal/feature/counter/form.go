@@ -15,6 +15,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/idcard"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -52,6 +53,7 @@ type Form struct {
 	GrowingForm
 	*counterPages
 	actor directory.Account
+	shown *warned.Shown // nil for a form that keeps its own record of warnings
 }
 
 // requireOfficer refuses whoever is no desk officer.
@@ -67,7 +69,7 @@ func (h *counterPages) open(c *site.Request, a directory.Account) (g *Form, err 
 	if err := h.requireOfficer(c, a); err != nil {
 		return nil, err
 	}
-	g = &Form{GrowingForm{Call: c, Lang: c.Lang, Values: url.Values{}, Posts: c.R.Method == http.MethodPost}, h, a}
+	g = &Form{GrowingForm{Call: c, Lang: c.Lang, Values: url.Values{}, Posts: c.R.Method == http.MethodPost}, h, a, nil}
 	if !g.Posts {
 		kept, _ := c.Unsent.Forms.Show(c.Unsent.Stamps.Owner(a.ID), site.PathOf(c), c.Now())
 		maps.Copy(g.Values, kept.Values)

@@ -32,6 +32,7 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 		Code: ui.Link{URL: r.Base() + desk.DossierPath(v), Label: cmp.Or(v.Code, v.Alias)},
 		Rows: present.FilledRows(r.Lang, "return.identity", v.Applicant.Identity),
 	}
+	out.Against = desk.Warnings(r.Request, r.desk.Ledger, r.actor, chain)
 	r.chosen, r.identity, r.page.Chosen = chain, v.Applicant.Identity, out
 	for _, k := range []act.Kind{act.Returned, act.PartReturned} {
 		switch why, listed := desk.Allowed(v, k); {

@@ -36,7 +36,8 @@ type Handover struct {
 	Name, Procedure string
 	Code            ui.Link
 	Tag             ui.Tag
-	Warnings        []string
+	Warnings        []string    // about the hand-over
+	Against         ui.Warnings // of the dossier
 	Rows            []ui.Row
 	Files           []ui.Download
 	Again           ui.Link // of a result that is on its way

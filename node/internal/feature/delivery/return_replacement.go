@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -93,5 +94,6 @@ func (r *returning) recordReplacement(chain digest.Digest) ([]ui.Problem, error)
 	}
 	in := replacement.Handing{Collector: who, PostItem: site.TypedCode(r.typed, "item")}
 	in.Seen, _ = strconv.ParseUint(r.typed.Get("seen"), 10, 64)
-	return ruleAsFault(r.Request, r.replacements.HandOver(r.R.Context(), r.actor, chain, in, r.Token(r.actor, r.typed)))
+	ctx := desk.Showing(r.Request, r.actor, r.typed)
+	return ruleAsFault(r.Request, r.replacements.HandOver(ctx, r.actor, chain, in, r.Token(r.actor, r.typed)))
 }

@@ -143,6 +143,9 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 	if !i.Waits() {
 		out.Tag = ui.StateTag(r.Lang, dossier.StatusReturned)
 		out.Rows = append(out.Rows, returnedGroup(r.Request, dossier.AtDesk, i.Collected).Rows...)
+		for _, record := range desk.WithWarned(r.Request, r.desk.Ledger, chain, nil) {
+			out.Rows = append(out.Rows, ui.Row{Label: record.Title, Value: record.Note})
+		}
 		return nil
 	}
 	typed := r.filledIn(dossier.AtDesk)
@@ -157,6 +160,11 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 	}
 	out.arrange(fields, r.page.Problems)
 	out.Action, out.Button, out.Warnings = at, r.Lang.T("act.return_do"), r.warnings(r.Request, i)
+	against, whole := r.shelf.WarningsOf(r.R.Context(), r.actor, i)
+	out.Against = ui.WarningsOf(r.Lang, against)
+	if !whole {
+		out.Warnings = append(out.Warnings, r.Lang.T("delivery.warnings_unknown", r.rootOf(r.Request, i)))
+	}
 	out.Hidden = []ui.Row{{Label: "seen", Value: strconv.FormatUint(i.Length, 10)}}
 	return nil
 }
@@ -234,7 +242,7 @@ func (h *returnPages) handOut(c *site.Request, a directory.Account) error {
 	if faults == nil {
 		seen, _ := strconv.ParseUint(v.Get("seen"), 10, 64)
 		in := delivery.Handing{Collector: who, Unpaid: site.Typed(v, "reason")}
-		faults, err = ruleAsFault(c, h.shelf.HandOut(c.R.Context(), a, chain, seen, in, c.Token(a, v)))
+		faults, err = ruleAsFault(c, h.shelf.HandOut(desk.Showing(c, a, v), a, chain, seen, in, c.Token(a, v)))
 	}
 	switch {
 	case faults != nil || directory.CodeOf(err) == directory.NotFound:

@@ -13,6 +13,7 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
@@ -95,7 +96,7 @@ func (h *ActPages) actDo(c *site.Request, a directory.Account) error {
 		return x.showForm(ui.Overlong(c.Lang, x.controls()...))
 	}
 	if len(faults) == 0 {
-		err = x.handler.Do(c.R.Context(), x, c.Token(a, x.Typed))
+		err = x.handler.Do(Showing(c, a, x.Typed), x, c.Token(a, x.Typed))
 		if errors.Is(err, ErrAnswered) {
 			return nil
 		}
@@ -244,7 +245,7 @@ var RuleControls = map[dossier.RuleCode]string{
 	dossier.RuleQuestion:  "note", dossier.RuleRemarks: "note", dossier.RuleSource: "reason",
 	dossier.RuleWhom: "body", dossier.RuleTwice: "office-1", outgoing.RuleNumber: "number",
 	dossier.RuleEntryNumber: "number", dossier.RuleEntryDay: "day", result.RuleImitation: "title",
-	dossier.RuleNothing: "", // above the form
+	dossier.RuleNothing: "", warned.RuleArrived: "", // above the form
 }
 
 // mendable puts beside its control what a person can mend on the form; any other error stays one.

@@ -31,5 +31,5 @@ func (x *ActRequest) Perform() ([]ui.Problem, error) {
 	if err != nil || len(faults) > 0 {
 		return faults, err
 	}
-	return x.mendable(x.handler.Do(x.R.Context(), x, x.Token(x.Actor, x.Typed)))
+	return x.mendable(x.handler.Do(Showing(x.Request, x.Actor, x.Typed), x, x.Token(x.Actor, x.Typed)))
 }

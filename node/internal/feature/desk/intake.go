@@ -3,6 +3,7 @@ package desk
 import (
 	"cmp"
 	"errors"
+	"net/http"
 	"net/url"
 	"strconv"
 
@@ -10,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -71,11 +73,6 @@ func addAcceptance(c *site.Request, v view.Dossier, out *DeskDossier) {
 	if revisions(v) > 0 {
 		out.Warnings = append(out.Warnings, c.Lang.T("correct.desk"))
 	}
-	for _, s := range out.Slots {
-		if len(s.Files) == 0 && !s.Optional && !s.OnPaper {
-			out.Warnings = append(out.Warnings, c.Lang.T("submission.short", s.Name))
-		}
-	}
 	at := c.Base() + submissionPath(v.Alias)
 	wait, _ := Allowed(v, act.Accepted)
 	deny, _ := Allowed(v, act.Refused)
@@ -115,7 +112,10 @@ func (h *intakePages) accept(c *site.Request, a directory.Account) error {
 	if h.correctedSince(c, a, v) {
 		return c.RedirectDone(submissionPath(c.R.PathValue("code")), "corrected_since")
 	}
-	code, err := h.acts.Accept(c.R.Context(), a, c.R.PathValue("code"), c.Token(a, v))
+	code, err := h.acts.Accept(Showing(c, a, v), a, c.R.PathValue("code"), c.Token(a, v))
+	if warned.Arrived(err) {
+		return h.undecided(h.showArrived)(c, a)
+	}
 	if err != nil {
 		return err
 	}
@@ -124,6 +124,18 @@ func (h *intakePages) accept(c *site.Request, a directory.Account) error {
 		return c.RedirectDone("/desk", act.Of(act.Accepted).Name)
 	}
 	return h.afterAcceptance(c, a, p.Lines[0].Chain)
+}
+
+// showArrived shows a submission again, with a warning that its page lacked.
+func (h *intakePages) showArrived(c *site.Request, a directory.Account, v view.Dossier) error {
+	p, err := h.dossierPages.Page(c, a, v)
+	if err != nil {
+		return err
+	}
+	p.Warnings = append(p.Warnings, c.Lang.T("warning.arrived"))
+	c.OwnPath = submissionPath(v.Alias)
+	c.Status = http.StatusConflict
+	return c.Show(p)
 }
 
 func (h *intakePages) refuse(c *site.Request, a directory.Account) error {

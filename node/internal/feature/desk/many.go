@@ -46,6 +46,11 @@ var manyActs = []manyAct{
 	{"forward", act.Requested}, {"report", act.Reported}, {"extend", act.Extended}, {"print", 0},
 }
 
+// approves tells whether the act says that a dossier is in order. Sharing out work and apologising do not.
+func (m manyAct) approves() bool {
+	return m.kind != 0 && m.kind != act.Received && m.kind != act.Extended
+}
+
 // tickOf names a row as it was shown. An act is not done on a dossier that has moved on since.
 func tickOf(r store.Row) string {
 	return r.Chain.String() + "." + strconv.FormatInt(r.Updated, 36) + "." + r.Step
@@ -230,6 +235,12 @@ func (h *manyPages) run(c *site.Request, a directory.Account, t ticked, v url.Va
 	outcome, err := h.outcomes.Once(c.R.Context(), key, func() (string, error) {
 		refused := url.Values{}
 		for _, r := range t.rows {
+			if t.approves() {
+				if why := h.leftOut(ctx, c, a, r.Chain); why != "" {
+					refused.Set(r.Chain.String(), why)
+					continue
+				}
+			}
 			if err := h.one(ctx, a, t, r.Chain, in); err != nil {
 				refused.Set(r.Chain.String(), refusalWords(c, err))
 			}

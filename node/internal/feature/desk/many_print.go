@@ -21,6 +21,10 @@ const maxPrinted = 32 << 20
 func (h *manyPages) print(c *site.Request, a directory.Account, t ticked) error {
 	all, refused := pdf.NewBinder(), url.Values{}
 	for _, r := range t.rows {
+		if why := h.leftOut(c.R.Context(), c, a, r.Chain); why != "" {
+			refused.Set(r.Chain.String(), why)
+			continue
+		}
 		why, err := h.bindResults(c, a, r.Chain, all)
 		if err != nil {
 			return err

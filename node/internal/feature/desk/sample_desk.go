@@ -94,7 +94,7 @@ func sampleSubmission(s *sampler.Sampler) {
 		Form: ui.Form{Once: "a1"}, OnceRefuse: "a2", Bar: bar, Groups: sampler.Groups(s),
 		Slots: sampler.Slots(s, false),
 		Today: sampler.Due(s, false), Reason: ui.ReasonField(s.Lang, ""), Warnings: []string{
-			s.Lang.T("submission.short", s.Say("Biên bản ủy quyền", "Authorisation")),
+			s.Lang.T("warning.missing_document", s.Say("Biên bản ủy quyền", "Authorisation")),
 		},
 	}
 	p.Groups[1].Change = ""

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -73,7 +72,7 @@ func (h *entryPages) recordEntry(ctx context.Context, x *desk.ActRequest, token 
 	if !h.proposesEntry(x) {
 		return nil
 	}
-	err := h.drafts.ProposeEntry(ctx, x.Actor, x.Dossier.Chain, token)
+	err := h.drafts.ProposeEntry(x.R.Context(), x.Actor, x.Dossier.Chain, token) // the entry has recorded the warnings
 	if errors.As(err, new(form.Problems)) || errors.As(err, new(*dossier.Rule)) {
 		return nil // the entry stands, and the dossier's page says what is left to do
 	}
@@ -98,7 +97,7 @@ func (h *entryPages) showEntry(x *desk.ActRequest, form desk.Do) error {
 		out.Warnings = append(out.Warnings, x.Lang.T("entry.on_paper"))
 	}
 	if e, ok := ownEntry(v); ok {
-		out.Recorded, out.Warnings = entryRows(x.Lang, e)[1:], append(out.Warnings, entryWarnings(x.Lang, v)...)
+		out.Recorded = entryRows(x.Lang, e)[1:]
 	}
 	if h.proposesEntry(x) {
 		out.Text += " " + x.Lang.T("entry.proposes")
@@ -159,21 +158,6 @@ func entryGroups(c *site.Request, v view.Dossier) (out []ui.Group) {
 	return out
 }
 
-// entryWarnings say that the register may hold other data than the dossier does.
-func entryWarnings(l text.Lang, v view.Dossier) []string {
-	changed := false
-	for _, e := range slices.Backward(v.History) {
-		if e.Kind == act.Registered && changed {
-			return []string{l.T("entry.changed")}
-		}
-		if e.Kind == act.Registered {
-			break
-		}
-		changed = changed || e.Kind == act.Supplemented || e.Kind == act.Rectified
-	}
-	return nil
-}
-
 // entryResultFields take the place of the fields for signing, where a register issues the decision at hand. They are
 // nil for any other.
 func (h *entryPages) entryResultFields(x *desk.ActRequest) []ui.Field {
@@ -184,7 +168,6 @@ func (h *entryPages) entryResultFields(x *desk.ActRequest) []ui.Field {
 	file := ResultFileField(x.Lang)
 	if file.Hint = x.Lang.T("origin.no_imitation", k.Plan.Register.Name); k.Origin.Entered() {
 		file.Optional, file.Hint = true, x.Lang.T("entry.decides", k.Origin.Entry.Reference())
-		file.Hint = strings.Join(append(entryWarnings(x.Lang, x.Dossier), file.Hint), " ")
 	}
 	return []ui.Field{file}
 }

@@ -37,7 +37,6 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 	})
 	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
 		s.Page.Delivery = append(entryGroups(c, s.Dossier), s.Page.Delivery...)
-		s.Page.News = append(s.Page.News, entryWarnings(c.Lang, s.Dossier)...)
 		s.Page.Acts = proposals.withButton(c, s.Actor, s.Dossier, s.Page.Acts)
 		return nil
 	})

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/blob"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -31,7 +32,7 @@ func (h clerkPages) counts(c *site.Request, a directory.Account) ([]ui.Count, er
 
 func (h clerkPages) list(c *site.Request, a directory.Account) error {
 	q := c.R.URL.Query()
-	out, err := h.queueOf(c, a, func(string) bool { return q.Has("all") })
+	out, err := h.queueOf(c, a, asAsked(q))
 	if err != nil {
 		return err
 	}
@@ -41,7 +42,7 @@ func (h clerkPages) list(c *site.Request, a directory.Account) error {
 	return c.Show(out)
 }
 
-func (h clerkPages) queueOf(c *site.Request, a directory.Account, ticked func(choice string) bool) (SignQueue, error) {
+func (h clerkPages) queueOf(c *site.Request, a directory.Account, ticked ticking) (SignQueue, error) {
 	at := c.Base() + IssuePath
 	out := SignQueue{Issuing: true, All: at + "?all", None: at, Sign: ProposalForm{
 		Action: at, Text: c.Lang.T("clerk.how"), Buttons: []ProposalButton{{Label: c.Lang.T("clerk.issue")}},
@@ -52,8 +53,8 @@ func (h clerkPages) queueOf(c *site.Request, a directory.Account, ticked func(ch
 	}
 	for _, k := range all {
 		line := signedLine(c, k)
-		line.Ticked = ticked(line.Choice)
-		out.Ready = append(out.Ready, line)
+		warnings := h.addWarnings(c, a, k, &line)
+		out.addReady(line, proposal.Item{Case: k}, warnings, ticked)
 	}
 	if i := choose(c, at+"?from=0", out.Ready, all); i >= 0 {
 		out.Beside, c.Embeds = &QueueDraft{QueueLine: out.Ready[i], PDF: out.Ready[i].Draft.URL}, true
@@ -95,7 +96,7 @@ func (h clerkPages) issue(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	done, stopped := h.queue.Issue(c.R.Context(), a, choices)
+	done, stopped := h.queue.Issue(desk.Showing(c, a, picked), a, choices)
 	if stopped == nil && len(done.Left) == 0 {
 		h.keepDone(a, done.Done)
 		return c.Redirect(IssuePath + "?issued")
@@ -104,7 +105,7 @@ func (h clerkPages) issue(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	out, err := h.queueOf(c, a, func(choice string) bool { return slices.Contains(picked["pick"], choice) })
+	out, err := h.queueOf(c, a, asPosted(picked))
 	if err != nil {
 		return err
 	}
@@ -140,6 +141,7 @@ func (h clerkPages) showOne(c *site.Request, a directory.Account, reason string,
 	line := signedLine(c, k)
 	pick := []ui.Row{{Label: "pick", Value: line.Choice}}
 	c.Embeds = true
+	c.Around.Warnings = desk.Warnings(c, h.queue.Drafts.Ledger, a, k.State.Chain)
 	return c.Show(Proposal{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("clerk.title"), Back: c.Base() + IssuePath,
 		Bar: ui.Bar{

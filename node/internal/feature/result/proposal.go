@@ -134,9 +134,6 @@ func proposalWarnings(l text.Lang, p proposal.Proposal) (out []string) {
 	if p.Stage == proposal.SentBack {
 		out = append(out, handWords(l, p.BackBy)+": "+p.BackFor)
 	}
-	for _, d := range p.Doubts {
-		out = append(out, l.T("proposal.doubt."+string(d)))
-	}
 	return out
 }
 

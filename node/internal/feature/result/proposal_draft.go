@@ -3,6 +3,7 @@ package result
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"net/url"
@@ -111,7 +112,7 @@ func (x *proposalRequest) save() error {
 	}
 	faults := ui.Overlong(x.Lang, x.draftFields(v)...)
 	if len(faults) == 0 {
-		err = x.saveEdit(e)
+		err = x.saveEdit(desk.Showing(x.Request, x.actor, v), e)
 	}
 	if unfilled, ok := errors.AsType[*proposal.Unfilled](err); ok {
 		x.Unsent.EndUpload(x.Request, true)
@@ -138,7 +139,7 @@ func (x *proposalRequest) save() error {
 }
 
 // saveEdit leaves the form's file unread, so that it stays chosen if something else is wrong.
-func (x *proposalRequest) saveEdit(e proposal.Edit) error {
+func (x *proposalRequest) saveEdit(ctx context.Context, e proposal.Edit) error {
 	if e.File != nil {
 		b, err := x.Parts.Files[0].Peek(proposal.MaxFile)
 		if err != nil {
@@ -146,5 +147,5 @@ func (x *proposalRequest) saveEdit(e proposal.Edit) error {
 		}
 		e.File = &blob.Upload{Name: e.File.Name, Body: bytes.NewReader(b)}
 	}
-	return x.drafts.Save(x.R.Context(), x.actor, x.shown.Chain, e)
+	return x.drafts.Save(ctx, x.actor, x.shown.Chain, e)
 }

@@ -11,6 +11,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/signature"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -71,9 +73,7 @@ func (h *signingPages) list(c *site.Request, a directory.Account) error {
 		return h.export(c, a)
 	}
 	q := c.R.URL.Query()
-	out, err := h.queueOf(c, a, func(it proposal.Item, _ string) bool {
-		return !q.Has("none") && (it.Ticked || q.Has("all") && len(it.Proposal.Doubts) == 0)
-	})
+	out, err := h.queueOf(c, a, asAsked(q))
 	if err != nil {
 		return err
 	}
@@ -174,6 +174,7 @@ func (h *signingPages) export(c *site.Request, a directory.Account) error {
 		}
 		for _, it := range items {
 			line := queueLine(c, it.Case, proposal.Signatory{})
+			h.addWarnings(c, a, it.Case, &line)
 			what := append([]string{line.Draft.Label, line.Note}, line.Warnings...)
 			rows = append(rows, []any{
 				line.Code, line.Applicant, line.Procedure, c.Lang.Time(time.Unix(it.State.Due, 0)),
@@ -200,9 +201,7 @@ func (h *signingPages) link(c *site.Request, a directory.Account, chain digest.D
 	return link
 }
 
-func (h *signingPages) queueOf(
-	c *site.Request, a directory.Account, ticked func(it proposal.Item, choice string) bool,
-) (SignQueue, error) {
+func (h *signingPages) queueOf(c *site.Request, a directory.Account, ticked ticking) (SignQueue, error) {
 	all, err := h.queue.Waiting(a)
 	if err != nil {
 		return SignQueue{}, err
@@ -232,14 +231,17 @@ func (h *signingPages) queueOf(
 	var ready []*proposal.Case
 	for _, it := range items {
 		line := queueLine(c, it.Case, by)
+		warnings := h.addWarnings(c, a, it.Case, &line)
 		if !it.Signable() {
 			out.Others = append(out.Others, line)
 			continue
 		}
-		if line.Ticked = ticked(it, line.Choice); !it.Ticked {
+		it.Ticked = it.Ticked && warned.Reviewed(h.queue.Drafts.Store, a, it.State.Chain, warnings)
+		if !it.Ticked {
 			out.First = cmp.Or(out.First, line.URL)
 		}
-		out.Ready, ready = append(out.Ready, line), append(ready, it.Case)
+		out.addReady(line, it, warnings, ticked)
+		ready = append(ready, it.Case)
 	}
 	if i := choose(c, at(from), out.Ready, ready); i >= 0 {
 		out.Beside = h.draftOf(c, a, out.Ready[i], ready[i], by)
@@ -280,7 +282,7 @@ func (h *signingPages) sign(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	done, stopped := h.queue.Sign(c.R.Context(), a, choices, strings.TrimSpace(v.Get(site.PINControl)))
+	done, stopped := h.queue.Sign(desk.Showing(c, a, v), a, choices, strings.TrimSpace(v.Get(site.PINControl)))
 	answered, stopped := signature.Await(c, stopped, c.Base()+SigningPath, v)
 	if answered {
 		return stopped
@@ -293,7 +295,7 @@ func (h *signingPages) sign(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	out, err := h.queueOf(c, a, func(_ proposal.Item, choice string) bool { return slices.Contains(v["pick"], choice) })
+	out, err := h.queueOf(c, a, asPosted(v))
 	if err != nil {
 		return err
 	}

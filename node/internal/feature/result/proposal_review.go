@@ -3,6 +3,7 @@ package result
 import (
 	"net/url"
 
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/proposal"
@@ -69,8 +70,8 @@ func draftName(k *proposal.Case) string {
 }
 
 func (x *proposalRequest) tick() error {
-	return x.answer("", func(_ url.Values, choice proposal.Choice) error {
-		return x.queue.Tick(x.R.Context(), x.actor, choice)
+	return x.answer("", func(v url.Values, choice proposal.Choice) error {
+		return x.queue.Tick(desk.Showing(x.Request, x.actor, v), x.actor, choice)
 	})
 }
 

@@ -26,6 +26,9 @@ type SignQueue struct {
 	All, None     string // addresses that tick and untick
 	More          string
 	Tabs          []ui.View
+
+	Shown   ui.Warnings // the IDs of those in all lines
+	LeftOut int         // lines with a warning that are not ticked
 }
 
 // doneList says what has become of some dossiers.

@@ -23,7 +23,7 @@ func sampleEntries(s *sampler.Sampler) {
 	}
 	desk.SampleBeside(s, "entry", p)
 	p.Problems = []ui.Problem{{Field: "day", Text: l.T("fault.date")}}
-	p.Fields, p.Warnings = ui.Beside(p.Fields, p.Problems), []string{l.T("entry.changed")}
+	p.Fields, p.Warnings = ui.Beside(p.Fields, p.Problems), []string{l.T("entry.on_paper")}
 	p.Recorded = []ui.Row{{Label: l.T("entry.number"), Value: "125/2026"}}
 	desk.SampleBeside(s, "entry-errors", p)
 }

@@ -48,7 +48,7 @@ func sampleProposals(s *sampler.Sampler) {
 	p := Proposal{
 		Form: ui.Form{Once: "once", Problems: faults}, Bar: sampler.Bar(s, dossier.StatusProcessing, false),
 		Heading: l.T("proposal.draft"),
-		Back:    at, Stage: back, Warnings: []string{l.T("proposal.doubt.person")},
+		Back:    at, Stage: back, Warnings: []string{l.T("warning.draft_person")},
 		PDF: at + "/pdf", Source: at + "/source", Links: []ui.Link{{URL: at, Label: l.T("proposal.queue")}},
 		Forms: []ProposalForm{{
 			Action: at, Fields: ui.Beside(ProposalFields(l, typed, sources), faults),
@@ -88,7 +88,7 @@ func sampleProposals(s *sampler.Sampler) {
 			ui.Link{URL: at, Label: "Quyết định 125/QĐ-UBND"}
 		q.Ready = append(q.Ready, line)
 	}
-	q.Ready[0].Warnings = []string{l.T("proposal.doubt.changed")}
+	q.Ready[0].Warnings = []string{l.T("warning.draft_changed")}
 	q.Ready[0].Shown, q.Beside = true, &QueueDraft{QueueLine: q.Ready[0], Pages: p.Pages, NoDraft: p.NoDraft}
 	s.AddDesk("proposal-queue", q)
 

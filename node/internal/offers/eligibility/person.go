@@ -26,7 +26,7 @@ func PersonIn(a Answers, group string) Person {
 	at := func(id string) string { return a.At(group + "." + id) }
 	return Person{
 		Name: at("name"), Born: at("born"), Phone: at("phone"),
-		Identity: directory.NormalIdentity(cmp.Or(at("paper.number"), at("identity"), at("number"))),
+		Identity: directory.NormalIdentity(cmp.Or(at("paper.number"), at("identity"), at("number"), at("id"))),
 	}
 }
 

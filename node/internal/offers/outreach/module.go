@@ -3,6 +3,7 @@ package outreach
 import (
 	"motcua/directory"
 	"motcua/node/internal/base/module"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/peer"
 	"motcua/node/store"
@@ -15,6 +16,7 @@ func (s *Service) Module() module.Module {
 		Jobs:      s.Jobs,
 		Questions: peer.Topics{TrialTopic: s.ServeTrial()},
 		Tables:    s.tables(),
+		Warnings:  []warning.Check{s.warnOfDeaths},
 	}
 }
 

@@ -59,6 +59,7 @@ type Service struct {
 	acting   sync.Mutex // held from a check to the write that rests on it
 	reading  sync.Mutex // guards finder
 	finder   finder
+	deaths   deaths
 	revision atomic.Uint64 // counts the writes of offers
 	last     atomic.Pointer[Survey]
 	queued   job.Signal

@@ -1,0 +1,147 @@
+package warned
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/warning"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// The kinds, with their facts.
+const (
+	Objection       warning.Kind = "objection"        // the office or body
+	MissingDocument warning.Kind = "missing_document" // its name
+	TwoNames        warning.Kind = "two_names"        // the identity number
+)
+
+type checks struct{ *premises.Premises }
+
+// whileOpen runs a check on the dossiers that may still grant something.
+func whileOpen(check func(warning.Subject) (warning.List, error)) warning.Check {
+	return func(_ context.Context, s warning.Subject) (warning.List, error) {
+		if s.Root == nil || s.Dossier.Ended() || s.Dossier.Outcome == dossier.Rejected {
+			return nil, nil
+		}
+		return check(s)
+	}
+}
+
+// objections finds who has said no, and has not agreed when asked again.
+func (c checks) objections(s warning.Subject) (found warning.List, _ error) {
+	objects := map[string]bool{}
+	note := func(who string, o dossier.Opinion) {
+		if o.Verdict == dossier.Agrees || o.Verdict == dossier.Objects {
+			objects[who] = o.Verdict == dossier.Objects
+		}
+	}
+	for _, child := range slices.Concat(s.Root.Children, s.Dossier.Children) {
+		if child.Question != "" && !child.Void {
+			office, _ := c.Directory.Office(directory.OfficeCode(child.To))
+			note(cmp.Or(office.NameOn(directory.DateOf(premises.Millis(child.At))).VI, child.To), child.Opinion)
+		}
+	}
+	for _, letter := range slices.Concat(s.Root.Referrals, s.Dossier.Referrals) {
+		if letter.Answer.Outcome == 0 && !letter.Void { // a decision is no opinion
+			note(letter.Body, letter.Answer.Opinion)
+		}
+	}
+	for _, who := range slices.Sorted(maps.Keys(objects)) {
+		if objects[who] {
+			found = append(found, warning.New(Objection, who))
+		}
+	}
+	return found, nil
+}
+
+// missingDocuments finds the required documents that have no file, and that no officer has received on paper. Nobody
+// lists the documents of a migrated dossier, or of work that is done at the counter.
+func (c checks) missingDocuments(s warning.Subject) (found warning.List, _ error) {
+	filed := s.Root.Submission
+	p, _ := c.Catalogue.Procedure(s.Root.Procedure, s.Root.ProcVersion)
+	if filed.Earlier != nil || filed.Intake != nil && dossier.AtOnce(p) {
+		return nil, nil
+	}
+	has := map[string]bool{}
+	for _, file := range s.Root.Papers() {
+		has[file.Requirement] = true
+	}
+	for _, paper := range s.Root.Details().Papers {
+		has[paper.Requirement] = true
+	}
+	for _, r := range filed.Filer.Adjust(p).Requirements {
+		if r.Optional || has[r.ID] || r.ID == formRequirement && c.isTyped(p, filed.Answers) {
+			continue
+		}
+		found = append(found, warning.New(MissingDocument, r.Name.VI))
+	}
+	return found, nil
+}
+
+// formRequirement stands for the application form, which complete answers replace.
+const formRequirement = "request"
+
+func (c checks) isTyped(p directory.Procedure, answers []byte) bool {
+	f, err := c.FormOf(p)
+	if err != nil {
+		return false
+	}
+	problems, err := f.Validate(answers)
+	return err == nil && len(problems) == 0 && len(f.Values(answers)) > 0
+}
+
+// twoNames finds the numbers of parties that bear another name, in this dossier or as the applicant of another.
+func (c checks) twoNames(s warning.Subject) (found warning.List, err error) {
+	names := map[string]string{}
+	err = c.Store.View(func(t *store.Tx) (err error) {
+		for _, p := range s.Parties {
+			if p.Name == "" || p.Identity == "" || directory.KindOf(p.Identity) == directory.Business {
+				continue
+			}
+			name := fold.Name(p.Name)
+			first, seen := names[p.Identity]
+			differs := first != name
+			if !seen {
+				names[p.Identity] = name
+				differs, err = namedOtherwise(t, p.Identity, name, s.Root.Chain)
+			}
+			if err != nil {
+				return err
+			}
+			if differs {
+				found = append(found, warning.New(TwoNames, p.Identity))
+			}
+		}
+		return nil
+	})
+	return found, err
+}
+
+// maxCompared bounds the dossiers of one person that are compared, the last changed first.
+const maxCompared = 20
+
+// namedOtherwise compares a folded name with the accepted dossiers of a number. Of those that are returned only the
+// last counts, for people change their names.
+func namedOtherwise(t *store.Tx, identity, name string, own digest.Digest) (bool, error) {
+	rows, err := ledger.RowsOf(t, identity, maxCompared)
+	sawReturned := false
+	for _, r := range rows {
+		status := dossier.Status(r.Status)
+		if r.Chain == own || r.Code == "" || r.Copy || status == dossier.StatusStopped || status.Ended() && sawReturned {
+			continue
+		}
+		if fold.Name(r.Applicant) != name {
+			return true, nil
+		}
+		sawReturned = sawReturned || status.Ended()
+	}
+	return false, err
+}

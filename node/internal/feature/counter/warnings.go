@@ -1,0 +1,36 @@
+package counter
+
+import (
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/counter"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/casework/warning"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/ui"
+)
+
+// warn returns the warnings of the visits. The form is stored only once it has shown them. Missing documents stand in
+// the form's own list of documents, and have their own confirmation.
+func (g *Form) warn(p directory.Procedure, visits ...counter.Visit) ui.Warnings {
+	var all warning.List
+	for _, v := range visits {
+		found := warned.OfSubmission(g.Call.R.Context(), g.reception.Ledger, g.actor, dossier.Submission{
+			Procedure: p.Code, ProcVersion: p.Version, At: g.Call.Now().UnixMilli(),
+			Applicant: v.Applicant, Answers: v.Answers, Intake: &v.Intake,
+		})
+		all = append(all, found.Except(all.IDs())...)
+	}
+	shown := desk.Shown(g.Values)
+	g.shown = &warned.Shown{}
+	if shown.Told {
+		g.shown.IDs = all.IDs()
+	}
+	all = slices.DeleteFunc(all, func(w warning.Warning) bool { return w.Kind == warned.MissingDocument })
+	if shown.Told && !g.Again && len(all.Except(shown.IDs)) > 0 {
+		g.Grew = true
+	}
+	return ui.WarningsOf(g.Lang, all)
+}

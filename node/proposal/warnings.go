@@ -1,0 +1,119 @@
+package proposal
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"motcua/node/act"
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/module"
+	"motcua/node/internal/casework/party"
+	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/casework/warning"
+	"motcua/node/ledger"
+	"motcua/node/result"
+	"motcua/node/store"
+)
+
+// The kinds of warnings. Each other [Doubt] is the kind "draft_DOUBT".
+const (
+	entryChanged  warning.Kind = "entry_changed"
+	entryOfOther  warning.Kind = "entry_person"
+	draftOutdated warning.Kind = "draft_outdated"
+)
+
+// Checks declares the warnings about drafts, and about the files of ministries' registers.
+func (q *Queue) Checks() module.Module {
+	return module.Module{Name: "proposal/checks", Warnings: []warning.Check{warnOfEntry, q.warnOfDraft}}
+}
+
+func heldOf(s warning.Subject) ledger.Held {
+	return ledger.Held{Chain: s.Events, State: *s.Dossier, Root: *s.Root, Plan: *s.Plan}
+}
+
+// warnOfEntry also holds after the decision: the register keeps what was entered.
+func warnOfEntry(_ context.Context, s warning.Subject) (warning.List, error) {
+	if len(s.Events) == 0 {
+		return nil, nil
+	}
+	c := Case{Held: heldOf(s)}
+	if _, entered := dossier.EntryOf(c.State, c.Plan.Register.Step); entered && c.changedSinceEntry() {
+		return warning.List{warning.New(entryChanged)}, nil
+	}
+	return nil, nil
+}
+
+func (q *Queue) warnOfDraft(_ context.Context, s warning.Subject) (warning.List, error) {
+	if len(s.Events) == 0 || s.Root.Code == "" || s.Dossier.Ended() {
+		return nil, nil
+	}
+	h := heldOf(s)
+	err := q.Drafts.Store.View(func(t *store.Tx) (err error) {
+		h.Row, err = t.Rows().Get(h.State.Chain)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	c, err := q.Drafts.caseOf(s.Actor, h)
+	if errors.Is(err, ErrNoDecision) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	it, err := q.itemOf(s.Actor, c)
+	return it.warnings(), err
+}
+
+func (c *Case) warnings() (found warning.List) {
+	p := c.Proposal
+	if p.Stage == Outdated && p.Source != FromRegister && c.changedSinceDraft() {
+		found = append(found, warning.New(draftOutdated))
+	}
+	for _, d := range p.Doubts {
+		kind := warning.Kind(warned.OfDraft + d)
+		switch {
+		case d == OldEntry:
+			kind = entryChanged
+		case d == OtherPerson && p.Source == FromRegister:
+			kind = entryOfOther
+		}
+		found = append(found, warning.New(kind))
+	}
+	return found
+}
+
+func (c *Case) changedSinceDraft() bool {
+	since := c.Chain[min(c.Proposal.Length, len(c.Chain)):]
+	supplements := func(e dossier.Signed) bool { return e.Event.Kind == act.Supplemented }
+	return c.Proposal.Corrections < len(c.Root.Corrections) || slices.ContainsFunc(since, supplements)
+}
+
+// proofreadEntry finds a register's file that names nobody of the dossier. One without readable text passes.
+func (ds *Drafts) proofreadEntry(ctx context.Context, c *Case) ([]Doubt, error) {
+	entered := c.Origin.Entry.File
+	if entered.MediaType != blob.PDF || entered.Size > MaxFile {
+		return nil, nil
+	}
+	file, err := ds.Templates.read(ctx, entered)
+	if err != nil {
+		return nil, err
+	}
+	var words string
+	err = ds.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error {
+		words, _ = result.Words(file)
+		return nil
+	})
+	words = bare(words)
+	has := func(s string) bool { return s != "" && strings.Contains(words, bare(s)) }
+	isNamed := func(p party.Person) bool { return has(p.Name) }
+	if err != nil || words == "" || has(c.Root.Code) || slices.ContainsFunc(party.Of(c.Root.Submission), isNamed) {
+		return nil, err
+	}
+	return []Doubt{OtherPerson}, nil
+}

@@ -1,0 +1,153 @@
+package web
+
+import (
+	"strings"
+	"testing"
+
+	"motcua/node/internal/ui"
+	"motcua/node/office/officetest"
+	"motcua/node/printout"
+)
+
+const (
+	hasDied        = "đã chết, theo một hồ sơ đã được duyệt"
+	warningArrived = "Có cảnh báo phát sinh"
+	anyWarning     = `aria-label="Cảnh báo"`
+)
+
+func (b *browser) takesWhole(person int, procedure string, typed ...string) string {
+	b.t.Helper()
+	return b.takesIn(person, procedure, append(typed, "confirm", "store", "pay-means", "0")...)
+}
+
+// proposesEntry takes a dossier whose result a register issues, and brings it to the signatory.
+func (b *browser) proposesEntry(person int, procedure string, typed ...string) string {
+	b.t.Helper()
+	at := b.takesWhole(person, procedure, typed...)
+	b.records(at, pdf, "61", "25/11/2026").sees()
+	return at
+}
+
+func (b *browser) proposesDeathOf(person int) string {
+	b.t.Helper()
+	return b.proposesEntry(9, "1.000656", "form-deceased.name", "Nguyễn Văn Hải",
+		"form-deceased.paper.kind", "card", "form-deceased.paper.number", numberOf(person))
+}
+
+func (b *browser) approvesAlone(at string) *browser {
+	b.t.Helper()
+	return b.get(at + "/review").fill(queuePage).sees("Đã chấp thuận 1")
+}
+
+func (b *browser) ticksInAll(want int) *browser {
+	b.t.Helper()
+	if got := len(b.get(queuePage + "?all").form(queuePage).values["pick"]); got != want {
+		b.t.Errorf("ticked = %d, want %d: %s", got, want, b.text())
+	}
+	return b
+}
+
+func TestADeathWarnsWhoeverAcceptsSignsOrHandsOver(t *testing.T) {
+	_, b := wardAlone(t)
+	his := b.proposesEntry(1, birthAlone)
+	stale := b.get(his + "/review").fill("/tick").ticksInAll(1).form(queuePage)
+	death := b.proposesDeathOf(1)
+	b.get(his).lacks(anyWarning)
+	b.approvesAlone(death).get(death).lacks(anyWarning)
+	b.ticksInAll(0).sees(hasDied, "chưa được chọn: 1")
+	b.send(stale, "", nil).says(warningArrived, hasDied)
+	for _, page := range []string{"", "/register", "/draft", "/decide", "/review"} {
+		b.get(his + page).sees(hasDied).omits("Cảnh báo khi")
+	}
+	b.fill("/tick").ticksInAll(1).fill(queuePage).sees("Đã chấp thuận 1")
+	b.get(his).sees("Cảnh báo khi ra quyết định", "Đã hiển thị: Nguyễn Văn Hải").omits("Không được hiển thị")
+
+	form := *b.get(returnPath).looksFor(cardOf(1)).sees(hasDied).last()
+	b.send(form, "", nil, ui.ShownField, "", "reason", "Miễn").says(warningArrived)
+	form = *b.last()
+	form.values.Del(ui.ShownField)
+	b.send(form, "", nil).sees().get(his).sees("Cảnh báo khi trả kết quả", "Không được hiển thị")
+
+	b.get(counterPath).enter("identity", cardOf(1)).enter("q", "1.014027").sees(hasDied)
+	pension := b.takesWhole(1, "1.014027")
+	b.get(pension).sees("Cảnh báo khi tiếp nhận").omits("Không được hiển thị")
+	b.get(workList).tickAll("step")
+	b.fill(b.path).sees("Không làm hàng loạt", hasDied)
+}
+
+func TestADeathStopsWarningAfterACorrectionOrAnUndo(t *testing.T) {
+	_, b := wardAlone(t)
+	first, second := b.takesWhole(1, "1.014027"), b.takesWhole(2, "1.014027")
+	death := b.proposesDeathOf(1)
+	b.approvesAlone(death).get(first).sees(hasDied).get(second).omits(hasDied)
+	b.get(death+"/rectify").enter("form-deceased.paper.number", numberOf(2), "reason", "Nhầm số").sees()
+	b.get(first).omits(hasDied).get(second).sees(hasDied)
+	b.get(death+"/undo_decision").fill("/undo_decision", "reason", "Nhầm người").sees()
+	b.get(second).omits(hasDied)
+}
+
+func TestADeathWarnsWithinItsOwnBatch(t *testing.T) {
+	_, b := wardAlone(t)
+	b.proposesDeathOf(1)
+	b.proposesEntry(1, birthAlone)
+	b.ticksInAll(2).fill(queuePage).says("Đã chấp thuận 1", warningArrived, hasDied)
+}
+
+func TestAnObjectionWarnsUntilTheSameBodyAgrees(t *testing.T) {
+	_, b := wardAlone(t)
+	at := b.takesWhole(1, "1.014027")
+	answers := func(body, verdict string) *browser {
+		b.get(at+"/refer").fill("/refer", "body", body, "note", "Xin ý kiến").sees()
+		return b.get(at + "/answer").answersWithFile(verdict).get(at)
+	}
+	const objects = "Bảo hiểm xã hội có ý kiến không đồng ý"
+	answers("Bảo hiểm xã hội", "2").sees(objects)
+	answers("Công an xã", "1").sees(objects)
+	answers("Bảo hiểm xã hội", "1").lacks(anyWarning)
+}
+
+func TestOneNumberUnderTwoNamesWarns(t *testing.T) {
+	_, b := wardAlone(t)
+	first, second := b.takesWhole(1, birthAlone), b.takesWhole(1, guardianCode)
+	renames := func(name string) *browser {
+		return b.get(second+"/rectify").enter("name", name, "reason", "Gõ nhầm").sees()
+	}
+	b.get(first).lacks(anyWarning)
+	renames("Trần Văn Bình").sees("hai họ tên").get(first).sees("hai họ tên")
+	renames("NGUYEN VAN HAI").omits("hai họ tên").get(first).lacks(anyWarning)
+}
+
+func TestARegistersFileOfAStrangerWarns(t *testing.T) {
+	_, b := wardAlone(t)
+	at := b.takesWhole(1, birthAlone, "form-child.name", "Nguyễn Bảo An")
+	enters := func(name string) *browser {
+		return b.records(at, officetest.MustOf(printout.PDF(printout.Sheet{Title: name}, printout.A4)), "9", "25/11/2026")
+	}
+	enters("Lê Thị Khác").sees("Có nhầm tệp không?").ticksInAll(0)
+	enters("NGUYỄN BẢO AN").ticksInAll(1)
+}
+
+func TestAnOrdinaryDossierHasNoWarning(t *testing.T) {
+	_, b := wardAlone(t)
+	const mostUsed = "1.001193 1.000656 1.000894 1.004873 1.004859 1.014027 1.014028 1.001776 1.001699 " +
+		"1.001612 1.013225"
+	for _, procedure := range strings.Fields(mostUsed) {
+		b.get(b.takesWhole(1, procedure)).omits("Cảnh báo khi").lacks(anyWarning)
+	}
+	b.get(b.takesIn(2, "1.013225", "pay-means", "0")).sees("Thiếu giấy tờ bắt buộc", "Cảnh báo khi tiếp nhận")
+}
+
+func TestAnotherDeskIsToldTheWarnings(t *testing.T) {
+	p, b := atCounter(t)
+	p.setLine(commune, true)
+	p.staff("dao", island)
+	dao := p.nodes[island].officer(t, "dao")
+	b.approvesAlone(b.proposesEntry(1, birthAlone))
+	p.carry()
+	shelf := dao.get("/vi/desk/returns").fill("/returns", "code", firstCode, "number", numberOf(1)).sees().path
+	p.carry()
+	dao.get(shelf).lacks(anyWarning)
+	b.approvesAlone(b.proposesEntry(9, "1.000656", "form-deceased_id", numberOf(1)))
+	dao.fill(shelf, "collector", numberOf(1), "reason", "Miễn").says(warningArrived, hasDied)
+	dao.fill(shelf).sees("Đã ghi nhận trả kết quả").get(shelf).sees("Cảnh báo khi trả kết quả")
+}
