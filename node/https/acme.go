@@ -2,21 +2,17 @@ package https
 
 import (
 	"context"
-	"crypto/ecdsa"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
 	"net"
 	"net/http"
-	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
 	"golang.org/x/crypto/acme"
 
-	"motcua/crypto/authority"
 	"motcua/directory/common"
 	"motcua/node/internal/base/httpclient"
 	"motcua/node/internal/provider/probe"
@@ -53,9 +49,9 @@ func (k *Keeper) renewACME(ctx context.Context, a common.ACME) error {
 	return err
 }
 
-// register opens this node's account. Whoever has named the authority has agreed to its terms.
+// register opens the account, unless it is open. Whoever has named the authority has agreed to its terms.
 func (k *Keeper) register(ctx context.Context, a common.ACME) (*acme.Client, error) {
-	key, err := k.accountKey()
+	key, err := k.accountKey(ctx, a)
 	if err != nil {
 		return nil, err
 	}
@@ -94,23 +90,6 @@ func ProbeACME(ctx context.Context, a common.ACME) []probe.Finding {
 		}}
 	}
 	return []probe.Finding{{Check: check, Verdict: probe.Agrees}}
-}
-
-// accountKey reads the key of the account. In place of a missing or damaged one it makes another.
-func (k *Keeper) accountKey() (*ecdsa.PrivateKey, error) {
-	path := filepath.Join(k.cfg.Dir, "account.key")
-	der, _ := os.ReadFile(path)
-	if key, err := x509.ParseECPrivateKey(der); err == nil {
-		return key, nil
-	}
-	key, err := authority.NewKey()
-	if err == nil {
-		der, err = x509.MarshalECPrivateKey(key)
-	}
-	if err == nil {
-		err = k.write(path, der)
-	}
-	return key, err
 }
 
 func (k *Keeper) order(ctx context.Context, c *acme.Client, request []byte) ([][]byte, error) {

@@ -4,6 +4,7 @@ package https
 
 import (
 	"net"
+	"path/filepath"
 	"testing"
 
 	"motcua/directory/common"
@@ -30,4 +31,33 @@ func TestACMERenewsAndTheProvinceStandsInWhileTheLineIsCut(t *testing.T) {
 	s.shown("127.0.0.1", s.settings.Authority)
 	s.on(91, FromProvince, true)
 	s.shown(host, s.settings.Authority)
+}
+
+func TestHostedOfficesShareAnAccountUnlessTheyHaveOne(t *testing.T) {
+	first, second, waiting, older := newSite(t), newSite(t), newSite(t), newSite(t)
+	p := acmetest.Start(t, second.port.Addr().(*net.TCPAddr).Port)
+	a := common.ACME{URL: p.URL, Roots: p.Roots}
+	account := func(s *site) string {
+		c, err := s.register(t.Context(), a)
+		s.must(err)
+		return string(c.KID)
+	}
+	own := account(older)
+	_, err := waiting.accountKey(t.Context(), a) // it has a key, for which the authority has opened no account
+	waiting.must(err)
+	file := filepath.Join(t.TempDir(), "acme.key")
+	for _, s := range []*site{first, second, waiting, older} {
+		s.cfg.Account = file
+	}
+	shared := account(first)
+	if shared == own {
+		t.Fatalf("both accounts are %q", own)
+	}
+	for s, want := range map[*site]string{second: shared, waiting: shared, older: own} {
+		if got := account(s); got != want {
+			t.Errorf("account = %s, want %s", got, want)
+		}
+	}
+	second.settings.ACME = a
+	second.on(0, FromACME, false)
 }

@@ -16,11 +16,13 @@ import (
 	"motcua/directory/gateway"
 )
 
-// Config is what a keeper works with. All fields but File are required.
+// Config is what a keeper works with. All fields but File and Account are required.
 type Config struct {
 	Dir  string // for keys and certificates
 	Host string // of the portal: a name or an IP address
 	File string // PEM with a key and its chain, which somebody else renews
+	// Account is the file with the key of an ACME account that the offices of a host share. It is made if missing.
+	Account string
 	// Settings returns those in force, and a channel that is closed when they may have changed.
 	Settings  func() (common.Settings, <-chan struct{})
 	Province  func(context.Context, gateway.Request) ([]byte, error)

@@ -27,6 +27,7 @@ type HTTPS struct {
 	Problems      []string // why a port could not be had
 	// ACME is an authority in place of the province's choice, or "none". Certificate is https.Config.File.
 	ACME, Certificate string
+	Account           string // see https.Config
 }
 
 // common returns the province's settings with the office's choice of ACME, and when to ask again.
@@ -64,6 +65,7 @@ func (n *folder) openHTTPS(l *link.Link) (*https.Keeper, error) {
 	return https.Open(https.Config{
 		Dir: n.path("https"), Host: host, File: n.cfg.HTTPS.Certificate, Settings: n.common,
 		Province: n.province(l).Ask, Addresses: net.InterfaceAddrs, Now: n.cfg.Now, Log: n.log,
+		Account: n.cfg.HTTPS.Account,
 	})
 }
 
