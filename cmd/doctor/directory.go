@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"slices"
 	"time"
 
 	"motcua/directory/server"
@@ -8,10 +9,10 @@ import (
 
 // Directory judges a server of the directory, and what it knows of the others and of the offices.
 func Directory(s server.Status, now time.Time) []Finding {
-	return append([]Finding{
+	return slices.Concat([]Finding{
 		running(s.Version, s.Started, now), tables(s), address(s), Servers(s), upgrades(s), Edition(s),
 		calendar(s.Calendar), DirectoryBackup(s.Backup, now), logs(s.Nodes, now), offices(s.Nodes),
-	}, contacts(s.NoContact)...)
+	}, hosts(s), backupTargets(s), contacts(s.NoContact))
 }
 
 func tables(s server.Status) Finding {

@@ -69,6 +69,7 @@ func TestWhatIsWrongWithANodeIsNamed(t *testing.T) {
 		"a full backup":          {func(s *server.Status) { s.Backup.FullIn = new(0) }, "backup room", Wrong},
 		"no other server":        {func(s *server.Status) { s.Backup.Alone = true }, "guardian", Doubt},
 		"no backup yet":          {func(s *server.Status) { s.Backup.Until = time.Time{} }, "backup", Doubt},
+		"a target that is down":  {func(s *server.Status) { s.Backup.Problem = "no answer" }, "backup", Doubt},
 		"backup of yesterday": {func(s *server.Status) {
 			s.Backup.Until, s.Backup.Problem = ago(30*time.Hour),
 				"full"
@@ -151,6 +152,8 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 		"a full edition":     {harmed(func(s *directorysrv.Status) { s.EditionSize = s.EditionMost - 1 }), "edition", Doubt},
 		"no backups":         {harmed(func(s *directorysrv.Status) { s.Backup.Folder = "" }), "backup", Doubt},
 		"a failed backup":    {harmed(func(s *directorysrv.Status) { s.Backup.Problem = "no room" }), "backup", Doubt},
+		"a failing target": {harmed(func(s *directorysrv.Status) { s.FailingTargets = []string{"H32"} }),
+			"guardian", Doubt},
 		"an old backup": {harmed(func(s *directorysrv.Status) { s.Backup.Newest = ago(72 * time.Hour) }),
 			"backup", Doubt},
 		"too large for one": {

@@ -168,17 +168,18 @@ func notices(all []server.NoticeStatus, now time.Time) Finding {
 	return Found("notices", Fine, words)
 }
 
-// How old the guardian's copy may be while something is left to copy.
-const (
-	oldBackup    = 24 * time.Hour
-	tooOldBackup = 7 * 24 * time.Hour
-)
+// tooOldBackup is the age from which a backup that fails is an error.
+const tooOldBackup = 7 * 24 * time.Hour
 
 func backup(b guardian.Status, now time.Time) Finding {
 	todo := Say("see manual/province/backup-and-recovery.md; the last attempt: %s",
 		"xem manual/province/backup-and-recovery.md; lần thử gần nhất: %s", orFine(b.Problem))
 	old := now.Sub(latest(b.Until, b.Files))
 	words := Say("at %s, up to %s ago", "lưu tại %s, có dữ liệu đến cách đây %s", b.Guardian, age(old))
+	if b.Problem != "" {
+		words = Say("backups do not reach %s, which has the work up to %s ago",
+			"không gửi được bản sao lưu đến %s; nơi đó có dữ liệu đến cách đây %s", b.Guardian, age(old))
+	}
 	switch {
 	case b.Key == 0:
 		return Found("backup", Doubt,
@@ -190,7 +191,7 @@ func backup(b guardian.Status, now time.Time) Finding {
 		return Found("backup", Doubt, Say("not begun", "chưa bắt đầu"), todo)
 	case b.Problem != "" && old > tooOldBackup:
 		return Found("backup", Wrong, words, todo)
-	case b.Problem != "" && old > oldBackup:
+	case b.Problem != "":
 		return Found("backup", Doubt, words, todo)
 	}
 	return Found("backup", Fine, words)

@@ -1,7 +1,6 @@
 package doctor
 
 import (
-	"slices"
 	"strings"
 
 	"motcua/directory"
@@ -11,16 +10,7 @@ import (
 // Province has a finding for each trouble of a province, with the offices that have it.
 func Province(p health.Province) (out []Finding) {
 	for _, r := range health.Rules {
-		same := func(o health.Rule) bool { return o.Name == r.Name }
-		var who []string
-		if slices.ContainsFunc(p.Directory.Troubles, same) {
-			who = append(who, p.Directory.Server)
-		}
-		for _, o := range p.Offices {
-			if slices.ContainsFunc(o.Troubles, same) {
-				who = append(who, string(o.Code))
-			}
-		}
+		who := p.Where(r, p.Directory.Server, func(o health.Office) string { return string(o.Code) })
 		if len(who) > 0 {
 			out = append(out, Found(r.Name, r.Grade, Say("%s: %s", "%s: %s", someOf(who), r.Words), r.Do))
 		}

@@ -77,6 +77,7 @@ var checksVI = map[string]string{
 	"disk":          "ổ đĩa",
 	"edition":       "ấn bản",
 	"guardian":      "nơi giữ sao lưu",
+	"hosts":         "máy chủ dùng chung",
 	"https":         "HTTPS",
 	"keys":          "khóa",
 	"line":          "đường truyền",

@@ -37,7 +37,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }}: its key is revoked"
-          description: "enrol another machine for the office"
+          description: "restore the office from its backup: motcua node restore, or motcua host replace for a whole host"
+      - alert: MotcuaHostDown
+        expr: motcua_directory_hosts_down > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: a host is down, with all its offices"
+          description: "check its power, its network and the service motcua-host; if it is lost: motcua host replace"
       - alert: MotcuaOfficeAway
         expr: max by (office, name) (motcua_office_up) < 1
         for: 5m
@@ -115,6 +122,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: a server of the directory is unreachable"
           description: "start or replace it; motcua directory status names it"
+      - alert: MotcuaStoreDown
+        expr: motcua_directory_stores_down > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: a store for backups is down"
+          description: "run motcua directory doctor: it names the cause"
+      - alert: MotcuaBackupFails
+        expr: min by (office, name) (motcua_office_backup_fails) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: backups do not reach the backup target"
+          description: "check that the target runs and has space; motcua guardian show lists its offices"
       - alert: MotcuaServerBackupFailed
         expr: motcua_directory_backup_failed > 0
         for: 30m

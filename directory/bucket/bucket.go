@@ -2,6 +2,8 @@
 //
 // It signs in with the keys that it is given, and looks for no others. It follows no redirect. Each request has a
 // deadline. A missing object is [fs.ErrNotExist]; a missing bucket is not.
+//
+// A [Folder] on a second disk serves in the place of a bucket. Either can also keep the directory's own [Backups].
 package bucket
 
 import (

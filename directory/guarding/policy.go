@@ -74,11 +74,17 @@ func (p Policy) Store(name replication.Name) (Store, bool) {
 }
 
 // Store is a bucket of an S3 store. Its Server is https://HOST/BUCKET, with or without a folder after it.
+// Or it is a folder that a server of the directory has mounted: then Server is its full path.
 type Store struct {
 	Name replication.Name `json:"name"` // "s3:" and a word
 	common.Service
 	Region string `json:"region,omitempty"` // empty: the store is asked
+	// Directory has the servers keep the directory's own backup there too.
+	Directory bool `json:"directory,omitempty"`
 }
+
+// IsFolder tells whether the store is a folder.
+func (s Store) IsFolder() bool { return strings.HasPrefix(s.Server, "/") }
 
 // Place is where a store's objects are.
 type Place struct {
@@ -137,18 +143,20 @@ func (p Policy) Validate() error {
 }
 
 func (s Store) validate(others []Store) error {
-	_, err := s.Place()
 	switch {
 	case !storeName.MatchString(string(s.Name)):
 		return errors.New("the name of a store is s3: and up to 32 small letters, digits and hyphens, as in s3:main")
-	case !strings.HasPrefix(s.Secret, common.ReferencePrefix):
+	case !strings.HasPrefix(s.Secret, common.ReferencePrefix) && (!s.IsFolder() || s.Secret != ""):
 		return errors.New(
 			"anybody can read a configuration table: give the keys of a store with motcua guardian store --keys")
 	case strings.Contains(s.Roots, "PRIVATE KEY"):
 		return errors.New("roots: want certificates as PEM, and no key among them")
 	case slices.ContainsFunc(others, func(o Store) bool { return o.Name == s.Name || o.Server == s.Server }):
 		return fmt.Errorf("another store has the name or the address of %s", s.Name)
+	case s.IsFolder():
+		return nil
 	}
+	_, err := s.Place()
 	return err
 }
 

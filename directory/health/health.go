@@ -8,8 +8,8 @@ import (
 	"motcua/directory"
 )
 
-// Protocol is that by which a server of the directory asks a node: the node sends one Pulse, and then a Guarded.
-// Older nodes send only the first, and older servers read only that.
+// Protocol is that by which a server of the directory asks a node: the node sends a Pulse, a Guarded, and whether
+// its backup fails. Older nodes send only the first one or two, and older servers read only those.
 const Protocol = "health/1"
 
 // FormsProtocol carries nothing. A node takes its streams if it reads forms with groups, tables and a first day.
@@ -87,6 +87,8 @@ type Sighting struct {
 	NestedForms bool `json:"nested_forms"`
 	// Backup is nil for a node that has never told it.
 	Backup *Guarded `json:"backup,omitempty"`
+	// BackupFails tells that its last attempt at its backup target has failed.
+	BackupFails bool `json:"backup_fails,omitempty"`
 }
 
 // Office is an office that has a node. It is open, or has closed and still holds dossiers.
@@ -98,6 +100,7 @@ type Office struct {
 	Sighting
 	KeySince time.Time `json:"key_since"`
 	Revoked  bool      `json:"revoked,omitempty"`
+	Host     string    `json:"host,omitempty"` // the name of its machine
 }
 
 // Directory is how the directory is, as one server sees it.
@@ -116,6 +119,10 @@ type Directory struct {
 	// CalendarUntil is the last day of the published calendar; "" for none.
 	CalendarUntil directory.Date `json:"calendar_until"`
 	Backup        Backup         `json:"backup"`
+	// HostsDown are machines with several offices, of which none is reachable.
+	HostsDown []string `json:"hosts_down,omitempty"`
+	// StoresDown are the stores for backups that this server cannot use.
+	StoresDown []string `json:"stores_down,omitempty"`
 }
 
 // Province is all of it at one moment.

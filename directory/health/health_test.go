@@ -46,6 +46,9 @@ func broken(trouble string) Province {
 		"CalendarEnds":       func() { d.CalendarUntil = "2026-12-31" },
 		"OfficeRevoked":      func() { o.Revoked = true },
 		"OfficeAway":         func() { o.Sighting = Sighting{} },
+		"HostDown":           func() { d.HostsDown = []string{"host-1"} },
+		"StoreDown":          func() { d.StoresDown = []string{"s3:main"} },
+		"BackupFails":        func() { o.Backup, o.BackupFails = &Guarded{Guardian: "dir-2"}, true },
 		"OfficeMute":         func() { o.Told = now.Add(-30 * time.Second) },
 		"ClockWrong":         func() { o.Ahead = -700 },
 		"ClockOff":           func() { o.Ahead = 70 },
@@ -131,5 +134,19 @@ func TestEachAlertHasItsRemedy(t *testing.T) {
 	}
 	if len(alerts) < len(Rules) {
 		t.Errorf("found only %d alerts: this test does not read them", len(alerts))
+	}
+}
+
+func TestAHostAndABackupTargetStandForTheirOffices(t *testing.T) {
+	p := broken("BackupFails")
+	p.Offices = append(p.Offices, p.Offices[0],
+		Office{Code: "H32.2", Host: "host-1"}, Office{Code: "H32.3", Host: "host-1"}, Office{Code: "H32.4", Host: "own"})
+	p.Directory.HostsDown = []string{"host-1"}
+	want := map[string][]string{"HostDown": {"host-1"}, "OfficeAway": {"H32.4"}, "BackupFails": {"dir-2"}}
+	for _, r := range Rules {
+		got := p.Judged().Where(r, "dir-1", func(o Office) string { return string(o.Code) })
+		if !slices.Equal(got, want[r.Name]) {
+			t.Errorf("%s at %q, want %q", r.Name, got, want[r.Name])
+		}
 	}
 }

@@ -107,6 +107,12 @@ var Measures = []Measure{
 	{"office_https_late", "1 where that certificate should have been renewed by now.",
 		told(func(x Pulse) float64 { return one(x.HTTPS != nil && x.HTTPS.Late) })},
 	{"office_backup_room_seconds", "Time until its backup fills its quota or its target's disk.", backupRoom},
+	{"directory_hosts_down", "Hosts of which no office is reachable.",
+		ofDirectory(func(d Directory) int { return len(d.HostsDown) })},
+	{"directory_stores_down", "Stores for backups that this server cannot use.",
+		ofDirectory(func(d Directory) int { return len(d.StoresDown) })},
+	{"office_backup_fails", "1 where its last attempt at a backup has failed.",
+		func(_ Province, o *Office) float64 { return onlyIf(o.Up, one(o.FailingTarget() != "")) }},
 }
 
 type number interface {

@@ -40,6 +40,14 @@ var BackupRoomRemedy = both(
 	"enlarge the backup target's disk, raise the quota (motcua guardian limits), "+
 		"or choose another (motcua guardian choose)")
 
+// HostRemedy is what to do about a host that is down.
+var HostRemedy = both("Kiểm tra điện, mạng và dịch vụ motcua-host; nếu máy đã mất: motcua host replace",
+	"check its power, its network and the service motcua-host; if it is lost: motcua host replace")
+
+// TargetRemedy is what to do about a backup target that fails.
+var TargetRemedy = both("Kiểm tra nơi giữ còn chạy và còn chỗ; motcua guardian show cho biết cơ quan nào dùng nó",
+	"check that the target runs and has space; motcua guardian show lists its offices")
+
 // Rules are all there are, the worst first.
 var Rules = []Rule{
 	{"NoMajority", "directory_servers_spare", "<", 0, Wrong, 1,
@@ -54,7 +62,11 @@ var Rules = []Rule{
 		both("Chạy motcua directory doctor ở máy chủ đó", "run motcua directory doctor there: it names the cause")},
 	{"OfficeRevoked", "office_revoked", ">", 0, Wrong, 15,
 		both("Khóa của máy đã bị thu hồi", "its key is revoked"),
-		both("Đăng ký máy khác cho cơ quan", "enrol another machine for the office")},
+		both("Khôi phục cơ quan từ bản sao lưu: motcua node restore, hoặc motcua host replace cho cả máy chủ",
+			"restore the office from its backup: motcua node restore, or motcua host replace for a whole host")},
+	{"HostDown", "directory_hosts_down", ">", 0, Wrong, 5,
+		both("Máy chủ dùng chung mất liên lạc, cùng mọi cơ quan trên đó", "a host is down, with all its offices"),
+		HostRemedy},
 	{"OfficeAway", "office_up", "<", 1, Wrong, 5,
 		both("Mất liên lạc", "its node is unreachable"),
 		both("Gọi cơ quan: kiểm tra điện, máy và đường truyền", "call the office: check power, machine and connection")},
@@ -90,6 +102,11 @@ var Rules = []Rule{
 		both("Có máy chủ danh bạ không trả lời", "a server of the directory is unreachable"),
 		both("Bật hoặc thay máy đó; xem motcua directory status",
 			"start or replace it; motcua directory status names it")},
+	{"StoreDown", "directory_stores_down", ">", 0, Doubt, 5,
+		both("Không dùng được kho sao lưu", "a store for backups is down"),
+		both("Chạy motcua directory doctor để biết nguyên nhân", "run motcua directory doctor: it names the cause")},
+	{"BackupFails", "office_backup_fails", ">", 0, Doubt, 15,
+		both("Không gửi được bản sao lưu đến nơi giữ", "backups do not reach the backup target"), TargetRemedy},
 	{"ServerBackupFailed", "directory_backup_failed", ">", 0, Doubt, 30,
 		both("Không sao lưu được danh bạ", "the directory's backup has failed"),
 		both("Chạy motcua directory doctor ở máy chủ đó", "run motcua directory doctor there: it names the cause")},

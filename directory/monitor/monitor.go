@@ -10,7 +10,9 @@ import (
 	"context"
 	"log/slog"
 	"maps"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"motcua/crypto/job"
@@ -44,6 +46,27 @@ type Monitor struct {
 	made  sync.Once
 	nodes map[directory.OfficeCode]health.Sighting
 	asked time.Time
+
+	failing atomic.Pointer[[]string]
+}
+
+// FailingTargets names the backup targets that failed a node, by the last reports. It asks nobody, and does not wait.
+func (m *Monitor) FailingTargets() []string {
+	if names := m.failing.Load(); names != nil {
+		return slices.Clone(*names)
+	}
+	return nil
+}
+
+func (m *Monitor) noteFailing() {
+	var names []string
+	for _, s := range m.nodes {
+		if name := s.FailingTarget(); name != "" && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	m.failing.Store(&names)
 }
 
 // Jobs look who is there, and keep the sightings in the file.
@@ -79,6 +102,7 @@ func (m *Monitor) sightings(ctx context.Context, fresh time.Duration) map[direct
 		m.askAll(ctx)
 		m.asked = m.Now()
 	}
+	m.noteFailing()
 	return maps.Clone(m.nodes)
 }
 
@@ -158,6 +182,9 @@ func (m *Monitor) ask(ctx context.Context, code directory.OfficeCode, s *health.
 	if s.Backup = nil; st.Receive(&b, health.MaxPulse) == nil {
 		b.Guardian, b.MovingTo = input.Line(b.Guardian), input.Line(b.MovingTo)
 		s.Backup = &b
+	}
+	if st.Receive(&s.BackupFails, health.MaxPulse) != nil {
+		s.BackupFails = false
 	}
 	if restarted || !s.NestedForms {
 		m.askForms(ctx, code, s)

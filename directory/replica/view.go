@@ -170,6 +170,16 @@ func (r *Replica) Node(office directory.OfficeCode) (directory.Node, bool) {
 	return n, ok
 }
 
+// KeysEver counts the keys that an office's nodes have had, with the one in use.
+func (r *Replica) KeysEver(office directory.OfficeCode) (count int) {
+	for _, n := range r.now.Load().e.Nodes {
+		if n.Office == office {
+			count++
+		}
+	}
+	return count
+}
+
 // Retired returns the keys that an office's node had before and has itself put others in the place of, newest first,
 // without those that were revoked since.
 func (r *Replica) Retired(office directory.OfficeCode) (out []replication.Peer) {

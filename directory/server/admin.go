@@ -49,6 +49,10 @@ type Status struct {
 	Fingerprint directory.Fingerprint `json:"fingerprint"`
 	// Backup tells how this server's daily backup stands.
 	Backup health.Backup `json:"backup"`
+	// Stores are those for backups, without the folders of other servers.
+	Stores []StoreStatus `json:"stores,omitempty"`
+	// FailingTargets are the backup targets that failed an office, by the offices' last reports.
+	FailingTargets []string `json:"failingTargets,omitempty"`
 	// Jobs are this server's background jobs, by name.
 	Jobs []job.Status `json:"jobs"`
 }
@@ -203,6 +207,7 @@ func (s *Server) Status() (Status, error) {
 		Fingerprint: s.cfg.Genesis.Charter().Fingerprint(), Addr: s.member.self.Addr, Listen: s.link.Addr().String(),
 		Astray: s.astray(),
 		Line:   s.link.Line(), Started: s.started, Version: s.cfg.Version, Jobs: s.jobs.Status(),
+		Stores: s.custody.watch.status(), FailingTargets: s.monitor.FailingTargets(),
 	}
 	if s.cfg.Backup != nil {
 		out.Backup = s.cfg.Backup()

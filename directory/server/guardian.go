@@ -31,6 +31,7 @@ type custody struct {
 	guardian  *guardian.Guardian
 	stores    *guardian.Stores
 	policy    *guardianPolicy
+	watch     *storeWatch
 	backupKey *guardian.KeyFile
 }
 
@@ -48,7 +49,10 @@ func (s *Server) openCustody() (err error) {
 	if err != nil {
 		return err
 	}
-	c.policy = &guardianPolicy{store: s.store, now: s.cfg.Now, clients: map[guarding.Store]*bucket.Bucket{}}
+	c.policy = &guardianPolicy{
+		store: s.store, dir: s.cfg.Dir, now: s.cfg.Now, clients: map[guarding.Store]*bucket.Bucket{},
+	}
+	c.watch = &storeWatch{policy: c.policy, key: c.backupKey, genesis: s.cfg.Genesis.Digest()}
 	cfg := guardian.Config{
 		Dir: filepath.Join(s.cfg.Dir, guardianFolder), Link: s.link, Resolver: s.roster, Key: c.backupKey,
 		Free: s.cfg.Free, Log: s.log, Limits: c.policy.limits,
@@ -83,8 +87,9 @@ func restoreBackupKey(dir string, g directory.Genesis, key *record.Record) error
 
 // Guarding is what GET /guardian answers.
 type Guarding struct {
-	Key  uint32          `json:"key"` // number of the province's key for backups; 0: it has none
-	Kept []guardian.Kept `json:"kept"`
+	Key    uint32          `json:"key"` // number of the province's key for backups; 0: it has none
+	Kept   []guardian.Kept `json:"kept"`
+	Stores []StoreKept     `json:"stores,omitempty"`
 }
 
 func (s *custody) everEnrolled() (names []replication.Name, err error) {
@@ -102,18 +107,25 @@ func (s *custody) everEnrolled() (names []replication.Name, err error) {
 	return names, err
 }
 
-func (s *custody) guarding(context.Context, struct{}) (g Guarding, err error) {
+func (s *custody) guarding(ctx context.Context, _ struct{}) (g Guarding, err error) {
 	names, err := s.everEnrolled()
 	if err != nil {
 		return g, err
 	}
 	key, _, _ := s.backupKey.Now()
 	kept, err := s.guardian.Kept(names)
-	return Guarding{key.Number, append([]guardian.Kept{}, kept...)}, err
+	if err != nil {
+		return g, err
+	}
+	stores, err := s.storesKept(ctx, struct{}{})
+	return Guarding{key.Number, append([]guardian.Kept{}, kept...), stores}, err
 }
 
 func (s *custody) adminGuardian(mux *http.ServeMux) {
 	mux.HandleFunc("GET /guardian", answer(s.guarding))
+	mux.HandleFunc("POST /guardian/directory", answer(func(ctx context.Context, _ struct{}) (struct{}, error) {
+		return struct{}{}, s.watch.pass(ctx)
+	}))
 	mux.HandleFunc("GET /guardian/stores", answer(s.storesKept))
 	mux.HandleFunc("POST /backup-key", answer(func(_ context.Context, q BackupKeyRequest) (BackupKeyAnswer, error) {
 		newer, err := s.backupKey.TakeBytes(q.Record)

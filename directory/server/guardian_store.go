@@ -2,10 +2,15 @@ package server
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"sync"
 	"time"
 
+	"motcua/crypto/digest"
+	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/directory/bucket"
 	"motcua/directory/guarding"
@@ -23,6 +28,7 @@ const (
 // guardianPolicy reads the province's policy, and makes the clients of its stores.
 type guardianPolicy struct {
 	store *store
+	dir   string // the data folder
 	now   func() time.Time
 
 	mu      sync.Mutex
@@ -57,6 +63,9 @@ func (p *guardianPolicy) bucket(name replication.Name) (guardian.Bucket, error) 
 	if !ok {
 		return nil, fmt.Errorf("the province has no store %q", name)
 	}
+	if s.IsFolder() {
+		return p.folder(s)
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if b := p.clients[s]; b != nil {
@@ -79,7 +88,33 @@ func (p *guardianPolicy) bucket(name replication.Name) (guardian.Bucket, error) 
 	return b, nil
 }
 
-// StoreKept is what an S3 store keeps. GET /guardian/stores answers with one for each.
+// folder opens a store on a disk. A server notes that it has seen the disk, and misses it only then, or when alone.
+func (p *guardianPolicy) folder(s guarding.Store) (guardian.Bucket, error) {
+	f := bucket.Folder(s.Server)
+	note := filepath.Join(p.dir, "store-"+digest.Of([]byte(s.Server)).Short()+".seen")
+	_, unseen := os.Stat(note)
+	switch err := f.Present(); {
+	case unseen != nil && err == nil:
+		return f, disk.WriteFile(note, []byte(s.Server+"\n"))
+	case unseen != nil && errors.Is(err, bucket.ErrUnmarked) && len(p.serverAddrs()) > 1:
+		return nil, guardian.ErrElsewhere
+	default:
+		return f, err
+	}
+}
+
+func (p *guardianPolicy) serverAddrs() (all []string) {
+	p.store.lookOrLog("servers", func(r state.Reader) error {
+		at, err := state.StandingOf(r)
+		for _, m := range at.Members {
+			all = append(all, m.Addr)
+		}
+		return err
+	})
+	return all
+}
+
+// StoreKept is what a store keeps. GET /guardian/stores answers with one for each.
 type StoreKept struct {
 	Name    replication.Name `json:"name"`
 	Kept    []guardian.Kept  `json:"kept"`

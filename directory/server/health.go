@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"math"
+	"net"
 	"net/http"
 	"slices"
+	"strings"
 
 	"motcua/crypto/disk"
 	"motcua/directory"
@@ -26,6 +28,31 @@ func (s Status) Votes() (all, up int) {
 		}
 	}
 	return all, up
+}
+
+// Host is the name or the IP address of the node's machine.
+func (n NodeStatus) Host() string {
+	name, _, _ := net.SplitHostPort(n.Addr)
+	return strings.ToLower(name)
+}
+
+// HostsDown names the machines that have several offices, of which none is connected.
+func (s Status) HostsDown() (down []string) {
+	offices := map[string]int{}
+	up := map[string]bool{}
+	for _, n := range s.Nodes {
+		if n.Revoked == nil && n.Retired == nil && (n.Connected || !n.Closed) {
+			offices[n.Host()]++
+			up[n.Host()] = up[n.Host()] || n.Connected
+		}
+	}
+	for name, count := range offices {
+		if name != "" && count > 1 && !up[name] {
+			down = append(down, name)
+		}
+	}
+	slices.Sort(down)
+	return down
 }
 
 // Health asks all nodes in reach how they are, and judges them and the directory. It needs no majority.
@@ -57,7 +84,7 @@ func (s *Server) Health(ctx context.Context) (health.Province, error) {
 		} else {
 			p.Offices = append(p.Offices, health.Office{
 				Code: o.Code, Name: o.NameOn(today), Phone: o.Phone, Sighting: seen[o.Code],
-				KeySince: *cmp.Or(n.Rotated, &n.Enrolled), Revoked: n.Revoked != nil,
+				KeySince: *cmp.Or(n.Rotated, &n.Enrolled), Revoked: n.Revoked != nil, Host: n.Host(),
 			})
 		}
 	}
@@ -83,7 +110,12 @@ func directoryHealth(st Status, cfg Config) health.Directory {
 	d := health.Directory{
 		Server: st.Name, Version: st.Version, Leader: st.Leader, Applied: st.Applied, Edition: st.Edition,
 		EditionCut: st.EditionCut, EditionFull: float64(st.EditionSize) / float64(st.EditionMost),
-		CalendarUntil: st.Calendar.Until, Backup: st.Backup,
+		CalendarUntil: st.Calendar.Until, Backup: st.Backup, HostsDown: st.HostsDown(),
+	}
+	for _, s := range st.Stores {
+		if s.Problem != "" {
+			d.StoresDown = append(d.StoresDown, string(s.Name))
+		}
 	}
 	d.Voters, d.VotersUp = st.Votes()
 	if cfg.Free == nil {

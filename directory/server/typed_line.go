@@ -17,7 +17,7 @@ import (
 // typedCommands name the requests of the admin handler in the journal; "" is for one that changes nothing. Any other
 // is named by its path, so that no route can be forgotten.
 var typedCommands = map[string]string{
-	"/breach": "", "/tracks/open": "", "/offices/preview": "", "/reform/preview": "",
+	"/breach": "", "/tracks/open": "", "/offices/preview": "", "/reform/preview": "", "/guardian/directory": "",
 
 	"/token": "issue token", "/void": "void token", "/revoke": "revoke key", "/backup-key": "publish key for backups",
 	"/account": "add account", "/account/grants": "change roles", "/account/close": "close or open account",

@@ -43,7 +43,7 @@ func (n *parts) servePulse(ctx context.Context, from link.Caller, st *link.Strea
 	st.SetDeadline(time.Now().Add(pulseTime))
 	b := n.backup.Status()
 	kept := health.Guarded{Guardian: string(b.Guardian), MovingTo: string(b.MovingTo), Bytes: b.Bytes, FullIn: b.FullIn}
-	if err := cmp.Or(st.Send(p), st.Send(kept)); err != nil {
+	if err := cmp.Or(st.Send(p), st.Send(kept), st.Send(b.Problem != "" && b.Key > 0)); err != nil {
 		n.log.Debug("pulse not sent", "peer", from.Peer.Name, "err", err)
 	}
 }

@@ -28,6 +28,9 @@ type storeRequest struct {
 // IsStore tells whether a guardian's name is that of an S3 store.
 func IsStore(name replication.Name) bool { return strings.HasPrefix(string(name), "s3:") }
 
+// ErrElsewhere is the error of a store that only another server reaches. The office goes on to the next server.
+var ErrElsewhere = errors.New("its folder is on another server")
+
 // Route is how a machine reaches guardians.
 type Route struct {
 	Link *link.Link
@@ -132,7 +135,9 @@ func (s *Stores) serve(ctx context.Context, from link.Caller, st *link.Stream) {
 		err = g.reachBucket(ctx, from.Peer.Name) // if this server cannot, the office tries the next
 	}
 	var r Reply
-	if err != nil {
+	if errors.Is(err, ErrElsewhere) {
+		r.No = NotServed
+	} else if err != nil {
 		s.cfg.Log.Error("a store for backups cannot be used", "guardian", q.Store, "peer", from.Peer.Name, "err", err)
 		r.No = Failed
 	}

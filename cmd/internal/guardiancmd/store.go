@@ -22,15 +22,16 @@ import (
 const maxKeys = 1 << 10 // bytes
 
 type storeFlags struct {
-	url, keys, region, roots string
-	remove, unchecked        bool
+	url, keys, region, roots     string
+	remove, unchecked, directory bool
 }
 
 func storeCommand() *cli.Command {
-	c := cli.New("guardian store", "NAME", "add an S3 store as a backup target, change its keys, or remove it",
+	c := cli.New("guardian store", "NAME", "add a bucket or a folder as a backup target, change its keys, or remove it",
 		"motcua guardian store"+onServer+"--url https://s3.example.vn/motcua-backups --keys keys.txt s3:main")
 	var f storeFlags
-	c.Flags.StringVar(&f.url, "url", "", "`URL` of the bucket: https://HOST/BUCKET, or https://HOST/BUCKET/FOLDER")
+	c.Flags.StringVar(&f.url, "url", "", "`URL` of a bucket, https://HOST/BUCKET[/FOLDER], or the path of a folder")
+	c.Flags.BoolVar(&f.directory, "directory", false, "keep the directory's own backup there too, always up to date")
 	c.Flags.StringVar(&f.keys, "keys", "", "`file` with two lines: the access key's id, then its secret")
 	c.Flags.StringVar(&f.region, "region", "", "`region` of the bucket (default: the store is asked)")
 	c.Flags.StringVar(&f.roots, "roots", "", "PEM `file` with the authorities that vouch for the store")
@@ -56,13 +57,17 @@ func (f storeFlags) setStore(ctx context.Context, p *province, name replication.
 	s, known := p.policy.Store(name)
 	url := cmp.Or(strings.TrimRight(strings.TrimSpace(f.url), "/"), s.Server)
 	switch {
-	case url == "" || f.keys == "":
+	case url == "" || f.keys == "" && !strings.HasPrefix(url, "/"):
 		return cli.Usagef("guardian store: give --keys, and --url for a store that is not there yet")
 	case known && url != s.Server:
 		return cli.Usagef("guardian store: the backups in %s are at %s; add the other bucket under another name, "+
 			"and choose that", name, s.Server)
 	}
 	s.Name, s.Server, s.Secret, s.Region = name, url, common.ReferencePrefix, cmp.Or(f.region, s.Region)
+	s.Directory = s.Directory || f.directory
+	if s.IsFolder() {
+		s.Secret = ""
+	}
 	if f.roots != "" {
 		b, err := provincecmd.FileStart(f.roots, directory.MaxAnnex)
 		if err != nil {
@@ -74,6 +79,9 @@ func (f storeFlags) setStore(ctx context.Context, p *province, name replication.
 	p.policy.Stores = append(p.policy.Stores, s)
 	if err := p.policy.Validate(); err != nil {
 		return cli.Usagef("guardian store: %v", err)
+	}
+	if s.IsFolder() {
+		return f.markFolder(p, url)
 	}
 	b, err := provincecmd.FileStart(f.keys, maxKeys)
 	if err != nil { // the error would repeat a key that was typed in the place of the file
@@ -95,6 +103,16 @@ func (f storeFlags) setStore(ctx context.Context, p *province, name replication.
 	}
 	added := &p.policy.Stores[len(p.policy.Stores)-1]
 	return p.tool.Post(ctx, "/secret", gateway.Secret{Server: url, Value: b}, &added.Secret)
+}
+
+func (f storeFlags) markFolder(p *province, dir string) error {
+	if p.tool.Remote || f.keys+f.roots+f.region != "" {
+		return cli.Usagef("guardian store: add a folder on the server that has it, without --keys, --roots and --region")
+	}
+	if err := bucket.Folder(dir).Mark(); err != nil {
+		return fmt.Errorf("guardian store: %s cannot be used: %w; make the folder for the server's user", dir, err)
+	}
+	return nil
 }
 
 func (f storeFlags) removeStore(ctx context.Context, p *province, name replication.Name) error {

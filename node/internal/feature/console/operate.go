@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
-	"slices"
 	"strings"
 	"time"
 
@@ -57,16 +56,7 @@ func provinceHealth(s stewardRequest) error {
 func healthTroubles(s stewardRequest, p health.Province) ui.BoardSection {
 	out := ui.BoardSection{Title: s.Lang.T("centre.todo"), Heads: s.heads("centre.what", "centre.where", "centre.do")}
 	for _, rule := range health.Rules {
-		same := func(r health.Rule) bool { return r.Name == rule.Name }
-		var where []string
-		if slices.ContainsFunc(p.Directory.Troubles, same) {
-			where = append(where, s.Lang.T("centre.directory"))
-		}
-		for _, o := range p.Offices {
-			if slices.ContainsFunc(o.Troubles, same) {
-				where = append(where, s.In(o.Name))
-			}
-		}
+		where := p.Where(rule, s.Lang.T("centre.directory"), func(o health.Office) string { return s.In(o.Name) })
 		if n := len(where); n > 3 {
 			where = append(where[:3], fmt.Sprintf("… (%d)", n))
 		}

@@ -1,0 +1,148 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/job"
+	"motcua/directory"
+	"motcua/directory/bucket"
+	"motcua/directory/guarding"
+	"motcua/directory/state"
+	"motcua/replication"
+	"motcua/replication/guardian"
+)
+
+const (
+	watchEvery = 30 * time.Second
+	// watchShare bounds the cost for a large directory: the pause is so many times the pass, up to watchLatest.
+	watchShare  = 10
+	watchLatest = 10 * time.Minute
+)
+
+// StoreStatus is how a store for backups stood when this server last tried it.
+type StoreStatus struct {
+	Name    replication.Name `json:"name"`
+	Tried   time.Time        `json:"tried"`
+	Problem string           `json:"problem,omitempty"`
+	// Directory tells that the store keeps the directory's backup too.
+	Directory bool `json:"directory,omitempty"`
+}
+
+// storeWatch tries the stores, and keeps the directory's backup up to date in those that are to have it.
+type storeWatch struct {
+	policy  *guardianPolicy
+	key     *guardian.KeyFile
+	genesis digest.Digest
+	last    atomic.Pointer[[]StoreStatus] // so that a store that hangs does not hold up the status
+}
+
+func (w *storeWatch) status() []StoreStatus {
+	last := w.last.Load()
+	if last == nil {
+		return nil
+	}
+	all := slices.Clone(*last)
+	for i, s := range all {
+		if w.policy.now().Sub(s.Tried) > 2*watchLatest {
+			all[i].Problem = "the last attempt hangs"
+		}
+	}
+	return all
+}
+
+func (w *storeWatch) job() job.Job {
+	step := func(ctx context.Context) (time.Duration, error) {
+		begun := time.Now()
+		if err := w.pass(ctx); err != nil {
+			return watchEvery, err
+		}
+		return min(max(watchEvery, watchShare*time.Since(begun)), watchLatest), nil
+	}
+	return job.Job{Name: "guardian/stores", Step: step, Delay: watchEvery}
+}
+
+func (w *storeWatch) pass(ctx context.Context) (failed error) {
+	var all []StoreStatus
+	for _, s := range w.policy.get(true).Stores {
+		err := w.tend(ctx, s)
+		if errors.Is(err, guardian.ErrElsewhere) {
+			continue
+		}
+		v := StoreStatus{Name: s.Name, Tried: w.policy.now(), Directory: s.Directory}
+		if err != nil {
+			v.Problem = err.Error()
+			failed = errors.Join(failed, fmt.Errorf("%s: %w", s.Name, err))
+		}
+		all = append(all, v)
+	}
+	w.last.Store(&all)
+	return failed
+}
+
+func (w *storeWatch) tend(ctx context.Context, s guarding.Store) error {
+	b, err := w.policy.bucket(s.Name)
+	if err != nil {
+		return err
+	}
+	if f, isFolder := b.(bucket.Folder); isFolder {
+		if err := f.Tend(); err != nil {
+			return err
+		}
+	}
+	backups := bucket.Backups{Store: b, Genesis: w.genesis}
+	listing, cancel := context.WithTimeout(ctx, listTime)
+	defer cancel()
+	kept, err := backups.List(listing)
+	if err != nil || !s.Directory {
+		return err
+	}
+	next, err := w.position()
+	switch {
+	case err != nil:
+		return err
+	case len(kept) > 0 && kept[0].Epoch > next.Epoch:
+		return errors.New("it has the backup of a later directory: this server is behind, or was restored elsewhere")
+	case len(kept) > 0 && kept[0].Epoch == next.Epoch && kept[0].Index >= next.Index:
+		return nil
+	}
+	return w.backUp(ctx, backups, next, s)
+}
+
+// position names a backup that begins at this moment. That has at least so much.
+func (w *storeWatch) position() (bucket.Backup, error) {
+	v := bucket.Backup{Index: w.policy.store.cluster.Status().Applied, Day: directory.DateOf(w.policy.now())}
+	err := w.policy.store.look(func(r state.Reader) error {
+		at, err := state.StandingOf(r)
+		v.Epoch = at.Epoch
+		return err
+	})
+	return v, err
+}
+
+func (w *storeWatch) backUp(ctx context.Context, to bucket.Backups, v bucket.Backup, s guarding.Store) error {
+	dir := filepath.Join(w.policy.dir, passingFolder) // a job deletes what a crash leaves there
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	f, err := os.CreateTemp(dir, "directory-")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(f.Name())
+	defer f.Close()
+	from := bucket.Origin{Store: s.Server, Servers: w.policy.serverAddrs(), Made: w.policy.now()}
+	var size int64
+	if err := w.policy.store.cluster.Backup(w.key.Record(), func(n int64) { size = n }, f); err != nil {
+		return err
+	}
+	return to.Add(ctx, v, from, io.NewSectionReader(f, 0, size), size)
+}
