@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"time"
@@ -26,7 +27,9 @@ func nodeEnrolCommand() *cli.Command {
 	dir := c.Flags.String("data", "", "`folder` for the node's data; the questions take that of the service")
 	c.Flags.StringVar(&a.Addr, "addr", "", "`host:port` (UDP) at which other machines reach this node")
 	c.Flags.StringVar(&a.Portal, "portal", "", "`URL` that people type")
-	listen := c.Flags.String("listen", ":0", "UDP `host:port` used for the enrolment itself")
+	var how enrolFlags
+	c.Flags.StringVar(&how.listen, "listen", ":0", "UDP `host:port` used for the enrolment itself")
+	c.Flags.BoolVar(&how.empty, "empty", false, "start without the office's records, even if it has a backup")
 	lang := c.Flags.String("lang", "vi", "`language` of the questions: vi or en")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) (err error) {
 		if *lang != "vi" && *lang != "en" {
@@ -37,7 +40,7 @@ func nodeEnrolCommand() *cli.Command {
 				In: bufio.NewScanner(std.In), Out: std.Out, English: *lang == "en", Local: enrol.LocalAddress,
 			}
 			*dir = filepath.Clean(cmp.Or(*dir, service.NodeFolder()))
-			return enrolByQuestions(ctx, c, v, a, *dir, *listen)
+			return enrolByQuestions(ctx, c, v, a, *dir, how)
 		}
 		*lang = "en" // the flag is for the questions: without them, success and failure are in English
 		if err := cli.RequireData(c.Name, *dir); err != nil {
@@ -49,7 +52,7 @@ func nodeEnrolCommand() *cli.Command {
 		if a.Token, err = enrol.ReadToken(args[0], std.In); err != nil {
 			return err
 		}
-		if err := enrolNode(ctx, a, *dir, *listen); err != nil {
+		if err := enrolNode(ctx, a, *dir, how); err != nil {
 			return err
 		}
 		fmt.Fprintf(std.Out, "This machine is the node of %s now. Start it with: %s\n",
@@ -59,17 +62,31 @@ func nodeEnrolCommand() *cli.Command {
 	return c
 }
 
-func enrolNode(ctx context.Context, a enrol.Answers, dir, listen string) error {
-	conn, err := listenUDP(listen)
-	if err != nil {
+type enrolFlags struct {
+	listen string
+	empty  bool
+}
+
+func enrolNode(ctx context.Context, a enrol.Answers, dir string, how enrolFlags) error {
+	err := server.Restoration{
+		Dir: dir, Token: a.Token, Addr: a.Addr, Portal: a.Portal,
+		Listen: func() (net.PacketConn, error) { return listenUDP(how.listen) },
+	}.EnrolEmpty(ctx, how.empty)
+	b, refused := errors.AsType[*server.BackupError](err)
+	if !refused {
 		return err
 	}
-	return server.Enrol(ctx, server.Enrolment{Dir: dir, Conn: conn, Token: a.Token, Addr: a.Addr, Portal: a.Portal})
+	err = cli.Errorf("the office has a backup at %s, up to %s", b.Target, shortTime(b.Until))
+	if b.Until.IsZero() {
+		err = cli.Errorf("the office may have a backup at %s, which does not answer", b.Target)
+	}
+	return cli.Errorf("%w; restore it with motcua node restore --data %s --from-guardian, "+
+		"or repeat this with --empty to start without its records", err, dir)
 }
 
 // enrolByQuestions also starts the service. Repeated after a failure, it does what is left.
 func enrolByQuestions(
-	ctx context.Context, c *cli.Command, v enrol.Interview, given enrol.Answers, dir, listen string,
+	ctx context.Context, c *cli.Command, v enrol.Interview, given enrol.Answers, dir string, how enrolFlags,
 ) error {
 	if dir == service.NodeFolder() {
 		if err := service.Prepare(ctx); err != nil {
@@ -78,6 +95,9 @@ func enrolByQuestions(
 	}
 	err := forOwner(c, func() error { // the service must own the folder before it starts
 		if server.Enrolled(dir) == nil {
+			if server.Restoring(dir) && !server.HasStore(dir) {
+				return enrolNode(ctx, given, dir, how)
+			}
 			v.Say("Máy này đã được đăng ký.\n", "This machine is enrolled.\n")
 			return nil
 		}
@@ -87,7 +107,7 @@ func enrolByQuestions(
 				"in a script, give --data, --addr and the token's file", err)
 		}
 		v.Say("Đang đăng ký với tỉnh…\n", "Enrolling with the province…\n")
-		if err = enrolNode(ctx, a, dir, listen); err != nil {
+		if err = enrolNode(ctx, a, dir, how); err != nil && !server.Restoring(dir) {
 			v.Say("Chưa đăng ký được. Kiểm tra mạng rồi làm lại, hoặc đọc dòng dưới đây cho CNTT tỉnh.\n",
 				"That has failed. Check the connection and try again, or read the following to province IT.\n")
 		}

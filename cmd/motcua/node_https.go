@@ -47,6 +47,7 @@ func (f httpsFlags) open(log *slog.Logger) (h *server.HTTPS, closeAll func(), er
 	}
 	h = &server.HTTPS{ACME: *f.acme, Certificate: *f.certificate}
 	if *f.hosted != "" {
+		h.Account = host.AccountKey(*f.hosted)
 		h.TLS, h.Redirect, err = host.Browsers(*f.hosted)
 		return h, func() { h.TLS.Close(); h.Redirect.Close() }, err
 	}

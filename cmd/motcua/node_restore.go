@@ -16,9 +16,11 @@ import (
 	"motcua/cmd/internal/guardiancmd"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
+	directorysrv "motcua/directory/server"
 	"motcua/node/drill"
 	"motcua/node/server"
 	"motcua/node/store"
+	"motcua/replication/guardian"
 )
 
 func nodeRestoreCommand() *cli.Command {
@@ -40,17 +42,20 @@ func nodeRestoreCommand() *cli.Command {
 		"restore into a scratch folder, check all and report: on a running node, or with --answer")
 	allPapers := c.Flags.Bool("all-papers", false, "with --verify: fetch every document, not a sample")
 	when := c.Flags.String("at", "", "restore to this `time`, as in \"24/11/2026 16:30\" (default: the newest)")
+	newest := c.Flags.Bool("newest", false, "take the newest backup, even that of a machine that began empty")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
-		at, err := parsePastTime(*when, time.Now())
+		at, err := provincecmd.PastTime(*when, time.Now())
 		switch {
 		case err != nil:
 			return cli.Usagef("node restore: --at: %v", err)
 		case *answer != "" && *when != "":
 			return cli.Usagef("node restore: give --at with --from-guardian; --answer opens what was fetched")
+		case *newest && (*when != "" || !*from):
+			return cli.Usagef("node restore: give --newest with --from-guardian, and without --at")
 		case *verify && (*from || len(args) > 0):
 			return cli.Usagef("node restore: fetch first, then give --verify with --answer")
 		case *verify && *answer != "":
@@ -61,7 +66,7 @@ func nodeRestoreCommand() *cli.Command {
 			return finishRestore(ctx, std, *dir, *answer, *asJSON)
 		case *from && *answer == "" && len(args) <= 1:
 			r := server.Restoration{
-				Dir: *dir, Addr: *addr, Portal: *portal, At: at,
+				Dir: *dir, Addr: *addr, Portal: *portal, At: at, Newest: *newest,
 				Listen: func() (net.PacketConn, error) { return listenUDP(*listen) },
 				Log:    func(err error) { fmt.Fprintf(std.Err, "motcua: %v; trying again\n", err) },
 			}
@@ -95,12 +100,15 @@ func fetchRestore(ctx context.Context, std cli.Stdio, r server.Restoration, args
 	if asJSON {
 		return cli.PrintJSON(std.Out, map[string]any{
 			"guardian": f.Guardian, "until": f.Until, "segments": f.Segments, "files": f.Files, "request": request,
-			"silent": f.Silent,
+			"silent": f.Silent, "passed_over": f.PassedOver,
 		})
 	}
 	for _, name := range f.Silent {
 		fmt.Fprintf(std.Out, "%s could not be asked, and may have a newer backup. "+
 			"To ask again, repeat the command without the token.\n", name)
+	}
+	for _, k := range f.PassedOver {
+		fmt.Fprintf(std.Out, "Passed over: the backup %s. To take it, repeat the command with --at.\n", k)
 	}
 	fmt.Fprintf(std.Out, `Fetched from %s: %d segments up to %s, and %d attachments. All of it is encrypted.
 Bring the file %s to the officials (motcua recovery open), and their answer back:
@@ -143,22 +151,34 @@ func guardianCommands() []*cli.Command {
 }
 
 func guardianListCommand() *cli.Command {
-	return showCommand("guardian list", "/guardian", "list the backups stored here, and how recent each is",
+	return showCommand("guardian list", "/guardian", "list the backups here and in the stores, and how recent each is",
 		"motcua guardian list --data /var/lib/motcua/directory", printGuarding)
 }
 
-func printGuarding(w io.Writer, g server.Guarding) {
+func printGuarding(w io.Writer, g directorysrv.Guarding) {
 	if g.Key == 0 {
 		fmt.Fprintln(w, "The province has no key for backups: nothing is streamed. See motcua recovery init --help.")
 		fmt.Fprintln(w, "If this directory was just restored, make no other key: the first node in reach brings it.")
 	}
+	printKept(w, g.Kept)
+	for _, s := range g.Stores {
+		if s.Problem != "" {
+			fmt.Fprintf(w, "This server cannot list %s: %s\n", s.Name, s.Problem)
+			continue
+		}
+		fmt.Fprintf(w, "%s has the backups of %d offices.\n", s.Name, len(s.Kept))
+		printKept(w, s.Kept)
+	}
+}
+
+func printKept(w io.Writer, all []guardian.Kept) {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	for _, k := range g.Kept {
+	for _, k := range all {
 		until := "nothing yet"
 		if k.Streams > 0 {
 			until = "up to " + k.Until.In(directory.Zone).Format("02/01/2006 15:04")
 		}
-		fmt.Fprintf(t, "%s\t%s\t%d MiB\n", k.Office, until, k.Bytes>>20)
+		fmt.Fprintf(t, "%s\t%s\t%d MiB\t%d streams\n", k.Office, until, k.Bytes>>20, k.Streams)
 	}
 	t.Flush()
 }

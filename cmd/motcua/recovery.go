@@ -12,6 +12,7 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/ceremony"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/hostcmd"
 	"motcua/crypto/disk"
 	"motcua/crypto/record"
 	"motcua/crypto/recovery"
@@ -174,9 +175,9 @@ func recoveryOpenCommand() *cli.Command {
 		"motcua recovery open --request request --machine 9f27bb6d8c76 --answer answer share-1.txt share-4.txt "+
 			"share-5.txt\n"+
 			"motcua recovery open --request request --machine 9f27bb6d8c76 --answer answer - - -     # typed from their sheets")
-	request := c.Flags.String("request", "", "`file` that motcua node restore has written")
+	request := c.Flags.String("request", "", "`file` that motcua node restore or host restore has written")
 	machine := c.Flags.String("machine", "",
-		"the first `digits` of the new machine's key, as motcua key list shows it: "+
+		"the first `digits` of the new machine's key, as motcua key list or host vouch shows them: "+
 			"read them from the directory, not from the request")
 	answer := c.Flags.String("answer", "", "`file` to write, to be brought to the new machine")
 	c.Run = func(_ context.Context, std cli.Stdio, args []string) error {
@@ -186,6 +187,9 @@ func recoveryOpenCommand() *cli.Command {
 		b, err := os.ReadFile(*request)
 		if err != nil {
 			return fmt.Errorf("open backup: %w", err)
+		}
+		if hostcmd.IsRequest(b) {
+			return answerHost(std, b, *machine, *answer, args)
 		}
 		q, err := recovery.ReadRequest(b)
 		if err != nil {
@@ -215,4 +219,38 @@ func recoveryOpenCommand() *cli.Command {
 		return nil
 	}
 	return c
+}
+
+// answerHost opens the key once for all offices of a host.
+func answerHost(std cli.Stdio, request []byte, digits, file string, shareFiles []string) error {
+	all, err := hostcmd.ReadRequest(request)
+	if err != nil {
+		return err
+	}
+	if !strings.EqualFold(digits, all.Digits()) {
+		return errors.New("open backup: the digits are not this request's: do not open it for somebody else; " +
+			"ask for all digits of motcua host vouch")
+	}
+	shares, err := readShares(std, shareFiles)
+	if err != nil {
+		return err
+	}
+	key, err := recovery.Combine(shares)
+	if err != nil {
+		return err
+	}
+	answer, leftOut := all.Answer(key)
+	if answer == nil {
+		return leftOut
+	}
+	if err := disk.WriteFile(file, answer); err != nil {
+		return fmt.Errorf("open backup: %w", err)
+	}
+	fmt.Fprintf(std.Out, "Wrote %s: it opens these backups, each for its own machine alone.\n", file)
+	for _, q := range all {
+		if q.Key == key.Public().ID() {
+			fmt.Fprintf(std.Out, "%-10s  up to %s\n", q.Office, shortTime(time.Unix(q.Until, 0)))
+		}
+	}
+	return leftOut
 }

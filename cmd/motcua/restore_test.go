@@ -47,7 +47,8 @@ func TestRestoreFromTheManual(t *testing.T) {
 	}
 	fine(t, "key", "revoke", "--data", data, "--reason", "cháy trụ sở", "H32.22736")
 	fetch := []string{"node", "restore", "--data", machine, "--from-guardian", "--addr", at(1)}
-	if out := fine(t, append(fetch, token())...); !strings.Contains(out, "All of it is encrypted") {
+	refused(t, "has a backup at dir-1", "node", "enrol", "--data", machine, "--addr", at(1), token())
+	if out := fine(t, fetch...); !strings.Contains(out, "All of it is encrypted") {
 		t.Error(out)
 	}
 	refused(t, "goes back to that time", append(fetch, "--at", "2020-01-01 08:00")...)

@@ -56,6 +56,27 @@ func (c Claim) Restore() error {
 	return nil
 }
 
+// Adopt is [Claim.Restore] for a disk of another machine, on which the owner had another number.
+func (c Claim) Adopt() error {
+	if os.Geteuid() != 0 || c.UID == 0 {
+		return nil
+	}
+	root, err := c.open()
+	if err != nil {
+		return err
+	}
+	defer root.Close()
+	return fs.WalkDir(root.FS(), ".", func(name string, _ fs.DirEntry, err error) error {
+		switch {
+		case name == "lost+found":
+			return fs.SkipDir
+		case err != nil:
+			return err
+		}
+		return root.Lchown(name, c.UID, c.GID)
+	})
+}
+
 // Stray returns the name of a file that root has left in the folder of another user, "" where it finds none.
 func (c Claim) Stray() (found string) {
 	c.eachOfRoot(func(_ *os.Root, name string) error {

@@ -43,6 +43,9 @@ func (s *Streamer) begin(st *state) error {
 	id := s.cfg.Ring.Now()
 	v := guardian.Start{Version: 1, Office: s.cfg.Self, Made: s.cfg.Now().Unix(), Recovery: sealing.ID()}
 	rand.Read(v.Stream[:])
+	if s.beganEmpty() {
+		copy(v.Stream[:], emptyMark)
+	}
 	data := seal.NewKey()
 	done, err := s.rewrites()
 	if err != nil {

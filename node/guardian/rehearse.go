@@ -120,8 +120,15 @@ func (s *Streamer) BeginAnew() { s.anew.Store(true) }
 var ErrTooEarly = errors.New("no backup that is kept goes back to that time; name a later one")
 
 // choose returns the last segment that a guardian has, or the last that was cut by s.At. Number is 0 for none.
-func (s Source) choose(c *guardian.Session) (best guardian.Head, err error) {
+func (s Source) choose(c *guardian.Session) (guardian.Head, error) {
 	heads, _, err := c.Heads(nil)
+	if err != nil {
+		return guardian.Head{}, err
+	}
+	return s.chooseAmong(c, heads)
+}
+
+func (s Source) chooseAmong(c *guardian.Session, heads []guardian.Head) (best guardian.Head, err error) {
 	for _, h := range slices.Backward(heads) {
 		if !s.At.IsZero() && h.Made > s.At.Unix() {
 			if h, err = headAt(c, h, s.At); err != nil {

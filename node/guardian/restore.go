@@ -39,6 +39,8 @@ type Source struct {
 	Blobs     *blob.Store
 	// At is the point in time to restore to; zero for the newest.
 	At time.Time
+	// Newest takes the newest backup even if a machine that began empty has made it: see [ErrBeganEmpty].
+	Newest bool
 	// Progress is told how many bytes of how many are here.
 	Progress func(done, total int64)
 	// Others are machines that may have been guardians. They are asked once, and their silence is not told.
@@ -57,6 +59,8 @@ type Found struct {
 	Files    int                // attachments
 	Request  []byte             // for the officials: see recovery.ReadRequest
 	Silent   []replication.Name // guardians that could not be asked: one of them may have a newer backup
+	// PassedOver are the other backups of the office, newest first.
+	PassedOver []Kept
 }
 
 const recordsFile = "records"
@@ -75,6 +79,7 @@ type answer struct {
 	guardian replication.Name
 	head     guardian.Head // its number is 0 for nothing
 	err      error
+	heads    []guardian.Head // of all its streams
 }
 
 // Fetch fetches the backup of this office, still sealed. It goes on where an earlier call broke off. It takes the
@@ -83,7 +88,8 @@ func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 	var best guardian.Head
 	var holders []replication.Name
 	errs := []error{ErrNoBackup}
-	for i, a := range s.askAll(ctx) {
+	answers := s.askAll(ctx)
+	for i, a := range answers {
 		if a.err != nil && i < len(s.Guardians) {
 			errs, f.Silent = append(errs, fmt.Errorf("%s: %w", a.guardian, a.err)), append(f.Silent, a.guardian)
 		}
@@ -99,6 +105,9 @@ func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 	}
 	if f.Guardian == "" {
 		return f, fmt.Errorf("fetch backup: %w", errors.Join(errs...))
+	}
+	if f.PassedOver, err = s.passOver(keptIn(answers), best); err != nil {
+		return f, fmt.Errorf("fetch backup: %w", err)
 	}
 	if err := os.MkdirAll(s.Dir, 0o700); err != nil {
 		return f, fmt.Errorf("fetch backup: %w", err)
@@ -151,8 +160,12 @@ func (s Source) newest(ctx context.Context, name replication.Name) answer {
 		return answer{guardian: name, err: err}
 	}
 	defer c.Close()
-	h, err := s.choose(c)
-	return answer{name, h, err}
+	heads, _, err := c.Heads(nil)
+	if err != nil {
+		return answer{guardian: name, err: err}
+	}
+	h, err := s.chooseAmong(c, heads)
+	return answer{name, h, err, heads}
 }
 
 // downloadAll fetches some segments and all attachments of a guardian, and notes the attachments that are here.

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -37,6 +38,7 @@ const (
 	restoreFolder = "restore"
 	backupKeyFile = "backup.key"
 	requestFile   = "request"
+	tokenFile     = "token" // its office and its hash
 )
 
 // backups are a node's own backup, and those that it keeps for other offices.
@@ -166,12 +168,20 @@ func (tl *tools) adminBackupKey(w http.ResponseWriter, r *http.Request) {
 }
 
 // ErrRestoring is returned for a folder in which a backup is being restored.
-var ErrRestoring = errors.New("a backup is being restored into it: finish that with motcua node restore --answer")
+var ErrRestoring = errors.New("a backup is being restored into it: finish that with motcua node restore")
+
+// Restoring tells whether a folder waits for its backup, or for the end of its restore.
+func Restoring(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, restoreFolder))
+	return err == nil
+}
+
+// HasStore tells whether a folder holds an office's records.
+func HasStore(dir string) bool { return store.Exists(filepath.Join(dir, storeFolder)) }
 
 // checkRestored refuses to begin anew where a backup is being restored.
 func checkRestored(dir string) error {
-	if _, err := os.Stat(filepath.Join(dir, restoreFolder)); err == nil &&
-		!store.Exists(filepath.Join(dir, storeFolder)) {
+	if Restoring(dir) && !HasStore(dir) {
 		return fmt.Errorf("open node %s: %w", dir, ErrRestoring)
 	}
 	return nil
@@ -186,6 +196,11 @@ type Restoration struct {
 	Addr   string
 	Portal string
 	At     time.Time // the point in time to restore to; zero for the newest
+	Newest bool      // see [guardian.Source]
+	// Lost are offices that were lost together with this one. They are not asked for its backup.
+	Lost []directory.OfficeCode
+	// Attempts is how often it tries; 0 for as long as the context lasts.
+	Attempts int
 	// Progress is told how many bytes of how many are here.
 	Progress func(done, total int64)
 	// Retry is how long it waits after a failure; 0 for 10 seconds. It gives up with the context.
@@ -208,15 +223,15 @@ func (r Restoration) Fetch(ctx context.Context) (f guardian.Found, err error) {
 		return f, fmt.Errorf("restore: %w", err)
 	}
 	defer lock.Close()
-	if store.Exists(filepath.Join(r.Dir, storeFolder)) {
+	if HasStore(r.Dir) {
 		return f, fmt.Errorf(
 			"restore: %s: this node has begun to work already; restore into an empty folder, with a new token", r.Dir)
 	}
-	for {
+	for attempt := 1; ; attempt++ {
 		if f, err = r.fetch(ctx, e, g); err == nil {
 			return f, disk.WriteFile(filepath.Join(r.Dir, restoreFolder, requestFile), f.Request)
 		}
-		if errors.Is(err, guardian.ErrTooEarly) {
+		if errors.Is(err, guardian.ErrTooEarly) || errors.Is(err, guardian.ErrBeganEmpty) || attempt == r.Attempts {
 			return f, err
 		}
 		if r.Log != nil {
@@ -230,13 +245,54 @@ func (r Restoration) Fetch(ctx context.Context) (f guardian.Found, err error) {
 	}
 }
 
+// dropOtherEnrolment lets a folder that waits for its backup take another token: its key may be revoked by now.
+func (r Restoration) dropOtherEnrolment() error {
+	noted, _ := os.ReadFile(filepath.Join(r.Dir, restoreFolder, tokenFile)) // without it, the enrolment stays
+	office, hash, ok := strings.Cut(string(noted), " ")
+	if !ok || office != string(r.Token.Office) || hash == r.Token.Hash().String() || HasStore(r.Dir) {
+		return nil
+	}
+	lock, err := disk.Lock(r.Dir)
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+	if err := os.RemoveAll(filepath.Join(r.Dir, enrolmentFile)); err != nil {
+		return err
+	}
+	return os.RemoveAll(filepath.Join(r.Dir, identityFile))
+}
+
 func (r Restoration) enrol(ctx context.Context) error {
+	if err := r.dropOtherEnrolment(); err != nil {
+		return fmt.Errorf("enrol: %w", err)
+	}
 	if _, err := os.Stat(filepath.Join(r.Dir, enrolmentFile)); err == nil {
 		return nil
 	}
 	if r.Token.Office == "" {
 		return fmt.Errorf("restore %s: it is not enrolled; give the token of the new machine", r.Dir)
 	}
+	if HasStore(r.Dir) {
+		return r.enrolAsItIs(ctx)
+	}
+	// This folder comes first: after a crash, it keeps the node from starting empty.
+	mark := filepath.Join(r.Dir, restoreFolder)
+	if err := os.MkdirAll(mark, 0o700); err != nil {
+		return fmt.Errorf("enrol: %w", err)
+	}
+	note := fmt.Appendf(nil, "%s %s", r.Token.Office, r.Token.Hash())
+	if err := disk.WriteFile(filepath.Join(mark, tokenFile), note); err != nil {
+		return fmt.Errorf("enrol: %w", err)
+	}
+	err := r.enrolAsItIs(ctx)
+	if err != nil && Enrolled(r.Dir) != nil {
+		os.RemoveAll(mark) // if it stays, the next attempt uses it
+	}
+	return err
+}
+
+func (r Restoration) enrolAsItIs(ctx context.Context) error {
 	conn, err := r.Listen()
 	if err != nil {
 		return err
@@ -245,36 +301,44 @@ func (r Restoration) enrol(ctx context.Context) error {
 }
 
 func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis) (f guardian.Found, err error) {
-	id, err := identity.Load(filepath.Join(r.Dir, identityFile))
-	if err != nil {
-		return f, err
-	}
 	known, err := replica.Open(filepath.Join(r.Dir, replicaFolder), g)
 	if err != nil {
 		return f, err
 	}
-	blobs, err := blob.Open(filepath.Join(r.Dir, blobFolder))
+	from, err := r.source(e, known)
 	if err != nil {
 		return f, err
 	}
-	defer blobs.Close()
+	defer from.Link.Close()
+	if from.Blobs, err = blob.Open(filepath.Join(r.Dir, blobFolder)); err != nil {
+		return f, err
+	}
+	defer from.Blobs.Close()
+	return from.Fetch(ctx)
+}
+
+// source leads to all who may have the office's backup. Close its link.
+func (r Restoration) source(e enrolment, known *replica.Replica) (s guardian.Source, err error) {
+	id, err := identity.Load(filepath.Join(r.Dir, identityFile))
+	if err != nil {
+		return s, err
+	}
 	conn, err := r.Listen()
 	if err != nil {
-		return f, err
+		return s, err
 	}
 	self := replication.Name(e.Office)
 	l, err := link.New(link.Config{Name: self, Identity: id, Resolver: known, Conn: conn})
 	if err != nil {
-		return f, err
+		return s, err
 	}
-	defer l.Close()
 	places := &guardianship{folder: &folder{enrolment: e, replica: known, cfg: Config{Now: time.Now}}}
+	lost := func(n replication.Name) bool { return slices.Contains(r.Lost, directory.OfficeCode(n)) }
 	return guardian.Source{
-		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l,
-		Guardians: places.toRestoreFrom(), Others: places.offices(), Via: places.via,
-		Resolver: known, Blobs: blobs,
-		At: r.At, Progress: r.Progress,
-	}.Fetch(ctx)
+		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l, Resolver: known, Via: places.via,
+		Guardians: slices.DeleteFunc(places.toRestoreFrom(), lost), Others: slices.DeleteFunc(places.offices(), lost),
+		At: r.At, Newest: r.Newest, Progress: r.Progress,
+	}, nil
 }
 
 // Restored is what was brought back.
@@ -290,10 +354,13 @@ type Restored struct {
 type RestoredSettings = settingscopy.Back
 
 // FinishRestore opens a backup that was fetched with the officials' answer. Then the node can be served.
+// After a crash it does what is left.
 func FinishRestore(ctx context.Context, dir string, answer []byte, o store.Options) (out Restored, err error) {
 	err = withOpening(dir, o, func(into guardian.Opening, _ *replica.Replica) (err error) {
 		out.Office = directory.OfficeCode(into.Self)
-		if out.Until, err = into.Open(ctx, answer); err != nil {
+		if Restoring(dir) && HasStore(dir) {
+			out.Until = fetchedUntil(dir)
+		} else if out.Until, err = into.Open(ctx, answer); err != nil {
 			return err
 		}
 		if out.Missing, err = afterRestore(ctx, dir, o, out.Until); err != nil {
@@ -306,6 +373,16 @@ func FinishRestore(ctx context.Context, dir string, answer []byte, o store.Optio
 		return os.RemoveAll(into.Dir)
 	})
 	return out, err
+}
+
+// fetchedUntil is zero if a crash has come while what was fetched was being deleted.
+func fetchedUntil(dir string) time.Time {
+	b, _ := os.ReadFile(filepath.Join(dir, restoreFolder, requestFile))
+	q, err := recovery.ReadRequest(b)
+	if err != nil {
+		return time.Time{}
+	}
+	return time.Unix(q.Until, 0)
 }
 
 func restoreSettings(dir string, o store.Options) (*RestoredSettings, error) {

@@ -47,6 +47,10 @@ type Enrolment struct {
 	Server string `json:"server"` // the name at which other machines reach this one
 	Token  string `json:"token"`
 	Portal string `json:"portal"`
+	// Empty starts the office without its records, even if it has a backup.
+	Empty bool `json:"empty,omitempty"`
+	// With are the offices that come to this server together. None of them is asked for a backup.
+	With []directory.OfficeCode `json:"with,omitempty"`
 }
 
 // askTime is for how long a status waits for the offices.
@@ -63,6 +67,8 @@ func (h *Host) Admin() http.Handler {
 	})
 	mux.HandleFunc("GET /offices", h.passOnOffices)
 	mux.HandleFunc("POST /enrol", carryOut(h.enrol))
+	mux.HandleFunc("POST /restore/fetch", answer(h.fetch))
+	mux.HandleFunc("POST /restore/open", answer(h.open))
 	mux.HandleFunc("POST /start", carryOut(h.order("start", h.start)))
 	mux.HandleFunc("POST /stop", carryOut(h.order("stop", h.stop)))
 	mux.HandleFunc("POST /rename", carryOut(h.order("rename", h.rename)))
@@ -70,15 +76,22 @@ func (h *Host) Admin() http.Handler {
 }
 
 func carryOut[Q any](do func(context.Context, Q) error) http.HandlerFunc {
+	return answer(func(ctx context.Context, q Q) (struct{}, error) { return struct{}{}, do(ctx, q) })
+}
+
+func answer[Q, A any](do func(context.Context, Q) (A, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var q Q
+		var a A
 		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&q)
 		if err == nil {
-			err = do(r.Context(), q)
+			a, err = do(r.Context(), q)
 		}
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusConflict)
+			return
 		}
+		json.NewEncoder(w).Encode(a)
 	}
 }
 

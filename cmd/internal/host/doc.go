@@ -6,6 +6,7 @@
 // # The folder
 //
 //	host.json    the server's name, and the offices that a person has stopped
+//	acme.key     the key of the ACME account that the offices share
 //	CODE/        the data folder of an office
 //	run/         sockets, at which the offices take browsers over
 //	programs/    the programs of updates, one copy for all offices (package update)

@@ -1,15 +1,14 @@
 package host
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net"
 	"net/url"
+	"os"
 	"regexp"
-	"strings"
 
 	"motcua/directory"
 	"motcua/node/server"
@@ -35,30 +34,47 @@ func CheckPortal(portal string) error {
 	return nil
 }
 
-// enrol makes an office's folder with "motcua node enrol". A scan starts it once no enrolment is under way.
+// enrol makes an office's folder. A scan starts it once no enrolment is under way.
 func (h *Host) enrol(ctx context.Context, q Enrolment) error {
-	token, err := directory.ParseToken(q.Token)
-	if err = cmp.Or(err, token.Office.Validate(), CheckServer(q.Server)); err != nil {
+	r, err := h.arrival(q)
+	if err != nil || hasArrived(r.Dir) {
 		return err
 	}
-	dir := h.folderOf(token.Office)
-	if _, err := server.PlaceOf(dir); err == nil {
-		return nil
+	err = h.holding(&r, q, func() error { return r.EnrolEmpty(ctx, q.Empty) })
+	if _, refused := errors.AsType[*server.BackupError](err); refused {
+		return fmt.Errorf("%w; restore it with motcua host replace and host restore, "+
+			"or start it without its records with motcua host enrol --empty", err)
 	}
-	place, err := h.reserve(token.Office, q)
 	if err != nil {
 		return err
 	}
-	cmd := h.command(ctx, []string{
-		"node", "enrol", "--data", dir, "--listen", joinAddr(h.ip, 0), "--addr", place.Addr, "--portal", place.Portal, "-",
-	})
-	cmd.Stdin = strings.NewReader(q.Token)
-	said, err := cmd.CombinedOutput()
-	h.release(token.Office)
-	if said = bytes.TrimSpace(said); err != nil && len(said) > 0 {
-		return errors.New(strings.TrimPrefix(string(said), "motcua: "))
+	return os.RemoveAll(reportFile(r.Dir).Path) // of a restore that was given up
+}
+
+// arrival checks an enrolment, and prepares it.
+func (h *Host) arrival(q Enrolment) (server.Restoration, error) {
+	token, err := directory.ParseToken(q.Token)
+	return server.Restoration{
+		Dir: h.folderOf(token.Office), Token: token, Lost: q.With,
+		Listen: func() (net.PacketConn, error) { return net.ListenPacket("udp", joinAddr(h.ip, 0)) },
+	}, cmp.Or(err, token.Office.Validate(), CheckServer(q.Server))
+}
+
+func hasArrived(dir string) bool {
+	_, err := server.PlaceOf(dir)
+	return err == nil && !server.Restoring(dir)
+}
+
+// holding gives an arriving office its place, and reserves that while do runs.
+func (h *Host) holding(r *server.Restoration, q Enrolment, do func() error) error {
+	place, err := h.reserve(r.Token.Office, q)
+	if err != nil {
+		return err
 	}
-	return err
+	defer h.release(r.Token.Office)
+	r.Addr = place.Addr
+	r.Portal = place.Portal
+	return do()
 }
 
 // reserve gives an office its port and its name for the time of its enrolment.

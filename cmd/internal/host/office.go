@@ -85,6 +85,7 @@ func (o *office) prepare(interrupt func(error)) (args []string, again time.Durat
 	h := o.host
 	stamp := stampOf(o.dir)
 	place, err := server.PlaceOf(o.dir)
+	restoring := server.Restoring(o.dir)
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	o.stamp = stamp
@@ -95,6 +96,9 @@ func (o *office) prepare(interrupt func(error)) (args []string, again time.Durat
 	case err != nil:
 		o.set(Waiting, err.Error())
 		return nil, time.Second // a command of root may have yet to give the folder to this user
+	case restoring:
+		o.set(Waiting, "it waits for its backup: see motcua host restore")
+		return nil, time.Second
 	case place.Office != o.code:
 		o.set(Halted, fmt.Sprintf("the folder holds office %s: give the folder that name", place.Office))
 		return nil, 0
@@ -116,6 +120,9 @@ func (o *office) prepare(interrupt func(error)) (args []string, again time.Durat
 func (h *Host) socketsOf(code directory.OfficeCode) string {
 	return filepath.Join(h.cfg.Dir, runFolder, string(code))
 }
+
+// AccountKey returns the file of the host's ACME account, given where an office takes its browsers over.
+func AccountKey(sockets string) string { return filepath.Join(sockets, "..", "..", "acme.key") }
 
 // answers notes that the process is ready. It has stored its portal by then.
 func (o *office) answers(ctx context.Context) {

@@ -3,6 +3,9 @@
 // Three of them bring offices into service. Plan writes a table that says which office runs on which server, and
 // people add the admins' names. Invite turns that table into accounts and tokens, at the directory. Enrol takes the
 // tokens to a server. Invite and enrol can be repeated after any failure, and then do what is left.
+//
+// Three bring a lost host back. Replace issues the tokens of its offices, at the directory. Restore fetches their
+// backups, and opens them with one answer of the officials. Vouch checks the request for that answer at the directory.
 package hostcmd
 
 import "motcua/cmd/internal/cli"
@@ -14,5 +17,6 @@ const Folder = "`folder` with the folders of the offices"
 func Commands() []*cli.Command {
 	return []*cli.Command{
 		planCommand(), inviteCommand(), enrolCommand(), startCommand(), stopCommand(), renameCommand(),
+		replaceCommand(), restoreCommand(), vouchCommand(),
 	}
 }

@@ -91,7 +91,7 @@ func judgeState(s host.Status, o host.Office) []doctor.Finding {
 			doctor.Say("start it: motcua host start --help", "khởi động lại: motcua host start --help"))
 	case o.State == host.Waiting:
 		return found(doctor.Doubt, doctor.Say("%s", "thư mục chưa hoàn chỉnh (%s)", o.Problem),
-			doctor.Say("repeat the enrolment or the move", "làm lại việc đăng ký hoặc di chuyển"))
+			doctor.Say("repeat the enrolment, the restore or the move", "làm lại việc đăng ký, khôi phục hoặc di chuyển"))
 	case o.State == host.Starting && o.Failures == 0:
 		return found(doctor.Doubt, doctor.Say("it is starting", "đang khởi động"), wait)
 	case o.State != host.Running:

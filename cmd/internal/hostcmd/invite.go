@@ -19,6 +19,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/host"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/disk"
 	"motcua/directory"
@@ -40,6 +41,20 @@ const (
 type invitation struct {
 	Server  string    `json:"server"`
 	Offices []invitee `json:"offices"`
+
+	empty bool // see [host.Enrolment]
+}
+
+func (v invitation) codes() (all []directory.OfficeCode) {
+	for _, o := range v.Offices {
+		all = append(all, o.Office)
+	}
+	return all
+}
+
+func (v invitation) enrolment(i int) host.Enrolment {
+	o := v.Offices[i]
+	return host.Enrolment{Server: v.Server, Token: o.Token, Portal: o.Portal, Empty: v.empty, With: v.codes()}
 }
 
 type invitee struct {
@@ -261,7 +276,7 @@ func (v *inviter) issueTokens(ctx context.Context) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(byServer)) {
 		path := filepath.Join(v.out, strings.ReplaceAll(name, ":", "-")+invitationEnd)
-		if err := invitationFile(path).Save(invitation{name, byServer[name]}); err != nil {
+		if err := invitationFile(path).Save(invitation{Server: name, Offices: byServer[name]}); err != nil {
 			return err
 		}
 		fmt.Fprintf(v.std.Out, "%s has the tokens of %d offices, good for a day. On %s, give it to: motcua host enrol\n",
@@ -273,19 +288,30 @@ func (v *inviter) issueTokens(ctx context.Context) error {
 	return nil
 }
 
-// keptTokens are those of an earlier run that are good for an hour more. So are used ones whose machine is trusted:
+// goodTokens are the IDs of those that are good for an hour more. So are used ones whose machine is trusted:
 // its enrolment may have broken off at the last step, and goes on with that token alone.
-func (v *inviter) keptTokens(ctx context.Context) (map[directory.OfficeCode]string, error) {
+func goodTokens(
+	ctx context.Context, tool *admin.Client, trusted func(directory.OfficeCode) bool,
+) (map[string]bool, error) {
 	var all []server.TokenStatus
-	errTokens := v.tool.Get(ctx, "/tokens", &all)
-	files, err := os.ReadDir(v.out)
-	if err = errors.Join(errTokens, err); err != nil {
-		return nil, err
-	}
+	err := tool.Get(ctx, "/tokens", &all)
 	good := map[string]bool{}
 	for _, t := range all {
 		good[t.ID] = t.State == server.TokenOpen && time.Until(t.Expires) > time.Hour ||
-			t.State == server.TokenUsed && v.province.serverOf(t.Office) != ""
+			t.State == server.TokenUsed && trusted(t.Office)
+	}
+	return good, err
+}
+
+// keptTokens are the good ones of an earlier run.
+func (v *inviter) keptTokens(ctx context.Context) (map[directory.OfficeCode]string, error) {
+	good, err := goodTokens(ctx, v.tool, func(code directory.OfficeCode) bool { return v.province.serverOf(code) != "" })
+	if err != nil {
+		return nil, err
+	}
+	files, err := os.ReadDir(v.out)
+	if err != nil {
+		return nil, err
 	}
 	kept := map[directory.OfficeCode]string{}
 	for _, f := range files {

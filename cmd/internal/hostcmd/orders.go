@@ -51,12 +51,18 @@ func hostTool(
 }
 
 func enrolCommand() *cli.Command {
-	return hostTool("host enrol", "INVITATION", "enrol and start the offices of a file of host invite",
-		"invitations/host-1.example.vn.invitation", enrol)
+	var empty bool
+	run := func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
+		return enrol(ctx, std, tool, args, empty)
+	}
+	c := hostTool("host enrol", "INVITATION", "enrol and start the offices of a file of host invite",
+		"invitations/host-1.example.vn.invitation", run)
+	c.Flags.BoolVar(&empty, "empty", false, "start offices without their records, even if they have a backup")
+	return c
 }
 
-func enrol(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
-	var v invitation
+func enrol(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string, empty bool) error {
+	v := invitation{empty: empty}
 	if err := invitationFile(args[0]).Load(&v); err != nil {
 		return err
 	}
@@ -110,16 +116,9 @@ func (v invitation) carryOut(ctx context.Context, std cli.Stdio, tool *admin.Cli
 
 // enrol returns the offices that are enrolled, and why the others are not: each cause once.
 func (v invitation) enrol(ctx context.Context, tool *admin.Client) (done []directory.OfficeCode, refused []string) {
-	errs, turns := make([]error, len(v.Offices)), make(chan struct{}, enrolAtOnce)
-	var work sync.WaitGroup
-	for i, o := range v.Offices {
-		turns <- struct{}{}
-		work.Go(func() {
-			defer func() { <-turns }()
-			errs[i] = tool.Post(ctx, "/enrol", host.Enrolment{Server: v.Server, Token: o.Token, Portal: o.Portal}, nil)
-		})
-	}
-	work.Wait()
+	errs := inTurns(len(v.Offices), enrolAtOnce, func(i int) error {
+		return tool.Post(ctx, "/enrol", v.enrolment(i), nil)
+	})
 	var causes []string
 	by := map[string][]string{}
 	for i, err := range errs {
@@ -135,6 +134,22 @@ func (v invitation) enrol(ctx context.Context, tool *admin.Client) (done []direc
 		refused = append(refused, someOf(by[cause])+": "+cause)
 	}
 	return done, refused
+}
+
+// inTurns calls do with 0 to n-1, some at once, and returns the error of each call.
+func inTurns(n, atOnce int, do func(i int) error) []error {
+	errs := make([]error, n)
+	turns := make(chan struct{}, atOnce)
+	var work sync.WaitGroup
+	for i := range n {
+		turns <- struct{}{}
+		work.Go(func() {
+			defer func() { <-turns }()
+			errs[i] = do(i)
+		})
+	}
+	work.Wait()
+	return errs
 }
 
 // someOf names the first few of many offices.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/cmd/admin"
 	"motcua/cmd/ceremony"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/provincecmd"
@@ -93,49 +94,64 @@ func isEmpty(dir string) bool {
 // takeKeys tries the bucket.
 func (p *Plan) takeKeys(ctx context.Context, file string) error {
 	p.Keys = absolute(file)
-	b, err := provincecmd.FileStart(p.Keys, 1<<10)
-	if err != nil { // the error would repeat a key that was typed in the place of the file
-		return cli.Errorf("that file cannot be read: put the keys into a file, and name that")
-	}
-	keys, err := guarding.ReadKeys(b)
-	if err != nil {
-		return err
-	}
-	store := p.store()
-	if p.Roots != "" {
-		roots, err := provincecmd.FileStart(p.Roots, directory.MaxAnnex)
-		if err != nil {
-			return err
-		}
-		store.Roots = strings.TrimPrefix(string(roots), "\ufeff")
-	}
-	client, err := bucket.Open(store, keys)
+	client, err := p.openBucket()
 	if err != nil {
 		return err
 	}
 	return client.Try(ctx)
 }
 
+func (p Plan) openBucket() (*bucket.Bucket, error) {
+	b, err := provincecmd.FileStart(p.Keys, 1<<10)
+	if err != nil { // the error would repeat a key that was typed in the place of the file
+		return nil, cli.Errorf("that file cannot be read: put the keys into a file, and name that")
+	}
+	keys, err := guarding.ReadKeys(b)
+	if err != nil {
+		return nil, err
+	}
+	store := p.store()
+	if p.Roots != "" {
+		roots, err := provincecmd.FileStart(p.Roots, directory.MaxAnnex)
+		if err != nil {
+			return nil, err
+		}
+		store.Roots = strings.TrimPrefix(string(roots), "\ufeff")
+	}
+	return bucket.Open(store, keys)
+}
+
 // chooseBackups comes before the offices start, so that their first backups go to the right place.
 func (s *setup) chooseBackups(ctx context.Context) error {
+	args := s.terms("--directory", "--url", s.Backups)
 	if isBucket(s.Backups) {
-		args := s.terms("--url", s.Backups, "--keys", filepath.Join(s.Kit, kitBucketKeys))
-		if s.Roots != "" {
-			args = append(args, "--roots", filepath.Join(s.Kit, kitBucketRoots))
-		}
-		if err := s.m.atDirectory(ctx, "guardian store", append(args, storeName)...); err != nil {
-			return err
-		}
-		if err := s.m.atDirectory(ctx, "guardian choose", s.terms("--all", storeName)...); err != nil {
-			return err
-		}
-	} else if err := s.m.atDirectory(ctx, "guardian choose", s.terms("--all", firstServer)...); err != nil {
+		args = append(args, "--keys", filepath.Join(s.Kit, kitBucketKeys))
+	}
+	if s.Roots != "" {
+		args = append(args, "--roots", filepath.Join(s.Kit, kitBucketRoots))
+	}
+	if err := s.m.atDirectory(ctx, "guardian store", append(args, storeName)...); err != nil {
+		return err
+	}
+	if err := s.m.atDirectory(ctx, "guardian choose", s.terms("--all", storeName)...); err != nil {
 		return err
 	}
 	return s.m.atDirectory(ctx, "recovery publish", filepath.Join(s.Kit, kitCeremony, ceremony.KeyFile))
 }
 
+// backUpDirectory does so at once: an office's backup is of use only with a directory that has its key.
+func (m *machine) backUpDirectory(ctx context.Context) error {
+	tool, err := admin.NewClient(m.folder(directoryService))
+	if err != nil {
+		return err
+	}
+	return tool.Post(ctx, "/guardian/directory", struct{}{}, nil)
+}
+
 func (s *setup) awaitBackups(ctx context.Context) error {
+	if err := s.m.backUpDirectory(ctx); err != nil {
+		return err
+	}
 	return s.m.awaitOffices(ctx, s.Invited, func(n node.Status) error {
 		if n.Backup.Until.IsZero() {
 			return cli.Errorf("%s has no backup: see motcua host doctor", n.Office)

@@ -40,7 +40,8 @@ type step struct {
 func setupCommand(run Runner) *cli.Command {
 	c := cli.New("setup", "", "make a real province on this machine; it asks for what the flags leave open",
 		"motcua setup\n"+
-			`motcua setup --offices "Nha Trang, Diên Khánh" --admin "Nguyễn Thị Hoa" --backups /srv/backup/motcua`)
+			`motcua setup --offices "Nha Trang, Diên Khánh" --admin "Nguyễn Thị Hoa" --backups /srv/backup/motcua`+"\n"+
+			"motcua setup --restore motcua-kit")
 	var a answers
 	a.add(c)
 	text := c.Flags.StringVar
@@ -51,10 +52,15 @@ func setupCommand(run Runner) *cli.Command {
 	text(&a.roots, "roots", "", "for a bucket: PEM `file` with the authorities that vouch for it")
 	text(&a.domain, "domain", "", domainHelp)
 	text(&a.kit, "kit", usualKit, "`folder` to make for the recovery kit, best on a USB drive")
+	var back restoreFlags
+	back.add(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		m, err := a.machine(ctx, std, run)
 		if err != nil {
 			return err
+		}
+		if back != (restoreFlags{}) {
+			return back.run(ctx, m, a)
 		}
 		s := &setup{m: m}
 		if err := s.prepare(ctx, a); err != nil {
@@ -154,6 +160,10 @@ func (s *setup) startServers(ctx context.Context) error {
 			return err
 		}
 	}
+	return m.startBoth(ctx)
+}
+
+func (m *machine) startBoth(ctx context.Context) error {
 	if err := m.makeFolder(m.folder(hostService)); err != nil {
 		return err
 	}

@@ -1,0 +1,287 @@
+//go:build e2e && linux
+
+package main
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"html"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	node "motcua/node/server"
+)
+
+const (
+	pilotWard   = "H32.22366"
+	pilotServes = "The servers stop when"
+)
+
+// lostPilot is a pilot that has worked, and is about to be lost.
+type lostPilot struct {
+	t              *testing.T
+	dir, root, kit string
+	base           int
+	stop           func(os.Signal)
+	key, dossier   string
+}
+
+func newLostPilot(t *testing.T, base int, flags ...string) *lostPilot {
+	dir := shortTemp(t)
+	p := &lostPilot{t: t, dir: dir, root: dir + "/m", kit: dir + "/kit", base: base}
+	_, p.stop = runUntil(t, pilotServes, append([]string{
+		"setup", "--lang", "en", "--data", p.root, "--port", itoa(base), "--address", "127.0.0.1", "--admin", "Lê Hoa",
+		"--kit", p.kit, "--offices", pilotWard + ", H32.22651", "--backups", dir + "/disk",
+	}, flags...)...)
+	p.key = firstMatch(t, `motcua_[0-9a-f_]+`, fine(t, "node", "program-key", "--data", p.root+"/host/"+pilotWard,
+		"--name", "t", "--purpose", "t", "--fields", "all", "--roles", "desk", "--personal", "all"))
+	p.dossier = firstMatch(t, pilotWard+`-[0-9-]+`, p.pc("127.0.0.1").ask("/api/v1/dossiers",
+		`{"procedure":"1.004873","channel":"in_person","applicant":{"name":"Trần Văn Bình"}}`))
+	return p
+}
+
+func firstMatch(t *testing.T, pattern, text string) string {
+	t.Helper()
+	m := regexp.MustCompile(pattern).FindStringSubmatch(text)
+	if m == nil {
+		t.Fatalf("no %s in:\n%s", pattern, text)
+	}
+	return m[len(m)-1]
+}
+
+// awaitBackupOf waits until the backup of a folder has all that was done so far.
+func awaitBackupOf(t *testing.T, dir string) {
+	t.Helper()
+	var s node.Status
+	for begun := time.Now(); !s.Backup.Files.After(begun); <-time.After(time.Second) {
+		noError(t, json.Unmarshal([]byte(fine(t, "node", "status", "--json", "--data", dir)), &s))
+		if time.Since(begun) > 5*time.Minute {
+			t.Fatalf("no backup: %+v", s.Backup)
+		}
+	}
+}
+
+// pilotPC is a browser that trusts the kit's authority.
+type pilotPC struct {
+	*lostPilot
+	client       *http.Client
+	portal, page string
+}
+
+// pc waits until the ward has its certificate.
+func (p *lostPilot) pc(address string) *pilotPC {
+	p.t.Helper()
+	root, err := os.ReadFile(p.kit + "/authority.crt")
+	noError(p.t, err)
+	trust := &tls.Config{RootCAs: x509.NewCertPool()}
+	trust.RootCAs.AppendCertsFromPEM(root)
+	jar, _ := cookiejar.New(nil)
+	c := &pilotPC{lostPilot: p, portal: "https://" + address + ":" + itoa(p.base+1)}
+	c.client = &http.Client{Jar: jar, Transport: &http.Transport{TLSClientConfig: trust, DisableKeepAlives: true}}
+	for begun := time.Now(); time.Since(begun) < patience; <-time.After(time.Second) {
+		if _, err = c.client.Head(c.portal + "/vi/"); err == nil {
+			break
+		}
+	}
+	noError(p.t, err)
+	return c
+}
+
+func (c *pilotPC) ask(route, body string) string {
+	c.t.Helper()
+	method := map[bool]string{true: "GET", false: "POST"}[body == ""]
+	q, err := http.NewRequest(method, c.portal+route, strings.NewReader(body))
+	noError(c.t, err)
+	q.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	if strings.HasPrefix(route, "/api/") {
+		q.Header = http.Header{"Authorization": {"Bearer " + c.key}, "Idempotency-Key": {"1"}}
+	}
+	a, err := c.client.Do(q)
+	noError(c.t, err)
+	defer a.Body.Close()
+	b, err := io.ReadAll(a.Body)
+	noError(c.t, err)
+	c.page = string(b)
+	return c.page
+}
+
+// send posts some fields, with the hidden ones of the page.
+func (c *pilotPC) send(route string, typed ...string) string {
+	form := url.Values{}
+	_, main, _ := strings.Cut(c.page, "<main")
+	for _, m := range regexp.MustCompile(`type="hidden" name="(.*?)" value="(.*?)"`).FindAllStringSubmatch(main, -1) {
+		form.Set(m[1], html.UnescapeString(m[2]))
+	}
+	for pair := range slices.Chunk(typed, 2) {
+		form.Set(pair[0], pair[1])
+	}
+	return c.ask(route, form.Encode())
+}
+
+func (c *pilotPC) signIn(login, password string) *pilotPC {
+	c.t.Helper()
+	c.ask("/vi/desk/sign-in", "")
+	firstMatch(c.t, "Đăng xuất", c.send("/vi/desk/sign-in", "login", login, "password", password))
+	return c
+}
+
+func (p *lostPilot) hire(login, role string) (password string) {
+	code, out, errs := typed(p.t, "account", "add", "--data", p.root+"/directory", "--office", pilotWard,
+		"--role", role, "--name", "Đỗ Thu", login)
+	if code != 0 {
+		p.t.Fatal(errs)
+	}
+	return strings.Fields(out)[0]
+}
+
+func (p *lostPilot) hasItsDossier(address string) {
+	p.t.Helper()
+	firstMatch(p.t, `"`+p.dossier+`"`, p.pc(address).ask("/api/v1/dossiers/"+p.dossier+"/state", ""))
+}
+
+func (p *lostPilot) restoring(flags ...string) []string {
+	return append([]string{"setup", "--lang", "en", "--data", p.root, "--restore", p.kit}, flags...)
+}
+
+func (p *lostPilot) burn() {
+	p.stop(os.Interrupt)
+	noError(p.t, os.RemoveAll(p.root))
+}
+
+func TestALostPilotComesBackFromItsDisk(t *testing.T) {
+	t.Parallel()
+	const screen, password = "/vi/desk/certify", "một mật khẩu rất dài 2026"
+	p := newLostPilot(t, freePorts(t))
+	data, disk := p.root+"/directory", p.dir+"/disk"
+	p.pc("127.0.0.1").signIn("minh", p.hire("minh", "signatory"))
+	first := p.hire("thu", "desk")
+	clerk := p.pc("127.0.0.1").signIn("thu", first)
+	clerk.send("/vi/desk/account/password", "old", first, "new", password, "again", password)
+	entry := []string{
+		"identity", "056080000002", "name", "Lê Văn Ba", "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "1",
+		"copies-last", "7430", "series", "AA/26", "number", "1",
+	}
+	clerk.ask(screen, "")
+	clerk.send(screen, entry...)
+	firstMatch(t, "số 7431", clerk.send(screen, entry...))
+	late := p.hire("lan", "desk") // only the directory knows her
+	awaitBackupOf(t, p.root+"/host/"+pilotWard)
+	awaitBackupOf(t, p.root+"/host/"+pilotWard) // a whole round, which is longer than the directory's
+	firstMatch(t, "s3:main has the backups of 2 offices", fine(t, "guardian", "list", "--data", data))
+	refused(t, "has data already", p.restoring()...)
+	refused(t, "still answers", p.restoring("--data", p.dir+"/second")...)
+
+	awaitWords(t, "s3:main has the directory", "directory", "doctor", "--data", data)
+	noError(t, os.Rename(disk, disk+".away"))
+	fine(t, "host", "stop", "--data", p.root+"/host", pilotWard) // so that it tries its target at once
+	fine(t, "host", "start", "--data", p.root+"/host", pilotWard)
+	awaitWords(t, "backups do not reach s3:main", "host", "doctor", "--data", p.root+"/host")
+	awaitWords(t, "s3:main is down", "directory", "doctor", "--data", data)
+	awaitWords(t, "s3:main: backups do not reach", "province", "status", "--data", data)
+	p.burn()
+	refused(t, "mount the disk", p.restoring()...)
+	refused(t, "put them there", p.restoring("--backups", disk+".away")...)
+	refused(t, "not a whole recovery kit", p.restoring("--restore", p.dir)...)
+	noError(t, os.RemoveAll(disk), os.Rename(disk+".away", disk))
+
+	for _, words := range []string{"backup is of", "[3/3]", "is fetched", "is back as of"} {
+		_, stop := runUntil(t, words, p.restoring("--address", "127.0.0.2")...)
+		stop(os.Kill)
+	}
+	for _, flags := range [][]string{{"--address", "127.0.0.2"}, nil} { // then it is lost again, and the kit is outdated
+		var said string
+		said, p.stop = runUntil(t, pilotServes, p.restoring(flags...)...)
+		t.Log(said)
+		firstMatch(t, "H32.22651 is back as of", said)
+		p.hasItsDossier("127.0.0.2")
+		p.pc("127.0.0.2").signIn("lan", late)
+		firstMatch(t, "Lê Văn Ba", p.pc("127.0.0.2").signIn("thu", password).ask("/api/v1/certifications?q=7431", ""))
+		p.burn()
+	}
+}
+
+func TestALostPilotComesBackFromItsBucket(t *testing.T) {
+	t.Parallel()
+	base := freePorts(t)
+	_, store := startS3(t, base+10)
+	keys := writeText(t, shortTemp(t), "keys", storeID+"\n"+storeSecret+"\n")
+	p := newLostPilot(t, base, "--backups", store+"/backups/pilot", "--keys", keys)
+	awaitBackupOf(t, p.root+"/host/"+pilotWard)
+	p.burn()
+	noError(t, os.Remove(keys))
+	runUntil(t, pilotServes, p.restoring()...)
+	p.hasItsDossier("127.0.0.1")
+}
+
+// The host is first started empty by mistake, and then restored to the time before that.
+func TestALostHostComesBackWithOneAnswer(t *testing.T) {
+	t.Parallel()
+	p := newLostPilot(t, freePorts(t))
+	data, request, answer := p.root+"/directory", p.dir+"/request", p.dir+"/answer"
+	replace := func(lost, by string) []string {
+		return []string{"host", "replace", "--data", data, "--reason", "fire", "--out", p.dir + "/" + by, "--by", by, lost}
+	}
+	serve := func(t *testing.T, dir, ip string) {
+		background(t, "host", "serve", "--data", dir, "--listen", ip+":"+itoa(p.base+2), "--https", ip+":"+itoa(p.base+1))
+	}
+	refused(t, "still runs", replace("127.0.0.1", "127.0.0.2")...)
+	refused(t, "no office is at", replace("127.0.0.9", "127.0.0.2")...)
+	awaitBackupOf(t, p.root+"/host/"+pilotWard)
+	p.stop(os.Interrupt)
+	noError(t, os.RemoveAll(p.root+"/host"))
+	lostAt := time.Now().Format(time.RFC3339)
+	runUntil(t, pilotServes, "setup", "serve", "--lang", "en", "--data", p.root)
+	fine(t, "directory", "wait", "--data", data)
+	awaitWords(t, "127.0.0.1: a host is down", "province", "status", "--data", data)
+	awaitWords(t, "down, with all offices: 127.0.0.1", "directory", "doctor", "--data", data)
+
+	fine(t, replace("127.0.0.1", "127.0.0.2")...)
+	t.Run("empty", func(t *testing.T) {
+		dir, invitation := p.dir+"/h2", p.dir+"/127.0.0.2"
+		serve(t, dir, "127.0.0.2")
+		refused(t, "has a backup at s3:main", "host", "enrol", "--data", dir, invitation)
+		firstMatch(t, "0 of 2 offices run", fine(t, "host", "status", "--data", dir))
+		noError(t, os.Remove(invitation)) // the next one revokes the keys that wait here
+		awaitWords(t, "tokens of 2 offices", replace("127.0.0.2", "127.0.0.2")...)
+		fine(t, "host", "enrol", "--data", dir, "--empty", invitation)
+		awaitWords(t, "at s3:main, up to", "node", "status", "--data", dir+"/"+pilotWard)
+		refused(t, "has begun to work here", "host", "restore", "--data", dir, "--request", request, invitation)
+	})
+
+	awaitWords(t, "tokens of 2 offices", replace("127.0.0.2", "127.0.0.3")...)
+	serve(t, p.dir+"/h3", "127.0.0.3")
+	restore := func(args ...string) []string {
+		return append([]string{"host", "restore", "--data", p.dir + "/h3", "--request", request}, args...)
+	}
+	invitation := p.dir + "/127.0.0.3"
+	refused(t, "of a machine that began empty", restore(invitation)...)
+	fine(t, restore("--newest", invitation)...)
+	firstMatch(t, pilotWard+": passed over the backup at s3:main", fine(t, restore("--at", lostAt, invitation)...))
+	fine(t, replace("127.0.0.2", "127.0.0.3")...) // it revokes nothing more
+	refused(t, "neither an invitation nor", restore(request)...)
+	digits := firstMatch(t, `--machine (\w+)`, fine(t, "host", "vouch", "--data", data, request))
+	shares, _ := filepath.Glob(p.kit + "/ceremony/share-[135].txt")
+	open := func(digits string) []string {
+		return append([]string{"recovery", "open", "--request", request, "--answer", answer, "--machine", digits}, shares...)
+	}
+	refused(t, "do not open it for somebody else", open("00000000000000000000")...)
+	fine(t, open(digits)...)
+	for range 2 {
+		said := fine(t, restore(answer)...)
+		t.Log(said)
+		firstMatch(t, "(?s)"+pilotWard+" is back as of.*2 of 2 offices run", said)
+	}
+	p.hasItsDossier("127.0.0.3")
+	fine(t, "key", "revoke", "--data", data, "--reason", "theft", pilotWard)
+	refused(t, "do not answer", "host", "vouch", "--data", data, request)
+}
