@@ -73,11 +73,11 @@ func (w *storeWatch) job() job.Job {
 func (w *storeWatch) pass(ctx context.Context) (failed error) {
 	var all []StoreStatus
 	for _, s := range w.policy.get(true).Stores {
+		v := StoreStatus{Name: s.Name, Tried: w.policy.now(), Directory: s.Directory}
 		err := w.tend(ctx, s)
 		if errors.Is(err, guardian.ErrElsewhere) {
 			continue
 		}
-		v := StoreStatus{Name: s.Name, Tried: w.policy.now(), Directory: s.Directory}
 		if err != nil {
 			v.Problem = err.Error()
 			failed = errors.Join(failed, fmt.Errorf("%s: %w", s.Name, err))
