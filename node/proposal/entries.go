@@ -127,6 +127,7 @@ func (ds *Drafts) facts(c *Case) resultdoc.Facts {
 	return resultdoc.Facts{
 		Answers: ds.Templates.said(c.Root, c.Plan.Procedure), Today: ds.Today(),
 		Name: who.Name, Identity: text.VI.Identity(who.Identity), Address: who.Address,
+		Rate: ds.allowance(c).RateOn(ds.Today()),
 	}
 }
 
@@ -246,7 +247,7 @@ func (ds *Drafts) Departures(c *Case) (out []Entry) {
 		return nil
 	}
 	for _, e := range ds.newFiller(c, p.Content).order {
-		if e.Taken != "" && e.Value != e.Taken && e.Kind != resultdoc.Bases {
+		if e.Taken != "" && e.Value != e.Taken && e.Kind != resultdoc.Bases && e.ID != resultdoc.AmountField {
 			out = append(out, *e)
 		}
 	}

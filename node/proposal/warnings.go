@@ -28,7 +28,8 @@ const (
 
 // Checks declares the warnings about drafts, and about the files of ministries' registers.
 func (q *Queue) Checks() module.Module {
-	return module.Module{Name: "proposal/checks", Warnings: []warning.Check{warnOfEntry, q.warnOfDraft}}
+	checks := []warning.Check{warnOfEntry, q.warnOfDraft, q.warnOfAllowance}
+	return module.Module{Name: "proposal/checks", Warnings: checks}
 }
 
 func heldOf(s warning.Subject) ledger.Held {

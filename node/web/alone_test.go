@@ -88,3 +88,17 @@ func TestAPermitsSupplementHasTheDaysOfItsDecree(t *testing.T) {
 	b.get(b.takesIn(1, "1.013225", "confirm", "store", "pay-means", "0")+"/ask").holds("until", "27/11/2026")
 	b.get(b.takesIn(2, "1.010775", "confirm", "store")+"/ask").holds("until", "04/12/2026")
 }
+
+func TestAPensionOutsideItsRuleWarns(t *testing.T) {
+	_, b := wardAlone(t)
+	propose := func(person int, born string, typed ...string) *browser {
+		at := b.takesIn(person, "1.014027", "confirm", "store")
+		b.get(at+"/draft").holds("field-amount", "540.000").proposes("", nil, append(typed,
+			"field-request", "grant", "field-born", born, "field-sex", "male", "field-residence", "xã Diên Khánh",
+			"field-group", "Từ đủ 75 tuổi", "field-month", "11/2026", "field-collector", "self",
+			"field-payout", "cash", "field-proposer", "Trưởng phòng")...)
+		return b.get(queuePage)
+	}
+	propose(1, "02/02/1945").sees("1 hồ sơ chờ ký").omits("chưa đủ 75", "khác mức")
+	propose(2, "15/03/1985", "field-amount", "5.400.000").sees("sinh năm 1985, chưa đủ 75", "khác mức")
+}

@@ -1,7 +1,7 @@
 // Package subjects finds dossiers by all whom their forms name, and by their numbers in ministries' registers.
 //
-// The index follows the store's feed, so it also covers inherited dossiers and those of earlier releases. It holds only
-// hashes, and a search reads each dossier that it points to: a name that was corrected is not found.
+// The index follows the store's feed, so it also covers inherited dossiers and those of earlier releases. It holds
+// only hashes, and a search reads each dossier that it points to: a name that was corrected is not found.
 package subjects
 
 import (

@@ -1,0 +1,54 @@
+package proposal
+
+import (
+	"context"
+	"strconv"
+
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/internal/casework/warning"
+	"motcua/node/text"
+)
+
+// The warnings about an allowance.
+const (
+	tooYoung warning.Kind = "too_young"
+	offRate  warning.Kind = "off_rate"
+)
+
+// allowance is that of today: a rate may have changed since the dossier was accepted.
+func (ds *Drafts) allowance(c *Case) resultdoc.Allowance {
+	return resultdoc.On(ds.Catalogue, ds.Today()).AllowanceFor(c.Plan.Procedure.Code)
+}
+
+// warnOfAllowance reads the draft, and without one the form. It is silent once the dossier is decided.
+func (q *Queue) warnOfAllowance(_ context.Context, s warning.Subject) (warning.List, error) {
+	if s.Dossier == nil || s.Root == nil || s.Plan == nil || s.Dossier.Ended() || s.Dossier.Outcome != 0 {
+		return nil, nil
+	}
+	ds, c := q.Drafts, &Case{Held: heldOf(s)}
+	if a := ds.allowance(c); a.Ages == nil && a.Rates == nil {
+		return nil, nil
+	}
+	if err := ds.readProposal(c); err != nil {
+		return nil, err
+	}
+	c.document, _ = resultdoc.On(ds.Catalogue, ds.Today()).For(c.Plan.Procedure.Code)
+	return ds.allowanceWarnings(c, c.Proposal.Content), nil
+}
+
+func (ds *Drafts) allowanceWarnings(c *Case, in Content) (found warning.List) {
+	if in.Outcome == dossier.Rejected {
+		return nil
+	}
+	a, facts := ds.allowance(c), ds.facts(c)
+	entries := c.document.Entries(facts, in.Typed.Values())
+	if bornIn, years, young := a.TooYoung(entries, facts.Today); young {
+		found = append(found, warning.New(tooYoung, strconv.Itoa(bornIn), strconv.Itoa(years)))
+	}
+	if amount, off := a.OffRate(entries, facts.Today); off {
+		rate := facts.Rate
+		found = append(found, warning.New(offRate, text.VI.Money(amount), text.VI.Money(rate.Amount), rate.Basis))
+	}
+	return found
+}
