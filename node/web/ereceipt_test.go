@@ -64,6 +64,9 @@ func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
 	holds(guest, "/vi/receipts/"+code+"/pdf?paper=80", "%PDF", ".pdf")
 
 	xa.get("/vi/desk").link("/desk/cash").fill("/cash", "counted", "8.000", "to", "Thủ quỹ").says("không khớp")
+	if to := xa.form("/cash").values.Get("to"); to != "Thủ quỹ" {
+		t.Errorf("recipient after a refusal = %q", to)
+	}
 	closing := xa.fill("/cash", "counted", "", "note-5000", "1", "note-2000", "2").sees("Chín nghìn đồng").path
 	p.nodes[commune].officer(t, "quy").get(closing).fill(closing, "counted", "9000").sees("Đã xác nhận nhận tiền")
 	holds(xa, closing+"/pdf", "%PDF", ".pdf")

@@ -36,19 +36,25 @@ func (h *takingsPages) takings(c *site.Request, a directory.Account) error {
 	return h.show(c, a, c.R.URL.Query(), nil)
 }
 
+// lastDayControl stands for "to" beside the form of a closing, which has a field of that name.
+const lastDayControl = "until"
+
 // show takes an address, or the form of a closing with what was refused of it.
 func (h *takingsPages) show(c *site.Request, a directory.Account, q url.Values, refused []ui.Problem) error {
-	if q.Has("day") {
-		q.Set("from", q.Get("day"))
-		q.Set("to", q.Get("day"))
+	days := url.Values{
+		"from": {cmp.Or(q.Get("day"), q.Get("from"))},
+		"to":   {cmp.Or(q.Get("day"), q.Get("to"), q.Get(lastDayControl))},
 	}
-	from, to, faults := typedRange(c, q)
+	from, to, faults := typedRange(c, days)
 	choice, notes, err := h.notes(c, from, to)
 	if err != nil {
 		return err
 	}
 	out := Takings{Form: ui.Form{Problems: faults}, Notes: notes}
-	out.Fields = append(present.PeriodFields(c.Lang, q, from, to, faults), choice...)
+	out.Fields = append(present.PeriodFields(c.Lang, days, from, to, faults), choice...)
+	if len(faults) == 0 {
+		ui.Named(out.Fields, "to").Name = lastDayControl
+	}
 	books := chosenBooks(c, h.till)
 	out.Elsewhere = !books.AreHere()
 	if len(faults) > 0 || out.Elsewhere {
