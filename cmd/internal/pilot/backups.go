@@ -69,7 +69,7 @@ func (p *Plan) takeBackups(text string, m *machine) error {
 	case m.systemd && (slices.ContainsFunc(hiddenFolders, hides) || !othersMayEnter(filepath.Dir(dir))):
 		return cli.Errorf("the services cannot reach %s: mount the disk at /srv/backup", dir)
 	case !isEmpty(dir):
-		return cli.Errorf("%s is not empty: name a folder of its own", dir)
+		return cli.Errorf("%s is not empty: name another folder, or restore its backups with setup --restore KIT", dir)
 	}
 	return checkWritable(dir)
 }

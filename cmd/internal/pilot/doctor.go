@@ -26,7 +26,8 @@ func Findings(ctx context.Context, dir string) (found []doctor.Finding) {
 			doctor.Say("add two servers, and give offices their own machines: manual/start/first-day.md",
 				"thêm hai máy chủ và cấp máy riêng cho các cơ quan: manual/vi/ngay-dau.md")))
 	}
-	if backups := s.Backup.Folder; backups != "" && !within(backups, m.root) && len(s.Servers) == 1 {
+	backups := s.Backup.Folder
+	if backups != "" && !within(backups, m.root) && (len(s.Servers) == 1 || sameDisk(backups, m.root)) {
 		found = append(found, backupsNearby(backups, m.root))
 	}
 	if p.Kit != "" && exists(filepath.Join(p.Kit, kitRecoveryKey)) {
