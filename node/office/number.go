@@ -50,7 +50,7 @@ func (rs *Results) number(
 	}
 	step, replaces := from(h)
 	d.Corrects = replaces
-	foreign := outgoing.IsForeign(h.Plan, step)
+	foreign := outgoing.IsForeign(h.Plan, h.State, step)
 	settings, err := rs.Outgoing.Settings()
 	switch {
 	case err != nil || !g.numbered() || foreign && d.Typed:

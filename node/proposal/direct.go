@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/ledger"
 	"motcua/node/result"
 )
@@ -81,6 +82,8 @@ func (c *Case) With(in Content) *Case {
 type Preview struct {
 	Seen     string // stands for all of its words
 	OldValue bool   // it bears a value that the dossier has corrected
+	// Warnings are about what was typed. It is not stored, so the dossier's own list does not know it.
+	Warnings warning.List
 }
 
 // Preview prints the document of a case, and records the look.
@@ -90,7 +93,14 @@ func (ds *Drafts) Preview(ctx context.Context, actor directory.Account, c *Case,
 		return Preview{}, err
 	}
 	words, err := result.Words(file)
-	return Preview{digest.Of(file).String(), bearsOldValue(words, c.Root, c.Plan.Procedure)}, err
+	if err != nil {
+		return Preview{}, err
+	}
+	jump, err := ds.Outgoing.JumpOf(c.Proposal.Number, c.Proposal.DocumentTitle())
+	return Preview{
+		Seen: digest.Of(file).String(), OldValue: bearsOldValue(words, c.Root, c.Plan.Procedure),
+		Warnings: append(ds.allowanceWarnings(c, c.Proposal.Content), jump...),
+	}, err
 }
 
 // SignDirect signs a [Direct], if it is filled in and is what the signatory has read. It fails like [Drafts.Save] and

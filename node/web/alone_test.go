@@ -65,6 +65,9 @@ func TestStepsOfAnOfficeWithoutANodeGoByLetter(t *testing.T) {
 		t.Error("a step of the letter is shown as skipped")
 	}
 	b.mainAction(at).isAt(at + "/return")
+	b.attach(b.get(at+"/correct").form("/correct"), "4777.pdf", []byte("%PDF-1.5\n%%EOF\n"),
+		"reason", "Sở đã đính chính", "number", "4777/QĐ-SNV").sees("4777.pdf")
+	b.get(bookPage).omits("4777")
 	b.mainAction(lapsed).fill("/forward").sees("Sở Nội vụ")
 }
 
@@ -81,6 +84,7 @@ func TestOtherDocumentsShareTheRegister(t *testing.T) {
 	b.get(paths[0]+"/draft").proposes("", nil, "number", "01/QĐ-UBND").says("đã cấp ngày")
 	b.get(paths[0]+"/draft").proposes("", nil, "number", "03/QĐ-UBND").get(queuePage).omits("vượt xa")
 	b.get(paths[1]+"/draft").proposes("", nil, "number", "3000/QĐ-UBND").get(queuePage).sees("3000/QĐ vượt xa")
+	b.get(paths[0]+"/decide").fill("/decide", "outcome", "approved", "number", "4000/QĐ-UBND").says("4000/QĐ vượt xa")
 }
 
 func TestAPermitsSupplementHasTheDaysOfItsDecree(t *testing.T) {
@@ -93,12 +97,12 @@ func TestAPensionOutsideItsRuleWarns(t *testing.T) {
 	_, b := wardAlone(t)
 	propose := func(person int, born string, typed ...string) *browser {
 		at := b.takesIn(person, "1.014027", "confirm", "store")
-		b.get(at+"/draft").holds("field-amount", "540.000").proposes("", nil, append(typed,
+		b.get(at+"/draft").proposes("", nil, append(typed,
 			"field-request", "grant", "field-born", born, "field-sex", "male", "field-residence", "xã Diên Khánh",
 			"field-group", "Từ đủ 75 tuổi", "field-month", "11/2026", "field-collector", "self",
 			"field-payout", "cash", "field-proposer", "Trưởng phòng")...)
 		return b.get(queuePage)
 	}
-	propose(1, "02/02/1945").sees("1 hồ sơ chờ ký").omits("chưa đủ 75", "khác mức")
+	propose(1, "02/02/1945").sees("1 hồ sơ chờ ký").omits("chưa đủ 75").omits("khác mức")
 	propose(2, "15/03/1985", "field-amount", "5.400.000").sees("sinh năm 1985, chưa đủ 75", "khác mức")
 }

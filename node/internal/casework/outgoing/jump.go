@@ -16,7 +16,7 @@ const Jump warning.Kind = "number_jump"
 // minJump is more numbers than proposals usually hold beside each other.
 const minJump = 10
 
-// checkJump looks at the number that a proposal holds. The first number of a series may be any.
+// checkJump looks at the number that a proposal holds.
 func (r *Register) checkJump(_ context.Context, s warning.Subject) (found warning.List, err error) {
 	if s.Dossier == nil {
 		return nil, nil
@@ -31,13 +31,33 @@ func (r *Register) checkJump(_ context.Context, s warning.Subject) (found warnin
 			return err
 		}
 		series, typed := heldIn(name)
-		next, err := nextIn(t, series)
-		if next > 1 && typed >= next+minJump {
-			found = warning.List{warning.New(Jump, Digits(typed)+"/"+series.Kind)}
-		}
+		found, err = jump(t, series, typed)
 		return err
 	})
 	return found, err
+}
+
+// JumpOf looks at a typed number that no proposal holds.
+func (r *Register) JumpOf(typed, title string) (found warning.List, err error) {
+	err = r.Store.View(func(t *store.Tx) error {
+		s, err := r.settings(t)
+		if err != nil {
+			return err
+		}
+		p := PlaceOf(typed, title, s.Office)
+		found, err = jump(t, serial.SeriesOn(r.Today(), p.Kind), p.Number)
+		return err
+	})
+	return found, err
+}
+
+// jump lets the first number of a series be any.
+func jump(t *store.Tx, s serial.Series, typed uint32) (warning.List, error) {
+	next, err := nextIn(t, s)
+	if next <= 1 || typed < next+minJump {
+		return nil, err
+	}
+	return warning.List{warning.New(Jump, Digits(typed)+"/"+s.Kind)}, err
 }
 
 // heldIn reads what holdName has written.

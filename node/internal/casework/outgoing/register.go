@@ -16,6 +16,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -76,8 +77,12 @@ func DocumentOf(h ledger.Held, title, typed, signatory string) Document {
 
 const book = serial.Book[Document]("outgoing")
 
-// IsForeign tells whether a ministry's register issues the approval of a step. That takes no outgoing number.
-func IsForeign(pl dossier.Plan, step string) bool { return step != "" && pl.Register.Step == step }
+// IsForeign tells whether a ministry's register, an outside body or an office without a node issues the approval of a
+// step. That takes no outgoing number.
+func IsForeign(pl dossier.Plan, s dossier.State, step string) bool {
+	byLetter := func(r dossier.Referral) bool { return !r.Void && r.Answer.Step == step }
+	return step != "" && (pl.Register.Step == step || slices.ContainsFunc(s.Referrals, byLetter))
+}
 
 // Lock waits until nobody else issues a document.
 func (r *Register) Lock(ctx context.Context) (unlock func(), err error) {

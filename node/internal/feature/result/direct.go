@@ -171,6 +171,7 @@ func (h *resultActs) drawDirect(
 	if preview.OldValue {
 		out.Warnings = append(out.Warnings, x.Lang.T("direct.old_value"))
 	}
+	out.Warnings = append(out.Warnings, ui.WarningsOf(x.Lang, preview.Warnings).Lines...)
 	return preview.Seen, nil
 }
 
