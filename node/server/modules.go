@@ -14,5 +14,4 @@ func declareOwn(o *office.Office) {
 	o.Declare(guardian.Module())
 	o.Declare(settingscopy.Module())
 	o.Declare(upkeep.Module())
-	o.Declare(numbersModule())
 }

@@ -7,10 +7,8 @@ import (
 	"golang.org/x/mod/semver"
 
 	"motcua/crypto/digest"
-	"motcua/node/internal/base/module"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/certification/certify"
-	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/update"
@@ -23,11 +21,8 @@ type served struct {
 	Since   int64         `cbor:"2,keyasint"` // Unix milliseconds
 }
 
+// lastServed is among the tables that package ledger declares.
 const lastServed = store.Book[served]("update/served")
-
-func numbersModule() module.Module {
-	return module.Module{Name: "numbers", Tables: []lifecycle.Table{lifecycle.Cache(lifecycle.Book(lastServed))}}
-}
 
 // guardNumbers tells the series who else may have given their numbers: lost machines, or clerks during a rollback.
 // It runs before the office opens.

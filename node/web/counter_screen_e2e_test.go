@@ -98,7 +98,8 @@ func TestADossierIsReceivedInThreeClicks(t *testing.T) {
 func TestAResultIsReturnedInThreeClicks(t *testing.T) {
 	p, b := atCounter(t)
 	p.nodes[commune].makeReceipts()
-	at := b.takesIn(1, marriageAgain, payment.FeePrefix+"fee-0", "30.000", payment.FeePrefix+"means", "0")
+	at := b.takesIn(1, marriageAgain, payment.FeePrefix+"fee-0", "30.000", payment.FeePrefix+"means", "0",
+		"confirm", "store")
 	b.decides(at, "1", certificate("GIẤY CHỨNG NHẬN KẾT HÔN"))
 	k := p.nodes[commune].keyboard(t, "xa").open("/vi/desk").onOfficeScreen()
 	k.clicksThrough(`.rail [href$="/desk/return"]`).fits("what waits")

@@ -109,7 +109,9 @@ func (b *browser) rowsBehind(address string) (rows int) {
 			return n.Data == "tbody" || hasClass(n, "cards") || hasClass(n, "plain-list")
 		})
 		for i := 0; i < min(len(lists), 1); i++ {
-			rows += len(elements(lists[0], func(n *html.Node) bool { return n.Parent == lists[0] && !hasClass(n, "total") }))
+			rows += len(elements(lists[0], func(n *html.Node) bool {
+				return n.Parent == lists[0] && !hasClass(n, "total") && !hasClass(n, "row-fault") // a warning below its row
+			}))
 		}
 		for _, next := range elements(within[0], func(n *html.Node) bool { return attribute(n, "rel") == "next" }) {
 			address, _, _ = strings.Cut(attribute(next, "href"), "#")
