@@ -416,7 +416,7 @@ func (j *journey) approve(code string) {
 	b.press("Nhận xử lý")
 	b.act("Quyết định")
 	b.choose("Phê duyệt")
-	b.attach("Tệp kết quả", j.pdf)
+	b.attach("Hoặc dùng tệp có sẵn", j.pdf)
 	j.shot(b, "31-decide")
 	b.press("Ký và ghi nhận")
 	b.press("Báo kết quả về")

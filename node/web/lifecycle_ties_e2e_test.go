@@ -15,12 +15,14 @@ var ties = [][]string{
 	{`/desk/(takings|receipts|cash)($|\?)`, "receipt", "closing", "dossiers", "restored"}, // a day is compared
 	{`/desk/certify/books/.*/close$`, "certify/entries", "dossiers", "restored"},
 	{`/desk/fee-account`, "setup", "restored"},
+	{`/desk/go-live`, "restored"},
 	{`/desk/certify(/deed)?$|/desk/certify/(books|report)|/api/v1/books/[^/]*$`, "certify/entries", "restored"},
 	{`/desk/figures|/desk/dossiers/\w+/draft$`, "dossiers", "restored"},
 	{`/desk$|/desk/report($|\?)|/desk/certify(/deed)?\?dossier=`, "dossiers", "restored"},
 
 	// These have a remark or link that depends on the dossier.
 	{`/desk/certify/settle/`, "dossiers"},
+	{`/desk/certify/pile`, "certify/entries", "dossiers"}, // its other tab counts the dossiers to sign
 	{`/desk/credits/`, "credit/all", "dossiers"},
 	{`/desk/certify/entries/(2026-copies-12[56]|.*/strike)$`, "certify/entries", "dossiers"},
 	{`/desk/outgoing\?kind=TB&year`, "outgoing/entries", "dossiers", "restored"},
