@@ -66,7 +66,7 @@ func TestStepsOfAnOfficeWithoutANodeGoByLetter(t *testing.T) {
 	}
 	b.mainAction(at).isAt(at + "/return")
 	b.attach(b.get(at+"/correct").form("/correct"), "4777.pdf", []byte("%PDF-1.5\n%%EOF\n"),
-		"reason", "Sở đã đính chính", "number", "4777/QĐ-SNV").sees("4777.pdf")
+		"reason", "Sở đã đính chính", "printed", "4777/QĐ-SNV").sees("4777.pdf")
 	b.get(bookPage).omits("4777")
 	b.mainAction(lapsed).fill("/forward").sees("Sở Nội vụ")
 }

@@ -265,7 +265,8 @@ func (d *badDay) sign() {
 			typed = append(typed, name, "Theo sổ hộ tịch")
 		}
 	}
-	round := b.proposes("", nil, typed...).sees().asksToSignAll().isAt("/vi/desk/sign/").path
+	b.proposes("", nil, typed...).sees().get(queuePage).sees("Thiếu giấy tờ bắt buộc") // so it is ticked by hand
+	round := b.fill(queuePage, "pick", b.first(`name="pick" value="([^"]*)"`)).isAt("/vi/desk/sign/").path
 	d.key.pc.SetFault(signmock.Rewritten)
 	d.key.signsOnPC(b).sees("không phải văn bản đã hiển thị").omits("Hoàn tất")
 	d.key.pc.SetFault(signmock.LostAnswer)
