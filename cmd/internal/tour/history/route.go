@@ -46,7 +46,7 @@ func (s *story) nextStep(o *Office, h ledger.Held) error {
 		return s.handOver()
 	case h.State.OnItsWay() || h.Plan.Places[i] != string(o.Code):
 		return s.askOtherOffice(o, h)
-	case h.Plan.OutsideAct(h.State) != 0:
+	case h.Plan.OutsideAct(h.State) != 0, s.rests == letter && !h.Plan.Course.Duty && len(h.State.Referrals) == 0:
 		return s.askTaxOffice(o, h)
 	case h.Plan.Procedure.Route[i].Kind == directory.StepDecide:
 		return s.decide(o, h)
@@ -245,10 +245,17 @@ func (o *Office) hasRow(chain digest.Digest) bool {
 // askTaxOffice records a letter and its answer. The applicant then pays a financial duty, while the clock stands.
 func (s *story) askTaxOffice(o *Office, h ledger.Held) error {
 	kind := h.Plan.OutsideAct(h.State)
+	var to liaison.Addressee
+	var question string
+	if kind == 0 { // the route has no such step
+		kind = act.Referred
+		to.Name = "Cơ quan thuế"
+		question = "Xác minh tình trạng mã số thuế của chủ hộ kinh doanh."
+	}
 	on := func() liaison.On {
 		return liaison.On{Actor: s.specialist(o).Account, Chain: h.State.Chain, Token: s.token()}
 	}
-	if err := o.Liaison.Refer(s.ctx, on(), kind, liaison.Addressee{}, ""); err != nil {
+	if err := o.Liaison.Refer(s.ctx, on(), kind, to, question); err != nil {
 		return err
 	}
 	if err := s.pause(letter, workday); err != nil {
