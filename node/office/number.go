@@ -31,7 +31,7 @@ func ofDecision(outcome dossier.Outcome) origin {
 func inPlaceOf(file digest.Digest) origin {
 	return func(h ledger.Held) (approved, replaces string) {
 		is, _ := dossier.IssueOf(h.State.Issues, file)
-		if !h.Plan.Registers(h.State, is) {
+		if is.Step == h.Plan.Register.Step && !h.Plan.Registers(h.State, is) { // the notice of a rejection
 			return "", is.Ref
 		}
 		return is.Step, is.Ref

@@ -10,6 +10,7 @@ import (
 	"motcua/node/office"
 	"motcua/node/office/officetest"
 	"motcua/node/premises"
+	"motcua/replication"
 )
 
 // reformed are tables of a province that is reformed on 1 July 2027.
@@ -23,6 +24,9 @@ func (r reformed) Office(c directory.OfficeCode) (directory.Office, bool) {
 	o, ok := r.offices[c]
 	return o, ok
 }
+
+// Resolve gives every office a node.
+func (reformed) Resolve(replication.Name) (replication.Peer, error) { return replication.Peer{}, nil }
 
 func (r reformed) Procedure(code string, version uint32) (directory.Procedure, bool) {
 	return directory.Procedure{Code: code, Version: version, Level: "commune", Route: r.route}, true
