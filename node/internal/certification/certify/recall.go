@@ -34,7 +34,8 @@ func (b *Books) Recall(ctx context.Context, actor directory.Account, r certbook.
 		e, errEntry := find(t, r)
 		awaited, errAwaited := b.awaits(t, b.writer(t))
 		c, _, err := covers.Get(t, r.Series.String())
-		switch err = errors.Join(errEntry, errAwaited, err); {
+		err = errors.Join(errEntry, errAwaited, err)
+		switch {
 		case err != nil || e.Void() != nil:
 			return err
 		case awaited:

@@ -161,7 +161,8 @@ func (p *pages) confirm(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	if faults = append(faults, unseen...); len(faults) > 0 {
+	faults = append(faults, unseen...)
+	if len(faults) > 0 {
 		return p.showPile(c, a, n+signed, refs, faults)
 	}
 	return c.Redirect(pilePath + "?signed=" + strconv.Itoa(n+signed))
