@@ -1,4 +1,4 @@
-// Package module is how a service declares itself to its office: its jobs, topics, tables and warnings, in one value.
+// Package module is how a service declares itself to its office: its jobs, topics, tables and checks, in one value.
 //
 // The declaration is in the service's file module.go. The office declares the services that it has made. A feature
 // declares its own when it is mounted, so package office need not know it.
@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/reconcile"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 )
@@ -27,6 +28,8 @@ type Module struct {
 	Tables    []lifecycle.Table
 	// Warnings find what the service knows against a dossier or a book entry.
 	Warnings []warning.Check
+	// Audits compare its records with others that tell of the same facts.
+	Audits []reconcile.Check
 }
 
 // Jobs makes the jobs of some modules.
