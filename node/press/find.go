@@ -1,7 +1,6 @@
 package press
 
 import (
-	"cmp"
 	"context"
 	"strconv"
 	"strings"
@@ -36,8 +35,11 @@ func (p *Press) FindMoneyLetters(ctx context.Context, actor directory.Account, t
 	err := p.Store.View(func(t *store.Tx) error {
 		chains, err := t.Rows().MoneyOf(string(p.Code), from.UnixMilli(), from.AddDate(2, 0, 0).UnixMilli())
 		for _, chain := range chains {
+			if err := ctx.Err(); err != nil {
+				return err
+			}
 			ids, err := numberedEvents(t, chain, n)
-			if err = cmp.Or(err, ctx.Err()); err != nil {
+			if err != nil {
 				return err
 			}
 			for _, id := range ids {
@@ -84,8 +86,10 @@ func (p *Press) moneyNumber(typed string) (letter.Kind, uint32) {
 func numberedEvents(t *store.Tx, chain digest.Digest, number uint32) (out []digest.Digest, _ error) {
 	ids, err := t.EventIDs(chain)
 	for _, id := range ids {
-		n, errNumber := t.Prints().NumberOf(id)
-		err = cmp.Or(err, ledger.UnlessDamaged(errNumber))
+		n, err := t.Prints().NumberOf(id)
+		if ledger.UnlessDamaged(err) != nil {
+			return nil, err
+		}
 		if n == number {
 			out = append(out, id)
 		}

@@ -1,7 +1,6 @@
 package console
 
 import (
-	"cmp"
 	"errors"
 
 	"motcua/node/centre"
@@ -171,8 +170,11 @@ func (w wordRequest) chosenFile(f formfile.File) (string, []byte, error) {
 		}
 		return name, file, err
 	}
-	if _, err := w.Post(); err != nil || f.ID.IsZero() {
-		return "", nil, cmp.Or(err, w.fault(site.FileControl, "centre.missing", w.Lang.T("word.file")))
+	if _, err := w.Post(); err != nil {
+		return "", nil, err
+	}
+	if f.ID.IsZero() {
+		return "", nil, w.fault(site.FileControl, "centre.missing", w.Lang.T("word.file"))
 	}
 	file, err := w.centre.ReadFile(w.ctx, w.who, f.ID)
 	return f.Name, file, err
