@@ -79,6 +79,10 @@ type world struct {
 	citizens []directory.Account
 	said     census.Promises
 	log      io.Writer // of the machines that start from then on; it may be nil
+
+	offices   []directory.OfficeCode       // that have a node
+	configure func(*machine, *node.Config) // may be nil
+	abort     func(error)                  // in the place of t.Fatal; may be nil
 }
 
 // The bounds of a test. Virtual time ends no test that hangs: it waits, or runs on with whatever still ticks.
@@ -110,7 +114,7 @@ func inWorld(t *testing.T, day directory.Date, f func(w *world)) {
 		time.Sleep(time.Until(day.Time().Add(firstHour * time.Hour)))
 		w := &world{
 			t: t, net: replicationtest.NewNetwork(), ids: map[string]*identity.Private{}, machines: map[string]*machine{},
-			staff: map[directory.OfficeCode]directory.Account{},
+			staff: map[directory.OfficeCode]directory.Account{}, offices: offices,
 		}
 		defer w.end()
 		w.net.SetWeather(replicationtest.Weather{Latency: 2 * time.Millisecond, Jitter: 3 * time.Millisecond})
@@ -120,6 +124,9 @@ func inWorld(t *testing.T, day directory.Date, f func(w *world)) {
 
 func (w *world) fatal(err error) {
 	w.t.Helper()
+	if err != nil && w.abort != nil {
+		w.abort(err)
+	}
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -173,7 +180,7 @@ func (w *world) found() {
 	w.foundDirectory()
 	admin[server.Published](w, "dir-1", "/publish", tables())
 	w.people()
-	for i, code := range offices {
+	for i, code := range w.offices {
 		w.machines[string(code)] = &machine{
 			name: string(code), addr: fmt.Sprintf("10.0.1.%d:7400", i+1), dir: filepath.Join(w.t.TempDir(), "node"),
 		}
@@ -203,7 +210,7 @@ func tables() server.Publication {
 // people makes the accounts: one member of staff with every role in each office, and some citizens. Nobody types these
 // passwords, so the verifiers are none.
 func (w *world) people() {
-	for _, code := range offices {
+	for _, code := range w.offices {
 		w.hire(code)
 	}
 	for i := range 3 {
@@ -261,10 +268,14 @@ func (w *world) open(m *machine, conn net.PacketConn) (run func(context.Context)
 		}
 		return m.server.Run, nil
 	}
-	m.node, err = node.Open(node.Config{
+	config := node.Config{
 		Dir: m.dir, Conn: conn, Store: store.Options{NoMerging: true}, Log: log,
 		Now: func() time.Time { return time.Now().Add(ahead) },
-	})
+	}
+	if w.configure != nil {
+		w.configure(m, &config)
+	}
+	m.node, err = node.Open(config)
 	if err != nil {
 		return nil, err
 	}
@@ -374,9 +385,9 @@ func eventually(within time.Duration, what string, holds func() error) error {
 func (w *world) everybodyKnowsEverybody() {
 	w.t.Helper()
 	w.fatal(eventually(time.Minute, "editions spread", func() error {
-		for _, code := range offices {
-			if n := len(w.machines[string(code)].node.Replica().Nodes()); n != len(offices) {
-				return fmt.Errorf("%s knows %d nodes of %d", code, n, len(offices))
+		for _, code := range w.offices {
+			if n := len(w.machines[string(code)].node.Replica().Nodes()); n != len(w.offices) {
+				return fmt.Errorf("%s knows %d nodes of %d", code, n, len(w.offices))
 			}
 		}
 		return nil

@@ -1,0 +1,5 @@
+package province_test
+
+type machinesRecord struct{}
+
+func machinesTheme() theme { return theme{} }

@@ -1,0 +1,5 @@
+package province_test
+
+type moneyRecord struct{}
+
+func moneyTheme() theme { return theme{} }

@@ -1,0 +1,5 @@
+package province_test
+
+type peopleRecord struct{}
+
+func peopleTheme() theme { return theme{} }

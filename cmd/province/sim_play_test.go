@@ -1,0 +1,88 @@
+package province_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/directory"
+)
+
+// A failure is a broken law, or a move that went wrong.
+type failure struct {
+	of   string // the name of the law or move
+	what string
+}
+
+func (f *failure) Error() string { return f.of + ": " + f.what }
+
+// An outcome is what came of a story.
+type outcome struct {
+	played  script // up to the failure
+	failure *failure
+}
+
+// play founds a province, plays a story in it, mends everything, and checks all laws.
+func play(t *testing.T, story script) (o outcome) {
+	watch := time.AfterFunc(2*realTime, func() { hang(fmt.Sprintf("%s does not end:\n%s", t.Name(), story)) })
+	defer watch.Stop()
+	inWorld(t, firstDay, func(w *world) {
+		defer catch(&o.failure)
+		s := newSimulation(w)
+		s.must("founding", (*turn).foundProvince)
+		for _, st := range story {
+			o.played = append(o.played, st)
+			s.playStep(&o.played[len(o.played)-1])
+		}
+		s.mendAll()
+		s.checkLaws()
+	})
+	return o
+}
+
+// catch recovers a panic of one type. Moves end by panics, so that they read as the steps of a person.
+func catch[T any](into *T) {
+	switch v := recover().(type) {
+	case nil:
+	case T:
+		*into = v
+	default:
+		panic(v)
+	}
+}
+
+func (s *simulation) playStep(st *step) {
+	m, _ := moveNamed(st.move)
+	t := s.newTurn(st.move, st.dice)
+	day := directory.DateOf(time.Now())
+	defer func() { st.note = fmt.Sprintf("%s %s", day, strings.Join(t.notes, "; ")) }()
+	st.passed = !t.try(func() { m.do(t) })
+	time.Sleep(time.Duration(t.IntN(400)) * time.Millisecond) // so the next step may meet a transfer under way
+}
+
+// must does something that may not pass.
+func (s *simulation) must(name string, do func(*turn)) {
+	if t := s.newTurn(name, 0); do != nil && !t.try(func() { do(t) }) {
+		t.fail("%s", t.notes[len(t.notes)-1])
+	}
+}
+
+func (s *simulation) mendAll() {
+	for _, th := range themes() {
+		s.must("mending", th.mend)
+	}
+	s.runJobs()
+	s.mended = true
+}
+
+func (s *simulation) checkLaws() {
+	for _, th := range slices.Backward(themes()) {
+		for _, l := range th.laws {
+			if s.mended || !l.atRest {
+				s.must(l.name, l.check)
+			}
+		}
+	}
+}

@@ -1,0 +1,5 @@
+package province_test
+
+type reformsRecord struct{}
+
+func reformsTheme() theme { return theme{} }

@@ -1,0 +1,92 @@
+// The simulator plays years of a few offices from a seed: people work through the pages and the API, while upheavals
+// hit the machines. It holds what the offices show against its own record of what people were told, and against the
+// audit. Begin with [theme], then read sim_story_test.go and sim_play_test.go.
+
+package province_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"motcua/crypto/testdata/testenv"
+	"motcua/directory"
+	"motcua/directory/server"
+)
+
+// A theme is one subject of the simulator. Any field may be empty.
+type theme struct {
+	actions   []move // of people
+	upheavals []move
+	laws      []law
+
+	publish func(*server.Publication)         // changes the tables with which the province is founded
+	setUp   func(*turn, directory.OfficeCode) // prepares an office on its first day
+	morning func(*turn)                       // runs when the machines are on again
+	mend    func(*turn)                       // ends the theme's upheavals and open work, after the last step
+	// explains tells whether the audit is right to report a difference, because the story has caused it.
+	explains func(*turn, directory.OfficeCode, difference) bool
+}
+
+// A move is what one step of a story does.
+type move struct {
+	name   string
+	weight int  // how often it is drawn, beside the other actions or upheavals: 1 is rare, 10 is daily work
+	basic  bool // no seed switches it off
+	do     func(*turn)
+}
+
+// A law holds the province against the record, each evening and when all is mended.
+type law struct {
+	name   string
+	atRest bool // only when all is mended
+	check  func(*turn)
+}
+
+// themes are in the order of mending. Laws are checked in the reverse order, so the census comes last.
+func themes() []theme {
+	return []theme{machinesTheme(), reformsTheme(), peopleTheme(), moneyTheme(), casesTheme(), timeTheme(), auditTheme()}
+}
+
+// TestSimulator plays one short seed, or long ones with MOTCUA_LONG.
+func TestSimulator(t *testing.T) {
+	seeds, steps := uint64(1), 40
+	if testenv.Long() {
+		seeds, steps = 20, 160
+	}
+	for seed := range testenv.Seeds(seeds) {
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+			playOrFail(t, drawScript(seed, steps))
+		})
+	}
+}
+
+// TestStories plays the stories that have found faults, or the files that MOTCUA_STORY matches.
+func TestStories(t *testing.T) {
+	pattern := os.Getenv("MOTCUA_STORY")
+	if pattern == "" {
+		pattern = "testdata/stories/*.txt"
+	}
+	files, err := filepath.Glob(pattern)
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no story matches %s: %v", pattern, err)
+	}
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			s, err := readScript(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			playOrFail(t, s)
+		})
+	}
+}
+
+func playOrFail(t *testing.T, s script) {
+	if o := play(t, s); o.failure != nil {
+		t.Errorf("%v\n\n%s", o.failure, o.played)
+	} else if testing.Verbose() {
+		t.Logf("\n%s", o.played)
+	}
+}
