@@ -25,19 +25,21 @@ type outcome struct {
 }
 
 // play founds a province, plays a story in it, mends everything, and checks all laws.
-func play(t *testing.T, story script) (o outcome) {
+func play(t *testing.T, story script, r *reach) (o outcome) {
 	watch := time.AfterFunc(2*realTime, func() { hang(fmt.Sprintf("%s does not end:\n%s", t.Name(), story)) })
 	defer watch.Stop()
 	inWorld(t, firstDay, func(w *world) {
 		defer catch(&o.failure)
 		s := newSimulation(w)
+		s.reach = r
 		s.must("founding", (*turn).foundProvince)
 		for _, st := range story {
-			o.played = append(o.played, st)
+			o.played = append(o.played, step{move: st.move, dice: st.dice})
 			s.playStep(&o.played[len(o.played)-1])
 		}
 		s.mendAll()
 		s.checkLaws()
+		r.stories++
 	})
 	return o
 }
@@ -59,6 +61,13 @@ func (s *simulation) playStep(st *step) {
 	day := directory.DateOf(time.Now())
 	defer func() { st.note = fmt.Sprintf("%s %s", day, strings.Join(t.notes, "; ")) }()
 	st.passed = !t.try(func() { m.do(t) })
+	s.reach.steps++
+	if st.passed {
+		s.reach.passed++
+	} else {
+		s.reach.noteMove(t, s.made)
+		s.made = append(s.made, t)
+	}
 	time.Sleep(time.Duration(t.IntN(400)) * time.Millisecond) // so the next step may meet a transfer under way
 }
 
@@ -78,6 +87,10 @@ func (s *simulation) mendAll() {
 }
 
 func (s *simulation) checkLaws() {
+	for _, code := range s.running() {
+		s.fatal(s.reach.noteTables(s.node(code)))
+		s.fatal(s.reach.noteActions(s.node(code)))
+	}
 	for _, th := range slices.Backward(themes()) {
 		for _, l := range th.laws {
 			if s.mended || !l.atRest {

@@ -83,6 +83,8 @@ type simulation struct {
 	authority *trial.Authority
 	roots     string // the folder with the authority's certificate
 	verifier  string // of everybody's password
+	reach     *reach
+	made      []*turn // the steps that did not pass
 	visits    int
 	mended    bool // the story is over, and every upheaval has ended
 

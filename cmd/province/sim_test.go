@@ -5,9 +5,12 @@
 package province_test
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
+	"strings"
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
@@ -49,16 +52,28 @@ func themes() []theme {
 	return []theme{machinesTheme(), reformsTheme(), peopleTheme(), moneyTheme(), casesTheme(), timeTheme(), auditTheme()}
 }
 
+// The lengths of stories in steps, and how many long ones together reach everything.
+const shortStory, longStory, enoughSeeds = 40, 160, 100
+
 // TestSimulator plays one short seed, or long ones with MOTCUA_LONG.
 func TestSimulator(t *testing.T) {
-	seeds, steps := uint64(1), 40
+	seeds, steps := uint64(1), shortStory
 	if testenv.Long() {
-		seeds, steps = 20, 160
+		seeds, steps = enoughSeeds, longStory
 	}
+	r := newReach()
 	for seed := range testenv.Seeds(seeds) {
-		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
-			playOrFail(t, drawScript(seed, steps))
-		})
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) { playOrFail(t, drawScript(seed, steps), r) })
+	}
+	t.Log(r)
+	if missing := r.missing(t); testenv.Long() && len(missing) > 0 {
+		t.Logf("not reached: %s", strings.Join(missing, ", "))
+		if r.stories >= enoughSeeds {
+			t.Errorf("write moves that reach them, or give the reasons in %s", reachFile)
+		}
+	}
+	if r.stories > 0 {
+		r.checkListed(t)
 	}
 }
 
@@ -78,15 +93,24 @@ func TestStories(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			playOrFail(t, s)
+			playOrFail(t, s, newReach())
 		})
 	}
 }
 
-func playOrFail(t *testing.T, s script) {
-	if o := play(t, s); o.failure != nil {
-		t.Errorf("%v\n\n%s", o.failure, o.played)
-	} else if testing.Verbose() {
+func playOrFail(t *testing.T, s script, r *reach) {
+	o := play(t, s, r)
+	if testing.Verbose() {
 		t.Logf("\n%s", o.played)
 	}
+	if o.failure == nil {
+		return
+	}
+	replays, err := strconv.Atoi(cmp.Or(os.Getenv("MOTCUA_REPLAYS"), "0"))
+	if err != nil {
+		t.Errorf("MOTCUA_REPLAYS: %v", err)
+	}
+	short := shorten(o, replays, func(s script) outcome { return play(t, s, newReach()) })
+	t.Errorf("%v\n\nThe story, in %d of %d steps. Save it in testdata/stories to make it a test.\n\n%s",
+		short.failure, len(short.played), len(o.played), short.played)
 }

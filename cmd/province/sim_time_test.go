@@ -31,6 +31,7 @@ func (t *turn) newYear() {
 // sleepUntil checks the laws, switches the running machines off, and on again in the morning of a day.
 func (s *simulation) sleepUntil(day directory.Date) {
 	s.checkLaws()
+	s.reach.officeYears += float64(len(s.running())) * day.Time().Sub(today().Time()).Hours() / (365 * 24)
 	var slept []*machine
 	for _, name := range slices.Sorted(maps.Keys(s.machines)) {
 		if m := s.machines[name]; m.on() {

@@ -1,0 +1,161 @@
+package province_test
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/office"
+	"motcua/node/store"
+)
+
+// reachFile lists every action of package act and every declared table. One that no story reaches has its reason.
+const reachFile = "testdata/reach.txt"
+
+// reach is how much of the product some stories have met.
+type reach struct {
+	stories, steps, passed int
+	officeYears            float64
+	declared               map[string]bool // such as "action accepted" and "table till/receipts"
+	reached                map[string]bool // those, and such as "move certify"
+	pairs                  map[pair]bool
+}
+
+// A pair has met when the upheaval has hit an office where the action was done before.
+type pair struct{ action, upheaval string }
+
+func newReach() *reach {
+	return &reach{declared: map[string]bool{}, reached: map[string]bool{}, pairs: map[pair]bool{}}
+}
+
+// noteMove counts a move that did not pass. Earlier are those of the same story.
+func (r *reach) noteMove(t *turn, earlier []*turn) {
+	r.reached["move "+t.name] = true
+	if !isUpheaval(t.name) {
+		return
+	}
+	for _, e := range earlier {
+		hit := func(code directory.OfficeCode) bool { return len(t.touched) == 0 || t.touched[code] }
+		if !isUpheaval(e.name) && (len(e.touched) == 0 || slices.ContainsFunc(slices.Collect(maps.Keys(e.touched)), hit)) {
+			r.pairs[pair{e.name, t.name}] = true
+		}
+	}
+}
+
+func isUpheaval(name string) bool {
+	_, upheavals := allMoves()
+	return slices.ContainsFunc(upheavals, func(m move) bool { return m.name == name })
+}
+
+// noteTables counts the tables of an office that have rows.
+func (r *reach) noteTables(o *office.Office) error {
+	for _, table := range o.LifeCycles.All() {
+		r.declared["table "+table.Place.Name()] = true
+	}
+	return o.Store.View(func(t *store.Tx) error {
+		places, err := store.Occupied(t)
+		for _, place := range places {
+			table, ok := o.LifeCycles.Find(place)
+			if !ok {
+				return fmt.Errorf("%s has rows in %v, which nobody declares", o.Code, place)
+			}
+			r.reached["table "+table.Place.Name()] = true
+		}
+		return err
+	})
+}
+
+// noteActions counts the actions in the dossiers of an office.
+func (r *reach) noteActions(o *office.Office) error {
+	for e := range act.All() {
+		r.declared["action "+e.Event] = true
+	}
+	return o.Store.View(func(t *store.Tx) error {
+		rows, _, err := t.Rows().Newest("", math.MaxInt32)
+		for _, row := range rows {
+			records, err := t.Chain(row.Chain)
+			if err != nil && !errors.Is(err, store.ErrNotFound) {
+				return err
+			}
+			chain, err := dossier.ReadChain(records)
+			if err != nil {
+				return err
+			}
+			for _, signed := range chain {
+				r.reached["action "+act.Of(signed.Event.Kind).Event] = true
+			}
+		}
+		return err
+	})
+}
+
+func (r *reach) String() string {
+	count := func(kind string) string {
+		var reached, all int
+		for name := range r.declared {
+			if strings.HasPrefix(name, kind) {
+				all++
+				if r.reached[name] {
+					reached++
+				}
+			}
+		}
+		return fmt.Sprintf("%d of %d %ss", reached, all, kind)
+	}
+	actions, upheavals := allMoves()
+	return fmt.Sprintf("%d stories, %d steps of which %d passed, %.0f office-years, %s, %s, %d of %d pairs",
+		r.stories, r.steps, r.passed, r.officeYears, count("action"), count("table"),
+		len(r.pairs), len(actions)*len(upheavals))
+}
+
+// readReasons returns the names in [reachFile], each with its reason or "".
+func readReasons(t *testing.T) map[string]string {
+	text, err := os.ReadFile(reachFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	reasons := map[string]string{}
+	for line := range strings.Lines(string(text)) {
+		name, reason, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		if name != "" && !strings.HasPrefix(name, "#") {
+			reasons[name] = reason
+		}
+	}
+	return reasons
+}
+
+// checkListed fails unless [reachFile] lists just what the product declares. One story is enough for that.
+func (r *reach) checkListed(t *testing.T) {
+	reasons := readReasons(t)
+	for _, name := range slices.Sorted(maps.Keys(r.declared)) {
+		if _, listed := reasons[name]; !listed {
+			t.Errorf("%s lacks %q: list it, and write a move that reaches it or the reason why none does", reachFile, name)
+		}
+		delete(reasons, name)
+	}
+	for name := range reasons {
+		t.Errorf("%s lists %q, which the product does not declare", reachFile, name)
+	}
+}
+
+// missing are the moves, actions and tables that were not reached and have no reason.
+func (r *reach) missing(t *testing.T) (names []string) {
+	reasons := readReasons(t)
+	for _, m := range slices.Concat(allMoves()) {
+		reasons["move "+m.name] = ""
+	}
+	for _, name := range slices.Sorted(maps.Keys(reasons)) {
+		if !r.reached[name] && reasons[name] == "" {
+			names = append(names, name)
+		}
+	}
+	return names
+}
