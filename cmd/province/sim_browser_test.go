@@ -191,10 +191,10 @@ func (b *browser) find(pattern string) string {
 	return ""
 }
 
-// refused tells whether the page says no, or asks to sign in.
+// refused tells whether the page says no, or asks to sign in or to confirm the time.
 func (b *browser) refused() bool {
 	return b.status >= http.StatusBadRequest || strings.HasSuffix(b.url.Path, "/sign-in") ||
-		strings.Contains(b.body, `id="errors-title"`)
+		strings.HasSuffix(b.url.Path, clockPage) || strings.Contains(b.body, `id="errors-title"`)
 }
 
 // ok passes if the page is a refusal.

@@ -182,6 +182,7 @@ func (t *turn) setUpOffice(code directory.OfficeCode) {
 			th.setUp(t, code)
 		}
 	}
+	t.makeFirstBackup(code)
 }
 
 // servePages gives a node its pages, and a signing program with the keys of the office and of its signatories.

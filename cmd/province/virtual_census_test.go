@@ -34,11 +34,18 @@ func (w *world) officeRests(code directory.OfficeCode) error {
 	if err != nil || len(lines) > 0 {
 		return fmt.Errorf("%s: %d lines on the desk: %w", code, len(lines), err)
 	}
-	return w.node(code).Store.View(func(t *store.Tx) error {
+	err = w.node(code).Store.View(func(t *store.Tx) error {
 		peers, err := t.Parcels().OutgoingPeers()
 		if err != nil || len(peers) > 0 {
 			return fmt.Errorf("%s: parcels wait for %v: %w", code, peers, err)
 		}
+		return nil
+	})
+	return errors.Join(err, w.hasSentTracks(code))
+}
+
+func (w *world) hasSentTracks(code directory.OfficeCode) error {
+	return w.node(code).Store.View(func(t *store.Tx) error {
 		tracks, err := t.Tracks().Pending("", 1)
 		if err != nil || len(tracks) > 0 {
 			return fmt.Errorf("%s: tracks wait: %w", code, err)

@@ -103,12 +103,6 @@ func (w *world) failAtStep(m *machine, step int, kill bool, work func() error) (
 	return path
 }
 
-// keepIdentity moves the file by which a node tells its folder from a copy, and removes the rest.
-func keepIdentity(from, to string) error {
-	key := filepath.Join("store", "store.key")
-	return errors.Join(os.Rename(filepath.Join(from, key), filepath.Join(to, key)), os.RemoveAll(from))
-}
-
 // freezeRunning copies a folder whose writers are held at their next sync. Values are written before the rows that
 // point at them, so they are copied after those.
 func freezeRunning(from, to string) error {

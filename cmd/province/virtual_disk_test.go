@@ -7,15 +7,18 @@ import (
 
 	"motcua/directory"
 	"motcua/node/damage"
+	node "motcua/node/server"
 	"motcua/node/upkeep"
 )
 
 // stored is what an office's status says of its data.
-func (w *world) stored(code directory.OfficeCode) upkeep.Report {
+func (w *world) stored(code directory.OfficeCode) upkeep.Report { return w.nodeStatus(code).Data }
+
+func (w *world) nodeStatus(code directory.OfficeCode) node.Status {
 	w.t.Helper()
 	s, err := w.machines[string(code)].node.Status()
 	w.fatal(err)
-	return s.Data
+	return s
 }
 
 // nothingIsDamaged has every office read its data through. Whatever else has happened to it, that raises no alarm.

@@ -5,34 +5,16 @@ package province_test
 import (
 	"errors"
 	"fmt"
-	"net"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"motcua/crypto/recovery"
-	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/directory/server"
 	"motcua/node/dossier"
 	node "motcua/node/server"
 	"motcua/node/store"
 )
-
-// ceremony makes the province's key for backups and publishes it at one server.
-func (w *world) ceremony() []recovery.Share {
-	w.t.Helper()
-	r, shares, err := recovery.NewKey(1, 5, 3, time.Now(), w.recovery)
-	w.fatal(err)
-	b, err := wire.Marshal(r)
-	w.fatal(err)
-	if a := admin[server.BackupKeyAnswer](w, "dir-2", "/backup-key", server.BackupKeyRequest{Record: b}); !a.Newer {
-		w.t.Error("the key is not new")
-	}
-	return shares
-}
 
 // streamed waits until everything that an office has is with its guardian.
 func (w *world) streamed(code directory.OfficeCode) {
@@ -54,16 +36,6 @@ func (w *world) touch(code directory.OfficeCode) {
 	}))
 }
 
-// burn puts a new machine in the place of an office's, which is no more.
-func (w *world) burn(code directory.OfficeCode) {
-	m := w.machines[string(code)]
-	w.cut(m.name)
-	w.off(m)
-	w.fatal(os.RemoveAll(m.dir))
-	w.heal(m.name)
-	m.dir = filepath.Join(w.t.TempDir(), "node")
-}
-
 // restore brings an office back on its new machine, by the steps of province IT and of the officials.
 func (w *world) restore(code directory.OfficeCode, shares []recovery.Share) node.Restored {
 	w.t.Helper()
@@ -81,28 +53,14 @@ func (w *world) restoreTo(at time.Time, code directory.OfficeCode, shares []reco
 func (w *world) openBackup(at time.Time, code directory.OfficeCode, shares []recovery.Share) node.Restored {
 	w.t.Helper()
 	m := w.machines[string(code)]
-	admin[server.NodeStatus](w, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "burnt down"})
-	answer := admin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Hours: 1})
-	token, err := directory.ParseToken(answer.Token)
-	w.fatal(err)
-	f, err := node.Restoration{
-		Dir: m.dir, Listen: func() (net.PacketConn, error) { return w.net.Listen(m.addr), nil }, Token: token,
-		Addr: m.addr, Portal: "http://" + m.addr,
-		At: at,
-	}.Fetch(w.t.Context())
+	r := w.replacement(code)
+	r.At = at
+	f, err := r.Fetch(w.t.Context())
 	w.fatal(err)
 	if _, err := w.open(m, w.net.Listen(m.addr)); !errors.Is(err, node.ErrRestoring) {
 		w.t.Errorf("opened while it is being restored: %v", err)
 	}
-	q, err := recovery.ReadRequest(f.Request)
-	w.fatal(err)
-	key, err := recovery.Combine(shares[:3])
-	w.fatal(err)
-	a, err := q.Answer(key)
-	w.fatal(err)
-	out, err := node.FinishRestore(w.t.Context(), m.dir, a, store.Options{NoMerging: true})
-	w.fatal(err)
-	return out
+	return w.finishRestore(m.dir, f.Request, shares)
 }
 
 // TestBurntDown: a commune's machine burns with a dossier on its desk, one at the district and one whose request is

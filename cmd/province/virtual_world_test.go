@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -51,6 +52,8 @@ var (
 	offices = []directory.OfficeCode{centre, labour, dienKhanh, nhaTrang, dienAn, suoiHiep, locTho, vinhLuong}
 )
 
+var fairWeather = replicationtest.Weather{Latency: 2 * time.Millisecond, Jitter: 3 * time.Millisecond}
+
 // machine is a computer with its data folder; it may be switched off.
 type machine struct {
 	name  string
@@ -60,8 +63,9 @@ type machine struct {
 	done  chan error
 	ahead time.Duration // of a node's clock, from its next start
 
-	node   *node.Server   // of an office
-	server *server.Server // of the directory
+	node    *node.Server   // of an office
+	server  *server.Server // of the directory
+	standby *node.Standby  // of an office, until it takes over
 }
 
 func (m *machine) on() bool { return m.stop != nil }
@@ -75,6 +79,7 @@ type world struct {
 	ids      map[string]*identity.Private // of directory servers
 	machines map[string]*machine
 	copies   int
+	ports    atomic.Int32
 	staff    map[directory.OfficeCode]directory.Account
 	citizens []directory.Account
 	said     census.Promises
@@ -117,7 +122,7 @@ func inWorld(t *testing.T, day directory.Date, f func(w *world)) {
 			staff: map[directory.OfficeCode]directory.Account{}, offices: offices,
 		}
 		defer w.end()
-		w.net.SetWeather(replicationtest.Weather{Latency: 2 * time.Millisecond, Jitter: 3 * time.Millisecond})
+		w.net.SetWeather(fairWeather)
 		f(w)
 	})
 }
@@ -268,6 +273,13 @@ func (w *world) open(m *machine, conn net.PacketConn) (run func(context.Context)
 		}
 		return m.server.Run, nil
 	}
+	if node.StandsBy(m.dir) {
+		m.standby, err = node.OpenStandby(w.standbyConfig(m))
+		if err != nil {
+			return nil, err
+		}
+		return m.standby.Run, nil
+	}
 	config := node.Config{
 		Dir: m.dir, Conn: conn, Store: store.Options{NoMerging: true}, Log: log,
 		Now: func() time.Time { return time.Now().Add(ahead) },
@@ -280,6 +292,15 @@ func (w *world) open(m *machine, conn net.PacketConn) (run func(context.Context)
 		return nil, err
 	}
 	return m.node.Run, nil
+}
+
+// standbyConfig gives each socket of a standby another port.
+func (w *world) standbyConfig(m *machine) node.StandbyConfig {
+	host, _, _ := net.SplitHostPort(m.addr)
+	listen := func() (net.PacketConn, error) {
+		return w.net.Listen(fmt.Sprintf("%s:%d", host, 20000+w.ports.Add(1))), nil
+	}
+	return node.StandbyConfig{Dir: m.dir, Listen: listen, Log: testLog(m.name)}
 }
 
 func testLog(name string) *slog.Logger {
@@ -348,9 +369,12 @@ func (w *world) ask(name, method, path string, in any) ([]byte, error) {
 	}
 	m := w.machines[name]
 	h := http.Handler(nil)
-	if m.server != nil {
+	switch {
+	case m.server != nil:
 		h = m.server.Admin()
-	} else {
+	case m.standby != nil:
+		h = m.standby.Admin()
+	default:
 		h = m.node.Admin()
 	}
 	rec := httptest.NewRecorder()

@@ -1,0 +1,79 @@
+package province_test
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/cmd/bench/census"
+	"motcua/directory"
+	"motcua/node/store"
+)
+
+// checkCounter fails the story unless an open commune serves a visitor. The counter never stops.
+func (t *turn) checkCounter(code directory.OfficeCode) {
+	t.confirmTime(code)
+	if keeper, readable := t.booksOf(code); keeper != code || !readable || code == landDepartment {
+		return
+	}
+	if t.hasStandby(code) && !t.isOnline(code) {
+		time.Sleep(leaseEndsAfter)
+	}
+	t.desk(code, clerk).get("/desk/counter").shows()
+}
+
+func (t *turn) checkMachinesRun() {
+	for _, m := range t.machines {
+		if m.on() && len(m.done) > 0 {
+			t.fail("%s has stopped: %v", m.name, t.awaitEnd(m))
+		}
+	}
+}
+
+// hasReported fails while the directory lacks something that an office has to tell it.
+func (s *simulation) hasReported(code directory.OfficeCode) error {
+	status := s.nodeStatus(code)
+	if !status.Directory || status.Keys.Next != "" {
+		return fmt.Errorf("%s: directory in reach: %v, next key: %q", code, status.Directory, status.Keys.Next)
+	}
+	for _, j := range status.Jobs {
+		if strings.HasPrefix(j.Name, "directory/") && j.Failures > 0 {
+			return fmt.Errorf("%s: %+v", code, j)
+		}
+	}
+	return s.hasSentTracks(code)
+}
+
+func (t *turn) awaitRest() {
+	t.awaitMachines("nothing is on its way", func() error {
+		errs := []error{t.directoryRests()}
+		for _, code := range t.running() {
+			errs = append(errs, t.hasReported(code))
+			if unsent := t.nodeStatus(code).Unsent; len(unsent) > 0 {
+				errs = append(errs, fmt.Errorf("%s has not sent %+v", code, unsent))
+			}
+		}
+		return errors.Join(errs...)
+	})
+}
+
+// checkCensus compares the stores of all machines. It leaves the directory off.
+func (t *turn) checkCensus() {
+	c := t.census()
+	for _, h := range c.Offices { // a submission has no chain before somebody accepts it
+		h.Rows = slices.DeleteFunc(h.Rows, func(r store.Row) bool { return r.Kind == store.RowSubmission })
+	}
+	checks := census.Checks()
+	delete(checks, "exactly once") // it needs every dossier finished
+	if len(t.losses) > 0 {
+		delete(checks, "what was sent has been taken") // actions come back, but not the notes of their transfers
+	}
+	for _, name := range slices.Sorted(maps.Keys(checks)) {
+		if err := checks[name](c); err != nil {
+			t.fail("%s: %v", name, err)
+		}
+	}
+}

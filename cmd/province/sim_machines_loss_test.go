@@ -1,0 +1,168 @@
+package province_test
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing/synctest"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/damage"
+	"motcua/node/guardian"
+	node "motcua/node/server"
+	"motcua/replication/replicationtest"
+)
+
+// A diskImage is a copy of a running node's data folder.
+type diskImage struct {
+	told
+	dir string
+}
+
+// freezeDisk copies what a machine's disk holds at this instant, perhaps in the middle of a transfer.
+func (s *simulation) freezeDisk(m *machine) (dir string) {
+	dir = filepath.Join(s.t.TempDir(), "image")
+	synctest.Wait()
+	s.fatal(replicationtest.Freeze(m.dir, dir))
+	return dir
+}
+
+// replaceDisk stops a machine unheard, and gives it another folder. In place, its files do not show that they are
+// copies, as after a power cut or the rollback of a virtual machine.
+func (s *simulation) replaceDisk(m *machine, dir string, inPlace bool) {
+	s.cut(m.name)
+	s.off(m)
+	s.heal(m.name)
+	if inPlace {
+		s.fatal(keepIdentity(m.dir, dir))
+	}
+	s.fatal(os.RemoveAll(m.dir))
+	s.fatal(os.Rename(dir, m.dir))
+}
+
+func (t *turn) takeImage(code directory.OfficeCode) {
+	if t.nodeStatus(code).Keys.Next != "" || t.hasStandby(code) {
+		t.pass("an image would have outdated keys, or an outdated standby")
+	}
+	image := &diskImage{told: t.toldAt(code), dir: t.freezeDisk(t.machines[string(code)])}
+	t.hardware.images = append(t.hardware.images, image)
+}
+
+func (t *turn) someImage(code directory.OfficeCode) *diskImage {
+	return pick(t, t.hardware.images, func(i *diskImage) bool { return i.office == code })
+}
+
+// discardImages forgets an office's images from a time on. Those of other keys or machines are of no use.
+func (s *simulation) discardImages(code directory.OfficeCode, since time.Time) {
+	s.hardware.images = slices.DeleteFunc(s.hardware.images, func(i *diskImage) bool {
+		return i.office == code && !i.at.Before(since)
+	})
+}
+
+// makeFirstBackup keeps an office's set-up out of every loss.
+func (t *turn) makeFirstBackup(code directory.OfficeCode) {
+	if t.hardware.shares == nil {
+		t.hardware.shares = t.ceremony()
+	}
+	time.Sleep(time.Second) // backups are dated in seconds
+	since := time.Now().Truncate(time.Second)
+	t.awaitMachines("the office has a backup", func() error {
+		if b := t.nodeStatus(code).Backup; b.Files.Before(since) {
+			t.machines[string(code)].node.HurryJobs()
+			return fmt.Errorf("%s: %+v", code, b)
+		}
+		return nil
+	})
+	t.takeImage(code)
+}
+
+// startAfterLoss starts an office that has lost its work since a time.
+//
+// Every loss comes after [turn.repairAll]. Only an office that is online before and after it is promised that no
+// number is given twice, and that holds and recalls come back.
+func (t *turn) startAfterLoss(code directory.OfficeCode, since time.Time) {
+	t.losses = append(t.losses, loss{office: code, from: since, to: time.Now()})
+	t.say("lost since %s", since.In(directory.Zone).Format(time.DateTime))
+	t.bootNode(code)
+	time.Sleep(3 * time.Second) // for what comes back from others
+	t.checkCounter(code)
+}
+
+func (t *turn) rollBackDisk() {
+	code := t.someMachine()
+	image := t.someImage(code)
+	inPlace := t.oneIn(2)
+	t.say("in place: %v", inPlace)
+	t.repairAll()
+	t.replaceDisk(t.machines[string(code)], image.dir, inPlace)
+	t.discardImages(code, image.at)
+	t.startAfterLoss(code, image.at)
+}
+
+// restoreLatest replaces a lost machine. Sometimes the replacement is lost too.
+func (t *turn) restoreLatest() {
+	code := t.someMachine()
+	for range oneOf(t, 1, 1, 2) {
+		t.restoreOffice(code, time.Time{})
+	}
+}
+
+func (t *turn) restoreEarlier() {
+	code := t.someMachine()
+	t.restoreOffice(code, t.someImage(code).at)
+}
+
+// restoreOffice restores an office to a time. For zero, or if its backups are all later, it takes the latest.
+func (t *turn) restoreOffice(code directory.OfficeCode, at time.Time) {
+	t.repairAll()
+	promised := t.nodeStatus(code).Backup.Until
+	t.wipeStandby(code)
+	t.discardImages(code, time.Time{})
+	t.burn(code)
+	r := t.replacement(code)
+	r.Attempts = 3
+	if t.oneIn(2) {
+		t.enrolByMistake(r)
+	}
+	r.At = at
+	found, err := r.Fetch(t.t.Context())
+	if errors.Is(err, guardian.ErrTooEarly) {
+		r.At = time.Time{}
+		found, err = r.Fetch(t.t.Context())
+	}
+	t.fatal(err)
+	until := t.finishRestore(r.Dir, found.Request, t.hardware.shares).Until
+	if r.At.IsZero() && until.Before(promised) {
+		t.fail("restored until %v, but the node had said that its backup reaches %v", until, promised)
+	}
+	if !r.At.IsZero() && until.After(r.At) {
+		t.fail("restored until %v, want %v at most", until, r.At)
+	}
+	t.startAfterLoss(code, until)
+}
+
+func (t *turn) enrolByMistake(r node.Restoration) {
+	err := r.EnrolEmpty(t.t.Context(), false)
+	if _, refused := errors.AsType[*node.BackupError](err); !refused {
+		t.fail("enrolling an office that has a backup: %v, want a refusal that names it", err)
+	}
+}
+
+// settleLoss has the head end the alarm about lost work.
+func (t *turn) settleLoss(code directory.OfficeCode) {
+	isOpen := func(g damage.Group) bool { return g.Kind == damage.OldCopy && g.State == damage.Open }
+	if !slices.ContainsFunc(t.stored(code).Damage, isOpen) {
+		t.pass("no loss is reported")
+	}
+	if !t.hasLostWork(code) {
+		t.fail("%s reports a loss, and has had none", code)
+	}
+	t.desk(code, head).get("/desk/data").link("/old-copy").fill("", "reason", "Đã đối chiếu với giấy tiếp nhận.").ok()
+}
+
+func (n *notebook) hasLostWork(code directory.OfficeCode) bool {
+	return slices.ContainsFunc(n.losses, func(l loss) bool { return l.office == code })
+}

@@ -1,0 +1,73 @@
+package province_test
+
+import (
+	"errors"
+	"net"
+	"os"
+	"path/filepath"
+	"time"
+
+	"motcua/crypto/recovery"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/directory/server"
+	node "motcua/node/server"
+	"motcua/node/store"
+)
+
+// ceremony makes the province's key for backups and publishes it at one server.
+func (w *world) ceremony() []recovery.Share {
+	w.t.Helper()
+	r, shares, err := recovery.NewKey(1, 5, 3, time.Now(), w.recovery)
+	w.fatal(err)
+	b, err := wire.Marshal(r)
+	w.fatal(err)
+	if a := admin[server.BackupKeyAnswer](w, "dir-2", "/backup-key", server.BackupKeyRequest{Record: b}); !a.Newer {
+		w.t.Error("the key is not new")
+	}
+	return shares
+}
+
+// burn puts a new machine in the place of an office's, which is no more.
+func (w *world) burn(code directory.OfficeCode) {
+	m := w.machines[string(code)]
+	w.cut(m.name)
+	w.off(m)
+	w.fatal(os.RemoveAll(m.dir))
+	w.heal(m.name)
+	m.dir = filepath.Join(w.t.TempDir(), "node")
+}
+
+// replacement revokes the key of an office's lost machine, and gives the next one its token.
+func (w *world) replacement(code directory.OfficeCode) node.Restoration {
+	w.t.Helper()
+	m := w.machines[string(code)]
+	admin[server.NodeStatus](w, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "burnt down"})
+	answer := admin[server.TokenAnswer](w, "dir-1", "/token", server.TokenRequest{Office: code, Hours: 1})
+	token, err := directory.ParseToken(answer.Token)
+	w.fatal(err)
+	return node.Restoration{
+		Dir: m.dir, Token: token, Addr: m.addr, Portal: "http://" + m.addr,
+		Listen: func() (net.PacketConn, error) { return w.net.Listen(m.addr), nil },
+	}
+}
+
+// finishRestore has three officials open a backup that was fetched.
+func (w *world) finishRestore(dir string, request []byte, shares []recovery.Share) node.Restored {
+	w.t.Helper()
+	q, err := recovery.ReadRequest(request)
+	w.fatal(err)
+	key, err := recovery.Combine(shares[:3])
+	w.fatal(err)
+	answer, err := q.Answer(key)
+	w.fatal(err)
+	out, err := node.FinishRestore(w.t.Context(), dir, answer, store.Options{NoMerging: true})
+	w.fatal(err)
+	return out
+}
+
+// keepIdentity moves the file by which a node tells its folder from a copy, and removes the rest.
+func keepIdentity(from, to string) error {
+	key := filepath.Join("store", "store.key")
+	return errors.Join(os.Rename(filepath.Join(from, key), filepath.Join(to, key)), os.RemoveAll(from))
+}
