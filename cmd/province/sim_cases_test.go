@@ -1,13 +1,78 @@
 package province_test
 
-type casesRecord struct{}
+import (
+	"cmp"
+	"slices"
+	"time"
 
+	"motcua/directory"
+)
+
+// casesTheme is casework: dossiers from their filing to their end.
 func casesTheme() theme {
-	return theme{laws: []law{{name: "the pages open", check: func(t *turn) {
-		for _, code := range t.running() {
-			t.desk(code, head).get("/desk").shows()
-			t.desk(code, clerk).get("/desk/counter").shows()
-			t.portal(code, t.persons[0]).get("/dossiers").shows()
-		}
-	}}}}
+	return theme{
+		actions: []move{
+			{name: "file-at-counter", weight: 8, basic: true, do: filing((*turn).fileAtCounter)},
+			{name: "file-online", weight: 5, do: filing((*turn).fileWithAccount)},
+			{name: "file-as-guest", weight: 2, do: filing((*turn).fileAsGuest)},
+			{name: "file-by-api", weight: 2, do: filing((*turn).fileByAPI)},
+			{name: "applicant-acts", weight: 3, do: (*turn).applicantActs},
+			{name: "work", weight: 8, basic: true, do: (*turn).workSomeSteps},
+			{name: "any-action", weight: 12, do: (*turn).takeAnyAction},
+			{name: "rectify-late", weight: 4, do: (*turn).rectifyAfterResult},
+			{name: "return-elsewhere", weight: 2, do: (*turn).returnElsewhere},
+			{name: "number-a-letter", weight: 2, do: (*turn).numberLetter},
+			{name: "name-records-clerk", weight: 1, do: (*turn).nameRecordsClerk},
+		},
+		laws: []law{
+			{name: "a dossier is as people were told", check: (*turn).checkDossiers},
+			{name: "an outgoing number is given once", check: (*turn).checkOutgoing},
+			{name: "a dossier has one story", atRest: true, check: (*turn).checkOneStory},
+		},
+		mend: (*turn).endAllDossiers,
+	}
+}
+
+type casesRecord struct {
+	apiKeys  map[directory.OfficeCode]string
+	codes    []string // all that were told
+	outgoing []toldDocument
+}
+
+// caseNotes is what the staff were told about one dossier.
+type caseNotes struct {
+	hasAccount bool // it was filed with the applicant's account
+	accepted   told
+	actions    []toldAction
+	due        toldDue
+	outdated   map[string]string // the note of a rectification, by the id of each result that was issued before it
+	templated  bool              // its result was made from a template
+}
+
+// A toldAction is one that a page has confirmed.
+type toldAction struct {
+	told
+	chain, event string
+}
+
+type toldDue struct {
+	told
+	date  time.Time
+	moves int // the actions until then that may move it
+}
+
+func (d *toldDossier) name() string { return cmp.Or(d.code, d.alias) }
+
+func (d *toldDossier) isCasework() bool { return !d.forCertification }
+
+func (d *toldDossier) isOpenCase() bool { return d.isCasework() && d.ended.IsZero() }
+
+// lossSince tells whether any office has lost data since a time.
+func (n *notebook) lossSince(at time.Time) bool {
+	return slices.ContainsFunc(n.losses, func(l loss) bool { return !l.to.Before(at) })
+}
+
+// mayBeGone tells whether a destruction or a loss excuses a dossier that nobody has.
+func (n *notebook) mayBeGone(d *toldDossier) bool {
+	return d.doomed || n.mayBeLost(d.told) || n.mayBeLost(d.accepted) || d.code == "" && n.lossSince(d.at)
 }

@@ -39,6 +39,7 @@ var simulatedProcedures = []string{
 	"1.001193", "1.000656", "1.004873", "2.000635", // birth, death, marital status, extract
 	"1.013831", "1.012783", "1.013225", "1.001612", // sale of land, its certificate, building, shop
 	"1.014027", funeral, // pension
+	"1.010811", "2.001023", "1.011609", // a department without a node, two results, a public posting
 	"2.000815", "2.000884", "2.001035", "2.000913", "2.000942", // certification
 }
 

@@ -51,6 +51,7 @@ type toldDossier struct {
 	ended            time.Time
 	doomed           bool // it may be destroyed
 	forCertification bool
+	caseNotes
 }
 
 func (d *toldDossier) page() string { return "/desk/dossiers/" + d.chain }

@@ -1,0 +1,146 @@
+package province_test
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"motcua/cmd/internal/htmlpage"
+	"motcua/node/act"
+	"motcua/node/signer/trial"
+	"motcua/node/text"
+)
+
+var actionAddress = regexp.MustCompile(`/desk/(?:dossiers|submissions)/[^/]+/(\w+)|/desk/(return)\?`)
+
+// actionAt names the action of an address, "" for none. An action that package act gains is played without more ado.
+func actionAt(address string) string {
+	found := actionAddress.FindStringSubmatch(address)
+	if found == nil {
+		return ""
+	}
+	name := cmp.Or(found[1], found[2])
+	e, listed := act.Named(name)
+	if listed && e.Group != act.Fee || slices.Contains([]string{"draft", "review", "stands", "correct_answer"}, name) {
+		return name
+	}
+	return ""
+}
+
+// do does an action that the page offers, and notes what the officer is told.
+func (c *casePage) do(name string) {
+	address := c.offers[name]
+	switch {
+	case address == "":
+		c.t.pass("%s is not among %v", name, c.offered())
+	case name == "accept":
+		c.complete(c.get(c.chain.page()).form("/accept"), nil)
+		c.t.tellCode(c.dossier, c.find(dossierCode))
+	case name == "review":
+		c.review()
+	default:
+		c.fillAction(name, c.get(address).ok().form("/"+name))
+	}
+	c.t.say("%s", name)
+	event := eventOf(name)
+	if name == "review" || name == "decide" || name == "correct" {
+		if !c.issue() {
+			return
+		}
+	}
+	if event != "" && (name != "rectify" || c.chain.Root == "") { // a part only asks the root to rectify
+		c.dossier.actions = append(c.dossier.actions, toldAction{c.t.toldAt(c.office), c.chain.ID, event})
+	}
+}
+
+// eventOf is what the history must have after an action. A stop may have to wait for another office.
+func eventOf(name string) string {
+	if name == "stop" || name == "discontinue" {
+		return ""
+	}
+	e, _ := act.Named(name)
+	return e.Event
+}
+
+func (c *casePage) fillAction(name string, f htmlpage.Form) {
+	t, d := c.t, c.dossier
+	note := t.uniqueNote()
+	typed := append(c.choices(f), "note", note, "reason", note, "pay-means", "0")
+	var file *upload
+	switch name {
+	case "ask", "send_back":
+		typed = append(typed, "title-0", "Giấy xác nhận", "other-0", "Còn thiếu")
+	case "complete":
+		file = t.uniquePDF(oneOf(t, c.page.Addresses("input", "name", "file-")...))
+	case "extend":
+		typed = append(typed, "until", text.VI.Day(today().AddDays(60)))
+	case "answer", "correct_answer":
+		file = t.uniquePDF("file")
+	case "register":
+		file = t.uniquePDF("file")
+		typed = append(typed, "number", fmt.Sprint(1+t.IntN(99999)), "day", text.VI.Day(today()))
+	case "scan":
+		f = c.send(f, t.uniquePDF("file"), "do", "add").ok().form("/scan")
+		typed = []string{"do", "save", "paper", "-", "title", note}
+	case "rectify":
+		typed = []string{"address", fmt.Sprint("Thôn ", t.Uint32()), "reason", note}
+	case "draft":
+		f.Action += "?propose"
+		d.templated = hasTemplate(f)
+	case "decide", "correct":
+		if name == "correct" && d.templated && c.chain.Outcome == "approved" && len(c.chain.Results) == 1 &&
+			!hasTemplate(f) {
+			t.fail("the result of %s came from a template, and its replacement has none", d.name())
+		}
+		if f.Values.Has("seen") {
+			typed = append(typed, "pin", trial.PIN)
+		} else {
+			file = t.uniquePDF("file")
+		}
+		d.templated = hasTemplate(f)
+	case "return", "return_part":
+		c.warnsIfOutdated(d, c.chain)
+	}
+	c.complete(f, file, typed...)
+	switch name {
+	case "rectify":
+		d.outdate(c.chain, note)
+	case "stands":
+		d.outdated = nil
+	}
+}
+
+// choices answers the lists of a form: with the first entry, which agrees or approves, or else by the dice.
+func (c *casePage) choices(f htmlpage.Form) (typed []string) {
+	for _, control := range []string{"outcome", "verdict", "how", "of", "cause", "from", "method", "office-1", "result"} {
+		switch all := f.Choices[control]; {
+		case len(all) == 0:
+		case c.wayward:
+			typed = append(typed, control, oneOf(c.t, all...))
+		case f.Values.Get(control) == "":
+			typed = append(typed, control, all[0])
+		}
+	}
+	return typed
+}
+
+func hasTemplate(f htmlpage.Form) bool {
+	isField := func(control string) bool { return strings.HasPrefix(control, "field-") }
+	return slices.ContainsFunc(slices.Collect(maps.Keys(f.Values)), isField)
+}
+
+// review signs a proposal, or sends it back.
+func (c *casePage) review() {
+	c.get(c.offers["review"]).ok()
+	if c.wayward && c.t.oneIn(2) {
+		c.complete(c.form("/back"), nil, "reason", c.t.uniqueNote())
+		return
+	}
+	if c.t.oneIn(3) {
+		c.fill("/tick").get(c.offers["review"])
+	}
+	c.complete(c.form("/desk/signing"), nil, "pin", trial.PIN)
+}

@@ -1,0 +1,90 @@
+package province_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"motcua/cmd/internal/htmlpage"
+	"motcua/node/office/officetest"
+	"motcua/node/signer/trial"
+)
+
+// usualAnswers are typed where a form misses something, by the last word of the control's name.
+var usualAnswers = map[string]string{
+	"born": "01/01/1990", "sex": "female", "ethnicity": "Kinh", "nationality": "Việt Nam", "relation": "self",
+	"commune": "22651", "identity": "056190009999", "phone": "0905009999", "status": "never", "purpose": "loan",
+	"issued": "15/04/2021", "day": "15/04/2021", "serial": "CS 990001", "area": "90", "copies": "1", "number": "12",
+	"sheet": "7", "pin": trial.PIN,
+}
+
+// complete sends a form, and answers what the page objects to until it is taken or nothing helps. Now and then the
+// last click is a double one.
+func (b *browser) complete(f htmlpage.Form, file *upload, typed ...string) *browser {
+	var before map[string]string
+	for range 8 {
+		b.send(f, file, typed...)
+		objections := b.objections()
+		if len(objections) == 0 || maps.Equal(objections, before) {
+			break
+		}
+		before = objections
+		action, _, _ := strings.Cut(f.Action, "?")
+		again := b.form(action)
+		f.Values = again.Values
+		for control, why := range objections {
+			typed = append(typed, control, answerTo(again, control, why))
+		}
+	}
+	if objections := b.objections(); len(objections) > 0 {
+		b.t.pass("%s objects: %v", f.Action, objections)
+	}
+	b.ok()
+	if b.t.oneIn(4) {
+		twin := *b
+		twin.send(f, file)
+	}
+	return b
+}
+
+// objections are the errors above a form, by the names of their controls.
+func (b *browser) objections() map[string]string {
+	all := map[string]string{}
+	for box := range b.page.All("div") {
+		if box.Get("class") != "errors" {
+			continue
+		}
+		for line := range box.All("li") {
+			control := ""
+			for link := range line.All("a") {
+				control = strings.TrimPrefix(link.Get("href"), "#f-")
+			}
+			all[control] = line.Text()
+		}
+	}
+	return all
+}
+
+func answerTo(f htmlpage.Form, control, objection string) string {
+	usual := usualAnswers[control[strings.LastIndexAny(control, ".-")+1:]]
+	_, example, _ := strings.Cut(objection, "ví dụ ")
+	switch choices := f.Choices[control]; {
+	case len(choices) > 0 && !slices.Contains(choices, usual):
+		return choices[0]
+	case usual != "":
+		return usual
+	case example != "":
+		return strings.Fields(example)[0]
+	}
+	return "Theo hồ sơ"
+}
+
+const notePrefix = "Ghi chú số "
+
+// uniqueNote is a text that nobody else types, so a history may have it only once.
+func (t *turn) uniqueNote() string { return fmt.Sprint(notePrefix, t.Uint32()) }
+
+func (t *turn) uniquePDF(control string) *upload {
+	return &upload{control, "van-ban.pdf", fmt.Appendf(nil, "%s%%%d\n", officetest.PDF, t.Uint32())}
+}

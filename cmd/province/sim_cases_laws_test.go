@@ -1,0 +1,130 @@
+package province_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/dataset"
+	"motcua/node/text"
+)
+
+// whereReadable does a check that an upheaval may hinder. Once all is mended, nothing may.
+func (t *turn) whereReadable(check func()) bool {
+	if t.mended {
+		check()
+		return true
+	}
+	return t.try(check)
+}
+
+// eachDossier checks every dossier that is left, as its keeper shows it.
+func (t *turn) eachDossier(check func(*toldDossier, chainView)) {
+	for _, d := range t.dossiers {
+		attempt := t.whereReadable
+		if t.mayBeGone(d) {
+			attempt = t.try
+		}
+		attempt(func() { check(d, t.lookUp(d)) })
+	}
+}
+
+func (t *turn) checkDossiers() {
+	chains := map[string]string{}
+	t.eachDossier(func(d *toldDossier, v chainView) {
+		if d.code != "" && v.Code != d.code && !t.mayBeLost(d.accepted) {
+			t.fail("%s has become %s", d.code, v.Code)
+		}
+		if other, taken := chains[v.Code]; taken && other != v.ID {
+			t.fail("two dossiers have the code %s", v.Code)
+		}
+		chains[v.Code] = v.ID
+		t.checkHistory(d, v)
+		t.checkDue(d, v)
+	})
+}
+
+// checkHistory wants every confirmed action, and none twice.
+func (t *turn) checkHistory(d *toldDossier, v chainView) {
+	confirmed := map[string]int{}
+	for _, a := range d.actions {
+		if a.chain == v.ID && !t.mayBeLost(a.told) {
+			confirmed[a.event]++
+		}
+	}
+	for event, want := range confirmed {
+		if got := v.count(event); got < want {
+			t.fail("%s has %q %d times, and it was confirmed %d times: %v", v.Code, event, got, want, v.History)
+		}
+	}
+	for i, line := range v.History {
+		if strings.HasPrefix(line.Note, notePrefix) && slices.Contains(v.History[:i], line) {
+			t.fail("%s has %v twice: %v", v.Code, line, v.History)
+		}
+	}
+}
+
+// checkDue lets a due date change only by an action that says why.
+func (t *turn) checkDue(d *toldDossier, v chainView) {
+	if v.Accepted.IsZero() || v.Due.IsZero() {
+		return
+	}
+	moves := v.count("accepted", "supplemented", "extended", "duty_settled", "progressed", "reopened", "interrupted")
+	if was := d.due; was.moves == moves && !was.date.Equal(v.Due) && !t.lossSince(was.at) {
+		t.fail("%s was due on %v, and is due on %v without a reason: %v", v.Code, was.date, v.Due, v.History)
+	}
+	d.due = toldDue{t.toldAt(v.at), v.Due, moves}
+}
+
+// checkOneStory holds the desk, the portals, the statistics and the export against the API.
+func (t *turn) checkOneStory() {
+	exports := map[directory.OfficeCode]map[string]string{}
+	t.eachDossier(func(d *toldDossier, v chainView) {
+		if !d.isCasework() || v.Accepted.IsZero() {
+			return
+		}
+		state := text.VI.State(v.Status).Label
+		desk := t.desk(v.at, head).get(v.page()).shows(v.Code)
+		desk.get("/desk/list?view=all&scope=all&procedure=" + d.procedure).shows(v.Code)
+		day := text.VI.Date(v.Accepted)
+		desk.get(fmt.Sprintf("/desk/figures/list?cell=received&from=%s&to=%s&procedure=%s", day, day, d.procedure))
+		if v.count("taken") == 0 && v.Office == v.at { // else it counts for the office that accepted it
+			desk.shows(v.Code)
+		}
+		if exports[v.at] == nil {
+			exports[v.at] = t.exportedStates(v.at)
+		}
+		if got := exports[v.at][v.Code]; got != string(v.Status) {
+			t.fail("%s exports %s as %q, and shows it as %q", v.at, v.Code, got, v.Status)
+		}
+		portal := t.someCommune()
+		last := d.applicant.Identity[8:]
+		t.guest(portal).get("/track").fill("/track", "code", v.Code, "last", last).shows(v.Code, state)
+		if d.hasAccount && !d.applicant.closed {
+			t.portal(portal, d.applicant).get("/dossiers/"+d.alias).shows(v.Code, state)
+		}
+	})
+}
+
+// exportedStates are the states in an office's export, by the dossiers' codes.
+func (t *turn) exportedStates(code directory.OfficeCode) map[string]string {
+	states := map[string]string{}
+	request := dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	for more := true; more; {
+		batch := admin[dataset.Batch](t.world, string(code), "/export", request)
+		for _, table := range batch.Tables {
+			column := func(name string) int {
+				return slices.IndexFunc(table.Columns, func(c dataset.Column) bool { return c.Name == name })
+			}
+			for _, row := range table.Rows {
+				if table.Name == "ho_so" {
+					states[row.Value(column("ma_ho_so"))] = row.Value(column("ma_trang_thai"))
+				}
+			}
+		}
+		request.Cursor = batch.Cursor
+		more = batch.More
+	}
+	return states
+}

@@ -1,0 +1,68 @@
+package province_test
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/text"
+)
+
+// rectifyAfterResult finds an error when the result is signed. The office may replace the result, or let it stand.
+func (t *turn) rectifyAfterResult() {
+	d := pick(t, t.dossiers, (*toldDossier).isCasework)
+	t.say("%s", d.name())
+	t.openCase(d, t.workOn(d, allSteps, dossier.StatusDone), head).do("rectify")
+	t.try(func() {
+		if remedy := oneOf(t, "correct", "correct", "stands", "", ""); remedy != "" {
+			t.openCase(d, t.lookUp(d), head).do(remedy)
+		}
+		v := t.lookUp(d)
+		b := t.desk(v.at, clerk).get("/desk/return?dossier=" + v.ID)
+		f := b.form("/return/" + v.ID)
+		b.warnsIfOutdated(d, v)
+		if t.oneIn(2) {
+			b.complete(f, nil, "pay-means", "0", "reason", t.uniqueNote())
+			t.say("handed over")
+			t.lookUp(d)
+		}
+	})
+}
+
+// outdate notes that the results of a dossier are older than a rectification.
+func (d *toldDossier) outdate(v chainView, note string) {
+	d.outdated = map[string]string{}
+	for _, id := range v.validResults() {
+		d.outdated[id] = note
+	}
+}
+
+// warnsIfOutdated holds a page that hands over a result against the rectifications since its issue.
+func (b *browser) warnsIfOutdated(d *toldDossier, v chainView) {
+	warned := b.says("có thể còn nội dung cũ") || b.says("có thể đến đó sau khi đã ký")
+	for _, id := range v.validResults() {
+		note, outdated := d.outdated[id]
+		if outdated && !warned && slices.Contains(v.History, historyLine{"rectified", note}) {
+			b.t.fail("the outdated result of %s is handed over without a warning: %v", d.name(), b)
+		}
+	}
+}
+
+// returnElsewhere has the applicant collect a result at another office.
+func (t *turn) returnElsewhere() {
+	d := pick(t, t.dossiers, (*toldDossier).isOpenCase)
+	v := t.workOn(d, allSteps, dossier.StatusDone)
+	others := slices.DeleteFunc(t.running(), func(code directory.OfficeCode) bool { return code == v.at })
+	shelf := "/desk/returns/" + v.ID
+	b := t.desk(oneOf(t, others...), clerk).get("/desk/returns")
+	b.fill("/returns", "code", v.Code, "number", d.applicant.Identity).ok()
+	time.Sleep(2 * time.Second) // for the result to arrive
+	f := b.get(shelf).form(shelf)
+	if _, unknown, _ := strings.Cut(text.VI.T("delivery.warnings_unknown", "|"), "|"); !b.says(unknown) {
+		b.warnsIfOutdated(d, v)
+	}
+	b.complete(f, nil, "collector", d.applicant.Identity)
+	t.say("%s at %s", d.name(), b.office)
+}

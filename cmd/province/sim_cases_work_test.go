@@ -1,0 +1,135 @@
+package province_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/node/dossier"
+)
+
+// allSteps are more than any route takes.
+const allSteps = 30
+
+// straightWay are the actions that bring a dossier nearer to its result, the most pressing first.
+var straightWay = []string{
+	"accept", "receive", "complete", "answer", "settle_duty", "opine", "report", "return", "forward", "review", "step",
+	"decide",
+}
+
+// A casePage is an officer at the page of a chain.
+type casePage struct {
+	*browser
+	dossier *toldDossier
+	chain   chainView
+	offers  map[string]string // the addresses of the actions, by their names
+	main    string            // the action of the main button
+	wayward bool              // the officer chooses by the dice, and not what leads to an approval
+}
+
+func (t *turn) openCase(d *toldDossier, v chainView, officer post) *casePage {
+	c := &casePage{browser: t.desk(v.at, officer).get(v.page()).ok(), dossier: d, chain: v, offers: map[string]string{}}
+	for e := range c.page.Main().All("a", "form") {
+		address := e.Get("href") + e.Get("action")
+		name := actionAt(address)
+		if name == "" {
+			continue
+		}
+		c.offers[name] = address
+		if strings.Contains(e.Get("class"), "case-main") {
+			c.main = name
+		}
+	}
+	return c
+}
+
+func (t *turn) workSomeSteps() {
+	d := pick(t, t.dossiers, (*toldDossier).isOpenCase)
+	t.say("%s", d.name())
+	t.workOn(d, 1)
+	t.try(func() { t.workOn(d, oneOf(t, 0, 2, allSteps)) })
+}
+
+// workOn takes a dossier some steps along its route, at whichever office has it. It stops at any of some states.
+func (t *turn) workOn(d *toldDossier, steps int, until ...dossier.Status) chainView {
+	for ; ; steps-- {
+		root := t.lookUp(d)
+		if steps == 0 || root.Status.Ended() || slices.Contains(until, root.Status) {
+			return root
+		}
+		advanced := slices.ContainsFunc(append(t.openParts(root), root), func(v chainView) bool {
+			return t.try(func() { t.openCase(d, v, oneOf(t, head, deputy)).advance() })
+		})
+		if !advanced {
+			t.pass("%s waits", d.name())
+		}
+	}
+}
+
+// advance presses the main button, or else does the first action of the straight way that is taken.
+func (c *casePage) advance() {
+	for _, name := range slices.Concat([]string{c.main}, straightWay) {
+		if c.offers[name] != "" && c.t.try(func() { c.do(name) }) {
+			return
+		}
+	}
+	c.t.pass("%s is %s at %s, which offers %v", c.chain.Code, c.chain.Status, c.office, c.offered())
+}
+
+func (c *casePage) offered() []string { return slices.Sorted(maps.Keys(c.offers)) }
+
+// takeAnyAction does a few things that a dossier's page offers, needed or not.
+func (t *turn) takeAnyAction() {
+	alsoEnded := t.oneIn(3)
+	d := pick(t, t.dossiers, func(d *toldDossier) bool { return d.isOpenCase() || alsoEnded && d.isCasework() })
+	t.say("%s", d.name())
+	one := func() {
+		root := t.lookUp(d)
+		c := t.openCase(d, oneOf(t, append(t.openParts(root), root)...), oneOf(t, head, deputy, clerk))
+		c.wayward = true
+		c.do(t.rarest(c.offered()))
+		t.lookUp(d)
+	}
+	one()
+	for range t.IntN(4) {
+		t.try(one)
+	}
+}
+
+// rarest chooses an action. It favours those that few pages offer.
+func (t *turn) rarest(names []string) string {
+	everywhere := []string{"stop", "discontinue", "delivery", "scan", "register", "rectify"}
+	if name := oneOf(t, names...); !slices.Contains(everywhere, name) {
+		return name
+	}
+	return oneOf(t, names...)
+}
+
+// endAllDossiers brings every dossier to its result. It stops only those whose public posting has days to last.
+func (t *turn) endAllDossiers() {
+	t.runJobs()
+	for _, d := range t.dossiers {
+		if !d.isCasework() || !t.try(func() { t.lookUp(d) }) {
+			continue
+		}
+		t.notes = nil
+		for attempt := 0; d.ended.IsZero(); attempt++ {
+			if attempt == 4 {
+				t.fail("%s of %s cannot be ended: %s", d.name(), d.procedure, strings.Join(t.notes, "\n"))
+			}
+			if !t.try(func() { t.workOn(d, allSteps) }) {
+				t.try(func() { t.endWaiting(d) })
+			}
+		}
+	}
+}
+
+func (t *turn) endWaiting(d *toldDossier) {
+	if v := t.lookUp(d); v.Step == "post" {
+		t.openCase(d, v, head).do("discontinue")
+		return
+	}
+	t.runJobs()
+	time.Sleep(10 * time.Second)
+}
