@@ -121,7 +121,7 @@ func (t *turn) lookUp(d *toldDossier) chainView {
 
 // openParts are the chains of a dossier on which other offices still work.
 func (t *turn) openParts(root chainView) (parts []chainView) {
-	if root.count("requested", "consulted") == 0 {
+	if root.Status.Ended() || root.count("requested", "consulted") == 0 {
 		return nil
 	}
 	time.Sleep(time.Second) // for a request to arrive

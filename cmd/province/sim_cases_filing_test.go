@@ -38,6 +38,9 @@ func (t *turn) fileAtCounter(d *toldDossier) {
 	b.fill(counter, "q", d.procedure, "identity", who.Identity, "name", who.Name, "phone", who.Phone)
 	for range 4 {
 		f := b.form(counter)
+		for control, why := range b.objections() {
+			f.Values.Set(control, answerTo(f, control, why))
+		}
 		d.chain = b.send(f, nil, "confirm", "store", "pay-means", "0").url.Query().Get("done")
 		if d.chain == "" {
 			continue

@@ -12,8 +12,8 @@ import (
 
 const outgoingPage = "/desk/outgoing"
 
-// outgoingKinds are decisions, notices and permits.
-var outgoingKinds = []string{"QĐ", "TB", "GP"}
+// outgoingKinds are decisions, notices, building permits and confirmations.
+var outgoingKinds = []string{"QĐ", "TB", "GPXD", "GXN"}
 
 // An outgoingSeries is the numbers of one kind of document.
 type outgoingSeries struct {

@@ -1,13 +1,13 @@
 package province_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/text"
 )
 
 // rectifyAfterResult finds an error when the result is signed. The office may replace the result, or let it stand.
@@ -60,9 +60,31 @@ func (t *turn) returnElsewhere() {
 	b.fill("/returns", "code", v.Code, "number", d.applicant.Identity).ok()
 	time.Sleep(2 * time.Second) // for the result to arrive
 	f := b.get(shelf).form(shelf)
-	if _, unknown, _ := strings.Cut(text.VI.T("delivery.warnings_unknown", "|"), "|"); !b.says(unknown) {
+	if !b.says("xem hồ sơ có cảnh báo không") { // else it says that it could not ask
 		b.warnsIfOutdated(d, v)
 	}
 	b.complete(f, nil, "collector", d.applicant.Identity)
 	t.say("%s at %s", d.name(), b.office)
+}
+
+// askOpinion writes to an outside body, which says no. Whoever decides must see that.
+func (t *turn) askOpinion() {
+	d := pick(t, t.dossiers, (*toldDossier).isOpenCase)
+	v := t.lookUp(d)
+	c := t.openCase(d, v, head)
+	if c.offers["step"] == "" || c.offers["answer"] != "" {
+		t.pass("%s is not being checked", d.name())
+	}
+	body := fmt.Sprint("Hội số ", t.dice)
+	c.complete(c.link("/refer").form("/refer"), nil, "body", body)
+	c.complete(c.link("/answer").form("/answer"), nil, "verdict", fmt.Sprint(uint8(dossier.Objects)))
+	t.say("%s", d.name())
+	t.try(func() {
+		t.workOn(d, 1)
+		c.get(v.page() + "/review").ok().shows(body + " có ý kiến không đồng ý")
+		ticked := c.get("/desk/signing?all").form("/signing").Values["pick"]
+		if strings.Contains(strings.Join(ticked, " "), v.ID) {
+			t.fail("%s has an objection, and is ticked as one without a warning", d.name())
+		}
+	})
 }

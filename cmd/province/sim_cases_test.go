@@ -19,6 +19,7 @@ func casesTheme() theme {
 			{name: "applicant-acts", weight: 3, do: (*turn).applicantActs},
 			{name: "work", weight: 8, basic: true, do: (*turn).workSomeSteps},
 			{name: "any-action", weight: 12, do: (*turn).takeAnyAction},
+			{name: "ask-opinion", weight: 2, do: (*turn).askOpinion},
 			{name: "rectify-late", weight: 4, do: (*turn).rectifyAfterResult},
 			{name: "return-elsewhere", weight: 2, do: (*turn).returnElsewhere},
 			{name: "number-a-letter", weight: 2, do: (*turn).numberLetter},

@@ -64,6 +64,9 @@ func (t *turn) workOn(d *toldDossier, steps int, until ...dossier.Status) chainV
 		if !advanced {
 			t.pass("%s waits", d.name())
 		}
+		if root.Status == dossier.StatusWaiting {
+			time.Sleep(time.Second) // for a report to arrive
+		}
 	}
 }
 
