@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"motcua/cmd/internal/htmlpage"
+	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/signer/trial"
 	"motcua/node/text"
@@ -69,6 +70,9 @@ func (c *casePage) fillAction(name string, f htmlpage.Form) {
 	t, d := c.t, c.dossier
 	note := t.uniqueNote()
 	typed := append(c.choices(f), "note", note, "reason", note, "pay-means", "0")
+	if f.Values.Has("content") && !hasTemplate(f) {
+		typed = append(typed, "content", "Chấp thuận đề nghị.")
+	}
 	var file *upload
 	switch name {
 	case "ask", "send_back":
@@ -76,14 +80,16 @@ func (c *casePage) fillAction(name string, f htmlpage.Form) {
 	case "complete":
 		file = t.uniquePDF(oneOf(t, c.page.Addresses("input", "name", "file-")...))
 	case "extend":
-		typed = append(typed, "until", text.VI.Day(today().AddDays(60)))
+		typed = append(typed, "until", text.VI.Day(max(today(), directory.DateOf(c.chain.Due)).AddDays(14)))
 	case "answer", "correct_answer":
 		file = t.uniquePDF("file")
 	case "register":
-		file = t.uniquePDF("file")
+		if len(c.chain.Results) == 0 || !c.wayward {
+			file = t.uniquePDF("file")
+		}
 		typed = append(typed, "number", fmt.Sprint(1+t.IntN(99999)), "day", text.VI.Day(today()))
 	case "scan":
-		f = c.send(f, t.uniquePDF("file"), "do", "add").ok().form("/scan")
+		f = c.send(f, t.uniquePicture("file"), "do", "add").ok().form("/scan")
 		typed = []string{"do", "save", "paper", "-", "title", note}
 	case "rectify":
 		typed = []string{"address", fmt.Sprint("Thôn ", t.Uint32()), "reason", note}

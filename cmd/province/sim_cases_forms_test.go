@@ -1,7 +1,10 @@
 package province_test
 
 import (
+	"bytes"
 	"fmt"
+	"image"
+	"image/jpeg"
 	"maps"
 	"slices"
 	"strings"
@@ -87,4 +90,14 @@ func (t *turn) uniqueNote() string { return fmt.Sprint(notePrefix, t.Uint32()) }
 
 func (t *turn) uniquePDF(control string) *upload {
 	return &upload{control, "van-ban.pdf", fmt.Appendf(nil, "%s%%%d\n", officetest.PDF, t.Uint32())}
+}
+
+func (t *turn) uniquePicture(control string) *upload {
+	picture := image.NewGray(image.Rect(0, 0, 210, 297))
+	for i := range picture.Pix {
+		picture.Pix[i] = uint8(t.Uint32())
+	}
+	var file bytes.Buffer
+	t.fatal(jpeg.Encode(&file, picture, nil))
+	return &upload{control, "trang.jpg", file.Bytes()}
 }
