@@ -16,13 +16,23 @@ import (
 // checkCounter fails the story unless an open commune serves a visitor. The counter never stops.
 func (t *turn) checkCounter(code directory.OfficeCode) {
 	t.confirmTime(code)
-	if keeper, readable := t.booksOf(code); keeper != code || !readable || code == landDepartment {
+	if !t.hasCounter(code) {
 		return
 	}
 	if t.hasStandby(code) && !t.isOnline(code) {
 		time.Sleep(leaseEndsAfter)
 	}
-	t.desk(code, clerk).get("/desk/counter").shows()
+	d := &toldDossier{applicant: t.somebody(), keeper: code, procedure: "1.004873"}
+	if !t.try(func() { t.fileAtCounter(d) }) {
+		t.fail("the counter of %s has stopped: %s", code, t.notes[len(t.notes)-1])
+	}
+	t.dossiers = append(t.dossiers, d)
+	t.say("received %s", d.code)
+}
+
+func (s *simulation) hasCounter(code directory.OfficeCode) bool {
+	keeper, readable := s.booksOf(code)
+	return keeper == code && readable && code != landDepartment
 }
 
 func (t *turn) checkMachinesRun() {

@@ -65,6 +65,9 @@ func (t *turn) carryDrive() {
 func (t *turn) killNode() {
 	code := t.someMachine()
 	m := t.machines[string(code)]
+	if t.oneIn(2) && t.isOnline(code) {
+		t.beginTransfer(code)
+	}
 	t.cut(m.name)
 	t.replaceDisk(m, t.freezeDisk(m), true)
 	if t.oneIn(4) {
@@ -73,6 +76,23 @@ func (t *turn) killNode() {
 	}
 	t.bootNode(code)
 	t.checkCounter(code)
+}
+
+// beginTransfer sends a submission from or to an office over a slow network, and returns while it travels.
+func (t *turn) beginTransfer(code directory.OfficeCode) {
+	portal, keeper := code, t.someCommune()
+	if t.oneIn(2) && t.hasCounter(code) {
+		portal, keeper = keeper, portal
+	}
+	t.net.SetWeather(replicationtest.Weather{Latency: time.Duration(150+t.IntN(350)) * time.Millisecond})
+	defer t.net.SetWeather(fairWeather)
+	t.try(func() {
+		d := &toldDossier{applicant: t.somebody(), keeper: keeper}
+		d.hasAccount = true
+		t.fileDraft(d, t.portal(portal, d.applicant))
+		t.dossiers = append(t.dossiers, d)
+		t.say("%s for %s, %d under way", d.alias, keeper, t.nodeStatus(portal).Waiting)
+	})
 }
 
 // bootNode starts a node that is off, and waits for its pages.
