@@ -85,6 +85,9 @@ func (b *browser) signIn(cookie string, id directory.AccountID) *browser {
 	return b
 }
 
+// lostCodes stand above every page of the desk after a loss. They are not what the page is about.
+var lostCodes = regexp.MustCompile(`(?:,? <span class="code">[^<]*</span>)+(?: …)?( <a href="/vi/desk/data">)`)
+
 // request sends anything to an address, with pairs of header names and values.
 func (b *browser) request(method, address string, body []byte, header ...string) *browser {
 	to, err := b.url.Parse(address)
@@ -104,7 +107,7 @@ func (b *browser) request(method, address string, body []byte, header ...string)
 	b.t.fatal(err)
 	b.url, b.status, b.body, b.page = answer.Request.URL, answer.StatusCode, string(read), htmlpage.Parse("")
 	if strings.HasPrefix(answer.Header.Get("Content-Type"), "text/html") {
-		b.page = htmlpage.Parse(b.body)
+		b.page = htmlpage.Parse(lostCodes.ReplaceAllString(b.body, "$1"))
 	}
 	if os.Getenv("MOTCUA_TEST_PAGES") != "" {
 		fmt.Printf("%s: %s %s\n", b.t.name, method, address)
