@@ -1,5 +1,110 @@
 package province_test
 
-type moneyRecord struct{}
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
 
-func moneyTheme() theme { return theme{} }
+	"motcua/directory"
+)
+
+// moneyRecord is what people hold on paper: certified documents, receipts, closings and stop notices.
+type moneyRecord struct {
+	entries  []*toldEntry
+	bookings []*booking
+	closings []*toldClosing
+	stops    []*toldStop
+	numbers  []string // every legal number, with its office and its kind
+	pad      int      // the last number on the pads of paper receipts
+}
+
+// moneyTheme certifies documents, and takes and refunds fees.
+func moneyTheme() theme {
+	return theme{
+		actions: []move{
+			{name: "certify", weight: 10, basic: true, do: (*turn).certifyPapers},
+			{name: "certify-contract", weight: 3, do: (*turn).certifyContract},
+			{name: "certify-electronic", weight: 5, do: (*turn).certifyElectronically},
+			{name: "sign-entries", weight: 3, do: (*turn).signEntries},
+			{name: "strike-out", weight: 6, do: (*turn).strikeOut},
+			{name: "enter-again", weight: 3, do: (*turn).enterAgain},
+			{name: "settle-fee", weight: 2, do: (*turn).settleFee},
+			{name: "close-book", weight: 3, do: (*turn).closeBook},
+			{name: "stop-notice", weight: 2, do: (*turn).enterStop},
+			{name: "lift-stop", weight: 1, do: (*turn).liftStop},
+			{name: "charge", weight: 2, do: (*turn).chargeFee},
+			{name: "pay", weight: 3, do: (*turn).payFee},
+			{name: "bank-statement", weight: 2, do: (*turn).payByBank},
+			{name: "refund", weight: 3, do: (*turn).refundFee},
+			{name: "replace-receipt", weight: 2, do: (*turn).replaceReceipt},
+			{name: "close-cash", weight: 5, do: (*turn).closeCash},
+			{name: "report-receipts", weight: 1, do: (*turn).reportReceipts},
+		},
+		laws: []law{
+			{name: "the books have every entry", check: (*turn).checkEntries},
+			{name: "a document has one number", atRest: true, check: (*turn).checkNothingToEnter},
+			{name: "a copy holds until it is recalled", check: (*turn).checkElectronicCopies},
+			{name: "a stop notice holds until it is lifted", check: (*turn).checkStops},
+			{name: "the books have all money", check: (*turn).checkMoney},
+			{name: "the export equals the books", atRest: true, check: (*turn).checkExportedBooks},
+		},
+		setUp: (*turn).setUpTill,
+	}
+}
+
+// noteNumber fails the story if an office has given a number before.
+func (t *turn) noteNumber(code directory.OfficeCode, kind, number string) {
+	name := fmt.Sprintf("%s %s of %s", kind, number, code)
+	if slices.Contains(t.money.numbers, name) {
+		t.fail("%s is given twice", name)
+	}
+	t.money.numbers = append(t.money.numbers, name)
+	t.say("%s", name)
+}
+
+// inBooks opens a page of an office's books, at whoever keeps them.
+func (t *turn) inBooks(code directory.OfficeCode, p post, path string) *browser {
+	keeper, _ := t.booksOf(code)
+	switch {
+	case keeper == code:
+	case strings.Contains(path, "?"):
+		path += "&office=" + string(code)
+	default:
+		path += "?office=" + string(code)
+	}
+	return t.desk(keeper, p).get(path)
+}
+
+func (t *turn) canReadBooks(code directory.OfficeCode) bool {
+	_, readable := t.booksOf(code)
+	return readable
+}
+
+// A bookRow has the cells of a table's row, by the heads of their columns.
+type bookRow map[string]string
+
+// bookRows are those of the page's tables that have all of some columns.
+func (b *browser) bookRows(heads ...string) (rows []bookRow) {
+	for tr := range b.page.Main().All("tr") {
+		row := bookRow{}
+		var found []string
+		for td := range tr.All("td") {
+			row[td.Get("data-label")] = td.Text()
+			found = append(found, td.Get("data-label"))
+		}
+		if !slices.ContainsFunc(heads, func(h string) bool { return !slices.Contains(found, h) }) {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+var firstAmount = regexp.MustCompile(`[-−]?\d[\d.]*`)
+
+// amountIn reads the first number of a text such as "−8.000 ₫". It is 0 if there is none.
+func amountIn(text string) int {
+	n, _ := strconv.Atoi(strings.NewReplacer(".", "", "−", "-").Replace(firstAmount.FindString(text)))
+	return n
+}

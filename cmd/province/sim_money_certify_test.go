@@ -1,0 +1,207 @@
+package province_test
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/signer/trial"
+)
+
+// certifications are the procedure of each book, and its rate in đồng: for each of the first two pages of a copy, for
+// a signature, and for a contract.
+var certifications = map[string]struct {
+	procedure string
+	rate      int
+}{
+	"copies":       {"2.000815", 2_000},
+	"signatures":   {"2.000884", 10_000},
+	"transactions": {"2.001035", 50_000},
+}
+
+// A toldEntry is a number in a book of certification.
+type toldEntry struct {
+	told
+	visit        *certifiedVisit
+	year, number int
+	month        time.Month
+	title        string // no other document has it
+	fee          int
+	struck       bool
+	recalled     bool   // in a closed year, where its fee stays
+	file         string // its signed electronic copy
+	pickUpCode   string
+}
+
+// A certifiedVisit is a dossier of certification.
+type certifiedVisit struct {
+	*toldDossier
+	book     string
+	repriced bool // an officer has set a fee of her own
+}
+
+func (e *toldEntry) series() string { return fmt.Sprintf("%d-%s", e.year, e.visit.book) }
+func (e *toldEntry) ref() string    { return fmt.Sprintf("%s-%d", e.series(), e.number) }
+func (e *toldEntry) page() string   { return "/desk/certify/entries/" + e.ref() }
+func (e *toldEntry) holds() bool    { return !e.struck && !e.recalled }
+
+func (t *turn) documentTitle(line int) string {
+	return fmt.Sprintf("Văn bản %010d/%d", t.dice, line)
+}
+
+// certifyPapers certifies copies of one or two documents, or the signatures on them.
+func (t *turn) certifyPapers() {
+	p := t.somebody()
+	book := oneOf(t, "copies", "copies", "copies", "signatures")
+	typed := []string{"identity", p.Identity, "name", p.Name}
+	for i := range oneOf(t, 1, 1, 2) {
+		line := fmt.Sprintf("p%d-", i+1)
+		typed = append(typed, line+"paper", t.documentTitle(i),
+			line+"pages", oneOf(t, "1", "2"), line+"copies", oneOf(t, "1", "2", "20"))
+		if book == "signatures" {
+			typed = append(typed, line+"kind", "signature")
+		}
+	}
+	b := t.desk(t.someCommune(), t.someCashier()).get("/desk/certify")
+	t.certifyVisit(b.fill("/certify", typed...), p, book)
+}
+
+func (t *turn) certifyContract() {
+	seller := t.somebody()
+	plot := t.somePlot()
+	b := t.desk(t.someCommune(), t.someCashier()).get("/desk/certify/deed")
+	b.fill("/deed", "paper", t.documentTitle(0), "sheets", "2", "pages", "4", "copies", "3", "plot1-serial", plot,
+		"a1-identity", seller.Identity, "a1-name", seller.Name, "b1-identity", "056080009876", "b1-name", "Lê Văn Mua")
+	t.checkStopsShown(b.ok(), plot)
+	t.certifyVisit(b, seller, "transactions")
+}
+
+// certifyVisit ends the form of a visit, and takes the money.
+func (t *turn) certifyVisit(b *browser, p *person, book string) []*toldEntry {
+	t.completeEntries(b, book, "transfer", oneOf(t, "", "", "", "true"))
+	d := &toldDossier{
+		told: t.toldAt(b.office), applicant: p, procedure: certifications[book].procedure,
+		chain: b.url.Query().Get("done"), keeper: b.office, ended: time.Now(), forCertification: true,
+	}
+	t.tellCode(d, b.get(d.page()).shows().find(dossierCode))
+	t.dossiers = append(t.dossiers, d)
+	v := &certifiedVisit{toldDossier: d, book: book}
+	entries := t.noteEntries(b, v, nil)
+	t.noteBookings(b, d, nil, t.feesOf(v))
+	return entries
+}
+
+// completeEntries answers what the form asks until it is stored. It returns the difference that it has settled.
+func (t *turn) completeEntries(b *browser, book string, typed ...string) (difference int) {
+	lazy := t.oneIn(2)
+	for range 5 {
+		f := t.withPad(b.form("/certify"))
+		if f.Values.Get("signer") == "" {
+			f.Values.Set("signer", oneOf(t, f.Choices["signer"]...))
+		}
+		if f.Choices.Has("warned") {
+			f.Values.Set("warned", "true")
+		}
+		if lazy && f.Choices.Has(book+"-unknown") {
+			f.Values.Set(book+"-unknown", "true")
+		} else if f.Values.Has(book + "-last") {
+			f.Values.Set(book+"-last", fmt.Sprint(t.lastOnPaper(b.office, book)))
+		}
+		if b.send(f, nil, typed...).url.Query().Has("done") {
+			return amountIn(f.Values.Get("difference"))
+		}
+	}
+	t.pass("not entered: %v", b)
+	return 0
+}
+
+// lastOnPaper is this year's last number, as the clerk finds it on the documents on file.
+func (t *turn) lastOnPaper(code directory.OfficeCode, book string) (last int) {
+	for _, e := range t.money.entries {
+		if e.office == code && e.visit.book == book && e.year == today().Time().Year() {
+			last = max(last, e.number)
+		}
+	}
+	return last
+}
+
+// entryPages are the addresses of a dossier's entries.
+func (b *browser) entryPages(d *toldDossier) []string {
+	isAction := func(address string) bool { return path.Base(path.Dir(address)) != "entries" }
+	return slices.DeleteFunc(b.get(d.page()).ok().links("/entries/"), isAction)
+}
+
+// noteEntries records the entries that a dossier has besides the earlier ones.
+func (t *turn) noteEntries(b *browser, v *certifiedVisit, earlier []string) (added []*toldEntry) {
+	for _, address := range b.entryPages(v.toldDossier) {
+		if slices.Contains(earlier, address) {
+			continue
+		}
+		e := &toldEntry{told: t.toldAt(b.office), visit: v, month: today().Time().Month()}
+		e.dice += uint32(len(added))
+		_, err := fmt.Sscanf(path.Base(address), "%d-"+v.book+"-%d", &e.year, &e.number)
+		t.fatal(err)
+		e.title = b.get(address).shows().find(`(Văn bản \d+/\d)`)
+		e.fee = priceOfEntry(v.book, amountIn(b.find(`(\d+) trang`)), amountIn(b.find(`× (\d+) bản`)))
+		t.noteNumber(b.office, "entry", e.ref())
+		for _, other := range t.money.entries {
+			if other.title == e.title && other.holds() && !t.mayBeLost(other.told) {
+				t.fail("%s has a number already: %s of %s", e.title, other.ref(), other.office)
+			}
+		}
+		t.money.entries = append(t.money.entries, e)
+		added = append(added, e)
+	}
+	if len(added) == 0 {
+		t.fail("the dossier does not show its entries: %v", b)
+	}
+	return added
+}
+
+func priceOfEntry(book string, pages, copies int) int {
+	rate := certifications[book].rate
+	switch book {
+	case "copies":
+		return rate * pages * max(copies, 1) // an electronic copy is one
+	case "signatures":
+		return rate * copies
+	}
+	return rate
+}
+
+// feesOf is what a visit costs by the rates.
+func (t *turn) feesOf(v *certifiedVisit) (sum int) {
+	for _, e := range t.money.entries {
+		if e.visit == v && !e.struck {
+			sum += e.fee
+		}
+	}
+	return sum
+}
+
+func (t *turn) signEntries() {
+	if t.signPiles(t.someCommune(), func(string) bool { return true }) == 0 {
+		t.pass("nothing waits")
+	}
+}
+
+func (t *turn) signPiles(code directory.OfficeCode, ticks func(ref string) bool) (signed int) {
+	for _, signer := range []post{deputy, head} {
+		b := t.desk(code, signer).get("/desk/certify/pile")
+		for _, f := range b.page.Main().Forms() {
+			f.Values["entry"] = slices.DeleteFunc(f.Choices["entry"], func(ref string) bool { return !ticks(ref) })
+			if len(f.Values["entry"]) > 0 {
+				signed += amountIn(b.send(f, nil, "pin", trial.PIN).ok().url.Query().Get("signed"))
+			}
+		}
+	}
+	return signed
+}
+
+func (t *turn) closeBook() {
+	e := pick(t, t.money.entries, func(e *toldEntry) bool { return e.year < today().Time().Year() })
+	t.inBooks(e.office, head, "/desk/certify/books/"+e.series()).link("/close").fill("/close").ok().shows("Đã khóa sổ")
+	t.say("%s of %s", e.series(), e.office)
+}
