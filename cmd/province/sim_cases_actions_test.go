@@ -80,7 +80,9 @@ func (c *casePage) fillAction(name string, f htmlpage.Form) {
 	case "complete":
 		file = t.uniquePDF(oneOf(t, c.page.Addresses("input", "name", "file-")...))
 	case "extend":
-		typed = append(typed, "until", text.VI.Day(max(today(), directory.DateOf(c.chain.Due)).AddDays(14)))
+		due := max(today(), directory.DateOf(c.chain.Due))
+		wednesday := due.AddDays(17 - int(due.Time().Weekday()))
+		typed = append(typed, "until", text.VI.Day(wednesday))
 	case "answer", "correct_answer":
 		file = t.uniquePDF("file")
 	case "register":
@@ -90,7 +92,7 @@ func (c *casePage) fillAction(name string, f htmlpage.Form) {
 		typed = append(typed, "number", fmt.Sprint(1+t.IntN(99999)), "day", text.VI.Day(today()))
 	case "scan":
 		f = c.send(f, t.uniquePicture("file"), "do", "add").ok().form("/scan")
-		typed = []string{"do", "save", "paper", "-", "title", note}
+		typed = []string{"do", "save", "paper", "-", "title", note, "keep", "true"}
 	case "rectify":
 		typed = []string{"address", fmt.Sprint("Thôn ", t.Uint32()), "reason", note}
 	case "draft":
@@ -116,6 +118,11 @@ func (c *casePage) fillAction(name string, f htmlpage.Form) {
 		d.outdate(c.chain, note)
 	case "stands":
 		d.outdated = nil
+	case "scan":
+		if t.oneIn(2) {
+			c.complete(c.get(c.offers[name]).link("/strike/").form("/strike/"), nil)
+			t.say("strike")
+		}
 	}
 }
 

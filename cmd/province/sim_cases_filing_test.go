@@ -16,6 +16,7 @@ var counterProcedures = []string{
 	"1.001193", "1.001612", // a ministry's register gives it
 	"1.013831", "1.012783", // a department decides, with and without the tax office
 	"1.010811", "1.010811", // a department without a node decides
+	"2.000635", // the counter may finish it at once
 	"2.001023", // two results
 	"1.011609", // a public posting
 }
@@ -36,8 +37,12 @@ func (t *turn) fileAtCounter(d *toldDossier) {
 	who := d.applicant
 	b := t.desk(d.keeper, oneOf(t, clerk, second)).get(counter)
 	b.fill(counter, "q", d.procedure, "identity", who.Identity, "name", who.Name, "phone", who.Phone)
+	inCharge := string(oneOf(t, d.keeper, t.someCommune()))
 	for range 4 {
 		f := b.form(counter)
+		if slices.Contains(f.Choices["office"], inCharge) {
+			f.Values.Set("office", inCharge)
+		}
 		for control, why := range b.objections() {
 			f.Values.Set(control, answerTo(f, control, why))
 		}

@@ -42,6 +42,9 @@ func (t *turn) checkDossiers() {
 		chains[v.Code] = v.ID
 		t.checkHistory(d, v)
 		t.checkDue(d, v)
+		if t.mended {
+			t.checkOtherOffices(d, v)
+		}
 	})
 }
 
@@ -62,6 +65,25 @@ func (t *turn) checkHistory(d *toldDossier, v chainView) {
 		if strings.HasPrefix(line.Note, notePrefix) && slices.Contains(v.History[:i], line) {
 			t.fail("%s has %v twice: %v", v.Code, line, v.History)
 		}
+	}
+}
+
+// checkOtherOffices wants what other offices have confirmed: their parts of the work, and the return of the result.
+func (t *turn) checkOtherOffices(d *toldDossier, root chainView) {
+	if at := d.collected; at.office != "" && root.count("collected") == 0 && !t.lossSince(at.at) {
+		t.fail("%s does not know that %s has returned %s: %v", root.at, at.office, root.Code, root.History)
+	}
+	checked := map[string]bool{root.ID: true}
+	for _, a := range d.actions {
+		if checked[a.chain] || t.mayBeLost(a.told) || t.successors[a.office] != "" || d.doomed {
+			continue
+		}
+		checked[a.chain] = true
+		part, found := t.chainAt(a.office, a.chain)
+		if !found {
+			t.fail("%s has lost its part of %s", a.office, root.Code)
+		}
+		t.checkHistory(d, part)
 	}
 }
 

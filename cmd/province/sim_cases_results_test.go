@@ -31,6 +31,14 @@ func (t *turn) rectifyAfterResult() {
 	})
 }
 
+// uploadTemplate gives an office its own Word file for the decision on a pension.
+func (t *turn) uploadTemplate() {
+	const query = "?procedure=1.014027"
+	b := t.desk(t.someCommune(), head)
+	file := &upload{"file", "mau.docx", []byte(b.get("/desk/templates/file" + query).ok().body)}
+	b.complete(b.get("/desk/templates"+query).form(query), file)
+}
+
 // outdate notes that the results of a dossier are older than a rectification.
 func (d *toldDossier) outdate(v chainView, note string) {
 	d.outdated = map[string]string{}
@@ -64,6 +72,7 @@ func (t *turn) returnElsewhere() {
 		b.warnsIfOutdated(d, v)
 	}
 	b.complete(f, nil, "collector", d.applicant.Identity)
+	d.collected = t.toldAt(b.office)
 	t.say("%s at %s", d.name(), b.office)
 }
 

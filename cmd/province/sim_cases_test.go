@@ -22,6 +22,8 @@ func casesTheme() theme {
 			{name: "ask-opinion", weight: 2, do: (*turn).askOpinion},
 			{name: "rectify-late", weight: 4, do: (*turn).rectifyAfterResult},
 			{name: "return-elsewhere", weight: 2, do: (*turn).returnElsewhere},
+			{name: "declare-outage", weight: 1, do: (*turn).declareOutage},
+			{name: "upload-template", weight: 1, do: (*turn).uploadTemplate},
 			{name: "number-a-letter", weight: 2, do: (*turn).numberLetter},
 			{name: "name-records-clerk", weight: 1, do: (*turn).nameRecordsClerk},
 		},
@@ -44,6 +46,7 @@ type casesRecord struct {
 type caseNotes struct {
 	hasAccount bool // it was filed with the applicant's account
 	accepted   told
+	collected  told // at another office
 	actions    []toldAction
 	due        toldDue
 	outdated   map[string]string // the note of a rectification, by the id of each result that was issued before it

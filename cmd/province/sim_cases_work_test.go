@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/node/dossier"
+	"motcua/node/text"
 )
 
 // allSteps are more than any route takes.
@@ -96,6 +97,7 @@ func (t *turn) takeAnyAction() {
 	}
 	one()
 	for range t.IntN(4) {
+		t.try(func() { t.workOn(d, t.IntN(2)) })
 		t.try(one)
 	}
 }
@@ -107,6 +109,15 @@ func (t *turn) rarest(names []string) string {
 		return name
 	}
 	return oneOf(t, names...)
+}
+
+// declareOutage puts off the due dates of an office, because an outside system was down for two days.
+func (t *turn) declareOutage() {
+	b := t.desk(t.someCommune(), head).get("/desk/outages")
+	b.complete(b.form("/outages"), t.uniquePDF("file"), "other", t.uniqueNote(),
+		"from", "8h "+text.VI.Day(today().AddDays(-2)))
+	b.complete(b.form("/order"), nil, "field", "*")
+	b.complete(b.form("/end"), nil, "to", text.VI.Time(time.Now()))
 }
 
 // endAllDossiers brings every dossier to its result. It stops only those whose public posting has days to last.
