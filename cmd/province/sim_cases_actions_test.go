@@ -115,7 +115,9 @@ func (c *casePage) fillAction(name string, f htmlpage.Form) {
 	c.complete(f, file, typed...)
 	switch name {
 	case "rectify":
-		d.outdate(c.chain, note)
+		if c.chain.Root == "" {
+			d.outdate(c.chain, note)
+		}
 	case "stands":
 		d.outdated = nil
 	case "scan":
@@ -133,6 +135,8 @@ func (c *casePage) choices(f htmlpage.Form) (typed []string) {
 		case len(all) == 0:
 		case c.wayward:
 			typed = append(typed, control, oneOf(c.t, all...))
+		case control == "from": // the latest step
+			typed = append(typed, control, all[len(all)-1])
 		case f.Values.Get(control) == "":
 			typed = append(typed, control, all[0])
 		}

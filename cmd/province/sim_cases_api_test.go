@@ -119,10 +119,10 @@ func (t *turn) lookUp(d *toldDossier) chainView {
 	return v
 }
 
-// openParts are the chains of a dossier on which other offices still work.
-func (t *turn) openParts(root chainView) (parts []chainView) {
-	if root.Status.Ended() || root.count("requested", "consulted") == 0 {
-		return nil
+// chainsOf are the parts of a dossier that other offices were asked for, and at last its root.
+func (t *turn) chainsOf(root chainView) (parts []chainView) {
+	if root.count("requested", "consulted") == 0 {
+		return []chainView{root}
 	}
 	time.Sleep(time.Second) // for a request to arrive
 	for _, code := range t.running() {
@@ -133,12 +133,12 @@ func (t *turn) openParts(root chainView) (parts []chainView) {
 			var found struct{ Items []chainView }
 			t.callAPI(code, "/dossiers?q="+root.Code, nil).decode(&found)
 			for _, v := range found.Items {
-				if v.Root == root.ID && !v.Status.Ended() {
+				if v.Root == root.ID {
 					v.at = code
 					parts = append(parts, v)
 				}
 			}
 		})
 	}
-	return parts
+	return append(parts, root)
 }

@@ -7,14 +7,16 @@ import (
 	"time"
 )
 
+const landCertificate = "1.012783"
+
 // onlineProcedures have forms that [usualAnswers] fills in: marital status, extract, land certificate.
-var onlineProcedures = []string{"1.004873", "2.000635", "1.012783"}
+var onlineProcedures = []string{"1.004873", "2.000635", landCertificate}
 
 // counterProcedures differ in their routes and results.
 var counterProcedures = []string{
 	"1.004873", "1.014027", "1.013225", // the office drafts the result
 	"1.001193", "1.001612", // a ministry's register gives it
-	"1.013831", "1.012783", // a department decides, with and without the tax office
+	"1.013831", landCertificate, // a department decides, with and without the tax office
 	"1.010811", "1.010811", // a department without a node decides
 	"2.000635", // the counter may finish it at once
 	"2.001023", // two results

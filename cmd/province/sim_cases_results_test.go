@@ -17,7 +17,9 @@ func (t *turn) rectifyAfterResult() {
 	t.openCase(d, t.workOn(d, allSteps, dossier.StatusDone), head).do("rectify")
 	t.try(func() {
 		if remedy := oneOf(t, "correct", "correct", "stands", "", ""); remedy != "" {
-			t.openCase(d, t.lookUp(d), head).do(remedy)
+			for _, v := range t.chainsOf(t.lookUp(d)) {
+				t.try(func() { t.openCase(d, v, head).do(remedy) })
+			}
 		}
 		v := t.lookUp(d)
 		b := t.desk(v.at, clerk).get("/desk/return?dossier=" + v.ID)
@@ -29,6 +31,17 @@ func (t *turn) rectifyAfterResult() {
 			t.lookUp(d)
 		}
 	})
+}
+
+// takeBackResult undoes the last decision, or recalls its result and opens the dossier again.
+func (t *turn) takeBackResult() {
+	d := pick(t, t.dossiers, (*toldDossier).isCasework)
+	t.say("%s", d.name())
+	decider := t.chainsOf(t.workOn(d, allSteps, dossier.StatusDone))[0]
+	t.openCase(d, decider, head).do(oneOf(t, "undo_decision", "recall", "recall"))
+	time.Sleep(time.Second) // for the root to hear of it
+	t.try(func() { t.openCase(d, t.lookUp(d), head).do("reopen") })
+	t.lookUp(d)
 }
 
 // uploadTemplate gives an office its own Word file for the decision on a pension.

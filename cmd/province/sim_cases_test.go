@@ -21,6 +21,8 @@ func casesTheme() theme {
 			{name: "any-action", weight: 12, do: (*turn).takeAnyAction},
 			{name: "ask-opinion", weight: 2, do: (*turn).askOpinion},
 			{name: "rectify-late", weight: 4, do: (*turn).rectifyAfterResult},
+			{name: "take-back-result", weight: 2, do: (*turn).takeBackResult},
+			{name: "stop-on-the-way", weight: 2, do: (*turn).stopOnTheWay},
 			{name: "return-elsewhere", weight: 2, do: (*turn).returnElsewhere},
 			{name: "declare-outage", weight: 1, do: (*turn).declareOutage},
 			{name: "upload-template", weight: 1, do: (*turn).uploadTemplate},

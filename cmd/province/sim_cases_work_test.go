@@ -16,7 +16,7 @@ const allSteps = 30
 // straightWay are the actions that bring a dossier nearer to its result, the most pressing first.
 var straightWay = []string{
 	"accept", "receive", "complete", "answer", "settle_duty", "opine", "report", "return", "forward", "review", "step",
-	"decide",
+	"decide", "reopen", // after a recall
 }
 
 // A casePage is an officer at the page of a chain.
@@ -59,8 +59,8 @@ func (t *turn) workOn(d *toldDossier, steps int, until ...dossier.Status) chainV
 		if steps == 0 || root.Status.Ended() || slices.Contains(until, root.Status) {
 			return root
 		}
-		advanced := slices.ContainsFunc(append(t.openParts(root), root), func(v chainView) bool {
-			return t.try(func() { t.openCase(d, v, oneOf(t, head, deputy)).advance() })
+		advanced := slices.ContainsFunc(t.chainsOf(root), func(v chainView) bool {
+			return !v.Status.Ended() && t.try(func() { t.openCase(d, v, oneOf(t, head, deputy)).advance() })
 		})
 		if !advanced {
 			t.pass("%s waits", d.name())
@@ -90,7 +90,7 @@ func (t *turn) takeAnyAction() {
 	t.say("%s", d.name())
 	one := func() {
 		root := t.lookUp(d)
-		c := t.openCase(d, oneOf(t, append(t.openParts(root), root)...), oneOf(t, head, deputy, clerk))
+		c := t.openCase(d, oneOf(t, t.chainsOf(root)...), oneOf(t, head, deputy, clerk))
 		c.wayward = true
 		c.do(t.rarest(c.offered()))
 		t.lookUp(d)
@@ -109,6 +109,14 @@ func (t *turn) rarest(names []string) string {
 		return name
 	}
 	return oneOf(t, names...)
+}
+
+// stopOnTheWay stops a dossier that another office has. That office may have decided already.
+func (t *turn) stopOnTheWay() {
+	d := pick(t, t.dossiers, func(d *toldDossier) bool { return d.isOpenCase() && d.procedure == landCertificate })
+	t.say("%s", d.name())
+	t.workOn(d, allSteps, dossier.StatusWaiting)
+	t.openCase(d, t.workOn(d, oneOf(t, 1, 3)), head).do("stop")
 }
 
 // declareOutage puts off the due dates of an office, because an outside system was down for two days.
