@@ -34,7 +34,11 @@ func filing(file func(*turn, *toldDossier)) func(*turn) {
 	}
 }
 
-func (t *turn) fileAtCounter(d *toldDossier) {
+func (t *turn) fileAtCounter(d *toldDossier) { t.fileAtCounterWith(d) }
+
+// fileAtCounterWith also types pairs of names and values into the procedure's form.
+func (t *turn) fileAtCounterWith(d *toldDossier, typed ...string) {
+	typed = append(typed, "confirm", "store", "pay-means", "0")
 	const counter = "/desk/counter"
 	who := d.applicant
 	b := t.desk(d.keeper, oneOf(t, clerk, second)).get(counter)
@@ -48,7 +52,7 @@ func (t *turn) fileAtCounter(d *toldDossier) {
 		for control, why := range b.objections() {
 			f.Values.Set(control, answerTo(f, control, why))
 		}
-		d.chain = b.send(f, nil, "confirm", "store", "pay-means", "0").url.Query().Get("done")
+		d.chain = b.send(f, nil, typed...).url.Query().Get("done")
 		if d.chain == "" {
 			continue
 		}

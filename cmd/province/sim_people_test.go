@@ -1,5 +1,105 @@
 package province_test
 
-type peopleRecord struct{}
+import (
+	"slices"
+	"time"
 
-func peopleTheme() theme { return theme{} }
+	"motcua/directory"
+)
+
+// peopleTheme is what happens to citizens and staff, and the work of an office beside its dossiers.
+func peopleTheme() theme {
+	return theme{
+		actions: []move{
+			{name: "complain", weight: 2, do: (*turn).complain},
+			{name: "handle-complaint", weight: 3, do: (*turn).handleSomeComplaint},
+			{name: "write-message", weight: 2, do: (*turn).writeMessage},
+			{name: "rate", weight: 1, do: (*turn).rateDossier},
+			{name: "death-registered", weight: 2, do: dying((*turn).registerDeath)},
+			{name: "death-noted", weight: 2, do: dying((*turn).noteDeath)},
+			{name: "death-listed", weight: 1, do: dying((*turn).listDeath)},
+			{name: "answer-offer", weight: 2, do: (*turn).answerOffer},
+			{name: "refuse-offers", weight: 1, do: (*turn).refuseOffers},
+			{name: "data-online", weight: 1, do: (*turn).askForDataOnline},
+			{name: "data-at-desk", weight: 2, do: (*turn).askForDataAtDesk},
+			{name: "open-account", weight: 1, do: (*turn).openAccount},
+			{name: "prove-identity", weight: 1, do: (*turn).proveIdentity},
+			{name: "close-account", weight: 1, do: (*turn).closeAccount},
+			{name: "give-mandate", weight: 1, do: (*turn).giveMandate},
+			{name: "connect-program", weight: 1, do: (*turn).connectProgram},
+			{name: "end-access", weight: 3, do: (*turn).endSomeAccess},
+			{name: "assign", weight: 2, do: (*turn).assignWork},
+			{name: "go-on-leave", weight: 1, do: (*turn).goOnLeave},
+			{name: "take-ticket", weight: 1, do: (*turn).takeTicket},
+			{name: "declare-outage", weight: 1, do: (*turn).declareOutage},
+			{name: "administer", weight: 1, do: (*turn).administer},
+			{name: "sign-report", weight: 1, do: (*turn).signReport},
+		},
+		laws: []law{
+			{name: "a complaint is found with its answers", atRest: true, check: (*turn).checkComplaints},
+			{name: "a message arrives once", atRest: true, check: (*turn).checkMessages},
+			{name: "staff are shown a known death", check: (*turn).checkDeaths},
+			{name: "who wants no offers gets none", check: (*turn).checkRefusals},
+			{name: "access holds until it is ended", check: (*turn).checkAccess},
+			{name: "a person's data are all theirs", atRest: true, check: (*turn).checkSomebodysData},
+			{name: "a signed report stays", check: (*turn).checkReports},
+			{name: "a month changes only by a further version", check: (*turn).checkMonths},
+		},
+		setUp: (*turn).hireTrainee,
+	}
+}
+
+type peopleRecord struct {
+	complaints []*toldComplaint
+	messages   []toldMessage
+	elders     []*person
+	deaths     []*toldDeath
+	refusals   []toldRefusal
+	access     []*toldAccess
+	tickets    map[string]told // by office, day and number
+	reports    []toldReport
+	months     map[string]toldMonth // by portal, office and month
+}
+
+// toldText is something that was typed, and confirmed.
+type toldText struct {
+	told
+	words string
+}
+
+// openOffices are those that run, and have not closed.
+func (t *turn) openOffices() []directory.OfficeCode {
+	return slices.DeleteFunc(t.running(), func(code directory.OfficeCode) bool { return t.successors[code] != "" })
+}
+
+// somebodyToSpare leaves enough persons for the rest of the story.
+func (t *turn) somebodyToSpare() *person {
+	const fewest = 5
+	left := slices.DeleteFunc(slices.Clone(t.persons), func(p *person) bool { return p.dead || p.closed })
+	if len(left) <= fewest {
+		t.pass("too few persons are left")
+	}
+	return t.somebody()
+}
+
+// seconded finishes what a clerk has asked to do in a person's name. She cannot do it alone: the deputy confirms it.
+func (b *browser) seconded() *browser {
+	waits := func() bool { return len(b.page.Addresses("input", "name", "behalf-step")) > 0 }
+	proceed := func() {
+		forms := b.page.Main().Forms()
+		b.send(forms[len(forms)-1], nil)
+	}
+	b.ok()
+	if waits() {
+		proceed()
+	}
+	if !waits() {
+		b.t.fail("a clerk acts alone in a person's name: %v", b)
+	}
+	const confirmations = "/desk/confirmations"
+	b.t.desk(b.office, deputy).get(confirmations).fill(confirmations).ok()
+	proceed()
+	return b.ok()
+}
+
+func (x told) daysAgo() int { return int(time.Since(x.at) / (24 * time.Hour)) }

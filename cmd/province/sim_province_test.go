@@ -58,7 +58,10 @@ var posts = []post{clerk, second, deputy, head}
 func (p post) roles() []directory.Role {
 	roles := []directory.Role{directory.DeskOfficer, directory.Specialist}
 	if p == deputy || p == head {
-		roles = append(roles, directory.Signatory, directory.Admin)
+		roles = append(roles, directory.Signatory)
+	}
+	if p == head { // an admin cannot be the second officer of a clerk
+		roles = append(roles, directory.Admin)
 	}
 	return roles
 }
@@ -192,6 +195,7 @@ func (s *simulation) servePages(m *machine, c *node.Config) {
 	c.Pages = func(o *office.Office, n *node.Server) (http.Handler, error) {
 		o.Signing.Connect(s.signingProgram(o.Code))
 		o.Signing.TrustIn(s.roots)
+		o.Webhooks.Transport = webhookReceiver{}
 		return nodepages.WithoutReading()(o, n)
 	}
 }

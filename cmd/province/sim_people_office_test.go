@@ -1,0 +1,91 @@
+package province_test
+
+import (
+	"fmt"
+	"net/http"
+	"path"
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/breach"
+	"motcua/node/text"
+)
+
+func (t *turn) assignWork() {
+	d := pick(t, t.dossiers, (*toldDossier).isOpenCase)
+	v := t.lookUp(d)
+	officer := oneOf(t, clerk, second, trainee).at(v.at)
+	note := t.uniqueNote()
+	b := t.desk(v.at, head).get("/desk/work/" + v.ID + "/assign")
+	b.fill("/assign", "to", string(officer.ID), "note", note).ok().shows(officer.Name, note)
+	t.say("%s to %s", d.name(), officer.ID)
+}
+
+func (t *turn) goOnLeave() {
+	office := t.someCommune()
+	pair := oneOf(t, [2]post{clerk, second}, [2]post{second, trainee}, [2]post{trainee, clerk}, [2]post{head, deputy})
+	until := text.VI.Day(today().AddDays(oneOf(t, 0, 3, 60)))
+	t.desk(office, head).get("/desk/team").fill("/team", "officer", string(pair[0].at(office).ID),
+		"deputy", string(pair[1].at(office).ID), "from", text.VI.Day(today()), "until", until).ok().shows(until)
+	t.say("%s of %s until %s", pair[0], office, until)
+}
+
+// takeTicket has two people queue, and calls one.
+func (t *turn) takeTicket() {
+	office := t.someCommune()
+	t.desk(office, head).get("/desk/hall/lines").fill("/lines", "line-0", "Hộ tịch").ok()
+	kiosk := t.desk(office, head).get("/desk/hall").fill("/kiosk")
+	if t.lives.tickets == nil {
+		t.lives.tickets = map[string]told{}
+	}
+	for range 2 {
+		kiosk.get("/hall/take").fill("/take", "line", "0").ok()
+		ticket := fmt.Sprintf("%s %s %s", office, today(), path.Base(kiosk.url.Path))
+		if before, given := t.lives.tickets[ticket]; given && !t.mayBeLost(before) {
+			t.fail("the ticket %s is given twice", ticket)
+		}
+		t.lives.tickets[ticket] = t.toldAt(office)
+		t.say("%s", ticket)
+	}
+	t.desk(office, clerk).get("/desk/hall").fill("/hall", "act", "next").ok()
+}
+
+// declareOutage ends the outage that is declared, or declares one since yesterday. Its order moves due dates.
+func (t *turn) declareOutage() {
+	const minute = "02/01/2006 15:04"
+	now := time.Now().In(directory.Zone)
+	b := t.desk(t.someCommune(), head).get("/desk/outages")
+	end := func() { b.fill("/end", "to", now.Format(minute)).ok() }
+	if len(b.links("/outages/")) > 0 && t.try(func() { b.link("/outages/").form("/end") }) {
+		end()
+		return
+	}
+	f := b.get("/desk/outages").form("/outages")
+	b.send(f, t.uniquePDF("file"), "other", t.uniqueNote(), "from", now.AddDate(0, 0, -1).Format(minute)).ok()
+	b.fill("/order", "number", fmt.Sprint(t.IntN(999), "/TB"), "field", "*").ok()
+	if !t.oneIn(3) {
+		end()
+	}
+}
+
+// administer does one of the head's rare tasks.
+func (t *turn) administer() {
+	office := t.someCommune()
+	b := t.desk(office, head)
+	switch t.IntN(5) {
+	case 0:
+		b.get("/desk/registers/phone").fill("/phone", "phone", "02583800000")
+	case 1:
+		b.get("/desk/registers/book").fill("/book", "to", text.VI.Day(today()))
+	case 2:
+		b.get("/desk/tools").fill("/tools", "name", t.uniqueNote(), "addresses", "https://tool.invalid/", "for", "staff")
+	case 3:
+		b.get("/search?q=khinh+khi+cau")
+	case 4:
+		query := breach.Query{Account: clerk.at(office).Login, From: today(), To: today(), By: "Thanh tra"}
+		if _, err := t.ask(string(office), http.MethodPost, "/breach", query); err != nil {
+			t.pass("%v", err)
+		}
+	}
+	t.say("%s", b.ok().url.Path)
+}
