@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"path"
-	"time"
 
-	"motcua/directory"
 	"motcua/directory/breach"
 	"motcua/node/text"
 )
@@ -48,24 +46,6 @@ func (t *turn) takeTicket() {
 		t.say("%s", ticket)
 	}
 	t.desk(office, clerk).get("/desk/hall").fill("/hall", "act", "next").ok()
-}
-
-// declareOutage ends the outage that is declared, or declares one since yesterday. Its order moves due dates.
-func (t *turn) declareOutage() {
-	const minute = "02/01/2006 15:04"
-	now := time.Now().In(directory.Zone)
-	b := t.desk(t.someCommune(), head).get("/desk/outages")
-	end := func() { b.fill("/end", "to", now.Format(minute)).ok() }
-	if len(b.links("/outages/")) > 0 && t.try(func() { b.link("/outages/").form("/end") }) {
-		end()
-		return
-	}
-	f := b.get("/desk/outages").form("/outages")
-	b.send(f, t.uniquePDF("file"), "other", t.uniqueNote(), "from", now.AddDate(0, 0, -1).Format(minute)).ok()
-	b.fill("/order", "number", fmt.Sprint(t.IntN(999), "/TB"), "field", "*").ok()
-	if !t.oneIn(3) {
-		end()
-	}
 }
 
 // administer does one of the head's rare tasks.

@@ -31,7 +31,6 @@ func peopleTheme() theme {
 			{name: "assign", weight: 2, do: (*turn).assignWork},
 			{name: "go-on-leave", weight: 1, do: (*turn).goOnLeave},
 			{name: "take-ticket", weight: 1, do: (*turn).takeTicket},
-			{name: "declare-outage", weight: 1, do: (*turn).declareOutage},
 			{name: "administer", weight: 1, do: (*turn).administer},
 			{name: "sign-report", weight: 1, do: (*turn).signReport},
 		},
