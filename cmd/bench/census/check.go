@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/ledger"
 	"motcua/node/report"
 	"motcua/node/store"
 )
@@ -50,19 +51,7 @@ func checkOneWriter(c *Census) error {
 			errs = append(errs, fmt.Errorf("%s holds %d events that contradict a chain", code, h.Forks))
 		}
 		for id, chain := range h.Chains {
-			want := c.writer(id)
-			for _, e := range chain {
-				if e.Event.KeptFor != "" { // checkSignatures judges whether it is a successor
-					want = e.Event.Office
-				}
-				if e.Event.Office != want {
-					errs = append(errs, fmt.Errorf("event %d of chain %s, %s's, was written by %s", e.Event.Seq,
-						id.Short(), want, e.Event.Office))
-				}
-				if b, err := dossier.BodyOf[dossier.HandedOver](e.Event); e.Event.Kind == act.HandedOver && err == nil {
-					want = b.To
-				}
-			}
+			errs = append(errs, ledger.CheckWriter(chain, c.writer(id)))
 		}
 	}
 	return errors.Join(errs...)
@@ -334,8 +323,10 @@ func checkRows(c *Census) error {
 				(r.Code != s.Code || r.Root != at && (s.Office == string(code) || !slices.Contains(s.Former, r.Root))):
 				errs = append(errs, fmt.Errorf("%s lists %s of %s, its chain says %s of %s", code, r.Code, r.Root,
 					s.Code, s.Office))
-			case r.Root == string(code) && r.Status != string(s.Status):
-				errs = append(errs, fmt.Errorf("%s lists %s as %s, its chain is %s", code, r.Code, r.Status, s.Status))
+			case r.Root == string(code):
+				if err := ledger.CheckRow(r, s); err != nil {
+					errs = append(errs, fmt.Errorf("at %s: %w", code, err))
+				}
 			}
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/directory/cluster"
 	"motcua/directory/edition"
@@ -79,7 +78,11 @@ func OfFolders(
 
 // holdings reads the store of an office.
 func (n Node) holdings() (*Holdings, error) {
-	h := &Holdings{Chains: map[digest.Digest][]dossier.Signed{}, Key: keyOf(n.Replica), offices: n.Replica.Office}
+	h := &Holdings{
+		Chains:  map[digest.Digest][]dossier.Signed{},
+		Key:     ledger.KeysOfStored(n.Replica.Signer),
+		offices: n.Replica.Office,
+	}
 	err := n.Store.View(func(t *store.Tx) (err error) {
 		ws, err := t.Parcels().WaitingFor("", 1000)
 		if err != nil {
@@ -189,17 +192,6 @@ func (nodes Nodes) parcel(t *store.Tx, kind string, about digest.Digest, to dire
 		})
 	}
 	return p
-}
-
-// keyOf finds keys in an office's replica.
-func keyOf(r *replica.Replica) dossier.KeyOf {
-	return func(code string, _ int64, signer digest.Digest) (*record.PublicKey, error) {
-		p, ok := r.Signer(signer)
-		if !ok || string(p.Name) != code {
-			return nil, fmt.Errorf("key %s is not one of %s's", signer.Short(), code)
-		}
-		return p.Keys.Sign, nil
-	}
 }
 
 // ReadTables reads the tables of a directory server that is off.
