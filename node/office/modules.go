@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/casework/stated"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/records/archive"
+	"motcua/node/internal/records/dossieraudit"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/ledger"
@@ -69,6 +70,7 @@ func (o *Office) coreModules() []module.Module {
 		{Name: "office/kept", Messages: map[string]ledger.Reader{keptTopic: ledger.Reading(o.Arrivals.takeKept)}},
 		{Name: "ledger", Jobs: o.Ledger.Jobs, Tables: ledger.Tables()},
 		{Name: "ledger/watches", Jobs: o.Post.Watches.Jobs},
+		dossieraudit.Checks{Ledger: &o.Ledger, Team: &o.Team, Giver: &o.Giver}.Module(),
 		o.Accounts.Module(),
 		o.Auditor.Module(),
 		o.Auditor.Deposits.Module(),
@@ -113,6 +115,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Reception.Books.Module(),
 		o.Reporter.Module(),
 		o.Returns.Module(),
+		o.SelfAudit().Module(),
 		o.Shelf.Module(),
 		o.Signing.Module(),
 		o.TechIDs.Module(),

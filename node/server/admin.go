@@ -69,6 +69,8 @@ type Status struct {
 	Drills drill.Record `json:"drills"`
 	// Data tells what is lost or damaged, and when everything was last read through.
 	Data upkeep.Report `json:"data"`
+	// Audit tells whether the office's records agreed at the last self-audit.
+	Audit AuditSummary `json:"audit,omitzero"`
 	// Calendar tells how far the calendar of working days reaches that this node has.
 	Calendar directory.CalendarReach `json:"calendar"`
 	// NoContact names this office if the directory has no telephone number or address of it.
@@ -135,6 +137,9 @@ func (n *Server) Status() (Status, error) {
 		s.Drills, _ = drill.RecordOf(n.store) // damage to it is told by Data
 		s.Data, err = upkeep.ReportOf(n.store, n.cfg.Now())
 	}
+	if err == nil {
+		s.Audit, err = n.office.SelfAudit().Summary()
+	}
 	return s, err
 }
 
@@ -146,6 +151,7 @@ func (n *Server) Admin() http.Handler {
 	mux.HandleFunc("POST /line", n.tools.adminLine)
 	mux.HandleFunc("POST /retry", n.settings.adminRetry)
 	mux.HandleFunc("POST /check", n.tools.adminCheck)
+	mux.HandleFunc("GET /audit", n.adminAudit)
 	mux.HandleFunc("POST /drill", n.tools.adminDrill)
 	mux.HandleFunc("POST /settle", n.tools.adminSettle)
 	mux.HandleFunc("POST /export", n.tools.adminExport)

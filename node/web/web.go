@@ -35,6 +35,7 @@ import (
 	"motcua/node/internal/feature/reuse"
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/feature/search"
+	"motcua/node/internal/feature/selfcheck"
 	"motcua/node/internal/feature/signature"
 	"motcua/node/internal/feature/verification"
 	"motcua/node/internal/site"
@@ -91,6 +92,7 @@ func mountFeatures(h *site.Host) error {
 	archive.Mount(h)
 	integration.Mount(h)
 	console.Mount(h)
+	selfcheck.Mount(h, staff)
 	golive.Mount(h, fees)
 	return staff.Acts.Check()
 }

@@ -87,6 +87,7 @@ func checkTour(t *testing.T, o Options) {
 	s.checkResults(t)
 	s.checkFigures(t)
 	s.checkOffers(t)
+	s.checkAudits(t)
 
 	tour.Close()
 	progress.Reset()
@@ -412,5 +413,20 @@ func BenchmarkStart(b *testing.B) {
 		b.StopTimer()
 		tour.Close()
 		b.StartTimer()
+	}
+}
+
+func (s *stock) checkAudits(t *testing.T) {
+	for slug, o := range s.offices {
+		found, err := o.SelfAudit().Whole(t.Context())
+		must(t, err)
+		for _, check := range found.Checks {
+			if check.Error != "" {
+				t.Errorf("%s: the check %s fails: %s", slug, check.Name, check.Error)
+			}
+			for _, d := range check.Differences {
+				t.Errorf("%s: %s %v: %s", slug, d.Kind, d.Records, d.What.EN)
+			}
+		}
 	}
 }

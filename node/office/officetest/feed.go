@@ -88,6 +88,24 @@ func (n *Node) LosesEvent(chain digest.Digest) (mend func()) {
 	return func() { MustOf(n.Store.Care().Replace(t.Context(), store.Entry{Key: whole.Key}, whole)) }
 }
 
+// LosesKey takes the first stored key that matches off the disk, and opens the node again.
+func (n *Node) LosesKey(matches func(key string) bool) {
+	t := n.Province.T
+	t.Helper()
+	dump := n.dump()
+	var lost string
+	Must(t, store.ReadDump(bytes.NewReader(dump), func(e store.Entry) error {
+		if lost == "" && e.Value != nil && matches(e.Key) {
+			lost = e.Key
+		}
+		return nil
+	}))
+	if lost == "" {
+		t.Fatal("no key matches")
+	}
+	n.fill(bytes.NewReader(bytes.Replace(dump, []byte(lost), []byte("\xfe"+lost[1:]), 1)))
+}
+
 // CannotReadSent makes the state of the last parcel of a kind about something unreadable, and opens the node again.
 func (n *Node) CannotReadSent(k content.Kind, about digest.Digest) {
 	t := n.Province.T

@@ -15,6 +15,8 @@ type Today struct {
 	Office []ui.Count // of all that the reader may see
 	Sight  string     // names that
 	Lists  []Worklist
+	// Audit is the verdict of the last self-audit, for those who lead. Its N is not used.
+	Audit ui.Count
 	// Receipts say what is wrong with the electronic receipts.
 	Receipts []string
 	// Closing says that the office closes, "" where it does not; HandOver is the address of the page about it.

@@ -1,0 +1,77 @@
+package selfcheck
+
+import (
+	"context"
+
+	"motcua/directory"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/records/dossieraudit"
+	"motcua/node/internal/records/selfaudit"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/people"
+)
+
+type auditPages struct {
+	auditor  selfaudit.Auditor
+	dossiers dossieraudit.Checks
+	rights   *people.Rights
+	running  chan struct{} // full while a request audits
+}
+
+func (p *auditPages) requireLeader(a directory.Account) error {
+	if !p.rights.Leads(a) {
+		return directory.Errorf("self-audit", directory.Denied, "it is for the office's signatories and admins")
+	}
+	return nil
+}
+
+func (p *auditPages) addLine(c *site.Request, s desk.StaffSlot[desk.Today]) error {
+	if !p.rights.Leads(s.Actor) {
+		return nil
+	}
+	last, err := p.auditor.Summary()
+	if last.At != 0 {
+		s.Page.Audit = ui.Count{Label: last.Verdict(c.Lang), URL: c.Base() + path, Alarm: !last.Agrees()}
+	}
+	return err
+}
+
+// run makes the handler of a button. Requests take turns, so impatient clicks do not slow the desk.
+func (p *auditPages) run(do func(context.Context) error) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) error {
+		if err := p.requireLeader(a); err != nil {
+			return err
+		}
+		if _, err := c.Post(); err != nil {
+			return err
+		}
+		ctx := c.R.Context()
+		select {
+		case p.running <- struct{}{}:
+			defer func() { <-p.running }()
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+		if err := do(ctx); err != nil {
+			return err
+		}
+		return c.Redirect(path)
+	}
+}
+
+func (p *auditPages) auditAgain(ctx context.Context) error {
+	_, err := p.auditor.Changes(ctx)
+	return err
+}
+
+func (p *auditPages) rebuild(ctx context.Context) error {
+	scope, err := p.auditor.WholeScope(ctx)
+	if err != nil {
+		return err
+	}
+	if err := p.dossiers.Rebuild(ctx, scope); err != nil {
+		return err
+	}
+	return p.auditAgain(ctx)
+}

@@ -1,0 +1,104 @@
+package selfcheck
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/internal/records/dossieraudit"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/internal/records/selfaudit"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+func (p *auditPages) show(c *site.Request, a directory.Account) error {
+	if err := p.requireLeader(a); err != nil {
+		return err
+	}
+	report, err := p.auditor.Last()
+	if err != nil {
+		return err
+	}
+	l := c.Lang
+	page := ui.Board{Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("selfcheck.title"), Answer: report.Verdict(l)}
+	err = p.auditor.Store.View(func(t *store.Tx) error {
+		for _, r := range report.Checks {
+			if r.Count() > 0 || r.Error != "" {
+				page.Sections = append(page.Sections, differences(c, t, r))
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(report.Checks, needsRebuild) {
+		page.Sections = append(page.Sections, ui.BoardSection{
+			ID: "rebuild", Title: l.T("selfcheck.rebuild"), Text: l.T("selfcheck.rebuild_text"),
+			Action: c.Base() + path + "/rebuild", Button: l.T("selfcheck.rebuild"),
+		})
+	}
+	page.Sections = append(page.Sections, overview(c, report))
+	return c.Show(page)
+}
+
+func needsRebuild(r selfaudit.Result) bool {
+	return slices.ContainsFunc(r.Differences, func(d reconcile.Difference) bool {
+		return d.Page == dossieraudit.RebuildPage
+	})
+}
+
+func differences(c *site.Request, t *store.Tx, r selfaudit.Result) ui.BoardSection {
+	l := c.Lang
+	s := ui.BoardSection{
+		Title: c.In(r.Title),
+		Heads: []string{l.T("selfcheck.records"), l.T("selfcheck.what"), l.T("selfcheck.remedy")},
+	}
+	for _, d := range r.Differences {
+		records := ui.Cell{Text: cmp.Or(strings.Join(d.Records, ", "), "–"), URL: dossierURL(c, t, d)}
+		remedy := ui.Cell{Text: c.In(d.Remedy)}
+		if d.Page != "" {
+			remedy.URL = c.Base() + d.Page
+		}
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{records, {Text: c.In(d.What)}, remedy}})
+	}
+	if r.More > 0 {
+		s.Notes = []string{l.N("selfcheck.more", r.More)}
+	}
+	if r.Error != "" {
+		s.Text = l.T("selfcheck.failed_text")
+	}
+	return s
+}
+
+// dossierURL is empty if the difference has no dossier that can be opened.
+func dossierURL(c *site.Request, t *store.Tx, d reconcile.Difference) string {
+	switch row, err := t.Rows().Get(d.Chain); {
+	case err != nil:
+		return ""
+	case row.Kind == store.RowSubmission:
+		return c.Base() + "/desk/submissions/" + ledger.LineCode(row)
+	}
+	return c.Base() + "/desk/dossiers/" + d.Chain.String()
+}
+
+func overview(c *site.Request, report selfaudit.Report) ui.BoardSection {
+	l := c.Lang
+	s := ui.BoardSection{
+		Title: l.T("selfcheck.checks"), Text: l.T("selfcheck.checks_text"), Narrow: true,
+		Heads:  []string{l.T("selfcheck.check"), l.T("selfcheck.compared"), l.T("selfcheck.result")},
+		Action: c.Base() + path, Button: l.T("selfcheck.again"),
+	}
+	for _, r := range report.Checks {
+		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
+			{Text: c.In(r.Title)},
+			{Text: l.Number(int64(r.Compared))},
+			{Text: r.Verdict(l), Late: r.Count() > 0 || r.Error != ""},
+		}})
+	}
+	return s
+}

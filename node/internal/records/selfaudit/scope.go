@@ -1,0 +1,116 @@
+package selfaudit
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// bookmark is where an office stood when an audit began.
+type bookmark struct {
+	Day  directory.Date `json:"day"`
+	Feed store.Position `json:"feed"`
+	Loss int64          `json:"loss"` // see [ledger.LastLoss]
+	// Inherited tells of each closed office whether all its books have arrived.
+	Inherited map[string]bool `json:"inherited"`
+}
+
+func (a Auditor) bookmark() (bookmark, error) {
+	b := bookmark{Day: a.Today(), Inherited: map[string]bool{}}
+	err := a.Store.View(func(t *store.Tx) (err error) {
+		if b.Feed, err = t.Feed().Last(); err != nil {
+			return err
+		}
+		if b.Loss, err = ledger.LastLoss(t); err != nil {
+			return err
+		}
+		books, err := t.WithInherited()
+		if err != nil {
+			return err
+		}
+		for _, inherited := range books[1:] {
+			office := inherited.InheritedFrom()
+			if b.Inherited[office], err = custody.IsWhole(a.Premises, t, directory.OfficeCode(office)); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return b, err
+}
+
+// Beyond these bounds a whole audit is made. It needs no list of changes in memory.
+const (
+	maxDays    = 31
+	maxEntries = 200_000 // of the feed
+)
+
+// follows tells whether all work since an earlier bookmark is in the feed, or is dated between the two. That is not so
+// after a loss of data, a merger or its undo, or a jump of the clock.
+func (b bookmark) follows(earlier bookmark) bool {
+	switch {
+	case earlier.Day == "", b.Day < earlier.Day, b.Day > earlier.Day.AddDays(maxDays):
+		return false
+	case b.Feed.Number < earlier.Feed.Number, b.Feed.Number > earlier.Feed.Number+maxEntries:
+		return false
+	}
+	return b.Loss == earlier.Loss && maps.Equal(b.Inherited, earlier.Inherited)
+}
+
+// scopes gives each check of one audit its scope.
+type scopes struct {
+	earlier []Result // none if the last audit cannot be built on
+	whole   func() (reconcile.Scope, error)
+	changes func() (changes, error)
+}
+
+func (a Auditor) scopes(ctx context.Context, last lastAudit, now bookmark) scopes {
+	s := scopes{
+		whole:   sync.OnceValues(func() (reconcile.Scope, error) { return a.WholeScope(ctx) }),
+		changes: sync.OnceValues(func() (changes, error) { return a.changesBetween(last.Bookmark, now) }),
+	}
+	if now.follows(last.Bookmark) {
+		s.earlier = last.Report.Checks
+	}
+	return s
+}
+
+// of returns the changes and a check's earlier differences. A check that has not listed all of those reads everything.
+func (s scopes) of(ctx context.Context, check string) (reconcile.Scope, error) {
+	i := slices.IndexFunc(s.earlier, func(r Result) bool { return r.Name == check })
+	if i < 0 || s.earlier[i].Error != "" || s.earlier[i].More > 0 {
+		return s.whole()
+	}
+	changed, err := s.changes()
+	if err != nil {
+		return s.whole() // it does without the feed
+	}
+	days := changed.days
+	chains := slices.Clone(changed.chains)
+	for _, d := range s.earlier[i].Differences {
+		if d.Day == "" && d.Chain.IsZero() {
+			return s.whole()
+		}
+		if d.Day != "" {
+			days = including(days, d.Day)
+		}
+		if !d.Chain.IsZero() {
+			chains = append(chains, d.Chain)
+		}
+	}
+	chains = sortedSet(chains)
+	each := func(visit func(digest.Digest) error) error { return visitAll(ctx, chains, visit) }
+	return reconcile.Scope{Period: days, Chains: each}, nil
+}
+
+func including(p directory.Period, day directory.Date) directory.Period {
+	return directory.Period{From: min(p.From, day), To: max(p.To, day)}
+}
