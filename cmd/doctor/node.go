@@ -30,7 +30,7 @@ func Node(s server.Status, now time.Time) []Finding {
 func Upkeep(s server.Status, now time.Time) []Finding {
 	return slices.Concat(Standby(s.Standby, now), Drills(s.Drills, now), HTTPS(s.HTTPS, now), Settings(s.Settings),
 		staleBackup(s.Backup), guardians(s.Backup), unreadFiles(s.UnreadFiles), updateCopies(s.Update),
-		[]Finding{Updates(s.Update, now)})
+		selfAudit(s.Audit), []Finding{Updates(s.Update, now)})
 }
 
 func clockDoubt(d *server.ClockDoubt) []Finding {

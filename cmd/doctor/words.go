@@ -93,6 +93,7 @@ var checksVI = map[string]string{
 	"reading":       "đọc bản quét",
 	"receipts":      "biên lai",
 	"refused":       "bị từ chối",
+	"audit":         "đối chiếu sổ sách",
 	"restore drill": "diễn tập khôi phục",
 	"running":       "hoạt động",
 	"one machine":   "một máy",

@@ -21,7 +21,7 @@ func nodeCommands() []*cli.Command {
 		nodeEnrolCommand(), nodeServeCommand(), nodeStatusCommand(), nodeDoctorCommand(), nodeRetryCommand(),
 		nodeLimitsCommand(), nodeNoticesCommand(), nodeNoticesTryCommand(), nodeNoticesTemplatesCommand(),
 		nodeEditionCommand(), nodeEditionInstallCommand(), nodeRestoreCommand(), nodeHandOverCommand(),
-		nodeInventoryCommand(),
+		nodeInventoryCommand(), nodeAuditCommand(),
 		nodeProgramKeyCommand(), nodeBridgeCommand(), paymentcmd.Payment(nodeClient), paymentcmd.Bank(nodeClient),
 		nodeReceiptsCommand(), nodeSigningCommand(), nodeSigningUsesCommand(),
 		nodeCheckCommand(), nodeSettleCommand(), nodeExportCommand(), nodeIdentityCommand(), nodeConnectionsCommand(),

@@ -169,6 +169,7 @@ func (p keptProvince) notices(t *testing.T) {
 	awaitWords(t, "h32.22736@example.vn", p.onNode("node", "notices")...)
 	awaitWords(t, "2000 kbit/s", p.onNode("node", "limits")...)
 	awaitWords(t, "Sổ chứng thực", p.onNode("node", "inventory", "--lang", "vi")...)
+	awaitWords(t, "The records agree", p.onNode("node", "audit")...)
 	awaitWords(t, `"undeclared": {}`, p.onNode("node", "inventory", "--json")...)
 
 	fine(t, p.onNode("node", "notices", "--from", "xa@example.vn", "--sms", gateway.URL+"/own")...)

@@ -93,7 +93,7 @@ func (t Table) manPages() map[string]string {
 	pages["motcua"] = index + manEntry("NO_COLOR", "any value: print no colour") +
 		".SH FILES\n" + manEntry(SettingsFile, "lines NAME=VALUE for the variables MOTCUA_ above, where they are not set") +
 		".SH EXIT STATUS\n" + manEntry("0", "success") + manEntry("1", "a failure") + manEntry("2", "a wrong command line") +
-		manEntry("3", "verify and doctor: warnings, but no errors") +
+		manEntry("3", "verify and doctor: warnings, but no errors; audit: differences") +
 		manEntry("78", "a server has ended, and no restart can help")
 	for _, c := range t.Commands {
 		pages[manName(c.Name)] = c.manPage() + manList(t.under(strings.Fields(c.Name))) + manFoot

@@ -24,7 +24,7 @@ var Sections = map[string][]Section{"node": {
 	{
 		Title:  "Check and repair",
 		Common: []string{"status", "doctor", "retry"},
-		Rare:   []string{"check", "settle"},
+		Rare:   []string{"audit", "check", "settle"},
 	},
 	{
 		Title:  "Connect other systems",

@@ -1,0 +1,22 @@
+package doctor
+
+import (
+	"time"
+
+	"motcua/node/server"
+)
+
+// selfAudit judges the last audit of the office's records; nothing before the first.
+func selfAudit(s server.AuditSummary) []Finding {
+	if s.At == 0 {
+		return nil
+	}
+	at := moment(time.Unix(s.At, 0))
+	if s.Agrees() {
+		return []Finding{Found("audit", Fine, Say("the records agreed %s", "sổ sách khớp nhau %s", at))}
+	}
+	return []Finding{Found("audit", Doubt,
+		Say("differences: %d, failed checks: %d (%s)", "sai lệch: %d, nội dung không đối chiếu được: %d (%s)",
+			s.Differences, s.Failed, at),
+		Say("list them with: motcua node audit", "xem chi tiết bằng lệnh: motcua node audit"))}
+}

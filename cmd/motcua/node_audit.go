@@ -1,0 +1,77 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+
+	"motcua/cmd/internal/cli"
+	"motcua/node/server"
+	"motcua/node/text"
+)
+
+func nodeAuditCommand() *cli.Command {
+	c := cli.New("node audit", "", "check that the office's dossiers, books, receipts and statistics agree",
+		"motcua node audit --data /var/lib/motcua/node")
+	node := addNodeFlags(c)
+	lang := c.Language("en")
+	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		tool, err := node.client(ctx, c.Name)
+		if err != nil {
+			return err
+		}
+		var report server.AuditReport
+		if err := tool.Get(ctx, "/audit", &report); err != nil {
+			return err
+		}
+		if *asJSON {
+			err = cli.PrintJSON(std.Out, report)
+		} else {
+			printAudit(std.Out, text.Lang(*lang), report)
+		}
+		return errors.Join(err, auditVerdict(report.Summary))
+	}
+	return c
+}
+
+// auditVerdict makes the exit code: 1 if a check has failed, else 3 for differences.
+func auditVerdict(s server.AuditSummary) error {
+	switch {
+	case s.Failed > 0:
+		return cli.Errorf("the audit is incomplete: see above")
+	case s.Differences > 0:
+		return cli.Warningf("the records differ: see above")
+	}
+	return nil
+}
+
+func printAudit(w io.Writer, l text.Lang, report server.AuditReport) {
+	lang := string(l)
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintf(table, "%s\t%s\t%s\n", l.T("selfcheck.check"), l.T("selfcheck.compared"), l.T("selfcheck.result"))
+	for _, r := range report.Checks {
+		fmt.Fprintf(table, "%s\t%s\t%s\n", r.Title.In(lang), l.Number(int64(r.Compared)), r.Verdict(l))
+	}
+	table.Flush()
+	for _, r := range report.Checks {
+		title := r.Title.In(lang)
+		for _, d := range r.Differences {
+			fmt.Fprintf(w, "\n%s: %s\n", title, strings.Join(d.Records, ", "))
+			fmt.Fprintf(w, "  %s\n  %s\n", d.What.In(lang), d.Remedy.In(lang))
+			if d.Page != "" {
+				fmt.Fprintf(w, "  /%s%s\n", lang, d.Page)
+			}
+		}
+		if r.More > 0 {
+			fmt.Fprintf(w, "\n%s: %s\n", title, l.N("selfcheck.more", r.More))
+		}
+		if r.Error != "" {
+			fmt.Fprintf(w, "\n%s: %s\n", title, r.Error)
+		}
+	}
+	fmt.Fprintf(w, "\n%s\n", report.Verdict(l))
+}
