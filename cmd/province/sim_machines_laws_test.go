@@ -73,13 +73,14 @@ func (t *turn) awaitRest() {
 // checkCensus compares the stores of all machines. It leaves the directory off.
 func (t *turn) checkCensus() {
 	c := t.census()
+	c.Retired = t.reforms.retired
 	for _, h := range c.Offices { // a submission has no chain before somebody accepts it
 		h.Rows = slices.DeleteFunc(h.Rows, func(r store.Row) bool { return r.Kind == store.RowSubmission })
 	}
 	checks := census.Checks()
 	delete(checks, "exactly once") // it needs every dossier finished
-	if len(t.losses) > 0 {
-		delete(checks, "what was sent has been taken") // actions come back, but not the notes of their transfers
+	if len(t.losses)+len(c.Retired) > 0 {
+		delete(checks, "what was sent has been taken") // actions outlive a disk, the notes of their transfers do not
 	}
 	for _, name := range slices.Sorted(maps.Keys(checks)) {
 		if err := checks[name](c); err != nil {

@@ -68,12 +68,17 @@ func (s *simulation) playStep(st *step) {
 		s.reach.noteMove(t, s.made)
 		s.made = append(s.made, t)
 	}
+	for _, th := range themes() {
+		s.newTurn("after a step", st.dice+1).must(th.afterStep)
+	}
 	time.Sleep(time.Duration(t.IntN(400)) * time.Millisecond) // so the next step may meet a transfer under way
 }
 
+func (s *simulation) must(name string, do func(*turn)) { s.newTurn(name, 0).must(do) }
+
 // must does something that may not pass.
-func (s *simulation) must(name string, do func(*turn)) {
-	if t := s.newTurn(name, 0); do != nil && !t.try(func() { do(t) }) {
+func (t *turn) must(do func(*turn)) {
+	if do != nil && !t.try(func() { do(t) }) {
 		t.fail("%s", t.notes[len(t.notes)-1])
 	}
 }

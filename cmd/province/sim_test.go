@@ -24,10 +24,12 @@ type theme struct {
 	upheavals []move
 	laws      []law
 
-	publish func(*server.Publication)         // changes the tables with which the province is founded
-	setUp   func(*turn, directory.OfficeCode) // prepares an office on its first day
-	morning func(*turn)                       // runs when the machines are on again
-	mend    func(*turn)                       // ends the theme's upheavals and open work, after the last step
+	publish   func(*server.Publication)         // changes the tables with which the province is founded
+	setUp     func(*turn, directory.OfficeCode) // prepares an office on its first day
+	afterStep func(*turn)                       // brings the record up to date with what goes on by itself
+	midnight  func(*turn)                       // notes what holds from the day that begins; the machines are off
+	morning   func(*turn)                       // runs when the machines are on again
+	mend      func(*turn)                       // ends the theme's upheavals and open work, after the last step
 	// explains tells whether the audit is right to report a difference, because the story has caused it.
 	explains func(*turn, directory.OfficeCode, difference) bool
 }

@@ -43,6 +43,9 @@ func (s *simulation) sleepUntil(day directory.Date) {
 		s.off(m)
 	}
 	time.Sleep(time.Until(day.Time().Add(firstHour * time.Hour)))
+	for _, th := range themes() {
+		s.must("midnight", th.midnight)
+	}
 	for _, m := range slices.Backward(slept) { // the directory first
 		s.start(m)
 	}

@@ -20,6 +20,8 @@ type Census struct {
 	Tables map[string]map[string]digest.Digest
 	// Editions are the bodies of the newest edition, by who has it.
 	Editions map[string][]byte
+	// Retired are the closed offices whose machines are off for good.
+	Retired []directory.OfficeCode
 }
 
 // Holdings are what one office holds.

@@ -183,12 +183,14 @@ func checkCopies(c *Census) error {
 	var errs []error
 	for id := range c.chainIDs() {
 		s := c.StateOf(id)
-		writer := c.Offices[directory.OfficeCode(cmp.Or(s.Keeper, s.Office))]
-		if writer == nil {
+		office := directory.OfficeCode(cmp.Or(s.Keeper, s.Office))
+		own, reach := c.Longest(id), c.reach(id)
+		if writer := c.Offices[office]; writer != nil {
+			own = writer.Chains[id]
+		} else if !s.Ended() || !slices.Contains(c.Retired, office) {
 			errs = append(errs, fmt.Errorf("chain %s has no writer", id.Short()))
 			continue
 		}
-		own, reach := writer.Chains[id], c.reach(id)
 		for code, h := range c.Offices {
 			held := h.Chains[id]
 			if len(held) > len(own) {
