@@ -11,8 +11,10 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
+	"motcua/node/store"
 )
 
 func offersRecall(n *officetest.Node, chain digest.Digest) bool {
@@ -139,4 +141,30 @@ func TestAnAmendedDossierIsCountedOnceAndHandedOn(t *testing.T) {
 		from = to
 	}
 	p.SameEverywhere(chain)
+}
+
+func TestThePortalHearsOfAFeeThatTheKeeperCharges(t *testing.T) {
+	p := officetest.NewProvince(t)
+	_, _, h := p.Returned()
+	portal := p.Offices[directory.OfficeCode(h.State.Submission.Portal)]
+	listed := func() (row store.Row) {
+		must(t, portal.Store.View(func(tx *store.Tx) (err error) {
+			row, err = tx.Rows().Get(h.State.Chain)
+			return err
+		}))
+		return row
+	}
+	p.Merge(xa, moi)
+	if root := listed().Root; root != string(xa) {
+		t.Fatalf("before: the portal names %s, want %s", root, xa)
+	}
+	fee := []dossier.Charge{{Name: "Lệ phí", Amount: 8000}}
+	must(t, p.Offices[moi].Acts.Charge(t.Context(), p.Officer(moi), h.State.Chain, fee, "Tính lại", "c"))
+	p.Carry()
+	if root := listed().Root; root != string(moi) {
+		t.Errorf("the portal names %s, want %s", root, moi)
+	}
+	if bill := officetest.MustOf(ledger.RowBill(listed())); bill == nil || bill.Owed() != 8000 {
+		t.Errorf("bill at the portal = %+v, want 8000 owed", bill)
+	}
 }

@@ -261,7 +261,7 @@ func (ar *Arrivals) takeStatus(from string, b content.Status) (ledger.Change, er
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	if len(chain) != len(content.ForPortal(chain)) || root.Office != from || root.IsChild ||
+	if len(chain) != len(content.ForPortal(chain)) || !ar.mayTellStatus(from, root, b.Track) || root.IsChild ||
 		root.Submission.Portal != string(ar.Code) {
 		return ledger.Change{}, content.Refuse("the status is of another office or for another portal", nil)
 	}
@@ -278,6 +278,12 @@ func (ar *Arrivals) takeStatus(from string, b content.Status) (ledger.Change, er
 	return ledger.Change{
 		Chain: root.Chain, Extra: func(t *store.Tx) error { return ar.storeStatus(t, root, chain, b.Track, b.Bill) },
 	}, nil
+}
+
+// mayTellStatus tells whether an office answers for a dossier. No event names the successor that keeps an ended one.
+func (ar *Arrivals) mayTellStatus(from string, root dossier.State, tr directory.Track) bool {
+	keeps := dossier.Status(tr.State).Ended() && ar.Routes.MayHold(from, root.Office, root.Code)
+	return string(tr.Root) == from && (root.Office == from || keeps)
 }
 
 // statusAhead is how far ahead a status may be dated before it waits. One act with a clock that was believed by
@@ -303,8 +309,7 @@ func (ar *Arrivals) validStatus(root dossier.State, tr directory.Track) error {
 		code = root.Submission.Code
 	}
 	switch {
-	case tr.Code != code || string(tr.Root) != root.Office || tr.Holder.Validate() != nil || tr.Due < 0 ||
-		tr.AsOf < root.Begun:
+	case tr.Code != code || tr.Holder.Validate() != nil || tr.Due < 0 || tr.AsOf < root.Begun:
 		return content.Refuse("the status does not fit its dossier", nil)
 	case !rootStatus(tr.State):
 		return fmt.Errorf("status %.40q is not known to this version: %w", tr.State, wire.ErrNewer)
@@ -333,7 +338,12 @@ func (ar *Arrivals) storeStatus(
 	if row.Kind == store.RowRoot && row.Updated >= tr.AsOf {
 		return nil // an older word than what is known
 	}
-	row.Kind, row.Code, row.Root, row.Bucket = store.RowRoot, root.Code, root.Office, ""
+	if string(tr.Root) != root.Office { // a successor's word takes no dossier away from this office
+		if keeper, err := ar.Ledger.KeeperOf(t, row); err != nil || keeper == string(ar.Code) {
+			return err
+		}
+	}
+	row.Kind, row.Code, row.Root, row.Bucket = store.RowRoot, root.Code, string(tr.Root), ""
 	row.Status, row.Holder, row.Due, row.Updated = tr.State, string(tr.Holder), tr.Due, tr.AsOf
 	row.Accepted, row.Extra = root.AcceptedAt(), ledger.Extra{Bill: bill}.Pack()
 	if err := t.Rows().Put(row); err != nil || len(root.Corrections) == 0 {
