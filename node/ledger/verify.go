@@ -60,9 +60,11 @@ func CheckRow(r store.Row, s dossier.State) error {
 		wrong = "status"
 	case slices.Contains(Buckets(), Bucket(r.Bucket)) == s.Ended():
 		wrong = "list"
-	case r.Updated < s.At:
+	case s.Ended(): // a hand-over dates its row anew
+		return nil
+	case r.Updated < s.At && r.Kind != store.RowSubmission: // a message does not cost a submission its turn
 		wrong = "last change"
-	case !s.Ended() && r.Due != DueNow(s):
+	case r.Due != DueNow(s):
 		wrong = "due date"
 	default:
 		return nil

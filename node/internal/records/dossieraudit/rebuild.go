@@ -47,6 +47,9 @@ func (c Checks) relist(t *store.Tx, id digest.Digest) error {
 		if err != nil {
 			return err
 		}
+		if r.Kind == store.RowSubmission {
+			r.Extra = old.Extra // which tells it from another of the same code
+		}
 		if err := t.Rows().Put(r); err != nil {
 			return err
 		}
