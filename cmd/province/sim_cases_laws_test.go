@@ -62,7 +62,8 @@ func (t *turn) checkHistory(d *toldDossier, v chainView) {
 		}
 	}
 	for i, line := range v.History {
-		if strings.HasPrefix(line.Note, notePrefix) && slices.Contains(v.History[:i], line) {
+		typed := confirmed[line.Event] > 0 && strings.HasPrefix(line.Note, notePrefix) // a node may quote a note
+		if typed && slices.Contains(v.History[:i], line) {
 			t.fail("%s has %v twice: %v", v.Code, line, v.History)
 		}
 	}

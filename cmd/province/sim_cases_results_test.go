@@ -65,9 +65,13 @@ func (b *browser) warnsIfOutdated(d *toldDossier, v chainView) {
 	warned := b.says("có thể còn nội dung cũ") || b.says("có thể đến đó sau khi đã ký")
 	for _, id := range v.validResults() {
 		note, outdated := d.outdated[id]
-		if outdated && !warned && slices.Contains(v.History, historyLine{"rectified", note}) {
+		if !outdated || !slices.Contains(v.History, historyLine{"rectified", note}) {
+			continue
+		}
+		if !warned {
 			b.t.fail("the outdated result of %s is handed over without a warning: %v", d.name(), b)
 		}
+		b.t.say("warned")
 	}
 }
 
