@@ -51,6 +51,12 @@ func (l *Ledger) ReadInvolvement(t *store.Tx, id digest.Digest) (d Involvement, 
 				l.askedBelow(d.Tree, dossier.ChildNamed(e.Event))
 		})
 	}
+	if d.Since < 0 {
+		// An ended dossier stays with a successor after an undo, and no event says so.
+		if row, _ := t.Rows().Get(id); l.AnswersFor(row) {
+			d.Since = 0
+		}
+	}
 	return d, nil
 }
 
