@@ -111,13 +111,18 @@ type builder struct {
 	wordings formula.Cache
 }
 
-func (src Source) batch(ctx context.Context, r Request) (Batch, error) {
-	b := builder{
-		Source: src, Batch: Batch{Tables: generalTables(r.Purpose)}, terms: r.Terms,
+func (src Source) builderFor(terms Terms) *builder {
+	b := &builder{
+		Source: src, Batch: Batch{Tables: generalTables(terms.Purpose)}, terms: terms,
 		fields: src.Catalogue.Fields(src.Today()), layouts: map[string]formLayout{},
 		changed: map[digest.Digest]int64{},
 	}
 	b.tables = fieldTables(b.fields)
+	return b
+}
+
+func (src Source) batch(ctx context.Context, r Request) (Batch, error) {
+	b := src.builderFor(r.Terms)
 	if err := src.Store.View(func(t *store.Tx) error { return b.fill(ctx, t, r.Cursor) }); err != nil {
 		return Batch{}, err
 	}

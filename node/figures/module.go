@@ -4,5 +4,5 @@ import "motcua/node/internal/base/module"
 
 // Module declares the counting of statistics.
 func (ct *Counter) Module() module.Module {
-	return module.Module{Name: "figures", Jobs: ct.Jobs}
+	return module.Module{Name: "figures", Jobs: ct.Jobs, Audits: ct.audits()}
 }

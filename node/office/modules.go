@@ -21,7 +21,6 @@ import (
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/ledger"
 	"motcua/node/lobby"
-	"motcua/node/press"
 	"motcua/node/proposal"
 	"motcua/node/store"
 	"motcua/node/team"
@@ -126,7 +125,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Whom.Mandates.Module(),
 		o.Whom.Pointers.Module(),
 		o.Results.Outgoing.Module(),
-		press.Module(),
+		o.Press.Module(),
 		proposal.Module(),
 		o.Proposals.Drafts.Replacements().Module(),
 		quota.Module(),

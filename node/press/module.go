@@ -18,12 +18,12 @@ const (
 )
 
 // Module declares the printed sheets of all services, and the registers.
-func Module() module.Module {
+func (p *Press) Module() module.Module {
 	phone := directory.Text{
 		VI: "Thiết lập sảnh chờ, phiếu in, Cổng quốc gia",
 		EN: "Settings of hall, sheets and National Portal",
 	}
-	return module.Module{Name: "press", Tables: []lifecycle.Table{
+	return module.Module{Name: "press", Audits: p.audits(), Tables: []lifecycle.Table{
 		lifecycle.Setting(phone, store.SettingPlace(phoneSetting)),
 		sheetTable(wordsPrefix, lifecycle.Dossier(anySegment)),
 		sheetTable(pdfPrefix, lifecycle.AnyDossier(anySegment)), // a portal keeps those of other offices too

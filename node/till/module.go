@@ -17,6 +17,7 @@ func Module(tl *Till) module.Module {
 	return module.Module{
 		Name:     "till",
 		Jobs:     tl.jobs,
+		Audits:   tl.audits(),
 		Messages: map[string]ledger.Reader{CancelTopic: ledger.Reading(tl.takeCancellation)},
 		Tables:   append(tl.tables(), tl.takingTables()...),
 	}

@@ -110,11 +110,17 @@ func (tl *Till) markIncomplete(t *store.Tx, r store.Row) error {
 
 // MayLack tells whether the takings of a period may lack payments of destroyed dossiers.
 func (b Books) MayLack(from, to directory.Date) (may bool, err error) {
-	err = b.View(func(t *store.Tx) error {
-		return incomplete.Each(t, "", "", func(first string, last directory.Date) (bool, error) {
-			may = first <= string(to) && from <= last
-			return !may, nil
-		})
+	err = b.View(func(t *store.Tx) (err error) {
+		may, err = mayLack(t, from, to)
+		return err
+	})
+	return may, err
+}
+
+func mayLack(t *store.Tx, from, to directory.Date) (may bool, err error) {
+	err = incomplete.Each(t, "", "", func(first string, last directory.Date) (bool, error) {
+		may = first <= string(to) && from <= last
+		return !may, nil
 	})
 	return may, err
 }

@@ -17,6 +17,7 @@ import (
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/mention"
+	"motcua/node/internal/records/reconcile"
 	"motcua/node/office/officetest"
 	"motcua/node/regain"
 	"motcua/node/store"
@@ -53,6 +54,31 @@ func TestRecordsFollowTheirDeclaredLifeCycles(t *testing.T) {
 		all.facts = append(all.facts, w.facts...)
 	}
 	all.checkCoverage()
+}
+
+// checkAudits runs all checks of every office. It stores no report, which would be a change. The fee of the struck
+// entry is never refunded: only an office that has both its book and its dossier finds that.
+func (w *fullProvince) checkAudits(unsettledAt directory.OfficeCode) {
+	w.t.Helper()
+	unsettled := 0
+	for code, n := range w.nodes {
+		auditor := n.SelfAudit()
+		scope := officetest.MustOf(auditor.WholeScope(w.t.Context()))
+		for _, check := range auditor.Checks() {
+			var found reconcile.Findings
+			must(w.t, check.Run(w.t.Context(), scope, &found))
+			for _, d := range found.Differences {
+				if code == unsettledAt && d.Kind == "fee_unsettled" {
+					unsettled++
+					continue
+				}
+				w.t.Errorf("%s finds %s/%s: %q", code, check.Name, d.Kind, d.Records)
+			}
+		}
+	}
+	if unsettledAt != "" && unsettled != 1 {
+		w.t.Errorf("unsettled fees at %s = %d, want 1", unsettledAt, unsettled)
+	}
 }
 
 func (w *fullProvince) checkCoverage() {
@@ -112,6 +138,7 @@ func (w *fullProvince) destroyDossiers() {
 		writes:  []string{"records/lists", "erasure/certificates", "log", "register/"},
 		removes: func(f fact) bool { return ofDossier(w.table(f.table)) },
 	})
+	w.checkAudits("")
 }
 
 // expiresByItself is true where a destruction is declared not to reach: the island has handed a result out, and never
@@ -199,6 +226,7 @@ func (w *fullProvince) closeAccount() {
 	for at, row := range w.mentions(&hai, ofAccount) {
 		w.t.Errorf("%v mentions the closed account in the row %q", at, row)
 	}
+	w.checkAudits("")
 }
 
 func (w *fullProvince) runFromOldDisk() {
@@ -228,6 +256,7 @@ func (w *fullProvince) runFromOldDisk() {
 			return !slices.Contains(onImage, f) && w.table(f.table).Loss.Kind == lifecycle.LossLost
 		},
 	})
+	w.checkAudits(commune)
 }
 
 // diskImage copies the commune's store and files into another folder.
@@ -256,6 +285,7 @@ func (w *fullProvince) mergeAndUndo() {
 			w.finishHandOver()
 			w.setLine(commune, false)
 			w.checkSuccessor()
+			w.checkAudits(island)
 			must(w.t, w.nodes[island].Outreach.Silence(w.t.Context(), w.accounts["dao"], lanNumber, true))
 			w.setLine(commune, true)
 			w.reopenCommune()
@@ -272,6 +302,7 @@ func (w *fullProvince) mergeAndUndo() {
 		},
 		removes: func(fact) bool { return false },
 	})
+	w.checkAudits("")
 }
 
 func (w *fullProvince) finishHandOver() {

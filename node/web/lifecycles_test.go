@@ -22,7 +22,7 @@ func TestThePreviewNamesDeclaredRecordsWithoutAnOffice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ofFeature := periodic.Module().Tables[0].Place
+	ofFeature := new(periodic.Reports).Module().Tables[0].Place
 	if !slices.ContainsFunc(tables, func(x lifecycle.Table) bool { return x.Place == ofFeature }) {
 		t.Errorf("%s is missing, which a feature declares", ofFeature)
 	}

@@ -18,7 +18,8 @@ func (r *Register) Module() module.Module {
 		VI: "Đối chiếu sổ với các văn bản đã ban hành.",
 		EN: "Compare the register with the documents that were issued.",
 	})
-	return module.Module{Name: "outgoing", Warnings: []warning.Check{r.checkJump}, Tables: []lifecycle.Table{
+	warnings := []warning.Check{r.checkJump}
+	return module.Module{Name: "outgoing", Warnings: warnings, Audits: r.audits(), Tables: []lifecycle.Table{
 		{
 			Place: entries,
 			Title: title,

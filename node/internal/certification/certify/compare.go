@@ -9,6 +9,7 @@ import (
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/store"
+	"motcua/node/text"
 	"motcua/node/till"
 )
 
@@ -31,6 +32,22 @@ type Account struct {
 	HasEntries        bool
 	Booked, Receipted uint64   // đồng, of the entries that hold and of the valid receipts
 	Mismatch          Mismatch // "" where all agree
+}
+
+// Words say what its mismatch is.
+func (a Account) Words(l text.Lang) string {
+	charged, paid := l.Money(a.Bill.Total()), l.Money(a.Bill.Received())
+	switch {
+	case a.Mismatch == Unreadable:
+		return l.T("compare.damaged")
+	case a.Mismatch == WrongReceipt:
+		return l.T("compare.receipts", l.Money(a.Receipted), paid)
+	case a.Mismatch == FixedBook:
+		return l.T("compare.fixed", l.Money(a.Booked), paid)
+	case a.HasEntries:
+		return l.T("compare.unsettled", l.Money(a.Booked), charged, paid)
+	}
+	return l.T("fee.over", l.Money(uint64(-a.Difference())))
 }
 
 // Scope is what [Books.Compare] looks at.

@@ -14,6 +14,7 @@ func (b *Books) Module() module.Module {
 	return module.Module{
 		Name:     "certify",
 		Warnings: b.checks(),
+		Audits:   b.audits(),
 		Messages: map[string]ledger.Reader{BillTopic: ledger.Reading(b.takeBillChange)},
 		Tables: []lifecycle.Table{
 			b.entryTable(), b.countTable(), changeTable(), b.preparedTable(), b.ecopyTable(), settingsTable(),

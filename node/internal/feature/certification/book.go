@@ -252,7 +252,7 @@ func entryTable(c *site.Request, lines []certify.Line, mixed bool) ui.Table {
 	for _, x := range lines {
 		cells := make([]ui.Cell, len(out.Heads))
 		if x.Run.Cause != "" {
-			cells[0].Text, cells[3].Text = runNumbers(x.Run), runWords(l, x.Run)
+			cells[0].Text, cells[3].Text = x.Run.Numbers(), runWords(l, x.Run)
 			out.Rows = append(out.Rows, ui.TableRow{Cells: cells})
 			continue
 		}
@@ -270,13 +270,6 @@ func entryTable(c *site.Request, lines []certify.Line, mixed bool) ui.Table {
 		out.Rows = append(out.Rows, ui.TableRow{Cells: cells})
 	}
 	return out
-}
-
-func runNumbers(r serial.Run) string {
-	if r.Last == r.First {
-		return certbook.Digits(r.First)
-	}
-	return certbook.Digits(r.First) + " – " + certbook.Digits(r.Last)
 }
 
 // runWords say why a book has no entries for some numbers, and who said so.
@@ -317,7 +310,7 @@ func (p *pages) export(c *site.Request, title string, lines []certify.Line) erro
 	var rows [][]any
 	for _, x := range lines {
 		if x.Run.Cause != "" {
-			rows = append(rows, []any{runNumbers(x.Run), "", "", runWords(l, x.Run)})
+			rows = append(rows, []any{x.Run.Numbers(), "", "", runWords(l, x.Run)})
 			continue
 		}
 		rows = append(rows, []any{

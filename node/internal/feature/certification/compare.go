@@ -11,7 +11,6 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/store"
-	"motcua/node/text"
 )
 
 // mostUnsigned bounds the unsigned entries that a closing names.
@@ -29,7 +28,7 @@ func (p *pages) findings(c *site.Request, a directory.Account, scope certify.Sco
 		if p.maySettle(a, x) {
 			at = settleURL(c, x.Chain)
 		}
-		out = append(out, ui.Link{URL: at, Label: x.Code + ": " + mismatchWords(l, x)})
+		out = append(out, ui.Link{URL: at, Label: x.Code + ": " + x.Words(l)})
 	}
 	named := found.Unsigned[:min(len(found.Unsigned), mostUnsigned)]
 	for _, r := range named {
@@ -40,21 +39,6 @@ func (p *pages) findings(c *site.Request, a directory.Account, scope certify.Sco
 		out = append(out, ui.Link{Label: l.T("compare.more", more)})
 	}
 	return out, err
-}
-
-func mismatchWords(l text.Lang, x certify.Account) string {
-	charged, paid := l.Money(x.Bill.Total()), l.Money(x.Bill.Received())
-	switch {
-	case x.Mismatch == certify.Unreadable:
-		return l.T("compare.damaged")
-	case x.Mismatch == certify.WrongReceipt:
-		return l.T("compare.receipts", l.Money(x.Receipted), paid)
-	case x.Mismatch == certify.FixedBook:
-		return l.T("compare.fixed", l.Money(x.Booked), paid)
-	case x.HasEntries:
-		return l.T("compare.unsettled", l.Money(x.Booked), charged, paid)
-	}
-	return l.T("fee.over", l.Money(uint64(-x.Difference())))
 }
 
 // onClosing compares a day before its cash is closed.
@@ -75,7 +59,7 @@ func (p *pages) onBill(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) er
 	if x.Mismatch == "" || !x.HasEntries {
 		return err
 	}
-	bill.Note = mismatchWords(c.Lang, x)
+	bill.Note = x.Words(c.Lang)
 	if p.maySettle(s.Actor, x) {
 		bill.Acts = append(bill.Acts, ui.Act{Label: c.Lang.T("settle.title"), URL: settleURL(c, x.Chain)})
 	}

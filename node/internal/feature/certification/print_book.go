@@ -130,7 +130,7 @@ func (b binder) month(lines []certify.Line, month, part, parts int) certprint.Mo
 	for _, x := range partOf(lines, part, parts) {
 		line := certprint.Line{Struck: x.Struck != nil}
 		if x.Run.Cause != "" {
-			line.Cells = []string{runNumbers(x.Run), runWords(vi, x.Run)}
+			line.Cells = []string{x.Run.Numbers(), runWords(vi, x.Run)}
 		} else {
 			line.Cells = b.wording.Row(x.Entry, strings.Join(remarks(vi, x.Entry), "; "))
 		}
@@ -154,7 +154,7 @@ func (p *pages) readYear(a directory.Account, b *binder) (string, error) {
 		b.note(lines)
 		for _, x := range lines {
 			if x.Run.Cause != "" {
-				passed = append(passed, runNumbers(x.Run)+": "+runWords(text.VI, x.Run))
+				passed = append(passed, x.Run.Numbers()+": "+runWords(text.VI, x.Run))
 			}
 		}
 	}

@@ -194,7 +194,7 @@ func (p *pages) describeFee(c *site.Request, a directory.Account, e certbook.Ent
 		out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T("fee.relief"), Value: why})
 	}
 	if account.Mismatch != "" {
-		out.Warnings = append(out.Warnings, mismatchWords(c.Lang, account))
+		out.Warnings = append(out.Warnings, account.Words(c.Lang))
 	}
 	if p.maySettle(a, account) {
 		out.Buttons = append(out.Buttons, ui.Link{URL: settleURL(c, e.Chain), Label: c.Lang.T("settle.title")})

@@ -169,7 +169,7 @@ func (x reportForm) sign(made composed) error {
 		return errFiguresMoved
 	}
 	pin := strings.TrimSpace(x.typed.Get(site.PINControl))
-	_, err := x.reports.Sign(x.R.Context(), x.actor, made.Report, pin, x.Token(x.actor, x.typed))
+	_, err := x.reports.Sign(x.R.Context(), x.actor, made.Report, made.totals, pin, x.Token(x.actor, x.typed))
 	if answered, err := signature.Await(x.Request, err, reportURL(x.Request, x.in), x.typed); answered || err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/node/figures"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/periodic"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
 	"motcua/node/report"
@@ -46,8 +47,9 @@ func (x reportForm) gather(vi *site.Request) (out reported, err error) {
 // composed is a report, with what its page needs.
 type composed struct {
 	resultdoc.Report
-	notes []string // what the figures lack, in the reader's language
-	seen  string   // a hash of what the figures say, without the hour at which they were read
+	notes  []string // what the figures lack, in the reader's language
+	seen   string   // a hash of what the figures say, without the hour at which they were read
+	totals periodic.Totals
 }
 
 // compose words the report in Vietnamese. Unless it is to be whole, it has only what the figures say.
@@ -59,6 +61,7 @@ func (x reportForm) compose(whole bool) (r composed, err error) {
 	if err != nil {
 		return r, err
 	}
+	r.totals = periodic.TotalsOf(x.in, facts.table)
 	facts.table.AsOf = x.readAt(facts.table.AsOf)
 	days := l.T("takings.period", l.Day(x.in.From), l.Day(x.in.To))
 	said := facts.lines(l)

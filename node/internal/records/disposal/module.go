@@ -10,7 +10,7 @@ import (
 // Module declares the lists for destruction and the legal holds.
 func (s *Service) Module() module.Module {
 	holds := directory.Text{VI: "Lệnh tạm giữ", EN: "Legal holds"}
-	return module.Module{Name: "disposal", Jobs: s.Jobs, Questions: s.topics(), Tables: []lifecycle.Table{
+	tables := []lifecycle.Table{
 		{
 			Place: lifecycle.Book(lists),
 			Parts: []store.Place{lifecycle.Book(unfinished), lifecycle.Book(items), lifecycle.Book(certificates)},
@@ -49,5 +49,6 @@ func (s *Service) Module() module.Module {
 			Loss:    lifecycle.Rebuilt,
 		},
 		lifecycle.Cache(lifecycle.Book(hearings)),
-	}}
+	}
+	return module.Module{Name: "disposal", Jobs: s.Jobs, Questions: s.topics(), Tables: tables, Audits: s.audits()}
 }

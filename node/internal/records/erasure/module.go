@@ -9,7 +9,7 @@ import (
 
 // Module declares the eraser. The directory keeps the certificates of all offices.
 func (e *Eraser) Module() module.Module {
-	return module.Module{Name: "erasure", Jobs: e.Jobs, Questions: e.topics(), Tables: []lifecycle.Table{
+	tables := []lifecycle.Table{
 		{
 			Place:   lifecycle.Book(own),
 			Parts:   []store.Place{lifecycle.Book(unfiled), lifecycle.Book(waiting)},
@@ -22,5 +22,6 @@ func (e *Eraser) Module() module.Module {
 		},
 		lifecycle.Cache(lifecycle.Book(heard), lifecycle.Book(rewritten), lifecycle.Book(deferred)),
 		lifecycle.Cache(lifecycle.Book(announced)),
-	}}
+	}
+	return module.Module{Name: "erasure", Jobs: e.Jobs, Questions: e.topics(), Tables: tables, Audits: e.audits()}
 }

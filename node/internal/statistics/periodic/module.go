@@ -8,10 +8,10 @@ import (
 )
 
 // Module declares the signed reports.
-func Module() module.Module {
-	return module.Module{Name: "periodic", Tables: []lifecycle.Table{{
+func (rs *Reports) Module() module.Module {
+	return module.Module{Name: "periodic", Audits: rs.audits(), Tables: []lifecycle.Table{{
 		Place:   lifecycle.Book(signed),
-		Parts:   []store.Place{lifecycle.Book(files)},
+		Parts:   []store.Place{lifecycle.Book(files), lifecycle.Book(totals)},
 		Title:   directory.Text{VI: "Báo cáo định kỳ đã ký", EN: "Signed periodic reports"},
 		Owner:   lifecycle.Office,
 		Persons: lifecycle.Staff,

@@ -17,6 +17,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/docx"
+	"motcua/node/figures"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/result"
@@ -28,6 +29,7 @@ import (
 type Reports struct {
 	Register *outgoing.Register
 	Issuer   *result.Issuer
+	Figures  *figures.Counter
 }
 
 // Signed is a report that was signed. Keys are append only.
@@ -94,7 +96,7 @@ func (rs *Reports) HasClerk() (bool, error) {
 // the same token signs nothing, and gets the same answer. It fails like [result.Issuer.SignReport] and
 // [outgoing.Register.Number].
 func (rs *Reports) Sign(
-	ctx context.Context, actor directory.Account, r resultdoc.Report, pin, token string,
+	ctx context.Context, actor directory.Account, r resultdoc.Report, stated Totals, pin, token string,
 ) (out Signed, err error) {
 	if err := rs.require(actor); err != nil {
 		return out, err
@@ -130,7 +132,7 @@ func (rs *Reports) Sign(
 		if number != nil {
 			err = number.Write(t)
 		}
-		return errors.Join(err, signed.Put(t, id, out), files.Put(t, id, file))
+		return errors.Join(err, signed.Put(t, id, out), files.Put(t, id, file), totals.Put(t, id, stated))
 	})
 }
 

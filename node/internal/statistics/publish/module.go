@@ -12,6 +12,7 @@ func (s *Service) Module() module.Module {
 		Jobs:      s.Jobs,
 		Questions: s.Topics(),
 		Tables:    tables(),
+		Audits:    s.audits(),
 	}
 }
 

@@ -1,0 +1,92 @@
+package figures
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/node/dossier"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/ledger"
+	"motcua/node/report"
+	"motcua/node/store"
+)
+
+func (ct *Counter) audits() []reconcile.Check {
+	return []reconcile.Check{{Name: "statistics", Title: finding.Text("differs.in.statistics"), Run: ct.audit}}
+}
+
+// audit holds the index that all statistics are counted from against the signed chains.
+func (ct *Counter) audit(ctx context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
+	err := finding.ByDossier(ct.Premises, scope, func(t *store.Tx, row store.Row) error {
+		if ready, err := t.Rows().Rebuilt(); !ready {
+			return err
+		}
+		f.Compared++
+		indexed, errIndex := isIndexed(t, row)
+		right, err := ct.countsRight(t, row)
+		if err = errors.Join(errIndex, err); err != nil {
+			return err
+		}
+		if !indexed || !right {
+			f.Add(finding.OfDossier("differs.miscounted", row))
+		}
+		return nil
+	})
+	if err != nil || !scope.Whole {
+		return err
+	}
+	return ct.Store.View(func(t *store.Tx) error {
+		err := t.Rows().Figures(nil, nil, func(figure []byte, chain digest.Digest) bool {
+			row, err := t.Rows().Get(chain)
+			if ledger.UnlessNotFound(err) == nil && !bytes.Equal(figure, row.Figure) {
+				row.Chain = chain
+				finding.Add(f, finding.OfDossier("differs.miscounted", row))
+			}
+			return ctx.Err() == nil
+		})
+		return cmp.Or(err, ctx.Err())
+	})
+}
+
+// isIndexed tells whether the index has the figure of a row, if there is one. The check of the lists asks that of
+// all but the destroyed dossiers.
+func isIndexed(t *store.Tx, row store.Row) (found bool, err error) {
+	if len(row.Figure) == 0 || row.Grave == nil {
+		return true, nil
+	}
+	key := slices.Concat(row.Figure, row.Chain[:])
+	err = t.Rows().Figures(key, key, func([]byte, digest.Digest) bool {
+		found = true
+		return false
+	})
+	return found, err
+}
+
+// countsRight compares the dates of a dossier's figure with its chain. It leaves out what a later calendar changes.
+func (ct *Counter) countsRight(t *store.Tx, row store.Row) (bool, error) {
+	if row.Grave != nil || row.Kind != store.RowRoot || row.Code == "" {
+		return true, nil
+	}
+	_, s, err := ledger.ReadChain(t, row.Chain)
+	if err != nil {
+		return false, err
+	}
+	s.Keeper = "" // it counts where it ended
+	if !s.Holds(string(ct.Code)) {
+		return len(row.Figure) == 0, nil
+	}
+	days, errDays := ct.Days()
+	plan, errPlan := ct.Routes.PlanOf(s)
+	if errDays != nil || errPlan != nil { // the edition lacks what it is measured by
+		return true, nil
+	}
+	want := report.OfDossier(s, plan, days)
+	got, err := report.Unpack(row.Figure)
+	sameDue := got.Due == want.Due || len(dossier.Uncounted(s)) > 0
+	return err == nil && got.Begun == want.Begun && got.Settled == want.Settled && sameDue, nil
+}

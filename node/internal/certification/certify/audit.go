@@ -1,0 +1,174 @@
+package certify
+
+import (
+	"context"
+	"errors"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/internal/records/retention"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+func (b *Books) audits() []reconcile.Check {
+	return []reconcile.Check{
+		{Name: "fees", Title: finding.Text("differs.in.fees"), Run: b.auditFees},
+		{Name: "certification_numbers", Title: finding.Text("differs.in.numbers"), Run: b.auditNumbers},
+		{Name: "certification_books", Title: finding.Text("differs.in.books"), Run: b.auditEntries},
+	}
+}
+
+// auditFees is the comparison of [Books.Compare] for the dossiers of an audit.
+func (b *Books) auditFees(_ context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
+	if b.HasClosed() {
+		return nil
+	}
+	scope, err := b.withChangedEntries(scope)
+	if err != nil {
+		return err
+	}
+	return finding.ByDossier(b.Premises, scope, func(t *store.Tx, row store.Row) error {
+		a, err := b.accountOf(t, row.Chain)
+		if err != nil || a.Code == "" {
+			return err
+		}
+		f.Compared++
+		// Package till names a wrong receipt. A fee that is only owed is unfinished work.
+		if a.Mismatch == Unsettled && (a.Difference() < 0 || a.Booked != a.Bill.Total()) {
+			f.Add(a.difference())
+		}
+		return nil
+	})
+}
+
+// withChangedEntries adds the dossiers of the books' last changes: a strike is no event of its dossier.
+func (b *Books) withChangedEntries(scope reconcile.Scope) (reconcile.Scope, error) {
+	if scope.Whole {
+		return scope, nil
+	}
+	var chains []digest.Digest
+	err := b.Store.View(func(t *store.Tx) (err error) {
+		chains, err = b.takingsOf(t, Scope{Period: scope.Period, Takings: true})
+		return err
+	})
+	wider := scope
+	wider.Chains = func(visit func(digest.Digest) error) error {
+		seen := map[digest.Digest]bool{}
+		once := func(chain digest.Digest) error {
+			if seen[chain] {
+				return nil
+			}
+			seen[chain] = true
+			return visit(chain)
+		}
+		for _, chain := range chains {
+			if err := once(chain); err != nil {
+				return err
+			}
+		}
+		return scope.Chains(once)
+	}
+	return wider, err
+}
+
+func (a Account) difference() reconcile.Difference {
+	d := reconcile.Difference{
+		Kind:    "fee_unsettled",
+		Records: []string{a.Code},
+		Chain:   a.Chain,
+		What:    directory.Text{VI: a.Words(text.VI), EN: a.Words(text.EN)},
+		Remedy:  finding.Text("differs.do.refund"),
+	}
+	if !a.HasEntries {
+		return d
+	}
+	if a.Booked != a.Due {
+		d.Kind = "fee_differs"
+	}
+	d.Remedy = finding.Text("differs.do.settle")
+	d.Page = "/desk/certify/settle/" + a.Chain.String()
+	return d
+}
+
+// auditEntries holds the entries of each month against its tally, and against their electronic copies.
+func (b *Books) auditEntries(ctx context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
+	period, err := finding.Days(b.Premises, scope, lifecycle.Book(tallies))
+	if err != nil {
+		return err
+	}
+	return finding.ByMonth(ctx, b.Premises, period, func(t *store.Tx, days directory.Period) (err error) {
+		for _, book := range certbook.Books() {
+			err = errors.Join(err, b.auditMonth(t, book, finding.MonthOf(days.From), f))
+		}
+		return err
+	})
+}
+
+func (b *Books) auditMonth(t *store.Tx, book certbook.Book, month directory.Period, f *reconcile.Findings) error {
+	var sum certbook.Tally
+	var errCopies error
+	err := eachOf(t, book, month, func(e certbook.Entry) {
+		f.Compared++
+		sum = sum.Plus(certbook.TallyOf(e))
+		if e.Electronic && errCopies == nil {
+			errCopies = b.auditECopy(t, e, f)
+		}
+	})
+	if err = errors.Join(err, errCopies); err != nil {
+		return err
+	}
+	parts, err := count(t, book, month)
+	tally := parts.Sum()
+	tally.Uncounted = sum.Uncounted // older tallies lack it
+	if err != nil || tally == sum || finding.MayBeDestroyed(b.Premises, retention.Certification, month.From) {
+		return err
+	}
+	s := certbook.Series{Year: month.From.Time().Year(), Book: book}
+	f.Add(seriesDifference(t, "differs.tally_differs", s, month.From, month.From.Time().Format("01/2006")))
+	return nil
+}
+
+// auditECopy checks that a signed copy is kept while its entry holds, and is recalled when it does not.
+func (b *Books) auditECopy(t *store.Tx, e certbook.Entry, f *reconcile.Findings) error {
+	e, err := complete(t, e)
+	if err != nil || e.SignedAt == 0 {
+		return err
+	}
+	if e.Void() != nil {
+		recalls, err := store.RecallsOf(t).List(recallRef(e))
+		if err == nil && len(recalls) == 0 {
+			f.Add(b.entryDifference(t, "differs.copy_not_recalled", e))
+		}
+		return err
+	}
+	c, stored, err := ecopies.Get(t, ecopyKey(e))
+	if !stored { // see [Books.ECopyOf]
+		return err
+	}
+	held, err := t.BlobHeld(c.Signed.Blob)
+	if err == nil && !held {
+		d := b.entryDifference(t, "differs.copy_missing", e)
+		d.Remedy = finding.Text("differs.do.strike")
+		f.Add(d)
+	}
+	return err
+}
+
+func seriesDifference(t *store.Tx, key string, s certbook.Series, day directory.Date, of string) reconcile.Difference {
+	d := finding.Of(key, SeriesName(text.VI, s), of)
+	d.Day = day
+	d.Page = finding.Page(t, "/desk/certify/books/"+s.String())
+	return d
+}
+
+func (b *Books) entryDifference(t *store.Tx, key string, e certbook.Entry) reconcile.Difference {
+	d := finding.Of(key, b.cite(e).Number, e.Code)
+	d.Day = e.Day()
+	d.Page = finding.Page(t, "/desk/certify/entries/"+e.Ref.String())
+	return d
+}

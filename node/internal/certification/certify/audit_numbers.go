@@ -1,0 +1,124 @@
+package certify
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// auditNumbers finds gaps, numbers that two dossiers bear, and dossiers that two offices have numbered.
+func (b *Books) auditNumbers(_ context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
+	period, err := finding.Days(b.Premises, scope, lifecycle.Book(tallies))
+	if err != nil {
+		return err
+	}
+	err = finding.InBooks(b.Premises, func(t *store.Tx) error {
+		err := b.auditDoubled(t, f)
+		for year := period.From.Time().Year(); year <= period.To.Time().Year(); year++ {
+			for _, book := range certbook.Books() {
+				err = errors.Join(err, auditGaps(t, certbook.Series{Year: year, Book: book}, period.From, f))
+			}
+		}
+		return err
+	})
+	if err != nil || b.HasClosed() {
+		return err
+	}
+	wording := b.Wording(b.Today())
+	return finding.ByDossier(b.Premises, scope, func(t *store.Tx, row store.Row) error {
+		kind, certifies := wording.KindOf(row.Procedure)
+		if !certifies || row.Grave != nil || row.Root != string(b.Code) {
+			return nil
+		}
+		return errors.Join(b.auditNotes(t, row, kind.Book(), f), b.auditCase(t, row, f))
+	})
+}
+
+func auditGaps(t *store.Tx, s certbook.Series, since directory.Date, f *reconcile.Findings) error {
+	gaps, err := numbers.Audit(t, seriesOf(s), since, func(e serial.Entry[certbook.Entry]) bool {
+		f.Compared++
+		return e.Of.Typed
+	})
+	if err != nil {
+		return err
+	}
+	for _, gap := range gaps {
+		f.Add(seriesDifference(t, "differs.gap", s, max(since, seriesOf(s).FirstDay()), gap.Numbers()))
+	}
+	return nil
+}
+
+// auditDoubled lists what [Books.Witness] has found. Only the office that wrote a book can check that.
+func (b *Books) auditDoubled(t *store.Tx, f *reconcile.Findings) error {
+	if t.InheritedFrom() != "" {
+		return nil
+	}
+	all, err := listed(t, doubled, "", MaxListed)
+	for _, e := range all {
+		d := b.entryDifference(t, "differs.number_twice", e)
+		d.Remedy = finding.Text("certify.doubled_help")
+		f.Add(d)
+	}
+	return err
+}
+
+// auditNotes holds the numbers in a dossier's signed events against the book. A dossier can come back after a loss
+// that has taken its entries.
+func (b *Books) auditNotes(t *store.Tx, row store.Row, book certbook.Book, f *reconcile.Findings) error {
+	chain, _, err := ledger.ReadChain(t, row.Chain)
+	for _, signed := range chain {
+		v := signed.Event
+		if v.Kind != act.Served {
+			continue
+		}
+		books := t
+		if v.Office != string(b.Code) {
+			books = t.Inherited(v.Office)
+		}
+		s := certbook.Series{Year: finding.Day(v.At).Time().Year(), Book: book}
+		for note := range strings.SplitSeq(dossier.FactsOf(v).Note, "; ") {
+			e, err := find(books, certbook.Ref{Series: s, Number: certbook.NumberIn(note)})
+			switch {
+			case errors.Is(err, ErrNoEntry):
+			case err != nil:
+				return err
+			case e.Chain == row.Chain || e.Void() != nil || e.Doubled != 0 || e.Typed:
+			case strings.HasSuffix(note, b.cite(e).Number):
+				d := b.entryDifference(books, "differs.number_twice", e)
+				d.Records = append(d.Records, row.Code)
+				d.Chain = row.Chain
+				d.Remedy = finding.Text("differs.do.strike")
+				f.Add(d)
+			}
+		}
+	}
+	return err
+}
+
+// auditCase finds the entries of this office for a dossier that a former one had numbered.
+func (b *Books) auditCase(t *store.Tx, row store.Row, f *reconcile.Findings) error {
+	entries, err := EntriesOf(t, row.Chain)
+	holding := slices.DeleteFunc(entries, func(e certbook.Entry) bool { return e.Void() != nil })
+	former := slices.IndexFunc(holding, func(e certbook.Entry) bool { return e.From != "" })
+	own := slices.IndexFunc(holding, func(e certbook.Entry) bool { return e.From == "" })
+	if former >= 0 && own >= 0 {
+		d := b.entryDifference(t, "differs.numbered_again", holding[own])
+		d.Records = append(d.Records, b.cite(holding[former]).Number)
+		d.Chain = row.Chain
+		d.Remedy = finding.Text("differs.do.strike_later")
+		f.Add(d)
+	}
+	return err
+}

@@ -1,0 +1,64 @@
+// Package finding has what the checks of an office's books share: how they word a difference, and how they walk the
+// records in a scope. Its tests run those checks together.
+package finding
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/ledger"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// Text is a message in both languages.
+func Text(key string, args ...any) directory.Text {
+	return directory.Text{VI: text.VI.T(key, args...), EN: text.EN.T(key, args...)}
+}
+
+// Of is the difference that the words "differs.KIND" describe. Its remedy is that for an error of disk or program:
+// the caller sets another where the office can help itself.
+func Of(key string, records ...string) reconcile.Difference {
+	return reconcile.Difference{
+		Kind:    strings.TrimPrefix(key, "differs."),
+		Records: records,
+		What:    Text(key),
+		Remedy:  Text("differs.do.report"),
+	}
+}
+
+// OfDossier is [Of] for a dossier, whose code is the first record.
+func OfDossier(key string, row store.Row, records ...string) reconcile.Difference {
+	code := cmp.Or(ledger.LineCode(row), row.Chain.Short())
+	d := Of(key, append([]string{code}, records...)...)
+	d.Chain = row.Chain
+	return d
+}
+
+// Add lists a difference, unless it is listed. Several records may lead to the same one.
+func Add(f *reconcile.Findings, d reconcile.Difference) {
+	same := func(x reconcile.Difference) bool {
+		return x.Kind == d.Kind && x.Page == d.Page && slices.Equal(x.Records, d.Records)
+	}
+	if !slices.ContainsFunc(f.Differences, same) {
+		f.Add(d)
+	}
+}
+
+// Page is the address of a page in the books that a transaction reads.
+func Page(t *store.Tx, address string) string {
+	switch {
+	case t.InheritedFrom() == "":
+		return address
+	case strings.Contains(address, "?"):
+		return address + "&office=" + t.InheritedFrom()
+	}
+	return address + "?office=" + t.InheritedFrom()
+}
+
+// Day is that of a time in Unix milliseconds.
+func Day(at int64) directory.Date { return directory.DateOf(time.UnixMilli(at)) }

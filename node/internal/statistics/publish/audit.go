@@ -1,0 +1,97 @@
+package publish
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/audit"
+	"motcua/node/dossier"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/ledger"
+	"motcua/node/report"
+	"motcua/node/store"
+)
+
+func (s *Service) audits() []reconcile.Check {
+	return []reconcile.Check{{Name: "published", Title: finding.Text("differs.in.published"), Run: s.auditMonths}}
+}
+
+// auditMonths opens the months that this office has signed in the scope, as a citizen with a receipt would.
+func (s *Service) auditMonths(ctx context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
+	held, err := s.Held()
+	for m := s.First(); m <= s.Last() && err == nil; m = m.Add(1) {
+		v, published := held.Offices[s.Code].Latest(m)
+		if published && scope.Contains(finding.Day(v.At)) {
+			err = cmp.Or(s.auditMonth(m, f), ctx.Err())
+		}
+	}
+	return err
+}
+
+func (s *Service) auditMonth(m audit.Month, f *reconcile.Findings) error {
+	book, err := s.book(s.Code, m)
+	if book == nil {
+		return err
+	}
+	now, err := s.tally(m, book.Signed())
+	if errors.Is(err, errNotCounted) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	add := func(codes ...string) {
+		d := finding.Of("differs.month_differs", append([]string{m.String()}, codes...)...)
+		d.Day = finding.Day(book.At)
+		d.Remedy = finding.Text("differs.do.publish")
+		d.Page = "/desk/figures"
+		f.Add(d)
+	}
+	return s.Store.View(func(t *store.Tx) error {
+		unchanged := now.before == signedMonth{book.ID, now.digest()}
+		if explained, err := finding.MayLackDossiers(s.Premises, t, m.Term().From); err != nil || explained && !unchanged {
+			return err
+		}
+		if book.Figures.Settled+book.Figures.Open > len(now.chains) {
+			add()
+		}
+		for i, chain := range now.chains {
+			row, err := t.Rows().Get(chain)
+			if ledger.UnlessGone(err) != nil {
+				return err
+			}
+			f.Compared++
+			if !finding.ChangedSince(row, book.At) && !s.shows(book, row, now.items[i]) {
+				add(row.Code)
+			}
+		}
+		return nil
+	})
+}
+
+// shows tells whether a month has a dossier with its dates, in the right pile. It cannot be searched for a code of
+// another form.
+func (s *Service) shows(book *audit.Book, row store.Row, item report.Item) bool {
+	code, err := dossier.ParseCode(row.Code)
+	if err != nil {
+		return true
+	}
+	only := func(office directory.OfficeCode, m audit.Month) (*audit.Book, error) {
+		if office != code.Office || m != book.Month {
+			return nil, nil
+		}
+		return book, nil
+	}
+	// Neither fails: the reference has a key, and the book is open.
+	claim, _ := audit.FromRef(code, audit.RefOf(row.Chain, row.Code, item.Begun))
+	result, _ := claim.Check(audit.Shelf{Book: only, Office: s.Directory.Office, First: book.Month, Last: book.Month})
+	want := audit.EntryOf(item, book.Period())
+	return slices.ContainsFunc(result.Lines, func(l audit.Line) bool {
+		sameEnd := want.Settled == audit.Never || l.Settled.Unix() == int64(want.Settled)
+		return l.State == want.State(book.Period()) && l.Accepted.Unix() == int64(want.Accepted) && sameEnd
+	})
+}

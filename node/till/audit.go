@@ -1,0 +1,97 @@
+package till
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"motcua/directory"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/internal/records/retention"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+func (tl *Till) audits() []reconcile.Check {
+	return []reconcile.Check{
+		tl.check("receipts", "differs.in.receipts", auditor.payments, auditor.receipts),
+		tl.check("summaries", "differs.in.summaries", auditor.summaries),
+		tl.check("cash", "differs.in.cash", auditor.cash),
+	}
+}
+
+// auditor compares some days of one month, in the books of one office.
+type auditor struct {
+	Books
+	t     *store.Tx
+	days  directory.Period
+	loss  int64 // see [ledger.LastLoss]
+	found *reconcile.Findings
+}
+
+func (tl *Till) check(name, title string, steps ...func(auditor) error) reconcile.Check {
+	run := func(ctx context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
+		period, err := finding.Days(tl.Premises, scope, lifecycle.Book(byDay), lifecycle.Book(closings))
+		if err != nil {
+			return err
+		}
+		return finding.ByMonth(ctx, tl.Premises, period, func(t *store.Tx, days directory.Period) error {
+			loss, err := ledger.LastLoss(t)
+			for _, step := range steps {
+				err = errors.Join(err, step(auditor{Books{tl, t.InheritedFrom()}, t, days, loss, f}))
+			}
+			return err
+		})
+	}
+	return reconcile.Check{Name: name, Title: finding.Text(title), Run: run}
+}
+
+// add lists a difference. Unless it has a page, its remedy begins at the cash of its day.
+func (a auditor) add(day directory.Date, d reconcile.Difference) {
+	d.Day = day
+	d.Page = cmp.Or(d.Page, finding.Page(a.t, "/desk/cash?day="+string(day)))
+	finding.Add(a.found, d)
+}
+
+// eachIn visits the rows of the auditor's days, in a book whose names begin with a day.
+func eachIn[T any](a auditor, book store.Book[T], visit func(T) error) error {
+	end := string(a.days.To.AddDays(1))
+	month := string(a.days.From[:len("2006-01")])
+	return book.Each(a.t, month, string(a.days.From), func(name string, v T) (bool, error) {
+		if name >= end {
+			return false, nil
+		}
+		return true, visit(v)
+	})
+}
+
+// eachReceipt visits the receipts that were made or cancelled on those days.
+func (a auditor) eachReceipt(visit func(ereceipt.Receipt) error) error {
+	return eachIn(a, byDay, func(ref ereceipt.Ref) error {
+		r, kept, err := receipts.Get(a.t, ref.String())
+		if !kept {
+			return err
+		}
+		a.found.Compared++
+		return visit(r)
+	})
+}
+
+func (a auditor) mayBeDestroyed() bool {
+	return finding.MayBeDestroyed(a.till.Premises, retention.Receipts, a.days.From)
+}
+
+// knowsPayments tells whether these books must have all payments of a dossier on a day, by its chain or its extract.
+func (a auditor) knowsPayments(row store.Row, day directory.Date) (bool, error) {
+	if row.Chain.IsZero() || !a.AreOwn() && row.Root != string(a.till.Code) {
+		return false, nil
+	}
+	if row.Grave == nil {
+		return true, nil
+	}
+	lacks, err := mayLack(a.t.Inherited(""), day, day)
+	return !lacks && !a.mayBeDestroyed(), err
+}

@@ -1,0 +1,125 @@
+package till
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/records/reconcile/finding"
+)
+
+// summaries checks that the tax office is told of each receipt once, with its amount.
+func (a auditor) summaries() error {
+	numbers := map[directory.Date][]int{}
+	told := map[ereceipt.Ref]uint64{} // đồng
+	err := eachIn(a, reports, func(r Report) error {
+		numbers[r.Summary.Day] = append(numbers[r.Summary.Day], r.Summary.Number)
+		for _, line := range r.Summary.Lines {
+			if line.Status != ereceipt.Explained {
+				told[line.Ref] += line.Amount
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	err = a.eachReceipt(func(r ereceipt.Receipt) error {
+		if r.AtProvider() || !a.days.Contains(r.Day()) {
+			return nil
+		}
+		sum := told[r.Ref]
+		_, waits, err := unreported.Get(a.t, news{Day: r.Day(), Ref: r.Ref}.name())
+		if waits {
+			sum += r.Amount
+		}
+		if err == nil && sum != r.Amount && !a.mayBeDestroyed() {
+			a.add(r.Day(), finding.Of("differs.summary_differs", r.Name()))
+		}
+		return err
+	})
+	return errors.Join(err, a.dailyNumbers("summary", numbers, a.mayBeDestroyed))
+}
+
+// cash holds each line of the signed closings against the takings.
+func (a auditor) cash() error {
+	var closed []Closing
+	numbers := map[directory.Date][]int{}
+	err := eachIn(a, closings, func(signed record.Record) error {
+		var c Closing
+		err := wire.Unmarshal(signed.Body, &c)
+		closed = append(closed, c)
+		numbers[c.Day] = append(numbers[c.Day], c.Number)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	permanent := func() bool { return false }
+	return errors.Join(a.closings(closed), a.dailyNumbers("closing", numbers, permanent))
+}
+
+func (a auditor) closings(closed []Closing) error {
+	if len(closed) == 0 {
+		return nil
+	}
+	all, _, err := a.takingsIn(a.t, a.days.From, a.days.To, anyRow)
+	if err != nil {
+		return err
+	}
+	taken := map[digest.Digest]Taking{}
+	for _, x := range all {
+		taken[x.Event] = x
+	}
+	closedIn := map[digest.Digest]string{}
+	for _, c := range closed {
+		for _, e := range c.Entries {
+			if first := closedIn[e.Event]; first != "" {
+				a.add(c.Day, finding.Of("differs.closed_twice", e.Receipt, first, c.Name()))
+			}
+			closedIn[e.Event] = c.Name()
+			err = errors.Join(err, a.closedLine(c, e, taken[e.Event]))
+		}
+	}
+	return err
+}
+
+// closedLine compares a line with its taking, which is zero if there is none.
+func (a auditor) closedLine(c Closing, e Entry, x Taking) error {
+	a.found.Compared++
+	if x.Sum == e.Sum && x.Means == e.Means && directory.DateOf(x.At) == c.Day {
+		return nil
+	}
+	if x.Event.IsZero() {
+		row, _ := a.t.Rows().ByCode(e.Code) // that of a destroyed dossier comes with an error
+		if known, err := a.knowsPayments(row, c.Day); !known {
+			return err
+		}
+	}
+	a.add(c.Day, finding.Of("differs.closing_differs", c.Name(), e.Receipt, e.Code))
+	return nil
+}
+
+// dailyNumbers holds the numbers of each day against the counter of [nextOfDay], which is not inherited. A loss of
+// data explains a gap.
+func (a auditor) dailyNumbers(series string, kept map[directory.Date][]int, mayBeDestroyed func() bool) error {
+	for day := a.days.From; day <= a.days.To && a.AreOwn(); day = day.AddDays(1) {
+		last, err := a.t.LastNumber(series, string(day))
+		if err != nil {
+			return err
+		}
+		missing := 1
+		for slices.Contains(kept[day], missing) {
+			missing++
+		}
+		if missing <= int(last) && a.loss < day.Time().UnixMilli() && !mayBeDestroyed() {
+			a.add(day, finding.Of("differs.gap", fmt.Sprintf("%s-%03d", day, missing)))
+		}
+	}
+	return nil
+}
