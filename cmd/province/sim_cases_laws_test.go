@@ -110,11 +110,7 @@ func (t *turn) checkOneStory() {
 		state := text.VI.State(v.Status).Label
 		desk := t.desk(v.at, head).get(v.page()).shows(v.Code)
 		desk.get("/desk/list?view=all&scope=all&procedure=" + d.procedure).shows(v.Code)
-		day := text.VI.Date(v.Accepted)
-		desk.get(fmt.Sprintf("/desk/figures/list?cell=received&from=%s&to=%s&procedure=%s", day, day, d.procedure))
-		if v.count("taken") == 0 && v.Office == v.at { // else it counts for the office that accepted it
-			desk.shows(v.Code)
-		}
+		t.checkCountedOnce(d, v)
 		if exports[v.at] == nil {
 			exports[v.at] = t.exportedStates(v.at)
 		}
@@ -128,6 +124,29 @@ func (t *turn) checkOneStory() {
 			t.portal(portal, d.applicant).get("/dossiers/"+d.alias).shows(v.Code, state)
 		}
 	})
+}
+
+// checkCountedOnce wants a dossier in the statistics of exactly one of the offices that have had it.
+func (t *turn) checkCountedOnce(d *toldDossier, v chainView) {
+	offices := []directory.OfficeCode{v.at}
+	if v.count("taken") > 0 || !strings.HasPrefix(v.Code, string(v.at)+"-") {
+		offices = t.offices
+	}
+	day := text.VI.Date(v.Accepted)
+	list := fmt.Sprintf("/desk/figures/list?cell=received&from=%s&to=%s&procedure=%s", day, day, d.procedure)
+	var counting []directory.OfficeCode
+	allRead := true
+	for _, code := range offices {
+		read := t.try(func() {
+			if len(t.desk(code, head).get(list).ok().links(v.page())) > 0 {
+				counting = append(counting, code)
+			}
+		})
+		allRead = allRead && read
+	}
+	if len(counting) > 1 || len(counting) == 0 && allRead {
+		t.fail("%s is counted at %v", v.Code, counting)
+	}
 }
 
 // exportedStates are the states in an office's export, by the dossiers' codes.

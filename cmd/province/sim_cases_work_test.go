@@ -148,8 +148,10 @@ func (t *turn) endAllDossiers() {
 }
 
 func (t *turn) endWaiting(d *toldDossier) {
-	if v := t.lookUp(d); v.Step == "post" {
-		t.openCase(d, v, head).do("discontinue")
+	root := t.lookUp(d)
+	if slices.ContainsFunc(t.chainsOf(root), func(v chainView) bool { return v.Step == "post" }) {
+		t.openCase(d, root, head).do("discontinue")
+		time.Sleep(time.Second) // for the office in charge to agree
 		return
 	}
 	t.runJobs()
