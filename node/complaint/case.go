@@ -216,12 +216,6 @@ func (c Case) Validate() (err error) {
 	return nil
 }
 
-// extends tells whether a case is a later version of another.
-func (c Case) extends(old Case) bool {
-	n := len(old.Entries)
-	return n == 0 || len(c.Entries) > n && slices.Equal(c.Entries[:n], old.Entries)
-}
-
 // public is the case without the ways to reach its sender.
 func (c Case) public() Case {
 	c.Sender = dossier.Applicant{Name: c.Sender.Name}

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
@@ -225,5 +226,50 @@ func TestASuspendedComplaintDoesNotRunOverdue(t *testing.T) {
 	must(t, s.do(commune, complaint.Resume), s.do(commune, complaint.Answer))
 	if s.seenAt(island).WasLate() {
 		t.Error("it counts as late")
+	}
+}
+
+func TestThePortalShowsWhatAnOfficeDoesAfterALoss(t *testing.T) {
+	s := send(officetest.NewProvince(t), complaint.Feedback)
+	portal := &s.Offices[island].Complaints
+	rollBack := s.Offices[commune].DiskImage()
+	must(t, s.do(commune, complaint.AskMore), s.do(commune, complaint.Decline))
+	s.Carry()
+	lost := s.seenAt(island)
+	lostLetter := officetest.MustOf(portal.Print(t.Context(), lost, 1))
+	rollBack()
+	s.Now = s.Now.Add(time.Minute)
+	must(t, s.do(commune, complaint.Answer))
+	answered := s.seenAt(island)
+	if got := answered.End().Act; got != complaint.Answer {
+		t.Fatalf("the portal shows %q, want the answer", got)
+	}
+	if letter := officetest.MustOf(portal.Print(t.Context(), answered, 1)); bytes.Equal(letter.Bytes, lostLetter.Bytes) {
+		t.Error("the answer has the letter of the lost entry")
+	}
+	s.Carry()
+	kept := officetest.MustOf(portal.Show(t.Context(), "", s.code))
+	if got := kept.End().Act; got != complaint.Answer {
+		t.Errorf("the portal keeps %q, want the answer", got)
+	}
+	if complaint.Compare(lost, kept) >= 0 {
+		t.Error("the lost version does not count as the earlier")
+	}
+}
+
+func TestNoOfficeRewritesTheAnswerOfAnother(t *testing.T) {
+	s := send(officetest.NewProvince(t), complaint.Feedback)
+	must(t, s.do(commune, complaint.Answer))
+	s.Carry()
+	c := officetest.MustOf(s.Offices[commune].Complaints.AtDesk(s.Officer(commune), s.code))
+	later := c.End().At + 1
+	c.Entries = append(c.Entries[:1],
+		complaint.Entry{Act: complaint.PassOn, At: later, Office: string(commune), To: string(district), Text: "Chuyển"},
+		complaint.Entry{Act: complaint.Decline, At: later, Office: string(district), Text: "Không"})
+	portal := s.Offices[island]
+	change := officetest.MustOf(portal.Complaints.TakeCase(t.Context(), string(district), c))
+	must(t, portal.Store.Update(t.Context(), change.Extra))
+	if got := s.seenAt(island).End().Act; got != complaint.Answer {
+		t.Errorf("the portal shows %q, want the answer", got)
 	}
 }

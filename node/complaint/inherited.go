@@ -11,7 +11,7 @@ import (
 	"motcua/node/store"
 )
 
-// latest returns the longest version of a case, and the books that have it, own or inherited; nil if none has.
+// latest returns the last version of a case, and the books that have it, own or inherited; nil if none has.
 func latest(t *store.Tx, code string) (c Case, in *store.Tx, _ error) {
 	all, err := t.WithInherited()
 	for _, books := range all {
@@ -19,7 +19,7 @@ func latest(t *store.Tx, code string) (c Case, in *store.Tx, _ error) {
 		if err != nil {
 			return c, nil, err
 		}
-		if len(other.Entries) > len(c.Entries) {
+		if Compare(other, c) > 0 {
 			c, in = other, books
 		}
 	}

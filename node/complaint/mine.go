@@ -61,8 +61,7 @@ func (r *Register) MineAt(
 	asking.Wait()
 	all = append(all, slices.DeleteFunc(slices.Concat(lists...), func(c Case) bool { return c.Validate() != nil })...)
 	slices.SortStableFunc(all, func(a, b Case) int {
-		return cmp.Or(cmp.Compare(b.Entries[0].At, a.Entries[0].At), cmp.Compare(a.Code, b.Code),
-			len(b.Entries)-len(a.Entries))
+		return cmp.Or(cmp.Compare(b.Entries[0].At, a.Entries[0].At), cmp.Compare(a.Code, b.Code), Compare(b, a))
 	})
 	return slices.CompactFunc(all, func(a, b Case) bool { return a.Code == b.Code }), err
 }

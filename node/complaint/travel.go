@@ -33,7 +33,7 @@ func (r *Register) TakeCase(_ context.Context, from string, c Case) (ledger.Chan
 	}
 	return ledger.Change{Extra: func(t *store.Tx) error {
 		old, known, err := cases.Get(t, idOf(c.Code).String())
-		if err != nil || !c.extends(old) || known && (r.holds(old) || old.Head != c.Head) {
+		if err != nil || !c.replaces(old, from) || known && (r.holds(old) || old.Head != c.Head) {
 			return err
 		}
 		return r.put(t, c)
@@ -60,8 +60,8 @@ func (r *Register) Find(ctx context.Context, typed string) (c Case, fresh bool, 
 			return c, false, directory.Errorf("complaint", directory.NoLeader, "office %s cannot be reached now", at)
 		case fault != nil || later.Code != code || later.Validate() != nil:
 			return c.public(), false, err
-		case !later.extends(c):
-			return c.public(), len(later.Entries) == len(c.Entries), nil
+		case !later.replaces(c, at):
+			return c.public(), slices.Equal(later.Entries, c.Entries), nil
 		case later.Holder() == at:
 			return later.public(), true, nil
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/complaint"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/records/retention"
 	"motcua/node/internal/ui"
@@ -302,7 +303,7 @@ func complaintsOf(v personal.Survey) (out []heldComplaint) {
 				continue
 			}
 			x := &out[i]
-			if k.Case != nil && x.Case != nil && len(k.Case.Entries) > len(x.Case.Entries) {
+			if k.Case != nil && x.Case != nil && complaint.Compare(*k.Case, *x.Case) > 0 {
 				x.Case, x.Keep = k.Case, k.Keep
 			}
 			if !slices.Contains(x.holders, h.Office) { // it may have an inherited copy too
