@@ -2,6 +2,7 @@ package outreach
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -31,7 +32,7 @@ type deaths struct {
 	feed, repairs uint64
 	dossiers      map[string][]digest.Digest // by identity number; nil until it is built
 
-	list   digest.Digest
+	lists  []digest.Digest // zero for one that could not be read
 	listed map[string]bool // by identity number
 }
 
@@ -43,7 +44,7 @@ func (s *Service) warnOfDeaths(ctx context.Context, subject warning.Subject) (fo
 	d := &s.deaths
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	errList := d.readList(ctx, s)
+	errList := d.readLists(ctx, s)
 	published, _ := s.Catalogue.Annex(eligibility.Annex, s.Today())
 	err := s.Store.View(func(t *store.Tx) error {
 		if err := d.catchUp(t, published.Body); err != nil {
@@ -82,30 +83,34 @@ func (s *Service) isNotedDead(t *store.Tx, identity string) (bool, error) {
 	return false, err
 }
 
-func (d *deaths) readList(ctx context.Context, s *Service) error {
-	var l List
-	err := s.Store.View(func(t *store.Tx) (err error) {
-		l, _, err = lists.Get(t, "")
-		return err
-	})
-	if l.Day != "" && s.Today() > l.Until() {
-		l = List{}
-	}
-	if err != nil || l.File.Blob == d.list {
+// readLists reads the own list of residents and the inherited ones. The latest that names a person counts.
+func (d *deaths) readLists(ctx context.Context, s *Service) error {
+	kept, err := s.allLists()
+	kept = slices.DeleteFunc(kept, func(l keptList) bool { return s.Today() > l.Until() })
+	slices.Reverse(kept) // so the own list is the latest of its day
+	slices.SortStableFunc(kept, func(a, b keptList) int { return cmp.Compare(a.Day, b.Day) })
+	isRead := func(l keptList, file digest.Digest) bool { return l.File.Blob == file }
+	if err != nil || slices.EqualFunc(kept, d.lists, isRead) {
 		return err
 	}
-	all, err := s.residentsOf(ctx, l)
-	if err != nil {
-		return err
-	}
-	d.list = l.File.Blob
+	d.lists = make([]digest.Digest, len(kept))
 	d.listed = map[string]bool{}
-	for _, r := range all {
-		if r.Dead() {
-			d.listed[r.Identity] = true
+	for i, l := range kept {
+		all, errRead := s.residentsOf(ctx, l.List)
+		if errRead != nil {
+			err = errRead
+			continue
+		}
+		d.lists[i] = l.File.Blob
+		for _, r := range all {
+			if r.Dead() {
+				d.listed[r.Identity] = true
+			} else {
+				delete(d.listed, r.Identity)
+			}
 		}
 	}
-	return nil
+	return err
 }
 
 func (d *deaths) catchUp(t *store.Tx, annex []byte) error {

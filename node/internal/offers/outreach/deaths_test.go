@@ -50,3 +50,15 @@ func TestAStoredOrInheritedDeathWarnsUntilItIsRecalled(t *testing.T) {
 	s.must(s.n.Results.Recall(t.Context(), s.officer, death, result.Blob, "Nhầm người", s.token()))
 	s.warnsOfLanh("")
 }
+
+func TestADeathInAnInheritedListWarnsUntilTheOwnListDeniesIt(t *testing.T) {
+	s := newStory(t)
+	s.bring(lanh + "20/11/2026")
+	s.at(Island)
+	s.must(s.n.Outreach.RemoveList(t.Context(), s.officer))
+	s.warnsOfLanh("")
+	s.Merge(Commune, Island)
+	s.warnsOfLanh(DiedNoted)
+	s.bring(lanh)
+	s.warnsOfLanh("")
+}
