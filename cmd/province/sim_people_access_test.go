@@ -71,7 +71,7 @@ func (t *turn) hireTrainee(code directory.OfficeCode) {
 			b := t.desk(code, head).get("/desk/staff/" + string(account.ID) + "/disable")
 			b.fill("/disable", "reason", "Hết thời gian tập sự").ok()
 		},
-		lapsed: func() bool { return t.successors[code] != "" },
+		lapsed: func() bool { return t.isClosed(code) },
 	}
 	a.dice = uint32(len(t.lives.access))
 	t.giveAccess(a)
@@ -151,7 +151,7 @@ func (t *turn) connectProgram() {
 		works: func(t *turn) bool { return !call(t, http.MethodGet, "/dossiers", nil).refused() },
 		end:   func(t *turn) { t.desk(office, head).get("/desk/keys/" + id + "/revoke").fill("/revoke").ok() },
 	}
-	key.lapsed = func() bool { return t.mayBeLost(key.told) || key.daysAgo() > accessDays || t.successors[office] != "" }
+	key.lapsed = func() bool { return t.mayBeLost(key.told) || key.daysAgo() > accessDays || t.isClosed(office) }
 	t.giveAccess(key)
 	call(t, http.MethodPut, webhook, fmt.Appendf(nil, `{"after": "now", "url": %q}`, receiver)).ok()
 	hook := &toldAccess{

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+
+	"motcua/directory"
 )
 
 const ownDataPage, deskDataPage = "/account/data", "/desk/personal"
@@ -109,4 +111,15 @@ func (t *turn) proveIdentity() {
 	b := t.desk(office, clerk).get("/desk/counter/account")
 	b.fill(b.url.Path, "identity", who.Identity, "account", who.Login, "seen", "true").seconded()
 	t.say("%s at %s", who.Name, office)
+}
+
+// moveDraft begins an application at one portal, and continues it at another.
+func (t *turn) moveDraft() {
+	who, first := t.somebody(), t.someCommune()
+	b := t.portal(first, who).get("/procedures/1.001193/start?a-parents=married")
+	b.fill("/start", "office", string(first)).ok().draftPath()
+	t.runJobs()
+	others := slices.DeleteFunc(t.openOffices(), func(code directory.OfficeCode) bool { return code == first })
+	b = t.portal(oneOf(t, others...), who).get("/dossiers").fill("/bring").ok()
+	t.say("%s from %s to %s", b.draftPath(), first, b.office)
 }

@@ -48,11 +48,11 @@ func (t *turn) takeTicket() {
 	t.desk(office, clerk).get("/desk/hall").fill("/hall", "act", "next").ok()
 }
 
-// administer does one of the head's rare tasks.
+// administer does a rare task of the head, or of province IT.
 func (t *turn) administer() {
 	office := t.someCommune()
 	b := t.desk(office, head)
-	switch t.IntN(5) {
+	switch t.IntN(6) {
 	case 0:
 		b.get("/desk/registers/phone").fill("/phone", "phone", "02583800000")
 	case 1:
@@ -64,6 +64,10 @@ func (t *turn) administer() {
 	case 4:
 		query := breach.Query{Account: clerk.at(office).Login, From: today(), To: today(), By: "Thanh tra"}
 		if _, err := t.ask(string(office), http.MethodPost, "/breach", query); err != nil {
+			t.pass("%v", err)
+		}
+	case 5:
+		if _, err := t.ask(string(office), http.MethodPost, "/drill", struct{}{}); err != nil {
 			t.pass("%v", err)
 		}
 	}

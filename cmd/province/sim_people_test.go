@@ -22,6 +22,7 @@ func peopleTheme() theme {
 			{name: "refuse-offers", weight: 1, do: (*turn).refuseOffers},
 			{name: "data-online", weight: 1, do: (*turn).askForDataOnline},
 			{name: "data-at-desk", weight: 2, do: (*turn).askForDataAtDesk},
+			{name: "move-draft", weight: 1, do: (*turn).moveDraft},
 			{name: "open-account", weight: 1, do: (*turn).openAccount},
 			{name: "prove-identity", weight: 1, do: (*turn).proveIdentity},
 			{name: "close-account", weight: 1, do: (*turn).closeAccount},
@@ -68,7 +69,7 @@ type toldText struct {
 
 // openOffices are those that run, and have not closed.
 func (t *turn) openOffices() []directory.OfficeCode {
-	return slices.DeleteFunc(t.running(), func(code directory.OfficeCode) bool { return t.successors[code] != "" })
+	return slices.DeleteFunc(t.running(), t.isClosed)
 }
 
 // somebodyToSpare leaves enough persons for the rest of the story.
