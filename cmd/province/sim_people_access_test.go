@@ -100,8 +100,7 @@ func (t *turn) closeAccount() {
 			})
 		},
 		end: func(t *turn) {
-			b := t.guest(office).get("/sign-in").fill("/sign-in", "login", who.Login, "password", password).ok()
-			b.get(page).fill(page, "password", password).ok()
+			t.signInByPassword(office, who).get(page).fill(page, "password", password).ok()
 		},
 	}
 	t.portal(office, who) // it passes where the office is offline and does not know her

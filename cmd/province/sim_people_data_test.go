@@ -15,7 +15,12 @@ const ownDataPage, deskDataPage = "/account/data", "/desk/personal"
 
 func (t *turn) askForDataOnline() {
 	who := t.somebody()
-	t.portal(t.someCommune(), who).get(ownDataPage).checkData(who)
+	t.signInByPassword(t.someCommune(), who).get(ownDataPage).checkData(who)
+}
+
+// signInByPassword is slow, but an account's history and its changes need it.
+func (t *turn) signInByPassword(code directory.OfficeCode, who *person) *browser {
+	return t.guest(code).get("/sign-in").fill("/sign-in", "login", who.Login, "password", password).ok()
 }
 
 func (t *turn) askForDataAtDesk() {

@@ -61,21 +61,24 @@ func (t *turn) checkDeaths() {
 	}
 }
 
-// whoKnows returns the office that must know of a death, "" for none. An officer's note outlasts even a loss.
-func (t *turn) whoKnows(x *toldDeath) directory.OfficeCode {
+// whoKnows returns the offices that must know of a death. An officer's note outlasts even a loss.
+func (t *turn) whoKnows(x *toldDeath) []directory.OfficeCode {
 	const listDays = 364 // for which a list of residents is used
 	if x.listed && (t.mayBeLost(x.told) || x.daysAgo() > listDays) {
-		return ""
+		return nil
 	}
 	if x.dossier == nil {
-		return t.readableKeeper(x.office)
+		return []directory.OfficeCode{t.readableKeeper(x.office)}
 	}
 	var v chainView
 	t.try(func() { v = t.lookUp(x.dossier) })
 	if v.Outcome != "approved" || len(v.validResults()) == 0 {
-		return ""
+		return nil
 	}
-	return v.at
+	if v.at != x.office && !t.isClosed(x.office) && !t.mayBeLost(x.dossier.told) { // its merger was undone
+		return []directory.OfficeCode{v.at, t.readableKeeper(x.office)}
+	}
+	return []directory.OfficeCode{v.at}
 }
 
 func (t *turn) readableKeeper(code directory.OfficeCode) directory.OfficeCode {
@@ -86,12 +89,14 @@ func (t *turn) readableKeeper(code directory.OfficeCode) directory.OfficeCode {
 	return keeper
 }
 
-// checkDeath wants a warning for whoever accepts, signs or hands over.
 func (t *turn) checkDeath(x *toldDeath) {
-	office := t.whoKnows(x)
-	if office == "" {
-		return
+	for _, office := range t.whoKnows(x) {
+		t.checkDeathAt(office, x)
 	}
+}
+
+// checkDeathAt wants a warning for whoever accepts, signs or hands over.
+func (t *turn) checkDeathAt(office directory.OfficeCode, x *toldDeath) {
 	warning := fmt.Sprintf("(số %s) đã chết", x.of.Identity)
 	b := t.desk(office, head).get("/desk/counter")
 	b.fill("/counter", "q", socialPension, "identity", x.of.Identity, "name", x.of.Name).ok().shows(warning)

@@ -19,6 +19,14 @@ func (t *turn) assignWork() {
 	t.say("%s to %s", d.name(), officer.ID)
 }
 
+// printHandOverSheet records that a dossier's documents are carried to another room.
+func (t *turn) printHandOverSheet() {
+	v := t.lookUp(pick(t, t.dossiers, (*toldDossier).isOpenCase))
+	b := t.desk(v.at, clerk).get("/desk/registers/hand-over")
+	b.fill("/hand-over", "taker", "Phòng Kinh tế", "codes", v.Code).ok()
+	t.say("%s", v.Code)
+}
+
 func (t *turn) goOnLeave() {
 	office := t.someCommune()
 	pair := oneOf(t, [2]post{clerk, second}, [2]post{second, trainee}, [2]post{trainee, clerk}, [2]post{head, deputy})

@@ -30,6 +30,7 @@ func peopleTheme() theme {
 			{name: "connect-program", weight: 1, do: (*turn).connectProgram},
 			{name: "end-access", weight: 3, do: (*turn).endSomeAccess},
 			{name: "assign", weight: 2, do: (*turn).assignWork},
+			{name: "hand-over-sheet", weight: 1, do: (*turn).printHandOverSheet},
 			{name: "go-on-leave", weight: 1, do: (*turn).goOnLeave},
 			{name: "take-ticket", weight: 1, do: (*turn).takeTicket},
 			{name: "administer", weight: 1, do: (*turn).administer},

@@ -110,9 +110,11 @@ func (t *turn) checkComplaints() {
 	}
 }
 
-// complaintMayBeGone tells whether an office may have lost a case, or where it has sent it.
+// complaintMayBeGone tells whether an office may have destroyed a case, lost it, or lost that it passed it on.
 func (t *turn) complaintMayBeGone(c *toldComplaint) bool {
-	return t.mayBeLost(c.told) || slices.ContainsFunc(c.passedOn, t.mayBeLost)
+	covers := func(l *toldList) bool { return c.at.Year()+shortRetentionYears < l.at.Year() }
+	return slices.ContainsFunc(t.reforms.lists, covers) ||
+		t.mayBeLost(c.told) || slices.ContainsFunc(c.passedOn, t.mayBeLost)
 }
 
 type toldMessage struct {

@@ -26,7 +26,7 @@ func publishShortRetention(p *server.Publication) {
 		{
 			"id": "short", "years": shortRetentionYears, "archive": true,
 			"procedures": slices.DeleteFunc(slices.Clone(simulatedProcedures), isLasting),
-			"books":      []string{"refused", "notices", "looks", "journals"},
+			"books":      []string{"refused", "notices", "looks", "journals", "complaints"},
 		},
 		{"id": "lasting", "permanent": true, "procedures": lastingProcedures, "books": []string{"certification"}},
 		{"id": "accounting", "years": receiptYears, "books": []string{"receipts", "credits"}},
