@@ -35,10 +35,14 @@ func (o *Office) ownJobs() []job.Job {
 	own := []job.Job{
 		o.reportJob(),
 		{Name: "directory/witness", Do: showLog, Delay: minute, Every: minute, Quiet: true},
-		{Name: "parcels/repack", Do: o.Post.repack, Every: minute},
+		{Name: "parcels/repack", Do: o.repack, Every: minute},
 		o.sweepJob(),
 	}
 	return append(own, o.Accounts.NewsJobs(o.anyOfficeAnswers)...)
+}
+
+func (o *Office) repack(ctx context.Context) error {
+	return errors.Join(o.Post.repack(ctx), o.Regainer.Resend(ctx, o.Post.resend))
 }
 
 func (o *Office) anyOfficeAnswers(ctx context.Context) bool {

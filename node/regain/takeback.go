@@ -188,7 +188,7 @@ func (rg *Regainer) regainChain(rs []record.Record) (ledger.Change, error) {
 		if h, err := t.Head(s.Chain); err != nil || h.ID != s.Head {
 			return err // it goes on here, or is forked
 		}
-		return errors.Join(rg.relist(t, chain, s), rg.Watches.Mark(t, s))
+		return errors.Join(rg.relist(t, chain, s), rg.Watches.Mark(t, s), regained.Put(t, s.Chain.String(), s.Chain))
 	}
 	return c, nil
 }
