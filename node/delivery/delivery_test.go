@@ -105,6 +105,24 @@ func TestHandedOutOnceWithTheLineCut(t *testing.T) {
 	s.wantWaiting(island, 1)
 }
 
+func TestAHandOutIsRecordedAfterTheChoiceOfItsDeskWasLost(t *testing.T) {
+	s := begin(t)
+	root := s.Offices[commune]
+	collected := dossier.Collected{
+		Desk: string(district), Officer: "Lê Ba", At: s.Now.UnixMilli(), Collector: dossier.Collector{Name: "Lê An"},
+	}
+	m := delivery.Handed{Chain: s.chain, Collected: collected}
+	if _, err := root.Returns.TakeHanded(t.Context(), string(district), m); err == nil {
+		t.Fatal("a desk that nobody has chosen is believed without a loss")
+	}
+	rollBack := root.DiskImage()
+	rollBack()
+	root = s.Offices[commune]
+	change := officetest.MustOf(root.Returns.TakeHanded(t.Context(), string(district), m))
+	officetest.MustOf(root.Post.Commit(t.Context(), change))
+	s.wantEnd(commune, act.Collected)
+}
+
 func TestTheResultFollowsTheChoice(t *testing.T) {
 	s := begin(t)
 	s.choose(district)

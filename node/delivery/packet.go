@@ -216,6 +216,12 @@ func (rs *Returns) TakeHanded(ctx context.Context, from string, m Handed) (c led
 		return c, err
 	}
 	chosen, recorded := rs.past(tree, m.Collected)
+	if !chosen {
+		m.Result = digest.Digest{} // the word of such a desk enters the history at most, and ends nothing
+		if chosen, err = rs.mayHaveLostChoice(tree); err != nil {
+			return c, err
+		}
+	}
 	switch s := tree.Root; {
 	case !chosen || from != m.Collected.Desk && !slices.Contains(s.Former, from):
 		return c, content.Refuse("the applicant has not chosen this desk", nil)
@@ -231,6 +237,16 @@ func (rs *Returns) TakeHanded(ctx context.Context, from string, m Handed) (c led
 	}
 	c.Also(func(t *store.Tx) error { return rs.Looks.Put(t, m.Chain, m.Looks, m.Collected.Desk) })
 	return c, err
+}
+
+// mayHaveLostChoice tells whether this office has lost data since a dossier began.
+func (rs *Returns) mayHaveLostChoice(tree ledger.Tree) (lost bool, err error) {
+	err = rs.Store.View(func(t *store.Tx) error {
+		loss, err := ledger.LastLoss(t)
+		lost = loss/1000 >= tree.Chain[0].Event.At/1000 // a loss is noted in whole seconds
+		return err
+	})
+	return lost, err
 }
 
 // passOn sends a message after a dossier that this office has handed over.
