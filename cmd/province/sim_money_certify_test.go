@@ -38,8 +38,9 @@ type toldEntry struct {
 // A certifiedVisit is a dossier of certification.
 type certifiedVisit struct {
 	*toldDossier
-	book     string
-	repriced bool // an officer has set a fee of her own
+	book      string
+	unsettled bool // an entry is struck out, and its fee is still on the bill
+	settled   told
 }
 
 func (e *toldEntry) series() string { return fmt.Sprintf("%d-%s", e.year, e.visit.book) }
@@ -68,6 +69,7 @@ func (t *turn) certifyPapers() {
 	t.certifyVisit(b.fill("/certify", typed...), p, book)
 }
 
+// certifyContract certifies a sale of land, or only receives it: see [turn.enterAgain].
 func (t *turn) certifyContract() {
 	seller := t.somebody()
 	plot := t.somePlot()
@@ -75,22 +77,40 @@ func (t *turn) certifyContract() {
 	b.fill("/deed", "paper", t.documentTitle(0), "sheets", "2", "pages", "4", "copies", "3", "plot1-serial", plot,
 		"a1-identity", seller.Identity, "a1-name", seller.Name, "b1-identity", "056080009876", "b1-name", "Lê Văn Mua")
 	t.checkStopsShown(b.ok(), plot)
+	if t.oneIn(4) {
+		v := t.receiveVisit(b.fill("/deed", "outcome", "later"), seller, "transactions")
+		t.noteBookings(b, v.toldDossier, nil, certifications[v.book].rate)
+		return
+	}
 	t.certifyVisit(b, seller, "transactions")
 }
 
 // certifyVisit ends the form of a visit, and takes the money.
 func (t *turn) certifyVisit(b *browser, p *person, book string) []*toldEntry {
-	t.completeEntries(b, book, "transfer", oneOf(t, "", "", "", "true"))
+	v := t.receiveVisit(b, p, book)
+	v.ended = time.Now()
+	entries := t.noteEntries(b, v, nil)
+	t.noteBookings(b, v.toldDossier, nil, t.feesOf(v))
+	return entries
+}
+
+// receiveVisit holds that an open office with a sound clock takes every visit.
+func (t *turn) receiveVisit(b *browser, p *person, book string) *certifiedVisit {
+	if !t.try(func() { t.completeEntries(b, book, "transfer", oneOf(t, "", "", "", "true")) }) {
+		if t.hasTime(b.office) {
+			t.fail("%s does not certify: %s", b.office, b.text())
+		}
+		t.pass("the clock is in doubt")
+	}
 	d := &toldDossier{
 		told: t.toldAt(b.office), applicant: p, procedure: certifications[book].procedure,
-		chain: b.url.Query().Get("done"), keeper: b.office, ended: time.Now(), forCertification: true,
+		chain: b.url.Query().Get("done"), keeper: b.office, forCertification: true,
 	}
 	t.tellCode(d, b.get(d.page()).shows().find(dossierCode))
 	t.dossiers = append(t.dossiers, d)
 	v := &certifiedVisit{toldDossier: d, book: book}
-	entries := t.noteEntries(b, v, nil)
-	t.noteBookings(b, d, nil, t.feesOf(v))
-	return entries
+	t.money.visits = append(t.money.visits, v)
+	return v
 }
 
 // completeEntries answers what the form asks until it is stored. It returns the difference that it has settled.
@@ -98,7 +118,7 @@ func (t *turn) completeEntries(b *browser, book string, typed ...string) (differ
 	lazy := t.oneIn(2)
 	for range 5 {
 		f := t.withPad(b.form("/certify"))
-		if f.Values.Get("signer") == "" {
+		if f.Values.Has("signer") && f.Values.Get("signer") == "" {
 			f.Values.Set("signer", oneOf(t, f.Choices["signer"]...))
 		}
 		if f.Choices.Has("warned") {

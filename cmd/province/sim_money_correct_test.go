@@ -28,18 +28,31 @@ func (t *turn) strikeOut() {
 		t.pass("refused: %v", b)
 	}
 	e.struck = true
+	e.visit.unsettled = true
 	if refunds && !refused {
 		t.noteBookings(b, e.visit.toldDossier, before, amountIn(f.Values.Get("difference")))
-		t.checkPaidUp(e.visit)
+		t.noteSettled(e.visit)
 		t.try(func() { t.inBooks(e.office, head, e.page()).link("/refuse").fill("/refuse").ok() })
 	} else if !t.oneIn(3) {
 		t.try(func() { t.enterVisitAgain(e.visit) })
 	}
 }
 
+// correctEntry corrects a name in a dossier of certification. The book gets a remark, and keeps the number.
+func (t *turn) correctEntry() {
+	e := pick(t, t.money.entries, (*toldEntry).holds)
+	b := t.desk(e.visit.keeper, head).get(e.visit.page()).link("/rectify")
+	b.fill("/rectify", "name", e.visit.applicant.Name+oneOf(t, " Anh", " Em"), "reason", "Gõ thiếu").ok()
+	t.say("%s of %s", e.ref(), e.office)
+}
+
 func (t *turn) enterAgain() {
-	e := pick(t, t.money.entries, func(e *toldEntry) bool { return e.struck || t.mayBeLost(e.told) })
-	t.enterVisitAgain(e.visit)
+	t.enterVisitAgain(pick(t, t.money.visits, func(v *certifiedVisit) bool { return v.unsettled || !t.isEntered(v) }))
+}
+
+// isEntered tells whether a book must have an entry of a visit.
+func (t *turn) isEntered(v *certifiedVisit) bool {
+	return slices.ContainsFunc(t.money.entries, func(e *toldEntry) bool { return e.visit == v && !t.mayBeLost(e.told) })
 }
 
 // offersToEnter are the links by which a dossier's page asks for an entry.
@@ -60,22 +73,39 @@ func (t *turn) enterVisitAgain(v *certifiedVisit) {
 	difference := t.completeEntries(b, v.book, typed...)
 	t.noteEntries(b, v, earlier)
 	t.noteBookings(b, v.toldDossier, before, difference)
-	t.checkPaidUp(v)
+	if len(earlier) > 0 {
+		t.noteSettled(v)
+	}
 }
 
-// settleFee takes or refunds the difference between what a visit costs and what was paid.
-func (t *turn) settleFee() {
-	e := pick(t, t.money.entries, func(e *toldEntry) bool { return t.paidFor(e.visit.toldDossier) != t.feesOf(e.visit) })
-	b := t.desk(e.visit.keeper, t.someCashier())
-	before := b.bill(e.visit.toldDossier)
+func (t *turn) settleFee() { t.settleVisit(pick(t, t.money.visits, t.mayBeUnsettled)) }
+
+func (t *turn) settleAllFees() {
+	for _, v := range t.money.visits {
+		if t.mayBeUnsettled(v) {
+			t.try(func() { t.settleVisit(v) })
+		}
+	}
+}
+
+func (t *turn) mayBeUnsettled(v *certifiedVisit) bool {
+	return v.unsettled || t.mayBeLost(v.settled) || !t.knowsFeesOf(v)
+}
+
+// settleVisit takes or refunds the difference between what a visit costs and what was paid.
+func (t *turn) settleVisit(v *certifiedVisit) {
+	b := t.desk(v.keeper, t.someCashier())
+	before := b.bill(v.toldDossier)
 	f := b.link("/certify/settle/").form("/settle/")
 	b.send(t.withPad(f), nil, "means", t.someMeans()).ok()
-	t.noteBookings(b, e.visit.toldDossier, before, amountIn(f.Values.Get("difference")))
-	t.checkPaidUp(e.visit)
+	t.noteBookings(b, v.toldDossier, before, amountIn(f.Values.Get("difference")))
+	t.noteSettled(v)
 }
 
-// checkPaidUp holds that a person has paid for the entries that count, and for no others.
-func (t *turn) checkPaidUp(v *certifiedVisit) {
+// noteSettled holds that a person has paid for the entries that count, and for no others.
+func (t *turn) noteSettled(v *certifiedVisit) {
+	v.unsettled = false
+	v.settled = t.toldAt(v.keeper)
 	paid, due := t.paidFor(v.toldDossier), t.feesOf(v)
 	if paid != due && t.knowsFeesOf(v) {
 		t.fail("%s is settled with %d đồng, and its entries cost %d", v.code, paid, due)
@@ -86,6 +116,7 @@ func (t *turn) checkPaidUp(v *certifiedVisit) {
 func (t *turn) knowsFeesOf(v *certifiedVisit) bool {
 	lostEntry := func(e *toldEntry) bool { return e.visit == v && t.mayBeLost(e.told) }
 	lostMoney := func(x *booking) bool { return x.dossier == v.toldDossier && t.mayBeLost(x.told) }
-	return !v.repriced && !slices.ContainsFunc(t.money.entries, lostEntry) &&
+	return !slices.Contains(t.money.repriced, v.chain) &&
+		!slices.ContainsFunc(t.money.entries, lostEntry) &&
 		!slices.ContainsFunc(t.money.bookings, lostMoney)
 }

@@ -145,7 +145,7 @@ func (t *turn) chargeFee() {
 func (t *turn) setFee(b *browser, d *toldDossier, amount int) {
 	b.link("/charge").fill("/charge", "fee-0", fmt.Sprint(amount), "reason", "Tính lại").ok()
 	t.say("%s costs %d đồng", d.code, amount)
-	t.noteRepriced(d)
+	t.money.repriced = append(t.money.repriced, d.chain)
 }
 
 // someDebt is a bill that is not paid. If there is none, the clerk finds that a fee was too low.
@@ -155,14 +155,6 @@ func (t *turn) someDebt() (b *browser, d *toldDossier, lines []billLine) {
 		t.setFee(b, d, t.paidFor(d)+8_000)
 	}
 	return b.get(d.page()), d, lines
-}
-
-func (t *turn) noteRepriced(d *toldDossier) {
-	for _, e := range t.money.entries {
-		if e.visit.toldDossier == d {
-			e.visit.repriced = true
-		}
-	}
 }
 
 // payFee pays what is owed, or half of it. Sometimes the answer is lost, and the form is sent again.
@@ -211,7 +203,7 @@ func (t *turn) refundFee() {
 	f := t.withPad(b.link("/refund").form("/refund"))
 	amount := amountIn(b.find(`([\d.]+) ₫, (?:tiền mặt|chuyển khoản),`))
 	if t.oneIn(2) {
-		t.noteRepriced(d) // the fee falls by that part
+		t.money.repriced = append(t.money.repriced, d.chain) // the fee falls by that part
 		amount /= 2
 		f.Values.Set("amount", fmt.Sprint(amount))
 	}

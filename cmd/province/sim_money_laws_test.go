@@ -108,6 +108,7 @@ func (t *turn) checkMoney() {
 	}
 	for _, b := range days {
 		t.checkCash(b)
+		t.checkNothingInvented(b)
 	}
 	for _, c := range t.money.closings {
 		if !t.canReadBooks(c.office) || t.mayBeLost(c.told) {
@@ -124,12 +125,29 @@ func (t *turn) checkMoney() {
 
 const amountColumn = "Số tiền (đồng)"
 
+func (r bookRow) isOfDossier(x *booking) bool {
+	return strings.HasSuffix(r["Người nộp"], x.dossier.code)
+}
+
+func (r bookRow) books(x *booking) bool {
+	return r.isOfDossier(x) && strings.HasPrefix(r["Biên lai"], x.receipt) &&
+		amountIn(r[amountColumn]) == x.sum && strings.HasSuffix(r[amountColumn], x.means)
+}
+
+// checkNothingInvented holds that a dossier has no line besides the money that has changed hands.
+func (t *turn) checkNothingInvented(day *browser) {
+	for _, row := range day.bookRows("Người thu", amountColumn) {
+		if slices.ContainsFunc(t.money.bookings, row.isOfDossier) && !slices.ContainsFunc(t.money.bookings, row.books) {
+			t.fail("nobody was told of %v at %s", row, day.office)
+		}
+	}
+}
+
 func (t *turn) checkBooked(day *browser, x *booking) {
 	rows := day.bookRows("Người thu", amountColumn)
 	found := 0
 	for _, row := range rows {
-		same := strings.HasPrefix(row["Biên lai"], x.receipt) && strings.HasSuffix(row["Người nộp"], x.dossier.code)
-		if same && amountIn(row[amountColumn]) == x.sum && strings.HasSuffix(row[amountColumn], x.means) {
+		if row.books(x) {
 			found++
 		}
 	}

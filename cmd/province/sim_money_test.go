@@ -12,10 +12,12 @@ import (
 
 // moneyRecord is what people hold on paper: certified documents, receipts, closings and stop notices.
 type moneyRecord struct {
+	visits   []*certifiedVisit
 	entries  []*toldEntry
 	bookings []*booking
 	closings []*toldClosing
 	stops    []*toldStop
+	repriced []string // the chains in which an officer has set a fee of her own
 	numbers  []string // every legal number, with its office and its kind
 	pad      int      // the last number on the pads of paper receipts
 }
@@ -28,6 +30,7 @@ func moneyTheme() theme {
 			{name: "certify-contract", weight: 3, do: (*turn).certifyContract},
 			{name: "certify-electronic", weight: 5, do: (*turn).certifyElectronically},
 			{name: "sign-entries", weight: 3, do: (*turn).signEntries},
+			{name: "correct-entry", weight: 2, do: (*turn).correctEntry},
 			{name: "strike-out", weight: 6, do: (*turn).strikeOut},
 			{name: "enter-again", weight: 3, do: (*turn).enterAgain},
 			{name: "settle-fee", weight: 2, do: (*turn).settleFee},
@@ -50,8 +53,26 @@ func moneyTheme() theme {
 			{name: "the books have all money", check: (*turn).checkMoney},
 			{name: "the export equals the books", atRest: true, check: (*turn).checkExportedBooks},
 		},
-		setUp: (*turn).setUpTill,
+		setUp:    (*turn).setUpTill,
+		mend:     (*turn).settleAllFees,
+		explains: (*turn).explainsMoney,
 	}
+}
+
+// explainsMoney knows of fees that nobody has settled yet, and of refunds that a loss has taken from their dossiers.
+func (t *turn) explainsMoney(_ directory.OfficeCode, d difference) bool {
+	i := slices.IndexFunc(t.money.visits, func(v *certifiedVisit) bool { return v.chain == d.Chain })
+	switch {
+	case d.Kind == "refund_missing":
+		return slices.ContainsFunc(t.money.bookings, func(x *booking) bool {
+			return x.dossier.chain == d.Chain && x.sum < 0 && t.mayBeLost(x.told)
+		})
+	case d.Kind != "fee_unsettled" && d.Kind != "fee_differs":
+		return false
+	case i < 0 || !t.isEntered(t.money.visits[i]):
+		return slices.Contains(t.money.repriced, d.Chain)
+	}
+	return !t.mended && t.mayBeUnsettled(t.money.visits[i])
 }
 
 // noteNumber fails the story if an office has given a number before.
