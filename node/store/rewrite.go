@@ -23,7 +23,7 @@ import (
 const (
 	lastRows     = 2000 // a pass that has copied fewer is followed by the last one, for which updates wait
 	mostPasses   = 10
-	readersTime  = 250 * time.Millisecond // how long updates wait for a moment without readers
+	readersTime  = 250 * time.Millisecond // how long a rewrite waits for a moment without readers
 	readersTries = 20
 	readersRest  = 3 * time.Second
 )
@@ -58,7 +58,7 @@ func (s *Store) rewrite(ctx context.Context) error {
 		if err = c.catchUp(ctx); err != nil {
 			return err
 		}
-		if err = s.await(ctx, &job{alone: c.swap, done: make(chan answer, 1)}); !errors.Is(err, errReaders) {
+		if err = c.swapSoon(ctx); !errors.Is(err, errReaders) {
 			return err
 		}
 		select {
@@ -165,6 +165,16 @@ func (c *copier) copy(to *badger.WriteBatch, item *badger.Item) error {
 	return c.s.suspects.report(k)
 }
 
+// swapSoon waits for a moment without readers. Updates go on between its tries.
+func (c *copier) swapSoon(ctx context.Context) error {
+	for begun := time.Now(); time.Since(begun) < readersTime; time.Sleep(time.Millisecond) {
+		if err := c.s.await(ctx, &job{alone: c.swap, done: make(chan answer, 1)}); !errors.Is(err, errReaders) {
+			return err
+		}
+	}
+	return errReaders
+}
+
 // swap runs while no update does. It copies the rest, and puts the second database in the place of the first.
 func (c *copier) swap() error {
 	s := c.s
@@ -217,21 +227,18 @@ func (c *copier) finish() error {
 	return errors.Join(txn.Set(tErasures.key(), v), txn.CommitAt(c.until+1, nil), c.to.Close(), c.failure.Err())
 }
 
-// takeFiles takes the locks inPlace and open, if both are free at some moment soon. It never makes a reader wait for a
-// slower one.
+// takeFiles takes the locks inPlace and open, if both are free. It never makes a reader wait for a slower one.
 func (s *Store) takeFiles() bool {
-	for begun := time.Now(); time.Since(begun) < readersTime; time.Sleep(time.Millisecond) {
-		if stop := s.stopPatrol.Load(); stop != nil {
-			(*stop)()
-		}
-		if !s.inPlace.TryLock() {
-			continue
-		}
-		if s.open.TryLock() {
-			return true
-		}
-		s.inPlace.Unlock()
+	if stop := s.stopPatrol.Load(); stop != nil {
+		(*stop)()
 	}
+	if !s.inPlace.TryLock() {
+		return false
+	}
+	if s.open.TryLock() {
+		return true
+	}
+	s.inPlace.Unlock()
 	return false
 }
 

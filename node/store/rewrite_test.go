@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"motcua/crypto/dbfiles"
 	"motcua/crypto/dbfiles/dbfilestest"
@@ -175,5 +176,23 @@ func TestARewriteWaitsForRoomAndMakesNoReaderWait(t *testing.T) {
 		hasKept(t, s, 0)
 		sure(t, s.Rewrite(t.Context()))
 		hasKept(t, s, 1)
+	})
+}
+
+func TestUpdatesGoOnWhileARewriteWaitsForAReader(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := withDeleted(t, t.TempDir())
+		rewritten := make(chan error)
+		view(t, s, func(*Tx) error {
+			go func() { rewritten <- s.Rewrite(t.Context()) }()
+			time.Sleep(readersTime / 2)
+			begun := time.Now()
+			sure(t, s.Update(t.Context(), func(*Tx) error { return nil }))
+			if waited := time.Since(begun); waited > 0 {
+				t.Errorf("an update has waited for %v", waited)
+			}
+			return nil
+		})
+		sure(t, <-rewritten)
 	})
 }
