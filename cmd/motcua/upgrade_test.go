@@ -1,0 +1,258 @@
+//go:build e2e && long
+
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/cmd/bench/census"
+	"motcua/cmd/ceremony"
+	"motcua/cmd/child"
+	"motcua/crypto/testdata/testenv"
+	"motcua/directory"
+	"motcua/directory/server"
+	node "motcua/node/server"
+	"motcua/node/update"
+)
+
+// TestAProvinceOfTheThirdReleaseIsUpgraded follows the manual's order, but publishes the catalogue before the last
+// office is upgraded. Dossiers cross after each step, and some are under way during the next.
+func TestAProvinceOfTheThirdReleaseIsUpgraded(t *testing.T) {
+	u := foundThirdRelease(t)
+	u.crossDossiers()
+	for _, s := range u.servers {
+		u.awaitLevel(7)
+		u.upgradeServer(s)
+		u.crossDossiers()
+	}
+	u.awaitLevel(8)
+
+	u.signRelease()
+	u.upgradeOffice(u.department)
+	u.crossDossiers()
+	u.upgradeOffice(u.early)
+	u.crossDossiers()
+
+	u.publishCatalogue()
+	u.crossDossiers()
+	u.early.staff.awaitWords("/desk/outbox", waitsForUpgrade) // the cases that applicants chose
+
+	u.upgradeOffice(u.late)
+	u.crossDossiers()
+	u.returnAll()
+	for _, o := range u.offices() {
+		u.await(o.Name+" has sent everything", func() bool { return u.status(o).Waiting == 0 })
+	}
+	for _, o := range u.offices() {
+		t.Log(fine(t, "node", "audit", "--data", o.Dir))
+	}
+	u.takeCensus()
+}
+
+const (
+	offeredVersion  = "v90.0.0"
+	waitsForUpgrade = "Nơi nhận phải nâng cấp phần mềm"
+)
+
+// An upgrade is a province of real processes, and what its people were told.
+type upgrade struct {
+	*provinceIT
+	old     string // the program of 0.3
+	servers []*child.Process
+
+	department, early, late *upgradeOffice // the land department and two communes
+
+	open []*crossing
+	said census.Promises
+}
+
+type upgradeOffice struct {
+	*child.Process
+	staff, citizen *formFiller
+}
+
+func (o *upgradeOffice) code() directory.OfficeCode { return directory.OfficeCode(o.Name) }
+
+// offices are in the order of their upgrade.
+func (u *upgrade) offices() []*upgradeOffice { return []*upgradeOffice{u.department, u.early, u.late} }
+
+// thirdRelease returns the program of release 0.3. It needs the repository's history, unless a switch names it.
+func thirdRelease(t *testing.T) string {
+	if built := os.Getenv("MOTCUA_THIRD_RELEASE"); built != "" {
+		return built
+	}
+	testenv.Need(t, "git")
+	dir := t.TempDir()
+	const build = `git clone -q ../.. "$0"; cd "$0"; git checkout -q 3e76347d; sh deploy/build motcua`
+	outputOf(t, "sh", "-ec", build, dir)
+	return filepath.Join(dir, "motcua")
+}
+
+// outputOf runs any program, which must succeed.
+func outputOf(t *testing.T, program string, args ...string) string {
+	t.Helper()
+	var errs strings.Builder
+	cmd := exec.Command(program, args...)
+	cmd.Stderr = &errs
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%v: %v\n%s%s", cmd, err, out, &errs)
+	}
+	return string(out)
+}
+
+// runOld runs a command of 0.3.
+func (u *upgrade) runOld(line ...string) string {
+	u.t.Helper()
+	return outputOf(u.t, u.old, line...)
+}
+
+func (u *upgrade) await(what string, holds func() bool) {
+	u.t.Helper()
+	for deadline := time.Now().Add(patience); !holds(); time.Sleep(200 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			u.t.Fatalf("waited in vain until %s", what)
+		}
+	}
+}
+
+func foundThirdRelease(t *testing.T) *upgrade {
+	u := &upgrade{old: thirdRelease(t), provinceIT: newProvinceIT(t)}
+	found := []string{"directory", "found", "--out", u.data("genesis"), "--province", "Khánh Hòa", "--prefix", "H32"}
+	for _, name := range []string{"dir-1", "dir-2", "dir-3"} {
+		u.runOld("directory", "init", "--data", u.data(name), "--name", name, "--addr", u.addr(name))
+		found = append(found, filepath.Join(u.data(name), name+".card"))
+		u.servers = append(u.servers, u.machine("directory", name, u.addr(name), "--genesis", u.data("genesis")))
+	}
+	u.runOld(found...)
+	for _, s := range u.servers {
+		noError(t, s.Launch())
+	}
+	u.awaitLevel(7)
+	u.runOld("catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025")
+	u.runOld("recovery", "init", "--recovery-key", u.data("genesis.recovery"), "--out", u.data("shares"))
+	u.runOld("recovery", "publish", "--data", u.data("dir-1"), u.data("shares/"+ceremony.KeyFile))
+	u.department = u.openOffice("H32.10", u.addr("node-4"))
+	u.early = u.openOffice("H32.22651", u.addr("node-5"))
+	u.late = u.openOffice("H32.22366", u.addr("node-6"))
+	u.awaitEdition()
+	u.said.Accepted = map[string]string{}
+	return u
+}
+
+// machine has 0.3 installed, and is off.
+func (u *upgrade) machine(kind, name, addr string, flags ...string) *child.Process {
+	args := append([]string{kind, "serve", "--until-eof", "--data", u.data(name), "--listen", addr}, flags...)
+	p := &child.Process{Name: name, Exe: u.old, Dir: u.data(name), Args: args}
+	u.t.Cleanup(func() { p.Stop(patience) })
+	return p
+}
+
+// openOffice signs an officer and a citizen in. Their sessions must outlast the upgrade.
+func (u *upgrade) openOffice(code, addr string) *upgradeOffice {
+	const password = "mot cau de nho 2026"
+	_, port, _ := strings.Cut(addr, ":")
+	first := strings.Fields(u.runOld("account", "add", "--data", u.data("dir-1"), "--office", code,
+		"--role", "admin,desk,specialist,signatory", "--name", "Nguyễn Thị Hoa", "hoa."+port))[0]
+	token := strings.Fields(u.runOld("office", "token", "--data", u.data("dir-1"), code))[0]
+	u.runOld("node", "enrol", "--data", u.data(code), "--addr", addr, "--portal", "http://"+addr, token)
+	o := &upgradeOffice{u.machine("node", code, addr, "--http", addr), newFormFiller(u.t, addr), newFormFiller(u.t, addr)}
+	noError(u.t, o.Start(patience))
+	u.await(code+" reaches the directory", func() bool { return u.status(o).Directory })
+	o.staff.get("/desk/sign-in").fill("/sign-in", "login", "hoa."+port, "password", first)
+	o.staff.fill("/password", "old", first, "new", password, "again", password)
+	o.staff.get("/desk/fee-account").fill("/fee-account", "bank", "970436", "number", feeAccount, "holder", "UBND")
+	o.staff.get("/desk/receipts/setup").fill("/setup",
+		"provider", "own", "tax_code", "0000000000", "address", "Khánh Hòa", "letters", "AA", "used", "0")
+	o.citizen.get("/register").fill("/register", "name", "Trần Thị Bích", "identity", "0561900"+port,
+		"phone", "09050"+port, "login", "bich."+port, "password", password)
+	return o
+}
+
+// status asks with the command of 0.3, which stays installed after an update.
+func (u *upgrade) status(o *upgradeOffice) (s node.Status) {
+	noError(u.t, json.Unmarshal([]byte(u.runOld("node", "status", "--json", "--data", o.Dir)), &s))
+	return s
+}
+
+func (u *upgrade) awaitLevel(level int) {
+	for _, at := range u.servers {
+		u.until(at.Name, "level "+itoa(level), func(s server.Status) bool { return votes(3)(s) && int(s.Level) == level })
+	}
+}
+
+func (u *upgrade) awaitEdition() {
+	latest := u.until("dir-1", "a complete edition", votes(3)).Edition
+	for _, o := range u.offices() {
+		u.await(o.Name+" has the edition", func() bool { return u.status(o).Edition >= latest })
+	}
+}
+
+// upgradeServer first hands the lead to the server before it in the ring. So each version leads the other once.
+func (u *upgrade) upgradeServer(s *child.Process) {
+	u.t.Log("upgrading", s.Name)
+	next := u.servers[(slices.Index(u.servers, s)+2)%3].Name
+	if leader := u.until(s.Name, "three voters", votes(3)).Leader; leader != next {
+		u.runOld("directory", "transfer", "--data", u.data(leader), next)
+	}
+	s.Stop(patience)
+	s.Exe = testenv.Motcua(u.t)
+	noError(u.t, s.Start(patience))
+	u.until(s.Name, "three voters", votes(3))
+}
+
+func (u *upgrade) signRelease() {
+	const pack = `mkdir "$0"; gzip -1 <"$1" >"$0/$2.gz"; echo "$3" >"$0/VERSION"`
+	outputOf(u.t, "sh", "-ec", pack, u.data("release"), testenv.Motcua(u.t), update.Platform, offeredVersion)
+	u.runOld("release", "key", "--recovery-key", u.data("genesis.recovery"), "--out", u.data("release.key"))
+	u.must("release", "sign", "--key", u.data("release.key"), u.data("release"))
+}
+
+// upgradeOffice holds the later offices back, or they would update themselves if the test runs at night.
+func (u *upgrade) upgradeOffice(o *upgradeOffice) {
+	u.t.Log("upgrading", o.Name)
+	var held []string
+	for _, later := range u.offices()[slices.Index(u.offices(), o)+1:] {
+		held = append(held, later.Name)
+	}
+	u.must("release", "offer", "--data", u.data("dir-1"), "--first", o.Name, "--hold", strings.Join(held, ","),
+		"--from", string(comingDay()), "--author", "Bình", "--decision", "14/KH", "--yes", u.data("release"))
+	awaitWords(u.t, offeredVersion+" is taken from", "node", "update", "--data", o.Dir)
+	if out := u.runOld("node", "update", "now", "--data", o.Dir); !strings.Contains(out, offeredVersion+" serves") {
+		u.t.Fatalf("%s is not updated: %s", o.Name, out)
+	}
+}
+
+func (u *upgrade) publishCatalogue() {
+	const added = "/procedures/1.012789/start"
+	if u.late.citizen.finds(added) {
+		u.t.Fatalf("the catalogue of 0.3 has %s", added)
+	}
+	u.must("catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025")
+	for _, o := range u.offices() {
+		o.citizen.awaitWords(added, "đất")
+	}
+}
+
+// takeCensus stops the offices, and reads their stores.
+func (u *upgrade) takeCensus() {
+	folders := map[directory.OfficeCode]string{}
+	for _, o := range u.offices() {
+		o.Stop(patience)
+		folders[o.code()] = o.Dir
+	}
+	c, _, err := census.OfFolders(u.data("genesis"), folders, u.said)
+	noError(u.t, err)
+	for name, check := range census.OfficeChecks() {
+		if err := check(c); err != nil {
+			u.t.Errorf("%s: %v", name, err)
+		}
+	}
+}
