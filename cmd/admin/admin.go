@@ -195,9 +195,17 @@ func (c *Client) request(
 	if resp.StatusCode >= 300 {
 		defer resp.Body.Close()
 		text, _ := io.ReadAll(io.LimitReader(resp.Body, 4096))
-		return nil, 0, errors.New(strings.TrimSpace(string(text)))
+		return nil, 0, refusal(strings.TrimSpace(string(text)))
 	}
 	return resp.Body, resp.ContentLength, nil
+}
+
+// refusal is the error of a server's answer. It explains the words of net/http for a route that the server lacks.
+func refusal(text string) error {
+	if text == "404 page not found" {
+		return cli.Errorf("the running server does not know this command; check --data, or upgrade that server")
+	}
+	return errors.New(text)
 }
 
 // unreachable explains why a request got no answer.

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
@@ -31,5 +32,27 @@ func TestAToolIsAnsweredAsSoonAsStartReturns(t *testing.T) {
 	stop()
 	if ended := wait(); err != nil || ended != nil {
 		t.Errorf("asked: %v; ended: %v", err, ended)
+	}
+}
+
+func TestAServerWithoutTheRouteIsToBeUpgraded(t *testing.T) {
+	routes := http.NewServeMux()
+	routes.HandleFunc("/account", func(w http.ResponseWriter, _ *http.Request) {
+		http.Error(w, "no such account", http.StatusNotFound)
+	})
+	dir := testenv.SocketDir(t)
+	wait, err := Start(t.Context(), dir, routes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { wait() })
+	tool, err := NewClient(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for path, want := range map[string]string{"/account": "no such account", "/audit": "upgrade that server"} {
+		if err := tool.Get(t.Context(), path, nil); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: error = %v, want %q", path, err, want)
+		}
 	}
 }
