@@ -51,7 +51,7 @@ func TestAProvinceOfTheThirdReleaseIsUpgraded(t *testing.T) {
 		u.await(o.Name+" has sent everything", func() bool { return u.status(o).Waiting == 0 })
 	}
 	for _, o := range u.offices() {
-		t.Log(fine(t, "node", "audit", "--data", o.Dir))
+		u.audit(o)
 	}
 	u.takeCensus()
 }
@@ -227,6 +227,15 @@ func (u *upgrade) upgradeOffice(o *upgradeOffice) {
 	awaitWords(u.t, offeredVersion+" is taken from", "node", "update", "--data", o.Dir)
 	if out := u.runOld("node", "update", "now", "--data", o.Dir); !strings.Contains(out, offeredVersion+" serves") {
 		u.t.Fatalf("%s is not updated: %s", o.Name, out)
+	}
+	u.audit(o) // of what 0.3 has written
+}
+
+func (u *upgrade) audit(o *upgradeOffice) {
+	code, out := ran(u.t, "node", "audit", "--data", o.Dir)
+	u.t.Log(out)
+	if code != 0 {
+		u.t.Errorf("the audit of %s: exit = %d, want 0", o.Name, code)
 	}
 }
 
