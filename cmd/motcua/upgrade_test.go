@@ -244,7 +244,13 @@ func (u *upgrade) publishCatalogue() {
 	if u.late.citizen.finds(added) {
 		u.t.Fatalf("the catalogue of 0.3 has %s", added)
 	}
-	u.must("catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025")
+	u.await("the directory takes the catalogue", func() bool { // on a busy machine it may ask for another try
+		code, out := ran(u.t, "catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025", "--lang", "en")
+		if code != 0 && !strings.Contains(out, "try again later") {
+			u.t.Fatal(out)
+		}
+		return code == 0
+	})
 	for _, o := range u.offices() {
 		o.citizen.awaitWords(added, "đất")
 	}
