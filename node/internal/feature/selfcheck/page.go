@@ -25,6 +25,7 @@ func (p *auditPages) show(c *site.Request, a directory.Account) error {
 	}
 	l := c.Lang
 	page := ui.Board{Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("selfcheck.title"), Answer: report.Verdict(l)}
+	page.Sections = []ui.BoardSection{{Action: c.Base() + path, Button: l.T("selfcheck.again")}}
 	err = p.auditor.Store.View(func(t *store.Tx) error {
 		for _, r := range report.Checks {
 			if r.Count() > 0 || r.Error != "" {
@@ -90,8 +91,7 @@ func overview(c *site.Request, report selfaudit.Report) ui.BoardSection {
 	l := c.Lang
 	s := ui.BoardSection{
 		Title: l.T("selfcheck.checks"), Text: l.T("selfcheck.checks_text"), Narrow: true,
-		Heads:  []string{l.T("selfcheck.check"), l.T("selfcheck.compared"), l.T("selfcheck.result")},
-		Action: c.Base() + path, Button: l.T("selfcheck.again"),
+		Heads: []string{l.T("selfcheck.check"), l.T("selfcheck.compared"), l.T("selfcheck.result")},
 	}
 	for _, r := range report.Checks {
 		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
