@@ -66,7 +66,8 @@ func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replicati
 	case content.KindMessage:
 		return judged(ctx, ar, body, from, c.Files, func(from string, m content.Message) (ledger.Change, error) {
 			store := func(files []dossier.Attachment) error { return ar.storeFiles(ctx, files, c.Files) }
-			return ar.takeMessage(ledger.WithParcelFiles(ctx, store), from, m)
+			change, err := ar.takeMessage(ledger.WithParcelFiles(ctx, store), from, m)
+			return change, ar.refuseIfLost(err, p.Manifest.Created)
 		})
 	case content.KindScans:
 		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Request) (ledger.Change, error) {

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
+	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -17,6 +18,7 @@ import (
 
 const (
 	messageLife   = 90 * 24 * time.Hour // so long a recipient that was restored can ask for a message again
+	lostWait      = 60 * 24 * time.Hour // so long a message waits for a dossier that may be lost
 	sweptMessages = 100                 // in one commit
 )
 
@@ -57,6 +59,24 @@ func (ar *Arrivals) takeMessage(ctx context.Context, from string, m content.Mess
 		return ledger.Change{}, fmt.Errorf("message about %.40q: %w", m.Topic, wire.ErrNewer)
 	}
 	return read(ctx, from, m.Body)
+}
+
+// refuseIfLost ends the wait of a message whose dossier has not come back after a loss of data. Any other error stays
+// as it is. Sent is in Unix seconds.
+func (ar *Arrivals) refuseIfLost(why error, sent int64) error {
+	if directory.CodeOf(why) != directory.NotFound || ar.Now().Sub(time.Unix(sent, 0)) < lostWait {
+		return why
+	}
+	return ar.Store.View(func(t *store.Tx) error {
+		loss, err := ledger.LastLoss(t)
+		switch {
+		case err != nil:
+			return err
+		case loss == 0 || ar.Now().Sub(premises.Millis(loss)) < lostWait:
+			return why
+		}
+		return content.Refuse("this office has lost the dossier", nil)
+	})
 }
 
 func (ps *Post) messageAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
