@@ -61,12 +61,33 @@ func (t *turn) awaitRest() {
 	t.awaitMachines("nothing is on its way", func() error {
 		errs := []error{t.directoryRests()}
 		for _, code := range t.running() {
-			errs = append(errs, t.hasReported(code))
-			if unsent := t.nodeStatus(code).Unsent; len(unsent) > 0 {
-				errs = append(errs, fmt.Errorf("%s has not sent %+v", code, unsent))
-			}
+			errs = append(errs, t.hasReported(code), t.hasDelivered(code))
 		}
 		return errors.Join(errs...)
+	})
+}
+
+// hasDelivered fails for a transfer that waits or was refused, unless it is a message about a lost dossier.
+func (s *simulation) hasDelivered(code directory.OfficeCode) error {
+	status := s.nodeStatus(code)
+	for _, u := range status.Unsent {
+		if u.Kind != "message" || u.Reason != "inbox_failed" || !s.mayLackDossier(u.To) {
+			return fmt.Errorf("%s has not delivered %+v", code, u)
+		}
+	}
+	for _, r := range status.Refused {
+		if !strings.Contains(r.Note, "lost the dossier") || !s.mayLackDossier(r.To) {
+			return fmt.Errorf("a transfer of %s was refused: %+v", code, r)
+		}
+	}
+	return nil
+}
+
+// mayLackDossier tells whether a whole dossier may be lost from the books that an office keeps.
+func (s *simulation) mayLackDossier(office string) bool {
+	return slices.ContainsFunc(s.dossiers, func(d *toldDossier) bool {
+		keeper, _ := s.booksOf(d.office)
+		return s.mayBeLost(d.told) && (string(d.office) == office || string(keeper) == office)
 	})
 }
 
@@ -78,7 +99,8 @@ func (t *turn) checkCensus() {
 		h.Rows = slices.DeleteFunc(h.Rows, func(r store.Row) bool { return r.Kind == store.RowSubmission })
 	}
 	checks := census.Checks()
-	delete(checks, "exactly once") // it needs every dossier finished
+	delete(checks, "nothing is left to carry") // see hasDelivered
+	delete(checks, "exactly once")             // it needs every dossier finished
 	if len(t.losses)+len(c.Retired) > 0 {
 		delete(checks, "what was sent has been taken") // actions outlive a disk, the notes of their transfers do not
 	}

@@ -3,6 +3,7 @@ package province_test
 import (
 	"errors"
 	"fmt"
+	"net/http"
 	"path/filepath"
 	"time"
 
@@ -144,7 +145,7 @@ func (t *turn) awaitEnd(m *machine) (err error) {
 		m.stop()
 		m.stop = nil
 	case <-time.After(endsWithin):
-		status, _ := t.ask(m.name, "GET", "/status", nil)
+		status, _ := t.ask(m.name, http.MethodGet, "/status", nil)
 		t.fail("%s still runs after %v: %.1000s", m.name, endsWithin, status)
 	}
 	return err
