@@ -151,16 +151,25 @@ func (t *turn) enrolByMistake(r node.Restoration) {
 	}
 }
 
+func (s *simulation) reportsLoss(code directory.OfficeCode) bool {
+	isOpen := func(g damage.Group) bool { return g.Kind == damage.OldCopy && g.State == damage.Open }
+	return slices.ContainsFunc(s.stored(code).Damage, isOpen)
+}
+
 // settleLoss has the head end the alarm about lost work.
 func (t *turn) settleLoss(code directory.OfficeCode) {
-	isOpen := func(g damage.Group) bool { return g.Kind == damage.OldCopy && g.State == damage.Open }
-	if !slices.ContainsFunc(t.stored(code).Damage, isOpen) {
+	if !t.reportsLoss(code) {
 		t.pass("no loss is reported")
 	}
 	if !t.hasLostWork(code) {
 		t.fail("%s reports a loss, and has had none", code)
 	}
 	t.desk(code, head).get("/desk/data").link("/old-copy").fill("", "reason", "Đã đối chiếu với giấy tiếp nhận.").ok()
+}
+
+// explainsByLoss lets the audit name lost dossiers until the head has settled the loss.
+func (t *turn) explainsByLoss(code directory.OfficeCode, d difference) bool {
+	return d.Kind == "code_lost" && t.hasLostWork(code) && !t.mended
 }
 
 func (n *notebook) hasLostWork(code directory.OfficeCode) bool {

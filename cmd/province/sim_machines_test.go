@@ -47,8 +47,9 @@ func machinesTheme() theme {
 			{name: "nothing is damaged", atRest: true, check: func(t *turn) { t.nothingIsDamaged() }},
 			{name: "the census", atRest: true, check: (*turn).checkCensus},
 		},
-		morning: (*turn).tendMachines,
-		mend:    (*turn).mendMachines,
+		morning:  (*turn).tendMachines,
+		mend:     (*turn).mendMachines,
+		explains: (*turn).explainsByLoss,
 	}
 }
 
@@ -144,6 +145,8 @@ func (t *turn) tendMachines() {
 func (t *turn) mendMachines() {
 	t.repairAll()
 	for _, code := range t.running() {
-		t.try(func() { t.settleLoss(code) })
+		if t.reportsLoss(code) && !t.try(func() { t.settleLoss(code) }) { // a closed office may have no head
+			admin[any](t.world, string(code), "/settle", map[string]string{"kind": "old-copy", "reason": "compared"})
+		}
 	}
 }
