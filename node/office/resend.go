@@ -6,6 +6,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/content"
+	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -14,6 +15,9 @@ import (
 // them changes nothing.
 func (ps *Post) resend(ctx context.Context, chain digest.Digest) error {
 	h, err := ps.Ledger.Load("send again", chain)
+	if directory.CodeOf(err) == directory.NotFound {
+		return ps.resendSubmission(ctx, chain)
+	}
 	if err != nil || h.State.Office != string(ps.Code) || h.State.Answers() != string(ps.Code) {
 		return err
 	}
@@ -35,6 +39,21 @@ func (ps *Post) resend(ctx context.Context, chain digest.Digest) error {
 	to := ps.answersNow(ctx, asker)
 	return ps.sendUnlessNoted(ctx, to, content.KindReport, chain, func() (ledger.Outgoing, error) {
 		return ps.reportParcel(ctx, h, to)
+	})
+}
+
+// resendSubmission is resend for what was handed in at this portal, and has no chain yet.
+func (ps *Post) resendSubmission(ctx context.Context, id digest.Digest) error {
+	var s dossier.Submission
+	err := ps.Store.View(func(t *store.Tx) (err error) {
+		s, err = ledger.SubmissionOf(t, id)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return ps.sendUnlessNoted(ctx, s.Office, content.KindSubmission, id, func() (ledger.Outgoing, error) {
+		return ps.submissionAnew(ctx, store.Waiting{Outgoing: store.Outgoing{About: id}})
 	})
 }
 

@@ -46,3 +46,15 @@ func TestARequestOutlivesALossAtEachOffice(t *testing.T) {
 	losesAndRegains(district, districtDisk, root)
 	must(t, district.Acts.Receive(t.Context(), p.Officer(huyen), asked.ID, "r"))
 }
+
+func TestASubmissionOutlivesALossAtEachOffice(t *testing.T) {
+	p := officetest.NewProvince(t)
+	portal, root := p.Offices[bien], p.Offices[xa]
+	portalDisk, rootDisk := backup(portal), backup(root)
+	alias := p.Submit(bien, p.Citizen("anh"))
+	p.Carry()
+	losesAndRegains(portal, portalDisk, root)
+	losesAndRegains(root, rootDisk, portal)
+	_, err := root.Acts.Accept(t.Context(), p.Officer(xa), alias, "a")
+	must(t, err)
+}

@@ -168,7 +168,9 @@ func (rg *Regainer) regainSubmission(a peer.Answer) (ledger.Change, error) {
 	if s.Portal != string(rg.Code) {
 		return ledger.Change{}, content.Refuse("the submission is of another portal", nil)
 	}
-	return rg.Arrivals.Arrive(*a.Submission, s), nil
+	c, id := rg.Arrivals.Arrive(*a.Submission, s), a.Submission.ID()
+	c.Also(func(t *store.Tx) error { return regained.Put(t, id.String(), id) })
+	return c, nil
 }
 
 // regainChain is a chain that this office wrote, as far as another keeps it.
