@@ -205,7 +205,7 @@ func (t *turn) checkNoTrace(code directory.OfficeCode, d *toldDossier) {
 	if !desk.get(d.page()).refused() || desk.says(d.applicant.Name) {
 		t.fail("%s opens: %v", d.name(), desk)
 	}
-	if desk.get("/desk/list?q=" + d.name()).says(d.applicant.Name) {
+	if desk.get("/desk/find?q=" + d.name()).says(d.applicant.Name) {
 		t.fail("%s is found: %v", d.name(), desk)
 	}
 	guest := t.guest(code).get("/track").fill("/track", "code", d.name(), "last", d.applicant.Identity[8:])

@@ -30,7 +30,7 @@ func (h *counterPages) openReceipt(c *site.Request, a directory.Account, code st
 		return err
 	}
 	if len(found.Lines) != 1 || found.Lines[0].Row.Code == "" {
-		return c.Redirect("/desk/list?q=" + url.QueryEscape(code))
+		return c.Redirect("/desk/find?q=" + url.QueryEscape(code))
 	}
 	row := found.Lines[0].Row
 	if row.Bucket == string(ledger.BucketReturn) {

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/directory/input"
+	"motcua/node/dossier"
 	"motcua/node/idcard"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -28,7 +29,7 @@ type finder struct {
 
 func mountFind(h *site.Host, lists *listPages) {
 	f := finder{lists, h.Menu}
-	h.Desk("GET /desk/find", func(c *site.Request, _ directory.Account) error { return c.Redirect("/desk/list") })
+	h.Desk("GET /desk/find", f.findCode)
 	h.Desk("POST /desk/find", f.find)
 	h.Desk("POST /desk/find/suggest", f.suggest)
 }
@@ -55,7 +56,20 @@ func (f finder) find(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	words, faults := f.sought(c, v.Get("find"))
+	return f.findTyped(c, a, v.Get("find"))
+}
+
+// findCode is find for a link. It takes only a code, because names and numbers of people belong in no address.
+func (f finder) findCode(c *site.Request, a directory.Account) error {
+	code, ok := dossier.NormalCode(c.R.URL.Query().Get("q"))
+	if !ok {
+		return c.Redirect("/desk/list")
+	}
+	return f.findTyped(c, a, code)
+}
+
+func (f finder) findTyped(c *site.Request, a directory.Account, typed string) error {
+	words, faults := f.sought(c, typed)
 	if faults != nil {
 		c.OwnPath = "/desk/list"
 		return c.Show(List{Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Heading: c.Lang.T("work.found")})
@@ -72,8 +86,8 @@ func (f finder) find(c *site.Request, a directory.Account) error {
 	}
 	token := url.Values{"once": {site.NewOnce()}}
 	f.searches.Put(c.Token(a, token), words)
-	if scan := v.Get("find"); idcard.IsScan(scan) {
-		f.scans.Put(c.Token(a, token), scan)
+	if idcard.IsScan(typed) {
+		f.scans.Put(c.Token(a, token), typed)
 	}
 	return c.Redirect(listAddressOf(url.Values{"find": token["once"]}).path())
 }
