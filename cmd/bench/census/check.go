@@ -298,11 +298,21 @@ func checkSent(c *Census) error {
 	return errors.Join(errs...)
 }
 
-// keeps tells whether an office answers for a chain by its own lists: where it ended, or for one that has closed
-// since.
-func (c *Census) keeps(code string, chain digest.Digest) bool {
-	h := c.Offices[directory.OfficeCode(code)]
-	return h != nil && slices.ContainsFunc(h.Rows, func(r store.Row) bool { return r.Chain == chain && r.Root == code })
+// leadsToKeeper tells whether an office answers for an ended chain by its own lists, or has handed it on to one that
+// does. The lists of a retired office are not known.
+func (c *Census) leadsToKeeper(code directory.OfficeCode, chain digest.Digest) bool {
+	for range c.Offices {
+		h := c.Offices[code]
+		if h == nil {
+			break
+		}
+		i := slices.IndexFunc(h.Rows, func(r store.Row) bool { return r.Chain == chain })
+		if i < 0 || h.Rows[i].Root == string(code) {
+			return i >= 0
+		}
+		code = directory.OfficeCode(h.Rows[i].Root)
+	}
+	return slices.Contains(c.Retired, code)
 }
 
 // checkRows: what an office's lists say of a dossier is what the longest chain says.
@@ -315,7 +325,7 @@ func checkRows(c *Census) error {
 				continue // handed over before anybody had accepted it
 			}
 			at := s.Office
-			if s.Ended() && c.keeps(r.Root, r.Chain) {
+			if s.Ended() && c.leadsToKeeper(directory.OfficeCode(r.Root), r.Chain) {
 				at = r.Root
 			}
 			switch {
