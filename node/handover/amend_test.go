@@ -158,6 +158,7 @@ func TestThePortalHearsOfAFeeThatTheKeeperCharges(t *testing.T) {
 	if root := listed().Root; root != string(xa) {
 		t.Fatalf("before: the portal names %s, want %s", root, xa)
 	}
+	p.Fees = []directory.Fee{{Name: directory.Text{VI: "Lệ phí"}, ByRule: true}}
 	fee := []dossier.Charge{{Name: "Lệ phí", Amount: 8000}}
 	must(t, p.Offices[moi].Acts.Charge(t.Context(), p.Officer(moi), h.State.Chain, fee, "Tính lại", "c"))
 	p.Carry()

@@ -97,9 +97,9 @@ func (g *Giver) sendKinds(
 	return g.Post.Send(ctx, c, to, BelongingsTopic, b, b.Files...)
 }
 
-// giveCommon sends a successor what belongs to the office as a whole, once.
+// giveCommon sends a successor what belongs to the office as a whole, once for each closing.
 func (r round) giveCommon(ctx context.Context, to directory.OfficeCode) error {
-	c := ledger.Change{Token: ledger.ActToken("belongings-to", string(to)), Answer: "sent"}
+	c := ledger.Change{Token: closingToken(r.Premises, r.Code, "belongings-to", string(to)), Answer: "sent"}
 	_, err := r.Ledger.OnlyOnce(c.Token, func() (string, error) {
 		if _, err := r.closingFor(ctx, to); err != nil {
 			return "", err
@@ -119,7 +119,7 @@ func (tk *Taker) TakeBelongings(_ context.Context, from string, b Belongings) (l
 			return ledger.Change{}, fmt.Errorf("belongings of the kind %.40q: %w", name, wire.ErrNewer)
 		}
 	}
-	token := ledger.ActToken("belongings", from+"/"+b.Chain.String())
+	token := closingToken(tk.Premises, directory.OfficeCode(from), "belongings", from+"/"+b.Chain.String())
 	for name := range addedKinds(tk.LifeCycles) {
 		if len(b.Parts) == 1 && b.Parts[name] != nil {
 			token += "/" + name

@@ -32,7 +32,9 @@ func (g *Giver) endedHere(r store.Row) bool {
 }
 
 // endedToken keeps what has ended from being handed over twice.
-func endedToken(chain digest.Digest) string { return ledger.ActToken("ended", chain.String()) }
+func endedToken(here *premises.Premises, chain digest.Digest) string {
+	return closingToken(here, here.Code, "ended", chain.String())
+}
 
 // listEnded puts what ended before the office closed into the list of what is to be handed over, once. What ends
 // afterwards stands there by itself.
@@ -54,8 +56,10 @@ func (g *Giver) listSomeEnded(t *store.Tx) (done bool, err error) {
 	}
 	rows, next, err := t.Rows().Newest(store.Cursor(v.After), view.MaxPage)
 	for _, r := range rows {
-		_, sent, errSent := t.Once(endedToken(r.Chain))
-		if err = errors.Join(err, errSent); err == nil && !sent && g.endedHere(r) {
+		_, sent, errSent := t.Once(endedToken(g.Premises, r.Chain))
+		keeper, errKeeper := g.Ledger.KeeperOf(t, r) // it may be under way since an earlier closing
+		err = errors.Join(err, errSent, errKeeper)
+		if err == nil && !sent && g.endedHere(r) && keeper == string(g.Code) {
 			r.Bucket = string(ledger.BucketEnded)
 			err = t.Rows().Put(r)
 		}
@@ -71,14 +75,14 @@ func (g *Giver) giveEnded(ctx context.Context, to string, row store.Row) error {
 	if err != nil {
 		return fmt.Errorf("hand over ended chain %s: %w", row.Chain.Short(), err)
 	}
-	c := ledger.Change{Token: endedToken(row.Chain), Sends: []ledger.Outgoing{out},
+	c := ledger.Change{Token: endedToken(g.Premises, row.Chain), Sends: []ledger.Outgoing{out},
 		Extra: func(t *store.Tx) error {
 			now, err := t.Rows().Get(row.Chain)
 			if err != nil {
 				return err
 			}
 			now.Bucket, now.Updated = string(ledger.BucketNone), g.Now().UnixMilli()
-			return errors.Join(t.Rows().Put(now), count(t, func(v *order) { v.Ended++ }))
+			return errors.Join(t.Rows().Put(now), countSent(t, row.Chain, func(v *order) { v.Ended++ }))
 		}}
 	if err = g.sendBelongings(ctx, &c, to, row); err == nil {
 		_, err = g.Post.Commit(ctx, c)

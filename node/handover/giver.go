@@ -91,7 +91,7 @@ func handedOn() []ledger.Bucket {
 func (g *Giver) GiveAll(ctx context.Context) error {
 	g.giving.Lock()
 	defer g.giving.Unlock()
-	return errors.Join(g.returnBooks(ctx), g.giveIfClosed(ctx))
+	return errors.Join(g.returnBooks(ctx), g.askFormerSuccessors(ctx), g.giveIfClosed(ctx))
 }
 
 func (g *Giver) giveIfClosed(ctx context.Context) error {
@@ -270,7 +270,7 @@ func (g *Giver) giveOne(ctx context.Context, v order, closing dossier.Closing, r
 	}
 	c := ledger.Change{
 		Chain: next.Chain, Events: append(begun, signed),
-		Extra: func(t *store.Tx) error { return count(t, func(v *order) { v.Sent++ }) },
+		Extra: func(t *store.Tx) error { return countSent(t, row.Chain, func(v *order) { v.Sent++ }) },
 	}
 	if len(begun) == 0 {
 		c.Expect = h.State.Head

@@ -3,12 +3,16 @@ package handover
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
+	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/content"
+	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
+	"motcua/node/premises"
 	"motcua/node/store"
 )
 
@@ -92,9 +96,34 @@ func (g *Giver) orderHandOver(ctx context.Context, v order) error {
 	return nil
 }
 
+// NoteKeeper notes on the row of a chain that was handed over which office has it, and answers for a root chain.
+func NoteKeeper(t *store.Tx, chain digest.Digest, office string) error {
+	row, err := t.Rows().Get(chain)
+	if err != nil {
+		return err
+	}
+	if row.Kind == store.RowChild || row.Holder == row.Root {
+		row.Holder = office
+	}
+	if row.Kind == store.RowRoot {
+		row.Root = office
+	}
+	return t.Rows().Put(row)
+}
+
+func takenToken(chain digest.Digest) string { return ledger.ActToken("taken-over", chain.String()) }
+
+// countSent counts a chain that leaves. One that has left before and has come back is counted already.
+func countSent(t *store.Tx, chain digest.Digest, change func(*order)) error {
+	if _, counted, err := t.Once(takenToken(chain)); err != nil || counted {
+		return err
+	}
+	return count(t, change)
+}
+
 // CountTaken counts a chain that was taken over, once: its successor may have it sent anew.
 func CountTaken(t *store.Tx, out store.Outgoing) error {
-	token := ledger.ActToken("taken-over", out.About.String())
+	token := takenToken(out.About)
 	if _, counted, err := t.Once(token); err != nil || counted {
 		return err
 	}
@@ -111,6 +140,18 @@ func CountTaken(t *store.Tx, out store.Outgoing) error {
 func reopened(f directory.Office, on directory.Date) bool {
 	return f.Valid.Contains(on) &&
 		slices.ContainsFunc(f.Acts, func(a directory.OfficeAct) bool { return a.Kind == directory.ActReopen })
+}
+
+// closingToken makes something happen once for each closing of an office. The first closing has no number.
+func closingToken(here *premises.Premises, office directory.OfficeCode, kind, name string) string {
+	earlier := custody.Of(here, office).Term[0]
+	if !here.IsClosed(office) {
+		earlier-- // what is still under way is of the closing that was undone
+	}
+	if earlier > 0 {
+		name = fmt.Sprint(name, "/", earlier)
+	}
+	return ledger.ActToken(kind, name)
 }
 
 // dropOrder ends the hand-over of an office that is open again. Should it close later, that needs an order of its own,

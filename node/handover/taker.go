@@ -62,8 +62,11 @@ func (tk *Taker) Take(ctx context.Context, from string, b content.HandOver) (led
 	switch done, err := tk.hasTaken(in); {
 	case err != nil:
 		return ledger.Change{}, err
-	case done:
-		return ledger.Change{Chain: in.state.Chain, Outcome: replication.TakenOver}, nil
+	case done: // after a loss of data the chain comes back before the rest of its dossier
+		return ledger.Change{
+			Chain: in.state.Chain, Files: ledger.Attachments(in.copies...), Outcome: replication.TakenOver,
+			Extra: func(t *store.Tx) error { return tk.Ledger.PutCopies(t, in.copies) },
+		}, nil
 	}
 	return tk.takeOver(ctx, from, in, b.Looks)
 }
@@ -242,11 +245,29 @@ func (tk *Taker) TakeEnded(from string, b content.HandOver, files []replication.
 	return c, nil
 }
 
+// isOutdated tells whether this office has written in an ended chain since, or has handed it on. A sender that has lost
+// data hands such a chain over again.
+func (tk *Taker) isOutdated(t *store.Tx, s dossier.State) (bool, error) {
+	if _, err := t.Rows().Get(s.Chain); err != nil {
+		return false, ledger.UnlessGone(err)
+	}
+	_, sent, errSent := t.Once(endedToken(tk.Premises, s.Chain))
+	_, here, errHere := ledger.ReadChain(t, s.Chain)
+	written := here.Keeper == string(tk.Code) && here.Length > s.Length
+	return written || sent && tk.HasClosed(), errors.Join(ledger.UnlessDamaged(errSent), ledger.UnlessGone(errHere))
+}
+
 func (tk *Taker) storeEnded(t *store.Tx, in handedOver, looks []sheet.Look) error {
 	for _, c := range append(in.copies, in.chain) {
 		if err := tk.Ledger.PutCopy(t, c); err != nil {
 			return err
 		}
+	}
+	switch outdated, err := tk.isOutdated(t, in.state); {
+	case err != nil:
+		return err
+	case outdated:
+		return tk.Looks.Put(t, in.root.Chain, looks)
 	}
 	row := tk.Ledger.RootRow(in.root, dossier.Plan{})
 	if in.state.IsChild {
@@ -265,11 +286,7 @@ func (tk *Taker) storeEnded(t *store.Tx, in handedOver, looks []sheet.Look) erro
 	if !slices.Contains(row.Terms, ledger.TakenTerm) {
 		row.Terms = append(row.Terms, ledger.TakenTerm)
 	}
-	_, sent, err := t.Once(endedToken(row.Chain))
-	if ledger.UnlessDamaged(err) != nil {
-		return err
-	}
-	if !sent && tk.HasClosed() { // it is handed on
+	if tk.HasClosed() { // it is handed on
 		row.Bucket = string(ledger.BucketEnded)
 	}
 	return errors.Join(t.Rows().Put(row), tk.Looks.Put(t, in.root.Chain, looks))

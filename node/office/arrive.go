@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -213,7 +214,8 @@ func (ar *Arrivals) takeRequest(from string, b content.Request) (ledger.Change, 
 		return ledger.Change{}, err
 	}
 	asked, asker := tree.Request(b.Child)
-	if asked.To != string(ar.Code) || asker.Office != from || root.IsChild {
+	hasAsked := asker.Office == from || slices.Contains(asker.Former, from) // a lost request comes again after a merger
+	if asked.To != string(ar.Code) || !hasAsked || root.IsChild {
 		return ledger.Change{}, content.Refuse("the request is of another office or for another office", nil)
 	}
 	pl, err := ar.Routes.PlanOf(root)
@@ -238,8 +240,9 @@ func (ar *Arrivals) storeRequest(
 	if err := ar.Ledger.PutCopies(t, copies); err != nil {
 		return err
 	}
+	listed, _ := t.Rows().Get(root.Chain) // a missing or damaged row is written
 	_, current, err := ledger.ReadChain(t, root.Chain)
-	if err == nil {
+	if err == nil && !ar.Ledger.AnswersFor(listed) {
 		if err := t.Rows().Put(ar.Ledger.RootRow(current, pl.Asked(current))); err != nil {
 			return err
 		}

@@ -80,7 +80,7 @@ func (b Outbox) settleTaken(ctx context.Context, r record.Record, v replication.
 		if err != nil || out.Kind != content.KindHandOver.String() && out.Kind != content.KindEnded.String() {
 			return err
 		}
-		if err := gone(t, out); err != nil {
+		if err := handover.NoteKeeper(t, out.About, string(out.To)); err != nil {
 			return err
 		}
 		return handover.CountTaken(t, out)
@@ -90,22 +90,6 @@ func (b Outbox) settleTaken(ctx context.Context, r record.Record, v replication.
 		b.post.Giver.Wake()
 	}
 	return err
-}
-
-// gone notes on the row of a chain that was handed over that the recipient of its parcel has it from now on, and
-// answers for a root chain.
-func gone(t *store.Tx, out store.Outgoing) error {
-	row, err := t.Rows().Get(out.About)
-	if err != nil {
-		return err
-	}
-	if row.Kind == store.RowChild || row.Holder == row.Root {
-		row.Holder = string(out.To)
-	}
-	if row.Kind == store.RowRoot {
-		row.Root = string(out.To)
-	}
-	return t.Rows().Put(row)
 }
 
 // Retry has everything that waits for an office tried now; for every office where it is "".

@@ -139,7 +139,7 @@ func (ps *Post) packAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing,
 	case content.KindScans.String():
 		return ps.scansAnew(ctx, string(w.To), h)
 	case content.KindHandOver.String():
-		return ps.Giver.Parcel(ctx, h.State, h.Chain)
+		return ps.handOverAnew(ctx, h.Chain)
 	case content.KindReport.String():
 		_, asker, err := ps.Ledger.RequestHere(h.Root, h.State.Chain)
 		if err != nil {
@@ -161,6 +161,18 @@ func (ps *Post) packAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing,
 		return ledger.Outgoing{}, err
 	}
 	return ps.requestParcel(ctx, h.State, asked, h.Chain)
+}
+
+// handOverAnew packs a chain as it was handed over. The copy here may have later events of the successor.
+func (ps *Post) handOverAnew(ctx context.Context, chain []dossier.Signed) (ledger.Outgoing, error) {
+	for len(chain) > 1 && chain[len(chain)-1].Event.Office != string(ps.Code) {
+		chain = chain[:len(chain)-1]
+	}
+	s, err := dossier.Replay(chain)
+	if err != nil {
+		return ledger.Outgoing{}, err
+	}
+	return ps.Giver.Parcel(ctx, s, chain)
 }
 
 // askedBy is the request that a parcel carries.

@@ -71,10 +71,10 @@ type claim struct {
 	chain  digest.Digest
 }
 
-const (
-	claimsTopic  = "records/claims" // root chains → those that the office answers for
-	claimsAtOnce = 300              // fit into a question
-)
+// ClaimsTopic asks an office which of some chains it keeps.
+const ClaimsTopic = "records/claims"
+
+const claimsAtOnce = 300 // fit into a question
 
 // askRivals fills in the claims of the offices that answer.
 func (b *batch) askRivals(ctx context.Context) error {
@@ -86,7 +86,7 @@ func (b *batch) askRivals(ctx context.Context) error {
 	var mu sync.Mutex
 	reuse.EachOffice(slices.Collect(maps.Keys(doubts)), func(_ int, office directory.OfficeCode) {
 		for chains := range slices.Chunk(doubts[office], claimsAtOnce) {
-			has, err := peer.Call[[]digest.Digest](ctx, b.Asker, string(office), claimsTopic, chains)
+			has, err := peer.Call[[]digest.Digest](ctx, b.Asker, string(office), ClaimsTopic, chains)
 			if err != nil {
 				return
 			}
@@ -121,7 +121,7 @@ func (b *batch) doubts() (map[directory.OfficeCode][]digest.Digest, error) {
 	})
 }
 
-func (e *Eraser) topics() peer.Topics { return peer.Topics{claimsTopic: peer.Serving(e.serveClaims)} }
+func (e *Eraser) topics() peer.Topics { return peer.Topics{ClaimsTopic: peer.Serving(e.serveClaims)} }
 
 func (e *Eraser) serveClaims(_ context.Context, from string, chains []digest.Digest) (has []digest.Digest, err error) {
 	if err := reuse.RequireOffice(e.Premises, from); err != nil {
