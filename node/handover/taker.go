@@ -245,8 +245,8 @@ func (tk *Taker) TakeEnded(from string, b content.HandOver, files []replication.
 	return c, nil
 }
 
-// isOutdated tells whether this office has written in an ended chain since, or has handed it on. A sender that has lost
-// data hands such a chain over again.
+// isOutdated tells whether this office has written in an ended chain since, or has handed it on. A sender that has
+// lost data hands such a chain over again.
 func (tk *Taker) isOutdated(t *store.Tx, s dossier.State) (bool, error) {
 	if _, err := t.Rows().Get(s.Chain); err != nil {
 		return false, ledger.UnlessGone(err)
