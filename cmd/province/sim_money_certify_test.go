@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/directory"
@@ -97,10 +98,10 @@ func (t *turn) certifyVisit(b *browser, p *person, book string) []*toldEntry {
 // receiveVisit holds that an open office with a sound clock takes every visit.
 func (t *turn) receiveVisit(b *browser, p *person, book string) *certifiedVisit {
 	if !t.try(func() { t.completeEntries(b, book, "transfer", oneOf(t, "", "", "", "true")) }) {
-		if t.hasTime(b.office) {
+		if t.hasTime(b.office) && !b.says("chưa có khóa ký số") {
 			t.fail("%s does not certify: %s", b.office, b.text())
 		}
-		t.pass("the clock is in doubt")
+		t.pass("the clock is in doubt, or no signer with a key is present")
 	}
 	d := &toldDossier{
 		told: t.toldAt(b.office), applicant: p, procedure: certifications[book].procedure,
@@ -119,7 +120,7 @@ func (t *turn) completeEntries(b *browser, book string, typed ...string) (differ
 	for range 5 {
 		f := t.withPad(b.form("/certify"))
 		if f.Values.Has("signer") && f.Values.Get("signer") == "" {
-			f.Values.Set("signer", oneOf(t, f.Choices["signer"]...))
+			f.Values.Set("signer", t.someSigner(b.office, f.Choices["signer"]))
 		}
 		if f.Choices.Has("warned") {
 			f.Values.Set("warned", "true")
@@ -135,6 +136,15 @@ func (t *turn) completeEntries(b *browser, book string, typed ...string) (differ
 	}
 	t.pass("not entered: %v", b)
 	return 0
+}
+
+// someSigner prefers the office's own staff: those who came with a merger have no key here.
+func (t *turn) someSigner(code directory.OfficeCode, offered []string) string {
+	own := slices.DeleteFunc(slices.Clone(offered), func(id string) bool { return !strings.HasSuffix(id, string(code)) })
+	if len(own) > 0 {
+		offered = own
+	}
+	return oneOf(t, offered...)
 }
 
 // lastOnPaper is this year's last number, as the clerk finds it on the documents on file.

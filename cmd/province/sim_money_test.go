@@ -60,12 +60,16 @@ func moneyTheme() theme {
 }
 
 // explainsMoney knows of fees that nobody has settled yet, and of refunds that a loss has taken from their dossiers.
-func (t *turn) explainsMoney(_ directory.OfficeCode, d difference) bool {
+func (t *turn) explainsMoney(code directory.OfficeCode, d difference) bool {
 	i := slices.IndexFunc(t.money.visits, func(v *certifiedVisit) bool { return v.chain == d.Chain })
 	switch {
 	case d.Kind == "refund_missing":
 		return slices.ContainsFunc(t.money.bookings, func(x *booking) bool {
-			return x.dossier.chain == d.Chain && x.sum < 0 && t.mayBeLost(x.told)
+			return slices.Contains(d.Records, x.receipt) && x.sum < 0 && t.mayBeLost(x.told)
+		})
+	case d.Kind == "receipt_not_cancelled": // until the cancellation has come from the office that has refunded
+		return !t.mended && slices.ContainsFunc(t.money.bookings, func(x *booking) bool {
+			return slices.Contains(d.Records, x.receipt) && x.sum < 0 && x.office != code
 		})
 	case d.Kind != "fee_unsettled" && d.Kind != "fee_differs":
 		return false
