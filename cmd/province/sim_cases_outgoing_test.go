@@ -41,7 +41,9 @@ func (t *turn) readSeries(s outgoingSeries) []outgoingLine {
 		query.Set("office", string(s.issuer))
 	}
 	var series struct{ Documents []outgoingLine }
-	t.callAPI(keeper, "/outgoing?"+query.Encode(), nil).decode(&series)
+	if b := t.callAPI(keeper, "/outgoing?"+query.Encode(), nil); !b.lacksLostBook(s.issuer) {
+		b.decode(&series)
+	}
 	return series.Documents
 }
 

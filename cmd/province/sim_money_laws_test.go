@@ -39,8 +39,11 @@ func (t *turn) checkEntries() {
 
 // readBookMonth returns the rows of a month. They must add up to its total.
 func (t *turn) readBookMonth(month bookPage) []bookRow {
-	b := t.inBooks(month.office, head, month.path).shows()
-	rows := b.bookRows("Số")
+	b := t.inBooks(month.office, head, month.path)
+	if b.lacksLostBook(month.office) {
+		return nil
+	}
+	rows := b.shows().bookRows("Số")
 	for n := 2; len(b.links(fmt.Sprint("page=", n))) > 0; n++ {
 		rows = append(rows, b.link(fmt.Sprint("page=", n)).bookRows("Số")...)
 	}

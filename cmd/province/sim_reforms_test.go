@@ -1,6 +1,7 @@
 package province_test
 
 import (
+	"net/http"
 	"slices"
 
 	"motcua/directory"
@@ -62,6 +63,11 @@ func (s *simulation) isClosed(code directory.OfficeCode) bool { return s.success
 
 func (s *simulation) isRetired(code directory.OfficeCode) bool {
 	return slices.Contains(s.reforms.retired, code)
+}
+
+// lacksLostBook tells whether a successor has no such book of an office that may have lost all of its entries.
+func (b *browser) lacksLostBook(of directory.OfficeCode) bool {
+	return b.status == http.StatusNotFound && b.office != of && b.t.hasLostWork(of)
 }
 
 // tableRows are the texts of the cells of all tables on the page.
