@@ -246,6 +246,9 @@ func (t *turn) closeCash() {
 		c := &toldClosing{told: t.toldAt(x.office), name: path.Base(b.url.Path), day: x.day, cash: cash}
 		t.noteNumber(x.office, "closing", c.name)
 		t.money.closings = append(t.money.closings, c)
+		if t.isClosed(x.office) { // the closing follows the books
+			t.handingOver[x.office] = true
+		}
 		if cashier != head && t.oneIn(2) {
 			t.desk(x.office, head).get(b.url.Path).fill("", "counted", counted).ok()
 		}
