@@ -91,6 +91,7 @@ func (r *Register) AskAll(ctx context.Context) {
 	defer group.Wait()
 	now := r.Now()
 	offices, _ := r.others() // addStanding reports what cannot be read
+	group.Go(func() { r.regainOwn(ctx, offices) })
 	for _, office := range offices {
 		var heard hearing
 		err := r.Store.View(func(t *store.Tx) (err error) { heard, err = hearingOf(t, office); return err })

@@ -13,7 +13,8 @@
 //   - An office announces each of its pointers to all others, once.
 //   - In the background it compares its sets with those of a few others in turn, by year, month and day, and fetches
 //     what it lacks. So it also regains its own after a restore, and learns those of an office that is no more.
-//   - A lookup first asks every office for its news, for [Patience] at most.
+//   - A lookup first asks every office for its news, for [Patience] at most. After a loss of data it also asks them
+//     for the pointers of this office.
 //
 // # Limits
 //

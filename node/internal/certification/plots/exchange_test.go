@@ -127,6 +127,15 @@ func TestARestoredOfficeRegainsItsPointers(t *testing.T) {
 	}
 }
 
+func TestTheFirstLookupAfterALossFindsTheOwnNotice(t *testing.T) {
+	p := newProvince(t)
+	restore := p.backUp(commune)
+	p.enter(commune, notice("15/QĐ", field))
+	p.compare(district)
+	restore()
+	p.finds(commune, byParcel, "15/QĐ!")
+}
+
 func TestAMergedOfficeIsStillFound(t *testing.T) {
 	p := newProvince(t)
 	p.certify(commune, "01", field)

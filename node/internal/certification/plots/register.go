@@ -35,6 +35,7 @@ type Register struct {
 	mu          sync.Mutex
 	unannounced []string // names of pointers
 	turn        int      // how many offices were compared with
+	regained    int64    // the last ledger.LastLoss after which a lookup has fetched the own pointers
 }
 
 // Plot is what the register is about.

@@ -1,0 +1,43 @@
+package plots
+
+import (
+	"context"
+
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/reuse"
+	"motcua/node/store"
+)
+
+// regainOwn asks other offices for this office's pointers, once for a loss of data. A lookup cannot wait for the next
+// comparison: it would say that a plot has no stop notice.
+func (r *Register) regainOwn(ctx context.Context, offices []directory.OfficeCode) {
+	var loss int64
+	err := r.Store.View(func(t *store.Tx) (err error) { loss, err = ledger.LastLoss(t); return err })
+	r.mu.Lock()
+	done := r.regained == loss
+	r.mu.Unlock()
+	if err != nil || done {
+		return
+	}
+	reuse.EachOffice(offices, func(_ int, office directory.OfficeCode) {
+		if err := (source{r, office, true}).fetchOwn(ctx); err != nil {
+			r.Log.Debug("own pointers to plots not regained", "peer", office, "err", err)
+			return
+		}
+		r.mu.Lock()
+		r.regained = loss
+		r.mu.Unlock()
+	})
+}
+
+// fetchOwn fetches what the source has more of this office's set.
+func (s source) fetchOwn(ctx context.Context) error {
+	totals, err := ask[[]total](ctx, s, totalsTopic, true)
+	for _, has := range totals {
+		if has.Office == s.Code {
+			return s.fetch(ctx, span{Office: s.Code}, has.Sum)
+		}
+	}
+	return err
+}
