@@ -1,9 +1,14 @@
 package result
 
 import (
+	"slices"
+
+	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/dossier"
 	"motcua/node/internal/base/module"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
@@ -19,10 +24,35 @@ func (rc *Recalls) Module() module.Module {
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,
-			Merger:  lifecycle.Follows,
+			Merger:  lifecycle.Joined("recalls", rc.pack, rc.take),
 			Loss:    lifecycle.Deposited(restoreRecall),
 		},
 	}}
 }
 
 func restoreRecall(t *store.Tx, _ string, r store.Recall) error { return store.RecallsOf(t).Put(r) }
+
+// pack reads the recalls for a successor. A recall follows its dossier or entry, unless a loss of data has taken that.
+// So an office sends them if it has lost data, or has inherited them.
+func (rc *Recalls) pack(t *store.Tx, row store.Row) ([]store.Recall, []dossier.Attachment, error) {
+	loss, err := ledger.LastLoss(t)
+	if err != nil || !row.Chain.IsZero() {
+		return nil, nil, err
+	}
+	all, err := store.RecallsOf(t).List("")
+	stays := func(r store.Recall) bool {
+		if r.Office == string(rc.Code) {
+			return loss == 0
+		}
+		return !rc.IsClosed(directory.OfficeCode(r.Office)) || !rc.concerns(r, rc.Code)
+	}
+	return slices.DeleteFunc(all, stays), nil, err
+}
+
+// take keeps a recall of an office that this one stands for.
+func (rc *Recalls) take(t *store.Tx, _ digest.Digest, r store.Recall) error {
+	if !isWellFormed(r) || r.Office == string(rc.Code) || !rc.concerns(r, rc.Code) {
+		return nil
+	}
+	return store.RecallsOf(t).Issue(r)
+}

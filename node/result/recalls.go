@@ -204,7 +204,7 @@ func (rc *Recalls) fetch(ctx context.Context, office directory.OfficeCode) error
 		return err
 	}
 	told = slices.DeleteFunc(told, func(r store.Recall) bool {
-		return len(r.Ref) != dossier.RefLength || r.At <= 0 || r.At > dossier.MaxAt || !rc.concerns(r, office)
+		return !isWellFormed(r) || !rc.concerns(r, office)
 	})
 	for some := range slices.Chunk(told, perCommit) {
 		if err := rc.Store.Update(ctx, func(t *store.Tx) error { return putAll(t, some) }); err != nil {
@@ -213,6 +213,10 @@ func (rc *Recalls) fetch(ctx context.Context, office directory.OfficeCode) error
 	}
 	// A crash here leaves a list that is newer than its time says.
 	return rc.Store.Update(ctx, func(t *store.Tx) error { return t.Set(heardKey(office), []byte(asked)) })
+}
+
+func isWellFormed(r store.Recall) bool {
+	return len(r.Ref) == dossier.RefLength && r.At > 0 && r.At <= dossier.MaxAt
 }
 
 func putAll(t *store.Tx, all []store.Recall) error {
