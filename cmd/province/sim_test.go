@@ -1,6 +1,6 @@
 // The simulator plays years of a few offices from a seed: people work through the pages and the API, while upheavals
-// hit the machines. It holds what the offices show against its own record of what people were told, and against the
-// audit. Begin with [theme], then read sim_story_test.go and sim_play_test.go.
+// hit the machines. It holds what the offices show against its own record of what people were told.
+// Begin with [theme], then read sim_story_test.go and sim_play_test.go.
 
 package province_test
 
@@ -108,7 +108,7 @@ func playOrFail(t *testing.T, s script, r *reach) {
 	if o.failure == nil {
 		return
 	}
-	replays, err := strconv.Atoi(cmp.Or(os.Getenv("MOTCUA_REPLAYS"), "0"))
+	replays, err := strconv.Atoi(cmp.Or(os.Getenv("MOTCUA_REPLAYS"), "30"))
 	if err != nil {
 		t.Errorf("MOTCUA_REPLAYS: %v", err)
 	}
