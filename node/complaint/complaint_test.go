@@ -11,6 +11,8 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
+	"motcua/node/formset"
+	"motcua/node/letter"
 	"motcua/node/office/officetest"
 )
 
@@ -271,5 +273,18 @@ func TestNoOfficeRewritesTheAnswerOfAnother(t *testing.T) {
 	must(t, portal.Store.Update(t.Context(), change.Extra))
 	if got := s.seenAt(island).End().Act; got != complaint.Answer {
 		t.Errorf("the portal shows %q, want the answer", got)
+	}
+}
+
+func TestAnAnswerThatAReleasePrintedKeepsItsBytes(t *testing.T) {
+	s := send(officetest.NewProvince(t), complaint.Feedback)
+	must(t, s.do(commune, complaint.Answer))
+	n := s.Offices[commune]
+	c := officetest.MustOf(n.Complaints.AtDesk(s.Officer(commune), s.code))
+	releasedName := c.ID().String() + "/1"
+	printed := officetest.MustOf(n.Press.PrintForm(t.Context(), releasedName, letter.ComplaintAnswer, string(commune),
+		time.UnixMilli(c.End().At), formset.Values{"code": c.Code}))
+	if again := officetest.MustOf(n.Complaints.Print(t.Context(), c, 1)); !bytes.Equal(again.Bytes, printed.Bytes) {
+		t.Error("the letter is made a second time")
 	}
 }

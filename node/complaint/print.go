@@ -37,13 +37,10 @@ func (r *Register) Print(ctx context.Context, c Case, n int) (press.File, error)
 	default:
 		v["next"] = vi.T("complaint.further." + string(c.Kind))
 	}
-	name := fmt.Sprintf("%s/%d", idOf(c.Code), n)
 	if n == 0 {
 		kind = letter.ComplaintReceipt
-	} else {
-		name += fmt.Sprint("-", e.At) // after a loss, another entry may take this place
 	}
-	return r.Press.PrintForm(ctx, name, kind, e.Office, time.UnixMilli(e.At), v)
+	return r.Press.PrintForm(ctx, fmt.Sprintf("%s/%d", idOf(c.Code), n), kind, e.Office, time.UnixMilli(e.At), v)
 }
 
 // Title says what an entry records.

@@ -3,6 +3,7 @@ package press
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"motcua/node/formset"
@@ -12,11 +13,20 @@ import (
 )
 
 // PrintForm prints a sheet that is about no dossier, as an office gave it at a moment. It is kept under its name.
+// After a loss of data the name may stand for a sheet of another moment, which is kept beside the first.
 func (p *Press) PrintForm(
 	ctx context.Context, name string, k letter.Kind, office string, at time.Time, v formset.Values,
 ) (File, error) {
 	d := draft{name: string(k) + "/" + name, kind: k, office: office, at: at, values: v}
-	b, err := p.Keep(ctx, d.name, printout.A4, func() (printout.Sheet, error) { return p.word(d) })
+	word := func() (printout.Sheet, error) { return p.word(d) }
+	first, err := p.worded(ctx, d.name, word)
+	if err != nil {
+		return File{}, err
+	}
+	if first.At != at.Unix() {
+		d.name += fmt.Sprint("-", at.Unix())
+	}
+	b, err := p.Keep(ctx, d.name, printout.A4, word)
 	return File{fileName(v["code"], k), b}, err
 }
 
