@@ -2,7 +2,6 @@ package figures
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -45,11 +44,16 @@ func (ct *Counter) audit(ctx context.Context, scope reconcile.Scope, f *reconcil
 			row, err := t.Rows().Get(chain)
 			if ledger.UnlessNotFound(err) == nil && !bytes.Equal(figure, row.Figure) {
 				row.Chain = chain
-				finding.Add(f, finding.OfDossier("differs.miscounted", row))
+				d := finding.OfDossier("differs.miscounted", row)
+				d.Chain = digest.Digest{} // only a whole audit finds it again
+				finding.Add(f, d)
 			}
 			return ctx.Err() == nil
 		})
-		return cmp.Or(err, ctx.Err())
+		if err != nil {
+			return err
+		}
+		return ctx.Err()
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"motcua/crypto/digest"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/ledger"
@@ -25,7 +26,7 @@ type letterNumber struct {
 // audit finds a number that two letters of the scope bear. Their series keep no entries, so a gap says nothing: a
 // number goes with its dossier.
 func (p *Press) audit(_ context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
-	codes := map[letterNumber]string{}
+	bearers := map[letterNumber]digest.Digest{}
 	return finding.ByDossier(p.Premises, scope, func(t *store.Tx, row store.Row) error {
 		chain, _, err := ledger.ReadChain(t, row.Chain)
 		for _, e := range chain {
@@ -39,10 +40,13 @@ func (p *Press) audit(_ context.Context, scope reconcile.Scope, f *reconcile.Fin
 			}
 			f.Compared++
 			n := letterNumber{kind, finding.Day(e.Event.At).Time().Year(), number}
-			if other, given := codes[n]; given && number > 0 {
-				f.Add(finding.OfDossier("differs.number_twice", row, other, fmt.Sprintf("%02d/%d", number, n.year)))
+			if other, given := bearers[n]; given && number > 0 {
+				printed := fmt.Sprintf("%02d/%d", number, n.year)
+				d := finding.OfDossier("differs.number_twice", row, ledger.CodeOf(t, other), printed)
+				d.Other = other
+				f.Add(d)
 			}
-			codes[n] = ledger.LineCode(row)
+			bearers[n] = row.Chain
 		}
 		return err
 	})

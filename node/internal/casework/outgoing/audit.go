@@ -1,7 +1,6 @@
 package outgoing
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,11 +26,14 @@ func (r *Register) audit(ctx context.Context, scope reconcile.Scope, f *reconcil
 	}
 	return finding.InBooks(r.Premises, func(t *store.Tx) error {
 		for year := period.From.Time().Year(); year <= period.To.Time().Year(); year++ {
+			if err := ctx.Err(); err != nil {
+				return err
+			}
 			kinds, err := book.Kinds(t, year)
 			for _, kind := range kinds {
 				err = errors.Join(err, auditSeries(t, serial.Series{Year: year, Kind: kind}, period.From, f))
 			}
-			if err = cmp.Or(err, ctx.Err()); err != nil {
+			if err != nil {
 				return err
 			}
 		}

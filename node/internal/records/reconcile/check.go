@@ -35,7 +35,9 @@ type Difference struct {
 	Kind    string        `json:"kind"`    // such as "number_twice"
 	Records []string      `json:"records"` // codes and numbers, as they are printed
 	Chain   digest.Digest `json:"chain,omitzero"`
-	// Day is one whose audit finds the difference again. It may be empty if there is a Chain.
+	// Other is a second dossier without which the difference is not found again.
+	Other digest.Digest `json:"other_chain,omitzero"`
+	// Day is one whose audit finds the difference again. With neither Day nor Chain, that takes a whole audit.
 	Day    directory.Date `json:"day,omitempty"`
 	What   directory.Text `json:"what"`
 	Remedy directory.Text `json:"remedy"`

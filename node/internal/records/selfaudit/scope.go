@@ -102,11 +102,9 @@ func (s scopes) of(ctx context.Context, check string) (reconcile.Scope, error) {
 		if d.Day != "" {
 			days = including(days, d.Day)
 		}
-		if !d.Chain.IsZero() {
-			chains = append(chains, d.Chain)
-		}
+		chains = append(chains, d.Chain, d.Other)
 	}
-	chains = sortedSet(chains)
+	chains = sortedSet(slices.DeleteFunc(chains, digest.Digest.IsZero))
 	each := func(visit func(digest.Digest) error) error { return visitAll(ctx, chains, visit) }
 	return reconcile.Scope{Period: days, Chains: each}, nil
 }

@@ -119,6 +119,11 @@ func TestEachDifferenceIsFound(t *testing.T) {
 			o := newOffice(t)
 			f.plant(o)
 			o.finds("planted", f.want)
+			whole := officetest.MustOf(o.SelfAudit().Whole(t.Context()))
+			nightly := officetest.MustOf(o.SelfAudit().Changes(t.Context()))
+			if nightly.Differences != whole.Differences {
+				t.Errorf("the next audit has %d of %d differences", nightly.Differences, whole.Differences)
+			}
 		})
 	}
 }
