@@ -91,7 +91,6 @@ func (a Account) difference() reconcile.Difference {
 		d.Kind = "fee_differs"
 	}
 	d.Remedy = finding.Text("differs.do.settle")
-	d.Page = "/desk/certify/settle/" + a.Chain.String()
 	return d
 }
 
