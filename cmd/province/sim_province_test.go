@@ -29,10 +29,11 @@ const (
 	wardCommune    directory.OfficeCode = "H32.22366"
 	islandCommune  directory.OfficeCode = "H32.22736"
 	landDepartment directory.OfficeCode = "H32.10"
-
-	firstDay directory.Date = "2026-11-24"
-	password                = "bien xanh cat trang"
 )
+
+const firstDay directory.Date = "2026-11-24"
+
+const password = "bien xanh cat trang"
 
 // simulatedProcedures are the catalogue. A small one keeps each morning's start short.
 var simulatedProcedures = []string{
