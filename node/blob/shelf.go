@@ -197,11 +197,11 @@ func (p *pendingFile) keep(name digest.Digest) error {
 	return disk.SyncDir(filepath.Dir(path))
 }
 
-// date corrects the date that a wrong clock has given the file.
+// date gives the file the office's time, by which the backup finds it. The file system's clock may be wrong.
 func (p *pendingFile) date() error {
 	now := p.folder.now().Round(0)
-	if time.Since(now).Abs() < time.Minute {
-		return nil
+	if info, err := p.file.Stat(); err != nil || info.ModTime().Sub(now).Abs() < time.Minute {
+		return err
 	}
 	return os.Chtimes(p.file.Name(), now, now)
 }

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 )
 
-// Freeze copies a folder as it is at this instant, with the modes of its files. Files that are mostly empty, as the
-// database lays them out ahead, stay so.
+// Freeze copies a folder as it is at this instant, with the modes and dates of its files. Files that are mostly empty,
+// as the database lays them out ahead, stay so.
 func Freeze(from, to string) error {
 	return filepath.WalkDir(from, func(path string, d os.DirEntry, err error) error {
 		if err != nil {
@@ -40,7 +40,8 @@ func freezeFile(from, to string, info os.FileInfo) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(sparse(out, in), out.Truncate(info.Size()), out.Close())
+	return errors.Join(sparse(out, in), out.Truncate(info.Size()), out.Close(),
+		os.Chtimes(to, info.ModTime(), info.ModTime()))
 }
 
 // sparse copies what is not zero, each block to its place.
