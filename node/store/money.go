@@ -50,7 +50,8 @@ func (rs Rows) ByReceipt(number, office string) ([]digest.Digest, error) {
 	return rs.chainsUnder(prefix, nil, func(key) bool { return true })
 }
 
-// chainsUnder are the chains that end the keys of an index, each once, as long as more says so.
+// chainsUnder are the chains that end the keys of an index, each once, as long as more says so. It leaves out the
+// destroyed ones, whose keys stay until [Store.Erase].
 func (rs Rows) chainsUnder(prefix, start key, more func(key) bool) (out []digest.Digest, err error) {
 	seen := map[digest.Digest]bool{}
 	err = rs.tx.scan(prefix, start, func(k key) (bool, error) {
@@ -59,7 +60,9 @@ func (rs Rows) chainsUnder(prefix, start key, more func(key) bool) (out []digest
 		}
 		if chain := tail(k); !seen[chain] {
 			seen[chain] = true
-			out = append(out, chain)
+			if _, destroyed, _ := rs.tx.Grave(chain); !destroyed { // whoever reads a damaged row is told so
+				out = append(out, chain)
+			}
 		}
 		return true, nil
 	})
