@@ -129,7 +129,7 @@ func addOutcome(out *national.Dossier, d ledger.Tree) {
 	case s.Status == dossier.StatusStopped:
 		out.Settled = national.TimeOf(s.EndedAt)
 	case concluded(s, d.Plan):
-		out.Settled, out.Returned = national.TimeOf(max(s.DoneAt, s.AcceptedAt())), national.TimeOf(s.EndedAt)
+		out.Settled, out.Returned = national.TimeOf(dossier.ReadyAt(s)), national.TimeOf(s.EndedAt)
 		if s.Outcome == dossier.Rejected {
 			out.Note = national.Cut(whyRejected(d), 1000)
 		}

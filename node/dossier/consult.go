@@ -214,6 +214,28 @@ func openQuestions(s State) (out []digest.Digest) {
 	return out
 }
 
+// ReadyAt is since when only the return was left of a dossier, in Unix milliseconds. The result waits for every
+// opinion and supplement, and a route may have nothing but the return.
+func ReadyAt(s State) int64 {
+	at := max(s.DoneAt, s.AcceptedAt())
+	for _, supplied := range s.Supplements {
+		if !supplied.Unasked {
+			at = max(at, supplied.At)
+		}
+	}
+	for _, c := range s.Children {
+		if c.Consults() {
+			at = max(at, c.NotedAt)
+		}
+	}
+	for _, r := range s.Referrals {
+		if r.Step == "" && !r.Duty {
+			at = max(at, r.ClosedAt)
+		}
+	}
+	return at
+}
+
 // Lapsable are the ids of what a chain may stop waiting for.
 func Lapsable(s State) []digest.Digest {
 	out := openQuestions(s)

@@ -178,7 +178,7 @@ func settled(s dossier.State, pl dossier.Plan) int64 {
 	case s.Status == dossier.StatusStopped:
 		return s.EndedAt
 	case s.Status == dossier.StatusReturned, pl.StatusIn(s) == dossier.StatusDone:
-		return max(s.DoneAt, s.AcceptedAt()) // a route may have nothing but the return
+		return dossier.ReadyAt(s)
 	}
 	return Never
 }

@@ -13,7 +13,6 @@ import (
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/records/retention"
-	"motcua/node/ledger"
 	"motcua/node/report"
 	"motcua/node/store"
 )
@@ -91,11 +90,7 @@ func (rs *Reports) auditNumber(s Signed, f *reconcile.Findings) error {
 // auditTotals counts the period again. Each dossier that has changed since explains a difference of one.
 func (rs *Reports) auditTotals(s Signed, stated Totals, f *reconcile.Findings) error {
 	var now report.Count
-	var chains []digest.Digest
-	count := func(chain digest.Digest, _ report.Item, cells report.Cells) {
-		now.Add(cells)
-		chains = append(chains, chain)
-	}
+	count := func(_ digest.Digest, _ report.Item, cells report.Cells) { now.Add(cells) }
 	ready, err := rs.Figures.Each(stated.Period.From, stated.Period.To, time.UnixMilli(stated.AsOf), count)
 	off := []int{
 		now[report.Received] - stated.Received,
@@ -110,16 +105,11 @@ func (rs *Reports) auditTotals(s Signed, stated Totals, f *reconcile.Findings) e
 		if explained, err := finding.MayLackDossiers(rs.Register.Premises, t, stated.Period.From); explained || err != nil {
 			return err
 		}
-		for _, chain := range chains {
-			row, err := t.Rows().Get(chain)
-			if ledger.UnlessNotFound(err) != nil {
-				return err
-			}
-			if finding.ChangedSince(row, stated.AsOf) {
-				unexplained--
-			}
+		changed, err := finding.ChangedUntil(t, stated.Period.To, stated.AsOf)
+		if err != nil {
+			return err
 		}
-		if unexplained > 0 {
+		if unexplained > changed {
 			d := s.difference("differs.report_differs")
 			d.Remedy = finding.Text("differs.do.sign_again")
 			f.Add(d)

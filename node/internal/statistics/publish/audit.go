@@ -56,8 +56,14 @@ func (s *Service) auditMonth(m audit.Month, f *reconcile.Findings) error {
 		if explained, err := finding.MayLackDossiers(s.Premises, t, m.Term().From); err != nil || explained && !unchanged {
 			return err
 		}
-		if book.Figures.Settled+book.Figures.Open > len(now.chains) {
-			add()
+		if missing := book.Figures.Settled + book.Figures.Open - len(now.chains); missing > 0 {
+			changed, err := finding.ChangedUntil(t, m.Term().To, book.At)
+			if err != nil {
+				return err
+			}
+			if missing > changed {
+				add()
+			}
 		}
 		for i, chain := range now.chains {
 			row, err := t.Rows().Get(chain)

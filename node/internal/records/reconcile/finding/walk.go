@@ -110,6 +110,27 @@ func MayBeDestroyed(here *premises.Premises, book retention.Book, day directory.
 	return false
 }
 
+// ChangedUntil counts the dossiers that were accepted until a day, and may have changed after they were counted. Such
+// a change, for example a reopening, can move a dossier into a past period or out of it.
+func ChangedUntil(t *store.Tx, day directory.Date, counted int64) (n int, _ error) {
+	const rowsAtOnce = 200
+	for from := store.Cursor(""); ; {
+		rows, next, err := t.Rows().Newest(from, rowsAtOnce)
+		for _, row := range rows {
+			if !ChangedSince(row, counted) {
+				return n, err
+			}
+			if row.Kind == store.RowRoot && len(row.Figure) > 0 && Day(row.Accepted) <= day {
+				n++
+			}
+		}
+		if err != nil || next == "" {
+			return n, err
+		}
+		from = next
+	}
+}
+
 // ChangedSince tells whether a dossier may have changed after it was counted, at a time in Unix milliseconds. An event
 // is dated a moment before its commit.
 func ChangedSince(row store.Row, counted int64) bool {
