@@ -133,6 +133,8 @@ func (f *Finder) PickUp(ctx context.Context, dossierCode, code string) (peer.Fil
 		switch cause := directory.CodeOf(err); {
 		case err == nil || cause == directory.Conflict || IsDestroyed(err):
 			return info, r, err
+		case IsLost(err):
+			why = &ledger.FileLost{Op: "certified copy"}
 		case cause == directory.NotFound || cause == directory.Newer: // the latter is a node that signs no copies
 		case office == f.Code:
 			why = err
@@ -145,7 +147,12 @@ func (f *Finder) PickUp(ctx context.Context, dossierCode, code string) (peer.Fil
 }
 
 // IsDestroyed tells whether [Finder.PickUp] has failed because the copy was destroyed with its dossier.
-func IsDestroyed(err error) bool {
+func IsDestroyed(err error) bool { return failedIn(err, ledger.DestroyedDossierOp) }
+
+// IsLost tells whether it has failed because the codes are right, and the file is lost.
+func IsLost(err error) bool { return failedIn(err, ledger.LostFileOp) }
+
+func failedIn(err error, op string) bool {
 	e, ok := errors.AsType[*directory.Error](err)
-	return ok && e.Op == ledger.DestroyedDossierOp
+	return ok && e.Op == op
 }

@@ -76,6 +76,9 @@ func (h *copyPages) pickUp(c *site.Request) error {
 		defer body.Close()
 		return site.SendFile(c, digest.Of([]byte(code+secret)), info, body)
 	}
+	if reuse.IsLost(err) {
+		return err
+	}
 	if reuse.IsDestroyed(err) {
 		return refuse("", "ecopy.pickup_destroyed")
 	}
