@@ -100,8 +100,9 @@ func (g *Giver) giveIfClosed(ctx context.Context) error {
 	}
 	v, err := g.ordered()
 	f, _ := g.Directory.Office(g.Code)
-	if reopened(f, g.Today()) && (v.To != "" || v.After != "" || v.Listed) {
-		return dropOrder(ctx, g.Store)
+	// An old edition may have told of a closing that was cancelled.
+	if listed := v.After != "" || v.Listed; listed && !g.HasClosed() || v.To != "" && reopened(f, g.Today()) {
+		return dropOrder(ctx, g.Store, reopened(f, g.Today()))
 	}
 	if err != nil || !g.HasClosed() {
 		return err
@@ -158,8 +159,8 @@ func (g *Giver) giveList(
 			return err
 		})
 		for _, r := range rows {
-			if b == ledger.BucketWait && r.Code != "" && r.Due == 0 {
-				continue // on its way to the office in charge: the receipt that sets its date comes here
+			if g.isOnItsWay(r) {
+				continue // the receipt that sets its date comes here
 			}
 			if full, errNow := g.isFull(b); full || errNow != nil {
 				return true, errors.Join(fault, err, errNow)
@@ -174,6 +175,16 @@ func (g *Giver) giveList(
 		}
 	}
 	return true, fault
+}
+
+// isOnItsWay tells whether a dossier has not reached the office in charge. A row also lacks its due date while the
+// clock stands.
+func (g *Giver) isOnItsWay(r store.Row) bool {
+	if ledger.Bucket(r.Bucket) != ledger.BucketWait || r.Code == "" || r.Due != 0 {
+		return false
+	}
+	_, s, err := g.Ledger.ChainHere(r.Chain)
+	return err == nil && s.OnItsWay()
 }
 
 // isFull tells whether as much of a list is under way as may be.

@@ -154,15 +154,18 @@ func closingToken(here *premises.Premises, office directory.OfficeCode, kind, na
 	return ledger.ActToken(kind, name)
 }
 
-// dropOrder ends the hand-over of an office that is open again. Should it close later, that needs an order of its own,
-// and what has ended until then is listed too. The counts stay: receipts may still come.
-func dropOrder(ctx context.Context, s *store.Store) error {
+// dropOrder ends the hand-over of an office that is open. Should it close later, what has ended until then is listed
+// too. After an undo, that needs an order of its own. The counts stay: receipts may still come.
+func dropOrder(ctx context.Context, s *store.Store, undone bool) error {
 	return s.Update(ctx, func(t *store.Tx) error {
 		v, _, err := readOrder(t)
 		if err != nil {
 			return err
 		}
-		v.To, v.After, v.Listed = "", "", false
+		v.After, v.Listed = "", false
+		if undone {
+			v.To = ""
+		}
 		return putOrder(t, v)
 	})
 }
