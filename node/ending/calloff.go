@@ -41,7 +41,7 @@ func (en *Endings) step(ctx context.Context, chain digest.Digest) (done bool, er
 		return true, err
 	}
 	for _, c := range dossier.ToCallOff(h.State) {
-		err = errors.Join(err, en.tell(ctx, h.State, c))
+		err = errors.Join(err, en.tell(ctx, h, c))
 	}
 	if _, away := h.State.Open(); err != nil || away || !h.State.Stopping.Waits() {
 		return !h.State.Stopping.Waits(), err
@@ -59,14 +59,15 @@ func (en *Endings) step(ctx context.Context, chain digest.Digest) (done bool, er
 }
 
 // tell calls a part off, once.
-func (en *Endings) tell(ctx context.Context, s dossier.State, part dossier.Child) error {
+func (en *Endings) tell(ctx context.Context, h ledger.Held, part dossier.Child) error {
+	s := h.State
 	m := CallOff{Parent: s.Chain, Child: part.ID, Cause: s.Stopping.Cause, Reason: s.Stopping.Reason}
 	if s.Ended() {
 		m.Cause, m.Reason = s.Cause, s.Reason
 	}
 	token := ledger.ActToken("call-off", part.ID.String())
 	_, err := en.Ledger.OnlyOnce(token, func() (string, error) {
-		c, err := en.send(ctx, part.To, m)
+		c, err := en.send(ctx, en.Routes.AddresseeOfPart(part.To, h.Root), m)
 		if err != nil {
 			return "", err
 		}

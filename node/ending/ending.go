@@ -2,6 +2,7 @@ package ending
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -51,6 +52,7 @@ func (en *Endings) Reopen(
 			if err != nil {
 				return e, err
 			}
+			known := tree.Recalled
 			tree.Recalled = nil // the chains must show each recall before the step is done again
 			// The notice of a rejection grants nothing, so it need not be recalled first.
 			notices := noticesOf(b.State)
@@ -62,13 +64,28 @@ func (en *Endings) Reopen(
 				return slices.ContainsFunc(notices, func(n dossier.Issue) bool { return n.Ref == is.Ref })
 			})
 			if e, err = dossier.Reopen(b.State, b.Plan, by, in, tree.Kids, issues); err != nil || from == "" {
-				return e, err
+				return e, explainLostRecall(err, known, issues)
 			}
 			if err := en.recallNotices(ctx, b, by, in.Reason); err != nil {
 				return e, err
 			}
 			return dossier.Reopen(b.State, b.Plan, by, in, tree.Kids, issues)
 		})
+}
+
+// explainLostRecall words the refusal for a result that the desk shows as recalled, while its chain lacks the recall.
+func explainLostRecall(err error, known ledger.Recalled, issues []dossier.Issue) error {
+	lost := func(is dossier.Issue) bool { return is.Amended.IsZero() && !known[is.Ref].IsZero() }
+	rule, refused := errors.AsType[*dossier.Rule](err)
+	if !refused || rule.Code != dossier.RuleResultHolds || !slices.ContainsFunc(issues, lost) {
+		return err
+	}
+	return &dossier.Rule{Code: rule.Code, Message: directory.Text{
+		VI: "Việc thu hồi kết quả chưa có trong hồ sơ: đang trên đường đến, hoặc đã mất khi mất dữ liệu. " +
+			"Nếu đã mất, cơ quan đã cấp cần thu hồi lại trước khi mở lại hồ sơ.",
+		EN: "The recall is not in the dossier: it is on its way, or was lost with a disk. " +
+			"If it was lost, the office that gave the result must recall it again before the dossier is reopened.",
+	}}
 }
 
 // noticesOf are the results that hold of the step at which a chain was rejected.

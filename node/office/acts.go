@@ -170,7 +170,8 @@ func (ac *Acts) followChild(
 	if err := ac.Post.followRequest(ctx, c, next, chain); err != nil {
 		return err
 	}
-	news, to := h.Plan.HasNews(h.State, next, chain[len(chain)-1].Event.Kind), ac.Routes.Addressee(asker.Answers())
+	news := h.Plan.HasNews(h.State, next, chain[len(chain)-1].Event.Kind)
+	to := ac.Routes.AddresseeOf(asker, root)
 	h.State, h.Chain = next, chain
 	switch {
 	case !news:

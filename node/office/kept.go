@@ -78,7 +78,7 @@ func (ar *Arrivals) takeKept(_ context.Context, from string, m keptChain) (c led
 		return c, err
 	}
 	if h.State.Keeper == "" || !ar.Routes.MayHold(from, h.State.Keeper, h.Root.Code) {
-		return c, content.Refuse("the chain was not handed to that office", nil)
+		return c, ar.Ledger.RefuseUnasked("the chain was not handed to that office")
 	}
 	below, _, err := ar.Ledger.VerifyBelow(s, m.Below)
 	if err != nil {

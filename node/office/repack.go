@@ -101,7 +101,7 @@ func (ps *Post) nowTo(ctx context.Context, w store.Waiting) string {
 	if err != nil { // a third portal has no copy of the dossier
 		return ps.Routes.Addressee(string(w.To))
 	}
-	return ps.answersNow(ctx, h.Root)
+	return ps.answersNow(ctx, h.Root, h.Root)
 }
 
 // stranded tells whether a parcel cannot arrive as it is, and might if it were packed anew: under our keys of now,
@@ -145,7 +145,7 @@ func (ps *Post) packAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing,
 		if err != nil {
 			return ledger.Outgoing{}, err
 		}
-		return ps.reportParcel(ctx, h, ps.answersNow(ctx, asker))
+		return ps.reportParcel(ctx, h, ps.answersNow(ctx, asker, h.Root))
 	case content.KindStatus.String():
 		outs, err := ps.StatusParcel(ctx, h.State, h.Plan, h.Chain)
 		if err == nil && len(outs) == 0 {
@@ -214,15 +214,15 @@ func (ps *Post) submissionAnew(ctx context.Context, w store.Waiting) (ledger.Out
 
 // answersNow is whom to report to about a dossier. Where several have taken over from an office whose machine is no
 // more, the directory knows which of them has it.
-func (ps *Post) answersNow(ctx context.Context, root dossier.State) string {
-	was := root.Answers()
-	to := ps.Routes.Addressee(was)
+func (ps *Post) answersNow(ctx context.Context, asker, root dossier.State) string {
+	was := asker.Answers()
+	to := ps.Routes.AddresseeOf(asker, root)
 	if to != was || !ps.Routes.IsGone(was) {
 		return to
 	}
 	var tr directory.Track
 	err := ps.Reach.Consult(ctx, func(ctx context.Context) (err error) {
-		tr, err = ps.Finder.Lookup(ctx, root.Code)
+		tr, err = ps.Finder.Lookup(ctx, asker.Code)
 		return err
 	})
 	if f, _ := ps.Directory.Office(directory.OfficeCode(was)); err == nil && ps.Routes.TookOver(f, tr.Root) {
@@ -258,6 +258,11 @@ func (ps *Post) SendAnew(ctx context.Context, to string, parcels []digest.Digest
 }
 
 func (ps *Post) sendOneAnew(ctx context.Context, w store.Waiting) error {
+	if w.Kind == content.KindStatus.String() {
+		if h, err := ps.Ledger.Load("send again", w.About); err == nil && h.State.Answers() != string(ps.Code) {
+			return nil // a portal takes a status only from the office that has the dossier
+		}
+	}
 	token := ledger.ActToken("anew", w.ID.String())
 	_, err := ps.Ledger.OnlyOnce(token, func() (string, error) {
 		out, err := ps.packAnew(ctx, w)

@@ -36,7 +36,7 @@ func (ps *Post) resend(ctx context.Context, chain digest.Digest) error {
 	if err != nil {
 		return err
 	}
-	to := ps.answersNow(ctx, asker)
+	to := ps.answersNow(ctx, asker, h.Root)
 	return ps.sendUnlessNoted(ctx, to, content.KindReport, chain, func() (ledger.Outgoing, error) {
 		return ps.reportParcel(ctx, h, to)
 	})

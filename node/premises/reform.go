@@ -1,6 +1,8 @@
 package premises
 
 import (
+	"cmp"
+
 	"motcua/directory"
 	"motcua/directory/reform"
 	"motcua/node/dossier"
@@ -19,6 +21,27 @@ func (r *Routes) Heirs() reform.Map {
 func (r *Routes) HeirFor(office string, s dossier.Submission, root string) string {
 	p, _ := r.Catalogue.Procedure(s.Procedure, s.ProcVersion)
 	return string(r.Heirs().Heir(directory.OfficeCode(office), matterOf(p, s, root)))
+}
+
+// AddresseeOf is [Routes.Addressee] for a chain of a dossier. After a split it is the successor that the plan gives
+// this chain.
+func (r *Routes) AddresseeOf(chain, root dossier.State) string {
+	office := chain.Answers()
+	switch {
+	case chain.IsChild:
+		return r.AddresseeOfPart(office, root)
+	case r.IsGone(office):
+		return r.HeirFor(office, root.Submission, "")
+	}
+	return office
+}
+
+// AddresseeOfPart is [Routes.AddresseeOf] for the part of a dossier that an office was asked for.
+func (r *Routes) AddresseeOfPart(office string, root dossier.State) string {
+	if !r.IsGone(office) {
+		return office
+	}
+	return r.HeirFor(office, root.Submission, cmp.Or(root.Submission.ForAnother(), root.Answers()))
 }
 
 func matterOf(p directory.Procedure, s dossier.Submission, root string) reform.Matter {

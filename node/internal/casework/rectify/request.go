@@ -64,7 +64,7 @@ func (cs *Corrections) Open(child digest.Digest) (r Request, err error) {
 // request sends a correction from a child chain to the root. One waits at a time, for the next would build on it.
 func (cs *Corrections) request(ctx context.Context, b *ledger.Batch, by dossier.Act, in dossier.Rectified) error {
 	r := Request{Root: b.Root.Chain, Child: b.State.Chain, At: by.At}
-	to := b.Root.Answers()
+	to := cs.Routes.AddresseeOf(b.Root, b.Root)
 	if cs.Asker.NeedsUpgrade(ctx, to) {
 		return refusal("upgrade", "older.asker")
 	}
@@ -120,7 +120,7 @@ func (cs *Corrections) Take(ctx context.Context, from string, r Request) (c ledg
 		return c, errors.New("the dossier has not been taken over here yet")
 	}
 	r.Declined, r.Askers = why.Message, nil
-	err = cs.Post.Send(ctx, &c, r.Correction.From.Office, DeclinedTopic, r)
+	err = cs.Post.Send(ctx, &c, cs.Routes.AddresseeOfPart(r.Correction.From.Office, h.State), DeclinedTopic, r)
 	return c, err
 }
 
