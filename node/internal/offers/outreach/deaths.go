@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/offers/eligibility"
@@ -32,8 +33,8 @@ type deaths struct {
 	feed, repairs uint64
 	dossiers      map[string][]digest.Digest // by identity number; nil until it is built
 
-	lists  []digest.Digest // zero for one that could not be read
-	listed map[string]bool // by identity number
+	lists  []digest.Digest           // zero for one that could not be read
+	listed map[string]directory.Date // the day of the list, by identity number
 }
 
 // maxFollowed bounds the entries of the feed that are read. Beyond it the index is built again.
@@ -64,7 +65,7 @@ func (s *Service) warnOfDeaths(ctx context.Context, subject warning.Subject) (fo
 			switch {
 			case recorded:
 				found = append(found, warning.New(Died, p.Name, p.Identity))
-			case noted || d.listed[p.Identity]:
+			case noted || d.listed[p.Identity] != "":
 				found = append(found, warning.New(DiedNoted, p.Name, p.Identity))
 			}
 		}
@@ -83,18 +84,18 @@ func (s *Service) isNotedDead(t *store.Tx, identity string) (bool, error) {
 	return false, err
 }
 
-// readLists reads the own list of residents and the inherited ones. The latest that names a person counts.
+// readLists reads the own list of residents and the inherited ones. The latest that names a person counts. Of the
+// lists of one day, any death counts.
 func (d *deaths) readLists(ctx context.Context, s *Service) error {
 	kept, err := s.allLists()
 	kept = slices.DeleteFunc(kept, func(l keptList) bool { return s.Today() > l.Until() })
-	slices.Reverse(kept) // so the own list is the latest of its day
 	slices.SortStableFunc(kept, func(a, b keptList) int { return cmp.Compare(a.Day, b.Day) })
 	isRead := func(l keptList, file digest.Digest) bool { return l.File.Blob == file }
 	if err != nil || slices.EqualFunc(kept, d.lists, isRead) {
 		return err
 	}
 	d.lists = make([]digest.Digest, len(kept))
-	d.listed = map[string]bool{}
+	d.listed = map[string]directory.Date{}
 	for i, l := range kept {
 		all, errRead := s.residentsOf(ctx, l.List)
 		if errRead != nil {
@@ -104,8 +105,8 @@ func (d *deaths) readLists(ctx context.Context, s *Service) error {
 		d.lists[i] = l.File.Blob
 		for _, r := range all {
 			if r.Dead() {
-				d.listed[r.Identity] = true
-			} else {
+				d.listed[r.Identity] = l.Day
+			} else if d.listed[r.Identity] < l.Day {
 				delete(d.listed, r.Identity)
 			}
 		}
