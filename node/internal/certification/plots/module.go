@@ -32,7 +32,7 @@ func tables() []lifecycle.Table {
 			Persons: lifecycle.Nobody,
 			Kept:    lifecycle.Permanent,
 			Merger:  lifecycle.NotNeeded,
-			Loss:    lifecycle.Rebuilt,
+			Loss:    lifecycle.Deposited(restorePointer), // the rest comes from other offices
 		},
 		{
 			Place:   lifecycle.Book(mentioned),

@@ -4,10 +4,26 @@ import (
 	"context"
 
 	"motcua/directory"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/reuse"
 	"motcua/node/store"
 )
+
+// depositStop leaves with the directory what a stop notice needs: its pointer, its end and the key of its tags. They
+// come back even if no other office has heard of them.
+func depositStop(t *store.Tx, p pointer) error {
+	about := p.name()
+	if p.End != nil {
+		about = p.End.Of
+	}
+	if _, isStop, err := stopped.Get(t, about); err != nil || !isStop && p.Key == nil {
+		return err
+	}
+	return lifecycle.Book(pointers).Deposit(t, p.name(), p.At, p)
+}
+
+func restorePointer(t *store.Tx, _ string, p pointer) error { return keep(t, p) }
 
 // regainOwn asks other offices for this office's pointers, once for a loss of data. A lookup cannot wait for the next
 // comparison: it would say that a plot has no stop notice.

@@ -146,5 +146,5 @@ func (r *Register) add(t *store.Tx, p pointer) error {
 		r.unannounced = append(r.unannounced, p.name())
 	}
 	r.news.Send()
-	return keep(t, p)
+	return cmp.Or(keep(t, p), depositStop(t, p))
 }
