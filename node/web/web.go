@@ -92,7 +92,7 @@ func mountFeatures(h *site.Host) error {
 	archive.Mount(h)
 	integration.Mount(h)
 	console.Mount(h)
-	selfcheck.Mount(h, staff)
+	selfcheck.Mount(h, staff, leaders)
 	golive.Mount(h, fees)
 	return staff.Acts.Check()
 }

@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/figures"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -27,6 +28,7 @@ type leadPages struct {
 	team    *team.Team
 	ratings *office.Ratings
 	rights  *people.Rights
+	slot    *site.Slot[desk.StaffSlot[Lead]]
 }
 
 // What is in progress or overdue today is counted by the lists, never by the statutory table.
@@ -92,7 +94,7 @@ func (h *leadPages) overview(c *site.Request, a directory.Account, in figures.Qu
 	out.Files.Items = append(out.Files.Items,
 		ui.PopItem{Label: c.Lang.T("lead.late_xlsx"), URL: leadURL(c, "/late", in, "xlsx", "all")})
 	err = cmp.Or(h.addMatters(c, a, &out), h.addGoals(c, a, in, sum, &out), h.addTime(c, a, in, sum.Pace, &out),
-		h.addLateness(c, a, in, &out), h.addLoads(c, a, &out))
+		h.addLateness(c, a, in, &out), h.addLoads(c, a, &out), h.slot.Fill(c, desk.StaffSlot[Lead]{Actor: a, Page: &out}))
 	if err != nil {
 		return err
 	}

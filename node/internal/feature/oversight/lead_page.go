@@ -10,6 +10,7 @@ type Lead struct {
 	Terms      Terms
 	Files      ui.Pop
 	InProgress ui.Link
+	Audit      ui.Count // the verdict of the last self-audit; it is shown if it is an alarm
 	Gauges     []ui.Gauge
 	Matters    []Matter  // the first few
 	More       []ui.Link // to all of them

@@ -19,6 +19,7 @@ import (
 type Feature struct {
 	Raised  *EscalationPages
 	Figures *site.Slot[FiguresSlot]
+	Lead    *site.Slot[desk.StaffSlot[Lead]]
 }
 
 // FiguresSlot is the page of the office's figures, with what it was asked for.
@@ -41,7 +42,8 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 		About: "about.raised", For: o.Figures.MaySee,
 	})
 	h.Menu.Attend(40, raised.counts)
-	mountLead(h, why)
+	onLead := new(site.Slot[desk.StaffSlot[Lead]])
+	mountLead(h, why, onLead)
 	onFigures := mountFigures(h, why, nation)
 	mountRatings(h)
 
@@ -63,14 +65,14 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 		}
 		return nil
 	})
-	return &Feature{raised, onFigures}
+	return &Feature{raised, onFigures, onLead}
 }
 
-func mountLead(h *site.Host, why *whyPages) {
+func mountLead(h *site.Host, why *whyPages, slot *site.Slot[desk.StaffSlot[Lead]]) {
 	o := h.Office
 	p := &leadPages{
 		why: why, raised: why.raised, figures: &o.Figures, team: &o.Team, ledger: &o.Ledger, lists: &o.Lists,
-		ratings: &o.Ratings, rights: &o.Rights,
+		ratings: &o.Ratings, rights: &o.Rights, slot: slot,
 	}
 	h.Desk("GET /desk/lead", p.inPeriod(p.overview))
 	h.Desk("GET /desk/lead/decide", p.inPeriod(p.decide))

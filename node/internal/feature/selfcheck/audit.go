@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"motcua/directory"
-	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/records/dossieraudit"
 	"motcua/node/internal/records/selfaudit"
 	"motcua/node/internal/site"
@@ -26,13 +25,13 @@ func (p *auditPages) requireLeader(a directory.Account) error {
 	return nil
 }
 
-func (p *auditPages) addLine(c *site.Request, s desk.StaffSlot[desk.Today]) error {
-	if !p.rights.Leads(s.Actor) {
+func (p *auditPages) addLine(c *site.Request, a directory.Account, line *ui.Count) error {
+	if !p.rights.Leads(a) {
 		return nil
 	}
 	last, err := p.auditor.Summary()
 	if last.At != 0 {
-		s.Page.Audit = ui.Count{Label: last.Verdict(c.Lang), URL: c.Base() + path, Alarm: !last.Agrees()}
+		*line = ui.Count{Label: last.Verdict(c.Lang), URL: c.Base() + path, Alarm: !last.Agrees()}
 	}
 	return err
 }

@@ -3,14 +3,15 @@ package selfcheck
 
 import (
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/oversight"
 	"motcua/node/internal/records/dossieraudit"
 	"motcua/node/internal/site"
 )
 
 const path = "/desk/audit"
 
-// Mount mounts the page, and its line on the first page.
-func Mount(h *site.Host, atDesk *desk.Feature) {
+// Mount mounts the page, and its line on the first pages.
+func Mount(h *site.Host, atDesk *desk.Feature, leaders *oversight.Feature) {
 	o := h.Office
 	p := &auditPages{
 		auditor:  o.SelfAudit(),
@@ -25,5 +26,10 @@ func Mount(h *site.Host, atDesk *desk.Feature) {
 		Group: site.MenuLead, Rank: 65, Label: "selfcheck.title", Path: path, Icon: "check",
 		About: "selfcheck.about", For: o.Rights.Leads,
 	})
-	atDesk.Slots.Today.Add(p.addLine)
+	atDesk.Slots.Today.Add(func(c *site.Request, s desk.StaffSlot[desk.Today]) error {
+		return p.addLine(c, s.Actor, &s.Page.Audit)
+	})
+	leaders.Lead.Add(func(c *site.Request, s desk.StaffSlot[oversight.Lead]) error {
+		return p.addLine(c, s.Actor, &s.Page.Audit)
+	})
 }
