@@ -47,7 +47,7 @@ func (b *Books) entryTable() lifecycle.Table {
 			VI: "Họ tên, số định danh của các bên và nội dung chứng thực",
 			EN: "The names and identity numbers of the parties, and what was certified",
 		}, b.entrySearch()),
-		Kept:   lifecycle.Scheduled(retention.Certification, b.Aged()),
+		Kept:   lifecycle.Scheduled(retention.Certification, b.Aged()).Holding(lifecycle.Unpaid, refundHold),
 		Merger: lifecycle.ReadOnly.WithUnsettled(unsigned).OnArrival(b.entryArrived),
 		Loss:   lifecycle.Deposited(b.restoreStrike).AndLost(lossAdvice()),
 	}

@@ -6,6 +6,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/till"
@@ -101,6 +102,18 @@ func BalanceOf(bill dossier.Bill, entries []certbook.Entry) Balance {
 		return Balance{bill, bill.Total()}
 	}
 	return Balance{bill, min(bill.Total(), feesOf(entries))}
+}
+
+// refundHold keeps a dossier while the fee of a struck entry is to be refunded: a refund is an event of the dossier.
+func refundHold(t *store.Tx) (lifecycle.Held, error) {
+	return func(r store.Row) (bool, error) {
+		entries, err := EntriesOf(t, r.Chain)
+		if err != nil || len(unreplaced(entries)) == 0 {
+			return false, err
+		}
+		_, s, err := ledger.ReadChain(t, r.Chain)
+		return BalanceOf(s.Bill, entries).Difference() < 0, err
+	}, nil
 }
 
 func balanceAfter(bill dossier.Bill, earlier, entries []certbook.Entry) Balance {

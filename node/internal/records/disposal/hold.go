@@ -24,7 +24,6 @@ type Reason string
 const (
 	Ordered  Reason = "ordered"  // an [Order] is in force, here or at another office
 	Disputed Reason = "disputed" // an open complaint names the dossier, here or at another office
-	Unpaid   Reason = "unpaid"   // a fee is owed, too much was paid, or an open credit names it
 	Open     Reason = "open"     // it was opened again, or something is still to be done with it
 	NotDue   Reason = "not_due"  // its class or its last act has changed, and its term is not over
 	Gone     Reason = "gone"     // it was handed over, or destroyed by another list
@@ -33,6 +32,7 @@ const (
 	// Unanswered records stay on their list until an office that had a part in them tells its holds.
 	Unanswered Reason = "unanswered"
 	CashOpen          = Reason(lifecycle.CashOpen)
+	Unpaid            = Reason(lifecycle.Unpaid)
 )
 
 // judge says what keeps records, by what one transaction has read.

@@ -34,8 +34,11 @@ type Held func(store.Row) (bool, error)
 // HoldReason says why a table holds a dossier. It is stored, and its words are records.reason.REASON.
 type HoldReason string
 
-// CashOpen holds a dossier whose cash is not closed.
-const CashOpen HoldReason = "cash_open"
+// The reasons.
+const (
+	CashOpen HoldReason = "cash_open" // its cash is not closed
+	Unpaid   HoldReason = "unpaid"    // a fee is owed, too much was paid, or an open credit names it
+)
 
 // Holding adds a [Hold] to a retention.
 func (r Retention) Holding(why HoldReason, read func(*store.Tx) (Held, error)) Retention {
