@@ -216,6 +216,7 @@ func caches() []lifecycle.Table {
 		lifecycle.DossierCache(lifecycle.Book(unanswered), lifecycle.AnyDossier(lifecycle.ByName)),
 		lifecycle.Cache(store.CorePlace("upkeep"), store.SettingPlace(figuresName)),
 		lifecycle.Cache(store.SettingPlace(RestoredName), store.SettingPlace(copiedName)),
+		gapTable(),
 		lifecycle.Cache(store.BookPlace("update/served")), // package server writes it before the office opens
 	}
 }

@@ -106,7 +106,7 @@ func (n numbering) skipTo(t *store.Tx, last uint32, at int64, by string) error {
 		return nil
 	}
 	g := Gap{First: ereceipt.Ref{Series: n.series, Number: n.Last + 1}, Last: last, At: at, By: by}
-	return gaps.Put(t, g.First.String(), g)
+	return errors.Join(gaps.Put(t, g.First.String(), g), ledger.NoteGap(t, n.series))
 }
 
 // SetIssuer sets up electronic receipts, as an admin. Used is the last number that was given in this year's series,

@@ -33,7 +33,7 @@ func skipLostNumbers(t *store.Tx, series string, day directory.Date) error {
 	}
 	last, errLast := t.LastNumber(series, string(day))
 	gap, err := serial.Gap(t, began, loss)
-	if err = errors.Join(errLast, err); err != nil {
+	if err = errors.Join(errLast, err, ledger.NoteGap(t, series+"/"+string(day))); err != nil {
 		return err
 	}
 	return errors.Join(t.RaiseNumber(series, string(day), last+gap), t.RaiseNumber(lossCounter, string(day), second))

@@ -56,6 +56,14 @@ func (b Book[T]) losses(t *store.Tx) (losses, error) {
 	return l, errors.Join(errOwn, err)
 }
 
+func (b Book[T]) putLosses(t *store.Tx, l losses) error {
+	stored, _, err := b.lossTable().Get(t, "")
+	if err == nil && stored.Loss != l.Loss {
+		err = ledger.NoteGap(t, string(b))
+	}
+	return errors.Join(err, b.lossTable().Put(t, "", l))
+}
+
 // NoteInterruption notes that numbers may have been given outside the book since it was last written. Its series go on
 // as after a loss. A book that was never written stays so.
 func (b Book[T]) NoteInterruption(t *store.Tx, now time.Time) error {
@@ -69,7 +77,7 @@ func (b Book[T]) NoteInterruption(t *store.Tx, now time.Time) error {
 	if l, err = l.after(t, now.UnixMilli()); err != nil {
 		return err
 	}
-	return b.lossTable().Put(t, "", l)
+	return b.putLosses(t, l)
 }
 
 // Begun tells whether [Book.Begin] was called on these data.

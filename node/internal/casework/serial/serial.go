@@ -98,7 +98,7 @@ func (b Book[T]) standing(t *store.Tx, s Series) (count, losses, error) {
 
 func (b Book[T]) write(t *store.Tx, s Series, c count, l losses, at int64) error {
 	l.At = max(l.At, at)
-	return errors.Join(b.counts().Put(t, s.name(), c), b.lossTable().Put(t, "", l))
+	return errors.Join(b.counts().Put(t, s.name(), c), b.putLosses(t, l))
 }
 
 // Find returns the entry of a number or, for 0, of a label.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -242,16 +241,6 @@ func partOf(d Due, c retention.Class) Part {
 		Group: d.Group, Title: c.Name, Years: c.Years, Days: c.Days, Basis: c.Basis, Unconfirmed: c.Unconfirmed != "",
 		Listed: d.Free,
 	}
-}
-
-func (s *Service) nextNumber() (number string, err error) {
-	prefix := "HTL-" + strings.ReplaceAll(string(s.Today()), "-", "")[2:] + "-"
-	err = s.Store.View(func(t *store.Tx) error {
-		today, err := lists.List(t, prefix, math.MaxInt)
-		number = fmt.Sprintf("%s%02d", prefix, len(today)+1)
-		return err
-	})
-	return number, err
 }
 
 // changeList commits a change of an open list.
