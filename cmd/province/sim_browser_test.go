@@ -116,6 +116,9 @@ func (b *browser) request(method, address string, body []byte, header ...string)
 	if b.status == http.StatusInternalServerError {
 		b.t.fail("%s %s: %v", method, address, b)
 	}
+	if method == http.MethodPost { // some rows last only until the next click
+		b.t.fatal(b.t.reach.noteTables(b.t.node(b.office)))
+	}
 	return b
 }
 

@@ -98,6 +98,9 @@ func (c *casePage) fillAction(name string, f htmlpage.Form) {
 	case "draft":
 		f.Action += "?propose"
 		d.templated = hasTemplate(f)
+		if c.wayward && f.Values.Has("number") && t.dice%3 == 0 {
+			typed = append(typed, "number", fmt.Sprintf("%d/KL-UBND", 1+t.dice%9))
+		}
 	case "decide", "correct":
 		if name == "correct" && d.templated && c.chain.Outcome == "approved" && len(c.chain.Results) == 1 &&
 			!hasTemplate(f) {

@@ -75,7 +75,7 @@ func (t *turn) checkOtherOffices(d *toldDossier, root chainView) {
 		t.fail("%s does not know that %s has returned %s: %v", root.at, at.office, root.Code, root.History)
 	}
 	checked := map[string]bool{root.ID: true}
-	for _, a := range d.actions {
+	for _, a := range slices.Backward(d.actions) { // a part may have been handed over
 		if checked[a.chain] || t.mayBeLost(a.told) || t.successors[a.office] != "" || d.doomed {
 			continue
 		}

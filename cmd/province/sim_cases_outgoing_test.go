@@ -47,19 +47,25 @@ func (t *turn) readSeries(s outgoingSeries) []outgoingLine {
 	return series.Documents
 }
 
-// noteOutgoing notes the numbers that an office has just given. No earlier document may bear one of them.
+// noteOutgoing notes the numbers that an office has just given. No earlier document may bear one of them, but for
+// the one that is corrected.
 func (t *turn) noteOutgoing(code directory.OfficeCode) {
 	for _, kind := range outgoingKinds {
 		s := outgoingSeries{code, kind, today().Time().Year()}
-		for _, line := range t.readSeries(s) {
+		lines := t.readSeries(s)
+		for _, line := range lines {
 			i := slices.IndexFunc(t.cases.outgoing, func(x toldDocument) bool {
 				return x.outgoingSeries == s && x.Number == line.Number
 			})
 			if i < 0 {
 				t.cases.outgoing = append(t.cases.outgoing, toldDocument{t.toldAt(code), s, line})
 				t.say("no. %s", line.Number)
-			} else if earlier := t.cases.outgoing[i]; earlier.outgoingLine != line {
-				t.fail("%s has given one number to %v and to %v", code, earlier.outgoingLine, line)
+				continue
+			}
+			earlier := t.cases.outgoing[i].outgoingLine
+			corrects := line.Dossier != "" && line.Dossier == earlier.Dossier && slices.Contains(lines, earlier)
+			if earlier != line && !corrects {
+				t.fail("%s has given one number to %v and to %v", code, earlier, line)
 			}
 		}
 	}

@@ -154,6 +154,12 @@ func (t *turn) endWaiting(d *toldDossier) {
 		time.Sleep(time.Second) // for the office in charge to agree
 		return
 	}
+	if slices.ContainsFunc(t.notes, func(note string) bool { return strings.Contains(note, "cần thu hồi lại") }) {
+		for _, v := range t.chainsOf(root) { // the page has asked to repeat a lost recall
+			t.try(func() { t.openCase(d, v, head).do("recall") })
+		}
+		t.notes = nil
+	}
 	t.runJobs()
 	time.Sleep(10 * time.Second)
 }

@@ -91,6 +91,19 @@ func (s *simulation) mayLackDossier(office string) bool {
 	})
 }
 
+// checkDamage lets only those offices lack files that have or have had a dossier whose actions may have been lost.
+func (t *turn) checkDamage() {
+	var excused []directory.OfficeCode
+	for _, d := range t.dossiers {
+		for _, a := range d.actions {
+			if t.mayBeLost(a.told) {
+				excused = append(excused, a.office, d.keeper)
+			}
+		}
+	}
+	t.nothingIsDamaged(excused...)
+}
+
 // checkCensus compares the stores of all machines. It leaves the directory off.
 func (t *turn) checkCensus() {
 	c := t.census()

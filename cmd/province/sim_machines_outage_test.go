@@ -40,6 +40,9 @@ func (t *turn) cutOffice() {
 	eachWay(t.net.Part)
 	t.beginOutage(code, what, oneOf(t, 1, 1, 3, 400), func(*turn) { eachWay(t.net.Meet) })
 	t.checkCounter(code)
+	if t.oneIn(3) && t.hasCounter(code) {
+		t.serveAccountsOffline(code)
+	}
 }
 
 // carryDrive takes the waiting transfers of an office to all others. Each reads the drive twice.

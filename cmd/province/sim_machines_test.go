@@ -44,7 +44,7 @@ func machinesTheme() theme {
 		laws: []law{
 			{name: "no machine stops by itself", check: (*turn).checkMachinesRun},
 			{name: "the province comes to rest", atRest: true, check: (*turn).awaitRest},
-			{name: "nothing is damaged", atRest: true, check: func(t *turn) { t.nothingIsDamaged() }},
+			{name: "nothing is damaged", atRest: true, check: (*turn).checkDamage},
 			{name: "the census", atRest: true, check: (*turn).checkCensus},
 		},
 		morning:  (*turn).tendMachines,

@@ -10,6 +10,7 @@ import (
 
 	"motcua/cmd/internal/htmlpage"
 	"motcua/directory"
+	"motcua/node/dossier"
 )
 
 const bookDay = "02/01/2006" // how the pages write a day
@@ -175,6 +176,9 @@ func (t *turn) payByBank() {
 	f := b.link("/pay").form("/pay")
 	if !f.Values.Has("payer") {
 		t.pass("%s writes its receipts by hand", b.office)
+	}
+	if t.lookUp(d).Status == dossier.StatusStopped {
+		t.pass("nobody is asked to pay for a stopped dossier")
 	}
 	amount := amountIn(f.Values.Get("amount"))
 	if slices.ContainsFunc(before, func(l billLine) bool { return l.sum == amount && l.means != "tiền mặt" }) {

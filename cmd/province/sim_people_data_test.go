@@ -101,21 +101,30 @@ func (b *browser) checkData(who *person) {
 }
 
 // openAccount registers a newcomer, also offline.
-func (t *turn) openAccount() {
+func (t *turn) openAccount(office directory.OfficeCode) {
 	digits := fmt.Sprintf("%06d", t.dice%1e6)
-	b := t.guest(t.someCommune()).get("/register")
+	b := t.guest(office).get("/register")
 	b.fill("/register", "name", "Lê Thị Yến", "identity", "056191"+digits, "phone", "0906"+digits,
 		"login", "yen"+digits, "password", password).ok()
 	b.get("/account").shows("yen" + digits)
 }
 
 // proveIdentity shows the card at a desk, which adds the dossiers of all counters to the account.
-func (t *turn) proveIdentity() {
-	who, office := t.somebody(), t.someCommune()
+func (t *turn) proveIdentity(who *person, office directory.OfficeCode) {
 	t.portal(office, who).get("/account").ok()
 	b := t.desk(office, clerk).get("/desk/counter/account")
 	b.fill(b.url.Path, "identity", who.Identity, "account", who.Login, "seen", "true").seconded()
 	t.say("%s at %s", who.Name, office)
+}
+
+// serveAccountsOffline has people register, and show their cards, at an office that is cut off.
+func (t *turn) serveAccountsOffline(office directory.OfficeCode) {
+	t.try(func() { t.openAccount(office) })
+	for _, who := range t.persons {
+		if !who.dead && !who.closed && t.try(func() { t.proveIdentity(who, office) }) {
+			return
+		}
+	}
 }
 
 // moveDraft begins an application at one portal, and continues it at another.

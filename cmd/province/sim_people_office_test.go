@@ -56,28 +56,19 @@ func (t *turn) takeTicket() {
 	t.desk(office, clerk).get("/desk/hall").fill("/hall", "act", "next").ok()
 }
 
-// administer does a rare task of the head, or of province IT.
+// administer does the rare tasks of the head, and one of province IT.
 func (t *turn) administer() {
 	office := t.someCommune()
 	b := t.desk(office, head)
-	switch t.IntN(6) {
-	case 0:
-		b.get("/desk/registers/phone").fill("/phone", "phone", "02583800000")
-	case 1:
-		b.get("/desk/registers/book").fill("/book", "to", text.VI.Day(today()))
-	case 2:
-		b.get("/desk/tools").fill("/tools", "name", t.uniqueNote(), "addresses", "https://tool.invalid/", "for", "staff")
-	case 3:
-		b.get("/search?q=khinh+khi+cau")
-	case 4:
-		query := breach.Query{Account: clerk.at(office).Login, From: today(), To: today(), By: "Thanh tra"}
-		if _, err := t.ask(string(office), http.MethodPost, "/breach", query); err != nil {
-			t.pass("%v", err)
-		}
-	case 5:
-		if _, err := t.ask(string(office), http.MethodPost, "/drill", struct{}{}); err != nil {
-			t.pass("%v", err)
-		}
+	b.get("/desk/registers/phone").fill("/phone", "phone", "02583800000").ok()
+	b.get("/desk/registers/book").fill("/book", "to", text.VI.Day(today()))
+	b.get("/desk/tools").fill("/tools", "name", t.uniqueNote(), "addresses", "https://tool.invalid/", "for", "staff").ok()
+	b.get("/search?q=khinh+khi+cau").ok()
+	task, body := "/drill", any(struct{}{})
+	if t.oneIn(2) {
+		task, body = "/breach", breach.Query{Account: clerk.at(office).Login, From: today(), To: today(), By: "Thanh tra"}
 	}
-	t.say("%s", b.ok().url.Path)
+	if _, err := t.ask(string(office), http.MethodPost, task, body); err != nil {
+		t.pass("%v", err)
+	}
 }

@@ -22,6 +22,7 @@ func (f *failure) Error() string { return f.of + ": " + f.what }
 type outcome struct {
 	played  script // up to the failure
 	failure *failure
+	dump    string // of the offices, at a failure
 }
 
 // play founds a province, plays a story in it, mends everything, and checks all laws.
@@ -29,8 +30,13 @@ func play(t *testing.T, story script, r *reach) (o outcome) {
 	watch := time.AfterFunc(2*realTime, func() { hang(fmt.Sprintf("%s does not end:\n%s", t.Name(), story)) })
 	defer watch.Stop()
 	inWorld(t, firstDay, func(w *world) {
-		defer catch(&o.failure)
 		s := newSimulation(w)
+		defer func() {
+			if o.failure != nil {
+				o.dump = s.dump()
+			}
+		}()
+		defer catch(&o.failure)
 		s.reach = r
 		s.must("founding", (*turn).foundProvince)
 		for _, st := range story {

@@ -26,6 +26,7 @@ type reach struct {
 	officeYears            float64
 	declared               map[string]bool // such as "action accepted" and "table till/receipts"
 	reached                map[string]bool // those, and such as "move certify"
+	occupied               map[string]bool // the places of those tables
 	pairs                  map[pair]bool
 }
 
@@ -33,7 +34,9 @@ type reach struct {
 type pair struct{ action, upheaval string }
 
 func newReach() *reach {
-	return &reach{declared: map[string]bool{}, reached: map[string]bool{}, pairs: map[pair]bool{}}
+	return &reach{
+		declared: map[string]bool{}, reached: map[string]bool{}, occupied: map[string]bool{}, pairs: map[pair]bool{},
+	}
 }
 
 // noteMove counts a move that did not pass. Earlier are those of the same story.
@@ -55,18 +58,31 @@ func isUpheaval(name string) bool {
 	return slices.ContainsFunc(upheavals, func(m move) bool { return m.name == name })
 }
 
-// noteTables counts the tables of an office that have rows.
-func (r *reach) noteTables(o *office.Office) error {
+func (r *reach) noteDeclared(o *office.Office) {
 	for _, table := range o.LifeCycles.All() {
 		r.declared["table "+table.Place.Name()] = true
+	}
+	for e := range act.All() {
+		r.declared["action "+e.Event] = true
+	}
+}
+
+// noteTables counts the tables of an office that have rows.
+func (r *reach) noteTables(o *office.Office) error {
+	if len(r.declared) == 0 {
+		r.noteDeclared(o)
 	}
 	return o.Store.View(func(t *store.Tx) error {
 		places, err := store.Occupied(t)
 		for _, place := range places {
+			if r.occupied[place.String()] {
+				continue
+			}
 			table, ok := o.LifeCycles.Find(place)
 			if !ok {
 				return fmt.Errorf("%s has rows in %v, which nobody declares", o.Code, place)
 			}
+			r.occupied[place.String()] = true
 			r.reached["table "+table.Place.Name()] = true
 		}
 		return err
@@ -75,9 +91,6 @@ func (r *reach) noteTables(o *office.Office) error {
 
 // noteActions counts the actions in the dossiers of an office.
 func (r *reach) noteActions(o *office.Office) error {
-	for e := range act.All() {
-		r.declared["action "+e.Event] = true
-	}
 	return o.Store.View(func(t *store.Tx) error {
 		rows, _, err := t.Rows().Newest("", math.MaxInt32)
 		for _, row := range rows {

@@ -135,6 +135,9 @@ func (t *turn) readList(l *toldList, state string) []*toldDossier {
 }
 
 func (t *turn) callOffList() {
+	if !slices.ContainsFunc(t.reforms.lists, (*toldList).waits) && t.oneIn(2) {
+		t.approveList()
+	}
 	l := pick(t, t.reforms.lists, (*toldList).waits)
 	t.desk(l.office, deputy).get(l.page+"/call-off").fill("/call-off", "reason", "Còn cần tra cứu").ok()
 	l.ended = true
@@ -188,7 +191,7 @@ func (t *turn) checkDestroyed() {
 			if holds.says(d.name()) && len(holds.links("/lift")) > 0 {
 				continue // an office keeps its copy while it has a hold of its own
 			}
-			if exported[d.code] != "" {
+			if d.code != "" && exported[d.code] != "" {
 				t.fail("%s exports %s", code, d.code)
 			}
 			t.checkNoTrace(code, d)

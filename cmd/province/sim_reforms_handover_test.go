@@ -53,9 +53,7 @@ func (t *turn) finishHandOvers() {
 func (t *turn) allHandedOver() error {
 	var errs []error
 	for _, code := range t.running() {
-		if status := t.nodeStatus(code); status.Waiting > 0 {
-			errs = append(errs, fmt.Errorf("%s has not sent %+v", code, status.Unsent))
-		}
+		errs = append(errs, t.hasDelivered(code))
 		if !t.isClosed(code) {
 			continue
 		}

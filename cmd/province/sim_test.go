@@ -115,4 +115,7 @@ func playOrFail(t *testing.T, s script, r *reach) {
 	short := shorten(o, replays, func(s script) outcome { return play(t, s, newReach()) })
 	t.Errorf("%v\n\nThe story, in %d of %d steps. Save it in testdata/stories to make it a test.\n\n%s",
 		short.failure, len(short.played), len(o.played), short.played)
+	if testing.Verbose() {
+		t.Logf("\n%s", short.dump)
+	}
 }

@@ -22,16 +22,18 @@ func (w *world) nodeStatus(code directory.OfficeCode) node.Status {
 }
 
 // nothingIsDamaged has every office read its data through. Whatever else has happened to it, that raises no alarm.
-func (w *world) nothingIsDamaged() {
+// Some offices may lack files: a portal gives a lost dossier back, but has not all of its files.
+func (w *world) nothingIsDamaged(mayLackFiles ...directory.OfficeCode) {
 	w.t.Helper()
 	begun := time.Now().Truncate(time.Second)
 	for _, code := range w.running() {
 		admin[any](w, string(code), "/check", nil)
 	}
-	found := func(g damage.Group) bool {
-		return g.State == damage.Open && g.Kind != damage.OldCopy && g.Kind != damage.Code
-	}
 	for _, code := range w.running() {
+		found := func(g damage.Group) bool {
+			lost := g.Kind == damage.Paper && slices.Contains(mayLackFiles, code)
+			return g.State == damage.Open && g.Kind != damage.OldCopy && g.Kind != damage.Code && !lost
+		}
 		w.fatal(eventually(time.Minute, "reading through at "+string(code), func() error {
 			if r := w.stored(code); r.Read.Before(begun) || slices.ContainsFunc(r.Damage, found) {
 				return fmt.Errorf("%+v", r)

@@ -321,7 +321,8 @@ func checkRows(c *Census) error {
 	for code, h := range c.Offices {
 		for _, r := range h.Rows {
 			s := c.StateOf(r.Chain)
-			if r.Code == "" && s.Submission.Office == string(code) && s.Origin != string(code) {
+			had := s.Submission.Office == string(code) || r.Kind == store.RowRoot && slices.Contains(s.Former, string(code))
+			if r.Code == "" && had && s.Origin != string(code) {
 				continue // handed over before anybody had accepted it
 			}
 			at := s.Office
@@ -335,7 +336,7 @@ func checkRows(c *Census) error {
 				(r.Code != s.Code || r.Root != at && (s.Office == string(code) || !slices.Contains(s.Former, r.Root))):
 				errs = append(errs, fmt.Errorf("%s lists %s of %s, its chain says %s of %s", code, r.Code, r.Root,
 					s.Code, s.Office))
-			case r.Root == string(code):
+			case r.Root == string(code) && (r.Kind != store.RowChild || r.Holder == r.Root):
 				if err := ledger.CheckRow(r, s); err != nil {
 					errs = append(errs, fmt.Errorf("at %s: %w", code, err))
 				}
