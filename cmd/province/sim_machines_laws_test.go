@@ -1,6 +1,7 @@
 package province_test
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -104,12 +105,25 @@ func (t *turn) checkDamage() {
 	t.nothingIsDamaged(excused...)
 }
 
+// omitDestroyed leaves out the copies that an office keeps under a hold of its own. See [turn.checkDestroyed].
+func (t *turn) omitDestroyed(h *census.Holdings) {
+	h.Rows = slices.DeleteFunc(h.Rows, func(r store.Row) bool {
+		root := cmp.Or(r.Parent, r.Chain).String()
+		destroyed := slices.ContainsFunc(t.reforms.destroyed, func(d *toldDossier) bool { return d.chain == root })
+		if destroyed {
+			delete(h.Chains, r.Chain)
+		}
+		return destroyed
+	})
+}
+
 // checkCensus compares the stores of all machines. It leaves the directory off.
 func (t *turn) checkCensus() {
 	c := t.census()
 	c.Retired = t.reforms.retired
 	for _, h := range c.Offices { // a submission has no chain before somebody accepts it
 		h.Rows = slices.DeleteFunc(h.Rows, func(r store.Row) bool { return r.Kind == store.RowSubmission })
+		t.omitDestroyed(h)
 	}
 	checks := census.Checks()
 	delete(checks, "nothing is left to carry") // see hasDelivered

@@ -76,6 +76,9 @@ func (t *turn) explainsMoney(code directory.OfficeCode, d difference) bool {
 	case i < 0 || !t.isEntered(t.money.visits[i]):
 		return slices.Contains(t.money.repriced, d.Chain)
 	}
+	if keeper, _ := t.booksOf(t.money.visits[i].office); keeper != code && slices.Contains(t.money.repriced, d.Chain) {
+		return true // an undo or a split has parted the dossier from its book
+	}
 	return !t.mended && t.mayBeUnsettled(t.money.visits[i])
 }
 
