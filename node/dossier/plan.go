@@ -42,7 +42,7 @@ func NewPlan(p directory.Procedure, root string, ancestor func(directory.LevelID
 
 // Asked is the plan with each step that a chain has asked for, or was asked for, at the office that it was asked of:
 // offices may have changed since, and the request stands. What was to be done where the chain was before it was handed
-// over is done where it is.
+// over is done where it is. A step that came back undone, or is to be repeated, goes to who is in charge today.
 func (p Plan) Asked(s State) Plan {
 	p.Places = slices.Clone(p.Places)
 	for i, place := range p.Places {
@@ -53,9 +53,19 @@ func (p Plan) Asked(s State) Plan {
 	if s.IsChild && s.Question == "" {
 		p.settle(Child{First: s.First, Last: s.Last, To: s.Office, Nests: s.Nests})
 	}
+	if len(s.Children) == 0 {
+		return p
+	}
+	today := slices.Clone(p.Places)
 	for _, c := range s.Children {
 		if !c.Consults() {
 			p.settle(c)
+		}
+	}
+	marks, done := p.marks(s, false), p.index(s.Done)
+	for i := range p.Places {
+		if !s.Ended() && (marks[i] == undone || marks[i] == unasked && i > done) {
+			p.Places[i] = today[i]
 		}
 	}
 	return p
