@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/node/internal/records/erasure"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -75,12 +76,21 @@ func (g *Giver) yieldKept(ctx context.Context, office string, rows []store.Row) 
 	if err != nil {
 		return err
 	}
-	return g.Store.Update(ctx, func(t *store.Tx) (err error) {
-		for _, chain := range doubtful {
-			if slices.Contains(kept, chain) {
-				err = errors.Join(err, NoteKeeper(t, chain, office))
-			}
+	for _, r := range rows {
+		if slices.Contains(doubtful, r.Chain) && slices.Contains(kept, r.Chain) {
+			err = errors.Join(err, g.yield(ctx, office, r))
 		}
-		return err
-	})
+	}
+	return err
+}
+
+// yield also repeats the hand-over. Without a note of that transfer, a keeper that loses its data in turn would not
+// be sent the chain again.
+func (g *Giver) yield(ctx context.Context, office string, r store.Row) error {
+	if f, _ := g.Directory.Office(g.Code); slices.Contains(f.FormerSuccessors(""), directory.OfficeCode(office)) {
+		if err := g.giveEnded(ctx, office, r); err != nil {
+			return err
+		}
+	}
+	return g.Store.Update(ctx, func(t *store.Tx) error { return NoteKeeper(t, r.Chain, office) })
 }

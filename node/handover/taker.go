@@ -253,7 +253,7 @@ func (tk *Taker) isOutdated(t *store.Tx, s dossier.State) (bool, error) {
 	}
 	_, sent, errSent := t.Once(endedToken(tk.Premises, s.Chain))
 	_, here, errHere := ledger.ReadChain(t, s.Chain)
-	written := here.Keeper == string(tk.Code) && here.Length > s.Length
+	written := here.Answers() == string(tk.Code) && here.Length > s.Length
 	return written || sent && tk.HasClosed(), errors.Join(ledger.UnlessDamaged(errSent), ledger.UnlessGone(errHere))
 }
 
