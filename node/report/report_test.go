@@ -460,3 +460,18 @@ func TestReportingPeriods(t *testing.T) {
 		}
 	}
 }
+
+func TestADossierIsSettledWhenItsResultWaitsForNothing(t *testing.T) {
+	const decided, answered = 1000, 2000
+	for name, s := range map[string]dossier.State{
+		"an office's opinion": {Children: []dossier.Child{{Question: "?", Noted: true, NotedAt: answered}}},
+		"a body's opinion":    {Referrals: []dossier.Referral{{ClosedAt: answered}}},
+		"a supplement":        {Supplements: []dossier.Supplement{{At: answered}}},
+	} {
+		s.Status = dossier.StatusReturned
+		s.DoneAt = decided
+		if got := settled(s, dossier.Plan{}); got != answered {
+			t.Errorf("after %s it is settled at %d, want %d", name, got, answered)
+		}
+	}
+}

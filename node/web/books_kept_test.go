@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/feature/reuse"
 	"motcua/node/internal/records/erasure"
+	"motcua/node/internal/ui"
 	"motcua/node/office/officetest"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -104,6 +105,13 @@ func TestBooksAndCopiesOutliveTheirDossier(t *testing.T) {
 	w.chair.get(w.entry(125)+"/strike").enter("why", "Giả").sees("Đã thu hồi").omits(text.VI.T("certify.struck_open"))
 	w.keeps(0)
 	w.isRecalled()
+}
+
+func TestALostCopyIsNotCalledAWrongCode(t *testing.T) {
+	w := newKeptCopy(t)
+	file := officetest.MustOf(w.node.Reception.Books.PickUp(w.chain, w.secret))
+	must(t, w.node.Blobs.Remove(t.Context(), file.Blob))
+	w.picksUp().says(ui.LostFile(text.VI).Heading)
 }
 
 func TestACopyThatWentWithItsDossierSaysSo(t *testing.T) {

@@ -20,6 +20,7 @@ func TestTheHeadSeesEachDifferenceWithItsRemedy(t *testing.T) {
 	code := dossier.NewCode(commune, n.Today(), 77)
 	must(t, n.Store.Update(t.Context(), func(t *store.Tx) error { return t.Tracks().Queue(directory.Track{Code: code}) }))
 	head.get(page).fill("/desk/audit").sees(code, "không tìm thấy hồ sơ")
+	head.get("/vi/desk/lead").sees("1 điểm sai lệch")
 	head.get("/vi/desk").sees("1 điểm sai lệch").omits("Sổ sách khớp nhau")
 	head.link("/desk/audit").fill("/rebuild").sees(code, "Nhập lại theo bản giấy").omits("Lập lại danh sách")
 

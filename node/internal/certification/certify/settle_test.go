@@ -15,6 +15,7 @@ import (
 	"motcua/node/internal/certification/certify"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
+	"motcua/node/store"
 	"motcua/node/till"
 )
 
@@ -242,6 +243,24 @@ func TestAProgramsReplacementIsPricedAgainAndMovesNoMoney(t *testing.T) {
 	must(t, w.refundPart(wrong.Chain, 2000))
 	equal(t, "book", w.tally(""), 2000)
 	equal(t, "mismatches", w.mismatchesToday(), 0)
+}
+
+func TestAStruckFeeHoldsItsDossierUntilItIsRefunded(t *testing.T) {
+	w := newWard(t).open(certbook.Copies, 0)
+	e := w.certify(w.copyOf("Học bạ"))[0]
+	table, _ := w.LifeCycles.Find(store.BookPlace("certify/entries"))
+	isHeld := func() (held bool) {
+		must(t, w.Store.View(func(tx *store.Tx) (err error) {
+			held, err = officetest.MustOf(table.Kept.Hold.Read(tx))(officetest.MustOf(tx.Rows().Get(e.Chain)))
+			return err
+		}))
+		return held
+	}
+	equal(t, "held with a valid entry", isHeld(), false)
+	must(t, w.books().Strike(t.Context(), w.clerk, e.Ref, "sai"))
+	equal(t, "held after the strike", isHeld(), true)
+	must(t, w.refundPart(e.Chain, 4000))
+	equal(t, "held after the refund", isHeld(), false)
 }
 
 func TestARefundInAClosedYearIsARemark(t *testing.T) {

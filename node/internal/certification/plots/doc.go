@@ -8,7 +8,7 @@
 // Pointers never change and are never removed, so those of an office are a set that only grows.
 //
 // Every office keeps the sets of all offices, so a lookup needs no line and tells nobody which plot was looked up. The
-// directory takes no part. Pointers travel in three ways:
+// directory has only encrypted copies of stop notices, against a loss of data. Pointers travel in three ways:
 //
 //   - An office announces each of its pointers to all others, once.
 //   - In the background it compares its sets with those of a few others in turn, by year, month and day, and fetches

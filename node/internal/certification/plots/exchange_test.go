@@ -218,13 +218,14 @@ func TestNoPlotOrNameLeavesItsOffice(t *testing.T) {
 	if !strings.Contains(line, "15/QĐ") {
 		t.Fatal("the tap has seen nothing")
 	}
+	deposited := p.Persons.Dump()
 	for _, secret := range []string{"123456", "Lương", "luong", "Văn Đăng", "Ánh", "Cán bộ", "cb-h32"} {
-		if strings.Contains(line, secret) {
-			t.Errorf("%q has gone to another office", secret)
+		if strings.Contains(line+deposited, secret) {
+			t.Errorf("%q has left its office", secret)
 		}
 	}
-	if tables := p.Persons.Dump(); tables != "" || len(p.Tracks) > 0 || p.Carry() > 0 {
-		t.Errorf("the directory has %q and %d tracks, or a relay has a parcel", tables, len(p.Tracks))
+	if strings.Contains(deposited, "15/QĐ") || len(p.Tracks) > 0 || p.Carry() > 0 {
+		t.Errorf("the directory has %q and %d tracks, or a relay has a parcel", deposited, len(p.Tracks))
 	}
 }
 

@@ -343,6 +343,20 @@ func TestAClockInDoubtDestroysNothing(t *testing.T) {
 	}
 }
 
+func TestALostListKeepsItsNumber(t *testing.T) {
+	s := newStory(t)
+	s.closed(1)
+	s.on("2029-01-02")
+	restore := s.n.BackUp()
+	lost := s.propose(dossiers)
+	restore()
+	s.must(s.n.Store.Update(t.Context(), func(t *store.Tx) error { return ledger.SetRestored(t, s.Now) }))
+	s.Report()
+	if s.propose(dossiers) == lost {
+		t.Errorf("%s is given twice", lost)
+	}
+}
+
 func TestAfterARestoreAListMustBeApprovedAgain(t *testing.T) {
 	s := newStory(t)
 	m := s.closed(1)[0]
