@@ -98,7 +98,7 @@ func (c *casePage) fillAction(name string, f htmlpage.Form) {
 	case "draft":
 		f.Action += "?propose"
 		d.templated = hasTemplate(f)
-		if c.wayward && f.Values.Has("number") && t.dice%3 == 0 {
+		if c.wayward && f.Values.Has("number") && t.dice%3 != 1 {
 			typed = append(typed, "number", fmt.Sprintf("%d/KL-UBND", 1+t.dice%9))
 		}
 	case "decide", "correct":

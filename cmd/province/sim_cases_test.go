@@ -23,6 +23,8 @@ func casesTheme() theme {
 			{name: "rectify-late", weight: 4, do: (*turn).rectifyAfterResult},
 			{name: "take-back-result", weight: 2, do: (*turn).takeBackResult},
 			{name: "stop-on-the-way", weight: 2, do: (*turn).stopOnTheWay},
+			{name: "send-back", weight: 1, do: interjecting(landCertificate, "send_back")},
+			{name: "remark-on-posting", weight: 1, do: interjecting("1.011609", "remark")},
 			{name: "return-elsewhere", weight: 2, do: (*turn).returnElsewhere},
 			{name: "declare-outage", weight: 1, do: (*turn).declareOutage},
 			{name: "upload-template", weight: 1, do: (*turn).uploadTemplate},

@@ -119,13 +119,32 @@ func (t *turn) stopOnTheWay() {
 	t.openCase(d, t.workOn(d, oneOf(t, 1, 3)), head).do("stop")
 }
 
-// declareOutage puts off the due dates of an office, because an outside system was down for two days.
+// interjecting makes a move of an action that few dossiers offer. It files one, and works until it is offered.
+func interjecting(procedure, action string) func(*turn) {
+	return func(t *turn) {
+		d := &toldDossier{applicant: t.somebody(), keeper: t.someCommune(), procedure: procedure}
+		t.fileAtCounter(d)
+		t.dossiers = append(t.dossiers, d)
+		t.say("%s", d.name())
+		for range 4 {
+			if c := t.openCase(d, t.chainsOf(t.workOn(d, 1))[0], head); c.offers[action] != "" {
+				c.do(action)
+				return
+			}
+		}
+		t.pass("%s is not offered", action)
+	}
+}
+
+// declareOutage puts off the due dates of an office, because an outside system has been down for two days.
 func (t *turn) declareOutage() {
 	b := t.desk(t.someCommune(), head).get("/desk/outages")
 	b.complete(b.form("/outages"), t.uniquePDF("file"), "other", t.uniqueNote(),
 		"from", "8h "+text.VI.Day(today().AddDays(-2)))
 	b.complete(b.form("/order"), nil, "field", "*")
-	b.complete(b.form("/end"), nil, "to", text.VI.Time(time.Now()))
+	if t.oneIn(2) {
+		b.complete(b.form("/end"), nil, "to", text.VI.Time(time.Now()))
+	}
 }
 
 // endAllDossiers brings every dossier to its result. It stops only those whose public posting has days to last.

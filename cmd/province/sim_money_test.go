@@ -73,13 +73,13 @@ func (t *turn) explainsMoney(code directory.OfficeCode, d difference) bool {
 		})
 	case d.Kind != "fee_unsettled" && d.Kind != "fee_differs":
 		return false
-	case i < 0 || !t.isEntered(t.money.visits[i]):
+	case i < 0:
 		return slices.Contains(t.money.repriced, d.Chain)
 	}
-	if keeper, _ := t.booksOf(t.money.visits[i].office); keeper != code && slices.Contains(t.money.repriced, d.Chain) {
-		return true // an undo or a split has parted the dossier from its book
-	}
-	return !t.mended && t.mayBeUnsettled(t.money.visits[i])
+	v := t.money.visits[i]
+	keeper, _ := t.booksOf(v.office)
+	hasBook := t.isEntered(v) && keeper == code // an undo or a split may part a dossier from its book
+	return !t.mended && t.mayBeUnsettled(v) || !hasBook && slices.Contains(t.money.repriced, d.Chain)
 }
 
 // noteNumber fails the story if an office has given a number before.

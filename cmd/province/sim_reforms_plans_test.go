@@ -117,6 +117,10 @@ func (s *simulation) hasClosedMachine(p *toldPlan) bool {
 
 // undoReform opens a closed office again. Its books come back. The dossiers stay where they are.
 func (t *turn) undoReform() {
+	if len(t.reforms.plans) == 0 {
+		t.mergeCommune()
+		t.finishHandOvers()
+	}
 	p := pick(t, t.reforms.plans, t.hasClosedMachine)
 	t.decideReform(reform.Undo, p, reform.Plan{On: p.on})
 	p.stage = planTakenBack
