@@ -43,12 +43,12 @@ func NoteGap(t *store.Tx, series string) error {
 
 func gapTable() lifecycle.Table {
 	return lifecycle.Table{
-		Place: lifecycle.Book(forgottenLosses),
-		Title: directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
-		Owner: lifecycle.Office,
+		Place:   lifecycle.Book(forgottenLosses),
+		Title:   directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
+		Owner:   lifecycle.Office,
 		Persons: lifecycle.Nobody,
-		Kept: lifecycle.Permanent,
-		Merger: lifecycle.NotNeeded,
+		Kept:    lifecycle.Permanent,
+		Merger:  lifecycle.NotNeeded,
 		Loss: lifecycle.Deposited(func(t *store.Tx, _ string, loss int64) error {
 			return forgottenLosses.Put(t, fmt.Sprint(loss), loss)
 		}),
