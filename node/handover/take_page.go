@@ -1,6 +1,7 @@
 package handover
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/internal/records/custody"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -122,5 +124,25 @@ func (tk *Taker) noteArrival(
 		c.Changes++
 	}
 	_, err = followUndo(tk.Premises, t, h.Office)
-	return a, errors.Join(err, custody.Copies.Put(t, string(h.Office), c))
+	err = errors.Join(err, custody.Copies.Put(t, string(h.Office), c))
+	if err != nil || !a.IsComplete() {
+		return a, err
+	}
+	return a, tk.restoreDeposits(t, h.Office)
+}
+
+// restoreDeposits applies what this office has forbidden in books that have arrived. After a loss of data, a strike
+// can come back from the directory before its entry comes back from the other office.
+func (tk *Taker) restoreDeposits(t *store.Tx, office directory.OfficeCode) error {
+	if whole, err := custody.IsWhole(tk.Premises, t, office); err != nil || !whole {
+		return err
+	}
+	return store.DepositsOf(t).EachFact(func(f store.Fact) error {
+		table, _ := tk.LifeCycles.OfFact(f)
+		writer := cmp.Or(directory.OfficeCode(f.Office), tk.Code)
+		if writer != office || table.Merger.Kind != lifecycle.MergerReadOnly {
+			return nil
+		}
+		return table.Loss.Restore(t.Inherited(f.Office), string(f.Name), f.Value)
+	})
 }

@@ -157,6 +157,16 @@ func (ds Deposits) Get(id directory.Tag) (Deposit, bool, error) {
 	return deposits.Get(ds.tx, depositName(id))
 }
 
+// EachFact calls fn with each fact that holds.
+func (ds Deposits) EachFact(fn func(Fact) error) error {
+	return deposits.Each(ds.tx, "", "", func(_ string, d Deposit) (bool, error) {
+		if d.Fact == nil {
+			return true, nil
+		}
+		return true, fn(*d.Fact)
+	})
+}
+
 // Current returns the ids that the directory should have.
 func (ds Deposits) Current() (map[directory.Tag]bool, error) {
 	ids := map[directory.Tag]bool{}

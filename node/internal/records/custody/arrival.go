@@ -30,6 +30,9 @@ type Arrival struct {
 	Whole    bool  `cbor:"7,keyasint,omitempty"` // the sender had the whole books
 }
 
+// IsComplete tells whether every page of the shipment is here.
+func (a Arrival) IsComplete() bool { return a.Ended && a.Pages >= a.Total }
+
 // WholeTopic asks a keeper for [IsWhole]. The question is a [directory.OfficeCode], the answer a bool.
 const WholeTopic = "handover/whole"
 
@@ -49,7 +52,7 @@ func IsWhole(here *premises.Premises, t *store.Tx, office directory.OfficeCode) 
 		a := c.Books[sender]
 		sinceClosing := slices.Compare(a.Term, s.Term[:i+1]) > 0
 		switch {
-		case sinceClosing && a.Ended && a.Pages >= a.Total:
+		case sinceClosing && a.IsComplete():
 			whole = whole || a.Whole
 		case !here.Routes.IsGone(string(sender)):
 			return false, nil

@@ -45,7 +45,7 @@ func Lost(advice directory.Text) Loss { return Loss{Kind: LossLost, Advice: advi
 // After a loss, restore gets each forgotten fact, unless the node has a later one of that name. Different names come
 // in any order. The transaction has the books that the fact was made in, own or inherited. Restore must be idempotent,
 // and deposits nothing. The record that the fact is about may be lost. After an error the fact is offered again, and
-// until then the node has not caught up.
+// until then the node has not caught up. A [ReadOnly] table gets its facts again after a hand-over has brought rows.
 func Deposited[T any](restore func(t *store.Tx, name string, fact T) error) Loss {
 	return Loss{Kind: LossDeposited, Restore: func(t *store.Tx, name string, value []byte) error {
 		var fact T

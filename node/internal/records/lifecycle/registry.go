@@ -77,6 +77,17 @@ func (r *Registry) Find(p store.Place) (Table, bool) {
 	return Table{}, false
 }
 
+// OfFact returns the [Deposited] table of a fact.
+func (r *Registry) OfFact(f store.Fact) (Table, bool) {
+	isPlace := func(p store.Place) bool { return p.String() == f.Place }
+	for _, t := range r.All() {
+		if t.Loss.Restore != nil && slices.ContainsFunc(t.Places(), isPlace) {
+			return t, true
+		}
+	}
+	return Table{}, false
+}
+
 // Undeclared lists the places of a store that have rows and no life cycle. No operation touches them.
 func (r *Registry) Undeclared(t *store.Tx) ([]store.Place, error) {
 	all, err := store.Occupied(t)

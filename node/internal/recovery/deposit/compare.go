@@ -128,11 +128,8 @@ func (k *Keeper) takeBack(ctx context.Context, key key, encrypted directory.Depo
 
 // restore gives a fact to its table.
 func (k *Keeper) restore(t *store.Tx, f store.Fact) error {
-	isPlace := func(p store.Place) bool { return p.String() == f.Place }
-	for _, table := range k.LifeCycles.All() {
-		if table.Loss.Restore != nil && slices.ContainsFunc(table.Places(), isPlace) {
-			return table.Loss.Restore(t.Inherited(f.Office), string(f.Name), f.Value)
-		}
+	if table, ok := k.LifeCycles.OfFact(f); ok {
+		return table.Loss.Restore(t.Inherited(f.Office), string(f.Name), f.Value)
 	}
 	return fmt.Errorf("this version takes back no deposit of %s: upgrade this node", f.Place)
 }
