@@ -39,6 +39,9 @@ func (c *casePage) do(name string) {
 		c.t.pass("%s is not among %v", name, c.offered())
 	case name == "accept":
 		c.complete(c.get(c.chain.page()).form("/accept"), nil)
+		if c.waitsForSecond() {
+			c.t.pass("the clerk has sent the offer herself")
+		}
 		c.t.tellCode(c.dossier, c.find(dossierCode))
 	case name == "review":
 		c.review()

@@ -85,22 +85,25 @@ func (t *turn) somebodyToSpare() *person {
 
 // seconded finishes what a clerk has asked to do in a person's name. She cannot do it alone: the deputy confirms it.
 func (b *browser) seconded() *browser {
-	waits := func() bool { return len(b.page.Addresses("input", "name", "behalf-step")) > 0 }
 	proceed := func() {
 		forms := b.page.Main().Forms()
 		b.send(forms[len(forms)-1], nil)
 	}
 	b.ok()
-	if waits() {
+	if b.waitsForSecond() {
 		proceed()
 	}
-	if !waits() {
+	if !b.waitsForSecond() {
 		b.t.fail("a clerk acts alone in a person's name: %v", b)
 	}
 	const confirmations = "/desk/confirmations"
 	b.t.desk(b.office, deputy).get(confirmations).fill(confirmations).ok()
 	proceed()
 	return b.ok()
+}
+
+func (b *browser) waitsForSecond() bool {
+	return len(b.page.Addresses("input", "name", "behalf-step")) > 0
 }
 
 func (x told) daysAgo() int { return int(time.Since(x.at) / (24 * time.Hour)) }

@@ -78,6 +78,6 @@ func GapsAfterLoss(t *store.Tx, written int64) (uint32, error) {
 		}
 		return true, nil
 	})
-	inTurn := max(max(lost, 1)-1, forgotten)
+	inTurn := max(lost, 1) - 1 + forgotten
 	return 1 + gapsOfMachine*inTurn, errors.Join(UnlessDamaged(err), UnlessDamaged(errForgotten))
 }
