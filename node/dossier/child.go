@@ -44,7 +44,7 @@ type Child struct {
 	Opinion    Opinion
 	Lapsed     bool   // it was closed without an answer; an Opinion may have come later
 	Consents   bool   // by its silence
-	Unfinished bool   // it was sent back or called off
+	Unfinished bool   // it was sent back, called off or taken back
 	Done       string // the last step that it had done by then
 	Void       bool   // the dossier was reopened, and its steps are done again
 

@@ -49,13 +49,16 @@ type Opined struct {
 	Files   []Attachment `cbor:"2,keyasint,omitempty"`
 }
 
-// Lapsed closes a consultation or a referral that has no answer.
+// Lapsed closes a consultation, a referral or a request that has no answer.
 type Lapsed struct {
 	Of      digest.Digest `cbor:"1,keyasint"`           // ID of the child or of the referral
 	Consent bool          `cbor:"2,keyasint,omitempty"` // the silence counts as consent
 	Reason  string        `cbor:"3,keyasint"`           // its legal basis, or why the office goes on without
 	To      string        `cbor:"4,keyasint,omitempty"` // the office,
 	Body    string        `cbor:"5,keyasint,omitempty"` // or the outside body
+	// TakenBack and Clock are those of [TakeBack]. Their keys make an older node wait for its upgrade.
+	TakenBack bool    `cbor:"6,keyasint,omitempty"`
+	Clock     Arrived `cbor:"7,keyasint,omitzero"`
 }
 
 // Validate checks form and bounds.
@@ -87,7 +90,14 @@ func (b Opined) Validate() error { return errors.Join(b.Opinion.Validate(), vali
 
 // Validate checks form and bounds.
 func (b Lapsed) Validate() error {
-	return errors.Join(validText("reason", b.Reason, true), validNames(b.To, b.Body))
+	err := errors.Join(validText("reason", b.Reason, true), validNames(b.To, b.Body))
+	switch {
+	case b.Clock == Arrived{}:
+		return err
+	case !b.TakenBack:
+		return errors.New("only a request that is taken back starts the clock")
+	}
+	return errors.Join(err, b.Clock.Validate())
 }
 
 func (b Consulted) facts() Facts     { return Facts{To: b.To, Note: b.Question, Until: b.Due} }
@@ -95,7 +105,7 @@ func (b Opined) facts() Facts        { return Facts{Note: b.Opinion.Text, Verdic
 func (b Opined) files() []Attachment { return b.Files }
 
 func (b Lapsed) facts() Facts {
-	f := Facts{To: b.To, Body: b.Body, Note: b.Reason}
+	f := Facts{To: b.To, Body: b.Body, Note: b.Reason, Due: b.Clock.Due}
 	if b.Consent {
 		f.Verdict = Agrees
 	}
@@ -262,6 +272,9 @@ func foldOpined(s State, _ Signed, b Opined) (State, error) {
 }
 
 func foldLapsed(s State, e Signed, b Lapsed) (State, error) {
+	if b.TakenBack {
+		return foldTakenBack(s, e, b)
+	}
 	if !slices.Contains(Lapsable(s), b.Of) {
 		return s, fmt.Errorf("no such answer is expected: %w", ErrChain)
 	}

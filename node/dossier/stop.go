@@ -141,7 +141,8 @@ func dropQuestions(s State, at int64) State {
 // ToCallOff are the requests that a stop ends: those for steps while it waits, and then the consultations.
 func ToCallOff(s State) (out []Child) {
 	for _, c := range s.Children {
-		if s.Stopping.Waits() && !c.Noted && !c.Consults() || s.Cause != 0 && c.Lapsed && c.NotedAt == s.EndedAt {
+		dropped := c.Consults() && c.Lapsed && c.NotedAt == s.EndedAt
+		if s.Stopping.Waits() && !c.Noted && !c.Consults() || s.Cause != 0 && dropped {
 			out = append(out, c)
 		}
 	}

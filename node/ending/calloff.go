@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/content"
@@ -29,7 +31,7 @@ type CallOff struct {
 func (en *Endings) Watch() ledger.Watch {
 	return ledger.Watch{
 		Marks: stopMarks, Step: en.step,
-		After: []act.Kind{act.StopAsked, act.Noted, act.Stopped, act.Discontinued, act.CalledOff},
+		After: []act.Kind{act.StopAsked, act.Noted, act.Lapsed, act.Stopped, act.Discontinued, act.CalledOff},
 		Needs: func(s dossier.State) bool { return s.Stopping.Waits() || len(dossier.ToCallOff(s)) > 0 },
 	}
 }
@@ -54,8 +56,27 @@ func (en *Endings) step(ctx context.Context, chain digest.Digest) (done bool, er
 	if err := en.Acts.Add(ctx, b, e); err != nil {
 		return false, err
 	}
+	if slices.ContainsFunc(h.State.Children, dossier.Child.TakenBack) {
+		b.Change.Also(func(t *store.Tx) error { return dropCallOffs(t, h.State) })
+	}
 	_, err = en.Post.Commit(ctx, b.Change)
 	return true, err
+}
+
+// dropCallOffs stops sending those for parts that were taken back. They would wait for their parts for ever.
+func dropCallOffs(t *store.Tx, s dossier.State) error {
+	return ledger.EachMessage(t, "", "", func(_ string, id digest.Digest) (bool, error) {
+		sent, err := ledger.MessageOf(t, id)
+		if err != nil || sent.Message.Topic != Topic {
+			return true, ledger.UnlessDamaged(err)
+		}
+		var m CallOff
+		err = wire.Unmarshal(sent.Message.Body, &m)
+		if part, _ := ledger.ChildOf(s, m.Child); part.TakenBack() {
+			err = ledger.StopSending(t, content.KindMessage, id)
+		}
+		return true, err
+	})
 }
 
 // tell calls a part off, once.

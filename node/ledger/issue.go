@@ -18,7 +18,7 @@ func (d Tree) Issues() []dossier.Issue {
 				continue // a recalled result that its office corrected, not knowing that the step is done again
 			}
 			early := slices.Contains(c.Progress.Ready, is.Step) || d.Root.PartsReturned[is.Step] != 0
-			if !c.Consults() && (c.Noted || early) {
+			if !c.Consults() && !c.TakenBack() && (c.Noted || early) {
 				out = append(out, is)
 			}
 		}

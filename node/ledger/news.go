@@ -15,17 +15,18 @@ type News string
 
 // The kinds of news.
 const (
-	NewsArrived   News = "arrived"   // another counter has received it for this office
-	NewsBack      News = "back"      // another office has done its part
-	NewsAnswer    News = "answer"    // of an office that was consulted, or from outside
-	NewsProgress  News = "progress"  // another office has a partial result, or has stopped or restarted the clock
-	NewsReply     News = "reply"     // the applicant has completed it
-	NewsPaper     News = "paper"     // a paper was added
-	NewsAmended   News = "amended"   // another office has corrected or recalled its result
-	NewsWithdrawn News = "withdrawn" // nobody needs to work on it any more
-	NewsRectified News = "rectified" // person, answers or papers were corrected
-	NewsAssigned  News = "assigned"  // by a colleague
-	NewsNote      News = "note"      // of a colleague
+	NewsArrived   News = "arrived"    // another counter has received it for this office
+	NewsBack      News = "back"       // another office has done its part
+	NewsTakenBack News = "taken_back" // it has not reached the other office
+	NewsAnswer    News = "answer"     // of an office that was consulted, or from outside
+	NewsProgress  News = "progress"   // another office has a partial result, or has stopped or restarted the clock
+	NewsReply     News = "reply"      // the applicant has completed it
+	NewsPaper     News = "paper"      // a paper was added
+	NewsAmended   News = "amended"    // another office has corrected or recalled its result
+	NewsWithdrawn News = "withdrawn"  // nobody needs to work on it any more
+	NewsRectified News = "rectified"  // person, answers or papers were corrected
+	NewsAssigned  News = "assigned"   // by a colleague
+	NewsNote      News = "note"       // of a colleague
 )
 
 // newsOf has the events that are news: when the node writes them, or a colleague of the assigned officer.
@@ -59,6 +60,8 @@ func followNews(t *store.Tx, e dossier.Event) error {
 	news, by, group := newsOf[e.Kind], e.Actor.Account, act.Of(e.Kind).Group
 	if news != "" && dossier.FactsOf(e).Verdict != 0 {
 		news = NewsAnswer
+	} else if e.Kind == act.Lapsed && by == "" { // the node's only other reason is consent
+		news = NewsTakenBack
 	}
 	return UnlessNotFound(t.Rows().Handle(e.Chain, func(h *store.Handling) {
 		anybodys := news == NewsReply || news == NewsAnswer || news == NewsPaper && afterIntake(t, e)

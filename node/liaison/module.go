@@ -5,11 +5,11 @@ import (
 	"motcua/node/peer"
 )
 
-// Module declares the watch on consultations that get no answer.
+// Module declares the watch on consultations and requests that get no answer.
 func (l *Liaison) Module() module.Module {
 	return module.Module{
 		Name:      "liaison",
 		Jobs:      l.Jobs,
-		Questions: peer.Topics{SilentTopic: peer.Serving(l.Silent)},
+		Questions: peer.Topics{SilentTopic: peer.Serving(l.Silent), hasPartTopic: peer.Serving(l.hasPart)},
 	}
 }

@@ -44,9 +44,12 @@ func (l *Liaison) lapse(h ledger.Held, a dossier.Act, of digest.Digest, reason s
 	return dossier.Lapse(h.State, h.Plan, a, of, received, reason)
 }
 
-// Jobs record silences as consent.
+// Jobs record silences as consent, and take back stranded requests.
 func (l *Liaison) Jobs() []job.Job {
-	return []job.Job{{Name: "consultation/silences", Do: l.RecordSilences, Delay: lookEvery, Every: lookEvery}}
+	return []job.Job{
+		{Name: "consultation/silences", Do: l.RecordSilences, Delay: lookEvery, Every: lookEvery},
+		{Name: "consultation/stranded", Do: l.TakeBackStranded, Delay: lookEvery, Every: time.Hour},
+	}
 }
 
 // RecordSilences records as consent each silence of an office that the law counts so by now. That of an outside body

@@ -122,6 +122,8 @@ type walk struct {
 	*story
 	*rand.Rand
 	log []string
+	// beforeDelivery may be nil.
+	beforeDelivery func()
 }
 
 func newWalk(t *testing.T, seed uint64) *walk {
@@ -228,6 +230,9 @@ func (w *walk) turn() {
 // deliver does the nodes' own work, and brings some percent of the parcels. It describes all that were waiting.
 func (w *walk) deliver(percent int) (waiting []string) {
 	ctx := w.T.Context()
+	if w.beforeDelivery != nil {
+		w.beforeDelivery()
+	}
 	for _, c := range w.codes() {
 		n := w.Offices[c]
 		if n.HasClosed() {

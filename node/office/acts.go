@@ -117,6 +117,9 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 		err = ac.followRoot(ctx, &c, h.State, next, h.Plan, chain)
 	}
 	c.Also(recordWarnings)
+	if err == nil {
+		err = ac.Post.followTakeBack(ctx, &c, next, e)
+	}
 	if err == nil && next.Keeper != "" {
 		err = ac.Post.followKept(ctx, &c, next, chain, h.Brought)
 	}

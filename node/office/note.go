@@ -89,6 +89,8 @@ func (ar *Arrivals) loadAsker(ctx context.Context, child dossier.State) (ledger.
 		return h, ar.Ledger.RefuseUnasked("this office has not asked for it")
 	case child.Origin != asked.To:
 		return h, content.Refuse("the report does not answer the request: another office was asked", nil)
+	case asked.TakenBack():
+		return h, content.Refuse("the request was taken back, because it had not arrived", nil)
 	case !h.State.OnItsWay():
 		return h, nil
 	}

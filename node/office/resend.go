@@ -22,6 +22,9 @@ func (ps *Post) resend(ctx context.Context, chain digest.Digest) error {
 		return err
 	}
 	for _, asked := range h.State.Children {
+		if asked.TakenBack() {
+			continue
+		}
 		err := ps.sendUnlessNoted(ctx, asked.To, content.KindRequest, asked.ID, func() (ledger.Outgoing, error) {
 			return ps.requestParcel(ctx, h.State, asked, h.Chain)
 		})

@@ -81,7 +81,7 @@ func chainsBelow(ps *Post, root dossier.State) (kids [][]dossier.Signed, err err
 func toTell(asker dossier.State, root []dossier.Signed) []dossier.Child {
 	switch {
 	case root[len(root)-1].Event.Kind == act.Rectified:
-		return asker.Children
+		return slices.DeleteFunc(slices.Clone(asker.Children), dossier.Child.TakenBack)
 	case asker.IsChild && asker.Ended():
 		return nil
 	}
@@ -139,7 +139,7 @@ func (ps *Post) scansAnew(ctx context.Context, to string, h ledger.Held) (ledger
 	}
 	files := ledger.Attachments(append([][]dossier.Signed{h.Chain}, kids...)...)
 	for _, c := range slices.Backward(d.Requests()) {
-		if ps.Routes.MayHold(to, c.To, d.Root.Code) {
+		if !c.TakenBack() && ps.Routes.MayHold(to, c.To, d.Root.Code) {
 			return ps.scansParcel(ctx, to, c, h.Chain, kids, files)
 		}
 	}

@@ -24,7 +24,7 @@ func Moves(events []Event) (out []Move) {
 	for _, e := range events {
 		switch {
 		case e.Child:
-		case e.Kind == act.Accepted, e.Kind == act.Arrived:
+		case e.Kind == act.Accepted, e.Kind == act.Arrived, e.Kind == act.Lapsed && e.Due != 0:
 			due = e.Due
 		case e.Kind == act.Interrupted:
 			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time(), Outage: true, Reason: e.Note}

@@ -216,6 +216,9 @@ func (dk *Desk) child(t *store.Tx, c dossier.Child, kid []dossier.Signed) Child 
 	if s, err := dossier.Replay(kid); err == nil {
 		v.Status = s.Status
 	}
+	if c.TakenBack() {
+		v.Status = dossier.StatusStopped
+	}
 	out, sent, err := ledger.LastSent(t, content.KindRequest, c.ID)
 	if err != nil {
 		dk.Log.Error("a request is shown without its receipt", "chain", c.ID.Short(), "err", err)

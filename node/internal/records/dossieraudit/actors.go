@@ -6,14 +6,11 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/content"
-	"motcua/node/dossier"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/store"
 	"motcua/node/team"
-	"motcua/replication"
 )
 
 // checkActors checks that somebody can move each open dossier on. Whether they do is the matter of package watch.
@@ -32,7 +29,7 @@ func (c Checks) checkActors(_ context.Context, _ reconcile.Scope, f *reconcile.F
 			f.Add(why.of(r.Chain, ledger.LineCode(r)))
 		}
 		for _, child := range awaited(t, r) {
-			switch stranded, err := c.isStranded(t, child); {
+			switch stranded, err := c.IsStranded(t, child); {
 			case err != nil:
 				return err
 			case stranded && child.Consults():
@@ -95,19 +92,4 @@ func (c Checks) lacksOfficer(staff []officer, r *store.Row) (why kind, stuck boo
 		why = notHandedOver
 	}
 	return why, true
-}
-
-// isStranded tells whether a request can get no answer. An office that is merely offline will answer some day.
-func (c Checks) isStranded(t *store.Tx, child dossier.Child) (bool, error) {
-	parcel, sent, err := ledger.LastSent(t, content.KindRequest, child.ID)
-	switch {
-	case err != nil:
-		return false, err
-	case sent && parcel.Outcome == replication.Refused:
-		return true, nil
-	case sent && parcel.Waits():
-		return c.Routes.IsGone(string(parcel.To)), nil
-	}
-	holders := c.Routes.Holders(child.To, "")
-	return !slices.ContainsFunc(holders, func(o directory.OfficeCode) bool { return !c.Routes.IsGone(string(o)) }), nil
 }

@@ -180,7 +180,9 @@ var requestStranded = kind{
 		EN: "The dossier waits for an office that has refused the transfer, or is gone.",
 	},
 	remedy: directory.Text{
-		VI: "Báo bộ phận kỹ thuật của tỉnh, kèm lý do ghi trong Hộp gửi.",
-		EN: "Tell province IT, with the reason that the outbox gives.",
+		VI: "Trong một giờ, hồ sơ sẽ trở lại danh sách đang xử lý: hãy chuyển lại. " +
+			"Nếu không, báo bộ phận kỹ thuật của tỉnh, kèm lý do ghi trong Hộp gửi.",
+		EN: "Within an hour the dossier comes back to the work in progress: forward it again. " +
+			"If it does not, tell province IT, with the reason that the outbox gives.",
 	},
 }
