@@ -126,6 +126,24 @@ func TestARestoreDoublesNoNumberAndSaysWhatItSkips(t *testing.T) {
 	}
 }
 
+func TestAReceiptIsMadeAgainFromABackupThatIsMonthsOld(t *testing.T) {
+	d := newDesk(t)
+	d.wait(time.Second)
+	d.pay("26TAA 00000001")
+	restore := d.backup()
+	lost := d.pay("26TAA 00000002")
+	kept := officetest.MustOf(d.Ledger.Load("test", d.chain)).Chain
+	d.wait(100 * 24 * time.Hour)
+	restore()
+	last := kept[len(kept)-1:] // another office gives the payment back
+	must(t, d.Store.Update(t.Context(), func(t *store.Tx) error { return t.Append(d.chain, last[0].Event.Prev, last) }))
+	must(t, d.Receipts.Recover(t.Context()))
+	r := officetest.MustOf(d.Receipts.AtDesk(t.Context(), d.officer, lost.Payment.String()))
+	if r.Ref != lost.Ref {
+		t.Errorf("receipt = %v, want %v", r.Ref, lost.Ref)
+	}
+}
+
 func TestAnOfficeWithoutReceiptsKnowsWhetherItTakesFees(t *testing.T) {
 	p := officetest.NewProvince(t)
 	p.Fees = []directory.Fee{{Name: directory.Text{VI: "Lệ phí"}, Amount: 8000}}

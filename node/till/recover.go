@@ -15,7 +15,7 @@ import (
 	"motcua/node/store"
 )
 
-// recoverSpan is how far before a loss payments are looked at, and for how long after it.
+// recoverSpan is for how long after a loss payments are looked at, and at least how far before it.
 const recoverSpan = 31 * 24 * time.Hour
 
 // Recover makes the receipts again that a loss has taken, from the dossiers that other offices have given back.
@@ -23,9 +23,14 @@ func (rs *Receipts) Recover(ctx context.Context) error {
 	var chains []digest.Digest
 	err := rs.Store.View(func(t *store.Tx) error {
 		loss, err := ledger.LastLoss(t)
-		if err == nil && rs.Now().Sub(time.UnixMilli(loss)) < recoverSpan {
-			chains, err = t.Rows().MoneyOf(string(rs.Code), loss-recoverSpan.Milliseconds(), rs.Now().UnixMilli())
+		if err != nil || rs.Now().Sub(time.UnixMilli(loss)) >= recoverSpan {
+			return err
 		}
+		since, err := lostSince(t, loss)
+		if err != nil {
+			return err
+		}
+		chains, err = t.Rows().MoneyOf(string(rs.Code), since, rs.Now().UnixMilli())
 		return err
 	})
 	for _, chain := range chains {
@@ -33,6 +38,31 @@ func (rs *Receipts) Recover(ctx context.Context) error {
 		err = cmp.Or(err, ledger.UnlessDamaged(errChain))
 	}
 	return err
+}
+
+// lostSince is a time before all receipts that a loss can have taken: the backup may be months old. It goes back until
+// it meets one that has survived. Times are Unix milliseconds.
+func lostSince(t *store.Tx, loss int64) (since int64, err error) {
+	setup, isSetUp, err := setups.Get(t, "")
+	for since = loss - recoverSpan.Milliseconds(); err == nil && isSetUp && since > setup.Since; {
+		var survives bool
+		if survives, err = hasSurvivor(t, since, loss); survives {
+			break
+		}
+		since -= recoverSpan.Milliseconds()
+	}
+	return since, err
+}
+
+// hasSurvivor tells whether a receipt from between two times is kept as it was made.
+func hasSurvivor(t *store.Tx, from, to int64) (found bool, err error) {
+	day := directory.DateOf(time.UnixMilli(from))
+	err = byDay.Each(t, "", string(day), func(_ string, ref ereceipt.Ref) (bool, error) {
+		r, _, err := receipts.Get(t, ref.String())
+		found = from <= r.At && r.At < to && !r.Recovered
+		return !found && r.At < to, err
+	})
+	return found, err
 }
 
 func (rs *Receipts) recoverChain(t *store.Tx, id digest.Digest) error {
