@@ -166,6 +166,8 @@ func TestAStrikeComesBackAfterAnOldDisk(t *testing.T) {
 	if sum := officetest.MustOf(w.books().Months(kept.Ref.Series)).Sum(); sum.Entries != 0 || sum.Struck != 1 {
 		t.Errorf("tally = %+v, want 1 struck", sum)
 	}
+	belowTheLost := certify.GoOn{Series: kept.Ref.Series, Last: 1}
+	w.refuses(w.books().GoOn(t.Context(), w.clerk, belowTheLost), certify.RuleNumber, "number 2")
 }
 
 func TestARecallComesBackAfterAnOldDisk(t *testing.T) {

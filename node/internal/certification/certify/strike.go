@@ -144,10 +144,10 @@ func (b *Books) restoreStrike(t *store.Tx, _ string, s struck) error {
 		return cmp.Or(err, errArriving)
 	}
 	e, err := find(t, s.Ref)
-	if errors.Is(err, ErrNoEntry) {
-		return nil
+	if errors.Is(err, ErrNoEntry) || err == nil && (e.Chain != s.Chain || e.At != s.At) {
+		return b.witnessLost(t, s.Ref, s.At)
 	}
-	if err != nil || e.Void() != nil || e.Chain != s.Chain || e.At != s.At {
+	if err != nil || e.Void() != nil {
 		return err
 	}
 	if s.Recall {

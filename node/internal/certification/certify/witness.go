@@ -87,6 +87,19 @@ func (b *Books) note(ctx context.Context, seen Seen) (err error) {
 	return err
 }
 
+// witnessLost is [Books.Witness] for a lost entry of which a deposit tells. After a merger it may still come back.
+func (b *Books) witnessLost(t *store.Tx, r certbook.Ref, at int64) error {
+	since, _, err := opened.Get(t, string(r.Book))
+	if err != nil || b.wasMerged(b.writer(t)) {
+		return err
+	}
+	change, err := compare(t, Seen{r, at, since})
+	if change == nil {
+		return err
+	}
+	return change(t)
+}
+
 // noteLoss tells the whole office of an old copy, unless it has learnt of one since these entries were made. The lost
 // visits had dossier codes and receipts too, and none of their numbers may be given again.
 func (b *Books) noteLoss(ctx context.Context, lost []Seen) error {
