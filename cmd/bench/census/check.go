@@ -330,6 +330,7 @@ func checkRows(c *Census) error {
 				at = r.Root
 			}
 			switch {
+			case s.Length == 0 && ledger.Bucket(r.Bucket) == ledger.BucketArrived: // a question can outlast its dossier
 			case s.Length == 0:
 				errs = append(errs, fmt.Errorf("%s has a row without a chain: %s", code, r.Alias))
 			case r.Kind == store.RowRoot &&
