@@ -169,7 +169,7 @@ func (t *turn) settleLoss(code directory.OfficeCode) {
 
 // explainsByLoss lets the audit name lost dossiers until the head has settled the loss.
 func (t *turn) explainsByLoss(code directory.OfficeCode, d difference) bool {
-	return d.Kind == "code_lost" && t.hasLostWork(code) && !t.mended
+	return (d.Kind == "code_lost" || d.Kind == "actions_lost") && t.hasLostWork(code) && !t.mended
 }
 
 func (n *notebook) hasLostWork(code directory.OfficeCode) bool {

@@ -10,7 +10,9 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/text"
 )
 
 // summaries checks that the tax office is told of each receipt once, with its amount.
@@ -46,7 +48,7 @@ func (a auditor) summaries() error {
 	return errors.Join(err, a.dailyNumbers("summary", numbers, a.mayBeDestroyed))
 }
 
-// cash holds each line of the signed closings against the takings.
+// cash holds each line of the signed closings against the takings, and their cash against the count.
 func (a auditor) cash() error {
 	var closed []Closing
 	numbers := map[directory.Date][]int{}
@@ -78,6 +80,7 @@ func (a auditor) closings(closed []Closing) error {
 	}
 	closedIn := map[digest.Digest]string{}
 	for _, c := range closed {
+		err = errors.Join(err, a.counted(c))
 		for _, e := range c.Entries {
 			if first := closedIn[e.Event]; first != "" {
 				a.add(c.Day, finding.Of("differs.closed_twice", e.Receipt, first, c.Name()))
@@ -87,6 +90,34 @@ func (a auditor) closings(closed []Closing) error {
 		}
 	}
 	return err
+}
+
+// counted compares the cash that was counted with the book, until a leader has accounted for its day.
+func (a auditor) counted(c Closing) error {
+	cleared, err := clearanceOf(a.t, c.Day)
+	if err != nil || cleared.At > 0 {
+		return err
+	}
+	if c.Taken, err = takeOverOf(a.t, c); err != nil {
+		return err
+	}
+	count := c.Count
+	if c.Taken.At > 0 {
+		count = c.Taken.Count
+	}
+	booked := uint64(c.toHandOver())
+	if count.Amount == booked {
+		return nil
+	}
+	words := func(l text.Lang) string { return l.T("differs.cash_differs", l.Money(booked), l.Money(count.Amount)) }
+	a.add(c.Day, reconcile.Difference{
+		Kind:    "cash_differs",
+		Records: []string{c.Name()},
+		What:    directory.Text{VI: words(text.VI), EN: words(text.EN)},
+		Remedy:  finding.Text("differs.do.clear"),
+		Page:    finding.Page(a.t, "/desk/cash/clear"),
+	})
+	return nil
 }
 
 // closedLine compares a line with its taking, which is zero if there is none.

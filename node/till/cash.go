@@ -126,14 +126,21 @@ func closingsOf(t *store.Tx, prefix string) (out []Closing, _ error) {
 	for _, r := range all {
 		var c Closing
 		err = errors.Join(err, wire.Unmarshal(r.Body, &c))
-		taken, ok, errTaken := takeOvers.Get(t, c.Name())
-		if ok {
-			errTaken = wire.Unmarshal(taken.Body, &c.Taken)
-		}
+		var errTaken error
+		c.Taken, errTaken = takeOverOf(t, c)
 		out, err = append(out, c), errors.Join(err, errTaken)
 	}
 	slices.SortFunc(out, func(a, b Closing) int { return cmp.Or(cmp.Compare(a.Day, b.Day), a.Number-b.Number) })
 	return out, err
+}
+
+// takeOverOf is zero until somebody has confirmed the closing.
+func takeOverOf(t *store.Tx, c Closing) (taken TakeOver, err error) {
+	signed, ok, err := takeOvers.Get(t, c.Name())
+	if ok {
+		err = wire.Unmarshal(signed.Body, &taken)
+	}
+	return taken, err
 }
 
 func eventsIn(closed []Closing) map[digest.Digest]bool {

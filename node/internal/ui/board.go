@@ -11,6 +11,7 @@ type Board struct {
 	Form
 	Heading, Over, Back string
 	Answer              string // what the reader came for
+	Alarm               bool   // the Answer is bad news
 	Terms               []View
 	Tiles               []Tile
 	Sections            []BoardSection

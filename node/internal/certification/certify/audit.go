@@ -3,6 +3,8 @@ package certify
 import (
 	"context"
 	"errors"
+	"slices"
+	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -20,6 +22,7 @@ func (b *Books) audits() []reconcile.Check {
 		{Name: "fees", Title: finding.Text("differs.in.fees"), Run: b.auditFees},
 		{Name: "certification_numbers", Title: finding.Text("differs.in.numbers"), Run: b.auditNumbers},
 		{Name: "certification_books", Title: finding.Text("differs.in.books"), Run: b.auditEntries},
+		{Name: "certification_signers", Title: finding.Text("differs.in.signers"), Run: b.auditSigners},
 	}
 }
 
@@ -156,6 +159,36 @@ func (b *Books) auditECopy(t *store.Tx, e certbook.Entry, f *reconcile.Findings)
 		f.Add(d)
 	}
 	return err
+}
+
+// auditSigners checks that somebody can sign each entry that waits. Its dossier may have ended long ago.
+func (b *Books) auditSigners(_ context.Context, _ reconcile.Scope, f *reconcile.Findings) error {
+	staff, err := b.Rights.Staff()
+	if err != nil || b.HasClosed() { // the hand-over names what is unsigned
+		return err
+	}
+	present := map[string]bool{"": slices.ContainsFunc(staff, b.MaySign)}
+	for _, a := range staff {
+		present[string(a.ID)] = !a.Disabled
+	}
+	return b.Store.View(func(t *store.Tx) error {
+		return piles.Each(t, "", "", func(name string, r certbook.Ref) (bool, error) {
+			f.Compared++
+			if signer, _, _ := strings.Cut(name, "/"); present[signer] {
+				return true, nil
+			}
+			e, err := find(t, r)
+			if errors.Is(err, ErrNoEntry) { // the rows of a hand-over come in any order
+				return true, nil
+			}
+			if err == nil && Waits(e) {
+				d := b.entryDifference(t, "differs.signer_gone", e)
+				d.Remedy = finding.Text("differs.do.reassign")
+				f.Add(d)
+			}
+			return true, err
+		})
+	})
 }
 
 func seriesDifference(t *store.Tx, key string, s certbook.Series, day directory.Date, of string) reconcile.Difference {

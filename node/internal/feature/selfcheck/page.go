@@ -1,7 +1,6 @@
 package selfcheck
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -25,6 +24,7 @@ func (p *auditPages) show(c *site.Request, a directory.Account) error {
 	}
 	l := c.Lang
 	page := ui.Board{Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("selfcheck.title"), Answer: report.Verdict(l)}
+	page.Alarm = report.At != 0 && !report.Agrees()
 	page.Sections = []ui.BoardSection{{Action: c.Base() + path, Button: l.T("selfcheck.again")}}
 	err = p.auditor.Store.View(func(t *store.Tx) error {
 		for _, r := range report.Checks {
@@ -60,7 +60,11 @@ func differences(c *site.Request, t *store.Tx, r selfaudit.Result) ui.BoardSecti
 		Heads: []string{l.T("selfcheck.records"), l.T("selfcheck.what"), l.T("selfcheck.remedy")},
 	}
 	for _, d := range r.Differences {
-		records := ui.Cell{Text: cmp.Or(strings.Join(d.Records, ", "), "–"), URL: dossierURL(c, t, d)}
+		records := ui.Cell{Text: "–", URL: dossierURL(c, t, d), Code: true}
+		if len(d.Records) > 0 {
+			records.Text = d.Records[0]
+			records.Small = strings.Join(d.Records[1:], ", ")
+		}
 		remedy := ui.Cell{Text: c.In(d.Remedy)}
 		if d.Page != "" {
 			remedy.URL = c.Base() + d.Page

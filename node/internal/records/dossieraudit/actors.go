@@ -6,11 +6,13 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/store"
 	"motcua/node/team"
+	"motcua/node/text"
 )
 
 // checkActors checks that somebody can move each open dossier on. Whether they do is the matter of package watch.
@@ -88,8 +90,21 @@ func (c Checks) lacksOfficer(staff []officer, r *store.Row) (why kind, stuck boo
 		}
 		why = allAway
 	}
-	if c.HasClosed() {
+	switch {
+	case c.HasClosed():
 		why = notHandedOver
+	case why == nobodyMay:
+		why.remedy.VI += c.neededRole(text.VI, r)
+		why.remedy.EN += c.neededRole(text.EN, r)
 	}
 	return why, true
+}
+
+// neededRole names a role that allows the next step of a row, with the procedure and step that a grant must cover.
+func (c Checks) neededRole(l text.Lang, r *store.Row) string {
+	role := directory.DeskOfficer
+	if k := c.Team.Rights.NextAct(*r); k != 0 {
+		role = act.Of(k).Roles[0]
+	}
+	return l.Role(role) + " (" + text.Address(r.Procedure, r.Step) + ")."
 }

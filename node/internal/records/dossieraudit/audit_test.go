@@ -166,6 +166,13 @@ func TestACodeThatWasGivenTwiceIsFoundUntilItIsSettled(t *testing.T) {
 	a.finds()
 }
 
+func TestADossierThatHasLostActionsIsNotEnteredAgain(t *testing.T) {
+	a := newAudited(t)
+	lost := damage.Damage{Kind: damage.OldCopy, Key: a.row.Code, Code: a.row.Code, Since: a.Now()}
+	a.update(func(t *store.Tx) error { return t.NoteDamage(lost) })
+	a.finds("actions_lost")
+}
+
 func TestAGapInTheCodesNeedsAnExplanation(t *testing.T) {
 	a := newAudited(t)
 	a.update(func(t *store.Tx) error { return t.RaiseNumber(string(a.Code), string(a.Today()), 12) })

@@ -34,7 +34,7 @@ func (c Checks) checkCodes(ctx context.Context, scope reconcile.Scope, f *reconc
 		case d.Kind == damage.Code:
 			ofDay(codeTwice, d.Code, c.Today())
 		case d.Kind == damage.OldCopy:
-			ofDay(codeLost, d.Code, c.Today())
+			f.Add(c.lossOf(d.Code))
 		}
 	}
 	err = c.eachChain(scope, func(t *store.Tx, id digest.Digest) error { return c.checkTwins(t, id, damages, f) })
@@ -48,6 +48,24 @@ func (c Checks) checkCodes(ctx context.Context, scope reconcile.Scope, f *reconc
 		}
 		return nil
 	})
+}
+
+// lossOf tells a dossier that was lost from one that has lost its last actions.
+func (c Checks) lossOf(code string) reconcile.Difference {
+	var r store.Row
+	var found bool
+	err := c.Store.View(func(t *store.Tx) (err error) {
+		if found, err = findsDossier(t, code); found {
+			r, err = t.Rows().ByCode(code)
+		}
+		return err
+	})
+	d := codeLost.of(digest.Digest{}, code)
+	if found && err == nil {
+		d = actionsLost.of(r.Chain, code)
+	}
+	d.Day = c.Today()
+	return d
 }
 
 func isNoted(damages []damage.Damage, k damage.Kind, code string) bool {

@@ -70,12 +70,25 @@ var codeLost = kind{
 	name: "code_lost",
 	page: "/desk/data",
 	what: directory.Text{
-		VI: "Hồ sơ có mã này đã bị mất toàn bộ hoặc một phần.",
-		EN: "The dossier with this code was lost, in whole or in part.",
+		VI: "Hồ sơ có mã này đã bị mất.",
+		EN: "The dossier with this code was lost.",
 	},
 	remedy: directory.Text{
 		VI: "Nhập lại theo bản giấy. Quản trị viên ghi cách xử lý ở trang Dữ liệu lưu trữ.",
 		EN: "Enter it again from its documents. The admin then settles it under Stored data.",
+	},
+}
+
+var actionsLost = kind{
+	name: "actions_lost",
+	page: "/desk/data",
+	what: directory.Text{
+		VI: "Hồ sơ vẫn còn, nhưng các thao tác cuối đã bị mất.",
+		EN: "The dossier is here, but its last actions were lost.",
+	},
+	remedy: directory.Text{
+		VI: "Làm lại các thao tác đó theo bản giấy. Quản trị viên ghi cách xử lý ở trang Dữ liệu lưu trữ.",
+		EN: "Repeat them from its documents. The admin then settles it under Stored data.",
 	},
 }
 
@@ -128,8 +141,8 @@ var nobodyMay = kind{
 		EN: "Nobody in the office may do the next step.",
 	},
 	remedy: directory.Text{
-		VI: "Nhờ quản trị viên cấp vai trò phù hợp với lĩnh vực và bước này.",
-		EN: "Have the admin give somebody the role for this field of work and step.",
+		VI: "Nhờ quản trị viên hoặc bộ phận kỹ thuật của tỉnh cấp vai trò: ",
+		EN: "Have the admin or province IT give somebody the role: ",
 	},
 }
 

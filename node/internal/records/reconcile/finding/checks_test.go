@@ -71,6 +71,23 @@ func TestTheBooksAgreeThroughTheirLife(t *testing.T) {
 	o.finds("after the undo", "")
 }
 
+func TestAShortageDiffersUntilALeaderAccountsForIt(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.editClosing(func(c *till.Closing) { c.Count.Amount = 1000 })
+	o.finds("after the count", "cash/cash_differs")
+	must(t, o.Cash.Books("").Clear(t.Context(), o.head, o.day, "Biên bản 01"))
+	o.finds("after the confirmation", "")
+}
+
+func TestAnEntryWhoseSignerHasLeftIsFound(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.editEntry(func(e *certbook.Entry) { e.SignedAt = 0 })
+	put(o, "certify/piles", "gone/1", o.entries[0].Ref)
+	o.finds("after the signer has left", "certification_signers/signer_gone")
+}
+
 func TestALossExplainsItsGaps(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t)
@@ -200,7 +217,7 @@ var moneyFaults = []fault{
 		o.destroy(o.entries[0].Chain)
 		o.remove(store.BookPlace("till/extracts"), "")
 	}},
-	{"cash/closed_twice cash/closing_differs", func(o *office) {
+	{"cash/cash_differs cash/closed_twice cash/closing_differs", func(o *office) {
 		o.editClosing(func(c *till.Closing) {
 			c.Entries[1] = c.Entries[0]
 			c.Entries[2].Sum++
