@@ -367,6 +367,23 @@ func TestTheJobsSpreadAMonth(t *testing.T) {
 }
 
 // TestAnOfficeCloses: it signs its last month at once. A dossier that it hands over is found at the successor.
+func TestAReopenedOfficeSignsItsLastMonthAgain(t *testing.T) {
+	p := officetest.NewProvince(t)
+	ctx, o, portal := t.Context(), p.Offices[commune], p.Offices[island]
+	for _, chain := range accepted(p, 2) {
+		must(t, o.Acts.Stop(ctx, p.Officer(commune), chain, dossier.Withdrawn, "", chain.String()))
+	}
+	p.Merge(commune, officetest.Successor)
+	must(t, o.Public.Sign(ctx))
+	p.UndoMerger(commune)
+	p.Chart()
+	p.Now = day(time.December, 15)
+	must(t, o.Public.Sign(ctx), portal.Public.Ask(ctx, commune))
+	if latest(t, portal, commune, december).Early() {
+		t.Error("the month stays as it was signed before its end")
+	}
+}
+
 func TestAnOfficeCloses(t *testing.T) {
 	p := officetest.NewProvince(t)
 	chains := accepted(p, 11)

@@ -146,7 +146,9 @@ func (s *Service) signIfChanged(ctx context.Context, t tally) error {
 	}
 	if v, ok := held.Offices[s.Code].Latest(t.month); ok {
 		_, untrusted := s.KeyOf(string(s.Code), v.At, v.Signer)
-		if untrusted == nil && t.before == (signedMonth{v.ID, t.digest()}) || v.At >= t.at.UnixMilli() {
+		o, _ := s.Directory.Office(s.Code)
+		holds := untrusted == nil && !v.CutShort(o) // as after an undone merger
+		if holds && t.before == (signedMonth{v.ID, t.digest()}) || v.At >= t.at.UnixMilli() {
 			return nil
 		}
 	}
