@@ -104,7 +104,7 @@ func (t *turn) lookUp(d *toldDossier) chainView {
 		t.pass("%s cannot be read", keeper)
 	}
 	v, found := t.chainAt(keeper, cmp.Or(d.chain, d.name()))
-	onItsWay := d.chain == "" && !t.mended
+	onItsWay := (d.chain == "" || t.isRegaining(keeper)) && !t.mended
 	switch {
 	case !found && (onItsWay || t.mayBeGone(d)):
 		t.pass("%s is not at %s", d.name(), keeper)

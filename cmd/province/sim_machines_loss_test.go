@@ -175,3 +175,9 @@ func (t *turn) explainsByLoss(code directory.OfficeCode, d difference) bool {
 func (n *notebook) hasLostWork(code directory.OfficeCode) bool {
 	return slices.ContainsFunc(n.losses, func(l loss) bool { return l.office == code })
 }
+
+// isRegaining tells whether an office may still have to ask a second time for what it has lost: its old edition can
+// have an outdated address.
+func (n *notebook) isRegaining(code directory.OfficeCode) bool {
+	return slices.ContainsFunc(n.losses, func(l loss) bool { return l.office == code && time.Since(l.to) < time.Minute })
+}
