@@ -151,10 +151,16 @@ func (tl *Till) BooksOfPayment(chain digest.Digest, n int) (Books, error) {
 // Gaps lists the numbers that were left out or given twice.
 func (b Books) Gaps() ([]Gap, error) { return list(b, gaps, "") }
 
-// unextracted lists the dossiers whose extracts must still be stored because the office is split. The keeper of its
-// books gets only some of its dossiers.
+// isScattered tells whether the office has closed, and the keeper of its books gets only some of its dossiers. The
+// others go to a further successor, or have stayed with one whose merger was undone.
+func (tl *Till) isScattered() bool {
+	here, _ := tl.Directory.Office(tl.Code)
+	return tl.HasClosed() && (len(here.Successors) > 1 || len(here.FormerSuccessors("")) > 0)
+}
+
+// unextracted lists the dossiers whose extracts must still be stored for that keeper.
 func (tl *Till) unextracted(t *store.Tx) (all []digest.Digest, _ error) {
-	if here, _ := tl.Directory.Office(tl.Code); len(here.Successors) < 2 || !tl.HasClosed() {
+	if !tl.isScattered() {
 		return nil, nil
 	}
 	books, err := t.WithInherited()
@@ -172,7 +178,7 @@ func (tl *Till) unextracted(t *store.Tx) (all []digest.Digest, _ error) {
 	return all, err
 }
 
-// ExtractForSplit stores the extracts of all dossiers, if the office has closed and has several successors.
+// ExtractForSplit stores the extracts of all dossiers, if the office has closed and has or had several successors.
 func (tl *Till) ExtractForSplit(ctx context.Context) error {
 	var chains []digest.Digest
 	err := tl.Store.View(func(t *store.Tx) (err error) {
