@@ -65,7 +65,7 @@ func (tk *Taker) Take(ctx context.Context, from string, b content.HandOver) (led
 	case done: // after a loss of data the chain comes back before the rest of its dossier
 		return ledger.Change{
 			Chain: in.state.Chain, Files: ledger.Attachments(in.copies...), Outcome: replication.TakenOver,
-			Extra: func(t *store.Tx) error { return tk.Ledger.PutCopies(t, in.copies) },
+			Extra: func(t *store.Tx) error { return tk.completeRegained(t, in) },
 		}, nil
 	}
 	return tk.takeOver(ctx, from, in, b.Looks)
@@ -189,17 +189,39 @@ func (tk *Taker) storeTaken(
 		return errors.Join(ledger.ListRoot(t, in.chain, tk.Ledger.RootRow(next, pl)),
 			tk.Looks.Put(t, next.Chain, looks))
 	}
-	_, root, err := ledger.ReadChain(t, next.Root)
-	if err == nil {
-		pl, err = tk.Routes.PlanOf(root)
-	}
+	writers := append(next.Former[:len(next.Former):len(next.Former)], from)
+	return errors.Join(tk.listPart(t, in.asked, next), tk.Looks.Put(t, next.Root, looks, writers...))
+}
+
+// listPart writes the rows of a child chain and of its root.
+func (tk *Taker) listPart(t *store.Tx, asked dossier.Child, part dossier.State) error {
+	_, root, err := ledger.ReadChain(t, part.Root)
 	if err != nil {
 		return err
 	}
-	writers := append(next.Former[:len(next.Former):len(next.Former)], from)
-	return errors.Join(t.Rows().Put(tk.Ledger.RootRow(root, pl)),
-		t.Rows().Put(tk.Ledger.ChildRow(root, in.asked, next, pl.Asked(next))), tk.Looks.Put(t, next.Root,
-			looks, writers...))
+	pl, err := tk.Routes.PlanOf(root)
+	if err != nil {
+		return err
+	}
+	if listed, _ := t.Rows().Get(root.Chain); !tk.Ledger.AnswersFor(listed) { // a missing or damaged row is written
+		err = t.Rows().Put(tk.Ledger.RootRow(root, pl))
+	}
+	return errors.Join(err, t.Rows().Put(tk.Ledger.ChildRow(root, asked, part, pl.Asked(part))))
+}
+
+// completeRegained stores the rest of a dossier whose chain has come back. A child had no row without its root.
+func (tk *Taker) completeRegained(t *store.Tx, in handedOver) error {
+	if err := tk.Ledger.PutCopies(t, in.copies); err != nil || !in.state.IsChild {
+		return err
+	}
+	if _, err := t.Rows().Get(in.state.Chain); !errors.Is(err, store.ErrNotFound) {
+		return ledger.UnlessGone(err)
+	}
+	_, part, err := ledger.ReadChain(t, in.state.Chain)
+	if err == nil {
+		err = tk.listPart(t, in.asked, part)
+	}
+	return ledger.UnlessGone(err)
 }
 
 // TookOver tells whether this office has taken over from another, or is to.
