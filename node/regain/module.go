@@ -31,15 +31,6 @@ func (a *Auditor) Module() module.Module {
 				EN: "Compare the numbers given with the printed sheets.",
 			}),
 		},
-		{
-			Place:   lifecycle.Book(forgottenGaps),
-			Title:   directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
-			Owner:   lifecycle.Office,
-			Persons: lifecycle.Nobody,
-			Kept:    lifecycle.Permanent,
-			Merger:  lifecycle.NotNeeded,
-			Loss:    lifecycle.Deposited(a.restoreGap),
-		},
 	}}
 }
 

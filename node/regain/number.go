@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -193,6 +194,19 @@ func (a *Auditor) setNumbersApart(t *store.Tx) error {
 		return err
 	}
 	return a.skipSheetNumbers(t, at)
+}
+
+// skipSheetNumbers leaves out the numbers that slips, letters and registers may have got since the last report.
+func (a *Auditor) skipSheetNumbers(t *store.Tx, now time.Time) error {
+	m, err := readBookmark(t)
+	if ledger.UnlessDamaged(err) != nil {
+		return err
+	}
+	gap, err := serial.Gap(t, m.At, now.UnixMilli())
+	if err != nil {
+		return err
+	}
+	return t.Prints().LeaveOut(string(a.Code), now.In(directory.Zone).Year(), gap)
 }
 
 // numbersFrom names the setting that says after which number those of a day begin.

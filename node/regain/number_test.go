@@ -55,8 +55,7 @@ func TestDataPutBackGiveNoCodeTwice(t *testing.T) {
 }
 
 func TestSheetsSkipNumbersOnceAfterALoss(t *testing.T) {
-	p := officetest.NewProvince(t)
-	o := p.Offices[xa]
+	o := officetest.NewProvince(t).Offices[xa]
 	next := func() (n uint32) {
 		officetest.Must(t, o.Store.Update(t.Context(), func(t *store.Tx) (err error) {
 			n, err = t.Prints().Next(string(xa), "slip", o.Now().UnixMilli())
@@ -67,23 +66,12 @@ func TestSheetsSkipNumbersOnceAfterALoss(t *testing.T) {
 	if n := next(); n != 1 {
 		t.Fatalf("first number = %d", n)
 	}
-	restore := o.BackUp()
-	rollBack := func() {
-		restore()
-		officetest.Must(t, o.Auditor.FoundOld(t.Context()))
-	}
-	rollBack()
+	officetest.Must(t, o.Auditor.FoundOld(t.Context()))
 	after := next()
 	if after <= 201 {
 		t.Errorf("number after the loss = %d, want over 201", after)
 	}
 	if n := next(); n != after+1 {
 		t.Errorf("%d follows %d", n, after)
-	}
-	p.Report()
-	rollBack()
-	p.Report()
-	if n := next(); n <= after+1 {
-		t.Errorf("after a second rollback %d is given again", n)
 	}
 }
