@@ -25,7 +25,7 @@ func init() {
 	sampleBodies[act.Opined] = Opined{opinion, files}
 	sampleBodies[act.Referred], sampleBodies[act.DutyAsked] = letter, letter
 	sampleBodies[act.Answered] = Answered{one, "Công an xã", opinion, files, "police", Rejected, true, 5}
-	sampleBodies[act.Lapsed] = Lapsed{one, true, "Luật", "H32.05", "Công an xã"}
+	sampleBodies[act.Lapsed] = Lapsed{Of: one, Consent: true, Reason: "Luật", To: "H32.05", Body: "Công an xã"}
 	sampleBodies[act.DutySettled] = DutySettled{DutyPaid, "0012", files, "tax", 9, 1}
 	sampleBodies[act.Progressed] = Progressed{one, two, 3, progress, opinion, 9, 8, 1}
 	sampleBodies[act.PartReturned] = PartReturned{"birth", AtDesk, "Mẹ nhận"}
