@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/mention"
@@ -138,7 +139,7 @@ func (w *fullProvince) destroyDossiers() {
 		writes:  []string{"records/lists", "erasure/certificates", "log", "register/"},
 		removes: func(f fact) bool { return ofDossier(w.table(f.table)) },
 	})
-	w.checkAudits("")
+	w.checkAudits(w.node.Code)
 }
 
 // expiresByItself is true where a destruction is declared not to reach: the island has handed a result out, and never
@@ -169,13 +170,16 @@ func (w *fullProvince) approveDestruction() {
 	w.expect("records/lists", deskPage("/records/lists"), list)
 }
 
+// endedDossiers leaves out that of the struck copy: its fee is still to be refunded, which holds it.
 func (w *fullProvince) endedDossiers() *mention.Set {
+	ref := certbook.Ref{Series: certbook.Series{Year: 2026, Book: certbook.Copies}, Number: 126}
+	struck := officetest.MustOf(w.node.Reception.Books.Entry(w.t.Context(), w.accounts["vinh"], ref))
 	var ended mention.Set
 	must(w.t, w.node.Store.View(func(tx *store.Tx) error {
 		rows, _, err := tx.Rows().Newest("", 100)
 		for _, row := range rows {
 			held, err := w.node.Ledger.Load("test", row.Chain)
-			if err != nil || !held.State.Ended() { // a submission that waits has no chain
+			if err != nil || !held.State.Ended() || row.Chain == struck.Chain { // a submission that waits has no chain
 				continue
 			}
 			ended.AddID(row.Chain)
