@@ -31,6 +31,17 @@ func (a *Auditor) Module() module.Module {
 				EN: "Compare the numbers given with the printed sheets.",
 			}),
 		},
+		{
+			Place:   lifecycle.Book(store.ResumedSeries),
+			Title:   directory.Text{VI: "Số đã cấp", EN: "Numbers given"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Nobody,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.NotNeeded,
+			Loss: lifecycle.Deposited(func(t *store.Tx, name string, r store.Resumed) error {
+				return t.Prints().RestoreResumed(name, r)
+			}),
+		},
 	}}
 }
 

@@ -55,7 +55,8 @@ func TestDataPutBackGiveNoCodeTwice(t *testing.T) {
 }
 
 func TestSheetsSkipNumbersOnceAfterALoss(t *testing.T) {
-	o := officetest.NewProvince(t).Offices[xa]
+	p := officetest.NewProvince(t)
+	o := p.Offices[xa]
 	next := func() (n uint32) {
 		officetest.Must(t, o.Store.Update(t.Context(), func(t *store.Tx) (err error) {
 			n, err = t.Prints().Next(string(xa), "slip", o.Now().UnixMilli())
@@ -66,12 +67,23 @@ func TestSheetsSkipNumbersOnceAfterALoss(t *testing.T) {
 	if n := next(); n != 1 {
 		t.Fatalf("first number = %d", n)
 	}
-	officetest.Must(t, o.Auditor.FoundOld(t.Context()))
+	restore := o.BackUp()
+	rollBack := func() {
+		restore()
+		officetest.Must(t, o.Auditor.FoundOld(t.Context()))
+	}
+	rollBack()
 	after := next()
 	if after <= 201 {
 		t.Errorf("number after the loss = %d, want over 201", after)
 	}
 	if n := next(); n != after+1 {
 		t.Errorf("%d follows %d", n, after)
+	}
+	p.Report()
+	rollBack()
+	p.Report()
+	if n := next(); n <= after+1 {
+		t.Errorf("after a second rollback %d is given again", n)
 	}
 }

@@ -59,7 +59,7 @@ func (ps Prints) Under(prefix string, n int) ([][]byte, error) {
 // milliseconds.
 func (ps Prints) Next(office string, k letter.Kind, at int64) (uint32, error) {
 	year := time.UnixMilli(at).In(directory.Zone).Year()
-	series := tPrintSeries.named(office).text(string(k)).number(uint64(year))
+	series := seriesKey(office, year, k)
 	n, _, err := load[uint32](ps.tx, series)
 	if err != nil {
 		return 0, ps.tx.fail(err)
@@ -69,7 +69,14 @@ func (ps Prints) Next(office string, k letter.Kind, at int64) (uint32, error) {
 		return 0, ps.tx.fail(err)
 	}
 	n += gap + 1
-	return n, ps.tx.put(series, n)
+	if gap > 0 {
+		err = ps.depositResumed(Resumed{Office: office, Year: year, Kind: k, Number: n}, at)
+	}
+	return n, errors.Join(err, ps.tx.put(series, n))
+}
+
+func seriesKey(office string, year int, k letter.Kind) key {
+	return tPrintSeries.named(office).text(string(k)).number(uint64(year))
 }
 
 // NumberOf is the number of the letter of an event, 0 if it was given none here.

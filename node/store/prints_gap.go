@@ -1,6 +1,7 @@
 package store
 
 import (
+	"crypto/rand"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -52,4 +53,36 @@ func (ps Prints) takeGap(office string, year int, k letter.Kind) (uint32, error)
 		return 0, err
 	}
 	return due - done, ps.setGap(name, due)
+}
+
+// Resumed is the first number that a series has given behind a gap. Keys are append only.
+type Resumed struct {
+	Office string      `cbor:"1,keyasint"`
+	Year   int         `cbor:"2,keyasint"`
+	Kind   letter.Kind `cbor:"3,keyasint"`
+	Number uint32      `cbor:"4,keyasint"`
+}
+
+// ResumedSeries has those that a later loss has undone, and that [Prints.RestoreResumed] has passed.
+const ResumedSeries Book[Resumed] = "prints/resumed"
+
+// depositResumed keeps a second rollback to the same disk from going on where the first did.
+func (ps Prints) depositResumed(r Resumed, at int64) error {
+	return BookPlace(string(ResumedSeries)).Deposit(ps.tx.Inherited(""), rand.Text(), at, r)
+}
+
+// RestoreResumed moves a series to where it had resumed in work that is lost, and has it leave its gap once more.
+func (ps Prints) RestoreResumed(name string, r Resumed) error {
+	if _, passed, err := ResumedSeries.Get(ps.tx, name); err != nil || passed {
+		return err
+	}
+	series := seriesKey(r.Office, r.Year, r.Kind)
+	last, _, err := load[uint32](ps.tx, series)
+	if err != nil {
+		return err
+	}
+	return errors.Join(
+		ps.tx.put(series, max(last, r.Number)),
+		ps.setGap(gapName(r.Office, r.Year, r.Kind), 0),
+		ResumedSeries.Put(ps.tx, name, r))
 }

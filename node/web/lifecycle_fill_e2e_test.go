@@ -37,7 +37,7 @@ var neverFilled = map[string][]string{
 	},
 	"has rows only after damage, or an exchange that fails": {
 		"lost/", "code/", "troubles", "handover/early", "messaging/declined", "till/incomplete",
-		"bridge/mended", "persons/inquiries", "ledger/forgotten-losses",
+		"bridge/mended", "persons/inquiries", "ledger/forgotten-losses", "prints/resumed",
 	},
 	"only the server writes it, when the program changes": {"update/served"},
 	"needs the destruction of complaints":                 {"complaint/counted"},
