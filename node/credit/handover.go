@@ -34,7 +34,7 @@ func (cs *Credits) passOn(ctx context.Context, c Credit) (bool, error) {
 	}
 	c.SettledBy, c.Reason = text.VI.T("role.system"), "→ "+cs.Ref(row.Root, cs.Today()).Name.VI
 	change := ledger.Change{Extra: c.put}
-	if err = cs.Post.Send(ctx, &change, row.Root, PassedTopic, c.Notice); err == nil {
+	if err = cs.Post.Send(ctx, &change, row.Root, PassedTopic, ledger.ForRoot(row.Chain, c.Notice)); err == nil {
 		_, err = cs.Post.Commit(ctx, change)
 	}
 	return true, err

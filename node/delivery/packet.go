@@ -254,7 +254,7 @@ func (rs *Returns) passOn(ctx context.Context, c *ledger.Change, tree ledger.Tre
 	if !ledger.Wrote(tree.Chain, string(rs.Code)) {
 		return errors.New("the dossier has not been handed over to this office yet")
 	}
-	return rs.Post.Send(ctx, c, tree.Root.Answers(), HandedTopic, m)
+	return rs.Post.Send(ctx, c, tree.Root.Answers(), HandedTopic, ledger.ForRoot(m.Chain, m))
 }
 
 // past tells whether the desk of a hand-out was ever chosen, and whether the chain has that hand-out.

@@ -204,7 +204,7 @@ func (sh *Shelf) HandOut(
 			return "", err
 		}
 		c.Also(recordWarnings)
-		if err := sh.Post.Send(ctx, &c, i.Root, HandedTopic, m); err != nil {
+		if err := sh.Post.Send(ctx, &c, i.Root, HandedTopic, ledger.ForRoot(m.Chain, m)); err != nil {
 			return "", err
 		}
 		return sh.Post.Commit(ctx, c)

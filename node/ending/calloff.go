@@ -88,7 +88,7 @@ func (en *Endings) tell(ctx context.Context, h ledger.Held, part dossier.Child) 
 	}
 	token := ledger.ActToken("call-off", part.ID.String())
 	_, err := en.Ledger.OnlyOnce(token, func() (string, error) {
-		c, err := en.send(ctx, en.Routes.AddresseeOfPart(part.To, h.Root), m)
+		c, err := en.send(ctx, part.To, h.Root, m)
 		if err != nil {
 			return "", err
 		}
@@ -98,11 +98,12 @@ func (en *Endings) tell(ctx context.Context, h ledger.Held, part dossier.Child) 
 	return err
 }
 
-func (en *Endings) send(ctx context.Context, to string, m CallOff) (c ledger.Change, err error) {
+func (en *Endings) send(ctx context.Context, to string, root dossier.State, m CallOff) (c ledger.Change, err error) {
+	to = en.Routes.AddresseeOfPart(to, root)
 	if here := string(en.Code); en.Routes.Addressee(to) == here {
 		return en.Take(ctx, here, m)
 	}
-	err = en.Post.Send(ctx, &c, to, Topic, m)
+	err = en.Post.Send(ctx, &c, to, Topic, ledger.ForPart(root.Chain, m))
 	return c, err
 }
 
@@ -119,7 +120,7 @@ func (en *Endings) Take(ctx context.Context, from string, m CallOff) (none ledge
 		if !ledger.Wrote(b.Chain, string(en.Code)) {
 			return none, errOvertook
 		}
-		return en.send(ctx, to, m)
+		return en.send(ctx, to, b.Root, m)
 	}
 	e, err := dossier.CallOff(b.State, b.Plan, en.System(), m.Cause, m.Reason)
 	if _, refused := errors.AsType[*dossier.Rule](err); refused {

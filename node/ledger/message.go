@@ -45,12 +45,34 @@ func StoreFiles(ctx context.Context, files []dossier.Attachment) error {
 	return nil
 }
 
+// Recipient names the office that has a dossier, or a part of it. Keys are append only.
+type Recipient struct {
+	Root   digest.Digest `cbor:"1,keyasint"`
+	OfPart bool          `cbor:"2,keyasint,omitempty"`
+}
+
+// Addressed wraps the body of a message. If its addressee is split and retires, the message goes to the successor
+// that has the dossier, and not to the first one.
+type Addressed struct {
+	Recipient Recipient
+	Body      any
+}
+
+// ForRoot is [Addressed] for the office that answers for a dossier.
+func ForRoot(root digest.Digest, body any) Addressed { return Addressed{Recipient{Root: root}, body} }
+
+// ForPart is [Addressed] for an office that was asked for a part of a dossier.
+func ForPart(root digest.Digest, body any) Addressed {
+	return Addressed{Recipient{Root: root, OfPart: true}, body}
+}
+
 // SentMessage is the sender's copy of a message, from which its parcel can be packed again.
 type SentMessage struct {
 	To      string               `cbor:"1,keyasint"`
 	At      int64                `cbor:"2,keyasint"` // Unix milliseconds
 	Message content.Message      `cbor:"3,keyasint"`
 	Files   []dossier.Attachment `cbor:"4,keyasint,omitempty"`
+	For     Recipient            `cbor:"5,keyasint,omitzero"`
 }
 
 const (

@@ -27,12 +27,17 @@ const (
 func (ps *Post) Send(
 	ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment,
 ) error {
+	var recipient ledger.Recipient
+	if wrapped, ok := body.(ledger.Addressed); ok {
+		recipient, body = wrapped.Recipient, wrapped.Body
+		to = ps.heirOf(to, recipient, ps.Routes.AddresseeOf)
+	}
 	raw, err := wire.Marshal(body)
 	if err != nil {
 		return fmt.Errorf("send %s: %w", topic, err)
 	}
 	m := ledger.SentMessage{
-		To: ps.Routes.Addressee(to), At: ps.Now().UnixMilli(), Files: files,
+		To: ps.Routes.Addressee(to), At: ps.Now().UnixMilli(), Files: files, For: recipient,
 		Message: content.Message{Topic: topic, Body: raw},
 	}
 	if m.To == string(ps.Code) {
@@ -48,6 +53,41 @@ func (ps *Post) Send(
 		c.Also(m.Keep)
 	}
 	return err
+}
+
+// heirOf is whom to write to in the place of an office. OfRoot finds who answers for a dossier.
+func (ps *Post) heirOf(office string, r ledger.Recipient, ofRoot func(chain, root dossier.State) string) string {
+	if !ps.Routes.IsGone(office) {
+		return office
+	}
+	_, root, err := ps.Ledger.ChainHere(r.Root)
+	switch {
+	case err != nil: // the message is about no dossier, or this office has no copy of it
+		return ps.Routes.Addressee(office)
+	case r.OfPart:
+		return ps.Routes.Addressee(ps.Routes.AddresseeOfPart(office, root))
+	}
+	return ofRoot(root, root)
+}
+
+// messageTo is whom a waiting message is for by now.
+func (ps *Post) messageTo(ctx context.Context, w store.Waiting) string {
+	m, err := ps.sentMessage(w)
+	to := ps.heirOf(string(w.To), m.For, func(chain, root dossier.State) string {
+		return ps.answersNow(ctx, chain, root)
+	})
+	if err != nil || to == string(ps.Code) {
+		return string(w.To)
+	}
+	return to
+}
+
+func (ps *Post) sentMessage(w store.Waiting) (m ledger.SentMessage, err error) {
+	err = ps.Store.View(func(t *store.Tx) (err error) {
+		m, err = ledger.MessageOf(t, w.About)
+		return err
+	})
+	return m, err
 }
 
 func (ar *Arrivals) takeMessage(ctx context.Context, from string, m content.Message) (ledger.Change, error) {
@@ -80,8 +120,7 @@ func (ar *Arrivals) refuseIfLost(why error, sent int64) error {
 }
 
 func (ps *Post) messageAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
-	var m ledger.SentMessage
-	err := ps.Store.View(func(t *store.Tx) (err error) { m, err = ledger.MessageOf(t, w.About); return err })
+	m, err := ps.sentMessage(w)
 	if err != nil {
 		return ledger.Outgoing{}, premises.AsNotFound("send again", err)
 	}

@@ -135,14 +135,19 @@ func TestHandOverRules(t *testing.T) {
 }
 
 // TestAReportToADividedOfficeThatIsNoMore goes to the one of its successors that the directory says has the dossier,
-// and to no other.
+// and to no other. So does a message about it.
 func TestAReportToADividedOfficeThatIsNoMore(t *testing.T) {
 	p := officetest.NewProvince(t)
-	_, code, _, asked := p.UnderWay()
+	_, code, h, asked := p.UnderWay()
 	p.Carry()
 	p.Cut[huyen] = true
 	p.Decided(asked.ID)
+	district := p.Offices[huyen]
+	var c ledger.Change
+	must(t, district.Post.Send(t.Context(), &c, string(xa), "greeting", ledger.ForRoot(h.State.Chain, "chào")))
+	officetest.MustOf(district.Post.Commit(t.Context(), c))
 	p.CloseOffices(nil)
+	hearGreetings(p.Offices[bien])
 	p.Closed[xa] = []directory.OfficeCode{moi, bien}
 	must(t, p.Offices[xa].Giver.Give(t.Context(), p.Admin(xa), bien, []string{code}))
 	for p.Carry() > 0 {
@@ -150,10 +155,9 @@ func TestAReportToADividedOfficeThatIsNoMore(t *testing.T) {
 	p.Book.Revoke(replication.Name(xa), p.Now.Add(time.Hour))
 	p.Now = p.Now.Add(2 * time.Hour)
 	p.Cut[xa], p.Cut[huyen] = true, false
-	district := p.Offices[huyen]
 	district.Post.Repack(t.Context())
-	if n := len(replicationtest.Waiting(t, district.Post.Outbox(), replication.Name(xa), 9)); n != 1 {
-		t.Error("the report is off the outbox though nobody knows yet who has the dossier")
+	if n := len(replicationtest.Waiting(t, district.Post.Outbox(), replication.Name(xa), 9)); n != 2 {
+		t.Errorf("%d parcels wait while nobody knows who has the dossier, want 2", n)
 	}
 	p.Report()
 	district.Post.Repack(t.Context())
@@ -163,5 +167,8 @@ func TestAReportToADividedOfficeThatIsNoMore(t *testing.T) {
 	p.Carry()
 	if l := p.Offices[bien].Only(ledger.BucketReturn); l.Code != code {
 		t.Errorf("at the successor that has it: %+v", l)
+	}
+	if got := heard(t, p.Offices[bien]); len(got) != 1 {
+		t.Errorf("messages at the successor that has it: %q", got)
 	}
 }

@@ -91,10 +91,10 @@ func followsDossier(kind string) bool {
 
 // nowTo is whom a parcel that waits is for by now: a report or reply may be for who took over from its addressee.
 func (ps *Post) nowTo(ctx context.Context, w store.Waiting) string {
-	if to := ps.Routes.Addressee(string(w.To)); w.Kind == content.KindMessage.String() && to != string(ps.Code) {
-		return to
-	}
-	if !followsDossier(w.Kind) || !ps.Routes.IsGone(string(w.To)) {
+	switch gone := ps.Routes.IsGone(string(w.To)); {
+	case gone && w.Kind == content.KindMessage.String():
+		return ps.messageTo(ctx, w)
+	case !gone || !followsDossier(w.Kind):
 		return string(w.To)
 	}
 	h, err := ps.Ledger.Load("send again", w.About)
@@ -265,7 +265,7 @@ func (ps *Post) sendOneAnew(ctx context.Context, w store.Waiting) error {
 	}
 	token := ledger.ActToken("anew", w.ID.String())
 	_, err := ps.Ledger.OnlyOnce(token, func() (string, error) {
-		out, err := ps.packAnew(ctx, w)
+		out, err := ps.packLost(ctx, w)
 		if err != nil {
 			return "", err
 		}
@@ -277,4 +277,17 @@ func (ps *Post) sendOneAnew(ctx context.Context, w store.Waiting) error {
 		return nil // what it carried is of no use any more
 	}
 	return err
+}
+
+// packLost packs a parcel for the office that has lost it. That office needs a report for its own copy even if it has
+// handed the dossier over. If the report is news, it refuses it and names its successor.
+func (ps *Post) packLost(ctx context.Context, w store.Waiting) (ledger.Outgoing, error) {
+	if w.Kind != content.KindReport.String() {
+		return ps.packAnew(ctx, w)
+	}
+	h, err := ps.Ledger.Load("send again", w.About)
+	if err != nil {
+		return ledger.Outgoing{}, err
+	}
+	return ps.reportParcel(ctx, h, string(w.To))
 }

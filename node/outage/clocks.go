@@ -110,8 +110,8 @@ func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest, also f
 		return err
 	}
 	if k.decides(h.Root, string(k.Code)) {
-		to := k.Routes.AddresseeOf(h.Root, h.Root)
-		if err := k.Post.Send(ctx, &c, to, Topic, Told{h.Root.Chain, order}); err != nil {
+		told := ledger.ForRoot(h.Root.Chain, Told{h.Root.Chain, order})
+		if err := k.Post.Send(ctx, &c, h.Root.Answers(), Topic, told); err != nil {
 			return err
 		}
 	}

@@ -79,7 +79,7 @@ func (s *Service) send(ctx context.Context, to string, signed record.Record, m d
 	if err := quota.Parcel(ctx, m.Chain, id, m.Files); err != nil {
 		return err
 	}
-	if err := s.Post.Send(ctx, &c, to, MessageTopic, signed, m.Files...); err != nil {
+	if err := s.Post.Send(ctx, &c, to, MessageTopic, ledger.ForRoot(m.Chain, signed), m.Files...); err != nil {
 		return err
 	}
 	_, err := s.Post.Commit(ctx, c)
@@ -160,7 +160,7 @@ func (s *Service) passOn(
 	if err := ledger.StoreFiles(ctx, m.Files); err != nil {
 		return c, err
 	}
-	err = s.Post.Send(ctx, &c, h.State.Answers(), MessageTopic, signed, m.Files...)
+	err = s.Post.Send(ctx, &c, h.State.Answers(), MessageTopic, ledger.ForRoot(h.State.Chain, signed), m.Files...)
 	return c, cmp.Or(err, errPassedOn)
 }
 

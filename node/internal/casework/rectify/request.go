@@ -88,7 +88,7 @@ func (cs *Corrections) request(ctx context.Context, b *ledger.Batch, by dossier.
 		}
 		sent.Askers = slices.Insert(sent.Askers, 0, ledger.Records(chain))
 	}
-	return cs.Post.Send(ctx, &b.Change, to, RequestTopic, sent)
+	return cs.Post.Send(ctx, &b.Change, to, RequestTopic, ledger.ForRoot(sent.Root, sent))
 }
 
 // Take records the correction of an asked office, or tells that office why not.
@@ -104,7 +104,7 @@ func (cs *Corrections) Take(ctx context.Context, from string, r Request) (c ledg
 		return c, err
 	}
 	if to := h.State.Answers(); to != string(cs.Code) && ledger.Wrote(h.Chain, string(cs.Code)) {
-		err := cs.Post.Send(ctx, &c, to, RequestTopic, r)
+		err := cs.Post.Send(ctx, &c, to, RequestTopic, ledger.ForRoot(r.Root, r))
 		return c, err
 	}
 	b := &ledger.Batch{Held: h}
@@ -120,7 +120,7 @@ func (cs *Corrections) Take(ctx context.Context, from string, r Request) (c ledg
 		return c, errors.New("the dossier has not been taken over here yet")
 	}
 	r.Declined, r.Askers = why.Message, nil
-	err = cs.Post.Send(ctx, &c, cs.Routes.AddresseeOfPart(r.Correction.From.Office, h.State), DeclinedTopic, r)
+	err = cs.Post.Send(ctx, &c, r.Correction.From.Office, DeclinedTopic, ledger.ForPart(r.Root, r))
 	return c, err
 }
 
