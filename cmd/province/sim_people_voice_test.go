@@ -113,8 +113,8 @@ func (t *turn) checkComplaints() {
 // complaintMayBeGone tells whether an office may have destroyed a case, lost it, or lost that it passed it on.
 func (t *turn) complaintMayBeGone(c *toldComplaint) bool {
 	covers := func(l *toldList) bool { return c.at.Year()+shortRetentionYears < l.at.Year() }
-	return slices.ContainsFunc(t.reforms.lists, covers) ||
-		t.mayBeLost(c.told) || slices.ContainsFunc(c.passedOn, t.mayBeLost)
+	lost := func(x told) bool { return t.mayBeLost(x) || t.isPastResending(x) }
+	return slices.ContainsFunc(t.reforms.lists, covers) || lost(c.told) || slices.ContainsFunc(c.passedOn, lost)
 }
 
 type toldMessage struct {

@@ -62,6 +62,14 @@ type loss struct {
 	from, to time.Time
 }
 
+// isPastResending tells whether an office may have lost what it was sent, when its sender kept no copy any more.
+func (n *notebook) isPastResending(x told) bool {
+	const copiesAreKept = 90 * 24 * time.Hour
+	return slices.ContainsFunc(n.losses, func(l loss) bool {
+		return !x.at.Before(l.from) && l.to.Sub(x.at) > copiesAreKept
+	})
+}
+
 // mayBeLost tells whether an old disk or a restore may have undone what was told.
 func (n *notebook) mayBeLost(x told) bool {
 	return slices.ContainsFunc(n.losses, func(l loss) bool {
