@@ -210,6 +210,10 @@ func refusal(text string) error {
 
 // unreachable explains why a request got no answer.
 func (c *Client) unreachable(cause error) error {
+	if errors.Is(cause, io.EOF) || errors.Is(cause, syscall.ECONNRESET) {
+		return cli.Errorf("the server of %s stopped before it answered; "+
+			"once it runs, check whether this was done before you repeat it", c.dir)
+	}
 	if !errors.Is(cause, os.ErrNotExist) && !errors.Is(cause, syscall.ECONNREFUSED) {
 		return cli.Errorf("ask the server of %s: %w", c.dir, cause)
 	}

@@ -63,3 +63,12 @@ func TestLongWorkGoesOnWhileProbesAreAnswered(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestAServerThatStopsBeforeItAnswers(t *testing.T) {
+	c := served(t, patience{time.Minute, time.Minute}, func(http.ResponseWriter, *http.Request) {
+		panic(http.ErrAbortHandler)
+	})
+	if err := c.Get(t.Context(), "/audit", nil); err == nil || !strings.Contains(err.Error(), "stopped before") {
+		t.Errorf("error = %v, want that it has stopped", err)
+	}
+}
