@@ -105,7 +105,11 @@ func (a auditor) receipt(r ereceipt.Receipt) error {
 			a.add(r.Day(), receiptDifference("differs.receipt_differs", "differs.do.replace", r))
 		}
 	case p.Back > 0 && withRefund(a.t, r).CancelledAt == 0 && !a.isRecovering(p.Back):
-		a.add(r.Day(), receiptDifference("differs.receipt_not_cancelled", "differs.do.report", r))
+		remedy := "differs.do.report"
+		if row.Root != string(a.till.Code) {
+			remedy = "differs.do.await_refund"
+		}
+		a.add(r.Day(), receiptDifference("differs.receipt_not_cancelled", remedy, r))
 	case p.Back == 0 && r.CancelledAt > 0 && row.Grave == nil && row.Root == string(a.till.Code):
 		d := receiptDifference("differs.refund_missing", "differs.do.refund_again", r)
 		d.Page = "/desk/dossiers/" + r.Chain.String()
