@@ -2,8 +2,8 @@ package plots
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/rand"
+	"errors"
 	"slices"
 	"sync"
 
@@ -75,7 +75,7 @@ func (r *Register) Note(t *store.Tx, m Mention) error {
 			return err
 		}
 	}
-	return cmp.Or(r.Withdraw(t, m.ID), r.add(t, p), mentioned.Put(t, m.ID, p.name()))
+	return errors.Join(r.Withdraw(t, m.ID), r.add(t, p), mentioned.Put(t, m.ID, p.name()))
 }
 
 // Withdraw ends the warning of a mention that was struck out or cancelled. It does nothing for an unknown ID.
@@ -84,7 +84,7 @@ func (r *Register) Withdraw(t *store.Tx, id string) error {
 	if err != nil || !noted {
 		return err
 	}
-	return cmp.Or(r.end(t.Inherited(""), name), mentioned.Delete(t, id))
+	return errors.Join(r.end(t.Inherited(""), name), mentioned.Delete(t, id))
 }
 
 func (r *Register) communes() *codelist.List {
@@ -146,5 +146,5 @@ func (r *Register) add(t *store.Tx, p pointer) error {
 		r.unannounced = append(r.unannounced, p.name())
 	}
 	r.news.Send()
-	return cmp.Or(keep(t, p), depositStop(t, p))
+	return errors.Join(keep(t, p), depositStop(t, p))
 }
