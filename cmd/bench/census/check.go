@@ -384,7 +384,7 @@ func (c *Census) reach(id digest.Digest) map[string]int {
 		if s.Status != dossier.StatusReported {
 			return nil
 		}
-		return map[string]int{c.notedBy(s): len(chain)}
+		return map[string]int{c.lastNotedBy(s): len(chain)}
 	}
 	want := map[string]int{s.Submission.Portal: 1}
 	for i, e := range chain {

@@ -162,6 +162,19 @@ func (nodes Nodes) sentBy(code directory.OfficeCode, h *Holdings, c *Census) err
 	})
 }
 
+// lastNotedBy is notedBy for all of a child's chain. A successor may have taken note of its last amendment.
+func (c *Census) lastNotedBy(child dossier.State) string {
+	for _, e := range c.Longest(child.Asker) {
+		if e.Event.Kind != act.AmendmentNoted {
+			continue
+		}
+		if b, err := dossier.BodyOf[dossier.AmendmentNoted](e.Event); err == nil && b.Head == child.Head {
+			return e.Event.Office
+		}
+	}
+	return c.notedBy(child)
+}
+
 // notedBy is the office that has taken note of a child's report, or else the one that must.
 func (c *Census) notedBy(child dossier.State) string {
 	for _, e := range c.Longest(child.Asker) {
