@@ -153,6 +153,9 @@ func (c *Centre) Drop(ctx context.Context, a directory.Account, id string) error
 // Propose hands the order of a draft to the directory. A crash before the draft is saved leaves its revision, so that
 // proposing it again leads to the same proposal.
 func (c *Centre) Propose(ctx context.Context, a directory.Account, d *Draft, o steward.Order) error {
+	if err := refuseRival(ctx, c.As(a), o, c.Today()); err != nil {
+		return err
+	}
 	var p directory.Proposal
 	if err := c.As(a).Post(ctx, "/proposals", o, &p); err != nil {
 		return err

@@ -114,6 +114,9 @@ func (s stewardRequest) faults(err error) (out []ui.Problem) {
 		}
 		return out
 	}
+	if rival, ok := errors.AsType[*centre.Rival](err); ok {
+		return []ui.Problem{{Text: s.Lang.T("centre.rival", s.title(rival.Title), rival.Author.Name)}}
+	}
 	words := s.Lang.T("centre.refused", err.Error())
 	switch refusal, unread := errors.AsType[*xlsx.Refusal](err); {
 	case unread:
