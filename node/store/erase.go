@@ -34,6 +34,7 @@ type Owned struct {
 type Erased struct {
 	Rows    int
 	Parcels []digest.Digest // that still waited: drop them from the spool
+	Files   []digest.Digest // that the chains have held; other owners may still hold them
 }
 
 // eraser gathers the keys that go, and deletes them in small updates.
@@ -62,7 +63,8 @@ func (s *Store) Erase(ctx context.Context, e Erasure) (Erased, error) {
 		{[]table{tFeed}, x.entryGoes, eraseRow},
 		{[]table{tOnce}, x.valueNames, eraseRow},
 		{[]table{tDamage}, x.valueNames, eraseDamage},
-		{[]table{tMoney, tMoneyReceipt, tTrack, tTrackWaits, tNoticeList, tPrintNumber, tBlob}, x.keyNames, eraseRow},
+		{[]table{tMoney, tMoneyReceipt, tTrack, tTrackWaits, tNoticeList, tPrintNumber}, x.keyNames, eraseRow},
+		{[]table{tBlob}, x.keyNames, x.releaseFile},
 	} {
 		for _, tb := range step.tables {
 			if err := x.sweep(ctx, []key{tb.key()}, step.goes, step.erase); err != nil {
@@ -239,4 +241,9 @@ func (t *Tx) EventIDs(chain digest.Digest) (out []digest.Digest, err error) {
 // FilesHeld calls fn with each sealed file and who needs it.
 func (t *Tx) FilesHeld(fn func(blob digest.Digest, owner []byte)) error {
 	return t.scan(tBlob.key(), nil, func(k key) (bool, error) { fn(idOf(k), k[1+digest.Size:]); return true, nil })
+}
+
+func (x *eraser) releaseFile(t *Tx, k key) error {
+	x.Files = append(x.Files, idOf(k))
+	return eraseRow(t, k)
 }

@@ -119,6 +119,7 @@ func (b *batch) erase(ctx context.Context) error {
 	for _, id := range erased.Parcels {
 		err = errors.Join(err, b.Spool.Drop(id)) // after a crash here, the next start sweeps the spool
 	}
+	err = errors.Join(err, b.removeFiles(ctx, erased.Files))
 	if erased.Rows > 0 {
 		b.Log.Info("destroyed dossiers erased", "chains", len(b.chains), "rows", erased.Rows)
 		b.toRewrite.Send()
@@ -133,6 +134,28 @@ func (b *batch) erase(ctx context.Context) error {
 		return err
 	}
 	return inUpdates(ctx, b.Store, b.done, waiting.Delete)
+}
+
+// removeFiles removes those that nothing else holds. The sweep before a rewrite spares files that were written or
+// looked for lately, as all are after a restore, and the backup would then keep them.
+func (b *batch) removeFiles(ctx context.Context, files []digest.Digest) error {
+	if b.Store.Care().MayLackRows() {
+		return nil
+	}
+	for _, file := range files {
+		held := true
+		err := b.Store.View(func(t *store.Tx) (err error) {
+			held, err = t.BlobHeld(file)
+			return err
+		})
+		if err == nil && !held {
+			err = b.Blobs.Remove(ctx, file)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func keepOwn(t *store.Tx, c Certificate) error {
