@@ -117,6 +117,8 @@ type HandOver struct {
 	Root   []record.Record   `cbor:"2,keyasint,omitempty"`
 	Chains [][]record.Record `cbor:"3,keyasint,omitempty"`
 	Looks  []sheet.Look      `cbor:"4,keyasint,omitempty"`
+	// Lost are the files of an unfinished dossier that the former office does not have.
+	Lost []digest.Digest `cbor:"5,keyasint,omitempty"`
 }
 
 // The bounds of a chain inside a parcel.

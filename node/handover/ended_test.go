@@ -14,6 +14,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/office/officetest"
 	"motcua/node/premises"
+	"motcua/node/sheet"
 	"motcua/node/store"
 	"motcua/node/view"
 	"motcua/replication"
@@ -219,5 +220,27 @@ func TestOnlyWhatHasEndedIsKept(t *testing.T) {
 	q.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{huyen: moi})
 	if _, err := q.Send(huyen, moi, content.KindEnded, body, h.State.Submission.Attachments...); err == nil {
 		t.Error("taken from an office that has not taken over from the one at which it ended")
+	}
+}
+
+func TestAnUnfinishedDossierIsHandedOverWithoutALostFile(t *testing.T) {
+	p := officetest.NewProvince(t)
+	_, _, h, _ := p.UnderWay()
+	p.Carry()
+	lost := h.State.Submission.Attachments[0].Blob
+	for _, n := range p.Offices {
+		must(t, n.Blobs.Remove(t.Context(), lost))
+	}
+	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{xa: moi})
+	p.HandOver(xa, moi)
+	p.Carry()
+	heir := p.Offices[moi]
+	if _, s, err := heir.Ledger.ChainHere(h.State.Chain); err != nil || !s.Holds(string(moi)) {
+		t.Fatalf("the dossier is at %q: %v", s.Office, err)
+	}
+	files := []sheet.File{{Blob: lost}}
+	must(t, heir.Mender.Mark(t.Context(), files))
+	if !files[0].Lost {
+		t.Error("the successor does not call the file lost")
 	}
 }

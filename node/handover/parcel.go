@@ -3,6 +3,7 @@ package handover
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"motcua/node/content"
 	"motcua/node/dossier"
@@ -56,13 +57,23 @@ func (g *Giver) receivedFor(
 	return h, e, err
 }
 
-// Parcel carries a chain that is handed over to the office that takes it over.
+// Parcel carries a chain that is handed over to the office that takes it over. A lost file does not keep it at an
+// office where nobody can act.
 func (g *Giver) Parcel(ctx context.Context, s dossier.State, chain []dossier.Signed) (ledger.Outgoing, error) {
 	body, files, err := g.withItsDossier(s, chain)
 	if err != nil {
 		return ledger.Outgoing{}, err
 	}
-	return g.Post.Pack(ctx, s.Successor, s.Chain, content.KindHandOver, body, files)
+	here, err := g.present(ctx, files)
+	if err != nil {
+		return ledger.Outgoing{}, err
+	}
+	for _, f := range files {
+		if !slices.ContainsFunc(here, func(a dossier.Attachment) bool { return a.Blob == f.Blob }) {
+			body.Lost = append(body.Lost, f.Blob)
+		}
+	}
+	return g.Post.Pack(ctx, s.Successor, s.Chain, content.KindHandOver, body, here)
 }
 
 // withItsDossier is a chain with the rest of its dossier, and the files of all.

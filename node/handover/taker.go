@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
@@ -63,12 +64,29 @@ func (tk *Taker) Take(ctx context.Context, from string, b content.HandOver) (led
 	case err != nil:
 		return ledger.Change{}, err
 	case done: // after a loss of data the chain comes back before the rest of its dossier
-		return ledger.Change{
+		return withoutLost(b.Lost, ledger.Change{
 			Chain: in.state.Chain, Files: ledger.Attachments(in.copies...), Outcome: replication.TakenOver,
 			Extra: func(t *store.Tx) error { return tk.completeRegained(t, in) },
-		}, nil
+		}), nil
 	}
-	return tk.takeOver(ctx, from, in, b.Looks)
+	c, err := tk.takeOver(ctx, from, in, b.Looks)
+	return withoutLost(b.Lost, c), err
+}
+
+// withoutLost has a change seek no lost file in its parcel. The chain holds it all the same, so that pages call it
+// lost and the node looks for it.
+func withoutLost(lost []digest.Digest, c ledger.Change) ledger.Change {
+	owner := ledger.OwnerOf(c.Chain)
+	var brought []dossier.Attachment
+	for _, f := range c.Files {
+		if slices.Contains(lost, f.Blob) {
+			c.Also(func(t *store.Tx) error { return t.HoldBlob(f.Blob, owner) })
+		} else {
+			brought = append(brought, f)
+		}
+	}
+	c.Files = brought
+	return c
 }
 
 // takesOverFrom tells why nothing can be taken over from an office, nil if it can.
