@@ -51,10 +51,25 @@ func (w *walk) play() {
 	w.checkEnd()
 }
 
+func TestACorrectionMayOvertakeANestedRequest(t *testing.T) {
+	newWalk(t, 126950481).playWithWrongClocks()
+}
+
+func (w *walk) playWithWrongClocks() {
+	const ahead = 240 * time.Hour
+	for range 30 {
+		wrong := time.Duration(w.IntN(5)/4) * ahead
+		w.Now = w.Now.Add(wrong)
+		w.turn()
+		w.Now = w.Now.Add(-wrong)
+	}
+	w.finish()
+	w.checkResults()
+}
+
 // TestAWalkWithWrongClocksCanBeFinished does some of the acts with a clock that is ten days ahead. The acts after them
 // have their own dates, and every office takes them.
 func TestAWalkWithWrongClocksCanBeFinished(t *testing.T) {
-	const ahead = 240 * time.Hour
 	seeds, back := uint64(len(matters)), 0
 	if testenv.Long() {
 		seeds = 200
@@ -62,14 +77,7 @@ func TestAWalkWithWrongClocksCanBeFinished(t *testing.T) {
 	for seed := range testenv.Seeds(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			w := newWalk(t, seed)
-			for range 30 {
-				wrong := time.Duration(w.IntN(5)/4) * ahead
-				w.Now = w.Now.Add(wrong)
-				w.turn()
-				w.Now = w.Now.Add(-wrong)
-			}
-			w.finish()
-			w.checkResults()
+			w.playWithWrongClocks()
 			for _, p := range w.parts(w.root, "root") {
 				for i, e := range p.held.Chain[1:] {
 					if e.Event.Back {

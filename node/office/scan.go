@@ -203,13 +203,13 @@ func (ar *Arrivals) scannedFor(
 	from string, chain []dossier.Signed, root dossier.State, child digest.Digest,
 ) (dossier.Child, error) {
 	asked, asker, err := ar.Ledger.RequestHere(root, child)
-	if err != nil && !ledger.Wrote(chain, from) {
-		return asked, err // a nested request, which may still come
+	if err != nil {
+		return asked, err // a nested request may still come, also from the root's office, which can have a part too
 	}
 	byAsker := ledger.Wrote(chain, from) || asker.Office == from ||
 		ar.Routes.HeirFor(asker.Office, root.Submission, root.Answers()) == from
 	forUs := asked.To == string(ar.Code) || ar.Taker.TookOver()
-	if errors.Is(err, store.ErrNotFound) || err == nil && !(byAsker && forUs) {
+	if !byAsker || !forUs {
 		err = content.Refuse("the scans are of another office or for another office", nil)
 	}
 	return asked, err
