@@ -72,12 +72,13 @@ type SentMessage struct {
 	At      int64                `cbor:"2,keyasint"` // Unix milliseconds
 	Message content.Message      `cbor:"3,keyasint"`
 	Files   []dossier.Attachment `cbor:"4,keyasint,omitempty"`
-	For     Recipient            `cbor:"5,keyasint,omitzero"`
 }
 
 const (
 	sentMessages   store.Book[SentMessage]   = "messages"    // by ID
 	messagesByPeer store.Book[digest.Digest] = "messages/to" // by MessagePlace and ID
+	// recipients stand apart from the copies, which 0.3 has to read after a rollback.
+	recipients store.Book[Recipient] = "messages/for" // by ID
 )
 
 // MessagePlace is where the messages stand that were sent to an office at a moment, in Unix milliseconds.
@@ -102,6 +103,20 @@ func (m SentMessage) Keep(t *store.Tx) error {
 	return messagesByPeer.Put(t, MessagePlace(m.To, m.At)+id.String(), id)
 }
 
+// KeepFor stores the copy and its recipient, if it has one.
+func (m SentMessage) KeepFor(t *store.Tx, r Recipient) error {
+	if err := m.Keep(t); err != nil || r == (Recipient{}) {
+		return err
+	}
+	return recipients.Put(t, m.ID().String(), r)
+}
+
+// RecipientOf returns the recipient of a message that is [Addressed], and the zero value for any other.
+func RecipientOf(t *store.Tx, id digest.Digest) (Recipient, error) {
+	r, _, err := recipients.Get(t, id.String())
+	return r, err
+}
+
 // Forget removes the copy.
 func (m SentMessage) Forget(t *store.Tx) error {
 	id := m.ID()
@@ -111,6 +126,9 @@ func (m SentMessage) Forget(t *store.Tx) error {
 		}
 	}
 	if err := sentMessages.Delete(t, id.String()); err != nil {
+		return err
+	}
+	if err := recipients.Delete(t, id.String()); err != nil {
 		return err
 	}
 	return messagesByPeer.Delete(t, MessagePlace(m.To, m.At)+id.String())

@@ -117,7 +117,7 @@ func transferTables() []lifecycle.Table {
 		},
 		{
 			Place: lifecycle.Book(sentMessages),
-			Parts: []store.Place{lifecycle.Book(messagesByPeer)},
+			Parts: []store.Place{lifecycle.Book(messagesByPeer), lifecycle.Book(recipients)},
 			Title: title,
 			Owner: lifecycle.Dossier(messageInName),
 			Persons: lifecycle.Public(directory.Text{

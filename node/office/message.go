@@ -37,7 +37,7 @@ func (ps *Post) Send(
 		return fmt.Errorf("send %s: %w", topic, err)
 	}
 	m := ledger.SentMessage{
-		To: ps.Routes.Addressee(to), At: ps.Now().UnixMilli(), Files: files, For: recipient,
+		To: ps.Routes.Addressee(to), At: ps.Now().UnixMilli(), Files: files,
 		Message: content.Message{Topic: topic, Body: raw},
 	}
 	if m.To == string(ps.Code) {
@@ -50,7 +50,7 @@ func (ps *Post) Send(
 	out, err := ps.Pack(ctx, m.To, m.ID(), content.KindMessage, m.Message, files)
 	if err == nil {
 		c.Sends = append(c.Sends, out)
-		c.Also(m.Keep)
+		c.Also(func(t *store.Tx) error { return m.KeepFor(t, recipient) })
 	}
 	return err
 }
@@ -72,8 +72,14 @@ func (ps *Post) heirOf(office string, r ledger.Recipient, ofRoot func(chain, roo
 
 // messageTo is whom a waiting message is for by now.
 func (ps *Post) messageTo(ctx context.Context, w store.Waiting) string {
-	m, err := ps.sentMessage(w)
-	to := ps.heirOf(string(w.To), m.For, func(chain, root dossier.State) string {
+	var recipient ledger.Recipient
+	err := ps.Store.View(func(t *store.Tx) (err error) {
+		if _, err = ledger.MessageOf(t, w.About); err == nil {
+			recipient, err = ledger.RecipientOf(t, w.About)
+		}
+		return err
+	})
+	to := ps.heirOf(string(w.To), recipient, func(chain, root dossier.State) string {
 		return ps.answersNow(ctx, chain, root)
 	})
 	if err != nil || to == string(ps.Code) {
