@@ -2,6 +2,7 @@ package handover_test
 
 import (
 	"bytes"
+	"io"
 	"slices"
 	"testing"
 	"time"
@@ -228,6 +229,9 @@ func TestAnUnfinishedDossierIsHandedOverWithoutALostFile(t *testing.T) {
 	_, _, h, _ := p.UnderWay()
 	p.Carry()
 	lost := h.State.Submission.Attachments[0].Blob
+	file := officetest.MustOf(p.Offices[xa].Blobs.Raw(t.Context(), lost))
+	backup := officetest.MustOf(io.ReadAll(file))
+	must(t, file.Close())
 	for _, n := range p.Offices {
 		must(t, n.Blobs.Remove(t.Context(), lost))
 	}
@@ -242,5 +246,11 @@ func TestAnUnfinishedDossierIsHandedOverWithoutALostFile(t *testing.T) {
 	must(t, heir.Mender.Mark(t.Context(), files))
 	if !files[0].Lost {
 		t.Error("the successor does not call the file lost")
+	}
+
+	// The closed office's backup was only out of reach.
+	must(t, p.Offices[xa].Blobs.PutSealed(t.Context(), bytes.NewReader(backup), lost, int64(len(backup))))
+	if err := heir.Mender.Mend(t.Context(), lost); err != nil || !heir.Blobs.IsWhole(t.Context(), lost) {
+		t.Errorf("the file does not follow its dossier: %v", err)
 	}
 }

@@ -94,6 +94,24 @@ func TestADestructionReachesPortalAndAskedOffice(t *testing.T) {
 	}
 }
 
+// The sweep spares the files of the last hour, which after a restore are all.
+func TestFilesGoWithoutASweep(t *testing.T) {
+	p := NewProvince(t)
+	gone, n := p.MarkedDossier("Gonemark", "056199000001"), p.Offices[Commune]
+	held, _, err := n.Ledger.FilesOf(gone.Chain)
+	if err != nil || len(held) == 0 {
+		t.Fatalf("%d files: %v", len(held), err)
+	}
+	destroy(n, gone)
+	Must(t, n.Eraser.Exchange(t.Context()))
+	Must(t, n.Eraser.Erase(t.Context()))
+	for _, f := range held {
+		if MustOf(n.Blobs.Has(t.Context(), f.Blob)) {
+			t.Errorf("%s is left", f.Name)
+		}
+	}
+}
+
 func TestAStaleCopyIsStillToBeErased(t *testing.T) {
 	n := NewProvince(t).Offices[Commune]
 	for want, stale := range [][]string{nil, {"snapshot-1"}} {
