@@ -41,7 +41,8 @@ func countsEqualLists(t *testing.T, seed uint64, acts, audits, readers int) {
 		for range acts {
 			h.act()
 		}
-		for _, login := range h.logins[len(h.logins)-readers:] {
+		// Chance can give the others no work at all.
+		for _, login := range slices.Compact(append([]string{"chief"}, h.logins[len(h.logins)-readers:]...)) {
 			b, lengths := h.browserOf(login), map[string]int{}
 			for _, page := range countingPages {
 				for _, link := range countLinks(t, b.get(page)) {
