@@ -105,8 +105,11 @@ func (b books) take(table lifecycle.Table, r row) (err error) {
 		return err
 	}
 	m, err := b.markOf(r.Book, r.ID, old)
-	if err != nil || !r.Version.after(m.Version) {
+	if err != nil {
 		return err
+	}
+	if !r.Version.after(m.Version) {
+		return b.salvage(table, r.Book, old, r.Value)
 	}
 	if err := errors.Join(b.putMark(r, 0), b.holdFiles(r.Files)); err != nil || m.Sum == sumOf(r.Value) {
 		return err
@@ -119,11 +122,21 @@ func (b books) take(table lifecycle.Table, r row) (err error) {
 		err = b.t.WantRewrite()
 	case table.Owner.Kind == lifecycle.OwnerDossier && slices.ContainsFunc(table.Owner.Of(stored), b.isDestroyed):
 		return stored.Erase()
+	default:
+		err = b.salvage(table, r.Book, r.Value, old)
 	}
 	if err != nil || table.Merger.Arrived == nil {
 		return err
 	}
 	return table.Merger.Arrived(b.rows, store.BookPlace(r.Book), stored.Name)
+}
+
+// salvage lets a table keep something of the version of a row that has lost. A deletion keeps nothing.
+func (b books) salvage(table lifecycle.Table, book string, kept, lost []byte) error {
+	if table.Merger.Salvage == nil || len(kept) == 0 || len(lost) == 0 || slices.Equal(kept, lost) {
+		return nil
+	}
+	return table.Merger.Salvage(b.rows, store.BookPlace(book), lost)
 }
 
 func (b books) holdFiles(files []fileHold) (err error) {

@@ -21,6 +21,9 @@ func BookRow(t *Tx, book, name string) Stored {
 // SetBytes stores what [Stored.Bytes] has returned. Nil deletes the row.
 func (s Stored) SetBytes(value []byte) error { return s.tx.set(s.key, value) }
 
+// DecodeBytes is [Decode] for what [Stored.Bytes] has returned.
+func DecodeBytes[T any](value []byte) (T, error) { return decode[T](value) }
+
 // Erase deletes the row and releases its files.
 func (s Stored) Erase() error { return eraseWithFiles(s.tx, s.key) }
 

@@ -83,8 +83,16 @@ func receiptsOf(bill dossier.Bill) string {
 	return strings.Join(all, ", ")
 }
 
-// feeChanges are the changes of fees that their month's tally does not have, in đồng. They are kept like [deductions].
-const feeChanges = store.Book[int64]("certify/fees")
+// feeChanges are the changes of fees that their month's tally does not have. They are kept like [deductions].
+const feeChanges = store.Book[feeChange]("certify/fees")
+
+// feeChange is an entry's fee since a merger. Keys are append only.
+type feeChange struct {
+	Ref     certbook.Ref `cbor:"1,keyasint"`
+	By      int64        `cbor:"2,keyasint"` // đồng more than the tally has
+	Fee     uint64       `cbor:"3,keyasint"`
+	Receipt string       `cbor:"4,keyasint,omitempty"`
+}
 
 // setFee changes an entry and its tally. What a closing has signed stays, and gets a remark.
 func (b *Books) setFee(t *store.Tx, e certbook.Entry, fee uint64, receipt string) error {
@@ -101,13 +109,13 @@ func (b *Books) setFee(t *store.Tx, e certbook.Entry, fee uint64, receipt string
 	change := int64(fee) - int64(e.Fee)
 	e.Fee = fee
 	e.Receipt = receipt
-	if err := replace(t, e); err != nil || change == 0 {
+	if err := replace(t, e); err != nil {
 		return err
 	}
 	if b.wasMerged(b.writer(t)) {
 		name := fmt.Sprintf("%s/%d", monthKey(e), e.Ref.Number)
 		earlier, _, err := feeChanges.Get(t, name)
-		return errors.Join(err, feeChanges.Put(t, name, earlier+change))
+		return errors.Join(err, feeChanges.Put(t, name, feeChange{e.Ref, earlier.By + change, fee, receipt}))
 	}
 	month, _, err := tallies.Get(t, monthKey(e))
 	month.Fees = uint64(int64(month.Fees) + change)

@@ -48,7 +48,7 @@ func (b *Books) entryTable() lifecycle.Table {
 			EN: "The names and identity numbers of the parties, and what was certified",
 		}, b.entrySearch()),
 		Kept:   lifecycle.Scheduled(retention.Certification, b.Aged()).Holding(lifecycle.Unpaid, refundHold),
-		Merger: lifecycle.ReadOnly.WithUnsettled(unsigned).OnArrival(b.entryArrived),
+		Merger: lifecycle.ReadOnly.WithUnsettled(unsigned).OnArrival(b.entryArrived).OnConflict(b.salvageEntry),
 		Loss:   lifecycle.Deposited(b.restoreStrike).AndLost(lossAdvice()),
 	}
 }
@@ -66,7 +66,7 @@ func (b *Books) countTable() lifecycle.Table {
 		Owner:   lifecycle.Office,
 		Persons: lifecycle.Staff,
 		Kept:    lifecycle.Permanent,
-		Merger:  lifecycle.ReadOnly.WithReminders(b.remindToClose),
+		Merger:  lifecycle.ReadOnly.WithReminders(b.remindToClose).OnArrival(feeArrived),
 		Loss:    lifecycle.Lost(lossAdvice()),
 	}
 }

@@ -113,14 +113,19 @@ func tallyOf(t *store.Tx, month string) (certbook.Tally, error) {
 	if err != nil || tally.Entries == 0 {
 		return tally, err
 	}
-	err = feeChanges.Each(t, month+"/", "", func(_ string, change int64) (bool, error) {
-		tally.Fees = uint64(int64(tally.Fees) + change)
+	fees := map[string]uint64{}
+	err = feeChanges.Each(t, month+"/", "", func(name string, c feeChange) (bool, error) {
+		tally.Fees = uint64(int64(tally.Fees) + c.By)
+		fees[name] = c.Fee
 		return true, nil
 	})
 	if err != nil {
 		return tally, err
 	}
-	err = deductions.Each(t, month+"/", "", func(_ string, d deduction) (bool, error) {
+	err = deductions.Each(t, month+"/", "", func(name string, d deduction) (bool, error) {
+		if fee, changed := fees[name]; changed { // the office that struck it out may not have known
+			d.Fee = fee
+		}
 		tally = tally.Striking(certbook.Entry{Copies: d.Copies, Fee: d.Fee})
 		return tally.Entries > 0, nil
 	})

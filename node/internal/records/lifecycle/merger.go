@@ -25,6 +25,8 @@ type Merger struct {
 	// Unsettled and Arrived may be nil: see [Merger.WithUnsettled] and [Merger.OnArrival].
 	Unsettled func(*store.Tx) ([]directory.Text, error)
 	Arrived   func(t *store.Tx, book store.Place, name string) error
+	// Salvage may be nil: see [Merger.OnConflict].
+	Salvage func(t *store.Tx, book store.Place, lost []byte) error
 	// Reminders may be nil: see [Merger.WithReminders].
 	Reminders func(*store.Tx) ([]directory.Text, error)
 }
@@ -43,9 +45,17 @@ func (m Merger) WithUnsettled(list func(*store.Tx) ([]directory.Text, error)) Me
 }
 
 // OnArrival calls fn for each [ReadOnly] row that another office adds, changes or deletes here. It runs in that
-// update, on the books that have the row. Rows come in any order. It may write a few rows, but none of those books.
+// update, on the books that have the row. Rows come in any order. It may write a few rows. What it writes in those
+// books is this office's change, and wins over versions that are still to come.
 func (m Merger) OnArrival(fn func(t *store.Tx, book store.Place, name string) error) Merger {
 	m.Arrived = fn
+	return m
+}
+
+// OnConflict calls fn when two versions of a [ReadOnly] row have met here, with the value of the one that has lost.
+// That may be just an earlier state of the other. It runs like [Merger.OnArrival].
+func (m Merger) OnConflict(fn func(t *store.Tx, book store.Place, lost []byte) error) Merger {
+	m.Salvage = fn
 	return m
 }
 
