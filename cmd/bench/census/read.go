@@ -153,7 +153,7 @@ func (nodes Nodes) sentBy(code directory.OfficeCode, h *Holdings, c *Census) err
 			}
 			s, err := dossier.Replay(chain)
 			if err == nil && s.Office == string(code) && s.Status == dossier.StatusReported {
-				if to := directory.OfficeCode(c.notedBy(s)); to != code { // after a hand-over both may be at one office
+				if to := directory.OfficeCode(c.lastNotedBy(s)); to != code { // a hand-over may bring both to one office
 					h.Sent = append(h.Sent, nodes.parcel(t, "report", id, to))
 				}
 			}
