@@ -18,7 +18,8 @@ func (b *Books) Aged() store.Walk {
 		return store.Aged{
 			About: []digest.Digest{e.Chain}, Unsettled: (waits || isDoubled) && t.InheritedFrom() == "",
 			Delete: func() error {
-				return errors.Join(b.deleteECopy(t, e), b.unindex(t, e), entriesPlace().Withdraw(t, ecopyKey(e)))
+				return errors.Join(b.deleteECopy(t, e), b.unindex(t, e), detachFeeChange(t, e),
+					entriesPlace().Withdraw(t, ecopyKey(e)))
 			},
 		}, errors.Join(errPile, errDoubled)
 	})

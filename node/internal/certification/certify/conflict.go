@@ -49,7 +49,7 @@ func feeArrived(t *store.Tx, book store.Place, name string) error {
 		return nil
 	}
 	c, found, err := feeChanges.Get(t, name)
-	if err != nil || !found {
+	if err != nil || !found || c.Ref == (certbook.Ref{}) {
 		return err
 	}
 	e, err := find(t, c.Ref)

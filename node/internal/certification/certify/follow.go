@@ -2,7 +2,6 @@ package certify
 
 import (
 	"errors"
-	"fmt"
 	"strings"
 
 	"motcua/node/dossier"
@@ -88,10 +87,20 @@ const feeChanges = store.Book[feeChange]("certify/fees")
 
 // feeChange is an entry's fee since a merger. Keys are append only.
 type feeChange struct {
-	Ref     certbook.Ref `cbor:"1,keyasint"`
+	Ref     certbook.Ref `cbor:"1,keyasint"` // zero once the entry is destroyed
 	By      int64        `cbor:"2,keyasint"` // đồng more than the tally has
 	Fee     uint64       `cbor:"3,keyasint"`
 	Receipt string       `cbor:"4,keyasint,omitempty"`
+}
+
+// detachFeeChange leaves of a destroyed entry's change only what the tally needs. Otherwise [feeArrived] could write
+// the entry at a reopened office, and that version would win over its destruction.
+func detachFeeChange(t *store.Tx, e certbook.Entry) error {
+	c, found, err := feeChanges.Get(t, monthEntryKey(e))
+	if err != nil || !found {
+		return err
+	}
+	return feeChanges.Put(t, monthEntryKey(e), feeChange{By: c.By, Fee: c.Fee})
 }
 
 // setFee changes an entry and its tally. What a closing has signed stays, and gets a remark.
@@ -113,9 +122,12 @@ func (b *Books) setFee(t *store.Tx, e certbook.Entry, fee uint64, receipt string
 		return err
 	}
 	if b.wasMerged(b.writer(t)) {
-		name := fmt.Sprintf("%s/%d", monthKey(e), e.Ref.Number)
+		name := monthEntryKey(e)
 		earlier, _, err := feeChanges.Get(t, name)
 		return errors.Join(err, feeChanges.Put(t, name, feeChange{e.Ref, earlier.By + change, fee, receipt}))
+	}
+	if change == 0 {
+		return nil
 	}
 	month, _, err := tallies.Get(t, monthKey(e))
 	month.Fees = uint64(int64(month.Fees) + change)

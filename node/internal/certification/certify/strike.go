@@ -97,9 +97,11 @@ type deduction struct {
 	Fee    uint64 `cbor:"2,keyasint"`
 }
 
+func monthEntryKey(e certbook.Entry) string { return fmt.Sprintf("%s/%d", monthKey(e), e.Ref.Number) }
+
 func (b *Books) uncount(t *store.Tx, e certbook.Entry) error {
 	if b.wasMerged(b.writer(t)) {
-		return deductions.Put(t, fmt.Sprintf("%s/%d", monthKey(e), e.Ref.Number), deduction{e.Copies, e.Fee})
+		return deductions.Put(t, monthEntryKey(e), deduction{e.Copies, e.Fee})
 	}
 	month, _, err := tallies.Get(t, monthKey(e))
 	if err != nil {
