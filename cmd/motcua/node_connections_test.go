@@ -16,14 +16,14 @@ import (
 )
 
 // answering stands in for a running node that answers every request of a tool with the same text.
-func answering(t *testing.T, answer *string) (dir string) {
+func answering(t *testing.T, answer string) (dir string) {
 	dir, err := os.MkdirTemp("", "mc") // the path of a socket is short
 	if err != nil {
 		t.Fatal(err)
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	wait, err := admin.Start(ctx, dir, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		w.Write([]byte(*answer))
+		w.Write([]byte(answer))
 	}))
 	if err != nil {
 		t.Fatal(err)
@@ -33,10 +33,9 @@ func answering(t *testing.T, answer *string) (dir string) {
 }
 
 func TestConnectionsEndWithTheWorstVerdictAndWriteTheReport(t *testing.T) {
-	var answer string
-	dir := answering(t, &answer)
 	for verdict, want := range map[string]int{"agrees": 0, "untried": 0, "differs": 1, "silent": 3} {
-		answer = `{"version": "motcua v9", "systems": [{"system": "bank", "configured": true, "verdict": "` + verdict + `"}]}`
+		dir := answering(t,
+			`{"version": "motcua v9", "systems": [{"system": "bank", "configured": true, "verdict": "`+verdict+`"}]}`)
 		file := filepath.Join(t.TempDir(), "report.json")
 		code, out := ran(t, "node", "connections", "--data", dir, "--json", "--report", file)
 		var r server.Connections
