@@ -239,6 +239,8 @@ func (h *randomOffices) workAt(b *browser, n *node) {
 	})
 	r := oneOf(h.rand, rows)
 	at := "/vi/desk/dossiers/" + r.Chain.String()
+	// A draft stays proposed while the applicant is asked to supplement, and cannot be decided then.
+	toDecide := r.Handling.Proposed == r.Step && b.get(at+"/decide").status != http.StatusConflict
 	switch die := h.rand.IntN(10); {
 	case die < 2:
 		b.post("/vi/desk/work/"+r.Chain.String()+"/assign", "to", "id-"+oneOf(h.rand, h.logins))
@@ -248,9 +250,9 @@ func (h *randomOffices) workAt(b *browser, n *node) {
 		b.post(at+"/ask", "title-0", "Giấy báo tử", "other-0", "Còn thiếu", "until", h.day(7))
 	case die < 4:
 		b.post(at+"/extend", "reason", "Chờ xác minh", "until", h.day(14))
-	case r.Handling.Proposed == r.Step && die < 6:
+	case toDecide && die < 6:
 		b.get(at+"/review").post(at+"/review/back", "reason", "Sai tên", "pick", b.first(`name="pick" value="([^"]*)"`))
-	case r.Handling.Proposed == r.Step:
+	case toDecide:
 		b.attach(b.get(at+"/decide").form("/decide"), "", nil, "outcome", "rejected", "reason", "Không đủ điều kiện")
 	case b.get(at+"/draft").status == http.StatusOK && die < 8:
 		b.proposes("", nil, "outcome", "rejected", "reason", "Không đủ điều kiện")
