@@ -1,6 +1,8 @@
 package acmetest
 
 import (
+	"bytes"
+	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
@@ -39,6 +41,16 @@ func must(t *testing.T, err error) {
 func Start(t *testing.T, port int) Pebble {
 	t.Helper()
 	testenv.Need(t, "pebble")
+	p, err := start(t, port)
+	if err != nil { // something can take a free port before Pebble does
+		t.Log(err)
+		p, err = start(t, port)
+	}
+	must(t, err)
+	return p
+}
+
+func start(t *testing.T, port int) (Pebble, error) {
 	dir, at, management := t.TempDir(), freeAddress(t), freeAddress(t)
 	p := Pebble{URL: "https://" + at + "/dir", Roots: writeCertificate(t, filepath.Join(dir, "pem"))}
 	must(t, os.WriteFile(filepath.Join(dir, "config"), fmt.Appendf(nil, `{"pebble": {"listenAddress": %q,
@@ -46,12 +58,28 @@ func Start(t *testing.T, port int) Pebble {
 		"certificateValidityPeriod": 7776000}}`, at, management, port), 0o600))
 	cmd := exec.Command("pebble", "-config", "config", "-dnsserver", serveNames(t))
 	cmd.Dir, cmd.Env = dir, []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "PEBBLE_AUTHZREUSE=0"}
+	var said bytes.Buffer
+	cmd.Stderr = &said
 	must(t, cmd.Start())
-	p.Stop = func() { cmd.Process.Kill(); cmd.Wait() }
+	running, ended := context.WithCancel(context.Background())
+	go func() {
+		cmd.Wait()
+		ended()
+	}()
+	p.Stop = func() {
+		cmd.Process.Kill()
+		<-running.Done()
+	}
 	t.Cleanup(p.Stop)
-	p.await(t, p.URL)
-	p.Issuer = p.await(t, "https://"+management+"/roots/0")
-	return p
+	_, err := p.await(running, p.URL)
+	if err == nil {
+		p.Issuer, err = p.await(running, "https://"+management+"/roots/0")
+	}
+	if err != nil {
+		p.Stop()
+		return Pebble{}, fmt.Errorf("start Pebble: %w; it said %q", err, &said)
+	}
+	return p, nil
 }
 
 // Trusting trusts these roots alone.
@@ -61,17 +89,21 @@ func Trusting(roots string) *tls.Config {
 	return c
 }
 
-func (p Pebble) await(t *testing.T, url string) string {
+func (p Pebble) await(ctx context.Context, url string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
 	c := httpclient.Options{Connections: httpclient.Connections{TLS: Trusting(p.Roots), SingleUse: true}}.Client()
 	r, err := c.Get(url)
-	for begun := time.Now(); err != nil && time.Since(begun) < time.Minute; r, err = c.Get(url) {
+	for err != nil && ctx.Err() == nil {
 		<-time.After(50 * time.Millisecond)
+		r, err = c.Get(url)
 	}
-	must(t, err)
+	if err != nil {
+		return "", err
+	}
 	defer r.Body.Close()
 	b, err := io.ReadAll(r.Body)
-	must(t, err)
-	return string(b)
+	return string(b), err
 }
 
 func freeAddress(t *testing.T) string {
