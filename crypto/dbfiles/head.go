@@ -109,6 +109,23 @@ func (m *mender) head(name string) error {
 	return writeEmptyLog(f.Name())
 }
 
+// dropBlankFirstLog removes the log of a first start that was killed before Badger made a data key. It has only zeros,
+// and no key for a head.
+func (m *mender) dropBlankFirstLog() error {
+	if m.dataKey(1) != nil || len(m.heads) > 0 {
+		return nil
+	}
+	path := filepath.Join(m.db, "00001.mem")
+	b, err := os.ReadFile(path)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	if err != nil || len(bytes.TrimRight(b, "\x00")) > 0 {
+		return err
+	}
+	return os.Remove(path)
+}
+
 // beginLogs gives a head to each log without a byte, as a process leaves it that is killed while it makes one. Badger
 // would do that and fail, with its logs still mapped. On Windows it could then not be opened a second time.
 func (m *mender) beginLogs() error {

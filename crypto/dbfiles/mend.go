@@ -89,7 +89,7 @@ func (m *mender) mend() ([]Loss, error) {
 		return nil, err
 	}
 	defer m.keys.Close()
-	if err := errors.Join(m.manifest(), m.tables()); err != nil {
+	if err := errors.Join(m.manifest(), m.tables(), m.dropBlankFirstLog()); err != nil {
 		return nil, err
 	}
 	if err := m.logs(); err != nil {
