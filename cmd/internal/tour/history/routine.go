@@ -107,10 +107,15 @@ func (d *director) evening(o *Office, day directory.Date, takesCash bool) error 
 		}
 	}
 	if audit.MonthOf(day) != audit.MonthOf(day.AddDays(-longestBreak)) {
-		err = o.Public.Sign(d.ctx)
+		if err := o.Public.Sign(d.ctx); err != nil {
+			return err
+		}
+	}
+	if err := o.Watch.Sweep(d.ctx); err != nil {
+		return err
 	}
 	const always = time.Nanosecond // also if the node's own timer has just shown the log: the night is skipped
-	return cmp.Or(err, o.Watch.Sweep(d.ctx), o.Prover.ShowLog(d.ctx, always))
+	return o.Prover.ShowLog(d.ctx, always)
 }
 
 func (d *director) closeCash(o *Office, c till.Closing, taken bool) error {
