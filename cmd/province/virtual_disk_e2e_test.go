@@ -103,6 +103,15 @@ func (w *world) failAtStep(m *machine, step int, kill bool, work func() error) (
 	return path
 }
 
+// sendAgain has people repeat their unanswered forms, as the error page tells them to. The node may have stored those.
+func (w *world) sendAgain() {
+	w.t.Helper()
+	for _, send := range w.unanswered {
+		w.fatal(send())
+	}
+	w.unanswered = nil
+}
+
 // freezeRunning copies a folder whose writers are held at their next sync. Values are written before the rows that
 // point at them, so they are copied after those.
 func freezeRunning(from, to string) error {
@@ -117,7 +126,7 @@ func freezeRunning(from, to string) error {
 
 // TestFaultsAtEveryDurableStep takes a dossier from its draft to the district and back. At each sync of the commune's
 // machine in turn, that sync fails; then the machine is killed there, and a byte of each of its logs is changed. All
-// that anybody was told is done stays done, and no alarm is raised.
+// that anybody was told is done stays done, what they send again is done once, and no alarm is raised.
 func TestFaultsAtEveryDurableStep(t *testing.T) {
 	for name, kill := range map[string]bool{"failed sync": false, "kill and changed bytes": true} {
 		t.Run(name, func(t *testing.T) { inProvince(t, func(w *world) { w.faultAtEveryStep(kill) }) })
@@ -154,6 +163,7 @@ func (w *world) faultAtEveryStep(kill bool) {
 			w.spoil(m, ".vlog", flip)
 		}
 		w.start(m)
+		w.sendAgain()
 		w.fatal(carryOn())
 		if d := w.stored(dienAn).Damage; len(d) > 0 && (!kill || d[0].State == damage.Open) {
 			w.t.Fatalf("after step %d, %s: %+v", step, path, d)

@@ -68,12 +68,22 @@ func (w *world) submit(
 	if err := o.Drafts.Attach(ctx, c, id, paperFor[procedure], u); err != nil {
 		return "", err
 	}
-	alias, err = o.Drafts.Submit(ctx, c, id, "vi")
+	return w.handIn(ctx, c, id, to)
+}
+
+// handIn sends the last page of a draft.
+func (w *world) handIn(ctx context.Context, c premises.Citizen, id string, to directory.OfficeCode) (string, error) {
+	o := w.node(c.SignedInAt)
+	alias, err := o.Drafts.Submit(ctx, c, id, "vi")
 	if err != nil {
+		w.unanswered = append(w.unanswered, func() error {
+			_, err := w.handIn(ctx, c, id, to)
+			return err
+		})
 		return "", err
 	}
 	w.said.Handed = append(w.said.Handed, census.Handed{
-		Alias: alias, Digits: c.Phone[len(c.Phone)-4:], Citizen: c.ID, Portal: portal, Office: to,
+		Alias: alias, Digits: c.Phone[len(c.Phone)-4:], Citizen: c.ID, Portal: c.SignedInAt, Office: to,
 	})
 	if again, err := o.Drafts.Submit(ctx, c, id, "vi"); err != nil || again != alias {
 		return "", fmt.Errorf("handed in again: %q, the first time %q: %w", again, alias, err)
@@ -94,6 +104,7 @@ func (w *world) accept(ctx context.Context, code directory.OfficeCode, line view
 	o, actor := w.node(code), w.staff[code]
 	given, err := o.Acts.Accept(ctx, actor, line.Code, "a/"+line.Code)
 	if err != nil {
+		w.unanswered = append(w.unanswered, func() error { return w.accept(ctx, code, line) })
 		return err
 	}
 	if w.said.Accepted == nil {

@@ -85,6 +85,8 @@ type world struct {
 	said     census.Promises
 	log      io.Writer // of the machines that start from then on; it may be nil
 
+	unanswered []func() error // each repeats a form that got an error in the place of a code
+
 	offices   []directory.OfficeCode       // that have a node
 	configure func(*machine, *node.Config) // may be nil
 	abort     func(error)                  // in the place of t.Fatal; may be nil

@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"errors"
+
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/content"
@@ -155,6 +157,9 @@ func (l *Ledger) OnlyOnce(token string, act func() (string, error)) (string, err
 	out, err := act()
 	if err == nil {
 		return out, nil
+	}
+	if errors.Is(err, store.ErrUnsure) { // a stored answer would be this act's own, which may not last
+		return "", err
 	}
 	if old, ok, e := l.AnswerTo(token); e == nil && ok {
 		return old, nil

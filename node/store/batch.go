@@ -65,18 +65,22 @@ func (b *batch) join(j *job, own *layer) {
 func (b *batch) commit() {
 	b.base.release()
 	err := b.write()
+	if err == nil {
+		b.publish()
+	}
+	b.answer(err)
+}
+
+// publish shows the batch to readers. Badger may have one whose sync has failed, too: whoever read that would confirm
+// it, or send it to another office.
+func (b *batch) publish() {
 	if len(b.all.writes) > 0 {
 		b.s.snapshots.renew(engineOf(b.s).db.NewTransaction(false), b.s.held.Load())
 	}
 	b.s.live.note(b.all)
-	if err == nil {
-		for _, f := range b.all.then {
-			f(b.s)
-		}
-	} else if errors.Is(err, ErrUnsure) {
-		b.s.queue.doubt()
+	for _, f := range b.all.then {
+		f(b.s)
 	}
-	b.answer(err)
 }
 
 func (b *batch) answer(err error) {

@@ -33,6 +33,9 @@ func TestAFailedSyncIsTheLast(t *testing.T) {
 			if err := writeAct(s, 1, 1, append(note, '1')); !errors.Is(err, ErrUnsure) {
 				t.Errorf("an act whose sync failed: %v", err)
 			}
+			if s.View(func(tx *Tx) error { return checkAct(tx, 1, 1) }) == nil {
+				t.Error("readers see the act whose sync failed")
+			}
 			select {
 			case <-s.Failed():
 			default:

@@ -14,7 +14,7 @@ import (
 
 // queue is what waits in the outbox, in memory: the courier asks for it after every parcel, and in the database
 // thousands of settled entries would stand before the first that waits. It is read from there at the start, and again
-// when a commit leaves doubt.
+// after a repair.
 type queue struct {
 	mu    sync.Mutex
 	peers map[replication.Name][]queued // in the order of replication.Outbox.Queue

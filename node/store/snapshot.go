@@ -5,8 +5,8 @@ import (
 	"sync/atomic"
 )
 
-// View runs fn on a snapshot of the database, which has every update that has returned. Writing in it fails. It does
-// not wait for a commit that is under way.
+// View runs fn on a snapshot of the database, which has every update that has succeeded and none whose sync has
+// failed. Writing in it fails. It does not wait for a commit that is under way.
 func (s *Store) View(fn func(*Tx) error) error {
 	s.open.RLock()
 	defer s.open.RUnlock()
