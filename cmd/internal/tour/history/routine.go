@@ -162,12 +162,13 @@ func (d *director) proposeChanges() error {
 	p.Version, p.Valid.From = p.Version+1, from
 	p.Synonyms = append(slices.Clip(p.Synonyms), "giấy chưa vợ", "giấy chưa chồng")
 	const decision = "Văn bản mẫu số 02"
+	const moreNames = "Thêm cách gọi mà người dân hay dùng khi tìm."
 	moved := command.OfficeChange{
 		Kind: directory.ActContact, Office: d.Ward.Code, Phone: "0258 000 0001",
 		Address: directory.Text{VI: "Tầng 1, trụ sở phường Nha Trang", EN: "Ground floor of the ward's seat"},
 	}
 	for _, order := range []steward.Order{{
-		Terms:      directory.Terms{Decision: decision, From: from, Note: "Thêm cách gọi mà người dân hay dùng khi tìm."},
+		Terms:      directory.Terms{Decision: decision, From: from, Note: moreNames},
 		Procedures: only(p),
 	}, {
 		Terms:   directory.Terms{Decision: decision, From: from, Note: "Bộ phận Một cửa chuyển xuống tầng 1."},
