@@ -15,6 +15,7 @@ import (
 	"motcua/node/figures"
 	"motcua/node/office/officetest"
 	"motcua/node/report"
+	"motcua/replication"
 )
 
 // database follows a node as an export does, and keeps the last row of each table.
@@ -117,6 +118,22 @@ func TestWhatWasSentBackOrCalledOffIsNotOverdueForEver(t *testing.T) {
 	p.Carry()
 	follow(p.Offices[officetest.Commune]).has(t, "ma_trang_thai", "stopped", "ly_do", "Trùng",
 		"ngay_giai_quyet_xong", "*")
+}
+
+func TestARequestThatWasTakenBackIsNotOpenForEver(t *testing.T) {
+	p := officetest.NewProvince(t).WithFields()
+	island := p.Offices[officetest.Island]
+	island.ReceivesBirth()
+	db := follow(island)
+	if end := db.update()["phan_viec.ngay_xong"]; end != "" {
+		t.Errorf("on its way, it has ended at %s", end)
+	}
+	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{officetest.Commune: officetest.Island})
+	p.Book.Revoke(replication.Name(officetest.Commune), p.Now)
+	officetest.Must(t, island.Liaison.TakeBackStranded(t.Context()))
+	if db.update()["phan_viec.ngay_xong"] == "" {
+		t.Error("taken back, it has no end")
+	}
 }
 
 func TestAnOfficeOnTheRouteExportsItsDecisionAndItsRecall(t *testing.T) {

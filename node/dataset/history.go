@@ -55,6 +55,9 @@ func (s *subject) stepName(id string) value {
 func (s *subject) partRow(c dossier.Child) Table {
 	e := newEntry(s.purpose, "phan_viec", "Việc chuyển cho cơ quan khác (liên thông)", "Work asked of another office")
 	part, _ := dossier.Replay(s.Kids[c.ID]) // zero until it is taken in hand
+	if c.TakenBack() {
+		part.EndedAt = c.NotedAt
+	}
 	e.put("id_phan_viec", words(c.ID.String()), "Khóa của phần việc", "The id of the part")
 	s.putCode(e)
 	e.put("ma_co_quan", words(cmp.Or(part.Office, c.To)), "Cơ quan thực hiện", "The office that does it")
@@ -63,7 +66,8 @@ func (s *subject) partRow(c dossier.Child) Table {
 	e.put("ngay_chuyen", moment(c.At), "Thời điểm chuyển", "When it was asked for")
 	e.put("ngay_nhan", moment(part.Begun), "Thời điểm nhận xử lý", "When it was taken in hand")
 	e.put("han_xu_ly", moment(max(c.Due, part.Due)*1000), "Hạn của phần việc", "When it is due")
-	e.put("ngay_xong", moment(part.EndedAt), "Thời điểm báo kết quả hoặc trả lại", "When it was reported or sent back")
+	e.put("ngay_xong", moment(part.EndedAt), "Thời điểm báo kết quả, trả lại hoặc thu hồi",
+		"When it was reported, sent back or taken back")
 	e.put("ket_qua", words(text.VI.Outcome(part.Outcome)), "Quyết định", "Its decision")
 	return s.end(e, len(s.Kids[c.ID]))
 }

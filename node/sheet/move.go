@@ -17,6 +17,9 @@ type Move struct {
 	Reason              string
 }
 
+// StartsClockUndelivered tells whether the event takes back a dossier that was on its way, and gives it its due date.
+func (e Event) StartsClockUndelivered() bool { return e.Kind == act.Lapsed && e.Due != 0 }
+
 // Moves are the changes of a due date since the acceptance.
 func Moves(events []Event) (out []Move) {
 	var due Seconds
@@ -24,7 +27,7 @@ func Moves(events []Event) (out []Move) {
 	for _, e := range events {
 		switch {
 		case e.Child:
-		case e.Kind == act.Accepted, e.Kind == act.Arrived, e.Kind == act.Lapsed && e.Due != 0:
+		case e.Kind == act.Accepted, e.Kind == act.Arrived, e.StartsClockUndelivered():
 			due = e.Due
 		case e.Kind == act.Interrupted:
 			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time(), Outage: true, Reason: e.Note}

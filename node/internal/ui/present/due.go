@@ -1,12 +1,14 @@
 package present
 
 import (
+	"slices"
 	"time"
 
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/sheet"
 	"motcua/node/text"
 	"motcua/node/view"
 )
@@ -42,7 +44,9 @@ func DueMoves(l text.Lang, v view.Dossier) (out []string) {
 	if v.Earlier != nil && !v.IsChild {
 		out = append(out, l.T("earlier.due"))
 	}
-	if v.Arrived != 0 {
+	if slices.ContainsFunc(v.History, sheet.Event.StartsClockUndelivered) {
+		out = append(out, l.T("due.taken_back"))
+	} else if v.Arrived != 0 {
 		out = append(out, l.T("due.arrived"))
 	}
 	for _, m := range v.Moves {
