@@ -155,11 +155,16 @@ func recordsOf(chains [][]dossier.Signed) (out [][]record.Record) {
 }
 
 // reportParcel carries a child chain to the office of its asker, with the chains below it and the looks at the
-// dossier that their offices have recorded.
-func (ps *Post) reportParcel(ctx context.Context, h ledger.Held, to string) (ledger.Outgoing, error) {
+// dossier that their offices have recorded. What a successor has added to the chain is not this office's to report.
+func (ps *Post) reportParcel(ctx context.Context, h ledger.Held, to string) (_ ledger.Outgoing, err error) {
+	if here := string(ps.Code); h.State.Office != here && h.State.Keeper != here && ledger.Wrote(h.Chain, here) {
+		if h.Chain, h.State, err = ps.asHandedOver(h.Chain); err != nil {
+			return ledger.Outgoing{}, err
+		}
+	}
 	body := content.Report{Child: ledger.Records(h.Chain), Interim: !h.State.Ended()}
 	all := [][]dossier.Signed{h.Chain}
-	err := ps.Store.View(func(t *store.Tx) error {
+	err = ps.Store.View(func(t *store.Tx) error {
 		below, err := ledger.Below(t, h.State, h.Brought...)
 		if err != nil {
 			return err

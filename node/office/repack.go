@@ -163,12 +163,17 @@ func (ps *Post) packAnew(ctx context.Context, w store.Waiting) (ledger.Outgoing,
 	return ps.requestParcel(ctx, h.State, asked, h.Chain)
 }
 
-// handOverAnew packs a chain as it was handed over. The copy here may have later events of the successor.
-func (ps *Post) handOverAnew(ctx context.Context, chain []dossier.Signed) (ledger.Outgoing, error) {
+// asHandedOver is a chain up to this office's last event. The copy here may have later events of the successor.
+func (ps *Post) asHandedOver(chain []dossier.Signed) ([]dossier.Signed, dossier.State, error) {
 	for len(chain) > 1 && chain[len(chain)-1].Event.Office != string(ps.Code) {
 		chain = chain[:len(chain)-1]
 	}
 	s, err := dossier.Replay(chain)
+	return chain, s, err
+}
+
+func (ps *Post) handOverAnew(ctx context.Context, chain []dossier.Signed) (ledger.Outgoing, error) {
+	chain, s, err := ps.asHandedOver(chain)
 	if err != nil {
 		return ledger.Outgoing{}, err
 	}
