@@ -2,12 +2,15 @@ package office
 
 import (
 	"context"
+	"errors"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/regain"
 	"motcua/node/store"
 )
 
@@ -22,27 +25,55 @@ func (ps *Post) resend(ctx context.Context, chain digest.Digest) error {
 		return err
 	}
 	for _, asked := range h.State.Children {
-		if asked.TakenBack() {
-			continue
-		}
-		err := ps.sendUnlessNoted(ctx, asked.To, content.KindRequest, asked.ID, func() (ledger.Outgoing, error) {
-			return ps.requestParcel(ctx, h.State, asked, h.Chain)
-		})
-		if err != nil {
-			return err
+		if !asked.TakenBack() {
+			err = errors.Join(err, ps.resendRequest(ctx, h, asked))
 		}
 	}
-	if !h.State.IsChild || !h.State.Ended() {
-		return nil
+	if h.State.IsChild && h.State.Ended() {
+		err = errors.Join(err, ps.resendReport(ctx, h))
 	}
-	_, asker, err := ps.Ledger.RequestHere(h.Root, chain)
+	return err
+}
+
+func (ps *Post) resendRequest(ctx context.Context, h ledger.Held, asked dossier.Child) error {
+	if ps.mayReopen(asked.To) {
+		return regain.ErrRecipientClosed
+	}
+	return ps.sendUnlessNoted(ctx, asked.To, content.KindRequest, asked.ID, func() (ledger.Outgoing, error) {
+		return ps.requestParcel(ctx, h.State, asked, h.Chain)
+	})
+}
+
+// resendReport sends a report where it went before, if that is known. A successor gets it with the hand-over.
+func (ps *Post) resendReport(ctx context.Context, h ledger.Held) error {
+	events, asker, err := ps.Ledger.ChainHere(h.State.Asker)
 	if err != nil {
 		return err
 	}
-	to := ps.answersNow(ctx, asker, h.Root)
-	return ps.sendUnlessNoted(ctx, to, content.KindReport, chain, func() (ledger.Outgoing, error) {
+	to := notedBy(events, h.State.Head)
+	if to == "" || ps.Routes.IsGone(to) {
+		to = ps.answersNow(ctx, asker, h.Root)
+	}
+	if ps.mayReopen(to) {
+		return regain.ErrRecipientClosed
+	}
+	return ps.sendUnlessNoted(ctx, to, content.KindReport, h.State.Chain, func() (ledger.Outgoing, error) {
 		return ps.reportParcel(ctx, h, to)
 	})
+}
+
+// notedBy is the office that has taken note of a child up to an event, "" for none.
+func notedBy(asker []dossier.Signed, head digest.Digest) string {
+	for _, e := range asker {
+		if e.Event.Kind != act.Progressed && dossier.FactsOf(e.Event).Follows == head {
+			return e.Event.Office
+		}
+	}
+	return ""
+}
+
+func (ps *Post) mayReopen(office string) bool {
+	return !ps.Routes.IsOpen(directory.OfficeCode(office)) && !ps.Routes.IsGone(office)
 }
 
 // resendSubmission is resend for what was handed in at this portal, and has no chain yet.

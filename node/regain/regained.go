@@ -2,6 +2,7 @@ package regain
 
 import (
 	"context"
+	"errors"
 
 	"motcua/crypto/digest"
 	"motcua/node/store"
@@ -9,6 +10,9 @@ import (
 
 // regained has the chains that were taken back, until their transfers are sent again. Its names are their ids.
 const regained store.Book[digest.Digest] = "regain/chains"
+
+// ErrRecipientClosed keeps a chain for [Regainer.Resend], however long: the merger may be undone.
+var ErrRecipientClosed = errors.New("a recipient has closed, and its node is not revoked yet")
 
 // Resend has send repeat the transfers of each chain that was taken back. The notes of those transfers were lost with
 // the chain, and without them a recipient that loses its data too is not sent them anew.
@@ -25,7 +29,8 @@ func (rg *Regainer) Resend(ctx context.Context, send func(context.Context, diges
 		return err
 	}
 	for _, chain := range chains {
-		if err := send(ctx, chain); err != nil && rg.mayBecomeWhole(chain) {
+		err := send(ctx, chain)
+		if errors.Is(err, ErrRecipientClosed) || err != nil && rg.mayBecomeWhole(chain) {
 			rg.Log.Debug("a chain that was taken back is not sent yet", "chain", chain.Short(), "err", err)
 			continue
 		}
