@@ -68,10 +68,14 @@ func (b *browser) warnsIfOutdated(d *toldDossier, v chainView) {
 		if !outdated || !slices.Contains(v.History, historyLine{"rectified", note}) {
 			continue
 		}
-		if !warned {
+		if warned {
+			b.t.say("warned")
+			continue
+		}
+		now, _ := b.t.chainAt(v.at, v.ID) // its replacement may have arrived since v was read
+		if slices.Contains(now.validResults(), id) {
 			b.t.fail("the outdated result of %s is handed over without a warning: %v", d.name(), b)
 		}
-		b.t.say("warned")
 	}
 }
 

@@ -48,11 +48,28 @@ func (t *turn) checkSomebodysData() {
 type personalData struct {
 	text string
 
-	NotAnswered []any    `json:"not_answered"`
-	NoDirectory bool     `json:"directory_not_answered"`
-	InPart      []string `json:"answered_in_part"`
-	ByNumber    bool     `json:"sought_by_number"`
+	NotAnswered []dataGap `json:"not_answered"`
+	NoDirectory bool      `json:"directory_not_answered"`
+	InPart      []string  `json:"answered_in_part"`
+	ByNumber    bool      `json:"sought_by_number"`
 	Account     *struct{}
+}
+
+// A dataGap is an office that has not answered.
+type dataGap struct {
+	Why      string
+	Dossiers []string
+}
+
+// lostBeforeClosing tells whether a gap names only dossiers that a closed office did not have to hand over any more.
+func (t *turn) lostBeforeClosing(g dataGap) bool {
+	for _, code := range g.Dossiers {
+		gone := func(d *toldDossier) bool { return (d.code == code || d.alias == code) && t.mayBeGone(d) }
+		if !slices.ContainsFunc(t.dossiers, gone) {
+			return false
+		}
+	}
+	return g.Why == "closed" && len(g.Dossiers) > 0
 }
 
 func (p personalData) allAnswered() bool {
@@ -75,6 +92,7 @@ func (b *browser) downloadData() (data personalData) {
 // checkData wants nothing of others in a download, and all of the person's own unless it says that it is incomplete.
 func (b *browser) checkData(who *person) {
 	t, data := b.t, b.downloadData()
+	data.NotAnswered = slices.DeleteFunc(data.NotAnswered, t.lostBeforeClosing)
 	t.say("%s at %s, complete: %v", who.Name, b.office, data.allAnswered())
 	if t.mended && !data.allAnswered() {
 		t.fail("the data of %s are incomplete: %.500s", who.Name, data.text)
