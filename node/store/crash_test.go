@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/disk"
 	"motcua/crypto/record"
 )
 
@@ -81,7 +82,7 @@ func checkWhole(tx *Tx) (count int, err error) {
 }
 
 // TestPowerCut copies the folder as it is on the disk in the middle of the work, opens the copy, and looks for
-// everything that had been acknowledged when the copy began.
+// everything that had been acknowledged.
 func TestPowerCut(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -106,11 +107,17 @@ func TestPowerCut(t *testing.T) {
 				t.FailNow()
 			}
 		}
+		resume := holdAtNextSync(t, dir)
+		folder := copyFolder(t, dir)
 		acknowledged := [len(done)]int64{}
 		for w := range done {
 			acknowledged[w] = done[w].Load()
 		}
-		copied := open(t, copyFolder(t, dir))
+		resume()
+		copied := open(t, folder)
+		if copied.Care().MayLackRows() {
+			t.Error("the power cut is taken for damage")
+		}
 		view(t, copied, func(tx *Tx) error {
 			for w, n := range acknowledged {
 				for i := range int(n) {
@@ -128,6 +135,27 @@ func TestPowerCut(t *testing.T) {
 	}
 	stop.Store(true)
 	all.Wait()
+}
+
+// holdAtNextSync stops the writers of a folder. A copy that they overtake would have a hole of many commits in its log,
+// which no power cut leaves.
+func holdAtNextSync(t *testing.T, dir string) (resume func()) {
+	held, resumed := make(chan struct{}), make(chan struct{})
+	hold := sync.OnceFunc(func() {
+		close(held)
+		<-resumed
+	})
+	stop := disk.Watch(dir, func(_ string, err error) error {
+		hold()
+		return err
+	})
+	resume = sync.OnceFunc(func() {
+		stop()
+		close(resumed)
+	})
+	t.Cleanup(resume)
+	<-held
+	return resume
 }
 
 // copyFolder copies a folder file by file, logs last, as the database writes them.
