@@ -203,6 +203,13 @@ func TestADownloadHasTheCertifiedCopies(t *testing.T) {
 	t.Errorf("the copy is missing: %s", files["data.json"])
 }
 
+func TestPersonalDataNumberAnEntryAsItsBookDoes(t *testing.T) {
+	p, b := certifying(t)
+	p.opensBooks()
+	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "1", "p1-copies", "1").enter().sees("số 01")
+	b.asksForData(haiNumber, "Nguyễn Văn Hải").confirmedBy(p.nodes[commune].officer(t, "vinh")).sees("number 01,")
+}
+
 func TestTheHeadReadsTheInventoryOfPersonalData(t *testing.T) {
 	w := signedCopy(t)
 	w.chair.get("/vi/desk/inventory").sees("Sổ chứng thực", "Phải lưu vĩnh viễn", "Khi sáp nhập").omits(sauName)

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/complaint"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/records/retention"
 	"motcua/node/internal/ui"
@@ -151,8 +152,8 @@ func (w wording) held(v personal.Survey, link func(personal.Dossier) ui.Link) []
 		}
 		for _, e := range h.Entries {
 			book := w.T("certify.series", w.T("certify.book."+string(e.Book)), e.Year)
-			add(&entries, e.Paper, w.T("rights.entry", book, e.Number, w.Date(e.At.Time())), w.struck(e),
-				w.inheritedFrom(e.From), at, w.keep(e.Keep))
+			entry := w.T("rights.entry", book, certbook.Digits(e.Number), w.Date(e.At.Time()))
+			add(&entries, e.Paper, entry, w.struck(e), w.inheritedFrom(e.From), at, w.keep(e.Keep))
 		}
 		for _, x := range slices.Backward(h.Visits) {
 			add(&visits, w.T("rights.errand."+string(x.Errand)), text.Address(w.Time(x.At.Time()), x.ClerkName, at))
