@@ -137,8 +137,8 @@ func TestPowerCut(t *testing.T) {
 	all.Wait()
 }
 
-// holdAtNextSync stops the writers of a folder. A copy that they overtake would have a hole of many commits in its log,
-// which no power cut leaves.
+// holdAtNextSync stops the writers of a folder. A copy that they overtake would have a hole of many commits in its
+// log, which no power cut leaves.
 func holdAtNextSync(t *testing.T, dir string) (resume func()) {
 	held, resumed := make(chan struct{}), make(chan struct{})
 	hold := sync.OnceFunc(func() {
