@@ -54,3 +54,25 @@ func TestNoRowHasTwoLifeCycles(t *testing.T) {
 		t.Errorf("tables = %d, want 3", got)
 	}
 }
+
+func TestARefusedDeclarationChangesNothing(t *testing.T) {
+	var r Registry
+	first, second, third := store.BookPlace("first"), store.BookPlace("second"), store.BookPlace("third")
+	for service, place := range map[string]store.Place{"a": first, "b": second} {
+		if err := r.Declare(service, []Table{Cache(place)}); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	for _, service := range []string{"a", "c"} {
+		if r.Declare(service, []Table{Cache(third), Cache(second)}) == nil {
+			t.Fatalf("%s takes the table of b", service)
+		}
+	}
+
+	for place, want := range map[store.Place]bool{first: true, second: true, third: false} {
+		if _, got := r.Find(place); got != want {
+			t.Errorf("%s is declared: %v, want %v", place, got, want)
+		}
+	}
+}

@@ -11,67 +11,89 @@ import (
 
 // Registry has the tables of one office. It is safe for concurrent use. The zero value is empty.
 type Registry struct {
-	mu        sync.RWMutex
+	mu        sync.Mutex
 	byService map[string][]Table
-	all       []Table // replaced, never changed
+	claims    []claim
+	all       []Table // made when it is first read after a declaration; replaced, never changed
+}
+
+// claim is a place that a table has taken. It is small, because each later one is compared with it.
+type claim struct {
+	service string
+	place   store.Place
+	table   *Table
 }
 
 // Declare sets the tables of a service, in the place of those that it has declared before. It refuses a table that is
-// not valid, or that has rows of another.
+// not valid, or that has rows of another. The caller must not change the tables afterwards.
 func (r *Registry) Declare(service string, tables []Table) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	next := map[string][]Table{}
-	maps.Copy(next, r.byService)
-	delete(next, service)
-	others := flatten(next)
-	for _, t := range tables {
-		if err := t.Validate(); err != nil {
+
+	claims := r.claims
+	if len(r.byService[service]) > 0 {
+		claims = slices.DeleteFunc(slices.Clone(claims), func(c claim) bool { return c.service == service })
+	}
+
+	for i := range tables {
+		table := &tables[i]
+		if err := table.Validate(); err != nil {
 			return err
 		}
-		if i := slices.IndexFunc(others, t.collides); i >= 0 {
-			return fmt.Errorf("%s and %s declare the same rows, or one name for a merger", t.Place, others[i].Place)
+		if other := rivalOf(table, claims); other != nil {
+			return fmt.Errorf("%s and %s declare the same rows, or one name for a merger", table.Place, other.Place)
 		}
-		others = append(others, t)
+		for _, place := range table.Places() {
+			claims = append(claims, claim{service, place, table})
+		}
 	}
-	next[service] = tables
-	r.byService = next
-	r.all = flatten(next)
+
+	if r.byService == nil {
+		r.byService = map[string][]Table{}
+	}
+	r.byService[service] = tables
+	r.claims = claims
+	r.all = nil
 	return nil
 }
 
-func flatten(byService map[string][]Table) (all []Table) {
-	for _, service := range slices.Sorted(maps.Keys(byService)) {
-		all = append(all, byService[service]...)
+// rivalOf returns a table that has claimed rows of t, or its name for a merger. It returns nil if there is none.
+func rivalOf(t *Table, claims []claim) *Table {
+	for _, place := range t.Places() {
+		for _, c := range claims {
+			sameRows := place.Contains(c.place) || c.place.Contains(place)
+			sameName := t.Merger.Name != "" && t.Merger.Name == c.table.Merger.Name
+			if sameRows || sameName {
+				return c.table
+			}
+		}
 	}
-	return all
-}
-
-func (t Table) collides(other Table) bool {
-	sameName := t.Merger.Name != "" && t.Merger.Name == other.Merger.Name
-	return sameName || t.hasPartOf(other) || other.hasPartOf(t)
-}
-
-func (t Table) hasPartOf(other Table) bool {
-	return t.contains(other.Place) || slices.ContainsFunc(other.Parts, t.contains)
-}
-
-func (t Table) contains(p store.Place) bool {
-	return t.Place.Contains(p) || slices.ContainsFunc(t.Parts, func(part store.Place) bool { return part.Contains(p) })
+	return nil
 }
 
 // All returns the tables, ordered by the names of their services. Do not modify them.
 func (r *Registry) All() []Table {
-	r.mu.RLock()
-	defer r.mu.RUnlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
+	if r.all == nil {
+		var sorted [][]Table
+		for _, service := range slices.Sorted(maps.Keys(r.byService)) {
+			sorted = append(sorted, r.byService[service])
+		}
+		r.all = slices.Concat(sorted...)
+	}
 	return r.all
 }
 
 // Find returns the table that has the rows of a place.
 func (r *Registry) Find(p store.Place) (Table, bool) {
-	for _, t := range r.All() {
-		if t.contains(p) {
-			return t, true
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
+	for _, c := range r.claims {
+		if c.place.Contains(p) {
+			return *c.table, true
 		}
 	}
 	return Table{}, false
