@@ -4,7 +4,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )

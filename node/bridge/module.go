@@ -7,7 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )

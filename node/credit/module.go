@@ -3,7 +3,7 @@ package credit
 import (
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"

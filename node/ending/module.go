@@ -1,7 +1,7 @@
 package ending
 
 import (
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 )

@@ -1,6 +1,6 @@
 package figures
 
-import "motcua/node/internal/base/module"
+import "motcua/node/internal/module"
 
 // Module declares the counting of statistics.
 func (ct *Counter) Module() module.Module {

@@ -17,7 +17,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/heavy"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"

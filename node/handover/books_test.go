@@ -15,7 +15,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/handover"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/mention"

@@ -2,7 +2,7 @@ package handover
 
 import (
 	"motcua/directory"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"

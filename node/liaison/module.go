@@ -1,7 +1,7 @@
 package liaison
 
 import (
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/peer"
 )
 

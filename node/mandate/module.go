@@ -3,7 +3,7 @@ package mandate
 import (
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 )
 

@@ -10,7 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/personal"
 	"motcua/node/ledger"
 	"motcua/node/peer"

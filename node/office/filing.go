@@ -11,7 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/form"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"

@@ -12,7 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"

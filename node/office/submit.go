@@ -8,7 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"

@@ -3,7 +3,7 @@ package persons
 import (
 	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )

@@ -3,7 +3,7 @@ package proposal
 import (
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )

@@ -14,7 +14,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/replication"

@@ -2,7 +2,7 @@ package watch
 
 import (
 	"motcua/crypto/digest"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/peer"

@@ -10,7 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/reform"
 	"motcua/node/centre"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/statistics/periodic"
 	"motcua/node/store"

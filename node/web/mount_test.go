@@ -6,7 +6,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/node/finder"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/site"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/blob"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/internal/site"
 	"motcua/node/office/officetest"
 	"motcua/node/scan/scantest"

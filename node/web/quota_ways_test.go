@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/reuse"
 )
 

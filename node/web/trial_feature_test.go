@@ -10,7 +10,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/site"

@@ -8,7 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/filing"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/session"

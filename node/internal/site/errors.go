@@ -15,7 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/base/heavy"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
 	"motcua/node/people"

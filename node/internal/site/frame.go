@@ -2,7 +2,7 @@ package site
 
 import (
 	"motcua/node/front"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"
 	"motcua/node/store"

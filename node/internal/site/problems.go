@@ -9,7 +9,7 @@ import (
 	"motcua/node/filing"
 	"motcua/node/form"
 	"motcua/node/internal/base/heavy"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/internal/ui"
 	"motcua/node/unsent"
 )

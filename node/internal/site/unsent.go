@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"motcua/node/blob"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
 	"motcua/node/unsent"

@@ -15,7 +15,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/people"

@@ -15,7 +15,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/quota"
+	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"

@@ -13,7 +13,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/people"

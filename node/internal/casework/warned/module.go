@@ -5,8 +5,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/module"
 	"motcua/node/internal/casework/warning"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/premises"
 	"motcua/node/store"

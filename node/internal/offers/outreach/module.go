@@ -2,8 +2,8 @@ package outreach
 
 import (
 	"motcua/directory"
-	"motcua/node/internal/base/module"
 	"motcua/node/internal/casework/warning"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/peer"
 	"motcua/node/store"

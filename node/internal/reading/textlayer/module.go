@@ -2,7 +2,7 @@ package textlayer
 
 import (
 	"motcua/crypto/job"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 )
 

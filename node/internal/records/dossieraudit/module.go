@@ -5,7 +5,7 @@ package dossieraudit
 import (
 	"motcua/directory"
 	"motcua/node/handover"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/ledger"
 	"motcua/node/team"

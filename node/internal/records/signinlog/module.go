@@ -5,7 +5,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 )
 

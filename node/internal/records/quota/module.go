@@ -1,7 +1,7 @@
 package quota
 
 import (
-	"motcua/node/internal/base/module"
+	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 )
 
