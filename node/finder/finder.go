@@ -61,8 +61,7 @@ func (f *Finder) At(on directory.Date) *Catalogue {
 	if n := f.tables.Number(); f.made == nil || f.edition != n || f.on != on {
 		f.edition, f.on = n, on
 		if c := f.read(on); f.made == nil || !c.equal(f.made) { // most editions only bring addresses and keys
-			c.prepare(on, f.log)
-			f.made = c
+			f.made = recent.prepared(c, on, f.log)
 		}
 	}
 	return f.made

@@ -2,6 +2,7 @@ package finder_test
 
 import (
 	"log/slog"
+	"slices"
 	"testing"
 
 	"motcua/directory"
@@ -42,5 +43,30 @@ func TestANodeFollowsThePublishedWords(t *testing.T) {
 	}
 	if install(`{"terms": 1}`).Search("get married", "").Near {
 		t.Error("words that cannot be read leave the node without any")
+	}
+}
+
+func TestOfficesShareOnlyAnEqualCatalogue(t *testing.T) {
+	catalogueOf := func(procedures []directory.Procedure) *finder.Catalogue {
+		g := directorytest.Genesis(3)
+		r, err := replica.Open(t.TempDir(), g)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := r.Install(directorytest.Edition(t, g, edition.Edition{Number: 1, Procedures: procedures})); err != nil {
+			t.Fatal(err)
+		}
+		return finder.New(r, slog.New(slog.DiscardHandler)).At("2026-12-01")
+	}
+
+	first := catalogueOf(khanhhoa.Procedures())
+	if catalogueOf(khanhhoa.Procedures()) != first {
+		t.Error("a second office prepares the same catalogue again")
+	}
+
+	renamed := slices.Clone(khanhhoa.Procedures())
+	renamed[0].Name.VI = "Cấp phép zorbing"
+	if catalogueOf(renamed).Search("zorbing", "").Near {
+		t.Error("an office got the catalogue of another province, which has the same versions")
 	}
 }
