@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"strings"
 	"testing"
 )
 
@@ -14,5 +15,19 @@ func TestBaseImportsNoOtherGroup(t *testing.T) {
 				t.Errorf("%s imports %s: every group builds on base, so move this package out of it", s.path, imp)
 			}
 		}
+	}
+}
+
+func TestServicesAreDeclaredInOneList(t *testing.T) {
+	for _, s := range house(t) {
+		if s.test || s.dir == "node/internal/services" {
+			continue
+		}
+		s.eachCall(func(called string, args []string) {
+			// Of the methods with this name, only the office's takes one argument.
+			if strings.HasSuffix(called, ".Declare") && len(args) == 1 {
+				t.Errorf("%s declares %s: list it in node/internal/services, or tests lack it", s.path, args[0])
+			}
+		})
 	}
 }

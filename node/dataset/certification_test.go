@@ -1,4 +1,4 @@
-package dataset
+package dataset_test
 
 import (
 	"errors"
@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/node/dataset"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/erasure"
 	"motcua/node/office/officetest"
@@ -16,11 +17,11 @@ import (
 )
 
 // certifications are some columns of a batch's rows in the books.
-func certifications(b Batch, columns ...string) (out string) {
-	t := b.Tables[slices.IndexFunc(b.Tables, func(t Table) bool { return t.Name == "so_chung_thuc" })]
+func certifications(b dataset.Batch, columns ...string) (out string) {
+	t := b.Tables[slices.IndexFunc(b.Tables, func(t dataset.Table) bool { return t.Name == "so_chung_thuc" })]
 	for _, row := range t.Rows {
 		for _, name := range columns {
-			out += row[slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })] + "|"
+			out += row[slices.IndexFunc(t.Columns, func(c dataset.Column) bool { return c.Name == name })] + "|"
 		}
 	}
 	return out
@@ -28,7 +29,7 @@ func certifications(b Batch, columns ...string) (out string) {
 
 func TestALaterSignatureOrStrikeArrives(t *testing.T) {
 	p := officetest.NewProvince(t)
-	n, r := p.Certifying(), Request{Terms: Terms{Purpose: Statistics}}
+	n, r := p.Certifying(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
 	officer := p.Officer(n.Code)
 	expect := func(want string, sweeps bool) {
 		t.Helper()
@@ -55,15 +56,15 @@ func TestOnlyARegisterGetsWhoAndWhatWasCertified(t *testing.T) {
 	n := officetest.NewProvince(t).Certifying()
 	e := n.CertifiesCopies("Học bạ")
 	officetest.Must(t, n.Reception.Books.Strike(t.Context(), n.Province.Officer(n.Code), e.Ref, "Nhầm người"))
-	for _, purpose := range Purposes() {
-		b := officetest.MustOf(next(n, Request{Terms: Terms{Purpose: purpose, Recipient: "Sở", Basis: "Luật"}}))
-		sent := fmt.Sprint(b.Tables[slices.IndexFunc(b.Tables, func(t Table) bool { return t.Name == "so_chung_thuc" })])
+	for _, purpose := range dataset.Purposes() {
+		b := officetest.MustOf(next(n, dataset.Request{Terms: dataset.Terms{Purpose: purpose, Recipient: "Sở", Basis: "Luật"}}))
+		sent := fmt.Sprint(b.Tables[slices.IndexFunc(b.Tables, func(t dataset.Table) bool { return t.Name == "so_chung_thuc" })])
 		for _, data := range []string{"Học bạ", "Trần Thị Sáu", "056150000123", "Nhầm người", e.Signer.Name} {
-			if got := strings.Contains(sent, data); got != (purpose == Register) {
+			if got := strings.Contains(sent, data); got != (purpose == dataset.Register) {
 				t.Errorf("%s has %q: %v", purpose, data, got)
 			}
 		}
-		if !slices.ContainsFunc(b.Tables, func(t Table) bool { return t.Name == "chung_thuc" }) {
+		if !slices.ContainsFunc(b.Tables, func(t dataset.Table) bool { return t.Name == "chung_thuc" }) {
 			t.Error("the field of work has lost the name of its table")
 		}
 	}
@@ -71,7 +72,7 @@ func TestOnlyARegisterGetsWhoAndWhatWasCertified(t *testing.T) {
 
 func TestEntriesAreExportedAsLongAsTheirBookIsKept(t *testing.T) {
 	p, ctx := officetest.NewProvince(t), t.Context()
-	n, r := p.Certifying(), Request{Terms: Terms{Purpose: Statistics, Fields: []string{"authentication"}}}
+	n, r := p.Certifying(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics, Fields: []string{"authentication"}}}
 	e := n.CertifiesCopies("Học bạ")
 	row := fmt.Sprintf("%s|%s|", e.Code, n.Code)
 	expect := func(want string, sweeps bool) {

@@ -1,4 +1,4 @@
-package dataset
+package dataset_test
 
 import (
 	"bytes"
@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/counter"
+	"motcua/node/dataset"
 	"motcua/node/dossier"
 	"motcua/node/figures"
 	"motcua/node/office/officetest"
@@ -29,8 +30,8 @@ func follow(n *officetest.Node) *database { return &database{node: n, rows: map[
 
 func (db *database) update() map[string]string {
 	for more := true; more; {
-		b := officetest.MustOf(next(db.node, Request{
-			Terms: Terms{Purpose: Register, Recipient: "Sở", Basis: "Luật"}, Cursor: db.cursor,
+		b := officetest.MustOf(next(db.node, dataset.Request{
+			Terms: dataset.Terms{Purpose: dataset.Register, Recipient: "Sở", Basis: "Luật"}, Cursor: db.cursor,
 		}))
 		db.cursor, more = b.Cursor, b.More
 		for _, table := range b.Tables {
@@ -175,10 +176,10 @@ func TestTheDueDateCountsTheStepsOfTheReceivingOffice(t *testing.T) {
 
 func TestAnotherVersionMakesAllRowsAgain(t *testing.T) {
 	p, _, _ := receivedElsewhere(t)
-	n, r := p.Offices[officetest.Commune], Request{Terms: Terms{Purpose: Statistics}}
+	n, r := p.Offices[officetest.Commune], dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
 	r.Cursor = officetest.MustOf(next(n, r)).Cursor
 	for version, want := range map[string]int{"": 0, "later": 1} {
-		src := Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks, Version: version}
+		src := dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks, Version: version}
 		if got := officetest.MustOf(src.Next(t.Context(), r)).Dossiers; got != want {
 			t.Errorf("version %q exports %d dossiers, want %d", version, got, want)
 		}

@@ -1,4 +1,4 @@
-package dataset
+package dataset_test
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/tariff"
+	"motcua/node/dataset"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/office/officetest"
@@ -16,8 +17,8 @@ import (
 	"motcua/node/text"
 )
 
-func next(n *officetest.Node, r Request) (Batch, error) {
-	return Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}.Next(n.Province.T.Context(), r)
+func next(n *officetest.Node, r dataset.Request) (dataset.Batch, error) {
+	return dataset.Source{Premises: n.Premises, Ledger: &n.Ledger, Looks: &n.Looks}.Next(n.Province.T.Context(), r)
 }
 
 func TestPersonalDataLeavesByPurposeAndTheApplicantSeesIt(t *testing.T) {
@@ -25,15 +26,15 @@ func TestPersonalDataLeavesByPurposeAndTheApplicantSeesIt(t *testing.T) {
 	n := p.Offices[officetest.Commune]
 	birth := n.ReceivesBirth()
 	p.Returned()
-	for i, purpose := range Purposes() {
-		terms := Terms{Purpose: purpose, Recipient: "Sở Tư pháp", Basis: "Luật Hộ tịch"}
-		officetest.MustOf(next(n, Request{Terms: terms}))
+	for i, purpose := range dataset.Purposes() {
+		terms := dataset.Terms{Purpose: purpose, Recipient: "Sở Tư pháp", Basis: "Luật Hộ tịch"}
+		officetest.MustOf(next(n, dataset.Request{Terms: terms}))
 		p.Now = p.Now.Add(time.Hour)
-		sent := fmt.Sprint(officetest.MustOf(next(n, Request{Terms: terms})))
-		for data, allowed := range map[string][]Purpose{
-			"Nữ": Purposes(), "Trần Thị Sáu": {Register, Survey}, "0905123456": {Survey}, "056150000123": {Register},
-			"Bảo An": {Register}, "2026-11-02": {Register}, "Người cao tuổi": {Register}, "tờ khai.pdf": {Register},
-			p.Officer(n.Code).Name: {Register},
+		sent := fmt.Sprint(officetest.MustOf(next(n, dataset.Request{Terms: terms})))
+		for data, allowed := range map[string][]dataset.Purpose{
+			"Nữ": dataset.Purposes(), "Trần Thị Sáu": {dataset.Register, dataset.Survey}, "0905123456": {dataset.Survey}, "056150000123": {dataset.Register},
+			"Bảo An": {dataset.Register}, "2026-11-02": {dataset.Register}, "Người cao tuổi": {dataset.Register}, "tờ khai.pdf": {dataset.Register},
+			p.Officer(n.Code).Name: {dataset.Register},
 		} {
 			if got := strings.Contains(sent, data); got != slices.Contains(allowed, purpose) {
 				t.Errorf("%s has %q: %v", purpose, data, got)
@@ -48,16 +49,16 @@ func TestPersonalDataLeavesByPurposeAndTheApplicantSeesIt(t *testing.T) {
 			return err
 		}))
 	}
-	for why, terms := range map[string]Terms{
-		"--basis": {Purpose: Register, Recipient: "Sở", Basis: " "}, "no purpose": {Purpose: "all"},
-		"dat_dai": {Purpose: Statistics, Fields: []string{"đất"}},
+	for why, terms := range map[string]dataset.Terms{
+		"--basis": {Purpose: dataset.Register, Recipient: "Sở", Basis: " "}, "no purpose": {Purpose: "all"},
+		"dat_dai": {Purpose: dataset.Statistics, Fields: []string{"đất"}},
 	} {
-		if _, err := next(n, Request{Terms: terms}); err == nil || !strings.Contains(err.Error(), why) {
+		if _, err := next(n, dataset.Request{Terms: terms}); err == nil || !strings.Contains(err.Error(), why) {
 			t.Errorf("%v, want %q", err, why)
 		}
 	}
-	land, _ := next(n, Request{Terms: Terms{Purpose: Statistics, Fields: []string{" ĐẤT ĐAI"}}})
-	portal, _ := next(p.Offices[officetest.Island], Request{Terms: Terms{Purpose: Statistics}})
+	land, _ := next(n, dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics, Fields: []string{" ĐẤT ĐAI"}}})
+	portal, _ := next(p.Offices[officetest.Island], dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}})
 	if land.Dossiers > 0 || portal.Dossiers > 0 || land.Sweep == nil || portal.Sweep == nil {
 		t.Errorf("%d dossiers of another field, %d at the portal", land.Dossiers, portal.Dossiers)
 	}
@@ -65,11 +66,12 @@ func TestPersonalDataLeavesByPurposeAndTheApplicantSeesIt(t *testing.T) {
 
 func TestWhatComesDuringASweepIsNotMissed(t *testing.T) {
 	n := officetest.NewProvince(t).WithFields().Offices[officetest.Commune]
-	missing, r := map[string]bool{}, Request{Terms: Terms{Purpose: Statistics}}
+	missing, r := map[string]bool{}, dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	const batchSize = 200
 	for range batchSize + 5 {
 		missing[n.ReceivesBirth().Code] = true
 	}
-	for b := (Batch{More: true}); b.More; r.Cursor = b.Cursor {
+	for b := (dataset.Batch{More: true}); b.More; r.Cursor = b.Cursor {
 		missing[n.ReceivesBirth().Code] = true
 		b = officetest.MustOf(next(n, r))
 		for _, row := range b.Tables[0].Rows {
@@ -91,7 +93,7 @@ func TestAScanThatIsStruckOutKeepsItsRow(t *testing.T) {
 	}
 	scan.File.Requirement = ""
 	expect := func(valid string) {
-		b := officetest.MustOf(next(n, Request{Terms: Terms{Purpose: Statistics, Fields: []string{"ho_tich"}}}))
+		b := officetest.MustOf(next(n, dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics, Fields: []string{"ho_tich"}}}))
 		rows := b.Tables[4].Rows
 		if len(rows) != 1 || rows[0][4] != valid || !strings.HasPrefix(rows[0][5], birth.Code) {
 			t.Errorf("want a scan that holds: %s; got %q", valid, rows)
@@ -107,13 +109,13 @@ func TestAScanThatIsStruckOutKeepsItsRow(t *testing.T) {
 func TestAPublishedRateReplacesTheFeeOfTheProcedure(t *testing.T) {
 	p := officetest.NewProvince(t).WithFields()
 	p.Procedures[0].Fees = []directory.Fee{{Name: directory.Text{VI: "Lệ phí"}, Amount: 20_000}}
-	n, r := p.Offices[officetest.Commune], Request{Terms: Terms{Purpose: Statistics}}
+	n, r := p.Offices[officetest.Commune], dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
 	p.Accepted(p.Submit(n.Code, p.Citizen("anh")))
 	expect := func(fee string) {
 		t.Helper()
 		b := officetest.MustOf(next(n, r))
 		all := b.Tables[0]
-		i := slices.IndexFunc(all.Columns, func(c Column) bool { return c.Name == "phi_phai_thu" })
+		i := slices.IndexFunc(all.Columns, func(c dataset.Column) bool { return c.Name == "phi_phai_thu" })
 		if r.Cursor = b.Cursor; len(all.Rows) != 1 || all.Rows[0][i] != fee {
 			t.Errorf("want the fee %q: %q", fee, all.Rows)
 		}

@@ -84,7 +84,7 @@ func (o *Office) coreModules() []module.Module {
 	}
 }
 
-// featureModules are those of the services that have a field in Office. Others declare themselves.
+// featureModules are those of the services that [New] promises. Add others to package internal/services.
 func (o *Office) featureModules() []module.Module {
 	return []module.Module{
 		apikey.Module(),

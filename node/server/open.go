@@ -15,6 +15,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/follow"
 	"motcua/directory/health"
+	"motcua/node/internal/services"
 	"motcua/node/notice"
 	"motcua/node/office"
 	"motcua/node/papers"
@@ -99,7 +100,7 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 		Wake:     func(to replication.Name) { carrier.Wake(to) },
 		Progress: func(to replication.Name, q replication.Queued) replication.Progress { return carrier.Progress(to, q) },
 	})
-	declareOwn(o)
+	services.Declare(o, nil)
 	o.Reach.SetRecovery(f.replica.Recovered())
 	if copies, err = f.openBackups(l, o); err != nil {
 		return nil, err

@@ -39,10 +39,12 @@ var neverFilled = map[string][]string{
 		"lost/", "code/", "troubles", "handover/early", "messaging/declined", "till/incomplete",
 		"bridge/mended", "persons/inquiries", "ledger/forgotten-losses", "prints/resumed",
 	},
-	"only the server writes it, when the program changes": {"update/served"},
-	"needs the destruction of complaints":                 {"complaint/counted"},
-	"needs a finished hand-over to the archive":           {"archive/inherited"},
-	"needs an approval without an entry in the register":  {"registry/owed"},
+	"only the server writes it": {
+		"update/served", "drills", "backup", "backup/settings", "upkeep",
+	},
+	"needs the destruction of complaints":                {"complaint/counted"},
+	"needs a finished hand-over to the archive":          {"archive/inherited"},
+	"needs an approval without an entry in the register": {"registry/owed"},
 }
 
 // fill does a day's work on 25 November 2026, and lets some days pass. Records with a short life are made then.

@@ -1,9 +1,9 @@
 // Package feature has the files that the features keep beside their code. Each folder below is one feature: its
-// handlers, templates, words, styles, scripts, samples and jobs.
+// handlers, templates, words, styles, scripts and samples.
 //
 // A feature has a function Mount, which gives routes and menu entries to a [motcua/node/internal/site.Host], and fills
-// the slots of the features before it. It gives its own tables, jobs and topics to
-// [motcua/node/office.Office.Declare]. Package web lists them in order. A feature imports only earlier ones.
+// the slots of the features before it. Package web lists them in order. A feature imports only earlier ones.
+// Tables, jobs and topics belong to a service: see [motcua/node/internal/services].
 //
 // Its files are found by their names, so nothing is registered:
 //

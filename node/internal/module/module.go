@@ -1,7 +1,7 @@
 // Package module is how a service declares itself to its office: its jobs, topics, tables and checks, in one value.
 //
-// The declaration is in the service's file module.go. The office declares the services that it has made. A feature
-// declares its own when it is mounted, so package office need not know it.
+// The declaration is in the service's file module.go. The office declares the services that it has made. Package
+// services lists all others, so package office need not know them.
 package module
 
 import (

@@ -10,6 +10,7 @@ import (
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/catalogue/branding"
 	"motcua/node/internal/catalogue/formfile"
+	"motcua/node/internal/services"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
 	"motcua/node/people"
@@ -23,7 +24,8 @@ import (
 // is not safe for concurrent use, and ends before the first request.
 type Host struct {
 	Node
-	Office *office.Office
+	Office   *office.Office
+	Services *services.Services
 
 	Auth      *Auth
 	Lookup    *Lookup
@@ -70,9 +72,10 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 		menu:  &Menu{roles: o.Roles},
 		brand: NewAnnex(n.Edition, branding.Annex, readBrand),
 	}
+	declared := services.Declare(o, n.OCR)
 	h := &Host{
-		Node: n, Office: o, Auth: auth, Lookup: lookup, Limiter: session.NewLimiter(o.Now), Sessions: sessions,
-		Repeats: NewRepeats(), Downloads: &Downloads{looks: &o.Looks}, Menu: frames.menu,
+		Node: n, Office: o, Services: declared, Auth: auth, Lookup: lookup, Limiter: declared.Limiter,
+		Sessions: sessions, Repeats: NewRepeats(), Downloads: &Downloads{looks: &o.Looks}, Menu: frames.menu,
 		FrameSlot: &frames.slot, AgentSlot: &auth.agents, DetourSlot: &auth.detours,
 		log: visitor.Hide(o.Log), framer: frames, kept: kept, failures: &errorPages{auth: auth, lookup: lookup},
 		pages: pages, programs: http.NewServeMux(),

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/handover"
+	"motcua/node/internal/services"
 	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/people"
@@ -59,6 +60,7 @@ func (n *Node) Open(c directory.OfficeCode) {
 		cfg.Carrier = n.Province.Post
 	}
 	n.Office = office.New(cfg)
+	services.Declare(n.Office, nil)
 }
 
 // Close closes the folders of an office.

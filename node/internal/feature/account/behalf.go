@@ -29,7 +29,6 @@ type BehalfPages struct{ Service *behalf.Service }
 var ErrAsked = errors.New("the page asks for a confirmation")
 
 func mountBehalf(h *site.Host, p *BehalfPages) {
-	h.Office.Declare(p.Service.Module())
 	h.Desk("GET POST "+confirmationsPath, site.Reauthenticated(p.confirmations))
 	count := func(c *site.Request, a directory.Account) ([]ui.Count, error) {
 		n := len(p.Service.Waiting(a))

@@ -32,11 +32,9 @@ type entrance struct {
 func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 	o, e := h.Office, new(entrance)
 	tools := &sso.Tools{Premises: o.Premises, Rights: &o.Rights, Revocations: o.Revocations}
-	codes := people.NewCodes(&o.Proofs, o.Notifier.Carrier, h.Limiter)
+	codes := h.Services.Codes
 	*e = entrance{
-		behalf: BehalfPages{Service: &behalf.Service{
-			Premises: o.Premises, Proofs: &o.Proofs, Rights: &o.Rights, Codes: codes, Notifier: &o.Notifier,
-		}},
+		behalf: BehalfPages{Service: h.Services.Behalf},
 		signIn: SignInPages{
 			Accounts: &o.Accounts, auth: h.Auth, Limiter: h.Limiter, sessions: h.Sessions, signIns: &o.SignIns,
 			signer: h.Signer, door: &e.door, national: &e.national, passkeys: &e.passkeys, slots: slots,

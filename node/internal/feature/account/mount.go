@@ -8,7 +8,6 @@ import (
 	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/session"
-	"motcua/node/sso"
 )
 
 // Feature is what later features use of accounts.
@@ -36,10 +35,9 @@ type Recovered struct {
 
 // Mount mounts the ways to sign in, a user's own account, and the admin's pages for staff.
 func Mount(h *site.Host) *Feature {
-	h.Office.Declare(sso.Module())
 	o, secrets := h.Office, site.NewRepeats() // shown once, by account and form
 	staff := &members{lookup: h.Lookup, repeats: h.Repeats, staff: &o.Staff}
-	log := signinlog.Log{Office: o.Premises}
+	log := h.Services.SignInLog
 	factors := &factorPages{
 		accounts: &o.Accounts, ceremonies: session.NewCeremonies(o.Now), limiter: h.Limiter, lookup: h.Lookup,
 		offices: h.Offices, repeats: h.Repeats, secrets: secrets, signIns: &o.SignIns, signer: h.Signer, log: log,

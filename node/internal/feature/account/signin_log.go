@@ -19,7 +19,6 @@ type logPages struct {
 }
 
 func mountLog(h *site.Host, p logPages) {
-	h.Office.Declare(p.log.Module())
 	h.Portal("GET /account"+logPath, h.Auth.Self(site.StageNone, p.own))
 	h.Desk("GET /desk/account"+logPath, p.own)
 	h.Desk("GET /desk/staff/{id}"+logPath, p.ofMember)

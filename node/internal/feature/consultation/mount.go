@@ -14,7 +14,9 @@ import (
 // dossier.
 func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payments *payment.Feature) {
 	o := h.Office
-	acts := &liaisonActs{liaison: &o.Liaison, fees: payments.Acts, rights: &o.Rights, scans: mountScanChecks(o)}
+	acts := &liaisonActs{
+		liaison: &o.Liaison, fees: payments.Acts, rights: &o.Rights, scans: scanChecks{o.Proposals.Drafts},
+	}
 	mountConsultationActs(atDesk.Acts, acts)
 	acts.mountAnswers(atDesk)
 	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {

@@ -4,14 +4,11 @@ import (
 	"context"
 	"strings"
 
-	"motcua/crypto/digest"
 	"motcua/node/blob"
-	"motcua/node/dossier"
-	"motcua/node/internal/base/cache"
+	"motcua/node/internal/casework/answercheck"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/feature/desk"
-	"motcua/node/internal/module"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
@@ -20,23 +17,8 @@ import (
 	"motcua/node/proposal"
 )
 
-// answerOfOther warns of an answer's file that names nobody of the dossier. Its fact is the name of the file.
-const answerOfOther warning.Kind = "answer_person"
-
-// scanChecks check the file of an answer: before it is recorded, and as a result until it is handed over.
-type scanChecks struct {
-	drafts  *proposal.Drafts
-	checked cache.LRU[checkedScan, bool] // whether it names nobody
-}
-
-// checkedScan is a stored file, and the last event of the dossier that it was compared with.
-type checkedScan struct{ file, head digest.Digest }
-
-func mountScanChecks(o *office.Office) scanChecks {
-	sc := scanChecks{o.Proposals.Drafts, cache.NewLRU[checkedScan, bool](1024)}
-	o.Declare(module.Module{Name: "consultation/checks", Warnings: []warning.Check{sc.ofResults}})
-	return sc
-}
+// scanChecks check the file of an answer before it is recorded.
+type scanChecks struct{ drafts *proposal.Drafts }
 
 // ofUpload leaves the file unread, so that it stays chosen when the form shows a warning.
 func (sc scanChecks) ofUpload(ctx context.Context, x *desk.ActRequest) (warning.List, error) {
@@ -55,38 +37,7 @@ func (sc scanChecks) ofUpload(ctx context.Context, x *desk.ActRequest) (warning.
 	if !other {
 		return nil, err
 	}
-	return warning.List{warning.New(answerOfOther, premises.FileName(x.Input.File.Name, blob.PDF))}, nil
-}
-
-func (sc scanChecks) ofResults(ctx context.Context, s warning.Subject) (found warning.List, _ error) {
-	if s.Dossier == nil || s.Dossier.Ended() {
-		return nil, nil
-	}
-	for _, letter := range s.Dossier.Referrals {
-		for _, result := range dossier.ResultsOfAnswer(*s.Dossier, letter) {
-			other, err := sc.namesNobody(ctx, result.Files[0], *s.Root)
-			if err != nil {
-				return found, err
-			}
-			if other {
-				found = append(found, warning.New(answerOfOther, result.Files[0].Name))
-			}
-		}
-	}
-	return found, nil
-}
-
-func (sc scanChecks) namesNobody(ctx context.Context, a dossier.Attachment, root dossier.State) (bool, error) {
-	key := checkedScan{a.Blob, root.Head}
-	other, known := sc.checked.Get(key)
-	if known {
-		return other, nil
-	}
-	other, err := sc.drafts.StoredNamesNobody(ctx, a, root)
-	if err == nil {
-		sc.checked.Add(key, other)
-	}
-	return other, err
+	return warning.List{warning.New(answercheck.OtherPerson, premises.FileName(x.Input.File.Name, blob.PDF))}, nil
 }
 
 // scanShownField has the IDs of the warnings that a form has shown about its file.

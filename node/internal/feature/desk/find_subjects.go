@@ -1,16 +1,13 @@
 package desk
 
 import (
-	"motcua/node/internal/casework/subjects"
 	"motcua/node/internal/site"
 )
 
 // mountSubjects lets a search find dossiers by all whom they name, and by the numbers of their entries and letters.
 func mountSubjects(h *site.Host, slots *Slots) {
-	index := subjects.Index{Store: h.Office.Store, Rights: &h.Office.Rights}
-	h.Office.Declare(index.Module())
 	slots.Search.Add(func(c *site.Request, s SearchSlot) error {
-		hits, whole, err := index.Search(s.Actor, s.Words, s.Most)
+		hits, whole, err := h.Services.Subjects.Search(s.Actor, s.Words, s.Most)
 		if !whole {
 			s.Found.Note = c.Lang.T("find.indexing")
 		}

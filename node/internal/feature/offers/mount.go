@@ -25,7 +25,7 @@ const (
 
 func address(l text.Lang, path string) string { return "/" + string(l) + path }
 
-// Mount mounts the desk's pages and the person's, and the jobs that send and follow offers.
+// Mount mounts the desk's pages and the person's.
 func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature) {
 	service := &h.Office.Outreach
 	mountDesk(h, deskPages{service, accounts.Behalf, new(site.Previews[residents.List])})

@@ -6,13 +6,11 @@ package oversight
 
 import (
 	"motcua/directory"
-	"motcua/node/dataset"
 	"motcua/node/figures"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/national"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
-	"motcua/node/internal/statistics/periodic"
 )
 
 // Feature is what later features use of oversight.
@@ -32,7 +30,6 @@ type FiguresSlot struct {
 // Mount mounts the figures, the head's board, escalation and ratings.
 func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation *national.Feature) *Feature {
 	o := h.Office
-	o.Declare(dataset.Source{Premises: o.Premises, Ledger: &o.Ledger}.Module())
 	raised := &EscalationPages{here: o.Premises, made: h.Downloads, watch: &o.Watch, lists: &o.Lists}
 	why := &whyPages{dossiers: atDesk.Dossiers, raised: raised, figures: &o.Figures}
 	h.Desk("GET /desk/raised", raised.list)
@@ -91,9 +88,8 @@ func mountReports(h *site.Host, numbers *figurePages) {
 	o := h.Office
 	p := &reportPages{
 		numbers: numbers, ratings: &o.Ratings, complaints: &o.Complaints,
-		reports: &periodic.Reports{Register: o.Results.Outgoing, Issuer: &o.Issuer, Figures: &o.Figures},
+		reports: h.Services.Reports,
 	}
-	o.Declare(p.reports.Module())
 	h.Desk("GET "+reportPath, p.write)
 	h.Desk("POST "+reportPath, p.write)
 	h.Desk("GET "+reportPath+"/{id}", p.signed)

@@ -10,7 +10,6 @@ package privacy
 import (
 	"motcua/directory"
 	"motcua/node/internal/feature/account"
-	"motcua/node/internal/records/exposure"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/site"
 	"motcua/node/people"
@@ -37,7 +36,6 @@ type pages struct {
 
 // Mount mounts the rights of who is signed in, and of who shows a card at the desk.
 func Mount(h *site.Host, accounts *account.Feature) {
-	h.Office.Declare(exposure.Module())
 	o := h.Office
 	p := &pages{
 		accounts: &o.Accounts, cards: site.NewRepeats(), history: accounts.History, limiter: h.Limiter,

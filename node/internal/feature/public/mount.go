@@ -14,7 +14,7 @@ import (
 	"motcua/node/internal/ui"
 )
 
-// Mount mounts the pages, and the jobs that sign and gather months.
+// Mount mounts the pages.
 func Mount(h *site.Host, catalogue *search.Feature, applicants *portal.Feature, sheets *verification.Feature) {
 	o := h.Office
 	figures := &figurePages{auth: h.Auth, lookup: h.Lookup, service: &o.Public, finder: h.Finder}

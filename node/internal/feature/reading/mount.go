@@ -20,12 +20,10 @@ type pages struct {
 	trays *papers.Trays
 }
 
-// Mount mounts the job that reads papers, and shows what it has read.
+// Mount shows what text recognition has read.
 func Mount(h *site.Host, atDesk *desk.Feature, scans *scanning.Feature, corrections *correction.Feature) {
 	o := h.Office
-	texts := &textlayer.Service{Premises: o.Premises, Ledger: &o.Ledger, Rights: &o.Rights, Finder: h.OCR}
-	p := &pages{texts: texts, desk: &o.Desk, kinds: o.Holdings.Kinds, trays: &o.Trays}
-	o.Declare(texts.Module())
+	p := &pages{texts: h.Services.Texts, desk: &o.Desk, kinds: o.Holdings.Kinds, trays: &o.Trays}
 	h.Desk("GET /desk/dossiers/{chain}/scan/{page}/pieces/{fact}", p.trayPiece)
 	h.Desk("GET /desk/view/{chain}/{blob}/pieces/{fact}", p.filePiece)
 

@@ -25,7 +25,7 @@ type pages struct {
 	downloads *site.Downloads
 }
 
-// Mount mounts the pages, and the job that carries out approved lists.
+// Mount mounts the pages.
 func Mount(h *site.Host, atDesk *desk.Feature) {
 	p := &pages{h.Office.Disposal, h.Downloads}
 	h.Desk("GET POST "+duePath, p.due)

@@ -13,7 +13,7 @@ const (
 	programPath = "/signing/"
 )
 
-// Mount mounts the pages, the addresses for the program on a PC, and the job that asks about revocations.
+// Mount mounts the pages, and the addresses for the program on a PC.
 func Mount(h *site.Host) {
 	o := h.Office
 	rounds, holders := roundPages{&o.Signing}, holderPages{&o.Signing, &o.Staff}

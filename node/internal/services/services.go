@@ -1,0 +1,75 @@
+// Package services lists the services that work on an office and that package office does not call.
+//
+// The server, the pages and the tests' offices all take them from [Declare]. So an office has the same tables, topics,
+// warnings and audits with pages and without them. Add a service here, not to package office or to a feature.
+package services
+
+import (
+	"motcua/node/dataset"
+	"motcua/node/drill"
+	"motcua/node/guardian"
+	"motcua/node/internal/casework/answercheck"
+	"motcua/node/internal/casework/subjects"
+	"motcua/node/internal/module"
+	"motcua/node/internal/reading/textlayer"
+	"motcua/node/internal/records/behalf"
+	"motcua/node/internal/records/exposure"
+	"motcua/node/internal/records/signinlog"
+	"motcua/node/internal/recovery/settingscopy"
+	"motcua/node/internal/statistics/periodic"
+	"motcua/node/office"
+	"motcua/node/people"
+	"motcua/node/session"
+	"motcua/node/sso"
+	"motcua/node/upkeep"
+)
+
+// Services are those of the list that pages call, and what they share with the pages.
+type Services struct {
+	Behalf    *behalf.Service
+	Codes     *people.Codes
+	Limiter   *session.Limiter
+	Reports   *periodic.Reports
+	SignInLog signinlog.Log
+	Subjects  subjects.Index
+	Texts     *textlayer.Service
+}
+
+// Declare makes the services of an office and declares them to it. With a nil ocr, no scan is read.
+//
+// Call it before the office's feature jobs start. A second call replaces the services of the first: pages do that,
+// because only they are told whether the node reads scans.
+func Declare(o *office.Office, ocr textlayer.Finder) *Services {
+	limiter := session.NewLimiter(o.Now)
+	codes := people.NewCodes(&o.Proofs, o.Notifier.Carrier, limiter)
+	s := &Services{
+		Behalf: &behalf.Service{
+			Premises: o.Premises, Proofs: &o.Proofs, Rights: &o.Rights, Codes: codes, Notifier: &o.Notifier,
+		},
+		Codes:     codes,
+		Limiter:   limiter,
+		Reports:   &periodic.Reports{Register: o.Results.Outgoing, Issuer: &o.Issuer, Figures: &o.Figures},
+		SignInLog: signinlog.Log{Office: o.Premises},
+		Subjects:  subjects.Index{Store: o.Store, Rights: &o.Rights},
+		Texts:     &textlayer.Service{Premises: o.Premises, Ledger: &o.Ledger, Rights: &o.Rights, Finder: ocr},
+	}
+
+	for _, m := range []module.Module{
+		answercheck.Module(o.Proposals.Drafts),
+		dataset.Source{Premises: o.Premises, Ledger: &o.Ledger}.Module(),
+		drill.Module(),
+		exposure.Module(),
+		guardian.Module(),
+		s.Behalf.Module(),
+		s.Reports.Module(),
+		s.SignInLog.Module(),
+		s.Subjects.Module(),
+		s.Texts.Module(),
+		settingscopy.Module(),
+		sso.Module(),
+		upkeep.Module(),
+	} {
+		o.Declare(m)
+	}
+	return s
+}
