@@ -56,13 +56,11 @@ func (p province) walk(t *testing.T, page string) (printed string) {
 			}
 		case strings.Contains(s.line, "host doctor"), strings.Contains(s.line, "directory doctor"):
 			m.awaitContent(s.line)
-		case strings.Contains(s.line, "node enrol"), strings.Contains(s.line, "motcua setup"):
+		case strings.Contains(s.line, "motcua setup"):
 			answers, screen := dialogueOf(page)
 			out, _ := m.try(answers, s.line)
 			contains(t, out, screen...)
 			printed += out
-		case strings.Contains(s.line, "node doctor"):
-			m.run(s.line + " || [ $? = 3 ]")
 		case strings.Contains(s.line, "update now"):
 			m.await("motcua node update" + atNode + " | grep 'is taken from'")
 			fallthrough
@@ -77,10 +75,9 @@ func TestTheCeremonyAsWritten(t *testing.T) {
 	t.Parallel()
 	d := byCeremony(t, "H32.01", "H32.22651", "H32.22366")
 	p, office := d.province, d.add("office", "192.168.1.10")
-	_, ofOffice, _ := strings.Cut(read(t, ceremonyPage), ownMachine)
 	p["server"].run(`motcua account add --office H32.22672 --role admin --name NAME quantri.22672 >password` +
 		atDirectory)
-	p.walk(t, ofOffice)
+	p.enrolsByDialogue(t)
 
 	// With no further step it has HTTPS and a backup that restores.
 	const browser = "curl -fsS --cacert /tmp/authority.crt -c /tmp/cookies -b /tmp/cookies https://192.168.1.10"
@@ -98,6 +95,25 @@ func TestTheCeremonyAsWritten(t *testing.T) {
 	p.survivesBadReleases()
 
 	office.run("apt purge -y motcua; test -f /var/lib/motcua/node/identity.pem; ! systemctl is-active motcua-node")
+}
+
+// enrolsByDialogue enrols the office by answering the questions of node enrol. The first day's test covers join.
+func (p province) enrolsByDialogue(t *testing.T) {
+	office := p["office"]
+	p["server"].run("motcua office token H32.22672 > token.txt")
+	office.run("apt install -y ./motcua.deb")
+
+	screen, _ := office.try(" token.txt\n\n\n", "motcua node enrol --lang en")
+	contains(t, screen,
+		"1/3 Paste the token from the province, or type the name of its file.\n",
+		"2/3 Which address do people type into a browser for this office?\n",
+		"    Press Enter for https://192.168.1.10\n",
+		"3/3 At which address do the machines of other offices find this one?\n",
+		"    Press Enter for 192.168.1.10:8600\n",
+		"Done. The node of H32.22672 runs, and starts with the machine.\n",
+		"Staff sign in at https://192.168.1.10/en/desk\n")
+
+	office.run("motcua node doctor || [ $? = 3 ]")
 }
 
 func (p province) takesAnUpdateAndGoesBack(t *testing.T) {

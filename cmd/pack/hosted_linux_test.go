@@ -48,7 +48,7 @@ func byCeremony(t *testing.T, codes ...directory.OfficeCode) *hostedProvince {
 	d.add("dir-3", "192.168.1.4")
 	d.province["host"] = d.add("host-1", "192.168.1.5")
 
-	page, _, _ := strings.Cut(read(t, ceremonyPage), ownMachine)
+	page := read(t, ceremonyPage)
 	untilTable, rest, _ := strings.Cut(page, "\nOpen `offices.xlsx`")
 	d.walk(t, untilTable)
 	d.province["server"].run(`year=$(date +%Y)
