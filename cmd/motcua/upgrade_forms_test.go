@@ -3,11 +3,8 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"crypto/rand"
-	"io"
-	"mime/multipart"
 	"net/http"
 	"net/http/cookiejar"
 	"slices"
@@ -15,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/cmd/internal/htmlpage"
+	webclient "motcua/node/testdata/browser"
 )
 
 // A formFiller is somebody at the Vietnamese pages of a node of either version.
@@ -26,7 +23,7 @@ type formFiller struct {
 
 	path   string // of the page shown
 	status int
-	page   htmlpage.Element // its main part
+	page   webclient.Element // its main part
 }
 
 func newFormFiller(t *testing.T, addr string) *formFiller {
@@ -39,21 +36,23 @@ func (b *formFiller) fail(why string) {
 	b.t.Fatalf("%s%s (%d) %s: %.2000s", b.portal, b.path, b.status, why, b.page.Text())
 }
 
-func (b *formFiller) show(answer *http.Response, err error) {
+func (b *formFiller) load(r *http.Request) {
+	page, err := webclient.Load(b.client, r)
 	noError(b.t, err)
-	defer answer.Body.Close()
-	body, err := io.ReadAll(answer.Body)
-	noError(b.t, err)
-	b.path = answer.Request.URL.Path
-	b.status = answer.StatusCode
-	b.page = htmlpage.Parse(string(body)).Main()
+
+	b.path = page.URL.Path
+	b.status = page.Status
+	b.page = page.Main()
 	if b.status >= http.StatusInternalServerError {
 		b.fail("has an error")
 	}
 }
 
 func (b *formFiller) finds(path string) bool {
-	b.show(b.client.Get(b.portal + "/vi" + strings.TrimPrefix(path, "/vi")))
+	address := b.portal + "/vi" + strings.TrimPrefix(path, "/vi")
+	r, err := http.NewRequestWithContext(b.t.Context(), http.MethodGet, address, nil)
+	noError(b.t, err)
+	b.load(r)
 	return b.status == http.StatusOK
 }
 
@@ -88,22 +87,19 @@ func (b *formFiller) linkBeside(code string) string {
 	return ""
 }
 
-func (b *formFiller) form(action string) htmlpage.Form {
-	forms := b.page.Forms()
-	i := slices.IndexFunc(forms, func(f htmlpage.Form) bool { return strings.Contains(f.Action, action) })
-	if i < 0 {
+func (b *formFiller) form(action string) webclient.Form {
+	f, found := b.page.FindForm(action)
+	if !found {
 		b.fail("has no form for " + action)
 	}
-	return forms[i]
+	return f
 }
 
 // fill sends a form with pairs of names and values typed in, and answers what the page objects to.
 func (b *formFiller) fill(action string, typed ...string) *formFiller {
 	for range 8 {
 		f := b.form(action)
-		for pair := range slices.Chunk(typed, 2) {
-			f.Values.Set(pair[0], pair[1])
-		}
+		f.Fill(typed...)
 		for _, link := range b.objections() {
 			control := strings.TrimPrefix(link.Get("href"), "#f-")
 			f.Values.Set(control, plausibleAnswer(control, f.Choices[control]))
@@ -118,7 +114,7 @@ func (b *formFiller) fill(action string, typed ...string) *formFiller {
 }
 
 // objections are the links from the errors above a form to its controls.
-func (b *formFiller) objections() []htmlpage.Element {
+func (b *formFiller) objections() []webclient.Element {
 	for box := range b.page.All("div") {
 		if box.Get("class") == "errors" {
 			return slices.Collect(box.All("a"))
@@ -141,22 +137,13 @@ func plausibleAnswer(control string, choices []string) string {
 }
 
 // send attaches a file wherever the page takes one.
-func (b *formFiller) send(f htmlpage.Form, fileName, content string) {
-	if !f.Multipart {
-		b.show(b.client.PostForm(b.portal+f.Action, f.Values))
-		return
-	}
-	var body bytes.Buffer // writing to it cannot fail
-	w := multipart.NewWriter(&body)
-	for name, values := range f.Values {
-		for _, v := range values {
-			w.WriteField(name, v)
-		}
-	}
+func (b *formFiller) send(f webclient.Form, fileName, content string) {
+	var files []webclient.File
 	for _, control := range b.page.Addresses("input", "name", "file") {
-		part, _ := w.CreateFormFile(control, fileName)
-		io.WriteString(part, content)
+		files = append(files, webclient.File{Control: control, Name: fileName, Content: []byte(content)})
 	}
-	w.Close()
-	b.show(b.client.Post(b.portal+f.Action, w.FormDataContentType(), &body))
+
+	r, err := f.Request(b.t.Context(), b.portal, files...)
+	noError(b.t, err)
+	b.load(r)
 }

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"io"
-	"mime/multipart"
 	"net"
 	"net/http"
 	"net/http/cookiejar"
@@ -16,8 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/internal/htmlpage"
 	"motcua/directory"
+	webclient "motcua/node/testdata/browser"
 )
 
 // A browser is somebody at the Vietnamese pages of one office. Its move passes where a page does not offer what it
@@ -30,7 +28,7 @@ type browser struct {
 	url    *url.URL // of the page shown
 	status int
 	body   string
-	page   htmlpage.Element
+	page   *webclient.Page // without lostCodes
 }
 
 // guest is somebody who has not signed in.
@@ -86,7 +84,9 @@ func (b *browser) signIn(cookie string, id directory.AccountID) *browser {
 }
 
 // lostCodes stand above every page of the desk after a loss. They are not what the page is about.
-var lostCodes = regexp.MustCompile(`(?:,? <span class="code">[^<]*</span>)+(?: …)?( <a href="/vi/desk/data">)`)
+var lostCodes = regexp.MustCompile(`(?:,? <span class="code">[^<]*</span>)+(?: …)?` + lossLink)
+
+const lossLink = ` <a href="/vi/desk/data">`
 
 // request sends anything to an address, with pairs of header names and values.
 func (b *browser) request(method, address string, body []byte, header ...string) *browser {
@@ -97,18 +97,26 @@ func (b *browser) request(method, address string, body []byte, header ...string)
 	for pair := range slices.Chunk(header, 2) {
 		r.Header.Set(pair[0], pair[1])
 	}
+	return b.load(r)
+}
+
+// load shows the answer to a request, and records what the request has reached.
+func (b *browser) load(r *http.Request) *browser {
 	b.t.touched[b.office] = true
-	answer, err := b.client.Do(r)
+	page, err := webclient.Load(b.client, r)
 	if err != nil {
 		b.t.fail("%s does not answer: %v", b.office, err)
 	}
-	defer answer.Body.Close()
-	read, err := io.ReadAll(answer.Body)
-	b.t.fatal(err)
-	b.url, b.status, b.body, b.page = answer.Request.URL, answer.StatusCode, string(read), htmlpage.Parse("")
-	if strings.HasPrefix(answer.Header.Get("Content-Type"), "text/html") {
-		b.page = htmlpage.Parse(lostCodes.ReplaceAllString(b.body, "$1"))
+
+	b.url = page.URL
+	b.status = page.Status
+	b.body = page.Body
+	b.page = page
+	if strings.Contains(page.Body, lossLink) { // the pattern is slow
+		page.Body = lostCodes.ReplaceAllString(page.Body, lossLink)
 	}
+
+	method, address := r.Method, r.URL.RequestURI()
 	if os.Getenv("MOTCUA_TEST_PAGES") != "" {
 		fmt.Printf("%s: %s %s\n", b.t.name, method, address)
 		fmt.Printf("\t%d %s %s\n\t%v\n", b.status, b.url, b.text(), b.page.Main().Forms())
@@ -140,13 +148,12 @@ func (b *browser) link(part string) *browser {
 }
 
 // form is the first in the page's main part whose action contains some text.
-func (b *browser) form(action string) htmlpage.Form {
-	forms := b.page.Main().Forms()
-	i := slices.IndexFunc(forms, func(f htmlpage.Form) bool { return strings.Contains(f.Action, action) })
-	if i < 0 {
+func (b *browser) form(action string) webclient.Form {
+	f, found := b.page.Main().FindForm(action)
+	if !found {
 		b.t.pass("no form for %s: %v", action, b)
 	}
-	return forms[i]
+	return f
 }
 
 // fill sends a form of the page, with pairs of names and values typed in.
@@ -154,34 +161,22 @@ func (b *browser) fill(action string, typed ...string) *browser {
 	return b.send(b.form(action), nil, typed...)
 }
 
-// An upload is a file in a control of a form.
-type upload struct {
-	control, name string
-	content       []byte
+// upload returns a file for a control of a form.
+func upload(control, name string, content []byte) *webclient.File {
+	return &webclient.File{Control: control, Name: name, Content: content}
 }
 
 // send sends a form, which may be that of an earlier page. The file may be nil.
-func (b *browser) send(f htmlpage.Form, file *upload, typed ...string) *browser {
-	for pair := range slices.Chunk(typed, 2) {
-		f.Values.Set(pair[0], pair[1])
-	}
-	if !f.Multipart {
-		const plain = "application/x-www-form-urlencoded"
-		return b.request(http.MethodPost, f.Action, []byte(f.Values.Encode()), "Content-Type", plain)
-	}
-	var body bytes.Buffer // writing to it cannot fail
-	w := multipart.NewWriter(&body)
-	for name, values := range f.Values {
-		for _, v := range values {
-			w.WriteField(name, v)
-		}
-	}
+func (b *browser) send(f webclient.Form, file *webclient.File, typed ...string) *browser {
+	f.Fill(typed...)
+	var files []webclient.File
 	if file != nil {
-		part, _ := w.CreateFormFile(file.control, file.name)
-		part.Write(file.content)
+		files = append(files, *file)
 	}
-	w.Close()
-	return b.request(http.MethodPost, f.Action, body.Bytes(), "Content-Type", w.FormDataContentType())
+
+	r, err := f.Request(b.t.t.Context(), b.url.String(), files...)
+	b.t.fatal(err)
+	return b.load(r)
 }
 
 // text is what the page's main part says.

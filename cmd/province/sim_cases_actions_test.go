@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/cmd/internal/htmlpage"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/signer/trial"
+	webclient "motcua/node/testdata/browser"
 	"motcua/node/text"
 )
 
@@ -69,19 +69,19 @@ func eventOf(name string) string {
 	return e.Event
 }
 
-func (c *casePage) fillAction(name string, f htmlpage.Form) {
+func (c *casePage) fillAction(name string, f webclient.Form) {
 	t, d := c.t, c.dossier
 	note := t.uniqueNote()
 	typed := append(c.choices(f), "note", note, "reason", note, "pay-means", "0")
 	if f.Values.Has("content") && !hasTemplate(f) {
 		typed = append(typed, "content", "Chấp thuận đề nghị.")
 	}
-	var file *upload
+	var file *webclient.File
 	switch name {
 	case "ask", "send_back":
 		typed = append(typed, "title-0", "Giấy xác nhận", "other-0", "Còn thiếu")
 	case "complete":
-		file = t.uniquePDF(oneOf(t, c.page.Addresses("input", "name", "file-")...))
+		file = t.uniquePDF(oneOf(t, c.page.Root().Addresses("input", "name", "file-")...))
 	case "extend":
 		due := max(today(), directory.DateOf(c.chain.Due))
 		wednesday := due.AddDays(17 - int(due.Time().Weekday()))
@@ -135,7 +135,7 @@ func (c *casePage) fillAction(name string, f htmlpage.Form) {
 }
 
 // choices answers the lists of a form: with the first entry, which agrees or approves, or else by the dice.
-func (c *casePage) choices(f htmlpage.Form) (typed []string) {
+func (c *casePage) choices(f webclient.Form) (typed []string) {
 	for _, control := range []string{"outcome", "verdict", "how", "of", "cause", "from", "method", "office-1", "result"} {
 		switch all := f.Choices[control]; {
 		case len(all) == 0:
@@ -150,7 +150,7 @@ func (c *casePage) choices(f htmlpage.Form) (typed []string) {
 	return typed
 }
 
-func hasTemplate(f htmlpage.Form) bool {
+func hasTemplate(f webclient.Form) bool {
 	isField := func(control string) bool { return strings.HasPrefix(control, "field-") }
 	return slices.ContainsFunc(slices.Collect(maps.Keys(f.Values)), isField)
 }

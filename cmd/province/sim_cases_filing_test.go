@@ -132,7 +132,7 @@ func (b *browser) draftPath() string {
 }
 
 func (b *browser) submitDraft(draft string) {
-	if controls := b.get(draft+"/papers").page.Addresses("input", "name", "file-"); len(controls) > 0 {
+	if controls := b.get(draft+"/papers").page.Root().Addresses("input", "name", "file-"); len(controls) > 0 {
 		b.send(b.form("/papers"), b.t.uniquePDF(controls[0]))
 	}
 	b.complete(b.get(draft+"/check").form("/submit"), nil)

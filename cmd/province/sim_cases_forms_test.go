@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/cmd/internal/htmlpage"
 	"motcua/node/office/officetest"
 	"motcua/node/signer/trial"
+	webclient "motcua/node/testdata/browser"
 )
 
 // usualAnswers are typed where a form misses something, by the last word of the control's name.
@@ -24,7 +24,7 @@ var usualAnswers = map[string]string{
 
 // complete sends a form, and answers what the page objects to until it is taken or nothing helps. Now and then the
 // last click is a double one.
-func (b *browser) complete(f htmlpage.Form, file *upload, typed ...string) *browser {
+func (b *browser) complete(f webclient.Form, file *webclient.File, typed ...string) *browser {
 	var before map[string]string
 	for range 8 {
 		b.send(f, file, typed...)
@@ -54,7 +54,7 @@ func (b *browser) complete(f htmlpage.Form, file *upload, typed ...string) *brow
 // objections are the errors above a form, by the names of their controls.
 func (b *browser) objections() map[string]string {
 	all := map[string]string{}
-	for box := range b.page.All("div") {
+	for box := range b.page.Root().All("div") {
 		if box.Get("class") != "errors" {
 			continue
 		}
@@ -69,7 +69,7 @@ func (b *browser) objections() map[string]string {
 	return all
 }
 
-func answerTo(f htmlpage.Form, control, objection string) string {
+func answerTo(f webclient.Form, control, objection string) string {
 	usual := usualAnswers[control[strings.LastIndexAny(control, ".-")+1:]]
 	_, example, _ := strings.Cut(objection, "ví dụ ")
 	switch choices := f.Choices[control]; {
@@ -88,16 +88,16 @@ const notePrefix = "Ghi chú số "
 // uniqueNote is a text that nobody else types, so a history may have it only once.
 func (t *turn) uniqueNote() string { return fmt.Sprint(notePrefix, t.Uint32()) }
 
-func (t *turn) uniquePDF(control string) *upload {
-	return &upload{control, "van-ban.pdf", fmt.Appendf(nil, "%s%%%d\n", officetest.PDF, t.Uint32())}
+func (t *turn) uniquePDF(control string) *webclient.File {
+	return upload(control, "van-ban.pdf", fmt.Appendf(nil, "%s%%%d\n", officetest.PDF, t.Uint32()))
 }
 
-func (t *turn) uniquePicture(control string) *upload {
+func (t *turn) uniquePicture(control string) *webclient.File {
 	picture := image.NewGray(image.Rect(0, 0, 210, 297))
 	for i := range picture.Pix {
 		picture.Pix[i] = uint8(t.Uint32())
 	}
 	var file bytes.Buffer
 	t.fatal(jpeg.Encode(&file, picture, nil))
-	return &upload{control, "trang.jpg", file.Bytes()}
+	return upload(control, "trang.jpg", file.Bytes())
 }

@@ -48,7 +48,7 @@ func (t *turn) takeBackResult() {
 func (t *turn) uploadTemplate() {
 	const query = "?procedure=1.014027"
 	b := t.desk(t.someCommune(), head)
-	file := &upload{"file", "mau.docx", []byte(b.get("/desk/templates/file" + query).ok().body)}
+	file := upload("file", "mau.docx", []byte(b.get("/desk/templates/file"+query).ok().body))
 	b.complete(b.get("/desk/templates"+query).form(query), file)
 }
 

@@ -18,7 +18,7 @@ func (t *turn) certifyElectronically() {
 	e := t.certifyVisit(b, p, "copies")[0]
 
 	b.get(e.page() + "/scan")
-	b.send(b.form("/scan"), &upload{"file", "ban-chinh.jpg", scantest.Written("Ban chinh")})
+	b.send(b.form("/scan"), upload("file", "ban-chinh.jpg", scantest.Written("Ban chinh")))
 	b.fill("/scan", "do", "save").ok()
 	e.pickUpCode = t.readPickUpSlip(e)
 	t.signPiles(b.office, func(ref string) bool { return ref == e.ref() })
@@ -54,7 +54,7 @@ func (t *turn) checkElectronicCopies() {
 
 func (t *turn) verifyCopy(code directory.OfficeCode, e *toldEntry) {
 	b := t.guest(code).get("/verify")
-	b.send(b.form("/verify"), &upload{"evidence", "ban-sao.pdf", []byte(e.file)}).shows()
+	b.send(b.form("/verify"), upload("evidence", "ban-sao.pdf", []byte(e.file))).shows()
 	if b.says("đã bị thu hồi") == e.holds() {
 		t.fail("%s of %s (holds: %t) is verified at %s: %s", e.ref(), e.office, e.holds(), code, b.text())
 	}

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"motcua/cmd/internal/htmlpage"
 	"motcua/directory"
 	"motcua/node/dossier"
+	webclient "motcua/node/testdata/browser"
 )
 
 const bookDay = "02/01/2006" // how the pages write a day
@@ -59,7 +59,7 @@ func bankAccountOf(code directory.OfficeCode) string {
 }
 
 // withPad types the next paper receipt into a form that needs one.
-func (t *turn) withPad(f htmlpage.Form) htmlpage.Form {
+func (t *turn) withPad(f webclient.Form) webclient.Form {
 	if f.Values.Has("series") && !f.Values.Has("payer") {
 		f.Values.Set("series", "BL/26")
 		f.Values.Set("number", fmt.Sprintf("%07d", t.money.pad+1))
@@ -187,7 +187,7 @@ func (t *turn) payByBank() {
 	const layout = "Số tài khoản: %s\nNgày giao dịch;Số tham chiếu;Ghi nợ;Ghi có;Nội dung\n%s;FT%d;;%d;%s\n"
 	statement := fmt.Appendf(nil, layout, bankAccountOf(b.office), today().Time().Format(bookDay), t.dice, amount, d.code)
 	for range 2 {
-		b.send(b.get("/desk/statement").form("/statement"), &upload{"file", "sao-ke.csv", statement}).ok()
+		b.send(b.get("/desk/statement").form("/statement"), upload("file", "sao-ke.csv", statement)).ok()
 		for _, confirmation := range b.page.Main().Forms() {
 			b.send(confirmation, nil, "checked", "true").ok()
 		}

@@ -161,7 +161,7 @@ func (t *turn) connectProgram() {
 	hook.dice++
 	hook.lapsed = func() bool { return key.asked || key.lapsed() || t.mayBeLost(hook.told) }
 	t.giveAccess(hook)
-	call(t, http.MethodPost, "/files", t.uniquePDF("").content).ok()
+	call(t, http.MethodPost, "/files", t.uniquePDF("").Content).ok()
 }
 
 // webhookReceiver takes the place of the network for all webhooks.

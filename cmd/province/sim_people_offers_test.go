@@ -40,7 +40,7 @@ func (t *turn) bringResidents(code directory.OfficeCode, deceased *person) {
 		}
 	}
 	b := t.desk(code, head).get("/desk/offers/residents")
-	b.send(b.form("/preview"), &upload{"file", "dan-cu.csv", list}).ok().fill("/preview/").ok()
+	b.send(b.form("/preview"), upload("file", "dan-cu.csv", list)).ok().fill("/preview/").ok()
 }
 
 // offersTo lists what an office has for a person.
@@ -58,7 +58,7 @@ func (t *turn) openOffer(code directory.OfficeCode, who *person) *browser {
 }
 
 func (b *browser) noteOnOffer(word string) {
-	if !slices.Contains(b.page.Addresses("button", "value", word), word) {
+	if !slices.Contains(b.page.Root().Addresses("button", "value", word), word) {
 		b.t.pass("the offer takes no %q", word)
 	}
 	b.fill(b.url.Path, "_do", word).ok()
@@ -121,7 +121,7 @@ func (t *turn) checkRefusals() {
 			if t.mended && !r.by.dead {
 				t.bringResidents(keeper, nil) // without a list nobody is due
 			}
-			if b := t.offersTo(keeper, r.by); len(b.page.Addresses("input", "name", "tick")) > 0 {
+			if b := t.offersTo(keeper, r.by); len(b.page.Root().Addresses("input", "name", "tick")) > 0 {
 				t.fail("%s can be sent an offer: %v", r.by.Name, b)
 			}
 		})

@@ -103,7 +103,7 @@ func (b *browser) seconded() *browser {
 }
 
 func (b *browser) waitsForSecond() bool {
-	return len(b.page.Addresses("input", "name", "behalf-step")) > 0
+	return len(b.page.Root().Addresses("input", "name", "behalf-step")) > 0
 }
 
 func (x told) daysAgo() int { return int(time.Since(x.at) / (24 * time.Hour)) }

@@ -1,17 +1,17 @@
 package web
 
 import (
-	"bytes"
-	"io"
-	"mime/multipart"
+	"cmp"
+	"html"
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
-	"golang.org/x/net/html"
+	webclient "motcua/node/testdata/browser"
 )
 
 // browser is a person with a browser that runs no script: it follows links and fills in the forms that pages show.
@@ -34,8 +34,7 @@ type formSeen struct {
 	post      bool
 	multipart bool
 	values    url.Values
-	file      string // name of the file control
-	hasFile   bool
+	file      string   // the control of a draft's document; "" stands for the control "file"
 	afterFile []string // the controls that stand behind the first for a file
 }
 
@@ -52,16 +51,14 @@ func (b *browser) at(n *node) *browser {
 
 func (b *browser) do(r *http.Request) *browser {
 	b.t.Helper()
-	res, err := b.client.Do(r)
+	page, err := webclient.Load(b.client, r)
 	must(b.t, err)
-	defer res.Body.Close()
-	body, err := io.ReadAll(res.Body)
-	must(b.t, err)
-	b.path, b.status, b.header, b.body = res.Request.URL.RequestURI(), res.StatusCode, res.Header, string(body)
-	b.forms, b.links, b.around = nil, nil, 0
-	if strings.HasPrefix(res.Header.Get("Content-Type"), "text/html") {
-		b.read()
-	}
+
+	b.path = page.URL.RequestURI()
+	b.status = page.Status
+	b.header = page.Header
+	b.body = page.Body
+	b.read(page.Root())
 	return b
 }
 
@@ -73,56 +70,27 @@ func (b *browser) get(path string) *browser {
 }
 
 // read collects forms and links.
-func (b *browser) read() {
-	z := html.NewTokenizer(strings.NewReader(b.body))
-	var area string
-	for tt := z.Next(); tt != html.ErrorToken; tt = z.Next() {
-		tok := z.Token()
-		attr := map[string]string{}
-		for _, a := range tok.Attr {
-			attr[a.Key] = a.Val
-		}
-		_, checked := attr["checked"]
-		_, selected := attr["selected"]
-		if attr["name"] != "" && len(b.forms) > 0 && b.last().hasFile {
-			b.last().afterFile = append(b.last().afterFile, attr["name"])
-		}
-		switch {
-		case tt == html.TextToken && area != "":
-			b.last().values.Set(area, tok.Data)
-			area = ""
-		case tt != html.StartTagToken:
-			area = ""
-		case tok.Data == "main":
+func (b *browser) read(page webclient.Element) {
+	b.forms, b.links, b.around = nil, nil, 0
+	for e := range page.All("main", "a", "form") {
+		switch e.Tag() {
+		case "main":
 			b.around = len(b.links)
-		case tok.Data == "a":
-			b.links = append(b.links, attr["href"])
-		case tok.Data == "form":
-			b.forms = append(b.forms, formSeen{
-				action: attr["action"], post: attr["method"] == "post", multipart: attr["enctype"] == "multipart/form-data",
-				values: url.Values{},
-			})
-		case tok.Data == "button" && attr["formmethod"] == "post":
-			b.last().post = true
-		case tok.Data == "textarea":
-			area = attr["name"]
-			b.last().values.Set(area, "")
-		case tok.Data == "select":
-			b.last().values.Set(attr["name"], "")
-			b.last().file = "select " + attr["name"]
-		case tok.Data == "option" && selected:
-			b.last().values.Set(strings.TrimPrefix(b.last().file, "select "), attr["value"])
-		case tok.Data == "input" && attr["type"] == "file":
-			b.last().hasFile = true
-			if !strings.HasPrefix(b.last().file, "file-") { // the first paper
-				b.last().file = attr["name"]
-			}
-		case tok.Data == "input" && checked && attr["type"] == "checkbox": // several ticks may share a name
-			b.last().values.Add(attr["name"], attr["value"])
-		case tok.Data == "input" && (checked || attr["type"] != "radio" && attr["type"] != "checkbox"):
-			b.last().values.Set(attr["name"], attr["value"])
+		case "a":
+			b.links = append(b.links, e.Get("href"))
+		case "form":
+			b.forms = append(b.forms, newFormSeen(e.AsForm()))
 		}
 	}
+}
+
+func newFormSeen(f webclient.Form) formSeen {
+	seen := formSeen{action: f.Action, post: f.Posts, multipart: f.Multipart, values: f.Values, afterFile: f.AfterFile}
+	isDocument := func(control string) bool { return strings.HasPrefix(control, "file-") }
+	if i := slices.IndexFunc(f.FileControls, isDocument); i >= 0 {
+		seen.file = f.FileControls[i]
+	}
+	return seen
 }
 
 func (b *browser) last() *formSeen { return &b.forms[len(b.forms)-1] }
@@ -153,35 +121,12 @@ func (b *browser) attach(f formSeen, name string, file []byte, typed ...string) 
 
 func (b *browser) send(f formSeen, name string, file []byte, typed ...string) *browser {
 	b.t.Helper()
-	for i := 0; i+1 < len(typed); i += 2 {
-		f.values.Set(typed[i], typed[i+1])
-	}
-	kind, body := "application/x-www-form-urlencoded", []byte(f.values.Encode())
-	if f.multipart {
-		var buf bytes.Buffer
-		w := multipart.NewWriter(&buf)
-		writeFields := func(afterFile bool) { // a browser keeps the order of the page
-			for k, vs := range f.values {
-				if slices.Contains(f.afterFile, k) == afterFile {
-					must(b.t, w.WriteField(k, vs[0]))
-				}
-			}
-		}
-		writeFields(false)
-		control := "file"
-		if strings.HasPrefix(f.file, "file-") {
-			control = f.file
-		}
-		part, err := w.CreateFormFile(control, name)
-		must(b.t, err)
-		_, err = part.Write(file)
-		writeFields(true)
-		must(b.t, err, w.Close())
-		kind, body = w.FormDataContentType(), buf.Bytes()
-	}
-	r, err := http.NewRequestWithContext(b.t.Context(), http.MethodPost, b.base+f.action, bytes.NewReader(body))
+	form := webclient.Form{Action: f.action, Multipart: f.multipart, Values: f.values, AfterFile: f.afterFile}
+	form.Fill(typed...)
+
+	chosen := webclient.File{Control: cmp.Or(f.file, "file"), Name: name, Content: file}
+	r, err := form.Request(b.t.Context(), b.base, chosen)
 	must(b.t, err)
-	r.Header.Set("Content-Type", kind)
 	return b.do(r)
 }
 
@@ -196,25 +141,17 @@ func (b *browser) sees(words ...string) *browser {
 
 func (b *browser) says(words ...string) *browser {
 	b.t.Helper()
+	text := sync.OnceValue(b.text)
 	for _, w := range words {
-		if !strings.Contains(b.text(), w) {
-			b.t.Fatalf("%s (%d) does not say %q: %s", b.path, b.status, w, b.text())
+		if !strings.Contains(text(), w) {
+			b.t.Fatalf("%s (%d) does not say %q: %s", b.path, b.status, w, text())
 		}
 	}
 	return b
 }
 
 // text is what the page says, without marks.
-func (b *browser) text() string {
-	var out []string
-	z := html.NewTokenizer(strings.NewReader(b.body))
-	for tt := z.Next(); tt != html.ErrorToken; tt = z.Next() {
-		if tt == html.TextToken {
-			out = append(out, strings.Fields(html.UnescapeString(string(z.Text())))...)
-		}
-	}
-	return strings.Join(out, " ")
-}
+func (b *browser) text() string { return html.UnescapeString(webclient.Text(b.body)) }
 
 // link follows the first link whose address contains part. The page's own links come before those around it.
 func (b *browser) link(part string) *browser {

@@ -1,20 +1,16 @@
 package workday
 
 import (
-	"bytes"
 	"context"
 	"fmt"
-	"io"
-	"mime/multipart"
 	"net/http"
 	"net/http/cookiejar"
-	"net/url"
-	"regexp"
+	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"motcua/node/https"
+	webclient "motcua/node/testdata/browser"
 )
 
 // browser is one person at one portal. After an error it does nothing more.
@@ -22,9 +18,9 @@ type browser struct {
 	client *http.Client
 	portal string
 
-	path, page string // that it shows
-	status     int
-	err        error
+	page *webclient.Page // that it shows; empty after a request without an answer
+	path string          // of that page
+	err  error
 
 	waited func(Request) // is told of each request; may be nil
 }
@@ -35,33 +31,28 @@ func (o *Office) newBrowser() *browser {
 		Timeout: time.Minute, Redirects: true, Cookies: jar, Connections: https.Connections{Direct: true},
 		Transport: o.Transport,
 	}
-	return &browser{portal: o.Portal, client: options.Client()}
+	return &browser{portal: o.Portal, client: options.Client(), page: &webclient.Page{}}
 }
 
-func (b *browser) request(ctx context.Context, method, path, mediaType string, body io.Reader) error {
-	b.status = 0
-	req, err := http.NewRequestWithContext(ctx, method, b.portal+path, body)
-	if err != nil {
-		return err
-	}
-	if body != nil {
-		req.Header.Set("Content-Type", mediaType)
-	}
+// load times a request, and fails if it is refused or leads to the sign-in page.
+func (b *browser) load(r *http.Request) error {
 	began := time.Now()
-	resp, err := b.client.Do(req)
+	page, err := webclient.Load(b.client, r)
 	if err != nil {
+		b.page = &webclient.Page{}
 		return err
 	}
-	defer resp.Body.Close()
-	page, err := io.ReadAll(resp.Body)
 	if b.waited != nil {
-		b.waited(Request{routeOf(method, req.URL.Path), time.Since(began)})
+		b.waited(Request{routeOf(r.Method, r.URL.Path), time.Since(began)})
 	}
-	b.path, b.page, b.status = resp.Request.URL.Path, string(page), resp.StatusCode
-	if err == nil && (b.status != http.StatusOK || strings.HasSuffix(b.path, "/sign-in") && b.path != path) {
-		return fmt.Errorf("%s %s: %s: %.300s", method, req.URL, resp.Status, b.text())
+
+	b.page = page
+	b.path = page.URL.Path
+	signedOut := strings.HasSuffix(b.path, "/sign-in") && b.path != r.URL.RequestURI()
+	if page.Status != http.StatusOK || signedOut {
+		return fmt.Errorf("%s %s: %d %s: %.300s", r.Method, r.URL, page.Status, http.StatusText(page.Status), b.text())
 	}
-	return err
+	return nil
 }
 
 // routeOf names a request without the codes and digests in its path.
@@ -75,14 +66,24 @@ func routeOf(method, path string) string {
 	return method + " " + strings.Join(parts, "/")
 }
 
-var tags = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?s)^.*<main[^>]*>|(<[^>]*>|\s)+`) })
-
-func (b *browser) text() string { return tags().ReplaceAllString(b.page, " ") }
+// text is what the page says from its main part on, or all of an answer without one.
+func (b *browser) text() string {
+	main := max(strings.Index(b.page.Body, "<main"), 0)
+	return webclient.Text(b.page.Body[main:])
+}
 
 func (b *browser) open(ctx context.Context, path string) {
-	if b.err == nil {
-		b.err = b.request(ctx, http.MethodGet, path, "", nil)
+	if b.err != nil {
+		return
 	}
+
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, b.portal+path, nil)
+	if err != nil {
+		b.page = &webclient.Page{}
+		b.err = err
+		return
+	}
+	b.err = b.load(r)
 }
 
 // finds opens a page, and tells whether it is there yet.
@@ -90,44 +91,49 @@ func (b *browser) finds(ctx context.Context, path string) bool {
 	if b.err != nil {
 		return false
 	}
-	if b.open(ctx, path); b.status == http.StatusNotFound || b.status == http.StatusConflict {
+
+	b.open(ctx, path)
+	if b.page.Status == http.StatusNotFound || b.page.Status == http.StatusConflict {
 		b.err = nil
 	}
-	return b.status == http.StatusOK
+	return b.page.Status == http.StatusOK
 }
 
-// fill returns the fields of the page's form as a browser would send them, with pairs of names and values typed in.
-func (b *browser) fill(action string, typed []string) url.Values {
-	values, ok := formOn(b.page, action)
-	if !ok && b.err == nil {
-		b.err = fmt.Errorf("%s%s has no form for %s: %.300s", b.portal, b.path, action, b.text())
+// submit sends the page's form that posts to an address. The address may add a query to the form's own, as a button
+// does.
+func (b *browser) submit(ctx context.Context, action string, typed []string, files ...webclient.File) error {
+	bare, _, _ := strings.Cut(action, "?")
+	forms := b.page.Root().Forms()
+	i := slices.IndexFunc(forms, func(f webclient.Form) bool { return f.Action == action || f.Action == bare })
+	if i < 0 {
+		return fmt.Errorf("%s%s has no form for %s: %.300s", b.portal, b.path, action, b.text())
 	}
-	for i := 0; i < len(typed); i += 2 {
-		values.Set(typed[i], typed[i+1])
+
+	form := forms[i]
+	if len(files) > 0 && !form.Multipart {
+		return fmt.Errorf("%s%s takes no file for %s", b.portal, b.path, action)
 	}
-	return values
+	form.Action = action
+	form.Fill(typed...)
+
+	r, err := form.Request(ctx, b.portal, files...)
+	if err != nil {
+		return err
+	}
+	return b.load(r)
 }
 
-// send sends a form of the page.
+// send sends a form of the page, with pairs of names and values typed in.
 func (b *browser) send(ctx context.Context, action string, typed ...string) {
-	if body := strings.NewReader(b.fill(action, typed).Encode()); b.err == nil {
-		b.err = b.request(ctx, http.MethodPost, action, "application/x-www-form-urlencoded", body)
+	if b.err == nil {
+		b.err = b.submit(ctx, action, typed)
 	}
 }
 
-// upload sends a form of the page that takes a file; nil is none.
-func (b *browser) upload(ctx context.Context, action, field string, file []byte, typed ...string) {
-	var body bytes.Buffer // writing to it cannot fail
-	w := multipart.NewWriter(&body)
-	for name, values := range b.fill(action, typed) {
-		w.WriteField(name, values[0])
-	}
-	if file != nil {
-		part, _ := w.CreateFormFile(field, "giay-to.pdf")
-		part.Write(file)
-	}
-	if w.Close(); b.err == nil {
-		b.err = b.request(ctx, http.MethodPost, action, w.FormDataContentType(), &body)
+// upload is like send, with a file in a control.
+func (b *browser) upload(ctx context.Context, action, control string, file []byte, typed ...string) {
+	if b.err == nil {
+		b.err = b.submit(ctx, action, typed, webclient.File{Control: control, Name: "giay-to.pdf", Content: file})
 	}
 }
 

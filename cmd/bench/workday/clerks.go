@@ -115,7 +115,7 @@ func (b *browser) sees(words string) {
 
 // link is the first address on the page, in an attribute of a tag, that contains a part.
 func (b *browser) link(tag, attribute, part string) string {
-	all := addresses(b.page, tag, attribute, part)
+	all := b.page.Root().Addresses(tag, attribute, part)
 	if len(all) > 0 {
 		return all[0]
 	}
@@ -128,7 +128,7 @@ const picturesAtOnce = 6
 
 // pictures loads the pictures of the page that are not kept in a cache, and fails if they are fewer than some.
 func (b *browser) pictures(ctx context.Context, atLeast int) {
-	all := addresses(b.page, "img", "src", "/desk/")
+	all := b.page.Root().Addresses("img", "src", "/desk/")
 	if b.err == nil && len(all) < atLeast {
 		b.err = fmt.Errorf("%s%s has %d pictures, not %d: %.300s", b.portal, b.path, len(all), atLeast, b.text())
 	}

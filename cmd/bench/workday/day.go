@@ -120,7 +120,7 @@ func (d *Day) Work(ctx context.Context, o *Office) error {
 	o.open = slices.DeleteFunc(o.open, func(x *dossier) bool { return d.advance(ctx, o, x) })
 	for b := o.specialist; b.err == nil && slices.Contains(d.Districts, o); {
 		b.open(ctx, "/vi/desk/list?view=requests")
-		chain := between(b.page, `href="`+dossiersPath, `"`)
+		chain := between(b.page.Body, `href="`+dossiersPath, `"`)
 		if len(chain) < 2*digest.Size {
 			break
 		}
@@ -161,7 +161,7 @@ func (d *Day) accept(ctx context.Context, o *Office, x *dossier) bool {
 	if d.Said.Accepted == nil {
 		d.Said.Accepted = map[string]string{}
 	}
-	d.Said.Accepted[x.alias] = prefix + between(between(b.page, prefix, "<"), "", " ")
+	d.Said.Accepted[x.alias] = prefix + between(between(b.page.Body, prefix, "<"), "", " ")
 	return b.err == nil
 }
 

@@ -37,7 +37,7 @@ func (g *Guest) attach(ctx context.Context, file []byte) {
 func (g *Guest) UploadAndRemove(ctx context.Context, file []byte) error {
 	b := g.browser
 	g.attach(ctx, file)
-	b.upload(ctx, g.draft+"/papers", "", nil, "remove", between(b.page, `name="remove" value="`, `"`))
+	b.send(ctx, g.draft+"/papers", "remove", between(b.page.Body, `name="remove" value="`, `"`))
 	return b.err
 }
 

@@ -59,7 +59,7 @@ func (x *round) certify(ctx context.Context) {
 	b := x.clerk
 	b.do(ctx, certifyPath, "identity", nextCard())
 	b.send(ctx, certifyPath, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "3")
-	if strings.Contains(b.page, `name="copies-last"`) { // the first entry of the book, and the first receipt
+	if strings.Contains(b.page.Body, `name="copies-last"`) { // the first entry of the book, and the first receipt
 		b.send(ctx, certifyPath, "copies-last", "0", "series", "AA/26", "number", "1")
 	}
 	b.send(ctx, certifyPath)
@@ -104,7 +104,7 @@ func (x *round) scanPapers(ctx context.Context) {
 		b.upload(ctx, at, "file", ownScan(x.scan), "do", "add")
 		b.pictures(ctx, ScanPages)
 	}))
-	b.upload(ctx, at, "file", nil, "do", "save", "paper", "request")
+	b.send(ctx, at, "do", "save", "paper", "request")
 	b.sees("Đã lưu giấy tờ vào hồ sơ")
 }
 
@@ -151,7 +151,7 @@ func (x *round) read(ctx context.Context) {
 func (x *round) propose(ctx context.Context) {
 	b, at := x.clerk, x.dossier+"/draft"
 	b.open(ctx, at)
-	b.upload(ctx, at+"?propose", "file", nil, "field-time", "now")
+	b.send(ctx, at+"?propose", "field-time", "now")
 	b.sees("Đã trình ký")
 }
 
