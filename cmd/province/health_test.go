@@ -23,6 +23,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/health"
 	"motcua/directory/server"
+	"motcua/node/act"
 )
 
 func (w *world) restart(name string) {
@@ -58,7 +59,8 @@ func (w *world) doctor() doctor.Grade {
 func TestAProvinceThatIsBrokenOnPurpose(t *testing.T) {
 	metrics := httptest.NewRecorder()
 	inProvince(t, func(w *world) {
-		w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts).end()
+		a := w.apply(funeral, dienAn, dienAn)
+		w.process(a, dienAn, act.Accepted)
 		// The last office has its edition from any server. This one hears of it a moment later, by gossip.
 		w.fatal(eventually(time.Minute, "all is well before anything is broken", func() error {
 			if p := w.health(); p.Grade == health.Wrong || len(p.Offices) != len(offices) || w.doctor() == doctor.Wrong {
@@ -68,7 +70,7 @@ func TestAProvinceThatIsBrokenOnPurpose(t *testing.T) {
 		}))
 		died := time.Now()
 		w.powerCut(string(locTho))
-		w.tell(funeral).submits(dienAn, locTho).end()
+		w.apply(funeral, dienAn, locTho)
 		w.machines[string(dienAn)].ahead = 10 * 24 * time.Hour
 		w.closeFor(60*24*time.Hour, locTho)
 		time.Sleep(3 * time.Minute)
@@ -158,9 +160,12 @@ func TestOneIDFollowsADossierThroughAllLogs(t *testing.T) {
 			w.restart(name)
 		}
 		time.Sleep(time.Minute)
-		s := w.tell(funeral).submits(locTho, dienAn).does(dienAn, accepts, finishes, forwards).
-			does(dienKhanh, receives, decides, reports).does(dienAn, returns)
-		s.end()
+
+		a := w.apply(funeral, locTho, dienAn)
+		w.process(a, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.process(a, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.process(a, dienAn, act.Returned)
+
 		time.Sleep(time.Minute)
 		b, err := os.ReadFile(file.Name())
 		w.fatal(err)
@@ -169,7 +174,7 @@ func TestOneIDFollowsADossierThroughAllLogs(t *testing.T) {
 			`event machine=` + string(dienAn), `"parcel taken" machine=` + string(dienKhanh),
 			`event machine=` + string(dienKhanh), `"parcel taken" machine=` + string(locTho), `reported" machine=dir-.`,
 		} {
-			if !regexp.MustCompile(line + " trace=" + directory.Trace(s.alias)).Match(b) {
+			if !regexp.MustCompile(line + " trace=" + directory.Trace(a.alias)).Match(b) {
 				w.t.Errorf("no line %s with the trace", line)
 			}
 		}
@@ -177,7 +182,7 @@ func TestOneIDFollowsADossierThroughAllLogs(t *testing.T) {
 		w.fatal(err)
 		all := string(slices.Concat(b, status, w.health().Metrics()))
 		for _, c := range w.citizens {
-			for _, personal := range []string{c.Name, c.Identity, c.Phone, c.Login, s.alias} {
+			for _, personal := range []string{c.Name, c.Identity, c.Phone, c.Login, a.alias} {
 				if strings.Contains(all, personal) {
 					w.t.Errorf("%q is in logs, status or metrics", personal)
 				}

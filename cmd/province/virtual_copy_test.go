@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/damage"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -75,16 +76,24 @@ func TestTwoMachinesWithOneFolder(t *testing.T) {
 		w.cut(first.name)
 		w.start(second)
 		w.machines[first.name], w.machines[second.addr] = second, first
-		there := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).waiting(dienAn, 0)
-		there.passes(5 * time.Second).end()
+
+		there := w.apply(funeral, dienAn, dienAn)
+		w.process(there, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.awaitOutbox(dienAn, 0)
+
+		time.Sleep(5 * time.Second)
 		w.machines[first.name], w.machines[second.addr] = first, second
 		w.heal(first.name)
 		w.stopsFor(second, first, 2*time.Minute)
-		here := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts).passes(time.Minute)
-		if here.end(); here.code == there.code {
+
+		here := w.apply(funeral, dienAn, dienAn)
+		w.process(here, dienAn, act.Accepted)
+		time.Sleep(time.Minute)
+
+		if here.code == there.code {
 			t.Errorf("%s was given twice", here.code)
 		}
-		there.sees(dienAn, dossier.StatusWaiting, true).end()
+		w.awaitStatus(there, dienAn, dossier.StatusWaiting, true)
 	})
 }
 
@@ -107,9 +116,14 @@ func TestAnOldCopyNamesWhatItLacks(t *testing.T) {
 	inProvince(t, func(w *world) {
 		m := w.machines[string(dienAn)]
 		old := w.clone(m, "10.0.2.1:7400")
-		local := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts)
-		away := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).passes(5 * time.Second)
-		w.fatal(errors.Join(local.err, away.err))
+
+		local := w.apply(funeral, dienAn, dienAn)
+		w.process(local, dienAn, act.Accepted)
+
+		away := w.apply(funeral, dienAn, dienAn)
+		w.process(away, dienAn, act.Accepted, act.StepDone, act.Requested)
+		time.Sleep(5 * time.Second)
+
 		w.off(m)
 		m.dir = old.dir
 		w.start(m)

@@ -18,6 +18,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/directorytest"
 	"motcua/directory/server"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/people"
 	node "motcua/node/server"
@@ -35,7 +36,9 @@ func TestTheProvinceGoesOnAfterItsDirectoryWasLost(t *testing.T) {
 				backup, err := w.ask("dir-3", http.MethodGet, "/backup", nil) // before there is a key for backups
 				w.fatal(err)
 				shares := w.ceremony()
-				before := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts)
+
+				before := w.apply(funeral, dienAn, dienAn)
+				w.process(before, dienAn, act.Accepted)
 				w.touch(dienAn)
 				w.streamed(dienAn)
 				for _, name := range servers {
@@ -50,10 +53,15 @@ func TestTheProvinceGoesOnAfterItsDirectoryWasLost(t *testing.T) {
 				w.replaceMachine(suoiHiep)
 				w.burn(dienAn)
 				w.restore(dienAn, shares)
-				after := w.tell(funeral).submits(locTho, suoiHiep).does(suoiHiep, accepts)
-				for office, s := range map[directory.OfficeCode]*story{dienAn: before, suoiHiep: after} {
-					s.does(office, finishes, forwards).does(dienKhanh, receives, decides, reports).
-						does(office, returns).sees(centre, dossier.StatusReturned, true).downloads(centre).end()
+
+				after := w.apply(funeral, locTho, suoiHiep)
+				w.process(after, suoiHiep, act.Accepted)
+				for office, a := range map[directory.OfficeCode]*application{dienAn: before, suoiHiep: after} {
+					w.process(a, office, act.StepDone, act.Requested)
+					w.process(a, dienKhanh, act.Received, act.Decided, act.Reported)
+					w.process(a, office, act.Returned)
+					w.awaitStatus(a, centre, dossier.StatusReturned, true)
+					w.checkResult(a, centre)
 				}
 				w.lawsHold()
 				w.nobodyInClear()

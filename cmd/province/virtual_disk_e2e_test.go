@@ -19,6 +19,7 @@ import (
 
 	"motcua/crypto/disk"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/damage"
 	"motcua/node/store"
 	"motcua/replication/replicationtest"
@@ -201,7 +202,8 @@ func TestAFailedSyncForOthersEndsAServer(t *testing.T) {
 		}
 		firstToEnd("guardian", func() { w.ceremony() }, string(dienKhanh))
 		firstToEnd("relay", func() {
-			w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).end()
+			a := w.apply(funeral, dienAn, dienAn)
+			w.process(a, dienAn, act.Accepted, act.StepDone, act.Requested)
 		}, servers...)
 		for _, name := range servers { // others may be ending for the same reason
 			if m := w.machines[name]; m.on() {
@@ -218,17 +220,26 @@ func TestAFailedSyncForOthersEndsAServer(t *testing.T) {
 func TestEventsComeBackFromNeighbours(t *testing.T) {
 	inProvince(t, func(w *world) {
 		m := w.machines[string(dienAn)]
-		sent := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).waiting(dienAn, 0)
+
+		sent := w.apply(funeral, dienAn, dienAn)
+		w.process(sent, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.awaitOutbox(dienAn, 0)
+
 		district := w.machines[string(dienKhanh)] // first it loses its copy
 		w.off(district)
 		w.spoil(district, ".vlog", func(b []byte) { clear(b) })
 		w.start(district)
 		w.tellsOf(dienKhanh, damage.Events, damage.Mended, sent.code)
-		sent.does(dienKhanh, receives, decides)
-		fresh := w.tell(funeral).submits(locTho, dienAn).waiting(locTho, 0)
-		alone := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes).
-			cut(dienAn).does(dienAn, forwards)
-		w.fatal(errors.Join(sent.err, fresh.err, alone.err))
+		w.process(sent, dienKhanh, act.Received, act.Decided)
+
+		fresh := w.apply(funeral, locTho, dienAn)
+		w.awaitOutbox(locTho, 0)
+
+		alone := w.apply(funeral, dienAn, dienAn)
+		w.process(alone, dienAn, act.Accepted, act.StepDone)
+		w.cut(string(dienAn))
+		w.process(alone, dienAn, act.Requested)
+
 		lost := w.said.Appended[len(w.said.Appended)-1].Chain
 		w.off(m)
 		w.spoil(m, ".vlog", func(b []byte) { clear(b) })
@@ -236,8 +247,12 @@ func TestEventsComeBackFromNeighbours(t *testing.T) {
 		w.tellsOf(dienAn, damage.Events, damage.Open, sent.code, fresh.alias, alone.code)
 		w.heal(m.name)
 		w.tellsOf(dienAn, damage.Events, damage.Mended, sent.code, fresh.alias)
-		sent.does(dienKhanh, reports).does(dienAn, returns).downloads(dienAn).end()
-		fresh.does(dienAn, accepts, finishes, forwards).does(dienKhanh, receives).end()
+		w.process(sent, dienKhanh, act.Reported)
+		w.process(sent, dienAn, act.Returned)
+		w.checkResult(sent, dienAn)
+
+		w.process(fresh, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.process(fresh, dienKhanh, act.Received)
 		w.off(m)
 		w.start(m)
 		w.tellsOf(dienAn, damage.Events, damage.Open, alone.code)
@@ -262,8 +277,9 @@ func TestDamageIsMendedFromTheGuardian(t *testing.T) {
 			{".vlog", garble}, {".sst", garble}, {".mem", garble}, {".mem", func(b []byte) { clear(b[len(b)/3:]) }},
 		} {
 			t.Log(c.file)
-			s := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes)
-			s.end()
+
+			a := w.apply(funeral, dienAn, dienAn)
+			w.process(a, dienAn, act.Accepted, act.StepDone)
 			w.streamed(dienAn)
 			if c.file == ".mem" {
 				w.powerCut(m.name)
@@ -272,13 +288,15 @@ func TestDamageIsMendedFromTheGuardian(t *testing.T) {
 			w.spoil(m, c.file, c.change)
 			w.start(m)
 			if c.file == ".vlog" {
-				w.tellsOf(dienAn, damage.Events, damage.Mended, s.code)
+				w.tellsOf(dienAn, damage.Events, damage.Mended, a.code)
 			} else {
 				w.tellsOf(dienAn, damage.Database, damage.Open)
 				admin[any](w, m.name, "/settle", map[string]string{"kind": "database", "reason": "compared"})
 			}
-			s.passes(10*time.Second).does(dienAn, forwards).does(dienKhanh, receives, decides, reports).
-				does(dienAn, returns).end()
+			time.Sleep(10 * time.Second)
+			w.process(a, dienAn, act.Requested)
+			w.process(a, dienKhanh, act.Received, act.Decided, act.Reported)
+			w.process(a, dienAn, act.Returned)
 		}
 		w.lawsHold()
 	})
@@ -288,8 +306,11 @@ func TestDamageIsMendedFromTheGuardian(t *testing.T) {
 func TestReadingThroughFindsWhatNobodyOpens(t *testing.T) {
 	inProvince(t, func(w *world) {
 		m, care := w.machines[string(dienAn)], w.node(dienAn).Store.Care()
-		s := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).waiting(dienAn, 0)
-		s.end()
+
+		a := w.apply(funeral, dienAn, dienAn)
+		w.process(a, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.awaitOutbox(dienAn, 0)
+
 		w.fatal(w.node(dienAn).Store.View(func(tx *store.Tx) error {
 			events, err := tx.Chain(w.said.Appended[0].Chain)
 			w.fatal(err)
@@ -306,8 +327,8 @@ func TestReadingThroughFindsWhatNobodyOpens(t *testing.T) {
 			return err
 		}))
 		admin[any](w, m.name, "/check", nil)
-		w.tellsOf(dienAn, damage.Signature, damage.Mended, s.code)
-		w.tellsOf(dienAn, damage.Paper, damage.Mended, s.code)
+		w.tellsOf(dienAn, damage.Signature, damage.Mended, a.code)
+		w.tellsOf(dienAn, damage.Paper, damage.Mended, a.code)
 		if r := w.stored(dienAn); time.Since(r.Read) > time.Minute || len(r.Damage) != 2 {
 			t.Errorf("after the reading: %+v", r)
 		}

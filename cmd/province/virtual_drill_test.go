@@ -10,6 +10,7 @@ import (
 
 	"motcua/cmd/bench/census"
 	"motcua/cmd/doctor"
+	"motcua/node/act"
 	"motcua/node/drill"
 )
 
@@ -18,9 +19,14 @@ import (
 func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 	inProvince(t, func(w *world) {
 		shares := w.ceremony()
-		w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).
-			does(dienKhanh, receives, decides, reports).does(dienAn, returns).end()
-		open := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts)
+
+		a := w.apply(funeral, dienAn, dienAn)
+		w.process(a, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.process(a, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.process(a, dienAn, act.Returned)
+
+		open := w.apply(funeral, dienAn, dienAn)
+		w.process(open, dienAn, act.Accepted)
 		hold := func() drill.Report {
 			w.touch(dienAn)
 			w.streamed(dienAn)
@@ -50,14 +56,20 @@ func TestADrillReportsAndAnEarlierTimeComesBack(t *testing.T) {
 		}
 
 		then := time.Now()
-		open.passes(time.Second).does(dienAn, finishes, forwards).does(dienKhanh, receives).end()
+		time.Sleep(time.Second)
+		w.process(open, dienAn, act.StepDone, act.Requested)
+		w.process(open, dienKhanh, act.Received)
+
 		w.touch(dienAn)
 		w.streamed(dienAn)
 		w.burn(dienAn)
 		if out := w.restoreTo(then, dienAn, shares); out.Until.After(then) {
 			t.Errorf("restored %+v, want %v", out, then)
 		}
-		open.passes(time.Minute).does(dienKhanh, decides, reports).does(dienAn, returns).end()
+		time.Sleep(time.Minute)
+		w.process(open, dienKhanh, act.Decided, act.Reported)
+		w.process(open, dienAn, act.Returned)
+
 		w.fatal(w.rest(time.Hour))
 		all, laws := w.census(), census.Checks()
 		delete(laws, "what was sent has been taken") // the act has come back, but not the outbox's note of its parcel

@@ -15,6 +15,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/directory/server"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	node "motcua/node/server"
 )
@@ -174,9 +175,14 @@ func TestNodesTakeNewKeys(t *testing.T) {
 	inProvince(t, func(w *world) {
 		session, err := w.machines[string(dienAn)].node.Issue(w.citizens[0])
 		w.fatal(err)
-		s := w.tell(worship).submits(centre, dienAn).does(dienAn, accepts, finishes).waiting(dienAn, 0).
-			cut(dienAn).does(dienAn, forwards).waiting(dienAn, 1) // signed by dienAn's old key, sealed to dienKhanh's
-		s.end()
+
+		a := w.apply(worship, centre, dienAn)
+		w.process(a, dienAn, act.Accepted, act.StepDone)
+		w.awaitOutbox(dienAn, 0)
+		w.cut(string(dienAn))
+		w.process(a, dienAn, act.Requested)
+		w.awaitOutbox(dienAn, 1) // signed by dienAn's old key, sealed to dienKhanh's
+
 		commune, district := w.keyOfNode(dienAn), w.keyOfNode(dienKhanh)
 		if k := w.rotates(dienKhanh); k.Key == district || k.Next != "" || k.Former != 1 {
 			t.Fatalf("the district's keys: %+v", k)
@@ -188,15 +194,16 @@ func TestNodesTakeNewKeys(t *testing.T) {
 		w.cut(string(dienAn))
 		w.start(w.machines[string(dienAn)])
 		time.Sleep(time.Minute)
-		s.heal(dienAn).waiting(dienAn, 0).end()
+		w.heal(string(dienAn))
+		w.awaitOutbox(dienAn, 0)
 		w.rotated(dienAn, commune, offices...)
 		w.rotated(dienKhanh, district, offices...)
-		s.does(dienKhanh, receives, finishes, reports).
-			does(dienAn, forwards).
-			does(labour, receives, finishes, decides, reports).
-			does(dienAn, returns).
-			sees(centre, dossier.StatusReturned, true).
-			end()
+		w.process(a, dienKhanh, act.Received, act.StepDone, act.Reported)
+		w.process(a, dienAn, act.Requested)
+		w.process(a, labour, act.Received, act.StepDone, act.Decided, act.Reported)
+		w.process(a, dienAn, act.Returned)
+		w.awaitStatus(a, centre, dossier.StatusReturned, true)
+
 		if _, err := w.machines[string(locTho)].node.Session(session); err != nil {
 			t.Errorf("who signed in before is signed in no more: %v", err)
 		}
@@ -231,7 +238,10 @@ func TestAnOfficeThatReachesOnlyOneWithNewKeys(t *testing.T) {
 		before := w.keyOfNode(dienAn)
 		w.rotates(dienAn)
 		w.rotated(dienAn, before, offices...)
-		w.tell(funeral).submits(locTho, dienAn).does(dienAn, accepts).waiting(locTho, 0).end()
+
+		a := w.apply(funeral, locTho, dienAn)
+		w.process(a, dienAn, act.Accepted)
+		w.awaitOutbox(locTho, 0)
 	})
 }
 

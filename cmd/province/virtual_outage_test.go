@@ -15,6 +15,7 @@ import (
 	"motcua/cmd/bench/census"
 	"motcua/directory"
 	"motcua/directory/server"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/people"
 )
@@ -24,40 +25,43 @@ import (
 // the servers are back, they learn what has happened.
 func TestDirectoryOutage(t *testing.T) {
 	inProvince(t, func(w *world) {
-		before := w.tell(funeral).
-			submits(locTho, dienAn).
-			does(dienAn, accepts).
-			tracked(dossier.StatusAccepted)
-		before.end()
+		before := w.apply(funeral, locTho, dienAn)
+		w.process(before, dienAn, act.Accepted)
+		w.awaitTrack(before, dossier.StatusAccepted)
+
 		for _, name := range servers {
 			w.powerCut(name)
 		}
 		w.night(20 * time.Hour)
-		before.does(dienAn, finishes, forwards).
-			does(dienKhanh, receives, decides, reports).
-			sees(locTho, dossier.StatusDone, true). // the portal asks the office in charge, not the directory
-			cut(dienAn).
-			does(dienAn, returns).
-			lastKnown(locTho).
-			heal(dienAn).
-			outOfReach(centre)
-		during := w.tell(worship).
-			submits(vinhLuong, dienAn).
-			does(dienAn, accepts, finishes, forwards).
-			does(dienKhanh, receives, finishes, reports)
-		before.end()
+		w.process(before, dienAn, act.StepDone, act.Requested)
+		w.process(before, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.awaitStatus(before, locTho, dossier.StatusDone, true) // the portal asks the office in charge, not the directory
+
+		w.cut(string(dienAn))
+		w.process(before, dienAn, act.Returned)
+		w.checkLastKnown(before, locTho)
+
+		w.heal(string(dienAn))
+		w.checkOutOfReach(before, centre)
+
+		during := w.apply(worship, vinhLuong, dienAn)
+		w.process(during, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.process(during, dienKhanh, act.Received, act.StepDone, act.Reported)
+
 		w.night(60 * time.Hour)
-		during.does(dienAn, forwards).
-			does(labour, receives, finishes, decides, reports).
-			does(dienAn, returns).
-			waiting(dienAn, 0).
-			end()
+		w.process(during, dienAn, act.Requested)
+		w.process(during, labour, act.Received, act.StepDone, act.Decided, act.Reported)
+		w.process(during, dienAn, act.Returned)
+		w.awaitOutbox(dienAn, 0)
+
 		w.night(30 * time.Hour)
 		for _, name := range servers {
 			w.start(w.machines[name])
 		}
-		before.tracked(dossier.StatusReturned).sees(centre, dossier.StatusReturned, true).end()
-		during.tracked(dossier.StatusReturned).sees(centre, dossier.StatusReturned, true).end()
+		w.awaitTrack(before, dossier.StatusReturned)
+		w.awaitStatus(before, centre, dossier.StatusReturned, true)
+		w.awaitTrack(during, dossier.StatusReturned)
+		w.awaitStatus(during, centre, dossier.StatusReturned, true)
 		w.lawsHold()
 	})
 }
@@ -77,90 +81,97 @@ func (w *world) night(d time.Duration) {
 	}
 }
 
-// tracked waits until every directory server tells this status.
-func (s *story) tracked(want dossier.Status) *story {
-	return s.line(fmt.Sprintf("the directory says %q", want), func() error {
-		return eventually(patientFor, "the track", func() error {
-			for _, name := range servers {
-				b, err := s.w.ask(name, http.MethodGet, "/lookup?code="+s.alias, nil)
-				var tr directory.Track
-				if err == nil {
-					err = json.Unmarshal(b, &tr)
-				}
-				if err != nil || dossier.Status(tr.State) != want || tr.Code != s.code {
-					return fmt.Errorf("%s: %+v: %w", name, tr, err)
-				}
+// awaitTrack waits until every directory server tells this status.
+func (w *world) awaitTrack(a *application, want dossier.Status) {
+	w.t.Helper()
+	w.fatal(eventually(patientFor, fmt.Sprintf("the directory says %q", want), func() error {
+		for _, name := range servers {
+			b, err := w.ask(name, http.MethodGet, "/lookup?code="+a.alias, nil)
+			var tr directory.Track
+			if err == nil {
+				err = json.Unmarshal(b, &tr)
 			}
-			return nil
-		})
-	})
+			if err != nil || dossier.Status(tr.State) != want || tr.Code != a.code {
+				return fmt.Errorf("%s: %+v: %w", name, tr, err)
+			}
+		}
+		return nil
+	}))
 }
 
-// lastKnown checks that a portal, which cannot ask now, shows what it was told last and says as of when.
-func (s *story) lastKnown(portal directory.OfficeCode) *story {
-	return s.line("the citizen sees the last that "+string(portal)+" knows", func() error {
-		c, err := s.w.citizen(s.citizen, portal)
-		if err != nil {
-			return err
-		}
-		v, err := s.w.node(portal).Portal.MyDossier(s.w.t.Context(), c, s.alias)
-		if err == nil && (v.Fresh || v.Status == dossier.StatusReturned || v.Code != s.code ||
-			!v.AsOf.Before(time.Now().Add(-time.Second))) {
-			err = fmt.Errorf("it shows %q of %s, fresh: %v, as of %v", v.Status, v.Code, v.Fresh, v.AsOf)
-		}
-		return err
-	})
+// checkLastKnown checks that a portal, which cannot ask, shows what it was told last and says as of when.
+func (w *world) checkLastKnown(a *application, portal directory.OfficeCode) {
+	w.t.Helper()
+	v, err := w.myDossier(portal, a.alias)
+	w.fatal(err)
+
+	if v.Status == dossier.StatusReturned || v.Code != a.code {
+		w.t.Fatalf("%s shows %q of %s, want an earlier status of %s", portal, v.Status, v.Code, a.code)
+	}
+	if v.Fresh || !v.AsOf.Before(time.Now().Add(-time.Second)) {
+		w.t.Fatalf("%s shows it as of %v, fresh: %v, want an earlier time", portal, v.AsOf, v.Fresh)
+	}
 }
 
-// outOfReach checks that an office which has nothing of the dossier says that it cannot know now by a submission code;
-// a dossier code names the office that answers.
-func (s *story) outOfReach(portal directory.OfficeCode) *story {
-	return s.line(string(portal)+" says that the directory is out of reach", func() error {
-		v, err := s.w.node(portal).Portal.Track(s.w.t.Context(), s.alias, "1230")
-		if directory.CodeOf(err) != directory.NoLeader {
-			return fmt.Errorf("it says %+v, %w", v, err)
-		}
-		v, err = s.w.node(portal).Portal.Track(s.w.t.Context(), s.code, "1230")
-		if err == nil && (!v.Fresh || v.Code != s.code) {
-			err = fmt.Errorf("it says %+v by the dossier code", v)
-		}
-		return err
-	})
+// checkOutOfReach checks that an office which has nothing of the dossier says that it cannot look up a submission
+// code. A dossier code names the office that answers.
+func (w *world) checkOutOfReach(a *application, portal directory.OfficeCode) {
+	w.t.Helper()
+	v, err := w.node(portal).Portal.Track(w.t.Context(), a.alias, "1230")
+	if directory.CodeOf(err) != directory.NoLeader {
+		w.t.Fatalf("%s says %+v, %v by the submission code", portal, v, err)
+	}
+
+	v, err = w.node(portal).Portal.Track(w.t.Context(), a.code, "1230")
+	w.fatal(err)
+	if !v.Fresh || v.Code != a.code {
+		w.t.Fatalf("%s says %+v by the dossier code", portal, v)
+	}
 }
 
 // TestRevokedNode: a commune's machine is stolen. What has come from it before counts; what comes afterwards is not
 // taken, whatever date it bears and however it comes; nobody talks to it. The commune's new machine works.
 func TestRevokedNode(t *testing.T) {
 	inProvince(t, func(w *world) {
-		early := w.tell(funeral).submits(centre, suoiHiep).does(suoiHiep, accepts, finishes)
-		late := w.tell(funeral).submits(centre, suoiHiep).does(suoiHiep, accepts, finishes)
-		early.waiting(suoiHiep, 0).cut(suoiHiep).does(suoiHiep, forwards).passes(2 * time.Second).end()
+		early := w.apply(funeral, centre, suoiHiep)
+		w.process(early, suoiHiep, act.Accepted, act.StepDone)
+
+		late := w.apply(funeral, centre, suoiHiep)
+		w.process(late, suoiHiep, act.Accepted, act.StepDone)
+		w.awaitOutbox(suoiHiep, 0)
+		w.cut(string(suoiHiep))
+		w.process(early, suoiHiep, act.Requested)
+		time.Sleep(2 * time.Second)
+
 		n := admin[server.NodeStatus](w, "dir-2", "/revoke", server.RevokeRequest{Office: suoiHiep, Reason: "stolen"})
 		if n.Revoked == nil {
 			w.t.Fatal("revoked, but not so marked")
 		}
-		early.passes(5 * time.Second).heal(suoiHiep)
-		late.does(suoiHiep, forwards).passes(time.Minute).
-			waiting(suoiHiep, 2).notYet(dienKhanh).
-			end()
-		early.notYet(dienKhanh).end()
+		time.Sleep(5 * time.Second)
+		w.heal(string(suoiHiep))
+		w.process(late, suoiHiep, act.Requested)
+		time.Sleep(time.Minute)
+		w.awaitOutbox(suoiHiep, 2)
+		w.checkNotListed(late, dienKhanh)
+		w.checkNotListed(early, dienKhanh)
+
 		w.shunned(suoiHiep)
-		early.writesStick(suoiHiep, dienKhanh).
-			readsStick(dienKhanh, 0, "no longer trusted", "no longer trusted").
-			notYet(dienKhanh).
-			end()
-		late.notYet(dienKhanh).end()
+		bundle := w.writeBundle(suoiHiep, dienKhanh)
+		w.readBundle(bundle, dienKhanh, 0, "no longer trusted", "no longer trusted")
+		w.checkNotListed(early, dienKhanh)
+		w.checkNotListed(late, dienKhanh)
+
 		w.newMachine(suoiHiep)
-		w.tell(worship).
-			submits(suoiHiep, suoiHiep).
-			does(suoiHiep, accepts, finishes, forwards).
-			does(dienKhanh, receives, finishes, reports).
-			does(suoiHiep, forwards).
-			does(labour, receives, finishes, decides, reports).
-			does(suoiHiep, returns).
-			sees(centre, dossier.StatusReturned, true).
-			downloads(centre).
-			end()
+
+		a := w.apply(worship, suoiHiep, suoiHiep)
+		w.process(a, suoiHiep, act.Accepted, act.StepDone, act.Requested)
+		w.process(a, dienKhanh, act.Received, act.StepDone, act.Reported)
+		w.process(a, suoiHiep, act.Requested)
+		w.process(a, labour, act.Received, act.StepDone, act.Decided, act.Reported)
+		w.process(a, suoiHiep, act.Returned)
+		w.awaitStatus(a, centre, dossier.StatusReturned, true)
+		w.checkResult(a, centre)
+
 		if err := census.Checks()["all signatures verify"](w.census()); err != nil {
 			w.t.Error(err)
 		}

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/server"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	node "motcua/node/server"
 )
@@ -21,60 +22,57 @@ import (
 // hand them over, one of them through a power cut, and each reaches its result.
 func TestReform(t *testing.T) {
 	inProvince(t, func(w *world) {
-		old := w.tell(funeral).
-			submits(locTho, suoiHiep).
-			does(suoiHiep, accepts, finishes, forwards).
-			does(dienKhanh, receives, decides, reports).
-			does(suoiHiep, returns)
-		old.end()
-		asked := w.tell(funeral).
-			submits(locTho, suoiHiep).
-			does(suoiHiep, accepts, finishes, forwards)
-		inHand := w.tell(funeral).
-			submits(dienAn, dienAn).
-			does(dienAn, accepts, finishes, forwards).
-			does(dienKhanh, receives)
-		begun := w.tell(funeral).
-			submits(suoiHiep, suoiHiep).
-			does(suoiHiep, accepts).
-			waiting(suoiHiep, 0)
-		handedIn := w.tell(funeral).
-			submits(locTho, suoiHiep).
-			waiting(locTho, 0)
-		for _, s := range []*story{asked, inHand, begun, handedIn} {
-			s.end()
-		}
+		old := w.apply(funeral, locTho, suoiHiep)
+		w.process(old, suoiHiep, act.Accepted, act.StepDone, act.Requested)
+		w.process(old, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.process(old, suoiHiep, act.Returned)
+
+		asked := w.apply(funeral, locTho, suoiHiep)
+		w.process(asked, suoiHiep, act.Accepted, act.StepDone, act.Requested)
+
+		inHand := w.apply(funeral, dienAn, dienAn)
+		w.process(inHand, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.process(inHand, dienKhanh, act.Received)
+
+		begun := w.apply(funeral, suoiHiep, suoiHiep)
+		w.process(begun, suoiHiep, act.Accepted)
+		w.awaitOutbox(suoiHiep, 0)
+
+		handedIn := w.apply(funeral, locTho, suoiHiep)
+		w.awaitOutbox(locTho, 0)
+
 		w.reform()
 		w.night(24 * time.Hour)
 		w.handsOver(suoiHiep, dienAn)
 		w.handsOver(dienKhanh, centre)
 		w.powerCut(string(dienKhanh))
 		w.start(w.machines[string(dienKhanh)])
-		inHand.does(centre, decides, reports).
-			does(dienAn, returns).
-			end()
-		asked.does(centre, decides, reports).
-			does(dienAn, returns).
-			sees(locTho, dossier.StatusReturned, true).
-			downloads(nhaTrang).
-			end()
-		begun.does(dienAn, finishes, forwards).
-			does(centre, receives, decides, reports).
-			does(dienAn, returns).
-			sees(suoiHiep, dossier.StatusReturned, true).
-			downloads(suoiHiep).
-			end()
-		handedIn.sees(locTho, dossier.StatusSubmitted, true).
-			does(dienAn, accepts, finishes, forwards).
-			does(centre, receives, decides, reports).
-			does(dienAn, returns).
-			sees(locTho, dossier.StatusReturned, true).
-			downloads(nhaTrang).
-			end()
-		old.sees(dienAn, dossier.StatusReturned, true).
-			downloads(dienAn).
-			downloads(locTho).
-			end()
+
+		w.process(inHand, centre, act.Decided, act.Reported)
+		w.process(inHand, dienAn, act.Returned)
+
+		w.process(asked, centre, act.Decided, act.Reported)
+		w.process(asked, dienAn, act.Returned)
+		w.awaitStatus(asked, locTho, dossier.StatusReturned, true)
+		w.checkResult(asked, nhaTrang)
+
+		w.process(begun, dienAn, act.StepDone, act.Requested)
+		w.process(begun, centre, act.Received, act.Decided, act.Reported)
+		w.process(begun, dienAn, act.Returned)
+		w.awaitStatus(begun, suoiHiep, dossier.StatusReturned, true)
+		w.checkResult(begun, suoiHiep)
+
+		w.awaitStatus(handedIn, locTho, dossier.StatusSubmitted, true)
+		w.process(handedIn, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.process(handedIn, centre, act.Received, act.Decided, act.Reported)
+		w.process(handedIn, dienAn, act.Returned)
+		w.awaitStatus(handedIn, locTho, dossier.StatusReturned, true)
+		w.checkResult(handedIn, nhaTrang)
+
+		w.awaitStatus(old, dienAn, dossier.StatusReturned, true)
+		w.checkResult(old, dienAn)
+		w.checkResult(old, locTho)
+
 		w.fatal(w.rest(time.Hour))
 		w.handedOver(suoiHiep, 3, 1)
 		w.handedOver(dienKhanh, 2, 1)

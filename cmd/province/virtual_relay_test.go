@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/replication/relay"
 )
@@ -22,57 +22,50 @@ func (w *world) kept(name string) (l relay.List, err error) {
 	return l, err
 }
 
-// relayed checks how many parcels the directory's servers keep, once it has come to that.
-func (s *story) relayed(n int) *story {
-	return s.line(fmt.Sprintf("%d parcels are kept by relays", n), func() error {
-		return eventually(patientFor, "the relays", func() error {
-			have := 0
-			for _, name := range servers {
-				l, err := s.w.kept(name)
-				if err != nil {
-					return err
-				}
-				have += l.Parcels
+// awaitRelayed waits until the directory's servers keep so many transfers.
+func (w *world) awaitRelayed(want int) {
+	w.t.Helper()
+	w.fatal(eventually(patientFor, "the relays", func() error {
+		have := 0
+		for _, name := range servers {
+			l, err := w.kept(name)
+			if err != nil {
+				return err
 			}
-			if have != n {
-				return fmt.Errorf("they keep %d", have)
-			}
-			return nil
-		})
-	})
-}
+			have += l.Parcels
+		}
 
-func (s *story) off(name directory.OfficeCode) *story {
-	return s.line(string(name)+" is switched off", func() error { s.w.off(s.w.machines[string(name)]); return nil })
-}
-
-func (s *story) on(name directory.OfficeCode) *story {
-	return s.line(string(name)+" is switched on", func() error { s.w.start(s.w.machines[string(name)]); return nil })
+		if have != want {
+			return fmt.Errorf("transfers = %d, want %d", have, want)
+		}
+		return nil
+	}))
 }
 
 // TestNeverUpTogether: commune and district are never on at the same time, and the dossier goes there and back all the
 // same.
 func TestNeverUpTogether(t *testing.T) {
 	inProvince(t, func(w *world) {
-		w.tell(funeral).
-			passes(10*time.Second).
-			submits(dienAn, dienAn).
-			does(dienAn, accepts, finishes).
-			off(dienKhanh).
-			does(dienAn, forwards).
-			relayed(1).
-			off(dienAn).
-			on(dienKhanh).
-			does(dienKhanh, receives, decides, reports).
-			relayed(1).
-			off(dienKhanh).
-			on(dienAn).
-			waiting(dienAn, 0).
-			does(dienAn, returns).
-			on(dienKhanh).
-			sees(centre, dossier.StatusReturned, true).
-			downloads(centre).
-			end()
+		time.Sleep(10 * time.Second)
+		a := w.apply(funeral, dienAn, dienAn)
+		w.process(a, dienAn, act.Accepted, act.StepDone)
+
+		w.off(w.machines[string(dienKhanh)])
+		w.process(a, dienAn, act.Requested)
+		w.awaitRelayed(1)
+
+		w.off(w.machines[string(dienAn)])
+		w.start(w.machines[string(dienKhanh)])
+		w.process(a, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.awaitRelayed(1)
+
+		w.off(w.machines[string(dienKhanh)])
+		w.start(w.machines[string(dienAn)])
+		w.awaitOutbox(dienAn, 0)
+		w.process(a, dienAn, act.Returned)
+		w.start(w.machines[string(dienKhanh)])
+		w.awaitStatus(a, centre, dossier.StatusReturned, true)
+		w.checkResult(a, centre)
 		w.lawsHold()
 	})
 }

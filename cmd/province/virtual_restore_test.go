@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/recovery"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	node "motcua/node/server"
 	"motcua/node/store"
@@ -68,20 +69,27 @@ func (w *world) openBackup(at time.Time, code directory.OfficeCode, shares []rec
 // others had packed for the old keys arrives, what arrives twice has one effect, and no code is given twice.
 func TestBurntDown(t *testing.T) {
 	inProvince(t, func(w *world) {
-		atDesk := w.tell(funeral).submits(locTho, dienAn).does(dienAn, accepts)
-		away := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).does(dienKhanh, receives)
-		w.fatal(errors.Join(atDesk.err, away.err))
+		atDesk := w.apply(funeral, locTho, dienAn)
+		w.process(atDesk, dienAn, act.Accepted)
+
+		away := w.apply(funeral, dienAn, dienAn)
+		w.process(away, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.process(away, dienKhanh, act.Received)
+
 		w.off(w.machines[string(dienKhanh)]) // the office above: a server of the directory becomes the guardian
 		shares := w.ceremony()
-		waits := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts, finishes, forwards).waiting(dienAn, 1)
-		waits.end()
+
+		waits := w.apply(funeral, dienAn, dienAn)
+		w.process(waits, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.awaitOutbox(dienAn, 1)
+
 		w.touch(dienAn)
 		w.streamed(dienAn)
 		before := w.rowCodes(dienAn)
 		w.burn(dienAn)
 		w.start(w.machines[string(dienKhanh)])
-		away.does(dienKhanh, decides, reports)
-		away.passes(5 * time.Minute).end() // its report is packed for keys that are no more, and a relay has it
+		w.process(away, dienKhanh, act.Decided, act.Reported)
+		time.Sleep(5 * time.Minute) // its report is packed for keys that are no more, and a relay has it
 
 		out := w.restore(dienAn, shares)
 		if out.Missing != 0 || time.Since(out.Until) > 2*time.Hour {
@@ -90,17 +98,27 @@ func TestBurntDown(t *testing.T) {
 		if after := w.rowCodes(dienAn); after != before {
 			t.Errorf("dossiers before %s, after %s", before, after)
 		}
-		atDesk.does(dienAn, finishes, forwards).does(dienKhanh, receives, decides, reports).does(dienAn, returns).
-			sees(centre, dossier.StatusReturned, true).downloads(centre).end()
-		away.does(dienAn, returns).sees(centre, dossier.StatusReturned, true).end()
-		waits.does(dienKhanh, receives, decides, reports).does(dienAn, returns).sees(centre,
-			dossier.StatusReturned, true).end()
-		fresh := w.tell(funeral).submits(dienAn, dienAn).does(dienAn, accepts)
-		fresh.end()
+		w.process(atDesk, dienAn, act.StepDone, act.Requested)
+		w.process(atDesk, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.process(atDesk, dienAn, act.Returned)
+		w.awaitStatus(atDesk, centre, dossier.StatusReturned, true)
+		w.checkResult(atDesk, centre)
+
+		w.process(away, dienAn, act.Returned)
+		w.awaitStatus(away, centre, dossier.StatusReturned, true)
+		w.process(waits, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.process(waits, dienAn, act.Returned)
+		w.awaitStatus(waits, centre, dossier.StatusReturned, true)
+
+		fresh := w.apply(funeral, dienAn, dienAn)
+		w.process(fresh, dienAn, act.Accepted)
 		if strings.Contains(before, fresh.code) {
 			t.Errorf("the code %s was given twice", fresh.code)
 		}
-		fresh.does(dienAn, finishes, forwards).does(dienKhanh, receives, decides, reports).does(dienAn, returns).end()
+		w.process(fresh, dienAn, act.StepDone, act.Requested)
+		w.process(fresh, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.process(fresh, dienAn, act.Returned)
+
 		w.touch(dienAn)
 		w.streamed(dienAn)
 		w.lawsHold()

@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 )
 
@@ -13,38 +15,45 @@ import (
 // the outbox, and arrives once when the line is back.
 func TestCutBetween(t *testing.T) {
 	inProvince(t, func(w *world) {
-		s := w.tell(funeral).
-			submits(locTho, dienAn).
-			does(dienAn, accepts).
-			passes(time.Minute).
-			cut(dienAn).
-			does(dienAn, finishes, forwards).
-			waiting(dienAn, 1).
-			passes(time.Minute).
-			notYet(dienKhanh).
-			sees(centre, dossier.StatusAccepted, false)
-		w.tell(funeral).
-			submits(suoiHiep, suoiHiep).
-			does(suoiHiep, accepts, finishes, forwards).
-			does(dienKhanh, receives, decides, reports).
-			does(suoiHiep, returns).
-			end()
-		w.tell(funeral).
-			submits(dienAn, dienAn).
-			does(dienAn, accepts, finishes, forwards).
-			waiting(dienAn, 2).
-			heal(dienAn).
-			does(dienKhanh, receives, decides, reports).
-			end()
-		s.waiting(dienAn, 0).
-			does(dienKhanh, receives, decides, reports).
-			does(dienAn, returns).
-			sees(centre, dossier.StatusReturned, true).
-			downloads(centre).
-			end()
+		first := w.apply(funeral, locTho, dienAn)
+		w.process(first, dienAn, act.Accepted)
+		time.Sleep(time.Minute)
+
+		w.cut(string(dienAn))
+		w.process(first, dienAn, act.StepDone, act.Requested)
+		w.awaitOutbox(dienAn, 1)
+		time.Sleep(time.Minute)
+		w.checkNotListed(first, dienKhanh)
+		w.awaitStatus(first, centre, dossier.StatusAccepted, false)
+
+		elsewhere := w.apply(funeral, suoiHiep, suoiHiep)
+		w.process(elsewhere, suoiHiep, act.Accepted, act.StepDone, act.Requested)
+		w.process(elsewhere, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.process(elsewhere, suoiHiep, act.Returned)
+
+		second := w.apply(funeral, dienAn, dienAn)
+		w.process(second, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.awaitOutbox(dienAn, 2)
+		w.heal(string(dienAn))
+		w.process(second, dienKhanh, act.Received, act.Decided, act.Reported)
+
+		w.awaitOutbox(dienAn, 0)
+		w.process(first, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.process(first, dienAn, act.Returned)
+		w.awaitStatus(first, centre, dossier.StatusReturned, true)
+		w.checkResult(first, centre)
+
 		w.finish()
 		w.lawsHold()
 	})
+}
+
+// checkNotListed checks that an application is in none of an office's lists.
+func (w *world) checkNotListed(a *application, at directory.OfficeCode) {
+	w.t.Helper()
+	if line, err := w.lineOf(a, at); err == nil {
+		w.t.Fatalf("%s is listed at %s: %s", a.alias, at, line.Status)
+	}
 }
 
 // finish has everybody work until nothing is left to do.

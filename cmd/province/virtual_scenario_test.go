@@ -9,28 +9,16 @@ import (
 	"motcua/node/dossier"
 )
 
-// The acts by short names, as the stories use them.
-const (
-	accepts  = act.Accepted
-	finishes = act.StepDone
-	forwards = act.Requested
-	receives = act.Received
-	decides  = act.Decided
-	reports  = act.Reported
-	returns  = act.Returned
-)
-
 // TestMainJob is the main job across three offices. What is left of it also shows that the checks are not blind.
 func TestMainJob(t *testing.T) {
 	inProvince(t, func(w *world) {
-		w.tell(funeral).
-			submits(locTho, dienAn).
-			does(dienAn, accepts, finishes, forwards).
-			does(dienKhanh, receives, decides, reports).
-			does(dienAn, returns).
-			sees(centre, dossier.StatusReturned, true).
-			downloads(centre).
-			end()
+		a := w.apply(funeral, locTho, dienAn)
+		w.process(a, dienAn, act.Accepted, act.StepDone, act.Requested)
+		w.process(a, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.process(a, dienAn, act.Returned)
+		w.awaitStatus(a, centre, dossier.StatusReturned, true)
+		w.checkResult(a, centre)
+
 		c := w.lawsHold()
 		see(w.t, c, faults)
 		w.seesWrongDates(c)
@@ -55,27 +43,29 @@ func (w *world) lawsHold() *census.Census {
 // once, also when the same stick is read twice and when the line brings it again.
 func TestStick(t *testing.T) {
 	inProvince(t, func(w *world) {
-		w.tell(funeral).
-			submits(locTho, dienAn).
-			does(dienAn, accepts).
-			waiting(dienAn, 0).
-			cut(dienAn).
-			does(dienAn, finishes, forwards).
-			writesStick(dienAn, dienKhanh).
-			readsStick(dienKhanh, 1).
-			readsStick(dienKhanh, 0).
-			does(dienKhanh, receives, decides, reports).
-			waiting(dienKhanh, 1).
-			writesStick(dienKhanh, dienAn).
-			readsStick(dienAn, 1).
-			waiting(dienAn, 1). // what the portal is told; the stick had the receipt of the request
-			readsStick(dienAn, 0).
-			does(dienAn, returns).
-			heal(dienAn).
-			waiting(dienKhanh, 0).
-			sees(centre, dossier.StatusReturned, true).
-			downloads(centre).
-			end()
+		a := w.apply(funeral, locTho, dienAn)
+		w.process(a, dienAn, act.Accepted)
+		w.awaitOutbox(dienAn, 0)
+
+		w.cut(string(dienAn))
+		w.process(a, dienAn, act.StepDone, act.Requested)
+
+		bundle := w.writeBundle(dienAn, dienKhanh)
+		w.readBundle(bundle, dienKhanh, 1)
+		w.readBundle(bundle, dienKhanh, 0)
+		w.process(a, dienKhanh, act.Received, act.Decided, act.Reported)
+		w.awaitOutbox(dienKhanh, 1)
+
+		bundle = w.writeBundle(dienKhanh, dienAn)
+		w.readBundle(bundle, dienAn, 1)
+		w.awaitOutbox(dienAn, 1) // what the portal is told; the stick had the receipt of the request
+		w.readBundle(bundle, dienAn, 0)
+		w.process(a, dienAn, act.Returned)
+
+		w.heal(string(dienAn))
+		w.awaitOutbox(dienKhanh, 0)
+		w.awaitStatus(a, centre, dossier.StatusReturned, true)
+		w.checkResult(a, centre)
 		w.lawsHold()
 	})
 }

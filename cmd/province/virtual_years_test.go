@@ -23,6 +23,7 @@ import (
 	"motcua/crypto/recovery"
 	"motcua/directory"
 	"motcua/directory/server"
+	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/figures"
 	"motcua/node/office"
@@ -200,23 +201,25 @@ func (d *decade) handIn(i int) {
 	rand.NewChaCha8(digest.Of([]byte(m.mark))).Read(scan)
 	u := blob.Upload{Name: m.mark + ".pdf", Body: bytes.NewReader(append(paper(m.mark), scan...))}
 	d.fatal(portal.Drafts.Attach(ctx, c, id, paperFor[funeral], u))
-	s := d.tell(funeral)
-	s.alias, err = portal.Drafts.Submit(ctx, c, id, "vi")
+	a := &application{}
+	a.alias, err = portal.Drafts.Submit(ctx, c, id, "vi")
 	d.fatal(err)
 	d.until("it arrives", func(o *office.Office) error {
-		line, err := s.find(dienAn)
+		line, err := d.lineOf(a, dienAn)
 		m.chain = line.Chain
 		return err
 	}, dienAn)
-	v, err := portal.Portal.MyDossier(ctx, c, s.alias)
+	v, err := portal.Portal.MyDossier(ctx, c, a.alias)
 	d.fatal(err)
 	m.paper = v.Papers[0].Blob
 	if i == perYear {
-		d.fatal(portal.Drafts.Withdraw(ctx, c, s.alias, "Vì "+m.mark, s.alias))
+		d.fatal(portal.Drafts.Withdraw(ctx, c, a.alias, "Vì "+m.mark, a.alias))
 	} else {
-		s.does(dienAn, accepts, finishes, forwards).does(dienKhanh, receives, decides, reports).does(dienAn, returns).end()
+		d.process(a, dienAn, act.Accepted, act.StepDone, act.Requested)
+		d.process(a, dienKhanh, act.Received, act.Decided, act.Reported)
+		d.process(a, dienAn, act.Returned)
 	}
-	m.code, d.all = s.code, append(d.all, m)
+	m.code, d.all = a.code, append(d.all, m)
 }
 
 // gone tells whether a dossier must be destroyed by this year's April.
