@@ -24,15 +24,9 @@ var (
 // admin makes the office's admin, who also works at the desk.
 func (p *province) admin(login string, c directory.OfficeCode) {
 	p.staff(login, c)
-	a := p.accounts[login]
+	a := p.Accounts[login]
 	a.Grants = append(a.Grants, directory.Grant{Office: c, Role: directory.Admin})
-	p.accounts[login] = a
-}
-
-func (p *province) later(d time.Duration) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.now = p.now.Add(d)
+	p.putAccount(a)
 }
 
 // code is what an authenticator shows, some steps from now.
@@ -191,7 +185,7 @@ func TestTheOwnerIsToldOfACode(t *testing.T) {
 
 func fieldOf(t *testing.T, p *province) string {
 	t.Helper()
-	return p.Fields("")[0].ID
+	return p.Tables().Fields("")[0].ID
 }
 
 // TestFirstPasswordAndFactor: who must choose a password, and then must have a second factor, can do nothing else
@@ -199,10 +193,10 @@ func fieldOf(t *testing.T, p *province) string {
 func TestFirstPasswordAndFactor(t *testing.T) {
 	p := newProvince(t)
 	p.staff("hoa", commune)
-	a := p.accounts["hoa"]
+	a := p.Accounts["hoa"]
 	a.MustChange = true
-	p.accounts["hoa"] = a
-	p.policy = directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Signatory, From: "2026-11-25"}}}
+	p.putAccount(a)
+	p.full.Policy = directory.FactorPolicy{Needs: []directory.FactorNeed{{Role: directory.Signatory, From: "2026-11-25"}}}
 	n := p.nodes[commune]
 	n.background(t)
 	b := n.browser(t).get("/vi/desk").fill("/desk/sign-in", "login", "hoa", "password", password).sees("mật khẩu tạm")

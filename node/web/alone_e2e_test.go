@@ -23,7 +23,7 @@ import (
 func TestEveryProcedureOfACommuneEndsWithoutAnotherNode(t *testing.T) {
 	p, _ := wardAlone(t)
 	var all, byLetter int
-	for _, v := range p.procedures {
+	for _, v := range p.full.Procedures {
 		if v.Level != "commune" {
 			continue
 		}
@@ -43,7 +43,7 @@ func TestEveryProcedureOfACommuneEndsWithoutAnotherNode(t *testing.T) {
 }
 
 func (p *province) finishAlone(b *browser, at string) dossier.Plan {
-	t, n, officer := b.t, p.nodes[firstWard], p.accounts["xa"]
+	t, n, officer := b.t, p.nodes[firstWard], p.Accounts["xa"]
 	chain := officetest.MustOf(digest.Parse(path.Base(at)))
 	for range 30 {
 		h := officetest.MustOf(n.Ledger.Load("test", chain))

@@ -15,10 +15,7 @@ const firstWard, homeAffairs directory.OfficeCode = "H32.22651", "H32.04"
 func wardAlone(t *testing.T) (*province, *browser) {
 	state := khanhhoa.TwoTiers
 	p := provinceOf(t, state.Offices(), firstWard)
-	p.procedures, p.annexes = state.Procedures(), state.Annexes()
-	for _, o := range p.offices {
-		p.gone[o.Code] = o.Code != firstWard
-	}
+	p.full.Procedures, p.Annexes = state.Procedures(), state.Annexes()
 	p.staff("xa", firstWard)
 	b := p.nodes[firstWard].officer(t, "xa")
 	p.setLine(firstWard, false)
@@ -58,7 +55,6 @@ func TestStepsOfAnOfficeWithoutANodeGoByLetter(t *testing.T) {
 	b.mainAction(refused).isAt(refused + "/return")
 	b.mainAction(lapsed).fill("/refer").link("/lapse").fill("/lapse", "reason", "Sở đã có máy chủ")
 
-	p.gone[homeAffairs] = false
 	p.addNodes(homeAffairs)
 	b.mainAction(at).answersWithFile("1").sees("Đã có kết quả", "55.pdf")
 	if strings.Contains(b.body, "skipped") {

@@ -84,7 +84,7 @@ func TestAWrongVerdictIsCorrectedWithoutASecondLetter(t *testing.T) {
 
 	p.setLine(firstWard, true)
 	p.staff("clerk", firstWard)
-	p.accounts["clerk"].Grants[2].Role = directory.Specialist
+	p.Accounts["clerk"].Grants[2].Role = directory.Specialist
 	clerk := p.nodes[firstWard].officer(t, "clerk")
 	clerk.get(at).sees(letterCode).omits("Sửa trả lời đã ghi")
 	form := b.get(at + "/correct_answer").form("/correct_answer")

@@ -16,7 +16,7 @@ import (
 
 func TestBehalfAKeyIsNamedToThePersonAndToWhoeverSigns(t *testing.T) {
 	p := provinceOf(t, allOffices(), commune)
-	p.procedures = khanhhoa.TwoTiers.Procedures()
+	p.full.Procedures = khanhhoa.TwoTiers.Procedures()
 	p.staff("xa", commune)
 	p.admin("admin", commune)
 	n := p.nodes[commune]
@@ -24,7 +24,7 @@ func TestBehalfAKeyIsNamedToThePersonAndToWhoeverSigns(t *testing.T) {
 	xa := n.officer(t, "xa").get("/en/desk/offers/residents")
 	xa.bringList("a.csv", []byte(residents))
 	xa.get("/en/desk/offers?all=1").fill("/offers?view=due", "way", "letter")
-	_, all, err := n.Outreach.Items(t.Context(), p.accounts["xa"])
+	_, all, err := n.Outreach.Items(t.Context(), p.Accounts["xa"])
 	must(t, err)
 	at := "/offer/" + all[1].Offer.Code
 	phone := n.browser(t).get("/en"+at).fill(at, "_last", "0102")
@@ -33,7 +33,7 @@ func TestBehalfAKeyIsNamedToThePersonAndToWhoeverSigns(t *testing.T) {
 	filed := officetest.MustOf(n.Ledger.LoadUndecided("test", strings.TrimPrefix(phone.path, "/en/submissions/")))
 	dossier := "/dossiers/" + filed.Record.ID().String()
 
-	_, secret, err := n.Keys.Make(t.Context(), p.accounts["admin"], apikey.Terms{
+	_, secret, err := n.Keys.Make(t.Context(), p.Accounts["admin"], apikey.Terms{
 		Name: "Payroll", Purpose: "Chi trả", Personal: apikey.PersonalAll, Until: n.Today().AddDays(90),
 		Roles: []directory.Role{directory.DeskOfficer},
 	})

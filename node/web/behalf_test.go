@@ -93,7 +93,7 @@ func TestBehalfASecondOfficerConfirmsOfflineAndThePersonIsTold(t *testing.T) {
 	sau.get("/en/account/history").sees("Viewing and downloading personal data", by)
 	sau.get("/en/account/data").sees(by)
 	n.portalOf(t, "lan").get("/en/account/history").sees().lacks(by)
-	p.advance(31 * time.Minute)
+	p.later(31 * time.Minute)
 	n.officer(t, "vinh").get(confirmationsPage).sees("Nothing waits")
 }
 
@@ -102,9 +102,9 @@ func TestBehalfACodeGoesOnlyToAProvedAccount(t *testing.T) {
 	n := p.nodes[commune]
 	sent := n.sendsSMS(t)
 	for _, login := range []string{"hai", "sau"} {
-		a := p.accounts[login]
+		a := p.Accounts[login]
 		a.Proofs.Phone = true
-		p.accounts[login] = a
+		p.putAccount(a)
 		n.portalOf(t, login)
 	}
 	clerk := n.officer(t, "xa")
@@ -124,9 +124,9 @@ func TestBehalfAnAdminCannotBeTheirOwnSecondOfficer(t *testing.T) {
 	p.staff("head", commune)
 	for _, login := range []string{"made1", "made2"} {
 		p.staff(login, commune)
-		a := p.accounts[login]
+		a := p.Accounts[login]
 		a.Grants = a.Grants[:2] // those that an admin gives
-		p.accounts[login] = a
+		p.putAccount(a)
 	}
 	n := p.nodes[commune]
 	admin, head := n.officer(t, "admin"), n.officer(t, "head")
@@ -136,14 +136,14 @@ func TestBehalfAnAdminCannotBeTheirOwnSecondOfficer(t *testing.T) {
 		n.officer(t, login).get(confirmationsPage).sees("Nothing waits")
 	}
 	head.get(confirmationsPage).sees("Cán bộ admin", "Cán bộ made1")
-	if len(p.resets) != 0 {
+	if len(p.full.ResetCodes) != 0 {
 		t.Error("a reset code was issued")
 	}
 }
 
 func TestBehalfNoClerkTurnsAPensionToHerAccount(t *testing.T) {
 	p := provinceOf(t, allOffices(), commune)
-	p.procedures = khanhhoa.TwoTiers.Procedures()
+	p.full.Procedures = khanhhoa.TwoTiers.Procedures()
 	p.staff("xa", commune)
 	n := p.nodes[commune]
 	sent := n.sendsSMS(t)
@@ -151,7 +151,7 @@ func TestBehalfNoClerkTurnsAPensionToHerAccount(t *testing.T) {
 	list := strings.NewReplacer("Địa chỉ\n", "Địa chỉ;Điện thoại\n", "\"\n", "\";0905000102\n").Replace(residents)
 	xa.bringList("a.csv", []byte(list))
 	xa.get("/en/desk/offers?all=1").fill("/offers?view=due", "way", "letter")
-	_, all, err := n.Outreach.Items(t.Context(), p.accounts["xa"])
+	_, all, err := n.Outreach.Items(t.Context(), p.Accounts["xa"])
 	must(t, err)
 	yes := []string{
 		"_do", "yes", "_phone", "0911222333", "collected_by", "self", "declaration", "true", "payout.way", "account",
@@ -201,7 +201,7 @@ func TestSignInsHaveALog(t *testing.T) {
 		log.Failed(t.Context(), signinlog.Password, people.Origin{}, "id-sau")
 	}
 	for _, want := range []int{signinlog.Most + 1, 0} {
-		p.advance((signinlog.Days - 1) * 24 * time.Hour)
+		p.later((signinlog.Days - 1) * 24 * time.Hour)
 		n.doJob(t, "signinlog/sweep")
 		if got := len(officetest.MustOf(log.Of("id-sau"))); got != want {
 			t.Errorf("entries = %d, want %d", got, want)
@@ -216,13 +216,13 @@ func TestBehalfALoneSignatoryWaitsADayAfterAnUnexplainedPassword(t *testing.T) {
 	n.officer(t, "xa")
 	n.doJob(t, "behalf/staff")
 	change := func() {
-		p.advance(time.Minute)
-		a := p.accounts["xa"]
+		p.later(time.Minute)
+		a := p.Accounts["xa"]
 		a.Since = p.clock().Unix()
 		a.Version++
-		p.accounts["xa"] = a
+		p.putAccount(a)
 		n.Accounts.RefreshStaff(t.Context())
-		p.advance(time.Minute)
+		p.later(time.Minute)
 	}
 	change()
 	n.officer(t, "xa").lacks("24 giờ") // the history shows no reset
@@ -232,6 +232,6 @@ func TestBehalfALoneSignatoryWaitsADayAfterAnUnexplainedPassword(t *testing.T) {
 		return n.browser(t).get("/en/desk").fill("/desk/sign-in", "login", "xa", "password", password)
 	}
 	signIn().sees("works again 24 hours after")
-	p.advance(24 * time.Hour)
+	p.later(24 * time.Hour)
 	signIn().get(confirmationsPage).sees("Nothing waits")
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/feature/reuse"
 	"motcua/node/internal/records/erasure"
@@ -72,7 +71,7 @@ func (w keptCopy) destroys() {
 // merges hands all to the island, and switches the old machine off.
 func (w keptCopy) merges() {
 	ctx := w.t.Context()
-	w.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+	w.Closed = successors{commune: {island}}
 	w.later(6 * 24 * time.Hour)
 	must(w.t, w.node.Giver.OrderHere(ctx, island))
 	for range 4 {

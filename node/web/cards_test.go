@@ -32,7 +32,7 @@ func withCards(t *testing.T) *province {
 		},
 	}
 	p := newProvince(t)
-	p.annexes = append(all.Annexes(),
+	p.Annexes = append(all.Annexes(),
 		directory.Annex{Name: catalogue.MarksAnnex, Body: []byte(
 			`{"marks": [{"procedure": "1.001193", "version": 1, "check": ["fee", "limit"]}]}`)},
 		directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.01", "elsewhere":

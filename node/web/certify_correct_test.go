@@ -37,7 +37,7 @@ func (p *province) formulaSays(id, want string) {
 	p.t.Helper()
 	books := p.nodes[commune].Reception.Books
 	ref, _ := certbook.ParseRef(id)
-	e := officetest.MustOf(books.Entry(p.t.Context(), p.accounts["lan"], ref))
+	e := officetest.MustOf(books.Entry(p.t.Context(), p.Accounts["lan"], ref))
 	if got := fmt.Sprint(books.Wording(e.Day()).Formula(e, "")); !strings.Contains(got, want) {
 		p.t.Errorf("formula = %s, want %q in it", got, want)
 	}
@@ -112,7 +112,7 @@ func TestACertifiedDossierShowsItsSignerAndState(t *testing.T) {
 	b.get(firstSale).link("/deed?dossier=").enter().enter()
 	vinh.get(signersPile).enter("all", "shown")
 	reads("Đã trả kết quả")
-	for _, step := range officetest.MustOf(n.Desk.Dossier(t.Context(), p.accounts["lan"], s.Chain)).Steps {
+	for _, step := range officetest.MustOf(n.Desk.Dossier(t.Context(), p.Accounts["lan"], s.Chain)).Steps {
 		if (step.Step.Kind == directory.StepDecide) != (step.By == "Cán bộ vinh") {
 			t.Errorf("step %s is by %s", step.Step.ID, step.By)
 		}
@@ -175,7 +175,7 @@ func TestASignersLeaveReachesFormulaAndPile(t *testing.T) {
 	tam := n.officer(t, "tam").get("/vi/desk/signing").sees("Chứng thực chờ ký (0)")
 	days := directory.Period{From: n.Today(), To: n.Today()}
 	leave := team.Absence{Officer: "id-vinh", Deputy: "id-tam", Days: days}
-	must(t, n.Team.Away(t.Context(), p.accounts["vinh"], leave, ""))
+	must(t, n.Team.Away(t.Context(), p.Accounts["vinh"], leave, ""))
 	b.enter(oneCopy...).holds("signer", "id-tam").enter()
 	tam.get("/vi/desk/signing").sees("Chứng thực chờ ký (2)").link("/certify/pile").sees("Cán bộ vinh đang vắng")
 	p.formulaSays("2026-copies-1", "Cán bộ vinh")
@@ -190,7 +190,7 @@ func TestAFalseCopyIsRecalledAfterTheClosing(t *testing.T) {
 			entry := w.entry(125)
 			w.later(40 * 24 * time.Hour)
 			series := certbook.Series{Year: 2026, Book: certbook.Copies}
-			must(t, w.node.Reception.Books.Close(t.Context(), w.accounts["vinh"], series))
+			must(t, w.node.Reception.Books.Close(t.Context(), w.Accounts["vinh"], series))
 			recall := func(b *browser, query string) {
 				w.isHandedOut()
 				b.get(entry + query).link("/recall").enter().says("Ghi lý do")
@@ -216,7 +216,7 @@ func TestAnUnsignedContractIsDeclinedAfterTheClosing(t *testing.T) {
 	b.get(deed).enter(sale...).enter().sees("Giao dịch: số 01")
 	p.later(40 * 24 * time.Hour)
 	series := certbook.Series{Year: 2026, Book: certbook.Transactions}
-	must(t, n.Reception.Books.Close(t.Context(), p.accounts["vinh"], series))
+	must(t, n.Reception.Books.Close(t.Context(), p.Accounts["vinh"], series))
 	p.setLine(commune, true)
 	lan, vinh := n.officer(t, "lan"), n.officer(t, "vinh")
 	lan.get(deed).enter(sale...).sees(cited)

@@ -114,14 +114,14 @@ func TestAYearIsPrintedForBinding(t *testing.T) {
 	p, b := certifying(t)
 	books := p.nodes[commune].Reception.Books
 	for _, book := range []certbook.Book{certbook.Copies, certbook.Signatures} {
-		must(t, books.GoOn(t.Context(), p.accounts["lan"], certify.GoOn{Series: books.Current(book), Last: 70, Volume: 2}))
+		must(t, books.GoOn(t.Context(), p.Accounts["lan"], certify.GoOn{Series: books.Current(book), Last: 70, Volume: 2}))
 	}
 	b.enter(copiesAndSignature...).enter()
 	const at = certifyPath + "/books/2026-copies"
 	b.get(at).link("/pdf?month=11").pages(1, "Quyển số 02/2026-SCT/BS, tháng 11", "01 – 70 Đã ghi trong sổ giấy",
 		"71 25/11/2026 Nguyễn Văn Hải Học bạ", "1 việc chứng thực; 3 bản; phí 12.000 đồng")
 	b.get(at).link("/cover").pages(1, "02/2026-SCT/BS", "Mở ngày …", "Khóa ngày …")
-	p.advance(40 * 24 * time.Hour)
+	p.later(40 * 24 * time.Hour)
 	b = p.nodes[commune].officer(t, "vinh").get(at).link("/close").enter()
 	b.link("/closing").pages(1, "Ngày 04 tháng 01 năm 2027", "1 việc (số 71)", "01 – 70: Đã ghi trong sổ giấy", "vinh")
 }
@@ -144,10 +144,10 @@ func TestAnEntryIsPrintedInTheWordingOfItsDay(t *testing.T) {
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter(copiesAndSignature...).enter()
-	p.annexes = append(p.annexes, directory.Annex{
+	p.Annexes = append(p.Annexes, directory.Annex{
 		Name: formula.Annex, From: "2026-11-26", Body: []byte(`{"phrases": {"desk": "Bộ phận Một cửa"}}`),
 	})
-	p.advance(24 * time.Hour)
+	p.later(24 * time.Hour)
 	b = p.nodes[commune].officer(t, "lan").get(certifyPath)
 	b.enter(copiesAndSignature...).enter().link("/print?").printed("Tại Bộ phận Một cửa")
 	b.get(certifyPath + "/print?entry=2026-signatures-1").printed("Tại Trung tâm Phục vụ hành chính công")

@@ -25,8 +25,8 @@ func TestTheReportOfCertificationLeadsToItsBook(t *testing.T) {
 	}
 
 	inFees := bytes.Replace(report.BuiltinCertification(), []byte(`"counts": "copies"`), []byte(`"counts": "fees"`), 1)
-	p.annexes = []directory.Annex{{Name: report.CertificationAnnex, From: "2026-12-01", Body: inFees}}
-	p.advance(time.Hour)
+	p.Annexes = []directory.Annex{{Name: report.CertificationAnnex, From: "2026-12-01", Body: inFees}}
+	p.later(time.Hour)
 	b.get(certifyPath + "/report").sees("68.000")
 	b.get(certifyPath + "/report?from=2026-11-01&to=2026-11-30").omits("68.000")
 

@@ -58,7 +58,7 @@ func TestSettlingWhatTheClosingsList(t *testing.T) {
 	b.get("/vi/desk/cash").sees(disagrees, "Sổ chứng thực ghi 10.000", "đã thu 28.000", "số 02 chưa ký")
 	b.fill("/cash", "counted", "28.000", "to", "Thủ quỹ").isAt("/vi/desk/cash/")
 
-	p.advance(40 * 24 * time.Hour)
+	p.later(40 * 24 * time.Hour)
 	p.setLine(commune, true)
 	b = p.nodes[commune].officer(t, "vinh")
 	closing := certifyPath + "/books/2026-copies/close"
@@ -81,8 +81,8 @@ func TestAnExemptCertificationNamesItsGround(t *testing.T) {
 
 func TestTheCopiesOfABirthAreCharged(t *testing.T) {
 	p, b := certifying(t)
-	p.procedures = khanhhoa.TwoTiers.Procedures()
-	s, err := p.nodes[commune].Reception.Receive(t.Context(), p.accounts["lan"], counter.Visit{
+	p.full.Procedures = khanhhoa.TwoTiers.Procedures()
+	s, err := p.nodes[commune].Reception.Receive(t.Context(), p.Accounts["lan"], counter.Visit{
 		Procedure: "1.001193", Applicant: dossier.Applicant{Name: "Lê Ba"},
 		Answers: []byte(`{"copies_wanted": true, "copies": 3}`),
 	}, "")
@@ -127,7 +127,7 @@ func TestARefundedDocumentIsNotOfferedAgain(t *testing.T) {
 		"p2-paper", "Hộ chiếu", "p2-pages", "1", "p2-copies", "5").enter()
 	b.get(copyEntry+"1/strike").enter("why", "Không lấy").sees(again).link("/desk/dossiers/").sees(again)
 	b.link("/settle/").enter().sees("Đã nộp đủ").omits("vào sổ lại")
-	p.advance(time.Minute)
+	p.later(time.Minute)
 	b.get(copyEntry+"2/strike").enter("why", "Sai tên").sees(again)
 	b.get(copyEntry + "1").omits(again)
 	b.get(copyEntry+"2").link("/certify?dossier=").holds("p1-paper", "Hộ chiếu").enter("p1-paper", "Bằng lái").enter()
@@ -137,10 +137,10 @@ func TestARefundedDocumentIsNotOfferedAgain(t *testing.T) {
 func TestTheBookOfAClosedYearShowsARefund(t *testing.T) {
 	p, b, _ := withOpenBooks(t)
 	b.enter(oneCopy...).enter()
-	p.advance(40 * 24 * time.Hour)
+	p.later(40 * 24 * time.Hour)
 	p.setLine(commune, true)
 	n := p.nodes[commune]
-	must(t, n.Reception.Books.Close(t.Context(), p.accounts["vinh"], certbook.Series{Year: 2026, Book: certbook.Copies}))
+	must(t, n.Reception.Books.Close(t.Context(), p.Accounts["vinh"], certbook.Series{Year: 2026, Book: certbook.Copies}))
 	b = n.officer(t, "vinh").get(copyEntry + "1").omits("sau khi khóa sổ").link("/desk/dossiers/").link("/refund")
 	b.fill("/refund", "payment", paymentNamed(t, b, "00000001"), "amount", "500", "reason", "Giảm")
 	b.get(certifyPath+"/books/2026-copies").sees("phí 2.000", "sau khi khóa sổ: phí 1.500", "27TAA 00000001")

@@ -28,10 +28,10 @@ const (
 func certifying(t *testing.T) (*province, *browser) {
 	p := newProvince(t)
 	ofField := func(v directory.Procedure) bool { return v.Field == "authentication" }
-	p.procedures = slices.DeleteFunc(slices.Clone(allProcedures()), ofField)
+	p.full.Procedures = slices.DeleteFunc(slices.Clone(allProcedures()), ofField)
 	for _, v := range khanhhoa.TwoTiers.Procedures() {
 		if ofField(v) {
-			p.procedures = append(p.procedures, v)
+			p.full.Procedures = append(p.full.Procedures, v)
 		}
 	}
 	p.staff("lan", commune)
@@ -48,7 +48,7 @@ func certifying(t *testing.T) (*province, *browser) {
 func (p *province) opensBooks() {
 	books := p.nodes[commune].Reception.Books
 	for _, book := range certbook.Books() {
-		must(p.t, books.GoOn(p.t.Context(), p.accounts["lan"], certify.GoOn{Series: books.Current(book)}))
+		must(p.t, books.GoOn(p.t.Context(), p.Accounts["lan"], certify.GoOn{Series: books.Current(book)}))
 	}
 }
 
@@ -111,7 +111,7 @@ func TestAWrongEntryIsStruckOutAndMadeAgain(t *testing.T) {
 func TestAStoppedDossierAsksForItsNumbersToBeStruckOut(t *testing.T) {
 	p, b := certifying(t)
 	p.opensBooks()
-	n, lan, ctx := p.nodes[commune], p.accounts["lan"], t.Context()
+	n, lan, ctx := p.nodes[commune], p.Accounts["lan"], t.Context()
 	s, err := n.Reception.Receive(ctx, lan, counter.Visit{
 		Procedure: "2.000815", Applicant: dossier.Applicant{Name: "Lê Ba"}, Intake: dossier.Intake{Channel: dossier.Postal},
 		Fee: till.Choice{Pages: 1, Copies: 1},
@@ -120,7 +120,7 @@ func TestAStoppedDossierAsksForItsNumbersToBeStruckOut(t *testing.T) {
 	page := "/vi/desk/dossiers/" + s.Chain.String()
 	b.get(page).link("/certify?dossier=").enter("p1-paper", "Học bạ", "p1-pages", "1", "p1-copies", "1").enter()
 	b.sees("Bản sao: số 01").get(page).omits("để gạch bỏ")
-	must(t, n.Endings.Discontinue(ctx, p.accounts["vinh"], s.Chain, dossier.InError, "Nhận nhầm", ""))
+	must(t, n.Endings.Discontinue(ctx, p.Accounts["vinh"], s.Chain, dossier.InError, "Nhận nhầm", ""))
 	b.get(page).sees("để gạch bỏ").link("/entries/2026-copies-1").link("/strike").enter("why", "Hồ sơ đã dừng")
 	b.get(page).omits("để gạch bỏ").omits("vào sổ lại")
 }
@@ -152,7 +152,7 @@ func TestAnEstateIsReceivedPostedAndCertified(t *testing.T) {
 	page := "/vi/desk/dossiers/" + p.nodes[commune].roots()[0].Chain.String()
 	b.get(page).link("/deed?dossier=").holds("a2-name", "Trần Thị Sáu", "a2-way", "fingerprint").enter()
 	b.says("Chưa hết thời gian niêm yết")
-	p.advance(16 * 24 * time.Hour)
+	p.later(16 * 24 * time.Hour)
 	b = p.nodes[commune].officer(t, "lan").get(page).link("/deed?dossier=").enter().enter().sees("Giao dịch: số 01")
 	b.get(certifyPath+"/entries/2026-transactions-1").sees("25/11/2026 – 10/12/2026",
 		"Trần Thị Sáu, 056150000777, điểm chỉ")
@@ -176,7 +176,7 @@ func TestTheYearIsClosedByASigner(t *testing.T) {
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard, "p1-paper", "1", "p1-pages", "2", "p1-copies", "1").enter()
-	p.advance(40 * 24 * time.Hour)
+	p.later(40 * 24 * time.Hour)
 	b = p.nodes[commune].officer(t, "vinh").get("/vi/desk").link("/books/2026-copies").link("/close").sees("1 việc")
 	b.enter().sees("Đã khóa sổ ngày 04/01/2027").get(certifyPath + "/entries/2026-copies-1").omits("Gạch bỏ")
 }
@@ -187,7 +187,7 @@ func TestTheReleasedFormsUseTheBooks(t *testing.T) {
 	b.get(counterPath + "/copies").enter(append(copies, "p1-book", "7431")...).enter().sees(firstCode)
 	b.enter(append(copies, "p1-book", "7431")...).enter().says("Số 7431 đã được cấp")
 	books := p.nodes[commune].Reception.Books
-	must(t, books.GoOn(t.Context(), p.accounts["lan"], certify.GoOn{Series: books.Current(certbook.Copies), Last: 7431}))
+	must(t, books.GoOn(t.Context(), p.Accounts["lan"], certify.GoOn{Series: books.Current(certbook.Copies), Last: 7431}))
 	b.enter("p1-book", "").sees("Số chứng thực 7432 quyển số 01/2026-SCT/BS")
 	if b.get(counterPath + "/copies"); b.last().values.Get("procedure") == "2.000815" {
 		t.Error("there are two screens for a book that is kept here")

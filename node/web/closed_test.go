@@ -16,7 +16,7 @@ func TestAClosedOfficeSendsPeopleToItsSuccessor(t *testing.T) {
 	kiosk := acceptedAtCommune(t, p).get("/vi/desk/hall").fill("/kiosk")
 	take := kiosk.form("/take")
 	p.carry()
-	p.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+	p.Closed = successors{commune: {island}}
 	p.later(5 * 24 * time.Hour)
 	b := p.nodes[commune].browser(t).get("/vi/").sees("Giờ làm việc") // its last day
 	b.get("/vi/procedures/" + funeral).sees("nộp trực tiếp")
@@ -43,17 +43,16 @@ func TestAClosedOfficeSendsPeopleToItsSuccessor(t *testing.T) {
 }
 
 // withPortals is the directory with the address of a portal for every node.
-type withPortals struct{ *province }
+type withPortals struct{ pageTables }
 
 func (withPortals) Node(c directory.OfficeCode) (directory.Node, bool) {
 	return directory.Node{Office: c, Portal: "https://" + string(c) + ".example/"}, true
 }
 
 func TestASuccessorThatHasClosedIsPassedOver(t *testing.T) {
-	p := &province{
-		offices: allOffices(), heirs: map[directory.OfficeCode]directory.OfficeCode{commune: district, district: island},
-	}
-	got := site.ClosedOffice(withPortals{p}, text.EN, commune, lastOpen.AddDays(1)).Successors
+	p := provinceOf(t, allOffices())
+	p.Closed = successors{commune: {district}, district: {island}}
+	got := site.ClosedOffice(withPortals{p.tables()}, text.EN, commune, lastOpen.AddDays(1)).Successors
 	if len(got) != 1 || got[0].Portal != "https://H32.22736.example/en/" {
 		t.Errorf("people are sent to %+v", got)
 	}

@@ -1,29 +1,12 @@
 package web
 
 import (
-	"context"
 	"strings"
 	"testing"
 
-	"motcua/directory"
 	"motcua/directory/catalogue/sheet/testdata/sheettest"
-	"motcua/directory/client"
 	"motcua/node/internal/feature/account"
 )
-
-func (s accounts) AddColleague(_ context.Context, _ client.By, a directory.Account) ([]directory.Account, error) {
-	if err := s.p.line(s.from); err != nil {
-		return nil, err
-	}
-	s.p.mu.Lock()
-	defer s.p.mu.Unlock()
-	if _, taken := s.p.accounts[a.Login]; taken {
-		return nil, directory.Errorf("add colleague", directory.Conflict, "taken")
-	}
-	a.Version = 1
-	s.p.accounts[a.Login] = a
-	return []directory.Account{a}, nil
-}
 
 // bringList uploads a list, and confirms its preview if there is one.
 func (b *browser) bringList(name string, file []byte) *browser {
@@ -48,15 +31,15 @@ func TestTheAdminIsToldWhoOfAListGetsNoAccount(t *testing.T) {
 	list := sheettest.HTML(sheettest.Sheet("", "Họ tên;Vai trò", "Lê An;desk", "~Lê Bình;desk", "Lê Chi;desk"))
 	b.get("/en" + account.ColleaguesPath + "/workbook")
 	b.attach(b.form("/preview"), "ds.xls", list).sees("Lê An", "Gets an account", "Row 3: hidden")
-	if len(p.accounts) != 1 {
-		t.Errorf("%d accounts after a preview, want the admin's alone", len(p.accounts))
+	if len(p.Accounts) != 1 {
+		t.Errorf("%d accounts after a preview, want the admin's alone", len(p.Accounts))
 	}
 	if give(list).sees("In 2 thư", "Dòng 3 đang bị ẩn"); strings.Contains(b.body, "không tạo lại") {
 		t.Error("the first time, nobody had an account")
 	}
 	give(list).sees("In 2 thư", "2 người trong danh sách đã có tài khoản từ trước")
-	if len(p.accounts) != 3 {
-		t.Errorf("%d accounts, want those of the admin, An and Chi", len(p.accounts))
+	if len(p.Accounts) != 3 {
+		t.Errorf("%d accounts, want those of the admin, An and Chi", len(p.Accounts))
 	}
 	give(sheettest.XML(sheettest.Sheet("", "Họ tên;Vai trò", "~Lê Bình;desk"))).says("Dòng 2 đang bị ẩn", "Không thấy")
 	give([]byte("<html><frameset></frameset></html>")).says("trang web dạng khung")

@@ -38,7 +38,7 @@ func TestCounterDay(t *testing.T) {
 		total = 120
 	}
 	p := newProvince(t)
-	p.advance(-2 * time.Hour)
+	p.later(-2 * time.Hour)
 	p.staff("xa", commune)
 	p.staff("dao", island)
 	p.nodes[commune].makeReceipts()
@@ -62,7 +62,7 @@ func TestCounterDay(t *testing.T) {
 	if at := d.eval("location.pathname"); !strings.HasPrefix(at, "/vi/desk/cash/") || p.clock().Hour() != 17 {
 		t.Fatalf("%d đồng do not close the day at %s: %s", d.cash, p.clock(), d.eval("document.body.innerText"))
 	}
-	if p.carry() != 0 || len(p.tracks) != 0 {
+	if p.carry() != 0 || len(p.Tracks) != 0 {
 		t.Fatal("something has crossed the cut line")
 	}
 	p.setLine(commune, true)
@@ -74,7 +74,7 @@ func TestCounterDay(t *testing.T) {
 
 // nextCard lets the next person come, and returns what the scanner types.
 func (d *officersDay) nextCard() string {
-	d.p.advance(d.each)
+	d.p.later(d.each)
 	d.people++
 	return strings.Replace(haiCard, haiNumber, numberOf(d.people), 1) + "\n"
 }
@@ -131,7 +131,7 @@ func (d *officersDay) checkEvening(total int) {
 	got, persons := map[string]int{}, map[string]bool{}
 	printer := p.nodes[commune].officer(t, "xa")
 	for _, s := range p.nodes[commune].roots() {
-		in, track := s.Submission.Intake, p.tracks[s.Code]
+		in, track := s.Submission.Intake, p.Tracks[s.Code]
 		persons[s.Submission.Applicant.Identity] = true
 		got["dossiers"]++
 		got["tracked with a date"] += present.OneIf(s.Due > 0 && track.Due == s.Due)
@@ -146,7 +146,7 @@ func (d *officersDay) checkEvening(total int) {
 			got["pages"] += scan.Pages
 		}
 	}
-	there, err := p.nodes[island].Lists.List(t.Context(), p.accounts["dao"], view.Filter{Bucket: ledger.BucketWork})
+	there, err := p.nodes[island].Lists.List(t.Context(), p.Accounts["dao"], view.Filter{Bucket: ledger.BucketWork})
 	must(t, err)
 	got["persons"], got["on the island's desk"], got["parcels left"] = len(persons), there.Total, p.carry()
 	n := total - 1 // the duplicate was not received

@@ -17,7 +17,7 @@ func (n *node) stranger(t *testing.T) string {
 	b := n.browser(t).get(startFuneral).link("/guest").fill("/guest", "name", "Nguyễn Văn Hải", "identity", haiNumber,
 		"phone", strangersPhone, "email", "la@example.vn", "address", "9 Phố Lạ")
 	at, _ := b.drafts()
-	defer n.p.advance(time.Minute)
+	defer n.p.later(time.Minute)
 	return b.handsIn(at)
 }
 

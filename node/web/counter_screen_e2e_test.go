@@ -53,7 +53,7 @@ func TestTheMostUsedProceduresFitTheCountersScreen(t *testing.T) {
 		} else {
 			k.focus("[name=q]").types(code + "\n")
 		}
-		p, _ := w.procedure(code)
+		p, _ := w.full.Procedure(code)
 		for _, r := range p.Requirements {
 			k.sees(strings.Join(strings.Fields(r.Name.VI), " "))
 		}
@@ -140,7 +140,7 @@ func TestAResultIsFoundByItsReceiptPaidHandedOverAndPrinted(t *testing.T) {
 	n.makeReceipts()
 	at := b.takesIn(1, marriageAgain, payment.FeePrefix+"fee-0", "30.000", payment.FeePrefix+"means", "0")
 	chain := officetest.MustOf(digest.Parse(path.Base(at)))
-	slip := officetest.MustOf(n.Press.Sheet(t.Context(), p.accounts["xa"], chain, letter.Which{Kind: letter.Receipt}))
+	slip := officetest.MustOf(n.Press.Sheet(t.Context(), p.Accounts["xa"], chain, letter.Which{Kind: letter.Receipt}))
 	b.get(returnPath).sees("Không có kết quả nào").looksFor(slip.QR + "\r\n")
 	b.sees("chưa có kết quả để trả", "Bước đang làm", "Hạn trả kết quả").omits("Ghi nhận đã trả")
 	b.get(returnPath + "?done=" + chain.String()).omits("Đã ghi nhận")

@@ -114,7 +114,7 @@ func TestCounterReceivesOnceAndKnowsThePersonAgain(t *testing.T) {
 	b.enter("twice", "true").sees("H32.22327-261125-0002").link("/desk/dossiers/")
 	b.sees("Chủ hồ sơ", "Trực tiếp", "Sao y: 2 Bản chụp: 1", "Đã xem thẻ")
 
-	p.advance(time.Minute)
+	p.later(time.Minute)
 	b.get(counterPath).enter("identity", "056 185 000 123").sees(firstCode).
 		holds("address", "Thôn Văn Đăng, Vĩnh Lương")
 	b.enter("identity", sauCard).holds("name", "Trần Thị Sáu", "phone", "", "address", "Thôn Lương Sơn")
@@ -148,7 +148,7 @@ func TestCounterNamesWhatIsWrong(t *testing.T) {
 	}
 	p.setLine(commune, true)
 	p.staff("cv", commune)
-	p.accounts["cv"].Grants[0].Role = directory.Specialist
+	p.Accounts["cv"].Grants[0].Role = directory.Specialist
 	if b := p.nodes[commune].officer(t, "cv").get(counterPath); b.status != http.StatusForbidden {
 		t.Errorf("a specialist opens the counter: %d", b.status)
 	}
@@ -213,7 +213,7 @@ func TestCounterAsksAndRefuses(t *testing.T) {
 func TestCounterKeepsItsFormOverASignIn(t *testing.T) {
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms()
-	p.advance(14 * time.Hour)
+	p.later(14 * time.Hour)
 	b.enter("has-death_record-plain", "7").fill("/desk/sign-in", "login", "xa", "password", password)
 	b.holds("name", "Nguyễn Văn Hải", "has-death_record-plain", "7").enter().sees(firstCode)
 }
@@ -279,7 +279,7 @@ func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
 			t.Fatalf("claiming the number opens the dossier at %s: %d", n.code, got)
 		}
 	}
-	id := persons.Code(p.accounts["hai"].ID)
+	id := persons.Code(p.Accounts["hai"].ID)
 	hai.get("/vi/dossiers").link("/account/pass").sees(id)
 
 	p.staff("huyen", district)

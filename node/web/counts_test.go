@@ -169,16 +169,16 @@ type randomOffices struct {
 func newRandomOffices(t *testing.T, seed uint64) *randomOffices {
 	h := &randomOffices{province: provinceOf(t, allOffices(), commune, district), rand: rand.New(rand.NewPCG(seed, 38))}
 	h.nodes[commune].registered(t, "hai")
-	h.citizen, h.logins = h.accounts["hai"], []string{"chief", "chief2"}
+	h.citizen, h.logins = h.Accounts["hai"], []string{"chief", "chief2"}
 	h.staff("chief", commune)
 	h.staff("chief2", district)
 	var fields []string
 	for _, code := range []string{funeral, "1.004873"} {
-		p, _ := h.procedure(code)
+		p, _ := h.full.Procedure(code)
 		fields = append(fields, p.Field)
 	}
 	for i := range 3 {
-		a := h.accounts["chief"]
+		a := h.Accounts["chief"]
 		a.Login = fmt.Sprint("staff", i)
 		a.ID, a.Name, a.Grants = directory.AccountID("id-"+a.Login), "Cán bộ "+a.Login, slices.Clone(a.Grants)
 		h.rand.Shuffle(len(a.Grants), func(i, j int) { a.Grants[i], a.Grants[j] = a.Grants[j], a.Grants[i] })
@@ -186,10 +186,10 @@ func newRandomOffices(t *testing.T, seed uint64) *randomOffices {
 		if i > 0 {
 			a.Grants[0].Fields = []string{oneOf(h.rand, fields)}
 		}
-		h.accounts[a.Login], h.logins = a, append(h.logins, a.Login)
+		h.Accounts[a.Login], h.logins = a, append(h.logins, a.Login)
 	}
 	for _, login := range h.logins { // an office knows an account once it has signed in
-		h.nodes[h.accounts[login].Grants[0].Office].officer(t, login)
+		h.nodes[h.Accounts[login].Grants[0].Office].officer(t, login)
 	}
 	return h
 }
@@ -197,7 +197,7 @@ func newRandomOffices(t *testing.T, seed uint64) *randomOffices {
 func oneOf[T any](r *rand.Rand, all []T) T { return all[r.IntN(len(all))] }
 
 func (h *randomOffices) browserOf(login string) *browser {
-	a := h.accounts[login]
+	a := h.Accounts[login]
 	n := h.nodes[a.Grants[0].Office]
 	return n.forged(h.t, n, a, "motcua-desk-"+string(n.code))
 }

@@ -77,14 +77,12 @@ func TestACodeOpensOneDossierAtEveryPortalAndForAnAccount(t *testing.T) {
 
 // limit gives a member of staff the roles that they have for one field alone.
 func (p *province) limit(login, field string) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	a := p.accounts[login]
+	a := p.Accounts[login]
 	a.Grants, a.Version = slices.Clone(a.Grants), a.Version+1
 	for i := range a.Grants {
 		a.Grants[i].Fields = []string{field}
 	}
-	p.accounts[login] = a
+	p.putAccount(a)
 }
 
 func TestADeskOpensNoDraftOfAnotherField(t *testing.T) {
@@ -104,11 +102,9 @@ func TestAPhonesLinkEndsWithItsOfficersSessionOrRight(t *testing.T) {
 		},
 		"another field": func(p *province, _ *browser) { p.limit("xa", "land") },
 		"closed account": func(p *province, _ *browser) {
-			p.mu.Lock()
-			defer p.mu.Unlock()
-			a := p.accounts["xa"]
+			a := p.Accounts["xa"]
 			a.Disabled, a.Version = true, a.Version+1
-			p.accounts["xa"] = a
+			p.putAccount(a)
 		},
 	} {
 		t.Run(why, func(t *testing.T) {

@@ -43,7 +43,7 @@ func TestTheDeskTellsOfEveryDamage(t *testing.T) {
 func TestAnAdminSettlesWhatWasSeen(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
-	p.accounts["xa"] = withRole(p.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
+	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
 	n := p.nodes[commune]
 	noteDamage(t, n, damage.Paper, "SEEN-1")
 	noteDamage(t, n, damage.Paper, "SEEN-2")

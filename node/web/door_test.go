@@ -9,13 +9,12 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/node/session"
 )
 
 // forged is a browser at one office's pages with a session that another's key has signed.
 func (n *node) forged(t *testing.T, signer *node, a directory.Account, cookie string) *browser {
 	t.Helper()
-	token, err := session.Issue(signer.id, signer.code, a, n.p.clock())
+	token, err := signer.Issue(a)
 	must(t, err)
 	jar, err := cookiejar.New(nil)
 	must(t, err)
@@ -85,8 +84,8 @@ func TestAccountsComeAtAPace(t *testing.T) {
 			break
 		}
 	}
-	if refused == nil || len(p.accounts) > 35 {
-		t.Errorf("%d accounts from one address", len(p.accounts))
+	if refused == nil || len(p.Accounts) > 35 {
+		t.Errorf("%d accounts from one address", len(p.Accounts))
 	}
 }
 

@@ -36,7 +36,7 @@ func TestADownloadGoesOn(t *testing.T) {
 	} {
 		b := c.b.get(c.page).link(c.link)
 		whole, tag := b.body, b.header.Get("ETag")
-		p.advance(time.Minute)
+		p.later(time.Minute)
 		for _, r := range []struct {
 			bytes, tag string
 			status     int
@@ -52,7 +52,7 @@ func TestADownloadGoesOn(t *testing.T) {
 			}
 		}
 	}
-	p.advance(site.DownloadLife)
+	p.later(site.DownloadLife)
 	if xa.getRange("7-", ""); xa.status != http.StatusOK || len(unzipped(t, xa.body)) != 2 {
 		t.Errorf("a part of a file that was made anew: status %d", xa.status)
 	}

@@ -17,11 +17,8 @@ const financeOffice directory.OfficeCode = "H32.08"
 func onlyOffice(t *testing.T, code directory.OfficeCode, more ...directory.Annex) (p *province, hai, clerk *browser) {
 	state := khanhhoa.TwoTiers
 	p = provinceOf(t, state.Offices(), code)
-	p.procedures = state.Procedures()
-	p.annexes = append(more, state.Annexes()...)
-	for _, o := range p.offices {
-		p.gone[o.Code] = o.Code != code
-	}
+	p.full.Procedures = state.Procedures()
+	p.Annexes = append(more, state.Annexes()...)
 	p.staff("xa", code)
 	return p, p.nodes[code].registered(t, "hai"), p.nodes[code].officer(t, "xa")
 }

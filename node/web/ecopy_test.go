@@ -45,15 +45,15 @@ type copyWard struct {
 func newCopyWard(t *testing.T) *copyWard {
 	p := family(t)
 	p.staff("vinh", commune)
-	chair := p.accounts["vinh"]
+	chair := p.Accounts["vinh"]
 	chair.Name, chair.Grants = "Đinh Quang Vinh", []directory.Grant{{Office: commune, Role: directory.Signatory}}
-	p.accounts["vinh"] = chair
+	p.putAccount(chair)
 	w := &copyWard{province: p, node: p.nodes[commune], ca: p.signing(t)}
 	w.connect("id-vinh", signer.Office)
 	w.node.makeReceipts()
 	w.clerk, w.chair = w.node.officer(t, "xa"), w.node.officer(t, "vinh")
 	books := w.node.Reception.Books
-	must(t, books.GoOn(t.Context(), p.accounts["xa"], certify.GoOn{Series: books.Current(certbook.Copies), Last: 124}))
+	must(t, books.GoOn(t.Context(), p.Accounts["xa"], certify.GoOn{Series: books.Current(certbook.Copies), Last: 124}))
 	return w
 }
 
@@ -109,7 +109,7 @@ func (w *copyWard) keeps(want int) {
 // codes are the two that a slip has.
 func (w *copyWard) codes(number uint32) (dossier, secret string) {
 	books := w.node.Reception.Books
-	e, errEntry := books.Entry(w.t.Context(), w.accounts["xa"],
+	e, errEntry := books.Entry(w.t.Context(), w.Accounts["xa"],
 		certbook.Ref{Series: books.Current(certbook.Copies), Number: number})
 	c, err := books.ECopyOf(e)
 	must(w.t, errEntry, err)
@@ -193,8 +193,8 @@ func signedCopy(t *testing.T) *copyWard {
 
 func TestAnElectronicCopyReachesItsOwnerAtAnyOffice(t *testing.T) {
 	w := newCopyWard(t)
-	far, sau := w.nodes[island], w.accounts["sau"]
-	delete(w.accounts, "sau")
+	far, sau := w.nodes[island], w.Accounts["sau"]
+	delete(w.Accounts, "sau")
 	w.asks("Thẻ căn cước").enter()
 	w.scans("Can cuoc")
 	code, secret := w.codes(125)
@@ -211,22 +211,20 @@ func TestAnElectronicCopyReachesItsOwnerAtAnyOffice(t *testing.T) {
 
 	must(t, w.node.Whom.Pointers.Tell(t.Context()))
 	unproved := sau
-	unproved.Proofs.Identity, w.accounts["sau"] = "", sau
+	unproved.Proofs.Identity, w.Accounts["sau"] = "", sau
 	download := far.portalOf(t, "sau").get("/vi/papers").link("/papers/")
 	if download.body != signed {
 		t.Error("the account gets another file than the slip")
 	}
 	far.portalOf(t, "lan").get(download.path).isRefused(http.StatusNotFound)
 	unproved.Version++
-	w.accounts["sau"] = unproved
+	w.putAccount(unproved)
 	far.portalOf(t, "sau").get(download.path).isRefused(http.StatusNotFound)
 
 	w.chair.get(w.clerk.get(w.entry(125)).link("/slip").sees().path).isRefused(http.StatusForbidden)
 	w.setLine(commune, false)
 	picksUp(code, secret).says("Chưa liên lạc được")
-	w.mu.Lock()
-	w.now = w.now.Add(24 * time.Hour)
-	w.mu.Unlock()
+	w.later(24 * time.Hour)
 	w.node.officer(t, "xa").get(w.entry(125)).sees().omits("In phiếu nhận")
 }
 
@@ -347,7 +345,7 @@ func TestAnElectronicCopyThatIsHalfSignedLeavesNoFile(t *testing.T) {
 	w.keeps(1)
 	w.node.Signing.Connect(interrupted{program, func() error {
 		ref := certbook.Ref{Series: books.Current(certbook.Copies), Number: 125}
-		return books.Strike(t.Context(), w.accounts["xa"], ref, "Người dân rút")
+		return books.Strike(t.Context(), w.Accounts["xa"], ref, "Người dân rút")
 	}})
 	w.signsAll(trial.PIN).says("Số 125 chưa được ký", "đã bị gạch")
 	w.keeps(0)

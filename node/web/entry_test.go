@@ -90,7 +90,7 @@ func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {
 	b.takesIn(3, "1.004873")
 	down := outage.Outage{System: "Hộ tịch", From: p.clock().Add(-time.Hour).UnixMilli()}
 	notice := &blob.Upload{Name: "thong bao.pdf", Body: bytes.NewReader(pdf)}
-	_, err := p.nodes[commune].Outages.Declare(t.Context(), p.accounts["xa"], down, notice)
+	_, err := p.nodes[commune].Outages.Declare(t.Context(), p.Accounts["xa"], down, notice)
 	must(t, err)
 	b.attach(b.get(onPaper+"/step").fill("/step").get(onPaper+"/decide").form("/decide"), "viet tay.pdf", pdf,
 		"outcome", "approved")

@@ -17,14 +17,14 @@ import (
 // for one without an account, a replacement, the cash closed and taken over, and the summary delivered by hand.
 func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
 	p := newProvince(t)
-	p.annexes = []directory.Annex{{Name: tariff.Annex, Body: []byte(`{
+	p.Annexes = []directory.Annex{{Name: tariff.Annex, Body: []byte(`{
 		"rates": [{"procedures": ["2.000635"], "channels": ["online"], "amount": 6000, "per": "copy", "basis": "Mẫu"}],
 		"reliefs": [{"procedures": ["2.000635"], "id": "half", "percent": 50,
 			"name": {"vi": "học sinh"}, "basis": "Mẫu"}]
 	}`)}}
 	p.staff("xa", commune)
 	p.staff("quy", commune)
-	p.accounts["xa"] = withRole(p.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
+	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
 	hai, xa := p.nodes[island].registered(t, "hai.nguyen"), p.nodes[commune].officer(t, "xa")
 	hai.get("/vi/procedures/"+copies).sees("(nộp trực tuyến)", "6.000", "8.000", "Giảm 50%: học sinh")
 	alias := fileCopies(t, hai)

@@ -34,7 +34,7 @@ func TestAnUnknownFeeIsEnteredOnceForTheOffice(t *testing.T) {
 	b.setsRate("", "25/11/2026").says("Có nội dung cần sửa").setsRate("20.000", "31/02/2026").says("Có nội dung cần sửa")
 	b.fill(payment.RatesPath, "from", "25/11/2026", "basis", " ").says("Nhập văn bản quy định")
 	b.fill(payment.RatesPath, "basis", "A", "fee", "2.000635").says("danh mục chưa có mức thu")
-	b.setsRate("20.000", "01/11/2026").sees("Đã lưu mức thu", "Nghị quyết thử nghiệm", p.accounts["xa"].Name)
+	b.setsRate("20.000", "01/11/2026").sees("Đã lưu mức thu", "Nghị quyết thử nghiệm", p.Accounts["xa"].Name)
 	b.setsRate("90.000", "26/11/2026").takesIn(2, marriageAgain)
 	n.browser(t).get("/vi/procedures/"+marriageAgain).sees("20.000", "Mức thu tại", "Nghị quyết thử nghiệm")
 	p.nodes[island].browser(t).get("/vi/procedures/" + marriageAgain).omits("20.000")

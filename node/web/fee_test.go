@@ -45,7 +45,7 @@ func fileCopies(t *testing.T, b *browser) string {
 func TestAFeeIsPaidThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
-	p.accounts["xa"] = withRole(p.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
+	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
 	hai := p.nodes[island].registered(t, "hai.nguyen")
 	alias := fileCopies(t, hai)
 	p.carry()
@@ -125,9 +125,9 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 		t.Errorf("%v", xa.header)
 	}
 	p.staff("dat", commune)
-	land := p.accounts["dat"]
+	land := p.Accounts["dat"]
 	land.Grants = []directory.Grant{{Office: commune, Role: directory.DeskOfficer, Fields: []string{"land"}}}
-	p.accounts["dat"] = land
+	p.putAccount(land)
 	part, err := sheet.ReadXLSX("x.xlsx", []byte(p.nodes[commune].officer(t, "dat").get("/vi/desk/takings/table").body))
 	if err != nil || len(part.Sheets[0].Rows) != 2 ||
 		!strings.Contains(strings.Join(part.Sheets[0].Rows[1], ""), "Chỉ gồm hồ sơ") {
@@ -172,7 +172,7 @@ func TestAPovertyExemptionIsWrittenDown(t *testing.T) {
 func TestAWithdrawnDossierCostsNothingMore(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
-	p.accounts["xa"] = withRole(p.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
+	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
 	hai := p.nodes[commune].registered(t, "hai.nguyen")
 	alias := fileCopies(t, hai)
 	xa := p.nodes[commune].officer(t, "xa")

@@ -35,9 +35,7 @@ func TestFiguresLeadToTheirDossiers(t *testing.T) {
 	huyen.get(figures).sees("Không có hồ sơ nào trong thời gian này", "Việc cơ quan khác chuyển đến",
 		"Đang giải quyết cuối kỳ, tổng số: 1").link("requests=1").sees("1 hồ sơ", "Nguyễn Văn Hải")
 
-	p.mu.Lock()
-	p.now = p.now.Add(18 * 24 * time.Hour)
-	p.mu.Unlock()
+	p.later(18 * 24 * time.Hour)
 	xa = p.nodes[commune].officer(t, "xa")
 	xa.get(figures).sees("Hết hạn khi hồ sơ ở cơ quan khác: 1", "Hết hạn khi hồ sơ ở cơ quan này: 0").link(
 		"cell=overdue").sees("Quá hạn", "Thời gian làm việc ở từng nơi", "thành phố Nha Trang 12 ngày")
@@ -64,9 +62,9 @@ func TestFiguresLeadToTheirDossiers(t *testing.T) {
 	xa.get("/vi/desk/figures/list?cell=none").stuck(404)
 	xa.get("/vi/desk/figures/list?cell=late&skip=-1").stuck(404)
 
-	p.accounts["quan-tri"] = directory.Account{
+	p.Accounts["quan-tri"] = directory.Account{
 		ID: "id-quan-tri", Login: "quan-tri", Kind: directory.Staff, Name: "Quản trị",
-		Verifier: p.accounts["xa"].Verifier, Version: 1, Grants: []directory.Grant{{Office: commune, Role: directory.Admin}},
+		Verifier: p.Accounts["xa"].Verifier, Version: 1, Grants: []directory.Grant{{Office: commune, Role: directory.Admin}},
 	}
 	admin := p.nodes[commune].officer(t, "quan-tri")
 	if admin.get("/vi/desk"); strings.Contains(admin.body, "/desk/figures") {
@@ -84,11 +82,11 @@ func TestFiguresOfTheOfficesBeneath(t *testing.T) {
 	huyen := p.nodes[district].officer(t, "huyen")
 	huyen.get("/vi/desk/figures").link("/figures/offices").sees("Tháng 12/2026", "Chưa có cơ quan nào gửi số liệu",
 		"Chưa gửi số liệu: Ủy ban nhân dân phường Vĩnh Hòa", "cơ quan chưa dùng hệ thống này")
-	p.months[commune] = []directory.MonthFigures{
+	must(t, p.Calls(commune).ReportFigures(t.Context(), []directory.MonthFigures{
 		{Month: 202611, Begun: 5, Before: 3, InTime: 2},
 		{Month: 202612, Carried: 2, Begun: 1200, OnTime: 999, Late: 1, Overdue: 202},
-	}
-	p.months[district] = []directory.MonthFigures{{Month: 202612, Begun: 10, OnTime: 10}}
+	}))
+	must(t, p.Calls(district).ReportFigures(t.Context(), []directory.MonthFigures{{Month: 202612, Begun: 10, OnTime: 10}}))
 	huyen.link("term=quarter").sees("phường Vĩnh Hòa 1.205 1.003 83,1 % 202 202", "Tổng cộng 1.215 1.013 83,2 % 202 202")
 	if !strings.Contains(huyen.body, `</h1><p>15/09/2026 – 14/12/2026`) {
 		t.Error("on paper the numbers are of no period")

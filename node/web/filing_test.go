@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,11 +22,16 @@ const (
 
 var submissionCode = regexp.MustCompile(`[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}`)
 
+const communePhone = "0258 000 0001"
+
 // filingProvince has nodes that know of each other, and the officer "xa" in the commune.
 func filingProvince(t *testing.T) *province {
 	p := newProvince(t)
 	p.staff("xa", commune)
-	p.phones = map[directory.OfficeCode]string{commune: "0258 000 0001"}
+	p.full.Offices = slices.Clone(p.full.Offices)
+	i := slices.IndexFunc(p.full.Offices, func(o directory.Office) bool { return o.Code == commune })
+	p.full.Offices[i].Phone = communePhone
+
 	for _, n := range p.nodes {
 		n.Filing.Pointers.Offices = func() []replication.Name {
 			return []replication.Name{p.nodes[commune].Self(), p.nodes[district].Self(), p.nodes[island].Self()}
@@ -75,7 +81,7 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 	at, code := p.nodes[district].asGuest(t).drafts()
 	must(t, p.nodes[district].Filing.Pointers.Announce(t.Context()))
 	hai := p.nodes[island].browser(t).opens(strings.ToLower(code), "+84 905.123.456").sees(code)
-	hai.get(at+"/check").hasThePaper().fill("/submit").sees(code, p.phones[commune])
+	hai.get(at+"/check").hasThePaper().fill("/submit").sees(code, communePhone)
 	if !strings.HasPrefix(hai.link("receipt.pdf").body, "%PDF") {
 		t.Errorf("the receipt is no PDF: %d", hai.status)
 	}
@@ -87,7 +93,7 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 	}
 	third := p.nodes[district].browser(t)
 	third.opens(code, "0915123456").says("Không có hồ sơ nào khớp").opens(firstCode, haiPhone).says("12 chữ và số. ")
-	third.opens(code, haiPhone).sees(firstCode, "Nguyễn Thị Tư", p.phones[commune]).hasThePaper()
+	third.opens(code, haiPhone).sees(firstCode, "Nguyễn Thị Tư", communePhone).hasThePaper()
 	if tab := *third; !strings.HasPrefix(tab.link("/sheets/").body, "%PDF") {
 		t.Errorf("the official receipt is no PDF: %d", tab.status)
 	}
@@ -96,7 +102,7 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 	}
 	third.get("/vi/").fill("/sign-out").get("/vi/dossiers/" + code).omits("Nguyễn")
 
-	third.get("/vi/track").fill("/track", "code", firstCode, "last", "3456").sees(p.phones[commune]).omits(code)
+	third.get("/vi/track").fill("/track", "code", firstCode, "last", "3456").sees(communePhone).omits(code)
 	third.fill("/track", "calendar", "true").says("DTSTART:20261202T020000Z")
 
 	hai = p.nodes[commune].browser(t).opens(code, haiPhone)

@@ -16,8 +16,8 @@ func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
 	b.records(at, []byte("%PDF-1.4\n%%EOF\n"), "061", "25/11/2026")
 	p.setLine(firstWard, true)
 	p.staff("dat", firstWard)
-	for i := range p.accounts["dat"].Grants {
-		p.accounts["dat"].Grants[i].Fields = []string{"land"}
+	for i := range p.Accounts["dat"].Grants {
+		p.Accounts["dat"].Grants[i].Fields = []string{"land"}
 	}
 	ofLand := n.officer(t, "dat")
 	for range 2 { // before and after it is indexed

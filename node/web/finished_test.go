@@ -49,12 +49,12 @@ func TestAFinishedPageFollowsItsFormAndLanguage(t *testing.T) {
 	p, n := officialProvince(t)
 	b, path := n.browser(t), "/procedures/"+birthCode
 	b.get("/vi" + path).omits("Bên nữ; Bên nam")
-	marriage, _ := p.procedure("1.000894")
-	changed := slices.Clone(p.procedures)
+	marriage, _ := p.full.Procedure("1.000894")
+	changed := slices.Clone(p.full.Procedures)
 	for i := range changed {
 		changed[i].Form = marriage.Form
 	}
-	p.procedures = changed
+	p.full.Procedures = changed
 	b.get("/vi" + path).sees("Bên nữ; Bên nam")
 	b.get("/en" + path).sees("Several people")
 }

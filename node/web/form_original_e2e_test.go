@@ -20,13 +20,13 @@ import (
 // marriesOnOriginal gives the form of a marriage a Word file with one blank, which no node has yet.
 func (p *province) marriesOnOriginal() (file []byte) {
 	file = officetest.MustOf(docx.Pack(`<document><body><p><r><t>Bride: ...</t></r></p></body></document>`, `<styles/>`))
-	p.procedures = slices.Clone(p.procedures)
-	i := slices.IndexFunc(p.procedures, func(x directory.Procedure) bool { return x.Code == marriageCode })
+	p.full.Procedures = slices.Clone(p.full.Procedures)
+	i := slices.IndexFunc(p.full.Procedures, func(x directory.Procedure) bool { return x.Code == marriageCode })
 	var schema map[string]json.RawMessage
-	must(p.t, json.Unmarshal(p.procedures[i].Form, &schema))
+	must(p.t, json.Unmarshal(p.full.Procedures[i].Form, &schema))
 	schema["x-print"] = []byte(`{"original":{"file":"` + digest.Of(file).String() +
 		`","ties":[{"at":["0:7-10"],"id":"wife.name"}]}}`)
-	p.procedures[i].Form = officetest.MustOf(json.Marshal(schema))
+	p.full.Procedures[i].Form = officetest.MustOf(json.Marshal(schema))
 	return file
 }
 

@@ -27,7 +27,7 @@ func TestAPrescribedFormIsOfferedBesideItsDocument(t *testing.T) {
 		t.Errorf("status = %d, want 404 with the reason", hai.status)
 	}
 	must(t, formfile.Of(p.nodes[financeOffice].Store).Put([]byte(file)))
-	p.cut[financeOffice] = true
+	p.setLine(financeOffice, false)
 	for _, open := range pages {
 		b := open().says("Download the form (DOC,").omits(waits).link(address)
 		if b.body != file {

@@ -19,7 +19,7 @@ func TestTheFrontFitsAPhone(t *testing.T) {
 	state := khanhhoa.TwoTiers
 	p := provinceOf(t, state.Offices(), ward)
 	brand, _ := brandAnnex(t)
-	p.procedures, p.fields, p.annexes = state.Procedures(), state.Fields(), append(state.Annexes(), brand)
+	p.full.Procedures, p.full.Fields, p.Annexes = state.Procedures(), state.Fields(), append(state.Annexes(), brand)
 	p.nodes[ward].registered(t, "hai")
 	k := p.nodes[ward].inChromium(t)
 	k.open("/vi/sign-in").signIn("hai").sees("Đăng xuất")

@@ -36,7 +36,7 @@ func TestThePortalSaysWhoseItIs(t *testing.T) {
 	b := p.nodes[commune].browser(t)
 	b.get("/vi/").sees("Dịch vụ công tỉnh", "Trang chính thức của Ủy ban nhân dân").omits("Đường dây nóng")
 	a, emblem := brandAnnex(t)
-	p.annexes = []directory.Annex{a}
+	p.Annexes = []directory.Annex{a}
 	b.get("/vi/privacy").sees("Cổng dịch vụ công <thử>", "Trang chính thức của Trung tâm Phục vụ",
 		"Đường dây nóng: 0258 000 0001", "dữ liệu cá nhân: Phòng 1")
 	if b.get("/en/").sees("A trial portal"); !strings.Contains(b.body, `lang="vi">Trung tâm Phục vụ hành chính công`) {
@@ -66,9 +66,9 @@ func (b *browser) linksWith(part string) []string {
 
 func TestEveryProcedureIsUnderOneTopic(t *testing.T) {
 	p := newProvince(t)
-	p.procedures, p.fields = slices.Clone(allProcedures()), append(khanhhoa.Fields(), directory.Field{ID: "space"})
-	p.procedures[0].Field = "space"
-	p.annexes = []directory.Annex{{Name: topic.Annex, From: directory.DateOf(p.clock()).AddDays(1), Body: []byte(
+	p.full.Procedures, p.full.Fields = slices.Clone(allProcedures()), append(khanhhoa.Fields(), directory.Field{ID: "space"})
+	p.full.Procedures[0].Field = "space"
+	p.Annexes = []directory.Annex{{Name: topic.Annex, From: directory.DateOf(p.clock()).AddDays(1), Body: []byte(
 		`{"topics": [{"id": "soil", "name": {"vi": "Ruộng vườn"}, "fields": ["land"]}]}`)}}
 	b := p.nodes[commune].browser(t)
 	for _, name := range []string{"Gia đình, cư trú", "Ruộng vườn"} {
@@ -78,7 +78,7 @@ func TestEveryProcedureIsUnderOneTopic(t *testing.T) {
 				under[l] = append(under[l], at)
 			}
 		}
-		for _, x := range p.procedures {
+		for _, x := range p.full.Procedures {
 			if topics := under["/vi/procedures/"+x.Code]; len(topics) != 1 {
 				t.Errorf("%s is under %v", x.Code, topics)
 			}
@@ -126,7 +126,7 @@ func TestThePriceIsASumOnlyWhereItIsKnown(t *testing.T) {
 	rule := directory.Fee{Name: directory.Text{VI: "Lệ phí"}, ByRule: true}
 	fixed := directory.Fee{Name: directory.Text{VI: "Phí"}, Amount: 9000}
 	p := newProvince(t)
-	p.procedures = slices.Clone(allProcedures())
+	p.full.Procedures = slices.Clone(allProcedures())
 	cases := []struct {
 		fees []directory.Fee
 		want string
@@ -135,13 +135,13 @@ func TestThePriceIsASumOnlyWhereItIsKnown(t *testing.T) {
 		{nil, "Miễn phí"}, {[]directory.Fee{fixed}, "9.000 ₫"}, {[]directory.Fee{fixed, rule}, "Tùy trường hợp"},
 	}
 	for i, c := range cases {
-		p.procedures[i].Fees = c.fees
+		p.full.Procedures[i].Fees = c.fees
 	}
-	p.annexes = []directory.Annex{{Name: tariff.Annex, Body: []byte(strings.ReplaceAll(`{"rates": [
+	p.Annexes = []directory.Annex{{Name: tariff.Annex, Body: []byte(strings.ReplaceAll(`{"rates": [
 		{"procedures": ["CODE"], "amount": 50000, "channels": ["direct", "postal"]},
-		{"procedures": ["CODE"], "amount": 0, "channels": ["online"]}]}`, "CODE", p.procedures[0].Code))}}
+		{"procedures": ["CODE"], "amount": 0, "channels": ["online"]}]}`, "CODE", p.full.Procedures[0].Code))}}
 	b := p.nodes[commune].browser(t)
 	for i, c := range cases {
-		b.get("/vi/procedures/" + p.procedures[i].Code).sees("Phí, lệ phí " + c.want)
+		b.get("/vi/procedures/" + p.full.Procedures[i].Code).sees("Phí, lệ phí " + c.want)
 	}
 }

@@ -25,8 +25,8 @@ func TestWhatIsLeftBeforeGoingLiveFollowsTheFacts(t *testing.T) {
 	b.get(page).omits("không cấp trùng số")
 
 	p.admin("binh", district)
-	alone := p.accounts["binh"]
+	alone := p.Accounts["binh"]
 	alone.Grants = []directory.Grant{{Office: district, Role: directory.Admin}}
-	p.accounts["binh"] = alone
+	p.putAccount(alone)
 	p.nodes[district].officer(t, "binh").get(page).sees("Chưa ai có vai trò", "kỹ thuật của tỉnh cấp")
 }

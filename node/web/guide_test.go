@@ -126,7 +126,7 @@ func TestWordsSoughtInVainReachTheDirectoryWithoutWhoSought(t *testing.T) {
 	told := func(m *finder.Misses) string {
 		p.later(time.Hour)
 		must(t, m.Tell(t.Context()))
-		return fmt.Sprint(p.sought)
+		return fmt.Sprint(p.full.Sought)
 	}
 	b.seeks("khai sinh").seeks("ly hôn").seeks("nuôi chó").seeks("nuôi chó Nguyễn Văn Hải 056185000123")
 	for range 2 {
@@ -136,19 +136,19 @@ func TestWordsSoughtInVainReachTheDirectoryWithoutWhoSought(t *testing.T) {
 		}
 	}
 	if b.seeks("flycam"); !strings.Contains(told(&n.Misses), "flycam") {
-		t.Errorf("a strange word of three hours is not told: %v", p.sought)
+		t.Errorf("a strange word of three hours is not told: %v", p.full.Sought)
 	}
-	ix, syllables := finder.New(p, n.Office.Log).At(n.Today()), strings.Fields("mèo vẹt khỉ sóc nhím cọp nai")
+	ix, syllables := finder.New(p.tables(), n.Office.Log).At(n.Today()), strings.Fields("mèo vẹt khỉ sóc nhím cọp nai")
 	for i := range 7 * 7 * 7 {
 		n.Misses.Note(ix, syllables[i%7]+" "+syllables[i/7%7]+" "+syllables[i/49])
 	}
 	told(&n.Misses)
-	p.sought = nil
+	p.full.Sought = nil
 	restarted := &finder.Misses{Premises: n.Premises, Editor: n.Misses.Editor}
-	if got := told(restarted); len(p.sought) != directory.MaxSought || !strings.Contains(got, "nuôi chó") {
-		t.Errorf("after a flood and a restart: %d phrases, %.80s", len(p.sought), got)
+	if got := told(restarted); len(p.full.Sought) != directory.MaxSought || !strings.Contains(got, "nuôi chó") {
+		t.Errorf("after a flood and a restart: %d phrases, %.80s", len(p.full.Sought), got)
 	}
 	if p.later(62 * 24 * time.Hour); told(restarted) != "[]" {
-		t.Errorf("two months later: %d phrases", len(p.sought))
+		t.Errorf("two months later: %d phrases", len(p.full.Sought))
 	}
 }

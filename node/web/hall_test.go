@@ -25,7 +25,7 @@ func renews(b *browser) string {
 func TestTheHallThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
-	p.accounts["xa"] = withRole(p.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
+	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
 	p.staff("dat", commune)
 	n := p.nodes[commune]
 	screen, one, two := n.browser(t), n.officer(t, "xa"), n.officer(t, "dat")
@@ -94,7 +94,7 @@ func TestTheHallThroughThePages(t *testing.T) {
 func TestScreensOfTheHallGoOnByThemselves(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
-	p.accounts["xa"] = withRole(p.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
+	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
 	n := p.nodes[commune]
 	admin, kiosk := n.officer(t, "xa"), n.officer(t, "xa")
 	kiosk.get("/vi/desk/hall").fill("/hall/kiosk")

@@ -5,28 +5,7 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"motcua/directory"
 )
-
-// lastOpen is the last day of the offices that close.
-const lastOpen = directory.Date("2026-11-30")
-
-// closing is an office as the directory has it where one closes in favour of another.
-func (p *province) closing(o directory.Office) directory.Office {
-	for old, heir := range p.heirs {
-		act := directory.OfficeAct{On: lastOpen.AddDays(1), Decision: "NQ 1667/NQ-UBTVQH15"}
-		switch o.Code {
-		case old:
-			act.Kind, act.Others = directory.ActClose, []directory.OfficeCode{heir}
-			o.Valid.To, o.Successors, o.Acts = lastOpen, act.Others, append(o.Acts, act)
-		case heir:
-			act.Kind, act.Others = directory.ActAbsorb, []directory.OfficeCode{old}
-			o.Acts = append(o.Acts, act)
-		}
-	}
-	return o
-}
 
 // TestAnOfficeClosesThroughThePages: the desk says so beforehand, the admin hands over when the day has come, the
 // successor's desk has the dossier under its old code, and the citizen sees the new office with all that was done
@@ -44,7 +23,7 @@ func TestAnOfficeClosesThroughThePages(t *testing.T) {
 	if b := old.officer(t, "xa").get("/vi/desk/hand-over"); b.status != http.StatusNotFound {
 		t.Errorf("an office that does not close hands over: %d", b.status)
 	}
-	p.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+	p.Closed = successors{commune: {island}}
 	admin := old.officer(t, "quan.tri").sees("kết thúc hoạt động sau ngày 30/11/2026", "cần bàn giao: 1")
 	admin.link("/hand-over").sees("NQ 1667/NQ-UBTVQH15", "Chỉ bàn giao được sau ngày 30/11/2026")
 	p.later(6 * 24 * time.Hour)
@@ -87,7 +66,7 @@ func TestANewSubmissionOfAClosedOfficeThroughThePages(t *testing.T) {
 	hai := p.nodes[district].registered(t, "hai.nguyen")
 	alias := file(t, hai, "Vĩnh Hòa")
 	p.carry()
-	p.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+	p.Closed = successors{commune: {island}}
 	p.later(6 * 24 * time.Hour)
 	old.officer(t, "xa").get("/vi/desk/hand-over").sees("mới nộp, chưa tiếp nhận", "mã nộp giữ nguyên")
 	must(t, old.Giver.GiveHere(t.Context(), island, []string{alias}))
@@ -118,7 +97,7 @@ func TestAnOldDossierThroughThePages(t *testing.T) {
 	p.carry()
 	old.officer(t, "xa").get("/vi/desk/submissions/"+alias).link("/refuse").
 		fill("/refuse", "reason", "Không thuộc thẩm quyền")
-	p.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+	p.Closed = successors{commune: {island}}
 	p.later(6 * 24 * time.Hour)
 	old.background(t)
 	must(t, old.Giver.OrderHere(t.Context(), island))

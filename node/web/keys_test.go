@@ -16,9 +16,9 @@ func TestAKeyIsMadeSeenAndRevokedWithTheLineCut(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("qt", commune)
-	a := p.accounts["qt"]
+	a := p.Accounts["qt"]
 	a.Grants = []directory.Grant{{Office: commune, Role: directory.Admin}}
-	p.accounts["qt"] = a
+	p.putAccount(a)
 	n := p.nodes[commune]
 	admin, signatory := n.officer(t, "qt"), n.officer(t, "xa")
 	p.setLine(commune, false)
@@ -26,7 +26,7 @@ func TestAKeyIsMadeSeenAndRevokedWithTheLineCut(t *testing.T) {
 	signatory.get("/vi/desk/keys/make").stuck(http.StatusForbidden)
 	admin.get("/vi/desk/settings").link("/desk/keys").link("/keys/make").fill("/keys/make", "until", "1/1/2040").
 		stuck(http.StatusUnprocessableEntity, "Nhập tên phần mềm", "Nhập mục đích", "hai năm sau", "Chọn một số")
-	field := p.Fields("2026-11-25")[0]
+	field := p.Tables().Fields("2026-11-25")[0]
 	terms := []string{
 		"name", "Sổ <b>", "purpose", "ghi sổ", "until", "1/12/2026", "roles", "desk-specialist", "personal", "name",
 		"field-" + field.ID, "true",

@@ -24,7 +24,7 @@ func TestAProcedureSaysThatItsBasisHasEnded(t *testing.T) {
 	} {
 		a := law.Act{Number: "900/2026/NĐ-CP", From: c.from, Unconfirmed: c.unconfirmed}
 		a = a.With(law.Change{Number: "123/2015/NĐ-CP", How: c.how})
-		p.annexes = []directory.Annex{law.Book{Acts: []law.Act{a}}.Annex()}
+		p.Annexes = []directory.Annex{law.Book{Acts: []law.Act{a}}.Annex()}
 		page := hai.get("/vi/procedures/" + birthCode).text()
 		if !strings.Contains(page, c.want) || strings.Contains(page, "Một căn cứ của") != (c.want != "") {
 			t.Errorf("%+v: %s", c, page)

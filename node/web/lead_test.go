@@ -54,9 +54,9 @@ func TestTheHeadReadsTheTrueCauseOfWhatWasMovedIn(t *testing.T) {
 	head.get("/vi/desk/lead").link("/assign").fill("/assign", "to", "id-tuan")
 	head.get("/vi/desk/lead").sees("Cán bộ tuan đang giữ", "Giao người khác")
 	away := team.Absence{Officer: "id-tuan", Deputy: "id-xa", Days: directory.Period{From: n.Today(), To: n.Today()}}
-	must(t, n.Team.Away(t.Context(), p.accounts["xa"], away, ""))
+	must(t, n.Team.Away(t.Context(), p.Accounts["xa"], away, ""))
 	head.get("/vi/desk/lead").sees("Cán bộ xa làm thay Cán bộ tuan đang vắng")
-	must(t, n.Acts.Stop(t.Context(), p.accounts["xa"], chain, dossier.Withdrawn, "", ""))
+	must(t, n.Acts.Stop(t.Context(), p.Accounts["xa"], chain, dossier.Withdrawn, "", ""))
 
 	p.movesIn("CU-2", week, p.clock().AddDate(0, 0, -9)) // the system before has said since when it is at its step
 	head.get("/vi/desk/lead").sees("” đã 6 ngày").omits("Trước đó")
@@ -64,7 +64,7 @@ func TestTheHeadReadsTheTrueCauseOfWhatWasMovedIn(t *testing.T) {
 
 // anythingHappens gives the commune some weeks in which dossiers come, and whatever is allowed is done with them.
 func (p *province) anythingHappens(r *rand.Rand) {
-	ctx, n, who := p.t.Context(), p.nodes[commune], p.accounts["xa"]
+	ctx, n, who := p.t.Context(), p.nodes[commune], p.Accounts["xa"]
 	var chains []digest.Digest
 	for i := range 70 {
 		p.later(time.Duration(r.IntN(14*60)) * time.Minute)
@@ -86,7 +86,7 @@ func (p *province) anythingHappens(r *rand.Rand) {
 }
 
 func (p *province) anyAct(r *rand.Rand, chain digest.Digest) error {
-	ctx, n, who := p.t.Context(), p.nodes[commune], p.accounts["xa"]
+	ctx, n, who := p.t.Context(), p.nodes[commune], p.Accounts["xa"]
 	switch r.IntN(12) {
 	case 0, 1, 2, 3:
 		return n.Acts.FinishStep(ctx, who, chain, "", "")

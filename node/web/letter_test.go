@@ -78,7 +78,7 @@ func TestWhatWasHandedOutPrintsTheSame(t *testing.T) {
 	given.reprint(xa.link("/extend").fill("/extend", "until", "25/12/2026", "reason", "Chờ xác minh"))
 	given.reprint(xa.link("/refund").fill("/refund", "payment", paymentNamed(t, xa, "7"), "reason", "Thu nhầm"))
 
-	p.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+	p.Closed = successors{commune: {island}}
 	p.later(6 * 24 * time.Hour)
 	must(t, old.Giver.GiveHere(t.Context(), island, []string{"H32.22327-261125-0001"}))
 	for p.carry() > 0 {
@@ -169,6 +169,6 @@ func TestTheDeskIsToldWhenASupplementChangesTheCopies(t *testing.T) {
 
 func TestADueDateExplainsItselfBetweenTwoSeconds(t *testing.T) {
 	p := newProvince(t)
-	p.advance(250 * time.Millisecond)
+	p.later(250 * time.Millisecond)
 	acceptedAtCommune(t, p).sees("Cách tính", "không tính ngày tiếp nhận")
 }

@@ -16,7 +16,7 @@ func receivedAt(t *testing.T, p *province, at directory.OfficeCode, procedure st
 	p.staff("chu", at)
 	who := dossier.Applicant{Name: "Trần Thị Sáu", Identity: "056150000123"}
 	visit := counter.Visit{Procedure: procedure, Applicant: who}
-	s, err := p.nodes[at].Reception.Receive(t.Context(), p.accounts["chu"], visit, "")
+	s, err := p.nodes[at].Reception.Receive(t.Context(), p.Accounts["chu"], visit, "")
 	must(t, err)
 	return p.nodes[at].officer(t, "chu").get("/vi/desk/dossiers/" + s.Chain.String())
 }

@@ -70,14 +70,14 @@ func (w *fullProvince) do(steps ...func()) {
 
 func (w *fullProvince) setUp() {
 	ctx := w.t.Context()
-	head := w.accounts["xa"]
+	head := w.Accounts["xa"]
 	must(w.t, w.node.Till.SetIssuerAs(ctx, "test", officetest.Issuer(), new(uint32(40))))
 	must(w.t, w.node.Till.SetFeeAccount(ctx, head, vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}))
 	books := w.node.Reception.Books
 	for _, book := range certbook.Books() {
 		must(w.t, books.GoOn(ctx, head, certify.GoOn{Series: books.Current(book), Last: 124}))
 	}
-	must(w.t, w.nodes[district].TechIDs.Keep(ctx, w.accounts["hai"], "tech-1"))
+	must(w.t, w.nodes[district].TechIDs.Keep(ctx, w.Accounts["hai"], "tech-1"))
 	w.node.officer(w.t, "pho")
 	w.phoneKey.at(signing.MySign)
 	b := w.clerk
@@ -287,7 +287,7 @@ func (w *fullProvince) leaveWorkOpen() {
 	w.settle()
 	waiting := officetest.MustOf(w.node.Ledger.LoadUndecided("test", alias))
 	demand := officetest.Demand(officetest.NoPlan)
-	must(w.t, w.node.Acts.Ask(w.t.Context(), w.accounts["xa"], waiting.Record.ID(), demand, ""))
+	must(w.t, w.node.Acts.Ask(w.t.Context(), w.Accounts["xa"], waiting.Record.ID(), demand, ""))
 	w.settle()
 	draft := sau.get("/vi/dossiers/" + alias).fill("/reply").path
 	sau.attach(sau.link("/papers").form("/papers"), "bản vẽ.pdf", pdf).get(draft + "/check").fill("/submit").sees()
@@ -328,7 +328,7 @@ func (w *fullProvince) workOnPaper() {
 	b.get(b.takesIn(8, birthAlone)+"/draft").
 		proposes("", nil, "outcome", "rejected", "reason", "Đã đăng ký", "number", "05/TB-UBND")
 	account := vietqr.Account{Bank: "970436", Number: "0987654321", Holder: "UBND"}
-	must(w.t, w.nodes[island].Till.SetFeeAccount(w.t.Context(), w.accounts["dao"], account))
+	must(w.t, w.nodes[island].Till.SetFeeAccount(w.t.Context(), w.Accounts["dao"], account))
 	w.nation.Transfer(account.Number, 4000, "nop le phi")
 }
 
@@ -358,7 +358,7 @@ func (w *fullProvince) answerForData() {
 	query := breach.Query{Account: "vinh", From: "2026-11-25", To: "2026-11-25", By: "Thanh tra"}
 	_, err := exposure.Assess(w.t.Context(), w.node.Office, query)
 	must(w.t, err)
-	_, err = w.node.Links.Adopt(w.t.Context(), w.accounts["xa"], w.accounts["hai"])
+	_, err = w.node.Links.Adopt(w.t.Context(), w.Accounts["xa"], w.Accounts["hai"])
 	must(w.t, err)
 	w.setLine(island, false)
 	w.nodes[island].browser(w.t).get("/vi/register").fill("/register",
@@ -370,7 +370,7 @@ func (w *fullProvince) makeKeys() {
 	program := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	w.t.Cleanup(program.Close)
 	for code, n := range w.nodes {
-		_, secret, err := n.Keys.Make(w.t.Context(), w.accounts[heads[code]], apikey.Terms{
+		_, secret, err := n.Keys.Make(w.t.Context(), w.Accounts[heads[code]], apikey.Terms{
 			Name: "Sổ của " + heads[code], Purpose: "Lập sổ", Personal: apikey.PersonalAll, Until: n.Today().AddDays(90),
 			Roles: []directory.Role{directory.DeskOfficer},
 		})
@@ -389,7 +389,7 @@ func (w *fullProvince) offer() {
 		b.bringList("a.csv", []byte(list)).sees()
 	}
 	w.clerk.get("/vi/desk/offers?all=1").fill("/offers?view=due", "way", "letter").sees()
-	_, all, err := w.node.Outreach.Items(w.t.Context(), w.accounts["xa"])
+	_, all, err := w.node.Outreach.Items(w.t.Context(), w.Accounts["xa"])
 	must(w.t, err)
 	at := "/offer/" + all[0].Offer.Code
 	w.node.browser(w.t).get("/en"+at).fill(at, "_last", "0000").says("fit no offer")
@@ -400,9 +400,9 @@ func (w *fullProvince) offer() {
 }
 
 func (w *fullProvince) noteOfResident(i int, word outreach.Word) {
-	_, all, err := w.node.Outreach.Items(w.t.Context(), w.accounts["xa"])
+	_, all, err := w.node.Outreach.Items(w.t.Context(), w.Accounts["xa"])
 	must(w.t, err)
-	must(w.t, w.node.Outreach.Note(w.t.Context(), w.accounts["xa"], all[i].ID, word, ""))
+	must(w.t, w.node.Outreach.Note(w.t.Context(), w.Accounts["xa"], all[i].ID, word, ""))
 }
 
 func (w *fullProvince) planAbsence() {
@@ -422,7 +422,7 @@ func (w *fullProvince) beginDraft() {
 // forbid enters a hold, strikes an electronic copy out, and notes a death.
 func (w *fullProvince) forbid() {
 	order := disposal.Order{Reference: "58/TTr", Year: 2025}
-	must(w.t, w.node.Disposal.Hold(w.t.Context(), w.accounts["xa"], order, "hold"))
+	must(w.t, w.node.Disposal.Hold(w.t.Context(), w.Accounts["xa"], order, "hold"))
 	w.expect("records/orders", deskPage("/records/holds"), "58/TTr")
 	w.chair.get(certifyPath+"/entries/2026-copies-126/strike").enter("why", "Bản chính bị tẩy xóa").sees()
 	w.expect("certify/entries", deskPage("/certify/entries/2026-copies-126"), "Đã gạch bỏ", "Đã thu hồi")

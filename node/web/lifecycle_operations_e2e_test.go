@@ -158,22 +158,22 @@ func (w *fullProvince) approveDestruction() {
 	ctx := w.t.Context()
 	records := w.node.Disposal
 	var groups []string
-	for _, due := range officetest.MustOf(records.Survey(ctx, w.accounts["xa"])).Due {
+	for _, due := range officetest.MustOf(records.Survey(ctx, w.Accounts["xa"])).Due {
 		if due.Book == "" {
 			groups = append(groups, due.Name())
 		}
 	}
-	list, err := records.Propose(ctx, w.accounts["xa"], groups, "list")
+	list, err := records.Propose(ctx, w.Accounts["xa"], groups, "list")
 	must(w.t, err)
-	must(w.t, records.Approve(ctx, w.accounts["xa"], list, ""))
-	must(w.t, records.Approve(ctx, w.accounts["vinh"], list, "5/QĐ-UBND"))
+	must(w.t, records.Approve(ctx, w.Accounts["xa"], list, ""))
+	must(w.t, records.Approve(ctx, w.Accounts["vinh"], list, "5/QĐ-UBND"))
 	w.expect("records/lists", deskPage("/records/lists"), list)
 }
 
 // endedDossiers leaves out that of the struck copy: its fee is still to be refunded, which holds it.
 func (w *fullProvince) endedDossiers() *mention.Set {
 	ref := certbook.Ref{Series: certbook.Series{Year: 2026, Book: certbook.Copies}, Number: 126}
-	struck := officetest.MustOf(w.node.Reception.Books.Entry(w.t.Context(), w.accounts["vinh"], ref))
+	struck := officetest.MustOf(w.node.Reception.Books.Entry(w.t.Context(), w.Accounts["vinh"], ref))
 	var ended mention.Set
 	must(w.t, w.node.Store.View(func(tx *store.Tx) error {
 		rows, _, err := tx.Rows().Newest("", 100)
@@ -244,8 +244,7 @@ func (w *fullProvince) runFromOldDisk() {
 	})
 	w.compare(operation{
 		run: func() {
-			w.node = w.open(commune, w.node.id, image)
-			w.nodes[commune] = w.node
+			w.node = w.startFrom(image)
 			w.serve(w.node)
 			w.connectSigner()
 			must(w.t, w.node.Store.Update(w.t.Context(), func(tx *store.Tx) error {
@@ -261,6 +260,17 @@ func (w *fullProvince) runFromOldDisk() {
 		},
 	})
 	w.checkAudits(commune)
+}
+
+// startFrom gives the commune another machine, with the same keys and the data of a folder.
+func (w *fullProvince) startFrom(dir string) *node {
+	machine := &officetest.Node{Dir: dir, Identity: w.Offices[commune].Identity, Province: w.Province}
+	machine.Open(commune)
+	w.t.Cleanup(machine.Close)
+
+	w.Offices[commune] = machine
+	w.addPages(commune)
+	return w.nodes[commune]
 }
 
 // diskImage copies the commune's store and files into another folder.
@@ -284,13 +294,13 @@ func (w *fullProvince) mergeAndUndo() {
 	w.do(w.forbid)
 	w.compare(operation{
 		run: func() {
-			w.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+			w.Closed = successors{commune: {island}}
 			must(w.t, w.node.Giver.OrderHere(w.t.Context(), island))
 			w.finishHandOver()
 			w.setLine(commune, false)
 			w.checkSuccessor()
 			w.checkAudits(island)
-			must(w.t, w.nodes[island].Outreach.Silence(w.t.Context(), w.accounts["dao"], lanNumber, true))
+			must(w.t, w.nodes[island].Outreach.Silence(w.t.Context(), w.Accounts["dao"], lanNumber, true))
 			w.setLine(commune, true)
 			w.reopenCommune()
 			w.finishHandOver()
@@ -317,10 +327,10 @@ func (w *fullProvince) finishHandOver() {
 }
 
 func (w *fullProvince) reopenCommune() {
-	w.heirs = nil
-	i := slices.IndexFunc(w.offices, func(o directory.Office) bool { return o.Code == commune })
+	w.Closed = nil
+	i := slices.IndexFunc(w.full.Offices, func(o directory.Office) bool { return o.Code == commune })
 	others := []directory.OfficeCode{island}
-	w.offices[i].Acts = slices.Concat(w.offices[i].Acts, []directory.OfficeAct{
+	w.full.Offices[i].Acts = slices.Concat(w.full.Offices[i].Acts, []directory.OfficeAct{
 		{Kind: directory.ActClose, On: lastOpen.AddDays(1), Others: others},
 		{Kind: directory.ActReopen, On: lastOpen.AddDays(1), Made: w.clock().Unix(), Others: others},
 	})

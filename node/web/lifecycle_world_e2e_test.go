@@ -3,7 +3,6 @@
 package web
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"net/http"
@@ -18,7 +17,6 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/directory/client"
 	"motcua/directory/khanhhoa"
 	"motcua/node/api"
 	"motcua/node/bridge"
@@ -31,6 +29,7 @@ import (
 	"motcua/node/notice/mailbox"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
+	"motcua/node/people"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
 	"motcua/node/store"
@@ -77,13 +76,13 @@ func newFullProvince(t *testing.T) *fullProvince {
 		apiKeys: map[directory.OfficeCode]string{},
 	}
 	isCertification := func(v directory.Procedure) bool { return v.Field == "authentication" }
-	p.procedures = slices.DeleteFunc(slices.Clone(allProcedures()), isCertification)
+	p.full.Procedures = slices.DeleteFunc(slices.Clone(allProcedures()), isCertification)
 	for _, v := range khanhhoa.TwoTiers.Procedures() {
 		if isCertification(v) {
-			p.procedures = append(p.procedures, v)
+			p.full.Procedures = append(p.full.Procedures, v)
 		}
 	}
-	p.annexes = []directory.Annex{
+	p.Annexes = []directory.Annex{
 		{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568"}`)},
 		{Name: retention.Annex, Body: twoYearSchedule()},
 	}
@@ -107,31 +106,15 @@ func newFullProvince(t *testing.T) *fullProvince {
 	return w
 }
 
-func (w *fullProvince) connectDirectory(cfg *office.Config, tables officetest.Persons) {
-	cfg.Mandates = tables
-	cfg.Pointers = tables
-	cfg.Deposits = officetest.Deposits{Persons: tables}
-	cfg.Destructions = officetest.Destructions{Persons: tables, Province: &officetest.Province{Tracks: w.tracks}}
-	cfg.People.Proofs = eraser{accounts: accounts{calls{w.province, cfg.Code}}}
+func (w *fullProvince) connectDirectory(cfg *office.Config) {
+	connectProofs(&cfg.People)
 	cfg.Portal = "http://127.0.0.1"
 	cfg.Carrier = w.sms
-	cfg.People.Erasures = w
-	cfg.Procedures = w.Procedures
+	cfg.People.Erasures = cfg.People.Logins.(people.Erasures)
+	cfg.Procedures = w.tables().Procedures
 	cfg.Offices = func() []replication.Name {
 		return []replication.Name{replication.Name(commune), replication.Name(district), replication.Name(island)}
 	}
-}
-
-// Erased implements people.Erasures.
-func (w *fullProvince) Erased(context.Context, client.ErasedAfter) (closed []directory.Account, _ error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, a := range w.accounts {
-		if a.Erased() {
-			closed = append(closed, a)
-		}
-	}
-	return closed, nil
 }
 
 func (w *fullProvince) addAccounts() {
@@ -143,18 +126,18 @@ func (w *fullProvince) addAccounts() {
 	for login, who := range map[string][2]string{"hai": {"Nguyễn Văn Hải", haiNumber}, "sau": {sauName, sauNumber}} {
 		a := directory.Account{
 			ID: directory.AccountID("id-" + login), Login: login, Kind: directory.Citizen, Name: who[0],
-			Identity: who[1], Phone: "0905123456", Verifier: w.accounts["xa"].Verifier, Version: 1,
+			Identity: who[1], Phone: "0905123456", Verifier: w.Accounts["xa"].Verifier, Version: 1,
 		}
 		a.Proofs.Identity = directory.ByDesk
 		a.Proofs.Phone = true
-		w.accounts[login] = a
+		w.putAccount(a)
 	}
 }
 
 // serve gives a node its API and a reader of scans.
 func (w *fullProvince) serve(n *node) {
 	tables := n.tables(nil)
-	tables.Offices = withPortals{w.province}
+	tables.Offices = withPortals{w.tables()}
 	tables.OCR = readerFinder{w.ocr}
 	server := httptest.NewServer(api.New(n.Office, nil, officetest.MustOf(New(n.Office, tables))))
 	w.t.Cleanup(server.Close)

@@ -67,7 +67,7 @@ func TestTheHandOverPageNamesWhatIsLeft(t *testing.T) {
 	}
 	put(book, 1)
 	put(cash, 1)
-	p.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+	p.Closed = successors{commune: {island}}
 	const page = "/vi/desk/hand-over"
 	old.officer(t, "xa").get(page).sees("! Chưa chốt quỹ.", advice.VI, "lưu giữ sổ sách")
 	p.later(6 * 24 * time.Hour)

@@ -67,9 +67,7 @@ func TestColleaguesShareAList(t *testing.T) {
 	first := an.fill("/claim").sees("Người xử lý: Cán bộ an").path
 	binh.send(claim, "", nil).says("Đồng nghiệp đã nhận")
 	binh.get(first).link("/note").fill("/note").says("Nhập ghi chú").fill("/note", "note", "<b>Gọi lại</b>")
-	p.mu.Lock()
-	p.now = p.now.Add(team.OpenFor + time.Second)
-	p.mu.Unlock()
+	p.later(team.OpenFor + time.Second)
 	an.get("/vi/desk").sees("Có ghi chú mới", "Hồ sơ tôi đang giữ: 1").omits("đang mở")
 	an.get(first).sees("<b>Gọi lại</b>").get("/vi/desk").omits("Có ghi chú mới")
 	applicant.get("/vi/dossiers/H32.22327-261125-0001").sees("0001").omits("Gọi lại")
@@ -135,9 +133,9 @@ func TestManyGetOneApology(t *testing.T) {
 	applicant.get("/vi/dossiers/H32.22327-261125-0003").sees("28/12/2026", "Chờ xác minh")
 
 	p.staff("chi", commune)
-	a := p.accounts["chi"]
+	a := p.Accounts["chi"]
 	a.Grants = a.Grants[:2] // no signatory
-	p.accounts["chi"] = a
+	p.putAccount(a)
 	p.setLine(commune, true)
 	p.nodes[commune].officer(t, "chi").get(workList).sees("Hoàn thành bước").omits("Xin lỗi")
 }

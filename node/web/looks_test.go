@@ -18,7 +18,7 @@ func TestForgedCitizenIsSeen(t *testing.T) {
 	if hai.get("/vi/dossiers/" + code); strings.Contains(hai.text(), "đăng nhập tại") {
 		t.Error("the applicant's own look at home is told apart")
 	}
-	victim := directory.Account{ID: p.accounts["hai"].ID, Kind: directory.Citizen, Name: "x"}
+	victim := directory.Account{ID: p.Accounts["hai"].ID, Kind: directory.Citizen, Name: "x"}
 	here.forged(t, p.nodes[island], victim, site.CitizenCookie).get("/vi/dossiers/" + code).sees("to khai.pdf")
 	hai.get("/vi/dossiers/" + code).sees("người nộp xem hồ sơ · đăng nhập tại Ủy ban nhân dân thị trấn Trường Sa")
 	if strings.Contains(hai.text(), "citizen") {

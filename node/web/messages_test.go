@@ -95,7 +95,7 @@ func TestAGuestsRefusedMessageKeepsItsText(t *testing.T) {
 		"Không nhận loại tệp này", "Xem giúp tôi")
 	p.setRoom(commune, 600<<20)
 	refused(hai.attach(hai.form("/messages"), "a.pdf", pdf, "text", "Xem giúp tôi"), "Xem giúp tôi")
-	p.setRoom(commune, 1<<40)
+	p.freeDisks()
 	for range messaging.MaxHourly {
 		hai.fill("/messages", "text", "Hỏi").sees("Chờ trả lời")
 	}

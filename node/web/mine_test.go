@@ -6,12 +6,17 @@ import (
 	"errors"
 	"html"
 	"image/jpeg"
+	"io"
 	"net/http"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 
+	"motcua/node/office"
+	"motcua/node/peer"
 	"motcua/node/scan/scantest"
+	"motcua/replication"
 )
 
 var thumbnailSource = regexp.MustCompile(`<img class="thumbnail" src="([^"]+)"`)
@@ -72,8 +77,31 @@ func TestOnlyWhoMaySeeAPaperGetsItsThumbnail(t *testing.T) {
 	check(hai.at(p.nodes[island]), dossier)
 }
 
+// deadLine answers no question while dead is set. The page must cancel such a question before its deadline.
+type deadLine struct {
+	peer.Peers
+	t    *testing.T
+	dead *atomic.Bool
+}
+
+func (l deadLine) Ask(ctx context.Context, to replication.Name, q peer.Question) (peer.Answer, io.ReadCloser, error) {
+	if !l.dead.Load() {
+		return l.Peers.Ask(ctx, to, q)
+	}
+
+	<-ctx.Done()
+	if !errors.Is(ctx.Err(), context.Canceled) {
+		l.t.Errorf("the home page waited for as long as other pages do: %v", ctx.Err())
+	}
+	return peer.Answer{}, nil, ctx.Err()
+}
+
 func TestTheHomePageDoesNotWaitForADeadLine(t *testing.T) {
-	p := newProvince(t)
+	var dead atomic.Bool
+	p := provinceOf(t, allOffices())
+	p.configure = func(cfg *office.Config) { cfg.Peers = deadLine{cfg.Peers, t, &dead} }
+	p.addNodes(commune, district, island)
+
 	p.staff("xa", commune)
 	hai := p.nodes[island].registered(t, "hai.nguyen")
 	owing := fileCopies(t, hai)
@@ -82,14 +110,9 @@ func TestTheHomePageDoesNotWaitForADeadLine(t *testing.T) {
 	xa.get("/vi/desk/submissions/"+owing).fill("/accept").fill("/charge", "fee-0", "24.000")
 	p.carry()
 
-	p.dead = func(ctx context.Context) error {
-		if <-ctx.Done(); !errors.Is(ctx.Err(), context.Canceled) {
-			t.Errorf("the home page waited for as long as other pages do: %v", ctx.Err())
-		}
-		return ctx.Err()
-	}
+	dead.Store(true)
 	hai.get("/vi/").sees("Cần nộp phí, lệ phí: 24.000")
-	p.dead = nil
+	dead.Store(false)
 	hai.get("/vi/dossiers").omits("Chưa liên lạc được với")
 }
 

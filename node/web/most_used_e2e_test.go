@@ -78,7 +78,7 @@ type cutOff struct {
 func newCutOff(t *testing.T) *cutOff {
 	state := khanhhoa.TwoTiers
 	p := provinceOf(t, state.Offices(), ward, justice, landOffice)
-	p.procedures, p.annexes = state.Procedures(), state.Annexes()
+	p.full.Procedures, p.Annexes = state.Procedures(), state.Annexes()
 	p.later(6 * 24 * time.Hour) // a Tuesday
 	ca, roots := trial.NewAuthority(trial.ECDSA(), p.clock), t.TempDir()
 	must(t, ca.WriteRoots(roots))
@@ -113,7 +113,7 @@ type aCase struct {
 
 func (w *cutOff) caseOf(code string) aCase {
 	c := aCase{office: ward}
-	if c.Procedure, _ = w.procedure(code); c.Office != "" {
+	if c.Procedure, _ = w.full.Procedure(code); c.Office != "" {
 		c.office = c.Office
 	}
 	f, err := form.Compile(c.Form)
@@ -158,7 +158,7 @@ func (w *cutOff) byStick() {
 		must(w.t, err)
 		for _, to := range names {
 			for _, parcel := range replicationtest.Waiting(w.t, n.Post.Outbox(), to, 100) {
-				w.deliver(n, w.nodes[directory.OfficeCode(to)], parcel)
+				w.Deliver(w.Offices[n.code], w.Offices[directory.OfficeCode(to)], parcel)
 			}
 		}
 	}

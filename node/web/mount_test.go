@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"motcua/crypto/job"
-	"motcua/node/finder"
 	"motcua/node/internal/module"
 	"motcua/node/internal/site"
 )
@@ -18,14 +17,6 @@ func (names *jobNames) AddJobs(jobs ...job.Job) {
 		*names = append(*names, j.Name)
 	}
 	slices.Sort(*names)
-}
-
-func (n *node) tables(jobs site.JobRunner) Node {
-	p := n.p
-	return Node{
-		Edition: p, Offices: p, Procedures: p, Finder: finder.New(p, n.Office.Log), Signer: n, Line: n, Sticks: n,
-		Jobs: jobs,
-	}
 }
 
 func TestEveryJobRunsOnce(t *testing.T) {

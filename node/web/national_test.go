@@ -31,7 +31,7 @@ func joinNation(t *testing.T) joined {
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
-	p.annexes = append(p.annexes, directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568", "elsewhere":
+	p.Annexes = append(p.Annexes, directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568", "elsewhere":
 		[{"procedure": "1.001193", "system": "Hệ thống hộ tịch", "url": "https://hotich.example.vn"}]}`)})
 	nation := nationmock.New(nationmock.Config{Secret: "s3cret", Now: p.clock})
 	server, secret := httptest.NewServer(nation), filepath.Join(t.TempDir(), "secret")
@@ -91,7 +91,7 @@ func TestTheBridgeThroughThePages(t *testing.T) {
 func TestMoneyFindsItsFeeThroughThePages(t *testing.T) {
 	j := joinNation(t)
 	xa, n, hai := j.desk, j.nodes[commune], j.nodes[island].registered(t, "hai.nguyen")
-	admin := withRole(j.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
+	admin := withRole(j.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
 	must(t, n.Till.SetIssuerAs(t.Context(), "test", officetest.Issuer(), new(uint32)),
 		n.Till.SetFeeAccount(t.Context(), admin, vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}))
 	alias := fileCopies(t, hai)

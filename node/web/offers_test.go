@@ -18,7 +18,7 @@ Hồ Thị Sen;1939;225001234;Kinh;Thôn An Ninh
 
 func TestAnOfferThroughThePages(t *testing.T) {
 	p := provinceOf(t, allOffices(), commune)
-	p.procedures = khanhhoa.TwoTiers.Procedures()
+	p.full.Procedures = khanhhoa.TwoTiers.Procedures()
 	p.staff("xa", commune)
 	n := p.nodes[commune]
 	xa := n.officer(t, "xa")
@@ -41,7 +41,7 @@ func TestAnOfferThroughThePages(t *testing.T) {
 	if pages, err := file.Pages(); len(pages) != 2 {
 		t.Errorf("the letters have %d pages: %v", len(pages), err)
 	}
-	_, all, err := n.Outreach.Items(t.Context(), p.accounts["xa"])
+	_, all, err := n.Outreach.Items(t.Context(), p.Accounts["xa"])
 	must(t, err)
 	phu, lanh := all[0], all[1]
 

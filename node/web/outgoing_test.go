@@ -21,9 +21,9 @@ const (
 func TestARecordsClerkIssuesFromTheList(t *testing.T) {
 	p := newProvince(t)
 	p.staff("vanthu", district)
-	a := p.accounts["vanthu"]
+	a := p.Accounts["vanthu"]
 	a.Grants = []directory.Grant{{Office: district, Role: directory.DeskOfficer}}
-	p.accounts["vanthu"] = a
+	p.putAccount(a)
 	_, b, paths := p.atDistrict(t, 2)
 	p.nodes[district].Accounts.RefreshStaff(t.Context())
 	clerk := p.nodes[district].officer(t, "vanthu")

@@ -4,7 +4,6 @@ package web
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"io"
 	"net/http"
@@ -19,8 +18,6 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/client"
-	"motcua/directory/command"
 	"motcua/node/bridge"
 	"motcua/node/credit/paymock"
 	"motcua/node/ereceipt"
@@ -32,7 +29,6 @@ import (
 	"motcua/node/notice"
 	"motcua/node/openid"
 	"motcua/node/openid/mock"
-	"motcua/node/people"
 	"motcua/node/printout/printtest"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
@@ -93,7 +89,7 @@ type badDay struct {
 func newBadDay(t *testing.T) *badDay {
 	d := &badDay{province: newProvince(t), provider: new(einvoicemock.Provider), gateway: new(smsmock.Provider)}
 	d.admin("xa", commune)
-	d.annexes = append(d.annexes, directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568"}`)})
+	d.Annexes = append(d.Annexes, directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568"}`)})
 	d.connectIdentity()
 	d.connectPortal()
 	d.platform = d.joinPlatform()
@@ -135,7 +131,7 @@ func (d *badDay) connectIdentity() {
 	s := openid.National(issuer)
 	s.Client, s.Secret, s.Levels = mock.Client, d.secret("secret"), []string{mock.Level}
 	must(d.t, err, sso.National{Premises: n.Premises}.Set(d.t.Context(), s))
-	n.Accounts.Servers.Proofs = proofs{accounts: accounts{calls{d.province, island}}}
+	connectProofs(&n.Accounts.Servers)
 }
 
 func (d *badDay) connectPortal() {
@@ -297,7 +293,7 @@ func (d *badDay) report() {
 
 func (d *badDay) hasOneAccount() {
 	var found []string
-	for _, a := range d.accounts {
+	for _, a := range d.Accounts {
 		if a.Kind != directory.Staff {
 			found = append(found, fmt.Sprint(a.Name, " ", a.Identity, " ", a.Proofs.Identity))
 		}
@@ -401,25 +397,4 @@ func (l *lossy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	l.words = slices.Delete(l.words, i, i+1)
 	l.next.ServeHTTP(httptest.NewRecorder(), r)
 	w.WriteHeader(http.StatusGatewayTimeout)
-}
-
-// proofs is the directory's part of a first national sign-in.
-type proofs struct {
-	people.ProofKeeper
-	accounts accounts
-}
-
-func (p proofs) Find(_ context.Context, identity string) ([]directory.Account, error) {
-	a, err := p.accounts.account(func(a directory.Account) bool { return a.Identity == identity })
-	if directory.CodeOf(err) == directory.NotFound {
-		return nil, nil
-	}
-	return []directory.Account{a}, err
-}
-
-func (p proofs) Change(_ context.Context, by client.By, asked command.Asked) ([]directory.Account, error) {
-	c := asked.(*command.ProveIdentity)
-	return p.accounts.of(by, c.ID, func(a *directory.Account) {
-		a.Identity, a.Name, a.Proofs.Identity, a.Proofs.Office = c.Identity, c.Name, c.Way, p.accounts.from
-	})
 }

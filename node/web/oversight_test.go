@@ -73,7 +73,7 @@ func TestAPublishedFormTakesThePlaceOfTheBuiltInOne(t *testing.T) {
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
 	body := bytes.ReplaceAll(report.Builtin(), []byte("Từ kỳ trước"), []byte("Cột khác"))
 	body = bytes.ReplaceAll(body, []byte(`"carried"`), []byte(`"begun"`))
-	p.annexes = []directory.Annex{{Name: report.Annex, From: "2026-12-01", Body: body}}
+	p.Annexes = []directory.Annex{{Name: report.Annex, From: "2026-12-01", Body: body}}
 	xa.get("/vi/desk/figures?to=30/11/2026").sees("09/2026/TT-BTP", "Chưa đối chiếu", "Tổng cộng 1 1 0 0")
 	xa.get("/vi/desk/figures").sees("Cột khác", "Tổng cộng 1 1 0 1").link("as=csv").says("Cột khác")
 }

@@ -113,7 +113,7 @@ func TestPagesAddRowsAndMergeTwoWindows(t *testing.T) {
 
 func TestPagesOfALifeEventAskEachFactOnce(t *testing.T) {
 	p, n := officialProvince(t)
-	p.annexes = []directory.Annex{{Name: "guides", Body: []byte(`{"events": [{
+	p.Annexes = []directory.Annex{{Name: "guides", Body: []byte(`{"events": [{
 		"id": "death", "name": {"vi": "Có người thân qua đời", "en": "A death"}, "steps": [
 			{"procedure": "1.000656"}, {"procedure": "2.000635", "fixed": {"record": "death"}}, {"procedure": "1.001731"}
 		], "same": [["requester"], ["deceased", "2.000635/person"], ["death"], ["declaration"]]}]}`)}}
@@ -219,9 +219,9 @@ func TestPagesOfADeathAskTheRelationOnceAndTimeEachResult(t *testing.T) {
 // asksOnlyTheName gives a procedure four pages, of which only the first has a required question.
 func (p *province) asksOnlyTheName(code string) {
 	long := `"type":"string","maxLength":200,"x-hint":{"vi":"` + strings.Repeat("Ghi rõ. ", 35) + `"}`
-	p.procedures = slices.Clone(p.procedures)
-	i := slices.IndexFunc(p.procedures, func(x directory.Procedure) bool { return x.Code == code })
-	p.procedures[i].Form = []byte(`{"type":"object","additionalProperties":false,"required":["name"],"properties":{
+	p.full.Procedures = slices.Clone(p.full.Procedures)
+	i := slices.IndexFunc(p.full.Procedures, func(x directory.Procedure) bool { return x.Code == code })
+	p.full.Procedures[i].Form = []byte(`{"type":"object","additionalProperties":false,"required":["name"],"properties":{
 		"name":{` + long + `,"title":"Họ tên","x-order":1,"x-section":{"vi":"Một"}},
 		"number":{` + long + `,"title":"Số thẻ","x-order":2,"x-section":{"vi":"Hai"},
 			"x-about":"subject","x-known":"identity"},

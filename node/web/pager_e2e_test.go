@@ -26,7 +26,7 @@ func TestLongListsAreWholeAndInOrder(t *testing.T) {
 	n.fillMany(t, func(tx *store.Tx, i int) error {
 		return tx.Rows().Put(store.Row{
 			Chain: placeChain(i), Kind: store.RowRoot, Code: placeCode(i), Root: string(commune), Procedure: funeral,
-			Account: string(p.accounts["hai.nguyen"].ID), Status: string(states[i/1000]),
+			Account: string(p.Accounts["hai.nguyen"].ID), Status: string(states[i/1000]),
 			Updated: now.UnixMilli() + int64(i/1000*manyRows-i),
 		})
 	})

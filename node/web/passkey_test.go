@@ -51,7 +51,7 @@ func TestAPasskeyWorksAfterItIsSynced(t *testing.T) {
 		"never synced, so copied": {{onOneDevice, 7, true}, {onOneDevice, 7, false}, {onOneDevice, 8, true}},
 	}
 	p, key := family(t), ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
-	a := p.accounts["hai"]
+	a := p.Accounts["hai"]
 	for id, uses := range stories {
 		a.Passkeys = append(a.Passkeys, directory.Factor{
 			ID: id, Kind: directory.WebAuthn, Credential: []byte(id), RP: "localhost", Flags: uses[0].flags,
@@ -60,7 +60,7 @@ func TestAPasskeyWorksAfterItIsSynced(t *testing.T) {
 			PublicKey: append([]byte{0xa4, 1, 1, 3, 0x27, 0x20, 6, 0x21, 0x58, 32}, key.Public().(ed25519.PublicKey)...),
 		})
 	}
-	p.accounts["hai"] = a
+	p.putAccount(a)
 	site := &node{url: strings.Replace(p.nodes[commune].url, "127.0.0.1", "localhost", 1)}
 	for id, uses := range stories {
 		for _, u := range uses[1:] {

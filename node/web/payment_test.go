@@ -35,10 +35,10 @@ func (p *province) joinPlatform() *paymock.Platform {
 func owingProvince(t *testing.T) (p *province, desk, citizen *browser) {
 	p = newProvince(t)
 	p.staff("xa", commune)
-	p.annexes = append(p.annexes, directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568"}`)})
+	p.Annexes = append(p.Annexes, directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568"}`)})
 	n := p.nodes[commune]
 	desk, citizen = n.officer(t, "xa"), p.nodes[island].registered(t, "hai.nguyen")
-	admin := withRole(p.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
+	admin := withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
 	must(t, n.Till.SetIssuerAs(t.Context(), "test", officetest.Issuer(), new(uint32)),
 		n.Till.SetFeeAccount(t.Context(), admin, vietqr.Account{Bank: "970436", Number: "0123456789", Holder: "UBND"}))
 	alias := fileCopies(t, citizen)

@@ -37,9 +37,9 @@ func TestAReportSaysTheFiguresAndTheHeadsOwnWords(t *testing.T) {
 	head.get(quartersReport).fill(reportForm, "do", "pdf", "plans", "中").says("Không in được ký tự “中”")
 	head.fill(reportForm, "do", "pdf", "plans", strings.Repeat("a", 4001)).says("dài quá 4000 ký tự")
 
-	clerk := p.accounts["chu"]
+	clerk := p.Accounts["chu"]
 	clerk.ID, clerk.Login, clerk.Grants = "id-mc", "mc", []directory.Grant{{Office: commune, Role: directory.DeskOfficer}}
-	p.accounts["mc"] = clerk
+	p.putAccount(clerk)
 	p.nodes[commune].officer(t, "mc").get(quartersReport).stuck(http.StatusForbidden)
 }
 
@@ -70,7 +70,7 @@ func TestASignedReportIsNumberedOnceAndKept(t *testing.T) {
 
 	p.later(time.Minute)
 	withClerk := outgoing.Settings{Office: "UBND", Clerks: []directory.AccountID{"id-huyen"}}
-	must(t, n.Results.Outgoing.Set(t.Context(), p.accounts["huyen"], withClerk))
+	must(t, n.Results.Outgoing.Set(t.Context(), p.Accounts["huyen"], withClerk))
 	head.get(quartersReport).sees("chuyển tệp cho văn thư").fill(reportForm, "do", "sign", "pin", trial.PIN)
 	signatures(1, "/BC-UBND")
 	if next, err := n.Results.Outgoing.Next("Báo cáo"); next != "02/BC-UBND" {
@@ -107,11 +107,11 @@ func TestSigningAReportAsksForTheSecondFactor(t *testing.T) {
 func TestAReportOfSomeFieldsSaysSoToItsReader(t *testing.T) {
 	p := newProvince(t)
 	receivedAt(t, p, commune, funeral)
-	procedure, _ := p.procedure(birthAlone) // of another field
-	deputy := p.accounts["chu"]
+	procedure, _ := p.full.Procedure(birthAlone) // of another field
+	deputy := p.Accounts["chu"]
 	deputy.ID, deputy.Login = "id-pho", "pho"
 	deputy.Grants = []directory.Grant{{Office: commune, Role: directory.Signatory, Fields: []string{procedure.Field}}}
-	p.accounts["pho"] = deputy
+	p.putAccount(deputy)
 	b := p.nodes[commune].officer(t, "pho").get(quartersReport).fill(reportForm, "do", "word")
 	if word := unzipped(t, b.body)["word/document.xml"]; !strings.Contains(word, "lĩnh vực người ký phụ trách") ||
 		strings.Contains(word, "bạn") {

@@ -3,7 +3,6 @@ package web
 import (
 	"archive/zip"
 	"bytes"
-	"context"
 	"encoding/json"
 	"io"
 	"net/http"
@@ -15,41 +14,14 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/client"
-	"motcua/directory/command"
-	"motcua/node/people"
 	"motcua/replication"
 )
-
-// eraser is the directory's part of closing an account.
-type eraser struct {
-	accounts
-	people.ProofKeeper
-}
-
-func (e eraser) Change(_ context.Context, by client.By, cmd command.Asked) ([]directory.Account, error) {
-	return e.of(by, cmd.(*command.EraseAccount).ID, func(a *directory.Account) {
-		*a = a.Tombstone(e.p.now.Unix(), directory.Actor{})
-	})
-}
-
-func (e eraser) Find(_ context.Context, number string) (out []directory.Account, err error) {
-	err = e.locked(func() error {
-		for _, a := range e.p.accounts {
-			if a.Identity == number {
-				out = append(out, a.WithoutVerifier())
-			}
-		}
-		return nil
-	})
-	return out, err
-}
 
 // withRights is a province in which Hải has filed at the island, and the commune has accepted.
 func withRights(t *testing.T) (p *province, hai, xa *browser, code string) {
 	p = newProvince(t)
-	for c, n := range p.nodes {
-		n.Accounts.Servers.Proofs = eraser{accounts: accounts{calls{p, c}}}
+	for _, n := range p.nodes {
+		connectProofs(&n.Accounts.Servers)
 		n.Personal.Offices = func() []replication.Name {
 			return []replication.Name{replication.Name(commune), replication.Name(district), replication.Name(island)}
 		}
@@ -58,7 +30,7 @@ func withRights(t *testing.T) (p *province, hai, xa *browser, code string) {
 	hai = p.nodes[island].registered(t, "hai")
 	alias := file(t, hai, "")
 	p.carry()
-	code, err := p.nodes[commune].Acts.Accept(t.Context(), p.accounts["xa"], alias, "a")
+	code, err := p.nodes[commune].Acts.Accept(t.Context(), p.Accounts["xa"], alias, "a")
 	must(t, err)
 	p.carry()
 	return p, hai, p.nodes[commune].officer(t, "xa"), code
@@ -96,7 +68,7 @@ func TestAPersonDownloadsAllTheirData(t *testing.T) {
 	p, hai, xa, code := withRights(t)
 	n := p.nodes[commune]
 	row, err := n.Ledger.RowByCode("test", code, n.Ledger.AnswersFor)
-	must(t, err, n.Acts.FinishStep(t.Context(), p.accounts["xa"], row.Chain, "ghi chú nội bộ", "b"))
+	must(t, err, n.Acts.FinishStep(t.Context(), p.Accounts["xa"], row.Chain, "ghi chú nội bộ", "b"))
 	xa.get("/vi/desk/list/xlsx?view=progress")
 
 	hai.get("/vi/account").link("/account/data").sees(code, "3 trên 3 cơ quan", "chưa được xác thực")
@@ -110,7 +82,7 @@ func TestAPersonDownloadsAllTheirData(t *testing.T) {
 		t.Errorf("an office that has not answered is not named: %s", files["data.json"])
 	}
 	p.setLine(district, true)
-	p.advance(10 * time.Minute)
+	p.later(10 * time.Minute)
 
 	files, complete := unpacked(t, hai.get("/vi/account/data").fill("/account/data"))
 	if paper := files["ho-so/001-"+strings.ToLower(strings.ReplaceAll(code, ".", "-"))+"/01-to-khai.pdf"]; !complete ||
@@ -129,7 +101,7 @@ func TestAPersonDownloadsAllTheirData(t *testing.T) {
 	}
 	for range 8 {
 		hai.get("/vi/account/data").fill("/account/data")
-		p.advance(10 * time.Minute)
+		p.later(10 * time.Minute)
 	}
 	if hai.get("/vi/account/data").fill("/account/data"); hai.status != http.StatusTooManyRequests {
 		t.Errorf("the eleventh download: %d", hai.status)
@@ -144,7 +116,7 @@ func TestAnOwnerClosesTheAccount(t *testing.T) {
 	p.setLine(island, false)
 	hai.fill("/account/close", "password", password).says("chưa đóng được")
 	p.setLine(island, true)
-	p.advance(time.Minute)
+	p.later(time.Minute)
 	hai.fill("/account/close", "password", password).sees("Đã đóng tài khoản")
 	hai.in("/vi/account", false)
 	elsewhere.in("/vi/account", false)
@@ -168,7 +140,7 @@ func TestADeskServesTheHolderOfACard(t *testing.T) {
 	p.nodes[district].officer(t, "khac").get(visit).lacks(code)
 
 	for range 3 { // the clerk stays signed in
-		p.advance(10 * time.Minute)
+		p.later(10 * time.Minute)
 		clerk.get("/vi/desk/personal")
 	}
 	clerk.get(visit).sees("Lượt tra đã hết").lacks(code)
@@ -214,8 +186,8 @@ func TestTheHeadReadsTheInventoryOfPersonalData(t *testing.T) {
 	w := signedCopy(t)
 	w.chair.get("/vi/desk/inventory").sees("Sổ chứng thực", "Phải lưu vĩnh viễn", "Khi sáp nhập").omits(sauName)
 	w.staff("quay", commune)
-	clerk := w.accounts["quay"]
+	clerk := w.Accounts["quay"]
 	clerk.Grants = []directory.Grant{{Office: commune, Role: directory.DeskOfficer}}
-	w.accounts["quay"] = clerk
+	w.putAccount(clerk)
 	w.node.officer(t, "quay").get("/vi/desk/inventory").isRefused(http.StatusForbidden)
 }

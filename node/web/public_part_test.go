@@ -12,9 +12,7 @@ func TestEachOfficeAnswersForItsOwnPart(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
 	setDay := func(month time.Month, day int) {
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		p.now = time.Date(2026, month, day, 9, 0, 0, 0, directory.Zone)
+		p.setClock(time.Date(2026, month, day, 9, 0, 0, 0, directory.Zone))
 	}
 	n := p.nodes[commune]
 	hai, xa := n.registered(t, "hai.nguyen"), n.officer(t, "xa")

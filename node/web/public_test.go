@@ -20,12 +20,10 @@ import (
 // code and receipt, on the day after the month's end.
 func lateMonth(t *testing.T, p *province) (code string, receipt []byte) {
 	p.staff("xa", commune)
-	n, who := p.nodes[commune], p.accounts["xa"]
+	n, who := p.nodes[commune], p.Accounts["xa"]
 	hai, xa := n.registered(t, "hai.nguyen"), n.officer(t, "xa")
 	setDay := func(day int) {
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		p.now = time.Date(2026, 12, day, 9, 0, 0, 0, directory.Zone)
+		p.setClock(time.Date(2026, 12, day, 9, 0, 0, 0, directory.Zone))
 	}
 	for i := range 6 {
 		alias := file(t, hai, "")
@@ -125,9 +123,7 @@ func TestAReceiptCatchesAnOfficeThatMiscounts(t *testing.T) {
 		{officetest.LeavingOut(code), "The dossier was left out"},
 		{officetest.Changing(code, func(e *audit.Entry) { e.Due += month }), "The due date was moved. Signed: "},
 	} {
-		p.mu.Lock()
-		p.now = p.now.Add(time.Minute)
-		p.mu.Unlock()
+		p.later(time.Minute)
 		p.setLine(commune, true)
 		officetest.Miscount(t, p.nodes[commune].Office, 202612, x.lie)
 		must(t, p.nodes[island].Public.Ask(t.Context(), commune))

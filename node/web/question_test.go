@@ -43,14 +43,14 @@ var withOfficialForms = sync.OnceValue(func() []directory.Procedure {
 
 func officialProvince(t *testing.T) (*province, *node) {
 	p := newProvince(t)
-	p.procedures = withOfficialForms()
+	p.full.Procedures = withOfficialForms()
 	p.staff("xa", commune)
 	return p, p.nodes[commune]
 }
 
 // sampleOf are believable answers to the form of a procedure, as names and values in turn.
 func (p *province) sampleOf(code, prefix string) (typed []string) {
-	procedure, _ := p.procedure(code)
+	procedure, _ := p.full.Procedure(code)
 	f, err := form.Compile(procedure.Form)
 	must(p.t, err)
 	for id, values := range formtest.Sample(f) {
@@ -171,7 +171,7 @@ func TestTheCardFillsTheFormAtTheCounter(t *testing.T) {
 
 func TestALifeEventAsksSharedGroupsOnce(t *testing.T) {
 	p, n := officialProvince(t)
-	p.annexes = []directory.Annex{{Name: "guides", Body: []byte(`{"events": [{
+	p.Annexes = []directory.Annex{{Name: "guides", Body: []byte(`{"events": [{
 		"id": "death", "name": {"vi": "Có người thân qua đời", "en": "A death"}, "steps": [
 			{"procedure": "1.000656"}, {"procedure": "2.000635", "fixed": {"record": "death"}}, {"procedure": "1.001731"}
 		], "same": [

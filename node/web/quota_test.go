@@ -144,11 +144,11 @@ func TestAPersonsRoomComesBack(t *testing.T) {
 	hai.uploads(at, largePaper(4)).sees("thêm.pdf")
 	hai.withdraws(hai.handsIn(at))
 	*n.Quota = *quota.New(n.Premises) // a restart
-	p.advance(quota.EndedLife - time.Hour)
+	p.later(quota.EndedLife - time.Hour)
 	hai = n.asGuest(t)
 	at, _ = hai.drafts()
 	full(at)
-	p.advance(2 * time.Hour)
+	p.later(2 * time.Hour)
 	hai.uploads(at, largePaper(5)).sees("thêm.pdf")
 }
 
@@ -189,7 +189,7 @@ func TestTheLastOfTheDiskIsTheCounters(t *testing.T) {
 	xa.attach(xa.form("/scan"), "a.jpg", scantest.Written("Giay chung tu")).fill("/scan", "do", "save", "paper",
 		"death_record").sees()
 
-	p.setRoom(commune, 0)
+	p.freeDisks()
 	if _, _, err := n.Arrivals.Inbox().Taken(t.Context(), waiting); err != nil {
 		t.Errorf("with room again: %v", err)
 	}

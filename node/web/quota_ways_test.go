@@ -37,7 +37,7 @@ func TestDossiersThatShareAFileStayApart(t *testing.T) {
 	dropped, _ := hai.drafts()
 	hai.get(dropped).link("/drop").fill("/drop").sees().withdraws(first)
 	n.officer(t, "xa").get("/vi/desk/submissions/" + second).fill("/accept").sees(firstCode)
-	p.advance(quota.EndedLife + 1)
+	p.later(quota.EndedLife + 1)
 	n.Quota.Recount(t.Context())
 	if n.files() != 1 {
 		t.Fatalf("%d files, want one for all", n.files())
@@ -89,7 +89,7 @@ func TestAReplyWaitsForRoomAndAWithdrawalDoesNot(t *testing.T) {
 	xa := n.officer(t, "xa")
 	xa.get("/vi/desk/submissions/" + corrected).sees().omits("đúng.pdf")
 	n.browser(t).opens(withdrawn, haiPhone).sees("Đã dừng giải quyết")
-	p.setRoom(commune, 0)
+	p.freeDisks()
 	p.carry()
 	xa.get("/vi/desk/submissions/" + corrected).sees("đúng.pdf")
 }

@@ -14,14 +14,14 @@ func TestAnApplicantIsHeard(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("ct", commune)
-	desk := p.accounts["xa"]
+	desk := p.Accounts["xa"]
 	desk.Grants = []directory.Grant{{Office: commune, Role: directory.DeskOfficer}}
-	p.accounts["xa"] = desk
+	p.putAccount(desk)
 	hai := p.nodes[island].registered(t, "hai.nguyen")
 	alias := fileCopies(t, hai)
 	p.carry()
 	xa := p.nodes[commune].officer(t, "xa")
-	last := p.accounts["hai.nguyen"].Phone
+	last := p.Accounts["hai.nguyen"].Phone
 	last = last[len(last)-4:]
 	who := p.nodes[island].browser(t)
 	who.get("/vi/rate?code="+alias).fill("/rate", "last", last, "grade", "1").says("chưa kết thúc")

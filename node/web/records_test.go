@@ -13,17 +13,12 @@ import (
 func TestAWithdrawnSubmissionIsDestroyedThroughThePages(t *testing.T) {
 	p := newProvince(t)
 	n := p.nodes[commune]
-	pass := func(d time.Duration) {
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		p.now = p.now.Add(d)
-	}
 	for _, login := range []string{"xa", "pho", "quay"} {
 		p.staff(login, commune)
 	}
-	quay := p.accounts["quay"]
+	quay := p.Accounts["quay"]
 	quay.Grants = []directory.Grant{{Office: commune, Role: directory.DeskOfficer}}
-	p.accounts["quay"] = quay
+	p.putAccount(quay)
 	var codes []string
 	for _, login := range []string{"hai", "binh", "cuc"} {
 		who := n.registered(t, login)
@@ -37,7 +32,7 @@ func TestAWithdrawnSubmissionIsDestroyedThroughThePages(t *testing.T) {
 	xa := n.officer(t, "xa")
 	find(xa, gone).sees("Kept until", "31/12/2028 (2 years)", "Refused, or withdrawn before acceptance")
 	xa.get("/en/desk/records").sees("No record has reached the end")
-	pass(3 * 365 * 24 * time.Hour)
+	p.later(3 * 365 * 24 * time.Hour)
 	if b := n.officer(t, "quay").get("/en/desk/records/lists"); b.status != http.StatusForbidden {
 		t.Errorf("an officer who is no records clerk gets %d", b.status)
 	}
@@ -60,7 +55,7 @@ func TestAWithdrawnSubmissionIsDestroyedThroughThePages(t *testing.T) {
 	xa.fill("/holds/new", "year", "").sees("58/TTr", held, "In force")
 	xa.get(list).sees("some dossiers will stay: held by an order (1)")
 
-	pass(disposal.Wait)
+	p.later(disposal.Wait)
 	must(t, n.Disposal.CarryOut(t.Context()))
 	xa = n.officer(t, "xa")
 	xa.get(list).sees("Destroyed: 1 dossier", "Database written anew").link("/sheet").showsPDF()

@@ -176,7 +176,7 @@ func TestAWholeOfficialFormIsEnteredLaterAndFollowsTheName(t *testing.T) {
 		}
 		b.link("/rectify").enter(append(p.sampleOf(code, payment.FormPrefix), "reason",
 			"Nhập tờ khai")...).sees("Đã đính chính")
-		procedure, _ := p.procedure(code)
+		procedure, _ := p.full.Procedure(code)
 		f, err := form.Compile(procedure.Form)
 		must(t, err)
 		if problems, err := f.Validate([]byte(n.answersOf(i))); err != nil || len(problems) > 0 {

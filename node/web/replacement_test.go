@@ -167,11 +167,11 @@ func TestASuccessorReplacesFromWhatWasTypedAndHandsOver(t *testing.T) {
 	f := newReturnedFuneral(t)
 	f.rectify("name", "Nguyễn Văn Hài")
 	f.staff("moi", island)
-	f.heirs = map[directory.OfficeCode]directory.OfficeCode{district: island, commune: island}
+	f.Closed = successors{district: {island}, commune: {island}}
 	f.later(6 * 24 * time.Hour)
 	for login, closed := range map[string]directory.OfficeCode{"qt.huyen": district, "qt.xa": commune} {
 		f.admin(login, closed)
-		must(t, f.nodes[closed].Giver.Order(t.Context(), f.accounts[login], island))
+		must(t, f.nodes[closed].Giver.Order(t.Context(), f.Accounts[login], island))
 		must(t, f.nodes[closed].Giver.GiveAll(t.Context()))
 	}
 	f.settle()

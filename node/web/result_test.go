@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"motcua/directory"
 	"motcua/node/pades"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
@@ -165,9 +164,9 @@ func TestASuccessorCorrectsAndRecallsThroughThePages(t *testing.T) {
 	settle()
 	first := hai.get(mine).link("/proof").body
 
-	p.heirs = map[directory.OfficeCode]directory.OfficeCode{district: island}
+	p.Closed = successors{district: {island}}
 	p.later(6 * 24 * time.Hour)
-	must(t, p.nodes[district].Giver.Order(t.Context(), p.accounts["quan.tri"], island))
+	must(t, p.nodes[district].Giver.Order(t.Context(), p.Accounts["quan.tri"], island))
 	must(t, p.nodes[district].Giver.GiveAll(t.Context()))
 	settle()
 	bank := p.nodes[commune].browser(t)

@@ -61,9 +61,9 @@ func TestOnlyADeskOfficerReturnsAResult(t *testing.T) {
 	b.decides(at, "1", pdf)
 	p.setLine(commune, true)
 	p.staff("cv", commune)
-	specialist := p.accounts["cv"]
+	specialist := p.Accounts["cv"]
 	specialist.Grants = []directory.Grant{{Office: commune, Role: directory.Specialist}}
-	p.accounts["cv"] = specialist
+	p.putAccount(specialist)
 	cv := p.nodes[commune].officer(t, "cv").get(returnPath).looksFor(firstCode).omits("Ghi nhận đã trả")
 	form := *b.get(returnPath).looksFor(firstCode).last()
 	if cv.send(form, "", nil, "once", "x"); cv.status < http.StatusBadRequest || p.nodes[commune].roots()[0].Ended() {

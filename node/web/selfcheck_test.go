@@ -26,8 +26,8 @@ func TestTheHeadSeesEachDifferenceWithItsRemedy(t *testing.T) {
 
 	p.setLine(commune, true)
 	p.staff("thu", commune)
-	clerk := p.accounts["thu"]
+	clerk := p.Accounts["thu"]
 	clerk.Grants = []directory.Grant{{Office: commune, Role: directory.DeskOfficer}}
-	p.accounts["thu"] = clerk
+	p.putAccount(clerk)
 	n.officer(t, "thu").get("/vi/desk").omits("điểm sai lệch").get(page).isRefused(http.StatusForbidden)
 }

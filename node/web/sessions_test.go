@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"net/http"
 	"net/url"
 	"strings"
@@ -12,15 +11,6 @@ import (
 	"motcua/directory/client"
 	"motcua/node/session"
 )
-
-func (s accounts) AccountVersion(ctx context.Context, id directory.AccountID) (uint64, error) {
-	a, err := s.AccountByID(ctx, id)
-	return a.Version, err
-}
-
-func (s accounts) EndSessions(_ context.Context, by client.By) ([]directory.Account, error) {
-	return s.of(by, by.Account, func(a *directory.Account) { a.Since = max(s.p.now.Unix(), a.Since+1) })
-}
 
 // in fails unless a page is open to the browser, or else closed to it.
 func (b *browser) in(page string, want bool) {
@@ -44,7 +34,7 @@ func TestOtherPlacesAreSignedOutAtOnce(t *testing.T) {
 	p.setLine(commune, false)
 	home.fill("/sign-ins", "id", "").sees("chưa đăng xuất được")
 	p.setLine(commune, true)
-	p.advance(time.Minute)
+	p.later(time.Minute)
 
 	home, away = at(commune), at(island)
 	second := at(commune)
@@ -54,7 +44,7 @@ func TestOtherPlacesAreSignedOutAtOnce(t *testing.T) {
 	home.lacks(`name="id"`) // no other sign-in is listed
 	away.in(page, false)
 	second.in(page, false)
-	p.advance(time.Minute)
+	p.later(time.Minute)
 	late := at(district) // with the old password, which is all that this office knows
 	p.setLine(district, true)
 	late.in(page, false)
@@ -62,7 +52,7 @@ func TestOtherPlacesAreSignedOutAtOnce(t *testing.T) {
 	home.in(page, true)
 	xa := p.nodes[commune].officer(t, "xa")
 	for _, login := range []string{"hai", "xa"} {
-		_, err := accounts{calls{p, island}}.Disable(t.Context(), client.By{}, p.accounts[login].ID, "x")
+		_, err := p.nodes[island].Accounts.Servers.Access.Disable(t.Context(), client.By{}, p.Accounts[login].ID, "x")
 		must(t, err)
 	}
 	home.in(page, false)
@@ -76,7 +66,7 @@ func TestUseProlongsASession(t *testing.T) {
 	hai, xa, idle := n.registered(t, "hai"), n.officer(t, "xa"), n.officer(t, "xa")
 	const step = session.StaffLife - time.Hour
 	for age := step; age < session.MaxLife+step; age += step {
-		p.advance(step)
+		p.later(step)
 		hai.in("/vi/dossiers", age < session.MaxLife)
 		if age == step && !strings.Contains(hai.header.Get("Set-Cookie"), "Max-Age=86400") {
 			t.Errorf("the cookie is not prolonged: %v", hai.header)
@@ -99,12 +89,12 @@ func TestUseProlongsASession(t *testing.T) {
 func TestAResetNamesThePerson(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
-	a := p.accounts["xa"]
+	a := p.Accounts["xa"]
 	a.Grants = append(a.Grants, directory.Grant{Office: commune, Role: directory.Admin})
-	p.accounts["xa"] = a
+	p.putAccount(a)
 	p.nodes[island].registered(t, "hai")
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/staff/reset")
-	p.advance(time.Hour) // the admin has to show the password again, and the form is kept
+	p.later(time.Hour) // the admin has to show the password again, and the form is kept
 	xa.fill("/staff/reset", "login", "hai").signInAs("xa").fill("/staff/reset")
 	xa.secondedAt(p.nodes[commune]).sees("Nguyễn Văn Hải", "056185000123")
 }
@@ -112,8 +102,8 @@ func TestAResetNamesThePerson(t *testing.T) {
 func TestAResetThatIsRefusedSaysWhy(t *testing.T) {
 	p := newProvince(t)
 	p.staff("xa", commune)
-	p.accounts["xa"] = withRole(p.accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})
-	p.accounts["hai"] = directory.Account{ID: "hai", Login: "hai", Disabled: true}
+	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
+	p.putAccount(directory.Account{ID: "hai", Login: "hai", Disabled: true})
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/staff/reset")
 	xa.fill("/staff/reset", "login", "khong.ai").secondedAt(p.nodes[commune]).says("Không có tên đăng nhập này")
 	xa.fill("/staff/reset", "login", "hai").secondedAt(p.nodes[commune]).says("đang bị khóa")

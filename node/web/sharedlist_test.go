@@ -9,7 +9,7 @@ import (
 
 func TestPagesTakeACommuneThatTheAnnexAdds(t *testing.T) {
 	p, n := officialProvince(t)
-	p.annexes = []directory.Annex{{Name: codelist.Annex, Body: []byte(`{"changes": [{"list": "communes",
+	p.Annexes = []directory.Annex{{Name: codelist.Annex, Body: []byte(`{"changes": [{"list": "communes",
 		"code": "99001", "name": {"vi": "Xã Hòn Chồng"}, "province": "56", "source": "NQ 1"}]}`)}}
 	hai := n.registered(t, "hai.nguyen").opensForm(businessCode)
 	hai.fill("/form", "seat.site.commune", "hon chong", "_add", "lines").

@@ -45,9 +45,9 @@ func (b *browser) railCounts(at, want string) *browser {
 // only signs somebody in who has one role in the commune.
 func (p *province) only(t *testing.T, role directory.Role) *browser {
 	p.staff(string(role), commune)
-	a := p.accounts[string(role)]
+	a := p.Accounts[string(role)]
 	a.Grants = []directory.Grant{{Office: commune, Role: role}}
-	p.accounts[string(role)] = a
+	p.putAccount(a)
 	return p.nodes[commune].officer(t, string(role))
 }
 

@@ -43,7 +43,7 @@ var officialsRSA = sync.OnceValue(trial.RSA)
 
 // newOwnKey connects a node to the mocks, and has its authority certify a key for an official.
 func (n *node) newOwnKey(t *testing.T, ca *trial.Authority, login string) *ownKey {
-	k := &ownKey{t: t, node: n, ca: ca, official: n.p.accounts[login], responder: signmock.NewResponder(ca)}
+	k := &ownKey{t: t, node: n, ca: ca, official: n.p.Accounts[login], responder: signmock.NewResponder(ca)}
 	k.key = ca.Issue(k.official.Name, officialsRSA(), func(c *x509.Certificate) {
 		c.OCSPServer = []string{"http://127.0.0.1/ocsp"}
 	})
@@ -349,9 +349,9 @@ func TestTheAdminBindsACertificate(t *testing.T) {
 	p := newProvince(t)
 	p.staff("huyen", district)
 	p.staff("trung", district)
-	admin := p.accounts["trung"]
+	admin := p.Accounts["trung"]
 	admin.Name, admin.Grants = "Cán bộ huyen", []directory.Grant{{Office: district, Role: directory.Admin}}
-	p.accounts["trung"] = admin
+	p.putAccount(admin)
 	n := p.nodes[district]
 	k := n.newOwnKey(t, p.signing(t), "huyen")
 	official := n.officer(t, "huyen")
@@ -376,9 +376,9 @@ func TestTheAdminBindsACertificate(t *testing.T) {
 	binds("id-trung", signed).says("đã được khai báo cho tài khoản khác")
 	binds("id-huyen", nil, "place", "mysign", "subscriber", "1").says("kiểm tra mã thuê bao")
 	binds("id-huyen", nil, "place", "mysign", "subscriber", " 056 080 001 234").sees("Viettel MySign")
-	left := p.accounts["huyen"]
+	left := p.Accounts["huyen"]
 	left.Version, left.Grants = left.Version+1, []directory.Grant{{Office: commune, Role: directory.Signatory}}
-	p.accounts["huyen"] = left
+	p.putAccount(left)
 	n.Accounts.RefreshStaff(t.Context())
 	b.get(list).sees("Viettel MySign")
 	binds("id-huyen", nil, "place", "node").sees("Đã lưu cách ký").omits("Viettel MySign")

@@ -34,7 +34,7 @@ func TestPagesOfADossierThatDidNotArrive(t *testing.T) {
 	n := p.nodes[island]
 	who := dossier.Applicant{Name: "Trần Thị Sáu", Identity: "056150000123"}
 	visit := counter.Visit{Procedure: "1.001193", InCharge: commune, Applicant: who}
-	s, err := n.Reception.Receive(t.Context(), p.accounts["dao"], visit, "")
+	s, err := n.Reception.Receive(t.Context(), p.Accounts["dao"], visit, "")
 	must(t, err)
 	n.refuseRequest(t, s.Chain)
 	p.later(time.Hour)

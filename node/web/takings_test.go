@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/records/erasure"
 	"motcua/node/office/officetest"
@@ -29,7 +28,7 @@ func paidForCopies(t *testing.T) (*province, *browser, ereceipt.Receipt) {
 	b.enter("p1-name", "Lê Hai", "p1-pages", "3", "p1-copies", "2").enter()
 	ca := trial.NewAuthority(trial.ECDSA(), p.clock)
 	n.Signing.Connect(ca.Program(ca.Issue("UBND", trial.RSA()).Slot(signer.Office)))
-	all, _, err := n.Receipts.OfDay(p.accounts["xa"], n.Today())
+	all, _, err := n.Receipts.OfDay(p.Accounts["xa"], n.Today())
 	must(t, err, n.Reporter.Work(t.Context()))
 	return p, b, all[0]
 }
@@ -85,7 +84,7 @@ func TestMoneyOfAFormerOfficeIsReadAtItsKeeper(t *testing.T) {
 	must(t, old.Reporter.Work(t.Context()))
 	former := "&office=" + string(commune)
 	keeper.officer(t, "dao").findsNone(takingsOfFirstDay + former)
-	p.heirs = map[directory.OfficeCode]directory.OfficeCode{commune: island}
+	p.Closed = successors{commune: {island}}
 	p.later(6 * 24 * time.Hour)
 	must(t, old.Giver.OrderHere(t.Context(), island))
 	for range 3 {

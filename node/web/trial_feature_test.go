@@ -104,10 +104,10 @@ func TestAFeatureNeedsOnlyItsDeclaration(t *testing.T) {
 	hasRows("tally", 2)
 
 	p.later(3 * 365 * 24 * time.Hour)
-	list, err := n.Disposal.Propose(ctx, p.accounts["xa"], []string{"class-not_accepted-2026"}, "list")
+	list, err := n.Disposal.Propose(ctx, p.Accounts["xa"], []string{"class-not_accepted-2026"}, "list")
 	must(t, err)
-	must(t, n.Disposal.Approve(ctx, p.accounts["xa"], list, ""))
-	must(t, n.Disposal.Approve(ctx, p.accounts["pho"], list, "5/QĐ-UBND"))
+	must(t, n.Disposal.Approve(ctx, p.Accounts["xa"], list, ""))
+	must(t, n.Disposal.Approve(ctx, p.Accounts["pho"], list, "5/QĐ-UBND"))
 	p.later(disposal.Wait)
 	must(t, n.Disposal.CarryOut(ctx))
 	must(t, n.Eraser.Erase(ctx))

@@ -64,15 +64,15 @@ func TestFullDisk(t *testing.T) {
 	hai := p.nodes[commune].browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password", password)
 	start := hai.get("/vi/procedures/" + funeral + "/start").form("/start")
 	step := xa.get(at + "/step").form("/step")
-	p.setFull(commune, true)
+	p.setRoom(commune, 0)
 	xa.send(step, "", nil, "note", "x").stuck(http.StatusInsufficientStorage, "đã đầy đĩa", "chưa được lưu",
 		"Báo cho cơ quan")
 	hai.send(start, "", nil, "office", string(commune)).stuck(http.StatusInsufficientStorage, "đã đầy đĩa")
 	p.staff("ba", commune)
 	ba := p.nodes[commune].officer(t, "ba").get(at).sees("Nguyễn Văn Hải", "chỉ đăng nhập và xem được")
 	hai = p.nodes[commune].browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password", password)
-	hai.get("/vi/dossiers").link("/dossiers/H32").sees(p.accounts["ba"].Name) // among those who have looked
-	p.setFull(commune, false)
+	hai.get("/vi/dossiers").link("/dossiers/H32").sees(p.Accounts["ba"].Name) // among those who have looked
+	p.freeDisks()
 	if ba.get(at).sees("Nguyễn Văn Hải"); strings.Contains(ba.text(), "Đã xong x") {
 		t.Error("the step is done after all")
 	}
@@ -143,7 +143,7 @@ func TestSlipListsWhatWasReceived(t *testing.T) {
 	code := file(t, hai, "")
 	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + code).fill("/accept")
 	xa.link("/desk/slips/")
-	proc, _ := p.Current(funeral, "")
+	proc, _ := p.Tables().Current(funeral, "")
 	listed := 0
 	for _, r := range proc.Requirements {
 		if strings.Contains(xa.body, "<td>"+r.Name.VI+"</td><td></td><td></td><td></td><td>1</td>") {

@@ -26,7 +26,7 @@ func TestAForeignerRegistersFilesAndTracks(t *testing.T) {
 	b.refuses("/register", "name", strings.Repeat("ệ", 70), "Bớt đi ít nhất 4 ký tự")
 	b.fill("/register", "name", "Nguyễn Văn Hải", "country", "DEU", "phone", "+49 (0)30 901820",
 		"email", "hai＠vidu.vn\u200b", "login", "ｈａｉ", "password", password).sees("Đã tạo tài khoản")
-	if a := p.accounts["hai"]; a.Identity != "DEU-C01X00T47" || a.Kind != directory.Citizen {
+	if a := p.Accounts["hai"]; a.Identity != "DEU-C01X00T47" || a.Kind != directory.Citizen {
 		t.Errorf("a %s with the identity %s", a.Kind, a.Identity)
 	}
 	b.get("/en/account").sees("C01X00T47 (passport, Germany)", "+4930901820", "hai@vidu.vn")

@@ -13,12 +13,6 @@ import (
 	"motcua/node/internal/site"
 )
 
-func (p *province) advance(d time.Duration) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.now = p.now.Add(d)
-}
-
 // loseSession drops the cookies, as a browser does when they expire.
 func (b *browser) loseSession() *browser {
 	b.client.Jar, _ = cookiejar.New(nil)
@@ -64,10 +58,10 @@ func TestAFormOutlivesItsSession(t *testing.T) {
 	hai.fill("/papers", "continue", "true").sees("Kiểm tra trước khi nộp", "một.pdf")
 
 	hai.attach(hai.get(draft+"/papers").loseSession().form("/papers"), "hai.pdf", pdf).signInAs("hai")
-	p.advance(2 * time.Hour)
+	p.later(2 * time.Hour)
 	hai.fill("/papers", "continue", "true").says("không còn được giữ")
 	hai.attach(hai.loseSession().form("/papers"), "ba.pdf", pdf)
-	p.advance(2 * time.Hour)
+	p.later(2 * time.Hour)
 	hai.signInAs("hai").sees("Tệp ba.pdf chưa được lưu")
 	hai.attach(hai.loseSession().form("/papers"), "bốn.pdf", pdf, "once", site.NewOnce()).sees("nút Quay lại")
 }

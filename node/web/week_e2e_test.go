@@ -112,7 +112,7 @@ func (w *week) proposeAll() {
 // signAll takes the chairman two links and one PIN, however many wait.
 func (w *week) signAll() {
 	k := w.as(weekChairman, "/vi/desk").follows(result.SigningPath).follows("&all")
-	if w.complaint == "" && w.line(commune) == nil {
+	if w.complaint == "" && w.nodes[commune].Line() {
 		k.shot("week-queue")
 	}
 	approved := len(w.toPropose)
@@ -248,7 +248,7 @@ func (w *week) checkFigures() {
 	w.byForms(weekDistrict).get("/vi/desk/raised").omits(w.funeral)
 	w.carry()
 	returned := 0
-	for _, track := range w.tracks {
+	for _, track := range w.Tracks {
 		returned += present.OneIf(track.State == "returned")
 	}
 	if want, left := all-w.daily-2, w.carry(); returned != want || left != 0 {

@@ -40,9 +40,9 @@ func newWeekPeople(t *testing.T) *weekPeople {
 	p.later(4 * 24 * time.Hour) // a Sunday
 	hire := func(login, name string, role directory.Role, steps ...string) {
 		p.staff(login, commune)
-		a := p.accounts[login]
+		a := p.Accounts[login]
 		a.Name, a.Grants = name, []directory.Grant{{Office: commune, Role: role, Steps: steps}}
-		p.accounts[login] = a
+		p.putAccount(a)
 	}
 	hire(weekDesk, "Cán bộ một cửa", directory.DeskOfficer, "accept", "return")
 	hire(weekSpecialist, "Chuyên viên phường", directory.Specialist)
@@ -69,7 +69,7 @@ func (w *weekPeople) until(hour time.Duration) {
 	w.sweepAfter(w.t, w.midnight.Add(hour*time.Hour).Sub(w.clock()))
 }
 
-func (w *weekPeople) nodeOf(login string) *node { return w.nodes[w.accounts[login].Grants[0].Office] }
+func (w *weekPeople) nodeOf(login string) *node { return w.nodes[w.Accounts[login].Grants[0].Office] }
 
 // atPortal gives Chromium to somebody without an account.
 func (w *weekPeople) atPortal(n *node) *keyboard {

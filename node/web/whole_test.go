@@ -9,7 +9,7 @@ import (
 // TestFilesInAZipHaveTheTimeOfVietnam, though the machine's clock is set to UTC.
 func TestFilesInAZipHaveTheTimeOfVietnam(t *testing.T) {
 	p := newProvince(t)
-	p.now = p.now.UTC()
+	p.setClock(p.clock().UTC())
 	body := acceptedAtCommune(t, p).link("/whole").body
 	z, err := zip.NewReader(strings.NewReader(body), int64(len(body)))
 	if err != nil || len(z.File) == 0 {

@@ -31,12 +31,12 @@ func family(t *testing.T) *province {
 	} {
 		a := directory.Account{
 			ID: directory.AccountID("id-" + login), Login: login, Kind: directory.KindOf(who[1]), Name: who[0],
-			Identity: who[1], Phone: "0905123456", Verifier: p.accounts["xa"].Verifier, Version: 1,
+			Identity: who[1], Phone: "0905123456", Verifier: p.Accounts["xa"].Verifier, Version: 1,
 		}
 		if login != "hai" {
 			a.Proofs.Identity = directory.ByDesk
 		}
-		p.accounts[login] = a
+		p.putAccount(a)
 	}
 	return p
 }
@@ -82,7 +82,7 @@ func TestTheDeskAsksARelativeForThePapersOfTheRelation(t *testing.T) {
 	desk.sees("Chủ hồ sơ", sauNumber, haiNumber, "01/11/2026", "Văn bản ủy quyền", "Tự khai, chưa xác thực")
 	n := p.nodes[commune]
 	waiting, err := n.Ledger.LoadUndecided("test", code)
-	must(t, err, n.Acts.Ask(t.Context(), p.accounts["xa"], waiting.Record.ID(),
+	must(t, err, n.Acts.Ask(t.Context(), p.Accounts["xa"], waiting.Record.ID(),
 		officetest.Demand(dossier.Want{Requirement: "by_authorisation", Reason: "Thiếu"}), "ask"))
 	draft := b.get("/vi/dossiers/" + code).sees("Văn bản ủy quyền Thiếu").fill("/reply").path
 	b.link("/papers").sees("Văn bản ủy quyền")
@@ -157,7 +157,7 @@ func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
 	far := p.nodes[island]
 	sau := far.portalOf(t, "sau")
 	filed := sau.beginsFor(reuse.ForMe, oldAgePension, island).sendsPension()
-	_, err := far.Acts.Accept(t.Context(), p.accounts["dao"], filed, "accept")
+	_, err := far.Acts.Accept(t.Context(), p.Accounts["dao"], filed, "accept")
 	must(t, err, far.Whom.Pointers.Tell(t.Context()))
 	desk := p.nodes[commune].officer(t, "xa").get(counterPath).enter("identity", sauCard).enter("q", "1.011607")
 	desk.confirms()

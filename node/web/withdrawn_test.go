@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"motcua/directory"
 )
@@ -20,14 +21,12 @@ func TestAWithdrawnProcedureIsReadAndNotBegun(t *testing.T) {
 	desk := xa.get("/vi/desk").text()
 	page := "/vi/procedures/" + funeral
 	tomorrow := directory.DateOf(p.clock().AddDate(0, 0, 1))
-	p.ends = map[string]directory.Withdrawal{
+	p.full.Withdrawals = map[string]directory.Withdrawal{
 		funeral: {Code: funeral, Version: 1, From: tomorrow, Decision: "Quyết định 1234/QĐ-UBND",
 			Note: directory.Text{VI: "Thay bằng thủ tục khác."}},
 	}
 	hai.get(page).sees("sẽ bị bãi bỏ từ ngày", "Quyết định 1234/QĐ-UBND", "Nộp hồ sơ").link("/start")
-	p.mu.Lock()
-	p.now = p.now.AddDate(0, 0, 1)
-	p.mu.Unlock()
+	p.later(24 * time.Hour)
 	hai = p.nodes[commune].registered(t, "binh")
 	if text := hai.get(page).sees("đã bị bãi bỏ từ ngày", "Thay bằng thủ tục khác.",
 		"Không nhận hồ sơ mới").text(); strings.Contains(text, "Nộp hồ sơ") {

@@ -18,6 +18,9 @@ type Destructions struct {
 // File implements erasure.Servers.
 func (d Destructions) File(_ context.Context, certificate record.Record) error {
 	return d.with(func(s state.Store, _ int64) error {
+		d.Province.mu.Lock()
+		defer d.Province.mu.Unlock()
+
 		body, err := directory.ReadDestruction(certificate)
 		for _, item := range body.Items {
 			maps.DeleteFunc(d.Province.Tracks, func(code string, _ directory.Track) bool {

@@ -41,7 +41,7 @@ func (c charted) Genesis() directory.Genesis { return directorytest.Genesis(3) }
 
 func (c charted) Update(edition.Held) ([]byte, error) {
 	days, _ := c.p.Tables().Calendar()
-	e := edition.Edition{Number: 7, Cut: c.p.Now.UnixMilli(), Calendar: &days}
+	e := edition.Edition{Number: 7, Cut: c.p.now().UnixMilli(), Calendar: &days}
 	for _, p := range c.p.Book.Signers() {
 		o, ok := c.p.Tables().Office(directory.OfficeCode(p.Name))
 		if !ok {
@@ -63,18 +63,26 @@ func (c charted) Update(edition.Held) ([]byte, error) {
 		e.Procedures = append(e.Procedures, p)
 	}
 	e.Procedures = append(e.Procedures, c.p.Procedures...)
+
+	if full := c.p.full; full != nil {
+		e.Procedures = slices.Clone(full.Procedures)
+		e.Offices = nil
+		for _, o := range full.Offices {
+			e.Offices = append(e.Offices, c.p.withMergers(o))
+		}
+	}
 	return directorytest.Edition(c.p.T, c.Genesis(), e), nil
 }
 
 func (c charted) See(
 	_ context.Context, grown func(uint64) (translog.Head, []digest.Digest, error),
 ) (record.Record, error) {
-	c.p.LogsShown++
+	c.p.Locked(func() { c.p.LogsShown++ })
 	log, _, err := grown(0)
-	if c.p.Cut[c.n.Code] || err != nil {
+	if c.p.isCut(c.n.Code) || err != nil {
 		return record.Record{}, errors.Join(ErrLine, err)
 	}
-	return directorytest.See(c.p.T, 1, c.Genesis(), c.n.Code, log, c.p.Now.Add(-c.p.Behind).UnixMilli()), nil
+	return directorytest.See(c.p.T, 1, c.Genesis(), c.n.Code, log, c.p.now().Add(-c.p.Behind).UnixMilli()), nil
 }
 
 // provable checks that every office which holds a chain can give good evidence of its dossier, in which each did what

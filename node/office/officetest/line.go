@@ -30,7 +30,7 @@ func (s Peers) Ask(
 	ctx context.Context, to replication.Name, q peer.Question,
 ) (a peer.Answer, r io.ReadCloser, err error) {
 	n, ok := s.p.Offices[directory.OfficeCode(to)]
-	if !ok || s.p.Cut[s.from] || s.p.Cut[n.Code] {
+	if !ok || s.p.isCut(s.from) || s.p.isCut(n.Code) {
 		return a, nil, ErrLine
 	}
 	if s.p.Line != nil {
@@ -41,6 +41,12 @@ func (s Peers) Ask(
 	}
 	a, r = n.Answers.Serve(ctx, replication.Name(s.from), OverWire(s.p.T, q, peer.MaxQuestion))
 	return OverWire(s.p.T, a, peer.MaxAnswer), r, nil
+}
+
+func (p *Province) isCut(code directory.OfficeCode) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.Cut[code]
 }
 
 // Peers returns the other offices as one office reaches them.
@@ -79,7 +85,7 @@ func (p *Province) CarryFrom(from directory.OfficeCode) (arrived int) {
 		p.T.Fatal(err)
 	}
 	for _, to := range names {
-		if p.Cut[from] || p.Cut[directory.OfficeCode(to)] {
+		if p.isCut(from) || p.isCut(directory.OfficeCode(to)) {
 			continue
 		}
 		for _, parcel := range replicationtest.Waiting(p.T, n.Post.Outbox(), to, 100) {
@@ -102,6 +108,10 @@ func (p *Province) Deliver(from, to *Node, parcel replication.Parcel) {
 		p.T.Fatal(err)
 	}
 	first, err := to.Arrivals.Inbox().Take(ctx, parcel, c)
+	if errors.Is(err, spool.ErrNoRoom) && p.freeBytes(to.Code) < plentyOfSpace {
+		Must(p.T, to.Spool.Drop(parcel.ID())) // the sender keeps the parcel until the test frees the disk
+		return
+	}
 	if err != nil && p.Patient {
 		return
 	}

@@ -3,7 +3,6 @@ package officetest
 import (
 	"errors"
 	"path/filepath"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/identity"
@@ -31,7 +30,11 @@ type Node struct {
 
 // Open opens the folders of an office, anew after a power cut.
 func (n *Node) Open(c directory.OfficeCode) {
-	st, err := store.Open(filepath.Join(n.Dir, "store"), store.Options{FirstRows: n.Province.FirstRelease})
+	options := store.Options{FirstRows: n.Province.FirstRelease}
+	if n.Province.full != nil {
+		options.Free = func(string) (uint64, error) { return n.Province.freeBytes(c), nil }
+	}
+	st, err := store.Open(filepath.Join(n.Dir, "store"), options)
 	if err != nil {
 		n.Province.T.Fatal(err)
 	}
@@ -45,16 +48,20 @@ func (n *Node) Open(c directory.OfficeCode) {
 	if n.Spool, err = spool.Open(filepath.Join(n.Dir, "spool")); err != nil {
 		n.Province.T.Fatal(err)
 	}
+
 	s := n.Province.Calls(c)
 	calls := office.Calls{People: people.Servers{Logins: s}, Tracks: s, Reports: s, Numbers: s}
-	persons := Persons{&n.Province.Persons, c, s.Line, func() time.Time { return n.Province.Now }}
+	persons := Persons{&n.Province.Persons, c, s.Line, n.Province.now}
 	calls.Mandates, calls.Pointers = persons, persons
 	calls.Destructions = Destructions{persons, n.Province}
 	calls.Deposits = Deposits{persons}
 	cfg := office.Config{
 		Code: c, Identity: n.Identity, Store: st, Blobs: bl, Spool: n.Spool, Directory: n.Province.Tables(),
 		Catalogue: n.Province.Tables(), Calls: calls, Peers: n.Province.Peers(c),
-		Passwords: PlainPasswords{}, Now: func() time.Time { return n.Province.Now }, Portal: "https://xa.example.vn",
+		Passwords: PlainPasswords{}, Now: n.Province.now, Portal: "https://xa.example.vn",
+	}
+	if n.Province.full != nil {
+		n.configureFull(&cfg)
 	}
 	if n.Province.Post != nil {
 		cfg.Carrier = n.Province.Post

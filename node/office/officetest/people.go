@@ -19,8 +19,25 @@ func (p *Province) Staff(login string, office directory.OfficeCode, roles ...dir
 	for _, r := range roles {
 		a.Grants = append(a.Grants, directory.Grant{Office: office, Role: r})
 	}
-	p.Accounts[login] = a
+	p.Locked(func() { p.Accounts[login] = a })
 	return a
+}
+
+func (p *Province) accountByLogin(login string) (directory.Account, bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	a, ok := p.Accounts[login]
+	return a, ok
+}
+
+// accountByID finds an account. The caller holds the province's lock.
+func (p *Province) accountByID(id directory.AccountID) (directory.Account, bool) {
+	for _, a := range p.Accounts {
+		if a.ID == id {
+			return a, true
+		}
+	}
+	return directory.Account{}, false
 }
 
 // Officer returns somebody who may do all work on dossiers at an office.

@@ -1,12 +1,14 @@
 package officetest
 
 import (
+	"sync"
 	"testing"
 	"time"
 
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/node/notice"
+	"motcua/node/office/testdata/testsetup"
 	"motcua/node/peer"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
@@ -25,7 +27,9 @@ const (
 	LastOpen directory.Date = "2026-11-30" // the last day of an office that closes
 )
 
-// Province is the offices, their clock, and all that the directory knows. It is not safe for concurrent changes.
+// Province is the offices, their clock, and all that the directory knows. Offices may call the directory and
+// each other concurrently. Meanwhile, a test changes the clock, the lines and the accounts only in [Province.Locked],
+// and leaves the public tables alone.
 type Province struct {
 	T            *testing.T
 	FirstRelease bool // lists are as release 0.1 had them
@@ -63,6 +67,9 @@ type Province struct {
 	Closed       map[directory.OfficeCode][]directory.OfficeCode // with their successors
 	// Reopened are the offices whose closing was corrected, with the successors that they had.
 	Reopened map[directory.OfficeCode][]directory.OfficeCode
+
+	full *testsetup.Full // nil unless the province comes from NewFullProvince
+	mu   sync.Mutex
 }
 
 // NewProvince opens Commune, District and Island on 25 November 2026. They are closed when the test ends.
@@ -70,18 +77,36 @@ func NewProvince(t *testing.T) *Province { return ProvinceOf(t, false) }
 
 // ProvinceOf is NewProvince; with first, the stores keep their lists as release 0.1 did.
 func ProvinceOf(t *testing.T, first bool) *Province {
-	p := &Province{
-		T: t, FirstRelease: first, Book: replicationtest.NewBook(),
+	p := emptyProvince(t)
+	p.FirstRelease = first
+	for _, c := range []directory.OfficeCode{Commune, District, Island} {
+		p.Enrol(c)
+	}
+	return p
+}
+
+func emptyProvince(t *testing.T) *Province {
+	return &Province{
+		T: t, Book: replicationtest.NewBook(),
 		Offices: map[directory.OfficeCode]*Node{}, Version: 1,
 		Now:      time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone),
 		Accounts: map[string]directory.Account{}, Tracks: map[string]directory.Track{},
 		Cut: map[directory.OfficeCode]bool{}, once: map[string]bool{},
 		Months: map[directory.OfficeCode][][]directory.MonthFigures{}, toldAt: map[directory.OfficeCode]time.Time{},
 	}
-	for _, c := range []directory.OfficeCode{Commune, District, Island} {
-		p.Enrol(c)
-	}
-	return p
+}
+
+// Locked runs f while no office reads the clock or calls the directory. f may use the province's fields, but no method.
+func (p *Province) Locked(f func()) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	f()
+}
+
+func (p *Province) now() time.Time {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.Now
 }
 
 // Enrol gives an office keys and a node.

@@ -16,9 +16,16 @@ type Calls struct {
 	From     directory.OfficeCode
 }
 
-// Line is ErrLine while the line of the office is cut.
+// Line is ErrLine while the line of the office is cut, or the directory is down.
 func (c Calls) Line() error {
-	if c.Province.Cut[c.From] {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+	return c.lineLocked()
+}
+
+func (c Calls) lineLocked() error {
+	down := c.Province.full != nil && c.Province.full.DirectoryDown
+	if down || c.Province.Cut[c.From] {
 		return ErrLine
 	}
 	return nil
@@ -26,7 +33,10 @@ func (c Calls) Line() error {
 
 // Register implements people.Logins.
 func (c Calls) Register(_ context.Context, a directory.Account) (directory.Account, error) {
-	if err := c.Line(); err != nil {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
+	if err := c.lineLocked(); err != nil {
 		return a, err
 	}
 	if old, ok := c.Province.Accounts[a.Login]; ok && old.ID != a.ID {
@@ -47,7 +57,7 @@ func (c Calls) SignIn(
 	if err != nil {
 		return directory.Account{}, err
 	}
-	a, ok := c.Province.Accounts[login]
+	a, ok := c.Province.accountByLogin(login)
 	if !ok || a.Verifier != v {
 		return directory.Account{}, directory.Errorf("sign in", directory.Denied, "wrong")
 	}
@@ -56,28 +66,35 @@ func (c Calls) SignIn(
 
 // AccountByID implements people.Logins.
 func (c Calls) AccountByID(_ context.Context, id directory.AccountID) (directory.Account, error) {
-	for _, a := range c.Province.Accounts {
-		if a.ID == id {
-			a.Verifier = ""
-			return a, c.Line()
-		}
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
+	if a, ok := c.Province.accountByID(id); ok {
+		a.Verifier = ""
+		return a, c.lineLocked()
 	}
-	return directory.Account{}, errors.Join(c.Line(), directory.Errorf("account", directory.NotFound, "none"))
+	return directory.Account{}, errors.Join(c.lineLocked(), directory.Errorf("account", directory.NotFound, "none"))
 }
 
 // Prove implements view.Tracks.
 func (c Calls) Prove(_ context.Context, code, lastFour string) (bool, error) {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
 	for _, tr := range c.Province.Tracks {
 		if (tr.Code == code || tr.Alias == code) && slices.Contains(tr.Checks, directory.TrackCheck(code, lastFour)) {
-			return true, c.Line()
+			return true, c.lineLocked()
 		}
 	}
-	return false, c.Line()
+	return false, c.lineLocked()
 }
 
 // ReportOpen implements figures.Numbers.
 func (c Calls) ReportOpen(_ context.Context, counts []directory.OpenCount) error {
-	if err := c.Line(); err != nil {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
+	if err := c.lineLocked(); err != nil {
 		return err
 	}
 	c.Province.OpenCounts = append(c.Province.OpenCounts, counts)
@@ -91,7 +108,10 @@ func (c Calls) ReportSought(_ context.Context, all []directory.Sought) error {
 
 // ReportFigures implements figures.Numbers.
 func (c Calls) ReportFigures(_ context.Context, months []directory.MonthFigures) error {
-	if err := c.Line(); err != nil {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
+	if err := c.lineLocked(); err != nil {
 		return err
 	}
 	if err := directory.ValidMonths(months); err != nil {
@@ -104,6 +124,9 @@ func (c Calls) ReportFigures(_ context.Context, months []directory.MonthFigures)
 
 // Figures implements figures.Numbers.
 func (c Calls) Figures(_ context.Context, m client.Months) (out []directory.OfficeFigures, err error) {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
 	for _, code := range slices.Sorted(maps.Keys(c.Province.Months)) {
 		f := directory.OfficeFigures{Office: code, At: c.Province.toldAt[code].UnixMilli()}
 		for _, x := range c.Province.Months[code][len(c.Province.Months[code])-1] {
@@ -113,11 +136,14 @@ func (c Calls) Figures(_ context.Context, m client.Months) (out []directory.Offi
 		}
 		out = append(out, f)
 	}
-	return out, c.Line()
+	return out, c.lineLocked()
 }
 
 // Staff returns all who ever had a role, as the directory does.
 func (c Calls) Staff(_ context.Context, code directory.OfficeCode) (out []directory.Account, err error) {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
 	for _, a := range c.Province.Accounts {
 		for _, g := range a.Grants {
 			if g.Office == code {
@@ -128,7 +154,7 @@ func (c Calls) Staff(_ context.Context, code directory.OfficeCode) (out []direct
 			out = append(out, a)
 		}
 	}
-	return out, c.Line()
+	return out, c.lineLocked()
 }
 
 // ReportAll implements office.Reports.
@@ -147,7 +173,10 @@ func (c Calls) ReportAll(
 
 // Report keeps tracks by the rules of the directory.
 func (c Calls) Report(_ context.Context, ts []directory.Track) error {
-	if err := c.Line(); err != nil {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
+	if err := c.lineLocked(); err != nil {
 		return err
 	}
 	for _, tr := range ts {
@@ -155,6 +184,9 @@ func (c Calls) Report(_ context.Context, ts []directory.Track) error {
 			return directory.Errorf("report", directory.Denied, "root is %s", tr.Root)
 		}
 		key := tr.Code
+		if c.Province.full != nil && !c.speaksFor(c.Province.Tracks[key].Root) {
+			continue
+		}
 		if old, ok := c.Province.Tracks[key]; !ok || old.AsOf <= tr.AsOf && (tr.Root != "" || old.Root == "") {
 			c.Province.Tracks[key] = tr
 		}
@@ -165,24 +197,35 @@ func (c Calls) Report(_ context.Context, ts []directory.Track) error {
 	return nil
 }
 
+// speaksFor tells whether the caller may replace a track with this root. An office does not speak for its successor.
+func (c Calls) speaksFor(root directory.OfficeCode) bool {
+	return root == "" || root == c.From || slices.Contains(c.Province.Closed[root], c.From)
+}
+
 // Lookup implements view.Tracks.
 func (c Calls) Lookup(_ context.Context, code string) (directory.Track, error) {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
 	for _, tr := range c.Province.Tracks {
 		if tr.Code == code || tr.Alias == code {
-			return tr, c.Line()
+			return tr, c.lineLocked()
 		}
 	}
-	return directory.Track{}, errors.Join(c.Line(), directory.Errorf("lookup", directory.NotFound, "none"))
+	return directory.Track{}, errors.Join(c.lineLocked(), directory.Errorf("lookup", directory.NotFound, "none"))
 }
 
 // Mine implements view.Tracks.
 func (c Calls) Mine(_ context.Context, id directory.AccountID) (out []directory.Track, err error) {
+	c.Province.mu.Lock()
+	defer c.Province.mu.Unlock()
+
 	for _, tr := range c.Province.Tracks {
 		if tr.Applicant == id {
 			out = append(out, tr)
 		}
 	}
-	return out, c.Line()
+	return out, c.lineLocked()
 }
 
 // Calls returns the servers as one office reaches them.

@@ -2,7 +2,6 @@ package officetest
 
 import (
 	"sync"
-	"time"
 
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
@@ -14,7 +13,7 @@ var officeKey = sync.OnceValue(trial.RSA)
 // ConnectSigner gives the office a signing program, with an RSA key for the office and a P-256 key for its
 // [Province.Officer], whose PIN is [trial.PIN].
 func (n *Node) ConnectSigner() (*signer.Program, *trial.Authority) {
-	ca := trial.NewAuthority(trial.ECDSA(), func() time.Time { return n.Province.Now })
+	ca := trial.NewAuthority(trial.ECDSA(), n.Province.now)
 	officer := n.Province.Officer(n.Code)
 	program := ca.Program(
 		ca.Issue(string(n.Code), officeKey()).Slot(signer.Office),

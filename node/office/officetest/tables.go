@@ -18,7 +18,12 @@ type Tables struct {
 }
 
 // Fields implements premises.Catalogue.
-func (d Tables) Fields(directory.Date) []directory.Field { return khanhhoa.Fields() }
+func (d Tables) Fields(directory.Date) []directory.Field {
+	if d.p.full != nil {
+		return slices.Clone(d.p.full.Fields)
+	}
+	return khanhhoa.Fields()
+}
 
 // Annex implements premises.Catalogue.
 func (d Tables) Annex(name string, on directory.Date) (directory.Annex, bool) {
@@ -35,8 +40,25 @@ func (d Tables) Office(c directory.OfficeCode) (directory.Office, bool) {
 			return o, true
 		}
 	}
+
+	var offices []directory.Office
+	if d.p.full != nil {
+		offices = d.p.full.Offices
+	} else {
+		offices = fewOffices()
+	}
+	for i := range offices {
+		if offices[i].Code == c {
+			return d.p.withMergers(offices[i]), true
+		}
+	}
+	return directory.Office{}, false
+}
+
+// fewOffices returns the offices of a province that is not a full one.
+func fewOffices() []directory.Office {
 	name := func(s string) []directory.Named { return []directory.Named{{Text: directory.Text{VI: s}}} }
-	for _, o := range []directory.Office{
+	return []directory.Office{
 		{Code: "H32", Level: "province", Names: name("UBND tỉnh Khánh Hòa")},
 		{Code: District, Level: "district", Parent: "H32", Names: name("UBND thành phố Nha Trang")},
 		{Code: Commune, Level: "commune", Parent: District, Names: name("UBND phường Vĩnh Hòa")},
@@ -44,35 +66,41 @@ func (d Tables) Office(c directory.OfficeCode) (directory.Office, bool) {
 		{Code: Land, Level: "department", Parent: "H32", Names: name("Sở Tài nguyên và Môi trường")},
 		{Code: Successor, Level: "commune", Parent: "H32", Names: name("UBND phường Bắc Nha Trang")},
 		{Code: Island, Level: "commune", Parent: "H32.576", Names: name("UBND xã Song Tử Tây")},
-	} {
-		if heirs := d.p.Closed[o.Code]; len(heirs) > 0 {
-			o.Valid.To, o.Successors = LastOpen, heirs
-			o.Acts = []directory.OfficeAct{
-				{Kind: directory.ActClose, On: LastOpen.AddDays(1), Decision: "NQ 1667/NQ-UBTVQH15", Others: heirs},
-			}
-		}
-		if heirs := d.p.Reopened[o.Code]; len(heirs) > 0 {
-			o.Acts = append(o.Acts, directory.OfficeAct{
-				Kind: directory.ActReopen, On: LastOpen.AddDays(1), Others: heirs,
-			})
-		}
-		for of, heirs := range d.p.Closed {
-			if slices.Contains(heirs, o.Code) {
-				o.Acts = append(o.Acts, directory.OfficeAct{
-					Kind: directory.ActAbsorb, On: LastOpen.AddDays(1), Decision: "NQ 1667/NQ-UBTVQH15",
-					Others: []directory.OfficeCode{of},
-				})
-			}
-		}
-		if o.Code == c {
-			return o, true
-		}
 	}
-	return directory.Office{}, false
 }
 
-// Offices lists the offices that have a node, in the order of their codes.
+// withMergers returns an office with what Closed and Reopened say about it.
+func (p *Province) withMergers(o directory.Office) directory.Office {
+	o.Acts = slices.Clip(o.Acts) // other provinces share the table
+
+	if heirs := p.Closed[o.Code]; len(heirs) > 0 {
+		o.Valid.To, o.Successors = LastOpen, heirs
+		o.Acts = append(o.Acts, directory.OfficeAct{
+			Kind: directory.ActClose, On: LastOpen.AddDays(1), Decision: "NQ 1667/NQ-UBTVQH15", Others: heirs,
+		})
+	}
+	if heirs := p.Reopened[o.Code]; len(heirs) > 0 {
+		o.Acts = append(o.Acts, directory.OfficeAct{
+			Kind: directory.ActReopen, On: LastOpen.AddDays(1), Others: heirs,
+		})
+	}
+	for of, heirs := range p.Closed {
+		if slices.Contains(heirs, o.Code) {
+			o.Acts = append(o.Acts, directory.OfficeAct{
+				Kind: directory.ActAbsorb, On: LastOpen.AddDays(1), Decision: "NQ 1667/NQ-UBTVQH15",
+				Others: []directory.OfficeCode{of},
+			})
+		}
+	}
+	return o
+}
+
+// Offices lists the offices that have a node, in the order of their codes. A full province lists its whole table.
 func (d Tables) Offices(directory.Date) (all []directory.Office) {
+	if d.p.full != nil {
+		return slices.Clone(d.p.full.Offices)
+	}
+
 	for _, code := range slices.Sorted(maps.Keys(d.p.Offices)) {
 		if o, ok := d.Office(code); ok {
 			all = append(all, o)
@@ -83,6 +111,14 @@ func (d Tables) Offices(directory.Date) (all []directory.Office) {
 
 // Procedure implements premises.Catalogue.
 func (d Tables) Procedure(code string, version uint32) (directory.Procedure, bool) {
+	if d.p.full != nil {
+		p, ok := d.p.full.Procedure(code)
+		if !ok || p.Version != version {
+			return directory.Procedure{}, false
+		}
+		return p, true
+	}
+
 	for _, p := range d.p.Procedures {
 		if p.Code == code {
 			return p, p.Version == version
@@ -116,7 +152,11 @@ func (d Tables) Procedure(code string, version uint32) (directory.Procedure, boo
 }
 
 // Current implements premises.Catalogue.
-func (d Tables) Current(code string, _ directory.Date) (directory.Procedure, bool) {
+func (d Tables) Current(code string, on directory.Date) (directory.Procedure, bool) {
+	if d.p.full != nil {
+		p, ok := d.p.full.Procedure(code)
+		return p, ok && !d.p.full.Withdrawals[code].Covers(p, on)
+	}
 	return d.Procedure(code, d.p.Version)
 }
 
@@ -137,6 +177,9 @@ func (d Tables) Predecessors(office directory.OfficeCode, _ directory.Date) int 
 
 // Calendar implements premises.Catalogue.
 func (d Tables) Calendar() (directory.Calendar, bool) {
+	if d.p.full != nil {
+		return d.p.full.Calendar, true
+	}
 	return directory.Calendar{Version: 3, Sessions: []directory.Session{{From: 420, To: 690}, {From: 810, To: 1020}},
 		Years: []directory.CalendarYear{{Year: 2026, Decision: "9441/TB-BNV", Final: true}}}, true
 }
