@@ -40,6 +40,10 @@ func (p *province) code(secret string, ahead int) string {
 
 // background runs what the node does by itself until the test ends, and returns once it knows its staff.
 func (n *node) background(t *testing.T) {
+	for _, other := range n.p.nodes {
+		other.pages() // mounting declares services, which must precede the jobs
+	}
+
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan struct{})
 	go func() { defer close(done); n.Background(ctx) }()
@@ -58,6 +62,7 @@ func (n *node) enrol(b *browser) (secret string, codes []string) {
 // TestTheAdminLooksAfterStaff: roles by field and step, delegations, a code for a new password, disabling and
 // enabling, through the pages; and nobody else gets there.
 func TestTheAdminLooksAfterStaff(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	p.staff("hoa", commune)
@@ -120,6 +125,7 @@ func TestTheAdminLooksAfterStaff(t *testing.T) {
 
 // TestChangesOfAccountsAskAgain: after a while, whoever wants to change an account says again who they are.
 func TestChangesOfAccountsAskAgain(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	p.staff("lan", commune)
@@ -156,6 +162,7 @@ func TestChangesOfAccountsAskAgain(t *testing.T) {
 // TestTheOwnerIsToldOfACode: at the next sign-in, and on the page of the account for a month, with who issued it and
 // whether it was used.
 func TestTheOwnerIsToldOfACode(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	n := p.nodes[commune]
@@ -191,6 +198,7 @@ func fieldOf(t *testing.T, p *province) string {
 // TestFirstPasswordAndFactor: who must choose a password, and then must have a second factor, can do nothing else
 // before; then the session is as good as any.
 func TestFirstPasswordAndFactor(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("hoa", commune)
 	a := p.Accounts["hoa"]
@@ -226,6 +234,7 @@ func TestFirstPasswordAndFactor(t *testing.T) {
 // TestDecidingAsksAgain: a signatory shows the second factor again after a while, before the form of a decision and
 // when it is sent very late; other work goes on.
 func TestDecidingAsksAgain(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("hoa", commune)
 	n := p.nodes[commune]
@@ -258,6 +267,7 @@ func TestDecidingAsksAgain(t *testing.T) {
 // TestSignedInElsewhere: one's sign-ins are listed and ended, one or all; a changed password ends the others; wrong
 // tries are told.
 func TestSignedInElsewhere(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	n := p.nodes[commune]
 	one := n.registered(t, "hai")
@@ -304,6 +314,7 @@ func TestSignedInElsewhere(t *testing.T) {
 // TestATakenLoginIsChosenAnew: an account made with the line cut whose login turned out to be taken gets another
 // login, and is then good everywhere.
 func TestATakenLoginIsChosenAnew(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	n := p.nodes[commune]
 	p.setLine(commune, false)
@@ -326,6 +337,7 @@ func TestATakenLoginIsChosenAnew(t *testing.T) {
 
 // The sign-in and the portal forbid all scripts. The desk allows those of this server, and no others.
 func TestOnlyThisServersScriptsRun(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("hoa", commune)
 	n := p.nodes[commune]
@@ -355,6 +367,7 @@ func TestOnlyThisServersScriptsRun(t *testing.T) {
 
 // TestLogsNameNobody: whatever people do with their accounts, no log of the node holds anything of them.
 func TestLogsNameNobody(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	p.staff("hoa.tran", commune)

@@ -14,6 +14,7 @@ import (
 
 // TestEveryActShowsItsForm sends each form with too long a text, which brings it back whatever the dossier's state.
 func TestEveryActShowsItsForm(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	alias := file(t, p.nodes[commune].registered(t, "hai.nguyen"), "")

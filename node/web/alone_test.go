@@ -1,6 +1,7 @@
 package web
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,9 +14,9 @@ const firstWard, homeAffairs directory.OfficeCode = "H32.22651", "H32.04"
 
 // wardAlone is the 2025 data set with one node, which is offline, and its officer "xa".
 func wardAlone(t *testing.T) (*province, *browser) {
-	state := khanhhoa.TwoTiers
-	p := provinceOf(t, state.Offices(), firstWard)
-	p.full.Procedures, p.Annexes = state.Procedures(), state.Annexes()
+	p := provinceOf(t, khanhhoa.Offices2025(), firstWard)
+	p.full.Procedures = procedures2025()
+	p.Annexes = slices.Clone(annexes2025())
 	p.staff("xa", firstWard)
 	b := p.nodes[firstWard].officer(t, "xa")
 	p.setLine(firstWard, false)
@@ -36,6 +37,7 @@ func (b *browser) answersWithFile(verdict string) *browser {
 }
 
 func TestStepsOfAnOfficeWithoutANodeGoByLetter(t *testing.T) {
+	t.Parallel()
 	p, b := wardAlone(t)
 	atTheLetter := func(person int) string {
 		at := b.takesIn(person, "1.010775", "confirm", "store") // the department examines, then decides
@@ -70,6 +72,7 @@ func TestStepsOfAnOfficeWithoutANodeGoByLetter(t *testing.T) {
 }
 
 func TestOtherDocumentsShareTheRegister(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 2)
 	b.get(bookPage).link("/other").sees("01/QĐ-UBND").fill("/other", "subject", "Lập tổ <bầu cử>").says("chưa nhập")
@@ -86,12 +89,14 @@ func TestOtherDocumentsShareTheRegister(t *testing.T) {
 }
 
 func TestAPermitsSupplementHasTheDaysOfItsDecree(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	b.get(b.takesIn(1, "1.013225", "confirm", "store", "pay-means", "0")+"/ask").holds("until", "27/11/2026")
 	b.get(b.takesIn(2, "1.010775", "confirm", "store")+"/ask").holds("until", "04/12/2026")
 }
 
 func TestAPensionOutsideItsRuleWarns(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	propose := func(person int, born string, typed ...string) *browser {
 		at := b.takesIn(person, "1.014027", "confirm", "store")

@@ -36,6 +36,7 @@ func (b *browser) correctsAnswer(at, verdict, about string) *browser {
 }
 
 func TestAnAnswerWithSomebodyElsesDecisionWarns(t *testing.T) {
+	t.Parallel()
 	const warns = "không có tên ai trong hồ sơ"
 	_, b := wardAlone(t)
 	at := b.sendsByLetter()
@@ -53,6 +54,7 @@ func TestAnAnswerWithSomebodyElsesDecisionWarns(t *testing.T) {
 }
 
 func TestAWrongVerdictIsCorrectedWithoutASecondLetter(t *testing.T) {
+	t.Parallel()
 	p, b := wardAlone(t)
 	at := b.sendsByLetter()
 	b.get(at).omits("Sửa trả lời đã ghi")
@@ -95,6 +97,7 @@ func TestAWrongVerdictIsCorrectedWithoutASecondLetter(t *testing.T) {
 }
 
 func TestACorrectedObjectionDoesNotWarn(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	at := b.takesIn(1, "1.010775", "confirm", "store")
 	b.get(at+"/refer").fill("/refer", "body", "Công an xã", "note", "Xác minh", "until", "26/11/2026")

@@ -8,15 +8,15 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
 	"motcua/node/api"
 	"motcua/node/apikey"
 	"motcua/node/office/officetest"
 )
 
 func TestBehalfAKeyIsNamedToThePersonAndToWhoeverSigns(t *testing.T) {
+	t.Parallel()
 	p := provinceOf(t, allOffices(), commune)
-	p.full.Procedures = khanhhoa.TwoTiers.Procedures()
+	p.full.Procedures = procedures2025()
 	p.staff("xa", commune)
 	p.admin("admin", commune)
 	n := p.nodes[commune]

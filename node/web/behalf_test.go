@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"motcua/directory/khanhhoa"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/records/signinlog"
@@ -67,6 +66,7 @@ func onlyMessage(t *testing.T, sent <-chan mailbox.Message, to, words string) st
 }
 
 func TestBehalfASecondOfficerConfirmsOfflineAndThePersonIsTold(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	p.staff("vinh", commune)
 	n := p.nodes[commune]
@@ -98,6 +98,7 @@ func TestBehalfASecondOfficerConfirmsOfflineAndThePersonIsTold(t *testing.T) {
 }
 
 func TestBehalfACodeGoesOnlyToAProvedAccount(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	n := p.nodes[commune]
 	sent := n.sendsSMS(t)
@@ -119,6 +120,7 @@ func TestBehalfACodeGoesOnlyToAProvedAccount(t *testing.T) {
 }
 
 func TestBehalfAnAdminCannotBeTheirOwnSecondOfficer(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.admin("admin", commune) // also a signatory
 	p.staff("head", commune)
@@ -142,8 +144,9 @@ func TestBehalfAnAdminCannotBeTheirOwnSecondOfficer(t *testing.T) {
 }
 
 func TestBehalfNoClerkTurnsAPensionToHerAccount(t *testing.T) {
+	t.Parallel()
 	p := provinceOf(t, allOffices(), commune)
-	p.full.Procedures = khanhhoa.TwoTiers.Procedures()
+	p.full.Procedures = procedures2025()
 	p.staff("xa", commune)
 	n := p.nodes[commune]
 	sent := n.sendsSMS(t)
@@ -180,6 +183,7 @@ func TestBehalfNoClerkTurnsAPensionToHerAccount(t *testing.T) {
 }
 
 func TestSignInsHaveALog(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	p.admin("admin", commune)
 	n := p.nodes[commune]
@@ -210,6 +214,7 @@ func TestSignInsHaveALog(t *testing.T) {
 }
 
 func TestBehalfALoneSignatoryWaitsADayAfterAnUnexplainedPassword(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	n := p.nodes[commune]

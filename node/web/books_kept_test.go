@@ -83,6 +83,7 @@ func (w keptCopy) merges() {
 }
 
 func TestBooksAndCopiesOutliveTheirDossier(t *testing.T) {
+	t.Parallel()
 	w := newKeptCopy(t)
 	linked := func(want bool) {
 		for page, words := range map[string]string{w.entry(125): sauName, "/vi/desk/outgoing": "Người Ký Cũ"} {
@@ -107,6 +108,7 @@ func TestBooksAndCopiesOutliveTheirDossier(t *testing.T) {
 }
 
 func TestALostCopyIsNotCalledAWrongCode(t *testing.T) {
+	t.Parallel()
 	w := newKeptCopy(t)
 	file := officetest.MustOf(w.node.Reception.Books.PickUp(w.chain, w.secret))
 	must(t, w.node.Blobs.Remove(t.Context(), file.Blob))
@@ -114,6 +116,7 @@ func TestALostCopyIsNotCalledAWrongCode(t *testing.T) {
 }
 
 func TestACopyThatWentWithItsDossierSaysSo(t *testing.T) {
+	t.Parallel()
 	w := newKeptCopy(t)
 	w.destroys()
 	w.clerk.get(w.entry(125)).sees("giấy tờ của người yêu cầu")
@@ -129,6 +132,7 @@ func TestACopyThatWentWithItsDossierSaysSo(t *testing.T) {
 }
 
 func TestACopyEndsWithItsEntry(t *testing.T) {
+	t.Parallel()
 	w := newKeptCopy(t)
 	w.destroys()
 	w.keeps(1)
@@ -145,6 +149,7 @@ func TestACopyEndsWithItsEntry(t *testing.T) {
 }
 
 func TestACopyWithoutADossierPassesToTheKeeper(t *testing.T) {
+	t.Parallel()
 	w := newKeptCopy(t)
 	w.destroys()
 	w.merges()
@@ -152,6 +157,7 @@ func TestACopyWithoutADossierPassesToTheKeeper(t *testing.T) {
 }
 
 func TestTheKeeperReadsInheritedBooksAndStrikesOut(t *testing.T) {
+	t.Parallel()
 	w := newKeptCopy(t)
 	const books, former = ecopyVisit + "/books", "?office=" + string(commune)
 	desk := w.nodes[island].officer(t, "dao").get(books).sees().omits("Vĩnh Hòa")

@@ -42,6 +42,7 @@ func withCards(t *testing.T) *province {
 }
 
 func TestAProceduresPageSaysWhatIsOnlineAndWhatIsNotConfirmed(t *testing.T) {
+	t.Parallel()
 	b := withCards(t).nodes[commune].browser(t)
 	b.get("/vi/procedures/1.001193").sees("Tờ giấy đầu đời.", "Tên chính thức: Thủ tục đăng ký khai sinh",
 		"Một phần Phải đến ký", "Tỉnh chưa xác nhận", "Phần chưa chắc chắn: thời hạn, phí và lệ phí.",
@@ -57,6 +58,7 @@ func TestAProceduresPageSaysWhatIsOnlineAndWhatIsNotConfirmed(t *testing.T) {
 }
 
 func TestEveryWayIntoAProcedureSaysWhoHandlesIt(t *testing.T) {
+	t.Parallel()
 	n := withCards(t).nodes[commune]
 	b := n.registered(t, "hai")
 	for _, path := range []string{
@@ -71,6 +73,7 @@ func TestEveryWayIntoAProcedureSaysWhoHandlesIt(t *testing.T) {
 }
 
 func TestTheDeskListsADossierByItsShortName(t *testing.T) {
+	t.Parallel()
 	b := withCards(t).nodes[commune].officer(t, "xa")
 	at := b.takesIn(1, "1.000894")
 	b.get(at).sees("Lấy nhau")
@@ -78,6 +81,7 @@ func TestTheDeskListsADossierByItsShortName(t *testing.T) {
 }
 
 func TestListedEntriesAreReadAndNotFiled(t *testing.T) {
+	t.Parallel()
 	n := withCards(t).nodes[commune]
 	b := n.registered(t, "hai")
 	b.seeks("nuôi đà điểu").sees("Chỉ có thông tin").link("/procedures/L.000001").sees("Hỏi ở đâu").omits("L.000001")

@@ -20,6 +20,7 @@ func (b *browser) part(from, to string) *browser {
 func (b *browser) openAct() *browser { b.t.Helper(); return b.part("case-act\"", "case-body") }
 
 func TestEveryOfferedActOpensBesideItsDossier(t *testing.T) {
+	t.Parallel()
 	_, an, _, _ := threeAccepted(t)
 	at := an.get(workList).link("/dossiers/").path
 	menu := an.part(`class="tools no-print"`, "case-prints").body
@@ -43,6 +44,7 @@ func TestEveryOfferedActOpensBesideItsDossier(t *testing.T) {
 }
 
 func TestARefusedActKeepsWhatWasTyped(t *testing.T) {
+	t.Parallel()
 	_, an, binh, _ := threeAccepted(t)
 	at := an.get(workList).link("/dossiers/").path
 	an.link("/step")
@@ -54,6 +56,7 @@ func TestARefusedActKeepsWhatWasTyped(t *testing.T) {
 }
 
 func TestWhatIsTickedNeedsItsReason(t *testing.T) {
+	t.Parallel()
 	_, an, _, _ := threeAccepted(t)
 	paper := wantPaper(t, an.get(workList).link("/dossiers/").link("/ask"), "/ask")
 	an.fill("/ask", "tick-"+paper, "true", "tick-answer-relation", "true", paper, "Thiếu chữ ký")
@@ -66,6 +69,7 @@ func TestWhatIsTickedNeedsItsReason(t *testing.T) {
 }
 
 func TestADossierKnowsItsNeighbours(t *testing.T) {
+	t.Parallel()
 	p, an, _, _ := threeAccepted(t)
 	first := an.get(workList).link("/dossiers/").sees("1/3").path
 	if strings.Contains(an.body, `rel="prev"`) {
@@ -85,6 +89,7 @@ func TestADossierKnowsItsNeighbours(t *testing.T) {
 }
 
 func TestAnOverdueDossierSaysWhy(t *testing.T) {
+	t.Parallel()
 	p, an, _, _ := threeAccepted(t)
 	at := an.get(workList).link("/dossiers/").path
 	if strings.Contains(an.text(), "Quá hạn") {

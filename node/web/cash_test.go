@@ -6,6 +6,7 @@ import (
 )
 
 func TestCashThatWasNotClosedIsNamedAfterLaterDays(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.nodes[commune].makeReceipts()

@@ -44,6 +44,7 @@ func (p *province) formulaSays(id, want string) {
 }
 
 func TestAStopNoticeReachesTheSigner(t *testing.T) {
+	t.Parallel()
 	_, b, vinh := withOpenBooks(t)
 	b.enter(oneCopy...).enter()
 	b.link("/certify/deed").enter(sale...).enter().sees("Giao dịch: số 01")
@@ -58,6 +59,7 @@ func TestAStopNoticeReachesTheSigner(t *testing.T) {
 }
 
 func TestLandOutsideTheCommuneWarnsClerkAndSigner(t *testing.T) {
+	t.Parallel()
 	p, b, vinh := withOpenBooks(t)
 	office, _ := p.nodes[commune].Directory.Office(commune)
 	b.link("/certify/deed").enter(sale...).enter("plot1-commune", office.Place.VI, "copies", "4").omits("ngoài địa bàn")
@@ -69,6 +71,7 @@ func TestLandOutsideTheCommuneWarnsClerkAndSigner(t *testing.T) {
 }
 
 func TestACorrectedNameReachesTheBook(t *testing.T) {
+	t.Parallel()
 	const wrong, right = "056190005555", "056190005556"
 	p, b, vinh := withOpenBooks(t)
 	b.enter("identity", wrong, "name", "Nguyễn Thị Hông", "p1-paper", "8", "p1-copies", "1").enter()
@@ -90,6 +93,7 @@ func TestACorrectedNameReachesTheBook(t *testing.T) {
 }
 
 func TestACertifiedDossierShowsItsSignerAndState(t *testing.T) {
+	t.Parallel()
 	p, b, vinh := withOpenBooks(t)
 	n := p.nodes[commune]
 	b.link("/certify/deed").enter(sale...).enter()
@@ -120,6 +124,7 @@ func TestACertifiedDossierShowsItsSignerAndState(t *testing.T) {
 }
 
 func TestARefusedCertificationHasNumberAndSigner(t *testing.T) {
+	t.Parallel()
 	p, b, vinh := withOpenBooks(t)
 	b.link("/certify/deed").enter(sale...).enter()
 	b.get(firstSale + "/refuse").isRefused(http.StatusNotFound)
@@ -147,6 +152,7 @@ func TestARefusedCertificationHasNumberAndSigner(t *testing.T) {
 }
 
 func TestABanksContractIsCancelled(t *testing.T) {
+	t.Parallel()
 	p, b, vinh := withOpenBooks(t)
 	b.link("/certify/deed").enter(sale...).enter(forBank...).enter("outcome", "later").enter().sees("Đã tiếp nhận")
 	b.link("/desk/dossiers/").link("/deed?dossier=").holds("b1-org", bankName).enter().enter()
@@ -167,6 +173,7 @@ func TestABanksContractIsCancelled(t *testing.T) {
 }
 
 func TestASignersLeaveReachesFormulaAndPile(t *testing.T) {
+	t.Parallel()
 	p, b, _ := withOpenBooks(t)
 	n := p.nodes[commune]
 	b.enter(oneCopy...).enter()
@@ -184,6 +191,7 @@ func TestASignersLeaveReachesFormulaAndPile(t *testing.T) {
 }
 
 func TestAFalseCopyIsRecalledAfterTheClosing(t *testing.T) {
+	t.Parallel()
 	for _, by := range []string{"office", "successor"} {
 		t.Run(by, func(t *testing.T) {
 			w := newKeptCopy(t)
@@ -210,6 +218,7 @@ func TestAFalseCopyIsRecalledAfterTheClosing(t *testing.T) {
 }
 
 func TestAnUnsignedContractIsDeclinedAfterTheClosing(t *testing.T) {
+	t.Parallel()
 	p, b, _ := withOpenBooks(t)
 	n := p.nodes[commune]
 	const deed, cited = certifyPath + "/deed", "01/2026-SCT/GD"

@@ -12,6 +12,7 @@ import (
 )
 
 func TestTheReportOfCertificationLeadsToItsBook(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "17", "p2-paper", "Hộ chiếu",
 		"p2-pages", "1", "p2-copies", "5").enter("copies-last", "7430").enter()

@@ -4,7 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"motcua/directory/khanhhoa"
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
@@ -16,6 +15,7 @@ const (
 )
 
 func TestSettlingAnEntryThatIsMadeAgain(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "20").enter().sees("Đã thu 80.000")
@@ -34,6 +34,7 @@ func TestSettlingAnEntryThatIsMadeAgain(t *testing.T) {
 }
 
 func TestSettlingOneOfTwoPapers(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "1", "p1-copies", "9",
@@ -49,6 +50,7 @@ func TestSettlingOneOfTwoPapers(t *testing.T) {
 }
 
 func TestSettlingWhatTheClosingsList(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.get("/vi/desk/cash").omits(disagrees).get(certifyPath)
@@ -70,6 +72,7 @@ func TestSettlingWhatTheClosingsList(t *testing.T) {
 }
 
 func TestAnExemptCertificationNamesItsGround(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "3").sees("12.000")
@@ -80,8 +83,9 @@ func TestAnExemptCertificationNamesItsGround(t *testing.T) {
 }
 
 func TestTheCopiesOfABirthAreCharged(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
-	p.full.Procedures = khanhhoa.TwoTiers.Procedures()
+	p.full.Procedures = procedures2025()
 	s, err := p.nodes[commune].Reception.Receive(t.Context(), p.Accounts["lan"], counter.Visit{
 		Procedure: "1.001193", Applicant: dossier.Applicant{Name: "Lê Ba"},
 		Answers: []byte(`{"copies_wanted": true, "copies": 3}`),
@@ -92,6 +96,7 @@ func TestTheCopiesOfABirthAreCharged(t *testing.T) {
 }
 
 func TestPayingLaterKeepsTheButtonThatConfirmsDocuments(t *testing.T) {
+	t.Parallel()
 	_, b := atCounter(t)
 	const confirms = "Đủ giấy tờ bắt buộc: tiếp nhận"
 	b.enter("identity", haiCard, "q", "1.000894").sees(confirms)
@@ -100,6 +105,7 @@ func TestPayingLaterKeepsTheButtonThatConfirmsDocuments(t *testing.T) {
 }
 
 func TestTheSlipOfAPartRefundSaysWhatGoesBack(t *testing.T) {
+	t.Parallel()
 	p, b, _ := withOpenBooks(t)
 	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "20").enter()
 	b.get(copyEntry+"1/strike").enter("why", "Gõ nhầm").link("/certify?dossier=").enter("p1-copies", "2").enter()
@@ -110,6 +116,7 @@ func TestTheSlipOfAPartRefundSaysWhatGoesBack(t *testing.T) {
 }
 
 func TestARefundIsFoundByTheNumberOfItsPaper(t *testing.T) {
+	t.Parallel()
 	const number = "01/XNH-TTPVHCC"
 	p, b, _ := withOpenBooks(t)
 	b.enter(oneCopy...).enter()
@@ -121,6 +128,7 @@ func TestARefundIsFoundByTheNumberOfItsPaper(t *testing.T) {
 }
 
 func TestARefundedDocumentIsNotOfferedAgain(t *testing.T) {
+	t.Parallel()
 	const again = "Sửa và vào sổ lại"
 	p, b, _ := withOpenBooks(t)
 	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "1", "p1-copies", "2",
@@ -135,6 +143,7 @@ func TestARefundedDocumentIsNotOfferedAgain(t *testing.T) {
 }
 
 func TestTheBookOfAClosedYearShowsARefund(t *testing.T) {
+	t.Parallel()
 	p, b, _ := withOpenBooks(t)
 	b.enter(oneCopy...).enter()
 	p.later(40 * 24 * time.Hour)

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
@@ -29,7 +28,7 @@ func certifying(t *testing.T) (*province, *browser) {
 	p := newProvince(t)
 	ofField := func(v directory.Procedure) bool { return v.Field == "authentication" }
 	p.full.Procedures = slices.DeleteFunc(slices.Clone(allProcedures()), ofField)
-	for _, v := range khanhhoa.TwoTiers.Procedures() {
+	for _, v := range procedures2025() {
 		if ofField(v) {
 			p.full.Procedures = append(p.full.Procedures, v)
 		}
@@ -63,6 +62,7 @@ func (b *browser) stays() *browser {
 }
 
 func TestOneVisitIsOneScreen(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	n := p.nodes[commune]
 	b.holds("was-focus", "identity").enter("identity", haiCard).holds("name", "Nguyễn Văn Hải", "was-focus", "p1-paper")
@@ -87,6 +87,7 @@ func TestOneVisitIsOneScreen(t *testing.T) {
 }
 
 func TestNothingIsCertifiedThatTheClerkHasNotSeen(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "1").stays()
@@ -96,6 +97,7 @@ func TestNothingIsCertifiedThatTheClerkHasNotSeen(t *testing.T) {
 }
 
 func TestAWrongEntryIsStruckOutAndMadeAgain(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard, "p1-paper", "Học ba", "p1-pages", "2", "p1-copies", "1").enter()
@@ -109,6 +111,7 @@ func TestAWrongEntryIsStruckOutAndMadeAgain(t *testing.T) {
 }
 
 func TestAStoppedDossierAsksForItsNumbersToBeStruckOut(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	n, lan, ctx := p.nodes[commune], p.Accounts["lan"], t.Context()
@@ -131,6 +134,7 @@ var sale = []string{
 }
 
 func TestTheSamePlotIsNotSoldTwiceUnawares(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.link("/certify/deed").enter(sale...).holds("a1-name", "Nguyễn Văn Hải").stays().enter().sees("Giao dịch: số 01",
@@ -143,6 +147,7 @@ func TestTheSamePlotIsNotSoldTwiceUnawares(t *testing.T) {
 }
 
 func TestAnEstateIsReceivedPostedAndCertified(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.link("/certify/deed").enter("kind", "division", "paper", "Văn bản phân chia di sản", "sheets", "2", "pages", "3",
@@ -162,6 +167,7 @@ func TestAnEstateIsReceivedPostedAndCertified(t *testing.T) {
 }
 
 func TestTheHeadNamesSignersAndTranslators(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.get(certifyPath+"/settings").sees("Chưa nhập").link("/signers/id-vinh").enter("title", "Chủ tịch").sees("Chủ tịch")
@@ -173,6 +179,7 @@ func TestTheHeadNamesSignersAndTranslators(t *testing.T) {
 }
 
 func TestTheYearIsClosedByASigner(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard, "p1-paper", "1", "p1-pages", "2", "p1-copies", "1").enter()
@@ -182,6 +189,7 @@ func TestTheYearIsClosedByASigner(t *testing.T) {
 }
 
 func TestTheReleasedFormsUseTheBooks(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	copies := []string{"p1-name", "Lê Ba", "p1-pages", "1", "p1-copies", "1"}
 	b.get(counterPath + "/copies").enter(append(copies, "p1-book", "7431")...).enter().sees(firstCode)
@@ -195,6 +203,7 @@ func TestTheReleasedFormsUseTheBooks(t *testing.T) {
 }
 
 func TestABrowserRemembersWhatTheDiskHasLost(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	paper := []string{"identity", haiCard, "p1-paper", "1", "p1-pages", "2", "p1-copies", "1"}
@@ -210,6 +219,7 @@ func TestABrowserRemembersWhatTheDiskHasLost(t *testing.T) {
 }
 
 func TestTheBooksAreForThoseWhoCertify(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard, "p1-paper", "1", "p1-pages", "2", "p1-copies", "1").enter()

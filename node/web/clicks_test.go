@@ -42,6 +42,7 @@ func (b *browser) seeksInBox(typed string) *browser {
 }
 
 func TestACopyIsCertifiedInThreeClicks(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.get(firstPage).railed("/certify").typesInto("identity").enter("identity", haiCard)
@@ -49,6 +50,7 @@ func TestACopyIsCertifiedInThreeClicks(t *testing.T) {
 }
 
 func TestADossierIsFoundInThreeClicks(t *testing.T) {
+	t.Parallel()
 	_, b := atCounter(t)
 	at := b.takesIn(1, funeral)
 	for _, typed := range []string{"van hai", numberOf(1), cardOf(1)} {
@@ -58,12 +60,14 @@ func TestADossierIsFoundInThreeClicks(t *testing.T) {
 }
 
 func TestADraftIsProposedInThreeClicks(t *testing.T) {
+	t.Parallel()
 	_, b, _ := newProvince(t).atDistrict(t, 1)
 	b.get(firstPage).link("/desk/dossiers/").link("/draft").proposes("", nil, "number", "7/QĐ-UBND")
 	b.get(firstPage).railed("/signing").sees("1 hồ sơ chờ ký").link("&all").typesInto("pin")
 }
 
 func TestTheCashIsClosedInThreeClicks(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	p.nodes[commune].makeReceipts()
 	b.takesIn(1, marriageAgain, payment.FeePrefix+"fee-0", "30.000", payment.FeePrefix+"means", "1")
@@ -72,6 +76,7 @@ func TestTheCashIsClosedInThreeClicks(t *testing.T) {
 }
 
 func TestAColleagueIsAddedInThreeClicks(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	b := p.nodes[commune].officer(t, "quan.tri").get(firstPage).railed("/settings").link("/desk/colleagues")
@@ -79,6 +84,7 @@ func TestAColleagueIsAddedInThreeClicks(t *testing.T) {
 }
 
 func TestADossiersPageNamesItsStateAsTheListDoes(t *testing.T) {
+	t.Parallel()
 	const state = "Đang thẩm định"
 	_, b := atCounter(t)
 	b.takesIn(1, birthAlone)
@@ -86,6 +92,7 @@ func TestADossiersPageNamesItsStateAsTheListDoes(t *testing.T) {
 }
 
 func TestACardInTheBoxLeadsToReceivingAndReturning(t *testing.T) {
+	t.Parallel()
 	const receive = "Tiếp nhận hồ sơ cho người này"
 	p, b := atCounter(t)
 	b.seeksInBox(cardOf(1)).sees("Thẻ vừa quét: Nguyễn Văn Hải", numberOf(1), "hồ sơ nào của người này", receive)

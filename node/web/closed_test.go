@@ -11,6 +11,7 @@ import (
 )
 
 func TestAClosedOfficeSendsPeopleToItsSuccessor(t *testing.T) {
+	t.Parallel()
 	const closed = "Vĩnh Hòa đã kết thúc hoạt động từ ngày 01/12/2026"
 	p := newProvince(t)
 	kiosk := acceptedAtCommune(t, p).get("/vi/desk/hall").fill("/kiosk")
@@ -50,6 +51,7 @@ func (withPortals) Node(c directory.OfficeCode) (directory.Node, bool) {
 }
 
 func TestASuccessorThatHasClosedIsPassedOver(t *testing.T) {
+	t.Parallel()
 	p := provinceOf(t, allOffices())
 	p.Closed = successors{commune: {district}, district: {island}}
 	got := site.ClosedOffice(withPortals{p.tables()}, text.EN, commune, lastOpen.AddDays(1)).Successors

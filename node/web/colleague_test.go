@@ -21,6 +21,7 @@ func (b *browser) bringList(name string, file []byte) *browser {
 }
 
 func TestTheAdminIsToldWhoOfAListGetsNoAccount(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	b := p.nodes[commune].officer(t, "quan.tri")

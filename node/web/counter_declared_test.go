@@ -28,6 +28,7 @@ func (b *browser) receives() *browser {
 }
 
 func TestWhatWasDeclaredIsOfferedAndNeverFilledIn(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	n.stranger(t)
@@ -45,6 +46,7 @@ func TestWhatWasDeclaredIsOfferedAndNeverFilledIn(t *testing.T) {
 }
 
 func TestAnOfferThatIsTickedIsTakenAndThenKnown(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	n.stranger(t)
@@ -59,6 +61,7 @@ func TestAnOfferThatIsTickedIsTakenAndThenKnown(t *testing.T) {
 }
 
 func TestWhatWasRefusedOrCameByPostIsNotFilledIn(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	xa := n.officer(t, "xa")
@@ -70,6 +73,7 @@ func TestWhatWasRefusedOrCameByPostIsNotFilledIn(t *testing.T) {
 }
 
 func TestWhatAnEarlierReleaseFilledInIsOnlyOffered(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	n.stranger(t)
@@ -81,6 +85,7 @@ func TestWhatAnEarlierReleaseFilledInIsOnlyOffered(t *testing.T) {
 }
 
 func TestTheCardWinsOverABroughtDraft(t *testing.T) {
+	t.Parallel()
 	n := filingProvince(t).nodes[commune]
 	b := n.asGuest(t).get("/vi/guest").fill("/guest", "name", "nguyen van hai", "address", "9 Phố Lạ")
 	_, code := b.drafts()

@@ -21,6 +21,7 @@ func (b *browser) suggested(kind, typed string) (out []suggested) {
 }
 
 func TestTheCounterSuggestsPersonsAndProcedures(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.takesIn(1, funeral, "phone", "0905123456")
 	b.takesIn(1, birthAlone)
@@ -49,6 +50,7 @@ func TestTheCounterSuggestsPersonsAndProcedures(t *testing.T) {
 }
 
 func TestACertificationHasLimitsAndOnlyACopyIsElectronic(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard).enter("usual", "1").enter("usual", "9").stays()

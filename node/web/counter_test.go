@@ -95,6 +95,7 @@ func (n *node) roots() (out []dossier.State) {
 }
 
 func TestCounterReceivesOnceAndKnowsThePersonAgain(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard+"\r\n").holds("identity", haiNumber, "name", "Nguyễn Văn Hải", "card", "true")
 	b.enter("q", "ho tro chi phi mai tang").confirms().sees("Chưa lưu", "02/12/2026").holds("procedure", funeral)
@@ -125,6 +126,7 @@ func TestCounterReceivesOnceAndKnowsThePersonAgain(t *testing.T) {
 }
 
 func TestCounterNamesWhatIsWrong(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	for words, typed := range map[string][]string{
 		"12 chữ số":         {"identity", "05618500012"},
@@ -155,6 +157,7 @@ func TestCounterNamesWhatIsWrong(t *testing.T) {
 }
 
 func TestCounterKeepsPeopleApart(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("name", "Bé Na", "for", "another", "q", funeral).confirms("filer-identity", sauCard, "right", "related")
 	b.enter().enter().says("Có nội dung cần sửa", "Ghi quan hệ").enter("relation", "bà nội", "helper", "Lê Ba")
@@ -171,6 +174,7 @@ func TestCounterKeepsPeopleApart(t *testing.T) {
 }
 
 func TestCounterFilesWithHelpInThePersonsName(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", sauCard, "channel", "assisted", "q", "2.000815").confirms().enter().says("Có nội dung cần sửa")
 	b.enter("form-documents", "Bằng <b> & điểm", "form-pages", "3", "form-copies", "2").sees("10.000").
@@ -185,6 +189,7 @@ func TestCounterFilesWithHelpInThePersonsName(t *testing.T) {
 }
 
 func TestCounterDoesNotAskForAPaperAgain(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms().enter().link("/scan")
 	b.attach(b.form("/scan"), "a.jpg", scantest.Written("Giay chung tu"))
@@ -200,6 +205,7 @@ func TestCounterDoesNotAskForAPaperAgain(t *testing.T) {
 }
 
 func TestCounterAsksAndRefuses(t *testing.T) {
+	t.Parallel()
 	_, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms().enter("has-death_record", "", "outcome", "ask")
 	b.holds("paper-death_record", "Chưa nộp; cần 1 bản sao").enter().sees("Đã yêu cầu bổ sung", "In phiếu bổ sung").
@@ -211,6 +217,7 @@ func TestCounterAsksAndRefuses(t *testing.T) {
 }
 
 func TestCounterKeepsItsFormOverASignIn(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms()
 	p.later(14 * time.Hour)
@@ -219,6 +226,7 @@ func TestCounterKeepsItsFormOverASignIn(t *testing.T) {
 }
 
 func TestCounterCopiesForSeveralPeople(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.link("/counter/copies").enter("p1-identity", haiCard).holds("p1-name", "Nguyễn Văn Hải", "was-focus", "p1-pages")
 	b.enter("p1-pages", "3", "p1-copies", "2", "p3-name", "Lê Ba", "p3-pages", "1", "p3-copies", "51",
@@ -234,6 +242,7 @@ func TestCounterCopiesForSeveralPeople(t *testing.T) {
 }
 
 func TestCounterCopiesFillTheirForm(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	p.nodes[commune].makeReceipts()
 	var typed []string
@@ -248,6 +257,7 @@ func TestCounterCopiesFillTheirForm(t *testing.T) {
 
 // TestCounterTakesTheCatalogue tries each tenth procedure, or all with MOTCUA_LONG=1. This province has three nodes.
 func TestCounterTakesTheCatalogue(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	p.nodes[commune].makeReceipts()
 	for i, v := range khanhhoa.Procedures() {
@@ -265,6 +275,7 @@ func TestCounterTakesTheCatalogue(t *testing.T) {
 }
 
 func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms().enter().sees(firstCode)
 	b.enter("identity", haiNumber, "name", "Lê Ba", "q", "1.014027").sees("Hồ sơ trước ghi số này").
@@ -312,6 +323,7 @@ func TestCounterDossiersReachAnAccountOnlyByADesk(t *testing.T) {
 }
 
 func TestCounterLeadsToHelpWithWhatIsOnlineOnly(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", "1.001193").sees("chỉ nhận trực tuyến (Chỉ thị 24", "Hỗ trợ nộp trực tuyến")
 	b.enter("assist", "true", "return", dossier.Electronic).holds("channel", "assisted")
@@ -322,6 +334,7 @@ func TestCounterLeadsToHelpWithWhatIsOnlineOnly(t *testing.T) {
 }
 
 func TestCounterForAnotherOfficeOnThePagesOfBoth(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", "1.014027").enter("office", string(island)).enter().sees("số hóa giấy tờ ngay")
 	s := p.nodes[commune].roots()[0]

@@ -31,7 +31,10 @@ var countingPages = []string{
 // mixedPages have a count that adds up several of their lists.
 var mixedPages = []string{"/vi/desk/outbox"}
 
-func TestEveryCountEqualsItsList(t *testing.T) { countsEqualLists(t, testenv.Seed(), 30, 1, 1) }
+func TestEveryCountEqualsItsList(t *testing.T) {
+	t.Parallel()
+	countsEqualLists(t, testenv.Seed(), 30, 1, 1)
+}
 
 // countsEqualLists plays a random history in two offices with random staff. Now and then some of the staff follow
 // every link that has a count, and count the rows behind it.

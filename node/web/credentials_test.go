@@ -27,6 +27,7 @@ func (b *browser) findsNone(paths ...string) {
 }
 
 func TestTheCodeOfADraftOpensThatDraftAlone(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	hai := n.asGuest(t)
@@ -55,6 +56,7 @@ func TestTheCodeOfADraftOpensThatDraftAlone(t *testing.T) {
 }
 
 func TestACodeOpensOneDossierAtEveryPortalAndForAnAccount(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	hai := p.nodes[commune].asGuest(t)
 	first, second := hai.files(), hai.files()
@@ -86,6 +88,7 @@ func (p *province) limit(login, field string) {
 }
 
 func TestADeskOpensNoDraftOfAnotherField(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	p.limit("xa", "land")
 	_, code := p.nodes[commune].asGuest(t).drafts()
@@ -94,6 +97,7 @@ func TestADeskOpensNoDraftOfAnotherField(t *testing.T) {
 }
 
 func TestAPhonesLinkEndsWithItsOfficersSessionOrRight(t *testing.T) {
+	t.Parallel()
 	for why, end := range map[string]func(p *province, desk *browser){
 		"sign-out": func(_ *province, desk *browser) { desk.get("/en/desk").fill("/sign-out") },
 		"password": func(_ *province, desk *browser) {

@@ -24,6 +24,7 @@ func noteDamage(t *testing.T, n *node, k damage.Kind, code string) {
 }
 
 func TestTheDeskTellsOfEveryDamage(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	n := p.nodes[commune]
@@ -41,6 +42,7 @@ func TestTheDeskTellsOfEveryDamage(t *testing.T) {
 }
 
 func TestAnAdminSettlesWhatWasSeen(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
@@ -60,6 +62,7 @@ func TestAnAdminSettlesWhatWasSeen(t *testing.T) {
 }
 
 func TestADamagedDossierIsExplained(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
 	n, at, code := p.nodes[commune], xa.path, string(commune)+"-261125-0001"
@@ -88,6 +91,7 @@ func TestADamagedDossierIsExplained(t *testing.T) {
 }
 
 func TestThePageOfALossTellsWhatComesBack(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	n := p.nodes[commune]

@@ -27,6 +27,7 @@ func (n *node) forged(t *testing.T, signer *node, a directory.Account, cookie st
 // TestADeskTrustsItsOwnKeyAlone: another office that signs a session in the name of this one's officer gets no further
 // than the sign-in page; the officer's own session works.
 func TestADeskTrustsItsOwnKeyAlone(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	here := p.nodes[commune]
@@ -51,6 +52,7 @@ func TestADeskTrustsItsOwnKeyAlone(t *testing.T) {
 
 // TestRegisteringIsNoWayToGuess: who registers a login that is taken is answered like who signs in, at the same pace.
 func TestRegisteringIsNoWayToGuess(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	n := p.nodes[commune]
 	n.registered(t, "hai")
@@ -72,6 +74,7 @@ func TestRegisteringIsNoWayToGuess(t *testing.T) {
 
 // TestAccountsComeAtAPace: one address does not fill the directory with accounts.
 func TestAccountsComeAtAPace(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b := p.nodes[commune].browser(t)
 	var refused *browser
@@ -92,6 +95,7 @@ func TestAccountsComeAtAPace(t *testing.T) {
 // TestNamesStayOutOfAddresses: an officer who looks for a person finds the dossier; the name is in no address, also
 // where the session has ended meanwhile, and the result is the officer's own.
 func TestNamesStayOutOfAddresses(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("ba", commune)

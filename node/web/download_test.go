@@ -21,6 +21,7 @@ func (b *browser) getRange(bytes, tag string) *browser {
 }
 
 func TestADownloadGoesOn(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[commune].registered(t, "hai")
@@ -68,6 +69,7 @@ func (hungUp) Write([]byte) (int, error) {
 }
 
 func TestABrokenDownloadLogsNoAddress(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	n := p.nodes[commune]

@@ -15,10 +15,9 @@ const financeOffice directory.OfficeCode = "H32.08"
 
 // onlyOffice is the 2025 data set with one node, a citizen and an officer.
 func onlyOffice(t *testing.T, code directory.OfficeCode, more ...directory.Annex) (p *province, hai, clerk *browser) {
-	state := khanhhoa.TwoTiers
-	p = provinceOf(t, state.Offices(), code)
-	p.full.Procedures = state.Procedures()
-	p.Annexes = append(more, state.Annexes()...)
+	p = provinceOf(t, khanhhoa.Offices2025(), code)
+	p.full.Procedures = procedures2025()
+	p.Annexes = append(more, annexes2025()...)
 	p.staff("xa", code)
 	return p, p.nodes[code].registered(t, "hai"), p.nodes[code].officer(t, "xa")
 }
@@ -40,6 +39,7 @@ func (b *browser) postsForm(draft string, typed ...string) *browser {
 }
 
 func TestDocumentsFollowTheCase(t *testing.T) {
+	t.Parallel()
 	const address, lines = "giay_de_nghi_dang_ky_thay_doi_noi", "thong_bao_thay_doi_noi_dung_dang_ky"
 	p, b, _ := onlyOffice(t, financeOffice)
 	draft := b.get("/en/procedures/2.002041/start").fill("/start").sees().path
@@ -64,6 +64,7 @@ func TestDocumentsFollowTheCase(t *testing.T) {
 }
 
 func TestAnEmptyDossierWarnsApplicantAndDesk(t *testing.T) {
+	t.Parallel()
 	_, b, clerk := onlyOffice(t, financeOffice)
 	draft := b.get("/en/procedures/1.009664/start").fill("/start").sees().path
 	b.postsForm(draft, "request", "abcde", "declaration", "true")
@@ -72,6 +73,7 @@ func TestAnEmptyDossierWarnsApplicantAndDesk(t *testing.T) {
 }
 
 func TestASellerSeesHisTaxesAndHisDocuments(t *testing.T) {
+	t.Parallel()
 	_, b, _ := onlyOffice(t, firstWard)
 	b.get("/en/procedures/1.013831").sees("+ taxes", "Personal income tax; Registration tax", "01/LPTB", "03/BĐS")
 	for mortgaged, want := range map[string]bool{"yes": true, "no": false} {
@@ -87,6 +89,7 @@ func TestASellerSeesHisTaxesAndHisDocuments(t *testing.T) {
 }
 
 func TestADeathInTimeIsFreeAtPortalAndDesk(t *testing.T) {
+	t.Parallel()
 	const rate = `"rates": [{"procedures": ["1.000656", "2.002622"], "amount": 8000, "basis": "NQ"}]`
 	rates := strings.Replace(string(tariff.Builtin()), `"rates": []`, rate, 1)
 	for day, free := range map[string]bool{"24/11/2026": true, "01/11/2026": false} {
@@ -116,6 +119,7 @@ func TestADeathInTimeIsFreeAtPortalAndDesk(t *testing.T) {
 }
 
 func TestThePriceOfABirthHasItsCopies(t *testing.T) {
+	t.Parallel()
 	p, b, _ := onlyOffice(t, firstWard)
 	const plan = "/en/life/birth/plan?a-foreign_birth=no&a-poor_single=no&a-parents=married&a-extra_copies="
 	b.get(plan + "no").omits("Fee for a copy").get(plan + "yes").sees("Fee for a copy 8,000")
@@ -126,6 +130,7 @@ func TestThePriceOfABirthHasItsCopies(t *testing.T) {
 }
 
 func TestAProcedureRecommendsOneWay(t *testing.T) {
+	t.Parallel()
 	_, b, _ := onlyOffice(t, firstWard)
 	b.get("/en/procedures/1.013831").sees("File now", "Is this for me?").omits("abolished").link("/print")
 	b.get("/en/procedures/2.000986").sees("It is best to apply there", "File here instead").omits("File now")

@@ -126,6 +126,7 @@ func (w *copyWard) restarts() {
 }
 
 func TestAnElectronicCopyIsSignedWithTheLineCutAndOnlyItIsKept(t *testing.T) {
+	t.Parallel()
 	w := newCopyWard(t)
 	sau := w.node.portalOf(t, "sau")
 	w.setLine(commune, false)
@@ -192,6 +193,7 @@ func signedCopy(t *testing.T) *copyWard {
 }
 
 func TestAnElectronicCopyReachesItsOwnerAtAnyOffice(t *testing.T) {
+	t.Parallel()
 	w := newCopyWard(t)
 	far, sau := w.nodes[island], w.Accounts["sau"]
 	delete(w.Accounts, "sau")
@@ -229,6 +231,7 @@ func TestAnElectronicCopyReachesItsOwnerAtAnyOffice(t *testing.T) {
 }
 
 func TestAnElectronicCopyIsOfferedAtTheNextFilingUntilItIsStruckOut(t *testing.T) {
+	t.Parallel()
 	w := signedCopy(t)
 	code, secret := w.codes(125)
 	w.staff("dao", island)
@@ -262,6 +265,7 @@ func TestAnElectronicCopyIsOfferedAtTheNextFilingUntilItIsStruckOut(t *testing.T
 }
 
 func TestAStruckCopyStaysInTheDossierThatTookIt(t *testing.T) {
+	t.Parallel()
 	w := signedCopy(t)
 	w.clerk.get(counterPath).enter("identity", sauCard).enter("q", "1.011607").confirms().enter()
 	file := w.clerk.link("/desk/dossiers/").link("/desk/files/").path
@@ -271,6 +275,7 @@ func TestAStruckCopyStaysInTheDossierThatTookIt(t *testing.T) {
 }
 
 func TestAScanThatIsReplacedOrStruckOutIsErased(t *testing.T) {
+	t.Parallel()
 	w := newCopyWard(t)
 	folder := t.TempDir()
 	w.node.Trays.Folder.Path = folder
@@ -305,6 +310,7 @@ func TestAScanThatIsReplacedOrStruckOutIsErased(t *testing.T) {
 }
 
 func TestAnElectronicCopyGoesOnAfterARestart(t *testing.T) {
+	t.Parallel()
 	w := newCopyWard(t)
 	w.asks("Thẻ căn cước").enter()
 	w.clerk.attach(*w.clerk.last(), "a.jpg", scantest.Written("Can cuoc"))
@@ -336,6 +342,7 @@ func (p interrupted) Sign(ctx context.Context, r signer.Request) ([]byte, error)
 }
 
 func TestAnElectronicCopyThatIsHalfSignedLeavesNoFile(t *testing.T) {
+	t.Parallel()
 	w := newCopyWard(t)
 	w.asks("Thẻ căn cước").enter()
 	w.scans("Can cuoc")
@@ -352,6 +359,7 @@ func TestAnElectronicCopyThatIsHalfSignedLeavesNoFile(t *testing.T) {
 }
 
 func TestASignedFileIsNoScanOfAnOriginal(t *testing.T) {
+	t.Parallel()
 	w := signedCopy(t)
 	signed := []byte(w.node.portalOf(t, "sau").get("/vi/papers").link("/papers/").body)
 	w.asks("Học bạ").enter()
@@ -360,6 +368,7 @@ func TestASignedFileIsNoScanOfAnOriginal(t *testing.T) {
 }
 
 func TestWithoutKeysNoNumberIsGivenAndNoFeeTaken(t *testing.T) {
+	t.Parallel()
 	w := newCopyWard(t)
 	for words, holders := range map[string][]string{
 		"chưa cài đặt ký số": nil, "khóa ký số của cơ quan. Bỏ": {"id-vinh"}, "Người ký này chưa có khóa": {signer.Office},

@@ -55,6 +55,7 @@ func (b *browser) showsPDF() {
 }
 
 func TestEndingWithdrawnReopenedAndStoppedAgain(t *testing.T) {
+	t.Parallel()
 	s := beginEndStory(t, filedPlainly)
 	s.xa.link("/forward").fill("/forward")
 	s.settle()
@@ -75,6 +76,7 @@ func TestEndingWithdrawnReopenedAndStoppedAgain(t *testing.T) {
 }
 
 func TestEndingCollectedAtTheChosenDesk(t *testing.T) {
+	t.Parallel()
 	s := beginEndStory(t, func(b *browser) string {
 		draft := b.get("/vi/procedures/"+funeral+"/start").fill("/start", "office", string(commune)).path
 		b.link("/form").mend().get(draft + "/check").link("/delivery")
@@ -101,6 +103,7 @@ func TestEndingCollectedAtTheChosenDesk(t *testing.T) {
 }
 
 func TestEndingAtADeskThatWasNotChosen(t *testing.T) {
+	t.Parallel()
 	s := beginEndStory(t, filedPlainly)
 	s.hai.get(endMine).link("/delivery").fill("/delivery", "method", "post", "address", "12 Trần Phú").
 		sees("12 Trần Phú")
@@ -117,6 +120,7 @@ func TestEndingAtADeskThatWasNotChosen(t *testing.T) {
 }
 
 func TestEndingAComplaintThatWasRight(t *testing.T) {
+	t.Parallel()
 	s := beginEndStory(t, filedPlainly)
 	s.xa.link("/forward").fill("/forward")
 	s.settle()
@@ -157,6 +161,7 @@ func TestEndingAComplaintThatWasRight(t *testing.T) {
 }
 
 func TestEndingTheCounterNotesAnotherDesk(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("name", "Lê Ba", "q", funeral).enter("return_at", string(island), "return", "post")
 	b.says("cách nhận không khớp").enter("return", "desk")
@@ -166,6 +171,7 @@ func TestEndingTheCounterNotesAnotherDesk(t *testing.T) {
 }
 
 func TestEndingWithAllRecalledSaysWhatToDo(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 1)
 	b.get(paths[0]+"/draft").proposes("", nil, "number", "7/QĐ-UBND")

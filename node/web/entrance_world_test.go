@@ -35,11 +35,12 @@ import (
 	"motcua/node/openid"
 	"motcua/node/openid/mock"
 	nodeserver "motcua/node/server"
-	"motcua/node/session"
 )
 
 // entranceWorld is a real directory server, two real nodes, the province's door and the national identity. Each site
 // has a loopback address of its own, so that none gets another's cookies.
+//
+// Its tests do not run in parallel: the desk of a real node waits only premises.DeskGlance for another machine.
 type entranceWorld struct {
 	t             *testing.T
 	directory     http.Handler
@@ -149,7 +150,7 @@ func (w *entranceWorld) found() {
 	members := []directory.Member{{Name: "dir-1", Identity: id.Public(), Addr: conn.LocalAddr().String()}}
 	genesis, errGenesis := dirserver.Found(directory.Text{VI: "tỉnh Khánh Hòa"}, "H32", members, time.Now())
 	s, errServer := dirserver.New(dirserver.Config{Dir: w.t.TempDir(), Conn: conn, Genesis: genesis, Identity: id})
-	verifier, err := session.NewPasswords(1).Hash(w.t.Context(), password)
+	verifier, err := passwords.Hash(w.t.Context(), password)
 	must(w.t, errID, errGenesis, errServer, err)
 	w.stopDirectory = w.run(s.Run, s.Ready())
 	w.directory = s.Admin()

@@ -40,6 +40,7 @@ func (b *browser) records(at string, file []byte, number, day string) *browser {
 }
 
 func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.get("/vi/procedures/" + birthAlone).sees("hộ tịch điện tử")
 	b.get("/vi/procedures/1.004873").sees("do cơ quan giải quyết")
@@ -85,6 +86,7 @@ func TestABirthIsEnteredInItsRegisterAndNeverDrafted(t *testing.T) {
 }
 
 func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	onPaper, waits := b.takesIn(1, birthAlone), b.takesIn(2, guardianCode)
 	b.takesIn(3, "1.004873")
@@ -111,6 +113,7 @@ func TestWhatWasNotEnteredDuringAnOutageIsListed(t *testing.T) {
 }
 
 func TestTheCorrectedValueIsCopied(t *testing.T) {
+	t.Parallel()
 	const stale = "được sửa hoặc bổ sung sau khi ghi số"
 	_, b := atCounter(t)
 	at := b.takesIn(1, birthAlone)
@@ -126,6 +129,7 @@ func TestTheCorrectedValueIsCopied(t *testing.T) {
 }
 
 func TestAResultThatIsNotKnownHasNoDraft(t *testing.T) {
+	t.Parallel()
 	_, b := atCounter(t)
 	const unknown = "1.012812"
 	b.get("/vi/procedures/" + unknown).sees("chưa có mẫu của kết quả")

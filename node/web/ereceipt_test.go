@@ -16,6 +16,7 @@ import (
 // TestMoneyFromTheTariffToTheTaxOffice: a dated rate with a reduction, its receipt for a payer at another portal and
 // for one without an account, a replacement, the cash closed and taken over, and the summary delivered by hand.
 func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.Annexes = []directory.Annex{{Name: tariff.Annex, Body: []byte(`{
 		"rates": [{"procedures": ["2.000635"], "channels": ["online"], "amount": 6000, "per": "copy", "basis": "Mẫu"}],
@@ -85,6 +86,7 @@ func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
 }
 
 func TestMoneyOfSeveralPeopleInOneCommitGetsNumbersInARow(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	must(t, p.nodes[commune].Till.SetIssuerAs(t.Context(), "test", officetest.Issuer(), new(uint32(40))))
 	b.link("/counter/copies").enter("p1-name", "Lê Hai", "p1-pages", "3", "p1-copies", "2",

@@ -13,6 +13,7 @@ import (
 // TestAnOutsiderChecksAResult with the evidence that the applicant has downloaded, at a node that has never heard of
 // the dossier, and is told of every change.
 func TestAnOutsiderChecksAResult(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)

@@ -7,6 +7,7 @@ import (
 )
 
 func TestTheApplicantSeesWhoGotAnExport(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	n := p.nodes[commune]

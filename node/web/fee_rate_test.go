@@ -27,6 +27,7 @@ func billsAre(t *testing.T, n *node, want ...[2]uint64) {
 }
 
 func TestAnUnknownFeeIsEnteredOnceForTheOffice(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	n := p.nodes[commune]
 	n.makeReceipts()
@@ -43,6 +44,7 @@ func TestAnUnknownFeeIsEnteredOnceForTheOffice(t *testing.T) {
 }
 
 func TestWhatIsOwedIsPaidWhereTheResultIsReturned(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	ready := func(at string) *browser {
 		b.records(at, pdf, "1", "25/11/2026").get(at + "/review").fill(result.SigningPath).sees("Đã chấp thuận 1")

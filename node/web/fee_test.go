@@ -43,6 +43,7 @@ func fileCopies(t *testing.T, b *browser) string {
 // TestAFeeIsPaidThroughThePages: set, paid by transfer and in cash, taken back, on the slip and in the day's book; the
 // result waits for it.
 func TestAFeeIsPaidThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
@@ -154,6 +155,7 @@ func paymentNamed(t *testing.T, b *browser, number string) string {
 
 // TestAPovertyExemptionIsWrittenDown: nothing is paid, for a reason that the applicant reads.
 func TestAPovertyExemptionIsWrittenDown(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[commune].registered(t, "hai.nguyen")
@@ -170,6 +172,7 @@ func TestAPovertyExemptionIsWrittenDown(t *testing.T) {
 
 // TestAWithdrawnDossierCostsNothingMore: neither its applicant nor a list says that money is owed.
 func TestAWithdrawnDossierCostsNothingMore(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
@@ -191,6 +194,7 @@ func TestAWithdrawnDossierCostsNothingMore(t *testing.T) {
 
 // TestNobodyPaysForWhatIsFree, whatever a stale page or a hand-made request asks for.
 func TestNobodyPaysForWhatIsFree(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	alias := file(t, p.nodes[commune].registered(t, "hai.nguyen"), "")

@@ -13,6 +13,7 @@ import (
 // TestFiguresLeadToTheirDossiers: from the first page of the desk to a number, to its list, to the dossier; on paper,
 // as a workbook and as plain data; for whoever works on dossiers.
 func TestFiguresLeadToTheirDossiers(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
@@ -76,6 +77,7 @@ func TestFiguresLeadToTheirDossiers(t *testing.T) {
 // TestFiguresOfTheOfficesBeneath: numbers that the offices have told, in the order of a column, with the names of
 // those that have told nothing.
 func TestFiguresOfTheOfficesBeneath(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("huyen", district)
 	p.staff("xa", commune)

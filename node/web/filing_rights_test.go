@@ -34,6 +34,7 @@ func (n *node) carriedBy(t *testing.T, c notify.Carrier) {
 }
 
 func TestFilingOpensToNeitherStaffNorTheOwnerOfAMistypedPhone(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	n := p.nodes[commune]
 	sent := n.sendsSMS(t)
@@ -73,6 +74,7 @@ func TestFilingOpensToNeitherStaffNorTheOwnerOfAMistypedPhone(t *testing.T) {
 }
 
 func TestFilingFromTheFileOfAnotherAsksForWhom(t *testing.T) {
+	t.Parallel()
 	n := family(t).nodes[commune]
 	sau, hai := n.portalOf(t, "sau"), n.portalOf(t, "hai")
 	opens := func(b *browser, file string) *browser {
@@ -89,6 +91,7 @@ func TestFilingFromTheFileOfAnotherAsksForWhom(t *testing.T) {
 }
 
 func TestFilingUnderAMandateEndsAtADesk(t *testing.T) {
+	t.Parallel()
 	n := family(t).nodes[commune]
 	desk := n.officer(t, "xa").get("/vi/desk/mandates").enter("identity", sauCard, "seen", "true").link("/give")
 	desk.enter("name", lanName, "identity", lanNumber, "matter", mandate.EveryMatter, "power", "send").secondedAt(n)
@@ -101,6 +104,7 @@ func TestFilingUnderAMandateEndsAtADesk(t *testing.T) {
 }
 
 func TestAnAgentIsWarnedOfAnUnprovedGiverAndIsNoRelative(t *testing.T) {
+	t.Parallel()
 	n := family(t).nodes[commune]
 	hai, lan := n.portalOf(t, "hai"), n.portalOf(t, "lan")
 	hai.get("/vi/mandates/give").enter("name", lanName, "identity", lanNumber, "matter", mandate.EveryMatter, "power",
@@ -114,6 +118,7 @@ func TestAnAgentIsWarnedOfAnUnprovedGiverAndIsNoRelative(t *testing.T) {
 }
 
 func TestFilingFollowsASignInAtAnotherPortal(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	hai := p.nodes[commune].asGuest(t)
 	at, _ := hai.drafts()

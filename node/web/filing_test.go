@@ -77,6 +77,7 @@ func (b *browser) hasThePaper() *browser {
 }
 
 func TestFilingWithoutAnAccount(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	at, code := p.nodes[district].asGuest(t).drafts()
 	must(t, p.nodes[district].Filing.Pointers.Announce(t.Context()))
@@ -116,6 +117,7 @@ func TestFilingWithoutAnAccount(t *testing.T) {
 }
 
 func TestFilingBoundsTheTriesOfAPhoneNumber(t *testing.T) {
+	t.Parallel()
 	n := filingProvince(t).nodes[commune]
 	_, code := n.asGuest(t).drafts()
 	b := n.browser(t)
@@ -126,6 +128,7 @@ func TestFilingBoundsTheTriesOfAPhoneNumber(t *testing.T) {
 }
 
 func TestFilingGoesOnAtAnotherOffice(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	home := p.nodes[island].registered(t, "hai.nguyen")
 	at, code := home.drafts()
@@ -149,6 +152,7 @@ func TestFilingGoesOnAtAnotherOffice(t *testing.T) {
 }
 
 func TestFilingEndsAtAnyDesk(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	room := &p.nodes[island].Filing
 	hai := p.nodes[island].asGuest(t)
@@ -174,6 +178,7 @@ func TestFilingEndsAtAnyDesk(t *testing.T) {
 }
 
 func TestFilingInTwoTabs(t *testing.T) {
+	t.Parallel()
 	n := filingProvince(t).nodes[commune]
 	one := n.asGuest(t)
 	at, _ := one.drafts()
@@ -191,6 +196,7 @@ func TestFilingInTwoTabs(t *testing.T) {
 }
 
 func TestFilingIsCorrectedAndHandedInAgain(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	hai := p.nodes[island].asGuest(t)
 	at, code := hai.drafts()
@@ -214,6 +220,7 @@ func TestFilingIsCorrectedAndHandedInAgain(t *testing.T) {
 }
 
 func TestFilingReturnsToTheSearch(t *testing.T) {
+	t.Parallel()
 	b := filingProvince(t).nodes[commune].browser(t)
 	r := officetest.MustOf(http.NewRequest(http.MethodGet, b.base+"/vi/procedures/"+funeral, nil))
 	r.Header.Set("Referer", b.base+"/vi/search?q=tang")

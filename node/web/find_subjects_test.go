@@ -8,6 +8,7 @@ import (
 )
 
 func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
+	t.Parallel()
 	p, b := wardAlone(t)
 	n := p.nodes[firstWard]
 	const code = "H32.22651-261125-0001"
@@ -35,6 +36,7 @@ func TestSearchFindsWhomADossierIsAbout(t *testing.T) {
 }
 
 func TestSearchFindsOutgoingNumbers(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 1)
 	b.seeksInBox("1/QD-UBND").omits(firstCode)
@@ -43,6 +45,7 @@ func TestSearchFindsOutgoingNumbers(t *testing.T) {
 }
 
 func TestSearchFindsCertifications(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.get(certifyPath).enter("identity", haiCard).enter("p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "3")
@@ -54,6 +57,7 @@ func TestSearchFindsCertifications(t *testing.T) {
 }
 
 func TestSearchFindsAReceiptWithItsSeries(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	const code = "H32.22651-261125-0001"
 	at := b.takesIn(1, "1.013225", "confirm", "store", "pay-means", "0")
@@ -67,6 +71,7 @@ func TestSearchFindsAReceiptWithItsSeries(t *testing.T) {
 }
 
 func TestSearchFindsLettersAndAnswers(t *testing.T) {
+	t.Parallel()
 	p, b := wardAlone(t)
 	at := b.sendsByLetter()
 	b.seeksInBox("777/QĐ-SNV").omits(letterCode)

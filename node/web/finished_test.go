@@ -11,6 +11,7 @@ import (
 )
 
 func TestAFinishedPageIsMadeOnceAMinute(t *testing.T) {
+	t.Parallel()
 	var pages site.PageCache
 	made, at := 0, time.Date(2026, 11, 25, 9, 0, 0, 0, time.UTC)
 	for _, step := range []struct {
@@ -30,6 +31,7 @@ func TestAFinishedPageIsMadeOnceAMinute(t *testing.T) {
 }
 
 func TestAFinishedPageFollowsTheLineAndTheClock(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b, path := p.nodes[commune].browser(t), "/vi/procedures/1.001776"
 	morning := b.get(path).sees("25/11/2026").body
@@ -46,6 +48,7 @@ func TestAFinishedPageFollowsTheLineAndTheClock(t *testing.T) {
 }
 
 func TestAFinishedPageFollowsItsFormAndLanguage(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	b, path := n.browser(t), "/procedures/"+birthCode
 	b.get("/vi" + path).omits("Bên nữ; Bên nam")

@@ -6,6 +6,7 @@ import (
 )
 
 func TestNoTwoControlsOfTheCounterShareAKey(t *testing.T) {
+	t.Parallel()
 	_, n := officialProvince(t)
 	xa := n.officer(t, "xa").link("/desk/counter").enter("identity", hoaCard).enter("q", statusCode)
 	for _, key := range []string{"k", "i"} {

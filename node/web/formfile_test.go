@@ -10,6 +10,7 @@ import (
 )
 
 func TestAPrescribedFormIsOfferedBesideItsDocument(t *testing.T) {
+	t.Parallel()
 	const code, document, file = "2.002041", "thong_bao_thay_doi_noi_dung_dang_ky", `{\rtf1 mau}`
 	const address, waits = "/en/procedures/" + code + "/files/" + document, "has not reached this office"
 	p, hai, clerk := onlyOffice(t, financeOffice, officetest.Attaching(code, document, []byte(file)))

@@ -19,7 +19,9 @@ func TestTheFrontFitsAPhone(t *testing.T) {
 	state := khanhhoa.TwoTiers
 	p := provinceOf(t, state.Offices(), ward)
 	brand, _ := brandAnnex(t)
-	p.full.Procedures, p.full.Fields, p.Annexes = state.Procedures(), state.Fields(), append(state.Annexes(), brand)
+	p.full.Procedures = state.Procedures()
+	p.full.Fields = state.Fields()
+	p.Annexes = append(state.Annexes(), brand)
 	p.nodes[ward].registered(t, "hai")
 	k := p.nodes[ward].inChromium(t)
 	k.open("/vi/sign-in").signIn("hai").sees("Đăng xuất")

@@ -32,6 +32,7 @@ func brandAnnex(t *testing.T) (a directory.Annex, emblem string) {
 }
 
 func TestThePortalSaysWhoseItIs(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b := p.nodes[commune].browser(t)
 	b.get("/vi/").sees("Dịch vụ công tỉnh", "Trang chính thức của Ủy ban nhân dân").omits("Đường dây nóng")
@@ -51,6 +52,7 @@ func TestThePortalSaysWhoseItIs(t *testing.T) {
 }
 
 func TestTheFirstPageIsInTheBrowsersLanguage(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).nodes[commune].browser(t)
 	for accepted, want := range map[string]string{"en-AU,en;q=0.9": "What do you need", "vi,en": "cần làm việc gì"} {
 		r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, b.base+"/", nil)
@@ -65,8 +67,10 @@ func (b *browser) linksWith(part string) []string {
 }
 
 func TestEveryProcedureIsUnderOneTopic(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
-	p.full.Procedures, p.full.Fields = slices.Clone(allProcedures()), append(khanhhoa.Fields(), directory.Field{ID: "space"})
+	p.full.Procedures = slices.Clone(allProcedures())
+	p.full.Fields = append(khanhhoa.Fields(), directory.Field{ID: "space"})
 	p.full.Procedures[0].Field = "space"
 	p.Annexes = []directory.Annex{{Name: topic.Annex, From: directory.DateOf(p.clock()).AddDays(1), Body: []byte(
 		`{"topics": [{"id": "soil", "name": {"vi": "Ruộng vườn"}, "fields": ["land"]}]}`)}}
@@ -88,6 +92,7 @@ func TestEveryProcedureIsUnderOneTopic(t *testing.T) {
 }
 
 func TestTheSitemapsLeadToPages(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).nodes[commune].browser(t)
 	paths := slices.Clone(b.get("/en/sitemap").sees("A new baby", "Businesses and investors").links)
 	var set struct {
@@ -111,6 +116,7 @@ func TestTheSitemapsLeadToPages(t *testing.T) {
 }
 
 func TestAnOfficeIsFoundByTodaysNameOrAFormerOne(t *testing.T) {
+	t.Parallel()
 	const here = "H32.22366"
 	b := provinceOf(t, khanhhoa.Offices2025(), here).nodes[here].browser(t)
 	b.get("/vi/offices").sees("81 cơ quan")
@@ -123,6 +129,7 @@ func TestAnOfficeIsFoundByTodaysNameOrAFormerOne(t *testing.T) {
 }
 
 func TestThePriceIsASumOnlyWhereItIsKnown(t *testing.T) {
+	t.Parallel()
 	rule := directory.Fee{Name: directory.Text{VI: "Lệ phí"}, ByRule: true}
 	fixed := directory.Fee{Name: directory.Text{VI: "Phí"}, Amount: 9000}
 	p := newProvince(t)

@@ -8,6 +8,7 @@ import (
 )
 
 func TestWhatIsLeftBeforeGoingLiveFollowsTheFacts(t *testing.T) {
+	t.Parallel()
 	const page = "/vi/desk/go-live"
 	p, clerk := certifying(t)
 	p.setLine(commune, true)

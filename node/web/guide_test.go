@@ -24,6 +24,7 @@ func (b *browser) countLinks(part string) int {
 }
 
 func TestSearchNeverShowsAnEmptyPage(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).nodes[commune].browser(t)
 	for _, query := range []string{"q=xyzzy", "q=xyzzy&field=none&from=40", "q=khai+sinh&field=poverty"} {
 		b.get("/vi/search?" + query).sees("Các thủ tục gần nhất")
@@ -46,6 +47,7 @@ func TestSearchNeverShowsAnEmptyPage(t *testing.T) {
 }
 
 func TestAQuestionAboutThePortalIsAnsweredWithItsPage(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).nodes[commune].registered(t, "hai")
 	asked := map[search.Topic]string{
 		"password": "quên mật khẩu", "sign_in": "không đăng nhập được", "register": "tạo tài khoản",
@@ -70,6 +72,7 @@ func TestAQuestionAboutThePortalIsAnsweredWithItsPage(t *testing.T) {
 }
 
 func TestALifeEventFillsItsApplicationsFromOneForm(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).nodes[commune].registered(t, "hai")
 	b.seeks("ba tôi mất").link("/life/death").sees("Trả lời 4 câu hỏi")
 	b.get("/vi/life/death/start?a-deceased=nonsense").says("Chọn một câu trả lời")
@@ -102,6 +105,7 @@ func TestALifeEventFillsItsApplicationsFromOneForm(t *testing.T) {
 }
 
 func TestAFewQuestionsTellFitPapersAndFee(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).nodes[commune].browser(t)
 	result := func(code, answers string) *browser { return b.get("/en/procedures/" + code + "/fit/result?" + answers) }
 	b.get("/en/procedures/1.000894").link("/fit").sees("Answer 4 questions")
@@ -120,6 +124,7 @@ func TestAFewQuestionsTellFitPapersAndFee(t *testing.T) {
 }
 
 func TestWordsSoughtInVainReachTheDirectoryWithoutWhoSought(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	n := p.nodes[commune]
 	b := n.browser(t)

@@ -23,6 +23,7 @@ func renews(b *browser) string {
 // TestTheHallThroughThePages: an admin names the lines, a device becomes a kiosk, people take numbers, two counters
 // call them, and the screen and a phone show it.
 func TestTheHallThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
@@ -92,6 +93,7 @@ func TestTheHallThroughThePages(t *testing.T) {
 // TestScreensOfTheHallGoOnByThemselves: nobody stands by them to lead them back from a fault, nor to tell a counter of
 // a new line.
 func TestScreensOfTheHallGoOnByThemselves(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))

@@ -11,6 +11,7 @@ import (
 // successor's desk has the dossier under its old code, and the citizen sees the new office with all that was done
 // before.
 func TestAnOfficeClosesThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	p.staff("xa", commune)
@@ -59,6 +60,7 @@ func TestAnOfficeClosesThroughThePages(t *testing.T) {
 // TestANewSubmissionOfAClosedOfficeThroughThePages: nobody has accepted it when the office closes. The former desk
 // says where it went, the successor's accepts it, and the citizen's page follows.
 func TestANewSubmissionOfAClosedOfficeThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("moi", island)
@@ -87,6 +89,7 @@ func TestANewSubmissionOfAClosedOfficeThroughThePages(t *testing.T) {
 // TestAnOldDossierThroughThePages: it had ended when its office closed. The page of the hand-over counts it; the
 // successor's desk finds it, says why it is there and gives out its papers; the former desk says where it is.
 func TestAnOldDossierThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.admin("quan.tri", commune)
 	p.staff("xa", commune)

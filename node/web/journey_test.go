@@ -31,6 +31,7 @@ const funeral = "1.001731" // commune, then district, then commune
 // TestJourney is the main job through the pages alone: filed at an island, accepted in a commune, decided at the
 // district with the commune cut off for a while, returned, and the result downloaded at a third node.
 func TestJourney(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
@@ -183,6 +184,7 @@ func uploadForm(b *browser) int {
 
 // TestRepeats: a POST sent twice over a bad line has one effect and one answer.
 func TestRepeats(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	b := p.nodes[commune].browser(t).get("/vi/register")
@@ -224,6 +226,7 @@ func TestRepeats(t *testing.T) {
 
 // TestDoors: who may see and do what, and what a browser is told.
 func TestDoors(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[commune].registered(t, "hai")
@@ -266,6 +269,7 @@ func TestDoors(t *testing.T) {
 
 // TestGuessing: wrong passwords slow the guesser down and nobody else.
 func TestGuessing(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	n := p.nodes[commune]
 	n.registered(t, "hai")
@@ -279,6 +283,7 @@ func TestGuessing(t *testing.T) {
 
 // TestBadInput: each has its status and a page that says what to do.
 func TestBadInput(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	n := p.nodes[commune]
 	b := n.registered(t, "hai")
@@ -318,6 +323,7 @@ func TestBadInput(t *testing.T) {
 
 // TestHeaders: every answer bounds what a browser may do with it.
 func TestHeaders(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).nodes[commune].browser(t)
 	for _, path := range []string{"/vi/", "/en/search?q=x", "/vi/none", "/favicon.svg"} {
 		b.get(path)
@@ -347,6 +353,7 @@ func TestHeaders(t *testing.T) {
 }
 
 func TestDisposition(t *testing.T) {
+	t.Parallel()
 	for name, want := range map[string]string{
 		"a.pdf":                `attachment; filename=a.pdf`,
 		"quyết định.pdf":       `attachment; filename*=utf-8''quy%E1%BA%BFt%20%C4%91%E1%BB%8Bnh.pdf`,

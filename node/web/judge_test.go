@@ -17,6 +17,7 @@ var reasons = map[error]string{
 }
 
 func TestEveryWayInJudgesAPaperAlike(t *testing.T) {
+	t.Parallel()
 	p, citizen, desk, at := scanningDesk(t)
 	citizen.get("/en/procedures/"+funeral+"/start").fill("/start", "office", string(commune))
 	portal := citizen.link("/papers").path

@@ -13,6 +13,7 @@ import (
 )
 
 func TestAKeyIsMadeSeenAndRevokedWithTheLineCut(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("qt", commune)

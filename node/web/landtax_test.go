@@ -46,6 +46,7 @@ func (b *browser) seesTheTaxNotice() *browser {
 }
 
 func TestLandTaxIsShownToTheApplicantAtAnyPortal(t *testing.T) {
+	t.Parallel()
 	j := joinNation(t)
 	j.takesPushes()
 	hai, code := j.nodes[island].registered(t, "hai.nguyen"), "H32.22327-261125-0001"
@@ -60,6 +61,7 @@ func TestLandTaxIsShownToTheApplicantAtAnyPortal(t *testing.T) {
 }
 
 func TestLandTaxWaitsUntilAnOfficerRecordsIt(t *testing.T) {
+	t.Parallel()
 	j := joinNation(t)
 	j.takesPushes()
 	b := receivedAt(t, j.province, district, "1.012817")
@@ -83,6 +85,7 @@ func TestLandTaxWaitsUntilAnOfficerRecordsIt(t *testing.T) {
 }
 
 func TestAPushedFilingWaitsForAHeadToNameItsOffice(t *testing.T) {
+	t.Parallel()
 	j := joinNation(t)
 	j.takesPushes()
 	code, reply, err := j.nation.PushPromotion(t.Context(), nationmock.Promotion{

@@ -17,6 +17,7 @@ func (b *browser) callsNothingUndone() *browser {
 }
 
 func TestAPageWithOnlyTheLastStateCallsNoStepUndone(t *testing.T) {
+	t.Parallel()
 	const mine, unknown, unseen = "/vi/dossiers/H32.22327-261125-0001", "Chưa có thông tin tại đây", "có thể đã được"
 	p := newProvince(t)
 	p.staff("xa", commune)
@@ -63,6 +64,7 @@ func TestAPageWithOnlyTheLastStateCallsNoStepUndone(t *testing.T) {
 }
 
 func TestATrackTellsARefusal(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[island].registered(t, "hai.nguyen")

@@ -9,6 +9,7 @@ import (
 )
 
 func TestAProcedureSaysThatItsBasisHasEnded(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	hai := n.registered(t, "hai.nguyen")
 	for _, c := range []struct {

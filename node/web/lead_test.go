@@ -37,6 +37,7 @@ func (p *province) movesIn(code string, due, since time.Time) digest.Digest {
 }
 
 func TestTheHeadReadsTheTrueCauseOfWhatWasMovedIn(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("tuan", commune)
@@ -160,4 +161,7 @@ func headsNumbersAreTheirLists(t *testing.T, seed uint64) {
 	}
 }
 
-func TestTheHeadsNumbersAreTheirLists(t *testing.T) { headsNumbersAreTheirLists(t, testenv.Seed()) }
+func TestTheHeadsNumbersAreTheirLists(t *testing.T) {
+	t.Parallel()
+	headsNumbersAreTheirLists(t, testenv.Seed())
+}

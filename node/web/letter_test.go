@@ -48,7 +48,7 @@ func (h handedOut) reprint(b *browser) *browser {
 }
 
 // laterCalendar is the directory once it has published another holiday.
-type laterCalendar struct{ *province }
+type laterCalendar struct{ pageTables }
 
 func (laterCalendar) Calendar() (directory.Calendar, bool) {
 	off := []directory.DayOff{{Date: "2026-11-26", Name: directory.Text{VI: "Nghỉ"}}}
@@ -59,6 +59,7 @@ func (laterCalendar) Calendar() (directory.Calendar, bool) {
 }
 
 func TestWhatWasHandedOutPrintsTheSame(t *testing.T) {
+	t.Parallel()
 	p, given := newProvince(t), handedOut{}
 	p.staff("xa", commune)
 	p.staff("moi", island)
@@ -108,14 +109,16 @@ func acceptedAtCommune(t *testing.T, p *province) *browser {
 }
 
 func TestASlipKeepsItsCalendarAndItsPapers(t *testing.T) {
+	t.Parallel()
 	p, given := newProvince(t), handedOut{}
 	xa := given.reprint(acceptedAtCommune(t, p))
-	p.nodes[commune].Catalogue = laterCalendar{p}
+	p.nodes[commune].Catalogue = laterCalendar{p.tables()}
 	xa.link("/ask").fill("/ask", wantPaper(t, xa, "/ask"), "Bị mờ")
 	given.reprint(xa.attach(xa.link("/complete").form("/complete"), "scan.pdf", pdf))
 }
 
 func TestARejectionByAnotherOfficeHasItsLetter(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("huyen", district)
 	xa := acceptedAtCommune(t, p).link("/step").fill("/step").link("/forward").fill("/forward")
@@ -128,6 +131,7 @@ func TestARejectionByAnotherOfficeHasItsLetter(t *testing.T) {
 }
 
 func TestNoChoiceIsMadeForAnOfficer(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	alias := fileCopies(t, p.nodes[commune].registered(t, "hai.nguyen"))
@@ -144,6 +148,7 @@ func TestNoChoiceIsMadeForAnOfficer(t *testing.T) {
 }
 
 func TestAFeeForEachCopyIsProposedForAllCopies(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	alias := fileCopies(t, p.nodes[commune].registered(t, "hai.nguyen"))
@@ -155,6 +160,7 @@ func TestAFeeForEachCopyIsProposedForAllCopies(t *testing.T) {
 }
 
 func TestTheDeskIsToldWhenASupplementChangesTheCopies(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[commune].registered(t, "hai.nguyen").get("/en/procedures/2.000635").sees("₫ a copy")
@@ -168,6 +174,7 @@ func TestTheDeskIsToldWhenASupplementChangesTheCopies(t *testing.T) {
 }
 
 func TestADueDateExplainsItselfBetweenTwoSeconds(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.later(250 * time.Millisecond)
 	acceptedAtCommune(t, p).sees("Cách tính", "không tính ngày tiếp nhận")

@@ -33,6 +33,7 @@ func doesWithFile(b *browser, name string, typed ...string) *browser {
 }
 
 func TestLiaisonPagesOfAConsultation(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	b := receivedAt(t, p, district, "1.009994")
@@ -53,6 +54,7 @@ func TestLiaisonPagesOfAConsultation(t *testing.T) {
 }
 
 func TestLiaisonPagesOfAFinancialDuty(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b := receivedAt(t, p, district, "1.012817") // its route has no step for it
 	at := b.path

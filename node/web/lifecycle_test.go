@@ -34,6 +34,7 @@ func booksInSource(t *testing.T) map[string]string {
 }
 
 func TestEveryTableDeclaresItsLifeCycle(t *testing.T) {
+	t.Parallel()
 	n := newProvince(t).nodes[commune]
 	books := booksInSource(t)
 	if len(books) < 160 {

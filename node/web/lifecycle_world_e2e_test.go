@@ -17,7 +17,6 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
 	"motcua/node/api"
 	"motcua/node/bridge"
 	"motcua/node/credit"
@@ -77,7 +76,7 @@ func newFullProvince(t *testing.T) *fullProvince {
 	}
 	isCertification := func(v directory.Procedure) bool { return v.Field == "authentication" }
 	p.full.Procedures = slices.DeleteFunc(slices.Clone(allProcedures()), isCertification)
-	for _, v := range khanhhoa.TwoTiers.Procedures() {
+	for _, v := range procedures2025() {
 		if isCertification(v) {
 			p.full.Procedures = append(p.full.Procedures, v)
 		}

@@ -18,6 +18,7 @@ import (
 )
 
 func TestThePreviewNamesDeclaredRecordsWithoutAnOffice(t *testing.T) {
+	t.Parallel()
 	tables, err := LifeCycles()
 	if err != nil {
 		t.Fatal(err)
@@ -42,6 +43,7 @@ func TestThePreviewNamesDeclaredRecordsWithoutAnOffice(t *testing.T) {
 }
 
 func TestTheHandOverPageNamesWhatIsLeft(t *testing.T) {
+	t.Parallel()
 	const book, cash store.Book[int] = "trial/book", "trial/cash"
 	p := newProvince(t)
 	p.staff("xa", commune)

@@ -61,6 +61,7 @@ func threeAccepted(t *testing.T) (p *province, an, binh, applicant *browser) {
 }
 
 func TestColleaguesShareAList(t *testing.T) {
+	t.Parallel()
 	p, an, binh, applicant := threeAccepted(t)
 	claim := binh.get(workList).link("/dossiers/").form("/claim")
 	an.get(workList).sees("Cán bộ binh đang mở").link("/dossiers/").sees("Cán bộ binh cũng đang mở")
@@ -85,6 +86,7 @@ func TestColleaguesShareAList(t *testing.T) {
 }
 
 func TestWorkingThroughAList(t *testing.T) {
+	t.Parallel()
 	p, an, binh, _ := threeAccepted(t)
 	stale := binh.get(workList).tickAll("step").form(binh.path)
 	an.get(workList).sees("Còn 5 ngày").link("/dossiers/")
@@ -121,6 +123,7 @@ func TestWorkingThroughAList(t *testing.T) {
 }
 
 func TestManyGetOneApology(t *testing.T) {
+	t.Parallel()
 	p, an, _, applicant := threeAccepted(t)
 	first := an.get(workList).link("/dossiers/").path
 	an.get(first+"/extend").fill("/extend", "until", "21/12/2026", "reason", "Lần trước").sees()
@@ -141,6 +144,7 @@ func TestManyGetOneApology(t *testing.T) {
 }
 
 func TestTheQueueShowsTheDraftOfTheRowThatIsChosen(t *testing.T) {
+	t.Parallel()
 	_, b, paths := newProvince(t).atDistrict(t, 2)
 	for i, at := range paths {
 		b.get(at+"/draft").proposes("", nil, "number", fmt.Sprint(7+i, "/QĐ-UBND"))
@@ -151,6 +155,7 @@ func TestTheQueueShowsTheDraftOfTheRowThatIsChosen(t *testing.T) {
 }
 
 func TestADossierHasOneTimeLeftOnAllPages(t *testing.T) {
+	t.Parallel()
 	_, b, paths := newProvince(t).atDistrict(t, 1)
 	b.get(paths[0]+"/draft").proposes("", nil, "number", "7/QĐ-UBND")
 	left := b.get("/vi/desk").first(`(Còn \d+ ngày)`)
@@ -160,6 +165,7 @@ func TestADossierHasOneTimeLeftOnAllPages(t *testing.T) {
 }
 
 func TestDueTomorrowIsTheNextWorkingDay(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.takesIn(1, guardianCode) // on a Wednesday, for three working days
 	for _, day := range []struct {

@@ -11,6 +11,7 @@ import (
 // TestForgedCitizenIsSeen: whoever looks with a session that another office's node has made up is on the applicant's
 // page, with the name of that office.
 func TestForgedCitizenIsSeen(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	here := p.nodes[commune]
 	hai := here.registered(t, "hai")

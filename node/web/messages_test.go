@@ -25,6 +25,7 @@ func (b *browser) unanswered(want int) *browser {
 }
 
 func TestAQuestionIsAskedAtOnePortalAndAnsweredAtAnotherDesk(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
@@ -79,6 +80,7 @@ func TestAQuestionIsAskedAtOnePortalAndAnsweredAtAnotherDesk(t *testing.T) {
 }
 
 func TestAGuestsRefusedMessageKeepsItsText(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	code := n.asGuest(t).files()
@@ -114,6 +116,7 @@ func TestAGuestsRefusedMessageKeepsItsText(t *testing.T) {
 
 // The back button brings a form back with its token. What is typed into it then is another message.
 func TestAnotherTextInAUsedFormIsNotLost(t *testing.T) {
+	t.Parallel()
 	n := filingProvince(t).nodes[commune]
 	code := n.asGuest(t).files()
 	hai := n.browser(t).opens(code, haiPhone).get("/vi/dossiers/" + code + "/messages")

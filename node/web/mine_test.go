@@ -43,6 +43,7 @@ func (b *browser) getsSmallPicture(address string) {
 }
 
 func TestOnlyWhoMaySeeAPaperGetsItsThumbnail(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	hai, lan := p.nodes[commune].portalOf(t, "hai"), p.nodes[commune].portalOf(t, "lan")
 	draft, _ := hai.drafts()
@@ -97,6 +98,7 @@ func (l deadLine) Ask(ctx context.Context, to replication.Name, q peer.Question)
 }
 
 func TestTheHomePageDoesNotWaitForADeadLine(t *testing.T) {
+	t.Parallel()
 	var dead atomic.Bool
 	p := provinceOf(t, allOffices())
 	p.configure = func(cfg *office.Config) { cfg.Peers = deadLine{cfg.Peers, t, &dead} }
@@ -117,6 +119,7 @@ func TestTheHomePageDoesNotWaitForADeadLine(t *testing.T) {
 }
 
 func TestMyDossiersBeginWithWhatNeedsMe(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[island].registered(t, "hai.nguyen")
@@ -149,6 +152,7 @@ func TestMyDossiersBeginWithWhatNeedsMe(t *testing.T) {
 }
 
 func TestResultsAndComplaintsAreKeptInOnePlace(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
@@ -181,6 +185,7 @@ func TestResultsAndComplaintsAreKeptInOnePlace(t *testing.T) {
 }
 
 func TestASecondFilingOffersWhatTheFirstWasTold(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	sau := p.nodes[commune].portalOf(t, "sau")
 	first := sau.beginsFor("me", oldAgePension, commune).sendsPension()
@@ -201,6 +206,7 @@ func TestASecondFilingOffersWhatTheFirstWasTold(t *testing.T) {
 }
 
 func TestWithoutAGatewayAPhoneIsNoDeadEnd(t *testing.T) {
+	t.Parallel()
 	const unsent = "không gửi được tin nhắn"
 	n := filingProvince(t).nodes[commune]
 	n.registered(t, "hai.nguyen").isAt("/vi/dossiers").sees(unsent)
@@ -210,6 +216,7 @@ func TestWithoutAGatewayAPhoneIsNoDeadEnd(t *testing.T) {
 }
 
 func TestABegunReplyStaysListedWhileItsOfficeIsCutOff(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[commune].registered(t, "hai.nguyen")

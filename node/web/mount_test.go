@@ -20,6 +20,7 @@ func (names *jobNames) AddJobs(jobs ...job.Job) {
 }
 
 func TestEveryJobRunsOnce(t *testing.T) {
+	t.Parallel()
 	n := newProvince(t).nodes[commune]
 	var names jobNames
 	_, err := New(n.Office, n.tables(&names))
@@ -38,6 +39,7 @@ func TestEveryJobRunsOnce(t *testing.T) {
 }
 
 func TestNothingIsMountedTwice(t *testing.T) {
+	t.Parallel()
 	n := newProvince(t).nodes[commune]
 	h, err := site.NewHost(n.Office, n.tables(nil))
 	must(t, err)

@@ -22,6 +22,7 @@ func (heirs) Formerly(code directory.OfficeCode) []directory.Office {
 }
 
 func TestOldNamesAndThoseOfPredecessorsFindAnOffice(t *testing.T) {
+	t.Parallel()
 	o := directory.Office{Code: "H32.22333", Names: []directory.Named{
 		{Text: directory.Text{VI: "UBND phường Vĩnh Phước"}, Valid: directory.Period{To: "2025-06-30"}},
 		{Text: directory.Text{VI: "UBND phường Bắc Nha Trang"}, Valid: directory.Period{From: "2025-07-01"},

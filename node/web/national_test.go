@@ -54,6 +54,7 @@ func (j joined) pass() {
 }
 
 func TestTheBridgeThroughThePages(t *testing.T) {
+	t.Parallel()
 	j := joinNation(t)
 	xa, leader := j.desk, j.nodes[district].officer(t, "huyen")
 	j.nation.SetFaults(nationmock.Renamed)
@@ -89,6 +90,7 @@ func TestTheBridgeThroughThePages(t *testing.T) {
 }
 
 func TestMoneyFindsItsFeeThroughThePages(t *testing.T) {
+	t.Parallel()
 	j := joinNation(t)
 	xa, n, hai := j.desk, j.nodes[commune], j.nodes[island].registered(t, "hai.nguyen")
 	admin := withRole(j.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin})

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"slices"
+	"sync"
 
 	"motcua/crypto/identity"
 	"motcua/directory"
@@ -15,7 +16,6 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
-	"motcua/node/peer"
 	"motcua/node/session"
 	"motcua/replication"
 	"motcua/replication/bundle"
@@ -28,7 +28,8 @@ type node struct {
 	url  string
 	code directory.OfficeCode
 
-	sticks int // taken in
+	pages  func() http.Handler // mounts them at the first call: most tests visit only one node
+	sticks int                 // taken in
 }
 
 // addPages serves the pages of an enrolled office until the test ends.
@@ -38,9 +39,10 @@ func (p *province) addPages(code directory.OfficeCode) {
 	n.Plots.Offices = p.nodeCodes
 	p.nodes[code] = n
 
-	pages, err := p.pagesOf(n)
-	must(t, err)
-	server := httptest.NewServer(pages)
+	n.pages = sync.OnceValue(func() http.Handler { return officetest.MustOf(p.pagesOf(n)) })
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		n.pages().ServeHTTP(w, r)
+	}))
 	n.url = server.URL
 	t.Cleanup(func() {
 		server.Close()

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/directory/khanhhoa"
 	pdffile "motcua/node/pdf"
 )
 
@@ -17,8 +16,9 @@ Hồ Thị Sen;1939;225001234;Kinh;Thôn An Ninh
 `
 
 func TestAnOfferThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := provinceOf(t, allOffices(), commune)
-	p.full.Procedures = khanhhoa.TwoTiers.Procedures()
+	p.full.Procedures = procedures2025()
 	p.staff("xa", commune)
 	n := p.nodes[commune]
 	xa := n.officer(t, "xa")

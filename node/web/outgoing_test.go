@@ -19,6 +19,7 @@ const (
 )
 
 func TestARecordsClerkIssuesFromTheList(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("vanthu", district)
 	a := p.Accounts["vanthu"]
@@ -46,6 +47,7 @@ func TestARecordsClerkIssuesFromTheList(t *testing.T) {
 }
 
 func TestWithoutAKeyNothingIsCalledSigned(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 1)
 	p.nodes[district].Signing.Connect(nil)
@@ -54,6 +56,7 @@ func TestWithoutAKeyNothingIsCalledSigned(t *testing.T) {
 }
 
 func TestAnAnswerAfterTheDueDateIsConfirmedFirst(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b := receivedAt(t, p, commune, "2.000986")
 	at := b.path
@@ -67,6 +70,7 @@ func TestAnAnswerAfterTheDueDateIsConfirmedFirst(t *testing.T) {
 }
 
 func TestAMinistrysResultTakesNoNumberButItsRefusalDoes(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b := receivedAt(t, p, commune, "2.000986")
 	at := b.path

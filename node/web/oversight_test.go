@@ -20,6 +20,7 @@ func (p *province) sweepAfter(t *testing.T, d time.Duration) {
 }
 
 func TestAllReadTheSameWordsOfWhatStandsStill(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
@@ -39,6 +40,7 @@ func TestAllReadTheSameWordsOfWhatStandsStill(t *testing.T) {
 }
 
 func TestAHeadLearnsWhyInTwoClicks(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	alias := file(t, p.nodes[commune].registered(t, "hai.nguyen"), "Vĩnh Hòa")
@@ -67,6 +69,7 @@ func TestAHeadLearnsWhyInTwoClicks(t *testing.T) {
 }
 
 func TestAPublishedFormTakesThePlaceOfTheBuiltInOne(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	alias := file(t, p.nodes[commune].registered(t, "hai.nguyen"), "Vĩnh Hòa")

@@ -46,6 +46,7 @@ func (b *browser) answersPages(answers []string) map[string]int {
 }
 
 func TestPagesAreSavedOneByOneAndChangedFromTheCheck(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	answers := append(p.sampleOf(birthCode, ""), "requester.relation", "mother")
 	for _, b := range []*browser{n.registered(t, "hai"), n.asGuest(t)} {
@@ -72,6 +73,7 @@ func TestPagesAreSavedOneByOneAndChangedFromTheCheck(t *testing.T) {
 }
 
 func TestPagesSaveNothingThatWasNotShown(t *testing.T) {
+	t.Parallel()
 	_, n := officialProvince(t)
 	hai := n.registered(t, "hai").opensPages(birthCode)
 	draft, _, _ := strings.Cut(hai.path, "/questions/")
@@ -88,6 +90,7 @@ func TestPagesSaveNothingThatWasNotShown(t *testing.T) {
 }
 
 func TestPagesCarrySameAsTheMotherToTheNextPage(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	hai := n.registered(t, "hai").opensPages(birthCode)
 	for !hai.hasControl("father.name") {
@@ -98,6 +101,7 @@ func TestPagesCarrySameAsTheMotherToTheNextPage(t *testing.T) {
 }
 
 func TestPagesAddRowsAndMergeTwoWindows(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	hai := n.registered(t, "hai").opensPages(businessCode)
 	first := hai.at(n).get(hai.path)
@@ -112,6 +116,7 @@ func TestPagesAddRowsAndMergeTwoWindows(t *testing.T) {
 }
 
 func TestPagesOfALifeEventAskEachFactOnce(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	p.Annexes = []directory.Annex{{Name: "guides", Body: []byte(`{"events": [{
 		"id": "death", "name": {"vi": "Có người thân qua đời", "en": "A death"}, "steps": [
@@ -141,6 +146,7 @@ func TestPagesOfALifeEventAskEachFactOnce(t *testing.T) {
 }
 
 func TestPagesLetACopyFollowItsCorrectedSource(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	hai := n.registered(t, "hai").opensPages(birthCode)
 	draft, _, _ := strings.Cut(hai.path, "/questions/")
@@ -161,6 +167,7 @@ func TestPagesLetACopyFollowItsCorrectedSource(t *testing.T) {
 }
 
 func TestPagesKeepTheirDraftWhenAGuidingAnswerChanges(t *testing.T) {
+	t.Parallel()
 	_, b, _ := onlyOffice(t, firstWard)
 	const plan = "/vi/life/birth/plan?a-foreign_birth=no&a-extra_copies=no&a-poor_single=no&a-parents="
 	first := b.get(plan + "married").link("/birth/offices").enter().path
@@ -178,6 +185,7 @@ func TestPagesKeepTheirDraftWhenAGuidingAnswerChanges(t *testing.T) {
 }
 
 func TestPagesNameTheBuyerAndAskForTheParcelOnce(t *testing.T) {
+	t.Parallel()
 	p, b, _ := onlyOffice(t, firstWard)
 	b.get("/vi/life/land_sale/plan?a-land_deal=sale&a-dispute=no&a-land_certificate=yes&a-mortgaged=no" +
 		"&a-part_of_parcel=no").link("/land_sale/offices").enter()
@@ -199,6 +207,7 @@ func TestPagesNameTheBuyerAndAskForTheParcelOnce(t *testing.T) {
 }
 
 func TestPagesOfADeathAskTheRelationOnceAndTimeEachResult(t *testing.T) {
+	t.Parallel()
 	const bundle, times = "2.002622", "người có công 18 ngày làm việc"
 	p, b, clerk := onlyOffice(t, firstWard)
 	b.get("/vi/procedures/1.000656").omits("thời hạn riêng")
@@ -232,6 +241,7 @@ func (p *province) asksOnlyTheName(code string) {
 }
 
 func TestPagesAreFilledInAfterTheLastRequiredAnswer(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	p.asksOnlyTheName(businessCode)
 	hai := n.registered(t, "hai").opensPages(businessCode)
@@ -242,6 +252,7 @@ func TestPagesAreFilledInAfterTheLastRequiredAnswer(t *testing.T) {
 }
 
 func TestPagesDoNotFoldTheirOnlyTable(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	p.asksOnlyTheName(businessCode)
 	hai := n.registered(t, "hai").opensPages(businessCode)

@@ -61,6 +61,7 @@ func (b *browser) readsAll(path string) {
 }
 
 func TestAnApplicantSeesEveryLook(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	n, hai := p.nodes[commune], p.nodes[island].registered(t, "hai.nguyen")
 	code := fileCopies(t, hai)

@@ -37,6 +37,7 @@ func signsIn(t *testing.T, site *node, key ed25519.PrivateKey, id string, flags 
 }
 
 func TestAPasskeyWorksAfterItIsSynced(t *testing.T) {
+	t.Parallel()
 	type use struct {
 		flags byte
 		count uint32

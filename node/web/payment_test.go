@@ -49,6 +49,7 @@ func owingProvince(t *testing.T) (p *province, desk, citizen *browser) {
 }
 
 func TestACitizenPaysOnThePlatformFromAnotherOfficesPortal(t *testing.T) {
+	t.Parallel()
 	p, desk, citizen := owingProvince(t)
 	platform := p.joinPlatform()
 	platform.SetFaults(paymock.Faults{Error: 1})
@@ -69,6 +70,7 @@ func TestACitizenPaysOnThePlatformFromAnotherOfficesPortal(t *testing.T) {
 }
 
 func TestAStatementIsPreviewedAndTakenOnce(t *testing.T) {
+	t.Parallel()
 	p, desk, _ := owingProvince(t)
 	const head = "Số tài khoản: 123456789\nNgày giao dịch;Số tham chiếu;Ghi nợ;Ghi có;Nội dung\n"
 	const first, second = "25/11/2026;FT1;;20.000;HS223272611250001\n", "25/11/2026;FT2;;5.000;<b>le phi</b>\n"

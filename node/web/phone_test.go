@@ -14,6 +14,7 @@ import (
 
 // The people of a counter share an address. A code must not use up the turn of the visit that it leads to.
 func TestThirtyGuestsAtOneAddressGetCodesAndNobodyMore(t *testing.T) {
+	t.Parallel()
 	n := family(t).nodes[commune]
 	sent := n.sendsSMS(t)
 	for i := range 30 {
@@ -43,6 +44,7 @@ func (g *deadGateway) Open(ctx context.Context, _ notice.Channel) (notice.Line, 
 }
 
 func TestAFormDoesNotWaitLongForADeadGateway(t *testing.T) {
+	t.Parallel()
 	n := filingProvince(t).nodes[commune]
 	gateway := &deadGateway{patience: make(chan time.Duration, 10)}
 	gateway.Set(notice.Settings{SMS: &notice.Gateway{URL: "http://sms.invalid"}})

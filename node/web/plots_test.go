@@ -6,6 +6,7 @@ import (
 )
 
 func TestAStopNoticeOnLandThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
@@ -40,6 +41,7 @@ func TestAStopNoticeOnLandThroughThePages(t *testing.T) {
 }
 
 func TestAStopNoticeAsksAboutAnUnknownCommune(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	xa := p.nodes[commune].officer(t, "xa").get("/en/desk/plots/stops/new")

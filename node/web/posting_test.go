@@ -16,16 +16,17 @@ import (
 type withPosting struct{ laterCalendar }
 
 func (d withPosting) Procedure(code string, version uint32) (directory.Procedure, bool) {
-	p, ok := d.province.Procedure(code, version)
+	p, ok := d.Tables.Procedure(code, version)
 	p.Route = slices.Clone(p.Route)
 	p.Route[0].Name.VI = "Niêm yết công khai 2 ngày làm việc"
 	return p, ok
 }
 
 func TestAPostingWaitsForTheWorkingDaysOfTheCalendar(t *testing.T) {
+	t.Parallel()
 	const until = "đến hết ngày 30/11/2026"
 	p := newProvince(t)
-	p.nodes[commune].Catalogue = withPosting{laterCalendar{p}}
+	p.nodes[commune].Catalogue = withPosting{laterCalendar{p.tables()}}
 	xa := acceptedAtCommune(t, p).sees(until)
 	at := xa.path
 	step := formSeen{action: at + "/step", post: true, values: url.Values{"once": {site.NewOnce()}}}
@@ -35,6 +36,7 @@ func TestAPostingWaitsForTheWorkingDaysOfTheCalendar(t *testing.T) {
 }
 
 func TestADraftIsSavedButNotProposedDuringAPosting(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	xa := n.officer(t, "xa").link("/desk/counter").enter("identity", sauCard).enter("q", "1.014027").stores()
 	at := xa.link("/desk/dossiers/").path

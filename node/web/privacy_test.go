@@ -65,6 +65,7 @@ func unpacked(t *testing.T, b *browser) (files map[string]string, complete bool)
 }
 
 func TestAPersonDownloadsAllTheirData(t *testing.T) {
+	t.Parallel()
 	p, hai, xa, code := withRights(t)
 	n := p.nodes[commune]
 	row, err := n.Ledger.RowByCode("test", code, n.Ledger.AnswersFor)
@@ -109,6 +110,7 @@ func TestAPersonDownloadsAllTheirData(t *testing.T) {
 }
 
 func TestAnOwnerClosesTheAccount(t *testing.T) {
+	t.Parallel()
 	p, hai, _, code := withRights(t)
 	elsewhere := p.nodes[commune].browser(t).get("/vi/account").signInAs("hai")
 	hai.get("/vi/account").link("/account/close").sees(code, "bản sao lưu")
@@ -124,6 +126,7 @@ func TestAnOwnerClosesTheAccount(t *testing.T) {
 }
 
 func TestADeskServesTheHolderOfACard(t *testing.T) {
+	t.Parallel()
 	p, hai, _, code := withRights(t)
 	p.staff("huyen", district)
 	clerk := p.nodes[district].officer(t, "huyen").get("/vi/desk/personal")
@@ -153,6 +156,7 @@ func TestADeskServesTheHolderOfACard(t *testing.T) {
 }
 
 func TestAListOnTheScreenIsNoLookButItsPrintIs(t *testing.T) {
+	t.Parallel()
 	_, hai, xa, code := withRights(t)
 	xa.get("/vi/desk/list?view=progress").sees(code)
 	hai.get("/vi/dossiers/" + code).lacks("in một danh sách")
@@ -161,6 +165,7 @@ func TestAListOnTheScreenIsNoLookButItsPrintIs(t *testing.T) {
 }
 
 func TestADownloadHasTheCertifiedCopies(t *testing.T) {
+	t.Parallel()
 	w := signedCopy(t)
 	far := w.nodes[island]
 	far.Personal.Offices = func() []replication.Name { return []replication.Name{replication.Name(commune)} }
@@ -176,6 +181,7 @@ func TestADownloadHasTheCertifiedCopies(t *testing.T) {
 }
 
 func TestPersonalDataNumberAnEntryAsItsBookDoes(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	b.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "1", "p1-copies", "1").enter().sees("số 01")
@@ -183,6 +189,7 @@ func TestPersonalDataNumberAnEntryAsItsBookDoes(t *testing.T) {
 }
 
 func TestTheHeadReadsTheInventoryOfPersonalData(t *testing.T) {
+	t.Parallel()
 	w := signedCopy(t)
 	w.chair.get("/vi/desk/inventory").sees("Sổ chứng thực", "Phải lưu vĩnh viễn", "Khi sáp nhập").omits(sauName)
 	w.staff("quay", commune)

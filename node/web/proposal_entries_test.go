@@ -3,6 +3,7 @@ package web
 import "testing"
 
 func TestThePageNamesTheEmptyFields(t *testing.T) {
+	t.Parallel()
 	_, b, paths := newProvince(t).atDistrict(t, 1)
 	at := paths[0] + "/draft"
 	propose := func(typed ...string) *browser {

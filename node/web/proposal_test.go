@@ -52,6 +52,7 @@ func (b *browser) proposes(name string, file []byte, typed ...string) *browser {
 }
 
 func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
+	t.Parallel()
 	const queue = "/vi" + result.SigningPath
 	p := newProvince(t)
 	hai, b, paths := p.atDistrict(t, 1)
@@ -100,6 +101,7 @@ func TestADraftIsProposedSentBackSignedAndTakenBack(t *testing.T) {
 }
 
 func TestAnOutdatedProposalIsNotCounted(t *testing.T) {
+	t.Parallel()
 	_, b, paths := newProvince(t).atDistrict(t, 1)
 	b.get(paths[0]+"/draft").proposes("", nil, "number", "7/QĐ-UBND").get("/vi/desk").sees("Chờ tôi ký")
 	exports(t, b.get("/vi"+result.SigningPath), "7/QĐ-UBND")

@@ -36,6 +36,9 @@ var (
 	allProcedures = sync.OnceValue(khanhhoa.Procedures)
 	allFields     = sync.OnceValue(khanhhoa.Fields)
 	theCalendar   = sync.OnceValue(khanhhoa.Calendar)
+
+	procedures2025 = sync.OnceValue(khanhhoa.TwoTiers.Procedures)
+	annexes2025    = sync.OnceValue(khanhhoa.TwoTiers.Annexes)
 )
 
 // province is a full province of package officetest in which every node serves its pages on the loopback.

@@ -30,6 +30,7 @@ func (p *proxy) RoundTrip(r *http.Request) (*http.Response, error) {
 
 // TestBehindAProxy: one guesser does not slow down everybody behind the proxy, and cookies keep to encrypted lines.
 func TestBehindAProxy(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	n := p.nodes[commune]
 	n.registered(t, "hai")
@@ -58,6 +59,7 @@ func TestBehindAProxy(t *testing.T) {
 // TestQuestionsComeAtAPace: who asks for one code after the other is slowed, before the directory is asked, and nobody
 // else.
 func TestQuestionsComeAtAPace(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	h, err := p.pagesOf(p.nodes[commune])
 	must(t, err)

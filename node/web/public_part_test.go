@@ -9,6 +9,7 @@ import (
 
 // The commune forwards ten dossiers at once, and one after its due date. The district lets all of them lie.
 func TestEachOfficeAnswersForItsOwnPart(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	setDay := func(month time.Month, day int) {

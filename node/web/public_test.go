@@ -44,6 +44,7 @@ func lateMonth(t *testing.T, p *province) (code string, receipt []byte) {
 
 // TestAJournalistGetsTheFigures at another office's portal, without an account, while their office is cut off.
 func TestAJournalistGetsTheFigures(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b := p.nodes[island].browser(t).get("/vi/figures").sees("Tháng 11/2026", "chưa có số liệu tháng này")
 	b.get("/vi/figures/data.json").sees(`"rows":[]`)
@@ -98,6 +99,7 @@ func TestAJournalistGetsTheFigures(t *testing.T) {
 
 // TestAReceiptCatchesAnOfficeThatMiscounts, at another portal, and although that office does not answer.
 func TestAReceiptCatchesAnOfficeThatMiscounts(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	code, receipt := lateMonth(t, p)
 	b := p.nodes[island].browser(t)

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"motcua/directory"
-	"motcua/directory/khanhhoa"
 	"motcua/node/form"
 	"motcua/node/form/testdata/formtest"
 	"motcua/node/internal/feature/payment"
@@ -26,7 +25,7 @@ const hoaCard = "056190000456||Lê Thị Hoa|07051990|Nữ|12 Trần Phú, Lộc
 // withOfficialForms are the procedures of the tests' province, with the forms that they have since 2025.
 var withOfficialForms = sync.OnceValue(func() []directory.Procedure {
 	forms, all := map[string]json.RawMessage{}, slices.Clone(allProcedures())
-	for _, p := range khanhhoa.State("2025").Procedures() {
+	for _, p := range procedures2025() {
 		forms[p.Code] = p.Form
 	}
 	for i, p := range all {
@@ -67,6 +66,7 @@ func (b *browser) opensForm(code string) *browser {
 func (n *node) answersOf(i int) string { return string(n.roots()[i].Submission.Answers) }
 
 func TestHalfAFormWithRowsIsSavedAndItsFaultsAreLinked(t *testing.T) {
+	t.Parallel()
 	_, n := officialProvince(t)
 	hai := n.registered(t, "hai.nguyen").opensForm(businessCode).sees("Căn cứ:", "Người ký:", "điền sẵn")
 	at := hai.path
@@ -85,6 +85,7 @@ func TestHalfAFormWithRowsIsSavedAndItsFaultsAreLinked(t *testing.T) {
 }
 
 func TestRowsOutliveASession(t *testing.T) {
+	t.Parallel()
 	_, n := officialProvince(t)
 	hai := n.registered(t, "hai").opensForm(businessCode).loseSession()
 	hai.fill("/form", "lines.1.name", "Phở", "lines.1._drop", "true", "lines.2.name", "Bún", "lines.3.name", "Chè")
@@ -92,6 +93,7 @@ func TestRowsOutliveASession(t *testing.T) {
 }
 
 func TestTwoWindowsMergeRowsAndGroups(t *testing.T) {
+	t.Parallel()
 	_, n := officialProvince(t)
 	hai := n.registered(t, "hai.nguyen").opensForm(businessCode)
 	at := hai.path
@@ -102,6 +104,7 @@ func TestTwoWindowsMergeRowsAndGroups(t *testing.T) {
 }
 
 func TestASupplementOpensAPlaceAndWhatIsCopiedFromIt(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	hai := n.registered(t, "hai.nguyen").opensForm(birthCode)
 	hai.fill("/form", p.sampleOf(birthCode, "")...).sees("Đã lưu").fill("/papers", "continue", "true")
@@ -128,6 +131,7 @@ func TestASupplementOpensAPlaceAndWhatIsCopiedFromIt(t *testing.T) {
 }
 
 func TestTheDeskTakesASupplementOfRows(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	xa := n.officer(t, "xa").link("/desk/counter").enter("identity", hoaCard, "q", businessCode)
 	xa.enter(p.sampleOf(businessCode, payment.FormPrefix)...).stores().link("/desk/dossiers/")
@@ -146,6 +150,7 @@ func (b *browser) stores() *browser {
 }
 
 func TestTheCardFillsTheFormAtTheCounter(t *testing.T) {
+	t.Parallel()
 	_, n := officialProvince(t)
 	xa := n.officer(t, "xa").link("/desk/counter").enter("identity", hoaCard).enter("q", marriageCode)
 	xa.holds("form-wife.name", "Lê Thị Hoa", "form-wife.born", "07/05/1990", "form-wife.paper.kind", "citizen_card",
@@ -170,6 +175,7 @@ func TestTheCardFillsTheFormAtTheCounter(t *testing.T) {
 }
 
 func TestALifeEventAsksSharedGroupsOnce(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	p.Annexes = []directory.Annex{{Name: "guides", Body: []byte(`{"events": [{
 		"id": "death", "name": {"vi": "Có người thân qua đời", "en": "A death"}, "steps": [

@@ -75,6 +75,7 @@ func (b *browser) withdraws(code string) *browser {
 }
 
 func TestPapersHandedInAgainAreNotStoredAgain(t *testing.T) {
+	t.Parallel()
 	for _, portal := range []directory.OfficeCode{commune, island} {
 		p := filingProvince(t)
 		hai := p.nodes[portal].asGuest(t)
@@ -102,6 +103,7 @@ func TestPapersHandedInAgainAreNotStoredAgain(t *testing.T) {
 }
 
 func TestOneFileForTwoPapersStaysTwoPapers(t *testing.T) {
+	t.Parallel()
 	n := filingProvince(t).nodes[commune]
 	hai := n.asGuest(t)
 	at, _ := hai.drafts()
@@ -114,6 +116,7 @@ func TestOneFileForTwoPapersStaysTwoPapers(t *testing.T) {
 }
 
 func TestAPersonsRoomComesBack(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	n.usesUp(haiAsGuest, allButFive)
@@ -153,6 +156,7 @@ func TestAPersonsRoomComesBack(t *testing.T) {
 }
 
 func TestAnAddressIsBoundedAndTheCounterGoesOn(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	hai := n.registered(t, "hai.nguyen")
@@ -167,6 +171,7 @@ func TestAnAddressIsBoundedAndTheCounterGoesOn(t *testing.T) {
 }
 
 func TestTheLastOfTheDiskIsTheCounters(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	far := p.nodes[island].asGuest(t)
@@ -198,6 +203,7 @@ func TestTheLastOfTheDiskIsTheCounters(t *testing.T) {
 }
 
 func TestParcelsThatWaitCount(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[island]
 	hai := n.asGuest(t)

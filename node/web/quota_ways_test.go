@@ -13,6 +13,7 @@ import (
 )
 
 func TestAGuestsNextVisitStoresNoPaperAgain(t *testing.T) {
+	t.Parallel()
 	for _, portal := range []directory.OfficeCode{commune, island} {
 		p := filingProvince(t)
 		n := p.nodes[portal]
@@ -30,6 +31,7 @@ func TestAGuestsNextVisitStoresNoPaperAgain(t *testing.T) {
 }
 
 func TestDossiersThatShareAFileStayApart(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	hai := n.asGuest(t)
@@ -49,6 +51,7 @@ func TestDossiersThatShareAFileStayApart(t *testing.T) {
 }
 
 func TestPiecesCount(t *testing.T) {
+	t.Parallel()
 	n := filingProvince(t).nodes[commune]
 	hai := n.asGuest(t)
 	at, _ := hai.drafts()
@@ -65,6 +68,7 @@ func TestPiecesCount(t *testing.T) {
 }
 
 func TestComplaintsCountApartFromUploads(t *testing.T) {
+	t.Parallel()
 	n := filingProvince(t).nodes[commune]
 	complains := func(words string) *browser {
 		return n.browser(t).get("/vi/complaints/new").fill("/new", "kind", "complaint", "office", string(commune),
@@ -77,6 +81,7 @@ func TestComplaintsCountApartFromUploads(t *testing.T) {
 }
 
 func TestAReplyWaitsForRoomAndAWithdrawalDoesNot(t *testing.T) {
+	t.Parallel()
 	p := filingProvince(t)
 	n := p.nodes[commune]
 	hai := p.nodes[island].asGuest(t)
@@ -95,6 +100,7 @@ func TestAReplyWaitsForRoomAndAWithdrawalDoesNot(t *testing.T) {
 }
 
 func TestAPaperTakenFromAnEarlierDossierIsNotStoredAgain(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	n := p.nodes[commune]
 	sau, xa := n.portalOf(t, "sau"), n.officer(t, "xa")

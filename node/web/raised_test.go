@@ -12,6 +12,7 @@ import (
 )
 
 func TestALateComplaintRisesWithoutItsCode(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
@@ -35,6 +36,7 @@ func TestALateComplaintRisesWithoutItsCode(t *testing.T) {
 }
 
 func TestTheIndexCountsWhatTheNationHas(t *testing.T) {
+	t.Parallel()
 	const part = "Hồ sơ đồng bộ lên Cổng quốc gia "
 	j := joinNation(t)
 	receive := func(name string) *browser {
@@ -53,6 +55,7 @@ func TestTheIndexCountsWhatTheNationHas(t *testing.T) {
 }
 
 func TestAReopenedDossierGetsTimeAndItsRestDoesNotCount(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b := receivedAt(t, p, commune, "1.014027")
 	at := b.path
@@ -64,6 +67,7 @@ func TestAReopenedDossierGetsTimeAndItsRestDoesNotCount(t *testing.T) {
 }
 
 func TestWhatThePoliceKeepsIsNotLateHere(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b := doesAct(receivedAt(t, p, commune, "2.000986"), "/step")
 	doesAct(doesAct(doesWithFile(b, "/decide", "outcome", "approved"), "/refer"), "/refer")
@@ -72,6 +76,7 @@ func TestWhatThePoliceKeepsIsNotLateHere(t *testing.T) {
 }
 
 func TestASuspendedComplaintDoesNotRise(t *testing.T) {
+	t.Parallel()
 	const raised = "chưa xử lý phản ánh, khiếu nại"
 	p := newProvince(t)
 	p.staff("xa", commune)

@@ -11,6 +11,7 @@ import (
 // TestAnApplicantIsHeard: at another office's portal, with no account, from the page that shows where the dossier is;
 // whoever leads the office in charge reads it.
 func TestAnApplicantIsHeard(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("ct", commune)

@@ -78,6 +78,7 @@ func (b *browser) asks(action string, want ...string) *browser {
 }
 
 func TestAStackIsProposedAsItsPapersAndNothingIsSavedUnconfirmed(t *testing.T) {
+	t.Parallel()
 	p, r, desk, at := readingDesk(t)
 	stack := scantest.PDF(r.Scan(ocrtest.Decision), r.Scan("Điều 2. Chi trả từ tháng sau."), r.Scan(ocrtest.Birth))
 	desk.get(at+"/scan").attach(desk.form("/scan"), "a.pdf", stack).sees("xong 0 trong 3 trang")
@@ -102,6 +103,7 @@ func TestAStackIsProposedAsItsPapersAndNothingIsSavedUnconfirmed(t *testing.T) {
 }
 
 func TestPapersFillTheFormAndAreComparedAndFound(t *testing.T) {
+	t.Parallel()
 	p, r, desk, at := readingDesk(t)
 	father := "\nHọ, chữ đệm, tên người cha: NGUYỄN VĂN HÀI\nSố định danh cá nhân: " + numberOf(1)
 	desk.get(at+"/scan").attach(desk.form("/scan"), "a.jpg", r.Scan(ocrtest.Birth+father))

@@ -11,6 +11,7 @@ import (
 )
 
 func TestAWithdrawnSubmissionIsDestroyedThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	n := p.nodes[commune]
 	for _, login := range []string{"xa", "pho", "quay"} {

@@ -14,6 +14,7 @@ import (
 )
 
 func TestNoPaperIsRecordedThatNobodyConfirmed(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral, "confirm", "papers").holds("has-death_record", "") // not yet on the screen
 	b.enter().sees("Chưa xác nhận giấy tờ nào").enter().sees(firstCode)
@@ -30,6 +31,7 @@ func TestNoPaperIsRecordedThatNobodyConfirmed(t *testing.T) {
 }
 
 func TestWhatIsDoneAtTheCounterMissesNothing(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	p.nodes[commune].makeReceipts()
 	b.link("/counter/copies").enter("p1-name", "Lê Ba", "p1-pages", "1", "p1-copies", "1").enter()
@@ -37,6 +39,7 @@ func TestWhatIsDoneAtTheCounterMissesNothing(t *testing.T) {
 }
 
 func TestAPaperBroughtLaterIsNotMissing(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms().enter("has-death_record", "", "outcome", "ask").enter()
 	b.link("/desk/dossiers/").sees("Thiếu giấy tờ bắt buộc").link("/rectify")
@@ -50,6 +53,7 @@ func TestAPaperBroughtLaterIsNotMissing(t *testing.T) {
 }
 
 func TestADossierOnPaperIsCorrectedAndCompleted(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiNumber, "name", "Nguyễn Văn Hãi", "q", funeral).enter().enter()
 	at := b.link("/desk/dossiers/").path
@@ -72,6 +76,7 @@ func TestADossierOnPaperIsCorrectedAndCompleted(t *testing.T) {
 }
 
 func TestTwoWindowsCorrectOneDossier(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	b.enter("identity", haiCard, "q", funeral).confirms().enter().link("/desk/dossiers/").link("/rectify")
 	window := func() formSeen {
@@ -96,6 +101,7 @@ func TestTwoWindowsCorrectOneDossier(t *testing.T) {
 }
 
 func TestTheApplicantReadsTheCorrectionAtAnotherPortal(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[island].registered(t, "hai.nguyen")
@@ -114,6 +120,7 @@ func TestTheApplicantReadsTheCorrectionAtAnotherPortal(t *testing.T) {
 }
 
 func TestAFeeThatRestedOnACorrectedAnswerIsFlagged(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	p.nodes[commune].makeReceipts()
 	b.enter("name", "Lê Ba", "q", "2.000635").confirms("form-copies", "2").enter().link("/desk/dossiers/")
@@ -124,6 +131,7 @@ func TestAFeeThatRestedOnACorrectedAnswerIsFlagged(t *testing.T) {
 }
 
 func TestADraftThatUsedTheOldValueSaysSoAndIsNotSigned(t *testing.T) {
+	t.Parallel()
 	const queue, changed = "/vi" + result.SigningPath, "“Nguyễn Văn Hải” sửa thành “Nguyễn Văn Hài”"
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 1)
@@ -150,6 +158,7 @@ func TestADraftThatUsedTheOldValueSaysSoAndIsNotSigned(t *testing.T) {
 }
 
 func TestBothOfficesAreWarnedOfAResultThatCrossedACorrection(t *testing.T) {
+	t.Parallel()
 	const warning = "có thể đến đó sau khi đã ký"
 	p := newProvince(t)
 	_, huyen, paths := p.atDistrict(t, 1)
@@ -166,6 +175,7 @@ func TestBothOfficesAreWarnedOfAResultThatCrossedACorrection(t *testing.T) {
 }
 
 func TestAWholeOfficialFormIsEnteredLaterAndFollowsTheName(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	b := n.officer(t, "xa")
 	for i, code := range []string{birthCode, marriageCode, statusCode, businessCode, allowanceCode, firstLand} {
@@ -198,6 +208,7 @@ func TestAWholeOfficialFormIsEnteredLaterAndFollowsTheName(t *testing.T) {
 }
 
 func TestAFormThatIsEnteredLaterIsNotShownTwice(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	b := n.officer(t, "xa")
 	b.get(counterPath).enter("identity", numberOf(1), "name", "Lê Thị Hoà", "q", birthCode).stores()
@@ -212,6 +223,7 @@ func TestAFormThatIsEnteredLaterIsNotShownTwice(t *testing.T) {
 }
 
 func TestTheResultFollowsACorrectedAddress(t *testing.T) {
+	t.Parallel()
 	_, n := officialProvince(t)
 	b := n.officer(t, "xa").get(counterPath).enter("identity", hoaCard).enter("q", statusCode)
 	at := b.enter("form-requester.residence.street", "3 Lê Lợi").stores().link("/desk/dossiers/").path

@@ -101,6 +101,7 @@ func (f returnedFuneral) hasWarnings(want int) {
 }
 
 func TestAnOutdatedResultIsReplacedFromItsTemplateAndCollected(t *testing.T) {
+	t.Parallel()
 	f := newReturnedFuneral(t)
 	f.rectify("phone", "0905003456")
 	f.hasWarnings(0)
@@ -130,6 +131,7 @@ func TestAnOutdatedResultIsReplacedFromItsTemplateAndCollected(t *testing.T) {
 }
 
 func TestAResultStandsUntilTheNextCorrection(t *testing.T) {
+	t.Parallel()
 	f := newReturnedFuneral(t)
 	f.rectify("address", "Thôn Nam")
 	stale := f.xa.get(f.root).link("/stands").sees("Thôn Nam").fill("/stands").says("Nhập lý do").form("/stands")
@@ -143,6 +145,7 @@ func TestAResultStandsUntilTheNextCorrection(t *testing.T) {
 }
 
 func TestACorrectedValueWinsOverTheOneTypedForTheReplacedResult(t *testing.T) {
+	t.Parallel()
 	f := newReturnedFuneral(t)
 	f.huyen.resultSays(f.part, "NGUYỄN VĂN TÁM")
 	f.rectify("form-deceased_name", "Nguyễn Văn Chín")
@@ -151,6 +154,7 @@ func TestACorrectedValueWinsOverTheOneTypedForTheReplacedResult(t *testing.T) {
 }
 
 func TestAReplacementIsSignedWhereTheKeyIs(t *testing.T) {
+	t.Parallel()
 	for _, place := range []signing.Place{signing.OnPC, signing.MySign} {
 		t.Run(string(place), func(t *testing.T) {
 			f := newReturnedFuneral(t)
@@ -164,6 +168,7 @@ func TestAReplacementIsSignedWhereTheKeyIs(t *testing.T) {
 }
 
 func TestASuccessorReplacesFromWhatWasTypedAndHandsOver(t *testing.T) {
+	t.Parallel()
 	f := newReturnedFuneral(t)
 	f.rectify("name", "Nguyễn Văn Hài")
 	f.staff("moi", island)
@@ -183,6 +188,7 @@ func TestASuccessorReplacesFromWhatWasTypedAndHandsOver(t *testing.T) {
 }
 
 func TestARecordsClerkIssuesADirectDecisionAndANoticeIsReplaced(t *testing.T) {
+	t.Parallel()
 	_, b, paths := newProvince(t).atDistrict(t, 2)
 	b.get(paths[1]+"/decide").fill("/decide", "outcome", "rejected", "reason", "Đã nhận hỗ trợ", "pin", trial.PIN).sees()
 	b.get(bookPage+"/settings").fill("/settings", "sign", "UBND", "clerk-huyen", "true")

@@ -23,7 +23,7 @@ func (w *entranceWorld) whileDown(n *realNode, do func(dir string)) {
 	pages, errPages := net.Listen("tcp", strings.TrimPrefix(n.url, "http://"))
 	conn, err := net.ListenPacket("udp", n.addr)
 	must(w.t, errPages, err)
-	http.DefaultTransport.(*http.Transport).CloseIdleConnections()
+	connections.CloseIdleConnections()
 	*n = *w.serve(n.dir, conn, pages, nil)
 	n.Office().Accounts.RefreshStaff(w.t.Context())
 }

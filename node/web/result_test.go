@@ -27,6 +27,7 @@ func (p *province) signing(t *testing.T) *trial.Authority {
 }
 
 func TestAResultIsSignedCheckedCorrectedAndRecalled(t *testing.T) {
+	t.Parallel()
 	const mine = "/vi/dossiers/H32.22327-261125-0001"
 	p := newProvince(t)
 	p.staff("xa", commune)
@@ -92,6 +93,7 @@ func TestAResultIsSignedCheckedCorrectedAndRecalled(t *testing.T) {
 }
 
 func TestTheDeskIsToldWhoSignedAPaper(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	signed, err := os.ReadFile("../pades/testdata/pkcs7.pdf")
@@ -112,6 +114,7 @@ func TestTheDeskIsToldWhoSignedAPaper(t *testing.T) {
 }
 
 func TestPortalAndDeskTellOfSHA1AndOfAMissingIssuer(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	signed, err := os.ReadFile("../pades/testdata/sha1.pdf")
 	must(t, err)
@@ -139,6 +142,7 @@ func TestPortalAndDeskTellOfSHA1AndOfAMissingIssuer(t *testing.T) {
 }
 
 func TestASuccessorCorrectsAndRecallsThroughThePages(t *testing.T) {
+	t.Parallel()
 	const mine = "/vi/dossiers/H32.22327-261125-0001"
 	p := newProvince(t)
 	p.staff("xa", commune)

@@ -36,6 +36,7 @@ func (b *browser) waiting(want string) *browser {
 }
 
 func TestACardGetsAllItsResultsAndStandsInNoAddress(t *testing.T) {
+	t.Parallel()
 	_, b := atCounter(t)
 	b.decides(b.takesIn(1, birthAlone), "1", pdf)
 	b.decides(b.takesIn(2, birthAlone), "2", pdf)
@@ -56,6 +57,7 @@ func TestACardGetsAllItsResultsAndStandsInNoAddress(t *testing.T) {
 }
 
 func TestOnlyADeskOfficerReturnsAResult(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	at := b.takesIn(1, birthAlone)
 	b.decides(at, "1", pdf)
@@ -76,6 +78,7 @@ func TestOnlyADeskOfficerReturnsAResult(t *testing.T) {
 }
 
 func TestASearchThatFindsSeveralPersonsChoosesNobody(t *testing.T) {
+	t.Parallel()
 	_, b := atCounter(t)
 	for i, number := range []string{"1", "2"} { // they have one name, year of birth, village and phone
 		b.decides(b.takesIn(i+1, birthAlone, "phone", "0905123456"), number, pdf)
@@ -88,6 +91,7 @@ func TestASearchThatFindsSeveralPersonsChoosesNobody(t *testing.T) {
 
 // A scanner ends with Enter. Its card must not send a form that says that the result has gone by post.
 func TestACardAfterAReceiptHandsOverOnlyAtTheDesk(t *testing.T) {
+	t.Parallel()
 	_, b := atCounter(t)
 	at := b.takesIn(1, birthAlone)
 	b.decides(at, "1", pdf)
@@ -103,6 +107,7 @@ func TestACardAfterAReceiptHandsOverOnlyAtTheDesk(t *testing.T) {
 }
 
 func TestWhoIsLookedForIsNotKeptPastTheSession(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	p.setLine(commune, true)
 	b.get(returnPath).loseSession().looksFor(cardOf(1)).omits("vẫn được giữ").signInAs("xa").lacks(numberOf(1))

@@ -3,6 +3,7 @@ package web
 import "testing"
 
 func TestThePortalRefusesTheAccountsNumberUnderAnotherName(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	hai := n.registered(t, "hai.nguyen").opensForm(businessCode)
 	typed := append(p.sampleOf(businessCode, ""), "owner.identity", haiNumber)

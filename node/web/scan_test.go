@@ -42,6 +42,7 @@ func (b *browser) hasViewer() *browser {
 }
 
 func TestScansAreCheckedSavedAndLookedAt(t *testing.T) {
+	t.Parallel()
 	p, citizen, desk, at := scanningDesk(t)
 	good := scantest.Written("Giay chung tu")
 	for words, b := range map[string][]byte{
@@ -84,6 +85,7 @@ func TestScansAreCheckedSavedAndLookedAt(t *testing.T) {
 }
 
 func TestAPhoneSeesNothingOfTheDossier(t *testing.T) {
+	t.Parallel()
 	p, _, desk, at := scanningDesk(t)
 	link := desk.fill("/scan", "do", "phone").sees("on this computer alone").first(`(/en/phone/\w+)`)
 	pages, err := p.pagesOf(p.nodes[commune])

@@ -10,6 +10,7 @@ import (
 )
 
 func TestTheHeadSeesEachDifferenceWithItsRemedy(t *testing.T) {
+	t.Parallel()
 	const page = "/vi/desk/audit"
 	p, head := certifying(t)
 	n := p.nodes[commune]

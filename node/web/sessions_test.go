@@ -21,6 +21,7 @@ func (b *browser) in(page string, want bool) {
 }
 
 func TestOtherPlacesAreSignedOutAtOnce(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	const page = "/vi/account"
@@ -60,6 +61,7 @@ func TestOtherPlacesAreSignedOutAtOnce(t *testing.T) {
 }
 
 func TestUseProlongsASession(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	n := p.nodes[commune]
@@ -87,6 +89,7 @@ func TestUseProlongsASession(t *testing.T) {
 }
 
 func TestAResetNamesThePerson(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	a := p.Accounts["xa"]
@@ -100,6 +103,7 @@ func TestAResetNamesThePerson(t *testing.T) {
 }
 
 func TestAResetThatIsRefusedSaysWhy(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.putAccount(withRole(p.Accounts["xa"], directory.Grant{Office: commune, Role: directory.Admin}))
@@ -111,6 +115,7 @@ func TestAResetThatIsRefusedSaysWhy(t *testing.T) {
 
 // TestFormsUnderAHostName: without Sec-Fetch-Site, as over plain HTTP, the origin decides.
 func TestFormsUnderAHostName(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).nodes[commune].browser(t).get("/vi/track")
 	if got := b.header.Get("Referrer-Policy"); got != "same-origin" {
 		t.Errorf("Referrer-Policy: %s", got)

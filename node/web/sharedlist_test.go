@@ -8,6 +8,7 @@ import (
 )
 
 func TestPagesTakeACommuneThatTheAnnexAdds(t *testing.T) {
+	t.Parallel()
 	p, n := officialProvince(t)
 	p.Annexes = []directory.Annex{{Name: codelist.Annex, Body: []byte(`{"changes": [{"list": "communes",
 		"code": "99001", "name": {"vi": "Xã Hòn Chồng"}, "province": "56", "source": "NQ 1"}]}`)}}

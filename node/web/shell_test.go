@@ -52,6 +52,7 @@ func (p *province) only(t *testing.T, role directory.Role) *browser {
 }
 
 func TestTheRailHasTheWorkOfOnesRoles(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	for role, want := range map[directory.Role]struct{ has, lacks []string }{
 		directory.DeskOfficer: {[]string{"/counter", "/cash"}, []string{"/lead", "/staff", "/outbox"}},
@@ -86,6 +87,7 @@ var (
 )
 
 func TestAPageHasOneName(t *testing.T) {
+	t.Parallel()
 	const railLine = 21 // letters that fit beside an icon
 	p := newProvince(t)
 	for _, role := range []directory.Role{directory.DeskOfficer, directory.Signatory, directory.Admin} {
@@ -109,6 +111,7 @@ func TestAPageHasOneName(t *testing.T) {
 }
 
 func TestAClerkWhoRecordsAComplaintIsNotItsSender(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).only(t, directory.DeskOfficer).get("/vi/desk/complaints/new")
 	if strings.Contains(strings.ToLower(b.sees("Ghi nhận phản ánh").text()), "ông/bà") {
 		t.Errorf("the form addresses the clerk as the citizen: %s", b.text())
@@ -116,6 +119,7 @@ func TestAClerkWhoRecordsAComplaintIsNotItsSender(t *testing.T) {
 }
 
 func TestStaffChooseTheSizeOfText(t *testing.T) {
+	t.Parallel()
 	b := newProvince(t).only(t, directory.Specialist).get("/vi/desk/settings")
 	for _, c := range [][2]string{{"largest", "largest"}, {`x"><b`, "largest"}, {"usual", "usual"}} {
 		if b.fill("/settings", "size", c[0]); !strings.Contains(b.body, ` text-`+c[1]+`">`) {
@@ -125,6 +129,7 @@ func TestStaffChooseTheSizeOfText(t *testing.T) {
 }
 
 func TestOneBoxFindsByAnything(t *testing.T) {
+	t.Parallel()
 	_, an, _, _ := threeAccepted(t)
 	const code = "H32.22327-261125-0002"
 	for _, typed := range []string{
@@ -145,6 +150,7 @@ func TestOneBoxFindsByAnything(t *testing.T) {
 }
 
 func TestTheBoxSuggestsDossiersAndPages(t *testing.T) {
+	t.Parallel()
 	_, an, _, _ := threeAccepted(t)
 	suggested := func(b *browser, typed string) (hits []struct{ Name, URL string }) {
 		f := b.get("/vi/desk").form("/find")

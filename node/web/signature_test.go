@@ -165,6 +165,7 @@ func resultAt(b *browser, at string) string {
 var placesAway = []signing.Place{signing.OnPC, signing.SmartCA, signing.MySign}
 
 func TestWhatComesBackFromAPCIsChecked(t *testing.T) {
+	t.Parallel()
 	k, b, _ := proposedForKey(t, signing.OnPC, 1)
 	b.asksToSignAll()
 	for fault, words := range map[signmock.Fault]string{
@@ -186,6 +187,7 @@ func TestWhatComesBackFromAPCIsChecked(t *testing.T) {
 }
 
 func TestAPapersAddressEnds(t *testing.T) {
+	t.Parallel()
 	k, b, _ := proposedForKey(t, signing.OnPC, 2)
 	p, program := k.node.p, k.node.browser(t)
 	fetch := func(address string, want int) {
@@ -215,6 +217,7 @@ func TestAPapersAddressEnds(t *testing.T) {
 }
 
 func TestAPaperThatChangesMeanwhileIsNotIssued(t *testing.T) {
+	t.Parallel()
 	k, b, paths := proposedForKey(t, signing.OnPC, 2)
 	round := k.signsOnPC(b.asksToSignAll()).path
 	b.get(paths[0]+"/draft").proposes("", nil, "field-amount", "20000000")
@@ -222,6 +225,7 @@ func TestAPaperThatChangesMeanwhileIsNotIssued(t *testing.T) {
 }
 
 func TestNothingIsSignedAgainWhenTheOfficesKeyHasFailed(t *testing.T) {
+	t.Parallel()
 	k, b, _ := proposedForKey(t, signing.OnPC, 2)
 	seal := k.ca.Issue("UBND", trial.ECDSA()).Slot(signer.Office)
 	seal.PIN = "sai"
@@ -232,6 +236,7 @@ func TestNothingIsSignedAgainWhenTheOfficesKeyHasFailed(t *testing.T) {
 }
 
 func TestWithoutScriptASignedFileIsUploaded(t *testing.T) {
+	t.Parallel()
 	k, b, _ := proposedForKey(t, signing.OnPC, 1)
 	round := b.asksToSignAll().path
 	file, err := pades.Sign([]byte(b.link("/signing/").body),
@@ -242,6 +247,7 @@ func TestWithoutScriptASignedFileIsUploaded(t *testing.T) {
 }
 
 func TestARevocationIsLearntByOCSP(t *testing.T) {
+	t.Parallel()
 	k, b, _ := proposedForKey(t, signing.OnPC, 1)
 	keys, ctx := &k.node.Signing, t.Context()
 	k.responder.SetFault(signmock.Down)
@@ -282,6 +288,7 @@ func TestARevocationIsLearntByOCSP(t *testing.T) {
 }
 
 func TestAClerkIssuesWhatWasSignedOnAPC(t *testing.T) {
+	t.Parallel()
 	k, b, paths := proposedForKey(t, signing.OnPC, 1)
 	b.get(bookPage+"/settings").fill("/settings", "sign", "UBND", "clerk-huyen", "true")
 	k.signs(b.asksToSignAll()).sees("Đã chuyển văn thư")
@@ -290,6 +297,7 @@ func TestAClerkIssuesWhatWasSignedOnAPC(t *testing.T) {
 }
 
 func TestANumberThatWasTakenMeanwhileIsNotIssuedTwice(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	_, b, paths := p.atDistrict(t, 2)
 	k := p.nodes[district].newOwnKey(t, p.signing(t), "huyen").at(signing.OnPC)
@@ -303,6 +311,7 @@ func TestANumberThatWasTakenMeanwhileIsNotIssuedTwice(t *testing.T) {
 }
 
 func TestAReportAndCopiesAreSignedWhereTheKeyIs(t *testing.T) {
+	t.Parallel()
 	w := newCopyWard(t)
 	k := w.node.newOwnKey(t, w.ca, "vinh").at(signing.OnPC)
 	w.asks("Bằng tốt nghiệp").enter()
@@ -314,6 +323,7 @@ func TestAReportAndCopiesAreSignedWhereTheKeyIs(t *testing.T) {
 }
 
 func TestAScanIsSignedAsATrueCopy(t *testing.T) {
+	t.Parallel()
 	p, _, b, at := scanningDesk(t)
 	n, ca := p.nodes[commune], p.signing(t)
 	at = strings.Replace(strings.Split(at, "?")[0], "/en/", "/vi/", 1) + "/scan"
@@ -345,6 +355,7 @@ func TestAScanIsSignedAsATrueCopy(t *testing.T) {
 }
 
 func TestTheAdminBindsACertificate(t *testing.T) {
+	t.Parallel()
 	const list = "/vi/desk/signatures"
 	p := newProvince(t)
 	p.staff("huyen", district)

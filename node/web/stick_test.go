@@ -8,6 +8,7 @@ import (
 // TestAStickAtTheDesk: an officer takes in what another office has saved onto a stick, and is told what is wrong with
 // a file that is not for here.
 func TestAStickAtTheDesk(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
 	saved := []byte(xa.get("/vi/desk/outbox/stick").body)

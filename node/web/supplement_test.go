@@ -20,6 +20,7 @@ func wantPaper(t *testing.T, b *browser, act string) string {
 // TestMoreIsAskedThroughThePages: the desk asks before it accepts, the applicant replies at another office's portal,
 // the desk asks once more and is brought the rest, puts the date off, and the letters say so.
 func TestMoreIsAskedThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[island].registered(t, "hai.nguyen")
@@ -69,6 +70,7 @@ func TestMoreIsAskedThroughThePages(t *testing.T) {
 
 // TestAnApplicantWithdrawsThroughThePages: nobody needs to go there for it.
 func TestAnApplicantWithdrawsThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[island].registered(t, "hai.nguyen")
@@ -88,6 +90,7 @@ func TestAnApplicantWithdrawsThroughThePages(t *testing.T) {
 // TestADistrictSendsBackThroughThePages: what it misses stands first at the commune's desk, with the act that asks for
 // it.
 func TestADistrictSendsBackThroughThePages(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
@@ -113,6 +116,7 @@ func TestADistrictSendsBackThroughThePages(t *testing.T) {
 }
 
 func TestTheDeskKeepsOpenWhatWasNotBrought(t *testing.T) {
+	t.Parallel()
 	const stands = "Thời hạn giải quyết tạm dừng"
 	b := receivedAt(t, newProvince(t), commune, funeral)
 	asks := func() formSeen {

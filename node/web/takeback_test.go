@@ -29,6 +29,7 @@ func (n *node) refuseRequest(t *testing.T, chain digest.Digest) {
 }
 
 func TestPagesOfADossierThatDidNotArrive(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("dao", island)
 	n := p.nodes[island]

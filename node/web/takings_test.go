@@ -40,6 +40,7 @@ func (n *node) destroyDossierOf(r ereceipt.Receipt) {
 }
 
 func TestMoneyPagesOutliveTheDossier(t *testing.T) {
+	t.Parallel()
 	p, b, r := paidForCopies(t)
 	receipt := "/vi/desk/receipts/" + r.Payment.String()
 	b.get(takingsOfFirstDay).sent(r.Chain.String())
@@ -66,6 +67,7 @@ type withoutExtracts struct{}
 func (withoutExtracts) KeepExtracts(*store.Tx, store.Row) error { return nil }
 
 func TestMoneyThatWasRebuiltSaysSo(t *testing.T) {
+	t.Parallel()
 	p, b, r := paidForCopies(t)
 	n := p.nodes[commune]
 	n.Eraser.Takings = withoutExtracts{}
@@ -77,6 +79,7 @@ func TestMoneyThatWasRebuiltSaysSo(t *testing.T) {
 }
 
 func TestMoneyOfAFormerOfficeIsReadAtItsKeeper(t *testing.T) {
+	t.Parallel()
 	p, b, r := paidForCopies(t)
 	p.staff("dao", island)
 	old, keeper := p.nodes[commune], p.nodes[island]
@@ -117,6 +120,7 @@ func (b *browser) sent(want string) {
 }
 
 func TestTheDeskExplainsADestroyedDossier(t *testing.T) {
+	t.Parallel()
 	p, b, r := paidForCopies(t)
 	page := "/en/desk/dossiers/" + r.Chain.String()
 	b.get(page).sees("Lê Hai").omits("was destroyed on")

@@ -14,6 +14,7 @@ import (
 // TestTheDeskSeesWhoWasNotTold: first on the page of the dossier, and in what has not arrived; and no log holds the
 // address that the mail server repeats.
 func TestTheDeskSeesWhoWasNotTold(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	l, err := net.Listen("tcp", "127.0.0.1:0")

@@ -69,6 +69,7 @@ func (f trialFeature) count(_ context.Context, _, table string) (rows int, err e
 }
 
 func TestAFeatureNeedsOnlyItsDeclaration(t *testing.T) {
+	t.Parallel()
 	ctx := t.Context()
 	p := newProvince(t)
 	p.staff("xa", commune)

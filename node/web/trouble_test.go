@@ -32,6 +32,7 @@ func (b *browser) stuck(status int, words ...string) *browser {
 // TestARuleSpeaksForItself: who breaks a rule reads that rule, and what was typed is kept beside the field it is
 // about.
 func TestARuleSpeaksForItself(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	code := file(t, p.nodes[commune].registered(t, "hai"), "")
@@ -58,6 +59,7 @@ func TestARuleSpeaksForItself(t *testing.T) {
 
 // TestFullDisk: with no room left every act says that nothing was saved, and whom to tell. People sign in and read.
 func TestFullDisk(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
 	at := xa.path
@@ -81,6 +83,7 @@ func TestFullDisk(t *testing.T) {
 // TestALostPaperIsExplained: the desk and the applicant, here and through another office, read what is the matter and
 // what happens next.
 func TestALostPaperIsExplained(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	xa, code := accepted(t, p)
 	if strings.Contains(xa.text(), "hỏng") {
@@ -103,6 +106,7 @@ func TestALostPaperIsExplained(t *testing.T) {
 // TestOfficeWithoutANode: what cannot be sent to an office says which office and what to do, before and after the
 // attempt, and loses nothing.
 func TestOfficeWithoutANode(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
 	at := xa.path
@@ -137,6 +141,7 @@ func toCheck(t *testing.T, b *browser) string {
 
 // TestSlipListsWhatWasReceived: a paper that was not handed in is not on the slip, nor an original that nobody saw.
 func TestSlipListsWhatWasReceived(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[commune].registered(t, "hai")
@@ -164,6 +169,7 @@ func TestSlipListsWhatWasReceived(t *testing.T) {
 // TestARequestIsNotExplainedByItsDossier: the due date of a request is shorter than the dossier's, and so the
 // computation of that one is not put beside it.
 func TestARequestIsNotExplainedByItsDossier(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
 	at := xa.path
@@ -178,6 +184,7 @@ func TestARequestIsNotExplainedByItsDossier(t *testing.T) {
 
 // TestNoticesAreEarned: an address alone makes no page say that something was done, and what is said is said once.
 func TestNoticesAreEarned(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
 	if at := xa.says("Đã tiếp nhận hồ sơ. In giấy").path; strings.Contains(xa.get(at).text(),
@@ -201,6 +208,7 @@ func TestNoticesAreEarned(t *testing.T) {
 
 // TestDirectoryOutOfReach: the strip and the outbox tell a line that is up from a directory that answers.
 func TestDirectoryOutOfReach(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	xa, _ := accepted(t, p)
 	if xa.get("/vi/desk/outbox").sees("Thông suốt"); strings.Contains(xa.text(), "máy chủ của tỉnh") {
@@ -214,6 +222,7 @@ func TestDirectoryOutOfReach(t *testing.T) {
 // TestGoingBackAfterHandingIn: the pages of a draft that was handed in lead to its confirmation; what is sent to one
 // is refused with a way there, and deleting it deletes nothing.
 func TestGoingBackAfterHandingIn(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	hai := p.nodes[commune].registered(t, "hai")
 	draft := toCheck(t, hai)
@@ -234,6 +243,7 @@ func TestGoingBackAfterHandingIn(t *testing.T) {
 // TestOwnDossierOutOfReach: a dossier that nobody in reach knows may be there all the same; one that the directory
 // does not know is not.
 func TestOwnDossierOutOfReach(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	hai := p.nodes[commune].registered(t, "hai")
 	code := file(t, hai, "")

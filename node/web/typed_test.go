@@ -19,6 +19,7 @@ func (b *browser) refuses(action, field, value, message string) {
 }
 
 func TestAForeignerRegistersFilesAndTracks(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	b := p.nodes[commune].browser(t).get("/vi/register")
 	b.refuses("/register", "identity", "c01x 00t47", "chọn nước cấp hộ chiếu")
@@ -38,6 +39,7 @@ func TestAForeignerRegistersFilesAndTracks(t *testing.T) {
 }
 
 func TestNothingTypedIsCut(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai, xa := p.nodes[commune].registered(t, "hai"), p.nodes[commune].officer(t, "xa")
@@ -56,6 +58,7 @@ func TestNothingTypedIsCut(t *testing.T) {
 }
 
 func TestRulesOfAFormOnItsPage(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	b := p.nodes[commune].registered(t, "hai")
@@ -77,6 +80,7 @@ func TestRulesOfAFormOnItsPage(t *testing.T) {
 }
 
 func TestSearchesTakeEitherSpellingAndPastedWords(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	b := p.nodes[commune].browser(t).get("/vi/register")

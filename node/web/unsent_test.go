@@ -38,6 +38,7 @@ func (b *browser) lacks(words string) {
 }
 
 func TestAFormOutlivesItsSession(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	hai := p.nodes[commune].registered(t, "hai")
 	draft := hai.beginDraft()
@@ -67,6 +68,7 @@ func TestAFormOutlivesItsSession(t *testing.T) {
 }
 
 func TestAKeptFormIsItsOwnersAlone(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("ba", commune)
@@ -90,6 +92,7 @@ func TestAKeptFormIsItsOwnersAlone(t *testing.T) {
 
 // TestAResultStaysChosen: through the end of a session, and through faults of the form.
 func TestAResultStaysChosen(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	p.staff("huyen", district)
@@ -132,6 +135,7 @@ func (b *browser) postParts(parts ...[3]string) *browser {
 }
 
 func TestEveryButtonSavesEveryFile(t *testing.T) {
+	t.Parallel()
 	hai := newProvince(t).nodes[commune].registered(t, "hai")
 	draft := hai.beginDraft()
 	first, good := hai.get(draft+"/papers").form("/papers").file, string(pdf)

@@ -38,6 +38,7 @@ func sausDecision(changes ...string) []string {
 }
 
 func TestADraftForAnotherPersonOrPayeeWarns(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	at := b.takesSausPension()
 	proposes := func(changes ...string) *browser {
@@ -54,6 +55,7 @@ func TestADraftForAnotherPersonOrPayeeWarns(t *testing.T) {
 }
 
 func TestWhatASignatoryTypesWarnsAndIsRecorded(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	at := b.takesSausPension()
 	b.get(at + "/step").fill("/step")
@@ -67,6 +69,7 @@ func TestWhatASignatoryTypesWarnsAndIsRecorded(t *testing.T) {
 }
 
 func TestASignatorysFileWarnsAndIsRecorded(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	file := func(title string) []byte {
 		return officetest.MustOf(printout.PDF(printout.Sheet{Title: title}, printout.A4))
@@ -88,6 +91,7 @@ func TestASignatorysFileWarnsAndIsRecorded(t *testing.T) {
 }
 
 func TestAYearOfBirthThatContradictsTheNumberWarns(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	at := b.takesWhole(1, "1.014027", "form-person.born", "02/02/1945")
 	b.get(at).sees("Năm sinh 1945 " + yearDiffers)
@@ -98,12 +102,14 @@ func TestAYearOfBirthThatContradictsTheNumberWarns(t *testing.T) {
 }
 
 func TestOnlyADocumentThatIsNotWaivedWarns(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	b.get(b.takesIn(1, "1.013225", "pay-means", "0") + "/draft").sees("Thiếu giấy tờ bắt buộc")
 	b.get(b.takesIn(2, "1.013225", "pay-means", "0", "waived", "true")).sees("Cảnh báo khi tiếp nhận").lacks(anyWarning)
 }
 
 func TestOneNumberUnderTwoNamesWarnsInTheBooks(t *testing.T) {
+	t.Parallel()
 	p, b := certifying(t)
 	p.opensBooks()
 	const deed = certifyPath + "/deed"
@@ -119,6 +125,7 @@ func TestOneNumberUnderTwoNamesWarnsInTheBooks(t *testing.T) {
 }
 
 func TestAPINThatStandsBehindTheFileSigns(t *testing.T) {
+	t.Parallel()
 	_, b, paths := newProvince(t).atDistrict(t, 1)
 	f := b.get(paths[0] + "/decide").form("/decide")
 	if !slices.Contains(f.afterFile, "pin") {
@@ -129,6 +136,7 @@ func TestAPINThatStandsBehindTheFileSigns(t *testing.T) {
 }
 
 func TestAnotherMaritalStatusThanInTheFormWarns(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	at := b.takesWhole(1, "1.004873", "form-status", "married")
 	b.get(at+"/draft").fill("/draft", "field-status", "married").get(at).omits("nhưng tờ khai ghi")
@@ -143,6 +151,7 @@ func (b *browser) grantsSau(at string, changes ...string) *browser {
 }
 
 func TestASecondPensionWarnsUntilTheFirstIsRecalled(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	const drawsIt, recalled = "đã có quyết định hưởng trợ cấp này", "Kết quả bị thu hồi"
 	first := b.takesSausPension()
@@ -155,6 +164,7 @@ func TestASecondPensionWarnsUntilTheFirstIsRecalled(t *testing.T) {
 }
 
 func TestWarningsAboutAResultStayUntilItIsReplaced(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	at := b.takesSausPension()
 	warns := func(want int) {
@@ -174,6 +184,7 @@ func TestWarningsAboutAResultStayUntilItIsReplaced(t *testing.T) {
 }
 
 func TestTheFirstNumberOfAYearWarnsOfAJump(t *testing.T) {
+	t.Parallel()
 	p, b := wardAlone(t)
 	b.grantsSau(b.takesSausPension())
 	p.later(40 * 24 * time.Hour)
@@ -185,6 +196,7 @@ func TestTheFirstNumberOfAYearWarnsOfAJump(t *testing.T) {
 }
 
 func TestAMinorPartyWarns(t *testing.T) {
+	t.Parallel()
 	_, b, vinh := withOpenBooks(t)
 	const child = "056215001234||Lê Văn Bé|01012015|Nam|Thôn Cát Lợi, Vĩnh Lương|15042025"
 	b.get(certifyPath + "/deed").enter(sale...).omits("chưa đủ 18")

@@ -48,6 +48,7 @@ func (b *browser) ticksInAll(want int) *browser {
 }
 
 func TestADeathWarnsWhoeverAcceptsSignsOrHandsOver(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	his := b.proposesEntry(1, birthAlone)
 	stale := b.get(his + "/review").fill("/tick").ticksInAll(1).form(queuePage)
@@ -76,6 +77,7 @@ func TestADeathWarnsWhoeverAcceptsSignsOrHandsOver(t *testing.T) {
 }
 
 func TestADeathStopsWarningAfterACorrectionOrAnUndo(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	first, second := b.takesWhole(1, "1.014027"), b.takesWhole(2, "1.014027")
 	death := b.proposesDeathOf(1)
@@ -87,6 +89,7 @@ func TestADeathStopsWarningAfterACorrectionOrAnUndo(t *testing.T) {
 }
 
 func TestADeathWarnsFromItsRegistrationUntilItIsRejected(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	his := b.proposesEntry(1, birthAlone)
 	death := b.takesWhole(9, "1.000656", "form-deceased.paper.kind", "card", "form-deceased.paper.number", numberOf(1))
@@ -97,6 +100,7 @@ func TestADeathWarnsFromItsRegistrationUntilItIsRejected(t *testing.T) {
 }
 
 func TestAnObjectionWarnsUntilTheSameBodyAgrees(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	at := b.takesWhole(1, "1.014027")
 	answers := func(body, verdict string) *browser {
@@ -110,6 +114,7 @@ func TestAnObjectionWarnsUntilTheSameBodyAgrees(t *testing.T) {
 }
 
 func TestOneNumberUnderTwoNamesWarns(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	first, second := b.takesWhole(1, birthAlone), b.takesWhole(1, guardianCode)
 	renames := func(name string) *browser {
@@ -121,6 +126,7 @@ func TestOneNumberUnderTwoNamesWarns(t *testing.T) {
 }
 
 func TestARegistersFileOfAStrangerWarns(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	at := b.takesWhole(1, birthAlone, "form-child.name", "Nguyễn Bảo An")
 	enters := func(name string) *browser {
@@ -131,6 +137,7 @@ func TestARegistersFileOfAStrangerWarns(t *testing.T) {
 }
 
 func TestAnOrdinaryDossierHasNoWarning(t *testing.T) {
+	t.Parallel()
 	_, b := wardAlone(t)
 	const mostUsed = "1.001193 1.000656 1.000894 1.004873 1.004859 1.014027 1.014028 1.001776 1.001699 " +
 		"1.001612 1.013225"
@@ -141,6 +148,7 @@ func TestAnOrdinaryDossierHasNoWarning(t *testing.T) {
 }
 
 func TestAnotherDeskIsToldTheWarnings(t *testing.T) {
+	t.Parallel()
 	p, b := atCounter(t)
 	p.setLine(commune, true)
 	p.staff("dao", island)

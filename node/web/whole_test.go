@@ -8,6 +8,7 @@ import (
 
 // TestFilesInAZipHaveTheTimeOfVietnam, though the machine's clock is set to UTC.
 func TestFilesInAZipHaveTheTimeOfVietnam(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.setClock(p.clock().UTC())
 	body := acceptedAtCommune(t, p).link("/whole").body

@@ -70,6 +70,7 @@ func (b *browser) isRefused(status int) {
 }
 
 func TestTheDeskAsksARelativeForThePapersOfTheRelation(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	b := p.nodes[island].portalOf(t, "hai")
 	b.beginsFor(reuse.ForAnother, "1.000894", commune).says("không nộp thay được")
@@ -94,6 +95,7 @@ func TestTheDeskAsksARelativeForThePapersOfTheRelation(t *testing.T) {
 }
 
 func TestAMandateFromADeskHoldsAtPortalAndCounterUntilItIsEnded(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	p.staff("dao", island)
 	far := p.nodes[island].officer(t, "dao").get(counterPath).link("/desk/mandates")
@@ -125,6 +127,7 @@ func TestAMandateFromADeskHoldsAtPortalAndCounterUntilItIsEnded(t *testing.T) {
 }
 
 func TestAnAgentDoesNoMoreThanTheMandateSays(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	n := p.nodes[commune]
 	hai, lan := n.portalOf(t, "hai"), n.portalOf(t, "lan")
@@ -152,6 +155,7 @@ func TestAnAgentDoesNoMoreThanTheMandateSays(t *testing.T) {
 }
 
 func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
+	t.Parallel()
 	p := family(t)
 	p.staff("dao", island)
 	far := p.nodes[island]
@@ -177,6 +181,7 @@ func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
 }
 
 func TestTheCounterNamesThePapersOfTheRelation(t *testing.T) {
+	t.Parallel()
 	const spouse, child = "Vợ, chồng nộp thay cần có: Giấy chứng nhận kết hôn", "Con nộp thay cần có"
 	desk := family(t).nodes[commune].officer(t, "xa")
 	comes := func(as string) *browser {

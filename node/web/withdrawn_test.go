@@ -12,6 +12,7 @@ import (
 // TestAWithdrawnProcedureIsReadAndNotBegun follows its page over the day on which it ends; a dossier accepted before
 // goes on.
 func TestAWithdrawnProcedureIsReadAndNotBegun(t *testing.T) {
+	t.Parallel()
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[commune].registered(t, "hai")
