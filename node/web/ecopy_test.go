@@ -64,7 +64,7 @@ func (w *copyWard) program(holders ...string) signing.Program {
 	for _, holder := range holders {
 		slot := w.ca.Issue("Khóa "+holder, trial.ECDSA()).Slot(holder)
 		if slot.Picture = trial.Hand(); holder == signer.Office {
-			slot.Picture = trial.Seal()
+			slot.Picture = sealPicture()
 		}
 		slots = append(slots, slot)
 	}

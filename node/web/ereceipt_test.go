@@ -44,7 +44,7 @@ func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
 	files := regexp.MustCompile(`href="([^"]+)">(?:Biên lai|Tệp ký số) \(`).FindAllStringSubmatch(hai.body, -1)
 	hai.get(files[1][1]).stuck(http.StatusConflict, "đang chờ ký số")
 	ca := trial.NewAuthority(trial.ECDSA(), p.clock)
-	p.nodes[commune].Signing.Connect(ca.Program(ca.Issue("UBND", trial.RSA()).Slot(signer.Office)))
+	p.nodes[commune].Signing.Connect(ca.Program(ca.Issue("UBND", officialsRSA()).Slot(signer.Office)))
 	holds := func(b *browser, path, want, name string) {
 		t.Helper()
 		if b.get(path); !strings.Contains(b.body, want) ||

@@ -28,8 +28,9 @@ type node struct {
 	url  string
 	code directory.OfficeCode
 
-	pages  func() http.Handler // mounts them at the first call: most tests visit only one node
-	sticks int                 // taken in
+	pages    func() http.Handler // mounts them at the first call: most tests visit only one node
+	sessions session.Verified
+	sticks   int // taken in
 }
 
 // addPages serves the pages of an enrolled office until the test ends.
@@ -63,7 +64,7 @@ func (n *node) tables(jobs site.JobRunner) Node {
 }
 
 func (n *node) Session(token string) (session.Session, error) {
-	return session.Verify(token, n.p.keys, n.p.clock())
+	return n.sessions.Verify(token, n.p.keys, n.p.clock())
 }
 
 func (n *node) Issue(a directory.Account) (string, error) {

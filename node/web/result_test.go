@@ -21,7 +21,7 @@ func (p *province) signing(t *testing.T) *trial.Authority {
 		n.Signing.TrustIn(roots)
 	}
 	own, seal := ca.Issue("Người ký", trial.ECDSA()).Slot("id-huyen"), ca.Issue("UBND", trial.ECDSA()).Slot(signer.Office)
-	own.Title, own.Picture, seal.Picture = "TM. ỦY BAN NHÂN DÂN\nCHỦ TỊCH", trial.Hand(), trial.Seal()
+	own.Title, own.Picture, seal.Picture = "TM. ỦY BAN NHÂN DÂN\nCHỦ TỊCH", trial.Hand(), sealPicture()
 	p.nodes[district].Signing.Connect(ca.Program(own, seal))
 	return ca
 }

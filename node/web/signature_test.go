@@ -41,6 +41,9 @@ const subscriberNumber = "056080001234"
 
 var officialsRSA = sync.OnceValue(trial.RSA)
 
+// sealPicture is drawn once for all tests.
+var sealPicture = sync.OnceValue(trial.Seal)
+
 // newOwnKey connects a node to the mocks, and has its authority certify a key for an official.
 func (n *node) newOwnKey(t *testing.T, ca *trial.Authority, login string) *ownKey {
 	k := &ownKey{t: t, node: n, ca: ca, official: n.p.Accounts[login], responder: signmock.NewResponder(ca)}

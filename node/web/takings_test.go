@@ -27,7 +27,7 @@ func paidForCopies(t *testing.T) (*province, *browser, ereceipt.Receipt) {
 	b := n.officer(t, "xa").get("/vi/desk/counter/copies")
 	b.enter("p1-name", "Lê Hai", "p1-pages", "3", "p1-copies", "2").enter()
 	ca := trial.NewAuthority(trial.ECDSA(), p.clock)
-	n.Signing.Connect(ca.Program(ca.Issue("UBND", trial.RSA()).Slot(signer.Office)))
+	n.Signing.Connect(ca.Program(ca.Issue("UBND", officialsRSA()).Slot(signer.Office)))
 	all, _, err := n.Receipts.OfDay(p.Accounts["xa"], n.Today())
 	must(t, err, n.Reporter.Work(t.Context()))
 	return p, b, all[0]
