@@ -88,7 +88,9 @@ func TestFiguresOfTheOfficesBeneath(t *testing.T) {
 		{Month: 202611, Begun: 5, Before: 3, InTime: 2},
 		{Month: 202612, Carried: 2, Begun: 1200, OnTime: 999, Late: 1, Overdue: 202},
 	}))
-	must(t, p.Calls(district).ReportFigures(t.Context(), []directory.MonthFigures{{Month: 202612, Begun: 10, OnTime: 10}}))
+	must(t, p.Calls(district).ReportFigures(t.Context(), []directory.MonthFigures{
+		{Month: 202612, Begun: 10, OnTime: 10},
+	}))
 	huyen.link("term=quarter").sees("phường Vĩnh Hòa 1.205 1.003 83,1 % 202 202", "Tổng cộng 1.215 1.013 83,2 % 202 202")
 	if !strings.Contains(huyen.body, `</h1><p>15/09/2026 – 14/12/2026`) {
 		t.Error("on paper the numbers are of no period")

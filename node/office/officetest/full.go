@@ -51,7 +51,8 @@ func (p *Province) freeBytes(code directory.OfficeCode) uint64 {
 	return plentyOfSpace
 }
 
-// fullCalls are the directory servers of a full province. Unlike Calls, they never answer NotFound to an offline office.
+// fullCalls are the directory servers of a full province. Unlike Calls, they answer the lookup of an
+// offline office with ErrLine alone.
 type fullCalls struct{ Calls }
 
 // whileOnline runs f under the province's lock, or returns ErrLine if the office cannot reach the directory.

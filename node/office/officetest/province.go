@@ -96,7 +96,7 @@ func emptyProvince(t *testing.T) *Province {
 	}
 }
 
-// Locked runs f while no office reads the clock or calls the directory. f may use the province's fields, but no method.
+// Locked runs f while no office reads the clock or calls the directory. f must call no method of the province.
 func (p *Province) Locked(f func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
