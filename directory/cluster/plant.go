@@ -65,6 +65,10 @@ func (p *planter) add(c command.Command) error {
 }
 
 func (p *planter) apply() error {
+	if len(p.logs) == 0 {
+		return nil
+	}
+
 	for _, out := range p.m.ApplyBatch(p.logs) {
 		r, err := resultOf(out)
 		if err == nil {
