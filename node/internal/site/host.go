@@ -3,6 +3,7 @@ package site
 import (
 	"log/slog"
 	"net/http"
+	"runtime"
 	"strings"
 	"time"
 
@@ -139,16 +140,23 @@ func (h *Host) Routes() []string { return h.routes }
 // pages.
 func (h *Host) ProgramRoutes() *http.ServeMux { return h.programs }
 
-// Handler serves all that is mounted.
+// Handler serves all that is mounted. Staff who are signed in go before everybody else.
 func (h *Host) Handler() http.Handler {
 	pages := h.guard(h.pages)
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	all := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if _, pattern := h.programs.Handler(r); pattern != "" {
 			h.programs.ServeHTTP(w, r)
 		} else {
 			pages.ServeHTTP(w, r)
 		}
 	})
+	return newDeskPriority(all, h.IsStaff, runtime.GOMAXPROCS(0))
+}
+
+// IsStaff reports whether a request bears a session of this office's desk that has not ended. Its path does not count.
+func (h *Host) IsStaff(r *http.Request) bool {
+	s, ok := h.Auth.Session(&Request{R: r, Site: ui.Desk, Here: h.Office.Code})
+	return ok && !h.Office.SignIns.Over(h.Sessions.Account(s), s)
 }
 
 // handle adapts a [Handler] to net/http. It shows an error page if the handler fails.
