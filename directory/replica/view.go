@@ -249,13 +249,8 @@ func (r *Replica) Levels(on directory.Date) []directory.Level {
 
 // Offices returns the offices of a date, in the order of their codes.
 func (r *Replica) Offices(on directory.Date) []directory.Office {
-	var out []directory.Office
-	for _, o := range r.now.Load().e.Offices {
-		if o.Valid.Contains(on) {
-			out = append(out, o)
-		}
-	}
-	return out
+	all := slices.Clone(r.now.Load().e.Offices) // one allocation: many pages of the portal ask
+	return slices.DeleteFunc(all, func(o directory.Office) bool { return !o.Valid.Contains(on) })
 }
 
 // Office returns an office, also one that is no more.

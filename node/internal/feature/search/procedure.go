@@ -5,7 +5,6 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"time"
 
 	"motcua/directory"
 	"motcua/directory/course"
@@ -14,6 +13,7 @@ import (
 	"motcua/directory/reform"
 	"motcua/directory/tariff"
 	"motcua/node/calendar"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -27,6 +27,7 @@ type ProcedurePages struct {
 	offices    site.OfficeTables
 	drafts     *office.Drafts
 	days       func() (*calendar.Calendar, error)
+	dueDates   cache.Map[dueKey, dueDate]
 	finished   site.PageCache
 	auth       *site.Auth
 	lookup     *site.Lookup
@@ -174,19 +175,6 @@ func paperList(c *site.Request, code string, rs []directory.Requirement) (out []
 		})
 	}
 	return out
-}
-
-// IfToday is the due date of a dossier accepted now, nil where it cannot be told.
-func (h *ProcedurePages) IfToday(c *site.Request, m directory.Limit) *ui.Due {
-	k, err := h.days()
-	if err != nil {
-		return nil
-	}
-	due, x, err := k.Due(c.Now().Truncate(time.Minute), m)
-	if err != nil {
-		return nil
-	}
-	return c.Due(due, c.Lang.Explain(x), false)
 }
 
 // InCharge lists the offices that may be handed a procedure and have a node to send it to. This one comes first, or

@@ -1,0 +1,46 @@
+package search
+
+import (
+	"time"
+
+	"motcua/directory"
+	"motcua/node/calendar"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// dueKey names a cached due date. A catalogue has few different time limits.
+type dueKey struct {
+	limit directory.Limit
+	lang  text.Lang
+}
+
+// dueDate is a due date with what it was computed from.
+type dueDate struct {
+	days     *calendar.Calendar
+	accepted time.Time
+	due      *ui.Due
+}
+
+// IfToday is the due date of a dossier accepted in this minute, nil where it cannot be told. It is cached, because
+// computing it walks the calendar day by day. The caller must not change it.
+func (h *ProcedurePages) IfToday(c *site.Request, limit directory.Limit) *ui.Due {
+	days, err := h.days()
+	if err != nil {
+		return nil
+	}
+
+	key, accepted := dueKey{limit, c.Lang}, c.Now().Truncate(time.Minute)
+	if last, _ := h.dueDates.Load(key); last.days == days && last.accepted.Equal(accepted) {
+		return last.due
+	}
+
+	at, explanation, err := days.Due(accepted, limit)
+	if err != nil {
+		return nil
+	}
+	due := c.Due(at, c.Lang.Explain(explanation), false)
+	h.dueDates.Store(key, dueDate{days, accepted, due})
+	return due
+}
