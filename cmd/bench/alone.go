@@ -43,7 +43,7 @@ func (r *run) province(ctx context.Context, f *fleet) error {
 		return err
 	}
 	r.Progress(fmt.Sprintf("make a province of %d accounts and %d tracks", r.size.Accounts, r.size.Tracks))
-	if err := f.plant(r.size); err != nil {
+	if err := f.plant(ctx, r.size); err != nil {
 		return err
 	}
 	if err := f.launch(ctx); err != nil {
@@ -59,7 +59,7 @@ func (r *run) province(ctx context.Context, f *fleet) error {
 }
 
 // plant gives each server the same tables.
-func (f *fleet) plant(size population.Size) error {
+func (f *fleet) plant(ctx context.Context, size population.Size) error {
 	id, err := identity.Generate()
 	if err != nil {
 		return err
@@ -67,7 +67,12 @@ func (f *fleet) plant(size population.Size) error {
 	now := time.Now().UnixMilli()
 	first := f.servers[0].Dir
 	err = cluster.Plant(first, f.genesis, now, func(add func(command.Command) error) error {
-		return size.Commands(f.genesis, id.Public(), now, add)
+		return size.Commands(f.genesis, id.Public(), now, func(c command.Command) error {
+			if err := context.Cause(ctx); err != nil {
+				return err
+			}
+			return add(c)
+		})
 	})
 	if err != nil {
 		return err
@@ -77,7 +82,7 @@ func (f *fleet) plant(size population.Size) error {
 		err = errors.Join(err, key.Save(filepath.Join(m.Dir, cluster.KeyFile)))
 		for _, part := range []string{"raft", "tables"} {
 			if err == nil {
-				err = os.CopyFS(filepath.Join(m.Dir, part), os.DirFS(filepath.Join(first, part)))
+				err = os.CopyFS(filepath.Join(m.Dir, part), stoppableFS{ctx, os.DirFS(filepath.Join(first, part))})
 			}
 		}
 	}

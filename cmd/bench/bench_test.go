@@ -95,11 +95,11 @@ func TestALoadThatFailsGivesNoFigure(t *testing.T) {
 
 func TestEachStopsAtAnError(t *testing.T) {
 	var done atomic.Int32
-	if err := each(100, 4, func(int) error { done.Add(1); return nil }); err != nil || done.Load() != 100 {
+	if err := each(t.Context(), 100, 4, func(int) error { done.Add(1); return nil }); err != nil || done.Load() != 100 {
 		t.Errorf("%d done, %v", done.Load(), err)
 	}
 	broken := errors.New("broken")
-	if err := each(100, 4, func(int) error { return broken }); !errors.Is(err, broken) {
+	if err := each(t.Context(), 100, 4, func(int) error { return broken }); !errors.Is(err, broken) {
 		t.Error(err)
 	}
 }

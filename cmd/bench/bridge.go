@@ -154,7 +154,7 @@ func (r *bridgeRun) dark(ctx context.Context, dossiers int) error {
 	for c := range errs {
 		clerks.Go(func() {
 			for i := c; i < dossiers && errs[c] == nil; i += len(errs) {
-				errs[c] = r.receive(ctx, r.nodes[1+c%3].Office(), i)
+				errs[c] = cmp.Or(r.receive(ctx, r.nodes[1+c%3].Office(), i), ctx.Err())
 				r.ahead.Add(int64(darkDay) / int64(dossiers))
 			}
 		})

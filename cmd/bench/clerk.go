@@ -43,7 +43,7 @@ type clerkRun struct {
 // that twice: in a quiet office, and while a backup, an export and a stranger's uploads run. The peer is a central
 // system: the same node, with the bad line between it and the browsers.
 func Clerk(ctx context.Context, c Config, rounds int, emit func(Measure) error) error {
-	r := &clerkRun{Config: c, rounds: rounds, results: 100, emit: emit}
+	r := &clerkRun{Config: c, rounds: rounds, results: 100, emit: untilStopped(ctx, emit)}
 	r.good = LineSpec{Rate: 100e6, RTT: 10 * time.Millisecond}
 	r.bad = LineSpec{Rate: 4e6, RTT: 600 * time.Millisecond, Loss: 0.1}
 	if c.Short {
@@ -54,10 +54,8 @@ func Clerk(ctx context.Context, c Config, rounds int, emit func(Measure) error) 
 	err := inScratch(c.Dir, func(dir string) error {
 		r.Progress("found a province, and start an office")
 		err := r.office.open(ctx, c.Exe, dir, r.line)
-		for _, part := range []func(context.Context) error{r.signIn, r.playCentral, r.playQuiet, r.playBusy} {
-			if err == nil {
-				err = part(ctx)
-			}
+		if err == nil {
+			err = inOrder(ctx, r.signIn, r.playCentral, r.playQuiet, r.playBusy)
 		}
 		return errors.Join(err, r.office.close())
 	})

@@ -45,10 +45,8 @@ func (o *linedOffice) open(ctx context.Context, exe, dir string, line *Wire) (er
 	o.directory = &fleet{dir: filepath.Join(dir, "directory"), line: line}
 	o.Code, o.Slug, o.password = clerkCode, "thu", session.FirstPassword()
 	o.Name, o.Exe, o.Dir = "node", exe, filepath.Join(dir, "node")
-	for _, step := range []func(context.Context) error{o.found, o.enrol, o.hire} {
-		if err := step(ctx); err != nil {
-			return err
-		}
+	if err := inOrder(ctx, o.found, o.enrol, o.hire); err != nil {
+		return err
 	}
 	if o.tool, err = admin.NewClient(o.Dir); err != nil {
 		return err

@@ -53,7 +53,7 @@ func (y Years) Measure(ctx context.Context, c Config, emit func(Measure) error) 
 	if c.Progress == nil {
 		c.Progress = func(string) {}
 	}
-	r := &deskRun{Config: c, password: cryptorand.Text(), requests: 100, emit: emit}
+	r := &deskRun{Config: c, password: cryptorand.Text(), requests: 100, emit: untilStopped(ctx, emit)}
 	if c.Short {
 		r.requests = 3
 	}
@@ -85,12 +85,7 @@ func (r *deskRun) run(ctx context.Context, dir string, dossiers int, parts []fun
 		return err
 	}
 	defer r.office.Stop(time.Minute)
-	for _, part := range parts {
-		if err := part(ctx); err != nil {
-			return err
-		}
-	}
-	return nil
+	return inOrder(ctx, parts...)
 }
 
 // start returns the seconds until the node answers.

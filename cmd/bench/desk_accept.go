@@ -32,7 +32,7 @@ type acceptRun struct {
 // Acceptances measures how many submissions one node accepts in a second, signed and on its disk. PostgreSQL does the
 // same in turns, unsigned. The node has its directory in reach at first, and then its line is cut.
 func Acceptances(ctx context.Context, c Config, emit func(Measure) error) (err error) {
-	r := &acceptRun{Config: c, rounds: 5, count: 1500, emit: emit}
+	r := &acceptRun{Config: c, rounds: 5, count: 1500, emit: untilStopped(ctx, emit)}
 	if c.Short {
 		r.rounds, r.count = 1, 2*mostDesks
 	}
@@ -79,7 +79,7 @@ func turn(ctx context.Context, desks, count int, call func(desk, n int) error) (
 	awaitRest(ctx)
 	var next atomic.Int64
 	began := time.Now()
-	err := each(desks, desks, func(desk int) error {
+	err := each(ctx, desks, desks, func(desk int) error {
 		for n := int(next.Add(1)); n <= count && ctx.Err() == nil; n = int(next.Add(1)) {
 			if err := call(desk, n-1); err != nil {
 				return err
@@ -175,7 +175,7 @@ func (r *acceptRun) bytesOfADossier(ctx context.Context) error {
 		n := r.count / 4
 		codes, err := r.office.fileAll(ctx, n, desks)
 		if err == nil {
-			err = each(n, desks, func(i int) error { return r.office.finish(ctx, codes[i]) })
+			err = each(ctx, n, desks, func(i int) error { return r.office.finish(ctx, codes[i]) })
 		}
 		var rows bytes.Buffer
 		_, _, errAfter := r.office.Store.Dump(ctx, &rows, before)

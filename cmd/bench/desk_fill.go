@@ -92,7 +92,7 @@ func (r *deskRun) fill(ctx context.Context) error {
 				r.Progress(fmt.Sprintf("fill in dossiers: %d of %d", have, r.size))
 				err = o.Store.Care().Tend(ctx)
 			}
-			err = errors.Join(err, f.write(ctx, max(0, r.size-have-filledAtOnce), r.size-have))
+			err = errors.Join(err, f.write(ctx, max(0, r.size-have-filledAtOnce), r.size-have), ctx.Err())
 		}
 		if err != nil {
 			return err

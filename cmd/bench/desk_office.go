@@ -97,7 +97,7 @@ func (o *deskOffice) file(ctx context.Context, n int) (string, error) {
 // fileAll returns the codes of n submissions that wait at the desk.
 func (o *deskOffice) fileAll(ctx context.Context, n, atOnce int) ([]string, error) {
 	codes := make([]string, n)
-	return codes, each(n, atOnce, func(i int) (err error) { codes[i], err = o.file(ctx, i); return err })
+	return codes, each(ctx, n, atOnce, func(i int) (err error) { codes[i], err = o.file(ctx, i); return err })
 }
 
 func (o *deskOffice) accept(ctx context.Context, submission string) (code string, err error) {

@@ -109,15 +109,13 @@ func Directory(ctx context.Context, c Config, emit func(Measure) error) (err err
 	if c.Progress == nil {
 		c.Progress = func(string) {}
 	}
-	r := &run{Config: c, plan: c.plan(), emit: emit}
+	r := &run{Config: c, plan: c.plan(), emit: untilStopped(ctx, emit)}
 	if r.dir, err = os.MkdirTemp(c.Dir, "motcua-bench-"); err != nil {
 		return fmt.Errorf("bench directory: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(r.dir)) }()
-	for _, part := range []func(context.Context) error{r.compare, r.alone} {
-		if err := part(ctx); err != nil {
-			return fmt.Errorf("bench directory: %w", err)
-		}
+	if err := inOrder(ctx, r.compare, r.alone); err != nil {
+		return fmt.Errorf("bench directory: %w", err)
 	}
 	return nil
 }
@@ -132,12 +130,7 @@ func (r *run) compare(ctx context.Context) (err error) {
 	if err := r.openTargets(ctx); err != nil {
 		return err
 	}
-	for _, step := range []func(context.Context) error{r.memory, r.throughput, r.failOver} {
-		if err := step(ctx); err != nil {
-			return err
-		}
-	}
-	return nil
+	return inOrder(ctx, r.memory, r.throughput, r.failOver)
 }
 
 func (r *run) openTargets(ctx context.Context) error {

@@ -10,6 +10,9 @@
 // All servers and clients run on one machine with one disk, and the figures say nothing about another machine. So only
 // ratios within one run, and counts that show correctness, get a verdict.
 //
+// When its context ends, a benchmark emits no further figure. It ends its processes, removes its temporary folders,
+// and returns an error.
+//
 // In a [Comparison], each build runs its own code of the benchmark, and measures are paired by name. Builds that share
 // a data folder find the tables as the other has left them.
 //
@@ -27,6 +30,9 @@
 // page, a form with the page that follows, or the pictures of a page. A job is the sum of its waits, without typing.
 // The p99 is the fourth slowest of 310 requests, so a few slow ones move it. The central system plays each job once,
 // over a transport that is better than a real one: no handshake, no slow start, and no lower rate after a loss.
+//
+// [Portal] has one officer open the desk's first page every 50 ms: alone, and while 128 connections ask for pages of
+// procedures without a pause. The node paces the public while its desk is in use, so this is measured last.
 //
 // [Years] fills an office with dossiers that the real rules have decided. Fifty share their signatures and a commit,
 // and all share one document. One of 30 officers asks for each kind of page 100 times. The readings run without pauses

@@ -61,16 +61,12 @@ func Host(ctx context.Context, c ProvinceConfig, emit func(Measure) error) (err 
 	defer r.hosted.Close()
 	r.note("offices", "", float64(len(r.hosted.Offices)))
 	r.note("founded, enrolled and running", "s", time.Since(began).Seconds())
-	for _, step := range []func(context.Context) error{r.open, r.flood, r.workDay} {
-		if err := step(ctx); err != nil {
-			return fmt.Errorf("bench host: %w", err)
-		}
+	if err := inOrder(ctx, r.open, r.flood, r.workDay); err != nil {
+		return fmt.Errorf("bench host: %w", err)
 	}
-	broken := r.checkLaws()
-	for _, m := range r.all {
-		if err := emit(m); err != nil {
-			return err
-		}
+	broken := r.checkLaws(ctx)
+	if err := emitAll(untilStopped(ctx, emit), r.all...); err != nil {
+		return err
 	}
 	return broken
 }
@@ -118,11 +114,11 @@ func (r *hostRun) open(ctx context.Context) (err error) {
 		}
 	}
 	r.Progress("signing in")
-	return r.atCommunes(func(_ int, o *workday.Office) error { return r.day.SignIn(ctx, o, r.hosted.Password) })
+	return r.atCommunes(ctx, func(_ int, o *workday.Office) error { return r.day.SignIn(ctx, o, r.hosted.Password) })
 }
 
-func (r *hostRun) atCommunes(f func(i int, o *workday.Office) error) error {
-	return each(len(r.day.Communes), peopleAtOnce, func(i int) error { return f(i, r.day.Communes[i]) })
+func (r *hostRun) atCommunes(ctx context.Context, f func(i int, o *workday.Office) error) error {
+	return each(ctx, len(r.day.Communes), peopleAtOnce, func(i int) error { return f(i, r.day.Communes[i]) })
 }
 
 func homePage(ctx context.Context, o *workday.Office) error {
@@ -151,7 +147,7 @@ func (r *hostRun) flood(ctx context.Context) error {
 	page := func(ctx context.Context, client int, n uint64) error {
 		return homePage(ctx, others[(client+32*int(n))%len(others)])
 	}
-	if err := r.atCommunes(func(_ int, o *workday.Office) error { return homePage(ctx, o) }); err != nil {
+	if err := r.atCommunes(ctx, func(_ int, o *workday.Office) error { return homePage(ctx, o) }); err != nil {
 		return err
 	}
 	alone, errAlone := p99At(ctx, 40, watch, page)
@@ -186,7 +182,9 @@ func (r *hostRun) use(ctx context.Context) (processor, memory float64, err error
 
 func (r *hostRun) workDay(ctx context.Context) error {
 	began, used := time.Now(), 0.0
-	desks := func() error { return r.atCommunes(func(_ int, o *workday.Office) error { return r.day.Work(ctx, o) }) }
+	desks := func() error {
+		return r.atCommunes(ctx, func(_ int, o *workday.Office) error { return r.day.Work(ctx, o) })
+	}
 	for half := range 2 { // the kill stands between them, for a process takes its account with it
 		before, _, err := r.use(ctx)
 		for hour := half * workingHours / 2; hour < (half+1)*workingHours/2 && err == nil; hour++ {
@@ -221,7 +219,7 @@ func (r *hostRun) workDay(ctx context.Context) error {
 }
 
 func (r *hostRun) file(ctx context.Context, from, to int) error {
-	return r.atCommunes(func(i int, o *workday.Office) (err error) {
+	return r.atCommunes(ctx, func(i int, o *workday.Office) (err error) {
 		for n := from; n < to && err == nil; n++ {
 			if n%len(r.day.Communes) == i {
 				err = r.day.File(ctx, o, n)
@@ -254,19 +252,22 @@ func (r *hostRun) killOne(ctx context.Context) error {
 	return err
 }
 
-func (r *hostRun) checkLaws() error {
+func (r *hostRun) checkLaws(ctx context.Context) error {
 	r.Progress("reading all stores")
 	r.hosted.Close()
 	folders := map[directory.OfficeCode]string{}
 	for _, o := range r.day.Communes {
 		folders[o.Code] = filepath.Join(r.hosted.Host.Dir, string(o.Code))
 	}
-	c, _, err := census.OfFolders(filepath.Join(r.Dir, "genesis"), folders, r.day.Said)
+	c, _, err := census.OfFoldersContext(ctx, filepath.Join(r.Dir, "genesis"), folders, r.day.Said)
 	if err != nil {
 		return err
 	}
 	checks := census.OfficeChecks()
 	for _, law := range slices.Sorted(maps.Keys(checks)) {
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
 		broken := checks[law](c)
 		r.all = append(r.all, provinceFigure("law/"+law, "holds", float64(oneIf(broken == nil))).atLeast(1))
 		if broken != nil {

@@ -27,7 +27,7 @@ func Interface(ctx context.Context, c Config, emit func(Measure) error) (err err
 	if c.Progress == nil {
 		c.Progress = func(string) {}
 	}
-	r := &interfaceRun{Config: c, emit: emit}
+	r := &interfaceRun{Config: c, emit: untilStopped(ctx, emit)}
 	if r.dir, err = os.MkdirTemp(c.Dir, "motcua-bench-"); err != nil {
 		return fmt.Errorf("bench interface: %w", err)
 	}
@@ -37,10 +37,8 @@ func Interface(ctx context.Context, c Config, emit func(Measure) error) (err err
 		return fmt.Errorf("bench interface: %w", err)
 	}
 	defer r.office.Stop(stopTime)
-	for _, part := range []func(context.Context) error{r.writes, r.reads, r.events} {
-		if err := part(ctx); err != nil {
-			return fmt.Errorf("bench interface: %w", err)
-		}
+	if err := inOrder(ctx, r.writes, r.reads, r.events); err != nil {
+		return fmt.Errorf("bench interface: %w", err)
 	}
 	return nil
 }
@@ -67,7 +65,7 @@ func (r *interfaceRun) measure(ctx context.Context, name string, op Op) error {
 func (r *interfaceRun) writes(ctx context.Context) error {
 	clerks := make([]clerk, programClients)
 	// The first act waits until the node has given up on its directory.
-	err := each(len(clerks), len(clerks), func(i int) error {
+	err := each(ctx, len(clerks), len(clerks), func(i int) error {
 		clerks[i].office = r.office
 		return clerks[i].write(ctx)
 	})

@@ -60,7 +60,9 @@ func (e *eventRun) catchUp(ctx context.Context) error {
 	if err := e.office.call(ctx, http.MethodGet, "/events?after=now", "", &page); err != nil {
 		return err
 	}
-	return each(len(e.receivers), len(e.receivers), func(i int) error { return e.receivers[i].await(ctx, page.Next) })
+	return each(ctx, len(e.receivers), len(e.receivers), func(i int) error {
+		return e.receivers[i].await(ctx, page.Next)
+	})
 }
 
 // lag measures from the time of an act until a receiver has checked it and has it on disk.
@@ -74,7 +76,7 @@ func (e *eventRun) lag(ctx context.Context) error {
 	if e.Short {
 		rounds = 3
 	}
-	err := each(programClients, programClients, func(int) (err error) {
+	err := each(ctx, programClients, programClients, func(int) (err error) {
 		for c := (clerk{office: e.office}); err == nil && c.writes < rounds; err = c.write(ctx) {
 			<-turn.C
 		}
@@ -146,10 +148,13 @@ func (e *eventRun) writeAndKill(ctx context.Context, acts, rounds int) (int64, e
 	}
 	node := func() error { return errors.Join(e.office.Kill(), e.office.Start(startTime)) }
 	victims := []func() error{node, e.receivers[0].restart, e.receivers[1].restart}
-	err := each(len(victims), len(victims), func(i int) error {
+	err := each(ctx, len(victims), len(victims), func(i int) error {
 		for _, at := range slices.Sorted(slices.Values(rand.Perm(acts)[:rounds])) {
 			for done.Load() < int64(at) && ctx.Err() == nil {
 				pause(ctx, 5*time.Millisecond)
+			}
+			if ctx.Err() != nil {
+				return nil
 			}
 			if err := victims[i](); err != nil {
 				cancel()

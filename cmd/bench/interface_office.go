@@ -42,12 +42,7 @@ func atLoneOffice(ctx context.Context, c Config, office **loneOffice, parts ...f
 			return err
 		}
 		defer (*office).Stop(stopTime)
-		for _, part := range parts {
-			if err := part(ctx); err != nil {
-				return err
-			}
-		}
-		return nil
+		return inOrder(ctx, parts...)
 	})
 }
 

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -52,14 +53,15 @@ func pause(ctx context.Context, d time.Duration) {
 	}
 }
 
-// each calls f with 0 to n-1, a few at a time, and returns the first error.
-func each(n, atOnce int, f func(i int) error) error {
+// each calls f with 0 to n-1, a few at a time, and returns the first error. Once ctx has ended, it begins no
+// further call, and fails.
+func each(ctx context.Context, n, atOnce int, f func(i int) error) error {
 	var work sync.WaitGroup
 	var next atomic.Int64
 	failed := make(chan error, atOnce)
 	for range atOnce {
 		work.Go(func() {
-			for i := int(next.Add(1)) - 1; i < n; i = int(next.Add(1)) - 1 {
+			for i := int(next.Add(1)) - 1; i < n && ctx.Err() == nil; i = int(next.Add(1)) - 1 {
 				if err := f(i); err != nil {
 					failed <- err
 					return
@@ -69,7 +71,7 @@ func each(n, atOnce int, f func(i int) error) error {
 	}
 	work.Wait()
 	close(failed)
-	return <-failed
+	return cmp.Or(<-failed, context.Cause(ctx))
 }
 
 // p99At makes calls at a fixed rate for a time, and returns the milliseconds within which 99 in 100 have returned.
@@ -77,7 +79,7 @@ func each(n, atOnce int, f func(i int) error) error {
 func p99At(ctx context.Context, perSecond float64, d time.Duration, op Op) (float64, error) {
 	const clients = 32
 	took, began := make([]float64, int(perSecond*d.Seconds())+1), time.Now()
-	err := each(len(took), clients, func(i int) error {
+	err := each(ctx, len(took), clients, func(i int) error {
 		due := began.Add(time.Duration(float64(i) / perSecond * float64(time.Second)))
 		time.Sleep(time.Until(due))
 		err := op(ctx, i%clients, uint64(i/clients))

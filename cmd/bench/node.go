@@ -172,7 +172,7 @@ func applicant(office directory.OfficeCode, key int) directory.AccountID {
 // preload reports every dossier that is going to be looked up.
 func (f *fleet) preload(ctx context.Context) error {
 	batches := Keys / directory.MaxTrackBatch
-	return each(len(f.nodes)*batches, connections, func(i int) error {
+	return each(ctx, len(f.nodes)*batches, connections, func(i int) error {
 		n := f.nodes[i%len(f.nodes)]
 		var tracks []directory.Track
 		for key := range directory.MaxTrackBatch {

@@ -53,7 +53,7 @@ func Parcels(ctx context.Context, cfg Config, receive []string, emit func(Measur
 		return fmt.Errorf("bench parcels: %w", err)
 	}
 	defer os.RemoveAll(dir)
-	if err := parcels(ctx, cfg, dir, receive, emit); err != nil {
+	if err := parcels(ctx, cfg, dir, receive, untilStopped(ctx, emit)); err != nil {
 		return fmt.Errorf("bench parcels: %w", err)
 	}
 	return nil

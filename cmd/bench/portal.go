@@ -34,14 +34,16 @@ type portalRun struct {
 
 // Portal measures the start and the memory of one node, and how many pages of procedures it serves. The peer is Go's
 // HTTP server with the same bytes ready in a map, which marks the upper bound. The visitors run on the same machine.
+// At last it times a page of the desk, alone and beside a crowd of visitors.
 func Portal(ctx context.Context, c Config, emit func(Measure) error) error {
 	r := &portalRun{
-		Config: c, emit: emit, rounds: 5, warm: time.Second / 2, load: 2 * time.Second, idle: 15 * time.Second,
+		Config: c, emit: untilStopped(ctx, emit),
+		rounds: 5, warm: time.Second / 2, load: 2 * time.Second, idle: 15 * time.Second,
 	}
 	if c.Short {
 		r.rounds, r.warm, r.load, r.idle = 1, time.Second/10, time.Second/4, time.Second/10
 	}
-	if err := atLoneOffice(ctx, c, &r.office, r.size, r.firstPage, r.atRest, r.pages); err != nil {
+	if err := atLoneOffice(ctx, c, &r.office, r.size, r.firstPage, r.atRest, r.pages, r.desk); err != nil {
 		return fmt.Errorf("bench portal: %w", err)
 	}
 	return nil

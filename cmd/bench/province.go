@@ -102,7 +102,7 @@ func runProvinces(ctx context.Context, runs []*provinceRun) error {
 	}
 	inTurns, atOnce, lastFirst := 1, len(runs), slices.Clone(runs)
 	slices.Reverse(lastFirst)
-	if err := each(len(runs), inTurns, func(i int) error { return runs[i].open(ctx) }); err != nil {
+	if err := each(ctx, len(runs), inTurns, func(i int) error { return runs[i].open(ctx) }); err != nil {
 		return err
 	}
 	for _, step := range []struct {
@@ -113,7 +113,7 @@ func runProvinces(ctx context.Context, runs []*provinceRun) error {
 		{(*provinceRun).workDay, inTurns}, {(*provinceRun).catchUp, atOnce}, {(*provinceRun).evening, atOnce},
 		{(*provinceRun).firstPage, inTurns}, {(*provinceRun).checkLaws, atOnce},
 	} {
-		if err := each(len(runs), step.width, func(i int) error { return step.do(lastFirst[i], ctx) }); err != nil {
+		if err := each(ctx, len(runs), step.width, func(i int) error { return step.do(lastFirst[i], ctx) }); err != nil {
 			return err
 		}
 	}

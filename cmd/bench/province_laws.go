@@ -34,8 +34,8 @@ func (r *provinceRun) checkLaws(ctx context.Context) error {
 		return err
 	}
 	r.say("reading all stores")
-	r.got.laws = map[string]error{"least knowledge": r.readFiles()}
-	c, catalogue, err := r.takeCensus()
+	r.got.laws = map[string]error{"least knowledge": r.readFiles(ctx)}
+	c, catalogue, err := r.takeCensus(ctx)
 	if err != nil {
 		return err
 	}
@@ -48,6 +48,9 @@ func (r *provinceRun) checkLaws(ctx context.Context) error {
 		}
 	}
 	for law, check := range census.Checks() {
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
 		r.got.laws[law] = check(c)
 	}
 	r.got.laws["time is honest"] = c.CheckTimes(r.began, time.Now())
@@ -107,7 +110,7 @@ func (r *provinceRun) stopDirectory(ctx context.Context) (map[string][]byte, err
 	for i := 0; i < len(r.servers) && err == nil; i++ {
 		editions[r.servers[i]], err = r.editionAt(ctx, r.servers[i])
 	}
-	err = cmp.Or(err, each(len(r.servers), len(r.servers), func(i int) error {
+	err = cmp.Or(err, each(ctx, len(r.servers), len(r.servers), func(i int) error {
 		_, err := r.demo.Order(ctx, "cut", r.servers[i]) // or the last two would elect a leader
 		return err
 	}))
@@ -127,7 +130,7 @@ func (r *provinceRun) editionAt(ctx context.Context, name string) ([]byte, error
 }
 
 // readFiles measures the disks, and fails for each file, or row of the directory, that shows a dossier's content.
-func (r *provinceRun) readFiles() error {
+func (r *provinceRun) readFiles(ctx context.Context) error {
 	var shown, errs []error
 	look := func(where string, b []byte) {
 		if bytes.Contains(b, []byte(workday.Secret)) {
@@ -136,6 +139,9 @@ func (r *provinceRun) readFiles() error {
 	}
 	steady := r.steady()
 	for _, name := range slices.Concat(r.offices, r.servers) {
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
 		size := 0.0
 		errs = append(errs, r.eachFile(name, func(path string, b []byte) {
 			look(path, b)
@@ -154,10 +160,10 @@ func (r *provinceRun) readFiles() error {
 }
 
 // takeCensus opens the stores of the stopped nodes. It also returns one of their replicas.
-func (r *provinceRun) takeCensus() (*census.Census, *replica.Replica, error) {
+func (r *provinceRun) takeCensus(ctx context.Context) (*census.Census, *replica.Replica, error) {
 	folders := map[directory.OfficeCode]string{}
 	for _, name := range r.offices {
 		folders[directory.OfficeCode(name)] = r.demo.Folder(name)
 	}
-	return census.OfFolders(filepath.Join(r.Dir, "genesis"), folders, r.day.Said)
+	return census.OfFoldersContext(ctx, filepath.Join(r.Dir, "genesis"), folders, r.day.Said)
 }

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -68,7 +69,7 @@ func (r *provinceRun) open(ctx context.Context) (err error) {
 	}
 	r.got.founded = time.Since(r.began).Seconds()
 	r.say("starting the offices")
-	if err := r.demo.StartOffices(); err != nil {
+	if err := r.startOffices(ctx); err != nil {
 		return err
 	}
 	r.ready = time.Now()
@@ -81,6 +82,15 @@ func (r *provinceRun) open(ctx context.Context) (err error) {
 		}
 	}
 	return nil
+}
+
+// startOffices returns when every office answers.
+func (r *provinceRun) startOffices(ctx context.Context) error {
+	offices := r.demo.Plan.Offices
+	return each(ctx, len(offices), runtime.NumCPU(), func(i int) error {
+		_, err := r.demo.Order(ctx, "start", string(offices[i].Code))
+		return err
+	})
 }
 
 // cast says who works where, whose line is cut, and who goes down.
@@ -245,9 +255,10 @@ func proportionalOf(pid int) (float64, error) {
 }
 
 // atWork calls f for the communes and districts that run.
-func (r *provinceRun) atWork(f func(*workday.Office) error) error {
+func (r *provinceRun) atWork(ctx context.Context, f func(*workday.Office) error) error {
 	all := r.running(slices.Concat(r.day.Communes, r.day.Districts))
-	return each(len(all), peopleAtOnce, func(i int) error { return f(all[len(all)-1-i]) }) // districts take longest
+	slices.Reverse(all) // districts take longest
+	return each(ctx, len(all), peopleAtOnce, func(i int) error { return f(all[i]) })
 }
 
 func (r *provinceRun) running(all []*workday.Office) []*workday.Office {
@@ -255,7 +266,7 @@ func (r *provinceRun) running(all []*workday.Office) []*workday.Office {
 }
 
 func (r *provinceRun) order(ctx context.Context, verb string, offices ...*workday.Office) error {
-	return each(len(offices), 1, func(i int) error {
+	return each(ctx, len(offices), 1, func(i int) error {
 		_, err := r.demo.Order(ctx, verb, string(offices[i].Code))
 		return err
 	})
@@ -267,7 +278,7 @@ func (r *provinceRun) workDay(ctx context.Context) (err error) {
 		return err
 	}
 	r.say("signing in")
-	err = r.atWork(func(o *workday.Office) error { return r.day.SignIn(ctx, o, r.demo.Password) })
+	err = r.atWork(ctx, func(o *workday.Office) error { return r.day.SignIn(ctx, o, r.demo.Password) })
 	began := time.Now()
 	for hour := 0; hour < workingHours && err == nil; hour++ {
 		r.say("hour %d of %d", hour+1, workingHours)
@@ -290,7 +301,7 @@ func (r *provinceRun) file(ctx context.Context, hour int) error {
 	from, to, portals := hour*r.Dossiers/workingHours, (hour+1)*r.Dossiers/workingHours, r.running(r.day.Communes)
 	began := time.Now()
 	defer func() { r.got.filing += time.Since(began).Seconds() }()
-	return each(len(portals), peopleAtOnce, func(i int) (err error) {
+	return each(ctx, len(portals), peopleAtOnce, func(i int) (err error) {
 		for n := from + i; n < to && err == nil; n += len(portals) {
 			err = r.day.File(ctx, portals[n%len(portals)], n)
 		}
@@ -299,7 +310,7 @@ func (r *provinceRun) file(ctx context.Context, hour int) error {
 }
 
 func (r *provinceRun) desks(ctx context.Context) error {
-	return r.atWork(func(o *workday.Office) error { return r.day.Work(ctx, o) })
+	return r.atWork(ctx, func(o *workday.Office) error { return r.day.Work(ctx, o) })
 }
 
 // catchUp mends the lines, and has the desks finish what waited.

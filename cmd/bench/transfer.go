@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -83,7 +84,7 @@ func Transfer(ctx context.Context, c TransferConfig, emit func(Measure) error) e
 	atOnce := max(1, transferMost/(1+len(c.Peers)))
 	c.Progress(fmt.Sprintf("lines %s, %d at once", strings.Join(names, ", "), min(atOnce, len(names))))
 	out := make([][]Measure, len(names))
-	err := each(len(names), atOnce, func(i int) error {
+	err := each(ctx, len(names), atOnce, func(i int) error {
 		return c.line(ctx, names[i], func(m Measure) error { out[i] = append(out[i], m); return nil })
 	})
 	if err != nil {
@@ -126,7 +127,7 @@ func (c TransferConfig) goodput(ctx context.Context, l transferLine, seed uint64
 				limit = time.Hour
 			}
 			arrived, took, err := carrier.Send(ctx, w, size, limit)
-			if err != nil {
+			if err := cmp.Or(context.Cause(ctx), err); err != nil {
 				return fmt.Errorf("%s over line %s: %w", carrier.Name, l.name, err)
 			}
 			late[i] = w.Late()

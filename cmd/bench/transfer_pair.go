@@ -97,8 +97,10 @@ func (p *pair) connect(ctx context.Context) error {
 	var err error
 	for range 10 {
 		if s, err = p.from.Dial(ctx, "to", pairProtocol); err == nil {
+			stop := context.AfterFunc(ctx, s.Cancel)
 			s.CloseWrite()
 			_, err = io.ReadFull(s, make([]byte, 1))
+			stop()
 			s.Close()
 		}
 		if err == nil || ctx.Err() != nil {

@@ -11,10 +11,26 @@ import (
 )
 
 func benchCommands() []*cli.Command {
-	return []*cli.Command{
+	all := []*cli.Command{
 		benchClerkCommand(), benchDeskCommand(), benchPortalCommand(), benchBridgeCommand(),
 		benchDirectoryCommand(), benchInterfaceCommand(), benchParcelsCommand(),
 		benchHostCommand(), benchProvinceCommand(), benchTransferCommand(),
+	}
+	for _, c := range all {
+		reportStop(c)
+	}
+	return all
+}
+
+// reportStop has a benchmark say that it was stopped, in place of the errors of all that this has interrupted.
+func reportStop(c *cli.Command) {
+	run := c.Run
+	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
+		err := run(ctx, std, args)
+		if err != nil && ctx.Err() != nil {
+			return fmt.Errorf("%s: stopped before it had finished", c.Name)
+		}
+		return err
 	}
 }
 

@@ -33,7 +33,9 @@ func TestParcelsAreMeasured(t *testing.T) {
 func TestThePortalIsMeasured(t *testing.T) {
 	out, err := program(t, "bench", "portal", "--short", "--json", "--dir", shortTemp(t)).CombinedOutput()
 	out = bytes.ReplaceAll(out, []byte(`"ms/s","value":0,`), nil)
-	for word, want := range map[string]int{`"name"`: 8, `"goal"`: 2, `"ratio >= `: 2, `"peer":`: 5, `"value":0,`: 0} {
+	for word, want := range map[string]int{
+		`"name"`: 14, `"goal"`: 4, `"ratio >= `: 2, `"ratio <= 2"`: 2, `"peer":`: 9, `"peer":"alone"`: 4, `"value":0,`: 0,
+	} {
 		if n := strings.Count(string(out), word); err != nil || n != want {
 			t.Fatalf("%s stands %d times, want %d: %v: %s", word, n, want, err, out)
 		}

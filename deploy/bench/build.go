@@ -4,16 +4,28 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"syscall"
 )
 
-// goTool runs the go command in a folder.
-func goTool(ctx context.Context, dir string, args ...string) error {
-	cmd := exec.CommandContext(ctx, "go", args...)
+// runBuild runs a build command in a folder. If ctx ends, it kills the compilers too, and removes their temporary
+// files.
+func runBuild(ctx context.Context, dir, program string, args ...string) error {
+	scratch, err := os.MkdirTemp("", "motcua-bench-build-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(scratch)
+
+	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Dir = dir
+	cmd.Env = append(cmd.Environ(), "TMPDIR="+scratch, "GOTMPDIR="+scratch)
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("go %s %s: %w: %s", args[0], args[len(args)-1], err, last(out, 500))
+		return fmt.Errorf("%s: %w: %s", cmd, err, last(out, 500))
 	}
 	return nil
 }
@@ -39,5 +51,5 @@ func fetchRqlite(ctx context.Context) (string, error) {
 // buildIn builds the program of a package in the module of a folder.
 func buildIn(ctx context.Context, dir, bin, name, pkg string) (string, error) {
 	exe := filepath.Join(bin, name)
-	return exe, goTool(ctx, dir, "build", "-o", exe, pkg)
+	return exe, runBuild(ctx, dir, "go", "build", "-o", exe, pkg)
 }

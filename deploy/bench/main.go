@@ -36,13 +36,18 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	"motcua/cmd/bench"
 )
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx = untilOrphaned(ctx)
 	err := run(ctx, os.Args[1:])
+	if err != nil && ctx.Err() != nil {
+		err = errors.New("stopped before it had finished")
+	}
 	stop()
 	switch {
 	case errors.Is(err, errWords), errors.Is(err, flag.ErrHelp):
@@ -51,6 +56,20 @@ func main() {
 		fmt.Fprintf(os.Stderr, "bench: %v\n", err)
 		os.Exit(1)
 	}
+}
+
+// untilOrphaned returns a context that also ends with the parent process: "go run" dies of SIGTERM, and does not pass
+// it on.
+func untilOrphaned(ctx context.Context) context.Context {
+	ctx, cancel := context.WithCancel(ctx)
+	parent := os.Getppid()
+	go func() {
+		defer cancel()
+		for os.Getppid() == parent {
+			time.Sleep(time.Second)
+		}
+	}()
+	return ctx
 }
 
 // errWords: the command line is wrong, and that has been said.
@@ -109,7 +128,7 @@ func runDirectory(ctx context.Context, args []string) error {
 	}
 	defer os.RemoveAll(bin)
 	exe := filepath.Join(bin, "motcua")
-	if err := goTool(ctx, "../..", "build", "-o", exe, "./cmd/motcua"); err != nil {
+	if err := runBuild(ctx, "../..", "go", "build", "-o", exe, "./cmd/motcua"); err != nil {
 		return err
 	}
 	c := bench.Config{
@@ -126,7 +145,7 @@ func peers(ctx context.Context, bin string, names []string) (out []bench.Opener)
 		build func(ctx context.Context, bin string) (bench.Opener, error)
 	}{{"etcd", buildEtcd}, {"etcd-clear", buildEtcdClear}, {"bare", buildBare}, {"bare-clear", buildBareClear},
 		{"rqlite", buildRqlite}} {
-		if !slices.Contains(names, p.name) {
+		if !slices.Contains(names, p.name) || ctx.Err() != nil {
 			continue
 		}
 		fmt.Fprintf(os.Stderr, "build %s; the first time takes minutes\n", p.name)

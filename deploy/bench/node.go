@@ -3,9 +3,7 @@ package main
 import (
 	"context"
 	"flag"
-	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 
 	"motcua/cmd/bench"
@@ -29,8 +27,8 @@ func runNode(
 	}
 	defer os.RemoveAll(bin)
 	c.Exe = filepath.Join(bin, "motcua")
-	if out, err := exec.CommandContext(ctx, "../build", c.Exe).CombinedOutput(); err != nil {
-		return fmt.Errorf("deploy/build: %w: %s", err, last(out, 500))
+	if err := runBuild(ctx, ".", "../build", c.Exe); err != nil {
+		return err
 	}
 	return show(*asJSON, func(emit func(bench.Measure) error) error { return measure(ctx, c, emit) })
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"path/filepath"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -28,7 +29,10 @@ func buildRqlite(ctx context.Context, bin string) (bench.Opener, error) {
 	if err != nil {
 		return nil, err
 	}
-	exe, err := buildIn(ctx, dir, bin, "rqlited", "./cmd/rqlited")
+
+	// Without cgo it would build, and then fail to open SQLite.
+	exe := filepath.Join(bin, "rqlited")
+	err = runBuild(ctx, dir, "env", "CGO_ENABLED=1", "go", "build", "-o", exe, "./cmd/rqlited")
 	return func(ctx context.Context, dir string) (bench.Target, error) { return openRqlite(ctx, exe, dir) }, err
 }
 

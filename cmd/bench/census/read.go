@@ -2,6 +2,7 @@ package census
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"math"
@@ -31,6 +32,10 @@ type Nodes map[directory.OfficeCode]Node
 
 // Take reads the nodes. The caller adds what the directory has: its tables, editions and tracks.
 func Take(nodes Nodes, said Promises) (*Census, error) {
+	return take(context.Background(), nodes, said)
+}
+
+func take(ctx context.Context, nodes Nodes, said Promises) (*Census, error) {
 	c := &Census{
 		Said: said, Offices: map[directory.OfficeCode]*Holdings{}, Tracks: map[string]map[string]string{},
 		Tables: map[string]map[string]digest.Digest{}, Editions: map[string][]byte{},
@@ -38,13 +43,13 @@ func Take(nodes Nodes, said Promises) (*Census, error) {
 	for code, n := range nodes {
 		h, errStore := n.holdings()
 		s, err := edition.Read(n.Replica.Bytes())
-		if err = errors.Join(errStore, err); err != nil {
+		if err = errors.Join(errStore, err, ctx.Err()); err != nil {
 			return nil, fmt.Errorf("census of %s: %w", code, err)
 		}
 		c.Offices[code], c.Editions[string(code)] = h, s.Body
 	}
 	for code, h := range c.Offices {
-		if err := nodes.sentBy(code, h, c); err != nil {
+		if err := cmp.Or(nodes.sentBy(code, h, c), ctx.Err()); err != nil {
 			return nil, fmt.Errorf("parcels of %s: %w", code, err)
 		}
 	}
@@ -55,6 +60,13 @@ func Take(nodes Nodes, said Promises) (*Census, error) {
 func OfFolders(
 	genesisFile string, folders map[directory.OfficeCode]string, said Promises,
 ) (*Census, *replica.Replica, error) {
+	return OfFoldersContext(context.Background(), genesisFile, folders, said)
+}
+
+// OfFoldersContext is [OfFolders] that stops at the next office once ctx has ended.
+func OfFoldersContext(
+	ctx context.Context, genesisFile string, folders map[directory.OfficeCode]string, said Promises,
+) (*Census, *replica.Replica, error) {
 	b, errRead := os.ReadFile(genesisFile)
 	genesis, err := directory.ReadGenesis(b)
 	if err = cmp.Or(errRead, err); err != nil {
@@ -63,6 +75,9 @@ func OfFolders(
 	nodes := Nodes{}
 	var n Node
 	for code, dir := range folders {
+		if ctx.Err() != nil {
+			return nil, nil, ctx.Err()
+		}
 		if n.Replica, err = replica.Open(filepath.Join(dir, "replica"), genesis); err != nil {
 			return nil, nil, err
 		}
@@ -72,7 +87,7 @@ func OfFolders(
 		defer n.Store.Close()
 		nodes[code] = n
 	}
-	c, err := Take(nodes, said)
+	c, err := take(ctx, nodes, said)
 	return c, n.Replica, err
 }
 
