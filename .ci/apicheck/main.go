@@ -3,8 +3,8 @@
 //	apicheck NEW OLD...
 //
 // Each argument is the folder of a module. For each OLD it prints the incompatible changes that
-// [golang.org/x/exp/apidiff] finds, one a line, after the name of that folder. It compiles nothing: it checks the types
-// of the declarations.
+// [golang.org/x/exp/apidiff] finds, one a line, after the name of that folder. Then it prints the public names that
+// were added since the last OLD, each after "+". It compiles nothing: it checks the types of the declarations.
 //
 // The command apidiff compares one package at a time. It calls a type changed when the type has moved to another
 // package and left an alias, and then does not look at its fields and methods. So apicheck gives apidiff the whole
@@ -39,14 +39,20 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
+	var released *types.Package
 	for _, dir := range os.Args[2:] {
-		released, err := load(dir)
+		released, err = load(dir)
 		if err != nil {
 			log.Fatal(err)
 		}
 		for _, change := range incompatible(released, current) {
 			fmt.Println(filepath.Base(dir), change)
 		}
+	}
+
+	for _, name := range added(released, current) {
+		fmt.Println("+", name)
 	}
 }
 
@@ -59,12 +65,15 @@ const (
 // prefixes matches what merging adds to a name in a message. The name of a method's receiver is its first group.
 var prefixes = regexp.MustCompile(`^\S+?\.\(?\*?merged\.\w+·([^):]+)\)?|` + public + `|` + private)
 
+// plainMessage describes a change with names like "node/office.Office.Close".
+func plainMessage(c apidiff.Change) string { return prefixes.ReplaceAllString(c.Message, "$1") }
+
 // incompatible returns the changes that can break a program, sorted.
 func incompatible(released, current *types.Package) []string {
 	var changes []string
 	for _, c := range apidiff.Changes(released, current).Changes {
 		if !c.Compatible {
-			changes = append(changes, prefixes.ReplaceAllString(c.Message, "$1"))
+			changes = append(changes, plainMessage(c))
 		}
 	}
 	slices.Sort(changes)

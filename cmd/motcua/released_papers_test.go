@@ -16,6 +16,7 @@ func TestReleasedDocumentsAreVerified(t *testing.T) {
 	const (
 		second = "--province 5a68a0c7-6342b7d0-847dde6f-03366fbd-7734c032-1b6c752a-8b42ec4c-303c5a08"
 		third  = "--province 7c8615f4-98b0541a-b86f56c3-35dde249-89d791f1-0ab43e75-1423494a-5eb5b62f"
+		fourth = "--province ec163cf0-809cd069-e183c61a-9c5a9863-50c2e7f8-6c0ada3f-13e730cd-cf92232a"
 	)
 	for release, lines := range map[string]map[string]string{
 		"c30a3fc5": {
@@ -28,6 +29,9 @@ func TestReleasedDocumentsAreVerified(t *testing.T) {
 			"--roots data/roots result.pdf":                          "Chữ ký số hợp lệ: Phạm Thị Ngọc Ánh",
 			"--edition motcua.keys receipt.pdf":                      "Mã hồ sơ: H32.22651-261229-0017",
 			third + " --edition motcua.keys H32.22651-2026-11.month": "133",
+		},
+		"b49c3aa2": {
+			fourth + " evidence.motcua": "Lý Văn Nhâm",
 		},
 	} {
 		dir := t.TempDir()
@@ -51,20 +55,23 @@ func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
 		Paths map[string]map[string]struct{ OperationID string }
 	}
 	noError(t, json.Unmarshal(document, &api))
-	list, err := os.ReadFile(testenv.Released("3e76347d-operations.txt"))
-	noError(t, err)
-	for line := range strings.Lines(string(list)) {
-		fields := strings.Fields(line)
-		path, method, want := fields[0], fields[1], fields[2]
-		if got := api.Paths[path][method].OperationID; got != want {
-			t.Errorf("%s %s is the operation %q, want %q", method, path, got, want)
+
+	for _, release := range []string{"3e76347d", "b49c3aa2"} {
+		list, err := os.ReadFile(testenv.Released(release + "-operations.txt"))
+		noError(t, err)
+		for line := range strings.Lines(string(list)) {
+			fields := strings.Fields(line)
+			path, method, want := fields[0], fields[1], fields[2]
+			if got := api.Paths[path][method].OperationID; got != want {
+				t.Errorf("%s: %s %s is the operation %q, want %q", release, method, path, got, want)
+			}
 		}
 	}
 }
 
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 	all := table()
-	for _, release := range []string{"f54de65", "c30a3fc5", "3e76347d"} {
+	for _, release := range []string{"f54de65", "c30a3fc5", "3e76347d", "b49c3aa2"} {
 		list, err := os.ReadFile(testenv.Released(release + "-commands.txt"))
 		noError(t, err)
 		for line := range strings.Lines(string(list)) {
