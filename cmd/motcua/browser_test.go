@@ -15,27 +15,45 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
 	"motcua/crypto/testdata/testenv"
 )
 
-// A browser drives a real Chromium the way a person does: by what the page says, never by ids or classes, and with
-// scripts switched off.
+// A browser drives a real Chromium the way a person does: by what the page says, never by ids or classes.
+// Scripts are off unless a test asks for them.
 type browser struct {
 	t   *testing.T
 	ctx context.Context
 	axe string // source of axe-core
 	n   int
 	lan bool // it opens the nodes under lanHost
+
+	scripted  bool // pages run their scripts
+	screen    screen
+	downloads *http.Client
 }
+
+// A screen is a viewport in CSS pixels.
+type screen struct {
+	name          string
+	width, height int64
+	touch         bool // the browser also lays pages out as a phone does
+}
+
+var (
+	desktopScreen = screen{name: "desktop", width: 1280, height: 900}
+	narrowScreen  = screen{name: "phone", width: 360, height: 800}
+	touchScreen   = screen{name: "phone", width: 360, height: 800, touch: true}
+)
 
 // lanHost stands for a name in an office's network; Chromium maps it to the loopback. Browsers trust 127.0.0.1 as they
 // trust HTTPS, and send other headers to a name.
 const lanHost = "dien-an.test"
 
 // newBrowser starts Chromium.
-func newBrowser(t *testing.T) *browser {
+func newBrowser(t *testing.T, more ...chromedp.ExecAllocatorOption) *browser {
 	t.Helper()
 	exe, axe := testenv.Program(t, "chromium"), testenv.Axe(t)
 	o := append([]chromedp.ExecAllocatorOption{}, chromedp.DefaultExecAllocatorOptions[:]...)
@@ -46,9 +64,9 @@ func newBrowser(t *testing.T) *browser {
 		chromedp.Flag("no-proxy-server", true))
 	// A click would miss while a page scrolls smoothly to its anchor.
 	o = append(o, chromedp.Flag("force-prefers-reduced-motion", true))
-	ctx, cancel := chromedp.NewExecAllocator(t.Context(), o...)
+	ctx, cancel := chromedp.NewExecAllocator(t.Context(), append(o, more...)...)
 	t.Cleanup(cancel)
-	b := &browser{t: t, axe: axe}
+	b := &browser{t: t, axe: axe, downloads: http.DefaultClient}
 	return b.tab(ctx)
 }
 
@@ -61,14 +79,26 @@ func (b *browser) tab(parent context.Context, o ...chromedp.ContextOption) *brow
 	b.t.Helper()
 	ctx, cancel := chromedp.NewContext(parent, o...)
 	b.t.Cleanup(cancel)
-	next := &browser{t: b.t, ctx: ctx, axe: b.axe, lan: b.lan}
+	next := &browser{
+		t: b.t, ctx: ctx, axe: b.axe, lan: b.lan,
+		scripted: b.scripted, screen: desktopScreen, downloads: b.downloads,
+	}
 	if err := chromedp.Do(ctx); err != nil { // the browser lives as long as the context of its first action
 		b.t.Fatalf("start Chromium: %v", err)
 	}
-	next.do("switch scripts off", chromedp.Steps(
-		chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error { return scripts(ctx, false) }),
-		chromedp.EmulateViewport(1280, 900)))
+	next.do("switch scripts on or off",
+		chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error { return scripts(ctx, next.scripted) }))
+	next.resize(next.screen)
 	return next
+}
+
+func (b *browser) resize(s screen) {
+	b.t.Helper()
+	var options []chromedp.EmulateViewportOption
+	if s.touch {
+		options = append(options, chromedp.EmulateMobile, chromedp.EmulateTouch)
+	}
+	b.do("resize", chromedp.EmulateViewport(s.width, s.height, options...))
 }
 
 func scripts(ctx context.Context, on bool) error {
@@ -112,6 +142,42 @@ func (b *browser) open(url string) {
 	if b.lan && b.eval("String(isSecureContext)") != "false" {
 		b.t.Fatalf("the browser trusts %s: that is no name in an office's network", url)
 	}
+}
+
+// reloadUntil opens a page until it says a phrase: what comes from another office takes a moment.
+func (b *browser) reloadUntil(url, phrase string) {
+	b.t.Helper()
+	eventually(b.t, func() error {
+		b.open(url)
+		b.unfold()
+		if text := b.text(); !strings.Contains(strings.ToLower(text), strings.ToLower(phrase)) {
+			return fmt.Errorf("%s never says %q; it says:\n%s", url, phrase, text)
+		}
+		return nil
+	})
+}
+
+// back presses the browser's Back button. It reports whether the page came from the back/forward cache.
+func (b *browser) back() (cached bool) {
+	b.t.Helper()
+	ctx, cancel := context.WithTimeout(b.ctx, patience)
+	defer cancel()
+
+	// A page from the cache fires no load event, so chromedp.NavigateBack would wait for ever.
+	isTopFrame := func(e page.EventFrameNavigated) bool { return e.Frame.ParentID == "" }
+	goBack := chromedp.Evaluate[string]("String(history.back())")
+	arrival, err := chromedp.Run(ctx, chromedp.WaitEvent(page.FrameNavigated, isTopFrame, goBack))
+	if err != nil {
+		b.t.Fatalf("go back: %v", err)
+	}
+
+	eventually(b.t, func() error {
+		if state := b.eval("document.readyState"); state != "complete" {
+			return fmt.Errorf("after Back the page stays %s", state)
+		}
+		return nil
+	})
+	return arrival.Type == page.NavigationTypeBackForwardCacheRestore
 }
 
 // loseSession drops the citizen's cookie, as the browser does when it expires.
@@ -173,7 +239,7 @@ func (b *browser) fill(label, value string) {
 	b.t.Helper()
 	sel := b.mark("field labelled "+label, byLabel, label)
 	b.setValue(sel, "")
-	b.do("fill "+label, chromedp.SendKeys(sel, value))
+	b.do("fill "+label, typeInto(sel, value))
 }
 
 func (b *browser) setValue(sel chromedp.CSS, value string) {
@@ -188,7 +254,7 @@ func (b *browser) choose(label string) {
 	b.t.Helper()
 	for range 5 {
 		sel := b.mark("choice labelled "+label, byLabel, label)
-		b.do("choose "+label, chromedp.Click(sel))
+		b.do("choose "+label, clickOn(sel))
 		if b.eval(fmt.Sprintf(`String(document.querySelector('%s').checked)`, sel)) == "true" {
 			return
 		}
@@ -200,7 +266,7 @@ func (b *browser) choose(label string) {
 func (b *browser) attach(label, path string) {
 	b.t.Helper()
 	sel := b.mark("file field labelled "+label, byLabel, label)
-	b.do("attach "+label, chromedp.SetUploadFiles(sel, []string{path}))
+	b.do("attach "+label, pickFile(sel, path))
 }
 
 // press clicks the button or link with these words and waits for the page it leads to.
@@ -209,7 +275,7 @@ func (b *browser) press(words string) {
 	sel := b.mark("button or link "+words, byWords, words)
 	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
-	if _, err := chromedp.RunResponse(ctx, chromedp.Click(sel)); err != nil {
+	if _, err := chromedp.RunResponse(ctx, clickOn(sel)); err != nil {
 		b.t.Fatalf("press %s: %v\nthe page says:\n%s", words, err, b.text())
 	}
 }
@@ -217,14 +283,14 @@ func (b *browser) press(words string) {
 // click clicks on something that opens within the page: a tab, a menu or a fold.
 func (b *browser) click(words string) {
 	b.t.Helper()
-	b.do("click "+words, chromedp.Click(b.mark("tab or menu "+words, byWords, words)))
+	b.do("click "+words, clickOn(b.mark("tab or menu "+words, byWords, words)))
 }
 
 // signOut signs out. At the desk that is in the menu under one's name.
 func (b *browser) signOut() {
 	b.t.Helper()
 	if b.eval(`document.querySelector('.me') ? 'desk' : ''`) != "" {
-		b.do("open one's own menu", chromedp.Click(".me > summary"))
+		b.do("open one's own menu", clickOn(".me > summary"))
 	}
 	b.press("Đăng xuất")
 }
@@ -262,7 +328,7 @@ func (b *browser) fetch(link string) string {
 	for _, c := range jar.Cookies {
 		req.AddCookie(&http.Cookie{Name: c.Name, Value: c.Value})
 	}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := b.downloads.Do(req)
 	if err != nil {
 		b.t.Fatalf("download %s: %v", link, err)
 	}
@@ -274,24 +340,26 @@ func (b *browser) fetch(link string) string {
 	return string(got)
 }
 
-// shot judges the page at the widths of a desktop and of a small phone: it fits, and axe finds nothing. With
-// MOTCUA_SHOTS, a picture of each is kept.
+// shot judges the page at the widths of a desktop and of a small phone.
 func (b *browser) shot(name string) {
 	b.t.Helper()
-	for _, v := range []struct {
-		suffix        string
-		width, height int64
-	}{{"desktop", 1280, 900}, {"phone", 360, 800}} {
-		b.do("resize", chromedp.EmulateViewport(v.width, v.height))
-		if wide := b.eval("String(document.documentElement.scrollWidth)"); v.width == 360 && wide != "360" {
-			b.t.Errorf("%s: the page is %s px wide on a phone of 360", name, wide)
-		}
-		if dir := os.Getenv("MOTCUA_SHOTS"); dir != "" {
-			b.picture(filepath.Join(dir, name+"-"+v.suffix+".png"))
-		}
-		b.accessible(name + " on a " + v.suffix)
+	for _, s := range []screen{desktopScreen, narrowScreen} {
+		b.resize(s)
+		b.judge(name, s)
 	}
-	b.do("resize", chromedp.EmulateViewport(1280, 900))
+	b.resize(b.screen)
+}
+
+// judge checks that the page fits a phone's screen, and that axe finds nothing. With MOTCUA_SHOTS it keeps a picture.
+func (b *browser) judge(name string, s screen) {
+	b.t.Helper()
+	if wide := b.eval("String(document.documentElement.scrollWidth)"); s.width == 360 && wide != "360" {
+		b.t.Errorf("%s: the page is %s px wide on a phone of 360", name, wide)
+	}
+	if dir := os.Getenv("MOTCUA_SHOTS"); dir != "" {
+		b.picture(filepath.Join(dir, name+"-"+s.name+".png"))
+	}
+	b.accessible(name + " on a " + s.name)
 }
 
 func (b *browser) picture(path string) {
@@ -318,7 +386,7 @@ func (b *browser) accessible(where string) {
 	if err := scripts(ctx, true); err != nil {
 		b.t.Fatal(err)
 	}
-	defer scripts(ctx, false)
+	defer scripts(ctx, b.scripted)
 	run := b.axe + `; axe.run({runOnly:['wcag2a','wcag2aa','wcag21a','wcag21aa','wcag22aa']}).then(r =>
 		r.violations.map(v => v.id + ': ' + v.help + ' ' + v.nodes.map(n => n.html).join(' | ')).join('\n'))`
 	found, err := chromedp.Run(ctx, chromedp.Evaluate[string](run, chromedp.EvalAwaitPromise))

@@ -119,18 +119,7 @@ func (j *journey) order(verb, office string) {
 // again reloads a page until it says the phrase: what comes from another office takes a moment.
 func (j *journey) again(b *browser, url, phrase string) {
 	j.t.Helper()
-	deadline := time.Now().Add(patience)
-	for {
-		b.open(url)
-		b.unfold()
-		if strings.Contains(strings.ToLower(b.text()), strings.ToLower(phrase)) {
-			return
-		}
-		if time.Now().After(deadline) {
-			j.t.Fatalf("%s never says %q; it says:\n%s", url, phrase, b.text())
-		}
-		<-time.After(200 * time.Millisecond)
-	}
+	b.reloadUntil(url, phrase)
 }
 
 const citizenPassword = "mưa Nha Trang tháng mười một"

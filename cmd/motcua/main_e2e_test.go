@@ -5,7 +5,9 @@ package main
 import (
 	"net"
 	"os"
+	"os/exec"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -16,6 +18,31 @@ import (
 
 // patience bounds each wait for a process or a page. It is long, because other tests share the processor.
 const patience = 2 * time.Minute
+
+// eventually repeats a check until it passes. When patience runs out, the test fails with the last error.
+func eventually(t *testing.T, check func() error) {
+	t.Helper()
+	deadline := time.Now().Add(patience)
+	for err := check(); err != nil; err = check() {
+		if time.Now().After(deadline) {
+			t.Fatal(err)
+		}
+		<-time.After(200 * time.Millisecond)
+	}
+}
+
+// outputOf runs any program, which must succeed.
+func outputOf(t *testing.T, program string, args ...string) string {
+	t.Helper()
+	var errs strings.Builder
+	cmd := exec.Command(program, args...)
+	cmd.Stderr = &errs
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%v: %v\n%s%s", cmd, err, out, &errs)
+	}
+	return string(out)
+}
 
 // startProvince runs a demo of real processes on free ports, and stops it after the test.
 func startProvince(t *testing.T, dir string) *province.Demo {
@@ -34,16 +61,27 @@ func startProvinceAt(t *testing.T, dir string, port int) *province.Demo {
 	return d
 }
 
-// portRuns counts the runs of ports that freePorts has tried.
-var portRuns atomic.Int32
+// A portRange is divided into runs of ports, one for each test. All ranges lie below 32768: from there on Linux picks
+// the ports of outgoing connections.
+type portRange struct {
+	first, length, runs int
+	tried               atomic.Int32
+}
 
-// freePorts finds the first of a run of ports that are free in UDP and TCP. No two tests get the same run. All runs
-// lie below 32768: from there on Linux picks the ports of outgoing connections.
+var usualPorts = portRange{first: 20000, length: 40, runs: 300}
+
+// freePorts returns the first of 40 free ports.
 func freePorts(t *testing.T) int {
 	t.Helper()
-	const first, run, runs = 20000, 40, 300
-	for range runs {
-		if base := first + (os.Getpid()+int(portRuns.Add(1)))%runs*run; portsFree(base, run) {
+	return usualPorts.free(t)
+}
+
+// free returns the first port of the next run that is free in UDP and TCP.
+func (r *portRange) free(t *testing.T) int {
+	t.Helper()
+	for range r.runs {
+		run := (os.Getpid() + int(r.tried.Add(1))) % r.runs
+		if base := r.first + run*r.length; portsFree(base, r.length) {
 			return base
 		}
 	}

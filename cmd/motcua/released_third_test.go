@@ -3,14 +3,11 @@
 package main
 
 import (
-	"io"
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"motcua/crypto/testdata/testenv"
 )
@@ -35,38 +32,13 @@ func TestWhatTheThirdReleaseStoredOpens(t *testing.T) {
 		"--machine", keysOf(t, directory)[0].Key, filepath.Join(keys, "share-1.txt"), filepath.Join(keys, "share-3.txt"))
 	p.must("node", "restore", "--data", island, "--answer", p.data("answer"))
 	background(t, "node", "serve", "--data", island, "--listen", addr, "--http", addr)
-	apiShows(t, island, addr, "/books/2026-copies", `"entries": ?5,`, `"last": ?26,`, `"fees": ?48000\b`)
+	newAPIReader(t, island, http.DefaultClient, "http://"+addr).
+		shows("/books/2026-copies", `"entries": ?5,`, `"last": ?26,`, `"fees": ?48000\b`)
 
 	department, addr := p.data("data/H32.10"), p.addr("node-6")
 	background(t, "node", "serve", "--data", department, "--listen", addr, "--http", addr)
 	p.must("directory", "edition", "--data", directory, p.data("edition"))
 	p.must("node", "edition", "install", "--data", department, p.data("edition"))
-	apiShows(t, department, addr, "/dossiers/H32.22651-261225-0002/messages", "Tôi đang giữ bản gốc", "Vũ Anh Khoa")
-}
-
-// apiShows checks an answer of a node's API against patterns. The node makes a key once it trusts its clock.
-func apiShows(t *testing.T, data, addr, path string, patterns ...string) {
-	t.Helper()
-	var key string
-	for deadline := time.Now().Add(patience); key == ""; time.Sleep(200 * time.Millisecond) {
-		_, out := ran(t, "node", "program-key", "--data", data, "--name", "thử", "--purpose", "thử",
-			"--fields", "all", "--personal", "all")
-		key = regexp.MustCompile(`motcua_[0-9a-f_]+`).FindString(out)
-		if time.Now().After(deadline) {
-			t.Fatalf("no API key: %s", out)
-		}
-	}
-	request, err := http.NewRequestWithContext(t.Context(), "GET", "http://"+addr+"/api/v1"+path, nil)
-	noError(t, err)
-	request.Header.Set("Authorization", "Bearer "+key)
-	response, err := http.DefaultClient.Do(request)
-	noError(t, err)
-	defer response.Body.Close()
-	body, err := io.ReadAll(response.Body)
-	noError(t, err)
-	for _, pattern := range patterns {
-		if !regexp.MustCompile(pattern).Match(body) {
-			t.Errorf("%s lacks %s:\n%s", path, pattern, body)
-		}
-	}
+	newAPIReader(t, department, http.DefaultClient, "http://"+addr).
+		shows("/dossiers/H32.22651-261225-0002/messages", "Tôi đang giữ bản gốc", "Vũ Anh Khoa")
 }

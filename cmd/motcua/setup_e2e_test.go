@@ -3,59 +3,35 @@
 package main
 
 import (
-	"bufio"
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"motcua/cmd/internal/cli"
-	"motcua/crypto/testdata/testenv"
 	"motcua/directory/folder"
 )
-
-// runUntil starts the program, and returns when it has printed some words.
-func runUntil(t *testing.T, words string, args ...string) (printed string, stop func(os.Signal)) {
-	t.Helper()
-	cmd := exec.Command(testenv.Motcua(t), args...)
-	out, err := cmd.StdoutPipe()
-	cmd.Stderr = cmd.Stdout
-	noError(t, err, cmd.Start())
-	stop = func(s os.Signal) {
-		cmd.Process.Signal(s)
-		cmd.Wait()
-	}
-	t.Cleanup(func() { stop(os.Interrupt) })
-	for lines := bufio.NewScanner(out); !strings.Contains(printed, words); printed += lines.Text() + "\n" {
-		if !lines.Scan() {
-			t.Fatalf("it has ended before %q:\n%s", words, printed)
-		}
-	}
-	return printed, stop
-}
 
 // Each kill breaks one step off. The step before it is then forgotten, as by a kill just before it was noted.
 func TestSetupGoesOnAfterAKillAtEveryStep(t *testing.T) {
 	t.Parallel()
-	const steps, serving = 8, "The servers stop when"
-	dir, base := shortTemp(t), freePorts(t)
-	root, kit := filepath.Join(dir, "m"), filepath.Join(dir, "kit")
-	_, url := startS3(t, base+10)
+	const steps = 8
+	p := newPilot(t, "nha trang")
+	root, kit := p.root, p.kit
+	_, url := startS3(t, p.base+10)
 	again := []string{"setup", "--lang", "en", "--data", root}
 	first := func(keys string) []string {
-		return append(again, "--port", itoa(base), "--address", "127.0.0.1", "--offices", "nha trang", "--admin", "Lê Hoa",
-			"--kit", kit, "--backups", url+"/backups/pilot", "--keys", writeText(t, dir, "keys", keys))
+		return p.settingUp("--backups", url+"/backups/pilot", "--keys", writeText(t, p.dir, "keys", keys))
 	}
 	if code, _, errs := typed(t, first("wrong\nkeys\n")...); code != 2 || exists(root) {
 		t.Fatalf("with wrong keys: exit %d, %s; want 2, and no folder", code, errs)
 	}
 	keys := map[string]bool{}
 	for step := 1; step <= steps; step++ {
-		_, stop := runUntil(t, fmt.Sprintf("[%d/%d]", step, steps), first(storeID+"\n"+storeSecret+"\n")...)
+		_, stop := p.runUntil(fmt.Sprintf("[%d/%d]", step, steps), first(storeID+"\n"+storeSecret+"\n")...)
 		stop(os.Kill)
 		file, plan := folder.JSONFile{Path: filepath.Join(root, "setup", "plan.json")}, map[string]any{}
 		noError(t, file.Load(&plan))
@@ -71,7 +47,7 @@ func TestSetupGoesOnAfterAKillAtEveryStep(t *testing.T) {
 	}
 	noError(t, os.Rename(kit, kit+"-moved"))
 	kit += "-moved"
-	printed, stop := runUntil(t, serving, append(again, "--kit", kit)...)
+	printed := p.serve(append(again, "--kit", kit)...)
 	password := regexp.MustCompile(`First password: +(\S+)`).FindStringSubmatch(printed)[1]
 	for path, want := range map[string]bool{kit + "/README.txt": true, root + "/setup/plan.json": false} {
 		b, err := os.ReadFile(path)
@@ -79,16 +55,16 @@ func TestSetupGoesOnAfterAKillAtEveryStep(t *testing.T) {
 			t.Errorf("%s has the password: %t, want %t (%v)", path, got, want, err)
 		}
 	}
-	if status := fine(t, "node", "status", "--data", root+"/host/H32.22366"); !strings.Contains(status, "s3:main") {
+	if status := fine(t, "node", "status", "--data", p.nodeData(nhaTrang)); !strings.Contains(status, "s3:main") {
 		t.Errorf("the backup is not in the bucket:\n%s", status)
 	}
 	code, _, errs := typed(t, append(again, "--offices", "Diên Khánh")...)
 	if !strings.Contains(errs, "another --offices") {
 		t.Errorf("with other offices: exit %d, %s", code, errs)
 	}
-	stop(os.Interrupt)
-	runUntil(t, serving, "setup", "serve", "--lang", "en", "--data", root)
-	fine(t, "host", "start", "--data", root+"/host", "H32.22366")
+	p.stop(os.Interrupt)
+	p.serve(p.restarting()...)
+	fine(t, "host", "start", "--data", p.hostData(), nhaTrang)
 }
 
 func TestAPlaceholderIsRefusedAtATerminal(t *testing.T) {

@@ -3,8 +3,6 @@
 package main
 
 import (
-	"crypto/tls"
-	"crypto/x509"
 	"encoding/json"
 	"html"
 	"io"
@@ -24,41 +22,21 @@ import (
 	node "motcua/node/server"
 )
 
-const (
-	pilotWard   = "H32.22366"
-	pilotServes = "The servers stop when"
-)
-
 // lostPilot is a pilot that has worked, and is about to be lost.
 type lostPilot struct {
-	t              *testing.T
-	dir, root, kit string
-	base           int
-	stop           func(os.Signal)
-	key, dossier   string
+	*plainPilot
+	key, dossier string
 }
 
-func newLostPilot(t *testing.T, base int, flags ...string) *lostPilot {
-	dir := shortTemp(t)
-	p := &lostPilot{t: t, dir: dir, root: dir + "/m", kit: dir + "/kit", base: base}
-	_, p.stop = runUntil(t, pilotServes, append([]string{
-		"setup", "--lang", "en", "--data", p.root, "--port", itoa(base), "--address", "127.0.0.1", "--admin", "Lê Hoa",
-		"--kit", p.kit, "--offices", pilotWard + ", H32.22651", "--backups", dir + "/disk",
-	}, flags...)...)
-	p.key = firstMatch(t, `motcua_[0-9a-f_]+`, fine(t, "node", "program-key", "--data", p.root+"/host/"+pilotWard,
+func newLostPilot(t *testing.T, flags ...string) *lostPilot {
+	p := &lostPilot{plainPilot: newPilot(t, nhaTrang, dienKhanh)}
+	p.serve(p.settingUp(flags...)...)
+
+	p.key = firstMatch(t, `motcua_[0-9a-f_]+`, fine(t, "node", "program-key", "--data", p.nodeData(nhaTrang),
 		"--name", "t", "--purpose", "t", "--fields", "all", "--roles", "desk", "--personal", "all"))
-	p.dossier = firstMatch(t, pilotWard+`-[0-9-]+`, p.pc("127.0.0.1").ask("/api/v1/dossiers",
+	p.dossier = firstMatch(t, nhaTrang+`-[0-9-]+`, p.pc("127.0.0.1").ask("/api/v1/dossiers",
 		`{"procedure":"1.004873","channel":"in_person","applicant":{"name":"Trần Văn Bình"}}`))
 	return p
-}
-
-func firstMatch(t *testing.T, pattern, text string) string {
-	t.Helper()
-	m := regexp.MustCompile(pattern).FindStringSubmatch(text)
-	if m == nil {
-		t.Fatalf("no %s in:\n%s", pattern, text)
-	}
-	return m[len(m)-1]
 }
 
 // awaitBackupOf waits until the backup of a folder has all that was done so far.
@@ -83,19 +61,9 @@ type pilotPC struct {
 // pc waits until the ward has its certificate.
 func (p *lostPilot) pc(address string) *pilotPC {
 	p.t.Helper()
-	root, err := os.ReadFile(p.kit + "/authority.crt")
-	noError(p.t, err)
-	trust := &tls.Config{RootCAs: x509.NewCertPool()}
-	trust.RootCAs.AppendCertsFromPEM(root)
-	jar, _ := cookiejar.New(nil)
-	c := &pilotPC{lostPilot: p, portal: "https://" + address + ":" + itoa(p.base+1)}
-	c.client = &http.Client{Jar: jar, Transport: &http.Transport{TLSClientConfig: trust, DisableKeepAlives: true}}
-	for begun := time.Now(); time.Since(begun) < patience; <-time.After(time.Second) {
-		if _, err = c.client.Head(c.portal + "/vi/"); err == nil {
-			break
-		}
-	}
-	noError(p.t, err)
+	c := &pilotPC{lostPilot: p, client: p.httpClient(), portal: "https://" + address + ":" + itoa(p.base+1)}
+	c.client.Jar, _ = cookiejar.New(nil)
+	p.awaitPortal(c.portal)
 	return c
 }
 
@@ -138,12 +106,7 @@ func (c *pilotPC) signIn(login, password string) *pilotPC {
 }
 
 func (p *lostPilot) hire(login, role string) (password string) {
-	code, out, errs := typed(p.t, "account", "add", "--data", p.root+"/directory", "--office", pilotWard,
-		"--role", role, "--name", "Đỗ Thu", login)
-	if code != 0 {
-		p.t.Fatal(errs)
-	}
-	return strings.Fields(out)[0]
+	return p.appoint(nhaTrang, role, "Đỗ Thu", login)
 }
 
 func (p *lostPilot) hasItsDossier(address string) {
@@ -151,18 +114,9 @@ func (p *lostPilot) hasItsDossier(address string) {
 	firstMatch(p.t, `"`+p.dossier+`"`, p.pc(address).ask("/api/v1/dossiers/"+p.dossier+"/state", ""))
 }
 
-func (p *lostPilot) restoring(flags ...string) []string {
-	return append([]string{"setup", "--lang", "en", "--data", p.root, "--restore", p.kit}, flags...)
-}
-
 func (p *lostPilot) doctor() string {
-	_, said := ran(p.t, "directory", "doctor", "--data", p.root+"/directory")
+	_, said := ran(p.t, "directory", "doctor", "--data", p.directoryData())
 	return said
-}
-
-// joining is the command for another machine.
-func (p *lostPilot) joining(folder string, args ...string) []string {
-	return append([]string{"join", "--lang", "en", "--data", p.dir + "/" + folder, "--port", itoa(p.base)}, args...)
 }
 
 func (p *lostPilot) burn() {
@@ -173,8 +127,8 @@ func (p *lostPilot) burn() {
 func TestALostPilotComesBackFromItsDisk(t *testing.T) {
 	t.Parallel()
 	const screen, password = "/vi/desk/certify", "một mật khẩu rất dài 2026"
-	p := newLostPilot(t, freePorts(t))
-	data, disk := p.root+"/directory", p.dir+"/disk"
+	p := newLostPilot(t)
+	data, disk := p.directoryData(), p.backups
 	p.pc("127.0.0.1").signIn("minh", p.hire("minh", "signatory"))
 	first := p.hire("thu", "desk")
 	clerk := p.pc("127.0.0.1").signIn("thu", first)
@@ -187,19 +141,19 @@ func TestALostPilotComesBackFromItsDisk(t *testing.T) {
 	clerk.send(screen, entry...)
 	firstMatch(t, "số 7431", clerk.send(screen, entry...))
 	late := p.hire("lan", "desk") // only the directory knows her
-	awaitBackupOf(t, p.root+"/host/"+pilotWard)
-	awaitBackupOf(t, p.root+"/host/"+pilotWard) // a whole round, which is longer than the directory's
+	awaitBackupOf(t, p.nodeData(nhaTrang))
+	awaitBackupOf(t, p.nodeData(nhaTrang)) // a whole round, which is longer than the directory's
 	firstMatch(t, "s3:main has the backups of 2 offices", fine(t, "guardian", "list", "--data", data))
 	refused(t, "has data already", p.restoring()...)
 	refused(t, "still answers", p.restoring("--data", p.dir+"/second")...)
 
 	awaitWords(t, "s3:main has the directory", "directory", "doctor", "--data", data)
 	firstMatch(t, `(?m)^ok +backup `, p.doctor())
-	refused(t, "give --data "+p.root+"/host", "host", "doctor", "--data", p.root)
+	refused(t, "give --data "+p.hostData(), "host", "doctor", "--data", p.root)
 	noError(t, os.Rename(disk, disk+".away"))
-	fine(t, "host", "stop", "--data", p.root+"/host", pilotWard) // so that it tries its target at once
-	fine(t, "host", "start", "--data", p.root+"/host", pilotWard)
-	awaitWords(t, "backups do not reach s3:main", "host", "doctor", "--data", p.root+"/host")
+	fine(t, "host", "stop", "--data", p.hostData(), nhaTrang) // so that it tries its target at once
+	fine(t, "host", "start", "--data", p.hostData(), nhaTrang)
+	awaitWords(t, "backups do not reach s3:main", "host", "doctor", "--data", p.hostData())
 	awaitWords(t, "s3:main is down", "directory", "doctor", "--data", data)
 	firstMatch(t, `(?m)^[^o]\S+ +backup `, p.doctor())
 	awaitWords(t, "s3:main: backups do not reach", "province", "status", "--data", data)
@@ -210,12 +164,11 @@ func TestALostPilotComesBackFromItsDisk(t *testing.T) {
 	noError(t, os.RemoveAll(disk), os.Rename(disk+".away", disk))
 
 	for _, words := range []string{"backup is of", "[3/3]", "is fetched", "is back as of"} {
-		_, stop := runUntil(t, words, p.restoring("--address", "127.0.0.2")...)
+		_, stop := p.runUntil(words, p.restoring("--address", "127.0.0.2")...)
 		stop(os.Kill)
 	}
 	for _, flags := range [][]string{{"--address", "127.0.0.2"}, nil} { // then it is lost again, and the kit is outdated
-		var said string
-		said, p.stop = runUntil(t, pilotServes, p.restoring(flags...)...)
+		said := p.serve(p.restoring(flags...)...)
 		t.Log(said)
 		firstMatch(t, "H32.22651 is back as of", said)
 		p.hasItsDossier("127.0.0.2")
@@ -228,23 +181,21 @@ func TestALostPilotComesBackFromItsDisk(t *testing.T) {
 // A host outlives the pilot. The restored pilot then gets a second server, and is lost at once.
 func TestALostPilotComesBackFromItsBucket(t *testing.T) {
 	t.Parallel()
-	base := freePorts(t)
-	_, store := startS3(t, base+10)
+	_, store := startS3(t, freePorts(t))
 	keys := writeText(t, shortTemp(t), "keys", storeID+"\n"+storeSecret+"\n")
-	p := newLostPilot(t, base, "--backups", store+"/backups/pilot", "--keys", keys)
-	data := p.root + "/directory"
+	p := newLostPilot(t, "--backups", store+"/backups/pilot", "--keys", keys)
+	data := p.directoryData()
 	hostToken := func(offices ...string) string {
 		said := fine(t, append([]string{"host", "token", "--data", data, "--admin", "Lê Mai"}, offices...)...)
 		return firstMatch(t, `motcua-join1\S+`, said)
 	}
-	runUntil(t, pilotServes, p.joining("h2", "--address", "127.0.0.2", hostToken("H32.22672", "Suối Hiệp"))...)
+	p.runUntil(pilotServes, p.joining("h2", "--address", "127.0.0.2", hostToken("H32.22672", "Suối Hiệp"))...)
 	outdated := hostToken("Diên Lạc")
-	awaitBackupOf(t, p.root+"/host/"+pilotWard)
+	awaitBackupOf(t, p.nodeData(nhaTrang))
 	awaitWords(t, "at s3:main, up to", "node", "status", "--data", p.dir+"/h2/host/H32.22672")
 	p.burn()
 	noError(t, os.Remove(keys))
-	said, stop := runUntil(t, pilotServes, p.restoring()...)
-	p.stop = stop
+	said := p.serve(p.restoring()...)
 	p.hasItsDossier("127.0.0.1")
 	firstMatch(t, "recovery kit +it is still in", p.doctor())
 	refused(t, "delete this token or invitation", p.joining("h2", outdated)...)
@@ -261,7 +212,7 @@ func TestALostPilotComesBackFromItsBucket(t *testing.T) {
 	issue := exec.Command(testenv.Motcua(t), "directory", "token", "--data", data, "dir-2")
 	issue.Dir = p.dir
 	noError(t, issue.Run())
-	runUntil(t, "has joined", p.joining("d2", "--address", "127.0.0.3", p.dir+"/dir-2.token")...)
+	p.runUntil("has joined", p.joining("d2", "--address", "127.0.0.3", p.dir+"/dir-2.token")...)
 	p.burn()
 	refused(t, "the province has 2 servers", p.restoring()...)
 }
@@ -269,8 +220,8 @@ func TestALostPilotComesBackFromItsBucket(t *testing.T) {
 // The host is first started empty by mistake, and then restored to the time before that.
 func TestALostHostComesBackWithOneAnswer(t *testing.T) {
 	t.Parallel()
-	p := newLostPilot(t, freePorts(t))
-	data, request, answer := p.root+"/directory", p.dir+"/request", p.dir+"/answer"
+	p := newLostPilot(t)
+	data, request, answer := p.directoryData(), p.dir+"/request", p.dir+"/answer"
 	replace := func(lost, by string) []string {
 		return []string{"host", "replace", "--data", data, "--reason", "fire", "--out", p.dir + "/" + by, "--by", by, lost}
 	}
@@ -279,11 +230,11 @@ func TestALostHostComesBackWithOneAnswer(t *testing.T) {
 	}
 	refused(t, "still runs", replace("127.0.0.1", "127.0.0.2")...)
 	refused(t, "no office is at", replace("127.0.0.9", "127.0.0.2")...)
-	awaitBackupOf(t, p.root+"/host/"+pilotWard)
+	awaitBackupOf(t, p.nodeData(nhaTrang))
 	p.stop(os.Interrupt)
-	noError(t, os.RemoveAll(p.root+"/host"))
+	noError(t, os.RemoveAll(p.hostData()))
 	lostAt := time.Now().Format(time.RFC3339)
-	runUntil(t, pilotServes, "setup", "serve", "--lang", "en", "--data", p.root)
+	p.serve(p.restarting()...)
 	fine(t, "directory", "wait", "--data", data)
 	awaitWords(t, "127.0.0.1: a host is down", "province", "status", "--data", data)
 	awaitWords(t, "down, with all offices: 127.0.0.1", "directory", "doctor", "--data", data)
@@ -297,21 +248,21 @@ func TestALostHostComesBackWithOneAnswer(t *testing.T) {
 		noError(t, os.Remove(invitation)) // the next one revokes the keys that wait here
 		awaitWords(t, "tokens of 2 offices", replace("127.0.0.2", "127.0.0.2")...)
 		fine(t, "host", "enrol", "--data", dir, "--empty", invitation)
-		awaitWords(t, "at s3:main, up to", "node", "status", "--data", dir+"/"+pilotWard)
+		awaitWords(t, "at s3:main, up to", "node", "status", "--data", dir+"/"+nhaTrang)
 		refused(t, "has begun to work here", "host", "restore", "--data", dir, "--request", request, invitation)
 	})
 
 	awaitWords(t, "tokens of 2 offices", replace("127.0.0.2", "127.0.0.3")...)
 	invitation := p.dir + "/127.0.0.3"
 	refused(t, "take it there", p.joining("h3", "--address", "127.0.0.4", invitation)...)
-	said, stopHost := runUntil(t, pilotServes, p.joining("h3", invitation)...)
+	said, stopHost := p.runUntil(pilotServes, p.joining("h3", invitation)...)
 	hostData := firstMatch(t, `host restore --data "(.*)"`, said)
 	restore := func(args ...string) []string {
 		return append([]string{"host", "restore", "--data", hostData, "--request", request}, args...)
 	}
 	refused(t, "of a machine that began empty", restore(invitation)...)
 	fine(t, restore("--newest", invitation)...)
-	firstMatch(t, pilotWard+": passed over the backup at s3:main", fine(t, restore("--at", lostAt, invitation)...))
+	firstMatch(t, nhaTrang+": passed over the backup at s3:main", fine(t, restore("--at", lostAt, invitation)...))
 	fine(t, replace("127.0.0.2", "127.0.0.3")...) // it revokes nothing more
 	refused(t, "neither an invitation nor", restore(request)...)
 	digits := firstMatch(t, `--machine (\w+)`, fine(t, "host", "vouch", "--data", data, request))
@@ -324,12 +275,12 @@ func TestALostHostComesBackWithOneAnswer(t *testing.T) {
 	for range 2 {
 		said := fine(t, restore(answer)...)
 		t.Log(said)
-		firstMatch(t, "(?s)"+pilotWard+" is back as of.*2 of 2 offices run", said)
+		firstMatch(t, "(?s)"+nhaTrang+" is back as of.*2 of 2 offices run", said)
 	}
 	p.hasItsDossier("127.0.0.3")
 	stopHost(os.Interrupt)
-	runUntil(t, pilotServes, "setup", "serve", "--lang", "en", "--data", p.dir+"/h3")
+	p.runUntil(pilotServes, "setup", "serve", "--lang", "en", "--data", p.dir+"/h3")
 	p.hasItsDossier("127.0.0.3")
-	fine(t, "key", "revoke", "--data", data, "--reason", "theft", pilotWard)
+	fine(t, "key", "revoke", "--data", data, "--reason", "theft", nhaTrang)
 	refused(t, "do not answer", "host", "vouch", "--data", data, request)
 }

@@ -5,7 +5,6 @@ package main
 import (
 	"encoding/json"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,33 +16,73 @@ import (
 	"motcua/cmd/child"
 	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
+	raftcommand "motcua/directory/command"
 	"motcua/directory/server"
 	node "motcua/node/server"
 	"motcua/node/update"
 )
 
-// TestAProvinceOfTheThirdReleaseIsUpgraded follows the manual's order, but publishes the catalogue before the last
-// office is upgraded. Dossiers cross after each step, and some are under way during the next.
+// An earlierRelease is one from which a province is upgraded.
+type earlierRelease struct {
+	commit   string
+	level    int    // the upgrade level of its directory
+	variable string // names its built program
+}
+
+var (
+	thirdRelease  = earlierRelease{commit: "3e76347d", level: 7, variable: "MOTCUA_THIRD_RELEASE"}
+	fourthRelease = earlierRelease{commit: "b49c3aa2", level: 8, variable: "MOTCUA_FOURTH_RELEASE"}
+)
+
+// The upgrades follow the manual's order, but publish the catalogue before the last office is upgraded.
+// Dossiers cross after each step, and some are under way during the next.
 func TestAProvinceOfTheThirdReleaseIsUpgraded(t *testing.T) {
-	u := foundThirdRelease(t)
+	const added = "/procedures/1.012789/start"
+	u := foundProvinceOf(t, thirdRelease)
+	u.upgradeAllButOneOffice()
+
+	if u.late.citizen.finds(added) {
+		t.Fatalf("the catalogue of 0.3 has %s", added)
+	}
+	u.publishCatalogue()
+	for _, o := range u.offices() {
+		o.citizen.awaitWords(added, "đất")
+	}
+	u.crossDossiers()
+	u.early.staff.awaitWords("/desk/outbox", waitsForUpgrade) // the cases that applicants chose
+
+	u.finish()
+}
+
+func TestAProvinceOfTheFourthReleaseIsUpgraded(t *testing.T) {
+	u := foundProvinceOf(t, fourthRelease)
+	u.upgradeAllButOneOffice()
+
+	u.publishCatalogue()
+	u.awaitEdition()
+	u.crossDossiers()
+
+	u.finish()
+}
+
+func (u *upgrade) upgradeAllButOneOffice() {
 	u.crossDossiers()
 	for _, s := range u.servers {
-		u.awaitLevel(7)
+		u.awaitLevel(u.from.level)
 		u.upgradeServer(s)
 		u.crossDossiers()
 	}
-	u.awaitLevel(8)
+	u.awaitLevel(int(raftcommand.Level))
 
 	u.signRelease()
 	u.upgradeOffice(u.department)
 	u.crossDossiers()
 	u.upgradeOffice(u.early)
 	u.crossDossiers()
+}
 
-	u.publishCatalogue()
-	u.crossDossiers()
-	u.early.staff.awaitWords("/desk/outbox", waitsForUpgrade) // the cases that applicants chose
-
+// finish upgrades the last office, ends all dossiers and checks the records.
+func (u *upgrade) finish() {
 	u.upgradeOffice(u.late)
 	u.crossDossiers()
 	u.returnAll()
@@ -64,7 +103,8 @@ const (
 // An upgrade is a province of real processes, and what its people were told.
 type upgrade struct {
 	*provinceIT
-	old     string // the program of 0.3
+	from    earlierRelease
+	old     string // its program
 	servers []*child.Process
 
 	department, early, late *upgradeOffice // the land department and two communes
@@ -83,32 +123,19 @@ func (o *upgradeOffice) code() directory.OfficeCode { return directory.OfficeCod
 // offices are in the order of their upgrade.
 func (u *upgrade) offices() []*upgradeOffice { return []*upgradeOffice{u.department, u.early, u.late} }
 
-// thirdRelease returns the program of release 0.3. It needs the repository's history, unless a switch names it.
-func thirdRelease(t *testing.T) string {
-	if built := os.Getenv("MOTCUA_THIRD_RELEASE"); built != "" {
+// program returns the release's program. It needs the repository's history, unless a switch names it.
+func (r earlierRelease) program(t *testing.T) string {
+	if built := os.Getenv(r.variable); built != "" {
 		return built
 	}
 	testenv.Need(t, "git")
 	dir := t.TempDir()
-	const build = `git clone -q ../.. "$0"; cd "$0"; git checkout -q 3e76347d; sh deploy/build motcua`
-	outputOf(t, "sh", "-ec", build, dir)
+	const build = `git clone -q ../.. "$0"; cd "$0"; git checkout -q "$1"; sh deploy/build motcua`
+	outputOf(t, "sh", "-ec", build, dir, r.commit)
 	return filepath.Join(dir, "motcua")
 }
 
-// outputOf runs any program, which must succeed.
-func outputOf(t *testing.T, program string, args ...string) string {
-	t.Helper()
-	var errs strings.Builder
-	cmd := exec.Command(program, args...)
-	cmd.Stderr = &errs
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("%v: %v\n%s%s", cmd, err, out, &errs)
-	}
-	return string(out)
-}
-
-// runOld runs a command of 0.3.
+// runOld runs a command of the earlier release.
 func (u *upgrade) runOld(line ...string) string {
 	u.t.Helper()
 	return outputOf(u.t, u.old, line...)
@@ -123,8 +150,8 @@ func (u *upgrade) await(what string, holds func() bool) {
 	}
 }
 
-func foundThirdRelease(t *testing.T) *upgrade {
-	u := &upgrade{old: thirdRelease(t), provinceIT: newProvinceIT(t)}
+func foundProvinceOf(t *testing.T, from earlierRelease) *upgrade {
+	u := &upgrade{from: from, old: from.program(t), provinceIT: newProvinceIT(t)}
 	found := []string{"directory", "found", "--out", u.data("genesis"), "--province", "Khánh Hòa", "--prefix", "H32"}
 	for _, name := range []string{"dir-1", "dir-2", "dir-3"} {
 		u.runOld("directory", "init", "--data", u.data(name), "--name", name, "--addr", u.addr(name))
@@ -135,7 +162,7 @@ func foundThirdRelease(t *testing.T) *upgrade {
 	for _, s := range u.servers {
 		noError(t, s.Launch())
 	}
-	u.awaitLevel(7)
+	u.awaitLevel(u.from.level)
 	u.runOld("catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025")
 	u.runOld("recovery", "init", "--recovery-key", u.data("genesis.recovery"), "--out", u.data("shares"))
 	u.runOld("recovery", "publish", "--data", u.data("dir-1"), u.data("shares/"+ceremony.KeyFile))
@@ -147,7 +174,7 @@ func foundThirdRelease(t *testing.T) *upgrade {
 	return u
 }
 
-// machine has 0.3 installed, and is off.
+// machine has the earlier release installed, and is off.
 func (u *upgrade) machine(kind, name, addr string, flags ...string) *child.Process {
 	args := append([]string{kind, "serve", "--until-eof", "--data", u.data(name), "--listen", addr}, flags...)
 	p := &child.Process{Name: name, Exe: u.old, Dir: u.data(name), Args: args}
@@ -176,7 +203,7 @@ func (u *upgrade) openOffice(code, addr string) *upgradeOffice {
 	return o
 }
 
-// status asks with the command of 0.3, which stays installed after an update.
+// status asks with the command of the earlier release, which stays installed after an update.
 func (u *upgrade) status(o *upgradeOffice) (s node.Status) {
 	noError(u.t, json.Unmarshal([]byte(u.runOld("node", "status", "--json", "--data", o.Dir)), &s))
 	return s
@@ -228,7 +255,7 @@ func (u *upgrade) upgradeOffice(o *upgradeOffice) {
 	if out := u.runOld("node", "update", "now", "--data", o.Dir); !strings.Contains(out, offeredVersion+" serves") {
 		u.t.Fatalf("%s is not updated: %s", o.Name, out)
 	}
-	u.audit(o) // of what 0.3 has written
+	u.audit(o) // of what the earlier release has written
 }
 
 func (u *upgrade) audit(o *upgradeOffice) {
@@ -240,10 +267,6 @@ func (u *upgrade) audit(o *upgradeOffice) {
 }
 
 func (u *upgrade) publishCatalogue() {
-	const added = "/procedures/1.012789/start"
-	if u.late.citizen.finds(added) {
-		u.t.Fatalf("the catalogue of 0.3 has %s", added)
-	}
 	u.await("the directory takes the catalogue", func() bool { // on a busy machine it may ask for another try
 		code, out := ran(u.t, "catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025", "--lang", "en")
 		if code != 0 && !strings.Contains(out, "try again later") {
@@ -251,9 +274,6 @@ func (u *upgrade) publishCatalogue() {
 		}
 		return code == 0
 	})
-	for _, o := range u.offices() {
-		o.citizen.awaitWords(added, "đất")
-	}
 }
 
 // takeCensus stops the offices, and reads their stores.

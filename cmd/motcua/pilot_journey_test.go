@@ -1,0 +1,66 @@
+//go:build e2e && linux
+
+package main
+
+import "testing"
+
+// TestTheMainJobOnAPlainPilot takes a dossier from a phone through two offices to its return.
+// A woman applies to her ward for the allowance for a war martyr's worship, and a department decides.
+func TestTheMainJobOnAPlainPilot(t *testing.T) {
+	t.Parallel()
+	p := startPilot(t, nhaTrang, homeAffairs)
+	p.firstAdmin(nhaTrang).readsWhatIsLeftToDo()
+
+	clerk := p.officer(person{name: "Đỗ Thị Thu", login: "thu", office: nhaTrang, roles: "desk"})
+	specialist := p.officer(person{name: "Ngô Văn Nam", login: "nam", office: nhaTrang, roles: "specialist"})
+	appraiser := p.officer(person{name: "Vũ Anh Khoa", login: "khoa", office: homeAffairs, roles: "specialist"})
+	director := p.officer(person{name: "Phạm Minh", login: "minh", office: homeAffairs, roles: "signatory"})
+	applicant := p.citizen(person{
+		name: "Lê Thị Hường", login: "huong", office: nhaTrang, identity: "056185000123", phone: "0905111222",
+	})
+	d := &pilotDossier{applicant: applicant.who, title: "Trợ cấp thờ cúng liệt sĩ", about: "Lê Văn Thành"}
+
+	// At home.
+	applicant.searches("tho cung liet si")
+	applicant.opensAndGoesBack("Hỗ trợ đi thăm mộ liệt sĩ")
+	applicant.beginsDraft(d, "phường Nha Trang")
+	applicant.answersAboutTheMartyr(d)
+	applicant.photographs(d, "Văn bản ủy quyền")
+	applicant.submits(d)
+
+	// At the ward.
+	clerk.accepts(d)
+	clerk.printsSlip(d)
+	applicant.follows(d, "Đã tiếp nhận", d.due, clerk.who.name)
+	specialist.finishesStep(d)
+	specialist.forwards(d, "Sở Nội vụ")
+	applicant.follows(d, "Chờ cơ quan khác", d.due, "Sở Nội vụ")
+
+	// At the department.
+	appraiser.receives(d)
+	appraiser.proposesTheAllowance(d)
+	director.approvesWithoutToken(d)
+	appraiser.sendsResultBack(d)
+
+	// At the ward again.
+	applicant.follows(d, "Đã có kết quả", "Phê duyệt", director.who.name)
+	clerk.handsOver(d)
+	applicant.follows(d, "Đã trả kết quả")
+	applicant.readsResult(d, "1.400.000 đồng", director.who.name)
+	applicant.findsInAccessLog(d, clerk, specialist, appraiser, director)
+
+	p.recordsAgree(nhaTrang, homeAffairs)
+}
+
+// A pilotDossier is what people know of one dossier. Later steps check what earlier ones were told.
+type pilotDossier struct {
+	applicant person
+	title     string // of its procedure
+	about     string // the person whom its form names
+
+	photo      string // the name of the file
+	submission string // its code until it is accepted
+	code       string
+	due        string // the day, as pages write it
+	number     string // of the decision
+}

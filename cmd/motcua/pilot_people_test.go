@@ -1,0 +1,130 @@
+//go:build e2e && linux
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/chromedp/chromedp"
+
+	"motcua/crypto/testdata/testenv"
+)
+
+// pilotPassword is the password that everybody chooses.
+const pilotPassword = "mưa Nha Trang tháng mười một"
+
+// A person is a made-up user of a pilot.
+type person struct {
+	name, login     string
+	office          string // where an officer works, or whose portal a citizen opens
+	roles           string // of an officer, with commas between them
+	identity, phone string // of a citizen
+}
+
+// A user is a person at a browser with cookies of its own. Scripts and the back/forward cache are on.
+type user struct {
+	*browser
+	pilot  *plainPilot
+	who    person
+	portal string
+}
+
+// atDevice gives a person a browser. Nobody is signed in there.
+func (p *plainPilot) atDevice(who person, s screen) user {
+	p.t.Helper()
+	if p.chromium == nil {
+		p.chromium = newBrowser(p.t, chromedp.Env("HOME="+p.homeWithAuthority()))
+		p.chromium.scripted = true
+		p.chromium.downloads = p.httpClient()
+	}
+
+	b := p.chromium.person()
+	b.screen = s
+	b.resize(s)
+	return user{browser: b, pilot: p, who: who, portal: p.portalOf(who.office)}
+}
+
+// homeWithAuthority returns a home folder in which the pilot's authority is installed for Chromium.
+func (p *plainPilot) homeWithAuthority() string {
+	p.t.Helper()
+	home := p.t.TempDir()
+	store := filepath.Join(home, ".pki", "nssdb")
+	noError(p.t, os.MkdirAll(store, 0o700))
+
+	certutil := testenv.Program(p.t, "certutil")
+	outputOf(p.t, certutil, "-d", "sql:"+store, "-N", "--empty-password")
+	outputOf(p.t, certutil, "-d", "sql:"+store, "-A", "-n", "pilot", "-t", "C,,", "-i", p.authority())
+	return home
+}
+
+// firstAdmin is the account that setup has made, signed in at one of its offices.
+func (p *plainPilot) firstAdmin(office string) user {
+	p.t.Helper()
+	who := person{name: pilotAdmin, login: "quantri", office: office}
+	return p.firstSignIn(who, firstMatch(p.t, `First password: +(\S+)`, p.printed))
+}
+
+// officer appoints a person, who signs in.
+func (p *plainPilot) officer(who person) user {
+	p.t.Helper()
+	return p.firstSignIn(who, p.appoint(who.office, who.roles, who.name, who.login))
+}
+
+// firstSignIn has an officer sign in at a PC, and replace the first password.
+func (p *plainPilot) firstSignIn(who person, first string) user {
+	p.t.Helper()
+	u := p.atDevice(who, desktopScreen)
+	u.visit("/desk")
+	u.fill("Tên đăng nhập", who.login)
+	u.fill("Mật khẩu", first)
+	u.press("Đăng nhập")
+
+	u.fill("Mật khẩu hiện tại", first)
+	u.fill("Mật khẩu mới", pilotPassword)
+	u.fill("Nhập lại", pilotPassword)
+	u.press("Đổi mật khẩu")
+	u.sees("Đã đổi mật khẩu", who.name)
+	return u
+}
+
+// citizen has a person register on a phone.
+func (p *plainPilot) citizen(who person) user {
+	p.t.Helper()
+	u := p.atDevice(who, touchScreen)
+	u.visit("/register")
+	u.fill("Họ và tên", who.name)
+	u.fill("Số định danh", who.identity)
+	u.fill("Số điện thoại", who.phone)
+	u.fill("Tên đăng nhập", who.login)
+	u.fill("Mật khẩu", pilotPassword)
+	u.press("Tạo tài khoản")
+	u.sees("Đã tạo tài khoản", who.name)
+	return u
+}
+
+// visit opens a Vietnamese page of the user's office, such as "/desk".
+func (u user) visit(path string) {
+	u.t.Helper()
+	u.open(u.portal + "/vi" + path)
+}
+
+// awaits visits a page until it says a phrase.
+func (u user) awaits(path, phrase string) {
+	u.t.Helper()
+	u.reloadUntil(u.portal+"/vi"+path, phrase)
+}
+
+// reads returns what the page says at a pattern's last group.
+func (u user) reads(pattern string) string {
+	u.t.Helper()
+	return firstMatch(u.t, pattern, u.text())
+}
+
+// checksPage judges the page on the user's own screen. Its pictures are numbered in the order of the story.
+func (u user) checksPage(name string) {
+	u.t.Helper()
+	u.pilot.pagesChecked++
+	u.judge(fmt.Sprintf("pilot-%02d-%s", u.pilot.pagesChecked, name), u.screen)
+}

@@ -1,0 +1,123 @@
+//go:build e2e && linux
+
+package main
+
+// These are the steps of a citizen at a pilot's portal.
+
+import (
+	"bytes"
+	"image"
+	"image/jpeg"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"motcua/crypto/testdata/testenv"
+)
+
+func (u user) searches(words string) {
+	u.visit("/")
+	u.fill("Cần làm việc gì?", words)
+	u.press("Tìm")
+	u.sees("Kết quả tìm", words)
+}
+
+// opensAndGoesBack also proves that the browser's back/forward cache is on.
+func (u user) opensAndGoesBack(link string) {
+	before := u.text()
+	u.press(link)
+
+	if cached := u.back(); !cached {
+		u.t.Error("Back loads the page again, want it from the back/forward cache")
+	}
+	u.sees(before)
+}
+
+func (u user) beginsDraft(d *pilotDossier, office string) {
+	u.press(d.title)
+	u.sees(d.title, "Giấy tờ cần có")
+	u.checksPage("procedure")
+
+	u.press("Nộp hồ sơ")
+	u.choose(office)
+	u.press("Tiếp tục")
+	u.sees("Các phần cần hoàn thành", office)
+}
+
+func (u user) answersAboutTheMartyr(d *pilotDossier) {
+	u.press("Tờ khai")
+	u.fill("Họ và tên liệt sĩ", d.about)
+	u.fill("Số Bằng", "TQ-1968")
+	u.press("Lưu và tiếp tục")
+
+	u.fill("Nguyên quán", "Diên Khánh")
+	u.choose("Cháu")
+	u.choose("Tôi cam đoan")
+	u.press("Lưu và tiếp tục")
+	u.sees("Đã lưu")
+}
+
+func (u user) photographs(d *pilotDossier, document string) {
+	photo := writePhoto(u.t)
+	d.photo = filepath.Base(photo)
+
+	u.attach("Chọn tệp – "+document, photo)
+	u.press("Tải tệp lên – " + document)
+	u.sees("Đã lưu tệp", d.photo)
+	u.checksPage("photo")
+}
+
+func (u user) submits(d *pilotDossier) {
+	u.press("Tiếp tục")
+	u.sees("Kiểm tra trước khi nộp", d.applicant.identity, d.about, d.photo)
+	u.checksPage("check")
+
+	u.press("Nộp hồ sơ")
+	u.sees("Đã nộp hồ sơ", d.title)
+	d.submission = u.reads(`Mã nộp hồ sơ\s+(\S+)`)
+}
+
+// follows waits until the list of dossiers shows a state. The dossier's own page must say the same, and more.
+func (u user) follows(d *pilotDossier, state string, more ...string) {
+	u.t.Helper()
+	u.awaits("/dossiers", state)
+	u.press(d.title)
+	u.sees(d.code, state)
+	u.sees(more...)
+	u.checksPage("dossier")
+}
+
+// readsResult downloads the result. It must name the dossier and its people, and say more.
+func (u user) readsResult(d *pilotDossier, more ...string) {
+	u.visit("/dossiers/" + d.code)
+	file := writeText(u.t, u.t.TempDir(), "result.pdf", u.download("Tải về", "Kết quả giải quyết"))
+	lines := outputOf(u.t, testenv.Program(u.t, "pdftotext"), "-layout", file, "-")
+	text := strings.ToLower(strings.Join(strings.Fields(lines), " "))
+
+	for _, want := range append(more, d.number, d.code, d.applicant.name, d.about) {
+		if !strings.Contains(text, strings.ToLower(want)) {
+			u.t.Errorf("the result does not say %q:\n%s", want, lines)
+		}
+	}
+}
+
+func (u user) findsInAccessLog(d *pilotDossier, officers ...user) {
+	for _, officer := range officers {
+		u.awaits("/dossiers/"+d.code, officer.who.name+" · ") // only the log has a role after the name
+	}
+}
+
+// writePhoto makes a JPEG of a ruled sheet. It is large enough to be uploaded in several pieces.
+func writePhoto(t *testing.T) string {
+	const width, height, linePitch = 1200, 1600, 60
+	sheet := image.NewGray(image.Rect(0, 0, width, height))
+	for i := range sheet.Pix {
+		if isPaper := i/width%linePitch > 3; isPaper {
+			sheet.Pix[i] = uint8(220 + i%23) // with a grain
+		}
+	}
+
+	var photo bytes.Buffer
+	noError(t, jpeg.Encode(&photo, sheet, nil))
+	return writeText(t, t.TempDir(), "IMG_0412.jpg", photo.String())
+}
