@@ -16,10 +16,11 @@ func TestOpenDossiersAreCountedAtTheirRootAndToldOnce(t *testing.T) {
 	root, over := p.Offices[xa], p.Offices[huyen]
 	told := func(n *officetest.Node, want ...directory.OpenCount) {
 		t.Helper()
-		got, err := n.Figures.OpenCounts()
-		if err != nil || !slices.Equal(got, want) {
-			t.Errorf("%s counts %v, %v; want %v", n.Code, got, err, want)
+		must(t, tellFigures(n))
+		if len(p.OpenCounts) != 1 || !slices.Equal(p.OpenCounts[0], want) {
+			t.Errorf("%s tells %v, want %v", n.Code, p.OpenCounts, want)
 		}
+		p.OpenCounts = nil
 	}
 	alias := p.Submit(xa, p.Citizen("nguyen.van.an"))
 	told(root)
@@ -29,12 +30,13 @@ func TestOpenDossiersAreCountedAtTheirRootAndToldOnce(t *testing.T) {
 	told(over)
 	tell := func(want int) {
 		t.Helper()
-		if err := root.Figures.TellOpen(t.Context()); err != nil || len(p.OpenCounts) != want {
+		if err := tellFigures(root); err != nil || len(p.OpenCounts) != want {
 			t.Errorf("told %d times, %v; want %d", len(p.OpenCounts), err, want)
 		}
 	}
+	p.Accepted(p.Submit(xa, p.Citizen("tran.van.ba")))
 	p.Cut[xa] = true
-	if err := root.Figures.TellOpen(t.Context()); err == nil {
+	if err := tellFigures(root); err == nil {
 		t.Error("told with the line cut")
 	}
 	p.Cut[xa] = false
@@ -43,3 +45,6 @@ func TestOpenDossiersAreCountedAtTheirRootAndToldOnce(t *testing.T) {
 	p.Now = p.Now.Add(13 * time.Hour)
 	tell(2)
 }
+
+// tellFigures runs the job that tells the directory the open dossiers and the months.
+func tellFigures(n *officetest.Node) error { return n.Figures.Jobs()[0].Do(n.Province.T.Context()) }

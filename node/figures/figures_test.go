@@ -172,12 +172,12 @@ func TestMonthsAreToldAndReadFromAbove(t *testing.T) {
 	p.Busy(6)
 	o, district, who := p.Offices[xa], p.Offices[huyen], p.Officer(huyen)
 	for _, want := range []int{1, 1} {
-		if err := o.Figures.TellMonths(t.Context()); err != nil || len(p.Months[xa]) != want {
+		if err := tellFigures(o); err != nil || len(p.Months[xa]) != want {
 			t.Fatalf("told %d times, want %d: %v", len(p.Months[xa]), want, err)
 		}
 	}
 	o.Reach.SetRecovery(7)
-	must(t, o.Figures.TellMonths(t.Context()))
+	must(t, tellFigures(o))
 	if len(p.Months[xa]) != 2 {
 		t.Error("not told again after the directory was recovered")
 	}
@@ -222,13 +222,13 @@ func TestAnOfficeThatHasClosedTellsSoon(t *testing.T) {
 	p.Carry()
 	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{xa: moi})
 	for _, open := range []uint32{1, 0} {
-		must(t, p.Offices[xa].Figures.TellMonths(t.Context()))
+		must(t, tellFigures(p.Offices[xa]))
 		told := p.Months[xa][len(p.Months[xa])-1]
 		if got := told[len(told)-1].InTime; got != open {
 			t.Errorf("%d dossiers are in progress, %d were told", open, got)
 		}
 		p.HandOver(xa, moi)
-		p.Now = p.Now.Add(figures.CensusEvery)
+		p.Now = p.Now.Add(p.Offices[xa].Figures.Jobs()[0].Every)
 	}
 }
 

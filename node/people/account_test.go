@@ -1,8 +1,10 @@
 package people_test
 
 import (
+	"errors"
 	"fmt"
 	"testing"
+	"time"
 
 	"motcua/directory"
 	"motcua/node/office/officetest"
@@ -44,10 +46,9 @@ func TestDisabledCitizen(t *testing.T) {
 		t.Errorf("a page waited for the directory: %v", err)
 	}
 	n.Accounts.Account(ctx, c.ID)
-	if len(n.Accounts.DueChecks()) != 1 {
-		t.Fatalf("%d looked up", len(n.Accounts.DueChecks()))
+	if got := refreshCitizens(n); got != 1 {
+		t.Fatalf("%d looked up", got)
 	}
-	must(t, n.Accounts.RefreshAccount(ctx, n.Accounts.TakeDueCheck()))
 	if held, err := n.Accounts.Account(ctx, c.ID); err != nil || !held.Disabled {
 		t.Errorf("still good: %+v %v", held.Disabled, err)
 	}
@@ -56,9 +57,10 @@ func TestDisabledCitizen(t *testing.T) {
 	if _, err := n.Accounts.Authenticate(ctx, "anh", "mật khẩu 1", false); directory.CodeOf(err) != directory.NoLeader {
 		t.Errorf("signs in with the line cut: %v", err)
 	}
-	p.Now = p.Now.Add(2 * people.CheckEvery)
+	p.Now = p.Now.Add(20 * time.Minute)
 	n.Accounts.Account(ctx, c.ID)
-	if len(n.Accounts.DueChecks()) != 1 {
+	p.Cut[xa] = false
+	if refreshCitizens(n) != 1 {
 		t.Error("not looked up again later")
 	}
 }
@@ -72,9 +74,12 @@ func TestPasswordsStayHere(t *testing.T) {
 	if _, err := n.Accounts.Authenticate(ctx, "anh", "sai", false); directory.CodeOf(err) != directory.Denied {
 		t.Error(err)
 	}
-	if copied, own, err := n.Accounts.AccountsHere("anh"); err != nil || copied.ID != "" || own.ID != "" {
-		t.Errorf("a wrong password left a copy: %v %v %v", copied, own, err)
-	}
+	must(t, n.Store.View(func(tx *store.Tx) error {
+		if kept, _, err := tx.Accounts().ByLogin("anh"); !errors.Is(err, store.ErrNotFound) {
+			t.Errorf("a wrong password left a copy: %v %v", kept, err)
+		}
+		return nil
+	}))
 	a, err := n.Accounts.Authenticate(ctx, "anh", "mật khẩu 1", false)
 	if err != nil || a.Verifier == "" {
 		t.Error(a, err)
@@ -104,7 +109,8 @@ func TestConflictsDoNotStarveOthers(t *testing.T) {
 		return a
 	}
 	var taken directory.Account
-	for i := range people.ConfirmBatch + 1 {
+	const confirmedAtOnce = 100
+	for i := range confirmedAtOnce + 1 {
 		login := fmt.Sprint("taken", i)
 		taken = register(login)
 		p.Accounts[login] = directory.Account{ID: "other", Login: login, Verifier: "plain:x", Version: 1}

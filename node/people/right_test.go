@@ -144,7 +144,7 @@ func TestStaffStandInVietnameseOrder(t *testing.T) {
 		p.Accounts[a.Login] = a
 	}
 	p.Report()
-	staff, err := p.Offices[xa].Rights.StaffHere()
+	staff, err := p.Offices[xa].Rights.Staff()
 	var got []string
 	for _, a := range staff {
 		got = append(got, a.Name)

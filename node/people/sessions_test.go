@@ -51,18 +51,20 @@ func TestPagesSpareTheDirectory(t *testing.T) {
 	_, err := n.Accounts.Authenticate(t.Context(), "anh", "mật khẩu 1", false)
 	must(t, err)
 	s, older := people.NewSessions(&n.Office.Accounts), directory.Errorf("answer", directory.Newer, "upgrade")
-	for answer, want := range map[error]int{context.DeadlineExceeded: 1, older: 1, nil: people.VersionBurst} {
+	const burst = 200
+	for answer, want := range map[error]int{context.DeadlineExceeded: 1, older: 1, nil: burst} {
 		d := &fixedAccounts{err: answer}
 		d.serve(n)
 		p.Now = p.Now.Add(premises.RefreshEvery)
-		for range 2 * people.VersionBurst {
+		for range 2 * burst {
 			s.Refresh(t.Context(), c.ID)
 		}
-		if d.asked != want || len(n.Accounts.DueChecks()) != 1 {
-			t.Fatalf("%v: asked %d times, want %d; %d left to Accounts.Run",
-				answer, d.asked, want, len(n.Accounts.DueChecks()))
+		if d.asked != want {
+			t.Fatalf("%v: asked %d times, want %d", answer, d.asked, want)
 		}
-		n.Accounts.TakeDueCheck()
+		if left := refreshCitizens(n); left != 1 {
+			t.Fatalf("%v: %d accounts are left to the job, want 1", answer, left)
+		}
 	}
 }
 
@@ -96,4 +98,29 @@ func TestTheDeskDoesNotWaitForASlowLine(t *testing.T) {
 			t.Errorf("with %v to the directory %d pages waited, want %d", trip, d.asked, want)
 		}
 	}
+}
+
+// countedLookups counts the accounts that are fetched from the directory.
+type countedLookups struct {
+	people.Logins
+	count int
+}
+
+func (c *countedLookups) AccountByID(ctx context.Context, id directory.AccountID) (directory.Account, error) {
+	c.count++
+	return c.Logins.AccountByID(ctx, id)
+}
+
+// refreshCitizens runs the job that looks up the accounts that are due, and returns how many those were.
+func refreshCitizens(n *officetest.Node) int {
+	lookups := &countedLookups{Logins: n.Accounts.Servers.Logins}
+	n.Accounts.Servers.Logins = lookups
+	defer func() { n.Accounts.Servers.Logins = lookups.Logins }()
+
+	for _, j := range n.Accounts.Jobs() {
+		if j.Name == "accounts/citizens" {
+			must(n.Province.T, j.Do(n.Province.T.Context()))
+		}
+	}
+	return lookups.count
 }

@@ -1,6 +1,7 @@
 package people_test
 
 import (
+	"errors"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -9,10 +10,12 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/office/officetest"
 	"motcua/node/people"
 	"motcua/node/session"
+	"motcua/node/store"
 )
 
 // TestFactorsAreGoodOnce: whoever comes at once with the same code, one is let in; a power cut does not make it good
@@ -109,13 +112,23 @@ func TestSessionsEnd(t *testing.T) {
 	if !n.SignIns.Over(a, three) {
 		t.Error("it outlives the password")
 	}
-	for i := range 3 * people.MaxSignIns {
+	const maxSignIns = 20
+	for i := range 3 * maxSignIns {
 		in(byte(10 + i))
 	}
 	if a.Since = 0; !n.SignIns.Over(a, one) {
 		t.Error("an ended session is back once it has left the list")
 	}
-	if st, err := n.SignIns.Standing("a1"); err != nil || len(st.SignIns) > people.MaxSignIns {
-		t.Errorf("%d are kept, %v", len(st.SignIns), err)
+
+	const signInsKey = 3
+	var stored map[int]wire.Raw
+	var kept []wire.Raw
+	must(t, n.Store.View(func(tx *store.Tx) error {
+		row, _, err := tx.Get("standing/a1")
+		return errors.Join(err, wire.Unmarshal(row, &stored))
+	}))
+	must(t, wire.Unmarshal(stored[signInsKey], &kept))
+	if len(kept) > maxSignIns {
+		t.Errorf("%d are kept", len(kept))
 	}
 }

@@ -167,12 +167,12 @@ func TestNoOfficeEndsTheNoticeOfAnother(t *testing.T) {
 	p := newProvince(t)
 	id := p.enter(commune, notice("15/QĐ", field))
 	for _, as := range []directory.OfficeCode{island, commune} {
-		if err := p.at[island].AnnounceEnd(t.Context(), district, as, id); directory.CodeOf(err) != directory.Invalid {
+		if err := p.announceEnd(island, district, as, id); directory.CodeOf(err) != directory.Invalid {
 			t.Errorf("in the name of %s: %v", as, err)
 		}
 	}
 	p.finds(district, field, "15/QĐ!")
-	must(t, p.at[commune].AnnounceEnd(t.Context(), district, commune, id))
+	must(t, p.announceEnd(commune, district, commune, id))
 	p.finds(district, field, "15/QĐ")
 
 	p.Book.Revoke(replication.Name(island), p.Now)
@@ -245,7 +245,7 @@ func TestAYearIsFetchedOverABadLineAndThenOnlyItsNews(t *testing.T) {
 	p.Cut[district] = true
 	pages := 0
 	p.Line = func(q peer.Question) (time.Duration, error) {
-		if q.After == plots.PageTopic {
+		if q.After == "plots/page" {
 			if pages++; pages%3 == 0 {
 				return 0, officetest.ErrLine
 			}

@@ -160,10 +160,8 @@ func TestWhatAnOlderReleaseNotedUnderANamesakeIsFound(t *testing.T) {
 	ward := plots.Plot{Parcel: "12", Sheet: "5", Commune: "phường Vạn Thắng, thành phố Nha Trang"}
 	p.certify(commune, "01", plots.Plot{Parcel: "12", Sheet: "5", Commune: "xã Vạn Thắng"})
 	p.finds(commune, ward, "")
-	p.update(commune, func(r *plots.Register, t *store.Tx) error {
-		act := plots.Act{Number: "02", Day: "2026-11-25", Kind: sale}
-		return r.NoteUnder(t, act, "plot parcel\nunit van thang in van ninh \n5\n12")
-	})
+	act := plots.Act{Number: "02", Day: "2026-11-25", Kind: sale}
+	p.noteUnder(act, "plot parcel\nunit van thang in van ninh \n5\n12")
 	p.finds(commune, ward, "02")
 }
 
@@ -172,10 +170,8 @@ func TestAnOlderStopNoticeIsFoundUnderThePresentName(t *testing.T) {
 	for parcel, scope := range map[string]string{"12": "unit van thang in van ninh ", "13": "name xuong huan"} {
 		in := func(name string) plots.Plot { return plots.Plot{Parcel: parcel, Sheet: "5", Commune: name} }
 		p.finds(commune, in("phường Nha Trang"), "")
-		p.update(commune, func(r *plots.Register, t *store.Tx) error {
-			act := plots.Act{Number: "02", Day: "2026-11-25", Issuer: "Tòa án"}
-			return r.NoteUnder(t, act, "plot parcel\n"+scope+"\n5\n"+parcel)
-		})
+		act := plots.Act{Number: "02", Day: "2026-11-25", Issuer: "Tòa án"}
+		p.noteUnder(act, "plot parcel\n"+scope+"\n5\n"+parcel)
 		p.finds(commune, in("phường Nha Trang"), "02!")
 		p.finds(commune, in("phường Vạn Thạnh, Nha Trang"), "02!")
 		p.finds(commune, in("phường Lộc Thọ"), "")
