@@ -15,7 +15,9 @@ import (
 func openStore(t *testing.T, dir string, o store.Options) *store.Store {
 	t.Helper()
 	s, err := store.Open(dir, o)
-	must(t, err)
+	if err != nil {
+		t.Fatal(err)
+	}
 	t.Cleanup(func() { _ = s.Close() }) // one whose disk has failed says so again
 	return s
 }

@@ -1,0 +1,5 @@
+package payments_test
+
+import "motcua/node/office/officetest"
+
+var must = officetest.Must

@@ -1,0 +1,167 @@
+package results_test
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/blob"
+	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/certification/land"
+	"motcua/node/office/officetest"
+	"motcua/node/store"
+)
+
+func (w ward) signedBy(a directory.Account, e certbook.Entry) error {
+	e.Signer.Account = a.ID
+	_, err := w.try(w.visit(e))
+	return err
+}
+
+func TestWhoSignsIsAPersonWhoMay(t *testing.T) {
+	w, ctx := newWard(t).open(certbook.Copies, 0).open(certbook.Signatures, 0), t.Context()
+	paper := w.copyOf("Học bạ")
+	w.refuses(w.signedBy(w.clerk, paper), certify.RuleSigner, "who may sign")
+	w.clerk = w.staff("lan", directory.DeskOfficer, directory.Signatory)
+	w.refuses(w.signedBy(w.clerk, paper), certify.RuleSigner, "who may sign") // for another may
+	hoa := w.staff("hoa", directory.Specialist)
+	authorised := certify.Signer{Account: hoa.ID, Title: "Công chức tư pháp", Books: []certbook.Book{certbook.Copies}}
+	w.refuses(w.books().SetSigner(ctx, w.chair, authorised), certify.RuleSigner, "decision")
+	authorised.Basis = "12/QĐ-UBND"
+	if err := w.books().SetSigner(ctx, hoa, authorised); !errors.Is(err, certify.ErrDenied) {
+		t.Errorf("a specialist authorises herself: %v", err)
+	}
+	must(t, w.books().SetSigner(ctx, w.chair, authorised), w.signedBy(hoa, paper))
+	if pile := officetest.MustOf(w.books().Pile(hoa)); len(pile) != 1 || pile[0].Signer.Title != authorised.Title {
+		t.Errorf("her pile: %+v", pile)
+	}
+	paper.Kind = certbook.Signature
+	w.refuses(w.signedBy(hoa, paper), certify.RuleSigner, "who may sign")
+	w.chair.Identity, w.chair.Version = sau.Identity, w.chair.Version+1
+	must(t, w.Store.Update(ctx, func(t *store.Tx) error { return t.PutAccount(w.chair) }))
+	w.refuses(w.signedBy(w.chair, paper), certify.RuleSigner, "takes part")
+}
+
+func TestASignerConfirmsOnlyTheirOwnPile(t *testing.T) {
+	w, ctx := newWard(t).open(certbook.Copies, 0), t.Context()
+	deputy := w.staff("minh", directory.Signatory)
+	var refs []certbook.Ref
+	for _, e := range w.certify(w.copyOf("Học bạ"), w.copyOf("Hộ chiếu"), w.copyOf("Giấy khai sinh")) {
+		refs = append(refs, e.Ref)
+	}
+	must(t, w.books().Reassign(ctx, w.clerk, refs[0], deputy.ID),
+		w.books().Strike(ctx, w.chair, refs[1], "bản chính tẩy xóa"))
+	for _, c := range []struct {
+		who  directory.Account
+		want int
+	}{{w.clerk, 0}, {w.chair, 1}, {w.chair, 0}, {deputy, 1}} {
+		waited := len(officetest.MustOf(w.books().Pile(c.who)))
+		if n := officetest.MustOf(w.books().Confirm(ctx, c.who, refs)); n != c.want || waited != c.want {
+			t.Errorf("%s confirms %d of %d, want %d", c.who.Login, n, waited, c.want)
+		}
+	}
+	w.refuses(w.books().Reassign(ctx, w.clerk, refs[2], deputy.ID), certify.RuleSigner, "just been signed")
+}
+
+func TestATranslatorComesFromTheList(t *testing.T) {
+	w, ctx := newWard(t).open(certbook.Translations, 0), t.Context()
+	tu := certify.Translator{Name: "Võ Tư", Identity: "056080000003", Languages: []string{"Nga"}, Basis: "5/QĐ-STP"}
+	e := w.copyOf("Hộ chiếu")
+	e.Kind = certbook.Translation
+	e.Translation = &certbook.Language{
+		From: "Anh", To: "Việt", Translator: certbook.Person{Name: tu.Name, Identity: tu.Identity},
+	}
+	w.refuses(w.signedBy(w.chair, e), certify.RuleEntry, "office's list")
+	must(t, w.books().SetTranslator(ctx, w.chair, tu))
+	w.refuses(w.signedBy(w.chair, e), certify.RuleEntry, "not listed for this language")
+	e.Translation.From = "tiếng nga"
+	must(t, w.signedBy(w.chair, e), w.books().RemoveTranslator(ctx, w.chair, tu.Identity))
+	w.refuses(w.signedBy(w.chair, e), certify.RuleEntry, "office's list")
+}
+
+func (w ward) deed(kind certbook.Kind) certbook.Entry {
+	e := w.copyOf("Văn bản")
+	e.Kind, e.Deed = kind, &certbook.Deed{Sheets: 1, Deceased: "Lê Một", Plots: []land.Plot{{Serial: "CS 123456"}}}
+	e.Persons[0].Side = "A"
+	e.Persons = append(e.Persons, certbook.Person{Name: "Lê Ba", Identity: "056080000002", Side: "B"})
+	return e
+}
+
+func TestADeedEndsAtTheCounterOnlyThroughItsBook(t *testing.T) {
+	w := newWard(t).open(certbook.Transactions, 0)
+	v := w.visit(w.deed(certbook.Transaction))
+	v.Certifies = nil
+	if _, err := w.try(v); !officetest.Forbidden(err, dossier.RuleNotAtOnce) {
+		t.Errorf("a transaction ends without an entry: %v", err)
+	}
+	warnings := func() int {
+		return len(officetest.MustOf(w.Plots.Check(t.Context(), w.clerk, []land.Plot{{Serial: "cs123456"}})).Found)
+	}
+	if w.certify(w.deed(certbook.Will)); warnings() != 0 {
+		t.Error("other offices learn of a will")
+	}
+	sale := w.certify(w.deed(certbook.Transaction))[0]
+	if warnings() != 1 || sale.Fee != 50_000 {
+		t.Errorf("%d warnings of %+v", warnings(), sale)
+	}
+	if must(t, w.books().Strike(t.Context(), w.chair, sale.Ref, "sai")); warnings() != 0 {
+		t.Error("a struck sale still warns")
+	}
+}
+
+func TestAnEstateIsCertifiedAfterItsPosting(t *testing.T) {
+	w, ctx := newWard(t).open(certbook.Transactions, 0), t.Context()
+	e := w.deed(certbook.Claim)
+	e.Deed.Posting = directory.Period{From: "2026-11-01", To: "2026-11-16"} // as if it had been posted before
+	if _, err := w.try(w.visit(e)); !officetest.Forbidden(err, dossier.RuleNotAtOnce) {
+		t.Errorf("typed days pass over the route's posting: %v", err)
+	}
+	e.Deed.Posting = directory.Period{From: "2026-11-25", To: "2026-12-10"}
+	v := w.visit(e)
+	v.Done = false
+	s, err := w.try(v)
+	must(t, err)
+	enter := func() error {
+		return w.books().EnterFor(ctx, w.clerk, s.Chain, officetest.MustOf(w.books().CaseOf(s.Chain)).Prepared, "")
+	}
+	w.goTo("2026-12-14")
+	w.refuses(enter(), certify.RuleEntry, "posting step")
+	must(t, w.Acts.FinishStep(ctx, w.clerk, s.Chain, "", ""), enter())
+	_, s, _ = w.Ledger.ChainHere(s.Chain)
+	c := officetest.MustOf(w.books().CaseOf(s.Chain))
+	if !s.Served || len(c.Prepared) > 0 || !slices.ContainsFunc(c.Entries, func(e certbook.Entry) bool {
+		return e.Fee == 50_000
+	}) {
+		t.Errorf("served %v with %+v", s.Served, c)
+	}
+}
+
+func TestWhatWasApprovedWithoutAnEntryIsEnteredAfterwards(t *testing.T) {
+	w, ctx := newWard(t), t.Context()
+	approved := func() dossier.State {
+		v := w.visit(w.copyOf("Học bạ"))
+		v.Done, v.Certifies, v.Intake.Channel = false, nil, dossier.Postal
+		scan := &blob.Upload{Name: "kq.pdf", Body: strings.NewReader("%PDF-1.4")}
+		s, err := w.try(v)
+		must(t, err, w.Acts.FinishStep(ctx, w.clerk, s.Chain, "", ""),
+			w.Acts.Decide(ctx, w.chair, s.Chain, dossier.Approved, "", scan, ""),
+			w.Acts.Return(ctx, w.clerk, s.Chain, dossier.ByPost, ""))
+		w.Province.Now = w.Province.Now.Add(time.Minute)
+		return s
+	}
+	enter := func(s dossier.State) error {
+		return w.books().EnterFor(ctx, w.clerk, s.Chain, []certbook.Entry{w.copyOf("Học bạ")}, "")
+	}
+	onPaper := approved()
+	w.open(certbook.Copies, 7)
+	late := approved()
+	w.refuses(enter(onPaper), certify.RuleEntry, "already")
+	must(t, enter(late))
+	w.refuses(enter(late), certify.RuleEntry, "already")
+	w.reads(2026, 11, "1-7:paper 8")
+}

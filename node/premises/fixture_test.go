@@ -1,9 +1,0 @@
-package premises_test
-
-import "motcua/node/office/officetest"
-
-// Short names for what most tests use.
-const (
-	xa    = officetest.Commune
-	huyen = officetest.District
-)
