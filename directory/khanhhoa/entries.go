@@ -55,14 +55,14 @@ func fieldFiles() (out []fieldFile) {
 	return out
 }
 
-func fields2025() (out []directory.Field) {
+func readFields2025() (out []directory.Field) {
 	for _, f := range fieldFiles() {
 		out = append(out, directory.Field{ID: f.id, Name: f.Name})
 	}
 	return out
 }
 
-func procedures2025() (out []directory.Procedure) {
+func readProcedures2025() (out []directory.Procedure) {
 	usual := read[struct {
 		Form   json.RawMessage             `json:"form"`
 		Routes map[string][]directory.Step `json:"routes"`
@@ -90,7 +90,7 @@ func procedures2025() (out []directory.Procedure) {
 	return out
 }
 
-func annexes2025() []directory.Annex {
+func readAnnexes2025() []directory.Annex {
 	type marks struct {
 		Procedure string   `json:"procedure"`
 		Version   uint32   `json:"version"`

@@ -29,7 +29,7 @@
 // Other systems handle 58 procedures: the Ministry of Finance 51 (their records name its registers), the Ministry of
 // Justice 3 (Decree 301/2026), the Ministry of Public Security 1, and the National Portal 3 (Directive 24/CT-TTg).
 //
-// Every call reads the files anew, so a caller may change what it gets; the built-in cards are the exception. The
+// Every call returns its own copy, so a caller may change what it gets; the built-in cards are the exception. The
 // files are embedded, and the tests read them all. A file that cannot be read means a broken build, and the call
 // panics.
 package khanhhoa
@@ -60,7 +60,9 @@ func Fields() []directory.Field { return read[[]directory.Field]("fields.json") 
 func Calendar() directory.Calendar { return read[directory.Calendar]("calendar.json") }
 
 // Procedures are the procedures, by field in the order of the file names.
-func Procedures() []directory.Procedure {
+func Procedures() []directory.Procedure { return procedures2019() }
+
+func readProcedures2019() []directory.Procedure {
 	entries, err := files.ReadDir("procedures")
 	if err != nil {
 		panic(fmt.Sprintf("khanhhoa: %v", err))
