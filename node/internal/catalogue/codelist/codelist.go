@@ -37,10 +37,11 @@ type Entry struct {
 
 // A List is a set of entries. It never changes and is safe for concurrent use.
 type List struct {
-	items []item // in the order of their codes
-	names func() []name
-	index func() index
-	home  string // the province whose communes come first
+	items   []item // in the order of their codes
+	names   func() []name
+	index   func() index
+	earlier func() []earlierUnit
+	home    string // the province whose communes come first
 }
 
 // An item is an entry with the parts of its name.
@@ -79,7 +80,12 @@ func newList(items []item, former func() []name) *List {
 		}
 		return slices.Concat(namesOf(items), former())
 	})
-	return &List{items: items, names: names, index: sync.OnceValue(func() index { return indexOf(names()) })}
+	return &List{
+		items:   items,
+		names:   names,
+		index:   sync.OnceValue(func() index { return indexOf(names()) }),
+		earlier: sync.OnceValue(func() []earlierUnit { return earlierUnits(names()) }),
+	}
 }
 
 // All returns the entries in the order of their codes.

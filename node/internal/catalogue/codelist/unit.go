@@ -49,12 +49,27 @@ func (l *List) Units(text string) (out []Unit) {
 }
 
 // Earlier yields the communes from before 30 June 2025, each with its name, kind and district as a paper has them.
+// Do not modify their codes.
 func (l *List) Earlier(yield func(string, Unit) bool) {
-	for _, n := range l.names() {
-		if n.became != "" && !yield(n.asFormer(), n.unit()) {
+	for _, e := range l.earlier() {
+		if !yield(e.name, e.unit) {
 			return
 		}
 	}
+}
+
+type earlierUnit struct {
+	name string
+	unit Unit
+}
+
+func earlierUnits(names []name) (all []earlierUnit) {
+	for _, n := range names {
+		if n.became != "" {
+			all = append(all, earlierUnit{n.asFormer(), n.unit()})
+		}
+	}
+	return all
 }
 
 func (n name) unit() Unit {
