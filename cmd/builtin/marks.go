@@ -16,10 +16,12 @@ func (u *updater) marks(carried directory.Annex, procedures []directory.Procedur
 	if published {
 		base = nearestMarks(theirs)
 	}
+
+	wasTaken := u.taken.has(carried)
 	next := catalogue.OpenMarks{Marks: slices.Clone(theirs.Marks)}
 	for _, p := range procedures {
 		version, fresh := u.versionOf(p)
-		if version == 0 || !fresh && u.taken.has(carried) {
+		if version == 0 || !fresh && wasTaken {
 			continue
 		}
 		check := ours.Of(p)
