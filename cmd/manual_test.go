@@ -65,7 +65,11 @@ func TestCodeNamesPagesThatExist(t *testing.T) {
 		files = append(files, s.path)
 	}
 	for _, file := range files {
-		for _, page := range captures(`((?:deploy|manual)/[\w/-]+\.md)`, readTop(t, file)) {
+		text := readTop(t, file)
+		if !strings.Contains(text, ".md") {
+			continue
+		}
+		for _, page := range captures(`((?:deploy|manual)/[\w/-]+\.md)`, text) {
 			if _, err := os.Stat("../deploy/" + strings.TrimPrefix(page, "deploy/")); err != nil {
 				t.Errorf("%s names %s, which is not there", file, page)
 			}

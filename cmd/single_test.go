@@ -36,9 +36,10 @@ var (
 
 func otherErrorKeys(s source) (found []string) {
 	s.eachCall(func(called string, args []string) {
-		for i := 1; i < len(args) && logs.MatchString(called); i++ {
+		for i := 1; i < len(args); i++ {
 			key := args[i-1]
-			if key == `"error"` || key != `"err"` && logKey.MatchString(key) && anError.MatchString(args[i]) {
+			otherKey := key == `"error"` || key != `"err"` && logKey.MatchString(key) && anError.MatchString(args[i])
+			if otherKey && logs.MatchString(called) {
 				found = append(found, key)
 			}
 		}

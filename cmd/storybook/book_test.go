@@ -5,10 +5,13 @@ import (
 	"net/http/httptest"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 
 	"motcua/node/page/sample"
 )
+
+var samples = sync.OnceValue(sample.All)
 
 func get(t *testing.T, h http.Handler, path string, want int) string {
 	t.Helper()
@@ -21,9 +24,9 @@ func get(t *testing.T, h http.Handler, path string, want int) string {
 }
 
 func TestTheIndexLeadsToEverySampleWithItsFiles(t *testing.T) {
-	h := newBook(sample.All()).routes()
+	h := newBook(samples()).routes()
 	index, static := get(t, h, "/", 200), regexp.MustCompile(`/static/[^"]+`)
-	for _, s := range sample.All() {
+	for _, s := range samples() {
 		if !strings.Contains(index, `href="/`+s.Name+`"`) {
 			t.Errorf("the index lacks %s", s.Name)
 		}
@@ -38,7 +41,7 @@ func TestTheIndexLeadsToEverySampleWithItsFiles(t *testing.T) {
 }
 
 func TestFindingAState(t *testing.T) {
-	h := newBook(sample.All()).routes()
+	h := newBook(samples()).routes()
 	found := get(t, h, "/?q=Search+NONE", 200)
 	if !strings.Contains(found, "/en-search-none") || strings.Contains(found, "kiosk") {
 		t.Errorf("found %s", found)
@@ -58,7 +61,7 @@ func TestFindingAState(t *testing.T) {
 }
 
 func TestASampleStaysInView(t *testing.T) {
-	h := newBook(sample.All()).routes()
+	h := newBook(samples()).routes()
 	for _, line := range []string{"GET /x", "GET /vi/desk", "POST /vi/sign-in", "POST /vi-numbers"} {
 		method, path, _ := strings.Cut(line, " ")
 		w, r := httptest.NewRecorder(), httptest.NewRequest(method, path, nil)
