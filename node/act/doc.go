@@ -23,7 +23,7 @@
 // office.Acts, and a handler that calls it: its feature gives that to the desk's Acts.Handle. A further [Need] gets
 // its check in package dossier, a further [Field] its controls through Acts.Field. This names what is missing:
 //
-//	go test ./node/act ./node/dossier ./node/api ./node/liaison ./node/web -run EveryAct
+//	go test ./node/act ./node/dossier ./node/api ./node/internal/scenario/casework ./node/web -run EveryAct
 //
 // Every kind also needs a sample in sampleBodies of package dossier, for its golden bytes. An act with a name needs an
 // operation in package api. .github/CHECKLISTS.md has the whole checklist. A node that does not know a kind waits

@@ -26,7 +26,7 @@ type sharedCatalogue struct {
 	catalogue  *Catalogue
 }
 
-// prepared returns a prepared catalogue with the content of one that was just read. It may prepare and return that one.
+// prepared returns a recent catalogue with the content of read. If there is none, it prepares and returns read.
 func (s *sharedCatalogues) prepared(read *Catalogue, on directory.Date, log *slog.Logger) *Catalogue {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -84,7 +84,8 @@ func TestAnOrderTakesTheHeadAndTheAnnouncement(t *testing.T) {
 func TestAHeadOrdersOnlyForTheirFields(t *testing.T) {
 	p, ctx := ot.NewProvince(t), t.Context()
 	n, head := p.Offices[ot.Commune], ot.OnlyIn(p.Officer(ot.Commune), directory.Signatory, "land")
-	id := ot.MustOf(n.Outages.Declare(ctx, head, outage.Outage{System: "Điện", From: p.Now.UnixMilli() - 9000}, outageNotice()))
+	powerCut := outage.Outage{System: "Điện", From: p.Now.UnixMilli() - 9000}
+	id := ot.MustOf(n.Outages.Declare(ctx, head, powerCut, outageNotice()))
 	for _, fields := range [][]string{nil, {"social"}} {
 		if err := n.Outages.Order(ctx, head, id, outage.Order{Number: "1", Fields: fields}, nil); err != outage.BadFields {
 			t.Errorf("for %v: %v", fields, err)

@@ -57,8 +57,10 @@ func TestOnlyARegisterGetsWhoAndWhatWasCertified(t *testing.T) {
 	e := n.CertifiesCopies("Học bạ")
 	officetest.Must(t, n.Reception.Books.Strike(t.Context(), n.Province.Officer(n.Code), e.Ref, "Nhầm người"))
 	for _, purpose := range dataset.Purposes() {
-		b := officetest.MustOf(next(n, dataset.Request{Terms: dataset.Terms{Purpose: purpose, Recipient: "Sở", Basis: "Luật"}}))
-		sent := fmt.Sprint(b.Tables[slices.IndexFunc(b.Tables, func(t dataset.Table) bool { return t.Name == "so_chung_thuc" })])
+		terms := dataset.Terms{Purpose: purpose, Recipient: "Sở", Basis: "Luật"}
+		b := officetest.MustOf(next(n, dataset.Request{Terms: terms}))
+		isBook := func(t dataset.Table) bool { return t.Name == "so_chung_thuc" }
+		sent := fmt.Sprint(b.Tables[slices.IndexFunc(b.Tables, isBook)])
 		for _, data := range []string{"Học bạ", "Trần Thị Sáu", "056150000123", "Nhầm người", e.Signer.Name} {
 			if got := strings.Contains(sent, data); got != (purpose == dataset.Register) {
 				t.Errorf("%s has %q: %v", purpose, data, got)
@@ -72,7 +74,8 @@ func TestOnlyARegisterGetsWhoAndWhatWasCertified(t *testing.T) {
 
 func TestEntriesAreExportedAsLongAsTheirBookIsKept(t *testing.T) {
 	p, ctx := officetest.NewProvince(t), t.Context()
-	n, r := p.Certifying(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics, Fields: []string{"authentication"}}}
+	terms := dataset.Terms{Purpose: dataset.Statistics, Fields: []string{"authentication"}}
+	n, r := p.Certifying(), dataset.Request{Terms: terms}
 	e := n.CertifiesCopies("Học bạ")
 	row := fmt.Sprintf("%s|%s|", e.Code, n.Code)
 	expect := func(want string, sweeps bool) {

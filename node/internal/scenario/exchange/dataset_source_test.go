@@ -32,8 +32,14 @@ func TestPersonalDataLeavesByPurposeAndTheApplicantSeesIt(t *testing.T) {
 		p.Now = p.Now.Add(time.Hour)
 		sent := fmt.Sprint(officetest.MustOf(next(n, dataset.Request{Terms: terms})))
 		for data, allowed := range map[string][]dataset.Purpose{
-			"Nữ": dataset.Purposes(), "Trần Thị Sáu": {dataset.Register, dataset.Survey}, "0905123456": {dataset.Survey}, "056150000123": {dataset.Register},
-			"Bảo An": {dataset.Register}, "2026-11-02": {dataset.Register}, "Người cao tuổi": {dataset.Register}, "tờ khai.pdf": {dataset.Register},
+			"Nữ":                   dataset.Purposes(),
+			"Trần Thị Sáu":         {dataset.Register, dataset.Survey},
+			"0905123456":           {dataset.Survey},
+			"056150000123":         {dataset.Register},
+			"Bảo An":               {dataset.Register},
+			"2026-11-02":           {dataset.Register},
+			"Người cao tuổi":       {dataset.Register},
+			"tờ khai.pdf":          {dataset.Register},
 			p.Officer(n.Code).Name: {dataset.Register},
 		} {
 			if got := strings.Contains(sent, data); got != slices.Contains(allowed, purpose) {
@@ -93,7 +99,8 @@ func TestAScanThatIsStruckOutKeepsItsRow(t *testing.T) {
 	}
 	scan.File.Requirement = ""
 	expect := func(valid string) {
-		b := officetest.MustOf(next(n, dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics, Fields: []string{"ho_tich"}}}))
+		terms := dataset.Terms{Purpose: dataset.Statistics, Fields: []string{"ho_tich"}}
+		b := officetest.MustOf(next(n, dataset.Request{Terms: terms}))
 		rows := b.Tables[4].Rows
 		if len(rows) != 1 || rows[0][4] != valid || !strings.HasPrefix(rows[0][5], birth.Code) {
 			t.Errorf("want a scan that holds: %s; got %q", valid, rows)

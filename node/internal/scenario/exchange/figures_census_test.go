@@ -34,7 +34,7 @@ func TestOpenDossiersAreCountedAtTheirRootAndToldOnce(t *testing.T) {
 			t.Errorf("told %d times, %v; want %d", len(p.OpenCounts), err, want)
 		}
 	}
-	p.Accepted(p.Submit(xa, p.Citizen("tran.van.ba")))
+	p.Now = p.Now.Add(13 * time.Hour)
 	p.Cut[xa] = true
 	if err := tellFigures(root); err == nil {
 		t.Error("told with the line cut")

@@ -256,6 +256,7 @@ func TestTheNightlyCostFollowsTheDaysWork(t *testing.T) {
 
 func comparedAtNight(t *testing.T, earlier, aDay int) (compared int) {
 	p := newProbe(t)
+	p.Province.WithFields() // or the export fails, and its check comes back to every dossier
 	oneDay := func() {
 		for range aDay {
 			p.work()
