@@ -5,16 +5,16 @@ import (
 	"testing"
 
 	"motcua/node/internal/ui"
-	"motcua/node/page/sample"
 )
 
 func TestConstantsChangeNoPage(t *testing.T) {
+	pages := render(t)
 	plain := ui.PlainTemplates()
-	for _, s := range sample.All() {
-		var want, got strings.Builder
-		errWant, errGot := plain.Render(&want, s.Frame, s.Page), ui.Templates().Render(&got, s.Frame, s.Page)
-		if errWant != nil || errGot != nil || got.String() != want.String() {
-			t.Errorf("%s: %d bytes and %v, want %d bytes and %v", s.Name, got.Len(), errGot, want.Len(), errWant)
+	for _, s := range samples() {
+		var want strings.Builder
+		err := plain.Render(&want, s.Frame, s.Page)
+		if got := pages[s.Name]; err != nil || got != want.String() {
+			t.Errorf("%s: %d bytes, want %d bytes: %v", s.Name, len(got), want.Len(), err)
 		}
 	}
 }

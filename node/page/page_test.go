@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"compress/gzip"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"golang.org/x/net/html"
@@ -16,22 +18,35 @@ import (
 	"motcua/node/page/sample"
 )
 
-// render returns the HTML of every sample by name.
-func render(t testing.TB) map[string]string {
-	t.Helper()
-	set := ui.Templates()
+// Making and rendering all samples takes seconds, so the tests share them.
+var (
+	samples  = sync.OnceValue(sample.All)
+	rendered = sync.OnceValues(renderSamples)
+)
+
+func renderSamples() (map[string]string, error) {
 	out := map[string]string{}
-	for _, s := range sample.All() {
+	for _, s := range samples() {
 		var b bytes.Buffer
-		if err := set.Render(&b, s.Frame, s.Page); err != nil {
-			t.Fatalf("%s: %v", s.Name, err)
+		if err := ui.Templates().Render(&b, s.Frame, s.Page); err != nil {
+			return nil, fmt.Errorf("%s: %w", s.Name, err)
 		}
 		if out[s.Name] != "" {
-			t.Fatalf("two samples are named %s", s.Name)
+			return nil, fmt.Errorf("two samples are named %s", s.Name)
 		}
 		out[s.Name] = b.String()
 	}
-	return out
+	return out, nil
+}
+
+// render returns the HTML of every sample by name.
+func render(t testing.TB) map[string]string {
+	t.Helper()
+	pages, err := rendered()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return maps.Clone(pages)
 }
 
 // TestSamplesKeepThePromise checks what the package promises of every page.
@@ -249,7 +264,7 @@ func TestTypedValuesStayHarmless(t *testing.T) {
 
 func TestEveryPageHasASample(t *testing.T) {
 	shown := map[string]bool{}
-	for _, s := range sample.All() {
+	for _, s := range samples() {
 		shown[ui.TemplateOf(s.Page)] = true
 	}
 	own, _ := filepath.Glob("../internal/ui/*.html")

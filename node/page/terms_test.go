@@ -9,7 +9,6 @@ import (
 	"golang.org/x/net/html"
 
 	"motcua/node/internal/ui"
-	"motcua/node/page/sample"
 	"motcua/node/text"
 )
 
@@ -25,7 +24,7 @@ var (
 // A text that both the desk and the portal show must do without a pronoun; only the pages tell which texts those are.
 func TestPagesSpeakToTheirReader(t *testing.T) {
 	set := ui.Templates()
-	for _, s := range sample.All() {
+	for _, s := range samples() {
 		if s.Frame.Lang != text.VI {
 			continue
 		}
