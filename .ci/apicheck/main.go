@@ -62,6 +62,9 @@ const (
 	private = "private·"
 )
 
+// testBrowser counts as internal. It lies below testdata, because both node and cmd must be able to import it.
+const testBrowser = "node/testdata/browser"
+
 // prefixes matches what merging adds to a name in a message. The name of a method's receiver is its first group.
 var prefixes = regexp.MustCompile(`^\S+?\.\(?\*?merged\.\w+·([^):]+)\)?|` + public + `|` + private)
 
@@ -149,7 +152,7 @@ func check(fset *token.FileSet, p listed, checked map[string]*types.Package) (*t
 func merge(packages map[string]*types.Package) *types.Package {
 	all := types.NewPackage("merged", "merged")
 	for path, p := range packages {
-		internal := slices.Contains(strings.Split(path, "/"), "internal")
+		internal := slices.Contains(strings.Split(path, "/"), "internal") || path == testBrowser
 		for _, name := range p.Scope().Names() {
 			prefix := public
 			if internal || !token.IsExported(name) {

@@ -12,9 +12,9 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
+	"motcua/node/internal/testsetup"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
-	"motcua/node/office/testdata/testsetup"
 	"motcua/node/people"
 	"motcua/node/store"
 	"motcua/replication"

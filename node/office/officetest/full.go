@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/internal/testsetup"
 	"motcua/node/office"
-	"motcua/node/office/testdata/testsetup"
 	"motcua/node/people"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"motcua/crypto/identity"
 	"motcua/directory"
+	"motcua/node/internal/testsetup"
 	"motcua/node/notice"
-	"motcua/node/office/testdata/testsetup"
 	"motcua/node/peer"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
