@@ -6,6 +6,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+
+	"motcua/crypto/disk"
 )
 
 // Freeze copies a folder as it is at this instant, with the modes and dates of its files. Files that are mostly empty,
@@ -40,7 +42,9 @@ func freezeFile(from, to string, info os.FileInfo) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(sparse(out, in), out.Truncate(info.Size()), out.Close(),
+
+	data := io.NewSectionReader(in, 0, disk.DataEnd(in, info.Size()))
+	return errors.Join(sparse(out, data), out.Truncate(info.Size()), out.Close(),
 		os.Chtimes(to, info.ModTime(), info.ModTime()))
 }
 
