@@ -225,6 +225,7 @@ func (w *cutOff) fromPortal(c aCase) string {
 		if !r.Optional {
 			k.fills("file-"+r.ID, weekPaper).focus(fmt.Sprintf("[name=requirement][value=%q]", r.ID)).press("\n")
 			k.await(fmt.Sprintf(`document.querySelector("[aria-labelledby='s-%s'] .kept:not(.on-offer)")`, r.ID))
+			k.await(`document.readyState == "complete"`) // the next field may not be parsed yet
 		}
 	}
 	var typed []string // the form is among the papers of most procedures
