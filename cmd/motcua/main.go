@@ -26,7 +26,7 @@ func main() {
 		slacken()
 	}
 	os.Exit(service.Run(func(ctx context.Context) int {
-		cli.EnforceStop(ctx, grace, os.Stderr, os.Exit)
+		ctx = cli.EnforceStop(ctx, grace, os.Stderr, os.Exit)
 		return run(ctx, cli.Stdio{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, os.Args[1:])
 	}))
 }

@@ -78,7 +78,7 @@ func (m *machine) joinAsServer(ctx context.Context, t server.JoinToken) error {
 	if err := m.open(ctx); err != nil {
 		return err
 	}
-	defer m.close()
+	defer m.close(ctx)
 	id, err := m.serverIdentity(ctx, t.Name)
 	if err != nil {
 		return err
@@ -140,7 +140,7 @@ func (m *machine) joinAsHost(ctx context.Context, invited []invitee) error {
 	if err := m.open(ctx); err != nil {
 		return err
 	}
-	defer m.close()
+	defer m.close(ctx)
 	if err := m.start(ctx, hostService); err != nil {
 		return err
 	}
@@ -163,7 +163,7 @@ func (m *machine) joinAsInvited(ctx context.Context, name string) error {
 	if err := m.open(ctx); err != nil {
 		return err
 	}
-	defer m.close()
+	defer m.close(ctx)
 	if err := m.start(ctx, hostService); err != nil {
 		return err
 	}

@@ -67,7 +67,7 @@ func (f restoreFlags) run(ctx context.Context, m *machine, a answers) error {
 	if err := m.open(ctx); err != nil {
 		return err
 	}
-	defer m.close()
+	defer m.close(ctx)
 	steps := []step{
 		{words: cli.Errorf("Restoring the directory"), do: r.restoreDirectory},
 		{words: cli.Errorf("Starting the servers"), do: r.startServers},

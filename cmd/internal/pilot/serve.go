@@ -35,7 +35,7 @@ func serveCommand(run Runner) *cli.Command {
 		if err := m.open(ctx); err != nil {
 			return err
 		}
-		defer m.close()
+		defer m.close(ctx)
 		return m.stay(ctx)
 	}
 	return c
@@ -161,7 +161,8 @@ func (m *machine) stay(ctx context.Context) error {
 }
 
 // close stops the children, the last one first, and frees the machine.
-func (m *machine) close() {
+func (m *machine) close(ctx context.Context) {
+	cli.ExtendGrace(ctx)
 	for _, c := range slices.Backward(m.children) {
 		c.input.Close()
 		<-c.ended

@@ -69,7 +69,7 @@ func setupCommand(run Runner) *cli.Command {
 		if err := m.open(ctx); err != nil {
 			return err
 		}
-		defer m.close()
+		defer m.close(ctx)
 		if err := s.carryOut(ctx); err != nil {
 			return cli.Errorf("%w; repeat the command, and it does what is left", err)
 		}
