@@ -110,12 +110,13 @@ func (r *provinceRun) stopDirectory(ctx context.Context) (map[string][]byte, err
 	for i := 0; i < len(r.servers) && err == nil; i++ {
 		editions[r.servers[i]], err = r.editionAt(ctx, r.servers[i])
 	}
-	err = cmp.Or(err, each(ctx, len(r.servers), len(r.servers), func(i int) error {
+
+	errCut := each(ctx, len(r.servers), len(r.servers), func(i int) error {
 		_, err := r.demo.Order(ctx, "cut", r.servers[i]) // or the last two would elect a leader
 		return err
-	}))
+	})
 	r.demo.Close()
-	return editions, err
+	return editions, cmp.Or(err, errCut)
 }
 
 func (r *provinceRun) editionAt(ctx context.Context, name string) ([]byte, error) {
