@@ -25,6 +25,9 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 	if c.AsksForm {
 		f.FormScript = ui.FormScript().Path
 	}
+	if u, ok := p.(interface{ Uploads() bool }); ok && u.Uploads() && c.Site == ui.Portal {
+		f.FileScript = ui.ScriptNamed("files").Path
+	}
 	if err := c.framer.slot.Fill(c, &f); err != nil {
 		return err
 	}
@@ -39,7 +42,7 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 		}
 	}
 	h := c.W.Header()
-	if ui.Scripted(p) {
+	if ui.Scripted(p) || f.FileScript != "" {
 		h.Set("Content-Security-Policy", ScriptPolicy)
 	}
 	framed := h.Get("X-Frame-Options") == "SAMEORIGIN" // such a page has set its own policy

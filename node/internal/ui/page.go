@@ -45,6 +45,7 @@ type Frame struct {
 	Viewer string // address of the viewer of papers beside the page, "" for none
 	CSS    string // address of the style sheet, [Style.Path]
 
+	FileScript string // address of the script that keeps chosen files, on a page of the portal that takes some
 	FormScript string // address of [FormScript] on a page that asks a procedure's form
 
 	// Deprecated: no page reads them. What somebody may open is in Shell.

@@ -32,6 +32,9 @@ type threadPage struct {
 	About, Code, Back string
 }
 
+// Uploads tells that the page takes files.
+func (threadPage) Uploads() bool { return true }
+
 func (threadPage) PageFile() string             { return "messages" }
 func (threadPage) PageTitle(l text.Lang) string { return l.T("messages.title") }
 

@@ -1,14 +1,16 @@
-// Sends the chosen papers in pieces, and goes on where the line broke. Without it, the form sends them whole.
+// Sends each file as soon as it is chosen, in pieces, and resumes after a lost connection. Without it, the form sends
+// the files whole.
 (() => {
   "use strict";
   const form = document.querySelector("form[data-pieces]");
   if (!form || !window.fetch || !window.AbortController) return;
   const smallest = 32 << 10, largest = 2 << 20, patience = 90000;
-  let length = smallest, busy = false, pressed = null;
+  const inputs = form.querySelectorAll("[type=file]"), slotOf = (input) => input.name.slice("file-".length);
+  const waiting = [], refused = new Set(); // the lines of the files in the queue; the controls with a refused file
+  let length = smallest, busy = false, pressed = null, queue = Promise.resolve();
 
   // sum tells a file from another of its size, also after the page was loaded again (FNV-1a).
-  async function sum(file) {
-    const bytes = new Uint8Array(await new Response(file.slice(0, Number(form.dataset.max))).arrayBuffer());
+  function sum(bytes) {
     let hash = 0x811c9dc5;
     for (let i = 0; i < bytes.length; i++) hash = Math.imul(hash ^ bytes[i], 0x01000193);
     return hash >>> 0;
@@ -28,10 +30,11 @@
   }
 
   // send returns why a file is refused, or nothing once it is saved.
-  async function send(file, slot, say) {
-    const fields = { once: form.elements.once.value, slot, name: file.name, size: file.size, sum: await sum(file) };
+  async function send(file, bytes, slot, say) {
+    const fields = { once: form.elements.once.value, slot, name: file.name, size: file.size, sum: sum(bytes) };
+    const copy = new Blob([bytes]);
     for (let state = null, failures = 0; ;) {
-      const at = fields.at = state ? state.have : 0, piece = state && file.slice(at, at + length), began = Date.now();
+      const at = fields.at = state ? state.have : 0, piece = state && copy.slice(at, at + length), began = Date.now();
       state = await post(fields, piece);
       if (!state) {
         length = smallest;
@@ -52,41 +55,73 @@
     form.appendChild(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
   }
 
-  // sendAll saves the files of one control, and tells whether none was refused.
-  async function sendAll(input) {
-    const slot = input.name.slice("file-".length), line = document.getElementById("u-" + slot), said = [];
+  // upload saves one file, and says on its line how that went.
+  async function upload(input, file, reading, line) {
     const say = (words) => { if (line.innerText !== words) line.innerText = words; };
-    let fine = true;
-    line.className = "";
-    line.scrollIntoView({ block: "center" });
-    for (const file of Array.from(input.files)) {
-      say(`${form.dataset.sending} ${file.name}`);
-      const fault = await send(file, slot, say);
-      if (fault) fine = false;
+    const bytes = await reading;
+    let fault = form.dataset.unreadable;
+    try {
+      if (bytes) fault = await send(file, bytes, slotOf(input), say);
+      if (fault) refused.add(input);
       else add("uploaded", "true");
-      said.push(fault ? `${file.name}: ${fault}` : `✓ ${file.name}`);
+    } catch (_) {
+      fault = form.dataset.waits;
+      leaveToForm(input, bytes.length < file.size ? file : new File([bytes], file.name));
     }
-    input.value = "";
-    line.className = fine ? "" : "fault";
-    say(said.join("\n"));
-    return fine;
+    line.className = fault ? "fault" : "";
+    say(fault ? `${file.name}: ${fault}` : `✓ ${file.name}`);
   }
 
+  // leaveToForm lets the form send a file whole, so that the server can answer with a page.
+  function leaveToForm(input, file) {
+    try {
+      const transfer = new DataTransfer();
+      transfer.items.add(file);
+      const control = { type: "file", name: input.name, files: transfer.files };
+      const holder = Object.assign(document.createElement("div"), { hidden: true });
+      form.appendChild(holder).append(Object.assign(document.createElement("input"), control));
+    } catch (_) {
+      refused.add(input);
+    }
+  }
+
+  // take empties a control into the queue. It reads the files at once, since that of a cloud drive may change.
+  function take(input) {
+    for (const file of Array.from(input.files)) {
+      const reading = new Response(file.slice(0, Number(form.dataset.max))).arrayBuffer()
+        .then((buffer) => new Uint8Array(buffer), () => null);
+      const line = document.createElement("span");
+      line.innerText = `${form.dataset.sending} ${file.name}`;
+      line.style.display = "block";
+      document.getElementById("u-" + slotOf(input)).append(line);
+
+      refused.delete(input);
+      waiting.push(line);
+      queue = queue.then(() => upload(input, file, reading, line)).then(() => waiting.shift());
+    }
+    input.value = "";
+  }
+
+  for (const input of inputs) input.addEventListener("change", () => take(input));
+  inputs.forEach(take); // chosen before this script came
+  window.addEventListener("beforeunload", (event) => { if (waiting.length) event.preventDefault(); });
   form.addEventListener("click", (event) => { pressed = event.target.closest("button") || pressed; });
   form.addEventListener("submit", async (event) => {
-    const chosen = () => Array.from(form.querySelectorAll("[type=file]")).find((input) => input.files.length);
-    if (!busy && !chosen()) return;
+    inputs.forEach(take);
+    if (!waiting.length && !refused.size) return;
     event.preventDefault();
     if (busy) return;
-    let refused = null;
+
     busy = true;
-    try {
-      for (let input; (input = chosen());) if (!await sendAll(input)) refused = refused || input;
-    } catch (_) {
-      refused = null; // the form sends what is left, and the server says what is wrong
+    while (waiting.length) {
+      waiting[0].scrollIntoView({ block: "center" });
+      await queue;
     }
     busy = false;
-    if (refused) return refused.focus();
+
+    const [first] = refused; // the page stays once, so that nobody misses a refusal
+    refused.clear();
+    if (first) return first.focus();
     if (pressed && pressed.name) add(pressed.name, pressed.value);
     form.submit();
     if (pressed && pressed.name) form.lastChild.remove(); // the next button may be another

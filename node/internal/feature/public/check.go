@@ -28,6 +28,9 @@ type Check struct {
 	Paper, ByCode []ui.Field
 }
 
+// Uploads tells that the page takes files.
+func (Check) Uploads() bool { return true }
+
 func (Check) PageFile() string             { return "public_check" }
 func (Check) PageTitle(l text.Lang) string { return l.T("public.check") }
 

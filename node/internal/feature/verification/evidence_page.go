@@ -22,6 +22,9 @@ type Checked struct {
 	FileGood bool
 }
 
+// Uploads tells that the page takes files.
+func (Verify) Uploads() bool { return true }
+
 func (Verify) PageFile() string             { return "verify" }
 func (Verify) PageTitle(l text.Lang) string { return l.T("evidence.title") }
 

@@ -13,6 +13,9 @@ type SheetCheck struct {
 	Told   *stamp.Told // nil before a check
 }
 
+// Uploads tells that the page takes files.
+func (SheetCheck) Uploads() bool { return true }
+
 func (SheetCheck) PageFile() string             { return "sheet_check" }
 func (SheetCheck) PageTitle(l text.Lang) string { return l.T("stamp.check") }
 
