@@ -37,6 +37,8 @@ type Draft struct {
 
 	// Case has the answers about the case. It is stored and sent apart, because released nodes refuse further keys.
 	Case map[string]string `cbor:"-"`
+	// Ticks are the ids of the ticked shortcuts of its form. They are stored apart too, and stay on this node.
+	Ticks []string `cbor:"-"`
 }
 
 // ReplyTo is what a draft answers: a question of the office about a dossier.
@@ -78,6 +80,9 @@ const DraftCodes = store.Book[string]("ledger/draft-codes")
 
 // DraftCases hold the Case of each draft, by the draft's id.
 const DraftCases = store.Book[map[string]string]("ledger/draft-cases")
+
+// draftTicks hold the Ticks of each draft, by the draft's id.
+const draftTicks = store.Book[[]string]("ledger/draft-ticks")
 
 // Mark changes with all that would be handed in, except the case.
 func (d Draft) Mark() digest.Digest {
@@ -148,6 +153,9 @@ func GetDraft(t *store.Tx, c premises.Citizen, id string) (d Draft, kept store.D
 	}
 
 	d.Case, _, err = DraftCases.Get(t, id)
+	if err == nil {
+		d.Ticks, _, err = draftTicks.Get(t, id)
+	}
 	return d, kept, err
 }
 
@@ -166,10 +174,20 @@ func PutDraft(t *store.Tx, c premises.Citizen, id string, d Draft, now time.Time
 	if err == nil && len(d.Case) > 0 {
 		err = DraftCases.Put(t, id, d.Case)
 	}
+	if err == nil {
+		err = putTicks(t, id, d.Ticks)
+	}
 	if err != nil {
 		return err
 	}
 	return t.Drafts().Put(store.Draft{ID: id, Account: string(c.ID), Updated: now.UnixMilli(), Body: b})
+}
+
+func putTicks(t *store.Tx, id string, ticks []string) error {
+	if len(ticks) == 0 {
+		return draftTicks.Delete(t, id)
+	}
+	return draftTicks.Put(t, id, ticks)
 }
 
 // HoldFiles has a draft hold the files that it names after a change, and no others.
@@ -187,5 +205,5 @@ func HoldFiles(t *store.Tx, id string, before, after []dossier.Attachment) error
 // DropDraft throws a draft away with its files.
 func DropDraft(t *store.Tx, id string, d Draft) error {
 	return errors.Join(HoldFiles(t, id, d.Files(), nil), DraftCodes.Delete(t, d.Code), DraftCases.Delete(t, id),
-		t.Drafts().Delete(id))
+		draftTicks.Delete(t, id), t.Drafts().Delete(id))
 }

@@ -154,7 +154,7 @@ func applicantTables() []lifecycle.Table {
 	return []lifecycle.Table{
 		{
 			Place: store.CorePlace("drafts"),
-			Parts: []store.Place{lifecycle.Book(DraftCases)},
+			Parts: []store.Place{lifecycle.Book(DraftCases), lifecycle.Book(draftTicks)},
 			Title: directory.Text{VI: "Bản nháp của người nộp", EN: "Applicants' drafts"},
 			Owner: lifecycle.AccountBy(draftDeletions),
 			Persons: lifecycle.Public(directory.Text{

@@ -211,7 +211,7 @@ func (dr *Drafts) draftView(c premises.Citizen, d ledger.Draft, kept store.Draft
 
 	demands := dr.termsOf(c, d)
 	v := view.Draft{
-		Delivery: demands.Delivery.Granted(d.Delivery), Case: d.Case, Terms: demands,
+		Delivery: demands.Delivery.Granted(d.Delivery), Case: d.Case, Ticks: d.Ticks, Terms: demands,
 		ID: kept.ID, Procedure: demands.Procedure, Office: dr.Ref(d.Office, dr.Today()), Answers: d.Answers,
 		Updated: premises.Millis(kept.Updated),
 		For:     d.For,

@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/form"
+	"motcua/node/internal/catalogue/sameas"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -125,11 +126,18 @@ func (dr *Drafts) SaveAnswers(
 		if merged, problems = f.Merge(values, d.Answers); len(problems) > 0 {
 			return nil
 		}
+		if d.Reply == nil && values.Has(form.SeenField) { // any other post gives all answers anew
+			sameas.ForgetReplaced(f, merged, d.Answers)
+		}
+
 		answers, wrong := withHolders(f, c, *d).Decode(merged)
 		if problems = wrong; len(wrong) == 0 {
 			d.Answers = answers
 		} else if d.Reply == nil {
 			d.Answers = f.Sound(answers, d.Answers, wrong)
+		}
+		if d.Reply == nil {
+			d.Ticks = sameas.Ticks(f, merged, d.Answers)
 		}
 		return nil
 	})

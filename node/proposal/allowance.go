@@ -6,15 +6,13 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/text"
 )
 
-// The warnings about an allowance.
-const (
-	tooYoung warning.Kind = "too_young"
-	offRate  warning.Kind = "off_rate"
-)
+// offRate warns of an allowance whose amount is not by the rate.
+const offRate warning.Kind = "off_rate"
 
 // allowance is that of today: a rate may have changed since the dossier was accepted.
 func (ds *Drafts) allowance(c *Case) resultdoc.Allowance {
@@ -46,7 +44,7 @@ func (ds *Drafts) allowanceWarnings(c *Case, in Content) (found warning.List) {
 	entries := c.document.Entries(facts, in.Typed.Values())
 	if bornIn, years, young := a.TooYoung(entries, facts.Today); young {
 		month := resultdoc.FirstMonth(entries, facts.Today)
-		found = append(found, warning.New(tooYoung, strconv.Itoa(bornIn), strconv.Itoa(years), month))
+		found = append(found, warning.New(warned.TooYoung, strconv.Itoa(bornIn), strconv.Itoa(years), month))
 	}
 	if amount, off := a.OffRate(entries, facts.Today); off {
 		rate := facts.Rate

@@ -43,6 +43,8 @@ type Draft struct {
 	Explanation calendar.Explanation
 	// Case has what the applicant has answered about the case, by question.
 	Case map[string]string
+	// Ticks are the ids of the ticked shortcuts of its form.
+	Ticks []string
 	// Terms hold if it is sent today.
 	Terms terms.Terms
 	// Outdated is nil while version and office are those in force, and for replies and corrections.

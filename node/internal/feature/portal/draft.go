@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/filing"
 	"motcua/node/form"
+	"motcua/node/internal/catalogue/sameas"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
@@ -146,6 +147,7 @@ func showQuestions(
 	} else if head.Reply == "" {
 		w.Later = saveLater
 	}
+	w.Ticks = d.Ticks
 	field := site.FormField(c, w).With(faults)
 	field.Hint = cmp.Or(hint, field.Hint)
 	return c.Show(Questions{
@@ -156,6 +158,10 @@ func showQuestions(
 
 func (dp *draftPages) questionsDo(c *site.Request, who premises.Citizen) error {
 	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	before, _, err := dp.OpenDraft(c, who)
 	if err != nil {
 		return err
 	}
@@ -178,10 +184,28 @@ func (dp *draftPages) questionsDo(c *site.Request, who premises.Citizen) error {
 	problems = slices.DeleteFunc(problems, func(p form.Problem) bool {
 		return p.Field != "" && !p.Clash && (adds || later && !mistyped(w, p))
 	})
+
+	notice := replacedNotice(f, before, d)
 	if len(problems) == 0 && !adds {
-		return c.RedirectDone("/drafts/"+d.ID+afterForm(head, later), "saved")
+		return c.RedirectDone("/drafts/"+d.ID+afterForm(head, later), cmp.Or(notice, "saved"))
 	}
-	return showQuestions(c, w, d, head, "", site.AnswerFaults(c, "", problems))
+	return showQuestions(c, w, d, head, noticeWords(c, notice), site.AnswerFaults(c, "", problems))
+}
+
+// replacedNotice names the notice for a save that has put copies in the place of typed answers; "" for any other.
+func replacedNotice(f *form.Form, before, after view.Draft) string {
+	if len(sameas.Replaced(f, f.Values(before.Answers), f.Values(after.Answers))) == 0 {
+		return ""
+	}
+	return "person_replaced"
+}
+
+// noticeWords words a notice for a page that answers a post itself.
+func noticeWords(c *site.Request, notice string) string {
+	if notice == "" {
+		return ""
+	}
+	return c.Lang.T("notice." + notice)
 }
 
 // mistyped tells a problem with what was typed from an answer that is still missing.
@@ -237,6 +261,7 @@ func (dp *draftPages) check(c *site.Request, who premises.Citizen) error {
 }
 
 func (dp *draftPages) showCheck(c *site.Request, who premises.Citizen, d view.Draft, out Check) error {
+	out.Warnings = append(dp.contradictions(c, who, d), out.Warnings...)
 	if err := dp.slots.Check.Fill(c, DraftSlot[Check]{who, d, &out}); err != nil {
 		return err
 	}

@@ -17,6 +17,9 @@ type Start struct {
 	For          ui.Field
 	Case         []ui.Row // hidden fields
 	More         int      // offices that match but are not shown
+
+	Begun []Begun  // the open drafts of the procedure
+	Draft ui.Draft // whose office is changed; it has no ID where one is begun
 }
 
 func (Start) PageFile() string             { return "start" }

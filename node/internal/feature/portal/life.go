@@ -88,8 +88,19 @@ func stepFields(c *site.Request, who premises.Citizen, part guide.Part, posted u
 func (h *lifePages) showForm(
 	c *site.Request, who premises.Citizen, k search.LifeCase, parts []guide.Part, posted url.Values, faults []ui.Problem,
 ) error {
+	drafts, err := h.drafts.List(c.R.Context(), who)
+	if err != nil {
+		return err
+	}
+	var begun []Begun
+	for _, part := range parts {
+		if code := part.Procedure.Code; !k.Query.Has(search.EarlierPrefix + code) { // else it is taken up anyway
+			begun = append(begun, begunOf(c, drafts, code)...)
+		}
+	}
+
 	if isPaged(c) {
-		return h.askOffices(c, k, parts, posted, faults)
+		return h.askOffices(c, k, parts, begun, posted, faults)
 	}
 	var fields, declarations []ui.Field
 	for _, part := range parts {
@@ -100,7 +111,7 @@ func (h *lifePages) showForm(
 		declarations[0].Section = c.Lang.T("guide.for_all")
 	}
 	return c.Show(LifeForm{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Name: c.In(k.Name),
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Name: c.In(k.Name), Begun: begun,
 		Back: k.Address(c, k.Path()+"/plan"), Action: k.Address(c, k.Path()+"/start"),
 		Fields: ui.Beside(append(fields, declarations...), faults),
 	})

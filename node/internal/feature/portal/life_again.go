@@ -10,7 +10,6 @@ import (
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui/formpage"
-	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/premises"
 )
@@ -60,7 +59,9 @@ func (h *lifePages) adapt(
 	if err != nil || d.Procedure.Code != to.Procedure || d.Procedure.Version != part.Procedure.Version || d.Code != "" {
 		return false, nil
 	}
-	whole := formpage.NewPager(part.Form(), d.Answers).Without(nil)
+	pager := formpage.NewPager(part.Form(), d.Answers)
+	pager.Ticks = d.Ticks
+	whole := pager.Without(nil)
 	fixed := part.Values(nil)
 	for _, q := range part.Form().Fields() {
 		asked := slices.ContainsFunc(part.Asks, func(own form.Field) bool { return own.ID == part.Name(q.ID) })
@@ -77,8 +78,5 @@ func (h *lifePages) adapt(
 	if err := h.drafts.SaveCase(ctx, who, id, answers); err != nil {
 		return false, err
 	}
-	return true, h.drafts.Edit(ctx, who, id, func(stored *ledger.Draft) error {
-		stored.Office = string(to.Office)
-		return nil
-	})
+	return true, h.drafts.SetOffice(ctx, who, id, to.Office)
 }

@@ -10,7 +10,8 @@ type LifeForm struct {
 	ui.Form
 	Name, Back, Action string
 	Fields             []ui.Field
-	Paged              bool // it asks only for the offices, and the questions follow
+	Begun              []Begun // the open drafts of its procedures
+	Paged              bool    // it asks only for the offices, and the questions follow
 }
 
 func (LifeForm) PageFile() string             { return "life-form" }

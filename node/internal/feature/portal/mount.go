@@ -43,6 +43,7 @@ func Mount(h *site.Host, accounts *account.Feature, inSearch *search.Feature) *F
 func (f *Feature) fillDrafts(inSearch *search.Feature) {
 	f.Slots.Start.Add(carryCase)
 	f.Slots.Form.Add(prefillCase)
+	f.Slots.Form.Add(prefillImplied)
 	f.Slots.Confirmation.Add(func(c *site.Request, s ConfirmationSlot) error {
 		s.Page.Fee = inSearch.Guides.HasFee(c, s.Receipt.Dossier)
 		return nil
@@ -68,7 +69,7 @@ func (f *Feature) mountStart(h *site.Host, inSearch *search.Feature) {
 	o, applicant := h.Office, h.Auth.Applicant
 	start := &StartPages{
 		drafts: &o.Drafts, lookup: h.Lookup, Offices: h.Offices, portalPages: inSearch.Pages, repeats: h.Repeats,
-		slots: f.Slots,
+		slots: f.Slots, draftPages: f.Drafts,
 	}
 	life := &lifePages{
 		drafts: &o.Drafts, guidePages: inSearch.Guides, offices: h.Offices, portalPages: inSearch.Pages,
@@ -76,6 +77,7 @@ func (f *Feature) mountStart(h *site.Host, inSearch *search.Feature) {
 	}
 	h.Portal("GET /procedures/{code}/start", applicant(start.start))
 	h.Portal("POST /procedures/{code}/start", applicant(start.startDo))
+	h.Portal("GET POST /drafts/{id}/office", f.Drafts.OrSubmitted(start.changeOffice))
 	h.Portal("GET /life/{event}/start", applicant(life.start))
 	h.Portal("POST /life/{event}/start", applicant(life.startDo))
 	h.Portal("GET /life/{event}/offices", applicant(life.start))

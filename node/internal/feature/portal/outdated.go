@@ -39,7 +39,8 @@ func (dp *draftPages) showOutdated(c *site.Request, d view.Draft, head ui.Draft)
 		Answers: present.AnswerGroups(c, d.Procedure, d.Answers, ""), Slots: draftSlots(c, d),
 	}
 	if out.MayUpdate {
-		out.Changes = changesOf(c.Lang, dp.factsOf(c, d.Terms, d.Office), dp.factsOf(c, today.Terms, today.Office))
+		out.Changes = changesOf(c.Lang, dp.factsOf(c, d.Terms, d.Office), dp.factsOf(c, today.Terms, today.Office),
+			"changes.before", "changes.today")
 	}
 	for _, answer := range today.Unfit {
 		out.Unfit = append(out.Unfit, ui.Row{Label: c.In(answer.Label), Value: c.In(answer.Value)})
@@ -83,8 +84,8 @@ func (dp *draftPages) factsOf(c *site.Request, t terms.Terms, office sheet.Ref) 
 	}
 }
 
-// changesOf has a row for each fact that has lost or gained a line.
-func changesOf(l text.Lang, before, after []fact) (rows []ui.Row) {
+// changesOf has a row for each fact that has lost or gained a line. Lost and gained are the keys that word those.
+func changesOf(l text.Lang, before, after []fact, lost, gained string) (rows []ui.Row) {
 	only := func(key string, in, notIn fact) (lines []string) {
 		for _, line := range in.lines {
 			if !slices.Contains(notIn.lines, line) {
@@ -95,7 +96,7 @@ func changesOf(l text.Lang, before, after []fact) (rows []ui.Row) {
 	}
 
 	for i, was := range before {
-		lines := append(only("changes.before", was, after[i]), only("changes.today", after[i], was)...)
+		lines := append(only(lost, was, after[i]), only(gained, after[i], was)...)
 		if len(lines) > 0 {
 			rows = append(rows, ui.Row{Label: was.label, Value: strings.Join(lines, "\n")})
 		}

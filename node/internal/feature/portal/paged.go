@@ -106,17 +106,21 @@ func (p pagedForm) take(c *site.Request, page int) error {
 		canWait := adds || later && !mistyped(w, x) || !formpage.Among(x.Field, asked)
 		return x.Field != "" && !x.Clash && canWait
 	})
+
+	notice := replacedNotice(p.Form, p.draft, saved.draft)
 	switch {
 	case len(problems) > 0 || adds:
 		p.draft = saved.draft
-		return c.Show(p.render(c, page, w, problems))
+		out := p.render(c, page, w, problems)
+		out.Field.Hint = cmp.Or(noticeWords(c, notice), out.Field.Hint)
+		return c.Show(out)
 	case later:
-		return c.RedirectDone("/drafts/"+p.draft.ID+"/carry", "saved")
+		return c.RedirectDone("/drafts/"+p.draft.ID+"/carry", cmp.Or(notice, "saved"))
 	}
 	if next, ok := saved.next(page, p.Pager, byPage); ok {
-		return c.Redirect(next)
+		return c.RedirectDone(next, notice)
 	}
-	return c.RedirectDone(p.after, "saved")
+	return c.RedirectDone(p.after, cmp.Or(notice, "saved"))
 }
 
 // next is the address of the page that follows a saved one. On the way back to the check, that is only a page which
@@ -144,6 +148,7 @@ func (p pagedForm) next(page int, before formpage.Pager, problems map[int][]form
 func (p pagedForm) render(c *site.Request, page int, w formpage.Widget, problems []form.Problem) FormPage {
 	asked, shown := p.Asked(page), p.Shown()
 	w.Asks = func(id string) bool { return slices.Contains(asked, id) }
+	w.Ticks = p.draft.Ticks
 	w.Page = &p.Pages[page]
 	faults := site.AnswerFaults(c, "", problems)
 	i := slices.Index(shown, page)

@@ -24,6 +24,7 @@ func pagesOf(c *site.Request, d view.Draft) (pagedForm, bool) {
 		Pager: formpage.NewPager(f.On(c.Date()), d.Answers), draft: d,
 		path: at + "/questions/", before: at, after: at + "/papers",
 	}
+	p.Ticks = d.Ticks
 	return p, len(p.Pages) > 1
 }
 

@@ -42,10 +42,10 @@ func afterStart(c *site.Request, k search.LifeCase) string {
 
 // askOffices is the first page of a life event.
 func (h *lifePages) askOffices(
-	c *site.Request, k search.LifeCase, parts []guide.Part, posted url.Values, faults []ui.Problem,
+	c *site.Request, k search.LifeCase, parts []guide.Part, begun []Begun, posted url.Values, faults []ui.Problem,
 ) error {
 	out := LifeForm{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Name: c.In(k.Name), Paged: true,
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Name: c.In(k.Name), Paged: true, Begun: begun,
 		Back: k.Address(c, k.Path()+"/plan"), Action: k.Address(c, k.Path()+search.OfficesPath),
 	}
 	for _, part := range parts {
@@ -124,13 +124,16 @@ func (j jointDrafts) values(i int) map[string]string {
 }
 
 // given are the questions of a part that the event or an earlier part answers. One whose answer the part needs, and
-// does not get or does not take, is not among them.
+// does not get or does not take, is not among them. Nor is one that its own draft answers otherwise.
 func (j jointDrafts) given(i int) map[string]bool {
 	part, out := j.parts[i], map[string]bool{}
+	values, saved := j.values(i), part.Form().Values(j.draft(i).Answers)
 	for _, q := range part.Form().Fields() {
-		out[q.ID] = !slices.ContainsFunc(part.Asks, func(own form.Field) bool { return own.ID == part.Name(q.ID) })
+		asked := slices.ContainsFunc(part.Asks, func(own form.Field) bool { return own.ID == part.Name(q.ID) })
+		differs := part.Shares(q.ID) && saved[q.ID] != "" && saved[q.ID] != values[q.ID]
+		out[q.ID] = !asked && !differs
 	}
-	_, problems := part.Form().Decode(form.AsPosted(j.values(i)))
+	_, problems := part.Form().Decode(form.AsPosted(values))
 	for _, p := range problems {
 		delete(out, p.Field)
 	}
@@ -156,6 +159,7 @@ func (j jointDrafts) pages(c *site.Request, i int) pagedForm {
 		head: ui.Draft{ID: d.ID, Procedure: c.Short(d.Procedure)},
 		path: j.pathOf(i), query: j.Query, before: j.address(i-1, lastPage), after: j.address(i+1, resumePage),
 	}
+	p.Ticks = d.Ticks
 	p.Given = j.given(i)
 	return p
 }
@@ -174,7 +178,7 @@ func (h *lifePages) formPage(c *site.Request, who premises.Citizen) error {
 	p := j.pages(c, i)
 	p.prefill = func(d view.Draft, b *BlankForm) error {
 		b.Filled = !d.FormDone && fillPart(j.role(i), b.Widget.Values, premises.Details(who.Person()))
-		return nil
+		return prefillImplied(c, DraftSlot[BlankForm]{who, d, b})
 	}
 	p.save = func(whole url.Values) (pagedForm, []form.Problem, error) {
 		before := j
@@ -189,17 +193,20 @@ func (h *lifePages) formPage(c *site.Request, who premises.Citizen) error {
 	return p.serve(c)
 }
 
-// share saves in a draft the given answers that it lacks, and those that differ from before. So what somebody has
-// changed in that draft alone stays.
+// share saves in a draft the given answers that it lacks, and corrects those that it was given before. What somebody
+// has changed in that draft alone stays.
 func (h *lifePages) share(
 	c *site.Request, who premises.Citizen, j jointDrafts, i int, before map[string]string,
 ) error {
 	p, values := j.pages(c, i), j.values(i)
 	whole := p.Without(nil)
 	changed := false
-	for id, isGiven := range p.Given {
-		if isGiven && values[id] != p.Saved[id] && (p.Saved[id] == "" || values[id] != before[id]) {
-			whole.Set(id, values[id])
+	for _, q := range p.Form.Fields() {
+		saved := p.Saved[q.ID]
+		lacks := p.Given[q.ID] && saved == ""
+		wasGiven := j.parts[i].Shares(q.ID) && saved == before[q.ID]
+		if (lacks || wasGiven) && values[q.ID] != saved {
+			whole.Set(q.ID, values[q.ID])
 			changed = true
 		}
 	}

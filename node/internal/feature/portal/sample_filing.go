@@ -32,7 +32,11 @@ func sampleFiling(s *sampler.Sampler) {
 	field := ui.Field{Name: "office", Label: l.T("start.choose"), Kind: ui.RadioField, Options: sampleOffices(s, 6)}
 	s.Add("start", name, Start{
 		Form: ui.Form{Once: "o1"}, Procedure: sampler.Services(s)[1], Places: places, Query: "vinh", Offices: field,
-		More: 21,
+		More:  21,
+		Begun: []Begun{{ID: "x", Procedure: sampler.Draft(s).Procedure, Office: sampler.Draft(s).Office, At: s.Now}},
+	})
+	s.Add("draft-office", name, Start{
+		Form: ui.Form{Once: "o1"}, Procedure: sampler.Services(s)[1], Offices: field, Draft: sampler.Draft(s),
 	})
 	none := []ui.Problem{{Field: "office", Text: l.T("fault.office")}}
 	s.Add("start-wrong", name, Start{

@@ -17,6 +17,7 @@ import (
 // StartPages let a citizen choose an office and begin a draft.
 type StartPages struct {
 	drafts      *office.Drafts
+	draftPages  *draftPages
 	lookup      *site.Lookup
 	Offices     site.OfficeTables
 	portalPages *search.ProcedurePages
@@ -40,15 +41,27 @@ func (h *StartPages) showStart(c *site.Request, who premises.Citizen, whom strin
 	if err != nil {
 		return err
 	}
+	drafts, err := h.drafts.List(c.R.Context(), who)
+	if err != nil {
+		return err
+	}
+
+	out := h.officeChoice(c, p, faults)
+	out.Begun = begunOf(c, drafts, p.Code)
+	if err := h.slots.Start.Fill(c, StartSlot{who, p, whom, &out}); err != nil {
+		return err
+	}
+	return c.Show(out)
+}
+
+// officeChoice offers the offices in charge that the filter of the address leaves.
+func (h *StartPages) officeChoice(c *site.Request, p directory.Procedure, faults []ui.Problem) Start {
 	q := c.R.URL.Query()
 	query, place := site.Typed(q, "q"), q.Get("place")
 	all := h.portalPages.InCharge(c, p)
 	out := Start{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Procedure: h.portalPages.Service(c, p), Query: query,
 		Place: place,
-	}
-	if err := h.slots.Start.Fill(c, StartSlot{who, p, whom, &out}); err != nil {
-		return err
 	}
 	out.Places = h.places(c, all, place)
 	found := h.Narrow(c, all, query, place)
@@ -66,7 +79,7 @@ func (h *StartPages) showStart(c *site.Request, who premises.Citizen, whom strin
 		})
 	}
 	out.Offices = out.Offices.With(faults)
-	return c.Show(out)
+	return out
 }
 
 // places are the areas above the offices, to narrow the list by; none where there is only one.

@@ -41,6 +41,8 @@ type Widget struct {
 	Notes map[string]string
 	// Recalled are the ids of the questions whose values come from an earlier dossier. Their hints say so.
 	Recalled []string
+	// Ticks are the ids of the ticked shortcuts.
+	Ticks []string
 	// Page is the page of [Split] that is asked, nil for the whole form. Its topic gets no heading in the form.
 	Page *Page
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"motcua/node/form"
+	"motcua/node/internal/catalogue/sameas"
 )
 
 // Pager says which pages of a form apply with the saved answers, and what each asks. A page is named by its index.
@@ -14,6 +15,7 @@ type Pager struct {
 	Pages []Page
 	Saved map[string]string // see [form.Form.Values]
 	Given map[string]bool   // the ids of questions that no page asks, because they are answered elsewhere
+	Ticks []string          // the ids of the ticked shortcuts
 }
 
 // NewPager splits a form.
@@ -160,6 +162,9 @@ func hasAny(values map[string]string, ids []string) bool {
 // as" ends, one person's details must not stay in the place of another's.
 func (p Pager) Without(ids []string) url.Values {
 	out := form.AsPosted(p.Saved)
+	for _, id := range p.Ticks {
+		out.Set(id, "true")
+	}
 	maps.DeleteFunc(out, func(name string, _ []string) bool { return Among(name, ids) })
 	for _, q := range p.Form.Fields() {
 		if q.Copies() && p.hiddenBy(q) != "" {
@@ -185,7 +190,7 @@ func (p Pager) Whole(page int, posted url.Values) url.Values {
 			maps.DeleteFunc(out, func(name string, _ []string) bool { return form.Field{ID: name}.Under(at.Optional) })
 		}
 	}
-	p.follow(out, asked)
+	sameas.Untick(p.Form, out, p.Saved, asked)
 	return out
 }
 

@@ -1,0 +1,87 @@
+package portal
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"motcua/node/dossier"
+	"motcua/node/form"
+	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/casework/warning"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+	"motcua/node/view"
+)
+
+// The ages at which the bands of the social pension's form begin.
+const pensionAge, pensionAgeOfPoor = 75, 70
+
+// impliedAnswers are the values that follow from what the applicant has said already, by question.
+func impliedAnswers(c *site.Request, d view.Draft, f *form.Form) map[string]string {
+	out := map[string]string{}
+	if d.Case["foreign_partner"] == "no" {
+		out["wife.nationality"] = "Việt Nam"
+		out["husband.nationality"] = "Việt Nam"
+	}
+
+	born := f.Values(d.Answers)["person.born"] // it may be a year alone
+	today, _ := time.Parse(time.DateOnly, string(c.Date()))
+	reached := func(age int) bool { return born != "" && born <= today.AddDate(-age, 0, 0).Format(time.DateOnly) }
+	switch {
+	case reached(pensionAge):
+		out["pension.age"] = "from_75"
+	case reached(pensionAgeOfPoor):
+		out["pension.age"] = "from_70"
+	}
+
+	maps.DeleteFunc(out, func(id, _ string) bool {
+		_, asked := f.Field(id)
+		return !asked
+	})
+	return out
+}
+
+// prefillImplied proposes the implied answers where a form has none.
+func prefillImplied(c *site.Request, s DraftSlot[BlankForm]) error {
+	w := s.Page.Widget
+	for id, value := range impliedAnswers(c, s.Draft, w.Form) {
+		if w.Values[id] == "" && s.Draft.Code == "" {
+			w.Values[id] = value
+		}
+	}
+	return nil
+}
+
+// contradictions words what does not agree within a draft. It may be sent all the same.
+func (dp *draftPages) contradictions(c *site.Request, who premises.Citizen, d view.Draft) (out []string) {
+	isSupplement := d.Code != "" && !d.Corrects
+	f, err := site.CompileForm(c, d.Procedure)
+	if err != nil || isSupplement && !d.Changed { // the draft's view has compiled the form
+		return nil
+	}
+
+	s := dossier.Submission{
+		Procedure: d.Procedure.Code, ProcVersion: d.Procedure.Version, Office: string(d.Office.Code),
+		At: c.Now().UnixMilli(), Answers: d.Answers, Chosen: d.Case,
+	}
+	if !isSupplement { // which does not say for whom its dossier is
+		s.Applicant, s.Filer = d.For.People(who)
+	}
+	for _, w := range warned.Contradictions(c.R.Context(), dp.drafts.Ledger, s) {
+		if w.Kind == warned.TwoNames { // the desk's sentence speaks of other dossiers
+			out = append(out, c.Lang.T("check.two_names", w.Facts[0]))
+		} else {
+			out = append(out, ui.WarningsOf(c.Lang, warning.List{w}).Lines...)
+		}
+	}
+
+	implied, given := impliedAnswers(c, d, f), f.Values(d.Answers)
+	for _, id := range slices.Sorted(maps.Keys(implied)) {
+		if q, _ := f.Field(id); given[id] != "" && given[id] != implied[id] {
+			out = append(out, c.Lang.T("check.contradicts", c.In(q.FullLabel())))
+		}
+	}
+	return out
+}

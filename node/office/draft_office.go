@@ -1,0 +1,34 @@
+package office
+
+import (
+	"context"
+
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+)
+
+// SetOffice addresses a draft to another office in charge. Its code, answers, case and documents stay. The error's code
+// is Conflict for a reply or correction, and else as with [Drafts.Start].
+func (dr *Drafts) SetOffice(ctx context.Context, c premises.Citizen, id string, office directory.OfficeCode) error {
+	d, err := dr.Load(c, id)
+	if err != nil || d.Office == string(office) {
+		return err
+	}
+	if d.Reply != nil {
+		return directory.Errorf("change office", directory.Conflict, "a reply goes to the office of its dossier")
+	}
+	if _, err := dr.newDraft(NewDraft{Procedure: d.Procedure, Office: office}); err != nil {
+		return err
+	}
+
+	readsOrigins := len(d.Reused) > 0 && dr.whom.Pointers.TakesPart(ctx, office) // see [Whom.Use]
+	return dr.Edit(ctx, c, id, func(d *ledger.Draft) error {
+		d.Office = string(office)
+		d.Delivery = d.Delivery.At(d.Office)
+		if !readsOrigins {
+			d.Reused = nil
+		}
+		return nil
+	})
+}
