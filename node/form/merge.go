@@ -71,8 +71,9 @@ func (f Field) set(typed url.Values, answer any) {
 
 func (f Field) clash(saved any) Problem {
 	return Problem{Field: f.ID, Clash: true, Message: phrase(
-		"Ở cửa sổ khác, “%s” vừa được lưu là “%s”. Hãy giữ nội dung đúng rồi lưu lại",
-		"In another window “%s” was saved as “%s”. Keep the right answer and save again", f.FullLabel(), f.show(saved))}
+		"Ở cửa sổ khác hoặc trước khi quay lại, “%s” đã được lưu là “%s”. Hãy giữ nội dung đúng rồi lưu lại",
+		"In another window, or before you went back, “%s” was saved as “%s”. Keep the right answer and save again",
+		f.FullLabel(), f.show(saved))}
 }
 
 // Sound returns answers in which each that has a problem is as it was before. One that was left empty stays empty. A

@@ -29,9 +29,8 @@ type feeAct struct {
 	add         till.AddEvent
 }
 
-// performFee is perform for what is about the fee. A form that was sent before with something else typed in it, as
-// after a look back, has had its effect: who sends it is told so, for he would else believe that the correction is
-// stored.
+// performFee is perform for what is about the fee. It refuses a token that was used for other values, which
+// callers of the library rely on. The pages hold such a form back before it gets here.
 func (ac *Acts) performFee(ctx context.Context, actor directory.Account, k act.Kind, chain digest.Digest,
 	token string, typed any, decide func(feeAct) error) error {
 	said, err := wire.Marshal(typed)

@@ -194,6 +194,7 @@ func TestRepeats(t *testing.T) {
 	}
 	b.send(f, "", nil, typed...).sees("Đã tạo tài khoản")
 	b.send(f, "", nil, typed...).sees("Đã tạo tài khoản")
+	b.send(f, "", nil, append(typed, "name", "Nguyễn Văn Hai")...).says("đã được tạo cho Nguyễn Văn Hải")
 	b.send(f, "", nil, append(typed, "password", "mật khẩu của người khác")...).says("đã có người dùng")
 
 	start := b.get("/vi/procedures/" + funeral + "/start").form("/start")

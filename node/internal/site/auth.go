@@ -162,6 +162,7 @@ func (c *Request) admit(a directory.Account, s session.Session) {
 
 // SendToSignIn sends to a sign-in page, which comes back here. After a POST it comes back to the form, which is kept.
 func (c *Request) SendToSignIn(signIn string) error {
+	c.NotDone()
 	next := c.R.URL.RequestURI()
 	if c.R.Method == http.MethodPost {
 		next = strings.TrimSuffix(c.Base()+c.Unsent.pageOf(c)+"?"+c.R.URL.RawQuery, "?")

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"net/url"
 
-	"motcua/directory"
 	"motcua/node/internal/ui"
 )
 
@@ -25,13 +24,16 @@ func NewOnce() string {
 // MaxOnce is the greatest length of a form's token, in bytes.
 const MaxOnce = 64
 
-// Post reads the values of a form without files. It fails where the token is missing.
+// Post reads the values of a form without files. It fails where the token is missing, or was used for other values.
 func (c *Request) Post() (url.Values, error) {
 	v, err := c.Query()
 	if err != nil {
 		return nil, err
 	}
-	return v, c.CheckOnce(v)
+	if err := c.CheckOnce(v); err != nil {
+		return v, err
+	}
+	return v, c.checkRepeat(v, true)
 }
 
 // Query reads a form that changes nothing, and so has no token. It is posted to keep its words out of the address.
@@ -73,9 +75,4 @@ func PostedForm(c *Request) (url.Values, error) {
 		return nil, nil
 	}
 	return c.Post()
-}
-
-// Token returns the idempotency key of an act: the sender's account and the form's token.
-func (c *Request) Token(a directory.Account, v url.Values) string {
-	return string(a.ID) + "/" + v.Get("once")
 }

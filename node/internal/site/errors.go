@@ -92,6 +92,10 @@ func (h *errorPages) fail(c *Request, err error) {
 	if errors.Is(err, context.Canceled) {
 		return // nobody is there to see it
 	}
+	if r, ok := errors.AsType[*resent](err); ok {
+		c.answerResent(r)
+		return
+	}
 	if s, ok := errors.AsType[*Refusal](err); ok {
 		showTrouble(c, s.Code, s.Page)
 		return

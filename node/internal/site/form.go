@@ -31,7 +31,7 @@ func FormField(c *Request, w formpage.Widget) ui.Field {
 
 // keptValues are what was typed on this page before a sign-in, or sent with files that stay chosen.
 func keptValues(c *Request) url.Values {
-	if c.R.Method != http.MethodGet || c.Session.Account == "" {
+	if c.R.Method != http.MethodGet || c.Session.Account == "" || c.showsResent() {
 		return c.again.Values
 	}
 	kept, _ := c.Unsent.Forms.Show(c.Unsent.Stamps.Owner(c.Session.Account), PathOf(c), c.Now())

@@ -25,6 +25,7 @@ const WithFrames = "; frame-src 'self'"
 func (h *Host) guard(next http.Handler) http.Handler {
 	cross := http.NewCrossOriginProtection()
 	cross.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r.Header.Del("Accept") // answered like a program: another site's post has no cookies, and must set none
 		showStatus(h.newRequest(w, r, langOf(r), ui.Portal), http.StatusForbidden, "")
 	}))
 	inner := cross.Handler(next)

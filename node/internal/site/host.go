@@ -47,6 +47,9 @@ type Host struct {
 	log      *slog.Logger
 	framer   *framer
 	kept     *unsentForms
+	posts    *posts
+	saves    *ownSaves
+	shown    *shownPages
 	failures *errorPages
 	pages    *http.ServeMux
 	programs *http.ServeMux
@@ -80,6 +83,8 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 		FrameSlot: &frames.slot, AgentSlot: &auth.agents, DetourSlot: &auth.detours,
 		log: visitor.Hide(o.Log), framer: frames, kept: kept, failures: &errorPages{auth: auth, lookup: lookup},
 		pages: pages, programs: http.NewServeMux(),
+		posts: &posts{store: o.Store, secret: kept.Stamps.Secret}, shown: &shownPages{auth: auth},
+		saves: &ownSaves{prefix: NewOnce()[:8], marks: NewRepeats()},
 	}
 	h.mountBasics()
 	return h, nil
@@ -166,9 +171,17 @@ func (h *Host) handle(l text.Lang, side ui.Site, serve Handler) http.Handler {
 		ctx := premises.ForPage(r.Context(), patienceOf(r, side))
 		c.R = r.WithContext(heavy.WithSender(ctx, func() heavy.Sender { return senderOf(c) }))
 		defer c.Parts.close()
+		defer c.post.end()
 		w.Header().Set("Cache-Control", "no-store")
 		if c.Clock = h.Office.Clock; r.Method == http.MethodPost {
 			c.undated = c.Clock.Ready() != nil // it may wait for the first comparison, so it comes before any reading
+		}
+
+		serve := serve
+		if held, ok := ctx.Value(resentKey{}).(*resent); ok {
+			c.resent, c.again = held, held.typed
+		} else if r.Method == http.MethodGet && r.URL.Query().Has(shownParam) {
+			serve = h.shown.serve
 		}
 		if err := serve(c); err != nil {
 			h.failures.fail(c, err)
@@ -191,7 +204,7 @@ func (h *Host) newRequest(w http.ResponseWriter, r *http.Request, l text.Lang, s
 	return &Request{
 		Here: h.Office.Code, Now: h.Office.Now, Log: h.log, framer: h.framer, Unsent: h.kept, Lookup: h.Lookup,
 		Pool: &h.Office.Blobs.Heavy, Lists: h.Office.Routes.SharedLists, W: w, R: r, Lang: l, Site: side,
-		Routes: h.Office.Routes,
+		Routes: h.Office.Routes, posts: h.posts, saves: h.saves, shown: h.shown,
 	}
 }
 

@@ -16,6 +16,7 @@ func (c *Request) Show(p ui.Page) error { return c.ShowAs(c.Status, p) }
 func (c *Request) ShowAs(status int, p ui.Page) error {
 	f := c.framer.frame(c)
 	f.Viewer, f.Guest, f.Around = c.Viewer, c.guest, c.Around
+	f.Unsent.Before = c.sentBefore()
 	if c.AtWork {
 		f.Alarms = c.framer.alarms(c)
 	}
@@ -34,6 +35,9 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 	body, err := bodyOf(c, f, p)
 	if err != nil {
 		return err
+	}
+	if c.showsResent() {
+		status = http.StatusConflict
 	}
 	if status == 0 {
 		status = http.StatusOK
@@ -78,6 +82,10 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 		h.Set("Content-Encoding", "gzip")
 	}
 	h.Set("Content-Length", strconv.Itoa(len(body)))
+	if answersBrowsersPost(c, status, p) {
+		c.shown.redirect(c, status, body)
+		return nil
+	}
 	c.W.WriteHeader(status)
 	c.W.Write(body)
 	return nil
@@ -137,6 +145,13 @@ func ShowTill(c *Request, p ui.TillPage, faults []ui.Problem) error {
 
 // Redirect answers with 303 See Other. The path has no language prefix.
 func (c *Request) Redirect(path string) error {
+	if c.showsResent() { // the form is gone, and the next page would not say that the post was held back
+		return c.Show(ui.Worded(c.Lang, "resent"))
+	}
+	if err := c.useToken(path); err != nil {
+		return err
+	}
+
 	http.Redirect(c.W, c.R, c.Base()+path, http.StatusSeeOther)
 	return nil
 }

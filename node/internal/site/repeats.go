@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"sync"
+
+	"motcua/node/blob"
 )
 
 // Repeats makes acts idempotent that have no stored identity of their own, such as beginning a draft or adding a
@@ -46,6 +48,38 @@ func (r *Repeats) Once(ctx context.Context, key string, act func() (string, erro
 			return "", ctx.Err()
 		}
 	}
+}
+
+// OnceFile is [Repeats.Once] for an act that stores a file. Other bytes under the same key are another act.
+func (r *Repeats) OnceFile(c *Request, key string, f *UploadReader, act func(blob.Upload) error) error {
+	ctx, upload, acted := c.R.Context(), f.AsUpload(), false
+	do := func() (string, error) {
+		acted = true
+		if err := act(upload); err != nil {
+			return "", err
+		}
+		return f.sum(), nil
+	}
+	first, err := r.Once(ctx, key, do)
+	if err != nil || acted {
+		return err
+	}
+
+	// Only its last byte tells whether it is the same file, so it is kept meanwhile.
+	owner := c.Unsent.Stamps.Owner(c.Session.Account)
+	c.Unsent.keepFile(c, owner, f)
+	if f.sum() == first {
+		return nil
+	}
+	_, body, err := c.Unsent.files.Open(ctx, owner, f.Kept, c.Now())
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+
+	upload.Body = body
+	_, err = r.Once(ctx, key+f.sum(), do)
+	return err
 }
 
 func (r *Repeats) do(key string, ended chan struct{}, act func() (string, error)) (a string, err error) {

@@ -42,6 +42,9 @@ type Request struct {
 	Unsent  *unsentForms
 	Pool    *heavy.Pool
 	framer  *framer
+	posts   *posts
+	saves   *ownSaves
+	shown   *shownPages
 	undated bool // a form was sent while the office has no time
 
 	// [Auth] sets these.
@@ -70,6 +73,9 @@ type Request struct {
 
 	Parts formParts   // reads a form with files
 	again unsent.Form // that form, when it is shown again with a problem
+
+	post   postState
+	resent *resent // the post that was held back
 }
 
 // Handler serves a request. An error that it returns is shown as an error page.

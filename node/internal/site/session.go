@@ -33,6 +33,9 @@ func (c *Request) SetSession(token string, s session.Session) {
 
 // SetCookie sets the session cookie of the portal or the desk. A negative life deletes it.
 func (c *Request) SetCookie(token string, life time.Duration) {
+	if life < 0 && browserOf(c) != "" {
+		setBrowser(c, "", -1)
+	}
 	http.SetCookie(c.W, &http.Cookie{
 		Name: c.cookieName(), Value: token, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,
 		SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,

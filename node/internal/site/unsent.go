@@ -92,15 +92,10 @@ const maxUnsentBytes = 512 << 20
 
 // keepFiles reads a form to its end and keeps its files. One that cannot be kept is listed without an id.
 func (k *unsentForms) keepFiles(c *Request, owner unsent.Owner) (out []blob.Upload) {
-	ctx := blob.Metered(c.R.Context(), nil) // package unsent has bounds of its own
-	hasRoom := c.Site == ui.Desk || k.hasRoom(quota.Floor+maxUnsentBytes)
 	for i := 0; i < len(c.Parts.Files); i++ {
 		f, last := c.Parts.Files[i], i == len(c.Parts.Files)-1
-		if last && hasRoom && !f.begun && f.Kept.IsZero() {
-			var err error
-			if f.Kept, err = k.files.Put(ctx, owner, f.Name, f, c.Now()); err != nil {
-				c.Log.Info("file of an unsent form not kept", "err", err)
-			}
+		if last {
+			k.keepFile(c, owner, f)
 		}
 		if f.Name != "" {
 			out = append(out, blob.Upload{Field: f.Field, Name: f.Name, Kept: f.Kept})
@@ -110,6 +105,20 @@ func (k *unsentForms) keepFiles(c *Request, owner unsent.Owner) (out []blob.Uplo
 		}
 	}
 	return out
+}
+
+// keepFile sets f.Kept, if the file is unread and there is room for it.
+func (k *unsentForms) keepFile(c *Request, owner unsent.Owner, f *UploadReader) {
+	ctx := blob.Metered(c.R.Context(), nil) // package unsent has bounds of its own
+	hasRoom := c.Site == ui.Desk || k.hasRoom(quota.Floor+maxUnsentBytes)
+	if !hasRoom || f.begun || !f.Kept.IsZero() {
+		return
+	}
+
+	var err error
+	if f.Kept, err = k.files.Put(ctx, owner, f.Name, f, c.Now()); err != nil {
+		c.Log.Info("file of an unsent form not kept", "err", err)
+	}
 }
 
 // EndUpload reads what is left of a form with files. If the form is shown again with a fault, its files stay chosen.
@@ -141,11 +150,13 @@ func (k *unsentForms) render(c *Request, frame ui.Frame, p ui.Page) ([]byte, err
 		err := k.pages.Render(&b, frame, p)
 		return b.Bytes(), err
 	}
-	if c.Session.Account == "" {
+	if c.Session.Account == "" && !c.showsResent() {
 		return render()
 	}
 	owner, f := k.Stamps.Owner(c.Session.Account), c.again
-	if c.R.Method == http.MethodGet {
+	if c.showsResent() {
+		frame.Unsent.Waits = true
+	} else if c.R.Method == http.MethodGet {
 		f, frame.Unsent.Waits = k.Forms.Show(owner, PathOf(c), c.Now())
 	}
 	b, err := render()
@@ -158,7 +169,7 @@ func (k *unsentForms) render(c *Request, frame ui.Frame, p ui.Page) ([]byte, err
 	}
 	b, found := unsent.Fill(b, c.Base()+f.Action, f.Values, files)
 	if !found && frame.Unsent.Waits { // the dossier has moved on meanwhile
-		frame.Unsent = ui.Unsent{Texts: typedTexts(f.Values)}
+		frame.Unsent = ui.Unsent{Texts: typedTexts(f.Values), Before: frame.Unsent.Before}
 		b, err = render()
 	}
 	return k.Stamps.Stamp(b, owner), err

@@ -3,7 +3,10 @@ package site
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"errors"
+	"fmt"
+	"hash"
 	"io"
 	"mime/multipart"
 	"net/url"
@@ -36,6 +39,18 @@ type UploadReader struct {
 	blob.Upload
 	err   error // why a kept file cannot be read
 	begun bool  // some of it was read
+
+	part io.Reader // what is left of it in the request; nil for a file that was kept before
+	hash hash.Hash // of all that was read from part
+}
+
+// sum reads what is left of the file, and names its bytes.
+func (f *UploadReader) sum() string {
+	if f.part == nil {
+		return f.Kept.String()
+	}
+	_, _ = io.Copy(io.Discard, io.LimitReader(f.part, maxDrain)) // a file that breaks off has another sum
+	return fmt.Sprintf("%x", f.hash.Sum(nil))
 }
 
 // Read implements [io.Reader].
@@ -60,6 +75,7 @@ type formParts struct {
 	openKept func(digest.Digest) (name string, body io.ReadCloser, err error)
 
 	Values      url.Values      // the fields so far
+	sent        url.Values      // the same, which no handler changes
 	Files       []*UploadReader // the files so far
 	ticked      []*UploadReader // kept files, which come after all that the request brings
 	parts, text int             // read so far
@@ -69,6 +85,9 @@ type formParts struct {
 // Next reads on to the next file that was chosen, nil at the end of the form.
 func (p *formParts) Next() (*UploadReader, error) {
 	p.close()
+	if len(p.Files) > 0 {
+		p.Files[len(p.Files)-1].sum() // before its rest is skipped
+	}
 	f, err := p.nextSent()
 	if err != nil {
 		return nil, err
@@ -78,6 +97,20 @@ func (p *formParts) Next() (*UploadReader, error) {
 	}
 	p.Files = append(p.Files, f)
 	return f, nil
+}
+
+// sum reads the form to its end, and names its values and files.
+func (p *formParts) sum() string {
+	for more := true; more; {
+		f, _ := p.Next() // a form that breaks off has another sum
+		more = f != nil
+	}
+
+	all := []string{encodeWithoutPIN(p.sent)}
+	for _, f := range p.Files {
+		all = append(all, f.Field, f.sum())
+	}
+	return shortDigest(all...)
 }
 
 // nextSent reads on to the next file that the request brings, nil at its end.
@@ -130,7 +163,9 @@ func (p *formParts) read(part *multipart.Part) (*UploadReader, error) {
 			return nil, nil
 		}
 		given := strings.Clone(norm.NFC.String(part.FileName()))
-		return &UploadReader{Upload: blob.Upload{Field: name, Name: given, Body: part}}, nil
+		sum := sha256.New()
+		body := io.TeeReader(part, sum)
+		return &UploadReader{Upload: blob.Upload{Field: name, Name: given, Body: body}, part: body, hash: sum}, nil
 	}
 	b, err := io.ReadAll(io.LimitReader(part, maxField+1))
 	if p.text += len(b); err != nil || len(b) > maxField || p.text > MaxForm {
@@ -144,6 +179,7 @@ func (p *formParts) read(part *multipart.Part) (*UploadReader, error) {
 		p.ticked = append(p.ticked, &UploadReader{Upload: blob.Upload{Field: control, Kept: id}})
 		return nil, nil
 	}
+	p.sent.Add(name, string(b))
 	p.Values.Add(name, norm.NFC.String(string(b)))
 	return nil, nil
 }
@@ -179,9 +215,13 @@ func (c *Request) FirstFile() (url.Values, *UploadReader, error) {
 		owner, _ := c.Unsent.Stamps.OwnerOf(v.Get("once"))
 		return c.Unsent.files.Open(c.R.Context(), owner, id, c.Now())
 	}}
+	c.Parts.sent = url.Values{}
 	f, err := c.Parts.Next()
 	if err == nil {
 		err = c.CheckOnce(v)
+	}
+	if err == nil {
+		err = c.checkRepeat(v, f == nil)
 	}
 	if err != nil {
 		c.Drain()
@@ -195,6 +235,9 @@ func (c *Request) Upload() (url.Values, *blob.Upload, error) {
 	v, file, err := c.StreamedUpload()
 	if file != nil {
 		err = c.Parts.readPast(c.Parts.Files[0])
+	}
+	if err == nil {
+		err = c.checkRepeat(v, true)
 	}
 	return v, file, err
 }

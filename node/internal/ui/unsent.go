@@ -3,6 +3,7 @@ package ui
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"motcua/node/text"
 )
@@ -11,6 +12,15 @@ import (
 type Unsent struct {
 	Waits bool     // it is filled in on this page, and has to be sent again
 	Texts []string // what was typed, where the page has that form no more
+
+	Before *SentBefore // if it was held back instead, because it was sent before with other values
+}
+
+// SentBefore tells what the first post of a form has done.
+type SentBefore struct {
+	At     time.Time
+	Notice string
+	URL    string // of the page that followed it
 }
 
 // KeptFile renders what stands behind the control in which a file was chosen. A page cannot choose a file, so a tick

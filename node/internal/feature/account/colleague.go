@@ -133,7 +133,7 @@ func (h *colleaguePages) add(c *site.Request, a directory.Account, v url.Values,
 	if len(faults) > 0 {
 		return h.showForm(c, a, v, colleagueFaults(c, append(faults, list.Hidden...)...))
 	}
-	token := c.Token(a, v) + digest.Of(fmt.Append(nil, list)).String()
+	token := string(a.ID) + c.PostID() + digest.Of(fmt.Append(nil, list)).String() // the list may be a file's
 	_, err = h.repeats.Once(c.R.Context(), token, func() (string, error) {
 		// If the browser goes away, no account is left without its letter.
 		if h.maker.Make(context.WithoutCancel(c.R.Context()), a, all); len(all) == 1 && all[0].Err != nil {

@@ -79,7 +79,7 @@ func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.V
 	if len(faults) > 0 {
 		return showWays(c, p, faults...)
 	}
-	code, err := h.repeats.Once(c.R.Context(), "card/"+c.Token(officer, v), func() (code string, err error) {
+	code, err := h.repeats.Once(c.R.Context(), "card/"+string(officer.ID)+c.PostID(), func() (code string, err error) {
 		if string(a.ID) != v.Get("found") {
 			return "", errOtherAccount
 		}

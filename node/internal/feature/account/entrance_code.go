@@ -60,7 +60,7 @@ func (h *CodePages) forgot(c *site.Request) error {
 	if len(name) > client.MaxLogin || !directory.ValidLogin(name) && directory.Alias(name) == "" {
 		return showWays(c, e.Forgot(name, way), ui.Problem{Field: "login", Text: c.Lang.T("forgot.no_name")})
 	}
-	ticket, err := h.Once(c, v.Get("once")+name+string(way), func(ctx context.Context) (string, error) {
+	ticket, err := h.Once(c, c.PostID(), func(ctx context.Context) (string, error) {
 		return h.Codes.AskToRecover(ctx, c.Lang, name, way)
 	})
 	if err != nil {
@@ -83,7 +83,7 @@ func (h *CodePages) recover(c *site.Request) error {
 	}
 	var a directory.Account
 	ticket := c.R.PathValue("ticket")
-	_, err = h.Repeats.Once(c.R.Context(), "recover/"+ticket+v.Get("once"), func() (_ string, err error) {
+	_, err = h.Repeats.Once(c.R.Context(), "recover/"+c.PostID(), func() (_ string, err error) {
 		a, err = h.Codes.Recover(c.R.Context(), ticket, v.Get("code"), v.Get("new"))
 		return "", err
 	})

@@ -195,7 +195,7 @@ func (h *toolPages) list(c *site.Request, admin directory.Account) (err error) {
 	); len(faults) > 0 {
 		return showWays(c, p, faults...)
 	}
-	made, err := h.repeats.Once(c.R.Context(), "tool/"+c.Token(admin, v), func() (string, error) {
+	made, err := h.repeats.Once(c.R.Context(), "tool/"+string(admin.ID)+c.PostID(), func() (string, error) {
 		id, secret, err := h.tools.Add(c.R.Context(), admin, t)
 		return h.made.Put([]ui.Row{{Label: "client_id", Value: id}, {Label: "client_secret", Value: secret}}), err
 	})

@@ -309,7 +309,7 @@ func (fp *factorPages) keepFactor(
 	}
 	c.SetSession(token, c.Session)
 	if answer == "codes" {
-		return nil, c.RedirectDone("/desk/account/codes?of="+url.QueryEscape(v.Get("once")), "factor_add")
+		return nil, c.RedirectDone("/desk/account/codes?of="+url.QueryEscape(c.Once(v)), "factor_add")
 	}
 	return nil, c.RedirectDone("/desk/account", "factor_add")
 }

@@ -73,7 +73,7 @@ func (fp *factorPages) recoveryDo(c *site.Request, a directory.Account) error {
 		return "", err
 	})
 	if err == nil {
-		http.Redirect(c.W, c.R, c.Base()+"/desk/account/codes?of="+v.Get("once"), http.StatusSeeOther)
+		http.Redirect(c.W, c.R, c.Base()+"/desk/account/codes?of="+c.Once(v), http.StatusSeeOther)
 		return nil
 	}
 	faults, err := changeFault(c.Lang, "", err)

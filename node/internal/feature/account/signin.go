@@ -246,8 +246,13 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 	}
 	if directory.CodeOf(err) == directory.Conflict {
 		var fault string
+		typed := a
 		if a, fault, err = h.own(c, in); fault != "" {
 			faults = []ui.Problem{{Field: "login", Text: c.Lang.T(fault)}}
+			return again()
+		}
+		if err == nil && particularsOf(a) != particularsOf(typed) {
+			faults = []ui.Problem{{Text: c.Lang.T("fault.registered", a.Login, a.Name)}}
 			return again()
 		}
 	}
@@ -259,6 +264,10 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 		next, done = h.codes.welcome(c, a, v.Get("once"), next)
 	}
 	return h.enter(c, a, signinlog.Password, next, done)
+}
+
+func particularsOf(a directory.Account) [5]string {
+	return [5]string{a.Name, a.Identity, a.Phone, a.Email, a.Address}
 }
 
 // own finds the account of a form that was sent twice: whoever knows the password is who made it. Here too a password

@@ -3,7 +3,6 @@ package account
 import (
 	"cmp"
 	"errors"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -370,8 +369,7 @@ func (h *staffPages) issueReset(
 		"name": {r.For.Name}, "identity": {r.For.Identity}, "login": {r.For.Login},
 	}
 	h.secrets.Put("reset/"+key, shown.Encode())
-	http.Redirect(c.W, c.R, c.Base()+"/desk/staff/reset?of="+url.QueryEscape(v.Get("once")), http.StatusSeeOther)
-	return nil
+	return c.Redirect("/desk/staff/reset?of=" + url.QueryEscape(c.Once(v)))
 }
 
 // citizenReset asks for whom at the desk a code is to be made, or shows the one that was just made.

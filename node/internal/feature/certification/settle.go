@@ -90,7 +90,7 @@ func (s *screen) askDifference() {
 
 // enterEarlier enters the papers of a dossier that was accepted before.
 func (s *screen) enterEarlier() error {
-	ctx, once := s.Call.R.Context(), s.Values.Get("once")
+	ctx, once := s.Call.R.Context(), s.Call.Once(s.Values)
 	if s.balance == nil {
 		return s.books.EnterFor(ctx, s.actor, s.earlier.Chain, s.entries, once)
 	}

@@ -231,7 +231,7 @@ func (h *complaintPages) say(c *site.Request, k complaint.Case, _ bool) error {
 		return site.ErrNotFound
 	}
 	return actOnCase(c, k, a, complaintsPath, "complaint_word", func(e complaint.Entry, v url.Values) error {
-		return h.register.Say(c.R.Context(), k.Code, a, e.Text, k.Code+"/"+v.Get("once"))
+		return h.register.Say(c.R.Context(), k.Code, a, e.Text, k.Code+"/"+c.Once(v))
 	})
 }
 

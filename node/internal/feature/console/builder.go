@@ -40,7 +40,7 @@ func withForm(serve func(builderRequest) error) func(draftRequest) error {
 			if b.v, err = e.Post(); err != nil {
 				return err
 			}
-			if e.draft.Once == b.v.Get("once") {
+			if e.draft.Once == b.Once(b.v) {
 				return b.toOutline("")
 			}
 		}
@@ -76,7 +76,7 @@ func (e entryRequest) setForm(schema []byte) {
 
 func (b builderRequest) save(schema []byte) error {
 	b.setForm(schema)
-	b.draft.Once = b.v.Get("once")
+	b.draft.Once = b.Once(b.v)
 	return b.centre.Save(b.ctx, b.who, b.draft)
 }
 

@@ -39,7 +39,7 @@ func withItems(serve func(checkRequest) error) func(stewardRequest) error {
 		if k.tables, err = tablesInForce(s); err != nil {
 			return err
 		}
-		if k.draft, err = s.centre.CheckingDraft(s.ctx, s.who, k.posts.Get("once")); err != nil {
+		if k.draft, err = s.centre.CheckingDraft(s.ctx, s.who, s.PostID()); err != nil {
 			return err
 		}
 		k.items = centre.Records(k.tables)

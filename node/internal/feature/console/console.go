@@ -190,7 +190,7 @@ func beginDraft(s stewardRequest, role directory.Role, next string) error {
 	if !s.has(role) || role == directory.Operator {
 		return site.ErrNotFound
 	}
-	id, err := s.centre.Begin(s.ctx, s.who, role, v.Get("once"))
+	id, err := s.centre.Begin(s.ctx, s.who, role, s.Once(v))
 	if errors.Is(err, centre.ErrTooMany) {
 		return &site.Refusal{Code: http.StatusConflict, Page: ui.BrokenRule(s.Lang, s.Lang.T("centre.too_many"))}
 	} else if err != nil {

@@ -78,7 +78,7 @@ func (d draftRequest) ask(f draftForm) (err error) {
 		if f.values, err = d.Post(); err != nil {
 			return err
 		}
-		if d.draft.Once == f.values.Get("once") {
+		if d.draft.Once == d.Once(f.values) {
 			return d.Redirect(site.ProvincePath + d.at)
 		}
 		if f.exact && d.outdated() {
@@ -104,7 +104,7 @@ func takeChange(d draftRequest, f draftForm) (next string, err error) {
 	if next, err = f.apply(f.values); err != nil {
 		return "", err
 	}
-	d.draft.Once = f.values.Get("once")
+	d.draft.Once = d.Once(f.values)
 	return next, d.centre.Save(d.ctx, d.who, d.draft)
 }
 

@@ -68,7 +68,7 @@ func enterAct(d draftRequest) error {
 		if f.values, err = d.Post(); err != nil {
 			return err
 		}
-		if d.draft.Once != f.values.Get("once") {
+		if d.draft.Once != d.Once(f.values) {
 			err = takeAct(d, f, t)
 		}
 		if err == nil {
@@ -112,7 +112,7 @@ func takeAct(d draftRequest, f actForm, t editing.Tables) error {
 	if d.draft.Book(t).Annex().Validate() != nil {
 		return d.fault("", "law.full")
 	}
-	if d.draft.Once = f.values.Get("once"); f.read {
+	if d.draft.Once = d.Once(f.values); f.read {
 		d.draft.Law.Read = nil
 	}
 	return d.centre.Save(d.ctx, d.who, d.draft)

@@ -144,7 +144,7 @@ func (g *Form) Store(visits []counter.Visit, query url.Values) (err error) {
 	if g.shown != nil {
 		ctx = warned.Showing(ctx, g.actor, *g.shown)
 	}
-	all, err := g.reception.ReceiveAll(ctx, g.actor, visits, g.Values.Get("once"))
+	all, err := g.reception.ReceiveAll(ctx, g.actor, visits, g.Call.Once(g.Values))
 	if err != nil {
 		return err
 	}

@@ -75,7 +75,12 @@ func (h *counterPages) open(c *site.Request, a directory.Account) (g *Form, err 
 		maps.Copy(g.Values, kept.Values)
 		return g, nil
 	}
-	if g.Values, err = c.Post(); err == nil {
+	g.Values, err = c.Post()
+	if c.HeldBack(err) {
+		g.Again, g.Faults = true, []ui.Problem{{Text: c.Lang.T("problem.resent")}}
+		return g, nil
+	}
+	if err == nil {
 		g.Again, err = h.reception.Used(a, g.Values.Get("once"))
 	}
 	return g, err

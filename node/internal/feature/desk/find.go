@@ -84,12 +84,12 @@ func (f finder) findTyped(c *site.Request, a directory.Account, typed string) er
 	if len(found) == 1 && input.Code(found[0].Code) == input.Code(words) {
 		return c.Redirect(rowPath(found[0].Row))
 	}
-	token := url.Values{"once": {site.NewOnce()}}
-	f.searches.Put(c.Token(a, token), words)
+	id := site.NewOnce()
+	f.searches.Put(string(a.ID)+"/"+id, words)
 	if idcard.IsScan(typed) {
-		f.scans.Put(c.Token(a, token), typed)
+		f.scans.Put(string(a.ID)+"/"+id, typed)
 	}
-	return c.Redirect(listAddressOf(url.Values{"find": token["once"]}).path())
+	return c.Redirect(listAddressOf(url.Values{"find": {id}}).path())
 }
 
 // scanned is the card by which a list was found, nil where words were typed.

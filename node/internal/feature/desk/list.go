@@ -52,8 +52,8 @@ func (h *listPages) lookFor(c *site.Request, a directory.Account) error {
 		return c.Show(List{Form: form, Heading: c.Lang.T("work.found"), View: at.Get("view"), Query: words})
 	}
 	if words != "" {
-		h.searches.Put(c.Token(a, v), words)
-		at = at.with("find", v.Get("once"))
+		h.searches.Put(string(a.ID)+"/"+c.PostID(), words)
+		at = at.with("find", c.PostID())
 	}
 	return c.Redirect(at.path())
 }

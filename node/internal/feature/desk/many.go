@@ -125,7 +125,7 @@ func (h *manyPages) choose(c *site.Request, a directory.Account) error {
 		return c.RedirectDone(t.list.path(), "none_ticked")
 	}
 	choice := url.Values{"do": {t.name}, "list": {t.list.Encode()}, "tick": t.ticks}.Encode()
-	t.id = digest.Of([]byte(v.Get("once") + choice)).String()[:32] // a page that is used again makes another choice
+	t.id = c.PostID()
 	if h.choices.Put(string(a.ID)+"/"+t.id, choice); t.name == "claim" {
 		return h.run(c, a, t, nil)
 	}
@@ -227,6 +227,7 @@ func (h *manyPages) do(c *site.Request, a directory.Account, t ticked) error {
 	if faults != nil {
 		return h.show(c, a, t, v, faults)
 	}
+	c.Once(v) // a choice is acted on once, so other values are held back
 	return h.run(c, a, t, v)
 }
 

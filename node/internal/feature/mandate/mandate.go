@@ -285,7 +285,7 @@ func (h *mandatePages) give(c *site.Request, who premises.Citizen) error {
 	if v == nil || len(faults) > 0 {
 		return c.AskForm(form, faults)
 	}
-	if err := h.register.Give(c.R.Context(), who.Account, managing, m, v.Get("once")); err != nil {
+	if err := h.register.Give(c.R.Context(), who.Account, managing, m, c.Once(v)); err != nil {
 		return besideField(c, form, err)
 	}
 	return c.RedirectDone("/mandates", "mandate_given")

@@ -97,7 +97,7 @@ func (h *mandatePages) deskGive(c *site.Request, v mandateVisit) error {
 	m.Giver = v.Party
 	action := behalf.Action{Kind: behalf.GiveMandate, Name: v.Name, Identity: v.Identity, Detail: h.termsOf(c, m)}
 	err = h.behalf.Do(c, v.officer, action, func() error {
-		return h.Desk.Give(c.R.Context(), v.officer, m, posted.Get("once"))
+		return h.Desk.Give(c.R.Context(), v.officer, m, c.Once(posted))
 	})
 	if errors.Is(err, account.ErrAsked) {
 		return nil

@@ -100,7 +100,7 @@ func send(c *site.Request, by directory.Account, write func(messaging.Draft) err
 		return attempt{}, err
 	}
 	// The back button brings a used form back. Another text in it is another message.
-	token := c.Token(by, typed) + "/" + digest.Of([]byte(typed.Get("text"))).String()
+	token := c.Token(by, typed) + "/" + c.PostID()
 	err = write(messaging.Draft{Text: typed.Get("text"), Files: files, Seen: seen(typed), Token: token})
 	if err == nil {
 		return attempt{}, nil

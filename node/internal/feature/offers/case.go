@@ -50,7 +50,7 @@ func (p deskPages) oneCase(c *site.Request, a directory.Account) error {
 		return err
 	case v == nil, v.Has(markControl) && d.Form != nil && !d.agrees():
 	case v.Has(markControl):
-		chain, refused := p.file(c, a, it, d, v.Get("once"))
+		chain, refused := p.file(c, a, it, d, c.Once(v))
 		if err = refused; err == nil {
 			return c.RedirectDone("/desk/dossiers/"+chain.String(), "offer_filed")
 		}

@@ -105,7 +105,7 @@ func (p deskPages) list(c *site.Request, a directory.Account) error {
 	q := queryOf(asked)
 	faults := site.SearchFaults(c.Lang, q.words)
 	if ticks := posted["tick"]; len(ticks) > 0 {
-		batch, err := p.Send(c.R.Context(), a, ticks, outreach.Way(posted.Get("way")), posted.Get("once"))
+		batch, err := p.Send(c.R.Context(), a, ticks, outreach.Way(posted.Get("way")), c.Once(posted))
 		if err != nil {
 			return err
 		}

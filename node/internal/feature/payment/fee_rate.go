@@ -180,6 +180,8 @@ func (h *ratePages) set(c *site.Request, a directory.Account) error {
 		return h.show(c, a, in, faults)
 	}
 
+	c.Once(in) // a used page compares with the rates of before, and would miss a rate that is changed back
+
 	// A crash leaves the first rates stored. Sending the form again adds only the others.
 	for _, rate := range rates {
 		rate.Basis = basis

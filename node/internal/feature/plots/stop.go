@@ -115,7 +115,7 @@ func (f *Feature) enter(c *site.Request, a directory.Account) error {
 		faults = f.askAboutCommunes(c.Lang, v, rows)
 	}
 	if len(faults) == 0 {
-		id, err := f.Register.Enter(c.R.Context(), a, v.Get("once"), in)
+		id, err := f.Register.Enter(c.R.Context(), a, c.Once(v), in)
 		if err == nil {
 			return c.RedirectDone(stopsPath+"/"+id, "stop_entered")
 		}

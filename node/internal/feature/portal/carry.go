@@ -98,7 +98,7 @@ func (h *carryPages) takeFile(c *site.Request, who premises.Citizen) error {
 		return err
 	}
 	d.For = d.OpenedBy(who)
-	id, err := h.carrier.Begin(c.R.Context(), who, d, v.Get("once")+d.Code)
+	id, err := h.carrier.Begin(c.R.Context(), who, d, c.Once(v)+d.Code)
 	if err != nil {
 		return err
 	}
@@ -156,7 +156,7 @@ func (h *carryPages) again(c *site.Request, who premises.Citizen) error {
 	if err = cmp.Or(err, who.May(directory.MaySend)); err != nil {
 		return err
 	}
-	id, whole, err := h.carrier.Again(c.R.Context(), who, c.R.PathValue("code"), v.Get("once"))
+	id, whole, err := h.carrier.Again(c.R.Context(), who, c.R.PathValue("code"), c.Once(v))
 	if err == nil {
 		err = h.carrier.Guests.AddDraft(c.R.Context(), c.Visit, who, id)
 	}

@@ -151,7 +151,7 @@ func showQuestions(
 	field := site.FormField(c, w).With(faults)
 	field.Hint = cmp.Or(hint, field.Hint)
 	return c.Show(Questions{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Draft: head, Seen: w.Form.Seen(d.Answers),
+		Form: ui.Form{Once: c.AnswersOnce(), Problems: faults}, Draft: head, Seen: w.Form.Seen(d.Answers),
 		Fields: []ui.Field{field},
 	})
 }
@@ -165,7 +165,13 @@ func (dp *draftPages) questionsDo(c *site.Request, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	problems, err := dp.drafts.SaveAnswers(c.R.Context(), who, c.R.PathValue("id"), v)
+	f, err := site.CompileForm(c, before.Procedure)
+	if err != nil {
+		return err
+	}
+
+	noteSaved := c.SeeOwnSaves(v, f.Seen(before.Answers))
+	problems, err := dp.drafts.SaveAnswers(c.R.Context(), who, before.ID, v)
 	if err != nil {
 		return err
 	}
@@ -173,10 +179,8 @@ func (dp *draftPages) questionsDo(c *site.Request, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	f, err := site.CompileForm(c, d.Procedure)
-	if err != nil {
-		return err
-	}
+	noteSaved(f.Seen(d.Answers))
+
 	if head.Asked() {
 		f = f.Amending(d.Answers, present.WantedIDs(d.Ask.Wants))
 	}
@@ -241,7 +245,7 @@ func (dp *draftPages) check(c *site.Request, who premises.Citizen) error {
 
 	out := Check{
 		Form: ui.Form{Once: site.NewOnce()}, Draft: head, Ready: d.FormDone && (d.Changed || !d.Corrects),
-		Seen:  d.Mark,
+		Seen:  checkedMark(who, d),
 		Slots: draftSlots(c, d),
 		Shown: documentsThat(d, func(doc terms.Document) bool { return doc.Use == terms.Shown }),
 		Today: c.Due(d.IfToday, present.ExplainDue(c.Lang, d.IfToday, d.Explanation), false),
@@ -280,6 +284,11 @@ func (dp *draftPages) submit(c *site.Request, who premises.Citizen) error {
 	if !hasDetails(who) {
 		return c.SendToSignIn("/sign-in")
 	}
+	if answered, err := dp.sentElsewhere(c, who); answered || err != nil {
+		return err
+	}
+
+	c.Once(v) // so that another note in this form is held back
 	code, err := dp.drafts.Submit(c.R.Context(), who, c.R.PathValue("id"), string(c.Lang))
 	if err != nil {
 		return dp.unsent(c, who, err)
@@ -299,7 +308,7 @@ func (dp *draftPages) holdBack(c *site.Request, who premises.Citizen, v url.Valu
 	if err != nil {
 		return false, nil // it may be handed in already
 	}
-	if v.Has(form.SeenField) && v.Get(form.SeenField) != d.Mark {
+	if v.Has(form.SeenField) && v.Get(form.SeenField) != checkedMark(who, d) {
 		return true, c.RedirectDone("/drafts/"+d.ID+"/check", "draft_changed")
 	}
 	if !head.Asked() {

@@ -212,7 +212,7 @@ func (h *guestPages) confirm(c *site.Request) error {
 }
 
 func (h *guestPages) takeCode(c *site.Request, o opening, v url.Values) error {
-	_, err := h.codes.Repeats.Once(c.R.Context(), "open/"+o.ticket+v.Get("once"), func() (string, error) {
+	_, err := h.codes.Repeats.Once(c.R.Context(), "open/"+c.PostID(), func() (string, error) {
 		return "", h.codes.Codes.Open(o.guest, o.ticket, v.Get("code"), site.Typed(v, "last"))
 	})
 	if err != nil {

@@ -156,7 +156,7 @@ func (h *lifePages) startDo(c *site.Request, who premises.Citizen) error {
 		if len(faults) > 0 {
 			return h.showForm(c, who, k, parts, posted, faults)
 		}
-		key := "life/" + string(who.ID) + "/" + posted.Get("once")
+		key := "life/" + string(who.ID) + "/" + c.PostID()
 		plan, err := h.repeats.Once(c.R.Context(), key, func() (string, error) {
 			err := h.begin(c, who, k, parts, drafts)
 			return afterStart(c, k), err

@@ -61,6 +61,8 @@ func (p pagedForm) serve(c *site.Request) error {
 		return c.Redirect(p.after)
 	case name == lastPage:
 		return c.Redirect(p.address(shown[len(shown)-1]))
+	case !slices.Contains(shown, number-1) && c.R.Method == http.MethodPost:
+		return c.RedirectDone(p.address(p.Resume()), "page_gone")
 	case !slices.Contains(shown, number-1):
 		return c.Redirect(p.address(p.Resume()))
 	case c.R.Method == http.MethodPost:
@@ -93,11 +95,14 @@ func (p pagedForm) take(c *site.Request, page int) error {
 	if err != nil {
 		return err
 	}
+	noteSaved := c.SeeOwnSaves(posted, p.Form.Seen(p.draft.Answers))
 	whole := p.Whole(page, posted)
 	saved, problems, err := p.save(whole)
 	if err != nil {
 		return err
 	}
+	noteSaved(p.Form.Seen(saved.draft.Answers))
+
 	byPage := saved.ByPage(problems)
 	w := site.FormWidget(p.Form, nil, whole)
 	w.Posted = posted
@@ -154,7 +159,7 @@ func (p pagedForm) render(c *site.Request, page int, w formpage.Widget, problems
 	i := slices.Index(shown, page)
 	continues := i > 0 && p.Pages[shown[i-1]].Topic == w.Page.Topic
 	out := FormPage{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Draft: p.head, Heading: topicOf(c, *w.Page, continues),
+		Form: ui.Form{Once: c.AnswersOnce(), Problems: faults}, Draft: p.head, Heading: topicOf(c, *w.Page, continues),
 		Back: c.Base() + p.before, Action: c.Base() + p.address(page), Number: i + 1, Count: len(shown),
 		Field: site.FormField(c, w).With(faults), Seen: p.Form.Seen(p.draft.Answers),
 	}

@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/blob"
 	"motcua/node/filing"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/search"
@@ -144,8 +145,8 @@ func (h *paperPages) attachFile(
 			key = digest.Of([]byte(key + f.Kept.String())).String()
 		}
 	}
-	_, err = h.repeats.Once(ctx, key, func() (string, error) {
-		return "", h.drafts.Attach(ctx, who, id, f.Slot(), f.AsUpload())
+	err = h.repeats.OnceFile(c, key, f, func(file blob.Upload) error {
+		return h.drafts.Attach(ctx, who, id, f.Slot(), file)
 	})
 	return paperFault(c, err)
 }

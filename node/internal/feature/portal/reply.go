@@ -69,7 +69,7 @@ func (h *replyPages) withdrawDo(c *site.Request, who premises.Citizen) error {
 	if faults := ui.Overlong(c.Lang, ui.WhyField(c.Lang, reason, true)); faults != nil {
 		return h.askWithdraw(c, who, reason, faults)
 	}
-	err = h.drafts.Withdraw(c.R.Context(), who, code, reason, string(who.ID)+"/"+v.Get("once"))
+	err = h.drafts.Withdraw(c.R.Context(), who, code, reason, c.Token(who.Account, v))
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok && rule.Code == dossier.RuleText {
 		return h.askWithdraw(c, who, reason, []ui.Problem{{Field: "reason", Text: c.In(rule.Message)}})
 	}
@@ -128,7 +128,7 @@ func (dp *draftPages) checkReply(
 	c *site.Request, who premises.Citizen, d view.Draft, head ui.Draft, faults []ui.Problem,
 ) error {
 	out := Check{
-		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Draft: head, Ready: true, Seen: d.Mark,
+		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Draft: head, Ready: true, Seen: checkedMark(who, d),
 		Slots: draftSlots(c, d),
 	}
 	f, err := form.Compile(d.Procedure.Form)

@@ -158,7 +158,7 @@ func (h *StartPages) startDo(c *site.Request, who premises.Citizen) error {
 	if b.Faults != nil {
 		return h.showStart(c, who, b.Whom, b.Faults)
 	}
-	key := "start/" + string(who.ID) + "/" + v.Get("once") + "/" + b.Whom
+	key := "start/" + string(who.ID) + "/" + c.PostID()
 	id, err := h.repeats.Once(c.R.Context(), key, func() (string, error) {
 		id, err := h.drafts.Start(c.R.Context(), b.Owner, p.Code, code)
 		if chosen := givenCase(c, p, v); err == nil && len(chosen) > 0 {

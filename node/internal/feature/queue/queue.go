@@ -170,7 +170,7 @@ func (hp *queuePages) takeNumber(c *site.Request) error {
 	if err != nil {
 		return site.ErrMalformed
 	}
-	name, err := hp.lobby.TakeNumber(c.R.Context(), uint8(n), priority, v.Get("once"))
+	name, err := hp.lobby.TakeNumber(c.R.Context(), uint8(n), priority, c.PostID())
 	switch {
 	case errors.Is(err, hall.ErrFull):
 		return hp.askLine(c, again, []ui.Problem{{Text: c.Lang.T("fault.hall_full")}})

@@ -123,7 +123,7 @@ func (p *pages) hold(c *site.Request, a directory.Account) error {
 		o := disposal.Order{
 			Reference: typed("reference"), Codes: disposal.SplitCodes(typed("codes")), Year: typedYear(typed("year")),
 		}
-		return p.Hold(c.R.Context(), a, o, string(a.ID)+"/"+typed("once"))
+		return p.Hold(c.R.Context(), a, o, c.Token(a, c.R.PostForm))
 	}, ordersPath, "records_held")
 }
 

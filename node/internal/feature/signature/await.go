@@ -36,5 +36,6 @@ func Await(c *site.Request, err error, back string, form url.Values) (answered b
 	if err != nil {
 		return false, err
 	}
+	c.NotDone()
 	return true, c.Redirect(roundPath + id)
 }

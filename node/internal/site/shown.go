@@ -1,0 +1,150 @@
+package site
+
+import (
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"motcua/node/internal/ui"
+)
+
+// shownPages holds the pages that have answered browsers' posts, such as a form with a mistake. A browser may not
+// store our pages, so it could neither go back to such a page nor reload it. It is redirected, and gets the page by a
+// GET. Only that browser gets it, and only while the same person is signed in.
+type shownPages struct {
+	auth *Auth
+
+	mu    sync.Mutex
+	pages []*shownPage // oldest first
+	bytes int
+}
+
+type shownPage struct {
+	id, browser, reader string
+	until               time.Time
+	fetched             bool
+
+	status int
+	header http.Header
+	body   []byte
+}
+
+const (
+	shownParam    = "_shown"
+	browserCookie = "motcua-browser" // signing out deletes it
+
+	shownLife        = 30 * time.Minute
+	visitorShownLife = 3 * time.Minute // who is not signed in cannot sign out
+	maxShownBytes    = 16 << 20
+)
+
+// answersBrowsersPost reports whether a page would stand in a browser's history as the answer to a post.
+func answersBrowsersPost(c *Request, status int, p ui.Page) bool {
+	posted := c.R.Method == http.MethodPost || c.showsResent()
+	navigates := strings.Contains(c.R.Header.Get("Accept"), "application/xhtml+xml") // no program or script says so
+	leadsOn := c.W.Header().Get("Refresh") != ""
+	reloadRetries := status >= http.StatusTooManyRequests && !ui.Wrong(p)
+	return posted && navigates && !leadsOn && !reloadRetries
+}
+
+// redirect holds a page whose headers are set, and leads the browser to it.
+func (s *shownPages) redirect(c *Request, status int, body []byte) {
+	header := c.W.Header()
+	p := &shownPage{
+		id: NewOnce(), browser: browserOf(c), reader: s.readerOf(c), until: c.Now().Add(shownLife),
+		status: status, header: header.Clone(), body: body,
+	}
+	p.header.Del("Set-Cookie")
+	if p.reader == "" {
+		p.until = c.Now().Add(visitorShownLife)
+	}
+	if p.browser == "" {
+		p.browser = NewOnce()
+		setBrowser(c, p.browser, 0)
+	}
+	s.add(p, c.Now())
+
+	query := c.R.URL.Query()
+	query.Set(shownParam, p.id)
+	header.Del("Content-Encoding")
+	header.Del("Content-Length")
+	http.Redirect(c.W, c.R, c.R.URL.EscapedPath()+"?"+query.Encode(), http.StatusSeeOther)
+}
+
+func (s *shownPages) add(p *shownPage, now time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	s.bytes += len(p.body)
+	s.pages = slices.DeleteFunc(s.pages, func(old *shownPage) bool {
+		goes := s.bytes > maxShownBytes || now.After(old.until)
+		if goes {
+			s.bytes -= len(old.body)
+		}
+		return goes
+	})
+	s.pages = append(s.pages, p)
+}
+
+// serve sends the page that the address names. If that is gone or somebody else's, it leads to the form's own page.
+func (s *shownPages) serve(c *Request) error {
+	query := c.R.URL.Query()
+	p := s.fetch(query.Get(shownParam), browserOf(c), s.readerOf(c), c.Now())
+	if p == nil {
+		query.Del(shownParam)
+		return c.Redirect(strings.TrimSuffix(c.Unsent.pageOf(c)+"?"+query.Encode(), "?"))
+	}
+
+	maps.Copy(c.W.Header(), p.header.Clone())
+	c.W.WriteHeader(p.status)
+	c.W.Write(p.body)
+	return nil
+}
+
+func (s *shownPages) fetch(id, browser, reader string, now time.Time) *shownPage {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	i := slices.IndexFunc(s.pages, func(p *shownPage) bool { return p.id == id && !now.After(p.until) })
+	if i < 0 {
+		return nil
+	}
+
+	p := s.pages[i]
+	isOwn := p.browser == browser && p.reader == reader
+	takesNoCookies := !p.fetched && browser == "" && p.reader == ""
+	if !isOwn && !takesNoCookies {
+		return nil
+	}
+	p.fetched = true
+	return p
+}
+
+// readerOf names the guest and the account whose sessions have not ended. It is "" for a visitor.
+func (s *shownPages) readerOf(c *Request) (reader string) {
+	if guest, ok := s.auth.Guest(c); ok {
+		reader = string(guest.ID)
+	}
+	if in, ok := s.auth.Session(c); ok && !s.auth.signIns.Over(s.auth.sessions.Account(in), in) {
+		reader += "/" + string(in.Account)
+	}
+	return reader
+}
+
+func browserOf(c *Request) string {
+	k, err := c.R.Cookie(browserCookie)
+	if err != nil || len(k.Value) > MaxOnce {
+		return ""
+	}
+	return strings.Clone(k.Value)
+}
+
+func setBrowser(c *Request, name string, maxAge int) {
+	http.SetCookie(c.W, &http.Cookie{
+		Name: browserCookie, Value: name, Path: "/", MaxAge: maxAge, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+		Secure: c.R.TLS != nil,
+	})
+}
