@@ -2,6 +2,7 @@ package proposal
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"time"
 
@@ -30,6 +31,7 @@ type Case struct {
 	document resultdoc.Document // that the decision gives; zero for none
 	replaces *replaced          // nil for a decision
 	numbering
+	division
 }
 
 // ErrNoDecision refuses a dossier that does not come to a decision of this office next.
@@ -51,7 +53,7 @@ func (ds *Drafts) caseOf(actor directory.Account, h ledger.Held) (c *Case, err e
 	if c = (&Case{Held: h}); !c.findDecision(string(ds.Code)) {
 		return nil, ErrNoDecision
 	}
-	err = ds.readProposal(c)
+	err = errors.Join(ds.readProposal(c), c.readDivision(ds, actor))
 	c.judgeProposal()
 	if err = cmp.Or(err, ds.judgeOrigin(c), ds.Store.View(c.judgeCorrections)); err == nil {
 		err = c.readNumbering(ds)

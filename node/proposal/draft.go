@@ -29,6 +29,7 @@ type Drafts struct {
 	Ledger    *ledger.Ledger
 	Looks     *ledger.Looks
 	Rights    *people.Rights
+	Team      *team.Team
 	Templates *Templates
 	Outgoing  *outgoing.Register
 	Acts      interface {
@@ -210,6 +211,7 @@ func (ds *Drafts) commit(ctx context.Context, actor directory.Account, c *Case, 
 	}
 	p.By, p.Length, p.Papers = ds.Templates.hand(actor), len(b.Chain), basisOf(b.Held)
 	p.Corrections = len(c.Root.Corrections)
+	p.Reviewed = c.reviewOf(p.By)
 	if e.Propose {
 		p.Stage, p.Notes = Proposed, c.Row.Handling.Notes+1
 	} else if p.Stage != SentBack {

@@ -16,6 +16,7 @@ func PackDraft(t *store.Tx, row store.Row) (_ []Proposal, files []dossier.Attach
 	if !ok {
 		return nil, nil, err
 	}
+	p.Reviewed = Hand{} // the successor has its own heads of division
 	if dossier.Status(row.Status).Ended() {
 		p.File, p.Own, p.Source = dossier.Attachment{}, false, FromTemplate
 	}

@@ -64,20 +64,21 @@ type Hand struct {
 
 // Proposal is the one proposal of a chain. Keys are append only.
 type Proposal struct {
-	Content `cbor:"1,keyasint"`
-	Version uint64             `cbor:"2,keyasint"` // grows with each change
-	Stage   Stage              `cbor:"3,keyasint"`
-	Step    string             `cbor:"4,keyasint"` // that decides
-	File    dossier.Attachment `cbor:"5,keyasint,omitzero"`
-	Own     bool               `cbor:"6,keyasint"` // File was uploaded
-	By      Hand               `cbor:"7,keyasint"`
-	Length  int                `cbor:"8,keyasint"` // of the chain, when it was saved
-	Doubts  []Doubt            `cbor:"9,keyasint"`
-	BackBy  Hand               `cbor:"10,keyasint"` // who sent it back last
-	BackFor string             `cbor:"11,keyasint"`
-	Claim   string             `cbor:"12,keyasint"` // its entry among the numbers
-	Papers  digest.Digest      `cbor:"13,keyasint"` // see basisOf
-	Notes   int                `cbor:"14,keyasint"` // of colleagues, with that of the proposal itself
+	Content  `cbor:"1,keyasint"`
+	Version  uint64             `cbor:"2,keyasint"` // grows with each change
+	Stage    Stage              `cbor:"3,keyasint"`
+	Step     string             `cbor:"4,keyasint"` // that decides
+	File     dossier.Attachment `cbor:"5,keyasint,omitzero"`
+	Own      bool               `cbor:"6,keyasint"` // File was uploaded
+	By       Hand               `cbor:"7,keyasint"`
+	Length   int                `cbor:"8,keyasint"` // of the chain, when it was saved
+	Doubts   []Doubt            `cbor:"9,keyasint"`
+	BackBy   Hand               `cbor:"10,keyasint"`           // who sent it back last
+	Reviewed Hand               `cbor:"425,keyasint,omitzero"` // the head of division, while it is Proposed
+	BackFor  string             `cbor:"11,keyasint"`
+	Claim    string             `cbor:"12,keyasint"` // its entry among the numbers
+	Papers   digest.Digest      `cbor:"13,keyasint"` // see basisOf
+	Notes    int                `cbor:"14,keyasint"` // of colleagues, with that of the proposal itself
 
 	Corrections int  `cbor:"340,keyasint,omitempty"` // of the dossier, when it was saved
 	Filled      bool `cbor:"20,keyasint,omitempty"`  // File was found to have no empty field
@@ -122,6 +123,7 @@ func put(t *store.Tx, chain digest.Digest, p Proposal) error {
 	mark := func(h *store.Handling) {
 		at := map[Stage]string{p.Stage: p.Step}
 		h.Proposed, h.Back = at[Proposed], at[SentBack]
+		h.Reviewed = p.Reviewed.Account != ""
 	}
 	return errors.Join(swapFile(t, old.File, p.File), proposals.Put(t, name, p), t.Rows().Handle(chain, mark),
 		dropSignature(t, chain))

@@ -161,7 +161,7 @@ func (q *Queue) itemOf(actor directory.Account, c *Case) (it Item, err error) {
 	it.Case = c
 	err = q.Drafts.Store.View(func(t *store.Tx) error {
 		read, ticked, err := ticks.Get(t, tickName(c.State.Chain, actor))
-		if it.Ticked = read == it.substance(); ticked && !it.Ticked && it.Signable() {
+		if it.Ticked = read == it.substance(); ticked && !it.Ticked && c.Signable() {
 			it.Proposal.Doubts = append(it.Proposal.Doubts, SinceRead)
 		}
 		return err
@@ -212,19 +212,23 @@ func (q *Queue) Next(actor directory.Account, after digest.Digest) (none digest.
 	return none, err
 }
 
-// chosen loads the case of a choice, if the actor may decide it and it is as it was shown.
+// chosen loads the case of a choice, if the actor may decide or review it and it is as it was shown.
 func (q *Queue) chosen(actor directory.Account, by Signatory, choice Choice) (*Case, error) {
 	c, err := q.Drafts.Case(actor, choice.Chain)
 	if err != nil {
 		return nil, err
 	}
-	if c.WhyNotDecide == nil && c.Choice(by) != choice {
+	if c.WhyNotDecide != nil && !c.Reviewable() {
+		return c, c.WhyNotDecide
+	}
+	if c.Choice(by) != choice {
 		return c, ErrChanged
 	}
-	return c, c.WhyNotDecide
+	return c, nil
 }
 
-// Tick notes that a signatory has read a proposal and agrees. It decides nothing.
+// Tick notes that a signatory has read a proposal and agrees. It decides nothing. The tick of a head of division
+// passes the proposal on.
 func (q *Queue) Tick(ctx context.Context, actor directory.Account, choice Choice) error {
 	c, err := q.chosen(actor, q.Signatory(ctx, actor), choice)
 	if err != nil {
@@ -233,6 +237,13 @@ func (q *Queue) Tick(ctx context.Context, actor directory.Account, choice Choice
 	recordWarnings, err := warned.Follow(ctx, q.Drafts.Ledger, choice.Chain, warned.Review)
 	if err != nil {
 		return err
+	}
+	if c.Reviewable() && c.AwaitsReview() {
+		if err := q.review(ctx, actor, c); err != nil {
+			return err
+		}
+		c.Proposal.Version++ // as it is stored
+		c.Row.Handling.Notes++
 	}
 	return q.Drafts.Store.Update(ctx, func(t *store.Tx) error {
 		return errors.Join(recordWarnings(t), ticks.Put(t, tickName(choice.Chain, actor), c.substance()))

@@ -68,7 +68,7 @@ func (q *Queue) warnOfDraft(_ context.Context, s warning.Subject) (warning.List,
 		return nil, err
 	}
 	it, err := q.itemOf(s.Actor, c)
-	return append(it.warnings(), q.Drafts.departureWarnings(c)...), err
+	return slices.Concat(it.warnings(), q.Drafts.departureWarnings(c), c.reviewWarnings(s.Actor)), err
 }
 
 func (c *Case) warnings() (found warning.List) {

@@ -15,6 +15,7 @@ type Handling struct {
 	// Proposed and Back are the step whose decision was proposed to the signatory, or sent back from there.
 	Proposed string `cbor:"100,keyasint,omitempty"`
 	Back     string `cbor:"101,keyasint,omitempty"`
+	Reviewed bool   `cbor:"425,keyasint,omitempty"` // the head of division has passed the proposal on
 }
 
 // Handle changes the handling of a chain. It fails with ErrNotFound where the chain has no row.

@@ -29,7 +29,7 @@ func (r Refusal) Error() string { return "refused by the rules of the team: " + 
 
 // Claim takes a chain from the common queue. Of two who claim it at once, one gets ErrHeld.
 func (tm *Team) Claim(ctx context.Context, actor directory.Account, chain digest.Digest, token string) error {
-	return tm.reassign(ctx, actor, chain, Entry{To: actor.ID}, token, isFreeOrOwn)
+	return tm.reassign(ctx, actor, chain, Entry{To: actor.ID}, token, false)
 }
 
 func isFreeOrOwn(actor directory.Account, holder *directory.Account) bool {
@@ -41,7 +41,7 @@ func isFreeOrOwn(actor directory.Account, holder *directory.Account) bool {
 func (tm *Team) Assign(
 	ctx context.Context, actor directory.Account, chain digest.Digest, to directory.AccountID, note, token string,
 ) error {
-	return tm.reassign(ctx, actor, chain, Entry{To: to, Text: note}, token, tm.MayAssign)
+	return tm.reassign(ctx, actor, chain, Entry{To: to, Text: note}, token, true)
 }
 
 // MayAssign tells whether somebody may assign what a holder has. A nil holder is the common queue.
@@ -49,15 +49,14 @@ func (tm *Team) MayAssign(actor directory.Account, holder *directory.Account) bo
 	return isFreeOrOwn(actor, holder) || tm.Rights.Leads(actor)
 }
 
-// inFieldOf is an account with the roles that it has in the field of a row.
-func (tm *Team) inFieldOf(a directory.Account, row store.Row) directory.Account {
-	p, _ := tm.Catalogue.Procedure(row.Procedure, row.ProcVersion)
-	return a.In(p.Field)
+// leads tells whether somebody leads the office, or a division, in the field of a row.
+func (ro *Roster) leads(a directory.Account, row *store.Row) bool {
+	p, _ := ro.rights.Catalogue.Procedure(row.Procedure, row.ProcVersion)
+	return ro.rights.Leads(a.In(p.Field)) || ro.Heads(a.ID, row)
 }
 
 func (tm *Team) reassign(
-	ctx context.Context, actor directory.Account, chain digest.Digest, e Entry, token string,
-	mayTakeFrom func(actor directory.Account, holder *directory.Account) bool,
+	ctx context.Context, actor directory.Account, chain digest.Digest, e Entry, token string, mayTake bool,
 ) error {
 	return tm.once("assign", token, func(token string) error {
 		row, err := tm.Row(actor, chain)
@@ -76,7 +75,7 @@ func (tm *Team) reassign(
 		case to != nil && !tm.Rights.WorksOn(*to, row):
 			return ErrUnfit
 		}
-		if !mayTakeFrom(tm.inFieldOf(actor, row), ro.Holder(&row)) {
+		if !isFreeOrOwn(actor, ro.Holder(&row)) && !(mayTake && ro.leads(actor, &row)) {
 			return ErrHeld
 		}
 		e.Assigns = true

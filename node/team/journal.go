@@ -111,8 +111,9 @@ func (tm *Team) Open(ctx context.Context, actor directory.Account, chain digest.
 		return s, err
 	}
 	mine := ro.Mine(actor)(&s.Row)
-	if s.Holder = ro.Holder(&s.Row); s.Row.Bucket != "" && tm.MayAssign(tm.inFieldOf(actor, s.Row), s.Holder) {
-		s.MayClaim = mine && s.Holder == nil
+	s.Holder = ro.Holder(&s.Row)
+	if s.Row.Bucket != "" && (isFreeOrOwn(actor, s.Holder) || ro.leads(actor, &s.Row)) {
+		s.MayClaim = s.Holder == nil && tm.Rights.WorksOn(actor, s.Row)
 		unfit := func(a directory.Account) bool { return !tm.Rights.WorksOn(a, s.Row) }
 		s.Fit = slices.DeleteFunc(slices.Clone(ro.Members), unfit)
 	}

@@ -7,7 +7,7 @@ import (
 	"motcua/node/internal/records/retention"
 )
 
-// Module declares the journals of dossiers and the absences of officers.
+// Module declares the journals of dossiers, the heads of division and the absences of officers.
 func Module() module.Module {
 	return module.Module{Name: "team", Tables: []lifecycle.Table{
 		{
@@ -22,6 +22,7 @@ func Module() module.Module {
 				EN: "Assign the dossiers and enter the notes again.",
 			}),
 		},
+		lifecycle.Setting(directory.Text{VI: "Trưởng phòng", EN: "Heads of division"}, lifecycle.Book(heads)),
 		{
 			Place:   lifecycle.Book(absences),
 			Title:   directory.Text{VI: "Cán bộ vắng mặt", EN: "Absences"},

@@ -25,10 +25,13 @@ type Team struct {
 type Roster struct {
 	Members  []directory.Account // by name
 	Absences []Absence           // present and planned
+	// Divisions are the fields of work of each head of division, also of one who is away or gone.
+	Divisions map[directory.AccountID][]string
 
 	today   directory.Date
 	rights  *people.Rights
-	holders map[directory.AccountID]standIn // by the assigned officer
+	holders map[directory.AccountID]standIn  // by the assigned officer
+	heads   map[string][]directory.AccountID // of division today, by field
 }
 
 // standIn is who works an officer's queue today, nil for nobody, and on which rows he or she may.
@@ -44,8 +47,15 @@ func (tm *Team) Roster() (*Roster, error) {
 		return nil, err
 	}
 	ro := &Roster{Members: members, today: tm.Today(), rights: tm.Rights, holders: map[directory.AccountID]standIn{}}
-	err = tm.Store.View(func(t *store.Tx) error { ro.Absences, err = absences.List(t, "", math.MaxInt); return err })
+	err = tm.Store.View(func(t *store.Tx) error {
+		if ro.Divisions, err = readHeads(t); err != nil {
+			return err
+		}
+		ro.Absences, err = absences.List(t, "", math.MaxInt)
+		return err
+	})
 	ro.Absences = slices.DeleteFunc(ro.Absences, func(a Absence) bool { return a.Days.To < ro.today })
+	ro.findHeads()
 	return ro, err
 }
 
@@ -120,9 +130,9 @@ func (ro *Roster) AbsenceOf(id directory.AccountID) (Absence, bool) {
 // Mine returns a test for the work of an officer: what he or she holds, or may take from the common queue.
 func (ro *Roster) Mine(a directory.Account) func(*store.Row) bool {
 	may := PerTask(func(r store.Row) bool { return ro.rights.WorksOn(a, r) })
-	return func(r *store.Row) bool {
+	return ro.withHeads(a, func(r *store.Row) bool {
 		return may(r) && (ro.Holds(a.ID, r) || ro.Holder(r) == nil)
-	}
+	})
 }
 
 // task is what decides, beside its procedure, who may work on a row.

@@ -3,6 +3,7 @@ package watch
 import (
 	"cmp"
 	"context"
+	"maps"
 	"math"
 	"slices"
 
@@ -48,7 +49,7 @@ func (w *Watch) officeAbove(code string) string {
 		if !ok {
 			break
 		}
-		if at := w.nodeOf(parent); at != "" && at != code {
+		if at := w.nodeOf(parent, ""); at != "" && at != code {
 			return at
 		}
 		o = parent
@@ -57,15 +58,15 @@ func (w *Watch) officeAbove(code string) string {
 }
 
 // nodeOf is an office if it has a node, or else the one of its own level that works in its place: the provincial
-// centre for the province.
-func (w *Watch) nodeOf(o directory.Office) string {
+// centre for the province. It passes over the office but.
+func (w *Watch) nodeOf(o directory.Office, but directory.OfficeCode) string {
 	all := []replication.Name{replication.Name(o.Code)}
 	if w.Offices != nil {
 		all = append(all, slices.Sorted(slices.Values(w.Offices()))...)
 	}
 	for _, name := range all {
 		x, _ := w.Directory.Office(directory.OfficeCode(name))
-		if x.Code != o.Code && (x.Level != o.Level || x.ParentOn(w.Today()) != o.Code) {
+		if x.Code == but || x.Code != o.Code && (x.Level != o.Level || x.ParentOn(w.Today()) != o.Code) {
 			continue
 		}
 		if p, err := w.Directory.Resolve(name); err == nil && p.Keys != nil && p.Revoked.IsZero() && !w.IsClosed(x.Code) {
@@ -85,6 +86,7 @@ func (w *Watch) tellAbove(ctx context.Context, s survey) error {
 			}
 		}
 	}
+	w.copyForCentres(lists)
 	err := w.Store.View(func(t *store.Tx) error {
 		all, err := listsSent.List(t, "", math.MaxInt)
 		for _, last := range all {
@@ -102,6 +104,19 @@ func (w *Watch) tellAbove(ctx context.Context, s survey) error {
 		err = cmp.Or(err, w.tell(ctx, to, all[:min(len(all), maxTold)], before[to]))
 	}
 	return err
+}
+
+// copyForCentres gives the list of an office also to the one that works in its place.
+func (w *Watch) copyForCentres(lists map[string][]stall.Case) {
+	for above, all := range maps.Clone(lists) {
+		o, _ := w.Directory.Office(directory.OfficeCode(above))
+		centre := w.nodeOf(o, o.Code)
+		for _, c := range all {
+			if centre != "" && centre != c.Stall.Office {
+				lists[centre] = append(lists[centre], c)
+			}
+		}
+	}
 }
 
 func (w *Watch) tell(ctx context.Context, to string, all []stall.Case, last told) error {

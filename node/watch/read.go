@@ -48,11 +48,13 @@ func (w *Watch) To(a directory.Account) (out []Raised, err error) {
 		out, err = w.raisedComplaints()
 	}
 	for _, r := range rows {
-		if !head && !mine(r) {
+		ofDivision := s.rows[r.Chain] != nil && len(s.rows[r.Chain].cases) > 0 && roster.Heads(a.ID, r)
+		if !head && !ofDivision && !mine(r) {
 			continue
 		}
 		for _, c := range w.standing(r, s.rows[r.Chain], today) {
-			if !mine(r) && !(head && c.Level() >= stall.Head && w.heads(a, c)) {
+			leads := ofDivision || head && w.heads(a, c)
+			if !mine(r) && !(leads && c.Level() >= stall.Head) {
 				continue
 			}
 			out = append(out, Raised{Case: c, Row: r})

@@ -106,6 +106,7 @@ func (w *fullProvince) decideAtDistrict() {
 	w.stateCase(firstCode)
 	xa.get("/vi/desk/slips/" + firstCode + "/pdf").showsPDF()
 	xa.get(at).link("/note").fill("/note", "note", "Ghi chú kín")
+	xa.get(at).link("/urge").urges("Làm sớm", "30/11/2026").sees()
 	w.settle()
 	hai.get(endMine+"/messages").fill("/messages", "text", "Bao giờ xong?").sees()
 	w.settle()
@@ -410,6 +411,7 @@ func (w *fullProvince) planAbsence() {
 	day := w.clock().AddDate(0, 2, 0).Format("02/01/2006")
 	w.clerk.get("/vi/desk/team").post("/vi/desk/team", "officer", "id-vinh", "deputy", "id-xa", "from", day, "until", day)
 	w.expect("team/absences", deskPage("/team"), day)
+	must(w.t, w.node.Team.SetHead(w.t.Context(), w.Accounts["xa"], "id-xa", []string{"division"}))
 }
 
 func (w *fullProvince) beginDraft() {

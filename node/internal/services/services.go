@@ -10,6 +10,7 @@ import (
 	"motcua/node/guardian"
 	"motcua/node/internal/casework/answercheck"
 	"motcua/node/internal/casework/subjects"
+	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/module"
 	"motcua/node/internal/reading/textlayer"
 	"motcua/node/internal/records/behalf"
@@ -70,6 +71,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		settingscopy.Module(),
 		sso.Module(),
 		upkeep.Module(),
+		urge.Service{Office: o}.Module(),
 	} {
 		o.Declare(m)
 	}

@@ -144,6 +144,7 @@ func (p DeskDossier) Menu(l text.Lang, open ui.Page) actMenu {
 	if p.Team.MayAssign {
 		team = append(team, ui.Act{Label: l.T("work.do_assign"), URL: p.Team.At + "/assign"})
 	}
+	team = append(team, possible(ui.Act{Label: l.T("urge.do"), URL: p.Team.Urge})...)
 	if p.Team.At != "" {
 		team = append(team, ui.Act{Label: l.T("work.note_add"), URL: p.Team.At + "/note"})
 	}

@@ -97,6 +97,8 @@ func mountTeam(h *site.Host, p *teamPages, dossiers *DossierPages) {
 	h.Desk("POST "+teamPath, p.away)
 	h.Desk("GET "+teamPath+"/{id}/back", p.back)
 	h.Desk("POST "+teamPath+"/{id}/back", p.backDo)
+	h.Desk("GET "+headsPath, p.heads)
+	h.Desk("POST "+headsPath, p.setHead)
 	h.Desk("GET /desk/work/{chain}", p.about(dossiers, teamRequest.open))
 	h.Desk("POST /desk/work/{chain}/claim", p.about(dossiers, teamRequest.claim))
 	h.Desk("GET /desk/work/{chain}/assign", p.about(dossiers, teamRequest.askAssign))
@@ -107,6 +109,11 @@ func mountTeam(h *site.Host, p *teamPages, dossiers *DossierPages) {
 		Group: site.MenuLead, Rank: 40, Label: "work.team", Path: teamPath, Icon: "people",
 		About: "about.work_team", Daily: site.Roles(directory.Signatory), Often: site.AllRoles(),
 	})
+	h.Menu.Add(site.Entry{
+		Group: site.MenuOffice, Rank: 29, Label: "heads.title", Path: headsPath, Icon: "people",
+		About: "about.heads", For: p.team.Rights.Leads,
+	})
+	h.Menu.Attend(10, p.toAssign)
 }
 
 // mountHousekeeping mounts the parcels that wait, the state of stored data, and the closing of the office.

@@ -109,6 +109,7 @@ type Teamwork struct {
 	State               ui.Tag // what it waits for, as lists say it; zero where its status says the same
 	InProgress          bool
 	MayClaim, MayAssign bool
+	Urge                string // address of the form, "" where the reader does not lead
 	Journal             []ui.Step
 	Latest              *ui.Step // the newest note
 }

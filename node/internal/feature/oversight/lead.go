@@ -61,12 +61,12 @@ func (h *leadPages) inPeriod(
 	return func(c *site.Request, a directory.Account) error {
 		in, faults := present.AskedFigures(c, c.R.URL.Query())
 		switch {
-		case !h.figures.IsHead(a):
+		case !h.raised.leads(a):
 			return directory.Errorf("lead", directory.Denied, "only a signatory of office %s may", c.Here)
 		case len(faults) > 0:
 			return site.ErrNotFound
 		}
-		return serve(c, a, figures.Query{From: in.From, To: in.To})
+		return serve(c, h.raised.asLeader(a), figures.Query{From: in.From, To: in.To})
 	}
 }
 

@@ -213,6 +213,9 @@ func (h *leadPages) remedy(c *site.Request, a directory.Account, roster *team.Ro
 	case mayExtend:
 		return ui.Link{URL: at + "/" + act.Of(act.Extended).Name, Label: c.Lang.T("lead.act_extend")}
 	}
+	if now.Party == report.Another {
+		return ui.Link{URL: urgeURL(c, ledger.LineCode(x.Row), ""), Label: c.Lang.T("urge.do")}
+	}
 	return ui.Link{URL: whyURL(c, x.Row.Chain), Label: c.Lang.T("lead.act_look")}
 }
 

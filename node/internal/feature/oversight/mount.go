@@ -7,6 +7,7 @@ package oversight
 import (
 	"motcua/directory"
 	"motcua/node/figures"
+	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/national"
 	"motcua/node/internal/feature/portal"
@@ -30,9 +31,13 @@ type FiguresSlot struct {
 // Mount mounts the figures, the head's board, escalation and ratings.
 func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation *national.Feature) *Feature {
 	o := h.Office
-	raised := &EscalationPages{here: o.Premises, made: h.Downloads, watch: &o.Watch, lists: &o.Lists}
+	raised := &EscalationPages{
+		here: o.Premises, made: h.Downloads, watch: &o.Watch, lists: &o.Lists, urges: urge.Service{Office: o},
+	}
 	why := &whyPages{dossiers: atDesk.Dossiers, raised: raised, figures: &o.Figures}
 	h.Desk("GET /desk/raised", raised.list)
+	h.Desk("GET "+urgePath, raised.askUrge)
+	h.Desk("POST "+urgePath, raised.sendUrge)
 	h.Desk("GET /desk/time/{chain}", why.show)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuLead, Rank: 30, Label: "raised.title", Path: "/desk/raised", Icon: "clock",
@@ -63,6 +68,8 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 		}
 		return nil
 	})
+	atDesk.Slots.Dossier.Add(raised.urgesOnDossier)
+	atDesk.Slots.Today.Add(raised.urgesToday)
 	return &Feature{raised, onFigures, onLead}
 }
 
@@ -80,7 +87,7 @@ func mountLead(h *site.Host, why *whyPages, slot *site.Slot[desk.StaffSlot[Lead]
 	h.Desk("GET /desk/lead/index", p.inPeriod(p.index))
 	h.Menu.Add(site.Entry{
 		Group: site.MenuLead, Rank: 10, Label: "lead.title", Path: "/desk/lead", Icon: "chart",
-		About: "about.lead", For: o.IsHead, Daily: site.Roles(directory.Signatory),
+		About: "about.lead", For: p.raised.leads, Daily: site.Roles(directory.Signatory, directory.Specialist),
 	})
 	h.Menu.Attend(50, p.counts)
 }

@@ -2,17 +2,20 @@ package oversight
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/stall"
+	"motcua/node/store"
 	"motcua/node/view"
 	"motcua/node/watch"
 )
@@ -23,6 +26,7 @@ type EscalationPages struct {
 	made  *site.Downloads
 	watch *watch.Watch
 	lists *view.Lists
+	urges urge.Service
 }
 
 func (h *EscalationPages) office(c *site.Request, code string) string {
@@ -119,7 +123,7 @@ func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
 		return err
 	}
 	own, pages := site.PagedOrWhole(c, "/desk/raised", "raised", own)
-	first := h.ownSection(c, own)
+	first := h.ownSection(c, own, h.leads(a))
 	first.Pages, first.Text = &pages, c.Lang.T("raised.lead")
 	out := ui.Board{Heading: c.Lang.T("raised.title"), Sections: []ui.BoardSection{first}}
 	n, err := h.lists.Counts(a, overdue)
@@ -132,9 +136,16 @@ func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
 		}}
 	}
 	if len(below) > 0 {
-		out.Sections = append(out.Sections, h.belowSection(c, below))
+		out.Sections = append(out.Sections, h.belowSection(c, a, below))
 	}
-	if c.R.URL.Query().Get("xlsx") != "below" { // that list has codes alone
+	urged, err := h.urgeSection(c, a)
+	if err != nil {
+		return err
+	}
+	if len(urged.Lines) > 0 {
+		out.Sections = append(out.Sections, urged)
+	}
+	if which := c.R.URL.Query().Get("xlsx"); which != "below" && which != "urged" { // those lists have codes alone
 		err = site.RecordWorkbook(c, h.made, own, func(x watch.Raised) digest.Digest { return x.Row.Chain })
 	}
 	if err != nil {
@@ -143,7 +154,7 @@ func (h *EscalationPages) list(c *site.Request, a directory.Account) error {
 	return h.made.ShowOrExportBoard(c, out.Heading, out)
 }
 
-func (h *EscalationPages) ownSection(c *site.Request, all []watch.Raised) ui.BoardSection {
+func (h *EscalationPages) ownSection(c *site.Request, all []watch.Raised, leads bool) ui.BoardSection {
 	s := ui.BoardSection{
 		ID: "raised", Empty: c.Lang.T("raised.none"),
 		Heads: []string{c.Lang.T("col.applicant"), c.Lang.T("raised.what"), c.Lang.T("lead.officer")},
@@ -158,7 +169,35 @@ func (h *EscalationPages) ownSection(c *site.Request, all []watch.Raised) ui.Boa
 			{Text: h.what(c, x.Case), Small: h.whom(c, x.Case)}, {Text: cmp.Or(x.Holder, c.Lang.T("lead.nobody"))},
 		}})
 	}
+	if leads {
+		addUrging(c, &s, func(i int) stall.Case { return all[i].Case })
+	}
 	return s
+}
+
+// addUrging ends each line of a section with the link that urges its case.
+func addUrging(c *site.Request, s *ui.BoardSection, caseOf func(line int) stall.Case) {
+	if site.WantsWorkbook(c) {
+		return
+	}
+	s.Heads = append(s.Heads, c.Lang.T("urge.do"))
+	for i := range s.Lines {
+		cell := ui.Cell{Text: "–"}
+		if x := caseOf(i); x.Stall.Kind != stall.Unheeded {
+			cell = ui.Cell{Text: c.Lang.T("urge.do"), URL: urgeURL(c, x.Code, x.Stall.Office)}
+		}
+		s.Lines[i].Cells = append(s.Lines[i].Cells, cell)
+	}
+}
+
+// belowURL is the page of a dossier of an office below, "" unless this office has received it.
+func (h *EscalationPages) belowURL(c *site.Request, a directory.Account, code string) string {
+	var row store.Row
+	err := h.here.Store.View(func(t *store.Tx) (err error) { row, err = t.Rows().ByCode(code); return err })
+	if err != nil || !row.Own() || !h.urges.Rights.SeesRow(a, row) {
+		return ""
+	}
+	return c.Base() + "/desk/work/" + row.Chain.String()
 }
 
 // raisedURL is the page on which a case is dealt with.
@@ -172,22 +211,36 @@ func raisedURL(c *site.Request, x watch.Raised) string {
 	return dossierURL(c, x.Row.Chain)
 }
 
-func (h *EscalationPages) belowSection(c *site.Request, all []stall.Case) ui.BoardSection {
+func (h *EscalationPages) belowSection(c *site.Request, a directory.Account, all []stall.Case) ui.BoardSection {
 	all, pages := site.PagedOrWhole(c, "/desk/raised", "below", all)
 	s := ui.BoardSection{
 		ID: "below", Title: c.Lang.T("raised.below"), Text: c.Lang.T("raised.below_lead"), Pages: &pages,
-		Heads: []string{c.Lang.T("col.code"), c.Lang.T("raised.what"), c.Lang.T("raised.phone")},
+		Heads: []string{c.Lang.T("col.code"), c.Lang.T("raised.what"), c.Lang.T("raised.phone"), c.Lang.T("lead.officer")},
 	}
+
+	var offices []string
+	for _, x := range all {
+		if !slices.Contains(offices, x.Stall.Office) {
+			offices = append(offices, x.Stall.Office)
+		}
+	}
+	officers := h.urges.Officers(c.R.Context(), offices)
+
 	for _, x := range all {
 		whom := h.whom(c, x)
 		if x.By != x.Stall.Office {
 			whom += " " + c.Lang.T("raised.by_other", h.office(c, x.By))
 		}
+		officer := "–"
+		if name, known := officers[slices.Index(offices, x.Stall.Office)][x.Code]; known {
+			officer = cmp.Or(name, c.Lang.T("lead.nobody"))
+		}
 		o, _ := h.here.Directory.Office(directory.OfficeCode(x.Stall.Office))
 		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
-			{Text: raisedName(c, x), Code: true, Small: c.In(h.procedure(x).Name)},
-			{Text: h.what(c, x), Small: whom}, {Text: cmp.Or(o.Phone, "–")},
+			{Text: raisedName(c, x), URL: h.belowURL(c, a, x.Code), Code: true, Small: c.In(h.procedure(x).Name)},
+			{Text: h.what(c, x), Small: whom}, {Text: cmp.Or(o.Phone, "–")}, {Text: officer},
 		}})
 	}
+	addUrging(c, &s, func(i int) stall.Case { return all[i] })
 	return s
 }

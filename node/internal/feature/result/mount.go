@@ -88,6 +88,7 @@ func mountSigning(h *site.Host) {
 		About: "about.proposal_queue", For: beyondDesk, Daily: site.Roles(directory.Signatory),
 		Count: h.Menu.Attend(10, signing.counts),
 	})
+	h.Menu.Attend(10, signing.countReviews)
 	mountOutgoing(h, signing)
 
 	templates := &templatePages{templates: q.Drafts.Templates, made: h.Downloads, procedures: h.Procedures}

@@ -80,13 +80,16 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.
 	if k.Origin.Entered() {
 		button.Label = c.Lang.T("origin.propose")
 	}
+	if k.Reviewable() {
+		button.Label = c.Lang.T("proposal.head_review")
+	}
 	if k.Signable() {
 		button.Label = c.Lang.T("proposal.review")
 	}
 	if stage == proposal.Missing {
 		button.URL = c.Base() + desk.DossierPath(v) + "/draft"
 	} else {
-		button.Why = stageTag(c.Lang, stage).Label
+		button.Why = caseTag(c.Lang, k).Label
 	}
 	mayDecide := stage == proposal.Missing && k.WhyNotDecide == nil
 	if len(acts) > 0 && (k.Checks > 1 || stepWaits(v) || mayDecide || k.State.Paused() || len(v.Wished) > 0) {
@@ -95,7 +98,8 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.
 	for i := range acts {
 		acts[i].Main = false
 	}
-	button.Main = stage != proposal.Proposed && stage != proposal.Signed || k.Signable()
+	withActor := k.Signable() || k.Reviewable() && k.AwaitsReview()
+	button.Main = stage != proposal.Proposed && stage != proposal.Signed || withActor
 	return slices.Insert(acts, 0, button)
 }
 
@@ -110,13 +114,20 @@ func stepWaits(v view.Dossier) bool {
 func proposalPath(k *proposal.Case) string {
 	s := k.Proposal.Stage
 	nothingToSign := s == proposal.Missing || s == proposal.Outdated || s == proposal.Signed
-	if k.Signable() || k.WhyNotDecide == nil && nothingToSign {
+	if k.Signable() || k.Reviewable() || k.WhyNotDecide == nil && nothingToSign {
 		return reviewPath(k.State.Chain)
 	}
 	return "/desk/dossiers/" + k.State.Chain.String() + "/draft"
 }
 
 func reviewPath(chain digest.Digest) string { return "/desk/dossiers/" + chain.String() + "/review" }
+
+func caseTag(l text.Lang, k *proposal.Case) ui.Tag {
+	if k.AwaitsReview() {
+		return site.Tag(l, "proposal.stage.review", text.Quiet)
+	}
+	return stageTag(l, k.Proposal.Stage)
+}
 
 func stageTag(l text.Lang, s proposal.Stage) ui.Tag {
 	tone := text.Quiet
@@ -170,7 +181,7 @@ const maxDrawn = 6
 func (x *proposalRequest) showBeside(out Proposal, by proposal.Signatory, seen string, faults []ui.Problem) error {
 	p := x.item.Proposal
 	out.Form, out.Bar = ui.Form{Once: site.NewOnce(), Problems: faults}, desk.DossierBar(x.Request, x.shown)
-	out.Stage, out.Warnings = stageTag(x.Lang, p.Stage), proposalWarnings(x.Lang, p)
+	out.Stage, out.Warnings = caseTag(x.Lang, x.item.Case), proposalWarnings(x.Lang, p)
 	out.Warnings = append(out.Warnings, correction.DraftCorrections(x.Request, x.item.Case)...)
 	switch {
 	case x.putOrigin(&out):

@@ -48,6 +48,21 @@ func (h *signingPages) counts(c *site.Request, a directory.Account) ([]ui.Count,
 	return []ui.Count{sign, back}, err
 }
 
+// toReview lists the proposals that wait for the reader as a head of division.
+func (h *signingPages) toReview(a directory.Account) ([]proposal.Waiting, error) {
+	roster, err := h.team.Roster()
+	if err != nil || len(roster.Divisions) == 0 {
+		return nil, err
+	}
+	all, err := h.queue.Waiting(a)
+	return slices.DeleteFunc(all, func(w proposal.Waiting) bool { return !roster.Reviews(a.ID, w.Row) }), err
+}
+
+func (h *signingPages) countReviews(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	all, err := h.toReview(a)
+	return []ui.Count{{Label: c.Lang.T("proposal.to_review"), URL: c.Base() + SigningPath + "?review", N: len(all)}}, err
+}
+
 func sentBackTo(a directory.Account, all []proposal.Waiting) []proposal.Waiting {
 	return slices.DeleteFunc(all, func(w proposal.Waiting) bool {
 		return !w.Row.SentBack() || cmp.Or(w.Row.Handling.Officer, a.ID) != a.ID
@@ -192,7 +207,7 @@ func (h *signingPages) export(c *site.Request, a directory.Account) error {
 			what := append([]string{line.Draft.Label, line.Note}, line.Warnings...)
 			rows = append(rows, []any{
 				line.Code, line.Applicant, line.Procedure, c.Lang.Time(time.Unix(it.State.Due, 0)),
-				stageTag(c.Lang, it.Proposal.Stage).Label, strings.TrimSpace(strings.Join(what, "\n")),
+				caseTag(c.Lang, it.Case).Label, strings.TrimSpace(strings.Join(what, "\n")),
 			})
 		}
 	}
@@ -225,6 +240,12 @@ func (h *signingPages) queueOf(c *site.Request, a directory.Account, ticked tick
 	if onlyBack {
 		all, only = sentBackTo(a, all), "&back"
 	}
+	if c.R.URL.Query().Has("review") {
+		only = "&review"
+		if all, err = h.toReview(a); err != nil {
+			return SignQueue{}, err
+		}
+	}
 	from, _ := strconv.Atoi(c.R.URL.Query().Get("from"))
 	from = max(0, min(from, len(all)))
 	to := min(from+proposal.MaxBatch, len(all))
@@ -247,6 +268,7 @@ func (h *signingPages) queueOf(c *site.Request, a directory.Account, ticked tick
 		line := queueLine(c, it.Case, by)
 		warnings := h.addWarnings(c, a, it.Case, &line)
 		if !it.Signable() {
+			line.Choice, line.Tag = "", caseTag(c.Lang, it.Case)
 			out.Others = append(out.Others, line)
 			continue
 		}

@@ -2,6 +2,7 @@ package result
 
 import (
 	"net/url"
+	"slices"
 
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
@@ -14,7 +15,7 @@ func (x *proposalRequest) review() error { return x.showReview("", nil) }
 
 func (x *proposalRequest) showReview(reason string, faults []ui.Problem) error {
 	k := x.item.Case
-	if k.WhyNotDecide != nil {
+	if k.WhyNotDecide != nil && !k.Reviewable() {
 		return k.WhyNotDecide
 	}
 	by := x.queue.Signatory(x.R.Context(), x.actor)
@@ -38,6 +39,15 @@ func (x *proposalRequest) showReview(reason string, faults []ui.Problem) error {
 		}
 		tick := ProposalButton{Label: x.Lang.T("proposal.tick"), Main: true, Key: "S"}
 		out.Forms = []ProposalForm{{Action: x.url("/review/tick"), Buttons: []ProposalButton{tick}}, sign}
+	} else if k.Reviewable() {
+		seen, out.Rows = x.url("/draft/pdf"), proposalRows(x.Lang, k)
+		by = proposal.Signatory{Day: by.Day} // the head of division does not sign it
+		out.Heading = x.Lang.T("proposal.head_review")
+		out.Links = slices.DeleteFunc(out.Links, func(l ui.Link) bool { return l.URL == x.url("/decide") })
+		if k.AwaitsReview() {
+			pass := ProposalButton{Label: x.Lang.T("proposal.pass"), Main: true, Key: "S"}
+			out.Forms = []ProposalForm{{Action: x.url("/review/tick"), Buttons: []ProposalButton{pass}}}
+		}
 	}
 	out.Forms = append(out.Forms, ProposalForm{
 		Title: x.Lang.T("proposal.back"), Action: x.url("/review/back"),
@@ -62,6 +72,9 @@ func proposalRows(l text.Lang, k *proposal.Case) (out []ui.Row) {
 			out = append(out, ui.Row{Label: l.T(r[0]), Value: r[1]})
 		}
 	}
+	if p.Reviewed.Account != "" {
+		out = append(out, ui.Row{Label: l.T("proposal.reviewed"), Value: handWords(l, p.Reviewed)})
+	}
 	return out
 }
 
@@ -73,7 +86,11 @@ func draftName(k *proposal.Case) string {
 }
 
 func (x *proposalRequest) tick() error {
-	return x.answer("", func(v url.Values, choice proposal.Choice) error {
+	done := ""
+	if x.item.Reviewable() && !x.item.Signable() {
+		done = "reviewed"
+	}
+	return x.answer(done, func(v url.Values, choice proposal.Choice) error {
 		return x.queue.Tick(desk.Showing(x.Request, x.actor, v), x.actor, choice)
 	})
 }
