@@ -16,6 +16,9 @@ type Annex struct {
 	Body json.RawMessage `cbor:"3,keyasint" json:"body"`
 }
 
+// BranchesAnnex names the annex that says which branch of a department serves which communes.
+const BranchesAnnex = "branches"
+
 // MaxAnnex bounds the bytes of a body, so that an annex fits one command of the directory.
 const MaxAnnex = 192 << 10
 

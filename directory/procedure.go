@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"time"
 )
 
 // Field is a field of work (civil status, land, construction …) that procedures belong to.
@@ -71,6 +72,13 @@ type Step struct {
 	// it, at most MaxAcknowledge; after them the transfer raises itself at its sender. 0: a quarter of the time of the
 	// step.
 	Acknowledge uint16 `cbor:"7,keyasint,omitempty" json:"acknowledge,omitempty"`
+	// Minutes are added to Budget. They are a multiple of 30.
+	Minutes uint16 `cbor:"8,keyasint,omitempty" json:"minutes,omitempty"`
+}
+
+// Time is the working time that the step may take, at eight hours a day; 0: unassigned.
+func (s Step) Time() time.Duration {
+	return time.Duration(s.Budget)*2*time.Hour + time.Duration(s.Minutes)*time.Minute
 }
 
 // MaxAcknowledge is the most hours that a step may give for acknowledging a transfer: thirty days, in which a parcel
@@ -183,6 +191,9 @@ func (p Procedure) validateRoute(seen map[string]bool, fail func(string, ...any)
 		}
 		if s.Kind == StepReturn && s.Elsewhere() {
 			return fail("step %s: only the root office returns a result", s.ID)
+		}
+		if s.Minutes%30 != 0 {
+			return fail("step %s: %d minutes, want a multiple of 30", s.ID, s.Minutes)
 		}
 		if s.Acknowledge > MaxAcknowledge || s.Acknowledge > 0 && !s.Elsewhere() {
 			return fail("step %s: %d hours to acknowledge a transfer, want at most %d, "+

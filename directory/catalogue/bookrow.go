@@ -318,24 +318,9 @@ func (r *bookReader) step(e *Entry, key string, x row) {
 			s.Office = code
 		}
 	}
-	s.Budget = e.budgetCell(at, x.get("days"))
+	s.Budget, s.Minutes = e.budgetCell(at, x.get("days"))
 	s.Acknowledge = e.hoursCell(at, x.get("acknowledge"))
 	e.Route = append(e.Route, s)
-}
-
-// budgetCell reads days as quarters.
-func (e *Entry) budgetCell(at, s string) uint16 {
-	if none(s) == "" {
-		return 0
-	}
-	v, ok := fraction(s)
-	q := v * 4
-	if !ok || q < 0 || q > 60_000 || q != float64(uint16(q)) {
-		e.keep(at+".budget", s)
-		e.find(CountUnreadable, at+".budget", excerpt(s))
-		return 0
-	}
-	return uint16(q)
 }
 
 // hoursCell reads whole hours.

@@ -250,8 +250,8 @@ func (w *bookWriter) steps() {
 			"code": w.key, "order": strconv.Itoa(i + 1), "id": s.ID, "name": s.Name.VI, "name_en": s.Name.EN, "kind": kind,
 			"level": w.level(s.Level, ""), "office": w.office(s.Office, ""),
 		}
-		if s.Budget > 0 {
-			cells["days"] = quarters(int(s.Budget))
+		if s.Time() > 0 {
+			cells["days"] = budgetAsCell(s)
 		}
 		if s.Acknowledge > 0 {
 			cells["acknowledge"] = strconv.Itoa(int(s.Acknowledge))

@@ -372,8 +372,8 @@ func (d *differ) step(old, now directory.Step) {
 	if a, b := d.doneAt(old), d.doneAt(now); a != b {
 		d.add(StepMoved, now.Name, a, b)
 	}
-	if old.Budget != now.Budget {
-		d.add(StepBudget, now.Name, budgetText(old.Budget), budgetText(now.Budget))
+	if old.Time() != now.Time() {
+		d.add(StepBudget, now.Name, budgetText(old), budgetText(now))
 	}
 	if old.Acknowledge != now.Acknowledge {
 		d.add(StepAcknowledge, now.Name, hoursText(old.Acknowledge), hoursText(now.Acknowledge))
@@ -396,13 +396,4 @@ func hoursText(n uint16) directory.Text {
 		return directory.Text{VI: "1 giờ", EN: "1 hour"}
 	}
 	return directory.Text{VI: strconv.Itoa(int(n)) + " giờ", EN: strconv.Itoa(int(n)) + " hours"}
-}
-
-func budgetText(n uint16) directory.Text {
-	if n == 0 {
-		return directory.Text{VI: "không định", EN: "unassigned"}
-	}
-	return directory.Text{
-		VI: quarters(int(n)) + " ngày làm việc", EN: strings.ReplaceAll(quarters(int(n)), ",", ".") + " working days",
-	}
 }

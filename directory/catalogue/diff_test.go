@@ -73,6 +73,9 @@ func TestADiffSaysInWordsWhatChanges(t *testing.T) {
 			func(p *directory.Procedure) { p.Route[0].Level = "district" },
 			"chuyển từ cơ quan tiếp nhận sang Cấp huyện", "moved from the office that accepts to District",
 		},
+		"minutes": {
+			func(p *directory.Procedure) { p.Route[0].Budget, p.Route[0].Minutes = 1, 30 }, "2,5 giờ", "2.5 working hours",
+		},
 		"budget": {func(p *directory.Procedure) { p.Route[0].Budget = 9 }, "2,25 ngày làm việc", "2.25 working days"},
 		"hours": {
 			func(p *directory.Procedure) { p.Route[1].Acknowledge = 4 }, "thời hạn xác nhận đã nhận ở bước",

@@ -42,6 +42,8 @@ func stepFault(s directory.Step, first, last, repeated bool) string {
 		return "bước đầu phải do cơ quan tiếp nhận làm (the first step belongs to the root office)"
 	case s.Kind == directory.StepReturn && s.Elsewhere():
 		return "chỉ cơ quan tiếp nhận trả kết quả (only the root office returns a result)"
+	case s.Minutes%minutesOfHalfHour != 0:
+		return "thời gian chỉ lẻ đến 30 phút (minutes are a multiple of 30)"
 	case s.Acknowledge > directory.MaxAcknowledge:
 		return "thời hạn xác nhận đã nhận quá 720 giờ (over 720 hours to acknowledge)"
 	case s.Acknowledge > 0 && !s.Elsewhere():

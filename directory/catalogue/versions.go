@@ -49,7 +49,7 @@ func inFull(told []Difference, old, p directory.Procedure, t Tables) []Differenc
 	}
 	for _, s := range p.Route {
 		if stepOf(old.Route, s.ID) < 0 {
-			at, budget := d.doneAt(s), budgetText(s.Budget)
+			at, budget := d.doneAt(s), budgetText(s)
 			d.add(DiffInFull, s.Name, directory.Text{},
 				directory.Text{VI: at.VI + ", " + budget.VI, EN: at.In("en") + ", " + budget.EN})
 		}

@@ -148,3 +148,10 @@ func TestWhatAnEditorSaysIsBounded(t *testing.T) {
 		}
 	}
 }
+
+func TestMinutesOfAStepWaitForAllServers(t *testing.T) {
+	publish := &command.Publish{Procedures: []directory.Procedure{{Route: []directory.Step{{Minutes: 30}}}}}
+	if got := command.LevelOf(publish); got != 9 {
+		t.Errorf("level = %d, want 9", got)
+	}
+}

@@ -25,7 +25,11 @@ package command
 //	   offices take away the access that a recovery has brought back: see RestrictAgain and RevokeAgain
 //	   the catalogue has files: see StoreFile
 //	9  offices appoint their signatories: see Appoint
+//	   steps take minutes
 const Level = 9
+
+// levelMinutes is from which level on a step has minutes.
+const levelMinutes = 9
 
 // LevelAnnex is from which level on annexes are published.
 const LevelAnnex = 6
@@ -46,6 +50,11 @@ type leveled interface{ Level() uint32 }
 
 // LevelOf returns the upgrade level that a command needs. SetLevel needs none: it is proposed when all understand it.
 func LevelOf(c Command) uint32 {
+	if p, ok := c.(*Propose); ok && p.Change.Kind == KindPublish { // every server reads what is proposed
+		if change, err := p.Change.Open(); err == nil {
+			return max(LevelStewards, LevelOf(change))
+		}
+	}
 	if ofStewards(c) {
 		return LevelStewards
 	}

@@ -11,6 +11,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 
 	"motcua/directory"
 )
@@ -101,9 +102,15 @@ func (c Course) InBranch(route []directory.Step, i int) bool {
 	return st.Elsewhere() && st.Level == before.Level && st.Office == before.Office || c.Step(st.ID).Nested
 }
 
-// Elapsed is the budget of the longest way to the end of the last step of a route, in quarters of a working day.
+// Elapsed is [Course.Time] in quarters of a working day, rounded up.
 func (c Course) Elapsed(route []directory.Step) (end int) {
-	group, longest := 0, 0 // when the branches at hand began, and when the slowest so far ends
+	const quarter = 2 * time.Hour
+	return int((c.Time(route) + quarter - 1) / quarter)
+}
+
+// Time is the budget of the longest way to the end of the last step of a route, at eight hours a day.
+func (c Course) Time(route []directory.Step) (end time.Duration) {
+	var group, longest time.Duration // when the branches at hand began, and when the slowest so far ends
 	for i, st := range route {
 		switch {
 		case c.Step(st.ID).Parallel:
@@ -111,7 +118,7 @@ func (c Course) Elapsed(route []directory.Step) (end int) {
 		case !c.InBranch(route, i):
 			group, end = longest, longest
 		}
-		end += int(st.Budget)
+		end += st.Time()
 		longest = max(longest, end)
 	}
 	return end

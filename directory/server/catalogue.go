@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/health"
 	"motcua/directory/state"
 	"motcua/directory/steward"
 )
@@ -39,6 +40,8 @@ type publicAdmin struct {
 	store  *store
 	limits *limits
 	now    func() time.Time
+
+	sightings func(context.Context) map[directory.OfficeCode]health.Sighting
 }
 
 func (s *publicAdmin) routes(mux *http.ServeMux) {
@@ -65,6 +68,9 @@ func (s *publicAdmin) publish(ctx context.Context, p Publication) (out Published
 	parts, err := all.Split()
 	if err != nil {
 		return out, directory.Errorf("publish", directory.Invalid, "%v", err)
+	}
+	if err := s.checkReaders(ctx, &all); err != nil {
+		return out, err
 	}
 	// or some parts would be in, and the others not
 	fits := func(r state.Reader, _ uint64) error {

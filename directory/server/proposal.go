@@ -118,6 +118,9 @@ func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory
 
 // check spares the second person an order that the tables would refuse.
 func (h stewardAdmin) check(ctx context.Context, o steward.Order, first command.Command) error {
+	if err := h.publicAdmin.checkReaders(ctx, o.Rows()); err != nil {
+		return err
+	}
 	return h.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
 		if err := checkFiles(r, o.Rows()); err != nil {
 			return err

@@ -211,6 +211,7 @@ func (s *Server) serve() (err error) {
 	s.monitor = &monitor.Monitor{
 		File: filepath.Join(s.cfg.Dir, sightingsFile), Link: s.link, Gossip: s.gossip, Now: s.cfg.Now, Log: s.log,
 	}
+	s.publicAdmin.sightings = s.monitor.Sightings
 	s.depot = depot.New(depot.Config{
 		Dir: filepath.Join(s.cfg.Dir, depotFolder), Recovery: s.cfg.Genesis.Recovery, Link: s.link,
 		Sightings: s.monitor.Sightings,

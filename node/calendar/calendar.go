@@ -263,8 +263,14 @@ func (c *Calendar) add(t time.Time, d time.Duration, x *Explanation) time.Time {
 // Add moves t forward by quarters of a working day, the unit of step budgets (four quarters are all the sessions of a
 // day, 2 h each in the published calendar). It starts at the next working moment.
 func (c *Calendar) Add(t time.Time, quarters int) time.Time {
+	return c.AddTime(t, time.Duration(quarters)*2*time.Hour)
+}
+
+// AddTime is [Calendar.Add] for the time of steps, in which eight hours are all the sessions of a day.
+func (c *Calendar) AddTime(t time.Time, budget time.Duration) time.Time {
 	x := &Explanation{}
-	return c.add(c.roll(t, x), time.Duration(quarters)*c.day()/4, x)
+	minute := c.day() / (8 * 60)
+	return c.add(c.roll(t, x), budget/time.Minute*minute, x)
 }
 
 // day is the working time of a day.

@@ -122,6 +122,14 @@ func TestAddQuarters(t *testing.T) {
 	}
 }
 
+func TestAddHalfHours(t *testing.T) {
+	for minutes, want := range map[time.Duration]string{30: "2026-11-25 11:00", 150: "2026-11-25 15:00"} {
+		if got := open(t).AddTime(moment(t, "2026-11-25 10:30"), minutes*time.Minute); !got.Equal(moment(t, want)) {
+			t.Errorf("%d minutes: %v, want %s", minutes, got, want)
+		}
+	}
+}
+
 // TestProperties: a due moment is a working moment or a session's end, later receipt is never due earlier, and the
 // working time up to it is the limit.
 func TestProperties(t *testing.T) {

@@ -44,3 +44,35 @@ func TestEditingKeepsWhatWasLeftAlone(t *testing.T) {
 		t.Errorf("a limit without a number is read as %v", e.Limit)
 	}
 }
+
+func TestAStepTakesDaysOrHours(t *testing.T) {
+	tables := catalogue.Tables{
+		Levels: khanhhoa.Levels(), Offices: khanhhoa.Offices(), Fields: khanhhoa.Fields(), On: "2026-01-01",
+	}
+	read := func(typed string) (catalogue.Entry, error) {
+		s := centre.SheetsOf(khanhhoa.Procedures()[0], tables)
+		s[catalogue.Steps][0]["days"] = typed
+		return s.Read(tables)
+	}
+
+	for typed, want := range map[string][2]uint16{
+		"0,5": {2, 0}, "04 giờ làm việc": {2, 0}, "0,125": {0, 60}, "0,5 giờ": {0, 30}, "1 ngày 3 giờ 30 phút": {5, 90},
+	} {
+		e, err := read(typed)
+		if err == nil { // an export gives the same
+			e, err = centre.SheetsOf(e.Procedure, tables).Read(tables)
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", typed, err)
+		}
+		if got := [2]uint16{e.Route[0].Budget, e.Route[0].Minutes}; got != want {
+			t.Errorf("%s: quarters and minutes = %v, want %v", typed, got, want)
+		}
+	}
+
+	for _, typed := range []string{"20 phút", "1h30", "2 tuần", "-1 giờ", "1-2 giờ"} {
+		if _, err := read(typed); err == nil {
+			t.Errorf("%s is taken", typed)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/tariff"
@@ -93,14 +94,21 @@ func scaledRoute(route []directory.Step, from, to directory.Limit) []directory.S
 		return route
 	}
 
+	unit := quarterDay
+	if slices.ContainsFunc(route, func(s directory.Step) bool { return s.Minutes > 0 }) {
+		unit = time.Hour / 2
+	}
+
 	scales := from.Unit == to.Unit && from.Amount > 0
 	route = slices.Clone(route)
 	for i, step := range route {
-		route[i].Budget = 0
-		if scales && step.Budget > 0 {
-			share := uint64(step.Budget) * uint64(to.Amount) / uint64(from.Amount)
-			route[i].Budget = uint16(min(max(share, 1), math.MaxUint16))
+		var share time.Duration
+		if scales && step.Time() > 0 {
+			units := int64(step.Time()/unit) * int64(to.Amount) / int64(from.Amount)
+			share = time.Duration(min(max(units, 1), math.MaxUint16)) * unit
 		}
+		route[i].Budget = uint16(share / quarterDay)
+		route[i].Minutes = uint16(share % quarterDay / time.Minute)
 	}
 	return route
 }

@@ -3,6 +3,7 @@ package dossier
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/course"
@@ -113,14 +114,19 @@ func (p Plan) Stretch(i int) int {
 	return j
 }
 
-// Budget is the time of the steps from i to j, in quarters of a working day, 0 if any has none.
-func (p Plan) Budget(i, j int) int {
-	sum := 0
+// quarterDay is the unit of [directory.Step.Budget].
+const quarterDay = 2 * time.Hour
+
+// Budget is [Plan.Time] in quarters of a working day, rounded up.
+func (p Plan) Budget(i, j int) int { return int((p.Time(i, j) + quarterDay - 1) / quarterDay) }
+
+// Time is the working time of the steps from i to j, at eight hours a day. It is 0 if any has none.
+func (p Plan) Time(i, j int) (sum time.Duration) {
 	for _, s := range p.Procedure.Route[i : j+1] {
-		if s.Budget == 0 {
+		if s.Time() == 0 {
 			return 0
 		}
-		sum += int(s.Budget)
+		sum += s.Time()
 	}
 	return sum
 }

@@ -50,7 +50,7 @@ func (l *Liaison) propose(k act.Kind, h ledger.Held) (p Proposal, err error) {
 	case h.Plan.OutsideAct(h.State) == k:
 		how, step := h.Plan.How(i), h.Plan.Procedure.Route[i]
 		p.Name, p.Question = how.Outside, step.Name.VI
-		limit = cmp.Or(how.Limit, directory.Limit{Amount: (step.Budget + 3) / 4, Unit: directory.WorkingDay})
+		limit = cmp.Or(how.Limit, directory.Limit{Amount: uint16((h.Plan.Budget(i, i) + 3) / 4), Unit: directory.WorkingDay})
 	case k == act.DutyAsked:
 		p.Name, p.Question = text.VI.T("liaison.tax_office"), text.VI.T("liaison.tax_question")
 	default:

@@ -242,7 +242,7 @@ func (ac *Acts) childDue(h ledger.Held, at int64) (int64, error) {
 	if !ok {
 		return h.State.Due, nil
 	}
-	budget := h.Plan.Budget(i, h.Plan.Reach(h.State, i))
+	budget := h.Plan.Time(i, h.Plan.Reach(h.State, i))
 	if budget == 0 {
 		return h.State.Due, nil
 	}
@@ -250,7 +250,7 @@ func (ac *Acts) childDue(h ledger.Held, at int64) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	return min(h.State.Due, days.Add(time.UnixMilli(at), budget).Unix()), nil
+	return min(h.State.Due, days.AddTime(time.UnixMilli(at), budget).Unix()), nil
 }
 
 // Receive takes a request of another office in hand: the first event of its child chain.

@@ -32,11 +32,11 @@ func (bs Batches) requestsWith(s dossier.State, pl dossier.Plan, due int64) (mov
 		}
 
 		next := dossier.Rescheduled{Child: c.ID, Due: due}
-		if budget := pl.Budget(place(c.First), place(c.Last)); budget > 0 && c.Due < s.Due {
+		if budget := pl.Time(place(c.First), place(c.Last)); budget > 0 && c.Due < s.Due {
 			asked := max(c.At, s.ClockFrom())
 			earlier := func(x dossier.Stretch) bool { return x.From < asked }
 			since := dossier.State{Stood: slices.DeleteFunc(dossier.Uncounted(s), earlier)}
-			byBudget := sheet.AfterPauses(since, pl.Procedure.Limit, days.Add(time.UnixMilli(asked), budget), days)
+			byBudget := sheet.AfterPauses(since, pl.Procedure.Limit, days.AddTime(time.UnixMilli(asked), budget), days)
 			next.Due = min(due, byBudget.Unix())
 		}
 		moved = append(moved, next)

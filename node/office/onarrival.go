@@ -27,9 +27,9 @@ func arrivalAt(here *premises.Premises, pl dossier.Plan, at time.Time) (dossier.
 	}
 	due, x, err := days.Due(at, pl.Procedure.Limit)
 	in := dossier.Arrived{At: at.Unix(), Due: due.Unix(), Calendar: x.Calendar, PartDue: due.Unix()}
-	last := slices.Index(pl.Places, pl.Places[len(pl.Places)-1]) - 1         // before the receiving office's first step
-	if budget := pl.Budget(0, last); budget > 0 && last < len(pl.Places)-2 { // which needs its time too
-		in.PartDue = min(in.Due, days.Add(at, budget).Unix())
+	last := slices.Index(pl.Places, pl.Places[len(pl.Places)-1]) - 1       // before the receiving office's first step
+	if budget := pl.Time(0, last); budget > 0 && last < len(pl.Places)-2 { // which needs its time too
+		in.PartDue = min(in.Due, days.AddTime(at, budget).Unix())
 	}
 	return in, err
 }

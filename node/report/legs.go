@@ -156,7 +156,7 @@ func (w walk) legFrom(at int64) Leg {
 
 func (w walk) budget(at int64, step int) time.Duration {
 	from := time.UnixMilli(at)
-	return w.days.Left(from, w.days.Add(from, w.plan.Budget(step, step))).Round(time.Hour / 4)
+	return w.days.Left(from, w.days.AddTime(from, w.plan.Time(step, step))).Round(time.Hour / 4)
 }
 
 // stoodFor tells for whom the clock stood at a moment, false where it ran.

@@ -73,7 +73,10 @@ func partDue(s dossier.State, pl dossier.Plan, step string, days *calendar.Calen
 			return due, err == nil
 		}
 	}
-	return days.Add(start, pl.Elapsed(step)), pl.Elapsed(step) > 0
+
+	last := slices.IndexFunc(pl.Procedure.Route, func(st directory.Step) bool { return st.ID == step })
+	budget := pl.Course.Time(pl.Procedure.Route[:last+1])
+	return days.AddTime(start, budget), budget > 0
 }
 
 // statesOf folds the chains of a dossier that are at hand, each behind its asker.

@@ -180,8 +180,8 @@ func (l Ladder) ofStep(s dossier.State, pl dossier.Plan) Stall {
 	if due <= wait.Since { // it was late before this step, whose officer gets a little time
 		due = soon
 	}
-	if step.Budget > 0 {
-		budget := l.Days.Add(time.UnixMilli(wait.Since), int(step.Budget)).UnixMilli()
+	if step.Time() > 0 {
+		budget := l.Days.AddTime(time.UnixMilli(wait.Since), step.Time()).UnixMilli()
 		due = min(due, l.putOff(wait.Since, budget, pauses))
 	}
 	return l.dueAt(due, wait)

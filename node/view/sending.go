@@ -133,8 +133,8 @@ func (sd *Sendings) acknowledgeWithin(t *store.Tx, w store.Waiting) time.Duratio
 		switch {
 		case theirs && s.Acknowledge > 0:
 			set = min(cmp.Or(set, math.MaxInt64), time.Duration(s.Acknowledge)*time.Hour)
-		case theirs && s.Budget > 0: // in quarters of a working day of eight hours
-			within = min(within, max(acknowledgeLeast, time.Duration(s.Budget)*2*time.Hour/4))
+		case theirs && s.Time() > 0:
+			within = min(within, max(acknowledgeLeast, s.Time()/4))
 		}
 	}
 	return cmp.Or(set, within)

@@ -146,7 +146,11 @@ func (h *ProcedurePages) procedure(c *site.Request) error {
 	}
 
 	for _, s := range p.Route {
-		out.Route = append(out.Route, RouteStep{Name: c.In(s.Name), Where: h.place(c, p, s), Budget: int(s.Budget)})
+		step := RouteStep{Name: c.In(s.Name), Where: h.place(c, p, s), Budget: int(s.Budget)}
+		if s.Minutes > 0 {
+			step.Time = c.Lang.Spent(s.Time())
+		}
+		out.Route = append(out.Route, step)
 	}
 	c.Cache = &h.finished
 	return c.Show(out)

@@ -102,7 +102,8 @@ func (p Procedure) PapersIf(optional bool) []Paper {
 // RouteStep is one step of the way a dossier will go.
 type RouteStep struct {
 	Name, Where string
-	Budget      int // quarters of a working day
+	Budget      int    // quarters of a working day
+	Time        string // shown instead, where the step has minutes
 }
 
 // Undecided tells that no decision has published the procedure yet: its place in the catalogue then says so, in

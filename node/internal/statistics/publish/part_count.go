@@ -88,7 +88,7 @@ func budgetEnd(pl dossier.Plan, asked dossier.Child, days *calendar.Calendar) ti
 	if asked.Consults() || first < 0 || last < first {
 		return at
 	}
-	return days.Add(at, pl.Budget(first, last))
+	return days.AddTime(at, pl.Time(first, last))
 }
 
 // lateElsewhere looks only at dossiers that the figures show as late or overdue, so it tells nothing that they
