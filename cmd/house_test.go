@@ -38,7 +38,7 @@ var pure = []string{
 	"node/dossier", "node/ereceipt", "node/evidence", "node/form", "node/formset", "node/guide", "node/hall",
 	"node/internal/base/formality",
 	"node/idcard", "node/internal/base/mailmerge", "node/internal/base/spell", "node/internal/base/zipfile",
-	"node/internal/casework/resultdraft", "node/internal/catalogue/meaning",
+	"node/internal/casework/resultdraft", "node/internal/catalogue/meaning", "node/internal/catalogue/branch",
 	"node/internal/casework/resultdoc", "node/internal/casework/resultkind", "node/internal/catalogue/branding",
 	"node/internal/catalogue/formdraft", "node/internal/catalogue/wordform", "node/internal/catalogue/terms",
 	"node/internal/catalogue/codelist", "node/internal/catalogue/formedit", "node/internal/catalogue/formprint",

@@ -1,7 +1,9 @@
 package catalogue
 
 import (
+	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"motcua/directory"
@@ -56,7 +58,7 @@ func stepFault(s directory.Step, first, last, repeated bool) string {
 }
 
 // reachable checks that where a step is done exists, and can be reached from every office that may accept a dossier: a
-// level is that of an office above it.
+// level is that of an office above it, or of a branch.
 func (l *linter) reachable(i int, s directory.Step) {
 	at := path("route", i)
 	if s.Office != "" {
@@ -70,11 +72,23 @@ func (l *linter) reachable(i int, s directory.Step) {
 		return
 	}
 	for _, root := range l.roots() {
-		if !l.above(root, s.Level) {
+		if !l.above(root, s.Level) && !l.hasBranches(s.Level) {
 			l.add(StepUnreachable, at, string(root.Code), s.ID, string(s.Level))
 			return // one office says it: they are many
 		}
 	}
+}
+
+// hasBranches tells whether some office of the level serves communes.
+func (l *linter) hasBranches(level directory.LevelID) bool {
+	type branch struct{ Code directory.OfficeCode }
+	var table struct{ Branches []branch }
+
+	annex, _ := directory.AnnexOn(l.t.Annexes, directory.BranchesAnnex, l.day())
+	if json.Unmarshal(annex.Body, &table) != nil {
+		return false
+	}
+	return slices.ContainsFunc(table.Branches, func(b branch) bool { return l.offices[b.Code].Level == level })
 }
 
 // above tells whether an office of the level stands above another, open on the day.

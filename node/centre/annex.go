@@ -26,6 +26,7 @@ import (
 	"motcua/node/guide"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/resultkind"
+	"motcua/node/internal/catalogue/branch"
 	"motcua/node/internal/catalogue/branding"
 	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/catalogue/terms"
@@ -57,6 +58,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: tariff.Annex, Dated: true, builtin: tariff.Builtin, lint: catalogue.LintTariffs},
 		{Name: course.Annex, Dated: true, builtin: course.Builtin, lint: liaison.LintCourses},
 		{Name: terms.Annex, Dated: true, builtin: terms.Builtin, lint: terms.Lint},
+		{Name: directory.BranchesAnnex, Dated: true, builtin: branch.Builtin, lint: lintBranches},
 		{Name: formset.AnnexName, Dated: true, builtin: formset.Builtin, lint: formset.Lint},
 		{Name: resultkind.Annex, Dated: true, builtin: resultkind.Builtin, lint: resultkind.Lint},
 		{Name: resultdoc.Annex, Dated: true, builtin: resultdoc.Builtin, lint: resultdoc.Lint},

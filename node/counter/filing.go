@@ -60,6 +60,10 @@ func (r *Reception) check(actor directory.Account, v Visit, name digest.Digest) 
 
 	s := r.submission(f, p)
 	demands := r.Routes.Terms(p, terms.Filed(s))
+	if office := demands.InCharge(); office != "" {
+		f.InCharge = r.Routes.StandsFor(office)
+		s = r.submission(f, p)
+	}
 	s.Chosen = demands.Chosen()
 	if s.Validate() != nil {
 		return nil, refusal(dossier.RuleText, "Có nội dung quá dài hoặc không hợp lệ. Hãy rút gọn.",

@@ -30,6 +30,16 @@ type Case struct {
 	Uses map[string]string `cbor:"10,keyasint,omitempty"`
 	// WithoutParts are the steps of a bundle whose results nobody has asked for.
 	WithoutParts []string `cbor:"11,keyasint,omitempty"`
+	// Offices are those that the commune of the plot selects, by step.
+	Offices map[string]directory.OfficeCode `cbor:"430,keyasint,omitempty"`
+}
+
+// OfficeOf returns the office that the case selects for a step, "" where the route says it.
+func (c *Case) OfficeOf(step string) directory.OfficeCode {
+	if c == nil {
+		return ""
+	}
+	return c.Offices[step]
 }
 
 // CaseAnswer is a question about the case, with the chosen option.

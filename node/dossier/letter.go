@@ -55,7 +55,8 @@ func (p Plan) markLetters(s State, marks map[int]mark) {
 		}
 
 		elsewhere := p.Procedure.Route[last].Elsewhere() || s.Submission.ForAnother() != "" && !s.IsChild
-		if !elsewhere && !r.IsDispatch() {
+		atBranch := p.Case.OfficeOf(r.Step) != "" && p.Places[last] != s.Office
+		if !elsewhere && !atBranch && !r.IsDispatch() {
 			continue
 		}
 		for i := p.FirstStepOf(s, r); i <= last; i++ {

@@ -52,6 +52,13 @@ func (p Plan) Asked(s State) Plan {
 			p.Places[i] = s.Office
 		}
 	}
+	for _, f := range s.Steps { // a corrected plot moves no step that is done
+		i := p.index(f.Step)
+		isDone := i >= 0 && i <= p.index(s.Done)
+		if isDone && p.Case.OfficeOf(f.Step) != "" {
+			p.Places[i] = s.Office
+		}
+	}
 	if s.IsChild && s.Question == "" {
 		p.settle(Child{First: s.First, Last: s.Last, To: s.Office, Nests: s.Nests})
 	}

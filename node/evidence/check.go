@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/branch"
 )
 
 // checker is one check under way.
@@ -268,7 +269,7 @@ func (c *checker) steps(s dossier.Submission) {
 		if c.r.Events[i].Step = (directory.Text{}); k >= 0 {
 			c.r.Events[i].Step = worded(p.Route[k].Name)
 		}
-		if e.Good && (k < 0 || !c.does(e, p.Route[k])) {
+		if e.Good && (k < 0 || !c.does(e, p.Route[k]) && !c.branchDoes(e, p, p.Route[k])) {
 			c.r.Doubts = append(c.r.Doubts, Finding{Code: DoubtPlace, Event: i, At: e.At})
 		}
 	}
@@ -287,6 +288,27 @@ func (c *checker) does(e Event, s directory.Step) bool {
 		holders := directory.Holders(o.Code, "", directory.DateOf(e.At), c.keys.office)
 		return o.Code == e.Office.Code || slices.Contains(holders, e.Office.Code)
 	})
+}
+
+// branchDoes is does for the branches that the province has had, and for the office above them.
+func (c *checker) branchDoes(e Event, p directory.Procedure, s directory.Step) bool {
+	for _, row := range c.keys.edition.Procedures {
+		annex, _ := edition.AnnexIn(row)
+		if annex.Name != directory.BranchesAnnex {
+			continue
+		}
+
+		book, _ := branch.Read(annex.Body) // one that cannot be read has no branches
+		m := branch.Map{Book: book, On: directory.DateOf(e.At), Find: c.keys.office}
+		for _, b := range book.Branches {
+			atBranch := directory.Step{Kind: s.Kind, Office: b.Office}
+			above := directory.Step{Kind: s.Kind, Office: m.Parent(b.Office)}
+			if m.Does(b, p, s) && (c.does(e, atBranch) || above.Office != "" && c.does(e, above)) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func (c *checker) files(event int, result bool, as []dossier.Attachment) {

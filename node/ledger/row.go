@@ -43,6 +43,11 @@ func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
 		i, left := pl.Next(s)
 		r.Elsewhere = left && pl.Places[i] != s.Office
 	}
+	if s.Case.OfficeOf(r.Step) != "" && r.Bucket == string(BucketWork) { // the route does not tell of a branch
+		if i, left := pl.Next(s); left && !pl.Procedure.Route[i].Elsewhere() {
+			r.Elsewhere = pl.Places[i] != s.Office
+		}
+	}
 	if s.Status == dossier.StatusSubmitted && r.Bucket != "" {
 		r.Kind = store.RowSubmission
 	}

@@ -41,6 +41,14 @@ func (bs Batches) CorrectCase(
 		in.Due = due
 
 		before := b.Held
+		corrected := b.Root
+		corrected.Case = next.Case
+		placed, err := bs.Acts.Routes.PlanOf(corrected)
+		if err != nil {
+			return fmt.Errorf("offices of the corrected case: %w", err)
+		}
+
+		b.Plan.Places, b.Plan.WithoutNode = placed.Places, placed.WithoutNode
 		b.Plan.Procedure, b.Plan.Case = next.Procedure, next.Case
 		in.Requests, err = bs.requestsWith(b.State, b.Plan, due)
 		if err != nil {

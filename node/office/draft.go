@@ -64,12 +64,12 @@ const (
 	MaxPaper = ledger.MaxPaper
 )
 
-// InCharge tells whether an office may be handed a procedure: the one it names, or who has taken that over, or any of
+// InCharge tells whether an office may be handed a procedure: the one it names, its successor or branch, or any of
 // its level.
 func (dr *Drafts) InCharge(p directory.Procedure, code directory.OfficeCode) bool {
 	level, office := dr.Routes.Heirs().InCharge(p)
 	if office != "" {
-		return office == code
+		return office == code || dr.isBranchFor(p, code)
 	}
 	f, ok := dr.Directory.Office(code)
 	return ok && f.Level == level && f.Valid.Contains(dr.Today())
@@ -145,6 +145,7 @@ func (dr *Drafts) newDraft(n NewDraft) (d ledger.Draft, err error) {
 
 func (dr *Drafts) putDraft(t *store.Tx, c premises.Citizen, id string, d ledger.Draft) error {
 	dr.Pointers.Wake()
+	d.Office = dr.officeOfPlot(c, d)
 	return ledger.PutDraft(t, c, id, d, dr.Now())
 }
 

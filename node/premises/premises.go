@@ -50,6 +50,7 @@ type Premises struct {
 	tariffs  annexCache
 	courses  annexCache
 	cases    annexCache
+	branches annexCache
 	guides   annexCache
 	cards    atomic.Pointer[parsedCards]
 	results  annexCache

@@ -25,8 +25,7 @@ func (r *Routes) PlanNow(s dossier.Submission) (dossier.Plan, error) {
 	}
 
 	selected := r.Terms(p, terms.Filed(s)).Case
-	pl, err := r.begunBy(selected.Adjust(p), s, string(r.Code), string(r.Code), r.Today())
-	pl.Case = selected
+	pl, err := r.planWith(selected, p, s, string(r.Code), string(r.Code), r.Today())
 	pl.WithoutNode = r.withoutNode(pl.Places, string(r.Code))
 	pl.Tariffs = r.Tariffs(directory.DateOf(time.UnixMilli(s.At)))
 	return pl, err
@@ -44,16 +43,35 @@ func (r *Routes) PlanOf(root dossier.State) (dossier.Plan, error) {
 		return dossier.Plan{}, err
 	}
 
-	p = root.Case.Adjust(p)
-	pl, err := r.begunBy(p, root.Submission, root.Origin, root.Office, directory.DateOf(time.UnixMilli(root.Begun)))
+	begun := directory.DateOf(time.UnixMilli(root.Begun))
+	pl, err := r.planWith(root.Case, p, root.Submission, root.Origin, root.Office, begun)
 	if err != nil {
 		return pl, err
 	}
 	pl.Tariffs = r.Tariffs(directory.DateOf(time.UnixMilli(root.Submission.At)))
-	pl.Case = root.Case
 	pl = pl.Asked(root)
 	pl.WithoutNode = r.withoutNode(pl.Places, root.Office)
 	return pl, nil
+}
+
+// planWith is begunBy for a case, which may send steps to a branch.
+func (r *Routes) planWith(
+	c *dossier.Case, p directory.Procedure, s dossier.Submission, origin, root string, on directory.Date,
+) (dossier.Plan, error) {
+	pl, err := r.begunBy(c.Adjust(p), s, origin, root, on)
+	pl.Case = c
+
+	for i := range pl.Places {
+		office := string(c.OfficeOf(p.Route[i].ID))
+		switch office {
+		case "":
+		case origin:
+			pl.Places[i] = root
+		default:
+			pl.Places[i] = r.HeirFor(office, s, root)
+		}
+	}
+	return pl, err
 }
 
 // withoutNode names the offices that have never had a node. It is nil if there are none.
@@ -153,6 +171,9 @@ func (r *Routes) ancestor(origin string, x reform.Matter, l directory.LevelID, o
 	}
 	if known {
 		return string(then), nil
+	}
+	if head, ok := r.Branches(on).Head(l); ok {
+		return string(heirs.Heir(head, x)), nil
 	}
 	return "", directory.Errorf("place step", directory.NotFound, "no office of level %s above %s on %s in edition %d",
 		l, origin, on, r.Directory.Number())

@@ -3,6 +3,7 @@ package premises
 import (
 	"motcua/directory"
 	"motcua/node/guide"
+	"motcua/node/internal/catalogue/branch"
 	"motcua/node/internal/catalogue/terms"
 )
 
@@ -14,8 +15,16 @@ func (r *Routes) Define(p directory.Procedure, on directory.Date) terms.Definiti
 		Cards:   r.Cards(),
 		Tariffs: r.Tariffs(on),
 		Lists:   r.SharedLists(),
+
+		Branches: r.Branches(on),
 	}
 	return tables.Define(p)
+}
+
+// Branches tells which branch serves which communes on a day.
+func (r *Routes) Branches(on directory.Date) branch.Map {
+	book := readTable(r, &r.branches, directory.BranchesAnnex, on, branch.Builtin, branch.Read)
+	return branch.Map{Book: book, On: on, Find: r.Directory.Office}
 }
 
 // casesOf returns the cases of a day. A version that has been replaced keeps those of its last day: later ones are

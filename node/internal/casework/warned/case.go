@@ -24,7 +24,8 @@ func (c checks) otherCase(s warning.Subject) (warning.List, error) {
 	kept := c.Routes.Terms(p, terms.Recorded(root))
 	byForm := c.Routes.Terms(p, terms.Corrected(root, nil))
 	sameFees := kept.Pricing.Undecided != 0 || kept.Pricing.Spared == byForm.Pricing.Spared
-	if sameFees && kept.Procedure.Limit == byForm.Procedure.Limit {
+	sameLimit := kept.Procedure.Limit == byForm.Procedure.Limit
+	if sameFees && sameLimit && kept.SameOffices(byForm) {
 		return nil, nil
 	}
 	return warning.List{warning.New(OtherCase, p.Code)}, nil

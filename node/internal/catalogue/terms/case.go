@@ -34,6 +34,7 @@ func (d Definition) caseOf(chosen guide.Answers, longer Longer) *dossier.Case {
 	}
 
 	c.Needs, c.RulesOut = d.documentsOf(chosen)
+	c.Offices = d.officesOf(chosen[Plot])
 	c.Uses = d.uses()
 	c.Owes, c.Spared, c.Undecided = d.feesOf(chosen)
 
@@ -109,11 +110,14 @@ func (d Definition) feesOf(chosen guide.Answers) (owes, spared, undecided uint64
 }
 
 // longerIn finds the rule that adds days in a dossier's place, zero for none.
-func (d Definition) longerIn(office string, answers formAnswers) Longer {
+func (d Definition) longerIn(office, plot string, answers formAnswers) Longer {
 	longer, _ := find(d.Rules.Longer, func(l Longer) bool {
 		place := d.Place(l.Place)
 		if commune := answers.values(l.Field); len(commune) > 0 && commune[0] != "" {
 			return slices.Contains(place.Communes, commune[0])
+		}
+		if plot != "" && plot != otherCommune {
+			return slices.Contains(place.Communes, plot)
 		}
 		return slices.Contains(place.Offices, office)
 	})

@@ -9,6 +9,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/form"
 	"motcua/node/guide"
+	"motcua/node/internal/catalogue/branch"
 	"motcua/node/internal/catalogue/codelist"
 )
 
@@ -19,6 +20,8 @@ type Tables struct {
 	Cards   card.Book
 	Tariffs tariff.Book
 	Lists   *codelist.Set
+
+	Branches branch.Map
 }
 
 // Definition is one version of a procedure, with all that the tables say of it.
@@ -31,8 +34,12 @@ type Definition struct {
 	// Questions are those on which something depends in this version.
 	Questions []guide.Question
 	Places    []Place
+	// PlotField is the question of the form that answers [Plot], "" for none.
+	PlotField string
 
-	lists *codelist.Set
+	lists    *codelist.Set
+	branches branch.Map
+	areas    []branch.Area
 }
 
 // Define gathers the definition of a procedure as the catalogue has it, before any adjustment.
@@ -55,6 +62,8 @@ func (t Tables) Define(p directory.Procedure) Definition {
 			d.Questions = append(d.Questions, withoutStops(q, check))
 		}
 	}
+
+	d.addPlot(t.Branches)
 	return d
 }
 

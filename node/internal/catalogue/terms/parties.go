@@ -22,7 +22,7 @@ func (t Terms) Parties() []Party {
 	return partiesOf(f)
 }
 
-// Identifying are the few questions that say whom a dossier is about, and the place on which its limit depends.
+// Identifying are the few questions that say whom a dossier is about, and the place on which limit or office depend.
 // A counter asks them even where the form is on paper.
 func (d Definition) Identifying() (all []form.Field) {
 	f := d.form()
@@ -33,8 +33,14 @@ func (d Definition) Identifying() (all []form.Field) {
 	for _, p := range partiesOf(f) {
 		all = append(all, p.Questions...)
 	}
-	for _, q := range f.Fields() {
-		if slices.ContainsFunc(d.Rules.Longer, func(l Longer) bool { return l.Field == q.ID }) {
+
+	places := []string{d.PlotField}
+	for _, l := range d.Rules.Longer {
+		places = append(places, l.Field)
+	}
+	slices.Sort(places)
+	for _, id := range slices.Compact(places) {
+		if q, asked := f.Field(id); asked && id != "" {
 			all = append(all, q)
 		}
 	}

@@ -17,7 +17,7 @@ type Question struct {
 	Chosen string // the id of an option, "" for none
 	// Open tells that it has no answer, and that something still depends on it.
 	Open bool
-	// Binds tells that the time limit or a fee depends on it, and not only a document.
+	// Binds tells that the time limit, a fee or an office depends on it, and not only a document.
 	Binds bool
 	// ByForm is the option that the form's answers give, "" for none. It differs from Chosen only where the answers
 	// have changed after the acceptance.
@@ -31,6 +31,7 @@ type Question struct {
 func (d Definition) choose(given guide.Answers, answers formAnswers) guide.Answers {
 	chosen := guide.Answers{}
 	maps.Copy(chosen, given) // a guide asks more than a dossier records, such as who applies
+	delete(chosen, Plot)     // it counts only where it is asked
 	for _, q := range d.Questions {
 		chosen[q.ID] = cmp.Or(answers.option(d.Rules.FromForm[q.ID]), given[q.ID])
 		if _, known := q.Choice(chosen[q.ID]); !known {
@@ -58,8 +59,8 @@ func (d Definition) ask(chosen guide.Answers, answers formAnswers) (all []Questi
 		awaits := func(c guide.Condition) bool { return names(c) && mayHold(c, chosen) }
 
 		q := Question{Question: asked, Chosen: chosen[asked.ID], ByForm: answers.option(readings)}
-		q.Open = q.Chosen == "" && slices.ContainsFunc(conditions, awaits)
-		q.Binds = slices.ContainsFunc(binding, names)
+		q.Open = q.Chosen == "" && (q.ID == Plot || slices.ContainsFunc(conditions, awaits))
+		q.Binds = q.ID == Plot || slices.ContainsFunc(binding, names)
 		q.InForm = q.ByForm != "" || answers.asks(readings) && !answers.complete()
 		all = append(all, q)
 	}
@@ -100,7 +101,7 @@ func (t Terms) CheckChosen(given guide.Answers) *dossier.Rule {
 
 // Unsure tells that the time limit or a fee depends on a question that has no answer.
 func (t Terms) Unsure() bool {
-	return slices.ContainsFunc(t.Questions, func(q Question) bool { return q.Open && q.Binds })
+	return slices.ContainsFunc(t.Questions, func(q Question) bool { return q.Open && q.Binds && q.ID != Plot })
 }
 
 // holds tells whether each question of a condition has one of its options.

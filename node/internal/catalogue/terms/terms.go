@@ -92,7 +92,7 @@ func Of(d Definition, s Situation) Terms {
 	} else {
 		chosen := d.choose(s.Chosen, answers)
 		t.Questions = d.ask(chosen, answers)
-		t.Case = d.caseOf(chosen, d.longerIn(s.Office, answers))
+		t.Case = d.caseOf(chosen, d.longerIn(s.Office, chosen[Plot], answers))
 	}
 
 	t.Procedure = t.Case.Adjust(s.Filer.Adjust(d.Procedure))

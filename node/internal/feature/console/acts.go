@@ -27,6 +27,7 @@ func draftActs(role directory.Role) []draftAct {
 			{"edit", "procedure", "catalogue export"},
 			{"withdraw", "procedure", "catalogue withdraw"},
 			{"attach", "procedure", attachCommand},
+			{"branch", "office", branchCommand},
 		}
 	case directory.Registrar:
 		return []draftAct{
@@ -69,6 +70,9 @@ func addToChange(d draftRequest) error {
 		return err
 	}
 	f.lists, f.apply = actChoices(d, t), func(v url.Values) (string, error) {
+		if a.name == "branch" {
+			return pickBranch(d, directory.OfficeCode(site.TypedCode(v, "office")), t)
+		}
 		if d.draft.Role == directory.Editor {
 			return pickProcedure(d, a.name, site.Typed(v, "procedure"), t)
 		}

@@ -48,6 +48,7 @@ func Mount(h *site.Host) {
 	draft("GET POST", trialPath, tryRules)
 	draft("GET POST", "/drop", dropChange)
 	draft("GET POST", "/add/{act}", addToChange)
+	draft("GET POST", "/branches/{office}", editBranch)
 	draft("GET POST", "/file", fileForChange)
 	draft("GET POST", "/law", pasteAct)
 	draft("GET POST", "/law/act", enterAct)

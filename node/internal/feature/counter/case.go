@@ -64,7 +64,7 @@ func (f *visitForm) askOtherCase() {
 
 func (f *visitForm) caseFields(binding bool) (fields []ui.Field) {
 	for _, q := range f.terms.Questions {
-		byForm := q.ByForm != "" || q.InForm && f.needsWholeForm()
+		byForm := q.ByForm != "" || q.InForm && f.needsWholeForm() || q.ID == terms.Plot && f.plotInForm
 		matters := q.Open || q.Chosen != ""
 		if q.Binds != binding || byForm || !matters {
 			continue

@@ -7,6 +7,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -14,6 +16,10 @@ import (
 // officesInCharge lists those with a node, and then those that would get the dossier on paper. What is done while the
 // person waits does not travel on paper.
 func (f *visitForm) officesInCharge() []directory.Office {
+	if _, only := f.Call.Routes.Heirs().InCharge(f.procedure); only != "" { // the plot selects among its branches
+		return nil
+	}
+
 	withNode := f.inCharge(f.Call, f.procedure)
 	if dossier.AtOnce(f.procedure) {
 		return withNode
@@ -27,6 +33,28 @@ func (f *visitForm) officesInCharge() []directory.Office {
 	}
 	fold.Sort(others, func(o directory.Office) string { return o.NameOn(f.Call.Date()).VI })
 	return slices.Concat(withNode, others)
+}
+
+// followPlot insists on the commune of the plot where that selects an office, and names the office in charge.
+func followPlot(f *visitForm, d terms.Definition) {
+	if !d.AsksPlot() {
+		return
+	}
+
+	if f.visit.Chosen[terms.Plot] == "" {
+		control := casePrefix + terms.Plot
+		if f.plotInForm {
+			control = payment.FormPrefix + d.PlotField
+		}
+		f.Need(f.Values.Get("outcome") != "refuse", control, "counter.no_plot")
+		return
+	}
+
+	if office := f.terms.InCharge(); office != "" {
+		f.visit.InCharge = f.Call.Routes.StandsFor(office)
+		f.Note(ui.Tag{Label: f.Lang.T("counter.branch", f.lookup.OfficeName(f.Call, f.visit.InCharge)), Tone: text.Info})
+	}
+	f.noteOffice()
 }
 
 // noteOffice says, as soon as the procedure is chosen, that it cannot be received or that it will go on paper.

@@ -41,6 +41,7 @@ type visitForm struct {
 	procedure  directory.Procedure
 	another    bool // the procedure is not that of the form before
 	terms      terms.Terms
+	plotInForm bool                    // a question outside the folded form asks for the commune of the plot
 	listed     []directory.Requirement // the documents that the page lists
 	picks      []papers.Pick
 	elsewhere  fromElsewhere
@@ -70,16 +71,20 @@ func (f *visitForm) ask() {
 	f.askWrong()
 	useMandate(f)
 	f.askOffice()
-	f.noteOffice()
+	definition := f.Call.Routes.Define(f.procedure, f.Call.Date())
+	if !definition.AsksPlot() {
+		f.noteOffice()
+	}
 	f.offerHelp()
 	f.askDuplicate()
 
-	definition := f.Call.Routes.Define(f.procedure, f.Call.Date())
 	answers := readAnswers(f, definition)
 	f.readCase(definition)
+	f.plotInForm = answers != nil && answers.identifies(definition.PlotField)
 
 	f.askBindingCase()
 	askIdentifying(f, answers)
+	followPlot(f, definition)
 	f.askPapers()
 	f.askOtherCase()
 	askAnswers(f, answers)

@@ -7,6 +7,7 @@ import (
 
 	"motcua/node/act"
 	"motcua/node/internal/casework/stated"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
@@ -58,6 +59,9 @@ const caseControl = "a-"
 func caseFields(x *ActRequest) (fields []ui.Field) {
 	for _, q := range x.Dossier.Terms.Questions {
 		f := ui.Field{Name: caseControl + q.ID, Label: x.In(q.Text), Hint: x.In(q.Hint), Kind: ui.RadioField}
+		if q.ID == terms.Plot {
+			f.Kind = ui.SelectField
+		}
 		f.Optional = q.Chosen == "" && q.ByForm == ""
 		if q.ByForm != "" {
 			f.Hint = x.Lang.T("act.case_by_form")

@@ -42,6 +42,9 @@ type interview struct {
 // QuestionField asks a question of the guides. Chosen is the id of an option, or "".
 func QuestionField(c *site.Request, q guide.Question, chosen string) ui.Field {
 	f := ui.Field{Name: AnswerPrefix + q.ID, Label: c.In(q.Text), Hint: c.In(q.Hint), Kind: ui.RadioField}
+	if q.ID == terms.Plot {
+		f.Kind = ui.SelectField
+	}
 	for _, o := range q.Choices() {
 		f.Options = append(f.Options, ui.Option{Value: o.ID, Label: c.In(o.Text), Chosen: o.ID == chosen})
 	}

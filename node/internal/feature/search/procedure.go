@@ -184,6 +184,10 @@ func subjectWords(l text.Lang, ids []string) string {
 // InCharge lists the offices that may be handed a procedure and have a node to send it to. This one comes first, or
 // its successors.
 func (h *ProcedurePages) InCharge(c *site.Request, p directory.Procedure) (out []directory.Office) {
+	if o, ok := h.offices.Office(p.Office); ok && h.takes(c, p, o.Code) && o.Valid.Contains(c.Date()) {
+		return []directory.Office{o} // the plot selects among its branches
+	}
+
 	for _, o := range h.offices.Offices(c.Date()) {
 		if h.takes(c, p, o.Code) {
 			out = append(out, o)

@@ -51,7 +51,7 @@ func LimitWords(c *site.Request, t terms.Terms) string {
 func OpenCaseWords(c *site.Request, t terms.Terms) string {
 	var open []string
 	for _, q := range t.Questions {
-		if q.Open && q.Binds {
+		if q.Open && q.Binds && q.ID != terms.Plot {
 			open = append(open, c.In(q.Text))
 		}
 	}

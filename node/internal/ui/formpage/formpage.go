@@ -35,6 +35,8 @@ type Widget struct {
 	Posted url.Values
 	// Asks chooses the questions by their ids; nil for all. One that is left out decides by its value what is shown.
 	Asks func(id string) bool
+	// Elsewhere tells which cells of tables the page asks outside the form; nil for none.
+	Elsewhere func(id string) bool
 	// Elsewhere chooses among those the questions that another part of the page asks; nil for none.
 	Elsewhere func(id string) bool
 	// Notes stand before the hints of some questions and groups, by id. A form with notes has no head and no headings.
@@ -193,7 +195,10 @@ func (b *builder) listInContents(f, wrapped ui.Field) ui.Field {
 // stands tells whether the page has a part: it is asked, and no settled answer rules it out.
 func (b *builder) stands(q form.Field, at place) bool {
 	rulesOut := func(c form.Condition) bool { return b.settled(c, at) && !c.Holds(b.Values) }
-	return at.inRow || !b.skips(q) && !slices.ContainsFunc(q.Shown, rulesOut)
+	if at.inRow {
+		return b.Elsewhere == nil || !b.Elsewhere(q.ID)
+	}
+	return !b.skips(q) && !slices.ContainsFunc(q.Shown, rulesOut)
 }
 
 // heading is the heading of the first of some parts. It is hidden when all that stand under it are.
