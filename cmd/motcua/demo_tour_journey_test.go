@@ -137,6 +137,7 @@ func (v visitor) entersAsEverybody() {
 	}
 	for _, part := range []tour.Part{
 		tour.Citizen, tour.Clerk, tour.Specialist, tour.Signatory, tour.Head, tour.Head, tour.Head, tour.Editor, tour.IT,
+		tour.Chairman,
 	} {
 		p := tour.Playing(part)
 		v.does(p.Name)
@@ -210,7 +211,7 @@ func (v visitor) killsMachines() {
 	v.awaits("Đặc khu Trường Sa\nđang chạy")
 
 	v.journey.order("start", "dir-1")
-	v.watches(`document.querySelector('iframe').contentDocument.querySelectorAll('.node.up').length == 9`)
+	v.watches(`document.querySelector('iframe').contentDocument.querySelectorAll('.node.up').length == 10`)
 
 	defer v.withScripts()()
 	v.open(v.home + "/vi/")

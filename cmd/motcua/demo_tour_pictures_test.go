@@ -26,7 +26,7 @@ func (v visitor) takesPictures() {
 
 func (v visitor) picturesOfTheReadme() {
 	v.open(v.home + "/en/")
-	v.watches(`document.querySelector('.leads') && document.querySelectorAll('.node.up').length == 9 &&
+	v.watches(`document.querySelector('.leads') && document.querySelectorAll('.node.up').length == 10 &&
 		!document.querySelector('.parcels')`)
 	v.takes("start/tour")
 	v.opensAtHome("/en/")

@@ -96,11 +96,14 @@ func NewPlan(state khanhhoa.State, base int, today directory.Date) (Plan, error)
 	return p, nil
 }
 
-// keepOffices leaves only the offices with these short names, on the ports from ten above base. All are at
+// keepOffices leaves only the offices with these short names, in that order from port base+10. All are at
 // "localhost", which every browser finds; Safari finds no name below it. Cookies ignore ports, so the portals share
 // the citizen's session. Each desk names its cookie after its office.
 func (p *Plan) keepOffices(slugs []string, base int) {
 	p.Offices = slices.DeleteFunc(p.Offices, func(o OfficePlan) bool { return !slices.Contains(slugs, o.Slug) })
+	slices.SortFunc(p.Offices, func(a, b OfficePlan) int {
+		return slices.Index(slugs, a.Slug) - slices.Index(slugs, b.Slug)
+	})
 	for i := range p.Offices {
 		o := &p.Offices[i]
 		o.Addr, o.Host = address(base+10+i), fmt.Sprintf("localhost:%d", base+10+i)

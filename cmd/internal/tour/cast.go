@@ -26,6 +26,8 @@ const (
 	Head       Part = "head"
 	Editor     Part = "editor" // of the catalogue
 	IT         Part = "it"
+	// Chairman heads the province's People's Committee.
+	Chairman Part = "chairman"
 	// Second approves what the editor and province IT propose.
 	Second Part = "second"
 )
@@ -68,6 +70,9 @@ func Cast() []Person {
 		{Clerk, Finance, "mc.so-tai-chinh", "Lý Thị Tường Vi", "Công chức Bộ phận Một cửa"},
 		{Specialist, Finance, "cv.so-tai-chinh", "Châu Gia Huy", "Chuyên viên đăng ký kinh doanh"},
 		{Head, Finance, "gd.so-tai-chinh", "Thái Bá Dũng", "Giám đốc"},
+		{Clerk, Committee, "mc.ubnd-tinh", "Kiều Thị Hải Yến", "Văn thư"},
+		{Specialist, Committee, "cv.ubnd-tinh", "Tôn Thất Nhân", "Chuyên viên Văn phòng"},
+		{Chairman, Committee, "ct.ubnd-tinh", "La Quang Vinh", "Chủ tịch"},
 	}
 }
 
@@ -94,6 +99,7 @@ func (p Part) roles() []directory.Role {
 		Specialist: {directory.Specialist},
 		Signatory:  {directory.Signatory},
 		Head:       {directory.Signatory, directory.Admin},
+		Chairman:   {directory.Signatory, directory.Admin},
 		Editor:     {directory.Editor},
 		IT:         {directory.Operator, directory.Registrar, directory.CalendarKeeper},
 		Second:     {directory.Editor, directory.Registrar, directory.CalendarKeeper},

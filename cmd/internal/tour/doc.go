@@ -10,9 +10,11 @@
 //
 // # What is in it
 //
-// Six offices run: the communes Diên Khánh, Nha Trang and Trường Sa, the provincial centre, and the departments for
-// land and for finance. The people with a part are the [Cast]. They share one random [Tour.Password]. Those who need a
-// second factor have one whose secret nobody keeps, so they come in only with a session that the tour issues.
+// Seven offices run: the communes Diên Khánh, Nha Trang and Trường Sa, the provincial centre, the departments for
+// land and for finance, and the province's People's Committee.
+//
+// The people with a part are the [Cast]. They share one random [Tour.Password]. Those who need a second factor have
+// one whose secret nobody keeps, so they come in only with a session that the tour issues.
 //
 // Package history makes some 600 dossiers, three in four of them at Diên Khánh. Of each hundred, 57 are
 // certifications, 25 civil status, 7 land and building, 6 business, and 5 social aid. Whatever the day, the tour

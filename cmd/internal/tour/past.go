@@ -30,7 +30,7 @@ func (t *Tour) makeHistory(ctx context.Context) error {
 	}
 	p := history.Province{
 		Home: office(Home), Ward: office(Ward), Island: office(Island),
-		Centre: office(Centre), Finance: office(Finance), Land: office(Land),
+		Centre: office(Centre), Finance: office(Finance), Land: office(Land), Committee: office(Committee),
 		Citizen: account(Citizen), Steward: account(Second), SkipTo: t.Clock.skipTo, Progress: t.showProgress,
 		Register: func(ctx context.Context, a directory.Account) error {
 			return tool.Post(ctx, "/account", dirserver.AccountRequest{Account: a, Verifier: t.verifier}, nil)
@@ -69,6 +69,7 @@ func (t *Tour) staffed(ctx context.Context, slug string) (*history.Office, error
 	}
 	staff := map[Part]*[]history.Officer{
 		Clerk: &o.Clerks, Specialist: &o.Specialists, Signatory: &o.Signatories, Head: &o.Signatories,
+		Chairman: &o.Signatories,
 	}
 	for _, p := range Cast() {
 		if list := staff[p.Part]; list != nil && p.Office == slug {

@@ -30,9 +30,11 @@ const (
 	Centre  = "trung-tam"    // the province's one-stop centre, where its own people sign in
 	Finance = "so-tai-chinh" // registers companies
 	Land    = "so-nnmt"      // decides on land for the communes
-	Home    = "dien-khanh"   // the commune of the seven parts, with most of the dossiers
+	Home    = "dien-khanh"   // the commune with most of the dossiers
 	Ward    = "nha-trang"
 	Island  = "truong-sa"
+
+	Committee = "ubnd-tinh" // the province's People's Committee
 )
 
 // Options of a tour.
@@ -103,7 +105,7 @@ func Start(ctx context.Context, o Options) (*Tour, error) {
 	d, err := province.Start(ctx, province.Options{
 		Dir: o.Dir, Port: o.Port, State: khanhhoa.TwoTiers,
 		Stage: &province.Stage{
-			Offices: []string{Centre, Finance, Land, Home, Ward, Island}, Now: t.Clock.Now,
+			Offices: []string{Centre, Finance, Land, Home, Ward, Island, Committee}, Now: t.Clock.Now,
 			Server: t.serverMachine, Office: t.officeMachine, Accounts: t.accounts, Title: titleOf,
 			Founded: t.founded,
 		},

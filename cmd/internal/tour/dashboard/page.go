@@ -37,9 +37,11 @@ type member struct {
 func (p page) T(key string, args ...any) string { return p.words.T(p.Lang, key, args...) }
 
 // Parts are the people whom the page offers first.
-func (page) Parts() (out []tour.Person) {
+func (p page) Parts() (out []tour.Person) {
 	for _, part := range offeredParts() {
-		out = append(out, tour.Playing(part))
+		if person := tour.Playing(part); p.Office(person.Office).Name != "" {
+			out = append(out, person)
+		}
 	}
 	return out
 }
@@ -82,7 +84,9 @@ func (d *Dashboard) wholePage(r request) page {
 		p.Problem = p.T("refused.other", err)
 	}
 	for _, person := range tour.Cast() {
-		p.Cast = append(p.Cast, member{person, d.signIns.shownCode(r.Context(), person)})
+		if d.hasOffice(person.Office) {
+			p.Cast = append(p.Cast, member{person, d.signIns.shownCode(r.Context(), person)})
+		}
 	}
 	return p
 }

@@ -15,14 +15,16 @@ import (
 
 // offeredParts are those with a button of their own.
 func offeredParts() []tour.Part {
-	return []tour.Part{tour.Citizen, tour.Clerk, tour.Specialist, tour.Signatory, tour.Head, tour.Editor, tour.IT}
+	return []tour.Part{
+		tour.Citizen, tour.Clerk, tour.Specialist, tour.Signatory, tour.Head, tour.Chairman, tour.Editor, tour.IT,
+	}
 }
 
 // landings are the pages on which the parts begin.
 var landings = map[tour.Part]string{
 	tour.Citizen: "/dossiers", tour.Clerk: "/desk", tour.Specialist: "/desk", tour.Signatory: "/desk/signing",
 	tour.Head: "/desk/lead", tour.Editor: "/desk/province", tour.IT: "/desk/province/health",
-	tour.Second: "/desk/province",
+	tour.Second: "/desk/province", tour.Chairman: "/desk/lead",
 }
 
 // visit is who a button enters as, and the page that it opens.
@@ -76,7 +78,7 @@ type arrival struct {
 func (d *Dashboard) enter(r request) error {
 	name := r.PostFormValue("visit")
 	person, path, ok := visitNamed(name)
-	if !ok {
+	if !ok || !d.hasOffice(person.Office) {
 		return refuse("refused.visit")
 	}
 	office := d.office(person.Office)
@@ -113,6 +115,11 @@ func (d *Dashboard) arrive(w http.ResponseWriter, r *http.Request) {
 		http.SetCookie(w, c)
 	}
 	http.Redirect(w, r, a.next, http.StatusSeeOther)
+}
+
+// hasOffice is false for an office that a tour in an older folder was founded without.
+func (d *Dashboard) hasOffice(slug string) bool {
+	return slices.ContainsFunc(d.tour.Plan.Offices, func(o province.OfficePlan) bool { return o.Slug == slug })
 }
 
 func (d *Dashboard) office(slug string) province.OfficePlan {

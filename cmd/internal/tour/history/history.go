@@ -29,6 +29,8 @@ import (
 type Province struct {
 	// Home, Ward and Island are communes. Centre takes dossiers for Finance, and Land decides for the communes.
 	Home, Ward, Island, Centre, Finance, Land *Office
+	// Committee oversees them all. It has no dossiers of its own.
+	Committee *Office
 	// Citizen lives in Home, and gets some dossiers of her own. Her identity number is of a woman born in 1990.
 	Citizen directory.Account
 	// Steward proposes changes at the Centre that a second person has to approve.
@@ -128,7 +130,7 @@ func (d *director) await(what string, has func() bool) error {
 }
 
 func (d *director) offices() []*Office {
-	return []*Office{d.Home, d.Ward, d.Island, d.Centre, d.Finance, d.Land}
+	return []*Office{d.Home, d.Ward, d.Island, d.Centre, d.Finance, d.Land, d.Committee}
 }
 
 // officeOf returns nil for an office that does not run.
