@@ -88,7 +88,10 @@ func (l *linter) hasBranches(level directory.LevelID) bool {
 	if json.Unmarshal(annex.Body, &table) != nil {
 		return false
 	}
-	return slices.ContainsFunc(table.Branches, func(b branch) bool { return l.offices[b.Code].Level == level })
+	return slices.ContainsFunc(table.Branches, func(b branch) bool {
+		o := l.offices[b.Code]
+		return o.Level == level && l.offices[o.Parent].Level != level
+	})
 }
 
 // above tells whether an office of the level stands above another, open on the day.

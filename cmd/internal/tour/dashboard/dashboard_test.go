@@ -105,7 +105,8 @@ func troubledPage(t *testing.T, lang text.Lang) string {
 	s := province.Status{Servers: []province.ServerStatus{
 		{Name: "dir-1"}, {Name: "dir-2", Up: true, Line: true, Leader: "dir-2"}, {Name: "dir-3"},
 	}}
-	for i, slug := range []string{tour.Home, tour.Ward, tour.Island, tour.Centre, tour.Finance, tour.Land, tour.Committee} {
+	offices := []string{tour.Home, tour.Ward, tour.Island, tour.Centre, tour.Finance, tour.Land, tour.Committee}
+	for i, slug := range offices {
 		s.Offices = append(s.Offices, province.OfficeStatus{
 			Slug: slug, Portal: "http://" + slug + ".localhost:8610", Up: i != 1, Line: i > 1, Waiting: i % 3 * 6,
 		})

@@ -76,10 +76,15 @@ func (m Map) Does(b Branch, p directory.Procedure, s directory.Step) bool {
 	return listed && m.IsBelow(b.Office, s.Office)
 }
 
-// hasOwnLevel tells whether a branch has a level, which neither its communes nor the offices above them have.
+// hasOwnLevel tells whether a branch has a level, which its parent, its communes and those above them have not.
 func (m Map) hasOwnLevel(b Branch, level directory.LevelID) bool {
 	o, _ := m.Find(b.Office)
-	return o.Level == level && !slices.ContainsFunc(b.Communes, func(commune directory.OfficeCode) bool {
+	parent, _ := m.Find(o.ParentOn(m.On))
+	if o.Level != level || parent.Level == level {
+		return false
+	}
+
+	return !slices.ContainsFunc(b.Communes, func(commune directory.OfficeCode) bool {
 		_, taken := directory.Ancestor(m.Heir(commune), level, m.On, m.Find)
 		return taken
 	})

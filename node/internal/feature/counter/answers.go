@@ -151,7 +151,7 @@ func askAnswers(f *visitForm, t *typedForm) {
 	}
 
 	counts := moveCounts(f, t.Widget)
-	t.Elsewhere = t.identifies
+	t.Moved = t.identifies
 	t.Asks = func(id string) bool { return !t.identifies(id) && !slices.Contains(counts, id) }
 	f.Add(site.FormField(f.Call, t.Widget))
 	for _, control := range f.Part().Controls() {

@@ -43,7 +43,7 @@ func followPlot(f *visitForm, d terms.Definition) {
 
 	if f.visit.Chosen[terms.Plot] == "" {
 		control := casePrefix + terms.Plot
-		if f.plotInForm {
+		if f.plotInForm || f.needsWholeForm() && d.PlotField != "" {
 			control = payment.FormPrefix + d.PlotField
 		}
 		f.Need(f.Values.Get("outcome") != "refuse", control, "counter.no_plot")

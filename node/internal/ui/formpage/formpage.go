@@ -35,10 +35,10 @@ type Widget struct {
 	Posted url.Values
 	// Asks chooses the questions by their ids; nil for all. One that is left out decides by its value what is shown.
 	Asks func(id string) bool
-	// Elsewhere tells which cells of tables the page asks outside the form; nil for none.
-	Elsewhere func(id string) bool
 	// Elsewhere chooses among those the questions that another part of the page asks; nil for none.
 	Elsewhere func(id string) bool
+	// Moved chooses the cells of tables that the page asks outside the form; nil for none.
+	Moved func(id string) bool
 	// Notes stand before the hints of some questions and groups, by id. A form with notes has no head and no headings.
 	Notes map[string]string
 	// Recalled are the ids of the questions whose values come from an earlier dossier. Their hints say so.
@@ -196,7 +196,7 @@ func (b *builder) listInContents(f, wrapped ui.Field) ui.Field {
 func (b *builder) stands(q form.Field, at place) bool {
 	rulesOut := func(c form.Condition) bool { return b.settled(c, at) && !c.Holds(b.Values) }
 	if at.inRow {
-		return b.Elsewhere == nil || !b.Elsewhere(q.ID)
+		return b.Moved == nil || !b.Moved(q.ID)
 	}
 	return !b.skips(q) && !slices.ContainsFunc(q.Shown, rulesOut)
 }
