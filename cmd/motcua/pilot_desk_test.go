@@ -121,13 +121,6 @@ func (u user) signsByHand(d *pilotDossier) {
 	u.sees("Đã ghi nhận văn bản đã ký", "Không có kết quả nào chờ ký tay")
 }
 
-func (u user) sendsResultBack(d *pilotDossier) {
-	u.takesUp(d)
-	u.act("Báo kết quả về")
-	u.press("Gửi kết quả")
-	u.sees("Đã báo kết quả về")
-}
-
 func (u user) handsOver(d *pilotDossier) {
 	u.awaits("/desk/list?view=return", d.code)
 	u.press(d.code)

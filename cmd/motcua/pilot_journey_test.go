@@ -41,7 +41,6 @@ func TestTheMainJobOnAPlainPilot(t *testing.T) {
 	appraiser.proposesTheAllowance(d)
 	director.approvesWithoutToken(d)
 	director.signsByHand(d)
-	appraiser.sendsResultBack(d)
 
 	// At the ward again.
 	applicant.follows(d, "Đã có kết quả", "Phê duyệt", director.who.name, "đến nhận bản giấy", "chỉ để đọc")

@@ -230,7 +230,7 @@ func TestEventsComeBackFromNeighbours(t *testing.T) {
 		w.spoil(district, ".vlog", func(b []byte) { clear(b) })
 		w.start(district)
 		w.tellsOf(dienKhanh, damage.Events, damage.Mended, sent.code)
-		w.process(sent, dienKhanh, act.Received, act.Decided)
+		w.process(sent, dienKhanh, act.Received)
 
 		fresh := w.apply(funeral, locTho, dienAn)
 		w.awaitOutbox(locTho, 0)
@@ -247,7 +247,7 @@ func TestEventsComeBackFromNeighbours(t *testing.T) {
 		w.tellsOf(dienAn, damage.Events, damage.Open, sent.code, fresh.alias, alone.code)
 		w.heal(m.name)
 		w.tellsOf(dienAn, damage.Events, damage.Mended, sent.code, fresh.alias)
-		w.process(sent, dienKhanh, act.Reported)
+		w.process(sent, dienKhanh, act.Decided, act.Reported)
 		w.process(sent, dienAn, act.Returned)
 		w.checkResult(sent, dienAn)
 

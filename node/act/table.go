@@ -54,6 +54,12 @@ const ProcedureChanged Kind = 360
 // Rescheduled is the kind by which an asked office takes the due date that a corrected case gives its part.
 const Rescheduled Kind = 342
 
+// The kinds of events of the office in charge, where another counter has the root chain.
+const (
+	Apologised Kind = 415 // child: a later due date, which the root records as Extended
+	ScanAdded  Kind = 416 // child: a document, which the root records as Scanned
+)
+
 // The kinds of events that record the messages between the applicant and the officers.
 const (
 	MessageReceived Kind = 400 // root: the applicant has written
@@ -155,7 +161,7 @@ var table = []Entry{
 	},
 	{
 		Kind: Reported, Event: "reported", Name: "report", On: Child, Group: Route, Place: InProgress,
-		Roles: roles{specialist, desk, signatory},
+		Roles: roles{specialist, desk, signatory}, ByNode: true, // once the result is issued
 		Needs: []Need{ClockRuns, Admitted, IsChild, HasSteps, NoRequest, SameProcedure, StepsDone},
 		Form:  Form{Fields: []Field{Note}, Text: "note", Lead: true},
 	},
@@ -249,6 +255,17 @@ var table = []Entry{
 		Roles: roles{desk, specialist, signatory},
 		Needs: []Need{Admitted, SameProcedure, StepHere, IsPosted},
 		Form:  Form{Fields: []Field{Remark}, Text: "note", Lead: true},
+	},
+	{ // Its form is that of Extended.
+		Kind: Apologised, Event: "apologised", Place: InProgress,
+		Roles:  roles{signatory},
+		Needs:  []Need{IsChild, NoDuty, NotExtended},
+		Detail: DueDate,
+	},
+	{ // Its form is that of Scanned.
+		Kind: ScanAdded, Event: "scan_added", Place: InProgress,
+		Roles: roles{desk, specialist, signatory},
+		Needs: []Need{IsChild, SameProcedure},
 	},
 	{Kind: Rescheduled, Event: "rescheduled", Place: UntilEnd, ByNode: true},
 	{Kind: Progressed, Event: "progressed", Place: BeyondEnd, ByNode: true},

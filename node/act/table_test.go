@@ -33,11 +33,12 @@ func TestEveryActIsWhole(t *testing.T) {
 func lacks(e act.Entry) (out []string) {
 	named := e.Name != ""
 	inPile := e.Kind == act.HandSigned // many are done at once, on a page of their own
+	ownForm := !inPile && e.Kind != act.Apologised && e.Kind != act.ScanAdded
 	for what, missing := range map[string]bool{
 		"a Kind":                             e.Kind == 0,
 		"a Place":                            e.Place == 0,
 		"Roles":                              len(e.Roles) == 0 && (named || !e.ByNode),
-		"a Name":                             !named && (!e.ByNode && !inPile || e.On != 0 || e.Group != 0),
+		"a Name":                             !named && (!e.ByNode && ownForm || e.On != 0 || e.Group != 0),
 		"a Group":                            named && e.Group == 0,
 		"On":                                 named && e.On == 0 && e.Place != act.First,
 		"a Form":                             e.HasPage() && len(e.Form.Fields) == 0 && !e.Form.Lead,

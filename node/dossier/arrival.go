@@ -11,7 +11,7 @@ import (
 
 // A counter receives for any office of the province. The root chain stays with it, for it gave the code, took the fee
 // and hands out the result. The clock starts when the office in charge has the dossier (Decree 118/2025, art. 17(3)).
-// An office without a node sends no receipt, so its clock starts at the counter.
+// It starts at the counter if that is the office's own, or if the office has no node to send a receipt.
 //
 //	receiving  Accepted Requested ───────── Arrived ──────────── Noted Returned
 //	in charge                   └ Received ┘ … Decided Reported ┘
@@ -55,7 +55,7 @@ func Arrive(s State, a Act, in Arrived) (Event, error) {
 // the start of the clock. Due is in Unix seconds.
 func ReceiveOnArrival(root State, a Act, due int64) (Event, error) {
 	c, open := root.Open()
-	if !open || !root.OnItsWay() {
+	if !open || root.Submission.ForAnother() == "" || root.ArrivedAt != 0 {
 		return Event{}, rule(RuleNoRequest)
 	}
 	body, r := receiving(root, c.ID, a)

@@ -11,6 +11,10 @@ import (
 func init() {
 	moved := Rescheduled{Child: digest.Of([]byte("child")), Due: 1798400000}
 	sampleBodies[act.Rescheduled] = moved
+	sampleBodies[act.Apologised] = apologised{Due: 1798500000, Reason: "Chờ xác minh", Was: 1798400000}
+	sampleBodies[act.ScanAdded] = Scanned{
+		File: paper(9), Paper: Particulars{Title: "Biên bản", Owner: "Sáu"}, Source: FromFile, Pages: 1,
+	}
 
 	sampleBodies[act.ProcedureChanged] = procedureChanged{Code: "H32.22327-261125-0002"}
 

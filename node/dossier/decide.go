@@ -63,7 +63,7 @@ func Accept(s State, sub record.Record, pl Plan, a Act, in Acceptance) (Event, e
 	body := Accepted{Code: in.Code, Submission: sub, Due: in.Due, Calendar: in.Calendar, Case: pl.Case}
 	if c := v.Changed; c != nil { // its clock runs already
 		body.Due = min(in.Due, cmp.Or(c.Missed, in.Due))
-	} else if v.ForAnother() != "" && pl.Places[0] != a.Office && pl.ByLetter(0) == "" {
+	} else if v.ForAnother() != "" && pl.Places[0] != a.Office && pl.ByLetter(0) == "" && !pl.OwnCounter {
 		body.Due, body.OnArrival = 0, true
 	}
 	return begin(s, sub.ID(), a, act.Accepted, body)

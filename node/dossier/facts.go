@@ -12,6 +12,7 @@ type Facts struct {
 	Code     string // that the dossier is given
 	Due      int64  // of the dossier from here on, Unix seconds
 	Until    int64  // by when the applicant or another office is to answer, Unix seconds
+	Was      int64  // the due date that the office in charge apologises for, Unix seconds
 	Step     string // id of the step that is done
 	First    string // id of the first step that another office is asked for
 	To       string // the office that is asked, or takes over
@@ -57,7 +58,7 @@ func (b Submitted) facts() Facts  { return Facts{} }
 func (b Asked) facts() Facts {
 	return Facts{Note: b.Note, Wants: b.Wants, Until: b.Until, Since: b.Since}
 }
-func (b Extended) facts() Facts { return Facts{Due: b.Due, Note: b.Reason} }
+func (b Extended) facts() Facts { return Facts{Due: b.Due, Note: b.Reason, By: b.From.Officer} }
 func (b Stopped) facts() Facts  { return Facts{Cause: b.Cause, Note: b.Reason, By: agentOf(b.Reply)} }
 func (b SentBack) facts() Facts { return Facts{Note: b.Note, Wants: b.Wants} }
 func (b Charged) facts() Facts  { return Facts{Amount: Bill{Charged: b}.Total(), Note: b.Reason} }

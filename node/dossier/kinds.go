@@ -31,6 +31,8 @@ var bodies = map[act.Kind]bodyType{
 	act.Stopped:      foldedBy(foldStopped),
 	act.SentBack:     foldedBy(foldSentBack),
 	act.Scanned:      foldedBy(foldScanned),
+	act.ScanAdded:    foldedBy(foldScanAdded),
+	act.Apologised:   foldedBy(foldApologised),
 	act.Struck:       foldedBy(foldStruck),
 	act.Charged:      foldedBy(foldCharged),
 	act.Paid:         foldedBy(foldPaid),

@@ -21,6 +21,8 @@ type Plan struct {
 	Register  Register      // of that day too
 	// WithoutNode has the names of the places that have no node today, by their codes. Their steps go by letter.
 	WithoutNode map[string]string
+	// OwnCounter tells [Accept] that the root office is the counter of the office in charge, so the clock starts at once.
+	OwnCounter bool
 }
 
 // NewPlan places the steps of a procedure for a root office. Ancestor returns the office above the root at a level; a

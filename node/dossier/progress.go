@@ -91,7 +91,8 @@ func amendments(s State) (n uint32) {
 
 // HasNews tells whether a child is to send its chain to its asker after an event of a kind.
 func (p Plan) HasNews(before, next State, k act.Kind) bool {
-	return next.Ended() || k == act.AmendmentNoted || !p.Progress(next).Equal(p.Progress(before))
+	urgent := k == act.AmendmentNoted || k == act.Apologised || k == act.ScanAdded
+	return next.Ended() || urgent || !p.Progress(next).Equal(p.Progress(before))
 }
 
 // NoteProgress takes note of what is new in a verified child chain, which need not have ended. It is false where

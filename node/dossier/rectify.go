@@ -24,7 +24,7 @@ type Rectified struct {
 	From   Asker   `cbor:"4,keyasint,omitzero"` // zero where the root's own officer acts
 }
 
-// Asker is the officer of an asked office who has sent a correction to the root.
+// Asker is the officer of an asked office who has sent a correction, an apology or a scan to the root.
 type Asker struct {
 	ID      digest.Digest `cbor:"1,keyasint"` // of the request, chosen by that office
 	Office  string        `cbor:"2,keyasint"`

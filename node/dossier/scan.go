@@ -1,6 +1,7 @@
 package dossier
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -49,7 +50,8 @@ type Scanned struct {
 	Pages  int         `cbor:"4,keyasint,omitempty"` // 0 where a reused file was never counted
 	// Flawed are the pages, from 1, that were named as blank, blurred or too small, and kept all the same.
 	Flawed []int  `cbor:"5,keyasint,omitempty"`
-	Origin string `cbor:"6,keyasint,omitempty"` // code of the dossier, with FromDossier
+	Origin string `cbor:"6,keyasint,omitempty"`  // code of the dossier, with FromDossier
+	From   Asker  `cbor:"415,keyasint,omitzero"` // who scanned it at the office in charge; its ID is that event
 }
 
 // Struck takes a scan out of the papers of its dossier, such as one of another person. Its event stays in the chain.
@@ -105,7 +107,7 @@ func (b Scanned) Validate() error {
 func (b Struck) Validate() error { return validText("reason", b.Reason, true) }
 
 func (b Scanned) files() []Attachment { return []Attachment{b.File} }
-func (b Scanned) facts() Facts        { return Facts{Note: b.Paper.Title} }
+func (b Scanned) facts() Facts        { return Facts{Note: b.Paper.Title, By: b.From.Officer} }
 func (b Struck) facts() Facts         { return Facts{Note: b.Reason, Undoes: b.Scan} }
 
 // ValidScans are the scans that were not struck out.
@@ -118,7 +120,8 @@ func foldScanned(s State, e Signed, b Scanned) (State, error) {
 		return s, fmt.Errorf("only an accepted root chain has scans, at most %d: %w", MaxScans, ErrChain)
 	}
 	code := fmt.Sprintf("%s-SH%02d", s.Code, len(s.Scans)+1)
-	s.Scans = append(slices.Clip(s.Scans), Scan{b, e.ID(), code, e.Event.Actor.Name, e.Event.At, false})
+	by := cmp.Or(e.Event.Actor.Name, b.From.Officer)
+	s.Scans = append(slices.Clip(s.Scans), Scan{b, e.ID(), code, by, e.Event.At, false})
 	return s, nil
 }
 
@@ -171,19 +174,24 @@ func MayScan(s State, pl Plan, a Act) *Rule {
 
 // AddScan adds a paper to a dossier: while it is worked on, while it waits, and after its end.
 func AddScan(s State, pl Plan, a Act, in Scanned) (Event, error) {
-	if r := MayScan(s, pl, a); r != nil {
+	if r := cmp.Or(MayScan(s, pl, a), in.refusedAmong(s.Papers(), pl)); r != nil {
 		return Event{}, r
 	}
-	id := in.File.Requirement
+	return a.event(s, act.Scanned, in)
+}
+
+// refusedAmong is the rule that keeps a scan from joining the documents of a dossier, nil for none.
+func (b Scanned) refusedAmong(papers []Attachment, pl Plan) *Rule {
+	id := b.File.Requirement
 	listed := slices.ContainsFunc(pl.Procedure.Requirements, func(r directory.Requirement) bool { return r.ID == id })
 	if id != "" && !listed {
-		return Event{}, rule(RuleProcedure)
+		return rule(RuleProcedure)
 	}
-	same := func(f Attachment) bool { return f.Plain == in.File.Plain && f.Requirement == id }
-	if slices.ContainsFunc(s.Papers(), same) {
-		return Event{}, scanRule(RuleSameScan)
+	same := func(f Attachment) bool { return f.Plain == b.File.Plain && f.Requirement == id }
+	if slices.ContainsFunc(papers, same) {
+		return scanRule(RuleSameScan)
 	}
-	return a.event(s, act.Scanned, in)
+	return nil
 }
 
 // Strike takes a scan out of the papers, unless a decision has been made since it was added.

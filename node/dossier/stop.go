@@ -138,11 +138,13 @@ func dropQuestions(s State, at int64) State {
 	return s
 }
 
-// ToCallOff are the requests that a stop ends: those for steps while it waits, and then the consultations.
+// ToCallOff are the requests that are needed no more: those for steps while a stop waits, and the unanswered
+// consultations of a chain that has ended, or was decided without them.
 func ToCallOff(s State) (out []Child) {
 	for _, c := range s.Children {
-		dropped := c.Consults() && c.Lapsed && c.NotedAt == s.EndedAt
-		if s.Stopping.Waits() && !c.Noted && !c.Consults() || s.Cause != 0 && dropped {
+		dropped := c.Consults() && c.Lapsed && c.Opinion.Verdict == 0
+		over := s.Ended() || s.DecidedAt >= c.NotedAt
+		if s.Stopping.Waits() && !c.Noted && !c.Consults() || dropped && over {
 			out = append(out, c)
 		}
 	}

@@ -54,6 +54,7 @@ type Supplemented struct {
 type Extended struct {
 	Due    int64  `cbor:"1,keyasint"` // Unix seconds
 	Reason string `cbor:"2,keyasint"`
+	From   Asker  `cbor:"415,keyasint,omitzero"` // who apologised at the office in charge; its ID is the child chain
 }
 
 // PutOff is when a due date was put off, Unix milliseconds, and which it was, Unix seconds.
@@ -405,6 +406,10 @@ func foldExtended(s State, e Signed, b Extended) (State, error) {
 		return s, fmt.Errorf("the due date of a dossier is put off once, by its root office: %w", ErrChain)
 	}
 	s.Due, s.Extended, s.PutOff = b.Due, true, PutOff{e.Event.At, s.Due}
+	if i := childIndex(s, b.From.ID); i >= 0 {
+		s.Children = slices.Clone(s.Children)
+		s.Children[i].Due = b.Due
+	}
 	return s, nil
 }
 

@@ -27,11 +27,14 @@ type CallOff struct {
 	Reason string        `cbor:"4,keyasint,omitempty"`
 }
 
-// Watch follows the chains whose stop concerns other offices.
+// Watch follows the chains whose stop, decision or end concerns other offices.
 func (en *Endings) Watch() ledger.Watch {
 	return ledger.Watch{
 		Marks: stopMarks, Step: en.step,
-		After: []act.Kind{act.StopAsked, act.Noted, act.Lapsed, act.Stopped, act.Discontinued, act.CalledOff},
+		After: []act.Kind{
+			act.StopAsked, act.Noted, act.Lapsed, act.Stopped, act.Discontinued, act.CalledOff,
+			act.Decided, act.Answered, act.Reported, act.SentBack, act.Opined, act.Returned, act.Served,
+		},
 		Needs: func(s dossier.State) bool { return s.Stopping.Waits() || len(dossier.ToCallOff(s)) > 0 },
 	}
 }
@@ -79,12 +82,18 @@ func dropCallOffs(t *store.Tx, s dossier.State) error {
 	})
 }
 
+// opinionUnneeded is what the history says where the asker has finished without an opinion.
+const opinionUnneeded = "Cơ quan lấy ý kiến đã xử lý xong nên không cần trả lời nữa."
+
 // tell calls a part off, once.
 func (en *Endings) tell(ctx context.Context, h ledger.Held, part dossier.Child) error {
 	s := h.State
 	m := CallOff{Parent: s.Chain, Child: part.ID, Cause: s.Stopping.Cause, Reason: s.Stopping.Reason}
 	if s.Ended() {
 		m.Cause, m.Reason = s.Cause, s.Reason
+	}
+	if m.Cause == 0 {
+		m.Cause, m.Reason = dossier.Moot, opinionUnneeded
 	}
 	token := ledger.ActToken("call-off", part.ID.String())
 	_, err := en.Ledger.OnlyOnce(token, func() (string, error) {

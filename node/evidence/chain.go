@@ -53,7 +53,7 @@ func (c *checker) chain(i int, rs []record.Record) (s dossier.State, err error) 
 		c.detail(&c.r.Events[first+k], e.Event)
 		if e.Event.Kind == act.Registered {
 			entered = first + k
-		} else if e.Event.Kind != act.HandSigned { // see standing
+		} else if e.Event.Kind != act.HandSigned && !c.recordedAtRoot(e) { // see standing
 			c.files(first+k, GivesResults(e.Event.Kind) && dossier.Enclosures(e) == nil, dossier.AttachmentsOf(e))
 		}
 		if e.Event.Kind == act.Struck { // the scan is no paper of the dossier
@@ -74,6 +74,15 @@ func (c *checker) chain(i int, rs []record.Record) (s dossier.State, err error) 
 		c.end(s)
 	}
 	return s, nil
+}
+
+// recordedAtRoot tells whether an event adds a scan that the root chain lists, or has struck out.
+func (c *checker) recordedAtRoot(e dossier.Signed) bool {
+	if e.Event.Kind != act.ScanAdded {
+		return false
+	}
+	root, _ := dossier.Replay(c.root) // its faults are reported
+	return slices.ContainsFunc(root.Scans, func(v dossier.Scan) bool { return v.From.ID == e.ID() })
 }
 
 // broken says why an event is not good: the one at a place of the list, which stands after so many good ones of its

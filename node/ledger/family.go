@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/store"
@@ -127,7 +128,7 @@ func (l *Ledger) PutCopies(t *store.Tx, chains [][]dossier.Signed) error {
 	return nil
 }
 
-// Enclosures are the answers and proofs in all chains of the dossier.
+// Enclosures are the answers and proofs in all chains of the dossier, and the scans that the root has yet to record.
 func (d Tree) Enclosures() (out []dossier.Attachment) {
 	events := slices.Clone(d.Chain)
 	for _, c := range d.Requests() {
@@ -135,6 +136,12 @@ func (d Tree) Enclosures() (out []dossier.Attachment) {
 	}
 	for _, e := range events {
 		out = append(out, dossier.Enclosures(e)...)
+	}
+	for _, c := range d.Root.Children {
+		if slices.ContainsFunc(d.Kids[c.ID], func(e dossier.Signed) bool { return e.Event.Kind == act.ScanAdded }) {
+			kid, _ := dossier.Replay(d.Kids[c.ID]) // it was verified when it was stored
+			out = append(out, dossier.UnrecordedScans(d.Root, kid)...)
+		}
 	}
 	return out
 }

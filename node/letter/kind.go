@@ -90,6 +90,13 @@ func KindsOf(of act.Kind, outcome dossier.Outcome, cause dossier.Cause) []Kind {
 
 // KindOf is the letter that the office gives for an event, "" for none.
 func KindOf(e dossier.Event) Kind {
+	switch { // the office in charge gives its apology itself
+	case e.Kind == act.Apologised:
+		return Extend
+	case e.Kind == act.Extended && dossier.FactsOf(e).By != "":
+		return ""
+	}
+
 	k := Kind(act.Of(e.Kind).Letter)
 	if k != Reject && k != Withdraw && k != Discontinue { // no other depends on the body
 		return k

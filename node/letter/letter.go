@@ -39,6 +39,7 @@ func All(root []dossier.Signed, children map[digest.Digest][]dossier.Signed) []L
 		r.length++
 		r.read(e)
 	}
+	r.addApology(root)
 	return r.letters
 }
 
@@ -68,7 +69,8 @@ func (r *reader) read(e dossier.Signed) {
 		r.payments[e.ID()] = f.Payment
 	}
 	for _, k := range KindsOf(e.Event.Kind, f.Outcome, f.Cause) {
-		if k != Rectified || len(r.letters) > 0 {
+		relayed := k == Extend && f.By != "" // see addApology
+		if !relayed && (k != Rectified || len(r.letters) > 0) {
 			r.add(k, e, f)
 		}
 	}

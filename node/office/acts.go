@@ -174,6 +174,7 @@ func (ac *Acts) followChild(
 		return err
 	}
 	c.Rows = append(c.Rows, ac.Ledger.ChildRow(root, asked, next, h.Plan))
+	registry.Follow(c, h.State, next, h.Plan)
 	if err := ac.Post.followRequest(ctx, c, next, chain); err != nil {
 		return err
 	}
@@ -203,7 +204,19 @@ func (ac *Acts) Record(ctx context.Context, actor directory.Account, k act.Kind,
 		e, err := dossier.Record(k, h.State, h.Plan, a, premises.Visible(text))
 		return e, nil, err
 	}
-	return ac.perform(ctx, actor, k, chain, token, decide)
+	err := ac.perform(ctx, actor, k, chain, token, decide)
+	if err != nil && k == act.Reported && ac.reportedByNode(actor, chain) {
+		return nil
+	}
+	return err
+}
+
+// reportedByNode tells whether this node has reported a chain by itself, and the actor may see that chain.
+func (ac *Acts) reportedByNode(actor directory.Account, chain digest.Digest) bool {
+	h, err := ac.loadFor(actor, "report", chain)
+	return err == nil && slices.ContainsFunc(h.Chain, func(e dossier.Signed) bool {
+		return e.Event.Kind == act.Reported && e.Event.Actor.Role == dossier.SystemRole
+	})
 }
 
 // FinishStep ends the check step at hand, on a root or child chain.
@@ -349,7 +362,8 @@ func sealUpload(
 	return f, nil
 }
 
-// Report sends a child chain whose steps are done back to its root office.
+// Report sends a child chain whose steps are done back to its asker. If the node has done that by itself, Report
+// does nothing, and the note is not kept.
 func (ac *Acts) Report(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error {
 	return ac.Record(ctx, actor, act.Reported, chain, note, token)
 }

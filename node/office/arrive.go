@@ -227,7 +227,8 @@ func (ar *Arrivals) takeRequest(from string, b content.Request) (ledger.Change, 
 		Chain: root.Chain, Files: ledger.Attachments(copies...),
 		Extra: func(t *store.Tx) error { return ar.storeRequest(t, root, asked, pl, copies) },
 	}
-	if root.OnItsWay() && !asker.IsChild {
+	sentOn := asked.ID == root.Children[0].ID && asked.Untouched() && root.ArrivedAt == 0
+	if root.OnItsWay() && !asker.IsChild || sentOn && atOwnCounter(ar.Premises, root.Origin, root.Submission) {
 		return ar.beginOnArrival(c, root, asked, pl)
 	}
 	return c, nil

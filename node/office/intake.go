@@ -73,6 +73,7 @@ func (ac *Acts) Admit(
 	if err != nil {
 		return err
 	}
+	b.Plan.OwnCounter = atOwnCounter(ac.Premises, by.Office, s)
 	in := dossier.Acceptance{Code: code, Due: due.Unix(), Calendar: x.Calendar}
 	e, err := dossier.Accept(b.State, sub, b.Plan, by, in)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -38,7 +39,7 @@ func (ar *Arrivals) takeReport(
 		return ledger.Change{}, err
 	}
 	h.Brought = append([][]dossier.Signed{kid}, below...)
-	if h.State.IsChild || h.State.Keeper != "" { // another office may be sent these files at once
+	if h.State.IsChild || h.State.Keeper != "" || len(child.Scans) > 0 { // another office may be sent these files at once
 		if err := ar.storeFiles(ctx, ledger.Attachments(h.Brought...), files); err != nil {
 			return ledger.Change{}, err
 		}
@@ -138,6 +139,9 @@ func (ar *Arrivals) note(ctx context.Context, b *ledger.Batch, child dossier.Sta
 		return nil // nobody writes on this chain any more, or waits for the answer
 	}
 	err := ar.noteProgress(ctx, b, child)
+	if err == nil && !reported && incharge.WorksOn(b.Root, child) {
+		err = ar.noteInCharge(ctx, b, child)
+	}
 	if err == nil && child.Ended() && !asked.Lapsed {
 		err = ar.noteEnd(ctx, b, child, reported)
 	}
@@ -158,6 +162,20 @@ func (ar *Arrivals) noteProgress(ctx context.Context, b *ledger.Batch, child dos
 		return err
 	}
 	return ar.Acts.Add(ctx, b, e)
+}
+
+// noteInCharge records the apology and the scans of the office in charge.
+func (ar *Arrivals) noteInCharge(ctx context.Context, b *ledger.Batch, child dossier.State) error {
+	for _, theirs := range b.Brought[0] {
+		e, noted, err := dossier.NoteInCharge(b.State, child, b.Plan, ar.System(), theirs)
+		if noted {
+			err = ar.Acts.Add(ctx, b, e)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // noteEnd takes note of a child's report, or of what it has amended since.

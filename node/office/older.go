@@ -7,7 +7,9 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/homeward"
 	"motcua/node/ledger"
+	"motcua/node/peer"
 	"motcua/node/text"
 )
 
@@ -34,6 +36,11 @@ func readableThere(ctx context.Context, k Releases, s dossier.Submission) error 
 // reportable refuses an act on a child chain after which its report would wait for the upgrade of the root's node.
 func reportable(ctx context.Context, k Releases, h ledger.Held, kind act.Kind) error {
 	switch kind {
+	case act.Apologised, act.ScanAdded:
+		asker, asks := k.(*peer.Asker)
+		if to := h.Root.Answers(); asks && to != h.State.Office && homeward.IsOlder(ctx, asker, to) {
+			return notUpgraded("older.asker")
+		}
 	case act.Consulted, act.Referred, act.DutyAsked, act.Remarked, act.StepUndone, act.DecisionUndone, act.Interrupted,
 		act.Registered:
 		if h.State.IsChild && k.NeedsUpgrade(ctx, h.Root.Answers()) {

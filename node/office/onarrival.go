@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -18,6 +19,12 @@ import (
 
 // The clock of a dossier that one office received for another starts when its parcel is taken in. The office in charge
 // begins its chain at that moment, and its receipt tells the receiving office, which sets the due date.
+
+// atOwnCounter tells whether a dossier's clock starts at the counter that receives it for another office.
+func atOwnCounter(here *premises.Premises, counter string, s dossier.Submission) bool {
+	office := directory.OfficeCode(s.ForAnother())
+	return incharge.OwnCounter(directory.OfficeCode(counter), office, here.Today(), here.Directory.Office)
+}
 
 // arrivalAt computes the dates of a dossier that reaches the office in charge at a moment.
 func arrivalAt(here *premises.Premises, pl dossier.Plan, at time.Time) (dossier.Arrived, error) {
@@ -38,15 +45,14 @@ func arrivalAt(here *premises.Premises, pl dossier.Plan, at time.Time) (dossier.
 func (ac *Acts) SendOn(ctx context.Context, b *ledger.Batch, by dossier.Act) error {
 	sub := b.State.Submission
 	forNode := sub.ForAnother() != "" && b.Plan.Places[0] != by.Office && b.Plan.ByLetter(0) == ""
-	changed := forNode && sub.Changed != nil // it has its due date already
-	if !b.State.OnItsWay() && !changed {
+	if !forNode {
 		return nil
 	}
 	soonest, err := arrivalAt(ac.Premises, b.Plan, time.UnixMilli(by.At))
 	if err != nil {
 		return err
 	}
-	if changed {
+	if !b.State.OnItsWay() {
 		soonest.PartDue = min(soonest.PartDue, b.State.Due)
 	}
 	e, err := dossier.Forward(b.State, b.Plan, by, "", soonest.PartDue)
@@ -68,6 +74,9 @@ func (ar *Arrivals) beginOnArrival(
 	in, err := arrivalAt(ar.Premises, pl, time.Unix(by.At/1000, 0))
 	if err != nil {
 		return request, err
+	}
+	if !root.OnItsWay() {
+		in.PartDue = asked.Due
 	}
 	e, err := dossier.ReceiveOnArrival(root, by, in.PartDue)
 	if err != nil {

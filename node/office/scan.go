@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/casework/replacement"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -24,6 +25,10 @@ func (ac *Acts) AddScan(
 	decide := func(h ledger.Held, a dossier.Act) (dossier.Event, []dossier.Attachment, error) {
 		if why := ac.Desk.FeeClosed(act.Scanned, h.State); why != nil {
 			return dossier.Event{}, nil, why
+		}
+		if h.State.IsChild && incharge.WorksOn(h.Root, h.State) {
+			e, err := dossier.AddScanInCharge(h.Root, h.State, h.Plan, a, in)
+			return e, []dossier.Attachment{in.File}, err
 		}
 		e, err := dossier.AddScan(h.State, h.Plan, a, in)
 		return e, []dossier.Attachment{in.File}, err
@@ -49,7 +54,9 @@ func (ac *Acts) Strike(
 // out. Those that have done their part hear of a correction too.
 func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.State, chain []dossier.Signed) error {
 	k := chain[len(chain)-1].Event.Kind
-	always := k.OfPapers() || k.OfMessages() || k.Corrects()
+	byOfficer := chain[len(chain)-1].Event.Actor.Account != ""
+	counterApologised := k == act.Extended && byOfficer && root.Submission.ForAnother() != ""
+	always := k.OfPapers() || k.OfMessages() || k.Corrects() || counterApologised
 	if !always && (k != act.Supplemented || root.Status == dossier.StatusWaiting) {
 		return nil
 	}

@@ -17,6 +17,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/view"
@@ -130,6 +131,10 @@ func (ac *Acts) Extend(
 			due, err := ac.lastMoment(to, maxExtendDays)
 			if err != nil {
 				return dossier.Event{}, nil, err
+			}
+			if h.State.IsChild && incharge.WorksOn(h.Root, h.State) {
+				e, err := dossier.ExtendInCharge(h.Root, h.State, h.Plan, a, due, premises.Visible(reason))
+				return e, nil, err
 			}
 			e, err := dossier.Extend(h.State, h.Plan, a, due, premises.Visible(reason))
 			return e, nil, err

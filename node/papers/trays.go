@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -70,10 +71,15 @@ func (ts *Trays) Open(actor directory.Account, chain digest.Digest) (*Tray, erro
 		return nil, err
 	}
 	works := people.WorksFor(act.Scanned, h.Plan, h.State)
-	if why := dossier.MayScan(h.State, h.Plan, ts.Rights.ActOn(actor, works...)); why != nil {
+	by := ts.Rights.ActOn(actor, works...)
+	why := dossier.MayScan(h.State, h.Plan, by)
+	if h.State.IsChild && incharge.WorksOn(h.Root, h.State) {
+		why = dossier.MayInCharge(act.Scanned, h.Root, h.State, h.Plan, by)
+	}
+	if why != nil {
 		return nil, ts.Rights.NameWhoMay(why, act.Scanned, works...)
 	}
-	return ts.tray(trayKey{officer: actor.ID, chain: chain}, h.State.Submission.Applicant.Identity), nil
+	return ts.tray(trayKey{officer: actor.ID, chain: chain}, h.Root.Submission.Applicant.Identity), nil
 }
 
 // tray finds or makes a tray, and forgets those that were not used for long.

@@ -93,7 +93,19 @@ func (p *Press) letter(t ledger.Tree, l letter.Letter) (draft, error) {
 	if err != nil {
 		return draft{}, err
 	}
-	return letterAsOf(p, t, l, then)
+	if l.Kind != letter.Receipt || !then.OnItsWay() || t.Root.OnItsWay() {
+		return letterAsOf(p, t, l, then)
+	}
+
+	// The date has become known since. This slip is kept beside the one without it.
+	slip, err := p.Desk.SlipOf(t)
+	if err != nil {
+		return draft{}, err
+	}
+	then.Due, then.ArrivedAt = slip.Due.Unix(), t.Root.ArrivedAt
+	d, err := letterAsOf(p, t, l, then)
+	d.name += "/dated"
+	return d, err
 }
 
 // letterAsOf drafts a letter from a state of its dossier.
@@ -132,13 +144,14 @@ func letterAsOf(p *Press, t ledger.Tree, l letter.Letter, then dossier.State) (d
 
 // actorOf finds who wrote the event of a letter, which may be in a child chain.
 func actorOf(t ledger.Tree, l letter.Letter) dossier.Actor {
-	last := t.Chain[l.Length-1].Event
-	for _, e := range t.Kids[dossier.FactsOf(last).Child] {
-		if e.ID() == l.Event {
-			return e.Event.Actor
+	for _, kid := range t.Kids {
+		for _, e := range kid {
+			if e.ID() == l.Event {
+				return e.Event.Actor
+			}
 		}
 	}
-	return last.Actor
+	return t.Chain[l.Length-1].Event.Actor
 }
 
 // number is a letter's place in this office's series of the year. Another office's letter has none here. One that

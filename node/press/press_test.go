@@ -159,15 +159,19 @@ func TestTheReceiptForAnotherOfficeCountsFromTheArrival(t *testing.T) {
 		{ID: "decide", Kind: directory.StepDecide}, {ID: "hand", Kind: directory.StepReturn},
 	}
 	s := d.receive(v)
-	d.p.Now = d.p.Now.Add(26 * time.Hour)
-	for d.p.Carry() > 0 {
-	}
 	if c := d.sheet("elsewhere", s.Chain, letter.Receipt, "kể từ khi hồ sơ đến UBND xã Song Tử Tây"); !c.Due.IsZero() {
 		t.Errorf("the receipt promises %v", c.Due)
+	}
+
+	d.p.Now = d.p.Now.Add(26 * time.Hour)
+	for d.p.Carry() > 0 {
 	}
 	c := d.sheet("appoint", s.Chain, letter.Appoint, "11 giờ 00 phút, ngày 26/11/2026")
 	if due := officetest.MustOf(d.n.Ledger.Load("test", s.Chain)).State.Due; c.Due.Unix() != due {
 		t.Errorf("the notice promises %v", c.Due)
+	}
+	if later := d.sheet("dated", s.Chain, letter.Receipt); !later.Due.Equal(c.Due) {
+		t.Errorf("a later receipt promises %v, want %v", later.Due, c.Due)
 	}
 }
 

@@ -174,7 +174,9 @@ func (c *Case) judgeProposal() {
 }
 
 // immaterial are the events that no decision rests on, beside those of the fee and messages.
-var immaterial = []act.Kind{act.Extended, act.Interrupted, act.Linked, act.DeliveryChosen, act.PartReturned}
+var immaterial = []act.Kind{
+	act.Extended, act.Apologised, act.Interrupted, act.Linked, act.DeliveryChosen, act.PartReturned,
+}
 
 // basisOf stands for all that a decision rests on: its chain, and the copy of the root.
 func basisOf(h ledger.Held) digest.Digest {

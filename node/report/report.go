@@ -153,8 +153,8 @@ func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *
 	if child.Length > 0 && root.Submission.ForAnother() != "" && asked.ID == root.Children[0].ID {
 		i.Begun, i.Due = child.Begun, child.Due*1000 // the clock started on arrival
 	}
-	if len(dossier.Duties(child))+len(child.Down) > 0 {
-		i.Due = due(child, directory.Limit{}, c) // a child is never extended, so no limit is needed
+	if len(dossier.Duties(child))+len(child.Down) > 0 || child.Extended {
+		i.Due = due(child, directory.Limit{}, c) // a request counts in working time
 	}
 	if child.Ended() {
 		i.Settled = child.EndedAt

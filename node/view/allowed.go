@@ -8,6 +8,9 @@ import (
 	"motcua/node/act"
 	"motcua/node/apikey"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/incharge"
+	"motcua/node/ledger"
+	"motcua/node/letter"
 	"motcua/node/people"
 )
 
@@ -27,6 +30,22 @@ func (dk *Desk) allowed(a directory.Account, s dossier.State, pl dossier.Plan) [
 		}
 	}
 	return out
+}
+
+// addInCharge offers the apology and scanning on the child chain of the office in charge, and lists its letter.
+func (dk *Desk) addInCharge(v *Dossier, a directory.Account, d ledger.Tree, child dossier.State) {
+	if !incharge.WorksOn(d.Root, child) {
+		return
+	}
+
+	pl := d.Plan.Asked(child)
+	for _, k := range []act.Kind{act.Extended, act.Scanned} {
+		why := dossier.MayInCharge(k, d.Root, child, pl, dk.Rights.ActOn(a, people.WorksFor(k, pl, child)...))
+		v.Allowed = append(v.Allowed, dossier.Action{Kind: k, Why: why})
+	}
+	if l, ok := letter.Find(letter.All(d.Chain, d.Kids), letter.Extend, 0); ok {
+		v.Letters = append(v.Letters, l)
+	}
 }
 
 // named adds to each refusal for want of a role who has that role. A program is not told, and finding them would take

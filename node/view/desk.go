@@ -270,6 +270,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		dk.allowRectifying(v, actor, child, pl.Procedure)
 		dk.stepAtHand(v, child, pl)
 		dk.addLiaison(v, actor, child, pl)
+		dk.addInCharge(v, actor, d, child)
 	}
 	return dk.Store.View(func(t *store.Tx) error {
 		return countForks(t, v, d.Root)

@@ -3,6 +3,7 @@ package view
 import (
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/homeward"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -55,6 +56,9 @@ func (sh *Sheets) putRowBill(s *sheet.Sheet, r store.Row) error {
 func (sh *Sheets) sheetOf(d ledger.Tree) sheet.Sheet {
 	out := sheet.Of(d.Root, d.Plan, d.Chain, d.Kids)
 	out.Holder, out.Results, out.LookLog = sheet.RefTo(ledger.Holder(d.Root)), resultsOf(d), d.Looks
+	if err := homeward.MarkSteps(sh.Store, d, out.Steps); err != nil {
+		sh.Log.Error("a dossier is shown without the steps of other offices", "err", err)
+	}
 	sh.putBill(&out, d)
 	sh.putSigner(&out, d)
 	out.Papers = append(out.Papers, sheet.Files(d.Enclosures())...)

@@ -73,6 +73,12 @@ func (dk *Desk) SlipOf(d ledger.Tree) (Slip, error) {
 	if err != nil {
 		return Slip{}, err
 	}
+	for _, e := range d.Chain[i+1:] {
+		if then.OnItsWay() { // the first date that it was given
+			then.Due = dossier.FactsOf(e.Event).Due
+		}
+	}
+
 	accepted, at, today := d.Chain[i], premises.Millis(then.At), dk.Sheets.View(dk.Sheets.sheetOf(d))
 	out := Slip{
 		Code: then.Code, Office: letter.HeadAt(directory.OfficeCode(then.Office), at, contact.Finder(dk.Premises)),

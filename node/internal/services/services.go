@@ -9,6 +9,7 @@ import (
 	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/internal/casework/answercheck"
+	"motcua/node/internal/casework/homeward"
 	"motcua/node/internal/casework/subjects"
 	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/module"
@@ -62,6 +63,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		drill.Module(),
 		exposure.Module(),
 		guardian.Module(),
+		(&homeward.Service{Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit}).Module(),
 		money.Service{Office: o}.Module(),
 		s.Behalf.Module(),
 		s.Reports.Module(),

@@ -65,9 +65,10 @@ func (rg *Registry) Record(
 // owed has the dossiers that were approved without an entry, by chain. They may have ended, and be in no other list.
 const owed = store.Book[digest.Digest]("registry/owed")
 
-// Follow lets a change of a root chain keep the list of dossiers that were approved without an entry.
+// Follow lets a change of a chain keep the list of dossiers that were approved without an entry.
 func Follow(c *ledger.Change, before, next dossier.State, pl dossier.Plan) {
-	switch was, is := pl.EntryOwed(before), pl.EntryOwed(next); {
+	reported := next.IsChild && next.Ended() // it takes no entry any more
+	switch was, is := pl.EntryOwed(before), pl.EntryOwed(next) && !reported; {
 	case is && !was:
 		c.Also(func(t *store.Tx) error { return owed.Put(t, next.Chain.String(), next.Chain) })
 	case was && !is:
@@ -119,7 +120,8 @@ func (rg *Registry) approved() (out []Line, err error) {
 		chains, err := owed.List(t, "", math.MaxInt)
 		for _, chain := range chains {
 			switch r, err := t.Rows().Get(chain); {
-			case err == nil && r.Root == string(rg.Code) && !rg.decidedElsewhere(r):
+			case err == nil && r.Root == string(rg.Code) && !rg.decidedElsewhere(r),
+				err == nil && r.Kind == store.RowChild && r.Bucket != "":
 				out = append(out, Line{Row: &r, Approved: true})
 			case err != nil && !errors.Is(err, store.ErrNotFound):
 				return err

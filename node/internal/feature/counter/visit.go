@@ -12,6 +12,7 @@ import (
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/idcard"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/delivery"
 	"motcua/node/internal/feature/desk"
@@ -353,7 +354,9 @@ func (f *visitForm) sums() []ui.Row {
 		return nil
 	}
 	when := f.Lang.Limit(f.procedure.Limit)
-	if to := f.visit.InCharge; to != "" && to != f.Call.Here && f.lookup.Enrolled(f.Call, to) {
+	to := f.visit.InCharge
+	startsHere := to == f.Call.Here || incharge.OwnCounter(f.Call.Here, to, f.Call.Date(), f.offices.Office)
+	if to != "" && !startsHere && f.lookup.Enrolled(f.Call, to) {
 		when = f.Lang.T("due.from_arrival", when, f.lookup.OfficeName(f.Call, to))
 	} else if due := f.ifToday(f.Call, f.procedure.Limit); due != nil && to != "" && !f.visit.Done {
 		when = dueWords(f.Call, due.At)

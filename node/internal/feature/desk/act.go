@@ -20,6 +20,7 @@ import (
 	"motcua/node/office"
 	"motcua/node/people"
 	"motcua/node/result"
+	"motcua/node/sheet"
 	"motcua/node/view"
 )
 
@@ -75,12 +76,18 @@ func (h *ActPages) act(c *site.Request, a directory.Account) error {
 	switch why, ok := x.allowed(); {
 	case !ok:
 		return site.ErrNotFound
-	case why != nil:
+	case why != nil && !x.reportedByNode():
 		return why
 	case h.dossiers.unreachable(c, x.Dossier, x.Entry):
 		return &site.Refusal{Code: http.StatusConflict, Page: ui.Absent(c.Lang, c.OfficeName(x.Dossier.Forward))}
 	}
 	return x.showForm(nil)
+}
+
+// reportedByNode tells whether the form is that of a report which the node has sent. Posting it is no error.
+func (x *ActRequest) reportedByNode() bool {
+	byNode := func(e sheet.Event) bool { return e.Kind == act.Reported && e.Actor == "" && e.Office.Code == x.Here }
+	return x.Entry.Kind == act.Reported && x.Dossier.Status.Ended() && slices.ContainsFunc(x.Dossier.History, byNode)
 }
 
 // actDo does an act. It does not ask whether it is allowed: a repeat of a form finds its answer before any rule.

@@ -93,7 +93,8 @@ func isRare(v view.Dossier, k act.Kind, now time.Time) bool {
 	case act.Registered:
 		return len(v.Entries) > 0 || v.Status.Ended()
 	case act.Extended:
-		return v.Due.Time().Sub(now) > 24*time.Hour
+		forAnother := !v.IsChild && v.Intake != nil && v.Intake.InCharge != ""
+		return forAnother && v.Holder.Code != v.Office.Code || v.Due.Time().Sub(now) > 24*time.Hour
 	case act.Stopped, act.Discontinued, act.Reopened, act.CaseCorrected:
 		return true
 	}

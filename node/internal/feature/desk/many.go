@@ -65,7 +65,7 @@ func (h *manyPages) offers(c *site.Request, a directory.Account, lines []view.Li
 			case m.name == "print":
 				return hasResult(l)
 			case m.kind == act.Extended:
-				return signs && l.Kind == store.RowRoot && ledger.Bucket(l.Row.Bucket).HasDue()
+				return signs && ledger.Bucket(l.Row.Bucket).HasDue() && Apologises(h.acts.Ledger, l.Row.Chain)
 			case m.kind == 0:
 				return isOpen(l)
 			}

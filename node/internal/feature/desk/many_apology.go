@@ -3,11 +3,20 @@ package desk
 import (
 	"net/url"
 
+	"motcua/crypto/digest"
 	"motcua/node/act"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/ledger"
 	"motcua/node/view"
 )
+
+// Apologises tells whether it is for this office to apologise for the dossier of one of its chains.
+func Apologises(l *ledger.Ledger, chain digest.Digest) bool {
+	h, err := l.Load("apologise", chain)
+	return err == nil && incharge.WorksOn(h.Root, h.State) && !h.Root.Extended && !h.State.Extended
+}
 
 // apologyFields ask for one new date and one reason for all ticked dossiers.
 func apologyFields(c *site.Request, v url.Values) []ui.Field {

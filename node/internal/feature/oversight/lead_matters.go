@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/figures"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -201,8 +202,8 @@ func (h *leadPages) remedy(c *site.Request, a directory.Account, roster *team.Ro
 	decides := h.rights.WorksOn(a, x.Row) && slices.ContainsFunc(x.Procedure.Route, func(s directory.Step) bool {
 		return s.ID == now.Step && s.Kind == directory.StepDecide
 	})
-	mayExtend := x.Late && now.Counts && !x.Item.Asked && x.Item.Marks&report.Excused == 0 &&
-		h.figures.IsHead(a.In(x.Procedure.Field))
+	mayExtend := x.Late && now.Counts && h.figures.IsHead(a.In(x.Procedure.Field)) &&
+		desk.Apologises(h.figures.Ledger, x.Row.Chain)
 	switch here := now.Party == report.Here; {
 	case here && decides && outgoing.Waits(x.Row):
 		return ui.Link{URL: at + "/review", Label: c.Lang.T("lead.act_sign")}

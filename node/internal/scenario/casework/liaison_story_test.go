@@ -202,11 +202,15 @@ func TestStoryOfABuildingPermitAndASilentOffice(t *testing.T) {
 	s.on("2026-12-08").at(district).looksForSilence().expects("consent", town.exchange(string(land)).Consents, true)
 
 	// The commune's silence is none, so going on without it takes a reason.
-	town.inVain(dossier.RuleReason).stopsWaiting(commune, "").stopsWaiting(commune, "Đã kiểm tra thực địa").approves()
+	town.inVain(dossier.RuleReason).stopsWaiting(commune, "").stopsWaiting(commune, "Đã kiểm tra thực địa")
 
-	// Late answers are kept and shown.
-	s.at(land).receives().opines(dossier.Objects)
+	// Late answers are kept and shown, also one that crosses the decision.
 	s.at(commune).receives().opines(dossier.Agrees)
+	s.Cut[land] = true
+	town.approves()
+	s.at(land).receives().opines(dossier.Objects)
+	clear(s.Cut)
+	s.carry()
 	town.expects("late", town.exchange(string(land)).Opinion.Verdict, dossier.Objects).isDue("2026-12-15")
 	s.returns(1)
 }

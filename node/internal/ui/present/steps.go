@@ -65,9 +65,12 @@ func StepsOf(c *site.Request, v view.Dossier) []ui.Step {
 	if len(out) == 0 {
 		out = admissionByState(c, v)
 	}
-	for _, s := range v.Steps {
+	for i, s := range v.Steps {
 		if s.State == sheet.StepSkipped {
 			continue
+		}
+		if awaitsEarlierStep(v, i) {
+			s.State = sheet.StepAhead
 		}
 		out = append(out, stepOf(c, v, s))
 	}
@@ -78,6 +81,20 @@ func StepsOf(c *site.Request, v view.Dossier) []ui.Step {
 		}
 	}
 	return out
+}
+
+// awaitsEarlierStep tells whether step i was asked for together with the step before it, which is not done.
+func awaitsEarlierStep(v view.Dossier, i int) bool {
+	s := v.Steps[i]
+	if i == 0 || s.State != sheet.StepSent || s.Body != "" {
+		return false
+	}
+
+	before := v.Steps[i-1].State
+	ownRequest := slices.ContainsFunc(v.History, func(e sheet.Event) bool {
+		return e.Kind == act.Requested && e.StepID == s.Step.ID
+	})
+	return !ownRequest && (before == sheet.StepSent || before == sheet.StepCurrent)
 }
 
 // admissionByState derives the first step from the code and the status, where the history lacks it.
@@ -142,6 +159,9 @@ func stepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
 		}
 	case sheet.StepCurrent:
 		out.State = ui.StepNow
+		if v.Status == dossier.StatusWaiting {
+			_, out.Due = askedWords(c.Lang, v, s)
+		}
 	case sheet.StepSent:
 		out.State = ui.StepNow
 		out.Label, out.Due = askedWords(c.Lang, v, s)

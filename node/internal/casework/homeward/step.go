@@ -1,0 +1,127 @@
+package homeward
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/sheet"
+	"motcua/node/store"
+)
+
+// Only the id of the step is told. The chain would show a decision before it is signed.
+const stepTopic = "homeward/step"
+
+// position is where a child chain is. Keys are append only.
+type position struct {
+	Root  digest.Digest `cbor:"1,keyasint"`
+	Child digest.Digest `cbor:"2,keyasint"`
+	Step  string        `cbor:"3,keyasint"` // "" once it is decided
+}
+
+const steps store.Book[[]position] = "homeward/steps" // by root chain
+
+var errUnknownPart = errors.New("a dossier's counter has not heard of this office's part yet")
+
+// tellSteps tells the counters which steps have changed. One that does not answer is told in a later pass.
+func (sv *Service) tellSteps(ctx context.Context) error {
+	rows, failed := sv.Store.LiveRows(string(ledger.BucketWork), string(ledger.BucketWait))
+	told := map[digest.Digest]string{}
+	passedOver := map[directory.OfficeCode]bool{sv.Code: true}
+	for _, r := range rows {
+		if r.Kind != store.RowChild || r.Step == "" && r.Decided == 0 {
+			continue
+		}
+		if step, known := sv.told[r.Chain]; known && step == r.Step {
+			told[r.Chain] = step
+			continue
+		}
+		to := sv.Routes.StandsFor(directory.OfficeCode(r.Root))
+		if passedOver[to] {
+			continue
+		}
+
+		taken, err := peer.Call[bool](ctx, sv.Asker, string(to), stepTopic, position{r.Parent, r.Chain, r.Step})
+		passedOver[to] = err != nil
+		if taken {
+			told[r.Chain] = r.Step
+		} else if directory.CodeOf(err) != directory.Newer {
+			failed = cmp.Or(failed, err, errUnknownPart)
+		}
+	}
+	sv.told = told
+	return failed
+}
+
+// takeStep keeps the position of a part, if the sender has that part.
+func (sv *Service) takeStep(ctx context.Context, from string, p position) (taken bool, _ error) {
+	d, err := sv.ReadTree("take step", p.Root)
+	asked, _ := d.Request(p.Child)
+	known := err == nil && placeOf(d, cmp.Or(p.Step, asked.Last)) >= 0
+	if !known || asked.To == "" || !sv.Routes.MayHold(from, asked.To, d.Root.Code) {
+		return false, nil
+	}
+
+	return true, sv.Store.Update(ctx, func(t *store.Tx) error {
+		all, _, err := steps.Get(t, p.Root.String())
+		if ledger.UnlessDamaged(err) != nil {
+			return err
+		}
+		all = slices.DeleteFunc(all, func(old position) bool { return old.Child == p.Child })
+		return steps.Put(t, p.Root.String(), append(all, p))
+	})
+}
+
+func placeOf(d ledger.Tree, step string) int {
+	return slices.IndexFunc(d.Plan.Procedure.Route, func(s directory.Step) bool { return s.ID == step })
+}
+
+// MarkSteps sets the steps that other offices have to what those last told. Names and times come with their reports.
+func MarkSteps(in *store.Store, d ledger.Tree, route []sheet.Step) error {
+	if _, away := d.Root.Open(); !away {
+		return nil
+	}
+	var all []position
+	err := in.View(func(t *store.Tx) (err error) {
+		all, _, err = steps.Get(t, d.Root.Chain.String())
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("read the steps of %s: %w", d.Root.Chain.Short(), err)
+	}
+
+	for _, p := range all {
+		asked, _ := d.Request(p.Child)
+		first, now := placeOf(d, asked.First), placeOf(d, cmp.Or(p.Step, asked.Last))
+		for i := range route {
+			s := &route[i]
+			itsOwn := s.State == sheet.StepSent && s.Body == "" && string(s.Office.Code) == asked.To
+			switch {
+			case asked.Noted || !itsOwn:
+			case i == now:
+				s.State = sheet.StepCurrent
+			case first <= i && i < now:
+				s.State = sheet.StepDone
+			}
+		}
+	}
+	return nil
+}
+
+// IsOlder tells whether a node answers that it does not know this package. Such a node also cannot read the apologies
+// and scans of a child chain. It is false for one that does not answer.
+func IsOlder(ctx context.Context, k *peer.Asker, office string) bool {
+	ask := func(ctx context.Context) (bool, error) {
+		_, err := peer.Call[bool](ctx, k, office, stepTopic, position{})
+		return directory.CodeOf(err) == directory.Newer, nil
+	}
+	older, _, _ := premises.Glance(premises.WithPatience(ctx, premises.PortalGlance), k.Reach, stepTopic+office, ask)
+	return older
+}
