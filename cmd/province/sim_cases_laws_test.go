@@ -129,7 +129,7 @@ func (t *turn) checkOneStory() {
 // checkCountedOnce wants a dossier in the statistics of exactly one of the offices that have had it.
 func (t *turn) checkCountedOnce(d *toldDossier, v chainView) {
 	offices := []directory.OfficeCode{v.at}
-	if v.count("taken") > 0 || !strings.HasPrefix(v.Code, string(v.at)+"-") {
+	if v.count("taken", "requested") > 0 || !strings.HasPrefix(v.Code, string(v.at)+"-") {
 		offices = t.offices
 	}
 	day := text.VI.Date(v.Accepted)
@@ -138,7 +138,7 @@ func (t *turn) checkCountedOnce(d *toldDossier, v chainView) {
 	allRead := true
 	for _, code := range offices {
 		read := t.try(func() {
-			if len(t.desk(code, head).get(list).ok().links(v.page())) > 0 {
+			if t.desk(code, head).get(list).ok().says(v.Code) {
 				counting = append(counting, code)
 			}
 		})

@@ -25,7 +25,7 @@ type Flaw string
 // The flaws.
 const (
 	LeftOut       Flaw = "left_out"
-	HandedOver    Flaw = "handed_over"    // an office that closed has left it to a successor, who has not counted it yet
+	HandedOver    Flaw = "handed_over"    // left to a successor or the office in charge, who has not counted it yet
 	WrongPile     Flaw = "wrong_pile"     // the entry is not in the pile that its own dates give
 	AcceptedLater Flaw = "accepted_later" // than the office had signed
 	DueLater      Flaw = "due_later"
@@ -122,9 +122,12 @@ func (r Result) verdict() Verdict {
 	return v
 }
 
-// offices lists those that may count the dossier: the one that gave its code, and all that came after that one.
+// offices lists those that may count the dossier: the one that gave its code, the one in charge, and their successors.
 func (c Claim) offices(find func(directory.OfficeCode) (directory.Office, bool)) (out []directory.OfficeCode) {
 	todo := append([]directory.OfficeCode{c.Code.Office}, c.holders...)
+	if c.inCharge != "" {
+		todo = append(todo, c.inCharge)
+	}
 	for ; len(todo) > 0; todo = todo[1:] {
 		if !slices.Contains(out, todo[0]) {
 			o, _ := find(todo[0])
@@ -200,12 +203,12 @@ func (w *walk) missing(b *Book) []Finding {
 	return []Finding{{Flaw: LeftOut, Sure: first || provenOpen && known || !w.before.Signed.After(b.Signed())}}
 }
 
-// mayHaveHandedOver tells whether a month lacks the dossier as that of a closed office does.
+// mayHaveHandedOver tells whether a month lacks the dossier as that of a closed office, or of a mere counter, does.
 func (w *walk) mayHaveHandedOver(b *Book) bool {
 	o, _ := w.Office(b.Office)
 	ofCode := b.Month == MonthOf(w.Code.Day)
 	elsewhere := ofCode && b.list.fate(w.Code) == Elsewhere
-	if b.afterClosing(o) || len(o.FormerSuccessors(w.Code.Day)) > 0 {
+	if w.inCharge != "" || b.afterClosing(o) || len(o.FormerSuccessors(w.Code.Day)) > 0 {
 		return elsewhere || !ofCode || b.Figures.Withheld
 	}
 	return !w.AsOf.IsZero() && w.AsOf.Before(b.Signed()) && (elsewhere || b.Early())
@@ -231,6 +234,13 @@ func (c Claim) lookUp(b *Book) Line {
 		l.State = pile
 	}
 	l.Findings = append(l.Findings, c.compare(e, b.Statement)...)
+
+	// The office in charge may have signed before the counter's last word reached it.
+	mayLag := c.inCharge != "" && b.Office != c.Code.Office
+	for i, f := range l.Findings {
+		outdated := f.Flaw == KeptOpen || f.Flaw == DueLater && e.Due == Never
+		l.Findings[i].Sure = f.Sure && !(mayLag && outdated)
+	}
 	return l
 }
 

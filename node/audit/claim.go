@@ -52,6 +52,8 @@ type Claim struct {
 	// hearsay tells that another office, or a key that was revoked later, has signed the receipt.
 	hearsay bool
 	holders []directory.OfficeCode // that the evidence names
+	// inCharge is the office for which it was received, if that is another.
+	inCharge directory.OfficeCode
 }
 
 // stage is a dossier from a moment on, Unix milliseconds.
@@ -71,14 +73,29 @@ func RefOf(chain digest.Digest, code string, accepted int64) string {
 	return ref
 }
 
-// RefOfChanged is [RefOf] for a dossier that may have changed its procedure. Such a dossier keeps the entry of its
+// refOfChanged is [RefOf] for a dossier that may have changed its procedure. Such a dossier keeps the entry of its
 // first receipt, so that each of its receipts finds it. A slash and the first code follow.
-func RefOfChanged(chain digest.Digest, code string, accepted int64, c *dossier.Changed) string {
+func refOfChanged(chain digest.Digest, code string, accepted int64, c *dossier.Changed) string {
 	if c == nil {
 		return RefOf(chain, code, accepted)
 	}
 	return RefOf(c.FirstChain, c.FirstCode, accepted) + "/" + c.FirstCode
 }
+
+// RefOfRoot is [RefOf] for any dossier. Where a counter received it for another office, a dot, a colon and that
+// office stand before any slash. A reader that knows nothing of it still finds the key.
+func RefOfRoot(s dossier.State) string {
+	ref := refOfChanged(s.Chain, s.Code, s.AcceptedAt(), s.Submission.Changed)
+	office := s.Submission.ForAnother()
+	if office == "" {
+		return ref
+	}
+
+	key, _, _ := strings.Cut(ref, "/")
+	return key + beforeInCharge + office + ref[len(key):]
+}
+
+const beforeInCharge = ".:"
 
 // FromRef is the claim of somebody who has only a code, and what [RefOf] returns for it. Without that it has the code
 // alone, and the error is ErrNoKey.
@@ -88,7 +105,8 @@ func FromRef(code dossier.Code, ref string) (Claim, error) {
 		code = first
 	}
 
-	c := Claim{Basis: ByKey, Code: code, first: MonthOf(code.Day)}
+	ref, office, _ := strings.Cut(ref, beforeInCharge)
+	c := Claim{Basis: ByKey, Code: code, first: MonthOf(code.Day), inCharge: directory.OfficeCode(office)}
 	text, month, _ := strings.Cut(ref, ".")
 	key, ok := ParseKey(text)
 	if !ok {
@@ -135,7 +153,7 @@ func FromEvidence(o evidence.Opened) (Claim, error) {
 	if err != nil {
 		return Claim{}, ErrNoDossier
 	}
-	c, _ := FromRef(code, RefOfChanged(last.Chain, last.Code, last.AcceptedAt(), last.Submission.Changed)) // it has a key
+	c, _ := FromRef(code, RefOfRoot(last)) // it has a key
 	c.Basis, c.known = ByEvidence, last.At
 	if last.Holds(string(o.Report.Maker.Code)) && last.ChangedTo == "" { // a copy, or a replaced chain, may be behind
 		c.known = o.Report.Made.UnixMilli()

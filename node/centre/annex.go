@@ -34,6 +34,7 @@ import (
 	"motcua/node/internal/certification/formula"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/records/retention"
+	"motcua/node/internal/statistics/goals"
 	"motcua/node/liaison"
 	"motcua/node/paperkind"
 	"motcua/node/report"
@@ -68,6 +69,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: complaint.Annex, Dated: true, builtin: complaint.Builtin, lint: complaint.Lint},
 		{Name: report.Annex, Dated: true, builtin: report.Builtin, lint: report.Lint},
 		{Name: report.CertificationAnnex, Dated: true, builtin: report.BuiltinCertification, lint: report.LintCertification},
+		{Name: goals.Annex, Dated: true, builtin: goals.Builtin, lint: goals.Lint},
 		{Name: stall.Annex, Dated: true, builtin: stall.Builtin, lint: stall.Lint},
 		{Name: directory.StaffingAnnex, Dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
 		{Name: bridge.Annex, Dated: true, builtin: bridge.Builtin, lint: bridge.Lint},

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/report"
@@ -64,7 +65,7 @@ func (s *subject) rows() []Table {
 func (s *subject) generalRow() Table {
 	e := newEntry(s.purpose, "ho_so", "Hồ sơ của mọi lĩnh vực", "The dossiers of all fields")
 	s.putDossier(e)
-	return s.end(e, 0)
+	return s.endDossier(e)
 }
 
 func (s *subject) fieldRow() Table {
@@ -72,7 +73,15 @@ func (s *subject) fieldRow() Table {
 	s.putDossier(e)
 	e.put("to_khai", s.layout.object(s.purpose, s.answers),
 		"Nội dung tờ khai, theo tên cột", "The form's answers, by the names of their columns")
-	return s.end(e, 0)
+	return s.endDossier(e)
+}
+
+// endDossier ends the row of a dossier. Added columns come last, so that the others keep their places.
+func (s *subject) endDossier(e *entry) Table {
+	s.end(e, 0)
+	e.put("ma_co_quan_giai_quyet", words(incharge.Office(s.Root)),
+		"Mã cơ quan có thẩm quyền giải quyết, dù hồ sơ nộp ở đâu", "The office in charge, wherever it was handed in")
+	return e.Table
 }
 
 func (s *subject) formRow() Table {

@@ -10,6 +10,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/report"
 	"motcua/node/store"
@@ -27,11 +28,12 @@ func (ct *Counter) audit(ctx context.Context, scope reconcile.Scope, f *reconcil
 		}
 		f.Compared++
 		indexed, errIndex := isIndexed(t, row)
+		told, errEntry := charge.Agrees(t, ct.Code, row)
 		right, err := ct.countsRight(t, row)
-		if err = errors.Join(errIndex, err); err != nil {
+		if err = errors.Join(errIndex, errEntry, err); err != nil {
 			return err
 		}
-		if !indexed || !right {
+		if !indexed || !right || !told {
 			f.Add(finding.OfDossier("differs.miscounted", row))
 		}
 		return nil

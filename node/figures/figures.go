@@ -55,6 +55,8 @@ type Query struct {
 	Procedure string
 	// Requests counts the work that other offices ask for in the place of the office's own dossiers.
 	Requests bool
+	// ForOthers counts instead the dossiers that were received here, and that their offices in charge count.
+	ForOthers bool
 }
 
 // Table holds the numbers of a period; package report says what they mean.
@@ -132,7 +134,7 @@ func (ct *Counter) Counted(
 		if total++; total <= skip || len(out) >= min(n, view.MaxPage) {
 			return nil
 		}
-		row, err := r.tx.Rows().Get(chain)
+		row, err := ct.rowAtDesk(r.tx, chain)
 		if row.Grave != nil {
 			err = nil
 		}
@@ -141,6 +143,7 @@ func (ct *Counter) Counted(
 			var x Course
 			x, err = ct.course(r.tx, chain)
 			l.Holds, _ = report.Holds(x.Legs)
+			err = ledger.UnlessNotFound(err)
 		}
 		out = append(out, l)
 		return err

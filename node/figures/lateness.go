@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/report"
@@ -36,20 +37,28 @@ func (ct *Counter) course(t *store.Tx, id digest.Digest) (out Course, err error)
 	if err != nil {
 		return out, err
 	}
-	if out.Row, err = t.Rows().Get(id); err != nil && out.Row.Grave == nil {
+	if out.Row, err = ct.rowAtDesk(t, id); err != nil && out.Row.Grave == nil {
 		return out, err
 	}
 	chain, pl, err := ct.chainOf(t, out.Row)
 	if err != nil {
 		return out, err
 	}
+	entry, err := charge.OfPart(t, ct.Code, out.Row.Chain)
+	if err != nil {
+		return out, err
+	}
+
 	now, asked := ct.Now().UnixMilli(), int64(0)
 	if i, err := report.Unpack(out.Row.Figure); err == nil {
-		if out.Item, out.Late = i, i.Due < min(now, i.Settled); out.Late {
-			out.Behind = days.Left(time.UnixMilli(i.Due), time.UnixMilli(min(now, i.Settled)))
-		}
 		if i.Asked {
 			asked = i.Begun
+		}
+		if whole, err := report.Unpack(entry.Figure); err == nil {
+			i = whole
+		}
+		if out.Item, out.Late = i, i.Due < min(now, i.Settled); out.Late {
+			out.Behind = days.Left(time.UnixMilli(i.Due), time.UnixMilli(min(now, i.Settled)))
 		}
 	}
 	if out.Procedure = pl.Procedure; out.Row.Grave != nil {
@@ -98,7 +107,8 @@ func (ct *Counter) late(actor directory.Account, in Query) (out []counted, err e
 		}
 		err = r.each(func(i report.Item, s report.Cells, of *work, chain digest.Digest) error {
 			if s.Has(report.Late) || s.Has(report.Overdue) {
-				out = append(out, counted{chain, i, of})
+				row, _ := ct.rowAtDesk(r.tx, chain) // a damaged one is listed all the same
+				out = append(out, counted{cmp.Or(row.Chain, chain), i, of})
 			}
 			return nil
 		})

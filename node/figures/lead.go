@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -119,6 +120,9 @@ type gathered struct {
 	paidOnline map[string]bool // has the procedures in which something was to pay
 	paces      map[string]*Pace
 	all        Pace
+
+	sentByOthers          int // to the National Portal, by the counter that received
+	interlinked, byLetter int
 }
 
 func (g *gathered) add(i report.Item, s report.Cells, of *work, chain digest.Digest) error {
@@ -126,8 +130,18 @@ func (g *gathered) add(i report.Item, s report.Cells, of *work, chain digest.Dig
 	if g.disliked[chain] {
 		g.dislikes++
 	}
-	if s.Has(report.Begun) && g.isSynced != nil && g.isSynced(chain, i.Begun) {
-		g.synced++
+	if i.Marks&report.Interlinked != 0 {
+		g.interlinked++
+	}
+	if i.Marks&report.ByLetter != 0 {
+		g.byLetter++
+	}
+	if s.Has(report.Begun) && g.isSynced != nil {
+		if g.isSynced(chain, i.Begun) {
+			g.synced++
+		} else if e, _ := charge.Of(g.reading.tx, chain); e.Office != "" {
+			g.sentByOthers++
+		}
 	}
 	if s.Has(report.WithFee) {
 		g.paidOnline[i.Procedure] = g.paidOnline[i.Procedure] || s.Has(report.PaidOnline)
@@ -154,7 +168,7 @@ func (g *gathered) numbers() report.Numbers {
 	n := g.count.Numbers()
 	n[report.Content] = max(0, g.count[report.Punctual]-g.dislikes)
 	if g.isSynced != nil {
-		n[report.ToSync], n[report.Synced] = g.count[report.Begun], g.synced
+		n[report.ToSync], n[report.Synced] = g.count[report.Begun]-g.sentByOthers, g.synced
 	}
 	for _, online := range g.paidOnline {
 		if n[report.FeeProcedures]++; online {

@@ -2,11 +2,13 @@ package figures
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/calendar"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/report"
 	"motcua/node/store"
@@ -73,23 +75,73 @@ func (r *reading) each(fn func(report.Item, report.Cells, *work, digest.Digest) 
 			from = nil
 			err = t.Rows().Figures(kind, start, func(figure []byte, chain digest.Digest) bool {
 				if from = r.period.Beyond(figure); from == nil {
-					fault = r.one(figure, chain, fn)
+					fault = r.ofRow(figure, chain, fn)
 				}
 				return from == nil && fault == nil
 			})
 			err = errors.Join(err, fault)
 		}
-		return err
+		if err != nil || r.in.Requests || r.in.ForOthers {
+			return err
+		}
+
+		closed := r.counter.HasClosed()
+		return charge.Each(t, r.period.From, func(figure []byte, root digest.Digest) error {
+			i, err := report.Unpack(figure)
+			if err != nil || closed && i.Settled == report.Never { // what is open counts at the successor
+				return err
+			}
+			return r.one(i, root, fn)
+		})
 	})
 }
 
-func (r *reading) one(
+// ofRow counts the figure of a row, unless an entry of package charge stands for it.
+func (r *reading) ofRow(
 	figure []byte, chain digest.Digest, fn func(report.Item, report.Cells, *work, digest.Digest) error,
 ) error {
 	i, err := report.Unpack(figure)
-	s := r.period.Cells(i)
-	if err != nil || s == 0 {
+	if err != nil || i.Settled < r.period.From {
 		return err
+	}
+
+	var e charge.Entry
+	if i.Asked {
+		e, err = charge.OfPart(r.tx, r.counter.Code, chain)
+	} else if i.Marks&report.Interlinked != 0 {
+		e, err = charge.Of(r.tx, chain)
+	}
+	if err != nil || e.Office == r.counter.Code || r.in.ForOthers != (e.Office != "") {
+		return err
+	}
+	return r.one(i, chain, fn)
+}
+
+// rowAtDesk is the row under which the desk has a counted dossier. Of one that another counter received, that is this
+// office's last part.
+func (ct *Counter) rowAtDesk(t *store.Tx, chain digest.Digest) (store.Row, error) {
+	e, err := charge.Of(t, chain)
+	if err != nil {
+		return store.Row{}, err
+	}
+	if e.Office != ct.Code {
+		return t.Rows().Get(chain)
+	}
+
+	for _, part := range slices.Backward(e.Parts) {
+		if row, err := t.Rows().Get(part); row.Parent == chain {
+			return row, err
+		}
+	}
+	return charge.Row(t, chain) // the dossier is still on its way
+}
+
+func (r *reading) one(
+	i report.Item, chain digest.Digest, fn func(report.Item, report.Cells, *work, digest.Digest) error,
+) error {
+	s := r.period.Cells(i)
+	if s == 0 {
+		return nil
 	}
 	of := r.workOf(i)
 	if !of.seen {

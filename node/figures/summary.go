@@ -13,6 +13,8 @@ import (
 type Summary struct {
 	Table // without lines and median
 	Pace  Pace
+	// Interlinked and ByLetter count the dossiers with those marks.
+	Interlinked, ByLetter int
 }
 
 // Summary counts what an officer may look at.
@@ -23,7 +25,8 @@ func (ct *Counter) Summary(actor directory.Account, in Query) (Summary, error) {
 	}
 	g := gathered{reading: r, paces: map[string]*Pace{}, paidOnline: map[string]bool{}}
 	err = r.each(g.add)
-	return Summary{Table{Total: g.count, AsOf: r.now, Whole: !r.hidden, Ready: r.ready}, g.all}, err
+	table := Table{Total: g.count, AsOf: r.now, Whole: !r.hidden, Ready: r.ready}
+	return Summary{table, g.all, g.interlinked, g.byLetter}, err
 }
 
 // Week counts what was settled from a Monday to a Sunday, or to the end of the period.

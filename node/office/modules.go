@@ -19,8 +19,10 @@ import (
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/quota"
 	"motcua/node/internal/recovery/revocation"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/lobby"
+	"motcua/node/premises"
 	"motcua/node/proposal"
 	"motcua/node/store"
 	"motcua/node/team"
@@ -102,6 +104,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Endings.Module(),
 		o.Feed.Module(),
 		o.Figures.Module(),
+		o.charges(o.Premises).Module(),
 		o.Liaison.Module(),
 		o.Messages.Module(),
 		o.Misses.Module(),
@@ -136,4 +139,8 @@ func (o *Office) featureModules() []module.Module {
 		view.Module(),
 		warned.Module(o.Premises),
 	}
+}
+
+func (o *Office) charges(here *premises.Premises) *charge.Service {
+	return &charge.Service{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Post: &o.Post}
 }

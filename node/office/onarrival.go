@@ -11,6 +11,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/incharge"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -43,6 +44,8 @@ func arrivalAt(here *premises.Premises, pl dossier.Plan, at time.Time) (dossier.
 
 // SendOn forwards a dossier that was just accepted for another office. It does nothing to any other.
 func (ac *Acts) SendOn(ctx context.Context, b *ledger.Batch, by dossier.Act) error {
+	b.Change.Also(charge.Begin(b.State))
+
 	sub := b.State.Submission
 	forNode := sub.ForAnother() != "" && b.Plan.Places[0] != by.Office && b.Plan.ByLetter(0) == ""
 	if !forNode {

@@ -2,10 +2,10 @@ package office
 
 import (
 	"context"
-	"math"
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -77,6 +77,9 @@ func (rt *Ratings) keepOpinion(ctx context.Context, code, lastFour string, v pee
 		return errNotEnded()
 	}
 	return rt.Store.Update(ctx, func(t *store.Tx) error {
+		if err := charge.Renew(t, row.Chain, rt.Now()); err != nil {
+			return err
+		}
 		return t.PutRating(store.Rating{
 			Chain: row.Chain, At: rt.Now().UnixMilli(), Grade: uint8(v.Grade),
 			Reasons: uint32(v.Complaints), Words: v.Words,
@@ -115,7 +118,7 @@ func (rt *Ratings) Opinions(actor directory.Account, from, to directory.Date) (o
 		return nil, directory.Errorf("opinions", directory.Denied, "only who leads office %s may read them", rt.Code)
 	}
 	err = rt.Store.View(func(t *store.Tx) error {
-		all, err := t.Ratings(from.Time().UnixMilli(), to.AddDays(1).Time().UnixMilli(), math.MaxInt)
+		all, err := charge.Ratings(t, rt.Code, from.Time().UnixMilli(), to.AddDays(1).Time().UnixMilli())
 		for _, r := range all {
 			row, err := t.Rows().Get(r.Chain)
 			if err != nil && row.Grave == nil {

@@ -83,15 +83,16 @@ func assemble(c Config) *Office {
 		room        = quota.New(here)
 		register    = outgoing.New(here, &o.Rights, &o.Staff, &o.Auditor)
 		replaced    = replacement.Service{Premises: here, Ledger: &o.Ledger}
-		watches     = ledger.NewWatches(here, o.Endings.Watch(), o.Returns.Watch(), o.Returns.Telling(), replaced.Watch())
-		onLand      = &plots.Register{Premises: here, Asker: &o.Asker, Rights: &o.Rights, Offices: withNode(here, c.Offices)}
-		batches     = Batches{&o.Acts}
-		perform     = performer(&o.Acts)
-		questions   = peer.Topics{}
-		messages    = map[string]ledger.Reader{}
-		added       = module.NewSet(here.LifeCycles, here.Warnings)
-		belongings  = map[string]handover.Belonging{}
-		line        = &bridge.Line{
+		watches     = ledger.NewWatches(here, o.Endings.Watch(), o.Returns.Watch(), o.Returns.Telling(), replaced.Watch(),
+			o.charges(here).Watch())
+		onLand     = &plots.Register{Premises: here, Asker: &o.Asker, Rights: &o.Rights, Offices: withNode(here, c.Offices)}
+		batches    = Batches{&o.Acts}
+		perform    = performer(&o.Acts)
+		questions  = peer.Topics{}
+		messages   = map[string]ledger.Reader{}
+		added      = module.NewSet(here.LifeCycles, here.Warnings)
+		belongings = map[string]handover.Belonging{}
+		line       = &bridge.Line{
 			Premises: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,
 		}
 		books = certify.New(here, certify.Config{

@@ -25,7 +25,7 @@ func (p *Press) about(s dossier.State, k letter.Kind, office string, at time.Tim
 	sub, who, procedure := s.Submission, s.Submission.Applicant, p.procedure(s)
 	d := draft{
 		name: s.Chain.String() + "/" + string(k) + "/", kind: k, office: office, at: at,
-		due: premises.Millis(s.Due * 1000), ref: audit.RefOfChanged(s.Chain, s.Code, s.AcceptedAt(), sub.Changed),
+		due: premises.Millis(s.Due * 1000), ref: audit.RefOfRoot(s),
 	}
 	_, serial, accepted := strings.Cut(s.Code, "-")
 	if accepted {

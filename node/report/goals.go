@@ -6,9 +6,14 @@ import (
 )
 
 // Goals are what the province wants of an office, in percent; 0 for no goal.
-type Goals struct{ OnTime, Online, Shorter, Satisfied float64 }
+type Goals struct {
+	OnTime, Online, Shorter, Satisfied float64
+	Electronic                         float64 // of interlinked dossiers
+}
 
 // Goals takes all but Shorter from the index: the share from which the part on that matter gives all its points.
+//
+// Deprecated: pages show the province's own table of goals.
 func (d Definitions) Goals() Goals {
 	return Goals{
 		OnTime:  d.Index.fullAt(Punctual.String(), Timely.String()),

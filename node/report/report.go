@@ -30,8 +30,8 @@
 // in the figures of the office where they ended.
 //
 // Work that other offices ask for has the same columns, but is counted apart, because its dossier counts at the root
-// office. The same holds for a dossier that one counter received for another office. It is not late while on its way,
-// and its time counts from its arrival.
+// office. A dossier that a counter received for another office counts at that one, as the counter measures it. It is
+// not late while on its way, and its time counts from its arrival.
 package report
 
 import (
@@ -62,6 +62,8 @@ const (
 	Chargeable                   // something is to pay, or was
 	OnlineMoney                  // something was paid online
 	KnownPapers                  // a paper was taken from another dossier
+	Interlinked                  // another office or a body was asked
+	ByLetter                     // … on paper
 )
 
 // Item is a dossier, or work that another office asked for, as figures count it.
@@ -96,7 +98,7 @@ func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
 	if way := s.Submission.Channel(); way == dossier.InPerson || way == dossier.Postal {
 		i.Marks |= OnPaper
 	}
-	i.Marks |= indexMarks(s, pl)
+	i.Marks |= indexMarks(s, pl) | liaisonMarks(s)
 	if scanned(s) {
 		i.Marks |= Scanned
 	}
@@ -139,6 +141,16 @@ func indexMarks(s dossier.State, pl dossier.Plan) (m Mark) {
 		m |= KnownPapers
 	}
 	return m
+}
+
+func liaisonMarks(s dossier.State) Mark {
+	switch {
+	case slices.ContainsFunc(s.Referrals, func(r dossier.Referral) bool { return !r.Duty }):
+		return Interlinked | ByLetter
+	case len(s.Children) > 0:
+		return Interlinked
+	}
+	return 0
 }
 
 func paidOnline(p dossier.Payment) bool { return p.Means != dossier.Cash && p.Back == 0 }

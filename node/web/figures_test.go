@@ -82,25 +82,27 @@ func TestFiguresOfTheOfficesBeneath(t *testing.T) {
 	p.staff("huyen", district)
 	p.staff("xa", commune)
 	huyen := p.nodes[district].officer(t, "huyen")
-	huyen.get("/vi/desk/figures").link("/figures/offices").sees("Tháng 12/2026", "Chưa có cơ quan nào gửi số liệu",
+	p.setLine(commune, false)
+	huyen.get("/vi/desk/figures").link("/figures/offices").sees("Tháng 12/2026", "thành phố Nha Trang 0 0",
 		"Chưa gửi số liệu: Ủy ban nhân dân phường Vĩnh Hòa", "cơ quan chưa dùng hệ thống này")
 	must(t, p.Calls(commune).ReportFigures(t.Context(), []directory.MonthFigures{
 		{Month: 202611, Begun: 5, Before: 3, InTime: 2},
 		{Month: 202612, Carried: 2, Begun: 1200, OnTime: 999, Late: 1, Overdue: 202},
 	}))
+	// An answer goes before what the directory was told.
 	must(t, p.Calls(district).ReportFigures(t.Context(), []directory.MonthFigures{
 		{Month: 202612, Begun: 10, OnTime: 10},
 	}))
-	huyen.link("term=quarter").sees("phường Vĩnh Hòa 1.205 1.003 83,1 % 202 202", "Tổng cộng 1.215 1.013 83,2 % 202 202")
+	huyen.link("term=quarter").sees("phường Vĩnh Hòa số liệu lúc", "Tổng cộng 1.205 1.003 83,1 % 202 202")
 	if !strings.Contains(huyen.body, `</h1><p>15/09/2026 – 14/12/2026`) {
 		t.Error("on paper the numbers are of no period")
 	}
 	if text := huyen.link("by=timely").text(); strings.Index(text,
-		"thành phố Nha Trang 10 10 100,0 %") > strings.Index(text, "phường Vĩnh Hòa 1.205") {
+		"thành phố Nha Trang 0 0") < strings.Index(text, "phường Vĩnh Hòa số liệu lúc") {
 		t.Errorf("not in the order of what is timely: %s", text)
 	}
 	p.setLine(district, false)
-	huyen.sees("Tổng cộng").get(huyen.path).sees("Tổng cộng 1.215", "Số liệu tính đến")
+	huyen.sees("Tổng cộng").get(huyen.path).sees("Tổng cộng 1.205", "Số liệu tính đến")
 	huyen.get("/vi/desk/figures/offices?term=last-year").sees("Chưa đọc được số liệu")
 	xa := p.nodes[commune].officer(t, "xa")
 	if xa.get("/vi/desk/figures"); strings.Contains(xa.body, "/figures/offices") {

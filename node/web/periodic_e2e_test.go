@@ -27,7 +27,7 @@ func TestAReportSaysTheFiguresAndTheHeadsOwnWords(t *testing.T) {
 	head.get("/en/desk/lead").link("/desk/report").sees("Tổng số 2 hồ sơ", "Print the PDF and sign it by hand")
 	head.fill(reportForm, "do", "pdf", "remarks", own, "role", "Chủ tịch").printed(
 		"BÁO CÁO", "thủ tục hành chính quý IV/2026", "/BC-UBND", "Kính gửi: Ủy ban nhân dân thành phố Nha Trang",
-		"Cuối kỳ còn 2 hồ sơ, trong đó trong hạn 1, quá hạn 1", "chưa đạt mục tiêu 50", own, "CHỦ TỊCH", "Cán bộ chu",
+		"Cuối kỳ còn 2 hồ sơ, trong đó trong hạn 1, quá hạn 1", "chưa đạt mục tiêu 30", own, "CHỦ TỊCH", "Cán bộ chu",
 		"Biểu II.06a", "Tổng cộng 2 0 2 0 0 0 0 0 2 1 1", "hệ thống cũ (Một cửa cũ)")
 	word := unzipped(t, head.get(quartersReport).fill(reportForm, "do", "word").body)["word/document.xml"]
 	if !strings.Contains(word, "Tổng số 2 hồ sơ") || strings.Contains(word, "Võ Văn Minh") ||

@@ -52,7 +52,7 @@ func TestAJournalistGetsTheFigures(t *testing.T) {
 	p.setLine(commune, false)
 	p.loseDirectory()
 	b.get("/vi/").sees("83,3 % đúng hạn").link("/vi/figures").sees("Tháng 12/2026", "Đúng hạn 83,3 %",
-		"Dưới chỉ tiêu 100 %", "Nộp trực tuyến 100,0 %", "Đạt chỉ tiêu 50 %", "Hài lòng – Dưới 5 trường hợp",
+		"Dưới chỉ tiêu 100 %", "Nộp trực tuyến 100,0 %", "Đạt chỉ tiêu 30 %", "Hài lòng – Dưới 5 trường hợp",
 		"Tiếp nhận trong tháng 6", "Giải quyết quá hạn 1", "Tổng số của 1 cơ quan", "2 cơ quan chưa có số liệu",
 		"Phường Vĩnh Hòa Dưới 10 hồ sơ được tính", "Cổng này chưa nhận được tin")
 	b.link("chart=online").sees("Trực tuyến: 6").link("chart=time").sees("so với luật định")

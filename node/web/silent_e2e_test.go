@@ -51,7 +51,7 @@ var asking = exceptions{
 		"GET /papers", "GET /results", "GET /drafts/{id}/reuse", "POST /drafts/{id}/reuse", "GET /account/data",
 		"GET /account/close",
 	},
-	"the figures of other offices are at the directory":        {"GET /desk/figures/offices"},
+	"the figures of other offices are asked of them":           {"GET /desk/figures/offices", "GET /desk/lead/below"},
 	"the evidence of a file has the directory for its witness": {"GET /dossiers/{code}/files/{blob}/check"},
 }
 

@@ -347,7 +347,7 @@ func checkRows(c *Census) error {
 	return errors.Join(errs...)
 }
 
-// checkFigures: a dossier counts at the office that answers for it, and nowhere else; so does work that one office
+// checkFigures: a dossier is measured where its root is, and nowhere else; so is work that one office
 // asks of another.
 func checkFigures(c *Census) error {
 	var errs []error

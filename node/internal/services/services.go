@@ -19,6 +19,7 @@ import (
 	"motcua/node/internal/records/money"
 	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/recovery/settingscopy"
+	"motcua/node/internal/statistics/below"
 	"motcua/node/internal/statistics/periodic"
 	"motcua/node/office"
 	"motcua/node/people"
@@ -30,6 +31,7 @@ import (
 // Services are those of the list that pages call, and what they share with the pages.
 type Services struct {
 	Behalf    *behalf.Service
+	Below     *below.Service
 	Codes     *people.Codes
 	Limiter   *session.Limiter
 	Reports   *periodic.Reports
@@ -49,6 +51,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		Behalf: &behalf.Service{
 			Premises: o.Premises, Proofs: &o.Proofs, Rights: &o.Rights, Codes: codes, Notifier: &o.Notifier,
 		},
+		Below:     &below.Service{Premises: o.Premises, Figures: &o.Figures, Asker: &o.Asker},
 		Codes:     codes,
 		Limiter:   limiter,
 		Reports:   &periodic.Reports{Register: o.Results.Outgoing, Issuer: &o.Issuer, Figures: &o.Figures},
@@ -66,6 +69,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		(&homeward.Service{Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit}).Module(),
 		money.Service{Office: o}.Module(),
 		s.Behalf.Module(),
+		s.Below.Module(),
 		s.Reports.Module(),
 		s.SignInLog.Module(),
 		s.Subjects.Module(),

@@ -40,6 +40,9 @@ func figuresURL(c *site.Request, at string, in figures.Query, more ...string) st
 	if in.Requests {
 		v.Set("requests", "1")
 	}
+	if in.ForOthers {
+		v.Set("others", "1")
+	}
 	for i := 0; i+1 < len(more); i += 2 {
 		v.Set(more[i], more[i+1])
 	}
@@ -51,7 +54,7 @@ func figuresURL(c *site.Request, at string, in figures.Query, more ...string) st
 func (fp *figurePages) overview(c *site.Request, a directory.Account) error {
 	q := c.R.URL.Query()
 	in, faults := present.AskedFigures(c, q)
-	in.Requests = false
+	in.Requests, in.ForOthers = false, false
 	out := Figures{
 		Form: ui.Form{Problems: faults}, Field: in.Field, Fields: present.PeriodFields(c.Lang, q, in.From, in.To, faults),
 		Period: termsOf(c, in, func(in figures.Query) string { return figuresURL(c, "", in) }),
@@ -100,12 +103,6 @@ func (fp *figurePages) fill(
 	if err != nil {
 		return f, err
 	}
-	requests := in
-	requests.Requests = true // a dossier counts at its root
-	r, err := fp.figures.Count(a, requests)
-	if err != nil {
-		return f, err
-	}
 	out.Heading, out.Notes = fp.lookup.PeriodHeading(c, in.From, in.To), figuresNotes(c, in, f)
 	out.Of, out.All = fp.lookup.FieldName(c, in.Field), figuresURL(c, "", figures.Query{From: in.From, To: in.To})
 	form := fp.figures.Definitions(in.To).FormOn(in.To)
@@ -115,13 +112,21 @@ func (fp *figurePages) fill(
 		out.Lines, out.Facts = figureLines(c, in, f, form), figureFacts(c, in, f)
 		out.Index, out.ofTable = indexFacts(c, in, f.Total), len(out.Facts)
 	}
-	if r.Total[report.Received] > 0 {
-		out.Facts = append(out.Facts, ui.Fact{
-			Label: c.Lang.T("figures.requests"),
-			Numbers: figureCells(c, requests, r.Total, report.Received, report.Settled, report.Late, report.Open,
-				report.Overdue),
-		})
+
+	requests, forOthers := in, in
+	requests.Requests, forOthers.ForOthers = true, true
+	labels := []string{"figures.requests", "figures.for_others"}
+	for i, q := range []figures.Query{requests, forOthers} {
+		r, err := fp.figures.Count(a, q)
+		if err != nil {
+			return f, err
+		}
+		if r.Total[report.Received] > 0 {
+			numbers := figureCells(c, q, r.Total, report.Received, report.Settled, report.Late, report.Open, report.Overdue)
+			out.Facts = append(out.Facts, ui.Fact{Label: c.Lang.T(labels[i]), Numbers: numbers})
+		}
 	}
+
 	apart, err := fp.ministries.Facts(c, a, in)
 	if err != nil {
 		return f, err
@@ -245,7 +250,7 @@ func (fp *figurePages) counted(c *site.Request, a directory.Account) error {
 		return err
 	}
 	back := in
-	back.Procedure, back.Requests = "", false
+	back.Procedure, back.Requests, back.ForOthers = "", false, false
 	out := Counted{
 		Heading: c.Lang.T("cell." + cell.String()), Back: figuresURL(c, "", back),
 		Lead: c.Lang.N("figures.dossiers", total) + ", " +

@@ -141,6 +141,7 @@ type OfficeRow struct {
 	Name, AsOf string // AsOf is said of old numbers
 	Sum        bool
 	Numbers    []string
+	URLs       []string // of the lists behind them; nil for none
 }
 
 func (Offices) PageFile() string             { return "offices" }

@@ -20,6 +20,7 @@ import (
 
 // leadPages are the head's: how the office stands against its goals, what needs a decision, and where time is lost.
 type leadPages struct {
+	beneath *officePages
 	why     *whyPages
 	raised  *EscalationPages
 	ledger  *ledger.Ledger
@@ -97,6 +98,9 @@ func (h *leadPages) overview(c *site.Request, a directory.Account, in figures.Qu
 		h.addLateness(c, a, in, &out), h.addLoads(c, a, &out), h.slot.Fill(c, desk.StaffSlot[Lead]{Actor: a, Page: &out}))
 	if err != nil {
 		return err
+	}
+	if h.figures.IsHead(a) {
+		h.beneath.addSum(c, a, in, &out)
 	}
 	out.Links = []ui.Link{
 		{URL: leadURL(c, "/late", in), Label: c.Lang.T("lead.late")},

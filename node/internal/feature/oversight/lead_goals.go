@@ -4,6 +4,8 @@ import (
 	"motcua/directory"
 	"motcua/node/figures"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/below"
+	"motcua/node/internal/statistics/goals"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
 	"motcua/node/peer"
@@ -11,29 +13,60 @@ import (
 	"motcua/node/text"
 )
 
-// addGoals adds the four figures of the period. Their goals come from the definitions in force; none is set here.
+// addGoals adds this office's own figures of the period.
 func (h *leadPages) addGoals(
 	c *site.Request, a directory.Account, in figures.Query, sum figures.Summary, out *Lead,
 ) error {
 	rated, err := h.ratings.Opinions(a, in.From, in.To)
-	goals, n := h.figures.Definitions(in.To).Goals(), sum.Total
-	share := func(label, note string, part, all int, goal float64, at string) ui.Gauge {
-		g := shareGauge(c.Lang, part, all, goal)
-		g.Label, g.Note, g.URL = c.Lang.T(label), c.Lang.T(note, c.Lang.Number(int64(part)), c.Lang.Number(int64(all))), at
+	n := sum.Total.Numbers()
+	n[below.Rated], n[below.Satisfied] = len(rated), satisfiedOf(rated)
+	n[below.Interlinked], n[below.ByLetter] = sum.Interlinked, sum.ByLetter
+
+	list := func(number string) string {
+		switch number {
+		case report.Decided.String():
+			return leadURL(c, "/pace", in)
+		case below.Satisfied:
+			return opinionsURL(c, in)
+		case below.ByLetter:
+			return belowURL(c, in, c.Here, number)
+		}
+		return figuresURL(c, "/list", in, "cell", number)
+	}
+	out.Gauges = append(out.Gauges, goalGauges(c.Lang, n, sum.Pace, goals.On(h.figures.Premises, in.To), list)...)
+	return err
+}
+
+// goalGauges hold some numbers against the province's goals. List gives the address behind a number.
+func goalGauges(
+	l text.Lang, n report.Numbers, pace figures.Pace, want report.Goals, list func(number string) string,
+) []ui.Gauge {
+	share := func(label, note, part string, all int, goal float64) ui.Gauge {
+		g := shareGauge(l, n[part], all, goal)
+		g.Label, g.Note, g.URL = l.T(label), l.T(note, l.Number(int64(n[part])), l.Number(int64(all))), list(part)
 		return g
 	}
-	list := func(cell report.Cell) string { return figuresURL(c, "/list", in, "cell", cell.String()) }
-	shorter := ui.Gauge{Label: c.Lang.T("lead.shorter"), Figure: "–", URL: leadURL(c, "/pace", in)}
-	if shorter.Note = c.Lang.N("lead.shorter_of", sum.Pace.N); sum.Pace.N > 0 {
-		shorter.Figure, shorter.Value = c.Lang.T("lead.percent", sum.Pace.Shorter()), float64(sum.Pace.Shorter())
+
+	shorter := ui.Gauge{
+		Label: l.T("lead.shorter"), Figure: "–", Note: l.N("lead.shorter_of", pace.N), URL: list(report.Decided.String()),
 	}
-	timely, due := n.Timeliness().Share()
-	out.Gauges = append(out.Gauges,
-		share("lead.timely", "lead.timely_of", timely, due, goals.OnTime, list(report.Timely)),
-		share("lead.online", "lead.online_of", n[report.Online], n[report.Begun], goals.Online, list(report.Online)),
-		against(c.Lang, shorter, goals.Shorter, sum.Pace.N > 0),
-		share("lead.satisfied", "lead.satisfied_of", satisfiedOf(rated), len(rated), goals.Satisfied, opinionsURL(c, in)))
-	return err
+	if pace.N > 0 {
+		shorter.Figure, shorter.Value = l.T("lead.percent", pace.Shorter()), float64(pace.Shorter())
+	}
+
+	all, onPaper := n[below.Interlinked], n[below.ByLetter]
+	electronic := shareGauge(l, all-onPaper, all, want.Electronic)
+	electronic.Label, electronic.URL = l.T("lead.electronic"), list(below.ByLetter)
+	electronic.Note = l.T("lead.electronic_of", l.Number(int64(onPaper)), l.Number(int64(all)))
+
+	_, due := below.CountOf(n).Timeliness().Share()
+	return []ui.Gauge{
+		share("lead.timely", "lead.timely_of", report.Timely.String(), due, want.OnTime),
+		share("cell.wholly-online", "lead.online_of", report.WhollyOnline.String(), n[report.Begun.String()], want.Online),
+		against(l, shorter, want.Shorter, pace.N > 0),
+		electronic,
+		share("lead.satisfied", "lead.satisfied_of", below.Satisfied, n[below.Rated], want.Satisfied),
+	}
 }
 
 func satisfiedOf(all []office.Rated) (n int) {

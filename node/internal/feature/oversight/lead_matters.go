@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/ledger"
@@ -66,6 +67,15 @@ func (h *leadPages) addMatters(c *site.Request, a directory.Account, out *Lead) 
 	if late > 0 {
 		g.Note = c.Lang.T("lead.longest", text.Lower(present.TimeLeft(c, all[0].Status, all[0].Due).Label))
 	}
+
+	others, err := h.overdueForOthers(all)
+	if err != nil {
+		return err
+	}
+	if others > 0 {
+		g.Note, g.Alarm = c.Lang.N("lead.for_others", others), late > others
+	}
+
 	out.Gauges = append(out.Gauges, g)
 	if len(all) > firstMatters {
 		out.More = append(out.More, ui.Link{URL: c.Base() + "/desk/lead/decide", Label: c.Lang.N("lead.all", len(all))})
@@ -75,6 +85,23 @@ func (h *leadPages) addMatters(c *site.Request, a directory.Account, out *Lead) 
 	}
 	out.Matters, err = h.inWords(c, a, all[:min(len(all), firstMatters)])
 	return err
+}
+
+// overdueForOthers counts the overdue dossiers that another office answers for.
+func (h *leadPages) overdueForOthers(all []matter) (n int, err error) {
+	err = h.ledger.Store.View(func(t *store.Tx) error {
+		for _, m := range all {
+			e, err := charge.Of(t, m.Chain)
+			if err != nil {
+				return err
+			}
+			if m.Overdue && e.Office != "" && e.Office != h.ledger.Code {
+				n++
+			}
+		}
+		return nil
+	})
+	return n, err
 }
 
 // decide lists all that needs a decision.

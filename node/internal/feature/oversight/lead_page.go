@@ -15,6 +15,11 @@ type Lead struct {
 	Matters    []Matter  // the first few
 	More       []ui.Link // to all of them
 
+	// Sum is Gauges for this office and all below it; nil where there are none.
+	Sum      []ui.Gauge
+	Offline  []string // the offices that have not answered
+	ByOffice string   // address
+
 	Weeks, Stages            ui.Chart
 	Gain                     string // of the stage that would bring most
 	ByPerson, ByField, Loads ui.Chart
@@ -24,6 +29,23 @@ type Lead struct {
 
 func (Lead) PageFile() string             { return "lead" }
 func (Lead) PageTitle(l text.Lang) string { return l.T("lead.title") }
+
+// Below are the dossiers behind a number of several offices.
+type Below struct {
+	Heading, Days, Back string
+	Part                bool // only some fields of work are listed
+	Lists               []BelowList
+}
+
+// BelowList is that of one office. AsOf is said of one that has not answered.
+type BelowList struct {
+	Office, AsOf, More string
+	N                  int
+	Table              ui.Table
+}
+
+func (Below) PageFile() string             { return "lead_below" }
+func (p Below) PageTitle(text.Lang) string { return p.Heading }
 
 // Matter is something that needs the head, with its cause and its act.
 type Matter struct {

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/figures"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/goals"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
 	"motcua/node/report"
@@ -82,7 +83,7 @@ func (h *leadPages) pace(c *site.Request, a directory.Account, in figures.Query)
 	}
 	out := partOfLead(c, "/pace", "lead.pace", in)
 	out.Chart, out.Gains = stagesChart(c, in, spent), gainWords(c.Lang, spent, q.Pace)
-	out.Sections = []ui.BoardSection{paceSection(c, in, q, h.figures.Definitions(in.To).Shorter)}
+	out.Sections = []ui.BoardSection{paceSection(c, in, q, int(goals.On(h.figures.Premises, in.To).Shorter))}
 	return c.Show(out)
 }
 

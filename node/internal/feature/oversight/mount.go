@@ -77,10 +77,11 @@ func mountLead(h *site.Host, why *whyPages, slot *site.Slot[desk.StaffSlot[Lead]
 	o := h.Office
 	p := &leadPages{
 		why: why, raised: why.raised, figures: &o.Figures, team: &o.Team, ledger: &o.Ledger, lists: &o.Lists,
-		ratings: &o.Ratings, rights: &o.Rights, slot: slot,
+		ratings: &o.Ratings, rights: &o.Rights, slot: slot, beneath: newOfficePages(h),
 	}
 	h.Desk("GET /desk/lead", p.inPeriod(p.overview))
 	h.Desk("GET /desk/lead/decide", p.inPeriod(p.decide))
+	h.Desk("GET /desk/lead/below", p.inPeriod(p.beneath.dossiers))
 	h.Desk("GET /desk/lead/late", p.inPeriod(p.late))
 	h.Desk("GET /desk/lead/pace", p.inPeriod(p.pace))
 	h.Desk("GET /desk/lead/stage", p.inPeriod(p.stage))
@@ -108,7 +109,7 @@ func mountFigures(h *site.Host, why *whyPages, nation *national.Feature) *site.S
 	p := &figurePages{
 		figures: &o.Figures, lists: &o.Lists, lookup: h.Lookup, made: h.Downloads, ministries: nation.Ministries, why: why,
 	}
-	beneath := &officePages{figures: &o.Figures, lookup: h.Lookup, offices: h.Offices}
+	beneath := newOfficePages(h)
 	h.Desk("GET /desk/figures", p.overview)
 	h.Desk("GET /desk/figures/list", p.counted)
 	h.Desk("GET /desk/figures/table", p.figuresTable)

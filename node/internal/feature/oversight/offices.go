@@ -5,13 +5,14 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"time"
 
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/figures"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/below"
 	"motcua/node/internal/ui"
+	"motcua/node/premises"
 	"motcua/node/report"
 	"motcua/node/text"
 )
@@ -21,6 +22,11 @@ type officePages struct {
 	lookup  *site.Lookup
 	figures *figures.Counter
 	offices site.OfficeTables
+	below   *below.Service
+}
+
+func newOfficePages(h *site.Host) *officePages {
+	return &officePages{figures: &h.Office.Figures, lookup: h.Lookup, offices: h.Offices, below: h.Services.Below}
 }
 
 // officeColumn is a column of the offices beneath: what it shows, and the number that it is put in order by, the
@@ -51,8 +57,12 @@ func officeColumns() []officeColumn {
 	}
 }
 
-// compare shows what the offices beneath this one have told of a reporting period.
+// compare shows this office and those beneath it in a reporting period.
 func (h *officePages) compare(c *site.Request, a directory.Account) error {
+	if !h.figures.MaySee(a) {
+		return directory.Errorf("figures", directory.Denied, "the account works on no dossiers in office %s", c.Here)
+	}
+
 	q := c.R.URL.Query()
 	i := max(0, slices.IndexFunc(namedTerms, func(x namedTerm) bool { return x.name == q.Get("term") }))
 	at := func(term, by string) string {
@@ -63,18 +73,36 @@ func (h *officePages) compare(c *site.Request, a directory.Account) error {
 	out.Period = chooseTerm(c, figures.Query{From: term.From, To: term.To}, func(x namedTerm, _ report.Term) string {
 		return at(x.name, by)
 	})
-	lines, asOf, err := h.figures.Beneath(c.R.Context(), a, term)
-	if directory.CodeOf(err) == directory.Denied {
-		return err
+
+	asked := h.withNodes(c)
+	var lines []figures.OfficeLine
+	for _, o := range h.below.OfTerm(premises.WithPatience(c.R.Context(), 0), a, asked, term) {
+		line := figures.OfficeLine{Ref: h.figures.Ref(string(o.Code), c.Date()), Count: below.CountOf(o.Numbers)}
+		if !o.Fresh {
+			line.At = o.AsOf
+		}
+		if !o.AsOf.IsZero() {
+			lines = append(lines, line)
+		}
 	}
-	if err != nil {
-		c.Log.Debug("figures of the offices beneath not read", "err", err)
+	if len(lines) == 1 && len(asked) > 1 {
 		out.Trouble = c.Lang.T("offices.unknown")
-		return c.Show(out)
 	}
-	out.Lead = c.Lang.T("offices.lead", c.Lang.Time(asOf))
+
+	list := func(office directory.OfficeCode) (urls []string) {
+		canList := office == "" || slices.Contains(asked, office)
+		if !canList || !h.figures.IsHead(a) {
+			return nil
+		}
+		for _, x := range officeColumns() {
+			urls = append(urls, belowURL(c, figures.Query{From: term.From, To: term.To}, office, x.name))
+		}
+		return urls
+	}
+
+	out.Lead = c.Lang.T("offices.lead", c.Lang.Time(c.Now()))
 	out.Heads = officeHeads(c.Lang, by, func(by string) string { return at(namedTerms[i].name, by) })
-	out.Rows, out.Notes, out.Chart = officeRows(c, lines, by), h.silent(c, lines), officesChart(c, lines)
+	out.Rows, out.Notes, out.Chart = officeRows(c, lines, by, list), h.silent(c, lines), officesChart(c, lines)
 	return c.Show(out)
 }
 
@@ -112,10 +140,10 @@ func officeHeads(l text.Lang, by string, at func(by string) string) []SortHead {
 	return out
 }
 
-// oldFigures is from when on the page says of when numbers are: an office tells them twice a day at least.
-const oldFigures = 24 * time.Hour
-
-func officeRows(c *site.Request, lines []figures.OfficeLine, by string) (out []OfficeRow) {
+// officeRows says "as of" for a line that has a time. List gives the addresses behind an office's numbers.
+func officeRows(
+	c *site.Request, lines []figures.OfficeLine, by string, list func(directory.OfficeCode) []string,
+) (out []OfficeRow) {
 	fold.Sort(lines, func(l figures.OfficeLine) string { return c.OfficeName(l.Ref) })
 	for _, x := range officeColumns() {
 		if x.name == by {
@@ -124,8 +152,8 @@ func officeRows(c *site.Request, lines []figures.OfficeLine, by string) (out []O
 	}
 	var sum report.Count
 	for _, l := range lines {
-		r := OfficeRow{Name: c.OfficeName(l.Ref), Numbers: officeNumbers(c, l.Count)}
-		if c.Now().Sub(l.At) > oldFigures {
+		r := OfficeRow{Name: c.OfficeName(l.Ref), Numbers: officeNumbers(c, l.Count), URLs: list(l.Code)}
+		if !l.At.IsZero() {
 			r.AsOf = c.Lang.T("offices.as_of", c.Lang.Time(l.At))
 		}
 		for i, n := range l.Count {
@@ -134,7 +162,8 @@ func officeRows(c *site.Request, lines []figures.OfficeLine, by string) (out []O
 		out = append(out, r)
 	}
 	if len(out) > 1 {
-		out = append(out, OfficeRow{Name: c.Lang.T("figures.sum"), Sum: true, Numbers: officeNumbers(c, sum)})
+		numbers := officeNumbers(c, sum)
+		out = append(out, OfficeRow{Name: c.Lang.T("figures.sum"), Sum: true, Numbers: numbers, URLs: list("")})
 	}
 	return out
 }

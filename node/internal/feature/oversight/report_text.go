@@ -12,6 +12,7 @@ import (
 	"motcua/node/figures"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/goals"
 	"motcua/node/internal/statistics/periodic"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
@@ -25,6 +26,7 @@ type reported struct {
 	page    Figures
 	pace    figures.Pace
 	rules   report.Definitions
+	goals   report.Goals
 	rated   []office.Rated
 	said    complaint.Count
 	delayed []digest.Digest
@@ -37,6 +39,7 @@ func (x reportForm) gather(vi *site.Request) (out reported, err error) {
 	}
 	sum, err := counter.Summary(x.actor, x.in)
 	out.pace, out.rules = sum.Pace, counter.Definitions(x.in.To)
+	out.goals = goals.On(counter.Premises, x.in.To)
 	var errs [3]error
 	out.rated, errs[0] = x.ratings.Opinions(x.actor, x.in.From, x.in.To)
 	out.said, errs[1] = x.complaints.Count(x.in.From, x.in.To)
@@ -149,14 +152,13 @@ func (f reported) lines(l text.Lang) (out []resultdoc.Line) {
 	}
 	n := f.table.Total
 	say := func(key string, cells ...report.Cell) string { return sentence(l, key, n, cells...) }
-	goals := f.rules.Goals()
 	timely, due := n.Timeliness().Share()
 	received := say("periodic.received", report.Received, report.Carried, report.Begun, report.Online, report.Counter)
 	add(l.T("figures.received"), cmp.Or(received, l.T("figures.none")),
-		shareWords(l, "periodic.online", n[report.Online], n[report.Begun], goals.Online))
+		shareWords(l, "periodic.online", n[report.Online], n[report.Begun], f.goals.Online))
 	add(l.T("figures.settled"), say("periodic.settled", report.Settled, report.Before, report.OnTime, report.Late),
 		say("periodic.ended", report.Ended),
-		shareWords(l, "periodic.timely", timely, due, goals.OnTime))
+		shareWords(l, "periodic.timely", timely, due, f.goals.OnTime))
 	add(l.T("figures.open"), say("periodic.open", report.Open, report.InTime, report.Overdue))
 	add(l.T("figures.median"), f.paceWords(l))
 	add(l.T("figures.lateness"), f.lateWords(l))
@@ -201,7 +203,7 @@ func (f reported) paceWords(l text.Lang) string {
 	mean := func(minutes float64) string { return roughly(l, time.Duration(minutes/float64(f.pace.N))*time.Minute) }
 	g := ui.Gauge{Figure: l.T("lead.percent", f.pace.Shorter()), Value: float64(f.pace.Shorter())}
 	return l.T("periodic.pace", l.Number(int64(f.pace.N)), mean(f.pace.Took), mean(f.pace.Legal)) + " " +
-		goalWords(l, "periodic.shorter", against(l, g, f.rules.Goals().Shorter, true))
+		goalWords(l, "periodic.shorter", against(l, g, f.goals.Shorter, true))
 }
 
 func (f reported) lateWords(l text.Lang) string {
@@ -226,7 +228,7 @@ func (f reported) opinionWords(l text.Lang) string {
 	rated, said := l.T("periodic.not_rated"), l.T("periodic.no_complaint")
 	if good := satisfiedOf(f.rated); len(f.rated) > 0 {
 		rated = l.T("periodic.rated", number(len(f.rated)), number(good)) + " " +
-			shareWords(l, "periodic.satisfied", good, len(f.rated), f.rules.Goals().Satisfied)
+			shareWords(l, "periodic.satisfied", good, len(f.rated), f.goals.Satisfied)
 	}
 	if s := f.said; s.Received > 0 {
 		said = l.T("periodic.complaints", number(s.Received), number(s.Settled), number(s.InTime), number(s.Overdue))

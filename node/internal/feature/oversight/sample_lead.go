@@ -84,7 +84,7 @@ func sampleGauges(l text.Lang, counted int) []ui.Gauge {
 		Label: l.T("lead.overdue_today"), Figure: strconv.Itoa(3 * counted), URL: "/x", Alarm: counted > 0,
 		Against: l.T("lead.overdue_goal"),
 	}}
-	for i, label := range []string{"lead.timely", "lead.online", "lead.shorter", "lead.satisfied"} {
+	for i, label := range []string{"lead.timely", "cell.wholly-online", "lead.shorter", "lead.satisfied"} {
 		part := []int{971, 612, 260, 920}[i] * counted
 		g := shareGauge(l, part, 1000*counted, []float64{100, 50, 30, 90}[i])
 		g.Label, g.URL = l.T(label), "/x"
@@ -116,6 +116,11 @@ func sampleLead(s *sampler.Sampler) {
 		s.Say("Thành lập và hoạt động của hộ kinh doanh", "Household businesses"))
 	p.Loads = sampleBars(l.T("lead.load"), l.T("lead.officer"), ui.ToneMain, "Trần Thị Bích Ngọc")
 	s.AddDesk("lead", p)
+	p.Sum, p.ByOffice, p.Offline = p.Gauges, "/z", []string{"Trường Sa (" + l.T("below.unknown") + ")"}
+	s.AddDesk("lead-sum", p)
+	s.AddDesk("lead-below", Below{
+		Heading: l.T("cell.overdue"), Back: "/x", Lists: []BelowList{{Office: "Trường Sa", AsOf: l.T("below.unknown")}},
+	})
 	s.AddDesk("lead-matters", Matters{Rows: p.Matters})
 	s.AddDesk("lead-pace", LeadPart{
 		Heading: l.T("lead.pace"), Back: "/x", Terms: p.Terms, Chart: p.Stages, Gains: []string{p.Gain},

@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/statistics/publish"
 	"motcua/node/internal/ui"
+	"motcua/node/report"
 	"motcua/node/text"
 )
 
@@ -20,6 +21,7 @@ type Province struct {
 	Month
 	Covers []string // which offices are in the totals
 	Online string   // how many procedures are wholly online today
+	Goals  []string // of today
 	Places
 	All ui.Link // to the whole ranking; zero where Places has all offices
 }
@@ -131,9 +133,20 @@ func (h *figurePages) province(c *site.Request) error {
 	entrants, without := h.entrants(c, s, m)
 	out := Province{Month: all.month(m, s.goals(m)), Covers: covers(c.Lang, entrants, without)}
 	out.Online = onlineWords(c.Lang, s.online())
+	out.Goals = goalWords(c.Lang, s.plan)
 	out.showFirst(c.Lang, rank(c.Lang, entrants), all.url(m)+"/offices")
 	c.Cache = &h.rendered
 	return c.Show(out)
+}
+
+func goalWords(l text.Lang, g report.Goals) (out []string) {
+	keys := []string{"public.plan_shorter", "public.plan_online", "public.plan_electronic", "public.plan_satisfied"}
+	for i, percent := range []float64{g.Shorter, g.Online, g.Electronic, g.Satisfied} {
+		if percent > 0 {
+			out = append(out, l.T(keys[i], l.Hundredths(int(percent*100))))
+		}
+	}
+	return out
 }
 
 // onlineWords counts a procedure of which it is not known as not wholly online.

@@ -8,6 +8,7 @@ import (
 	"motcua/node/audit"
 	"motcua/node/finder"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/goals"
 	"motcua/node/internal/statistics/publish"
 	"motcua/node/report"
 )
@@ -35,6 +36,7 @@ type summary struct {
 	months []audit.Month
 	totals map[audit.Month]total
 	goals  func(audit.Month) report.Goals
+	plan   report.Goals      // of today
 	online func() card.Share // of today's procedures
 
 	csv, json func() (download, error)
@@ -58,15 +60,16 @@ func (h *figurePages) current() (*summary, error) {
 		return old, nil
 	}
 	out := &summary{Held: held, edition: edition, today: today, totals: map[audit.Month]total{}}
-	goals := map[audit.Month]func() report.Goals{}
+	byMonth := map[audit.Month]func() report.Goals{}
 	for m := s.First(); m <= s.Last(); m = m.Add(1) {
 		if len(out.months) > 0 || m == s.Last() || out.anyHas(m) {
 			sum, n := held.Total(m)
 			out.months, out.totals[m] = append(out.months, m), total{sum, n}
-			goals[m] = sync.OnceValue(func() report.Goals { return s.Figures.Definitions(m.Term().To).Goals() })
+			byMonth[m] = sync.OnceValue(func() report.Goals { return goals.On(s.Premises, m.Term().To) })
 		}
 	}
-	out.goals = func(m audit.Month) report.Goals { return goals[m]() }
+	out.goals = func(m audit.Month) report.Goals { return byMonth[m]() }
+	out.plan = goals.On(s.Premises, today)
 	out.online = sync.OnceValue(func() card.Share {
 		catalogue := h.finder.At(today)
 		return catalogue.Cards.Share(catalogue.Procedures)

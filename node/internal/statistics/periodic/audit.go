@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/records/retention"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/report"
 	"motcua/node/store"
 )
@@ -105,7 +106,7 @@ func (rs *Reports) auditTotals(s Signed, stated Totals, f *reconcile.Findings) e
 		if explained, err := finding.MayLackDossiers(rs.Register.Premises, t, stated.Period.From); explained || err != nil {
 			return err
 		}
-		changed, err := finding.ChangedUntil(t, stated.Period.To, stated.AsOf)
+		changed, err := charge.ChangedUntil(t, stated.Period.To, stated.AsOf)
 		if err != nil {
 			return err
 		}

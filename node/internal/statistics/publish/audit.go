@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/report"
 	"motcua/node/store"
@@ -57,7 +58,7 @@ func (s *Service) auditMonth(m audit.Month, f *reconcile.Findings) error {
 			return err
 		}
 		if missing := book.Figures.Settled + book.Figures.Open - len(now.chains); missing > 0 {
-			changed, err := finding.ChangedUntil(t, m.Term().To, book.At)
+			changed, err := charge.ChangedUntil(t, m.Term().To, book.At)
 			if err != nil {
 				return err
 			}
@@ -66,7 +67,7 @@ func (s *Service) auditMonth(m audit.Month, f *reconcile.Findings) error {
 			}
 		}
 		for i, chain := range now.chains {
-			row, err := t.Rows().Get(chain)
+			row, err := charge.Row(t, chain)
 			if ledger.UnlessGone(err) != nil {
 				return err
 			}

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/report"
@@ -129,7 +130,7 @@ func (s *Service) apologies() (out []Apology, err error) {
 	}
 	err = s.Store.View(func(t *store.Tx) error {
 		for chain, done := range settled {
-			r, err := t.Rows().Get(chain)
+			r, err := charge.Row(t, chain)
 			if r.Grave != nil {
 				continue
 			}

@@ -9,6 +9,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/peer"
+	"motcua/node/store"
 	"motcua/replication"
 )
 
@@ -62,6 +63,11 @@ func (s *Service) refOf(q keyQuestion) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	changed, _ := ledger.RowChange(row)
-	return audit.RefOfChanged(row.Chain, row.Code, row.Accepted, changed), nil
+
+	var root dossier.State
+	err = s.Store.View(func(t *store.Tx) (err error) {
+		_, root, err = ledger.ReadChain(t, row.Chain)
+		return err
+	})
+	return audit.RefOfRoot(root), err
 }

@@ -119,7 +119,7 @@ func delayedByOthers(d ledger.Tree, legs []report.Leg, days *calendar.Calendar, 
 	type task struct{ office, step string }
 	over := map[task]time.Duration{}
 	budgets := map[task]time.Duration{}
-	for _, asked := range d.Root.Children {
+	for _, asked := range d.Requests() {
 		budgets[task{asked.To, asked.First}] += days.Left(time.UnixMilli(asked.At), budgetEnd(d.Plan, asked, days))
 	}
 	for _, l := range legs {

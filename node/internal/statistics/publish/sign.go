@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/audit"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/report"
@@ -108,7 +109,7 @@ func (s *Service) tally(m audit.Month, at time.Time) (tally, error) {
 		if out.before, _, err = signed.Get(t, m.String()); err != nil {
 			return err
 		}
-		ratings, err := t.Ratings(period.From, period.Until, math.MaxInt)
+		ratings, err := charge.Ratings(t, s.Code, period.From, period.Until)
 		for _, r := range ratings {
 			if out.rated++; peer.Grade(r.Grade) != peer.Dissatisfied {
 				out.satisfied++
@@ -211,7 +212,7 @@ func (s *Service) draft(t tally) (audit.Draft, error) {
 	return d, err
 }
 
-// asFirstReceived gives a row the chain and code that its entry is made with: see [audit.RefOfChanged].
+// asFirstReceived gives a row the chain and code that its entry is made with: see [audit.RefOfRoot].
 func asFirstReceived(row store.Row) store.Row {
 	if c, _ := ledger.RowChange(row); c != nil {
 		row.Chain, row.Code = c.FirstChain, c.FirstCode
@@ -221,12 +222,17 @@ func asFirstReceived(row store.Row) store.Row {
 
 // dossier reads a chain only where it has a case, was changed, or has another due date than its procedure gives.
 func (s *Service) dossier(t *store.Tx, id digest.Digest, i report.Item, p report.Period) (audit.Dossier, error) {
-	row, err := t.Rows().Get(id)
+	row, err := charge.Row(t, id)
 	if err != nil {
 		return audit.Dossier{}, err
 	}
 	row = asFirstReceived(row)
 	d := audit.Dossier{Code: row.Code, Key: audit.KeyOf(row.Chain), Entry: audit.EntryOf(i, p)}
+	if e, err := charge.Of(t, id); err != nil || e.Office != "" {
+		d.Moves = e.Moves
+		return d, err
+	}
+
 	procedure, _ := s.Catalogue.Procedure(i.Procedure, i.Version)
 	due, _, err := s.Due(time.UnixMilli(i.Begun), procedure.Limit)
 	asProcedure := err == nil && due.UnixMilli() == i.Due

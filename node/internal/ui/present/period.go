@@ -17,7 +17,7 @@ func AskedFigures(c *site.Request, q url.Values) (in figures.Query, faults []ui.
 	now := report.TermOf(c.Date(), report.Quarter, 0)
 	in = figures.Query{
 		From: now.From, To: now.To, Field: site.Typed(q, "field"), Procedure: site.Typed(q, "procedure"),
-		Requests: q.Get("requests") != "",
+		Requests: q.Get("requests") != "", ForOthers: q.Get("others") != "",
 	}
 	for name, day := range map[string]*directory.Date{"from": &in.From, "to": &in.To} {
 		if site.Typed(q, name) == "" {

@@ -1,0 +1,162 @@
+package oversight
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/figures"
+	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/below"
+	"motcua/node/internal/statistics/goals"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+	"motcua/node/report"
+)
+
+// belowURL lists the dossiers behind a number of one office, or of all for "".
+func belowURL(c *site.Request, in figures.Query, office directory.OfficeCode, number string) string {
+	return leadURL(c, "/below", in, "office", string(office), "cell", number)
+}
+
+// withNodes lists this office, and those below it that can be asked.
+func (h *officePages) withNodes(c *site.Request) []directory.OfficeCode {
+	out := []directory.OfficeCode{c.Here}
+	for _, o := range h.lookup.OfficesBeneath(c) {
+		if _, there := h.offices.Node(o.Code); there {
+			out = append(out, o.Code)
+		}
+	}
+	return out
+}
+
+// addSum adds the figures of this office and all below it, if there are any.
+func (h *officePages) addSum(c *site.Request, a directory.Account, in figures.Query, out *Lead) {
+	offices := h.withNodes(c)
+	if len(offices) == 1 {
+		return
+	}
+
+	ctx := premises.WithPatience(c.R.Context(), premises.PortalGlance)
+	var all []below.Office
+	if term, statutory := termOfDays(in); statutory {
+		all = h.below.OfTerm(ctx, a, offices, term)
+	} else {
+		all = h.below.Ask(ctx, offices, below.Question{From: in.From, To: in.To})
+	}
+
+	sum := report.Numbers{}
+	for _, o := range all {
+		for name, n := range o.Numbers {
+			sum[name] += n
+		}
+		if !o.Fresh && !h.figures.IsClosed(o.Code) {
+			out.Offline = append(out.Offline, h.lookup.OfficeName(c, o.Code)+" ("+asOfWords(c, o)+")")
+		}
+	}
+
+	list := func(number string) string { return belowURL(c, in, "", number) }
+	late := sum[report.Overdue.String()]
+	first := ui.Gauge{
+		Label: c.Lang.T("offices.overdue"), Figure: c.Lang.Number(int64(late)), Alarm: late > 0,
+		URL: list(report.Overdue.String()), Note: c.Lang.N("lead.in_progress", sum[report.Open.String()]),
+	}
+	rest := goalGauges(c.Lang, sum, below.PaceOf(sum), goals.On(h.figures.Premises, in.To), list)
+	out.Sum = append([]ui.Gauge{first}, rest...)
+
+	out.ByOffice = c.Base() + "/desk/figures/offices"
+	for _, x := range namedTerms {
+		if t := report.TermOf(c.Date(), x.span, x.before); t.From == in.From && t.To == in.To {
+			out.ByOffice += "?term=" + x.name
+		}
+	}
+}
+
+// asOfWords says how old the answer of an office is, "" for a fresh one.
+func asOfWords(c *site.Request, o below.Office) string {
+	switch {
+	case o.Fresh:
+		return ""
+	case o.AsOf.IsZero():
+		return c.Lang.T("below.unknown")
+	}
+	return c.Lang.T("offices.as_of", c.Lang.Time(o.AsOf))
+}
+
+// dossiers lists what is behind a number, office by office, within the head's fields of work.
+func (h *officePages) dossiers(c *site.Request, a directory.Account, in figures.Query) error {
+	asked := c.R.URL.Query()
+	q := below.Question{From: in.From, To: in.To, List: asked.Get("cell"), Fields: h.fieldsOf(c, a)}
+	q.Skip, _ = strconv.Atoi(asked.Get("skip"))
+	title, err := c.Lang.Message("cell." + q.List)
+	if err != nil || q.Skip < 0 {
+		return site.ErrNotFound
+	}
+
+	offices := []directory.OfficeCode{c.Here}
+	if h.figures.IsHead(a) {
+		offices = h.withNodes(c)
+	}
+	if one := directory.OfficeCode(asked.Get("office")); slices.Contains(offices, one) {
+		offices = []directory.OfficeCode{one}
+	} else if one != "" {
+		return site.ErrNotFound
+	}
+
+	out := Below{Heading: title, Days: daysOf(c.Lang, in.From, in.To), Back: leadURL(c, "", in), Part: q.Fields != nil}
+	for _, o := range h.below.Ask(premises.WithPatience(c.R.Context(), 0), offices, q) {
+		if o.Fresh && o.Listed == 0 {
+			continue
+		}
+		list := BelowList{Office: h.lookup.OfficeName(c, o.Code), AsOf: asOfWords(c, o), Table: h.table(c, o), N: o.Listed}
+		if next := q.Skip + len(o.Dossiers); next < o.Listed {
+			list.More = belowURL(c, in, o.Code, q.List) + "&skip=" + strconv.Itoa(next)
+		}
+		out.Lists = append(out.Lists, list)
+	}
+	return c.Show(out)
+}
+
+// fieldsOf lists the fields of work that somebody sees, and is nil only if those are all.
+func (h *officePages) fieldsOf(c *site.Request, a directory.Account) []string {
+	if h.figures.Rights.Sees(a, directory.Procedure{}) {
+		return nil
+	}
+
+	out := []string{"-"} // no field has this id
+	for _, f := range h.figures.Catalogue.Fields(c.Date()) {
+		if h.figures.Rights.Sees(a, directory.Procedure{Field: f.ID}) {
+			out = append(out, f.ID)
+		}
+	}
+	return out
+}
+
+func (h *officePages) table(c *site.Request, o below.Office) ui.Table {
+	l := c.Lang
+	out := ui.Table{Book: true, Heads: []string{
+		l.T("col.code"), l.T("col.procedure"), l.T("figures.begun"), l.T("figures.first_due"), l.T("below.state"),
+	}}
+	for _, d := range o.Dossiers {
+		cells := []ui.Cell{{Text: d.Code, Code: true}, {}, {}, {}, {}}
+		out.Rows = append(out.Rows, ui.TableRow{Cells: cells})
+		item, err := report.Unpack(d.Figure)
+		if err != nil { // a submission that was refused can be rated, and has no figure
+			continue
+		}
+
+		p, _ := h.figures.Catalogue.Procedure(item.Procedure, item.Version)
+		due := ui.Cell{Text: l.T("figures.stands")}
+		if item.Due != report.Never {
+			due = ui.Cell{Text: l.Time(time.UnixMilli(item.Due)), Late: item.Due < min(item.Settled, c.Now().UnixMilli())}
+		}
+		holder := h.lookup.OfficeName(c, directory.OfficeCode(d.Holder))
+		state := ui.Cell{Text: l.T("below.urge"), URL: urgeURL(c, d.Code, d.Holder), Small: l.T("below.at", holder)}
+		if item.Settled != report.Never {
+			state = ui.Cell{Text: l.T("figures.done") + " " + l.Date(time.UnixMilli(item.Settled))}
+		}
+		copy(cells[1:], []ui.Cell{{Text: c.Short(p)}, {Text: l.Date(time.UnixMilli(item.Begun))}, due, state})
+	}
+	return out
+}

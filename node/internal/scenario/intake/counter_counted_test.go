@@ -1,0 +1,172 @@
+package intake_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/audit"
+	"motcua/node/dossier"
+	"motcua/node/figures"
+	"motcua/node/internal/records/reconcile"
+	"motcua/node/office/officetest"
+	"motcua/node/peer"
+	"motcua/node/report"
+)
+
+var wholeWinter = figures.Query{From: "2026-10-01", To: "2027-09-30"}
+
+// countsAt lets the offices exchange their statistics, and wants the only dossier counted by one of them.
+func countsAt(p *officetest.Province, want directory.OfficeCode) report.Count {
+	p.T.Helper()
+	p.Carry()
+	for _, n := range p.Offices {
+		for _, j := range n.FeatureJobs() {
+			if j.Name == "oversight/mergers" {
+				must(p.T, j.Do(p.T.Context()))
+			}
+		}
+		n.Post.Watches.Sweep(p.T.Context())
+	}
+	p.Carry()
+
+	var got []directory.OfficeCode
+	for code, n := range p.Offices {
+		for range n.CheckFigures(wholeWinter)[report.Received] {
+			got = append(got, code)
+		}
+	}
+	if !slices.Equal(got, []directory.OfficeCode{want}) {
+		p.T.Fatalf("counted at %v, want %s", got, want)
+	}
+	return p.Offices[want].CheckFigures(wholeWinter)
+}
+
+func TestTheOfficeInChargeCountsItsDossier(t *testing.T) {
+	p := counterProvince(t)
+	ctx, here, there := t.Context(), p.Offices[island], p.Offices[commune]
+	p.Cut[commune] = true
+	s := forTheCommune(p, will)
+	countsAt(p, island)
+
+	p.Cut[commune] = false
+	p.Now = p.Now.Add(time.Hour)
+	countsAt(p, commune)
+	p.Now = p.Now.AddDate(0, 0, 7)
+	must(t, here.Acts.Extend(ctx, p.Officer(island), s.Chain, here.Acts.NextDay(5), "Mất mạng", ""))
+	n := countsAt(p, commune)
+	for _, cell := range []report.Cell{report.Counter, report.Overdue, report.LateHere, report.Apologised} {
+		if n[cell] != 1 {
+			t.Errorf("%s = %d, want 1", cell, n[cell])
+		}
+	}
+
+	apart, requests := wholeWinter, wholeWinter
+	apart.ForOthers, requests.Requests = true, true
+	if got := here.CheckFigures(apart)[report.Overdue]; got != 1 {
+		t.Errorf("shown apart at the counter = %d, want 1", got)
+	}
+
+	decideAtTheCommune(p, s.Children[0].ID)
+	p.Carry()
+	must(t, here.Acts.ReturnUnpaid(ctx, p.Officer(island), s.Chain, dossier.AtDesk, "x", ""))
+	countsAt(p, commune)
+	must(t, here.Ratings.Rate(ctx, s.Code, "0123", peer.Opinion{Grade: peer.Satisfied}))
+	if got := countsAt(p, commune)[report.Late]; got != 1 {
+		t.Errorf("settled late = %d, want 1", got)
+	}
+	for n, want := range map[*officetest.Node]int{here: 0, there: 1} {
+		rated := officetest.MustOf(n.Ratings.Opinions(p.Officer(n.Code), wholeWinter.From, wholeWinter.To))
+		if len(rated) != want {
+			t.Errorf("ratings at %s = %d, want %d", n.Code, len(rated), want)
+		}
+	}
+	if got := there.CheckFigures(requests)[report.Received]; got != 0 {
+		t.Errorf("counted as work for others = %d, want 0", got)
+	}
+}
+
+func TestASecondPartCountsNoSecondTime(t *testing.T) {
+	p := counterProvince(t)
+	ctx, here, there := t.Context(), p.Offices[island], p.Offices[commune]
+	s := forTheCommune(p, will)
+	countsAt(p, commune)
+
+	wants := []dossier.Want{{Requirement: "form", Reason: "Chưa ký"}}
+	must(t, there.Acts.SendBack(ctx, p.Officer(commune), s.Children[0].ID, wants, "", ""))
+	countsAt(p, commune)
+	must(t, here.Acts.Forward(ctx, p.Officer(island), s.Chain, "Đã ký", ""))
+	countsAt(p, commune)
+
+	requests := wholeWinter
+	requests.Requests = true
+	if got := there.CheckFigures(requests)[report.Received]; got != 0 {
+		t.Errorf("counted as work for others = %d, want 0", got)
+	}
+}
+
+func TestADossierForAnotherOfficeCountsOnceAfterAMerger(t *testing.T) {
+	for name, c := range map[string]struct{ closes, heir, counts directory.OfficeCode }{
+		"the counter closes":                     {island, district, commune},
+		"the office in charge closes":            {commune, district, district},
+		"the counter joins the office in charge": {island, commune, commune},
+		"the office in charge joins the counter": {commune, island, island},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := counterProvince(t)
+			forTheCommune(p, will)
+			countsAt(p, commune)
+			p.Merge(c.closes, c.heir)
+			countsAt(p, c.counts)
+		})
+	}
+}
+
+func TestTheCounterCountsForANodeThatReadsNoEntries(t *testing.T) {
+	p := counterProvince(t)
+	p.Line = func(peer.Question) (time.Duration, error) {
+		return 0, directory.Errorf("ask", directory.Newer, "the topic is not known")
+	}
+	forTheCommune(p, will)
+	countsAt(p, island)
+}
+
+func TestAReceiptFindsItsDossierInTheMonthOfTheOfficeInCharge(t *testing.T) {
+	p := counterProvince(t)
+	ctx, here, there := t.Context(), p.Offices[island], p.Offices[commune]
+	s := forTheCommune(p, will)
+	p.Carry()
+	p.Now = p.Now.AddDate(0, 1, 0)
+	must(t, here.Public.Sign(ctx), there.Public.Sign(ctx))
+
+	// The dossier leaves a month that is signed.
+	p.Now = p.Now.Add(time.Hour)
+	countsAt(p, commune)
+	monthsAgree(t, here, there)
+	p.Now = p.Now.Add(time.Hour)
+	must(t, here.Public.Sign(ctx), there.Public.Sign(ctx))
+	monthsAgree(t, here, there)
+
+	claim := officetest.MustOf(here.Public.ClaimOf(ctx, s.Code, "0123"))
+	if got := officetest.MustOf(here.Public.Check(claim)); got.Verdict != audit.Doubtful {
+		t.Errorf("with the counter's month alone = %+v, want doubtful", got)
+	}
+	must(t, here.Public.Ask(ctx, commune))
+	if got := officetest.MustOf(here.Public.Check(claim)); got.Verdict != audit.Right || got.Lines[0].Office != commune {
+		t.Errorf("with both months = %+v, want counted at %s", got, commune)
+	}
+}
+
+// monthsAgree runs the self-audit of the published months.
+func monthsAgree(t *testing.T, nodes ...*officetest.Node) {
+	t.Helper()
+	scope := reconcile.Scope{Period: directory.Period{From: wholeWinter.From, To: wholeWinter.To}}
+	for _, n := range nodes {
+		var found reconcile.Findings
+		must(t, n.Public.Module().Audits[0].Run(t.Context(), scope, &found))
+		if len(found.Differences) > 0 {
+			t.Errorf("self-audit at %s = %+v, want no difference", n.Code, found.Differences)
+		}
+	}
+}

@@ -1,0 +1,147 @@
+// Package below gives an office the statistics of the offices below it, and the dossiers behind each number. It tells
+// codes, procedures, times and offices, and nothing of a person.
+//
+// Each office is asked when a page is opened. For one that does not answer, the later of two things stands: its last
+// answer, and what it has told the directory. That has only the statutory columns, of statutory periods.
+package below
+
+import (
+	"context"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/figures"
+	"motcua/node/internal/module"
+	"motcua/node/internal/statistics/charge"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/report"
+	"motcua/node/store"
+)
+
+// The numbers of an answer that are no [report.Cell].
+const (
+	Interlinked = "interlinked" // dossiers that another office or body worked on
+	ByLetter    = "by-letter"   // … and got on paper
+	Rated       = "rated"
+	Satisfied   = "satisfied"
+
+	paced, took, legal = "paced", "took", "legal" // as in figures.Pace
+)
+
+// PaceOf reads the pace in the numbers of one office, or in their sum.
+func PaceOf(n report.Numbers) figures.Pace {
+	return figures.Pace{N: n[paced], Took: float64(n[took]), Legal: float64(n[legal])}
+}
+
+// PageSize is how many dossiers an answer has.
+const PageSize = 50
+
+// Question asks for the numbers of a period, or for the dossiers behind one of them. Keys are append only.
+type Question struct {
+	From   directory.Date `cbor:"1,keyasint"`
+	To     directory.Date `cbor:"2,keyasint"`
+	List   string         `cbor:"3,keyasint,omitempty"` // the name of that number
+	Skip   int            `cbor:"4,keyasint,omitempty"`
+	Fields []string       `cbor:"5,keyasint,omitempty"` // of work, that the list is limited to
+}
+
+// Answer is that of one office.
+type Answer struct {
+	Numbers  report.Numbers `cbor:"1,keyasint,omitempty"`
+	Dossiers []Dossier      `cbor:"2,keyasint,omitempty"`
+	Listed   int            `cbor:"3,keyasint,omitempty"` // on all pages
+}
+
+// Dossier is a line of a list.
+type Dossier struct {
+	Code   string `cbor:"1,keyasint"`
+	Holder string `cbor:"2,keyasint"` // an office
+	Figure []byte `cbor:"3,keyasint"` // a packed report.Item
+}
+
+const topic = "statistics/below"
+
+// Module declares the answers to offices above.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "below", Questions: peer.Topics{topic: peer.Serving(s.answer)}}
+}
+
+func (s *Service) answer(_ context.Context, from string, q Question) (out Answer, err error) {
+	if !directory.Beneath(s.Code, directory.OfficeCode(from), s.Today(), s.Directory.Office) {
+		return out, directory.Errorf("statistics", directory.Denied, "office %s is not above office %s", from, s.Code)
+	}
+	if q.From.Validate() != nil || q.To.Validate() != nil || q.To >= q.From.AddDays(figures.MaxDays) {
+		return out, directory.Errorf("statistics", directory.Invalid, "no period of up to %d days", figures.MaxDays)
+	}
+
+	numbers, listed, err := s.count(q)
+	if err != nil {
+		return out, err
+	}
+	if q.List != "" {
+		return s.list(q, listed)
+	}
+
+	pace, err := s.Figures.Pace(q.From, q.To, s.Now())
+	numbers[paced], numbers[took], numbers[legal] = pace.N, int(pace.Took), int(pace.Legal)
+	return Answer{Numbers: numbers}, err
+}
+
+// count returns the numbers of a period, and the dossiers of the one that is to be listed.
+func (s *Service) count(q Question) (numbers report.Numbers, listed []digest.Digest, err error) {
+	numbers = report.Numbers{}
+	add := func(chain digest.Digest, name string, counts bool) {
+		if counts {
+			numbers[name]++
+		}
+		if counts && name == q.List {
+			listed = append(listed, chain)
+		}
+	}
+
+	_, err = s.Figures.Each(q.From, q.To, s.Now(), func(chain digest.Digest, i report.Item, cells report.Cells) {
+		for cell := range report.Cell(len(report.Count{})) {
+			add(chain, cell.String(), cells.Has(cell))
+		}
+		add(chain, Interlinked, i.Marks&report.Interlinked != 0)
+		add(chain, ByLetter, i.Marks&report.ByLetter != 0)
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+
+	err = s.Store.View(func(t *store.Tx) error {
+		period := report.Days(q.From, q.To, s.Now())
+		ratings, err := charge.Ratings(t, s.Code, period.From, period.Until)
+		for _, r := range ratings {
+			add(r.Chain, Rated, true)
+			add(r.Chain, Satisfied, peer.Grade(r.Grade) != peer.Dissatisfied)
+		}
+		return err
+	})
+	return numbers, listed, err
+}
+
+func (s *Service) list(q Question, chains []digest.Digest) (out Answer, err error) {
+	err = s.Store.View(func(t *store.Tx) error {
+		for _, chain := range chains {
+			row, err := charge.Row(t, chain)
+			if ledger.UnlessNotFound(err) != nil {
+				return err
+			}
+			p, _ := s.Catalogue.Procedure(row.Procedure, row.ProcVersion)
+			if len(q.Fields) > 0 && !slices.Contains(q.Fields, p.Field) {
+				continue
+			}
+
+			out.Listed++
+			if out.Listed > q.Skip && len(out.Dossiers) < PageSize {
+				out.Dossiers = append(out.Dossiers, Dossier{row.Code, row.Holder, row.Figure})
+			}
+		}
+		return nil
+	})
+	return out, err
+}

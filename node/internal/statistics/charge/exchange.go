@@ -1,0 +1,285 @@
+package charge
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"sync"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/audit"
+	"motcua/node/content"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/report"
+	"motcua/node/store"
+	"motcua/replication"
+)
+
+// Service sends and takes entries.
+type Service struct {
+	*premises.Premises
+	Ledger *ledger.Ledger
+	Asker  *peer.Asker
+	Post   interface {
+		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
+		Commit(context.Context, ledger.Change) (string, error)
+	}
+
+	telling sync.Mutex
+}
+
+// topic is that of the messages, and of the question that comes before the first.
+const topic = "statistics/entry"
+
+type message struct {
+	Entry  Entry         `cbor:"1,keyasint"`
+	Rating *store.Rating `cbor:"2,keyasint,omitempty"`
+}
+
+func forAnother(s dossier.State) bool { return s.Code != "" && s.Submission.ForAnother() != "" }
+
+// Begin returns what the acceptance of a dossier must write, nil for nothing.
+func Begin(root dossier.State) func(*store.Tx) error {
+	if !forAnother(root) {
+		return nil
+	}
+	return func(t *store.Tx) error {
+		return entries.Put(t, root.Chain.String(), Entry{Chain: root.Chain, Code: root.Code})
+	}
+}
+
+// Renew has the entry of a dossier made again, after a change that is no event.
+func Renew(t *store.Tx, root digest.Digest, now time.Time) error {
+	if e, err := Of(t, root); err != nil || e.Code == "" {
+		return err
+	}
+	return marks.Put(t, root.String(), ledger.Mark{Chain: root, Event: digest.Of([]byte(now.String()))})
+}
+
+// Watch follows every event of a dossier that was received for another office.
+func (s *Service) Watch() ledger.Watch {
+	w := ledger.Watch{Marks: marks, Needs: forAnother, Step: s.tell, Slow: true}
+	for e := range act.All() {
+		w.After = append(w.After, e.Kind)
+	}
+	return w
+}
+
+// tell makes the entry of a dossier, and sends it if it has changed.
+func (s *Service) tell(ctx context.Context, root digest.Digest) (done bool, err error) {
+	s.telling.Lock()
+	defer s.telling.Unlock()
+
+	var row store.Row
+	var before Entry
+	var rating store.Rating
+	err = s.Store.View(func(t *store.Tx) error {
+		var errs [3]error
+		row, errs[0] = t.Rows().Get(root)
+		before, errs[1] = Of(t, root)
+		rating, _, errs[2] = t.RatingOf(root)
+		return errors.Join(errs[:]...)
+	})
+	if err != nil || len(row.Figure) == 0 {
+		return true, ledger.UnlessNotFound(err)
+	}
+	tree, err := s.Ledger.ReadTree("count", root)
+	if err != nil {
+		return false, err
+	}
+
+	next := s.measure(tree, row)
+	next.Office, done = s.choose(ctx, tree.Root, before, next)
+	next.Rated, next.Made, next.Stored = rating.At, before.Made, before.Stored
+	if next.Office+before.Office == "" || reflect.DeepEqual(next, before) {
+		return done, nil
+	}
+
+	next.Made = max(s.Now().UnixMilli(), before.Made+1)
+	m := message{Entry: next}
+	if rating.At != 0 {
+		m.Rating = &rating
+	}
+	return done, s.send(ctx, m, before.Office)
+}
+
+// measure makes an entry for the office that is in charge today.
+func (s *Service) measure(tree ledger.Tree, row store.Row) Entry {
+	root := tree.Root
+	named := root.Submission.ForAnother()
+	e := Entry{
+		Chain: root.Chain, Code: root.Code, Office: directory.OfficeCode(s.Routes.HeirFor(named, root.Submission, "")),
+		Figure: row.Figure, Moves: audit.MovesOf(tree.Chain, root), Changed: root.Submission.Changed,
+		Holder: row.Holder, Bucket: row.Bucket, Due: row.Due,
+	}
+
+	// To the office in charge, the dossier is elsewhere while the counter or a third office has it.
+	item := e.item()
+	var withOwn, withThird bool
+	for _, c := range tree.Requests() {
+		own := !c.Consults() && !c.TakenBack() && s.Routes.MayHold(c.To, named, root.Code)
+		if own {
+			e.Parts = append(e.Parts, c.ID)
+		}
+		if c.At <= item.Due && (!c.Noted || c.NotedAt > item.Due) {
+			withOwn = withOwn || own
+			withThird = withThird || !own
+		}
+	}
+	item.Marks |= report.Elsewhere
+	if withOwn && !withThird {
+		item.Marks &^= report.Elsewhere
+	}
+
+	e.Figure = item.Pack()
+	return e
+}
+
+// choose returns the Office of the next entry. Done is false where the office in charge is to be asked again.
+func (s *Service) choose(
+	ctx context.Context, root dossier.State, before, next Entry,
+) (office directory.OfficeCode, done bool) {
+	staysSettled := max(before.item().Settled, next.item().Settled) != report.Never
+	switch {
+	case before.Office != "" && staysSettled:
+		return before.Office, true // it counts where it ended
+	case len(next.Parts) == 0 || !s.hasNode(next.Office):
+		return "", true
+	case next.Office == before.Office || next.Office == s.Code:
+		return next.Office, true
+	}
+
+	// After a merger or a restore, only the office in charge may know that it counts the dossier.
+	counts, err := peer.Call[bool](ctx, s.Asker, string(next.Office), topic, root.Chain)
+	switch {
+	case err != nil:
+		return "", !premises.OutOfReach(err)
+	case counts || before.Code != "":
+		return next.Office, true
+	}
+	return "", true
+}
+
+func (s *Service) hasNode(office directory.OfficeCode) bool {
+	p, err := s.Directory.Resolve(replication.Name(office))
+	return err == nil && p.Revoked.IsZero()
+}
+
+// send stores an entry and sends it in one commit, also to the office that has counted the dossier so far.
+func (s *Service) send(ctx context.Context, m message, former directory.OfficeCode) error {
+	c := ledger.Change{Extra: func(t *store.Tx) error { return s.put(t, m.Entry) }}
+	for _, to := range slices.Compact([]directory.OfficeCode{m.Entry.Office, former}) {
+		if to == "" || to == s.Code || !s.hasNode(to) {
+			continue
+		}
+		if err := s.Post.Send(ctx, &c, string(to), topic, m); err != nil {
+			return fmt.Errorf("send the statistics of %s to %s: %w", m.Entry.Code, to, err)
+		}
+	}
+
+	_, err := s.Post.Commit(ctx, c)
+	return err
+}
+
+// put stores an entry with its indexes, unless a later one is here.
+func (s *Service) put(t *store.Tx, e Entry) error {
+	before, err := Of(t, e.Chain)
+	if err != nil || before.Made >= e.Made {
+		return err
+	}
+
+	e.Stored = s.Now().UnixMilli()
+	err = errors.Join(bySettling.Delete(t, before.place()), entries.Put(t, e.Chain.String(), e))
+	if err != nil || e.Office != s.Code {
+		return err
+	}
+
+	for _, part := range e.Parts {
+		if err := rootOfPart.Put(t, part.String(), e.Chain); err != nil {
+			return err
+		}
+	}
+	return bySettling.Put(t, e.place(), counted{e.Chain, e.Figure})
+}
+
+// serveCounts answers whether this office counts a dossier already.
+func (s *Service) serveCounts(_ context.Context, _ string, root digest.Digest) (counts bool, err error) {
+	err = s.Store.View(func(t *store.Tx) error {
+		e, err := Of(t, root)
+		counts = e.Office == s.Code
+		return err
+	})
+	return counts, err
+}
+
+// take takes an entry from the office that gave the dossier's code, or from its successor.
+func (s *Service) take(_ context.Context, from string, m message) (ledger.Change, error) {
+	e := m.Entry
+	code, errCode := dossier.ParseCode(e.Code)
+	item, errItem := report.Unpack(e.Figure)
+	oversized := len(e.Figure) > store.MaxFigure || len(e.Parts) > content.MaxChains
+	if err := errors.Join(errCode, errItem); err != nil || item.Asked || oversized {
+		return ledger.Change{}, content.Refuse("the statistics of a dossier are malformed", err)
+	}
+	if !s.Routes.MayHold(from, string(code.Office), e.Code) {
+		return ledger.Change{}, fmt.Errorf("office %s is not known to have dossier %s", from, e.Code)
+	}
+
+	return ledger.Change{Extra: func(t *store.Tx) error { return s.keep(t, m) }}, nil
+}
+
+// keep stores a message. A rating is kept only beside its dossier, with which it is destroyed.
+func (s *Service) keep(t *store.Tx, m message) error {
+	e := m.Entry
+	row, missing := t.Rows().Get(e.Chain)
+	if row.Code != "" && row.Code != e.Code {
+		return nil // the chain is that of another dossier
+	}
+	if err := s.put(t, e); err != nil || missing != nil {
+		return err
+	}
+	if len(row.Figure) > 0 { // the root has come here in a merger
+		return Renew(t, e.Chain, s.Now())
+	}
+	if m.Rating == nil || m.Rating.Chain != e.Chain {
+		return nil
+	}
+
+	known, _, err := t.RatingOf(e.Chain)
+	if err != nil || known.At >= m.Rating.At {
+		return err
+	}
+	return t.PutRating(*m.Rating)
+}
+
+// followMergers renews the entries of open dossiers whose office in charge has closed.
+func (s *Service) followMergers(ctx context.Context) error {
+	rows, err := s.Ledger.InProgress()
+	if err != nil {
+		return err
+	}
+
+	for _, row := range rows {
+		var e Entry
+		err := s.Store.View(func(t *store.Tx) (err error) {
+			e, err = Of(t, row.Chain)
+			return err
+		})
+		orphaned := e.Office != "" && e.item().Settled == report.Never && s.IsClosed(e.Office)
+		if orphaned {
+			err = s.Store.Update(ctx, func(t *store.Tx) error { return Renew(t, row.Chain, s.Now()) })
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,29 @@
+package charge
+
+import (
+	"time"
+
+	"motcua/crypto/job"
+	"motcua/node/internal/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+)
+
+// Module declares the entries.
+func (s *Service) Module() module.Module {
+	kept := lifecycle.Cache(lifecycle.Book(entries), lifecycle.Book(bySettling), lifecycle.Book(rootOfPart))
+	kept.Kept = lifecycle.Permanent
+	kept.Merger = lifecycle.Follows
+	kept.Loss = lifecycle.Regained
+
+	return module.Module{
+		Name: "charge",
+		Jobs: func() []job.Job {
+			return []job.Job{{Name: "oversight/mergers", Do: s.followMergers, Every: 10 * time.Minute, Quiet: true}}
+		},
+		Questions: peer.Topics{topic: peer.Serving(s.serveCounts)},
+		Messages:  map[string]ledger.Reader{topic: ledger.Reading(s.take)},
+		Tables:    []lifecycle.Table{kept, lifecycle.Cache(lifecycle.Book(marks))},
+	}
+}
