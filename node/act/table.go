@@ -42,6 +42,9 @@ const Registered Kind = 190
 // HandSigned confirms that the sheet of a result is signed by hand and stamped.
 const HandSigned Kind = 350
 
+// MemoIssued records a memorandum or a written opinion to another office.
+const MemoIssued Kind = 420
+
 // Rectified is the kind by which an office corrects or completes person, contact, answers or papers received.
 const Rectified Kind = 340
 
@@ -178,6 +181,12 @@ var table = []Entry{
 		Roles: roles{signatory, specialist},
 		Needs: []Need{IsChild, IsConsulted, NoRequest},
 		Form:  Form{Fields: []Field{Opinion, Enclosure}, Text: "reason", Lead: true},
+	},
+	{ // The signing queue issues it, together with Requested, Referred or Opined.
+		Kind: MemoIssued, Event: "memo_issued", Place: InProgress,
+		Roles:  roles{signatory},
+		Needs:  []Need{Admitted},
+		Detail: ToOffice,
 	},
 	{
 		Kind: PartReturned, Event: "part_returned", Name: "return_part", On: Root, Group: Aside, Place: InProgress,

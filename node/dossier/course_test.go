@@ -30,6 +30,9 @@ func init() {
 	sampleBodies[act.Progressed] = Progressed{one, two, 3, progress, opinion, 9, 8, 1}
 	sampleBodies[act.PartReturned] = PartReturned{"birth", AtDesk, "Mẹ nhận"}
 	sampleBodies[act.Registered] = Registered{"birth", "Hộ tịch", "125", "01/2026", "2026-12-01", files[0], "Bản chính"}
+	document := files[0]
+	document.Requirement = MemoSigned
+	sampleBodies[act.MemoIssued] = Memo{"H32", "decide", opinion, []Attachment{document}, "Điều 1."}
 	scan := files[0]
 	scan.Requirement = PaperScan
 	sampleBodies[act.HandSigned] = handSigned{

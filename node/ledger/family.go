@@ -129,19 +129,34 @@ func (l *Ledger) PutCopies(t *store.Tx, chains [][]dossier.Signed) error {
 }
 
 // Enclosures are the answers and proofs in all chains of the dossier, and the scans that the root has yet to record.
-func (d Tree) Enclosures() (out []dossier.Attachment) {
-	events := slices.Clone(d.Chain)
-	for _, c := range d.Requests() {
-		events = append(events, d.Kids[c.ID]...)
-	}
-	for _, e := range events {
-		out = append(out, dossier.Enclosures(e)...)
-	}
+func (d Tree) Enclosures() []dossier.Attachment {
+	out := d.filesBy(dossier.Enclosures)
 	for _, c := range d.Root.Children {
 		if slices.ContainsFunc(d.Kids[c.ID], func(e dossier.Signed) bool { return e.Event.Kind == act.ScanAdded }) {
 			kid, _ := dossier.Replay(d.Kids[c.ID]) // it was verified when it was stored
 			out = append(out, dossier.UnrecordedScans(d.Root, kid)...)
 		}
+	}
+	return out
+}
+
+// MemoFiles are the memos in all chains of the dossier, with what has gone with them. No applicant gets them.
+func (d Tree) MemoFiles() []dossier.Attachment {
+	return d.filesBy(func(e dossier.Signed) []dossier.Attachment {
+		if e.Event.Kind != act.MemoIssued {
+			return nil
+		}
+		return dossier.AttachmentsOf(e)
+	})
+}
+
+func (d Tree) filesBy(of func(dossier.Signed) []dossier.Attachment) (out []dossier.Attachment) {
+	events := slices.Clone(d.Chain)
+	for _, c := range d.Requests() {
+		events = append(events, d.Kids[c.ID]...)
+	}
+	for _, e := range events {
+		out = append(out, of(e)...)
 	}
 	return out
 }

@@ -57,7 +57,7 @@ func (d Tree) Entries() (out []dossier.Registered) {
 
 // all are the papers, the results, the files that registers have issued, and those of messages.
 func (d Tree) all() []dossier.Attachment {
-	files := slices.Concat(d.Root.Papers(), d.Enclosures(), d.Results())
+	files := slices.Concat(d.Root.Papers(), d.Enclosures(), d.MemoFiles(), d.Results())
 	for _, m := range d.Root.Messages {
 		files = append(files, m.Files...)
 	}

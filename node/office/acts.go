@@ -124,6 +124,9 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 	if err == nil {
 		err = ac.Post.followTakeBack(ctx, &c, next, e)
 	}
+	if err == nil {
+		err = ac.Post.followLateOpinion(ctx, &c, chain, h.Brought)
+	}
 	if err == nil && next.Keeper != "" {
 		err = ac.Post.followKept(ctx, &c, next, chain, h.Brought)
 	}
@@ -230,23 +233,27 @@ func (ac *Acts) FinishStep(
 // requests are in the outbox when it returns.
 func (ac *Acts) Forward(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error {
 	return Batches{ac}.Do(ctx, actor, act.Requested, chain, token, func(b *ledger.Batch, a dossier.Act) error {
-		for {
-			due, err := ac.childDue(b.Held, a.At)
-			if err != nil {
-				return err
-			}
-			e, err := dossier.Forward(b.State, b.Plan, a, premises.Visible(note), due)
-			if _, refused := errors.AsType[*dossier.Rule](err); refused && len(b.Change.Events) > 0 {
-				return nil // no other office can be asked yet
-			}
-			if err == nil {
-				err = ac.Add(ctx, b, e)
-			}
-			if err != nil {
-				return err
-			}
-		}
+		return ac.forward(ctx, b, a, note)
 	})
+}
+
+func (ac *Acts) forward(ctx context.Context, b *ledger.Batch, a dossier.Act, note string) error {
+	for asked := 0; ; asked++ {
+		due, err := ac.childDue(b.Held, a.At)
+		if err != nil {
+			return err
+		}
+		e, err := dossier.Forward(b.State, b.Plan, a, premises.Visible(note), due)
+		if _, refused := errors.AsType[*dossier.Rule](err); refused && asked > 0 {
+			return nil // no other office can be asked yet
+		}
+		if err == nil {
+			err = ac.Add(ctx, b, e)
+		}
+		if err != nil {
+			return err
+		}
+	}
 }
 
 // childDue is when the answer to a request is expected: its steps' budget from now on, within the root's due date.

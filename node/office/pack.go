@@ -120,7 +120,7 @@ func (ps *Post) followRequest(ctx context.Context, c *ledger.Change, s dossier.S
 
 // requestParcel carries a dossier, as far as it is here, to an office that one of its chains asks.
 func (ps *Post) requestParcel(
-	ctx context.Context, asker dossier.State, asked dossier.Child, chain []dossier.Signed,
+	ctx context.Context, asker dossier.State, asked dossier.Child, chain []dossier.Signed, brought ...[]dossier.Signed,
 ) (ledger.Outgoing, error) {
 	top, root := chain, asker
 	var kids [][]dossier.Signed
@@ -130,7 +130,7 @@ func (ps *Post) requestParcel(
 				return err
 			}
 		}
-		kids, err = ledger.Below(t, root, chain)
+		kids, err = ledger.Below(t, root, append(slices.Clip(brought), chain)...)
 		return err
 	})
 	if err != nil {

@@ -243,7 +243,7 @@ func assemble(c Config) *Office {
 		Proposals: proposal.Queue{Issuer: &o.Issuer, Drafts: &proposal.Drafts{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Rights: &o.Rights, Acts: &o.Acts, Post: &o.Post,
 			Outgoing: register, Templates: &proposal.Templates{Premises: here, Rights: &o.Rights, Files: &o.Mender},
-			Team: &o.Team,
+			Team: &o.Team, Memos: memoPost{o},
 		}},
 		Signatures: result.Checker{
 			Premises: here, Keys: &o.Signing, Ledger: &o.Ledger, Recalls: &o.Recalls, Files: &o.Mender,

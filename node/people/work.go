@@ -63,7 +63,7 @@ func feeWork(p directory.Procedure) []directory.Work {
 
 // WorksFor is the work that an act on a chain is part of.
 func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
-	if k.Corrects() || k.OfMessages() {
+	if k.Corrects() || k.OfMessages() || k == act.MemoIssued {
 		return routeWork(pl.Procedure)
 	}
 	if k.OfPapers() {

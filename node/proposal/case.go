@@ -30,6 +30,7 @@ type Case struct {
 
 	document resultdoc.Document // that the decision gives; zero for none
 	replaces *replaced          // nil for a decision
+	memo     dossier.Memo       // its To and Step; zero for a decision
 	numbering
 	division
 }
@@ -51,18 +52,26 @@ func (ds *Drafts) Case(actor directory.Account, chain digest.Digest) (*Case, err
 
 func (ds *Drafts) caseOf(actor directory.Account, h ledger.Held) (c *Case, err error) {
 	if c = (&Case{Held: h}); !c.findDecision(string(ds.Code)) {
-		return nil, ErrNoDecision
+		if err := ds.findMemo(c); err != nil {
+			return nil, err
+		}
 	}
 	err = errors.Join(ds.readProposal(c), c.readDivision(ds, actor))
 	c.judgeProposal()
+	if err == nil {
+		err = ds.adoptDraft(c)
+	}
 	if err = cmp.Or(err, ds.judgeOrigin(c), ds.Store.View(c.judgeCorrections)); err == nil {
 		err = c.readNumbering(ds)
 	}
 	if !ds.mayDraft(actor, h.Plan.Procedure) {
 		c.WhyNotDraft = errNotSpecialist
 	}
-	for _, a := range dossier.Allowed(h.State, h.Plan, ds.actAt(actor, h)) {
-		if a.Kind == act.Decided && a.Why != nil {
+	if c.IsMemo() && !hasRole(ds.Rights, actor, h.Plan.Procedure, c.signedAt(), directory.Signatory) {
+		c.WhyNotDecide = errNotSignatory
+	}
+	for _, a := range dossier.Allowed(h.State, h.Plan, ds.signing(actor, c)) {
+		if a.Kind == c.action() && a.Why != nil {
 			c.WhyNotDecide = a.Why
 		}
 	}
@@ -138,6 +147,9 @@ func (c *Case) setDecision(i int) {
 }
 
 func (c *Case) findDocument(in resultdoc.Set) {
+	if c.IsMemo() {
+		return
+	}
 	if d, ok := in.For(c.State.Procedure); ok && (d.Step == c.Decision.ID || d.Step == "" && c.Final) {
 		c.document = d
 	}
@@ -151,14 +163,17 @@ func (c *Case) InDocument(e Entry) bool {
 // judgeProposal holds the stored proposal against what has happened to the dossier since.
 func (c *Case) judgeProposal() {
 	p := &c.Proposal
-	if p.Step != c.Decision.ID {
-		*p = Proposal{Version: p.Version, Stage: Missing, Step: c.Decision.ID, Content: Content{
+	if p.Step != c.Decision.ID || p.Memo.Step != c.memo.Step {
+		*p = Proposal{Version: p.Version, Stage: Missing, Step: c.Decision.ID, Memo: c.memo, Content: Content{
 			Outcome: dossier.Approved, Source: FromTemplate, Title: suggestedTitle(c),
 		}}
 		return
 	}
+	if p.Memo.To != c.memo.To { // its addressee has closed
+		p.Memo.To, p.Stage = c.memo.To, Outdated
+	}
 	for _, e := range c.Chain[min(p.Length, len(c.Chain)):] {
-		if k := e.Event.Kind; p.Stage != SentBack && (k == act.Supplemented || k == act.Decided || k.Undoes()) {
+		if k := e.Event.Kind; p.Stage != SentBack && (k == act.Supplemented || k == c.action() || k.Undoes()) {
 			p.Stage = Outdated
 		}
 	}

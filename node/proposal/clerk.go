@@ -218,7 +218,7 @@ func (q *Queue) signatoryOf(c *Case) (a directory.Account, err error) {
 	if err = ledger.UnlessNotFound(err); err != nil {
 		return a, err
 	}
-	if !hasRole(q.Drafts.Rights, a, c.Plan.Procedure, []directory.Step{c.Decision}, directory.Signatory) {
+	if !hasRole(q.Drafts.Rights, a, c.Plan.Procedure, c.signedAt(), directory.Signatory) {
 		return a, wrongField("", "clerk.signatory_gone", by.Name)
 	}
 	theirs, err := q.Drafts.caseOf(a, c.Held)
@@ -243,5 +243,5 @@ func (q *Queue) issued(
 	}
 	draft := result.Draft{Number: d.numberText(), Title: d.Proposal.DocumentTitle(), Stamping: stamps}
 	unsealed := result.Unsealed{PDF: file, Signatory: s.By.Name, Hand: image.Pt(s.Hand[0], s.Hand[1])}
-	return q.Issuer.Seal(ctx, clerk, result.CaseOf(d.Held), draft, unsealed, d.number.At)
+	return q.Issuer.Seal(ctx, clerk, d.signed(), draft, unsealed, d.number.At)
 }

@@ -37,6 +37,9 @@ func (ds *Drafts) DirectCase(actor directory.Account, chain, replaces digest.Dig
 	if err != nil {
 		return nil, err
 	}
+	if c.IsMemo() {
+		return nil, ErrNoDecision
+	}
 	p := &c.Proposal
 	p.Typed = ds.stillTyped(c)
 	p.Stage, p.Source, p.Doubts = Drafted, FromTemplate, nil

@@ -5,6 +5,8 @@
 //   - [Queue] lists what waits for a decision, signs many proposals at once, or sends one back. It also lists
 //     what waits for the records clerk, and issues that. A [Direct] result is signed without a proposal.
 //
+// A memo to another office takes the same way: see [Case.IsMemo]. The commit that issues it also sends it.
+//
 // # What it promises
 //
 //   - What is signed is what was shown. Each proposal is signed under a [Choice], whose digest covers draft, proposal,

@@ -35,6 +35,9 @@ type Drafts struct {
 	Acts      interface {
 		Add(context.Context, *ledger.Batch, dossier.Event) error
 	}
+	Memos interface {
+		Send(context.Context, *ledger.Batch, dossier.Act, dossier.Memo) error
+	}
 	Post interface {
 		Commit(context.Context, ledger.Change) (string, error)
 	}
@@ -48,6 +51,7 @@ type Edit struct {
 	Propose bool         // else it is kept, and leaves the signatory's queue
 	Checks  int          // [Case.Checks] as the actor saw it
 	Token   string       // the same token has no second effect
+	Memo    *MemoEdit    // nil for a decision
 }
 
 // Save keeps a draft, or proposes it. A proposal also finishes the check before the decision, if that is the step at
@@ -60,6 +64,9 @@ func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain diges
 			return "", err
 		}
 		if err := cmp.Or(c.WhyNotDraft, c.whyNotChange()); err != nil {
+			return "", err
+		}
+		if err := ds.editMemo(ctx, c, &e); err != nil {
 			return "", err
 		}
 		if e.Outcome == dossier.Rejected {
@@ -177,6 +184,9 @@ func (ds *Drafts) unfilled(
 	case p.Source == FromFile:
 		name = p.File.Name
 		b, err = ds.Templates.read(ctx, p.File)
+	case c.IsMemo():
+		name = "van-ban-" + c.Root.Code + ".docx"
+		b, err = memoTemplate(c)
 	case ds.templateFault(c, p.Content) != nil:
 		err = ds.templateFault(c, p.Content)
 	default:
@@ -233,6 +243,9 @@ func (ds *Drafts) commit(ctx context.Context, actor directory.Account, c *Case, 
 // noteProposal keeps who proposed what among the notes of the office, where it outlasts the decision.
 func noteProposal(t *store.Tx, c *Case, p Proposal) error {
 	said := text.VI.T("proposal.noted", text.Lower(text.VI.Outcome(p.Outcome)))
+	if c.IsMemo() {
+		said = text.VI.T("proposal.noted", p.Title+", "+text.Lower(c.Conclusion(text.VI)))
+	}
 	return team.Write(t, c.State.Chain, team.Entry{
 		At: p.By.At, By: p.By.Account, Text: strings.TrimSpace(said + " " + p.Note),
 	})

@@ -114,6 +114,9 @@ func (ds *Drafts) newFiller(c *Case, in Content) *filler {
 			f.slots[docx.Key(resultdoc.Prefix+e.ID+"."+part)] = slot{entry: &e, part: part}
 		}
 	}
+	if c.IsMemo() {
+		ds.fillMemo(f, c)
+	}
 	for id, words := range facts.Answers {
 		f.fix(answerPrefix+id, words)
 	}

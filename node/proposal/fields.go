@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/act"
 	"motcua/node/docx"
 	"motcua/node/dossier"
 	"motcua/node/form"
@@ -161,6 +162,9 @@ func valuesOf(fields []Field) map[string]string {
 const MaxTitle = 80
 
 func suggestedTitle(c *Case) string {
+	if c.IsMemo() {
+		return map[act.Kind]string{act.Requested: "Tờ trình", act.Opined: "Công văn"}[c.action()]
+	}
 	if c.document.Title != "" {
 		return c.document.Title
 	}

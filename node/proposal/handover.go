@@ -19,7 +19,9 @@ func PackDraft(t *store.Tx, row store.Row) (_ []Proposal, files []dossier.Attach
 	p.Reviewed = Hand{} // the successor has its own heads of division
 	if dossier.Status(row.Status).Ended() {
 		p.File, p.Own, p.Source = dossier.Attachment{}, false, FromTemplate
+		p.Memo.Files = nil
 	}
+	files = append(files, p.Memo.Files...)
 	if !p.File.Blob.IsZero() {
 		files = append(files, p.File)
 	}

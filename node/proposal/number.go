@@ -39,7 +39,7 @@ func (c *Case) readNumbering(ds *Drafts) error {
 		return err
 	}
 	c.register, c.office, c.clerks = ds.Outgoing, s.Office, len(s.Clerks) > 0
-	c.ministry = outgoing.IsForeign(c.Plan, c.State, c.Decision.ID)
+	c.ministry = !c.IsMemo() && outgoing.IsForeign(c.Plan, c.State, c.Decision.ID)
 	return ds.Store.View(func(t *store.Tx) error {
 		s, signed, err := signatures.Get(t, c.State.Chain.String())
 		if signed && c.Proposal.Stage == Proposed && s.Substance == c.substance() {

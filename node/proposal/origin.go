@@ -40,6 +40,8 @@ func (ds *Drafts) kindsOf(c *Case) resultkind.Book {
 func (ds *Drafts) judgeOrigin(c *Case) error {
 	o, p, kinds := &c.Origin, &c.Proposal, ds.kindsOf(c)
 	switch {
+	case c.IsMemo():
+		o.Kind = resultkind.Own
 	case c.Plan.Register.Step == c.Decision.ID:
 		o.Kind = resultkind.Register
 		o.Entry, _ = dossier.EntryOf(c.State, c.Decision.ID)

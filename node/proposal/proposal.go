@@ -3,6 +3,7 @@ package proposal
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -80,6 +81,8 @@ type Proposal struct {
 	Papers   digest.Digest      `cbor:"13,keyasint"` // see basisOf
 	Notes    int                `cbor:"14,keyasint"` // of colleagues, with that of the proposal itself
 
+	Memo dossier.Memo `cbor:"420,keyasint,omitzero"` // without its own document; zero for a decision
+
 	Corrections int  `cbor:"340,keyasint,omitempty"` // of the dossier, when it was saved
 	Filled      bool `cbor:"20,keyasint,omitempty"`  // File was found to have no empty field
 }
@@ -119,13 +122,22 @@ func put(t *store.Tx, chain digest.Digest, p Proposal) error {
 	if err != nil || old.Version != p.Version {
 		return cmp.Or(err, error(ErrChanged))
 	}
+	for _, a := range old.Memo.Files {
+		if !slices.ContainsFunc(p.Memo.Files, func(b dossier.Attachment) bool { return b.Blob == a.Blob }) {
+			err = errors.Join(err, swapFile(t, a, dossier.Attachment{}))
+		}
+	}
+	for _, a := range p.Memo.Files {
+		err = errors.Join(err, swapFile(t, dossier.Attachment{}, a))
+	}
+
 	p.Version++
 	mark := func(h *store.Handling) {
 		at := map[Stage]string{p.Stage: p.Step}
 		h.Proposed, h.Back = at[Proposed], at[SentBack]
 		h.Reviewed = p.Reviewed.Account != ""
 	}
-	return errors.Join(swapFile(t, old.File, p.File), proposals.Put(t, name, p), t.Rows().Handle(chain, mark),
+	return errors.Join(err, swapFile(t, old.File, p.File), proposals.Put(t, name, p), t.Rows().Handle(chain, mark),
 		dropSignature(t, chain))
 }
 

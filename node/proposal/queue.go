@@ -107,6 +107,11 @@ func (q *Queue) Waiting(actor directory.Account) (out []Waiting, err error) {
 	for _, r := range rows {
 		if listed(r) {
 			out = append(out, Waiting{Row: r, Decides: mayDecide(r)})
+		} else if r.Proposed() || r.SentBack() { // a memo
+			p, _ := q.Drafts.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+			if q.Drafts.mayDraft(actor, p) {
+				out = append(out, Waiting{Row: r, Decides: hasRole(q.Drafts.Rights, actor, p, p.Route, directory.Signatory)})
+			}
 		}
 	}
 	slices.SortFunc(out, func(a, b Waiting) int {
@@ -122,7 +127,7 @@ func (q *Queue) Waiting(actor directory.Account) (out []Waiting, err error) {
 // Signable tells whether it was proposed, and the actor decides. Only its [Case] knows whether it is outdated.
 func (w Waiting) Signable() bool { return w.Decides && w.proposed() }
 
-func (w Waiting) proposed() bool { return w.Row.Handling.Proposed == w.Row.Step }
+func (w Waiting) proposed() bool { return w.Row.Proposed() }
 
 func (w Waiting) rank() int {
 	return slices.Index([]bool{w.Signable(), w.Row.SentBack(), !w.proposed(), true}, true)
@@ -178,6 +183,7 @@ const MaxBatch = 100
 func (q *Queue) Items(actor directory.Account, some []Waiting) (out []Item, err error) {
 	for _, w := range some {
 		switch it, err := q.Item(actor, w.Row.Chain); {
+		case err == nil && it.IsMemo() && it.Proposal.Stage == Missing:
 		case err == nil:
 			out = append(out, it)
 		case !errors.Is(err, ErrNoDecision) && ledger.UnlessDamaged(err) != nil:

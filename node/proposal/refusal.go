@@ -63,25 +63,30 @@ func (ds *Drafts) noticeFields(c *Case) (out []Field) {
 	if who.Address != "" {
 		person = append(person, vi.T("refusal.address", resultdoc.InAddresses(who.Address)))
 	}
-	laws := c.document.Bases
-	if laws == nil {
-		laws = p.LegalBasis
-	}
-	basis := resultdoc.On(ds.Catalogue, ds.Today()).Cite(laws, ds.Today())
-	for i, law := range basis {
-		basis[i] = vi.T("proposal.basis", withKind(law))
-	}
 	about := vi.T("refusal.text", root.Code, strings.Join(person, ", "), vi.Date(time.UnixMilli(root.AcceptedAt())),
 		p.Name.VI, head.Name)
 	for _, f := range [][2]string{
 		{"cơ quan chủ quản", above}, {"địa danh", text.Upper(head.Place)},
 		{"cơ quan ban hành", issuer},
-		{"họ tên", who.Name}, {"mã hồ sơ", root.Code}, {"căn cứ", strings.Join(basis, "\n")}, {"hồ sơ", about},
+		{"họ tên", who.Name}, {"mã hồ sơ", root.Code}, {"căn cứ", ds.legalBasis(c)}, {"hồ sơ", about},
 		{"lý do", cmp.Or(c.Proposal.Reason, blank)}, {"khiếu nại", ds.rightToComplain(head)},
 	} {
 		out = append(out, Field{Name: f[0], Value: f[1]})
 	}
 	return out
+}
+
+// legalBasis cites the laws of a case, one a line.
+func (ds *Drafts) legalBasis(c *Case) string {
+	laws := c.document.Bases
+	if laws == nil {
+		laws = c.Plan.Procedure.LegalBasis
+	}
+	basis := resultdoc.On(ds.Catalogue, ds.Today()).Cite(laws, ds.Today())
+	for i, law := range basis {
+		basis[i] = text.VI.T("proposal.basis", withKind(law))
+	}
+	return strings.Join(basis, "\n")
 }
 
 // withKind puts its kind before a law that the catalogue names by its number alone.

@@ -86,6 +86,8 @@ func (c *Case) reviewWarnings(actor directory.Account) (found warning.List) {
 	switch {
 	case c.WhyNotDecide != nil, c.byHead, p.Stage == Signed, reviewed && p.Reviewed.Account != p.By.Account:
 		return nil
+	case c.IsMemo() && p.Stage != Proposed: // only a proposed one can be signed
+		return nil
 	case reviewed:
 		return warning.List{warning.New(ownReview, p.By.Name)}
 	case c.headed:

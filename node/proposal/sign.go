@@ -42,6 +42,9 @@ const (
 	Recorded How = "done"    // decided, without a document or without a digital signature
 	AtClerk  How = "clerk"   // it waits for the records clerk
 	Entered  How = "entered" // approved with the file of a ministry's register
+
+	Sent      How = "sent"  // a memo was issued with digital signatures
+	SentPrint How = "print" // a memo was issued, and its original is to be signed by hand
 )
 
 func doneOf(chain digest.Digest, answer string) Done {
@@ -180,7 +183,7 @@ func (b *batch) document(ctx context.Context, d decision) ([]byte, error) {
 	if err != nil || !d.digital {
 		return file, err
 	}
-	return b.Issuer.Sign(ctx, b.actor, result.CaseOf(d.Held), b.draft(d.Case, d.numberText(), file), b.pin)
+	return b.Issuer.Sign(ctx, b.actor, d.signed(), b.draft(d.Case, d.numberText(), file), b.pin)
 }
 
 // signThenNumber is for a key that signs while others take numbers. It signs the PDF as it was shown, with its blank,
@@ -192,7 +195,7 @@ func (b *batch) signThenNumber(ctx context.Context, d decision) ([]byte, error) 
 	}
 	u.Dated = true
 	at := cmp.Or(d.number.At, b.Drafts.Now())
-	return b.Issuer.Seal(ctx, b.actor, result.CaseOf(d.Held), b.draft(d.Case, d.numberText(), nil), u, at)
+	return b.Issuer.Seal(ctx, b.actor, d.signed(), b.draft(d.Case, d.numberText(), nil), u, at)
 }
 
 // signAlone signs the PDF that the signatory was shown.
@@ -201,7 +204,7 @@ func (b *batch) signAlone(ctx context.Context, c *Case) (result.Unsealed, error)
 	if err != nil {
 		return result.Unsealed{}, err
 	}
-	return b.Issuer.SignAlone(ctx, b.actor, result.CaseOf(c.Held), b.draft(c, c.Proposal.Number, file), b.pin)
+	return b.Issuer.SignAlone(ctx, b.actor, c.signed(), b.draft(c, c.Proposal.Number, file), b.pin)
 }
 
 func (b *batch) draft(c *Case, number string, file []byte) result.Draft {
@@ -218,6 +221,9 @@ func (q *Queue) number(ctx context.Context, d *decision, clerk string) (err erro
 	}
 	doc := outgoing.DocumentOf(d.Held, d.Proposal.DocumentTitle(), d.Proposal.Number, d.signatory.Name)
 	doc.Clerk, doc.Digital = clerk, d.digital
+	if d.IsMemo() {
+		doc.Recipient = q.Drafts.officeName(d.memo.To)
+	}
 	if d.replaces != nil {
 		doc.Corrects = d.replaces.Ref
 	}
@@ -227,13 +233,30 @@ func (q *Queue) number(ctx context.Context, d *decision, clerk string) (err erro
 
 func (d decision) numberText() string { return cmp.Or(d.number.Text(), d.Proposal.Number) }
 
+func (ds *Drafts) addEvents(ctx context.Context, b *ledger.Batch, d decision, in dossier.Decision) error {
+	if d.IsMemo() {
+		return ds.addMemo(ctx, b, d, in.Results[0])
+	}
+
+	e, err := ds.event(d, in)
+	if err != nil {
+		return err
+	}
+	return ds.Acts.Add(ctx, b, e)
+}
+
 // decide commits a decision with its document and number.
 func (q *Queue) decide(ctx context.Context, d decision) (string, error) {
 	ds, p, chain := q.Drafts, d.Proposal, d.State.Chain
 	in, answer := dossier.Decision{Outcome: p.Outcome, Reason: p.Reason}, string(Recorded)
-	if d.digital {
+	switch {
+	case d.IsMemo() && d.digital:
+		answer = string(Sent)
+	case d.IsMemo():
+		answer = string(SentPrint)
+	case d.digital:
 		answer = string(Sealed)
-	} else if p.Source == FromRegister {
+	case p.Source == FromRegister:
 		answer = string(Entered)
 	}
 	if d.file != nil {
@@ -247,12 +270,8 @@ func (q *Queue) decide(ctx context.Context, d decision) (string, error) {
 		}
 		in.Results, answer = append(in.Results, file), answer+" "+d.numberText()
 	}
-	e, err := ds.event(d, in)
 	acts := &ledger.Batch{Held: d.Held}
-	if err == nil {
-		err = ds.Acts.Add(ctx, acts, e)
-	}
-	if err != nil {
+	if err := ds.addEvents(ctx, acts, d, in); err != nil {
 		return "", err
 	}
 	// The commit expects the head, the proposal and the number that were checked. If it fails, nobody has seen the

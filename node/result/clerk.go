@@ -92,8 +92,8 @@ func (is *Issuer) Seal(
 	}
 	at = at.In(directory.Zone)
 	claim := stamp.Claim{
-		Kind: StampKind, Title: strings.ToUpper(d.Title), Number: d.Number, Code: c.Code, Name: c.Applicant, At: at,
-		Ref: c.Ref, Digest: stamp.DigestOf(u.PDF),
+		Kind: c.stampKind(), Title: strings.ToUpper(d.Title), Number: d.Number, Code: c.Code, Name: c.Applicant,
+		At: at, Ref: c.Ref, Digest: stamp.DigestOf(u.PDF),
 	}
 	var above place
 	var fills []fill

@@ -85,7 +85,14 @@ func IsUnreadable(err error) bool {
 // Case is what a result says of its dossier.
 type Case struct {
 	Code, Applicant, Procedure string
-	Ref                        string // see dossier.RefAfter; "" in a preview
+	Ref                        string // see dossier.RefAfter; "" in a preview, and for a memo to another office
+}
+
+func (c Case) stampKind() string {
+	if c.Ref == "" {
+		return "memo"
+	}
+	return StampKind
 }
 
 // CaseOf is the case of the result that the next event of a chain gives.
@@ -128,7 +135,7 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 		return nil, err
 	}
 	now := is.Now().In(directory.Zone)
-	claim := stamp.Claim{Kind: StampKind, Number: d.Number, Code: c.Code, Name: c.Applicant, At: now, Ref: c.Ref}
+	claim := stamp.Claim{Kind: c.stampKind(), Number: d.Number, Code: c.Code, Name: c.Applicant, At: now, Ref: c.Ref}
 	var file []byte
 	var at place
 	err = is.reading(ctx, d, func() (err error) {

@@ -31,8 +31,16 @@ func (rs Rows) Handle(chain digest.Digest, change func(*Handling)) error {
 	return rs.write(r)
 }
 
+// OpinionStep stands in [Handling] for the written opinion of a consulted office, whose chain has no step.
+const OpinionStep = "(opinion)"
+
+// Proposed tells whether the decision or memo at hand was proposed to the signatory.
+func (r Row) Proposed() bool { return r.isAt(r.Handling.Proposed) }
+
+func (r Row) isAt(step string) bool { return step == cmp.Or(r.Step, OpinionStep) }
+
 // SentBack tells whether the decision at hand waits for its specialist again.
-func (r Row) SentBack() bool { return r.Step != "" && r.Handling.Back == r.Step }
+func (r Row) SentBack() bool { return r.isAt(r.Handling.Back) }
 
 // Own tells whether a row is this office's work, present or past.
 func (r Row) Own() bool { return !r.Copy || r.Bucket != "" }

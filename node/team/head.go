@@ -107,10 +107,8 @@ func (ro *Roster) Heads(id directory.AccountID, r *store.Row) bool {
 
 // Reviews tells whether the proposal of a row waits for somebody as its head of division.
 func (ro *Roster) Reviews(id directory.AccountID, r *store.Row) bool {
-	return isProposed(r) && !r.Handling.Reviewed && ro.Heads(id, r)
+	return r.Proposed() && !r.Handling.Reviewed && ro.Heads(id, r)
 }
-
-func isProposed(r *store.Row) bool { return r.Step != "" && r.Handling.Proposed == r.Step }
 
 // withHeads changes the test for an officer's work where a field has a head of division. What nobody holds is the
 // head's to assign, and leaves the lists of the specialists.
@@ -128,7 +126,7 @@ func (ro *Roster) withHeads(a directory.Account, mine func(*store.Row) bool) fun
 	})
 
 	return func(r *store.Row) bool {
-		toAssign := assignable(r) && !isProposed(r) && ro.Holder(r) == nil
+		toAssign := assignable(r) && !r.Proposed() && ro.Holder(r) == nil
 		if isHead(r) {
 			return toAssign || ro.Reviews(a.ID, r) || mine(r)
 		}

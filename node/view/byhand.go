@@ -48,8 +48,11 @@ func hideUnsigned(s *sheet.Sheet, d ledger.Tree) {
 	}
 }
 
-// refuseUnsigned keeps an unsigned print from an applicant who knows its address.
+// refuseUnsigned keeps an unsigned print, and the files of memos, from an applicant who knows its address.
 func (pt *Portal) refuseUnsigned(root digest.Digest, a dossier.Attachment) error {
+	if dossier.OfMemo(a.Requirement) {
+		return errNoFile
+	}
 	if !a.OnPaper() {
 		return nil
 	}

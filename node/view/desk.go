@@ -138,6 +138,7 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 		return v, err
 	}
 	v = dk.Sheets.View(dk.Sheets.sheetOf(d))
+	v.Papers = append(v.Papers, SafeNames(sheet.Files(d.MemoFiles()))...)
 	dk.addOwnParts(&v, d)
 	for _, e := range d.Entries() {
 		file := SafeNames(sheet.Files([]dossier.Attachment{e.File}))

@@ -123,7 +123,7 @@ func (rd *reading) listed(r *store.Row) bool {
 	switch b := ledger.Bucket(r.Bucket); {
 	case rd.Bucket != "" && !rd.News && b != rd.Bucket, rd.InProgress && !b.InProgress(), rd.ToDo && !b.AsksForWork(),
 		rd.Overdue && !ledger.Late(r, rd.now),
-		rd.Unclaimed && (r.Step != "" && r.Handling.Proposed == r.Step || rd.holder(r) != nil),
+		rd.Unclaimed && (r.Proposed() || rd.holder(r) != nil),
 		rd.DueOn != "" && (!b.HasDue() || r.Due < max(rd.dueDay, rd.now.Unix()) || r.Due >= rd.dueDay+day):
 		return false
 	case rd.All || rd.Holder != "":

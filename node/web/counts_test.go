@@ -257,7 +257,7 @@ func (h *randomOffices) workAt(b *browser, n *node) {
 		b.get(at+"/review").post(at+"/review/back", "reason", "Sai tên", "pick", b.first(`name="pick" value="([^"]*)"`))
 	case toDecide:
 		b.attach(b.get(at+"/decide").form("/decide"), "", nil, "outcome", "rejected", "reason", "Không đủ điều kiện")
-	case b.get(at+"/draft").status == http.StatusOK && die < 8:
+	case b.get(at+"/draft").status == http.StatusOK && die < 8 && b.form("/draft").values.Has("title"): // no memo
 		b.proposes("", nil, "outcome", "rejected", "reason", "Không đủ điều kiện")
 	default:
 		for _, name := range []string{"receive", "step", "forward", "report"} {

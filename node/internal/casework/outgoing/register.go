@@ -256,7 +256,7 @@ func holderOf(t *store.Tx, name string) (store.Row, error) {
 
 // Waits tells whether a row stands at a decision that was proposed.
 func Waits(r store.Row) bool {
-	return r.Step != "" && r.Handling.Proposed == r.Step && !dossier.Status(r.Status).Ended()
+	return r.Proposed() && !dossier.Status(r.Status).Ended()
 }
 
 // Hold keeps the typed number of a proposed document for it. It fails like [Register.Number].

@@ -70,6 +70,8 @@ func (d Document) XML() (main, itsStyles string) {
 		switch l.Style {
 		case Heading:
 			place, look = `<w:spacing w:before="200" w:after="60"/>`+centred, bold
+		case addressee:
+			place = addresseePlace
 		case Italic:
 			look = `<w:i/>`
 		}

@@ -1,9 +1,7 @@
 package warned
 
 import (
-	"cmp"
 	"context"
-	"maps"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -20,7 +18,6 @@ import (
 
 // The kinds, with their facts.
 const (
-	Objection       warning.Kind = "objection"        // the office or body
 	MissingDocument warning.Kind = "missing_document" // its name
 	NoDocument      warning.Kind = "no_document"      // the code of the procedure
 	TwoNames        warning.Kind = "two_names"        // the identity number
@@ -37,33 +34,6 @@ func whileOpen(check func(warning.Subject) (warning.List, error)) warning.Check 
 		}
 		return check(s)
 	}
-}
-
-// objections finds who has said no, and has not agreed when asked again.
-func (c checks) objections(s warning.Subject) (found warning.List, _ error) {
-	objects := map[string]bool{}
-	note := func(who string, o dossier.Opinion) {
-		if o.Verdict == dossier.Agrees || o.Verdict == dossier.Objects {
-			objects[who] = o.Verdict == dossier.Objects
-		}
-	}
-	for _, child := range slices.Concat(s.Root.Children, s.Dossier.Children) {
-		if child.Question != "" && !child.Void {
-			office, _ := c.Directory.Office(directory.OfficeCode(child.To))
-			note(cmp.Or(office.NameOn(directory.DateOf(premises.Millis(child.At))).VI, child.To), child.Opinion)
-		}
-	}
-	for _, letter := range slices.Concat(s.Root.Referrals, s.Dossier.Referrals) {
-		if letter.Answer.Outcome == 0 && !letter.Void { // a decision is no opinion
-			note(letter.Body, letter.Answer.Opinion)
-		}
-	}
-	for _, who := range slices.Sorted(maps.Keys(objects)) {
-		if objects[who] {
-			found = append(found, warning.New(Objection, who))
-		}
-	}
-	return found, nil
 }
 
 // missingDocuments finds the required documents that have no file, and that no officer has received on paper. Nobody

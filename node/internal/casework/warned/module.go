@@ -19,7 +19,7 @@ func Module(here *premises.Premises) module.Module {
 		Name: "warned",
 		Warnings: []warning.Check{
 			whileOpen(c.otherCase), whileOpen(feesOfOtherCases),
-			whileOpen(c.objections), whileOpen(c.missingDocuments), whileOpen(c.twoNames), c.twoNamesOfEntry,
+			whileOpen(c.ofOthers), whileOpen(c.missingDocuments), whileOpen(c.twoNames), c.twoNamesOfEntry,
 			whileOpen(birthYears), whileOpen(c.unnamed),
 		},
 		Tables: []lifecycle.Table{{

@@ -30,13 +30,14 @@ const (
 	Review   Action = "review"
 	Sign     Action = "sign"
 	Decide   Action = "decide"
+	Issue    Action = "issue"
 	Correct  Action = "correct"
 	HandOver Action = "hand_over"
 )
 
 var actions = map[act.Kind]Action{
 	act.Accepted: Accept, act.Registered: Register, act.Decided: Decide, act.Corrected: Correct,
-	act.Returned: HandOver, act.PartReturned: HandOver, act.Served: HandOver,
+	act.Returned: HandOver, act.PartReturned: HandOver, act.Served: HandOver, act.MemoIssued: Issue,
 }
 
 // Concerns tells whether the warnings are recorded with an event of a kind.

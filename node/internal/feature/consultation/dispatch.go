@@ -192,7 +192,7 @@ func documentsOf(v view.Dossier) string {
 	}
 
 	for _, f := range v.Papers {
-		if name := cmp.Or(names[f.Requirement], f.Name); !listed[name] {
+		if name := cmp.Or(names[f.Requirement], f.Name); !listed[name] && !dossier.OfMemo(f.Requirement) {
 			add(name, text.VI.T("liaison.count_file"))
 		}
 	}

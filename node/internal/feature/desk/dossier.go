@@ -312,6 +312,12 @@ func PapersOf(c *site.Request, v view.Dossier) (out []ui.Slot) {
 			out = append(out, s)
 		}
 	}
+
+	memos := slices.DeleteFunc(slices.Clone(v.Papers), func(f sheet.File) bool { return !dossier.OfMemo(f.Requirement) })
+	if len(memos) > 0 {
+		files := present.FileRows(c.Lang, memos, FileURL(c, v.Chain))
+		out = append(out, ui.Slot{ID: "memos", Name: c.Lang.T("memo.files"), Optional: true, Files: files})
+	}
 	return out
 }
 

@@ -110,10 +110,10 @@ func stateOf(lang text.Lang, l view.Line) ui.Tag {
 	case b != ledger.BucketWork:
 	case r.SentBack():
 		return site.Tag(lang, "row.back", text.Bad)
+	case r.Proposed():
+		return site.Tag(lang, "row.sign", text.Wait)
 	case l.Onward:
 		return site.Tag(lang, "row.onward", text.Info)
-	case l.StepKind == directory.StepDecide && r.Handling.Proposed == r.Step:
-		return site.Tag(lang, "row.sign", text.Wait)
 	case l.StepKind == directory.StepDecide:
 		return site.Tag(lang, "row.decide", text.Info)
 	case l.StepKind == directory.StepCheck:

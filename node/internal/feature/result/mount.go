@@ -19,6 +19,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atDesk *desk.Feature) {
 	entries := &entryPages{registry: &o.Registry, drafts: q.Drafts, outages: &o.Outages}
 	proposals := &proposalPages{
 		drafts: q.Drafts, queue: q, made: h.Downloads, dossierPages: atDesk.Dossiers, trails: atDesk.Trails,
+		files: &o.Desk,
 	}
 	h.Desk("GET "+EntriesPath, entries.list)
 	h.Menu.Add(site.Entry{
@@ -64,6 +65,7 @@ func (p *proposalPages) mount(h *site.Host) {
 	h.Desk("POST "+at+"/draft", p.about((*proposalRequest).save))
 	h.Desk("GET "+at+"/draft/pdf", p.about((*proposalRequest).pdf))
 	h.Desk("GET "+at+"/draft/source", p.about((*proposalRequest).source))
+	h.Desk("GET "+at+"/draft/enclosed/{blob}", p.about((*proposalRequest).enclosed))
 	h.Desk("GET "+at+"/draft/entry", p.about((*proposalRequest).entryFile))
 	h.Desk("GET "+at+"/review", p.about((*proposalRequest).review))
 	h.Desk("POST "+at+"/review/tick", p.about((*proposalRequest).tick))

@@ -79,7 +79,11 @@ func (h clerkPages) tellIssued(c *site.Request, a directory.Account, out *SignQu
 	if len(done) > 0 {
 		out.Also = []doneList{{Heading: c.Lang.N("clerk.issued", len(done)), Links: h.doneLinks(c, a, done)}}
 	}
-	byHand := slices.DeleteFunc(slices.Clone(done), func(d proposal.Done) bool { return d.How == proposal.Sealed })
+	printed := slices.DeleteFunc(slices.Clone(done), func(d proposal.Done) bool { return d.How != proposal.SentPrint })
+	if len(printed) > 0 {
+		out.Also = append(out.Also, doneList{Heading: c.Lang.T("memo.sent_print"), Links: h.doneLinks(c, a, printed)})
+	}
+	byHand := slices.DeleteFunc(slices.Clone(done), func(d proposal.Done) bool { return d.How != proposal.Recorded })
 	if len(byHand) > 0 {
 		out.ByHand = h.toSignByHand(c, a, byHand)
 		heading := c.Lang.N("proposal.by_hand", len(byHand))

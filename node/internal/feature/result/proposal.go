@@ -31,6 +31,7 @@ type proposalPages struct {
 	drafts       *proposal.Drafts
 	queue        *proposal.Queue
 	made         *site.Downloads
+	files        *view.Desk
 	trails       *desk.Trails
 	dossierPages *desk.DossierPages
 }
@@ -65,7 +66,7 @@ func (h *proposalPages) about(do func(*proposalRequest) error) func(*site.Reques
 
 // withButton adds drafting or reading the proposal to the buttons of a dossier. It leads once there is a draft.
 func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.Dossier, acts []ui.Act) []ui.Act {
-	if v.Next == nil || v.Code == "" || v.Forward.Code != "" {
+	if v.Code == "" || v.Status.Ended() {
 		return acts
 	}
 	k, err := h.drafts.Case(a, v.Chain)
@@ -76,7 +77,7 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.
 		return all
 	}
 	stage := k.Proposal.Stage
-	button := ui.Act{Label: c.Lang.T("proposal.draft"), URL: c.Base() + proposalPath(k)}
+	button := ui.Act{Label: draftHeading(c.Lang, k), URL: c.Base() + proposalPath(k)}
 	if k.Origin.Entered() {
 		button.Label = c.Lang.T("origin.propose")
 	}
@@ -91,7 +92,10 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v view.
 	} else {
 		button.Why = caseTag(c.Lang, k).Label
 	}
-	mayDecide := stage == proposal.Missing && k.WhyNotDecide == nil
+	if optionalMemo(h.drafts, k) {
+		return slices.Insert(acts, min(1, len(acts)), button)
+	}
+	mayDecide := stage == proposal.Missing && k.WhyNotDecide == nil && !k.IsMemo() && !k.Proposal.Own
 	if len(acts) > 0 && (k.Checks > 1 || stepWaits(v) || mayDecide || k.State.Paused() || len(v.Wished) > 0) {
 		return slices.Insert(acts, 1, button)
 	}
@@ -114,7 +118,7 @@ func stepWaits(v view.Dossier) bool {
 func proposalPath(k *proposal.Case) string {
 	s := k.Proposal.Stage
 	nothingToSign := s == proposal.Missing || s == proposal.Outdated || s == proposal.Signed
-	if k.Signable() || k.Reviewable() || k.WhyNotDecide == nil && nothingToSign {
+	if k.Signable() || k.Reviewable() || k.WhyNotDecide == nil && nothingToSign && !k.IsMemo() {
 		return reviewPath(k.State.Chain)
 	}
 	return "/desk/dossiers/" + k.State.Chain.String() + "/draft"
@@ -183,6 +187,7 @@ func (x *proposalRequest) showBeside(out Proposal, by proposal.Signatory, seen s
 	out.Form, out.Bar = ui.Form{Once: site.NewOnce(), Problems: faults}, desk.DossierBar(x.Request, x.shown)
 	out.Stage, out.Warnings = caseTag(x.Lang, x.item.Case), proposalWarnings(x.Lang, p)
 	out.Warnings = append(out.Warnings, correction.DraftCorrections(x.Request, x.item.Case)...)
+	out.Memos = memoLinks(x.Request, x.drafts, x.item.Case)
 	switch {
 	case x.putOrigin(&out):
 	case !p.HasDocument() || seen == "":

@@ -24,9 +24,12 @@ func (x *proposalRequest) draft() error {
 	if p.Outcome == dossier.Rejected {
 		outcome = "rejected"
 	}
+	if x.item.IsMemo() {
+		outcome, p.Reason = verdictValues[p.Memo.Opinion.Verdict], p.Memo.Opinion.Text
+	}
 	return x.showDraft(url.Values{
 		"outcome": {outcome}, "reason": {p.Reason}, "note": {p.Note}, "title": {p.Title}, "number": {p.Number},
-		"source": {string(p.Source)}, "content": {p.Text},
+		"source": {string(p.Source)}, "content": {p.Text}, "decision": {p.Memo.Draft},
 	}, nil, nil)
 }
 
@@ -37,6 +40,9 @@ func (x *proposalRequest) draftFields(v url.Values) []ui.Field {
 	}
 	if !x.item.Final {
 		sources = append(sources, ui.Option{Value: string(proposal.NoDraft), Label: x.Lang.T("proposal.from_none")})
+	}
+	if x.item.IsMemo() {
+		return x.memoFields(ProposalFields(x.Lang, v, sources), v)
 	}
 	return ProposalFields(x.Lang, v, sources)
 }
@@ -49,6 +55,9 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 		return err
 	}
 	in := typedContent(x.item.Proposal.Typed, v)
+	if k.IsMemo() {
+		in.Outcome = dossier.Approved // whatever it concludes
+	}
 	entries, _ := x.drafts.Entries(x.R.Context(), k, in) // the preview says what is wrong with the template
 	if unfilled != nil {
 		entries = unfilled.Entries
@@ -81,13 +90,17 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 	case k.Proposal.Stage == proposal.Proposed:
 		form.Text = x.Lang.T("proposal.takes_back")
 	}
-	template := x.Base() + TemplatesPath + templateQuery(k.State.Procedure)
+	var links []ui.Link
+	if !k.IsMemo() {
+		template := x.Base() + TemplatesPath + templateQuery(k.State.Procedure)
+		links = []ui.Link{{URL: template, Label: x.Lang.T("template.title")}}
+	}
 	if k.Proposal.Outcome == dossier.Rejected && unfilled == nil {
 		entries = nil // they are those of an approval, and the notice is shown
 	}
 	return x.showBeside(Proposal{
-		Heading: x.Lang.T("proposal.draft"), Back: x.url(""), Forms: []ProposalForm{form},
-		Links: []ui.Link{{URL: template, Label: x.Lang.T("template.title")}}, Unfilled: openEntries(x.Lang, entries),
+		Heading: draftHeading(x.Lang, k), Back: x.url(""), Forms: []ProposalForm{form},
+		Links: links, Unfilled: openEntries(x.Lang, entries),
 	}, proposal.Signatory{Day: x.Date()}, x.url("/draft/pdf"), faults)
 }
 
@@ -100,12 +113,30 @@ func typedContent(before proposal.Typed, v url.Values) proposal.Content {
 	}
 }
 
+// readEdit reads a form, and puts its files into an edit.
+func (x *proposalRequest) readEdit() (v url.Values, e proposal.Edit, err error) {
+	if !x.item.IsMemo() {
+		v, e.File, err = x.Upload()
+		return v, e, err
+	}
+
+	v, first, err := x.FirstFile()
+	if err == nil {
+		err = x.readMemo(first, &e)
+	}
+	return v, e, err
+}
+
 func (x *proposalRequest) save() error {
-	v, file, err := x.Upload()
+	v, e, err := x.readEdit()
+	if errors.Is(err, blob.ErrTooLarge) && x.item.IsMemo() {
+		x.Drain()
+		return x.refuse(err)
+	}
 	if err != nil {
 		return err
 	}
-	e := proposal.Edit{File: file, Propose: x.R.URL.Query().Has("propose"), Token: x.Token(x.actor, v)}
+	e.Propose, e.Token = x.R.URL.Query().Has("propose"), x.Token(x.actor, v)
 	e.Content = typedContent(x.item.Proposal.Typed, v)
 	if _, err := fmt.Sscanf(v.Get("version"), "%d.%d", &e.Version, &e.Checks); err != nil {
 		return site.ErrMalformed
@@ -140,7 +171,7 @@ func (x *proposalRequest) save() error {
 
 // saveEdit leaves the form's file unread, so that it stays chosen if something else is wrong.
 func (x *proposalRequest) saveEdit(ctx context.Context, e proposal.Edit) error {
-	if e.File != nil {
+	if e.File != nil && e.Memo == nil {
 		b, err := x.Parts.Files[0].Peek(proposal.MaxFile)
 		if err != nil {
 			return err

@@ -16,6 +16,7 @@ type Proposal struct {
 	Heading, Back string
 	Stage         ui.Tag
 	Warnings      []string
+	Memos         []doneList
 	Rows          []ui.Row
 	Forms         []ProposalForm
 	PDF, Source   string             // addresses of the draft, "" for none

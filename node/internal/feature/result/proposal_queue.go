@@ -140,11 +140,15 @@ func (h *signingPages) lastDone(a directory.Account) (out []proposal.Done) {
 func (h *signingPages) tellSigned(c *site.Request, a directory.Account, out *SignQueue, all []proposal.Done) {
 	out.ByHand = h.toSignByHand(c, a, all)
 
-	var recorded, entered, byHand, passed []ui.Link
+	var recorded, entered, byHand, passed, sent, printed []ui.Link
 	for i, link := range h.doneLinks(c, a, all) {
 		switch d := all[i]; {
 		case d.How == proposal.Sealed:
 			out.Decided = append(out.Decided, link)
+		case d.How == proposal.Sent:
+			sent = append(sent, link)
+		case d.How == proposal.SentPrint:
+			printed = append(printed, link)
 		case d.How == proposal.AtClerk:
 			passed = append(passed, link)
 		case d.How == proposal.Entered:
@@ -159,6 +163,8 @@ func (h *signingPages) tellSigned(c *site.Request, a directory.Account, out *Sig
 		{Heading: c.Lang.N("proposal.recorded", len(recorded)), Links: recorded},
 		{Heading: c.Lang.N("entry.given", len(entered)), Links: entered},
 		{Heading: c.Lang.N("proposal.by_hand", len(byHand)), Links: byHand},
+		{Heading: c.Lang.T("memo.sent"), Links: sent},
+		{Heading: c.Lang.T("memo.sent_print"), Links: printed},
 		{Heading: c.Lang.N("clerk.passed", len(passed)), Links: passed},
 	} {
 		if len(list.Links) > 0 {
@@ -297,10 +303,13 @@ func queueLine(c *site.Request, k *proposal.Case, by proposal.Signatory) QueueLi
 		return line
 	}
 	choice := k.Choice(by)
-	line.Choice, line.Tag = choice.String(), ui.Tag{Label: text.Upper(c.Lang.Outcome(p.Outcome)), Tone: text.Good}
+	line.Choice, line.Tag = choice.String(), ui.Tag{Label: k.Conclusion(c.Lang), Tone: text.Good}
 	line.Note = strings.TrimSuffix(p.By.Name+": "+p.Note, ": ")
 	if p.Outcome == dossier.Rejected {
 		line.Tag.Tone, line.Note = text.Bad, c.Lang.T("label.reason")+": "+p.Reason+"\n"+line.Note
+	}
+	if p.Memo.Opinion.Verdict > dossier.Agrees {
+		line.Tag.Tone = text.Bad
 	}
 	if p.HasDocument() {
 		line.Draft = ui.Link{URL: seenURL(c, choice), Label: draftName(k)}

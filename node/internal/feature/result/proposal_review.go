@@ -25,6 +25,9 @@ func (x *proposalRequest) showReview(reason string, faults []ui.Problem) error {
 		{URL: x.url("/decide"), Label: x.Lang.T("proposal.otherwise")},
 		{URL: x.url(""), Label: x.Lang.T("proposal.dossier")},
 	}}
+	if k.IsMemo() {
+		out.Links = slices.DeleteFunc(out.Links, func(l ui.Link) bool { return l.URL == x.url("/decide") })
+	}
 	if k.Signable() {
 		sign := signForm(x.Request, by, "proposal.sign_one")
 		seen, out.Rows, sign.Title = seenURL(x.Request, choice), proposalRows(x.Lang, k), sign.Buttons[0].Label
@@ -64,7 +67,7 @@ func (x *proposalRequest) showReview(reason string, faults []ui.Problem) error {
 func proposalRows(l text.Lang, k *proposal.Case) (out []ui.Row) {
 	p := k.Proposal
 	for _, r := range [][2]string{
-		{"proposal.outcome", text.Upper(l.Outcome(p.Outcome))}, {"proposal.reason", p.Reason},
+		{"proposal.outcome", k.Conclusion(l)}, {"proposal.reason", p.Reason},
 		{"proposal.source", draftName(k)}, {"proposal.note", p.Note}, {"proposal.by", handWords(l, p.By)},
 		{"proposal.back_before", p.BackFor},
 	} {

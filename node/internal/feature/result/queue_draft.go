@@ -37,7 +37,7 @@ func choose(c *site.Request, at string, lines []QueueLine, cases []*proposal.Cas
 func (h *signingPages) draftOf(
 	c *site.Request, a directory.Account, line QueueLine, k *proposal.Case, by proposal.Signatory,
 ) *QueueDraft {
-	out := &QueueDraft{QueueLine: line}
+	out := &QueueDraft{QueueLine: line, Memos: memoLinks(c, h.queue.Drafts, k)}
 	switch p, entry := k.Proposal, k.Origin.Entry; {
 	case p.Source == proposal.FromRegister && k.Origin.Entered() && !p.HasDocument():
 		if out.NoDraft = c.Lang.T("origin.as_it_is", entry.Reference()); entry.File.MediaType == blob.PDF {

@@ -56,6 +56,7 @@ type QueueLine struct {
 // QueueDraft is a line with its document: drawn, or else as a PDF, or else the reason why there is none.
 type QueueDraft struct {
 	QueueLine
+	Memos        []doneList
 	Pages        []printout.Drawing
 	PDF, NoDraft string
 }

@@ -72,9 +72,11 @@ func FileRow(l text.Lang, f sheet.File, link func(digest.Digest) string) ui.Down
 	return out
 }
 
-// PaperWords says what the file of a valid result on paper is worth. It returns "" for any other file.
+// PaperWords says what the file of a valid result or memo on paper is worth. It returns "" for any other file.
 func PaperWords(l text.Lang, f sheet.File) string {
 	switch {
+	case f.Requirement == dossier.MemoPrint:
+		return l.T("memo.is_print")
 	case !f.OnPaper() || !f.Amended.IsZero():
 		return ""
 	case f.Unsigned:

@@ -103,7 +103,7 @@ func (j *packing) evidence(ctx context.Context, root digest.Digest) ([]byte, evi
 // filesOf lists the results and papers of a dossier as its evidence would.
 func filesOf(tree ledger.Tree) (out []evidence.File) {
 	results := tree.Results()
-	for i, a := range slices.Concat(results, tree.Root.Papers(), tree.Enclosures()) {
+	for i, a := range slices.Concat(results, tree.Root.Papers(), tree.Enclosures(), tree.MemoFiles()) {
 		out = append(out, evidence.File{Name: a.Name, Digest: a.Plain, Size: a.Size, Result: i < len(results)})
 	}
 	return out

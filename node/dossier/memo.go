@@ -1,0 +1,61 @@
+package dossier
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"motcua/node/act"
+)
+
+// Memo is a document that a signatory issues to another office: a memorandum (tờ trình), or a written opinion. It is no
+// result. The next event of its chain forwards the dossier, or gives the opinion.
+type Memo struct {
+	To      string       `cbor:"1,keyasint"`
+	Step    string       `cbor:"2,keyasint,omitempty"` // the decision that a memorandum asks for
+	Opinion Opinion      `cbor:"3,keyasint"`           // its conclusion and number
+	Files   []Attachment `cbor:"4,keyasint,omitempty"` // the document, then what goes with it
+	Draft   string       `cbor:"5,keyasint,omitempty"` // the text of the draft decision, if it was typed
+}
+
+// The Requirement of a memo's file says what the file is.
+const (
+	MemoSigned     = "memo:signed" // the document with its digital signatures
+	MemoPrint      = "memo:print"  // the document as it is printed to be signed by hand
+	MemoAttachment = "memo:attachment"
+	MemoDraft      = "memo:draft" // the draft decision as it was uploaded
+	MemoTypedDraft = "memo:typed" // the print of [Memo.Draft]
+)
+
+// OfMemo tells by its Requirement that a file is for the offices alone.
+func OfMemo(requirement string) bool { return strings.HasPrefix(requirement, "memo:") }
+
+// maxDraft bounds [Memo.Draft], in bytes.
+const maxDraft = 48_000
+
+// Validate checks form and bounds.
+func (b Memo) Validate() error {
+	unmarked := func(a Attachment) bool { return !OfMemo(a.Requirement) }
+	if len(b.Files) == 0 || slices.ContainsFunc(b.Files, unmarked) {
+		return errors.New("no document, or a file that is no memo's")
+	}
+	if len(b.Draft) > maxDraft || !utf8.ValidString(b.Draft) {
+		return errors.New("the draft decision is too long, or no text")
+	}
+	return errors.Join(b.Opinion.Validate(), validFiles(b.Files), validNames(b.To, b.Step))
+}
+
+// facts leave out what the memo recommends: the applicant reads the history.
+func (b Memo) facts() Facts        { return Facts{To: b.To, Note: b.Opinion.Number} }
+func (b Memo) files() []Attachment { return b.Files }
+
+// IssueMemo records a memo. Commit it together with the event that sends it.
+func IssueMemo(s State, a Act, m Memo) (Event, error) {
+	if r := permit(act.MemoIssued, s, Plan{}, a); r != nil {
+		return Event{}, r
+	}
+	return a.event(s, act.MemoIssued, m)
+}
+
+func foldMemo(s State, _ Signed, _ Memo) (State, error) { return s, s.free() }

@@ -1,0 +1,74 @@
+package office
+
+import (
+	"context"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/text"
+)
+
+// memoPost sends memos.
+type memoPost struct{ o *Office }
+
+// Send adds to a batch what its memo is for: the opinion, the request, or the letter to an office without a node.
+func (p memoPost) Send(ctx context.Context, b *ledger.Batch, a dossier.Act, m dossier.Memo) (err error) {
+	var e dossier.Event
+	switch {
+	case m.Step == "":
+		e, err = dossier.Opine(b.State, b.Plan, a, dossier.Opined{Opinion: m.Opinion})
+	case b.Plan.WithoutNode[m.To] != "":
+		e, err = p.letter(b.Held, a, m)
+	default:
+		return p.o.Acts.forward(ctx, b, a, "")
+	}
+	if err != nil {
+		return err
+	}
+	return p.o.Acts.Add(ctx, b, e)
+}
+
+func (p memoPost) letter(h ledger.Held, a dossier.Act, m dossier.Memo) (dossier.Event, error) {
+	due, err := p.o.Acts.childDue(h, a.At)
+	if err != nil {
+		return dossier.Event{}, err
+	}
+	if due <= a.At/1000 { // the dossier is overdue
+		due = p.o.Now().AddDate(0, 0, 1).Unix()
+	}
+
+	list := text.VI.T("memo.by_letter", m.Opinion.Number) + "\n" + text.VI.T("memo.dossier", h.Root.Code)
+	q := dossier.Question{To: h.Plan.WithoutNode[m.To], Text: list, Due: due}
+	if _, _, ok := h.Plan.DispatchSteps(h.State); ok {
+		return dossier.Dispatch(h.State, h.Plan, a, q)
+	}
+	return dossier.Refer(act.Referred, h.State, h.Plan, a, q)
+}
+
+// followLateOpinion sends the dossier again to the offices that work on it, once an opinion has come after its time.
+func (ps *Post) followLateOpinion(
+	ctx context.Context, c *ledger.Change, chain []dossier.Signed, brought [][]dossier.Signed,
+) error {
+	last := chain[len(chain)-1].Event
+	if last.Kind != act.Progressed && last.Kind != act.Answered || dossier.FactsOf(last).Verdict == 0 {
+		return nil
+	}
+
+	for _, asked := range slices.DeleteFunc(dossier.Pending(*c.State), dossier.Child.Consults) {
+		if asked.Parallel && last.Kind == act.Answered || !ps.Routes.IsOpen(directory.OfficeCode(asked.To)) {
+			continue // beside parallel steps, answers by letter are the ordinary course
+		}
+		out, err := ps.requestParcel(ctx, *c.State, asked, chain, brought...)
+		if directory.CodeOf(err) == directory.NotFound { // its node is gone
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		c.Sends = append(c.Sends, out)
+	}
+	return nil
+}

@@ -1,0 +1,163 @@
+package proposal
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/node/blob"
+	"motcua/node/docx"
+	"motcua/node/dossier"
+	"motcua/node/internal/base/formality"
+	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/letter"
+	"motcua/node/premises"
+	"motcua/node/text"
+)
+
+// MemoEdit is the part of an [Edit] that only a memo has.
+type MemoEdit struct {
+	Verdict     dossier.Verdict
+	Draft       string       // the text of the draft decision
+	DraftFile   *blob.Upload // a DOCX or PDF; nil keeps the one that is there
+	Attachments []blob.Upload
+	Drop        []string // the blobs of the files to remove
+}
+
+// maxEnclosed bounds the files that go with a memo.
+const maxEnclosed = 20
+
+// editMemo puts the conclusion and files of an edit into the proposal of a case. It does nothing to a decision.
+func (ds *Drafts) editMemo(ctx context.Context, c *Case, e *Edit) error {
+	in, m := e.Memo, &c.Proposal.Memo
+	switch {
+	case c.IsMemo() != (in != nil):
+		return ErrNoDecision
+	case in == nil:
+		return nil
+	case e.Propose && in.Verdict == 0, in.Verdict > dossier.Lacks, in.Verdict == dossier.Lacks && m.Step != "":
+		return wrongField("outcome", "liaison.choose")
+	case e.Propose && in.Verdict != dossier.Agrees && e.Reason == "":
+		return wrongField("reason", "memo.need_reason")
+	}
+
+	e.Outcome, e.Title = dossier.Approved, suggestedTitle(c)
+	m.Opinion = dossier.Opinion{Verdict: in.Verdict, Text: e.Reason}
+	m.Draft = in.Draft
+	m.Files = slices.DeleteFunc(slices.Clone(m.Files), func(a dossier.Attachment) bool {
+		replaced := a.Requirement == dossier.MemoTypedDraft || a.Requirement == dossier.MemoDraft && in.DraftFile != nil
+		return replaced || slices.Contains(in.Drop, a.Blob.String())
+	})
+
+	for _, u := range in.Attachments {
+		a, err := ds.Blobs.PutPaper(ctx, u.Body, MaxFile)
+		if err != nil {
+			return err
+		}
+		a.Name, a.Requirement = premises.FileName(u.Name, a.MediaType), dossier.MemoAttachment
+		m.Files = append(m.Files, a)
+	}
+	if err := ds.encloseUpload(ctx, m, in.DraftFile); err != nil {
+		return atField("file-decision", err)
+	}
+	if err := ds.encloseTyped(ctx, c); err != nil {
+		return atField("decision", err)
+	}
+
+	if len(m.Files) > maxEnclosed {
+		return wrongField("file-attachment", "memo.too_many")
+	}
+	return nil
+}
+
+// encloseUpload refuses a draft decision that the deciding office could not print. The upload may be nil.
+func (ds *Drafts) encloseUpload(ctx context.Context, m *dossier.Memo, u *blob.Upload) error {
+	if u == nil {
+		return nil
+	}
+
+	b, err := readUpload(*u)
+	if err == nil && !isPDF(b) {
+		err = ds.Templates.filled(ctx, b, nil, nil, func(f *docx.File, _ []string) error {
+			_, err := f.Layout()
+			return err
+		})
+	}
+	if err != nil {
+		return err
+	}
+	return ds.enclose(ctx, m, dossier.MemoDraft, u.Name, b)
+}
+
+// encloseTyped prints a typed draft decision under the letterhead of the office that decides.
+func (ds *Drafts) encloseTyped(ctx context.Context, c *Case) error {
+	m := &c.Proposal.Memo
+	if m.Draft == "" {
+		return nil
+	}
+
+	head := letter.HeadAt(directory.OfficeCode(m.To), ds.Now(), ds.Directory.Office)
+	above, issuer := formality.Letterhead(head.Name, head.Above)
+	in := Content{Title: text.VI.T("memo.draft_of", suggestedTitle(&Case{Held: c.Held})), Text: m.Draft}
+	values := valuesOf(ds.Templates.dossierFields(c.Root, c.Plan.Procedure, resultdoc.Document{}, in))
+	maps.Copy(values, valuesOf(append(signingFields("", Signatory{Day: ds.Today()}),
+		Field{Name: "cơ quan chủ quản", Value: above}, Field{Name: "cơ quan ban hành", Value: issuer},
+		Field{Name: "địa danh", Value: text.Upper(head.Place)}, Field{Name: dayField, Value: "ngày … tháng … năm …"},
+	)))
+
+	b, err := docx.Pack(resultdoc.General().XML())
+	if err == nil {
+		b, err = ds.Templates.print(ctx, b, nil, values)
+	}
+	if err != nil {
+		return err
+	}
+	return ds.enclose(ctx, m, dossier.MemoTypedDraft, in.Title+".pdf", b)
+}
+
+func (ds *Drafts) enclose(ctx context.Context, m *dossier.Memo, requirement, name string, b []byte) error {
+	a, err := ds.Templates.seal(ctx, name, b)
+	a.Requirement = requirement
+	m.Files = append(m.Files, a)
+	return err
+}
+
+func memoTemplate(c *Case) ([]byte, error) {
+	if c.memo.Step == "" {
+		return docx.Pack(resultdoc.OpinionXML())
+	}
+	return docx.Pack(resultdoc.MemorandumXML())
+}
+
+// fillMemo gives a filler the fields of a memo's template.
+func (ds *Drafts) fillMemo(f *filler, c *Case) {
+	m := c.Proposal.Memo
+	attached := []string{text.VI.T("memo.dossier", c.Root.Code)}
+	for _, a := range m.Files {
+		attached = append(attached, strings.TrimSuffix(a.Name, path.Ext(a.Name)))
+	}
+
+	for id, value := range map[string]string{
+		"to": ds.officeName(m.To), "laws": ds.legalBasis(c), "question": c.State.Question,
+		"verdict":  strings.TrimRight(c.Conclusion(text.VI)+". "+m.Opinion.Text, ". "),
+		"attached": text.VI.T("memo.attached", strings.Join(attached, "; ")),
+	} {
+		f.fix(resultdoc.Prefix+id, value)
+	}
+}
+
+// Conclusion says in a word what is proposed: the outcome of a decision, or the verdict of a memo.
+func (c *Case) Conclusion(l text.Lang) string {
+	switch verdict := c.Proposal.Memo.Opinion.Verdict; {
+	case !c.IsMemo():
+		return text.Upper(l.Outcome(c.Proposal.Outcome))
+	case verdict == 0:
+		return blank
+	default:
+		return l.T(fmt.Sprint("liaison.verdict_", verdict))
+	}
+}

@@ -1,0 +1,189 @@
+package web
+
+import (
+	"bytes"
+	"mime/multipart"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+	"testing"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/khanhhoa"
+	"motcua/node/dossier"
+	"motcua/node/evidence"
+	"motcua/node/pades"
+	"motcua/node/printout/printtest"
+	"motcua/node/signer"
+	"motcua/node/signer/trial"
+)
+
+const (
+	appraising directory.OfficeCode = "H32.08"
+	deciding   directory.OfficeCode = "H32"
+)
+
+// investment is a dossier that a department appraises, and the Committee decides.
+type investment struct {
+	*province
+	b  *browser // at the department
+	at string
+}
+
+func newInvestment(t *testing.T, others ...directory.OfficeCode) investment {
+	p := provinceOf(t, khanhhoa.Offices2025(), append(others, appraising)...)
+	p.full.Procedures = procedures2025()
+	p.Annexes = slices.Clone(annexes2025())
+	for _, code := range others {
+		p.staff(strings.ToLower(string(code)), code)
+	}
+
+	b := receivedAt(t, p, appraising, "1.009645")
+	return investment{p, b, b.path}
+}
+
+// takenUp has an office take the department's request number n in hand.
+func (x investment) takenUp(code directory.OfficeCode, n int) (*browser, string) {
+	x.carry()
+	root, err := digest.Parse(path.Base(x.at))
+	must(x.t, err)
+
+	at := "/vi/desk/dossiers/" + dossier.ChildID(root, n).String()
+	return doesAct(x.nodes[code].officer(x.t, strings.ToLower(string(code))).get(at), "/receive"), at
+}
+
+// savesWith saves the open draft with a file in one of its controls.
+func (b *browser) savesWith(control, name string, file []byte) *browser {
+	b.t.Helper()
+	f := b.form("/draft")
+	var body bytes.Buffer
+	w := multipart.NewWriter(&body)
+	for field := range f.values {
+		must(b.t, w.WriteField(field, f.values.Get(field)))
+	}
+
+	part, err := w.CreateFormFile(control, name)
+	must(b.t, err)
+	_, err = part.Write(file)
+	must(b.t, err, w.Close())
+
+	r, err := http.NewRequest(http.MethodPost, b.base+f.action, &body)
+	must(b.t, err)
+	r.Header.Set("Content-Type", w.FormDataContentType())
+	return b.do(r)
+}
+
+func (b *browser) issuesMemo(at string, typed ...string) *browser {
+	b.t.Helper()
+	b.get(at+"/draft").proposes("", nil, typed...).sees("Đã trình ký")
+	return b.get(queuePage).link("/review").fill(queuePage, "pin", trial.PIN).sees("văn bản gửi cơ quan khác")
+}
+
+func TestAMemorandumBringsOpinionAppraisalAndDraft(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t, deciding, firstWard)
+	ca, roots := trial.NewAuthority(trial.ECDSA(), x.clock), t.TempDir()
+	must(t, ca.WriteRoots(roots))
+	keys := &x.nodes[appraising].Signing
+	keys.TrustIn(roots)
+	keys.Connect(ca.Program(ca.Issue("A", trial.ECDSA()).Slot("id-chu"), ca.Issue("B", trial.ECDSA()).Slot(signer.Office)))
+
+	doesAct(x.b, "/consult", "note", "Có vướng đất lúa?", "office-1", string(firstWard))
+	ward, asked := x.takenUp(firstWard, 0)
+	ward.mainAction(asked).sees("V/v").proposes("", nil, "outcome", "rejected").says("Nhập tóm tắt lý do")
+	ward.issuesMemo(asked, "outcome", "rejected", "reason", "Chồng lấn đất lúa")
+	x.carry()
+
+	x.b.mainAction(x.at).sees("TỜ TRÌNH", "Công văn 01-UBND.pdf").savesWith("file-attachment", "Thẩm định.pdf", pdf)
+	if got := x.b.link("/draft/enclosed/").body; got != string(pdf) {
+		t.Errorf("attachment = %q", got)
+	}
+	x.b.issuesMemo(x.at, "outcome", "approved", "decision", "Điều 1. Chấp thuận dự án.")
+
+	chair, at := x.takenUp(deciding, 1)
+	chair.get(at+"/draft").sees("Điều 1. Chấp thuận dự án.").proposes("", nil).sees("Đã trình ký")
+	chair.ticksInAll(0).sees("có ý kiến không đồng ý", "Tờ trình 01-TTr-STC.pdf", "Thẩm định.pdf")
+	chair.omits("không có tờ trình")
+
+	memorandum := []byte(chair.link("/desk/files/").body)
+	printtest.Save(t, "memorandum.pdf", memorandum)
+	signed, err := evidence.CheckSigned(memorandum, pades.Trust{}, x.clock())
+	must(t, err)
+	if len(signed.Signatures) != 2 || signed.Ref != "" {
+		t.Errorf("%d signatures of result %q, want 2 of none", len(signed.Signatures), signed.Ref)
+	}
+	check(t, x.nodes[deciding].browser(t), chair.get(at).link("/desk/evidence/").body, "", nil).sees("Hợp lệ", "TTr-STC")
+}
+
+func TestADossierThatCameBackGetsAnotherMemorandum(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t, deciding)
+	x.b.issuesMemo(x.at, "outcome", "approved", "decision", "Bản đầu")
+	chair, _ := x.takenUp(deciding, 0)
+	doesAct(chair, "/send_back", "title-0", "Bản đồ", "other-0", "Còn thiếu").sees()
+	x.carry()
+
+	x.b.get(x.at+"/draft").sees("Bản đầu").savesWith("file-decision", "a.docx", []byte("x")).says("Không đọc được tệp")
+	word := []byte(x.b.get("/vi/desk/templates/file").body)
+	x.b.get(x.at+"/draft").savesWith("file-decision", "Bản sau.docx", word).sees()
+	x.b.issuesMemo(x.at, "decision", "Bản đã sửa")
+
+	chair, at := x.takenUp(deciding, 1)
+	if got := chair.mainAction(at).form("/draft").values.Get("source"); got != "file" {
+		t.Errorf("source = %q, want the enclosed file", got)
+	}
+	chair.proposes("", nil).get(queuePage).sees("02-TTr-STC", "Bản đã sửa").omits("01-TTr-STC")
+}
+
+func TestAMemorandumGoesByLetterToAnOfficeWithoutANode(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t)
+	x.b.issuesMemo(x.at, "outcome", "approved").get(x.at).sees("Tờ trình 01-TTr-STC.pdf", "Bàn giao hồ sơ giấy")
+	x.b.mainAction(x.at).fill("/came_back", "verdict", "1", "number", "5/QĐ-UBND").sees("Đã có kết quả")
+}
+
+func TestTheDecidingOfficeHearsOfMissingLateAndUnsigned(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t, deciding, firstWard)
+	doesAct(x.b, "/consult", "note", "Xin ý kiến", "office-1", string(firstWard))
+	login := strings.ToLower(string(firstWard))
+	specialist := x.Accounts[login]
+	specialist.Grants = slices.DeleteFunc(specialist.Grants, func(g directory.Grant) bool {
+		return g.Role != directory.Specialist
+	})
+	x.putAccount(specialist)
+	ward, _ := x.takenUp(firstWard, 0)
+	doesAct(doesAct(doesAct(x.b, "/lapse", "reason", "Gấp"), "/step"), "/forward")
+
+	chair, at := x.takenUp(deciding, 1)
+	chair.sees("nhưng chưa trả lời", "không có tờ trình")
+	doesWithFile(ward, "/opine", "verdict", "2", "reason", "Đất lúa")
+	x.carry()
+	x.carry()
+	chair.get(at).sees("có ý kiến không đồng ý", "không có chữ ký của người ký duyệt").omits("nhưng chưa trả lời")
+}
+
+func TestAnApplicantGetsNoMemo(t *testing.T) {
+	t.Parallel()
+	const mine = "/vi/dossiers/H32.22327-261125-0001"
+	p := newProvince(t)
+	p.staff("xa", commune)
+	hai, xa := p.nodes[commune].registered(t, "hai.nguyen"), p.nodes[commune].officer(t, "xa")
+	at, _, _ := strings.Cut(xa.get("/vi/desk/submissions/"+fileWhole(t, hai, "Vĩnh Hòa")).fill("/accept").path, "?")
+	xa.mainAction(at).form("/step") // a commune needs no memorandum
+	xa.issuesMemo(at, "outcome", "rejected", "reason", "Ý kiến nội bộ")
+
+	root, err := digest.Parse(path.Base(at))
+	must(t, err)
+	tree, err := p.nodes[commune].Ledger.ReadTree("test", root)
+	must(t, err)
+	hai.get(mine).sees().omits("TTr-UBND.pdf").omits("Ý kiến nội bộ")
+
+	paper := tree.Root.Papers()[0].Blob.String()
+	address := hai.first(`href="([^"]*` + paper + `)"`)
+	if got := hai.get(strings.Replace(address, paper, tree.MemoFiles()[0].Blob.String(), 1)).status; got != 404 {
+		t.Errorf("status of the memorandum = %d, want 404", got)
+	}
+}
