@@ -33,7 +33,7 @@ type Facts struct {
 	Body       string // the outside body that is written to, or answers
 	Verdict    Verdict
 	Settlement Settlement
-	Since      int64 // when the clock stopped for the duty that moves Due, or before a move; Unix milliseconds
+	Since      int64 // when the clock stopped for a duty or before a move, or a reply was sent; Unix milliseconds
 }
 
 // FactsOf reads an event that [Apply] takes. Of a malformed one it may return any part.
@@ -73,7 +73,7 @@ func (b Noted) facts() Facts {
 
 func (b Supplemented) facts() Facts {
 	r, _ := ReadReply(b.Reply) // Apply has read it
-	return Facts{Due: b.Due, Note: r.Note, Wants: b.Open, By: r.Agent}
+	return Facts{Due: b.Due, Note: r.Note, Wants: b.Open, By: r.Agent, Since: b.Sent}
 }
 
 func (b Paid) facts() Facts {

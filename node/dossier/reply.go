@@ -33,6 +33,9 @@ type Reply struct {
 	Revision    *Revision    `cbor:"180,keyasint,omitempty"` // of a correction that nobody has asked for
 
 	Agent string `cbor:"170,keyasint,omitempty"` // who sent it under a mandate, with its code
+
+	// Excerpt says that Answers is a part of the form, because the portal did not have the rest.
+	Excerpt bool `cbor:"435,keyasint,omitempty"`
 }
 
 // SignReply encodes and signs a reply.
@@ -82,6 +85,8 @@ func (r Reply) Validate() error {
 		return errors.New("reply: to nothing")
 	case r.Revision != nil && (r.Withdraw || len(r.Revision.Removed) > maxRemoved):
 		return errors.New("reply: a correction that withdraws, or takes back too many papers")
+	case r.Excerpt && r.Ask.IsZero():
+		return errors.New("reply: an excerpt that nobody has asked for")
 	case validNames(r.Agent) != nil:
 		return fmt.Errorf("reply: its agent is no text, or over %d bytes", MaxName)
 	case r.Withdraw && (len(r.Answers) > 0 || len(r.Attachments) > 0):

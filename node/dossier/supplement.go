@@ -48,6 +48,8 @@ type Supplemented struct {
 	Calendar uint32        `cbor:"3,keyasint,omitempty"`
 	// Open is what the reply still lacks. With it the clock goes on standing, and the next reply answers this event.
 	Open []Want `cbor:"180,keyasint,omitempty"`
+	// Sent is when the clock went on, where the reply has waited for the office; Unix milliseconds.
+	Sent int64 `cbor:"435,keyasint,omitempty"`
 }
 
 // Extended gives a later due date, once (form 04).
@@ -205,6 +207,7 @@ type Resumption struct {
 	Due      int64 // Unix seconds
 	Calendar uint32
 	Open     []Want // what the reply lacks; with any, the clock does not go on
+	Sent     int64  // as in [Supplemented]
 }
 
 // Complete takes in the verified reply to what the applicant was asked for. The clock goes on; before the acceptance
@@ -233,7 +236,7 @@ func Complete(s State, pl Plan, reply record.Record, a Act, in Resumption) (Even
 	if s.Status == StatusSubmitted {
 		in = Resumption{}
 	}
-	return a.event(s, act.Supplemented, Supplemented{Reply: reply, Due: in.Due, Calendar: in.Calendar})
+	return a.event(s, act.Supplemented, Supplemented{Reply: reply, Due: in.Due, Calendar: in.Calendar, Sent: in.Sent})
 }
 
 // Extend gives a later due date, with the reason that the applicant is told.
@@ -312,7 +315,7 @@ func (s State) replied(v Reply) error {
 		return nil
 	}
 	var before, after map[string]json.RawMessage
-	if json.Unmarshal(s.Submission.Answers, &before) != nil || json.Unmarshal(v.Answers, &after) != nil {
+	if json.Unmarshal(s.Submission.Answers, &before) != nil || json.Unmarshal(s.answersAfter(v), &after) != nil {
 		return fmt.Errorf("the answers are no JSON object: %w", ErrMalformed)
 	}
 	return onlyWantedDiffer(s.Pause.Wants, "", before, after)
@@ -378,8 +381,11 @@ func foldSupplemented(s State, e Signed, b Supplemented) (State, error) {
 		return s, fmt.Errorf("a reply never brings the due date forward, and one that is late does not move it: %w",
 			ErrChain)
 	}
+	if b.Sent != 0 && b.Sent != max(v.At, s.Pause.At) || b.Sent > e.Event.At {
+		return s, fmt.Errorf("a reply counts from when it was sent: %w", ErrChain)
+	}
 	if len(v.Answers) > 0 && s.Paused() {
-		s.Submission.Answers = v.Answers
+		s.Submission.Answers = s.answersAfter(v)
 	}
 	s.Supplements = append(slices.Clip(s.Supplements), Supplement{
 		At: e.Event.At, Note: v.Note, Attachments: v.Attachments,
@@ -387,7 +393,7 @@ func foldSupplemented(s State, e Signed, b Supplemented) (State, error) {
 	if len(b.Open) > 0 {
 		return keepOpen(s, e, b)
 	}
-	s = s.goesOn(e.Event.At)
+	s = s.goesOn(cmp.Or(b.Sent, e.Event.At))
 	s.Due = b.Due
 	return s, nil
 }

@@ -54,6 +54,8 @@ type ReplyTo struct {
 	// Had and Removed are the papers of a submission that a correction keeps, and takes back.
 	Had     []sheet.File    `cbor:"181,keyasint,omitempty"`
 	Removed []digest.Digest `cbor:"182,keyasint,omitempty"`
+
+	Excerpt bool `cbor:"435,keyasint,omitempty"` // as in [dossier.Reply]
 }
 
 // DraftOwner names a draft as the holder of sealed files.

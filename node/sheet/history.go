@@ -36,7 +36,7 @@ type Event struct {
 	Body       string             `cbor:"110,keyasint,omitempty"` // an outside one
 	Verdict    dossier.Verdict    `cbor:"111,keyasint,omitempty"`
 	Settlement dossier.Settlement `cbor:"112,keyasint,omitempty"`
-	Since      Millis             `cbor:"113,keyasint,omitempty"` // when the clock stopped for the duty that moves Due
+	Since      Millis             `cbor:"113,keyasint,omitempty"` // as in [dossier.Facts]
 
 	Step directory.Text `cbor:"-"` // the name of StepID
 }

@@ -38,7 +38,7 @@ func Moves(events []Event) (out []Move) {
 			due = e.Due
 		case e.Kind == act.Asked:
 			asked = cmp.Or(e.Since, e.At)
-		case e.Since != 0 && e.Due > due:
+		case e.Since != 0 && e.Due > due && e.Kind != act.Supplemented:
 			m := Move{At: e.At.Time(), Since: e.Since.Time(), Was: due.Time(), Due: e.Due.Time(), Duty: true}
 			out, due = append(out, m), e.Due
 		case (e.Kind == act.Supplemented || e.Kind == act.Extended || e.Kind == act.Reopened) && e.Due > due && due > 0:
@@ -46,7 +46,7 @@ func Moves(events []Event) (out []Move) {
 			if e.Kind != act.Supplemented {
 				m.Reason, m.Reopened = e.Note, e.Kind == act.Reopened
 			} else {
-				m.Since = asked.Time()
+				m.Since, m.At = asked.Time(), cmp.Or(e.Since, e.At).Time()
 			}
 			out, due = append(out, m), e.Due
 		}
