@@ -217,7 +217,7 @@ func (cr *Carrier) Again(
 	switch {
 	case err != nil:
 		return "", false, err
-	case v.Chain.IsZero():
+	case v.Chain.IsZero(), v.LacksForm():
 		return "", false, premises.NoAnswerFrom("office " + string(v.Office.Code))
 	case !v.Status.Ended():
 		return "", false, directory.Errorf("hand in again", directory.Conflict, "the dossier has not ended")

@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"motcua/node/dossier"
 	"motcua/node/text"
 )
 
@@ -134,12 +135,28 @@ func (d *Door) living(ctx context.Context, all []Portal) (found Portal) {
 	return found
 }
 
-// lead sends a browser to the same page at a living office: at the one where it was last signed in, if that answers.
+// preferred orders the offices for a page. The office of the last sign-in comes first, and for an applicant's own pages
+// the centre follows it. A dossier's code puts its office and the centre before both.
+func preferred(all []Portal, v visitor, page *url.URL) []Portal {
+	isCentre := func(p Portal) bool { return p.Centre }
+	isLast := func(p Portal) bool { return slices.Index(v.offices, string(p.Office)) == 0 }
+	segments := strings.Split(page.Path+"///", "/") // "", language, page, code
+	if !slices.Contains([]string{"dossiers", "results", "track"}, segments[2]) {
+		return putFirst(all, isLast)
+	}
+
+	code, err := dossier.ParseCode(cmp.Or(segments[3], page.Query().Get("code")))
+	if err != nil {
+		return putFirst(putFirst(all, isCentre), isLast)
+	}
+	all = putFirst(putFirst(all, isLast), isCentre)
+	return putFirst(all, func(p Portal) bool { return p.Office == code.Office })
+}
+
+// lead sends a browser to the same page at the first of the preferred offices that answers.
 func (d *Door) lead(w http.ResponseWriter, r *http.Request) {
 	v := visitorOf(r)
-	to := d.living(r.Context(), putFirst(d.offices(r.Context()), func(p Portal) bool {
-		return slices.Index(v.offices, string(p.Office)) == 0
-	}))
+	to := d.living(r.Context(), preferred(d.offices(r.Context()), v, r.URL))
 	if to.Address == "" {
 		w.Header().Set("Retry-After", "60")
 		say(w, http.StatusServiceUnavailable, "front.none")

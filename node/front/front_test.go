@@ -46,7 +46,7 @@ func twoOffices(t *testing.T) (a, b *office) {
 		mux := http.NewServeMux()
 		o.Office, o.url = NewOffice(o, time.Now), serve(mux)
 		o.Mount(mux)
-		p.portals = append(p.portals, Portal{o.code, o.url})
+		p.portals = append(p.portals, Portal{Office: o.code, Address: o.url})
 	}
 	p.door, _ = NewDoor([]string{a.url}, time.Now, slog.New(slog.DiscardHandler))
 	p.url = serve(p.door)
@@ -75,6 +75,27 @@ func (br *browser) sessionAt(o *office) string { _, token, _ := o.Back(br.ask(o)
 func (br *browser) offer(o *office, token string) string {
 	_, back := br.ask(o)
 	return o.Offer(o.p.url, back, token, "/")
+}
+
+func TestADossierLeadsToItsOfficeOrElseToTheCentre(t *testing.T) {
+	a, centre := twoOffices(t)
+	off := httptest.NewServer(nil)
+	off.Close()
+	a.p.portals[1].Centre = true
+	a.p.portals = append(a.p.portals, Portal{Office: "C", Address: off.URL})
+
+	var signedIn browser
+	signedIn.follow(a.p, signedIn.offer(a, "owner"))
+	for path, want := range map[string]*office{
+		"/vi/dossiers/A-261125-0001":   a,
+		"/vi/dossiers/C-261125-0001":   centre,
+		"/vi/track?code=C-261125-0001": centre,
+		"/vi/search":                   a,
+	} {
+		if to := signedIn.follow(a.p, path); "http://"+to.Host != want.url {
+			t.Errorf("%s leads to %s, want office %s", path, to, want.code)
+		}
+	}
 }
 
 func TestACopiedLinkMovesNoSession(t *testing.T) {

@@ -33,6 +33,7 @@ const (
 type Portal struct {
 	Office  directory.OfficeCode `json:"office"`
 	Address string               `json:"address"`
+	Centre  bool                 `json:"centre,omitempty"` // it has copies of the other offices' dossiers
 }
 
 // Health is how a node or a door is.

@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/centrecopy"
 	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/replacement"
 	"motcua/node/internal/casework/warned"
@@ -50,6 +51,7 @@ type Acts struct {
 		Serve(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error
 	}
 
+	copies  *centrecopy.Service
 	entries *certify.Books // follow the bills of their dossiers
 }
 

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/internal/casework/centrecopy"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/personal"
 	"motcua/node/ledger"
@@ -31,6 +32,7 @@ type Answers struct {
 	Ratings  *Ratings
 	Topics   peer.Topics // of the office's own services
 	added    *module.Set // see [Office.Declare]
+	copies   *centrecopy.Service
 	Recalls  *result.Recalls
 	Personal *personal.Service
 	Accounts interface {
@@ -112,6 +114,9 @@ func (an *Answers) serve(
 		return an.Mover.ServeFile(ctx, from, q)
 	case peer.AskOwnFile:
 		return an.Personal.ServeFile(ctx, string(from), q)
+	case peer.AskCopied:
+		info, r, err := an.copies.ServeFile(ctx, string(from), q)
+		return peer.Answer{File: &info}, r, err
 	case peer.AskReused:
 		return an.Holder.ServeFile(ctx, string(from), q)
 	case peer.AskLink, peer.AskConfirmed:

@@ -50,7 +50,7 @@ func (dr *Drafts) correctable(ctx context.Context, c premises.Citizen, code stri
 		return v, notUpgraded("older.correction")
 	case err != nil || v.Correctable():
 		return v, err
-	case v.Chain.IsZero():
+	case v.Chain.IsZero(), v.LacksForm():
 		return v, premises.NoAnswerFrom("office " + string(v.Office.Code))
 	}
 	return v, &dossier.Rule{Code: dossier.RuleBegun, Message: directory.Text{

@@ -111,6 +111,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Outreach.Module(),
 		o.Personal.Module(),
 		o.Plots.Module(),
+		o.Portal.Copies.Module(),
 		o.Proposals.Checks(),
 		o.Public.Module(),
 		o.Recalls.Module(),

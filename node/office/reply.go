@@ -46,6 +46,10 @@ func (dr *Drafts) StartReply(ctx context.Context, c premises.Citizen, code strin
 			Until: v.Ask.Until.Time().Unix(), Before: v.Answers,
 		},
 	}
+	if v.LacksForm() {
+		d.Answers, d.Reply.Before = v.Excerpt, v.Excerpt
+		d.Reply.Excerpt = true
+	}
 	if v.Filer != nil {
 		d.For = &ledger.Whom{Subject: v.Applicant, Filer: *v.Filer}
 	}
@@ -78,7 +82,7 @@ func (dr *Drafts) submitReply(
 		Account: c.ID, Agent: c.Agent.Signature(), Attachments: titled(d.Reply.Wants, d.Papers), Note: d.Reply.Note,
 	}
 	if string(d.Answers) != string(d.Reply.Before) {
-		r.Answers = d.Answers
+		r.Answers, r.Excerpt = d.Answers, d.Reply.Excerpt
 	}
 	if d.Reply.Corrects() {
 		r.Revision = &dossier.Revision{Before: digest.Of(d.Reply.Before), Removed: d.Reply.Removed}

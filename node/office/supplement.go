@@ -150,6 +150,9 @@ func (ac *Acts) Stop(
 		token, func(h ledger.Held, a dossier.Act) (e dossier.Event, _ []dossier.Attachment, err error) {
 			if cause == dossier.Unanswered {
 				e, err = dossier.GiveUp(h.State, h.Plan, a, premises.Visible(reason))
+				if err == nil {
+					err = ac.copies.CheckUnanswered(ctx, h.State)
+				}
 			} else {
 				e, err = dossier.Withdraw(h.State, h.Plan, a, premises.Visible(reason), nil)
 			}
@@ -206,7 +209,7 @@ func (ac *Acts) Complete(
 		})
 }
 
-// complete is the event that takes a reply in, with the due date from then on. Open is what it still lacks.
+// complete is the event that takes a reply in, and lets the clock run from when it was sent. Open is what it lacks.
 func (ac *Acts) complete(
 	h ledger.Held, reply record.Record, a dossier.Act, open []dossier.Want,
 ) (dossier.Event, error) {
@@ -217,8 +220,18 @@ func (ac *Acts) complete(
 			return dossier.Event{}, err
 		}
 		minute := func(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) } // as due dates are
-		due := days.Resume(h.Plan.Procedure.Limit, time.Unix(h.State.Due, 0), minute(h.State.Pause.At), minute(a.At))
-		in.Due, in.Calendar = due.Unix(), days.Version()
+		dueFrom := func(at int64) int64 {
+			return days.Resume(h.Plan.Procedure.Limit, time.Unix(h.State.Due, 0), minute(h.State.Pause.At), minute(at)).Unix()
+		}
+
+		sent := a.At
+		if r, err := dossier.ReadReply(reply); err == nil && r.Portal != string(ac.Code) {
+			sent = min(max(r.At, h.State.Pause.At), a.At)
+		}
+		in.Due, in.Calendar = dueFrom(sent), days.Version()
+		if in.Due != dueFrom(a.At) && ac.Post.Drafts.signsCase() { // then every node reads the key
+			in.Sent = sent
+		}
 	}
 	return dossier.Complete(h.State, h.Plan, reply, a, in)
 }

@@ -18,6 +18,7 @@ import (
 	"motcua/node/filing"
 	"motcua/node/finder"
 	"motcua/node/handover"
+	"motcua/node/internal/casework/centrecopy"
 	"motcua/node/internal/casework/messaging"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/rectify"
@@ -95,6 +96,11 @@ func assemble(c Config) *Office {
 		line       = &bridge.Line{
 			Premises: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,
 		}
+		copies = &centrecopy.Service{
+			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Till: &o.Till, Portal: &o.Portal, Press: &o.Press,
+			Centre:       func() directory.OfficeCode { return bridge.TermsAt(here).Bridge },
+			NationalCode: o.Branch.Origin, WakeCourier: c.Wake,
+		}
 		books = certify.New(here, certify.Config{
 			Team:   &o.Team,
 			Rights: &o.Rights, Staff: &o.Staff, Looks: &o.Looks, Plots: onLand, Auditor: &o.Auditor, Batches: batches,
@@ -127,7 +133,7 @@ func assemble(c Config) *Office {
 		Acts: Acts{
 			Premises: here, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
 			Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Asker: &o.Asker, Books: books,
-			entries: books,
+			entries: books, copies: copies,
 		},
 		Post: Post{
 			Premises: here, Arrivals: &o.Arrivals, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks,
@@ -143,7 +149,7 @@ func assemble(c Config) *Office {
 			Premises: here, Topics: questions, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings,
 			Accounts: &o.Accounts, Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover,
 			Press: &o.Press, Links: &o.Links, Recalls: &o.Recalls, Mover: &o.Filing.Mover, Holder: &o.Whom.Holder,
-			Personal: &o.Personal, added: added,
+			Personal: &o.Personal, added: added, copies: copies,
 		},
 		Liaison: liaison.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
@@ -169,7 +175,7 @@ func assemble(c Config) *Office {
 		},
 		Portal: view.Portal{
 			Premises: here, Desk: &o.Desk, Ledger: &o.Ledger, Lists: &o.Lists, Looks: &o.Looks, Sheets: &o.Sheets,
-			Asker: &o.Asker, Tracks: c.Tracks, Receipts: &o.Receipts,
+			Asker: copies, Copies: copies, Tracks: c.Tracks, Receipts: &o.Receipts,
 		},
 
 		// Applicants at the portal.
@@ -221,7 +227,7 @@ func assemble(c Config) *Office {
 			Kinds: &o.Whom.Kinds, Copies: books,
 		},
 		Press: press.Press{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Desk: &o.Desk, Portal: &o.Portal,
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: copies, Desk: &o.Desk, Portal: &o.Portal,
 			Rights: &o.Rights, Nodes: c.Nodes, Staff: &o.Staff, Titles: &o.Signing,
 		},
 		Checker: press.Checker{Premises: here, Province: c.Province, Recalls: &o.Recalls},
@@ -288,7 +294,7 @@ func assemble(c Config) *Office {
 		},
 		Checkout: checkout.Service{
 			Line: line, Ledger: &o.Ledger, Till: &o.Till, Credits: &o.Credits, Offices: withNode(here, c.Offices),
-			Locate: o.Bridge.Locate, Disclose: o.Branch.Disclose,
+			Locate: o.Bridge.Locate, Disclose: o.Branch.Disclose, Copies: copies,
 		},
 		Bridge: bridge.Bridge{
 			Line: line, Outages: &o.Outages, Portal: c.Portal, Offices: c.Offices, Procedures: c.Procedures,

@@ -39,6 +39,7 @@ const (
 	AskDraftFile QuestionKind = 180 // a Blob of the draft whose id is After: proven by Behalf
 	AskReused    QuestionKind = 170 // a file of an earlier dossier: the Body of Behalf is a reuse.Wish
 	AskOwnFile   QuestionKind = 190 // a file for a person who asks for all their data: the Body of Behalf names both
+	AskCopied    QuestionKind = 191 // a result or letter of a Chain, for the copy at the provincial centre
 
 	AskEvidence QuestionKind = 9 // the evidence of a dossier, for its applicant
 

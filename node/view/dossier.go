@@ -29,6 +29,8 @@ type Dossier struct {
 	Procedure directory.Procedure
 	// LastStateOnly tells that the dossier goes on elsewhere, and that what is open here may be done there.
 	LastStateOnly bool
+	// Excerpt has the answers that are to be corrected, where the dossier [Dossier.LacksForm].
+	Excerpt []byte
 	// Explanation is that of the due date of the acceptance; Moves are what has put it off since.
 	Explanation calendar.Explanation
 	Moves       []sheet.Move
@@ -93,7 +95,8 @@ func (v Dossier) Withdrawable() bool {
 
 // Correctable tells whether its applicant may add to a submission and correct it unasked.
 func (v Dossier) Correctable() bool {
-	return !v.Chain.IsZero() && (v.Status == dossier.StatusSubmitted || v.Status == dossier.StatusResubmitted)
+	waits := v.Status == dossier.StatusSubmitted || v.Status == dossier.StatusResubmitted
+	return waits && !v.Chain.IsZero() && !v.LacksForm()
 }
 
 // Child is a request to another office as the root office sees it.

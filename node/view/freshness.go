@@ -9,6 +9,7 @@ type Source string
 const (
 	FromHolder    Source = "holder"    // this node writes the chain, or its writer answered just now
 	FromDirectory Source = "directory" // the directory, as the root office last reported
+	FromCentre    Source = "centre"    // the copy that this node keeps as the provincial centre
 	FromCopy      Source = "copy"      // this node's own copy
 )
 

@@ -28,6 +28,8 @@ func (pt *Portal) ProcedureOf(
 	}
 	if a, err := pt.Asker.AskFor(ctx, c, root, peer.Question{Kind: peer.AskLine, Code: code}); err == nil {
 		p, _ = pt.Catalogue.Procedure(a.Procedure, a.ProcVersion)
+	} else if copied, ok := pt.Copies.Find(c, root, code); ok {
+		p, _ = pt.Catalogue.Procedure(copied.Sheet.ProcCode, copied.Sheet.ProcVersion)
 	}
 	return p, true
 }

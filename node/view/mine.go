@@ -60,6 +60,11 @@ func (pt *Portal) MyDossiers(ctx context.Context, c premises.Citizen) (out []Tra
 		out = pt.mergeTrack(out, tr)
 	}
 	pt.refreshMine(ctx, c, out, asked)
+	for i := range out {
+		if !out[i].Fresh {
+			pt.putCentreCopy(c, &out[i])
+		}
+	}
 	slices.SortStableFunc(out, func(a, b Track) int {
 		return cmp.Or(urgency(a.Status)-urgency(b.Status), b.AsOf.Compare(a.AsOf))
 	})

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/centrecopy"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -25,6 +26,7 @@ type Portal struct {
 	Receipts interface {
 		File(ctx context.Context, chain, id digest.Digest) (name, mediaType string, b []byte, err error)
 	}
+	Copies *centrecopy.Service // may be nil
 	Desk   *Desk
 	Ledger *ledger.Ledger
 	Lists  *Lists
@@ -94,6 +96,12 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 	if ledger.SaysLost(err) {
 		return Dossier{}, &ledger.DossierLost{Code: normal, Office: pt.Ref(root, pt.Today())}
 	}
+	if copied, ok := pt.Copies.Find(c, root, normal); ok && copied.Changed >= row.Updated {
+		outdated := !fresh && a.Sheet != nil && int64(a.Sheet.Written) < copied.Changed
+		if outdated || err != nil && premises.OutOfReach(err) {
+			return pt.centreCopy(context.WithoutCancel(ctx), c, copied, row, lastTrack())
+		}
+	}
 	if err == nil && a.Sheet != nil {
 		s := *a.Sheet
 		if rowErr == nil { // what this portal has shown of its own copy is known here alone
@@ -104,6 +112,9 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 		v := pt.Sheets.View(s)
 		v.Freshness = Freshness{AsOf: s.Written.Time(), Fresh: fresh, Source: FromHolder}
 		return v, nil
+	}
+	if rowErr != nil && !known { // only the centre's copy names the office, and that denies the dossier
+		return Dossier{}, cmp.Or(err, rowErr)
 	}
 	if rowErr != nil {
 		return pt.trackOf(tr).AsDossier(), nil
@@ -128,6 +139,9 @@ func (pt *Portal) whereIs(ctx context.Context, c premises.Citizen, code string, 
 		return row.Root, tr, false, nil
 	}
 	if err != nil {
+		if office, ok := pt.copiedFrom(c, code); ok {
+			return office, tr, false, nil
+		}
 		return "", tr, false, directory.Errorf("dossier", directory.NoLeader,
 			"the dossier is not known here, and the directory cannot be reached; try again later")
 	}
@@ -208,10 +222,21 @@ func (pt *Portal) copyOf(ctx context.Context, c premises.Citizen, row store.Row,
 	}
 	v := pt.Sheets.View(s)
 	if tr.AsOf > row.Updated {
-		t := pt.trackOf(tr)
-		v.Freshness, v.Status, v.Holder, v.Due = t.Freshness, t.Status, t.Holder, sheet.SecondsOf(t.Due)
-		v.Code = cmp.Or(v.Code, acceptedCode(t))
+		pt.putTrack(&v, tr)
 	}
+	v.keepLastState()
+	return v, nil
+}
+
+// putTrack brings a copy up to what the directory says.
+func (pt *Portal) putTrack(v *Dossier, tr directory.Track) {
+	t := pt.trackOf(tr)
+	v.Freshness, v.Status, v.Holder, v.Due = t.Freshness, t.Status, t.Holder, sheet.SecondsOf(t.Due)
+	v.Code = cmp.Or(v.Code, acceptedCode(t))
+}
+
+// keepLastState drops from a copy what its later status has outdated.
+func (v *Dossier) keepLastState() {
 	if v.Status != dossier.StatusSupplement { // the copy may end before the reply
 		v.Ask = sheet.Ask{}
 	}
@@ -219,7 +244,6 @@ func (pt *Portal) copyOf(ctx context.Context, c premises.Citizen, row store.Row,
 		v.Duty = dossier.Duty{}
 	}
 	v.markUnknown("")
-	return v, nil
 }
 
 // AsDossier shows what a track knows, which has no content.

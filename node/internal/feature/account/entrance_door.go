@@ -29,6 +29,7 @@ type frontPages struct {
 	sessions *people.Sessions
 	signIns  *people.SignIns
 	today    func() directory.Date
+	centre   func() directory.OfficeCode
 }
 
 // address is the province's, "" for none.
@@ -45,10 +46,11 @@ func (d *frontPages) portal() string {
 
 // Portals implements front.Node.
 func (d *frontPages) Portals() (out []front.Portal) {
+	centre := d.centre()
 	for _, o := range d.offices.Offices(d.today()) {
 		n, ok := d.offices.Node(o.Code)
 		if origin, err := front.Origin(n.Portal); ok && err == nil && n.Revoked == 0 {
-			out = append(out, front.Portal{Office: o.Code, Address: origin})
+			out = append(out, front.Portal{Office: o.Code, Address: origin, Centre: o.Code == centre})
 		}
 	}
 	return out

@@ -9,6 +9,7 @@ import (
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/feature/search"
+	"motcua/node/internal/provider/checkout"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -70,7 +71,8 @@ func feeOfLine(c *site.Request, l tariff.Line) ui.Fee {
 
 // fillPortal shows applicants what they owe, with the way to pay beside it. Online tells whether the national
 // platform takes payments.
-func fillPortal(slots *portal.Slots, tl *till.Till, online func() bool) {
+func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, online func() bool) {
+	hasPaid := func(v view.Dossier) bool { return v.Source == view.FromCentre && platform.AwaitsBooking(v.Sheet) }
 	payURL := func(c *site.Request, v view.Dossier) string {
 		if online() {
 			return portal.DossierURL(c, v) + "/pay"
@@ -80,6 +82,11 @@ func fillPortal(slots *portal.Slots, tl *till.Till, online func() bool) {
 	slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
 		v, bill := s.Dossier, billOf(c, tl, s.Dossier)
 		if s.Page.Bill = bill; bill == nil || v.Bill.Owed() == 0 {
+			return nil
+		}
+		if hasPaid(v) {
+			bill.Giro = nil
+			s.Page.News = append(s.Page.News, c.Lang.T("credit.already_paid"))
 			return nil
 		}
 		bill.Owed, bill.Advice, bill.Online = v.Bill.Owed(), feeAdvice(c.Lang, v), payURL(c, v)
@@ -93,7 +100,7 @@ func fillPortal(slots *portal.Slots, tl *till.Till, online func() bool) {
 	})
 	slots.Needs.Add(func(c *site.Request, s portal.NeedsSlot) error {
 		for _, v := range s.Open {
-			if v.Bill == nil || v.Bill.Owed() == 0 {
+			if v.Bill == nil || v.Bill.Owed() == 0 || hasPaid(v) {
 				continue
 			}
 			n := portal.Need{

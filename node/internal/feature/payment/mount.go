@@ -60,7 +60,7 @@ func fillPayment(o *office.Office, inSearch *search.Feature, atPortal *portal.Fe
 		putTariffs(c, s.Page, c.Routes.Define(s.Procedure, c.Date()))
 		return nil
 	})
-	fillPortal(atPortal.Slots, &o.Till, func() bool { return o.Checkout.Offered() || o.Branch.Joined() })
+	fillPortal(atPortal.Slots, &o.Till, &o.Checkout, func() bool { return o.Checkout.Offered() || o.Branch.Joined() })
 	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
 		s.Page.Bill = deskBill(c, &o.Till, s.Dossier)
 		return nil

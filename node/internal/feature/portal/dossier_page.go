@@ -108,6 +108,9 @@ type Dossier struct {
 	Over    bool          // the due date has stopped running
 	Faulted []ui.Download // the files of the papers that are asked for again
 
+	// While its office does not answer: what waits for it, or else the address of the dossier at the centre.
+	Waits, AtCentre string
+
 	Liaison ui.Liaison
 
 	Complain string   // the address

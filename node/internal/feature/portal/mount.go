@@ -118,6 +118,7 @@ func (f *Feature) mountDossiers(h *site.Host, inSearch *search.Feature) {
 		auth: h.Auth, slots: f.Slots,
 	}
 	inSearch.Slots.Home.Add(mine.onHome)
+	f.Slots.Dossier.Add(mine.whileUnreachable)
 	replies := &replyPages{drafts: &o.Drafts, portal: &o.Portal}
 	calendar := &calendarPages{lookup: h.Lookup, portal: &o.Portal}
 	tracking := &trackPages{auth: h.Auth, limiter: h.Limiter, lookup: h.Lookup, portal: &o.Portal, slots: f.Slots}

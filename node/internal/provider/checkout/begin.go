@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/provider/paygate"
 	"motcua/node/national"
 	"motcua/node/premises"
+	"motcua/node/sheet"
 )
 
 // Obstacle is why a payment does not begin. It travels between offices, so add only at the end.
@@ -61,6 +62,12 @@ func (s *Service) serveBegin(ctx context.Context, _ string, q beginQuestion) (St
 	ctx, cancel := context.WithTimeout(ctx, premises.CallTime)
 	defer cancel()
 	b, err := s.askBill(ctx, q.Office, q.Dossier)
+	if copied, ok := s.Copies.OfChain(q.Office, q.Dossier.Chain); ok && err != nil && premises.OutOfReach(err) {
+		if s.AwaitsBooking(copied.Sheet) {
+			return Start{Obstacle: AlreadyPaid}, nil
+		}
+		b, err = s.billOf(copied.Sheet, copied.NationalCode), nil
+	}
 	switch {
 	case err != nil:
 		return Start{Obstacle: OfficeDown}, nil
@@ -101,6 +108,14 @@ func (s *Service) checkEarlier(ctx context.Context, c *paygate.Client, next Atte
 		return TooMany, nil
 	}
 	return None, err
+}
+
+// AwaitsBooking tells whether this bridge has passed on a payment that a dossier's sheet does not show yet.
+func (s *Service) AwaitsBooking(of sheet.Sheet) bool {
+	paid, _ := s.list(referenceStart(of.Code), func(a Attempt) bool { // checkEarlier reports an unreadable table
+		return a.Chain == of.Chain && a.State == paygate.Paid && of.Bill != nil && a.Payments == len(of.Bill.Payments)
+	})
+	return len(paid) > 0
 }
 
 // attemptsToday lists those of the last 24 hours for the same dossier, the oldest first.

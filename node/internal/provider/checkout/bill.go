@@ -1,6 +1,7 @@
 package checkout
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"motcua/node/internal/provider/paygate"
 	"motcua/node/ledger"
 	"motcua/node/national"
+	"motcua/node/sheet"
 )
 
 // The part of the dossier's office.
@@ -52,13 +54,29 @@ func (s *Service) serveBill(ctx context.Context, from string, q billQuestion) (b
 		return bill{NoAccount: owed.Owed() > 0}, err
 	}
 	code, err := s.Disclose(ctx, h.State)
-	who := h.State.Submission.Applicant
-	return bill{Code: h.State.Code, Payments: len(owed.Payments), Order: paygate.Order{
-		Code: code, Office: string(s.Code), OfficeName: s.Ref(string(s.Code), s.Today()).Name.VI,
-		Procedure: h.Plan.Procedure.Code, ProcedureName: h.Plan.Procedure.Name.VI,
-		Account: account.Account, Items: unpaid(owed),
+	return s.billOf(sheet.Sheet{
+		Code: h.State.Code, Office: sheet.RefTo(string(s.Code)), Applicant: h.State.Submission.Applicant,
+		ProcCode: h.Plan.Procedure.Code, ProcVersion: h.Plan.Procedure.Version, Bill: &owed, FeeAccount: &account.Account,
+	}, code), err
+}
+
+// billOf makes the order for what a sheet owes. The national code may be "".
+func (s *Service) billOf(of sheet.Sheet, nationalCode string) bill {
+	if of.Bill == nil || of.Bill.Owed() == 0 {
+		return bill{}
+	}
+	if of.FeeAccount == nil {
+		return bill{NoAccount: true}
+	}
+
+	office, who := string(of.Office.Code), of.Applicant
+	procedure, _ := s.Catalogue.Procedure(of.ProcCode, of.ProcVersion)
+	return bill{Code: of.Code, Payments: len(of.Bill.Payments), Order: paygate.Order{
+		Code: cmp.Or(nationalCode, of.Code), Office: office, OfficeName: s.Ref(office, s.Today()).Name.VI,
+		Procedure: of.ProcCode, ProcedureName: procedure.Name.VI,
+		Account: *of.FeeAccount, Items: unpaid(*of.Bill),
 		Payer: who.Name, Identity: who.Identity, Address: national.Cut(who.Address, 400),
-	}}, err
+	}}
 }
 
 // unpaid lists what is left of each fee, if payments go to the first fees first.

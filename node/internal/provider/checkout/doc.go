@@ -5,6 +5,7 @@
 //
 //  1. A citizen presses Pay at any portal, which asks the bridge ([Service.Begin]).
 //  2. The bridge asks the dossier's office what is owed, and to which account. It believes the portal in neither.
+//     If the office does not answer, the bridge reads its own copy: see package centrecopy.
 //  3. It sends INIT with a new reference, stores the [Attempt], and only then gives out the payer's page.
 //  4. The platform posts the result, or the bridge learns it by QUERY. So the node needs no open port.
 //  5. The note on the attempt and the parcel for the office are one commit. The office books it by package credit.

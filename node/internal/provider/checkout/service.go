@@ -12,6 +12,7 @@ import (
 	"motcua/node/bridge"
 	"motcua/node/credit"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/centrecopy"
 	"motcua/node/internal/provider/paygate"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -34,6 +35,7 @@ type Service struct {
 	Ledger  *ledger.Ledger
 	Till    *till.Till
 	Credits *credit.Credits
+	Copies  *centrecopy.Service
 	Offices func() []directory.OfficeCode // that are open and have a node
 	Locate  func(code string) (office directory.OfficeCode, own string, _ error)
 	// Disclose records the platform's look at a dossier, and returns the code by which the nation knows it.

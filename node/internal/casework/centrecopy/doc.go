@@ -1,0 +1,20 @@
+// Package centrecopy keeps, at the provincial centre, what applicants with an account were told and given. The centre's
+// portal shows that copy while a dossier's office is unreachable. The centre is the office of the bridge.
+//
+//  1. An office calls the centre when its feed has grown, and every ten minutes.
+//  2. The centre reads that feed from its own cursor, and fetches a whole [Snapshot] of each dossier in it.
+//  3. Each day, and after the office has lost data or changed its bank account, the centre compares all its copies.
+//
+// The office stores and queues nothing. A centre that joins late, is upgraded or is restored catches up by step 2.
+//
+// # What it promises
+//
+//   - A copy is stored under the office that gave it, and read under the office that answers for the dossier. So no
+//     office can write another's.
+//   - No page of the desk reads a copy. Each access by an applicant reaches the office's access log.
+//   - A copy is deleted 90 days after the last change of an ended dossier, and a year after that of an open one.
+//
+// # Limits
+//
+// The centre lacks what an office has done since its last call. Nothing travels by USB drive.
+package centrecopy

@@ -1,0 +1,121 @@
+package centrecopy
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
+	"motcua/node/sheet"
+	"motcua/node/store"
+)
+
+// entry is a copy as the centre stores it. Keys are append only.
+type entry struct {
+	Snapshot Snapshot      `cbor:"1,keyasint"`
+	Version  digest.Digest `cbor:"2,keyasint,omitzero"` // zero while a file is missing
+	AsOf     int64         `cbor:"3,keyasint"`          // Unix milliseconds
+	Files    []storedFile  `cbor:"4,keyasint,omitempty"`
+}
+
+type storedFile struct {
+	Of    file               `cbor:"1,keyasint"`
+	Bytes dossier.Attachment `cbor:"2,keyasint"`
+}
+
+func (f storedFile) owner() string { return ledger.RoomOwner("centrecopy", f.Bytes) }
+
+func copyName(office string, chain digest.Digest) string { return office + "/" + chain.String() }
+
+func indexName(s sheet.Sheet) string {
+	return string(s.Applicant.Account) + "/" + s.Chain.String() + "/" + string(s.Office.Code)
+}
+
+// entryOf returns the zero entry for a copy that is missing or unreadable.
+func (s *Service) entryOf(name string) (e entry) {
+	_ = s.Store.View(func(t *store.Tx) (err error) { e, _, err = copies.Get(t, name); return err })
+	return e
+}
+
+// entriesOf lists the wanted copies of some accounts.
+func entriesOf(
+	t *store.Tx, accounts []directory.AccountID, wanted func(office string, codes []string) bool,
+) (all []entry, err error) {
+	for _, id := range accounts {
+		prefix := string(id) + "/"
+		err = errors.Join(err, byAccount.Each(t, prefix, prefix, func(name string, codes []string) (bool, error) {
+			chain, office, _ := strings.Cut(strings.TrimPrefix(name, prefix), "/")
+			if !wanted(office, codes) {
+				return true, nil
+			}
+			e, _, err := copies.Get(t, office+"/"+chain)
+			if e.Snapshot.Sheet.Applicant.Account == id {
+				all = append(all, e)
+			}
+			return true, err
+		}))
+	}
+	return all, err
+}
+
+func (e entry) put(t *store.Tx) error {
+	told := e.Snapshot.Sheet
+	if _, destroyed, err := t.Grave(told.Chain); destroyed {
+		return err
+	}
+
+	name := copyName(string(told.Office.Code), told.Chain)
+	err := release(t, name)
+	for _, f := range e.Files {
+		err = errors.Join(err, t.HoldBlob(f.Bytes.Blob, f.owner()))
+	}
+	return errors.Join(err, copies.Put(t, name, e), byAccount.Put(t, indexName(told), []string{told.Code, told.Alias}))
+}
+
+// release frees the files and the index row of a copy, if there is one.
+func release(t *store.Tx, name string) error {
+	e, held, err := copies.Get(t, name)
+	if !held {
+		return ledger.UnlessDamaged(err)
+	}
+	for _, f := range e.Files {
+		err = errors.Join(err, t.ReleaseBlob(f.Bytes.Blob, f.owner()))
+	}
+	return errors.Join(err, byAccount.Delete(t, indexName(e.Snapshot.Sheet)))
+}
+
+func remove(t *store.Tx, name string) error {
+	office, _, _ := strings.Cut(name, "/")
+	unreported, err := accesses.List(t, name+"/", lifecycle.MaxFound)
+	for _, l := range unreported {
+		err = errors.Join(err, accesses.Delete(t, accessName(office, l)))
+	}
+	return errors.Join(err, release(t, name), copies.Delete(t, name), t.WantRewrite())
+}
+
+// Expire deletes the copies whose life is over, also those of an office that never calls again.
+func (s *Service) Expire(ctx context.Context) error {
+	if !s.Clock.MaySweep() {
+		return nil
+	}
+
+	var old []string
+	find := func(_ *store.Tx, row store.Stored) error {
+		e, err := store.Decode[entry](row)
+		if err == nil && s.hasExpired(e.Snapshot.Sheet.Status, min(e.Snapshot.Changed, e.AsOf)) {
+			old = append(old, row.Name)
+		}
+		return ledger.UnlessDamaged(err)
+	}
+	return lifecycle.InBatches(ctx, s.Store, lifecycle.Book(copies), find, func() (err error) {
+		for _, name := range old {
+			err = errors.Join(err, s.Store.Update(ctx, func(t *store.Tx) error { return remove(t, name) }))
+		}
+		old = nil
+		return err
+	})
+}

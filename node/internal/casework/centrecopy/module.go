@@ -1,0 +1,108 @@
+package centrecopy
+
+import (
+	"context"
+	"io"
+	"sync"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/job"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/sheet"
+	"motcua/node/store"
+	"motcua/node/till"
+	"motcua/replication"
+)
+
+// Service is one office's part: as a dossier's office, and perhaps as the centre.
+type Service struct {
+	*peer.Asker
+	Ledger *ledger.Ledger
+	Looks  *ledger.Looks
+	Till   *till.Till
+	Portal interface {
+		OwnSheet(store.Row) (sheet.Sheet, error)
+		OpenOwn(context.Context, digest.Digest, []dossier.Attachment, digest.Digest) (peer.File, io.ReadCloser, error)
+	}
+	Press interface {
+		Serve(context.Context, digest.Digest, peer.Printed) (peer.File, io.ReadCloser, error)
+	}
+	Centre       func() directory.OfficeCode
+	NationalCode func(submission string) string
+	WakeCourier  func(replication.Name)
+
+	updating sync.Map // the offices whose copies are being updated
+}
+
+const (
+	topicUpdate   = "copy/update"
+	topicChanges  = "copy/changes"
+	topicSnapshot = "copy/snapshot"
+	topicReply    = "copy/reply"
+)
+
+// The tables of the centre. Names are joined by slashes.
+const (
+	copies    store.Book[entry]      = "centrecopy/copies"   // by office and chain
+	byAccount store.Book[[]string]   = "centrecopy/accounts" // a dossier's codes, by account, chain and office
+	accesses  store.Book[sheet.Look] = "centrecopy/accesses" // not yet reported; see accessName
+	cursors   store.Book[cursor]     = "centrecopy/cursors"  // by office
+)
+
+// Module declares the service.
+func (s *Service) Module() module.Module {
+	search := lifecycle.Rows("centre_copy", lifecycle.Book(copies), recordsOf).Indexed(findRecords)
+	search.Sight = lifecycle.NoStaff
+
+	return module.Module{
+		Name: "centrecopy",
+		Jobs: func() []job.Job {
+			return []job.Job{s.callJob(), {Name: "copies/expire", Do: s.Expire, Delay: time.Hour, Every: day}}
+		},
+		Questions: peer.Topics{
+			topicUpdate:   peer.Serving(s.serveUpdate),
+			topicChanges:  peer.Serving(s.serveChanges),
+			topicSnapshot: peer.Serving(s.serveSnapshot),
+			topicReply:    peer.Serving(s.serveReply),
+		},
+		Tables: []lifecycle.Table{lifecycle.Cache(lifecycle.Book(cursors)), {
+			Place: lifecycle.Book(copies),
+			Parts: []store.Place{lifecycle.Book(byAccount), lifecycle.Book(accesses)},
+			Title: directory.Text{VI: "Bản lưu tại Trung tâm cho người nộp", EN: "The centre's copies for applicants"},
+			Owner: lifecycle.AnyDossier(lifecycle.BySegment(1)),
+			Persons: lifecycle.Public(directory.Text{
+				VI: "họ tên, số định danh, địa chỉ, tiến độ, nội dung cần bổ sung, phiếu, phí và kết quả",
+				EN: "name, identity number, address, progress, what is to be supplemented, letters, fees and results",
+			}, search),
+			Kept: lifecycle.Expiring(directory.Text{
+				VI: "90 ngày từ thay đổi cuối của hồ sơ đã kết thúc; một năm nếu chưa kết thúc",
+				EN: "90 days after an ended dossier's last change; a year after an open one's",
+			}),
+			Merger: lifecycle.NotNeeded,
+			Loss:   lifecycle.Rebuilt,
+		}},
+	}
+}
+
+func recordsOf(_ *store.Tx, e entry) ([]lifecycle.Record, error) {
+	who := e.Snapshot.Sheet.Applicant
+	return []lifecycle.Record{{
+		At: e.Snapshot.Changed, Code: e.Snapshot.Sheet.Code, Persons: []dossier.Applicant{who},
+		Readers: lifecycle.Readers{Account: who.Account},
+	}}, nil
+}
+
+func findRecords(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
+	entries, err := entriesOf(t, who.Accounts, func(string, []string) bool { return true })
+	for _, e := range entries {
+		records, _ := recordsOf(t, e)
+		all = append(all, records...)
+	}
+	return all, err
+}

@@ -1,0 +1,197 @@
+package centrecopy
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/job"
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/sheet"
+	"motcua/node/store"
+)
+
+// The part of the dossier's office.
+
+const (
+	checkEvery    = 15 * time.Second
+	callEvery     = 10 * time.Minute // if nothing has changed
+	entriesAtOnce = 2000             // of the feed
+	chainsAtOnce  = 16
+)
+
+// OtherCentre returns the centre, if that is another office and has a node.
+func (s *Service) OtherCentre() (directory.OfficeCode, bool) {
+	centre := s.Centre()
+	return centre, centre != s.Code && s.Peers != nil && s.Routes.Receives(string(centre))
+}
+
+func (s *Service) callJob() job.Job {
+	var told digest.Digest
+	var called time.Time
+	call := func(ctx context.Context) error {
+		var state digest.Digest
+		err := s.Store.View(func(t *store.Tx) error {
+			last, err := t.Feed().Last()
+			state = versionOf(last)
+			return err
+		})
+		centre, joined := s.OtherCentre()
+		if err != nil || !joined {
+			return err
+		}
+		state = versionOf([]any{state, centre, s.epoch()})
+		if state == told && s.Now().Sub(called).Abs() < callEvery {
+			return nil
+		}
+
+		if err := s.Update(ctx); err != nil && directory.CodeOf(err) != directory.Newer {
+			s.Log.Debug("the centre's copies wait", "err", err) // being offline is no failure
+			return nil
+		}
+		told, called = state, s.Now()
+		return nil
+	}
+	return job.Job{
+		Name: "copies/centre", Do: call, Every: checkEvery, Wake: s.Store.FeedGrown, Gather: time.Second / 4,
+		Rest: time.Second,
+	}
+}
+
+// Update returns when the centre's copies of this office's dossiers are up to date.
+func (s *Service) Update(ctx context.Context) (err error) {
+	for centre, more := s.OtherCentre(); more; {
+		if more, err = peer.CallPatiently[bool](ctx, s.Asker, string(centre), topicUpdate, true); err != nil {
+			return fmt.Errorf("update the copies at %s: %w", centre, err)
+		}
+	}
+	return nil
+}
+
+// epoch changes when snapshots may have changed without an event.
+func (s *Service) epoch() digest.Digest {
+	account, _, _ := s.Till.FeeAccount() // an unreadable account is none, also on the sheets
+	return versionOf([]any{s.Today(), account.Account})
+}
+
+// requireCentre refuses if an office is not the centre in this node's edition.
+func (s *Service) requireCentre(office string) error {
+	if office != string(s.Centre()) {
+		return directory.Errorf("copy", directory.Denied, "office %s is not the provincial centre", office)
+	}
+	return nil
+}
+
+type changesQuestion struct {
+	After    store.Position `cbor:"1,keyasint"`
+	Accesses []sheet.Look   `cbor:"2,keyasint,omitempty"`
+}
+
+type changes struct {
+	Chains  []digest.Digest `cbor:"1,keyasint,omitempty"` // to be copied
+	Others  []digest.Digest `cbor:"2,keyasint,omitempty"` // whose copies, if any, are to be deleted
+	Through store.Position  `cbor:"3,keyasint"`
+	More    bool            `cbor:"4,keyasint,omitempty"`
+	Epoch   digest.Digest   `cbor:"5,keyasint"`
+	// Rewound tells that the office has lost events which the centre has read.
+	Rewound bool `cbor:"6,keyasint,omitempty"`
+}
+
+func (s *Service) serveChanges(ctx context.Context, from string, q changesQuestion) (changes, error) {
+	if err := s.requireCentre(from); err != nil {
+		return changes{}, err
+	}
+	for _, l := range q.Accesses {
+		err := s.Store.Update(ctx, func(t *store.Tx) error {
+			if _, err := t.Rows().Get(l.Chain); err != nil {
+				return ledger.UnlessGone(err)
+			}
+			return s.Looks.Put(t, l.Chain, []sheet.Look{l}, from)
+		})
+		if err != nil {
+			return changes{}, err
+		}
+	}
+
+	out := changes{Epoch: s.epoch()}
+	err := s.Store.View(func(t *store.Tx) error { return s.readFeed(t, q.After, &out) })
+	return out, err
+}
+
+func (s *Service) readFeed(t *store.Tx, after store.Position, out *changes) (err error) {
+	if out.Through, err = t.Feed().Resume(after); err != nil {
+		return err
+	}
+	out.Rewound = out.Through != after
+
+	entries, err := t.Feed().After(out.Through.Number, entriesAtOnce)
+	out.More = len(entries) == entriesAtOnce
+	for _, e := range entries {
+		if len(out.Chains) == chainsAtOnce {
+			out.More = true
+			break
+		}
+		out.Through = e.Position
+
+		root, list := t.Feed().RootOf(e.Chain), &out.Others
+		if row, err := t.Rows().Get(root); err == nil && s.isCopied(row) {
+			list = &out.Chains
+		}
+		if !slices.Contains(*list, root) {
+			*list = append(*list, root)
+		}
+	}
+	return err
+}
+
+type snapshotQuestion struct {
+	Chain digest.Digest `cbor:"1,keyasint"`
+	Have  digest.Digest `cbor:"2,keyasint,omitzero"` // the version at the centre
+}
+
+// snapshotAnswer is zero where the centre is to have no copy.
+type snapshotAnswer struct {
+	Same     bool      `cbor:"1,keyasint,omitempty"`
+	Snapshot *Snapshot `cbor:"2,keyasint,omitempty"`
+}
+
+func (s *Service) serveSnapshot(_ context.Context, from string, q snapshotQuestion) (snapshotAnswer, error) {
+	if err := s.requireCentre(from); err != nil {
+		return snapshotAnswer{}, err
+	}
+
+	snapshot, err := s.snapshotOf(q.Chain)
+	switch {
+	case ledger.UnlessNotFound(err) != nil: // it must not hold up the other dossiers
+		s.Log.Warn("a dossier is not copied to the centre", "chain", q.Chain.Short(), "err", err)
+		return snapshotAnswer{Same: true}, nil
+	case snapshot != nil && versionOf(snapshot) == q.Have:
+		return snapshotAnswer{Same: true}, nil
+	}
+	return snapshotAnswer{Snapshot: snapshot}, nil
+}
+
+// ServeFile gives the centre a file that a snapshot names, and no other. Close the reader.
+func (s *Service) ServeFile(ctx context.Context, from string, q peer.Question) (peer.File, io.ReadCloser, error) {
+	if err := s.requireCentre(from); err != nil {
+		return peer.File{}, nil, err
+	}
+	snapshot, err := s.snapshotOf(q.Chain)
+	if err != nil || snapshot == nil || !slices.Contains(snapshot.Files, file{q.Blob, q.Printed}) {
+		return peer.File{}, nil, directory.Errorf("copy", directory.NotFound, "no such file is copied")
+	}
+	if q.Printed.Kind != "" {
+		return s.Press.Serve(ctx, q.Chain, q.Printed)
+	}
+
+	files, _, err := s.Ledger.FilesOf(q.Chain)
+	if err != nil {
+		return peer.File{}, nil, err
+	}
+	return s.Portal.OpenOwn(ctx, q.Chain, files, q.Blob)
+}

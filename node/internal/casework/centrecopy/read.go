@@ -1,0 +1,102 @@
+package centrecopy
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/sheet"
+	"motcua/node/store"
+)
+
+// Find returns the copy of a citizen's dossier that an office has given. Call [Service.RecordAccess] before showing
+// more than a line of it. A nil Service has no copies.
+func (s *Service) Find(c premises.Citizen, office, code string) (Snapshot, bool) {
+	e, ok := s.find(c, office, code)
+	return e.Snapshot, ok
+}
+
+func (s *Service) find(c premises.Citizen, office, code string) (e entry, ok bool) {
+	if s == nil || code == "" {
+		return e, false
+	}
+
+	wanted := func(of string, codes []string) bool { return of == office && slices.Contains(codes, code) }
+	err := s.Store.View(func(t *store.Tx) error {
+		all, err := entriesOf(t, append([]directory.AccountID{c.ID}, c.Former...), wanted)
+		if len(all) == 0 {
+			return err
+		}
+		at, _, err := cursors.Get(t, office)
+		e, ok = all[0], true
+		e.Snapshot.Sheet.Written = sheet.Millis(max(e.AsOf, at.AsOf))
+		return err
+	})
+	if err != nil {
+		s.Log.Warn("a copy cannot be read", "office", office, "err", err)
+	}
+	return e, ok && s.Centre() == s.Code && !s.hasExpired(e.Snapshot.Sheet.Status, e.Snapshot.Changed)
+}
+
+// OfChain returns the copy by which a fee is paid.
+func (s *Service) OfChain(office string, chain digest.Digest) (Snapshot, bool) {
+	e := s.entryOf(copyName(office, chain))
+	return e.Snapshot, e.AsOf != 0
+}
+
+// sameAccess is the period in which a person's accesses to a dossier count as one.
+const sameAccess = 10 * time.Minute
+
+func accessName(office string, l sheet.Look) string {
+	return fmt.Sprintf("%s/%d/%s/%s", copyName(office, l.Chain), l.At/sameAccess.Milliseconds(), l.Account, l.SignedIn)
+}
+
+// RecordAccess notes for the office's access log that a citizen is shown a copy.
+func (s *Service) RecordAccess(ctx context.Context, c premises.Citizen, of sheet.Sheet) error {
+	who := c.Person()
+	l := sheet.Look{
+		Chain: of.Chain, At: s.Now().UnixMilli(), Account: string(who.ID), Name: who.Name, Role: string(who.Kind),
+		Office: string(s.Code), Purpose: ledger.LookApplicant, SignedIn: string(c.SignedInAt),
+	}
+	name := accessName(string(of.Office.Code), l)
+	return s.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return accesses.Put(t, name, l) })
+}
+
+// FileFrom is [peer.Asker.FileFrom]. It takes a result or letter from the copy if the office does not answer.
+func (s *Service) FileFrom(
+	ctx context.Context, c premises.Citizen, office string, q peer.Question,
+) (peer.File, io.ReadCloser, error) {
+	e, ok := s.find(c, office, q.Code)
+	slices.Reverse(e.Files) // letter 0 is the last of its kind
+	i := slices.IndexFunc(e.Files, func(f storedFile) bool { return f.Of.answers(q) })
+	if !ok || i < 0 || s.isReachable(ctx, c, office, q.Code) {
+		return s.Asker.FileFrom(ctx, c, office, q)
+	}
+
+	if err := s.RecordAccess(ctx, c, e.Snapshot.Sheet); err != nil {
+		return peer.File{}, nil, err
+	}
+	a := e.Files[i].Bytes
+	r, err := s.Blobs.Open(ctx, a.Blob, a.Key)
+	return peer.File{Name: a.Name, MediaType: a.MediaType, Size: a.Size}, r, premises.AsNotFound("file", err)
+}
+
+// isReachable asks a short question, because one for a file has no time limit.
+func (s *Service) isReachable(ctx context.Context, c premises.Citizen, office, code string) bool {
+	_, err := s.AskFor(ctx, c, office, peer.Question{Kind: peer.AskLine, Code: code})
+	return err == nil || !premises.OutOfReach(err)
+}
+
+func (f file) answers(q peer.Question) bool {
+	if q.Kind == peer.AskPrinted {
+		return f.Letter.Kind == q.Printed.Kind && (q.Printed.N == 0 || q.Printed.N == f.Letter.N)
+	}
+	return q.Kind == peer.AskFile && f == file{ID: q.Blob}
+}

@@ -1,0 +1,55 @@
+package centrecopy
+
+import (
+	"context"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/content"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/node/text"
+	"motcua/replication"
+)
+
+// replyGrace is for how long after the last day an office that cannot ask the centre reckons with a reply there.
+const replyGrace = 7 * day
+
+// CheckUnanswered forbids stopping a dossier for want of a reply while one waits at the centre, or may wait there.
+func (s *Service) CheckUnanswered(ctx context.Context, root dossier.State) error {
+	centre, joined := s.OtherCentre()
+	if account := root.Submission.Applicant.Account; !joined || account == "" || account.IsGuest() {
+		return nil
+	}
+
+	waits, err := peer.Call[bool](ctx, s.Asker, string(centre), topicReply, root.Chain)
+	unknown := err != nil && premises.OutOfReach(err)
+	key := "stop.reply_waits"
+	if unknown && s.Now().Sub(time.Unix(root.Pause.Until, 0)) < replyGrace {
+		key = "stop.reply_unknown"
+	} else if !waits {
+		return nil
+	}
+	return &dossier.Rule{Code: dossier.RuleInTime, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
+}
+
+// serveReply tells whether a reply about a dossier is on its way from here.
+func (s *Service) serveReply(_ context.Context, office string, chain digest.Digest) (waits bool, err error) {
+	s.WakeCourier(replication.Name(office))
+	err = s.Store.View(func(t *store.Tx) error {
+		replies, err := ledger.RepliesOf(t, chain)
+		for _, r := range replies {
+			parcel, sent, err := ledger.LastSent(t, content.KindReply, r.ID())
+			if err != nil {
+				return err
+			}
+			waits = waits || sent && parcel.Waits()
+		}
+		return err
+	})
+	return waits, err
+}

@@ -1,0 +1,137 @@
+package centrecopy
+
+import (
+	"slices"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/form"
+	"motcua/node/letter"
+	"motcua/node/peer"
+	"motcua/node/printout"
+	"motcua/node/sheet"
+	"motcua/node/store"
+)
+
+// The life of a copy, from the last change of its dossier.
+const (
+	day       = 24 * time.Hour
+	endedLife = 90 * day
+	openLife  = 365 * day
+)
+
+// Snapshot is what an applicant was told and given. Keys are append only.
+type Snapshot struct {
+	Sheet   sheet.Sheet `cbor:"1,keyasint"`
+	Changed int64       `cbor:"2,keyasint"` // Unix milliseconds
+	Files   []file      `cbor:"3,keyasint,omitempty"`
+	// Excerpt has the answers that the applicant is asked to correct: see [form.Form.Excerpt].
+	Excerpt      []byte `cbor:"4,keyasint,omitempty"`
+	NationalCode string `cbor:"5,keyasint,omitempty"` // of a filing at the National Portal
+}
+
+// file names a result by its blob, or a letter by its event.
+type file struct {
+	ID     digest.Digest `cbor:"1,keyasint"`
+	Letter peer.Printed  `cbor:"2,keyasint,omitzero"`
+}
+
+// versionOf changes with anything in a value.
+func versionOf(v any) digest.Digest {
+	b, _ := wire.Marshal(v) // the types of this package always encode
+	return digest.Of(b)
+}
+
+func (s *Service) hasExpired(status dossier.Status, changed int64) bool {
+	age := s.Now().Sub(time.UnixMilli(changed))
+	return age > openLife || status.Ended() && age > endedLife
+}
+
+func (s *Service) isCopied(row store.Row) bool {
+	hasAccount := row.Account != "" && !directory.AccountID(row.Account).IsGuest()
+	return hasAccount && s.Ledger.AnswersFor(row) && !s.hasExpired(dossier.Status(row.Status), row.Updated)
+}
+
+// snapshotOf returns nil for a dossier of which the centre is to have no copy.
+func (s *Service) snapshotOf(chain digest.Digest) (*Snapshot, error) {
+	var row store.Row
+	err := s.Store.View(func(t *store.Tx) (err error) { row, err = t.Rows().Get(chain); return err })
+	if err != nil || !s.isCopied(row) {
+		return nil, err
+	}
+
+	whole, err := s.Portal.OwnSheet(row)
+	if err != nil {
+		return nil, err
+	}
+	out := &Snapshot{
+		Sheet: toldPart(whole), Changed: row.Updated, Excerpt: s.excerptOf(whole),
+		NationalCode: s.NationalCode(row.Alias),
+	}
+	for _, f := range out.Sheet.Results {
+		out.Files = append(out.Files, file{ID: f.Blob})
+	}
+	if len(whole.History) == 0 {
+		return out, nil
+	}
+
+	tree, err := s.Ledger.ReadTree("copy", chain)
+	for _, l := range letter.All(tree.Chain, tree.Kids) {
+		if l.Kind.ForApplicant() {
+			which := peer.Printed{Kind: string(l.Kind), N: l.N, Paper: string(printout.A4)}
+			out.Files = append(out.Files, file{l.Event, which})
+		}
+	}
+	return out, err
+}
+
+// toldPart names each field that is copied, so that one which is added to sheets stays at the office.
+func toldPart(s sheet.Sheet) sheet.Sheet {
+	s.DropMessages()
+	out := sheet.Sheet{
+		Version: s.Version, Chain: s.Chain, Code: s.Code, Alias: s.Alias, Status: s.Status,
+		ProcCode: s.ProcCode, ProcVersion: s.ProcVersion, Case: s.Case,
+		Office: s.Office, Holder: s.Holder, Portal: s.Portal, ChangedFrom: s.ChangedFrom, ChangedTo: s.ChangedTo,
+		Submitted: s.Submitted, Accepted: s.Accepted, Arrived: s.Arrived, Due: s.Due, Decided: s.Decided,
+		Returned: s.Returned, Outcome: s.Outcome, Reason: s.Reason, Cause: s.Cause,
+		Steps: s.Steps, History: s.History, Parts: s.Parts, Duty: s.Duty, Ask: s.Ask,
+		Bill: s.Bill, FeeAccount: s.FeeAccount, Applicant: s.Applicant,
+		Delivery: s.Delivery.Wished(s.Applicant, s.Intake),
+	}
+	if !AwaitsFee(s) {
+		out.Results = s.Results
+	}
+	if f := s.Filer; f != nil { // a request may name a document that the filer's relation demands
+		out.Filer = &dossier.Filer{Person: dossier.Applicant{Name: f.Person.Name}, Papers: f.Papers, Waived: f.Waived}
+	}
+
+	for i, e := range out.History {
+		if betweenOffices := e.Kind.Asks() || e.Verdict != 0; betweenOffices {
+			out.History[i].Note = ""
+		}
+	}
+	return out
+}
+
+// AwaitsFee tells whether a copy leaves the results out: they are not returned, and a fee is owed.
+func AwaitsFee(s sheet.Sheet) bool {
+	return s.Bill != nil && s.Bill.Owed() > 0 && s.Status != dossier.StatusReturned
+}
+
+func (s *Service) excerptOf(whole sheet.Sheet) []byte {
+	p, _ := s.Catalogue.Procedure(whole.ProcCode, whole.ProcVersion)
+	if !slices.ContainsFunc(whole.Ask.Wants, func(w dossier.Want) bool { return w.Field != "" }) {
+		return nil
+	}
+	f, err := form.Compile(p.Form)
+	if err != nil {
+		return nil // nobody can be asked for an answer of such a form
+	}
+
+	return f.Excerpt(whole.Answers, func(q form.Field) bool {
+		return slices.ContainsFunc(whole.Ask.Wants, func(w dossier.Want) bool { return w.Field != "" && q.Under(w.Field) })
+	})
+}
