@@ -46,6 +46,8 @@ type plainPilot struct {
 	stop    func(os.Signal) // ends the servers, and waits for them
 	printed string          // by the command that started them
 
+	onSite map[string]string // the portals of offices with their own machines
+
 	chromium     *browser // nil until the first person comes
 	pagesChecked int
 }
@@ -172,6 +174,10 @@ func (p *plainPilot) httpClient() *http.Client {
 // portalOf returns the address of an office's pages, once they answer.
 func (p *plainPilot) portalOf(office string) string {
 	p.t.Helper()
+	if portal := p.onSite[office]; portal != "" {
+		return portal
+	}
+
 	var status struct {
 		Offices []struct{ Office, Portal string }
 	}

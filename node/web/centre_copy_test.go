@@ -15,7 +15,8 @@ func TestACitizenPaysOnceWhileTheOfficeIsOff(t *testing.T) {
 	must(t, p.nodes[commune].Office.Portal.Copies.Update(t.Context()))
 	p.Locked(func() { p.Cut[commune] = true })
 
-	citizen.at(p.nodes[district]).get(page).sees("thông tin đến", "phải chờ cơ quan", "0123456789")
+	citizen = citizen.at(p.nodes[district])
+	citizen.get(page).sees("thông tin đến", "phải chờ cơ quan", "0123456789")
 	citizen.link("/pay").sees("24.000").fill("/pay")
 	platform.Pay(regexp.MustCompile(`http://[^"]+/platform/pay/\w+`).FindString(citizen.body), 0)
 	p.later(time.Minute)
