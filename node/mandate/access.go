@@ -130,20 +130,8 @@ func (ac *Access) Shelf(ctx context.Context, c premises.Citizen, giver directory
 		return s, err
 	}
 	s.Giver = roles[0].Name
-	if s.Dossiers, s.Complete, err = ac.Portal.MyDossiers(ctx, roles[0]); err != nil {
+	if s.Dossiers, s.Complete, err = ac.Covered(ctx, roles...); err != nil {
 		return s, err
-	}
-	covered := func(p directory.Procedure) bool {
-		return slices.ContainsFunc(roles, func(role premises.Citizen) bool { return covers(role, p) })
-	}
-	if everything := covered(directory.Procedure{}); !everything {
-		asked, cancel := context.WithTimeout(ctx, premises.AskTime)
-		defer cancel()
-		s.Dossiers = slices.DeleteFunc(s.Dossiers, func(t view.Track) bool {
-			p, _ := ac.Portal.ProcedureOf(asked, roles[0], t.Code, asked.Err() == nil)
-			s.Complete = s.Complete && p.Code != ""
-			return !covered(p)
-		})
 	}
 	away, complete := ac.elsewhere(ctx, roles)
 	s.Away, s.Complete = away, s.Complete && complete
@@ -152,4 +140,22 @@ func (ac *Access) Shelf(ctx context.Context, c premises.Citizen, giver directory
 		return !slices.ContainsFunc(roles, func(role premises.Citizen) bool { return ac.writes(role, d.Procedure) })
 	})
 	return s, err
+}
+
+// Covered lists the dossiers that some roles cover. There is at least one role, and all are of one giver.
+func (ac *Access) Covered(ctx context.Context, roles ...premises.Citizen) (all []view.Track, complete bool, err error) {
+	all, complete, err = ac.Portal.MyDossiers(ctx, roles[0])
+	covered := func(p directory.Procedure) bool {
+		return slices.ContainsFunc(roles, func(role premises.Citizen) bool { return covers(role, p) })
+	}
+	if everything := covered(directory.Procedure{}); !everything {
+		asked, cancel := context.WithTimeout(ctx, premises.AskTime)
+		defer cancel()
+		all = slices.DeleteFunc(all, func(t view.Track) bool {
+			p, _ := ac.Portal.ProcedureOf(asked, roles[0], t.Code, asked.Err() == nil)
+			complete = complete && p.Code != ""
+			return !covered(p)
+		})
+	}
+	return all, complete, err
 }

@@ -154,6 +154,33 @@ func TestAnAgentDoesNoMoreThanTheMandateSays(t *testing.T) {
 		enter("filer-identity", lanNumber, "filer-name", lanName).says("chưa xác thực danh tính")
 }
 
+func TestAnAgentsListHasWhatWaitsUnderHerMandates(t *testing.T) {
+	t.Parallel()
+	p := family(t)
+	n := p.nodes[commune]
+	hai, lan := n.portalOf(t, "hai"), p.nodes[island].portalOf(t, "lan")
+	filed := hai.beginsFor(reuse.ForMe, oldAgePension, commune).sendsPension()
+	n.officer(t, "xa").get("/vi/desk/submissions/"+filed).link("/ask").
+		fill("/ask", "title-0", "Bản vẽ", "other-0", "Chưa nộp")
+	p.carry()
+	gives := func(procedure, power string) {
+		hai.get("/vi/mandates/give").
+			enter("name", lanName, "identity", lanNumber, "procedure", procedure, "power", power)
+	}
+
+	gives("1.011607", "send")
+	gives(oldAgePension, "follow")
+	lan.get("/vi/dossiers").lacks(filed)
+
+	gives(oldAgePension, "prepare")
+	gives(oldAgePension, "send")
+	lan.get("/vi/dossiers").sees("Việc cần làm", "– Nguyễn Văn Hải", "/2026")
+	if got := strings.Count(lan.body, filed+"/reply"); got != 1 {
+		t.Errorf("buttons to reply = %d, want 1", got)
+	}
+	lan.fill("/reply").sees("Bản vẽ")
+}
+
 func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
 	t.Parallel()
 	p := family(t)

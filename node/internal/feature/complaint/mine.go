@@ -47,6 +47,10 @@ func lastLetter(c *site.Request, k complaint.Case) ui.Row {
 
 // addNeeds adds the cases about which the office has asked their sender for more.
 func (h *complaintPages) addNeeds(c *site.Request, s portal.NeedsSlot) error {
+	if s.Mandated {
+		return nil
+	}
+
 	mine, err := h.register.Mine(s.Who.ID)
 	for _, k := range mine {
 		if k.Takes(complaint.Add) && k.Last(complaint.AskMore, complaint.Add).Act == complaint.AskMore {

@@ -98,9 +98,16 @@ func (h *mandatePages) shelf(c *site.Request, who premises.Citizen) error {
 	sent := ui.CardSection{Title: c.Lang.T("mine.sent"), Empty: c.Lang.T("mandate.shelf_none")}
 	s.Dossiers, out.Pages = site.Paged(c, "/for/"+url.PathEscape(giver), "page", s.Dossiers)
 	for _, t := range s.Dossiers {
+		lines, label := []string{c.OfficeName(t.Holder)}, c.Lang.T("due.title")
+		if t.Status == dossier.StatusSupplement {
+			label = c.Lang.T("ask.until")
+		}
+		if !t.Due.IsZero() && !present.Ended(t.Status) {
+			lines = append(lines, label+" "+c.Lang.Date(t.Due))
+		}
 		sent.Cards = append(sent.Cards, ui.Card{
 			Title: cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")), URL: c.Base() + "/dossiers/" + t.Code,
-			Code: t.Code, Tag: ui.StateTag(c.Lang, t.Status), Lines: []string{c.OfficeName(t.Holder)},
+			Code: t.Code, Tag: ui.StateTag(c.Lang, t.Status), Lines: lines,
 		})
 	}
 	out.Sections = []ui.CardSection{drafts, sent}

@@ -128,6 +128,9 @@ func (h *portalPages) onDossier(c *site.Request, s portal.DossierSlot) error {
 // needs lists the dossiers with an answer that the citizen has not opened.
 func (h *portalPages) needs(c *site.Request, s portal.NeedsSlot) error {
 	for _, line := range s.All {
+		if s.Who.Agent != nil && line.Status.Ended() { // an agent's look would never take it off the list
+			continue
+		}
 		who := s.Who
 		if who.ID.IsGuest() {
 			who = h.auth.Guests.OwnerOfDossier(c.R.Context(), c.Visit, cmp.Or(line.Alias, line.Code))

@@ -224,6 +224,10 @@ func (p *portalPages) tracked(_ *site.Request, other *portal.OtherCode) error {
 
 // needs lists the offers that wait for somebody whose identity is proved.
 func (p *portalPages) needs(c *site.Request, s portal.NeedsSlot) error {
+	if s.Mandated {
+		return nil
+	}
+
 	for _, it := range p.Waiting(s.Who.Account) {
 		if it.Rule.Action == eligibility.Prepare {
 			*s.Needs = append(*s.Needs, portal.Need{

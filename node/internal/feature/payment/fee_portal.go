@@ -110,6 +110,9 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 			if n.URL == "" && v.Giro == nil {
 				n.Button = c.Lang.T("need.pay_how")
 			}
+			if v.Due != 0 && v.Status != dossier.StatusSupplement {
+				n.Detail = c.Lang.T("due.title") + " " + c.Lang.Date(v.Due.Time())
+			}
 			*s.Needs = append(*s.Needs, n)
 		}
 		return nil

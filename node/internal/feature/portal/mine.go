@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/letter"
+	"motcua/node/mandate"
 	"motcua/node/office"
 	"motcua/node/papers"
 	"motcua/node/premises"
@@ -26,6 +27,7 @@ type myPages struct {
 	drafts    *office.Drafts
 	elsewhere func(*site.Request, premises.Citizen) []Away
 	lookup    *site.Lookup
+	mandates  *mandate.Access
 	offices   site.OfficeTables
 	portal    *view.Portal
 
@@ -103,7 +105,7 @@ func (h *myPages) dossiers(c *site.Request, who premises.Citizen) error {
 	if err = cmp.Or(err, errSlot); err != nil {
 		return err
 	}
-	if out.Needs, err = h.needsOf(c, who, a, maxNeeding); err != nil {
+	if out.Needs, err = h.allNeeds(c, who, a, maxNeeding); err != nil {
 		return err
 	}
 	var lines []view.Track

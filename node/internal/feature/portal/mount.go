@@ -115,7 +115,7 @@ func (f *Feature) mountDossiers(h *site.Host, inSearch *search.Feature) {
 	o, applicant := h.Office, h.Auth.Applicant
 	mine := &myPages{
 		drafts: &o.Drafts, elsewhere: f.Carry.elsewhere, lookup: h.Lookup, offices: h.Offices, portal: &o.Portal,
-		auth: h.Auth, slots: f.Slots,
+		auth: h.Auth, slots: f.Slots, mandates: &o.Whom.Access,
 	}
 	inSearch.Slots.Home.Add(mine.onHome)
 	f.Slots.Dossier.Add(mine.whileUnreachable)

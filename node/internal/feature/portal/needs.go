@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -27,13 +28,25 @@ type Need struct {
 	Page        string // the address that shows it
 	Button, URL string // URL is "" where the button leads to Page
 	Once        string // set where the button posts to URL
+
+	rank  int
+	until time.Time // of a supplement
 }
+
+// The order of needs.
+const (
+	rankSupplement = iota - 1
+	_              // what later features add
+	rankResult
+	rankDraft
+)
 
 // affairs are all that a citizen has filed and begun.
 type affairs struct {
 	dossiers []view.Track
 	drafts   []view.Draft
 	complete bool // the directory has answered
+	mandated bool // see [NeedsSlot]
 }
 
 func (h *myPages) affairsOf(c *site.Request, who premises.Citizen) (affairs, error) {
@@ -57,25 +70,33 @@ const readAtOnce = 8
 // read reads the dossiers of some lines. Of one that cannot be read, it returns what its line says.
 func (h *myPages) read(c *site.Request, who premises.Citizen, lines []view.Track) []view.Dossier {
 	out := make([]view.Dossier, len(lines))
+	severalAtOnce(len(lines), func(i int) {
+		t := lines[i]
+		v, err := h.portal.MyDossier(c.R.Context(), h.ownerOf(c, who, t), t.Code)
+		if err != nil {
+			c.Log.Info("a dossier of a list was not read", "err", err)
+			v = t.AsDossier()
+		}
+		if v.Procedure.Code == "" {
+			v.Procedure.Name = t.Procedure
+		}
+		out[i] = v
+	})
+	return out
+}
+
+// severalAtOnce calls do for 0 to n-1, readAtOnce at a time, and waits for all.
+func severalAtOnce(n int, do func(int)) {
 	var group sync.WaitGroup
 	places := make(chan struct{}, readAtOnce)
-	for i, t := range lines {
+	for i := range n {
 		places <- struct{}{}
 		group.Go(func() {
 			defer func() { <-places }()
-			v, err := h.portal.MyDossier(c.R.Context(), h.ownerOf(c, who, t), t.Code)
-			if err != nil {
-				c.Log.Info("a dossier of a list was not read", "err", err)
-				v = t.AsDossier()
-			}
-			if v.Procedure.Code == "" {
-				v.Procedure.Name = t.Procedure
-			}
-			out[i] = v
+			do(i)
 		})
 	}
 	group.Wait()
-	return out
 }
 
 // TitleOf names a dossier by the short name of its procedure, and by whom it is for if that is somebody else.
@@ -139,7 +160,7 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 			needs = append(needs, supplementNeed(c, who, v))
 		}
 	}
-	if err := h.slots.Needs.Fill(c, NeedsSlot{who, a.dossiers, open, &needs}); err != nil {
+	if err := h.slots.Needs.Fill(c, NeedsSlot{who, a.dossiers, open, &needs, a.mandated}); err != nil {
 		return nil, err
 	}
 	for _, v := range open {
@@ -158,12 +179,14 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 func supplementNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need {
 	n := Need{
 		Text: c.Lang.State(v.Status).Label, About: TitleOf(c, who, v), Page: DossierURL(c, v),
-		Button: c.Lang.T("need.open"),
+		Button: c.Lang.T("need.open"), rank: rankSupplement, until: cmp.Or(v.Ask.Until, v.Due).Time(),
+	}
+	if !n.until.IsZero() {
+		n.Detail = c.Lang.T("ask.until") + " " + c.Lang.Date(n.until)
 	}
 	if v.Ask.ID.IsZero() { // its office does not answer
 		return n
 	}
-	n.Detail = c.Lang.T("ask.until") + " " + c.Lang.Date(v.Ask.Until.Time())
 	n.Button, n.URL, n.Once = c.Lang.T("ask.begin"), n.Page+"/reply", site.NewOnce()
 	return n
 }
@@ -172,7 +195,7 @@ func supplementNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need 
 func (h *myPages) collectNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need {
 	n := Need{
 		Text: c.Lang.State(v.Status).Label, About: TitleOf(c, who, v), Page: DossierURL(c, v),
-		Button: c.Lang.T("need.collect"),
+		Button: c.Lang.T("need.collect"), rank: rankResult,
 	}
 	switch wish := v.Delivery.Wished(v.Applicant, v.Intake); {
 	case v.Chain.IsZero(): // only its state is known
@@ -182,6 +205,9 @@ func (h *myPages) collectNeed(c *site.Request, who premises.Citizen, v view.Doss
 		desk := cmp.Or(directory.OfficeCode(wish.Desk), v.Office.Code)
 		n.Detail = c.Lang.T("told.collect_at", h.lookup.OfficeName(c, desk))
 	}
+	if v.Decided != 0 {
+		n.Detail = strings.TrimSpace(c.Lang.T("need.decided", c.Lang.Date(v.Decided.Time())) + " " + n.Detail)
+	}
 	return n
 }
 
@@ -189,7 +215,7 @@ func draftNeed(c *site.Request, who premises.Citizen, d view.Draft) Need {
 	return Need{
 		Text: c.Lang.T("mine.drafts"), About: present.WithSubject(c.Short(d.Procedure), present.SubjectOf(who, d), who),
 		Detail: text.Address(c.OfficeName(d.Office), c.Lang.T("mine.saved", c.Lang.Time(d.Updated))),
-		Page:   c.Base() + "/drafts/" + d.ID, Button: c.Lang.T("need.go_on"),
+		Page:   c.Base() + "/drafts/" + d.ID, Button: c.Lang.T("need.go_on"), rank: rankDraft,
 	}
 }
 
@@ -218,7 +244,7 @@ func (h *myPages) onHome(c *site.Request, home *search.Home) error {
 	}
 	defer hurry(c, homePatience)()
 	a, err := h.affairsOf(c, who)
-	needs, errNeeds := h.needsOf(c, who, a, homeNeeding)
+	needs, errNeeds := h.allNeeds(c, who, a, homeNeeding)
 	if err = cmp.Or(err, errNeeds); err != nil {
 		c.Log.Warn("needs are not shown on the home page", "err", err)
 	}

@@ -92,6 +92,8 @@ type NeedsSlot struct {
 	All   []view.Track
 	Open  []view.Dossier // those that were read: with a request, a result or a debt, or under way at another office
 	Needs *[]Need
+	// Mandated tells that Who is a role under a mandate. It opens the dossiers in All, and nothing else of the giver.
+	Mandated bool
 }
 
 // WalletSlot is a citizen's results and complaints.
