@@ -17,20 +17,26 @@ import (
 
 // Sheet shows the receipt with the fields of form 01/PLPĐT. Portal is the office's address, "" if it has none.
 func (r Receipt) Sheet(portal string) printout.Sheet {
+	return r.SheetWith(formality.Reachable(LookupAt(portal)))
+}
+
+// SheetWith is Sheet with the address of the page that takes lookup codes. For "" it names the desk.
+func (r Receipt) SheetWith(page string) printout.Sheet {
+	where := cmp.Or(page, formality.Desk(text.VI, r.Issuer.Phone))
 	if r.AtProvider() {
-		return r.advice(portal)
+		return r.advice(where)
 	}
 	vi, s := text.VI, r.body()
 	s.Form, s.Number = vi.T("bl.form", Form), vi.T("bl.numbered", r.Ref.Series, r.Ref.Digits())
 	s.Subtitle = vi.T("bl.shown")
 	s.Signs = []printout.Sign{{Role: strings.ToUpper(vi.T("bl.issuer")), Hint: r.Signature(vi), Name: r.Signer}}
-	s.Notes = []string{vi.T("bl.lookup_note", r.lookupAt(portal), Grouped(r.Lookup))}
+	s.Notes = []string{vi.T("bl.lookup_note", where, Grouped(r.Lookup))}
 	return s
 }
 
 // advice is what a payer gets where a provider issues the receipts. It says how each of them stands, and that it is
 // none itself.
-func (r Receipt) advice(portal string) printout.Sheet {
+func (r Receipt) advice(where string) printout.Sheet {
 	vi := text.VI
 	s := Letterhead(r.Issuer.Name, vi.T("bl.advice"), r.At)
 	s.Number, s.Subtitle = text.Upper(NameWords(vi, r.Name())), vi.T("bl.advice_is")
@@ -54,12 +60,8 @@ func (r Receipt) advice(portal string) printout.Sheet {
 		s.Blocks = append(s.Blocks, printout.Block{Text: vi.T("bl.advice_awaited")})
 	}
 	s.Signs = []printout.Sign{{Role: strings.ToUpper(vi.T("takings.by")), Name: r.Cashier}}
-	s.Notes = []string{vi.T("bl.advice_lookup", r.lookupAt(portal), Grouped(r.Lookup))}
+	s.Notes = []string{vi.T("bl.advice_lookup", where, Grouped(r.Lookup))}
 	return s
-}
-
-func (r Receipt) lookupAt(portal string) string {
-	return cmp.Or(formality.Reachable(LookupAt(portal)), formality.Desk(text.VI, r.Issuer.Phone))
 }
 
 // LookupAt says where a lookup code is typed. Portal is the office's address, "" if it has none.

@@ -153,13 +153,28 @@ func preferred(all []Portal, v visitor, page *url.URL) []Portal {
 	return putFirst(all, func(p Portal) bool { return p.Office == code.Office })
 }
 
+// keeperOf returns the portal that has an office's books, nil if none is listed.
+func keeperOf(all []Portal, office string) []Portal {
+	for _, p := range all {
+		if string(p.Office) == office || slices.Contains(strings.Fields(p.Keeps), office) {
+			return []Portal{p}
+		}
+	}
+	return nil
+}
+
 // lead sends a browser to the same page at the first of the preferred offices that answers.
 func (d *Door) lead(w http.ResponseWriter, r *http.Request) {
 	v := visitorOf(r)
-	to := d.living(r.Context(), preferred(d.offices(r.Context()), v, r.URL))
+	all, failure := preferred(d.offices(r.Context()), v, r.URL), "front.none"
+	if office := r.URL.Query().Get(AtOffice); office != "" {
+		all, failure = keeperOf(all, office), "front.off"
+	}
+
+	to := d.living(r.Context(), all)
 	if to.Address == "" {
 		w.Header().Set("Retry-After", "60")
-		say(w, http.StatusServiceUnavailable, "front.none")
+		say(w, http.StatusServiceUnavailable, failure)
 		return
 	}
 	path := r.URL.RequestURI()

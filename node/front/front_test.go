@@ -98,6 +98,22 @@ func TestADossierLeadsToItsOfficeOrElseToTheCentre(t *testing.T) {
 	}
 }
 
+func TestALinkThatNamesAnOfficeLeadsNowhereElse(t *testing.T) {
+	a, b := twoOffices(t)
+	a.p.portals[1].Keeps = "X Y"
+	for _, office := range []string{"B", "Y"} {
+		if to := new(browser).follow(a.p, "/vi/receipts?at="+office); "http://"+to.Host != b.url {
+			t.Errorf("the link of %s leads to %s, want office B", office, to)
+		}
+	}
+
+	answer := httptest.NewRecorder()
+	a.p.door.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/vi/receipts?at=C", nil))
+	if answer.Code != http.StatusServiceUnavailable {
+		t.Errorf("status for an absent office = %d, want 503", answer.Code)
+	}
+}
+
 func TestACopiedLinkMovesNoSession(t *testing.T) {
 	a, b := twoOffices(t)
 	var owner, other browser

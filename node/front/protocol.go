@@ -21,6 +21,9 @@ const (
 	BackPath  = "/sign-in/front/back"
 )
 
+// AtOffice is the parameter by which a link names the only office that can answer it.
+const AtOffice = "at"
+
 // The bounds of a call between door and node, and of its answer in bytes.
 // Who has not answered is not asked for a while.
 const (
@@ -34,6 +37,7 @@ type Portal struct {
 	Office  directory.OfficeCode `json:"office"`
 	Address string               `json:"address"`
 	Centre  bool                 `json:"centre,omitempty"` // it has copies of the other offices' dossiers
+	Keeps   string               `json:"keeps,omitempty"`  // the closed offices whose books it has, between spaces
 }
 
 // Health is how a node or a door is.

@@ -13,7 +13,6 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/formset"
-	"motcua/node/internal/base/formality"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/ledger"
 	"motcua/node/letter"
@@ -96,10 +95,11 @@ func (p *Press) word(d draft) (printout.Sheet, error) {
 
 // fill fills the form and stamps it. Of the applicant, the stamp gets only values that the form shows.
 func (p *Press) fill(d draft, head letter.Head) (printout.Sheet, error) {
+	var node directory.Node
 	if p.Nodes != nil {
-		node, _ := p.Nodes.Node(head.Code)
-		d.values["portal"] = formality.Reachable(node.Portal)
+		node, _ = p.Nodes.Node(head.Code)
 	}
+	d.values["portal"] = contact.PortalOn(p.Catalogue, p.Today(), node.Portal).Address()
 
 	forms := p.formsFor(d)
 	f := forms.Fill(d.kind, head, d.at, d.values, d.rows)

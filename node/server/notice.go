@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/catalogue/contact"
 	"motcua/node/notice"
 	"motcua/node/setup"
 	"motcua/node/text"
@@ -97,5 +98,6 @@ func (st *settings) tryNotice(ctx context.Context, to string) error {
 	defer line.Close()
 	now := st.cfg.Now()
 	f, _ := st.replica.Office(st.enrolment.Office)
-	return line.Send(ctx, at, notice.Trial(text.VI, f.NameOn(directory.DateOf(now)).VI, st.enrolment.Portal, now))
+	portal := contact.PortalOn(st.replica, directory.DateOf(now), st.enrolment.Portal).Address()
+	return line.Send(ctx, at, notice.Trial(text.VI, f.NameOn(directory.DateOf(now)).VI, portal, now))
 }

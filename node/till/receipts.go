@@ -17,6 +17,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/provider/einvoice"
 	"motcua/node/ledger"
 	"motcua/node/printout"
@@ -264,7 +265,7 @@ func (rs *Receipts) PDF(ctx context.Context, r ereceipt.Receipt, paper printout.
 		name += "/" + digest.Of(fmt.Append(nil, r.Sheet("").Blocks)).String()
 	}
 	return rs.Press.Keep(ctx, name, paper, func() (printout.Sheet, error) {
-		sheet := r.Sheet(rs.Portal)
+		sheet := r.SheetWith(rs.LookupPage())
 		if r.CancelledAt > 0 {
 			sheet.Title += " – " + strings.ToUpper(text.VI.T("bl.void")) // the QR says the title
 		}
@@ -273,6 +274,11 @@ func (rs *Receipts) PDF(ctx context.Context, r ereceipt.Receipt, paper printout.
 			Amount: r.Amount, Ref: stampRef(r),
 		})
 	})
+}
+
+// LookupPage is where payers type a lookup code, "" where they cannot do so from home.
+func (rs *Receipts) LookupPage() string {
+	return contact.PortalOn(rs.Catalogue, rs.Today(), rs.Portal).PageAt(rs.Code, "/vi/receipts")
 }
 
 // sheetKind begins the names of the sheets of receipts.

@@ -1,5 +1,5 @@
 // Package contact keeps the address and telephone number that an office's admin has entered. On the office's own
-// node they take the place of the directory's.
+// node they take the place of the directory's. [Portal] is the web address that the office gives to people.
 package contact
 
 import (

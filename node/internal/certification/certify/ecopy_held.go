@@ -100,7 +100,7 @@ func (b *Books) Slip(clerk directory.Account, chain digest.Digest, page string) 
 
 	head := letter.HeadAt(b.Code, b.Now(), contact.Finder(b.Premises))
 	s.Issuer = strings.ToUpper(head.Name)
-	s.Title, s.At, s.QR = strings.ToUpper(l.T("ecopy.slip_title")), b.Now().Unix(), formality.Reachable(page)
+	s.Title, s.At, s.QR = strings.ToUpper(l.T("ecopy.slip_title")), b.Now().Unix(), page
 	guest := l.T("ecopy.slip_guest", page)
 	if s.QR == "" {
 		guest = l.T("ecopy.slip_desk", formality.Desk(l, head.Phone))

@@ -155,7 +155,7 @@ func (h *accountPages) profile(c *site.Request, a directory.Account) error {
 func askProfile(c *site.Request, a directory.Account, in people.Contact, faults []ui.Problem) error {
 	p := ui.Ask{
 		Heading: c.Lang.T("profile.title"), Button: c.Lang.T("profile.do"), Back: c.Base() + c.AccountPath(),
-		Fields: ui.ContactFields(c.Lang, in.Phone, in.Email, in.Address),
+		Fields: ui.ContactFields(c.Lang, in.Phone, in.Email, in.Address), Help: c.Lang.T("profile.notices"),
 	}
 	if a.Kind == directory.Staff {
 		p.Help = c.Lang.T("profile.staff")

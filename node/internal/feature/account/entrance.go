@@ -43,7 +43,7 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 		door: frontPages{
 			edition: h.Edition, auth: h.Auth, here: o.Code, offices: h.Offices, sessions: h.Sessions,
 			signIns: &o.SignIns, today: o.Today, office: front.NewOffice(&e.door, o.Now), log: factors.log,
-			centre: o.Portal.Copies.Centre,
+			centre: o.Portal.Copies.Centre, premises: o.Premises,
 		},
 		national: nationalIdentityPages{
 			factors: factors, links: &o.Links, proofs: &o.Proofs, settings: sso.National{Premises: o.Premises},

@@ -4,15 +4,18 @@ import (
 	"cmp"
 	"context"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/front"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
+	"motcua/node/premises"
 	"motcua/node/session"
 )
 
@@ -29,6 +32,7 @@ type frontPages struct {
 	sessions *people.Sessions
 	signIns  *people.SignIns
 	today    func() directory.Date
+	premises *premises.Premises
 	centre   func() directory.OfficeCode
 }
 
@@ -50,10 +54,26 @@ func (d *frontPages) Portals() (out []front.Portal) {
 	for _, o := range d.offices.Offices(d.today()) {
 		n, ok := d.offices.Node(o.Code)
 		if origin, err := front.Origin(n.Portal); ok && err == nil && n.Revoked == 0 {
-			out = append(out, front.Portal{Office: o.Code, Address: origin, Centre: o.Code == centre})
+			out = append(out, front.Portal{
+				Office: o.Code, Address: origin, Centre: o.Code == centre, Keeps: d.keptBy(o.Code),
+			})
 		}
 	}
 	return out
+}
+
+// keptBy is [front.Portal.Keeps].
+func (d *frontPages) keptBy(office directory.OfficeCode) string {
+	var codes []string
+	for former := d.offices.Formerly(office); len(former) > 0; former = former[1:] {
+		code := former[0].Code
+		seen := code == office || slices.Contains(codes, string(code))
+		if !seen && custody.Of(d.premises, code).Keeper() == office {
+			codes = append(codes, string(code))
+			former = append(former, d.offices.Formerly(code)...)
+		}
+	}
+	return strings.Join(codes, " ")
 }
 
 // Health implements front.Node.

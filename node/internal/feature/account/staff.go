@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/node/internal/base/formality"
+	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -365,11 +366,21 @@ func (h *staffPages) issueReset(
 	}
 	key := c.Token(a, v)
 	shown := url.Values{
-		"code": {r.Code}, "until": {c.Lang.Time(r.Until)}, "back": {back},
+		"code": {r.Code}, "until": {c.Lang.Time(r.Until)}, "back": {back}, "where": {h.resetPage(c, r.For)},
 		"name": {r.For.Name}, "identity": {r.For.Identity}, "login": {r.For.Login},
 	}
 	h.secrets.Put("reset/"+key, shown.Encode())
 	return c.Redirect("/desk/staff/reset?of=" + url.QueryEscape(c.Once(v)))
+}
+
+// resetPage is where an account's reset code is typed. Staff can do so only at their office.
+func (h *staffPages) resetPage(c *site.Request, of directory.Account) string {
+	own, _ := h.offices.Node(c.Here)
+	portal := contact.PortalOn(c.Lookup.Edition, c.Date(), own.Portal)
+	if of.Kind == directory.Staff {
+		return portal.PageAt(c.Here, c.Base()+"/reset")
+	}
+	return portal.Page(c.Base() + "/reset")
 }
 
 // citizenReset asks for whom at the desk a code is to be made, or shows the one that was just made.
@@ -391,15 +402,13 @@ func (h *staffPages) showReset(c *site.Request, a directory.Account, of string) 
 	if !ok || err != nil {
 		return c.Redirect("/desk/staff")
 	}
-	own, _ := h.offices.Node(c.Here)
 	desk := formality.Desk(c.Lang, c.Lookup.Contact(c, c.Here).Phone)
-	where := formality.Reachable(strings.TrimSuffix(own.Portal, "/") + c.Base() + "/reset")
 	return c.Show(Codes{
 		Heading: c.Lang.T("reset.for_title"), Text: c.Lang.T("reset.for_text"), Codes: v["code"],
 		Rows: append(present.ApplicantRows(c.Lang, v.Get("name"), v.Get("identity"), "", "", ""), []ui.Row{
 			{Label: c.Lang.T("register.login"), Value: v.Get("login")},
 			{Label: c.Lang.T("reset.until"), Value: v.Get("until")},
-			{Label: c.Lang.T("reset.where"), Value: cmp.Or(where, desk)},
+			{Label: c.Lang.T("reset.where"), Value: cmp.Or(v.Get("where"), desk)},
 		}...),
 		Next: ui.Link{URL: v.Get("back"), Label: c.Lang.T("codes.done")},
 	})

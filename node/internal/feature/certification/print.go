@@ -190,7 +190,7 @@ func (p *pages) lookup(c *site.Request, a directory.Account, entries []certbook.
 		return "", nil
 	}
 
-	page := formality.Reachable(ereceipt.LookupAt(p.receipts.Portal))
+	page := p.receipts.LookupPage()
 	desk := formality.Desk(text.VI, c.Lookup.Contact(c, c.Here).Phone)
 	return text.VI.T("certify.lookup", cmp.Or(page, desk), strings.Join(codes, ", ")), nil
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"motcua/directory"
-	"motcua/node/internal/base/formality"
 	"motcua/node/internal/base/mailmerge"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/offers/eligibility"
@@ -35,7 +34,7 @@ func (p deskPages) letters(c *site.Request, a directory.Account) error {
 	head := letter.HeadAt(p.Code, p.Now(), contact.Finder(p.Premises))
 	var sheets []printout.Sheet
 	for _, it := range all {
-		sheets = append(sheets, letterOf(head, it, formality.Reachable(p.Link(it))))
+		sheets = append(sheets, letterOf(head, it, p.Link(it)))
 	}
 	var file []byte
 	if err := site.InPool(c, func() (err error) { file, err = mailmerge.PDF(sheets); return err }); err != nil {
@@ -73,7 +72,7 @@ func letterOf(h letter.Head, it outreach.Item, link string) printout.Sheet {
 	}
 	if link != "" {
 		s.QR, s.Caption = link, l.T("offers.letter_scan")
-		add("", l.T(online, strings.TrimSuffix(link, "/"+it.Offer.Code), digitsOf(l, it)), false)
+		add("", l.T(online, strings.Replace(link, "/"+it.Offer.Code, "", 1), digitsOf(l, it)), false)
 	}
 	add(l.T("offers.code"), it.Offer.Code, true)
 	add("", l.T(closing), false)

@@ -11,7 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/hall"
-	"motcua/node/internal/base/formality"
+	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/lobby"
@@ -213,8 +213,10 @@ func (hp *queuePages) number(c *site.Request) error {
 		return c.Show(out)
 	}
 	out.Renew, out.Print = again, true
-	if n, ok := hp.offices.Node(c.Here); ok && formality.Reachable(n.Portal) != "" {
-		if qr, err := ui.NewQR(strings.TrimSuffix(n.Portal, "/") + c.Base() + "/hall/numbers/" + t.Name()); err == nil {
+	own, _ := hp.offices.Node(c.Here)
+	portal := contact.PortalOn(c.Lookup.Edition, c.Date(), own.Portal)
+	if link := portal.PageAt(c.Here, c.Base()+"/hall/numbers/"+t.Name()); link != "" {
+		if qr, err := ui.NewQR(link); err == nil {
 			out.QR = &qr
 		}
 	}

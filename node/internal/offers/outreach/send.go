@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/notice"
 	"motcua/node/store"
@@ -75,10 +76,10 @@ func (s *Service) channel(it Item) (_ notice.Channel, to string) {
 
 // Link is the address at which an offer is answered, "" where it can be answered only at the counter.
 func (s *Service) Link(it Item) string {
-	if s.Portal == "" || it.Number() == "" {
+	if it.Number() == "" {
 		return ""
 	}
-	return strings.TrimSuffix(s.Portal, "/") + "/vi/offer/" + it.Offer.Code
+	return contact.PortalOn(s.Catalogue, s.Today(), s.Portal).PageAt(s.Code, "/vi/offer/"+it.Offer.Code)
 }
 
 // messageDays is for how long a message is tried. Then the case is due again, for a letter.
