@@ -23,5 +23,17 @@ func (nt *Notifier) Module() module.Module {
 			}),
 			Loss: lifecycle.Rebuilt,
 		},
+		{
+			Place: lifecycle.Book(ofAccounts),
+			Title: directory.Text{VI: "Địa chỉ nhận thông báo", EN: "Addresses for notices"},
+			Owner: lifecycle.Account(lifecycle.BySegment(0)),
+			Persons: lifecycle.Public(directory.Text{
+				VI: "dấu nhận biết số điện thoại, thư điện tử",
+				EN: "hashes of phone numbers and e-mail addresses",
+			}, lifecycle.WithAccount),
+			Kept:   lifecycle.WithOwner,
+			Merger: lifecycle.NotNeeded,
+			Loss:   lifecycle.Rebuilt,
+		},
 	}}
 }

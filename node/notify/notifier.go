@@ -1,12 +1,14 @@
 package notify
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/limit"
+	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
@@ -23,10 +25,17 @@ type Notifier struct {
 	*premises.Premises
 	Ledger  *ledger.Ledger
 	Carrier Carrier // nil: nobody is told
-	Portal  string  // the address that people type
+	Portal  string  // the office's own address
 
 	Complaints interface {
 		Addressee(id digest.Digest) (code string, who dossier.Applicant, lang string, err error)
+	}
+	// Accounts renews this node's copy of an account. It and Mandates may be nil.
+	Accounts interface {
+		Current(context.Context, directory.AccountID) (directory.Account, error)
+	}
+	Mandates interface {
+		Agents(context.Context, []dossier.Signed, dossier.State) (agents []dossier.Applicant, known bool)
 	}
 
 	ways  [notice.SMS + 1]way // by channel
@@ -101,7 +110,16 @@ func (nt *Notifier) Notices(before, next dossier.State, pl dossier.Plan, e dossi
 	}
 	in := next.Submission.Intake
 	hasSlip := news == notice.Accepted && in != nil && in.Channel != dossier.Postal
-	out = nt.NoticesTo(contactOf(next), next.Chain, next.Head, e.At, news)
+
+	who := contactOf(next)
+	_ = nt.Store.View(func(t *store.Tx) error { who, _ = partyOf(t, next, who).present(t); return nil })
+	out = nt.NoticesTo(who, next.Chain, next.Head, e.At, news)
+	if len(out) == 0 { // these fail unless an address is confirmed by then, and the desk sees that
+		out = nt.NoticesTo(contactOf(next), next.Chain, next.Head, e.At, news)
+	}
+	if nt.underMandate(next) {
+		out = append(out, nt.forAgents(next, e.At, news)...)
+	}
 	return slices.DeleteFunc(out, func(n store.Notice) bool {
 		return hasSlip && !nt.Carrier.Takes(notice.Channel(n.Channel), news)
 	})
@@ -119,13 +137,20 @@ func (nt *Notifier) NoticesTo(
 		if (news == notice.Filed || news == notice.Complained) && !nt.allowCode(addressOf(who, c)) {
 			continue
 		}
-		out = append(out, store.Notice{
-			Chain: about, Event: event, Channel: uint8(c), News: uint8(news), At: at,
-			State: store.NoticeWaits, When: nt.Now().UnixMilli(),
-		})
+		out = append(out, nt.waiting(about, event, c, at, news))
 	}
 	return out
 }
+
+func (nt *Notifier) waiting(about, event digest.Digest, c notice.Channel, at int64, news notice.News) store.Notice {
+	return store.Notice{
+		Chain: about, Event: event, Channel: uint8(c), News: uint8(news), At: at,
+		State: store.NoticeWaits, When: nt.Now().UnixMilli(),
+	}
+}
+
+// eventOf is the event that a notice tells of.
+func eventOf(n store.Notice) digest.Digest { return cmp.Or(n.About, n.Event) }
 
 func contactOf(s dossier.State) dossier.Applicant {
 	return dossier.Contact(s.Submission.Applicant, s.Submission.Handing())

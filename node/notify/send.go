@@ -131,13 +131,19 @@ func (w *teller) tell(ctx context.Context, n store.Notice) (store.Notice, error)
 	if now.Sub(premises.Millis(n.At)) > noticeLife && w.notifier.Clock.MaySweep() {
 		return become(n, store.NoticeLate, now), nil
 	}
-	msg, to, state, err := w.notifier.written(n, now)
+	msg, to, state, err := w.notifier.written(ctx, n, now)
+	if errors.Is(err, errMandatesUnknown) {
+		return become(n, store.NoticeWaits, now.Add(noticeRetry)), nil
+	}
 	if err != nil { // of this dossier: others are told all the same
 		w.notifier.Log.Error("notice not written", "chain", n.Chain.Short(), "err", err)
 		return become(n, store.NoticeWaits, now.Add(noticeRest)), nil
 	}
 	if state != store.NoticeWaits {
 		return become(n, state, now), nil
+	}
+	if !w.channel.Reachable(to) {
+		return become(n, store.NoticeLate, now), nil
 	}
 	awake := (msg.News == notice.Filed || msg.News == notice.Complained) && now.Sub(premises.Millis(n.At)) < noticeRetry
 	if morning := w.notifier.Carrier.Rests(w.channel, now); !morning.IsZero() && !awake {
@@ -160,7 +166,7 @@ func (w *teller) send(
 	}
 	err = w.line.Send(ctx, to, msg)
 	if r, ok := errors.AsType[*notice.Refusal](err); ok {
-		return putOff(n, r, now), nil
+		return putOff(n, to, r, now), nil
 	}
 	switch {
 	case err == nil:
@@ -174,14 +180,18 @@ func (w *teller) send(
 
 // become is a notice in another state: from then on, or, if it waits, until then.
 func become(n store.Notice, s store.NoticeState, when time.Time) store.Notice {
+	if s == store.NoticeLate && n.Place > 0 { // no failure: there may be no such agent
+		s = store.NoticeOvertaken
+	}
 	n.State, n.When = s, when.UnixMilli()
 	return n
 }
 
 // putOff puts a notice off, or gives it up.
-func putOff(n store.Notice, r *notice.Refusal, now time.Time) store.Notice {
+func putOff(n store.Notice, to string, r *notice.Refusal, now time.Time) store.Notice {
 	n.Tries, n.Code = n.Tries+1, r.Code
 	if r.Final || n.Tries >= noticeTries {
+		n.Refused = to
 		return become(n, store.NoticeRefused, now)
 	}
 	wait := job.Backoff{First: noticeRetry, Max: noticeRest}.After(int(n.Tries))
@@ -190,10 +200,13 @@ func putOff(n store.Notice, r *notice.Refusal, now time.Time) store.Notice {
 
 // written is a notice as it reads now, and to whom it goes; or the state that it has without being sent.
 func (nt *Notifier) written(
-	n store.Notice, now time.Time,
+	ctx context.Context, n store.Notice, now time.Time,
 ) (msg notice.Notice, to string, state store.NoticeState, err error) {
 	if news := notice.News(n.News); news == notice.Complaint || news == notice.Complained {
 		code, who, lang, err := nt.Complaints.Addressee(n.Chain)
+		if err == nil {
+			who, err = nt.locate(ctx, func(*store.Tx) party { return party{Applicant: who} })
+		}
 		msg = nt.message(n, dossier.State{Code: code, Submission: dossier.Submission{Lang: lang}}, now)
 		return msg, addressOf(who, notice.Channel(n.Channel)), store.NoticeWaits, err
 	}
@@ -207,14 +220,14 @@ func (nt *Notifier) written(
 	pl, _ := nt.Routes.PlanOf(s) // what was refused may have none
 	msg = nt.message(n, s, now)
 	switch {
-	case overtaken(chain, pl, n.Event):
-		state = store.NoticeOvertaken
+	case overtaken(chain, pl, eventOf(n)):
+		return msg, "", store.NoticeOvertaken, nil
 	case msg.News == notice.Asked && now.After(msg.Until):
-		state = store.NoticeLate
-	default:
-		state = store.NoticeWaits
+		return msg, "", store.NoticeLate, nil
 	}
-	return msg, addressOf(contactOf(s), notice.Channel(n.Channel)), state, nil
+
+	all, err := nt.recipients(ctx, chain, s, n.Place)
+	return msg, nt.addressFor(n, all), store.NoticeWaits, err
 }
 
 // overtaken tells whether something has come after an event that its applicant heard of or is to hear, or another
@@ -257,8 +270,9 @@ func (nt *Notifier) message(n store.Notice, s dossier.State, now time.Time) noti
 	f, _ := contact.Finder(nt.Premises)(nt.Code)
 	msg := notice.Notice{
 		Event: n.Event, At: now, News: notice.News(n.News), Lang: l, Code: cmp.Or(s.Code, s.Submission.Code),
-		Office: nt.Ref(string(nt.Code), nt.Today()).Name.In(string(l)),
-		Desk:   text.Address(f.Address.In(string(l)), f.Phone), Portal: nt.Portal,
+		Office:    nt.Ref(string(nt.Code), nt.Today()).Name.In(string(l)),
+		Desk:      text.Address(f.Address.In(string(l)), f.Phone),
+		Portal:    contact.PortalOn(nt.Catalogue, nt.Today(), nt.Portal).Address(),
 		NoAccount: contactOf(s).Account == "",
 	}
 	switch d := nt.Routes.DeliveryOf(s); {

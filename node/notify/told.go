@@ -65,6 +65,7 @@ type ToldView struct {
 	To      string    // the address
 	Code    string    // of the last refusal
 	Heard   bool      // this news or later one has reached him by any channel
+	ToAgent bool      // it went to somebody with a mandate
 }
 
 // ToldOf lists what the applicant of a root chain was told from here, the newest first, without what was overtaken
@@ -78,7 +79,7 @@ func (nt *Notifier) ToldOf(t *store.Tx, chain digest.Digest, a dossier.Applicant
 		c := notice.Channel(n.Channel)
 		v := ToldView{
 			Channel: c, News: notice.News(n.News), State: n.State, At: premises.Millis(n.When),
-			To: addressOf(a, c), Code: n.Code,
+			To: cmp.Or(n.Refused, addressOf(a, c)), Code: n.Code, ToAgent: n.Place > 0,
 		}
 		if n.State == store.NoticeWaits {
 			v.At = premises.Millis(n.At)
@@ -86,7 +87,8 @@ func (nt *Notifier) ToldOf(t *store.Tx, chain digest.Digest, a dossier.Applicant
 		v.Heard = slices.ContainsFunc(all, func(o store.Notice) bool {
 			return o.State == store.NoticeSent && o.At >= n.At
 		})
-		if n.State != store.NoticeOvertaken {
+		undecided := v.ToAgent && n.State == store.NoticeWaits
+		if n.State != store.NoticeOvertaken && !undecided {
 			out = append(out, v)
 		}
 	}
@@ -103,7 +105,7 @@ func Urgent(n store.Notice) bool {
 func (nt *Notifier) Unheard(t *store.Tx, n store.Notice) (row store.Row, unheard bool, err error) {
 	all, err := t.Notices().Of(n.Chain, math.MaxInt)
 	if err != nil || slices.ContainsFunc(all, func(v store.Notice) bool {
-		return v.Event == n.Event && v.State == store.NoticeSent
+		return eventOf(v) == eventOf(n) && v.State == store.NoticeSent
 	}) {
 		return row, false, err
 	}
@@ -111,7 +113,7 @@ func (nt *Notifier) Unheard(t *store.Tx, n store.Notice) (row store.Row, unheard
 	if err == nil {
 		row, err = t.Rows().Get(n.Chain)
 	}
-	if err != nil || head.ID == n.Event { // nothing has happened since: the chain need not be read
+	if err != nil || head.ID == eventOf(n) { // nothing has happened since: the chain need not be read
 		return row, err == nil, err
 	}
 	chain, s, err := ledger.ReadChain(t, n.Chain)
@@ -119,5 +121,5 @@ func (nt *Notifier) Unheard(t *store.Tx, n store.Notice) (row store.Row, unheard
 		return row, false, err
 	}
 	pl, _ := nt.Routes.PlanOf(s)
-	return row, !overtaken(chain, pl, n.Event), nil
+	return row, !overtaken(chain, pl, eventOf(n)), nil
 }

@@ -148,6 +148,7 @@ func (ac *Acts) followRoot(
 	c.Rows = append(c.Rows, ac.Ledger.RootRow(next, pl))
 	c.Tracks = append(c.Tracks, ac.Ledger.TrackOf(next, pl))
 	registry.Follow(c, before, next, pl)
+	c.Also(ac.Notifier.Remember(next))
 	c.Notices = ac.Notifier.Notices(before, next, pl, chain[len(chain)-1].Event)
 	if err := ac.Post.followScan(ctx, c, next, chain); err != nil {
 		return err

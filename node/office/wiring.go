@@ -190,6 +190,7 @@ func assemble(c Config) *Office {
 		Misses:  finder.Misses{Premises: here, Editor: c.Numbers},
 		Notifier: notify.Notifier{
 			Premises: here, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal, Complaints: &o.Complaints,
+			Accounts: &o.Proofs, Mandates: &o.Whom.Mandates,
 		},
 		Ratings: Ratings{
 			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Lists: &o.Lists, Portal: &o.Portal, Rights: &o.Rights,

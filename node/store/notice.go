@@ -7,7 +7,7 @@ import (
 )
 
 // Notice is what an applicant is told of an event by one channel: a message to be sent, or what became of it. The
-// address is not in it: it stands in the dossier. Package notice gives channels and news their meaning. Times are Unix
+// address is looked up when the notice is sent. Package notice gives channels and news their meaning. Times are Unix
 // milliseconds.
 type Notice struct {
 	Chain   digest.Digest `cbor:"1,keyasint"`
@@ -19,6 +19,12 @@ type Notice struct {
 	When    int64         `cbor:"7,keyasint"`           // when it is to be tried, or was settled
 	Tries   int           `cbor:"8,keyasint,omitempty"` // that were refused
 	Code    string        `cbor:"9,keyasint,omitempty"` // of the last refusal
+
+	// Place is 0 for the dossier's contact, and counts its agents from 1. An agent's notice tells of the event About,
+	// and its Event only names it.
+	Place   int           `cbor:"445,keyasint,omitempty"`
+	About   digest.Digest `cbor:"446,keyasint,omitzero"`
+	Refused string        `cbor:"447,keyasint,omitempty"` // the address, once it was given up as no good
 }
 
 // NoticeState is how far a notice has come. Append only.

@@ -16,6 +16,9 @@ func ToldOf(l text.Lang, all []notify.ToldView) (out ui.Told) {
 		if v.Channel == notice.SMS {
 			by = l.T("told.by_sms")
 		}
+		if v.ToAgent {
+			by = l.T("told.to_agent", by)
+		}
 		switch {
 		case v.State == store.NoticeWaits:
 			out.Lines = append(out.Lines, l.T("told.waits", by, news))
