@@ -53,7 +53,8 @@ func (h *myPages) affairsOf(c *site.Request, who premises.Citizen) (affairs, err
 	mine, complete, errMine := h.portal.MyDossiers(c.R.Context(), who)
 	drafts, errDrafts := h.drafts.List(c.R.Context(), who)
 	filed, begun, whole, err := h.listOpened(c)
-	return affairs{append(mine, filed...), append(drafts, begun...), complete && whole}, cmp.Or(errMine, errDrafts, err)
+	a := affairs{dossiers: append(mine, filed...), drafts: append(drafts, begun...), complete: complete && whole}
+	return a, cmp.Or(errMine, errDrafts, err)
 }
 
 // ownerOf is in whose name a dossier of the list is opened. A guest may have opened those of several visits.
