@@ -17,6 +17,7 @@ import (
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
+	"motcua/node/notify"
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -51,8 +52,9 @@ type Acts struct {
 		Serve(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error
 	}
 
-	copies  *centrecopy.Service
-	entries *certify.Books // follow the bills of their dossiers
+	contacts *notify.Notifier
+	copies   *centrecopy.Service
+	entries  *certify.Books // follow the bills of their dossiers
 }
 
 // Every act below takes the actor, who must have a role here, and a token of the form it came from: the same token has
@@ -148,7 +150,7 @@ func (ac *Acts) followRoot(
 	c.Rows = append(c.Rows, ac.Ledger.RootRow(next, pl))
 	c.Tracks = append(c.Tracks, ac.Ledger.TrackOf(next, pl))
 	registry.Follow(c, before, next, pl)
-	c.Also(ac.Notifier.Remember(next))
+	c.Also(ac.contacts.Remember(next))
 	c.Notices = ac.Notifier.Notices(before, next, pl, chain[len(chain)-1].Event)
 	if err := ac.Post.followScan(ctx, c, next, chain); err != nil {
 		return err
