@@ -99,7 +99,7 @@ func (tm *Team) Loads(ro *Roster) (map[directory.AccountID]Load, error) {
 }
 
 func (ro *Roster) uncovered(r *store.Row) bool {
-	may := func(id directory.AccountID) bool { m := ro.Member(id); return m != nil && ro.rights.WorksOn(*m, *r) }
+	may := func(id directory.AccountID) bool { m := ro.Member(id); return m != nil && ro.worksOn(*m, *r) }
 	a, away := ro.AbsenceOf(r.Handling.Officer)
 	return away && may(a.Officer) && !may(a.Deputy)
 }

@@ -72,7 +72,7 @@ func (tm *Team) reassign(
 			return ErrEnded
 		case to == nil && e.To != "":
 			return ErrMember
-		case to != nil && !tm.Rights.WorksOn(*to, row):
+		case to != nil && !ro.worksOn(*to, row):
 			return ErrUnfit
 		}
 		if !isFreeOrOwn(actor, ro.Holder(&row)) && !(mayTake && ro.leads(actor, &row)) {

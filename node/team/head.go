@@ -37,7 +37,7 @@ func (tm *Team) SetHead(ctx context.Context, actor directory.Account, id directo
 		switch {
 		case had != has && !tm.Rights.Leads(actor.In(field)):
 			return ErrLeader
-		case !had && !ro.mayHead(ro.Member(id), field):
+		case !had && !ro.drafts(ro.Member(id), field):
 			return errNoRole
 		}
 	}
@@ -50,7 +50,7 @@ func (tm *Team) SetHead(ctx context.Context, actor directory.Account, id directo
 	})
 }
 
-func (ro *Roster) mayHead(a *directory.Account, field string) bool {
+func (ro *Roster) drafts(a *directory.Account, field string) bool {
 	if a == nil {
 		return false
 	}
@@ -63,7 +63,7 @@ func (ro *Roster) findHeads() {
 	ro.heads = map[string][]directory.AccountID{}
 	for id, fields := range ro.Divisions {
 		for _, field := range fields {
-			if a := ro.present(id); ro.mayHead(ro.Member(id), field) && ro.mayHead(a, field) {
+			if a := ro.present(id); ro.drafts(ro.Member(id), field) && ro.drafts(a, field) {
 				ro.heads[field] = append(ro.heads[field], a.ID)
 			}
 		}
@@ -110,6 +110,17 @@ func (ro *Roster) Reviews(id directory.AccountID, r *store.Row) bool {
 	return r.Proposed() && !r.Handling.Reviewed && ro.Heads(id, r)
 }
 
+// worksOn tells whether somebody can hold a row. Under a head of division, a decision is a specialist's work until it
+// is proposed: a route need not have a check for that.
+func (ro *Roster) worksOn(a directory.Account, r store.Row) bool {
+	toDraft := len(ro.headsOf(&r)) > 0 && !r.Proposed() && ro.rights.NextAct(r) == act.Decided
+	if toDraft {
+		p, _ := ro.rights.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+		return ro.drafts(&a, p.Field)
+	}
+	return ro.rights.WorksOn(a, r)
+}
+
 // withHeads changes the test for an officer's work where a field has a head of division. What nobody holds is the
 // head's to assign, and leaves the lists of the specialists.
 func (ro *Roster) withHeads(a directory.Account, mine func(*store.Row) bool) func(*store.Row) bool {
@@ -122,7 +133,7 @@ func (ro *Roster) withHeads(a directory.Account, mine func(*store.Row) bool) fun
 	isHead := PerTask(func(r store.Row) bool { return ro.Heads(a.ID, &r) })
 	assignable := PerTask(func(r store.Row) bool {
 		begun := r.Bucket == string(ledger.BucketArrived) || r.Bucket == string(ledger.BucketWork)
-		return begun && len(ro.headsOf(&r)) > 0 && ro.rights.NextAct(r) != act.Decided
+		return begun && len(ro.headsOf(&r)) > 0
 	})
 
 	return func(r *store.Row) bool {

@@ -113,8 +113,8 @@ func (tm *Team) Open(ctx context.Context, actor directory.Account, chain digest.
 	mine := ro.Mine(actor)(&s.Row)
 	s.Holder = ro.Holder(&s.Row)
 	if s.Row.Bucket != "" && (isFreeOrOwn(actor, s.Holder) || ro.leads(actor, &s.Row)) {
-		s.MayClaim = s.Holder == nil && tm.Rights.WorksOn(actor, s.Row)
-		unfit := func(a directory.Account) bool { return !tm.Rights.WorksOn(a, s.Row) }
+		s.MayClaim = s.Holder == nil && ro.worksOn(actor, s.Row)
+		unfit := func(a directory.Account) bool { return !ro.worksOn(a, s.Row) }
 		s.Fit = slices.DeleteFunc(slices.Clone(ro.Members), unfit)
 	}
 	if mine && s.Row.Handling.News != "" {

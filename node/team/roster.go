@@ -91,7 +91,7 @@ func (ro *Roster) standIn(officer directory.AccountID) standIn {
 	s, known := ro.holders[officer]
 	if !known {
 		a := ro.present(officer)
-		s = standIn{a, PerTask(func(r store.Row) bool { return ro.rights.WorksOn(*a, r) })}
+		s = standIn{a, PerTask(func(r store.Row) bool { return ro.worksOn(*a, r) })}
 		for _, other := range ro.holders {
 			if sameRights(a, other.Account) {
 				s.may = other.may // with the answers that it has
@@ -129,7 +129,7 @@ func (ro *Roster) AbsenceOf(id directory.AccountID) (Absence, bool) {
 
 // Mine returns a test for the work of an officer: what he or she holds, or may take from the common queue.
 func (ro *Roster) Mine(a directory.Account) func(*store.Row) bool {
-	may := PerTask(func(r store.Row) bool { return ro.rights.WorksOn(a, r) })
+	may := PerTask(func(r store.Row) bool { return ro.worksOn(a, r) })
 	return ro.withHeads(a, func(r *store.Row) bool {
 		return may(r) && (ro.Holds(a.ID, r) || ro.Holder(r) == nil)
 	})
@@ -140,6 +140,7 @@ type task struct {
 	version             uint32
 	kind                store.RowKind
 	sentBack, elsewhere bool
+	proposed            bool
 	bucket, step        string
 }
 
@@ -151,7 +152,8 @@ func PerTask(ask func(store.Row) bool) func(*store.Row) bool {
 	}
 	answers := map[string][]answer{} // a procedure has few tasks: comparing them is faster than hashing them
 	return func(r *store.Row) bool {
-		k, known := task{r.ProcVersion, r.Kind, r.SentBack(), r.Elsewhere, r.Bucket, r.Step}, answers[r.Procedure]
+		k := task{r.ProcVersion, r.Kind, r.SentBack(), r.Elsewhere, r.Proposed(), r.Bucket, r.Step}
+		known := answers[r.Procedure]
 		for i := range known {
 			if known[i].task == k {
 				return known[i].yes

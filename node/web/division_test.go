@@ -37,7 +37,7 @@ func newDivision(t *testing.T) division {
 
 	procedure, _ := n.Catalogue.Current(funeral, n.Today())
 	d.officer.post("/vi/desk/heads", "officer", "id-vien", "field", procedure.Field)
-	d.officer.get("/vi/desk").sees(firstCode).omits("Chờ tôi phân công")
+	d.officer.get("/vi/desk").sees().omits("Chờ tôi phân công")
 	director.get("/vi/desk/heads").fill("/heads", "officer", "id-truong", "field", procedure.Field).sees("Đã lưu")
 	return d
 }
