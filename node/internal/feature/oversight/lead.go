@@ -90,7 +90,7 @@ func (h *leadPages) overview(c *site.Request, a directory.Account, in figures.Qu
 	}
 	out := Lead{
 		Terms: termsOf(c, in, func(in figures.Query) string { return leadURL(c, "", in) }),
-		Files: filesMenu(c, in, true), Notes: figuresNotes(c, in, sum.Table),
+		Files: filesMenu(c, in, h.figures.IsHead(a)), Notes: figuresNotes(c, in, sum.Table),
 	}
 	out.Files.Items = append(out.Files.Items,
 		ui.PopItem{Label: c.Lang.T("lead.late_xlsx"), URL: leadURL(c, "/late", in, "xlsx", "all")})

@@ -1,6 +1,8 @@
 package oversight
 
 import (
+	"slices"
+
 	"motcua/directory"
 	"motcua/node/figures"
 	"motcua/node/internal/site"
@@ -16,8 +18,12 @@ import (
 // addGoals adds this office's own figures of the period.
 func (h *leadPages) addGoals(
 	c *site.Request, a directory.Account, in figures.Query, sum figures.Summary, out *Lead,
-) error {
-	rated, err := h.ratings.Opinions(a, in.From, in.To)
+) (err error) {
+	var rated []office.Rated
+	if h.rights.Leads(a) {
+		rated, err = h.ratings.Opinions(a, in.From, in.To)
+	}
+
 	n := sum.Total.Numbers()
 	n[below.Rated], n[below.Satisfied] = len(rated), satisfiedOf(rated)
 	n[below.Interlinked], n[below.ByLetter] = sum.Interlinked, sum.ByLetter
@@ -34,6 +40,11 @@ func (h *leadPages) addGoals(
 		return figuresURL(c, "/list", in, "cell", number)
 	}
 	out.Gauges = append(out.Gauges, goalGauges(c.Lang, n, sum.Pace, goals.On(h.figures.Premises, in.To), list)...)
+	if !h.figures.IsHead(a) { // the lists behind these two are not open to a head of division
+		out.Gauges = slices.DeleteFunc(out.Gauges, func(g ui.Gauge) bool {
+			return g.URL == list(below.Satisfied) || g.URL == list(below.ByLetter)
+		})
+	}
 	return err
 }
 

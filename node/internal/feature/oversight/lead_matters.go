@@ -234,14 +234,15 @@ func (h *leadPages) remedy(c *site.Request, a directory.Account, roster *team.Ro
 	switch here := now.Party == report.Here; {
 	case here && decides && outgoing.Waits(x.Row):
 		return ui.Link{URL: at + "/review", Label: c.Lang.T("lead.act_sign")}
+	case here && roster.Reviews(a.ID, &x.Row):
+		return ui.Link{URL: at + "/review", Label: c.Lang.T("proposal.head_review")}
 	case here && decides && (roster.Holder(&x.Row) == nil || roster.Holds(a.ID, &x.Row)):
 		return ui.Link{URL: at, Label: c.Lang.T("lead.act_decide")}
 	case here:
 		return assignLink(c, roster, &x.Row)
 	case mayExtend:
 		return ui.Link{URL: at + "/" + act.Of(act.Extended).Name, Label: c.Lang.T("lead.act_extend")}
-	}
-	if now.Party == report.Another {
+	case now.Party == report.Another:
 		return ui.Link{URL: urgeURL(c, ledger.LineCode(x.Row), ""), Label: c.Lang.T("urge.do")}
 	}
 	return ui.Link{URL: whyURL(c, x.Row.Chain), Label: c.Lang.T("lead.act_look")}
