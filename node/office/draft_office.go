@@ -8,7 +8,7 @@ import (
 	"motcua/node/premises"
 )
 
-// SetOffice addresses a draft to another office in charge. Its code, answers, case and documents stay. The error's code
+// SetOffice moves a draft to another office in charge. Its code, answers, case and documents stay. The error's code
 // is Conflict for a reply or correction, and else as with [Drafts.Start].
 func (dr *Drafts) SetOffice(ctx context.Context, c premises.Citizen, id string, office directory.OfficeCode) error {
 	d, err := dr.Load(c, id)

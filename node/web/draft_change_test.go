@@ -76,7 +76,7 @@ func TestADraftGoesToAnotherOfficeAndIsOfferedAgain(t *testing.T) {
 	hai := p.nodes[firstWard].registered(t, "hai")
 
 	draft := hai.get(start).omits("already begun").fill("/start", "office", string(firstWard)).path
-	hai.link("/form").fill("/form", "user.name", "Võ Mai", "_later", "true").sees()
+	hai.link("/form").fill("/form", "user.name", "Võ Mai", "user.paper.number", "", "_later", "true").sees()
 	hai.get(start).sees("already begun").link(draft).link(draft+"/office").holds("office", string(firstWard))
 	hai.sees("Time limit: instead of").fill("/office", "office", string(homeAffairs)).isAt(draft + "/office")
 	hai.fill("/office", "office", string(truongSa)).get(draft+"/check").sees("Trường Sa", "Võ Mai")
@@ -105,7 +105,7 @@ func TestAnswersThatFollowFromOthersAreProposed(t *testing.T) {
 	t.Parallel()
 	_, b, _ := onlyOffice(t, firstWard)
 
-	draft := b.get("/en/procedures/1.000894/start?a-foreign_partner=no").fill("/start").path
+	draft := b.get("/en/procedures/1.000894/start").fill("/start").path
 	b.link("/form").holds("wife.nationality", "Việt Nam").fill("/form", "husband.nationality", "FRA", "_later", "true")
 	b.get(draft + "/check").sees("does not agree")
 

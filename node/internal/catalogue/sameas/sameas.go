@@ -51,7 +51,7 @@ func Untick(f *form.Form, whole url.Values, saved map[string]string, asked []str
 	}
 }
 
-// Replaced returns the ids of the typed answers whose place a copy has taken, as when the requester becomes the mother.
+// Replaced returns the ids of typed answers whose place a copy has taken, as when the requester becomes the mother.
 func Replaced(f *form.Form, before, after map[string]string) (ids []string) {
 	for _, q := range f.Fields() {
 		wasTyped := before[q.ID] != "" && allHold(q.Shown, before)

@@ -56,12 +56,12 @@ func (h *StartPages) changeOffice(c *site.Request, who premises.Citizen) error {
 }
 
 // factsAt words the terms that a draft would have at an office, without that office's name.
-func (dp *draftPages) factsAt(c *site.Request, who premises.Citizen, d view.Draft, office directory.OfficeCode) []fact {
+func (dp *draftPages) factsAt(c *site.Request, who premises.Citizen, d view.Draft, at directory.OfficeCode) []fact {
 	_, filer := d.For.People(who)
 	t := c.Routes.Terms(directory.Procedure{Code: d.Procedure.Code, Version: d.Procedure.Version}, terms.Situation{
-		Day: c.Date(), Channel: dossier.Online, Office: string(office), Chosen: d.Case, Answers: d.Answers, Filer: filer,
+		Day: c.Date(), Channel: dossier.Online, Office: string(at), Chosen: d.Case, Answers: d.Answers, Filer: filer,
 	})
-	return dp.factsOf(c, t, sheet.Ref{Code: office})[1:]
+	return dp.factsOf(c, t, sheet.Ref{Code: at})[1:]
 }
 
 func withChanges(hint string, changes []ui.Row) string {

@@ -18,10 +18,13 @@ import (
 // The ages at which the bands of the social pension's form begin.
 const pensionAge, pensionAgeOfPoor = 75, 70
 
+// domesticMarriage is the procedure of couples who have said that neither is a foreigner.
+const domesticMarriage = "1.000894"
+
 // impliedAnswers are the values that follow from what the applicant has said already, by question.
 func impliedAnswers(c *site.Request, d view.Draft, f *form.Form) map[string]string {
 	out := map[string]string{}
-	if d.Case["foreign_partner"] == "no" {
+	if d.Procedure.Code == domesticMarriage {
 		out["wife.nationality"] = "Việt Nam"
 		out["husband.nationality"] = "Việt Nam"
 	}
