@@ -124,6 +124,9 @@ func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move,
 		m.remark = f.Note
 	case act.Reopened, act.Extended, act.Interrupted, act.CaseCorrected:
 		m.remark, m.taker = brief(premises.Millis(f.Due*1000)), applicant
+		return m, by, f.By == "" // else the office in charge has apologised, on its own chain
+	case act.Apologised:
+		m.remark, m.taker = brief(premises.Millis(f.Until*1000)), applicant
 	case act.StepDone, act.Decided:
 		for _, step := range t.Plan.Procedure.Route {
 			if step.ID == f.Step {

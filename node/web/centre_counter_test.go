@@ -8,14 +8,15 @@ import (
 	"motcua/directory"
 )
 
-// receivedAtCentre has the provincial centre receive a fishing licence, while its department is offline for a day.
+// receivedAtCentre has the provincial centre receive a dossier, while its department is offline for a day.
 func receivedAtCentre(t *testing.T) (p *province, clerk, department *browser) {
 	const centre = "H32.01"
 	p, _, _ = onlyOffice(t, fisheriesOffice)
 	p.addNodes(centre)
 	p.staff("tam", centre)
-	filed := p.nodes[centre].apiClient(t).call(t, "/dossiers", fishingLicence(""), http.StatusCreated)
-	p.nodes[centre].officer(t, "tam").get("/vi/desk/slips/" + filed.Code).sees("02/12/2026").omits("kể từ khi hồ sơ đến")
+	const request = `{"procedure": "1.004344", "channel": "in_person", "applicant": {"name": "Võ Biển"}}`
+	filed := p.nodes[centre].apiClient(t).call(t, "/dossiers", request, http.StatusCreated)
+	p.nodes[centre].officer(t, "tam").get("/vi/desk/slips/" + filed.Code).sees("27/11/2026").omits("kể từ khi hồ sơ đến")
 
 	p.later(24 * time.Hour)
 	p.carry()
@@ -43,14 +44,14 @@ func TestTheCentreIsTheDepartmentsOwnCounter(t *testing.T) {
 	t.Parallel()
 	p, clerk, department := receivedAtCentre(t)
 	clerk.sees("Đã chuyển, chờ nhận").omits("Thông báo ngày hẹn trả")
-	part := department.sees("02/12/2026").omits("Nhận yêu cầu").path
+	part := department.sees("27/11/2026", "Đang thẩm định").path
 
 	p.sendsHome(t, fisheriesOffice)
-	clerk.get(clerk.path).omits("Đã chuyển, chờ nhận")
+	clerk.get(clerk.path).sees("Đang thực hiện · Sở Nông nghiệp").omits("Đã chuyển, chờ nhận")
 
 	department.get(part).link("/scan").sees()
 	department.get(part).link("/extend").fill("/extend", "until", "09/12/2026", "reason", "Chờ đăng kiểm")
-	department.link("/letters/").sees("01/PXL", "02/12/2026", "09/12/2026", "Chờ đăng kiểm")
+	department.link("/desk/letters/").sees("01/PXL", "27/11/2026", "09/12/2026", "Chờ đăng kiểm")
 	p.carry()
 	clerk.get(clerk.path).sees("09/12/2026", "Chờ đăng kiểm")
 }
@@ -59,15 +60,15 @@ func TestAResultReturnsByItselfOnceItIsSigned(t *testing.T) {
 	t.Parallel()
 	p, clerk, department := receivedAtCentre(t)
 	part := department.path
-	department.get(part+"/draft").proposes("", nil, "number", "7/GP", "content", "Cấp phép cho Võ Biển.")
+	department.get(part+"/draft").proposes("", nil, "number", "7/QĐ-SNNMT", "content", "Cấp phép cho Võ Biển.")
 	department.get(part + "/review").fill(queuePage)
 	confirm := department.form(handPile)
 
 	p.sendsHome(t, fisheriesOffice)
-	clerk.get(clerk.path).omits("7-GP")
+	clerk.get(clerk.path).omits("7-QĐ")
 
 	department.send(confirm, "", nil, "all", "shown")
 	p.sendsHome(t, fisheriesOffice)
-	clerk.get(clerk.path).sees("7-GP").link("/return")
+	clerk.get(clerk.path).sees("7-QĐ").link("/return")
 	department.get(part + "/report").fill("/report").sees("Đã báo kết quả")
 }

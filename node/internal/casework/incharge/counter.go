@@ -21,7 +21,7 @@ func OwnCounter(
 	return office == above.Code || o.Unit == "" && directory.Beneath(office, above.Code, on, find)
 }
 
-// WorksOn tells whether a chain is the one on which the office in charge apologises and adds documents. It is the root,
+// WorksOn tells whether a chain is where the office in charge apologises and adds documents. It is the root,
 // unless the counter has sent the dossier to that office's node.
 func WorksOn(root, chain dossier.State) bool {
 	if chain.IsChild {

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/resultkind"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	ot "motcua/node/office/officetest"
@@ -85,6 +86,22 @@ func TestARecalledResultDoesNotReturnByItself(t *testing.T) {
 	d := s.at(land).receives().approves()
 	d.did(d.n.Results.Recall(d.ctx, d.Actor, d.Chain, d.sees().Given[0].Blob, "Ký nhầm", ""))
 	d.leavesIt(time.Hour).lists(ledger.BucketWork)
+}
+
+func TestAResultReturnsOnceItIsInItsRegister(t *testing.T) {
+	s := &story{Province: ot.NewProvince(t)}
+	s.Annexes = append(s.Annexes, directory.Annex{
+		Name: resultkind.Annex,
+		Body: []byte(`{"registers": [{"id": "aid", "name": {"vi": "Sổ trợ cấp"}, "procedures": ["1.001776"]}]}`),
+	})
+	s.UnderWay()
+	s.carry()
+
+	d := s.at(district).receives().approves().leavesIt(time.Hour).lists(ledger.BucketWork)
+	d.expects("entries to make", len(ot.MustOf(d.n.Registry.Waiting(d.Actor))), 1)
+	d.did(d.n.Registry.Record(d.ctx, d.Actor, d.Chain, dossier.Registered{Number: "12", Day: d.n.Today()}, nil, ""))
+	d.leavesIt(time.Minute)
+	s.Offices[commune].Only(ledger.BucketReturn)
 }
 
 func TestTheCounterSeesTheStepAtEveryDepth(t *testing.T) {

@@ -159,7 +159,8 @@ func stepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
 		}
 	case sheet.StepCurrent:
 		out.State = ui.StepNow
-		if v.Status == dossier.StatusWaiting {
+		if s.Office.Code != v.Office.Code && v.Status == dossier.StatusWaiting { // that office has told it
+			out.Label = c.Lang.T("step.now")
 			_, out.Due = askedWords(c.Lang, v, s)
 		}
 	case sheet.StepSent:
