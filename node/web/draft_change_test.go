@@ -66,6 +66,22 @@ func TestAChangedRelationMixesNoPersons(t *testing.T) {
 	hai.says("đã được thay").holds("mother.born", "", "father.name", "")
 }
 
+func TestAKeptPageEndsTheCopiesOfLaterPages(t *testing.T) {
+	t.Parallel()
+	p, n := officialProvince(t)
+	hai := n.registered(t, "hai").opensPages(birthCode)
+	draft, _, _ := strings.Cut(hai.path, "/questions/")
+	answers := append(p.sampleOf(birthCode, ""), "requester.relation", "father", "parents", "both")
+	hai.answersPage(answers)
+
+	kept := hai.form(hai.path)
+	for !hai.hasControl("mother.name") {
+		hai.answersPage(answers)
+	}
+	hai.send(kept, "", nil, append(answers, "requester.relation", "mother")...).sees()
+	hai.get(draft+"/form").holds("father.name", "")
+}
+
 func TestADraftGoesToAnotherOfficeAndIsOfferedAgain(t *testing.T) {
 	t.Parallel()
 	const truongSa directory.OfficeCode = "H32.22736"

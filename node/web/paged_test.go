@@ -138,6 +138,9 @@ func TestPagesOfALifeEventAskEachFactOnce(t *testing.T) {
 			t.Fatalf("drafts = %v, want %d", drafts, want)
 		}
 		hai.link("/questions?").isAt(first).fill(first, "requester.residence.street", "7 Yersin")
+		hai.get(drafts[1]+"/form").fill("/form", "requester.residence.street", "27 Yersin").sees()
+		hai.get(first).fill(first, "requester.residence.street", "17 Yersin")
+		hai.get(drafts[1] + "/check").sees("27 Yersin") // what was typed in one draft stays
 		for _, draft := range drafts {
 			hai.get(draft+"/check").sees("Trần Văn Ba", "7 Yersin").fill("/submit").sees("Đã nộp hồ sơ")
 		}

@@ -97,6 +97,7 @@ func (p pagedForm) take(c *site.Request, page int) error {
 	}
 	noteSaved := c.SeeOwnSaves(posted, p.Form.Seen(p.draft.Answers))
 	whole := p.Whole(page, posted)
+	p.SeeOtherPages(page, whole, p.draft.Answers)
 	saved, problems, err := p.save(whole)
 	if err != nil {
 		return err

@@ -194,6 +194,24 @@ func (p Pager) Whole(page int, posted url.Values) url.Values {
 	return out
 }
 
+// SeeOtherPages marks the saved answers of all other pages as seen by a [Pager.Whole] post, which was made from them.
+// So a page that the browser has kept may change or end the copies that were made after it was shown.
+func (p Pager) SeeOtherPages(page int, whole url.Values, saved []byte) {
+	seen, current := []byte(whole.Get(form.SeenField)), p.Form.Seen(saved)
+	if len(seen) != len(current) {
+		return
+	}
+
+	asked, questions := p.Asked(page), p.Form.Fields()
+	size := len(current) / len(questions) // of one question's mark
+	for i, q := range questions {
+		if !slices.Contains(asked, q.ID) {
+			copy(seen[i*size:], current[i*size:(i+1)*size])
+		}
+	}
+	whole.Set(form.SeenField, string(seen))
+}
+
 // Prefilled returns the saved values, with those of a page taken from others. What is known of another page's
 // questions decides nothing before that page has shown it.
 func (p Pager) Prefilled(page int, filled map[string]string) map[string]string {
