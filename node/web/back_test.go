@@ -93,10 +93,10 @@ func TestBackAndCorrectingIsNoConflict(t *testing.T) {
 
 func TestAStaleCheckSendsNothing(t *testing.T) {
 	t.Parallel()
-	hai := filingProvince(t).nodes[commune].asGuest(t)
+	hai := filingProvince(t).nodes[commune].registered(t, "hai")
 	draft, _ := hai.drafts()
 	stale := hai.get(draft + "/check").form("/submit")
-	hai.link("/guest?").enter("address", "7 Yersin").sees()
+	hai.get("/vi/account/profile").fill("/profile", "address", "7 Yersin").sees()
 
 	hai.send(stale, "", nil).sees("Chưa nộp", "7 Yersin").fill("/submit").sees("Đã nộp hồ sơ").omits("từ trước")
 	hai.send(stale, "", nil).sees("lần này không gửi thêm gì")

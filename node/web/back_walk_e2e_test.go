@@ -90,12 +90,13 @@ func (w *formWalk) step() {
 	}
 }
 
-// question is the page's first name or street that has an answer, "" for none.
+// question is the page's first name or street that has an answer, "" for none. Her own name must fit her number.
 func (w *formWalk) question() string {
 	all := w.eval(`[...document.querySelectorAll("main input[name$=name], main input[name$=street]")]
 		.filter(e => e.checkVisibility() && !e.readOnly).map(e => e.name).join(" ")`)
 	for name := range strings.FieldsSeq(all) {
-		if w.aCase.typed.Has(name) {
+		answer := w.aCase.typed.Get(name)
+		if answer != "" && !strings.Contains(hongsCard, "|"+answer+"|") {
 			return name
 		}
 	}

@@ -107,7 +107,7 @@ func TestCounterReceivesOnceAndKnowsThePersonAgain(t *testing.T) {
 	if b.holds("name", "").enter(); !strings.HasSuffix(b.path, "/receipt") {
 		t.Errorf("Enter in the empty form leads to %s", b.path)
 	}
-	b.send(sent, "", nil, "phone", "0905123456").says("chưa được lưu")
+	b.send(sent, "", nil, "phone", "0905123456").says("chưa được lưu", sentBeforeWords).holds("phone", "0905123456")
 	b.enter().says("Có thể trùng với hồ sơ " + firstCode)
 	if n := len(p.nodes[commune].roots()); n != 1 {
 		t.Fatalf("%d dossiers, want 1", n)

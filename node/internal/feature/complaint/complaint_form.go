@@ -51,8 +51,9 @@ func (h *complaintPages) write(c *site.Request, sender directory.Account, office
 		return c.AskForm(ask, []ui.Problem{{Text: c.Lang.T("fault.too_many")}})
 	}
 	in.Sender.Account, in.Officer, in.Unheard = sender.ID, officer, phone == account.PhoneSkipped
-	token := digest.Of([]byte(v.Encode())).String()
-	if officer == "" { // complaints have an address's room to themselves, so that no upload keeps one out
+	c.Once(v)                                       // a corrected text is held back, and makes no second complaint
+	token := digest.Of([]byte(v.Encode())).String() // the same for each try of the phone's code
+	if officer == "" {                              // complaints have an address's room to themselves, so that no upload keeps one out
 		payer := quota.PayerOf(directory.Account{}, "complaints of "+session.Place(c.Address()))
 		ctx, end := h.quota.Begin(c.R.Context(), payer)
 		defer end()

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 
-	"motcua/crypto/digest"
 	"motcua/node/blob"
 	"motcua/node/centre"
 	"motcua/node/docx"
@@ -98,7 +97,7 @@ func (w wordRequest) saveCheck(v url.Values) error {
 	if v.Has("finish") {
 		next = "/confirm"
 	}
-	once := digest.Of([]byte(v.Encode())).String() // the token alone would take a page that was edited again for a repeat
+	once := w.PostID()
 	if w.draft.Once == once {
 		return w.toPage(next)
 	}
