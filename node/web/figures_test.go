@@ -85,10 +85,13 @@ func TestFiguresOfTheOfficesBeneath(t *testing.T) {
 	p.setLine(commune, false)
 	huyen.get("/vi/desk/figures").link("/figures/offices").sees("Tháng 12/2026", "thành phố Nha Trang 0 0",
 		"Chưa gửi số liệu: Ủy ban nhân dân phường Vĩnh Hòa", "cơ quan chưa dùng hệ thống này")
+	p.setLine(commune, true)
 	must(t, p.Calls(commune).ReportFigures(t.Context(), []directory.MonthFigures{
 		{Month: 202611, Begun: 5, Before: 3, InTime: 2},
 		{Month: 202612, Carried: 2, Begun: 1200, OnTime: 999, Late: 1, Overdue: 202},
 	}))
+	p.setLine(commune, false)
+
 	// An answer goes before what the directory was told.
 	must(t, p.Calls(district).ReportFigures(t.Context(), []directory.MonthFigures{
 		{Month: 202612, Begun: 10, OnTime: 10},
