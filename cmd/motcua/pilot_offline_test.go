@@ -14,8 +14,10 @@ import (
 	"testing"
 	"time"
 
+	"motcua/cmd/admin"
 	"motcua/crypto/job"
 	"motcua/node/credit/paymock"
+	"motcua/node/notice"
 	"motcua/node/notice/mailbox"
 )
 
@@ -28,7 +30,9 @@ func TestFromAnSMSToTheResultWhileTheWardIsOff(t *testing.T) {
 	p := startPilot(t, provincialCentre)
 	ward := p.addOnSite(dienKhanh)
 	address := p.publishAddress(ward.portal, p.portalOf(provincialCentre))
-	p.connectPayments()
+	payPages := p.connectPayments()
+	p.output("node", "receipts", "--data", ward.data, "--provider", "own", "--letters", "AA", "--used", "0",
+		"--tax-code", "0000000000", "--address", "xã Diên Khánh")
 	sms := ward.connectSMS()
 
 	officer := p.officer(person{name: "Đỗ Thị Thu", login: "thu", office: dienKhanh, roles: "admin,desk,specialist"})
@@ -46,14 +50,14 @@ func TestFromAnSMSToTheResultWhileTheWardIsOff(t *testing.T) {
 	ward.switchOff()
 	applicant.opensFrom(link, d)
 	applicant.repliesWithPhotoAndDate(d)
-	applicant.paysOnline(address, d)
+	applicant.paysOnline(address, payPages, d)
 
 	ward.switchOn()
 	officer.awaits("/desk/credits", "Đã thu 15.000")
 	officer.proposesAfterReply(d)
 	countedUser{chairman, new(int)}.signsWithPen(d.code)
 
-	link = sms.link(t, "ket qua", address)
+	link = sms.link(t, "da co ket qua", address)
 	ward.switchOff()
 	applicant.opensFrom(link, d)
 	applicant.sees("Đã có kết quả")
@@ -121,7 +125,8 @@ func (p *plainPilot) publishAddress(portals ...string) string {
 	address := "http://" + listen
 	p.awaitPortal(address)
 	table := writeText(p.t, p.dir, "address.json", fmt.Sprintf(`{"annex": "address", "body": {"address": %q}}`, address))
-	p.output("catalogue", "publish", "--data", p.directoryData(), "--author", pilotAdmin, "--decision", "1/QĐ", table)
+	p.output("catalogue", "publish", "--data", p.directoryData(), "--yes",
+		"--author", pilotAdmin, "--decision", "1/QĐ", table)
 	return address
 }
 
@@ -131,12 +136,21 @@ func serveMock(t *testing.T, h http.Handler) string {
 	return server.URL
 }
 
-func (p *plainPilot) connectPayments() {
+// connectPayments returns the addresses that browsers open at the platform.
+func (p *plainPilot) connectPayments() <-chan string {
 	const secret = "s3cretOfTwentyLetters"
-	platform := serveMock(p.t, &paymock.Platform{Secret: secret})
+	mock, opened := &paymock.Platform{Secret: secret}, make(chan string, 100)
+	platform := serveMock(p.t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodGet {
+			opened <- "http://" + r.Host + r.URL.Path
+		}
+		mock.ServeHTTP(w, r)
+	}))
+
 	p.output("node", "payment", "--data", p.nodeData(provincialCentre), "--partner", paymock.Partner,
 		"--secret", writeText(p.t, p.dir, "payment", secret),
 		"--init-url", platform+paymock.InitPath, "--query-url", platform+paymock.QueryPath)
+	return opened
 }
 
 // smsInbox has the texts that an office has sent.
@@ -148,7 +162,12 @@ func (o *onSiteOffice) connectSMS() smsInbox {
 		inbox <- m.Text
 		return nil
 	}})
-	o.pilot.output("node", "notices", "--data", o.data, "--sms", gateway)
+
+	// No flag lets an SMS go out at night, when this test may run.
+	tool, err := admin.NewClient(o.data)
+	noError(o.pilot.t, err)
+	settings := notice.Settings{SMS: &notice.Gateway{URL: gateway, Night: true}}
+	noError(o.pilot.t, tool.Post(o.pilot.t.Context(), "/notices", settings, nil))
 	return inbox
 }
 
@@ -185,6 +204,7 @@ func (u user) appliesForMaritalStatus(d *pilotDossier) {
 	for _, choice := range []string{"[value=never]", "[value=loan]", "[name=declaration]"} {
 		u.eval(`String(document.querySelector("input` + choice + `").click())`)
 	}
+	u.setValue(`[name="requester.relation"]`, "self")
 	u.press("Lưu và tiếp tục")
 
 	u.press("Tiếp tục")
@@ -211,6 +231,7 @@ func (u user) acceptsAndAsks(d *pilotDossier) {
 func (u user) opensFrom(link string, d *pilotDossier) {
 	u.open(link)
 	u.press("Hồ sơ của tôi")
+	u.reloadUntil(u.eval("location.href"), d.title)
 	u.press(d.title)
 	u.sees(d.code, "thông tin đến", "phải chờ cơ quan")
 }
@@ -230,10 +251,16 @@ func (u user) repliesWithPhotoAndDate(d *pilotDossier) {
 	u.sees("tính từ lúc ông/bà gửi")
 }
 
-func (u user) paysOnline(address string, d *pilotDossier) {
+func (u user) paysOnline(address string, payPages <-chan string, d *pilotDossier) {
 	u.press("Thanh toán")
 	u.sees("15.000")
-	u.press("Đến trang thanh toán")
+	u.click("Đến trang thanh toán")
+	select {
+	case page := <-payPages: // the portal's page has led there by itself
+		u.open(page)
+	case <-time.After(patience):
+		u.t.Fatalf("the browser does not reach the platform; it says:\n%s", u.text())
+	}
 	u.sees("Không có tiền thật")
 	u.press("Thanh toán")
 

@@ -229,6 +229,7 @@ func (dr *Drafts) draftView(c premises.Citizen, d ledger.Draft, kept store.Draft
 	if a := d.Reply; a != nil {
 		v.Code, v.Ask = a.Code, sheet.Ask{ID: a.Ask, Until: sheet.Seconds(a.Until), Wants: a.Wants}
 		v.Changed = string(d.Answers) != string(a.Before)
+		v.Excerpt = a.Excerpt
 		if v.Corrects = a.Corrects(); !v.Corrects {
 			v.Left, v.Note = lacking(a.Wants, a.Before, d.Answers, titled(a.Wants, d.Papers)), a.Note
 			return v, nil

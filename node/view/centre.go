@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"context"
 
 	"motcua/directory"
@@ -50,8 +51,12 @@ func (pt *Portal) putCentreCopy(c premises.Citizen, m *Track) {
 	if v.Bill != nil {
 		m.Owed = v.Bill.Owed()
 	}
-	if !v.AsOf.Before(m.AsOf) {
-		m.AsOf, m.Status, m.Holder, m.Due = v.AsOf, v.Status, v.Holder, v.Due.Time()
+	if v.AsOf.Before(m.AsOf) {
+		return
+	}
+	m.AsOf = v.AsOf
+	if m.Status != v.Status {
+		m.Status, m.Holder, m.Due = v.Status, v.Holder, cmp.Or(v.Ask.Until, v.Due).Time()
 	}
 }
 

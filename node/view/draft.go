@@ -31,6 +31,7 @@ type Draft struct {
 	Ask     sheet.Ask
 	Code    string
 	Changed bool
+	Excerpt bool           // Answers is only a part of the form
 	Left    []dossier.Want // what the reply still lacks
 	Note    string         // why it does
 	// Corrects tells that it corrects the submission Code. Then Papers and Changed cover the papers of that too.

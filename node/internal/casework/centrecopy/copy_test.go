@@ -101,7 +101,11 @@ func TestTheCopyHasTheRequestAndTheLettersButNoForm(t *testing.T) {
 	if got := w.shown().Ask.Wants; !slices.Equal(got, []dossier.Want{ot.NoForm}) {
 		t.Errorf("request = %v, want %v", got, ot.NoForm)
 	}
-	if lines, _, _ := w.centre.Portal.MyDossiers(ctx, w.who); lines[0].Procedure.VI == "" {
+	lines, _, _ := w.centre.Portal.MyDossiers(ctx, w.who)
+	if got := directory.DateOf(lines[0].Due); got != ot.Demand().Until {
+		t.Errorf("the list's date = %s, want the last day for the reply", got)
+	}
+	if lines[0].Procedure.VI == "" {
 		t.Error("the list does not name the procedure")
 	}
 	if p, _ := w.centre.Portal.ProcedureOf(ctx, w.who, w.code, true); p.Code == "" {

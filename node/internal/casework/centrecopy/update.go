@@ -117,7 +117,8 @@ func (s *Service) follow(ctx context.Context, office string, news changes, at *c
 func (s *Service) fetch(ctx context.Context, office string, chain digest.Digest) error {
 	name := copyName(office, chain)
 	old := s.entryOf(name)
-	a, err := peer.CallPatiently[snapshotAnswer](ctx, s.Asker, office, topicSnapshot, snapshotQuestion{chain, old.Version})
+	q := snapshotQuestion{chain, old.Version}
+	a, err := peer.CallPatiently[snapshotAnswer](ctx, s.Asker, office, topicSnapshot, q)
 	if err != nil || a.Same {
 		return err
 	}

@@ -172,6 +172,9 @@ func OfferForm(c *site.Request, label, address string, p directory.Procedure, an
 }
 
 func offerDraftForm(c *site.Request, d view.Draft) *ui.Print {
+	if d.Excerpt {
+		return nil
+	}
 	return OfferForm(c, c.Lang.T("formprint.draft"), "/drafts/"+d.ID+"/print", d.Procedure, d.Answers)
 }
 
