@@ -143,7 +143,9 @@ func (ac *Access) Shelf(ctx context.Context, c premises.Citizen, giver directory
 }
 
 // Covered lists the dossiers that some roles cover. There is at least one role, and all are of one giver.
-func (ac *Access) Covered(ctx context.Context, roles ...premises.Citizen) (all []view.Track, complete bool, err error) {
+func (ac *Access) Covered(ctx context.Context, roles ...premises.Citizen) (
+	all []view.Track, complete bool, err error,
+) {
 	all, complete, err = ac.Portal.MyDossiers(ctx, roles[0])
 	covered := func(p directory.Procedure) bool {
 		return slices.ContainsFunc(roles, func(role premises.Citizen) bool { return covers(role, p) })

@@ -178,7 +178,7 @@ func TestAnAgentsListHasWhatWaitsUnderHerMandates(t *testing.T) {
 	if got := strings.Count(lan.body, filed+"/reply"); got != 1 {
 		t.Errorf("buttons to reply = %d, want 1", got)
 	}
-	lan.fill("/reply").sees("Bản vẽ")
+	lan.fill("/reply").link("/papers").sees("Bản vẽ")
 }
 
 func TestTheCounterTakesAPaperOfAnotherOfficeAfterConsent(t *testing.T) {
