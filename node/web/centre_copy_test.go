@@ -1,9 +1,13 @@
 package web
 
 import (
+	"net/http/httptest"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
+
+	"motcua/node/office/officetest"
 )
 
 func TestACitizenPaysOnceWhileTheOfficeIsOff(t *testing.T) {
@@ -27,4 +31,23 @@ func TestACitizenPaysOnceWhileTheOfficeIsOff(t *testing.T) {
 	p.carry()
 	must(t, p.nodes[commune].Credits.Turn(t.Context()))
 	desk.get("/vi/desk/credits").sees("Đã thu 24.000")
+}
+
+func TestAnotherPortalLeadsToTheCentreWhileTheOfficeIsOff(t *testing.T) {
+	t.Parallel()
+	const page = "/vi/dossiers/H32.22327-261125-0001"
+	p, _, citizen := owingProvince(t)
+	n := p.nodes[island]
+	tables := n.tables(nil)
+	tables.Offices = withPortals{p.tables()}
+	server := httptest.NewServer(officetest.MustOf(New(n.Office, tables)))
+	t.Cleanup(server.Close)
+	citizen.base = server.URL
+
+	for _, off := range []bool{false, true} {
+		p.Locked(func() { p.Cut[commune] = off })
+		if got := strings.Contains(citizen.get(page).body, "https://H32.568.example"+page); got != off {
+			t.Errorf("office off %v: link to the centre %v", off, got)
+		}
+	}
 }
