@@ -39,7 +39,9 @@ func (ar *Arrivals) takeReport(
 		return ledger.Change{}, err
 	}
 	h.Brought = append([][]dossier.Signed{kid}, below...)
-	if h.State.IsChild || h.State.Keeper != "" || len(child.Scans) > 0 { // another office may be sent these files at once
+	asked, _ := ledger.ChildOf(h.State, child.Chain)
+	sentOnAtOnce := h.State.IsChild || h.State.Keeper != "" || len(child.Scans) > 0 || asked.Lapsed
+	if sentOnAtOnce {
 		if err := ar.storeFiles(ctx, ledger.Attachments(h.Brought...), files); err != nil {
 			return ledger.Change{}, err
 		}

@@ -88,7 +88,8 @@ func TestAMemorandumBringsOpinionAppraisalAndDraft(t *testing.T) {
 	must(t, ca.WriteRoots(roots))
 	keys := &x.nodes[appraising].Signing
 	keys.TrustIn(roots)
-	keys.Connect(ca.Program(ca.Issue("A", trial.ECDSA()).Slot("id-chu"), ca.Issue("B", trial.ECDSA()).Slot(signer.Office)))
+	own := ca.Issue("A", trial.ECDSA()).Slot("id-chu")
+	keys.Connect(ca.Program(own, ca.Issue("B", trial.ECDSA()).Slot(signer.Office)))
 
 	doesAct(x.b, "/consult", "note", "Có vướng đất lúa?", "office-1", string(firstWard))
 	ward, asked := x.takenUp(firstWard, 0)

@@ -81,7 +81,7 @@ func (x *proposalRequest) memoFields(fields []ui.Field, v url.Values) []ui.Field
 	return slices.Concat([]ui.Field{outcome, reason, content}, enclosed, rest)
 }
 
-// maxPosted bounds the files of one post, which are held in memory: one for each control, and one that was kept for it.
+// maxPosted bounds the files of one post, which are held in memory: a chosen and a kept one for each control.
 const maxPosted = 6
 
 // readMemo reads the form of a memo. It leaves the files unread, so that they stay chosen if something is wrong.

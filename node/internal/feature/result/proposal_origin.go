@@ -40,7 +40,7 @@ func (x *proposalRequest) showWithoutDraft(typed url.Values, faults []ui.Problem
 	if typed == nil {
 		typed = url.Values{
 			"outcome": {"approved"}, "note": {p.Note}, "title": {p.Title}, "number": {p.Number},
-			"source": {string(p.Source)},
+			"source": {string(p.Source)}, "content": {p.Text},
 		}
 	}
 	form := ProposalForm{
