@@ -30,6 +30,7 @@ func countsAt(p *officetest.Province, want directory.OfficeCode) report.Count {
 		n.Post.Watches.Sweep(p.T.Context())
 	}
 	p.Carry()
+	p.Now = p.Now.Add(time.Second) // events of one moment are dated a millisecond apart
 
 	var got []directory.OfficeCode
 	for code, n := range p.Offices {
@@ -90,7 +91,7 @@ func TestTheOfficeInChargeCountsItsDossier(t *testing.T) {
 func TestASecondPartCountsNoSecondTime(t *testing.T) {
 	p := counterProvince(t)
 	ctx, here, there := t.Context(), p.Offices[island], p.Offices[commune]
-	s := forTheCommune(p, will)
+	s := forTheCommune(p, allowance)
 	countsAt(p, commune)
 
 	wants := []dossier.Want{{Requirement: "form", Reason: "Chưa ký"}}
