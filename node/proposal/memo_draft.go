@@ -136,15 +136,23 @@ func memoTemplate(c *Case) ([]byte, error) {
 // fillMemo gives a filler the fields of a memo's template.
 func (ds *Drafts) fillMemo(f *filler, c *Case) {
 	m := c.Proposal.Memo
-	attached := []string{text.VI.T("memo.dossier", c.Root.Code)}
+	var attached []string
+	if m.Step != "" {
+		attached = append(attached, text.VI.T("memo.dossier", c.Root.Code))
+	}
 	for _, a := range m.Files {
 		attached = append(attached, strings.TrimSuffix(a.Name, path.Ext(a.Name)))
+	}
+
+	enclosures := ""
+	if len(attached) > 0 {
+		enclosures = text.VI.T("memo.attached", strings.Join(attached, "; "))
 	}
 
 	for id, value := range map[string]string{
 		"to": ds.officeName(m.To), "laws": ds.legalBasis(c), "question": c.State.Question,
 		"verdict":  strings.TrimRight(c.Conclusion(text.VI)+". "+m.Opinion.Text, ". "),
-		"attached": text.VI.T("memo.attached", strings.Join(attached, "; ")),
+		"attached": enclosures,
 	} {
 		f.fix(resultdoc.Prefix+id, value)
 	}
