@@ -60,7 +60,7 @@ func (h *officePages) addSum(c *site.Request, a directory.Account, in figures.Qu
 	late := sum[report.Overdue.String()]
 	first := ui.Gauge{
 		Label: c.Lang.T("offices.overdue"), Figure: c.Lang.Number(int64(late)), Alarm: late > 0,
-		URL: list(report.Overdue.String()), Note: c.Lang.N("lead.in_progress", sum[report.Open.String()]),
+		URL: list(report.Overdue.String()), Note: c.Lang.N("below.of_open", sum[report.Open.String()]),
 	}
 	rest := goalGauges(c.Lang, sum, below.PaceOf(sum), goals.On(h.figures.Premises, in.To), list)
 	out.Sum = append([]ui.Gauge{first}, rest...)
