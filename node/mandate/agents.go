@@ -30,7 +30,7 @@ func (r *Register) Agents(ctx context.Context, chain []dossier.Signed, s dossier
 	if slices.ContainsFunc(filers.All, holds) {
 		agents = append(agents, in.Filer)
 	}
-	for _, m := range lastUsed(r.under(ctx, s.Submission.Applicant.Identity), chain, s) {
+	for _, m := range lastUsed(r.under(ctx, s.Submission.Applicant.Identity), chain) {
 		if m.Agent.Identity != in.Filer.Identity && holds(m) {
 			agents = append(agents, premises.Details(r.agent(ctx, m)))
 			break
@@ -39,17 +39,12 @@ func (r *Register) Agents(ctx context.Context, chain []dossier.Signed, s dossier
 	return agents, !filers.Stale || filers.AsOf != 0
 }
 
-// lastUsed picks the mandates under which somebody has replied, then those of messages; of each the last first.
-func lastUsed(l List, chain []dossier.Signed, s dossier.State) (out []directory.Mandate) {
-	add := func(signature string) { // see [premises.Agent.Signature]
-		signed := func(m directory.Mandate) bool { return strings.HasSuffix(signature, "("+m.Code+")") }
-		out = append(out, l.keep(signed).All...)
-	}
+// lastUsed picks the mandates under which somebody has replied or written, the last first.
+func lastUsed(l List, chain []dossier.Signed) (out []directory.Mandate) {
 	for _, e := range slices.Backward(chain) {
-		add(dossier.FactsOf(e.Event).By)
-	}
-	for _, m := range slices.Backward(s.Messages) {
-		add(m.Name)
+		by := dossier.FactsOf(e.Event).By // see [premises.Agent.Signature]
+		signed := func(m directory.Mandate) bool { return strings.HasSuffix(by, "("+m.Code+")") }
+		out = append(out, l.keep(signed).All...)
 	}
 	return out
 }

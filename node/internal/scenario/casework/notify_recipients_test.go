@@ -56,7 +56,7 @@ func TestAgentsAreToldWhileTheirMandatesLast(t *testing.T) {
 			ID: directory.AccountID(name), Login: name, Kind: directory.KindOf(identity), Name: name,
 			Identity: identity, Phone: phone, Version: 1, Proofs: directory.Proofs{Identity: directory.ByDesk},
 		}
-		return p.Accounts[name]
+		return officetest.MustOf(root.Accounts.Account(ctx, directory.AccountID(name))) // as a sign-in keeps a copy
 	}
 	firm := account("firm", "4200000004", "0901111111")
 	employ := func(a directory.Account) premises.Citizen {
