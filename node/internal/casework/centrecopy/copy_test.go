@@ -223,6 +223,7 @@ func TestTheCopyFollowsARestore(t *testing.T) {
 			n, backup := w.Offices[name], t.TempDir()
 			n.Close()
 			ot.Must(t, os.CopyFS(backup, os.DirFS(n.Dir)))
+			ot.Must(t, os.Chmod(backup+"/store/store.key", 0o600))
 			n.Open(name)
 			w.ask(ot.NoForm)
 			w.switchOff()
