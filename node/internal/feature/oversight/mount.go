@@ -33,11 +33,14 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 	o := h.Office
 	raised := &EscalationPages{
 		here: o.Premises, made: h.Downloads, watch: &o.Watch, lists: &o.Lists, urges: urge.Service{Office: o},
+		dossiers: atDesk.Dossiers,
 	}
 	why := &whyPages{dossiers: atDesk.Dossiers, raised: raised, figures: &o.Figures}
 	h.Desk("GET /desk/raised", raised.list)
 	h.Desk("GET "+urgePath, raised.askUrge)
 	h.Desk("POST "+urgePath, raised.sendUrge)
+	h.Desk("GET /desk/work/{chain}/urge", raised.askUrge)
+	h.Desk("POST /desk/work/{chain}/urge", raised.sendUrge)
 	h.Desk("GET /desk/time/{chain}", why.show)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuLead, Rank: 30, Label: "raised.title", Path: "/desk/raised", Icon: "clock",

@@ -10,6 +10,7 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/urge"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"
@@ -27,6 +28,8 @@ type EscalationPages struct {
 	watch *watch.Watch
 	lists *view.Lists
 	urges urge.Service
+
+	dossiers *desk.DossierPages
 }
 
 func (h *EscalationPages) office(c *site.Request, code string) string {

@@ -63,6 +63,10 @@ func (h *EscalationPages) showUrge(c *site.Request, a directory.Account, v url.V
 		Back: c.Base() + "/desk/raised", Action: urgeURL(c, code, v.Get("office")),
 		Fields: []ui.Field{urgeText(c, v), until},
 	}
+	if c.R.PathValue("chain") != "" {
+		return h.urgeBeside(c, a, form, faults)
+	}
+
 	before, err := h.urges.List(a, code)
 	if err != nil {
 		return err
@@ -71,6 +75,18 @@ func (h *EscalationPages) showUrge(c *site.Request, a directory.Account, v url.V
 		form.Warning = h.urgeWords(c, before[0])
 	}
 	return c.AskForm(form, faults)
+}
+
+// urgeBeside shows the form beside the dossier of the address.
+func (h *EscalationPages) urgeBeside(c *site.Request, a directory.Account, form ui.Ask, faults []ui.Problem) error {
+	v, err := h.dossiers.Load(c, a)
+	if err != nil {
+		return err
+	}
+
+	do := desk.NewDo(c, v, c.R.URL.RequestURI(), faults, form.Fields...)
+	do.Heading, do.Text, do.Button, do.Stays = form.Heading, form.Text, form.Button, true
+	return h.dossiers.ShowBeside(c, a, v, desk.NotesTab, do)
 }
 
 func (h *EscalationPages) sendUrge(c *site.Request, a directory.Account) error {
@@ -159,7 +175,7 @@ func (h *EscalationPages) urgesOnDossier(c *site.Request, s desk.DossierSlot[des
 
 	code := ledger.LineCode(row)
 	if h.leads(s.Actor) {
-		s.Page.Team.Urge = urgeURL(c, code, "")
+		s.Page.Team.Urge = c.Base() + "/desk/work/" + row.Chain.String() + "/urge?code=" + url.QueryEscape(code)
 	}
 	all, err := h.urges.List(s.Actor, code)
 	for _, u := range all {
