@@ -203,7 +203,7 @@ func TestAResultIsGivenAndFollowsItsRecall(t *testing.T) {
 	}
 }
 
-func TestAResultWaitsForItsFee(t *testing.T) {
+func TestBothPortalsGiveAResultWhoseFeeIsOwed(t *testing.T) {
 	w := newWorld(t, directory.Fee{Name: directory.Text{VI: "Lệ phí"}, Amount: 8000})
 	_, result := w.decide()
 	w.switchOff()
@@ -211,8 +211,12 @@ func TestAResultWaitsForItsFee(t *testing.T) {
 	if got := w.shown().Bill.Owed(); got != 8000 {
 		t.Errorf("owed = %d, want 8000", got)
 	}
-	if _, _, err := w.centre.Portal.File(t.Context(), w.who, w.code, result); err == nil {
-		t.Error("the result is given")
+	for name, portal := range map[string]*view.Portal{"office": w.office.Portal, "centre": w.centre.Portal} {
+		_, r, err := portal.File(t.Context(), w.who, w.code, result)
+		if err != nil {
+			t.Fatalf("the %s withholds the result: %v", name, err)
+		}
+		r.Close()
 	}
 }
 

@@ -98,11 +98,8 @@ func toldPart(s sheet.Sheet) sheet.Sheet {
 		Submitted: s.Submitted, Accepted: s.Accepted, Arrived: s.Arrived, Due: s.Due, Decided: s.Decided,
 		Returned: s.Returned, Outcome: s.Outcome, Reason: s.Reason, Cause: s.Cause,
 		Steps: s.Steps, History: s.History, Parts: s.Parts, Duty: s.Duty, Ask: s.Ask,
-		Bill: s.Bill, FeeAccount: s.FeeAccount, Applicant: s.Applicant,
+		Bill: s.Bill, FeeAccount: s.FeeAccount, Applicant: s.Applicant, Results: s.Results,
 		Delivery: s.Delivery.Wished(s.Applicant, s.Intake),
-	}
-	if !AwaitsFee(s) {
-		out.Results = s.Results
 	}
 	if f := s.Filer; f != nil { // a request may name a document that the filer's relation demands
 		out.Filer = &dossier.Filer{Person: dossier.Applicant{Name: f.Person.Name}, Papers: f.Papers, Waived: f.Waived}
@@ -114,11 +111,6 @@ func toldPart(s sheet.Sheet) sheet.Sheet {
 		}
 	}
 	return out
-}
-
-// AwaitsFee tells whether a copy leaves the results out: they are not returned, and a fee is owed.
-func AwaitsFee(s sheet.Sheet) bool {
-	return s.Bill != nil && s.Bill.Owed() > 0 && s.Status != dossier.StatusReturned
 }
 
 func (s *Service) excerptOf(whole sheet.Sheet) []byte {

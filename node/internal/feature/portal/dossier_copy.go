@@ -3,8 +3,6 @@ package portal
 import (
 	"strings"
 
-	"motcua/node/dossier"
-	"motcua/node/internal/casework/centrecopy"
 	"motcua/node/internal/site"
 	"motcua/node/view"
 )
@@ -25,9 +23,6 @@ func (h *myPages) whileUnreachable(c *site.Request, s DossierSlot) error {
 	}
 
 	out.Waits = c.Lang.T("at_centre.waits")
-	if v.Status == dossier.StatusDone && centrecopy.AwaitsFee(v.Sheet) {
-		out.News = append(out.News, c.Lang.T("at_centre.fee_first"))
-	}
 	out.Evidence = ""
 	for i := range out.Results {
 		out.Results[i].Worth.Proof, out.Results[i].Reuse = "", ""
