@@ -83,6 +83,7 @@ func TestAnApplicantWithdrawsThroughThePages(t *testing.T) {
 	if strings.Contains(hai.body, alias+"/withdraw") {
 		t.Error("it can be withdrawn again")
 	}
+	hai.get("/vi/dossiers/" + alias + "/withdraw").sees("Đã dừng giải quyết") // by Back
 	p.nodes[commune].officer(t, "xa").get("/vi/desk/list?view=all").link("/desk/dossiers/").sees("người nộp rút hồ sơ",
 		"Nộp nhầm nơi")
 }

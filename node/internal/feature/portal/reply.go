@@ -2,7 +2,6 @@ package portal
 
 import (
 	"errors"
-	"net/http"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -48,7 +47,7 @@ func (h *replyPages) askWithdraw(c *site.Request, who premises.Citizen, reason s
 		return err
 	}
 	if !v.Withdrawable() {
-		return &site.Refusal{Code: http.StatusConflict, Page: ui.NewTrouble(c.Lang, http.StatusConflict)}
+		return c.Redirect("/dossiers/" + c.R.PathValue("code"))
 	}
 	why := ui.WhyField(c.Lang, reason, true)
 	why.Hint = "" // it is for officers
