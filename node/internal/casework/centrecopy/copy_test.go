@@ -211,7 +211,7 @@ func TestBothPortalsGiveAResultWhoseFeeIsOwed(t *testing.T) {
 	if got := w.shown().Bill.Owed(); got != 8000 {
 		t.Errorf("owed = %d, want 8000", got)
 	}
-	for name, portal := range map[string]*view.Portal{"office": w.office.Portal, "centre": w.centre.Portal} {
+	for name, portal := range map[string]*view.Portal{"office": &w.office.Portal, "centre": &w.centre.Portal} {
 		_, r, err := portal.File(t.Context(), w.who, w.code, result)
 		if err != nil {
 			t.Fatalf("the %s withholds the result: %v", name, err)
