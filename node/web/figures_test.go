@@ -81,6 +81,7 @@ func TestFiguresOfTheOfficesBeneath(t *testing.T) {
 	p := newProvince(t)
 	p.staff("huyen", district)
 	p.staff("xa", commune)
+	xa := p.nodes[commune].officer(t, "xa")
 	huyen := p.nodes[district].officer(t, "huyen")
 	p.setLine(commune, false)
 	huyen.get("/vi/desk/figures").link("/figures/offices").sees("Tháng 12/2026", "thành phố Nha Trang 0 0",
@@ -107,7 +108,6 @@ func TestFiguresOfTheOfficesBeneath(t *testing.T) {
 	p.setLine(district, false)
 	huyen.sees("Tổng cộng").get(huyen.path).sees("Tổng cộng 1.205", "Số liệu tính đến")
 	huyen.get("/vi/desk/figures/offices?term=last-year").sees("Chưa đọc được số liệu")
-	xa := p.nodes[commune].officer(t, "xa")
 	if xa.get("/vi/desk/figures"); strings.Contains(xa.body, "/figures/offices") {
 		t.Error("an office with none beneath it is led to their figures")
 	}
