@@ -23,8 +23,8 @@ import (
 
 const provincialCentre = "H32.01"
 
-// TestFromAnSMSToTheResultWhileTheWardIsOff has a woman reply, pay and fetch her certificate on a phone. From the first
-// SMS on, the ward's machine is off whenever she acts.
+// TestFromAnSMSToTheResultWhileTheWardIsOff has a woman reply, pay and fetch her certificate on a phone. From the
+// first SMS on, the ward's machine is off whenever she acts.
 func TestFromAnSMSToTheResultWhileTheWardIsOff(t *testing.T) {
 	t.Parallel()
 	p := startPilot(t, provincialCentre)

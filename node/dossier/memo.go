@@ -9,8 +9,8 @@ import (
 	"motcua/node/act"
 )
 
-// Memo is a document that a signatory issues to another office: a memorandum (tờ trình), or a written opinion. It is no
-// result. The next event of its chain forwards the dossier, or gives the opinion.
+// Memo is a document that a signatory issues to another office: a memorandum (tờ trình), or a written opinion. It is
+// no result. The next event of its chain forwards the dossier, or gives the opinion.
 type Memo struct {
 	To      string       `cbor:"1,keyasint"`
 	Step    string       `cbor:"2,keyasint,omitempty"` // the decision that a memorandum asks for

@@ -135,8 +135,8 @@ func (d *Door) living(ctx context.Context, all []Portal) (found Portal) {
 	return found
 }
 
-// preferred orders the offices for a page. The office of the last sign-in comes first, and for an applicant's own pages
-// the centre follows it. A dossier's code puts its office and the centre before both.
+// preferred orders the offices for a page. The office of the last sign-in comes first, and for an applicant's own
+// pages the centre follows it. A dossier's code puts its office and the centre before both.
 func preferred(all []Portal, v visitor, page *url.URL) []Portal {
 	isCentre := func(p Portal) bool { return p.Centre }
 	isLast := func(p Portal) bool { return slices.Index(v.offices, string(p.Office)) == 0 }

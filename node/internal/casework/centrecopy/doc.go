@@ -1,5 +1,5 @@
-// Package centrecopy keeps, at the provincial centre, what applicants with an account were told and given. The centre's
-// portal shows that copy while a dossier's office is unreachable. The centre is the office of the bridge.
+// Package centrecopy keeps, at the provincial centre, what applicants with an account were told and given. The
+// centre's portal shows that copy while a dossier's office is unreachable. The centre is the office of the bridge.
 //
 //  1. An office calls the centre when its feed has grown, and every ten minutes.
 //  2. The centre reads that feed from its own cursor, and fetches a whole [Snapshot] of each dossier in it.

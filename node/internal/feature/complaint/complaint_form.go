@@ -53,7 +53,9 @@ func (h *complaintPages) write(c *site.Request, sender directory.Account, office
 	in.Sender.Account, in.Officer, in.Unheard = sender.ID, officer, phone == account.PhoneSkipped
 	c.Once(v)                                       // a corrected text is held back, and makes no second complaint
 	token := digest.Of([]byte(v.Encode())).String() // the same for each try of the phone's code
-	if officer == "" {                              // complaints have an address's room to themselves, so that no upload keeps one out
+
+	// Complaints have an address's room to themselves, so that no upload keeps one out.
+	if officer == "" {
 		payer := quota.PayerOf(directory.Account{}, "complaints of "+session.Place(c.Address()))
 		ctx, end := h.quota.Begin(c.R.Context(), payer)
 		defer end()
