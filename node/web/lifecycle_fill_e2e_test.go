@@ -12,6 +12,8 @@ import (
 	"motcua/directory"
 	"motcua/directory/breach"
 	"motcua/node/apikey"
+	"motcua/node/counter"
+	"motcua/node/dossier"
 	"motcua/node/internal/casework/stated"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
@@ -52,7 +54,7 @@ func (w *fullProvince) fill(days int) {
 	w.do(
 		w.setUp, w.decideAtDistrict, w.payOnline, w.certify, w.registerBirth, w.rejectInWriting, w.refuseGuest,
 		w.withdrawOnTheWay, w.complain, w.stopPlot, w.giveMandate, w.exchangeWithNation, w.leaveWorkOpen,
-		w.declareOutage, w.closeCash, w.workOnPaper, w.useHall, w.report, w.answerForData,
+		w.declareOutage, w.closeCash, w.workOnPaper, w.receiveForIsland, w.useHall, w.report, w.answerForData,
 	)
 	w.later(time.Duration(days)*24*time.Hour + 20*time.Minute) // no waiting time is about to reach a full hour
 	w.do(w.makeKeys, w.offer, w.beginDraft, w.planAbsence)
@@ -118,6 +120,7 @@ func (w *fullProvince) decideAtDistrict() {
 	part := huyen.path
 	huyen.get(bookPage+"/settings").fill("/settings", "sign", "UBND", "clerk-huyen", "true").sees()
 	doesAct(huyen.get(part), "/receive").get(part+"/draft").proposes("", nil)
+	w.runJobs("dossiers/steps")
 	huyen.get(part+"/review").fill(queuePage, "pin", trial.PIN).sees("Đã chuyển văn thư")
 	w.noteFilled()
 	huyen.get(issuePage + "?all").fill(issuePage).sees("Đã ban hành").get(part + "/report").fill("/report").sees()
@@ -332,6 +335,14 @@ func (w *fullProvince) workOnPaper() {
 	account := vietqr.Account{Bank: "970436", Number: "0987654321", Holder: "UBND"}
 	must(w.t, w.nodes[island].Till.SetFeeAccount(w.t.Context(), w.Accounts["dao"], account))
 	w.nation.Transfer(account.Number, 4000, "nop le phi")
+}
+
+// receiveForIsland has the district's counter receive a dossier that counts in the island's statistics.
+func (w *fullProvince) receiveForIsland() {
+	who := dossier.Applicant{Name: "Võ Biển", Identity: numberOf(9)}
+	visit := counter.Visit{Procedure: birthAlone, InCharge: island, Applicant: who}
+	_, err := w.nodes[district].Reception.Receive(w.t.Context(), w.Accounts["huyen"], visit, "")
+	must(w.t, err)
 }
 
 func (w *fullProvince) useHall() {
