@@ -176,6 +176,10 @@ func TestAnUploadGoesOnAfterACut(t *testing.T) {
 	h.writes("name", "Nguyễn Văn Hải", "identity", haiNumber, "phone", haiPhone).answers()
 	h.picks([]byte("<html>")).touch("[name=continue]", "").await(`document.body.innerText.includes("Không nhận loại")`)
 	h.picks(paper).touch("[name=continue]", "").await(`document.body.innerText.includes("Mất kết nối")`)
+	if h.eval(`dispatchEvent(new Event("beforeunload", {cancelable: true}))`) != "false" {
+		t.Error("the page can be left without a warning while a file waits")
+	}
+	h.eval(`BeforeUnloadEvent.prototype.preventDefault = () => {}`) // the applicant leaves all the same
 	h.open(h.eval("location.pathname"))
 	back.Store(true)
 	if h.picks(paper).goes("[name=continue]").eval(`document.querySelectorAll("main [download]").length`) != "1" {
