@@ -42,6 +42,10 @@ func TestAnInvestmentGoesFromTheCentreToTheCommitteeAndBack(t *testing.T) {
 	leader := func(code directory.OfficeCode) *browser {
 		return p.nodes[code].officer(t, strings.ToLower(string(code)))
 	}
+	carryAll := func() {
+		for p.carry() > 0 {
+		}
+	}
 
 	// The department has a division for investments.
 	department := p.nodes[appraising]
@@ -62,7 +66,7 @@ func TestAnInvestmentGoesFromTheCentreToTheCommitteeAndBack(t *testing.T) {
 	root, err := p.nodes[centre].Reception.Receive(t.Context(), p.Accounts["h32.01"], visit, "")
 	must(t, err)
 	leader(centre).get("/vi/desk/slips/" + root.Code).sees("18/12/2026").omits("kể từ khi hồ sơ đến")
-	p.carry()
+	carryAll()
 
 	// The head assigns, and the officer asks three offices.
 	part := dossier.ChildID(root.Chain, 0).String()
@@ -72,6 +76,7 @@ func TestAnInvestmentGoesFromTheCentreToTheCommitteeAndBack(t *testing.T) {
 	officer.get("/vi/desk").sees(root.Code).get(x.at)
 	doesAct(officer, "/consult", "note", "Xin ý kiến",
 		"office-1", string(homeAffairs), "office-2", string(fisheriesOffice), "office-3", string(firstWard)).sees()
+	carryAll()
 
 	// The commune answers while it is offline for a day.
 	const objection = "Chồng lấn đất lúa"
@@ -83,10 +88,10 @@ func TestAnInvestmentGoesFromTheCentreToTheCommitteeAndBack(t *testing.T) {
 	p.setLine(firstWard, false)
 	ward.issuesMemo(asked, "outcome", "rejected", "reason", objection)
 	p.later(24 * time.Hour)
-	p.carry()
+	carryAll()
 	officer = department.officer(t, "vien").get(x.at).sees().omits(objection)
 	p.setLine(firstWard, true)
-	p.carry()
+	carryAll()
 
 	// The memorandum passes the head, and the director signs it.
 	const decision = "Điều 1. Chấp thuận dự án của bà Trần Thị Sáu."
@@ -96,6 +101,7 @@ func TestAnInvestmentGoesFromTheCentreToTheCommitteeAndBack(t *testing.T) {
 	department.officer(t, "truong").sees("Chờ tôi xem xét: 1").link("?review").link("/review").fill("/tick").sees()
 	director.get(x.at + "/review").sees("Cán bộ truong").omits(notReviewed)
 	director.fill(queuePage, "pin", trial.PIN).sees("văn bản gửi cơ quan khác").get(x.at).omits(onPaper)
+	carryAll()
 
 	// The chairman has the draft, and knows of the objection.
 	chair, at := x.takenUp(deciding, 3)
@@ -105,6 +111,7 @@ func TestAnInvestmentGoesFromTheCentreToTheCommitteeAndBack(t *testing.T) {
 
 	// Nobody sends the result back.
 	p.sendsHome(t, deciding)
+	carryAll()
 	p.sendsHome(t, appraising)
 	atCounter := "/vi/desk/dossiers/" + root.Chain.String()
 	clerk := leader(centre).get(atCounter).sees("7-QĐ").omits(onPaper)
@@ -112,7 +119,7 @@ func TestAnInvestmentGoesFromTheCentreToTheCommitteeAndBack(t *testing.T) {
 
 	// Six offices have worked on the dossier, and one counts it.
 	p.nodes[centre].Post.Watches.Sweep(t.Context())
-	p.carry()
+	carryAll()
 	for code := range p.nodes {
 		want := "Không có hồ sơ nào trong thời gian này"
 		if code == appraising {
@@ -122,4 +129,5 @@ func TestAnInvestmentGoesFromTheCentreToTheCommitteeAndBack(t *testing.T) {
 	}
 	chair.get("/vi/desk/figures/offices").sees("Tổng cộng 1 1 100,0 % 0 0")
 	chair.omits("Chưa gửi số liệu").link("/lead/below?cell=received").sees("Sở Tài chính", root.Code)
+	chair.get("/vi/desk/lead").sees("Toàn địa bàn", "0 trong 1 hồ sơ còn gửi giấy")
 }
