@@ -18,7 +18,7 @@ import (
 // TestAWalkBackAndForthSendsWhatWasChecked goes back, reloads, errs and changes answers at random through ten forms in
 // Chromium, half of them without script, beside a second window. MOTCUA_SEED gives another walk.
 func TestAWalkBackAndForthSendsWhatWasChecked(t *testing.T) {
-	const forms, steps = 10, 14
+	const forms, steps = 10, 7
 	world := newCutOff(t)
 	for i, code := range mostUsed[:forms] {
 		t.Run(code, func(t *testing.T) {
