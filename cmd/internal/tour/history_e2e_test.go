@@ -39,7 +39,7 @@ func unusedPorts(t testing.TB) int {
 	}
 	for i := range runs {
 		base := first + (os.Getpid()+i)%runs*run
-		if !slices.ContainsFunc([]int{0, 1, 2, 10, 11, 12, 13, 14, 15}, func(n int) bool { return taken(base + n) }) {
+		if !slices.ContainsFunc([]int{0, 1, 2, 10, 11, 12, 13, 14, 15, 16}, func(n int) bool { return taken(base + n) }) {
 			return base
 		}
 	}
