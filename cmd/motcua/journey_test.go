@@ -388,7 +388,7 @@ func (j *journey) waits(code string) {
 	}
 }
 
-// decide receives the request at the district, decides it with a result and reports back.
+// decide receives the request at the district, decides it with a result and sees that return.
 func (j *journey) decide(code string) {
 	b := j.upper
 	j.again(b, j.url(district, "/vi/desk"), code)
@@ -409,9 +409,8 @@ func (j *journey) approve(code string) {
 	b.attach("Hoặc dùng tệp có sẵn", j.pdf)
 	j.shot(b, "31-decide")
 	b.press("Ký và ghi nhận")
-	b.press("Báo kết quả về")
-	b.press("Gửi kết quả")
-	b.sees(code, "Đã báo kết quả")
+	b.reloadUntil(b.eval("location.origin + location.pathname"), "Đã báo kết quả")
+	b.sees(code)
 	j.shot(b, "32-reported")
 }
 

@@ -17,6 +17,7 @@ import (
 // signingProvince has a node for each office, and there a leader with a token. The login is the office's code.
 func signingProvince(t *testing.T, offices ...directory.OfficeCode) *province {
 	p := provinceOf(t, khanhhoa.Offices2025(), offices...)
+	p.full.Fields = khanhhoa.TwoTiers.Fields()
 	p.full.Procedures = procedures2025()
 	p.Annexes = slices.Clone(annexes2025())
 
