@@ -105,9 +105,14 @@ func (ro *Roster) Heads(id directory.AccountID, r *store.Row) bool {
 	return slices.Contains(ro.headsOf(r), id)
 }
 
+// InReview tells whether the proposal of a row waits for a head of division.
+func (ro *Roster) InReview(r *store.Row) bool {
+	return r.Proposed() && !r.Handling.Reviewed && len(ro.headsOf(r)) > 0
+}
+
 // Reviews tells whether the proposal of a row waits for somebody as its head of division.
 func (ro *Roster) Reviews(id directory.AccountID, r *store.Row) bool {
-	return r.Proposed() && !r.Handling.Reviewed && ro.Heads(id, r)
+	return ro.InReview(r) && ro.Heads(id, r)
 }
 
 // worksOn tells whether somebody can hold a row. Under a head of division, a decision is a specialist's work until it

@@ -39,6 +39,7 @@ type Line struct {
 	Viewers []team.Visit
 
 	Certification certbook.State // see [Lists.Certification]
+	InReview      bool           // its proposal is with a head of division; only lists fill it in
 }
 
 // changed is when a row last changed, for people. After an act with a wrong clock, the row's own time lies ahead.
@@ -92,6 +93,7 @@ func (rd *reading) line(r *store.Row) Line {
 	if holder := rd.roster.Holder(r); holder != nil {
 		l.Officer = holder.Name
 	}
+	l.InReview = rd.roster.InReview(r)
 	l.Viewers = rd.Team.Presence.Others(rd.actor.ID, r.Chain, rd.now)
 	return l
 }

@@ -60,7 +60,7 @@ func TestAHeadOfDivisionAssignsAndReviews(t *testing.T) {
 
 	d.director.get("/vi/desk").omits("Chờ tôi ký").get("/vi/desk/signing?all").lacks(`name="pick"`)
 	d.director.get(d.at + "/decide").sees(notReviewed)
-	d.head.get("/vi/desk").sees("Chờ tôi xem xét: 1", firstCode).link("?review").link("/review")
+	d.head.get("/vi/desk").sees("Chờ tôi xem xét: 1", firstCode, "Chờ xem xét").link("?review").link("/review")
 	stale := d.head.form("/tick")
 	d.head.fill("/back", "reason", "Sai nội bộ").sees("Đã trả lại")
 	d.officer.get(d.at+"/draft").sees("Sai nội bộ").proposes("", nil)

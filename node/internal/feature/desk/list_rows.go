@@ -110,6 +110,8 @@ func stateOf(lang text.Lang, l view.Line) ui.Tag {
 	case b != ledger.BucketWork:
 	case r.SentBack():
 		return site.Tag(lang, "row.back", text.Bad)
+	case l.InReview:
+		return site.Tag(lang, "row.review", text.Wait)
 	case r.Proposed():
 		return site.Tag(lang, "row.sign", text.Wait)
 	case l.Onward:
