@@ -201,25 +201,25 @@ func (l *Log) Flips() (found []Change, err error) {
 
 // flipped looks for the changed byte of the entry at a place, behind which the next begins at to, or nothing.
 func (l *Log) flipped(at, to int64) (Change, bool) {
-	size := to - at
-	if _, n := l.lengths(at); to == l.end && n > 0 {
-		size = int64(n)
+	sizes := []int64{to - at}
+	if to == l.end { // the last entry's stated length may be the damage, and its checksum may end with zeros
+		_, stated := l.lengths(at)
+		sizes = []int64{int64(stated)}
+		for end := to - crc32.Size; end <= to; end++ {
+			sizes = append(sizes, end-at)
+		}
 	}
-	if size > longestBit || l.unwritten(at, at+size) {
-		return Change{}, false
+
+	for _, size := range sizes {
+		if size <= crc32.Size || size > longestBit || l.unwritten(at, at+size) {
+			continue
+		}
+		if c, ok := flippedEntry(bytes.Clone(l.bytes(at, int(size)))); ok {
+			return c, true
+		}
 	}
-	b := append([]byte(nil), l.bytes(at, int(size))...)
-	if len(b) <= crc32.Size {
-		return Change{}, false
-	}
-	data := b[:len(b)-crc32.Size]
-	c, ok := Flipped(data, binary.BigEndian.Uint32(b[len(data):]))
-	if !ok {
-		return c, false
-	}
-	b[c.At] ^= c.Xor
-	h, ok := parseHead(b)
-	return c, ok && h.total() == len(b)
+
+	return Change{}, false
 }
 
 // unwritten tells whether a part of the log was never written. Encrypted bytes hold no such run of zeros.
@@ -289,4 +289,17 @@ func (w *window) written() int64 {
 func ReadAll(r io.ReaderAt, size int64) []byte {
 	w := window{r: r, end: size}
 	return w.bytes(0, int(size))
+}
+
+// flippedEntry finds the one change that makes b a whole entry of a log. It may change b.
+func flippedEntry(b []byte) (Change, bool) {
+	data := b[:len(b)-crc32.Size]
+	c, ok := Flipped(data, binary.BigEndian.Uint32(b[len(data):]))
+	if !ok {
+		return c, false
+	}
+
+	b[c.At] ^= c.Xor
+	h, ok := parseHead(b)
+	return c, ok && h.total() == len(b)
 }
