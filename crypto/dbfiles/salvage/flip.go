@@ -17,7 +17,7 @@ var undo = func() (u [256]byte) {
 
 // The bounds of what is set right: in longer data, damage of another kind would too often look like one byte.
 const (
-	longestByte = 32 << 10 // for any change of one byte
+	longestByte = 64 << 10 // for any change of one byte; a plain dossier's parcel has 33 KiB
 	longestBit  = 1 << 20  // for one bit
 )
 
