@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/chromedp"
+
 	"motcua/cmd/admin"
 	"motcua/crypto/job"
 	"motcua/node/credit/paymock"
@@ -257,7 +259,7 @@ func (u user) paysOnline(address string, payPages <-chan string, d *pilotDossier
 	u.click("Đến trang thanh toán")
 	select {
 	case page := <-payPages: // the portal's page has led there by itself
-		u.open(page)
+		u.arrivesAt(page)
 	case <-time.After(patience):
 		u.t.Fatalf("the browser does not reach the platform; it says:\n%s", u.text())
 	}
@@ -266,6 +268,18 @@ func (u user) paysOnline(address string, payPages <-chan string, d *pilotDossier
 
 	u.reloadUntil(address+"/vi/dossiers/"+d.code, "không cần nộp lại")
 	u.checksPage("paid-at-centre")
+}
+
+// arrivesAt waits until the browser has loaded a page to which it goes by itself.
+func (u user) arrivesAt(page string) {
+	const loaded = `document.readyState == 'complete' ? location.href : ''`
+	eventually(u.t, func() error {
+		at, err := chromedp.Run(u.ctx, chromedp.Evaluate[string](loaded)) // it fails between two pages
+		if err == nil && at != page {
+			err = fmt.Errorf("the browser is at %q, want %s", at, page)
+		}
+		return err
+	})
 }
 
 func (u user) proposesAfterReply(d *pilotDossier) {
