@@ -104,7 +104,8 @@ func (h *EscalationPages) sendUrge(c *site.Request, a directory.Account) error {
 	if words.Value == "" {
 		faults = append(faults, ui.Problem{Field: "text", Text: c.Lang.T("urge.need_text")})
 	}
-	if faults = append(faults, ui.Overlong(c.Lang, words)...); len(faults) > 0 {
+	faults = append(faults, ui.Overlong(c.Lang, words)...)
+	if len(faults) > 0 {
 		return h.showUrge(c, a, url.Values{"code": {code}, "office": {at}, "text": v["text"], "until": v["until"]}, faults)
 	}
 
