@@ -39,6 +39,10 @@ func TestAUsedFormWithOtherValuesIsHeldBack(t *testing.T) {
 	n.restartPages()
 	xa.send(step, "", nil, "note", "Ý kiến đầu").sees("Đã ghi nhận bước").omits(sentBeforeWords)
 	xa.send(step, "", nil, "note", "Ý kiến sau").stuck(http.StatusConflict, sentBeforeWords, "Đã ghi nhận bước")
+	hasForm := strings.Contains(xa.text(), "điền lại bên dưới")
+	if got := strings.Contains(xa.text(), "thêm một lần nữa"); got != hasForm {
+		t.Errorf("speaks of sending again = %t, want %t", got, hasForm)
+	}
 	xa.says("Ý kiến sau").get(at).sees("Ý kiến đầu").omits("Ý kiến sau")
 }
 
@@ -63,6 +67,7 @@ func TestAUsedFormWithAnotherFileIsNoDoubleClick(t *testing.T) {
 		hai.attach(message, "scan.pdf", pdf, "text", "Gửi thêm").sees().omits(sentBeforeWords)
 	}
 	hai.attach(message, "scan.pdf", other, "text", "Gửi thêm").stuck(http.StatusConflict, "Gửi tệp đã chọn: scan.pdf")
+	hai.says("thêm một lần nữa")
 	if got := strings.Count(hai.fill("/messages").sees().text(), "Gửi thêm"); got != 2 {
 		t.Errorf("messages = %d, want 2", got)
 	}

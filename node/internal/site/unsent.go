@@ -170,6 +170,9 @@ func (k *unsentForms) render(c *Request, frame ui.Frame, p ui.Page) ([]byte, err
 	b, found := unsent.Fill(b, c.Base()+f.Action, f.Values, files)
 	if !found && frame.Unsent.Waits { // the dossier has moved on meanwhile
 		frame.Unsent = ui.Unsent{Texts: typedTexts(f.Values), Before: frame.Unsent.Before}
+		if before := frame.Unsent.Before; before != nil {
+			before.FormGone = true
+		}
 		b, err = render()
 	}
 	return k.Stamps.Stamp(b, owner), err

@@ -21,6 +21,8 @@ type SentBefore struct {
 	At     time.Time
 	Notice string
 	URL    string // of the page that followed it
+
+	FormGone bool // so it cannot be sent again
 }
 
 // KeptFile renders what stands behind the control in which a file was chosen. A page cannot choose a file, so a tick
