@@ -58,14 +58,8 @@ func (p party) mark(c notice.Channel) string {
 // An address that has left the account is "" until its successor is confirmed.
 func (p party) present(t *store.Tx) (who dossier.Applicant, marks []string) {
 	who = p.Applicant
-	if p.Account == "" {
-		return who, nil
-	}
-	a, _, err := t.Accounts().ByID(p.Account)
-	if err == nil && a.Merged != "" {
-		a, _, err = t.Accounts().ByID(a.Merged)
-	}
-	if err != nil || a.Disabled {
+	a, ok := p.account(t)
+	if !ok {
 		return who, nil
 	}
 
@@ -90,6 +84,33 @@ func (p party) present(t *store.Tx) (who dossier.Applicant, marks []string) {
 	who.Phone = follow(notice.SMS, directory.ByPhone)
 	who.Email = follow(notice.Email, directory.ByEmail)
 	return who, marks
+}
+
+// account is this node's copy of the party's account, if that is in use.
+func (p party) account(t *store.Tx) (directory.Account, bool) {
+	if p.Account == "" {
+		return directory.Account{}, false
+	}
+	a, _, err := t.Accounts().ByID(p.Account)
+	if err == nil && a.Merged != "" {
+		a, _, err = t.Accounts().ByID(a.Merged)
+	}
+	return a, err == nil && !a.Disabled
+}
+
+// changedPhone is the number, confirmed or not, that has replaced a dossier's in its account. It is "" for none.
+func changedPhone(t *store.Tx, chain digest.Digest) string {
+	_, s, err := ledger.ReadChain(t, chain)
+	if err != nil {
+		return ""
+	}
+
+	p := partyOf(t, s, contactOf(s))
+	if who, _ := p.present(t); who.Phone == p.Phone {
+		return ""
+	}
+	a, _ := p.account(t)
+	return a.Phone
 }
 
 func (p party) remember(t *store.Tx) error {

@@ -66,6 +66,7 @@ type ToldView struct {
 	Code    string    // of the last refusal
 	Heard   bool      // this news or later one has reached him by any channel
 	ToAgent bool      // it went to somebody with a mandate
+	Call    string    // after a failure, the phone number that has replaced the dossier's
 }
 
 // ToldOf lists what the applicant of a root chain was told from here, the newest first, without what was overtaken
@@ -87,6 +88,9 @@ func (nt *Notifier) ToldOf(t *store.Tx, chain digest.Digest, a dossier.Applicant
 		v.Heard = slices.ContainsFunc(all, func(o store.Notice) bool {
 			return o.State == store.NoticeSent && o.At >= n.At
 		})
+		if !v.Heard && (n.State == store.NoticeLate || n.State == store.NoticeRefused) {
+			v.Call = changedPhone(t, chain)
+		}
 		undecided := v.ToAgent && n.State == store.NoticeWaits
 		if n.State != store.NoticeOvertaken && !undecided {
 			out = append(out, v)

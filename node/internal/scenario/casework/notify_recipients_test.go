@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/front"
+	"motcua/node/notify"
 	"motcua/node/office/officetest"
 	"motcua/node/premises"
 )
@@ -38,6 +39,10 @@ func TestANoticeGoesToThePresentNumberAndNamesTheOneAddress(t *testing.T) {
 	b.says()
 	if untold := officetest.MustOf(root.Lists.Untold(p.Officer(xa))); len(untold) != 1 {
 		t.Errorf("applicants to call = %d, want 1", len(untold))
+	}
+	told := officetest.MustOf(root.Desk.Submission(t.Context(), p.Officer(xa), first)).Told
+	if !slices.ContainsFunc(told, func(v notify.ToldView) bool { return v.Call == "0907777777" }) {
+		t.Errorf("notices = %+v, want one with the present number to call", told)
 	}
 
 	changePhone(p, "anh", "0907777777", true)

@@ -19,6 +19,11 @@ func ToldOf(l text.Lang, all []notify.ToldView) (out ui.Told) {
 		if v.ToAgent {
 			by = l.T("told.to_agent", by)
 		}
+		var call string
+		if v.Call != "" {
+			call = " " + l.T("told.changed_phone", v.Call)
+		}
+
 		switch {
 		case v.State == store.NoticeWaits:
 			out.Lines = append(out.Lines, l.T("told.waits", by, news))
@@ -27,9 +32,9 @@ func ToldOf(l text.Lang, all []notify.ToldView) (out ui.Told) {
 		case v.Heard:
 			out.Lines = append(out.Lines, l.T("told.missed", by, v.To, news))
 		case v.State == store.NoticeRefused:
-			out.Failed = append(out.Failed, l.T("told.bad", by, v.To, news, v.Code))
+			out.Failed = append(out.Failed, l.T("told.bad", by, v.To, news, v.Code)+call)
 		default:
-			out.Failed = append(out.Failed, l.T("told.late", by, news))
+			out.Failed = append(out.Failed, l.T("told.late", by, news)+call)
 		}
 	}
 	return out
