@@ -66,6 +66,7 @@ func TestAHeadOfDivisionAssignsAndReviews(t *testing.T) {
 	d.officer.get(d.at+"/draft").sees("Sai nội bộ").proposes("", nil)
 	d.head.send(stale, "", nil).says("đã thay đổi").fill("/tick").get("/vi/desk").omits("Chờ tôi xem xét")
 	d.director.get("/vi/desk").sees("Chờ tôi ký").get(d.at + "/review").sees("Cán bộ truong").omits(notReviewed)
+	d.director.get(d.at + "/decide").sees("đã xem xét đề xuất phê duyệt")
 
 	d.officer.get(d.at+"/draft").proposes("", nil, "number", "8/QĐ-UBND")
 	d.director.get(d.at + "/review").sees(notReviewed)

@@ -138,6 +138,9 @@ func (h *resultActs) showDirect(x *desk.ActRequest, do desk.Do) error {
 		next := ProposalButton{Label: x.Lang.T("direct.next"), Action: do.Action + "?onward", Key: "X"}
 		form.Buttons = append(form.Buttons, next)
 	}
+	if reviewed := h.reviewedWords(x, k); reviewed != "" {
+		form.Text = reviewed + " " + form.Text
+	}
 	if by.Refusal != "" {
 		form.Text += " " + signForm(x.Request, by, "proposal.sign").Text
 	}
@@ -149,6 +152,23 @@ func (h *resultActs) showDirect(x *desk.ActRequest, do desk.Do) error {
 	out.Forms = []ProposalForm{form}
 	x.InlinePictures = true
 	return x.ShowWarned(out, entered(x).warnings)
+}
+
+// reviewedWords say which outcome the head of division has reviewed, for the form offers the other one too.
+func (h *resultActs) reviewedWords(x *desk.ActRequest, k *proposal.Case) string {
+	head := k.Proposal.Reviewed
+	if x.Entry.Kind != act.Decided || head.Account == "" || head.Account == x.Actor.ID {
+		return ""
+	}
+
+	stored, err := h.queue.Drafts.Case(x.Actor, x.Dossier.Chain) // k has the outcome of the form
+	if err != nil || stored.Proposal.Stage != proposal.Proposed {
+		return ""
+	}
+	if stored.Proposal.Outcome == dossier.Rejected {
+		return x.Lang.T("direct.reviewed_rejection")
+	}
+	return x.Lang.T("direct.reviewed_approval")
 }
 
 // drawDirect adds the document to the page, or says why there is none. It returns the value of seenControl.
