@@ -53,7 +53,7 @@ func TestTheHeadReadsTheTrueCauseOfWhatWasMovedIn(t *testing.T) {
 	head.get("/vi/desk/raised").sees("1 Quá hạn toàn cơ quan")
 
 	head.get("/vi/desk/lead").link("/assign").fill("/assign", "to", "id-tuan")
-	head.get("/vi/desk/lead").sees("Cán bộ tuan đang giữ", "Giao người khác")
+	head.get("/vi/desk/lead").sees("Cán bộ tuan đang giữ", "Giao người khác", "Xin lỗi vì quá hạn")
 	away := team.Absence{Officer: "id-tuan", Deputy: "id-xa", Days: directory.Period{From: n.Today(), To: n.Today()}}
 	must(t, n.Team.Away(t.Context(), p.Accounts["xa"], away, ""))
 	head.get("/vi/desk/lead").sees("Cán bộ xa làm thay Cán bộ tuan đang vắng")

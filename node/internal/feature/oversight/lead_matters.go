@@ -84,7 +84,25 @@ func (h *leadPages) addMatters(c *site.Request, a directory.Account, out *Lead) 
 		out.More = append(out.More, ui.Link{URL: c.Base() + "/desk/raised#below", Label: c.Lang.N("lead.below", len(below))})
 	}
 	out.Matters, err = h.inWords(c, a, all[:min(len(all), firstMatters)])
+	h.addApology(c, a, all, out)
 	return err
+}
+
+// addApology leads to the apology for the first of the shown matters that needs one, and has another remedy.
+func (h *leadPages) addApology(c *site.Request, a directory.Account, all []matter, out *Lead) {
+	for i, shown := range out.Matters {
+		m := all[i]
+		at := dossierURL(c, m.Chain) + "/" + act.Of(act.Extended).Name
+		if !m.Overdue || !ledger.Bucket(m.Row.Bucket).HasDue() || shown.Act.URL == at {
+			continue
+		}
+
+		p, _ := h.figures.Catalogue.Procedure(m.Row.Procedure, m.Row.ProcVersion)
+		if h.figures.IsHead(a.In(p.Field)) && desk.Apologises(h.ledger, m.Chain) {
+			out.More = append(out.More, ui.Link{URL: at, Label: c.Lang.T("lead.apologise_to", shown.Who.Label)})
+			return
+		}
+	}
 }
 
 // overdueForOthers counts the overdue dossiers that another office answers for.
