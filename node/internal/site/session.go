@@ -27,8 +27,13 @@ func (c *Request) cookieName() string {
 
 // SetSession sets the session cookie, which lasts as long as a session that is used at this moment.
 func (c *Request) SetSession(token string, s session.Session) {
+	c.SetCookie(token, c.SessionLife(s))
+}
+
+// SessionLife returns how long the browser keeps the cookies of a session. Zero means until it is closed.
+func (c *Request) SessionLife(s session.Session) time.Duration {
 	now := c.Now()
-	c.SetCookie(token, s.UsedAt(now).Sub(now))
+	return s.UsedAt(now).Sub(now)
 }
 
 // SetCookie sets the session cookie of the portal or the desk. A negative life deletes it.
