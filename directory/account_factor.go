@@ -76,9 +76,19 @@ type FactorNeed struct {
 	From Date `cbor:"2,keyasint" json:"from"`
 }
 
-// FactorPolicy says who must have a second factor. It is data that the province sets.
+// FactorPolicy is the province's security policy: who must have a second factor, and the other rules.
 type FactorPolicy struct {
 	Needs []FactorNeed `cbor:"1,keyasint,omitempty" json:"needs"`
+	// Rules is nil in a province that has set none. A change without them leaves them as they are.
+	Rules *SecurityRules `cbor:"480,keyasint,omitempty" json:"rules,omitempty"`
+}
+
+// Security returns the rules; all are off where none were set.
+func (p FactorPolicy) Security() SecurityRules {
+	if p.Rules == nil {
+		return SecurityRules{}
+	}
+	return *p.Rules
 }
 
 // FactorGrace is for how many days after its founding a province that has set nothing lets signatories and admins do
@@ -95,7 +105,7 @@ func (p FactorPolicy) Requires(a Account, office OfficeCode, on Date) bool {
 	return slices.ContainsFunc(p.Needs, func(n FactorNeed) bool { return n.From <= on && a.Has(office, n.Role, on) })
 }
 
-// Validate checks roles and dates.
+// Validate checks roles, dates and rules.
 func (p FactorPolicy) Validate() error {
 	if len(p.Needs) > 16 {
 		return errors.New("factor policy: more than 16 lines")
@@ -108,7 +118,7 @@ func (p FactorPolicy) Validate() error {
 			return fmt.Errorf("factor policy: %w", err)
 		}
 	}
-	return nil
+	return p.Security().Validate()
 }
 
 // codeAlphabet is Crockford's: no I, L, O, U.
