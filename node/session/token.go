@@ -92,6 +92,11 @@ func (s Session) Proven(within time.Duration, now time.Time) bool {
 	return s.Factor > 0 && now.Sub(time.Unix(s.Factor, 0)) < within
 }
 
+// VouchedBy tells whether a voucher names this session.
+func (s Session) VouchedBy(v directory.Voucher) bool {
+	return v.Account == s.Account && v.Office == s.Office && v.Nonce == s.Nonce && v.Issued == s.Issued
+}
+
 // UsedAt returns when a session ends that is last used at a time.
 func (s Session) UsedAt(now time.Time) time.Time {
 	return now.Add(min(lifeOf(s.Kind), time.Unix(s.Issued, 0).Add(MaxLife).Sub(now)))

@@ -155,6 +155,7 @@ func (auth *Auth) sendOnDetour(c *Request, a directory.Account) (sent bool, _ er
 // admit records who is signed in. A form that they send replaces the unsent form of the same page.
 func (c *Request) admit(a directory.Account, s session.Session) {
 	c.User, c.Session = a.Name, s
+	c.UseVoucher(c.Voucher())
 	if c.R.Method == http.MethodPost {
 		c.Unsent.Forms.Drop(c.Unsent.Stamps.Owner(s.Account), c.Unsent.pageOf(c))
 	}

@@ -76,6 +76,8 @@ type Request struct {
 
 	post   postState
 	resent *resent // the post that was held back
+
+	voucher *string // nil until UseVoucher
 }
 
 // Handler serves a request. An error that it returns is shown as an error page.

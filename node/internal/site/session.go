@@ -41,10 +41,12 @@ func (c *Request) SetCookie(token string, life time.Duration) {
 	if life < 0 && browserOf(c) != "" {
 		setBrowser(c, "", -1)
 	}
-	http.SetCookie(c.W, &http.Cookie{
+	k := http.Cookie{
 		Name: c.cookieName(), Value: token, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,
 		SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,
-	})
+	}
+	http.SetCookie(c.W, &k)
+	c.setVoucherCookie(k)
 }
 
 // SignedOut deletes the session cookie and redirects: at the portal to path, at the desk to the sign-in.

@@ -70,6 +70,8 @@ type Province struct {
 
 	full *testsetup.Full // nil unless the province comes from NewFullProvince
 	mu   sync.Mutex
+
+	server *identity.Private // nil until DemandVouchers
 }
 
 // NewProvince opens Commune, District and Island on 25 November 2026. They are closed when the test ends.

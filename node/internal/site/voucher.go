@@ -1,0 +1,47 @@
+package site
+
+import (
+	"net/http"
+	"strings"
+	"time"
+
+	"motcua/directory/client"
+)
+
+// voucherCookie returns the name of the cookie that holds the session's voucher.
+func (c *Request) voucherCookie() string {
+	return "motcua-voucher" + strings.TrimPrefix(c.cookieName(), "motcua")
+}
+
+// Voucher returns the unchecked text of the session's voucher: the one given to UseVoucher, else the cookie's.
+func (c *Request) Voucher() string {
+	if c.voucher != nil {
+		return *c.voucher
+	}
+	if k, err := c.R.Cookie(c.voucherCookie()); err == nil {
+		return k.Value
+	}
+	return ""
+}
+
+// UseVoucher makes a voucher the request's; "" is none. The directory is shown it, and it is sent to the browser
+// whenever the session's cookie is set.
+func (c *Request) UseVoucher(text string) {
+	c.voucher = &text
+	c.R = c.R.WithContext(client.WithVoucher(c.R.Context(), text))
+}
+
+// setVoucherCookie sets or deletes the voucher's cookie, with the attributes and the life of the session's.
+func (c *Request) setVoucherCookie(session http.Cookie) {
+	k := session
+	k.Name = c.voucherCookie()
+	k.Value = c.Voucher()
+
+	if session.Value == "" || k.Value == "" {
+		if _, err := c.R.Cookie(k.Name); err != nil {
+			return
+		}
+		k.Value, k.MaxAge, k.Expires = "", -1, time.Time{}
+	}
+	http.SetCookie(c.W, &k)
+}

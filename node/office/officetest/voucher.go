@@ -1,0 +1,34 @@
+package officetest
+
+import (
+	"motcua/crypto/identity"
+	"motcua/directory"
+	"motcua/node/session"
+)
+
+// serverName is the name of the directory server that signs vouchers.
+const serverName = "dir-1"
+
+// DemandVouchers has the directory vouch for sign-ins, and the offices demand that.
+func (p *Province) DemandVouchers() {
+	id, err := identity.Generate()
+	Must(p.T, err)
+
+	p.Book.Add(serverName, "", id.Public())
+	p.Locked(func() { p.server = id })
+}
+
+// Voucher returns the directory's voucher for a session. Call DemandVouchers first.
+func (p *Province) Voucher(s session.Session) string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	a, _ := p.accountByID(s.Account)
+	v := directory.Voucher{
+		Account: s.Account, Office: s.Office, Nonce: s.Nonce, Issued: s.Issued, Since: a.Since,
+		Expires: p.Now.Add(directory.VoucherLife).Unix(), Server: serverName, Local: a.Kind == directory.Staff,
+	}
+	text, err := v.Sign(p.server)
+	Must(p.T, err)
+	return text
+}
