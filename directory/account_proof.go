@@ -25,6 +25,9 @@ type Proofs struct {
 	// Phone and Email tell that the owner has typed a code that was sent there.
 	Phone bool `cbor:"5,keyasint,omitempty" json:"phone,omitempty"`
 	Email bool `cbor:"6,keyasint,omitempty" json:"email,omitempty"`
+	// AccessWait confines the account to the office that recovered it, NumberWait the proof to the one that made it.
+	AccessWait Wait `cbor:"465,keyasint,omitzero" json:"access_wait,omitzero"`
+	NumberWait Wait `cbor:"466,keyasint,omitzero" json:"number_wait,omitzero"`
 }
 
 // Proved tells whether the account's identity number and name are known to be its owner's. Anybody can claim a number.
