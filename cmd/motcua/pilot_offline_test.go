@@ -203,6 +203,7 @@ func (u user) appliesForMaritalStatus(d *pilotDossier) {
 	u.fill("Ngày, tháng, năm sinh", "03/02/1985")
 	u.fill("Dân tộc", "Kinh")
 	u.fill("Quốc tịch", "Việt Nam")
+	u.eval(`String(document.activeElement.blur())`) // or late suggestions scroll the page away under the next click
 	for _, choice := range []string{"[value=never]", "[value=loan]", "[name=declaration]"} {
 		u.eval(`String(document.querySelector("input` + choice + `").click())`)
 	}
