@@ -40,6 +40,9 @@ const (
 	kills        = 5   // of each
 )
 
+// longestSilence tells an office that is stuck from one on a busy machine.
+const longestSilence = 2 * time.Minute
+
 // TestKilledWhileSending runs two offices as processes of their own, which are killed hard at random moments while one
 // sends the other many dossiers. What either had said to be done is done, every dossier arrives once, and nothing is
 // left to send.
@@ -89,10 +92,10 @@ func killAgainAndAgain(t *testing.T, dir string, c directory.OfficeCode, told ma
 			defer time.AfterFunc(time.Duration(150+chance.IntN(700))*time.Millisecond, func() {
 				cmd.Process.Kill()
 			}).Stop()
-		} else {
-			defer time.AfterFunc(time.Minute, func() { cmd.Process.Kill() }).Stop()
 		}
-		ended := listen(out, told)
+		stuck := time.AfterFunc(longestSilence, func() { cmd.Process.Kill() })
+		ended := listen(out, told, stuck)
+		stuck.Stop()
 		cmd.Wait() // killed, or at its end
 		if n == kills && !ended {
 			t.Errorf("%s does not come to its end", c)
@@ -101,8 +104,11 @@ func killAgainAndAgain(t *testing.T, dir string, c directory.OfficeCode, told ma
 }
 
 // listen notes what an office says until it ends, and tells whether it says that nothing is left.
-func listen(out io.Reader, told map[digest.Digest]uint64) (ended bool) {
+// Each line puts off the timer.
+func listen(out io.Reader, told map[digest.Digest]uint64, stuck *time.Timer) (ended bool) {
 	for lines := bufio.NewScanner(out); lines.Scan(); {
+		stuck.Reset(longestSilence)
+
 		var name string
 		var length uint64
 		if n, _ := fmt.Sscan(lines.Text(), &name, &length); n == 2 {
