@@ -122,6 +122,11 @@ func (w *caseOffice) draw(t *testing.T, d terms.Definition, example guide.Answer
 		}
 
 		typed := consistent(f, formtest.Random(f, random))
+		if d.Procedure.Code == marriageOfCitizens {
+			typed.Set("wife.nationality", "VNM")
+			typed.Set("husband.nationality", "VNM")
+		}
+
 		answers, problems := f.WithHolders(form.Holder{Name: "Nguyễn Thị Hồng", Number: oldHong}).Decode(typed)
 		chosen = terms.Of(d, terms.Situation{Chosen: chosen, Answers: answers}).Chosen()
 		if len(problems) == 0 && includes(chosen, example) {
@@ -131,6 +136,9 @@ func (w *caseOffice) draw(t *testing.T, d terms.Definition, example guide.Answer
 	t.Fatalf("no valid form gives the case %v", example)
 	return drawnCase{}
 }
+
+// marriageOfCitizens rightly warns a foreigner, who needs another procedure.
+const marriageOfCitizens = "1.000894"
 
 // oldHong is the number of the applicant, who is old enough for any allowance.
 const oldHong = "056144000123"
