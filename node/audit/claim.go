@@ -14,6 +14,7 @@ import (
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/letter"
 	"motcua/node/report"
 	"motcua/node/stamp"
@@ -86,7 +87,7 @@ func refOfChanged(chain digest.Digest, code string, accepted int64, c *dossier.C
 // office stand before any slash. A reader that knows nothing of it still finds the key.
 func RefOfRoot(s dossier.State) string {
 	ref := refOfChanged(s.Chain, s.Code, s.AcceptedAt(), s.Submission.Changed)
-	office := s.Submission.ForAnother()
+	office := incharge.Named(s)
 	if office == "" {
 		return ref
 	}

@@ -5,11 +5,13 @@ import (
 	"slices"
 	"testing"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/office/officetest"
 	"motcua/node/premises"
+	"motcua/node/report"
 )
 
 // The west branch has a node. The city's has none.
@@ -76,6 +78,42 @@ func TestTheCounterSendsAPaperFormToThePlotsBranch(t *testing.T) {
 	if len(root.Children) != 1 || root.Children[0].To != westBranch {
 		t.Errorf("requests = %+v, want one to the branch", root.Children)
 	}
+}
+
+func TestACorrectedPlotMovesTheCount(t *testing.T) {
+	t.Parallel()
+	p, clerk := wardWithBranches(t)
+	clerk.beginsVisit(hoaCard, "1.012784").confirms("form-old.1.site.commune", "22651").enter().sees("Đã tiếp nhận")
+	ward := p.nodes[firstWard]
+	root := ward.roots()[0]
+
+	countsAt := func(want directory.OfficeCode) {
+		t.Helper()
+		p.carry()
+		ward.Post.Watches.Sweep(t.Context())
+		p.carry()
+
+		var got []directory.OfficeCode
+		for code, n := range p.nodes {
+			note := func(digest.Digest, report.Item, report.Cells) { got = append(got, code) }
+			officetest.MustOf(n.Figures.Each(n.Today(), n.Today(), n.Now(), note))
+		}
+		if !slices.Equal(got, []directory.OfficeCode{want}) {
+			t.Fatalf("counted at %v, want %s", got, want)
+		}
+	}
+	countsAt(westBranch)
+
+	at, program := "/dossiers/"+root.Chain.String(), ward.apiClient(t)
+	program.call(t, at+"/case", `{"case": {"plot_commune": "other"}, "reason": "Nhầm"}`, 200)
+	countsAt(westBranch)
+
+	p.staff("tay", westBranch)
+	wants := []dossier.Want{{Title: "Thửa đất", Reason: "Khác địa bàn"}}
+	must(t, p.nodes[westBranch].Acts.SendBack(t.Context(), p.Accounts["tay"], root.Children[0].ID, wants, "", ""))
+	countsAt(firstWard)
+	program.call(t, at+"/forward", `{}`, 200)
+	countsAt(headOfBranches)
 }
 
 func TestADraftFollowsItsPlot(t *testing.T) {

@@ -13,9 +13,31 @@ import (
 // Office returns the office that answers for a dossier. Where a counter received it for another office, that one may
 // have closed since: premises.Routes.AddresseeOfPart finds its successor.
 func Office(root dossier.State) string {
-	named := root.Submission.ForAnother()
+	named := Named(root)
 	if named == "" || named == root.Office || slices.Contains(root.Former, named) {
 		return root.Answers()
+	}
+	return named
+}
+
+// Named returns the office for which a counter has received a dossier, "" for the counter's own. A corrected plot
+// names another office, once the former has sent the dossier back.
+func Named(root dossier.State) string {
+	named := root.Submission.ForAnother()
+	requests := slices.DeleteFunc(slices.Clone(root.Children), dossier.Child.Consults)
+	if len(requests) == 0 || requests[0].To != named {
+		return named
+	}
+
+	selected := root.Case.OfficeOf(requests[0].First)
+	for _, c := range requests {
+		switch {
+		case selected == "" || root.Case.OfficeOf(c.First) != selected:
+		case c.Unfinished:
+			named = string(selected)
+		default:
+			named = c.To
+		}
 	}
 	return named
 }

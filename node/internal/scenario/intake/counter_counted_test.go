@@ -13,6 +13,7 @@ import (
 	"motcua/node/office/officetest"
 	"motcua/node/peer"
 	"motcua/node/report"
+	"motcua/replication"
 )
 
 var wholeWinter = figures.Query{From: "2026-10-01", To: "2027-09-30"}
@@ -131,6 +132,72 @@ func TestTheCounterCountsForANodeThatReadsNoEntries(t *testing.T) {
 	}
 	forTheCommune(p, will)
 	countsAt(p, island)
+}
+
+func TestASuccessorThatReadsNoEntriesCountsAlone(t *testing.T) {
+	p := counterProvince(t)
+	forTheCommune(p, will)
+	countsAt(p, commune)
+
+	p.Merge(island, district)
+	p.Line = func(peer.Question) (time.Duration, error) {
+		return 0, directory.Errorf("ask", directory.Newer, "the topic is not known")
+	}
+	countsAt(p, district)
+}
+
+func TestOneOfficeCountsWhileTheFirstEntryTravels(t *testing.T) {
+	for answered, want := range []directory.OfficeCode{island, island, commune} {
+		p := counterProvince(t)
+		forTheCommune(p, will)
+		p.Line = func(peer.Question) (time.Duration, error) {
+			answered--
+			if answered < 0 {
+				return 0, officetest.ErrLine
+			}
+			return 0, nil
+		}
+		p.Offices[island].Post.Watches.Sweep(t.Context())
+		p.Line = nil
+		p.Cut[commune] = true
+		countsAt(p, want)
+
+		p.Cut[commune] = false
+		p.Now = p.Now.Add(time.Hour)
+		countsAt(p, commune)
+	}
+}
+
+func TestAReopenedDossierCountsOnceAsOpen(t *testing.T) {
+	p := counterProvince(t)
+	ctx, here := t.Context(), p.Offices[island]
+	s := forTheCommune(p, will)
+	countsAt(p, commune)
+	must(t, here.Acts.Stop(ctx, p.Officer(island), s.Chain, dossier.Withdrawn, "", ""))
+	p.Carry()
+	countsAt(p, commune)
+
+	must(t, here.Endings.Reopen(ctx, p.Officer(island), s.Chain, "", "Rút nhầm", ""))
+	p.Now = p.Now.AddDate(0, 1, 0)
+	if got := countsAt(p, commune)[report.Overdue]; got != 1 {
+		t.Errorf("overdue = %d, want 1", got)
+	}
+}
+
+func TestADossierThatWasTakenBackCountsAtItsCounter(t *testing.T) {
+	p := counterProvince(t)
+	here := p.Offices[island]
+	s := forTheCommune(p, will)
+	here.Post.Watches.Sweep(t.Context())
+
+	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{commune: district})
+	p.Book.Revoke(replication.Name(commune), p.Now)
+	p.Cut[commune] = true
+	must(t, here.Liaison.TakeBackStranded(t.Context()))
+	countsAt(p, island)
+
+	must(t, here.Acts.Forward(t.Context(), p.Officer(island), s.Chain, "", ""))
+	countsAt(p, district)
 }
 
 func TestAReceiptFindsItsDossierInTheMonthOfTheOfficeInCharge(t *testing.T) {

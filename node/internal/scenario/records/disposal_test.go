@@ -15,10 +15,12 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/complaint"
+	"motcua/node/counter"
 	"motcua/node/credit"
 	"motcua/node/destruction"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/figures"
 	"motcua/node/form"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/records/disposal"
@@ -26,6 +28,7 @@ import (
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"
 	. "motcua/node/office/officetest"
+	"motcua/node/report"
 	"motcua/node/store"
 	"motcua/node/text"
 )
@@ -484,5 +487,32 @@ func TestAListThatIsCalledOffHalfWayKeepsTheRest(t *testing.T) {
 	s.must(s.n.Disposal.CallOff(ctx, s.head, number, "Dừng lại"))
 	if got := s.after(0, number).Status(); got.State != disposal.Destroyed || got.Dossiers != 1 || got.Entries != 0 {
 		t.Errorf("%+v", got)
+	}
+}
+
+func TestADestroyedDossierCountsOnceAtItsOfficeInCharge(t *testing.T) {
+	s := newStory(t)
+	ctx := t.Context()
+	visit := counter.Visit{Procedure: "1.001776", InCharge: Island, Applicant: dossier.Applicant{Name: "Lê An"}}
+	root := MustOf(s.n.Reception.Receive(ctx, s.head, visit, ""))
+	s.Carry()
+	s.must(s.n.Acts.Stop(ctx, s.head, root.Chain, dossier.Withdrawn, "", ""))
+	for s.Carry() > 0 {
+		s.n.Post.Watches.Sweep(ctx)
+	}
+
+	s.on("2029-01-01")
+	s.after(31*24*time.Hour, s.approve(s.propose(dossiers)))
+	s.n.Erase()
+	s.Offices[Island].Erase()
+	if !s.buried(Marked{Chain: root.Chain}) {
+		t.Fatal("the dossier is not destroyed")
+	}
+
+	year := figures.Query{From: "2026-01-01", To: "2026-12-31"}
+	for code, want := range map[directory.OfficeCode]int{Commune: 0, Island: 1} {
+		if got := s.Offices[code].CheckFigures(year)[report.Received]; got != want {
+			t.Errorf("received at %s = %d, want %d", code, got, want)
+		}
 	}
 }

@@ -3,9 +3,8 @@
 // Only the root chain knows all pauses, payments and apologies. So its node measures the dossier, and sends the office
 // in charge an [Entry] whenever that changes. Both keep the entry, and it names the one office that counts.
 //
-// The receiving office counts the dossier until the office in charge has answered that it reads entries. So it keeps
+// The receiving office counts the dossier until the office in charge has taken the first entry. So it keeps
 // those of an office without a node. It also keeps what an earlier release accepted: that is in its signed months.
-// While the first entry travels, neither office counts the dossier.
 package charge
 
 import (

@@ -15,6 +15,7 @@ import (
 	"motcua/node/audit"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -36,7 +37,7 @@ type Service struct {
 	telling sync.Mutex
 }
 
-// topic is that of the messages, and of the question that comes before the first.
+// topic is that of the messages, and of the questions that come before the first.
 const topic = "statistics/entry"
 
 type message struct {
@@ -108,13 +109,28 @@ func (s *Service) tell(ctx context.Context, root digest.Digest) (done bool, err 
 	if rating.At != 0 {
 		m.Rating = &rating
 	}
+
+	isFirst := next.Office != before.Office && next.Office != "" && next.Office != s.Code
+	if isFirst && !s.handOver(ctx, next) {
+		// Only the answer may be lost, so a later entry takes this one back.
+		m.Entry.Office = ""
+		m.Entry.Made++
+		return false, s.send(ctx, m, before.Office, next.Office)
+	}
 	return done, s.send(ctx, m, before.Office)
+}
+
+// handOver gives an office its first entry directly, so that it counts the dossier before this office stops. It
+// tells whether that office has answered. After a crash both count, until the next sweep.
+func (s *Service) handOver(ctx context.Context, e Entry) bool {
+	_, err := peer.Call[bool](ctx, s.Asker, string(e.Office), topic, e)
+	return err == nil || !premises.OutOfReach(err)
 }
 
 // measure makes an entry for the office that is in charge today.
 func (s *Service) measure(tree ledger.Tree, row store.Row) Entry {
 	root := tree.Root
-	named := root.Submission.ForAnother()
+	named := incharge.Named(root)
 	e := Entry{
 		Chain: root.Chain, Code: root.Code, Office: directory.OfficeCode(s.Routes.HeirFor(named, root.Submission, "")),
 		Figure: row.Figure, Moves: audit.MovesOf(tree.Chain, root), Changed: root.Submission.Changed,
@@ -158,7 +174,7 @@ func (s *Service) choose(
 	}
 
 	// After a merger or a restore, only the office in charge may know that it counts the dossier.
-	counts, err := peer.Call[bool](ctx, s.Asker, string(next.Office), topic, root.Chain)
+	counts, err := peer.Call[bool](ctx, s.Asker, string(next.Office), topic, Entry{Chain: root.Chain})
 	switch {
 	case err != nil:
 		return "", !premises.OutOfReach(err)
@@ -173,10 +189,10 @@ func (s *Service) hasNode(office directory.OfficeCode) bool {
 	return err == nil && p.Revoked.IsZero()
 }
 
-// send stores an entry and sends it in one commit, also to the office that has counted the dossier so far.
-func (s *Service) send(ctx context.Context, m message, former directory.OfficeCode) error {
+// send stores an entry and sends it in one commit, also to the offices that may have counted the dossier so far.
+func (s *Service) send(ctx context.Context, m message, former ...directory.OfficeCode) error {
 	c := ledger.Change{Extra: func(t *store.Tx) error { return s.put(t, m.Entry) }}
-	for _, to := range slices.Compact([]directory.OfficeCode{m.Entry.Office, former}) {
+	for _, to := range slices.Compact(append(former, m.Entry.Office)) {
 		if to == "" || to == s.Code || !s.hasNode(to) {
 			continue
 		}
@@ -210,10 +226,15 @@ func (s *Service) put(t *store.Tx, e Entry) error {
 	return bySettling.Put(t, e.place(), counted{e.Chain, e.Figure})
 }
 
-// serveCounts answers whether this office counts a dossier already.
-func (s *Service) serveCounts(_ context.Context, _ string, root digest.Digest) (counts bool, err error) {
+// serveCounts answers whether this office counts a dossier already. It first takes the entry, if that is whole.
+// One that it cannot take yet follows as a message.
+func (s *Service) serveCounts(ctx context.Context, from string, asked Entry) (counts bool, err error) {
+	if c, err := s.take(ctx, from, message{Entry: asked}); err == nil {
+		return s.Store.Update(ctx, c.Extra) == nil, nil
+	}
+
 	err = s.Store.View(func(t *store.Tx) error {
-		e, err := Of(t, root)
+		e, err := Of(t, asked.Chain)
 		counts = e.Office == s.Code
 		return err
 	})
@@ -258,28 +279,4 @@ func (s *Service) keep(t *store.Tx, m message) error {
 		return err
 	}
 	return t.PutRating(*m.Rating)
-}
-
-// followMergers renews the entries of open dossiers whose office in charge has closed.
-func (s *Service) followMergers(ctx context.Context) error {
-	rows, err := s.Ledger.InProgress()
-	if err != nil {
-		return err
-	}
-
-	for _, row := range rows {
-		var e Entry
-		err := s.Store.View(func(t *store.Tx) (err error) {
-			e, err = Of(t, row.Chain)
-			return err
-		})
-		orphaned := e.Office != "" && e.item().Settled == report.Never && s.IsClosed(e.Office)
-		if orphaned {
-			err = s.Store.Update(ctx, func(t *store.Tx) error { return Renew(t, row.Chain, s.Now()) })
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
