@@ -74,7 +74,7 @@ func NoteInCharge(root, child State, pl Plan, a Act, e Signed) (out Event, noted
 	from := Asker{ID: e.ID(), Office: e.Event.Office, Officer: e.Event.Actor.Name}
 	switch e.Event.Kind {
 	case act.Apologised:
-		if root.Ended() || root.Extended || root.Paused() || child.Due <= root.Due {
+		if root.Ended() || root.Extended || child.Due <= root.Due {
 			return out, false, nil
 		}
 		from.ID = child.Chain

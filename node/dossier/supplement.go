@@ -408,10 +408,14 @@ func (s State) goesOn(at int64) State {
 }
 
 func foldExtended(s State, e Signed, b Extended) (State, error) {
-	if s.IsChild || s.Status == StatusSubmitted || s.Paused() || s.Extended || b.Due <= s.Due {
+	ownInPause := s.Paused() && b.From.ID.IsZero() // the office in charge may not know of the pause
+	if s.IsChild || s.Status == StatusSubmitted || ownInPause || s.Extended || b.Due <= s.Due {
 		return s, fmt.Errorf("the due date of a dossier is put off once, by its root office: %w", ErrChain)
 	}
 	s.Due, s.Extended, s.PutOff = b.Due, true, PutOff{e.Event.At, s.Due}
+	if s.Paused() {
+		s.PutOff.At = s.Pause.At // the pause has yet to move both dates
+	}
 	if i := childIndex(s, b.From.ID); i >= 0 {
 		s.Children = slices.Clone(s.Children)
 		s.Children[i].Due = b.Due

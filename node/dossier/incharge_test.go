@@ -1,0 +1,37 @@
+package dossier
+
+import (
+	"testing"
+
+	"motcua/crypto/digest"
+	"motcua/node/act"
+)
+
+func TestAPausedRootRecordsTheApologyOfTheOfficeInCharge(t *testing.T) {
+	id := digest.Of([]byte("chain"))
+	root := State{Chain: id, Head: id, Length: 3, Due: 100, Pause: Pause{Ask: id, At: 5000}}
+	child := State{Chain: ChildID(id, 0), Head: id, Length: 1, IsChild: true, Due: 200}
+	by := Act{Office: "H32.01", At: 9000}
+	apology, err := by.event(child, act.Apologised, apologised{Due: 200, Was: 100, Reason: "Chờ xác minh"})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	e, noted, err := NoteInCharge(root, child, Plan{}, by, Signed{Event: apology})
+	if !noted {
+		t.Fatalf("not recorded: %v", err)
+	}
+	body, _ := BodyOf[Extended](e)
+	next, err := foldExtended(root, Signed{Event: e}, body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := (PutOff{At: root.Pause.At, Due: 100}); next.PutOff != want {
+		t.Errorf("put off = %v, want %v", next.PutOff, want)
+	}
+
+	body.From = Asker{}
+	if _, err := foldExtended(root, Signed{Event: e}, body); err == nil {
+		t.Error("the counter's own apology was taken during the pause")
+	}
+}
