@@ -10,13 +10,13 @@ import (
 )
 
 // Memo is a document that a signatory issues to another office: a memorandum (tờ trình), or a written opinion. It is
-// no result. The next event of its chain forwards the dossier, or gives the opinion.
+// no result. The next events of its chain send the dossier on or back, or give the opinion.
 type Memo struct {
 	To      string       `cbor:"1,keyasint"`
 	Step    string       `cbor:"2,keyasint,omitempty"` // the decision that a memorandum asks for
 	Opinion Opinion      `cbor:"3,keyasint"`           // its conclusion and number
 	Files   []Attachment `cbor:"4,keyasint,omitempty"` // the document, then what goes with it
-	Draft   string       `cbor:"5,keyasint,omitempty"` // the text of the draft decision, if it was typed
+	Draft   string       `cbor:"5,keyasint,omitempty"` // a typed draft decision; an issued memo has it as a file
 }
 
 // The Requirement of a memo's file says what the file is.

@@ -21,6 +21,7 @@ import (
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/team"
 	"motcua/node/till"
 )
 
@@ -52,6 +53,7 @@ type Acts struct {
 		Serve(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error
 	}
 
+	team     *team.Team
 	contacts *notify.Notifier
 	copies   *centrecopy.Service
 	entries  *certify.Books // follow the bills of their dossiers

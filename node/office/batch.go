@@ -27,6 +27,9 @@ func (bs Batches) Do(
 		if err != nil {
 			return "", err
 		}
+		if err := ac.requireHead(actor, k, h); err != nil {
+			return "", err
+		}
 		b, works := &ledger.Batch{Held: h}, people.WorksFor(k, h.Plan, h.State)
 		if err := decide(b, ac.Rights.ActOn(actor, works...)); err != nil {
 			ac.Post.drop(b.Change.Sends)

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/memo"
 	"motcua/node/ledger"
 	"motcua/node/text"
 )
@@ -46,6 +47,42 @@ func (p memoPost) letter(h ledger.Held, a dossier.Act, m dossier.Memo) (dossier.
 		return dossier.Dispatch(h.State, h.Plan, a, q)
 	}
 	return dossier.Refer(act.Referred, h.State, h.Plan, a, q)
+}
+
+var errPastHead = &dossier.Rule{Code: dossier.RuleRole, Message: directory.Text{
+	VI: "Việc này phải qua trưởng phòng. Hãy soạn văn bản để trình, hoặc phân công hồ sơ cho trưởng phòng.",
+	EN: "This must pass the head of division. Draft the document, or assign the dossier to the head.",
+}}
+
+// requireHead leaves an action that takes the place of a memo to the head of division, if any, and to signatories.
+func (ac *Acts) requireHead(actor directory.Account, k act.Kind, h ledger.Held) error {
+	field := h.Plan.Procedure.Field
+	if ac.team == nil || !ac.replacesMemo(k, h) || ac.IsHead(actor.In(field)) {
+		return nil
+	}
+
+	headed, err := ac.team.Headed("")
+	if !slices.Contains(headed, field) {
+		return err
+	}
+	own, err := ac.team.Headed(actor.ID)
+	if err != nil || slices.Contains(own, field) {
+		return err
+	}
+	return errPastHead
+}
+
+// replacesMemo tells whether an action sends the office's appraisal or opinion to another office.
+func (ac *Acts) replacesMemo(k act.Kind, h ledger.Held) bool {
+	if k != act.Requested && k != act.StepDone {
+		return k == act.Opined
+	}
+
+	i, left := h.Plan.Next(h.State)
+	if k == act.StepDone {
+		return left && memo.GoesWithReport(ac.Premises, h, i)
+	}
+	return left && memo.Decision(h.Plan, i) != "" && h.Plan.Places[i-1] == h.State.Office
 }
 
 // followLateOpinion sends the dossier again to the offices that work on it, once an opinion has come after its time.

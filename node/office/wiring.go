@@ -133,7 +133,7 @@ func assemble(c Config) *Office {
 		Acts: Acts{
 			Premises: here, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
 			Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Asker: &o.Asker, Books: books,
-			entries: books, copies: copies, contacts: &o.Notifier,
+			entries: books, copies: copies, contacts: &o.Notifier, team: &o.Team,
 		},
 		Post: Post{
 			Premises: here, Arrivals: &o.Arrivals, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks,

@@ -31,6 +31,7 @@ type Case struct {
 	document resultdoc.Document // that the decision gives; zero for none
 	replaces *replaced          // nil for a decision
 	memo     dossier.Memo       // its To and Step; zero for a decision
+	reports  bool               // the memo leaves with the report of its chain
 	numbering
 	division
 }
@@ -71,7 +72,8 @@ func (ds *Drafts) caseOf(actor directory.Account, h ledger.Held) (c *Case, err e
 		c.WhyNotDecide = errNotSignatory
 	}
 	for _, a := range dossier.Allowed(h.State, h.Plan, ds.signing(actor, c)) {
-		if a.Kind == c.action() && a.Why != nil {
+		forbidden := a.Why != nil && !(c.reports && a.Why.Code == dossier.RuleStepsLeft)
+		if a.Kind == c.action() && forbidden {
 			c.WhyNotDecide = a.Why
 		}
 	}

@@ -163,7 +163,9 @@ const MaxTitle = 80
 
 func suggestedTitle(c *Case) string {
 	if c.IsMemo() {
-		return map[act.Kind]string{act.Requested: "Tờ trình", act.Opined: "Công văn"}[c.action()]
+		return map[act.Kind]string{
+			act.Requested: "Tờ trình", act.Reported: "Tờ trình", act.Opined: "Công văn",
+		}[c.action()]
 	}
 	if c.document.Title != "" {
 		return c.document.Title

@@ -39,6 +39,13 @@ func (ds *Drafts) findMemo(c *Case) error {
 	next, left := c.Plan.Next(c.State)
 	i := next
 	for ; left && c.Plan.Places[i] == here; i++ {
+		if memo.GoesWithReport(ds.Premises, c.Held, i) { // the check stays open, or the chain would return by itself
+			c.memo = dossier.Memo{To: c.Plan.Places[i+1], Step: memo.Decision(c.Plan, i+1)}
+			c.Decision = route[i]
+			c.Checks = i - next
+			c.reports = true
+			return nil
+		}
 		left = route[i].Kind == directory.StepCheck && route[i].ID != c.State.Last && i+1 < len(route)
 	}
 	if !left || memo.Decision(c.Plan, i) == "" || c.Plan.Places[i-1] != here || c.Plan.Away(c.State, i) {
@@ -58,6 +65,8 @@ func (c *Case) action() act.Kind {
 		return act.Decided
 	case c.memo.Step == "":
 		return act.Opined
+	case c.reports:
+		return act.Reported
 	}
 	return act.Requested
 }
@@ -103,6 +112,9 @@ func (ds *Drafts) addMemo(ctx context.Context, b *ledger.Batch, d decision, docu
 	m, by := d.Proposal.Memo, ds.signing(d.signatory, d.Case)
 	m.Files = append([]dossier.Attachment{document}, m.Files...)
 	m.Opinion.Number = text.VI.T("memo.number", d.Proposal.Title, d.numberText(), text.VI.Day(d.number.Day()))
+	if err := ds.encloseText(ctx, &m); err != nil {
+		return err
+	}
 	e, err := dossier.IssueMemo(b.State, by, m)
 	if err != nil {
 		return err
@@ -111,7 +123,24 @@ func (ds *Drafts) addMemo(ctx context.Context, b *ledger.Batch, d decision, docu
 	if err := ds.Acts.Add(ctx, b, e); err != nil {
 		return err
 	}
+	if d.reports {
+		return ds.report(ctx, b, by)
+	}
 	return ds.Memos.Send(ctx, b, by, m)
+}
+
+// report finishes the last check of a child chain, and sends the chain back.
+func (ds *Drafts) report(ctx context.Context, b *ledger.Batch, by dossier.Act) error {
+	for _, k := range []act.Kind{act.StepDone, act.Reported} {
+		e, err := dossier.Record(k, b.State, b.Plan, by, "")
+		if err != nil {
+			return err
+		}
+		if err := ds.Acts.Add(ctx, b, e); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // adoptDraft begins the proposal for a decision with what the last memorandum recommends and encloses.
@@ -134,7 +163,7 @@ func (ds *Drafts) adoptDraft(c *Case) error {
 		p.Outcome, p.Reason = dossier.Rejected, last.Opinion.Text
 		return err
 	}
-	p.Text = last.Draft
+	p.Text = ds.enclosedText(last)
 	if file >= 0 {
 		p.Source, p.File, p.Own = FromFile, last.Files[file], true
 	}

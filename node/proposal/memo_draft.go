@@ -119,6 +119,39 @@ func (ds *Drafts) encloseTyped(ctx context.Context, c *Case) error {
 	return ds.enclose(ctx, m, dossier.MemoTypedDraft, in.Title+".pdf", b)
 }
 
+// memoText is the Requirement of the file with the text of a typed draft decision.
+const memoText = "memo:text"
+
+// encloseText moves a typed draft decision into a file. The applicant's evidence has every event, but no memo's file.
+func (ds *Drafts) encloseText(ctx context.Context, m *dossier.Memo) error {
+	if m.Draft == "" {
+		return nil
+	}
+
+	a, err := ds.Blobs.Put(ctx, strings.NewReader(m.Draft), int64(len(m.Draft)))
+	if err != nil {
+		return fmt.Errorf("store the draft decision: %w", err)
+	}
+	a.Name, a.MediaType, a.Requirement = "Nội dung dự thảo.txt", "text/plain", memoText
+	m.Files = append(m.Files, a)
+	m.Draft = ""
+	return nil
+}
+
+// enclosedText reads the typed draft decision of an issued memo. A lost file stops no decision: the text is empty.
+func (ds *Drafts) enclosedText(m dossier.Memo) string {
+	i := slices.IndexFunc(m.Files, func(a dossier.Attachment) bool { return a.Requirement == memoText })
+	if i < 0 || m.Files[i].Size > MaxFile {
+		return ""
+	}
+
+	b, err := ds.Templates.read(context.Background(), m.Files[i])
+	if err != nil {
+		ds.Log.Warn("draft decision not read", "err", err)
+	}
+	return strings.ToValidUTF8(string(b), "")
+}
+
 func (ds *Drafts) enclose(ctx context.Context, m *dossier.Memo, requirement, name string, b []byte) error {
 	a, err := ds.Templates.seal(ctx, name, b)
 	a.Requirement = requirement

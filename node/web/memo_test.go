@@ -166,6 +166,64 @@ func TestTheDecidingOfficeHearsOfMissingLateAndUnsigned(t *testing.T) {
 	chair.get(at).sees("có ý kiến không đồng ý", "không có chữ ký của người ký duyệt").omits("nhưng chưa trả lời")
 }
 
+// division names a head for the field of a procedure at an office, and signs in that head and a specialist.
+func (x investment) division(at directory.OfficeCode, procedure string) (head, officer *browser) {
+	n, suffix := x.nodes[at], strings.ToLower(string(at))
+	p, _ := n.Catalogue.Current(procedure, n.Today())
+	x.staff(suffix, at)
+	for _, login := range []string{"truong" + suffix, "vien" + suffix} {
+		x.staff(login, at)
+		a := x.Accounts[login]
+		a.Grants = slices.DeleteFunc(a.Grants, func(g directory.Grant) bool { return g.Role != directory.Specialist })
+		x.putAccount(a)
+	}
+
+	t := x.t
+	head, officer = n.officer(t, "truong"+suffix), n.officer(t, "vien"+suffix)
+	must(t, n.Team.SetHead(t.Context(), x.Accounts[suffix], x.Accounts["truong"+suffix].ID, []string{p.Field}))
+	return head, officer
+}
+
+const pastHead = "phải qua trưởng phòng"
+
+func TestNoOpinionOrAppraisalLeavesPastTheHead(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t, deciding, firstWard)
+	doesAct(x.b, "/consult", "note", "Xin ý kiến", "office-1", string(firstWard))
+	_, asked := x.takenUp(firstWard, 0)
+	head, officer := x.division(firstWard, "1.009645")
+	doesWithFile(officer.get(asked), "/opine", "verdict", "1").says(pastHead)
+	doesWithFile(head.get(asked), "/opine", "verdict", "1").sees()
+	x.carry()
+
+	head, officer = x.division(appraising, "1.009645")
+	doesAct(doesAct(officer.get(x.at), "/step"), "/forward").says(pastHead)
+	doesAct(head.get(x.at), "/forward").sees()
+}
+
+func TestADepartmentThatReportsBackIssuesAMemorandum(t *testing.T) {
+	t.Parallel()
+	for procedure, counter := range map[string]directory.OfficeCode{"2.001481": "H32.01", "1.004964": firstWard} {
+		p := signingProvince(t, counter, homeAffairs, deciding)
+		b := receivedAt(t, p, counter, procedure)
+		x := investment{p, b, b.path}
+		doesAct(doesAct(b, "/step"), "/forward").sees()
+
+		director, part := x.takenUp(homeAffairs, 0)
+		head, officer := x.division(homeAffairs, procedure)
+		doesAct(officer.get(part), "/step").says(pastHead)
+		officer.mainAction(part).sees("TỜ TRÌNH").proposes("", nil, "outcome", "approved", "decision", "Điều 1. Cho phép.")
+		p.sendsHome(t, homeAffairs)
+		head.get("/vi/desk").link("?review").link("/review").fill("/tick").sees()
+		director.get(queuePage).link("/review").fill(queuePage, "pin", trial.PIN).sees("văn bản gửi cơ quan khác")
+		p.carry()
+
+		doesAct(b.get(x.at), "/forward").sees()
+		chair, at := x.takenUp(deciding, 1)
+		chair.get(at+"/draft").sees("Điều 1. Cho phép.", "Tờ trình 01-TTr")
+	}
+}
+
 func TestAnApplicantGetsNoMemo(t *testing.T) {
 	t.Parallel()
 	const mine = "/vi/dossiers/H32.22327-261125-0001"
@@ -174,13 +232,18 @@ func TestAnApplicantGetsNoMemo(t *testing.T) {
 	hai, xa := p.nodes[commune].registered(t, "hai.nguyen"), p.nodes[commune].officer(t, "xa")
 	at, _, _ := strings.Cut(xa.get("/vi/desk/submissions/"+fileWhole(t, hai, "Vĩnh Hòa")).fill("/accept").path, "?")
 	xa.mainAction(at).form("/step") // a commune needs no memorandum
-	xa.issuesMemo(at, "outcome", "rejected", "reason", "Ý kiến nội bộ")
+	xa.issuesMemo(at, "outcome", "rejected", "reason", "Ý kiến nội bộ", "decision", "Dự thảo kín")
 
 	root, err := digest.Parse(path.Base(at))
 	must(t, err)
 	tree, err := p.nodes[commune].Ledger.ReadTree("test", root)
 	must(t, err)
 	hai.get(mine).sees().omits("TTr-UBND.pdf").omits("Ý kiến nội bộ")
+	for _, e := range tree.Chain {
+		if bytes.Contains(e.Event.Body, []byte("Dự thảo kín")) {
+			t.Errorf("event %v has the draft decision, and is in the applicant's evidence", e.Event.Kind)
+		}
+	}
 
 	paper := tree.Root.Papers()[0].Blob.String()
 	address := hai.first(`href="([^"]*` + paper + `)"`)

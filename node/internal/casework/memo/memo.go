@@ -83,3 +83,16 @@ func Expected(here *premises.Premises, from, to string) bool {
 	decider, _ := here.Directory.Office(directory.OfficeCode(to))
 	return decider.Parent == "" || decider.Level == sender.Level
 }
+
+// GoesWithReport tells whether step i is the last check of a child chain, and a memorandum is expected after it. The
+// office that has asked for the check passes that on with the dossier.
+func GoesWithReport(here *premises.Premises, h ledger.Held, i int) bool {
+	route := h.Plan.Procedure.Route
+	isLast := h.State.IsChild && route[i].ID == h.State.Last && i+1 < len(route)
+	if !isLast || Decision(h.Plan, i+1) == "" {
+		return false
+	}
+
+	to := h.Plan.Places[i+1]
+	return to != h.State.Office && to != h.Root.Answers() && Expected(here, h.State.Office, to)
+}
