@@ -3,8 +3,11 @@ package urge
 import (
 	"errors"
 	"math"
+	"slices"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/dossier"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -32,10 +35,33 @@ func (s Service) Module() module.Module {
 			Owner:   lifecycle.AnyDossier(lifecycle.BySegment(0)),
 			Persons: lifecycle.OfDossier,
 			Kept:    lifecycle.WithOwner,
-			Merger:  lifecycle.Stays(again),
+			Merger:  lifecycle.Joined("urges", pack, join),
 			Loss:    lifecycle.Lost(again),
 		}},
 	}
+}
+
+// pack reads the urges of a chain that is handed over.
+func pack(t *store.Tx, row store.Row) (out []Record, _ []dossier.Attachment, _ error) {
+	all, err := records.List(t, ledger.LineCode(row), math.MaxInt)
+	for _, r := range all {
+		if i := slices.IndexFunc(r.Places, func(p place) bool { return p.Chain == row.Chain }); i >= 0 {
+			out = append(out, Record{Urge: r.Urge, Places: r.Places[i : i+1]})
+		}
+	}
+	return out, nil, err
+}
+
+// join stores an urge at the successor, which may have it for another chain.
+func join(t *store.Tx, _ digest.Digest, r Record) error {
+	known, _, err := records.Get(t, r.name())
+	if err != nil || !r.valid() {
+		return err
+	}
+
+	r.Places = append(known.Places, r.Places...)
+	r.Messages = known.Messages
+	return records.Put(t, r.name(), r)
 }
 
 // forgetOld keeps the table small: every first page reads it.

@@ -5,6 +5,7 @@
 package urge
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,7 +40,8 @@ type Urge struct {
 	At     int64          `cbor:"4,keyasint"` // Unix milliseconds
 	Text   string         `cbor:"5,keyasint"`
 	Until  directory.Date `cbor:"6,keyasint"`
-	Part   digest.Digest  `cbor:"7,keyasint,omitzero"` // the request that it follows, if it was passed on
+	Part   digest.Digest  `cbor:"7,keyasint,omitzero"`    // the request that it follows, if it was passed on
+	Fields []string       `cbor:"500,keyasint,omitempty"` // of work, that a signatory leads; none for all
 }
 
 func (u Urge) valid() bool {
@@ -110,8 +112,13 @@ func (s Service) Send(ctx context.Context, actor directory.Account, at string, u
 
 	next := map[string]digest.Digest{}
 	if at != u.Office && s.IsHead(actor) && s.isBeneath(at, u.Office) {
-		next[at] = digest.Digest{}
+		next[string(s.Routes.StandsFor(directory.OfficeCode(at)))] = digest.Digest{}
+		delete(next, u.Office) // it is the successor
 	}
+	if len(rows) == 0 {
+		u.Fields = s.fieldsOf(actor) // only the holder knows the procedure
+	}
+
 	token = ledger.ActToken("urge", token)
 	_, err = s.Ledger.OnlyOnce(token, func() (string, error) {
 		c, err := s.deliver(ctx, u.Office, u, rows, next)
@@ -122,6 +129,26 @@ func (s Service) Send(ctx context.Context, actor directory.Account, at string, u
 		return s.Post.Commit(ctx, c)
 	})
 	return err
+}
+
+// fieldsOf lists the fields of work of a signatory. It is nil only if those are all.
+func (s Service) fieldsOf(a directory.Account) []string {
+	if s.IsHead(a.In("")) {
+		return nil
+	}
+
+	fields := []string{"-"} // no field has this id
+	for _, f := range s.Catalogue.Fields(s.Today()) {
+		if s.IsHead(a.In(f.ID)) {
+			fields = append(fields, f.ID)
+		}
+	}
+	return fields
+}
+
+// heirOf is who has an office's part of a dossier today.
+func (s Service) heirOf(code string, root dossier.State) string {
+	return s.Routes.HeirFor(code, root.Submission, cmp.Or(root.Submission.ForAnother(), root.Answers()))
 }
 
 func (s Service) openRows(code string) ([]*store.Row, error) {
@@ -150,6 +177,11 @@ func (s Service) take(ctx context.Context, from string, u Urge) (c ledger.Change
 		return c, err // the work has moved on
 	}
 
+	p, _ := s.Catalogue.Procedure(rows[0].Procedure, rows[0].ProcVersion)
+	if len(u.Fields) > 0 && !slices.Contains(u.Fields, p.Field) {
+		return c, content.Refuse("the dossier is outside the leader's fields of work", nil)
+	}
+
 	c, err = s.deliver(ctx, from, u, rows, map[string]digest.Digest{})
 	if err == error(ErrDenied) {
 		err = content.Refuse("only an office above, or the office in charge, urges", nil)
@@ -168,7 +200,7 @@ func (s Service) deliver(
 			return c, fmt.Errorf("urge %s: %w", u.Code, err)
 		}
 
-		inCharge := root.Length > 0 && s.isBeneath(s.Routes.AddresseeOfPart(incharge.Office(root), root), u.Office)
+		inCharge := root.Length > 0 && s.isBeneath(s.heirOf(incharge.Office(root), root), u.Office)
 		mayUrge := func(holder string) bool { return inCharge || s.isBeneath(holder, u.Office) }
 		if !mayUrge(string(s.Code)) || from != u.Office && !s.hasPart(from, root) {
 			continue
@@ -176,7 +208,7 @@ func (s Service) deliver(
 
 		pending := dossier.Pending(chain)
 		for _, child := range pending {
-			if to := s.Routes.AddresseeOfPart(child.To, root); to != string(s.Code) && mayUrge(to) {
+			if to := s.heirOf(child.To, root); to != string(s.Code) && mayUrge(to) {
 				next[to] = child.ID
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/resultkind"
+	"motcua/node/internal/casework/urge"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	ot "motcua/node/office/officetest"
@@ -166,4 +167,32 @@ func TestNobodyApologisesAfterTheCounter(t *testing.T) {
 	s := receivedForLabour(t)
 	s.at(island).putsOff("2027-01-20")
 	s.at(labour).inVain(dossier.RuleExtended).putsOff("2027-01-21")
+}
+
+func (d desk) urges(at directory.OfficeCode, words string) desk {
+	d.T.Helper()
+	u := urge.Urge{Code: d.at(d.counter).state().Code, Text: words, Until: "2027-06-30"}
+	return d.did(urge.Service{Office: d.n.Office}.Send(d.ctx, d.Actor, string(at), u, ""))
+}
+
+func (d desk) isUrged(times int) {
+	d.T.Helper()
+	d.expects("urges", len(ot.MustOf(urge.Service{Office: d.n.Office}.List(d.Actor, ""))), times)
+}
+
+func TestAnUrgeKeepsToTheLeadersFieldsAndFollowsAMerger(t *testing.T) {
+	s := open(t).handsIn("1.001776", commune, commune)
+	leader := s.at(district)
+	p, _ := leader.n.Catalogue.Current("1.001776", leader.n.Today())
+	for urges, field := range []string{"another", p.Field} {
+		leader.Actor = ot.OnlyIn(s.Officer(district), directory.Signatory, field)
+		leader.urges(commune, field)
+		s.at(commune).isUrged(urges)
+	}
+
+	s.merge(commune)
+	s.carry()
+	s.at(ot.Successor).isUrged(1)
+	leader.urges(commune, "Sau sáp nhập")
+	s.at(ot.Successor).isUrged(2)
 }
