@@ -66,7 +66,9 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		drill.Module(),
 		exposure.Module(),
 		guardian.Module(),
-		(&homeward.Service{Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit}).Module(),
+		(&homeward.Service{
+			Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit, CallOff: o.Endings.Watch().Step,
+		}).Module(),
 		money.Service{Office: o}.Module(),
 		s.Behalf.Module(),
 		s.Below.Module(),

@@ -1,7 +1,7 @@
 // Package homeward sends to a dossier's counter what no officer should have to remember: the report of finished work,
 // and the step at which work is.
 //
-// Both jobs read the desk's lists and keep no queue. So they also find what a crash, a restore, a hand-over or an
+// The jobs read the desk's lists and keep no queue. So they also find what a crash, a restore, a hand-over or an
 // upgrade has left.
 package homeward
 
@@ -18,12 +18,14 @@ import (
 	"motcua/node/peer"
 )
 
-// Service has the two jobs. The passes of one job must not overlap.
+// Service has the jobs. The passes of one job must not overlap.
 type Service struct {
 	*ledger.Ledger
 	Asker  *peer.Asker
 	Add    func(context.Context, *ledger.Batch, dossier.Event) error
 	Commit func(context.Context, ledger.Change) (string, error)
+	// CallOff ends the requests that a chain of this office needs no more.
+	CallOff func(context.Context, digest.Digest) (bool, error)
 
 	told map[digest.Digest]string // the step that its counter knows, by child chain
 }
@@ -44,6 +46,7 @@ func (sv *Service) Module() module.Module {
 			return []job.Job{
 				{Name: "dossiers/return", Step: sv.returnFinished, Wake: wake, Rest: rest, Retry: retry},
 				{Name: "dossiers/steps", Do: sv.tellSteps, Every: idle, Wake: wake, Rest: rest, Retry: retry, Quiet: true},
+				{Name: "dossiers/questions", Do: sv.remindAskers, Every: idle, Quiet: true},
 			}
 		},
 		Questions: peer.Topics{stepTopic: peer.Serving(sv.takeStep)},

@@ -60,13 +60,40 @@ func (sv *Service) tellSteps(ctx context.Context) error {
 	return failed
 }
 
-// takeStep keeps the position of a part, if the sender has that part.
+// remindAskers names each overdue consultation to its asker. A release that called none off may have ended its dossier.
+func (sv *Service) remindAskers(ctx context.Context) error {
+	rows, failed := sv.InProgress()
+	passedOver := map[directory.OfficeCode]bool{sv.Code: true}
+	for _, r := range rows {
+		if r.Kind != store.RowChild || r.Due > sv.Now().Unix() {
+			continue
+		}
+		_, root, err := sv.ChainHere(r.Parent)
+		if err != nil {
+			continue // the self-audit reports it
+		}
+
+		asked, asker, err := sv.RequestHere(root, r.Chain)
+		to := sv.Routes.StandsFor(directory.OfficeCode(asker.Answers()))
+		if err == nil && asked.Consults() && !passedOver[to] {
+			_, err = peer.Call[bool](ctx, sv.Asker, string(to), stepTopic, position{Root: r.Parent, Child: r.Chain})
+			passedOver[to] = err != nil
+		}
+	}
+	return failed
+}
+
+// takeStep keeps the position of a part, if the sender has that part. It calls off a consultation that nobody needs.
 func (sv *Service) takeStep(ctx context.Context, from string, p position) (taken bool, _ error) {
 	d, err := sv.ReadTree("take step", p.Root)
 	asked, _ := d.Request(p.Child)
-	known := err == nil && placeOf(d, cmp.Or(p.Step, asked.Last)) >= 0
+	known := err == nil && (asked.Consults() || placeOf(d, cmp.Or(p.Step, asked.Last)) >= 0)
 	if !known || asked.To == "" || !sv.Routes.MayHold(from, asked.To, d.Root.Code) {
 		return false, nil
+	}
+	if asked.Consults() {
+		_, err := sv.CallOff(ctx, asked.Asker)
+		return true, err
 	}
 
 	return true, sv.Store.Update(ctx, func(t *store.Tx) error {

@@ -38,7 +38,7 @@ func (d desk) leavesIt(span time.Duration) desk {
 		case "dossiers/return":
 			_, err := j.Step(d.ctx)
 			d.did(err)
-		case "dossiers/steps":
+		case "dossiers/steps", "dossiers/questions":
 			d.did(j.Do(d.ctx))
 		}
 	}
@@ -137,6 +137,17 @@ func TestConsultationsEndWithTheirDossier(t *testing.T) {
 			s.CheckEmpty(district, commune)
 		})
 	}
+}
+
+func TestAConsultationThatNobodyCalledOffEndsWhenOverdue(t *testing.T) {
+	s := receivedForLabour(t)
+	d := s.at(labour).checks().checks().consults(by(district, "2026-11-30"))
+	s.at(district).leavesIt(10 * 24 * time.Hour).lists(ledger.BucketArrived)
+
+	d.n.Post.Watches = ledger.NewWatches(d.n.Premises) // as before an upgrade
+	d.stopsWaiting(district, "Đã rõ").sendsBack()
+	s.at(district).lists(ledger.BucketArrived).leavesIt(0)
+	s.CheckEmpty(district)
 }
 
 func TestTheOfficeInChargeApologisesAndScansOffline(t *testing.T) {
