@@ -76,6 +76,18 @@ func TestAHeadOfDivisionAssignsAndReviews(t *testing.T) {
 	d.citizen.get("/vi/dossiers/" + firstCode).sees().omits("nội bộ")
 }
 
+func TestAHeadsNumbersLeadToTheDivisionsDossiers(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t)
+	code := x.nodes[appraising].roots()[0].Code
+	head, _ := x.division(appraising, "2.001481") // of another field
+
+	head.get("/vi/desk/list?view=progress&scope=all").sees(code)
+	head.get("/vi/desk/lead").link("view=progress&scope=all&").sees("Hồ sơ của phòng").omits(code)
+	head.get("/vi/desk/figures/list?cell=received").sees(code)
+	head.get("/vi/desk/figures/list?cell=received&division=1").sees().omits(code)
+}
+
 func TestAnAbsentOrLockedHeadStopsNothing(t *testing.T) {
 	t.Parallel()
 	d := newDivision(t)

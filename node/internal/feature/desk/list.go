@@ -95,6 +95,8 @@ func (l listing) heading(c *site.Request) string {
 		return c.Lang.T("list.online")
 	case l.isOwn():
 		return c.Lang.T("list.mine")
+	case l.at.Has(Division):
+		return c.Lang.T("list.division")
 	}
 	return c.Lang.T("list.office")
 }
@@ -108,7 +110,7 @@ func (h *listPages) read(c *site.Request, a directory.Account, whole bool) (l li
 		l.warning = c.Lang.T("work.search_gone")
 		return l, nil
 	}
-	l.Page, err = h.lists.List(c.R.Context(), a, l.filter)
+	l.Page, err = h.lists.List(c.R.Context(), InDivision(c, h.team.team, a), l.filter)
 	switch {
 	case errors.Is(err, store.ErrNotFound) && l.filter.From != "":
 		err = site.ErrNotFound
@@ -144,7 +146,7 @@ func (h *listPages) show(c *site.Request, a directory.Account, l listing) error 
 	} else if l.title(c) != out.Heading {
 		out.Total = l.title(c) + ": " + out.Total
 	}
-	if err := h.addCounted(c, a, l, &out); err != nil {
+	if err := h.addCounted(c, InDivision(c, h.team.team, a), l, &out); err != nil {
 		return err
 	}
 	if !out.Whole {

@@ -89,7 +89,7 @@ type listAddress struct{ url.Values }
 
 // The parameters of a list: those that say which list it is, and those of the form of its filters.
 var (
-	listParameters   = []string{"view", "scope", "find", "rows"}
+	listParameters   = []string{"view", "scope", "find", "rows", Division}
 	filterParameters = []string{"procedure", "field", "step", "holder", "due", "since", "until", "sort"}
 )
 

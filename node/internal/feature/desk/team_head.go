@@ -115,3 +115,19 @@ func (h *teamPages) toAssign(c *site.Request, a directory.Account) (out []ui.Cou
 	}
 	return out, err
 }
+
+// Division is the parameter that limits a page to the fields of which its reader is the head of division.
+const Division = "division"
+
+// InDivision limits the reader's roles, where the address has [Division].
+func InDivision(c *site.Request, tm *team.Team, a directory.Account) directory.Account {
+	if !c.R.URL.Query().Has(Division) {
+		return a
+	}
+
+	if fields, _ := tm.Headed(a.ID); len(fields) > 0 {
+		a.Grants = []directory.Grant{{Office: c.Here, Role: directory.Specialist, Fields: fields}}
+		a.Acting = nil
+	}
+	return a
+}

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/figures"
+	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/national"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -45,6 +46,9 @@ func figuresURL(c *site.Request, at string, in figures.Query, more ...string) st
 	}
 	for i := 0; i+1 < len(more); i += 2 {
 		v.Set(more[i], more[i+1])
+	}
+	if at == "/list" && sameDivision(c) != "" {
+		v.Set(desk.Division, "1")
 	}
 	// a slash is nothing special there
 	return c.Base() + "/desk/figures" + at + "?" + strings.ReplaceAll(v.Encode(), "%2F", "/")

@@ -3,6 +3,7 @@ package oversight
 import (
 	"cmp"
 	"net/url"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/figures"
@@ -40,7 +41,15 @@ var (
 
 // officeListURL is a list of the desk with the work of the whole office.
 func officeListURL(c *site.Request, name string) string {
-	return c.Base() + "/desk/list?view=" + name + "&scope=all"
+	return c.Base() + "/desk/list?view=" + name + "&scope=all" + sameDivision(c)
+}
+
+// sameDivision ends the address of a list, so that it has the fields of the number that leads to it.
+func sameDivision(c *site.Request) string {
+	if c.R.URL.Query().Has(desk.Division) {
+		return "&" + desk.Division + "=1"
+	}
+	return ""
 }
 
 func leadURL(c *site.Request, at string, in figures.Query, more ...string) string {
@@ -66,8 +75,12 @@ func (h *leadPages) inPeriod(
 			return directory.Errorf("lead", directory.Denied, "only a signatory of office %s may", c.Here)
 		case len(faults) > 0:
 			return site.ErrNotFound
+		case !h.figures.IsHead(a) && sameDivision(c) == "":
+			q := c.R.URL.Query()
+			q.Set(desk.Division, "1")
+			return c.Redirect(strings.TrimPrefix(c.R.URL.Path, c.Base()) + "?" + q.Encode())
 		}
-		return serve(c, h.raised.asLeader(a), figures.Query{From: in.From, To: in.To})
+		return serve(c, desk.InDivision(c, h.team, a), figures.Query{From: in.From, To: in.To})
 	}
 }
 
@@ -174,7 +187,8 @@ func (h *leadPages) addLoads(c *site.Request, a directory.Account, out *Lead) er
 		},
 	}
 	for i, m := range holders {
-		at, open, late := c.Base()+"/desk/list?holder="+url.QueryEscape(string(m.ID)), n[2*i], n[2*i+1]
+		at := c.Base() + "/desk/list?holder=" + url.QueryEscape(string(m.ID)) + sameDivision(c)
+		open, late := n[2*i], n[2*i+1]
 		row := ui.ChartRow{Label: m.Name, Values: []ui.ChartValue{
 			countValue(c, open, at+"&view=progress"), countValue(c, late, at+"&view=overdue"),
 		}}

@@ -114,7 +114,9 @@ func mountFigures(h *site.Host, why *whyPages, nation *national.Feature) *site.S
 	}
 	beneath := newOfficePages(h)
 	h.Desk("GET /desk/figures", p.overview)
-	h.Desk("GET /desk/figures/list", p.counted)
+	h.Desk("GET /desk/figures/list", func(c *site.Request, a directory.Account) error {
+		return p.counted(c, desk.InDivision(c, &o.Team, a))
+	})
 	h.Desk("GET /desk/figures/table", p.figuresTable)
 	h.Desk("GET /desk/figures/offices", beneath.compare)
 	h.Menu.Add(site.Entry{

@@ -29,15 +29,6 @@ func (h *EscalationPages) leads(a directory.Account) bool {
 	return len(fields) > 0
 }
 
-// asLeader limits the roles of a head of division to the fields of the division.
-func (h *EscalationPages) asLeader(a directory.Account) directory.Account {
-	if fields, _ := h.urges.Team.Headed(a.ID); len(fields) > 0 && !h.here.IsHead(a) {
-		a.Grants = []directory.Grant{{Office: h.here.Code, Role: directory.Specialist, Fields: fields}}
-		a.Acting = nil
-	}
-	return a
-}
-
 func (h *EscalationPages) askUrge(c *site.Request, a directory.Account) error {
 	return h.showUrge(c, a, c.R.URL.Query(), nil)
 }
