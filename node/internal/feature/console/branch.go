@@ -9,9 +9,11 @@ import (
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
 	"motcua/directory/fold"
+	"motcua/directory/steward"
 	"motcua/node/internal/catalogue/branch"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/text"
 )
 
 const branchCommand = "catalogue export --annex branches"
@@ -136,4 +138,38 @@ func withBranch(m branch.Map, office directory.OfficeCode, offered []ui.Option, 
 		book.Branches = append(book.Branches, edited)
 	}
 	return book
+}
+
+// reviewBranches tells what an order adds to the table of branches, and what it removes.
+func reviewBranches(w *reviewWords, o steward.Order, t editing.Tables) {
+	for _, a := range o.Annexes {
+		if a.Name != directory.BranchesAnnex {
+			continue
+		}
+		before, _ := directory.AnnexOn(t.Annexes, a.Name, max(a.From, t.On))
+		w.compare(branchFacts(w.Lang, before.Body, t), branchFacts(w.Lang, a.Body, t))
+	}
+}
+
+// branchFacts are all that a table of branches says, a line each. The findings name one that is unreadable.
+func branchFacts(l text.Lang, body []byte, t editing.Tables) (out []string) {
+	book, _ := branch.Read(body)
+	find, procedures := branch.Among(t.Offices), t.Newest()
+	name := func(code directory.OfficeCode) string {
+		o, _ := find(code)
+		return fmt.Sprintf("%s (%s)", o.NameOn(t.On).In(string(l)), code)
+	}
+
+	for _, b := range book.Branches {
+		for _, commune := range b.Communes {
+			out = append(out, l.T("centre.branch_serves", name(b.Office), name(commune)))
+		}
+	}
+	for _, code := range book.Procedures {
+		out = append(out, l.T("centre.branch_does", code, procedures[code].Name.In(string(l))))
+	}
+	for _, step := range book.Kept {
+		out = append(out, l.T("centre.branch_kept", step))
+	}
+	return out
 }

@@ -9,8 +9,11 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
+	"motcua/directory/steward"
 	"motcua/node/centre"
 	"motcua/node/internal/catalogue/branch"
+	"motcua/node/internal/site"
+	"motcua/node/text"
 )
 
 func TestTwoBranchesCannotServeOneCommune(t *testing.T) {
@@ -34,5 +37,19 @@ func TestTwoBranchesCannotServeOneCommune(t *testing.T) {
 	}
 	if err := serve("H32.10.1"); err != nil {
 		t.Errorf("after the first branch has given it up: %v", err)
+	}
+}
+
+func TestTheReviewNamesBranchAndCommune(t *testing.T) {
+	table := func(communes string) []directory.Annex {
+		body := `{"branches": [{"code": "H32.10.1", "communes": [` + communes + `]}]}`
+		return []directory.Annex{{Name: directory.BranchesAnnex, Body: []byte(body)}}
+	}
+	tables := catalogue.Tables{On: "2026-11-25", Offices: khanhhoa.Offices2025(), Annexes: table(`"H32.22651"`)}
+	w := &reviewWords{stewardRequest: stewardRequest{Request: &site.Request{Lang: text.VI}}}
+
+	reviewBranches(w, steward.Order{Annexes: table(`"H32.22651", "H32.22366"`)}, tables)
+	if len(w.changes) != 1 || !strings.Contains(w.changes[0].Cells[1].Text, "Nha Trang") {
+		t.Errorf("changes = %+v, want the added commune by its name", w.changes)
 	}
 }

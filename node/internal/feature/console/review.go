@@ -133,8 +133,9 @@ func reviewProcedures(w *reviewWords, at string, r centre.Review) {
 
 func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 	reviewAttached(w, o, r)
+	reviewBranches(w, o, r.Tables)
 	for _, c := range r.Annexes {
-		if strings.HasPrefix(c.Path, formfile.AnnexPrefix) {
+		if strings.HasPrefix(c.Path, formfile.AnnexPrefix) || strings.HasPrefix(c.Path, directory.BranchesAnnex) {
 			continue
 		}
 		if subject, words := editWords(w.stewardRequest, c); words != "" {
@@ -273,8 +274,8 @@ func (w *reviewWords) calendarFacts(c directory.Calendar) []string {
 	return out
 }
 
-func reviewCalendar(w *reviewWords, next directory.Calendar, r centre.Review) {
-	was, is := w.calendarFacts(r.InForce), w.calendarFacts(next)
+// compare lists the facts that are removed or added.
+func (w *reviewWords) compare(was, is []string) {
 	for _, fact := range slices.Concat(was, is) {
 		if !slices.Contains(is, fact) {
 			w.changes.add(w.Lang.T("centre.removed"), fact)
@@ -282,6 +283,10 @@ func reviewCalendar(w *reviewWords, next directory.Calendar, r centre.Review) {
 			w.changes.add(w.Lang.T("centre.added"), fact)
 		}
 	}
+}
+
+func reviewCalendar(w *reviewWords, next directory.Calendar, r centre.Review) {
+	w.compare(w.calendarFacts(r.InForce), w.calendarFacts(next))
 	for _, y := range next.Years {
 		for _, d := range holiday.Missing(y) {
 			if d.Date >= w.Date() {
