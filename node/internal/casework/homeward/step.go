@@ -60,7 +60,7 @@ func (sv *Service) tellSteps(ctx context.Context) error {
 	return failed
 }
 
-// remindAskers names each overdue consultation to its asker. A release that called none off may have ended its dossier.
+// remindAskers names each overdue consultation to its asker. Its dossier may have ended before an upgrade.
 func (sv *Service) remindAskers(ctx context.Context) error {
 	rows, failed := sv.InProgress()
 	passedOver := map[directory.OfficeCode]bool{sv.Code: true}
