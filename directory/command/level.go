@@ -25,11 +25,15 @@ package command
 //	   offices take away the access that a recovery has brought back: see RestrictAgain and RevokeAgain
 //	   the catalogue has files: see StoreFile
 //	9  offices appoint their signatories: see Appoint
+//	   the security policy has rules; offices tell of passwords that a recovery has brought back
 //	   steps take minutes
 const Level = 9
 
 // levelMinutes is from which level on a step has minutes.
 const levelMinutes = 9
+
+// levelSecurity is from which level on a policy has rules, and a restriction names a password.
+const levelSecurity = 9
 
 // LevelAnnex is from which level on annexes are published.
 const LevelAnnex = 6

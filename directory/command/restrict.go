@@ -3,6 +3,7 @@ package command
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/directory"
 )
@@ -37,11 +38,14 @@ type Restriction struct {
 	Disabled    *directory.Closed `cbor:"5,keyasint,omitempty"`
 	Grants      []directory.Grant `cbor:"6,keyasint,omitempty"`
 	Delegations []string          `cbor:"7,keyasint,omitempty"`
+	// Params are the [directory.VerifierParams] of the copy, if it has a verifier. Their salt tells passwords apart.
+	Params string `cbor:"480,keyasint,omitempty"`
 }
 
 // RestrictionOf reads the restriction from a copy of an account.
 func RestrictionOf(a directory.Account) Restriction {
 	r := Restriction{ID: a.ID, Version: a.Version, Erased: a.Erased(), Since: a.Since, Grants: a.Grants}
+	r.Params, _ = directory.VerifierParams(a.Verifier)
 	if a.Kind == directory.Staff && a.Disabled {
 		r.Disabled = new(directory.Closed)
 		if a.Closed != nil {
@@ -58,7 +62,12 @@ func RestrictionOf(a directory.Account) Restriction {
 func (*RestrictAgain) Kind() Kind { return KindRestrictAgain }
 
 // Level is the upgrade level that the command needs.
-func (*RestrictAgain) Level() uint32 { return LevelRestrict }
+func (c *RestrictAgain) Level() uint32 {
+	if slices.ContainsFunc(c.Accounts, func(r Restriction) bool { return r.Params != "" }) {
+		return levelSecurity
+	}
+	return LevelRestrict
+}
 
 // Validate checks the sender, the ids and the sizes.
 func (c *RestrictAgain) Validate() error {
@@ -69,6 +78,8 @@ func (c *RestrictAgain) Validate() error {
 		switch {
 		case !plain(string(r.ID)):
 			return errors.New("restriction: malformed id")
+		case len(r.Params) > maxVerifier:
+			return errors.New("restriction: the password's parameters are too long")
 		case len(r.Grants) > directory.MaxGrants:
 			return errors.New("restriction: too many grants")
 		case r.Disabled != nil && len(r.Disabled.Reason) > directory.MaxReason:

@@ -15,7 +15,8 @@ import (
 //   - Erasures count towards the office's daily limit.
 //   - Of staff it reaches the office's own, and only their roles and delegations at that office.
 //   - It disables only staff who serve nowhere else. Others lose their roles at that office instead.
-//   - It ends no session from after the recovery, and undoes nothing that was decided since.
+//   - It voids a password that was changed, and sets none. Only that ends sessions from after the recovery.
+//   - It undoes nothing that was decided since.
 //   - All but erasures must come within restrictFor.
 
 // restrictFor is for how many seconds after a recovery offices may restrict accounts again.
@@ -81,6 +82,7 @@ func (t accountTable) restrict(from directory.OfficeCode, r command.Restriction,
 		return err
 	}
 	x.endSessions(last.at)
+	voided := x.voidPassword()
 	if a.Kind == directory.Staff {
 		if err := x.disable(); err != nil {
 			return err
@@ -90,8 +92,15 @@ func (t accountTable) restrict(from directory.OfficeCode, r command.Restriction,
 			return err
 		}
 	}
-	_, err = x.finish()
-	return err
+	if _, err := x.finish(); err != nil {
+		return err
+	}
+
+	// The password may have been changed with a code, which the recovery has made unused again.
+	if voided && !x.decidedSince(func(c directory.Change) bool { return c.Act == directory.ActResetIssued }) {
+		return put(t, resetKey(a.ID), reset{})
+	}
+	return nil
 }
 
 // restoredVersion is the version with which an account came out of the last recovery, 0 for one that was made since.
@@ -138,6 +147,32 @@ func (x *restricting) endSessions(recovered int64) {
 		x.draft.now.Since = since
 		x.record(directory.ActSignedOut)
 	}
+}
+
+// actPasswordVoid is the line of an account's history for voidPassword.
+const actPasswordVoid directory.Act = "password_void"
+
+// voidPassword takes the restored password away if the copy has another. Its owner then needs a reset.
+func (x *restricting) voidPassword() (voided bool) {
+	a := &x.draft.now
+	restored, ok := directory.VerifierParams(a.Verifier)
+	changed := ok && x.copy.Params != "" && x.copy.Params != restored
+	if !changed || x.decidedSince(setsPassword) {
+		return false
+	}
+
+	a.Verifier = noPassword
+	a.Since = max(x.seconds(), a.Since+1)
+	x.record(actPasswordVoid)
+	return true
+}
+
+func setsPassword(c directory.Change) bool {
+	switch c.Act {
+	case directory.ActPassword, directory.ActPasswordSet, directory.ActResetUsed, directory.ActRecovered:
+		return true
+	}
+	return false
 }
 
 // disable leaves an account that another office shares to cutGrants. The last of its offices then disables it.

@@ -214,3 +214,35 @@ func TestLostEditionsCountForAMonthAndForEarlierMachines(t *testing.T) {
 	s.pass(31 * 24 * time.Hour)
 	taken("too late", false)
 }
+
+func TestARecoveryRevivesNoChangedPassword(t *testing.T) {
+	s := recoverable(t)
+	ids := []directory.AccountID{
+		s.hire("clerk", role(commune, directory.DeskOfficer)), s.hire("other", role(district, directory.DeskOfficer)),
+		s.join("citizen", ""), s.join("again", ""), s.join("same", ""),
+	}
+	set := func(id directory.AccountID, salt string) {
+		s.fine(&command.SetPassword{ID: id, Verifier: "$argon2id$v=19$m=19456,t=2,p=1$" + salt + "$sum"})
+	}
+	code := directory.ResetHash("used")
+	s.fine(&command.IssueReset{ID: "clerk", Hash: code, Expires: s.at + 5*60*60})
+	copies := s.lose(func() {
+		for _, id := range ids[:4] {
+			set(id, "lost")
+		}
+		s.fine(&command.EndSessions{ID: "same", By: s.as("same", commune)})
+	}, ids...)
+	set("again", "since")
+
+	s.restrict(commune, copies...)
+
+	for _, id := range ids {
+		_, has := directory.VerifierParams(s.account(id).Verifier)
+		if want := id != "clerk" && id != "citizen"; has != want {
+			t.Errorf("%s has a password = %v, want %v", id, has, want)
+		}
+	}
+	if open, err := state.ResetIssued(s, "clerk", code); open || err != nil {
+		t.Errorf("the code from before the change holds = %v, %v", open, err)
+	}
+}
