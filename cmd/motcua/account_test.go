@@ -101,6 +101,29 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 	if strings.Contains(out, "0905123456") || strings.Contains(out, "argon2") {
 		t.Errorf("history shows particulars or secrets:\n%s", out)
 	}
+	checkPolicyFlags(t, dir, office)
+}
+
+// checkPolicyFlags: each flag changes its own rule, and leaves the others.
+func checkPolicyFlags(t *testing.T, dir, office string) {
+	policy := func(want int, flags ...string) string {
+		t.Helper()
+		out, _ := line(t, dir, want, append([]string{"factor", "policy"}, flags...)...)
+		return out
+	}
+	policy(0, "--networks", "10.0.0.0/8")
+	policy(0, "--networks", "192.168.1.0/24", "--office", office)
+	policy(0, "--recommended", "--password-days", "0")
+	policy(0, "--set", "admin=2027-01-01")
+	policy(0, "--networks", "none")
+	policy(2, "--networks", "192.168.1")
+	policy(2, "--dormant-days", "1")
+
+	want := "admin from 2027-01-01\nidle-minutes 15\nadmin-idle-minutes 5\npassword-length 14\npassword-history 10\n" +
+		"dormant-days 45\nnetwork 192.168.1.0/24 for " + office + "\n"
+	if got := policy(0); got != want {
+		t.Errorf("policy:\n%swant:\n%s", got, want)
+	}
 }
 
 // someField is the id of a field of work that is published.

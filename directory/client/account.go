@@ -24,6 +24,10 @@ const (
 	OpRestrictAgain Op = 29 // []command.Restriction → []directory.AccountID that wait
 )
 
+// OpRosterWithRules is OpRoster with the policy's rules, which an older node could not read. A server that lacks it
+// answers Newer: no rule is set before all servers are upgraded.
+const OpRosterWithRules Op = 126
+
 // Device is where somebody signs in, as an office tells devices apart. Tries are counted by it, so that strangers who
 // guess at a login elsewhere do not keep its owner out.
 type Device struct {
@@ -102,7 +106,10 @@ func (c *Client) Enter(
 // other office is Denied.
 func (c *Client) Roster(ctx context.Context, office directory.OfficeCode) (Roster, error) {
 	var out Roster
-	err := c.ask(ctx, "roster", OpRoster, office, &out)
+	err := c.ask(ctx, "roster", OpRosterWithRules, office, &out)
+	if directory.CodeOf(err) == directory.Newer {
+		err = c.ask(ctx, "roster", OpRoster, office, &out)
+	}
 	return out, err
 }
 

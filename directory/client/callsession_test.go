@@ -372,7 +372,7 @@ func TestOlderServersAreNotTakenForUnreachable(t *testing.T) {
 				s.say(Answers{Answers: []Answer{{Number: c.Number, Response: unknown}}})
 			})
 		}
-		for _, op := range []Op{OpDeposits, OpChangeDeposits, OpRestrictAgain, OpAppointments} {
+		for _, op := range []Op{OpDeposits, OpChangeDeposits, OpRestrictAgain, OpRosterWithRules, OpAppointments} {
 			if err := s.client.ask(s.t.Context(), "test", op, "", nil); directory.CodeOf(err) != directory.Newer {
 				t.Errorf("operation %d: %v, want to hear of the upgrade", op, err)
 			}

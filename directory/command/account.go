@@ -119,11 +119,19 @@ type MergeAccounts struct {
 	Reason   string              `cbor:"3,keyasint"`
 }
 
-// AccountRules sets the policy of second factors, or has Index more accounts of before this kind entered by their
+// AccountRules sets the security policy, or has Index more accounts of before this kind entered by their
 // identity numbers.
 type AccountRules struct {
 	Policy *directory.FactorPolicy `cbor:"1,keyasint,omitempty"`
 	Index  uint32                  `cbor:"2,keyasint,omitempty"`
+}
+
+// Level is the upgrade level that the command needs.
+func (c *AccountRules) Level() uint32 {
+	if c.Policy != nil && c.Policy.Rules != nil {
+		return levelSecurity
+	}
+	return 2
 }
 
 // MaxIndex bounds the accounts entered at once.

@@ -209,10 +209,15 @@ func roll(t state.Reader, c caller, office directory.OfficeCode) (any, error) {
 		return nil, directory.Errorf("staff", directory.Denied, "%s may read the staff of its own office alone", c.office)
 	}
 	all, err := staffOf(t, office)
-	if err != nil || c.q.Op == client.OpRoster {
+	if err != nil || c.q.Op != client.OpStaff {
 		p, errPolicy := state.FactorPolicy(t)
 		if err == nil {
 			err = errPolicy
+		}
+		if c.q.Op == client.OpRoster {
+			p.Rules = nil
+		} else if p.Rules != nil {
+			p.Rules.Networks = p.Rules.NetworksOf(office)
 		}
 		return client.Roster{Accounts: all, Policy: p}, err
 	}

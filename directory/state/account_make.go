@@ -271,9 +271,21 @@ func (s *sheet) writeIdentity(old, now directory.Account) error {
 // listed.
 func (t accountTable) accountRules(c *command.AccountRules) (any, error) {
 	if c.Policy != nil {
-		return nil, put(t, "meta/factors", c.Policy)
+		return nil, t.setPolicy(*c.Policy)
 	}
 	return nil, t.indexAccounts("meta/identities", int(c.Index), t.enter)
+}
+
+// setPolicy keeps the rules where a policy comes without any.
+func (t accountTable) setPolicy(p directory.FactorPolicy) error {
+	old, err := FactorPolicy(t)
+	if err != nil {
+		return err
+	}
+	if p.Rules == nil {
+		p.Rules = old.Rules
+	}
+	return put(t, "meta/factors", p)
 }
 
 // indexAccounts enters the next n accounts into an index, and notes under a key how far it has come.

@@ -117,7 +117,7 @@ func historyOf(r Reader, a directory.Account) (out []directory.Change, err error
 	return out, err
 }
 
-// FactorPolicy returns the policy of second factors: the one that was set, or the default, FactorGrace days after the
+// FactorPolicy returns the security policy: the one that was set, or the default, FactorGrace days after the
 // founding.
 func FactorPolicy(r Reader) (directory.FactorPolicy, error) {
 	p, ok, err := get[directory.FactorPolicy](r, "meta/factors")

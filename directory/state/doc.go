@@ -46,7 +46,7 @@
 //	history/ID/VERSION             what was changed
 //	erased/TIME/ID  erasures/OFFICE  accounts of which only a tombstone stays; how many it has erased on one day
 //	meta/accounts  thread/ID/VERSION  below all versions since a recovery; the version before the first of them
-//	meta/factors  meta/identities  who must have a second factor; how far accounts of before are entered by number
+//	meta/factors  meta/identities  the security policy; how far accounts of before are entered by number
 //	track/CODE  alias/CODE  mine/ACCOUNT/CODE
 //	places/ACCOUNT/OFFICE[/PLACE]  what an office has put on an applicant's list
 //	destroyed/CODE                 codes that get no track again

@@ -64,6 +64,9 @@ func (ac *Accounts) ChangePassword(ctx context.Context, actor directory.Account,
 		}
 		return err
 	}
+	if err := ac.allowPassword(ctx, mine, next); err != nil {
+		return err
+	}
 	verifier, err := ac.newVerifier(ctx, next)
 	if err != nil {
 		return err

@@ -1,6 +1,8 @@
 package people
 
 import (
+	"context"
+	"errors"
 	"time"
 
 	"motcua/crypto/wire"
@@ -44,6 +46,33 @@ func (ac *Accounts) IdleTime(a directory.Account) time.Duration {
 		minutes = rules.AdminIdleMinutes
 	}
 	return time.Duration(minutes) * time.Minute
+}
+
+// followPolicy begins and ends what this node counts for the rules. So no day counts from before a rule came here.
+func (ac *Accounts) followPolicy(ctx context.Context, staff ...directory.Account) (err error) {
+	rules := ac.SecurityPolicy().Security()
+	for _, a := range staff {
+		err = errors.Join(err, ac.reviseStanding(ctx, a.ID, func(st *standing) bool {
+			counted := ac.followDormancy(st, a, rules)
+			return ac.followPassword(st, a, rules) || counted
+		}))
+	}
+	return err
+}
+
+// reviseStanding is changeStanding for a change that seldom applies: it begins no write unless it does.
+func (ac *Accounts) reviseStanding(ctx context.Context, id directory.AccountID, change func(*standing) bool) error {
+	st, err := ac.SignIns.standing(id)
+	if err != nil || !change(&st) {
+		return err
+	}
+	_, err = ac.SignIns.changeStanding(ctx, id, change)
+	return err
+}
+
+// daysPassed tells whether so many days have passed since a time in Unix seconds. It is false if either is 0.
+func (ac *Accounts) daysPassed(since int64, days int) bool {
+	return since != 0 && days > 0 && ac.Now().After(time.Unix(since, 0).AddDate(0, 0, days))
 }
 
 // NeedsFactor tells whether an account has no second factor and must have one here, and from when on: today or before,

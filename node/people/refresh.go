@@ -75,6 +75,7 @@ func (ac *Accounts) refreshStaff(ctx context.Context) error {
 	} else if !ac.noteCurrent(ctx, mark, list.Accounts...) {
 		ac.current.staffDue.Send()
 	}
+	err = errors.Join(err, ac.followPolicy(ctx, list.Accounts...))
 	return errors.Join(err, ac.reportSpent(ctx), ac.refreshAppointments(ctx, list.Accounts))
 }
 

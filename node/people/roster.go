@@ -90,7 +90,7 @@ func listAsStaff(t *store.Tx, id directory.AccountID) error {
 	return t.Set(staffName, b)
 }
 
-// keepStaff keeps the copies and the list of this office's staff, and who must have a second factor.
+// keepStaff keeps the copies and the list of this office's staff, and the security policy.
 func (rt *Rights) keepStaff(ctx context.Context, list client.Roster) error {
 	ids := make([]directory.AccountID, len(list.Accounts))
 	for i, a := range list.Accounts {

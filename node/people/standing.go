@@ -37,6 +37,11 @@ type standing struct {
 	Counts  map[string]uint32 `cbor:"5,keyasint,omitempty"` // signatures counted of each key, by factor
 	Used    []digest.Digest   `cbor:"6,keyasint,omitempty"` // recovery codes used here
 	Last    map[string]int64  `cbor:"7,keyasint,omitempty"` // when each factor was last used, Unix seconds
+
+	// These are of staff, and kept only while a rule of the security policy needs them.
+	Active   int64       `cbor:"480,keyasint,omitempty"` // from when unused days are counted, Unix seconds
+	Password passwordUse `cbor:"481,keyasint,omitzero"`
+	Former   []string    `cbor:"482,keyasint,omitempty"` // an admin's last verifiers, the present one last
 }
 
 // signIn is one sign-in here. Agent and Place are what the browser and the connection said.

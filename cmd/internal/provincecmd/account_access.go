@@ -3,7 +3,6 @@ package provincecmd
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
@@ -112,46 +111,4 @@ func accountFactorRemoveCommand() *cli.Command {
 			fmt.Fprintf(std.Out, "%s has %d second factors left.\n", a.Login, len(a.Factors))
 			return nil
 		})
-}
-
-func accountFactorPolicyCommand() *cli.Command {
-	var set *string
-	var asJSON *bool
-	c := AccountTool("account factor policy", "", "show or set from which day on a role must have a second factor",
-		"motcua account factor policy --data /var/lib/motcua/directory --set signatory=2027-01-01,admin=2027-01-01", 0,
-		func(ctx context.Context, std cli.Stdio, tool *admin.Client, _ []string) (err error) {
-			var p directory.FactorPolicy
-			if *set == "" {
-				err = tool.Get(ctx, "/account/policy", &p)
-			} else if p, err = policyOf(*set); err == nil {
-				err = tool.Post(ctx, "/account/policy", p, &p)
-			}
-			if err != nil || *asJSON {
-				return FirstError(err, func() error { return cli.PrintJSON(std.Out, p) })
-			}
-			for _, n := range p.Needs {
-				fmt.Fprintf(std.Out, "%s from %s\n", n.Role, n.From)
-			}
-			if len(p.Needs) == 0 {
-				fmt.Fprintln(std.Out, "Nobody must have a second factor.")
-			}
-			return nil
-		})
-	set = c.Flags.String("set", "", "`role=day`, separated by commas, in place of what is; none: nobody must")
-	asJSON = c.Flags.Bool("json", false, "print JSON")
-	return c
-}
-
-func policyOf(s string) (p directory.FactorPolicy, err error) {
-	if s == "none" {
-		return p, nil
-	}
-	for _, w := range words(s) {
-		role, day, _ := strings.Cut(w, "=")
-		p.Needs = append(p.Needs, directory.FactorNeed{Role: directory.Role(role), From: directory.Date(day)})
-	}
-	if err := p.Validate(); err != nil {
-		return p, cli.Usagef("account factor policy: %v; as in: --set signatory=2027-01-01", err)
-	}
-	return p, nil
 }

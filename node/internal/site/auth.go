@@ -121,6 +121,9 @@ func (auth *Auth) Staff(at Stage, h func(*Request, directory.Account) error) Han
 		}
 		c.admit(a, s)
 		stage := auth.Stage(c, a)
+		if err := auth.applyPolicy(c, a, stage); err != nil {
+			return err
+		}
 		if stage != StageNone && stage != at {
 			return c.SendToStage(stage)
 		}

@@ -183,6 +183,9 @@ func (h *Host) handle(l text.Lang, side ui.Site, serve Handler) http.Handler {
 		} else if r.Method == http.MethodGet && r.URL.Query().Has(shownParam) {
 			serve = h.shown.serve
 		}
+		if side == ui.Desk {
+			serve = h.Auth.fromDeskNetwork(serve)
+		}
 		if err := serve(c); err != nil {
 			h.failures.fail(c, err)
 		}

@@ -27,9 +27,9 @@ func (auth *Auth) Stage(c *Request, a directory.Account) Stage {
 	switch {
 	case a.Kind == directory.Staff && a.SecondFactor() && c.Session.Factor == 0:
 		return StageFactor
-	case !auth.Line.Line() || !auth.Line.DirectoryInReach():
+	case !auth.online():
 		return StageNone
-	case a.MustChange:
+	case a.MustChange, auth.Accounts.PasswordDue(a) != nil:
 		return StagePassword
 	case a.Kind == directory.Staff && auth.Accounts.MustAddFactor(a):
 		return StageEnrol

@@ -188,17 +188,20 @@ func (h *accountPages) profileDo(c *site.Request, a directory.Account) error {
 }
 
 func (h *accountPages) password(c *site.Request, a directory.Account) error {
-	return askPassword(c, a, nil)
+	return h.askPassword(c, a, nil)
 }
 
-func askPassword(c *site.Request, a directory.Account, faults []ui.Problem) error {
+func (h *accountPages) askPassword(c *site.Request, a directory.Account, faults []ui.Problem) error {
 	p := ui.Ask{
 		Heading: c.Lang.T("password.title"), Button: c.Lang.T("password.do"), Back: c.Base() + c.AccountPath(),
-		Fields: PasswordFields(c.Lang),
+		Fields: withPasswordRule(c, h.accounts, PasswordFields(c.Lang)),
 	}
 	p.Action = site.EntranceOf(c).To(site.PathOf(c))
 	if a.MustChange {
 		p.Back, p.Warning = "", c.Lang.T("password.must")
+	} else if why := h.accounts.PasswordDue(a); why != nil {
+		p.Back = ""
+		p.Warning = passwordRule(c, h.accounts, why)
 	}
 	return c.AskForm(p, faults)
 }
@@ -219,7 +222,7 @@ func (h *accountPages) passwordDo(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	faults := passwordFaults(c.Lang, v.Get("new"), v.Get("again"))
+	faults := policyFaults(c, h.accounts, v.Get("new"), v.Get("again"))
 	if len(faults) == 0 && v.Get("old") == v.Get("new") {
 		faults = []ui.Problem{{Field: "new", Text: c.Lang.T("fault.password_new")}}
 	}
@@ -227,7 +230,7 @@ func (h *accountPages) passwordDo(c *site.Request, a directory.Account) error {
 		faults = []ui.Problem{{Field: "old", Text: c.Lang.T("fault.too_many")}}
 	}
 	if len(faults) > 0 {
-		return askPassword(c, a, faults)
+		return h.askPassword(c, a, faults)
 	}
 	ctx := c.R.Context()
 	if c.Site == ui.Desk {
@@ -236,13 +239,16 @@ func (h *accountPages) passwordDo(c *site.Request, a directory.Account) error {
 	err = h.accounts.ChangePassword(ctx, a, v.Get("old"), v.Get("new"))
 	switch {
 	case errors.Is(err, people.ErrPassword):
-		return askPassword(c, a, []ui.Problem{{Field: "old", Text: c.Lang.T("fault.old_password")}})
+		return h.askPassword(c, a, []ui.Problem{{Field: "old", Text: c.Lang.T("fault.old_password")}})
 	case err != nil:
 		h.limiter.Void(a.Login, c.Address())
+		if rule := passwordRule(c, h.accounts, err); rule != "" {
+			return h.askPassword(c, a, []ui.Problem{{Field: "new", Text: rule}})
+		}
 		if faults, err = changeFault(c.Lang, "old", err); err != nil {
 			return err
 		}
-		return askPassword(c, a, faults)
+		return h.askPassword(c, a, faults)
 	}
 	h.limiter.Right(a.Login, c.Address())
 	return h.renewSession(c, a, "password")

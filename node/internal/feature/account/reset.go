@@ -27,7 +27,7 @@ func (h *resetPages) askReset(c *site.Request, login string, faults []ui.Problem
 	return c.AskForm(ui.Ask{
 		Heading: c.Lang.T("reset.title"), Text: c.Lang.T("reset.lead"), Button: c.Lang.T("reset.do"),
 		Back: site.EntranceOf(c).To(signInPath(c)), Action: site.EntranceOf(c).To(site.PathOf(c)),
-		Fields: ResetFields(c.Lang, login), Help: c.Lang.T("reset.none"),
+		Fields: withPasswordRule(c, h.accounts, ResetFields(c.Lang, login)), Help: c.Lang.T("reset.none"),
 	}, faults)
 }
 
@@ -38,7 +38,7 @@ func (h *resetPages) resetDo(c *site.Request) error {
 		return err
 	}
 	login := directory.NormalLogin(site.Typed(v, "login"))
-	faults := passwordFaults(c.Lang, v.Get("new"), v.Get("again"))
+	faults := policyFaults(c, h.accounts, v.Get("new"), v.Get("again"))
 	faults = append(faults, ui.Overlong(c.Lang, ui.LoginField(c.Lang, login))...)
 	faults = append(faults, site.FaultIf(len(site.TypedCode(v, "code")) > client.MaxCode, "code",
 		c.Lang.T("fault.reset"))...)

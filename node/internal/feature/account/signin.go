@@ -94,6 +94,7 @@ func (h *SignInPages) prove(c *site.Request, name, password string) (a directory
 	switch directory.CodeOf(err) {
 	case "":
 		h.Right(c, name)
+		h.Accounts.NotePassword(ctx, a, password)
 		return a, "", nil
 	case directory.Denied:
 		return a, h.shut(c, name, err), nil
@@ -133,6 +134,8 @@ func (h *SignInPages) shut(c *site.Request, name string, err error) string {
 	case errors.Is(err, people.ErrClosed):
 		h.Right(c, name)
 		return "fault.closed"
+	case c.Site == ui.Desk && h.passwordVoid(name):
+		return "fault.password_void"
 	case !errors.Is(err, people.ErrOtherDoor):
 		return "fault.sign_in"
 	}

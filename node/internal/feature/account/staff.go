@@ -45,6 +45,9 @@ func (h *staffPages) list(c *site.Request, a directory.Account) error {
 		p := Person{
 			Name: x.Name, Login: x.Login, URL: memberURL(c, x.ID), Closed: x.Disabled, Factor: h.factorTag(c, x),
 		}
+		if h.accounts.Dormant(x) {
+			p.Roles = append(p.Roles, c.Lang.T("staff.dormant"))
+		}
 		for _, g := range grantsHere(c, x) {
 			p.Roles = append(p.Roles, h.lookup.Grant(c, g))
 		}
@@ -135,6 +138,11 @@ func (h *staffPages) memberActs(c *site.Request, a, x directory.Account) []ui.Ac
 		return []ui.Act{whole("staff.enable", "enable")}
 	}
 	out := []ui.Act{{Label: c.Lang.T("staff.grant"), URL: at + "/grant", Main: true}}
+	if h.accounts.Dormant(x) {
+		wake := ui.Act{Label: c.Lang.T("staff.wake"), URL: at + "/wake", Why: c.Lang.T("staff.dormant"), Main: true}
+		out[0].Main = false
+		out = slices.Insert(out, 0, wake)
+	}
 	if len(h.staff.Delegable(a.ID, x)) > 0 {
 		out = append(out, ui.Act{Label: c.Lang.T("staff.delegate"), URL: at + "/delegate"})
 	}
@@ -186,6 +194,8 @@ func (h *staffPages) showMemberAct(
 	case "disable":
 		p.Heading, p.Button, p.Danger, p.Warning, p.Fields = c.Lang.T("staff.disable"), c.Lang.T("staff.disable_do"), true,
 			c.Lang.T("staff.disable_text"), []ui.Field{why}
+	case "wake":
+		p.Heading, p.Button, p.Warning = c.Lang.T("staff.wake"), c.Lang.T("staff.wake"), c.Lang.T("staff.wake_text")
 	case "enable":
 		p.Heading, p.Button, p.Fields = c.Lang.T("staff.enable"), c.Lang.T("staff.enable_do"), []ui.Field{why}
 	case "reset":
@@ -231,6 +241,9 @@ func (h *staffPages) performMemberAct(
 	c *site.Request, m memberAct, a, x directory.Account, v url.Values,
 ) (faults []ui.Problem, done string, err error) {
 	ctx, reason := c.R.Context(), site.Typed(v, "reason")
+	if m == "wake" {
+		return nil, "enabled", h.staff.Wake(ctx, a, x.ID)
+	}
 	if m == "delegate" {
 		d, faults := h.delegatePages.typedDelegation(c, x, v)
 		if len(faults) == 0 {

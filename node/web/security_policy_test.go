@@ -1,0 +1,133 @@
+package web
+
+import (
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/internal/site"
+)
+
+// officeWithRules has an admin, quan.tri, and a clerk, hoa.
+func officeWithRules(t *testing.T, rules directory.SecurityRules) (*province, *node) {
+	p := newProvince(t)
+	p.admin("quan.tri", commune)
+	p.staff("hoa", commune)
+	p.full.Policy.Rules = &rules
+
+	n := p.nodes[commune]
+	n.Accounts.RefreshStaff(t.Context())
+	return p, n
+}
+
+func (n *node) triesDesk(t *testing.T, login, secret string) *browser {
+	return n.browser(t).get("/vi/desk").fill("/desk/sign-in", "login", login, "password", secret)
+}
+
+func (p *province) whileDirectoryIsDown(do func()) {
+	p.Locked(func() { p.full.DirectoryDown = true })
+	do()
+	p.Locked(func() { p.full.DirectoryDown = false })
+}
+
+func TestAnAdminWakesADormantAccount(t *testing.T) {
+	t.Parallel()
+	p, n := officeWithRules(t, directory.SecurityRules{DormantDays: 14})
+	p.admin("pho", commune)
+	p.staff("lan", commune)
+	n.Accounts.RefreshStaff(t.Context())
+
+	p.later(8 * 24 * time.Hour)
+	n.officer(t, "lan")
+	p.later(8 * 24 * time.Hour)
+	n.officer(t, "lan")
+
+	hoa := n.triesDesk(t, "hoa", password).says("hơn 14 ngày", "nhờ quản trị viên")
+	p.whileDirectoryIsDown(func() { hoa.get("/vi/desk").sees("Hôm nay") })
+	hoa.get("/vi/desk").says("hơn 14 ngày")
+
+	// Both admins were away. The first comes in, and the second then needs the first.
+	admin := n.officer(t, "quan.tri")
+	second := n.triesDesk(t, "pho", password).says("hơn 14 ngày")
+	p.whileDirectoryIsDown(func() { second.get("/vi/desk/staff/id-pho/wake").fill("/wake") })
+	second.get("/vi/desk").says("hơn 14 ngày")
+
+	admin.get("/vi/desk/staff").sees("lâu không dùng").link("id-hoa").link("/wake").fill("/wake").sees("Đã mở lại")
+	hoa.get("/vi/desk").sees("Hôm nay")
+}
+
+func TestPasswordsFollowThePolicy(t *testing.T) {
+	t.Parallel()
+	p, n := officeWithRules(t, directory.SecurityRules{PasswordLength: 18, PasswordDays: 7, PasswordHistory: 2})
+	const first, second, third = password + " 1", password + " 2", password + " 3"
+	change := func(b *browser, old, next string) *browser {
+		return b.get("/vi/desk/account/password").fill("/password", "old", old, "new", next, "again", next)
+	}
+
+	for _, login := range []string{"hoa", "quan.tri"} {
+		b := n.triesDesk(t, login, password).sees("mật khẩu dài hơn")
+		change(b, password, password+"1").get("/vi/desk").sees("ít nhất 18 ký tự")
+		change(b, password, first).get("/vi/desk/list").isAt("/vi/desk/list")
+	}
+	n.Accounts.RefreshStaff(t.Context())
+
+	p.later(8 * 24 * time.Hour)
+	n.triesDesk(t, "hoa", first).get("/vi/desk/list").isAt("/vi/desk/list")
+	admin := n.triesDesk(t, "quan.tri", first).sees("sau 7 ngày")
+	p.whileDirectoryIsDown(func() { admin.get("/vi/desk/list").isAt("/vi/desk/list") })
+
+	change(admin, first, second)
+	change(admin, second, first).says("đã dùng gần đây")
+	change(admin, second, third)
+	change(admin, third, first).sees("Đã đổi mật khẩu")
+}
+
+func TestStaffAreToldOfAVoidPassword(t *testing.T) {
+	t.Parallel()
+	p, n := officeWithRules(t, directory.SecurityRules{})
+	a := p.Accounts["hoa"]
+	a.Verifier = "none"
+	a.Version++
+	p.putAccount(a)
+	n.Accounts.RefreshStaff(t.Context())
+
+	p.Locked(func() { p.Cut[commune] = true }) // the fake directory has no decoy for such an account
+	n.triesDesk(t, "hoa", password).says("xin mã đặt lại mật khẩu")
+}
+
+func TestTheDeskOpensFromItsNetworks(t *testing.T) {
+	t.Parallel()
+	p, n := officeWithRules(t, directory.SecurityRules{Networks: []directory.DeskNetwork{
+		{Prefix: "192.0.2.0/24"}, {Office: commune, Prefix: "10.1.0.0/16"}, {Office: district, Prefix: "10.2.0.0/16"},
+	}})
+	proxied := httptest.NewServer(site.BehindProxy(n.pages(), slog.New(slog.DiscardHandler)))
+	defer proxied.Close()
+
+	opens := func(b *browser, path, from string, want bool) {
+		t.Helper()
+		r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, proxied.URL+path, nil)
+		must(t, err)
+		r.Header.Set("X-Forwarded-For", from)
+		if got := b.do(r).status == http.StatusOK; got != want {
+			t.Errorf("%s from %s opens = %v, want %v", path, from, got, want)
+		} else if !want {
+			b.says(from, "bộ phận kỹ thuật của tỉnh")
+		}
+	}
+
+	clerk, admin, stranger := n.officer(t, "hoa"), n.officer(t, "quan.tri"), n.browser(t)
+	opens(clerk, "/vi/desk", "192.0.2.7", true)
+	opens(clerk, "/vi/desk", "10.1.0.7", true)
+	opens(clerk, "/vi/desk", "10.2.0.7", false)
+	opens(admin, "/vi/desk", "10.2.0.7", true)
+	opens(admin, "/vi/desk", "203.0.113.7", false)
+	opens(stranger, "/vi/desk/sign-in", "203.0.113.7", false)
+	opens(stranger, "/vi/sign-in", "203.0.113.7", true)
+	p.whileDirectoryIsDown(func() {
+		opens(clerk, "/vi/desk", "10.2.0.7", true)
+		opens(clerk, "/vi/desk", "203.0.113.7", false)
+	})
+}
