@@ -20,7 +20,7 @@ const (
 		"portal or from an earlier consultation, nor its drafts, complaints, books and list of residents. " +
 		"A restored backup of the machine does, and the other offices know what they have sent it."
 	noCache = "The directory does not list the accounts that a node has cached. Its servers' logs have a line " +
-		"\"sign-in\" or \"account read\" for each, with the office's code."
+		"\"sign_in\" or \"read_account\" for each, with the office's code."
 	noFields   = "The directory does not know a dossier's field of work, so it counts all dossiers of these offices."
 	noProvince = "The account has had a role of the province. What it has read at the directory is only in the " +
 		"servers' logs; province IT can read every account."

@@ -7,6 +7,7 @@ package journal
 import (
 	"context"
 	"log/slog"
+	"net"
 
 	"motcua/directory"
 )
@@ -25,9 +26,12 @@ type origin struct {
 	source string
 }
 
-// WithOrigin returns a context whose events happen at an office, and come from a source: a network address without its
-// port, or "console". The servers call it for each request.
+// WithOrigin returns a context whose events happen at an office, and come from a network address. Its port is left
+// out. The servers call it for each request.
 func WithOrigin(ctx context.Context, office directory.OfficeCode, source string) context.Context {
+	if host, _, err := net.SplitHostPort(source); err == nil {
+		source = host
+	}
 	return context.WithValue(ctx, originKey{}, origin{office, source})
 }
 

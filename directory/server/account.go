@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
+	"motcua/directory/journal"
 	"motcua/directory/state"
 )
 
@@ -38,6 +39,7 @@ func (s *accountService) readAccount(t state.Reader, c caller) (any, error) {
 		return find(c, "sign in", "", func(name string) ([]string, bool, error) { return allParams(t, name) })
 	case client.OpFind:
 		return find(c, "find account", "", func(name string) ([]directory.Account, bool, error) {
+			s.logEvent(c, "search", journal.OK, "")
 			return s.findAccounts(t, c, name)
 		})
 	case client.OpParams:
@@ -117,7 +119,7 @@ func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (direc
 	}
 	if len(right) == 0 {
 		a, _, _ := state.AccountByLogin(t, q.Login) // for the log alone
-		s.log.Info("sign-in refused", "office", c.office, "account", a)
+		s.logEvent(c, "sign_in", journal.Failed, a.ID)
 		return directory.Account{}, false,
 			directory.Errorf("sign in", directory.Denied, "the login or the password is wrong")
 	}
@@ -130,11 +132,11 @@ func (s *accountService) signIn(t state.Reader, c caller, e client.Entry) (direc
 	}
 	a := c.readable(right[0])
 	if !mayHave(c.office, a) {
-		s.log.Info("sign-in without a role refused", "office", c.office, "account", a)
+		s.logEvent(c, "sign_in", journal.Refused, a.ID)
 		err := directory.Errorf(client.NoRoleOp, directory.Denied, "the account has no role in office %s", c.office)
 		return directory.Account{}, false, err
 	}
-	s.log.Info("sign-in", "office", c.office, "account", a)
+	s.logEvent(c, "sign_in", journal.OK, a.ID)
 	return a, true, nil
 }
 
@@ -144,7 +146,7 @@ func (s *accountService) person(t state.Reader, c caller, id directory.AccountID
 	if err != nil || !ok || !mayHave(c.office, a) {
 		return directory.Account{}, false, err
 	}
-	s.log.Info("account read", "office", c.office, "account", a)
+	s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
 	return c.readable(a.WithoutVerifier()), true, nil
 }
 

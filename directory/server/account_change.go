@@ -90,7 +90,7 @@ func (s *accountService) joinAsBefore(ctx context.Context, c caller, a directory
 		return client.Response{},
 			directory.Errorf("make account", directory.Invalid, "account: e-mail address has the wrong form")
 	}
-	r, err := s.store.cluster.Propose(ctx, c.q.ID, &command.RegisterAccount{Account: a, From: c.office})
+	r, err := s.store.submit(ctx, c.q.ID, &command.RegisterAccount{Account: a, From: c.office})
 	if err != nil {
 		return client.Response{}, err
 	}

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -296,6 +297,14 @@ func TestNothingInLogsIdentifiesAPerson(t *testing.T) {
 		text := book.String()
 		if strings.Count(text, "account=") < 20 {
 			t.Errorf("the log says little of accounts: this test reads the wrong one:\n%.2000s", text)
+		}
+		for _, event := range []string{
+			"enrol outcome=ok", "sign_in outcome=failed", "access outcome=refused", "edit_account outcome=ok",
+		} {
+			line := regexp.MustCompile("msg=security event=" + event + ` account=\S+ office=H\S+ source=\d`)
+			if !line.MatchString(text) {
+				t.Errorf("the log lacks %s", line)
+			}
 		}
 		for _, p := range planted {
 			if i := strings.Index(strings.ToLower(text), strings.ToLower(p)); i >= 0 {

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
+	"motcua/directory/journal"
 	"motcua/directory/state"
 )
 
@@ -82,7 +83,7 @@ func (s *accountService) findAccounts(
 	all, err := state.AccountsByName(t, name)
 	for _, a := range all {
 		if a.Kind != directory.Staff {
-			s.log.Info("account found", "office", c.office, "account", a)
+			s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
 			out = append(out, a.WithoutVerifier())
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/edition"
+	"motcua/directory/journal"
 	"motcua/directory/state"
 	"motcua/replication/link"
 )
@@ -96,6 +97,7 @@ func (s *enrolService) hear(ctx context.Context, from link.Caller, st *link.Stre
 
 // refuse tells the applicant why nothing came of it.
 func (s *enrolService) refuse(from link.Caller, st *link.Stream, err error) {
+	journal.Write(journal.WithOrigin(context.Background(), "", from.Addr), s.log, "enrol", journal.Refused, "")
 	s.log.Warn("enrolment refused", "addr", from.Addr, "err", err)
 	st.SetStall(enrolTime)
 	st.Send(client.EnrolResponse{Failure: failure(s.log, client.Request{}, from, err)})
@@ -105,7 +107,7 @@ func (s *enrolService) refuse(from link.Caller, st *link.Stream, err error) {
 func (s *enrolService) admit(
 	ctx context.Context, from link.Caller, st *link.Stream, a client.Application, held *edition.Held,
 ) {
-	done, err := s.store.change(ctx, enrolment(a))
+	done, err := s.store.change(journal.WithOrigin(ctx, a.Office, from.Addr), enrolment(a))
 	if err != nil {
 		s.refuse(from, st, err)
 		return

@@ -17,6 +17,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/folder"
+	"motcua/directory/journal"
 	"motcua/replication"
 	"motcua/replication/link"
 )
@@ -115,8 +116,10 @@ func (s *joinService) serve(ctx context.Context, from link.Caller, st *link.Stre
 		return
 	}
 	st.SetDeadline(time.Now().Add(joinTime))
+	ctx = journal.WithOrigin(ctx, "", from.Addr)
 	a, err := s.redeem(ctx, from, q)
 	if err != nil {
+		journal.Write(ctx, s.log, "admit_server", journal.Refused, "")
 		s.log.Warn("a server was refused", "addr", from.Addr, "err", err)
 		st.Send(joinReply{Failure: failure(s.log, client.Request{}, from, err)})
 		return

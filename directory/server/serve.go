@@ -23,6 +23,7 @@ const requestTime = 10 * time.Second
 type caller struct {
 	office directory.OfficeCode
 	q      client.Request
+	addr   string // for the journal
 }
 
 // nodeService answers the requests of enrolled nodes.
@@ -46,7 +47,7 @@ func (s *nodeService) serve(ctx context.Context, from link.Caller, st *link.Stre
 		return
 	}
 	st.SetDeadline(time.Time{})
-	r, err := s.respond(ctx, caller{directory.OfficeCode(from.Peer.Name), q})
+	r, err := s.respondTo(ctx, from.Addr, caller{office: directory.OfficeCode(from.Peer.Name), q: q})
 	if err != nil {
 		r = client.Response{Failure: failure(s.log, q, from, err)}
 	}
@@ -127,7 +128,7 @@ func (s *nodeService) answerChange(ctx context.Context, c caller) (client.Respon
 		return client.Response{}, directory.Errorf("announce", directory.Exhausted,
 			"%s moves too often, and every move makes an edition: wait a minute", c.office)
 	}
-	r, err := s.store.cluster.Propose(ctx, c.q.ID, cmd)
+	r, err := s.store.submit(ctx, c.q.ID, cmd)
 	if err != nil {
 		return client.Response{}, err
 	}

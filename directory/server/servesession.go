@@ -103,7 +103,7 @@ func (v *session) respond(ctx context.Context, n numbered) {
 	}
 	v.work.Go(func() {
 		for {
-			r, err := v.s.respond(ctx, n.caller)
+			r, err := v.s.respondTo(ctx, v.from.Addr, n.caller)
 			v.answer(n, r, err)
 			select {
 			case n = <-v.jobs:

@@ -15,6 +15,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/journal"
 	"motcua/directory/state"
 	"motcua/directory/steward"
 	"motcua/replication/link"
@@ -83,8 +84,10 @@ func (d stewardDoor) serve(ctx context.Context, from link.Caller, st *link.Strea
 		return
 	}
 	st.SetStall(requestTime)
+	ctx = journal.WithOrigin(ctx, directory.OfficeCode(from.Peer.Name), from.Addr)
 	r, err := d.admit(ctx, from, call)
 	if err != nil {
+		journal.Write(ctx, d.log, "access", journal.Refused, "", "code", directory.CodeOf(err))
 		st.Send(steward.Reply{Failure: asFailure(err)})
 		return
 	}

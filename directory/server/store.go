@@ -70,11 +70,7 @@ func (s *store) await(ctx context.Context, index uint64) error {
 func (s *store) change(ctx context.Context, c command.Command) (state.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, proposeTime)
 	defer cancel()
-	c, err := attributed(ctx, c)
-	if err != nil {
-		return state.Result{}, err
-	}
-	r, err := s.cluster.Propose(ctx, cluster.NewRequest(), c)
+	r, err := s.submit(ctx, cluster.NewRequest(), c)
 	if err == nil {
 		err = r.Err()
 	}
@@ -126,10 +122,7 @@ func (s *store) newestBytes() (b []byte, number uint64, err error) {
 func (s *store) amend(
 	ctx context.Context, id command.RequestID, cmd command.Command,
 ) (list []directory.Account, index uint64, err error) {
-	if cmd, err = attributed(ctx, cmd); err != nil {
-		return nil, 0, err
-	}
-	r, err := s.cluster.Propose(ctx, id, cmd)
+	r, err := s.submit(ctx, id, cmd)
 	if err == nil {
 		err = r.Err()
 	}

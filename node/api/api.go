@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"motcua/crypto/limit"
+	"motcua/directory/journal"
 	"motcua/node/api/schema"
 	"motcua/node/apikey"
 	"motcua/node/office"
@@ -54,7 +55,7 @@ func New(o *office.Office, search Search, pages http.Handler) http.Handler {
 		w.Header().Set("X-Content-Type-Options", "nosniff")
 		w.Header().Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
 		prepare()
-		s.mux.ServeHTTP(w, r)
+		s.mux.ServeHTTP(w, r.WithContext(journal.WithOrigin(r.Context(), o.Code, r.RemoteAddr)))
 	})
 }
 
@@ -101,13 +102,16 @@ func langOf(r *http.Request) string {
 }
 
 // admit runs a handler for the bearer of a key.
-func (s *service) admit(w http.ResponseWriter, r *http.Request, handle func(*call) error) error {
+func (s *service) admit(w http.ResponseWriter, r *http.Request, handle func(*call) error) (err error) {
+	var key apikey.Key
+	defer func() { s.logRefusal(r, key, err) }()
+
 	scheme, secret, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	if !strings.EqualFold(scheme, "Bearer") {
 		return refuse(http.StatusUnauthorized, "key_missing",
 			"send the header Authorization: Bearer KEY; the office's admin makes keys at /en/desk/keys")
 	}
-	key, err := s.office.Keys.Check(r.Context(), strings.TrimSpace(secret))
+	key, err = s.office.Keys.Check(r.Context(), strings.TrimSpace(secret))
 	if err != nil {
 		return err
 	}
@@ -124,6 +128,24 @@ func (s *service) admit(w http.ResponseWriter, r *http.Request, handle func(*cal
 	c := &call{ctx: r.Context(), w: w, r: r, key: key}
 	defer c.close()
 	return handle(c)
+}
+
+// logRefusal writes to the journal if an error refuses a request for its key.
+func (s *service) logRefusal(r *http.Request, key apikey.Key, err error) {
+	if err == nil {
+		return
+	}
+	p := problemOf(err, langOf(r))
+	if p != nil && (p.Status == http.StatusUnauthorized || p.Status == http.StatusForbidden) {
+		journal.Write(r.Context(), s.office.Log, "access", journal.Refused, "", "key", key.ID, "route", r.Pattern)
+	}
+}
+
+// logSearch writes a search for a person to the journal, without its words.
+func (s *service) logSearch(c *call, words string) {
+	if words != "" {
+		journal.Write(c.ctx, s.office.Log, "search", journal.OK, "", "key", c.key.ID, "route", c.r.Pattern)
+	}
 }
 
 func (s *service) countRunning(k apikey.Key, more int) int {

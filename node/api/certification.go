@@ -334,6 +334,7 @@ func (s *service) searchCertifications(c *call, q certificationQuery) (certifica
 		return certificationPage{}, err
 	}
 	o, reader := s.office, s.office.Keys.Reader(c.key)
+	s.logSearch(c, q.Search)
 	found, more, err := books.Search(reader, query)
 	from := 1 + slices.IndexFunc(found, func(e certbook.Entry) bool { return e.Ref.String() == q.Cursor })
 	if err != nil || from == 0 && q.Cursor != "" {

@@ -135,6 +135,7 @@ func (s *service) listDossiers(c *call, q dossierQuery) (dossierPage, error) {
 	if err := q.check(c); err != nil {
 		return dossierPage{}, err
 	}
+	s.logSearch(c, q.Search)
 	found, err := s.ofPerson(c, q)
 	recorded := found.Total > 0
 	if err == nil && !recorded {

@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/directory/journal"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -74,7 +75,7 @@ func (ks *Keys) issue(ctx context.Context, admin directory.Account, t Terms) (k 
 	if err := ks.Store.Update(ctx, func(t *store.Tx) error { return ks.add(t, k) }); err != nil {
 		return Key{}, "", err
 	}
-	ks.Log.Info("key for a program made", "key", k.ID)
+	journal.Write(ctx, ks.Log, "make_api_key", journal.OK, admin.ID, "target", k.ID)
 	return k, secret, nil
 }
 
@@ -119,12 +120,16 @@ func (ks *Keys) Revoke(ctx context.Context, admin directory.Account, id string) 
 		return err
 	}
 	defer ks.Revocations.Tell(ctx, settingName(id))
-	return ks.change(ctx, id, func(t *store.Tx, k *Key) error {
+	err := ks.change(ctx, id, func(t *store.Tx, k *Key) error {
 		if k.Revoked == nil {
 			k.Revoked = new(ks.stamp(admin))
 		}
 		return ks.Revocations.Revoke(t, settingName(id))
 	})
+	if err == nil {
+		journal.Write(ctx, ks.Log, "revoke_api_key", journal.OK, admin.ID, "target", id)
+	}
+	return err
 }
 
 // GiveMandate lets a program record decisions on behalf of the signatory who asks for it.

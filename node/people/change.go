@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
+	"motcua/directory/journal"
 	"motcua/node/premises"
 	"motcua/node/session"
 	"motcua/node/store"
@@ -38,6 +39,8 @@ func (ac *Accounts) change(
 	if err != nil {
 		return err
 	}
+	journal.Write(ctx, ac.Log, "change_account", journal.OK, actor.ID)
+
 	// A crash here leaves older copies, which the next roster or sign-in replaces.
 	return ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		for _, a := range changed {

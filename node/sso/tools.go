@@ -17,6 +17,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/journal"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/ledger"
 	"motcua/node/openid"
@@ -96,13 +97,17 @@ func (ts *Tools) Add(ctx context.Context, admin directory.Account, tool Tool) (i
 	}
 	id, secret = strings.ToLower(rand.Text()), rand.Text()+rand.Text()
 	tool.ID, tool.Secret, tool.By, tool.At = id, digest.Of([]byte(secret)), admin.Name, ts.Now().Unix()
-	return id, secret, ts.Store.Update(ctx, func(t *store.Tx) error {
+	err := ts.Store.Update(ctx, func(t *store.Tx) error {
 		all, err := tools.List(t, "", MaxTools)
 		if len(all) == MaxTools {
 			return directory.Errorf("add tool", directory.Invalid, "at most %d tools: remove one first", MaxTools)
 		}
 		return errors.Join(err, tools.Put(t, id, tool), ts.Revocations.Give(t, toolName(id)))
 	})
+	if err == nil {
+		journal.Write(ctx, ts.Log, "add_tool", journal.OK, admin.ID, "target", id)
+	}
+	return id, secret, err
 }
 
 // Remove ends a tool's secret, codes and access tokens.
@@ -111,9 +116,13 @@ func (ts *Tools) Remove(ctx context.Context, admin directory.Account, id string)
 		return err
 	}
 	defer ts.Revocations.Tell(ctx, toolName(id))
-	return ts.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+	err := ts.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		return errors.Join(tools.Delete(t, id), ts.Revocations.Revoke(t, toolName(id)))
 	})
+	if err == nil {
+		journal.Write(ctx, ts.Log, "remove_tool", journal.OK, admin.ID, "target", id)
+	}
+	return err
 }
 
 func toolName(id string) string { return "tool/" + id }

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/directory/journal"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/people"
@@ -52,12 +53,28 @@ type Log struct{ Office *premises.Premises }
 
 // Succeeded records a sign-in.
 func (l Log) Succeeded(ctx context.Context, way Way, from people.Origin, ids ...directory.AccountID) {
+	l.toJournal(ctx, way, journal.OK, ids)
 	l.add(ctx, Entry{Way: way, Browser: from.Agent, Address: from.Place}, ids)
 }
 
 // Failed records an attempt at each account that it may have meant.
 func (l Log) Failed(ctx context.Context, way Way, from people.Origin, ids ...directory.AccountID) {
+	l.toJournal(ctx, way, journal.Failed, ids)
 	l.add(ctx, Entry{Way: way, Failed: true, Browser: from.Agent, Address: from.Place}, ids)
+}
+
+// Throttled writes an attempt to the journal that was not checked, because there were too many.
+func (l Log) Throttled(ctx context.Context, way Way, ids ...directory.AccountID) {
+	l.toJournal(ctx, way, journal.Refused, ids)
+}
+
+func (l Log) toJournal(ctx context.Context, way Way, outcome string, ids []directory.AccountID) {
+	if len(ids) == 0 {
+		ids = []directory.AccountID{""}
+	}
+	for _, id := range ids {
+		journal.Write(ctx, l.Office.Log, "sign_in", outcome, id, "way", way)
+	}
 }
 
 // add only logs an error: a log that cannot be written keeps nobody out.
