@@ -7,8 +7,6 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-
-	"motcua/node/session"
 )
 
 const (
@@ -16,7 +14,7 @@ const (
 	maxVisited = 30
 )
 
-// visitor is all that a door knows of a browser. It is in that browser's cookie.
+// visitor is all that a door knows of a browser. It is in that browser's cookie, and ends with the browser.
 type visitor struct {
 	secret, token string
 	offices       []string // that have the session, the last first
@@ -33,7 +31,7 @@ func visitorOf(r *http.Request) visitor {
 func (v *visitor) cookie(secure bool) *http.Cookie {
 	return &http.Cookie{
 		Name: doorCookie, Value: url.Values{"s": {v.secret}, "t": {v.token}, "o": v.offices}.Encode(), Path: "/",
-		MaxAge: int(session.MaxLife.Seconds()), HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: secure,
+		HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: secure,
 	}
 }
 

@@ -66,6 +66,7 @@ func TestUseProlongsASession(t *testing.T) {
 	p.staff("xa", commune)
 	n := p.nodes[commune]
 	hai, xa, idle := n.registered(t, "hai"), n.officer(t, "xa"), n.officer(t, "xa")
+	hai.get("/vi/sign-in").fill("/sign-in", "login", "hai", "password", password, "stay", "true")
 	const step = session.StaffLife - time.Hour
 	for age := step; age < session.MaxLife+step; age += step {
 		p.later(step)

@@ -25,6 +25,7 @@ type Auth struct {
 	sessions *people.Sessions
 	signIns  *people.SignIns
 	Signer   Signer
+	uses     *deskUses
 
 	agents  Slot[*premises.Citizen]
 	detours Slot[*Detour]
@@ -114,6 +115,11 @@ func (auth *Auth) Staff(at Stage, h func(*Request, directory.Account) error) Han
 		if !ok {
 			return c.SendToSignIn("/desk/sign-in")
 		}
+		if auth.Locked(c, s) {
+			return c.SendToSignIn(UnlockPath)
+		}
+		defer auth.noteUse(c, s, c.Now())
+
 		a, ok := auth.Prolong(c, s)
 		c.Steward, c.stewardOnly = ok && len(a.StewardRoles(c.Here, c.Date())) > 0, ok && len(auth.roles(a)) == 0
 		if !ok || c.stewardOnly && !c.Steward {
@@ -141,6 +147,7 @@ func (auth *Auth) Staff(at Stage, h func(*Request, directory.Account) error) Han
 		c.Admin, c.AtWork = auth.rights.IsAdmin(a), at == StageNone && !c.stewardOnly
 		if stage == StageNone {
 			c.staff = &a
+			c.idle = auth.idleLock(c, a)
 		}
 		defer c.Pool.Attend()()
 		return h(c, a)

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/directory"
+	"motcua/directory/journal"
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/clock"
@@ -163,6 +164,9 @@ func showStatus(c *Request, code int, ref string) {
 }
 
 func showTrouble(c *Request, code int, p ui.Trouble) {
+	if code == http.StatusForbidden || code == http.StatusTooManyRequests {
+		c.Journal("access", journal.Refused)
+	}
 	if home := c.Base() + "/"; c.Site == ui.Desk && p.Link.URL == home {
 		p.Link.URL = c.Base() + "/desk"
 		if at := subjectPath(c); at != "" && code == http.StatusConflict {

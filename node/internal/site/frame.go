@@ -34,6 +34,7 @@ func (fr *framer) frame(c *Request) ui.Frame {
 	}
 	if c.staff != nil {
 		f.Shell = fr.menu.shell(c, *c.staff)
+		f.Idle = c.idle
 	}
 	if done := c.Notice(); done != "" {
 		f.Notice = c.Lang.T("notice." + done)

@@ -3,7 +3,6 @@ package site
 import (
 	"net/http"
 	"strings"
-	"time"
 
 	"motcua/directory"
 	"motcua/node/filing"
@@ -15,10 +14,14 @@ import (
 // guestCookie is the name of a guest's cookie. It includes the office, because a visit is valid at one node only.
 func guestCookie(c *Request) string { return "motcua-guest-" + string(c.Here) }
 
-// SetGuestCookie gives the browser the token of a guest's visit. A negative life deletes the cookie.
-func SetGuestCookie(c *Request, token string, life time.Duration) {
+// SetGuestCookie gives the browser the token of a guest's visit, until it is closed. "" deletes the cookie.
+func SetGuestCookie(c *Request, token string) {
+	maxAge := 0
+	if token == "" {
+		maxAge = -1
+	}
 	http.SetCookie(c.W, &http.Cookie{
-		Name: guestCookie(c), Value: token, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,
+		Name: guestCookie(c), Value: token, Path: "/", MaxAge: maxAge, HttpOnly: true,
 		SameSite: http.SameSiteLaxMode, Secure: c.R.TLS != nil,
 	})
 }
@@ -68,7 +71,7 @@ func (auth *Auth) EndVisit(c *Request) error {
 	if err != nil || c.Site != ui.Portal {
 		return nil
 	}
-	SetGuestCookie(c, "", -time.Second)
+	SetGuestCookie(c, "")
 	return auth.Guests.Leave(c.R.Context(), k.Value)
 }
 

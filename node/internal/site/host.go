@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/journal"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/catalogue/branding"
 	"motcua/node/internal/catalogue/formfile"
@@ -70,6 +71,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 	auth := &Auth{
 		Accounts: &o.Accounts, Guests: &o.Filing.Guests, Line: n.Line, rights: &o.Rights, roles: o.Roles,
 		sessions: sessions, signIns: &o.SignIns, Signer: n.Signer, Quota: o.Quota,
+		uses: &deskUses{last: map[[8]byte]deskUse{}},
 	}
 	frames := &framer{
 		edition: n.Edition, line: n.Line, lookup: lookup, sendings: &o.Sendings, store: o.Store, quota: o.Quota,
@@ -149,6 +151,7 @@ func (h *Host) ProgramRoutes() *http.ServeMux { return h.programs }
 func (h *Host) Handler() http.Handler {
 	pages := h.guard(h.pages)
 	all := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r = r.WithContext(journal.WithOrigin(r.Context(), h.Office.Code, r.RemoteAddr))
 		if _, pattern := h.programs.Handler(r); pattern != "" {
 			h.programs.ServeHTTP(w, r)
 		} else {
@@ -170,6 +173,7 @@ func (h *Host) handle(l text.Lang, side ui.Site, serve Handler) http.Handler {
 		c := h.newRequest(w, r, l, side)
 		ctx := premises.ForPage(r.Context(), patienceOf(r, side))
 		c.R = r.WithContext(heavy.WithSender(ctx, func() heavy.Sender { return senderOf(c) }))
+		c.stays = c.hasStayCookie()
 		defer c.Parts.close()
 		defer c.post.end()
 		w.Header().Set("Cache-Control", "no-store")

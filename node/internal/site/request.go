@@ -45,6 +45,7 @@ type Request struct {
 	posts   *posts
 	saves   *ownSaves
 	shown   *shownPages
+	stays   bool // the session outlives the browser
 	undated bool // a form was sent while the office has no time
 
 	// [Auth] sets these.
@@ -57,6 +58,7 @@ type Request struct {
 	guest       bool         // the user has no account
 	stewardOnly bool         // the user has no role in this office
 
+	idle  *ui.IdleLock
 	staff *directory.Account // who has passed every stage of signing in at the desk
 
 	// A handler may set these before it shows its page.
@@ -69,6 +71,7 @@ type Request struct {
 	Embeds         bool       // the page embeds a PDF of this server
 	InlinePictures bool       // the page has pictures as data URLs
 	ListsDamage    bool       // the page lists the damage to stored data, so no alarm repeats it
+	ShowsSecret    bool       // the page has a key or a code, so it is served once
 	AsksForm       bool       // the page has the script of a procedure's form
 
 	Parts formParts   // reads a form with files

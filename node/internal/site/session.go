@@ -25,13 +25,25 @@ func (c *Request) cookieName() string {
 	return CitizenCookie
 }
 
-// SetSession sets the session cookie, which lasts as long as a session that is used at this moment.
+// SetSession sets the session cookie, for [Request.SessionLife].
 func (c *Request) SetSession(token string, s session.Session) {
 	c.SetCookie(token, c.SessionLife(s))
 }
 
+// stayCookie names the cookie that is there while its owner wants to stay signed in. A request does not tell the life
+// of the session's own cookie.
+func (c *Request) stayCookie() string { return c.cookieName() + "-stay" }
+
+func (c *Request) hasStayCookie() bool { return len(c.R.CookiesNamed(c.stayCookie())) > 0 }
+
+// Stay says whether the session that begins with this request outlives the browser.
+func (c *Request) Stay(asked bool) { c.stays = asked }
+
 // SessionLife returns how long the browser keeps the cookies of a session. Zero means until it is closed.
 func (c *Request) SessionLife(s session.Session) time.Duration {
+	if !c.stays {
+		return 0
+	}
 	now := c.Now()
 	return s.UsedAt(now).Sub(now)
 }
@@ -47,6 +59,14 @@ func (c *Request) SetCookie(token string, life time.Duration) {
 	}
 	http.SetCookie(c.W, &k)
 	c.setVoucherCookie(k)
+
+	k.Name, k.Value = c.stayCookie(), "1"
+	if life <= 0 {
+		k.MaxAge = -1
+	}
+	if life > 0 || c.hasStayCookie() {
+		http.SetCookie(c.W, &k)
+	}
 }
 
 // SignedOut deletes the session cookie and redirects: at the portal to path, at the desk to the sign-in.

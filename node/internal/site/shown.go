@@ -13,7 +13,8 @@ import (
 
 // shownPages holds the pages that have answered browsers' posts, such as a form with a mistake. A browser may not
 // store our pages, so it could neither go back to such a page nor reload it. It is redirected, and gets the page by a
-// GET. Only that browser gets it, and only while the same person is signed in.
+// GET. Only that browser gets it, and only while the same person is signed in and the desk is not locked. A page
+// with a secret is served once.
 type shownPages struct {
 	auth *Auth
 
@@ -25,7 +26,7 @@ type shownPages struct {
 type shownPage struct {
 	id, browser, reader string
 	until               time.Time
-	fetched             bool
+	fetched, secret     bool
 
 	status int
 	header http.Header
@@ -50,15 +51,22 @@ func answersBrowsersPost(c *Request, status int, p ui.Page) bool {
 	return posted && navigates && !leadsOn && !reloadRetries
 }
 
+// showsSecret reports whether a page has a secret: one that was just made, or one that its form has sent.
+func showsSecret(c *Request) bool {
+	resetsByCode := c.R.PostForm.Has("code") && c.R.PostForm.Has("new")
+	return c.ShowsSecret || resetsByCode || c.R.PostForm.Has("secret")
+}
+
 // redirect holds a page whose headers are set, and leads the browser to it.
 func (s *shownPages) redirect(c *Request, status int, body []byte) {
 	header := c.W.Header()
+	name := NewOnce()
 	p := &shownPage{
-		id: NewOnce(), browser: browserOf(c), reader: s.readerOf(c), until: c.Now().Add(shownLife),
-		status: status, header: header.Clone(), body: body,
+		id: PathOf(c) + "?" + name, browser: browserOf(c), reader: s.readerOf(c), until: c.Now().Add(shownLife),
+		status: status, header: header.Clone(), body: body, secret: showsSecret(c),
 	}
 	p.header.Del("Set-Cookie")
-	if p.reader == "" {
+	if p.reader == "" || p.secret {
 		p.until = c.Now().Add(visitorShownLife)
 	}
 	if p.browser == "" {
@@ -68,7 +76,7 @@ func (s *shownPages) redirect(c *Request, status int, body []byte) {
 	s.add(p, c.Now())
 
 	query := c.R.URL.Query()
-	query.Set(shownParam, p.id)
+	query.Set(shownParam, name)
 	header.Del("Content-Encoding")
 	header.Del("Content-Length")
 	http.Redirect(c.W, c.R, c.R.URL.EscapedPath()+"?"+query.Encode(), http.StatusSeeOther)
@@ -91,8 +99,14 @@ func (s *shownPages) add(p *shownPage, now time.Time) {
 
 // serve sends the page that the address names. If that is gone or somebody else's, it leads to the form's own page.
 func (s *shownPages) serve(c *Request) error {
+	in, ok := s.auth.Session(c)
+	letsIn := slices.Contains([]string{UnlockPath, "/desk/sign-in", "/desk/reset"}, PathOf(c))
+	if ok && !letsIn && s.auth.Locked(c, in) {
+		return c.SendToSignIn(UnlockPath)
+	}
+
 	query := c.R.URL.Query()
-	p := s.fetch(query.Get(shownParam), browserOf(c), s.readerOf(c), c.Now())
+	p := s.fetch(PathOf(c)+"?"+query.Get(shownParam), browserOf(c), s.readerOf(c), c.Now())
 	if p == nil {
 		query.Del(shownParam)
 		return c.Redirect(strings.TrimSuffix(c.Unsent.pageOf(c)+"?"+query.Encode(), "?"))
@@ -120,6 +134,10 @@ func (s *shownPages) fetch(id, browser, reader string, now time.Time) *shownPage
 		return nil
 	}
 	p.fetched = true
+	if p.secret {
+		s.pages = slices.Delete(s.pages, i, i+1)
+		s.bytes -= len(p.body)
+	}
 	return p
 }
 

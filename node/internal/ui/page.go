@@ -41,6 +41,7 @@ type Frame struct {
 	Unsent   Unsent
 
 	Shell  Shell
+	Idle   *IdleLock // nil where the desk never locks
 	Around Around
 	Viewer string // address of the viewer of papers beside the page, "" for none
 	CSS    string // address of the style sheet, [Style.Path]

@@ -14,6 +14,13 @@ type Shell struct {
 	TextSize string     // one of [TextSizes]
 }
 
+// IdleLock is what the script that covers an idle desk needs.
+type IdleLock struct {
+	Script  string
+	Seconds int
+	Owner   string // stands for the account to which the page is shown
+}
+
 // TextSizes are the sizes of the desk's text, the usual one first.
 var TextSizes = []string{"usual", "large", "largest"}
 

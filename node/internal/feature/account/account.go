@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/journal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -239,6 +240,7 @@ func (h *accountPages) passwordDo(c *site.Request, a directory.Account) error {
 	err = h.accounts.ChangePassword(ctx, a, v.Get("old"), v.Get("new"))
 	switch {
 	case errors.Is(err, people.ErrPassword):
+		c.Journal("change_account", journal.Failed)
 		return h.askPassword(c, a, []ui.Problem{{Field: "old", Text: c.Lang.T("fault.old_password")}})
 	case err != nil:
 		h.limiter.Void(a.Login, c.Address())

@@ -100,6 +100,8 @@ func (e *entrance) mountPortal(h *site.Host) {
 func (e *entrance) mountDesk(h *site.Host) {
 	h.DeskEntrance("GET /desk/sign-in", e.signIn.signIn)
 	h.DeskEntrance("POST /desk/sign-in", e.signIn.signInDo)
+	h.DeskEntrance("GET POST "+site.UnlockPath, e.signIn.unlock)
+	h.DeskEntrance("GET POST "+site.UnlockPath+"/left", e.signIn.timeLeft)
 	h.DeskEntrance("POST /desk/sign-out", e.signIn.signOut)
 	h.DeskEntrance("GET /desk/sign-in/national", e.national.begin(toSignIn))
 	h.DeskEntrance("GET /desk/tools/open/{ticket}", e.tools.open)
@@ -179,7 +181,8 @@ func goTo(c *site.Request, address string) error {
 	return nil
 }
 
-// remember gives the browser a cookie for a step of signing in; a negative life takes it away.
+// remember gives the browser a cookie for a step of signing in; a negative life takes it away. With zero it ends with
+// the browser.
 func remember(c *site.Request, name, value string, life time.Duration) {
 	http.SetCookie(c.W, &http.Cookie{
 		Name: name, Value: value, Path: "/", MaxAge: int(life / time.Second), HttpOnly: true,

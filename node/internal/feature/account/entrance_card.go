@@ -44,6 +44,7 @@ func (h *cardPages) find(c *site.Request, officer directory.Account) error {
 		return err
 	}
 	again, login := FindByCard(c.Lang, site.TypedAll(v)), directory.NormalLogin(v.Get("login"))
+	c.LogSearch(v.Get("identity"))
 	card, fault := site.TypedCard(v.Get("identity"))
 	if fault != "" || card.Identity == "" {
 		return showWays(c, again, ui.Problem{Field: "identity", Text: c.Lang.T(cmp.Or(fault, "counter.bad_identity"))})
@@ -146,6 +147,7 @@ func (h *cardPages) code(c *site.Request, _ directory.Account) error {
 	if !ok {
 		return c.Redirect("/desk/identity")
 	}
+	c.ShowsSecret = true
 	return c.Show(Codes{
 		Heading: c.Lang.T("reset.for_title"), Text: c.Lang.T("card.hand_over"), Codes: []string{r.Code},
 		Next: ui.Link{URL: c.Base() + "/desk/identity", Label: c.Lang.T("card.next")},

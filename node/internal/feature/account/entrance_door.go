@@ -194,6 +194,7 @@ func (d *frontPages) back(c *site.Request) error {
 	if !ok {
 		return goTo(c, trip.Out)
 	}
+	c.Stay(false)
 	d.log.Succeeded(c.R.Context(), signinlog.OtherPortal, c.Origin(), a.ID)
 	c.SetSession(lent, s)
 	done, err := d.auth.ClaimVisit(c, a)

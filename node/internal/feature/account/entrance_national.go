@@ -151,6 +151,7 @@ func (h *nationalIdentityPages) back(c *site.Request) error {
 	p, err := service.End(c.R.Context(), attempt, c.R.URL.Query(), c.Now)
 	h.settings.Note(c.R.Context(), err)
 	if err != nil {
+		h.signIn.log.Failed(c.R.Context(), signinlog.National, c.Origin())
 		return h.failed(c, next, err)
 	}
 	shown := people.Shown{Way: directory.ByNational, Identity: p.Identity, Name: p.Name}
@@ -167,6 +168,7 @@ func (h *nationalIdentityPages) back(c *site.Request) error {
 func (h *nationalIdentityPages) officer(c *site.Request, s people.Shown, next string) error {
 	a, err := h.proofs.Officer(s.Identity)
 	if errors.Is(err, people.ErrNoRole) {
+		h.signIn.log.Failed(c.R.Context(), signinlog.National, c.Origin())
 		return h.refuse(c, next, "vneid.no_officer")
 	}
 	if err != nil {
@@ -198,7 +200,7 @@ func (h *nationalIdentityPages) citizen(c *site.Request, s visitor, why, next st
 	case holder.Proved():
 		path = "/sign-in/national/password"
 	}
-	remember(c, shownCookie, h.shown.Put(s), nationalLife)
+	remember(c, shownCookie, h.shown.Put(s), 0)
 	return goTo(c, ui.Entrance{Lang: c.Lang, Next: next}.To(path))
 }
 

@@ -68,6 +68,8 @@ func (h *passkeyPages) signInDo(c *site.Request) error {
 	}
 	if fault != "" && a.ID != "" && !a.Erased() {
 		h.signIn.log.Failed(c.R.Context(), signinlog.Passkey, c.Origin(), a.ID)
+	} else if fault != "" {
+		h.signIn.log.Failed(c.R.Context(), signinlog.Passkey, c.Origin())
 	}
 	if fault != "" {
 		return h.signIn.show(c, "", next, ui.Problem{Text: c.Lang.T(fault)})

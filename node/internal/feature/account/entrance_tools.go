@@ -76,7 +76,7 @@ func (h *toolPages) claims(q openid.Request, s session.Session) map[string]any {
 // signedIn tells whether a request can be granted without a page.
 func (h *toolPages) signedIn(c *site.Request, q openid.Request) bool {
 	s, ok := h.auth.Session(c)
-	if !ok {
+	if !ok || h.auth.Locked(c, s) {
 		return false
 	}
 	c.Session = s
@@ -167,6 +167,7 @@ func (h *toolPages) page(c *site.Request, admin directory.Account, v url.Values)
 		})
 	}
 	made, _ := h.made.Take(c.R.URL.Query().Get("made"))
+	c.ShowsSecret = made != nil
 	return Tools(c.Lang, h.issuer(), list, made, site.TypedAll(v)), nil
 }
 

@@ -155,6 +155,7 @@ func (fp *factorPages) showFactor(
 	c *site.Request, a directory.Account, v url.Values, told time.Time,
 ) (done, fault string, err error) {
 	if fp.limiter.TryCode(string(a.ID), c.Address()) > 0 {
+		fp.log.Throttled(c.R.Context(), signinlog.SecondFactor, a.ID)
 		return "", "fault.too_many", nil
 	}
 	ok := false
@@ -251,6 +252,7 @@ func (fp *factorPages) showTOTP(
 		return err
 	}
 	c.OwnPath = "/desk/account/factors/totp"
+	c.ShowsSecret = true
 	return c.Show(AddTOTP{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, QR: qr, Secret: session.SecretText(secret),
 		Fields: ui.Beside([]ui.Field{ui.CodeField(c.Lang, "factor.code", ""), LabelField(c.Lang, label)}, faults),
@@ -320,6 +322,7 @@ func (fp *factorPages) codes(c *site.Request, a directory.Account) error {
 	if !ok {
 		return c.Redirect("/desk/account")
 	}
+	c.ShowsSecret = true
 	return c.Show(Codes{
 		Heading: c.Lang.T("codes.title"), Text: c.Lang.T("codes.text"), Codes: strings.Split(all, "\n"),
 		Rows: []ui.Row{{Label: c.Lang.T("register.login"), Value: a.Login}},

@@ -43,6 +43,7 @@ func (h *resetPages) resetDo(c *site.Request) error {
 	faults = append(faults, site.FaultIf(len(site.TypedCode(v, "code")) > client.MaxCode, "code",
 		c.Lang.T("fault.reset"))...)
 	if len(faults) == 0 && h.limiter.TryReset(login, c.Address()) > 0 {
+		h.log.Throttled(c.R.Context(), signinlog.ResetCode)
 		faults = []ui.Problem{{Field: "code", Text: c.Lang.T("fault.too_many")}}
 	}
 	if len(faults) > 0 {

@@ -78,6 +78,10 @@ func sampleEnrolment(s *sampler.Sampler) {
 		"9FWJ-6SPA-E3GK-7TZY"} {
 		codes = append(codes, c, c, c)
 	}
+	s.AddDesk("unlock", Unlock{
+		Form: ui.Form{Once: "u1"}, Name: "Trần Thị Hoa", Action: "/vi/desk/unlock", SignIn: "/vi/desk/sign-in",
+		Password: ui.SignInFields(l, "")[1],
+	})
 	s.AddDesk("codes", Codes{
 		Heading: l.T("codes.title"), Text: l.T("codes.text"), Codes: codes[:10],
 		Rows: []ui.Row{{Label: l.T("register.login"), Value: "ngoc.tran"}},

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/directory/journal"
 	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -51,6 +52,10 @@ func (h *SignInPages) show(c *site.Request, login, next string, faults ...ui.Pro
 	if c.Site == ui.Desk {
 		fields[0].Hint = "" // it speaks of tax codes and passports
 	}
+	fields = append(fields, ui.Field{
+		Name: "stay", Kind: ui.CheckField, Label: c.Lang.T("sign_in.stay"), Hint: c.Lang.T("sign_in.stay_hint"),
+		Value: c.R.PostForm.Get("stay"),
+	})
 	return c.Show(SignIn{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Next: next, Key: h.passkeys.ask(c, next),
 		Fields: ui.Beside(fields, faults), National: h.national.entrance(c).National,
@@ -84,6 +89,8 @@ func (h *SignInPages) prove(c *site.Request, name, password string) (a directory
 		return a, "fault.sign_in", nil
 	}
 	if h.Limiter.Try(login, c.Address()) > 0 {
+		meant, _ := h.Accounts.Named(name)
+		h.log.Throttled(ctx, signinlog.Password, meant...)
 		return a, "fault.too_many", nil
 	}
 	a, err = h.Accounts.AuthenticateFrom(ctx, name, password, desk, device(c, h.Limiter, login))
@@ -165,6 +172,7 @@ func (h *SignInPages) enter(c *site.Request, a directory.Account, way signinlog.
 		return err
 	}
 	h.log.Succeeded(c.R.Context(), way, c.Origin(), a.ID)
+	c.Stay(c.R.PostForm.Get("stay") != "")
 	c.SetSession(token, c.Session)
 	if s := h.auth.Stage(c, a); s == site.StageFactor {
 		return c.Redirect("/desk/confirm?next=" + url.QueryEscape(next))
@@ -208,6 +216,7 @@ func (h *SignInPages) signOut(c *site.Request) error {
 		if err := errors.Join(h.slots.SignOut.Fill(c, s), h.sessions.End(c.R.Context(), s)); err != nil {
 			return err
 		}
+		journal.Write(c.R.Context(), c.Log, "sign_out", journal.OK, s.Account)
 	}
 	return h.door.leave(c)
 }

@@ -17,6 +17,16 @@ type Register struct {
 func (Register) PageFile() string             { return "register" }
 func (Register) PageTitle(l text.Lang) string { return l.T("register.title") }
 
+// Unlock asks for the password of a locked desk.
+type Unlock struct {
+	ui.Form
+	Name, Action, SignIn string
+	Password             ui.Field
+}
+
+func (Unlock) PageFile() string             { return "unlock" }
+func (Unlock) PageTitle(l text.Lang) string { return l.T("unlock.title") }
+
 // SignIn asks who it is; the frame's site says for which door.
 type SignIn struct {
 	ui.Form

@@ -416,6 +416,7 @@ func (h *staffPages) showReset(c *site.Request, a directory.Account, of string) 
 		return c.Redirect("/desk/staff")
 	}
 	desk := formality.Desk(c.Lang, c.Lookup.Contact(c, c.Here).Phone)
+	c.ShowsSecret = true
 	return c.Show(Codes{
 		Heading: c.Lang.T("reset.for_title"), Text: c.Lang.T("reset.for_text"), Codes: v["code"],
 		Rows: append(present.ApplicantRows(c.Lang, v.Get("name"), v.Get("identity"), "", "", ""), []ui.Row{

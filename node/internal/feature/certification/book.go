@@ -136,6 +136,7 @@ func (p *pages) search(c *site.Request, a directory.Account, out Book, year int,
 		out.Over = c.Lang.T("certify.found", 0, year)
 		return c.Show(out)
 	}
+	c.LogSearch(words)
 	found, more, err := p.books.Search(a, certify.Query{Words: words, Year: year})
 	if err != nil {
 		return err

@@ -43,6 +43,7 @@ func (g *Form) Person(prefix, numberLabel, nameLabel string) (who Attendee) {
 		g.Values.Set(name, card.Identity)
 	}
 	if card.Identity != "" && g.Err == nil {
+		g.Call.LogSearch(card.Identity)
 		who.known, g.Err = g.register.Find(g.Call.R.Context(), g.actor, card.Identity)
 	}
 	if !who.known.Declared {

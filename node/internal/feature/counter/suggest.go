@@ -54,6 +54,7 @@ func (h *counterPages) suggest(c *site.Request, a directory.Account) error {
 			out = append(out, suggestion{p.Code, s.Name, text.Address(p.Code, s.Level, s.Elsewhere.Label)})
 		}
 	case utf8.RuneCountInString(typed) >= leastOfPerson:
+		c.LogSearch(typed)
 		found, err := h.register.Suggest(a, typed)
 		if err != nil {
 			return err

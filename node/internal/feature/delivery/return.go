@@ -84,6 +84,7 @@ func (h *returnPages) lookFor(c *site.Request, a directory.Account) error {
 		return err
 	}
 	r := h.begin(c, a)
+	c.LogSearch(in.Get("q"))
 	s, fault := readSought(c.Lang, in.Get("q"))
 	switch {
 	case fault != "":

@@ -36,6 +36,7 @@ func mountFind(h *site.Host, lists *listPages) {
 
 // sought turns what was typed or scanned into the words of a search.
 func (h *listPages) sought(c *site.Request, typed string) (words string, faults []ui.Problem) {
+	c.LogSearch(typed)
 	if idcard.IsScan(typed) {
 		card, fault := site.TypedCard(typed)
 		if fault != "" {

@@ -62,6 +62,7 @@ func (h *keyPages) takeSecret(c *site.Request, a directory.Account, k apikey.Key
 		return nil
 	}
 	own, _ := h.lookup.Offices.Node(c.Here)
+	c.ShowsSecret = true
 	return &KeySecret{Name: k.Name, Secret: secret, Address: strings.TrimSuffix(own.Portal, "/") + interfacePath}
 }
 

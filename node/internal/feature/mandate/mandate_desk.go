@@ -24,6 +24,7 @@ func (h *mandatePages) lookUp(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
+	c.LogSearch(v.Get("identity"))
 	card, fault := site.TypedCard(v.Get("identity"))
 	faults := append(site.FaultIf(v != nil && card.Identity == "", "identity",
 		c.Lang.T(cmp.Or(fault, "counter.bad_identity"))),

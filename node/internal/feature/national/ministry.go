@@ -79,6 +79,7 @@ func (h *MinistryPages) search(c *site.Request, a directory.Account) error {
 	if words == "" {
 		return c.Redirect(ministriesPath)
 	}
+	c.LogSearch(words)
 	all, err := h.mirrors.Search(a, words, bridge.PageSize+1)
 	if err != nil {
 		return err

@@ -103,6 +103,7 @@ func (p deskPages) list(c *site.Request, a directory.Account) error {
 	}
 	asked := c.R.URL.Query()
 	q := queryOf(asked)
+	c.LogSearch(q.words)
 	faults := site.SearchFaults(c.Lang, q.words)
 	if ticks := posted["tick"]; len(ticks) > 0 {
 		batch, err := p.Send(c.R.Context(), a, ticks, outreach.Way(posted.Get("way")), c.Once(posted))

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"motcua/node/dossier"
-	"motcua/node/filing"
 	"motcua/node/form"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/offers/eligibility"
@@ -150,7 +149,7 @@ func (p *portalPages) file(c *site.Request, it outreach.Item, last string, d typ
 	if err = errors.Join(err, p.auth.EndVisit(c)); err != nil { // the dossier is filed all the same
 		c.Log.Error("a yes to an offer was not noted in full", "err", err)
 	}
-	site.SetGuestCookie(c, visit, filing.VisitLife)
+	site.SetGuestCookie(c, visit)
 	return c.Redirect("/submissions/" + filed)
 }
 

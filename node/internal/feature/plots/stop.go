@@ -32,6 +32,7 @@ func (StopForm) PageTitle(l text.Lang) string { return l.T("plots.enter") }
 func (f *Feature) stops(c *site.Request, a directory.Account) error {
 	words := site.Typed(c.R.URL.Query(), "q")
 	faults := site.SearchFaults(c.Lang, words)
+	c.LogSearch(words)
 	all, err := f.Register.Stops(a, words)
 	if err != nil {
 		return err

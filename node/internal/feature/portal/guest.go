@@ -126,7 +126,7 @@ func typedGuest(l text.Lang, v url.Values) (dossier.Applicant, []ui.Problem) {
 // replaceVisit gives the browser the token of another visit.
 func (h *guestPages) replaceVisit(c *site.Request, token string) error {
 	err := h.auth.EndVisit(c)
-	site.SetGuestCookie(c, token, filing.VisitLife)
+	site.SetGuestCookie(c, token)
 	return err
 }
 

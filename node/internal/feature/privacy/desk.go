@@ -33,6 +33,7 @@ func (p *pages) askCard(c *site.Request, clerk directory.Account) error {
 	if v == nil {
 		return c.AskForm(form, nil)
 	}
+	c.LogSearch(v.Get("identity"))
 	card, fault := site.TypedCard(v.Get("identity"))
 	name := cmp.Or(card.Name, site.Typed(v, "name"))
 	if fault == "" && directory.KindOf(card.Identity) == directory.Business {

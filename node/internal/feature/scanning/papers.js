@@ -5,8 +5,8 @@
 
   // Parts that are marked data-live are replaced when the server has changed them. Ticks and the focus stay.
   const served = new Map(all("[data-live]").map(part => [part.id, part.innerHTML]));
-  async function renew(url) {
-    const page = new DOMParser().parseFromString(await (await fetch(url)).text(), "text/html");
+  async function renew(url, headers) {
+    const page = new DOMParser().parseFromString(await (await fetch(url, {headers})).text(), "text/html");
     const parts = all("[data-live]", page), focus = document.activeElement.id;
     for (const fresh of parts.filter(part => part.innerHTML !== served.get(part.id))) {
       const old = document.getElementById(fresh.id);
@@ -34,7 +34,7 @@
   // The tray is watched for ten minutes only, so that a page left open does not keep its session alive.
   const tray = document.querySelector("[data-watch]");
   async function watch(times) {
-    const open = document.hidden || await renew(tray.dataset.watch).catch(() => true);
+    const open = document.hidden || await renew(tray.dataset.watch, {"Motcua-Background": "1"}).catch(() => true);
     if (open && times > 0) setTimeout(watch, 2000, times - 1);
   }
   if (tray) setTimeout(watch, 2000, 300);

@@ -1,0 +1,77 @@
+package account
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/url"
+
+	"motcua/directory/journal"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+)
+
+// unlock asks for the password of a locked desk. The session goes on, with the second factor that it has shown.
+func (h *SignInPages) unlock(c *site.Request) error {
+	next := site.EntranceOf(c).Next
+	query := "?next=" + url.QueryEscape(next)
+	s, ok := h.auth.Session(c)
+	if !ok || !h.auth.Locked(c, s) { // that page asks for whatever else is missing
+		return redirectNext(c, next)
+	}
+
+	a := h.sessions.Account(s)
+	password := *ui.Named(ui.SignInFields(c.Lang, ""), "password")
+	password.Focus = true
+	page := Unlock{
+		Form: ui.Form{Once: site.NewOnce()}, Name: a.Name, Password: password,
+		Action: c.Base() + site.UnlockPath + query, SignIn: c.Base() + "/desk/sign-in" + query,
+	}
+	c.User, c.OwnPath = a.Name, site.UnlockPath+query
+	if c.R.Method != http.MethodPost {
+		return c.Show(page)
+	}
+
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+	proven, fault, err := h.prove(c, a.Login, v.Get("password"))
+	if err != nil {
+		return err
+	}
+	if fault == "fault.sign_in" || fault == "" && proven.ID != a.ID {
+		fault = "fault.old_password"
+	}
+	if fault != "" {
+		page.Problems = []ui.Problem{{Field: "password", Text: c.Lang.T(fault)}}
+		page.Password = password.With(page.Problems)
+		return c.Show(page)
+	}
+
+	h.auth.ResetIdle(c, s)
+	journal.Write(c.R.Context(), c.Log, "unlock", journal.OK, a.ID)
+	return redirectNext(c, next)
+}
+
+// timeLeft tells a page's script whose desk is open, and for how many more seconds. A POST reports typing.
+func (h *SignInPages) timeLeft(c *site.Request) error {
+	var answer struct {
+		Owner   string  `json:"owner"`
+		Seconds float64 `json:"seconds"`
+	}
+	if s, ok := h.auth.Session(c); ok {
+		c.Session = s
+		a := h.sessions.Account(s)
+		open := !h.signIns.Over(a, s) && !h.auth.Locked(c, s) && h.auth.Stage(c, a) != site.StageFactor
+		if open && c.R.Method == http.MethodPost {
+			h.auth.ResetIdle(c, s)
+		}
+		if open {
+			answer.Owner = string(c.Unsent.Stamps.Owner(a.ID))
+			answer.Seconds = h.auth.UntilLock(c, s).Seconds()
+		}
+	}
+
+	c.W.Header().Set("Content-Type", "application/json")
+	return json.NewEncoder(c.W).Encode(answer)
+}

@@ -1,0 +1,15 @@
+package site
+
+import "motcua/directory/journal"
+
+// Journal logs a security event of whoever is signed in. It names the route's pattern, never the address.
+func (c *Request) Journal(event, outcome string) {
+	journal.Write(c.R.Context(), c.Log, event, outcome, c.Session.Account, "route", c.R.Pattern)
+}
+
+// LogSearch logs that staff search for a person, unless nothing was typed. The words stay out of the log.
+func (c *Request) LogSearch(typed string) {
+	if typed != "" {
+		c.Journal("search", journal.OK)
+	}
+}
