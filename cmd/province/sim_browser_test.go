@@ -73,13 +73,16 @@ func (b *browser) signIn(cookie string, id directory.AccountID) *browser {
 	}
 	token, err := n.Issue(a)
 	b.t.fatal(err)
+	session, err := n.Session(token)
+	b.t.fatal(err)
 	if a.SecondFactor() {
-		session, err := n.Session(token)
-		b.t.fatal(err)
 		token, err = n.Prove(session)
 		b.t.fatal(err)
 	}
-	b.client.Jar.SetCookies(b.url, []*http.Cookie{{Name: cookie, Value: token, Path: "/"}})
+	b.client.Jar.SetCookies(b.url, []*http.Cookie{
+		{Name: cookie, Value: token, Path: "/"},
+		{Name: strings.Replace(cookie, "motcua", "motcua-voucher", 1), Value: b.t.voucher(a, session), Path: "/"},
+	})
 	return b
 }
 

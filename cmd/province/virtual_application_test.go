@@ -107,7 +107,7 @@ func (w *world) myDossier(portal directory.OfficeCode, code string) (view.Dossie
 	if err != nil {
 		return view.Dossier{}, err
 	}
-	return w.node(portal).Portal.MyDossier(w.t.Context(), c, code)
+	return w.node(portal).Portal.MyDossier(w.signedIn(c), c, code)
 }
 
 // awaitStatus waits until a portal shows the applicant a status, either as fresh or as the last that it knows.
@@ -136,7 +136,7 @@ func (w *world) checkResult(a *application, portal directory.OfficeCode) {
 
 	c, err := w.citizen(0, portal)
 	w.fatal(err)
-	_, file, err := w.node(portal).Portal.File(w.t.Context(), c, a.code, v.Results[0].Blob)
+	_, file, err := w.node(portal).Portal.File(w.signedIn(c), c, a.code, v.Results[0].Blob)
 	w.fatal(err)
 	defer file.Close()
 

@@ -132,7 +132,7 @@ func TestAnOldCopyNamesWhatItLacks(t *testing.T) {
 			t.Errorf("said to be lost: %q, want the whole and %s", lost, local.code)
 		}
 		c, _ := w.citizen(0, centre)
-		_, err := w.node(centre).Portal.MyDossier(w.t.Context(), c, local.code)
+		_, err := w.node(centre).Portal.MyDossier(w.signedIn(c), c, local.code)
 		if _, ok := errors.AsType[*ledger.DossierLost](err); !ok {
 			t.Errorf("its page at another portal: %v", err)
 		}

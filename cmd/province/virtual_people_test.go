@@ -8,16 +8,19 @@ import (
 	"maps"
 	"net/url"
 	"slices"
+	"time"
 
 	"motcua/cmd/bench/census"
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/premises"
+	"motcua/node/session"
 	"motcua/node/store"
 	"motcua/node/view"
 )
@@ -45,6 +48,24 @@ func (w *world) node(code directory.OfficeCode) *office.Office {
 // citizen is an account signed in at a portal.
 func (w *world) citizen(i int, portal directory.OfficeCode) (premises.Citizen, error) {
 	return premises.Citizen{Account: w.citizens[i], SignedInAt: portal}, nil
+}
+
+// voucher is the directory's for a session. The test signs it, because nobody has a password.
+func (w *world) voucher(a directory.Account, s session.Session) string {
+	v := directory.Voucher{
+		Account: a.ID, Office: s.Office, Nonce: s.Nonce, Issued: s.Issued, Since: a.Since, Server: servers[0],
+		Expires: time.Now().Add(directory.VoucherLife).Unix(), Local: a.Kind == directory.Staff,
+		Person: directory.PersonOf(a),
+	}
+	text, err := v.Sign(w.ids[v.Server])
+	w.fatal(err)
+	return text
+}
+
+// signedIn is the context of a citizen's request.
+func (w *world) signedIn(c premises.Citizen) context.Context {
+	s := session.Session{Office: c.SignedInAt, Issued: time.Now().Unix()}
+	return client.WithVoucher(w.t.Context(), w.voucher(c.Account, s))
 }
 
 // submit hands in at a portal, as a citizen does page by page, and twice at the end, as impatient people do.

@@ -3,10 +3,12 @@ package complaint
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"sync"
 
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/replication"
@@ -21,8 +23,8 @@ const (
 	maxListed = 10
 )
 
-// ServeMine answers another office, at which the owner of an account is signed in. As with dossiers, that office is
-// trusted about who asks, within the rate limit of package peer.
+// ServeMine answers another office, at which the owner of an account is signed in. Package peer has checked the
+// voucher.
 func (r *Register) ServeMine(_ context.Context, from string, id directory.AccountID) ([]Case, error) {
 	if _, ok := r.Directory.Office(directory.OfficeCode(from)); !ok || id == "" {
 		return nil, directory.Errorf("complaint", directory.Denied, "only an office may ask, and for one account")
@@ -56,7 +58,11 @@ func (r *Register) MineAt(
 	lists := make([][]Case, min(len(offices), maxAsked))
 	var asking sync.WaitGroup
 	for i := range lists {
-		asking.Go(func() { lists[i], _ = peer.Glance[[]Case](ctx, r.Asker, string(offices[i]), MineTopic, string(id)) })
+		key := fmt.Sprintln(MineTopic, offices[i], id, client.VoucherIn(ctx))
+		ask := func(ctx context.Context) ([]Case, error) {
+			return peer.Call[[]Case](ctx, r.Asker, string(offices[i]), MineTopic, id)
+		}
+		asking.Go(func() { lists[i], _, _ = premises.Glance(ctx, r.Reach, key, ask) })
 	}
 	asking.Wait()
 	all = append(all, slices.DeleteFunc(slices.Concat(lists...), func(c Case) bool { return c.Validate() != nil })...)

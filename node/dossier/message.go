@@ -33,6 +33,9 @@ type Message struct {
 	After digest.Digest `cbor:"11,keyasint,omitzero"`
 	// Seen is how many messages of the chain the officer had before their eyes. It answers only those.
 	Seen uint16 `cbor:"12,keyasint,omitempty"`
+
+	// Proof shows the applicant's voucher, at another portal than that of the submission.
+	Proof string `cbor:"460,keyasint,omitempty"`
 }
 
 // Validate checks form and bounds.

@@ -34,6 +34,9 @@ type Reply struct {
 
 	Agent string `cbor:"170,keyasint,omitempty"` // who sent it under a mandate, with its code
 
+	// Proof shows the applicant's voucher, at another portal than that of the submission.
+	Proof string `cbor:"460,keyasint,omitempty"`
+
 	// Excerpt says that Answers is a part of the form, because the portal did not have the rest.
 	Excerpt bool `cbor:"435,keyasint,omitempty"`
 }

@@ -10,8 +10,7 @@
 //   - [Uploads] takes a paper in pieces, and joins pictures into one PDF.
 //
 // A draft is stored at one office. The directory learns nothing of it. Another office learns only a digest, until the
-// owner asks for the draft there. An office trusts another to say who is signed in, within the rate limit of package
-// peer.
+// owner asks for the draft there. That takes the owner's voucher, or the draft's code and telephone number.
 //
 // Nothing in a file or ticket is trusted: it is checked like typed input.
 //

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -46,6 +47,9 @@ func owner(id directory.AccountID) premises.Citizen {
 // Elsewhere lists somebody's drafts at other offices. An office that may hold some and does not answer is listed
 // without an ID.
 func (m *Mover) Elsewhere(ctx context.Context, c premises.Citizen) []Listed {
+	if c.Local {
+		return nil
+	}
 	all, _, _ := premises.Glance(ctx, m.Reach, "drafts "+string(c.ID), func(ctx context.Context) ([]Listed, error) {
 		return m.elsewhere(ctx, c), nil
 	})
@@ -56,7 +60,7 @@ func (m *Mover) elsewhere(ctx context.Context, c premises.Citizen) []Listed {
 	ctx, cancel := context.WithTimeout(ctx, premises.AskTime)
 	defer cancel()
 	return slices.Concat(atOnce(m.Pointers.where(ctx, string(c.ID)), func(office string) []Listed {
-		all, err := ask(ctx, m.Asker, office, topicList, c.ID, m.list)
+		all, err := ask(ctx, m.Asker, office, topicList, listQuestion(c.ID), m.list)
 		if err != nil {
 			all = make([]Listed, 1)
 		}
@@ -67,6 +71,31 @@ func (m *Mover) elsewhere(ctx context.Context, c premises.Citizen) []Listed {
 	})...)
 }
 
+// listQuestion asks for the drafts of an account.
+type listQuestion directory.AccountID
+
+// About lets any agent ask. The portal shows what the mandate covers.
+func (q listQuestion) About() vouched.Subject {
+	return vouched.Account(directory.AccountID(q), vouched.Power(directory.MayFollow))
+}
+
+// draftQuestion names one draft.
+type draftQuestion ledger.DraftPlace
+
+// About leaves the check to demandVoucher, which needs the draft. A release is proved by the draft's digest.
+func (draftQuestion) About() vouched.Subject { return vouched.Subject{Exempt: true} }
+
+// demandVoucher lets the owner of a draft pass, an agent who may write it, and an office that has opened it.
+func (m *Mover) demandVoucher(ctx context.Context, account directory.AccountID, draft string) error {
+	s := vouched.Account(account, func(mandate directory.Mandate) bool {
+		d, _ := m.Drafts.Load(owner(account), draft) // the caller reports one that is missing
+		p, _ := m.Catalogue.Procedure(d.Procedure, d.ProcVersion)
+		return mandate.Power >= directory.MayPrepare && mandate.Covers(p)
+	})
+	s.Draft = draft
+	return vouched.Demand(ctx, s)
+}
+
 func admit(k *peer.Asker, from string, id directory.AccountID) error {
 	if from == string(k.Code) || k.Admit(replication.Name(from), id) {
 		return nil
@@ -74,7 +103,8 @@ func admit(k *peer.Asker, from string, id directory.AccountID) error {
 	return directory.Errorf("ask", directory.Exhausted, "office %s asks for too many people; try again later", from)
 }
 
-func (m *Mover) list(_ context.Context, from string, id directory.AccountID) (out []Listed, err error) {
+func (m *Mover) list(_ context.Context, from string, q listQuestion) (out []Listed, err error) {
+	id := directory.AccountID(q)
 	if err := admit(m.Asker, from, id); err != nil {
 		return nil, err
 	}
@@ -91,7 +121,10 @@ func (m *Mover) list(_ context.Context, from string, id directory.AccountID) (ou
 	return out, err
 }
 
-func (m *Mover) fetch(_ context.Context, from string, at ledger.DraftPlace) (ledger.Draft, error) {
+func (m *Mover) fetch(ctx context.Context, from string, at draftQuestion) (ledger.Draft, error) {
+	if err := m.demandVoucher(ctx, at.Owner, at.ID); err != nil {
+		return ledger.Draft{}, err
+	}
 	if err := admit(m.Asker, from, at.Owner); err != nil {
 		return ledger.Draft{}, err
 	}
@@ -100,7 +133,7 @@ func (m *Mover) fetch(_ context.Context, from string, at ledger.DraftPlace) (led
 	return d, err
 }
 
-func (m *Mover) fetchCase(ctx context.Context, from string, at ledger.DraftPlace) (map[string]string, error) {
+func (m *Mover) fetchCase(ctx context.Context, from string, at draftQuestion) (map[string]string, error) {
 	d, err := m.fetch(ctx, from, at)
 	return d.Case, err
 }
@@ -112,20 +145,23 @@ func (m *Mover) ServeFile(ctx context.Context, from replication.Name,
 	if err != nil {
 		return peer.Answer{}, nil, err
 	}
+	if err := m.demandVoucher(ctx, b.Account, q.After); err != nil {
+		return peer.Answer{}, nil, err
+	}
 	info, r, err := m.Drafts.File(ctx, owner(b.Account), q.After, q.Blob)
 	return peer.Answer{File: &info}, r, err
 }
 
 // copyOf reads a draft and seals its papers here. Its From names the version that was read.
 func (m *Mover) copyOf(ctx context.Context, at ledger.DraftPlace) (ledger.Draft, error) {
-	d, err := ask(ctx, m.Asker, at.Office, topicFetch, at, m.fetch)
+	d, err := ask(ctx, m.Asker, at.Office, topicFetch, draftQuestion(at), m.fetch)
 	at.Mark = d.Mark()
 	if d.From = &at; err != nil || at.Office == string(m.Code) {
 		return d, err
 	}
 
 	// A node of release 0.4 does not answer this. The case is then asked again.
-	d.Case, _ = ask(ctx, m.Asker, at.Office, topicCase, at, m.fetchCase)
+	d.Case, _ = ask(ctx, m.Asker, at.Office, topicCase, draftQuestion(at), m.fetchCase)
 
 	who := owner(at.Owner)
 	who.SignedInAt, d.Papers = m.Code, d.Papers[:min(len(d.Papers), ledger.MaxPapers)]
@@ -192,11 +228,11 @@ func idOf(d digest.Digest) string { return d.String()[:32] }
 
 // Release asks an office to drop a draft that goes on here, and tells whether it did. One that has changed stays.
 func (m *Mover) Release(ctx context.Context, at ledger.DraftPlace) bool {
-	done, err := ask(ctx, m.Asker, at.Office, topicRelease, at, m.release)
+	done, err := ask(ctx, m.Asker, at.Office, topicRelease, draftQuestion(at), m.release)
 	return done && err == nil
 }
 
-func (m *Mover) release(ctx context.Context, from string, at ledger.DraftPlace) (done bool, err error) {
+func (m *Mover) release(ctx context.Context, from string, at draftQuestion) (done bool, err error) {
 	err = m.Store.Update(ctx, func(t *store.Tx) error {
 		d, _, err := ledger.GetDraft(t, owner(at.Owner), at.ID)
 		if done = err == nil && d.Mark() == at.Mark; !done {

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -100,6 +101,7 @@ func (g *Guests) open(ctx context.Context, from string, p Proof) (Opened, error)
 	if found.Draft == "" && !found.Who.Account.IsGuest() {
 		return Opened{}, nil
 	}
+	vouched.NoteOpened(ctx, found.Draft)
 	found.Reached = g.Notifier.SendsCodes(found.Who)
 	return found, nil
 }
@@ -177,6 +179,9 @@ type claim struct {
 	Guest   directory.AccountID `cbor:"2,keyasint"`
 	Account directory.AccountID `cbor:"3,keyasint"`
 }
+
+// About names the guest, whose dossier it still is.
+func (q claim) About() vouched.Subject { return vouched.Account(q.Guest, nil) }
 
 var errOthers = directory.Errorf("claim", directory.Conflict, "the account has another identity number")
 

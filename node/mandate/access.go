@@ -36,7 +36,7 @@ func (ac *Access) Roles(ctx context.Context, c premises.Citizen) (out []premises
 	all := r.under(ctx, c.Identity).All
 	slices.SortStableFunc(all, func(a, b directory.Mandate) int { return cmp.Compare(b.Power, a.Power) })
 	for _, m := range all {
-		role := premises.Citizen{Account: c.Account, SignedInAt: c.SignedInAt}
+		role := premises.Citizen{Account: c.Account, SignedInAt: c.SignedInAt, Local: c.Local}
 		listed := func(o premises.Citizen) bool { return o.ID == m.Giver.Account }
 		switch {
 		case hasStandIn(m) && Is(c.Account, m.Giver) && !slices.ContainsFunc(out, listed):

@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/internal/casework/centrecopy"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/personal"
 	"motcua/node/ledger"
@@ -33,6 +34,7 @@ type Answers struct {
 	Topics   peer.Topics // of the office's own services
 	added    *module.Set // see [Office.Declare]
 	copies   *centrecopy.Service
+	guard    *vouched.Guard
 	Recalls  *result.Recalls
 	Personal *personal.Service
 	Accounts interface {
@@ -65,7 +67,7 @@ type Answers struct {
 
 // Serve answers a question of another office's node. The reader, if any, is the file's plain bytes; close it.
 func (an *Answers) Serve(ctx context.Context, from replication.Name, q peer.Question) (peer.Answer, io.ReadCloser) {
-	a, r, err := an.serve(ctx, from, q)
+	a, r, err := an.serve(an.guard.Answering(ctx, string(from), q.Proof), from, q)
 	a.Version = 1
 	if err != nil {
 		a = peer.Answer{
@@ -172,6 +174,9 @@ func (an *Answers) serveApplicant(
 	if err != nil {
 		return peer.Answer{}, nil, err
 	}
+	if err := an.demandVoucher(ctx, from, q.Kind, b.Account, row); err != nil {
+		return peer.Answer{}, nil, err
+	}
 	if !an.Asker.Admit(from, b.Account) {
 		an.Log.Warn("an office asks for too many people", "peer", from)
 		return peer.Answer{}, nil, directory.Errorf("ask", directory.Exhausted,
@@ -200,6 +205,20 @@ func (an *Answers) serveApplicant(
 		return peer.Answer{}, nil, err
 	}
 	return peer.Answer{File: &info}, r, nil
+}
+
+// demandVoucher lets the applicant pass, an agent, and the office through which the dossier was filed. Any agent gets
+// the line: it tells the portal whether the mandate covers the dossier.
+func (an *Answers) demandVoucher(
+	ctx context.Context, from replication.Name, kind peer.QuestionKind, id directory.AccountID, row store.Row,
+) error {
+	if !an.Strict() || vouched.Follows(an.Premises, string(from), row.Chain) {
+		return nil
+	}
+
+	p, _ := an.Catalogue.Procedure(row.Procedure, row.ProcVersion)
+	covers := func(m directory.Mandate) bool { return kind == peer.AskLine || m.Covers(p) }
+	return vouched.Demand(ctx, vouched.Account(id, covers))
 }
 
 // looker is who looks at a dossier through another office: an agent, its filer, or the person concerned.

@@ -14,6 +14,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/provider/techid"
 	"motcua/node/internal/records/quota"
 	"motcua/node/internal/records/retention"
@@ -57,6 +58,7 @@ type Drafts struct {
 
 	whom    *Whom
 	techIDs *techid.Register
+	guard   *vouched.Guard
 }
 
 // The bounds of a draft.

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -136,6 +137,11 @@ func (dr *Drafts) sendReply(
 	if err := dr.Clock.Vouch(time.UnixMilli(r.At)); err != nil {
 		return "", err
 	}
+	proof, err := dr.guard.ProveDeed(ctx, deedOf(r), to)
+	if err != nil {
+		return "", err
+	}
+	r.Proof = proof
 	signed, err := dossier.SignReply(dr.Key(), r)
 	if err != nil {
 		return "", err
@@ -161,6 +167,10 @@ func (dr *Drafts) sendReply(
 		return nil
 	}
 	return dr.Post.Commit(ctx, ch)
+}
+
+func deedOf(r dossier.Reply) vouched.Deed {
+	return vouched.Deed{Account: r.Account, Portal: r.Portal, Chain: r.Chain, At: r.At}
 }
 
 // replyTo is what a reply does here: the parcel to another office, or its effect.
@@ -225,6 +235,11 @@ func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (
 		return ledger.Change{}, dr.Arrivals.heldBy(h.State.Answers())
 	}
 	if err := dr.isApplicant(ctx, v.Account, h.State); err != nil {
+		return ledger.Change{}, err
+	}
+	if err := dr.guard.CheckDeed(ctx, deedOf(v), v.Proof, h); errors.Is(err, directory.ErrVoucher) {
+		return ledger.Change{}, content.Refuse("the directory has not confirmed the applicant's sign-in", nil)
+	} else if err != nil {
 		return ledger.Change{}, err
 	}
 	if from != string(dr.Code) && from != h.State.Submission.Portal &&

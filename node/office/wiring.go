@@ -2,6 +2,7 @@ package office
 
 import (
 	"context"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
@@ -18,12 +19,14 @@ import (
 	"motcua/node/filing"
 	"motcua/node/finder"
 	"motcua/node/handover"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/casework/centrecopy"
 	"motcua/node/internal/casework/messaging"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/rectify"
 	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/module"
@@ -67,6 +70,9 @@ import (
 	"motcua/replication"
 )
 
+// maxOpenedDrafts bounds the drafts that other offices are fetching by their codes.
+const maxOpenedDrafts = 256
+
 // assemble makes the office in one literal. It does not touch the store.
 //
 // The parts of an office call each other in circles: an act commits through the post, and a parcel that arrives brings
@@ -100,6 +106,10 @@ func assemble(c Config) *Office {
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Till: &o.Till, Portal: &o.Portal, Press: &o.Press,
 			Centre:       func() directory.OfficeCode { return bridge.TermsAt(here).Bridge },
 			NationalCode: o.Branch.Origin, WakeCourier: c.Wake,
+		}
+		guard = &vouched.Guard{
+			Premises: here, Account: o.Accounts.Account, Agents: o.Whom.Access.Roles, Ended: o.SignIns.Ended,
+			Opened: cache.NewLRU[string, time.Time](maxOpenedDrafts),
 		}
 		books = certify.New(here, certify.Config{
 			Team:   &o.Team,
@@ -149,7 +159,7 @@ func assemble(c Config) *Office {
 			Premises: here, Topics: questions, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings,
 			Accounts: &o.Accounts, Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover,
 			Press: &o.Press, Links: &o.Links, Recalls: &o.Recalls, Mover: &o.Filing.Mover, Holder: &o.Whom.Holder,
-			Personal: &o.Personal, added: added, copies: copies,
+			Personal: &o.Personal, added: added, copies: copies, guard: guard,
 		},
 		Liaison: liaison.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
@@ -159,7 +169,7 @@ func assemble(c Config) *Office {
 		},
 		Messages: messaging.Service{
 			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post, Accounts: &o.Accounts, Rights: &o.Rights,
-			Asker: &o.Asker, Quota: room, Desk: &o.Desk, Portal: &o.Portal,
+			Asker: &o.Asker, Quota: room, Desk: &o.Desk, Portal: &o.Portal, Guard: guard,
 		},
 
 		// Dossiers and lists as desk and portal show them.
@@ -182,7 +192,7 @@ func assemble(c Config) *Office {
 		Drafts: Drafts{
 			Premises: here, Acts: &o.Acts, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post,
 			Accounts: &o.Accounts, Asker: &o.Asker, Desk: &o.Desk, Mender: &o.Mender, Portal: &o.Portal,
-			Pointers: &o.Filing.Pointers, Notifier: &o.Notifier, whom: &o.Whom, techIDs: &o.TechIDs,
+			Pointers: &o.Filing.Pointers, Notifier: &o.Notifier, whom: &o.Whom, techIDs: &o.TechIDs, guard: guard,
 		},
 		TechIDs: techid.Register{Premises: here, Asker: &o.Asker, Post: &o.Post},
 		Filing:  o.filing(here, revocations, c),

@@ -6,11 +6,13 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/premises"
 	"motcua/replication"
 )
 
-// Sparing returns peers that no page asks while the line is known to be cut.
+// Sparing returns peers that no page asks while the line is known to be cut. To a question in somebody's name they add
+// the proof of the context's voucher.
 func Sparing(p Peers, r *premises.Reach) Peers {
 	if p == nil {
 		return nil
@@ -26,6 +28,9 @@ type sparing struct {
 func (s sparing) Ask(ctx context.Context, office replication.Name, q Question) (Answer, io.ReadCloser, error) {
 	if s.reach.Spares(ctx, office) {
 		return Answer{}, nil, premises.NoAnswerFrom("office " + string(office))
+	}
+	if q.Behalf != nil && q.Proof == "" {
+		q.Proof = vouched.ProveQuestion(ctx, s.reach.Premises, string(office))
 	}
 	return s.Peers.Ask(ctx, office, q)
 }

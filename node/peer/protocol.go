@@ -72,6 +72,9 @@ type Question struct {
 	Printed Printed `cbor:"45,keyasint,omitzero"`
 
 	Opinion *Opinion `cbor:"13,keyasint,omitempty"`
+
+	// Proof shows the voucher of the citizen for whom the question is asked, once the province demands vouchers.
+	Proof string `cbor:"460,keyasint,omitempty"`
 }
 
 // Printed names a letter of a dossier, and its paper.

@@ -7,6 +7,8 @@ import (
 
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/directory/client"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/premises"
 	"motcua/replication"
 )
@@ -15,12 +17,16 @@ import (
 // of a *directory.Error, and of no other error.
 type Server func(ctx context.Context, from string, question wire.Raw) (wire.Raw, error)
 
-// Serving makes a Server of questions of one type.
+// Serving makes a Server of questions of one type. If that type has an account's id in it, the Server demands the
+// voucher of that account first.
 func Serving[Q, A any](answer func(ctx context.Context, from string, q Q) (A, error)) Server {
 	return func(ctx context.Context, from string, raw wire.Raw) (wire.Raw, error) {
 		var q Q
 		if err := wire.Unmarshal(raw, &q); err != nil {
 			return nil, directory.Errorf("ask", directory.Newer, "this node cannot read the question: %v", err)
+		}
+		if err := vouched.DemandFor(ctx, &q); err != nil {
+			return nil, err
 		}
 		a, err := answer(ctx, from, q)
 		if err != nil {
@@ -37,6 +43,7 @@ const noDossier = "0000-0000-0000"
 // Call asks another office a question of a topic, for a short time. A node that does not know the topic answers with
 // the code Newer, or NotFound if it is of release 0.1.
 func Call[A any](ctx context.Context, k *Asker, office, topic string, question any) (A, error) {
+	ctx = discreet(ctx, question)
 	return call[A](office, topic, question, func(q Question) (Answer, error) { return k.Ask(ctx, office, q) })
 }
 
@@ -49,6 +56,7 @@ func Glance[A any](ctx context.Context, k *Asker, office, topic, question string
 
 // CallPatiently is Call for as long as ctx and the line allow. A failure does not mark the office as silent.
 func CallPatiently[A any](ctx context.Context, k *Asker, office, topic string, question any) (A, error) {
+	ctx = discreet(ctx, question)
 	return call[A](office, topic, question, func(q Question) (Answer, error) {
 		q.Version = 1
 		a, r, err := k.Peers.Ask(ctx, replication.Name(office), q)
@@ -74,6 +82,14 @@ func (k *Asker) NeedsUpgrade(ctx context.Context, office string) bool {
 	}
 	older, _, _ := premises.Glance(premises.WithPatience(ctx, premises.PortalGlance), k.Reach, "release "+office, ask)
 	return older
+}
+
+// discreet keeps the voucher out of a question that names no account.
+func discreet(ctx context.Context, question any) context.Context {
+	if vouched.NamesAccount(question) {
+		return ctx
+	}
+	return client.WithVoucher(ctx, "")
 }
 
 func call[A any](office, topic string, question any, ask func(Question) (Answer, error)) (out A, err error) {

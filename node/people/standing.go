@@ -77,7 +77,8 @@ func (st *standing) of(s session.Session) signIn {
 // put lists a sign-in as the last used. One that has to make room is over: its owner could neither see nor end it.
 func (st *standing) put(x signIn, now time.Time) {
 	st.SignIns = slices.DeleteFunc(st.SignIns, func(y signIn) bool {
-		return y.Until <= now.Unix() || y.Nonce == x.Nonce
+		outlived := y.Ended && now.Sub(time.Unix(y.At, 0)) < directory.VoucherLife // by its voucher
+		return y.Until <= now.Unix() && !outlived || y.Nonce == x.Nonce
 	})
 	if len(st.SignIns) >= maxSignIns {
 		i := max(0, slices.IndexFunc(st.SignIns, func(y signIn) bool { return y.Ended }))

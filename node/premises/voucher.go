@@ -1,6 +1,8 @@
 package premises
 
 import (
+	"time"
+
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/replication"
@@ -17,6 +19,16 @@ func (pr *Premises) Strict() bool {
 func (pr *Premises) Voucher(text string) (directory.Voucher, error) {
 	v, err := directory.ReadVoucher(text, pr.trustedKeys, pr.Now())
 	if err != nil || v.Local || pr.trustedKeys(string(v.Office)) == nil {
+		return directory.Voucher{}, directory.ErrVoucher
+	}
+	return v, nil
+}
+
+// ShownVoucher checks a proof that another office has made of a voucher, as of a time. It asks nobody. The error is
+// directory.ErrVoucher.
+func (pr *Premises) ShownVoucher(proof, audience string, at time.Time) (directory.Voucher, error) {
+	v, err := directory.ReadShownVoucher(proof, audience, pr.trustedKeys, at)
+	if err != nil || v.Local {
 		return directory.Voucher{}, directory.ErrVoucher
 	}
 	return v, nil

@@ -17,7 +17,7 @@
 //
 // # Limits
 //
-// A holder trusts an enrolled office about who asks and who has agreed, as it does for any applicant. It bounds how
+// A holder demands a citizen's voucher. It trusts an enrolled office about who has agreed to a use. It bounds how
 // many persons an office asks for, and the person sees the access log. Whoever has both an office's secret and the
 // directory's tables can try out numbers. The directory sees which tags are asked for together.
 //

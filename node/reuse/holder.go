@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/paperkind"
 	"motcua/node/papers"
@@ -265,6 +266,9 @@ func (h *Holder) ServeFile(ctx context.Context, from string, q peer.Question) (p
 	var w Wish
 	if q.Behalf == nil || wire.Unmarshal(q.Behalf.Body, &w) != nil {
 		return peer.Answer{}, nil, directory.Errorf("reuse", directory.Newer, "this node cannot read the question")
+	}
+	if err := vouched.Demand(ctx, w.About()); err != nil {
+		return peer.Answer{}, nil, err
 	}
 	a, r, err := h.open(ctx, from, w)
 	return peer.Answer{File: &peer.File{Name: a.Name, MediaType: a.MediaType, Size: a.Size}}, r, err

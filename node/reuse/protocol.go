@@ -4,6 +4,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/premises"
 )
 
@@ -25,6 +26,17 @@ type Claim struct {
 	// Field and Procedure are the matter of a mandate, where nothing else may be used.
 	Field     string `cbor:"6,keyasint,omitempty"`
 	Procedure string `cbor:"7,keyasint,omitempty"`
+}
+
+// About says which voucher the claim needs. That of a desk needs none.
+func (c *Claim) About() vouched.Subject {
+	covers := func(m directory.Mandate) bool {
+		return m.Papers || c.Identity == "" && m.Covers(directory.Procedure{Field: c.Field, Code: c.Procedure})
+	}
+	return vouched.Subject{
+		Accounts: c.Accounts, Identity: &c.Identity, Name: c.Name, Mandate: covers,
+		Exempt: c.SignedIn == "" && len(c.Accounts) == 0,
+	}
 }
 
 // ClaimOf is what a citizen or an agent may use.
@@ -93,3 +105,6 @@ type Wish struct {
 	Download bool   `cbor:"5,keyasint,omitempty"` // the owner saves it, and files nothing
 	PickUp   string `cbor:"6,keyasint,omitempty"` // the code of its slip, in the place of Claim and Blob
 }
+
+// About is [Claim.About].
+func (w *Wish) About() vouched.Subject { return w.Claim.About() }

@@ -91,7 +91,7 @@ func (pt *Portal) tracksOf(ctx context.Context, c premises.Citizen) ([]directory
 		})
 		return out, err
 	}
-	out, _, err := premises.Glance(ctx, pt.Reach, "tracks "+string(c.ID), ask)
+	out, _, err := premises.Glance(ctx, pt.Reach, fmt.Sprintln("tracks", c.ID, c.Local), ask)
 	// Under a code that was given twice, servers of release 0.1 list the other person's dossier.
 	return slices.DeleteFunc(slices.Clone(out), func(tr directory.Track) bool { return !c.Is(tr.Applicant) }), err
 }
@@ -100,7 +100,7 @@ func (pt *Portal) tracksOf(ctx context.Context, c premises.Citizen) ([]directory
 func (pt *Portal) glance(
 	ctx context.Context, c premises.Citizen, office string, q peer.Question,
 ) (a peer.Answer, fresh bool, err error) {
-	key := fmt.Sprintln("dossier", c.ID, c.Person().ID, office, q.Kind, q.Code)
+	key := fmt.Sprintln("dossier", c.ID, c.Person().ID, c.Local, office, q.Kind, q.Code)
 	raw, fresh, err := premises.Glance(ctx, pt.Reach, key, func(ctx context.Context) ([]byte, error) {
 		a, err := pt.Asker.AskFor(ctx, c, office, q)
 		if err != nil {

@@ -18,6 +18,7 @@ import (
 	"motcua/node/internal/records/exposure"
 	"motcua/node/internal/records/money"
 	"motcua/node/internal/records/signinlog"
+	"motcua/node/internal/records/signout"
 	"motcua/node/internal/recovery/settingscopy"
 	"motcua/node/internal/statistics/below"
 	"motcua/node/internal/statistics/periodic"
@@ -77,6 +78,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		s.Subjects.Module(),
 		s.Texts.Module(),
 		settingscopy.Module(),
+		signout.Module(o),
 		sso.Module(),
 		upkeep.Module(),
 		urge.Service{Office: o}.Module(),

@@ -55,7 +55,7 @@ func (auth *Auth) SignedIn(c *Request) (premises.Citizen, bool) {
 		return premises.Citizen{}, false
 	}
 	c.admit(a, s)
-	return premises.Citizen{Account: a, SignedInAt: s.Office}, true
+	return premises.Citizen{Account: a, SignedInAt: s.Office, Local: c.isLocal()}, true
 }
 
 // Greet fills in the name of who is signed in, for pages that anyone may see.

@@ -139,6 +139,9 @@ func (h *errorPages) fail(c *Request, err error) {
 		showTrouble(c, http.StatusServiceUnavailable, p)
 		return
 	}
+	if showLocal(c, err) {
+		return
+	}
 	code := StatusOf(err)
 	ref := ""
 	switch code {

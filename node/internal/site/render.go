@@ -23,6 +23,9 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 	if c.Site == ui.Desk && PathOf(c) != ClockPath {
 		f.Alarms = append(clockAlarm(c), f.Alarms...)
 	}
+	if c.Site == ui.Portal {
+		f.Alarms = localAlarms(c)
+	}
 	if c.AsksForm {
 		f.FormScript = ui.FormScript().Path
 	}

@@ -80,7 +80,8 @@ type Request struct {
 	post   postState
 	resent *resent // the post that was held back
 
-	voucher *string // nil until UseVoucher
+	voucher *string              // nil until UseVoucher
+	onlyAt  directory.OfficeCode // the office that signed a citizen's session which lacks its voucher
 }
 
 // Handler serves a request. An error that it returns is shown as an error page.

@@ -79,7 +79,7 @@ func (c *Request) SignedOut(path, done string) error {
 }
 
 // Session returns the session in the request's cookie, and false if there is none with a valid signature.
-// [Auth.Current] tells whether it has ended. Any office may sign a citizen's session. A desk accepts only its own, so
+// [Auth.Current] tells whether it has ended. For a citizen's, see [Auth.Holds]. A desk accepts only its own, so
 // that no other office can act in the name of its officers.
 func (auth *Auth) Session(c *Request) (session.Session, bool) {
 	k, err := c.R.Cookie(c.cookieName())
@@ -92,6 +92,9 @@ func (auth *Auth) Session(c *Request) (session.Session, bool) {
 	}
 	staff := c.Site == ui.Desk
 	if err != nil || (s.Kind == directory.Staff) != staff || staff && s.Office != c.Here {
+		return session.Session{}, false
+	}
+	if !staff && !auth.Holds(c, s, c.Voucher()) {
 		return session.Session{}, false
 	}
 	return s, true

@@ -27,6 +27,7 @@ func (p *Province) Voucher(s session.Session) string {
 	v := directory.Voucher{
 		Account: s.Account, Office: s.Office, Nonce: s.Nonce, Issued: s.Issued, Since: a.Since,
 		Expires: p.Now.Add(directory.VoucherLife).Unix(), Server: serverName, Local: a.Kind == directory.Staff,
+		Person: directory.PersonOf(a),
 	}
 	text, err := v.Sign(p.server)
 	Must(p.T, err)

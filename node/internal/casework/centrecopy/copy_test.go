@@ -290,3 +290,15 @@ func TestTheCopyIsDestroyedWithItsDossier(t *testing.T) {
 		t.Error("rows of the copy remain")
 	}
 }
+
+func TestASessionWithoutAVoucherGetsNoCopy(t *testing.T) {
+	w := newWorld(t)
+	w.switchOff()
+
+	for _, local := range []bool{false, true} {
+		w.who.Local = local
+		if _, found := w.centre.Portal.Copies.Find(w.who, string(w.office.Code), w.code); found == local {
+			t.Errorf("local = %v: found = %v", local, found)
+		}
+	}
+}

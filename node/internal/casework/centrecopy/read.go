@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -41,6 +42,9 @@ func (s *Service) find(c premises.Citizen, office, code string) (e entry, ok boo
 	})
 	if err != nil {
 		s.Log.Warn("a copy cannot be read", "office", office, "err", err)
+	}
+	if ok && c.Local && !vouched.Follows(s.Premises, string(s.Code), e.Snapshot.Sheet.Chain) {
+		return entry{}, false
 	}
 	return e, ok && s.Centre() == s.Code && !s.hasExpired(e.Snapshot.Sheet.Status, e.Snapshot.Changed)
 }

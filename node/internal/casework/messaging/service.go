@@ -15,6 +15,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -39,6 +40,7 @@ type Service struct {
 	Accounts *people.Accounts
 	Rights   *people.Rights
 	Asker    *peer.Asker
+	Guard    *vouched.Guard
 	Quota    *quota.Quota
 	Desk     *view.Desk
 	Portal   *view.Portal
@@ -120,6 +122,11 @@ func (s *Service) write(ctx context.Context, t Thread, m dossier.Message, d Draf
 	if why := s.unreadableAt(ctx, string(t.Root.Code)); why != nil {
 		return why
 	}
+	if m.Kind == act.MessageReceived {
+		if m.Proof, err = s.Guard.ProveDeed(ctx, deedOf(m), string(t.Root.Code)); err != nil {
+			return refusal(RuleClosed, "local.refused")
+		}
+	}
 	if m.Files, err = s.seal(ctx, d.Files); err != nil {
 		return err
 	}
@@ -137,6 +144,10 @@ func (s *Service) write(ctx context.Context, t Thread, m dossier.Message, d Draf
 		return s.recordOwn(ctx, signed, m, by, d.Token)
 	}
 	return s.send(ctx, string(t.Root.Code), signed, m, d.Token)
+}
+
+func deedOf(m dossier.Message) vouched.Deed {
+	return vouched.Deed{Account: m.Account, Portal: m.Office, Chain: m.Chain, At: m.At}
 }
 
 // seal stores the files of a draft. A sweep removes them if no message comes to name them.

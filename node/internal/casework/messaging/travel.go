@@ -193,6 +193,11 @@ func (s *Service) checkWriter(ctx context.Context, h ledger.Held, m dossier.Mess
 	if is, err := s.isApplicant(ctx, h, m.Account); err != nil || !is {
 		return cmp.Or(err, error(stranger))
 	}
+	if err := s.Guard.CheckDeed(ctx, deedOf(m), m.Proof, h); errors.Is(err, directory.ErrVoucher) {
+		return refusal(RuleClosed, "local.refused")
+	} else if err != nil {
+		return err
+	}
 	if m.Office != h.State.Submission.Portal && !s.Asker.Admit(replication.Name(m.Office), m.Account) {
 		return directory.Errorf("take message", directory.Exhausted,
 			"office %s speaks for more than %d people within an hour", m.Office, peer.MaxAskedFor)

@@ -86,8 +86,12 @@ func (d *frontPages) Health() front.Health {
 	}
 }
 
+// beforeVoucher parts a session from its voucher in the one text that the door keeps.
+const beforeVoucher = "."
+
 // citizenSession verifies a token. One whose own time is over counts: use may have prolonged it.
 func (d *frontPages) citizenSession(token string) (session.Session, bool) {
+	token, _, _ = strings.Cut(token, beforeVoucher)
 	s, _ := d.auth.Signer.Session(token)
 	return s, s.Account != "" && s.Kind != directory.Staff
 }
@@ -179,15 +183,21 @@ func (d *frontPages) back(c *site.Request) error {
 		return c.Redirect("/sign-in?asked=1")
 	}
 	remember(c, tripCookie, "", -time.Second)
+	lent, voucher, _ := strings.Cut(lent, beforeVoucher)
 	if _, in := d.auth.SignedIn(c); in {
 		if own := remembered(c, site.CitizenCookie); own != lent {
+			if d.premises.Strict() {
+				own += beforeVoucher + c.Voucher()
+			}
 			return goTo(c, d.office.Offer(d.address(), query, own, trip.In))
 		}
 		return goTo(c, trip.In)
 	}
 	var a directory.Account
 	s, ok := d.citizenSession(lent)
+	ok = ok && d.auth.Holds(c, s, voucher)
 	if ok {
+		c.UseVoucher(voucher)
 		_, _ = d.auth.Accounts.Account(c.R.Context(), s.Account) // as Auth.SignedIn does
 		a, ok = d.auth.Prolong(c, s)
 	}

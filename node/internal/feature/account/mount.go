@@ -6,6 +6,7 @@ import (
 	"motcua/directory"
 	"motcua/node/colleague"
 	"motcua/node/internal/records/signinlog"
+	"motcua/node/internal/records/signout"
 	"motcua/node/internal/site"
 	"motcua/node/session"
 )
@@ -48,6 +49,10 @@ func Mount(h *site.Host) *Feature {
 		accounts: &o.Accounts, behalf: e.behalf.Service, lookup: h.Lookup, members: staff, staff: &o.Staff,
 	}
 	*f = Feature{Behalf: &e.behalf, Codes: &e.codes, AtCounter: e.cards.atDesk, History: history.all}
+	f.Slots.SignOut.Add(func(c *site.Request, _ session.Session) error {
+		signout.Tell(c.R.Context(), o, c.Voucher())
+		return nil
+	})
 	own := &accountPages{
 		accounts: &o.Accounts, codes: &e.codes, door: &e.door, limiter: h.Limiter, lookup: h.Lookup, members: staff,
 		sessions: h.Sessions, signIns: &o.SignIns, signer: h.Signer, staff: &o.Staff,

@@ -16,6 +16,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -38,6 +39,11 @@ type Account struct {
 	ID       directory.AccountID `cbor:"1,keyasint"`
 	Identity string              `cbor:"2,keyasint"`
 	TechID   string              `cbor:"3,keyasint,omitempty"`
+}
+
+// About lets the owner ask, and an agent who files.
+func (a Account) About() vouched.Subject {
+	return vouched.Account(a.ID, vouched.Power(directory.MaySend))
 }
 
 // Filed is the id of a dossier's applicant, as a portal has sent it.

@@ -3,8 +3,8 @@
 //
 // No central register says who holds what, so [Service.Survey] asks every office. It names those that did not answer.
 // An office finds records by account, and by identity number together with the name. The number is sent only if the
-// account has proved it, or a desk officer has seen the card. The office that asks is trusted about that, as it is
-// about who has signed in. Each office bounds for how many persons another may ask, and enters each look in the
+// account has proved it, or a desk officer has seen the card. The office that is asked checks the former by the
+// directory's voucher. Each office bounds for how many persons another may ask, and enters each look in the
 // dossier's "who looked".
 //
 // Beside dossiers, it searches every table that declares how: see [motcua/node/internal/records/lifecycle.Search].

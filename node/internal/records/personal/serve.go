@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -36,6 +37,14 @@ type wish struct {
 	Draft   string        `cbor:"3,keyasint,omitempty"`
 	Blob    digest.Digest `cbor:"4,keyasint,omitzero"`
 	Kind    string        `cbor:"5,keyasint,omitempty"` // of a [Record]
+}
+
+// About is [Subject.About].
+func (w *wish) About() vouched.Subject { return w.Subject.About() }
+
+// About says which voucher the question needs. That of a desk needs none.
+func (s *Subject) About() vouched.Subject {
+	return vouched.Subject{Accounts: s.Accounts, Identity: &s.Identity, Name: s.Name, Exempt: s.AtDesk()}
 }
 
 // Content is a dossier as its person may see it.
@@ -148,6 +157,9 @@ func (s *Service) ServeFile(ctx context.Context, from string, q peer.Question) (
 	var w wish
 	if q.Behalf == nil || wire.Unmarshal(q.Behalf.Body, &w) != nil {
 		return peer.Answer{}, nil, directory.Errorf(op, directory.Newer, "this node cannot read the question")
+	}
+	if err := vouched.Demand(ctx, w.About()); err != nil {
+		return peer.Answer{}, nil, err
 	}
 	info, r, err := s.file(ctx, from, w)
 	if err != nil {

@@ -1,0 +1,48 @@
+package web
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"motcua/node/internal/site"
+	"motcua/node/office/officetest"
+)
+
+func TestASessionHoldsElsewhereOnlyWithItsVoucher(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	here, other := p.nodes[commune], p.nodes[island]
+	here.registered(t, "hai")
+	hai := p.Accounts["hai"]
+	p.DemandVouchers()
+
+	local := here.forged(t, here, hai, site.CitizenCookie)
+	code := file(t, local, "")
+	local.get("/en/dossiers").sees(code, "has not confirmed this sign-in", "Sign in again")
+	if page := local.get("/en/dossiers/H32.22327-261125-0099").text(); !strings.Contains(page, "works only here") {
+		t.Errorf("a dossier that is not here shows: %s", page)
+	}
+
+	address := officetest.MustOf(url.Parse(here.url))
+	visitor := here.forged(t, other, hai, site.CitizenCookie)
+	s := officetest.MustOf(other.Session(visitor.client.Jar.Cookies(address)[0].Value))
+	visitor.get("/en/dossiers/" + code).sees("works only where you signed in")
+
+	opens := func(voucher string) bool {
+		visitor.client.Jar.SetCookies(address, []*http.Cookie{{Name: "motcua-voucher-citizen", Value: voucher, Path: "/"}})
+		return strings.Contains(visitor.get("/en/dossiers/"+code).text(), "to khai.pdf")
+	}
+	another := s
+	another.Nonce[0]++
+	if opens(p.Voucher(another)) {
+		t.Error("the voucher of another session opens the dossier")
+	}
+	if !opens(p.Voucher(s)) {
+		t.Error("the session's own voucher does not open the dossier")
+	}
+	if strings.Contains(visitor.text(), "has not confirmed") {
+		t.Error("a confirmed session is warned")
+	}
+}
