@@ -91,6 +91,8 @@ type Account struct {
 	// Proofs and Passkeys are of citizens and businesses. A passkey signs in by itself; it holds no secret.
 	Proofs   Proofs   `cbor:"160,keyasint,omitzero" json:"proofs,omitzero"`
 	Passkeys []Factor `cbor:"161,keyasint,omitempty" json:"passkeys,omitempty"`
+	// Masked is set in an answer without telephone number, e-mail address and address.
+	Masked *Mask `cbor:"467,keyasint,omitempty" json:"-"`
 }
 
 // Closed is a disabled account's reason, who gave it, and when, Unix seconds.

@@ -42,6 +42,8 @@ const (
 	ActConfirmed    Act = "confirmed"       // Fields name what
 	ActPasskeyAdded Act = "passkey_added"   // Is is its label
 	ActPasskeyGone  Act = "passkey_removed" // likewise
+	ActContactsRead Act = "contacts_read"   // by an office, on its word
+	ActUndone       Act = "undone"          // a recovery or a proof, by the code of its notice
 )
 
 // Change is one line of an account's history. It holds no secret, and of a person's particulars only which have

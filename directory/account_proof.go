@@ -46,11 +46,11 @@ func (a Account) Contact(w Way) (to string, confirmed bool) {
 
 // WithoutProofs returns the account as a node reads it that knows neither proofs nor passkeys.
 func (a Account) WithoutProofs() Account {
-	a.Proofs, a.Passkeys = Proofs{}, nil
+	a.Proofs, a.Passkeys, a.Masked = Proofs{}, nil, nil
 	return a
 }
 
-// HasProofs tells whether WithoutProofs takes anything away.
+// HasProofs tells whether the account has proofs or passkeys.
 func (a Account) HasProofs() bool { return a.Proofs != Proofs{} || len(a.Passkeys) > 0 }
 
 // Aliases are what the owner may type in place of the login.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"unicode/utf8"
 )
 
@@ -62,6 +63,12 @@ var mandateCode = regexp.MustCompile(`^UQ(-[0-9A-Z]{4}){3}$`)
 
 // ValidMandateCode tells whether s has the form UQ-XXXX-XXXX-XXXX.
 func ValidMandateCode(s string) bool { return mandateCode.MatchString(s) }
+
+// StandInPrefix begins the id under which the dossiers of a mandate lie that a desk has recorded.
+const StandInPrefix = "mandate:"
+
+// HasStandIn tells whether the mandate acts in no account of its giver.
+func (m Mandate) HasStandIn() bool { return strings.HasPrefix(string(m.Giver.Account), StandInPrefix) }
 
 // InForce tells whether the mandate holds on a day.
 func (m Mandate) InForce(on Date) bool { return m.Ended.At == 0 && m.Valid.Contains(on) }

@@ -12,7 +12,7 @@ func Directory(s server.Status, now time.Time) []Finding {
 	return slices.Concat([]Finding{
 		running(s.Version, s.Started, now), tables(s), address(s), Servers(s), upgrades(s), Edition(s),
 		calendar(s.Calendar), DirectoryBackup(s.Backup, now), logs(s.Nodes, now), offices(s.Nodes),
-	}, hosts(s), unheard(s), backupTargets(s), contacts(s.NoContact))
+	}, hosts(s), unheard(s), unusual(s), backupTargets(s), contacts(s.NoContact))
 }
 
 func tables(s server.Status) Finding {

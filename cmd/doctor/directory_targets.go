@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"slices"
+	"strings"
 
 	"motcua/directory/health"
 	"motcua/directory/server"
@@ -15,6 +16,21 @@ func hosts(s server.Status) []Finding {
 	}
 	words := Say("down, with all offices: %s", "mất liên lạc, cùng mọi cơ quan trên đó: %s", someOf(down))
 	return []Finding{Found("hosts", Wrong, words, health.HostRemedy)}
+}
+
+// unusual has one finding for the offices that ask unusually much on their word.
+func unusual(s server.Status) []Finding {
+	var offices []string
+	for _, n := range s.Nodes {
+		if len(n.Unusual) > 0 {
+			offices = append(offices, string(n.Office)+" ("+strings.Join(n.Unusual, ", ")+")")
+		}
+	}
+	if len(offices) == 0 {
+		return nil
+	}
+	words := Say("unusual requests about people: %s", "yêu cầu bất thường về người dân: %s", someOf(offices))
+	return []Finding{Found("requests", Doubt, words, health.UnusualRemedy)}
 }
 
 // unheard has one finding for the machines that have not found a restored directory.

@@ -78,6 +78,7 @@ var checksVI = map[string]string{
 	"edition":       "ấn bản",
 	"guardian":      "nơi giữ sao lưu",
 	"hosts":         "máy chủ dùng chung",
+	"requests":      "yêu cầu",
 	"https":         "HTTPS",
 	"keys":          "khóa",
 	"line":          "đường truyền",

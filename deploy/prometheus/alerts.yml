@@ -129,6 +129,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: a store for backups is down"
           description: "run motcua directory doctor: it names the cause"
+      - alert: MotcuaUnusualRequests
+        expr: min by (office, name) (motcua_office_unusual_requests) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }}: its requests about people are unusual"
+          description: "call its head; if nobody there knows why: motcua key revoke"
       - alert: MotcuaBackupFails
         expr: min by (office, name) (motcua_office_backup_fails) > 0
         for: 15m

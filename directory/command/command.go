@@ -210,6 +210,9 @@ var kinds = map[Kind]struct {
 	KindChangeAccess:  {"change access", func() Command { return new(ChangeAccess) }},
 	KindRecover:       {"recover account", func() Command { return new(Recover) }},
 	KindIndexContacts: {"index contacts", func() Command { return new(IndexContacts) }},
+	KindDeclare:       {"declare request", func() Command { return new(Declare) }},
+	KindNoticeSent:    {"notice sent", func() Command { return new(NoticeSent) }},
+	KindUndo:          {"undo recovery", func() Command { return new(Undo) }},
 
 	// Keys.
 	KindTakeKeys:    {"take new keys", func() Command { return new(TakeKeys) }},

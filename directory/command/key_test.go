@@ -55,6 +55,9 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 			ID: "a1", Office: "H32.22327", Way: directory.ByPhone, Shown: "0905000123", Verifier: "$argon2id$v$m$s$x",
 		},
 		"kind-163": &command.IndexContacts{},
+		"kind-164": &command.Declare{Office: "H32.22327", Ground: directory.ForData, Person: "056090000001"},
+		"kind-165": &command.NoticeSent{Office: "H32.22327", ID: "1/2/a1"},
+		"kind-166": &command.Undo{Office: "H32.22327", ID: "a1", Code: digest.Of(nil)},
 
 		"kind-233": &command.ChangeDeposits{Office: "H32.22327", Change: directory.DepositChange{
 			Add:    []directory.Deposit{{ID: directory.Tag{1}, Encrypted: make([]byte, directory.MinDeposit)}},

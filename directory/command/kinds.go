@@ -282,7 +282,7 @@ func validAccount(a directory.Account) error {
 	if !plain(string(a.ID)) {
 		return errors.New("account: malformed id")
 	}
-	if a.HasProofs() {
+	if a.HasProofs() || a.Masked != nil {
 		return errors.New("account: proofs and passkeys cannot be given at its making")
 	}
 	return a.Validate()

@@ -25,6 +25,7 @@ package command
 //	   offices take away the access that a recovery has brought back: see RestrictAgain and RevokeAgain
 //	   the catalogue has files: see StoreFile
 //	9  offices appoint their signatories: see Appoint
+//	   what rests on an office's word is counted, told and undone: see Declare
 //	   the security policy has rules; offices tell of passwords that a recovery has brought back
 //	   steps take minutes
 const Level = 9

@@ -106,6 +106,8 @@ type Office struct {
 	KeySince time.Time `json:"key_since"`
 	Revoked  bool      `json:"revoked,omitempty"`
 	Host     string    `json:"host,omitempty"` // the name of its machine
+	// Unusual are the grounds on which it has asked unusually much, today or yesterday.
+	Unusual []string `json:"unusual,omitempty"`
 }
 
 // Directory is how the directory is, as one server sees it.

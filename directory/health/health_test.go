@@ -48,6 +48,7 @@ func broken(trouble string) Province {
 		"OfficeAway":         func() { o.Sighting = Sighting{} },
 		"HostDown":           func() { d.HostsDown = []string{"host-1"} },
 		"StoreDown":          func() { d.StoresDown = []string{"s3:main"} },
+		"UnusualRequests":    func() { o.Unusual = []string{"recovery"} },
 		"BackupFails":        func() { o.Backup, o.BackupFails = &Guarded{Guardian: "dir-2"}, true },
 		"OfficeMute":         func() { o.Told = now.Add(-30 * time.Second) },
 		"ClockWrong":         func() { o.Ahead = -700 },

@@ -113,6 +113,8 @@ var Measures = []Measure{
 		ofDirectory(func(d Directory) int { return len(d.StoresDown) })},
 	{"office_backup_fails", "1 where its last attempt at a backup has failed.",
 		func(_ Province, o *Office) float64 { return onlyIf(o.Up, one(o.FailingTarget() != "")) }},
+	{"office_unusual_requests", "Kinds of requests on its word that are over half their quota, or were undone.",
+		func(_ Province, o *Office) float64 { return float64(len(o.Unusual)) }},
 }
 
 type number interface {

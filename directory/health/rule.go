@@ -48,6 +48,10 @@ var HostRemedy = both("Kiểm tra điện, mạng và dịch vụ motcua-host; n
 var TargetRemedy = both("Kiểm tra nơi giữ còn chạy và còn chỗ; motcua guardian show cho biết cơ quan nào dùng nó",
 	"check that the target runs and has space; motcua guardian show lists its offices")
 
+// UnusualRemedy is what to do about an office that asks unusually much on its word.
+var UnusualRemedy = both("Gọi lãnh đạo cơ quan; nếu không ai biết lý do: motcua key revoke",
+	"call its head; if nobody there knows why: motcua key revoke")
+
 // Rules are all there are, the worst first.
 var Rules = []Rule{
 	{"NoMajority", "directory_servers_spare", "<", 0, Wrong, 1,
@@ -105,6 +109,8 @@ var Rules = []Rule{
 	{"StoreDown", "directory_stores_down", ">", 0, Doubt, 5,
 		both("Không dùng được kho sao lưu", "a store for backups is down"),
 		both("Chạy motcua directory doctor để biết nguyên nhân", "run motcua directory doctor: it names the cause")},
+	{"UnusualRequests", "office_unusual_requests", ">", 0, Doubt, 1,
+		both("Có yêu cầu bất thường về người dân", "its requests about people are unusual"), UnusualRemedy},
 	{"BackupFails", "office_backup_fails", ">", 0, Doubt, 15,
 		both("Không gửi được bản sao lưu đến nơi giữ", "backups do not reach the backup target"), TargetRemedy},
 	{"ServerBackupFailed", "directory_backup_failed", ">", 0, Doubt, 30,

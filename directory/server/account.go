@@ -147,7 +147,8 @@ func (s *accountService) person(t state.Reader, c caller, id directory.AccountID
 		return directory.Account{}, false, err
 	}
 	s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
-	return c.readable(a.WithoutVerifier()), true, nil
+	a, err = s.masked(t, c, a, "")
+	return c.readable(a), true, err
 }
 
 // mayHave: who works for other offices is nothing to this one.

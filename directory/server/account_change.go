@@ -17,6 +17,10 @@ import (
 // answerAccount has accounts made and changed on behalf of the caller. Who may what is judged where the change is
 // applied.
 func (s *accountService) answerAccount(ctx context.Context, c caller) (client.Response, error) {
+	defer s.raiseAlarms(ctx)
+	if c.q.Op == client.OpUndo {
+		return s.undo(ctx, c)
+	}
 	if c.q.Op.Older() == client.OpReset {
 		return s.resetPassword(ctx, c)
 	}
@@ -24,6 +28,8 @@ func (s *accountService) answerAccount(ctx context.Context, c caller) (client.Re
 		return client.Response{}, err
 	}
 	switch c.q.Op.Older() {
+	case client.OpDeclare:
+		return s.declare(ctx, c)
 	case client.OpRecover:
 		return s.recoverAccount(ctx, c)
 	case client.OpChangeAccount:
@@ -123,7 +129,11 @@ func (s *accountService) changeAccount(ctx context.Context, c caller) (client.Re
 	asker := asked.Asker().Actor.Account
 	for i, a := range list {
 		if a.ID != asker && !(a.Kind == directory.Staff && a.Serves(c.office)) {
-			list[i] = a.WithoutVerifier()
+			err := s.store.look(func(t state.Reader) (err error) { a, err = s.masked(t, c, a, ""); return err })
+			if err != nil {
+				return client.Response{}, err
+			}
+			list[i] = c.readable(a)
 		}
 	}
 	return respond(list, index)

@@ -84,7 +84,11 @@ func (s *accountService) findAccounts(
 	for _, a := range all {
 		if a.Kind != directory.Staff {
 			s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
-			out = append(out, a.WithoutVerifier())
+			a, err := s.masked(t, c, a, name)
+			if err != nil {
+				return nil, false, err
+			}
+			out = append(out, a)
 		}
 	}
 	return out, true, err

@@ -72,6 +72,8 @@ type NodeStatus struct {
 	Enrolled time.Time            `json:"enrolled"`
 	Revoked  *time.Time           `json:"revoked,omitempty"`
 	Reason   string               `json:"reason,omitempty"`
+	// Unusual are the grounds on which the office has asked unusually much, today or yesterday.
+	Unusual []string `json:"unusual,omitempty"`
 	// Retired is when the node itself put another key in the place of this one; Rotated when this one came so.
 	Retired   *time.Time `json:"retired,omitempty"`
 	Rotated   *time.Time `json:"rotated,omitempty"`
@@ -245,6 +247,7 @@ func (s *Server) Status() (Status, error) {
 		}
 		nodes, err := state.Nodes(r)
 		out.Nodes = s.nodesSeen(nodes, here)
+		err = errors.Join(err, s.markUnusual(r, out.Nodes))
 		return errors.Join(err, s.markUnheard(r, out.Nodes), markClosed(r, out.Nodes, directory.DateOf(s.cfg.Now())))
 	})
 	d, errDuty := s.duties.duty()

@@ -88,6 +88,16 @@ func (s *Server) markUnheard(r state.Reader, nodes []NodeStatus) error {
 	return nil
 }
 
+func (s *Server) markUnusual(r state.Reader, nodes []NodeStatus) error {
+	unusual, err := state.Unusual(r, s.cfg.Now())
+	for i, n := range nodes {
+		if n.Revoked == nil && n.Retired == nil {
+			nodes[i].Unusual = unusual[n.Office]
+		}
+	}
+	return err
+}
+
 // Health asks all nodes in reach how they are, and judges them and the directory. It needs no majority.
 func (s *Server) Health(ctx context.Context) (health.Province, error) {
 	seen := s.monitor.Sightings(ctx)
@@ -118,6 +128,7 @@ func (s *Server) Health(ctx context.Context) (health.Province, error) {
 			p.Offices = append(p.Offices, health.Office{
 				Code: o.Code, Name: o.NameOn(today), Phone: o.Phone, Sighting: seen[o.Code],
 				KeySince: *cmp.Or(n.Rotated, &n.Enrolled), Revoked: n.Revoked != nil, Host: n.Host(),
+				Unusual: n.Unusual,
 			})
 		}
 	}

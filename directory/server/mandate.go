@@ -1,6 +1,8 @@
 package server
 
 import (
+	"cmp"
+
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
@@ -38,4 +40,33 @@ func readPersons(t state.Reader, c caller) (any, error) {
 		found, err := state.Follow(t, probes)
 		return found, true, err
 	})
+}
+
+// checkGiver lets a mandate open an account only if its owner or manager is signed in. A desk's mandate opens no
+// account, and has a quota.
+func (s *nodeService) checkGiver(t state.Reader, c caller, m directory.Mandate) error {
+	strict, err := state.Strict(t)
+	if err != nil || !strict || m.HasStandIn() {
+		return err
+	}
+	denied := directory.Errorf("give mandate", directory.Denied, "the giver must sign in again")
+	v, ok := c.voucher(t, s.limits.now())
+	if !ok || v.Local {
+		return denied
+	}
+	by, _, err := state.AccountByID(t, v.Account)
+	if err != nil || by.Is(m.Giver.Account) {
+		return err
+	}
+
+	all, err := state.Mandates(t, m.Giver.Identity)
+	proved := by.Proved() && !by.Proofs.NumberWait.Runs(s.limits.now())
+	for _, held := range all {
+		isAgent := held.Agent.Identity == by.Identity && (proved || by.Is(held.Agent.Account))
+		manages := held.Power == directory.MayManage && held.InForce(directory.DateOf(s.limits.now()))
+		if isAgent && manages && held.Giver.Account == m.Giver.Account {
+			return err
+		}
+	}
+	return cmp.Or(err, error(denied))
 }

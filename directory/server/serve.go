@@ -100,11 +100,12 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 		return s.answerChange(ctx, c)
 	case client.OpSee:
 		return s.see(c)
-	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover:
+	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover,
+		client.OpDeclare, client.OpUndo:
 		return s.accounts.answerAccount(ctx, c)
 	case client.OpReport, client.OpAnnounce, client.OpReportOpen, client.OpReportFigures, client.OpRotate,
 		client.OpChangeMandate, client.OpPoint, client.OpReportSought, client.OpFileDestruction, client.OpUnpoint,
-		client.OpChangeDeposits:
+		client.OpChangeDeposits, client.OpNoticeSent:
 		return s.answerChange(ctx, c)
 	}
 	return s.answerRead(ctx, c)
@@ -120,6 +121,13 @@ func (s *nodeService) answerChange(ctx context.Context, c caller) (client.Respon
 	cmd, err := c.change()
 	if err != nil {
 		return client.Response{}, err
+	}
+	if give, ok := cmd.(*command.GiveMandate); ok {
+		defer s.accounts.raiseAlarms(ctx)
+		check := func(t state.Reader, _ uint64) error { return s.checkGiver(t, c, give.Mandate) }
+		if err := s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), check); err != nil {
+			return client.Response{}, err
+		}
 	}
 	if r, ok := cmd.(*command.Report); ok {
 		s.logTracks(r)
@@ -152,6 +160,9 @@ func (c caller) change() (command.Command, error) {
 	case client.OpRestrictAgain:
 		cmd := &command.RestrictAgain{From: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Accounts)
+	case client.OpNoticeSent:
+		cmd := &command.NoticeSent{Office: c.office}
+		return cmd, wire.Unmarshal(c.q.Body, &cmd.ID)
 	case client.OpUnpoint:
 		cmd := &command.Unpoint{Office: c.office}
 		return cmd, wire.Unmarshal(c.q.Body, &cmd.Tags)
@@ -224,6 +235,10 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 		})
 	case client.OpMandates, client.OpFollow:
 		return readPersons(t, c)
+	case client.OpDeclared:
+		return readDeclared(t, c)
+	case client.OpNotices:
+		return state.NoticesFor(t, c.office, s.limits.now())
 	case client.OpDeposits:
 		return find(c, "deposits", "", func(q directory.DepositQuery) (directory.DepositPage, bool, error) {
 			page, err := state.DepositsOf(t, c.office, q)

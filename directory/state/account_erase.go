@@ -23,7 +23,19 @@ func (t accountTable) eraseAccount(c *command.EraseAccount) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return t.eraseWithFormer(d.now, c.By.Actor)
+	if t.runs(d.now.Proofs.AccessWait) {
+		return nil, verdict.AccountWaits.Refuse()
+	}
+	if r.own {
+		return t.eraseWithFormer(d.now, c.By.Actor)
+	}
+
+	var out Amended
+	err = t.onWord(c.By.Actor.Office, directory.ForClosing, d.now, func() (err error) {
+		out, err = t.eraseWithFormer(d.now, c.By.Actor)
+		return err
+	})
+	return out, err
 }
 
 // eraseWithFormer erases an account and those that have become part of it, and ends its mandates.
@@ -69,7 +81,8 @@ func (t accountTable) erase(id directory.AccountID, by directory.Actor) error {
 
 // keysOf are the rows that go with an account. A login or number that is another's by now stays.
 func (t accountTable) keysOf(a directory.Account) (keys []string, err error) {
-	keys, logins := []string{resetKey(a.ID), "twin/" + a.Identity + "/" + string(a.ID)}, []string{a.Login}
+	keys = []string{resetKey(a.ID), undoKey(a.ID), "twin/" + a.Identity + "/" + string(a.ID)}
+	logins := []string{a.Login}
 	err = t.Scan("history/"+string(a.ID)+"/", func(key string, b []byte) error {
 		lines, err := decodeRow[[]directory.Change](key, b)
 		for _, l := range lines {

@@ -21,6 +21,12 @@ func (t accessTable) changeProofs(c command.Command) (any, error) {
 		return t.changeAccess(c)
 	case *command.Recover:
 		return t.recoverAccount(c)
+	case *command.Declare:
+		return t.declare(c)
+	case *command.NoticeSent:
+		return nil, t.noticeSent(c)
+	case *command.Undo:
+		return t.undo(c)
 	case *command.IndexContacts:
 		return nil, t.accounts().indexAccounts(contactsKey, command.MaxIndex, func(a directory.Account) error {
 			return t.accounts().writeContacts(a, a)
@@ -37,6 +43,9 @@ func (t accessTable) proveIdentity(c *command.ProveIdentity) (any, error) {
 	}
 	if err == nil {
 		err = takeFromClaimers(s, c, r)
+	}
+	if err == nil {
+		err = s.setProofWaits(d, c, r.own)
 	}
 	if err != nil {
 		return nil, err
@@ -123,6 +132,7 @@ func (d *draft) endProofs() {
 	p := &d.now.Proofs
 	if !d.proved && (d.now.Identity != d.old.Identity || d.now.Name != d.old.Name) {
 		p.Identity, p.At, p.Office = "", 0, ""
+		p.NumberWait = directory.Wait{}
 	}
 	p.Phone = p.Phone && d.now.Phone == d.old.Phone
 	p.Email = p.Email && d.now.Email == d.old.Email
@@ -190,7 +200,7 @@ type recoveries struct {
 }
 
 // recoverAccount takes the office's word, for the directory sends no codes. So the number a day is bounded, and the
-// owner's history names the office.
+// account waits. The server has checked the token of a national identity.
 func (t accessTable) recoverAccount(c *command.Recover) (any, error) {
 	if _, err := t.nodes().activeNode(c.Office); err != nil {
 		return nil, err
@@ -212,6 +222,12 @@ func (t accessTable) recoverAccount(c *command.Recover) (any, error) {
 		return nil, verdict.BadResetCode.Refuse()
 	case done.Count >= directory.MaxRecoveries:
 		return nil, verdict.TooManyResets.Refuse(c.Office, done.Count)
+	}
+
+	if c.Way == directory.ByPhone || c.Way == directory.ByEmail {
+		a.Proofs.AccessWait = s.restOn(c.Office, directory.ForRecovery)
+	} else if err := s.endAccessWait(d, c.Shown); err != nil {
+		return nil, err
 	}
 	a.Verifier, a.Since, a.MustChange, a.Passkeys = c.Verifier, max(t.seconds(), a.Since+1), false, nil
 	s.note(d, directory.Change{Act: directory.ActRecovered, Is: string(c.Way)})

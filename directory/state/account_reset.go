@@ -17,6 +17,8 @@ import (
 type reset struct {
 	Hash    digest.Digest `cbor:"1,keyasint"`
 	Expires int64         `cbor:"2,keyasint"` // Unix seconds
+	// Desk has issued the code to a citizen, whose wait begins when it is used.
+	Desk directory.OfficeCode `cbor:"468,keyasint,omitempty"`
 }
 
 func resetKey(id directory.AccountID) string { return "reset/" + string(id) }
@@ -40,12 +42,28 @@ func (t accessTable) setPassword(c *command.SetPassword) (any, error) {
 	if act != directory.ActPassword {
 		d.now.Passkeys = nil // whoever had the account meanwhile may have added one
 	}
+	if err := s.setPasswordWait(d, act); err != nil {
+		return nil, err
+	}
 	s.note(d, directory.Change{Act: act})
 	out, err := s.finish()
 	if err != nil {
 		return nil, err
 	}
 	return out, put(t, resetKey(c.ID), reset{})
+}
+
+// setPasswordWait begins the wait after a desk's code. Province IT ends a wait.
+func (s *sheet) setPasswordWait(d *draft, act directory.Act) error {
+	code, _, err := get[reset](s, resetKey(d.now.ID))
+	switch {
+	case act == directory.ActPassword:
+	case act == directory.ActPasswordSet, d.old.Reset != nil && d.old.Reset.By.Province():
+		d.now.Proofs.AccessWait = directory.Wait{}
+	case code.Desk != "":
+		d.now.Proofs.AccessWait = s.restOn(code.Desk, directory.ForRecovery)
+	}
+	return err
 }
 
 func (s *sheet) maySetPassword(c *command.SetPassword, a directory.Account) (directory.Act, error) {
@@ -135,7 +153,11 @@ func (s *sheet) finishWithReset(d *draft, c *command.IssueReset, r relation) (an
 	if r.desk {
 		err = put(t, deskResetsKey(c.By.Actor.Office, t.today()), today)
 	}
-	return out, errors.Join(err, put(t, resetKey(c.ID), reset{c.Hash, c.Expires}))
+	code := reset{Hash: c.Hash, Expires: c.Expires}
+	if r.desk && t.strict && !d.proved { // a proof has begun its own wait
+		code.Desk = c.By.Actor.Office
+	}
+	return out, errors.Join(err, put(t, resetKey(c.ID), code))
 }
 
 func (s *sheet) mayIssue(c *command.IssueReset, r relation, a directory.Account) error {

@@ -26,6 +26,10 @@ type sheet struct {
 	by  directory.Actor
 	ids []directory.AccountID // in the order of their first mention, which is the same at every server
 	of  map[directory.AccountID]*draft
+
+	// Both are set where the change rests on an office's word: see restOn.
+	ground directory.Ground
+	wait   directory.Wait
 }
 
 // draft is an account before and after.
@@ -93,6 +97,12 @@ func (s *sheet) finish() (any, error) {
 		out.IDs = append(out.IDs, id)
 	}
 	var errs []error
+	if s.ground != "" {
+		if err := s.checkQuota(s.wait.Office, s.ground); err != nil {
+			return nil, err
+		}
+		errs = append(errs, s.recordWord(out.IDs))
+	}
 	for _, id := range out.IDs {
 		errs = append(errs, s.write(s.of[id]), s.stewards().endOtherAccess(s.of[id]))
 	}
@@ -102,6 +112,9 @@ func (s *sheet) finish() (any, error) {
 // check holds the bounds and what must be unique.
 func (s *sheet) check(d *draft) error {
 	if err := s.stewards().checkSteward(d); err != nil {
+		return err
+	}
+	if err := s.checkFrozen(d); err != nil {
 		return err
 	}
 	d.endProofs()

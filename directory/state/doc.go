@@ -43,6 +43,9 @@
 //	desk-resets/OFFICE/DATE        reset codes that an office issued to citizens on a day
 //	contact/VALUE  meta/contacts   who has a telephone number or e-mail address; how far accounts of before are entered
 //	recoveries/OFFICE              how many lost passwords it has set on one day
+//	quota/DATE/OFFICE/GROUND       how many requests rested on its word
+//	declared/DATE/SUM              such a request, by a keyed hash
+//	notice/TIME/INDEX/ID  undo/ID  what an owner is still to be told; the account before a recovery
 //	history/ID/VERSION             what was changed
 //	erased/TIME/ID  erasures/OFFICE  accounts of which only a tombstone stays; how many it has erased on one day
 //	meta/accounts  thread/ID/VERSION  below all versions since a recovery; the version before the first of them

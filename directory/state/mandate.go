@@ -20,13 +20,29 @@ func (t mandateTable) changeMandates(c command.Command) error {
 	}
 	switch c := c.(type) {
 	case *command.GiveMandate:
-		return from(c.Mandate.Given.Office, func() error { return GiveMandate(t, t.at, c.Mandate) })
+		return from(c.Mandate.Given.Office, func() error { return t.give(c.Mandate) })
 	case *command.ChangeMandate:
 		return from(c.By.Office, func() error { return ChangeMandate(t, t.at, *c) })
 	case *command.Point:
 		return from(c.Office, func() error { return Point(t, c.Office, c.Pointers) })
 	}
 	return without(c)
+}
+
+// give counts a mandate that a desk records, and has its giver told.
+func (t mandateTable) give(m directory.Mandate) error {
+	enter := func() error { return GiveMandate(t, t.at, m) }
+	if !m.HasStandIn() {
+		return enter()
+	}
+	if known, err := has(t, "mandate/"+m.Code); err != nil || known {
+		return err
+	}
+	giver, _, err := AccountByIdentity(t, m.Giver.Identity)
+	if err != nil {
+		return err
+	}
+	return t.onWord(m.Given.Office, directory.ForMandate, giver, enter)
 }
 
 // GiveMandate applies [command.GiveMandate] at a time, Unix milliseconds.

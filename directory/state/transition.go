@@ -16,6 +16,8 @@ type transition struct {
 	// level is the row meta/level before the entry. It is good for comparing with levels from 6 on: a lower one may
 	// stand in the genesis alone, which is too large to read for each entry.
 	level uint32
+	// strict tells that the province demanded vouchers before the entry.
+	strict bool
 	// operator is in whose name province IT makes this change; zero on a server itself.
 	operator directory.Actor
 }
@@ -24,7 +26,9 @@ type transition struct {
 func begin(s Store, index uint64, at int64) (t *transition, last int64, err error) {
 	last, errTime := Time(s)
 	level, _, errLevel := get[uint32](s, "meta/level")
-	return &transition{Store: s, index: index, at: max(at, last), level: level}, last, errors.Join(errTime, errLevel)
+	strict, errStrict := Strict(s)
+	t = &transition{Store: s, index: index, at: max(at, last), level: level, strict: strict}
+	return t, last, errors.Join(errTime, errLevel, errStrict)
 }
 
 // touch notes that a public table has changed, so that an edition is due.

@@ -31,6 +31,8 @@ const (
 	EnableDenied              Rule = "enable_denied"
 	EraseDenied               Rule = "erase_denied"
 	TooManyErasures           Rule = "too_many_erasures"
+	QuotaUsed                 Rule = "quota_used"
+	AccountWaits              Rule = "account_waits"
 	EndDelegationDenied       Rule = "end_delegation_denied"
 	FactorDenied              Rule = "factor_denied"
 	FactorExists              Rule = "factor_exists"
@@ -127,6 +129,9 @@ var accountRules = map[Rule]wording{
 		"an account is disabled by province IT or by the admin of the only office where it serves"},
 	EraseDenied: {directory.Denied,
 		"the account of a citizen or business is erased by its owner, or by a desk officer"},
+	QuotaUsed: {directory.Exhausted,
+		"office %s has used today's quota for %s; try again tomorrow, or at another office"},
+	AccountWaits: {directory.Denied, "the account was recovered a short time ago: try again when its wait is over"},
 	TooManyErasures: {directory.Exhausted,
 		"office %s has erased %s accounts today; try again tomorrow, or at another office"},
 	EndDelegationDenied: {directory.Denied,

@@ -1,0 +1,81 @@
+package server
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"motcua/crypto/limit"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/directory/client"
+	"motcua/directory/command"
+	"motcua/directory/journal"
+	"motcua/directory/state"
+)
+
+// alarms bounds how often the journal repeats an alarm.
+var alarms = &limit.Rate{Burst: 1, Every: 24 * time.Hour}
+
+func (s *accountService) declare(ctx context.Context, c caller) (client.Response, error) {
+	var cmd command.Declare
+	if err := wire.Unmarshal(c.q.Body, &cmd); err != nil {
+		return client.Response{}, err
+	}
+	cmd.Office = c.office
+
+	list, index, err := s.store.amend(ctx, c.q.ID, &cmd)
+	if err != nil {
+		return client.Response{}, err
+	}
+	for i, a := range list {
+		list[i] = a.WithoutVerifier()
+	}
+	return respond(list, index)
+}
+
+// undo keeps wrong codes out of the log, and out of the office's share of changes.
+func (s *accountService) undo(ctx context.Context, c caller) (client.Response, error) {
+	var code string
+	if err := wire.Unmarshal(c.q.Body, &code); err != nil {
+		return client.Response{}, err
+	}
+	hash := directory.ResetHash(code)
+	id, err := readFresh(ctx, s.store, func(t state.Reader) (directory.AccountID, error) {
+		return state.UndoneBy(t, hash)
+	})
+	if err != nil {
+		return client.Response{}, err
+	}
+	if id == "" {
+		return client.Response{}, directory.Errorf("undo recovery", directory.Denied, "the code is wrong, used or expired")
+	}
+
+	_, index, err := s.proposeAccount(ctx, c, &command.Undo{Office: c.office, ID: id, Code: hash})
+	return client.Response{Index: index}, err
+}
+
+func readDeclared(t state.Reader, c caller) (any, error) {
+	return find(c, "check request", "", func(q client.Declared) (bool, bool, error) {
+		if err := command.Check(&q.Request); err != nil {
+			return false, false, err
+		}
+		counted, err := state.Declared(t, q.Request, q.Accounts)
+		return counted, true, err
+	})
+}
+
+// raiseAlarms writes to the journal which offices ask unusually much on their word.
+func (s *accountService) raiseAlarms(ctx context.Context) {
+	s.store.lookOrLog("unusual requests", func(t state.Reader) error {
+		unusual, err := state.Unusual(t, s.limits.now())
+		for office, grounds := range unusual {
+			if s.limits.take(alarms, fmt.Sprint(office, grounds)) {
+				journal.Write(journal.WithOrigin(ctx, office, ""), s.log, "unusual_requests", journal.OK, "",
+					"grounds", strings.Join(grounds, ","))
+			}
+		}
+		return err
+	})
+}
