@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/filing"
 	"motcua/node/papers"
 	"motcua/node/premises"
@@ -39,11 +40,14 @@ func (ac *Access) Roles(ctx context.Context, c premises.Citizen) (out []premises
 		role := premises.Citizen{Account: c.Account, SignedInAt: c.SignedInAt, Local: c.Local}
 		listed := func(o premises.Citizen) bool { return o.ID == m.Giver.Account }
 		switch {
-		case hasStandIn(m) && Is(c.Account, m.Giver) && !slices.ContainsFunc(out, listed):
+		case m.HasStandIn() && Is(c.Account, m.Giver) && !slices.ContainsFunc(out, listed):
 			role.ID, role.Former = m.Giver.Account, nil
 			out = append(out, role)
 		case Is(c.Account, m.Agent) && m.InForce(r.Today()):
 			if giver, proved, ok := r.giver(ctx, m); ok {
+				if client.VoucherIn(ctx) != "" { // the agent is here, and may file
+					giver = r.withContacts(ctx, giver)
+				}
 				role.Account, role.Agent = giver, &premises.Agent{Account: c.Account, Mandate: m, GiverProved: proved}
 				out = append(out, role)
 			}

@@ -59,5 +59,5 @@ func (r *Register) agent(ctx context.Context, m directory.Mandate) (a directory.
 	if !Is(a, m.Agent) {
 		return directory.Account{}
 	}
-	return a
+	return r.withContacts(ctx, a)
 }

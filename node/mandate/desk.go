@@ -48,9 +48,9 @@ func (d Desk) Give(ctx context.Context, officer directory.Account, m directory.M
 		return refusal(RuleAgent, "Ủy quyền cho chính cán bộ phải do một cán bộ khác ghi nhận.",
 			"A mandate to yourself must be recorded by another officer.")
 	}
-	m.Giver.Account = directory.AccountID(standIn + strings.ToLower(rand.Text()))
+	m.Giver.Account = directory.AccountID(directory.StandInPrefix + strings.ToLower(rand.Text()))
 	for _, earlier := range l.All { // a renewed mandate opens the same dossiers
-		if hasStandIn(earlier) && names(earlier.Giver, m.Giver.Identity, m.Giver.Name) {
+		if earlier.HasStandIn() && names(earlier.Giver, m.Giver.Identity, m.Giver.Name) {
 			m.Giver.Account = earlier.Giver.Account
 		}
 	}

@@ -120,15 +120,18 @@ func Is(a directory.Account, p directory.Party) bool {
 	return p.Account != "" && a.Is(p.Account) && a.Identity == p.Identity || a.Proved() && names(p, a.Identity, a.Name)
 }
 
-// standIn begins the id under which the dossiers of a mandate lie that a desk has recorded.
-const standIn = "mandate:"
-
-func hasStandIn(m directory.Mandate) bool { return strings.HasPrefix(string(m.Giver.Account), standIn) }
+// withContacts completes the masked account of a party.
+func (r *Register) withContacts(ctx context.Context, a directory.Account) directory.Account {
+	if a.Masked == nil {
+		return a
+	}
+	return r.Notifier.WithContacts(ctx, a, directory.ForContacts)
+}
 
 // giver returns the account in which a mandate acts, and whether its identity is proved. A mandate lapses when that
 // account is closed or loses its number.
 func (r *Register) giver(ctx context.Context, m directory.Mandate) (a directory.Account, proved, ok bool) {
-	if g := m.Giver; hasStandIn(m) {
+	if g := m.Giver; m.HasStandIn() {
 		a = directory.Account{ID: g.Account, Kind: directory.KindOf(g.Identity), Name: g.Name, Identity: g.Identity}
 		return a, true, true
 	}
@@ -256,8 +259,11 @@ func (r *Register) write(ctx context.Context, m directory.Mandate, change func(c
 		r.under(ctx, m.Agent.Identity)
 		return nil
 	case directory.CodeOf(err) == directory.Exhausted:
-		return refusal(RuleOther, "Có quá nhiều ủy quyền. Hãy chấm dứt bớt, hoặc thử lại sau một phút.",
-			"There are too many mandates. End some, or try again in a minute.")
+		return refusal(RuleOther, "Có quá nhiều ủy quyền. Hãy chấm dứt bớt, thử lại sau, hoặc đến cơ quan khác.",
+			"There are too many mandates. End some, try again later, or go to another office.")
+	case directory.CodeOf(err) == directory.Denied:
+		return refusal(RuleOther, "Hãy đăng nhập lại. Tài khoản vừa lấy lại mật khẩu phải hết thời gian chờ.",
+			"Sign in again. An account that was just recovered must finish its wait.")
 	case directory.CodeOf(err) == directory.Conflict:
 		return refusal(RuleOther, "Máy chủ của tỉnh chưa được nâng cấp để lưu ủy quyền. Hãy dùng văn bản ủy quyền.",
 			"The province's servers are not upgraded to keep mandates yet. Use a written authorisation.")

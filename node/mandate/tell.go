@@ -21,7 +21,7 @@ func (r *Register) tell(ctx context.Context, m directory.Mandate, key string) {
 		return
 	}
 	ctx = context.WithoutCancel(ctx) // closing the browser must not keep it from the giver
-	a, l := r.addressee(ctx, m), text.VI
+	a, l := r.withContacts(ctx, r.addressee(ctx, m)), text.VI
 	end := func(p directory.Party) string { return p.Identity[len(p.Identity)-3:] }
 	n := notice.Notice{
 		Event: digest.Of([]byte(key + m.Code)), At: r.Now(), Lang: l, Office: r.Ref(string(r.Code), r.Today()).Name.VI,
@@ -39,7 +39,7 @@ func (r *Register) tell(ctx context.Context, m directory.Mandate, key string) {
 
 // addressee is the giver's account, zero for none. For a desk's mandate it is the one that has proved number and name.
 func (r *Register) addressee(ctx context.Context, m directory.Mandate) directory.Account {
-	if hasStandIn(m) {
+	if m.HasStandIn() {
 		if a, err := r.Proofs.Holder(ctx, m.Giver.Identity); err == nil && Is(a, m.Giver) {
 			return a
 		}

@@ -103,6 +103,7 @@ func TestEveryKindOfMessageFitsItsRegisteredTemplate(t *testing.T) {
 			n.News = notice.ParseNews(r.Kind)
 			key := strings.NewReplacer("code_", "code.to_", "mandate_", "mandate.told_", "offer", "offers.told").Replace(r.Kind)
 			key = strings.Replace(key, "on_behalf", "behalf.told", 1)
+			key = strings.Replace(key, "undo", "undo.told", 1)
 			if r.Kind == "trial" {
 				n = notice.Trial(text.VI, n.Office, "", asked.At)
 			} else if n.News == notice.None {
@@ -386,7 +387,7 @@ func TestAProvidersSettingsAreChangedAndChecked(t *testing.T) {
 func TestOnlyTheTemplatesOfTheChosenNewsAreNeeded(t *testing.T) {
 	g := notice.Gateway{URL: "vnpt+https://a.vn#template.asked=5", News: []string{"asked", "ready"}}
 	want := "ready arrived complaint complained filed trial on_behalf code_allow code_confirm code_open " +
-		"code_phone code_recover mandate_ended mandate_given offer"
+		"code_phone code_recover mandate_ended mandate_given offer undo"
 	if got := strings.Join(g.Unregistered(), " "); got != want {
 		t.Errorf("got %s", got)
 	}

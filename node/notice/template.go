@@ -25,6 +25,7 @@ func wordings() map[string]Template {
 		"code.to_phone":      {Kind: "code_phone", Params: code},
 		"code.to_recover":    {Kind: "code_recover", Params: code},
 		"mandate.told_ended": {Kind: "mandate_ended", Params: mandate},
+		"undo.told":          {Kind: "undo", Params: []string{"office", "code"}},
 		"offers.told":        {Kind: "offer", Params: []string{"office", "code"}},
 		"mandate.told_given": {Kind: "mandate_given", Params: mandate},
 	}

@@ -59,7 +59,7 @@ func (p party) mark(c notice.Channel) string {
 func (p party) present(t *store.Tx) (who dossier.Applicant, marks []string) {
 	who = p.Applicant
 	a, ok := p.account(t)
-	if !ok {
+	if !ok || a.Masked != nil {
 		return who, nil
 	}
 
@@ -133,6 +133,14 @@ func (nt *Notifier) Remember(s dossier.State) func(*store.Tx) error {
 	return func(t *store.Tx) error { return partyOf(t, s, contactOf(s)).remember(t) }
 }
 
+// needsContactsOf tells whether a masked account may have other addresses than the recorded ones.
+func (p party) needsContactsOf(a directory.Account) bool {
+	if a.Masked == nil {
+		return false
+	}
+	return !p.copied || a.Masked.Changed != 0 || a.ID != p.Account || p.Phone+p.Email == ""
+}
+
 // locate returns a party's present addresses. Without the directory, the last copy of the account holds.
 func (nt *Notifier) locate(ctx context.Context, read func(*store.Tx) party) (who dossier.Applicant, _ error) {
 	var p party
@@ -142,8 +150,12 @@ func (nt *Notifier) locate(ctx context.Context, read func(*store.Tx) party) (who
 	if nt.Accounts == nil || p.Account == "" || p.Account.IsGuest() {
 		return p.Applicant, nil
 	}
-	if a, _ := nt.Accounts.Current(ctx, p.Account); a.Merged != "" {
-		_, _ = nt.Accounts.Current(ctx, a.Merged) // for the copy that it stores
+	a, _ := nt.Accounts.Current(ctx, p.Account)
+	if a.Merged != "" {
+		a, _ = nt.Accounts.Current(ctx, a.Merged)
+	}
+	if p.needsContactsOf(a) {
+		nt.WithContacts(ctx, a, directory.ForContacts) // for the copy that it stores
 	}
 
 	var marks []string

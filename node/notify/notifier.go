@@ -37,6 +37,8 @@ type Notifier struct {
 	Mandates interface {
 		Agents(context.Context, []dossier.Signed, dossier.State) (agents []dossier.Applicant, known bool)
 	}
+	// WithContacts completes a masked account, and its copy. It is called only for such accounts.
+	WithContacts func(context.Context, directory.Account, directory.Ground) directory.Account
 
 	ways  [notice.SMS + 1]way // by channel
 	codes limit.Limiter

@@ -269,7 +269,10 @@ type Calls struct {
 // CallsOf has a client of the directory answer all calls.
 func CallsOf(c *client.Client) Calls {
 	return Calls{
-		People: people.Servers{Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c, Erasures: c},
+		People: people.Servers{
+			Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c, Erasures: c,
+			Declarations: client.Persons{Client: c},
+		},
 		Tracks: c, Reports: c, Numbers: c, Steward: c.AsSteward,
 		Mandates: client.Persons{Client: c}, Pointers: client.Persons{Client: c},
 		Destructions: client.Destructions{Client: c}, Deposits: client.Deposits{Client: c},

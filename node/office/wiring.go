@@ -200,7 +200,7 @@ func assemble(c Config) *Office {
 		Misses:  finder.Misses{Premises: here, Editor: c.Numbers},
 		Notifier: notify.Notifier{
 			Premises: here, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal, Complaints: &o.Complaints,
-			Accounts: &o.Proofs, Mandates: &o.Whom.Mandates,
+			Accounts: &o.Proofs, Mandates: &o.Whom.Mandates, WithContacts: o.Proofs.WithContacts,
 		},
 		Ratings: Ratings{
 			Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Lists: &o.Lists, Portal: &o.Portal, Rights: &o.Rights,
@@ -388,7 +388,7 @@ func (o *Office) whom(here *premises.Premises, copies reuse.Copies, c Config) Wh
 		},
 		Holder: reuse.Holder{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Kinds: &w.Kinds, Mender: &o.Mender,
-			Copies: copies,
+			Copies: copies, Desks: &o.Proofs,
 		},
 		Finder: reuse.Finder{Premises: here, Asker: &o.Asker, Holder: &w.Holder, Pointers: &w.Pointers, Tracks: c.Tracks},
 		drafts: &o.Drafts,

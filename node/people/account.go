@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"unicode/utf8"
 
+	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/premises"
 	"motcua/node/session"
@@ -23,8 +24,9 @@ type Accounts struct {
 	Servers   Servers
 	Passwords Passwords
 
-	checks  checks
-	current current
+	checks    checks
+	current   current
+	unchecked limit.Limiter
 
 	appointments atomic.Pointer[appointments]
 }
@@ -213,10 +215,10 @@ func (ac *Accounts) Account(ctx context.Context, id directory.AccountID) (a dire
 		ac.checks.want(id, ac.Now(), checkEvery)
 	}
 	if err == nil || !errors.Is(err, store.ErrNotFound) {
-		return a, err
+		return a.SeenAt(ac.Code, ac.Now()), err
 	}
 	err = ac.Reach.Consult(ctx, func(ctx context.Context) (err error) { a, err = ac.fetchAccount(ctx, id); return err })
-	return a, err
+	return a.SeenAt(ac.Code, ac.Now()), err
 }
 
 // fetchAccount brings the copy of an account up to date. It comes without a verifier: with a version that is new here

@@ -23,6 +23,9 @@ func keep(t *store.Tx, a directory.Account) error {
 	if a.Erased() {
 		return errors.Join(dropCopy(t, a.ID), t.Accounts().Put(a))
 	}
+	if held, _, err := t.Accounts().ByID(a.ID); err == nil {
+		a = withKnownContacts(a, held)
+	}
 	if err := putCopy(t, a); err != nil {
 		return err
 	}

@@ -73,6 +73,14 @@ const (
 	toRecover = "code.to_recover"
 )
 
+// ground keeps what anybody can ask for apart from the desk's quota.
+func (s *sending) ground() directory.Ground {
+	if s.purpose == toRecover {
+		return directory.ForCode
+	}
+	return directory.ForContacts
+}
+
 // NewCodes makes the codes of an office. Without a carrier none is sent.
 func NewCodes(pf *Proofs, c Carrier, l *session.Limiter) *Codes {
 	return &Codes{
@@ -144,7 +152,11 @@ func (cd *Codes) send(ctx context.Context, l text.Lang, s *sending, all ...direc
 	defer line.Close()
 	s.codes = map[string]directory.Account{}
 	for _, a := range all {
+		a = cd.proofs.WithContacts(ctx, a, s.ground())
 		to, _ := a.Contact(s.way)
+		if to == "" {
+			return "", ErrNotSent
+		}
 		if s.way == directory.ByPhone && !cd.countSMS(to) {
 			if s.purpose == toRecover { // the answer must not tell that there is an account
 				continue

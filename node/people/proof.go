@@ -99,6 +99,9 @@ func (pf *Proofs) Holder(ctx context.Context, identity string) (a directory.Acco
 	if i < 0 {
 		return a, err
 	}
+	if held, err := pf.Accounts.Rights.accountHere(all[i].ID); err == nil {
+		all[i] = withKnownContacts(all[i], held)
+	}
 	return all[i], pf.Accounts.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, all[i]) })
 }
 

@@ -20,7 +20,8 @@ type Servers struct {
 	Access  Access
 	Proofs  ProofKeeper
 
-	Erasures Erasures
+	Erasures     Erasures
+	Declarations Declarations
 }
 
 // ProofKeeper finds people by their numbers, and notes what they have proved.

@@ -122,7 +122,7 @@ func (s *Sessions) fetch(ctx context.Context, held directory.Account) error {
 // Account returns this node's copy of the account of a session, else what the session says. It asks nobody.
 func (s *Sessions) Account(in session.Session) directory.Account {
 	if a, err := s.accounts.Rights.accountHere(in.Account); err == nil {
-		return a
+		return a.SeenAt(s.accounts.Code, s.accounts.Now())
 	}
 	return directory.Account{ID: in.Account, Kind: in.Kind, Name: in.Name}
 }

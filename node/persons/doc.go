@@ -10,7 +10,7 @@
 //
 // The desk's office tells the other offices only a [ledger.Hint], which names nobody. They keep it. An office that has
 // a dossier with this hint, or receives one later, asks back with the digest of number and name. It gets the account,
-// and links its own dossiers.
+// and links its own dossiers once the proof has passed its [motcua/directory.Wait].
 //
 // Two things are not hidden. An office that knows somebody's number and name can learn which desk has confirmed that
 // person. And if two persons share a hint, the desk's office sees the digest of the other person.

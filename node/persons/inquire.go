@@ -28,6 +28,9 @@ const (
 	maxInquiries  = 2000 // beyond it the oldest go; the person's next dossier asks again
 )
 
+// errProofWaits keeps an inquiry until the proof of the number holds at this office.
+var errProofWaits = errors.New("the proof of the identity number does not hold here yet")
+
 var hintForm = regexp.MustCompile(`^[0-9a-f]{6}$`)
 
 // hintName names the list of the offices that have sent a hint.
@@ -76,7 +79,11 @@ func (lk *Links) takeHint(ctx context.Context, from replication.Name, hint strin
 	asked := map[digest.Digest]bool{}
 	for _, s := range all {
 		if person := keyOf(s.Submission.Applicant); err == nil && !asked[person] {
-			asked[person], err = true, lk.inquire(ctx, inquiry{from, person})
+			asked[person] = true
+			in := inquiry{from, person}
+			if err = lk.inquire(ctx, in); errors.Is(err, errProofWaits) {
+				err = lk.Store.Update(ctx, in.add)
+			}
 		}
 	}
 	return err
@@ -89,16 +96,11 @@ func (lk *Links) Expect(t *store.Tx, who dossier.Applicant) error {
 		return err
 	}
 	offices, err := get[[]replication.Name](t, hintName(ledger.Hint(keyOf(who))))
-	if len(offices) == 0 {
-		return ledger.UnlessDamaged(err)
-	}
-	all, err := get[[]inquiry](t, inquiriesName)
+	err = ledger.UnlessDamaged(err)
 	for _, office := range offices {
-		if in := (inquiry{office, keyOf(who)}); !slices.Contains(all, in) {
-			all = append(all, in)
-		}
+		err = errors.Join(err, inquiry{office, keyOf(who)}.add(t))
 	}
-	return errors.Join(ledger.UnlessDamaged(err), put(t, inquiriesName, all[max(0, len(all)-maxInquiries):]))
+	return err
 }
 
 // Inquire asks the questions that wait. An office that fails is not asked again until the next call.
@@ -123,11 +125,20 @@ func (lk *Links) inquireAll(ctx context.Context) error {
 			// A crash before this commit has it asked again, which changes nothing.
 			err = lk.Store.Update(ctx, in.remove)
 		}
-		if err != nil {
+		if err != nil && !errors.Is(err, errProofWaits) {
 			errs, failed[in.Office] = append(errs, fmt.Errorf("office %s: %w", in.Office, err)), true
 		}
 	}
 	return errors.Join(errs...)
+}
+
+func (in inquiry) add(t *store.Tx) error {
+	all, err := get[[]inquiry](t, inquiriesName)
+	if ledger.UnlessDamaged(err) != nil || slices.Contains(all, in) {
+		return err
+	}
+	all = append(all, in)
+	return put(t, inquiriesName, all[max(0, len(all)-maxInquiries):])
 }
 
 func (in inquiry) remove(t *store.Tx) error {
@@ -148,6 +159,9 @@ func (lk *Links) inquire(ctx context.Context, in inquiry) error {
 	if err != nil || !belongsTo(a, in.Person) {
 		lk.Log.Warn("a confirmed account is not the person's", "peer", in.Office)
 		return nil
+	}
+	if lk.Strict() && !a.Proved() {
+		return errProofWaits
 	}
 	c := confirmation{
 		Person: in.Person, Account: a.ID, Office: string(in.Office), At: min(answer.Confirmed.At, lk.Now().UnixMilli()),

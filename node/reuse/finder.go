@@ -42,6 +42,9 @@ func (f *Finder) Find(ctx context.Context, c Claim) (out Found) {
 	asked, cancel := context.WithTimeout(ctx, premises.AskTime)
 	defer cancel()
 	offices, complete := f.officesOf(asked, c)
+	if len(offices) > 0 && f.Holder.counts(c) {
+		f.Holder.Desks.Declare(asked, directory.ForList, c.Identity)
+	}
 	lists, errs := make([][]Past, len(offices)), make([]error, len(offices))
 	EachOffice(offices, func(i int, office directory.OfficeCode) {
 		if office == f.Code {
@@ -124,6 +127,9 @@ const fetchTime = 5 * time.Minute
 // Take fetches items to which the person has agreed. One that fails costs no other. Of two answers the first holds.
 func (f *Finder) Take(ctx context.Context, c Claim, picked Offer) Taken {
 	out := Taken{Values: map[string]string{}}
+	if len(picked) > 0 && f.Holder.counts(c) {
+		f.Holder.Desks.Declare(ctx, directory.ForPapers, c.Identity)
+	}
 	for _, it := range picked {
 		take := f.takePaper
 		if len(it.Fields) > 0 {

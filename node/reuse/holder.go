@@ -18,6 +18,7 @@ import (
 	"motcua/node/paperkind"
 	"motcua/node/papers"
 	"motcua/node/peer"
+	"motcua/node/people"
 	"motcua/node/persons"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -34,7 +35,8 @@ type Holder struct {
 	Mender interface {
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
 	}
-	Copies Copies // nil where none are certified
+	Copies Copies         // nil where none are certified
+	Desks  *people.Proofs // counts what desks ask of other offices; nil counts nothing
 
 	listed remembered
 }
@@ -48,7 +50,7 @@ const (
 var errNotHeld = directory.Errorf("reuse", directory.NotFound, "this is not held for this person, or has expired")
 
 // admit checks who asks, and counts each person against the share of that office.
-func (h *Holder) admit(from string, c Claim) error {
+func (h *Holder) admit(ctx context.Context, from string, c Claim, g directory.Ground) error {
 	if c.By.Account == "" || len(c.By.Account) > 64 || len(c.By.Name) > dossier.MaxName || len(c.SignedIn) > 64 ||
 		len(c.Accounts) > maxAccounts || slices.Contains(c.Accounts, "") {
 		return directory.Errorf("reuse", directory.Invalid, "the question does not say who asks")
@@ -64,12 +66,20 @@ func (h *Holder) admit(from string, c Claim) error {
 			return directory.Errorf("reuse", directory.Exhausted, "office %s asks for too many people; try later", from)
 		}
 	}
+	if h.counts(c) {
+		return h.Desks.CheckDeclared(ctx, from, g, c.Identity, nil)
+	}
 	return nil
+}
+
+// counts tells whether a claim rests on a desk's word.
+func (h *Holder) counts(c Claim) bool {
+	return h.Desks != nil && c.SignedIn == "" && len(c.Accounts) == 0
 }
 
 // List lists the dossiers of a claim. It counts as a look for all but the account in which a dossier lies.
 func (h *Holder) List(ctx context.Context, from string, c Claim) (out []Past, _ error) {
-	if err := h.admit(from, c); err != nil {
+	if err := h.admit(ctx, from, c, directory.ForList); err != nil {
 		return nil, err
 	}
 	rows, err := h.rowsOf(c)
@@ -236,7 +246,7 @@ func (w Wish) purpose() string {
 
 // use reads the dossier of a wish, and records the look.
 func (h *Holder) use(ctx context.Context, from string, w Wish) (d ledger.Tree, err error) {
-	if err := h.admit(from, w.Claim); err != nil {
+	if err := h.admit(ctx, from, w.Claim, directory.ForPapers); err != nil {
 		return d, err
 	}
 	r, err := h.Ledger.RowByCode("reuse", w.Code, func(r store.Row) bool { return h.opens(w.Claim, r) })

@@ -14,7 +14,7 @@ type accountRow struct {
 }
 
 // Put keeps a copy of an account as the directory has it. A version no newer than the one held changes nothing, but
-// for a verifier or proofs where none are held.
+// for a verifier, proofs or contacts where none are held.
 // A login that the directory has given to another account than the provisional one here goes
 // to the directory's.
 func (as Accounts) Put(a directory.Account) error {
@@ -27,7 +27,8 @@ func (as Accounts) Put(a directory.Account) error {
 		a.Verifier = held.Verifier // a directory that keeps proofs raises Since with every password
 	}
 	completes := held.Version == a.Version &&
-		(held.Verifier == "" && a.Verifier != "" || !held.HasProofs() && a.HasProofs())
+		(held.Verifier == "" && a.Verifier != "" || !held.HasProofs() && a.HasProofs() ||
+			held.Masked != nil && a.Masked == nil)
 	if ok && !old.Waits && held.Version >= a.Version && !completes {
 		return nil
 	}

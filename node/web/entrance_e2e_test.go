@@ -27,6 +27,8 @@ func TestTheWaysIn(t *testing.T) {
 	t.Run("a code ends with a change of the password", w.codeAfterAnotherPassword)
 	t.Run("lost password at a desk", w.lostPasswordAtADesk)
 	t.Run("a desk takes the number from a claimer", w.deskAgainstClaimer)
+	t.Run("the owner stops a recovery", w.ownerStopsARecovery)
+	t.Run("strangers are masked", w.strangersAreMasked)
 	t.Run("mandates are told and reviewed", w.mandatesAfterRecovery)
 	t.Run("national identity", w.nationalIdentity)
 	t.Run("national identity takes the number from a claimer", w.nationAgainstClaimer)
@@ -91,15 +93,16 @@ func (w *entranceWorld) lostPasswordByCode(t *testing.T) {
 	set(b, code[:4]+" "+code[4:]).isAt("/en/account").link("/history").sees("set anew by a code sent by e-mail")
 	set(b.get(page), code).says("has ended")
 	w.a.signIn(t, "056190000011", password).says("is not right")
-	w.a.signIn(t, "056190000011", nextPassword).sees(ownerName)
+	w.a.signIn(t, "056190000011", nextPassword).sees("waiting period")
+	w.b.signIn(t, "056190000011", nextPassword).sees(ownerName)
 	owner.get("/en/account").isAt("/en/sign-in")
 }
 
-// useDeskCode has a person set a password at the other office with the code that a desk shows.
+// useDeskCode has a person set a password with the code that a desk shows.
 func (w *entranceWorld) useDeskCode(t *testing.T, desk *browser, number string) *browser {
 	t.Helper()
 	code := regexp.MustCompile(`\w{4}(-\w{4}){3}`).FindString(desk.sees("Hand the code over").text())
-	b := w.b.browser(t).get("/en/account").link("/forgot").link("/reset")
+	b := w.a.browser(t).get("/en/account").link("/forgot").link("/reset")
 	b.submit("login", number, "code", code, "new", nextPassword, "again", nextPassword)
 	return b.submit("login", number, "password", nextPassword).isAt("/en/account")
 }

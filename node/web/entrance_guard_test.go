@@ -112,10 +112,10 @@ func (w *entranceWorld) mandatesAfterRecovery(t *testing.T) {
 	b.submit("code", w.code(t, phone), "new", nextPassword, "again", nextPassword).sees(warning, lanName)
 
 	code := regexp.MustCompile(`\w{4}(-\w{4}){3}`).FindString(atDesk("reset").text())
-	b = w.b.browser(t).get("/en/reset").submit("login", number, "code", code, "new", password, "again", password)
+	b = w.a.browser(t).get("/en/reset").submit("login", number, "code", code, "new", password, "again", password)
 	b.submit("login", number, "password", password).sees(warning).link("/end").fill("/end").sees("is ended")
 	w.code(t, phone)
-	w.b.signIn(t, number, password).isAt("/en/dossiers")
+	w.a.signIn(t, number, password).isAt("/en/dossiers")
 
 	desk := w.a.desk(t, "desk").get("/en/desk/mandates").submit("identity", number, "seen", "true").link("/give")
 	desk.submit("giver", ownerName, "name", lanName, "identity", lanNumber, "matter", "*", "power", "send")

@@ -55,6 +55,7 @@ func (auth *Auth) SignedIn(c *Request) (premises.Citizen, bool) {
 		return premises.Citizen{}, false
 	}
 	c.admit(a, s)
+	a = auth.sessions.Visitor(c.R.Context(), a)
 	return premises.Citizen{Account: a, SignedInAt: s.Office, Local: c.isLocal()}, true
 }
 

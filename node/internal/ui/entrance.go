@@ -87,9 +87,10 @@ func (e Entrance) Forgot(name string, way directory.Way) Ways {
 		Title: e.T("forgot.by_code"), Fields: []Field{SignInFields(e.Lang, name)[0], where}, Button: e.T("code.send"),
 	}
 	desk := Way{Title: e.T("proof.desk"), Text: e.T("forgot.desk"), Links: e.link("/reset", "forgot.have_code")}
+	undo := Way{Title: e.T("undo.ask"), Links: e.link("/stop", "undo.title")}
 	return Ways{
 		Heading: e.T("reset.link"), Back: e.To("/sign-in"),
-		Parts: slices.Concat([]Way{code}, e.byNational("/forgot/national", "forgot.national"), []Way{desk}),
+		Parts: slices.Concat([]Way{code}, e.byNational("/forgot/national", "forgot.national"), []Way{desk, undo}),
 	}
 }
 
@@ -133,6 +134,8 @@ func ProofWords(l text.Lang, a directory.Account) string {
 	switch p := a.Proofs; {
 	case a.Proved():
 		return l.T("proof.proved", l.T("proof.by."+string(p.Identity)), l.Date(time.Unix(p.At, 0)))
+	case p.NumberWait.Until != 0:
+		return l.T("proof.waits", l.Time(time.Unix(p.NumberWait.Until, 0)))
 	case p.Lost != 0 && a.Identity == "":
 		return l.T("proof.lost", l.Date(time.Unix(p.Lost, 0)))
 	}

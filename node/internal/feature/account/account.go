@@ -44,6 +44,9 @@ func (h *accountPages) overview(c *site.Request, a directory.Account) error {
 		}
 	} else {
 		out.Access = site.EntranceOf(c).Access(a, people.Reaches)
+		if waits := waitWords(c, a); waits != "" {
+			out.Access = append([]ui.Way{{Title: c.Lang.T("undo.waits_title"), Warning: waits}}, out.Access...)
+		}
 	}
 	list, err := h.signIns.List(a)
 	if err != nil {
@@ -171,6 +174,9 @@ func (h *accountPages) profileDo(c *site.Request, a directory.Account) error {
 	}
 	in, faults := site.TypedContact(c.Lang, v, a.Phone != "")
 	faults = append(faults, ui.Overlong(c.Lang, ui.ContactFields(c.Lang, in.Phone, in.Email, in.Address)...)...)
+	if waits := waitWords(c, a); waits != "" {
+		faults = append(faults, ui.Problem{Text: waits})
+	}
 	if len(faults) == 0 {
 		err := h.accounts.EditSelf(c.R.Context(), a, in)
 		if err == nil && c.Site == ui.Portal && in.Phone != a.Phone {

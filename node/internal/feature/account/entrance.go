@@ -84,6 +84,7 @@ func (e *entrance) mountPortal(h *site.Host) {
 	h.Portal("GET POST /sign-in/national/claimed", e.national.known(e.national.claimed))
 	h.Portal("GET POST /sign-in/national/password", e.national.known(e.national.password))
 	h.Portal("GET POST /forgot", e.codes.forgot)
+	h.Portal("GET POST /stop", e.codes.undo)
 	h.Portal("GET POST /forgot/code/{ticket}", e.codes.recover)
 	h.Portal("GET /forgot/national", e.national.begin(toRecover))
 	h.Portal("GET /account/identity", self(e.national.identity))

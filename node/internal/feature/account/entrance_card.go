@@ -60,13 +60,24 @@ func (h *cardPages) find(c *site.Request, officer directory.Account) error {
 	case !card.Garbled:
 		v.Set("name", card.Name)
 	}
-	return showWays(c, CardHolder(c.Lang, a, site.TypedAll(v)))
+	return showWays(c, cardHolder(c, a, v))
+}
+
+// cardHolder warns the officer whose check would end a wait.
+func cardHolder(c *site.Request, a directory.Account, v url.Values) ui.Ways {
+	p := CardHolder(c.Lang, a, site.TypedAll(v))
+	for _, w := range []directory.Wait{a.Proofs.AccessWait, a.Proofs.NumberWait} {
+		if w.Excludes(c.Here, c.Now()) {
+			p.Parts[0].Warning = cmp.Or(p.Parts[0].Warning, c.Lang.T("card.second", c.Lookup.OfficeName(c, w.Office)))
+		}
+	}
+	return p
 }
 
 var errOtherAccount = errors.New("another account has got the number since the page was shown")
 
 func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.Values) error {
-	p, do := CardHolder(c.Lang, a, site.TypedAll(v)), v.Get("do")
+	p, do := cardHolder(c, a, v), v.Get("do")
 	s := people.Shown{Way: directory.Way(v.Get("seen")), Identity: v.Get("identity"), Name: site.Typed(v, "name")}
 	to, badPhone := site.TypedContact(c.Lang, url.Values{"phone": v["phone"]}, false)
 	keeps := a.ID != "" && (do == CardProve || do == CardReset)
@@ -148,13 +159,19 @@ func (h *cardPages) code(c *site.Request, _ directory.Account) error {
 		return c.Redirect("/desk/identity")
 	}
 	c.ShowsSecret = true
+	portal := cmp.Or(h.door.address(), h.door.portal())
+	advice := c.Lang.T("card.hand_over")
+	if waits := waitWords(c, r.For); waits != "" {
+		portal = cmp.Or(h.door.portal(), portal)
+		advice += " " + waits
+	}
 	return c.Show(Codes{
-		Heading: c.Lang.T("reset.for_title"), Text: c.Lang.T("card.hand_over"), Codes: []string{r.Code},
+		Heading: c.Lang.T("reset.for_title"), Text: advice, Codes: []string{r.Code},
 		Next: ui.Link{URL: c.Base() + "/desk/identity", Label: c.Lang.T("card.next")},
 		Rows: []ui.Row{
 			{Label: c.Lang.T("register.name"), Value: r.For.Name},
 			{Label: c.Lang.T("card.sign_in_by"), Value: r.For.Identity},
-			{Label: c.Lang.T("reset.where"), Value: cmp.Or(h.door.address(), h.door.portal()) + c.Base() + "/reset"},
+			{Label: c.Lang.T("reset.where"), Value: portal + c.Base() + "/reset"},
 			{Label: c.Lang.T("reset.until"), Value: c.Lang.Time(r.Until)},
 		},
 	})

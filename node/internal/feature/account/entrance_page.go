@@ -32,7 +32,7 @@ func CardHolder(l text.Lang, a directory.Account, v map[string]string) ui.Ways {
 		choices = []string{CardReset, CardProve, CardOpen}
 		found = ui.Way{Title: l.T("card.found"), Text: l.T("card.ask"), Rows: []ui.Row{
 			{Label: l.T("register.name"), Value: a.Name}, {Label: l.T("register.login"), Value: a.Login},
-			{Label: l.T("register.phone"), Value: "… " + a.Phone[max(0, len(a.Phone)-3):]},
+			{Label: l.T("register.phone"), Value: "… " + a.PhoneEnd()},
 			{Label: l.T("proof.title"), Value: ui.ProofWords(l, a)},
 		}}
 	}

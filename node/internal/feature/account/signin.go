@@ -166,6 +166,10 @@ func (h *SignInPages) openSession(c *site.Request, a directory.Account) (token s
 
 // enter opens a session and goes on.
 func (h *SignInPages) enter(c *site.Request, a directory.Account, way signinlog.Way, next, done string) error {
+	if wait := a.Proofs.AccessWait; wait.Excludes(c.Here, c.Now()) {
+		n, _ := h.door.offices.Node(wait.Office)
+		return showWait(c, a, n.Portal)
+	}
 	h.national.forget(c)
 	token, err := h.openSession(c, a)
 	if err != nil {

@@ -82,6 +82,8 @@ func (p *pages) refuseClose(c *site.Request, who personal.Person, err error) err
 		key = "rights.too_many"
 	case code == directory.Conflict:
 		key = "rights.close_older"
+	case code == directory.Denied && who.Account.Proofs.AccessWait.Runs(c.Now()):
+		key = "rights.close_waits"
 	case code == directory.Denied:
 		key = "rights.close_denied"
 	case premises.OutOfReach(err):

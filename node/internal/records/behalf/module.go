@@ -23,6 +23,7 @@ func (s *Service) Module() module.Module {
 func (s *Service) jobs() []job.Job {
 	return []job.Job{
 		{Name: "behalf/staff", Do: s.watchStaff, Delay: 10 * time.Second, Every: time.Minute, Quiet: true},
+		{Name: "behalf/relay", Do: s.relay, Delay: time.Minute, Every: time.Minute, Quiet: true},
 		{Name: "behalf/tell", Do: s.tell, Every: time.Minute, Wake: s.queued.Sent, Quiet: true},
 	}
 }

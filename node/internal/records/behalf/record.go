@@ -85,7 +85,7 @@ func (s *Service) record(ctx context.Context, r Request) error {
 			return err
 		}
 		m := message{At: row.At, Kind: r.Kind, Officer: row.Officer, To: to}
-		if r.holder.ID == "" {
+		if r.holder.ID == "" || r.holder.Masked != nil {
 			m.Identity = r.Identity
 		}
 		return errors.Join(records.Put(t, r.rowName(), row), unsent.Put(t, r.rowName(), m))

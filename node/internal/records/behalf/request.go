@@ -85,7 +85,8 @@ func (r Request) CodeWays() (ways []directory.Way) {
 	for _, w := range []directory.Way{directory.ByPhone, directory.ByEmail} {
 		_, confirmed := a.Contact(w)
 		isTheirs := r.Identity == "" || a.Proved() && a.Identity == r.Identity
-		if isTheirs && (confirmed || a.Kind == directory.Staff) && !a.Disabled && people.Reaches(a, w) {
+		reachable := a.Masked != nil || people.Reaches(a, w)
+		if isTheirs && (confirmed || a.Kind == directory.Staff) && !a.Disabled && reachable {
 			ways = append(ways, w)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/persons"
@@ -108,6 +109,9 @@ func (s *Service) deliver(ctx context.Context, name string, m message, down map[
 	}
 	if m.Identity != "" {
 		if a, err := s.Proofs.Holder(ctx, m.Identity); err == nil {
+			if !m.Kind.isRelayed() {
+				a = s.Proofs.WithContacts(ctx, a, directory.ForContacts)
+			}
 			m.To = addContacts(m.To, a.Phone, a.Email)
 			m.Identity = ""
 		}
@@ -117,7 +121,7 @@ func (s *Service) deliver(ctx context.Context, name string, m message, down map[
 		if down[c] != nil || !s.Notifier.Carrier.Rests(c, s.Now()).IsZero() {
 			return false
 		}
-		err := s.send(ctx, name, m, to)
+		err := s.send(ctx, name, toldWords(m.Kind, m.Officer), to)
 		if refusal, ok := errors.AsType[*notice.Refusal](err); ok {
 			return refusal.Final
 		}
@@ -129,8 +133,12 @@ func (s *Service) deliver(ctx context.Context, name string, m message, down map[
 	return m
 }
 
-// send does not name the person: the telephone may be somebody else's.
-func (s *Service) send(ctx context.Context, name string, m message, to string) error {
+// toldWords do not name the person: the telephone may be somebody else's.
+func toldWords(k Kind, by string) notice.Wording {
+	return notice.Worded(text.VI, "behalf.told_subject", "behalf.told", k.In(text.VI), by)
+}
+
+func (s *Service) send(ctx context.Context, name string, words notice.Wording, to string) error {
 	const l = text.VI
 	line, err := s.Notifier.Carrier.Open(ctx, channelOf(to))
 	if err != nil {
@@ -139,6 +147,6 @@ func (s *Service) send(ctx context.Context, name string, m message, to string) e
 	defer line.Close()
 	return line.Send(ctx, to, notice.Notice{
 		Event: digest.Of([]byte(name + to)), At: s.Now(), Lang: l, Office: s.Ref(string(s.Code), s.Today()).Name.VI,
-		Words: notice.Worded(l, "behalf.told_subject", "behalf.told", m.Kind.In(l), m.Officer),
+		Words: words,
 	})
 }

@@ -168,7 +168,7 @@ func (s *Service) holding(ctx context.Context, from string, who Subject) (Holdin
 			shown = append(shown, k.Case.ID())
 		}
 	}
-	if err := s.admit(from, who); err != nil {
+	if err := s.admit(ctx, from, who); err != nil {
 		return Holding{}, err
 	}
 	return x.Holding, s.record(ctx, from, who, shown...)

@@ -183,6 +183,9 @@ func (s *Service) AtDesk(ctx context.Context, clerk directory.Account, card Card
 		return Person{}, err
 	}
 	p := Person{Subject: Subject{Name: card.Name, Identity: card.Identity, Clerk: clerk.ID, ClerkName: clerk.Name}}
+	if errand != Close {
+		s.Proofs.Declare(ctx, directory.ForData, card.Identity)
+	}
 	a, err := s.Proofs.Holder(ctx, card.Identity)
 	if p.AccountUnknown = err != nil; err == nil && p.names(a.Identity, a.Name) {
 		p.Account, p.Accounts = a.WithoutVerifier(), view.AccountIDs(premises.Citizen{Account: a})

@@ -85,7 +85,12 @@ func (s *Service) check(from string, who Subject) error {
 
 // admit counts a person of whom something was found, so that a question to all offices uses up the share of few. Each
 // account and the number count: otherwise one account could be sent along with everybody's number.
-func (s *Service) admit(from string, who Subject) error {
+func (s *Service) admit(ctx context.Context, from string, who Subject) error {
+	if who.AtDesk() {
+		if err := s.Proofs.CheckDeclared(ctx, from, directory.ForData, who.Identity, who.Accounts); err != nil {
+			return err
+		}
+	}
 	refused := func(id directory.AccountID) bool { return !s.Asker.Admit(replication.Name(from), id) }
 	if from == string(s.Code) || !slices.ContainsFunc(who.keys(), refused) {
 		return nil
@@ -120,7 +125,7 @@ func (s *Service) content(ctx context.Context, from string, w wish) (out Content
 	if tie != ByAccount && tie != ByNumber {
 		return Content{}, errNotTheirs
 	}
-	if err := s.admit(from, w.Subject); err != nil {
+	if err := s.admit(ctx, from, w.Subject); err != nil {
 		return Content{}, err
 	}
 	if err := s.record(ctx, from, w.Subject, w.Chain); err != nil {
@@ -190,7 +195,7 @@ func (s *Service) filesOf(ctx context.Context, from string, w wish) ([]dossier.A
 			d, _, err = ledger.GetDraft(t, w.Subject.owner(), w.Draft)
 			return err
 		})
-		return d.Papers, cmp.Or(err, s.admit(from, w.Subject))
+		return d.Papers, cmp.Or(err, s.admit(ctx, from, w.Subject))
 	}
 	c, err := s.content(ctx, from, w)
 	if err != nil {

@@ -115,7 +115,7 @@ func (s *Service) recordFiles(ctx context.Context, from string, w wish) ([]dossi
 	if err != nil {
 		return nil, err
 	}
-	if err := s.admit(from, w.Subject); err != nil {
+	if err := s.admit(ctx, from, w.Subject); err != nil {
 		return nil, err
 	}
 	logs := []digest.Digest{r.Readers.Log}
