@@ -63,6 +63,7 @@ func nodeServeCommand() *cli.Command {
 		defer closePorts()
 		cfg.HTTPS, cfg.Store.Ballast, cfg.Program, cfg.Release = https, true, program, releaseVersion()
 		cfg.Scans, cfg.PhonePages = *scans, web.PhonesOnly
+		cfg.Clamd = cli.Setting("MOTCUA_CLAMD")
 		if *phones != "" {
 			if cfg.Phones, err = listenTCP(*phones); err != nil {
 				return fmt.Errorf("--phones: %w", err)

@@ -31,6 +31,7 @@ type Store struct {
 
 	shelf    Shelf
 	unsigned unsignedFiles
+	screen   atomic.Pointer[func(context.Context, digest.Digest, io.Reader) error]
 
 	mu   sync.Mutex
 	used map[digest.Digest]time.Time // when this process last said yes about a file; older ones are forgotten by Sweep
@@ -69,11 +70,14 @@ func (s *Store) Close() error {
 	return nil
 }
 
-// Put seals the bytes of r, at most maxBytes, under a fresh key. It fails with ErrTooLarge or ErrFull, and then
-// nothing is stored.
+// Put seals the bytes of r, at most maxBytes, under a fresh key. It fails with ErrTooLarge, ErrFull or ErrMalware,
+// and then nothing is stored.
 // The caller gives the attachment its name. Its media type is that of Sniff, "" for a kind that is not known.
 func (s *Store) Put(ctx context.Context, r io.Reader, maxBytes int64) (dossier.Attachment, error) {
 	out, err := s.put(ctx, r, maxBytes)
+	if err == nil {
+		err = s.screenStored(ctx, out)
+	}
 	if err != nil {
 		return dossier.Attachment{}, fmt.Errorf("store attachment: %w", err)
 	}

@@ -15,7 +15,7 @@
 //
 // # Limits
 //
-// It does not know who needs a file: [Store.Sweep] asks. It does not look for viruses.
+// It does not know who needs a file: [Store.Sweep] asks. Nor does it know malware: see [Store.ScreenBy].
 //
 // # Files
 //

@@ -84,6 +84,9 @@ func (s *Store) Open(ctx context.Context, blob digest.Digest, key []byte) (io.Re
 		return nil, err
 	}
 	r, err := newReader(f, seal.Key(key))
+	if err == nil {
+		err = s.Screen(ctx, blob, r)
+	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open attachment %s: %w", blob.Short(), err), f.Close())
 	}

@@ -77,6 +77,9 @@ func (e *FileLost) Error() string { return e.Op + ": the file is damaged or miss
 // LostFileOp tells another office's node that a file is lost, for an answer has no code for it.
 const LostFileOp = "lost file"
 
+// BlockedFileOp tells another office's node that a file has malware.
+const BlockedFileOp = "blocked file"
+
 // Unwrap gives it a code.
 func (e *FileLost) Unwrap() error {
 	return directory.Errorf(LostFileOp, directory.NotFound,

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/internal/casework/centrecopy"
@@ -75,6 +76,8 @@ func (an *Answers) Serve(ctx context.Context, from replication.Name, q peer.Ques
 		}
 		if _, lost := errors.AsType[*ledger.FileLost](err); lost {
 			a.Error.Op = ledger.LostFileOp
+		} else if errors.Is(err, blob.ErrMalware) {
+			a.Error = &directory.Error{Op: ledger.BlockedFileOp, Code: directory.NotFound, Message: "the file has malware"}
 		} else if ledger.SaysLost(err) {
 			a.Error.Op = ledger.LostDossierOp
 		} else if e, ok := errors.AsType[*directory.Error](err); ok && e.Op == ledger.DestroyedDossierOp {

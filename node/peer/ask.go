@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/limit"
 	"motcua/directory"
+	"motcua/node/blob"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/replication"
@@ -84,6 +85,8 @@ func (k *Asker) FileFrom(ctx context.Context, c premises.Citizen, root string,
 			"office %s cannot be reached now; try again later", root)
 	case a.Error != nil && a.Error.Op == ledger.LostFileOp:
 		return File{}, nil, &ledger.FileLost{Op: "file"}
+	case a.Error != nil && a.Error.Op == ledger.BlockedFileOp:
+		return File{}, nil, blob.ErrMalware
 	case a.Error != nil:
 		return File{}, nil, a.Error
 	case a.File == nil || r == nil:

@@ -88,6 +88,8 @@ type Status struct {
 	Signing signing.Status `json:"signing"`
 	// Reading is nil on a node without pages.
 	Reading *ReadingStatus `json:"reading,omitempty"`
+	// Protection is nil if it cannot be read.
+	Protection *Protection `json:"protection,omitempty"`
 	// Notices are the channels to applicants.
 	Notices []NoticeStatus `json:"notices"`
 	// Update tells how the node stands to the release that the directory offers.
@@ -112,6 +114,7 @@ func (n *Server) Status() (Status, error) {
 	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())
 	s.Reading, s.Standby = n.reading.Load(), n.primary.Status()
+	s.Protection = protectionOf(n.parts)
 	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()
 	s.Update, s.Jobs = n.updates.Status(), n.jobs.Status()
 	here, _ := n.replica.Office(n.office.Code)

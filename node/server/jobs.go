@@ -77,6 +77,7 @@ func (n *Server) ownJobs() []job.Job {
 		n.relays.Jobs(),
 		n.backup.Jobs(),
 		n.drills.Jobs(),
+		n.scanner.Jobs(),
 		n.guardian.Jobs(),
 		n.updates.Jobs(),
 		[]job.Job{n.presenceJob(), n.formFilesJob(), n.rotation.job(n.calls)},

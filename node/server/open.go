@@ -15,6 +15,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/follow"
 	"motcua/directory/health"
+	"motcua/node/internal/reading/malware"
 	"motcua/node/internal/services"
 	"motcua/node/notice"
 	"motcua/node/office"
@@ -101,6 +102,7 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 		Progress: func(to replication.Name, q replication.Queued) replication.Progress { return carrier.Progress(to, q) },
 	})
 	services.Declare(o, nil)
+	scanner := malware.Attach(&o.Ledger, f.cfg.Clamd)
 	o.Reach.SetRecovery(f.replica.Recovered())
 	if copies, err = f.openBackups(l, o); err != nil {
 		return nil, err
@@ -132,6 +134,7 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 	p := &parts{
 		folder: f, link: l, calls: calls, office: o, courier: carrier, relays: relays, relay: ownRelay, backups: copies,
 		upkeep: keeper, drills: f.newDriller(o, copies.backup), setup: inForce, https: certificates, post: post,
+		scanner: scanner,
 		updates: f.newUpdates(l, o, func() bool { return n.DirectoryInReach() }),
 		follower: follow.New(follow.Config{
 			Replica: f.replica, Link: l, Client: calls, Dir: f.cfg.Dir, Log: f.log,

@@ -19,6 +19,7 @@ import (
 	"motcua/directory/replica"
 	"motcua/node/drill"
 	"motcua/node/https"
+	"motcua/node/internal/reading/malware"
 	"motcua/node/notice"
 	"motcua/node/office"
 	"motcua/node/session"
@@ -54,6 +55,8 @@ type Config struct {
 	PhonePages func(http.Handler) http.Handler
 	// Scans is the folder into which the office's scanner writes, "" for none.
 	Scans string
+	// Clamd is the socket of ClamAV's daemon. With "", no file is scanned for malware.
+	Clamd string
 	// Store are the settings of the store; zero is right.
 	Store store.Options
 	// Addr and Portal are where the node is reached from now on; empty: where it was.
@@ -101,6 +104,8 @@ type parts struct {
 	setup   *setup.Setup
 	https   *https.Keeper // nil where the node does not serve it
 	post    *notice.Post  // to applicants
+
+	scanner *malware.Scanner // nil where files are not scanned
 }
 
 func newServer(p *parts, g *gossip.Gossip, keys *rotation, opened closers) *Server {

@@ -14,6 +14,7 @@ import (
 const SettingsFile = "/etc/default/motcua"
 
 var settings = []Topic{
+	{"MOTCUA_CLAMD", "the socket of ClamAV's daemon, which then scans an office's files"},
 	{"MOTCUA_DATA", "the data folder where --data is left out (default: that of the installed service)"},
 	{"MOTCUA_LANG", "vi or en, for every command that has --lang"},
 	{"MOTCUA_LOG", "json: servers log a line of JSON for each record (default: text)"},

@@ -27,6 +27,7 @@ var debian = map[string]string{
 	"pdffonts": "poppler-utils", "pdfinfo": "poppler-utils", "pdfsig": "poppler-utils", "pdftocairo": "poppler-utils",
 	"pdftoppm": "poppler-utils", "pdftotext": "poppler-utils", "promtool": "prometheus", "psql": "postgresql",
 	"softhsm2-util": "softhsm2", "systemd-analyze": "systemd", "systemd-sysusers": "systemd", "zbarimg": "zbar-tools",
+	"/usr/sbin/clamd": "clamav-daemon",
 }
 
 // Program returns the path of an installed program.

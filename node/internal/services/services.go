@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/casework/subjects"
 	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/module"
+	"motcua/node/internal/reading/malware"
 	"motcua/node/internal/reading/textlayer"
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/records/exposure"
@@ -70,6 +71,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		(&homeward.Service{
 			Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit, CallOff: o.Endings.Watch().Step,
 		}).Module(),
+		malware.Module(),
 		money.Service{Office: o}.Module(),
 		s.Behalf.Module(),
 		s.Below.Module(),

@@ -109,6 +109,10 @@ func (h *errorPages) fail(c *Request, err error) {
 		showTrouble(c, http.StatusServiceUnavailable, ui.LostFile(c.Lang))
 		return
 	}
+	if errors.Is(err, blob.ErrMalware) {
+		showTrouble(c, http.StatusForbidden, ui.Worded(c.Lang, "malware"))
+		return
+	}
 	if errors.Is(err, heavy.ErrBusy) {
 		c.W.Header().Set("Retry-After", "5")
 		showTrouble(c, http.StatusServiceUnavailable, ui.Busy(c.Lang))

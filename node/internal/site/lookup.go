@@ -11,7 +11,6 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/calendar"
 	"motcua/node/internal/catalogue/contact"
-	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/ui"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -27,7 +26,7 @@ type Lookup struct {
 	Procedures ProcedureTables
 	Cards      func() card.Book
 	Days       func() (*calendar.Calendar, error)
-	Files      formfile.Folder
+	Files      screenedForms
 }
 
 // WorkingDay returns a test for the days on which the office works. Without a calendar, every day passes.

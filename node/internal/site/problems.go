@@ -63,6 +63,7 @@ var kindFaults = []struct {
 	{blob.ErrCorrupt, "fault.file_corrupt"},
 	{blob.ErrLocked, "fault.file_locked"},
 	{blob.ErrPixels, "fault.file_pixels"},
+	{blob.ErrMalware, "fault.file_malware"},
 	{blob.ErrKind, "fault.file_type"},
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -168,6 +169,9 @@ func (s *Service) fetchFile(ctx context.Context, office string, f file, e *entry
 	defer r.Close()
 
 	stored, err := s.Blobs.Put(ctx, r, dossier.MaxFile)
+	if errors.Is(err, blob.ErrMalware) { // the rest of the dossier is still copied
+		return nil
+	}
 	stored.Name, stored.MediaType = premises.FileName(a.File.Name, a.File.MediaType), a.File.MediaType
 	e.Files = append(e.Files, storedFile{f, stored})
 	return err

@@ -128,10 +128,11 @@ func (h *viewerPages) show(c *site.Request, a directory.Account) error {
 		x.sight, err = h.viewer.Look(c.R.Context(), a, v.Chain, x.files[x.at].Blob, x.how)
 	}
 	_, lost := errors.AsType[*ledger.FileLost](err)
-	if err != nil && !lost {
+	blocked := errors.Is(err, blob.ErrMalware)
+	if err != nil && !lost && !blocked {
 		return err
 	}
-	out := x.page(lost)
+	out := x.page(lost, blocked)
 	if err := h.slots.Viewer.Fill(c, ViewerSlot{v, x.files[x.at].Blob, x.how.Page, &out}); err != nil {
 		c.Log.Error("a page is shown without its text", "err", err)
 	}
@@ -154,7 +155,7 @@ func (x viewing) fileURL(file int) string {
 	return x.Base() + "/desk/view/" + x.dossier.Chain.String() + "/" + x.files[file].Blob.String()
 }
 
-func (x viewing) page(lost bool) Viewer {
+func (x viewing) page(lost, blocked bool) Viewer {
 	f, n, turns := x.files[x.at], x.how.Page, x.how.Turns
 	out := Viewer{
 		Script: PapersScript().Path, Name: f.Name, Rows: scanRows(x.Lang, f), Thumbnails: x.thumbnails(),
@@ -175,6 +176,8 @@ func (x viewing) page(lost bool) Viewer {
 	switch download := desk.FileURL(x.Request, x.dossier.Chain)(f.Blob); {
 	case lost:
 		out.Note = x.Lang.T("papers.lost")
+	case blocked:
+		out.Note = x.Lang.T("problem.malware")
 	case x.sight.JPEG != nil:
 		out.Picture = fmt.Sprintf("%s?page=%d&turn=%d", x.fileURL(x.at), n+1, turns)
 	case f.MediaType == blob.PDF && x.sight.Pages == 0: // the browser's dialog would take the keys from the form

@@ -13,6 +13,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory/fold"
+	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
 	"motcua/node/internal/records/archive"
@@ -167,7 +168,7 @@ func (j *packing) document(
 			continue
 		}
 		err = j.Office.Mender.AreWhole(ctx, []dossier.Attachment{a})
-		if _, lost := errors.AsType[*ledger.FileLost](err); !lost {
+		if _, lost := errors.AsType[*ledger.FileLost](err); !lost && !errors.Is(err, blob.ErrMalware) {
 			doc.Absent = ""
 			return doc, err
 		}

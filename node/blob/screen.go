@@ -1,0 +1,46 @@
+package blob
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"motcua/crypto/digest"
+	"motcua/node/dossier"
+)
+
+// ErrMalware is why a file is neither stored nor opened. It is also ErrKind.
+var ErrMalware = fmt.Errorf("%w: the virus scanner has found malware in it", ErrKind)
+
+// ScreenBy has f judge the plain bytes of each file that Put stores or Open opens. Both fail with its error.
+func (s *Store) ScreenBy(f func(ctx context.Context, name digest.Digest, file io.Reader) error) {
+	s.screen.Store(&f)
+}
+
+// Screen judges a file by the function of [Store.ScreenBy], and rewinds it. The file need not be in this store.
+func (s *Store) Screen(ctx context.Context, name digest.Digest, file io.ReadSeeker) error {
+	screen := s.screen.Load()
+	if screen == nil {
+		return nil
+	}
+	if err := (*screen)(ctx, name, file); err != nil {
+		return err
+	}
+
+	_, err := file.Seek(0, io.SeekStart)
+	return err
+}
+
+// screenStored removes a file that was just stored, unless it passes.
+func (s *Store) screenStored(ctx context.Context, a dossier.Attachment) error {
+	if s.screen.Load() == nil {
+		return nil
+	}
+
+	file, err := s.Open(ctx, a.Blob, a.Key)
+	if err != nil {
+		return errors.Join(err, s.shelf.Remove(context.WithoutCancel(ctx), a.Blob))
+	}
+	return file.Close()
+}
