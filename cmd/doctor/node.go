@@ -23,7 +23,7 @@ func Node(s server.Status, now time.Time) []Finding {
 		running(s.Version, time.Unix(s.Started, 0), now), keys(s.Keys), reach(s), edition(s), calendar(s.Calendar),
 		parcels(s, now), refused(s.Refused), notices(s.Notices, now), backup(s.Backup, now),
 	}, slices.Concat(clockDoubt(s.Clock), contacts(s.NoContact), receipts(s.Receipts), Signing(s.Signing, now),
-		recognition(s.Reading), Data(s.Data, now), Upkeep(s, now))...)
+		recognition(s.Reading), malware(s.Protection, now), Data(s.Data, now), Upkeep(s, now))...)
 }
 
 // Upkeep judges what a node keeps up by itself.

@@ -82,6 +82,7 @@ var checksVI = map[string]string{
 	"https":         "HTTPS",
 	"keys":          "khóa",
 	"line":          "đường truyền",
+	"malware":       "mã độc",
 	"notices":       "thông báo",
 	"offices":       "các cơ quan",
 	"offices' logs": "nhật ký cơ quan",

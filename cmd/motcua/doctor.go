@@ -41,13 +41,20 @@ func doctorCommand[T any](
 	dir := c.Flags.String("data", "", "`folder` with the server's data")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	lang := c.Language("en")
+	kind := strings.TrimSuffix(name, " doctor")
+	var forApproval bool
+	if kind != "directory" { // the controls are judged where the dossiers are
+		c.Flags.BoolVar(&forApproval, "approval", false, "print the table of security controls for the level-3 approval")
+	}
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if err := cli.RequireData(c.Name, *dir); err != nil {
 			return err
 		}
-		kind := strings.TrimSuffix(name, " doctor")
 		if err := pilot.CheckFolder(*dir, kind); err != nil {
 			return err
+		}
+		if forApproval {
+			return printApproval[T](ctx, std, *dir, *lang, *asJSON)
 		}
 		machine, err := doctor.Examine(*dir)
 		if err != nil {

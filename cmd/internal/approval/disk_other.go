@@ -1,0 +1,5 @@
+//go:build !linux
+
+package approval
+
+func deviceOf(string) string { return "" }
