@@ -19,6 +19,9 @@ type Annex struct {
 // BranchesAnnex names the annex that says which branch of a department serves which communes.
 const BranchesAnnex = "branches"
 
+// IdentityAnnex names the annex with the services of the national identity whose tokens the directory believes.
+const IdentityAnnex = "national_identity"
+
 // MaxAnnex bounds the bytes of a body, so that an annex fits one command of the directory.
 const MaxAnnex = 192 << 10
 

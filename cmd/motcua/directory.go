@@ -21,6 +21,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/server"
+	"motcua/node/openid"
 )
 
 func directoryCommands() []*cli.Command {
@@ -259,6 +260,7 @@ func openDirectory(std cli.Stdio, cfg server.Config, listen, genesis string, deb
 	cfg.Log = newLog(std, debug)
 	cfg.Conn, cfg.TCP = conn, listenBeside(conn, cfg.Log)
 	cfg.Genesis, cfg.Identity, cfg.Welcome, cfg.Version = g, id, welcome, version()
+	cfg.Tokens = openid.CheckToken
 	return server.New(cfg)
 }
 
@@ -274,6 +276,11 @@ func printDirectoryStatus(w io.Writer, s server.Status) {
 		s.Province, s.Prefix, s.Fingerprint, cmp.Or(s.Leader, "none just now"), warning(doctor.Servers(s)),
 		warning(doctor.Edition(s)), upOrDown(true, s.Line), s.Started.In(directory.Zone).Format("02/01/2006 15:04"))
 	fmt.Fprintf(t, "calendar\t%s\nupgrade level\t%d\n", provincecmd.ReachWords(s.Calendar), s.Level)
+	if s.Vouchers.Demanded {
+		fmt.Fprintln(t, "vouchers\tdemanded")
+	} else if len(s.Vouchers.WaitsFor) > 0 {
+		fmt.Fprintf(t, "vouchers\tnot demanded yet: upgrade and connect, or revoke, %v\n", s.Vouchers.WaitsFor)
+	}
 	fmt.Fprintf(t, "backup\t%s\n", warning(doctor.DirectoryBackup(s.Backup, time.Now())))
 	fmt.Fprintf(t, "jobs\t%s\n", jobsWords(s.Jobs))
 	t.Flush()

@@ -3,12 +3,17 @@ package main
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/connectcmd"
+	"motcua/cmd/internal/provincecmd"
+	"motcua/directory"
+	"motcua/node/openid"
 	"motcua/node/server"
+	"motcua/node/setup"
 )
 
 func nodeIdentityCommand() *cli.Command {
@@ -48,7 +53,30 @@ func printIdentity(w io.Writer, s server.IdentityStatus) {
 	if s.Service.Issuer != "" && len(s.Service.Levels) == 0 {
 		fmt.Fprintln(w, "Every sign-in there proves an identity here. If it has weaker levels too, set --levels.")
 	}
+	if s.Unnamed {
+		fmt.Fprintln(w, "Its sign-ins hold at this office only, until the province names it: motcua settings set --identity")
+	}
 	if s.Problem != "" {
 		fmt.Fprintf(w, "WARNING: nobody can sign in by it: %s\n", s.Problem)
 	}
+}
+
+// identityAnnexes returns what settings set --identity publishes for a file, nil if none is given.
+func identityAnnexes(file string) ([]directory.Annex, error) {
+	switch file {
+	case "":
+		return nil, nil
+	case setup.None:
+		return []directory.Annex{openid.Annex()}, nil
+	}
+
+	b, err := provincecmd.FileStart(file, directory.MaxAnnex)
+	if err != nil {
+		return nil, err
+	}
+	var s server.IdentityStatus
+	if json.Unmarshal(b, &s) != nil || s.Service.Issuer == "" {
+		return nil, cli.Usagef("settings set: %s names no service; write it with motcua node identity --json", file)
+	}
+	return []directory.Annex{openid.Annex(s.Service)}, nil
 }

@@ -116,6 +116,7 @@ func settingsSetCommand() *cli.Command {
 			"--authority motcua.example.vn")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	f := addSettingsFlags(c)
+	identity := c.Flags.String("identity", "", "`file` from node identity --json: the directory believes that service")
 	p := provincecmd.Publishing{
 		Author:   c.Flags.String("author", "", "your `name`, kept with the publication; on a server alone"),
 		Decision: c.Flags.String("decision", "", "`decision` that it rests on"),
@@ -134,14 +135,18 @@ func settingsSetCommand() *cli.Command {
 		if err != nil {
 			return cli.Usagef("settings set: %s", strings.TrimPrefix(err.Error(), "node "))
 		}
+		more, err := identityAnnexes(*identity)
+		if err != nil {
+			return err
+		}
 		if err := f.deposit(ctx, tool, &s); err != nil {
 			return err
 		}
-		if err := printSettings(std.Out, s); err != nil || reflect.DeepEqual(s, before) {
+		if err := printSettings(std.Out, s); err != nil || reflect.DeepEqual(s, before) && more == nil {
 			fmt.Fprintln(std.Out, "Nothing has changed.")
 			return err
 		}
-		return publishSettings(ctx, std, tool, terms, s)
+		return publishSettings(ctx, std, tool, terms, s, more...)
 	}
 	return c
 }
@@ -240,12 +245,13 @@ func (f settingsFlags) deposit(ctx context.Context, tool *admin.Client, s *commo
 
 func publishSettings(
 	ctx context.Context, std cli.Stdio, tool *admin.Client, terms directory.Terms, s common.Settings,
+	more ...directory.Annex,
 ) error {
 	body, err := json.Marshal(s)
 	if err != nil {
 		return err
 	}
-	annexes := []directory.Annex{{Name: common.Annex, Body: body}}
+	annexes := append(more, directory.Annex{Name: common.Annex, Body: body})
 	if tool.Remote {
 		return provincecmd.Propose(ctx, std, tool, steward.Order{Terms: terms, Annexes: annexes}, false)
 	}

@@ -136,6 +136,9 @@ func (d *Demo) start(ctx context.Context, o Options) error {
 	if err := cmp.Or(d.openNation(), d.openLetterbox()); err != nil {
 		return err
 	}
+	if err := d.nameIdentity(ctx); err != nil {
+		return err
+	}
 	if err := d.startAll(d.officeNames()); err != nil {
 		return err
 	}

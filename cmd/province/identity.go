@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/directory"
+	dirserver "motcua/directory/server"
 	"motcua/node/front"
 	"motcua/node/openid"
 	"motcua/node/openid/mock"
@@ -53,6 +55,20 @@ func (n *Nation) mountIdentity(secret string, now func() time.Time) error {
 		n.Mount("/identity/", h)
 	}
 	return err
+}
+
+// nameIdentity has the directory believe the mock's tokens.
+func (d *Demo) nameIdentity(ctx context.Context) error {
+	tool, err := admin.NewClient(d.folder(d.Plan.Servers[0].Name))
+	if err != nil {
+		return err
+	}
+
+	named := dirserver.Publication{Annexes: []directory.Annex{openid.Annex(d.Nation.Identity())}}
+	if err := tool.Post(ctx, "/publish", named, nil); err != nil {
+		return fmt.Errorf("name the national identity: %w", err)
+	}
+	return nil
 }
 
 // openEntrance connects every office to the national identity, and opens the province's one address: two ports before

@@ -179,7 +179,7 @@ func (t *turn) setUpOffice(code directory.OfficeCode) {
 		a, err := accounts.Account(t.t.Context(), p.at(code).ID)
 		t.fatal(err)
 		factor := directory.Factor{Kind: directory.TOTP, Label: "Điện thoại", Secret: []byte(rand.Text())}
-		_, err = accounts.AddFactor(t.t.Context(), a, factor, 0)
+		_, err = accounts.AddFactor(accounts.WithPassword(t.t.Context(), a.ID, password), a, factor, 0)
 		t.fatal(err)
 	}
 	for _, th := range themes() {

@@ -88,6 +88,7 @@ func (c *Client) ask(ctx context.Context, name string, op Op, body, out any) err
 	if err != nil {
 		return err
 	}
+	q.addCredentials(ctx)
 	return c.call(ctx, name, q, out)
 }
 

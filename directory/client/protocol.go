@@ -60,6 +60,9 @@ type Request struct {
 	// Fresh is how fresh the answer to a question must be. A server that does not know the field refuses the request as
 	// newer than itself, and another is asked.
 	Fresh Freshness `cbor:"5,keyasint,omitempty"`
+	// Voucher and Token are those of the person for whom the node asks: see WithVoucher and WithToken.
+	Voucher string `cbor:"450,keyasint,omitempty"`
+	Token   *Token `cbor:"451,keyasint,omitempty"`
 }
 
 // Freshness is how fresh the tables must be that a question is answered from. Whatever is asked for, any server takes

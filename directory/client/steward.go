@@ -37,6 +37,7 @@ func (t stewardTool) ask(ctx context.Context, method, path string, body []byte, 
 		return t.client.link.Dial(ctx, replication.Name(server), steward.Protocol)
 	}
 	call := steward.Call{Method: method, Path: path, Account: t.by.Account, Proof: t.by.Verifier}
+	call.Voucher = VoucherIn(ctx)
 	r, err := steward.Ask(ctx, t.client.servers.order(), dial, call, body)
 	if err != nil || out == nil {
 		return err

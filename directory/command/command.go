@@ -188,6 +188,8 @@ var kinds = map[Kind]struct {
 	KindMergeAccounts: {"merge accounts", func() Command { return new(MergeAccounts) }},
 	KindAccountRules:  {"account rules", func() Command { return new(AccountRules) }},
 
+	KindDemandVouchers: {"demand vouchers", func() Command { return new(DemandVouchers) }},
+
 	// What is destroyed.
 	KindFileDestruction: {"file destruction", func() Command { return new(FileDestruction) }},
 	KindChangeDeposits:  {"change deposits", func() Command { return new(ChangeDeposits) }},

@@ -37,6 +37,7 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 			ID: "a2", By: by(), Act: command.ActProposed, Reason: "12/QĐ",
 			Grant: directory.Grant{Office: "H32.22327", Role: directory.Signatory},
 		},
+		"kind-110": &command.DemandVouchers{},
 		"kind-52": &command.RestrictAgain{From: "H32.22327", Accounts: []command.Restriction{{
 			ID: "a1", Version: 2, Erased: true, Since: 3, Disabled: &directory.Closed{Reason: "left"},
 			Grants: []directory.Grant{{Office: "H32.22327", Role: directory.DeskOfficer}}, Delegations: []string{"d"},

@@ -28,6 +28,7 @@ package command
 //	   what rests on an office's word is counted, told and undone: see Declare
 //	   the security policy has rules; offices tell of passwords that a recovery has brought back
 //	   steps take minutes
+//	   the directory vouches for sign-ins: see DemandVouchers
 const Level = 9
 
 // levelMinutes is from which level on a step has minutes.

@@ -49,12 +49,43 @@ type Monitor struct {
 
 	failing atomic.Pointer[[]string]
 	seen    sync.Map // of office codes
+	cases   sync.Map // of office codes to their Sighting.Cases
 }
 
 // HasSeen tells whether this server has ever seen an office's node. It asks nobody, and does not wait.
 func (m *Monitor) HasSeen(office directory.OfficeCode) bool {
 	_, ok := m.seen.Load(office)
 	return ok
+}
+
+// IsUpgraded tells whether an office's node was last seen to know [health.CasesProtocol]. It does not wait.
+func (m *Monitor) IsUpgraded(office directory.OfficeCode) bool {
+	takes, _ := m.cases.Load(office)
+	return takes == true
+}
+
+// AllUpgraded tells whether the nodes of all these offices are upgraded. It asks those that are connected and have
+// not been in a round yet, so that a province which was just founded need not wait for one.
+func (m *Monitor) AllUpgraded(ctx context.Context, offices []directory.OfficeCode) bool {
+	defer m.takeTurn()()
+	if m.nodes == nil {
+		m.load()
+	}
+	m.look()
+
+	ctx, cancel := context.WithTimeout(ctx, askTime)
+	defer cancel()
+	all := true
+	for _, code := range offices {
+		s := m.nodes[code]
+		if unasked := s.Up && s.Pulse == nil; unasked && !s.Cases {
+			s.Cases = m.takes(ctx, code, health.CasesProtocol)
+			m.nodes[code] = s
+		}
+		m.cases.Store(code, s.Cases)
+		all = all && s.Cases
+	}
+	return all
 }
 
 // FailingTargets names the backup targets that failed a node, by the last reports. It asks nobody, and does not wait.
@@ -69,6 +100,7 @@ func (m *Monitor) FailingTargets() []string {
 func (m *Monitor) publish() {
 	var names []string
 	for office, s := range m.nodes {
+		m.cases.Store(office, s.Cases)
 		if !s.Seen.IsZero() {
 			m.seen.Store(office, true)
 		}

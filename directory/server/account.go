@@ -83,6 +83,9 @@ func (s *accountService) history(t state.Reader, c caller, by command.By) ([]dir
 	if err == nil && !state.Proven(a, by) {
 		err = directory.Errorf("history", directory.Denied, "who asks is not signed in any more: sign in again")
 	}
+	if err == nil && a.Kind != directory.Staff { // an office watches over the access of its own staff
+		err = c.requireSignIn(t, a.ID, s.limits.now())
+	}
 	if err != nil {
 		return nil, false, err
 	}

@@ -53,6 +53,8 @@ type Status struct {
 	Stores []StoreStatus `json:"stores,omitempty"`
 	// FailingTargets are the backup targets that failed an office, by the offices' last reports.
 	FailingTargets []string `json:"failingTargets,omitempty"`
+	// Vouchers tells whether a sign-in needs the directory's voucher at other offices.
+	Vouchers VoucherStatus `json:"vouchers"`
 	// Jobs are this server's background jobs, by name.
 	Jobs []job.Status `json:"jobs"`
 }
@@ -243,6 +245,9 @@ func (s *Server) Status() (Status, error) {
 		}
 		out.Calendar = c.Reach(directory.DateOf(s.cfg.Now()))
 		if out.NoContact, err = state.WithoutContact(r, directory.DateOf(s.cfg.Now())); err != nil {
+			return err
+		}
+		if out.Vouchers, _, err = s.voucherStatus(r); err != nil {
 			return err
 		}
 		nodes, err := state.Nodes(r)

@@ -35,6 +35,9 @@ type nodeService struct {
 	log      *slog.Logger
 	now      func() time.Time
 
+	passwords passwordChecker
+	tokens    TokenChecker // may be nil
+
 	sights   *sights
 	sessions sessionCount
 }
@@ -98,10 +101,15 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 			return client.Response{}, err
 		}
 		return s.answerChange(ctx, c)
+	case client.OpVouch:
+		return s.vouch(ctx, c)
 	case client.OpSee:
 		return s.see(c)
 	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover,
 		client.OpDeclare, client.OpUndo:
+		if err := s.admitChange(ctx, c); err != nil {
+			return client.Response{}, err
+		}
 		return s.accounts.answerAccount(ctx, c)
 	case client.OpReport, client.OpAnnounce, client.OpReportOpen, client.OpReportFigures, client.OpRotate,
 		client.OpChangeMandate, client.OpPoint, client.OpReportSought, client.OpFileDestruction, client.OpUnpoint,
@@ -256,6 +264,9 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 			})
 	case client.OpMine:
 		return find(c, "mine", "", func(id directory.AccountID) ([]directory.Track, bool, error) {
+			if err := s.mayList(t, c, id); err != nil {
+				return nil, false, err
+			}
 			all, err := state.TracksOfPerson(t, id)
 			for i := range all {
 				all[i].Checks = nil

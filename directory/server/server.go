@@ -65,6 +65,8 @@ type Config struct {
 	Jobs []job.Job
 	// Backup tells how the daily backup stands, which one of Jobs writes; nil for none. It must not wait.
 	Backup func() health.Backup
+	// Tokens checks the tokens of the national identity. Without it, none is believed.
+	Tokens TokenChecker
 }
 
 // GenesisFile is the name in the data folder under which a server keeps its genesis.
@@ -114,6 +116,7 @@ func newServer(cfg Config) *Server {
 		store: s.store, member: s.member, limits: s.limits, log: s.log, now: cfg.Now,
 		accounts: &accountService{store: s.store, limits: s.limits, log: s.log},
 		sessions: sessionCount{open: map[directory.OfficeCode]int{}},
+		tokens:   cfg.Tokens, passwords: passwordChecker{slots: make(chan struct{}, hashesAtOnce)},
 	}
 	s.accountAdmin = &accountAdmin{store: s.store, log: s.log, now: cfg.Now}
 	s.publicAdmin = &publicAdmin{store: s.store, limits: s.limits, now: cfg.Now}
@@ -293,6 +296,7 @@ func (s *Server) Run(ctx context.Context) error {
 	var work sync.WaitGroup
 	full := make(chan error, 1)
 	own := []job.Job{s.rosterJob(), s.duties.job(), s.reformAdmin().job(), s.roomJob(full), s.typist.job()}
+	own = append(own, s.voucherJob())
 	work.Go(func() { s.jobs.Run(ctx, slices.Concat(own, s.custody.start(ctx), s.monitor.Jobs(), s.cfg.Jobs)...) })
 	if s.cfg.Browsers != nil {
 		work.Go(func() { s.gateway.Pass(ctx, s.cfg.Browsers) })

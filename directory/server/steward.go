@@ -13,6 +13,7 @@ import (
 
 	"motcua/crypto/identity"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/journal"
@@ -132,7 +133,11 @@ func (d stewardDoor) identify(ctx context.Context, from link.Caller, call stewar
 	}
 	err := d.store.consult(ctx, fresh, func(r state.Reader, _ uint64) (err error) {
 		a.Steward, err = state.StewardOf(r, d.now().UnixMilli(), a.credential)
-		return err
+		if err != nil || from.Peer.Name == "" {
+			return err
+		}
+		c := caller{office: directory.OfficeCode(from.Peer.Name), q: client.Request{Voucher: call.Voucher}}
+		return c.requireSignIn(r, call.Account, d.now())
 	})
 	if err == nil && !d.limits.take(d.limits.asking, "steward/"+string(a.Account)) {
 		err = directory.Errorf("directory", directory.Exhausted, "you ask too often: wait a moment")

@@ -118,7 +118,7 @@ func (w *world) start(name string, conn net.PacketConn) *running {
 	w.t.Helper()
 	s, err := server.New(server.Config{
 		Dir: w.dirs[name], Conn: conn, Genesis: w.genesis, Identity: w.ids[name], Log: w.logOf(name), Now: w.now,
-		Free: w.free(name), Level: w.level,
+		Free: w.free(name), Level: w.level, Tokens: plainTokens,
 	})
 	if err != nil {
 		w.t.Fatal(err)

@@ -18,7 +18,7 @@ func annexRow(a directory.Annex) row {
 func Annexes(r Reader) (out []directory.Annex, err error) {
 	rows, err := list[directory.Procedure](r, "annex/")
 	for _, p := range rows {
-		if a, ok := edition.AnnexIn(p); ok {
+		if a, ok := edition.AnnexIn(p); ok && a.Name != directory.StrictAnnex {
 			out = append(out, a)
 		}
 	}

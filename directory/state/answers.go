@@ -64,6 +64,12 @@ func answered(s Store, id command.RequestID, index uint64) (answer, bool, error)
 	return old.Answer, ok && (old.Queued || old.At+Window > index), err
 }
 
+// Answered tells whether a request would get a remembered answer, and change nothing.
+func Answered(r Reader, id command.RequestID) bool {
+	old, _, err := get[remembered](r, requestKey(id[:]))
+	return err == nil && old.Queued
+}
+
 // remember keeps an answer, and forgets what is old: from the second upgrade level on in a queue, before in a ring.
 func (t answerTable) remember(id command.RequestID, r answer) error {
 	q, begun, err := get[queue](t, queueKey)

@@ -92,6 +92,8 @@ func (t *transition) change(c command.Command) (any, error) {
 		return t.accounts().changeAccounts(c)
 	case command.KindAddColleague / 10:
 		return t.accounts().changeAccounts(c)
+	case command.KindDemandVouchers / 10:
+		return t.public().writePublic([]row{strictRow()}, nil)
 	case command.KindTakeKeys / 10:
 		return t.nodes().changeKeys(c)
 	case command.KindReform / 10:

@@ -114,7 +114,10 @@ func (t publicTable) write(rows []row) (changed []string, err error) {
 
 // checkPublication checks what refers to other rows, in the tables or in the publication itself.
 func (t publicTable) checkPublication(c *command.Publish, g directory.Genesis) error {
-	if slices.ContainsFunc(c.Annexes, func(a directory.Annex) bool { return a.Name == reform.Annex }) {
+	isOwn := func(a directory.Annex) bool {
+		return a.Name == reform.Annex || a.Name == directory.StrictAnnex && t.level >= command.LevelVouchers
+	}
+	if slices.ContainsFunc(c.Annexes, isOwn) {
 		return verdict.ReformAnnex.Refuse()
 	}
 	k := newKnown(t.transition, c)

@@ -38,6 +38,7 @@ type Call struct {
 	Path    string              `cbor:"2,keyasint"`
 	Account directory.AccountID `cbor:"3,keyasint,omitempty"`
 	Proof   string              `cbor:"4,keyasint,omitempty"` // see command.By
+	Voucher string              `cbor:"450,keyasint,omitempty"`
 }
 
 // Reply is a server's answer.

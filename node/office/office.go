@@ -270,7 +270,7 @@ type Calls struct {
 func CallsOf(c *client.Client) Calls {
 	return Calls{
 		People: people.Servers{
-			Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c, Erasures: c,
+			Logins: c, Doors: c, Own: c, Factors: c, Grants: c, Access: c, Proofs: c, Erasures: c, Vouchers: c,
 			Declarations: client.Persons{Client: c},
 		},
 		Tracks: c, Reports: c, Numbers: c, Steward: c.AsSteward,

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/directory/client"
 	"motcua/node/internal/provider/probe"
 	"motcua/node/openid"
 	"motcua/node/openid/mock"
@@ -58,6 +59,45 @@ func TestSigningInWithoutDiscovery(t *testing.T) {
 		back, _ := r.post(r.issuer+"/oauth2/sign-in",
 			url.Values{"ticket": {ticket}, "identity": {"056190000123"}, "name": {"An"}})
 		got := fmt.Sprint(s.End(t.Context(), a, back, func() time.Time { return time.Now().Add(c.later) }))
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+func TestTheDirectoryChecksAToken(t *testing.T) {
+	const number = "056190000123"
+	r := newRig(t)
+	s, a := r.national("s+cret"), openid.Attempt{Secret: "H32.1/random", Callback: r.RedirectURL}
+	s.Issuer += "/oauth2"
+	to, err := s.Begin(t.Context(), a, "vi")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, page := r.post(to, nil)
+	ticket := regexp.MustCompile(`name="ticket" value="(\w+)"`).FindStringSubmatch(page)[1]
+	back, _ := r.post(r.issuer+"/oauth2/sign-in", url.Values{"ticket": {ticket}, "identity": {number}, "name": {"An"}})
+	_, token, err := s.EndWithToken(t.Context(), a, back, time.Now)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	keys := r.issuer + "/oauth2/keys"
+	for name, c := range map[string]struct {
+		keys   string
+		change func(*client.Token)
+		want   string
+	}{
+		"by the user info": {"", func(*client.Token) {}, number},
+		"by the keys":      {keys, func(*client.Token) {}, number},
+		"a made-up token":  {"", func(k *client.Token) { k.Access = "x" }, "status 401"},
+		"another office's": {keys, func(k *client.Token) { k.Secret = "H32.2/random" }, "nonce differs"},
+		"another service":  {"", func(k *client.Token) { k.Service = "own" }, "has not named"},
+	} {
+		shown := *token
+		c.change(&shown)
+		s.Endpoints.Keys = c.keys
+		got := fmt.Sprint(openid.CheckToken(t.Context(), openid.Annex(s).Body, shown, time.Now))
 		if !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}

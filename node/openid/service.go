@@ -17,6 +17,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"motcua/crypto/digest"
+	"motcua/directory/client"
 	"motcua/node/internal/base/httpclient"
 	"motcua/node/notice"
 )
@@ -168,15 +169,26 @@ func (s Service) connect(ctx context.Context, a Attempt) (p *oidc.Provider, c *o
 	if c.ClientSecret, err = notice.ReadSecret(s.Secret); err != nil {
 		return nil, nil, err
 	}
-	if e := s.Endpoints; !s.discovers() {
-		c.Endpoint = oauth2.Endpoint{AuthURL: e.Authorize, TokenURL: e.Token, AuthStyle: oauth2.AuthStyleInParams}
-		return (&oidc.ProviderConfig{IssuerURL: s.Issuer, JWKSURL: e.Keys}).NewProvider(ctx), c, nil
-	}
-	if p, err = oidc.NewProvider(ctx, s.Issuer); err != nil {
-		return nil, nil, fmt.Errorf("ask %s: %.200w", s.Issuer, err)
+	if p, err = s.provider(ctx); err != nil {
+		return nil, nil, err
 	}
 	c.Endpoint = p.Endpoint()
+	if e := s.Endpoints; !s.discovers() {
+		c.Endpoint = oauth2.Endpoint{AuthURL: e.Authorize, TokenURL: e.Token, AuthStyle: oauth2.AuthStyleInParams}
+	}
 	return p, c, nil
+}
+
+func (s Service) provider(ctx context.Context) (*oidc.Provider, error) {
+	if !s.discovers() {
+		return (&oidc.ProviderConfig{IssuerURL: s.Issuer, JWKSURL: s.Endpoints.Keys}).NewProvider(ctx), nil
+	}
+
+	p, err := oidc.NewProvider(ctx, s.Issuer)
+	if err != nil {
+		return nil, fmt.Errorf("ask %s: %.200w", s.Issuer, err)
+	}
+	return p, nil
 }
 
 // checkUp stands in for discovery as a sign of life. A token endpoint refuses GET, and that is answer enough.
@@ -242,49 +254,62 @@ func (s Service) redeem(ctx context.Context, c *oauth2.Config, a Attempt, code s
 
 // End takes the parameters of the callback, and returns who has signed in.
 func (s Service) End(ctx context.Context, a Attempt, v url.Values, now func() time.Time) (Person, error) {
+	p, _, err := s.EndWithToken(ctx, a, v, now)
+	return p, err
+}
+
+// EndWithToken is End, and also returns the token by which the directory checks the sign-in.
+func (s Service) EndWithToken(
+	ctx context.Context, a Attempt, v url.Values, now func() time.Time,
+) (Person, *client.Token, error) {
 	switch {
 	case !a.Began(v) || s.checksSignatures() && v.Has("iss") && v.Get("iss") != s.Issuer:
-		return Person{}, errors.New("the answer is to another request")
+		return Person{}, nil, errors.New("the answer is to another request")
 	case v.Get("error") == "access_denied":
-		return Person{}, ErrDeclined
+		return Person{}, nil, ErrDeclined
 	case v.Has("error"):
-		return Person{}, fmt.Errorf("the service answers %.40q", v.Get("error"))
+		return Person{}, nil, fmt.Errorf("the service answers %.40q", v.Get("error"))
 	}
+
 	ctx, cancel := exchange(ctx)
 	defer cancel()
-	claims, err := s.claims(ctx, a, v.Get("code"), now)
+	p, c, err := s.connect(ctx, a)
 	if err != nil {
-		return Person{}, err
+		return Person{}, nil, err
 	}
-	return s.person(claims)
+	token, err := s.redeem(ctx, c, a, v.Get("code"))
+	if err != nil {
+		return Person{}, nil, fmt.Errorf("exchange the code: %.200s", err)
+	}
+
+	t := client.Token{Service: s.name(), Access: token.AccessToken, Secret: a.Secret}
+	t.ID, _ = token.Extra("id_token").(string)
+	claims, err := s.claims(ctx, p, t, now)
+	if err != nil {
+		return Person{}, nil, err
+	}
+	person, err := s.person(claims)
+	return person, &t, err
 }
 
 // claims returns those of the verified ID token, completed by the user info where one that is needed is missing.
-func (s Service) claims(ctx context.Context, a Attempt, code string, now func() time.Time) (given, error) {
-	p, c, err := s.connect(ctx, a)
-	if err != nil {
-		return nil, err
-	}
-	token, err := s.redeem(ctx, c, a, code)
-	if err != nil {
-		return nil, fmt.Errorf("exchange the code: %.200s", err)
-	}
-	raw, _ := token.Extra("id_token").(string)
+// The directory has no client's id to compare: the nonce names the office.
+func (s Service) claims(ctx context.Context, p *oidc.Provider, t client.Token, now func() time.Time) (given, error) {
 	id, err := p.Verifier(&oidc.Config{
-		ClientID: s.Client, Now: now,
+		ClientID: s.Client, SkipClientIDCheck: s.Client == "", Now: now,
 		InsecureSkipSignatureCheck: !s.checksSignatures(), SkipIssuerCheck: !s.checksSignatures(),
-	}).Verify(ctx, raw)
+	}).Verify(ctx, t.ID)
 	if err != nil {
 		return nil, &FormatError{fmt.Sprintf("the ID token is missing or not valid: %.200s", err)}
 	}
-	if id.Nonce != a.derive("nonce") {
+	if id.Nonce != (Attempt{Secret: t.Secret}).derive("nonce") {
 		return nil, &FormatError{"the ID token is not valid for this request: its nonce differs"}
 	}
 	var out given
 	if err = id.Claims(&out); err != nil || s.complete(out) {
 		return out, err
 	}
-	info, err := s.userInfo(ctx, p, token)
+	info, err := s.userInfo(ctx, p, &oauth2.Token{AccessToken: t.Access})
 	if err == nil && info.text("sub") != id.Subject {
 		err = &FormatError{`the user info has another "sub" than the ID token`}
 	}

@@ -70,6 +70,7 @@ func (ac *Accounts) ChangePassword(ctx context.Context, actor directory.Account,
 	if err := ac.allowPassword(ctx, mine, next); err != nil {
 		return err
 	}
+	ctx = ac.WithPassword(ctx, actor.ID, present)
 	verifier, err := ac.newVerifier(ctx, next)
 	if err != nil {
 		return err

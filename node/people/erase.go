@@ -39,7 +39,7 @@ func (ac *Accounts) CloseOwn(ctx context.Context, a directory.Account, password 
 	if ac.Conflicted(ctx, a.ID) { // the directory has never had it
 		return ac.forgetNow(ctx, mine.Tombstone(ac.Now().Unix(), directory.Actor{Office: ac.Code, Account: a.ID}))
 	}
-	return ac.Erase(ctx, a, a.ID)
+	return ac.Erase(ac.WithPassword(ctx, a.ID, password), a, a.ID)
 }
 
 // Erase has the directory erase an account, and deletes what this node keeps of it. The other nodes follow by

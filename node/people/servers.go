@@ -22,6 +22,7 @@ type Servers struct {
 
 	Erasures     Erasures
 	Declarations Declarations
+	Vouchers     Vouchers
 }
 
 // ProofKeeper finds people by their numbers, and notes what they have proved.

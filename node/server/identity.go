@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 
+	"motcua/directory"
 	"motcua/node/openid"
 	"motcua/node/sso"
 )
@@ -19,6 +20,7 @@ type IdentityStatus struct {
 	Service  openid.Service `json:"service,omitzero"`
 	Callback string         `json:"callback"`          // to be registered with the service
 	Problem  string         `json:"problem,omitempty"` // why nobody could sign in at this moment
+	Unnamed  bool           `json:"unnamed,omitempty"` // the directory does not believe its tokens
 }
 
 func (st *settings) adminIdentity(w http.ResponseWriter, r *http.Request) {
@@ -36,6 +38,8 @@ func (st *settings) adminIdentity(w http.ResponseWriter, r *http.Request) {
 	}
 	service, ok := national.Service()
 	out := IdentityStatus{Service: service, Callback: strings.TrimSuffix(st.enrolment.Portal, "/") + sso.Callback}
+	named, _ := national.Catalogue.Annex(directory.IdentityAnnex, national.Today())
+	out.Unnamed = ok && !service.NamedIn(named.Body)
 	if st.enrolment.Portal == "" {
 		out.Problem = "the node has no address; give it one with motcua node serve --portal"
 	} else if ok {

@@ -12,6 +12,7 @@ import (
 	"github.com/go-webauthn/webauthn/webauthn"
 
 	"motcua/directory"
+	"motcua/directory/client"
 )
 
 // ErrKey is wrapped by every error about an answer of a security key that proves nothing.
@@ -25,6 +26,7 @@ type Ceremony struct {
 	site    Site
 	user    keyUser
 	synced  bool
+	asked   client.Passkey
 }
 
 // Site is the place that keys are made for and used at: the portal of one office.

@@ -1,13 +1,17 @@
 package session
 
 import (
+	"crypto/rand"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/go-webauthn/webauthn/protocol"
+	"github.com/go-webauthn/webauthn/webauthn"
 	"golang.org/x/net/publicsuffix"
 
 	"motcua/directory"
+	"motcua/directory/client"
 )
 
 // ForPasskeys returns the site as citizens' passkeys know it. They are made for the domain that the site shares with
@@ -43,16 +47,33 @@ func (s Site) selection() protocol.AuthenticatorSelection {
 }
 
 // BeginPasskey asks for a signature by any passkey of the site.
-func BeginPasskey(s Site) (*Ceremony, error) {
+func BeginPasskey(s Site) (*Ceremony, error) { return BeginPasskeyAt(s, "", time.Time{}) }
+
+// BeginPasskeyAt is BeginPasskey with a challenge that the directory can check too.
+func BeginPasskeyAt(s Site, office directory.OfficeCode, now time.Time) (*Ceremony, error) {
 	p, err := s.party()
 	if err != nil {
 		return nil, fmt.Errorf("ask passkey: %w", err)
 	}
-	options, data, err := p.BeginDiscoverableLogin()
+
+	asked := client.Passkey{Random: rand.Text(), Asked: now.Unix()}
+	options, data, err := p.BeginDiscoverableLogin(webauthn.WithChallenge(asked.Challenge(office)))
 	if err != nil {
 		return nil, fmt.Errorf("ask passkey: %w", err)
 	}
-	return newCeremony(options.Response, data, s, keyUser{})
+
+	c, err := newCeremony(options.Response, data, s, keyUser{})
+	if err == nil {
+		c.asked = asked
+	}
+	return c, err
+}
+
+// Claim returns a passkey's answer as the directory checks it.
+func (c *Ceremony) Claim(answer string) client.Claim {
+	shown := c.asked
+	shown.Answer = answer
+	return client.Claim{Passkey: &shown}
 }
 
 // PasskeyOwner returns whose passkey an answer claims to be. It proves nothing. The error wraps ErrKey.

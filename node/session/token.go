@@ -71,6 +71,12 @@ func Prove(id *identity.Private, s Session, now time.Time) (string, error) {
 	return s.sign(id)
 }
 
+// WithNonce signs a session under the nonce to which a passkey's answer or a token is bound.
+func WithNonce(id *identity.Private, s Session, nonce [8]byte) (string, error) {
+	s.Nonce = nonce
+	return s.sign(id)
+}
+
 func (s Session) sign(id *identity.Private) (string, error) {
 	body, err := wire.Marshal(s)
 	if err != nil {

@@ -149,7 +149,9 @@ func (w *entranceWorld) found() {
 	conn := w.udp()
 	members := []directory.Member{{Name: "dir-1", Identity: id.Public(), Addr: conn.LocalAddr().String()}}
 	genesis, errGenesis := dirserver.Found(directory.Text{VI: "tỉnh Khánh Hòa"}, "H32", members, time.Now())
-	s, errServer := dirserver.New(dirserver.Config{Dir: w.t.TempDir(), Conn: conn, Genesis: genesis, Identity: id})
+	s, errServer := dirserver.New(dirserver.Config{
+		Dir: w.t.TempDir(), Conn: conn, Genesis: genesis, Identity: id, Tokens: openid.CheckToken,
+	})
 	verifier, err := passwords.Hash(w.t.Context(), password)
 	must(w.t, errID, errGenesis, errServer, err)
 	w.stopDirectory = w.run(s.Run, s.Ready())
@@ -205,9 +207,22 @@ func (w *entranceWorld) openNation() {
 	must(w.t, err, os.WriteFile(secret, []byte("secret\n"), 0o600))
 	serveUnless(&w.dark, l, h)
 	// One office has the national preset, and the other finds a standard service by discovery.
+	var services []openid.Service
 	for n, s := range map[*realNode]openid.Service{w.a: openid.National(w.nation), w.b: {Issuer: w.nation}} {
 		s.Client, s.Secret, s.Levels = mock.Client, secret, []string{mock.Level}
 		w.order(n.Admin(), "/identity", nodeserver.IdentityChange{Service: &s})
+		services = append(services, s)
+	}
+	w.order(w.directory, "/publish", dirserver.Publication{Annexes: []directory.Annex{openid.Annex(services...)}})
+
+	for _, n := range []*realNode{w.a, w.b} {
+		for next := n.Replica().Watch(); !n.Office().Strict(); next = n.Replica().Watch() {
+			select {
+			case <-next:
+			case <-time.After(time.Minute):
+				w.t.Fatal("the province does not demand vouchers")
+			}
+		}
 	}
 }
 

@@ -175,6 +175,7 @@ func (t *Tour) addFactor(ctx context.Context, p Person) error {
 		return err
 	}
 	factor := directory.Factor{Kind: directory.TOTP, Label: "Điện thoại", Secret: []byte(rand.Text())}
-	_, err = n.Office().Accounts.AddFactor(ctx, a, factor, 0)
+	accounts := &n.Office().Accounts
+	_, err = accounts.AddFactor(accounts.WithPassword(ctx, a.ID, t.Password()), a, factor, 0)
 	return err
 }

@@ -18,6 +18,7 @@ import (
 	"motcua/cmd/province"
 	"motcua/crypto/identity"
 	dirserver "motcua/directory/server"
+	"motcua/node/openid"
 	"motcua/node/server"
 	"motcua/node/web"
 	"motcua/replication/link"
@@ -187,6 +188,7 @@ func (t *Tour) serverMachine(s province.ServerPlan, dir, genesisFile string) pro
 		if cfg.Conn, cfg.TCP, err = listen(s.Addr); err != nil {
 			return nil, err
 		}
+		cfg.Tokens = openid.CheckToken
 		return dirserver.New(cfg)
 	}}
 	t.servers = append(t.servers, m)

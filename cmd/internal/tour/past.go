@@ -32,6 +32,7 @@ func (t *Tour) makeHistory(ctx context.Context) error {
 		Home: office(Home), Ward: office(Ward), Island: office(Island),
 		Centre: office(Centre), Finance: office(Finance), Land: office(Land), Committee: office(Committee),
 		Citizen: account(Citizen), Steward: account(Second), SkipTo: t.Clock.skipTo, Progress: t.showProgress,
+		Password: t.Password(),
 		Register: func(ctx context.Context, a directory.Account) error {
 			return tool.Post(ctx, "/account", dirserver.AccountRequest{Account: a, Verifier: t.verifier}, nil)
 		},

@@ -99,6 +99,7 @@ func (auth *Auth) Self(at Stage, h func(*Request, directory.Account) error) Hand
 		if s := auth.Stage(c, who.Account); s != StageNone && s != at {
 			return c.SendToStage(s)
 		}
+		c.lacksVoucher = auth.lacksOwnVoucher(c)
 		return h(c, who.Account)
 	}
 }

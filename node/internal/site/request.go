@@ -80,8 +80,9 @@ type Request struct {
 	post   postState
 	resent *resent // the post that was held back
 
-	voucher *string              // nil until UseVoucher
-	onlyAt  directory.OfficeCode // the office that signed a citizen's session which lacks its voucher
+	voucher      *string              // nil until UseVoucher
+	lacksVoucher bool                 // see Auth.lacksOwnVoucher
+	onlyAt       directory.OfficeCode // the office that signed a citizen's session which lacks its voucher
 }
 
 // Handler serves a request. An error that it returns is shown as an error page.

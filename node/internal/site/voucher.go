@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/directory"
 	"motcua/directory/client"
 )
 
@@ -29,6 +30,18 @@ func (c *Request) Voucher() string {
 func (c *Request) UseVoucher(text string) {
 	c.voucher = &text
 	c.R = c.R.WithContext(client.WithVoucher(c.R.Context(), text))
+}
+
+// NeedsPassword tells a page behind [Auth.Self] that the directory changes the account only after a sign-in here.
+func (c *Request) NeedsPassword(a directory.Account) bool { return a.Verifier == "" || c.lacksVoucher }
+
+// lacksOwnVoucher tells whether a sign-in here would bring a voucher that the directory demands for changes.
+func (auth *Auth) lacksOwnVoucher(c *Request) bool {
+	if !auth.Accounts.Strict() || c.Voucher() != "" && c.Session.Office == c.Here {
+		return false
+	}
+	online := auth.Line.Line() && auth.Line.DirectoryInReach()
+	return online && !auth.Accounts.Conflicted(c.R.Context(), c.Session.Account)
 }
 
 // setVoucherCookie sets or deletes the voucher's cookie, with the attributes and the life of the session's.

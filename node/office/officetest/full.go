@@ -24,7 +24,7 @@ func NewFullProvince(t *testing.T, full *testsetup.Full) *Province {
 func (n *Node) configureFull(cfg *office.Config) {
 	p := n.Province
 	s := fullCalls{p.Calls(cfg.Code)}
-	cfg.People = people.Servers{Logins: s, Doors: s, Own: s, Factors: s, Grants: s, Access: s}
+	cfg.People = people.Servers{Logins: s, Doors: s, Own: s, Factors: s, Grants: s, Access: s, Vouchers: s}
 	cfg.Tracks = s
 	cfg.Numbers = s
 	cfg.Province = charted{p, n}

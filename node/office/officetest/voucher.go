@@ -1,8 +1,11 @@
 package officetest
 
 import (
+	"context"
+
 	"motcua/crypto/identity"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/session"
 )
 
@@ -16,6 +19,18 @@ func (p *Province) DemandVouchers() {
 
 	p.Book.Add(serverName, "", id.Public())
 	p.Locked(func() { p.server = id })
+}
+
+// Vouch implements people.Vouchers. It believes every claim: the directory's own tests cover the checks.
+func (c fullCalls) Vouch(ctx context.Context, claim client.Claim) (string, error) {
+	if _, err := c.AccountByID(ctx, claim.Account); err != nil {
+		return "", err
+	}
+	if c.Province.server == nil {
+		return "", directory.Errorf("vouch", directory.Newer, "not before every server is upgraded")
+	}
+	s := session.Session{Account: claim.Account, Office: c.From, Nonce: claim.Nonce, Issued: claim.Issued}
+	return c.Province.Voucher(s), nil
 }
 
 // Voucher returns the directory's voucher for a session. Call DemandVouchers first.

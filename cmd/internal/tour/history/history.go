@@ -35,6 +35,8 @@ type Province struct {
 	Citizen directory.Account
 	// Steward proposes changes at the Centre that a second person has to approve.
 	Steward directory.Account
+	// Password is the steward's.
+	Password string
 	// Register makes the account of a citizen.
 	Register func(context.Context, directory.Account) error
 	// SkipTo moves the clock of all offices forward, unless that time has passed.

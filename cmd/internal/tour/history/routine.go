@@ -193,6 +193,7 @@ func (d *director) proposeChanges() error {
 		Kind: directory.ActContact, Office: d.Ward.Code, Phone: "0258 000 0001",
 		Address: directory.Text{VI: "Tầng 1, trụ sở phường Nha Trang", EN: "Ground floor of the ward's seat"},
 	}
+	ctx := d.Centre.Accounts.WithPassword(d.ctx, d.Steward.ID, d.Password)
 	for _, order := range []steward.Order{{
 		Terms:      directory.Terms{Decision: decision, From: from, Note: moreNames},
 		Procedures: only(p),
@@ -201,7 +202,7 @@ func (d *director) proposeChanges() error {
 		Offices: &command.ChangeOffices{On: from, Decision: decision, Offices: only(moved)},
 	}} {
 		order.Once = d.token()
-		if err := d.Centre.Centre.As(d.Steward).Post(d.ctx, "/proposals", order, new(directory.Proposal)); err != nil {
+		if err := d.Centre.Centre.As(d.Steward).Post(ctx, "/proposals", order, new(directory.Proposal)); err != nil {
 			return fmt.Errorf("propose a change: %w", err)
 		}
 	}

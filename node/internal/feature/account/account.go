@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/directory/journal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -259,11 +260,11 @@ func (h *accountPages) passwordDo(c *site.Request, a directory.Account) error {
 		return h.askPassword(c, a, faults)
 	}
 	h.limiter.Right(a.Login, c.Address())
-	return h.renewSession(c, a, "password")
+	return h.renewSession(c, a, v.Get("new"))
 }
 
 // renewSession issues a new session: the change has ended all earlier ones. A second factor stays shown.
-func (h *accountPages) renewSession(c *site.Request, a directory.Account, done string) error {
+func (h *accountPages) renewSession(c *site.Request, a directory.Account, password string) error {
 	proven := c.Session.Factor != 0
 	token, err := h.signer.Issue(a)
 	if err != nil {
@@ -279,9 +280,10 @@ func (h *accountPages) renewSession(c *site.Request, a directory.Account, done s
 	if err := h.signIns.SignedIn(c.R.Context(), h.sessions.Account(s), s, c.Origin()); err != nil {
 		return err
 	}
+	c.UseVoucher(h.accounts.Vouch(c.R.Context(), s, client.Claim{Password: password}))
 	c.SetSession(token, s)
 	next := cmp.Or(site.EntranceOf(c).Next, c.Base()+c.AccountPath())
-	c.SetNotice(next, done)
+	c.SetNotice(next, "password")
 	return h.door.passBy(c, next)
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -125,7 +126,7 @@ func (h clockPages) renewSession(c *site.Request, a directory.Account, before ti
 	if !asksCode(c, a) && !c.Session.Proven(people.AccountFresh, before) && (a.SecondFactor() || !signedIn) {
 		return nil
 	}
-	token, err := h.signIn.openSession(c, a)
+	token, err := h.signIn.openSession(c, a, client.Claim{}) // the voucher stays: only the directory reads it
 	if err == nil && a.SecondFactor() {
 		token, err = h.signIn.signer.Prove(c.Session)
 	}

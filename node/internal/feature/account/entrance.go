@@ -124,7 +124,7 @@ func (e *entrance) mountDesk(h *site.Host) {
 // password, so whoever came in by another way is asked for it first.
 func WithPassword(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
 	return func(c *site.Request, a directory.Account) error {
-		if c.Site == ui.Portal && a.Verifier == "" {
+		if c.Site == ui.Portal && c.NeedsPassword(a) {
 			return askForPassword(c, c.R.URL.RequestURI())
 		}
 		return h(c, a)

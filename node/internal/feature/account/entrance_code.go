@@ -97,7 +97,7 @@ func (h *CodePages) recover(c *site.Request) error {
 		c.SetNotice(e.To("/sign-in"), "reset")
 		return goTo(c, e.To("/sign-in"))
 	}
-	return h.signIn.enter(c, a, signinlog.SentCode, e.Next, "recovered")
+	return h.signIn.enter(c, a, signinlog.SentCode, client.Claim{Password: v.Get("new")}, e.Next, "recovered")
 }
 
 func contactPage(c *site.Request, a directory.Account) (ui.Ways, directory.Way) {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/internal/provider/techid"
 	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
@@ -58,6 +59,15 @@ type nationalIdentityPages struct {
 type visitor struct {
 	people.Shown
 	techID string
+	token  *client.Token
+}
+
+// showing returns a context whose requests show the visitor's token, if the directory demands it.
+func (h *nationalIdentityPages) showing(c *site.Request, v visitor) context.Context {
+	if !h.settings.Strict() {
+		return c.R.Context()
+	}
+	return client.WithToken(c.R.Context(), v.token)
 }
 
 // enter signs a visitor in to a proved account. A TechID that cannot be stored keeps nobody out.
@@ -65,7 +75,7 @@ func (h *nationalIdentityPages) enter(c *site.Request, a directory.Account, v vi
 	if err := h.techIDs.Keep(c.R.Context(), a, v.techID); err != nil {
 		c.Log.Warn("the id of a national account was not kept", "account", a, "err", err)
 	}
-	return h.signIn.enter(c, a, signinlog.National, next, notice)
+	return h.signIn.enter(c, a, signinlog.National, client.Claim{Token: v.token}, next, notice)
 }
 
 func (h *nationalIdentityPages) entrance(c *site.Request) ui.Entrance {
@@ -102,7 +112,7 @@ func (h *nationalIdentityPages) failed(c *site.Request, next string, err error) 
 // beginProof asks for the password of a session that was left open. That form leads back to the page before: the
 // pages' policy lets no form lead to another site.
 func (h *nationalIdentityPages) beginProof(c *site.Request, a directory.Account) error {
-	if a.Verifier == "" || signedInFor(c) >= people.AccountFresh {
+	if c.NeedsPassword(a) || signedInFor(c) >= people.AccountFresh {
 		return askForPassword(c, site.EntranceOf(c).To("/account/identity"))
 	}
 	return h.begin(toProve)(c)
@@ -120,7 +130,7 @@ func (h *nationalIdentityPages) begin(why string) site.Handler {
 		case h.signIn.Limiter.Ask(c.Address()) > 0:
 			return h.refuse(c, next, "fault.too_many")
 		}
-		attempt := openid.Attempt{Secret: rand.Text(), Callback: origin + sso.Callback}
+		attempt := openid.Attempt{Secret: string(c.Here) + "/" + rand.Text(), Callback: origin + sso.Callback}
 		to, err := service.Begin(c.R.Context(), attempt, string(c.Lang))
 		if err != nil {
 			return h.failed(c, next, err)
@@ -148,7 +158,7 @@ func (h *nationalIdentityPages) back(c *site.Request) error {
 		return h.refuse(c, next, "vneid.old")
 	}
 	remember(c, attemptCookie, "", -time.Second)
-	p, err := service.End(c.R.Context(), attempt, c.R.URL.Query(), c.Now)
+	p, token, err := service.EndWithToken(c.R.Context(), attempt, c.R.URL.Query(), c.Now)
 	h.settings.Note(c.R.Context(), err)
 	if err != nil {
 		h.signIn.log.Failed(c.R.Context(), signinlog.National, c.Origin())
@@ -158,14 +168,15 @@ func (h *nationalIdentityPages) back(c *site.Request) error {
 	if p.Chip {
 		shown.Way = directory.ByChip
 	}
+	v := visitor{shown, p.TechID, token}
 	if c.Site == ui.Desk {
-		return h.officer(c, shown, next)
+		return h.officer(c, v, next)
 	}
-	return h.citizen(c, visitor{shown, p.TechID}, kept.Get("why"), next)
+	return h.citizen(c, v, kept.Get("why"), next)
 }
 
 // officer stands in for the password alone: a second factor is asked as after it.
-func (h *nationalIdentityPages) officer(c *site.Request, s people.Shown, next string) error {
+func (h *nationalIdentityPages) officer(c *site.Request, s visitor, next string) error {
 	a, err := h.proofs.Officer(s.Identity)
 	if errors.Is(err, people.ErrNoRole) {
 		h.signIn.log.Failed(c.R.Context(), signinlog.National, c.Origin())
@@ -174,7 +185,7 @@ func (h *nationalIdentityPages) officer(c *site.Request, s people.Shown, next st
 	if err != nil {
 		return err
 	}
-	return h.signIn.enter(c, a, signinlog.National, next, "")
+	return h.signIn.enter(c, a, signinlog.National, client.Claim{Token: s.token}, next, "")
 }
 
 // citizen never opens an account that only claims the number: a stranger may have made it, and may know its password.
@@ -206,12 +217,14 @@ func (h *nationalIdentityPages) citizen(c *site.Request, s visitor, why, next st
 
 // prove gives the number to an account whose password was shown, and goes in.
 func (h *nationalIdentityPages) prove(c *site.Request, a directory.Account, s visitor, next string) error {
-	a, err := h.proofs.Prove(c.R.Context(), a, a, s.Shown)
+	a, err := h.proofs.Prove(h.showing(c, s), a, a, s.Shown)
 	switch {
 	case errors.Is(err, people.ErrOtherPerson):
 		return h.refuse(c, next, "vneid.other_person")
 	case directory.CodeOf(err) == directory.Known:
 		return h.refuse(c, next, "vneid.has_account")
+	case directory.CodeOf(err) == directory.Denied:
+		return h.failed(c, next, err)
 	case premises.OutOfReach(err):
 		return h.refuse(c, next, "fault.no_directory")
 	case err != nil:
@@ -273,6 +286,7 @@ func (h *nationalIdentityPages) firstVisit(c *site.Request, e ui.Entrance, n new
 		return refusedWays(c, n.page(e), "", err)
 	}
 	next, _ := h.signIn.codes.welcome(c, a, n.form.Get("once"), e.Next)
+	c.R = c.R.WithContext(h.signIn.Accounts.WithPassword(c.R.Context(), a.ID, n.form.Get("new")))
 	return h.prove(c, a, n.visitor, next)
 }
 
@@ -287,6 +301,7 @@ func (h *nationalIdentityPages) claimed(c *site.Request, e ui.Entrance, n newcom
 	if fault != "" {
 		return showWays(c, n.page(e), ui.Problem{Field: "password", Text: c.Lang.T(fault)})
 	}
+	c.R = c.R.WithContext(h.signIn.Accounts.WithPassword(c.R.Context(), a.ID, n.form.Get("password")))
 	return h.prove(c, a, n.visitor, e.Next)
 }
 
@@ -298,7 +313,7 @@ func (h *nationalIdentityPages) password(c *site.Request, e ui.Entrance, n newco
 	if faults := passwordFaults(c.Lang, n.form.Get("new"), n.form.Get("again")); faults != nil {
 		return showWays(c, p, faults...)
 	}
-	a, err := h.proofs.Recover(c.R.Context(), n.holder.ID, n.Way, n.Identity, n.form.Get("new"))
+	a, err := h.proofs.Recover(h.showing(c, n.visitor), n.holder.ID, n.Way, n.Identity, n.form.Get("new"))
 	if err != nil {
 		return refusedWays(c, p, "", err)
 	}

@@ -46,7 +46,7 @@ func (h *passkeyPages) ask(c *site.Request, next string) *ui.KeyAsk {
 	if c.Site == ui.Desk || !party.Usable() {
 		return nil
 	}
-	k, err := session.BeginPasskey(party)
+	k, err := session.BeginPasskeyAt(party, c.Here, c.Now())
 	if err != nil {
 		c.Log.Warn("passkeys not offered", "err", err)
 		return nil
@@ -61,8 +61,9 @@ func (h *passkeyPages) signInDo(c *site.Request) error {
 	}
 	next, fault := c.Next(v.Get("next")), "fault.too_many"
 	var a directory.Account
+	k := h.ceremonies.Take(v.Get("ceremony"), "")
 	if h.signIn.Limiter.Ask(c.Address()) == 0 {
-		if a, fault, err = h.owner(c, v); err != nil {
+		if a, fault, err = h.owner(c, k, v); err != nil {
 			return err
 		}
 	}
@@ -74,12 +75,13 @@ func (h *passkeyPages) signInDo(c *site.Request) error {
 	if fault != "" {
 		return h.signIn.show(c, "", next, ui.Problem{Text: c.Lang.T(fault)})
 	}
-	return h.signIn.enter(c, a, signinlog.Passkey, next, "")
+	return h.signIn.enter(c, a, signinlog.Passkey, k.Claim(v.Get("answer")), next, "")
 }
 
 // owner checks the answer of a passkey. The fault is the words for a no.
-func (h *passkeyPages) owner(c *site.Request, v url.Values) (a directory.Account, fault string, err error) {
-	k := h.ceremonies.Take(v.Get("ceremony"), "")
+func (h *passkeyPages) owner(
+	c *site.Request, k *session.Ceremony, v url.Values,
+) (a directory.Account, fault string, err error) {
 	id, err := session.PasskeyOwner(v.Get("answer"))
 	if k == nil || err != nil {
 		return a, "passkey.refused", nil

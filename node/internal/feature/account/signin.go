@@ -75,7 +75,7 @@ func (h *SignInPages) signInDo(c *site.Request) error {
 	if fault != "" {
 		return h.show(c, login, next, ui.Problem{Field: "login", Text: c.Lang.T(fault)})
 	}
-	return h.enter(c, a, signinlog.Password, next, "")
+	return h.enter(c, a, signinlog.Password, client.Claim{Password: v.Get("password")}, next, "")
 }
 
 // prove checks a login and password within the bounds of guessing. The fault is the words for a no, "" for a yes.
@@ -154,27 +154,36 @@ func (h *SignInPages) shut(c *site.Request, name string, err error) string {
 }
 
 // openSession makes a session the request's, and returns its token.
-func (h *SignInPages) openSession(c *site.Request, a directory.Account) (token string, err error) {
+func (h *SignInPages) openSession(c *site.Request, a directory.Account, shown client.Claim) (token string, err error) {
 	if token, err = h.signer.Issue(a); err != nil {
 		return "", err
 	}
 	if c.Session, err = h.signer.Session(token); err != nil {
 		return "", err
 	}
+	if nonce, fixed := shown.FixedNonce(); fixed {
+		c.Session.Nonce = nonce
+		if token, err = session.WithNonce(h.Accounts.Ring.Now(), c.Session, nonce); err != nil {
+			return "", err
+		}
+	}
 	return token, h.signIns.SignedIn(c.R.Context(), a, c.Session, c.Origin())
 }
 
-// enter opens a session and goes on.
-func (h *SignInPages) enter(c *site.Request, a directory.Account, way signinlog.Way, next, done string) error {
+// enter opens a session, has the directory vouch for what was shown, and goes on.
+func (h *SignInPages) enter(
+	c *site.Request, a directory.Account, way signinlog.Way, shown client.Claim, next, done string,
+) error {
 	if wait := a.Proofs.AccessWait; wait.Excludes(c.Here, c.Now()) {
 		n, _ := h.door.offices.Node(wait.Office)
 		return showWait(c, a, n.Portal)
 	}
 	h.national.forget(c)
-	token, err := h.openSession(c, a)
+	token, err := h.openSession(c, a, shown)
 	if err != nil {
 		return err
 	}
+	c.UseVoucher(h.Accounts.Vouch(c.R.Context(), c.Session, shown))
 	h.log.Succeeded(c.R.Context(), way, c.Origin(), a.ID)
 	c.Stay(c.R.PostForm.Get("stay") != "")
 	c.SetSession(token, c.Session)
@@ -279,7 +288,7 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 	if !provisional { // only the directory can note that a number is confirmed
 		next, done = h.codes.welcome(c, a, v.Get("once"), next)
 	}
-	return h.enter(c, a, signinlog.Password, next, done)
+	return h.enter(c, a, signinlog.Password, client.Claim{Password: in.Password}, next, done)
 }
 
 func particularsOf(a directory.Account) [5]string {

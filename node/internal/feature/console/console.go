@@ -47,7 +47,12 @@ func (h *consolePages) admit(serve func(stewardRequest) error) func(*site.Reques
 		if !c.Steward || !a.SecondFactor() {
 			return directory.Errorf("open page", directory.Denied, "it is for a steward with a second factor")
 		}
-		return serve(stewardRequest{c, h, c.R.Context(), a, a.StewardRoles(c.Here, c.Date()), h.centre.As(a)})
+
+		err := serve(stewardRequest{c, h, c.R.Context(), a, a.StewardRoles(c.Here, c.Date()), h.centre.As(a)})
+		if e, ok := errors.AsType[*directory.Error](err); ok && e.Op == directory.ErrVoucher.Op {
+			return c.SendToSignIn("/desk/sign-in") // the session began offline
+		}
+		return err
 	}
 }
 

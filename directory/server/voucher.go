@@ -1,0 +1,88 @@
+package server
+
+import (
+	"context"
+	"crypto/subtle"
+	"time"
+
+	"motcua/crypto/limit"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/directory/client"
+	"motcua/directory/cluster"
+	"motcua/directory/command"
+	"motcua/directory/state"
+)
+
+// vouching is the pace at which an office has sign-ins checked.
+var vouching = &limit.Rate{Burst: 300, Every: time.Second / 2}
+
+var errUnproven = directory.Errorf("vouch", directory.Denied, "what was shown does not open this account")
+
+// vouch checks what a person has shown at an office, and signs that.
+func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, error) {
+	if s.store.cluster.Level() < command.LevelVouchers {
+		return client.Response{}, directory.Errorf("vouch", directory.Newer, "not before every server is upgraded")
+	}
+	if !s.limits.take(vouching, string(c.office)) {
+		return client.Response{}, directory.Errorf("vouch", directory.Exhausted, "too many sign-ins: wait a moment")
+	}
+
+	var claim client.Claim
+	if err := wire.Unmarshal(c.q.Body, &claim); err != nil {
+		return client.Response{}, err
+	}
+
+	var a directory.Account
+	err := s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader, _ uint64) (err error) {
+		a, _, err = state.AccountByID(t, claim.Account)
+		return err
+	})
+	if err != nil {
+		return client.Response{}, err
+	}
+	if err := s.checkClaim(ctx, c.office, a, claim); err != nil {
+		return client.Response{}, err
+	}
+
+	v := directory.Voucher{
+		Account: a.ID, Office: c.office, Nonce: claim.Nonce, Issued: claim.Issued, Since: a.Since,
+		Expires: s.now().Add(directory.VoucherLife).Unix(), Server: s.member.self.Name,
+		Local: a.Kind == directory.Staff || !state.MayVouch(a, s.now()), Person: directory.PersonOf(a.SeenAt("", s.now())),
+	}
+	text, err := v.Sign(s.member.identity)
+	if err != nil {
+		return client.Response{}, err
+	}
+	return respond(text, 0)
+}
+
+func (s *nodeService) checkClaim(
+	ctx context.Context, office directory.OfficeCode, a directory.Account, claim client.Claim,
+) error {
+	maySignIn := a.ID != "" && !a.Disabled && mayHave(office, a)
+	nonce, fixed := claim.FixedNonce()
+	switch {
+	case !maySignIn, fixed && nonce != claim.Nonce:
+		return errUnproven
+	case claim.Passkey != nil:
+		return checkPasskey(office, a, *claim.Passkey, s.now())
+	case claim.Token != nil && !a.Proved() && a.Kind != directory.Staff:
+		return errUnproven
+	case claim.Token != nil:
+		_, err := s.checkToken(ctx, office, claim.Token, a.Identity)
+		return err
+	}
+
+	// A wrong verifier is a guess like any other. Whoever has the right one can guess without the directory.
+	name := "id " + string(a.ID)
+	if wait := s.limits.guesses.try(office, name, client.Device{}); wait > 0 {
+		return directory.Errorf("vouch", directory.Exhausted, "too many wrong passwords: try again in %s", wait)
+	}
+	if subtle.ConstantTimeCompare([]byte(claim.Verifier), []byte(a.Verifier)) != 1 {
+		return errUnproven
+	}
+	s.limits.guesses.right(office, name, client.Device{})
+
+	return s.passwords.check(ctx, office, a.Verifier, claim.Password)
+}
