@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/peer"
+	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/press"
 	"motcua/node/text"
@@ -39,6 +40,7 @@ type Returns struct {
 	Ledger  *ledger.Ledger
 	Looks   *ledger.Looks
 	Asker   *peer.Asker
+	Desks   *people.Proofs // counts the wishes that rest on an identity number; nil counts nothing
 	Perform ledger.Performer
 	Post    Post
 	Acts    interface {
@@ -135,6 +137,10 @@ func (rs *Returns) wish(ctx context.Context, root directory.OfficeCode, w Wish) 
 	if err := CheckDesk(ctx, rs.Asker, w.Delivery.At(string(root))); err != nil {
 		return g, err
 	}
+	if root != rs.Code && rs.counts(w) {
+		rs.Desks.Declare(ctx, directory.ForPapers, w.Number)
+	}
+
 	if root == rs.Code {
 		g, err = rs.Grant(ctx, string(root), w)
 	} else if g, err = peer.Call[Granted](ctx, rs.Asker, string(root), WishTopic, w); err != nil {
@@ -151,12 +157,22 @@ func (rs *Returns) wish(ctx context.Context, root directory.OfficeCode, w Wish) 
 	return g, err
 }
 
+// counts tells whether a wish is within an office's quota of documents. Every node can learn an identity number, so
+// one alone must not send a result elsewhere unnoticed.
+func (rs *Returns) counts(w Wish) bool { return rs.Desks != nil && directory.ValidIdentity(w.Number) }
+
 // Grant records a wish on a dossier of this office.
 func (rs *Returns) Grant(ctx context.Context, from string, w Wish) (Granted, error) {
 	h, err := rs.proven(from, w)
 	if err != nil {
 		return Granted{}, err
 	}
+	if rs.counts(w) && w.Number != h.State.Submission.Applicant.Phone {
+		if err := rs.Desks.CheckDeclared(ctx, from, directory.ForPapers, w.Number, nil); err != nil {
+			return Granted{}, err
+		}
+	}
+
 	g := Granted{Chain: h.State.Chain, Ready: h.Plan.StatusTold(h.State) == dossier.StatusDone}
 	g.Ready = g.Ready || !h.Row.Unsigned && slices.ContainsFunc(h.Plan.Parts(h.State), dossier.Part.Waits)
 	if here := string(rs.Code); rs.Routes.DeliveryOf(h.State).At(here) == w.Delivery.At(here) && !h.State.Ended() {

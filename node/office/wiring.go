@@ -268,7 +268,7 @@ func assemble(c Config) *Office {
 		},
 		Returns: delivery.Returns{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: &o.Asker, Perform: perform, Post: &o.Post,
-			Acts: &o.Acts, Portal: &o.Portal, Press: &o.Press,
+			Acts: &o.Acts, Portal: &o.Portal, Press: &o.Press, Desks: &o.Proofs,
 		},
 		Shelf: delivery.Shelf{
 			Premises: here, Returns: &o.Returns, Looks: &o.Looks, Post: &o.Post, Rights: &o.Rights, Mender: &o.Mender,
