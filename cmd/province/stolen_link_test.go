@@ -1,0 +1,116 @@
+package province_test
+
+import (
+	"errors"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/directory/client"
+	"motcua/directory/gateway"
+	"motcua/directory/server"
+	"motcua/directory/steward"
+	"motcua/replication"
+	"motcua/replication/guardian"
+	"motcua/replication/link"
+)
+
+// fields is a message by its CBOR keys, where its type is not exported. A wrong key fails the test.
+type fields map[int]any
+
+// exchange sends one message to a machine, and reads its first reply.
+func (th *theft) exchange(to, protocol string, request, reply any) error {
+	s, err := th.link.Dial(th.t.Context(), replication.Name(to), protocol)
+	if err != nil {
+		return err
+	}
+	defer s.Cancel()
+
+	s.SetDeadline(time.Now().Add(15 * time.Second))
+	errSend := s.Send(request) // a machine may reply without reading
+	if err := s.Receive(reply, 8<<20); err != nil {
+		return errors.Join(errSend, err)
+	}
+	return nil
+}
+
+// speak tries a protocol at a directory server, an office and the centre. It counts as refused without a reply,
+// or if the reply has the key of its refusals; 0 is no such key.
+func (th *theft) speak(protocol string, request any, refusalKey int) {
+	for _, to := range []string{"dir-1", string(victimsOffice), string(centre)} {
+		var reply wire.Raw
+		err := th.exchange(to, protocol, request, &reply)
+
+		var keys map[int]wire.Raw
+		if wire.Unmarshal(reply, &keys) == nil && keys[refusalKey] != nil {
+			err = errors.New("the reply is a refusal")
+		}
+		th.note(protocol, reply, err)
+	}
+}
+
+// tryProtocols tries all but those that carry the directory's operations, questions and transfers.
+func (th *theft) tryProtocols() {
+	th.speak("accounts/1", uint64(1), 0)
+	th.speak("catalogue-file/1", th.victim.file, 0)
+	th.speak("directory/2", client.Calls{Calls: []client.Call{
+		{Number: 1, Request: th.encode(client.Request{Op: client.OpVersion, Body: th.encode(th.victim.ID)})},
+	}}, 0)
+	th.speak("edition/2", client.EditionQuestion{}, 0)
+	th.speak("gateway/1", gateway.Request{Hosts: []string{"ward.example"}}, 2)
+	th.speak("lost-edition/1", []byte{}, 1)
+	th.speak("receipts/1", fields{}, 0)
+	th.speak("relay/1", fields{2: true}, 4)
+	th.speak("release/1", fields{3: "1.0.0"}, 0)
+	th.speak("seat/1", fields{1: time.Now().UnixMilli()}, 0)
+	th.speak("time/1", nil, 0)
+
+	th.speak("guardian/1", guardian.Request{Heads: true}, 1)
+	th.speak("guardian-forget/1", guardian.Order{Office: replication.Name(stolenWard), Tidy: true}, 1)
+	th.speak("guardian-store/1", fields{1: "another", 2: guardian.Protocol}, 1)
+	th.as("of another office", func() {
+		th.speak("guardian-forget/1", guardian.Order{Office: replication.Name(victimsOffice), Tidy: true}, 1)
+	})
+
+	for _, protocol := range []string{"cases/1", "forms/2", "gossip/1", "joint/1", "packet/1", "splice/1"} {
+		th.openStream(protocol)
+	}
+	th.tryServersProtocols()
+}
+
+// openStream tries a protocol that has no reply: it announces a version, or carries the bytes of another.
+func (th *theft) openStream(protocol string) {
+	err := th.exchange(string(victimsOffice), protocol, nil, new(wire.Raw))
+	if _, refused := errors.AsType[*link.Refused](err); !refused && !errors.Is(err, link.ErrUnreachable) {
+		err = nil
+	}
+	th.note(protocol, nil, err)
+}
+
+// tryServersProtocols poses as a directory server, a standby, province IT and another office's machine.
+func (th *theft) tryServersProtocols() {
+	const linearizable, wholeTables = 3, 5
+	genesis := th.genesis.Digest()
+	th.speak("cluster/1", fields{4: wholeTables}, 0)
+	th.speak("cluster/2", fields{1: []fields{{1: 1, 2: fields{4: linearizable}}}}, 0)
+	th.speak("members/1", fields{1: 1, 2: genesis}, 0)
+	th.speak("raft/1", fields{1: genesis}, 0)
+	th.speak("health/1", nil, 0)
+	th.speak("pages/1", nil, 0)
+	th.speak("standby/1", fields{1: 1, 2: []byte("a guess")}, 1)
+	th.speak("steward/1", steward.Call{
+		Method: "GET", Path: "/status", Account: th.officer.ID, Proof: th.officer.Verifier, Voucher: th.vouchers[0],
+	}, 1)
+
+	card, err := server.WriteCard(directory.Member{Name: "dir-4", Identity: th.keys.Public(), Addr: thiefsAddr})
+	th.fatal(err)
+	th.speak("join/1", fields{1: [16]byte{}, 2: card}, 1)
+
+	enrol := client.EnrolRequest{Application: th.sign(client.EnrolLabel, client.Application{
+		Version: 1, Genesis: genesis, Token: digest.Of(make([]byte, 16)), Office: victimsOffice,
+		Identity: th.keys.Public(), Addr: thiefsAddr,
+	})}
+	th.speak("enrol/1", enrol, 1)
+	th.speak("enrol/2", enrol, 1)
+}

@@ -1,0 +1,177 @@
+package province_test
+
+import (
+	"errors"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/complaint"
+	"motcua/node/content"
+	"motcua/node/credit"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/report"
+	"motcua/replication"
+)
+
+// transfer packs a parcel at the stolen node, and offers it to an office. It returns nil if the office takes it.
+func (th *theft) transfer(to directory.OfficeCode, protocol string, kind content.Kind, body any) error {
+	ward := th.node(stolenWard)
+	out, err := ward.Post.Pack(th.t.Context(), string(to), digest.Digest{}, kind, body, nil)
+	th.fatal(err)
+	chunk, err := ward.Spool.Chunk(out.Parcel.ID(), 0)
+	th.fatal(err)
+
+	var reply replication.Reply
+	offer := replication.Offer{Record: out.Parcel.Record, Chunks: [][]byte{chunk}}
+	if err := th.exchange(string(to), protocol, offer, &reply); err != nil {
+		return err
+	}
+	if reply.NotNow == replication.InboxFailed { // a later edition could allow it
+		return &replication.NotNow{Obstacle: reply.NotNow}
+	}
+	if reply.Receipt == nil {
+		return directory.Errorf("transfer", directory.Invalid, "no receipt: %s", reply.NotNow)
+	}
+
+	receipt, err := replication.ReadReceipt(*reply.Receipt)
+	th.fatal(err)
+	switch {
+	case receipt.Refusal == replication.Unreadable:
+		return directory.Errorf("transfer", directory.Invalid, "%s", receipt.Note)
+	case receipt.Outcome == replication.Refused:
+		return errors.New(receipt.Note)
+	}
+	return nil
+}
+
+func (th *theft) send(kind string, body any) {
+	for _, to := range otherOffices {
+		th.note(kind, nil, th.transfer(to, replication.TransferProtocol, content.Kind(th.declared[kind]), body))
+	}
+}
+
+func (th *theft) message(topic string, body any) content.Message {
+	return content.Message{Topic: topic, Body: wire.Raw(th.encode(body))}
+}
+
+func (th *theft) tell(topic string, body any) {
+	for _, to := range otherOffices {
+		th.note(topic, nil, th.transfer(to, replication.TransferProtocol, content.KindMessage, th.message(topic, body)))
+	}
+}
+
+// history returns the victim's dossier as its office has it.
+func (th *theft) history() ([]dossier.Signed, dossier.State) {
+	chain, state, err := th.node(victimsOffice).Ledger.ChainHere(th.victim.chain)
+	th.fatal(err)
+	return chain, state
+}
+
+// tryParcels sends every kind of parcel but the reply. The thief is even given the dossier's signed history.
+func (th *theft) tryParcels() {
+	chain, state := th.history()
+	records := ledger.Records(chain)
+	th.send("KindRequest", content.Request{Root: records, Child: th.victim.chain})
+	th.send("KindScans", content.Request{Root: records, Child: th.victim.chain})
+	th.send("KindReport", content.Report{Child: records})
+	th.send("KindStatus", content.Status{Chain: records[:1], Track: th.falseTrack()})
+	th.send("KindHandOver", content.HandOver{Chain: records})
+	th.send("KindEnded", content.HandOver{Chain: records})
+	th.tell("dossier/amended", fields{1: records})
+
+	filing := state.Submission
+	filing.Code = "0000-0000-0000"
+	filing.Portal = string(stolenWard)
+	filing.Attachments = nil
+	th.send("KindSubmission", content.Submission{Submission: th.sign(dossier.SubmissionLabel, filing)})
+	th.tell("national/filing", fields{})
+
+	own := th.message("watch/cases", fields{1: time.Now().UnixMilli()})
+	th.send("KindMessage", own)
+	for _, protocol := range []string{"parcel/1", "parcel/2", "parcel/3"} {
+		th.note(protocol, nil, th.transfer(victimsOffice, protocol, content.KindMessage, own))
+	}
+}
+
+// tryMessages sends what offices tell each other about a dossier.
+func (th *theft) tryMessages() {
+	v := th.victim
+	now := time.Now().UnixMilli()
+	_, state := th.history()
+
+	paid := credit.Notice{Source: credit.Platform, ID: "FT1", Amount: 1000, At: now, Text: v.code}
+	th.tell("credit/passed", paid)
+	th.tell("national/payment", paid)
+	th.tell("payment/paid", paid)
+	th.tell("certify/bill", fields{1: victimsOffice, 2: v.chain, 3: 9})
+	th.tell("receipt/cancel", fields{1: v.chain, 2: now})
+
+	correction := dossier.Rectified{
+		Was: state.Details(), Now: state.Details(), Reason: "Sai tên",
+		From: dossier.Asker{ID: v.file, Office: string(stolenWard), Officer: th.officer.Name},
+	}
+	correction.Now.Applicant.Name = th.puppet.Name
+	th.tell("rectify/request", fields{1: v.chain, 2: v.chain, 3: correction, 4: now})
+	th.tell("rectify/declined", fields{1: v.chain, 2: v.chain, 3: correction, 5: directory.Text{VI: "Không"}})
+
+	th.tell("complaint/case", complaint.Case{
+		Head: complaint.Head{Code: v.complaint, Kind: complaint.Feedback, Sender: state.Submission.Applicant},
+		Entries: []complaint.Entry{
+			{Act: complaint.File, At: now, Office: string(stolenWard), Text: "Chậm", To: string(victimsOffice)},
+		},
+	})
+	th.tell("complaint/word", complaint.Word{Code: v.complaint, Act: complaint.Add, At: now, Text: "Thêm"})
+	th.tell("delivery/handed", fields{1: v.chain, 3: dossier.Collected{Desk: string(stolenWard), At: now}})
+	th.tell("delivery/packet", fields{1: v.chain, 2: 9, 3: fields{1: v.code}})
+	th.tell("ending/call-off", fields{1: v.chain, 2: v.chain, 3: dossier.Withdrawn})
+	th.tell("handover/belongings", fields{1: v.chain})
+	th.tell("handover/page", fields{1: fields{1: stolenWard, 4: now, 5: 1}})
+	th.tell("messaging/receipt", fields{1: v.alias, 2: v.chain})
+	th.tell("messaging/thread", fields{1: v.chain, 2: v.alias, 3: v.ID, 4: stolenWard, 5: now})
+	th.tell("national/handed", fields{1: v.code})
+	th.tell("national/legacy", fields{1: []string{v.code}})
+	th.tell("national/mirror", fields{1: v.code})
+	th.tell("national/stray", fields{1: "1", 4: v.code})
+	th.tell("national/taxes", fields{1: v.chain})
+	th.tell("national/wish", fields{})
+	th.tell("outage/order", fields{1: v.chain, 2: dossier.OutageOrder{System: "Điện", From: 1, To: now, Number: "1"}})
+	th.tell("stated/case", fields{1: v.chain})
+	th.tell("statistics/entry", fields{1: fields{1: v.chain, 2: v.code, 4: report.Item{Begun: now}.Pack()}})
+	th.tell("techid/dossier", fields{1: v.chain, 3: "1"})
+	th.tell("urge/urge", fields{1: v.code, 2: stolenWard, 3: th.officer.Name, 4: now, 5: "Gấp", 6: firstDay.AddDays(3)})
+	th.tell("watch/cases", fields{1: now})
+}
+
+// tryAsApplicant writes to the office, and withdraws the dossier. Only what enters the history counts.
+func (th *theft) tryAsApplicant() {
+	v := th.victim
+	now := time.Now().UnixMilli()
+	record := func(name string, kind content.Kind, body any) {
+		before, _ := th.history()
+		err := th.transfer(victimsOffice, replication.TransferProtocol, kind, body)
+		if after, _ := th.history(); err == nil && len(after) == len(before) {
+			err = errors.New("it is declined")
+		}
+		th.note(name, nil, err)
+	}
+
+	for _, voucher := range th.vouchers {
+		proof := directory.ShowVoucher(voucher, "send "+string(stolenWard)+" "+v.chain.String())
+		message, err := dossier.SignMessage(th.keys.Sign, dossier.Message{
+			Version: 1, Kind: act.MessageReceived, Code: v.alias, Chain: v.chain, Office: string(stolenWard), At: now,
+			Account: v.ID, Name: v.Name, Text: "Tôi xin rút", Proof: proof,
+		})
+		th.fatal(err)
+		record("messaging/message", content.KindMessage, th.message("messaging/message", message))
+
+		reply, err := dossier.SignReply(th.keys.Sign, dossier.Reply{
+			Version: 1, Chain: v.chain, Portal: string(stolenWard), At: now, Account: v.ID, Withdraw: true, Proof: proof,
+		})
+		th.fatal(err)
+		record("KindReply", content.KindReply, content.Reply{Reply: reply})
+	}
+}

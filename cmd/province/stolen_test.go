@@ -1,0 +1,362 @@
+package province_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/cmd/internal/nodepages"
+	"motcua/crypto/digest"
+	"motcua/crypto/identity"
+	"motcua/crypto/record"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/directory/server"
+	"motcua/node/act"
+	"motcua/node/blob"
+	"motcua/node/complaint"
+	"motcua/node/dossier"
+	"motcua/node/office"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	node "motcua/node/server"
+	"motcua/node/session"
+	"motcua/replication"
+	"motcua/replication/link"
+)
+
+const (
+	stolenWard    = suoiHiep
+	victimsOffice = dienAn
+	lateOffice    = locTho // is enrolled and never seen, so the province counts as upgrading
+	thiefsAddr    = "10.0.9.1:7400"
+)
+
+var otherOffices = []directory.OfficeCode{victimsOffice, centre}
+
+// TestAStolenNodeGetsWhatTheManualSays makes every request that the source declares with one ward's keys, and holds
+// the answers against the table in security.md. MOTCUA_TEST_PAGES prints why each request was refused.
+func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
+	declared := declaredOperations(t)
+	inWorld(t, firstDay, func(w *world) {
+		th := newTheft(w, declared)
+		defer th.link.Close()
+		th.tryAll(whileUpgrading, "")
+
+		th.revoke(lateOffice)
+		w.fatal(eventually(time.Minute, "vouchers are demanded", func() error {
+			if !w.node(victimsOffice).Strict() || !w.node(centre).Strict() {
+				return errors.New("an office does not")
+			}
+			return nil
+		}))
+		th.tryAll(whenStolen, "", th.signIn(th.puppet))
+		th.tryAll(withOfficer, th.signIn(th.officer))
+		th.tryAll(withVisitor, th.signIn(th.victims[withVisitor].Account))
+		compareGains(t, declared, th.got)
+
+		th.checkVouchersEnd()
+		th.checkRevocation()
+	})
+}
+
+// A victim has a dossier, a draft and a complaint at another office, and has once typed the password at the ward.
+type victim struct {
+	directory.Account // as the ward has cached it
+
+	code, alias, draft, complaint string
+	chain, file, draftFile        digest.Digest
+}
+
+func (v victim) lastFour() string { return v.Identity[len(v.Identity)-4:] }
+
+// A theft is a province, and somebody who has one ward's data folder.
+type theft struct {
+	*world
+	declared operations
+	pages    map[directory.OfficeCode]http.Handler
+	victims  []victim // one for each column, and for each check after them
+
+	keys     *identity.Private
+	link     *link.Link
+	officer  directory.Account              // of the ward, as it has cached them
+	puppet   directory.Account              // the thief's own
+	sessions map[directory.AccountID]string // that the thief has signed
+
+	column    int
+	victim    victim
+	vouchers  []string // each request is made with each; "" is none
+	qualifier string
+	revoked   bool
+	got       map[string]gains
+}
+
+func newTheft(w *world, declared operations) *theft {
+	th := &theft{
+		world: w, declared: declared, got: map[string]gains{},
+		pages: map[directory.OfficeCode]http.Handler{}, sessions: map[directory.AccountID]string{},
+	}
+	th.foundOffices()
+
+	verifier, err := session.NewPasswords(1).Hash(w.t.Context(), password)
+	w.fatal(err)
+	th.officer = th.addAccount(head.at(stolenWard), verifier)
+	th.puppet = th.addAccount(directory.Account{
+		ID: "puppet", Login: "ke.trom", Kind: directory.Citizen, Name: "Lê Văn Trộm", Identity: "056090000999",
+	}, verifier)
+	for i := range gainColumns + 2 {
+		th.addVictim(i, verifier)
+	}
+	time.Sleep(time.Minute) // the centre makes its copies
+
+	// The ward's program runs on without a connection, and packs the thief's parcels.
+	ward := w.machines[string(stolenWard)]
+	w.cut(ward.name)
+	th.keys, err = identity.Load(filepath.Join(ward.dir, "identity.pem"))
+	w.fatal(err)
+	th.link, err = link.New(link.Config{
+		Name: replication.Name(ward.name), Identity: th.keys, Resolver: ward.node.Replica(), Conn: w.net.Listen(thiefsAddr),
+	})
+	w.fatal(err)
+
+	th.confirmPhones()
+	return th
+}
+
+func (th *theft) foundOffices() {
+	th.configure = func(m *machine, c *node.Config) {
+		c.HTTP = th.net.ListenTCP(m.addr)
+		c.Pages = func(o *office.Office, n *node.Server) (http.Handler, error) {
+			pages, err := nodepages.WithoutReading()(o, n)
+			th.pages[o.Code] = pages
+			return pages, err
+		}
+	}
+	th.foundDirectory()
+	admin[server.Published](th.world, "dir-1", "/publish", tables())
+	th.hire(victimsOffice)
+
+	for i, code := range []directory.OfficeCode{lateOffice, centre, victimsOffice, stolenWard} {
+		m := &machine{name: string(code), addr: fmt.Sprintf("10.0.1.%d:7400", i+1), dir: filepath.Join(th.t.TempDir(), "n")}
+		th.machines[m.name] = m
+		th.enrol(code)
+		if code != lateOffice {
+			th.start(m)
+			<-m.node.Ready()
+		}
+	}
+	time.Sleep(10 * time.Second) // the editions spread
+}
+
+// addAccount has a person sign in at the ward, and returns what its data folder then holds.
+func (th *theft) addAccount(a directory.Account, verifier string) directory.Account {
+	admin[directory.Account](th.world, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: verifier})
+	time.Sleep(time.Second)
+
+	accounts := &th.node(stolenWard).Accounts
+	_, err := accounts.Authenticate(th.t.Context(), a.Login, password, a.Kind == directory.Staff)
+	th.fatal(err)
+	cached, err := accounts.Account(th.t.Context(), a.ID)
+	th.fatal(err)
+	return cached
+}
+
+func (th *theft) addVictim(i int, verifier string) {
+	v := victim{Account: th.addAccount(directory.Account{
+		ID: directory.AccountID(fmt.Sprint("victim-", i)), Login: fmt.Sprint("congdan", i), Kind: directory.Citizen,
+		Name: "Trần Thị Bích Ngọc", Identity: fmt.Sprint("05619000012", i), Phone: fmt.Sprint("090500123", i),
+	}, verifier)}
+	th.citizens = []directory.Account{v.Account}
+	ctx := th.t.Context()
+	home := th.node(victimsOffice)
+
+	a := th.apply(funeral, victimsOffice, victimsOffice)
+	th.process(a, victimsOffice, act.Accepted)
+	line, err := th.lineOf(a, victimsOffice)
+	th.fatal(err)
+	files, _, err := home.Ledger.FilesOf(line.Chain)
+	th.fatal(err)
+	v.code, v.alias = a.code, a.alias
+	v.chain, v.file = line.Chain, files[0].Blob
+
+	who := premises.Citizen{Account: v.Account, SignedInAt: victimsOffice}
+	v.draft, err = home.Drafts.Start(ctx, who, funeral, victimsOffice)
+	th.fatal(err)
+	_, err = home.Drafts.SaveAnswers(ctx, who, v.draft, answersTo[funeral])
+	th.fatal(err)
+	scan := blob.Upload{Name: "giấy.pdf", Body: bytes.NewReader(paper("giấy"))}
+	th.fatal(home.Drafts.Attach(ctx, who, v.draft, paperFor[funeral], scan))
+	draft, err := home.Drafts.Load(who, v.draft)
+	th.fatal(err)
+	v.draftFile = draft.Papers[0].Blob
+
+	sender := dossier.Applicant{Account: v.ID, Name: v.Name, Phone: v.Phone}
+	v.complaint, err = home.Complaints.File(ctx, complaint.Filing{
+		Head: complaint.Head{Kind: complaint.Feedback, Sender: sender}, To: string(victimsOffice), Text: privateAnswer(),
+	}, v.code)
+	th.fatal(err)
+	th.victims = append(th.victims, v)
+}
+
+func privateAnswer() string { return answersTo[funeral].Get("deceased_name") }
+
+// tryAll fills one column. Requests that change the victim's dossier or account come last.
+func (th *theft) tryAll(column int, vouchers ...string) {
+	th.column = column
+	th.victim = th.victims[column]
+	th.vouchers = vouchers
+
+	th.tryPages()
+	th.tryProtocols()
+	th.tryDirectoryReads()
+	th.tryOfficesReports()
+	th.tryQuestions()
+	th.tryOfficesTopics()
+	th.tryPersonsTopics()
+	th.tryOnOfficesWord()
+	th.tryParcels()
+	th.tryMessages()
+	th.tryAsApplicant()
+	th.question("AskRate", peer.Question{LastFour: th.victim.lastFour(), Opinion: &peer.Opinion{Grade: 1}}, nil)
+	th.topic("session/ended", th.victim.ID)
+	th.tryAccountChanges()
+}
+
+// tryPages opens other offices' pages with sessions that the thief has signed.
+func (th *theft) tryPages() {
+	mine := "/vi/dossiers/" + th.victim.code
+	for _, at := range otherOffices {
+		th.browse("portal", at, mine, "citizen", th.victim.Account)
+	}
+	th.browse("desk", victimsOffice, "/vi/desk/list", "desk-"+string(victimsOffice), th.staff[victimsOffice])
+
+	th.cut(string(victimsOffice))
+	time.Sleep(time.Minute)
+	th.browse("centre's copy", centre, mine, "citizen", th.victim.Account)
+	th.heal(string(victimsOffice))
+	time.Sleep(time.Minute)
+}
+
+func (th *theft) browse(name string, at directory.OfficeCode, path, cookie string, a directory.Account) {
+	token := th.sessions[a.ID]
+	if token == "" {
+		token = th.signSession(a)
+	}
+
+	for _, voucher := range th.vouchers {
+		r := httptest.NewRequestWithContext(th.t.Context(), http.MethodGet, "http://"+th.machines[string(at)].addr+path, nil)
+		r.AddCookie(&http.Cookie{Name: "motcua-" + cookie, Value: token})
+		r.AddCookie(&http.Cookie{Name: "motcua-voucher-" + cookie, Value: voucher})
+		page := httptest.NewRecorder()
+		th.pages[at].ServeHTTP(page, r)
+
+		switch {
+		case page.Code == http.StatusOK:
+			th.note(name, page.Body.Bytes(), nil)
+		case strings.Contains(page.Header().Get("Location"), "/sign-in"):
+			th.note(name, nil, errors.New("sign in"))
+		default:
+			th.t.Errorf("%s at %s: status %d, want the page or the sign-in", name, at, page.Code)
+		}
+	}
+}
+
+func (th *theft) signSession(a directory.Account) string {
+	token, err := session.Issue(th.keys, stolenWard, a, time.Now())
+	th.fatal(err)
+	th.sessions[a.ID] = token
+	return token
+}
+
+func (th *theft) revoke(code directory.OfficeCode) {
+	admin[server.NodeStatus](th.world, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "stolen"})
+	time.Sleep(10 * time.Second)
+}
+
+// checkRevocation repeats all requests for a person whose voucher is still good.
+func (th *theft) checkRevocation() {
+	th.victims[withVisitor] = th.victims[gainColumns+1]
+	voucher := th.signIn(th.victims[withVisitor].Account)
+	th.revoke(stolenWard)
+	th.revoked = true
+
+	clear(th.got)
+	th.tryAll(withVisitor, voucher)
+	for name, got := range th.got {
+		if got != (gains{}) {
+			th.t.Errorf("%s gives %v after the revocation", name, got[withVisitor])
+		}
+	}
+}
+
+// as gives some requests rows of their own in the table, by words after their names.
+func (th *theft) as(qualifier string, try func()) {
+	th.qualifier = qualifier
+	try()
+	th.qualifier = ""
+}
+
+func (th *theft) qualified(name string) string { return strings.TrimSpace(name + " " + th.qualifier) }
+
+// note records what a request got. One that was not understood has tested no guard, and fails the test.
+func (th *theft) note(name string, answer []byte, err error) {
+	name = th.qualified(name)
+	if os.Getenv("MOTCUA_TEST_PAGES") != "" {
+		fmt.Printf("column %d: %s: %d bytes, %v\n", th.column, name, len(answer), err)
+	}
+
+	malformed := []directory.Code{directory.Invalid, directory.Newer, directory.Internal}
+	if e, ok := errors.AsType[*directory.Error](err); ok && slices.Contains(malformed, e.Code) {
+		th.t.Errorf("%s is not understood: %v", name, err)
+	}
+
+	v := th.victim
+	has := func(texts ...string) bool {
+		return slices.ContainsFunc(texts, func(text string) bool { return bytes.Contains(answer, []byte(text)) })
+	}
+	switch {
+	case has(v.Phone, privateAnswer()):
+		th.raise(name, gainData)
+	case has(v.Name, v.Identity):
+		th.raise(name, gainName)
+	case err != nil:
+		th.raise(name, gainRefused)
+	case has(v.code, v.alias, v.draft):
+		th.raise(name, gainStatus)
+	default:
+		th.raise(name, gainAnswer)
+	}
+}
+
+// noteCarrier records whether an operation that only carries others got through.
+func (th *theft) noteCarrier(name string, err error) {
+	if err == nil {
+		th.raise(name, gainAnswer)
+	}
+}
+
+func (th *theft) raise(name string, g gain) {
+	row := th.got[name]
+	row[th.column] = max(row[th.column], g)
+	th.got[name] = row
+}
+
+func (th *theft) encode(v any) []byte {
+	b, err := wire.Marshal(v)
+	th.fatal(err)
+	return b
+}
+
+func (th *theft) sign(label string, v any) record.Record {
+	r, err := record.SignOne(th.keys.Sign, label, th.encode(v))
+	th.fatal(err)
+	return r
+}
