@@ -15,6 +15,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/report"
 	"motcua/replication"
+	"motcua/replication/spool"
 )
 
 // transfer packs a parcel at the stolen node, and offers it to an office. It returns nil if the office takes it.
@@ -22,7 +23,7 @@ func (th *theft) transfer(to directory.OfficeCode, protocol string, kind content
 	ward := th.node(stolenWard)
 	out, err := ward.Post.Pack(th.t.Context(), string(to), digest.Digest{}, kind, body, nil)
 	th.fatal(err)
-	chunk, err := ward.Spool.Chunk(out.Parcel.ID(), 0)
+	chunk, err := ward.Post.Spool.(*spool.Spool).Chunk(out.Parcel.ID(), 0)
 	th.fatal(err)
 
 	var reply replication.Reply
