@@ -36,6 +36,8 @@ type Voucher struct {
 	// Local is set for staff, and while a recovered account waits. Such a voucher lets its office ask the directory
 	// for changes, and opens nothing at other offices.
 	Local bool `cbor:"8,keyasint,omitempty"`
+	// ByPasskey is set after a passkey. Such a voucher adds no way into the account, which would outlive it.
+	ByPasskey bool `cbor:"9,keyasint,omitempty"`
 
 	// Holder is the public half of a key that only the voucher's own text has. Sign sets it. See [ShowVoucher].
 	Holder [ed25519.PublicKeySize]byte `cbor:"460,keyasint"`

@@ -47,7 +47,7 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 
 	v := directory.Voucher{
 		Account: a.ID, Office: c.office, Nonce: claim.Nonce, Issued: claim.Issued, Since: a.Since,
-		Expires: s.now().Add(directory.VoucherLife).Unix(), Server: s.member.self.Name,
+		Expires: s.now().Add(directory.VoucherLife).Unix(), Server: s.member.self.Name, ByPasskey: claim.Passkey != nil,
 		Local: a.Kind == directory.Staff || !state.MayVouch(a, s.now()), Person: directory.PersonOf(a.SeenAt("", s.now())),
 	}
 	text, err := v.Sign(s.member.identity)

@@ -45,15 +45,21 @@ func keysOfMember(t state.Reader, name string) *identity.Keys {
 }
 
 // requireSignIn demands, once the province does, that an account has signed in at the calling office. A voucher that
-// a visitor has brought from another office is not enough.
+// a visitor has brought from another office is not enough, nor is a passkey's.
 func (c caller) requireSignIn(t state.Reader, id directory.AccountID, now time.Time) error {
 	if strict, err := state.Strict(t); err != nil || !strict {
 		return err
 	}
-	if v, ok := c.voucher(t, now); !ok || v.Account != id || v.Office != c.office {
+
+	v, ok := c.voucher(t, now)
+	if !ok || !c.mayChangeBy(v, id) {
 		return directory.ErrVoucher
 	}
 	return nil
+}
+
+func (c caller) mayChangeBy(v directory.Voucher, id directory.AccountID) bool {
+	return v.Account == id && v.Office == c.office && !v.ByPasskey
 }
 
 // admitChange demands the voucher and the token that a change of an account needs. The tables judge the rest.
@@ -113,8 +119,8 @@ func (c caller) accountCommand() (command.Command, error) {
 	return nil, nil
 }
 
-// needsNoSignIn tells the changes that an office reports after it was offline, and that give nobody a way in. Nor does
-// signing out everywhere, which a visitor may ask for.
+// needsNoSignIn tells the changes that an office reports after it was offline, and that give nobody a way in. Nor do
+// signing out everywhere and removing a passkey, which a visitor may ask for.
 func (c caller) needsNoSignIn(t state.Reader, cmd command.Asked, now time.Time) bool {
 	switch cmd := cmd.(type) {
 	case *command.ChangeFactor:
@@ -124,6 +130,9 @@ func (c caller) needsNoSignIn(t state.Reader, cmd command.Asked, now time.Time) 
 		sawCard := cmd.Way == directory.ByDesk && cmd.Seen != 0 && cmd.Reset.IsZero()
 		unchanged := a.ID == "" || a.Identity == cmd.Identity && a.Name == cmd.Name
 		return err == nil && sawCard && unchanged
+	case *command.ChangeAccess:
+		v, ok := c.voucher(t, now)
+		return ok && v.Account == cmd.ID && cmd.Add == nil && cmd.Confirm == ""
 	case *command.EndSessions:
 		v, ok := c.voucher(t, now)
 		return ok && v.Account == cmd.ID

@@ -143,8 +143,10 @@ func (v vouched) forAPasskey() {
 	fine[[]directory.Account](t)(v.a.Change(v.signedIn, v.by, add))
 
 	claim := v.passkeyClaim(key, verified, 0)
-	fine[string](t)(v.a.Vouch(ctx, claim))
-	_, err := v.b.Vouch(ctx, claim)
+	byPasskey := client.WithVoucher(ctx, fine[string](t)(v.a.Vouch(ctx, claim)))
+	_, err := v.a.ChangePassword(byPasskey, v.by, cheapVerifier(2))
+	denied(t, "a password after a passkey", directory.Denied, err)
+	_, err = v.b.Vouch(ctx, claim)
 	denied(t, "an answer for another office", directory.Denied, err)
 
 	claim.Nonce[0]++
@@ -157,6 +159,7 @@ func (v vouched) forAPasskey() {
 		_, err := v.a.Vouch(ctx, c)
 		denied(t, name, directory.Denied, err)
 	}
+	fine[[]directory.Account](t)(v.b.Change(byPasskey, v.by, &command.ChangeAccess{ID: v.by.Account, Remove: "key"}))
 }
 
 func (v vouched) forANationalToken() {

@@ -37,7 +37,9 @@ func (c *Request) NeedsPassword(a directory.Account) bool { return a.Verifier ==
 
 // lacksOwnVoucher tells whether a sign-in here would bring a voucher that the directory demands for changes.
 func (auth *Auth) lacksOwnVoucher(c *Request) bool {
-	if !auth.Accounts.Strict() || c.Voucher() != "" && c.Session.Office == c.Here {
+	v, _ := auth.Accounts.Premises.Voucher(c.Voucher()) // zero for a local one
+	own := c.Voucher() != "" && c.Session.Office == c.Here && !v.ByPasskey
+	if own || !auth.Accounts.Strict() {
 		return false
 	}
 	online := auth.Line.Line() && auth.Line.DirectoryInReach()

@@ -92,7 +92,7 @@ func (e *entrance) mountPortal(h *site.Host) {
 	h.Portal("GET POST /account/confirm/{way}", self(lately(e.codes.send)))
 	h.Portal("GET POST /account/confirm/{way}/{ticket}/confirm", self(e.codes.confirm))
 	h.Portal("GET POST /account/key", self(lately(e.passkeys.add)))
-	h.Portal("GET POST /account/passkeys/{key}/remove", self(lately(e.passkeys.remove)))
+	h.Portal("GET POST /account/passkeys/{key}/remove", self(recently(e.passkeys.remove)))
 	h.Portal("GET POST /tools/open/{ticket}", e.tools.open)
 	e.door.office.Mount(h.ProgramRoutes())
 	e.tools.provider.Mount(h.ProgramRoutes(), issuerPath)
@@ -133,16 +133,21 @@ func WithPassword(h func(*site.Request, directory.Account) error) func(*site.Req
 
 // lately is WithPassword for what adds a way into the account: a session that was left open is not enough.
 func lately(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
-	return WithPassword(func(c *site.Request, a directory.Account) error {
+	return WithPassword(recently(h))
+}
+
+// recently demands a recent sign-in of any kind, at an office that was once shown the password.
+func recently(h func(*site.Request, directory.Account) error) func(*site.Request, directory.Account) error {
+	return func(c *site.Request, a directory.Account) error {
 		within := people.AccountFresh
 		if c.R.Method == http.MethodPost {
 			within += people.FormGrace
 		}
-		if signedInFor(c) >= within {
+		if a.Verifier == "" || signedInFor(c) >= within {
 			return askForPassword(c, c.R.URL.RequestURI())
 		}
 		return h(c, a)
-	})
+	}
 }
 
 func signedInFor(c *site.Request) time.Duration { return c.Now().Sub(time.Unix(c.Session.Issued, 0)) }
