@@ -142,6 +142,9 @@ func (pt *Portal) whereIs(ctx context.Context, c premises.Citizen, code string, 
 		if office, ok := pt.copiedFrom(c, code); ok {
 			return office, tr, false, nil
 		}
+		if directory.CodeOf(err) == directory.Denied {
+			return "", tr, false, directory.ErrVoucher
+		}
 		return "", tr, false, directory.Errorf("dossier", directory.NoLeader,
 			"the dossier is not known here, and the directory cannot be reached; try again later")
 	}
