@@ -53,6 +53,9 @@ func (h *myPages) affairsOf(c *site.Request, who premises.Citizen) (affairs, err
 	mine, complete, errMine := h.portal.MyDossiers(c.R.Context(), who)
 	drafts, errDrafts := h.drafts.List(c.R.Context(), who)
 	filed, begun, whole, err := h.listOpened(c)
+	if line := h.auth.Line; who.Local && line.Line() && line.DirectoryInReach() {
+		complete = true // the connection is up, and the page's warning says what is missing
+	}
 	a := affairs{dossiers: append(mine, filed...), drafts: append(drafts, begun...), complete: complete && whole}
 	return a, cmp.Or(errMine, errDrafts, err)
 }
