@@ -63,6 +63,23 @@ func (s *tables) wantUnusual(want ...string) {
 	}
 }
 
+func TestAnotherOfficeTellsOfAMandateGivenAtAPortal(t *testing.T) {
+	s := withOwner(t)
+	today := directory.DateOf(s.clock())
+	give := &command.GiveMandate{Mandate: directory.Mandate{
+		Code: "UQ-AAAA-AAAA-AAAA", Power: directory.MayFollow, Valid: directory.Period{From: today, To: today},
+		Giver: directory.Party{Account: "a", Name: "A", Identity: anIdentity},
+		Agent: directory.Party{Name: "B", Identity: "056099000777"},
+		Given: directory.Deed{Office: commune, Account: "a"},
+	}}
+
+	s.fine(give)
+	s.fine(give)
+	if got := s.noticesFor(other); len(got) != 1 || got[0].Ground != directory.ForMandate {
+		t.Errorf("notices = %v, want one of the mandate", got)
+	}
+}
+
 func recoveryByPhone() *command.Recover {
 	return &command.Recover{ID: "a", Office: commune, Way: directory.ByPhone, Shown: aPhone, Verifier: verifier("x")}
 }

@@ -29,15 +29,27 @@ func (t mandateTable) changeMandates(c command.Command) error {
 	return without(c)
 }
 
-// give counts a mandate that a desk records, and has its giver told.
+// give has another office tell the giver: a mandate outlives the session that gave it. It counts one of a desk.
 func (t mandateTable) give(m directory.Mandate) error {
 	enter := func() error { return GiveMandate(t, t.at, m) }
-	if !m.HasStandIn() {
+	if !t.strict {
 		return enter()
 	}
 	if known, err := has(t, "mandate/"+m.Code); err != nil || known {
 		return err
 	}
+
+	if !m.HasStandIn() {
+		giver, _, err := AccountByID(t, m.Giver.Account)
+		if err != nil {
+			return err
+		}
+		if err := enter(); err != nil {
+			return err
+		}
+		return t.queueNotice(m.Given.Office, directory.ForMandate, giver, "")
+	}
+
 	giver, _, err := AccountByIdentity(t, m.Giver.Identity)
 	if err != nil {
 		return err
