@@ -117,6 +117,8 @@ func checkPolicyFlags(t *testing.T, dir, office string) {
 	policy(0, "--set", "admin=2027-01-01")
 	policy(0, "--networks", "none")
 	policy(2, "--networks", "192.168.1")
+	policy(2, "--networks", ",")
+	policy(2, "--networks", "10.0.0.0/8", "--office", "H32.99999")
 	policy(2, "--dormant-days", "1")
 
 	want := "admin from 2027-01-01\nidle-minutes 15\nadmin-idle-minutes 5\npassword-length 14\npassword-history 10\n" +

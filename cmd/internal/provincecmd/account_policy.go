@@ -70,8 +70,8 @@ func accountFactorPolicyCommand() *cli.Command {
 func (f *policyFlags) send(
 	ctx context.Context, tool *admin.Client, given map[string]bool,
 ) (p directory.FactorPolicy, err error) {
-	if f.office != "" && f.networks == "" {
-		return p, cli.Usagef("account factor policy: --office goes with --networks; the other rules bind every office")
+	if err := f.checkOffice(ctx, tool); err != nil {
+		return p, err
 	}
 	next, err := policyOf(f.factors)
 	if err != nil {
@@ -95,6 +95,25 @@ func (f *policyFlags) send(
 	var stored directory.FactorPolicy
 	err = tool.Post(ctx, "/account/policy", next, &stored)
 	return stored, err
+}
+
+// checkOffice refuses a mistyped code, which would leave the desk that was meant open.
+func (f *policyFlags) checkOffice(ctx context.Context, tool *admin.Client) error {
+	if f.office == "" {
+		return nil
+	}
+	if f.networks == "" {
+		return cli.Usagef("account factor policy: --office goes with --networks; the other rules bind every office")
+	}
+
+	var chart struct{ Offices []directory.Office }
+	if err := tool.Get(ctx, "/offices", &chart); err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(chart.Offices, func(o directory.Office) bool { return string(o.Code) == f.office }) {
+		return cli.Usagef("account factor policy: no office %s; motcua office list names them", f.office)
+	}
+	return nil
 }
 
 // changeRules returns nil if no flag is about the rules.
@@ -129,8 +148,8 @@ func (f *policyFlags) changeNetworks(all []directory.DeskNetwork) []directory.De
 	office := directory.OfficeCode(f.office)
 	all = slices.DeleteFunc(all, func(n directory.DeskNetwork) bool { return n.Office == office })
 	if f.networks != "none" {
-		for _, prefix := range words(f.networks) {
-			all = append(all, directory.DeskNetwork{Office: office, Prefix: prefix})
+		for prefix := range strings.SplitSeq(f.networks, ",") {
+			all = append(all, directory.DeskNetwork{Office: office, Prefix: strings.TrimSpace(prefix)})
 		}
 	}
 	return all
