@@ -82,9 +82,11 @@ func TestTheCounterSendsAPaperFormToThePlotsBranch(t *testing.T) {
 
 func TestACorrectedPlotMovesTheCount(t *testing.T) {
 	t.Parallel()
-	p, clerk := wardWithBranches(t)
-	clerk.beginsVisit(hoaCard, "1.012784").confirms("form-old.1.site.commune", "22651").enter().sees("Đã tiếp nhận")
+	p, _ := wardWithBranches(t)
 	ward := p.nodes[firstWard]
+	program := ward.apiClient(t)
+	at := "/dossiers/" + program.call(t, "/dossiers", `{"procedure": "1.012784", "channel": "in_person",
+		"applicant": {"name": "Võ Biển"}, "case": {"plot_commune": "22651"}}`, http.StatusCreated).ID
 	root := ward.roots()[0]
 
 	countsAt := func(want directory.OfficeCode) {
@@ -104,7 +106,6 @@ func TestACorrectedPlotMovesTheCount(t *testing.T) {
 	}
 	countsAt(westBranch)
 
-	at, program := "/dossiers/"+root.Chain.String(), ward.apiClient(t)
 	program.call(t, at+"/case", `{"case": {"plot_commune": "other"}, "reason": "Nhầm"}`, 200)
 	countsAt(westBranch)
 
