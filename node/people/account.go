@@ -230,5 +230,13 @@ func (ac *Accounts) fetchAccount(ctx context.Context, id directory.AccountID) (d
 		return a, err
 	}
 	ac.Reach.HeardFrom(premises.TheDirectory)
-	return a, ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, a) })
+	return a, ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+		next := a
+		held, _, err := t.Accounts().ByID(id)
+		samePassword := err == nil && held.Since == a.Since && epochOf(held) == epochOf(a)
+		if samePassword && ac.Strict() && !a.Erased() { // such a directory raises Since with every password
+			next.Verifier = held.Verifier
+		}
+		return keep(t, next)
+	})
 }
