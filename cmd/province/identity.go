@@ -57,7 +57,7 @@ func (n *Nation) mountIdentity(secret string, now func() time.Time) error {
 	return err
 }
 
-// nameIdentity has the directory believe the mock's tokens.
+// nameIdentity has the directory believe the mock's tokens. That of an old folder must raise its level first.
 func (d *Demo) nameIdentity(ctx context.Context) error {
 	tool, err := admin.NewClient(d.folder(d.Plan.Servers[0].Name))
 	if err != nil {
@@ -65,10 +65,15 @@ func (d *Demo) nameIdentity(ctx context.Context) error {
 	}
 
 	named := dirserver.Publication{Annexes: []directory.Annex{openid.Annex(d.Nation.Identity())}}
-	if err := tool.Post(ctx, "/publish", named, nil); err != nil {
-		return fmt.Errorf("name the national identity: %w", err)
+	for deadline := time.Now().Add(startTimeout); ; time.Sleep(200 * time.Millisecond) {
+		err := tool.Post(ctx, "/publish", named, nil)
+		if err == nil {
+			return nil
+		}
+		if ctx.Err() != nil || time.Now().After(deadline) {
+			return fmt.Errorf("name the national identity: %w", err)
+		}
 	}
-	return nil
 }
 
 // openEntrance connects every office to the national identity, and opens the province's one address: two ports before
