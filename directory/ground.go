@@ -8,6 +8,7 @@ const (
 	ForRecovery Ground = "recovery" // a password is set by a code
 	ForIdentity Ground = "identity" // a desk proves an identity number
 	ForMandate  Ground = "mandate"  // a desk records a mandate
+	ForEnding   Ground = "ending"   // a mandate is ended
 	ForClosing  Ground = "closing"  // a desk erases an account
 	ForData     Ground = "data"     // a desk asks all offices for a person's data
 	ForList     Ground = "list"     // a desk lists a person's documents at other offices
@@ -27,7 +28,7 @@ func (g Ground) Quota() int {
 		return MaxErasures
 	case ForCode:
 		return 60
-	case ForIdentity, ForContacts:
+	case ForIdentity, ForEnding, ForContacts:
 		return 100
 	case ForPapers:
 		return 200

@@ -151,6 +151,9 @@ func (s *accountService) person(t state.Reader, c caller, id directory.AccountID
 	}
 	s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
 	a, err = s.masked(t, c, a, "")
+	if err == nil && a.Masked != nil {
+		err = s.countStranger(t, c, byAccount, string(id))
+	}
 	return c.readable(a), true, err
 }
 

@@ -17,7 +17,7 @@ import (
 // answerAccount has accounts made and changed on behalf of the caller. Who may what is judged where the change is
 // applied.
 func (s *accountService) answerAccount(ctx context.Context, c caller) (client.Response, error) {
-	defer s.raiseAlarms(ctx)
+	defer s.raiseAlarms()
 	if c.q.Op == client.OpUndo {
 		return s.undo(ctx, c)
 	}

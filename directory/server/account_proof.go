@@ -85,6 +85,9 @@ func (s *accountService) findAccounts(
 		if a.Kind != directory.Staff {
 			s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
 			a, err := s.masked(t, c, a, name)
+			if err == nil {
+				err = s.countStranger(t, c, bySearch, string(a.ID))
+			}
 			if err != nil {
 				return nil, false, err
 			}

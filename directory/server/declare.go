@@ -67,15 +67,19 @@ func readDeclared(t state.Reader, c caller) (any, error) {
 }
 
 // raiseAlarms writes to the journal which offices ask unusually much on their word.
-func (s *accountService) raiseAlarms(ctx context.Context) {
+func (s *accountService) raiseAlarms() {
 	s.store.lookOrLog("unusual requests", func(t state.Reader) error {
 		unusual, err := state.Unusual(t, s.limits.now())
 		for office, grounds := range unusual {
-			if s.limits.take(alarms, fmt.Sprint(office, grounds)) {
-				journal.Write(journal.WithOrigin(ctx, office, ""), s.log, "unusual_requests", journal.OK, "",
-					"grounds", strings.Join(grounds, ","))
-			}
+			s.raiseAlarm(office, grounds)
 		}
 		return err
 	})
+}
+
+func (s *accountService) raiseAlarm(office directory.OfficeCode, grounds []string) {
+	if len(grounds) > 0 && s.limits.take(alarms, fmt.Sprint(office, grounds)) {
+		ctx := journal.WithOrigin(context.Background(), office, "")
+		journal.Write(ctx, s.log, "unusual_requests", journal.OK, "", "grounds", strings.Join(grounds, ","))
+	}
 }

@@ -92,7 +92,7 @@ func (s *Server) markUnusual(r state.Reader, nodes []NodeStatus) error {
 	unusual, err := state.Unusual(r, s.cfg.Now())
 	for i, n := range nodes {
 		if n.Revoked == nil && n.Retired == nil {
-			nodes[i].Unusual = unusual[n.Office]
+			nodes[i].Unusual = slices.Concat(unusual[n.Office], s.limits.unusualReads(n.Office))
 		}
 	}
 	return err

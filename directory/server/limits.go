@@ -24,11 +24,12 @@ var (
 
 // limits bounds what nodes and guessers may take. It is kept in memory, by each server for itself.
 type limits struct {
-	now     func() time.Time
-	asking  *limit.Rate
-	offices limit.Limiter
-	tries   limit.Limiter // by names that strangers choose
-	guesses *guesses
+	now       func() time.Time
+	asking    *limit.Rate
+	offices   limit.Limiter
+	tries     limit.Limiter // by names that strangers choose
+	guesses   *guesses
+	strangers limit.Limiter // whom each office has read today
 }
 
 // pace is the rate of an office's requests when it may make so many a second, at the usual pace when that is 0: ten

@@ -29,10 +29,13 @@ func (c caller) personsChange() (command.Command, error) {
 }
 
 // readPersons answers the questions about mandates and pointers.
-func readPersons(t state.Reader, c caller) (any, error) {
+func (s *accountService) readPersons(t state.Reader, c caller) (any, error) {
 	if c.q.Op == client.OpMandates {
 		return find(c, "mandates", "", func(identity string) ([]directory.Mandate, bool, error) {
 			all, err := state.Mandates(t, identity)
+			if err == nil && len(all) > 0 {
+				err = s.countStranger(t, c, byMandate, identity)
+			}
 			return all, true, err
 		})
 	}

@@ -130,8 +130,10 @@ func (s *nodeService) answerChange(ctx context.Context, c caller) (client.Respon
 	if err != nil {
 		return client.Response{}, err
 	}
+	if c.q.Op == client.OpGiveMandate || c.q.Op == client.OpChangeMandate {
+		defer s.accounts.raiseAlarms()
+	}
 	if give, ok := cmd.(*command.GiveMandate); ok {
-		defer s.accounts.raiseAlarms(ctx)
 		check := func(t state.Reader, _ uint64) error { return s.checkGiver(t, c, give.Mandate) }
 		if err := s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), check); err != nil {
 			return client.Response{}, err
@@ -242,7 +244,7 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 			return all, true, err
 		})
 	case client.OpMandates, client.OpFollow:
-		return readPersons(t, c)
+		return s.accounts.readPersons(t, c)
 	case client.OpDeclared:
 		return readDeclared(t, c)
 	case client.OpNotices:

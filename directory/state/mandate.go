@@ -22,7 +22,7 @@ func (t mandateTable) changeMandates(c command.Command) error {
 	case *command.GiveMandate:
 		return from(c.Mandate.Given.Office, func() error { return t.give(c.Mandate) })
 	case *command.ChangeMandate:
-		return from(c.By.Office, func() error { return ChangeMandate(t, t.at, *c) })
+		return from(c.By.Office, func() error { return t.amend(*c) })
 	case *command.Point:
 		return from(c.Office, func() error { return Point(t, c.Office, c.Pointers) })
 	}
@@ -54,7 +54,27 @@ func (t mandateTable) give(m directory.Mandate) error {
 	if err != nil {
 		return err
 	}
-	return t.onWord(m.Given.Office, directory.ForMandate, giver, enter)
+	if m.HasStandIn() {
+		return t.onWord(m.Given.Office, directory.ForMandate, giver, enter)
+	}
+	if err := enter(); err != nil {
+		return err
+	}
+	return t.queueNotice(m.Given.Office, directory.ForMandate, giver, "")
+}
+
+// amend counts the end of a mandate, and has its giver told.
+func (t mandateTable) amend(c command.ChangeMandate) error {
+	change := func() error { return ChangeMandate(t, t.at, c) }
+	m, _, errMandate := get[directory.Mandate](t, "mandate/"+c.Code)
+	giver, _, errGiver := AccountByIdentity(t, m.Giver.Identity)
+	if err := errors.Join(errMandate, errGiver); err != nil {
+		return err
+	}
+	if !c.End || m.Ended.At != 0 {
+		return change()
+	}
+	return t.onWord(c.By.Office, directory.ForEnding, giver, change)
 }
 
 // GiveMandate applies [command.GiveMandate] at a time, Unix milliseconds.

@@ -225,6 +225,9 @@ func (ac *Accounts) Account(ctx context.Context, id directory.AccountID) (a dire
 // nobody signs in with the line cut until they have signed in once with it up, unless the store can tell that the
 // password is the same.
 func (ac *Accounts) fetchAccount(ctx context.Context, id directory.AccountID) (directory.Account, error) {
+	if held, ok := ac.unchanged(ctx, id); ok {
+		return held, nil
+	}
 	a, err := ac.Servers.Logins.AccountByID(ctx, id)
 	if err != nil {
 		return a, err

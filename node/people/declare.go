@@ -107,6 +107,19 @@ func withKnownContacts(a, held directory.Account) directory.Account {
 	return a
 }
 
+// unchanged returns a copy that has the directory's version. Reading it again would count as reading a stranger.
+func (ac *Accounts) unchanged(ctx context.Context, id directory.AccountID) (directory.Account, bool) {
+	if ac.Servers.Declarations == nil || !ac.Strict() || client.VoucherIn(ctx) != "" {
+		return directory.Account{}, false
+	}
+	held, err := ac.Rights.accountHere(id)
+	if err != nil {
+		return held, false
+	}
+	version, err := ac.Servers.Own.AccountVersion(ctx, id)
+	return held.WithoutVerifier(), err == nil && version == held.Version
+}
+
 // Visitor completes the masked account of somebody who is signed in, by the voucher in ctx.
 func (s *Sessions) Visitor(ctx context.Context, a directory.Account) directory.Account {
 	if a.Masked == nil || client.VoucherIn(ctx) == "" {

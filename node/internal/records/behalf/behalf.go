@@ -41,6 +41,7 @@ const (
 	OpenAccount   Kind = "open"
 	ResetPassword Kind = "reset"
 	GiveMandate   Kind = "mandate"
+	endMandate    Kind = "mandate_end"
 	AnswerOffer   Kind = "offer"
 	UseOfferCode  Kind = "offer_code" // online, by a code that the officer may know
 	ChangeContact Kind = "contact"    // of a dossier
