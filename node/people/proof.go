@@ -102,7 +102,7 @@ func (pf *Proofs) Holder(ctx context.Context, identity string) (a directory.Acco
 	if held, err := pf.Accounts.Rights.accountHere(all[i].ID); err == nil {
 		all[i] = withKnownContacts(all[i], held)
 	}
-	return all[i], pf.Accounts.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return keep(t, all[i]) })
+	return all[i], pf.Accounts.keepRead(ctx, all[i])
 }
 
 // Current returns an account as the directory has it, or this node's copy while the directory is out of reach.
