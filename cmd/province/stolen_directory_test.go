@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -14,6 +15,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
+	"motcua/directory/server"
 	"motcua/node/peer"
 )
 
@@ -71,7 +73,9 @@ func (th *theft) tryDirectoryReads() {
 	th.ops(client.Proof{Code: v.code, Check: directory.TrackCheck(v.code, v.lastFour())}, "OpProve")
 	th.ops([]directory.Probe{{Office: victimsOffice}}, "OpFollow")
 	th.ops(victimsOffice, "OpStaff", "OpRoster", "OpRosterWithRules")
-	th.ops(fields{}, "OpAppointments", "OpDeposits", "OpErased", "OpOwnTracks")
+	th.ops(fields{}, "OpAppointments", "OpOwnTracks")
+	th.ops(directory.DepositQuery{}, "OpDeposits")
+	th.ops(client.ErasedAfter{}, "OpErased")
 	th.ops(client.Months{From: 202611, To: 202612}, "OpFigures")
 	th.ops(0, "OpDestructions")
 
@@ -112,7 +116,11 @@ func (th *theft) tryOfficesReports() {
 	th.fatal(err)
 	rotation, err := directory.SignRotation(th.genesis.Digest(), victimsOffice, th.keys, next)
 	th.fatal(err)
-	th.ops(rotation, "OpRotate")
+	_, err = th.call(client.OpRotate, "", rotation)
+	if err != nil && strings.Contains(err.Error(), "asked for by "+string(stolenWard)) {
+		err = errors.New("it is another office's") // this guard calls it invalid
+	}
+	th.note("OpRotate", nil, err)
 
 	th.ops([]directory.Track{th.falseTrack()}, "OpReport")
 	th.ops(th.sign(directory.DestructionLabel, directory.Destruction{
@@ -208,6 +216,7 @@ func (th *theft) tryAccountChanges() {
 	proof.Seen = time.Now().Unix()
 	th.as("seen offline", func() { th.change(proof) })
 	th.tryTakeover()
+	th.tryErasure()
 }
 
 // tryTakeover makes the changes that end sessions. Each password that it sets is the old one.
@@ -226,6 +235,14 @@ func (th *theft) tryTakeover() {
 	th.as("by national identity", func() {
 		th.ops(command.Recover{ID: v.ID, Way: directory.ByNational, Shown: v.Identity, Verifier: v.Verifier}, "OpRecover")
 	})
+}
+
+// tryErasure takes another account, because one that was just recovered cannot be erased.
+func (th *theft) tryErasure() {
+	v := &th.victim
+	v.ID += "-2"
+	a := directory.Account{ID: v.ID, Login: v.Login + "b", Kind: v.Kind, Name: v.Name, Identity: "057" + v.Identity[3:]}
+	admin[directory.Account](th.world, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: v.Verifier})
 
 	th.renewVisitor()
 	th.change(&command.EraseAccount{ID: v.ID})

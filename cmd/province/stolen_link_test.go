@@ -2,9 +2,11 @@ package province_test
 
 import (
 	"errors"
+	"os"
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/identity"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
@@ -16,8 +18,17 @@ import (
 	"motcua/replication/link"
 )
 
-// fields is a message by its CBOR keys, where its type is not exported. A wrong key fails the test.
+// fields is a message by its CBOR keys, where its type is not exported. It needs every key without omitempty.
 type fields map[int]any
+
+func (th *theft) connect(name string, keys *identity.Private, addr string) *link.Link {
+	edition := th.machines[string(stolenWard)].node.Replica()
+	l, err := link.New(link.Config{
+		Name: replication.Name(name), Identity: keys, Resolver: edition, Conn: th.net.Listen(addr),
+	})
+	th.fatal(err)
+	return l
+}
 
 // exchange sends one message to a machine, and reads its first reply.
 func (th *theft) exchange(to, protocol string, request, reply any) error {
@@ -27,7 +38,7 @@ func (th *theft) exchange(to, protocol string, request, reply any) error {
 	}
 	defer s.Cancel()
 
-	s.SetDeadline(time.Now().Add(15 * time.Second))
+	s.SetDeadline(time.Now().Add(5 * time.Second))
 	errSend := s.Send(request) // a machine may reply without reading
 	if err := s.Receive(reply, 8<<20); err != nil {
 		return errors.Join(errSend, err)
@@ -35,12 +46,15 @@ func (th *theft) exchange(to, protocol string, request, reply any) error {
 	return nil
 }
 
-// speak tries a protocol at a directory server, an office and the centre. It counts as refused without a reply,
+// speak tries a protocol at a directory server, an office and the centre. It is refused if the stream ends,
 // or if the reply has the key of its refusals; 0 is no such key.
 func (th *theft) speak(protocol string, request any, refusalKey int) {
 	for _, to := range []string{"dir-1", string(victimsOffice), string(centre)} {
 		var reply wire.Raw
 		err := th.exchange(to, protocol, request, &reply)
+		if errors.Is(err, os.ErrDeadlineExceeded) {
+			err = nil // it waits for more
+		}
 
 		var keys map[int]wire.Raw
 		if wire.Unmarshal(reply, &keys) == nil && keys[refusalKey] != nil {
@@ -60,9 +74,9 @@ func (th *theft) tryProtocols() {
 	th.speak("edition/2", client.EditionQuestion{}, 0)
 	th.speak("gateway/1", gateway.Request{Hosts: []string{"ward.example"}}, 2)
 	th.speak("lost-edition/1", []byte{}, 1)
-	th.speak("receipts/1", fields{}, 0)
+	th.speak("receipts/1", fields{1: []any{}}, 0)
 	th.speak("relay/1", fields{2: true}, 4)
-	th.speak("release/1", fields{3: "1.0.0"}, 0)
+	th.speak("release/1", fields{1: digest.Digest{}, 2: 0, 3: "1.0.0"}, 0)
 	th.speak("seat/1", fields{1: time.Now().UnixMilli()}, 0)
 	th.speak("time/1", nil, 0)
 
@@ -77,6 +91,7 @@ func (th *theft) tryProtocols() {
 		th.openStream(protocol)
 	}
 	th.tryServersProtocols()
+	th.tryOtherRoles()
 }
 
 // openStream tries a protocol that has no reply: it announces a version, or carries the bytes of another.
@@ -88,15 +103,34 @@ func (th *theft) openStream(protocol string) {
 	th.note(protocol, nil, err)
 }
 
-// tryServersProtocols poses as a directory server, a standby, province IT and another office's machine.
+// tryServersProtocols poses as a directory server.
 func (th *theft) tryServersProtocols() {
 	const linearizable, wholeTables = 3, 5
 	genesis := th.genesis.Digest()
-	th.speak("cluster/1", fields{4: wholeTables}, 0)
-	th.speak("cluster/2", fields{1: []fields{{1: 1, 2: fields{4: linearizable}}}}, 0)
-	th.speak("members/1", fields{1: 1, 2: genesis}, 0)
 	th.speak("raft/1", fields{1: genesis}, 0)
+	th.speak("cluster/1", fields{2: [16]byte{}, 4: wholeTables}, 0)
+	th.speak("cluster/2", fields{1: []fields{{1: 1, 2: fields{2: [16]byte{}, 4: linearizable}}}}, 0)
+	th.speak("members/1", fields{1: 1, 2: genesis, 3: digest.Digest{}, 4: 0, 5: 0, 6: 0, 7: "", 8: true}, 0)
 	th.speak("health/1", nil, 0)
+}
+
+// checkServersAreAnswered shows that those requests are well formed, for their refusals give no reason.
+func (th *theft) checkServersAreAnswered() {
+	th.off(th.machines["dir-3"])
+	th.link = th.connect("dir-3", th.ids["dir-3"], "10.0.9.2:7400")
+	defer th.link.Close()
+
+	clear(th.got)
+	th.tryServersProtocols()
+	for name, got := range th.got {
+		if got[th.column] == gainRefused {
+			th.t.Errorf("%s is refused to a directory server too", name)
+		}
+	}
+}
+
+// tryOtherRoles poses as a gateway, a standby, province IT and a machine that joins.
+func (th *theft) tryOtherRoles() {
 	th.speak("pages/1", nil, 0)
 	th.speak("standby/1", fields{1: 1, 2: []byte("a guess")}, 1)
 	th.speak("steward/1", steward.Call{
@@ -108,7 +142,7 @@ func (th *theft) tryServersProtocols() {
 	th.speak("join/1", fields{1: [16]byte{}, 2: card}, 1)
 
 	enrol := client.EnrolRequest{Application: th.sign(client.EnrolLabel, client.Application{
-		Version: 1, Genesis: genesis, Token: digest.Of(make([]byte, 16)), Office: victimsOffice,
+		Version: 1, Genesis: th.genesis.Digest(), Token: digest.Of(make([]byte, 16)), Office: victimsOffice,
 		Identity: th.keys.Public(), Addr: thiefsAddr,
 	})}
 	th.speak("enrol/1", enrol, 1)

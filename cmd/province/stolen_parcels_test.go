@@ -11,9 +11,12 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/content"
 	"motcua/node/credit"
+	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/peer"
 	"motcua/node/report"
+	"motcua/node/session"
 	"motcua/replication"
 	"motcua/replication/spool"
 )
@@ -108,8 +111,8 @@ func (th *theft) tryMessages() {
 	th.tell("credit/passed", paid)
 	th.tell("national/payment", paid)
 	th.tell("payment/paid", paid)
-	th.tell("certify/bill", fields{1: victimsOffice, 2: v.chain, 3: 9})
-	th.tell("receipt/cancel", fields{1: v.chain, 2: now})
+	th.tell("certify/bill", fields{1: victimsOffice, 2: v.chain, 3: 9, 4: 0, 5: 0, 6: ""})
+	th.tell("receipt/cancel", fields{1: v.chain, 2: now, 3: "Sai"})
 
 	correction := dossier.Rectified{
 		Was: state.Details(), Now: state.Details(), Reason: "Sai tên",
@@ -117,7 +120,7 @@ func (th *theft) tryMessages() {
 	}
 	correction.Now.Applicant.Name = th.puppet.Name
 	th.tell("rectify/request", fields{1: v.chain, 2: v.chain, 3: correction, 4: now})
-	th.tell("rectify/declined", fields{1: v.chain, 2: v.chain, 3: correction, 5: directory.Text{VI: "Không"}})
+	th.tell("rectify/declined", fields{1: v.chain, 2: v.chain, 3: correction, 4: now, 5: directory.Text{VI: "Không"}})
 
 	th.tell("complaint/case", complaint.Case{
 		Head: complaint.Head{Code: v.complaint, Kind: complaint.Feedback, Sender: state.Submission.Applicant},
@@ -126,23 +129,23 @@ func (th *theft) tryMessages() {
 		},
 	})
 	th.tell("complaint/word", complaint.Word{Code: v.complaint, Act: complaint.Add, At: now, Text: "Thêm"})
-	th.tell("delivery/handed", fields{1: v.chain, 3: dossier.Collected{Desk: string(stolenWard), At: now}})
-	th.tell("delivery/packet", fields{1: v.chain, 2: 9, 3: fields{1: v.code}})
+	th.tell("delivery/handed", fields{1: v.chain, 2: v.file, 3: dossier.Collected{Desk: string(stolenWard), At: now}})
+	th.tell("delivery/packet", fields{1: v.chain, 2: 9, 3: delivery.Offer{Code: v.code}})
 	th.tell("ending/call-off", fields{1: v.chain, 2: v.chain, 3: dossier.Withdrawn})
-	th.tell("handover/belongings", fields{1: v.chain})
-	th.tell("handover/page", fields{1: fields{1: stolenWard, 4: now, 5: 1}})
+	th.tell("handover/belongings", fields{1: v.chain, 2: fields{}})
+	th.tell("handover/page", fields{1: handoverHeader()})
 	th.tell("messaging/receipt", fields{1: v.alias, 2: v.chain})
-	th.tell("messaging/thread", fields{1: v.chain, 2: v.alias, 3: v.ID, 4: stolenWard, 5: now})
+	th.tell("messaging/thread", fields{1: v.chain, 2: v.alias, 3: v.ID, 4: stolenWard, 5: now, 6: []any{}})
 	th.tell("national/handed", fields{1: v.code})
 	th.tell("national/legacy", fields{1: []string{v.code}})
 	th.tell("national/mirror", fields{1: v.code})
 	th.tell("national/stray", fields{1: "1", 4: v.code})
-	th.tell("national/taxes", fields{1: v.chain})
+	th.tell("national/taxes", fields{1: v.chain, 2: []any{}})
 	th.tell("national/wish", fields{})
 	th.tell("outage/order", fields{1: v.chain, 2: dossier.OutageOrder{System: "Điện", From: 1, To: now, Number: "1"}})
-	th.tell("stated/case", fields{1: v.chain})
+	th.tell("stated/case", fields{1: v.chain, 2: stolenWard, 3: []any{}})
 	th.tell("statistics/entry", fields{1: fields{1: v.chain, 2: v.code, 4: report.Item{Begun: now}.Pack()}})
-	th.tell("techid/dossier", fields{1: v.chain, 3: "1"})
+	th.tell("techid/dossier", fields{1: v.chain, 2: stolenWard, 3: "1"})
 	th.tell("urge/urge", fields{1: v.code, 2: stolenWard, 3: th.officer.Name, 4: now, 5: "Gấp", 6: firstDay.AddDays(3)})
 	th.tell("watch/cases", fields{1: now})
 }
@@ -161,18 +164,28 @@ func (th *theft) tryAsApplicant() {
 	}
 
 	for _, voucher := range th.vouchers {
-		proof := directory.ShowVoucher(voucher, "send "+string(stolenWard)+" "+v.chain.String())
 		message, err := dossier.SignMessage(th.keys.Sign, dossier.Message{
 			Version: 1, Kind: act.MessageReceived, Code: v.alias, Chain: v.chain, Office: string(stolenWard), At: now,
-			Account: v.ID, Name: v.Name, Text: "Tôi xin rút", Proof: proof,
+			Account: v.ID, Name: v.Name, Text: "Tôi xin rút", Proof: th.deedProof(voucher),
 		})
 		th.fatal(err)
 		record("messaging/message", content.KindMessage, th.message("messaging/message", message))
-
-		reply, err := dossier.SignReply(th.keys.Sign, dossier.Reply{
-			Version: 1, Chain: v.chain, Portal: string(stolenWard), At: now, Account: v.ID, Withdraw: true, Proof: proof,
-		})
-		th.fatal(err)
-		record("KindReply", content.KindReply, content.Reply{Reply: reply})
+		record("KindReply", content.KindReply, th.withdrawal(voucher))
 	}
+
+	// Only an ended dossier can be rated, so its owner withdraws it. That is refused if the thief has done so.
+	owners := th.voucher(v.Account, session.Session{Office: victimsOffice, Issued: time.Now().Unix()})
+	_ = th.transfer(victimsOffice, replication.TransferProtocol, content.KindReply, th.withdrawal(owners))
+	th.question("AskRate", peer.Question{LastFour: v.lastFour(), Opinion: &peer.Opinion{Grade: peer.Satisfied}}, nil)
+}
+
+func (th *theft) deedProof(voucher string) string {
+	return directory.ShowVoucher(voucher, "send "+string(stolenWard)+" "+th.victim.chain.String())
+}
+
+func (th *theft) withdrawal(voucher string) content.Reply {
+	return content.Reply{Reply: th.sign(dossier.ReplyLabel, dossier.Reply{
+		Version: 1, Chain: th.victim.chain, Portal: string(stolenWard), At: time.Now().UnixMilli(),
+		Account: th.victim.ID, Withdraw: true, Proof: th.deedProof(voucher),
+	})}
 }

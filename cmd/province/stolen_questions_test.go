@@ -5,10 +5,12 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/reuse"
+	"motcua/node/store"
 	"motcua/replication"
 )
 
@@ -131,24 +133,28 @@ func (th *theft) tryOfficesTopics() {
 		}
 	}
 
-	each(true, "complaint/disputed", "copy/update", "handover/ready", "messaging/ready", "payment/offer",
+	each(true, "complaint/disputed", "handover/ready", "messaging/ready", "payment/offer",
 		"plots/totals", "records/holds")
-	each(fields{}, "copy/changes", "national/lag", "national/mend", "national/ring", "published/news",
+	each(fields{}, "national/lag", "national/mend", "national/ring", "published/news",
 		"published/parts", "reuse/secret")
 	each(v.chain, "copy/reply", "filing/point", "filing/where", "liaison/has-part", "liaison/silent",
-		"national/taxes-of", "statistics/entry")
-	each(fields{1: v.chain}, "copy/snapshot", "delivery/returned", "homeward/step", "national/file")
+		"national/taxes-of")
+	each(fields{1: v.chain}, "copy/snapshot", "national/file")
 	each(fields{2: 100}, "national/visit", "national/visit2")
 	each(v.code, "urge/officers", "watch/cases")
 
 	th.topic("complaint/show", v.complaint)
+	th.topic("copy/changes", fields{1: store.Position{}})
+	th.topic("copy/update", true)
+	th.topic("delivery/returned", delivery.Returned{Chain: v.chain})
 	th.topic("delivery/warnings", v.chain.String())
 	th.topic("filing/open", fields{1: v.alias, 2: v.Phone})
-	th.topic("handover/progress", fields{1: stolenWard, 5: 1})
+	th.topic("handover/progress", handoverHeader())
 	th.topic("handover/whole", victimsOffice)
+	th.topic("homeward/step", fields{1: v.chain, 2: v.chain, 3: ""})
 	th.topic("national/checkout", fields{1: "1", 2: v.code, 3: victimsOffice, 4: 1000})
 	th.topic("national/differences", 0)
-	th.topic("offers/trial", fields{2: firstDay})
+	th.topic("offers/trial", fields{1: []byte{}, 2: firstDay})
 	th.topic("payment/begin", fields{1: victimsOffice, 2: fields{1: v.code, 2: v.chain}})
 	th.topic("payment/bill", fields{1: v.code, 2: v.chain})
 	th.topic("plots/announce", fields{1: centre, 2: time.Now().UnixMilli(), 3: reuse.Secret{1}})
@@ -158,4 +164,7 @@ func (th *theft) tryOfficesTopics() {
 	th.topic("published/month", fields{1: victimsOffice, 2: 202610})
 	th.topic("records/claims", []digest.Digest{v.chain})
 	th.topic("statistics/below", fields{1: firstDay, 2: firstDay})
+	th.topic("statistics/entry", fields{1: v.chain, 2: v.code})
 }
+
+func handoverHeader() fields { return fields{1: stolenWard, 3: []int{1}, 4: 1, 5: 1} }

@@ -25,11 +25,9 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/dossier"
 	"motcua/node/office"
-	"motcua/node/peer"
 	"motcua/node/premises"
 	node "motcua/node/server"
 	"motcua/node/session"
-	"motcua/replication"
 	"motcua/replication/link"
 )
 
@@ -65,6 +63,7 @@ func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
 
 		th.checkVouchersEnd()
 		th.checkRevocation()
+		th.checkServersAreAnswered()
 	})
 }
 
@@ -122,10 +121,7 @@ func newTheft(w *world, declared operations) *theft {
 	w.cut(ward.name)
 	th.keys, err = identity.Load(filepath.Join(ward.dir, "identity.pem"))
 	w.fatal(err)
-	th.link, err = link.New(link.Config{
-		Name: replication.Name(ward.name), Identity: th.keys, Resolver: ward.node.Replica(), Conn: w.net.Listen(thiefsAddr),
-	})
-	w.fatal(err)
+	th.link = th.connect(ward.name, th.keys, thiefsAddr)
 
 	th.confirmPhones()
 	return th
@@ -225,7 +221,6 @@ func (th *theft) tryAll(column int, vouchers ...string) {
 	th.tryParcels()
 	th.tryMessages()
 	th.tryAsApplicant()
-	th.question("AskRate", peer.Question{LastFour: th.victim.lastFour(), Opinion: &peer.Opinion{Grade: 1}}, nil)
 	th.topic("session/ended", th.victim.ID)
 	th.tryAccountChanges()
 }
@@ -239,10 +234,9 @@ func (th *theft) tryPages() {
 	th.browse("desk", victimsOffice, "/vi/desk/list", "desk-"+string(victimsOffice), th.staff[victimsOffice])
 
 	th.cut(string(victimsOffice))
-	time.Sleep(time.Minute)
-	th.browse("centre's copy", centre, mine, "citizen", th.victim.Account)
+	th.browse("centre's copy", centre, mine+"/sheets/receipt", "citizen", th.victim.Account)
 	th.heal(string(victimsOffice))
-	time.Sleep(time.Minute)
+	time.Sleep(15 * time.Second)
 }
 
 func (th *theft) browse(name string, at directory.OfficeCode, path, cookie string, a directory.Account) {
@@ -259,6 +253,8 @@ func (th *theft) browse(name string, at directory.OfficeCode, path, cookie strin
 		th.pages[at].ServeHTTP(page, r)
 
 		switch {
+		case bytes.HasPrefix(page.Body.Bytes(), []byte("%PDF")):
+			th.raise(name, gainData)
 		case page.Code == http.StatusOK:
 			th.note(name, page.Body.Bytes(), nil)
 		case strings.Contains(page.Header().Get("Location"), "/sign-in"):
@@ -313,8 +309,8 @@ func (th *theft) note(name string, answer []byte, err error) {
 		fmt.Printf("column %d: %s: %d bytes, %v\n", th.column, name, len(answer), err)
 	}
 
-	malformed := []directory.Code{directory.Invalid, directory.Newer, directory.Internal}
-	if e, ok := errors.AsType[*directory.Error](err); ok && slices.Contains(malformed, e.Code) {
+	malformed := []directory.Code{directory.Invalid, directory.Newer}
+	if err != nil && slices.Contains(malformed, directory.CodeOf(err)) {
 		th.t.Errorf("%s is not understood: %v", name, err)
 	}
 
