@@ -54,13 +54,7 @@ func (t mandateTable) give(m directory.Mandate) error {
 	if err != nil {
 		return err
 	}
-	if m.HasStandIn() {
-		return t.onWord(m.Given.Office, directory.ForMandate, giver, enter)
-	}
-	if err := enter(); err != nil {
-		return err
-	}
-	return t.queueNotice(m.Given.Office, directory.ForMandate, giver, "")
+	return t.onWord(m.Given.Office, directory.ForMandate, giver, enter)
 }
 
 // amend counts the end of a mandate, and has its giver told.
