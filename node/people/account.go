@@ -233,9 +233,14 @@ func (ac *Accounts) fetchAccount(ctx context.Context, id directory.AccountID) (d
 		return a, err
 	}
 	ac.Reach.HeardFrom(premises.TheDirectory)
-	return a, ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+	return a, ac.keepRead(ctx, a)
+}
+
+// keepRead stores an account that came without its verifier.
+func (ac *Accounts) keepRead(ctx context.Context, a directory.Account) error {
+	return ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		next := a
-		held, _, err := t.Accounts().ByID(id)
+		held, _, err := t.Accounts().ByID(a.ID)
 		samePassword := err == nil && held.Since == a.Since && epochOf(held) == epochOf(a)
 		if samePassword && ac.Strict() && !a.Erased() { // such a directory raises Since with every password
 			next.Verifier = held.Verifier

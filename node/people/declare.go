@@ -10,7 +10,6 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/command"
 	"motcua/node/premises"
-	"motcua/node/store"
 )
 
 // Declarations is the directory as it counts what rests on an office's word, and has the person told.
@@ -105,18 +104,6 @@ func withKnownContacts(a, held directory.Account) directory.Account {
 	a.Login, a.Phone, a.Email, a.Address = held.Login, held.Phone, held.Email, held.Address
 	a.Masked = nil
 	return a
-}
-
-// keepRead stores an account that came without its verifier. Another office's request raises its version, and must
-// not end the offline sign-in here: a directory that demands vouchers raises Since with every password.
-func (ac *Accounts) keepRead(ctx context.Context, a directory.Account) error {
-	trustsSince := ac.Servers.Declarations != nil && ac.Strict() && a.Kind != directory.Staff && !a.Erased()
-	return ac.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
-		if held, _, err := t.Accounts().ByID(a.ID); trustsSince && err == nil && held.Since == a.Since {
-			a.Verifier = held.Verifier
-		}
-		return keep(t, a)
-	})
 }
 
 // unchanged returns a copy that has the directory's version. Reading it again would count as reading a stranger.

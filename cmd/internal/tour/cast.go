@@ -149,7 +149,8 @@ func (t *Tour) Account(ctx context.Context, p Person) (directory.Account, error)
 	if err != nil {
 		return directory.Account{}, err
 	}
-	return n.Office().Accounts.Account(ctx, t.kept.Accounts[p.Login])
+	a, err := n.Office().Accounts.Account(ctx, t.kept.Accounts[p.Login])
+	return n.Office().Proofs.WithContacts(ctx, a, directory.ForContacts), err
 }
 
 // addFactors gives a second factor to all who need one. The dashboard stands in for their phones.
