@@ -53,9 +53,9 @@ func (w *world) citizen(i int, portal directory.OfficeCode) (premises.Citizen, e
 // voucher is the directory's for a session. The test signs it, because nobody has a password.
 func (w *world) voucher(a directory.Account, s session.Session) string {
 	v := directory.Voucher{
-		Account: a.ID, Office: s.Office, Nonce: s.Nonce, Issued: s.Issued, Since: a.Since, Server: servers[0],
+		Account: a.ID, Office: s.Office, Nonce: s.Nonce, Issued: s.Issued, Since: a.Since,
 		Expires: time.Now().Add(directory.VoucherLife).Unix(), Local: a.Kind == directory.Staff,
-		Person: directory.PersonOf(a),
+		Person: directory.PersonOf(a), Server: w.machines[servers[0]].name,
 	}
 	text, err := v.Sign(w.ids[v.Server])
 	w.fatal(err)
