@@ -11,6 +11,7 @@ import (
 	"motcua/directory/client"
 	"motcua/directory/cluster"
 	"motcua/directory/command"
+	"motcua/directory/journal"
 	"motcua/directory/state"
 )
 
@@ -42,6 +43,7 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 		return client.Response{}, err
 	}
 	if err := s.checkClaim(ctx, c.office, a, claim); err != nil {
+		s.accounts.logEvent(c, "vouch", journal.Failed, a.ID)
 		return client.Response{}, err
 	}
 
@@ -54,6 +56,7 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 	if err != nil {
 		return client.Response{}, err
 	}
+	s.accounts.logEvent(c, "vouch", journal.OK, a.ID)
 	return respond(text, 0)
 }
 

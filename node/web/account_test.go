@@ -390,8 +390,10 @@ func TestLogsNameNobody(t *testing.T) {
 	hai.get("/vi/account/password").fill("/password", "old", password, "new", "mật khẩu mới 1", "again", "mật khẩu mới 1")
 	n.browser(t).get("/vi/reset").fill("/reset", "login", "hai.nguyen", "code", reset, "new", "mật khẩu mới 1",
 		"again", "mật khẩu mới 1")
-	// Only a security event has an address. An account's id is random, and may have any digits.
-	log := strings.NewReplacer("source=127.0.0.1", "", string(p.Accounts["hai.nguyen"].ID), "").Replace(p.log.String())
+	// Only a security event has an address. An account's id may have any digits, and here an officer's login.
+	log := strings.NewReplacer(
+		"source=127.0.0.1", "", "account=id-hoa.tran", "", string(p.Accounts["hai.nguyen"].ID), "",
+	).Replace(p.log.String())
 	for _, planted := range []string{
 		"hoa.tran ", "login=", "hai.nguyen", "Nguyễn Văn Hải", "Cán bộ", "0905", "056185000123", "vidu.vn", "Văn Đăng",
 		password, "mật khẩu mới", "sai mật khẩu", "Nghỉ hưu",

@@ -54,8 +54,8 @@ func TestAnIdleDeskLocksOfflineAndKeepsWhatWasTyped(t *testing.T) {
 
 	n.p.later(15 * time.Minute)
 	xa.fill(page, "phone", "0905111222").sees(lockedWords, "vẫn được giữ").lacks("0905111222")
-	xa.fill("/unlock", "password", "sai").says("không đúng")
-	xa.fill("/unlock", "password", password).sees("Chưa gửi.")
+	xa.fill(xa.path, "password", "sai").says("không đúng")
+	xa.fill(xa.path, "password", password).sees("Chưa gửi.")
 	if got := xa.form(page).values.Get("phone"); got != "0905111222" {
 		t.Errorf("phone = %q after unlocking", got)
 	}
@@ -99,7 +99,7 @@ func TestAnAnswerIsNotShownAgainWithASecretOrAtALockedDesk(t *testing.T) {
 	shown := xa.get("/vi/desk/account/profile").fill("/profile", "phone", "not-a-phone").path
 	n.p.later(15 * time.Minute)
 	xa.get(shown).sees(lockedWords).lacks("not-a-phone")
-	xa.fill("/unlock", "password", password).isAt(shown)
+	xa.fill(xa.path, "password", password).isAt(shown)
 }
 
 // lastingCookies notes for each cookie whether it outlives the browser.
