@@ -204,6 +204,8 @@ func TestAnUrgeKeepsToTheLeadersFieldsAndFollowsAMerger(t *testing.T) {
 	s.merge(commune)
 	s.carry()
 	s.at(ot.Successor).isUrged(1)
+
+	s.MoreOffices = []directory.Office{{Code: ot.Successor, Level: "commune", Parent: district}}
 	leader.urges(commune, "Sau sáp nhập")
 	s.at(ot.Successor).isUrged(2)
 }

@@ -493,6 +493,7 @@ func TestAListThatIsCalledOffHalfWayKeepsTheRest(t *testing.T) {
 func TestADestroyedDossierCountsOnceAtItsOfficeInCharge(t *testing.T) {
 	s := newStory(t)
 	ctx := t.Context()
+	s.MoreOffices = []directory.Office{{Code: Island, Level: "commune", Parent: District}}
 	visit := counter.Visit{Procedure: "1.001776", InCharge: Island, Applicant: dossier.Applicant{Name: "Lê An"}}
 	root := MustOf(s.n.Reception.Receive(ctx, s.head, visit, ""))
 	s.Carry()
