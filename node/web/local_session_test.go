@@ -19,6 +19,7 @@ func TestASessionHoldsElsewhereOnlyWithItsVoucher(t *testing.T) {
 	p.DemandVouchers()
 
 	local := here.forged(t, here, hai, site.CitizenCookie)
+	local.get("/en/dossiers").sees("This portal holds no dossier of yours")
 	code := file(t, local, "")
 	local.get("/en/dossiers").sees(code, "has not confirmed this sign-in", "Sign in again")
 	if page := local.get("/en/dossiers/H32.22327-261125-0099").text(); !strings.Contains(page, "works only here") {

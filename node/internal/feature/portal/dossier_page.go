@@ -83,6 +83,8 @@ type Dossiers struct {
 	Away []Away
 
 	Givers []ui.Link // to the dossiers of those for whom the citizen acts
+
+	Local bool // the session opens nothing at other offices
 }
 
 // Begun is a draft that was not sent.

@@ -95,7 +95,7 @@ func (h *myPages) receiptOf(c *site.Request, who premises.Citizen) (Receipt, err
 }
 
 func (h *myPages) dossiers(c *site.Request, who premises.Citizen) error {
-	out := Dossiers{Advice: site.EntranceOf(c).Advice(who.Account)}
+	out := Dossiers{Advice: site.EntranceOf(c).Advice(who.Account), Local: who.Local}
 	var asking sync.WaitGroup
 	var errSlot error
 	asking.Go(func() { out.Away = h.elsewhere(c, who) })
