@@ -224,7 +224,7 @@ func (s *service) printed(f formprint.Filing, format string) (peer.File, io.Read
 	if _, err := form.Compile(f.Procedure.Form); err != nil {
 		return peer.File{}, nil, refuse(http.StatusNotFound, "not_found", "this node lacks the form, or cannot read it")
 	}
-	f = f.WithOriginal(formfile.Of(s.office.Store).Read)
+	f = f.WithOriginal(formfile.Of(s.office.Store).ScreenedBy(s.office.Blobs).Read)
 	if format == "docx" {
 		b, err := f.DOCX()
 		if err != nil {

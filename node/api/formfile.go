@@ -42,7 +42,7 @@ func (s *service) downloadFormFile(c *call, in formFilePath) (none, error) {
 	if !ok {
 		return none{}, refuse(http.StatusNotFound, "not_found", "no form is attached to such a document")
 	}
-	b, err := formfile.Of(s.office.Store).Read(f.ID)
+	b, err := formfile.Of(s.office.Store).ScreenedBy(s.office.Blobs).Read(f.ID)
 	if errors.Is(err, formfile.ErrNotHere) {
 		return none{}, refuse(http.StatusNotFound, "not_found", "%v; ask again later", formfile.ErrNotHere)
 	}

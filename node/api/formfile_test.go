@@ -1,8 +1,12 @@
 package api
 
 import (
+	"context"
+	"io"
 	"testing"
 
+	"motcua/crypto/digest"
+	"motcua/node/blob"
 	ot "motcua/node/office/officetest"
 )
 
@@ -19,4 +23,8 @@ func TestAProgramDownloadsAPrescribedForm(t *testing.T) {
 	if got := g.raw("GET", procedure+"/files/form", "").Body.String(); got != file {
 		t.Errorf("file = %q, want %q", got, file)
 	}
+
+	infected := func(context.Context, digest.Digest, io.Reader) error { return blob.ErrMalware }
+	p.Offices[ot.Commune].Blobs.ScreenBy(infected)
+	g.get(procedure + "/files/form").is(415)
 }

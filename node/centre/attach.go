@@ -1,6 +1,7 @@
 package centre
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -21,6 +22,9 @@ func (c *Centre) StoreFile(ctx context.Context, a directory.Account, name string
 	if err != nil {
 		return f, err
 	}
+	if err := c.Blobs.Screen(ctx, f.ID, bytes.NewReader(b)); err != nil {
+		return f, err
+	}
 	if err := StoreFiles(ctx, c.As(a), b); err != nil {
 		return f, err
 	}
@@ -34,7 +38,7 @@ func StoreFiles(ctx context.Context, t steward.Tool, files ...[]byte) error {
 
 // ReadFile returns a stored file to any steward, also before it is published.
 func (c *Centre) ReadFile(ctx context.Context, a directory.Account, id digest.Digest) ([]byte, error) {
-	folder := formfile.Of(c.Store)
+	folder := formfile.Of(c.Store).ScreenedBy(c.Blobs)
 	b, err := folder.Read(id)
 	if !errors.Is(err, formfile.ErrNotHere) {
 		return b, err
@@ -42,7 +46,10 @@ func (c *Centre) ReadFile(ctx context.Context, a directory.Account, id digest.Di
 	if err := c.As(a).Post(ctx, "/files/read", id, &b); err != nil {
 		return nil, err
 	}
-	return b, folder.Put(b)
+	if err := folder.Put(b); err != nil {
+		return nil, err
+	}
+	return folder.Read(id)
 }
 
 // FileItem is the name under which [Draft.Remove] takes an attachment out.

@@ -13,7 +13,7 @@ import (
 // original is the ministry's file of a template, with fields in its blanks. No other wording stands in for it.
 func (ts *Templates) original(ctx context.Context, t *resultdoc.Template, entries []Entry) (word []byte, err error) {
 	err = ts.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error {
-		file, err := formfile.Of(ts.Store).Read(t.Original.File)
+		file, err := formfile.Of(ts.Store).ScreenedBy(ts.Blobs).Read(t.Original.File)
 		if err == nil {
 			word, err = t.Word(file, entries)
 		}

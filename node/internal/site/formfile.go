@@ -1,32 +1,9 @@
 package site
 
 import (
-	"bytes"
-	"context"
-
-	"motcua/crypto/digest"
-	"motcua/node/blob"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/ui"
 )
-
-// screenedForms are the prescribed forms. They lie outside the file store, but pass its virus scanner.
-type screenedForms struct {
-	formfile.Folder
-	blobs *blob.Store
-}
-
-// Read returns a form's file, or blob.ErrMalware.
-func (f screenedForms) Read(id digest.Digest) ([]byte, error) {
-	b, err := f.Folder.Read(id)
-	if err != nil {
-		return nil, err
-	}
-	if err := f.blobs.Screen(context.Background(), id, bytes.NewReader(b)); err != nil {
-		return nil, err
-	}
-	return b, nil
-}
 
 // FormFiles link to today's prescribed forms of a procedure, by the id of the required document. One that has not
 // reached this office has no address, and its label says so.

@@ -65,7 +65,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 	}
 	lookup := &Lookup{
 		Edition: n.Edition, Offices: n.Offices, Procedures: n.Procedures, Cards: o.Routes.Cards, Days: o.Days,
-		Files: screenedForms{formfile.Of(o.Store), o.Blobs}, store: o.Store,
+		Files: formfile.Of(o.Store).ScreenedBy(o.Blobs), store: o.Store,
 	}
 	sessions := people.NewSessions(&o.Accounts)
 	auth := &Auth{

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/calendar"
 	"motcua/node/internal/catalogue/contact"
+	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/ui"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -26,7 +27,7 @@ type Lookup struct {
 	Procedures ProcedureTables
 	Cards      func() card.Book
 	Days       func() (*calendar.Calendar, error)
-	Files      screenedForms
+	Files      formfile.Screened
 }
 
 // WorkingDay returns a test for the days on which the office works. Without a calendar, every day passes.
