@@ -55,7 +55,7 @@ func New(o *office.Office, search Search, pages http.Handler) http.Handler {
 		w.Header().Set("X-Content-Type-Options", "nosniff")
 		w.Header().Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
 		prepare()
-		s.mux.ServeHTTP(w, r.WithContext(journal.WithOrigin(r.Context(), o.Code, r.RemoteAddr)))
+		s.mux.ServeHTTP(w, r)
 	})
 }
 
@@ -103,6 +103,7 @@ func langOf(r *http.Request) string {
 
 // admit runs a handler for the bearer of a key.
 func (s *service) admit(w http.ResponseWriter, r *http.Request, handle func(*call) error) (err error) {
+	r = r.WithContext(journal.WithOrigin(r.Context(), s.office.Code, r.RemoteAddr))
 	var key apikey.Key
 	defer func() { s.logRefusal(r, key, err) }()
 
