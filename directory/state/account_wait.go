@@ -132,7 +132,7 @@ func (s *sheet) keepUndo(d *draft) (code string, _ error) {
 
 	switch {
 	case !s.runs(u.Wait):
-		sum, err := keyedSum(s, "motcua undo v1", d.old.ID, s.index, s.at)
+		sum, err := keyedSum(s, "motcua/undo/v1", d.old.ID, s.index, s.at)
 		if err != nil {
 			return "", err
 		}

@@ -92,7 +92,7 @@ func keyedSum(r Reader, label string, parts ...any) ([]byte, error) {
 }
 
 func declaredOn(r Reader, on directory.Date, c command.Declare) (key string, found bool, err error) {
-	sum, err := keyedSum(r, "motcua declared v1", c.Office, c.Ground, c.Person)
+	sum, err := keyedSum(r, "motcua/declared/v1", c.Office, c.Ground, c.Person)
 	if err != nil {
 		return "", false, err
 	}
