@@ -2,11 +2,16 @@ package people
 
 import (
 	"context"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/premises"
 	"motcua/node/session"
 )
+
+// vouchTime bounds how long a page waits for a voucher. A busy server must hash a password first.
+const vouchTime = 8 * time.Second
 
 // Vouchers has the directory check a sign-in, and sign it.
 type Vouchers interface {
@@ -23,7 +28,14 @@ func (ac *Accounts) Vouch(ctx context.Context, s session.Session, shown client.C
 	shown.Account, shown.Verifier = s.Account, held.Verifier
 	shown.Nonce, shown.Issued = s.Nonce, s.Issued
 
-	err = ac.Reach.Consult(ctx, func(ctx context.Context) (err error) {
+	within := time.Minute
+	if premises.PageOf(ctx) != nil {
+		within = vouchTime
+		if ac.Reach.IsSilent(premises.TheDirectory) || ac.Reach.Spares(ctx, premises.TheDirectory) {
+			return ""
+		}
+	}
+	err = ac.Reach.Insist(ctx, within, func(ctx context.Context) (err error) {
 		voucher, err = ac.Servers.Vouchers.Vouch(ctx, shown)
 		return err
 	})
