@@ -5,8 +5,8 @@ package main
 import "regexp"
 
 // counterKnows receives a dossier of the citizen at the commune, which knows the person from earlier dossiers. It
-// reaches the account at a third portal once the desk of yet another office has seen the card.
-func (j *journey) counterKnows(open string, elsewhere *browser, office string) {
+// reaches the account at a third portal once the commune has seen the card too: another office's word alone waits.
+func (j *journey) counterKnows(open string, signatory, elsewhere *browser, office string) {
 	j.citizen.open(j.url(third, "/vi/account"))
 	identity := regexp.MustCompile(`\b\d{12}\b`).FindString(j.citizen.text())
 	j.citizen.open(j.url(third, "/vi/account/pass"))
@@ -27,14 +27,18 @@ func (j *journey) counterKnows(open string, elsewhere *browser, office string) {
 	b.sees("In giấy tiếp nhận")
 	code := dossierCode.FindString(b.text())
 
-	elsewhere.open(j.url(office, "/vi/desk/counter/account"))
-	elsewhere.fill("Quét thẻ", identity)
-	elsewhere.fill("Tên đăng nhập hoặc mã", account)
-	elsewhere.choose("Tôi đã đối chiếu")
-	elsewhere.press("Xác nhận tài khoản")
-	j.upper.open(j.url(office, "/vi/desk/confirmations"))
-	j.upper.press("Xác nhận việc này")
-	elsewhere.press("Tiếp tục")
-	elsewhere.sees("Đã xác nhận")
+	seesCard := func(clerk, second *browser, at string) {
+		clerk.open(j.url(at, "/vi/desk/counter/account"))
+		clerk.fill("Quét thẻ", identity)
+		clerk.fill("Tên đăng nhập hoặc mã", account)
+		clerk.choose("Tôi đã đối chiếu")
+		clerk.press("Xác nhận tài khoản")
+		second.open(j.url(at, "/vi/desk/confirmations"))
+		second.press("Xác nhận việc này")
+		clerk.press("Tiếp tục")
+		clerk.sees("Đã xác nhận")
+	}
+	seesCard(elsewhere, j.upper, office)
+	seesCard(j.desk, signatory, commune)
 	j.again(j.citizen, j.url(third, "/vi/dossiers/"+code), "Tiếp nhận tại quầy")
 }

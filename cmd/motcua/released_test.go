@@ -45,7 +45,8 @@ func TestTheReleasedProvinceOpens(t *testing.T) {
 	j.upper.press(waiting)
 	j.approve(waiting)
 	j.handOver(waiting)
-	j.counterKnows("H32.22693-261219-0001", signIn(district, "/vi/desk", "mc.dien-khanh"), district)
+	j.counterKnows("H32.22693-261219-0001", signIn(commune, "/vi/desk", "cv.dien-an"),
+		signIn(district, "/vi/desk", "mc.dien-khanh"), district)
 
 	j.demo.Close()
 	start()
