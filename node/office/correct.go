@@ -28,8 +28,9 @@ func (dr *Drafts) StartCorrection(ctx context.Context, c premises.Citizen, code 
 	if len(v.History) == 1 && v.History[0].Kind == act.Submitted { // a message has begun the chain
 		v.History = nil
 	}
-	id := replyDraft(digest.Of(fmt.Appendln(nil, "correction", c.ID, v.Chain, len(v.History))))
-	if _, _, sent, err := dr.Submitted(c, id); err != nil || sent {
+	first := replyDraft(digest.Of(fmt.Appendln(nil, "correction", c.ID, v.Chain, len(v.History))))
+	id, sent, err := dr.currentAttempt(c, v.Chain, digest.Digest{}, first)
+	if err != nil || sent {
 		return id, err
 	}
 	d := ledger.Draft{

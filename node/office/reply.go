@@ -25,7 +25,7 @@ import (
 // to the office that answers for the dossier, as a submission does.
 
 // StartReply begins the reply to what the applicant is asked for, and returns its draft's id. There is one draft for
-// each question.
+// each question, and another after each refusal.
 func (dr *Drafts) StartReply(ctx context.Context, c premises.Citizen, code string) (string, error) {
 	v, err := dr.Portal.MyDossier(ctx, c, code)
 	if err != nil {
@@ -35,8 +35,8 @@ func (dr *Drafts) StartReply(ctx context.Context, c premises.Citizen, code strin
 		return "", directory.Errorf("reply", directory.Conflict,
 			"the office asks for nothing, or has its reply already")
 	}
-	id := replyDraft(v.Ask.ID)
-	if _, _, sent, err := dr.Submitted(c, id); err != nil || sent {
+	id, sent, err := dr.currentAttempt(c, v.Chain, v.Ask.ID, replyDraft(v.Ask.ID))
+	if err != nil || sent {
 		return id, err
 	}
 	d := ledger.Draft{
@@ -66,6 +66,38 @@ func (dr *Drafts) StartReply(ctx context.Context, c premises.Citizen, code strin
 }
 
 func replyDraft(ask digest.Digest) string { return ask.String()[:32] }
+
+// currentAttempt returns the draft of a reply, and whether it was sent. A draft is sent only once, so a refused one
+// gets a successor. Ask is zero for a correction; first is the id of the first draft.
+func (dr *Drafts) currentAttempt(c premises.Citizen, chain, ask digest.Digest, first string) (string, bool, error) {
+	last, next := "", first
+	for {
+		_, _, sent, err := dr.Submitted(c, next)
+		if err != nil {
+			return "", false, err
+		}
+		if !sent {
+			break
+		}
+		last, next = next, replyDraft(digest.Of([]byte(next)))
+	}
+	if last == "" {
+		return first, false, nil
+	}
+
+	replies, err := dr.repliesSent(c, chain)
+	replies = slices.DeleteFunc(replies, func(r ledger.SentReply) bool { return r.Withdraw || r.Ask != ask })
+	if len(replies) > 0 && replies[len(replies)-1].Refused {
+		return next, false, err
+	}
+	return last, true, err
+}
+
+// ReplyStands tells whether an applicant has sent a reply from this portal that the office has not refused.
+func (dr *Drafts) ReplyStands(c premises.Citizen, chain, ask digest.Digest) (bool, error) {
+	_, sent, err := dr.currentAttempt(c, chain, ask, replyDraft(ask))
+	return sent, err
+}
 
 // Replied tells whether an applicant has sent his reply to a question from this portal.
 func (dr *Drafts) Replied(c premises.Citizen, ask digest.Digest) (bool, error) {

@@ -277,7 +277,7 @@ func (h *myPages) offered(c *site.Request, who premises.Citizen, code string, v 
 	if out == nil {
 		return nil, nil
 	}
-	sent, err := h.drafts.Replied(who, v.Ask.ID)
+	sent, err := h.drafts.ReplyStands(who, v.Chain, v.Ask.ID)
 	if out.Once, out.Begin = site.NewOnce(), c.Base()+"/dossiers/"+code+"/reply"; sent {
 		out.Sent = c.Lang.T("ask.sent", c.OfficeName(v.Office))
 	}
@@ -287,7 +287,16 @@ func (h *myPages) offered(c *site.Request, who premises.Citizen, code string, v 
 // unheard says what an applicant must know of his last reply, or of the question to it; "" for nothing.
 func (h *myPages) unheard(c *site.Request, who premises.Citizen, v view.Dossier) (string, error) {
 	lost, ok, err := h.drafts.LostReply(who, v.Chain)
+	stillOpen := lost.Ask == v.Ask.ID
+	if lost.Ask.IsZero() {
+		stillOpen = v.Correctable()
+	}
+
 	switch {
+	case ok && lost.Withdraw && v.Withdrawable():
+		return c.Lang.T("reply.withdraw_again", c.Lang.Time(lost.At)), err
+	case ok && !lost.Withdraw && stillOpen:
+		return c.Lang.T("reply.send_again", c.Lang.Time(lost.At)), err
 	case ok && lost.Withdraw && !v.Status.Ended():
 		return c.Lang.T("reply.kept", c.Lang.Time(lost.At)), err
 	case ok && !lost.Withdraw:

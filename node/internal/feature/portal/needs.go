@@ -153,7 +153,7 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 		if v.Status != dossier.StatusSupplement {
 			continue
 		}
-		sent, err := h.drafts.Replied(h.ownerOf(c, who, lines[i]), v.Ask.ID)
+		sent, err := h.drafts.ReplyStands(h.ownerOf(c, who, lines[i]), v.Chain, v.Ask.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -23,6 +23,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/reuse"
 	"motcua/node/session"
+	"motcua/node/store"
 )
 
 // strictProvince demands vouchers. It has one dossier at the commune, filed through the island. The district is a
@@ -217,4 +218,42 @@ func TestTransfersInACitizensNameNeedTheirVoucher(t *testing.T) {
 	if !p.state().Ended() {
 		t.Error("the withdrawal has not ended the dossier")
 	}
+}
+
+func TestAReplyIsSentAgainAfterAChangedPassword(t *testing.T) {
+	p := newStrictProvince(t)
+	drafts, chain := &p.portal.Drafts, p.state().Chain
+	must(t, p.holder.Acts.Ask(t.Context(), p.Officer(xa), chain, officetest.Demand(officetest.NoReason), "ask"))
+	ask := officetest.MustOf(p.holder.Portal.MyDossier(t.Context(), p.owner, p.code)).Ask.ID
+
+	reply := func() {
+		ctx := p.signIn(p.owner)
+		id := officetest.MustOf(drafts.StartReply(ctx, p.owner, p.code))
+		must(t, drafts.Explain(ctx, p.owner, id, "Đã ghi trong tờ khai"))
+		officetest.MustOf(drafts.Submit(ctx, p.owner, id, "vi"))
+		if again := officetest.MustOf(drafts.StartReply(ctx, p.owner, p.code)); again != id {
+			t.Error("a second draft begins while the reply travels")
+		}
+	}
+	wantTaken := func(want bool) {
+		t.Helper()
+		p.Carry()
+		stands := officetest.MustOf(drafts.ReplyStands(p.owner, chain, ask))
+		taken := officetest.MustOf(p.holder.Portal.MyDossier(t.Context(), p.owner, p.code)).Ask.ID.IsZero()
+		if stands != want || taken != want {
+			t.Fatalf("stands = %t, taken = %t; want %t", stands, taken, want)
+		}
+	}
+
+	reply()
+	p.Now = p.Now.Add(time.Minute)
+	a := p.Accounts["anh"]
+	a.Since = p.Now.Unix()
+	a.Version++
+	p.Accounts["anh"] = a
+	must(t, p.holder.Store.Update(t.Context(), func(tx *store.Tx) error { return tx.Accounts().Put(a) }))
+	wantTaken(false)
+
+	reply()
+	wantTaken(true)
 }
