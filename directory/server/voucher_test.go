@@ -73,6 +73,30 @@ func TestTheDirectoryVouches(t *testing.T) {
 	})
 }
 
+func TestHealthNamesAnOfficeWithUnusualRequests(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w, a, b := twoOffices(t)
+		a.readVouchers()
+		b.readVouchers()
+
+		desk := client.Persons{Client: a.Client}
+		for i := range directory.ForData.Quota()/2 + 1 {
+			fine[[]directory.Account](t)(desk.Declare(t.Context(), directory.ForData, fmt.Sprintf("056091%06d", i)))
+			time.Sleep(time.Second)
+		}
+
+		var named []directory.OfficeCode
+		for _, o := range must[health.Province](w, "dir-1", http.MethodGet, "/health", nil).Offices {
+			if slices.ContainsFunc(o.Troubles, func(r health.Rule) bool { return r.Name == "UnusualRequests" }) {
+				named = append(named, o.Code)
+			}
+		}
+		if !slices.Equal(named, []directory.OfficeCode{a.office}) {
+			t.Errorf("offices with the alarm = %v, want %s", named, a.office)
+		}
+	})
+}
+
 func (v vouched) afterTheLastUpgrade() {
 	if s := v.a.readVouchers(); s.Demanded || !slices.Equal(s.WaitsFor, []directory.OfficeCode{v.b.office}) {
 		v.t.Errorf("with one node upgraded: %+v", s)

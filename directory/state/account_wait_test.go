@@ -80,6 +80,35 @@ func TestAnotherOfficeTellsOfAMandateGivenAtAPortal(t *testing.T) {
 	}
 }
 
+func TestADesksMandatesHaveAQuota(t *testing.T) {
+	s := withOwner(t)
+	today := directory.DateOf(s.clock())
+	give := func(office directory.OfficeCode, i int) *command.GiveMandate {
+		return &command.GiveMandate{Mandate: directory.Mandate{
+			Code:  fmt.Sprintf("UQ-AAAA-AAAA-AA%c%c", 'A'+i/8, 'A'+i%8),
+			Power: directory.MayFollow,
+			Valid: directory.Period{From: today, To: today},
+			Giver: directory.Party{
+				Account: directory.StandInPrefix + "x", Name: "A", Identity: fmt.Sprintf("056090%06d", i),
+			},
+			Agent: directory.Party{Name: "B", Identity: fmt.Sprintf("056099%06d", i)},
+			Given: directory.Deed{Office: office, Account: "desk"},
+		}}
+	}
+
+	quota := directory.ForMandate.Quota()
+	for i := range quota {
+		s.fine(give(commune, i))
+		s.fine(give(commune, i))
+	}
+	s.fails(directory.Exhausted, give(commune, quota))
+	s.wantUnusual("mandate")
+	if got := s.noticesFor(other); len(got) != 1 || got[0].Ground != directory.ForMandate {
+		t.Errorf("notices = %v, want one to the giver who has an account", got)
+	}
+	s.fine(give(other, quota))
+}
+
 func recoveryByPhone() *command.Recover {
 	return &command.Recover{ID: "a", Office: commune, Way: directory.ByPhone, Shown: aPhone, Verifier: verifier("x")}
 }

@@ -93,6 +93,8 @@ func (h *returnPages) fetch(c *site.Request, a directory.Account, code string, v
 	faults, err := ruleAsFault(c, err)
 	if directory.CodeOf(err) == directory.Denied {
 		faults, err = []ui.Problem{{Field: "number", Text: c.Lang.T("delivery.unknown")}}, nil
+	} else if directory.CodeOf(err) == directory.Exhausted && directory.ValidIdentity(number) {
+		faults, err = []ui.Problem{{Field: "number", Text: c.Lang.T("delivery.use_phone")}}, nil
 	} else if err != nil {
 		faults, err = portal.TrackFault(c.Lang, err)
 	}

@@ -154,3 +154,31 @@ func TestTheWordOfAnotherDeskIsCheckedAgainstTheAccount(t *testing.T) {
 		t.Errorf("the dossier is in the account %q", got)
 	}
 }
+
+func TestOneOtherDesksCheckLinksAfterItsWait(t *testing.T) {
+	p := officetest.NewProvince(t)
+	ctx, desk, holder := t.Context(), p.Offices[island], p.Offices[commune]
+	s, c := receiveVisitor(p, commune), p.Citizen("anh")
+	p.DemandVouchers()
+
+	officetest.MustOf(desk.Links.Confirm(ctx, p.Officer(island), number, "anh"))
+	a := p.Accounts["anh"]
+	a.Proofs.Identity = directory.ByDesk
+	a.Proofs.NumberWait = directory.Wait{Office: island, Until: p.Now.Add(directory.RecoveryWait).Unix()}
+	p.Accounts["anh"] = a
+	desk.Links.Tell(ctx, replication.Name(commune))
+
+	p.Now = p.Now.Add(directory.RecoveryWait - time.Minute)
+	holder.Links.Inquire(ctx)
+	if got := accountAt(holder, s); got != "" {
+		t.Fatalf("account during the wait = %q, want none", got)
+	}
+
+	holder.Close()
+	holder.Open(commune)
+	p.Now = p.Now.Add(time.Minute)
+	holder.Links.Inquire(ctx)
+	if got := accountAt(holder, s); got != c.ID {
+		t.Errorf("account after the wait = %q, want %q", got, c.ID)
+	}
+}
