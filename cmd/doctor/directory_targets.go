@@ -22,8 +22,8 @@ func hosts(s server.Status) []Finding {
 func unusual(s server.Status) []Finding {
 	var offices []string
 	for _, n := range s.Nodes {
-		if len(n.Unusual) > 0 {
-			offices = append(offices, string(n.Office)+" ("+strings.Join(n.Unusual, ", ")+")")
+		if n.Unusual != "" {
+			offices = append(offices, string(n.Office)+" ("+strings.ReplaceAll(n.Unusual, " ", ", ")+")")
 		}
 	}
 	if len(offices) == 0 {

@@ -75,7 +75,8 @@ type NodeStatus struct {
 	Revoked  *time.Time           `json:"revoked,omitempty"`
 	Reason   string               `json:"reason,omitempty"`
 	// Unusual are the grounds on which the office has asked unusually much, today or yesterday.
-	Unusual []string `json:"unusual,omitempty"`
+	// Spaces separate them, because this struct must stay comparable.
+	Unusual string `json:"unusual,omitempty"`
 	// Retired is when the node itself put another key in the place of this one; Rotated when this one came so.
 	Retired   *time.Time `json:"retired,omitempty"`
 	Rotated   *time.Time `json:"rotated,omitempty"`

@@ -92,7 +92,8 @@ func (s *Server) markUnusual(r state.Reader, nodes []NodeStatus) error {
 	unusual, err := state.Unusual(r, s.cfg.Now())
 	for i, n := range nodes {
 		if n.Revoked == nil && n.Retired == nil {
-			nodes[i].Unusual = slices.Concat(unusual[n.Office], s.limits.unusualReads(n.Office))
+			grounds := slices.Concat(unusual[n.Office], s.limits.unusualReads(n.Office))
+			nodes[i].Unusual = strings.Join(grounds, " ")
 		}
 	}
 	return err
@@ -128,7 +129,7 @@ func (s *Server) Health(ctx context.Context) (health.Province, error) {
 			p.Offices = append(p.Offices, health.Office{
 				Code: o.Code, Name: o.NameOn(today), Phone: o.Phone, Sighting: seen[o.Code],
 				KeySince: *cmp.Or(n.Rotated, &n.Enrolled), Revoked: n.Revoked != nil, Host: n.Host(),
-				Unusual: n.Unusual,
+				Unusual: strings.Fields(n.Unusual),
 			})
 		}
 	}
