@@ -32,13 +32,14 @@ var glancing = exceptions{
 		"GET /drafts/{id}/questions/{page}",
 	},
 	"what the office that holds it has raised": {"GET /desk/dossiers/{chain}"},
+	"other offices are told of a sign-out":     {"POST /sign-out"},
 }
 
 // asking routes have nothing to show or to do without the answer.
 var asking = exceptions{
 	"the directory checks a password that this node cannot vouch for": {"POST /sign-in", "POST /desk/sign-in"},
 	"accounts are made and changed at the directory": {
-		"POST /register", "POST /forgot", "POST /reset", "POST /desk/reset", "POST /account/*",
+		"POST /register", "POST /forgot", "POST /stop", "POST /reset", "POST /desk/reset", "POST /account/*",
 		"POST /desk/account/*", "POST /desk/staff/*", "POST /desk/colleagues*", "POST /desk/identity",
 	},
 	"an account's history is at the directory": {"GET /account/history", "GET /desk/account/history"},
