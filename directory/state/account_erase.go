@@ -27,7 +27,11 @@ func (t accountTable) eraseAccount(c *command.EraseAccount) (any, error) {
 		return nil, verdict.AccountWaits.Refuse()
 	}
 	if r.own {
-		return t.eraseWithFormer(d.now, c.By.Actor)
+		out, err := t.eraseWithFormer(d.now, c.By.Actor)
+		if err != nil {
+			return nil, err
+		}
+		return out, t.deleteNotices(out.IDs)
 	}
 
 	var out Amended

@@ -242,3 +242,16 @@ func TestADesksRequestsAreCountedAndTold(t *testing.T) {
 	}
 	s.fails(directory.Exhausted, recoveryByPhone())
 }
+
+func TestAnOwnersErasureDeletesUnsentNotices(t *testing.T) {
+	s := withOwner(t)
+	s.fine(&command.Declare{Office: commune, Ground: directory.ForData, Person: anIdentity})
+	if got := s.noticesFor(other); len(got) != 1 {
+		t.Fatalf("notices = %v, want 1", got)
+	}
+
+	s.fine(&command.EraseAccount{ID: "a", By: s.as("a", commune)})
+	if got := s.noticesFor(other); len(got) != 0 {
+		t.Errorf("notices = %v after the erasure", got)
+	}
+}

@@ -3,6 +3,7 @@ package state
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/directory"
@@ -27,6 +28,18 @@ func (t *transition) queueNotice(by directory.OfficeCode, g directory.Ground, a 
 	}
 	id := fmt.Sprintf("%s/%d/%s", noticeTime(t.seconds()), t.index, a.ID)
 	return put(t, "notice/"+id, directory.OwnerNotice{ID: id, At: t.seconds(), Office: by, Ground: g, To: to, Code: code})
+}
+
+// deleteNotices deletes the unsent notices of accounts, and so their contacts. Only the owner's erasure does that: a
+// desk could hide what it has done.
+func (t *transition) deleteNotices(ids []directory.AccountID) error {
+	all, err := list[directory.OwnerNotice](t, "notice/")
+	for _, n := range all {
+		if slices.ContainsFunc(ids, func(id directory.AccountID) bool { return strings.HasSuffix(n.ID, "/"+string(id)) }) {
+			t.Delete("notice/" + n.ID)
+		}
+	}
+	return err
 }
 
 // firstOffices are the senders, and one that stands in for any of them.
