@@ -64,6 +64,26 @@ func TestAnIdleDeskLocksOfflineAndKeepsWhatWasTyped(t *testing.T) {
 	n.p.journalHas(t, "event=lock outcome=ok account=id-xa", "event=unlock outcome=ok account=id-xa")
 }
 
+func TestUnlockingBringsAMissingVoucher(t *testing.T) {
+	t.Parallel()
+	n := idleOffice(t)
+	xa := n.officer(t, "xa")
+	n.p.DemandVouchers()
+
+	n.p.later(15 * time.Minute)
+	xa.get("/vi/desk").sees(lockedWords)
+	xa.fill(xa.path, "password", password)
+
+	address, err := url.Parse(n.url)
+	must(t, err)
+	for _, k := range xa.client.Jar.Cookies(address) {
+		if strings.HasPrefix(k.Name, "motcua-voucher-desk") {
+			return
+		}
+	}
+	t.Error("the unlocked desk has no voucher")
+}
+
 func TestTypingKeepsADeskOpenAndPollingDoesNot(t *testing.T) {
 	t.Parallel()
 	n := idleOffice(t)

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/session"
 )
 
 // voucherCookie returns the name of the cookie that holds the session's voucher.
@@ -30,6 +31,16 @@ func (c *Request) Voucher() string {
 func (c *Request) UseVoucher(text string) {
 	c.voucher = &text
 	c.R = c.R.WithContext(client.WithVoucher(c.R.Context(), text))
+}
+
+// RenewVoucher has the directory vouch for the request's session, which may have begun offline. After a failure the
+// session keeps the voucher that it has.
+func (auth *Auth) RenewVoucher(c *Request, s session.Session, password string) {
+	voucher := auth.Accounts.Vouch(c.R.Context(), s, client.Claim{Password: password})
+	if k, err := c.R.Cookie(c.cookieName()); err == nil && voucher != "" {
+		c.UseVoucher(voucher)
+		c.SetSession(k.Value, s)
+	}
 }
 
 // NeedsPassword tells a page behind [Auth.Self] that the directory changes the account only after a sign-in here.

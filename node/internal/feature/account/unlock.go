@@ -49,6 +49,7 @@ func (h *SignInPages) unlock(c *site.Request) error {
 	}
 
 	h.auth.ResetIdle(c, s)
+	h.auth.RenewVoucher(c, s, v.Get("password"))
 	journal.Write(c.R.Context(), c.Log, "unlock", journal.OK, a.ID)
 	return redirectNext(c, next)
 }
