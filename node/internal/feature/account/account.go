@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/journal"
+	"motcua/directory/verdict"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -132,7 +133,7 @@ func changeFault(l text.Lang, field string, err error) ([]ui.Problem, error) {
 	case directory.Exhausted:
 		key = "fault.too_many"
 	case directory.Denied:
-		key = "fault.stale"
+		key = deniedFault(err)
 	case directory.Conflict:
 		key = "fault.login_taken"
 	case directory.Known:
@@ -143,6 +144,17 @@ func changeFault(l text.Lang, field string, err error) ([]ui.Problem, error) {
 		return nil, err
 	}
 	return []ui.Problem{{Field: field, Text: l.T(key)}}, nil
+}
+
+// deniedFault names the words for a change that the directory has denied.
+func deniedFault(err error) string {
+	switch plain(err) {
+	case directory.ErrVoucher.Message:
+		return "fault.unvouched"
+	case verdict.AccountWaits.Refuse().Error():
+		return "fault.account_waits"
+	}
+	return "fault.stale"
 }
 
 // plain is the message of the directory.

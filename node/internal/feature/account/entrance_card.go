@@ -91,6 +91,10 @@ func (h *cardPages) serve(c *site.Request, officer, a directory.Account, v url.V
 	if len(faults) > 0 {
 		return showWays(c, p, faults...)
 	}
+	if do == CardOpen && c.Voucher() == "" && h.proofs.Accounts.Strict() { // it would be opened, but not handed over
+		return refusedWays(c, p, "do", directory.ErrVoucher)
+	}
+
 	code, err := h.repeats.Once(c.R.Context(), "card/"+string(officer.ID)+c.PostID(), func() (code string, err error) {
 		if string(a.ID) != v.Get("found") {
 			return "", errOtherAccount
