@@ -109,14 +109,31 @@ func (k *keyboard) press(keys string) *keyboard {
 		k.strokes += 1 + present.OneIf(unicode.IsUpper(r)) + present.OneIf(unicode.ToLower(r) == 'đ')
 	}
 	for _, run := range keyRuns.FindAllString(strings.ReplaceAll(keys, "\n", "\r"), -1) {
-		if utf8.RuneCountInString(run) == 1 {
+		switch {
+		case run == kb.Enter:
+			k.do(chromedp.Func(pressEnter))
+		case utf8.RuneCountInString(run) == 1:
 			k.do(chromedp.KeyEvent(run))
-			continue
+		default:
+			_, err := chromedp.Call(k.ctx, input.InsertText, input.InsertTextParams{Text: run})
+			must(k.t, err)
 		}
-		_, err := chromedp.Call(k.ctx, input.InsertText, input.InsertTextParams{Text: run})
-		must(k.t, err)
 	}
 	return k
+}
+
+// pressEnter sends the key and its character as one event, as a keyboard does. chromedp sends the character even if the
+// page has taken the key. On a busy machine it then arrives after the page's answer, as a second Enter.
+func pressEnter(ctx context.Context, _ *chromedp.Target) error {
+	events := kb.Encode('\r')
+	down, up := *events[0], *events[len(events)-1]
+	down.Text = kb.Enter
+
+	if _, err := chromedp.Call(ctx, input.DispatchKeyEvent, down); err != nil {
+		return err
+	}
+	_, err := chromedp.Call(ctx, input.DispatchKeyEvent, up)
+	return err
 }
 
 // asks presses keys to which the server answers, and waits for that.
