@@ -122,8 +122,8 @@ func (k *keyboard) press(keys string) *keyboard {
 	return k
 }
 
-// pressEnter sends the key and its character as one event, as a keyboard does. chromedp sends the character even if the
-// page has taken the key. On a busy machine it then arrives after the page's answer, as a second Enter.
+// pressEnter sends the key and its character as one event, as a keyboard does. chromedp sends the character even if
+// the page has taken the key. On a busy machine it then arrives after the page's answer, as a second Enter.
 func pressEnter(ctx context.Context, _ *chromedp.Target) error {
 	events := kb.Encode('\r')
 	down, up := *events[0], *events[len(events)-1]
