@@ -1,8 +1,6 @@
 package server
 
 import (
-	"cmp"
-
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
@@ -63,13 +61,17 @@ func (s *nodeService) checkGiver(t state.Reader, c caller, m directory.Mandate) 
 	}
 
 	all, err := state.Mandates(t, m.Giver.Identity)
+	if err != nil {
+		return err
+	}
+
 	proved := by.Proved() && !by.Proofs.NumberWait.Runs(s.limits.now())
 	for _, held := range all {
 		isAgent := held.Agent.Identity == by.Identity && (proved || by.Is(held.Agent.Account))
 		manages := held.Power == directory.MayManage && held.InForce(directory.DateOf(s.limits.now()))
 		if isAgent && manages && held.Giver.Account == m.Giver.Account {
-			return err
+			return nil
 		}
 	}
-	return cmp.Or(err, error(denied))
+	return denied
 }

@@ -28,7 +28,7 @@ func row(t Table, id string) Row {
 }
 
 func TestStatesFollowTheInstallation(t *testing.T) {
-	for i, c := range []struct {
+	cases := []struct {
 		id            string
 		before, after State
 		change        func(*server.Status)
@@ -50,7 +50,9 @@ func TestStatesFollowTheInstallation(t *testing.T) {
 		{"backups", lacking, partly, func(s *server.Status) { s.Backup.Until = now }},
 		{"copies", lacking, partly, func(s *server.Status) { s.Backup.Until = now }},
 		{"accounts", builtIn, unknown, func(s *server.Status) { s.Protection = nil }},
-	} {
+	}
+
+	for i, c := range cases {
 		s := protected()
 		for _, want := range []State{c.before, c.after} {
 			if got := row(Of(Offices{"a": s}, encrypted, now, "en"), c.id); got.State != want {

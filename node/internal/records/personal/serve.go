@@ -195,7 +195,14 @@ func (s *Service) filesOf(ctx context.Context, from string, w wish) ([]dossier.A
 			d, _, err = ledger.GetDraft(t, w.Subject.owner(), w.Draft)
 			return err
 		})
-		return d.Papers, cmp.Or(err, s.admit(ctx, from, w.Subject))
+		if err != nil {
+			return nil, err
+		}
+
+		if err := s.admit(ctx, from, w.Subject); err != nil {
+			return nil, err
+		}
+		return d.Papers, nil
 	}
 	c, err := s.content(ctx, from, w)
 	if err != nil {
