@@ -37,6 +37,7 @@ func hostServeCommand() *cli.Command {
 	c.Flags.DurationVar(&cfg.Patience, "patience", 2*time.Minute, "`time` after which an office that hangs is restarted")
 	secure := envFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` for the browsers of all offices")
 	plain := envFlag(c, "redirect", "MOTCUA_REDIRECT", "`host:port` where plain HTTP leads to the portals")
+	proxies := envFlag(c, "trusted-proxies", host.ProxiesVariable, host.ProxiesHelp)
 	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
 		if err := cli.RequireData(c.Name, cfg.Dir); err != nil {
@@ -45,6 +46,11 @@ func hostServeCommand() *cli.Command {
 		if *secure == "" || cfg.Patience < time.Second {
 			return cli.Usagef("%s: give --https, and a --patience of 1s or more, as in: %s", c.Name, c.Example)
 		}
+		if _, err := host.ParseProxies(*proxies); err != nil {
+			return cli.Usagef("--trusted-proxies: %v", err)
+		}
+		cfg.Proxies = *proxies
+
 		if cfg.HTTPS, err = listenTCP(*secure); err != nil {
 			return fmt.Errorf("%w\nif a directory server runs here too, see manual/province/hosting.md", err)
 		}

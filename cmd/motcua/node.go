@@ -39,8 +39,7 @@ func nodeServeCommand() *cli.Command {
 	addr := c.Flags.String("addr", "",
 		"new `host:port` (UDP) at which other machines reach this node (default: as before)")
 	portal := c.Flags.String("portal", "", "new `URL` that people type (default: as before)")
-	proxied := c.Flags.Bool("behind-proxy", false,
-		"a reverse proxy on this machine says where requests come from (X-Forwarded-For, -Proto)")
+	trusted := addProxyFlags(c)
 	secure := addHTTPSFlags(c)
 	scans := c.Flags.String("scans", "",
 		"`folder` into which the scanner writes; scans that were saved are deleted from it")
@@ -49,13 +48,18 @@ func nodeServeCommand() *cli.Command {
 	debug := c.Flags.Bool("debug", false, "log more")
 	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
 	serveAs := func(ctx context.Context, std cli.Stdio, program string, watchdog *service.Watchdog) error {
+		proxies, err := trusted()
+		if err != nil {
+			return err
+		}
+
 		if server.StandsBy(*dir) {
-			err := standBy(ctx, std, *dir, *pages, secure, *proxied, *untilEOF, watchdog)
+			err := standBy(ctx, std, *dir, *pages, secure, proxies, *untilEOF, watchdog)
 			if err != nil || server.StandsBy(*dir) {
 				return err
 			}
 		}
-		cfg := server.Config{Dir: *dir, Addr: *addr, Portal: *portal, Pages: nodepages.Of(*proxied)}
+		cfg := server.Config{Dir: *dir, Addr: *addr, Portal: *portal, Pages: nodepages.Of(proxies)}
 		https, closePorts, err := secure.open(newLog(std, false))
 		if err != nil {
 			return err

@@ -3,6 +3,7 @@ package main
 import (
 	"log/slog"
 	"net"
+	"net/netip"
 	"os"
 
 	"motcua/cmd/internal/cli"
@@ -16,6 +17,23 @@ import (
 // have to run again, would refuse the flag.
 func envFlag(c *cli.Command, name, variable, usage string) *string {
 	return c.Flags.String(name, os.Getenv(variable), usage+"; or $"+variable)
+}
+
+// addProxyFlags returns a function that reads which proxies a node believes.
+func addProxyFlags(c *cli.Command) func() ([]netip.Prefix, error) {
+	list := envFlag(c, "trusted-proxies", host.ProxiesVariable, host.ProxiesHelp)
+	local := c.Flags.Bool("behind-proxy", false, "trust a reverse proxy on this machine too")
+
+	return func() ([]netip.Prefix, error) {
+		proxies, err := host.ParseProxies(*list)
+		if err != nil {
+			return nil, cli.Usagef("--trusted-proxies: %v", err)
+		}
+		if *local {
+			proxies = append(proxies, netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128"))
+		}
+		return proxies, nil
+	}
 }
 
 type httpsFlags struct{ at, redirect, acme, certificate, hosted *string }

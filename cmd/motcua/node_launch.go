@@ -144,7 +144,7 @@ func nodeUpdateTrialCommand() *cli.Command {
 		if filepath.Base(*dir) != "trial" {
 			return cli.Usagef("%s: a trial may migrate the data; give --data a copy, in a folder named trial", c.Name)
 		}
-		r, err := server.Trial(ctx, server.Config{Dir: *dir, Pages: nodepages.Of(false)})
+		r, err := server.Trial(ctx, server.Config{Dir: *dir, Pages: nodepages.Of(nil)})
 		if err != nil {
 			return err
 		}

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"net/http"
+	"net/netip"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/standbycmd"
@@ -13,13 +14,11 @@ import (
 
 // standBy runs a folder as a standby, until it has taken its office over or is stopped.
 func standBy(
-	ctx context.Context, std cli.Stdio, dir, pages string, secure httpsFlags, proxied, untilEOF bool,
+	ctx context.Context, std cli.Stdio, dir, pages string, secure httpsFlags, proxies []netip.Prefix, untilEOF bool,
 	watchdog *service.Watchdog,
 ) error {
 	cfg := server.StandbyConfig{Dir: dir, Listen: standbycmd.Listen, Version: version(), Log: newLog(std, false)}
-	if proxied {
-		cfg.Wrap = func(h http.Handler) http.Handler { return web.BehindProxy(h, cfg.Log) }
-	}
+	cfg.Wrap = func(h http.Handler) http.Handler { return web.TrustProxies(h, proxies, cfg.Log) }
 	https, closePorts, err := secure.open(cfg.Log)
 	if err != nil {
 		return err

@@ -3,6 +3,7 @@ package web
 import (
 	"log/slog"
 	"net/http"
+	"net/netip"
 
 	"motcua/node/internal/feature/scanning"
 	"motcua/node/internal/site"
@@ -13,6 +14,12 @@ import (
 // not believed. The log is told once when a request comes from this machine without such an address.
 func BehindProxy(next http.Handler, log *slog.Logger) http.Handler {
 	return site.BehindProxy(next, log)
+}
+
+// TrustProxies is [BehindProxy] for the proxies in some networks, which may stand in a row. This machine is believed
+// only if it is among them.
+func TrustProxies(next http.Handler, proxies []netip.Prefix, log *slog.Logger) http.Handler {
+	return site.TrustProxies(next, proxies, log)
 }
 
 // PhonesOnly serves the page that takes pictures and nothing else, so that it can be offered over plain HTTP where

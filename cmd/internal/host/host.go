@@ -30,7 +30,7 @@ const MaxOffices = 400
 
 const runFolder = "run"
 
-// Config is how a host is run. All fields but Redirect are required.
+// Config is how a host is run. All fields but Redirect and Proxies are required.
 type Config struct {
 	Dir     string
 	Program string // that runs each office
@@ -39,6 +39,8 @@ type Config struct {
 	Listen string
 	// HTTPS and Redirect are the ports 443 and 80. Run closes them.
 	HTTPS, Redirect net.Listener
+	// Proxies are the reverse proxies that every office believes, as [ParseProxies] reads them.
+	Proxies string
 	// Patience is for how long an office may leave a request of the host unanswered.
 	Patience time.Duration
 	Log      *slog.Logger

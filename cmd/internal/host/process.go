@@ -77,6 +77,7 @@ func (o *office) run(ctx context.Context, args []string) error {
 func (h *Host) command(ctx context.Context, args []string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, h.cfg.Program, args...)
 	cmd.Env, cmd.WaitDelay = officeEnvironment(os.Environ(), runtime.GOMAXPROCS(0)), stopTime
+	cmd.Env = append(cmd.Env, ProxiesVariable+"="+h.cfg.Proxies)
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	return cmd
 }

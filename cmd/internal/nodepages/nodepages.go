@@ -3,6 +3,7 @@ package nodepages
 
 import (
 	"net/http"
+	"net/netip"
 
 	"motcua/directory"
 	"motcua/node/api"
@@ -12,17 +13,17 @@ import (
 	"motcua/node/web"
 )
 
-// Of makes the pages of a node, reached through a reverse proxy or by browsers themselves.
-func Of(proxied bool) func(*office.Office, *server.Server) (http.Handler, error) {
-	return pages(proxied, true)
+// Of makes the pages of a node, reached through some reverse proxies or by browsers themselves.
+func Of(proxies []netip.Prefix) func(*office.Office, *server.Server) (http.Handler, error) {
+	return pages(proxies, true)
 }
 
 // WithoutReading is [Of] for a node that reads no scans, because it shares its machine with many others.
 func WithoutReading() func(*office.Office, *server.Server) (http.Handler, error) {
-	return pages(false, false)
+	return pages(nil, false)
 }
 
-func pages(proxied, reads bool) func(*office.Office, *server.Server) (http.Handler, error) {
+func pages(proxies []netip.Prefix, reads bool) func(*office.Office, *server.Server) (http.Handler, error) {
 	return func(o *office.Office, n *server.Server) (http.Handler, error) {
 		t := n.Replica()
 		found := finder.New(t, o.Log)
@@ -32,8 +33,8 @@ func pages(proxied, reads bool) func(*office.Office, *server.Server) (http.Handl
 		}
 		h, err := web.New(o, node)
 		h = api.New(o, searchOf(found), h)
-		if err == nil && proxied {
-			h = web.BehindProxy(h, o.Log)
+		if err == nil && len(proxies) > 0 {
+			h = web.TrustProxies(h, proxies, o.Log)
 		}
 		return h, err
 	}

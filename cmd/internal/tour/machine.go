@@ -199,7 +199,7 @@ func (t *Tour) serverMachine(s province.ServerPlan, dir, genesisFile string) pro
 func (t *Tour) officeMachine(o province.OfficePlan, dir, scanFolder string) province.Machine {
 	pages := nodepages.WithoutReading()
 	if o.Slug == Home {
-		pages = nodepages.Of(false)
+		pages = nodepages.Of(nil)
 	}
 	m := &machine{name: o.Slug, dir: dir, open: func(log *slog.Logger) (daemon, error) {
 		return t.openNode(o, server.Config{

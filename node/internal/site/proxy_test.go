@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"strings"
 	"testing"
 )
@@ -40,6 +41,32 @@ func TestWhatAProxyIsBelieved(t *testing.T) {
 		}), slog.New(slog.NewTextHandler(&log, nil))).ServeHTTP(httptest.NewRecorder(), r)
 		if warned := strings.Contains(log.String(), "X-Forwarded-For"); warned != (c.address == "127.0.0.1") {
 			t.Errorf("%s: the log has %q", c.what, &log)
+		}
+	}
+}
+
+func TestOnlyNamedProxiesAreBelieved(t *testing.T) {
+	proxies := []netip.Prefix{netip.MustParsePrefix("10.0.0.0/28")}
+	for _, c := range []struct{ what, peer, lines, want string }{
+		{"a proxy", "10.0.0.5:1", "203.0.113.7", "203.0.113.7"},
+		{"on a socket of IPv6", "[::ffff:10.0.0.5]:1", "203.0.113.7", "203.0.113.7"},
+		{"a firewall before it", "10.0.0.5:1", "203.0.113.7, 10.0.0.6", "203.0.113.7"},
+		{"each adds a line", "10.0.0.5:1", "192.0.2.1\n203.0.113.7\n10.0.0.6", "203.0.113.7"},
+		{"a visitor who names a proxy", "10.0.0.5:1", "192.0.2.1, 10.0.0.6, 203.0.113.7", "203.0.113.7"},
+		{"a claim before nonsense", "10.0.0.5:1", "192.0.2.1, unknown", "10.0.0.5"},
+		{"the proxy's own loopback", "10.0.0.5:1", "192.0.2.1, 127.0.0.1", "10.0.0.5"},
+		{"the proxy's neighbour", "10.0.0.16:1", "192.0.2.1", "10.0.0.16"},
+		{"this machine", "127.0.0.1:1", "192.0.2.1", "127.0.0.1"},
+	} {
+		r := httptest.NewRequest(http.MethodGet, "/vi/", nil)
+		r.RemoteAddr = c.peer
+		r.Header["X-Forwarded-For"] = strings.Split(c.lines, "\n")
+
+		var got string
+		note := http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { got = (&Request{R: r}).Address() })
+		TrustProxies(note, proxies, slog.New(slog.DiscardHandler)).ServeHTTP(httptest.NewRecorder(), r)
+		if got != c.want {
+			t.Errorf("%s: address = %s, want %s", c.what, got, c.want)
 		}
 	}
 }
