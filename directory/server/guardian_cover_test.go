@@ -84,6 +84,32 @@ func (n *node) reachStore(via ...replication.Name) error {
 	return err
 }
 
+func TestAnOldImageLeavesItsLaterBackupAlone(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newPilot(t)
+		all, err := p.backups.List(t.Context())
+		p.check(err)
+		later := all[0]
+		later.Index++
+		p.check(p.backups.Add(t.Context(), later, bucket.Origin{}, strings.NewReader("later"), 5))
+
+		for range 3 { // the log grows past that backup
+			q := server.TokenRequest{Office: publication().Offices[0].Code, Hours: 1}
+			must[server.TokenAnswer](p.world, "dir-1", http.MethodPost, "/token", q)
+		}
+		time.Sleep(time.Minute)
+
+		if stores := p.statusOf("dir-1").Stores; !stores[0].Superseded {
+			t.Errorf("stores = %+v, want one with a later directory", stores)
+		}
+		all, err = p.backups.List(t.Context())
+		p.check(err)
+		if all[0] != later {
+			t.Errorf("newest backup = %v, want %v", all[0], later)
+		}
+	})
+}
+
 func TestASecondServerJoinsOnlyOnceTheStoreNamesIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPilot(t)

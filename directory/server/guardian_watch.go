@@ -121,6 +121,9 @@ func (w *storeWatch) tend(ctx context.Context, s guarding.Store, index uint64) e
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+	if err := w.forgetLastBackup(s.Server); err != nil {
+		return err
+	}
 	b, err := w.policy.bucket(s.Name)
 	if err != nil {
 		return err
@@ -142,6 +145,8 @@ func (w *storeWatch) tend(ctx context.Context, s guarding.Store, index uint64) e
 	case err != nil:
 		return err
 	case len(kept) > 0 && kept[0].Epoch > next.Epoch:
+		return errSuperseded
+	case len(kept) > 0 && kept[0].Epoch == next.Epoch && IsOldImage(w.policy.dir, s.Server, kept[0]):
 		return errSuperseded
 	case len(kept) > 0 && kept[0].Epoch == next.Epoch && kept[0].Index >= index:
 		return nil
@@ -174,6 +179,9 @@ func (w *storeWatch) backUp(ctx context.Context, to bucket.Backups, v bucket.Bac
 	from := bucket.Origin{Store: s.Server, Servers: w.policy.serverAddrs(), Made: w.policy.now()}
 	var size int64
 	if err := w.policy.store.cluster.Backup(w.key.Record(), func(n int64) { size = n }, f); err != nil {
+		return err
+	}
+	if err := w.noteBackup(v, from); err != nil {
 		return err
 	}
 	return to.Add(ctx, v, from, io.NewSectionReader(f, 0, size), size)

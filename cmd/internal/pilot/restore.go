@@ -61,6 +61,9 @@ func (f restoreFlags) run(ctx context.Context, m *machine, a answers) error {
 		return err
 	}
 	r := &restore{m: m, from: from}
+	if err := r.setOldImageAside(ctx, f.allLost); err != nil {
+		return err
+	}
 	if err := r.prepare(ctx, a, f.allLost); err != nil {
 		return err
 	}

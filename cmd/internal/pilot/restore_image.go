@@ -1,0 +1,50 @@
+package pilot
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"motcua/crypto/disk"
+	"motcua/directory"
+	"motcua/directory/server"
+)
+
+// setOldImageAside makes room for a restore on a pilot whose directory is behind its own backup. It deletes nothing.
+func (r *restore) setOldImageAside(ctx context.Context, allLost bool) error {
+	m := r.m
+	all, err := r.from.backups.List(ctx)
+	if err != nil || len(all) == 0 || !server.IsOldImage(m.folder(directoryService), r.from.Backups, all[0]) {
+		return err
+	}
+
+	if err := m.open(ctx); err != nil {
+		return err
+	}
+	defer m.close(ctx)
+	if m.systemd {
+		for _, name := range []string{hostService, directoryService} { // offices send their last work through it
+			if err := systemctl(ctx, "stop", unitOf(name)); err != nil {
+				return err
+			}
+		}
+	}
+	if err := r.from.checkLost(ctx, allLost); err != nil {
+		return err
+	}
+
+	aside := filepath.Join(m.root, "set-aside-"+time.Now().In(directory.Zone).Format("060102-150405"))
+	if err := os.MkdirAll(aside, 0o700); err != nil {
+		return err
+	}
+	for _, name := range []string{hostService, directoryService} { // after a crash, the directory leads here again
+		if err := os.Rename(m.folder(name), filepath.Join(aside, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	m.std.Lang.Sayf(m.std.Out, "The old data are set aside in %s. Delete that folder once all is back.", aside)
+	return errors.Join(disk.SyncDir(aside), disk.SyncDir(m.root))
+}
