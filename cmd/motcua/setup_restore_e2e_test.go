@@ -140,9 +140,10 @@ func TestALostPilotComesBackFromItsDisk(t *testing.T) {
 	clerk.ask(screen, "")
 	clerk.send(screen, entry...)
 	firstMatch(t, "số 7431", clerk.send(screen, entry...))
-	late := p.hire("lan", "desk") // only the directory knows her
-	awaitBackupOf(t, p.nodeData(nhaTrang))
-	awaitBackupOf(t, p.nodeData(nhaTrang)) // a whole round, which is longer than the directory's
+	late := p.hire("lan", "desk")                                  // only the directory knows her
+	for begun := time.Now(); time.Since(begun) < 45*time.Second; { // longer than the directory's round
+		awaitBackupOf(t, p.nodeData(nhaTrang))
+	}
 	firstMatch(t, "s3:main has the backups of 2 offices", fine(t, "guardian", "list", "--data", data))
 	refused(t, "has data already", p.restoring()...)
 	refused(t, "still answers", p.restoring("--data", p.dir+"/second")...)

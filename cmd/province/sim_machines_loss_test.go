@@ -13,13 +13,15 @@ import (
 	"motcua/node/damage"
 	"motcua/node/guardian"
 	node "motcua/node/server"
+	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
 
 // A diskImage is a copy of a running node's data folder.
 type diskImage struct {
 	told
-	dir string
+	dir    string
+	target replication.Name // of its backup
 }
 
 // freezeDisk copies what a machine's disk holds at this instant, perhaps in the middle of a transfer.
@@ -48,6 +50,7 @@ func (t *turn) takeImage(code directory.OfficeCode) {
 		t.pass("an image would have outdated keys, or an outdated standby")
 	}
 	image := &diskImage{told: t.toldAt(code), dir: t.freezeDisk(t.machines[string(code)])}
+	image.target = t.nodeStatus(code).Backup.Guardian
 	t.hardware.images = append(t.hardware.images, image)
 }
 
@@ -67,6 +70,12 @@ func (t *turn) makeFirstBackup(code directory.OfficeCode) {
 	if t.hardware.shares == nil {
 		t.hardware.shares = t.ceremony()
 	}
+	t.awaitBackup(code)
+	t.takeImage(code)
+}
+
+// awaitBackup returns a time after all work so far, up to which the backup is whole.
+func (t *turn) awaitBackup(code directory.OfficeCode) time.Time {
 	time.Sleep(time.Second) // backups are dated in seconds
 	since := time.Now().Truncate(time.Second)
 	t.awaitMachines("the office has a backup", func() error {
@@ -76,7 +85,7 @@ func (t *turn) makeFirstBackup(code directory.OfficeCode) {
 		}
 		return nil
 	})
-	t.takeImage(code)
+	return since
 }
 
 // startAfterLoss starts an office that has lost its work since a time.
@@ -91,15 +100,36 @@ func (t *turn) startAfterLoss(code directory.OfficeCode, since time.Time) {
 	t.checkCounter(code)
 }
 
+// rollBackDisk loses all work since an image: the node starts without its backup.
 func (t *turn) rollBackDisk() {
 	code := t.someMachine()
 	image := t.someImage(code)
+	t.putBack(image)
+	t.startOffline(t.machines[string(code)])
+	t.startAfterLoss(code, image.at)
+}
+
+// rollBackOnline loses nothing that the backup has.
+func (t *turn) rollBackOnline() {
+	code := t.someMachine()
+	image := t.someImage(code)
+	t.repairAll()
+	since := t.awaitBackup(code)
+	if t.nodeStatus(code).Backup.Guardian != image.target {
+		since = image.at // it asks its former target
+	}
+	t.putBack(image)
+	t.startAfterLoss(code, since)
+}
+
+// putBack leaves a machine off, with one of its images.
+func (t *turn) putBack(image *diskImage) {
+	code := image.office
 	inPlace := t.oneIn(2)
 	t.say("in place: %v", inPlace)
 	t.repairAll()
 	t.replaceDisk(t.machines[string(code)], image.dir, inPlace)
 	t.discardImages(code, image.at)
-	t.startAfterLoss(code, image.at)
 }
 
 // restoreLatest replaces a lost machine. Sometimes the replacement is lost too.

@@ -66,6 +66,13 @@ func (w *world) finishRestore(dir string, request []byte, shares []recovery.Shar
 	return out
 }
 
+// startOffline starts a node that cannot ask its backup target in time. So it goes on with an old disk as it is.
+func (w *world) startOffline(m *machine) {
+	w.cut(m.name)
+	w.start(m)
+	w.heal(m.name)
+}
+
 // keepIdentity moves the file by which a node tells its folder from a copy, and removes the rest.
 func keepIdentity(from, to string) error {
 	key := filepath.Join("store", "store.key")

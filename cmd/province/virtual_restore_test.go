@@ -23,7 +23,7 @@ func (w *world) streamed(code directory.OfficeCode) {
 	begin := time.Now()
 	w.fatal(eventually(4*time.Hour, "the backup of "+string(code), func() error {
 		s, err := w.machines[string(code)].node.Status()
-		if err == nil && (s.Backup.Until.Before(begin) || s.Backup.Files.Before(begin)) {
+		if err == nil && (s.Backup.Until.Before(begin.Truncate(time.Second)) || s.Backup.Files.Before(begin)) {
 			err = fmt.Errorf("%+v", s.Backup)
 		}
 		return err

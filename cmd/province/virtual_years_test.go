@@ -282,7 +282,7 @@ func (d *decade) anOldDiskComesBack() {
 	d.off(m)
 	d.fatal(os.RemoveAll(m.dir))
 	m.dir = old
-	if d.start(m); d.buried(d.node(dienAn)) == nil {
+	if d.startOffline(m); d.buried(d.node(dienAn)) == nil {
 		d.t.Fatal("the old disk knows what came later")
 	}
 }

@@ -19,8 +19,10 @@
 // A segment is stored durably here before its first byte leaves. So after a crash the node goes on with the same
 // bytes. The next segment is cut when the guardian has confirmed this one.
 //
-// The guardian's stream may differ from the one that this folder remembers: the folder is an old copy, or the guardian
-// has lost something. Then a new stream begins, and the old one is kept.
+// Work leaves within about a second of its commit, and no commit waits for that.
+//
+// A folder that is behind its backup replays it at the start: see [Replayer]. If each has work that the other lacks,
+// or the guardian has lost something, a new stream begins, and the old one is kept.
 //
 // A running node reads its own backup to repair what its disk has damaged: see [Streamer.Search] and
 // [Streamer.Replay]. It also restores all of it as a drill: see [Streamer.Rehearse].
@@ -39,7 +41,7 @@
 //
 // # Limits
 //
-// Acts of the last minutes before a machine is lost may not have been streamed yet, even if they were acknowledged.
+// Acts of the last seconds before a machine is lost may not have been streamed yet, even if they were acknowledged.
 // They are missing from the backup. Whoever restores it is told up to which time it reaches.
 //
 // A restore names the expected backup targets that do not answer: servers, stores, offices above and the chosen one.

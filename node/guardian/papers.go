@@ -72,20 +72,21 @@ func (s *Streamer) renewOffer(ctx context.Context, st *state) error {
 	return nil
 }
 
-// yielding makes a function to be called while files are handed over: each minute it cuts the next segment, and
-// returns errNewer if there was something for one.
+// yielding makes a function to be called while files are handed over: each minute, or sooner after work, it cuts the
+// next segment, and returns errNewer if there was something for one.
 func (s *Streamer) yielding(ctx context.Context, st *state) func() error {
-	next := time.Now().Add(every)
+	last := time.Now()
 	return func() error {
 		now := time.Now()
 		s.keepPatience() // the guardian is taking a file
 		if s.urgent.Load() > 0 {
 			return errNewer
 		}
-		if now.Before(next) {
+		workWaits := now.Sub(last) >= fileTurn && s.unsent.Swap(false)
+		if !workWaits && now.Sub(last) < every {
 			return nil
 		}
-		next = now.Add(every)
+		last = now
 		if s.unwanted != nil && s.unwanted() {
 			return errUnwanted
 		}

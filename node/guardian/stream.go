@@ -25,7 +25,7 @@ import (
 
 // The measures of streaming.
 const (
-	every   = time.Minute      // between two segments
+	every   = time.Minute      // between two rounds without work
 	longest = 10 * time.Minute // between attempts, where the guardian is out of reach
 	slack   = time.Hour        // sealed files are looked at again for so long: the clock may have stepped
 	reserve = 1 << 30          // bytes of the disk that the first segment of a stream, the whole store, needs
@@ -83,6 +83,12 @@ type Config struct {
 	Wanted func(present replication.Name) replication.Name
 	// Before is called before each round, to put into the store what is to be backed up with it. It may be nil.
 	Before func(context.Context)
+	// Admit is called when the guardian has answered, before anything is sent. It may wait or refuse, and may be nil.
+	Admit func(context.Context) error
+	// Restart has the node start again, so that a [Replayer] runs. It may be nil.
+	Restart func()
+	// RolledBack is when the data were returned to an earlier state on purpose. No backup up to then is replayed.
+	RolledBack time.Time
 }
 
 // Streamer streams this node's backup. It is safe for concurrent use.
@@ -96,9 +102,13 @@ type Streamer struct {
 	offerAll atomic.Bool  // all files are to be offered again
 	streamed job.Signal   // a round has ended well
 	settled  job.Signal   // the same, or another guardian is wanted
-	changed  job.Signal   // the guardians have changed
+	changed  job.Signal   // the guardians have changed, or work waits
 	measured time.Time    // when a round last asked for the guardian's room
 	offer    offer        // guarded by visiting
+
+	worked atomic.Bool               // since the start
+	unsent atomic.Bool               // work may wait for a round
+	failed atomic.Pointer[time.Time] // when the job's last round failed; nil if it ended well
 
 	moving   sync.Mutex  // held during a move
 	next     *Streamer   // fills the guardian to which the backup moves
@@ -242,16 +252,29 @@ func (s *Streamer) Jobs() []job.Job {
 			asked = time.Now()
 			s.askAround(ctx)
 		}
+
+		worked := s.unsent.Swap(false)
 		err := s.Round(ctx)
-		if err == nil {
+		switch {
+		case err == nil:
+			s.failed.Store(nil)
 			wait = job.Jitter(every, 0.25)
-		} else {
+		case ctx.Err() != nil:
+			s.unsent.Store(true) // for Flush
+		case worked:
+			s.failed.Store(new(time.Now()))
+			wait = min(wait, failedRest)
+		default:
+			s.failed.Store(new(time.Now()))
 			wait = job.Backoff{First: firstWait, Max: longest}.Next(wait)
 		}
 		return wait, err
 	}
 	return []job.Job{
-		{Name: "backup/stream", Start: s.compare, Delay: wait, Step: stream, Wake: changed.Sent, Quiet: true},
+		{
+			Name: "backup/stream", Start: s.compare, Delay: wait, Step: stream, Wake: changed.Sent, Rest: roundRest,
+			Quiet: true,
+		},
 		s.forgetJob(), s.offerKey(changed), s.moveJob(),
 	}
 }
@@ -281,6 +304,14 @@ func (s *Streamer) meet(ctx context.Context, st *state) (*guardian.Session, []gu
 	heads, key, err := c.Heads(s.cfg.Key.Record())
 	if err == nil {
 		s.takeKey(key)
+	}
+	if err == nil && s.cfg.Admit != nil {
+		err = s.cfg.Admit(ctx)
+	}
+	if err == nil {
+		err = s.restartIfBehind(c, *st, heads)
+	}
+	if err == nil {
 		err = s.recognise(ctx, st, heads)
 	}
 	if err != nil {
@@ -327,7 +358,7 @@ func (s *Streamer) askAround(ctx context.Context) {
 }
 
 // Round brings the guardian up to date: what was cut before, what was written since, and the sealed files.
-// Sealed files may take days on a slow line: what is written meanwhile goes before them, every minute.
+// Sealed files may take days on a slow line: what is written meanwhile goes before them.
 func (s *Streamer) Round(ctx context.Context) error {
 	if s.cfg.Before != nil {
 		s.cfg.Before(ctx)

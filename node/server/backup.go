@@ -17,6 +17,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/crypto/identity"
+	"motcua/crypto/job"
 	"motcua/crypto/recovery"
 	"motcua/directory"
 	"motcua/directory/replica"
@@ -29,6 +30,7 @@ import (
 	"motcua/replication"
 	keeping "motcua/replication/guardian"
 	"motcua/replication/link"
+	"motcua/replication/seat"
 )
 
 // The names in the data folder of what is backed up, kept for others, and being restored.
@@ -46,6 +48,8 @@ type backups struct {
 	backupKey *keeping.KeyFile
 	backup    *guardian.Streamer
 	guardian  *keeping.Guardian
+	claim     *seat.Claim // only the machine with the seat writes the backup
+	behind    *job.Signal // the node is to start again, and replay its backup
 }
 
 func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
@@ -75,15 +79,30 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	if err != nil {
 		return backups{}, err
 	}
+
+	claim, behind := n.newClaim(l), new(job.Signal)
+	var restart func()
+	if n.mayBeBehind && n.cfg.Program != "" { // nothing else starts a node again
+		restart = behind.Send
+	}
 	own, err := guardian.New(guardian.Config{
 		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Guardians: g.guardians, Key: key,
 		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: o.Regainer.PutBack,
 		Former: func() []replication.Name { return g.everGuarding(n.enrolment.Office) }, Local: others,
 		Closed: func() ([]guardian.Closed, error) { return n.closedBefore(o, g) }, Rewrites: n.rewrites,
-		Via: g.via, Wanted: g.wanted, Before: n.copySettings,
+		Via: g.via, Wanted: g.wanted, Before: n.copySettings, Restart: restart, RolledBack: n.rolledBack(),
+		Admit: func(ctx context.Context) error {
+			claim.Confirm(ctx, seatWait)
+			return ctx.Err()
+		},
 	})
+	if err != nil {
+		return backups{}, err
+	}
+
+	store.CountWork(n.store, own.Worked)
 	o.Eraser.BackedUp = func() bool { clean, _ := own.Clean(); return clean }
-	return backups{key, own, others}, err
+	return backups{key, own, others, claim, behind}, nil
 }
 
 // UnreadFile is a file of the settings that cannot be read, and whether the backup has its last copy.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"path/filepath"
+	"sync"
 	"time"
 
 	"motcua/crypto/disk"
@@ -12,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/replica"
 	"motcua/node/blob"
+	"motcua/node/guardian"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/recovery/standby"
 	"motcua/node/store"
@@ -30,7 +32,9 @@ type folder struct {
 	replica   *replica.Replica
 	clock     *clock.Clock
 	primary   *standby.Primary
-	stores
+	*stores
+
+	mayBeBehind bool // the backup target did not answer at the start
 }
 
 // stores hold dossiers, attachments and the parcels under way.
@@ -38,6 +42,8 @@ type stores struct {
 	store *store.Store
 	blobs *blob.Store
 	spool *spool.Spool
+
+	unwatch func()
 }
 
 func (n *folder) path(name string) string { return filepath.Join(n.cfg.Dir, name) }
@@ -93,21 +99,40 @@ func openFolder(cfg Config, opened *closers) (*folder, error) {
 	}, nil
 }
 
-func openStores(cfg Config, opened *closers) (stores, error) {
+func openStores(cfg Config, opened *closers) (s *stores, err error) {
+	s = new(stores)
+	if err := s.openStore(cfg); err != nil {
+		return nil, err
+	}
+	opened.add(s.closeStore)
+
+	if s.blobs, err = blob.Open(filepath.Join(cfg.Dir, blobFolder)); err != nil {
+		return nil, err
+	}
+	opened.add(s.blobs.Close)
+
+	s.spool, err = spool.Open(filepath.Join(cfg.Dir, spoolFolder))
+	return s, err
+}
+
+func (s *stores) openStore(cfg Config) error {
+	dir := filepath.Join(cfg.Dir, storeFolder)
+	if err := guardian.FinishReplay(filepath.Join(cfg.Dir, backupFolder), dir); err != nil {
+		return err
+	}
+
 	options := cfg.Store
 	options.Log = cmp.Or(options.Log, cfg.Log)
-	rows, err := store.Open(filepath.Join(cfg.Dir, storeFolder), options)
+	rows, err := store.Open(dir, options)
 	if err != nil {
-		return stores{}, err
+		return err
 	}
-	opened.add(rows.Close)
-	unwatch := rows.WatchSyncs(cfg.Dir)
-	opened.add(func() error { unwatch(); return nil })
-	blobs, err := blob.Open(filepath.Join(cfg.Dir, blobFolder))
-	if err != nil {
-		return stores{}, err
-	}
-	opened.add(blobs.Close)
-	chunks, err := spool.Open(filepath.Join(cfg.Dir, spoolFolder))
-	return stores{rows, blobs, chunks}, err
+	s.store = rows
+	s.unwatch = sync.OnceFunc(rows.WatchSyncs(cfg.Dir))
+	return nil
+}
+
+func (s *stores) closeStore() error {
+	s.unwatch()
+	return s.store.Close()
 }

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"slices"
+	"sync"
 	"time"
 
 	"motcua/crypto/digest"
@@ -33,8 +34,8 @@ import (
 // checksAtOnce bounds the memory that password checks take: 19 MiB each. One is the desk's alone.
 const checksAtOnce = 3
 
-// Open opens the data folder and the link, and serves peers at once; Run does the rest. On an error nothing is left
-// open.
+// Open opens the data folder and the link, replays the backup if that is ahead, and serves peers; Run does the rest.
+// On an error nothing is left open.
 func Open(cfg Config) (_ *Server, err error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
@@ -59,30 +60,37 @@ func Open(cfg Config) (_ *Server, err error) {
 	if err := keys.adopt(); err != nil { // a crash may have come between the edition and this
 		return nil, err
 	}
-	f.guardNumbers()
-	n, err := connect(f, keys, &opened)
+
+	handled := make(chan struct{})
+	l, err := link.New(link.Config{
+		Name: f.self(), Identity: f.ring.Now(), Ring: f.ring, Resolver: f.primary.Resolver(f.replica),
+		Conn: f.cfg.Conn, Listener: f.cfg.TCP, Now: f.cfg.Now, Log: f.log, Ready: handled,
+	})
 	if err != nil {
 		return nil, fmt.Errorf("open node: %w", err)
 	}
+	opened.add(l.Close)
+	if f.mayBeBehind, err = f.replayBackup(context.Background(), l); err != nil {
+		return nil, fmt.Errorf("open node: %w", err)
+	}
+
+	f.guardNumbers()
+	n, err := connect(f, l, keys, &opened)
+	if err != nil {
+		return nil, fmt.Errorf("open node: %w", err)
+	}
+	close(handled)
 	return n, nil
 }
 
 // connect makes the parts of a node, each from those above it.
-func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
+func connect(f *folder, l *link.Link, keys *rotation, opened *closers) (_ *Server, err error) {
 	// These three are called back by parts that they need themselves, so they are declared before they are made.
 	var (
 		copies  backups          // the office asks them for lost files; they tell the office of an old disk
 		carrier *courier.Courier // the office and the relays wake it; it takes the office's parcels to the relays
 		n       *Server          // the follower and the updates call it, and only once Open has returned
 	)
-	l, err := link.New(link.Config{
-		Name: f.self(), Identity: f.ring.Now(), Ring: f.ring, Resolver: f.primary.Resolver(f.replica),
-		Conn: f.cfg.Conn, Listener: f.cfg.TCP, Now: f.cfg.Now, Log: f.log,
-	})
-	if err != nil {
-		return nil, err
-	}
-	opened.add(l.Close)
 	calls := client.New(l, f.replica)
 	post := &notice.Post{Up: l.Line, Dir: f.cfg.Dir}
 	o := office.New(office.Config{
@@ -131,6 +139,7 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
+	online := sync.OnceFunc(copies.backup.Online)
 	p := &parts{
 		folder: f, link: l, calls: calls, office: o, courier: carrier, relays: relays, relay: ownRelay, backups: copies,
 		upkeep: keeper, drills: f.newDriller(o, copies.backup), setup: inForce, https: certificates, post: post,
@@ -139,7 +148,10 @@ func connect(f *folder, keys *rotation, opened *closers) (*Server, error) {
 		follower: follow.New(follow.Config{
 			Replica: f.replica, Link: l, Client: calls, Dir: f.cfg.Dir, Log: f.log,
 			Installed: func() error { return n.useEdition() },
-			Answered:  func() { o.Reach.HeardFrom(premises.TheDirectory) },
+			Answered: func() {
+				o.Reach.HeardFrom(premises.TheDirectory)
+				online()
+			},
 		}),
 	}
 	p.loadSettings()

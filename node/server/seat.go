@@ -3,11 +3,41 @@ package server
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"motcua/directory"
 	"motcua/replication"
+	"motcua/replication/link"
 	"motcua/replication/seat"
 )
+
+const (
+	rivalWait = time.Second     // in which a machine that runs answers the roll call
+	seatWait  = 5 * time.Second // in which an arbiter also gives up on one that has died
+)
+
+func (n *folder) newClaim(l *link.Link) *seat.Claim {
+	claim := seat.NewClaim(l, n.started, n.servers)
+	claim.Outrank(n.primary.Term())
+	return claim
+}
+
+// checkAlone fails if another machine runs this folder. Only a suspect folder waits for the arbiter's last word.
+func (n *folder) checkAlone(ctx context.Context, l *link.Link, suspect bool) error {
+	wait := rivalWait
+	if suspect {
+		wait = seatWait
+	}
+	ctx, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
+
+	claim := n.newClaim(l)
+	go func() {
+		claim.Await(ctx)
+		cancel()
+	}()
+	return n.yieldTo(claim.Hold(ctx, func(seat.Machine) {}))
+}
 
 // servers names the servers of the directory.
 func (n *folder) servers() (names []replication.Name) {
@@ -23,6 +53,11 @@ func (n *Server) keepSeat(ctx context.Context, claim *seat.Claim) error {
 		n.log.Warn("a second machine ran a copy of this data folder and was told to stop", "addr", second.Addr)
 		n.office.Auditor.AskAround(ctx)
 	})
+	return n.yieldTo(first)
+}
+
+// yieldTo says why this machine stops for another; nil for none.
+func (n *folder) yieldTo(first *seat.Machine) error {
 	if first == nil {
 		return nil
 	}

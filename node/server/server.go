@@ -33,7 +33,6 @@ import (
 	"motcua/replication/gossip"
 	"motcua/replication/link"
 	"motcua/replication/relay"
-	"motcua/replication/seat"
 )
 
 // Config is how a node is run.
@@ -184,11 +183,9 @@ func (n *Server) work(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	var work sync.WaitGroup
 	errs := make(chan error, 4)
-	claim := seat.NewClaim(n.link, n.started, n.servers)
-	claim.Outrank(n.primary.Term())
 	work.Go(func() { n.jobs.Run(ctx, n.primary.Job()) })
-	work.Go(func() { errs <- n.keepSeat(ctx, claim) })
-	work.Go(func() { errs <- n.runJobs(ctx, claim) })
+	work.Go(func() { errs <- n.keepSeat(ctx, n.claim) })
+	work.Go(func() { errs <- n.runJobs(ctx, n.claim) })
 	work.Go(func() { n.store.Care().Patrol(ctx) })
 	work.Go(func() { errs <- n.servePages(ctx) })
 	work.Go(func() { errs <- n.updates.AwaitRestart(ctx) })
@@ -197,11 +194,18 @@ func (n *Server) work(ctx context.Context) error {
 	case <-ctx.Done():
 	case <-n.primary.Gone():
 	case err = <-errs:
+	case <-n.behind.Sent():
+		err = update.ErrRestart
 	case <-n.store.Failed():
 		err = n.store.Err()
 	}
 	stop()
 	work.Wait()
+	if err == nil && !n.hasLeft() && !n.Paused() {
+		if err := n.backup.Flush(context.WithoutCancel(ctx)); err != nil {
+			n.log.Info("the backup may lack the last work until the next start", "err", err)
+		}
+	}
 	if err == nil {
 		err = n.updates.Stopped()
 	}

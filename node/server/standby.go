@@ -45,9 +45,7 @@ func (n *Server) StandbyDown() bool { return n.primary.StandbyDown() }
 
 // Run serves until ctx ends, or the office has left this machine. Then it closes everything. Call it once.
 func (n *Server) Run(ctx context.Context) (err error) {
-	select {
-	case <-n.primary.Gone():
-	default:
+	if !n.hasLeft() {
 		err = n.work(ctx)
 	}
 	if err == nil {

@@ -53,6 +53,9 @@ func (b *batch) call(j *job) (own *layer, a answer) {
 	if t.failed != nil {
 		return own, answer{err: t.failed}
 	}
+	if err := countWork(b.s, t); err != nil {
+		return own, answer{err: err}
+	}
 	return own, answer{err: t.Feed().number(b.s.feed.id)}
 }
 

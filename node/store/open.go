@@ -102,6 +102,7 @@ type Store struct {
 	unchecked error                 // why that check has not passed; read it after checking
 
 	depositsDue chan struct{}
+	work        atomic.Pointer[workCounter] // nil before CountWork
 
 	attemptsBusy sync.Mutex // one at a time writes the file
 	mu           sync.Mutex

@@ -196,9 +196,17 @@ func (a *acceptor) take(c *conn, s *Stream) {
 		from.Peer = p
 		c.known.Store(true)
 	}
-	a.mu.Lock()
-	h, ok := a.handlers[o.Protocol]
-	a.mu.Unlock()
+	h, ok := a.handlerOf(o.Protocol)
+	if !ok && err == nil && a.cfg.Ready != nil {
+		select {
+		case <-a.cfg.Ready:
+			h, ok = a.handlerOf(o.Protocol)
+		case <-time.After(dialTimeout): // the caller has given up
+			return
+		case <-a.ctx.Done():
+			return
+		}
+	}
 	switch {
 	case err != nil && !(ok && h.access == Anyone): // a stranger does not learn either what there is
 		s.deny(NotAllowed)
@@ -215,4 +223,11 @@ func (a *acceptor) take(c *conn, s *Stream) {
 	defer cancel()
 	defer context.AfterFunc(c.s.Context(), cancel)()
 	h.serve(ctx, from, s)
+}
+
+func (a *acceptor) handlerOf(protocol string) (handler, bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	h, ok := a.handlers[protocol]
+	return h, ok
 }

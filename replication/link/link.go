@@ -19,7 +19,7 @@ import (
 	"motcua/replication/line"
 )
 
-// Config says who a link is and whom it knows. All fields but Log, Ring, Listener and DialTCP are required.
+// Config says who a link is and whom it knows. Name, Identity, Resolver and Conn are required.
 type Config struct {
 	Name     replication.Name
 	Identity *identity.Private
@@ -37,6 +37,9 @@ type Config struct {
 	DialTCP func(ctx context.Context, addr string) (net.Conn, error)
 	// Now tells when a replaced key's time is over; time.Now by default.
 	Now func() time.Time
+	// Ready is closed once all protocols have their handlers. Until then a caller of another one waits, and is not told
+	// that it is unknown. It may be nil.
+	Ready <-chan struct{}
 	// Log defaults to nothing.
 	Log *slog.Logger
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"motcua/crypto/job"
@@ -20,18 +21,23 @@ const (
 
 // Claim is a machine's side.
 type Claim struct {
-	link     *link.Link
-	started  time.Time // by the machine's clock
-	made     time.Time // for its monotonic reading
-	rank     int64
-	arbiters func() []replication.Name
-	answered chan struct{}
-	once     sync.Once
+	link      *link.Link
+	started   time.Time // by the machine's clock
+	made      time.Time // for its monotonic reading
+	rank      int64
+	arbiters  func() []replication.Name
+	answered  chan struct{}
+	once      sync.Once
+	hurried   chan struct{} // closed by Confirm
+	confirmed atomic.Bool
 }
 
 // NewClaim prepares the claim of a machine that started at a time. Arbiters is asked often and must not block.
 func NewClaim(l *link.Link, started time.Time, arbiters func() []replication.Name) *Claim {
-	return &Claim{link: l, started: started, made: time.Now(), arbiters: arbiters, answered: make(chan struct{})}
+	return &Claim{
+		link: l, started: started, made: time.Now(), arbiters: arbiters,
+		answered: make(chan struct{}), hurried: make(chan struct{}),
+	}
 }
 
 // Outrank gives the claim a rank, before Hold. A machine of a higher rank keeps the seat, whenever it started. The
@@ -52,6 +58,19 @@ func (c *Claim) Await(ctx context.Context) {
 	case <-c.answered:
 	case <-ctx.Done():
 	}
+}
+
+// Confirm has [Claim.Hold] ask the arbiters at once, and waits for the seat for a time at most. Only the first call
+// does so.
+func (c *Claim) Confirm(ctx context.Context, wait time.Duration) {
+	if c.confirmed.Swap(true) {
+		return
+	}
+	close(c.hurried)
+
+	ctx, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
+	c.Await(ctx)
 }
 
 // Hold keeps the seats. It returns the machine that started first when this one is to stop, and nil when ctx ends.
@@ -84,12 +103,15 @@ func (c *Claim) Hold(ctx context.Context, second func(Machine)) *Machine {
 
 func (c *Claim) keepAt(ctx context.Context, arbiter replication.Name, notices chan<- notice) {
 	retry := job.Backoff{First: firstPause, Max: lastPause}
+	hurried := c.hurried
 	for pause := retry.First; ctx.Err() == nil; pause = retry.Next(pause) {
 		if slices.Contains(c.arbiters(), arbiter) && c.sitAt(ctx, arbiter, notices) {
 			pause = firstPause
 		}
 		select {
 		case <-ctx.Done():
+		case <-hurried:
+			hurried = nil
 		case <-time.After(pause):
 		}
 	}

@@ -32,13 +32,42 @@ func PutBack(s *store.Store, dir string) (Back, error) {
 	}
 	for _, name := range settings {
 		if d, kept := x.Settings[name]; kept && err == nil {
-			err = restorer{s, x, dir, dir}.settings(name, d)
+			err = restorer{s, x, x, dir, dir}.settings(name, d)
 		}
 	}
 	if err != nil {
 		return back, fmt.Errorf("put the settings back: %w", err)
 	}
 	return back, nil
+}
+
+// Advance brings the settings of a data folder from the state of its store to that of a later one. A file that was
+// edited since its last copy stays. It can be repeated after a crash.
+func Advance(own, later *store.Store, dir string) error {
+	old, _, _ := readIndex(own) // with a damaged one, every file counts as edited
+	x, _, err := readIndex(later)
+	if err == nil {
+		dir, err = filepath.Abs(dir)
+	}
+
+	here := readAll(own, old, dir)
+	for name := range x.Named {
+		here.follow(name)
+	}
+	for _, name := range settings {
+		if err != nil || here.Settings[name] != old.Settings[name] {
+			continue
+		}
+		if d, kept := x.Settings[name]; kept {
+			err = restorer{later, x, here.index, dir, dir}.replace(filepath.Join(dir, name), d)
+		} else {
+			err = os.RemoveAll(filepath.Join(dir, name))
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("take the settings of the backup: %w", err)
+	}
+	return nil
 }
 
 // Repoint is for the copy of a data folder that is about to become dir on another machine. It writes the secrets and
@@ -48,7 +77,7 @@ func Repoint(s *store.Store, copied, dir string) error {
 	dir, err := filepath.Abs(dir)
 	for _, name := range settings {
 		if err == nil {
-			err = restorer{s, x, copied, dir}.repoint(filepath.Join(copied, name))
+			err = restorer{s, x, x, copied, dir}.repoint(filepath.Join(copied, name))
 		}
 	}
 	if err != nil {
@@ -60,6 +89,7 @@ func Repoint(s *store.Store, copied, dir string) error {
 type restorer struct {
 	store *store.Store
 	index index
+	had   index  // what the files on this machine are known to be
 	dir   string // where it writes
 	final string // what that folder is called when the node runs
 }
@@ -69,6 +99,10 @@ func (r restorer) settings(name string, d digest.Digest) error {
 	if _, err := os.Stat(path); err == nil {
 		return nil
 	}
+	return r.replace(path, d)
+}
+
+func (r restorer) replace(path string, d digest.Digest) error {
 	b, err := content(r.store, d)
 	if err != nil {
 		return err
@@ -104,10 +138,13 @@ func (r restorer) write(path string, b []byte) (written bool, failed error) {
 	return true, folder.JSONFile{Path: path}.Save(v)
 }
 
-// named writes a file or folder that settings name, and returns its place. One that this machine has stays in use.
+// named writes a file or folder that settings name, and returns its place. One that this machine has stays in use,
+// unless it is outdated.
 func (r restorer) named(name string) (string, error) {
 	files, kept := r.index.Named[name]
-	if _, err := os.Stat(name); !kept || err == nil && filepath.IsAbs(name) {
+	_, missing := os.Stat(name)
+	usable := missing == nil && filepath.IsAbs(name) && maps.Equal(files, r.had.Named[name])
+	if !kept || usable {
 		return name, nil
 	}
 	place := filepath.Join(Folder, digest.Of([]byte(name)).String()[:8], filepath.Base(name))

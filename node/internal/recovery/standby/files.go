@@ -28,7 +28,7 @@ var (
 	// ofTheMachine stay: its programs, its scratch, its clock, and what a start makes again.
 	ofTheMachine = []string{
 		primaryFile, ownFolder, "update", "drill", "restore", "backup/segment", "spool/in", "clock.json", "log",
-		"lost+found", "identity.pem.spare", "enrolment.spare", "backup/move/segment",
+		"lost+found", "identity.pem.spare", "enrolment.spare", "backup/move/segment", "backup/replay", "backup/ahead",
 	}
 	// seldom are large, and hold what belongs to others. They are looked through once in seldomEvery.
 	seldom = []string{"guardian", "relay", "formfiles"}

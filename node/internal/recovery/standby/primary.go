@@ -251,6 +251,9 @@ func (p *Primary) Drop(ctx context.Context, riskTwoWriters bool) error {
 // Term grows with each forced takeover. Of two machines with the office's keys, that with the higher one is right.
 func (p *Primary) Term() int64 { return p.now().Term }
 
+// HasStandby tells whether another machine may take the office over.
+func (p *Primary) HasStandby() bool { return p.now().Leased }
+
 // Gone is closed when the office has left this machine. The node then stops its work, and calls [Primary.Depart].
 func (p *Primary) Gone() <-chan struct{} { return p.gone }
 

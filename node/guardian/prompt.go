@@ -1,0 +1,41 @@
+package guardian
+
+import (
+	"context"
+	"time"
+)
+
+// Work starts a round at once. Housekeeping waits for the round of each minute, so an idle node sends no more.
+const (
+	roundRest  = time.Second      // between two rounds that work starts
+	failedRest = 15 * time.Second // after a failed round, in which work starts none
+	fileTurn   = 5 * time.Second  // that files have before work breaks them off; what is under way is sent again
+	flushTime  = 2 * time.Second  // for the last round before a stop
+)
+
+// Worked tells the streamer that work was committed. It never blocks.
+func (s *Streamer) Worked() {
+	s.worked.Store(true)
+	s.unsent.Store(true)
+	if failed := s.failed.Load(); failed == nil || time.Since(*failed) > failedRest {
+		s.changed.Send()
+	}
+}
+
+// Online tells the streamer that the connection is up. If the last round has failed, it tries again at once.
+func (s *Streamer) Online() {
+	if s.failed.Load() != nil {
+		s.changed.Send()
+	}
+}
+
+// Flush sends the last work of a node that stops, unless the last round has failed. The jobs must have ended.
+func (s *Streamer) Flush(ctx context.Context) error {
+	if !s.unsent.Load() || s.failed.Load() != nil || s.Status().Segments == 0 {
+		return nil
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, flushTime)
+	defer cancel()
+	return s.Round(ctx)
+}
