@@ -175,7 +175,7 @@ func (u *updater) candidates(name string) []merge.Document {
 	if slices.Contains(card.AnnexNames(), name) {
 		all[0] = merge.Read(khanhhoa.Cards(nil, u.from).Body(u.have.Current(u.from)).Part(name).JSON())
 	}
-	for _, e := range earlier() {
+	for _, e := range u.earlier {
 		if a, ok := directory.AnnexOn(e.Annexes, name, u.from); ok {
 			all = append(all, merge.Read(a.Body))
 		}

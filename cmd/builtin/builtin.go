@@ -52,7 +52,7 @@ func ToPublish(s khanhhoa.State, have catalogue.Tables, from directory.Date) (se
 		return o.Valid.From == khanhhoa.ReformDay &&
 			slices.ContainsFunc(out.Offices, func(old directory.Office) bool { return old.Code == o.Code })
 	}
-	if slices.ContainsFunc(have.Offices, foundedIn2025) {
+	if slices.ContainsFunc(have.Offices, foundedIn2025) || !khanhhoa.ProvinceOf(have.Offices).HasProjectCodes() {
 		return out, errors.New("publish: this province has the two tiers of 2025; give --state 2025")
 	}
 	keepContacts(out.Offices, have.Offices)

@@ -3,7 +3,9 @@ package builtin
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/card"
@@ -45,8 +47,9 @@ const (
 	Dropped   Reason = "dropped"   // from the State; only the province can withdraw it
 )
 
-// UpdateOf compares the State of 2025 with what a province has. What the province lacks is added. What is still as an
-// earlier program carried it comes as the next version, from a day on, unless its code is among those that wait.
+// UpdateOf fits the State of 2025 to a province's offices, and compares it with what the province has.
+// What the province lacks is added. What is still as an earlier program carried it comes as the next version,
+// from a day on, unless its code is among those that wait.
 // A configuration table whose name is among them is left out. After the update is published, the next one is empty.
 func UpdateOf(have catalogue.Tables, from directory.Date, waiting []string) (Update, error) {
 	district := func(o directory.Office) bool { return o.Level == "district" && o.Valid.Contains(from) }
@@ -54,7 +57,23 @@ func UpdateOf(have catalogue.Tables, from directory.Date, waiting []string) (Upd
 		return Update{}, errors.New("publish: this province has districts; carry out their reform first " +
 			"(motcua reform --help), then publish --state 2025")
 	}
-	return newUpdater(have, from, waiting).to(TablesOf(khanhhoa.TwoTiers)), nil
+
+	u := newUpdater(have, from, waiting)
+	if lacking := u.province.Lacking(); len(lacking) > 0 {
+		return Update{}, fmt.Errorf("publish: the procedures need offices that this province lacks; open %s",
+			strings.Join(lacking, "; "))
+	}
+	return u.to(u.fit(TablesOf(khanhhoa.TwoTiers))), nil
+}
+
+// fit returns embedded tables as they are in the province.
+func (u *updater) fit(state server.Publication) server.Publication {
+	if !u.province.HasProjectCodes() {
+		state.Offices = nil
+	}
+	state.Procedures = u.province.Procedures(state.Procedures)
+	state.Annexes = u.province.Annexes(state.Annexes)
+	return state
 }
 
 // to makes the update to the tables of a State.
@@ -100,6 +119,8 @@ func (u *updater) findDropped(state server.Publication) {
 type updater struct {
 	Update
 	have     catalogue.Tables
+	province khanhhoa.Province
+	earlier  []server.Publication // fitted to the province
 	from     directory.Date
 	waiting  []string
 	versions map[string][]directory.Procedure // that are published, by code, the oldest first
@@ -121,7 +142,12 @@ func newUpdater(have catalogue.Tables, from directory.Date, waiting []string) *u
 	for _, p := range slices.SortedFunc(slices.Values(have.Procedures), byVersion) {
 		u.versions[p.Code] = append(u.versions[p.Code], p)
 	}
-	for _, e := range append([]server.Publication{Tables()}, earlier()...) {
+
+	u.province = khanhhoa.ProvinceOf(have.Offices)
+	for _, e := range earlier() {
+		u.earlier = append(u.earlier, u.fit(e))
+	}
+	for _, e := range append([]server.Publication{Tables()}, u.earlier...) {
 		for _, p := range e.Procedures {
 			u.carried[p.Code] = append(u.carried[p.Code], p)
 		}

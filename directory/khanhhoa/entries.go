@@ -35,6 +35,8 @@ type entry struct {
 	Card  *card.Card `json:"card"`
 }
 
+const nationalAnnex = "national"
+
 type system struct {
 	Procedure string `json:"procedure"`
 	System    string `json:"system"`
@@ -114,7 +116,7 @@ func readAnnexes2025() []directory.Annex {
 	}
 	return append([]directory.Annex{
 		written("cases"), written("courses"), written("guides"), annex("marks", map[string]any{"marks": marked}),
-		annex("national", map[string]any{"bridge": "H32.01", "elsewhere": elsewhere}), written("words"),
+		annex(nationalAnnex, map[string]any{"bridge": centre, "elsewhere": elsewhere}), written("words"),
 	}, cards2025(fields).Annexes()...)
 }
 

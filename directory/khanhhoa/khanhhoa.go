@@ -19,6 +19,11 @@
 // 2025/procedures. An entry there holds a procedure and what the annexes say of it; see entries.go.
 // deploy/manual/catalogue/embedded-data.md names their sources and what is not known of them.
 //
+// # Other codes and provinces
+//
+// An office code in a procedure of 2025 stands for a kind of office, which 2025/kinds.json describes. [Province] finds
+// each kind among [NationalOffices], or among another province's offices, and fits the State to them.
+//
 // # What the sources of 2025 lack
 //
 // The records do not say when their decisions took effect, so all procedures apply from 1 July 2025. Seven keep a
@@ -26,7 +31,7 @@
 // online is read from its record, and the province's own list may differ. All 375 procedures that Tây Nha Trang ward
 // listed in December 2025 are present, 119 of them as listed entries. The offices have no telephone numbers.
 //
-// Other systems handle 58 procedures: the Ministry of Finance 51 (their records name its registers), the Ministry of
+// With the project's codes, portals send 58 procedures to other systems: the Ministry of Finance 51, the Ministry of
 // Justice 3 (Decree 301/2026), the Ministry of Public Security 1, and the National Portal 3 (Directive 24/CT-TTg).
 //
 // Every call returns its own copy, so a caller may change what it gets; the built-in cards are the exception. The

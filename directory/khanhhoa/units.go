@@ -15,7 +15,11 @@ const (
 	CommuneDecree  = "Nghị quyết 1667/NQ-UBTVQH15"
 )
 
-const province directory.OfficeCode = "H32"
+// The People's Committee of the province, and its one-stop centre.
+const (
+	province directory.OfficeCode = "H32"
+	centre   directory.OfficeCode = "H32.01"
+)
 
 // unit is an administrative unit, by the codes of the General Statistics Office.
 type unit struct {
@@ -31,6 +35,14 @@ type department struct {
 	Code     directory.OfficeCode   `json:"code"`
 	Name     directory.Text         `json:"name"`
 	Absorbed []directory.OfficeCode `json:"absorbed"`
+}
+
+func (d department) office(parent directory.OfficeCode) directory.Office {
+	valid := directory.Period{From: ReformDay}
+	return directory.Office{
+		Code: d.Code, Level: "department", Parent: parent, Valid: valid,
+		Names: []directory.Named{{Text: d.Name, Valid: valid}},
+	}
 }
 
 func officeOf(unit string) directory.OfficeCode { return province + "." + directory.OfficeCode(unit) }
@@ -55,10 +67,7 @@ func Offices2025() []directory.Office {
 	}
 	valid := directory.Period{From: ReformDay}
 	for _, d := range read[[]department]("2025/departments.json") {
-		out = append(out, directory.Office{
-			Code: d.Code, Level: "department", Parent: province, Valid: valid,
-			Names: []directory.Named{{Text: d.Name, Valid: valid}},
-		})
+		out = append(out, d.office(province))
 	}
 	for _, u := range read[[]unit]("2025/units.json") {
 		out = append(out, u.committee("commune", province, valid))

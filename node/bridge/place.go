@@ -61,6 +61,7 @@ func (p *placing) stray(why Cause, detail string) *Stray {
 }
 
 func (p *placing) read(ctx context.Context) error {
+	p.Office = TermsAt(p.Premises).ownCode(p.Office)
 	if !codeForm.MatchString(p.Letter.Code) {
 		return p.stray(BadField, "MaHoSo")
 	}

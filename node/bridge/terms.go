@@ -3,10 +3,12 @@ package bridge
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/input"
 	"motcua/node/national"
 	"motcua/node/premises"
 )
@@ -18,6 +20,31 @@ const Annex = "national"
 type Terms struct {
 	Bridge    directory.OfficeCode `json:"bridge"`
 	Elsewhere []Elsewhere          `json:"elsewhere"`
+	// Codes lead from the nation's code of an office to its code here, where the two differ.
+	Codes map[directory.OfficeCode]directory.OfficeCode `json:"codes,omitempty"`
+}
+
+// nationalCode is the code by which the nation knows an office.
+func (t Terms) nationalCode(own string) string {
+	for _, theirs := range slices.Sorted(maps.Keys(t.Codes)) {
+		if string(t.Codes[theirs]) == own {
+			return string(theirs)
+		}
+	}
+	return own
+}
+
+// ownCode is the office that the nation means by a code. An office that the nation knows by another code is never
+// meant by its own: such a code gets a mark, and so names no office.
+func (t Terms) ownCode(theirs string) string {
+	code := input.Code(theirs)
+	if own, ok := t.Codes[directory.OfficeCode(code)]; ok {
+		return string(own)
+	}
+	if t.nationalCode(code) != code {
+		return code + "?"
+	}
+	return theirs
 }
 
 // Elsewhere is a procedure that a ministry's system or the Portal handles (Decree 224/2026, art. 15).
@@ -41,6 +68,15 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 	}
 	if !slices.ContainsFunc(t.Offices, func(o directory.Office) bool { return o.Code == terms.Bridge }) {
 		found(catalogue.BadAnnex, "bridge", fmt.Sprintf("no office has the code %q", terms.Bridge))
+	}
+	for _, theirs := range slices.Sorted(maps.Keys(terms.Codes)) {
+		own := terms.Codes[theirs]
+		if err := theirs.Validate(); err != nil {
+			found(catalogue.BadAnnex, "codes", err.Error())
+		}
+		if !slices.ContainsFunc(t.Offices, func(o directory.Office) bool { return o.Code == own }) {
+			found(catalogue.BadAnnex, "codes", fmt.Sprintf("no office has the code %q", own))
+		}
 	}
 	for i, e := range terms.Elsewhere {
 		at := fmt.Sprintf("elsewhere[%d].", i)

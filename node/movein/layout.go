@@ -23,7 +23,7 @@ const (
 )
 
 // Known tells whether it is one of the kinds.
-func (k Kind) Known() bool { return k.layouts() != nil }
+func (k Kind) Known() bool { return k != ofFounding && k.layouts() != nil }
 
 // layout is a table: the ids of the columns that it must have, and of those that it may have.
 type layout struct{ name, required, optional string }
@@ -35,6 +35,8 @@ func (k Kind) layouts() []layout {
 	switch k {
 	case OfOffices:
 		return []layout{{"offices", "office_code office_name level", "parent english unit place phone address"}}
+	case ofFounding:
+		return []layout{{string(k), "office_code office_name", "level parent english unit place phone address"}}
 	case OfAccounts:
 		return []layout{{"accounts", "office name role", "login field phone email"}}
 	case OfDossiers:
@@ -69,8 +71,8 @@ var otherHeadings = map[string]string{
 	"by":          "can bo xu ly|nguoi thuc hien",
 	"question":    "cau hoi|truong thong tin|chi tieu",
 	"answer":      "tra loi|cau tra loi|gia tri|value",
-	"office_code": "ma dinh danh|code",
-	"office_name": "ten don vi|name",
+	"office_code": "ma dinh danh|code|ma|ma don vi|ma dinh danh dien tu|ma dinh danh co quan|ma cqth",
+	"office_name": "ten don vi|name|co quan|don vi|co quan don vi|ten co quan don vi|ten co quan to chuc|ten cqth",
 	"login":       "tai khoan|user name",
 	"field":       "linh vuc phu trach",
 }

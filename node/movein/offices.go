@@ -101,8 +101,17 @@ func readOffice(r row, words *catalogue.Map) directory.Office {
 	if !ok {
 		r.fail("level", "movein.no_level", r.line("level"))
 	}
+
+	o := officeIn(r)
+	o.Unit = r.digits("unit", 5)
+	o.Level = cmp.Or(level, "-")
+	return o
+}
+
+// officeIn reads a row's code, names and contacts.
+func officeIn(r row) directory.Office {
 	o := directory.Office{
-		Code: directory.OfficeCode(r.code("office_code")), Unit: r.digits("unit", 5), Level: cmp.Or(level, "-"),
+		Code:  directory.OfficeCode(r.code("office_code")),
 		Names: []directory.Named{{Text: directory.Text{VI: r.line("office_name"), EN: r.line("english")}}},
 		Place: directory.Text{VI: r.line("place")}, Address: directory.Text{VI: r.line("address")},
 		Phone: r.line("phone"),

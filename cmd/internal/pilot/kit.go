@@ -29,12 +29,7 @@ const (
 	kitBucketRoots = "bucket.pem"
 )
 
-// The province of the embedded data set, and its first server.
-const (
-	provinceName   = "Khánh Hòa"
-	provincePrefix = "H32"
-	firstServer    = "dir-1"
-)
+const firstServer = "dir-1"
 
 const kitWords = `BỘ KHÔI PHỤC / RECOVERY KIT
 
@@ -154,7 +149,7 @@ func (s *setup) writeKit(ctx context.Context, dir string, id *identity.Private) 
 		return err
 	}
 	for _, line := range [][]string{
-		{"directory", "found", "--out", in(kitGenesis), "--province", provinceName, "--prefix", provincePrefix, cardFile},
+		{"directory", "found", "--out", in(kitGenesis), "--province", s.provinceName(), "--prefix", s.prefix(), cardFile},
 		{"release", "key", "--recovery-key", in(kitRecoveryKey), "--out", in(kitReleaseKey)},
 		{"recovery", "init", "--recovery-key", in(kitRecoveryKey), "--out", in(kitCeremony)},
 	} {

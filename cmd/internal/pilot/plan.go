@@ -21,7 +21,6 @@ import (
 	"motcua/crypto/authority"
 	"motcua/directory"
 	"motcua/directory/input"
-	"motcua/directory/khanhhoa"
 )
 
 const (
@@ -42,12 +41,16 @@ type Plan struct {
 	Kit     string                 `json:"kit"`
 
 	Signatories map[directory.OfficeCode]string `json:"signatories,omitempty"` // their names
+
+	// Province is a name or a file, and Founded its offices. Both are empty where the codes are the project's own.
+	Province string             `json:"province,omitempty"`
+	Founded  []directory.Office `json:"founded,omitempty"`
 }
 
 // answers are the flags of setup, as they were typed.
 type answers struct {
 	machineFlags
-	offices, admin, signatory, domain, backups, keys, roots, kit string
+	province, offices, admin, signatory, domain, backups, keys, roots, kit string
 }
 
 // interview asks for what the flags leave open.
@@ -116,6 +119,9 @@ func (a answers) plan(ctx context.Context, m *machine) (Plan, error) {
 	if err := checkKit(p.Kit, m.root); err != nil {
 		return p, cli.Usagef("--kit: %w", err)
 	}
+	if err := p.takeProvince(m.std, a.province); err != nil {
+		return p, err
+	}
 	v := interview{std: m.std}
 	if m.std.In != nil {
 		v.lines = bufio.NewScanner(m.std.In)
@@ -164,8 +170,10 @@ func (a answers) plan(ctx context.Context, m *machine) (Plan, error) {
 
 // contradicted names a flag that asks for something else than the plan, "" for none.
 func (a answers) contradicted(p Plan) string {
-	asked := Plan{Offices: p.Offices}
+	asked := Plan{Offices: p.Offices, Founded: p.Founded}
 	switch {
+	case a.province != "" && provinceOf(a.province) != p.Province:
+		return "province"
 	case a.offices != "" && (asked.takeOffices(a.offices) != nil || !slices.Equal(asked.Offices, p.Offices)):
 		return "offices"
 	case a.admin != "" && input.Line(a.admin) != p.Admin:
@@ -184,7 +192,7 @@ func (a answers) contradicted(p Plan) string {
 }
 
 func (p *Plan) takeOffices(text string) (err error) {
-	p.Offices, err = resolve.Among(khanhhoa.Offices2025(), text)
+	p.Offices, err = resolve.Among(p.allOffices(), text)
 	if len(p.Offices) > directory.MaxGrants { // the first admin has a role in each
 		return cli.Errorf("begin with at most %d offices, and add the others later", directory.MaxGrants)
 	}

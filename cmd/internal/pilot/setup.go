@@ -9,6 +9,7 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/directory/server"
@@ -42,12 +43,13 @@ type step struct {
 
 func setupCommand(run Runner) *cli.Command {
 	c := cli.New("setup", "", "make a real province on this machine; it asks for what the flags leave open",
-		"motcua setup\n"+
-			`motcua setup --offices "Nha Trang, Diên Khánh" --admin "Nguyễn Thị Hoa" --backups /srv/backup/motcua`+"\n"+
+		`motcua setup --province "Khánh Hòa"`+"\n"+
+			`motcua setup --province co-quan.xlsx --offices "Tuy Hòa" --admin "Lê Hoa" --backups /srv/backup/motcua`+"\n"+
 			"motcua setup --restore motcua-kit")
 	var a answers
 	a.add(c)
 	text := c.Flags.StringVar
+	text(&a.province, "province", "", provincecmd.ProvinceHelp)
 	text(&a.offices, "offices", "", "`names` or codes of the offices that take part, separated by commas")
 	text(&a.admin, "admin", "", "full `name` of the first admin")
 	text(&a.signatory, "signatory", "", "full `names` of the first signatories: one for each office, separated by commas")
@@ -191,7 +193,7 @@ func (s *setup) terms(args ...string) []string {
 }
 
 func (s *setup) publishCatalogue(ctx context.Context) error {
-	return s.m.atDirectory(ctx, "catalogue publish", "--state", "2025", "--lang", "en")
+	return s.m.atDirectory(ctx, "catalogue publish", "--state", "2025", "--province", s.Province, "--lang", "en")
 }
 
 func (s *setup) makeAuthority(ctx context.Context) error {

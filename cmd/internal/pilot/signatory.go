@@ -37,7 +37,7 @@ func (p Plan) signatoryLogin(office directory.OfficeCode) string {
 	if office == p.Offices[0] {
 		return firstSignatory
 	}
-	return firstSignatory + strings.TrimPrefix(string(office), provincePrefix)
+	return firstSignatory + strings.TrimPrefix(string(office), p.prefix())
 }
 
 // makeSignatories skips the offices that have one, as after a crash.

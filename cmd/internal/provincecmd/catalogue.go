@@ -44,6 +44,8 @@ type Editor struct {
 	Json    *bool
 	state   *khanhhoa.State
 
+	province string // the flag of catalogue publish
+
 	Tool  *admin.Client
 	Nodes []directory.OfficeCode
 }

@@ -15,6 +15,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/edition"
+	"motcua/directory/khanhhoa"
 	"motcua/directory/law"
 	"motcua/directory/server"
 	"motcua/node/centre"
@@ -90,12 +91,16 @@ func cataloguePublishCommand() *cli.Command {
 	anyway := c.Flags.Bool("anyway", false,
 		"with --yes: publish also what was edited from an older version than the one in force; without files: "+
 			"publish also forms that some node cannot read")
+	c.Flags.StringVar(&e.province, "province", "", "with --state 2025: "+ProvinceHelp)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if err := e.Check(); err != nil {
 			return err
 		}
 		if err := cli.RequireData(c.Name, *e.Data); err != nil {
 			return err
+		}
+		if e.province != "" && *e.state != khanhhoa.TwoTiers {
+			return cli.Usagef("%s: --province needs --state 2025", c.Name)
 		}
 		if len(args) == 0 {
 			return e.publishEmbedded(ctx, std, p, *anyway)
@@ -144,7 +149,11 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 			return err
 		}
 	}
-	update, err := e.embeddedUpdate(ctx, std, published, terms.From, anyway)
+	updateOf := e.embeddedUpdate
+	if e.province != "" {
+		updateOf = e.provinceUpdate
+	}
+	update, err := updateOf(ctx, std, published, terms.From, anyway)
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
+	"motcua/node/internal/catalogue/filedat"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/ui"
 )
@@ -55,6 +56,7 @@ func termsSection(
 	if plain.Delivery.InPerson.VI != "" {
 		out.Notes = append(out.Notes, s.In(plain.Delivery.InPerson))
 	}
+	out.Notes = append(out.Notes, filedat.Words(s.Lang, p))
 	return out
 }
 

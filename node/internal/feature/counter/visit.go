@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/idcard"
 	"motcua/node/internal/casework/incharge"
+	"motcua/node/internal/catalogue/filedat"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/delivery"
 	"motcua/node/internal/feature/desk"
@@ -124,6 +125,9 @@ func (f *visitForm) askProcedure() bool {
 		hint := " " + p.Code + " · " + s.Limit + " · " + s.Level
 		if chosen {
 			f.procedure, f.visit.Procedure, elsewhere = p, p.Code, s.Elsewhere
+			if elsewhere.Label == "" {
+				hint += " · " + filedat.Words(f.Lang, p)
+			}
 		} else if s.Elsewhere.Label != "" {
 			hint += " · " + s.Elsewhere.Label
 		}

@@ -1,0 +1,47 @@
+package pilot
+
+import (
+	"strings"
+	"unicode"
+
+	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/provincecmd"
+	"motcua/directory"
+	"motcua/directory/khanhhoa"
+)
+
+// provinceOf is a value of --province as a plan keeps it.
+func provinceOf(text string) string {
+	if provincecmd.IsKhanhHoa(text) {
+		return "Khánh Hòa"
+	}
+	return absolute(text)
+}
+
+func (p *Plan) takeProvince(std cli.Stdio, text string) (err error) {
+	if text == "" {
+		return nil
+	}
+
+	p.Province = provinceOf(text)
+	if p.Founded, err = provincecmd.ProvinceOffices(std, text); err != nil {
+		return cli.Usagef("--province: %w", err)
+	}
+	std.Lang.Sayf(std.Out, "Province: %s (%s), with %d offices.", p.provinceName(), p.prefix(), len(p.Founded))
+	return nil
+}
+
+// allOffices are those of the province at its founding, its own first.
+func (p Plan) allOffices() []directory.Office {
+	if len(p.Founded) == 0 {
+		return khanhhoa.Offices2025()
+	}
+	return p.Founded
+}
+
+func (p Plan) prefix() string { return string(p.allOffices()[0].Code) }
+
+// provinceName is without "tỉnh" or "thành phố".
+func (p Plan) provinceName() string {
+	return strings.TrimLeftFunc(p.allOffices()[0].Place.VI, func(r rune) bool { return !unicode.IsUpper(r) })
+}

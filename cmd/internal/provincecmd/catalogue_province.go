@@ -1,0 +1,162 @@
+package provincecmd
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode"
+
+	"motcua/cmd/builtin"
+	"motcua/cmd/internal/cli"
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/catalogue/sheet"
+	"motcua/directory/fold"
+	"motcua/directory/khanhhoa"
+	"motcua/node/bridge"
+	"motcua/node/movein"
+)
+
+// ProvinceHelp describes the flag --province.
+const ProvinceHelp = `"Khánh Hòa" with the National Portal's codes, or a ` + "`spreadsheet` of a province's offices"
+
+// IsKhanhHoa tells whether a value of --province names the built-in province.
+func IsKhanhHoa(province string) bool {
+	return slices.Contains([]string{"khanhhoa", "tinhkhanhhoa", "h32", "56"},
+		strings.NewReplacer(" ", "", "-", "").Replace(fold.Fold(province)))
+}
+
+// ProvinceOffices returns the offices that a value of --province names, the province's own first. It prints what is
+// wrong with the rows of a file.
+func ProvinceOffices(std cli.Stdio, province string) ([]directory.Office, error) {
+	if IsKhanhHoa(province) {
+		return khanhhoa.NationalOffices(), nil
+	}
+	if _, err := os.Stat(province); err != nil {
+		return nil, cli.Errorf(
+			"%q is no file: give Khánh Hòa, or a spreadsheet with the columns Mã cơ quan and Tên cơ quan", province)
+	}
+
+	file, err := FileStart(province, sheet.MaxPacked+1)
+	if err != nil {
+		return nil, err
+	}
+	offices, report, err := movein.Founding(filepath.Base(province), file, khanhhoa.ReformDay)
+	if err != nil {
+		return nil, err
+	}
+
+	lang := string(std.Lang)
+	for _, f := range report.Findings {
+		column := strings.TrimPrefix("["+f.Column.In(lang)+"] ", "[] ")
+		fmt.Fprintf(std.Err, "%s: %s%s\n", f.Place, column, f.Message.In(lang))
+	}
+	if report.Errors() > 0 {
+		return nil, cli.Errorf("the list of offices has errors: %d; nothing has changed", report.Errors())
+	}
+
+	if lacking := khanhhoa.ProvinceOf(offices).Lacking(); len(lacking) > 0 {
+		return nil, cli.Errorf("the procedures need offices that the list lacks; add %s", strings.Join(lacking, "; "))
+	}
+	return offices, nil
+}
+
+// isFounding tells whether a directory has published nothing but some of the listed offices.
+func isFounding(published, listed []directory.Office) bool {
+	for _, o := range published {
+		if !slices.ContainsFunc(listed, func(l directory.Office) bool { return l.Code == o.Code && l.Unit == o.Unit }) {
+			return false
+		}
+	}
+	return true
+}
+
+// nationalCodes leads each listed code to the open office of the same unit or name, if that has another code.
+func nationalCodes(t catalogue.Tables, listed []directory.Office) map[directory.OfficeCode]directory.OfficeCode {
+	key := func(o directory.Office) string {
+		if o.Unit != "" {
+			return o.Unit
+		}
+		return strings.TrimSuffix(fold.Fold(o.NameOn(t.On).VI), " "+fold.Fold(listed[0].Place.VI))
+	}
+	open := map[string]directory.OfficeCode{}
+	for _, o := range t.Offices {
+		if o.Valid.Contains(t.On) {
+			open[key(o)] = o.Code
+		}
+	}
+
+	codes := map[directory.OfficeCode]directory.OfficeCode{}
+	for _, l := range listed {
+		provisional := unicode.IsLetter(rune(l.Code[len(l.Code)-1]))
+		if own := open[key(l)]; own != "" && own != l.Code && !provisional {
+			codes[l.Code] = own
+		}
+	}
+	return codes
+}
+
+// withNationalCodes adds codes to the tables of the bridge, whether they are published or among the next ones.
+// What the province has entered for a code or an office stays.
+func withNationalCodes(
+	next, published []directory.Annex, codes map[directory.OfficeCode]directory.OfficeCode,
+) ([]directory.Annex, error) {
+	for _, a := range published {
+		replaced := slices.ContainsFunc(next, func(n directory.Annex) bool { return n.Name == a.Name && n.From == a.From })
+		if a.Name == bridge.Annex && !replaced {
+			next = slices.Insert(next, 0, a)
+		}
+	}
+
+	for i, a := range next {
+		if a.Name != bridge.Annex {
+			continue
+		}
+		var terms bridge.Terms
+		if err := json.Unmarshal(a.Body, &terms); err != nil {
+			return nil, cli.Errorf("%s: %w", a.Name, err)
+		}
+
+		all := maps.Clone(codes)
+		entered := slices.Collect(maps.Values(terms.Codes))
+		maps.DeleteFunc(all, func(_, own directory.OfficeCode) bool { return slices.Contains(entered, own) })
+		maps.Copy(all, terms.Codes)
+		terms.Codes = all
+		next[i].Body, _ = json.Marshal(terms) // it holds only texts
+	}
+	return next, nil
+}
+
+// provinceUpdate is [Editor.embeddedUpdate] with --province. An empty directory gets the listed offices. One that has
+// its offices keeps their codes, and its bridge learns the listed ones.
+func (e *Editor) provinceUpdate(
+	ctx context.Context, std cli.Stdio, have catalogue.Tables, from directory.Date, anyway bool,
+) (u builtin.Update, err error) {
+	listed, err := ProvinceOffices(std, e.province)
+	if err != nil {
+		return u, cli.Usagef("--province: %w", err)
+	}
+
+	if len(have.Procedures) == 0 && isFounding(have.Offices, listed) {
+		have.Offices = listed
+		u, err = e.embeddedUpdate(ctx, std, have, from, anyway)
+		u.Offices = listed
+		return u, err
+	}
+	if !slices.ContainsFunc(have.Offices, func(o directory.Office) bool { return o.Code == listed[0].Code }) {
+		return u, cli.Usagef("--province: these are the offices of another province, %s", listed[0].Code)
+	}
+
+	codes := nationalCodes(have, listed)
+	if u, err = e.embeddedUpdate(ctx, std, have, from, anyway); err != nil || len(codes) == 0 {
+		return u, err
+	}
+	std.Lang.Sayf(std.Err, "The offices keep their codes. The bridge gets the national codes of %d.", len(codes))
+	u.Annexes, err = withNationalCodes(u.Annexes, have.Annexes, codes)
+	return u, err
+}
