@@ -17,6 +17,7 @@ import (
 	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/https"
+	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/records/archive/pack"
 	"motcua/node/internal/recovery/settingscopy"
 	"motcua/node/setup"
@@ -118,7 +119,7 @@ func (n *Server) Status() (Status, error) {
 	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()
 	s.Update, s.Jobs = n.updates.Status(), n.jobs.Status()
 	here, _ := n.replica.Office(n.office.Code)
-	s.NoContact = directory.WithoutContact(n.office.Today(), here)
+	s.NoContact = directory.WithoutContact(n.office.Today(), contact.Apply(n.store, here))
 	days, _ := n.replica.Calendar()
 	s.Calendar = days.Reach(directory.DateOf(n.cfg.Now()))
 	for _, name := range n.link.Connected() {
@@ -151,6 +152,7 @@ func (n *Server) Admin() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /status", n.adminStatus)
 	mux.HandleFunc("GET /probe", n.adminProbe)
+	mux.HandleFunc("POST /findings", n.adminFindings)
 	mux.HandleFunc("POST /line", n.tools.adminLine)
 	mux.HandleFunc("POST /retry", n.settings.adminRetry)
 	mux.HandleFunc("POST /check", n.tools.adminCheck)

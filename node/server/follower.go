@@ -132,7 +132,7 @@ func (s *Standby) Run(ctx context.Context) error {
 }
 
 func (s *Standby) entrances() map[net.Listener]http.Handler {
-	page := standby.Page(s.follower, s.log)
+	page := https.WithHealth(standby.Page(s.follower, s.log), func(context.Context) bool { return false })
 	if s.cfg.Wrap != nil {
 		page = s.cfg.Wrap(page)
 	}

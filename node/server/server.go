@@ -16,6 +16,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/follow"
+	"motcua/directory/health"
 	"motcua/directory/replica"
 	"motcua/node/drill"
 	"motcua/node/https"
@@ -81,6 +82,7 @@ type Server struct {
 	jobs     *job.Runner
 	mounted  []job.Job // by the features
 	reading  atomic.Pointer[ReadingStatus]
+	findings atomic.Pointer[[]health.Finding]
 
 	ready  chan struct{}
 	opened closers
@@ -232,7 +234,7 @@ func (n *Server) servePages(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("serve pages: %w", err)
 	}
-	all := entrances(n, h)
+	all := entrances(n, https.WithHealth(h, n.canWork))
 	close(n.ready)
 	var work sync.WaitGroup
 	defer work.Wait()

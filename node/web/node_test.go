@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/identity"
 	"motcua/directory"
 	"motcua/directory/directorytest"
+	"motcua/directory/health"
 	"motcua/node/finder"
 	"motcua/node/internal/site"
 	"motcua/node/office"
@@ -31,6 +32,8 @@ type node struct {
 	pages    func() http.Handler // mounts them at the first call: most tests visit only one node
 	sessions session.Verified
 	sticks   int // taken in
+
+	findings []health.Finding
 }
 
 // addPages serves the pages of an enrolled office until the test ends.

@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/golive"
 	"motcua/node/internal/feature/integration"
+	"motcua/node/internal/feature/machine"
 	"motcua/node/internal/feature/mandate"
 	"motcua/node/internal/feature/messages"
 	"motcua/node/internal/feature/national"
@@ -93,6 +94,7 @@ func mountFeatures(h *site.Host) error {
 	integration.Mount(h)
 	console.Mount(h)
 	selfcheck.Mount(h, staff, leaders)
+	machine.Mount(h, staff)
 	golive.Mount(h, fees)
 	return staff.Acts.Check()
 }

@@ -1,0 +1,28 @@
+package server
+
+import (
+	"encoding/json"
+	"net/http"
+
+	"motcua/directory/health"
+)
+
+const maxFindings = 1 << 20 // bytes
+
+// Findings are the troubles of this node and its machine, for its pages. The program that runs the node judges them,
+// and posts them to the admin socket. Judged is false until then. The caller must not change the list.
+func (n *Server) Findings() (all []health.Finding, judged bool) {
+	if last := n.findings.Load(); last != nil {
+		return *last, true
+	}
+	return nil, false
+}
+
+func (n *Server) adminFindings(w http.ResponseWriter, r *http.Request) {
+	var all []health.Finding
+	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxFindings)).Decode(&all)
+	if err == nil {
+		n.findings.Store(&all)
+	}
+	answer(w, struct{}{}, err)
+}
