@@ -15,5 +15,17 @@ func contacts(lacking []directory.OfficeCode) []Finding {
 	return []Finding{Found("contact", Doubt,
 		Say("applicants see no telephone number or no address of %s",
 			"người nộp hồ sơ không thấy số điện thoại hoặc địa chỉ của %s", strings.Trim(fmt.Sprint(lacking), "[]")),
-		Say("the province enters them: motcua office contact --help", "tỉnh nhập bổ sung: motcua office contact --help"))}
+		Say("its admin enters them at /en/desk/office, or the province does: motcua office contact --help",
+			"quản trị viên nhập tại /vi/desk/office, hoặc tỉnh nhập: motcua office contact --help"))}
+}
+
+// listedContacts is no warning: many of these offices have no node, and the others warn for themselves.
+func listedContacts(lacking []directory.OfficeCode) []Finding {
+	if len(lacking) == 0 {
+		return nil
+	}
+	return []Finding{Found("contact", Fine,
+		Say("offices without telephone number or address, such as %s: %d (motcua office contact)",
+			"số cơ quan thiếu điện thoại hoặc địa chỉ, như %s: %d (motcua office contact)",
+			lacking[len(lacking)-1], len(lacking)))}
 }

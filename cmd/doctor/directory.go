@@ -12,14 +12,14 @@ func Directory(s server.Status, now time.Time) []Finding {
 	return slices.Concat([]Finding{
 		running(s.Version, s.Started, now), tables(s), address(s), Servers(s), upgrades(s), Edition(s),
 		calendar(s.Calendar), DirectoryBackup(s.Backup, now), logs(s.Nodes, now), offices(s.Nodes),
-	}, hosts(s), unheard(s), unusual(s), backupTargets(s), contacts(s.NoContact))
+	}, hosts(s), unheard(s), unusual(s), backupTargets(s), listedContacts(s.NoContact))
 }
 
 func tables(s server.Status) Finding {
 	if s.Failure != "" {
 		return Found("tables", Wrong, verbatim(s.Failure), Say(
-			"see the log of this server; while the others go on, put it in order or replace it (motcua directory join --help)",
-			"xem nhật ký của máy chủ này; khi các máy khác còn chạy, hãy sửa hoặc thay nó (motcua directory join --help)"))
+			"see the log of this server; while the others go on, put it in order or replace it (motcua directory token --help)",
+			"xem nhật ký của máy chủ này; khi các máy khác còn chạy, hãy sửa hoặc thay nó (motcua directory token --help)"))
 	}
 	key := Say("whoever has this folder can read them (directory serve --key-file)",
 		"ai có thư mục này đều đọc được (directory serve --key-file)")
@@ -71,8 +71,8 @@ func Servers(s server.Status) Finding {
 	case up == needed && up < all:
 		return Found("servers", Doubt,
 			Say("%s: when one more fails nothing can be changed", "%s: hỏng thêm một máy là không thay đổi được gì", answer),
-			Say("start the others, or replace the dead one: motcua directory join --help",
-				"bật các máy còn lại hoặc thay máy hỏng: motcua directory join --help"))
+			Say("start the others, or replace the dead one: motcua directory token --help",
+				"bật các máy còn lại hoặc thay máy hỏng: motcua directory token --help"))
 	case all < 3:
 		return Found("servers", Doubt,
 			Say("%s: when one fails nothing can be changed", "%s: hỏng một máy là không thay đổi được gì", answer),

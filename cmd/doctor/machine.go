@@ -90,7 +90,7 @@ func (m Machine) clock(ahead *time.Duration) Finding {
 		right = Say(", and right by the directory", ", khớp với giờ của danh bạ")
 	}
 	if m.Adrift {
-		return Found("clock", Doubt, Say("no time service keeps it%s", "chưa bật đồng bộ giờ%s", right), setClock)
+		return Found("clock", Doubt, Say("no time service keeps it", "chưa bật đồng bộ giờ"), setClock)
 	}
 	return Found("clock", Fine, Say("kept by a time service%s", "được đồng bộ giờ%s", right))
 }

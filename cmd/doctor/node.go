@@ -67,7 +67,8 @@ func keys(k server.KeyStatus) Finding {
 		return Found("keys", Wrong,
 			Say("the province has revoked this machine's key, and nothing that it sends is accepted",
 				"tỉnh đã thu hồi khóa của máy này, mọi thứ máy gửi đi đều bị từ chối"),
-			Say("ask the province, and enrol a machine for the office anew", "hỏi tỉnh, rồi đăng ký lại máy cho cơ quan"))
+			Say("ask the province why, then restore the office: manual/province/backup-and-recovery.md",
+				"hỏi tỉnh lý do, rồi khôi phục cơ quan: manual/province/backup-and-recovery.md"))
 	case k.Refusal != "":
 		return Found("keys", Doubt, Say("the directory refuses the new ones: %s", "danh bạ từ chối khóa mới: %s", k.Refusal),
 			verbatim("motcua key rotate --help"))

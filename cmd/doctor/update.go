@@ -14,12 +14,12 @@ func Updates(s update.Status, now time.Time) Finding {
 	switch {
 	case s.Problem != "":
 		return Found("updates", Doubt, verbatim(s.Problem),
-			Say("tell province IT; the office works on", "báo cho bộ phận CNTT của tỉnh; cơ quan vẫn làm việc bình thường"))
+			Say("tell province IT; the office works on", "báo cho bộ phận kỹ thuật của tỉnh; cơ quan vẫn làm việc bình thường"))
 	case s.Offered != "":
 		return offered(s, now)
 	case s.Failure != nil:
 		return Found("updates", Doubt, Say("%s", "không cập nhật được (%s)", s.Failure.Error()),
-			Say("tell province IT, which offers a fixed version", "báo cho bộ phận CNTT của tỉnh để có bản đã sửa"))
+			Say("tell province IT, which offers a fixed version", "báo cho bộ phận kỹ thuật của tỉnh để có bản đã sửa"))
 	case s.Probation:
 		return Found("updates", Fine, Say("%s is on probation", "%s đang chạy thử", s.Version))
 	}
@@ -33,7 +33,7 @@ func offered(s update.Status, now time.Time) Finding {
 	}
 	if now.Sub(s.Turn) > lateUpdate {
 		return Found("updates", Doubt, words,
-			Say("leave the machine on overnight, or ask province IT", "để máy chạy qua đêm, hoặc hỏi bộ phận CNTT của tỉnh"))
+			Say("leave the machine on overnight, or ask province IT", "để máy chạy qua đêm, hoặc hỏi bộ phận kỹ thuật của tỉnh"))
 	}
 	return Found("updates", Fine, words)
 }

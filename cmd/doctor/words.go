@@ -99,6 +99,8 @@ var checksVI = map[string]string{
 	"restore drill": "diễn tập khôi phục",
 	"running":       "hoạt động",
 	"one machine":   "một máy",
+	"off-site copy": "bản sao ở nơi khác",
+	"alerts":        "thư báo sự cố",
 	"recovery kit":  "bộ khôi phục",
 	"servers":       "máy chủ",
 	"settings":      "thiết lập",

@@ -14,6 +14,7 @@ import (
 
 	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/findings"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/rest"
 	"motcua/cmd/service"
@@ -172,6 +173,7 @@ func directoryServeCommand() *cli.Command {
 	rate := c.Flags.Int("office-rate", 50, "how many requests a second an office may make of this server, a `number`")
 	key := c.Flags.String("key-file", "", dataKeyHelp)
 	metricsAt := c.Flags.String("metrics", "", "`host:port` at which Prometheus reads /metrics of all offices")
+	healthAt := envFlag(c, "health", "MOTCUA_DIRECTORY_HEALTH", healthHelp)
 	backups := envFlag(c, "backups", "MOTCUA_BACKUPS", "`folder` for a backup each day, of which 14 are kept")
 	browsers := envFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` at which browsers are passed on to offices")
 	syncFirst := c.Flags.Bool("sync-first", false, "as leader, sync each change before it is sent to others: slower")
@@ -192,6 +194,11 @@ func directoryServeCommand() *cli.Command {
 			return err
 		}
 		defer metrics.Close()
+		stopHealth, err := serveHealth(*healthAt, metrics.canWork)
+		if err != nil {
+			return err
+		}
+		defer stopHealth()
 		if *backups != "" {
 			daily := &dailyBackup{data: *dir, folder: *backups}
 			cfg.Jobs, cfg.Backup = []job.Job{daily.job()}, daily.status
@@ -203,7 +210,9 @@ func directoryServeCommand() *cli.Command {
 				return err
 			}
 			metrics.of.Store(s)
-			err = serve(ctx, std, *dir, watchedDirectory{s, watchdog}, *untilEOF, *listen, rest.Run)
+			d := withDoctor(watchedDirectory{s, watchdog}, findings.At(findings.Directory, *dir), newLog(std, *debug))
+			d.watcher.ProvinceMail = s.Mail
+			err = serve(ctx, std, *dir, d, *untilEOF, *listen, rest.Run)
 			if !errors.Is(err, server.ErrRotated) {
 				return err
 			}

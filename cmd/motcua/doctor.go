@@ -6,42 +6,34 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
-	"motcua/cmd/admin"
 	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/findings"
 	"motcua/cmd/internal/pilot"
 	directory "motcua/directory/server"
 	node "motcua/node/server"
 )
 
 func nodeDoctorCommand() *cli.Command {
-	return doctorCommand("node doctor", "find out what is wrong with this office's node, and what to do",
-		"motcua node doctor --data /var/lib/motcua/node",
-		func(s node.Status, now time.Time) ([]doctor.Finding, *time.Duration) {
-			return doctor.Node(s, now), s.Ahead
-		})
+	return doctorCommand[node.Status]("node doctor", "find out what is wrong with this office's node, and what to do",
+		"motcua node doctor --data /var/lib/motcua/node")
 }
 
 func directoryDoctorCommand() *cli.Command {
-	return doctorCommand("directory doctor", "find out what is wrong with the directory, and what to do",
-		"motcua directory doctor --data /var/lib/motcua/directory",
-		func(s directory.Status, now time.Time) ([]doctor.Finding, *time.Duration) {
-			return doctor.Directory(s, now), nil
-		})
+	return doctorCommand[directory.Status]("directory doctor",
+		"find out what is wrong with the directory, and what to do",
+		"motcua directory doctor --data /var/lib/motcua/directory")
 }
 
-// doctorCommand asks the running server of a data folder how it is, looks at its machine, and judges both. Judge also
-// returns how far the clock is ahead of the directory's, nil where that is not known.
-func doctorCommand[T any](
-	name, short, example string, judge func(T, time.Time) ([]doctor.Finding, *time.Duration),
-) *cli.Command {
+// doctorCommand prints the findings of a server whose status is a T.
+func doctorCommand[T any](name, short, example string) *cli.Command {
 	c := cli.New(name, "", short, example)
 	dir := c.Flags.String("data", "", "`folder` with the server's data")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	lang := c.Language("en")
 	kind := strings.TrimSuffix(name, " doctor")
+	orders := addDoctorFlags(c)
 	var forApproval bool
 	if kind != "directory" { // the controls are judged where the dossiers are
 		c.Flags.BoolVar(&forApproval, "approval", false, "print the table of security controls for the level-3 approval")
@@ -56,36 +48,77 @@ func doctorCommand[T any](
 		if forApproval {
 			return printApproval[T](ctx, std, *dir, *lang, *asJSON)
 		}
-		machine, err := doctor.Examine(*dir)
+
+		s := findings.At(kind, *dir)
+		items, err := s.Judge(ctx)
 		if err != nil {
 			return cli.Errorf("%s: %w; name the folder that the server runs with", c.Name, err)
 		}
-		tool, err := admin.NewClient(*dir)
-		if err != nil {
+		if err := orders.carryOut(ctx, s, items); err != nil {
 			return err
 		}
-		found, ahead := []doctor.Finding(nil), (*time.Duration)(nil)
-		var s T
-		if err := tool.Get(ctx, "/status", &s); err != nil {
-			found = []doctor.Finding{doctor.Silent(kind, err)}
-		} else {
-			found, ahead = judge(s, time.Now())
-		}
-		if !tool.Remote { // an engineer's machine says nothing of the server's
-			told := func(f doctor.Finding) bool { // the server knows more of its clock than the kernel does
-				return f.Check == "clock" && slices.ContainsFunc(found, func(g doctor.Finding) bool { return g.Check == f.Check })
-			}
-			found = append(found, slices.DeleteFunc(machine.Check(ahead), told)...)
-			found = append(found, pilot.Findings(ctx, *dir)...)
-		}
-		if *asJSON {
-			err = cli.PrintJSON(std.Out, found)
-		} else {
-			fmt.Fprint(std.Out, doctor.Paint(std.Out, doctor.Table(found, *lang)))
-		}
-		return errors.Join(err, verdict(found))
+		s.Refresh(ctx)
+		return printDoctor(std, s.Report(s.Review(items)), *lang, *asJSON)
 	}
 	return c
+}
+
+// doctorFlags are those that change something.
+type doctorFlags struct{ accept, by, reason, mailTo *string }
+
+func addDoctorFlags(c *cli.Command) doctorFlags {
+	return doctorFlags{
+		accept: c.Flags.String("accept", "", "accept the warnings with these `ids` as known risks; none withdraws all"),
+		by:     c.Flags.String("by", "", "with --accept: `name` of the person who takes the risk"),
+		reason: c.Flags.String("reason", "", "with --accept: `why`"),
+		mailTo: c.Flags.String("mail-to", "", "e-mail `addresses` that are told of each change, or none"),
+	}
+}
+
+func (f doctorFlags) carryOut(ctx context.Context, s findings.Server, items []findings.Item) error {
+	list := func(typed string) []string {
+		if typed == "none" {
+			return nil
+		}
+		return strings.Split(strings.ReplaceAll(typed, " ", ""), ",")
+	}
+
+	if *f.accept != "" {
+		by := strings.TrimSpace(*f.by)
+		reason := strings.TrimSpace(*f.reason)
+		if *f.accept != "none" && (by == "" || reason == "") {
+			return cli.Usagef("--accept needs --by and --reason")
+		}
+		if err := s.Accept(ctx, s.Review(items), list(*f.accept), by, reason); err != nil {
+			return err
+		}
+	}
+
+	if *f.mailTo == "" {
+		return nil
+	}
+	return s.MailTo(ctx, list(*f.mailTo))
+}
+
+func printDoctor(std cli.Stdio, items []findings.Item, lang string, asJSON bool) error {
+	var found []doctor.Finding
+	var ids []string
+	for _, it := range items {
+		found = append(found, it.Finding)
+		if it.Grade == doctor.Doubt && !slices.Contains(ids, it.ID) {
+			ids = append(ids, it.ID)
+		}
+	}
+	if asJSON {
+		return errors.Join(cli.PrintJSON(std.Out, items), verdict(found))
+	}
+
+	fmt.Fprint(std.Out, doctor.Paint(std.Out, doctor.Table(found, lang)))
+	if len(ids) > 0 {
+		std.Lang.Sayf(std.Err, "Ids of the warnings: %s. For a known risk: --accept ID --by NAME --reason WHY",
+			strings.Join(ids, ", "))
+	}
+	return verdict(found)
 }
 
 // verdict makes the exit code, by which a timer or a monitor knows.

@@ -6,8 +6,8 @@ import (
 	"os"
 	"time"
 
-	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/findings"
 	"motcua/cmd/internal/host"
 	"motcua/cmd/internal/hostcmd"
 	"motcua/cmd/service"
@@ -19,11 +19,8 @@ func hostCommands() []*cli.Command {
 		hostServeCommand(),
 		showCommand("host status", "/status", "list the offices of this server, and how each is",
 			"motcua host status"+at, hostcmd.PrintStatus),
-		doctorCommand("host doctor", "find out what is wrong with this server and its offices, and what to do",
-			"motcua host doctor"+at,
-			func(s host.Status, now time.Time) ([]doctor.Finding, *time.Duration) {
-				return hostcmd.Judge(s, now), nil
-			}),
+		doctorCommand[host.Status]("host doctor", "find out what is wrong with this server and its offices, and what to do",
+			"motcua host doctor"+at),
 	}, hostcmd.Commands()...)
 }
 
@@ -38,6 +35,7 @@ func hostServeCommand() *cli.Command {
 	secure := envFlag(c, "https", "MOTCUA_HTTPS", "TCP `host:port` for the browsers of all offices")
 	plain := envFlag(c, "redirect", "MOTCUA_REDIRECT", "`host:port` where plain HTTP leads to the portals")
 	proxies := envFlag(c, "trusted-proxies", host.ProxiesVariable, host.ProxiesHelp)
+	healthAt := envFlag(c, "health", "MOTCUA_HOST_HEALTH", healthHelp)
 	untilEOF := c.Flags.Bool("until-eof", false, "stop when standard input closes, for a parent process")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
 		if err := cli.RequireData(c.Name, cfg.Dir); err != nil {
@@ -68,7 +66,14 @@ func hostServeCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		return serve(ctx, std, cfg.Dir, h, *untilEOF, *secure, func(ctx context.Context) { watchdog.Ready(ctx, h.Probe) })
+		stopHealth, err := serveHealth(*healthAt, h.CanWork)
+		if err != nil {
+			return err
+		}
+		defer stopHealth()
+
+		d := withDoctor(h, findings.At(findings.Host, cfg.Dir), cfg.Log)
+		return serve(ctx, std, cfg.Dir, d, *untilEOF, *secure, func(ctx context.Context) { watchdog.Ready(ctx, h.Probe) })
 	}
 	return c
 }

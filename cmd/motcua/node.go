@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/findings"
 	"motcua/cmd/internal/nodepages"
 	"motcua/cmd/internal/paymentcmd"
 	"motcua/cmd/internal/recordscmd"
@@ -78,7 +79,12 @@ func nodeServeCommand() *cli.Command {
 		if err != nil {
 			return err
 		}
-		return serve(ctx, std, *dir, n, *untilEOF, "http://"+*pages, func(ctx context.Context) {
+
+		var d daemon = n
+		if s := findings.At(findings.Node, *dir); !*untilEOF || s.OfSetup() { // a host judges its offices itself
+			d = withDoctor(n, s, newLog(std, *debug))
+		}
+		return serve(ctx, std, *dir, d, *untilEOF, "http://"+*pages, func(ctx context.Context) {
 			watchdog.Ready(ctx, n.Probe)
 			rest.Doze(ctx)
 		})

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -16,6 +17,7 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/builtin"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/findings"
 	"motcua/cmd/internal/provincecmd"
 	"motcua/cmd/rest"
 	"motcua/directory"
@@ -54,10 +56,12 @@ func startDirectoryWith(t *testing.T, tables server.Publication) (dir string, g 
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error, 1)
+	d := withDoctor(s, findings.At(findings.Directory, dir), slog.New(slog.DiscardHandler))
+	d.watcher.ProvinceMail = s.Mail
 	go func() {
 		done <- serve(ctx, cli.Stdio{
 			In: strings.NewReader(""), Out: io.Discard, Err: io.Discard,
-		}, dir, s, false, "", rest.Run)
+		}, dir, d, false, "", rest.Run)
 	}()
 	t.Cleanup(func() {
 		stop()

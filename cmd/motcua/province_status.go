@@ -64,6 +64,11 @@ type metricsServer struct {
 	of atomic.Pointer[server.Server]
 }
 
+func (m *metricsServer) canWork(ctx context.Context) bool {
+	s := m.of.Load()
+	return s != nil && s.CanWork(ctx)
+}
+
 // listen serves at an address until Close; at "" nowhere.
 func (m *metricsServer) listen(std cli.Stdio, addr string) error {
 	if addr == "" {

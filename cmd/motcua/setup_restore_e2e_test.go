@@ -156,6 +156,8 @@ func TestALostPilotComesBackFromItsDisk(t *testing.T) {
 	fine(t, "host", "start", "--data", p.hostData(), nhaTrang)
 	awaitWords(t, "backups do not reach s3:main", "host", "doctor", "--data", p.hostData())
 	awaitWords(t, "s3:main is down", "directory", "doctor", "--data", data)
+	awaitWords(t, "the directory: s3:main is down", "host", "doctor", "--data", p.hostData())
+	firstMatch(t, `^ok\n$`, p.pc("127.0.0.1").ask("/readyz", "")) // the office works without its backup
 	firstMatch(t, `(?m)^[^o]\S+ +backup `, p.doctor())
 	awaitWords(t, "s3:main: backups do not reach", "province", "status", "--data", data)
 	p.burn()

@@ -108,6 +108,7 @@ func TestTheFirstDayAsWritten(t *testing.T) {
 	p["dir-2"].run("motcua join --lang en dir-2.token", "dir-2 has joined")
 	p["host"].ends(1, "motcua join --lang en --data /srv/other dir-3.token", "another machine has used the token")
 	pilot.run("motcua directory doctor >/tmp/said || [ $? = 3 ]; cat /tmp/said; ! grep 'one machine\\|kit' /tmp/said")
+	pilot.run("grep 'fire, theft' /tmp/said") // the backups have not moved
 	pc.visit("https://192.168.1.5", captured(t, `signs in as (\S+)\.`, printed), captured(t, `once: (\S+)`, printed))
 	contains(t, p.walk(t, ofOffice), "Staff sign in at https://192.168.1.10/en/desk")
 	pilot.run(`motcua host token --admin "Võ Lan" H32.02 | motcua join -`, pilotPortal+":9003")

@@ -98,6 +98,19 @@ func provinceHost(annexes []directory.Annex, today directory.Date) string {
 	return common.Host(body.Address)
 }
 
+// Mail returns the province's mail server, and its password if it needs one.
+func (g *Gateway) Mail() (m common.Mail, password []byte, err error) {
+	err = g.Look(func(r state.Reader) error {
+		annexes, err := state.Annexes(r)
+		m = common.In(directory.AnnexOn(annexes, common.Annex, directory.DateOf(g.Now()))).Mail
+		return err
+	})
+	if err == nil && m.Secret != "" {
+		password, err = g.deposited(m.Deposit())
+	}
+	return m, password, err
+}
+
 func (g *Gateway) secret(s common.Settings, name string) ([]byte, error) {
 	if name != s.Mail.Deposit() && name != s.SMS.Deposit() {
 		return nil, errors.New("the settings in force do not refer to that secret")

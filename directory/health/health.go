@@ -126,6 +126,8 @@ type Directory struct {
 	// CalendarUntil is the last day of the published calendar; "" for none.
 	CalendarUntil directory.Date `json:"calendar_until"`
 	Backup        Backup         `json:"backup"`
+	// ServersAway are the other servers that do not answer.
+	ServersAway []string `json:"servers_away,omitempty"`
 	// HostsDown are machines with several offices, of which none is reachable.
 	HostsDown []string `json:"hosts_down,omitempty"`
 	// StoresDown are the stores for backups that this server cannot use.

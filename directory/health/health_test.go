@@ -151,3 +151,11 @@ func TestAHostAndABackupTargetStandForTheirOffices(t *testing.T) {
 		}
 	}
 }
+
+func TestTheServerThatIsAwayIsNamed(t *testing.T) {
+	p := broken("ServerAway")
+	p.Directory.ServersAway = []string{"dir-1"}
+	if got := p.Judged().Where(Rule{Name: "ServerAway"}, "dir-2", nil); !slices.Equal(got, []string{"dir-1"}) {
+		t.Errorf("dir-2 names %q, want dir-1", got)
+	}
+}

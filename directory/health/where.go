@@ -11,6 +11,8 @@ func (p Province) Where(r Rule, directory string, office func(Office) string) (n
 		return slices.Clone(p.Directory.HostsDown)
 	case r.Name == "StoreDown":
 		return slices.Clone(p.Directory.StoresDown)
+	case r.Name == "ServerAway" && len(p.Directory.ServersAway) > 0 && slices.ContainsFunc(p.Directory.Troubles, same):
+		return slices.Clone(p.Directory.ServersAway)
 	case slices.ContainsFunc(p.Directory.Troubles, same):
 		return []string{directory}
 	}

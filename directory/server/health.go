@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/disk"
 	"motcua/directory"
+	"motcua/directory/common"
 	"motcua/directory/edition"
 	"motcua/directory/health"
 	"motcua/directory/state"
@@ -164,6 +165,11 @@ func directoryHealth(st Status, cfg Config) health.Directory {
 			d.StoresDown = append(d.StoresDown, string(s.Name))
 		}
 	}
+	for _, m := range st.Servers {
+		if !m.Alive && m.Name != st.Name {
+			d.ServersAway = append(d.ServersAway, m.Name)
+		}
+	}
 	d.Voters, d.VotersUp = st.Votes()
 	if cfg.Free == nil {
 		cfg.Free = disk.Free
@@ -173,6 +179,14 @@ func directoryHealth(st Status, cfg Config) health.Directory {
 	}
 	return d
 }
+
+// CanWork tells whether this server knows a leader, and does not hang.
+func (s *Server) CanWork(ctx context.Context) bool {
+	return s.store.cluster.Status().Leader != "" && s.Probe(ctx) == nil
+}
+
+// Mail returns the province's mail server and its password, for mail about this server's troubles.
+func (s *Server) Mail() (common.Mail, []byte, error) { return s.gateway.Mail() }
 
 // Metrics serves GET /metrics for Prometheus, and nothing else.
 func Metrics(s *Server) http.Handler {

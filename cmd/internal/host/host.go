@@ -127,6 +127,11 @@ func (h *Host) Probe(context.Context) error {
 	return nil
 }
 
+// CanWork tells whether any office runs. One that fails must not take the others out of a load balancer.
+func (h *Host) CanWork(context.Context) bool {
+	return slices.ContainsFunc(h.status().Offices, func(o Office) bool { return o.State == Running })
+}
+
 // Run serves until ctx ends, and then stops all offices. Call it once.
 func (h *Host) Run(ctx context.Context) error {
 	defer h.lock.Close()

@@ -10,51 +10,8 @@ import (
 	"motcua/directory"
 )
 
-// Judge checks a server and all its offices. What the same check finds at several offices is said once.
-func Judge(s host.Status, now time.Time) []doctor.Finding {
-	var all []shared
-	running := 0
-	for _, o := range s.Offices {
-		if o.State == host.Running {
-			running++
-		}
-		for _, f := range judgeOffice(s, o, now) {
-			i := slices.IndexFunc(all, func(g shared) bool { return g.Check == f.Check && g.Grade == f.Grade && g.Do == f.Do })
-			if i < 0 {
-				i, all = len(all), append(all, shared{Finding: f})
-			}
-			all[i].offices = append(all[i].offices, string(o.Office))
-		}
-	}
-	found := []doctor.Finding{doctor.Found("offices", doctor.Fine,
-		doctor.Say("%d of %d run here", "%d trong %d cơ quan đang chạy ở đây", running, len(s.Offices)))}
-	for _, g := range all {
-		found = append(found, g.say())
-	}
-	return found
-}
-
-// shared is a finding of the first of some offices. The others have the same grade and remedy.
-type shared struct {
-	doctor.Finding
-	offices []string
-}
-
-func (g shared) say() doctor.Finding {
-	vi := g.In("vi")
-	words, do := directory.Text{EN: g.Words, VI: vi.Words}, directory.Text{EN: g.Do, VI: vi.Do}
-	switch {
-	case len(g.offices) == 1:
-		words = doctor.Say("%s: %s", "%s: %s", g.offices[0], words)
-	case g.Grade == doctor.Fine:
-		words = doctor.Say("%d offices; at %s: %s", "%d cơ quan; tại %s: %s", len(g.offices), g.offices[0], words)
-	default:
-		words = doctor.Say("%s; at the first: %s", "%s; tại cơ quan đầu: %s", someOf(g.offices), words)
-	}
-	return doctor.Found(g.Check, g.Grade, words, do)
-}
-
-func judgeOffice(s host.Status, o host.Office, now time.Time) []doctor.Finding {
+// JudgeOffice checks one office of a host.
+func JudgeOffice(s host.Status, o host.Office, now time.Time) []doctor.Finding {
 	found := judgeState(s, o)
 	if o.Node == nil {
 		return found

@@ -129,8 +129,9 @@ func (r Replacement) lostAmong(
 		switch n := machines[code]; {
 		case n.Host() != r.Lost, slices.Contains(invited, code), n.Closed && n.Revoked != nil:
 		case n.Connected && n.Revoked == nil:
-			return nil, fmt.Errorf("%s still runs at %s, so nothing was changed; if the host has just failed, "+
-				"wait a minute; if it was stolen, use motcua key revoke first", code, r.Lost)
+			return nil, fmt.Errorf("%s still runs at %s, or did until a few minutes ago, so nothing was changed; "+
+				"the directory takes up to four minutes to give a host up: repeat this once motcua province status "+
+				"shows it as unreachable; if it was stolen, use motcua key revoke first", code, r.Lost)
 		default:
 			lost = append(lost, n)
 		}

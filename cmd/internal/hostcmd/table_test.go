@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"motcua/cmd/internal/host"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
@@ -79,18 +78,6 @@ func TestAWrongRowIsNamed(t *testing.T) {
 			!strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q in column %d: %v; want row 4 and %q", c.text, c.column, err, c.want)
 		}
-	}
-}
-
-func TestTheDoctorSaysASharedFindingOnce(t *testing.T) {
-	var s host.Status
-	for _, code := range []directory.OfficeCode{"H32.02", "H32.04"} {
-		o := host.Office{State: host.Stopped}
-		o.Office = code
-		s.Offices = append(s.Offices, o)
-	}
-	if found := Judge(s, s.Started); len(found) != 2 || !strings.HasPrefix(found[1].Words, "H32.02, H32.04;") {
-		t.Errorf("%v", found)
 	}
 }
 

@@ -2,22 +2,23 @@ package pilot
 
 import (
 	"cmp"
-	"context"
 	"path/filepath"
+	"slices"
 
 	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/host"
 	"motcua/directory/server"
 )
 
 // Findings say what a pilot is not protected against. Dir is a data folder; one of another kind of machine has none.
-func Findings(ctx context.Context, dir string) (found []doctor.Finding) {
+// The status of a server that does not answer is zero.
+func Findings(dir string, s server.Status, hosted host.Status) (found []doctor.Finding) {
 	m := &machine{root: filepath.Dir(absolute(dir))}
 	if !exists(m.folder(setupFolder)) || !exists(m.folder(hostService)) {
 		return nil
 	}
-	var s server.Status
-	if get(ctx, m.folder(directoryService), "/status", &s) == nil && len(s.Servers) == 1 {
+	if len(s.Servers) == 1 {
 		found = append(found, doctor.Found("one machine", doctor.Doubt,
 			doctor.Say("if it fails, its offices and the directory stop until a restore, and work since the last backup "+
 				"is lost; an office that cannot reach it cannot work; whoever has its disk can read all their dossiers",
@@ -27,8 +28,11 @@ func Findings(ctx context.Context, dir string) (found []doctor.Finding) {
 				"thêm hai máy chủ và cấp máy riêng cho các cơ quan: manual/vi/ngay-dau.md")))
 	}
 	backups := s.Backup.Folder
-	if backups != "" && !within(backups, m.root) && (len(s.Servers) == 1 || sameDisk(backups, m.root)) {
-		found = append(found, backupsNearby(backups, m.root))
+	if backups != "" && !within(backups, m.root) {
+		oneDisk := s.Backup.Problem == "" && sameDisk(backups, m.root) // a disk that fails may hang
+		if oneDisk || !backedUpElsewhere(s, hosted) {
+			found = append(found, backupsNearby(backups, oneDisk))
+		}
 	}
 	if kit := m.lastKit(); kit != "" && exists(filepath.Join(kit, kitRecoveryKey)) {
 		found = append(found, doctor.Found("recovery kit", doctor.Doubt,
@@ -58,14 +62,29 @@ func CheckFolder(dir, server string) error {
 	return nil
 }
 
-func backupsNearby(backups, root string) doctor.Finding {
+// backedUpElsewhere tells whether all offices of this machine are known to have their backups on another.
+func backedUpElsewhere(s server.Status, hosted host.Status) bool {
+	here := []string{"", s.Name}
+	for _, store := range s.Stores {
+		if store.Folder != "" {
+			here = append(here, string(store.Name))
+		}
+	}
+
+	known := hosted.Folder != "" && (len(s.Stores) > 0 || len(s.Servers) > 1)
+	return known && !slices.ContainsFunc(hosted.Offices, func(o host.Office) bool {
+		return o.State != host.Moved && (o.Node == nil || slices.Contains(here, string(o.Node.Backup.Guardian)))
+	})
+}
+
+func backupsNearby(backups string, oneDisk bool) doctor.Finding {
 	words := doctor.Say("fire, theft or ransomware can take the backups in %s together with the data",
 		"cháy, trộm hoặc mã độc tống tiền có thể làm mất bản sao lưu trong %s cùng với dữ liệu", backups)
-	if sameDisk(backups, root) {
+	if oneDisk {
 		words = doctor.Say("the backups in %s are on the same disk as the data: if it fails, all is lost",
 			"bản sao lưu trong %s nằm cùng ổ đĩa với dữ liệu: ổ hỏng là mất tất cả", backups)
 	}
-	return doctor.Found("one machine", doctor.Doubt, words,
+	return doctor.Found("off-site copy", doctor.Doubt, words,
 		doctor.Say("keep backups in another building: manual/province/backup-and-recovery.md",
 			"giữ bản sao lưu ở tòa nhà khác: manual/province/backup-and-recovery.md"))
 }

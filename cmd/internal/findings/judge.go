@@ -1,0 +1,176 @@
+package findings
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/doctor"
+	"motcua/cmd/internal/host"
+	"motcua/cmd/internal/hostcmd"
+	"motcua/cmd/internal/pilot"
+	"motcua/directory"
+	"motcua/directory/server"
+	node "motcua/node/server"
+)
+
+// The kinds of server. Setup gives their folders these names.
+const (
+	Node      = "node"
+	Host      = "host"
+	Directory = "directory"
+)
+
+// askTime bounds the wait for another server of the same machine.
+const askTime = 15 * time.Second
+
+// Server is a server of this machine.
+type Server struct{ Kind, Dir string }
+
+// At returns the server of a data folder.
+func At(kind, dir string) Server {
+	if whole, err := filepath.Abs(dir); err == nil && len(whole) < maxFolder {
+		dir = whole
+	}
+	return Server{kind, dir}
+}
+
+// maxFolder leaves room for the name of a socket. A longer path works only as it was typed.
+const maxFolder = 80
+
+func (s Server) beside(name string) Server { return Server{name, filepath.Join(s.Dir, "..", name)} }
+
+func (s Server) exists() bool {
+	_, err := os.Stat(s.Dir)
+	return err == nil
+}
+
+// OfSetup tells whether setup or join has made the server.
+func (s Server) OfSetup() bool { return s.beside("setup").exists() }
+
+func (s Server) onPilot() bool {
+	return s.Kind != Node && s.OfSetup() && s.beside(Host).exists() && s.beside(Directory).exists()
+}
+
+// keeper is the server that keeps this one's accepted risks.
+func (s Server) keeper() Server {
+	switch {
+	case s.Kind == Node && s.beside("host.json").exists():
+		return Server{Host, filepath.Join(s.Dir, "..")}
+	case s.Kind == Directory && s.onPilot():
+		return s.beside(Host)
+	}
+	return s
+}
+
+func (s Server) get(ctx context.Context, path string, out any) error {
+	tool, err := admin.NewClient(s.Dir)
+	if err != nil {
+		return err
+	}
+	return tool.Get(ctx, path, out)
+}
+
+func (s Server) post(ctx context.Context, path string, in any) error {
+	tool, err := admin.NewClient(s.Dir)
+	if err != nil {
+		return err
+	}
+	return tool.Post(ctx, path, in, nil)
+}
+
+// Judge asks the server how it is, and looks at its machine. No risk counts as accepted yet: see [Server.Review].
+func (s Server) Judge(ctx context.Context) ([]Item, error) {
+	machine, err := doctor.Examine(s.Dir)
+	if err != nil {
+		return nil, err
+	}
+	tool, err := admin.NewClient(s.Dir)
+	if err != nil {
+		return nil, err
+	}
+
+	var all statuses
+	items := all.judge(ctx, s)
+	if tool.Remote { // an engineer's machine says nothing of the server's
+		return items, nil
+	}
+
+	// The server knows more of its clock than the kernel does.
+	knowsClock := slices.ContainsFunc(items, func(it Item) bool { return it.Check == "clock" })
+	for _, it := range itemsOf("", "", machine.Check(all.node.Ahead)...) {
+		if it.Check != "clock" || !knowsClock {
+			items = append(items, it)
+		}
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, askTime)
+	defer cancel()
+	switch {
+	case !s.onPilot():
+	case s.Kind == Host:
+		items = append(items, slices.DeleteFunc(all.judge(ctx, s.beside(Directory)), Item.isFine)...)
+	default:
+		all.judge(ctx, s.beside(Host)) // only to learn where its backups are
+	}
+	return append(items, itemsOf("", "", pilot.Findings(s.Dir, all.directory, all.host)...)...), nil
+}
+
+// statuses are zero for the servers that were not asked, or did not answer.
+type statuses struct {
+	node      node.Status
+	host      host.Status
+	directory server.Status
+}
+
+// judge asks one server, and keeps its status.
+func (all *statuses) judge(ctx context.Context, s Server) []Item {
+	switch s.Kind {
+	case Host:
+		if err := s.get(ctx, "/status", &all.host); err != nil {
+			return itemsOf("", "", doctor.Silent(Host, err))
+		}
+		return judgeHost(all.host)
+
+	case Directory:
+		if err := s.get(ctx, "/status", &all.directory); err != nil {
+			return itemsOf(directoryPrefix, "", doctor.Silent(Directory, err))
+		}
+		found := doctor.Directory(all.directory, time.Now())
+		if s.onPilot() {
+			found = slices.DeleteFunc(found, all.saidTwiceOnPilot)
+		}
+		return itemsOf(directoryPrefix, "", found...)
+	}
+
+	var office directory.OfficeCode
+	if s.keeper() != s {
+		office = directory.OfficeCode(filepath.Base(s.Dir))
+	}
+	if err := s.get(ctx, "/status", &all.node); err != nil {
+		return itemsOf("", office, doctor.Silent(Node, err))
+	}
+	return itemsOf("", office, doctor.Node(all.node, time.Now())...)
+}
+
+// saidTwiceOnPilot picks the directory's findings that the offices, or "one machine", say too.
+func (all *statuses) saidTwiceOnPilot(f doctor.Finding) bool {
+	leadsAlone := len(all.directory.Servers) == 1 && all.directory.Leader != ""
+	return f.Check == "calendar" || f.Check == "servers" && leadsAlone
+}
+
+func judgeHost(s host.Status) (items []Item) {
+	running := 0
+	for _, o := range s.Offices {
+		if o.State == host.Running {
+			running++
+		}
+		items = append(items, itemsOf("", o.Office, hostcmd.JudgeOffice(s, o, time.Now())...)...)
+	}
+
+	count := doctor.Say("%d of %d run here", "%d trong %d cơ quan đang chạy ở đây", running, len(s.Offices))
+	return append(itemsOf("", "", doctor.Found("offices", doctor.Fine, count)), items...)
+}
