@@ -33,7 +33,8 @@ func offered(s update.Status, now time.Time) Finding {
 	}
 	if now.Sub(s.Turn) > lateUpdate {
 		return Found("updates", Doubt, words,
-			Say("leave the machine on overnight, or ask province IT", "để máy chạy qua đêm, hoặc hỏi bộ phận kỹ thuật của tỉnh"))
+			Say("leave the machine on overnight, or ask province IT",
+				"để máy chạy qua đêm, hoặc hỏi bộ phận kỹ thuật của tỉnh"))
 	}
 	return Found("updates", Fine, words)
 }
