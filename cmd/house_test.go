@@ -36,7 +36,7 @@ var pure = []string{
 	"directory/reform/workbook", "directory/release", "directory/search", "directory/state", "directory/tariff",
 	"directory/verdict", "node/act", "node/audit", "node/calendar", "node/damage", "node/destruction", "node/docx",
 	"node/dossier", "node/ereceipt", "node/evidence", "node/form", "node/formset", "node/guide", "node/hall",
-	"node/internal/base/formality", "node/internal/casework/incharge",
+	"node/internal/base/formality", "node/internal/base/pdfa", "node/internal/casework/incharge",
 	"node/idcard", "node/internal/base/mailmerge", "node/internal/base/spell", "node/internal/base/zipfile",
 	"node/internal/casework/resultdraft", "node/internal/catalogue/meaning", "node/internal/catalogue/branch",
 	"node/internal/casework/resultdoc", "node/internal/casework/resultkind", "node/internal/catalogue/branding",

@@ -5,13 +5,14 @@ import (
 	"image"
 
 	"motcua/node/pdf"
+	"motcua/node/printout"
 )
 
 // Entry is a picture or a short text that a signature shows, such as the number that a records clerk fills in.
 type Entry struct {
 	Rect    pdf.Rect    // on the page
 	Picture image.Image // fills Rect
-	// Text is set in Times, and has ASCII letters only. Rect is as high as the type and its descent.
+	// Text has the widths of Times, and ASCII letters only. Rect is as high as the type and its descent.
 	Text   string
 	Italic bool
 }
@@ -28,7 +29,7 @@ func TextEntry(x, y, size, most float64, text string) Entry {
 // appearance adds what viewers draw for the signature, on a page that is turned by some degrees.
 func appearance(u *pdf.Update, o Options, degrees int) (pdf.Ref, error) {
 	if o.Drawing == nil {
-		return entriesForm(u, o), nil
+		return entriesForm(u, o)
 	}
 	from, err := pdf.Open(o.Drawing)
 	if err != nil {
@@ -44,31 +45,76 @@ func appearance(u *pdf.Update, o Options, degrees int) (pdf.Ref, error) {
 	return u.Add(form), nil
 }
 
-func entriesForm(u *pdf.Update, o Options) pdf.Ref {
-	form := pdf.Stream{Dict: pdf.Dict{
-		"Type": pdf.Name("XObject"), "Subtype": pdf.Name("Form"), "BBox": pdf.Rect{W: o.Rect.W, H: o.Rect.H},
-	}}
+func entriesForm(u *pdf.Update, o Options) (pdf.Ref, error) {
 	all := o.Entries
 	if o.Picture != nil {
 		all = []Entry{{Rect: o.Rect, Picture: o.Picture}}
 	}
-	pictures, fonts := pdf.Dict{}, pdf.Dict{}
+
+	var content []byte
+	parts := pdf.Dict{}
 	for i, e := range all {
-		x, y, name := e.Rect.X-o.Rect.X, e.Rect.Y-o.Rect.Y, pdf.Name(fmt.Sprint("E", i))
-		if e.Picture != nil {
-			pictures[name] = pdf.PictureOf(e.Picture).AddTo(u)
-			form.Raw = fmt.Appendf(form.Raw, "q %.2f 0 0 %.2f %.2f %.2f cm /%s Do Q\n", e.Rect.W, e.Rect.H, x, y, name)
-			continue
+		part, at, err := e.addTo(u)
+		if err != nil {
+			return pdf.Ref{}, fmt.Errorf("draw %q: %w", e.Text, err)
 		}
-		face, size := pdf.Name("Times-Roman"), e.Rect.H/(1+descent)
-		if e.Italic {
-			face = "Times-Italic"
-		}
-		fonts[name] = u.Add(pdf.Dict{"Type": pdf.Name("Font"), "Subtype": pdf.Name("Type1"), "BaseFont": face})
-		form.Raw = fmt.Appendf(form.Raw, "BT /%s %.2f Tf %.2f %.2f Td <%x> Tj ET\n", name, size, x, y+descent*size, e.Text)
+
+		name := pdf.Name(fmt.Sprint("E", i))
+		parts[name] = part
+		x, y := at.X-o.Rect.X, at.Y-o.Rect.Y
+		content = fmt.Appendf(content, "q %.2f 0 0 %.2f %.2f %.2f cm /%s Do Q\n", at.W, at.H, x, y, name)
 	}
-	if len(all) > 0 {
-		form.Dict["Resources"] = pdf.Dict{"XObject": pictures, "Font": fonts}
+
+	form := pdf.Dict{
+		"Type": pdf.Name("XObject"), "Subtype": pdf.Name("Form"), "BBox": pdf.Rect{W: o.Rect.W, H: o.Rect.H},
+		"Resources": pdf.Dict{"XObject": parts},
 	}
-	return u.Add(form)
+	return u.Add(pdf.Stream{Dict: form, Raw: content}), nil
+}
+
+// addTo adds what draws the entry, and tells where its unit square lies on the page.
+func (e Entry) addTo(u *pdf.Update) (pdf.Ref, pdf.Rect, error) {
+	if e.Picture != nil {
+		return pdf.PictureOf(e.Picture).AddTo(u), e.Rect, nil
+	}
+
+	look := printout.Look{Size: e.Rect.H / (1 + descent), Italic: e.Italic}
+	line, baseline, err := printLine(e.Text, look)
+	if err != nil {
+		return pdf.Ref{}, pdf.Rect{}, err
+	}
+
+	form, err := u.FormOf(line)
+	return u.Add(form), pdf.Rect{X: e.Rect.X, Y: e.Rect.Y + descent*look.Size - baseline, W: 1, H: 1}, err
+}
+
+// printLine sets a text on a page of its own. So its font is embedded, as PDF/A demands.
+func printLine(text string, look printout.Look) (line *pdf.File, baseline float64, err error) {
+	const room = 100 // points to spare
+
+	text = printout.Printable(text)
+	paragraph := printout.Paragraph{Spans: []printout.Span{{Text: text, Look: look}}, Size: look.Size}
+	page := printout.Document{
+		Width:  look.Width(text) + room,
+		Height: 2*look.Size + room,
+		Parts:  []printout.Part{{Paragraph: paragraph}},
+	}
+	file, err := page.PDF()
+	if err != nil {
+		return nil, 0, err
+	}
+
+	if line, err = pdf.Open(file); err != nil {
+		return nil, 0, err
+	}
+	pages, err := line.Pages()
+	if err != nil {
+		return nil, 0, err
+	}
+
+	letters, err := line.Letters(pages[0])
+	if len(letters) > 0 {
+		baseline = letters[0].Y
+	}
+	return line, baseline, err
 }

@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/formality"
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/pdfa"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/pades"
@@ -156,12 +157,13 @@ func (is *Issuer) Sign(ctx context.Context, actor directory.Account, c Case, d D
 	return is.signBoth(is.paper(actor, c, d, file, is.options(ctx, c, d, now)), at, c, keys)
 }
 
-// paper is a file that was laid out from a draft. Its facts leave out the time of day, and nothing else.
+// paper is a file that was laid out from a draft, as PDF/A where it can be.
+// Its facts leave out the time of day, and nothing else.
 func (is *Issuer) paper(actor directory.Account, c Case, d Draft, file []byte, o pades.Options) signing.Paper {
 	facts := fmt.Appendf(nil, "%q %q %s %s", []string{actor.Name, d.Number, d.Title, d.Role, d.Text}, c,
 		digest.Of(d.PDF), is.Today())
 	label := text.Address(strings.TrimSpace(d.Title+" "+d.Number), c.Code, c.Applicant)
-	return signing.Paper{PDF: file, Options: o, Facts: digest.Of(facts), Label: label}
+	return signing.Paper{PDF: pdfa.Declare(file), Options: o, Facts: digest.Of(facts), Label: label}
 }
 
 // signBoth signs a paper as the official, and then as the office. The first signature bears the mark. The program of

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/base/pdfa"
 	"motcua/node/letter"
 	"motcua/node/pades"
 	"motcua/node/pdf"
@@ -73,6 +74,8 @@ func (is *Issuer) SignScan(ctx context.Context, actor directory.Account, s Scan,
 			p.Options.Next = office.Chain[0]
 		}
 		file, err = signOwn(p, own, nil, pdf.Rect{})
+	} else {
+		file = pdfa.Declare(file)
 	}
 	if err != nil || errOffice != nil {
 		return file, err
