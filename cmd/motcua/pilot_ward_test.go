@@ -63,8 +63,12 @@ func (u user) entersRates(procedures ...string) {
 
 // receivesPapers takes the fee against a provider's receipt, and returns the dossier's code.
 func (u countedUser) receivesPapers(procedure, receipt string) string {
+	return u.receivesPapersOf(visitorsCard, procedure, receipt)
+}
+
+func (u countedUser) receivesPapersOf(card, procedure, receipt string) string {
 	u.visit("/desk/counter")
-	u.fill("Quét thẻ", visitorsCard+"\r")
+	u.fill("Quét thẻ", card+"\r")
 	u.awaitsCounter()
 	u.fill("Mã hoặc tên thủ tục", procedure+"\r")
 	u.awaitsCounter()
