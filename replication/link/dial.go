@@ -200,7 +200,7 @@ func (d *dialer) start(t target) *dialling {
 // handshake tries the addresses one after the other, and then the way through a third machine.
 func (d *dialer) handshake(t target) (*conn, error) {
 	err := fmt.Errorf("%w: no address known", ErrUnreachable)
-	for i, addr := range t.addrs {
+	for i, addr := range d.loopbackFirst(t.addrs) {
 		var c *conn
 		if c, err = d.handshakeAt(t, addr); err == nil {
 			if i > 0 {

@@ -35,6 +35,9 @@ type Config struct {
 	// DialTCP goes out by TCP to an address where UDP does not pass. By default it is that of a net.Dialer where Conn
 	// is a UDP socket, and none where it is simulated.
 	DialTCP func(ctx context.Context, addr string) (net.Conn, error)
+	// Machine has the names and IP addresses by which this machine is or was known. A peer at one of them is dialled
+	// over loopback first, so it is reached whatever becomes of that address.
+	Machine []string
 	// Now tells when a replaced key's time is over; time.Now by default.
 	Now func() time.Time
 	// Ready is closed once all protocols have their handlers. Until then a caller of another one waits, and is not told

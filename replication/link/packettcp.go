@@ -38,8 +38,11 @@ func (l *Link) SendPacketTo(to replication.Name, addr string, b []byte) error {
 		return l.SendPacket(addr, b)
 	}
 	c := l.pool.open(t.id)
-	if c == nil || c.udp() != nil {
-		return l.SendPacket(addr, b)
+	if c == nil {
+		return l.SendPacket(l.overLoopback(addr), b)
+	}
+	if c.udp() != nil {
+		return l.SendPacket(packetAddr(c.udp(), addr), b)
 	}
 	if len(b) > MaxPacket {
 		return fmt.Errorf("send packet of %d bytes, at most %d: %w", len(b), MaxPacket, ErrTooLarge)
