@@ -354,7 +354,7 @@ func TestOnlyThisServersScriptsRun(t *testing.T) {
 			t.Errorf("%s: %s", at, csp)
 		}
 	}
-	b.get("/vi/desk/account/factors/add").sees("cần địa chỉ có tên miền")
+	b.get("/vi/desk/account/factors/add").sees("cần địa chỉ có tên miền", "Cơ quan chưa có địa chỉ như vậy")
 	b.base = strings.Replace(b.base, "127.0.0.1", "localhost", 1)
 	b.get("/vi/desk").fill("/desk/sign-in", "login", "hoa", "password", password)
 	b.get("/vi/desk/account/factors/key").sees("Thêm khóa bảo mật")

@@ -231,11 +231,10 @@ func (fp *factorPages) addFactor(c *site.Request, a directory.Account) error {
 	}
 	if !fp.keySite(c).Usable() {
 		own, _ := fp.offices.Node(c.Here)
-		at := own.Portal
-		if at == "" {
-			at = "https://…"
+		out.NoKeys = c.Lang.T("add_factor.no_name")
+		if (session.Site{Host: hostOf(own.Portal), Origin: own.Portal}).Usable() {
+			out.NoKeys = c.Lang.T("add_factor.no_address", own.Portal)
 		}
-		out.NoKeys = c.Lang.T("add_factor.no_address", at)
 	}
 	return c.Show(out)
 }
