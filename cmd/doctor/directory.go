@@ -48,8 +48,9 @@ func address(s server.Status) Finding {
 		return Found("address", Doubt,
 			Say("others look for this server at %s, and it listens on %s",
 				"các máy khác tìm máy chủ này ở %s, còn nó nhận kết nối ở %s", known, s.Listen),
-			Say("start it with --addr HOST:PORT, at which they reach it; also where a router passes on what comes there",
-				"chạy nó với --addr HOST:PORT mà các máy khác kết nối được, kể cả khi bộ định tuyến chuyển tiếp cổng"))
+			Say("start it with --addr HOST:PORT, at which they reach it; after setup or join: motcua setup --address ADDRESS",
+				"chạy nó với --addr HOST:PORT mà các máy khác kết nối được; nếu cài bằng setup hoặc join: "+
+					"motcua setup --address ADDRESS"))
 	}
 	return Found("address", Fine, verbatim(known))
 }

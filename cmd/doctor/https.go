@@ -28,6 +28,9 @@ func HTTPS(s *https.Status, now time.Time) []Finding {
 	}
 	remedy = cmp.Or(verbatim(strings.Join(s.Problems, "; ")), remedy)
 	switch {
+	case s.Source == https.FromProxy:
+		return []Finding{Found("https", Fine,
+			Say("%s: the proxy has the certificate", "%s: chứng thư nằm ở máy chủ proxy", s.Host))}
 	case s.Source == "":
 		words = Say("%s has no certificate yet, and browsers warn", "%s chưa có chứng thư, trình duyệt sẽ cảnh báo", s.Host)
 		return []Finding{Found("https", Wrong, words, remedy)}

@@ -52,6 +52,16 @@ func (h hostedServer) serves(portal string) bool {
 	return err == nil && a.Body.Close() == nil && a.StatusCode == http.StatusOK
 }
 
+// redirectOf returns where a URL leads, "" if it is served in place.
+func redirectOf(way http.RoundTripper, url string) (string, error) {
+	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	a, err := (&http.Client{Transport: way, CheckRedirect: stay, Timeout: time.Minute}).Get(url)
+	if err != nil {
+		return "", err
+	}
+	return a.Header.Get("Location"), a.Body.Close()
+}
+
 // says types a command of host, and wants some words and an outcome.
 func (h hostedServer) says(ok bool, words, verb string, args ...string) {
 	h.t.Helper()
@@ -100,7 +110,11 @@ func TestOfficesShareAHostAndFailAlone(t *testing.T) {
 	renamed := strings.Replace(a.Portal, "https://", "https://moi-", 1)
 	h.says(false, "is the portal of", "rename", string(a.Code), b.Portal)
 	h.says(true, renamed, "rename", string(a.Code), renamed)
-	h.await("it has its new name alone", func() bool { return h.serves(renamed) && !h.serves(a.Portal) })
+	h.await("it has its new name", func() bool { return h.serves(renamed) })
+	h.await("the former name leads there", func() bool {
+		to, _ := redirectOf(h.Transport(a.Portal), a.Portal+"/vi/offices")
+		return to == renamed+"/vi/offices"
+	})
 
 	// A folder that goes is forgotten, and one that comes is started.
 	folder, away := filepath.Join(h.Host.Dir, string(a.Code)), filepath.Join(h.Dir(), "away")

@@ -66,6 +66,9 @@ func nodeServeCommand() *cli.Command {
 			return err
 		}
 		defer closePorts()
+		if *secure.hosted != "" {
+			https.Proxied = len(proxies) > 0
+		}
 		cfg.HTTPS, cfg.Store.Ballast, cfg.Program, cfg.Release = https, true, program, releaseVersion()
 		cfg.Scans, cfg.PhonePages = *scans, web.PhonesOnly
 		cfg.Clamd = cli.Setting("MOTCUA_CLAMD")

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"strings"
 	"time"
 
 	"motcua/crypto/authority"
@@ -167,12 +168,21 @@ func (g *Gateway) claim(ctx context.Context, office directory.OfficeCode, host s
 	if err := g.Look(func(r state.Reader) (err error) { nodes, err = state.Nodes(r); return err }); err != nil {
 		return err
 	}
-	own := false
+	own, above := false, false
 	for _, n := range nodes {
 		if serves(n, host) && n.Office != office {
 			return fmt.Errorf("%s is the portal of %s: each office needs a name of its own in --portal", host, n.Office)
 		}
 		own = own || serves(n, host)
+		_, domain, _ := strings.Cut(common.Host(n.Portal), ".")
+		above = above || n.Office == office && domain == host
+	}
+
+	// An office redirects from its former names and from its domain. It holds neither, so another may take them.
+	last, err := g.deposited(hostDeposit(host))
+	isAlias := !own && (above || string(last) == string(office))
+	if err != nil || isAlias {
+		return err
 	}
 	if !own {
 		return fmt.Errorf("the directory does not know %.100q as this office's portal yet", host)

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"sync/atomic"
 	"testing"
@@ -128,4 +129,41 @@ func TestAnOfficesOwnCertificateWins(t *testing.T) {
 	seller.on(0, FromProvince, false)
 	s.on(1, FromFile, false)
 	s.shown(host, seller.settings.Authority)
+}
+
+func TestAnAliasLeadsToAPortalThatHasItsCertificate(t *testing.T) {
+	s := newSite(t)
+	cfg := s.cfg
+	cfg.Aliases = []string{"https://motcua.test", "https://127.0.0.1:8601", "https://" + host + ":8601"}
+	s.start(cfg)
+	leads := func(method, url, want string) {
+		t.Helper()
+		w := httptest.NewRecorder()
+		s.RedirectAliases("https://"+host, http.NotFoundHandler()).ServeHTTP(w, httptest.NewRequest(method, url, nil))
+		if got := w.Header().Get("Location"); got != want {
+			t.Errorf("%s %s leads to %q, want %q", method, url, got, want)
+		}
+	}
+	leads("GET", "https://127.0.0.1:8601/vi/", "")
+
+	s.on(0, FromProvince, false)
+	s.tendAliases(t.Context(), s.settings)
+	s.shown("motcua.test", s.settings.Authority)
+	leads("GET", "https://127.0.0.1:8601/vi/track?code=1", "https://"+host+"/vi/track?code=1")
+	leads("GET", "https://motcua.test/", "https://"+host+"/")
+	leads("GET", "https://"+host+"/vi/", "")
+	leads("GET", "https://motcua.test/api/v1/dossiers", "")
+	leads("POST", "https://motcua.test/vi/track", "")
+}
+
+func TestAPublicNameIsUncertifiedUnlessAProxyHasIt(t *testing.T) {
+	s := newSite(t)
+	cfg := s.cfg
+	cfg.Host = "public.test"
+	s.start(cfg)
+	s.on(0, "", false)
+
+	cfg.Proxied = true
+	s.start(cfg)
+	s.on(0, FromProxy, false)
 }

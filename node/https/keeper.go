@@ -16,13 +16,17 @@ import (
 	"motcua/directory/gateway"
 )
 
-// Config is what a keeper works with. All fields but File and Account are required.
+// Config is what a keeper works with. All fields but File, Account, Aliases and Proxied are required.
 type Config struct {
 	Dir  string // for keys and certificates
 	Host string // of the portal: a name or an IP address
 	File string // PEM with a key and its chain, which somebody else renews
 	// Account is the file with the key of an ACME account that the offices of a host share. It is made if missing.
 	Account string
+	// Aliases are further URLs that lead to the portal, such as its former ones. Each gets a certificate if it can.
+	Aliases []string
+	// Proxied tells that a reverse proxy has the certificate of a name that the province's authority does not cover.
+	Proxied bool
 	// Settings returns those in force, and a channel that is closed when they may have changed.
 	Settings  func() (common.Settings, <-chan struct{})
 	Province  func(context.Context, gateway.Request) ([]byte, error)
@@ -36,6 +40,7 @@ const (
 	FromFile     = "file"
 	FromACME     = "acme"
 	FromProvince = "province"
+	FromProxy    = "proxy" // the proxy itself is shown the self-signed one
 	fromSelf     = "self"
 )
 
@@ -43,6 +48,7 @@ const (
 type Keeper struct {
 	cfg       Config
 	challenge atomic.Pointer[tls.Certificate] // while ACME checks the name
+	aliases   map[string]*Keeper              // by name
 
 	// These belong to the job.
 	claimed time.Time
@@ -61,6 +67,7 @@ func Open(cfg Config) (*Keeper, error) {
 		k.held[source], _ = readCertificate(k.path(source))
 	}
 	k.readFile() // the job reports what is wrong with it
+	k.openAliases()
 	return k, k.signSelf()
 }
 
@@ -83,7 +90,8 @@ func (k *Keeper) Jobs() []job.Job {
 	changed := func() <-chan struct{} { _, changed := k.cfg.Settings(); return changed }
 	step := func(ctx context.Context) (time.Duration, error) {
 		s, _ := k.cfg.Settings()
-		return k.tend(ctx, s)
+		next, err := k.tend(ctx, s)
+		return min(next, k.tendAliases(ctx, s)), err
 	}
 	return []job.Job{{Name: "https/certificates", Step: step, Wake: changed, Quiet: true}} // tend logs each attempt
 }
@@ -139,6 +147,8 @@ func (k *Keeper) Status() Status {
 		settings, _ := k.cfg.Settings()
 		s.Source, s.Ends = source, c.Leaf.NotAfter
 		s.Late = c.spent(k.cfg.Now()) > lateAt || source == FromProvince && k.wantsACME(settings.ACME)
+	} else if k.leftToProxy() {
+		s.Source = FromProxy
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()

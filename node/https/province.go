@@ -49,10 +49,17 @@ func (k *Keeper) renewProvince(ctx context.Context, rootText string) error {
 			return err
 		}
 	}
-	if source, _ := k.best(k.cfg.Host); source == fromSelf {
+	if source, _ := k.best(k.cfg.Host); source == fromSelf && !k.cfg.Proxied {
 		return fmt.Errorf("%s is neither below %s nor a private address", k.cfg.Host, root.Domain())
 	}
 	return nil
+}
+
+// leftToProxy tells whether browsers get the portal's certificate from a proxy, and this node need not have one.
+func (k *Keeper) leftToProxy() bool {
+	s, _ := k.cfg.Settings()
+	root, err := authority.ParseRoot(s.Authority)
+	return k.cfg.Proxied && (err != nil || !root.Covers(k.cfg.Host))
 }
 
 // hosts are the portal and this machine's IPv4 addresses, as far as an authority covers them. With the line cut no

@@ -28,6 +28,9 @@ func (k *Keeper) Listener(l net.Listener) net.Listener {
 }
 
 func (k *Keeper) certificateFor(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
+	if alias := k.aliases[strings.ToLower(h.ServerName)]; alias != nil {
+		return alias.certificateFor(h)
+	}
 	if slices.Contains(h.SupportedProtos, acme.ALPNProto) {
 		if proof := k.challenge.Load(); proof != nil {
 			return proof, nil

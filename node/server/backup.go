@@ -347,7 +347,9 @@ func (r Restoration) source(e enrolment, known *replica.Replica) (s guardian.Sou
 		return s, err
 	}
 	self := replication.Name(e.Office)
-	l, err := link.New(link.Config{Name: self, Identity: id, Resolver: known, Conn: conn})
+	l, err := link.New(link.Config{
+		Name: self, Identity: id, Resolver: known, Conn: conn, Machine: hostOf(r.Dir).machine(),
+	})
 	if err != nil {
 		return s, err
 	}

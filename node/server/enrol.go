@@ -72,6 +72,7 @@ func Enrol(ctx context.Context, e Enrolment) error {
 	}
 	l, err := link.New(link.Config{
 		Name: replication.Name(e.Token.Office), Identity: id, Resolver: nobody{}, Conn: e.Conn,
+		Machine: hostOf(e.Dir).machine(),
 	})
 	if err != nil {
 		return fmt.Errorf("enrol: %w", err)

@@ -28,6 +28,7 @@ type HTTPS struct {
 	// ACME is an authority in place of the province's choice, or "none". Certificate is https.Config.File.
 	ACME, Certificate string
 	Account           string // see https.Config
+	Proxied           bool   // see https.Config
 }
 
 // common returns the province's settings with the office's choice of ACME, and when to ask again.
@@ -62,10 +63,12 @@ func (n *folder) openHTTPS(l *link.Link) (*https.Keeper, error) {
 	if n.cfg.HTTPS == nil || host == "" {
 		return nil, nil
 	}
+
+	hosted := hostOf(n.cfg.Dir)
 	return https.Open(https.Config{
-		Dir: n.path("https"), Host: host, File: n.cfg.HTTPS.Certificate, Settings: n.common,
+		Dir: n.path("https"), Host: host, File: cmp.Or(n.cfg.HTTPS.Certificate, hosted.Certificate), Settings: n.common,
 		Province: n.province(l).Ask, Addresses: net.InterfaceAddrs, Now: n.cfg.Now, Log: n.log,
-		Account: n.cfg.HTTPS.Account,
+		Account: n.cfg.HTTPS.Account, Aliases: hosted.Aliases[n.enrolment.Office], Proxied: n.cfg.HTTPS.Proxied,
 	})
 }
 
@@ -89,7 +92,7 @@ func entrances(n *Server, pages http.Handler) map[net.Listener]http.Handler {
 		})
 		all[n.https.Listener(passage)], all[h.Redirect] = pages, n.https.Redirect(n.enrolment.Portal)
 		if h.TLS != nil {
-			all[n.https.Listener(h.TLS)] = pages
+			all[n.https.Listener(h.TLS)] = n.https.RedirectAliases(n.enrolment.Portal, pages)
 		}
 	case h != nil:
 		if h.TLS != nil {
@@ -121,7 +124,7 @@ func httpsStatus(n *parts) *https.Status {
 }
 
 func pulseOfHTTPS(n *parts, p *health.Pulse) {
-	if s := httpsStatus(n); s != nil {
+	if s := httpsStatus(n); s != nil && s.Source != https.FromProxy {
 		p.HTTPS = &health.HTTPS{Ends: unix(s.Ends), Late: s.Late}
 	}
 }

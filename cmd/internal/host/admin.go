@@ -23,12 +23,15 @@ type Status struct {
 	Version string    `json:"version"`
 	Started time.Time `json:"started"`
 	Offices []Office  `json:"offices"`
+	// Lost tells that Name is an IP address which the machine had, and does not have.
+	Lost bool `json:"address_lost,omitempty"`
 }
 
 // Office is how one office stands.
 type Office struct {
 	server.Place
 	State    State          `json:"state"`
+	Aliases  []string       `json:"aliases,omitempty"` // redirect to its portal
 	Since    time.Time      `json:"since"`
 	PID      int            `json:"pid,omitempty"`
 	Failures int            `json:"failures,omitempty"` // in a row, and of late
@@ -71,6 +74,7 @@ func (h *Host) Admin() http.Handler {
 	mux.HandleFunc("POST /restore/open", answer(h.open))
 	mux.HandleFunc("POST /start", carryOut(h.order("start", h.start)))
 	mux.HandleFunc("POST /stop", carryOut(h.order("stop", h.stop)))
+	mux.HandleFunc("POST /place", carryOut(h.place))
 	mux.HandleFunc("POST /rename", carryOut(h.order("rename", h.rename)))
 	return mux
 }
@@ -83,7 +87,7 @@ func answer[Q, A any](do func(context.Context, Q) (A, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var q Q
 		var a A
-		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 16<<10)).Decode(&q)
+		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 256<<10)).Decode(&q)
 		if err == nil {
 			a, err = do(r.Context(), q)
 		}
@@ -99,8 +103,10 @@ func (h *Host) status() Status {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	s := Status{Name: h.settings.Name, Folder: h.cfg.Dir, Version: h.cfg.Version, Started: h.started, Offices: []Office{}}
+	s.Lost = s.Name != "" && h.settings.Owned == s.Name && !HasAddress(s.Name)
 	for code, o := range h.offices {
 		v := Office{Place: o.place, State: o.state, Since: o.since, PID: o.pid, Failures: o.failures, Problem: o.problem}
+		v.Aliases = h.settings.Aliases[code]
 		if v.Office = code; o.state == Running && time.Since(o.since) > steadyTime {
 			v.Failures = 0
 		}
@@ -189,9 +195,7 @@ func (h *Host) rename(o *office, q Order) error {
 	if err := h.checkPortal(o.code, q.Portal); err != nil {
 		return err
 	}
-	o.portal = q.Portal
-	o.restart()
-	return nil
+	return h.move(Placement{Name: h.settings.Name, Portals: map[directory.OfficeCode]string{o.code: q.Portal}})
 }
 
 // checkPortal refuses a portal that browsers could not be led to. The caller holds the lock.

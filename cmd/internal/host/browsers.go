@@ -59,7 +59,10 @@ func (h *Host) socketsFor(name string) (sockets string, ok bool) {
 			sockets = h.socketsOf(code)
 		}
 	}
-	return sockets, sockets != ""
+	if sockets == "" {
+		return h.aliasOf(name)
+	}
+	return sockets, true
 }
 
 func (h *Host) handOverTLS(browser net.Conn) {

@@ -5,7 +5,7 @@
 //
 // # The folder
 //
-//	host.json    the server's name, and the offices that a person has stopped
+//	host.json    the server's names, the portals' aliases, and the offices that a person has stopped
 //	acme.key     the key of the ACME account that the offices share
 //	CODE/        the data folder of an office
 //	run/         sockets, at which the offices take browsers over
@@ -21,6 +21,7 @@
 //   - The host reads the name that a browser asks for, and hands the connection itself to that office. It has no key,
 //     and carries no page. So nothing queues behind a slow office.
 //   - An office whose portal is the server's IP address is found by its port, which the host opens.
+//   - A former portal still leads to its office, which redirects.
 //
 // # Limits
 //

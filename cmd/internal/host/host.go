@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -47,10 +48,17 @@ type Config struct {
 	Journal  io.Writer // gets what the offices log, a line at a time and from many goroutines
 }
 
-// settings are host.json.
+// settings are host.json. The offices read name, former, aliases and certificate.
 type settings struct {
 	Name    string                 `json:"name,omitempty"` // at which other machines reach this server
 	Stopped []directory.OfficeCode `json:"stopped,omitempty"`
+
+	Former      []string `json:"former,omitempty"`      // its earlier names
+	Owned       string   `json:"owned,omitempty"`       // the name, once the machine was seen to have it
+	Certificate string   `json:"certificate,omitempty"` // the digest of [CertificateFile], if that is in use
+
+	Portals map[directory.OfficeCode]string   `json:"portals,omitempty"` // that offices take at their next start
+	Aliases map[directory.OfficeCode][]string `json:"aliases,omitempty"` // that redirect to their portals
 }
 
 // Host is a server of many offices.
@@ -148,6 +156,7 @@ func (h *Host) Run(ctx context.Context) error {
 	close(h.ready)
 	job.Run(ctx, h.cfg.Log,
 		job.Every("host/folders", time.Second, func(context.Context) error { return h.scan(ctx) }),
+		job.Every("host/address", 5*time.Second, h.watchAddress),
 		job.Every("host/programs", time.Hour, func(context.Context) error { return update.TidyShared(h.cfg.Dir) }))
 	return nil
 }
@@ -197,6 +206,7 @@ func (h *Host) note(code directory.OfficeCode) {
 		h.offices[code] = o
 	}
 	o.place, _ = server.PlaceOf(o.dir) // its start tells what is wrong
+	o.place.Portal = cmp.Or(h.settings.Portals[code], o.place.Portal)
 }
 
 // lookAfter begins the job that keeps an office running. The caller holds the lock.
@@ -227,7 +237,7 @@ func (h *Host) addrFor(code directory.OfficeCode, had string) (string, error) {
 	}
 	name, port := splitAddr(had)
 	if h.isMe(name) && port >= h.firstPort && port < h.firstPort+MaxOffices && !taken[port] {
-		return had, nil
+		return joinAddr(cmp.Or(h.settings.Name, name), port), nil
 	}
 	if h.settings.Name != "" {
 		name = h.settings.Name
@@ -240,8 +250,10 @@ func (h *Host) addrFor(code directory.OfficeCode, had string) (string, error) {
 	return "", fmt.Errorf("all %d ports from %d on are taken; put the office on another server", MaxOffices, h.firstPort)
 }
 
-// isMe tells whether other machines reach this server by a name. A server that has enrolled no office takes any.
-func (h *Host) isMe(name string) bool { return h.settings.Name == "" || name == h.settings.Name }
+// isMe tells whether this server has or had a name. A server that has enrolled no office takes any.
+func (h *Host) isMe(name string) bool {
+	return h.settings.Name == "" || name == h.settings.Name || slices.Contains(h.settings.Former, name)
+}
 
 func isFree(addr string) bool {
 	c, err := net.ListenPacket("udp", addr)

@@ -104,3 +104,26 @@ func TestAnOfficeGetsHalfOfTheProcessorsAndNotTheHostsWatchdog(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAMovedHostKeepsItsPortsAndFormerNames(t *testing.T) {
+	h := testHost(t, map[directory.OfficeCode]string{"A": "here:19007"})
+	h.offices["A"].code = "A"
+	for _, portal := range []string{"https://127.0.0.2:9002", "https://a.other.vn", "https://a.other.vn"} {
+		q := Placement{Name: "127.0.0.2", Portals: map[directory.OfficeCode]string{"A": portal}}
+		if err := h.place(t.Context(), q); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	if got := must(h.addrFor("A", "here:19007")); got != "127.0.0.2:19007" {
+		t.Errorf("address = %s, want the same port at 127.0.0.2", got)
+	}
+	if port := h.portOf(h.offices["A"]); port != 9002 {
+		t.Errorf("port of the former portal = %d, want 9002", port)
+	}
+	for name, want := range map[string]bool{"a.other.vn": true, "a.example.vn": true, "b.example.vn": false} {
+		if _, got := h.socketsFor(name); got != want {
+			t.Errorf("%s leads to an office: %t, want %t", name, got, want)
+		}
+	}
+}

@@ -50,7 +50,6 @@ type office struct {
 	// The host's lock guards these.
 	forget    func() // ends its job; nil before that has begun
 	place     server.Place
-	portal    string // that it takes at its next start
 	state     State
 	since     time.Time
 	problem   string // why it last ended or could not start
@@ -107,7 +106,7 @@ func (o *office) prepare(interrupt func(error)) (args []string, again time.Durat
 		o.set(Halted, err.Error())
 		return nil, 0
 	}
-	place.Portal = cmp.Or(o.portal, place.Portal)
+	place.Portal = cmp.Or(h.settings.Portals[o.code], place.Portal)
 	o.place, o.interrupt = place, interrupt
 	o.set(Starting, o.problem)
 	_, port := splitAddr(place.Addr)
@@ -128,11 +127,14 @@ func AccountKey(sockets string) string { return filepath.Join(sockets, "..", "..
 func (o *office) answers(ctx context.Context) {
 	o.host.mu.Lock()
 	defer o.host.mu.Unlock()
-	if o.portal == o.place.Portal {
-		o.portal = ""
+	if ctx.Err() != nil { // it was told to end meanwhile
+		return
 	}
-	if ctx.Err() == nil { // or it was told to end meanwhile
-		o.set(Running, o.problem)
+
+	o.set(Running, o.problem)
+	if s := o.host.settings; s.Portals[o.code] != "" {
+		delete(s.Portals, o.code)
+		o.host.save(s) // if that fails, the office is given the same portal again
 	}
 }
 

@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"motcua/directory/common"
 	"motcua/directory/gateway"
+	"motcua/node/server"
 )
 
 // A network without DNS has no names for portals. There each portal is the server's IP address with a port of its own.
@@ -41,12 +43,18 @@ func SamePortal(a, b string) bool {
 	return common.Host(a) != "" && common.Host(a) == common.Host(b) && PortOf(a) == PortOf(b)
 }
 
-// portOf is 0 unless the office's portal is this server's IP address. The caller holds the lock.
+// portOf is 0 unless the office's portal is or was this server's IP address. The caller holds the lock.
 func (h *Host) portOf(o *office) int {
-	if !h.isMe(common.Host(o.place.Portal)) {
-		return 0
+	for i, portal := range append([]string{o.place.Portal}, h.settings.Aliases[o.code]...) {
+		port := PortOf(portal)
+		if port == 0 || !h.isMe(common.Host(portal)) {
+			continue
+		}
+		if i == 0 || !slices.ContainsFunc(h.places(o.code), func(p server.Place) bool { return PortOf(p.Portal) == port }) {
+			return port
+		}
 	}
-	return PortOf(o.place.Portal)
+	return 0
 }
 
 // socketsAt finds the running office whose portal is a port of this server's IP address.
@@ -67,11 +75,15 @@ func (h *Host) socketsAt(local net.Addr) (sockets string, ok bool) {
 func (h *Host) openPort(ctx context.Context, o *office) (closePort func(), _ error) {
 	h.mu.Lock()
 	port := h.portOf(o)
+	onlyRedirects := port != PortOf(o.place.Portal)
 	h.mu.Unlock()
 	if _, shared := splitAddr(h.cfg.HTTPS.Addr().String()); port == 0 || port == shared {
 		return func() {}, nil
 	}
 	l, err := net.Listen("tcp", joinAddr(h.ip, port))
+	if err != nil && onlyRedirects {
+		return func() {}, nil
+	}
 	if err != nil {
 		return nil, fmt.Errorf("open port %d for its portal: %w; stop the program that has it", port, errors.Unwrap(err))
 	}

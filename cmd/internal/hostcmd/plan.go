@@ -123,8 +123,15 @@ func writePlan(std cli.Stdio, path string, rows []row) error {
 }
 
 // Portals proposes a portal below a domain for each open office that has no machine.
-func Portals(ctx context.Context, tool *admin.Client, domain string) (map[directory.OfficeCode]string, error) {
+// It also proposes one for each office that is to be renamed.
+func Portals(
+	ctx context.Context, tool *admin.Client, domain string, renamed ...directory.OfficeCode,
+) (map[directory.OfficeCode]string, error) {
 	p, err := askProvince(ctx, tool)
+	for _, code := range renamed {
+		delete(p.machines, code)
+	}
+
 	portals := map[directory.OfficeCode]string{}
 	for _, r := range p.plan(domain, []string{""}) {
 		portals[r.code] = r.portal
