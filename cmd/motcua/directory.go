@@ -169,7 +169,7 @@ func directoryServeCommand() *cli.Command {
 		"`host:port` for other machines: UDP, and TCP where that does not pass")
 	genesis := c.Flags.String("genesis", "",
 		"genesis `file`, or the welcome of a server that joins; needed the first time only")
-	addr := c.Flags.String("addr", "", "`host:port` at which other machines reach it from now on, where that has changed")
+	addr := envFlag(c, "addr", "MOTCUA_ADDR", "`host:port` at which other machines reach it, where that has changed")
 	rate := c.Flags.Int("office-rate", 50, "how many requests a second an office may make of this server, a `number`")
 	key := c.Flags.String("key-file", "", dataKeyHelp)
 	metricsAt := c.Flags.String("metrics", "", "`host:port` at which Prometheus reads /metrics of all offices")

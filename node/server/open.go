@@ -65,6 +65,7 @@ func Open(cfg Config) (_ *Server, err error) {
 	l, err := link.New(link.Config{
 		Name: f.self(), Identity: f.ring.Now(), Ring: f.ring, Resolver: f.primary.Resolver(f.replica),
 		Conn: f.cfg.Conn, Listener: f.cfg.TCP, Now: f.cfg.Now, Log: f.log, Ready: handled,
+		Machine: hostOf(f.cfg.Dir).machine(),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("open node: %w", err)

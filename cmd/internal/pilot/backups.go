@@ -68,7 +68,7 @@ func (p *Plan) takeBackups(text string, m *machine) error {
 		return cli.Errorf("keep the backups apart from the data, and from the kit in %s", p.Kit)
 	case m.systemd && (slices.ContainsFunc(hiddenFolders, hides) || !othersMayEnter(filepath.Dir(dir))):
 		return cli.Errorf("the services cannot reach %s: mount the disk at /srv/backup", dir)
-	case !isEmpty(dir):
+	case !isEmpty(dir) && !slices.Contains(m.FormerBackups, dir):
 		return cli.Errorf("%s is not empty: name another folder, or restore its backups with setup --restore KIT", dir)
 	}
 	return checkWritable(dir)

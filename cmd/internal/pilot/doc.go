@@ -8,6 +8,7 @@
 //	directory/, host/     the data folders of the two servers
 //	setup/machine.json    the address and ports of this machine
 //	setup/plan.json       the answers, and the steps that are done
+//	setup/running.json    machine.json, as far as the command that runs the servers has put it in force
 //
 // # What it promises
 //
@@ -15,9 +16,10 @@
 //   - After a kill at any moment, the same command does what is left. Each step bears being repeated.
 //   - The province's recovery keys are written to the kit alone, and a kit is never replaced.
 //   - Setup ends only when every office has its certificate and its first backup.
+//   - Run again, it changes what its flags name. That too goes on after a kill.
 //
 // Without systemd, or in another folder than the package's, the servers are children of the command. It then goes on
-// until it is stopped.
+// until it is stopped, and starts a server again that has ended.
 package pilot
 
 import (

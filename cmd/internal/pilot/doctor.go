@@ -18,6 +18,9 @@ func Findings(dir string, s server.Status, hosted host.Status) (found []doctor.F
 	if !exists(m.folder(setupFolder)) || !exists(m.folder(hostService)) {
 		return nil
 	}
+	if hosted.Lost {
+		found = append(found, addressLost(hosted.Name, m.root))
+	}
 	if len(s.Servers) == 1 {
 		found = append(found, doctor.Found("one machine", doctor.Doubt,
 			doctor.Say("if it fails, its offices and the directory stop until a restore, and work since the last backup "+
@@ -44,13 +47,25 @@ func Findings(dir string, s server.Status, hosted host.Status) (found []doctor.F
 	return found
 }
 
+func addressLost(address, root string) doctor.Finding {
+	command := "motcua setup --address " + append(privateAddresses(), "ADDRESS")[0]
+	if root != packageRoot() {
+		command += " --data " + root
+	}
+	return doctor.Found("address", doctor.Wrong,
+		doctor.Say("this machine does not have its address %s, at which people and other machines look for it",
+			"máy này không còn địa chỉ %s, nơi người dùng và các máy khác vẫn tìm đến", address),
+		doctor.Say("give it that address back, or name its present one: %s",
+			"đặt lại địa chỉ đó cho máy, hoặc khai địa chỉ hiện tại: %s", command))
+}
+
 // lastKit is where setup or its restore had the kit. It is "" for other users, who cannot see the kit either.
 func (m *machine) lastKit() string {
 	var lost loss
 	m.file(restoreFile).Load(&lost)
 	var p Plan
 	m.file(planFile).Load(&p)
-	return cmp.Or(lost.Kit, p.Kit)
+	return cmp.Or(p.Kit, lost.Kit)
 }
 
 // CheckFolder refuses the folder of setup or join where that of one of its servers, such as "host", is wanted.

@@ -2,10 +2,12 @@ package pilot
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/owner"
@@ -57,6 +59,9 @@ func checkKit(kit, root string) error {
 // isOwnKit tells whether a folder is the kit of the province that was founded here.
 func (m *machine) isOwnKit(kit string) bool {
 	own, errOwn := os.ReadFile(filepath.Join(m.folder(directoryService), "genesis"))
+	if errOwn != nil { // it was restored
+		own, errOwn = os.ReadFile(filepath.Join(m.folder(directoryService), server.GenesisFile))
+	}
 	found, errFound := os.ReadFile(filepath.Join(kit, kitGenesis))
 	return errOwn == nil && errFound == nil && bytes.Equal(own, found)
 }
@@ -157,12 +162,74 @@ func (s *setup) writeKit(ctx context.Context, dir string, id *identity.Private) 
 			return err
 		}
 	}
-	for name, from := range map[string]string{kitBucketKeys: s.Keys, kitBucketRoots: s.Roots} {
-		if err := copyIfNamed(in(name), from); err != nil {
-			return err
-		}
+	if err := s.copyBucketFiles(dir); err != nil {
+		return err
 	}
 	return s.describeKit(dir)
+}
+
+// updateKit gives the kit what a restore needs of the plan, or says how to.
+func (s *setup) updateKit() error {
+	std := s.m.std
+	if s.Kit == "" || !s.m.isOwnKit(s.Kit) {
+		if s.StaleKit {
+			std.Lang.Sayf(std.Out, "The recovery kit is out of date. For each copy, run: motcua setup --kit FOLDER")
+		}
+		return nil
+	}
+
+	file := folder.JSONFile{Path: filepath.Join(s.Kit, planFile)}
+	var had Plan
+	if err := file.Load(&had); err != nil {
+		return err
+	}
+	plan := s.Plan
+	if len(s.Offices) == 0 { // after an earlier version's restore, only the kit has the whole plan
+		plan = had
+		plan.Address = s.Address
+		plan.Proxies = s.Proxies
+		plan.Domain = cmp.Or(s.Domain, had.Domain)
+		if s.Backups != "" {
+			plan.Backups, plan.Keys, plan.Roots = s.Backups, s.Keys, s.Roots
+		}
+	}
+	plan.Kit = had.Kit
+	if !holds(file, plan) {
+		if err := plan.rewriteKit(s.Kit, had); err != nil {
+			return err
+		}
+		if err := file.Save(plan); err != nil {
+			return err
+		}
+		std.Lang.Sayf(std.Out, "%s is up to date. For each other copy, run: motcua setup --kit FOLDER", s.Kit)
+	}
+	s.StaleKit = false
+	return s.save()
+}
+
+func (p Plan) rewriteKit(kit string, had Plan) error {
+	if had.Backups != p.Backups || had.Keys != p.Keys {
+		if err := p.copyBucketFiles(kit); err != nil {
+			return cli.Errorf("--keys: %w", err)
+		}
+	}
+
+	path := filepath.Join(kit, "README.txt")
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	for label, value := range map[string]string{"/ Machine: ": p.Address, "/ Backups: ": p.Backups} {
+		text = regexp.MustCompile(label+".*").ReplaceAllLiteral(text, []byte(label+value))
+	}
+	return disk.WriteFile(path, text)
+}
+
+func (p Plan) copyBucketFiles(kit string) error {
+	if err := copyIfNamed(filepath.Join(kit, kitBucketKeys), p.Keys); err != nil {
+		return err
+	}
+	return copyIfNamed(filepath.Join(kit, kitBucketRoots), p.Roots)
 }
 
 func copyIfNamed(to, from string) error {

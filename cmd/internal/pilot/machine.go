@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"reflect"
 	"runtime"
 	"strconv"
 	"strings"
@@ -29,6 +30,7 @@ const (
 
 const (
 	setupFolder = "setup"
+	machineFile = "machine.json"
 	usualPort   = 8600
 	// lockTime is for how long a command waits for the servers of a killed one to stop.
 	lockTime = 20 * time.Second
@@ -40,6 +42,13 @@ type settings struct {
 	// Port is the directory's. HTTPS has the next, and the offices those above. 0 stands for the package's ports.
 	Port    int    `json:"port,omitempty"`
 	Backups string `json:"backups,omitempty"` // the folder for backups; "" for a bucket, or for the default
+	Proxies string `json:"proxies,omitempty"`
+	// PublicPort is that of portals with names, where it is not the port of HTTPS.
+	PublicPort int `json:"public_port,omitempty"`
+	// Announce has the directory server publish Address: that has changed, or is a router's.
+	Announce bool `json:"announce,omitempty"`
+	// FormerBackups are the folders that backups went to before. The directory server may still need them.
+	FormerBackups []string `json:"former_backups,omitempty"`
 }
 
 // machine is the one on which the command runs.
@@ -51,21 +60,24 @@ type machine struct {
 	run     Runner
 
 	lock     *os.File
-	children []*child
+	children map[string]*child // by server
+	attached bool              // another command runs the servers
 }
 
 func packageRoot() string { return filepath.Dir(service.NodeFolder()) }
 
 // machineFlags say where the servers run.
 type machineFlags struct {
-	root, address string
-	port          int
+	root, address, proxies string
+	port                   int
+	mayMove                bool // the command deals with another address itself
 }
 
 func (f *machineFlags) add(c *cli.Command) {
 	c.Flags.StringVar(&f.root, "data", "", "`folder` for all data, to run without root and systemd")
 	c.Flags.StringVar(&f.address, "address", "", "fixed `address` at which others reach this machine (default: its own)")
 	c.Flags.IntVar(&f.port, "port", 0, "with --data: the first `port` to use; HTTPS takes the next, in place of 443")
+	c.Flags.StringVar(&f.proxies, "trusted-proxies", "", host.ProxiesHelp)
 	c.Language("vi")
 }
 
@@ -76,13 +88,17 @@ func (f machineFlags) machine(ctx context.Context, std cli.Stdio, run Runner) (*
 		return nil, err
 	}
 	m := &machine{root: root, std: std, run: run, systemd: root == packageRoot() && hasUnits(ctx)}
+	m.children = map[string]*child{}
 	switch {
 	case m.systemd && os.Geteuid() != 0, root == packageRoot() && service.Prepare(ctx) != nil:
 		return nil, cli.Usagef("this needs root: put sudo in front, or name a folder of your own with --data")
 	case f.port != 0 && (m.systemd || f.port < 1024 || f.port > 64000):
 		return nil, cli.Usagef("--port needs --data, and a number from 1024 to 64000")
 	}
-	if err := m.load("machine.json", &m.settings); err != nil {
+	if _, err := host.ParseProxies(f.proxies); err != nil {
+		return nil, cli.Usagef("--trusted-proxies: %w", err)
+	}
+	if err := m.load(machineFile, &m.settings); err != nil {
 		return nil, err
 	}
 	founding := exists(m.file(planFile).Path) && exists(m.folder(directoryService))
@@ -91,10 +107,12 @@ func (f machineFlags) machine(ctx context.Context, std cli.Stdio, run Runner) (*
 		m.Port = cmp.Or(f.port, m.Port)
 	}
 	m.Address = cmp.Or(m.Address, f.address)
+	m.Proxies = retyped(m.Proxies, f.proxies)
 	if m.Port == 0 && os.Geteuid() > 0 { // only root may open port 443
 		m.Port = usualPort
 	}
-	if cmp.Or(f.address, m.Address) != m.Address || cmp.Or(f.port, m.Port) != m.Port {
+	moves := cmp.Or(f.address, m.Address) != m.Address
+	if moves && !f.mayMove || cmp.Or(f.port, m.Port) != m.Port {
 		return nil, cli.Usagef("this machine is set up at %s: leave --address and --port out", m.directoryAddr())
 	}
 	return m, nil
@@ -123,8 +141,13 @@ func (m *machine) open(ctx context.Context) error {
 	if err := os.MkdirAll(m.folder(setupFolder), 0o700); err != nil {
 		return err
 	}
+
+	dir := m.folder(setupFolder)
+	if m.attached {
+		dir = m.lockFolder(changingLock)
+	}
 	err := await(ctx, lockTime, func() (err error) {
-		m.lock, err = disk.Lock(m.folder(setupFolder))
+		m.lock, err = disk.Lock(dir)
 		return err
 	})
 	if errors.Is(err, disk.ErrInUse) {
@@ -133,7 +156,21 @@ func (m *machine) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return m.file("machine.json").Save(m.settings)
+	return saveChanged(m.file(machineFile), m.settings)
+}
+
+// holds tells whether a file has this very value.
+func holds[T any](file folder.JSONFile, v T) bool {
+	var stored T
+	return file.Load(&stored) == nil && reflect.DeepEqual(stored, v)
+}
+
+// saveChanged writes only what has changed, so that a pilot starts on a full disk.
+func saveChanged[T any](file folder.JSONFile, v T) error {
+	if holds(file, v) {
+		return nil
+	}
+	return file.Save(v)
 }
 
 // motcua runs a command, and returns its standard output.

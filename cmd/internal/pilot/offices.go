@@ -117,11 +117,48 @@ func (m *machine) enrol(ctx context.Context, invited []invitee) error {
 	if err := hostcmd.Enrol(ctx, quiet, tool, m.enrolments(invited, hosted.Offices)); err != nil {
 		return err
 	}
-	return m.awaitOffices(ctx, invited, func(s node.Status) error {
-		if s.HTTPS == nil || s.HTTPS.Source == "" {
-			return cli.Errorf("%s has no certificate: see motcua host doctor", s.Office)
+	return m.awaitOffices(ctx, invited, checkCertified)
+}
+
+func checkCertified(s node.Status) error {
+	if s.HTTPS == nil || s.HTTPS.Source == "" {
+		return cli.Errorf("%s has no certificate: see motcua host doctor", s.Office)
+	}
+	return nil
+}
+
+// hosted returns the offices of this machine's host, if it has one.
+func (m *machine) hosted(ctx context.Context) ([]host.Office, error) {
+	if !exists(m.folder(hostService)) {
+		return nil, nil
+	}
+	var s host.Status
+	err := get(ctx, m.folder(hostService), "/hosted", &s)
+	return slices.DeleteFunc(s.Offices, func(o host.Office) bool { return o.State == host.Moved }), err
+}
+
+// awaitHosted waits until each office that is meant to run passes a check.
+func (m *machine) awaitHosted(ctx context.Context, check func(node.Status) error) error {
+	return await(ctx, patience, func() error {
+		offices, err := m.hosted(ctx)
+		for _, o := range offices {
+			if o.State == host.Starting || o.State == host.Failing {
+				return notFollowed(string(o.Office))
+			}
+			if o.State != host.Running {
+				continue
+			}
+
+			var s node.Status
+			if err := get(ctx, m.officeFolder(o.Office), "/status", &s); err != nil {
+				return err
+			}
+			standsBy := s.Standby != nil && s.Standby.Here
+			if err := check(s); err != nil && !standsBy {
+				return err
+			}
 		}
-		return nil
+		return err
 	})
 }
 
@@ -131,14 +168,14 @@ func (s settings) enrolments(invited []invitee, hosted []host.Office) (all []hos
 	taken := map[int]bool{}
 	for _, o := range hosted {
 		portals[o.Office] = o.Portal
-		taken[host.PortOf(o.Portal)] = true
+		taken[portOf(o)] = true
 	}
 	for _, v := range invited {
 		portal := portals[v.Token.Office]
 		switch {
 		case portal != "":
 		case v.Name != "":
-			portal = portalAt(v.Name, s.httpsPort())
+			portal = s.namedPortal(v.Name)
 		default:
 			port := s.freePort(taken)
 			taken[port] = true

@@ -2,6 +2,7 @@ package pilot
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,13 +13,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/cli/resolve"
 	"motcua/cmd/internal/host"
 	"motcua/cmd/internal/provincecmd"
-	"motcua/crypto/authority"
 	"motcua/directory"
 	"motcua/directory/input"
 )
@@ -40,6 +39,12 @@ type Plan struct {
 	Roots   string                 `json:"roots,omitempty"`  // the file with the authorities that vouch for it
 	Kit     string                 `json:"kit"`
 
+	Forwarded   bool   `json:"forwarded,omitempty"` // the address is a router's
+	Proxies     string `json:"proxies,omitempty"`
+	ACME        string `json:"acme,omitempty"`        // as it was last typed
+	Certificate string `json:"certificate,omitempty"` // the file
+	Authority   string `json:"authority,omitempty"`   // the domain of the root, once Domain has changed
+
 	Signatories map[directory.OfficeCode]string `json:"signatories,omitempty"` // their names
 
 	// Province is a name or a file, and Founded its offices. Both are empty where the codes are the project's own.
@@ -51,6 +56,9 @@ type Plan struct {
 type answers struct {
 	machineFlags
 	province, offices, admin, signatory, domain, backups, keys, roots, kit string
+
+	acme, certificate string
+	forwarded         bool
 }
 
 // interview asks for what the flags leave open.
@@ -112,9 +120,11 @@ func (v interview) readLine(ctx context.Context) (string, bool) {
 
 // plan asks for what the flags leave open. It checks every answer, and changes nothing.
 func (a answers) plan(ctx context.Context, m *machine) (Plan, error) {
-	p := Plan{Port: m.Port, Domain: strings.ToLower(a.domain), Kit: absolute(a.kit), Roots: absolute(a.roots)}
-	if _, _, err := authority.NewRoot(p.authorityDomain(), time.Now()); err != nil {
-		return p, cli.Usagef("--domain: %w", err)
+	p := Plan{Port: m.Port, Kit: absolute(a.kit), Roots: absolute(a.roots)}
+	p.Forwarded = a.forwarded
+	p.Proxies = m.Proxies
+	if err := p.takeName(a); err != nil {
+		return p, err
 	}
 	if err := checkKit(p.Kit, m.root); err != nil {
 		return p, cli.Usagef("--kit: %w", err)
@@ -181,7 +191,9 @@ func (a answers) contradicted(p Plan) string {
 	case a.signatory != "" &&
 		(asked.takeSignatories(a.signatory) != nil || !maps.Equal(asked.Signatories, p.Signatories)):
 		return "signatory"
-	case a.domain != "" && !strings.EqualFold(a.domain, p.Domain):
+	case a.address != "" && a.address != p.Address:
+		return "address"
+	case !strings.EqualFold(retyped(p.Domain, a.domain), p.Domain):
 		return "domain"
 	case a.backups != "" && destination(a.backups) != p.Backups:
 		return "backups"
@@ -214,11 +226,10 @@ func (p *Plan) takeAddress(text string) error {
 	if err := checkAddress(text, p.Domain != ""); err != nil {
 		return err
 	}
-	c, err := net.ListenPacket("udp", net.JoinHostPort(text, "0"))
-	if err != nil {
-		return cli.Errorf("%s is not an address of this machine", text)
+	if !p.Forwarded && !host.HasAddress(text) {
+		return cli.Errorf("%s is not an address of this machine (that of a router or container needs --forwarded)", text)
 	}
-	return c.Close()
+	return nil
 }
 
 // checkAddress refuses an address for which the portals would get no certificate.
@@ -243,10 +254,7 @@ func privateAddresses() (own []string) {
 
 // authorityDomain limits the province's certificate authority. No public name ends in .internal.
 func (p Plan) authorityDomain() string {
-	if p.Domain == "" {
-		return "motcua.internal"
-	}
-	return p.Domain
+	return cmp.Or(p.Authority, p.domainName(), "motcua.internal")
 }
 
 // absolute leaves "" as it is.

@@ -78,7 +78,7 @@ func (f restoreFlags) run(ctx context.Context, m *machine, a answers) error {
 	}
 	for i, step := range steps {
 		fmt.Fprintf(m.std.Out, "[%d/%d] %v…\n", i+1, len(steps), m.std.Lang.Translate(step.words))
-		if err := step.do(ctx); err != nil {
+		if err := insist(ctx, step.do); err != nil {
 			return cli.Errorf("%w; repeat the command, and it does what is left", err)
 		}
 	}
@@ -108,13 +108,15 @@ func (r *restore) prepare(ctx context.Context, a answers, allLost bool) error {
 	}
 	r.lost = loss{Address: cmp.Or(hostOf(from.lostServer(m.Address)), from.Address), Province: province}
 	m.Address = cmp.Or(m.Address, r.lost.Address)
-	m.Backups = from.backupFolder()
+	from.Forwarded = from.Forwarded || a.forwarded
+	from.Proxies = retyped(from.Proxies, a.proxies)
 	if !m.systemd {
 		m.Port = cmp.Or(a.port, from.Port, m.Port)
 	}
 	if err := from.takeAddress(m.Address); err != nil {
 		return cli.Errorf("%w; give it the lost machine's address, or name its own with --address", err)
 	}
+	m.follow(from.Plan)
 	return m.checkPorts(m.directoryPort(), m.httpsPort())
 }
 
@@ -188,7 +190,34 @@ func (r *restore) startServers(ctx context.Context) error {
 			return err
 		}
 	}
-	return m.startBoth(ctx)
+	if err := m.startBoth(ctx); err != nil {
+		return err
+	}
+	return r.keepPlan(ctx)
+}
+
+// keepPlan lets a later setup change the restored pilot, and gives the host what no backup has.
+func (r *restore) keepPlan(ctx context.Context) error {
+	m, std := r.m, r.m.std
+	if exists(filepath.Join(m.folder(hostService), "host.json")) {
+		return nil
+	}
+
+	plan := r.from.Plan
+	plan.Address = m.Address
+	plan.Port = m.Port
+	plan.Proxies = m.Proxies
+	if !isBucket(plan.Backups) {
+		plan.Keys = ""
+	}
+	if plan.Certificate != "" {
+		std.Lang.Sayf(std.Out, "No backup has the certificate. Afterwards, run: motcua setup --certificate FILE")
+	}
+
+	if err := m.file(planFile).Save(progress{Plan: plan, Done: []string{lastStep}}); err != nil {
+		return err
+	}
+	return m.place(ctx, plan.placement(m))
 }
 
 func (r *restore) restoreOffices(ctx context.Context) error {

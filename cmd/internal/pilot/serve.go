@@ -2,21 +2,11 @@ package pilot
 
 import (
 	"context"
-	"io"
-	"os"
-	"os/exec"
-	"path/filepath"
+	"maps"
 	"slices"
 
 	"motcua/cmd/internal/cli"
 )
-
-// child is a server that this command runs.
-type child struct {
-	server string
-	input  io.Closer // the server stops when this closes, also if the command is killed
-	ended  chan struct{}
-}
 
 func serveCommand(run Runner) *cli.Command {
 	c := cli.New("setup serve", "", "run the servers that setup or join has made, on a machine without systemd",
@@ -65,23 +55,33 @@ func (m *machine) ping(ctx context.Context, server string) error {
 
 // start has a server run, and waits until it answers.
 func (m *machine) start(ctx context.Context, server string) error {
-	if slices.ContainsFunc(m.children, func(c *child) bool { return c.server == server }) {
-		return nil
+	var err error
+	switch {
+	case m.systemd:
+		err = m.enable(ctx, server)
+	case m.attached:
+		err = m.awaitSupervisor(ctx)
+	case m.children[server] == nil:
+		err = m.spawn(server)
 	}
-	begin := m.spawn
-	if m.systemd {
-		begin = m.enable
-	}
-	if err := begin(ctx, server); err != nil {
+	if err != nil {
 		return err
 	}
-	ctx, stop := m.whileServing(ctx)
+
+	ctx, stop := m.whileServing(ctx, server)
 	defer stop()
 	return await(ctx, patience, func() error { return m.ping(ctx, server) })
 }
 
 func (m *machine) serveLine(server string) []string {
 	line := []string{server, "serve", "--until-eof", "--data", m.folder(server)}
+	if server == directoryService && m.Announce {
+		line = append(line, "--addr", m.directoryAddr())
+	}
+	if server != directoryService && m.Proxies != "" {
+		line = append(line, "--trusted-proxies", m.Proxies)
+	}
+
 	switch {
 	case server == directoryService:
 		return append(line, "--listen", m.listen(m.directoryPort()), "--https", "", "--backups", m.dailyFolder())
@@ -91,81 +91,31 @@ func (m *machine) serveLine(server string) []string {
 	return append(line, "--listen", m.listen(m.Port+2), "--https", m.listen(m.httpsPort()), "--redirect", "")
 }
 
-func (m *machine) logOf(server string) string { return filepath.Join(m.root, server+".log") }
-
-func (m *machine) spawn(_ context.Context, server string) error {
-	program, err := os.Executable()
-	if err != nil {
-		return err
-	}
-	log, err := os.OpenFile(m.logOf(server), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
-	if err != nil {
-		return err
-	}
-	defer log.Close()
-	cmd := exec.Command(program, m.serveLine(server)...)
-	cmd.Stderr = log
-	cmd.ExtraFiles = []*os.File{m.lock} // so that the next command waits until this server has stopped
-	input, err := cmd.StdinPipe()
-	if err != nil {
-		return err
-	}
-	if err := cmd.Start(); err != nil {
-		return err
-	}
-	c := &child{server: server, input: input, ended: make(chan struct{})}
-	m.children = append(m.children, c)
-	go func() {
-		cmd.Wait() // its log says why
-		close(c.ended)
-	}()
-	return nil
-}
-
-// whileServing returns a context that also ends when a child does.
-func (m *machine) whileServing(ctx context.Context) (_ context.Context, stop func()) {
-	ctx, cancel := context.WithCancelCause(ctx)
-	for _, c := range m.children {
-		go func() {
-			select {
-			case <-c.ended:
-				cancel(cli.Errorf("a server has ended: %s says why", m.logOf(c.server)))
-			case <-ctx.Done():
-			}
-		}()
-	}
-	return ctx, func() { cancel(nil) }
-}
-
-// stay starts all servers of the machine. Unless systemd has them, it runs them until ctx or one of them ends.
+// stay starts all servers of the machine. Unless systemd or another command has them, it runs them until ctx ends.
 func (m *machine) stay(ctx context.Context) error {
+	if m.attached {
+		return nil
+	}
+
+	std := m.std
 	for _, server := range m.servers() {
-		if err := m.start(ctx, server); err != nil {
+		err := m.start(ctx, server)
+		if err != nil && (m.systemd || ctx.Err() != nil) {
 			return err
 		}
 	}
-	std := m.std
 	if m.systemd {
 		std.Lang.Sayf(std.Out, "The services run, and start with the machine.")
 		return nil
 	}
-	std.Lang.Sayf(std.Out,
-		"The servers stop when this command does. At each boot, run: motcua setup serve --data %q", m.root)
-	serving, stop := m.whileServing(ctx)
-	defer stop()
-	<-serving.Done()
-	if ctx.Err() != nil {
-		return nil
-	}
-	return context.Cause(serving)
+	return m.supervise(ctx)
 }
 
-// close stops the children, the last one first, and frees the machine.
+// close stops the children, the directory last, and frees the machine.
 func (m *machine) close(ctx context.Context) {
 	cli.ExtendGrace(ctx)
-	for _, c := range slices.Backward(m.children) {
-		c.input.Close()
-		<-c.ended
+	for _, server := range slices.Backward(slices.Sorted(maps.Keys(m.children))) {
+		m.children[server].stop()
 	}
 	m.lock.Close()
 }

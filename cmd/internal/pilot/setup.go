@@ -1,6 +1,7 @@
 package pilot
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
@@ -16,12 +17,18 @@ import (
 	"motcua/node/session"
 )
 
-const firstLogin = "quantri"
+const (
+	firstLogin = "quantri"
+	lastStep   = "first backups"
+)
 
 // progress is plan.json.
 type progress struct {
 	Plan
 	Done []string `json:"done,omitempty"` // the names of steps
+	// Pending are the steps of a change that are left. StaleKit tells that no kit has been given that change.
+	Pending  []string `json:"pending,omitempty"`
+	StaleKit bool     `json:"stale_kit,omitempty"`
 	// The secrets are here only until the last step is done.
 	Password string    `json:"password,omitempty"`
 	Invited  []invitee `json:"invited,omitempty"`
@@ -42,9 +49,10 @@ type step struct {
 }
 
 func setupCommand(run Runner) *cli.Command {
-	c := cli.New("setup", "", "make a real province on this machine; it asks for what the flags leave open",
+	c := cli.New("setup", "", "make a real province on this machine, or change its address, domain, proxies or backups",
 		`motcua setup --province "Khánh Hòa"`+"\n"+
 			`motcua setup --province co-quan.xlsx --offices "Tuy Hòa" --admin "Lê Hoa" --backups /srv/backup/motcua`+"\n"+
+			"motcua setup --address 192.168.5.2\n"+
 			"motcua setup --restore motcua-kit")
 	var a answers
 	a.add(c)
@@ -57,10 +65,14 @@ func setupCommand(run Runner) *cli.Command {
 	text(&a.keys, "keys", "", "for a bucket: `file` with two lines, the access key's id and its secret")
 	text(&a.roots, "roots", "", "for a bucket: PEM `file` with the authorities that vouch for it")
 	text(&a.domain, "domain", "", domainHelp)
+	text(&a.acme, "acme", "", "for --domain: `URL` of an ACME authority's directory, whose terms you accept; or none")
+	text(&a.certificate, "certificate", "", "for --domain: PEM `file` with a certificate and its key; or none")
+	c.Flags.BoolVar(&a.forwarded, "forwarded", false, "--address is that of a router, or of a container's host")
 	text(&a.kit, "kit", usualKit, "`folder` to make for the recovery kit, best on a USB drive")
 	var back restoreFlags
 	back.add(c)
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
+		a.mayMove = back == restoreFlags{}
 		m, err := a.machine(ctx, std, run)
 		if err != nil {
 			return err
@@ -68,7 +80,15 @@ func setupCommand(run Runner) *cli.Command {
 		if back != (restoreFlags{}) {
 			return back.run(ctx, m, a)
 		}
+
 		s := &setup{m: m}
+		if err := m.load(planFile, &s.progress); err != nil {
+			return err
+		}
+		if s.isSetUp() {
+			return s.change(ctx, a)
+		}
+
 		if err := s.prepare(ctx, a); err != nil {
 			return err
 		}
@@ -87,18 +107,9 @@ func setupCommand(run Runner) *cli.Command {
 // prepare takes up the plan of an earlier run, or makes one.
 func (s *setup) prepare(ctx context.Context, a answers) (err error) {
 	m := s.m
-	if err := m.load(planFile, &s.progress); err != nil {
-		return err
-	}
 	if len(s.Offices) > 0 && (len(s.Done) > 0 || exists(m.folder(directoryService))) {
-		if m.isOwnKit(a.kit) { // after a boot, its drive may be mounted elsewhere
-			s.Kit = absolute(a.kit)
-		}
-		if flag := a.contradicted(s.Plan); flag != "" {
-			return cli.Usagef(
-				"setup has begun here with another --%s: leave it out to go on; to add offices, see motcua host token", flag)
-		}
-		return nil
+		s.Proxies = m.Proxies
+		return s.checkSame(a)
 	}
 	for _, name := range []string{directoryService, hostService, "node"} {
 		if !isEmpty(m.folder(name)) {
@@ -113,12 +124,23 @@ func (s *setup) prepare(ctx context.Context, a answers) (err error) {
 	for office := range s.Signatories {
 		s.SignatoryPasswords[office] = session.FirstPassword()
 	}
-	m.Address = s.Address
-	m.Backups = s.backupFolder()
+	m.follow(s.Plan)
 	return m.checkPorts(m.directoryPort(), m.httpsPort())
 }
 
-func (s *setup) save() error { return s.m.file(planFile).Save(s.progress) }
+func (s *setup) save() error { return saveChanged(s.m.file(planFile), s.progress) }
+
+// checkSame refuses a flag that contradicts the plan.
+func (s *setup) checkSame(a answers) error {
+	if s.m.isOwnKit(a.kit) { // after a boot, its drive may be mounted elsewhere
+		s.Kit = absolute(a.kit)
+	}
+	if flag := a.contradicted(s.Plan); flag != "" {
+		return cli.Usagef(
+			"setup has begun here with another --%s: leave it out to go on; to add offices, see motcua host token", flag)
+	}
+	return nil
+}
 
 func (s *setup) steps() []step {
 	return []step{
@@ -129,7 +151,7 @@ func (s *setup) steps() []step {
 		{"backups", cli.Errorf("Setting up backups"), s.chooseBackups},
 		{"admin", cli.Errorf("Creating the first accounts"), s.makeAccounts},
 		{"offices", cli.Errorf("Starting the offices"), s.startOffices},
-		{"first backups", cli.Errorf("Making the first backups"), s.awaitBackups},
+		{lastStep, cli.Errorf("Making the first backups"), s.awaitBackups},
 	}
 }
 
@@ -144,7 +166,7 @@ func (s *setup) carryOut(ctx context.Context) error {
 			continue
 		}
 		fmt.Fprintf(std.Out, "[%d/%d] %v…\n", i+1, len(steps), std.Lang.Translate(step.words))
-		if err := step.do(ctx); err != nil {
+		if err := insist(ctx, step.do); err != nil {
 			return err
 		}
 		// A crash here has the step repeated.
@@ -189,7 +211,7 @@ func (m *machine) startBoth(ctx context.Context) error {
 
 // terms are stored with what setup publishes. It claims no official decision.
 func (s *setup) terms(args ...string) []string {
-	return append([]string{"--author", s.Admin, "--decision", "motcua setup"}, args...)
+	return append([]string{"--author", cmp.Or(s.Admin, "motcua setup"), "--decision", "motcua setup"}, args...)
 }
 
 func (s *setup) publishCatalogue(ctx context.Context) error {
@@ -197,7 +219,8 @@ func (s *setup) publishCatalogue(ctx context.Context) error {
 }
 
 func (s *setup) makeAuthority(ctx context.Context) error {
-	if err := s.m.atDirectory(ctx, "settings set", s.terms("--authority", s.authorityDomain())...); err != nil {
+	args := s.terms("--authority", s.authorityDomain(), "--acme", s.ACME)
+	if err := s.m.atDirectory(ctx, "settings set", args...); err != nil {
 		return err
 	}
 	root, err := s.m.motcua(ctx, "settings", "show", "--data", s.m.folder(directoryService), "--authority")
@@ -228,9 +251,17 @@ func (s *setup) startOffices(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if s.Invited, err = invite(ctx, tool, s.Offices, s.Domain, s.Invited); err != nil {
+	if s.Domain != "" {
+		if err := s.placeNames(ctx); err != nil {
+			return err
+		}
+	}
+
+	invited, err := invite(ctx, tool, s.Offices, s.Domain, s.Invited)
+	if err != nil {
 		return err
 	}
+	s.Invited = invited
 	if err := s.save(); err != nil {
 		return err
 	}
@@ -279,5 +310,6 @@ func (s *setup) report(ctx context.Context) error {
 	if s.m.Backups != "" && sameDisk(s.m.Backups, s.m.root) {
 		std.Lang.Sayf(std.Out, "WARNING: the backups in %s are on the same disk as the data.", s.m.Backups)
 	}
+	s.warn()
 	return nil
 }

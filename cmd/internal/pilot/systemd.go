@@ -3,13 +3,13 @@ package pilot
 import (
 	"context"
 	"errors"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/host"
 	"motcua/crypto/disk"
 )
 
@@ -30,28 +30,49 @@ func systemctl(ctx context.Context, args ...string) error {
 
 // enable has a server run, also after a power cut.
 func (m *machine) enable(ctx context.Context, server string) error {
-	if err := m.adjustDirectoryUnit(ctx, server == hostService || exists(m.folder(hostService))); err != nil {
-		return err
+	if exists(m.folder(directoryService)) {
+		hosts := server == hostService || exists(m.folder(hostService))
+		if err := m.adjustUnit(ctx, directoryService, m.directoryUnit(hosts)); err != nil {
+			return err
+		}
+	}
+	if server != directoryService {
+		proxies := `Environment="` + host.ProxiesVariable + "=" + strings.Join(strings.Fields(m.Proxies), " ") + "\"\n"
+		if err := m.adjustUnit(ctx, server, proxies); err != nil {
+			return err
+		}
 	}
 	return systemctl(ctx, "enable", "--now", unitOf(server), "motcua-doctor@"+server+".timer")
 }
 
-// adjustDirectoryUnit writes a drop-in, which /etc/default/motcua-directory overrides.
-func (m *machine) adjustDirectoryUnit(ctx context.Context, hosts bool) error {
-	if !hosts || !exists(m.folder(directoryService)) {
+// directoryUnit returns the lines that the directory's service needs on this machine.
+func (s settings) directoryUnit(hosts bool) (lines string) {
+	if hosts {
+		lines += "# The host has port 443.\nEnvironment=MOTCUA_HTTPS=\n"
+	}
+	if s.Announce {
+		lines += "Environment=MOTCUA_ADDR=" + s.directoryAddr() + "\n"
+	}
+	for _, dir := range s.FormerBackups {
+		lines += `ReadWritePaths="-` + dir + "\"\n"
+	}
+	if s.Backups != "" {
+		lines += `Environment="MOTCUA_BACKUPS=` + s.Backups + "\"\n" + `ReadWritePaths="-` + s.Backups + "\"\n"
+	}
+	return lines
+}
+
+// adjustUnit puts a drop-in in force, which the service's file in /etc/default overrides.
+func (m *machine) adjustUnit(ctx context.Context, server, lines string) error {
+	unit := unitOf(server)
+	path := "/etc/systemd/system/" + unit + ".service.d/50-setup.conf"
+	text := "# Written by motcua setup.\n[Service]\n" + lines
+	inForce := m.file(unit + ".json")
+	if exists(path) && holds(inForce, text) {
 		return nil
 	}
-	unit := unitOf(directoryService)
-	path := "/etc/systemd/system/" + unit + ".service.d/50-setup.conf"
-	text := "# Written by motcua setup. The host has port 443.\n[Service]\nEnvironment=MOTCUA_HTTPS=\n"
-	if m.Backups != "" {
-		text += `Environment="MOTCUA_BACKUPS=` + m.Backups + "\"\n" + `ReadWritePaths="-` + m.Backups + "\"\n"
-	}
-	had, err := os.ReadFile(path)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+
+	if err := errors.Join(os.RemoveAll(inForce.Path), os.MkdirAll(filepath.Dir(path), 0o755)); err != nil {
 		return err
 	}
 	if err := disk.WriteFile(path, []byte(text)); err != nil {
@@ -60,12 +81,13 @@ func (m *machine) adjustDirectoryUnit(ctx context.Context, hosts bool) error {
 	if err := os.Chmod(path, 0o644); err != nil {
 		return err
 	}
+
 	if err := systemctl(ctx, "daemon-reload"); err != nil {
 		return err
 	}
-	holdsPort := !m.answers(ctx, hostService) && m.checkPorts(m.httpsPort()) != nil // as after a kill just here
-	if string(had) == text && !holdsPort {
-		return nil
+	if err := systemctl(ctx, "try-restart", unit); err != nil {
+		return err
 	}
-	return systemctl(ctx, "try-restart", unit)
+	// After a crash before this, the service is restarted once more.
+	return inForce.Save(text)
 }

@@ -1,8 +1,10 @@
 package pilot
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/cmd/admin"
@@ -29,6 +31,20 @@ func await(ctx context.Context, limit time.Duration, check func() error) error {
 		case <-time.After(250 * time.Millisecond):
 		}
 	}
+}
+
+// insist repeats a step for as long as a server asks for that, as one does on an overloaded machine.
+// Only the words of its error cross the admin socket.
+func insist(ctx context.Context, step func(context.Context) error) error {
+	var last error
+	gaveUp := await(ctx, patience, func() error {
+		last = step(ctx)
+		if last != nil && strings.Contains(last.Error(), ": try again") {
+			return last
+		}
+		return nil
+	})
+	return cmp.Or(gaveUp, last)
 }
 
 // get asks the running server of a data folder.

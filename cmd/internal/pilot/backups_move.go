@@ -1,0 +1,115 @@
+package pilot
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"motcua/cmd/admin"
+	"motcua/cmd/internal/cli"
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/bucket"
+	"motcua/directory/guarding"
+	"motcua/directory/server"
+	"motcua/node/centre"
+	node "motcua/node/server"
+	"motcua/replication"
+)
+
+// takeOtherBackups checks another backup target, or other keys for the bucket.
+func (s *setup) takeOtherBackups(ctx context.Context, a answers) error {
+	if a.backups != "" && destination(a.backups) != s.Backups {
+		if err := s.takeBackups(a.backups, s.m); err != nil {
+			return cli.Usagef("--backups: %w", err)
+		}
+		s.Keys, s.Roots = "", ""
+	} else if a.keys == "" || absolute(a.keys) == s.Keys {
+		return nil
+	}
+	if !isBucket(s.Backups) {
+		return nil
+	}
+
+	s.Roots = cmp.Or(absolute(a.roots), s.Roots)
+	if err := s.takeKeys(ctx, a.keys); err != nil {
+		return cli.Usagef("--keys: %w", err)
+	}
+	return nil
+}
+
+// isDiskReplaced tells whether --backups names the same folder, on a disk that has no backups. The whole command of
+// the first day does not count: a script may repeat it while the disk is not mounted.
+func (s *setup) isDiskReplaced(a answers) bool {
+	return a.backups != "" && a.offices == "" && !isBucket(s.Backups) && bucket.Folder(s.Backups).Present() != nil
+}
+
+// moveBackups chooses the plan's target for all offices, and waits until those of this machine have a backup there.
+func (s *setup) moveBackups(ctx context.Context) error {
+	m := s.m
+	policy, err := m.backupPolicy(ctx)
+	if err != nil {
+		return err
+	}
+	name := replication.Name("s3:" + digest.Of([]byte(s.Backups)).Short())
+	if i := slices.IndexFunc(policy.Stores, func(v guarding.Store) bool { return v.Server == s.Backups }); i >= 0 {
+		name = policy.Stores[i].Name
+	}
+
+	args := s.terms("--directory", "--url", s.Backups, "--keys", s.Keys, "--roots", s.Roots, string(name))
+	if err := m.atDirectory(ctx, "guardian store", args...); err != nil {
+		return err
+	}
+	if err := m.atDirectory(ctx, "guardian choose", s.terms("--all", string(name))...); err != nil {
+		return err
+	}
+
+	err = m.awaitHosted(ctx, func(n node.Status) error {
+		arrived := n.Backup.Guardian == name && !n.Backup.Until.IsZero()
+		if !arrived && policy.Chosen[directory.OfficeCode(n.Office)] == "" {
+			return notFollowed(n.Office)
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	policy.All = []replication.Name{name}
+	return s.leaveFormerStores(ctx, policy.Named())
+}
+
+func (m *machine) backupPolicy(ctx context.Context) (guarding.Policy, error) {
+	tool, err := admin.NewClient(m.folder(directoryService))
+	if err != nil {
+		return guarding.Policy{}, err
+	}
+	today := directory.DateOf(time.Now())
+	tables, _, err := centre.Tables(ctx, tool, today)
+	return guarding.In(directory.AnnexOn(tables.Annexes, guarding.Annex, today)), err
+}
+
+// leaveFormerStores removes this machine's former disks that are dead. Any other store may hold the only backup of an
+// office that is offline or closed, so a person removes it.
+func (s *setup) leaveFormerStores(ctx context.Context, chosen []replication.Name) error {
+	m, std := s.m, s.m.std
+	m.backUpDirectory(ctx) // the status tells how each store has taken it
+	var status server.Status
+	if err := get(ctx, m.folder(directoryService), "/status", &status); err != nil {
+		return err
+	}
+
+	for _, v := range status.Stores {
+		switch {
+		case slices.Contains(chosen, v.Name):
+		case slices.Contains(m.FormerBackups, v.Folder) && bucket.Folder(v.Folder).Present() != nil:
+			if err := m.atDirectory(ctx, "guardian store", s.terms("--remove", "--unchecked", string(v.Name))...); err != nil {
+				return err
+			}
+			std.Lang.Sayf(std.Out, "%s cannot be read, and is given up. Erase or destroy its disk.", v.Folder)
+		default:
+			std.Lang.Sayf(std.Out, "Keep the former target for 30 days, then run: motcua guardian store --remove %s", v.Name)
+		}
+	}
+	return nil
+}

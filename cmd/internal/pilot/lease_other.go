@@ -1,0 +1,5 @@
+//go:build !linux
+
+package pilot
+
+func isLeased(string) bool { return false }
