@@ -68,12 +68,12 @@ func (p *plainPilot) finishesADossier(office string) (shown string) {
 // readsPrint returns the text of the page or PDF that a link opens.
 func (u user) readsPrint(words string) string {
 	link := u.mark("link "+words, byWords, words)
-	path := u.fetch(u.eval(fmt.Sprintf(`document.querySelector('%s').href`, link)))
-	body, err := os.ReadFile(path)
-	noError(u.t, err)
-
-	if !strings.HasPrefix(string(body), "%PDF") {
-		return string(body)
+	body := u.fetch(u.eval(fmt.Sprintf(`document.querySelector('%s').href`, link)))
+	if !strings.HasPrefix(body, "%PDF") {
+		return body
 	}
+
+	path := filepath.Join(u.t.TempDir(), "print.pdf")
+	noError(u.t, os.WriteFile(path, []byte(body), 0o600))
 	return outputOf(u.t, testenv.Program(u.t, "pdftotext"), path, "-")
 }
