@@ -55,6 +55,9 @@ func ToPublish(s khanhhoa.State, have catalogue.Tables, from directory.Date) (se
 	if slices.ContainsFunc(have.Offices, foundedIn2025) || !khanhhoa.ProvinceOf(have.Offices).HasProjectCodes() {
 		return out, errors.New("publish: this province has the two tiers of 2025; give --state 2025")
 	}
+	if have.Calendar != nil {
+		out.Calendar = nil
+	}
 	keepContacts(out.Offices, have.Offices)
 	out.Procedures = catalogue.Renew(out.Procedures, have, from)
 	return out, nil

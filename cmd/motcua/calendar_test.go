@@ -29,6 +29,7 @@ func TestACalendarIsDraftedPreviewedAndPublished(t *testing.T) {
 	}
 	run(0, "calendar", "add-year", "--data", dir, "--file", file, "--year", "2028", "--decision", "TB 1/TB-BNV",
 		"--final", "--off", "2028-01-25=Tết Nguyên đán", "--off", "26/01/2028=Tết Nguyên đán", "--worked", "2028-02-05")
+	run(0, "calendar", "add-year", "--file", file, "--year", "2027", "--decision", "BLLĐ") // not announced
 	run(0, "calendar", "holiday", "--file", file, "--on", "12/02/2027", "--name", "Tết Nguyên đán", "--decision",
 		"TB 2/TB-BNV")
 	run(0, "calendar", "swap", "--file", file, "--off", "03/09/2027", "--worked", "11/09/2027", "--decision",
@@ -142,6 +143,7 @@ func TestAPreviewCountsAndMovesNothing(t *testing.T) {
 
 func TestACalendarThatEndsIsWarnedOf(t *testing.T) {
 	c := khanhhoa.Calendar()
+	c.Years[3].Final = false
 	for day, want := range map[directory.Date]string{
 		"2026-10-01": "", "2026-11-24": "not announced far enough", "2027-06-01": "not announced far enough",
 		"2027-11-24": "the calendar ends", "2029-01-01": "the calendar ends",

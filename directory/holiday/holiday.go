@@ -3,7 +3,8 @@
 //
 // The Labour Code (45/2019/QH14, art. 112) gives 1 January, five days at Tết, the tenth of the third lunar month,
 // 30 April, 1 May, and 2 September with a day beside it. One that falls on a weekend is made up for on the next
-// working day (art. 111). Resolution 28/2026/QH16 adds 24 November, which is not made up for.
+// working day (art. 111). Resolution 28/2026/QH16 adds 24 November. By press reports, the amendment of
+// 21 November 2026 puts that day and 27 July into article 112. That both are then made up for is inferred.
 //
 // The Prime Minister chooses each year which five days are Tết, and the day beside 2 September. Until then, the
 // package assumes the choice of the notices of 2024 to 2026. Days that a calendar names replace the assumed ones.
@@ -27,6 +28,7 @@ const (
 
 const (
 	cultureDaySince = 2026
+	martyrsDaySince = 2027
 	statutes        = "Bộ luật Lao động 45/2019/QH14, Điều 111 và 112; Nghị quyết 28/2026/QH16"
 	swapName        = "Nghỉ hoán đổi"
 )
@@ -53,8 +55,11 @@ func statutory(year int) []holiday {
 		fixed(solar("05-01"), "Ngày Quốc tế Lao động", "International Labour Day"),
 		nationalDay(solar("09-02")),
 	}
-	if d := solar("11-24"); year >= cultureDaySince && !d.Weekend() {
-		all = append(all, fixed(d, "Ngày Văn hóa Việt Nam", "Viet Nam Culture Day"))
+	if year >= martyrsDaySince {
+		all = append(all, fixed(solar("07-27"), "Ngày Thương binh, liệt sĩ", "War Invalids and Martyrs Day"))
+	}
+	if year >= cultureDaySince {
+		all = append(all, fixed(solar("11-24"), "Ngày Văn hóa Việt Nam", "Viet Nam Culture Day"))
 	}
 	makeUp(all)
 	return all

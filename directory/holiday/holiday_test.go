@@ -38,7 +38,7 @@ func TestLunarDates(t *testing.T) {
 }
 
 func TestTheLawGivesWhatTheNoticesGaveButForSwaps(t *testing.T) {
-	for _, y := range khanhhoa.Calendar().Years[:3] {
+	for _, y := range khanhhoa.Calendar().Years {
 		got, want := Year(directory.Calendar{}, int(y.Year)).Off, slices.DeleteFunc(y.Off, IsSwap)
 		if days(got) != days(want) {
 			t.Errorf("%d: %s, the notice: %s", y.Year, days(got), days(want))
@@ -49,36 +49,37 @@ func TestTheLawGivesWhatTheNoticesGaveButForSwaps(t *testing.T) {
 func TestYearsWithoutANotice(t *testing.T) {
 	for year, want := range map[int]string{
 		2023: "01-02 01-20 01-23 01-24 01-25 01-26 05-01 05-02 05-03 09-01 09-04",
-		2027: "01-01 02-04 02-05 02-08 02-09 02-10 04-16 04-30 05-03 09-02 09-03 11-24",
-		2028: "01-03 01-24 01-25 01-26 01-27 01-28 04-04 05-01 05-02 09-01 09-04 11-24",
-		2029: "01-01 02-12 02-13 02-14 02-15 02-16 04-23 04-30 05-01 09-03 09-04",
+		2027: "01-01 02-04 02-05 02-08 02-09 02-10 04-16 04-30 05-03 07-27 09-02 09-03 11-24",
+		2028: "01-03 01-24 01-25 01-26 01-27 01-28 04-04 05-01 05-02 07-27 09-01 09-04 11-24",
+		2029: "01-01 02-12 02-13 02-14 02-15 02-16 04-23 04-30 05-01 07-27 09-03 09-04 11-26",
 	} {
-		if got := days(Year(khanhhoa.Calendar(), year).Off); got != want {
+		if got := days(Year(directory.Calendar{}, year).Off); got != want {
 			t.Errorf("%d: %s, want %s", year, got, want)
 		}
 	}
 }
 
-func TestEveryYearHasElevenDaysAndCanBePublished(t *testing.T) {
+func TestEveryYearHasThirteenDaysAndCanBePublished(t *testing.T) {
 	published := khanhhoa.Calendar()
 	for year := 2027; year < 2300; year++ {
 		c := Complete(published, year)
 		y, _ := c.Year(year)
-		if err := c.Check(); err != nil || len(y.Off) < 11 || len(y.Off) > 12 || !reflect.DeepEqual(c, Complete(c)) {
+		if err := c.Check(); err != nil || len(y.Off) != 13 || !reflect.DeepEqual(c, Complete(c)) {
 			t.Errorf("%d: %s: %v", year, days(y.Off), err)
 		}
 	}
 }
 
 func TestWhatACalendarNamesTakesThePlaceOfWhatIsExpected(t *testing.T) {
-	y := Year(khanhhoa.Calendar(), 2027)
+	y := Year(directory.Calendar{}, 2027)
 	for _, d := range []directory.Date{"02-05", "02-08", "02-09", "02-10", "02-11", "09-01"} {
 		y.Off = append(y.Off, directory.DayOff{Date: "2027-" + d, Name: directory.Text{VI: "Nghỉ"}})
 	}
-	if got := days(complete(y).Off); got != "01-01 02-05 02-08 02-09 02-10 02-11 04-16 04-30 05-03 09-01 09-02 11-24" {
+	const want = "01-01 02-05 02-08 02-09 02-10 02-11 04-16 04-30 05-03 07-27 09-01 09-02 11-24"
+	if got := days(complete(y).Off); got != want {
 		t.Error(got)
 	}
-	if y = complete(directory.CalendarYear{Year: 2027, Final: true}); len(y.Off) != 0 || len(Missing(y)) != 12 {
+	if y = complete(directory.CalendarYear{Year: 2027, Final: true}); len(y.Off) != 0 || len(Missing(y)) != 13 {
 		t.Errorf("an announced year was given %s, and lacks %s", days(y.Off), days(Missing(y)))
 	}
 }

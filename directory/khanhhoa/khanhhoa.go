@@ -60,8 +60,8 @@ func Offices() []directory.Office { return read[[]directory.Office]("offices.jso
 // Fields are the fields of work.
 func Fields() []directory.Field { return read[[]directory.Field]("fields.json") }
 
-// Calendar is the calendar of working days of 2024 to 2027; 2027 is not announced, and package holiday completes it.
-// Provinces hold these very days as version 1, so that the tables can be published there again.
+// Calendar is the calendar of working days of 2024 to 2027, as version 1. The notice for 2027 is known from secondary
+// sources only. A province that has a calendar takes later years as a correction.
 func Calendar() directory.Calendar { return read[directory.Calendar]("calendar.json") }
 
 // Procedures are the procedures, by field in the order of the file names.

@@ -105,7 +105,7 @@ func TestCalendar(t *testing.T) {
 	var years []uint16
 	for _, y := range c.Years {
 		years = append(years, y.Year)
-		if y.Final != (y.Year != 2027) {
+		if !y.Final {
 			t.Errorf("%d: final %v", y.Year, y.Final)
 		}
 		for _, d := range y.Off {

@@ -18,6 +18,8 @@ const Annex = "law"
 // Book is the list of legal acts.
 type Book struct {
 	Acts []Act `json:"acts"`
+	// Revision is that of the built-in book whose acts it has taken: see [Book.Corrected].
+	Revision int `json:"revision,omitempty"`
 }
 
 // Act is a legal act (văn bản quy phạm pháp luật).
@@ -34,6 +36,10 @@ type Act struct {
 	Unconfirmed bool   `json:"unconfirmed,omitempty"`
 	// Reviewed is set once an editor has gone through all that its amendments and partial repeals touch.
 	Reviewed bool `json:"reviewed,omitempty"`
+	// Citation is how results cite it: kind, number, day, issuer and subject. They also cite it for what it repeals.
+	Citation string `json:"citation,omitempty"`
+	// Revision is that of the built-in book which added it.
+	Revision int `json:"revision,omitempty"`
 }
 
 // With returns the act with a change added, in the place of any other of the same act.
@@ -148,7 +154,7 @@ func (b Book) Without(number string) Book {
 func (b Book) Differing(before Book) (entered, removed []Act) {
 	for _, a := range b.Acts {
 		old, _ := before.Act(a.Number)
-		if !bytes.Equal(Book{[]Act{old}}.Annex().Body, Book{[]Act{a}}.Annex().Body) {
+		if !bytes.Equal(Book{Acts: []Act{old}}.Annex().Body, Book{Acts: []Act{a}}.Annex().Body) {
 			entered = append(entered, a)
 		}
 	}

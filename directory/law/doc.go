@@ -6,6 +6,7 @@
 //     spellings, so no record needs a field for them.
 //   - [Read] finds the repeals and amendments in the text of an act. What it finds is a proposal: an editor confirms
 //     each one before it enters the book.
+//   - [Index.Cite] words a legal basis for a printed result.
 //   - [Watch] tells which procedures, fees, forms and open dossiers each change touches, and which cited acts the book
 //     does not know.
 //

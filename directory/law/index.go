@@ -14,6 +14,7 @@ import (
 // catalogue. It is safe for concurrent use.
 type Index struct {
 	effects []Effect
+	acts    map[number]Act
 	known   map[[2]string][]number // by serial and year
 	on      map[number][]int       // into effects, by the changed act
 	by      []number               // of each effect
@@ -31,11 +32,11 @@ type namedLaw struct {
 // Index prepares the book for reading references.
 func (b Book) Index() *Index {
 	x := &Index{effects: b.effects(), known: map[[2]string][]number{}, on: map[number][]int{}}
-	titles := map[number]string{}
+	x.acts = map[number]Act{}
 	var latest directory.Date
 	for _, a := range b.Acts {
 		n := x.note(a.Number)
-		titles[n] = a.Title
+		x.acts[n] = a
 		if a.From >= latest && isProvince(n.issuer) {
 			x.home, latest = n.issuer, a.From
 		}
@@ -45,7 +46,7 @@ func (b Book) Index() *Index {
 	}
 	for i, e := range x.effects {
 		n := x.note(e.Number)
-		x.effects[i].Title, x.on[n], x.by = titles[n], append(x.on[n], i), append(x.by, x.note(e.By))
+		x.effects[i].Title, x.on[n], x.by = x.acts[n].Title, append(x.on[n], i), append(x.by, x.note(e.By))
 	}
 	return x
 }

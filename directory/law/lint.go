@@ -13,7 +13,7 @@ import (
 
 // Problem is what is wrong with one member of an act.
 type Problem struct {
-	Member string // "number", "title", "from", "to", or the How of a change
+	Member string // "number", "title", "citation", "from", "to", or the How of a change
 	Why    directory.Text
 }
 
@@ -36,6 +36,10 @@ func (a Act) Problems() (out []Problem) {
 	number("number", a.Number)
 	check(strings.TrimSpace(a.Title) != "" && utf8.RuneCountInString(a.Title) <= MaxTitle, "title",
 		"cần có tên văn bản, tối đa %d ký tự", "it needs a title of at most %d characters", MaxTitle)
+	isOneLine := !strings.ContainsAny(a.Citation, "{}\r\n") && utf8.RuneCountInString(a.Citation) <= MaxTitle
+	check(a.Citation == "" || isOneLine && IsCitation(a.Citation), "citation",
+		"hãy ghi trên một dòng: Nghị định số … ngày … tháng … năm … của …",
+		"write it on one line: Nghị định số … ngày … tháng … năm … của …")
 	date("from", a.From)
 	date("to", a.To)
 	check(a.To == "" || a.From <= a.To, "to", "ngày cuối cùng đứng trước ngày có hiệu lực",

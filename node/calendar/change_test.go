@@ -88,7 +88,7 @@ func workdays(c *Calendar, from, to directory.Date) (n int) {
 
 // known are the working days of the years whose notices are known (the labour ministry's and the interior ministry's),
 // by count.
-var known = map[int]int{2024: 251, 2025: 250, 2026: 249}
+var known = map[int]int{2024: 251, 2025: 250, 2026: 249, 2027: 248}
 
 // checked returns the published calendar, which must pass its own check.
 func checked(t *testing.T) (*Calendar, directory.Calendar) {

@@ -60,9 +60,7 @@ func printedUses(t catalogue.Tables, day directory.Date) []law.Use {
 	results := resultdoc.On(annexList(t.Annexes), day)
 	for _, p := range t.Current(day) {
 		if d, ok := results.For(p.Code); ok {
-			cited := slices.DeleteFunc(slices.Clone(d.Bases), func(n string) bool {
-				return results.Cite([]string{n}, day) == nil
-			})
+			cited := slices.DeleteFunc(slices.Clone(d.Bases), func(n string) bool { return results.Replaced(n, day) })
 			out = append(out, law.Use{
 				Kind: law.Print, Procedure: p.Code, Annex: resultdoc.Annex, Name: directory.Text{VI: d.Title}, Basis: cited,
 			})

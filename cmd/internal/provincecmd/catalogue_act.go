@@ -19,9 +19,9 @@ import (
 
 // actFlags are what an editor says of a legal act.
 type actFlags struct {
-	text, confirm, number, title, from, to, source, out *string
-	reviewed, unconfirmed                               *bool
-	changes                                             []law.Change
+	text, confirm, number, title, from, to, source, citation, out *string
+	reviewed, unconfirmed                                         *bool
+	changes                                                       []law.Change
 }
 
 func catalogueActCommand() *cli.Command {
@@ -65,6 +65,8 @@ func newActFlags(c *cli.Command) *actFlags {
 		from:    c.Flags.String("from", "", "its first `day` (default: that in the text or the list)"),
 		to:      c.Flags.String("to", "", "its last `day`, if it names one itself"),
 		source:  c.Flags.String("source", "", "`words` that say what was read"),
+		citation: c.Flags.String("citation", "",
+			"`words` with which results cite it, also in the place of the acts that it repeals"),
 		out: c.Flags.String("out", "",
 			"`file` for the configuration table “law” with the act, for catalogue publish"),
 		reviewed:    c.Flags.Bool("reviewed", false, "all that its amendments and partial repeals touch is reviewed"),
@@ -112,6 +114,7 @@ func (f *actFlags) act(r law.Reading, b law.Book) (a law.Act, err error) {
 	spelled, _ := law.Number(number)
 	a.Number, a.Title = cmp.Or(a.Number, spelled, number), cmp.Or(input.Line(*f.title), a.Title, r.Title)
 	a.Source, a.Reviewed = cmp.Or(input.Line(*f.source), a.Source), a.Reviewed || *f.reviewed
+	a.Citation = cmp.Or(input.Line(*f.citation), a.Citation)
 	a.Unconfirmed = *f.unconfirmed || a.Unconfirmed && *f.text == ""
 	if a.From, err = parseDate(*f.from, cmp.Or(r.From, a.From)); err != nil {
 		return a, cli.Errorf("--from: %w", err)

@@ -47,7 +47,7 @@ func unusedPorts(t testing.TB) int {
 	return 0
 }
 
-// The first day has a new year behind it, whose calendar is provisional.
+// The first day has a new year behind it.
 func TestATourHasThreeMonthsBehindIt(t *testing.T) {
 	days := []string{"2027-01-12 10:30"}
 	if testenv.Long() { // New Year's Day, Tết, the first minutes of a week, an evening

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/directory/input"
+	"motcua/directory/law"
 	"motcua/node/internal/base/spell"
 	"motcua/node/text"
 )
@@ -146,7 +147,7 @@ func parseBases(value string) (string, bool) {
 		if line = strings.TrimPrefix(strings.Trim(line, " ;.\n"), "Căn cứ "); line == "" {
 			continue
 		}
-		if !isFullTitle(line) {
+		if !law.IsCitation(line) {
 			return "", false
 		}
 		lines = append(lines, text.VI.T("proposal.basis", line))

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/law"
 )
 
 // The bounds of a document.
@@ -40,7 +41,7 @@ func (l *linter) require(ok bool, path, format string, args ...any) {
 }
 
 // Lint finds what keeps the body of an annex from being printed, and warns of what is marked as unconfirmed.
-func Lint(body []byte, _ catalogue.Tables) []catalogue.Finding {
+func Lint(body []byte, t catalogue.Tables) []catalogue.Finding {
 	var s Set
 	var l linter
 	if err := catalogue.DecodeStrictly(body, &s); err != nil {
@@ -48,6 +49,7 @@ func Lint(body []byte, _ catalogue.Tables) []catalogue.Finding {
 		return l.found
 	}
 	l.whole = builtin().with(s)
+	l.whole.acts = actsOf(directory.AnnexOn(t.Annexes, law.Annex, t.On))
 	for _, number := range slices.Sorted(maps.Keys(s.Laws)) {
 		l.law("laws."+number, s.Laws[number])
 	}
@@ -60,12 +62,12 @@ func Lint(body []byte, _ catalogue.Tables) []catalogue.Finding {
 	return l.found
 }
 
-func (l *linter) law(path string, law Law) {
-	l.require(isFullTitle(law.Title) && isPlain(law.Title), path+".title",
+func (l *linter) law(path string, own Law) {
+	l.require(law.IsCitation(own.Title) && isPlain(own.Title), path+".title",
 		"give kind, number, day, issuer and subject on one line: Nghị định số … ngày … tháng … năm … của …")
-	err := directory.Period{From: law.From, To: law.To}.Validate()
+	err := directory.Period{From: own.From, To: own.To}.Validate()
 	l.require(err == nil, path, "%v", err)
-	if law.Unconfirmed {
+	if own.Unconfirmed {
 		l.add(catalogue.Unconfirmed, path, "Công báo")
 	}
 }
@@ -86,8 +88,9 @@ func (l *linter) document(path string, d Document) {
 	l.require(len(d.Lines) > 0 && len(d.Lines) <= maxLines, path+".lines", "give 1 to %d lines", maxLines)
 	l.require(len(d.Fields) <= maxFields, path+".fields", "give at most %d fields", maxFields)
 	for i, number := range d.Bases {
-		_, known := l.whole.Laws[number]
-		l.require(known, fmt.Sprintf("%s.bases[%d]", path, i), "add the title of %s to laws", number)
+		cited := l.whole.Cite([]string{number}, "9999-12-31")
+		l.require(cited == nil || law.IsCitation(cited[0]), fmt.Sprintf("%s.bases[%d]", path, i),
+			"enter %s with its citation among the legal acts", number)
 	}
 	l.text(path+".subject", d.Subject, d.Fields)
 	for i, line := range d.Lines {

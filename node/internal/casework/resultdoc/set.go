@@ -5,21 +5,22 @@ import (
 	_ "embed"
 	"encoding/json"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/law"
 )
 
 // Annex is the name under which a [Set] is published.
 const Annex = "documents"
 
-// Set is the documents of a catalogue, and the laws that they cite.
+// Set is the documents of a catalogue.
 type Set struct {
-	Laws map[string]Law `json:"laws,omitempty"` // by number: "60/2014/QH13"
+	// Laws are only in tables that provinces have published with an earlier program. Package law has the acts.
+	Laws map[string]Law `json:"laws,omitempty"`
 	// Heads are the titles of those who lead offices, by the first words of an office's name.
 	Heads      map[string]string    `json:"heads,omitempty"`
 	Documents  map[string]Document  `json:"documents,omitempty"`  // by the code of the procedure
@@ -27,6 +28,7 @@ type Set struct {
 
 	annexes Annexes // have the templates
 	day     directory.Date
+	acts    func() *law.Index
 }
 
 // Law is a legal text that results cite.
@@ -85,6 +87,7 @@ var builtin = sync.OnceValue(func() (s Set) {
 	if err := json.Unmarshal(builtinBody, &s); err != nil {
 		panic(err) // an embedded file: a fault shows in every test
 	}
+	s.acts = sync.OnceValue(func() *law.Index { return law.Parse(nil).Index() })
 	return s
 })
 
@@ -101,16 +104,16 @@ func On(a Annexes, day directory.Date) Set {
 		s = s.with(published) // Lint lets nobody publish what cannot be read
 	}
 	s.annexes, s.day = a, day
+	s.acts = actsOf(a.Annex(law.Annex, day))
 	return s
 }
 
 // with is the set with the members of another in the place of its own.
 func (s Set) with(other Set) Set {
 	s = Set{
-		Laws: maps.Clone(s.Laws), Heads: maps.Clone(s.Heads), Documents: maps.Clone(s.Documents),
+		Laws: other.Laws, Heads: maps.Clone(s.Heads), Documents: maps.Clone(s.Documents),
 		Allowances: maps.Clone(s.Allowances),
 	}
-	maps.Copy(s.Laws, other.Laws)
 	maps.Copy(s.Heads, other.Heads)
 	maps.Copy(s.Documents, other.Documents)
 	maps.Copy(s.Allowances, other.Allowances)
@@ -142,24 +145,3 @@ func (s Set) Head(office string) (head string) {
 	}
 	return head
 }
-
-var lawNumber = regexp.MustCompile(`\d[\d.]*/\d{4}/[\pL\d-]+`)
-
-// Cite gives the full titles of those laws that are in force on a day. A law that the set lacks stays as it is named.
-func (s Set) Cite(laws []string, day directory.Date) (titles []string) {
-	for _, named := range laws {
-		law, known := s.Laws[cmp.Or(lawNumber.FindString(named), named)]
-		if !known {
-			law.Title = named
-		}
-		if law.From <= day && (law.To == "" || day <= law.To) && !slices.Contains(titles, law.Title) {
-			titles = append(titles, law.Title)
-		}
-	}
-	return titles
-}
-
-var fullTitle = regexp.MustCompile(`(?i)\pL.* ngày \d{1,2}( tháng \d{1,2} năm |[/.-]\d{1,2}[/.-])\d{4}`)
-
-// isFullTitle tells a title from a bare number: it has words, and then its day.
-func isFullTitle(s string) bool { return fullTitle.MatchString(s) }

@@ -139,7 +139,7 @@ func (f actForm) act(s stewardRequest) (a law.Act, err error) {
 	}
 	a = law.Act{
 		Number: site.Typed(v, "number"), Title: site.Typed(v, "title"), Source: site.Typed(v, "source"),
-		From: checkedDate(v, "from"), To: checkedDate(v, "to"),
+		From: checkedDate(v, "from"), To: checkedDate(v, "to"), Citation: site.Typed(v, "citation"),
 		Unconfirmed: v.Has("unconfirmed"), Reviewed: v.Has("reviewed"),
 	}
 	if spelled, ok := law.Number(a.Number); ok {

@@ -14,7 +14,7 @@ import (
 )
 
 func actValues(l text.Lang, a law.Act) url.Values {
-	v := url.Values{"number": {a.Number}, "title": {a.Title}, "source": {a.Source}}
+	v := url.Values{"number": {a.Number}, "title": {a.Title}, "source": {a.Source}, "citation": {a.Citation}}
 	if a.From != "" {
 		v.Set("from", l.Day(a.From))
 	}
@@ -47,7 +47,9 @@ func actFields(l text.Lang, v url.Values) []ui.Field {
 	from, source := actField(l, v, "from", ui.DateField), actField(l, v, "source", ui.TextField)
 	number.Optional, title.Optional, from.Optional = false, false, false
 	number.Width, title.Max, source.Max = "m", law.MaxTitle, law.MaxTitle
-	return []ui.Field{number, title, from, actField(l, v, "to", ui.DateField), source}
+	citation := actField(l, v, "citation", ui.AreaField)
+	citation.Max = law.MaxTitle
+	return []ui.Field{number, title, from, actField(l, v, "to", ui.DateField), source, citation}
 }
 
 // form is the page of an act's form. What was found in a text comes first, and nothing of it is ticked.
