@@ -72,6 +72,7 @@ func TestStewardsWorkFromTheirOwnMachines(t *testing.T) {
 	twoReform(root, hoa, nam, bao)
 	twoChangeOfficesAndCalendar(hoa, nam)
 	anOperatorIsBounded(hoa, bao)
+	twoTakeCorrections(root, hoa, nam)
 
 	id := hoa.proposes("catalogue withdraw --yes --decision QĐ-9 1.001193")
 	root.says(0, "", "account ungrant --office H32.01 --role editor hoa")

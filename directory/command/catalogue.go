@@ -69,6 +69,9 @@ func (c *ReportFigures) Level() uint32 {
 // Level is that of what it brings: the record of a publication, and offices, levels and calendars with a past, came
 // with 2, hours of acknowledgement with 4, annexes with LevelAnnex, minutes of steps with levelMinutes.
 func (c *Publish) Level() uint32 {
+	if len(c.Edits) > 0 {
+		return LevelEdits
+	}
 	for _, p := range c.Procedures {
 		if slices.ContainsFunc(p.Route, func(s directory.Step) bool { return s.Minutes > 0 }) {
 			return levelMinutes

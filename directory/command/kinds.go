@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -36,6 +37,8 @@ type Publish struct {
 	Publication *Part `cbor:"6,keyasint,omitempty"`
 	// Annexes need LevelAnnex.
 	Annexes []directory.Annex `cbor:"7,keyasint,omitempty"`
+	// Edits limit some of the annexes to their edited lines. They need LevelEdits.
+	Edits []directory.AnnexEdit `cbor:"575,keyasint,omitempty"`
 }
 
 // PutAccount makes or replaces an account, by province IT. The version is set by the directory.
@@ -212,7 +215,11 @@ func (c *Publish) Split() ([]*Publish, error) {
 		s.add(r, func(p *Publish) { p.Procedures = append(p.Procedures, r) })
 	}
 	for _, a := range c.Annexes {
-		s.add(a, func(p *Publish) { p.Annexes = append(p.Annexes, a) })
+		edits := slices.DeleteFunc(slices.Clone(c.Edits), func(e directory.AnnexEdit) bool { return !e.Of(a) })
+		s.add(Publish{Annexes: []directory.Annex{a}, Edits: edits}, func(p *Publish) {
+			p.Annexes = append(p.Annexes, a)
+			p.Edits = append(p.Edits, edits...)
+		})
 	}
 	return s.parts, s.err
 }

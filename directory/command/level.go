@@ -1,5 +1,7 @@
 package command
 
+import "motcua/directory"
+
 // Level is the highest upgrade level that this program understands. A command of a level is proposed only once every
 // server understands it and [SetLevel] has said so: a server that meets one it does not know would have to stop.
 //
@@ -27,12 +29,15 @@ package command
 //	9  offices appoint their signatories: see Appoint
 //	   what rests on an office's word is counted, told and undone: see Declare
 //	   the security policy has rules; offices tell of passwords that a recovery has brought back
-//	   steps take minutes
+//	   steps take minutes; proposals hold edits: see LevelEdits
 //	   the directory vouches for sign-ins: see DemandVouchers
 const Level = 9
 
 // levelMinutes is from which level on a step has minutes.
 const levelMinutes = 9
+
+// LevelEdits is from which level on a proposal holds edits of annexes, and one of the catalogue may have a calendar.
+const LevelEdits = 9
 
 // levelSecurity is from which level on a policy has rules, and a restriction names a password.
 const levelSecurity = 9
@@ -60,6 +65,9 @@ func LevelOf(c Command) uint32 {
 		if change, err := p.Change.Open(); err == nil {
 			return max(LevelStewards, LevelOf(change))
 		}
+	}
+	if p, ok := c.(*Propose); ok && p.Change.Kind == KindPublishCalendar && p.Proposal.Role == directory.Editor {
+		return LevelEdits
 	}
 	if ofStewards(c) {
 		return LevelStewards

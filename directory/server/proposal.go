@@ -71,7 +71,14 @@ func (h stewardAdmin) one(ctx context.Context, id string) (steward.Case, error) 
 		if err != nil {
 			return c, err
 		}
-		return steward.CaseOf(p, parts)
+		if c, err = steward.CaseOf(p, parts); err != nil || len(c.Order.Edits) == 0 {
+			return c, err
+		}
+
+		// Readers see the annexes as they would be published at this moment. A conflict is found again at approval.
+		published, err := state.Annexes(r)
+		c.Order.Annexes, _ = directory.MergeEdits(published, c.Order.Annexes, c.Order.Edits)
+		return c, err
 	})
 }
 
@@ -84,6 +91,9 @@ func (h stewardAdmin) head(ctx context.Context, id string) (directory.Proposal, 
 func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory.Proposal, _ error) {
 	a, today := askerOf(ctx), directory.DateOf(h.now())
 	o.Terms.Author = a.Name
+	if h.store.cluster.Level() < command.LevelEdits {
+		o.Edits = nil
+	}
 	b, err := json.Marshal(o)
 	if err != nil {
 		return p, err
@@ -93,7 +103,7 @@ func (h stewardAdmin) propose(ctx context.Context, o steward.Order) (p directory
 	if err = cmp.Or(o.Terms.Validate(), err); err != nil {
 		return p, directory.Errorf("propose", directory.Invalid, "%v", err)
 	}
-	p.Role, p.Parts = command.RoleFor(changes[0]), uint32(len(changes))
+	p.Role, p.Parts = command.RoleFor(changes[len(changes)-1]), uint32(len(changes))
 	p.Title, p.Terms, p.Until = o.Title(), o.Terms, o.Until(today)
 	if p.Lapsed(today) {
 		return p, directory.Errorf("propose", directory.Invalid, "its day has passed: name today or a later day")

@@ -2,7 +2,9 @@ package state
 
 import (
 	"motcua/directory"
+	"motcua/directory/command"
 	"motcua/directory/edition"
+	"motcua/directory/verdict"
 )
 
 // annexRow is an annex in the tables. It lies there as it lies in an edition, so that EditionSize counts right.
@@ -23,4 +25,23 @@ func Annexes(r Reader) (out []directory.Annex, err error) {
 		}
 	}
 	return out, err
+}
+
+// withEditsMerged returns a publication with the whole annexes that its edits lead to.
+func (t publicTable) withEditsMerged(c *command.Publish) (*command.Publish, error) {
+	if len(c.Edits) == 0 {
+		return c, nil
+	}
+	published, err := Annexes(t)
+	if err != nil {
+		return nil, err
+	}
+
+	merged, conflict := directory.MergeEdits(published, c.Annexes, c.Edits)
+	if conflict != "" {
+		return nil, verdict.EditConflict.Refuse(conflict)
+	}
+	whole := *c
+	whole.Annexes = merged
+	return &whole, nil
 }

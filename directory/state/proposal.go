@@ -42,7 +42,7 @@ func (t stewardTable) propose(c *command.Propose) error {
 	switch role := command.RoleFor(change); {
 	case err != nil:
 		return err
-	case role != p.Role || role == directory.Operator || s.require(role) != nil:
+	case !t.mayHold(p, role) || s.require(role) != nil:
 		return verdict.StewardRole.Refuse(role)
 	case p.Author.Account != s.Account || c.Part > p.Stored || c.Part >= p.Parts:
 		return verdict.ProposalPartial.Refuse()
@@ -56,6 +56,14 @@ func (t stewardTable) propose(c *command.Propose) error {
 	}
 	p.Stored++
 	return put(t, "proposal/"+p.ID, p)
+}
+
+// mayHold tells whether a proposal may have a part that is the work of a role. Both of its persons need that role.
+func (t stewardTable) mayHold(p directory.Proposal, role directory.Role) bool {
+	if p.Role == directory.Editor && role == directory.CalendarKeeper {
+		return t.level >= command.LevelEdits
+	}
+	return role == p.Role && role != directory.Operator
 }
 
 func (t stewardTable) newProposal(s Steward, p directory.Proposal) (directory.Proposal, error) {
@@ -96,7 +104,7 @@ func (t stewardTable) approve(c *command.Approve) error {
 	if p.Done == 0 {
 		p.Second = s.Signoff
 	}
-	if err := t.enact(p); err != nil {
+	if err := t.enact(s, p); err != nil {
 		return err
 	}
 	t.Delete(proposedKey(p.ID, p.Done))
@@ -126,7 +134,7 @@ func (t stewardTable) mayApprove(s Steward, p directory.Proposal, part uint32) e
 }
 
 // enact applies the next part. The record of a publication names both persons.
-func (t stewardTable) enact(p directory.Proposal) error {
+func (t stewardTable) enact(s Steward, p directory.Proposal) error {
 	inner, _, err := get[command.Inner](t, proposedKey(p.ID, p.Done))
 	if err != nil {
 		return err
@@ -135,6 +143,10 @@ func (t stewardTable) enact(p directory.Proposal) error {
 	if err != nil {
 		return err
 	}
+	if err := s.require(command.RoleFor(change)); err != nil {
+		return err
+	}
+
 	both := p.Author.Name + " + " + p.Second.Name
 	switch c := change.(type) {
 	case *command.Publish:

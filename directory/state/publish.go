@@ -38,6 +38,9 @@ func (t publicTable) publish(c *command.Publish) (any, error) {
 	if err := t.checkPublication(c, g); err != nil {
 		return nil, err
 	}
+	if c, err = t.withEditsMerged(c); err != nil {
+		return nil, err
+	}
 	rows := publishedRows(c)
 	if err := fits(t, roomForTables, rows...); err != nil {
 		return nil, err

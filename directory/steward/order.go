@@ -12,6 +12,7 @@ import (
 )
 
 // Order is what POST /proposals takes: a change of the catalogue, of offices, or of the calendar.
+// A person with both roles may change catalogue and calendar at once.
 type Order struct {
 	// Once is chosen by the sender. The same order with the same Once is the same proposal.
 	Once        string                 `json:"once,omitempty"`
@@ -23,6 +24,8 @@ type Order struct {
 	Offices     *command.ChangeOffices `json:"offices,omitempty"`
 	Reform      *command.Reform        `json:"reform,omitempty"`
 	Calendar    *directory.Calendar    `json:"calendar,omitempty"`
+	// Edits limit some of the annexes to their edited lines. Until all servers understand that, they count whole.
+	Edits []directory.AnnexEdit `json:"edits,omitempty"`
 }
 
 // Case is what GET /proposal answers: a proposal, and what of it is not in force yet.
@@ -58,7 +61,7 @@ func (o Order) Empty() bool {
 
 // Rows are the rows that the order adds to the catalogue.
 func (o Order) Rows() *command.Publish {
-	return &command.Publish{Fields: o.Fields, Procedures: o.Procedures, Annexes: o.Annexes}
+	return &command.Publish{Fields: o.Fields, Procedures: o.Procedures, Annexes: o.Annexes, Edits: o.Edits}
 }
 
 // Commands cuts the order into the parts of the proposal of an id.
@@ -93,9 +96,10 @@ func (o Order) Commands(id string) (out []command.Command, _ error) {
 	if o.Calendar != nil {
 		c := *o.Calendar
 		c.Decision = o.Terms.Decision
-		out = append(out, &command.PublishCalendar{Calendar: c})
+		// It comes first, so that nothing is published if it is outdated, or if the second person lacks its role.
+		out = append([]command.Command{&command.PublishCalendar{Calendar: c}}, out...)
 	}
-	if len(out) == 0 || command.RoleFor(out[0]) != command.RoleFor(out[len(out)-1]) {
+	if len(out) == 0 || len(out) > 1 && (o.Offices != nil || o.Reform != nil) {
 		return nil, errors.New("change exactly one of these: catalogue, offices, calendar")
 	}
 	return out, nil
@@ -113,6 +117,7 @@ func CaseOf(p directory.Proposal, parts []command.Inner) (Case, error) {
 		case *command.Publish:
 			o.Fields, o.Annexes = append(o.Fields, c.Fields...), append(o.Annexes, c.Annexes...)
 			o.Procedures = append(o.Procedures, c.Procedures...)
+			o.Edits = append(o.Edits, c.Edits...)
 		case *command.Withdraw:
 			o.Withdrawals = append(o.Withdrawals, c.Withdrawals...)
 		case *command.ChangeOffices:

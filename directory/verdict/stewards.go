@@ -19,6 +19,7 @@ const (
 	OwnProposal      Rule = "own_proposal"
 	ProposalEnded    Rule = "proposal_ended"
 	ProposalLapsed   Rule = "proposal_lapsed"
+	EditConflict     Rule = "edit_conflict"
 	ProposalPartial  Rule = "proposal_partial"
 	AuthorGone       Rule = "author_gone"
 	TooManyProposals Rule = "too_many_proposals"
@@ -40,6 +41,7 @@ var stewardRules = map[Rule]wording{
 	OwnProposal:      {directory.Denied, "you have proposed this: a second person must approve it"},
 	ProposalEnded:    {directory.Conflict, "the proposal is %s already"},
 	ProposalLapsed:   {directory.Conflict, "it had to be approved by %s: return it, to be proposed for a later day"},
+	EditConflict:     {directory.Conflict, "the same lines of the table %s were changed meanwhile: return it"},
 	ProposalPartial:  {directory.Conflict, "the proposal has not come whole: return it, to be proposed again"},
 	AuthorGone:       {directory.Conflict, "its author does not have the role any more: return it"},
 	TooManyProposals: {directory.Exhausted, "%s of your proposals wait: have one approved or take one back first"},

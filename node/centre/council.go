@@ -45,12 +45,14 @@ func (r CouncilRate) rates() []tariff.Rate {
 }
 
 // withRates adds rates to the body of the annex of tariffs. Each replaces those of its fee that begin on the same day.
-// Procedures with the same rate share one entry, which keeps the annex small.
+// The entered procedures with the same rate share one entry, which keeps the annex small. They join no published
+// entry, for another proposal may do the same.
 func withRates(body []byte, entered []CouncilRate) ([]byte, error) {
 	book, err := tariff.Parse(body)
 	if err != nil {
 		return nil, err
 	}
+	published := len(book.Rates)
 	for _, r := range entered {
 		fee := directory.Fee{Name: directory.Text{VI: r.Fee}}
 		for i, old := range book.Rates {
@@ -59,13 +61,15 @@ func withRates(body []byte, entered []CouncilRate) ([]byte, error) {
 			}
 		}
 		for _, next := range r.rates() {
-			i := slices.IndexFunc(book.Rates, func(old tariff.Rate) bool {
+			i := slices.IndexFunc(book.Rates[published:], func(old tariff.Rate) bool {
 				old.Procedures = nil
 				return reflect.DeepEqual(old, next)
 			})
 			if i < 0 {
-				i, book.Rates = len(book.Rates), append(book.Rates, next)
+				i = len(book.Rates) - published
+				book.Rates = append(book.Rates, next)
 			}
+			i += published
 			book.Rates[i].Procedures = append(book.Rates[i].Procedures, r.Procedure)
 		}
 	}

@@ -38,6 +38,8 @@ type Draft struct {
 	Words    []*WordCheck          `json:"words,omitempty"`
 	// Checking is set for the draft that the list to confirm and the table of fees write to.
 	Checking bool `json:"checking,omitempty"`
+	// Correcting is set for a draft that takes the program's [Corrections] of the tables.
+	Correcting bool `json:"correcting,omitempty"`
 }
 
 // Findings are the errors for which a file or a form was not taken into a draft.
@@ -241,6 +243,7 @@ func (d *Draft) catalogueOrder(
 		return !slices.Contains(d.Ended, c.Code)
 	})
 	ended := plan.Whole(terms.From, terms.Decision)
+	d = d.withCorrections(t, terms.From)
 	annexes, err := d.editedAnnexes(t, terms.From)
 	if err != nil {
 		return o, plan, err
@@ -253,6 +256,8 @@ func (d *Draft) catalogueOrder(
 		}
 		o.Annexes = append(o.Annexes, a)
 	}
+	o.Edits = EditsOf(o.Annexes, t)
+	o.Calendar = d.Calendar
 	return o, plan, err
 }
 

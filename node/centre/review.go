@@ -117,7 +117,12 @@ func Examine(ctx context.Context, t steward.Tool, o steward.Order, now time.Time
 		q := steward.ReformRequest{Reform: *o.Reform, Ended: closedStates()}
 		err = r.noteRefusal(t.Post(ctx, "/reform/preview", q, &r.Reform))
 	case o.Calendar != nil:
-		err = r.calendar(ctx, t, *o.Calendar, now)
+		if len(o.Fields)+len(o.Procedures)+len(o.Annexes)+len(o.Withdrawals) > 0 {
+			err = r.catalogue(ctx, t, o, directory.DateOf(now))
+		}
+		if err == nil {
+			err = r.calendar(ctx, t, *o.Calendar, now)
+		}
 	default:
 		err = r.catalogue(ctx, t, o, directory.DateOf(now))
 	}
@@ -147,7 +152,7 @@ func (r *Review) calendar(ctx context.Context, t steward.Tool, draft directory.C
 		return err
 	}
 	p, err := PreviewCalendar(r.InForce, draft, open, now)
-	r.Calendar, r.Stale = &p, draft.Version != r.InForce.Version+1
+	r.Calendar, r.Stale = &p, r.Stale || draft.Version != r.InForce.Version+1
 	return err
 }
 
@@ -156,6 +161,8 @@ func (r *Review) catalogue(ctx context.Context, tool steward.Tool, o steward.Ord
 	if err != nil {
 		return err
 	}
+	var conflict string
+	o.Annexes, conflict = directory.MergeEdits(t.Annexes, o.Annexes, o.Edits)
 	c := catalogue.Catalogue{Fields: o.Fields}
 	for _, p := range o.Procedures {
 		c.Entries = append(c.Entries, catalogue.Entry{Procedure: p})
@@ -164,6 +171,7 @@ func (r *Review) catalogue(ctx context.Context, tool steward.Tool, o steward.Ord
 	after.Annexes = slices.Concat(t.Annexes, o.Annexes)
 	r.Tables, r.Findings = t.With(c), catalogue.Lint(c, after, formprint.Lint, nil)
 	r.Plan, r.Stale = catalogue.PlanOfVersions(o.Procedures, o.Withdrawals, r.Tables, nodes)
+	r.Stale = r.Stale || conflict != ""
 	r.Plan.Fields = o.Fields
 	WordForms(&r.Plan, r.Tables)
 	r.Findings = append(r.Findings, formWarnings(ctx, tool, c, t, nodes)...)

@@ -17,8 +17,8 @@ func (r *Rival) Error() string {
 	return "a waiting proposal of " + r.Author.Name + " changes the same table"
 }
 
-// refuseRival fails if a waiting proposal has another version of a table of the order. A proposal holds whole tables,
-// so the one that is approved second would undo the first. A draft keeps its edits, and can be proposed afterwards.
+// refuseRival fails if a waiting proposal changes the same lines of a table as the order, or if one of the two holds
+// that table whole. A draft keeps its edits, and can be proposed afterwards.
 func refuseRival(ctx context.Context, t steward.Tool, o steward.Order, today directory.Date) error {
 	if len(o.Annexes) == 0 {
 		return nil
@@ -35,11 +35,37 @@ func refuseRival(ctx context.Context, t steward.Tool, o steward.Order, today dir
 		if err := t.Get(ctx, "/proposal?id="+url.QueryEscape(p.ID), &waiting); err != nil {
 			return err
 		}
-		if slices.ContainsFunc(waiting.Order.Annexes, func(a directory.Annex) bool { return overwrites(o, a) }) {
+		if collide(o, waiting.Order) {
 			return &Rival{p}
 		}
 	}
 	return nil
+}
+
+func collide(o, waiting steward.Order) bool {
+	for _, a := range waiting.Annexes {
+		isOfTable := func(e directory.AnnexEdit) bool { return e.Name == a.Name }
+		bothEdit := slices.ContainsFunc(o.Edits, isOfTable) && slices.ContainsFunc(waiting.Edits, isOfTable)
+		if !bothEdit && overwrites(o, a) {
+			return true
+		}
+	}
+	_, conflict := directory.MergeEdits(waiting.Annexes, o.Annexes, o.Edits)
+	return conflict != ""
+}
+
+// EditsOf says which lines some annexes change, given the tables that they were made from.
+func EditsOf(annexes []directory.Annex, t catalogue.Tables) (edits []directory.AnnexEdit) {
+	for _, a := range annexes {
+		kind, err := AnnexKindOf(a.Name)
+		if err != nil { // the review names it
+			continue
+		}
+		if e, ok := directory.EditOf(kind.BodyOn(t, max(a.From, t.On)), a); ok {
+			edits = append(edits, e)
+		}
+	}
+	return edits
 }
 
 func overwrites(o steward.Order, table directory.Annex) bool {

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/law"
 	"motcua/directory/steward"
 	"motcua/node/centre"
 	"motcua/node/office/officetest"
@@ -56,5 +58,31 @@ func TestADraftWaitsForAProposalOfTheSameTable(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %q", name, err, c.want)
 		}
+	}
+}
+
+func TestEditsWaitTogetherUnlessTheyChangeOneLine(t *testing.T) {
+	edit := func(number, title string) steward.Order {
+		tables := []directory.Annex{law.Parse(nil).With(law.Act{Number: number, Title: title}).Annex()}
+		return steward.Order{Annexes: tables, Edits: centre.EditsOf(tables, catalogue.Tables{})}
+	}
+	here := officetest.NewProvince(t).Offices[officetest.Commune].Premises
+	first := oneProposal{steward.Case{Order: edit("1/2030/NĐ-CP", "A")}}
+	first.State, first.Role = directory.ProposalWaits, directory.Editor
+	editors := centre.Centre{Premises: here, As: func(directory.Account) steward.Tool { return first }}
+	isProposed := func(number string) bool {
+		err := editors.Propose(t.Context(), directory.Account{}, new(centre.Draft), edit(number, "B"))
+		return errors.Is(err, errProposed)
+	}
+
+	if !isProposed("2/2030/NĐ-CP") {
+		t.Error("another act must wait")
+	}
+	if isProposed("1/2030/NĐ-CP") {
+		t.Error("the same act is proposed twice")
+	}
+	first.Order.Edits = nil
+	if isProposed("2/2030/NĐ-CP") {
+		t.Error("an act is proposed beside a whole table, which would undo it")
 	}
 }

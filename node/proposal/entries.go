@@ -151,7 +151,7 @@ func (f *filler) fix(name, value string) { f.slots[docx.Key(name)] = slot{wordin
 func (f *filler) offer(field Field) slot {
 	key := docx.Key(field.Name)
 	id := strings.ReplaceAll(key, " ", "_")
-	q := resultdoc.Field{ID: id, Kind: field.kind, Label: field.Label}
+	q := resultdoc.Field{ID: id, Kind: field.kind, Label: field.Label, Hint: field.hint}
 	if q.Label.VI == "" {
 		q.Label = directory.Text{VI: text.VI.T("template.field." + id), EN: text.EN.T("template.field." + id)}
 	}

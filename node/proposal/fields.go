@@ -28,6 +28,7 @@ type Field struct {
 
 	section  string // of the form: it tells whose day of birth an answer is
 	kind     resultdoc.Kind
+	hint     directory.Text
 	optional bool // it may be empty in a result
 }
 
@@ -83,7 +84,10 @@ func (ts *Templates) dossierFields(
 		{Name: moreTextField, Value: in.Text, optional: true},
 		{Name: "tờ khai", Value: answered(answers), kind: resultdoc.Lines},
 	}, answers, []Field{
-		{Name: "căn cứ", Value: strings.Join(set.Cite(laws, ts.Today()), "\n"), kind: resultdoc.Bases},
+		{
+			Name: "căn cứ", Value: strings.Join(set.Cite(laws, ts.Today()), "\n"), kind: resultdoc.Bases,
+			hint: set.LeftOut(laws, ts.Today()),
+		},
 	})
 }
 

@@ -183,13 +183,15 @@ func (e *Editor) publishAnnexes(
 		}
 		all = append(all, f.Annex)
 	}
-	return e.sendAnnexes(ctx, std, terms, all)
+	return e.sendAnnexes(ctx, std, terms, all, t)
 }
 
 // sendAnnexes publishes on a server, and proposes from a steward's machine.
-func (e *Editor) sendAnnexes(ctx context.Context, std cli.Stdio, terms directory.Terms, all []directory.Annex) error {
+func (e *Editor) sendAnnexes(
+	ctx context.Context, std cli.Stdio, terms directory.Terms, all []directory.Annex, t catalogue.Tables,
+) error {
 	if e.Tool.Remote {
-		return Propose(ctx, std, e.Tool, steward.Order{Terms: terms, Annexes: all}, *e.Json)
+		return Propose(ctx, std, e.Tool, steward.Order{Terms: terms, Annexes: all, Edits: centre.EditsOf(all, t)}, *e.Json)
 	}
 	var out server.Published
 	if err := e.Tool.Post(ctx, "/publish", server.Publication{Terms: &terms, Annexes: all}, &out); err != nil {

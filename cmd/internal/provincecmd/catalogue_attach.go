@@ -87,7 +87,7 @@ func (e *Editor) attachFolder(ctx context.Context, std cli.Stdio, p Publishing, 
 		if err := e.storeFolder(ctx, std, *p.Yes, folder, report); err != nil {
 			return err
 		}
-		if err := e.sendAnnexes(ctx, publishing, terms, annexes); err != nil {
+		if err := e.sendAnnexes(ctx, publishing, terms, annexes, t); err != nil {
 			return err
 		}
 	}

@@ -87,6 +87,8 @@ func cataloguePublishCommand() *cli.Command {
 			"\"Quyết định 1234/QĐ-UBND\" --from 01/01/2027 nhap.xlsx")
 	e, p := newEditor(c), NewPublishing(c)
 	accept := c.Flags.Bool("accept-marks", false, "publish drafts with marks that nobody has removed")
+	corrections := c.Flags.Bool("corrections", false,
+		"take this program's corrections of calendar, legal acts and national fees; your own entries stay")
 	whole := c.Flags.Bool("whole", false, "the files are the whole catalogue: withdraw what they do not name")
 	anyway := c.Flags.Bool("anyway", false,
 		"with --yes: publish also what was edited from an older version than the one in force; without files: "+
@@ -101,6 +103,12 @@ func cataloguePublishCommand() *cli.Command {
 		}
 		if e.province != "" && *e.state != khanhhoa.TwoTiers {
 			return cli.Usagef("%s: --province needs --state 2025", c.Name)
+		}
+		if *corrections {
+			if len(args) > 0 || *e.state != "" {
+				return cli.Usagef("%s: give --corrections without --state and files", c.Name)
+			}
+			return e.publishCorrections(ctx, std, p)
 		}
 		if len(args) == 0 {
 			return e.publishEmbedded(ctx, std, p, *anyway)
@@ -159,6 +167,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 	}
 	e.warnOfKept(std, update)
 	tables := update.Publication
+	tables.Annexes = slices.Concat(foundingRates(published, tables), tables.Annexes)
 	if *p.Dry {
 		std.Lang.Sayf(std.Out, "would publish %d offices, %d fields, %d procedures", len(tables.Offices),
 			len(tables.Fields), len(tables.Procedures))

@@ -140,7 +140,8 @@ func (e *Editor) showProposal(
 		PrintCalendarChanges(std.Out, r.InForce, *c.Order.Calendar)
 		PrintCalendarPreview(std.Out, *r.Calendar)
 		WarnOfMissingDays(std.Out, *c.Order.Calendar, r.Calendar.From)
-	case len(r.Plan.Changes)+len(r.Plan.Fields) > 0:
+	}
+	if len(r.Plan.Changes)+len(r.Plan.Fields) > 0 {
 		e.printPlan(std, r.Plan)
 	}
 	for _, change := range r.Annexes {

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 
 	"motcua/directory"
 	"motcua/directory/law"
+	"motcua/node/text"
 )
 
 // actsOf reads the table of acts when it is first needed.
@@ -41,6 +43,20 @@ func (s Set) Cite(laws []string, day directory.Date) (titles []string) {
 // Replaced tells whether results cite another act in the place of one that has ended.
 func (s Set) Replaced(named string, day directory.Date) bool {
 	return s.hasEnded(named, day) && s.acts().Cite(named, day) != ""
+}
+
+// LeftOut tells the specialist which acts of a legal basis have ended with nothing to cite in their place.
+func (s Set) LeftOut(laws []string, day directory.Date) directory.Text {
+	ended := slices.DeleteFunc(slices.Clone(laws), func(n string) bool {
+		return !s.hasEnded(n, day) || s.Replaced(n, day)
+	})
+	if len(ended) == 0 {
+		return directory.Text{}
+	}
+	names := strings.Join(ended, "; ")
+	return directory.Text{
+		VI: text.VI.T("proposal.basis_left_out", names), EN: text.EN.T("proposal.basis_left_out", names),
+	}
 }
 
 func (s Set) hasEnded(named string, day directory.Date) bool {

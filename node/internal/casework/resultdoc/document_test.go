@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
+	"motcua/directory/law"
 	"motcua/node/form"
 	"motcua/node/internal/casework/resultkind"
 )
@@ -211,4 +212,33 @@ func FuzzLint(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestResultsCiteByTheTableOfActs(t *testing.T) {
+	const successor = "Nghị định số 900/2027/NĐ-CP ngày 01/02/2027 của Chính phủ"
+	repeal := law.Act{Number: "900/2027/NĐ-CP", From: "2027-03-01", Citation: successor}
+	repeal = repeal.With(law.Change{Number: "123/2015/NĐ-CP", How: law.Repeals})
+	entered := annexes{law.Book{Acts: []law.Act{repeal}}.Annex()}
+	ownTitle := append(entered, directory.Annex{
+		Name: Annex, Body: []byte(`{"laws": {"123/2015/NĐ-CP": {"title": "Của tỉnh"}}}`),
+	})
+
+	for _, c := range []struct {
+		tables    annexes
+		day       directory.Date
+		act, want string
+	}{
+		{nil, "2026-12-31", "07/2021/NĐ-CP", "Nghị định số 07/2021"},
+		{nil, "2027-01-01", "07/2021/NĐ-CP", "Nghị định số 351/2025"},
+		{nil, "2027-01-01", "75/2021/NĐ-CP", "Nghị định số 321/2026"},
+		{entered, "2027-02-28", "123/2015/NĐ-CP", "Nghị định số 123/2015"},
+		{entered, "2027-03-01", "123/2015/NĐ-CP", successor},
+		{ownTitle, "2027-02-28", "123/2015/NĐ-CP", "Của tỉnh"},
+		{ownTitle, "2027-03-01", "123/2015/NĐ-CP", successor},
+	} {
+		got := On(c.tables, c.day).Cite([]string{c.act}, c.day)
+		if len(got) != 1 || !strings.HasPrefix(got[0], c.want) {
+			t.Errorf("%s on %s: %q, want %s", c.act, c.day, got, c.want)
+		}
+	}
 }

@@ -25,6 +25,8 @@ type checkRequest struct {
 	items  []centre.Record
 	draft  *centre.Draft // that gathers what the editor does; its Revision is 0 until it is saved
 	posts  url.Values    // nil for a GET
+
+	departments map[string]directory.OfficeCode // by the code of an item
 }
 
 func withItems(serve func(checkRequest) error) func(stewardRequest) error {
@@ -43,6 +45,7 @@ func withItems(serve func(checkRequest) error) func(stewardRequest) error {
 			return err
 		}
 		k.items = centre.Records(k.tables)
+		k.departments = departmentsOf(k.items, k.tables)
 		return serve(k)
 	}
 }
@@ -64,7 +67,11 @@ func (k checkRequest) self(path string) string {
 func (k checkRequest) filtered(all []centre.Record) []centre.Record {
 	q := k.R.URL.Query()
 	words, field := fold.Words(site.Typed(q, "q")), q.Get("field")
+	department := k.department()
 	return slices.DeleteFunc(slices.Clone(all), func(i centre.Record) bool {
+		if department != "" && k.departments[i.Code] != department {
+			return true
+		}
 		if outside := field != "" && i.Field != field; outside || len(words) == 0 {
 			return outside
 		}
@@ -82,6 +89,7 @@ func (k checkRequest) head(path string, faults []ui.Problem) checkHead {
 		Form:   ui.Form{Once: site.NewOnce(), Problems: faults},
 		Action: k.Base() + k.self(path), Filter: []ui.Field{
 			{Name: "q", Label: k.Lang.T("editor.find"), Kind: ui.TextField, Value: site.Typed(q, "q"), Auto: "off"},
+			k.departmentFilter(),
 			{
 				Name: "field", Label: k.Lang.T("centre.f.field"), Kind: ui.SelectField, Options: fields,
 				Unchosen: k.Lang.T("search.all"),
@@ -95,7 +103,8 @@ func (k checkRequest) head(path string, faults []ui.Problem) checkHead {
 	return h
 }
 
-// confirmList lists what no editor has confirmed. A press on a row confirms it, takes that back, or opens it.
+// confirmList lists what no editor has confirmed, or all procedures of a department. A press on a row confirms it,
+// takes that back, or opens it.
 func confirmList(k checkRequest) error {
 	var faults []ui.Problem
 	if k.posts != nil {
@@ -111,9 +120,24 @@ func confirmList(k checkRequest) error {
 	open := slices.DeleteFunc(slices.Clone(k.items), func(i centre.Record) bool { return !i.Unconfirmed() })
 	out := confirmPage{checkHead: k.head("/confirm", faults)}
 	out.Tiles, out.Reasons = shareTiles(k, len(open))
-	shown, pages := site.Paged(k.Request, site.ProvincePath+"/confirm", "page", k.filtered(open))
+
+	var received map[string]int
+	listed := k.filtered(open)
+	if k.department() != "" {
+		listed = k.filtered(k.items)
+		received, out.Counted = receivedByProcedure(k)
+		slices.SortStableFunc(listed, func(a, b centre.Record) int { return received[b.Code] - received[a.Code] })
+	}
+
+	shown, pages := site.Paged(k.Request, site.ProvincePath+"/confirm", "page", listed)
+	facts := procedureFacts(k)
 	for _, i := range shown {
-		out.Rows = append(out.Rows, confirmRowOf(k, i))
+		row := confirmRowOf(k, i)
+		row.Received = received[i.Code]
+		if !i.Listed {
+			row.Facts = facts(i.Procedure)
+		}
+		out.Rows = append(out.Rows, row)
 	}
 	out.Pages = pages
 	return k.Show(out)
@@ -153,7 +177,7 @@ func confirmRowOf(k checkRequest, i centre.Record) confirmRow {
 	r := confirmRow{
 		ID: itemID(i), Code: i.Code, Rank: c.Rank, Open: i.Open, Name: k.In(c.Name(i.Name)), Legal: k.In(i.Name),
 		Purpose: k.In(c.Purpose), Source: c.Source, Doubts: k.In(c.Doubts), Listed: i.Listed, Done: edit.Confirmed,
-		Parts: markWords(k.stewardRequest, c.ModelWritten, i.Marks),
+		Parts: markWords(k.stewardRequest, c.ModelWritten, i.Marks), Published: !i.Unconfirmed(),
 	}
 	if c.Why != "" {
 		r.Online = onlineWords(k.stewardRequest, c.Why)

@@ -18,6 +18,7 @@ type confirmPage struct {
 	checkHead
 	Tiles   []ui.Row
 	Reasons []ui.Row // why procedures are only partly online
+	Counted string   // in a department's list: whose dossiers order it
 	Rows    []confirmRow
 	Pages   ui.Pager
 }
@@ -32,6 +33,9 @@ type confirmRow struct {
 	Parts, Source, Doubts        string
 	Listed                       bool
 	Done                         bool // it is confirmed in the draft
+	Published                    bool // its confirmation is
+	Received                     int  // dossiers
+	Facts                        []ui.Row
 }
 
 // feesPage is the table in which the council's fees are entered.

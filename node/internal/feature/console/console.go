@@ -20,16 +20,18 @@ import (
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
+	"motcua/node/internal/statistics/below"
 	"motcua/node/internal/ui"
 )
 
 // consolePages are those of the province's own people. They offer what a role may do; the directory judges it.
 type consolePages struct {
-	centre   *centre.Centre
-	offices  site.OfficeTables
-	made     *site.Downloads
-	outreach *outreach.Service
-	records  func() centre.Inheritance
+	centre     *centre.Centre
+	offices    site.OfficeTables
+	made       *site.Downloads
+	outreach   *outreach.Service
+	statistics *below.Service
+	records    func() centre.Inheritance
 }
 
 // stewardRequest is a request of somebody with a role of the province.
@@ -162,6 +164,7 @@ func provinceHome(s stewardRequest) error {
 			b.Sections = append(b.Sections, draftTable(s, role, drafts))
 		}
 	}
+	b.Sections = append(b.Sections, offerCorrections(s)...)
 	return s.board(b, "proposal list", nil)
 }
 
@@ -325,6 +328,8 @@ func showProposed(s stewardRequest, v url.Values, faults []ui.Problem) error {
 		switch {
 		case c.Author.Account == s.who.ID:
 			approve.Text, back.Button = s.Lang.T("centre.own"), s.Lang.T("centre.take_back")
+		case c.Order.Calendar != nil && !s.has(directory.CalendarKeeper):
+			approve.Text = s.Lang.T("centre.both_roles")
 		case c.Lapsed(s.Date()):
 			approve.Text = s.Lang.T("centre.lapsed")
 		case !r.Sound():
@@ -347,7 +352,9 @@ func decideProposed(s stewardRequest) error {
 	how, d := s.R.PathValue("how"), steward.Decision{ID: s.R.PathValue("id"), Reason: site.Typed(v, "reason")}
 	if how == "return" {
 		err = checkFilled(s, s.fields("reason", v, nil))
-	} else if how != "approve" {
+	} else if how == "approve" {
+		err = checkEdits(s, d.ID)
+	} else {
 		return site.ErrNotFound
 	}
 	if err == nil {
@@ -357,6 +364,20 @@ func decideProposed(s stewardRequest) error {
 		return showProposed(s, v, s.faults(err))
 	}
 	return s.Redirect(site.ProvincePath + "/proposals/" + d.ID)
+}
+
+// checkEdits examines a proposal with edits once more: another one may have been published since its page was shown.
+func checkEdits(s stewardRequest, id string) error {
+	c, err := openProposed(s, id)
+	if err != nil || len(c.Order.Edits) == 0 {
+		return err
+	}
+
+	r, err := centre.Examine(s.ctx, s.tool, c.Order, s.Now())
+	if err == nil && !r.Sound() {
+		return s.fault("", "centre.unsound")
+	}
+	return err
 }
 
 // title words the stored title of a draft or proposal, which names configuration tables by their ids.

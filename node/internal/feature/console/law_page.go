@@ -198,6 +198,7 @@ func (p lawBoards) facts(a law.Act) []ui.Row {
 		}
 	}
 	add(a.To != "", "law.f.to", p.day(a.To))
+	add(a.Citation != "", "law.f.citation", a.Citation)
 	add(a.Source != "", "law.f.source", a.Source)
 	add(a.Unconfirmed, "law.note", p.lang.T("law.f.unconfirmed"))
 	add(a.Reviewed, "law.note", p.lang.T("law.f.reviewed"))

@@ -14,7 +14,8 @@ import (
 func Mount(h *site.Host) {
 	p := &consolePages{
 		centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads, outreach: &h.Office.Outreach,
-		records: func() centre.Inheritance { return centre.InheritanceOf(h.Office.LifeCycles.All()) },
+		statistics: h.Services.Below,
+		records:    func() centre.Inheritance { return centre.InheritanceOf(h.Office.LifeCycles.All()) },
 	}
 	route := func(methods, path string, serve func(*site.Request, directory.Account) error) {
 		h.Desk(methods+" "+site.ProvincePath+path, serve)
@@ -38,6 +39,7 @@ func Mount(h *site.Host) {
 	route("GET", "/export", p.admit(exportInForce))
 	route("GET POST", "/machines", site.Reauthenticated(p.admit(ownMachines)))
 	route("GET POST", "/machines/{key}", site.Reauthenticated(p.admit(revokeMachine)))
+	route("POST", "/corrections", p.admit(beginCorrections))
 	route("POST", "/begin/{role}", p.admit(beginChange))
 	route("GET", "/proposals/{id}", p.admit(func(s stewardRequest) error { return showProposed(s, nil, nil) }))
 	route("POST", "/proposals/{id}/{how}", site.Reauthenticated(p.admit(decideProposed)))

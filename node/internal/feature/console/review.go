@@ -38,6 +38,7 @@ func reviewSections(s stewardRequest, at string, o steward.Order, r centre.Revie
 		officeEffects(w, r)
 	case r.Calendar != nil:
 		reviewCalendar(w, *o.Calendar, r)
+		fallthrough // it may come with a change of the catalogue
 	default:
 		reviewProcedures(w, at, r)
 		reviewOriginals(w, o)

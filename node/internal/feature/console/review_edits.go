@@ -49,15 +49,23 @@ func cardChangeWords(s stewardRequest, member, lang string, c editing.AnnexChang
 	return ""
 }
 
-// rateWords is "" for a rate that has more than the table of fees can enter.
+// rateWords is "" for a rate without a first day, or with steps.
 func rateWords(s stewardRequest, r tariff.Rate) string {
-	if r.Valid.From == "" || r.Valid.To != "" || len(r.Channels) == 0 || r.FromPage+r.Later+r.Most > 0 {
+	if r.Valid.From == "" || r.FromPage+r.Later+r.Most > 0 {
 		return ""
 	}
+	if len(r.Channels) == 0 {
+		r.Channels = []tariff.Channel{tariff.Direct, tariff.Online, tariff.Postal}
+	}
+	days := s.Lang.Day(r.Valid.From)
+	if r.Valid.To != "" {
+		days += " – " + s.Lang.Day(r.Valid.To)
+	}
+
 	var channels []string
 	for _, c := range r.Channels {
 		channels = append(channels, s.Lang.T("editor.by."+string(c)))
 	}
 	return s.Lang.T("editor.rate", r.Fee, s.Lang.Money(r.Amount), unitWords(s, r.Per), strings.Join(channels, ", "),
-		s.Lang.Day(r.Valid.From), r.Basis)
+		days, r.Basis)
 }

@@ -30,6 +30,9 @@ const (
 	paced, took, legal = "paced", "took", "legal" // as in figures.Pace
 )
 
+// ByProcedure, as the List of a question, asks how many dossiers of each procedure were received.
+const ByProcedure = "by-procedure"
+
 // PaceOf reads the pace in the numbers of one office, or in their sum.
 func PaceOf(n report.Numbers) figures.Pace {
 	return figures.Pace{N: n[paced], Took: float64(n[took]), Legal: float64(n[legal])}
@@ -76,6 +79,10 @@ func (s *Service) answer(_ context.Context, from string, q Question) (out Answer
 		return out, directory.Errorf("statistics", directory.Invalid, "no period of up to %d days", figures.MaxDays)
 	}
 
+	if q.List == ByProcedure {
+		return s.countByProcedure(q)
+	}
+
 	numbers, listed, err := s.count(q)
 	if err != nil {
 		return out, err
@@ -86,6 +93,16 @@ func (s *Service) answer(_ context.Context, from string, q Question) (out Answer
 
 	pace, err := s.Figures.Pace(q.From, q.To, s.Now())
 	numbers[paced], numbers[took], numbers[legal] = pace.N, int(pace.Took), int(pace.Legal)
+	return Answer{Numbers: numbers}, err
+}
+
+func (s *Service) countByProcedure(q Question) (Answer, error) {
+	numbers := report.Numbers{}
+	_, err := s.Figures.Each(q.From, q.To, s.Now(), func(_ digest.Digest, i report.Item, cells report.Cells) {
+		if cells.Has(report.Begun) {
+			numbers[i.Procedure]++
+		}
+	})
 	return Answer{Numbers: numbers}, err
 }
 

@@ -1,0 +1,84 @@
+package provincecmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+
+	"motcua/cmd/internal/cli"
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/server"
+	"motcua/directory/steward"
+	"motcua/node/centre"
+)
+
+// publishCorrections shows the program's corrections. It publishes them on a server, and proposes them from a
+// steward's machine.
+func (e *Editor) publishCorrections(ctx context.Context, std cli.Stdio, p Publishing) error {
+	t, err := e.Tables(ctx)
+	if err != nil {
+		return err
+	}
+	*p.Author = cmp.Or(*p.Author, "motcua")
+	*p.Decision = cmp.Or(*p.Decision, centre.Corrections(t, t.On).Terms.Decision)
+	terms, err := p.Terms(e.C)
+	if err != nil {
+		return err
+	}
+
+	o := centre.Corrections(t, terms.From)
+	o.Terms = terms
+	o.Edits = centre.EditsOf(o.Annexes, t)
+	if !*e.Json {
+		e.printCorrections(std.Out, o, t)
+	} else if *p.Dry || o.Empty() {
+		return cli.PrintJSON(std.Out, o)
+	}
+	if *p.Dry || o.Empty() {
+		return nil
+	}
+
+	if err := e.Confirm(std, *p.Yes, e.say("Nhận các đính chính này?", "Take these corrections?")); err != nil {
+		return err
+	}
+	if e.Tool.Remote {
+		return Propose(ctx, std, e.Tool, o, *e.Json)
+	}
+
+	all := server.Publication{Terms: &terms, Calendar: o.Calendar}
+	all.Annexes, _ = directory.MergeEdits(t.Annexes, o.Annexes, o.Edits) // they were made from these tables
+	if all.Calendar != nil {
+		all.Calendar.Decision = terms.Decision
+	}
+	var out server.Published
+	if err := e.Tool.Post(ctx, "/publish", all, &out); err != nil {
+		return err
+	}
+	return e.PrintPublished(std, out)
+}
+
+func (e *Editor) printCorrections(w io.Writer, o steward.Order, t catalogue.Tables) {
+	if o.Empty() {
+		fmt.Fprintln(w, e.say("Tỉnh đã có mọi đính chính.", "The province has all corrections."))
+	}
+	if o.Calendar != nil {
+		PrintCalendarChanges(w, *t.Calendar, *o.Calendar)
+	}
+	for _, a := range o.Annexes {
+		kind, _ := centre.AnnexKindOf(a.Name)                              // it is a known one
+		changes, _ := catalogue.DiffAnnex(kind.BodyOn(t, o.Terms.From), a) // both bodies are JSON
+		for _, c := range changes {
+			fmt.Fprintln(w, c)
+		}
+	}
+}
+
+// foundingRates is the table of fees for a province's first catalogue. It is empty for any later publication.
+func foundingRates(have catalogue.Tables, first server.Publication) []directory.Annex {
+	if len(have.Procedures) > 0 {
+		return nil
+	}
+	return centre.Corrections(catalogue.Tables{Procedures: first.Procedures, Annexes: have.Annexes}, "").Annexes
+}

@@ -1,0 +1,152 @@
+package console
+
+import (
+	"bytes"
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	editing "motcua/directory/catalogue"
+	"motcua/directory/fold"
+	"motcua/directory/khanhhoa"
+	"motcua/node/centre"
+	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/feature/result"
+	"motcua/node/internal/statistics/below"
+	"motcua/node/internal/ui"
+	"motcua/node/premises"
+)
+
+// usualFields are the fields of work whose procedures are mostly the communes', by the name of their department.
+// A language model has assigned them.
+var usualFields = map[string]string{
+	"Sở Tư pháp":     "adoption authentication civil_status mediation",
+	"Sở Nội vụ":      "association civil_service merit",
+	"Sở Y tế":        "children social_protection",
+	"Sở Tài chính":   "household_business tai_chinh_dat_dai thanh_lap_va_hoat_dong_cua_to_hop",
+	"Sở Nông nghiệp": "land poverty ung_pho_su_co_tran_dau",
+	"Sở Xây dựng":    "quy_hoach_do_thi_va_nong_thon",
+	"Sở Văn hóa":     "culture",
+	"Sở Dân tộc":     "religion",
+	"Sở Công Thương": "trade",
+}
+
+// noDepartment stands for the procedures whose department is not known.
+const noDepartment directory.OfficeCode = "-"
+
+// departmentsOf says who answers for each procedure, by its code: the office in charge, or else the department of its
+// field of work. That is the usual one, or the office with the most procedures of the field.
+func departmentsOf(all []centre.Record, t editing.Tables) map[string]directory.OfficeCode {
+	type share struct {
+		field  string
+		office directory.OfficeCode
+	}
+	count, ofField := map[share]int{}, map[string]directory.OfficeCode{}
+	for _, r := range all {
+		if r.Office != "" {
+			count[share{r.Field, r.Office}]++
+		}
+		if count[share{r.Field, r.Office}] > count[share{r.Field, ofField[r.Field]}] {
+			ofField[r.Field] = r.Office
+		}
+	}
+	for name, fields := range usualFields {
+		i := slices.IndexFunc(t.Offices, func(o directory.Office) bool {
+			return o.Valid.Contains(t.On) && strings.HasPrefix(fold.Fold(o.NameOn(t.On).VI), fold.Fold(name))
+		})
+		if i < 0 {
+			continue
+		}
+		for field := range strings.FieldsSeq(fields) {
+			ofField[field] = t.Offices[i].Code
+		}
+	}
+
+	out := map[string]directory.OfficeCode{}
+	for _, r := range all {
+		out[r.Code] = cmp.Or(r.Office, ofField[r.Field], noDepartment)
+	}
+	return out
+}
+
+func (k checkRequest) department() directory.OfficeCode {
+	return directory.OfficeCode(k.R.URL.Query().Get("department"))
+}
+
+func (k checkRequest) departmentFilter() ui.Field {
+	f := ui.Field{
+		Name: "department", Label: k.Lang.T("editor.department"), Kind: ui.SelectField, Unchosen: k.Lang.T("search.all"),
+	}
+	for _, code := range slices.Compact(slices.Sorted(maps.Values(k.departments))) {
+		o := ui.Option{Value: string(code), Label: k.officeName(code), Chosen: code == k.department()}
+		if code == noDepartment {
+			o.Label = k.Lang.T("editor.no_department")
+		}
+		f.Options = append(f.Options, o)
+	}
+	return f
+}
+
+// receivedDays is the period whose dossiers order a department's list.
+const receivedDays = 90
+
+// receivedByProcedure asks this office and those below it. The note says how many of them are counted.
+func receivedByProcedure(k checkRequest) (received map[string]int, note string) {
+	offices := []directory.OfficeCode{k.Here}
+	for _, o := range k.Lookup.OfficesBeneath(k.Request) {
+		if _, hasNode := k.offices.Node(o.Code); hasNode {
+			offices = append(offices, o.Code)
+		}
+	}
+
+	received = map[string]int{}
+	counted := 0
+	q := below.Question{From: k.Date().AddDays(1 - receivedDays), To: k.Date(), List: below.ByProcedure}
+	for _, o := range k.statistics.Ask(premises.WithPatience(k.ctx, premises.PortalGlance), offices, q) {
+		if !o.AsOf.IsZero() {
+			counted++
+		}
+		for code, n := range o.Numbers {
+			received[code] += n
+		}
+	}
+	return received, k.Lang.T("editor.counted", receivedDays, counted, len(offices))
+}
+
+// generalForm is in the form of a procedure that has none of its own.
+const generalForm = `"Đơn đề nghị giải quyết thủ tục hành chính"`
+
+// procedureFacts returns a function that words what an editor confirms of a procedure.
+func procedureFacts(k checkRequest) func(directory.Procedure) []ui.Row {
+	t := k.tables
+	tables, results := terms.TablesOn(t.Annexes, t.On, khanhhoa.Cards(t.Annexes, t.On)), centre.ResultKinds(t, t.On)
+	return func(p directory.Procedure) []ui.Row {
+		plain := terms.Of(tables.Define(p), terms.Situation{Day: t.On, Channel: dossier.InPerson})
+		var fees, steps []string
+		for _, l := range plain.Fees.Lines {
+			if l.Fee.ByRule && !l.Listed {
+				fees = append(fees, k.Lang.T("editor.no_rate"))
+			} else {
+				fees = append(fees, k.Lang.Money(l.Rate.Amount)+" "+unitWords(k.stewardRequest, l.Rate.Per))
+			}
+		}
+		for _, s := range p.Route {
+			steps = append(steps, k.In(s.Name))
+		}
+		form := k.Lang.T("editor.own_form")
+		if bytes.Contains(p.Form, []byte(generalForm)) {
+			form = k.Lang.T("editor.general_form")
+		}
+
+		return []ui.Row{
+			{Label: k.Lang.T("procedure.limit"), Value: k.Lang.Limit(p.Limit)},
+			{Label: k.Lang.T("procedure.fees"), Value: cmp.Or(strings.Join(slices.Compact(fees), "; "), k.Lang.Money(0))},
+			{Label: k.Lang.T("editor.steps"), Value: strings.Join(steps, " → ")},
+			{Label: k.Lang.T("editor.form"), Value: form},
+			{Label: k.Lang.T("editor.result"), Value: result.ResultKindWords(k.Request, results, p)},
+		}
+	}
+}
