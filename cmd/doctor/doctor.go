@@ -67,8 +67,8 @@ func running(version string, since, now time.Time) Finding {
 
 // calendar judges how far the working days reach.
 func calendar(r directory.CalendarReach) Finding {
-	todo := Say("province IT publishes it: motcua calendar --help",
-		"bộ phận kỹ thuật của tỉnh công bố lịch: motcua calendar --help")
+	todo := Say("province IT publishes it: motcua catalogue publish --corrections, or motcua calendar --help",
+		"bộ phận kỹ thuật của tỉnh công bố lịch: motcua catalogue publish --corrections, hoặc motcua calendar --help")
 	switch {
 	case r.Version == 0:
 		const vi = "chưa công bố lịch: không cơ quan nào tính được hạn trả"

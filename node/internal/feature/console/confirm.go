@@ -14,6 +14,7 @@ import (
 	editing "motcua/directory/catalogue"
 	"motcua/directory/fold"
 	"motcua/node/centre"
+	"motcua/node/internal/catalogue/filedat"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
@@ -136,6 +137,7 @@ func confirmList(k checkRequest) error {
 		row.Received = received[i.Code]
 		if !i.Listed {
 			row.Facts = facts(i.Procedure)
+			row.FiledAt = filedat.Words(k.Lang, i.Procedure)
 		}
 		out.Rows = append(out.Rows, row)
 	}

@@ -27,15 +27,15 @@ func (confirmPage) PageFile() string             { return "confirm-list" }
 func (confirmPage) PageTitle(l text.Lang) string { return l.T("editor.title") }
 
 type confirmRow struct {
-	ID, Code                     string
-	Rank, Open                   int // Open counts the dossiers in progress
-	Name, Legal, Purpose, Online string
-	Parts, Source, Doubts        string
-	Listed                       bool
-	Done                         bool // it is confirmed in the draft
-	Published                    bool // its confirmation is
-	Received                     int  // dossiers
-	Facts                        []ui.Row
+	ID, Code                       string
+	Rank, Open                     int // Open counts the dossiers in progress
+	Name, Legal, Purpose, Online   string
+	Parts, Source, Doubts, FiledAt string
+	Listed                         bool
+	Done                           bool // it is confirmed in the draft
+	Published                      bool // its confirmation is
+	Received                       int  // dossiers
+	Facts                          []ui.Row
 }
 
 // feesPage is the table in which the council's fees are entered.

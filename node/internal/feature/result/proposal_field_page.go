@@ -20,7 +20,7 @@ func draftField(l text.Lang, e resultdoc.Entry) ui.Field {
 	case resultdoc.Lines:
 		f.Kind = ui.AreaField
 	case resultdoc.Bases:
-		f.Kind, f.Hint = ui.AreaField, l.T("draft_field.how.bases")
+		f.Kind, f.Hint = ui.AreaField, strings.TrimSpace(hints[0]+" "+l.T("draft_field.how.bases"))
 		return f
 	case resultdoc.Choice:
 		f.Kind = ui.SelectField
