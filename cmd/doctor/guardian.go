@@ -45,6 +45,10 @@ func backupRoom(b guardian.Status) Finding {
 		words = Say("%s of %d GiB at %s", "%s trên %d GiB tại %s",
 			fmt.Sprintf("%.1f", float64(b.Bytes)/(1<<30)), b.Quota>>30, b.Guardian)
 	}
+	if b.Disk != nil {
+		words = join(words, Say("its disk takes %s GiB more", "ổ đĩa còn chứa được %s GiB",
+			fmt.Sprintf("%.1f", float64(*b.Disk)/(1<<30))))
+	}
 	if b.FullIn == nil {
 		return Found("backup room", Fine, words)
 	}

@@ -181,8 +181,9 @@ func backup(b guardian.Status, now time.Time) Finding {
 		words = Say("backups do not reach %s, which has the work up to %s ago",
 			"không gửi được bản sao lưu đến %s; nơi đó có dữ liệu đến cách đây %s", b.Guardian, age(old))
 	}
+	unreached := b.Problem != "" && b.Problem != guardian.ErrNoKey.Error() && !b.Alone // the target brings the key
 	switch {
-	case b.Key == 0:
+	case b.Key == 0 && !unreached:
 		return Found("backup", Doubt,
 			Say("there is none: no key of the province for backups has come here yet",
 				"chưa có: máy chưa nhận được khóa sao lưu của tỉnh"),

@@ -140,10 +140,13 @@ func TestAStoreGuardsAnOffice(t *testing.T) {
 	awaitWords(t, "at s3:main, up to", "node", "status", "--data", machine)
 	fine(t, change("choose", "--all", "dir-1")...)
 	awaitWords(t, "at dir-1, up to", "node", "status", "--data", machine)
-	awaitWords(t, "Published", change("store", "--remove", "s3:main")...)
+	awaitWords(t, "keeps dropped backups until", "guardian", "list", "--data", data)
+	refused(t, "30 days", change("store", "--remove", "s3:main")...)
+	fine(t, change("store", "--remove", "--unchecked", "s3:main")...)
 	for v := range s3.ListObjectsIter(t.Context(), "backups", minio.ListObjectsOptions{Prefix: "kh/", Recursive: true}) {
-		if v.Err != nil || v.Size > 0 {
-			t.Errorf("the store that was let go keeps %s: %v", v.Key, v.Err)
+		if strings.Contains(v.Key, "/segments/") {
+			return
 		}
 	}
+	t.Error("the store that was let go has deleted the backup at once")
 }

@@ -43,6 +43,7 @@ func nodeRestoreCommand() *cli.Command {
 	allPapers := c.Flags.Bool("all-papers", false, "with --verify: fetch every document, not a sample")
 	when := c.Flags.String("at", "", "restore to this `time`, as in \"24/11/2026 16:30\" (default: the newest)")
 	newest := c.Flags.Bool("newest", false, "take the newest backup, even that of a machine that began empty")
+	point := c.Flags.String("backup", "", "restore exactly this `ID:SEGMENT`, as a fetch lists them")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if err := cli.RequireData(c.Name, *dir); err != nil {
@@ -56,6 +57,8 @@ func nodeRestoreCommand() *cli.Command {
 			return cli.Usagef("node restore: give --at with --from-guardian; --answer opens what was fetched")
 		case *newest && (*when != "" || !*from):
 			return cli.Usagef("node restore: give --newest with --from-guardian, and without --at")
+		case *point != "" && (*when != "" || !*from):
+			return cli.Usagef("node restore: give --backup with --from-guardian, and without --at")
 		case *verify && (*from || len(args) > 0):
 			return cli.Usagef("node restore: fetch first, then give --verify with --answer")
 		case *verify && *answer != "":
@@ -66,7 +69,7 @@ func nodeRestoreCommand() *cli.Command {
 			return finishRestore(ctx, std, *dir, *answer, *asJSON)
 		case *from && *answer == "" && len(args) <= 1:
 			r := server.Restoration{
-				Dir: *dir, Addr: *addr, Portal: *portal, At: at, Newest: *newest,
+				Dir: *dir, Addr: *addr, Portal: *portal, At: at, Newest: *newest, Point: *point,
 				Listen: func() (net.PacketConn, error) { return listenUDP(*listen) },
 				Log:    func(err error) { fmt.Fprintf(std.Err, "motcua: %v; trying again\n", err) },
 			}
@@ -100,7 +103,7 @@ func fetchRestore(ctx context.Context, std cli.Stdio, r server.Restoration, args
 	if asJSON {
 		return cli.PrintJSON(std.Out, map[string]any{
 			"guardian": f.Guardian, "until": f.Until, "segments": f.Segments, "files": f.Files, "request": request,
-			"silent": f.Silent, "passed_over": f.PassedOver,
+			"silent": f.Silent, "passed_over": f.PassedOver, "backup": f.Point,
 		})
 	}
 	for _, name := range f.Silent {
@@ -108,8 +111,9 @@ func fetchRestore(ctx context.Context, std cli.Stdio, r server.Restoration, args
 			"To ask again, repeat the command without the token.\n", name)
 	}
 	for _, k := range f.PassedOver {
-		fmt.Fprintf(std.Out, "Passed over: the backup %s. To take it, repeat the command with --at.\n", k)
+		fmt.Fprintf(std.Out, "Passed over: the backup %s. To take it, repeat the command with --backup %s.\n", k, k.Point)
 	}
+	fmt.Fprintf(std.Out, "This is the backup %s.\n", f.Point)
 	fmt.Fprintf(std.Out, `Fetched from %s: %d segments up to %s, and %d attachments. All of it is encrypted.
 Bring the file %s to the officials (motcua recovery open), and their answer back:
   motcua node restore --data %s --answer FILE
@@ -178,7 +182,11 @@ func printKept(w io.Writer, all []guardian.Kept) {
 		if k.Streams > 0 {
 			until = "up to " + k.Until.In(directory.Zone).Format("02/01/2006 15:04")
 		}
-		fmt.Fprintf(t, "%s\t%s\t%d MiB\t%d streams\n", k.Office, until, k.Bytes>>20, k.Streams)
+		fmt.Fprintf(t, "%s\t%s\t%d MiB\t%d streams", k.Office, until, k.Bytes>>20, k.Streams)
+		if !k.DroppedUntil.IsZero() {
+			fmt.Fprintf(t, "\tkeeps dropped backups until %s", shortTime(k.DroppedUntil))
+		}
+		fmt.Fprintln(t)
 	}
 	t.Flush()
 }

@@ -94,6 +94,27 @@ func (th *theft) tryProtocols() {
 	th.tryOtherRoles()
 }
 
+// checkBackupIsKept drops a stream of the ward. The target hides it, and still serves it to a restore.
+func (th *theft) checkBackupIsKept() {
+	ctx, ward := th.t.Context(), replication.Name(stolenWard)
+	start := guardian.Start{Version: 1, Office: ward, Stream: guardian.StreamID{1}}
+	signed := th.sign(guardian.StartLabel, start)
+	th.fatal(th.exchange("dir-1", guardian.Protocol, guardian.Request{Start: &signed}, new(guardian.Reply)))
+
+	order := guardian.Order{Office: ward, Streams: []guardian.Head{start.Head(signed.ID())}, Tidy: true}
+	left, err := order.Send(ctx, th.link, "dir-1")
+	th.fatal(err)
+
+	c, err := guardian.Dial(ctx, th.link, "dir-1")
+	th.fatal(err)
+	defer c.Close()
+	kept, err := c.WithDropped()
+	th.fatal(err)
+	if len(kept) != len(left.Heads)+1 {
+		th.t.Errorf("the target keeps %d streams and lists %d, want the dropped one kept", len(kept), len(left.Heads))
+	}
+}
+
 // openStream tries a protocol that has no reply: it announces a version, or carries the bytes of another.
 func (th *theft) openStream(protocol string) {
 	err := th.exchange(string(victimsOffice), protocol, nil, new(wire.Raw))

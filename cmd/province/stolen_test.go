@@ -61,6 +61,7 @@ func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
 		th.tryAll(withVisitor, th.signIn(th.victims[withVisitor].Account))
 		compareGains(t, declared, th.got)
 
+		th.checkBackupIsKept()
 		th.checkVouchersEnd()
 		th.checkRevocation()
 		th.checkServersAreAnswered()

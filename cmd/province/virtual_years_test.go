@@ -51,8 +51,8 @@ type marked struct {
 	held  bool // by a court's order
 }
 
-// decade is ten years of a commune. Its machines run on two days of each year: in March it works and approves a list,
-// in April the list is carried out. They do that by their own jobs.
+// decade is ten years of a commune. Its machines run on three days a year: in March it works and approves a list,
+// in April the list is carried out, and in May the last copies go. They do that by their own jobs.
 type decade struct {
 	*world
 	year    int
@@ -84,6 +84,7 @@ func TestTenYearsOfACommune(t *testing.T) {
 				}
 				d.settle()
 			})
+			d.day("05-08", func() { time.Sleep(2 * time.Minute) }) // the targets delete what was dropped
 			d.disk[d.year] = d.searchDisks()
 			t.Logf("%d: %d dossiers were handed in, the disks hold %d KB", d.year, len(d.all), d.disk[d.year]>>10)
 		}

@@ -32,7 +32,8 @@ const (
 )
 
 // ErrUnmarked is the error of a folder that is missing, or was never made a store.
-var ErrUnmarked = errors.New("no store is there: is its disk mounted?")
+var ErrUnmarked = errors.New(
+	"no store is there: is its disk mounted? For a replacement disk, repeat motcua guardian store, or setup --backups")
 
 // Mark makes an existing folder a store.
 func (f Folder) Mark() error {
@@ -47,6 +48,9 @@ func (f Folder) Present() error {
 	}
 	return err
 }
+
+// Disk returns where to ask for the free space, and how many bytes of that the store leaves free.
+func (f Folder) Disk() (dir string, reserve uint64) { return string(f), folderReserve }
 
 func (f Folder) path(key string) string {
 	dir, name := path.Split(key)

@@ -57,7 +57,7 @@ func (s *Server) openCustody() (err error) {
 	}
 	cfg := guardian.Config{
 		Dir: filepath.Join(s.cfg.Dir, guardianFolder), Link: s.link, Resolver: s.roster, Key: c.backupKey,
-		Free: s.cfg.Free, Log: s.log, Limits: c.policy.limits,
+		Free: s.cfg.Free, Log: s.log, Limits: c.policy.limits, Now: s.cfg.Now,
 		Serves: func(name replication.Name) bool { return directory.OfficeCode(name).Validate() == nil },
 		Succeeds: func(heir, closed replication.Name) bool {
 			return c.succeeds(directory.OfficeCode(heir), directory.OfficeCode(closed), directory.DateOf(s.cfg.Now()))

@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
+	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/bucket"
 	"motcua/directory/guarding"
@@ -123,6 +124,20 @@ func (p *guardianPolicy) serverAddrs() (all []string) {
 		return err
 	})
 	return all
+}
+
+// expiryJob deletes in the stores what offices have dropped, once its time is over.
+func (s *custody) expiryJob() job.Job {
+	expire := func(ctx context.Context) error {
+		offices, failed := s.everEnrolled()
+		for _, store := range s.policy.get(true).Stores {
+			if g, err := s.stores.Guardian(store.Name); err == nil { // storeWatch reports the others
+				failed = errors.Join(failed, g.Expire(ctx, offices))
+			}
+		}
+		return failed
+	}
+	return job.Job{Name: "guardian/store-expire", Do: expire, Delay: time.Hour, Every: time.Hour}
 }
 
 // StoreKept is what a store keeps. GET /guardian/stores answers with one for each.

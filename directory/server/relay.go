@@ -24,7 +24,7 @@ func (s *custody) start(ctx context.Context) []job.Job {
 	if err != nil {
 		s.log.Error("the relay has not started", "err", err)
 	}
-	jobs = append(jobs, s.watch.job())
+	jobs = append(jobs, s.watch.job(), s.expiryJob())
 	return append(append(jobs, s.guardian.Jobs()...), s.stores.Jobs()...)
 }
 

@@ -38,6 +38,7 @@
 // another stream begins. Once the guardian has all of it, with all files, and it reads back whole, all guardians
 // delete the older streams and the files that only those need: see [Streamer.Forget]. A stream that may hold work
 // which this folder lacks is left to a person, and so is the backup of a closed office: see [Streamer.GiveUp].
+// A guardian keeps all that it is told to delete for 30 more days: see [Streamer.LastCopy] and [Source.Dropped].
 //
 // # Limits
 //

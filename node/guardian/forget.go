@@ -30,8 +30,8 @@ type Closed struct {
 	Destroyed time.Time          // when one of its dossiers was last destroyed here; zero for never
 }
 
-// Clean tells whether all guardians are known to hold nothing from before the last rewrite of the store. It does not
-// use the network. [Status.Stale] says what is in the way.
+// Clean tells whether all guardians are known to have dropped all from before the last rewrite of the store. It does
+// not use the network. [Status.Stale] says what is in the way.
 func (s *Streamer) Clean() (bool, error) {
 	done, err := s.rewrites()
 	if err != nil || done == 0 {
@@ -39,6 +39,15 @@ func (s *Streamer) Clean() (bool, error) {
 	}
 	n, err := s.notes()
 	return err == nil && (n.Cleared == done || s.neverStreamed()), err
+}
+
+// LastCopy is when the guardians delete what they dropped as the backup became [Streamer.Clean]; zero for nothing.
+func (s *Streamer) LastCopy() (time.Time, error) {
+	n, err := s.notes()
+	if n.ClearedAt == 0 || n.Cleared == 0 {
+		return time.Time{}, err
+	}
+	return time.Unix(n.ClearedAt, 0).Add(guardian.Grace), err
 }
 
 // neverStreamed tells that there is no backup, because the province has no key for one.
@@ -87,7 +96,10 @@ func (s *Streamer) forget(ctx context.Context, givenUp replication.Name) error {
 	left, err := p.run(ctx)
 	all := errors.Join(err, joinLeft(left, ""))
 	if all == nil {
-		all = s.changeNotes(ctx, func(n *notes) { n.Cleared = p.st.Rewrites })
+		all = s.changeNotes(ctx, func(n *notes) {
+			n.Cleared = p.st.Rewrites
+			n.ClearedAt = s.cfg.Now().Unix()
+		})
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

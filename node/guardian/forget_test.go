@@ -81,9 +81,10 @@ func (o *office) becomesClean() {
 	}
 }
 
-// holds checks how many streams and attachments lie on a guardian's disk.
+// holds checks how many streams and attachments stay on a guardian's disk once the dropped ones have expired.
 func (m *machine) holds(streams, files int) {
 	m.w.t.Helper()
+	m.expire()
 	s, _ := filepath.Glob(filepath.Join(m.dir, "kept/*/streams/*"))
 	f, _ := filepath.Glob(filepath.Join(m.dir, "kept/*/files/*/*"))
 	if len(s) != streams || len(f) != files {
@@ -91,8 +92,9 @@ func (m *machine) holds(streams, files int) {
 	}
 }
 
-// bytes is what a guardian keeps on its disk.
+// bytes is what a guardian keeps on its disk once what was dropped has expired.
 func (m *machine) bytes() (n int64) {
+	m.expire()
 	m.w.fatal(filepath.WalkDir(filepath.Join(m.dir, "kept"), func(_ string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
 			return err
@@ -282,6 +284,7 @@ func TestAMachineThatLacksWorkWipesNoBackupOfIt(t *testing.T) {
 			}
 			w.fatal(o.stream.GiveUp(t.Context(), "O"))
 			o.becomesClean()
+			g.expire()
 			if _, err := os.Stat(first[0]); err == nil {
 				t.Errorf("%s: the backup that was given up is there", name)
 			}

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -71,6 +72,9 @@ type machine struct {
 	off  func()
 	// former tells that it has stopped serving as a guardian.
 	former bool
+	// kept is the guardian that it runs, whose clock is so many times Grace ahead.
+	kept   *keeping.Guardian
+	graces atomic.Int64
 }
 
 func (w *world) machine(name replication.Name) *machine {
@@ -114,9 +118,10 @@ func (m *machine) keep(quota int64) *keeping.Guardian {
 			return n != "stranger" && !m.former
 		},
 		Succeeds: func(heir, _ replication.Name) bool { return heir == "heir" },
-		Key:      m.keyFile(), Quota: quota, Reserve: 1,
+		Key:      m.keyFile(), Quota: quota, Reserve: 1, Now: m.clock,
 	})
 	m.w.fatal(err)
+	m.kept = g
 	return g
 }
 
@@ -219,7 +224,7 @@ func (o *office) burn() *machine {
 func (m *machine) source(blobs *blob.Store) guardian.Source {
 	return guardian.Source{
 		Dir: filepath.Join(m.dir, "restore"), Self: m.name, Identity: m.id, Link: m.link, Guardians: m.w.keepers,
-		Resolver: m.w.book, Blobs: blobs, Via: m.w.via,
+		Resolver: m.w.book, Blobs: blobs, Via: m.w.via, Dropped: true,
 	}
 }
 

@@ -24,9 +24,11 @@ type Kept struct {
 	Segments uint64           `json:"segments"`
 	// BeganEmpty tells that its machine took the place of another without a restore.
 	BeganEmpty bool `json:"began_empty,omitempty"`
-
-	stream guardian.StreamID
+	// Point is the stream and its last segment, as ID:NUMBER.
+	Point string `json:"backup"`
 }
+
+func pointOf(h guardian.Head) string { return fmt.Sprintf("%x:%d", h.Stream, h.Number) }
 
 // String gives the time to the second, so that a restore to that time finds this backup.
 func (k Kept) String() string {
@@ -81,7 +83,7 @@ func keptIn(answers []answer) (all []Kept) {
 	for _, a := range answers {
 		for _, h := range a.heads {
 			if h.Number > 0 {
-				all = append(all, Kept{a.guardian, time.Unix(h.Made, 0), h.Number, marked(h.Stream), h.Stream})
+				all = append(all, Kept{a.guardian, time.Unix(h.Made, 0), h.Number, marked(h.Stream), pointOf(h)})
 			}
 		}
 	}
@@ -91,7 +93,7 @@ func keptIn(answers []answer) (all []Kept) {
 
 // passOver returns the backups besides the chosen one. It refuses to leave the office's past behind unasked.
 func (s Source) passOver(all []Kept, chosen guardian.Head) ([]Kept, error) {
-	asked := s.Newest || !s.At.IsZero()
+	asked := s.Newest || s.chosen()
 	if !asked && marked(chosen.Stream) && slices.ContainsFunc(all, func(k Kept) bool { return !k.BeganEmpty }) {
 		var list strings.Builder
 		for _, k := range all {
@@ -99,6 +101,6 @@ func (s Source) passOver(all []Kept, chosen guardian.Head) ([]Kept, error) {
 		}
 		return nil, fmt.Errorf("%w:%s", ErrBeganEmpty, &list)
 	}
-	taken := func(k Kept) bool { return k.stream == chosen.Stream && k.Segments == chosen.Number }
+	taken := func(k Kept) bool { return k.Point == pointOf(chosen) }
 	return slices.DeleteFunc(all, taken), nil
 }

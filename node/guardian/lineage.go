@@ -79,6 +79,8 @@ type notes struct {
 	Cleared uint64 `cbor:"1,keyasint,omitempty"`
 	// Spared are streams that hold work which this store may lack.
 	Spared []guardian.StreamID `cbor:"2,keyasint,omitempty"`
+	// ClearedAt is when the guardians had dropped everything older, Unix seconds.
+	ClearedAt int64 `cbor:"520,keyasint,omitempty"`
 }
 
 const (

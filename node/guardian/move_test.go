@@ -245,10 +245,12 @@ func (w *world) server(name replication.Name, b keeping.Bucket) *machine {
 	m := w.machine(name)
 	_, err := m.keyFile().Take(w.key)
 	w.fatal(err)
-	keeping.OpenStores(keeping.Config{
-		Dir: m.dir + "/kept", Link: m.link, Resolver: w.book, Key: m.keyFile(), Reserve: 1,
+	stores := keeping.OpenStores(keeping.Config{
+		Dir: m.dir + "/kept", Link: m.link, Resolver: w.book, Key: m.keyFile(), Reserve: 1, Now: m.clock,
 		Serves: func(replication.Name) bool { return true },
 	}, func(replication.Name) (keeping.Bucket, error) { return b, nil })
+	m.kept, err = stores.Guardian("s3:main")
+	w.fatal(err)
 	w.servers = append(w.servers, name)
 	return m
 }
@@ -257,7 +259,7 @@ func TestAStoreDoesWhatAGuardianDoes(t *testing.T) {
 	in(t, func(t *testing.T, w *world) {
 		b := &memory{objects: map[string][]byte{}}
 		first := w.server("S1", b)
-		w.server("S2", b)
+		second := w.server("S2", b)
 		w.choose("s3:main")
 		w.keepers = []replication.Name{"s3:main"}
 		o := w.office("O")
@@ -286,6 +288,7 @@ func TestAStoreDoesWhatAGuardianDoes(t *testing.T) {
 		o.destroy(doomed)
 		w.fatal(o.round(time.Hour))
 		o.becomesClean()
+		second.expire()
 		if o.finds() || len(b.keys("/files/")) != 1 || len(b.keys("/segments/")) != 1 || len(b.keys("/streams/")) != 2 {
 			t.Errorf("after a destruction: %v", b.keys(""))
 		}
@@ -300,7 +303,9 @@ func TestAStoreDoesWhatAGuardianDoes(t *testing.T) {
 		w.fatal(o.round(time.Hour))
 		g := w.keeper("G", 0)
 		w.choose("G")
-		if o.settle(); len(b.all()) > 0 {
+		o.settle()
+		second.expire()
+		if len(b.all()) > 0 {
 			t.Errorf("the store that was let go keeps %v", b.keys(""))
 		}
 		g.holds(1, 1)

@@ -129,6 +129,9 @@ func (s Source) choose(c *guardian.Session) (guardian.Head, error) {
 }
 
 func (s Source) chooseAmong(c *guardian.Session, heads []guardian.Head) (best guardian.Head, err error) {
+	if s.Point != "" {
+		return s.headOfPoint(c, heads)
+	}
 	for _, h := range slices.Backward(heads) {
 		if !s.At.IsZero() && h.Made > s.At.Unix() {
 			if h, err = headAt(c, h, s.At); err != nil {

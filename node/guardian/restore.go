@@ -39,6 +39,10 @@ type Source struct {
 	Blobs     *blob.Store
 	// At is the point in time to restore to; zero for the newest.
 	At time.Time
+	// Point names a stream and a segment of it, as [Kept] does. Unlike At, it trusts no time that a thief can forge.
+	Point string
+	// Dropped also finds what the office has dropped: for At or Point, and where there is nothing else.
+	Dropped bool
 	// Newest takes the newest backup even if a machine that began empty has made it: see [ErrBeganEmpty].
 	Newest bool
 	// Progress is told how many bytes of how many are here.
@@ -49,11 +53,13 @@ type Source struct {
 	Via func(store replication.Name) []replication.Name
 
 	holders []replication.Name // those who have a backup
+	dropped []replication.Name // those whose dropped attachments are fetched too
 }
 
 // Found is the backup that was fetched.
 type Found struct {
 	Guardian replication.Name
+	Point    string    // see [Source]
 	Until    time.Time // it has everything up to then
 	Segments int
 	Files    int                // attachments
@@ -80,6 +86,7 @@ type answer struct {
 	head     guardian.Head // its number is 0 for nothing
 	err      error
 	heads    []guardian.Head // of all its streams
+	dropped  bool            // the heads include dropped streams
 }
 
 // Fetch fetches the backup of this office, still sealed. It goes on where an earlier call broke off. It takes the
@@ -96,12 +103,18 @@ func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 		if a.err != nil || a.head.Number == 0 {
 			continue
 		}
+		if a.dropped {
+			s.dropped = append(s.dropped, a.guardian)
+		}
 		if holders = append(holders, a.guardian); f.Guardian == "" || a.head.Made > best.Made {
 			f.Guardian, best = a.guardian, a.head
 		}
 	}
 	if f.Guardian == "" && !s.At.IsZero() && len(f.Silent) < len(s.Guardians) {
 		errs[0] = ErrTooEarly
+	}
+	if s.Point != "" {
+		errs[0] = ErrNoPoint
 	}
 	if f.Guardian == "" {
 		return f, fmt.Errorf("fetch backup: %w", errors.Join(errs...))
@@ -113,6 +126,7 @@ func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 		return f, fmt.Errorf("fetch backup: %w", err)
 	}
 	s.holders = holders
+	f.Point = pointOf(best)
 	if err := s.fetch(ctx, &f, best); err != nil {
 		return f, fmt.Errorf("fetch backup from %s: %w", f.Guardian, err)
 	}
@@ -120,7 +134,15 @@ func (s Source) Fetch(ctx context.Context) (f Found, err error) {
 }
 
 func (s Source) dial(ctx context.Context, name replication.Name) (*guardian.Session, error) {
-	return guardian.Route{Link: s.Link, Via: s.Via}.Dial(ctx, name)
+	c, err := guardian.Route{Link: s.Link, Via: s.Via}.Dial(ctx, name)
+	if err != nil || !slices.Contains(s.dropped, name) {
+		return c, err
+	}
+	if _, err := c.WithDropped(); err != nil {
+		c.Close()
+		return nil, err
+	}
+	return c, nil
 }
 
 // askAll asks the guardians and the other machines at once. The guardians' answers come first.
@@ -150,7 +172,7 @@ func (s Source) askAll(ctx context.Context) []answer {
 		})
 	}
 	asking.Wait()
-	return out
+	return s.preferLive(out)
 }
 
 // newest asks a guardian for the segment to restore to.
@@ -165,7 +187,7 @@ func (s Source) newest(ctx context.Context, name replication.Name) answer {
 		return answer{guardian: name, err: err}
 	}
 	h, err := s.chooseAmong(c, heads)
-	return answer{name, h, err, heads}
+	return s.withDropped(c, answer{guardian: name, head: h, err: err, heads: heads})
 }
 
 // downloadAll fetches some segments and all attachments of a guardian, and notes the attachments that are here.

@@ -18,6 +18,9 @@ const (
 	samplesKept = 30
 	fewestRates = 3    // days that a forecast needs
 	farthest    = 3650 // days, beyond which there is no forecast
+	// A disk with less than lowDisk bytes left is forecast without a trend too, by what a ward adds in a day.
+	lowDisk  = 1 << 30
+	wardADay = 100 << 20
 )
 
 // room is what the guardian had left on each of the last days.
@@ -46,7 +49,8 @@ func (s *Streamer) measure(ctx context.Context, name replication.Name) {
 	r := s.room
 	s.mu.Unlock()
 	now := s.cfg.Now()
-	if r.Guardian == name && now.Sub(r.Last.At).Abs() < roomEvery || time.Since(s.measured) < every {
+	fresh := r.Guardian == name && now.Sub(r.Last.At).Abs() < roomEvery
+	if fresh && !s.measured.IsZero() && !r.diskIsLow() || time.Since(s.measured) < every {
 		return
 	}
 	s.measured = time.Now()
@@ -75,6 +79,8 @@ func (r room) with(name replication.Name, v sample) room {
 	return r
 }
 
+func (r room) diskIsLow() bool { return r.Last.Disk != nil && *r.Last.Disk < lowDisk }
+
 // fullIn returns the days until the office's quota or the guardian's disk is used up; nil if that is not in sight.
 func (r room) fullIn() *int {
 	days := r.lasts(r.Last.Quota-r.Last.Bytes, func(v sample) int64 { return v.Bytes })
@@ -85,6 +91,9 @@ func (r room) fullIn() *int {
 			}
 			return -*v.Disk
 		}))
+	}
+	if r.diskIsLow() {
+		days = min(days, float64(*r.Last.Disk/wardADay))
 	}
 	if days >= farthest {
 		return nil

@@ -141,6 +141,8 @@ type Status struct {
 	// Bytes is what the guardian keeps of this office, and Quota what it may keep; both 0 if it has not told.
 	Bytes int64 `json:"bytes,omitempty"`
 	Quota int64 `json:"quota_bytes,omitempty"`
+	// Disk is how many more bytes the guardian's disk takes, for all offices; nil for a bucket.
+	Disk *int64 `json:"disk_bytes,omitempty"`
 	// FullIn is the days until the quota or the guardian's disk is used up; nil if that is not in sight.
 	FullIn *int `json:"full_in_days,omitempty"`
 	// MovingTo is the guardian that is to take over. MoveProblem is why it has not, or why a former one is not freed.
@@ -214,6 +216,7 @@ func (s *Streamer) Status() Status {
 	}
 	if s.room.Guardian == out.Guardian && out.Guardian != "" {
 		out.Bytes, out.Quota, out.FullIn = s.room.Last.Bytes, s.room.Last.Quota, s.room.fullIn()
+		out.Disk = s.room.Last.Disk
 		out.KeepsVersions = s.room.KeepsVersions
 	}
 	if s.full {

@@ -70,7 +70,7 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	g := &guardianship{folder: n}
 	others, err := keeping.Open(keeping.Config{
 		Dir: n.path(keepFolder), Link: l, Resolver: n.replica, Key: key, Limits: g.limits, Log: n.log,
-		Serves: g.serves,
+		Serves: g.serves, Now: n.cfg.Now,
 		Succeeds: func(heir, closed replication.Name) bool {
 			return directory.Succeeds(directory.OfficeCode(heir), directory.OfficeCode(closed),
 				directory.DateOf(n.cfg.Now()), n.replica.Office)
@@ -102,6 +102,7 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 
 	store.CountWork(n.store, own.Worked)
 	o.Eraser.BackedUp = func() bool { clean, _ := own.Clean(); return clean }
+	o.Eraser.LastCopy = own.LastCopy
 	return backups{key, own, others, claim, behind}, nil
 }
 
@@ -216,6 +217,7 @@ type Restoration struct {
 	Portal string
 	At     time.Time // the point in time to restore to; zero for the newest
 	Newest bool      // see [guardian.Source]
+	Point  string    // see [guardian.Source]
 	// Lost are offices that were lost together with this one. They are not asked for its backup.
 	Lost []directory.OfficeCode
 	// Attempts is how often it tries; 0 for as long as the context lasts.
@@ -250,7 +252,8 @@ func (r Restoration) Fetch(ctx context.Context) (f guardian.Found, err error) {
 		if f, err = r.fetch(ctx, e, g); err == nil {
 			return f, disk.WriteFile(filepath.Join(r.Dir, restoreFolder, requestFile), f.Request)
 		}
-		if errors.Is(err, guardian.ErrTooEarly) || errors.Is(err, guardian.ErrBeganEmpty) || attempt == r.Attempts {
+		absent := errors.Is(err, guardian.ErrTooEarly) || errors.Is(err, guardian.ErrNoPoint)
+		if absent || errors.Is(err, guardian.ErrBeganEmpty) || attempt == r.Attempts {
 			return f, err
 		}
 		if r.Log != nil {
@@ -358,7 +361,7 @@ func (r Restoration) source(e enrolment, known *replica.Replica) (s guardian.Sou
 	return guardian.Source{
 		Dir: filepath.Join(r.Dir, restoreFolder), Self: self, Identity: id, Link: l, Resolver: known, Via: places.via,
 		Guardians: slices.DeleteFunc(places.toRestoreFrom(), lost), Others: slices.DeleteFunc(places.offices(), lost),
-		At: r.At, Newest: r.Newest, Progress: r.Progress,
+		At: r.At, Newest: r.Newest, Point: r.Point, Dropped: true, Progress: r.Progress,
 	}, nil
 }
 

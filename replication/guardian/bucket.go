@@ -14,6 +14,7 @@ import (
 	"log/slog"
 	"os"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -35,7 +36,7 @@ type Bucket interface {
 
 // What is in a bucket, for each office:
 //
-//	files/NAME, segments/NAME, streams/STREAM/N    as in a folder
+//	files/NAME, segments/NAME, streams/STREAM/N, drops    as in a folder
 //	heads    where the streams stand; a record counts once this names it
 //	used     how many bytes there are; a crash leaves it too low until the next sweep
 const (
@@ -162,7 +163,7 @@ func (s *bucketShelf) saveUsed() error {
 func (s *bucketShelf) recount() error {
 	used := int64(0)
 	err := s.each("", func(key string, size int64) {
-		if key != headsKey && key != usedKey {
+		if key != headsKey && key != usedKey && key != dropsFile {
 			used += size
 		}
 	})
@@ -199,6 +200,14 @@ func (s *bucketShelf) read(p Place) (r record.Record, err error) {
 }
 
 func (s *bucketShelf) put(p Place, r record.Record, next Head) error {
+	// The office may have gone on through another server since this conversation began. No record is replaced.
+	if err := s.loadHeads(); err != nil {
+		return err
+	}
+	if h, begun := s.head(p.Stream); begun && h.Number+1 != p.Number || !begun && p.Number > 0 {
+		return deny(OutOfTurn, nil)
+	}
+
 	size, err := s.set(recordKey(p), r)
 	if err != nil {
 		return err
@@ -259,7 +268,7 @@ func (c checkedPaper) Read(p []byte) (int, error) {
 	return n, err
 }
 
-func (s *bucketShelf) shelf() shelf { return shelf{&s.tally, s, s, s.local} }
+func (s *bucketShelf) shelf() shelf { return shelf{&s.tally, s, s, s, s.local} }
 
 // fill takes a file onto this machine's disk, where it can resume and is checked, and then passes it on.
 func (s *bucketShelf) fill(v File, from int64, r io.Reader) error {
@@ -299,7 +308,42 @@ func (s *bucketShelf) removeIn(dir string, kept func(key string) bool) error {
 	return s.remove(keys)
 }
 
-func (s *bucketShelf) dropStream(id StreamID) error { return s.setHead(id, nil) }
+func (s *bucketShelf) openDrops() (io.ReadCloser, error) {
+	return s.b.Get(s.ctx, s.prefix+dropsFile, 0)
+}
+
+func (s *bucketShelf) saveDrops(b []byte) error {
+	if b == nil {
+		return s.remove([]string{dropsFile})
+	}
+	return s.b.Put(s.ctx, s.prefix+dropsFile, bytes.NewReader(b), int64(len(b)))
+}
+
+// erase does not sweep: the office may be sending a segment through another server.
+func (s *bucketShelf) erase(streams []Head) error {
+	theirs, err := namedSegments(s, streams)
+	if err != nil {
+		return err
+	}
+	needed, err := namedSegments(s, slices.DeleteFunc(s.list(), func(h Head) bool { return slices.Contains(streams, h) }))
+	if err != nil {
+		return err
+	}
+
+	stays := func(key string) bool { return !theirs[path.Base(key)] || needed[path.Base(key)] }
+	if err := s.removeIn(segmentFolder, stays); err != nil {
+		return err
+	}
+	for _, h := range streams {
+		if err := s.removeIn(streamsFolder+"/"+streamName(h.Stream), func(string) bool { return false }); err != nil {
+			return err
+		}
+		if err := s.setHead(h.Stream, nil); err != nil {
+			return err
+		}
+	}
+	return s.recount()
+}
 
 func (s *bucketShelf) dropFiles(names []digest.Digest) error {
 	for _, name := range names {
@@ -316,7 +360,7 @@ func (s *bucketShelf) dropFiles(names []digest.Digest) error {
 }
 
 func (s *bucketShelf) sweep() error {
-	named, err := namedSegments(s.shelf())
+	named, err := namedSegments(s, s.list())
 	if err == nil {
 		err = s.removeIn(segmentFolder, func(key string) bool { return named[path.Base(key)] })
 	}

@@ -40,10 +40,12 @@ func isDamage(err error) bool {
 }
 
 // Jobs read each backup through once a week, and its streams when they are fetched. What is damaged is set aside: a
-// machine that lives then gives it again, and a lost one is restored from what is whole.
+// machine that lives then gives it again, and a lost one is restored from what is whole. They also delete what was
+// dropped more than [Grace] ago.
 func (g *Guardian) Jobs() []job.Job {
 	return []job.Job{
 		{Name: "guardian/check", Do: g.checkDue, Delay: lookEvery, Every: lookEvery},
+		{Name: "guardian/expire", Do: g.expireFolders, Delay: time.Minute, Every: lookEvery},
 		{Name: "guardian/fetched", Do: g.checkFetched, Wake: g.wake.Sent},
 	}
 }
@@ -145,7 +147,12 @@ func (c checker) file(ctx context.Context, name digest.Digest, segment bool) err
 }
 
 func (c checker) streams(ctx context.Context) error {
-	for _, h := range c.f.list() {
+	d, err := c.f.drops()
+	if err != nil {
+		return err
+	}
+
+	for _, h := range c.f.live(d) {
 		bad, err := c.stream(ctx, h)
 		if isDamage(err) {
 			err = c.f.cutBack(Place{h.Stream, bad}, err, c.log)

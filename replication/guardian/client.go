@@ -63,6 +63,13 @@ func (c *Session) Heads(key *record.Record) ([]Head, *record.Record, error) {
 	return r.Heads, r.Key, err
 }
 
+// WithDropped is Heads with the streams that were dropped within [Grace]. From then on, Files lists dropped attachments
+// too. A guardian that keeps nothing dropped ends the conversation.
+func (c *Session) WithDropped() ([]Head, error) {
+	r, err := c.ask(Request{Heads: true, Dropped: true})
+	return r.Heads, err
+}
+
 // Start begins a stream.
 func (c *Session) Start(r record.Record) error {
 	_, err := c.ask(Request{Start: &r})

@@ -14,8 +14,10 @@
 //     office at that time.
 //   - It replaces nothing. It refuses a record that does not follow the last, and the machine then starts another
 //     stream. It keeps the newest few streams of each office.
-//   - It deletes streams and attachments on an [Order], which names each stream by its head, and the backup that
-//     stays. So a machine deletes nothing that it has not seen, and nothing unless that backup is here.
+//   - It drops streams and attachments on an [Order], which names each stream by its head, and the backup that
+//     stays. So a machine drops nothing that it has not seen, and nothing unless that backup is here.
+//   - No machine can destroy its backup. What an order or a further stream drops is kept for [Grace] by the guardian's
+//     clock, and can be restored: see [Session.WithDropped]. It counts against the quota, and never gives way.
 //   - It reads what it keeps through, to find damage: see [Guardian.Run].
 //   - An office uses at most [Config.Quota]. All offices together leave Reserve bytes of the disk free.
 //

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
@@ -26,6 +27,7 @@ import (
 //	streams/STREAM/N    record N of a stream: 0 is its start
 //	damaged/            what was found damaged, and what followed it in its stream
 //	dropped/STREAM      a stream that is being deleted
+//	drops               what the office has dropped, and when
 //	checked             when all of it was last read through
 const (
 	filesFolder   = "files"
@@ -34,6 +36,7 @@ const (
 	streamsFolder = "streams"
 	damagedFolder = "damaged"
 	droppedFolder = "dropped"
+	dropsFile     = "drops"
 	checkedFile   = "checked"
 	maxStreams    = 4 // of one office: older ones go
 	maxParts      = 8 // files of one office that have broken off
@@ -42,7 +45,8 @@ const (
 // folder is one office's.
 type folder struct {
 	tally
-	dir string
+	dir       string
+	lastDrops atomic.Pointer[drops]
 }
 
 func folderName(office replication.Name) string { return digest.Of([]byte(office)).String()[:32] }
@@ -55,7 +59,7 @@ func openFolder(dir string) (*folder, error) {
 		}
 	}
 	err := filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error {
-		if err != nil || e.IsDir() || e.Name() == checkedFile {
+		if err != nil || e.IsDir() || e.Name() == checkedFile || e.Name() == dropsFile {
 			return err
 		}
 		info, err := e.Info()
@@ -187,7 +191,7 @@ func (f *folder) open(q Range) (io.ReadCloser, error) {
 	return r, nil
 }
 
-func (f *folder) shelf() shelf { return shelf{&f.tally, f, f, f} }
+func (f *folder) shelf() shelf { return shelf{&f.tally, f, f, f, f} }
 
 // begun returns how much of a file is here.
 func (f *folder) begun(name digest.Digest) int64 {

@@ -16,7 +16,8 @@ import (
 const ForgetProtocol = "guardian-forget/1"
 
 // Order asks what a guardian has of an office, or has it delete a part of that. An order that names no stream and no
-// file, and does not tidy, changes nothing. Repeating an order is harmless.
+// file, and does not tidy, changes nothing. Repeating an order is harmless. Streams and attachments are only dropped:
+// the guardian deletes them after [Grace].
 type Order struct {
 	Office replication.Name `cbor:"1,keyasint"`
 	// Keep is the backup that stays. Nothing is deleted unless the guardian has its stream up to this head. It is nil
@@ -114,7 +115,7 @@ func (g *Guardian) Obey(ctx context.Context, from replication.Name, o Order) (Ho
 		return g.withRoom(Holding{}), nil
 	}
 	if o.deletes() {
-		v := &visit{g: g, office: o.Office, ended: make(chan struct{})}
+		v := &visit{g: g, folder: folderName(o.Office), ended: make(chan struct{})}
 		if !g.enter(ctx, v) {
 			return Holding{}, ctx.Err()
 		}
@@ -125,13 +126,18 @@ func (g *Guardian) Obey(ctx context.Context, from replication.Name, o Order) (Ho
 		return Holding{}, err
 	}
 	if o.deletes() {
-		if err := forget(f, o); err != nil {
+		if err := forget(f, o, g.cfg.Now().Unix()); err != nil {
 			return Holding{}, fmt.Errorf("delete backup of %s: %w", o.Office, err)
 		}
-		g.log.Info("backup deleted by order", "peer", from, "office", o.Office, "streams", len(o.Streams),
+		g.log.Info("backup dropped by order", "peer", from, "office", o.Office, "streams", len(o.Streams),
 			"files", len(o.Files))
 	}
-	h := g.withRoom(holding(f))
+	d, err := f.drops()
+	if err != nil {
+		return Holding{}, err
+	}
+
+	h := g.withRoom(holding(f, d))
 	keeps, err := g.KeepsVersions(ctx)
 	if keeps {
 		h.No = KeepsVersions
@@ -157,7 +163,17 @@ func (g *Guardian) KeepsVersions(ctx context.Context) (bool, error) {
 func (g *Guardian) withRoom(h Holding) Holding {
 	quota, reserve := g.cfg.Limits()
 	h.Quota = quota
-	if free, err := g.cfg.Free(g.cfg.Dir); err == nil && free <= math.MaxInt64 && g.bucket == nil {
+	dir := g.cfg.Dir
+	if g.bucket != nil {
+		b, _ := g.bucket() // without it, the room is not known
+		folder, ok := b.(interface{ Disk() (string, uint64) })
+		if !ok {
+			return h
+		}
+		dir, reserve = folder.Disk()
+	}
+
+	if free, err := g.cfg.Free(dir); err == nil && free <= math.MaxInt64 {
 		h.Disk = new(int64(free - min(free, reserve)))
 	}
 	return h

@@ -49,6 +49,8 @@ type Config struct {
 	// Free tells how many bytes are left on the disk of a folder; nil asks the operating system.
 	Free func(dir string) (uint64, error)
 	Log  *slog.Logger // default: nothing
+	// Now is the clock by which what was dropped expires; nil for the machine's.
+	Now func() time.Time
 	// BeforeStore is called each time before an office reaches a store. The office waits for it. It may be nil.
 	BeforeStore func(ctx context.Context, store, office replication.Name)
 }
@@ -63,12 +65,15 @@ type Guardian struct {
 
 	mu      sync.Mutex
 	folders map[string]*folder
-	visits  map[replication.Name]*visit // under way
+	visits  map[string]*visit // under way, by folder
 }
 
 func (cfg Config) withDefaults() Config {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
+	}
+	if cfg.Now == nil {
+		cfg.Now = time.Now
 	}
 	if cfg.Free == nil {
 		cfg.Free = disk.Free
@@ -85,7 +90,7 @@ func newGuardian(cfg Config, wake *job.Signal) (*Guardian, error) {
 	}
 	return &Guardian{
 		cfg: cfg, log: cfg.Log, fetched: make(chan replication.Name, maxFetched), wake: wake,
-		folders: map[string]*folder{}, visits: map[replication.Name]*visit{},
+		folders: map[string]*folder{}, visits: map[string]*visit{},
 	}, nil
 }
 
@@ -102,7 +107,11 @@ func Open(cfg Config) (*Guardian, error) {
 
 // shelf opens the backup of an office. That of a store serves as long as ctx lasts.
 func (g *Guardian) shelf(ctx context.Context, office replication.Name) (shelf, error) {
-	f, err := g.folder(folderName(office))
+	return g.shelfIn(ctx, folderName(office))
+}
+
+func (g *Guardian) shelfIn(ctx context.Context, folder string) (shelf, error) {
+	f, err := g.folder(folder)
 	if err != nil {
 		return shelf{}, err
 	}
@@ -113,7 +122,7 @@ func (g *Guardian) shelf(ctx context.Context, office replication.Name) (shelf, e
 	if err != nil {
 		return shelf{}, err
 	}
-	s := &bucketShelf{ctx: ctx, b: b, prefix: folderName(office) + "/", local: f, log: g.log}
+	s := &bucketShelf{ctx: ctx, b: b, prefix: folder + "/", local: f, log: g.log}
 	if err := s.load(); err != nil {
 		return shelf{}, err
 	}
@@ -160,9 +169,9 @@ func (g *Guardian) folder(name string) (*folder, error) {
 func (g *Guardian) enter(ctx context.Context, v *visit) bool {
 	for {
 		g.mu.Lock()
-		old := g.visits[v.office]
+		old := g.visits[v.folder]
 		if old == nil {
-			g.visits[v.office] = v
+			g.visits[v.folder] = v
 			g.mu.Unlock()
 			return true
 		}
@@ -180,7 +189,7 @@ func (g *Guardian) enter(ctx context.Context, v *visit) bool {
 
 func (g *Guardian) leave(v *visit) {
 	g.mu.Lock()
-	delete(g.visits, v.office)
+	delete(g.visits, v.folder)
 	g.mu.Unlock()
 	close(v.ended)
 }
@@ -192,12 +201,27 @@ type visit struct {
 	f      shelf // zero: it is not served, but may ask for the key
 	s      *link.Stream
 	ended  chan struct{}
+
+	folder      string
+	drops       drops // as they were when the request came
+	seesDropped bool
+}
+
+// open makes the shelf ready for a request.
+func (v *visit) open(ctx context.Context) (err error) {
+	if v.f.tally == nil {
+		if v.f, err = v.g.shelfIn(ctx, v.folder); err != nil {
+			return err
+		}
+	}
+	v.drops, err = v.f.drops()
+	return err
 }
 
 func (g *Guardian) serve(ctx context.Context, from link.Caller, s *link.Stream) {
 	defer context.AfterFunc(ctx, s.Cancel)()
 	s.SetStall(commitTime)
-	v := &visit{g: g, office: from.Peer.Name, s: s, ended: make(chan struct{})}
+	v := &visit{g: g, office: from.Peer.Name, folder: folderName(from.Peer.Name), s: s, ended: make(chan struct{})}
 	if !g.enter(ctx, v) {
 		return
 	}
@@ -209,6 +233,9 @@ func (g *Guardian) serve(ctx context.Context, from link.Caller, s *link.Stream) 
 			return
 		}
 		r, err := v.answer(ctx, q)
+		if errors.Is(err, disk.ErrFull) {
+			err = deny(Full, err)
+		}
 		if err != nil {
 			denied, ok := errors.AsType[*Denied](err)
 			if !ok {
@@ -242,19 +269,21 @@ func (v *visit) answer(ctx context.Context, q Request) (r Reply, err error) {
 		}
 		return r, deny(NotServed, nil)
 	}
-	if v.f.tally == nil {
-		if v.f, err = v.g.shelf(ctx, v.office); err != nil {
-			return r, err
-		}
+	if err := v.open(ctx); err != nil {
+		return r, err
 	}
 	switch {
 	case q.Heads:
-		r.Heads = v.f.list()
+		v.seesDropped = v.seesDropped || q.Dropped
+		r.Heads = v.f.live(v.hidden())
 	case q.Start != nil:
 		err = v.start(*q.Start)
 	case q.Append != nil:
 		err = v.append(*q.Append)
 	case len(q.Missing) > 0 && len(q.Missing) <= MaxNames:
+		if err := v.revive(q.Missing...); err != nil {
+			return r, err
+		}
 		r.Missing, err = missing(v.f, q.Missing)
 	case q.Put != nil:
 		return v.take(*q.Put)
@@ -264,7 +293,7 @@ func (v *visit) answer(ctx context.Context, q Request) (r Reply, err error) {
 		}
 		r.Records, err = readFrom(v.f, *q.Read)
 	case q.Files != nil:
-		r.Files, err = v.f.files(*q.Files)
+		r.Files, err = v.files(*q.Files)
 	case q.Get != nil:
 		var ok bool
 		r.Size, ok, err = v.f.has(q.Get.Name, q.Get.Segment)
@@ -308,7 +337,7 @@ func (v *visit) start(r record.Record) error {
 	if err != nil || s.Office != v.office {
 		return deny(NotGenuine, err)
 	}
-	if err := errors.Join(v.genuine(r, StartLabel), v.space(0)); err != nil {
+	if err := errors.Join(v.genuine(r, StartLabel), v.space(0), v.admit(Place{s.Stream, 0})); err != nil {
 		return err
 	}
 	v.f.Lock()
@@ -320,11 +349,14 @@ func (v *visit) start(r record.Record) error {
 		}
 		return err // nil: said before
 	}
+	if err := v.trim(); err != nil {
+		return err
+	}
 	if err := v.f.put(Place{s.Stream, 0}, r, s.Head(r.ID())); err != nil {
 		return err
 	}
 	v.g.log.Info("backup begun", "peer", v.office)
-	return trim(v.f)
+	return nil
 }
 
 func (v *visit) append(r record.Record) error {
@@ -348,11 +380,17 @@ func (v *visit) append(r record.Record) error {
 	case !held || size != s.Size:
 		return deny(NotHere, nil)
 	}
+	if err := v.admit(Place{s.Stream, s.Number}); err != nil {
+		return err
+	}
 	return v.f.put(Place{s.Stream, s.Number}, r, s.After(r.ID()))
 }
 
 // take takes a file in. Its reply is sent twice: where to go on, and that it is done.
 func (v *visit) take(file File) (Reply, error) {
+	if err := v.revive(file.Name); err != nil {
+		return Reply{}, err
+	}
 	if size, ok, err := v.f.has(file.Name, file.Segment); ok || err != nil {
 		return Reply{Have: true, Size: size}, err
 	}
@@ -395,6 +433,8 @@ type Kept struct {
 	Streams int              `json:"streams"`
 	Until   time.Time        `json:"until"` // the newest segment has everything up to then
 	Stream  string           `json:"stream,omitempty"`
+	// DroppedUntil is when the last of what the office has dropped is deleted; zero for nothing. Bytes includes that.
+	DroppedUntil time.Time `json:"dropped_until,omitzero"`
 }
 
 // Kept tells what is kept of some offices; of those with nothing it says nothing.
@@ -413,8 +453,16 @@ func (g *Guardian) KeptContext(ctx context.Context, offices []replication.Name) 
 		if err != nil {
 			return err
 		}
+		d, err := f.drops()
+		if err != nil {
+			return err
+		}
+
 		k := Kept{Office: offices[i], Bytes: f.bytes()}
-		if heads := f.list(); len(heads) > 0 {
+		if times := d.times(); len(times) > 0 {
+			k.DroppedUntil = time.Unix(slices.Max(times), 0).Add(Grace)
+		}
+		if heads := f.live(d); len(heads) > 0 {
 			k.Streams, k.Until, k.Stream = len(heads), time.Unix(heads[0].Made, 0), fmt.Sprintf("%x", heads[0].Stream)
 		}
 		out[i] = k

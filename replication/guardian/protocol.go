@@ -73,6 +73,8 @@ type Request struct {
 	Files *digest.Digest `cbor:"8,keyasint,omitempty"`
 	// Get asks for the bytes of a file, which follow the reply.
 	Get *Range `cbor:"9,keyasint,omitempty"`
+	// Dropped, beside Heads, has this and all later lists include what was dropped and is still kept.
+	Dropped bool `cbor:"520,keyasint,omitempty"`
 }
 
 // File is a file with its size in bytes.

@@ -1,7 +1,9 @@
 package guardian
 
 import (
+	"cmp"
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -11,28 +13,74 @@ import (
 	"motcua/crypto/disk"
 )
 
-// forget checks an order against a shelf, and deletes what it names.
-func forget(f shelf, o Order) error {
+// forget checks an order against a shelf, and drops what it names. It deletes only what no restore can use.
+func forget(f shelf, o Order, now int64) error {
 	f.Lock()
 	defer f.Unlock()
-	if err := admits(f, o); err != nil {
+
+	before, err := f.drops()
+	if err != nil {
 		return err
 	}
-	for _, h := range o.Streams {
+	if err := admits(f, before, o); err != nil {
+		return err
+	}
+
+	goes := func(h Head) bool {
+		return slices.ContainsFunc(o.Streams, func(n Head) bool { return n.Stream == h.Stream })
+	}
+	other := func(h Head) bool { return !goes(h) && (o.Keep == nil || h.Stream != o.Keep.Stream) }
+	alone := !slices.ContainsFunc(f.live(before), other)
+	if !alone && len(o.Files) > 0 {
+		return deny(OutOfTurn, nil)
+	}
+	absent, err := missing(f, o.Files)
+	if err != nil {
+		return err
+	}
+
+	err = f.changeDrops(func(d *drops) {
+		for _, h := range f.live(*d) {
+			if goes(h) {
+				d.Streams[streamName(h.Stream)] = now
+			}
+		}
+		for _, name := range o.Files {
+			if !slices.Contains(absent, name) {
+				d.Files[name] = cmp.Or(d.Files[name], now)
+			}
+		}
+		if leaves := o.Tidy && o.Keep == nil; leaves && alone {
+			d.AllFiles = cmp.Or(d.AllFiles, now)
+		}
+	})
+	if err != nil || !o.Tidy {
+		return err
+	}
+
+	// A crash here leaves files that no stream needs. The machine has no answer, and repeats its order.
+	return f.tidy(alone, false)
+}
+
+func (f *folder) openDrops() (io.ReadCloser, error) {
+	return disk.Open(filepath.Join(f.dir, dropsFile))
+}
+
+func (f *folder) saveDrops(b []byte) error {
+	path := filepath.Join(f.dir, dropsFile)
+	if b == nil {
+		return errors.Join(os.RemoveAll(path), disk.SyncDir(f.dir))
+	}
+	return disk.WriteFile(path, b)
+}
+
+func (f *folder) erase(streams []Head) error {
+	for _, h := range streams {
 		if err := f.dropStream(h.Stream); err != nil {
 			return err
 		}
 	}
-	// A crash here leaves files that no stream needs. The machine has no answer, and repeats its order.
-	other := func(h Head) bool { return o.Keep == nil || h.Stream != o.Keep.Stream }
-	alone := !slices.ContainsFunc(f.list(), other)
-	if !alone && len(o.Files) > 0 {
-		return deny(OutOfTurn, nil)
-	}
-	if err := f.dropFiles(o.Files); err != nil || !o.Tidy {
-		return err
-	}
-	return f.tidy(alone, o.Keep == nil)
+	return f.sweep()
 }
 
 func (f *folder) dropFiles(names []digest.Digest) error {
@@ -44,12 +92,12 @@ func (f *folder) dropFiles(names []digest.Digest) error {
 }
 
 // admits checks that the backup to keep is here, and that the caller knows all of the streams that are to go.
-func admits(f shelf, o Order) error {
+func admits(f shelf, d drops, o Order) error {
 	if k := o.Keep; k != nil {
 		if h, ok := f.head(k.Stream); !ok || k.Number == 0 || h.Number < k.Number {
 			return deny(NotHere, nil)
 		}
-		if h, err := headAt(f, k.Stream, k.Number); err != nil || h.ID != k.ID {
+		if h, err := headAt(f, k.Stream, k.Number); err != nil || h.ID != k.ID || d.hasStream(h) {
 			return deny(NotHere, err)
 		}
 	}
@@ -95,7 +143,7 @@ func (f *folder) tidy(alone, keepsNothing bool) error {
 
 // sweep deletes the records of dropped streams, and the segments that no stream names.
 func (f *folder) sweep() error {
-	named, err := namedSegments(f.shelf())
+	named, err := namedSegments(f, f.list())
 	if err != nil {
 		return err
 	}
@@ -149,26 +197,29 @@ func (f *folder) remove(paths []string) error {
 	return nil
 }
 
-// trim deletes the oldest streams beyond those that are kept. The newest with a segment always stays: streams that
-// were begun and have nothing yet are no backup.
-func trim(f shelf) error {
-	heads := f.list()
-	if len(heads) <= maxStreams {
+// trim makes room for a further stream: it drops the oldest beyond those that are kept. The newest with a
+// segment always stays: streams that were begun and have nothing yet are no backup.
+func (v *visit) trim() error {
+	heads := v.f.live(v.drops)
+	if len(heads) < maxStreams && v.drops.AllFiles == 0 {
 		return nil
 	}
-	newest := slices.IndexFunc(heads, func(h Head) bool { return h.Number > 0 })
-	for i, h := range heads {
-		if i >= maxStreams && i != newest || i == maxStreams-1 && newest >= maxStreams {
-			if err := f.dropStream(h.Stream); err != nil {
-				return err
-			}
-		}
+
+	room := maxStreams - 1
+	if newest := slices.IndexFunc(heads, func(h Head) bool { return h.Number > 0 }); newest >= 0 {
+		heads = slices.Delete(heads, newest, newest+1)
+		room--
 	}
-	return f.tidy(false, false)
+	return v.f.changeDrops(func(d *drops) {
+		d.AllFiles = 0 // the office is back
+		for _, h := range heads[min(room, len(heads)):] {
+			d.Streams[streamName(h.Stream)] = v.g.cfg.Now().Unix()
+		}
+	})
 }
 
-func holding(f shelf) Holding {
-	out := Holding{Heads: f.list()}
+func holding(f shelf, d drops) Holding {
+	out := Holding{Heads: f.live(d)}
 	for i, h := range out.Heads {
 		start, _ := headAt(f, h.Stream, 0) // a start that cannot be read counts as the oldest
 		if i == 0 || start.Made < out.Oldest {

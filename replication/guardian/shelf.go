@@ -17,6 +17,7 @@ type shelf struct {
 	*tally
 	streamKeeper
 	fileKeeper
+	dropKeeper
 	parts *folder // in which files wait until they are whole
 }
 
@@ -26,7 +27,6 @@ type streamKeeper interface {
 	read(Place) (record.Record, error)
 	// put stores a record as the head of its stream. It is durable when put returns.
 	put(p Place, r record.Record, next Head) error
-	dropStream(StreamID) error
 	cutBack(bad Place, why error, log *slog.Logger) error
 	// tidy deletes what belongs to no stream.
 	tidy(alone, keepsNothing bool) error
@@ -137,11 +137,11 @@ func missing(f shelf, names []digest.Digest) (out []digest.Digest, err error) {
 	return out, err
 }
 
-// namedSegments returns the names of the files that the streams need.
-func namedSegments(f shelf) (map[string]bool, error) {
+// namedSegments returns the names of the files that some streams need.
+func namedSegments(f streamKeeper, streams []Head) (map[string]bool, error) {
 	named := map[string]bool{}
 	var mu sync.Mutex
-	for _, h := range f.list() {
+	for _, h := range streams {
 		err := inParallel(int(h.Number), func(i int) error {
 			r, err := f.read(Place{h.Stream, uint64(i) + 1})
 			if err != nil && !isDamage(err) {

@@ -35,6 +35,7 @@ type province struct {
 	tables catalogue.Tables
 	nodes  []directory.OfficeCode
 	policy guarding.Policy
+	done   string // what a command has done beside the policy
 }
 
 func open(ctx context.Context, name, dir string) (*province, error) {
@@ -44,7 +45,8 @@ func open(ctx context.Context, name, dir string) (*province, error) {
 	}
 	today := directory.DateOf(time.Now())
 	t, nodes, err := centre.Tables(ctx, tool, today)
-	return &province{tool, t, nodes, guarding.In(directory.AnnexOn(t.Annexes, guarding.Annex, today))}, err
+	policy := guarding.In(directory.AnnexOn(t.Annexes, guarding.Annex, today))
+	return &province{tool: tool, tables: t, nodes: nodes, policy: policy}, err
 }
 
 // changes makes c a command that changes the policy and publishes it.
@@ -73,7 +75,7 @@ func changes(c *cli.Command, change func(context.Context, *province, []string) e
 		}
 		body, err := json.Marshal(p.policy)
 		if printPolicy(std.Out, p.policy); err != nil || string(body) == string(before) {
-			fmt.Fprintln(std.Out, "Nothing has changed.")
+			fmt.Fprintln(std.Out, cmp.Or(p.done, "Nothing has changed."))
 			return err
 		}
 		return p.publish(ctx, std, terms, []directory.Annex{{Name: guarding.Annex, Body: body}})

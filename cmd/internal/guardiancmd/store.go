@@ -109,6 +109,9 @@ func (f storeFlags) markFolder(p *province, dir string) error {
 	if p.tool.Remote || f.keys+f.roots+f.region != "" {
 		return cli.Usagef("guardian store: add a folder on the server that has it, without --keys, --roots and --region")
 	}
+	if bucket.Folder(dir).Present() != nil {
+		p.done = "The disk at " + dir + " is in use. Each office begins to send its whole backup within ten minutes."
+	}
 	if err := bucket.Folder(dir).Mark(); err != nil {
 		return fmt.Errorf("guardian store: %s cannot be used: %w; make the folder for the server's user", dir, err)
 	}
@@ -137,7 +140,8 @@ func (f storeFlags) removeStore(ctx context.Context, p *province, name replicati
 		}
 		if s.Name == name && len(s.Kept) > 0 {
 			return fmt.Errorf("guardian store: %s still keeps backups (%d, among them that of %s); "+
-				"wait until they have moved", name, len(s.Kept), s.Kept[0].Office)
+				"wait until 30 days after they have moved, or give --unchecked and wipe it yourself",
+				name, len(s.Kept), s.Kept[0].Office)
 		}
 	}
 	return nil

@@ -101,6 +101,8 @@ func pending(s server.Records) (out []string) {
 	add(e.Unpublished > 0, "The directory has not been told of all destructions: other offices still have their copies.")
 	add(!e.Rewritten, "The database's files still hold deleted rows, until they are written anew.")
 	add(e.Rewritten && !e.BackedUp, "The backup target still keeps an earlier backup.")
+	add(e.LastCopy.After(time.Now()),
+		"The backup target deletes its last copy on "+text.EN.Time(e.LastCopy)+".")
 	add(len(out) == 0, "Nothing waits to be erased on this node or in its backup.")
 	add(s.ClockOff, "The clock may be wrong: nothing is destroyed until the time is confirmed.")
 	return out

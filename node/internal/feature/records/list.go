@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"motcua/directory"
 	"motcua/node/destruction"
@@ -98,10 +99,12 @@ type review struct {
 	clockOff   bool
 	awaited    []string // the names of the offices whose answer it waits for
 	erasure    erasure.Standing
+	now        time.Time
 }
 
 func (p *pages) review(a directory.Account, list disposal.List) (r review, err error) {
 	r = review{List: list, held: map[disposal.Reason]int{}, bar: p.Bar(a, list), clockOff: !p.Clock.MaySweep()}
+	r.now = p.Now()
 	for i := 0; list.Open() && i < len(list.Parts); i++ {
 		lines, err := p.Lines(a, list, i)
 		if err != nil {
@@ -288,5 +291,12 @@ func (r review) steps(l text.Lang) (out []ui.Step) {
 	}
 	add("records.step.rewritten", r.erasure.Rewritten, ui.Step{})
 	add("records.step.backed_up", r.erasure.BackedUp, ui.Step{})
+
+	last := r.erasure.LastCopy
+	if r.erasure.BackedUp && !last.After(r.now) {
+		add("records.step.last_copy", true, ui.Step{At: last})
+	} else {
+		add("records.step.last_copy", false, ui.Step{Due: last})
+	}
 	return out
 }

@@ -118,6 +118,8 @@ type Erasure struct {
 	Unpublished int  `json:"unpublished"`
 	Rewritten   bool `json:"rewritten"`
 	BackedUp    bool `json:"backed_up"`
+
+	LastCopy time.Time `json:"last_copy,omitzero"`
 }
 
 // Status reads all records. It checks no rights.

@@ -40,8 +40,10 @@ type Eraser struct {
 	}
 	// SweepFiles deletes the sealed files that nothing names.
 	SweepFiles func(context.Context) error
-	// BackedUp tells whether the guardian keeps nothing from before the last rewrite; nil: there is no guardian.
+	// BackedUp tells whether the guardian has dropped all from before the last rewrite; nil: there is no guardian.
 	BackedUp func() bool
+	// LastCopy tells when the guardian deletes what it has dropped. It may be nil.
+	LastCopy func() (time.Time, error)
 	// StaleCopies names the copies of the data that updates have left, and that may hold deleted rows. It may be nil.
 	StaleCopies func() ([]string, error)
 
@@ -180,7 +182,9 @@ type Standing struct {
 	Erasing     int  // certificates of whose dossiers rows may be left, and stale copies of the data
 	Unpublished int  // certificates of this office that the directory does not have yet
 	Rewritten   bool // no file of the database has deleted rows
-	BackedUp    bool // nor has the guardian
+	BackedUp    bool // the guardian has dropped the backups that have some
+	// LastCopy is when it deletes those; zero before BackedUp, and where it has kept none.
+	LastCopy time.Time
 }
 
 // Standing tells how far all destructions have come on this node.
@@ -194,6 +198,9 @@ func (e *Eraser) Standing() (s Standing, err error) {
 		return err
 	})
 	s.BackedUp = s.Rewritten && (e.BackedUp == nil || e.BackedUp())
+	if err == nil && s.BackedUp && e.LastCopy != nil {
+		s.LastCopy, err = e.LastCopy()
+	}
 	if err != nil || e.StaleCopies == nil {
 		return s, err
 	}

@@ -1,0 +1,270 @@
+package guardian_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
+	"motcua/crypto/wire"
+	"motcua/directory/bucket"
+	"motcua/node/blob"
+	"motcua/node/guardian"
+	"motcua/replication"
+	keeping "motcua/replication/guardian"
+)
+
+func (m *machine) clock() time.Time {
+	return time.Now().Add(time.Duration(m.graces.Load()) * keeping.Grace)
+}
+
+// expire lets 30 days pass on a guardian's clock.
+func (m *machine) expire() {
+	m.graces.Add(1)
+	m.w.fatal(m.kept.Expire(m.w.t.Context(), []replication.Name{"O", "heir", "other"}))
+}
+
+func (w *world) storeIn(b keeping.Bucket) *machine {
+	w.keepers = []replication.Name{"s3:main"}
+	return w.server("S1", b)
+}
+
+func (w *world) folder() bucket.Folder {
+	f := bucket.Folder(w.t.TempDir())
+	w.fatal(f.Mark())
+	return f
+}
+
+// atEachTarget runs a test with an office that has backed up a row and a document to a node, a bucket and a folder.
+func atEachTarget(t *testing.T, test func(t *testing.T, target *machine, o *office, paper digest.Digest)) {
+	for name, target := range map[string]func(*world) *machine{
+		"node":   func(w *world) *machine { return w.keeper("G", 0) },
+		"bucket": func(w *world) *machine { return w.storeIn(&memory{objects: map[string][]byte{}}) },
+		"folder": func(w *world) *machine { return w.storeIn(w.folder()) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			in(t, func(t *testing.T, w *world) {
+				g, o := target(w), w.office("O")
+				o.set("a", "honest work")
+				paper := o.paper(1000)
+				w.fatal(o.round(time.Minute))
+				test(t, g, o, paper)
+			})
+		})
+	}
+}
+
+func (o *office) order(order keeping.Order) keeping.Holding {
+	o.w.t.Helper()
+	order.Office = o.name
+	h, err := keeping.Route{Link: o.link, Via: o.w.via}.Send(o.w.t.Context(), o.w.keepers[0], order)
+	o.w.fatal(err)
+	return h
+}
+
+func (o *office) dropAll() {
+	o.order(keeping.Order{Streams: o.order(keeping.Order{}).Heads, Tidy: true})
+}
+
+func (o *office) session() *keeping.Session {
+	c, err := keeping.Route{Link: o.link, Via: o.w.via}.Dial(o.w.t.Context(), o.w.keepers[0])
+	o.w.fatal(err)
+	return c
+}
+
+func (o *office) signed(label string, v any) record.Record {
+	b, err := wire.Marshal(v)
+	o.w.fatal(err)
+	r, err := record.SignOne(o.id.Sign, label, b)
+	o.w.fatal(err)
+	return r
+}
+
+func wantDenial(t *testing.T, err error, want keeping.Denial) {
+	t.Helper()
+	if denied, ok := errors.AsType[*keeping.Denied](err); !ok || denied.Why != want {
+		t.Errorf("error = %v, want %s", err, want)
+	}
+}
+
+// restoreChosen is restore to a time or a point.
+func (m *machine) restoreChosen(at time.Time, point string) *office {
+	blobs, err := blob.Open(filepath.Join(m.dir, "blobs"))
+	m.w.fatal(err)
+	from := m.source(blobs)
+	from.At = at
+	from.Point = point
+	f, err := from.Fetch(m.w.t.Context())
+	m.w.fatal(errors.Join(err, blobs.Close()))
+
+	_, err = m.opening().Open(m.w.t.Context(), m.w.officials(f.Request))
+	m.w.fatal(err)
+	return m.empty()
+}
+
+func TestADroppedBackupRestoresUntilItsLastDay(t *testing.T) {
+	atEachTarget(t, func(t *testing.T, g *machine, o *office, _ digest.Digest) {
+		w := o.w
+		want := w.rows(o.store)
+		head := o.order(keeping.Order{}).Heads[0]
+		o.dropAll()
+
+		c := o.session()
+		again := o.signed(keeping.StartLabel, keeping.Start{Version: 1, Office: o.name, Stream: head.Stream})
+		wantDenial(t, c.Start(again), keeping.OutOfTurn)
+		c.Close()
+
+		m := o.burn()
+		m.off() // a month of idle links is slow
+		time.Sleep(keeping.Grace - time.Hour)
+		m.on()
+		w.fatal(g.kept.Expire(t.Context(), []replication.Name{o.name}))
+		back, found := m.restore()
+		if w.rows(back.store) != want || found.Files != 1 {
+			t.Errorf("restored with %d documents, or other rows", found.Files)
+		}
+
+		time.Sleep(time.Hour)
+		w.fatal(g.kept.Expire(t.Context(), []replication.Name{o.name}))
+		if left := back.order(keeping.Order{}).Bytes; left != 0 {
+			t.Errorf("%d bytes are left after 30 days", left)
+		}
+	})
+}
+
+func TestFurtherStreamsAndOrdersDestroyNothing(t *testing.T) {
+	atEachTarget(t, func(t *testing.T, g *machine, o *office, paper digest.Digest) {
+		w := o.w
+		want, before := w.rows(o.store), time.Now()
+		o.set("a", "ransom")
+		for range 5 {
+			time.Sleep(time.Minute)
+			o.stream.BeginAnew()
+			w.fatal(o.round(time.Minute))
+		}
+		heads := o.order(keeping.Order{}).Heads
+		o.order(keeping.Order{Keep: &heads[0], Streams: heads[1:], Files: []digest.Digest{paper}, Tidy: true})
+
+		back := o.burn().restoreChosen(before, "")
+		if w.rows(back.store) != want {
+			t.Error("the rows are not those of before")
+		}
+
+		// The restored office needs the document again, so it does not expire.
+		time.Sleep(time.Minute)
+		w.fatal(back.round(time.Minute))
+		g.expire()
+		if _, found := back.burn().restore(); found.Files != 1 {
+			t.Errorf("documents = %d, want 1", found.Files)
+		}
+	})
+}
+
+func TestASegmentIsRestoredWhateverTimeTheNextClaims(t *testing.T) {
+	in(t, func(t *testing.T, w *world) {
+		_, o, first := w.streamed() // both segments have the same time
+		stream := o.order(keeping.Order{}).Heads[0].Stream
+		m := o.burn()
+
+		from := m.source(nil)
+		from.Point = fmt.Sprintf("%x:3", stream)
+		if _, err := from.Fetch(t.Context()); !errors.Is(err, guardian.ErrNoPoint) {
+			t.Errorf("a segment that is not there: %v", err)
+		}
+		if back := m.restoreChosen(time.Time{}, fmt.Sprintf("%x:1", stream)); w.rows(back.store) != first {
+			t.Error("the rows are not those of the first segment")
+		}
+	})
+}
+
+func TestWhatIsDroppedDoesNotGiveWayToTheQuota(t *testing.T) {
+	in(t, func(t *testing.T, w *world) {
+		g, o, _ := w.guarded()
+		g.keep(400_000)
+		o.dropAll()
+		o.paper(200_000)
+		wantDenial(t, o.round(time.Minute), keeping.Full)
+	})
+}
+
+func TestASecondServerOverwritesNoRecord(t *testing.T) {
+	in(t, func(t *testing.T, w *world) {
+		b := &memory{objects: map[string][]byte{}}
+		w.storeIn(b)
+		o := w.office("O")
+		o.set("a", "1")
+		w.fatal(o.round(time.Minute))
+
+		stale := o.session()
+		defer stale.Close()
+		heads, _, err := stale.Heads(nil)
+		w.fatal(err)
+		records, err := stale.Read(keeping.Place{Stream: heads[0].Stream, Number: 1})
+		w.fatal(err)
+
+		w.servers = nil
+		w.server("S2", b)
+		o.set("a", "2")
+		w.fatal(o.round(time.Minute))
+		key := b.keys("/000000000002")[0]
+		want := b.all()[key]
+
+		other, err := keeping.ReadSegment(records[0])
+		w.fatal(err)
+		other.Number = 2
+		other.Prev = heads[0].ID
+		wantDenial(t, stale.Append(o.signed(keeping.SegmentLabel, other)), keeping.OutOfTurn)
+		if !bytes.Equal(b.all()[key], want) {
+			t.Error("the record is replaced")
+		}
+	})
+}
+
+func TestTheOfficeKnowsWhenTheLastCopyGoes(t *testing.T) {
+	in(t, func(t *testing.T, w *world) {
+		g, o, doomed := w.guarded()
+		o.destroy(doomed)
+		w.fatal(o.round(time.Minute))
+		o.becomesClean()
+
+		told, err := o.stream.LastCopy()
+		w.fatal(err)
+		kept, err := g.kept.Kept([]replication.Name{o.name})
+		w.fatal(err)
+		for _, at := range []time.Time{told, kept[0].DroppedUntil} {
+			if (time.Until(at) - keeping.Grace).Abs() > time.Minute {
+				t.Errorf("the last copy goes in %v, want 30 days", time.Until(at))
+			}
+		}
+	})
+}
+
+// fullDisk is a folder whose reserve takes all of its disk.
+type fullDisk struct{ bucket.Folder }
+
+func (f fullDisk) Disk() (string, uint64) { return string(f.Folder), 1 << 62 }
+
+func TestAFoldersDiskIsForecastAndItsReplacementFilled(t *testing.T) {
+	in(t, func(t *testing.T, w *world) {
+		f := w.folder()
+		w.storeIn(fullDisk{f})
+		o := w.office("O")
+		o.paper(1000)
+		w.fatal(o.round(time.Minute))
+		if s := o.stream.Status(); s.FullIn == nil || *s.FullIn != 0 {
+			t.Errorf("status = %+v, want a full disk", s)
+		}
+
+		w.fatal(errors.Join(os.RemoveAll(string(f)), os.Mkdir(string(f), 0o700)))
+		if o.round(time.Minute) == nil {
+			t.Fatal("an unmarked folder takes the backup")
+		}
+		w.fatal(f.Mark())
+		o.comesBackWhole("on the replacement")
+	})
+}
