@@ -28,6 +28,7 @@ type Choice struct {
 	// Series and Number are of a receipt that was made outside this node. Without a Number the node makes one.
 	Series, Number string
 	Payer          ereceipt.Party // where it is not the person concerned
+	Day            directory.Date // see [Tender]
 }
 
 // Case adds the counts and the relief to what is known of a dossier.

@@ -33,6 +33,7 @@ type payment struct {
 	ref       ereceipt.Ref // zero for a receipt that was made elsewhere
 	numbering numbering    // as it was before ref
 	typed     ereceipt.Ref // the provider's receipt, where ref is a collection code and that is known at once
+	lostAt    int64        // when a receipt was made that is entered from its print; else 0
 }
 
 // AddEvent signs an event, keeps it for the commit, and returns the state after it.
@@ -86,13 +87,15 @@ func (d *Drawer) Take(
 		return s, err
 	}
 	in := dossier.Paid{Amount: s.Bill.Left(), Means: ch.Means, Series: ch.Series, Number: ch.Number}
-	return d.Pay(ctx, s, pl, a, Tender{in, ch.Payer}, add)
+	return d.Pay(ctx, s, pl, a, Tender{in, ch.Payer, ch.Day}, add)
 }
 
 // Tender is money at the desk. Without a Number the node makes the receipt, for the Payer: see [ereceipt.PayerOf].
 type Tender struct {
 	dossier.Paid
 	Payer ereceipt.Party `cbor:"5,keyasint,omitzero"`
+	// Day is on the print of a receipt that this node has lost, whose Number is given; "" for today.
+	Day directory.Date `cbor:"520,keyasint,omitempty"`
 }
 
 // Clean returns the tender without what is typed by accident.
@@ -110,7 +113,7 @@ func (d *Drawer) Pay(
 	}
 	p := payment{plan: pl, payer: in.Payer}
 	day := directory.DateOf(premises.Millis(a.After(s))) // that of the event
-	if err := d.name(ctx, &p, s.Submission.Applicant, in.Paid, day); err != nil {
+	if err := d.name(ctx, &p, s.Submission.Applicant, in, day); err != nil {
 		return s, err
 	}
 	if p.ref.Number > 0 {
@@ -130,12 +133,18 @@ func (d *Drawer) Pay(
 
 // name finds what the event of a payment names, unless that is the typed receipt: a number or a collection code.
 func (d *Drawer) name(
-	ctx context.Context, p *payment, who dossier.Applicant, in dossier.Paid, day directory.Date,
+	ctx context.Context, p *payment, who dossier.Applicant, in Tender, day directory.Date,
 ) (err error) {
 	if in.Number != "" {
 		setup, _ := read(d.till.Store, setups, "") // admitOutside reports its error
 		if setup.Provider == ereceipt.Own {
-			return d.till.admitOutside(in, day)
+			if err := d.nameLost(ctx, p, in, day); err != nil || p.lostAt != 0 {
+				return err
+			}
+			if in.Day != "" && setup.At != 0 {
+				return refusal(dossier.RuleReceipt, "lost.bad_number")
+			}
+			return d.till.admitOutside(in.Paid, day)
 		}
 		if p.typed, err = typedRef(in.Series, in.Number, day, day); err != nil {
 			return err
@@ -185,7 +194,7 @@ func (d *Drawer) number(
 			return err
 		}
 		for _, p := range d.taken {
-			if p.ref.Series == n.series {
+			if p.ref.Series == n.series && p.lostAt == 0 {
 				n.Last, n.lost, n.Loss = p.ref.Number, 0, p.numbering.Loss
 			}
 		}
@@ -244,6 +253,11 @@ func (d *Drawer) write(t *store.Tx, p payment) error {
 	if r.AtProvider() {
 		return d.till.collect(t, r, n.setup.Provider, p.typed)
 	}
+	if p.lostAt != 0 {
+		r.At = p.lostAt
+		r.Recovered = true
+		return issue(t, r, p.after)
+	}
 	return errors.Join(n.skipTo(t, r.Ref.Number-1, r.At, ""),
 		counts.Put(t, n.series, count{r.Ref.Number, r.At, n.Loss}), issue(t, r, p.after))
 }
@@ -268,6 +282,12 @@ func issue(t *store.Tx, r ereceipt.Receipt, s dossier.State) error {
 	if len(accounts) > 0 && !doubtful {
 		r.Issuer.Account = accounts[len(accounts)-1].Number
 	}
+
+	paidAt := r.At // a lost receipt is older than the event that enters it again
+	if i := slices.IndexFunc(s.Bill.Payments, func(p dossier.Payment) bool { return p.ID == r.Payment }); i >= 0 {
+		paidAt = s.Bill.Payments[i].At
+	}
+
 	var old ereceipt.Receipt
 	for _, p := range replaceable(t, s) {
 		other, _, err := receiptFor(t, p.ID)
@@ -277,7 +297,7 @@ func issue(t *store.Tx, r ereceipt.Receipt, s dossier.State) error {
 		if other.AtProvider() {
 			continue
 		}
-		if other.CancelledAt > old.CancelledAt && other.CancelledAt <= r.At && other.ReplacedBy.Number == 0 {
+		if other.CancelledAt > old.CancelledAt && other.CancelledAt <= paidAt && other.ReplacedBy.Number == 0 {
 			old = other
 		}
 	}

@@ -3,6 +3,8 @@ package outgoing
 import (
 	"context"
 	"slices"
+	"strings"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -15,6 +17,9 @@ import (
 type Other struct {
 	Kind                          string // the Sign of one of [Kinds]
 	Subject, Signatory, Recipient string
+	// Lost and LostOn are the number and the day on a document whose entry was lost; 0 asks for the next number.
+	Lost   uint32
+	LostOn directory.Date
 }
 
 // IsOther tells whether the document was entered by [Register.NumberOther].
@@ -47,11 +52,33 @@ func (r *Register) NumberOther(ctx context.Context, actor directory.Account, o O
 	if err != nil {
 		return 0, err
 	}
+	if o.Lost > 0 {
+		n.At = o.LostOn.Time()
+	}
 	if earlier, err := r.numberOfRef(n.series(), n.Ref); err != nil || earlier != 0 {
 		return earlier, err
 	}
 	n.Title += ": " + o.Subject
+	if o.Lost > 0 {
+		return o.Lost, r.Store.Update(ctx, func(t *store.Tx) error { return n.writeLost(t, o) })
+	}
 	return n.Place.Number, r.Store.Update(ctx, n.Write)
+}
+
+func (n Number) writeLost(t *store.Tx, o Other) error {
+	at, no, err := book.CheckLost(t, n.series(), o.Lost, o.LostOn)
+	if err != nil {
+		return err
+	}
+	if no != "" {
+		return Refusal(no)
+	}
+
+	n.Document.Number = Digits(o.Lost) + strings.TrimPrefix(n.Document.Number, Digits(n.Place.Number))
+	n.Place.Number = o.Lost
+	n.At = time.UnixMilli(at)
+	n.Typed = true
+	return n.Write(t)
 }
 
 // numberOfRef is 0 where no document of a series has the reference.

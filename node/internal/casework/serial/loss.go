@@ -3,6 +3,7 @@ package serial
 import (
 	"errors"
 	"math"
+	"slices"
 	"time"
 
 	"motcua/directory"
@@ -96,4 +97,68 @@ func (b Book[T]) Begin(t *store.Tx, now time.Time, replaces bool) error {
 	}
 	l.Loss = loss
 	return errors.Join(err, b.lossTable().Put(t, "", l))
+}
+
+// entryTime is for how long after a loss the forms ask for the numbers of lost documents.
+const entryTime = 90 * 24 * time.Hour
+
+// IsRecent tells whether lost documents are still being entered after a [ledger.LastLoss].
+func IsRecent(loss int64, now time.Time) bool {
+	return loss != 0 && now.Sub(time.UnixMilli(loss)) < entryTime
+}
+
+// LostLately is [IsRecent] for the last loss of a store. It only decides what a form asks, so it reports no error.
+func LostLately(s *store.Store, now time.Time) (lately bool) {
+	_ = s.View(func(t *store.Tx) error {
+		loss, err := ledger.LastLoss(t)
+		lately = IsRecent(loss, now)
+		return err
+	})
+	return lately
+}
+
+// LostAt dates a lost document as late as its day allows. That day must lie between the last record that has survived
+// and the loss. Times are Unix milliseconds.
+func LostAt(day directory.Date, survivor, loss int64) (at int64, possible bool) {
+	end := day.AddDays(1).Time().UnixMilli() - 1
+	return min(end, loss), survivor <= end && day.Time().UnixMilli() <= loss
+}
+
+// IsLoss tells whether the numbers may have been given in lost work.
+func (c Cause) IsLoss() bool { return c == Lost || c == Unknown }
+
+// CheckLost returns the time at which to [Book.Enter] a number from its document, or else the key of a refusal's words.
+func (b Book[T]) CheckLost(t *store.Tx, s Series, number uint32, day directory.Date) (at int64, no string, _ error) {
+	c, l, errCount := b.standing(t, s)
+	_, entered, err := b.Find(t, s, number, "")
+	i := slices.IndexFunc(c.Runs, func(r Run) bool { return r.Cause.IsLoss() && r.First <= number && number <= r.Last })
+	if err = errors.Join(errCount, err); err != nil || entered || i < 0 {
+		return 0, "lost.bad_number", err
+	}
+
+	before, _, err := b.Find(t, s, c.Runs[i].First-1, "")
+	at, possible := LostAt(day, before.At, l.Loss)
+	if !possible {
+		return 0, "lost.bad_day", err
+	}
+	return at, "", err
+}
+
+// Unentered returns the parts of a run whose numbers have no entries.
+func (b Book[T]) Unentered(t *store.Tx, s Series, r Run) (out []Run, _ error) {
+	err := b.Each(t, s, r.First, func(e Entry[T]) (bool, error) {
+		if e.Number == 0 || e.Number > r.Last {
+			return false, nil
+		}
+		if part := r; e.Number > part.First {
+			part.Last = e.Number - 1
+			out = append(out, part)
+		}
+		r.First = e.Number + 1
+		return true, nil
+	})
+	if r.First <= r.Last {
+		out = append(out, r)
+	}
+	return out, err
 }

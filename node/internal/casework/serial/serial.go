@@ -7,7 +7,7 @@
 //   - No number is entered twice in a series. An entry is removed only at the end of its retention: see [Book.Walk].
 //   - A series goes on from the last number of a paper book.
 //   - After data were lost, a series skips more numbers than it can have issued since. Somebody who knows the last
-//     number can set it instead.
+//     number can set it instead. Each skipped number can be entered once from its document: see [Book.CheckLost].
 //
 // The package checks no rights and reads no clock. A caller that needs the number before its commit holds a lock from
 // [Book.Next] to [Book.Take].

@@ -41,7 +41,7 @@ type Entry struct {
 	SignedAt int64    `cbor:"18,keyasint,omitempty"` // when the signer confirmed it
 
 	Struck *Strike `cbor:"19,keyasint,omitempty"`
-	// Typed says that a clerk took the number from a paper book.
+	// Typed says that a clerk took the number from a paper book, or from the stamp of a lost entry.
 	Typed bool `cbor:"20,keyasint,omitempty"`
 	// Doubled is by when the same number was given in work that the office has lost since; 0 for never.
 	Doubled  int64 `cbor:"21,keyasint,omitempty"`
@@ -57,6 +57,8 @@ type Entry struct {
 	Contract Contract `cbor:"-" json:",omitzero"`  // of an amendment
 	Remarks  []Remark `cbor:"-" json:",omitempty"` // the oldest first
 	Warnings Warnings `cbor:"-" json:"-"`
+	// LostOn is the day on the stamp of a lost entry, while it is entered again under its number. It is not stored.
+	LostOn directory.Date `cbor:"-" json:",omitempty"`
 	// Shown are the IDs of the warnings on the clerk's form. They are not stored.
 	Shown []string `cbor:"-" json:"-"`
 }

@@ -185,5 +185,14 @@ func passedOver(t *store.Tx, s certbook.Series) ([]serial.Run, error) {
 	_, safe, errLast := numbers.Last(t, seriesOf(s))
 	runs, err := numbers.Runs(t, seriesOf(s), 1, safe) // those between two with a cause have entries
 	counted := func(r serial.Run) bool { return r.Cause == serial.Elsewhere || r.Cause == serial.Destroyed }
-	return slices.DeleteFunc(runs, counted), errors.Join(errLast, err)
+
+	var out []serial.Run
+	for _, r := range slices.DeleteFunc(runs, counted) {
+		parts := []serial.Run{r}
+		if r.Cause.IsLoss() && err == nil {
+			parts, err = numbers.Unentered(t, seriesOf(s), r)
+		}
+		out = append(out, parts...)
+	}
+	return out, errors.Join(errLast, err)
 }

@@ -59,7 +59,7 @@ func (b *Books) Check(
 		return nil, refusal(RuleEntry, "certify.too_many", MaxPapers)
 	}
 	for i, e := range out {
-		if e.Kind != kind || e.Ref != (certbook.Ref{}) {
+		if e.Kind != kind || e.Ref != (certbook.Ref{}) && e.LostOn == "" {
 			return nil, refusal(RuleEntry, "certify.other_procedure")
 		}
 		if fault := e.Check(today, wording.Kinds[kind].PostingDays); fault != "" {
@@ -110,6 +110,7 @@ func (p *Pen) Enter(s dossier.State, by dossier.Act, entries []certbook.Entry) (
 		for _, e := range withShares(entries, s.Bill, earlier) {
 			e.At, e.Code, e.Chain = at, s.Code, s.Chain
 			e.Clerk = certbook.Official{Account: p.clerk.ID, Name: p.clerk.Name}
+			day := cmp.Or(e.LostOn, day)
 			e.Ref.Series = certbook.Series{Year: day.Time().Year(), Book: e.Kind.Book()}
 			if err := p.number(t, &e); err != nil {
 				return err
@@ -165,6 +166,8 @@ func (p *Pen) number(t *store.Tx, e *certbook.Entry) error {
 		return refusal(RuleNumber, "certify.closed", s.Year)
 	case s.Doubt == Lost || s.Doubt == Unopened && !e.Typed:
 		return doubtRule(s)
+	case e.LostOn != "":
+		return p.numberLost(t, e)
 	case !e.Typed:
 		e.Ref.Number = next
 		return nil
@@ -179,6 +182,25 @@ func (p *Pen) number(t *store.Tx, e *certbook.Entry) error {
 	if s.Doubt == "" && e.Ref.Number != next {
 		return refusal(RuleNumber, "certify.not_next", certbook.Digits(next))
 	}
+	return nil
+}
+
+// numberLost checks the number and the day that were read from a stamp. That document is signed already.
+func (p *Pen) numberLost(t *store.Tx, e *certbook.Entry) error {
+	at, no, err := numbers.CheckLost(t, seriesOf(e.Ref.Series), e.Ref.Number, e.LostOn)
+	switch {
+	case err != nil:
+		return err
+	case no != "":
+		return refusal(RuleEntry, no)
+	case e.Electronic:
+		return refusal(RuleEntry, "lost.electronic")
+	case slices.ContainsFunc(p.entries, func(other certbook.Entry) bool { return other.Ref == e.Ref }):
+		return refusal(RuleEntry, "certify.taken", certbook.Digits(e.Ref.Number))
+	}
+
+	e.At = at
+	e.Typed = true
 	return nil
 }
 

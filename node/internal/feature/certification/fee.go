@@ -43,9 +43,10 @@ func (s *screen) askFees() {
 	for _, offer := range offers {
 		v, amount := s.visitOf(offer)
 		v.Fee.Means = means
+		v.Fee.Day = s.lostOn
 		s.visits, amounts, s.total = append(s.visits, v), append(amounts, amount), s.total+amount
 	}
-	if payment.AsksReceipt(offers[0]) && s.total > 0 {
+	if (payment.AsksReceipt(offers[0]) || s.lostOn != "") && s.total > 0 {
 		s.AskPad(offers[0], s.visits, amounts)
 	}
 	s.askExemption()

@@ -65,8 +65,9 @@ type screen struct {
 	total     uint64 // đồng
 	rest      string // the field that has the focus once nothing is missing; "" for the button
 
-	honorific string // of the applicant
-	hasSides  bool   // so a party may be an organisation
+	lostOn    directory.Date // of a visit that is entered again after a loss
+	honorific string         // of the applicant
+	hasSides  bool           // so a party may be an organisation
 	listed    ui.Warnings
 	unseen    bool // one of those was not on the form that is posted
 }
@@ -245,6 +246,7 @@ func (s *screen) typedAnswers() (out []string) {
 // askEnd asks for what every visit ends with: signer, money, and the doubts of its books.
 func (s *screen) askEnd() {
 	s.showWarnings()
+	s.askLost()
 	if s.Begin(""); !s.later {
 		s.askSigner()
 	}
@@ -353,7 +355,7 @@ func (p *pages) given(c *site.Request, done []view.Dossier) ([]ui.Given, error) 
 		if entries := holding(held.Entries); len(entries) > 0 {
 			g.Heading, g.Facts, g.Sheets = numbersWords(c.Lang, entries), paidFacts(c, v), g.Sheets[1:]
 			g.Sheets = slices.DeleteFunc(g.Sheets, func(x ui.Print) bool { return x.Roll == "" })
-			if slices.ContainsFunc(entries, onPaper) {
+			if slices.ContainsFunc(entries, func(e certbook.Entry) bool { return onPaper(e) && !e.Typed }) {
 				chains = append(chains, v.Chain)
 			}
 			if err := p.giveECopies(c, &g, entries); err != nil {

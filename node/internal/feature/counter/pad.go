@@ -52,6 +52,9 @@ func (g *Form) askFirstReceipt(offer till.Offer, visits []counter.Visit) (series
 	}
 
 	title, label := "copies.pad", "copies.first"
+	if offer.Electronic {
+		title = "bl.title"
+	}
 	if offer.Provider == ereceipt.Typed {
 		title = "bl.title"
 		if !slices.ContainsFunc(visits, func(v counter.Visit) bool { return v.Applicant != visits[0].Applicant }) {

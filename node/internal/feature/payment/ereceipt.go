@@ -245,6 +245,12 @@ func typedTender(l text.Lang, in url.Values) (out till.Tender, faults []ui.Probl
 	need(ok, "amount", "fault.money")
 	need(out.Means != 0, "means", "fault.means")
 	need(out.Payer.TaxCode == "" || ereceipt.IsTaxCode(out.Payer.TaxCode), "tax_code", "bl.bad_tax_code")
+	if site.Typed(in, "lost-day") != "" {
+		day, ok := input.Date(in.Get("lost-day"))
+		need(ok, "lost-day", "fault.date")
+		need(out.Number != "", "number", "lost.need_number")
+		out.Day = directory.Date(day)
+	}
 	return out, faults
 }
 

@@ -13,6 +13,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -186,6 +187,13 @@ func (h *FeeActs) payFields(x *desk.ActRequest) []ui.Field {
 			series := ui.Named(out, "series")
 			series.Value = cmp.Or(series.Value, offer.Series)
 			series.Hint = ""
+		}
+		if offer.Provider == ereceipt.Own && serial.LostLately(h.till.Store, h.till.Now()) {
+			ui.Named(out, "series").Hint = c.Lang.T("bl.lost_hint")
+			out = append(out, ui.Field{
+				Name: "lost-day", Label: c.Lang.T("lost.day"), Kind: ui.TextField, Value: in.Get("lost-day"),
+				Width: "m", Optional: true,
+			})
 		}
 		return out
 	}

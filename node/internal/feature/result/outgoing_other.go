@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -54,9 +55,16 @@ func (h *outgoingPages) askOther(c *site.Request, a directory.Account, v url.Val
 	for i := range kind.Options {
 		kind.Options[i].Label = c.Lang.T("outgoing.kind_next", all[i].Name, all[i].Next)
 	}
+
+	fields := append([]ui.Field{kind}, otherFields(c.Lang, v)...)
+	if serial.LostLately(h.register.Store, h.register.Now()) {
+		fields = append(fields,
+			ui.Field{Name: "lost", Label: c.Lang.T("lost.number"), Value: v.Get("lost"), Width: "m", Optional: true},
+			ui.Field{Name: "lost-day", Label: c.Lang.T("lost.day"), Value: v.Get("lost-day"), Width: "m", Optional: true})
+	}
 	return c.AskForm(ui.Ask{
 		Heading: c.Lang.T("outgoing.other"), Text: c.Lang.T("outgoing.other_how"), Button: c.Lang.T("outgoing.take"),
-		Back: c.Base() + OutgoingPath, Fields: append([]ui.Field{kind}, otherFields(c.Lang, v)...),
+		Back: c.Base() + OutgoingPath, Fields: fields,
 	}, faults)
 }
 
@@ -72,6 +80,9 @@ func (h *outgoingPages) otherDo(c *site.Request, a directory.Account) error {
 		Kind: v.Get("kind"), Subject: site.Typed(v, "subject"),
 		Signatory: site.Typed(v, "signatory"), Recipient: site.Typed(v, "recipient"),
 	}
+	if faults := readLost(c.Lang, v, &document); len(faults) > 0 {
+		return h.askOther(c, a, v, faults)
+	}
 	number, err := h.register.NumberOther(c.R.Context(), a, document, c.Token(a, v))
 	switch faults, err := ruleFault(c, "kind", err); {
 	case err != nil:
@@ -79,8 +90,27 @@ func (h *outgoingPages) otherDo(c *site.Request, a directory.Account) error {
 	case len(faults) > 0:
 		return h.askOther(c, a, v, faults)
 	}
-	return c.RedirectDone(fmt.Sprintf("%s?kind=%s&number=%d", OutgoingPath, url.QueryEscape(document.Kind), number),
-		"outgoing")
+
+	to := fmt.Sprintf("%s?kind=%s&number=%d", OutgoingPath, url.QueryEscape(document.Kind), number)
+	if document.Lost > 0 {
+		to += fmt.Sprint("&year=", document.LostOn.Time().Year())
+	}
+	return c.RedirectDone(to, "outgoing")
+}
+
+// readLost reads the number and the day of a document whose entry was lost, if either is typed.
+func readLost(l text.Lang, v url.Values, into *outgoing.Other) (faults []ui.Problem) {
+	if site.Typed(v, "lost")+site.Typed(v, "lost-day") == "" {
+		return nil
+	}
+	number, err := strconv.ParseUint(site.Typed(v, "lost"), 10, 32)
+	if err != nil || number == 0 {
+		return []ui.Problem{{Field: "lost", Text: l.T("lost.need_number")}}
+	}
+
+	into.Lost = uint32(number)
+	into.LostOn, faults = site.TypedDay(l, v, "lost-day")
+	return faults
 }
 
 // otherAsked is the document without a dossier that the address names.
