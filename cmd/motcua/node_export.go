@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"flag"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"motcua/cmd/admin"
@@ -20,6 +22,8 @@ func nodeExportCommand() *cli.Command {
 			"motcua node export --office dien-khanh --to sqlite:thong-ke.db --once")
 	node, job := addNodeFlags(c), &export.Job{}
 	to := c.Flags.String("to", "", "`target`: postgres://USER@HOST/DATABASE, sqlite:FILE or parquet:FOLDER")
+	all := c.Flags.String("all", "",
+		"instead of --to: write all tables, books, dossiers and files into this empty `folder`, with personal data")
 	c.Flags.StringVar((*string)(&job.Terms.Purpose), "purpose", string(dataset.Statistics),
 		"`purpose`: statistics (nobody is named), register (persons, all answers) or survey (names, contacts)")
 	c.Flags.StringVar(&job.Terms.Recipient, "recipient", "", "`name` of who gets the tables; applicants read it")
@@ -36,6 +40,16 @@ func nodeExportCommand() *cli.Command {
 		if *guard {
 			_, err := fmt.Fprint(std.Out, export.Guard)
 			return err
+		}
+		if *all != "" {
+			narrowed := *to != "" || len(job.Terms.Fields) > 0
+			c.Flags.Visit(func(f *flag.Flag) { narrowed = narrowed || f.Name == "purpose" })
+			if narrowed {
+				return cli.Usagef("node export: give --all without --to, --field and --purpose")
+			}
+			*to = "parquet:" + filepath.Join(*all, "tables")
+			job.Terms.Purpose = dataset.Register
+			job.Once = true
 		}
 		if job.Target, err = export.ParseTarget(*to); err != nil {
 			return cli.Usagef("node export: --to: %v", err)
@@ -67,7 +81,20 @@ func nodeExportCommand() *cli.Command {
 		if job.Done = exportPrinter(std, !job.Once); *asJSON {
 			job.Done = func(r export.Report) { json.NewEncoder(std.Out).Encode(r) }
 		}
-		return job.Run(ctx)
+		if *all == "" {
+			return job.Run(ctx)
+		}
+
+		report, err := exportAll(ctx, tool, job, *all)
+		if err != nil {
+			return err
+		}
+		if *asJSON {
+			return json.NewEncoder(std.Out).Encode(report)
+		}
+		fmt.Fprintf(std.Out, "Dossiers written: %d. They are not encrypted. Begin with %s.\n",
+			report.Dossiers, filepath.Join(*all, "README.txt"))
+		return nil
 	}
 	return c
 }

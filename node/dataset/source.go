@@ -126,7 +126,7 @@ func (src Source) batch(ctx context.Context, r Request) (Batch, error) {
 	if err := src.Store.View(func(t *store.Tx) error { return b.fill(ctx, t, r.Cursor) }); err != nil {
 		return Batch{}, err
 	}
-	if err := src.Looks.RecordCopies(ctx, r.look(), b.changed); err != nil {
+	if err := src.Looks.RecordCopies(ctx, r.Look(), b.changed); err != nil {
 		return Batch{}, fmt.Errorf("record who gets the dossiers: %w", err)
 	}
 	return b.Batch, nil
@@ -179,7 +179,7 @@ func (b *builder) resume(t *store.Tx, from string) (c cursor, err error) {
 		return c, err
 	}
 	text, err := json.Marshal([]any{
-		b.Version, b.terms.look(), b.terms.Fields, b.Tables, b.fields, days.Version, office,
+		b.Version, b.terms.Look(), b.terms.Fields, b.Tables, b.fields, days.Version, office,
 		b.Routes.Tariffs(b.Today()), lists.Body, deletions, arrivals, extracts,
 	})
 	if err != nil {

@@ -70,8 +70,8 @@ func (t Terms) covers(field string) bool {
 	return len(t.Fields) == 0 || slices.Contains(t.Fields, field)
 }
 
-// look is how an export stands in the list of looks.
-func (t Terms) look() sheet.Look {
+// Look is how an export stands in the list of looks.
+func (t Terms) Look() sheet.Look {
 	return sheet.Look{
 		Account: "export:" + digest.Of([]byte(t.Target)).Short(), Role: "database",
 		Name: strings.Trim(t.Recipient+" – "+t.Basis, " –"), Purpose: ledger.LookExport + string(t.Purpose),

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"motcua/crypto/digest"
+	"motcua/node/dataset"
 	"motcua/node/evidence"
 	"motcua/node/internal/records/archive"
 	"motcua/node/internal/records/archive/pack"
@@ -59,6 +60,7 @@ func archiveRoutes(mux *http.ServeMux, p pack.Packer) {
 	})
 	mux.HandleFunc("POST /archive", inTurn(a, a.begin))
 	mux.HandleFunc("POST /archive/package", a.write)
+	mux.HandleFunc("POST /export/all", a.writeAll)
 	mux.HandleFunc("POST /archive/standing", inTurn(a, a.standing))
 	mux.HandleFunc("POST /archive/confirm", inTurn(a, a.confirm))
 	mux.HandleFunc("POST /archive/finish", inTurn(a, a.finish))
@@ -130,6 +132,23 @@ func (a *archiveTools) write(w http.ResponseWriter, r *http.Request) {
 		answer(w, nil, err)
 	} else if err != nil {
 		a.Office.Log.Error("a package for the archive has broken off", "number", q.Number, "err", err)
+		panic(http.ErrAbortHandler)
+	}
+}
+
+// writeAll answers with the books and all dossiers as a tar stream.
+func (a *archiveTools) writeAll(w http.ResponseWriter, r *http.Request) {
+	var terms dataset.Terms
+	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 8<<10)).Decode(&terms)
+	terms.Purpose = dataset.Register
+	if err = errors.Join(err, terms.Validate()); err != nil {
+		answer(w, nil, err)
+		return
+	}
+
+	a.Office.Log.Warn("export of all dossiers and books asked for", "to", terms.Recipient, "reason", terms.Basis)
+	if err := a.WriteAll(r.Context(), w, terms.Look()); err != nil {
+		a.Office.Log.Error("the export of all dossiers and books has broken off", "err", err)
 		panic(http.ErrAbortHandler)
 	}
 }

@@ -17,6 +17,7 @@ import (
 type bag struct {
 	tar      *tar.Writer
 	name     string
+	payload  string // the folder of the payload, with its slash
 	at       time.Time
 	manifest bytes.Buffer
 	files    int
@@ -30,7 +31,7 @@ type file struct {
 }
 
 func newBag(w io.Writer, name string, at time.Time) *bag {
-	return &bag{tar: tar.NewWriter(w), name: name, at: at.Truncate(time.Second)}
+	return &bag{tar: tar.NewWriter(w), name: name, payload: "data/", at: at.Truncate(time.Second)}
 }
 
 // write writes a file, and enters it into a manifest.
@@ -51,7 +52,7 @@ func (b *bag) write(manifest io.Writer, path string, size int64, r io.Reader) (s
 // add adds a file to the payload.
 func (b *bag) add(path string, size int64, r io.Reader) (digest.Digest, error) {
 	b.files++
-	return b.write(&b.manifest, "data/"+path, size, r)
+	return b.write(&b.manifest, b.payload+path, size, r)
 }
 
 func (b *bag) addAll(files []file) error {

@@ -46,13 +46,14 @@ type packed struct {
 func (j *packing) read(ctx context.Context, it archive.Item) (d *packed, err error) {
 	o, d := j.Office, &packed{}
 	err = o.Store.View(func(t *store.Tx) (err error) { d.row, err = t.Rows().Get(it.Chain); return err })
-	if errors.Is(err, store.ErrDestroyed) || err == nil && j.Register().YearOf(j.schedule, d.row) != j.handOver.Year {
+	reopened := err == nil && j.handOver.Year != 0 && j.Register().YearOf(j.schedule, d.row) != j.handOver.Year
+	if errors.Is(err, store.ErrDestroyed) || reopened {
 		return nil, errGone
 	}
 	var tree ledger.Tree
 	var s sheet.Sheet
 	if err == nil {
-		tree, err = o.Ledger.ReadTree("archive", it.Chain)
+		tree, err = j.treeOf(d.row)
 	}
 	if err == nil {
 		s, err = o.Portal.OwnSheet(d.row)
@@ -66,7 +67,10 @@ func (j *packing) read(ctx context.Context, it archive.Item) (d *packed, err err
 		return nil, err
 	}
 	v := o.Sheets.View(s)
-	d.head, d.meta = tree.Chain[len(tree.Chain)-1].ID(), j.metadataOf(v, j.schedule.Dossier(d.row))
+	d.meta = j.metadataOf(v, j.schedule.Dossier(d.row))
+	if n := len(tree.Chain); n > 0 {
+		d.head = tree.Chain[n-1].ID()
+	}
 	if !report.Good {
 		d.meta.EvidenceFault = string(report.Faults[0].Code)
 		report.Files = append(report.Files, filesOf(tree)...) // a check that fails may not have come to all
@@ -82,6 +86,19 @@ func (j *packing) read(ctx context.Context, it archive.Item) (d *packed, err err
 		{d.entry.folder + "/index.html", page},
 	}
 	return d, errors.Join(errMeta, errPage)
+}
+
+// treeOf reads a dossier, or a submission that has no events yet.
+func (j *packing) treeOf(row store.Row) (ledger.Tree, error) {
+	tree, err := j.Office.Ledger.ReadTree("archive", row.Chain)
+	if err == nil || row.Kind == store.RowRoot {
+		return tree, err
+	}
+	err = j.Office.Store.View(func(t *store.Tx) (err error) {
+		tree.Root, err = ledger.BeforeChain(t, row.Chain)
+		return err
+	})
+	return tree, err
 }
 
 // evidence makes the evidence of a dossier, and checks it as the archive will.
@@ -123,7 +140,11 @@ func (j *packing) documents(
 	ctx context.Context, tree ledger.Tree, v view.Dossier, report evidence.Report,
 ) ([]document, error) {
 	copies := map[digest.Digest][]dossier.Attachment{}
-	for _, a := range ledger.Attachments(append(slices.Collect(maps.Values(tree.Kids)), tree.Chain)...) {
+	all := tree.Root.Submission.Attachments
+	if len(tree.Chain) > 0 {
+		all = ledger.Attachments(append(slices.Collect(maps.Values(tree.Kids)), tree.Chain)...)
+	}
+	for _, a := range all {
 		copies[a.Plain] = append(copies[a.Plain], a)
 	}
 	out := []document{}

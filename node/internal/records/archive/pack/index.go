@@ -57,14 +57,22 @@ func (e entry) cells() []string {
 
 // indexCSV is the index as RFC 4180 has it. The byte order mark tells a spreadsheet that it is UTF-8.
 func indexCSV(all []entry) []byte {
-	b := bytes.NewBufferString("\ufeff")
-	w := csv.NewWriter(b)
-	w.UseCRLF = true
-	w.Write(heads(text.VI, "archive.code", "archive.procedure_code", "archive.procedure", "archive.applicant",
+	rows := [][]string{heads(text.VI, "archive.code", "archive.procedure_code", "archive.procedure", "archive.applicant",
 		"archive.accepted", "archive.closed", "archive.outcome", "archive.retention", "archive.class",
-		"archive.document_count", "archive.folder", "archive.note"))
+		"archive.document_count", "archive.folder", "archive.note")}
 	for _, e := range all {
-		cells := e.cells()
+		rows = append(rows, e.cells())
+	}
+	return append([]byte(byteOrderMark), csvOf(rows...)...)
+}
+
+const byteOrderMark = "\ufeff"
+
+func csvOf(rows ...[]string) []byte {
+	var b bytes.Buffer
+	w := csv.NewWriter(&b)
+	w.UseCRLF = true
+	for _, cells := range rows {
 		for i, c := range cells {
 			if strings.IndexAny(c, "=+-@\t\r") == 0 { // a spreadsheet would take it for a formula
 				cells[i] = "'" + c

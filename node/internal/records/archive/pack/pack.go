@@ -2,6 +2,7 @@
 // this program.
 //
 // A node may write nowhere but in its own folder. So a package leaves as a tar stream, and the command stores it.
+// [Packer.WriteAll] writes all dossiers in the same way, and the books, for an office that leaves.
 //
 // # What it promises
 //
@@ -109,7 +110,7 @@ func (p Packer) Write(ctx context.Context, w io.Writer, q Request) error {
 type packing struct {
 	Packer
 	Request
-	handOver archive.HandOver
+	handOver archive.HandOver // zero in an export of the whole office
 	schedule retention.Schedule
 	words    *site.Request // for the wording of pages
 	keys     []byte        // the file of the province's keys
@@ -129,11 +130,15 @@ const (
 )
 
 func (p Packer) begin(w io.Writer, q Request) (*packing, error) {
-	o := p.Office
 	h, _, err := p.Register().Find(q.Number)
 	if err != nil {
 		return nil, err
 	}
+	return p.packingOf(w, q, h)
+}
+
+func (p Packer) packingOf(w io.Writer, q Request, h archive.HandOver) (*packing, error) {
+	o := p.Office
 	j := &packing{Packer: p, Request: q, handOver: h, schedule: retention.On(o.Catalogue, o.Today())}
 	j.words = &site.Request{Lang: text.VI, Site: ui.Desk, Now: o.Now, Lookup: &site.Lookup{Offices: p.Offices}}
 	j.out.Name = fmt.Sprintf("%s-%03d", p.Name(h), h.Packages+1)

@@ -1,0 +1,128 @@
+package pack
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"motcua/crypto/digest"
+	"motcua/node/internal/records/archive"
+	"motcua/node/internal/ui"
+	"motcua/node/ledger"
+	"motcua/node/sheet"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// pageSize is how many dossiers or rows of a book are listed in one transaction.
+const pageSize = 200
+
+const dossiersFolder = "dossiers/"
+
+// WriteAll writes the office's books, and every dossier in which it has a part, open or closed, as a tar stream. A name
+// that comes again continues its file, so memory holds one dossier. What is damaged is named in MISSING.txt. README.txt
+// comes last. By is entered in each dossier's access log before that leaves.
+func (p Packer) WriteAll(ctx context.Context, w io.Writer, by sheet.Look) error {
+	j, err := p.packingOf(w, Request{AcceptDamage: true}, archive.HandOver{})
+	if err != nil {
+		return err
+	}
+	j.bag.name = "."
+	j.bag.payload = dossiersFolder
+
+	if err := j.writeDossiers(ctx, by); err != nil {
+		return err
+	}
+	j.bag.payload = ""
+	if err := j.writeBooks(ctx); err != nil {
+		return fmt.Errorf("export the books: %w", err)
+	}
+
+	o := p.Office
+	title := fmt.Sprintf("%s (%s), %s", o.Ref(string(o.Code), o.Today()).Name.VI, o.Code, text.VI.Time(o.Now()))
+	index, err := page{Title: title, Links: []ui.Link{{Label: text.VI.T("archive.link.csv"), URL: "index.csv"}}}.html()
+	if err != nil {
+		return err
+	}
+	readme := title + "\n\n" + text.VI.T("archive.readme_all") + "\n\n" + text.EN.T("archive.readme_all") + "\n"
+	err = j.bag.addAll([]file{{dossiersFolder + "index.html", index}, {keysFile, j.keys}, {"README.txt", []byte(readme)}})
+	if err != nil {
+		return err
+	}
+	return j.bag.close()
+}
+
+// add adds to a file. No manifest is kept: each dossier's metadata has the digests of its documents.
+func (j *packing) add(path string, b []byte) error {
+	j.bag.manifest.Reset()
+	_, err := j.bag.write(io.Discard, path, int64(len(b)), bytes.NewReader(b))
+	return err
+}
+
+func (j *packing) noteMissing(what string, why any) error {
+	return j.add("MISSING.txt", fmt.Appendf(nil, "%s: %v\n", what, why))
+}
+
+func (j *packing) writeDossiers(ctx context.Context, by sheet.Look) error {
+	if err := j.add(dossiersFolder+"index.csv", indexCSV(nil)); err != nil {
+		return err
+	}
+
+	for after := (digest.Digest{}); ; {
+		var chains []digest.Digest
+		err := j.Office.Store.View(func(t *store.Tx) (err error) {
+			chains, err = t.Feed().Chains(after, pageSize)
+			return err
+		})
+		if err != nil || len(chains) == 0 {
+			return err
+		}
+
+		for _, chain := range chains {
+			j.Office.Blobs.Heavy.BeforeStep(ctx)
+			if err := j.writeDossier(ctx, chain, by); err != nil {
+				return fmt.Errorf("export dossier %s: %w", chain.Short(), err)
+			}
+			after = chain
+		}
+	}
+}
+
+func (j *packing) writeDossier(ctx context.Context, chain digest.Digest, by sheet.Look) error {
+	var part ledger.Involvement
+	err := j.Office.Store.View(func(t *store.Tx) (err error) {
+		part, err = j.Office.Ledger.ReadInvolvement(t, chain)
+		return err
+	})
+	if ledger.UnlessNotFound(err) != nil {
+		return j.noteMissing(chain.Short(), err)
+	}
+	if err != nil || part.Since < 0 {
+		return nil
+	}
+
+	name := cmp.Or(part.Root.Code, part.Root.Submission.Code) + "-" + chain.Short() // two dossiers may share a code
+	d, err := j.read(ctx, archive.Item{Chain: chain, Code: name})
+	switch _, isDamaged := errors.AsType[damaged](err); {
+	case errors.Is(err, errGone):
+		return nil
+	case isDamaged:
+		return j.noteMissing(name, err)
+	case err == nil && d.meta.lacks():
+		err = j.noteMissing(name, d.entry.note())
+	}
+	if err != nil {
+		return err
+	}
+
+	if err := j.Office.Looks.RecordCopies(ctx, by, map[digest.Digest]int64{chain: part.Changed()}); err != nil {
+		return err
+	}
+	if err := j.write(ctx, d); err != nil {
+		return err
+	}
+	return j.add(dossiersFolder+"index.csv", csvOf(d.entry.cells()))
+}

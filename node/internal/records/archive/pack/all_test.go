@@ -1,0 +1,96 @@
+package pack_test
+
+import (
+	"archive/tar"
+	"bytes"
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strings"
+	"testing"
+
+	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/records/archive/pack"
+	"motcua/node/ledger"
+	. "motcua/node/office/officetest"
+	"motcua/node/sheet"
+	"motcua/node/store"
+)
+
+type exported map[string]string
+
+func exportOf(t *testing.T, n *Node) exported {
+	t.Helper()
+	var stream bytes.Buffer
+	packer := pack.Packer{Office: n.Office, Offices: offices{tables: n.Province.Tables()}}
+	by := sheet.Look{Account: "export:1", Name: "Sở", Role: "database", Purpose: ledger.LookExport + "register"}
+	Must(t, packer.WriteAll(t.Context(), &stream, by))
+
+	files := exported{}
+	for r := tar.NewReader(&stream); ; {
+		h, err := r.Next()
+		if err == io.EOF {
+			return files
+		}
+		Must(t, err)
+		files[path.Clean(h.Name)] += string(MustOf(io.ReadAll(r)))
+	}
+}
+
+func (e exported) has(t *testing.T, pattern string, want int) {
+	t.Helper()
+	var found []string
+	for name := range e {
+		if MustOf(path.Match(pattern, name)) {
+			found = append(found, name)
+		}
+	}
+	if len(found) != want {
+		t.Errorf("%s = %v, want %d; missing: %s", pattern, found, want, e["MISSING.txt"])
+	}
+}
+
+func TestAnOfficeIsWrittenWhole(t *testing.T) {
+	c := newCommune(t, "closed")
+	p, head := c.Province, c.Province.Officer(Commune)
+	open := MustOf(c.Acts.Accept(t.Context(), head, p.HandedIn(p.Citizen("anh")), "accept"))
+	waiting := p.HandedIn(p.Citizen("binh"))
+	const notices = 201 // more than a page
+	for i := range notices {
+		notice := outgoing.Other{Kind: outgoing.Notice, Subject: "Lịch tiếp dân"}
+		MustOf(c.Results.Outgoing.NumberOther(t.Context(), head, notice, fmt.Sprint(i)))
+	}
+
+	files := exportOf(t, c.Node)
+	files.has(t, "MISSING.txt", 0)
+	files.has(t, "README.txt", 1)
+	files.has(t, "dossiers/*/metadata.json", 3)
+	files.has(t, "dossiers/"+open+"-*/papers/*", 1)
+	files.has(t, "dossiers/"+waiting+"-*/papers/*", 1)
+	if n := strings.Count(files["dossiers/index.csv"], "\n"); n != 4 {
+		t.Errorf("lines of the index = %d, want 4", n)
+	}
+	if n := strings.Count(files["books/"+string(Commune)+"/outgoing.csv"], "Lịch tiếp dân"); n != notices {
+		t.Errorf("outgoing documents = %d, want %d", n, notices)
+	}
+
+	chain := c.ChainOf(open)
+	Must(t, c.Store.View(func(tx *store.Tx) error {
+		looks, err := ledger.LooksAt(tx, chain)
+		if !slices.ContainsFunc(looks, func(l sheet.Look) bool { return l.Name == "Sở" }) {
+			t.Error("the access log lacks the export")
+		}
+		return err
+	}))
+
+	asked := exportOf(t, p.Offices[District])
+	asked.has(t, "MISSING.txt", 0)
+	asked.has(t, "dossiers/*/results/*", 1)
+	exportOf(t, p.Offices[Island]).has(t, "dossiers/*/metadata.json", 0) // it is only their portal
+
+	Must(t, c.Blobs.Remove(t.Context(), MustOf(c.Ledger.Load("test", chain)).State.Papers()[0].Blob))
+	if missing := exportOf(t, c.Node)["MISSING.txt"]; !strings.Contains(missing, open) {
+		t.Errorf("missing = %q, want %s", missing, open)
+	}
+}

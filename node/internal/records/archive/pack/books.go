@@ -1,0 +1,175 @@
+package pack
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"motcua/crypto/record"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/node/complaint"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/store"
+	"motcua/node/till"
+)
+
+// books writes those of one office that are not among the tables of package dataset. It reads them by their stored
+// names, which never change.
+type books struct {
+	*packing
+	from  string          // the closed office that they were inherited from; "" for the office's own
+	begun map[string]bool // the files that have their heading
+}
+
+func (j *packing) writeBooks(ctx context.Context) error {
+	var all []books
+	err := finding.InBooks(j.Office.Premises, func(t *store.Tx) error {
+		all = append(all, books{j, t.InheritedFrom(), map[string]bool{}})
+		return nil
+	})
+
+	for _, b := range all {
+		xml := func(name string, file []byte) error { return b.add(b.path("xml/"+slug(name)+".xml"), file) }
+		ecopy := func(_ string, c certify.ECopy) error { return b.ecopy(ctx, c) }
+		err = errors.Join(err,
+			each(b, "receipt", b.receipt),
+			each(b, "xml", xml),
+			each(b, "closing", b.closing),
+			each(b, "outgoing/entries", b.outgoing),
+			each(b, "complaint/cases", b.complaint),
+			each(b, "certify/ecopies", ecopy))
+	}
+	return err
+}
+
+// each writes the rows of a book. No transaction is open while the stream waits for its reader.
+func each[T any](b books, book string, write func(name string, row T) error) error {
+	for next, more := "", true; more; {
+		var writes []func() error
+		more = false
+		err := b.Office.Store.View(func(t *store.Tx) error {
+			return store.BookPlace(book).Each(t.Inherited(b.from), next, func(s store.Stored) (bool, error) {
+				next = s.Name
+				more = len(writes) == pageSize
+				if more {
+					return false, nil
+				}
+
+				row, err := store.Decode[T](s)
+				writes = append(writes, func() error {
+					if err != nil {
+						return b.noteMissing(b.path(book+" "+s.Name), err)
+					}
+					return write(s.Name, row)
+				})
+				return true, nil
+			})
+		})
+
+		for i := 0; i < len(writes) && err == nil; i++ {
+			err = writes[i]()
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", book, err)
+		}
+	}
+	return nil
+}
+
+func (b books) path(name string) string {
+	return "books/" + cmp.Or(b.from, string(b.Office.Code)) + "/" + name
+}
+
+// line adds a line to a table. Columns and their values come in turn.
+func (b books) line(table string, pairs ...any) error {
+	var columns, cells []string
+	for i := 0; i < len(pairs); i += 2 {
+		columns = append(columns, fmt.Sprint(pairs[i]))
+		cells = append(cells, fmt.Sprint(pairs[i+1]))
+	}
+
+	var heading []byte
+	if !b.begun[table] {
+		heading = append([]byte(byteOrderMark), csvOf(columns)...)
+		b.begun[table] = true
+	}
+	return b.add(b.path(table+".csv"), append(heading, csvOf(cells)...))
+}
+
+func timeOf(ms int64) string {
+	if ms == 0 {
+		return ""
+	}
+	return time.UnixMilli(ms).In(directory.Zone).Format(time.DateTime)
+}
+
+func numbersOf(all ...ereceipt.Ref) string {
+	var names []string
+	for _, ref := range all {
+		if ref.Number > 0 {
+			names = append(names, ref.String())
+		}
+	}
+	return strings.Join(names, "; ")
+}
+
+func (b books) receipt(_ string, r ereceipt.Receipt) error {
+	return b.line("receipts", "so", r.Name(), "so_cua_nha_cung_cap", numbersOf(r.Numbers()...), "ngay", timeOf(r.At),
+		"ma_ho_so", r.Code, "nguoi_nop", r.Payer.Name, "ma_so_thue", r.Payer.TaxCode, "dia_chi", r.Payer.Address,
+		"khoan_thu", r.Line(ereceipt.Receipt{}).Fees, "so_tien", r.Amount, "nguoi_thu", r.Cashier,
+		"thay_cho", numbersOf(r.Replaces), "ngay_hoan", timeOf(r.CancelledAt), "ly_do", r.Reason)
+}
+
+func (b books) closing(name string, signed record.Record) error {
+	var c till.Closing
+	if err := wire.Unmarshal(signed.Body, &c); err != nil {
+		return b.noteMissing(b.path(name), err)
+	}
+
+	var lines []string
+	for _, e := range c.Entries {
+		lines = append(lines, fmt.Sprintf("%s (%s): %d", e.Code, e.Receipt, e.Sum))
+	}
+	return b.line("cash-closings", "so", c.Name(), "ngay", timeOf(c.At), "nguoi_thu", c.By, "nguoi_nhan", c.To,
+		"tien_mat", c.Count.Amount, "ly_do_chenh_lech", c.Count.Reason, "cac_khoan", strings.Join(lines, "; "))
+}
+
+func (b books) outgoing(_ string, e serial.Entry[outgoing.Document]) error {
+	d := e.Of
+	return b.line("outgoing", "so", d.Number, "ngay", timeOf(e.At), "trich_yeu", d.Title, "nguoi_ky", d.Signatory,
+		"noi_nhan", d.Recipient, "ma_ho_so", d.Code, "ngay_gach_bo", timeOf(d.Struck.At), "ly_do", d.Struck.Reason)
+}
+
+func (b books) complaint(_ string, c complaint.Case) (err error) {
+	for _, e := range c.Entries {
+		err = errors.Join(err, b.line("complaints", "ma", c.Code, "loai", c.Kind, "nguoi_gui", c.Sender.Name,
+			"dien_thoai", c.Sender.Phone, "email", c.Sender.Email, "dia_chi", c.Sender.Address, "ma_ho_so", c.Dossier,
+			"ngay", timeOf(e.At), "thao_tac", e.Act, "can_bo", e.By, "noi_nhan", e.To, "ket_luan", e.Finding,
+			"noi_dung", e.Text))
+	}
+	return err
+}
+
+func (b books) ecopy(ctx context.Context, c certify.ECopy) error {
+	if c.Signed.Blob.IsZero() {
+		return nil
+	}
+
+	path := b.path("electronic-copies/" + c.Ref.String() + ".pdf")
+	r, err := b.Office.Mender.OpenWhole(ctx, c.Signed)
+	if err != nil {
+		return b.noteMissing(path, err)
+	}
+	defer r.Close()
+	_, err = b.bag.write(io.Discard, path, c.Signed.Size, r)
+	return err
+}
