@@ -90,7 +90,7 @@ func (b *Bucket) Put(ctx context.Context, key string, r io.Reader, size int64) e
 	if err != nil || !versioned {
 		return err
 	}
-	return b.noteVersions(ctx)
+	return b.noteVersions(ctx, key)
 }
 
 // upload tells whether the store has given the object a version.
@@ -100,7 +100,7 @@ func (b *Bucket) upload(ctx context.Context, key string, r io.Reader, size int64
 	// Every store checks an MD5 sum. Not every store reads a body that is signed in chunks.
 	info, err := b.client.PutObject(ctx, b.name, b.prefix+key, r, size,
 		minio.PutObjectOptions{SendContentMd5: true, DisableContentSha256: true})
-	return info.VersionID != "" && info.VersionID != "null", err
+	return isVersion(info.VersionID), err
 }
 
 // Get reads an object from an offset on.
@@ -191,6 +191,8 @@ func (b *Bucket) Try(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("write to bucket %s: %w", b.name, err)
 	}
+	versioned = versioned && !never && b.readsVersion(ctx, key)
+
 	r, errRead := b.Get(ctx, key, 0)
 	if errRead == nil {
 		errRead = r.Close()
@@ -199,7 +201,7 @@ func (b *Bucket) Try(ctx context.Context) error {
 	if err := cmp.Or(b.Delete(ctx, key), errRead, errList); err != nil {
 		return fmt.Errorf("read, list and delete in bucket %s: %w", b.name, err)
 	}
-	if versioned && !never {
+	if versioned {
 		return ErrVersions
 	}
 	return nil

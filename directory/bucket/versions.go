@@ -5,6 +5,8 @@ import (
 	"errors"
 	"io/fs"
 	"strings"
+
+	"github.com/minio/minio-go/v7"
 )
 
 // ErrVersions is why [Bucket.Try] refuses a bucket that keeps what is deleted.
@@ -27,12 +29,24 @@ func (b *Bucket) versioning(ctx context.Context) (enabled, never bool) {
 	return err == nil && v.Enabled(), err == nil && v.Status == ""
 }
 
+func isVersion(id string) bool { return id != "" && id != "null" }
+
+// readsVersion is false if an object is read back without a version. Some stores name one in the answer to each
+// upload, and keep none. If the store does not answer, the upload's word holds.
+func (b *Bucket) readsVersion(ctx context.Context, key string) bool {
+	ctx, cancel := context.WithTimeout(ctx, requestTime)
+	defer cancel()
+
+	info, err := b.client.StatObject(ctx, b.name, b.prefix+key, minio.StatObjectOptions{})
+	return err != nil || isVersion(info.VersionID)
+}
+
 // noteVersions follows an upload that got a version. A store that says that it has never kept any is believed.
-func (b *Bucket) noteVersions(ctx context.Context) error {
+func (b *Bucket) noteVersions(ctx context.Context, key string) error {
 	if b.noted.Load() {
 		return nil
 	}
-	if _, never := b.versioning(ctx); !never {
+	if _, never := b.versioning(ctx); !never && b.readsVersion(ctx, key) {
 		_, err := b.upload(ctx, versionsKey, strings.NewReader(versionsNote), int64(len(versionsNote)))
 		if err != nil {
 			return err

@@ -13,9 +13,10 @@ import (
 	"motcua/directory/guarding"
 )
 
-// silentStore refuses to tell its versioning, which only its answers to uploads show.
+// silentStore refuses to tell its versioning, which only its answers about objects show.
 type silentStore struct {
 	versioned atomic.Bool
+	pretends  atomic.Bool // it names a version at each upload, and keeps none
 	objects   sync.Map
 }
 
@@ -30,7 +31,7 @@ func (s *silentStore) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.Method == http.MethodPut:
 		s.objects.Store(r.URL.Path, true)
 		w.Header().Set("X-Amz-Version-Id", "null")
-		if s.versioned.Load() {
+		if s.versioned.Load() || s.pretends.Load() {
 			w.Header().Set("X-Amz-Version-Id", "3")
 		}
 	case r.Method == http.MethodDelete:
@@ -38,6 +39,8 @@ func (s *silentStore) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusNoContent)
 	case !held:
 		w.WriteHeader(http.StatusNotFound)
+	case s.versioned.Load():
+		w.Header().Set("X-Amz-Version-Id", "3")
 	}
 }
 
@@ -70,6 +73,13 @@ func TestVersionsAreNoticedWithoutAsking(t *testing.T) {
 	}
 	must(b.Try(t.Context()))
 	keeps(false)
+
+	store.pretends.Store(true)
+	must(b.Try(t.Context()))
+	keeps(false)
+	store.pretends.Store(false)
+	b = open()
+
 	store.versioned.Store(true)
 	if err := b.Try(t.Context()); !errors.Is(err, ErrVersions) {
 		t.Errorf("Try = %v, want ErrVersions", err)
