@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"motcua/directory"
 )
@@ -67,6 +68,10 @@ func TestWhatIsLeftBeforeGoingLiveFollowsTheFacts(t *testing.T) {
 			t.Errorf("%q is not optional: %s", want, b.text())
 		}
 	}
+
+	b.omits("mới là tạm tính")
+	p.later(2 * 366 * 24 * time.Hour)
+	p.nodes[commune].officer(t, "hoa").get(page).sees("mới là tạm tính")
 
 	p.admin("binh", district)
 	alone := p.Accounts["binh"]

@@ -25,6 +25,7 @@ const signerTime = 2 * time.Second
 
 type checklistPages struct {
 	details  *detailsPages
+	edition  site.Edition
 	offices  site.OfficeTables
 	rights   *people.Rights
 	staff    *people.Staff
@@ -41,7 +42,7 @@ type checklistPages struct {
 // can do without has only advice.
 func (p *checklistPages) check(c *site.Request) (left, optional, done []ui.Card, _ error) {
 	for _, task := range []func(*site.Request) (ui.Card, error){
-		p.details.check, p.checkStaff, p.checkFees, p.checkNumbers, p.checkKey, p.checkDrill,
+		p.details.check, p.checkStaff, p.checkFees, p.checkNumbers, p.checkCalendar, p.checkKey, p.checkDrill,
 	} {
 		card, err := task(c)
 		if err != nil {
@@ -103,6 +104,17 @@ func (p *checklistPages) checkNumbers(c *site.Request) (ui.Card, error) {
 	}
 	if len(missing) > 0 {
 		card.Lines = []string{c.Lang.T("golive.no_numbers"), strings.Join(missing, "; ")}
+	}
+	return card, nil
+}
+
+// checkCalendar asks for the announced days off of this year, on which every due date rests.
+func (p *checklistPages) checkCalendar(c *site.Request) (ui.Card, error) {
+	card := ui.Card{Title: c.Lang.T("golive.calendar")}
+	days, _ := p.edition.Calendar()
+	thisYear := c.Date().Time().Year()
+	if year, _ := days.Year(thisYear); !year.Final {
+		card.Lines = []string{c.Lang.T("golive.no_calendar", thisYear)}
 	}
 	return card, nil
 }

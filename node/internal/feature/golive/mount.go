@@ -21,7 +21,7 @@ const remindFor = 30 * 24 * time.Hour
 func Mount(h *site.Host, fees *payment.Feature) {
 	o := h.Office
 	p := &checklistPages{
-		details: mountDetails(h, fees),
+		details: mountDetails(h, fees), edition: h.Edition,
 		offices: h.Offices, rights: &o.Rights, staff: &o.Staff, books: o.Reception.Books, outgoing: o.Results.Outgoing,
 		keys: &o.Signing, store: o.Store, openFees: fees.OpenFees, inCharge: o.Drafts.InCharge, finder: h.Finder,
 	}
