@@ -16,10 +16,12 @@ import (
 )
 
 func nodeReceiptsCommand() *cli.Command {
+	const address = `--address "Thôn 1, xã Diên Khánh"` + "\n"
 	c := cli.New("node receipts", "",
 		"set up electronic fee receipts, their provider or the tax office's gateway; without flags, show how they stand",
-		"motcua node receipts --data /var/lib/motcua/node --tax-code 0000000000 --provider typed\n"+
-			"motcua node receipts --data /var/lib/motcua/node --tax-code 0000000000 --letters AA --used 0\n"+
+		"motcua node receipts --data /var/lib/motcua/node --tax-code 0000000000 --provider typed "+address+
+			"motcua node receipts --data /var/lib/motcua/node --tax-code 0000000000 --provider own "+
+			"--letters AA --used 0 "+address+
 			"motcua node receipts --data /var/lib/motcua/node --gateway https://lgsp.example.vn/receipts --secret tax")
 	node := addNodeFlags(c)
 	var in server.ReceiptChange

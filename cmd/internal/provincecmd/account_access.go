@@ -101,7 +101,7 @@ func accountFactorListCommand() *cli.Command {
 
 func accountFactorRemoveCommand() *cli.Command {
 	return AccountTool("account factor remove", "WHO FACTOR", "remove a lost second factor; first check who asks for it",
-		"motcua account factor remove --data /var/lib/motcua/directory nam.dienkhanh 6f1c0a", 2,
+		"motcua account factor remove --data /var/lib/motcua/directory nam.dienkhanh 6f1c0a94d27be3580c41a7f2", 2,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			var a directory.Account
 			if err := tool.Post(ctx, "/account/factor/remove", server.FactorRequest{Who: args[0], Factor: args[1]},
