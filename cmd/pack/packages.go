@@ -13,7 +13,7 @@ import (
 
 // manual are the files of deploy/ that people read or copy.
 var manual = []string{
-	"manual/*", "manual/*/*", "manual/*/*/*", "openapi.json", "nginx/*", "prometheus/*", "sample/*",
+	"manual/*", "manual/*/*", "manual/*/*/*", "openapi.json", "container/*", "nginx/*", "prometheus/*", "sample/*",
 }
 
 // readSource reads deploy/ and the licence. A mode comes from the content, so that the umask does not matter.
@@ -54,6 +54,7 @@ func (p program) addPackages(all, from files) error {
 	all[platform+"/motcua.tar.gz"] = plain(a.gzip(a.tar(loose)))
 	all[platform+"/motcua.deb"] = plain(p.debian(a, from))
 	all[platform+"/motcua.oci.tar"] = plain(p.image(a, from))
+	all[platform+"/compose.yaml"] = from["container/compose.yaml"]
 	return a.err
 }
 
@@ -65,6 +66,7 @@ func (p program) debian(a *archiver, from files) []byte {
 		"./usr/lib/sysctl.d/60-motcua.conf": from["systemd/sysctl.conf"],
 		"./usr/share/doc/motcua/copyright":  from["LICENSE"],
 	}
+	data["./usr/share/polkit-1/rules.d/60-motcua.rules"] = from["systemd/polkit.rules"]
 	data.include("./usr/lib/systemd/system/", from.in("systemd"), "*.service", "*.timer")
 	data.include("./usr/share/doc/motcua/", from, manual...)
 	data.include("./usr/share/", from.in("share"), "*/*/*")
