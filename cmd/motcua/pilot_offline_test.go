@@ -73,7 +73,7 @@ func TestFromAnSMSToTheResultWhileTheWardIsOff(t *testing.T) {
 type onSiteOffice struct {
 	pilot        *plainPilot
 	data, portal string
-	serving      []string // the command that join has printed
+	serving      []string // the command that starts it
 	stop         func(os.Signal)
 }
 
@@ -83,7 +83,7 @@ func (p *plainPilot) addOnSite(office string) *onSiteOffice {
 	command := firstMatch(p.t, `motcua (node serve .*)`, said)
 
 	o := &onSiteOffice{
-		pilot: p, serving: strings.Fields(command),
+		pilot: p, serving: []string{"setup", "serve", "--lang", "en", "--data", p.dir + "/" + office},
 		data: firstMatch(p.t, `--data (\S+)`, command), portal: "https://" + firstMatch(p.t, `--https (\S+)`, command),
 	}
 	p.onSite = map[string]string{office: o.portal}
@@ -92,7 +92,7 @@ func (p *plainPilot) addOnSite(office string) *onSiteOffice {
 }
 
 func (o *onSiteOffice) switchOn() {
-	_, o.stop = o.pilot.runUntil("ready", o.serving...)
+	_, o.stop = o.pilot.runUntil(pilotServes, o.serving...)
 	o.pilot.awaitPortal(o.portal)
 }
 

@@ -147,7 +147,7 @@ func (r Restore) awaitStart(ctx context.Context, reports []host.Report) (failed 
 	running := slices.DeleteFunc(s.Offices, func(o host.Office) bool { return o.State != host.Running })
 	std := r.Std
 	std.Lang.Sayf(std.Out, "%d of %d offices run. Later work is missing: see "+
-		`"After any loss of data" in manual/province/backup-and-recovery.md.`, len(running), all)
+		`"After any loss of data" in manual/province/restore.md.`, len(running), all)
 	return failed
 }
 

@@ -70,8 +70,23 @@ func (p *Plan) takeBackups(text string, m *machine) error {
 		return cli.Errorf("the services cannot reach %s: mount the disk at /srv/backup", dir)
 	case !isEmpty(dir) && !slices.Contains(m.FormerBackups, dir):
 		return cli.Errorf("%s is not empty: name another folder, or restore its backups with setup --restore KIT", dir)
+	case m.systemd && !m.canGiveAway(dir):
+		return cli.Errorf("the services cannot own files in %s, as on exFAT: format that disk as ext4", dir)
 	}
 	return checkWritable(dir)
+}
+
+// canGiveAway is false if a folder's file system does not let the services' user own what root makes there.
+func (m *machine) canGiveAway(dir string) bool {
+	for !exists(dir) {
+		dir = filepath.Dir(dir)
+	}
+	probe, err := os.MkdirTemp(dir, ".motcua-")
+	if err != nil {
+		return true // checkWritable says what is wrong
+	}
+	defer os.Remove(probe)
+	return m.makeFolder(probe) == nil
 }
 
 // othersMayEnter tells whether every user can pass through a folder, as far as it exists, and those above it.

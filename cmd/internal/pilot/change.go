@@ -107,6 +107,10 @@ func (s *setup) checkChangeable(a answers) error {
 		return cli.Usagef("this machine has joined a province: setup changes only its --address and --trusted-proxies")
 	}
 
+	if slices.Contains(m.servers(), nodeService) && cmp.Or(a.address, m.Address) != m.Address {
+		return cli.Usagef("an office's own node takes another address by motcua node serve --addr and --portal")
+	}
+
 	a.address, a.domain, a.backups = "", "", ""
 	return s.checkSame(a)
 }

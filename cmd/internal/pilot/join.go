@@ -6,11 +6,13 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 
 	"motcua/cmd/enrol"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/host"
+	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/directory/server"
 	node "motcua/node/server"
@@ -21,6 +23,7 @@ func joinCommand(run Runner) *cli.Command {
 		"motcua join dir-2.token")
 	var f machineFlags
 	f.add(c)
+	first := c.Flags.Bool("enrol", false, "with an invitation: start its offices, which never had a machine")
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
 			return cli.Usagef("join: give the token's file, or - to read the token from standard input")
@@ -33,8 +36,13 @@ func joinCommand(run Runner) *cli.Command {
 		if err != nil {
 			return err
 		}
+		if t.Invited != "" && *first {
+			return m.joinAsInvited(ctx, t.Invited, func() error {
+				return run(ctx, std, []string{"host", "enrol", "--data", m.folder(hostService), args[0]})
+			})
+		}
 		if t.Invited != "" {
-			return m.joinAsInvited(ctx, t.Invited)
+			return m.joinAsInvited(ctx, t.Invited, m.askForInvitation)
 		}
 		if err := m.findAddress(ctx, t); err != nil {
 			return err
@@ -150,15 +158,14 @@ func (m *machine) joinAsHost(ctx context.Context, invited []invitee) error {
 	return m.stay(ctx)
 }
 
-// joinAsInvited starts a host without offices. The invitation does not say whether they are to be restored.
-func (m *machine) joinAsInvited(ctx context.Context, name string) error {
+// joinAsInvited starts a host and then calls next. An invitation does not say whether its offices are to be restored.
+func (m *machine) joinAsInvited(ctx context.Context, name string, next func() error) error {
 	m.Address = cmp.Or(m.Address, name)
 	if m.Address != name {
 		return cli.Errorf("this machine is %s, and the invitation is for %s: take it there", m.Address, name)
 	}
 	if m.answers(ctx, hostService) {
-		m.askForInvitation()
-		return nil
+		return next()
 	}
 	if err := m.open(ctx); err != nil {
 		return err
@@ -167,14 +174,17 @@ func (m *machine) joinAsInvited(ctx context.Context, name string) error {
 	if err := m.start(ctx, hostService); err != nil {
 		return err
 	}
-	m.askForInvitation()
+	if err := next(); err != nil {
+		return err
+	}
 	return m.stay(ctx)
 }
 
-func (m *machine) askForInvitation() {
+func (m *machine) askForInvitation() error {
 	std := m.std
 	std.Lang.Sayf(std.Out, "The host runs. Give the invitation to: motcua host restore --data %q", m.folder(hostService))
-	std.Lang.Sayf(std.Out, "For offices that never had a machine, use host enrol in place of host restore.")
+	std.Lang.Sayf(std.Out, "For offices that never had a machine, repeat join with --enrol.")
+	return nil
 }
 
 func (m *machine) addOffices(ctx context.Context, invited []invitee) error {
@@ -189,11 +199,12 @@ func (m *machine) addOffices(ctx context.Context, invited []invitee) error {
 	return err
 }
 
-// joinAsOffice answers the questions of node enrol.
+// joinAsOffice enrols an office's own node, and starts it.
 func (m *machine) joinAsOffice(ctx context.Context, t directory.Token) error {
-	dir := m.folder("node")
+	dir := m.folder(nodeService)
 	place, err := node.PlaceOf(dir)
-	if len(m.servers()) > 0 || err == nil && place.Office != t.Office {
+	hasServer := m.hasGenesis() || exists(m.folder(hostService))
+	if hasServer || err == nil && place.Office != t.Office {
 		return cli.Errorf("%s has another server already: use the token on another machine", m.root)
 	}
 	if err != nil {
@@ -203,7 +214,34 @@ func (m *machine) joinAsOffice(ctx context.Context, t directory.Token) error {
 			return err
 		}
 	}
-	std := m.std
+	return m.startOffice(ctx)
+}
+
+func (m *machine) startOffice(ctx context.Context) error {
+	dir, std := m.folder(nodeService), m.std
 	std.In = strings.NewReader("") // for an enrolled machine it asks nothing, and starts the service
-	return m.run(ctx, std, []string{"node", "enrol", "--data", dir, "--lang", string(std.Lang)})
+	finish := []string{"node", "enrol", "--data", dir, "--lang", string(std.Lang)}
+	if runtime.GOOS == "windows" || node.Restoring(dir) {
+		return m.run(ctx, std, finish)
+	}
+
+	m.attached = m.isSupervised()
+	if err := m.open(ctx); err != nil {
+		return err
+	}
+	defer m.close(ctx)
+
+	switch {
+	case m.systemd:
+		if err := m.enable(ctx, nodeService); err != nil {
+			return err
+		}
+	case m.answers(ctx, nodeService):
+	case provincecmd.IsTerminal(m.std.In):
+		std.Lang.Sayf(std.Out, "Sign in at:      %s/en/desk", portalAt(m.Address, m.httpsPort()))
+		return m.stay(ctx)
+	default: // a script expects this command to end
+		defer std.Lang.Sayf(std.Out, "Or, with this machine's settings: motcua setup serve --data %q", m.root)
+	}
+	return m.run(ctx, std, finish)
 }

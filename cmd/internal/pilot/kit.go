@@ -46,7 +46,7 @@ Nơi sao lưu / Backups: %s
 Dấu vân tay của tỉnh, để công bố / The province's fingerprint, to publish: %s
 Quản trị viên đầu tiên / First admin: %s
 Mật khẩu đầu / First password: %s
-Cách khôi phục / How to restore: manual/province/backup-and-recovery.md
+Cách khôi phục / How to restore: manual/province/restore.md
 `
 
 func checkKit(kit, root string) error {

@@ -26,6 +26,7 @@ import (
 const (
 	directoryService = "directory"
 	hostService      = "host"
+	nodeService      = "node" // of an office with its own machine
 )
 
 const (

@@ -278,7 +278,7 @@ func (r *restore) report(ctx context.Context) error {
 	r.m.listPortals(ctx, hosted.Offices)
 	fmt.Fprintln(std.Out)
 	std.Lang.Sayf(std.Out, `Staff sign in as before. Lock the kit away, and go on with "The pilot is lost" in `+
-		"manual/province/backup-and-recovery.md.")
+		"manual/province/restore.md.")
 	return r.reportOtherMachines(ctx)
 }
 

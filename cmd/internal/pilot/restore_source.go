@@ -123,7 +123,7 @@ func hostOf(addr string) string {
 // checkLost refuses to make a second directory beside one that runs, or may run.
 func (s *source) checkLost(ctx context.Context, allLost bool) error {
 	if count := len(s.origin.Servers); count > 1 && !allLost {
-		return cli.Errorf(`the province has %d servers: see "The pilot is lost" in `+
+		return cli.Errorf(`the province has %d servers: see "A host is lost" in `+
 			"manual/province/backup-and-recovery.md; if none is left, give --yes-all-servers-are-lost", count)
 	}
 	dialer := net.Dialer{Timeout: 3 * time.Second}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"motcua/cmd/internal/cli"
+	node "motcua/node/server"
 )
 
 func serveCommand(run Runner) *cli.Command {
@@ -38,6 +39,9 @@ func (m *machine) servers() (all []string) {
 	}
 	if exists(m.folder(hostService)) {
 		all = append(all, hostService)
+	}
+	if all == nil && exists(m.file(machineFile).Path) && node.Enrolled(m.folder(nodeService)) == nil {
+		all = append(all, nodeService)
 	}
 	return all
 }
@@ -82,13 +86,18 @@ func (m *machine) serveLine(server string) []string {
 		line = append(line, "--trusted-proxies", m.Proxies)
 	}
 
-	switch {
-	case server == directoryService:
-		return append(line, "--listen", m.listen(m.directoryPort()), "--https", "", "--backups", m.dailyFolder())
-	case m.Port == 0:
-		return append(line, "--listen", m.listen(usualPort+1), "--https", m.listen(443), "--redirect", m.listen(80))
+	port, redirect := m.Port+2, ""
+	if m.Port == 0 {
+		port, redirect = usualPort+1, m.listen(80)
 	}
-	return append(line, "--listen", m.listen(m.Port+2), "--https", m.listen(m.httpsPort()), "--redirect", "")
+	switch server {
+	case directoryService:
+		return append(line, "--listen", m.listen(m.directoryPort()), "--https", "", "--backups", m.dailyFolder())
+	case nodeService:
+		port = m.directoryPort()
+		line = append(line, "--http", "127.0.0.1:0")
+	}
+	return append(line, "--listen", m.listen(port), "--https", m.listen(m.httpsPort()), "--redirect", redirect)
 }
 
 // stay starts all servers of the machine. Unless systemd or another command has them, it runs them until ctx ends.
