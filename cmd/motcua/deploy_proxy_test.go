@@ -51,7 +51,7 @@ func startNginx(t *testing.T, addr, node string) *http.Client {
 	defer lender.Close()
 	key, err := x509.MarshalPKCS8PrivateKey(lender.TLS.Certificates[0].PrivateKey)
 	noError(t, err)
-	site := strings.NewReplacer("listen 443", "listen "+addr, "/etc/motcua", dir, "http://127.0.0.1:8080", node).
+	site := strings.NewReplacer("listen 443", "listen "+addr, "/etc/motcua", dir, "https://192.168.5.2", node).
 		Replace(deployed(t, "nginx/motcua.conf"))
 	for _, kind := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
 		site += kind + "_temp_path temp;"

@@ -73,9 +73,9 @@ func (p province) walk(t *testing.T, page string) (printed string) {
 
 func TestTheCeremonyAsWritten(t *testing.T) {
 	t.Parallel()
-	d := byCeremony(t, "H32.01", "H32.22651", "H32.22366")
+	d := byCeremony(t, "H32.HCC", "H32.229", "H32.212")
 	p, office := d.province, d.add("office", "192.168.1.10")
-	p["server"].run(`motcua account add --office H32.22672 --role admin --name NAME quantri.22672 >password` +
+	p["server"].run(`motcua account add --office H32.232 --role admin --name NAME quantri.22672 >password` +
 		atDirectory)
 	p.enrolsByDialogue(t)
 
@@ -100,7 +100,7 @@ func TestTheCeremonyAsWritten(t *testing.T) {
 // enrolsByDialogue enrols the office by answering the questions of node enrol. The first day's test covers join.
 func (p province) enrolsByDialogue(t *testing.T) {
 	office := p["office"]
-	p["server"].run("motcua office token H32.22672 > token.txt")
+	p["server"].run("motcua office token H32.232 > token.txt")
 	office.run("apt install -y ./motcua.deb")
 
 	screen, _ := office.try(" token.txt\n\n\n", "motcua node enrol --lang en")
@@ -110,7 +110,7 @@ func (p province) enrolsByDialogue(t *testing.T) {
 		"    Press Enter for https://192.168.1.10\n",
 		"3/3 At which address do the machines of other offices find this one?\n",
 		"    Press Enter for 192.168.1.10:8600\n",
-		"Done. The node of H32.22672 runs, and starts with the machine.\n",
+		"Done. The node of H32.232 runs, and starts with the machine.\n",
 		"Staff sign in at https://192.168.1.10/en/desk\n")
 
 	office.run("motcua node doctor || [ $? = 3 ]")
@@ -132,7 +132,7 @@ func (p province) takesAnUpdateAndGoesBack(t *testing.T) {
 
 func (p province) survivesBadReleases() {
 	laptop, server, office := p["laptop"], p["server"], p["office"]
-	const offer = "motcua release offer --first H32.22672 release" + atDirectory + byOrder
+	const offer = "motcua release offer --first H32.232 release" + atDirectory + byOrder
 	// This program passes its trial, and then never serves.
 	laptop.run(`echo v91.0.0 >release/VERSION
 		printf '#!/bin/sh\n[ $2 = update ] && exec /usr/bin/motcua "$@"\n' | gzip >$(ls release/*.gz)`)
@@ -141,7 +141,7 @@ func (p province) survivesBadReleases() {
 	server.run(offer)
 	office.await("motcua node update" + atNode + " | grep v91")
 	office.ends(1, "motcua node update now"+atNode, "ended 3 times", "serves as before")
-	server.await("motcua release status" + atDirectory + " | grep 'has failed at H32.22672'")
+	server.await("motcua release status" + atDirectory + " | grep 'has failed at H32.232'")
 }
 
 const clerksBrowser = "curl -fsSL -c /tmp/cookies -b /tmp/cookies http://127.0.0.1:8080"

@@ -27,13 +27,16 @@ type hostedProvince struct {
 	province
 	t       *testing.T
 	stick   string
+	system  string // that its machines boot
 	offices []demo.HostedOffice
 }
 
 // newNetwork boots the first server, which has the switch.
-func newNetwork(t *testing.T) *hostedProvince {
-	d := &hostedProvince{t: t, stick: newStick(t)}
-	d.province = province{"server": boot(t, d.stick)}
+func newNetwork(t *testing.T) *hostedProvince { return newNetworkOf(t, debian12) }
+
+func newNetworkOf(t *testing.T, system string) *hostedProvince {
+	d := &hostedProvince{t: t, stick: newStick(t), system: system}
+	d.province = province{"server": bootFrom(t, d.stick, system)}
 	sh(t, "", `nsenter -t $1 -n sh -ec 'ip link add switch type bridge; ip address add 192.168.1.2/24 dev switch
 		ip link set switch up'`, d.province["server"].pid)
 	d.province["server"].join("dir-1")
@@ -56,7 +59,7 @@ func byCeremony(t *testing.T, codes ...directory.OfficeCode) *hostedProvince {
 			motcua calendar add-year --year $year --final --decision NOTICE` + atDirectory + `
 		done
 		motcua calendar publish --decision NOTICE` + atDirectory)
-	hosted := slices.DeleteFunc(khanhhoa.Offices2025(), func(o directory.Office) bool {
+	hosted := slices.DeleteFunc(khanhhoa.NationalOffices(), func(o directory.Office) bool {
 		return codes != nil && !slices.Contains(codes, o.Code)
 	})
 	var err error
@@ -76,7 +79,7 @@ func byCeremony(t *testing.T, codes ...directory.OfficeCode) *hostedProvince {
 
 // add boots a machine, and plugs it into the switch. Its port there has its name.
 func (d *hostedProvince) add(name, address string) machine {
-	m := boot(d.t, d.stick)
+	m := bootFrom(d.t, d.stick, d.system)
 	sh(d.t, "", `nsenter -t $1 -n sh -ec "ip link add $3 type veth peer eth0 netns $2; ip link set $3 master switch up"
 		nsenter -t $2 -n sh -ec "ip address add $4/24 dev eth0; ip link set eth0 up"`,
 		d.province["server"].pid, m.pid, name, address)

@@ -49,8 +49,12 @@ func guestFolder(t *testing.T) string {
 	return dir
 }
 
-func boot(t *testing.T, stick string) machine {
-	debian, err := os.Open(testenv.Installed(t, "debian.tar"))
+const debian12 = "debian.tar"
+
+func boot(t *testing.T, stick string) machine { return bootFrom(t, stick, debian12) }
+
+func bootFrom(t *testing.T, stick, system string) machine {
+	debian, err := os.Open(testenv.Installed(t, system))
 	check(t, err)
 	defer debian.Close()
 	cmd := exec.Command("sh", "-c", read(t, "testdata/boot"), "boot", guestFolder(t), stick)

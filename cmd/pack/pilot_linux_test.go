@@ -13,6 +13,7 @@ import (
 const (
 	growth      = "\n## Grow to three servers and a host"
 	pilotPortal = "https://192.168.1.2"
+	firstWard   = "H32.212" // Nha Trang
 	ownPassword = "một mật khẩu rất dài 2026"
 )
 
@@ -92,7 +93,7 @@ func TestTheFirstDayAsWritten(t *testing.T) {
 	admin.open("/vi/desk/go-live").sees("Chưa ai có vai trò", "Chưa khôi phục thử")
 	pc.visit(pilotPortal+":9002", "quantri", ownPassword).sees("Diên Khánh")
 	clerk := certifiesACopy(pilot, pc)
-	pilot.run("motcua node restore --verify --data " + hostFolder + "/H32.22366")
+	pilot.run("motcua node restore --verify --data " + hostFolder + "/H32.212")
 	if strings.Contains(admin.open("/vi/desk/go-live").page, "Chưa khôi phục thử") {
 		t.Error("the drill is still left to do")
 	}
@@ -111,16 +112,16 @@ func TestTheFirstDayAsWritten(t *testing.T) {
 	pilot.run("grep 'fire, theft' /tmp/said") // the backups have not moved
 	pc.visit("https://192.168.1.5", captured(t, `signs in as (\S+)\.`, printed), captured(t, `once: (\S+)`, printed))
 	contains(t, p.walk(t, ofOffice), "Staff sign in at https://192.168.1.10/en/desk")
-	pilot.run(`motcua host token --admin "Võ Lan" H32.02 | motcua join -`, pilotPortal+":9003")
+	pilot.run(`motcua host token --admin "Võ Lan" H32.16 | motcua join -`, pilotPortal+":9003")
 	clerk.open("/vi/desk/certify/books").sees("Số tiếp theo: 7432")
 
 	pilot.run("systemctl stop motcua-directory")
-	p["dir-3"].await("motcua office token H32.04")
+	p["dir-3"].await("motcua office token H32.11")
 }
 
 // certifiesACopy gives the pilot's first ward its staff, and returns the clerk.
 func certifiesACopy(pilot, pc machine) *visitor {
-	const add, screen = "motcua account add --office H32.22366 2>/dev/null ", "/vi/desk/certify"
+	const add, screen = "motcua account add --office H32.212 2>/dev/null ", "/vi/desk/certify"
 	signer := strings.Fields(pilot.run(add + `--role signatory --name "Phạm Minh" minh`))[0]
 	password := strings.Fields(pilot.run(add + `--role desk --name "Đỗ Thu" thu`))[0]
 	pc.visit(pilotPortal, "minh", signer)

@@ -27,9 +27,9 @@ import (
 )
 
 const (
-	centre  directory.OfficeCode = "H32.01"
-	leaver  directory.OfficeCode = "H32.22651"
-	stayer  directory.OfficeCode = "H32.22366"
+	centre  directory.OfficeCode = "H32.HCC"
+	leaver  directory.OfficeCode = "H32.229"
+	stayer  directory.OfficeCode = "H32.212"
 	spareAt                      = "192.168.1.11"
 )
 
