@@ -1,6 +1,9 @@
 package catalogue
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // decode brings the texts of a sheet to Unicode. Each that was written for an old font is told with its row.
 func (r *bookReader) decode(s *Sheet) {
@@ -46,9 +49,26 @@ func oldFontOf(s *Sheet) string {
 	return ""
 }
 
+// OldFont names the font from which [Sheet.Decode] converts a sheet, "" for none. Foreign names are no sign of one:
+// some text must have two broken words, and become Vietnamese as a whole.
+func (s *Sheet) OldFont() string {
+	font := oldFontOf(s)
+	proves := func(text string) bool {
+		meant, from := asMeant(text, font)
+		return from != "" && brokenWords(meant) == 0 && (brokenWords(text) > 1 || signs(text))
+	}
+	if font == "" || !slices.ContainsFunc(s.Rows, func(row []string) bool { return slices.ContainsFunc(row, proves) }) {
+		return ""
+	}
+	return font
+}
+
 // Decode brings the texts of any sheet to Unicode: those of old fonts, and UTF-8 that was read as Latin-1.
+// A sheet in Unicode has no old font: "König" is a name there.
 func (s *Sheet) Decode() {
-	new(bookReader).decode(s)
+	if s.OldFont() != "" {
+		new(bookReader).decode(s)
+	}
 	for _, cells := range s.Rows {
 		for j, v := range cells {
 			if better, ok := mend(v); ok {

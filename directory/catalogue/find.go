@@ -19,6 +19,8 @@ type Layout[C comparable] struct {
 	Person C
 	// Ditto are the columns in which "nt" repeats the cell above.
 	Ditto []C
+
+	answered func(heading string) (C, bool) // set by [FindAsking]
 }
 
 // Bounds of one sheet. Rows beyond them are left out, as having no headings.

@@ -13,15 +13,30 @@ func (l *Layout[C]) column(heading string) (c C) {
 	if heading == "" || len(heading) > maxHeadingText {
 		return c
 	}
+	if said, ok := l.answer(heading); ok {
+		return said
+	}
 	if l.Person != c && namePartOf(heading) != noName {
 		return l.Person
 	}
 	return l.Column(heading)
 }
 
+// answer is the column that a person has named for a heading.
+func (l *Layout[C]) answer(heading string) (c C, ok bool) {
+	if l.answered == nil || len(heading) > maxHeadingText {
+		return c, false
+	}
+	return l.answered(heading)
+}
+
 // below reads a heading in two rows. Alone tells that the upper one has no other column: a lower one that is unknown
 // is then a remark. Among several it may mean the opposite, as "Không" does beside "Có".
 func (l *Layout[C]) below(upper, lower string, alone bool) (c C) {
+	if said, ok := l.answer(upper + " " + lower); ok {
+		return said
+	}
+
 	switch {
 	case upper == "" || lower == "" || upper == lower:
 		return l.column(cmp.Or(upper, lower))

@@ -117,6 +117,10 @@ func IsTariffs(s Sheet) bool {
 	}
 	// Rates alone. A catalogue may have these columns too: beside the names of procedures, or on its sheet of fees.
 	t, found := find(colAmount, colFee, colFrom)
+	if !found { // as a council's resolution has them
+		t, found = find(colAmount, colProcedures)
+		found = found && slices.ContainsFunc(t.Unread(), func(h string) bool { return fold.Fold(h) == "don vi tinh" })
+	}
 	ofCatalogue := func(name string) bool { return catalogueName().MatchString(fold.Fold(name)) }
 	return found && !ofCatalogue(s.Name) && !slices.ContainsFunc(t.Unread(), ofCatalogue)
 }
@@ -173,7 +177,7 @@ func checkTariffTables(tables []*Table[string], left Omissions) error {
 		rows += len(t.Records)
 		switch {
 		case !t.Whole():
-			return fmt.Errorf("row %d lacks the column %q; %s", t.Top+1, t.Lacking()[0], advice)
+			return fmt.Errorf("tariffs: row %d lacks the column %q; %s", t.Top+1, t.Lacking()[0], advice)
 		case t.Twice() != nil:
 			return fmt.Errorf("row %d has the column %q twice; keep one", t.Top+1, t.Columns[t.Twice()[0]])
 		case t.OtherUnit(colAmount) != "":

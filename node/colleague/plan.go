@@ -219,20 +219,25 @@ var roleWords = map[directory.Role][]string{
 	directory.Admin:       {"quan tri", "quan tri vien"},
 }
 
+// roleMarks part the roles of one cell.
+const roleMarks = ",;+/\n"
+
+func namesRole(word string, role directory.Role) bool {
+	return isOneOf(word, string(role), text.VI.Role(role), text.EN.Role(role)) || isOneOf(word, roleWords[role]...)
+}
+
 func isOneOf(typed string, names ...string) bool {
 	return slices.ContainsFunc(names, func(n string) bool { return n != "" && fold.Fold(n) == fold.Fold(typed) })
 }
 
 func (r *rowReader) grants(allowed []directory.Role) (out []directory.Grant) {
-	typed, fields := split(r.Cells["role"], ",;+/\n"), r.fieldIDs()
+	typed, fields := split(r.Cells["role"], roleMarks), r.fieldIDs()
 	if len(typed) == 0 {
 		r.fault("role", "colleague.need_role", "")
 	}
 	for _, role := range allowed {
-		before, id := len(typed), string(role)
-		typed = slices.DeleteFunc(typed, func(s string) bool {
-			return isOneOf(s, id, text.VI.Role(role), text.EN.Role(role)) || isOneOf(s, roleWords[role]...)
-		})
+		before := len(typed)
+		typed = slices.DeleteFunc(typed, func(s string) bool { return namesRole(s, role) })
 		g := directory.Grant{Office: r.office, Role: role, Fields: fields}
 		if role == directory.DeskOfficer {
 			g.Steps = people.DeskSteps()

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
@@ -117,14 +118,44 @@ func Read(b []byte) (out []Row, err error) {
 
 // ReadList finds the colleagues in the sheets of a file, below headings in any order. Its error is a [Fault] or a
 // [*sheet.Refusal]. If nobody is found, the list still names what is hidden.
-func ReadList(b []byte) (List, error) { return readList(b, nil) }
+func ReadList(b []byte) (List, error) { return readList(b, nil, nil) }
 
 // ReadList is [ReadList] without the rows that name another of the offices.
 func (m Maker) ReadList(b []byte, offices []directory.Office) (List, error) {
-	return readList(b, officesBut(m.Staff.Code, offices, m.Staff.Today()))
+	return m.ReadAsking(b, offices, nil)
 }
 
-func readList(b []byte, others officeNames) (out List, _ error) {
+// ReadAsking is [Maker.ReadList] with what the admin has said of unknown headings and roles.
+func (m Maker) ReadAsking(b []byte, offices []directory.Office, said *catalogue.Meanings) (List, error) {
+	return readList(b, officesBut(m.Staff.Code, offices, m.Staff.Today()), said)
+}
+
+// ExplainRoles replaces each unknown word of a row's roles by the role that it was said to mean.
+func (r Row) ExplainRoles(said *catalogue.Meanings) {
+	words := split(r.Cells["role"], roleMarks)
+	for i, word := range words {
+		known := false
+		for role := range roleWords {
+			known = known || namesRole(word, role)
+		}
+		if known {
+			continue
+		}
+		if role := said.Ask("role", word); role != "" {
+			words[i] = role
+			r.Cells["role"] = strings.Join(words, ";")
+		}
+	}
+}
+
+func columnNamed(_, answer string) string {
+	if headings[answer] == nil {
+		return ""
+	}
+	return answer
+}
+
+func readList(b []byte, others officeNames, said *catalogue.Meanings) (out List, _ error) {
 	if len(b) > MaxFile {
 		return List{}, tooMany()
 	}
@@ -136,9 +167,12 @@ func readList(b []byte, others officeNames) (out List, _ error) {
 		if len(book.Sheets) == 1 && !s.Hidden.Sheet {
 			s.Name = ""
 		}
-		if err := out.add(s, others); err != nil {
+		if err := out.add(s, others, said); err != nil {
 			return List{}, err
 		}
+	}
+	for _, row := range out.Rows {
+		row.ExplainRoles(said)
 	}
 	if len(out.Rows) == 0 {
 		return out, Fault{Column: "file", Key: "colleague.no_rows"}
@@ -150,9 +184,9 @@ func tooMany() Fault {
 	return Fault{Column: "file", Key: "colleague.too_many", Detail: strconv.Itoa(MaxRows)}
 }
 
-func (l *List) add(s catalogue.Sheet, others officeNames) error {
+func (l *List) add(s catalogue.Sheet, others officeNames, said *catalogue.Meanings) error {
 	s.Decode()
-	tables, left := catalogue.Find(s, layout())
+	tables, left := catalogue.FindAsking(said, s, columnNamed, layout())
 	l.LeftOut = append(l.LeftOut, left...)
 	var hidden []int
 	for _, t := range tables {

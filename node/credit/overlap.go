@@ -28,6 +28,9 @@ const viaGateway = "gateway"
 // postingDays is by how many days the date of a booking may differ from that of the transfer.
 const postingDays = 3
 
+// holidayDays takes its place where number and text are the same: at Tết a bank posts up to eight days later.
+const holidayDays = 10
+
 // DayOnly tells whether the notice has a day, but no time of day.
 func (n Notice) DayOnly() bool { return n.day().Time().UnixMilli() == n.At }
 
@@ -53,7 +56,11 @@ func sight(t Transfer, via string, codes []string) sighting {
 func likeness(a, b sighting) int {
 	apart := (time.Duration(a.midnight-b.midnight) * time.Millisecond).Abs()
 	otherAccount := a.Source != b.Source && a.Source != "" && b.Source != ""
-	if a.Amount != b.Amount || otherAccount || apart > postingDays*24*time.Hour {
+	days := time.Duration(postingDays)
+	if a.reference != "" && a.reference == b.reference && a.text == b.text {
+		days = holidayDays
+	}
+	if a.Amount != b.Amount || otherAccount || apart > days*24*time.Hour {
 		return 0
 	}
 	sameDay, sameText, oneWay := apart == 0, a.text == b.text, a.via == b.via

@@ -79,7 +79,12 @@ func (cs *Credits) unseen(via string, all []Transfer) (out []Transfer, err error
 
 // findEarlier returns for each transfer the credit that is the same money, or nil.
 func (cs *Credits) findEarlier(via string, all []Transfer) ([]*Credit, error) {
-	stored, err := cs.around(all)
+	days := postingDays
+	if via == ViaStatement {
+		days = holidayDays
+	}
+
+	stored, err := cs.around(all, days)
 	stored = slices.DeleteFunc(stored, func(c Credit) bool {
 		reported := cmp.Or(c.Via, viaGateway) == via || slices.Contains(c.Also, via)
 		return c.Notice.Source == Platform || reported && via != ViaStatement
@@ -105,10 +110,10 @@ func (cs *Credits) findEarlier(via string, all []Transfer) ([]*Credit, error) {
 }
 
 // around lists the credits of the transfers' days, and of the days on which they may have been posted.
-func (cs *Credits) around(all []Transfer) (out []Credit, _ error) {
+func (cs *Credits) around(all []Transfer, days int) (out []Credit, _ error) {
 	read := map[directory.Date]bool{}
 	for _, in := range all {
-		for shift := -postingDays; shift <= postingDays; shift++ {
+		for shift := -days; shift <= days; shift++ {
 			day := directory.DateOf(in.day().Time().AddDate(0, 0, shift))
 			if read[day] {
 				continue

@@ -65,12 +65,12 @@ func printed[T any](all []T) (out []string) {
 }
 
 func readResidents(file []byte) outcome {
-	l, err := residents.Read(file, "2026-11-25")
+	l, err := residents.Read(file, "2026-11-25", nil)
 	return outcome{printed(l.People), fmt.Sprint(l.LeftOut.In("en"), l.Skipped, err), err != nil || l.Skipped != nil}
 }
 
 func readStatement(file []byte) outcome {
-	s, err := statement.Read(file, time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone))
+	s, err := statement.Read(file, time.Date(2026, 11, 25, 9, 0, 0, 0, directory.Zone), nil)
 	for i := range s.Lines {
 		s.Lines[i].Row = 0
 	}

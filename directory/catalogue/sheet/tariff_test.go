@@ -107,6 +107,7 @@ func TestWhatATariffCannotTakeIsNamed(t *testing.T) {
 		{"Đơn vị tính: 1.000 đồng\n" + head + row, "another unit"},
 		{strings.Replace(head, "(đồng)", "(nghìn đồng)", 1) + row, `lacks the column "Mức thu (đồng)"`},
 		{"Mã thủ tục,Tên khoản thu,Từ ngày,Căn cứ,Mức thu (đồng)\n1.004873,a,15/01/2027,b,9000", "lacks the column"},
+		{"Mã thủ tục,Nội dung,Đơn vị tính,Mức thu\n1.004873,a,hồ sơ,9000", "lacks the column"},
 		{head + "\tMức thu trực tuyến" + row, "Mức thu trực tuyến"},
 	} {
 		_, table, err := ReadTariffTable("a", []byte(c[0]))

@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/casework/homeward"
 	"motcua/node/internal/casework/subjects"
 	"motcua/node/internal/casework/urge"
+	"motcua/node/internal/catalogue/meanings"
 	"motcua/node/internal/module"
 	"motcua/node/internal/reading/malware"
 	"motcua/node/internal/reading/textlayer"
@@ -72,6 +73,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 			Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit, CallOff: o.Endings.Watch().Step,
 		}).Module(),
 		malware.Module(),
+		meanings.Module(),
 		money.Service{Office: o}.Module(),
 		s.Behalf.Module(),
 		s.Below.Module(),

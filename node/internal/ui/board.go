@@ -10,8 +10,9 @@ import (
 type Board struct {
 	Form
 	Heading, Over, Back string
-	Answer              string // what the reader came for
-	Alarm               bool   // the Answer is bad news
+	Answer              string    // what the reader came for
+	Alarm               bool      // the Answer is bad news
+	Meanings            *Meanings // of an import
 	Terms               []View
 	Tiles               []Tile
 	Sections            []BoardSection

@@ -14,7 +14,8 @@ type TillPage struct {
 	Warnings            []string
 	Query               []Field // chooses what is shown
 	Rows                []Row
-	Buttons             []Link // the first is the main one
+	Buttons             []Link    // the first is the main one
+	Meanings            *Meanings // of an import
 	Ask                 *TillForm
 	Lists               []TillList
 	Links               []Link

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/url"
 	"slices"
 	"strings"
@@ -14,6 +13,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/colleague"
 	"motcua/node/internal/site"
@@ -30,6 +30,7 @@ type colleaguePages struct {
 	repeats *site.Repeats
 
 	previews site.Previews[colleague.List]
+	importer *site.Importer
 
 	mu     sync.Mutex
 	recent []madeAccount // in memory alone
@@ -65,6 +66,7 @@ func (h *colleaguePages) showForm(c *site.Request, a directory.Account, v url.Va
 	if strings.Contains(site.PathOf(c), "/workbook") {
 		c.OwnPath = ColleaguesPath + "/workbook"
 		out = AddColleagues(c.Lang, may.Roles, fields, may.Room)
+		out.Meanings = h.importer.Questions(c, a)
 	}
 	out.Form, out.Ask.Fields = ui.Form{Once: site.NewOnce(), Problems: faults}, ui.Beside(out.Ask.Fields, faults)
 	if may.Room == 0 || len(may.Roles) == 0 {
@@ -97,17 +99,17 @@ func (h *colleaguePages) addMany(c *site.Request, a directory.Account) error {
 func (h *colleaguePages) withList(
 	c *site.Request, a directory.Account, use func(url.Values, []byte, colleague.List) error,
 ) error {
-	v, file, err := c.Upload()
-	var b []byte
-	if file != nil {
-		b, err = io.ReadAll(io.LimitReader(file.Body, colleague.MaxFile+1))
-	}
-	if c.Drain(); err != nil {
+	file, err := h.importer.File(c, a)
+	if err != nil {
 		return err
 	}
+
+	v, b := file.Typed, file.Body
 	var list colleague.List
-	offices := h.offices.Offices(c.Date())
-	err = site.InPool(c, func() (err error) { list, err = h.maker.ReadList(b, offices); return err })
+	err = h.importer.Read(c, a, file, func(m *catalogue.Meanings) (err error) {
+		list, err = h.maker.ReadAsking(b, h.offices.Offices(c.Date()), m)
+		return err
+	})
 	if refusal, ok := errors.AsType[*sheet.Refusal](err); ok {
 		err = colleague.Fault{Column: "file", Key: "colleague.refused", Detail: refusal.Why.In(string(c.Lang))}
 	}

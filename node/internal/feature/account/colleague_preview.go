@@ -12,6 +12,18 @@ import (
 	"motcua/node/text"
 )
 
+func staffImporter() *site.Importer {
+	choices := func(l text.Lang, column string) []ui.Option {
+		if column == "" {
+			return site.Choices(l, "movein.column.", append(colleague.Columns(), "office")...)
+		}
+		return site.Choices(l, "role.", directory.DeskOfficer, directory.Specialist, directory.Signatory)
+	}
+	return &site.Importer{
+		Kind: "staff", Path: ColleaguesPath + "/workbook/preview", MaxBytes: colleague.MaxFile, Choices: choices,
+	}
+}
+
 // upload reads a list, and leads to its preview.
 func (h *colleaguePages) upload(c *site.Request, a directory.Account) error {
 	return h.withList(c, a, func(_ url.Values, file []byte, list colleague.List) error {
@@ -48,7 +60,10 @@ func (h *colleaguePages) preview(c *site.Request, a directory.Account) error {
 		}
 		rows = append(rows, h.accountRow(c, e, ui.Cell{Text: state}))
 	}
-	return site.ShowTill(c, previewColleagues(c.Lang, list, rows), nil)
+
+	page := previewColleagues(c.Lang, list, rows)
+	page.Meanings = h.importer.Questions(c, a)
+	return site.ShowTill(c, page, nil)
 }
 
 func (h *colleaguePages) accountRow(c *site.Request, e colleague.Entry, state ui.Cell) []ui.Cell {

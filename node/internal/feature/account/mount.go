@@ -149,7 +149,7 @@ func mountColleagues(h *site.Host) {
 	o := h.Office
 	p := &colleaguePages{
 		maker: colleague.Maker{Staff: &o.Staff}, lookup: h.Lookup, made: h.Downloads, offices: h.Offices, repeats: h.Repeats,
-		last: map[directory.AccountID]lastList{},
+		last: map[directory.AccountID]lastList{}, importer: staffImporter(),
 	}
 	route := func(method, below string, do func(*site.Request, directory.Account) error) {
 		h.Desk(method+" "+ColleaguesPath+below, func(c *site.Request, a directory.Account) error {

@@ -28,7 +28,7 @@ func address(l text.Lang, path string) string { return "/" + string(l) + path }
 // Mount mounts the desk's pages and the person's.
 func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature) {
 	service := &h.Office.Outreach
-	mountDesk(h, deskPages{service, accounts.Behalf, new(site.Previews[residents.List])})
+	mountDesk(h, deskPages{service, accounts.Behalf, new(site.Previews[residents.List]), residentsImporter()})
 
 	p := &portalPages{service, h.Auth, accounts.Behalf.Service}
 	h.Portal("GET POST "+offerPath, p.offer)
@@ -41,6 +41,7 @@ type deskPages struct {
 	*outreach.Service
 	behalf   *account.BehalfPages
 	previews *site.Previews[residents.List]
+	importer *site.Importer
 }
 
 func mountDesk(h *site.Host, p deskPages) {

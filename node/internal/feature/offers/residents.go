@@ -2,7 +2,6 @@ package offers
 
 import (
 	"errors"
-	"io"
 	"net/http"
 	"slices"
 	"strconv"
@@ -17,6 +16,16 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
+
+func residentsImporter() *site.Importer {
+	choices := func(l text.Lang, column string) []ui.Option {
+		if column == "" {
+			return site.Choices(l, "offers.column.", residents.Columns()...)
+		}
+		return site.Choices(l, "import.is.", residents.LivesHere, residents.HasDied, residents.HasMoved)
+	}
+	return &site.Importer{Kind: "residents", Path: previewPath, MaxBytes: residents.MaxBytes, Choices: choices}
+}
 
 // residents shows the list that the office holds. A post stores another without a preview.
 func (p deskPages) residents(c *site.Request, a directory.Account) error {
@@ -33,6 +42,7 @@ func (p deskPages) showHeld(c *site.Request, a directory.Account, faults ...ui.P
 	}
 	shown, pages := site.Paged(c, residentsPath, "page", left)
 	page := residentsPage(c.Lang, list, shown, &pages, faults)
+	page.Meanings = p.importer.Questions(c, a)
 	page.Once, c.OwnPath = site.NewOnce(), residentsPath
 	return c.Show(page)
 }
@@ -42,24 +52,23 @@ func (p deskPages) withList(c *site.Request, a directory.Account, use func([]byt
 	if _, _, err := p.HeldList(a); err != nil { // the right is checked before the file is read
 		return err
 	}
-	_, upload, err := c.Upload()
-	if err != nil {
-		c.Drain()
-		return err
-	}
-	if upload == nil {
+
+	file, err := p.importer.File(c, a)
+	if err == nil && len(file.Body) == 0 {
 		return p.showHeld(c, a, ui.Problem{Field: "file", Text: c.Lang.T("offers.no_file")})
 	}
-	file, err := io.ReadAll(io.LimitReader(upload.Body, residents.MaxBytes+1))
-	c.Drain()
+
 	var read residents.List
 	if err == nil {
-		err = site.InPool(c, func() (err error) { read, err = p.ReadList(a, file); return err })
+		err = p.importer.Read(c, a, file, func(m *catalogue.Meanings) (err error) {
+			read, err = p.ReadList(a, file.Body, m)
+			return err
+		})
 	}
 	if err != nil {
 		return p.refuseList(c, a, err, read.Skipped)
 	}
-	return use(file, read)
+	return use(file.Body, read)
 }
 
 func (p deskPages) store(c *site.Request, a directory.Account, read residents.List) error {
@@ -67,6 +76,7 @@ func (p deskPages) store(c *site.Request, a directory.Account, read residents.Li
 		return p.refuseList(c, a, err, nil)
 	}
 	p.previews.Clear()
+	p.importer.Forget()
 	return c.RedirectDone(residentsPath, "residents_brought")
 }
 
@@ -200,6 +210,7 @@ func (p deskPages) remove(c *site.Request, a directory.Account) error {
 		return err
 	}
 	p.previews.Clear()
+	p.importer.Forget()
 	return c.RedirectDone(residentsPath, "residents_removed")
 }
 

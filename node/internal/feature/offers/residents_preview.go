@@ -48,6 +48,7 @@ func (p deskPages) preview(c *site.Request, a directory.Account) error {
 	if len(shown) > 0 {
 		page.Sections = append(page.Sections, leftSection(c.Lang, outreach.List{}, shown, &pages))
 	}
+	page.Meanings = p.importer.Questions(c, a)
 	page.Once = site.NewOnce()
 	return c.Show(page)
 }

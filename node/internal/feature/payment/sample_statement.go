@@ -20,7 +20,11 @@ func sampleStatement(s *sampler.Sampler) {
 		s.AddDesk(name, p)
 	}
 	add("statement", uploadPage(l, "/x"))
-	add("statement-refused", uploadPage(l, "/x"),
+	refused := uploadPage(l, "/x")
+	refused.Meanings = &ui.Meanings{Action: "/x", Once: "x2", Open: 1, Fields: []ui.Field{{
+		Name: "q", Kind: ui.SelectField, Label: l.T("import.column", "Thu"), Options: statementImporter().Choices(l, ""),
+	}}}
+	add("statement-refused", refused,
 		ui.Problem{Field: "file", Text: l.T("statement.bad_amount", "E17", "8,5")})
 	u := upload{name: "sao-ke-thang-11.xlsx", Statement: statement.Statement{
 		Account: "0123456789", Outgoing: 2, Totalled: true, Balanced: true,

@@ -3,26 +3,35 @@ package payment
 import (
 	"cmp"
 	"errors"
-	"io"
 	"net/http"
 	"net/url"
 	"slices"
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/credit"
 	"motcua/node/internal/provider/statement"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/text"
 )
 
 const statementPath = "/desk/statement"
 
 // statementPages take a bank's statement: an officer uploads it, looks at what was read, and confirms.
 type statementPages struct {
-	credits *credit.Credits
-	uploads site.Previews[upload]
+	credits  *credit.Credits
+	uploads  site.Previews[upload]
+	importer *site.Importer
+}
+
+func statementImporter() *site.Importer {
+	choices := func(l text.Lang, column string) []ui.Option {
+		return site.Choices(l, "import.is.", statement.Answers(column)...)
+	}
+	return &site.Importer{Kind: "statement", Path: statementPath, MaxBytes: int64(sheet.Upload().File), Choices: choices}
 }
 
 // upload is a statement that waits for its confirmation.
@@ -42,11 +51,12 @@ func (h *statementPages) form(c *site.Request, a directory.Account) error {
 	if err := h.require(a); err != nil {
 		return err
 	}
-	return showUpload(c, "")
+	return h.showUpload(c, a, "")
 }
 
-func showUpload(c *site.Request, problem string) error {
+func (h *statementPages) showUpload(c *site.Request, a directory.Account, problem string) error {
 	out := uploadPage(c.Lang, c.Base())
+	out.Meanings = h.importer.Questions(c, a)
 	var faults []ui.Problem
 	if problem != "" {
 		faults = []ui.Problem{{Field: "file", Text: problem}}
@@ -55,38 +65,33 @@ func showUpload(c *site.Request, problem string) error {
 }
 
 func (h *statementPages) read(c *site.Request, a directory.Account) error {
-	err := h.require(a)
-	var b []byte
-	var u upload
-	if err == nil {
-		u.name, b, err = uploadedFile(c)
-	}
-	if c.Drain(); err != nil {
+	if err := h.require(a); err != nil {
+		c.Drain()
 		return err
 	}
-	if len(b) == 0 {
-		return showUpload(c, c.Lang.T("statement.choose"))
+	file, err := h.importer.File(c, a)
+	if err != nil {
+		return err
 	}
-	err = site.InPool(c, func() (err error) { u.Statement, err = statement.Read(b, c.Now()); return err })
+	if len(file.Body) == 0 {
+		return h.showUpload(c, a, c.Lang.T("statement.choose"))
+	}
+
+	u := upload{name: file.Name}
+	err = h.importer.Read(c, a, file, func(m *catalogue.Meanings) (err error) {
+		u.Statement, err = statement.Read(file.Body, c.Now(), m)
+		return err
+	})
 	if refusal, ok := errors.AsType[*sheet.Refusal](err); ok {
-		return showUpload(c, c.Lang.T("statement.unreadable", refusal.Why.In(string(c.Lang))))
+		return h.showUpload(c, a, c.Lang.T("statement.unreadable", refusal.Why.In(string(c.Lang))))
 	}
 	if note, ok := errors.AsType[*statement.Note](err); ok {
-		return showUpload(c, note.Words(c.Lang))
+		return h.showUpload(c, a, note.Words(c.Lang))
 	}
 	if err != nil {
 		return err
 	}
-	return c.Redirect(statementPath + "/" + h.uploads.Keep(c, a, b, u))
-}
-
-func uploadedFile(c *site.Request) (name string, b []byte, _ error) {
-	_, file, err := c.Upload()
-	if err != nil || file == nil {
-		return "", nil, err
-	}
-	b, err = io.ReadAll(io.LimitReader(file.Body, int64(sheet.Upload().File)+1))
-	return file.Name, b, err
+	return c.Redirect(statementPath + "/" + h.uploads.Keep(c, a, file.Body, u))
 }
 
 // kept returns the upload that the address names, with its lines as transfers to its account.
@@ -130,7 +135,10 @@ func (h *statementPages) preview(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return site.ShowTill(c, previewPage(c.Lang, c.Base(), u, forecasts), faults)
+
+	page := previewPage(c.Lang, c.Base(), u, forecasts)
+	page.Meanings = h.importer.Questions(c, a)
+	return site.ShowTill(c, page, faults)
 }
 
 func (h *statementPages) take(c *site.Request, a directory.Account, lines []credit.Transfer) error {

@@ -9,6 +9,7 @@ import (
 	"fmt"
 
 	"motcua/directory"
+	"motcua/directory/catalogue"
 	"motcua/directory/fold"
 	"motcua/node/blob"
 	"motcua/node/dossier"
@@ -65,7 +66,7 @@ var ErrNobody = directory.Errorf(op, directory.Invalid, "no row of the list can 
 
 // Bring is [Service.ReadList] and [Service.StoreList] at once. With [ErrNobody] come the rows that were left out.
 func (s *Service) Bring(ctx context.Context, actor directory.Account, file []byte) ([]residents.Skipped, error) {
-	read, err := s.ReadList(actor, file)
+	read, err := s.ReadList(actor, file, nil)
 	if err != nil {
 		return read.Skipped, err
 	}
@@ -73,11 +74,11 @@ func (s *Service) Bring(ctx context.Context, actor directory.Account, file []byt
 }
 
 // ReadList reads a spreadsheet, and stores nothing. Its errors are those of [residents.Read], and [ErrNobody].
-func (s *Service) ReadList(actor directory.Account, file []byte) (residents.List, error) {
+func (s *Service) ReadList(actor directory.Account, file []byte, m *catalogue.Meanings) (residents.List, error) {
 	if err := cmp.Or(require(s.MayBring(actor)), s.Clock.Ready()); err != nil {
 		return residents.List{}, err
 	}
-	read, err := residents.Read(file, s.Today())
+	read, err := residents.Read(file, s.Today(), m)
 	if err == nil && len(read.People) == 0 {
 		return read, ErrNobody
 	}

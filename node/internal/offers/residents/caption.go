@@ -11,13 +11,14 @@ import (
 // These match in lower case.
 var (
 	deathWords  = regexp.MustCompile(`chết|đã mất|từ trần|qua đời|khai tử|tử vong|\b(da chet|da mat|deceased|deaths)\b`)
+	movedWords  = regexp.MustCompile(`chuyển đi($|[^\pL])|\b(chuyen di|moved away)\b`)
 	livingWords = regexp.MustCompile(`không|chưa|trừ |loại |gồm|kể cả|còn sống|thân nhân`)
 	ordinal     = regexp.MustCompile(`^([ivx]+|[a-e]|\d+)([.)/ ]|$)`)
 	mainOrdinal = regexp.MustCompile(`^[ivx]+[.)/ ]`)
 )
 
-func namesTheDead(caption string) bool {
-	return deathWords.MatchString(caption) && !livingWords.MatchString(caption)
+func speaksOf(words *regexp.Regexp, caption string) bool {
+	return words.MatchString(caption) && !livingWords.MatchString(caption)
 }
 
 // texts are the cells of a row that are not empty.
@@ -36,35 +37,30 @@ func (t *table) caption(row int) string {
 	return ""
 }
 
-// titledAsDead tells whether only its sheet's name or its title says that a table is one of deaths.
-func (t *table) titledAsDead() bool {
-	if t.At(Died) != nil {
-		return false
-	}
+// titled tells whether a table's title, or the name of its sheet, has some words.
+func (t *table) titled(words *regexp.Regexp) bool {
 	for row := t.Top - 1; row >= 0 && len(t.texts(row)) < 3; row-- {
-		if namesTheDead(t.caption(row)) {
+		if speaksOf(words, t.caption(row)) {
 			return true
 		}
 	}
-	return t.onSheetOfDead
+	return speaksOf(words, t.sheetName)
 }
 
-// amongTheDead marks the rows up to the last that stand below a title, or in a section, which speaks of deaths.
-func (t *table) amongTheDead(last int) map[int]bool {
-	out := map[int]bool{}
-	all := t.titledAsDead()
-	open := "" // the caption of a section of deaths
+// markAmong puts a column in doubt for the rows that stand below a title, or in a section, with some words.
+func (t *table) markAmong(doubts map[int]Column, last int, c Column, words *regexp.Regexp) {
+	all := t.titled(words) && (c != Died || t.At(Died) == nil)
+	open := "" // the caption of such a section
 	for row := t.Top + 1; row <= last; row++ {
 		switch caption := t.caption(row); {
-		case namesTheDead(caption):
+		case speaksOf(words, caption):
 			open = caption
 		case mainOrdinal.MatchString(open) && !mainOrdinal.MatchString(caption): // a part of that section
 		case ordinal.MatchString(caption), section.MatchString(caption):
 			open = ""
 		}
 		if all || open != "" {
-			out[row] = true
+			doubts[row] = c
 		}
 	}
-	return out
 }

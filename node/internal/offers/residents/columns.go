@@ -84,7 +84,7 @@ var headings = []struct {
 	{Allowance, regexp.MustCompile(`\b(tro cap xa hoi|bao tro xa hoi|btxh|social allowance)\b`)},
 	{Died, regexp.MustCompile(`^((ngay|thang|nam) )*(da )?(chet|tu tran|qua doi)\b|^(date of death|died)\b|` +
 		`^((ngay|thang|nam|da) )+mat\b|^mat($| (ngay|thang|nam|vao|trong|chet)\b)`)},
-	{Status, regexp.MustCompile(`^(tinh trang( cu tru)?|trang thai|ghi chu|status|notes?)$`)},
+	{Status, regexp.MustCompile(`^((tinh trang|trang thai)( cu tru)?|ghi chu|status|notes?)$`)},
 	{Address, regexp.MustCompile(`\b(dia chi|thuong tru|noi cu tru|address)\b|` + hamlet)},
 }
 
@@ -142,7 +142,11 @@ type table struct {
 	today directory.Date
 	birth []int // the columns of day, month and year, where a birth has three
 
-	onSheetOfDead bool // the name of its sheet speaks of deaths
+	sheetName string // in lower case
+	meanings  *catalogue.Meanings
+	notes     []int // the columns of Status that hold free text
+	unasked   []int // the columns that are not read, and of which nobody has said so
+	present   []int // the columns of a present address beside a permanent one
 }
 
 func (t *table) ambiguous(at []int) error {

@@ -67,21 +67,21 @@ const (
 )
 
 // Read reads a file in any format of package sheet. The error wraps a [*sheet.Refusal].
-func Read(file []byte, today directory.Date) (List, error) {
+func Read(file []byte, today directory.Date, m *catalogue.Meanings) (List, error) {
 	book, err := sheet.Read("list of residents", file, sheet.Budget{
 		File: MaxBytes, Unpacked: 192 << 20, Rows: MaxRows, Cells: 4_000_000, Text: 48 << 20,
 	})
 	if err != nil {
 		return List{}, err
 	}
-	g := gatherer{byNumber: map[string]int{}, maybeDead: map[string]bool{}}
+	g := gatherer{byNumber: map[string]int{}, maybeGone: map[string]Column{}, meanings: m}
 	for _, s := range book.Sheets {
 		s.Decode()
-		ofDead := namesTheDead(lowerLine(s.Name))
+		name := lowerLine(s.Name)
 		if len(book.Sheets) == 1 {
 			s.Name = ""
 		}
-		if err := g.addSheet(s, ofDead, today); err != nil {
+		if err := g.addSheet(s, name, today); err != nil {
 			return List{}, err
 		}
 	}
@@ -97,16 +97,18 @@ type gatherer struct {
 	List
 	places    []Skipped // of People; Why is set for one that goes at the end
 	byNumber  map[string]int
-	outside   []Skipped       // the rows of no table, and those of hidden sheets
-	maybeDead map[string]bool // by personal number
-	lacking   []Column        // of the first table that is not whole
+	outside   []Skipped         // the rows of no table, and those of hidden sheets
+	maybeGone map[string]Column // by personal number: Died or Status, which a caption puts in doubt
+	tables    []*table          // of People
+	meanings  *catalogue.Meanings
+	lacking   []Column // of the first table that is not whole
 }
 
 // guideSheets name the sheet that explains the blank file.
 var guideSheets = []string{"Cách ghi", "How to write it"}
 
-func (g *gatherer) addSheet(s catalogue.Sheet, ofDead bool, today directory.Date) error {
-	tables, left := catalogue.Find(s, layout())
+func (g *gatherer) addSheet(s catalogue.Sheet, name string, today directory.Date) error {
+	tables, left := catalogue.FindAsking(g.questionsFor(s), s, columnNamed, layout())
 	for _, o := range left {
 		switch {
 		case o.Why == catalogue.NoHeadings && slices.Contains(guideSheets, s.Name):
@@ -127,11 +129,19 @@ func (g *gatherer) addSheet(s catalogue.Sheet, ofDead bool, today directory.Date
 		if !t.Whole() || s.Hidden.Sheet {
 			continue
 		}
-		if err := g.addTable(&table{Table: t, today: today, onSheetOfDead: ofDead}); err != nil {
+		if err := g.addTable(&table{Table: t, today: today, sheetName: name, meanings: g.meanings}); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// questionsFor is nil for the sheet that explains the blank file.
+func (g *gatherer) questionsFor(s catalogue.Sheet) *catalogue.Meanings {
+	if slices.Contains(guideSheets, s.Name) {
+		return nil
+	}
+	return g.meanings
 }
 
 func (g *gatherer) skipAll(o catalogue.Omission, why Fault) {
@@ -166,23 +176,30 @@ func (g *gatherer) addTable(t *table) error {
 	if len(rows) == 0 {
 		return nil
 	}
-	amongDead := t.amongTheDead(rows[len(rows)-1])
+
+	t.sortColumns()
+	doubts := map[int]Column{}
+	t.markAmong(doubts, rows[len(rows)-1], Status, movedWords)
+	t.markAmong(doubts, rows[len(rows)-1], Died, deathWords)
 	for _, i := range rows {
-		g.addRow(t, i, amongDead[i])
+		g.addRow(t, i, doubts[i])
 	}
 	return nil
 }
 
-func (g *gatherer) addRow(t *table, i int, amongDead bool) {
+func (g *gatherer) addRow(t *table, i int, doubt Column) {
 	if t.isSection(i) {
 		g.LeftOut.Add(t.Name, i, catalogue.RemarkRow)
 		return
 	}
 	r, at := t.resident(i)
-	if amongDead && r.Identity != "" {
-		g.maybeDead[r.Identity] = true
+	if doubt != "" && r.Identity != "" {
+		g.maybeGone[r.Identity] = doubt
 	}
-	g.add(r, at)
+	if at.Column == Status && r.Identity != "" { // no other row makes this person due
+		g.maybeGone[r.Identity] = Status
+	}
+	g.add(t, r, at)
 	switch {
 	case !r.Dead() || r.Name == "":
 	case r.Identity == "" && r.Born == "": // a name alone does not say who has died
@@ -192,7 +209,7 @@ func (g *gatherer) addRow(t *table, i int, amongDead bool) {
 	}
 }
 
-func (g *gatherer) add(r eligibility.Resident, at Skipped) {
+func (g *gatherer) add(t *table, r eligibility.Resident, at Skipped) {
 	i, again := g.byNumber[r.Identity]
 	switch {
 	case at.Why != "" && (!r.Dead() || r.Name == ""):
@@ -203,6 +220,7 @@ func (g *gatherer) add(r eligibility.Resident, at Skipped) {
 		}
 		at.Why = ""
 		g.People, g.places = append(g.People, r), append(g.places, at)
+		g.tables = append(g.tables, t)
 	case agree(r, g.People[i]) && r.Died == g.People[i].Died:
 		g.LeftOut.Add(at.Sheet, at.Row-1, catalogue.SameRow)
 	case r.Dead() || g.People[i].Dead():
@@ -211,6 +229,8 @@ func (g *gatherer) add(r eligibility.Resident, at Skipped) {
 		}
 		g.People[i] = withDeath(g.People[i], r)
 		g.places[i].Why = ""
+	case t.admits(r, g.People[i]) && g.tables[i].admits(g.People[i], r):
+		g.People[i] = joined(g.People[i], r)
 	default:
 		at.Column, at.Why = Number, Twice
 		g.places[i].Column, g.places[i].Why = Number, Twice
@@ -228,15 +248,31 @@ func withDeath(dead, other eligibility.Resident) eligibility.Resident {
 		return dead
 	}
 	other.Died = cmp.Or(dead.Died, other.Died)
-	other.Born = cmp.Or(other.Born, dead.Born)
-	other.Address = cmp.Or(other.Address, dead.Address)
-	other.Phone = cmp.Or(other.Phone, dead.Phone)
-	for _, fact := range dead.Facts {
-		if !slices.Contains(other.Facts, fact) {
-			other.Facts = append(other.Facts, fact)
+	return joined(other, dead)
+}
+
+// joined adds to a resident what another row says.
+func joined(r, more eligibility.Resident) eligibility.Resident {
+	r.Born = cmp.Or(r.Born, more.Born)
+	r.Address = cmp.Or(r.Address, more.Address)
+	r.Phone = cmp.Or(r.Phone, more.Phone)
+	for _, fact := range more.Facts {
+		if !slices.Contains(r.Facts, fact) {
+			r.Facts = append(r.Facts, fact)
 		}
 	}
-	return other
+	return r
+}
+
+var factColumns = map[string]Column{
+	eligibility.Poor: Household, eligibility.Insured: Insured, eligibility.Pension: Pension,
+	eligibility.Allowance: Allowance, eligibility.Foreign: Nationality, eligibility.Moved: Status,
+}
+
+// admits tells whether another row adds to a resident of this table only what the table has no column for.
+func (t *table) admits(own, other eligibility.Resident) bool {
+	denied := func(fact string) bool { return !slices.Contains(own.Facts, fact) && t.At(factColumns[fact]) != nil }
+	return own.Name == other.Name && own.Born == other.Born && !slices.ContainsFunc(other.Facts, denied)
 }
 
 func agree(a, b eligibility.Resident) bool {
@@ -265,8 +301,8 @@ func (g *gatherer) finish() (List, error) {
 	}
 	out := List{Columns: g.Columns, Skipped: g.Skipped, LeftOut: g.LeftOut, Unread: g.Unread}
 	for i, r := range g.People {
-		if g.maybeDead[r.Identity] && !r.Dead() {
-			g.places[i].Column = Died
+		if doubt := g.maybeGone[r.Identity]; doubt != "" && !r.Dead() && !slices.Contains(r.Facts, eligibility.Moved) {
+			g.places[i].Column = doubt
 			g.places[i].Why = Unclear
 		}
 		if g.places[i].Why == "" {

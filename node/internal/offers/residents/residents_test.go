@@ -27,7 +27,7 @@ const cleanSays = "Lê Thị Nở|056150000001|1950-07-27|female|Thôn 1|0905000
 	"Võ Văn Phú|001048000002|1948|male|Thôn 2||[insured death]|2026-11-05\n"
 
 func said(file []byte) string {
-	l, err := Read(file, today)
+	l, err := Read(file, today, nil)
 	if refusal, ok := errors.AsType[*sheet.Refusal](err); ok {
 		return refusal.Why.EN
 	}
@@ -76,6 +76,9 @@ func TestADirtyListReadsAsTheCleanOne(t *testing.T) {
 			"Hộ nghèo", "Hộ nghèo theo chuẩn đa chiều", "Ngày mất", "Ngày mất theo giấy chứng tử"),
 		"three rows of headings": changed("Hộ nghèo,Lương hưu", "Chế độ,",
 			"Ngày mất\n", "Ngày mất\n,,,,,Hằng tháng\n,,,,,Hộ nghèo,Lương hưu\n"),
+		"two addresses": changed("Địa chỉ", "Thường trú,Địa chỉ hiện nay", "Thôn 1", "Thôn 1,Huế", "Thôn 2", ",Thôn 2"),
+		"a table of the poor": changed("Hộ nghèo", "Đảng viên") +
+			"Họ tên,Ngày sinh,CCCD,Hộ nghèo\nLê Thị Nở,27/07/1950,056150000001,x",
 		"a date of zeros": changed(",x,,\n", ",x,,00/00/0000\n"),
 		"day zero":        changed(",x,,\n", ",x,,00/01/1900\n"),
 		"a table of deaths": changed("05/11/2026", "") +
@@ -109,6 +112,18 @@ func TestNothingIsGuessed(t *testing.T) {
 	} {
 		if got := said([]byte(file)); !strings.Contains(got, want) || strings.Contains(got, "Nở|") {
 			t.Errorf("want %s:\n%s", want, got)
+		}
+	}
+}
+
+func TestWhoMayBeGoneIsNotDue(t *testing.T) {
+	for name, file := range map[string]string{
+		"an unknown word":   changed("Điện thoại", "Trạng thái cư trú", "0905000001", "Tạm vắng"),
+		"an unknown column": changed("Điện thoại", "Biến động", "0905000001", "Đã mất"),
+		"a title":           "DANH SÁCH CHUYỂN ĐI\n" + clean,
+	} {
+		if got := said([]byte(file)); strings.Contains(got, "Nở|") || !strings.Contains(got, "status unclear") {
+			t.Errorf("%s:\n%s", name, got)
 		}
 	}
 }
@@ -204,7 +219,7 @@ func TestTheOnlySheetMayBeOfTheDead(t *testing.T) {
 func FuzzRead(f *testing.F) {
 	f.Add([]byte(clean))
 	f.Fuzz(func(t *testing.T, file []byte) {
-		l, _ := Read(file, today)
+		l, _ := Read(file, today, nil)
 		for _, r := range l.People {
 			if r.Name == "" || !r.Dead() && (len(r.Identity) != 12 || r.Born == "") {
 				t.Errorf("%+v", r)

@@ -95,7 +95,7 @@ func (t *table) resident(row int) (r eligibility.Resident, at Skipped) {
 	if r.Identity = number; r.Born != "" && r.Born[:4] != eligibility.BirthYear(number) {
 		fail(Number, OtherYear)
 	}
-	r.Address = input.Line(strings.Join(t.Values(row, Address), ", "))
+	r.Address = t.address(row)
 	fail(Address, textFault(r.Address, false))
 	r.Sex, r.Phone = cmp.Or(sexOf(t.text(row, Sex)), idcard.SexOf(number)), phoneOf(t.text(row, Phone))
 	if group := t.text(row, Ethnicity); textFault(group, true) == "" {
@@ -203,15 +203,14 @@ func (t *table) readFacts(row int, r *eligibility.Resident, fail func(Column, Fa
 			r.Died = day
 		}
 	}
-	for _, cell := range t.Values(row, Status) {
-		words := fold.Fold(cell)
-		state(eligibility.Death, dead.MatchString(words))
-		state(eligibility.Moved, moved.MatchString(words))
-		if moved.MatchString(words) && arrived.MatchString(words) {
+	for _, j := range t.Filled(row, Status) {
+		fact, known := t.statusFact(row, j)
+		state(fact, fact != "")
+		if !known && !r.Dead() {
 			fail(Status, Unclear)
 		}
-		if !r.Dead() && nearDeath.MatchString(words) { // "chồng đã mất", "mất thẻ"
-			fail(Status, Unclear)
-		}
+	}
+	if !r.Dead() && t.mayBeGone(row) {
+		fail(Status, Unclear)
 	}
 }

@@ -3,6 +3,8 @@ package statement
 import (
 	"strings"
 	"testing"
+
+	"motcua/directory/catalogue"
 )
 
 func TestFeesCountInTheBalance(t *testing.T) {
@@ -20,7 +22,7 @@ func TestFeesCountInTheBalance(t *testing.T) {
 		first + "24/11/2026;phi;;;-100000;;898000\n" + last:           false,
 		first + last: false,
 	} {
-		s, err := Read([]byte(head+rows), now)
+		s, err := Read([]byte(head+rows), now, nil)
 		if s.Sum() != 23000 {
 			t.Errorf("%ssum = %d, want 23000 (%v)", rows, s.Sum(), err)
 		}
@@ -52,7 +54,7 @@ func TestWhatStandsAboveTheTable(t *testing.T) {
 		"Tài khoản (DDA): 11112222":                  "24/11 8000 a 11112222",
 		"Tổng ghi nợ: 24,000":                        "24/11 8000 a",
 	} {
-		s, err := Read([]byte(title+table), now)
+		s, err := Read([]byte(title+table), now, nil)
 		got := strings.TrimSpace(said(s, err) + " " + s.Account)
 		if s.Totalled {
 			got += " totalled"
@@ -73,8 +75,26 @@ func TestValueDates(t *testing.T) {
 		";30/12/2026":           "future",
 		"27/11/2026;27/11/2026": "future",
 	} {
-		if got := said(Read([]byte(head+dates+";a;8000"), now)); got != want {
+		if got := said(Read([]byte(head+dates+";a;8000"), now, nil)); got != want {
 			t.Errorf("%s: %s, want %s", dates, got, want)
+		}
+	}
+}
+
+func TestLayoutsOfBanksAndAnswers(t *testing.T) {
+	m := &catalogue.Meanings{Answers: map[string]string{
+		catalogue.Question{Text: "Thu"}.Key():                    "credit",
+		catalogue.Question{Column: "status", Text: "Xong"}.Key(): succeeded,
+		catalogue.Question{Column: "status", Text: "Lỗi"}.Key():  failed,
+	}}
+	for _, file := range []string{
+		"Ngày KH thực hiện;Ngày giao dịch;Nội dung;Có\n24/11/2026;27/11/2026;a;8000",
+		"Ngày thực hiện;Nội dung;Có\n24/11/2026;a;8000",
+		"Loại tiền;(Currency): VND\nNgày;Nội dung;Có\n24/11/2026;a;8000",
+		"Ngày;Nội dung;Thu;Trạng thái\n24/11/2026;a;8000;Xong\n24/11/2026;b;9000;Lỗi",
+	} {
+		if got := said(Read([]byte(file), now, m)); got != "24/11 8000 a" {
+			t.Errorf("%s: %s", file, got)
 		}
 	}
 }
@@ -89,7 +109,7 @@ func TestTheRowsReachTheClosingBalance(t *testing.T) {
 	const table = "\nNgày;Nội dung;Có;Số dư\n24/11/2026;a;8000;108000\n24/11/2026;b;15000;123000\n"
 	for closing, want := range map[string]bool{"Số dư cuối kỳ;;;123000": true, "Số dư cuối kỳ;;;150000": false} {
 		for _, file := range []string{closing + table, table + closing} {
-			s, err := Read([]byte(file), now)
+			s, err := Read([]byte(file), now, nil)
 			if got := said(s, err); s.Balanced != want || strings.HasSuffix(got, "?closing") == want {
 				t.Errorf("%s: %s, balanced = %v", file, got, s.Balanced)
 			}

@@ -15,6 +15,7 @@ const (
 	unknown role = iota
 	// Dates, the best first.
 	transferDate
+	requestDate // the payer's; beside it, a transferDate is the day of posting
 	postingDate
 	valueDate
 	clock
@@ -42,6 +43,7 @@ var phrases = map[role]string{
 	transferDate: `ngay, ngay thang, ngay giao dich, ngay gd, ngay phat sinh, ngay gio, ngay gio giao dich, thoi gian,
 		thoi gian giao dich, thoi gian gd, ngay chung tu, ngay ct, date, transaction date, trans date, txn date,
 		tnx date, date time, transaction time, transaction date time`,
+	requestDate: `ngay kh thuc hien, ngay thuc hien, thoi gian thuc hien, requesting date`,
 	postingDate: `ngay hach toan, ngay ht, ngay ghi so, ngay thang ghi so, ngay ket so, accounting date, posting date,
 		booking date`,
 	valueDate: `ngay hieu luc, ngay gia tri, effective date, value date`,

@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -34,9 +35,33 @@ func declared() catalogue.Layout[role] {
 	return catalogue.Layout[role]{
 		Column: roleOf, Below: roleBelow,
 		Required: []role{transferDate, credit, narrative},
-		Instead:  map[role][]role{transferDate: {postingDate, valueDate}, credit: {amount}, narrative: {remark}},
+		Instead: map[role][]role{
+			transferDate: {requestDate, postingDate, valueDate}, credit: {amount}, narrative: {remark},
+		},
 	}
 }
+
+// answeredRoles are the columns that a person may name.
+var answeredRoles = map[string]role{
+	"date": transferDate, "credit": credit, "debit": debit, "amount": amount, "direction": direction,
+	"balance": balance, "text": narrative, "reference": reference, "status": status,
+}
+
+// The answers about a word of the column of the status.
+const (
+	succeeded = "succeeded"
+	failed    = "failed"
+)
+
+// Answers lists what a status may mean, or a heading if the column is "".
+func Answers(column string) []string {
+	if column == "" {
+		return slices.Sorted(maps.Keys(answeredRoles))
+	}
+	return []string{succeeded, failed}
+}
+
+func roleNamed(_, answer string) role { return answeredRoles[answer] }
 
 func layoutOf(t *catalogue.Table[role]) layout {
 	return layout{slices.Clone(t.Columns), t.Headings}.settled()
@@ -48,6 +73,13 @@ func (l layout) settled() layout {
 	if j := l.column(narrative, remark); j >= 0 {
 		l.roles[j] = narrative
 	}
+	if j := l.column(requestDate); j >= 0 {
+		if posted := l.column(transferDate); posted >= 0 {
+			l.roles[posted] = postingDate
+		}
+		l.roles[j] = transferDate
+	}
+
 	in := l.column(credit)
 	for j, r := range l.roles {
 		if r == debit && slices.Equal(words(l.headings[j]), []string{"no"}) && (in < 0 || j != in-1 && j != in+1) &&

@@ -26,14 +26,15 @@ type entry struct {
 
 // reader reads the sheets of one file.
 type reader struct {
-	now     time.Time
-	out     Statement
-	entries []entry
-	seen    map[entryKey]place
-	period  []time.Time // that a title names
-	stated  []statedTotal
-	closing []statedTotal // the closing balances
-	signed  bool          // the file tells money that came from money that left
+	now      time.Time
+	meanings *catalogue.Meanings
+	out      Statement
+	entries  []entry
+	seen     map[entryKey]place
+	period   []time.Time // that a title names
+	stated   []statedTotal
+	closing  []statedTotal // the closing balances
+	signed   bool          // the file tells money that came from money that left
 
 	// Of the sheet at hand:
 	sheet  catalogue.Sheet
@@ -67,7 +68,7 @@ func (r *reader) at(row, column int) string {
 func (r *reader) readSheet(s catalogue.Sheet) (n *Note) {
 	r.sheet, r.layout, r.totals, r.begin = s, layout{}, nil, len(r.entries)
 	r.sheets++
-	tables, left := catalogue.Find(s, declared())
+	tables, left := catalogue.FindAsking(r.meanings, s, roleNamed, declared())
 	tables = slices.DeleteFunc(tables, func(t *catalogue.Table[role]) bool { return !t.Whole() })
 	if len(tables) == 0 {
 		r.out.LeftOut = append(r.out.LeftOut, left...)
@@ -219,6 +220,10 @@ func (r *reader) mergedWithAbove(row, column int) bool {
 
 func (r *reader) readEntry(i int, at time.Time, rest string) *Note {
 	cells, l := r.sheet.Rows[i], r.layout
+	if r.outcome(cellOf(cells, l.column(status))) == failed {
+		r.leaveOut(i, catalogue.NoIncome)
+		return nil
+	}
 	if n := r.checkCells(i); n != nil {
 		return n
 	}
@@ -296,11 +301,19 @@ func (r *reader) checkCells(i int) *Note {
 			return note("statement.shifted", r.at(i, j))
 		case role == currency && !isDong(s):
 			return note("statement.currency", r.at(i, j), s)
-		case role == status && !slices.Contains(finished, fold.Fold(s)):
+		case role == status && r.outcome(s) != succeeded:
 			return note("statement.status", r.at(i, j), s)
 		}
 	}
 	return nil
+}
+
+// outcome says what a status means, "" if that is not known.
+func (r *reader) outcome(word string) string {
+	if slices.Contains(finished, fold.Fold(word)) {
+		return succeeded
+	}
+	return r.meanings.Ask("status", word)
 }
 
 var (

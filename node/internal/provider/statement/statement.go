@@ -86,16 +86,16 @@ func (n *Note) Error() string { return fmt.Sprint(n.Key, n.Args) }
 
 // Read reads a file in any format of package sheet. No transaction may be later than now. The error is a *[Note] or
 // wraps a *[sheet.Refusal].
-func Read(file []byte, now time.Time) (Statement, error) {
+func Read(file []byte, now time.Time, m *catalogue.Meanings) (Statement, error) {
 	book, err := sheet.Read("statement", file, sheet.Upload())
 	if err != nil {
 		return Statement{}, err
 	}
-	return readBook(book, now)
+	return readBook(book, now, m)
 }
 
-func readBook(book catalogue.Book, now time.Time) (Statement, error) {
-	r := reader{now: now, seen: map[entryKey]place{}}
+func readBook(book catalogue.Book, now time.Time, m *catalogue.Meanings) (Statement, error) {
+	r := reader{now: now, meanings: m, seen: map[entryKey]place{}}
 	for _, s := range book.Sheets {
 		if s.Hidden.Sheet {
 			r.doubt("statement.hidden_sheet", s.Name)

@@ -93,7 +93,7 @@ A;B;C;D;E;1;2;3;4
 func TestTheShapesOfStatements(t *testing.T) {
 	for _, c := range shapes {
 		for _, file := range []string{c.file, "\ufeff" + strings.ReplaceAll(norm.NFD.String(c.file), "\n", "\r\n")} {
-			s, err := Read([]byte(file), now)
+			s, err := Read([]byte(file), now, nil)
 			if got := said(s, err); got != c.want || s.Account != c.account || s.Totalled != c.totalled ||
 				s.Balanced != c.balanced {
 				t.Errorf("%s: %s\n%+v, %v", c.name, got, s, err)
@@ -146,7 +146,7 @@ func TestNothingIsMisreadInSilence(t *testing.T) {
 		"Ngày;Nội dung;Có\n24/11/2026;a;8000\n24/11/2026;a;8000":             "24/11 8000 a; 24/11 8000 a; ?equal_rows",
 		head + "24/11/2026;1;;8.000;8.000;HS1\n24/11/2026;2;;1.000;99.000;b": read + "24/11 1000 b 2; ?balance",
 	} {
-		if got := said(Read([]byte(file), now)); got != want {
+		if got := said(Read([]byte(file), now, nil)); got != want {
 			t.Errorf("%s\n→ %s, want %s", file, got, want)
 		}
 	}
@@ -154,7 +154,7 @@ func TestNothingIsMisreadInSilence(t *testing.T) {
 	for i := range MaxLines + 1 {
 		fmt.Fprintf(&long, "24/11/2026;;;%d;;\n", 1000+i)
 	}
-	if got := said(Read([]byte(head+long.String()), now)); got != "too_long" {
+	if got := said(Read([]byte(head+long.String()), now, nil)); got != "too_long" {
 		t.Errorf("%.40s", got)
 	}
 }
@@ -162,7 +162,7 @@ func TestNothingIsMisreadInSilence(t *testing.T) {
 func TestAWorkbook(t *testing.T) {
 	file, err := sheet.Table("Sao kê", []string{"Ngày giao dịch", "Ghi có", "Nội dung"}, []float64{20, 20, 20},
 		[][]any{{46350.375, 1250000, "HS1"}, {46351, 8000, "HS2"}})
-	if got := said(Read(file, now)); err != nil || got != "24/11 09:00 1250000 HS1; 25/11 8000 HS2" {
+	if got := said(Read(file, now, nil)); err != nil || got != "24/11 09:00 1250000 HS1; 25/11 8000 HS2" {
 		t.Errorf("%s, %v", got, err)
 	}
 	table := catalogue.Sheet{Name: "A", Rows: [][]string{{"Ngày", "Có", "Nội dung"}, {"46350", "8000", "HS1"}}}
@@ -172,7 +172,7 @@ func TestAWorkbook(t *testing.T) {
 		"hidden": {filtered}, "repeated": {table, table},
 		"24/11 8000 HS1; ?hidden_sheet": {hidden, table}, "24/11 8000 HS1; ?other_sheet": {table, headless},
 	} {
-		if got := said(readBook(catalogue.Book{Sheets: sheets}, now)); got != want {
+		if got := said(readBook(catalogue.Book{Sheets: sheets}, now, nil)); got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}
@@ -183,7 +183,7 @@ func FuzzRead(f *testing.F) {
 		f.Add([]byte(c.file))
 	}
 	f.Fuzz(func(t *testing.T, file []byte) {
-		s, _ := Read(file, now)
+		s, _ := Read(file, now, nil)
 		for _, l := range s.Lines {
 			ahead := l.At.After(now.AddDate(0, 0, 4)) && s.Doubts == nil
 			if l.Amount == 0 || ahead || l.At.Year() < 1980 || len(s.Headings) != 3 {

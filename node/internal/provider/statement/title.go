@@ -165,7 +165,8 @@ func (r *reader) readPeriod(row string) bool {
 // isDong is false for "USD", and for "nghìn đồng" and "1.000 đồng" too.
 func isDong(unit string) bool {
 	return !slices.ContainsFunc(fold.Words(unit), func(w string) bool {
-		return !slices.Contains([]string{"vnd", "dong", "d", "viet", "nam", "vietnam", "vietnamese", "vn", "704"}, w)
+		return !slices.Contains([]string{"vnd", "dong", "d", "viet", "nam", "vietnam", "vietnamese", "vn", "704"}, w) &&
+			w != "currency" // the label's English half may stand in the cell of its value
 	})
 }
 
