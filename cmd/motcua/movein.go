@@ -11,11 +11,12 @@ import (
 	"motcua/cmd/internal/provincecmd"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
+	"motcua/directory/input"
 	"motcua/node/movein"
 	"motcua/node/text"
 )
 
-const moveKinds = "offices|accounts|dossiers"
+const moveKinds = "offices|accounts|dossiers|list"
 
 // moveInCommands bring in what the system before holds.
 func moveInCommands() []*cli.Command {
@@ -53,6 +54,10 @@ type move struct {
 	office, scans                       string
 	system, author, decision, passwords string
 	yes, anyway                         bool
+	means                               []string
+	given                               map[string]string // the answers of means
+	exported                            string
+	list                                movein.List
 	book                                movein.Book
 }
 
@@ -71,8 +76,15 @@ func moveCommand(verb, short, more string) *cli.Command {
 	c.Flags.StringVar(&m.office, "office", "", "dossiers: an `office` of the running demo, instead of --data")
 	c.Flags.StringVar(&m.scans, "scans", "",
 		"dossiers: `folder` of the documents' files (default: that of the workbook)")
+	c.Flags.Func("means", "what an unknown heading or word means, as `TEXT=MEANING`; may be repeated",
+		func(pair string) error {
+			m.means = append(m.means, pair)
+			return nil
+		})
+	c.Flags.StringVar(&m.system, "system", "", "dossiers, list: `name` of the other system, kept with each")
+	c.Flags.StringVar(&m.exported, "exported", "", "list: the `day` of its export (default: its last day of work)")
+	c.Flags.BoolVar(&m.list.Online, "online", false, "list: dossiers were filed online unless their rows say otherwise")
 	if verb == "publish" {
-		c.Flags.StringVar(&m.system, "system", "", "dossiers: `name` of the previous system, kept with each")
 		c.Flags.StringVar(&m.author, "author", "", "dossiers: your `name`, kept with each")
 		c.Flags.StringVar(&m.decision, "decision", "", "offices: the `decision` that it rests on")
 		c.Flags.StringVar(&m.passwords, "passwords", "", "accounts: new `file` for their first passwords, CSV")
@@ -92,22 +104,27 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 	if err := cmp.Or(m.Check(), m.checkFlags()); err != nil {
 		return err
 	}
+	if err := m.loadAnswers(ctx); err != nil {
+		return err
+	}
 	for _, path := range args[1:] {
 		b, err := provincecmd.FileStart(path, sheet.MaxPacked+1)
-		if err = provincecmd.FirstError(err, func() error { return m.book.Read(filepath.Base(path), b) }); err != nil {
+		if err = provincecmd.FirstError(err, func() error { return m.read(filepath.Base(path), b) }); err != nil {
 			return cli.Errorf("%s: %w", m.C.Name, err)
 		}
 	}
 	publish, err := map[movein.Kind]func(context.Context) (publisher, error){
 		movein.OfOffices: m.planOffices, movein.OfAccounts: m.planAccounts, movein.OfDossiers: m.planDossiers,
+		movein.OfList: m.planList,
 	}[m.book.Kind](ctx)
+	m.book.Questions = append(m.book.Questions, m.book.Meanings.Asked...)
 	if err = provincecmd.FirstError(err, func() error { return m.printReport(std) }); err != nil {
 		return err
 	}
 	if n := m.book.Errors(); n > 0 {
 		return cli.Errorf("%s: errors: %d; fix them, for nothing is migrated until then", m.C.Name, n)
 	}
-	if m.verb != "publish" || len(m.book.Changes) == 0 {
+	if m.verb != "publish" || len(m.book.Changes) == 0 && m.book.Kind != movein.OfList {
 		return nil
 	}
 	if !m.yes && !provincecmd.IsTerminal(std.In) {
@@ -123,7 +140,9 @@ func (m *move) run(ctx context.Context, std cli.Stdio, args []string) error {
 
 func (m *move) checkFlags() error {
 	switch kind := m.book.Kind; {
-	case kind != movein.OfDossiers && *m.Data == "":
+	case kind == movein.OfList && input.Line(m.system) == "":
+		return cli.Usagef("%s: give --system: reports count the list under that name", m.C.Name)
+	case kind != movein.OfDossiers && kind != movein.OfList && *m.Data == "":
 		return cli.RequireData(m.C.Name, "")
 	case m.verb != "publish":
 	case kind == movein.OfOffices && m.decision == "":
@@ -162,11 +181,12 @@ func (m *move) printReport(std cli.Stdio) error {
 			}
 		}
 	}
+	m.printQuestions(std)
 	fmt.Fprintln(std.Out, m.words("movein.tool.found", r.Errors(), len(r.Findings)-r.Errors()))
 	if m.Tool == nil {
 		fmt.Fprintln(std.Out, m.words("movein.tool.file_alone"))
 	} else {
-		fmt.Fprintln(std.Out, m.words("movein.tool.sum", len(r.Changes), r.Unchanged))
+		fmt.Fprintln(std.Out, m.words("movein.tool.sum", max(len(r.Changes), r.Listed), r.Unchanged))
 	}
 	if r.Elsewhere > 0 {
 		fmt.Fprintln(std.Out, m.words("movein.tool.elsewhere", r.Elsewhere))

@@ -102,13 +102,17 @@ func (m *move) order(some ...*movein.Dossier) movein.Order {
 // planDossiers checks the rows, and the scans of those that are to come. Lint also runs without a node.
 func (m *move) planDossiers(ctx context.Context) (_ publisher, err error) {
 	all := movein.Dossiers(&m.book, time.Now())
-	if m.verb != "lint" || *m.Data+m.office != "" {
+	if m.Tool != nil {
 		if all, err = m.toCome(ctx, all); err != nil {
 			return nil, err
 		}
 	}
 	err = m.withScans(all, func(d *movein.Dossier, scans fs.FS) error { m.book.CheckScans(d, scans); return nil })
 	return func(ctx context.Context, std cli.Stdio) error {
+		if err := m.shareAnswers(ctx, true); err != nil {
+			return err
+		}
+
 		bar, done := provincecmd.NewBar(std, m.words("movein.sheet.dossiers"), len(all)), 0
 		defer bar.End()
 		return m.withScans(all, func(d *movein.Dossier, scans fs.FS) error {
@@ -121,9 +125,6 @@ func (m *move) planDossiers(ctx context.Context) (_ publisher, err error) {
 
 // toCome has the node check dossiers, and returns those that it would move in.
 func (m *move) toCome(ctx context.Context, all []*movein.Dossier) (out []*movein.Dossier, err error) {
-	if m.Tool, err = (nodeFlags{m.Data, &m.office}).client(ctx, m.C.Name); err != nil {
-		return nil, err
-	}
 	for some := range slices.Chunk(all, checkedAtOnce) {
 		var r movein.Report
 		if err := m.Tool.Post(ctx, "/move-in/check", m.order(some...), &r); err != nil {

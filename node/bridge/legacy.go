@@ -67,7 +67,12 @@ func (br *Branch) giveSome(ctx context.Context, to string, first bool) (n int, e
 			if !first {
 				return false, nil
 			}
-			m.Inherited = m.State.Ended()
+			own, err := m.movedIn(t)
+			if err != nil {
+				return false, err
+			}
+			m.Own = cmp.Or(m.Own, own.Code)
+			m.Inherited = m.Inherited || m.State.Ended()
 			return once(fmt.Sprint(code, " ", m.Changed, m.Handed.At), func() { l.Mirrors = append(l.Mirrors, m) })
 		}))
 	})

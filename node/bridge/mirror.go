@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,7 +19,7 @@ import (
 	"motcua/node/text"
 )
 
-// Mirror is a dossier that a ministry's system handles for this office. Nothing of it can be changed here.
+// Mirror is a dossier that another system handles for this office. Nothing of it can be changed here.
 // Times are Unix milliseconds, 0 for none.
 type Mirror struct {
 	Code      string         `cbor:"1,keyasint,omitzero"`
@@ -39,6 +40,10 @@ type Mirror struct {
 	Worked    int64          `cbor:"16,keyasint,omitzero"` // when it was last said to be in progress
 	// Inherited is set where it had ended at an office that closed. It counts there.
 	Inherited bool `cbor:"213,keyasint,omitempty"`
+	// Own is the code of the same dossier in this system. That one counts.
+	Own string `cbor:"560,keyasint,omitempty"`
+	// Listed is set unless the nation has told of it. Changed is then the day of its list, or 0 before any list.
+	Listed bool `cbor:"561,keyasint,omitempty"`
 }
 
 // Handed says that the desk has given out the paper result.
@@ -81,11 +86,22 @@ func (m Mirror) olderThan(o Mirror) bool {
 
 // Cells are those of the statutory table that count the dossier in a period.
 func (m Mirror) Cells(p report.Period) report.Cells {
-	if m.Accepted == 0 || m.Inherited {
+	if !m.counts() {
 		return 0
 	}
-	i := report.Item{Begun: m.Accepted, Settled: cmp.Or(m.Settled, report.Never), Due: m.Due}
-	if (m.State == national.Supplement || m.State == national.Paying) && m.Changed <= m.Due {
+	return p.Cells(m.Item())
+}
+
+// counts is false for a dossier that counts elsewhere, or whose acceptance or end has no date.
+func (m Mirror) counts() bool {
+	undated := m.Accepted == 0 || m.Settled == 0 && (m.State == national.Done || m.State.Ended())
+	return !undated && !m.Inherited && m.Own == ""
+}
+
+// Item is the dossier as statistics count it.
+func (m Mirror) Item() report.Item {
+	i := report.Item{Begun: m.Accepted, Settled: cmp.Or(m.Settled, report.Never), Due: m.Due, Procedure: m.Procedure}
+	if (m.State == national.Supplement || m.State == national.Paying) && cmp.Or(m.Worked, m.Changed) <= m.Due {
 		i.Due = report.Never
 	}
 	if m.OnPaper {
@@ -94,7 +110,7 @@ func (m Mirror) Cells(p report.Period) report.Cells {
 	if m.State == national.Withdrawn || m.State == national.Stopped {
 		i.Marks |= report.Stopped
 	}
-	return p.Cells(i.Judged())
+	return i.Judged()
 }
 
 // words are what a search finds it by.
@@ -116,21 +132,62 @@ type Mirrors struct {
 }
 
 const (
-	mirrors store.Book[Mirror] = "bridge/mirrors" // by code
-	ready   store.Book[Mirror] = "bridge/ready"   // those of them whose results wait to be handed over
-	byWord  store.Book[string] = "bridge/words"   // codes, by word and code
+	mirrors    store.Book[Mirror] = "bridge/mirrors" // by code
+	ready      store.Book[Mirror] = "bridge/ready"   // those of them whose results wait to be handed over
+	byWord     store.Book[string] = "bridge/words"   // codes, by word and code
+	bySettling store.Book[string] = "bridge/counted" // codes, by when they were settled
+	sources    store.Book[string] = "bridge/sources" // the names of the systems
 )
 
-func (m Mirror) put(t *store.Tx) error {
+// indexed names the rows of byWord that lead to it.
+func (m Mirror) indexed() (names []string) {
 	for _, w := range m.words() {
-		if err := byWord.Put(t, national.Cut(w, 50)+" "+m.Code, m.Code); err != nil {
-			return err
+		names = append(names, national.Cut(w, 50)+" "+m.Code)
+	}
+	if m.Own != "" {
+		names = append(names, ownWord(m.Own)+m.Code)
+	}
+	return names
+}
+
+func ownWord(code string) string { return "=" + code + " " }
+
+func settledAt(ms int64) string { return fmt.Sprintf("%016x ", max(0, ms)) }
+
+func (m Mirror) place() string { return settledAt(cmp.Or(m.Settled, report.Never)) + m.Code }
+
+func (m Mirror) put(t *store.Tx) error {
+	old, found, err := mirrors.Get(t, m.Code)
+	if err != nil || old == m {
+		return err
+	}
+
+	var had []string
+	if found {
+		had = old.indexed()
+		err = errors.Join(bySettling.Delete(t, old.place()), ready.Delete(t, m.Code))
+	}
+	if has := m.indexed(); !slices.Equal(had, has) {
+		for _, name := range had {
+			err = errors.Join(err, byWord.Delete(t, name))
+		}
+		for _, name := range has {
+			err = errors.Join(err, byWord.Put(t, name, m.Code))
 		}
 	}
-	if m.Standing() == national.Done {
-		return errors.Join(mirrors.Put(t, m.Code, m), ready.Put(t, m.Code, m))
+
+	if m.Standing() == national.Done && !m.Listed { // a list does not say that a result lies here
+		err = errors.Join(err, ready.Put(t, m.Code, m))
 	}
-	return errors.Join(mirrors.Put(t, m.Code, m), ready.Delete(t, m.Code))
+	return errors.Join(err,
+		mirrors.Put(t, m.Code, m), bySettling.Put(t, m.place(), m.Code), sources.Put(t, m.System, m.System))
+}
+
+func (m Mirror) remove(t *store.Tx) (err error) {
+	for _, name := range m.indexed() {
+		err = errors.Join(err, byWord.Delete(t, name))
+	}
+	return errors.Join(err, mirrors.Delete(t, m.Code), bySettling.Delete(t, m.place()), ready.Delete(t, m.Code))
 }
 
 // take stores a ministry's word. If the ministry does not know of a hand-over, the bridge is told again: it may have
@@ -147,13 +204,26 @@ func (ms *Mirrors) take(ctx context.Context, m Mirror) (ledger.Change, error) {
 // merge stores the newer word, with the later hand-over.
 func (m Mirror) merge(t *store.Tx) error {
 	other, _, err := mirrors.Get(t, m.Code)
+	if err != nil {
+		return fmt.Errorf("load mirror: %w", err)
+	}
+	return m.merged(other).put(t)
+}
+
+func (m Mirror) merged(other Mirror) Mirror {
 	if m.olderThan(other) {
 		m, other = other, m
 	}
-	if m.Worked = max(m.Worked, other.Worked); other.Handed.At > m.Handed.At {
+	if other.Handed.At > m.Handed.At {
 		m.Handed = other.Handed
 	}
-	return cmp.Or(err, m.put(t))
+	m.Worked = max(m.Worked, other.Worked)
+	m.Own = cmp.Or(m.Own, other.Own)
+
+	if m.Listed && other.Inherited {
+		m.Inherited = true
+	}
+	return m
 }
 
 // sees goes by the field of work. A procedure that the province's catalogue lacks has none, and the whole desk sees
@@ -177,9 +247,10 @@ func (ms *Mirrors) MayHandOut(a directory.Account, m Mirror) bool {
 }
 
 func (ms *Mirrors) each(b store.Book[Mirror], a directory.Account, f func(Mirror)) error {
+	sees := ms.seenBy(a)
 	return ms.Store.View(func(t *store.Tx) error {
 		return b.Each(t, "", "", func(_ string, m Mirror) (bool, error) {
-			if ms.sees(a, m) {
+			if sees(m) {
 				f(m)
 			}
 			return true, nil
@@ -229,8 +300,29 @@ func (ms *Mirrors) Ready(a directory.Account) (n int, err error) {
 
 // Count is the row of the statutory table for those that somebody sees.
 func (ms *Mirrors) Count(a directory.Account, p report.Period) (n report.Count, err error) {
-	err = ms.each(mirrors, a, func(m Mirror) { n.Add(m.Cells(p)) })
+	err = ms.EachCounted(a, p, func(_ Mirror, cells report.Cells) { n.Add(cells) })
 	return n, err
+}
+
+// EachCounted is [Lists.EachCounted] for those that somebody sees.
+func (ms *Mirrors) EachCounted(a directory.Account, p report.Period, fn func(Mirror, report.Cells)) error {
+	sees := ms.seenBy(a)
+	return Lists{ms.Premises}.EachCounted(p, func(m Mirror, cells report.Cells) {
+		if sees(m) {
+			fn(m, cells)
+		}
+	})
+}
+
+// seenBy is [Mirrors.sees] for many dossiers: it looks each procedure up once.
+func (ms *Mirrors) seenBy(a directory.Account) func(Mirror) bool {
+	seen := map[string]bool{}
+	return func(m Mirror) bool {
+		if _, known := seen[m.Procedure]; !known {
+			seen[m.Procedure] = ms.sees(a, m)
+		}
+		return seen[m.Procedure]
+	}
 }
 
 // Open returns one, and records the look.
@@ -262,8 +354,10 @@ func (ms *Mirrors) Hand(ctx context.Context, a directory.Account, code, to, toke
 		now.Handed = handed
 		return now.put(t)
 	}}
-	if err := ms.Post.Send(ctx, &c, ms.bridge(), topicHanded, Mirror{Code: m.Code, Handed: handed}); err != nil {
-		return err
+	if !m.Listed {
+		if err := ms.Post.Send(ctx, &c, ms.bridge(), topicHanded, Mirror{Code: m.Code, Handed: handed}); err != nil {
+			return err
+		}
 	}
 	_, err = ms.Post.Commit(ctx, c)
 	return err

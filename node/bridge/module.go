@@ -16,7 +16,7 @@ import (
 func Module(b *Bridge, br *Branch, ms *Mirrors) module.Module {
 	return module.Module{
 		Name:      "bridge",
-		Jobs:      func() []job.Job { return slices.Concat(b.Jobs(), br.Jobs()) },
+		Jobs:      func() []job.Job { return slices.Concat(b.Jobs(), br.Jobs(), Lists{ms.Premises}.jobs()) },
 		Questions: Topics(b, br),
 		Messages:  Readers(b, br, ms),
 		Tables:    slices.Concat(exchangeTables(), strayTables(), branchTables(), settings()),
@@ -98,18 +98,22 @@ func branchTables() []lifecycle.Table {
 		lifecycle.DossierCache(lifecycle.Book(given), lifecycle.AnyDossier(givenName)),
 		{ // What the ministry has said comes back, but not what the desk has done.
 			Place: lifecycle.Book(mirrors),
-			Parts: []store.Place{lifecycle.Book(ready), lifecycle.Book(byWord)},
+			Parts: []store.Place{
+				lifecycle.Book(ready), lifecycle.Book(byWord), lifecycle.Book(bySettling), lifecycle.Book(sources),
+			},
 			Title: directory.Text{VI: "Hồ sơ trên hệ thống của bộ", EN: "Dossiers in ministries' systems"},
 			Owner: lifecycle.AnyDossier(mirrorCode),
 			Persons: lifecycle.Public(directory.Text{
 				VI: "họ tên, số định danh, điện thoại, thủ tục",
 				EN: "name, identity number, telephone, procedure",
 			}, mirrorSearch()),
-			Kept:   lifecycle.WithOwner,
+			Kept: lifecycle.Expiring(directory.Text{
+				VI: "nếu nhập từ danh sách: 5 năm sau khi kết thúc", EN: "if from a list: 5 years after its end",
+			}),
 			Merger: lifecycle.Follows,
 			Loss: lifecycle.Lost(directory.Text{
-				VI: "Ghi nhận lại các kết quả đã trả.",
-				EN: "Record again which results were handed out.",
+				VI: "Nhập lại các danh sách, mã ở hệ thống khác và các kết quả đã trả.",
+				EN: "Import the lists again, and record the other codes and the results handed out.",
 			}),
 		},
 	}

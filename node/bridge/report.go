@@ -39,8 +39,8 @@ func (r record) fromPortal() bool { return r.Alias == aliasOf(r.Dossier.Code) }
 // stateOf maps a chain to the Portal's states. A rejection is "stopped": the last two states promise a result.
 func stateOf(s dossier.State, pl dossier.Plan) national.State {
 	switch {
-	case s.Status == dossier.StatusRefused, s.ChangedTo != "": // a stopped dossier would count as solved
-		return national.Refused
+	case s.Status == dossier.StatusRefused, s.ChangedTo != "", s.Cause == dossier.EnteredElsewhere:
+		return national.Refused // a stopped dossier would count as solved
 	case s.Outcome == dossier.Rejected && concluded(s, pl):
 		return national.Stopped
 	case s.Status == dossier.StatusReturned:
@@ -127,6 +127,8 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 func addOutcome(out *national.Dossier, d ledger.Tree) {
 	s := d.Root
 	switch out.State = stateOf(s, d.Plan); {
+	case s.Cause == dossier.EnteredElsewhere:
+		out.Refused, out.Note = national.TimeOf(s.EndedAt), s.Reason
 	case s.ChangedTo != "":
 		out.Refused, out.Note = national.TimeOf(s.EndedAt), text.VI.T("change.means", s.ChangedTo)
 	case out.State == national.Refused:

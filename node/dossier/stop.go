@@ -30,6 +30,20 @@ const (
 	Unpaid      Cause = 8 // a financial duty was not met in time
 )
 
+// EnteredElsewhere ends a dossier that goes on in another system. Its reason names that system, and its code there.
+const EnteredElsewhere Cause = 9
+
+// EndAsEntered ends a dossier as [EnteredElsewhere]. No other office may have it.
+func EndAsEntered(s State, pl Plan, a Act, reason string) (Event, error) {
+	if r := permit(act.Stopped, s, pl, a); r != nil {
+		return Event{}, r
+	}
+	if _, away := s.Open(); away {
+		return Event{}, rule(RuleWaiting)
+	}
+	return a.stop(s, act.Stopped, Stopped{Cause: EnteredElsewhere, Reason: reason})
+}
+
 // Grounds lists the causes for which a signatory ends a dossier.
 func Grounds() []Cause { return []Cause{Moot, NotInCharge, Duplicate, InError, Ordered, Unpaid} }
 

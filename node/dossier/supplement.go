@@ -129,7 +129,7 @@ func (b Extended) Validate() error {
 // Validate checks form and bounds.
 func (b Stopped) Validate() error {
 	switch {
-	case b.Cause > Unpaid:
+	case b.Cause > EnteredElsewhere:
 		return newer("cause", b.Cause)
 	case b.Cause == 0:
 		return errors.New("no cause")

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/bridge"
 	"motcua/node/report"
 	"motcua/node/sheet"
 )
@@ -31,11 +32,12 @@ func (ct *Counter) tellMonths(ctx context.Context) error {
 
 // countMonths counts the last months, from the first on in which there was anything.
 func (ct *Counter) countMonths() (out []directory.MonthFigures, ready bool, err error) {
+	mirrored, err := ct.mirroredMonths()
 	for before := directory.MaxMonths - 1; before >= 0; before-- {
 		t := report.TermOf(ct.Today(), report.Month, before)
 		r := ct.reading(Query{From: t.From, To: t.To})
 		r.all = true
-		var n report.Count
+		n := mirrored[before]
 		err = errors.Join(err,
 			r.each(func(_ report.Item, s report.Cells, _ *work, _ digest.Digest) error { n.Add(s); return nil }))
 		ready = r.ready
@@ -44,6 +46,24 @@ func (ct *Counter) countMonths() (out []directory.MonthFigures, ready bool, err 
 		}
 	}
 	return out, ready, err
+}
+
+// mirroredMonths counts the dossiers of other systems, this month first.
+func (ct *Counter) mirroredMonths() (out [directory.MaxMonths]report.Count, err error) {
+	var months [directory.MaxMonths]report.Period
+	for before := range months {
+		t := report.TermOf(ct.Today(), report.Month, before)
+		months[before] = report.Days(t.From, t.To, ct.Now())
+	}
+
+	all := report.Period{From: months[len(months)-1].From, Until: months[0].Until}
+	err = bridge.Lists{Premises: ct.Premises}.EachCounted(all, func(m bridge.Mirror, _ report.Cells) {
+		item := m.Item()
+		for before, p := range months {
+			out[before].Add(p.Cells(item))
+		}
+	})
+	return out, err
 }
 
 // OfficeLine is what an office beneath this one has told of a term.

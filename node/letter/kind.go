@@ -77,7 +77,7 @@ func KindsOf(of act.Kind, outcome dossier.Outcome, cause dossier.Cause) []Kind {
 	switch k := Kind(act.Of(of).Letter); {
 	case k == "" || k == Reject && outcome != dossier.Rejected:
 		return nil
-	case k == Withdraw && cause != dossier.Withdrawn:
+	case k == Withdraw && cause != dossier.Withdrawn, cause == dossier.EnteredElsewhere:
 		return nil
 	case k == Discontinue && !slices.Contains(dossier.Grounds(), cause):
 		return []Kind{Stop}

@@ -27,7 +27,9 @@ func Accounts(b *Book, t catalogue.Tables, registry Registry) (out []directory.A
 	for _, r := range b.mainRows() {
 		if office := offices.find(r.spot, "office", r.line("office")); office != "" {
 			r.cells["phone"] = r.digits("phone", 10)
-			byOffice[office] = append(byOffice[office], colleague.Row{Place: r.place, Cells: r.cells})
+			person := colleague.Row{Place: r.place, Cells: r.cells}
+			person.ExplainRoles(b.Meanings)
+			byOffice[office] = append(byOffice[office], person)
 		}
 	}
 	officeOf := map[string]directory.OfficeCode{} // by login

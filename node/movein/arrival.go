@@ -22,8 +22,9 @@ import (
 type arrival struct {
 	*Dossier
 	spot
-	room *Mover
-	days *calendar.Calendar
+	room   *Mover
+	titles titles
+	days   *calendar.Calendar
 
 	submission dossier.Submission
 	plan       dossier.Plan
@@ -80,11 +81,10 @@ func (a *arrival) prepare(o Order) bool {
 	return true
 }
 
-// findProcedure takes the version of the day of acceptance, or else today's. A code may have a province's suffix.
+// findProcedure takes the version of the day of acceptance, or else today's. A row may give the name.
 func (a *arrival) findProcedure() bool {
 	m, fault := a.room, "movein.no_procedure"
-	parts := strings.Split(a.Procedure, ".")
-	for _, code := range []string{a.Procedure, strings.Join(parts[:min(2, len(parts))], ".")} {
+	for _, code := range []string{a.Procedure, nationalCode(a.Procedure), a.titles.code(a.Procedure)} {
 		for _, day := range []directory.Date{directory.DateOf(a.Accepted), m.Today()} {
 			p, ok := m.Catalogue.Current(code, day)
 			if !ok {
@@ -99,6 +99,12 @@ func (a *arrival) findProcedure() bool {
 	}
 	a.fail("procedure", fault, a.Procedure)
 	return false
+}
+
+// nationalCode cuts a province's suffix off the code of a procedure.
+func nationalCode(code string) string {
+	parts := strings.Split(code, ".")
+	return strings.Join(parts[:min(2, len(parts))], ".")
 }
 
 // findStep reads the step at hand by its number, id or name. Only a status leads to the return of the result.

@@ -14,13 +14,22 @@ import (
 type Book struct {
 	Kind Kind
 	Report
+	// Meanings explain unknown headings and words. It may be nil.
+	Meanings *catalogue.Meanings
+
+	tableErrors    int              // the errors that are of no single row
 	tables, hidden map[string][]row // by the name of the table
 }
 
 // Read adds the sheets of a file: see [sheet.Read]. Its tables may have any shape that [catalogue.Find] knows.
 // The error is that of a file that cannot be opened; all else is a finding.
 func (b *Book) Read(name string, file []byte) error {
-	all, err := sheet.Read(name, file, sheet.Command())
+	budget := sheet.Command()
+	if b.Kind == OfList { // a node reads it
+		budget = sheet.Budget{File: MaxList, Unpacked: 128 << 20, Rows: maxListed, Cells: 2_000_000, Text: 48 << 20}
+	}
+
+	all, err := sheet.Read(name, file, budget)
 	if b.tables == nil {
 		b.tables, b.hidden = map[string][]row{}, map[string][]row{}
 	}
@@ -58,12 +67,16 @@ func (b *Book) readSheet(file string, s catalogue.Sheet) {
 	at := func(i int) spot {
 		return spot{&b.Report, catalogue.Place{File: file, Sheet: s.Name, Row: i + 1}.String()}
 	}
+	if font := s.OldFont(); font != "" {
+		at(-1).warn("", "movein.old_font", font)
+	}
 	s.Decode()
+
 	var layouts []catalogue.Layout[string]
 	for _, l := range b.Kind.layouts() {
 		layouts = append(layouts, l.declared())
 	}
-	tables, left := catalogue.Find(s, layouts...)
+	tables, left := catalogue.FindAsking(b.Meanings, s, b.Kind.columnNamed, layouts...)
 	hidden := 0
 	for _, t := range tables {
 		b.readTable(t, at)
@@ -97,7 +110,9 @@ func (b *Book) leaveOut(file string, left catalogue.Omissions) {
 
 func (b *Book) readTable(t *table, at func(row int) spot) {
 	if !t.Hidden.Sheet {
-		checkHeadings(t, at(t.Top))
+		before := b.failures
+		b.checkHeadings(t, at(t.Top))
+		b.tableErrors += b.failures - before + len(t.HiddenColumns())
 	}
 	name := t.Layout.Name
 	for _, i := range t.Records {
@@ -114,9 +129,14 @@ func (b *Book) readTable(t *table, at func(row int) spot) {
 	}
 }
 
-func checkHeadings(t *table, at spot) {
+func (b *Book) checkHeadings(t *table, at spot) {
+	if t.At("accepted") != nil {
+		b.checkUnread(t, at)
+	}
 	for _, heading := range t.Unread() {
-		at.warn("", "movein.unread_column", heading)
+		if b.Meanings.Heading(heading) == "" {
+			at.warn("", "movein.unread_column", heading)
+		}
 	}
 	for _, j := range t.Guessed {
 		at.warn("name", "movein.guessed_name", catalogue.ColumnName(j))
@@ -127,12 +147,14 @@ func checkHeadings(t *table, at spot) {
 		}
 	}
 	for _, j := range t.Twice() {
+		b.Meanings.Ask("", t.Headings[t.At(t.Columns[j])[0]])
+		b.Meanings.Ask("", t.Headings[j])
 		at.fail(t.Columns[j], "movein.two_columns", t.Headings[j])
 	}
 	for _, c := range t.Lacking() {
 		at.fail(c, "movein.no_column")
 	}
-	if t.CountDates("accepted", "due", "since", "at").Swapped() {
+	if t.CountDates("accepted", "due", "since", "at", "settled", "returned").Swapped() {
 		at.fail("", "movein.mixed_dates")
 	}
 }

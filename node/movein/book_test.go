@@ -1,6 +1,7 @@
 package movein_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"reflect"
@@ -58,6 +59,27 @@ func TestUncleanCellsAreReadAlikeOrNamed(t *testing.T) {
 	}
 }
 
+func TestAnswersExplainAnExportAndNamesStay(t *testing.T) {
+	const file = "code,Tên TTHC,name,accepted,due,Khâu\nA-001,Khai sinh,Jörg König,16/11/2026,30/11/2026,Treo\n" +
+		"A-002,Khai sinh,An,16/11/2026,30/11/2026,Đã hủy"
+	if _, b := read(t, file); b.Errors() != 1 {
+		t.Errorf("without answers: %+v, want the doubtful column", b.Findings)
+	}
+
+	answers, err := movein.OfDossiers.ParseAnswers([]string{"khau=status", "Treo=processing"})
+	b := &movein.Book{Kind: movein.OfDossiers, Meanings: &catalogue.Meanings{Answers: answers}}
+	if err := errors.Join(err, b.Read("a", []byte(file))); err != nil {
+		t.Fatal(err)
+	}
+	all := movein.Dossiers(b, today)
+	if len(all) != 1 || b.Errors() > 0 {
+		t.Fatalf("dossiers = %d, want 1: %+v", len(all), b.Findings)
+	}
+	if name := all[0].Applicant.Name; name != "Jörg König" {
+		t.Errorf("name = %q", name)
+	}
+}
+
 func TestCellsOfASpreadsheetKeepTheirTime(t *testing.T) {
 	accepted := today.Add(-25*time.Hour + 7*time.Minute)
 	file, err := sheet.Table("x", []string{"code", "procedure", "name", "accepted", "due"}, nil,
@@ -87,7 +109,7 @@ func TestDatesThatASpreadsheetHasSwappedAreNamed(t *testing.T) {
 }
 
 func TestEveryHeadingOfATemplateIsRead(t *testing.T) {
-	for _, k := range []movein.Kind{movein.OfOffices, movein.OfAccounts, movein.OfDossiers} {
+	for _, k := range []movein.Kind{movein.OfOffices, movein.OfAccounts, movein.OfDossiers, movein.OfList} {
 		for _, l := range []text.Lang{text.VI, text.EN} {
 			file, err := movein.Template(k, l)
 			if b := (movein.Book{Kind: k}); err != nil || b.Read("a", file) != nil || len(b.Findings) > 0 {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"motcua/directory"
@@ -47,6 +48,8 @@ const (
 	approved   Status = "approved"
 	rejected   Status = "rejected"
 	ended      Status = "ended"
+	stopped    Status = "stopped"
+	refused    Status = "refused"
 )
 
 // statusWords are what systems call the statuses, folded.
@@ -55,19 +58,34 @@ var statusWords = map[Status]string{
 	supplement: "cho bo sung|yeu cau bo sung|yeu cau bo sung giay to|cho bo sung ho so",
 	approved:   "cho tra ket qua|da co ket qua|da xu ly xong",
 	rejected:   "khong chap thuan|tu choi giai quyet",
-	ended:      "da tra ket qua|da tra|da rut|da rut ho so|dung xu ly|khong duoc tiep nhan|returned|withdrawn",
+	ended:      "da tra ket qua|da tra|returned",
+	stopped:    "da rut|da rut ho so|cong dan yeu cau rut ho so|dung xu ly|da huy|withdrawn",
+	refused:    "khong duoc tiep nhan|tu choi tiep nhan",
 }
 
-func readStatus(r row) Status {
+// knownStatuses has the status of each word, as [compact] writes it.
+var knownStatuses = sync.OnceValue(func() map[string]Status {
+	out := map[string]Status{}
 	for s, words := range statusWords {
-		if isWholly(r.cells["status"], append(strings.Split(words, "|"), string(s))...) {
-			return s
+		for _, word := range append(strings.Split(words, "|"), string(s)) {
+			out[compact(word)] = s
 		}
 	}
-	if r.cells["status"] != "" {
-		r.fail("status", "movein.no_status", r.cells["status"])
+	return out
+})
+
+// readStatus returns "" for an empty cell, and with an error for a word that nobody has explained.
+func (b *Book) readStatus(r row) Status {
+	word := r.cells["status"]
+	if s := knownStatuses()[compact(word)]; s != "" || word == "" {
+		return s
 	}
-	return processing
+
+	s := Status(b.Meanings.Ask("status", word))
+	if s == "" {
+		r.fail("status", "movein.no_status", word)
+	}
+	return s
 }
 
 // Dossiers returns the dossiers in progress of a book, with their papers and history. It leaves out a row with an
@@ -79,7 +97,7 @@ func Dossiers(b *Book, now time.Time) (out []*Dossier) {
 			return nil
 		}
 		before := len(b.Findings)
-		d := readDossier(r, now)
+		d := b.readDossier(r, now)
 		alias, ok := dossier.EarlierAlias(d.Code)
 		switch own := (Report{Findings: b.Findings[before:]}); {
 		case !ok:
@@ -151,12 +169,14 @@ func (d *Dossier) addDetail(r row, now time.Time) {
 	})
 }
 
-func readDossier(r row, now time.Time) *Dossier {
-	d := &Dossier{Place: r.place, Code: r.code("code"), Status: readStatus(r)}
-	if d.Status == ended {
+func (b *Book) readDossier(r row, now time.Time) *Dossier {
+	d := &Dossier{Place: r.place, Code: r.code("code"), Status: cmp.Or(b.readStatus(r), processing)}
+	if d.Status == ended || d.Status == stopped || d.Status == refused {
+		d.Status = ended
 		return d
 	}
 	d.Office, d.Procedure, d.Applicant = r.line("office"), procedureCode(r.code("procedure")), readApplicant(r)
+	d.Procedure = cmp.Or(d.Procedure, r.line("title"))
 	d.Accepted, d.Due, d.Since = r.past("accepted", now), r.moment("due"), r.past("since", now)
 	d.Step, d.Note = r.line("step"), r.cells["note"]
 	d.Paid, d.Owed = readMoney(r, "paid"), readMoney(r, "owed")

@@ -20,6 +20,8 @@ const (
 	OfOffices  Kind = "offices"
 	OfAccounts Kind = "accounts"
 	OfDossiers Kind = "dossiers"
+	// OfList is a list of dossiers that stay in another system, or have ended there.
+	OfList Kind = "list"
 )
 
 // Known tells whether it is one of the kinds.
@@ -39,10 +41,14 @@ func (k Kind) layouts() []layout {
 		return []layout{{string(k), "office_code office_name", "level parent english unit place phone address"}}
 	case OfAccounts:
 		return []layout{{"accounts", "office name role", "login field phone email"}}
+	case OfList:
+		return []layout{
+			{"list", "code procedure name accepted due", "title office identity phone status settled returned channel"},
+		}
 	case OfDossiers:
 		return []layout{
 			{"dossiers", "code procedure name accepted due",
-				"office identity phone email address status since step note paid owed"},
+				"office identity phone email address status since step note paid owed title"},
 			{"papers", "code paper", "originals copies file"},
 			{"history", "code at what", "by"},
 			{"answers", "code question", "answer row"},
@@ -55,12 +61,17 @@ func heading(column string) directory.Text { return phrase("movein.column." + co
 
 // otherHeadings are what other systems write above a column, folded.
 var otherHeadings = map[string]string{
-	"code":        "so ho so|ma so ho so|so bien nhan|ma ho so cu",
-	"procedure":   "ma tthc|ma thu tuc hanh chinh",
-	"name":        "ho ten|chu ho so|ten chu ho so|ho ten chu ho so|applicant|full name",
-	"accepted":    "ngay nhan|thoi gian tiep nhan|ngay gio tiep nhan|received",
-	"due":         "han tra|han xu ly|han giai quyet|ngay hen tra ket qua|hen tra|due date",
-	"office":      "ma co quan|don vi|ma don vi|don vi xu ly|co quan giai quyet|co quan tiep nhan|don vi cong tac",
+	"code":      "so ho so|ma so ho so|so bien nhan|ma ho so cu",
+	"procedure": "ma tthc|ma thu tuc hanh chinh",
+	"name":      "ho ten|chu ho so|ten chu ho so|ho ten chu ho so|applicant|full name",
+	"accepted":  "ngay nhan|thoi gian tiep nhan|ngay gio tiep nhan|received",
+	"due":       "han tra|han xu ly|han giai quyet|ngay hen tra ket qua|hen tra|due date",
+	"office": "ma co quan|don vi|ma don vi|don vi xu ly|co quan giai quyet|co quan tiep nhan|don vi cong tac|" +
+		"co quan don vi",
+	"title":       "ten thu tuc hanh chinh|ten tthc|thu tuc|thu tuc hanh chinh",
+	"settled":     "ngay ket thuc|ngay hoan thanh|ngay xu ly xong|ngay co ket qua",
+	"returned":    "ngay tra",
+	"channel":     "hinh thuc tiep nhan|hinh thuc nop ho so|kenh tiep nhan",
 	"identity":    "cccd|so cccd|cmnd|cmnd cccd|so can cuoc|so dinh danh ca nhan",
 	"phone":       "so dien thoai|sdt|di dong|telephone",
 	"status":      "tinh trang|trang thai ho so|tinh trang ho so|trang thai xu ly|state",
@@ -116,6 +127,7 @@ func (l layout) declared() catalogue.Layout[string] {
 		Name:     l.name,
 		Column:   columnOf,
 		Required: strings.Fields(l.required),
+		Instead:  map[string][]string{"procedure": {"title"}},
 		Ditto:    []string{"office", "level", "parent", "role", "field", "procedure", "address"},
 	}
 	if slices.Contains(out.Required, "name") {

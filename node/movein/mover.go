@@ -18,14 +18,15 @@ import (
 // Mover moves dossiers into its office. It needs no line, and is safe for concurrent use.
 type Mover struct {
 	*premises.Premises
-	Ledger   *ledger.Ledger
-	Offices  func(directory.Date) []directory.Office
-	InCharge func(directory.Procedure, directory.OfficeCode) bool
-	CodeFor  func(ctx context.Context, c *ledger.Change, name digest.Digest, submission string) (string, error)
-	Add      func(context.Context, *ledger.Batch, dossier.Event) error
-	Commit   func(context.Context, ledger.Change) (string, error)
-	Expect   func(*store.Tx, dossier.Applicant) error // has the dossier go into the applicant's account
-	Tracks   interface {
+	Ledger     *ledger.Ledger
+	Offices    func(directory.Date) []directory.Office
+	Procedures func(directory.Date) []directory.Procedure
+	InCharge   func(directory.Procedure, directory.OfficeCode) bool
+	CodeFor    func(ctx context.Context, c *ledger.Change, name digest.Digest, submission string) (string, error)
+	Add        func(context.Context, *ledger.Batch, dossier.Event) error
+	Commit     func(context.Context, ledger.Change) (string, error)
+	Expect     func(*store.Tx, dossier.Applicant) error // has the dossier go into the applicant's account
+	Tracks     interface {
 		Lookup(ctx context.Context, code string) (directory.Track, error)
 	}
 
@@ -80,8 +81,9 @@ func (m *Mover) plan(ctx context.Context, o Order) (r Report, all []*arrival, _ 
 		return r, nil, err
 	}
 	offices := sync.OnceValue(func() chart { return chartOf(m.Offices(m.Today()), m.Today()) })
+	named := m.titles()
 	for _, d := range o.Dossiers {
-		a := &arrival{Dossier: d, spot: spot{&r, d.Place}, room: m, days: days}
+		a := &arrival{Dossier: d, spot: spot{&r, d.Place}, room: m, days: days, titles: named}
 		if !a.isOurs(offices) {
 			continue
 		}

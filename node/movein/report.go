@@ -17,6 +17,10 @@ type Report struct {
 	Elsewhere int       `json:"elsewhere"` // dossiers of other offices
 	// LeftOut names the rows that are no records, such as titles and totals. A record that is left out is a finding.
 	LeftOut []directory.Text `json:"left_out,omitempty"`
+	// Questions are about the headings and words that only a person can explain.
+	Questions []catalogue.Question `json:"questions,omitempty"`
+	// Listed counts the dossiers of a list that are added or changed. Changes has the first few.
+	Listed int `json:"listed,omitempty"`
 
 	failures int // the errors that were found, listed or not
 }

@@ -19,7 +19,8 @@ type row struct {
 
 func (r row) has(columns ...string) bool {
 	for _, c := range columns {
-		if r.cells[c] == "" {
+		named := c == "procedure" && r.cells["title"] != ""
+		if r.cells[c] == "" && !named {
 			r.fail(c, "movein.empty")
 			return false
 		}

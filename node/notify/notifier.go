@@ -57,6 +57,10 @@ type Carrier interface {
 
 // newsOf is what an event on a root chain tells its applicant: the notice of its act, unless the state says more.
 func newsOf(before, next dossier.State, pl dossier.Plan, e dossier.Event) notice.News {
+	if e.Kind == act.Stopped && next.Cause == dossier.EnteredElsewhere { // that notice would advise to file again
+		return notice.None
+	}
+
 	news := notice.ParseNews(act.Of(e.Kind).Notice)
 	unseen := before.Status == dossier.StatusSubmitted && !before.Paused() &&
 		len(before.Supplements) == dossier.Revisions(before)

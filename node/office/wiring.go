@@ -314,6 +314,7 @@ func assemble(c Config) *Office {
 		Mover: movein.Mover{
 			Premises: here, Ledger: &o.Ledger, Offices: c.OpenOffices, InCharge: o.Drafts.InCharge, Tracks: c.Tracks,
 			CodeFor: o.Auditor.CodeFor, Add: o.Acts.Add, Commit: o.Post.Commit, Expect: o.Links.Expect,
+			Procedures: c.Procedures,
 		},
 
 		Outreach: outreach.Service{

@@ -3,26 +3,67 @@ package server
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"net/http"
 
+	"motcua/directory/catalogue"
+	"motcua/node/bridge"
+	"motcua/node/internal/catalogue/meanings"
 	"motcua/node/movein"
 )
 
-const maxMoveOrder = 16 << 20
+const maxMoveOrder = 2 * movein.MaxList
 
 // moveInRoutes serve motcua movein.
 func moveInRoutes(mux *http.ServeMux, m *movein.Mover) {
 	mux.HandleFunc("POST /move-in/check", withMoveOrder(m.Check))
 	mux.HandleFunc("POST /move-in", withMoveOrder(m.Move))
+	mux.HandleFunc("POST /move-in/list", withMoveOrder(func(ctx context.Context, o listOrder) (movein.Report, error) {
+		return o.run(ctx, m)
+	}))
+	mux.HandleFunc("POST /move-in/meanings", withMoveOrder(func(ctx context.Context, o listOrder) (any, error) {
+		return o.answers(ctx, m, movein.OfDossiers)
+	}))
 	mux.HandleFunc("POST /move-in/scan", func(w http.ResponseWriter, r *http.Request) {
 		sealed, err := m.Seal(r.Context(), r.Body)
 		answer(w, sealed, err)
 	})
 }
 
-func withMoveOrder[T any](do func(context.Context, movein.Order) (T, error)) http.HandlerFunc {
+// listOrder is a list, with the answers that the command was given.
+type listOrder struct {
+	List    movein.List
+	Answers map[string]string
+	Publish bool
+}
+
+// answers adds the given answers to those that the office remembers. Only publishing stores them.
+func (o listOrder) answers(ctx context.Context, m *movein.Mover, kind movein.Kind) (*catalogue.Meanings, error) {
+	said, err := meanings.Load(m.Store, string(kind))
+	maps.Copy(said.Answers, o.Answers)
+	if err != nil || !o.Publish {
+		return said, err
+	}
+	return said, meanings.Save(ctx, m.Store, string(kind), o.Answers)
+}
+
+func (o listOrder) run(ctx context.Context, m *movein.Mover) (movein.Report, error) {
+	said, err := o.answers(ctx, m, movein.OfList)
+	if err != nil {
+		return movein.Report{}, err
+	}
+
+	r, news, err := m.ReadList(o.List, said)
+	r.Questions = said.Asked
+	if err != nil || !o.Publish {
+		return r, err
+	}
+	return r, bridge.Lists{Premises: m.Premises}.Take(ctx, news)
+}
+
+func withMoveOrder[O, T any](do func(context.Context, O) (T, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		var in movein.Order
+		var in O
 		var out T
 		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxMoveOrder)).Decode(&in)
 		if err == nil {

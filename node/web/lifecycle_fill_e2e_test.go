@@ -401,6 +401,8 @@ func (w *fullProvince) offer() {
 		b := w.head(code).get("/vi/desk/offers/residents")
 		b.bringList("a.csv", []byte(list)).sees()
 	}
+	asked := w.head(commune).get("/vi/desk/offers/residents")
+	asked.attach(asked.form("/preview"), "b.csv", []byte("Ai;Sinh ngày;CCCD\n")).explains("", "Ai", "name")
 	w.clerk.get("/vi/desk/offers?all=1").fill("/offers?view=due", "way", "letter").sees()
 	_, all, err := w.node.Outreach.Items(w.t.Context(), w.Accounts["xa"])
 	must(w.t, err)

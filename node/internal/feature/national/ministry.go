@@ -2,7 +2,10 @@ package national
 
 import (
 	"cmp"
+	"maps"
 	"net/url"
+	"slices"
+	"time"
 
 	"motcua/directory"
 	"motcua/node/bridge"
@@ -25,20 +28,34 @@ func (h *MinistryPages) waiting(c *site.Request, a directory.Account) ([]ui.Coun
 	return []ui.Count{{Label: c.Lang.T("ministry.ready"), URL: c.Base() + ministriesPath, N: n}}, err
 }
 
-// Facts is their row of the statutory table. Each number leads to its list.
-func (h *MinistryPages) Facts(c *site.Request, a directory.Account, in figures.Query) ([]ui.Fact, error) {
-	n, err := h.mirrors.Count(a, report.Days(in.From, in.To, c.Now()))
-	if n[report.Received] == 0 || in.Field != "" || in.Procedure != "" {
-		return nil, err
-	}
-	f := ui.Fact{Label: c.Lang.T("ministry.title"), Text: c.Lang.T("ministry.apart")}
-	for _, x := range report.Columns() {
-		q := url.Values{"from": {c.Lang.Day(in.From)}, "to": {c.Lang.Day(in.To)}, "cell": {x.String()}}
-		f.Numbers = append(f.Numbers,
-			ui.Figure{N: n[x], Label: c.Lang.T("cell." + x.String()), URL: c.Base() + ministriesPath + "?" + q.Encode()})
-	}
-	return []ui.Fact{f}, err
+// Source is another system's row of the statutory table.
+type Source struct {
+	System string
+	Count  report.Count
+	URL    string // with the name of a cell behind it, it lists that cell's dossiers
 }
+
+// Sources counts the dossiers of other systems. They belong to no table of one field or procedure.
+func (h *MinistryPages) Sources(c *site.Request, a directory.Account, in figures.Query) (out []Source, _ error) {
+	if in != (figures.Query{From: in.From, To: in.To}) {
+		return nil, nil
+	}
+
+	counts := map[string]report.Count{}
+	err := h.mirrors.EachCounted(a, report.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells report.Cells) {
+		n := counts[m.System]
+		n.Add(cells)
+		counts[m.System] = n
+	})
+	for _, system := range slices.Sorted(maps.Keys(counts)) {
+		q := url.Values{"from": {c.Lang.Day(in.From)}, "to": {c.Lang.Day(in.To)}, "system": {system}}
+		out = append(out, Source{system, counts[system], c.Base() + ministriesPath + "?" + q.Encode() + "&cell="})
+	}
+	return out, err
+}
+
+// mirrorPath escapes the code: that of an old system may have slashes.
+func mirrorPath(code string) string { return ministriesPath + "/" + url.PathEscape(code) }
 
 // found links the first few that a search of the desk's own list also finds.
 func (h *MinistryPages) found(c *site.Request, a directory.Account, words string) (out []ui.Link) {
@@ -47,8 +64,8 @@ func (h *MinistryPages) found(c *site.Request, a directory.Account, words string
 		c.Log.Error("dossiers of ministries not searched", "err", err)
 	}
 	for _, m := range all {
-		label := m.Code + " · " + m.Applicant + " · " + m.Standing().Words(c.Lang)
-		out = append(out, ui.Link{URL: c.Base() + ministriesPath + "/" + m.Code, Label: label})
+		label := m.Code + " · " + cmp.Or(m.Applicant, m.Own) + " · " + m.Standing().Words(c.Lang) + " · " + m.System
+		out = append(out, ui.Link{URL: c.Base() + mirrorPath(m.Code), Label: label})
 	}
 	return out
 }
@@ -56,13 +73,21 @@ func (h *MinistryPages) found(c *site.Request, a directory.Account, words string
 func (h *MinistryPages) list(c *site.Request, a directory.Account) error {
 	in, faults := present.AskedFigures(c, c.R.URL.Query())
 	cell, counted := report.ParseCell(c.R.URL.Query().Get("cell"))
-	over, fits := "", func(bridge.Mirror) bool { return true }
+	system := c.R.URL.Query().Get("system")
+
+	var over string
+	var all []bridge.Mirror
+	var err error
 	if counted && faults == nil {
-		period := report.Days(in.From, in.To, c.Now())
 		over = c.Lang.T("cell."+cell.String()) + ", " + c.Lang.Day(in.From) + " – " + c.Lang.Day(in.To)
-		fits = func(m bridge.Mirror) bool { return m.Cells(period).Has(cell) }
+		err = h.mirrors.EachCounted(a, report.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells report.Cells) {
+			if cells.Has(cell) && (system == "" || m.System == system) {
+				all = append(all, m)
+			}
+		})
+	} else {
+		all, err = h.mirrors.List(a, func(bridge.Mirror) bool { return true })
 	}
-	all, err := h.mirrors.List(a, fits)
 	if err != nil {
 		return err
 	}
@@ -102,7 +127,7 @@ func showMirrors(c *site.Request, over, words string, all []bridge.Mirror) error
 	for _, m := range all {
 		late := m.Cells(report.Days(c.Date(), c.Date(), c.Now())).Has(report.Overdue)
 		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{
-			ui.PersonCell(m.Applicant, m.Code, c.Base()+ministriesPath+"/"+m.Code),
+			ui.PersonCell(m.Applicant, m.Code, c.Base()+mirrorPath(m.Code)),
 			{Text: cmp.Or(m.Title, m.Procedure), Small: m.System}, {Text: m.Standing().Words(l)},
 			{Text: present.MomentOrNone(l, m.Due), Late: late},
 		}})
@@ -110,6 +135,7 @@ func showMirrors(c *site.Request, over, words string, all []bridge.Mirror) error
 	find := ui.BoardSection{
 		Text: l.T("ministry.lead"), Action: c.Base() + ministriesPath, Button: l.T("search.do"),
 		Fields: []ui.Field{{Name: "q", Label: l.T("ministry.find"), Kind: ui.TextField, Value: words, Width: "m"}},
+		Links:  []ui.Link{{Label: l.T("listed.title"), URL: c.Base() + listsPath}},
 	}
 	return c.Show(ui.Board{
 		Form: ui.Form{Once: site.NewOnce()}, Heading: l.T("ministry.title"), Over: over, Back: c.Base() + "/desk",
@@ -144,6 +170,14 @@ func (h *MinistryPages) showOne(c *site.Request, a directory.Account, v url.Valu
 			"ministry.note", m.Note, "national.field.ngaytra", present.MomentOrNone(l, m.Handed.At),
 			"ministry.taker", m.Handed.To, "ministry.giver", m.Handed.By),
 	}
+	if m.Changed == 0 {
+		out.Text = l.T("entered.unlisted")
+	} else if m.Listed {
+		out.Text = l.T("listed.as_of", l.Date(time.UnixMilli(m.Changed)))
+	}
+	if m.Own != "" {
+		out.Links = []ui.Link{{Label: l.T("entered.own", m.Own), URL: c.Base() + "/desk/find?q=" + url.QueryEscape(m.Own)}}
+	}
 	if m.Standing() == national.Done && h.mirrors.MayHandOut(a, m) {
 		if v != nil {
 			m.Applicant = v.Get("to")
@@ -169,5 +203,5 @@ func (h *MinistryPages) hand(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return c.RedirectDone(ministriesPath+"/"+code, "return")
+	return c.RedirectDone(mirrorPath(code), "return")
 }

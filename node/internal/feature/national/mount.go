@@ -37,7 +37,10 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	h.Menu.Add(site.Entry{
 		Group: site.MenuWork, Rank: 80, Label: "ministry.title", Path: ministriesPath, Icon: "globe",
 		About: "about.ministry",
-		Used:  func(directory.Account) bool { return o.Branch.Joined() },
+		Used: func(directory.Account) bool {
+			systems, _ := bridge.Lists{Premises: o.Premises}.Systems() // without them the page is only folded away
+			return len(systems) > 0 || o.Branch.Joined()
+		},
 	})
 	h.Menu.Add(site.Entry{
 		Group: site.MenuSystem, Rank: 50, Label: "national.title", Path: "/desk/national", Icon: "globe",
@@ -47,6 +50,8 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 	h.Menu.Attend(80, strays.waiting)
 
 	mountPushes(h, atPortal, atDesk)
+	mountLists(h)
+	mountEntered(h, atPortal, atDesk)
 
 	h.FrameSlot.Add(func(c *site.Request, frame *ui.Frame) error {
 		frame.Down = facts.lines(c)

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/blob"
+	"motcua/node/bridge"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/outage"
@@ -67,13 +69,13 @@ func (h *outagePages) showList(c *site.Request, a directory.Account, v url.Value
 	if h.outages.IsHead(a) {
 		out.Sections = append(out.Sections, ui.BoardSection{
 			Title: c.Lang.T("outage.declare"), Action: c.Base() + "/desk/outages", Button: c.Lang.T("outage.declare"),
-			Fields: ui.Beside(declarationFields(c, v), faults),
+			Fields: ui.Beside(declarationFields(c, v, bridge.TermsAt(h.outages.Premises).Elsewhere), faults),
 		})
 	}
 	return c.Show(out)
 }
 
-func declarationFields(c *site.Request, v url.Values) []ui.Field {
+func declarationFields(c *site.Request, v url.Values, elsewhere []bridge.Elsewhere) []ui.Field {
 	system := ui.Field{Name: "system", Label: c.Lang.T("outage.system"), Kind: ui.RadioField}
 	for _, s := range [][2]string{
 		{outage.National, "outage.national"}, {outage.Population, "outage.population"}, {"", "outage.another"},
@@ -81,6 +83,13 @@ func declarationFields(c *site.Request, v url.Values) []ui.Field {
 		system.Options = append(system.Options,
 			ui.Option{Value: s[0], Label: c.Lang.T(s[1]), Chosen: v.Get("system") == s[0]})
 	}
+	for _, e := range elsewhere { // other offices hear of an outage only under these names
+		option := ui.Option{Value: e.System, Label: e.System, Chosen: v.Get("system") == e.System}
+		if !slices.ContainsFunc(system.Options, func(o ui.Option) bool { return o.Value == e.System }) {
+			system.Options = slices.Insert(system.Options, len(system.Options)-1, option)
+		}
+	}
+
 	to := momentField(c, "to", "outage.to", v.Get("to"))
 	to.Optional, to.Hint = true, c.Lang.T("outage.to_hint")
 	return []ui.Field{

@@ -112,8 +112,14 @@ func (fp *figurePages) fill(
 	form := fp.figures.Definitions(in.To).FormOn(in.To)
 	out.FormTitle, out.Basis, out.Heads = c.In(form.Title), c.In(form.Basis), HeadsOf(c.Lang, form.Columns)
 	out.Unconfirmed = c.In(form.Unconfirmed)
-	if f.Total[report.Received] > 0 {
-		out.Lines, out.Facts = figureLines(c, in, f, form), figureFacts(c, in, f)
+	if out.sources, err = fp.ministries.Sources(c, a, in); err != nil {
+		return f, err
+	}
+	if len(out.sources) > 0 {
+		out.Notes = append(out.Notes, c.Lang.T("figures.own_alone"))
+	}
+	if f.Total[report.Received]+len(out.sources) > 0 {
+		out.Lines, out.Facts = figureLines(c, in, f, form, out.sources), figureFacts(c, in, f)
 		out.Index, out.ofTable = indexFacts(c, in, f.Total), len(out.Facts)
 	}
 
@@ -131,11 +137,6 @@ func (fp *figurePages) fill(
 		}
 	}
 
-	apart, err := fp.ministries.Facts(c, a, in)
-	if err != nil {
-		return f, err
-	}
-	out.Facts = append(out.Facts, apart...)
 	return f, fp.slot.Fill(c, FiguresSlot{out, a, in})
 }
 
@@ -162,7 +163,9 @@ func line(in figures.Query, l figures.Line) figures.Query {
 	return in
 }
 
-func figureLines(c *site.Request, in figures.Query, f figures.Table, form report.Form) (out []FigureLine) {
+func figureLines(
+	c *site.Request, in figures.Query, f figures.Table, form report.Form, sources []national.Source,
+) (out []FigureLine) {
 	cells := report.CellsOf(form.Columns...)
 	for _, l := range f.Lines {
 		of := line(in, l)
@@ -172,9 +175,32 @@ func figureLines(c *site.Request, in figures.Query, f figures.Table, form report
 		}
 		out = append(out, x)
 	}
-	return append(out, FigureLine{
-		Label: c.Lang.T("figures.sum"), Sum: true, Numbers: figureCells(c, in, f.Total, cells...),
-	})
+
+	for _, s := range sources {
+		numbers := figureCells(c, in, s.Count, cells...)
+		for i, cell := range cells {
+			numbers[i].URL = s.URL + cell.String()
+		}
+		out = append(out, FigureLine{Label: c.Lang.T("figures.source", s.System), Numbers: numbers})
+	}
+
+	sum := figureCells(c, in, withSources(f.Total, sources), cells...)
+	for i, cell := range cells {
+		if sum[i].N != f.Total[cell] { // no one list has them all
+			sum[i].URL = ""
+		}
+	}
+	return append(out, FigureLine{Label: c.Lang.T("figures.sum"), Sum: true, Numbers: sum})
+}
+
+// withSources adds the dossiers of other systems to the office's own.
+func withSources(n report.Count, sources []national.Source) report.Count {
+	for _, s := range sources {
+		for cell, count := range s.Count {
+			n[cell] += count
+		}
+	}
+	return n
 }
 
 func figureCells(c *site.Request, in figures.Query, n report.Count, cells ...report.Cell) (out []ui.Figure) {
@@ -305,7 +331,12 @@ func (fp *figurePages) figuresTable(c *site.Request, a directory.Account) error 
 	if err != nil {
 		return err
 	}
-	form := fp.statutory(c, in, f)
+	sources, err := fp.ministries.Sources(c, a, in)
+	if err != nil {
+		return err
+	}
+
+	form := fp.statutory(c, in, f, sources)
 	name := string(c.Here) + " " + string(in.From) + " " + string(in.To)
 	if q.Get("as") == "csv" {
 		b, err := form.CSV()
@@ -329,7 +360,9 @@ func headings(c *site.Request, columns []report.Column) (out []sheet.Heading) {
 }
 
 // statutory fills in the form that holds for the period.
-func (fp *figurePages) statutory(c *site.Request, in figures.Query, f figures.Table) sheet.Form {
+func (fp *figurePages) statutory(
+	c *site.Request, in figures.Query, f figures.Table, sources []national.Source,
+) sheet.Form {
 	form := fp.figures.Definitions(in.To).FormOn(in.To)
 	h := func(key string) sheet.Heading { return sheet.Heading{Text: c.Lang.T(key), Width: 44} }
 	first, about := h("figures.field"), []string{
@@ -344,7 +377,7 @@ func (fp *figurePages) statutory(c *site.Request, in figures.Query, f figures.Ta
 		Head:  append([]sheet.Heading{first}, headings(c, form.Columns)...),
 		Below: []string{c.Lang.T("figures.made_by"), c.Lang.T("figures.head")},
 	}
-	for _, l := range figureLines(c, in, f, form) {
+	for _, l := range figureLines(c, in, f, form, sources) {
 		row := []any{l.Label}
 		for _, n := range l.Numbers {
 			row = append(row, int64(n.N))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"motcua/node/internal/feature/national"
 	"motcua/node/internal/ui"
 	"motcua/node/report"
 	"motcua/node/text"
@@ -29,7 +30,8 @@ type Figures struct {
 
 	Lines   []FigureLine // the last is the sum
 	Facts   []ui.Fact
-	ofTable int // so many of the first facts are about the table; the others count something apart
+	sources []national.Source // the other systems that Lines count
+	ofTable int               // so many of the first facts are about the table; the others count something apart
 	Index   []ui.Fact
 	Beneath string // address of the figures of offices beneath, "" where there are none
 	Files   ui.Pop

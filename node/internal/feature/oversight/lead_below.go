@@ -139,7 +139,7 @@ func (h *officePages) table(c *site.Request, o below.Office) ui.Table {
 		l.T("col.code"), l.T("col.procedure"), l.T("figures.begun"), l.T("figures.first_due"), l.T("below.state"),
 	}}
 	for _, d := range o.Dossiers {
-		cells := []ui.Cell{{Text: d.Code, Code: true}, {}, {}, {}, {}}
+		cells := []ui.Cell{{Text: d.Code, Code: true, Small: d.System}, {}, {}, {}, {}}
 		out.Rows = append(out.Rows, ui.TableRow{Cells: cells})
 		item, err := report.Unpack(d.Figure)
 		if err != nil { // a submission that was refused can be rated, and has no figure
@@ -153,6 +153,9 @@ func (h *officePages) table(c *site.Request, o below.Office) ui.Table {
 		}
 		holder := h.lookup.OfficeName(c, directory.OfficeCode(d.Holder))
 		state := ui.Cell{Text: l.T("below.urge"), URL: urgeURL(c, d.Code, d.Holder), Small: l.T("below.at", holder)}
+		if d.System != "" {
+			state = ui.Cell{Text: l.T("figures.open")}
+		}
 		if item.Settled != report.Never {
 			state = ui.Cell{Text: l.T("figures.done") + " " + l.Date(time.UnixMilli(item.Settled))}
 		}

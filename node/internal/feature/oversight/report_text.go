@@ -150,7 +150,7 @@ func (f reported) lines(l text.Lang) (out []resultdoc.Line) {
 			out = append(out, resultdoc.Line{Label: fmt.Sprintf("%d. %s:", number, label), Text: words})
 		}
 	}
-	n := f.table.Total
+	n := withSources(f.table.Total, f.page.sources)
 	say := func(key string, cells ...report.Cell) string { return sentence(l, key, n, cells...) }
 	timely, due := n.Timeliness().Share()
 	received := say("periodic.received", report.Received, report.Carried, report.Begun, report.Online, report.Counter)
@@ -160,6 +160,7 @@ func (f reported) lines(l text.Lang) (out []resultdoc.Line) {
 		say("periodic.ended", report.Ended),
 		shareWords(l, "periodic.timely", timely, due, f.goals.OnTime))
 	add(l.T("figures.open"), say("periodic.open", report.Open, report.InTime, report.Overdue))
+	add(l.T("periodic.sources"), f.sourceWords(l))
 	add(l.T("figures.median"), f.paceWords(l))
 	add(l.T("figures.lateness"), f.lateWords(l))
 	add(l.T("periodic.opinions"), f.opinionWords(l))
@@ -194,6 +195,19 @@ func goalWords(l text.Lang, key string, g ui.Gauge) string {
 		g.Figure += ", " + g.Against
 	}
 	return l.T(key) + " " + g.Figure + "."
+}
+
+// sourceWords say how many of the dossiers each system has handled.
+func (f reported) sourceWords(l text.Lang) string {
+	if len(f.page.sources) == 0 {
+		return ""
+	}
+
+	var others []string
+	for _, s := range f.page.sources {
+		others = append(others, s.System+": "+l.Number(int64(s.Count[report.Received])))
+	}
+	return l.T("periodic.by_source", l.Number(int64(f.table.Total[report.Received])), strings.Join(others, "; "))
 }
 
 func (f reported) paceWords(l text.Lang) string {
@@ -260,7 +274,7 @@ func (f reported) statutoryAppendix(c *site.Request, in figures.Query, period st
 			{Head: c.Lang.T("figures.field"), Width: 32, Align: "left"},
 		}, appendixColumns(form.Columns)...),
 	}
-	for i, line := range figureLines(c, in, f.table, form) {
+	for i, line := range figureLines(c, in, f.table, form, f.page.sources) {
 		row := []string{strconv.Itoa(i + 1), line.Label}
 		for _, n := range line.Numbers {
 			row = append(row, c.Lang.Number(int64(n.N)))

@@ -110,6 +110,8 @@ func (h *entryPages) showEntry(x *desk.ActRequest, form desk.Do) error {
 	if at := desk.ActURL(x.Request, v, act.Rectified); at != "" {
 		out.Links = append(out.Links, ui.Link{URL: at, Label: x.Lang.T(act.Of(act.Rectified).Words().Label)})
 	}
+	entered := x.Base() + "/desk/ministries/entered/" + v.Chain.String()
+	out.Links = append(out.Links, ui.Link{URL: entered, Label: x.Lang.T("entered.title")})
 	out.Links = append(out.Links, ui.Link{URL: x.Base() + EntriesPath, Label: x.Lang.T("entry.list")})
 	return x.ShowBeside(out)
 }

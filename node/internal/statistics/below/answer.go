@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/bridge"
 	"motcua/node/figures"
 	"motcua/node/internal/module"
 	"motcua/node/internal/statistics/charge"
@@ -60,8 +61,9 @@ type Answer struct {
 // Dossier is a line of a list.
 type Dossier struct {
 	Code   string `cbor:"1,keyasint"`
-	Holder string `cbor:"2,keyasint"` // an office
-	Figure []byte `cbor:"3,keyasint"` // a packed report.Item
+	Holder string `cbor:"2,keyasint"`             // an office
+	Figure []byte `cbor:"3,keyasint"`             // a packed report.Item
+	System string `cbor:"560,keyasint,omitempty"` // that handles it, if this one does not
 }
 
 const topic = "statistics/below"
@@ -87,8 +89,12 @@ func (s *Service) answer(_ context.Context, from string, q Question) (out Answer
 	if err != nil {
 		return out, err
 	}
+	mirrored, err := s.countMirrored(q, numbers)
+	if err != nil {
+		return out, err
+	}
 	if q.List != "" {
-		return s.list(q, listed)
+		return s.list(q, listed, mirrored)
 	}
 
 	pace, err := s.Figures.Pace(q.From, q.To, s.Now())
@@ -141,7 +147,39 @@ func (s *Service) count(q Question) (numbers report.Numbers, listed []digest.Dig
 	return numbers, listed, err
 }
 
-func (s *Service) list(q Question, chains []digest.Digest) (out Answer, err error) {
+// countMirrored adds the dossiers of other systems, and returns those that are to be listed.
+func (s *Service) countMirrored(q Question, numbers report.Numbers) (listed []Dossier, err error) {
+	wanted, lists := report.ParseCell(q.List)
+	var n report.Count
+	period := report.Days(q.From, q.To, s.Now())
+	err = bridge.Lists{Premises: s.Premises}.EachCounted(period, func(m bridge.Mirror, cells report.Cells) {
+		n.Add(cells)
+		if !lists || !cells.Has(wanted) {
+			return
+		}
+		if p, _ := s.Catalogue.Current(m.Procedure, s.Today()); len(q.Fields) == 0 || slices.Contains(q.Fields, p.Field) {
+			item := m.Item()
+			item.Version = p.Version
+			listed = append(listed, Dossier{Code: m.Code, Figure: item.Pack(), System: m.System})
+		}
+	})
+
+	for cell, count := range n {
+		if count > 0 {
+			numbers[report.Cell(cell).String()] += count
+		}
+	}
+	return listed, err
+}
+
+func (s *Service) list(q Question, chains []digest.Digest, mirrored []Dossier) (out Answer, err error) {
+	add := func(d Dossier) {
+		out.Listed++
+		if out.Listed > q.Skip && len(out.Dossiers) < PageSize {
+			out.Dossiers = append(out.Dossiers, d)
+		}
+	}
+
 	err = s.Store.View(func(t *store.Tx) error {
 		for _, chain := range chains {
 			row, err := charge.Row(t, chain)
@@ -153,12 +191,12 @@ func (s *Service) list(q Question, chains []digest.Digest) (out Answer, err erro
 				continue
 			}
 
-			out.Listed++
-			if out.Listed > q.Skip && len(out.Dossiers) < PageSize {
-				out.Dossiers = append(out.Dossiers, Dossier{row.Code, row.Holder, row.Figure})
-			}
+			add(Dossier{Code: row.Code, Holder: row.Holder, Figure: row.Figure})
 		}
 		return nil
 	})
+	for _, d := range mirrored {
+		add(d)
+	}
 	return out, err
 }

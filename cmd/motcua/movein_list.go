@@ -1,0 +1,86 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"strings"
+
+	"motcua/cmd/internal/cli"
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/input"
+	"motcua/node/movein"
+)
+
+// loadAnswers reads --means. For dossiers and lists it connects to the node, which remembers earlier answers.
+func (m *move) loadAnswers(ctx context.Context) (err error) {
+	if m.given, err = m.book.Kind.ParseAnswers(m.means); err != nil {
+		return cli.Usagef("%s: --means: want TEXT=MEANING, with a meaning that lint offers: %v", m.C.Name, err)
+	}
+	m.book.Meanings = &catalogue.Meanings{Answers: maps.Clone(m.given)}
+
+	fileAlone := m.verb == "lint" && *m.Data+m.office == ""
+	if kind := m.book.Kind; kind != movein.OfList && (kind != movein.OfDossiers || fileAlone) {
+		return nil
+	}
+	if m.Tool, err = (nodeFlags{m.Data, &m.office}).client(ctx, m.C.Name); err != nil {
+		return err
+	}
+	return m.shareAnswers(ctx, false)
+}
+
+// shareAnswers gets the node's answers about dossiers. With publish, the node remembers those that were given.
+func (m *move) shareAnswers(ctx context.Context, publish bool) error {
+	order := map[string]any{"Answers": m.given, "Publish": publish}
+	if err := m.Tool.Post(ctx, "/move-in/meanings", order, m.book.Meanings); err != nil {
+		return cli.Errorf("%s: ask the office's node: %w", m.C.Name, err)
+	}
+	return nil
+}
+
+// printQuestions shows the answers that were used, and the flag that answers each open question.
+func (m *move) printQuestions(std cli.Stdio) {
+	offered := map[string]bool{}
+	for _, q := range m.book.Questions {
+		if q.Answer == "" && !offered[q.Column] {
+			offered[q.Column] = true
+			choices := m.book.Kind.Answers(q.Column)
+			if q.Column == "" {
+				choices = append(choices, catalogue.Ignored)
+			}
+			fmt.Fprintln(std.Out, m.words("movein.tool.question", strings.Join(choices, ", ")))
+		}
+		fmt.Fprintf(std.Out, "  --means %q\n", q.Text+"="+cmp.Or(q.Answer, "?"))
+	}
+}
+
+// read adds a file to the book. A list is read by the node.
+func (m *move) read(name string, file []byte) error {
+	if m.book.Kind != movein.OfList {
+		return m.book.Read(name, file)
+	}
+	if m.list.Name != "" || len(file) > movein.MaxList {
+		return cli.Errorf("give one list at a time, of at most %d MiB", movein.MaxList>>20)
+	}
+	m.list.Name, m.list.File = name, file
+	return nil
+}
+
+func (m *move) planList(ctx context.Context) (publisher, error) {
+	day, ok := input.Date(m.exported)
+	if !ok && m.exported != "" {
+		return nil, cli.Usagef("%s: --exported: want a day such as 25/11/2026", m.C.Name)
+	}
+	m.list.System, m.list.Day = m.system, directory.Date(day)
+
+	send := func(ctx context.Context, publish bool) error {
+		order := map[string]any{"List": m.list, "Answers": m.given, "Publish": publish}
+		if err := m.Tool.Post(ctx, "/move-in/list", order, &m.book.Report); err != nil {
+			return cli.Errorf("%s: %w", m.C.Name, err)
+		}
+		return nil
+	}
+	return func(ctx context.Context, _ cli.Stdio) error { return send(ctx, true) }, send(ctx, false)
+}

@@ -1,0 +1,139 @@
+package national
+
+import (
+	"net/url"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/act"
+	"motcua/node/bridge"
+	"motcua/node/dossier"
+	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/portal"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
+	"motcua/node/ledger"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+const enteredPath = ministriesPath + "/entered/"
+
+// enteredPages record the code that a dossier has got in another system, and may end it here.
+type enteredPages struct {
+	lists   bridge.Lists
+	desk    *view.Desk
+	perform ledger.Performer
+}
+
+func mountEntered(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) {
+	o := h.Office
+	p := enteredPages{bridge.Lists{Premises: o.Premises}, &o.Desk, o.Endings.Perform}
+	h.Desk("GET POST "+enteredPath+"{chain}", p.form)
+	atDesk.Slots.Dossier.Add(p.onDesk)
+	atPortal.Slots.Dossier.Add(enteredOnPortal)
+}
+
+func (p enteredPages) mayRecord(a directory.Account, v view.Dossier) bool {
+	works := slices.ContainsFunc(p.lists.Roles(a), func(r directory.Role) bool { return r != directory.Admin })
+	return works && v.Code != "" && v.ChangedTo == "" && !p.lists.HasClosed()
+}
+
+func (p enteredPages) onDesk(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
+	if p.mayRecord(s.Actor, s.Dossier) {
+		at := c.Base() + enteredPath + s.Dossier.Chain.String()
+		s.Page.Acts = append(s.Page.Acts, ui.Act{Label: c.Lang.T("entered.title"), URL: at, Rare: true})
+	}
+	if s.Dossier.Cause == dossier.EnteredElsewhere {
+		s.Page.Bar.Tag.Label = c.Lang.T("entered.state")
+	}
+
+	m, err := p.lists.Linked(s.Dossier.Code)
+	if m.Code != "" {
+		s.Page.News = append(s.Page.News, c.Lang.T("entered.reason", m.System, m.Code))
+	}
+	return err
+}
+
+func enteredOnPortal(c *site.Request, s portal.DossierSlot) error {
+	if s.Dossier.Cause == dossier.EnteredElsewhere {
+		s.Page.Standing = text.StateWords{
+			Label: c.Lang.T("entered.state"), Means: s.Dossier.Reason, Do: c.Lang.T("entered.follow"), Tone: text.Info,
+		}
+		s.Page.Onward.Again = false
+	}
+	return nil
+}
+
+func (p enteredPages) form(c *site.Request, a directory.Account) error {
+	chain, err := digest.Parse(c.R.PathValue("chain"))
+	if err != nil {
+		return site.ErrNotFound
+	}
+	d, err := p.desk.Dossier(c.R.Context(), a, chain)
+	if err != nil {
+		return err
+	}
+	if !p.mayRecord(a, d) {
+		return site.ErrNotFound
+	}
+
+	v, err := site.PostedForm(c)
+	if err != nil {
+		return err
+	}
+	if v == nil {
+		return p.show(c, d, nil, nil)
+	}
+
+	system, faults := typedSystem(c.Lang, v)
+	if faults == nil {
+		err = p.record(c, a, d, system, v)
+		faults = site.RefusedAt(c, err, "code")
+	}
+	if faults != nil {
+		return p.show(c, d, v, faults)
+	}
+	if err != nil {
+		return err
+	}
+	return c.Redirect("/desk/dossiers/" + chain.String())
+}
+
+// record links the two codes, and then ends the dossier. A crash in between leaves it open, and counted once.
+func (p enteredPages) record(c *site.Request, a directory.Account, d view.Dossier, system string, v url.Values) error {
+	code := input.Code(v.Get("code"))
+	err := p.lists.Link(c.R.Context(), bridge.Mirror{
+		Code: code, System: system, Own: d.Code, Procedure: d.Procedure.Code, Worked: c.Now().UnixMilli(),
+	})
+	if err != nil || v.Get("end") == "" {
+		return err
+	}
+
+	end := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
+		return dossier.EndAsEntered(b.State, b.Plan, by, text.VI.T("entered.reason", system, code))
+	}
+	return p.perform(c.R.Context(), a, act.Stopped, d.Chain, c.Token(a, v), end)
+}
+
+func (p enteredPages) show(c *site.Request, d view.Dossier, v url.Values, faults []ui.Problem) error {
+	known, err := p.lists.Systems()
+	if err != nil {
+		return err
+	}
+
+	l := c.Lang
+	fields := append(systemFields(l, known, v),
+		ui.Field{Name: "code", Label: l.T("entered.code"), Kind: ui.TextField, Value: v.Get("code"), Max: 64})
+	if why, offered := desk.Allowed(d, act.Stopped); offered && why == nil {
+		fields = append(fields, ui.Field{Name: "end", Label: l.T("entered.end"), Kind: ui.CheckField, Value: v.Get("end")})
+	}
+	return site.ShowTill(c, ui.TillPage{
+		Heading: l.T("entered.title"), Back: c.Base() + "/desk/dossiers/" + d.Chain.String(), Text: l.T("entered.text"),
+		Rows: present.FilledRows(l, "col.code", d.Code, "col.applicant", d.Applicant.Name),
+		Ask:  &ui.TillForm{Button: l.T("entered.do"), Fields: fields},
+	}, faults)
+}

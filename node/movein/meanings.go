@@ -1,0 +1,112 @@
+package movein
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/catalogue"
+	"motcua/directory/fold"
+)
+
+// The answers about an office that the province does not know by that name.
+const (
+	ourOffice   = "ours"
+	otherOffice = "theirs"
+)
+
+// Answers lists what a word in a column may mean, or a heading if the column is "".
+func (k Kind) Answers(column string) (out []string) {
+	switch column {
+	case "status":
+		return strings.Fields("processing supplement approved rejected ended stopped refused")
+	case "channel":
+		return []string{"online", "counter"}
+	case "office":
+		return []string{ourOffice, otherOffice}
+	case "role":
+		return []string{
+			string(directory.DeskOfficer), string(directory.Specialist), string(directory.Signatory),
+			string(directory.Admin),
+		}
+	}
+
+	for _, l := range k.layouts() {
+		out = append(out, slices.DeleteFunc(l.columns(), func(c string) bool { return slices.Contains(out, c) })...)
+	}
+	return out
+}
+
+// ParseAnswers reads answers in the form TEXT=MEANING, for [catalogue.Meanings].
+func (k Kind) ParseAnswers(given []string) (map[string]string, error) {
+	columnOf := map[string]string{catalogue.Ignored: ""}
+	for _, column := range []string{"", "status", "channel", "office", "role"} {
+		for _, answer := range k.Answers(column) {
+			columnOf[answer] = column
+		}
+	}
+
+	out := map[string]string{}
+	for _, pair := range given {
+		i := strings.LastIndex(pair, "=")
+		answer := strings.TrimSpace(pair[i+1:])
+		column, known := columnOf[answer]
+		if i < 1 || !known {
+			return nil, fmt.Errorf("%q is no answer", pair)
+		}
+		out[catalogue.Question{Column: column, Text: pair[:i]}.Key()] = answer
+	}
+	return out, nil
+}
+
+func (k Kind) columnNamed(table, answer string) string {
+	for _, l := range k.layouts() {
+		if l.name == table && slices.Contains(l.columns(), answer) {
+			return answer
+		}
+	}
+	return ""
+}
+
+// checkUnread refuses a table of dossiers in which an unexplained column seems to name an office or a status.
+func (b *Book) checkUnread(t *table, at spot) {
+	for j, heading := range t.Headings {
+		matters := func(row int) bool {
+			cell := t.Cell(row, j)
+			namesOffice := t.At("office") == nil && strings.HasPrefix(chartKey(cell), "ubnd ")
+			return namesOffice || t.At("status") == nil && knownStatuses()[compact(cell)] != ""
+		}
+		unexplained := t.Columns[j] == "" && b.Meanings.Heading(heading) == ""
+		if unexplained && slices.ContainsFunc(t.Records, matters) {
+			at.fail("", "movein.doubtful_column", heading)
+		}
+	}
+}
+
+// titles finds procedures by their names.
+type titles map[string][]string
+
+func titleKey(name string) string { return strings.TrimPrefix(fold.Fold(name), "thu tuc ") }
+
+// titles has the procedures that this office is in charge of.
+func (m *Mover) titles() titles {
+	out := titles{}
+	if m.Procedures == nil {
+		return out
+	}
+	for _, p := range m.Procedures(m.Today()) {
+		if m.InCharge(p, m.Code) {
+			out[titleKey(p.Name.VI)] = append(out[titleKey(p.Name.VI)], p.Code)
+		}
+	}
+	return out
+}
+
+// code returns "" unless exactly one procedure has a name.
+func (t titles) code(name string) string {
+	if codes := t[titleKey(name)]; len(codes) == 1 {
+		return codes[0]
+	}
+	return ""
+}

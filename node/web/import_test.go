@@ -1,0 +1,94 @@
+package web
+
+import (
+	"strings"
+	"testing"
+
+	"motcua/directory/catalogue"
+	"motcua/node/report"
+)
+
+// explains answers what a word in a column means, or a heading for the column "".
+func (b *browser) explains(column, text, answer string) *browser {
+	b.t.Helper()
+	return b.says("“"+text+"”").fill("?answers", catalogue.Question{Column: column, Text: text}.Key(), answer)
+}
+
+func (b *browser) previewsList(rows ...string) *browser {
+	b.t.Helper()
+	const head = "Số hồ sơ;Tên thủ tục;Chủ hồ sơ;Ngày nhận;Hẹn trả;Ngày kết thúc xử lý;Trạng thái;Cơ quan/đơn vị\n"
+	form := b.get("/en/desk/ministries").link("/ministries/lists").form("/lists")
+	return b.attach(form, "a.csv", []byte(head+strings.Join(rows, "\n")), "other", "Bộ Thử")
+}
+
+func (b *browser) takesList() *browser {
+	b.t.Helper()
+	return b.fill(b.path).sees("The list is imported")
+}
+
+func TestTheMonthlyReportCountsOwnAndListedDossiersOnce(t *testing.T) {
+	t.Parallel()
+	p, b := atCounter(t)
+	b.takesIn(1, birthAlone)
+	inOutage := b.takesIn(2, birthAlone)
+	b.get(inOutage).link("/entered/")
+	b.fill(b.path, "other", "Bộ Thử", "code", "BT-0003").link("/entered/") // mistyped
+	b.fill(b.path, "other", "Bộ Thử", "code", "bt-0002", "end", "true").sees("Đã nhập vào Bộ Thử với mã BT-0002")
+	b.get("/vi/desk/list").fill("/desk/find", "find", "BT-0002").link("/ministries/BT").sees("Được tính theo hồ sơ")
+
+	const open = "1/2026/BT;Hộ kinh doanh;Anna König;18/11/2026;23/11/2026;;Đang xử lý;"
+	newer := []string{
+		"1/2026/BT;Hộ kinh doanh;Anna König;18/11/2026;23/11/2026;20/11/2026;Đã trả kết quả;",
+		"BT-0002;Khai sinh;Nguyễn Văn Hải;25/11/2026;26/11/2026;;Đang xử lý;",
+		"BT-0003;Khai sinh;Lê Ba;24/11/2026;27/11/2026;;Tạm dừng;",
+		"BT-0004;Khai sinh;Lê Tư;24/11/2026;27/11/2026;;Đang xử lý;" + string(island),
+	}
+	b.previewsList(open).takesList()
+	b.previewsList(newer...).sees("To add or update: 2", "Of other offices, left out: 1", "the row is left out")
+	b.explains("status", "Tạm dừng", "supplement").sees("To add or update: 3").takesList()
+	b.previewsList(newer...).sees("Unchanged: 3").takesList()
+	b.previewsList(open).sees("To add or update: 0", "status of an imported list stays")
+	b.get("/vi/desk/list").fill("/desk/find", "find", "konig").link("/ministries/1").sees("König", "Đã trả kết quả")
+
+	const month = "?from=2026-11-15&to=2026-12-14"
+	b.get("/vi/desk/report"+month).sees("Tổng số 4 hồ sơ", "trên hệ thống này: 2; Bộ Thử: 2")
+	b.get("/vi/desk/figures/table" + month + "&as=csv").sees("Nguồn: Bộ Thử")
+	b.get("/vi/desk/figures"+month).link("/desk/ministries?").sees("2 hồ sơ", "BT-0003").omits("BT-0002")
+
+	p.setLine(commune, true)
+	p.staff("huyen", district)
+	above := p.nodes[district].officer(t, "huyen").get("/en/desk/lead/below" + month + "&cell=received")
+	above.sees(firstCode, "BT-0003", "Bộ Thử").omits("BT-0002").omits("Lê Ba")
+	must(t, p.nodes[commune].Figures.Jobs()[0].Do(t.Context()))
+	if told := report.Sum(p.Months[commune][0])[report.Begun]; told != 4 {
+		t.Errorf("dossiers told to the directory = %d, want 4", told)
+	}
+
+	b.get("/en/desk/ministries/lists").fill("/remove", "wrong", "Bộ Thử").sees("BT-0002").omits("König")
+	b.get("/vi/desk/report" + month).sees("Tổng số 2 hồ sơ")
+}
+
+func TestEveryPreviewAsksAndRemembers(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.staff("xa", commune)
+	p.admin("quan.tri", commune)
+	b := p.nodes[commune].officer(t, "xa")
+	give := func(page, action, file string) *browser {
+		return b.attach(b.get(page).form(action), "a.csv", []byte(file))
+	}
+
+	const people = "Họ tên;Ngày sinh;CCCD;Biến động\nLê Một;1945;056045000001;\nLê Hai;1944;056044000002;Vắng"
+	give("/en/desk/offers/residents", "/preview", people).sees("Lê Hai")
+	b.explains("", "Biến động", "status").sees("Lê Một").omits("Lê Hai")
+	b.explains("status", "Vắng", "resident").sees("Lê Hai")
+	give("/en/desk/offers/residents", "/preview", people).sees("Lê Hai")
+	b.explains("status", "Vắng", "").sees("Lê Một").omits("Lê Hai")
+
+	give("/en/desk/statement", "/statement", "Ngày;Thu;Nội dung\n24/11/2026;8000;le phi").stuck(422)
+	b.explains("", "Thu", "credit").sees("le phi")
+
+	b = p.nodes[commune].officer(t, "quan.tri")
+	give("/en/desk/colleagues/workbook", "/preview", "Họ tên;Chức vụ\nLê An;Văn thư").stuck(422)
+	b.explains("", "Chức vụ", "role").explains("role", "Văn thư", "desk").sees("Lê An", "Gets an account")
+}
