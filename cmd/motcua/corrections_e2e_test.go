@@ -30,7 +30,7 @@ func twoTakeCorrections(root, hoa, nam terminal) {
 	corrections := hoa.proposes("catalogue publish --corrections --yes")
 	hasCalendar := time.Now().Year() <= 2027
 	if hasCalendar {
-		root.appoints("lan", "editor").says(1, "role calendar", "proposal approve --yes "+corrections)
+		root.appoints("cuc", "editor").says(1, "role calendar", "proposal approve --yes "+corrections)
 	}
 	for _, id := range []string{second, corrections, first} {
 		nam.says(0, "published", "proposal approve --yes "+id)

@@ -59,7 +59,7 @@ func TestADepartmentsListBeginsWithWhatIsReceivedMost(t *testing.T) {
 func TestTheCivilStatusLawEnds(t *testing.T) {
 	t.Parallel()
 	const code, old, leftOut = "1.004873", "60/2014/QH13", "Không dẫn 60/2014/QH13"
-	const ended, watch = "có thể đã hết hiệu lực từ 01/03/2027", "/vi/desk/province/law/act?number=" + old
+	const ended, watch = "đã hết hiệu lực từ 01/03/2027", "/vi/desk/province/law/act?number=" + old
 	p, _, _ := onlyOffice(t, firstWard)
 	n := p.nodes[firstWard]
 	var clerk, hai *browser
