@@ -16,7 +16,8 @@ import (
 const ofFounding Kind = "founding"
 
 var (
-	committeeWords = regexp.MustCompile(`(?i)^(UBND|(Ủy|Uỷ|Uy) ban nh[aâ]n d[aâ]n) `)
+	committeeWords  = regexp.MustCompile(`(?i)^(UBND|(Ủy|Uỷ|Uy) ban nh[aâ]n d[aâ]n) `)
+	dashAndProvince = regexp.MustCompile(`(?i) - (tỉnh|thành phố) `)
 	// The others match folded names.
 	unitName   = regexp.MustCompile(`^(ubnd|uy ban nhan dan|xa|phuong|dac khu) `)
 	centreName = regexp.MustCompile(`^trung tam (pvhcc|(phuc vu )?hanh chinh cong)`)
@@ -73,7 +74,9 @@ func (f *founding) takeProvince(r row) (ok bool) {
 // officeOf reads a row. It is false, with a warning, for one that is left out.
 func (f *founding) officeOf(r row) (directory.Office, bool) {
 	o := officeIn(r)
-	o.Names[0].Text.VI = strings.Replace(o.Names[0].Text.VI, " - tỉnh ", " tỉnh ", 1)
+	o.Names[0].Text.VI = dashAndProvince.ReplaceAllStringFunc(o.Names[0].Text.VI, func(s string) string {
+		return strings.ToLower(strings.TrimPrefix(s, " -"))
+	})
 	o.Level = "department"
 	o.Parent = f.prefix
 	name := fold.Fold(r.line("office_name"))
@@ -120,7 +123,7 @@ func (f *founding) communeOf(r row) (codelist.Entry, bool) {
 	for _, text := range []string{r.digits("unit", 5), placeOf(r) + ", " + f.province.Name.VI, placeOf(r)} {
 		e, ok := communes.Resolve(text)
 		own, province, _ := strings.Cut(e.Name.VI, ", ")
-		meant := e.Code == text || strings.Contains(compact(placeOf(r)), compact(codelist.BareName(own)))
+		meant := e.Code == text || strings.Contains(codelist.BareName(placeOf(r)), codelist.BareName(own))
 		if ok && meant && strings.EqualFold(province, f.province.Name.VI) {
 			return e, true
 		}

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
+	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/movein"
 )
 
@@ -32,7 +33,8 @@ func foundFrom(t *testing.T, replaced ...string) (offices []directory.Office, fi
 
 func TestCodesAndNamesFoundAProvince(t *testing.T) {
 	offices, findings := foundFrom(t)
-	if want := []string{"other_province", "inner_unit", "no_commune"}; !slices.Equal(findings, want) {
+	want := []string{"without_code", "without_code", "other_province", "inner_unit", "no_commune"}
+	if !slices.Equal(findings, want) {
 		t.Errorf("findings = %v, want %v", findings, want)
 	}
 
@@ -53,6 +55,32 @@ func TestCodesAndNamesFoundAProvince(t *testing.T) {
 	}
 	if lacking := khanhhoa.ProvinceOf(offices).Lacking(); lacking != nil {
 		t.Errorf("lacking = %v, want none", lacking)
+	}
+}
+
+func TestEveryCommuneIsFoundByItsName(t *testing.T) {
+	communes, _ := codelist.Named(codelist.Communes)
+	rows := map[string]string{}
+	for i, c := range communes.All() {
+		name, province, _ := strings.Cut(c.Name.VI, ", ")
+		if i%2 == 0 {
+			name += " - " + province
+		}
+		rows[province] += fmt.Sprintf("H90.%s,UBND %s\n", c.Code, name)
+	}
+
+	for province, list := range rows {
+		file := "Mã cơ quan,Tên cơ quan\nH90,UBND " + province + "\n" + list
+		offices, report, err := movein.Founding("a.csv", []byte(file), khanhhoa.ReformDay)
+		if err != nil || len(report.Findings) > 0 {
+			t.Errorf("%s: %v, %v", province, report.Findings, err)
+			continue
+		}
+		for _, o := range offices[1:] {
+			if string(o.Code) != "H90."+o.Unit {
+				t.Errorf("%s has the unit %s", o.Code, o.Unit)
+			}
+		}
 	}
 }
 
