@@ -100,6 +100,7 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 		return backups{}, err
 	}
 
+	n.store.SetHousekeeping(housekeeping(o))
 	store.CountWork(n.store, own.Worked)
 	o.Eraser.BackedUp = func() bool { clean, _ := own.Clean(); return clean }
 	o.Eraser.LastCopy = own.LastCopy

@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"motcua/node/guardian"
+	"motcua/node/internal/recovery/revocation"
 	"motcua/node/internal/recovery/settingscopy"
+	"motcua/node/office"
 	"motcua/node/regain"
 	"motcua/node/store"
 	"motcua/node/update"
@@ -73,6 +75,13 @@ func (n *folder) prepareReplayed(ctx context.Context, staged *store.Store) error
 		return err
 	}
 	return settingscopy.Advance(n.store, staged, n.cfg.Dir)
+}
+
+// housekeeping tells which places hold no acknowledged work. Each start writes the counts of revocations again; a
+// revocation itself also changes the table of its credential.
+func housekeeping(o *office.Office) func(store.Place) bool {
+	counts := revocation.Module().Tables[0].Place
+	return func(p store.Place) bool { return p == counts || o.LifeCycles.IsRebuilt(p) }
 }
 
 // rolledBack is when an update was rolled back, if that was the last change of program. Otherwise it is zero.
