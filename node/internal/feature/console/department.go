@@ -14,6 +14,7 @@ import (
 	"motcua/node/centre"
 	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/certification/formula"
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/statistics/below"
 	"motcua/node/internal/ui"
@@ -78,7 +79,8 @@ func (k checkRequest) department() directory.OfficeCode {
 
 func (k checkRequest) departmentFilter() ui.Field {
 	f := ui.Field{
-		Name: "department", Label: k.Lang.T("editor.department"), Kind: ui.SelectField, Unchosen: k.Lang.T("search.all"),
+		Name: "department", Label: k.Lang.T("editor.department"), Kind: ui.SelectField,
+		Unchosen: k.Lang.T("editor.all_departments"),
 	}
 	for _, code := range slices.Compact(slices.Sorted(maps.Values(k.departments))) {
 		o := ui.Option{Value: string(code), Label: k.officeName(code), Chosen: code == k.department()}
@@ -123,6 +125,7 @@ const generalForm = `"Đơn đề nghị giải quyết thủ tục hành chính
 func procedureFacts(k checkRequest) func(directory.Procedure) []ui.Row {
 	t := k.tables
 	tables, results := terms.TablesOn(t.Annexes, t.On, khanhhoa.Cards(t.Annexes, t.On)), centre.ResultKinds(t, t.On)
+	formulas := new(formula.Cache).On(k.centre.Catalogue, t.On)
 	return func(p directory.Procedure) []ui.Row {
 		plain := terms.Of(tables.Define(p), terms.Situation{Day: t.On, Channel: dossier.InPerson})
 		var fees, steps []string
@@ -140,13 +143,17 @@ func procedureFacts(k checkRequest) func(directory.Procedure) []ui.Row {
 		if bytes.Contains(p.Form, []byte(generalForm)) {
 			form = k.Lang.T("editor.general_form")
 		}
+		outcome := result.ResultKindWords(k.Request, results, p)
+		if _, certifies := formulas.KindOf(p.Code); certifies {
+			outcome = k.Lang.T("editor.formula")
+		}
 
 		return []ui.Row{
 			{Label: k.Lang.T("procedure.limit"), Value: k.Lang.Limit(p.Limit)},
 			{Label: k.Lang.T("procedure.fees"), Value: cmp.Or(strings.Join(slices.Compact(fees), "; "), k.Lang.Money(0))},
 			{Label: k.Lang.T("editor.steps"), Value: strings.Join(steps, " → ")},
 			{Label: k.Lang.T("editor.form"), Value: form},
-			{Label: k.Lang.T("editor.result"), Value: result.ResultKindWords(k.Request, results, p)},
+			{Label: k.Lang.T("editor.result"), Value: outcome},
 		}
 	}
 }
