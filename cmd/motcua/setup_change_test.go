@@ -89,6 +89,9 @@ func TestAPilotTakesOtherSettingsAndIsRestoredWithThem(t *testing.T) {
 	firstMatch(t, "(?s)is given up.*kit is out of date", p.output(p.changing("--backups", p.dir+"/second")...))
 	firstMatch(t, "is up to date", p.output(p.changing("--kit", p.kit)...))
 
+	// That disk is replaced too, and the machine burns as soon as setup has ended.
+	noError(t, os.RemoveAll(p.dir+"/second"))
+	p.output(p.changing("--backups", p.dir+"/second")...)
 	p.burn()
 	p.serve(p.restoring()...)
 	p.hasItsDossier("127.0.0.2")

@@ -159,7 +159,7 @@ func (all *statuses) judge(ctx context.Context, s Server) []Item {
 // saidTwiceOnPilot picks the directory's findings that the offices, or "one machine", say too.
 func (all *statuses) saidTwiceOnPilot(f doctor.Finding) bool {
 	leadsAlone := len(all.directory.Servers) == 1 && all.directory.Leader != ""
-	return f.Check == "calendar" || f.Check == "servers" && leadsAlone
+	return f.Check == "calendar" || f.Check == "servers" && leadsAlone || f.Check == "address" && all.host.Lost
 }
 
 func judgeHost(s host.Status) (items []Item) {

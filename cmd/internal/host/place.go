@@ -29,6 +29,7 @@ type Placement struct {
 	Aliases map[directory.OfficeCode]string `json:"aliases,omitempty"` // a further URL that leads to a portal
 	// Certificate is the text of [CertificateFile]: "" for none, and nil to leave it as it is.
 	Certificate *string `json:"certificate,omitempty"`
+	Restart     bool    `json:"restart,omitempty"` // also the offices that it does not change
 }
 
 func (h *Host) place(_ context.Context, q Placement) error {
@@ -80,7 +81,7 @@ func (h *Host) move(q Placement) error {
 	}
 
 	// After a crash here, each office takes its place when it starts.
-	all := s.Name != before.Name || s.Certificate != before.Certificate
+	all := q.Restart || s.Name != before.Name || s.Certificate != before.Certificate
 	for code, o := range h.offices {
 		if all || s.Portals[code] != before.Portals[code] || !slices.Equal(s.Aliases[code], before.Aliases[code]) {
 			h.note(code)

@@ -8,6 +8,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/host"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/bucket"
@@ -65,8 +66,13 @@ func (s *setup) moveBackups(ctx context.Context) error {
 		return err
 	}
 
+	if slices.Contains(policy.All, name) { // an idle office would not notice for minutes that its disk was replaced
+		if err := m.place(ctx, host.Placement{Name: m.Address, Restart: true}); err != nil {
+			return err
+		}
+	}
 	err = m.awaitHosted(ctx, func(n node.Status) error {
-		arrived := n.Backup.Guardian == name && !n.Backup.Until.IsZero()
+		arrived := n.Backup.Guardian == name && !n.Backup.Until.IsZero() && m.isKept(ctx, name, n.Office)
 		if !arrived && policy.Chosen[directory.OfficeCode(n.Office)] == "" {
 			return notFollowed(n.Office)
 		}
@@ -77,6 +83,21 @@ func (s *setup) moveBackups(ctx context.Context) error {
 	}
 	policy.All = []replication.Name{name}
 	return s.leaveFormerStores(ctx, policy.Named())
+}
+
+// isKept tells whether a store itself says that it has a backup of an office.
+func (m *machine) isKept(ctx context.Context, store replication.Name, office string) bool {
+	var stores []server.StoreKept
+	get(ctx, m.folder(directoryService), "/guardian/stores", &stores) // without an answer, it does not
+
+	for _, s := range stores {
+		for _, kept := range s.Kept {
+			if s.Name == store && string(kept.Office) == office {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func (m *machine) backupPolicy(ctx context.Context) (guarding.Policy, error) {

@@ -67,7 +67,7 @@ func (s *setup) takeChanges(ctx context.Context, a answers) error {
 	s.Backups = cmp.Or(s.Backups, m.Backups)
 	before := s.Plan
 	s.Proxies = m.Proxies
-	s.Forwarded = s.Forwarded || a.forwarded
+	s.Forwarded = a.forwarded || s.Forwarded && cmp.Or(a.address, s.Address) == s.Address
 
 	if a.domain+a.acme+a.certificate != "" {
 		if err := s.takeName(a); err != nil {
@@ -216,6 +216,13 @@ func (s *setup) placeAddress(ctx context.Context) error {
 	offices, err := s.m.hosted(ctx)
 	if err != nil || !exists(s.m.folder(hostService)) {
 		return err
+	}
+
+	std := s.m.std
+	for _, o := range offices {
+		if o.State == host.Stopped || o.State == host.Halted {
+			std.Lang.Sayf(std.Out, "WARNING: start %s soon. Until then, a restore seeks it at the former address.", o.Office)
+		}
 	}
 
 	q := s.placement(s.m)

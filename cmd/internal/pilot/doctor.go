@@ -48,7 +48,11 @@ func Findings(dir string, s server.Status, hosted host.Status) (found []doctor.F
 }
 
 func addressLost(address, root string) doctor.Finding {
-	command := "motcua setup --address " + append(privateAddresses(), "ADDRESS")[0]
+	present := "ADDRESS"
+	if own := privateAddresses(); len(own) == 1 {
+		present = own[0]
+	}
+	command := "motcua setup --address " + present
 	if root != packageRoot() {
 		command += " --data " + root
 	}
