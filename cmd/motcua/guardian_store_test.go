@@ -108,6 +108,10 @@ func TestAStoreGuardsAnOffice(t *testing.T) {
 		awaitWords(t, "The backup restores", "node", "restore", "--data", machine, "--verify")
 		awaitWords(t, "H32.22736  s3:main", "guardian", "show", "--data", data)
 		t.Log(fine(t, "guardian", "show", "--data", data))
+
+		export := []string{"node", "export", "--data", machine, "--all", t.TempDir(), "--recipient", "Sở", "--basis", "12"}
+		firstMatch(t, "README.txt", fine(t, export...))
+		refused(t, "not empty", export...)
 	})
 	err := filepath.WalkDir(machine, func(path string, _ fs.DirEntry, err error) error {
 		if b, _ := os.ReadFile(path); bytes.Contains(b, []byte(storeSecret)) {

@@ -20,12 +20,14 @@ import (
 )
 
 func (m *machine) clock() time.Time {
-	return time.Now().Add(time.Duration(m.graces.Load()) * keeping.Grace)
+	return time.Now().Add(time.Duration(m.skew.Load()))
 }
 
 // expire lets 30 days pass on a guardian's clock.
-func (m *machine) expire() {
-	m.graces.Add(1)
+func (m *machine) expire() { m.expireAfter(keeping.Grace) }
+
+func (m *machine) expireAfter(d time.Duration) {
+	m.skew.Add(int64(d))
 	m.w.fatal(m.kept.Expire(m.w.t.Context(), []replication.Name{"O", "heir", "other"}))
 }
 
@@ -119,18 +121,13 @@ func TestADroppedBackupRestoresUntilItsLastDay(t *testing.T) {
 		wantDenial(t, c.Start(again), keeping.OutOfTurn)
 		c.Close()
 
-		m := o.burn()
-		m.off() // a month of idle links is slow
-		time.Sleep(keeping.Grace - time.Hour)
-		m.on()
-		w.fatal(g.kept.Expire(t.Context(), []replication.Name{o.name}))
-		back, found := m.restore()
+		g.expireAfter(keeping.Grace - time.Hour)
+		back, found := o.burn().restore()
 		if w.rows(back.store) != want || found.Files != 1 {
 			t.Errorf("restored with %d documents, or other rows", found.Files)
 		}
 
-		time.Sleep(time.Hour)
-		w.fatal(g.kept.Expire(t.Context(), []replication.Name{o.name}))
+		g.expireAfter(time.Hour)
 		if left := back.order(keeping.Order{}).Bytes; left != 0 {
 			t.Errorf("%d bytes are left after 30 days", left)
 		}

@@ -72,9 +72,9 @@ type machine struct {
 	off  func()
 	// former tells that it has stopped serving as a guardian.
 	former bool
-	// kept is the guardian that it runs, whose clock is so many times Grace ahead.
-	kept   *keeping.Guardian
-	graces atomic.Int64
+	// kept is the guardian that it runs, whose clock is ahead by skew, a duration.
+	kept *keeping.Guardian
+	skew atomic.Int64
 }
 
 func (w *world) machine(name replication.Name) *machine {

@@ -63,8 +63,8 @@ func (c *Session) Heads(key *record.Record) ([]Head, *record.Record, error) {
 	return r.Heads, r.Key, err
 }
 
-// WithDropped is Heads with the streams that were dropped within [Grace]. From then on, Files lists dropped attachments
-// too. A guardian that keeps nothing dropped ends the conversation.
+// WithDropped is Heads with the streams that were dropped within [Grace]. From then on, Files lists dropped
+// attachments too. A guardian that keeps nothing dropped ends the conversation.
 func (c *Session) WithDropped() ([]Head, error) {
 	r, err := c.ask(Request{Heads: true, Dropped: true})
 	return r.Heads, err

@@ -127,7 +127,7 @@ func LostAt(day directory.Date, survivor, loss int64) (at int64, possible bool) 
 // IsLoss tells whether the numbers may have been given in lost work.
 func (c Cause) IsLoss() bool { return c == Lost || c == Unknown }
 
-// CheckLost returns the time at which to [Book.Enter] a number from its document, or else the key of a refusal's words.
+// CheckLost returns the time at which to [Book.Enter] a number from its document, or the key of a refusal's words.
 func (b Book[T]) CheckLost(t *store.Tx, s Series, number uint32, day directory.Date) (at int64, no string, _ error) {
 	c, l, errCount := b.standing(t, s)
 	_, entered, err := b.Find(t, s, number, "")

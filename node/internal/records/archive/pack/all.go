@@ -22,9 +22,9 @@ const pageSize = 200
 
 const dossiersFolder = "dossiers/"
 
-// WriteAll writes the office's books, and every dossier in which it has a part, open or closed, as a tar stream. A name
-// that comes again continues its file, so memory holds one dossier. What is damaged is named in MISSING.txt. README.txt
-// comes last. By is entered in each dossier's access log before that leaves.
+// WriteAll writes the office's books, and every dossier in which it has a part, open or closed, as a tar stream.
+// A name that comes again continues its file, so memory holds one dossier. What is damaged is named in MISSING.txt.
+// README.txt comes last. By is entered in each dossier's access log before that leaves.
 func (p Packer) WriteAll(ctx context.Context, w io.Writer, by sheet.Look) error {
 	j, err := p.packingOf(w, Request{AcceptDamage: true}, archive.HandOver{})
 	if err != nil {

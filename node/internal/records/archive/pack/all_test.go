@@ -54,8 +54,11 @@ func (e exported) has(t *testing.T, pattern string, want int) {
 func TestAnOfficeIsWrittenWhole(t *testing.T) {
 	c := newCommune(t, "closed")
 	p, head := c.Province, c.Province.Officer(Commune)
-	open := MustOf(c.Acts.Accept(t.Context(), head, p.HandedIn(p.Citizen("anh")), "accept"))
-	waiting := p.HandedIn(p.Citizen("binh"))
+	first := p.Submit(Island, p.Citizen("anh"))
+	waiting := p.Submit(Island, p.Citizen("binh"))
+	p.Carry()
+	open := MustOf(c.Acts.Accept(t.Context(), head, first, "accept"))
+
 	const notices = 201 // more than a page
 	for i := range notices {
 		notice := outgoing.Other{Kind: outgoing.Notice, Subject: "Lịch tiếp dân"}
