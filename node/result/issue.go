@@ -163,7 +163,7 @@ func (is *Issuer) paper(actor directory.Account, c Case, d Draft, file []byte, o
 	facts := fmt.Appendf(nil, "%q %q %s %s", []string{actor.Name, d.Number, d.Title, d.Role, d.Text}, c,
 		digest.Of(d.PDF), is.Today())
 	label := text.Address(strings.TrimSpace(d.Title+" "+d.Number), c.Code, c.Applicant)
-	return signing.Paper{PDF: pdfa.Declare(file), Options: o, Facts: digest.Of(facts), Label: label}
+	return signing.Paper{PDF: pdfa.Complete(file), Options: o, Facts: digest.Of(facts), Label: label}
 }
 
 // signBoth signs a paper as the official, and then as the office. The first signature bears the mark. The program of

@@ -75,7 +75,7 @@ func (is *Issuer) SignScan(ctx context.Context, actor directory.Account, s Scan,
 		}
 		file, err = signOwn(p, own, nil, pdf.Rect{})
 	} else {
-		file = pdfa.Declare(file)
+		file = pdfa.Complete(file)
 	}
 	if err != nil || errOffice != nil {
 		return file, err

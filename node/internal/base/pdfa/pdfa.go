@@ -14,9 +14,9 @@ import (
 	"motcua/node/pdf"
 )
 
-// Declare appends the revision that makes a file PDF/A-2b. It must come before the first signature.
+// Complete appends the revision that makes a file PDF/A-2b. It must come before the first signature.
 // A file that is not known to conform afterwards is returned unchanged. The same file gives the same bytes.
-func Declare(file []byte) []byte {
+func Complete(file []byte) []byte {
 	if !bytes.HasPrefix(file, []byte(ownHeader)) {
 		return file
 	}

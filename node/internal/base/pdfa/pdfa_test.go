@@ -15,8 +15,8 @@ func TestAPrintKeepsItsBytesAndGainsTheClaimOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	declared := Declare(file)
-	added, kept := bytes.CutPrefix(declared, file)
+	completed := Complete(file)
+	added, kept := bytes.CutPrefix(completed, file)
 	if !kept {
 		t.Fatal("the print has changed")
 	}
@@ -26,7 +26,7 @@ func TestAPrintKeepsItsBytesAndGainsTheClaimOnce(t *testing.T) {
 		}
 	}
 
-	if !bytes.Equal(declared, Declare(file)) || !bytes.Equal(declared, Declare(declared)) {
+	if !bytes.Equal(completed, Complete(file)) || !bytes.Equal(completed, Complete(completed)) {
 		t.Error("a repeat gives other bytes")
 	}
 }
@@ -60,8 +60,8 @@ func TestOnlyWhatConformsClaimsTo(t *testing.T) {
 		b.AddPage(page)
 
 		file := b.Bytes()
-		if got := !bytes.Equal(Declare(file), file); got != c.want {
-			t.Errorf("%s: declared = %t, want %t", c.name, got, c.want)
+		if got := !bytes.Equal(Complete(file), file); got != c.want {
+			t.Errorf("%s: completed = %t, want %t", c.name, got, c.want)
 		}
 	}
 }
