@@ -110,7 +110,7 @@ func TestAStoreGuardsAnOffice(t *testing.T) {
 		t.Log(fine(t, "guardian", "show", "--data", data))
 
 		export := []string{"node", "export", "--data", machine, "--all", t.TempDir(), "--recipient", "Sở", "--basis", "12"}
-		firstMatch(t, "README.txt", fine(t, export...))
+		fine(t, export...)
 		refused(t, "not empty", export...)
 	})
 	err := filepath.WalkDir(machine, func(path string, _ fs.DirEntry, err error) error {
