@@ -1,8 +1,8 @@
 package catalogue
 
 import (
-	"slices"
 	"strings"
+	"unicode"
 )
 
 // decode brings the texts of a sheet to Unicode. Each that was written for an old font is told with its row.
@@ -49,30 +49,47 @@ func oldFontOf(s *Sheet) string {
 	return ""
 }
 
-// OldFont names the font from which [Sheet.Decode] converts a sheet, "" for none. Foreign names are no sign of one:
-// some text must have two broken words, and become Vietnamese as a whole.
+// provenFont reads a text that is of an old font beyond doubt: several broken words all become Vietnamese syllables.
+// No foreign name does that. For any other text, font is "".
+func provenFont(text string) (meant, font string) {
+	meant, font = asMeant(text, "")
+	if font == "" || brokenWords(text) < 2 && !signs(text) {
+		return text, ""
+	}
+	for word := range strings.FieldsFuncSeq(meant, func(r rune) bool { return !unicode.IsLetter(r) }) {
+		if accented, _ := syllables(word); accented > 0 && !syllable(word) {
+			return text, ""
+		}
+	}
+	return meant, font
+}
+
+// OldFont names a font from which [Sheet.Decode] converts texts, "" for none.
 func (s *Sheet) OldFont() string {
-	font := oldFontOf(s)
-	proves := func(text string) bool {
-		meant, from := asMeant(text, font)
-		return from != "" && brokenWords(meant) == 0 && (brokenWords(text) > 1 || signs(text))
+	for _, cells := range s.Rows {
+		for _, v := range cells {
+			if _, font := provenFont(v); font != "" {
+				return font
+			}
+		}
 	}
-	if font == "" || !slices.ContainsFunc(s.Rows, func(row []string) bool { return slices.ContainsFunc(row, proves) }) {
-		return ""
-	}
-	return font
+	return ""
 }
 
 // Decode brings the texts of any sheet to Unicode: those of old fonts, and UTF-8 that was read as Latin-1.
-// A sheet in Unicode has no old font: "König" is a name there.
+// In a sheet of Unicode, only a text that proves its old font is converted: "König" is a name there.
 func (s *Sheet) Decode() {
-	if s.OldFont() != "" {
+	hasOld := s.OldFont() != ""
+	if hasOld && oldFontOf(s) != "" {
 		new(bookReader).decode(s)
 	}
+
 	for _, cells := range s.Rows {
 		for j, v := range cells {
 			if better, ok := mend(v); ok {
 				cells[j] = better
+			} else if hasOld {
+				cells[j], _ = provenFont(v)
 			}
 		}
 	}

@@ -33,6 +33,21 @@ func TestTextsOfOldFontsAreReadAsMeant(t *testing.T) {
 	}
 }
 
+func TestOnlyAProvenFontIsConverted(t *testing.T) {
+	for in, want := range map[string]string{
+		"Name;Jörg König;João Raúl":    "Name;Jörg König;João Raúl",
+		"Họ tên;König;Nguyeãn Vaên An": "Họ tên;König;Nguyễn Văn An",
+		"Hoï teân;Leâ An":              "Họ tên;Lê An",
+		"Hä vµ tªn;Lª An":              "Họ và tên;Lê An",
+	} {
+		s := Sheet{Rows: [][]string{strings.Split(in, ";")}}
+		s.Decode()
+		if got := strings.Join(s.Rows[0], ";"); got != want {
+			t.Errorf("%s: %s, want %s", in, got, want)
+		}
+	}
+}
+
 // TestSyllables are known by their spelling.
 func TestSyllables(t *testing.T) {
 	for _, w := range strings.Fields(
