@@ -31,6 +31,7 @@ func (h *MinistryPages) waiting(c *site.Request, a directory.Account) ([]ui.Coun
 // Source is another system's row of the statutory table.
 type Source struct {
 	System string
+	AsOf   time.Time // of the latest word about these dossiers
 	Count  report.Count
 	URL    string // with the name of a cell behind it, it lists that cell's dossiers
 }
@@ -42,14 +43,17 @@ func (h *MinistryPages) Sources(c *site.Request, a directory.Account, in figures
 	}
 
 	counts := map[string]report.Count{}
+	latest := map[string]int64{}
 	err := h.mirrors.EachCounted(a, report.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells report.Cells) {
 		n := counts[m.System]
 		n.Add(cells)
 		counts[m.System] = n
+		latest[m.System] = max(latest[m.System], m.Changed)
 	})
 	for _, system := range slices.Sorted(maps.Keys(counts)) {
 		q := url.Values{"from": {c.Lang.Day(in.From)}, "to": {c.Lang.Day(in.To)}, "system": {system}}
-		out = append(out, Source{system, counts[system], c.Base() + ministriesPath + "?" + q.Encode() + "&cell="})
+		at := c.Base() + ministriesPath + "?" + q.Encode() + "&cell="
+		out = append(out, Source{system, time.UnixMilli(latest[system]), counts[system], at})
 	}
 	return out, err
 }

@@ -181,7 +181,7 @@ func figureLines(
 		for i, cell := range cells {
 			numbers[i].URL = s.URL + cell.String()
 		}
-		out = append(out, FigureLine{Label: c.Lang.T("figures.source", s.System), Numbers: numbers})
+		out = append(out, FigureLine{Label: c.Lang.T("figures.source", s.System, c.Lang.Date(s.AsOf)), Numbers: numbers})
 	}
 
 	sum := figureCells(c, in, withSources(f.Total, sources), cells...)
