@@ -56,7 +56,12 @@ func Silent(kind string, err error) Finding {
 			Say("look for a failing disk: journalctl -k -p warning; then: systemctl restart motcua-%s",
 				"xem ổ đĩa có hỏng không: journalctl -k -p warning; sau đó: systemctl restart motcua-%s", kind))
 	}
-	return Found("running", Wrong, Say("%v", "dịch vụ không trả lời (%v)", err),
+
+	words := Say("%v", "dịch vụ không trả lời (%v)", err)
+	if errors.Is(err, admin.ErrNotRunning) {
+		words.VI = "dịch vụ không trả lời"
+	}
+	return Found("running", Wrong, words,
 		Say("see why it ended: journalctl -u motcua-%s -n 50", "xem vì sao nó dừng: journalctl -u motcua-%s -n 50", kind))
 }
 

@@ -113,6 +113,9 @@ func (s Server) Judge(ctx context.Context) ([]Item, error) {
 	case !s.onPilot():
 	case s.Kind == Host:
 		items = append(items, slices.DeleteFunc(all.judge(ctx, s.beside(Directory)), Item.isFine)...)
+		if all.directory.Started.IsZero() { // that is why the offices are offline, and not the network
+			items = slices.DeleteFunc(items, func(it Item) bool { return it.Check == "line" })
+		}
 	default:
 		all.judge(ctx, s.beside(Host)) // only to learn where its backups are
 	}

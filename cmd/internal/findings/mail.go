@@ -26,6 +26,9 @@ const (
 
 // mailChanges sends one mail about all changes that are due. After a failure they are due again at the next look.
 func (w *Watcher) mailChanges(ctx context.Context, items []Item, now time.Time) {
+	// A mail that arrives need not say that mail fails.
+	items = slices.DeleteFunc(slices.Clone(items), func(it Item) bool { return it.Check == "alerts" })
+
 	r := &w.record
 	worse, better := w.changes.due(r.Told, items, now)
 	changed := slices.Concat(worse, better)
@@ -85,7 +88,8 @@ func (w *Watcher) send(ctx context.Context, to []string, words notice.Wording) (
 		w.record.MailServer = m
 	}
 	if w.record.MailServer == nil {
-		return 0, errors.New("no mail server is set up: see motcua settings set --help")
+		return 0, errors.New("no mail server is known: see motcua settings set --help; " +
+			"if you have just set one, repeat this in a minute")
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, mailTime)

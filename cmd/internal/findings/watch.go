@@ -159,7 +159,10 @@ func (w *Watcher) show(ctx context.Context, items []Item) {
 	if w.server.Kind == Directory {
 		return
 	}
-	items = slices.DeleteFunc(items, func(it Item) bool { return it.isFine() && it.Accepted == nil })
+	items = slices.DeleteFunc(items, func(it Item) bool {
+		suspicion := it.Check == "requests" || it.Check == "offices' logs" // against an office: for province IT alone
+		return suspicion || it.isFine() && it.Accepted == nil
+	})
 	ctx, cancel := context.WithTimeout(ctx, askTime)
 	defer cancel()
 

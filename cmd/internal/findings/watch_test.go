@@ -123,7 +123,7 @@ func TestAMailThatFailsIsAFindingAndIsSentLater(t *testing.T) {
 	}
 
 	must(t, os.Mkdir(s.inbox, 0o700))
-	s.lasts(1, full)
+	s.lasts(30, full)
 	s.mailed("[wrong] disk")
 }
 

@@ -104,6 +104,6 @@ func backupsNearby(backups string, oneDisk bool) doctor.Finding {
 			"bản sao lưu trong %s nằm cùng ổ đĩa với dữ liệu: ổ hỏng là mất tất cả", backups)
 	}
 	return doctor.Found("off-site copy", doctor.Doubt, words,
-		doctor.Say("keep backups in another building: manual/province/backup-and-recovery.md",
-			"giữ bản sao lưu ở tòa nhà khác: manual/province/backup-and-recovery.md"))
+		doctor.Say("keep backups in another building, with motcua setup --backups: manual/province/backup-and-recovery.md",
+			"giữ bản sao lưu ở tòa nhà khác, bằng motcua setup --backups: manual/province/backup-and-recovery.md"))
 }
