@@ -3,6 +3,8 @@ package catalogue
 import (
 	"strings"
 	"unicode"
+
+	"motcua/directory/internal/lazy"
 )
 
 // decode brings the texts of a sheet to Unicode. Each that was written for an old font is told with its row.
@@ -49,14 +51,24 @@ func oldFontOf(s *Sheet) string {
 	return ""
 }
 
-// provenFont reads a text that is of an old font beyond doubt: several broken words all become Vietnamese syllables.
-// No foreign name does that. For any other text, font is "".
+// oldSpelling matches what TCVN3 and VNI write, and foreign names do not.
+var oldSpelling = lazy.Regexp(`[¡-¯µ-¾]|[a-z][À-Þ]|(?i:[aeo][âäåà]|aê|eãn|[aeouyôö][ùøû]|öô)`)
+
+// provenFont reads a text that is of an old font beyond doubt: by its spelling, or because several broken words all
+// become Vietnamese syllables. For any other text, font is "".
 func provenFont(text string) (meant, font string) {
 	meant, font = asMeant(text, "")
-	if font == "" || brokenWords(text) < 2 && !signs(text) {
+	if font == "" || oldSpelling().MatchString(text) {
+		return meant, font
+	}
+	if brokenWords(text) < 2 {
 		return text, ""
 	}
+
 	for word := range strings.FieldsFuncSeq(meant, func(r rune) bool { return !unicode.IsLetter(r) }) {
+		if stem, ok := strings.CutSuffix(word, "k"); ok { // Đắk Lắk
+			word = stem + "c"
+		}
 		if accented, _ := syllables(word); accented > 0 && !syllable(word) {
 			return text, ""
 		}

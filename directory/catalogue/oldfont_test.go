@@ -35,10 +35,11 @@ func TestTextsOfOldFontsAreReadAsMeant(t *testing.T) {
 
 func TestOnlyAProvenFontIsConverted(t *testing.T) {
 	for in, want := range map[string]string{
-		"Name;Jörg König;João Raúl":    "Name;Jörg König;João Raúl",
-		"Họ tên;König;Nguyeãn Vaên An": "Họ tên;König;Nguyễn Văn An",
-		"Hoï teân;Leâ An":              "Họ tên;Lê An",
-		"Hä vµ tªn;Lª An":              "Họ và tên;Lê An",
+		"Name;Jörg König;João Raúl":                "Name;Jörg König;João Raúl",
+		"Họ tên;König;Nguyeãn Vaên An":             "Họ tên;König;Nguyễn Văn An",
+		"Họ;Noël;Zoë;Anaïs;Björk;Søren;Muñoz;Leão": "Họ;Noël;Zoë;Anaïs;Björk;Søren;Muñoz;Leão",
+		"Hoï teân;Leâ An":                          "Họ tên;Lê An",
+		"Hä vµ tªn;Lª An":                          "Họ và tên;Lê An",
 	} {
 		s := Sheet{Rows: [][]string{strings.Split(in, ";")}}
 		s.Decode()
