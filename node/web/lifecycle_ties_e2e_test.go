@@ -50,7 +50,7 @@ var ties = [][]string{
 	{`/desk/(dossiers|submissions|list|work|files|view|evidence|slips|sheets|letters|print|time|next)\b`, "dossiers"},
 	{`/desk/(lead|messages|return|signing|entries|raised|team)\b`, "dossiers"},
 	{`/desk/proceed/`, "dossiers", "restored"}, // it may lead to a certification
-	{`/desk/counter\?change=`, "dossiers"},
+	{`/desk/counter\?change=|/desk/ministries/entered/`, "dossiers"},
 	{`/papers`, "dossiers", "certify/ecopies"},
 	{`/results|/api/v1/(dossiers|messages|events)|/export/`, "dossiers"},
 	{`/dossiers|/account/(data|close)`, "dossiers", "access log"},
