@@ -88,7 +88,7 @@ func (p Province) Procedures(embedded []directory.Procedure) (out []directory.Pr
 	return out
 }
 
-// Annexes is [Province.Procedures] for all the embedded configuration tables. It adds those that depend on the offices.
+// Annexes is [Province.Procedures] for the embedded configuration tables. It adds those that depend on the offices.
 // No procedure is sent to another system: that is for the province to decide.
 func (p Province) Annexes(embedded []directory.Annex) (out []directory.Annex) {
 	if p.HasProjectCodes() {
