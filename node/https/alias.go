@@ -14,7 +14,7 @@ import (
 )
 
 // openAliases gives each name a keeper of its own, so that one which has left the DNS costs the portal nothing.
-// This machine's IP addresses are in the portal's own certificate.
+// IP addresses are in the portal's own certificate.
 func (k *Keeper) openAliases() {
 	k.aliases = map[string]*Keeper{}
 	for _, url := range k.cfg.Aliases {

@@ -134,7 +134,7 @@ func TestAnOfficesOwnCertificateWins(t *testing.T) {
 func TestAnAliasLeadsToAPortalThatHasItsCertificate(t *testing.T) {
 	s := newSite(t)
 	cfg := s.cfg
-	cfg.Aliases = []string{"https://motcua.test", "https://127.0.0.1:8601", "https://" + host + ":8601"}
+	cfg.Aliases = []string{"https://motcua.test", "https://127.0.0.2:8601", "https://" + host + ":8601"}
 	s.start(cfg)
 	leads := func(method, url, want string) {
 		t.Helper()
@@ -144,12 +144,13 @@ func TestAnAliasLeadsToAPortalThatHasItsCertificate(t *testing.T) {
 			t.Errorf("%s %s leads to %q, want %q", method, url, got, want)
 		}
 	}
-	leads("GET", "https://127.0.0.1:8601/vi/", "")
+	leads("GET", "https://127.0.0.2:8601/vi/", "")
 
 	s.on(0, FromProvince, false)
 	s.tendAliases(t.Context(), s.settings)
+	s.shown("127.0.0.2", s.settings.Authority)
 	s.shown("motcua.test", s.settings.Authority)
-	leads("GET", "https://127.0.0.1:8601/vi/track?code=1", "https://"+host+"/vi/track?code=1")
+	leads("GET", "https://127.0.0.2:8601/vi/track?code=1", "https://"+host+"/vi/track?code=1")
 	leads("GET", "https://motcua.test/", "https://"+host+"/")
 	leads("GET", "https://"+host+"/vi/", "")
 	leads("GET", "https://motcua.test/api/v1/dossiers", "")

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"motcua/crypto/authority"
+	"motcua/directory/common"
 	"motcua/directory/gateway"
 )
 
@@ -70,6 +71,11 @@ func (k *Keeper) hosts(root authority.Root) []string {
 	for _, a := range all {
 		if n, ok := a.(*net.IPNet); ok && n.IP.To4() != nil {
 			hosts = append(hosts, n.IP.String())
+		}
+	}
+	for _, url := range k.cfg.Aliases { // a router's address is on no interface
+		if host := common.Host(url); net.ParseIP(host) != nil {
+			hosts = append(hosts, host)
 		}
 	}
 	hosts = slices.DeleteFunc(hosts, func(host string) bool { return !root.Covers(host) })
