@@ -103,6 +103,7 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	}
 	out := Counter{Growing: g.Finish(f.rest), Parts: g.Parts, Warnings: warnings}
 	out.Known, out.Open, out.Brought = f.subject.Identity != "", f.openDossiers(), f.draft.id != ""
+	out.FiledAt = f.filedAt
 	if out.Print, out.Chosen = offerVisitForm(f), f.visit.Procedure != ""; !out.Chosen {
 		out.Usual = f.usual()
 	}

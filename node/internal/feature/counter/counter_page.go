@@ -18,6 +18,7 @@ type Counter struct {
 	Usual   []ui.Option // the procedures that are buttons until then
 
 	Changes string // the heading, where the procedure of a dossier is changed
+	FiledAt string // which system takes the procedure online
 
 	Warnings ui.Warnings
 }

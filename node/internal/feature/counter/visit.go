@@ -52,6 +52,7 @@ type visitForm struct {
 	outcome    string     // "" until there is a procedure
 	fee, means string     // in words
 	rest       string     // see growing.finish
+	filedAt    string     // see [Counter]
 
 	proposed    []string // the ticks that confirming the list would set
 	unseen      []string // documents that the case needs, if the page before had another case
@@ -126,7 +127,7 @@ func (f *visitForm) askProcedure() bool {
 		if chosen {
 			f.procedure, f.visit.Procedure, elsewhere = p, p.Code, s.Elsewhere
 			if elsewhere.Label == "" {
-				hint += " · " + filedat.Words(f.Lang, p)
+				f.filedAt = filedat.Words(f.Lang, p)
 			}
 		} else if s.Elsewhere.Label != "" {
 			hint += " · " + s.Elsewhere.Label
