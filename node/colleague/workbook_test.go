@@ -137,7 +137,7 @@ func TestOldFontsAreReadAndHighlandNamesAreLeftAlone(t *testing.T) {
 func TestPeopleOfAnotherOfficeAreLeftOut(t *testing.T) {
 	others := officesBut("H32.1", []directory.Office{{Code: "H32.1"}, {Code: "H32.2"}}, "2026-12-01")
 	list, err := readList([]byte("Cơ quan,Họ tên,Vai trò\nH32.1,An,desk\nH32.2,Ba,desk\nnt,Chi,desk\n"+
-		"Văn phòng,Dũng,desk\n,Em,desk"), others)
+		"Văn phòng,Dũng,desk\n,Em,desk"), others, nil)
 	if len(list.Rows) != 3 {
 		t.Errorf("rows = %v, want 3 (%v)", list.Rows, err)
 	}
