@@ -93,7 +93,7 @@ func (m *machine) isKept(ctx context.Context, store replication.Name, office str
 	for _, s := range stores {
 		for _, kept := range s.Kept {
 			if s.Name == store && string(kept.Office) == office {
-				return true
+				return !kept.Until.IsZero()
 			}
 		}
 	}
