@@ -145,8 +145,8 @@ func TestAStoreGuardsAnOffice(t *testing.T) {
 	fine(t, change("choose", "--all", "dir-1")...)
 	awaitWords(t, "at dir-1, up to", "node", "status", "--data", machine)
 	awaitWords(t, "keeps dropped backups until", "guardian", "list", "--data", data)
-	refused(t, "30 days", change("store", "--remove", "s3:main")...)
-	fine(t, change("store", "--remove", "--unchecked", "s3:main")...)
+	awaitWords(t, "which nothing will delete", change("store", "--remove", "s3:main")...)
+	refused(t, "there is no store", change("store", "--remove", "s3:main")...)
 	for v := range s3.ListObjectsIter(t.Context(), "backups", minio.ListObjectsOptions{Prefix: "kh/", Recursive: true}) {
 		if strings.Contains(v.Key, "/segments/") {
 			return

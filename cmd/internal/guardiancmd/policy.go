@@ -36,6 +36,7 @@ type province struct {
 	nodes  []directory.OfficeCode
 	policy guarding.Policy
 	done   string // what a command has done beside the policy
+	left   string // what a person must do once the policy is published
 }
 
 func open(ctx context.Context, name, dir string) (*province, error) {
@@ -78,7 +79,12 @@ func changes(c *cli.Command, change func(context.Context, *province, []string) e
 			fmt.Fprintln(std.Out, cmp.Or(p.done, "Nothing has changed."))
 			return err
 		}
-		return p.publish(ctx, std, terms, []directory.Annex{{Name: guarding.Annex, Body: body}})
+
+		err = p.publish(ctx, std, terms, []directory.Annex{{Name: guarding.Annex, Body: body}})
+		if err == nil && p.left != "" {
+			fmt.Fprintln(std.Out, p.left)
+		}
+		return err
 	}
 	return c
 }

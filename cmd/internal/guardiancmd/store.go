@@ -17,6 +17,7 @@ import (
 	"motcua/directory/guarding"
 	"motcua/directory/server"
 	"motcua/replication"
+	"motcua/replication/guardian"
 )
 
 const maxKeys = 1 << 10 // bytes
@@ -119,7 +120,8 @@ func (f storeFlags) markFolder(p *province, dir string) error {
 }
 
 func (f storeFlags) removeStore(ctx context.Context, p *province, name replication.Name) error {
-	if _, known := p.policy.Store(name); !known {
+	store, known := p.policy.Store(name)
+	if !known {
 		return cli.Usagef("guardian store: there is no store %s; motcua guardian show names them", name)
 	}
 	if slices.Contains(p.policy.Named(), name) {
@@ -138,11 +140,18 @@ func (f storeFlags) removeStore(ctx context.Context, p *province, name replicati
 			return fmt.Errorf("guardian store: %s does not tell what it keeps: %s; if it is gone for good, "+
 				"give --unchecked", name, s.Problem)
 		}
-		if s.Name == name && len(s.Kept) > 0 {
-			return fmt.Errorf("guardian store: %s still keeps backups (%d, among them that of %s); "+
-				"wait until 30 days after they have moved, or give --unchecked and wipe it yourself",
-				name, len(s.Kept), s.Kept[0].Office)
+		if s.Name != name || len(s.Kept) == 0 {
+			continue
 		}
+
+		if live := slices.DeleteFunc(s.Kept, isDropped); len(live) > 0 {
+			return fmt.Errorf("guardian store: %s still keeps backups (%d, among them that of %s); "+
+				"wait until they have moved", name, len(live), live[0].Office)
+		}
+		p.left = fmt.Sprintf("%s still holds dropped backups, which nothing will delete. "+
+			"Keep them for 30 days after the move, then erase %s yourself.", name, store.Server)
 	}
 	return nil
 }
+
+func isDropped(k guardian.Kept) bool { return k.Streams == 0 && !k.DroppedUntil.IsZero() }
