@@ -6,6 +6,7 @@
 package findings
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 
@@ -19,6 +20,16 @@ type Item struct {
 	Key
 	// Accepted is set for a known risk, whose grade is then fine.
 	Accepted *Acceptance `json:"accepted,omitempty"`
+}
+
+// MarshalJSON gives a check its released name, which scripts match. The id tells those of one name apart.
+func (it Item) MarshalJSON() ([]byte, error) {
+	if it.Check == "off-site copy" {
+		it.Check = "one machine"
+	}
+
+	type plain Item
+	return json.Marshal(plain(it))
 }
 
 // Key stays the same for as long as a trouble lasts.

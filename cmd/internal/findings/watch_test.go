@@ -1,6 +1,7 @@
 package findings
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -191,6 +192,17 @@ func TestRemediesFitAPilotWithoutSystemd(t *testing.T) {
 		it.Do = remedy
 		if got := s.fitRemedy(it).EN; !strings.Contains(got, want) {
 			t.Errorf("remedy = %q, want %q in it", got, want)
+		}
+	}
+}
+
+func TestJSONKeepsTheReleasedNameOfACheck(t *testing.T) {
+	got, err := json.Marshal(itemsOf("", "", doctor.Finding{Check: "off-site copy", Grade: doctor.Doubt}))
+	must(t, err)
+
+	for _, want := range []string{`"check":"one machine"`, `"id":"off-site-copy"`} {
+		if !strings.Contains(string(got), want) {
+			t.Errorf("JSON = %s, want %s in it", got, want)
 		}
 	}
 }
