@@ -83,11 +83,16 @@ func (s Server) post(ctx context.Context, path string, in any) error {
 }
 
 // Judge asks the server how it is, and looks at its machine. No risk counts as accepted yet: see [Server.Review].
-func (s Server) Judge(ctx context.Context) ([]Item, error) {
+func (s Server) Judge(ctx context.Context) ([]Item, error) { return s.judgeWith(ctx, false) }
+
+// judgeWith takes the caller's word that no time service keeps the clock.
+func (s Server) judgeWith(ctx context.Context, adrift bool) ([]Item, error) {
 	machine, err := doctor.Examine(s.Dir)
 	if err != nil {
 		return nil, err
 	}
+	machine.Adrift = machine.Adrift || adrift
+
 	tool, err := admin.NewClient(s.Dir)
 	if err != nil {
 		return nil, err

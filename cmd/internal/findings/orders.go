@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"os"
 	"time"
 
 	"motcua/cmd/doctor"
@@ -48,9 +49,17 @@ func (s Server) MailTo(ctx context.Context, addresses []string) error {
 func (s Server) Refresh(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
-	if keeper := s.keeper(); keeper.Kind != Directory {
-		_ = keeper.post(ctx, "/watch/look", nil) // a silent server is a finding already
+
+	keeper := s.keeper()
+	if keeper.Kind == Directory {
+		return
 	}
+
+	// A silent server is a finding already.
+	if machine, err := doctor.Examine(s.Dir); err == nil && machine.Adrift != keeper.load().Adrift {
+		_ = keeper.post(ctx, "/watch/adrift", machine.Adrift)
+	}
+	_ = keeper.post(ctx, "/watch/look", nil)
 }
 
 // Admin adds the watcher's routes to those of its server's admin socket.
@@ -58,6 +67,7 @@ func (w *Watcher) Admin(others http.Handler) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/", others)
 	mux.HandleFunc("POST /watch/look", func(http.ResponseWriter, *http.Request) { w.wake.Send() })
+	mux.HandleFunc("POST /watch/adrift", order(w, w.setAdrift))
 	mux.HandleFunc("POST /watch/accept", order(w, w.accept))
 	mux.HandleFunc("POST /watch/mail-to", order(w, w.setRecipients))
 	return mux
@@ -78,6 +88,12 @@ func order[T any](w *Watcher, change func(context.Context, T) error) http.Handle
 			http.Error(out, err.Error(), http.StatusConflict)
 		}
 	}
+}
+
+// setAdrift keeps the doctor's word under systemd, where only its hourly unit may ask the kernel about the clock.
+func (w *Watcher) setAdrift(_ context.Context, adrift bool) error {
+	w.record.Adrift = adrift && os.Getenv("INVOCATION_ID") != ""
+	return nil
 }
 
 func (w *Watcher) accept(_ context.Context, all []Acceptance) error {

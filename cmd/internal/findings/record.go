@@ -26,6 +26,7 @@ type record struct {
 	MailProblem string             `json:"mail_problem,omitempty"`
 	Mailed      time.Time          `json:"mailed,omitzero"`
 	Told        []trouble          `json:"told,omitempty"`
+	Adrift      bool               `json:"adrift,omitempty"`  // the doctor has last found no time service
 	Padding     string             `json:"padding,omitempty"` // room to grow on a full disk
 }
 

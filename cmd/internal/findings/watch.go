@@ -70,6 +70,7 @@ func (w *Watcher) look(ctx context.Context) (next time.Duration, _ error) {
 func (w *Watcher) judge(ctx context.Context) ([]Item, error) {
 	w.mu.Lock()
 	unread := w.server.Kind == Directory && len(w.record.MailTo)+len(w.record.Accepted) == 0
+	adrift := w.record.Adrift
 	w.mu.Unlock()
 
 	keeper := w.server.keeper()
@@ -77,7 +78,7 @@ func (w *Watcher) judge(ctx context.Context) ([]Item, error) {
 	case unread:
 		return nil, nil
 	case keeper == w.server:
-		return w.server.Judge(ctx)
+		return w.server.judgeWith(ctx, adrift)
 	}
 
 	// A pilot's host reports everything but its own death.

@@ -14,6 +14,7 @@ import (
 
 	"motcua/cmd/doctor"
 	"motcua/cmd/internal/host"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/notice"
 )
@@ -204,5 +205,21 @@ func TestJSONKeepsTheReleasedNameOfACheck(t *testing.T) {
 		if !strings.Contains(string(got), want) {
 			t.Errorf("JSON = %s, want %s in it", got, want)
 		}
+	}
+}
+
+func TestAServiceLearnsOfItsClockFromTheDoctor(t *testing.T) {
+	t.Setenv("INVOCATION_ID", "1")
+	s := newStory(t)
+	s.server.Dir = testenv.SocketDir(t)
+	must(t, s.setAdrift(t.Context(), true))
+	must(t, s.save())
+
+	restarted := NewWatcher(s.server, s.log)
+	items, err := restarted.judge(t.Context())
+	must(t, err)
+	warns := func(it Item) bool { return it.ID == "clock" && !it.isFine() }
+	if !restarted.record.Adrift || !slices.ContainsFunc(items, warns) {
+		t.Errorf("kept = %v, findings = %v, want a warning of the clock", restarted.record.Adrift, items)
 	}
 }
