@@ -37,7 +37,7 @@ func (p Packer) WriteAll(ctx context.Context, w io.Writer, by sheet.Look) error 
 		return err
 	}
 	j.bag.payload = ""
-	if err := j.writeBooks(ctx); err != nil {
+	if err := j.writeBooks(ctx, by); err != nil {
 		return fmt.Errorf("export the books: %w", err)
 	}
 

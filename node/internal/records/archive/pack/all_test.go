@@ -3,6 +3,7 @@ package pack_test
 import (
 	"archive/tar"
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"path"
@@ -10,8 +11,11 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/node/bridge"
+	"motcua/node/credit"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/records/archive/pack"
+	"motcua/node/internal/statistics/periodic"
 	"motcua/node/ledger"
 	. "motcua/node/office/officetest"
 	"motcua/node/sheet"
@@ -65,7 +69,22 @@ func TestAnOfficeIsWrittenWhole(t *testing.T) {
 		MustOf(c.Results.Outgoing.NumberOther(t.Context(), head, notice, fmt.Sprint(i)))
 	}
 
+	Must(t, c.Store.Update(t.Context(), func(tx *store.Tx) error {
+		return errors.Join(
+			store.Book[bridge.Mirror]("bridge/mirrors").Put(tx, "G01", bridge.Mirror{Code: "G01"}),
+			store.Book[credit.Credit]("credit/all").Put(tx, "a", credit.Credit{Notice: credit.Notice{ID: "FT26"}}),
+			store.Book[periodic.Signed]("reports/signed").Put(tx, "a", periodic.Signed{ID: "a"}),
+			store.Book[[]byte]("reports/files").Put(tx, "a", []byte("%PDF")))
+	}))
+
 	files := exportOf(t, c.Node)
+	for name, want := range map[string]string{
+		"other-systems.csv": "G01", "bank-credits.csv": "FT26", "reports.csv": "reports/a.pdf", "reports/a.pdf": "%PDF",
+	} {
+		if got := files["books/"+string(Commune)+"/"+name]; !strings.Contains(got, want) {
+			t.Errorf("%s = %q, want %s in it", name, got, want)
+		}
+	}
 	files.has(t, "MISSING.txt", 0)
 	files.has(t, "README.txt", 1)
 	files.has(t, "dossiers/*/metadata.json", 3)

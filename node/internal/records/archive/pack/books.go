@@ -9,18 +9,27 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/bridge"
 	"motcua/node/complaint"
+	"motcua/node/credit"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/records/reconcile/finding"
+	"motcua/node/internal/statistics/periodic"
+	"motcua/node/sheet"
 	"motcua/node/store"
+	"motcua/node/text"
 	"motcua/node/till"
 )
+
+// mirrorBook and a code name the access log of another system's dossier.
+const mirrorBook = "bridge/mirrors"
 
 // books writes those of one office that are not among the tables of package dataset. It reads them by their stored
 // names, which never change.
@@ -30,7 +39,7 @@ type books struct {
 	begun map[string]bool // the files that have their heading
 }
 
-func (j *packing) writeBooks(ctx context.Context) error {
+func (j *packing) writeBooks(ctx context.Context, by sheet.Look) error {
 	var all []books
 	err := finding.InBooks(j.Office.Premises, func(t *store.Tx) error {
 		all = append(all, books{j, t.InheritedFrom(), map[string]bool{}})
@@ -40,10 +49,16 @@ func (j *packing) writeBooks(ctx context.Context) error {
 	for _, b := range all {
 		xml := func(name string, file []byte) error { return b.add(b.path("xml/"+slug(name)+".xml"), file) }
 		ecopy := func(_ string, c certify.ECopy) error { return b.ecopy(ctx, c) }
+		mirror := func(_ string, m bridge.Mirror) error { return b.mirror(ctx, m, by) }
+		pdf := func(id string, file []byte) error { return b.add(b.path(periodicPath(id)), file) }
 		err = errors.Join(err,
 			each(b, "receipt", b.receipt),
 			each(b, "xml", xml),
 			each(b, "closing", b.closing),
+			each(b, "credit/all", b.credit),
+			each(b, "reports/signed", b.periodic),
+			each(b, "reports/files", pdf),
+			each(b, mirrorBook, mirror),
 			each(b, "outgoing/entries", b.outgoing),
 			each(b, "complaint/cases", b.complaint),
 			each(b, "certify/ecopies", ecopy))
@@ -141,6 +156,38 @@ func (b books) closing(name string, signed record.Record) error {
 	}
 	return b.line("cash-closings", "so", c.Name(), "ngay", timeOf(c.At), "nguoi_thu", c.By, "nguoi_nhan", c.To,
 		"tien_mat", c.Count.Amount, "ly_do_chenh_lech", c.Count.Reason, "cac_khoan", strings.Join(lines, "; "))
+}
+
+func (b books) credit(_ string, c credit.Credit) error {
+	var uses []string
+	for _, u := range c.Uses {
+		uses = append(uses, fmt.Sprintf("%s (%s): %d", u.Code, u.Receipt, u.Amount))
+	}
+
+	n := c.Notice
+	return b.line("bank-credits", "tai_khoan", n.Source, "ma_giao_dich", cmp.Or(c.Reference, n.ID), "ngay", timeOf(n.At),
+		"so_tien", n.Amount, "noi_dung", n.Text, "cac_khoan", strings.Join(uses, "; "), "de_rieng", c.SetAside,
+		"con_lai", c.Rest(), "nguoi_xu_ly", c.SettledBy, "ly_do", c.Reason)
+}
+
+func periodicPath(id string) string { return "reports/" + slug(id) + ".pdf" }
+
+func (b books) periodic(id string, r periodic.Signed) error {
+	return b.line("reports", "so", r.Number, "ngay", timeOf(r.At), "trich_yeu", r.Title, "nguoi_ky", r.Signatory,
+		"tep", periodicPath(id))
+}
+
+func (b books) mirror(ctx context.Context, m bridge.Mirror, by sheet.Look) error {
+	changed := map[digest.Digest]int64{digest.Of([]byte(mirrorBook + m.Code)): max(m.Changed, m.Handed.At)}
+	if err := b.Office.Looks.RecordCopies(ctx, by, changed); err != nil {
+		return err
+	}
+
+	return b.line("other-systems", "ma", m.Code, "he_thong", m.System, "ma_ho_so", m.Own, "ma_thu_tuc", m.Procedure,
+		"ten_thu_tuc", m.Title, "nguoi_nop", m.Applicant, "so_dinh_danh", m.Identity, "dien_thoai", m.Phone,
+		"trang_thai", m.Standing().Words(text.VI), "ngay_tiep_nhan", timeOf(m.Accepted), "ngay_hen_tra", timeOf(m.Due),
+		"ngay_giai_quyet", timeOf(m.Settled), "ngay_tra", timeOf(m.Handed.At), "nguoi_tra", m.Handed.By,
+		"nguoi_nhan", m.Handed.To, "ghi_chu", m.Note)
 }
 
 func (b books) outgoing(_ string, e serial.Entry[outgoing.Document]) error {
