@@ -146,7 +146,7 @@ func TestAStoreGuardsAnOffice(t *testing.T) {
 	awaitWords(t, "at dir-1, up to", "node", "status", "--data", machine)
 	awaitWords(t, "keeps dropped backups until", "guardian", "list", "--data", data)
 	awaitWords(t, "which nothing will delete", change("store", "--remove", "s3:main")...)
-	refused(t, "there is no store", change("store", "--remove", "s3:main")...)
+	awaitWords(t, "there is no store", change("store", "--remove", "s3:main")...)
 	for v := range s3.ListObjectsIter(t.Context(), "backups", minio.ListObjectsOptions{Prefix: "kh/", Recursive: true}) {
 		if strings.Contains(v.Key, "/segments/") {
 			return
