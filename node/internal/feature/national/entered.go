@@ -52,8 +52,8 @@ func (p enteredPages) onDesk(c *site.Request, s desk.DossierSlot[desk.DeskDossie
 	}
 
 	m, err := p.lists.Linked(s.Dossier.Code)
-	if m.Code != "" {
-		s.Page.News = append(s.Page.News, c.Lang.T("entered.reason", m.System, m.Code))
+	if news := c.Lang.T("entered.reason", m.System, m.Code); m.Code != "" && news != s.Dossier.Reason {
+		s.Page.News = append(s.Page.News, news)
 	}
 	return err
 }
