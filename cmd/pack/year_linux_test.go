@@ -17,7 +17,7 @@ const (
 	debian13   = "debian-13.tar"
 	secondDisk = "mount -t tmpfs -o size=16g,mode=755 second /srv/backup"
 	atWard     = " --data " + hostFolder + "/" + firstWard
-	wardName   = "nha-trang.motcua.example.vn"
+	wardName   = "phuong-nha-trang.motcua.example.vn"
 )
 
 // year is a pilot on Debian 13, with an admin and a clerk at another PC.
@@ -168,6 +168,10 @@ func (y *year) getsANameBehindAProxy() {
 		y.pc.run("curl -fsSL --cacert authority.crt -o /dev/null -w '%{url_effective}' "+address+"/vi/", wardName)
 	}
 
+	y.pc.run("mv /root/motcua-kit .")
+	y.pilot.run("motcua setup --kit motcua-kit")
+	y.pc.run("mv motcua-kit /root")
+
 	// The journal has the PC's address, whatever its browser claims, through the proxy or past it.
 	for _, route := range []string{"192.168.5.2", "192.168.5.9"} {
 		y.pc.run(`printf 'header X-Forwarded-For:203.0.113.7\nconnect-to ::` + route + `:\ninsecure\n' >~/.curlrc`)
@@ -182,7 +186,7 @@ func (y *year) getsANameBehindAProxy() {
 func (y *year) losesItsBackupDisk() {
 	y.pilot.run("umount -l /srv/backup")
 	y.serve("Đinh Thị Hà")
-	y.adminIsTold("Backup", "motcua setup --backups")
+	y.adminIsTold("Backup", "3:main is down")
 
 	y.pilot.run(secondDisk)
 	y.follow("start/first-day.md", "motcua setup --backups")
@@ -219,6 +223,7 @@ func (y *year) returnsToAnOldImage() {
 	y.pc.run("cp -r /root/motcua-kit .")
 	y.follow("province/restore.md", "motcua setup --restore")
 	y.pilot.run(`rm -r motcua-kit /var/lib/motcua/set-aside-*; motcua account list --office "Nha Trang"`, "Bùi Lan")
+	y.pilot.run("systemctl show -P Environment motcua-host", "192.168.5.9")
 	y.signInAt(y.admin.portal)
 }
 
