@@ -57,6 +57,7 @@ func TestAPilotSurvivesItsFirstYear(t *testing.T) {
 func beginYear(t *testing.T) *year {
 	d := newNetworkOf(t, debian13)
 	y := &year{hostedProvince: d, pilot: d.province["server"], pc: d.add("office", "192.168.1.10")}
+	y.pilot.run("mount --make-rshared /") // as on a real machine, whose services see disks come and go
 	y.pilot.run("mkdir /srv/backup /var/lib/motcua; mount -t tmpfs -o size=16g data /var/lib/motcua; " + secondDisk)
 
 	alone, _, _ := strings.Cut(read(t, firstDayPage), growth)
@@ -186,7 +187,7 @@ func (y *year) getsANameBehindAProxy() {
 func (y *year) losesItsBackupDisk() {
 	y.pilot.run("umount -l /srv/backup")
 	y.serve("Đinh Thị Hà")
-	y.adminIsTold("Backup", "3:main is down")
+	y.adminIsTold("Backup", "3:main is down", "setup --backups")
 
 	y.pilot.run(secondDisk)
 	y.follow("start/first-day.md", "motcua setup --backups")
@@ -194,10 +195,10 @@ func (y *year) losesItsBackupDisk() {
 
 func (y *year) fillsItsDataDisk() {
 	y.pilot.run(`used=$(df -m --output=used /var/lib/motcua | tail -1)
-		mount -o remount,size=$((used + 64))m /var/lib/motcua; ! cat /dev/zero >/var/lib/motcua/film`)
-	y.adminIsTold("Disk", " 0.0 GiB left")
+		mount --options-mode ignore -o remount,size=$((used + 64))m /var/lib/motcua; ! cat /dev/zero >/var/lib/motcua/film`)
+	y.adminIsTold("Disk", ">0.0 GiB left")
 
-	y.pilot.run("rm /var/lib/motcua/film; mount -o remount,size=16g /var/lib/motcua")
+	y.pilot.run("rm /var/lib/motcua/film; mount --options-mode ignore -o remount,size=16g /var/lib/motcua")
 	y.pilot.await("motcua directory wait && motcua node doctor" + atWard + " | grep '^ok  *disk '")
 }
 
