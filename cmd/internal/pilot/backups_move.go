@@ -72,7 +72,7 @@ func (s *setup) moveBackups(ctx context.Context) error {
 		}
 	}
 	err = m.awaitHosted(ctx, func(n node.Status) error {
-		arrived := n.Backup.Guardian == name && !n.Backup.Until.IsZero() && m.isKept(ctx, name, n.Office)
+		arrived := n.Backup.Guardian == name && n.Backup.Segments > 0 && m.isKept(ctx, name, n)
 		if !arrived && policy.Chosen[directory.OfficeCode(n.Office)] == "" {
 			return notFollowed(n.Office)
 		}
@@ -85,15 +85,15 @@ func (s *setup) moveBackups(ctx context.Context) error {
 	return s.leaveFormerStores(ctx, policy.Named())
 }
 
-// isKept tells whether a store itself says that it has a backup of an office.
-func (m *machine) isKept(ctx context.Context, store replication.Name, office string) bool {
+// isKept tells whether a store itself says that it has the backup that an office reports.
+func (m *machine) isKept(ctx context.Context, store replication.Name, n node.Status) bool {
 	var stores []server.StoreKept
 	get(ctx, m.folder(directoryService), "/guardian/stores", &stores) // without an answer, it does not
 
 	for _, s := range stores {
 		for _, kept := range s.Kept {
-			if s.Name == store && string(kept.Office) == office {
-				return !kept.Until.IsZero()
+			if s.Name == store && string(kept.Office) == n.Office {
+				return kept.Streams > 0 && !n.Backup.Until.Before(kept.Until)
 			}
 		}
 	}
