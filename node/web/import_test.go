@@ -36,6 +36,10 @@ func TestTheMonthlyReportCountsOwnAndListedDossiersOnce(t *testing.T) {
 	b.fill(b.path, "other", "Bộ Thử", "code", "bt-0002", "end", "true").sees("Đã nhập vào Bộ Thử với mã BT-0002")
 	b.get("/vi/desk/list").fill("/desk/find", "find", "BT-0002").link("/ministries/BT").sees("Được tính theo hồ sơ")
 
+	own := b.first(`/desk/find\?q=(H[\w.-]+)`)
+	applicant := p.nodes[commune].browser(t).get("/vi/track").fill("/track", "code", own, "last", numberOf(2)[8:])
+	applicant.sees("Đã nhập vào Bộ Thử với mã BT-0002", "không cần nộp lại").omits("hãy nộp hồ sơ mới")
+
 	const open = "1/2026/BT;Hộ kinh doanh;Anna König;18/11/2026;23/11/2026;;Đang xử lý;"
 	newer := []string{
 		"1/2026/BT;Hộ kinh doanh;Anna König;18/11/2026;23/11/2026;20/11/2026;Đã trả kết quả;",
@@ -43,6 +47,7 @@ func TestTheMonthlyReportCountsOwnAndListedDossiersOnce(t *testing.T) {
 		"BT-0003;Khai sinh;Lê Ba;24/11/2026;27/11/2026;;Tạm dừng;",
 		"BT-0004;Khai sinh;Lê Tư;24/11/2026;27/11/2026;;Đang xử lý;" + string(island),
 	}
+	b.previewsList("BT-0005;Khai sinh;Lê Năm;18/11/2026;23/11/2026;;Đã trả kết quả;").sees("found, but not counted")
 	b.previewsList(open).takesList()
 	b.previewsList(newer...).sees("To add or update: 2", "Of other offices, left out: 1", "the row is left out")
 	b.explains("status", "Tạm dừng", "supplement").sees("To add or update: 3").takesList()

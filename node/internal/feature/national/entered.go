@@ -26,15 +26,17 @@ const enteredPath = ministriesPath + "/entered/"
 type enteredPages struct {
 	lists   bridge.Lists
 	desk    *view.Desk
+	ledger  *ledger.Ledger
 	perform ledger.Performer
 }
 
 func mountEntered(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) {
 	o := h.Office
-	p := enteredPages{bridge.Lists{Premises: o.Premises}, &o.Desk, o.Endings.Perform}
+	p := enteredPages{bridge.Lists{Premises: o.Premises}, &o.Desk, &o.Ledger, o.Endings.Perform}
 	h.Desk("GET POST "+enteredPath+"{chain}", p.form)
 	atDesk.Slots.Dossier.Add(p.onDesk)
 	atPortal.Slots.Dossier.Add(enteredOnPortal)
+	atPortal.Slots.Tracked.Add(p.onTracking)
 }
 
 func (p enteredPages) mayRecord(a directory.Account, v view.Dossier) bool {
@@ -60,12 +62,39 @@ func (p enteredPages) onDesk(c *site.Request, s desk.DossierSlot[desk.DeskDossie
 
 func enteredOnPortal(c *site.Request, s portal.DossierSlot) error {
 	if s.Dossier.Cause == dossier.EnteredElsewhere {
-		s.Page.Standing = text.StateWords{
-			Label: c.Lang.T("entered.state"), Means: s.Dossier.Reason, Do: c.Lang.T("entered.follow"), Tone: text.Info,
-		}
+		s.Page.Standing = enteredWords(c.Lang, s.Dossier.Reason)
 		s.Page.Onward.Again = false
 	}
 	return nil
+}
+
+// onTracking needs the dossier on this node: a track does not tell why it was stopped.
+func (p enteredPages) onTracking(c *site.Request, s portal.TrackedSlot) error {
+	if s.Track.Status != dossier.StatusStopped {
+		return nil
+	}
+	m, err := p.lists.Linked(s.Track.Code)
+	if err != nil || m.Code == "" {
+		return err
+	}
+
+	row, err := p.ledger.RowByCode("track", s.Track.Code, p.ledger.AnswersFor)
+	if directory.CodeOf(err) == directory.NotFound {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+
+	_, state, err := p.ledger.ChainHere(row.Chain)
+	if err == nil && state.Cause == dossier.EnteredElsewhere {
+		s.Page.Standing = enteredWords(c.Lang, c.Lang.T("entered.reason", m.System, m.Code))
+	}
+	return err
+}
+
+func enteredWords(l text.Lang, reason string) text.StateWords {
+	return text.StateWords{Label: l.T("entered.state"), Means: reason, Do: l.T("entered.follow"), Tone: text.Info}
 }
 
 func (p enteredPages) form(c *site.Request, a directory.Account) error {
