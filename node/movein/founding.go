@@ -120,7 +120,7 @@ func (f *founding) above(code directory.OfficeCode) (parent directory.OfficeCode
 // communeOf finds a commune of the province by the code of its unit, or else by its present name.
 func (f *founding) communeOf(r row) (codelist.Entry, bool) {
 	communes, _ := codelist.Named(codelist.Communes)
-	for _, text := range []string{r.digits("unit", 5), placeOf(r) + ", " + f.province.Name.VI, placeOf(r)} {
+	for _, text := range []string{r.digits("unit", 5), placeOf(r), placeOf(r) + ", " + f.province.Name.VI} {
 		e, ok := communes.Resolve(text)
 		own, province, _ := strings.Cut(e.Name.VI, ", ")
 		meant := e.Code == text || strings.Contains(codelist.BareName(placeOf(r)), codelist.BareName(own))

@@ -59,14 +59,19 @@ func TestCodesAndNamesFoundAProvince(t *testing.T) {
 }
 
 func TestEveryCommuneIsFoundByItsName(t *testing.T) {
+	t.Run("alone", func(t *testing.T) { findsEveryCommune(t, false) })
+	t.Run("with its province", func(t *testing.T) { findsEveryCommune(t, true) })
+}
+
+func findsEveryCommune(t *testing.T, withProvince bool) {
 	communes, _ := codelist.Named(codelist.Communes)
 	rows := map[string]string{}
-	for i, c := range communes.All() {
+	for _, c := range communes.All() {
 		name, province, _ := strings.Cut(c.Name.VI, ", ")
-		if i%2 == 0 {
-			name += " - " + province
+		if withProvince {
+			name += ", " + province
 		}
-		rows[province] += fmt.Sprintf("H90.%s,UBND %s\n", c.Code, name)
+		rows[province] += fmt.Sprintf("H90.%s,\"UBND %s\"\n", c.Code, name)
 	}
 
 	for province, list := range rows {
