@@ -18,6 +18,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/health"
+	"motcua/directory/server"
 )
 
 // dailyBackups is how many of them are kept.
@@ -40,7 +41,12 @@ func (d *dailyBackup) job() job.Job {
 	return job.Job{
 		Name: "backup/daily", Delay: 5 * time.Minute, Every: time.Hour,
 		Retry: job.Backoff{First: time.Minute, Max: 15 * time.Minute},
-		Start: func(context.Context) error { return d.note(tryFolder(d.folder)) },
+		Start: func(context.Context) error {
+			if server.CheckStoreDisk(d.data, d.folder) != nil {
+				return nil // the store reports it, and only until the disk is back
+			}
+			return d.note(tryFolder(d.folder))
+		},
 		Do: func(ctx context.Context) error {
 			return d.note(backUpDay(ctx, d.data, d.folder, directory.DateOf(time.Now())))
 		},
@@ -86,6 +92,10 @@ func dailyFiles(folder string) ([]os.DirEntry, error) {
 
 // backUpDay writes the backup of a day unless it is there. Only then does it remove the oldest.
 func backUpDay(ctx context.Context, data, folder string, on directory.Date) error {
+	if err := server.CheckStoreDisk(data, folder); err != nil { // an empty mount point is on the data's disk
+		return err
+	}
+
 	path := filepath.Join(folder, "daily-"+string(on)+".backup")
 	if _, err := os.Stat(path); err == nil {
 		return nil

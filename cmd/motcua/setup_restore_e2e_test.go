@@ -157,6 +157,12 @@ func TestALostPilotComesBackFromItsDisk(t *testing.T) {
 	awaitWords(t, "backups do not reach s3:main", "host", "doctor", "--data", p.hostData())
 	awaitWords(t, "s3:main is down", "directory", "doctor", "--data", data)
 	awaitWords(t, "the directory: s3:main is down", "host", "doctor", "--data", p.hostData())
+	daily := (&dailyBackup{data: data, folder: disk}).job()
+	noError(t, daily.Start(t.Context()))
+	failure := daily.Do(t.Context())
+	if _, err := os.Stat(disk); err == nil || failure == nil {
+		t.Errorf("the daily backup without its disk: %v; its folder: %v", failure, err)
+	}
 	firstMatch(t, `^ok\n$`, p.pc("127.0.0.1").ask("/readyz", "")) // the office works without its backup
 	firstMatch(t, `(?m)^[^o]\S+ +backup `, p.doctor())
 	awaitWords(t, "s3:main: backups do not reach", "province", "status", "--data", data)

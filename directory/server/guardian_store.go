@@ -92,7 +92,7 @@ func (p *guardianPolicy) bucket(name replication.Name) (guardian.Bucket, error) 
 // folder opens a store on a disk. A server notes that it has seen the disk, and misses it only then, or when alone.
 func (p *guardianPolicy) folder(s guarding.Store) (guardian.Bucket, error) {
 	f := bucket.Folder(s.Server)
-	note := filepath.Join(p.dir, "store-"+digest.Of([]byte(s.Server)).Short()+".seen")
+	note := seenNote(p.dir, s.Server)
 	_, unseen := os.Stat(note)
 	switch err := f.Present(); {
 	case unseen != nil && err == nil:
@@ -102,6 +102,19 @@ func (p *guardianPolicy) folder(s guarding.Store) (guardian.Bucket, error) {
 	default:
 		return f, err
 	}
+}
+
+func seenNote(dir, store string) string {
+	return filepath.Join(dir, "store-"+digest.Of([]byte(store)).Short()+".seen")
+}
+
+// CheckStoreDisk fails if the server of a data folder has seen a store at a path, and that store is not there.
+func CheckStoreDisk(dir, path string) error {
+	path = filepath.Clean(path)
+	if _, err := os.Stat(seenNote(dir, path)); err != nil {
+		return nil // a plain folder
+	}
+	return bucket.Folder(path).Present()
 }
 
 // alone tells whether no second server signs.
