@@ -24,7 +24,7 @@ func DirectoryBackup(b health.Backup, now time.Time) Finding {
 	switch {
 	case b.Problem != "":
 		return Found("backup", grade,
-			Say("%s; the last attempt failed: %s", "%s; lần gần nhất bị lỗi: %s", words, b.Problem),
+			Say("%s; the last attempt failed: %s", "%s; lần gần nhất bị lỗi: %s", words, problemText(b.Problem)),
 			Say("check that the folder is mounted, has free space and belongs to the server's user; it tries again by itself",
 				"kiểm tra thư mục đã gắn, còn chỗ và thuộc người dùng của dịch vụ; máy chủ sẽ tự thử lại"))
 	case old > health.BackupOld:

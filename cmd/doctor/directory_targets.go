@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/directory"
+	"motcua/directory/bucket"
 	"motcua/directory/health"
 	"motcua/directory/server"
 )
@@ -58,6 +60,28 @@ func superseded(v server.StoreStatus) Finding {
 				"máy thí điểm bị đưa về ảnh đĩa cũ cần lệnh: motcua setup --restore KIT"))
 }
 
+// storeDown takes a missing disk for an error: unlike a network, it does not come back by itself.
+func storeDown(v server.StoreStatus) Finding {
+	if !strings.Contains(v.Problem, bucket.ErrUnmarked.Error()) {
+		words := Say("%s is down: %s", "không dùng được %s: %s", v.Name, v.Problem)
+		return Found("guardian", Doubt, words, health.TargetRemedy)
+	}
+	return Found("guardian", Wrong,
+		Say("%s is down: the backup disk is missing at %s", "không dùng được %s: không thấy ổ đĩa sao lưu tại %s",
+			v.Name, v.Folder),
+		Say("plug the disk in and mount it", "cắm lại và gắn (mount) ổ đĩa"),
+		Say("for a replacement disk, a pilot runs motcua setup --backups %s",
+			"nếu thay ổ khác, máy thí điểm chạy motcua setup --backups %s", v.Folder),
+		Say("other servers repeat motcua guardian store", "máy chủ khác chạy lại motcua guardian store"))
+}
+
+// problemText is an error as the server reports it. Only that of a missing disk is translated.
+func problemText(problem string) directory.Text {
+	const vi = "không thấy kho sao lưu: ổ đĩa đã được gắn chưa? " +
+		"Nếu thay ổ khác, chạy lại motcua guardian store, hoặc setup --backups"
+	return directory.Text{EN: problem, VI: strings.ReplaceAll(problem, bucket.ErrUnmarked.Error(), vi)}
+}
+
 // backupTargets judges the stores by this server's own attempts, and all targets by the offices' reports.
 func backupTargets(s server.Status) (out []Finding) {
 	reported := slices.Clone(s.FailingTargets)
@@ -67,8 +91,7 @@ func backupTargets(s server.Status) (out []Finding) {
 			out = append(out, superseded(v))
 		case v.Problem != "":
 			reported = slices.DeleteFunc(reported, func(name string) bool { return name == string(v.Name) })
-			out = append(out, Found("guardian", Doubt,
-				Say("%s is down: %s", "không dùng được %s: %s", v.Name, v.Problem), health.TargetRemedy))
+			out = append(out, storeDown(v))
 		case slices.Contains(reported, string(v.Name)): // it answers, but the offices fail
 		case v.Directory:
 			out = append(out, Found("guardian", Fine,

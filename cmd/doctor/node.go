@@ -218,5 +218,5 @@ func latest(a, b time.Time) time.Time {
 }
 
 func orFine(problem string) directory.Text {
-	return cmp.Or(verbatim(problem), Say("none yet", "chưa có"))
+	return cmp.Or(problemText(problem), Say("none yet", "chưa có"))
 }

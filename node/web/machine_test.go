@@ -28,6 +28,7 @@ func TestAdminAndHeadSeeTheServersTroubles(t *testing.T) {
 		Words: directory.Text{VI: "cách đây 9 ngày"}, Do: directory.Text{VI: "cắm lại ổ đĩa"},
 	})
 	head.get("/vi/desk").sees("Máy chủ có sự cố: Sao lưu").link("/desk/server").sees("9 ngày", "cắm lại ổ đĩa")
+	head.get("/vi/desk").sees("Sao lưu. Cách đây 9 ngày")
 
 	p.setLine(commune, true)
 	p.admin("hoa", commune)

@@ -17,8 +17,8 @@ type Today struct {
 	Lists  []Worklist
 	// Audit is the verdict of the last self-audit, for those who lead. Its N is not used.
 	Audit ui.Count
-	// Troubles name what is wrong with the server, for those who lead.
-	Troubles []ui.Link
+	// Failures name the server's errors, and Troubles its warnings, for those who lead.
+	Failures, Troubles []ui.Link
 	// Urges are the newest that the reader has to heed.
 	Urges []ui.Link
 	// Receipts say what is wrong with the electronic receipts.

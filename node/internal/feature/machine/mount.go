@@ -73,19 +73,22 @@ func (p *pages) addLines(c *site.Request, s desk.StaffSlot[desk.Today]) error {
 		return nil
 	}
 
-	add := func(grade health.Grade, key string) {
+	add := func(lines *[]ui.Link, grade health.Grade, key string) {
 		cards, _ := p.cards(c, grade)
 		var names []string
 		for _, card := range cards {
 			names = append(names, card.Title)
 		}
+		if grade == health.Wrong && len(cards) == 1 { // there is room to say what it is
+			names[0] += ". " + cards[0].Lines[0]
+		}
 		if len(names) > 0 {
 			label := c.Lang.T(key, strings.Join(slices.Compact(names), "; "))
-			s.Page.Troubles = append(s.Page.Troubles, ui.Link{Label: label, URL: c.Base() + path})
+			*lines = append(*lines, ui.Link{Label: label, URL: c.Base() + path})
 		}
 	}
-	add(health.Wrong, "machine.has_errors")
-	add(health.Doubt, "machine.has_warnings")
+	add(&s.Page.Failures, health.Wrong, "machine.has_errors")
+	add(&s.Page.Troubles, health.Doubt, "machine.has_warnings")
 	return nil
 }
 
