@@ -27,6 +27,7 @@ type year struct {
 	admin, clerk *visitor
 	served       []string // the applicants so far
 	number       int      // the last in the register
+	restored     bool     // the register asks for its last number
 }
 
 func TestAPilotSurvivesItsFirstYear(t *testing.T) {
@@ -101,13 +102,14 @@ func (y *year) serve(applicant string) {
 		"identity", "05608000" + strconv.Itoa(y.number), "name", applicant, "p1-paper", "Học bạ", "p1-pages", "2",
 		"p1-copies", "1", "series", "AA/26", "number", strconv.Itoa(len(y.served)),
 	}
-	if strings.Contains(y.clerk.open(screen).page, `name="copies-last"`) { // as after a restore
+	if y.restored {
 		typed = append(typed, "copies-last", strconv.Itoa(y.number))
+		y.restored = false
 	}
 
 	y.number++
 	given := "Bản sao: số " + strconv.Itoa(y.number)
-	if !strings.Contains(y.clerk.send(screen, typed...).page, given) { // the clerk is asked to confirm
+	if !strings.Contains(y.clerk.open(screen).send(screen, typed...).page, given) { // the clerk is asked to confirm
 		y.clerk.send(screen, typed...).sees(given)
 	}
 }
@@ -226,6 +228,9 @@ func (y *year) returnsToAnOldImage() {
 	y.pilot.run(`rm -r motcua-kit /var/lib/motcua/set-aside-*; motcua account list --office "Nha Trang"`, "Bùi Lan")
 	y.pilot.run("systemctl show -P Environment motcua-host", "192.168.5.9")
 	y.signInAt(y.admin.portal)
+	y.restored = true
+	y.pilot.run(`for office in ` + hostFolder + `/H32.*; do
+		motcua node settle --data $office --kind old-copy --reason "Compared with the slips."; done`)
 }
 
 // takesAnUpdate installs this program again, with a mark at its end and under a higher number.
