@@ -67,12 +67,16 @@ func (br *Branch) giveSome(ctx context.Context, to string, first bool) (n int, e
 			if !first {
 				return false, nil
 			}
+			m, err := m.withIntake(t)
+			if err != nil {
+				return false, err
+			}
 			own, err := m.movedIn(t)
 			if err != nil {
 				return false, err
 			}
 			m.Own = cmp.Or(m.Own, own.Code)
-			m.Inherited = m.Inherited || m.State.Ended()
+			m.Inherited = m.Inherited || m.staysInMerger()
 			return once(fmt.Sprint(code, " ", m.Changed, m.Handed.At), func() { l.Mirrors = append(l.Mirrors, m) })
 		}))
 	})

@@ -40,10 +40,12 @@ type Mirror struct {
 	Worked    int64          `cbor:"16,keyasint,omitzero"` // when it was last said to be in progress
 	// Inherited is set where it had ended at an office that closed. It counts there.
 	Inherited bool `cbor:"213,keyasint,omitempty"`
-	// Own is the code of the same dossier in this system. That one counts.
+	// Own is the code of the same dossier in this system. That one counts, unless there is an Intake.
 	Own string `cbor:"560,keyasint,omitempty"`
 	// Listed is set unless the nation has told of it. Changed is then the day of its list, or 0 before any list.
 	Listed bool `cbor:"561,keyasint,omitempty"`
+	// Intake is stored only by the successor of a closed office. Otherwise it is read from Own for each count.
+	Intake Intake `cbor:"562,keyasint,omitzero"`
 }
 
 // Handed says that the desk has given out the paper result.
@@ -92,14 +94,21 @@ func (m Mirror) Cells(p report.Period) report.Cells {
 	return p.Cells(m.Item())
 }
 
-// counts is false for a dossier that counts elsewhere, or whose acceptance or end has no date.
+// counts is false for a dossier that counts elsewhere, or whose acceptance or end has no date. One with an
+// intake is in progress until its end has a date.
 func (m Mirror) counts() bool {
 	undated := m.Accepted == 0 || m.Settled == 0 && (m.State == national.Done || m.State.Ended())
-	return !undated && !m.Inherited && m.Own == ""
+	return !m.Inherited && (m.hasIntake() || !undated && m.Own == "")
 }
 
 // Item is the dossier as statistics count it.
 func (m Mirror) Item() report.Item {
+	if m.hasIntake() {
+		m.Accepted = min(m.Intake.Begun, cmp.Or(m.Settled, report.Never)) // a list may give the day without the hour
+		m.Due = min(m.Intake.Due, cmp.Or(m.Due, report.Never))            // entering it elsewhere gains no time
+		m.OnPaper = m.Intake.OnPaper
+	}
+
 	i := report.Item{Begun: m.Accepted, Settled: cmp.Or(m.Settled, report.Never), Due: m.Due, Procedure: m.Procedure}
 	if (m.State == national.Supplement || m.State == national.Paying) && cmp.Or(m.Worked, m.Changed) <= m.Due {
 		i.Due = report.Never
@@ -219,6 +228,7 @@ func (m Mirror) merged(other Mirror) Mirror {
 	}
 	m.Worked = max(m.Worked, other.Worked)
 	m.Own = cmp.Or(m.Own, other.Own)
+	m.Intake = cmp.Or(m.Intake, other.Intake)
 
 	if m.Listed && other.Inherited {
 		m.Inherited = true

@@ -101,19 +101,22 @@ func (l Lists) update(ctx context.Context, all []Mirror, change func(Mirror, *st
 }
 
 // EachCounted calls fn with the mirrored dossiers that count in a period. One that is also the office's own counts as
-// that. What a closed office had not ended counts at its successor.
+// that, unless it has an [Intake]. What a closed office had not ended counts at its successor.
 func (l Lists) EachCounted(p report.Period, fn func(Mirror, report.Cells)) error {
 	closed := l.HasClosed()
 	return l.Store.View(func(t *store.Tx) error {
 		return bySettling.Each(t, "", settledAt(p.From), func(_, code string) (bool, error) {
 			m, _, err := mirrors.Get(t, code)
+			if err == nil {
+				m, err = m.withIntake(t)
+			}
 			cells := m.Cells(p)
-			if err != nil || cells == 0 || closed && !m.State.Ended() {
+			if err != nil || cells == 0 || closed && !m.staysInMerger() {
 				return true, err
 			}
 
 			own, err := m.movedIn(t)
-			if err == nil && own.Code == "" {
+			if err == nil && (own.Code == "" || m.hasIntake()) {
 				fn(m, cells)
 			}
 			return true, err
@@ -158,13 +161,14 @@ func (l Lists) Link(ctx context.Context, m Mirror) error {
 		known, _, errKnown := mirrors.Get(t, m.Code)
 		before, errBefore := linked(t, m.Own)
 		err := errors.Join(errKnown, errBefore)
+		m.Intake = before.Intake
 		switch {
 		case err != nil, known.Own == m.Own:
 			return err
 		case known.Own != "":
 			return refusal("entered.taken", known.Own)
 		case before.Changed > 0:
-			before.Own = ""
+			before.Own, before.Intake = "", Intake{}
 			err = before.put(t)
 		case before.Code != "":
 			err = before.remove(t)
@@ -177,7 +181,7 @@ func (l Lists) Link(ctx context.Context, m Mirror) error {
 func (m Mirror) bare() Mirror {
 	return Mirror{
 		Code: m.Code, System: m.System, Procedure: m.Procedure, Own: m.Own, Worked: m.Worked, Listed: true,
-		State: national.Accepted,
+		State: national.Accepted, Intake: m.Intake,
 	}
 }
 

@@ -69,6 +69,8 @@ type Table struct {
 	Whole  bool // false: there are fields of work that the officer may not look at
 	// Ready is false while dossiers of before there were figures are not all counted.
 	Ready bool
+	// Entered counts, as stopped here, the dossiers that go on in another system. Lines and Total leave them to its row.
+	Entered report.Count
 }
 
 // Line holds the numbers of a field of work or a procedure.
@@ -106,6 +108,7 @@ func (ct *Counter) Count(actor directory.Account, in Query) (out Table, err erro
 		out.Median = times[len(times)/2]
 	}
 	out.AsOf, out.Whole, out.Ready = r.now, !r.hidden, r.ready
+	out.Entered = r.entered
 	fold.Sort(out.Lines, func(l Line) string { return l.Name.VI })
 	return out, err
 }

@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/bridge"
 	"motcua/node/calendar"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
@@ -27,6 +28,9 @@ type reading struct {
 	hidden  bool
 	ready   bool
 	tx      *store.Tx
+
+	byChains bool         // a dossier that goes on in another system counts as stopped here
+	entered  report.Count // otherwise it is left out, and summed here
 }
 
 // version is one of a procedure.
@@ -146,6 +150,13 @@ func (r *reading) one(
 	of := r.workOf(i)
 	if !of.seen {
 		return nil
+	}
+
+	if !r.byChains && !i.Asked && i.Marks&report.Stopped != 0 {
+		if mirrored, err := bridge.CountsAsMirror(r.tx, chain); mirrored || err != nil {
+			r.entered.Add(s)
+			return err
+		}
 	}
 	return fn(i, s, of, chain)
 }

@@ -15,8 +15,18 @@ func (ct *Counter) Each(
 	from, to directory.Date, at time.Time, fn func(digest.Digest, report.Item, report.Cells),
 ) (ready bool, err error) {
 	r := ct.wholeReading(from, to, at)
+	r.byChains = true
 	err = r.each(func(i report.Item, s report.Cells, _ *work, chain digest.Digest) error { fn(chain, i, s); return nil })
 	return r.ready, err
+}
+
+// EachReported is [Counter.Each] as of now, without the dossiers that reports count in the row of another system.
+func (ct *Counter) EachReported(from, to directory.Date, fn func(digest.Digest, report.Item, report.Cells)) error {
+	r := ct.wholeReading(from, to, ct.Now())
+	return r.each(func(i report.Item, s report.Cells, _ *work, chain digest.Digest) error {
+		fn(chain, i, s)
+		return nil
+	})
 }
 
 // EachRequest is [Counter.Each] for the work that other offices have asked for.

@@ -40,6 +40,10 @@ func TestTheMonthlyReportCountsOwnAndListedDossiersOnce(t *testing.T) {
 	applicant := p.nodes[commune].browser(t).get("/vi/track").fill("/track", "code", own, "last", numberOf(2)[8:])
 	applicant.sees("Đã nhập vào Bộ Thử với mã BT-0002", "không cần nộp lại").omits("hãy nộp hồ sơ mới")
 
+	const month = "?from=2026-11-15&to=2026-12-14"
+	b.get("/vi/desk/report"+month).sees("Tổng số 2 hồ sơ", "còn 2 hồ sơ", "trên hệ thống này: 1; Bộ Thử: 1")
+	b.get("/vi/desk/figures" + month).sees("Nguồn: Bộ Thử").omits("/1970")
+
 	const open = "1/2026/BT;Hộ kinh doanh;Anna König;18/11/2026;23/11/2026;;Đang xử lý;"
 	newer := []string{
 		"1/2026/BT;Hộ kinh doanh;Anna König;18/11/2026;23/11/2026;20/11/2026;Đã trả kết quả;",
@@ -55,22 +59,24 @@ func TestTheMonthlyReportCountsOwnAndListedDossiersOnce(t *testing.T) {
 	b.previewsList(open).sees("To add or update: 0", "status of an imported list stays")
 	b.get("/vi/desk/list").fill("/desk/find", "find", "konig").link("/ministries/1").sees("König", "Đã trả kết quả")
 
-	const month = "?from=2026-11-15&to=2026-12-14"
-	b.get("/vi/desk/report"+month).sees("Tổng số 4 hồ sơ", "trên hệ thống này: 2; Bộ Thử: 2")
+	b.get("/vi/desk/report"+month).sees("Tổng số 4 hồ sơ", "còn 3 hồ sơ", "trên hệ thống này: 1; Bộ Thử: 3")
 	b.get("/vi/desk/figures/table" + month + "&as=csv").sees("Nguồn: Bộ Thử")
-	b.get("/vi/desk/figures"+month).link("/desk/ministries?").sees("2 hồ sơ", "BT-0003").omits("BT-0002")
+	b.get("/vi/desk/figures"+month).link("/desk/ministries?").sees("3 hồ sơ", "BT-0002", "BT-0003")
 
 	p.setLine(commune, true)
 	p.staff("huyen", district)
 	above := p.nodes[district].officer(t, "huyen").get("/en/desk/lead/below" + month + "&cell=received")
-	above.sees(firstCode, "BT-0003", "Bộ Thử").omits("BT-0002").omits("Lê Ba")
+	above.sees(firstCode, "BT-0002", "BT-0003", "Bộ Thử").omits(own).omits("Lê Ba")
 	must(t, p.nodes[commune].Figures.Jobs()[0].Do(t.Context()))
-	if told := report.Sum(p.Months[commune][0])[report.Begun]; told != 4 {
-		t.Errorf("dossiers told to the directory = %d, want 4", told)
+	if told := report.Sum(p.Months[commune][0]); told[report.Begun] != 4 || told[report.Settled] != 1 {
+		t.Errorf("dossiers told to the directory = %v, want 4 begun and 1 settled", told)
 	}
 
+	b.previewsList("BT-0002;Khai sinh;Nguyễn Văn Hải;25/11/2026;26/11/2026;25/11/2026;Đã trả kết quả;").takesList()
+	b.get("/vi/desk/report"+month).sees("Tổng số 4 hồ sơ", "còn 2 hồ sơ")
+
 	b.get("/en/desk/ministries/lists").fill("/remove", "wrong", "Bộ Thử").sees("BT-0002").omits("König")
-	b.get("/vi/desk/report" + month).sees("Tổng số 2 hồ sơ")
+	b.get("/vi/desk/report"+month).sees("Tổng số 2 hồ sơ", "còn 2 hồ sơ")
 }
 
 func TestEveryPreviewAsksAndRemembers(t *testing.T) {

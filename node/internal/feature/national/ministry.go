@@ -44,16 +44,18 @@ func (h *MinistryPages) Sources(c *site.Request, a directory.Account, in figures
 
 	counts := map[string]report.Count{}
 	latest := map[string]int64{}
+	linked := map[string]int64{} // dates a row that no list has told of
 	err := h.mirrors.EachCounted(a, report.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells report.Cells) {
 		n := counts[m.System]
 		n.Add(cells)
 		counts[m.System] = n
 		latest[m.System] = max(latest[m.System], m.Changed)
+		linked[m.System] = max(linked[m.System], m.Worked)
 	})
 	for _, system := range slices.Sorted(maps.Keys(counts)) {
 		q := url.Values{"from": {c.Lang.Day(in.From)}, "to": {c.Lang.Day(in.To)}, "system": {system}}
 		at := c.Base() + ministriesPath + "?" + q.Encode() + "&cell="
-		out = append(out, Source{system, time.UnixMilli(latest[system]), counts[system], at})
+		out = append(out, Source{system, time.UnixMilli(cmp.Or(latest[system], linked[system])), counts[system], at})
 	}
 	return out, err
 }

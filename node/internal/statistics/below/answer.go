@@ -124,7 +124,7 @@ func (s *Service) count(q Question) (numbers report.Numbers, listed []digest.Dig
 		}
 	}
 
-	_, err = s.Figures.Each(q.From, q.To, s.Now(), func(chain digest.Digest, i report.Item, cells report.Cells) {
+	err = s.Figures.EachReported(q.From, q.To, func(chain digest.Digest, i report.Item, cells report.Cells) {
 		for cell := range report.Cell(len(report.Count{})) {
 			add(chain, cell.String(), cells.Has(cell))
 		}

@@ -30,7 +30,8 @@ type Totals struct {
 // totals are kept by the ID of their report. One of an older release has none.
 const totals = store.Book[Totals]("reports/totals")
 
-// TotalsOf reads them from a table. They are zero unless it counts all the office's dossiers.
+// TotalsOf reads them from a table. They are zero unless it counts all the office's dossiers. Those that go on in
+// another system count as their chains say, so that no later list disturbs the audit.
 func TotalsOf(in figures.Query, table figures.Table) Totals {
 	if !table.Whole || !table.Ready {
 		return Totals{}
@@ -38,9 +39,9 @@ func TotalsOf(in figures.Query, table figures.Table) Totals {
 	return Totals{
 		Period:   directory.Period{From: in.From, To: in.To},
 		AsOf:     table.AsOf.UnixMilli(),
-		Received: table.Total[report.Received],
-		Settled:  table.Total[report.Settled],
-		Late:     table.Total[report.Late],
+		Received: table.Total[report.Received] + table.Entered[report.Received],
+		Settled:  table.Total[report.Settled] + table.Entered[report.Settled],
+		Late:     table.Total[report.Late] + table.Entered[report.Late],
 	}
 }
 
