@@ -15,7 +15,7 @@ func TestOnlyARecordThatWasReadCountsAsChecked(t *testing.T) {
 	for _, c := range []struct{ code, field, want string }{
 		{"2.000815", "authentication", "Portal: the Ministry of Justice’s system"},
 		{"1.011443", "", "Portal: the province’s system"},
-		{"9.000001", "authentication", "not checked; others of its field go to the Ministry of Justice’s system"},
+		{"9.000001", "adoption", "not checked; others of its field go to the Ministry of Justice’s system"},
 		{"9.000001", "space", "not checked"},
 	} {
 		if got := Words(text.EN, directory.Procedure{Code: c.code, Field: c.field}); !strings.HasSuffix(got, c.want) {
