@@ -78,7 +78,7 @@ func storeDown(v server.StoreStatus) Finding {
 // problemText is an error as the server reports it. Only that of a missing disk is translated.
 func problemText(problem string) directory.Text {
 	const vi = "không thấy kho sao lưu: ổ đĩa đã được gắn chưa? " +
-		"Nếu thay ổ khác, chạy lại motcua guardian store, hoặc setup --backups"
+		"Nếu thay ổ khác, chạy lại motcua guardian store, hoặc motcua setup --backups"
 	return directory.Text{EN: problem, VI: strings.ReplaceAll(problem, bucket.ErrUnmarked.Error(), vi)}
 }
 
