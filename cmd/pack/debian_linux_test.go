@@ -73,7 +73,7 @@ func (p province) walk(t *testing.T, page string) (printed string) {
 
 func TestTheCeremonyAsWritten(t *testing.T) {
 	t.Parallel()
-	d := byCeremony(t, "H32.HCC", "H32.229", "H32.212")
+	d := byCeremony(t, "H32.21.13", "H32.229", "H32.212")
 	p, office := d.province, d.add("office", "192.168.1.10")
 	p["server"].run(`motcua account add --office H32.232 --role admin --name NAME quantri.22672 >password` +
 		atDirectory)

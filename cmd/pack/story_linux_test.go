@@ -27,7 +27,7 @@ import (
 )
 
 const (
-	centre  directory.OfficeCode = "H32.HCC"
+	centre  directory.OfficeCode = "H32.21.13"
 	leaver  directory.OfficeCode = "H32.229"
 	stayer  directory.OfficeCode = "H32.212"
 	spareAt                      = "192.168.1.11"

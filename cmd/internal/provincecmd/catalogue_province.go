@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"unicode"
 
 	"motcua/cmd/builtin"
 	"motcua/cmd/internal/cli"
@@ -93,8 +92,7 @@ func nationalCodes(t catalogue.Tables, listed []directory.Office) map[directory.
 
 	codes := map[directory.OfficeCode]directory.OfficeCode{}
 	for _, l := range listed {
-		provisional := unicode.IsLetter(rune(l.Code[len(l.Code)-1]))
-		if own := open[key(l)]; own != "" && own != l.Code && !provisional {
+		if own := open[key(l)]; own != "" && own != l.Code {
 			codes[l.Code] = own
 		}
 	}

@@ -25,7 +25,7 @@ func TestARunningProvinceGetsTheNationalCodesForItsBridge(t *testing.T) {
 	for theirs, want := range map[directory.OfficeCode]directory.OfficeCode{
 		"H32.229": "H32.22651", "H32.13": "H32.08", "H32.19": "H32.13",
 		"H32.77": "H32.02", "H32.16": "", // the province's own entry stays
-		"H32.TS": "", // provisional
+		"H32.265": "H32.22736", "H32.21.13": "H32.01",
 	} {
 		if got := terms.Codes[theirs]; got != want {
 			t.Errorf("%s leads to %q, want %q", theirs, got, want)
