@@ -4,7 +4,6 @@ import (
 	"net/url"
 	"slices"
 
-	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/act"
@@ -14,7 +13,6 @@ import (
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
-	"motcua/node/internal/ui/present"
 	"motcua/node/ledger"
 	"motcua/node/text"
 	"motcua/node/view"
@@ -24,15 +22,15 @@ const enteredPath = ministriesPath + "/entered/"
 
 // enteredPages record the code that a dossier has got in another system, and may end it here.
 type enteredPages struct {
-	lists   bridge.Lists
-	desk    *view.Desk
-	ledger  *ledger.Ledger
-	perform ledger.Performer
+	lists    bridge.Lists
+	dossiers *desk.DossierPages
+	ledger   *ledger.Ledger
+	perform  ledger.Performer
 }
 
 func mountEntered(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) {
 	o := h.Office
-	p := enteredPages{bridge.Lists{Premises: o.Premises}, &o.Desk, &o.Ledger, o.Endings.Perform}
+	p := enteredPages{bridge.Lists{Premises: o.Premises}, atDesk.Dossiers, &o.Ledger, o.Endings.Perform}
 	h.Desk("GET POST "+enteredPath+"{chain}", p.form)
 	atDesk.Slots.Dossier.Add(p.onDesk)
 	atPortal.Slots.Dossier.Add(enteredOnPortal)
@@ -98,11 +96,7 @@ func enteredWords(l text.Lang, reason string) text.StateWords {
 }
 
 func (p enteredPages) form(c *site.Request, a directory.Account) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
-	if err != nil {
-		return site.ErrNotFound
-	}
-	d, err := p.desk.Dossier(c.R.Context(), a, chain)
+	d, err := p.dossiers.Load(c, a)
 	if err != nil {
 		return err
 	}
@@ -115,7 +109,7 @@ func (p enteredPages) form(c *site.Request, a directory.Account) error {
 		return err
 	}
 	if v == nil {
-		return p.show(c, d, nil, nil)
+		return p.show(c, a, d, nil, nil)
 	}
 
 	system, faults := typedSystem(c.Lang, v)
@@ -124,12 +118,12 @@ func (p enteredPages) form(c *site.Request, a directory.Account) error {
 		faults = site.RefusedAt(c, err, "code")
 	}
 	if faults != nil {
-		return p.show(c, d, v, faults)
+		return p.show(c, a, d, v, faults)
 	}
 	if err != nil {
 		return err
 	}
-	return c.Redirect("/desk/dossiers/" + chain.String())
+	return c.Redirect("/desk/dossiers/" + d.Chain.String())
 }
 
 // record links the two codes, and then ends the dossier. A crash in between leaves it open, and counted once.
@@ -148,7 +142,9 @@ func (p enteredPages) record(c *site.Request, a directory.Account, d view.Dossie
 	return p.perform(c.R.Context(), a, act.Stopped, d.Chain, c.Token(a, v), end)
 }
 
-func (p enteredPages) show(c *site.Request, d view.Dossier, v url.Values, faults []ui.Problem) error {
+func (p enteredPages) show(
+	c *site.Request, a directory.Account, d view.Dossier, v url.Values, faults []ui.Problem,
+) error {
 	known, err := p.lists.Systems()
 	if err != nil {
 		return err
@@ -160,9 +156,11 @@ func (p enteredPages) show(c *site.Request, d view.Dossier, v url.Values, faults
 	if why, offered := desk.Allowed(d, act.Stopped); offered && why == nil {
 		fields = append(fields, ui.Field{Name: "end", Label: l.T("entered.end"), Kind: ui.CheckField, Value: v.Get("end")})
 	}
-	return site.ShowTill(c, ui.TillPage{
-		Heading: l.T("entered.title"), Back: c.Base() + "/desk/dossiers/" + d.Chain.String(), Text: l.T("entered.text"),
-		Rows: present.FilledRows(l, "col.code", d.Code, "col.applicant", d.Applicant.Name),
-		Ask:  &ui.TillForm{Button: l.T("entered.do"), Fields: fields},
-	}, faults)
+
+	do := desk.NewDo(c, d, c.R.URL.EscapedPath(), faults, fields...)
+	do.Heading = l.T("entered.title")
+	do.Text = l.T("entered.text")
+	do.Button = l.T("entered.do")
+	do.Stays = true
+	return p.dossiers.ShowBeside(c, a, d, "", do)
 }
