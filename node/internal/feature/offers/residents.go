@@ -61,7 +61,7 @@ func (p deskPages) withList(c *site.Request, a directory.Account, use func([]byt
 	var read residents.List
 	if err == nil {
 		err = p.importer.Read(c, a, file, func(m *catalogue.Meanings) (err error) {
-			read, err = p.ReadList(a, file.Body, m)
+			read, err = p.ReadAsking(a, file.Body, m)
 			return err
 		})
 	}

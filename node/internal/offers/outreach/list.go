@@ -66,7 +66,7 @@ var ErrNobody = directory.Errorf(op, directory.Invalid, "no row of the list can 
 
 // Bring is [Service.ReadList] and [Service.StoreList] at once. With [ErrNobody] come the rows that were left out.
 func (s *Service) Bring(ctx context.Context, actor directory.Account, file []byte) ([]residents.Skipped, error) {
-	read, err := s.ReadList(actor, file, nil)
+	read, err := s.ReadList(actor, file)
 	if err != nil {
 		return read.Skipped, err
 	}
@@ -74,7 +74,12 @@ func (s *Service) Bring(ctx context.Context, actor directory.Account, file []byt
 }
 
 // ReadList reads a spreadsheet, and stores nothing. Its errors are those of [residents.Read], and [ErrNobody].
-func (s *Service) ReadList(actor directory.Account, file []byte, m *catalogue.Meanings) (residents.List, error) {
+func (s *Service) ReadList(actor directory.Account, file []byte) (residents.List, error) {
+	return s.ReadAsking(actor, file, nil)
+}
+
+// ReadAsking is [Service.ReadList] with the meanings of unknown columns and words.
+func (s *Service) ReadAsking(actor directory.Account, file []byte, m *catalogue.Meanings) (residents.List, error) {
 	if err := cmp.Or(require(s.MayBring(actor)), s.Clock.Ready()); err != nil {
 		return residents.List{}, err
 	}
