@@ -85,6 +85,9 @@ func (m *mender) mend() ([]Loss, error) {
 		}
 		return nil, nil // a new one
 	}
+	if m.isUnfinished() {
+		return nil, nil
+	}
 	if err := m.registry(); err != nil {
 		return nil, err
 	}
@@ -96,6 +99,20 @@ func (m *mender) mend() ([]Loss, error) {
 		return m.lost, err
 	}
 	return m.lost, m.beginLogs()
+}
+
+// isUnfinished tells whether a crash came while the database was created. Badger writes the manifest first, then the
+// data keys, and only then anything that holds data.
+func (m *mender) isUnfinished() bool {
+	if _, err := os.Stat(filepath.Join(m.dir, registryCopy)); !errors.Is(err, os.ErrNotExist) {
+		return false
+	}
+
+	files, err := os.ReadDir(m.db)
+	return err == nil && !slices.ContainsFunc(files, func(f os.DirEntry) bool {
+		holdsData := slices.Contains([]string{".mem", ".vlog", ".sst"}, filepath.Ext(f.Name()))
+		return holdsData || f.Name() == badger.KeyRegistryFileName
+	})
 }
 
 func (m *mender) dataKey(number uint64) []byte {

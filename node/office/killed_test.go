@@ -115,6 +115,8 @@ func listen(out io.Reader, told map[digest.Digest]uint64, stuck *time.Timer) (en
 			if id, err := digest.Parse(name); err == nil {
 				told[id] = max(told[id], length)
 			}
+		} else {
+			fmt.Fprintln(os.Stderr, lines.Text()) // it may say why the office has ended
 		}
 		ended = ended || lines.Text() == "nothing is left"
 	}
