@@ -213,6 +213,7 @@ func (lr *listReader) compare(all []bridge.Mirror) (news []bridge.Mirror, _ erro
 		if c.OpenHere != "" && m.Settled > 0 {
 			at.warn("status", "movein.open_here", c.OpenHere)
 		}
+
 		switch {
 		case c.Clash != "":
 			at.warn("code", "movein.clash", c.Clash)
@@ -232,6 +233,7 @@ func (lr *listReader) compare(all []bridge.Mirror) (news []bridge.Mirror, _ erro
 			}
 		}
 	})
+
 	return news, err
 }
 
