@@ -14,7 +14,15 @@ var builtinIndex = sync.OnceValue(func() *Index { return Parse(nil).Index() })
 var citationForm = lazy.Regexp(`(?i)\pL.* ngày \d{1,2}( tháng \d{1,2} năm |[/.-]\d{1,2}[/.-])\d{4}`)
 
 // IsCitation tells a full citation from a bare number: it has words, and then its day.
-func IsCitation(s string) bool { return citationForm().MatchString(s) }
+// Only a built-in citation may lack the day, where no source gives it.
+func IsCitation(s string) bool {
+	for _, a := range builtinIndex().acts {
+		if s != "" && s == a.Citation {
+			return true
+		}
+	}
+	return citationForm().MatchString(s)
+}
 
 // Cite returns what a result of a day prints for one line of a legal basis: the citation of its first act, or the line
 // itself if that has none. An act that has ended gives way to the act that repealed it, if that has a citation.

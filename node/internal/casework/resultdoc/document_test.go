@@ -229,7 +229,7 @@ func TestResultsCiteByTheTableOfActs(t *testing.T) {
 		act, want string
 	}{
 		{nil, "2026-12-31", "07/2021/NĐ-CP", "Nghị định số 07/2021"},
-		{nil, "2027-01-01", "07/2021/NĐ-CP", "Nghị định số 351/2025"},
+		{nil, "2027-01-01", "07/2021/NĐ-CP", "Nghị định số 351/2025/NĐ-CP của Chính phủ"},
 		{nil, "2027-01-01", "75/2021/NĐ-CP", "Nghị định số 321/2026"},
 		{entered, "2027-02-28", "123/2015/NĐ-CP", "Nghị định số 123/2015"},
 		{entered, "2027-03-01", "123/2015/NĐ-CP", successor},
