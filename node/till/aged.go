@@ -9,7 +9,6 @@ import (
 	"motcua/node/ereceipt"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
-	"motcua/node/taxoffice"
 )
 
 // Aged walks the receipts and their summaries, for the end of their retention. What the tax office has not accepted
@@ -52,7 +51,7 @@ func dropSheets(t *store.Tx, r ereceipt.Receipt) error {
 
 func agedReport(t *store.Tx, name string, r Report) (store.Aged, error) {
 	return store.Aged{
-		At: r.Summary.At, Unsettled: r.Status != taxoffice.Accepted && t.InheritedFrom() == "",
+		At: r.Summary.At, Unsettled: !r.IsSettled() && t.InheritedFrom() == "",
 		Delete: func() error {
 			return errors.Join(reports.Delete(t, name), files.Delete(t, name), unsent.Delete(t, name))
 		},

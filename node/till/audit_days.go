@@ -1,6 +1,7 @@
 package till
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -15,14 +16,20 @@ import (
 	"motcua/node/text"
 )
 
-// summaries checks that the tax office is told of each receipt once, with its amount.
+// summaries checks that the tax office is told of each receipt once, with its amount. A stand-in is not sent, so it
+// counts only while the summary that it stands for is lost.
 func (a auditor) summaries() error {
 	numbers := map[directory.Date][]int{}
 	told := map[ereceipt.Ref]uint64{} // đồng
+	standIns := map[ereceipt.Ref]uint64{}
 	err := eachIn(a, reports, func(r Report) error {
 		numbers[r.Summary.Day] = append(numbers[r.Summary.Day], r.Summary.Number)
 		for _, line := range r.Summary.Lines {
-			if line.Status != ereceipt.Explained {
+			switch {
+			case line.Status == ereceipt.Explained:
+			case r.isStandIn():
+				standIns[line.Ref] = line.Amount
+			default:
 				told[line.Ref] += line.Amount
 			}
 		}
@@ -35,7 +42,7 @@ func (a auditor) summaries() error {
 		if r.AtProvider() || !a.days.Contains(r.Day()) {
 			return nil
 		}
-		sum := told[r.Ref]
+		sum := cmp.Or(told[r.Ref], standIns[r.Ref])
 		_, waits, err := unreported.Get(a.t, news{Day: r.Day(), Ref: r.Ref}.name())
 		if waits {
 			sum += r.Amount

@@ -88,7 +88,7 @@ func (tl *Till) tables() []lifecycle.Table {
 				EN: "The payer's details and the amount",
 			}, receiptSearch()),
 			Kept:   lifecycle.Scheduled(retention.Receipts, Aged()...),
-			Merger: lifecycle.ReadOnly.WithUnsettled(unsettledReceipts),
+			Merger: lifecycle.ReadOnly.WithUnsettled(unsettledReceipts).OnArrival(summaryArrived),
 			Loss:   lifecycle.Deposited(cancel).AndLost(lost.Advice),
 		},
 		{

@@ -23,7 +23,7 @@ import (
 )
 
 // Reporter tells the tax office of each day's receipts. A summary is stored, then signed, then sent until it is
-// answered, oldest first. One that is refused waits for a person and holds up no other.
+// answered, oldest first. One that is refused, or held after a loss, waits for a person and holds up no other.
 type Reporter struct {
 	*Till
 	Receipts *Receipts
@@ -34,7 +34,7 @@ type Reporter struct {
 type Report struct {
 	Summary ereceipt.Summary `cbor:"1,keyasint"`
 	Signed  bool             `cbor:"2,keyasint,omitempty"`
-	Status  string           `cbor:"3,keyasint,omitempty"` // a status of package taxoffice; "" until one is answered
+	Status  string           `cbor:"3,keyasint,omitempty"` // of package taxoffice, or of a loss; "" until then
 	Text    string           `cbor:"4,keyasint,omitempty"` // of the answer, or why the last attempt failed
 	At      int64            `cbor:"5,keyasint,omitempty"` // of the answer, Unix milliseconds
 	By      string           `cbor:"6,keyasint,omitempty"` // who has delivered it by hand
@@ -127,16 +127,26 @@ func putSummary(t *store.Tx, day directory.Date, now time.Time) error {
 	number, errNumber := nextOfDay(t, "summary", day)
 	err = errors.Join(err, errNumber)
 	s := ereceipt.Summary{Day: day, Number: number, At: now.UnixMilli()}
+
+	var status string
 	for _, n := range all {
 		line, issuer, errLine := n.line(t)
+		wanted, errStatus := n.status(t)
+		err = errors.Join(err, errStatus)
 		if len(s.Lines) == 0 {
 			s.Issuer = issuer
-		} else if issuer.TaxCode != s.Issuer.TaxCode {
+			status = wanted
+		} else if issuer.TaxCode != s.Issuer.TaxCode || wanted != status {
 			continue // for the next summary
 		}
 		s.Lines, err = append(s.Lines, line), errors.Join(err, errLine, unreported.Delete(t, n.name()))
 	}
-	return errors.Join(err, Report{Summary: s}.put(t))
+
+	err = errors.Join(err, Report{Summary: s, Status: status}.put(t))
+	if err != nil || status != statusHeld {
+		return err
+	}
+	return ledger.UnlessDamaged(dropRepeats(t, day))
 }
 
 func (n news) line(t *store.Tx) (ereceipt.Line, ereceipt.Party, error) {
@@ -162,20 +172,20 @@ func (n news) line(t *store.Tx) (ereceipt.Line, ereceipt.Party, error) {
 
 func (r Report) put(t *store.Tx) error {
 	err := reports.Put(t, r.Name(), r)
-	if r.Status == taxoffice.Accepted {
+	if r.IsSettled() {
 		return errors.Join(err, unsent.Delete(t, r.Name()))
 	}
 	return errors.Join(err, unsent.Put(t, r.Name(), r.Name()))
 }
 
-// change changes a report, unless the tax office has accepted it.
+// change changes a report, unless it is settled.
 func (rp *Reporter) change(ctx context.Context, name string, edit func(*Report)) error {
 	return rp.Store.Update(ctx, func(t *store.Tx) error {
 		r, ok, err := reports.Get(t, name)
 		if !ok {
 			return cmp.Or(err, errNotKept())
 		}
-		if r.Status != taxoffice.Accepted {
+		if !r.IsSettled() {
 			edit(&r)
 		}
 		return r.put(t)
@@ -192,11 +202,14 @@ func (b Books) open() (out []Report, lost int, _ error) {
 			lost++
 		case err != nil:
 			return nil, 0, err
-		case r.Status != taxoffice.Accepted:
+		case !r.IsSettled():
 			out = append(out, r)
 		}
 	}
 	slices.SortFunc(out, oldestFirst)
+	if err := b.markHeld(out); err != nil {
+		return nil, 0, err
+	}
 	return out, lost, err
 }
 
@@ -275,7 +288,8 @@ func (b Books) Reports(actor directory.Account, day directory.Date) ([]Report, e
 	all, err := list(b, reports, string(day))
 	slices.SortFunc(all, oldestFirst)
 	open = slices.DeleteFunc(open, func(r Report) bool { return r.Summary.Day == day })
-	return append(all, open...), errors.Join(errOpen, ledger.UnlessDamaged(err))
+	errHeld := b.markHeld(all)
+	return append(all, open...), errors.Join(errOpen, errHeld, ledger.UnlessDamaged(err))
 }
 
 // Report returns a summary by its name.
@@ -288,7 +302,14 @@ func (b Books) Report(actor directory.Account, name string) (Report, error) {
 	if err := b.till.requireCashier("summary", actor); err != nil {
 		return Report{}, err
 	}
-	return read(b, reports, name)
+
+	r, err := read(b, reports, name)
+	if err != nil {
+		return r, err
+	}
+	one := []Report{r}
+	err = b.markHeld(one)
+	return one[0], err
 }
 
 // SignedReport is the file of a summary, if its office has signed it. Else the error is [NoFile].
@@ -301,6 +322,10 @@ func (b Books) SignedReport(r Report) ([]byte, error) {
 
 // ReportXML is the signed file of a summary. While the token is away the error is a *dossier.Rule.
 func (rp *Reporter) ReportXML(ctx context.Context, r Report) ([]byte, error) {
+	if r.isStandIn() && !r.Signed {
+		return nil, refusal(dossier.RuleReceipt, "bl.summary_no_file")
+	}
+
 	b, err := rp.signedFile(ctx, r)
 	if _, away := errors.AsType[signer.Refusal](err); away {
 		return nil, refusal(dossier.RuleReceipt, "bl.not_signed_yet")
@@ -311,9 +336,14 @@ func (rp *Reporter) ReportXML(ctx context.Context, r Report) ([]byte, error) {
 // Settle records that a person has delivered a summary, with the tax office's reference. Without a reference it is
 // sent again; one that was refused is signed anew first, for the certificate may have been the reason.
 func (rp *Reporter) Settle(ctx context.Context, actor directory.Account, name, reference string) error {
-	if err := rp.requireCashier("deliver summary", actor); err != nil {
+	r, err := rp.Report(actor, name)
+	if err != nil {
 		return err
 	}
+	if r.IsHeld() {
+		return rp.SettleExcept(ctx, actor, name, reference, func(ereceipt.Line) bool { return false })
+	}
+
 	defer rp.work.Send()
 	return rp.change(ctx, name, func(r *Report) {
 		if reference != "" {

@@ -29,6 +29,7 @@ type Standing struct {
 	Unsigned  int    `json:"unsigned"`           // receipts that wait, if the oldest has for more than a minute
 	Late      int    `json:"late"`               // summaries of earlier days that are not answered
 	Refused   int    `json:"refused"`
+	Held      int    `json:"held,omitempty"`      // summaries that wait for a cashier after a loss
 	WrongKey  bool   `json:"wrong_key,omitempty"` // the tax office takes only RSA
 
 	Provider ProviderStanding `json:"provider,omitzero"`
@@ -94,6 +95,8 @@ func (rp *Reporter) Standing() (Standing, error) {
 	for _, r := range open {
 		if r.Status == taxoffice.Refused {
 			s.Refused++
+		} else if r.IsHeld() {
+			s.Held++
 		} else if r.Summary.Day < today {
 			s.Late++
 		}
@@ -168,6 +171,7 @@ func (s Standing) Warnings(l text.Lang) (out []string) {
 	warn(s.Skipping > 0, "bl.warn_skipping", s.Next)
 	warn(s.NumbersItself() && s.Left < fewNumbers, "bl.warn_left", s.Left)
 	warn(s.Signer && s.Unsigned > 0, "bl.warn_unsigned", s.Unsigned)
+	warn(s.Held > 0, "bl.warn_summary_held", s.Held)
 	warn(s.Refused > 0, "bl.warn_refused", s.Refused)
 	warn(s.Late > 0, "bl.warn_late", s.Late)
 	return append(out, s.Provider.Warnings(l)...)

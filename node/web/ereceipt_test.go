@@ -8,9 +8,11 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/tariff"
+	"motcua/node/ledger"
 	"motcua/node/office/officetest"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
+	"motcua/node/store"
 )
 
 // TestMoneyFromTheTariffToTheTaxOffice: a dated rate with a reduction, its receipt for a payer at another portal and
@@ -92,4 +94,30 @@ func TestMoneyOfSeveralPeopleInOneCommitGetsNumbersInARow(t *testing.T) {
 	b.link("/counter/copies").enter("p1-name", "Lê Hai", "p1-pages", "3", "p1-copies", "2",
 		"p2-name", "Lê Ba", "p2-pages", "1", "p2-copies", "4", "p2-transfer", "true").enter()
 	b.get("/vi/desk/receipts").sees("26TAA 00000041", "26TAA 00000042", "tiếp theo 26TAA 00000043", "chuyển khoản")
+}
+
+func TestACashierReleasesWhatTheTaxOfficeLacksAfterALoss(t *testing.T) {
+	t.Parallel()
+	p, b := atCounter(t)
+	n := p.nodes[commune]
+	must(t, n.Till.SetIssuerAs(t.Context(), "test", officetest.Issuer(), new(uint32(40))))
+	b.link("/counter/copies").enter("p1-name", "Lê Hai", "p1-pages", "3", "p1-copies", "2",
+		"p2-name", "Lê Ba", "p2-pages", "1", "p2-copies", "4").enter()
+	must(t, n.Office.Store.Update(t.Context(), func(tx *store.Tx) error { return ledger.SetRestored(tx, p.clock()) }))
+
+	held := b.get("/vi/desk/receipts").fill("/receipts").sees("Bảng tổng hợp tạm giữ").link("/summaries/").path
+	b.get(held+"/xml").stuck(http.StatusConflict, "không có tệp để nộp")
+	b.get(held).fill(held, "missing-26TAA-42-0", "true").says("Nhập mã tiếp nhận")
+	b.fill(held, "reference", "TB-7").sees("Đã báo cáo trước", "mã TB-7")
+
+	all := officetest.MustOf(n.Reporter.Reports(p.Accounts["xa"], directory.DateOf(p.clock())))
+	if len(all) != 2 {
+		t.Fatalf("summaries = %d, want 2", len(all))
+	}
+	if lines := all[1].Summary.Lines; len(lines) != 1 || lines[0].Ref.Number != 42 {
+		t.Errorf("lines to send = %+v, want receipt 42", lines)
+	}
+	if all[1].Status != "" {
+		t.Errorf("status of the rest = %q, want none", all[1].Status)
+	}
 }

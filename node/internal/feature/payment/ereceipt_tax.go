@@ -2,6 +2,8 @@ package payment
 
 import (
 	"cmp"
+	"fmt"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -127,8 +129,17 @@ func reportList(c *site.Request, all []till.Report) ui.TillList {
 	return out
 }
 
+// isCovered tells whether a summary is never sent, because others had its receipts.
+func isCovered(r till.Report) bool { return r.IsSettled() && r.Status != taxoffice.Accepted }
+
 func reportState(l text.Lang, r till.Report) string {
 	switch at := l.Time(time.UnixMilli(r.At)); {
+	case r.IsHeld():
+		return l.T("bl.summary_held")
+	case isCovered(r) && r.By == "":
+		return l.T("bl.summary_repeats")
+	case isCovered(r):
+		return l.T("bl.summary_covered", r.By, at, r.Text)
 	case r.By != "":
 		return l.T("bl.delivered", r.By, at, r.Text)
 	case r.Status == taxoffice.Accepted:
@@ -156,7 +167,7 @@ func (h *taxPages) report(c *site.Request, a directory.Account) error {
 }
 
 func (h *taxPages) summary(c *site.Request, a directory.Account) error {
-	return h.showSummary(c, a, "", nil)
+	return h.showSummary(c, a, nil, nil)
 }
 
 func referenceField(l text.Lang, value string) ui.Field {
@@ -166,7 +177,40 @@ func referenceField(l text.Lang, value string) ui.Field {
 	}
 }
 
-func (h *taxPages) showSummary(c *site.Request, a directory.Account, reference string, faults []ui.Problem) error {
+// missingPrefix begins the names of the boxes for lines that the tax office lacks.
+const missingPrefix = "missing-"
+
+func missingName(line ereceipt.Line) string {
+	return fmt.Sprintf("%s%s-%d-%d", missingPrefix, line.Ref.Series, line.Ref.Number, line.Status)
+}
+
+func namesMissing(in url.Values) bool {
+	for name := range in {
+		if strings.HasPrefix(name, missingPrefix) {
+			return true
+		}
+	}
+	return false
+}
+
+// heldForm asks what the tax office has of a summary that is held after a loss of data.
+func heldForm(l text.Lang, r till.Report, in url.Values) *ui.TillForm {
+	reference := referenceField(l, site.Typed(in, "reference"))
+	reference.Hint = l.T("bl.summary_held_hint")
+	form := &ui.TillForm{
+		Text: l.T("bl.summary_held_text"), Button: l.T("bl.settle"), MoreTitle: l.T("bl.summary_missing"),
+		Fields: []ui.Field{reference},
+	}
+
+	for _, line := range r.Summary.Lines {
+		name := missingName(line)
+		label := fmt.Sprintf("%s · %s · %s", line.Ref, l.Money(line.Amount), line.Status.Words(l))
+		form.More = append(form.More, ui.Field{Name: name, Label: label, Kind: ui.CheckField, Value: in.Get(name)})
+	}
+	return form
+}
+
+func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Values, faults []ui.Problem) error {
 	books := chosenBooks(c, h.reporter.Till)
 	r, err := books.Report(a, c.R.PathValue("name"))
 	if err != nil {
@@ -185,11 +229,17 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, reference s
 	if r.Status == "" && r.Text != "" {
 		out.Rows = append(out.Rows, ui.Row{Label: l.T("bl.problem"), Value: r.Text})
 	}
+	if !r.Signed && (r.IsHeld() || isCovered(r)) {
+		out.Buttons = out.Buttons[1:] // it gets no signed file
+	}
 	out.Back = inBooks(c, out.Back)
 	out.Buttons = linksInBooks(c, out.Buttons)
 	if !books.AreOwn() {
 		out.Text = keeperWords(c, h.reporter.Till, books)
-	} else if r.Status != taxoffice.Accepted {
+	} else if r.IsHeld() {
+		out.Ask = heldForm(l, r, in)
+	} else if !r.IsSettled() {
+		reference := site.Typed(in, "reference")
 		out.Ask = &ui.TillForm{Button: l.T("bl.settle"), Fields: []ui.Field{referenceField(l, reference)}}
 	}
 	return site.ShowTill(c, out, faults)
@@ -202,9 +252,19 @@ func (h *taxPages) settle(c *site.Request, a directory.Account) error {
 	}
 	name, reference := c.R.PathValue("name"), site.Typed(in, "reference")
 	if faults := ui.Overlong(c.Lang, referenceField(c.Lang, reference)); faults != nil {
-		return h.showSummary(c, a, reference, faults)
+		return h.showSummary(c, a, in, faults)
 	}
-	if err := h.reporter.Settle(c.R.Context(), a, name, reference); err != nil {
+
+	switch {
+	case !namesMissing(in):
+		err = h.reporter.Settle(c.R.Context(), a, name, reference)
+	case reference == "":
+		return h.showSummary(c, a, in, []ui.Problem{{Field: "reference", Text: c.Lang.T("bl.summary_rest")}})
+	default:
+		missing := func(line ereceipt.Line) bool { return in.Has(missingName(line)) }
+		err = h.reporter.SettleExcept(c.R.Context(), a, name, reference, missing)
+	}
+	if err != nil {
 		return err
 	}
 	return c.Redirect("/desk/summaries/" + name)
