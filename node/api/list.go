@@ -42,6 +42,7 @@ type state struct {
 	Unsigned      bool   `json:"unsigned,omitempty" doc:"A result waits to be signed by hand."`
 
 	ChangedTo string `json:"changed_to,omitempty" doc:"Its code under the right procedure. Count only that dossier."`
+	GoesOn    string `json:"goes_on,omitempty" doc:"Stopped only here: the system and code under which it goes on."`
 
 	Warnings []warning `json:"warnings,omitempty" doc:"What speaks against a dossier that is read, or an action that is done."`
 }
@@ -59,6 +60,7 @@ func (s *service) stateOf(r store.Row) state {
 		Step: r.Step, Updated: local(premises.Millis(min(r.Updated, s.office.Now().UnixMilli()))),
 	}
 	_, out.ChangedTo = ledger.RowChange(r)
+	out.GoesOn = ledger.RowGoesOn(r)
 	out.Unsigned = r.Unsigned
 	out.Certification = string(s.office.Lists.Certification(r))
 	if r.Due > 0 && out.Status != dossier.StatusSupplement { // else the row has the last day for the reply

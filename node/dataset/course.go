@@ -45,6 +45,12 @@ func courseOf(d ledger.Tree, own []ledger.OwnPart, days *calendar.Calendar) cour
 	if r.Code != "" {
 		c.figure = report.OfDossier(r, d.Plan, days)
 	}
+	if r.GoesOn() != "" { // only the other system knows when it is settled
+		c.label = text.VI.T("entered.state")
+		c.figure.Settled = report.Never
+		c.figure.Due = report.Never
+		return c
+	}
 	if len(own) == 0 {
 		return c
 	}

@@ -33,6 +33,15 @@ const (
 // EnteredElsewhere ends a dossier that goes on in another system. Its reason names that system, and its code there.
 const EnteredElsewhere Cause = 9
 
+// GoesOn says, in Vietnamese, in which system and under which code a dossier goes on. It is "" unless the dossier has
+// ended as [EnteredElsewhere]. Whatever tells of such a dossier says this, and not that it is stopped.
+func (s State) GoesOn() string {
+	if s.Cause != EnteredElsewhere || !s.Ended() {
+		return ""
+	}
+	return s.Reason
+}
+
 // EndAsEntered ends a dossier as [EnteredElsewhere]. No other office may have it.
 func EndAsEntered(s State, pl Plan, a Act, reason string) (Event, error) {
 	if r := permit(act.Stopped, s, pl, a); r != nil {

@@ -198,6 +198,7 @@ func (c *checker) dossier() error {
 	}
 	root := c.states[0]
 	c.r.Code, c.r.Status = Plain(root.Code), root.Status
+	c.r.GoesOn = Plain(root.GoesOn())
 	c.about(root.Submission)
 	c.steps(root.Submission)
 	if len(c.r.Faults) == 0 {

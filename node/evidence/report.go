@@ -39,6 +39,7 @@ type Report struct {
 	Received   bool           `json:"received_by_office,omitempty"` // by the staff of Portal, and not online
 	Procedure  directory.Text `json:"procedure"`
 	Status     dossier.Status `json:"status"`
+	GoesOn     string         `json:"goes_on,omitempty"` // see [dossier.State.GoesOn]
 	Events     []Event        `json:"events"`
 	Files      []File         `json:"files"`
 }

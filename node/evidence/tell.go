@@ -114,7 +114,9 @@ func (r Report) rows(l text.Lang) (out []Row) {
 		}
 		add("label.submitted", l.T(how, l.Time(r.Filed), in(l, r.Portal.Name)))
 	}
-	if r.Status != "" {
+	if r.GoesOn != "" {
+		add("evidence.status", r.GoesOn)
+	} else if r.Status != "" {
 		add("evidence.status", l.State(r.Status).Label)
 	}
 	if r.Maker.Code != "" {

@@ -21,6 +21,8 @@ type Extra struct {
 	// Changed and ChangedTo are as in the submission and the state of a root chain.
 	Changed   *dossier.Changed `cbor:"360,keyasint,omitempty"`
 	ChangedTo string           `cbor:"361,keyasint,omitempty"`
+	// GoesOn is [dossier.State.GoesOn] of a root chain.
+	GoesOn string `cbor:"605,keyasint,omitempty"`
 }
 
 // extraFormat is the first byte of an extra. Append only; below a space, where nothing of release 0.1 begins.
@@ -39,6 +41,12 @@ func (x Extra) Pack() []byte {
 func RowChange(r store.Row) (from *dossier.Changed, to string) {
 	x, _ := extraOf(r) // [RowBill] reports what cannot be read
 	return x.Changed, x.ChangedTo
+}
+
+// RowGoesOn is [dossier.State.GoesOn] of a row.
+func RowGoesOn(r store.Row) string {
+	x, _ := extraOf(r) // [RowBill] reports what cannot be read
+	return x.GoesOn
 }
 
 // firstTwin is what release 0.1 kept in the row of a submission that shares its code.

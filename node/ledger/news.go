@@ -64,6 +64,8 @@ func followNews(t *store.Tx, e dossier.Event) error {
 		news = NewsAnswer
 	} else if e.Kind == act.Lapsed && by == "" { // the node's only other reason is consent
 		news = NewsTakenBack
+	} else if news == NewsWithdrawn && dossier.FactsOf(e).Cause == dossier.EnteredElsewhere {
+		news = ""
 	}
 	return UnlessNotFound(t.Rows().Handle(e.Chain, func(h *store.Handling) {
 		anybodys := news == NewsReply || news == NewsAnswer || news == NewsPaper && afterIntake(t, e)

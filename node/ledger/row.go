@@ -24,7 +24,7 @@ func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
 		Terms: terms(sub.Applicant.Name,
 			slices.Concat([]string{s.Code, sub.Code}, feeTerms(s, pl), personTerms(sub))...),
 	}
-	extra := Extra{Changed: sub.Changed, ChangedTo: s.ChangedTo}
+	extra := Extra{Changed: sub.Changed, ChangedTo: s.ChangedTo, GoesOn: s.GoesOn()}
 	if b := l.BillOf(s, pl); s.Code != "" && (b.Owed() > 0 || BillIsTold(s)) {
 		extra.Bill = &b
 	}

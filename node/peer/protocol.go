@@ -105,16 +105,25 @@ type Answer struct {
 	Certification string `cbor:"341,keyasint,omitempty"`
 	// ChangedTo is the code of the dossier that has taken the place of a track's, under the right procedure.
 	ChangedTo string `cbor:"360,keyasint,omitempty"`
+	// GoesOn says in which other system the dossier of a track goes on. See [WithGoesOn].
+	GoesOn string `cbor:"605,keyasint,omitempty"`
 }
 
 // WithCertification, as the Seq of a question for a track or line, asks for the answer's Certification too. Release
 // 0.3 ignores it, and cannot read such an answer.
 const WithCertification = 1
 
-// For leaves out the Certification, unless the question asks for it.
+// WithGoesOn, as the Since of a question for a track or line, asks for the answer's GoesOn too. Release 0.4 ignores
+// it, and cannot read such an answer.
+const WithGoesOn = 1
+
+// For leaves out Certification and GoesOn, unless the question asks for them.
 func (a Answer) For(q Question) Answer {
 	if q.Seq != WithCertification {
 		a.Certification = ""
+	}
+	if q.Since != WithGoesOn {
+		a.GoesOn = ""
 	}
 	return a
 }

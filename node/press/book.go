@@ -102,6 +102,9 @@ func (p *Press) entry(s dossier.State) formset.Values {
 		if s.ChangedTo != "" {
 			v["ended"] = text.VI.T("change.state") + " " + s.ChangedTo
 		}
+		if s.GoesOn() != "" {
+			v["ended"] = s.GoesOn()
+		}
 	}
 	return v
 }

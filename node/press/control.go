@@ -99,6 +99,9 @@ func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move,
 	at, applicant := premises.Millis(e.At), t.Root.Submission.Applicant.Name
 	by = strings.TrimPrefix(e.Actor.Name+", "+p.officeName(e.Office, at), ", ")
 	m = move{at: at, what: text.VI.Act(e.Kind), giver: by}
+	if e.Kind == act.Stopped && f.Cause == dossier.EnteredElsewhere {
+		m.what = f.Note
+	}
 	switch e.Kind {
 	case act.Accepted, act.Supplemented:
 		m.giver, m.taker = applicant, by

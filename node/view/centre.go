@@ -51,6 +51,9 @@ func (pt *Portal) putCentreCopy(c premises.Citizen, m *Track) {
 	if v.Bill != nil {
 		m.Owed = v.Bill.Owed()
 	}
+	if m.Status == v.Status || !v.AsOf.Before(m.AsOf) {
+		m.GoesOn = v.GoesOn()
+	}
 	if v.AsOf.Before(m.AsOf) {
 		return
 	}

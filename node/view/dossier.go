@@ -118,3 +118,8 @@ type Look struct {
 	// elsewhere.
 	SignedInAt sheet.Ref
 }
+
+// GoesOn is as [dossier.State.GoesOn].
+func (v Dossier) GoesOn() string {
+	return dossier.State{Status: v.Status, Cause: v.Cause, Reason: v.Reason}.GoesOn()
+}

@@ -132,7 +132,7 @@ func (pt *Portal) refreshMine(ctx context.Context, c premises.Citizen, out []Tra
 }
 
 func (pt *Portal) refreshLine(ctx context.Context, c premises.Citizen, m *Track) {
-	q := peer.Question{Kind: peer.AskLine, Code: m.Code, Seq: peer.WithCertification}
+	q := peer.Question{Kind: peer.AskLine, Code: m.Code, Seq: peer.WithCertification, Since: peer.WithGoesOn}
 	a, _, err := pt.glance(ctx, c, string(m.Office.Code), q)
 	m.Unanswered = err != nil && premises.OutOfReach(err) && !errors.Is(err, premises.ErrLate)
 	if err != nil || a.Track == nil {
@@ -142,6 +142,7 @@ func (pt *Portal) refreshLine(ctx context.Context, c premises.Citizen, m *Track)
 	m.Freshness = Freshness{AsOf: v.AsOf, Fresh: true, Source: FromHolder}
 	m.Code, m.Alias, m.Status, m.Office, m.Holder, m.Due = v.Code, v.Alias, v.Status, v.Office, v.Holder, v.Due
 	m.ChangedTo = a.ChangedTo
+	m.GoesOn = a.GoesOn
 	m.Certification = certbook.State(a.Certification)
 	if p, ok := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); ok {
 		m.Procedure = pt.Routes.Cards().Name(p)
@@ -153,7 +154,7 @@ func (pt *Portal) mineRow(r store.Row) Track {
 	m := Track{
 		Freshness: Freshness{AsOf: l.Updated, Source: FromCopy}, Code: l.Code, Alias: r.Alias, Procedure: l.Procedure,
 		Status: l.Status.Told(r.Withheld), Office: l.Root, Holder: l.Holder, Due: l.Due, Subject: r.Applicant,
-		Certification: l.Certification,
+		Certification: l.Certification, GoesOn: ledger.RowGoesOn(r),
 	}
 	_, m.ChangedTo = ledger.RowChange(r)
 	if bill, _ := ledger.RowBill(r); bill != nil {
@@ -177,6 +178,9 @@ func (pt *Portal) mergeTrack(out []Track, tr directory.Track) []Track {
 	case !out[i].Fresh && !out[i].AsOf.After(m.AsOf):
 		m.Procedure, m.Subject, m.Owed, m.Unanswered = out[i].Procedure, out[i].Subject, out[i].Owed, out[i].Unanswered
 		m.ChangedTo = out[i].ChangedTo
+		if m.Status == out[i].Status {
+			m.GoesOn = out[i].GoesOn
+		}
 		if m.Alias == "" {
 			m.Alias = out[i].Alias
 		}

@@ -137,6 +137,7 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 	}
 	q := peer.Question{Kind: peer.AskTrack, Code: code, LastFour: lastFour, After: peer.WithCorrections}
 	q.Seq = peer.WithCertification
+	q.Since = peer.WithGoesOn
 	a, err := pt.Asker.Ask(ctx, office, q)
 	if err != nil {
 		return Track{}, err
@@ -147,6 +148,7 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 	out := pt.trackOf(*a.Track)
 	out.Fresh, out.Source, out.ProcCode, out.ProcVersion = true, FromHolder, a.Procedure, a.ProcVersion
 	out.ChangedTo = a.ChangedTo
+	out.GoesOn = a.GoesOn
 	out.Corrected = premises.Millis(a.Corrected)
 	out.Certification = certbook.State(a.Certification)
 	if p, ok := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); ok {
@@ -211,6 +213,7 @@ func (pt *Portal) rowTrack(r store.Row) Track {
 		ProcCode: r.Procedure, ProcVersion: r.ProcVersion, Corrected: premises.Millis(pt.correctedAt(r)),
 	}
 	_, v.ChangedTo = ledger.RowChange(r)
+	v.GoesOn = ledger.RowGoesOn(r)
 	if r.Root == string(pt.Code) {
 		v.Freshness = Freshness{AsOf: pt.Now(), Fresh: true, Source: FromHolder}
 	}
@@ -255,6 +258,7 @@ type Track struct {
 	Unanswered bool
 
 	ChangedTo string // as in [dossier.State]; only from the office that answers for it
+	GoesOn    string // see [dossier.State.GoesOn]; the directory does not know it
 
 	Corrected time.Time // when the office last corrected it; zero for never, and where only the directory answers
 
@@ -307,6 +311,6 @@ func (pt *Portal) LineAnswer(row store.Row) peer.Answer {
 	_, changedTo := ledger.RowChange(row)
 	return peer.Answer{
 		Track: &tr, Procedure: row.Procedure, ProcVersion: row.ProcVersion, ChangedTo: changedTo,
-		Certification: string(pt.Lists.Certification(row)),
+		Certification: string(pt.Lists.Certification(row)), GoesOn: ledger.RowGoesOn(row),
 	}
 }

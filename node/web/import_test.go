@@ -79,6 +79,45 @@ func TestTheMonthlyReportCountsOwnAndListedDossiersOnce(t *testing.T) {
 	b.get("/vi/desk/report"+month).sees("Tổng số 2 hồ sơ", "còn 2 hồ sơ")
 }
 
+func TestEverybodyIsToldWhereAnEnteredDossierGoesOn(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.staff("xa", commune)
+	hai := p.nodes[island].registered(t, "hai.nguyen")
+	filed := fileWhole(t, hai, "Vĩnh Hòa")
+	p.carry()
+
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + filed).fill("/accept")
+	atDesk := strings.Split(xa.path, "?")[0]
+	enter := func(code string, more ...string) *browser {
+		xa.get(atDesk).link("/entered/")
+		return xa.fill(xa.path, append(more, "other", "Bộ Thử", "code", code)...)
+	}
+	allRead := func(code string) {
+		p.carry()
+		tells := func(b *browser) {
+			t.Helper()
+			b.sees("Đã nhập vào Bộ Thử với mã " + code).omits("Đã dừng").omits("hãy nộp hồ sơ mới")
+		}
+		for _, n := range []*node{p.nodes[commune], p.nodes[island], p.nodes[district]} {
+			tells(n.browser(t).get("/vi/track").fill("/track", "code", firstCode, "last", "3456"))
+			tells(hai.at(n).get("/vi/dossiers"))
+			tells(hai.at(n).get("/vi/dossiers/" + firstCode))
+		}
+		tells(xa.get(atDesk))
+	}
+
+	enter("BT-0001", "end", "true")
+	allRead("BT-0001")
+	xa.get("/vi/desk/list").fill("/desk/find", "find", "hai").sees("Đã nhập vào hệ thống khác")
+
+	enter("BT-0002").says("mở lại hồ sơ, rồi ghi lại")
+	xa.get(atDesk).link("/reopen").fill("/reopen", "reason", "Ghi nhầm mã")
+	hai.get("/vi/dossiers").omits("BT-0001")
+	enter("BT-0002", "end", "true")
+	allRead("BT-0002")
+}
+
 func TestEveryPreviewAsksAndRemembers(t *testing.T) {
 	t.Parallel()
 	p := newProvince(t)

@@ -217,7 +217,7 @@ func GivenOf(c *site.Request, v view.Dossier) ui.Given {
 	case v.Code == "":
 		out.Heading, kind, label = c.Lang.T("counter.asked"), letter.Ask, "counter.print_ask"
 	case v.Status.Ended():
-		out.Heading = c.Lang.State(v.Status).Label
+		out.Heading = present.Standing(c.Lang, v.Status, "", v.GoesOn()).Label
 		if last := v.History[len(v.History)-1]; last.Kind == act.Served && last.Note != "" {
 			out.Facts = append(out.Facts, last.Note)
 		}

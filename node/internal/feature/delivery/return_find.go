@@ -151,9 +151,10 @@ func (h *returnPages) find(c *site.Request, a directory.Account, s sought) (out 
 }
 
 func ownEntry(c *site.Request, l view.Line) entry {
+	tag := present.StandingTag(c.Lang, l.Status, "", ledger.RowGoesOn(l.Row))
 	e := entry{chain: l.Chain, person: ledger.SubjectOf(l.Row), stage: inProgress, Waiting: Waiting{
 		Name: l.Applicant, Apart: l.Row.Place, Procedure: c.In(l.Procedure), Code: l.Code,
-		Tag: present.UnlessUnsigned(c.Lang, ui.StateTag(c.Lang, l.Status), l.Row.Unsigned),
+		Tag: present.UnlessUnsigned(c.Lang, tag, l.Row.Unsigned),
 	}}
 	_, changedTo := ledger.RowChange(l.Row)
 	e.Tag = present.UnlessChanged(c.Lang, e.Tag, changedTo)

@@ -28,13 +28,16 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 		return err
 	}
 	out := &Handover{
-		Name: v.Applicant.Name, Procedure: r.Short(v.Procedure), Tag: ui.StateTag(r.Lang, v.Status),
+		Name: v.Applicant.Name, Procedure: r.Short(v.Procedure), Tag: present.StandingTag(r.Lang, v.Status, "", v.GoesOn()),
 		Code: ui.Link{URL: r.Base() + desk.DossierPath(v), Label: cmp.Or(v.Code, v.Alias)},
 		Rows: present.FilledRows(r.Lang, "return.identity", v.Applicant.Identity),
 	}
 	out.Tag = present.UnlessChanged(r.Lang, out.Tag, v.ChangedTo)
 	if v.ChangedTo != "" {
 		out.Warnings = append(out.Warnings, r.Lang.T("change.means", v.ChangedTo))
+	}
+	if v.GoesOn() != "" {
+		out.Warnings = append(out.Warnings, v.GoesOn())
 	}
 
 	r.askSignature(out, v)

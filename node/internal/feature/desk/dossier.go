@@ -37,7 +37,7 @@ func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
 	b := ui.Bar{
 		Heading: c.Lang.T("label.dossier"), Code: v.Code, Procedure: c.Short(v.Procedure), Applicant: v.Applicant.Name,
 		Detail: phone,
-		Tag:    present.StandingTag(c.Lang, v.Status, v.Certification()), Due: v.Due.Time(),
+		Tag:    present.StandingTag(c.Lang, v.Status, v.Certification(), v.GoesOn()), Due: v.Due.Time(),
 	}
 	b.Tag = present.UnlessUnsigned(c.Lang, b.Tag, v.AwaitsSignature())
 	switch {
@@ -45,7 +45,7 @@ func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
 		if v.Intake == nil || v.Intake.InCharge != string(c.Here) {
 			b.Heading = c.Lang.T("label.request")
 		}
-		if v.Cause != 0 {
+		if v.Cause != 0 && v.GoesOn() == "" {
 			b.Tag = ui.StateTag(c.Lang, dossier.StatusStopped)
 		}
 		if v.SentBack {

@@ -36,7 +36,7 @@ func caseRows(c *site.Request, ls []view.Line) (out []Case) {
 // lineStanding is the status of a line, on the page and in its workbook.
 func lineStanding(lang text.Lang, l view.Line) ui.Tag {
 	_, changedTo := ledger.RowChange(l.Row)
-	tag := present.StandingTag(lang, l.Status, l.Certification)
+	tag := present.StandingTag(lang, l.Status, l.Certification, ledger.RowGoesOn(l.Row))
 	tag = present.UnlessUnsigned(lang, tag, l.Row.Unsigned)
 	return present.UnlessChanged(lang, tag, changedTo)
 }
@@ -50,6 +50,9 @@ func caseRow(c *site.Request, l view.Line) Case {
 	}
 	if k.Step = c.In(stepOf(l)); k.Tag.Label != status.Label {
 		k.Step = text.Address(status.Label, k.Step)
+	}
+	if goesOn := ledger.RowGoesOn(l.Row); goesOn != "" {
+		k.Step = goesOn
 	}
 	if k.Reply = l.Status == dossier.StatusSupplement && !l.Due.IsZero(); k.Reply && c.Now().After(l.Due) {
 		k.Tag = site.Tag(c.Lang, "row.unanswered", text.Wait)
@@ -121,7 +124,7 @@ func stateOf(lang text.Lang, l view.Line) ui.Tag {
 	case l.StepKind == directory.StepCheck:
 		return site.Tag(lang, "row.check", text.Info)
 	}
-	return present.StandingTag(lang, l.Status, l.Certification)
+	return present.StandingTag(lang, l.Status, l.Certification, ledger.RowGoesOn(r))
 }
 
 // timeOf is the time that is left of a line. Before the acceptance it says when it was filed, and once the result is

@@ -105,9 +105,12 @@ func (h *mandatePages) shelf(c *site.Request, who premises.Citizen) error {
 		if !t.Due.IsZero() && !present.Ended(t.Status) {
 			lines = append(lines, label+" "+c.Lang.Date(t.Due))
 		}
+		if t.GoesOn != "" {
+			lines = append(lines, t.GoesOn)
+		}
 		sent.Cards = append(sent.Cards, ui.Card{
 			Title: cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")), URL: c.Base() + "/dossiers/" + t.Code,
-			Code: t.Code, Tag: ui.StateTag(c.Lang, t.Status), Lines: lines,
+			Code: t.Code, Tag: present.StandingTag(c.Lang, t.Status, t.Certification, t.GoesOn), Lines: lines,
 		})
 	}
 	out.Sections = []ui.CardSection{drafts, sent}

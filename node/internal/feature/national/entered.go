@@ -10,7 +10,6 @@ import (
 	"motcua/node/bridge"
 	"motcua/node/dossier"
 	"motcua/node/internal/feature/desk"
-	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
@@ -24,17 +23,14 @@ const enteredPath = ministriesPath + "/entered/"
 type enteredPages struct {
 	lists    bridge.Lists
 	dossiers *desk.DossierPages
-	ledger   *ledger.Ledger
 	perform  ledger.Performer
 }
 
-func mountEntered(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature) {
+func mountEntered(h *site.Host, atDesk *desk.Feature) {
 	o := h.Office
-	p := enteredPages{bridge.Lists{Premises: o.Premises}, atDesk.Dossiers, &o.Ledger, o.Endings.Perform}
+	p := enteredPages{bridge.Lists{Premises: o.Premises}, atDesk.Dossiers, o.Endings.Perform}
 	h.Desk("GET POST "+enteredPath+"{chain}", p.form)
 	atDesk.Slots.Dossier.Add(p.onDesk)
-	atPortal.Slots.Dossier.Add(enteredOnPortal)
-	atPortal.Slots.Tracked.Add(p.onTracking)
 }
 
 func (p enteredPages) mayRecord(a directory.Account, v view.Dossier) bool {
@@ -47,52 +43,12 @@ func (p enteredPages) onDesk(c *site.Request, s desk.DossierSlot[desk.DeskDossie
 		at := c.Base() + enteredPath + s.Dossier.Chain.String()
 		s.Page.Acts = append(s.Page.Acts, ui.Act{Label: c.Lang.T("entered.title"), URL: at, Rare: true})
 	}
-	if s.Dossier.Cause == dossier.EnteredElsewhere {
-		s.Page.Bar.Tag.Label = c.Lang.T("entered.state")
-	}
 
 	m, err := p.lists.Linked(s.Dossier.Code)
 	if news := c.Lang.T("entered.reason", m.System, m.Code); m.Code != "" && news != s.Dossier.Reason {
 		s.Page.News = append(s.Page.News, news)
 	}
 	return err
-}
-
-func enteredOnPortal(c *site.Request, s portal.DossierSlot) error {
-	if s.Dossier.Cause == dossier.EnteredElsewhere {
-		s.Page.Standing = enteredWords(c.Lang, s.Dossier.Reason)
-		s.Page.Onward.Again = false
-	}
-	return nil
-}
-
-// onTracking needs the dossier on this node: a track does not tell why it was stopped.
-func (p enteredPages) onTracking(c *site.Request, s portal.TrackedSlot) error {
-	if s.Track.Status != dossier.StatusStopped {
-		return nil
-	}
-	m, err := p.lists.Linked(s.Track.Code)
-	if err != nil || m.Code == "" {
-		return err
-	}
-
-	row, err := p.ledger.RowByCode("track", s.Track.Code, p.ledger.AnswersFor)
-	if directory.CodeOf(err) == directory.NotFound {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-
-	_, state, err := p.ledger.ChainHere(row.Chain)
-	if err == nil && state.Cause == dossier.EnteredElsewhere {
-		s.Page.Standing = enteredWords(c.Lang, c.Lang.T("entered.reason", m.System, m.Code))
-	}
-	return err
-}
-
-func enteredWords(l text.Lang, reason string) text.StateWords {
-	return text.StateWords{Label: l.T("entered.state"), Means: reason, Do: l.T("entered.follow"), Tone: text.Info}
 }
 
 func (p enteredPages) form(c *site.Request, a directory.Account) error {
@@ -113,6 +69,9 @@ func (p enteredPages) form(c *site.Request, a directory.Account) error {
 	}
 
 	system, faults := typedSystem(c.Lang, v)
+	if faults == nil && needsReopening(d, system, input.Code(v.Get("code"))) {
+		faults = []ui.Problem{{Field: "code", Text: c.Lang.T("entered.reopen")}}
+	}
 	if faults == nil {
 		err = p.record(c, a, d, system, v)
 		faults = site.RefusedAt(c, err, "code")
@@ -124,6 +83,14 @@ func (p enteredPages) form(c *site.Request, a directory.Account) error {
 		return err
 	}
 	return c.Redirect("/desk/dossiers/" + d.Chain.String())
+}
+
+// needsReopening tells that a dossier has ended under another code, which everybody is told. The successor of a closed
+// office cannot reopen it, so it may correct the link alone.
+func needsReopening(d view.Dossier, system, code string) bool {
+	mayReopen := !d.IsChild && d.EndedAt.Code == ""
+	differs := d.GoesOn() != "" && d.GoesOn() != text.VI.T("entered.reason", system, code)
+	return mayReopen && differs
 }
 
 // record links the two codes, and then ends the dossier. A crash in between leaves it open, and counted once.

@@ -51,7 +51,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 
 	mountPushes(h, atPortal, atDesk)
 	mountLists(h)
-	mountEntered(h, atPortal, atDesk)
+	mountEntered(h, atDesk)
 
 	h.FrameSlot.Add(func(c *site.Request, frame *ui.Frame) error {
 		frame.Down = facts.lines(c)

@@ -171,9 +171,10 @@ func (h *carryPages) again(c *site.Request, who premises.Citizen) error {
 
 // onward is how an applicant can go on from the page of a dossier.
 func onward(c *site.Request, v view.Dossier) Onward {
+	over := v.Status.Ended() && v.GoesOn() == ""
 	return Onward{
 		Once: site.NewOnce(), Back: site.CameFrom(c, "/dossiers?"), Correct: v.Correctable(), Calendar: hasDate(nextDate(v)),
-		Again:  v.Status.Ended() && !v.Chain.IsZero(),
+		Again:  over && !v.Chain.IsZero(),
 		Failed: v.Status != dossier.StatusReturned || v.Outcome == dossier.Rejected,
 	}
 }

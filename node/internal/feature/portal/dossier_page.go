@@ -99,6 +99,7 @@ type Filed struct {
 	Tag                     ui.Tag
 	Due                     time.Time
 	DueLabel                string // what is due then, "" for the result
+	GoesOn                  string // in which other system, and under which code
 }
 
 func (Dossiers) PageFile() string             { return "dossiers" }

@@ -134,7 +134,8 @@ func (h *myPages) filed(c *site.Request, who premises.Citizen, t view.Track) Fil
 	name := cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")+" "+t.Code)
 	out := Filed{
 		Code: t.Code, Procedure: present.WithSubject(name, cmp.Or(h.portal.Concerns(who, t.Code), t.Subject), who),
-		Holder: c.OfficeName(t.Holder), Tag: present.StandingTag(c.Lang, t.Status, t.Certification),
+		Holder: c.OfficeName(t.Holder), Tag: present.StandingTag(c.Lang, t.Status, t.Certification, t.GoesOn),
+		GoesOn: t.GoesOn,
 	}
 	if t.ChangedTo != "" {
 		out.Tag = ui.Tag{Label: c.Lang.T("change.state"), Tone: text.Info}
@@ -167,7 +168,7 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 		Code: code, Procedure: TitleOf(c, who, v), Root: c.OfficeName(v.Office), Holder: c.OfficeName(v.Holder),
 		Accepted:  v.Code != "" && v.Code != v.Alias,
 		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(),
-		Standing: present.Standing(c.Lang, v.Status, v.Certification()),
+		Standing: present.Standing(c.Lang, v.Status, v.Certification(), v.GoesOn()),
 
 		Due:  present.DueOf(c, v),
 		AsOf: v.AsOf, Fresh: v.Fresh, Steps: applicantsSteps(c, v), Groups: present.FiledGroups(c, v),
@@ -190,7 +191,8 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 		out.Alias = v.Alias
 	}
 	if present.Gone(v.Status) {
-		out.Holder, out.Rate = "", true
+		out.Holder = ""
+		out.Rate = v.GoesOn() == ""
 	}
 	if out.Ask, err = h.offered(c, who, code, v); err != nil {
 		return err
@@ -204,7 +206,8 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	if v.Withdrawable() && who.May(directory.MaySend) == nil {
 		out.Withdraw = c.Base() + "/dossiers/" + code + "/withdraw"
 	}
-	if v.Status == dossier.StatusRefused || v.Status == dossier.StatusStopped || v.Outcome == dossier.Rejected {
+	stopped := v.Status == dossier.StatusStopped && v.GoesOn() == ""
+	if v.Status == dossier.StatusRefused || stopped || v.Outcome == dossier.Rejected {
 		out.Reason = present.EndReason(c.Lang, v)
 	}
 	out.Papers, out.Results = namedPapers(c, v), resultFiles(c, who, v)

@@ -88,7 +88,7 @@ func (h *trackPages) trackDo(c *site.Request) error {
 	if err := h.slots.Tracked.Fill(c, TrackedSlot{code, t, &out}); err != nil {
 		return err
 	}
-	if t.Status.Ended() && t.ChangedTo == "" {
+	if continues := t.ChangedTo != "" || t.GoesOn != ""; t.Status.Ended() && !continues {
 		out.Rate, out.Once = []ui.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, site.NewOnce()
 	}
 	return c.Show(out)
@@ -146,7 +146,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	return Tracked{
 		Short: short, Do: do, Steps: trackedSteps(c, t),
 		Code: t.Code, Procedure: c.In(t.Procedure), Root: c.OfficeName(t.Office), Holder: holder,
-		Standing: present.Standing(c.Lang, t.Status, t.Certification),
+		Standing: present.Standing(c.Lang, t.Status, t.Certification, t.GoesOn),
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),
 	}

@@ -15,6 +15,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/movein"
 	ot "motcua/node/office/officetest"
+	"motcua/node/peer"
 	"motcua/node/report"
 )
 
@@ -55,6 +56,10 @@ func TestAnEnteredDossierIsSettledOnlyByItsList(t *testing.T) {
 	equal(t, "entered", mirrored(n), "B-001 2026-11-25 in-time")
 	equal(t, "own, once entered", reported(n), 0)
 
+	asked := peer.Question{Kind: peer.AskTrack, Code: own, LastFour: "4567", Seq: peer.WithCertification}
+	equal(t, "told to an older node", ot.MustOf(n.Portal.ServeTrack("older", asked)).GoesOn, "")
+	equal(t, "told to another office", ot.MustOf(p.Offices[ot.Island].Portal.Track(ctx, own, "4567")).GoesOn, "Đã nhập")
+
 	var published report.Count
 	ot.MustOf(n.Figures.Each(in.From, in.To, p.Now, func(_ digest.Digest, _ report.Item, cells report.Cells) {
 		published.Add(cells)
@@ -74,6 +79,7 @@ func TestAnEnteredDossierIsSettledOnlyByItsList(t *testing.T) {
 	p.FinishHandOvers()
 	equal(t, "at the closed office", mirrored(n), "")
 	equal(t, "at its successor", mirrored(heir), "B-001 2026-11-25 in-time")
+	equal(t, "told by the successor", ot.MustOf(heir.Portal.Track(ctx, own, "4567")).GoesOn, "Đã nhập")
 	equal(t, "own, after the merger", reported(n)+reported(heir), 0)
 
 	p.Now = p.Now.AddDate(0, 0, 15)

@@ -8,7 +8,12 @@ import (
 )
 
 // Standing words the state of a dossier. A certification that is unsigned or void does not read as returned.
-func Standing(l text.Lang, s dossier.Status, books certbook.State) text.StateWords {
+// A dossier with a [dossier.State.GoesOn] does not read as stopped.
+func Standing(l text.Lang, s dossier.Status, books certbook.State, goesOn string) text.StateWords {
+	if goesOn != "" {
+		return text.StateWords{Label: l.T("entered.state"), Means: goesOn, Do: l.T("entered.follow"), Tone: text.Info}
+	}
+
 	switch books {
 	case certbook.Unsigned:
 		return text.StateWords{
@@ -39,7 +44,7 @@ func UnlessChanged(l text.Lang, tag ui.Tag, changedTo string) ui.Tag {
 }
 
 // StandingTag is the label of [Standing].
-func StandingTag(l text.Lang, s dossier.Status, books certbook.State) ui.Tag {
-	words := Standing(l, s, books)
+func StandingTag(l text.Lang, s dossier.Status, books certbook.State, goesOn string) ui.Tag {
+	words := Standing(l, s, books, goesOn)
 	return ui.Tag{Label: words.Label, Tone: words.Tone}
 }

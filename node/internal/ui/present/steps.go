@@ -228,5 +228,8 @@ func EventTitle(l text.Lang, v view.Dossier, e sheet.Event) string {
 	if e.Kind == act.DutyAsked && !dossier.IsSent(e.Note) && !dossier.CorrectsAnswer(e.Note) {
 		return l.T("liaison.tax_relayed")
 	}
+	if e.Cause == dossier.EnteredElsewhere {
+		return l.T("entered.state")
+	}
 	return l.Act(e.Kind)
 }

@@ -105,6 +105,9 @@ func (j *packing) metadataOf(v view.Dossier, t retention.Term) metadata {
 	if v.Outcome != 0 {
 		m.Outcome = text.Address(l.Outcome(v.Outcome), text.Lower(m.Outcome))
 	}
+	if v.GoesOn() != "" {
+		m.Outcome = v.GoesOn()
+	}
 	if json.Valid(v.Answers) {
 		m.Answers = v.Answers
 	}
