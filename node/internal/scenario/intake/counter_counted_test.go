@@ -6,10 +6,13 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/audit"
+	"motcua/node/bridge"
 	"motcua/node/dossier"
 	"motcua/node/figures"
 	"motcua/node/internal/records/reconcile"
+	"motcua/node/ledger"
 	"motcua/node/office/officetest"
 	"motcua/node/peer"
 	"motcua/node/report"
@@ -182,6 +185,41 @@ func TestAReopenedDossierCountsOnceAsOpen(t *testing.T) {
 	if got := countsAt(p, commune)[report.Overdue]; got != 1 {
 		t.Errorf("overdue = %d, want 1", got)
 	}
+}
+
+func TestAnEnteredDossierCountsOnlyAsItsMirror(t *testing.T) {
+	p := counterProvince(t)
+	ctx, here, there := t.Context(), p.Offices[island], p.Offices[commune]
+	s := forTheCommune(p, allowance)
+	countsAt(p, commune)
+	wants := []dossier.Want{{Requirement: "form", Reason: "Nhập lên bộ"}}
+	must(t, there.Acts.SendBack(ctx, p.Officer(commune), s.Children[0].ID, wants, "", ""))
+	countsAt(p, commune)
+
+	lists := bridge.Lists{Premises: here.Premises}
+	must(t, lists.Link(ctx, bridge.Mirror{Code: "B-001", System: "Bộ Thử", Own: s.Code, Worked: p.Now.UnixMilli()}))
+	end := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
+		return dossier.EndAsEntered(b.State, b.Plan, by, "Đã nhập")
+	}
+	must(t, here.Endings.Perform(ctx, p.Officer(island), act.Stopped, s.Chain, "end", end))
+	here.Post.Watches.Sweep(ctx)
+	p.Carry()
+	p.Now = p.Now.Add(time.Second)
+
+	for code, n := range p.Offices {
+		if got := n.CheckFigures(wholeWinter)[report.Received]; got != 0 {
+			t.Errorf("own dossiers at %s = %d, want 0", code, got)
+		}
+	}
+	var mirrored report.Count
+	period := report.Days(wholeWinter.From, wholeWinter.To, p.Now)
+	must(t, lists.EachCounted(period, func(_ bridge.Mirror, cells report.Cells) { mirrored.Add(cells) }))
+	if got := mirrored[report.InTime]; got != 1 {
+		t.Errorf("in progress in the other system = %d, want 1", got)
+	}
+
+	must(t, here.Endings.Reopen(ctx, p.Officer(island), s.Chain, "", "Ghi nhầm", ""))
+	countsAt(p, commune)
 }
 
 func TestADossierThatWasTakenBackCountsAtItsCounter(t *testing.T) {

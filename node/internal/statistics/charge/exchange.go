@@ -165,6 +165,8 @@ func (s *Service) choose(
 ) (office directory.OfficeCode, done bool) {
 	staysSettled := max(before.item().Settled, next.item().Settled) != report.Never
 	switch {
+	case root.GoesOn() != "":
+		return "", true // the counter has entered it there, and counts it by that system's list
 	case before.Office != "" && staysSettled:
 		return before.Office, true // it counts where it ended
 	case len(next.Parts) == 0 || !s.hasNode(next.Office):
