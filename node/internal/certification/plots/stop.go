@@ -184,7 +184,13 @@ func (r *Register) Stops(a directory.Account, words string) (out []Stop, err err
 	if err := r.RequireLooker(a); err != nil {
 		return nil, err
 	}
-	wanted := strings.Fields(searchKey(words))
+	return r.stopsWith(strings.Fields(searchKey(words)))
+}
+
+// AllStops is [Register.Stops] for the export of the whole office. It checks nobody's rights.
+func (r *Register) AllStops() ([]Stop, error) { return r.stopsWith(nil) }
+
+func (r *Register) stopsWith(wanted []string) (out []Stop, err error) {
 	err = r.Store.View(func(t *store.Tx) error {
 		return stopped.Each(t, "", "", func(id string, _ bool) (bool, error) {
 			if !r.answersFor(id) {

@@ -14,6 +14,7 @@ import (
 	"motcua/node/bridge"
 	"motcua/node/credit"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/certification/plots"
 	"motcua/node/internal/records/archive/pack"
 	"motcua/node/internal/statistics/periodic"
 	"motcua/node/ledger"
@@ -77,9 +78,15 @@ func TestAnOfficeIsWrittenWhole(t *testing.T) {
 			store.Book[[]byte]("reports/files").Put(tx, "a", []byte("%PDF")))
 	}))
 
+	MustOf(c.Plots.Enter(t.Context(), head, "stop", plots.Stop{
+		Act:     plots.Act{Issuer: "Tòa án", Number: "07/QĐ", Day: "2026-11-20"},
+		Details: plots.Details{Reason: "Tranh chấp", Plots: []plots.Plot{{Serial: "CS 123456"}}},
+	}))
+
 	files := exportOf(t, c.Node)
 	for name, want := range map[string]string{
 		"other-systems.csv": "G01", "bank-credits.csv": "FT26", "reports.csv": "reports/a.pdf", "reports/a.pdf": "%PDF",
+		"stop-notices.csv": "123456",
 	} {
 		if got := files["books/"+string(Commune)+"/"+name]; !strings.Contains(got, want) {
 			t.Errorf("%s = %q, want %s in it", name, got, want)

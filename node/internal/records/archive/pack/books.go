@@ -63,7 +63,7 @@ func (j *packing) writeBooks(ctx context.Context, by sheet.Look) error {
 			each(b, "complaint/cases", b.complaint),
 			each(b, "certify/ecopies", ecopy))
 	}
-	return err
+	return errors.Join(err, books{j, "", map[string]bool{}}.stopNotices())
 }
 
 // each writes the rows of a book. No transaction is open while the stream waits for its reader.
@@ -204,6 +204,32 @@ func (b books) complaint(_ string, c complaint.Case) (err error) {
 			"noi_dung", e.Text))
 	}
 	return err
+}
+
+// stopNotices writes those on land that the office answers for, with those of the offices that it took over.
+func (b books) stopNotices() error {
+	const table = "stop-notices"
+	all, err := b.Office.Plots.AllStops()
+	if err != nil {
+		return b.noteMissing(b.path(table), err)
+	}
+
+	for _, s := range all {
+		var plots []string
+		for _, plot := range s.Plots {
+			plots = append(plots, plot.String())
+		}
+
+		lifted := timeOf(max(0, s.Lifted.UnixMilli()))
+		err := b.line(table, "so", s.Number, "ngay", s.Day, "co_quan_ban_hanh", s.Issuer, "den_ngay", s.Until,
+			"thua_dat", strings.Join(plots, "; "), "ly_do", s.Reason, "co_quan_nhap", s.Office,
+			"nguoi_nhap", s.Entered.Name, "ngay_nhap", timeOf(s.Entered.At),
+			"ngay_giai_toa", lifted, "can_cu_giai_toa", s.Ground, "nguoi_giai_toa", s.Lifter.Name)
+		if err != nil {
+			return fmt.Errorf("%s: %w", table, err)
+		}
+	}
+	return nil
 }
 
 func (b books) ecopy(ctx context.Context, c certify.ECopy) error {
