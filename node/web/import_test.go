@@ -60,6 +60,7 @@ func TestTheMonthlyReportCountsOwnAndListedDossiersOnce(t *testing.T) {
 	b.get("/vi/desk/list").fill("/desk/find", "find", "konig").link("/ministries/1").sees("König", "Đã trả kết quả")
 
 	b.get("/vi/desk/report"+month).sees("Tổng số 4 hồ sơ", "còn 3 hồ sơ", "trên hệ thống này: 1; Bộ Thử: 3")
+	b.get("/vi/desk/lead" + month).sees("Báo cáo còn tính 3 hồ sơ")
 	b.get("/vi/desk/figures/table" + month + "&as=csv").sees("Nguồn: Bộ Thử")
 	b.get("/vi/desk/figures"+month).link("/desk/ministries?").sees("3 hồ sơ", "BT-0002", "BT-0003")
 

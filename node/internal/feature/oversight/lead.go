@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/figures"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/national"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -22,6 +23,7 @@ import (
 // leadPages are the head's: how the office stands against its goals, what needs a decision, and where time is lost.
 type leadPages struct {
 	beneath *officePages
+	systems *national.MinistryPages
 	why     *whyPages
 	raised  *EscalationPages
 	ledger  *ledger.Ledger
@@ -114,6 +116,9 @@ func (h *leadPages) overview(c *site.Request, a directory.Account, in figures.Qu
 	}
 	if h.figures.IsHead(a) {
 		h.beneath.addSum(c, a, in, &out)
+		if err := h.addOtherSystems(c, a, in, &out); err != nil {
+			return err
+		}
 	}
 	out.Links = []ui.Link{
 		{URL: leadURL(c, "/late", in), Label: c.Lang.T("lead.late")},
@@ -125,6 +130,17 @@ func (h *leadPages) overview(c *site.Request, a directory.Account, in figures.Qu
 		{URL: c.Base() + "/desk/outages", Label: c.Lang.T("outage.title")},
 	}
 	return c.Show(out)
+}
+
+// addOtherSystems links the dossiers that the report counts, and the overview does not.
+func (h *leadPages) addOtherSystems(c *site.Request, a directory.Account, in figures.Query, out *Lead) error {
+	sources, err := h.systems.Sources(c, a, in)
+	if n := withSources(report.Count{}, sources)[report.Received]; n > 0 {
+		out.OtherSystems = ui.Link{
+			URL: figuresURL(c, "", in), Label: c.Lang.T("lead.other_systems", c.Lang.Number(int64(n))),
+		}
+	}
+	return err
 }
 
 func (h *leadPages) addTime(

@@ -15,6 +15,8 @@ type Lead struct {
 	Matters    []Matter  // the first few
 	More       []ui.Link // to all of them
 
+	OtherSystems ui.Link // to the table that counts their dossiers; zero for none
+
 	// Sum is Gauges for this office and all below it; nil where there are none.
 	Sum      []ui.Gauge
 	Offline  []string // the offices that have not answered

@@ -49,7 +49,7 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 	})
 	h.Menu.Attend(40, raised.counts)
 	onLead := new(site.Slot[desk.StaffSlot[Lead]])
-	mountLead(h, why, onLead)
+	mountLead(h, why, nation, onLead)
 	onFigures := mountFigures(h, why, nation)
 	mountRatings(h)
 
@@ -76,11 +76,11 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 	return &Feature{raised, onFigures, onLead}
 }
 
-func mountLead(h *site.Host, why *whyPages, slot *site.Slot[desk.StaffSlot[Lead]]) {
+func mountLead(h *site.Host, why *whyPages, nation *national.Feature, slot *site.Slot[desk.StaffSlot[Lead]]) {
 	o := h.Office
 	p := &leadPages{
 		why: why, raised: why.raised, figures: &o.Figures, team: &o.Team, ledger: &o.Ledger, lists: &o.Lists,
-		ratings: &o.Ratings, rights: &o.Rights, slot: slot, beneath: newOfficePages(h),
+		ratings: &o.Ratings, rights: &o.Rights, slot: slot, beneath: newOfficePages(h), systems: nation.Ministries,
 	}
 	h.Desk("GET /desk/lead", p.inPeriod(p.overview))
 	h.Desk("GET /desk/lead/decide", p.inPeriod(p.decide))
