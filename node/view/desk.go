@@ -255,6 +255,9 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		v.Results = append(v.Results, SafeNames(sheet.Results(d.MarkPrints(d.Recalled.Mark(child.Issues))))...)
 		v.putDecision(child)
 		v.SentBack, v.Cause = child.Ended() && len(child.Wished) > 0, child.Cause
+		if child.GoesOn() != "" {
+			v.Reason = child.Reason
+		}
 		if child.Ended() && row.Holder == string(dk.Code) {
 			v.EndedAt = dk.keptFor(child)
 		}

@@ -28,7 +28,8 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 		return err
 	}
 	out := &Handover{
-		Name: v.Applicant.Name, Procedure: r.Short(v.Procedure), Tag: present.StandingTag(r.Lang, v.Status, "", v.GoesOn()),
+		Name: v.Applicant.Name, Procedure: r.Short(v.Procedure),
+		Tag:  present.StandingTag(r.Lang, v.Status, "", v.GoesOn()),
 		Code: ui.Link{URL: r.Base() + desk.DossierPath(v), Label: cmp.Or(v.Code, v.Alias)},
 		Rows: present.FilledRows(r.Lang, "return.identity", v.Applicant.Identity),
 	}
