@@ -44,6 +44,11 @@ func TestProvinceITKeepsAccounts(t *testing.T) {
 	if !hoa.MustChange || hoa.Grants[0].Fields[0] != field || len(strings.Fields(first)[0]) < session.MinPassword {
 		t.Errorf("made: %+v, %q", hoa.Grants, first)
 	}
+	line(t, dir, 0, "add", "--office", "H32.02", "--role", "desk,admin", "--role", "signatory", "--role", "desk",
+		"--name", "Lê Ba", "ba.tuphap")
+	if grants := shown(t, dir, "ba.tuphap").Grants; len(grants) != 3 {
+		t.Errorf("grants of a repeated --role = %+v, want 3", grants)
+	}
 	_, errs := line(t, dir, 1, "add", "--office", office, "--role", "desk", "--name", "Hoa", "hoa.dienan")
 	if !strings.Contains(errs, "taken") {
 		t.Errorf("a taken login: %s", errs)

@@ -66,7 +66,7 @@ func accountAddCommand() *cli.Command {
 			return addAccount(ctx, std, tool, directory.Account{Login: args[0], Name: *name, Grants: grants})
 		})
 	office = c.Flags.String("office", "", "the `office`, by code or name")
-	roles = c.Flags.String("role", "", "`roles`, separated by commas: "+roleNames)
+	roles = roleFlag(c)
 	name = c.Flags.String("name", "", "`name` of the person")
 	fields, steps = limitFlags(c)
 	return c

@@ -21,7 +21,12 @@ type grantWords struct{ office, roles, fields, steps, from, to string }
 
 // grantsOf reads a grant for each role.
 func grantsOf(name string, w grantWords) (out []directory.Grant, err error) {
-	for _, r := range words(w.roles) {
+	roles := words(w.roles)
+	for i, r := range roles {
+		if slices.Contains(roles[:i], r) {
+			continue
+		}
+
 		g := directory.Grant{
 			Office: directory.OfficeCode(w.office), Role: directory.Role(r), Fields: words(w.fields), Steps: words(w.steps),
 			Valid: directory.Period{From: directory.Date(w.from), To: directory.Date(w.to)},
@@ -44,6 +49,16 @@ func words(s string) (out []string) {
 	return out
 }
 
+// roleFlag adds --role. The values of a repeated flag are joined by commas.
+func roleFlag(c *cli.Command) *string {
+	roles := new(string)
+	c.Flags.Func("role", "`roles`, separated by commas or repeated: "+roleNames, func(more string) error {
+		*roles = strings.TrimPrefix(*roles+","+more, ",")
+		return nil
+	})
+	return roles
+}
+
 func limitFlags(c *cli.Command) (fields, steps *string) {
 	return c.Flags.String("fields", "", "`ids` of the fields of work it is limited to, separated by commas; none: all"),
 		c.Flags.String("steps", "", "`steps` it is limited to: accept, check, decide, return, or PROCEDURE/STEP; none: all")
@@ -52,7 +67,7 @@ func limitFlags(c *cli.Command) (fields, steps *string) {
 // grantFlags are the flags that name a grant.
 func grantFlags(c *cli.Command) func() grantWords {
 	office := c.Flags.String("office", "", "the `office`, by code or name")
-	role := c.Flags.String("role", "", "`role`: "+roleNames)
+	role := roleFlag(c)
 	fields, steps := limitFlags(c)
 	from, to := c.Flags.String("from", "", "first `day`, yyyy-mm-dd"), c.Flags.String("to", "", "last `day`, yyyy-mm-dd")
 	return func() grantWords { return grantWords{*office, *role, *fields, *steps, *from, *to} }
@@ -181,15 +196,21 @@ func accountDelegateCommand() *cli.Command {
 			"--to 2026-12-14 --decision \"QĐ 12/QĐ-UBND\" nam.dienkhanh lan.dienkhanh", 2,
 		func(ctx context.Context, std cli.Stdio, tool *admin.Client, args []string) error {
 			grants, err := grantsOf("account delegate", read())
-			if err != nil || len(grants) != 1 || *decision == "" {
+			if err != nil || len(grants) == 0 || *decision == "" {
 				return FirstError(err, func() error {
-					return cli.Usagef("account delegate: give --office, one --role, --from, --to and --decision")
+					return cli.Usagef("account delegate: give --office, --role, --from, --to and --decision")
 				})
 			}
 			var a directory.Account
-			q := server.DelegateRequest{From: args[0], To: args[1], Grant: grants[0], Decision: *decision}
-			if err := tool.Post(ctx, "/account/delegate", q, &a); err != nil {
-				return err
+			for i, g := range grants {
+				q := server.DelegateRequest{From: args[0], To: args[1], Grant: g, Decision: *decision}
+				err := tool.Post(ctx, "/account/delegate", q, &a)
+				if err != nil && i > 0 {
+					return fmt.Errorf("account delegate: %s: %w; the roles before it are delegated", g.Role, err)
+				}
+				if err != nil {
+					return err
+				}
 			}
 			return printAccount(std.Out, a, loginsOf(ctx, tool))
 		})
