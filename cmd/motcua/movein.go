@@ -54,7 +54,7 @@ type move struct {
 	office, scans                       string
 	system, author, decision, passwords string
 	yes, anyway                         bool
-	means                               []string
+	means                               *provincecmd.Answers
 	given                               map[string]string // the answers of means
 	exported                            string
 	list                                movein.List
@@ -76,11 +76,6 @@ func moveCommand(verb, short, more string) *cli.Command {
 	c.Flags.StringVar(&m.office, "office", "", "dossiers: an `office` of the running demo, instead of --data")
 	c.Flags.StringVar(&m.scans, "scans", "",
 		"dossiers: `folder` of the documents' files (default: that of the workbook)")
-	c.Flags.Func("means", "what an unknown heading or word means, as `TEXT=MEANING`; may be repeated",
-		func(pair string) error {
-			m.means = append(m.means, pair)
-			return nil
-		})
 	c.Flags.StringVar(&m.system, "system", "", "dossiers, list: `name` of the other system, kept with each")
 	c.Flags.StringVar(&m.exported, "exported", "", "list: the `day` of its export (default: its last day of work)")
 	c.Flags.BoolVar(&m.list.Online, "online", false, "list: dossiers were filed online unless their rows say otherwise")
@@ -92,6 +87,7 @@ func moveCommand(verb, short, more string) *cli.Command {
 		c.Flags.BoolVar(&m.yes, "yes", false, "do not ask to confirm")
 	}
 	c.Run = m.run
+	m.means = provincecmd.TakeAnswers(c, verb == "publish")
 	return c
 }
 
@@ -181,7 +177,7 @@ func (m *move) printReport(std cli.Stdio) error {
 			}
 		}
 	}
-	m.printQuestions(std)
+	m.means.Print(std.Out, r.Questions, m.book.Kind.Choices())
 	fmt.Fprintln(std.Out, m.words("movein.tool.found", r.Errors(), len(r.Findings)-r.Errors()))
 	if m.Tool == nil {
 		fmt.Fprintln(std.Out, m.words("movein.tool.file_alone"))

@@ -1,11 +1,8 @@
 package main
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 	"maps"
-	"strings"
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
@@ -16,13 +13,19 @@ import (
 
 // loadAnswers reads --means. For dossiers and lists it connects to the node, which remembers earlier answers.
 func (m *move) loadAnswers(ctx context.Context) (err error) {
-	if m.given, err = m.book.Kind.ParseAnswers(m.means); err != nil {
-		return cli.Usagef("%s: --means: want TEXT=MEANING, with a meaning that lint offers: %v", m.C.Name, err)
+	kind := m.book.Kind
+	if kind == movein.OfOffices || kind == movein.OfAccounts {
+		m.book.Meanings, err = m.means.Load(string(kind), kind.Choices())
+		return err
+	}
+
+	if m.given, err = m.means.Given(kind.Choices()); err != nil {
+		return err
 	}
 	m.book.Meanings = &catalogue.Meanings{Answers: maps.Clone(m.given)}
 
 	fileAlone := m.verb == "lint" && *m.Data+m.office == ""
-	if kind := m.book.Kind; kind != movein.OfList && (kind != movein.OfDossiers || fileAlone) {
+	if kind == movein.OfDossiers && fileAlone {
 		return nil
 	}
 	if m.Tool, err = (nodeFlags{m.Data, &m.office}).client(ctx, m.C.Name); err != nil {
@@ -38,22 +41,6 @@ func (m *move) shareAnswers(ctx context.Context, publish bool) error {
 		return cli.Errorf("%s: ask the office's node: %w", m.C.Name, err)
 	}
 	return nil
-}
-
-// printQuestions shows the answers that were used, and the flag that answers each open question.
-func (m *move) printQuestions(std cli.Stdio) {
-	offered := map[string]bool{}
-	for _, q := range m.book.Questions {
-		if q.Answer == "" && !offered[q.Column] {
-			offered[q.Column] = true
-			choices := m.book.Kind.Answers(q.Column)
-			if q.Column == "" {
-				choices = append(choices, catalogue.Ignored)
-			}
-			fmt.Fprintln(std.Out, m.words("movein.tool.question", strings.Join(choices, ", ")))
-		}
-		fmt.Fprintf(std.Out, "  --means %q\n", q.Text+"="+cmp.Or(q.Answer, "?"))
-	}
 }
 
 // read adds a file to the book. A list is read by the node.

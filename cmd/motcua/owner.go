@@ -11,7 +11,8 @@ import (
 	"motcua/cmd/owner"
 )
 
-// folderWriters are the commands that write into a data folder themselves. All others ask its running server.
+// folderWriters are the commands that write into a data folder themselves. All others ask its running server,
+// but for the answers of --means, which see to their owner themselves.
 var folderWriters = []string{
 	"node enrol", "node restore", "node serve", "node update back", "node update from",
 	"directory init", "directory recover", "directory restore", "directory serve",

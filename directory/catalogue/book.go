@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -103,6 +104,7 @@ func ReadBook(name string, b Book, m *Map, progress func(done int)) (Catalogue, 
 		}
 	}
 	if len(tables) == 0 {
+		r.askHeadings(b)
 		return Catalogue{}, fmt.Errorf(
 			"read %s: no sheet has headings like “Mã thủ tục” and “Tên thủ tục”; "+
 				"see what motcua catalogue export --out FILE.xlsx writes", name)
@@ -161,7 +163,7 @@ func (r *bookReader) table(s Sheet) (table, bool) {
 		if fold.Fold(s.Name) == fold.Fold(k.Name) {
 			named = 3
 		}
-		for _, t := range tablesOf(k.Kind, s) {
+		for _, t := range tablesOf(k.Kind, s, r.m.tables.Meanings) {
 			if score := 2*len(t.at) + named; score > best {
 				best = score
 				found = t
@@ -189,10 +191,11 @@ const (
 	ListSheet  = "Danh mục"
 )
 
-// tablesOf finds the whole tables of a kind that begin in the first rows of a sheet.
-func tablesOf(k SheetKind, s Sheet) []*Table[string] {
+// tablesOf finds the whole tables of a kind that begin in the first rows of a sheet. An answer never overrides a
+// known heading, because one sheet may read what another does not know.
+func tablesOf(k SheetKind, s Sheet, m *Meanings) []*Table[string] {
 	l := Layout[string]{Name: string(k), Required: []string{"code"}}
-	l.Column = func(heading string) string { return columnOf(k, heading) }
+	l.Column = func(heading string) string { return cmp.Or(columnOf(k, heading), columnOf(k, m.Heading(heading))) }
 	if k == Procedures {
 		l.Required = []string{"name"}
 		l.Instead = map[string][]string{"name": {"code"}}
@@ -200,6 +203,26 @@ func tablesOf(k SheetKind, s Sheet) []*Table[string] {
 	s.Rows = s.Rows[:min(len(s.Rows), maxHeading)]
 	tables, _ := Find(s, l)
 	return slices.DeleteFunc(tables, func(t *Table[string]) bool { return !t.Whole() })
+}
+
+// ask returns the answer for a heading that a kind of sheet does not know.
+func (r *bookReader) ask(k SheetKind, heading string) string {
+	if columnOf(k, heading) != "" || positions[fold.Fold(heading)] {
+		return ""
+	}
+	return r.m.tables.Meanings.Ask("", strings.TrimSpace(heading))
+}
+
+// askHeadings asks about a workbook in which no table was found.
+func (r *bookReader) askHeadings(b Book) {
+	for _, s := range b.Sheets {
+		if s.Hidden.Sheet {
+			continue
+		}
+		for _, heading := range likelyHeadings(s) {
+			r.ask(Procedures, heading)
+		}
+	}
 }
 
 // fill gives each cell of a merged area its value.
@@ -241,6 +264,11 @@ func (r *bookReader) columns(t *Table[string]) []string {
 	}
 	for j, h := range t.Headings {
 		take(j, t.Layout.column(t.Text(Cell{t.Top, j})))
+		asks := ids[j] == "" || r.m.tables.Meanings.Heading(h) != ""
+		if asks && r.ask(SheetKind(t.Layout.Name), h) == Ignored {
+			continue
+		}
+
 		switch folded := fold.Fold(h); {
 		case ids[j] != "", folded == "":
 		case positions[folded]:

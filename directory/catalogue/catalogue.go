@@ -114,6 +114,8 @@ type Tables struct {
 	Calendar   *directory.Calendar // nil if none is published
 	// On is the day that counts as today.
 	On directory.Date
+	// Meanings explain the unknown headings and words of a file that is read against these tables. It may be nil.
+	Meanings *Meanings `json:"-"`
 }
 
 // With returns the tables with those of a file added: the file's rows win.

@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"slices"
 	"strings"
 	"sync"
 
@@ -143,6 +144,17 @@ func Columns(k SheetKind) []Column {
 		}
 	}
 	return nil
+}
+
+// ProcedureChoices are the answers about a workbook of procedures: its own headings.
+func ProcedureChoices() Choices {
+	var headings []string
+	for _, c := range slices.Concat(Columns(Procedures), Columns(Requirements), Columns(Steps), Columns(Fees)) {
+		if !slices.Contains(headings, c.Heading) {
+			headings = append(headings, c.Heading)
+		}
+	}
+	return Choices{"": headings}
 }
 
 // columnOf finds the column that a heading names, without regard to accents, case and what stands in brackets.

@@ -43,7 +43,8 @@ func separator(b []byte) rune {
 				cells = append(cells, string(bytes.Trim(cell, "\" \r")))
 			}
 			for _, s := range sheets {
-				if found := tablesOf(s.Kind, Sheet{Rows: [][]string{cells}}); len(found) > 0 && len(found[0].at) > most {
+				found := tablesOf(s.Kind, Sheet{Rows: [][]string{cells}}, nil)
+				if len(found) > 0 && len(found[0].at) > most {
 					best, most = c, len(found[0].at)
 				}
 			}

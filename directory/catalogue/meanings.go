@@ -2,6 +2,8 @@ package catalogue
 
 import (
 	"cmp"
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -26,6 +28,31 @@ type Question struct {
 
 // Ignored is the answer for a column that is not to be read.
 const Ignored = "ignore"
+
+// Choices are the answers that a kind of table takes: for the words of each column, and under "" for headings.
+type Choices map[string][]string
+
+// Parse reads answers in the form TEXT=MEANING, for [Meanings]. Case and accents do not count.
+func (c Choices) Parse(pairs []string) (map[string]string, error) {
+	offered := map[string]Question{Ignored: {Answer: Ignored}}
+	for _, column := range slices.Sorted(maps.Keys(c)) {
+		for _, answer := range c[column] {
+			offered[fold.Fold(answer)] = Question{Column: column, Answer: answer}
+		}
+	}
+
+	out := map[string]string{}
+	for _, pair := range pairs {
+		i := strings.LastIndex(pair, "=")
+		q, known := offered[fold.Fold(pair[i+1:])]
+		if i < 1 || !known {
+			return nil, fmt.Errorf("%q is no answer", pair)
+		}
+		q.Text = pair[:i]
+		out[q.Key()] = q.Answer
+	}
+	return out, nil
+}
 
 // maxQuestions bounds the questions about the headings of a file, and those about the words of each column.
 const maxQuestions = 60
@@ -69,7 +96,8 @@ func (m *Meanings) Heading(heading string) string {
 }
 
 // FindAsking is [Find] with the answers about headings, and it asks about those that it does not read. Named returns
-// the column of a layout that an answer names, and the zero C for any other answer.
+// the column of a layout that an answer names, and the zero C for any other answer. If it is nil, an answer is
+// a heading that the layout knows.
 func FindAsking[C comparable](
 	m *Meanings, s Sheet, named func(layout, answer string) C, layouts ...Layout[C],
 ) ([]*Table[C], Omissions) {
@@ -81,6 +109,9 @@ func FindAsking[C comparable](
 	for i, l := range layouts {
 		layouts[i].answered = func(heading string) (C, bool) {
 			answer := m.Heading(heading)
+			if named == nil {
+				return l.Column(answer), answer != ""
+			}
 			return named(l.Name, answer), answer != ""
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -50,6 +51,15 @@ var (
 		tariff.Once: "hồ sơ", tariff.PerCopy: "bản", tariff.PerPage: "trang", tariff.PerCase: "trường hợp",
 	}
 )
+
+// TariffChoices are the answers about a table of tariffs: its own headings and words.
+func TariffChoices() Choices {
+	return Choices{
+		"":        slices.Clone(tariffColumns),
+		"channel": slices.Sorted(maps.Values(tariffChannels)),
+		"unit":    slices.Sorted(maps.Values(tariffUnits)),
+	}
+}
 
 // TariffRows writes a book as rows, the headings first.
 func TariffRows(b tariff.Book) [][]string {
@@ -112,11 +122,13 @@ func IsTariffs(s Sheet) bool {
 		return t, t != nil && t.Whole()
 	}
 	l.Instead = map[string][]string{colPer: {colPercent}}
-	if _, found := find(colAmount, colWho, colPer); found || s.Name == TariffSheet {
+	t, found := find(colAmount, colWho, colPer)
+	hasMost := t != nil && 2*len(t.at) > len(tariffColumns)
+	if found || hasMost || s.Name == TariffSheet {
 		return true
 	}
 	// Rates alone. A catalogue may have these columns too: beside the names of procedures, or on its sheet of fees.
-	t, found := find(colAmount, colFee, colFrom)
+	t, found = find(colAmount, colFee, colFrom)
 	if !found { // as a council's resolution has them
 		t, found = find(colAmount, colProcedures)
 		found = found && slices.ContainsFunc(t.Unread(), func(h string) bool { return fold.Fold(h) == "don vi tinh" })
@@ -143,28 +155,34 @@ func ReadTariffs(s Sheet) (tariff.Book, map[string]Place, error) {
 
 // ReadTariffTable reads what [TariffRows] writes, in any shape that [Find] knows. Tariffs are one whole, so a row that
 // may be one and cannot be taken is an error. The error names row and column.
-func ReadTariffTable(s Sheet) (TariffTable, error) {
-	tables, left := Find(s, tariffLayout())
+func ReadTariffTable(s Sheet) (TariffTable, error) { return ReadTariffsAsking(s, nil) }
+
+// ReadTariffsAsking is [ReadTariffTable] with answers out of [TariffChoices].
+func ReadTariffsAsking(s Sheet, m *Meanings) (TariffTable, error) {
+	tables, left := FindAsking(m, s, nil, tariffLayout())
 	out := TariffTable{tariff.Book{Rates: []tariff.Rate{}, Reliefs: []tariff.Relief{}}, map[string]Place{}, left, nil}
 	if err := checkTariffTables(tables, left); err != nil {
 		return out, err
 	}
+
+	var first error // the rows after it are read too, so that all words are asked about at once
 	said := map[string]int{}
 	for _, t := range tables {
 		for _, heading := range t.Unread() {
+			if m.Heading(heading) == Ignored {
+				continue
+			}
 			at := Place{Sheet: s.Name, Row: t.Top + 1}
 			out.Unread = append(out.Unread, Finding{Code: UnknownColumn, Place: at, Args: []string{heading}})
 		}
 		for _, row := range slices.Concat(t.HiddenRecords, t.Records) {
-			x := &tariffRow{table: t, row: row}
+			x := &tariffRow{table: t, row: row, meanings: m}
 			x.err = x.check(said)
 			out.add(x)
-			if x.err != nil {
-				return out, x.err
-			}
+			first = cmp.Or(first, x.err)
 		}
 	}
-	return out, nil
+	return out, first
 }
 
 func checkTariffTables(tables []*Table[string], left Omissions) error {
@@ -175,13 +193,14 @@ func checkTariffTables(tables []*Table[string], left Omissions) error {
 	rows := 0
 	for _, t := range tables {
 		rows += len(t.Records)
+		otherUnit := cmp.Or(t.OtherUnit(colAmount), t.OtherUnit(colLater), t.OtherUnit(colMost))
 		switch {
 		case !t.Whole():
 			return fmt.Errorf("tariffs: row %d lacks the column %q; %s", t.Top+1, t.Lacking()[0], advice)
 		case t.Twice() != nil:
 			return fmt.Errorf("row %d has the column %q twice; keep one", t.Top+1, t.Columns[t.Twice()[0]])
-		case t.OtherUnit(colAmount) != "":
-			return fmt.Errorf("%q names another unit; write all amounts in đồng", t.OtherUnit(colAmount))
+		case otherUnit != "":
+			return fmt.Errorf("%q names another unit; write all amounts in đồng", otherUnit)
 		case rows > maxTariffs:
 			return fmt.Errorf("more than %d rows; name the procedures of one rate in one row", maxTariffs)
 		case t.CountDates(colFrom, colTo).Swapped():
@@ -218,9 +237,10 @@ func (t *TariffTable) add(x *tariffRow) {
 
 // tariffRow reads the cells of a row, and keeps the first fault.
 type tariffRow struct {
-	table *Table[string]
-	row   int
-	err   error
+	table    *Table[string]
+	row      int
+	err      error
+	meanings *Meanings
 }
 
 // check refuses a row that is hidden or damaged, and one that says what an earlier one has said.
@@ -268,7 +288,7 @@ func (x *tariffRow) unit() tariff.Unit {
 	if x.text(colPer) == "" && x.number(colAmount) == 0 {
 		return tariff.Once
 	}
-	return oneOf(x, colPer, x.text(colPer), tariffUnits)
+	return oneOf(x, colPer, "unit", x.text(colPer), tariffUnits)
 }
 
 func (x *tariffRow) date(column string) directory.Date {
@@ -288,15 +308,25 @@ func (x *tariffRow) scope() tariff.Scope {
 		Valid: directory.Period{From: x.date(colFrom), To: x.date(colTo)},
 	}
 	for way := range strings.FieldsFuncSeq(x.text(colChannels), func(r rune) bool { return r == ';' || r == ',' }) {
-		s.Channels = append(s.Channels, oneOf(x, colChannels, way, tariffChannels))
+		s.Channels = append(s.Channels, oneOf(x, colChannels, "channel", way, tariffChannels))
 	}
 	return s
 }
 
-func oneOf[T ~string](x *tariffRow, column, typed string, words map[T]string) T {
+// oneOf reads a word of a column. It asks about an unknown one under a key of [TariffChoices].
+func oneOf[T ~string](x *tariffRow, column, key, typed string, words map[T]string) T {
 	for value, word := range words {
 		if fold.Fold(word) == fold.Fold(typed) {
 			return value
+		}
+	}
+
+	if !NamesOtherUnit(typed) { // no answer makes thousands into đồng
+		answer := x.meanings.Ask(key, input.Line(typed))
+		for value, word := range words {
+			if word == answer {
+				return value
+			}
 		}
 	}
 	x.fail(column, "one of the words in the heading")

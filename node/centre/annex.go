@@ -151,10 +151,13 @@ func AnnexFindings(files []AnnexFile, t catalogue.Tables) (found []catalogue.Fin
 }
 
 // ReadAnnex reads the bytes of an annex, JSON or a workbook of tariffs.
-func ReadAnnex(path string, b []byte) (f AnnexFile, err error) {
+func ReadAnnex(path string, b []byte) (f AnnexFile, err error) { return ReadAnnexAsking(path, b, nil) }
+
+// ReadAnnexAsking is [ReadAnnex] with answers out of [catalogue.TariffChoices].
+func ReadAnnexAsking(path string, b []byte, m *catalogue.Meanings) (f AnnexFile, err error) {
 	if sheet.HasTariffs(b) {
 		var table catalogue.TariffTable
-		if b, table, err = sheet.ReadTariffTable(path, b); err != nil {
+		if b, table, err = sheet.ReadTariffsAsking(path, b, m); err != nil {
 			return f, err
 		}
 		f.rows = table.Places

@@ -137,6 +137,10 @@ func (d *Draft) AddFile(name string, b []byte, t catalogue.Tables) error {
 			d.Put(e)
 		}
 	}
+
+	d.Warnings = slices.DeleteFunc(d.Warnings, func(f catalogue.Finding) bool {
+		return f.Code == catalogue.UnknownColumn && f.Place.File == name && t.Meanings.Heading(f.Args[0]) != ""
+	})
 	for _, f := range ofSeverity(found, catalogue.Warning) {
 		told := func(g catalogue.Finding) bool {
 			return g.Code == f.Code && g.Place == f.Place && slices.Equal(g.Args, f.Args)
@@ -166,7 +170,7 @@ func (d *Draft) Items() []string {
 }
 
 func (d *Draft) addAnnex(name string, b []byte, t catalogue.Tables) error {
-	f, err := ReadAnnex(name, b)
+	f, err := ReadAnnexAsking(name, b, t.Meanings)
 	if err != nil {
 		return err
 	}

@@ -66,7 +66,7 @@ func TestAnswersExplainAnExportAndNamesStay(t *testing.T) {
 		t.Errorf("without answers: %+v, want the doubtful column", b.Findings)
 	}
 
-	answers, err := movein.OfDossiers.ParseAnswers([]string{"khau=status", "Treo=processing"})
+	answers, err := movein.OfDossiers.Choices().Parse([]string{"khau=status", "Treo=processing"})
 	b := &movein.Book{Kind: movein.OfDossiers, Meanings: &catalogue.Meanings{Answers: answers}}
 	if err := errors.Join(err, b.Read("a", []byte(file))); err != nil {
 		t.Fatal(err)

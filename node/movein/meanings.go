@@ -1,7 +1,6 @@
 package movein
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -38,26 +37,13 @@ func (k Kind) Answers(column string) (out []string) {
 	return out
 }
 
-// ParseAnswers reads answers in the form TEXT=MEANING, for [catalogue.Meanings].
-func (k Kind) ParseAnswers(given []string) (map[string]string, error) {
-	columnOf := map[string]string{catalogue.Ignored: ""}
+// Choices are the [Kind.Answers] of all columns.
+func (k Kind) Choices() catalogue.Choices {
+	out := catalogue.Choices{}
 	for _, column := range []string{"", "status", "channel", "office", "role"} {
-		for _, answer := range k.Answers(column) {
-			columnOf[answer] = column
-		}
+		out[column] = k.Answers(column)
 	}
-
-	out := map[string]string{}
-	for _, pair := range given {
-		i := strings.LastIndex(pair, "=")
-		answer := strings.TrimSpace(pair[i+1:])
-		column, known := columnOf[answer]
-		if i < 1 || !known {
-			return nil, fmt.Errorf("%q is no answer", pair)
-		}
-		out[catalogue.Question{Column: column, Text: pair[:i]}.Key()] = answer
-	}
-	return out, nil
+	return out
 }
 
 func (k Kind) columnNamed(table, answer string) string {

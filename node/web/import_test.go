@@ -4,14 +4,16 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/tariff"
 	"motcua/node/report"
 )
 
 // explains answers what a word in a column means, or a heading for the column "".
 func (b *browser) explains(column, text, answer string) *browser {
 	b.t.Helper()
-	return b.says("“"+text+"”").fill("?answers", catalogue.Question{Column: column, Text: text}.Key(), answer)
+	return b.says("“"+text+"”").fill("answers", catalogue.Question{Column: column, Text: text}.Key(), answer)
 }
 
 func (b *browser) previewsList(rows ...string) *browser {
@@ -142,4 +144,31 @@ func TestEveryPreviewAsksAndRemembers(t *testing.T) {
 	b = p.nodes[commune].officer(t, "quan.tri")
 	give("/en/desk/colleagues/workbook", "/preview", "Họ tên;Chức vụ\nLê An;Văn thư").stuck(422)
 	b.explains("", "Chức vụ", "role").explains("role", "Văn thư", "desk").sees("Lê An", "Gets an account")
+
+	p, _, _ = onlyOffice(t, firstWard)
+	b = editorOf(t, p, "bientap")
+	a := p.Accounts["bientap"]
+	a.Grants = append(a.Grants, directory.Grant{Office: firstWard, Role: directory.Registrar})
+	a.Version++
+	p.putAccount(a)
+	draft := func(role, page, file string) *browser {
+		b.get("/en/desk/province").fill("/begin/" + role)
+		return give(b.path+page, "?seen=1", file)
+	}
+
+	head := catalogue.TariffRows(tariff.Book{})[0]
+	head[6] = "Số tiền"
+	fees := strings.Join(head, "\t") + "\n1.004873\t\tqua mạng\t15/01/2027\t\tMẫu\t1.357\tlượt"
+	draft("editor", "/file", fees).stuck(422)
+	b.explains("", "Số tiền", "Mức thu (đồng)").explains("unit", "lượt", "hồ sơ").stuck(422)
+	b.explains("channel", "qua mạng", "trực tuyến").sees("357")
+	draft("editor", "/file", fees).sees("357").explains("unit", "lượt", "").stuck(422)
+
+	draft("editor", "/file", "Ký hiệu;Tên thủ tục\n1.099001;Nuôi chim yến").omits("1.099001")
+	b.explains("", "Ký hiệu", "Mã thủ tục").says("1.099001")
+
+	const plan = "Ngày;Văn bản;Cách làm;Cơ quan;Nơi nhận;Dân số\n01/07/2027;NQ 5;gộp;H32.22672;H32.22651;9000"
+	draft("registrar", "/reform", plan).explains("", "Cách làm", "Việc").explains("act", "gộp", "sáp nhập").stuck(422)
+	b.explains("", "Dân số", catalogue.Ignored).sees("reform publish")
+	draft("registrar", "/reform", plan).sees("reform publish", "“gộp”")
 }

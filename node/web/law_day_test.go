@@ -15,7 +15,6 @@ import (
 
 // readOnlyDirectory shows an editor the tables of a province, and no proposals.
 type readOnlyDirectory struct {
-	steward.Tool
 	p *province
 }
 
@@ -27,6 +26,8 @@ func (d readOnlyDirectory) Get(_ context.Context, _ string, out any) error {
 	}
 	return nil
 }
+
+func (readOnlyDirectory) Post(context.Context, string, any, any) error { return nil }
 
 // editorOf appoints an editor at the first ward, and signs them in.
 func editorOf(t *testing.T, p *province, login string) *browser {

@@ -24,6 +24,7 @@ import (
 	"motcua/cmd/internal/provincecmd"
 	"motcua/crypto/disk"
 	"motcua/directory"
+	"motcua/directory/catalogue"
 	"motcua/directory/command"
 	"motcua/directory/common"
 	"motcua/directory/folder"
@@ -82,6 +83,7 @@ func inviteCommand() *cli.Command {
 		"motcua host invite --data /var/lib/motcua/directory --out invitations offices.xlsx")
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
 	out := c.Flags.String("out", "invitations", "`folder` for tokens and passwords; keep it when you repeat this")
+	var answers *provincecmd.Answers
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		if len(args) != 1 {
 			return cli.Usagef("%s: name the table, as in: %s", c.Name, c.Example)
@@ -91,7 +93,8 @@ func inviteCommand() *cli.Command {
 			return err
 		}
 		v := inviter{tool: tool, dir: *dir, out: *out, std: std}
-		if err := v.read(ctx, args[0]); err != nil {
+		read := func(m *catalogue.Meanings) error { return v.read(ctx, args[0], m) }
+		if err := answers.Read("hosts", catalogue.Choices{"": headings}, read); err != nil {
 			return fmt.Errorf("%s: nothing was changed: %w", c.Name, err)
 		}
 		if err := v.invite(ctx); err != nil {
@@ -99,6 +102,7 @@ func inviteCommand() *cli.Command {
 		}
 		return nil
 	}
+	answers = provincecmd.TakeAnswers(c, true)
 	return c
 }
 
@@ -111,7 +115,7 @@ type inviter struct {
 	rows     []row
 }
 
-func (v *inviter) read(ctx context.Context, path string) error {
+func (v *inviter) read(ctx context.Context, path string, m *catalogue.Meanings) error {
 	s, err := readTable(path)
 	if err != nil {
 		return err
@@ -119,7 +123,7 @@ func (v *inviter) read(ctx context.Context, path string) error {
 	if v.province, err = askProvince(ctx, v.tool); err != nil {
 		return err
 	}
-	if v.rows, err = rowsOf(s, v.province); err != nil {
+	if v.rows, err = rowsOf(s, v.province, m); err != nil {
 		return fmt.Errorf("%s:\n%w", path, err)
 	}
 	return nil

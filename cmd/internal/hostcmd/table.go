@@ -85,8 +85,8 @@ func columnOf(heading string) string {
 const maxFaults = 10
 
 // rowsOf checks a whole table against the province, and names the rows that are wrong.
-func rowsOf(s catalogue.Sheet, p province) (rows []row, _ error) {
-	tables, left := catalogue.Find(s, catalogue.Layout[string]{Column: columnOf, Required: headings})
+func rowsOf(s catalogue.Sheet, p province, m *catalogue.Meanings) (rows []row, _ error) {
+	tables, left := catalogue.FindAsking(m, s, nil, catalogue.Layout[string]{Column: columnOf, Required: headings})
 	if len(tables) != 1 || !tables[0].Whole() || tables[0].Twice() != nil || left.Rows(catalogue.NoHeadings) != nil {
 		return nil, fmt.Errorf("its rows must stand below the headings that host plan writes: %s",
 			strings.Join(headings, ", "))

@@ -51,7 +51,7 @@ func TestAPlanSharesTheOfficesOut(t *testing.T) {
 			t.Errorf("%s has the portal %q, want %q", code, portals[code], want)
 		}
 	}
-	if _, err := rowsOf(filled(rows), p); err != nil {
+	if _, err := rowsOf(filled(rows), p, nil); err != nil {
 		t.Errorf("its own plan is refused: %v", err)
 	}
 }
@@ -74,7 +74,7 @@ func TestAWrongRowIsNamed(t *testing.T) {
 	} {
 		s := filled(p.plan("example.vn", []string{"a.example.vn"}))
 		s.Rows[3][c.column] = c.text
-		if _, err := rowsOf(s, p); err == nil || !strings.HasPrefix(err.Error(), "row 4 ") ||
+		if _, err := rowsOf(s, p, nil); err == nil || !strings.HasPrefix(err.Error(), "row 4 ") ||
 			!strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q in column %d: %v; want row 4 and %q", c.text, c.column, err, c.want)
 		}
@@ -91,12 +91,12 @@ func TestAPlanListsOnlyTheChosenOffices(t *testing.T) {
 func TestAPlanMayHaveATitleAndAnotherOrder(t *testing.T) {
 	p := provinceOf2025()
 	s := filled(p.plan("example.vn", []string{"a.example.vn"}))
-	want, _ := rowsOf(s, p)
+	want, _ := rowsOf(s, p, nil)
 	other := catalogue.Sheet{Rows: [][]string{{"KẾ HOẠCH"}}}
 	for _, cells := range s.Rows {
 		other.Rows = append(other.Rows, slices.Concat(cells[3:], cells[:3]))
 	}
-	if got, err := rowsOf(other, p); err != nil || !slices.Equal(got, want) {
+	if got, err := rowsOf(other, p, nil); err != nil || !slices.Equal(got, want) {
 		t.Errorf("%d rows and %v, want the same %d", len(got), err, len(want))
 	}
 }

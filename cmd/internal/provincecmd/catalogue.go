@@ -43,6 +43,7 @@ type Editor struct {
 	Lang    *string
 	Json    *bool
 	state   *khanhhoa.State
+	answers *Answers
 
 	province string // the flag of catalogue publish
 
@@ -100,6 +101,15 @@ func (e *Editor) Tables(ctx context.Context) (t catalogue.Tables, err error) {
 
 // read reads files as one catalogue, with the fields that they bring.
 func (e *Editor) read(std cli.Stdio, t catalogue.Tables, files []string) (out catalogue.Catalogue, err error) {
+	err = e.answers.Read("procedures", catalogue.ProcedureChoices(), func(m *catalogue.Meanings) error {
+		t.Meanings = m
+		out, err = e.readFiles(std, t, files)
+		return err
+	})
+	return out, err
+}
+
+func (e *Editor) readFiles(std cli.Stdio, t catalogue.Tables, files []string) (out catalogue.Catalogue, err error) {
 	m := catalogue.NewMap(t)
 	if *e.mapping != "" {
 		if err := extendMap(m, *e.mapping); err != nil {

@@ -43,12 +43,17 @@ func FileStart(path string, most int64) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, most))
 }
 
-func readAnnexFile(path string) (f centre.AnnexFile, err error) {
+func (e *Editor) readAnnexFile(path string) (f centre.AnnexFile, err error) {
 	b, err := FileStart(path, catalogue.MaxFile)
 	if err != nil {
 		return f, cli.Errorf("read configuration table: %w", err)
 	}
-	return centre.ReadAnnex(path, b)
+
+	err = e.answers.Read("tariffs", catalogue.TariffChoices(), func(m *catalogue.Meanings) error {
+		f, err = centre.ReadAnnexAsking(path, b, m)
+		return err
+	})
+	return f, err
 }
 
 // readAnnexes reads files of annexes and the tables that they refer to. A file without a day holds from the given one.
@@ -62,7 +67,7 @@ func (e *Editor) readAnnexes(
 		t.Procedures = e.state.Procedures()
 	}
 	for _, path := range paths {
-		f, err := readAnnexFile(path)
+		f, err := e.readAnnexFile(path)
 		if err != nil {
 			return nil, t, err
 		}
@@ -93,7 +98,7 @@ func (e *Editor) diffAnnexes(ctx context.Context, std cli.Stdio, paths []string,
 		return err
 	}
 	if against != "" {
-		old, err := readAnnexFile(against)
+		old, err := e.readAnnexFile(against)
 		if err != nil {
 			return err
 		}

@@ -42,6 +42,7 @@ func catalogueLintCommand() *cli.Command {
 		found = append(found, law.LintBases(cat, t)...)
 		return e.printLint(std, t, len(cat.Entries), append(found, search.LintSynonyms(cat, t)...))
 	}
+	e.answers = TakeAnswers(c, false)
 	return c
 }
 
@@ -107,6 +108,7 @@ func catalogueImportCommand() *cli.Command {
 		}
 		return e.importFiles(ctx, std, args, *out, *report)
 	}
+	e.answers = TakeAnswers(c, false)
 	return c
 }
 

@@ -69,6 +69,7 @@ func catalogueDiffCommand() *cli.Command {
 		e.printPlan(std, plan)
 		return nil
 	}
+	e.answers = TakeAnswers(c, false)
 	return c
 }
 

@@ -138,6 +138,7 @@ func cataloguePublishCommand() *cli.Command {
 		}
 		return e.publishPlan(ctx, std, p, terms, plan, ended)
 	}
+	e.answers = TakeAnswers(c, true)
 	return c
 }
 

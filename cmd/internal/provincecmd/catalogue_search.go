@@ -73,7 +73,7 @@ func (e *Editor) searchSource(ctx context.Context, path string) (search.Source, 
 	if err != nil || path == "" {
 		return s, err
 	}
-	f, err := readAnnexFile(path)
+	f, err := e.readAnnexFile(path)
 	if err != nil {
 		return s, err
 	}

@@ -28,13 +28,18 @@ func officeContactCommand() *cli.Command {
 	phone := c.Flags.String("phone", "", "telephone `number`")
 	address, english := c.Flags.String("address", "", "`address`"), c.Flags.String("address-en", "", "it in `English`")
 	file := c.Flags.String("file", "", "`table` of many offices, .xlsx or .csv: code, phone, address, English address")
+	var answers *Answers
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) (err error) {
 		q := changes.ChangeOffices{On: directory.DateOf(time.Now()), Decision: c.Name}
 		switch {
 		case *file == "" && len(args) == 1:
 			q.Offices = []changes.OfficeChange{contactOf([]string{args[0], *phone, *address, *english})}
 		case *file != "" && len(args) == 0 && *phone+*address+*english == "":
-			if q.Offices, err = readContacts(std.Err, *file); err != nil {
+			err = answers.Read("contacts", catalogue.Choices{"": contactNames}, func(m *catalogue.Meanings) error {
+				q.Offices, err = readContacts(std.Err, *file, m)
+				return err
+			})
+			if err != nil {
 				return fmt.Errorf("%s: %w", c.Name, err)
 			}
 		default:
@@ -42,6 +47,7 @@ func officeContactCommand() *cli.Command {
 		}
 		return f.CarryOut(ctx, std, c.Name, q)
 	}
+	answers = TakeAnswers(c, true)
 	return c
 }
 
@@ -58,7 +64,7 @@ func contactOf(row []string) changes.OfficeChange {
 }
 
 // readContacts reads the first sheet that is shown. It tells what it leaves out.
-func readContacts(tell io.Writer, path string) (out []changes.OfficeChange, _ error) {
+func readContacts(tell io.Writer, path string, m *catalogue.Meanings) (out []changes.OfficeChange, _ error) {
 	book, err := readTables(path)
 	if err != nil {
 		return nil, err
@@ -67,7 +73,7 @@ func readContacts(tell io.Writer, path string) (out []changes.OfficeChange, _ er
 	for i, s := range book.Sheets {
 		switch {
 		case i == first:
-			out, err = contactsOf(tell, path, s)
+			out, err = contactsOf(tell, path, s, m)
 		case s.Hidden.Sheet && len(s.Rows) > 0:
 			fmt.Fprintf(tell, "%s: the sheet %q is hidden, and is left out; to take it, show it and make it the first\n",
 				path, s.Name)
@@ -85,6 +91,9 @@ var contactHeadings = map[string]int{
 	"dia chi": 3, "tru so": 3, "dia chi tru so": 3, "address": 3,
 	"dia chi tieng anh": 4, "english address": 4,
 }
+
+// contactNames are the answers about a heading, in the usual order.
+var contactNames = []string{"code", "phone", "address", "english address"}
 
 // contactOrder says in which column code, phone, address and English address stand, -1 for none.
 type contactOrder [contactColumns]int
@@ -111,6 +120,17 @@ func contactOrderOf(t *catalogue.Table[int]) contactOrder {
 	return order
 }
 
+// heeding drops the columns that are read for their place alone, where an answer says that they hold something else.
+func (order contactOrder) heeding(m *catalogue.Meanings, headings []string) contactOrder {
+	for j, heading := range headings {
+		answer := m.Heading(heading)
+		if i := slices.Index(order[:], j); i >= 0 && answer != "" && answer != contactNames[i] {
+			order[i] = -1
+		}
+	}
+	return order
+}
+
 // read returns what a row says, and the first doubt about its cells.
 func (order contactOrder) read(s catalogue.Sheet, row int) (_ changes.OfficeChange, doubt error) {
 	var cells [contactColumns]string
@@ -127,9 +147,11 @@ func (order contactOrder) read(s catalogue.Sheet, row int) (_ changes.OfficeChan
 	return contactOf(cells[:]), doubt
 }
 
-func contactsOf(tell io.Writer, path string, s catalogue.Sheet) (out []changes.OfficeChange, _ error) {
+func contactsOf(
+	tell io.Writer, path string, s catalogue.Sheet, m *catalogue.Meanings,
+) (out []changes.OfficeChange, _ error) {
 	s.Decode()
-	tables, left := catalogue.Find(s, catalogue.Layout[int]{
+	tables, left := catalogue.FindAsking(m, s, nil, catalogue.Layout[int]{
 		Column: func(heading string) int { return contactHeadings[fold.Fold(heading)] }, Required: []int{1},
 	})
 	noRecords := slices.Concat(left.Rows(catalogue.TitleRow), left.Rows(catalogue.HeadingRow),
@@ -144,6 +166,7 @@ func contactsOf(tell io.Writer, path string, s catalogue.Sheet) (out []changes.O
 			if unread := tables[0].Unread(); order != usualOrder && unread != nil {
 				fmt.Fprintf(tell, "%s: columns that are not read: %s\n", path, strings.Join(unread, ", "))
 			}
+			order = order.heeding(m, tables[0].Headings)
 			tables = tables[1:]
 		}
 		o, doubt := order.read(s, i)
@@ -151,6 +174,7 @@ func contactsOf(tell io.Writer, path string, s catalogue.Sheet) (out []changes.O
 		switch {
 		case noRecord, o.Phone+o.Address.VI+o.Address.EN == "":
 		case len(out) == 0 && !strings.ContainsAny(string(o.Office)+o.Phone, "0123456789"): // headings in other words
+			order = order.heeding(m, s.Rows[i])
 		case s.Hidden.Rows[i]:
 			hidden = append(hidden, i)
 		case doubt != nil:

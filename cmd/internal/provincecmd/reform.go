@@ -15,6 +15,7 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
+	"motcua/directory/catalogue"
 	changes "motcua/directory/command"
 	"motcua/directory/input"
 	"motcua/directory/reform"
@@ -104,7 +105,7 @@ func reformExportCommand() *cli.Command {
 }
 
 func reformLookCommand(name, short string) *cli.Command {
-	return newReformTool(name, "FILE", short, "sap-xep.xlsx",
+	tool := newReformTool(name, "FILE", short, "sap-xep.xlsx",
 		func(ctx context.Context, r *reformTool, a []string) error {
 			c, err := r.readPlans(ctx, a[0])
 			if err != nil {
@@ -113,7 +114,9 @@ func reformLookCommand(name, short string) *cli.Command {
 			r.brief, c.Decision = name == "check", cmp.Or(c.Decision, "…")
 			review, err := r.preview(ctx, *c)
 			return FirstError(err, func() error { return r.answer(review, false) })
-		}).C
+		})
+	tool.answers = TakeAnswers(tool.C, false)
+	return tool.C
 }
 
 func reformFileCommand(act reform.Act, short, flags string) *cli.Command {
@@ -131,7 +134,9 @@ func reformFileCommand(act reform.Act, short, flags string) *cli.Command {
 		}
 		return r.carryOut(ctx, *c)
 	}
-	return newReformTool(string(act), "FILE", short, flags+"sap-xep.xlsx", run).changing()
+	tool := newReformTool(string(act), "FILE", short, flags+"sap-xep.xlsx", run)
+	tool.answers = TakeAnswers(tool.C, true)
+	return tool.changing()
 }
 
 func reformDayCommand(act reform.Act, short, example string) *cli.Command {
@@ -181,10 +186,24 @@ func (r *reformTool) readPlans(ctx context.Context, path string) (*changes.Refor
 	if err != nil {
 		return nil, err
 	}
-	c, err := centre.ReadReform(ctx, r.Tool, filepath.Base(path), b, directory.DateOf(time.Now()))
+	t, _, err := centre.Tables(ctx, r.Tool, directory.DateOf(time.Now()))
+	if err != nil {
+		return nil, err
+	}
+
+	var plans []reform.Plan
+	err = r.answers.Read("reform", workbook.Choices(), func(m *catalogue.Meanings) error {
+		t.Meanings = m
+		plans, err = workbook.Read(filepath.Base(path), b, t)
+		return err
+	})
+	if err == nil {
+		return centre.ReformOf(ctx, r.Tool, plans, t.On)
+	}
+
 	faults, faulty := errors.AsType[workbook.Faults](err)
 	if !faulty {
-		return c, err
+		return nil, err
 	}
 	err = cli.Errorf("%s: nothing was changed: correct what is listed above (%d)", r.C.Name, len(faults))
 	if *r.Json {

@@ -64,6 +64,11 @@ func ReadTariffs(name string, b []byte) ([]byte, map[string]catalogue.Place, err
 
 // ReadTariffTable turns a workbook of tariffs into the JSON file of their annex, and tells what became of each row.
 func ReadTariffTable(name string, b []byte) (file []byte, t catalogue.TariffTable, _ error) {
+	return ReadTariffsAsking(name, b, nil)
+}
+
+// ReadTariffsAsking is [ReadTariffTable] with answers out of [catalogue.TariffChoices].
+func ReadTariffsAsking(name string, b []byte, m *catalogue.Meanings) (file []byte, t catalogue.TariffTable, _ error) {
 	book, err := Read(name, b, Upload())
 	if err != nil {
 		return nil, t, err
@@ -73,7 +78,7 @@ func ReadTariffTable(name string, b []byte) (file []byte, t catalogue.TariffTabl
 		return nil, t, fmt.Errorf("read %s: want the sheet %q alone; move the others, hidden ones too, to a "+
 			"workbook of their own", name, catalogue.TariffSheet)
 	}
-	if t, err = catalogue.ReadTariffTable(filled[0]); err != nil {
+	if t, err = catalogue.ReadTariffsAsking(filled[0], m); err != nil {
 		return nil, t, fmt.Errorf("read %s: %w", name, err)
 	}
 	body, err := json.Marshal(t.Book)

@@ -84,6 +84,22 @@ const (
 	actLeave      = "nghỉ|nghỉ việc|leave"
 )
 
+var acts = []string{
+	actMerge, actSplit, actClose, actOpen, actChange, actCloseLevel, actOpenLevel, actShare, actPost, actLeave,
+}
+
+// Choices are the answers about a workbook, for the Meanings of [catalogue.Tables]: its own headings and acts.
+func Choices() catalogue.Choices {
+	out := catalogue.Choices{}
+	for _, heading := range headings {
+		out[""] = append(out[""], written(heading))
+	}
+	for _, act := range acts {
+		out["act"] = append(out["act"], written(act))
+	}
+	return out
+}
+
 func written(spellings string) string { return strings.Split(spellings, "|")[0] }
 
 func spells(spellings, typed string) bool {
@@ -148,7 +164,7 @@ func (r *reader) fault(at catalogue.Place, code, value string) {
 // rows returns the rows of a sheet that say something. One without day or decision has those of the row above.
 func (r *reader) rows(file string, s catalogue.Sheet) (out []*row) {
 	place := catalogue.Place{File: file, Sheet: s.Name}
-	t := tableOf(s)
+	t := tableOf(s, r.tables.Meanings)
 	switch {
 	case s.Hidden.Sheet && t != nil:
 		r.fault(place, "hidden_sheet", s.Name)
@@ -198,15 +214,15 @@ func (r *reader) rows(file string, s catalogue.Sheet) (out []*row) {
 var listed = regexp.MustCompile(`^\S+ [–-] .`)
 
 // tableOf finds the headings of a sheet, nil if it has none. The table counts the kinds of columns from 1.
-func tableOf(s catalogue.Sheet) *catalogue.Table[column] {
-	known := map[string]column{}
+func tableOf(s catalogue.Sheet, m *catalogue.Meanings) *catalogue.Table[column] {
+	known := map[string]column{catalogue.Ignored: colNote + 1}
 	for c, spellings := range slices.Backward(headings[:]) {
 		for spelling := range strings.SplitSeq(spellings, "|") {
 			known[fold.Alike(spelling)] = column(c) + 1
 		}
 	}
 	s.Rows = s.Rows[:min(len(s.Rows), maxHeading)]
-	tables, _ := catalogue.Find(s, catalogue.Layout[column]{
+	tables, _ := catalogue.FindAsking(m, s, nil, catalogue.Layout[column]{
 		Column: func(heading string) column { return known[fold.Alike(heading)] }, Required: []column{colAct + 1},
 	})
 	if len(tables) == 0 || !tables[0].Whole() {
@@ -243,6 +259,10 @@ func (r *reader) row(s catalogue.Sheet, place catalogue.Place, t *catalogue.Tabl
 		default:
 			x.cells[c] = text
 		}
+	}
+
+	if act := x.cells[colAct]; act != "" && !spells(strings.Join(acts, "|"), act) {
+		x.cells[colAct] = cmp.Or(r.tables.Meanings.Ask("act", act), act)
 	}
 	return x
 }

@@ -32,6 +32,7 @@ type consolePages struct {
 	outreach   *outreach.Service
 	statistics *below.Service
 	records    func() centre.Inheritance
+	importers  map[string]*site.Importer // by the kind of table
 }
 
 // stewardRequest is a request of somebody with a role of the province.

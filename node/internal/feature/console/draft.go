@@ -136,6 +136,7 @@ func showChange(d draftRequest) error {
 		Heading: d.Lang.T("centre.draft"), Back: d.url(""), Links: []ui.Link{d.link("centre.drop", d.at+"/drop")},
 		Sections: append([]ui.BoardSection{changeContents(d)},
 			reviewSections(d.stewardRequest, d.at, p.Order, p.Review)...),
+		Meanings: tableQuestions(d),
 	}
 	if r := d.returned; r.ID != "" {
 		f.Answer = d.Lang.T("centre.returned_by", signoffCell(d.stewardRequest, r.Second).Text, r.Reason)
@@ -282,9 +283,8 @@ const maxCatalogueUpload = 8 << 20
 func fileForChange(d draftRequest) (err error) {
 	if d.posted() {
 		if err = takeCatalogueFile(d); err == nil {
-			return d.Redirect(site.ProvincePath + d.at)
+			return toPreview(d)
 		}
-		d.Drain()
 	}
 	current := ui.BoardSection{
 		Title: d.Lang.T("centre.download"), Links: []ui.Link{d.link("centre.workbook", "/export")},
@@ -298,6 +298,7 @@ func fileForChange(d draftRequest) (err error) {
 	return d.board(ui.Board{
 		Over: d.of(d.draft.Role), Heading: d.Lang.T("centre.act.file"), Back: d.url(d.at),
 		Sections: []ui.BoardSection{{Action: d.action(), Button: d.Lang.T("centre.save"), Fields: control}, current},
+		Meanings: tableQuestions(d),
 	}, "catalogue export | import | lint", d.faults(err))
 }
 
@@ -314,19 +315,30 @@ func uploadedFile(d draftRequest) (name string, _ []byte, _ error) {
 }
 
 func takeCatalogueFile(d draftRequest) error {
-	name, b, err := uploadedFile(d)
+	file, err := postedTable(d)
 	if err != nil {
 		return err
 	}
+
+	kind := ofProcedures
+	err = site.InPool(d.Request, func() error {
+		if xlsx.HasTariffs(file.Body) {
+			kind = ofTariffs
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+
 	before := d.draft.Items()
-	t, err := tablesInForce(d.stewardRequest)
-	if err == nil {
-		err = site.InPool(d.Request, func() error { return d.draft.AddFile(name, b, t) })
-	}
+	err = readTable(d, kind, file, func(t editing.Tables) error { return d.draft.AddFile(file.Name, file.Body, t) })
 	if err != nil {
 		return err
 	}
-	if len(before) > 0 && slices.Equal(before, d.draft.Items()) { // an empty draft says so on its own page
+
+	repeated := !d.R.URL.Query().Has("answers") && slices.Equal(before, d.draft.Items())
+	if repeated && len(before) > 0 { // an empty draft says so on its own page
 		return d.fault(site.FileControl, "centre.nothing_new")
 	}
 	return d.centre.Save(d.ctx, d.who, d.draft)

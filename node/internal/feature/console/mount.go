@@ -15,6 +15,7 @@ func Mount(h *site.Host) {
 	p := &consolePages{
 		centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads, outreach: &h.Office.Outreach,
 		statistics: h.Services.Below,
+		importers:  newImporters(),
 		records:    func() centre.Inheritance { return centre.InheritanceOf(h.Office.LifeCycles.All()) },
 	}
 	route := func(methods, path string, serve func(*site.Request, directory.Account) error) {

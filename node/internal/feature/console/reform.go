@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	editing "motcua/directory/catalogue"
 	"motcua/directory/command"
 	"motcua/directory/reform"
 	plans "motcua/directory/reform/workbook"
@@ -120,9 +121,8 @@ func fileForReform(d draftRequest) (fault error) {
 	}
 	if d.posted() {
 		if fault = takeReformFile(d); fault == nil {
-			return d.Redirect(site.ProvincePath + d.at)
+			return toPreview(d)
 		}
-		d.Drain()
 	}
 	plans, err := centre.StandingPlans(d.ctx, d.tool)
 	help := ui.BoardSection{Title: d.Lang.T("reform.how"), Notes: centre.ReformGuide(d.Lang), Links: []ui.Link{
@@ -136,19 +136,21 @@ func fileForReform(d draftRequest) (fault error) {
 	return d.board(ui.Board{
 		Over: d.of(d.draft.Role), Heading: d.Lang.T("reform.file"), Back: d.url(d.at),
 		Sections: []ui.BoardSection{{Action: d.action(), Button: d.Lang.T("centre.save"), Fields: control}, help},
+		Meanings: tableQuestions(d),
 	}, "reform export | check | preview", d.faults(cmp.Or(fault, err)))
 }
 
 func takeReformFile(d draftRequest) error {
-	name, b, err := uploadedFile(d)
+	file, err := postedTable(d)
 	if err != nil {
 		return err
 	}
+
 	var read []reform.Plan
-	t, err := tablesInForce(d.stewardRequest)
-	if err == nil {
-		err = site.InPool(d.Request, func() (err error) { read, err = plans.Read(name, b, t); return err })
-	}
+	err = readTable(d, ofReform, file, func(t editing.Tables) (err error) {
+		read, err = plans.Read(file.Name, file.Body, t)
+		return err
+	})
 	if err == nil {
 		d.draft.Reform, err = centre.ReformOf(d.ctx, d.tool, read, d.Date())
 	}
