@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"maps"
 	"net"
 	"net/http"
 	"net/http/cookiejar"
@@ -29,6 +30,7 @@ type browser struct {
 	status int
 	body   string
 	page   *webclient.Page // without lostCodes
+	sent   url.Values      // the last form
 }
 
 // guest is somebody who has not signed in.
@@ -172,6 +174,7 @@ func upload(control, name string, content []byte) *webclient.File {
 // send sends a form, which may be that of an earlier page. The file may be nil.
 func (b *browser) send(f webclient.Form, file *webclient.File, typed ...string) *browser {
 	f.Fill(typed...)
+	b.sent = maps.Clone(f.Values)
 	var files []webclient.File
 	if file != nil {
 		files = append(files, *file)

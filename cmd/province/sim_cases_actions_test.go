@@ -50,14 +50,14 @@ func (c *casePage) do(name string) {
 		c.fillAction(name, c.get(address).ok().form("/"+name))
 	}
 	c.t.say("%s", name)
-	event := eventOf(name)
+	event, form := eventOf(name), c.sent
 	if name == "review" || name == "decide" || name == "correct" {
 		if !c.issue() {
 			return
 		}
 	}
 	if event != "" && (name != "rectify" || c.chain.Root == "") { // a part only asks the root to rectify
-		c.dossier.actions = append(c.dossier.actions, toldAction{c.t.toldAt(c.office), c.chain.ID, event})
+		c.dossier.actions = append(c.dossier.actions, toldAction{c.t.toldAt(c.office), c.chain.ID, event, form})
 	}
 }
 

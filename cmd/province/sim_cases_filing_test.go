@@ -1,6 +1,7 @@
 package province_test
 
 import (
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -62,6 +63,7 @@ func (t *turn) fileAtCounterWith(d *toldDossier, typed ...string) {
 			continue
 		}
 		d.told = t.toldAt(d.keeper)
+		d.filed = b.sent
 		t.tellCode(d, b.find(dossierCode))
 		if t.oneIn(3) {
 			b.send(f, nil).shows(d.code)
@@ -97,6 +99,7 @@ func (t *turn) fileByAPI(d *toldDossier) {
 		t.fail("a repeated request got %s after %s", repeat.Code, first.Code)
 	}
 	d.told = t.toldAt(d.keeper)
+	d.channel = byPost
 	d.chain = first.ID
 	t.tellCode(d, first.Code)
 }
@@ -116,8 +119,11 @@ func (t *turn) fileDraft(d *toldDossier, b *browser) {
 	d.procedure = oneOf(t, onlineProcedures...)
 	b.get("/procedures/" + d.procedure + "/start?a-had_certificate=no") // as from the guide
 	draft := b.fill("/start", "office", string(d.keeper)).ok().draftPath()
-	b.complete(b.get(draft+"/form").form("/form"), nil)
+	d.channel = online
+	d.filed = b.sent
+	maps.Copy(d.filed, b.complete(b.get(draft+"/form").form("/form"), nil).sent)
 	b.submitDraft(draft)
+	maps.Copy(d.filed, b.sent)
 	if !strings.Contains(b.url.Path, "/submissions/") {
 		t.pass("not handed in: %v", b)
 	}

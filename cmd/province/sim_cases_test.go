@@ -2,6 +2,7 @@ package province_test
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"time"
 
@@ -49,6 +50,8 @@ type casesRecord struct {
 // caseNotes is what the staff were told about one dossier.
 type caseNotes struct {
 	hasAccount bool // it was filed with the applicant's account
+	channel    channel
+	filed      url.Values // what was typed and chosen: at the counter, or in the portal's guide and forms
 	accepted   told
 	collected  told // at another office
 	actions    []toldAction
@@ -61,7 +64,17 @@ type caseNotes struct {
 type toldAction struct {
 	told
 	chain, event string
+	form         url.Values
 }
+
+// A channel is the way by which a dossier came.
+type channel int
+
+const (
+	atCounter channel = iota
+	online
+	byPost
+)
 
 type toldDue struct {
 	told

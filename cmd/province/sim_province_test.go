@@ -3,6 +3,7 @@ package province_test
 import (
 	"crypto/rand"
 	"crypto/x509"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"path/filepath"
@@ -90,7 +91,9 @@ type simulation struct {
 	verifier  string // of everybody's password
 	reach     *reach
 	made      []*turn // the steps that did not pass
+	tables    []byte  // the JSON with which the province was founded
 	visits    int
+	ordinary  bool // the story has no upheaval but outages, and the whole catalogue
 	mended    bool // the story is over, and every upheaval has ended
 
 	hardware machinesRecord
@@ -119,7 +122,10 @@ func (t *turn) foundProvince() {
 	t.fatal(err)
 	t.verifier = verifier
 	t.foundDirectory()
-	admin[server.Published](t.world, "dir-1", "/publish", simulatedTables())
+	tables := simulatedTables()
+	t.tables, err = json.Marshal(tables)
+	t.fatal(err)
+	admin[server.Published](t.world, "dir-1", "/publish", tables)
 	t.registerPersons()
 	for _, code := range t.offices {
 		t.addNode(code)
