@@ -292,6 +292,12 @@ func TestNothingInLogsIdentifiesAPerson(t *testing.T) {
 		must[server.Published](w, "dir-1", http.MethodPost, "/publish", publication())
 		a, _ := w.join(commune, 1), w.join(other, 2)
 		a.LogTo(book.logger())
+		if _, err := a.Staff(t.Context(), ""); directory.CodeOf(err) != directory.Denied {
+			t.Errorf("a node's probe = %v, want a refusal", err)
+		}
+		if strings.Contains(book.String(), "access outcome=refused") {
+			t.Error("a node's probe is logged as a security event")
+		}
 		everyOperation(t, w, a)
 		w.stopAll()
 		text := book.String()

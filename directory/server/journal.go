@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
@@ -69,10 +70,19 @@ func (s *nodeService) respondTo(ctx context.Context, addr string, c caller) (cli
 
 	code := directory.CodeOf(err)
 	refused := code == directory.Denied || code == directory.Exhausted
-	if refused && s.limits.take(tracing, "refused/"+string(c.office)) {
+	if refused && !c.isProbe() && s.limits.take(tracing, "refused/"+string(c.office)) {
 		journal.Write(ctx, s.log, "access", journal.Refused, "", "op", c.q.Op, "code", code)
 	}
 	return r, err
+}
+
+// isProbe tells a question for the staff of no office. By its refusal a node learns cheaply that a server answers.
+func (c caller) isProbe() bool {
+	if c.q.Op != client.OpRosterWithRules && c.q.Op != client.OpRoster {
+		return false
+	}
+	var office directory.OfficeCode
+	return wire.Unmarshal(c.q.Body, &office) == nil && office == ""
 }
 
 // logEvent writes a node's question about an account to the journal.
