@@ -63,6 +63,14 @@ func damaged(g damage.Group) Finding {
 			Say("find the cause, and check the disk (smartctl -a, journalctl -k); shown for a week",
 				"tìm nguyên nhân và kiểm tra ổ đĩa (smartctl -a, journalctl -k); dòng này hiện trong một tuần"))
 	}
+	if g.Replayed {
+		whole := Say("the backup is replayed, and nothing is known to be missing",
+			"đã lấy lại dữ liệu từ bản sao lưu, chưa thấy thiếu gì")
+		return Found("stored data", Doubt, join(words, whole),
+			Say("compare the last slips with the dossiers, then settle it at /en/desk/data, or: %s",
+				"đối chiếu các giấy tiếp nhận gần nhất với hồ sơ, rồi ghi nhận đã xử lý tại /vi/desk/data, hoặc: %s",
+				"motcua node settle --kind old-copy --reason …"))
+	}
 	return Found("stored data", Wrong, join(words, verbatim(g.Detail)),
 		Say("%s If it stays: motcua node settle --kind %s --reason …",
 			"%s Nếu vẫn còn: motcua node settle --kind %s --reason …", remedy, g.Kind))

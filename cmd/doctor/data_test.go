@@ -11,6 +11,22 @@ import (
 	"motcua/node/upkeep"
 )
 
+func TestAReplayIsAnErrorOnlyIfSomethingIsMissing(t *testing.T) {
+	now := time.Now()
+	replay := damage.Damage{Kind: damage.OldCopy, Since: now, Detail: damage.Replayed}
+	lost := damage.Damage{Kind: damage.OldCopy, Since: now, Key: "a", Code: "H32.01-261120-0001"}
+	judge := func(all ...damage.Damage) Finding { return damaged(damage.Groups(all, now)[0]) }
+
+	if f := judge(replay); f.Grade != Doubt || !strings.Contains(f.Do, "settle --kind old-copy") {
+		t.Errorf("a replay alone: %+v", f)
+	}
+	for _, f := range []Finding{judge(replay, lost), judge(lost, replay)} {
+		if f.Grade != Wrong {
+			t.Errorf("with a lost dossier: %+v", f)
+		}
+	}
+}
+
 func TestEveryDamageIsTold(t *testing.T) {
 	found := time.Date(2026, 11, 20, 9, 30, 0, 0, directory.Zone)
 	judge := func(d damage.Damage, days int) Finding {

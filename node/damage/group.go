@@ -9,6 +9,9 @@ import (
 // mendedShown is for how long a mended damage is still reported: its disk may be failing.
 const mendedShown = 7 * 24 * time.Hour
 
+// Replayed is the Detail of an [OldCopy] that was brought up to its backup.
+const Replayed = "replayed"
+
 // Group is the damages of one kind that stand alike, as people are told of them.
 type Group struct {
 	Kind    Kind       `json:"kind"`
@@ -21,6 +24,8 @@ type Group struct {
 	Detail  string     `json:"detail,omitempty"`
 	Mended  time.Time  `json:"mended,omitzero"` // when the last was
 	Settled Settlement `json:"settled,omitzero"`
+	// Replayed tells that an old copy was brought up to its backup, and nothing is known to be missing.
+	Replayed bool `json:"replayed,omitempty"`
 }
 
 // Groups sums damages up: the open ones first, then those mended within a week, then each settlement.
@@ -50,6 +55,12 @@ func Groups(all []Damage, now time.Time) []Group {
 }
 
 func (g *Group) add(d Damage) {
+	replayed := d.Detail == Replayed
+	g.Replayed = replayed && g.Count == 0
+	if replayed {
+		d.Detail = ""
+	}
+
 	g.Count++
 	g.After = cmp.Or(g.After, d.After)
 	g.More = g.Count >= MaxNoted

@@ -209,12 +209,17 @@ func (a *Auditor) foundOld(ctx context.Context, reports int64) error {
 
 // noteOldCopy tells desk, status and doctor that the data are an old copy, and asks for stock to be taken.
 func noteOldCopy(t *store.Tx, now time.Time) error {
+	earlier, err := oldCopyNote(t) // the directory may tell of a loss that a replay has noted
+	if err != nil {
+		return err
+	}
+
 	return changeBookmark(t, func(m *bookmark) error {
 		if m.Losses == m.Stocked {
 			m.Until = m.At
 		}
 		m.Losses++
-		d := damage.Damage{Kind: damage.OldCopy, Since: now}
+		d := damage.Damage{Kind: damage.OldCopy, Since: now, Detail: earlier.Detail}
 		if m.Until > 0 {
 			d.After = premises.Millis(m.Until)
 		}

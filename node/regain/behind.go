@@ -99,6 +99,11 @@ func (rg *Regainer) AwaitOffice(ctx context.Context, from replication.Name) {
 // PutBack is told that the data folder is an old copy, which has everything up to a time, zero if that is not known.
 // All offices are then asked what they keep of this one since.
 func (rg *Regainer) PutBack(ctx context.Context, until time.Time) error {
+	reopen := func(t *store.Tx) error { return reopenOldCopy(t, rg.Now(), until) }
+	if err := rg.Store.UpdateEvenIfFull(ctx, reopen); err != nil {
+		return err
+	}
+
 	if rg.round.hasLost() {
 		return nil
 	}

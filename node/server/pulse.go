@@ -92,7 +92,7 @@ func (n *parts) pulseOfData(p *health.Pulse) error {
 	}
 	r, err := upkeep.ReportOf(n.store, n.cfg.Now())
 	for _, g := range r.Damage {
-		if g.State == damage.Open {
+		if g.State == damage.Open && !g.Replayed {
 			p.Damaged += g.Count
 		}
 	}
