@@ -15,7 +15,7 @@ const (
 
 // Worked tells the streamer that work was committed. It never blocks.
 func (s *Streamer) Worked() {
-	s.worked.Store(true)
+	s.worked.Add(1)
 	s.unsent.Store(true)
 	if failed := s.failed.Load(); failed == nil || time.Since(*failed) > failedRest {
 		s.changed.Send()

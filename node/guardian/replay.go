@@ -114,9 +114,29 @@ func (s *Streamer) laterHead(c *guardian.Session, st state, heads []guardian.Hea
 	return newest, key, nil
 }
 
-// restartIfBehind has the node start again if its guardian answers late, is ahead, and nobody has worked meanwhile.
-func (s *Streamer) restartIfBehind(c *guardian.Session, st state, heads []guardian.Head) error {
-	if s.cfg.Restart == nil || s.worked.Load() {
+// Compare asks the guardian whether the running node is an old copy. It goes before what is being streamed.
+func (s *Streamer) Compare(ctx context.Context) error {
+	if st, err := s.loadState(); err != nil || st.Start == nil {
+		return err
+	}
+
+	s.urgent.Add(1)
+	defer s.urgent.Add(-1)
+	if err := s.visit(ctx); err != nil {
+		return err
+	}
+	defer s.leave()
+
+	err := s.compare(ctx)
+	if err != nil && ctx.Err() == nil { // the first question may only find the connection dead
+		err = s.compare(ctx)
+	}
+	return err
+}
+
+// restartIfBehind has the node start again if its guardian is ahead, and has all the work of this run.
+func (s *Streamer) restartIfBehind(ctx context.Context, c *guardian.Session, st state, heads []guardian.Head) error {
+	if s.cfg.Restart == nil {
 		return nil
 	}
 	head, _, err := s.laterHead(c, st, heads)
@@ -124,12 +144,17 @@ func (s *Streamer) restartIfBehind(c *guardian.Session, st state, heads []guardi
 		return err
 	}
 
-	if err := disk.WriteFile(filepath.Join(s.cfg.Dir, aheadFile), []byte(st.Guardian)); err != nil {
-		return err
+	prepare := func() bool {
+		if s.worked.Load() != s.sent.Load() {
+			return false
+		}
+		err = disk.WriteFile(filepath.Join(s.cfg.Dir, aheadFile), []byte(st.Guardian))
+		return err == nil
 	}
-	s.log.Warn("the backup is ahead: the node starts again to replay it", "guardian", st.Guardian)
-	s.cfg.Restart()
-	return errRestart
+	if s.cfg.Restart(ctx, prepare) {
+		return errRestart
+	}
+	return errors.Join(err, ctx.Err())
 }
 
 // Stage restores the backup that Ask has found ahead, with its documents. It fails if that would lose work.

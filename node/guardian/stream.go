@@ -85,8 +85,9 @@ type Config struct {
 	Before func(context.Context)
 	// Admit is called when the guardian has answered, before anything is sent. It may wait or refuse, and may be nil.
 	Admit func(context.Context) error
-	// Restart has the node start again, so that a [Replayer] runs. It may be nil.
-	Restart func()
+	// Restart is called when the backup is ahead, and tells whether the node stops. If prepare returns true, the node
+	// must acknowledge no more work and start again, so that a [Replayer] runs. It may be nil.
+	Restart func(ctx context.Context, prepare func() bool) bool
 	// RolledBack is when the data were returned to an earlier state on purpose. No backup up to then is replayed.
 	RolledBack time.Time
 }
@@ -106,7 +107,8 @@ type Streamer struct {
 	measured time.Time    // when a round last asked for the guardian's room
 	offer    offer        // guarded by visiting
 
-	worked atomic.Bool               // since the start
+	worked atomic.Uint64             // commits with work since the start
+	sent   atomic.Uint64             // how many of them the guardian has confirmed
 	unsent atomic.Bool               // work may wait for a round
 	failed atomic.Pointer[time.Time] // when the job's last round failed; nil if it ended well
 
@@ -312,7 +314,7 @@ func (s *Streamer) meet(ctx context.Context, st *state) (*guardian.Session, []gu
 		err = s.cfg.Admit(ctx)
 	}
 	if err == nil {
-		err = s.restartIfBehind(c, *st, heads)
+		err = s.restartIfBehind(ctx, c, *st, heads)
 	}
 	if err == nil {
 		err = s.recognise(ctx, st, heads)
@@ -410,6 +412,7 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 	if err := s.push(c, st); err != nil {
 		return err
 	}
+	worked := s.worked.Load()
 	more, err := s.cut(ctx, st)
 	if err == nil && more {
 		err = s.push(c, st)
@@ -417,6 +420,7 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 	if err != nil {
 		return err
 	}
+	s.sent.Store(worked)
 	return s.files(ctx, c, st)
 }
 

@@ -17,7 +17,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/crypto/identity"
-	"motcua/crypto/job"
 	"motcua/crypto/recovery"
 	"motcua/directory"
 	"motcua/directory/replica"
@@ -49,7 +48,6 @@ type backups struct {
 	backup    *guardian.Streamer
 	guardian  *keeping.Guardian
 	claim     *seat.Claim // only the machine with the seat writes the backup
-	behind    *job.Signal // the node is to start again, and replay its backup
 }
 
 func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
@@ -80,10 +78,10 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 		return backups{}, err
 	}
 
-	claim, behind := n.newClaim(l), new(job.Signal)
-	var restart func()
-	if n.mayBeBehind && n.cfg.Program != "" { // nothing else starts a node again
-		restart = behind.Send
+	claim := n.newClaim(l)
+	var restart func(context.Context, func() bool) bool
+	if n.canRestart() {
+		restart = func(ctx context.Context, prepare func() bool) bool { return n.gate.stopIfBehind(ctx, claim, prepare) }
 	}
 	own, err := guardian.New(guardian.Config{
 		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Guardians: g.guardians, Key: key,
@@ -104,7 +102,7 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	store.CountWork(n.store, own.Worked)
 	o.Eraser.BackedUp = func() bool { clean, _ := own.Clean(); return clean }
 	o.Eraser.LastCopy = own.LastCopy
-	return backups{key, own, others, claim, behind}, nil
+	return backups{key, own, others, claim}, nil
 }
 
 // UnreadFile is a file of the settings that cannot be read, and whether the backup has its last copy.

@@ -2,6 +2,7 @@ package server
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"log/slog"
 	"path/filepath"
@@ -32,9 +33,8 @@ type folder struct {
 	replica   *replica.Replica
 	clock     *clock.Clock
 	primary   *standby.Primary
+	gate      *writeGate
 	*stores
-
-	mayBeBehind bool // the backup target did not answer at the start
 }
 
 // stores hold dossiers, attachments and the parcels under way.
@@ -73,7 +73,13 @@ func openFolder(cfg Config, opened *closers) (*folder, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open node: %w", err)
 	}
-	cfg.Store.Fence = primary.Fence
+	gate := &writeGate{machine: cfg.Now}
+	cfg.Store.Fence = func(ctx context.Context, minor bool) error {
+		if err := gate.pass(ctx); err != nil {
+			return err
+		}
+		return primary.Fence(ctx, minor)
+	}
 	if err := e.move(cfg.Dir, cfg.Addr, cfg.Portal); err != nil {
 		return nil, fmt.Errorf("open node: %w", err)
 	}
@@ -95,7 +101,7 @@ func openFolder(cfg Config, opened *closers) (*folder, error) {
 	cfg.Now = c.Now
 	return &folder{
 		cfg: cfg, log: cfg.Log, started: started, enrolment: e, genesis: genesis, ring: ring, replica: known, clock: c,
-		primary: primary, stores: s,
+		primary: primary, gate: gate, stores: s,
 	}, nil
 }
 

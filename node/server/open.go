@@ -71,7 +71,7 @@ func Open(cfg Config) (_ *Server, err error) {
 		return nil, fmt.Errorf("open node: %w", err)
 	}
 	opened.add(l.Close)
-	if f.mayBeBehind, err = f.replayBackup(context.Background(), l); err != nil {
+	if err := f.replayBackup(context.Background(), l); err != nil {
 		return nil, fmt.Errorf("open node: %w", err)
 	}
 

@@ -15,10 +15,10 @@ import (
 )
 
 // replayBackup brings an old data folder up to its backup, before the office opens. Where that cannot be done, the
-// node goes on with what it has. Undecided tells that the backup target has yet to answer.
-func (n *folder) replayBackup(ctx context.Context, l *link.Link) (undecided bool, err error) {
+// node goes on with what it has.
+func (n *folder) replayBackup(ctx context.Context, l *link.Link) (err error) {
 	if _, offline := n.cfg.Conn.(unplugged); offline || n.hasLeft() {
-		return false, nil
+		return nil
 	}
 
 	r := &guardian.Replayer{
@@ -30,6 +30,9 @@ func (n *folder) replayBackup(ctx context.Context, l *link.Link) (undecided bool
 		Prepare: n.prepareReplayed,
 	}
 	answered, ahead, again := r.Ask(ctx)
+	if ahead || again {
+		n.gate.lastAhead = time.Now()
+	}
 	if answered {
 		err = n.checkAlone(ctx, l, ahead)
 	}
@@ -37,13 +40,13 @@ func (n *folder) replayBackup(ctx context.Context, l *link.Link) (undecided bool
 	switch {
 	case err != nil && n.primary.HasStandby(): // it may have been taken over, and learns that before it writes
 	case err != nil:
-		return false, err
+		return err
 	case ahead:
 		if err := n.replaceStore(ctx, r); err != nil {
-			return false, err
+			return err
 		}
 	}
-	return !answered && !again, r.Close()
+	return r.Close()
 }
 
 // replaceStore fails only if it leaves no store open.
@@ -71,7 +74,7 @@ func (n *folder) replaceStore(ctx context.Context, r *guardian.Replayer) error {
 // prepareReplayed treats the backup like a standby's copy. Nobody knows what the lost disk did after its last segment,
 // so numbers skip, other offices are asked, and the admin is told.
 func (n *folder) prepareReplayed(ctx context.Context, staged *store.Store) error {
-	if err := staged.Update(ctx, func(t *store.Tx) error { return regain.MarkTakenOver(t, n.cfg.Now()) }); err != nil {
+	if err := staged.Update(ctx, func(t *store.Tx) error { return regain.MarkReplayed(t, n.cfg.Now()) }); err != nil {
 		return err
 	}
 	return settingscopy.Advance(n.store, staged, n.cfg.Dir)

@@ -53,7 +53,12 @@ func (n *Server) keepSeat(ctx context.Context, claim *seat.Claim) error {
 		n.log.Warn("a second machine ran a copy of this data folder and was told to stop", "addr", second.Addr)
 		n.office.Auditor.AskAround(ctx)
 	})
-	return n.yieldTo(first)
+	if first == nil {
+		return nil
+	}
+
+	n.gate.close()
+	return fmt.Errorf("%w. Check that the other machine has the work that was entered on this one", n.yieldTo(first))
 }
 
 // yieldTo says why this machine stops for another; nil for none.

@@ -187,6 +187,7 @@ func (n *Server) work(ctx context.Context) error {
 	errs := make(chan error, 4)
 	work.Go(func() { n.jobs.Run(ctx, n.primary.Job()) })
 	work.Go(func() { errs <- n.keepSeat(ctx, n.claim) })
+	work.Go(func() { n.watchForResume(ctx) })
 	work.Go(func() { errs <- n.runJobs(ctx, n.claim) })
 	work.Go(func() { n.store.Care().Patrol(ctx) })
 	work.Go(func() { errs <- n.servePages(ctx) })
@@ -196,7 +197,8 @@ func (n *Server) work(ctx context.Context) error {
 	case <-ctx.Done():
 	case <-n.primary.Gone():
 	case err = <-errs:
-	case <-n.behind.Sent():
+	case <-n.gate.restart.Sent():
+		n.log.Warn("the backup is ahead: the node starts again to replay it")
 		err = update.ErrRestart
 	case <-n.store.Failed():
 		err = n.store.Err()

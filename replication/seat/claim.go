@@ -30,14 +30,30 @@ type Claim struct {
 	once      sync.Once
 	hurried   chan struct{} // closed by Confirm
 	confirmed atomic.Bool
+	request   atomic.Pointer[request]
+	changed   job.Signal
+}
+
+// request lasts until the claim is renewed.
+type request struct {
+	ctx      context.Context
+	cancel   func()
+	answered job.Signal
+}
+
+func newRequest() *request {
+	ctx, cancel := context.WithCancel(context.Background())
+	return &request{ctx: ctx, cancel: cancel}
 }
 
 // NewClaim prepares the claim of a machine that started at a time. Arbiters is asked often and must not block.
 func NewClaim(l *link.Link, started time.Time, arbiters func() []replication.Name) *Claim {
-	return &Claim{
+	c := &Claim{
 		link: l, started: started, made: time.Now(), arbiters: arbiters,
 		answered: make(chan struct{}), hurried: make(chan struct{}),
 	}
+	c.request.Store(newRequest())
+	return c
 }
 
 // Outrank gives the claim a rank, before Hold. A machine of a higher rank keeps the seat, whenever it started. The
@@ -73,6 +89,22 @@ func (c *Claim) Confirm(ctx context.Context, wait time.Duration) {
 	c.Await(ctx)
 }
 
+// Renew has [Claim.Hold] give up its seats and ask again, and waits for one for a time at most. A machine that was
+// cloned with its memory believes that it has the seats of the original.
+func (c *Claim) Renew(ctx context.Context, wait time.Duration) {
+	next := newRequest()
+	c.request.Swap(next).cancel()
+
+	select {
+	case <-next.answered.Sent():
+	case <-ctx.Done():
+	case <-time.After(wait):
+	}
+}
+
+// Changed yields when a seat is lost, or is given after an attempt that has ended. It serves one receiver.
+func (c *Claim) Changed() <-chan struct{} { return c.changed.Sent() }
+
 // Hold keeps the seats. It returns the machine that started first when this one is to stop, and nil when ctx ends.
 // Second is called with a machine that was told to stop in favour of this one.
 func (c *Claim) Hold(ctx context.Context, second func(Machine)) *Machine {
@@ -104,11 +136,19 @@ func (c *Claim) Hold(ctx context.Context, second func(Machine)) *Machine {
 func (c *Claim) keepAt(ctx context.Context, arbiter replication.Name, notices chan<- notice) {
 	retry := job.Backoff{First: firstPause, Max: lastPause}
 	hurried := c.hurried
+	var last *request
 	for pause := retry.First; ctx.Err() == nil; pause = retry.Next(pause) {
-		if slices.Contains(c.arbiters(), arbiter) && c.sitAt(ctx, arbiter, notices) {
+		r := c.request.Load()
+		if slices.Contains(c.arbiters(), arbiter) && c.sitAt(ctx, arbiter, r, r == last, notices) {
 			pause = firstPause
+			if r.ctx.Err() == nil {
+				c.changed.Send()
+			}
 		}
+		last = r
+
 		select {
+		case <-r.ctx.Done():
 		case <-ctx.Done():
 		case <-hurried:
 			hurried = nil
@@ -118,8 +158,17 @@ func (c *Claim) keepAt(ctx context.Context, arbiter replication.Name, notices ch
 }
 
 // sitAt asks for a seat and keeps it until its stream ends. It tells whether it had the seat.
-func (c *Claim) sitAt(ctx context.Context, arbiter replication.Name, notices chan<- notice) (sat bool) {
-	answered := func() { c.once.Do(func() { close(c.answered) }) }
+func (c *Claim) sitAt(
+	ctx context.Context, arbiter replication.Name, req *request, again bool, notices chan<- notice,
+) (sat bool) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(req.ctx, cancel)()
+
+	answered := func() {
+		c.once.Do(func() { close(c.answered) })
+		req.answered.Send()
+	}
 	s, err := c.link.Dial(ctx, arbiter, Protocol)
 	if err != nil {
 		if r, ok := errors.AsType[*link.Refused](err); ok && r.Why == link.UnknownProtocol {
@@ -138,6 +187,9 @@ func (c *Claim) sitAt(ctx context.Context, arbiter replication.Name, notices cha
 		case seated:
 			sat = true
 			answered()
+			if again {
+				c.changed.Send()
+			}
 		case rollCall:
 			err = s.Send(c.self())
 		case stop, stopped:

@@ -1,0 +1,187 @@
+package server
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/damage"
+	"motcua/node/store"
+	"motcua/node/update"
+	"motcua/node/upkeep"
+)
+
+// serveWithClock starts a node that could start itself again. Jump moves its machine's clock.
+func (m *machine) serveWithClock() (jump func(time.Duration)) {
+	var ahead atomic.Int64
+	now := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
+	n, err := Open(Config{Dir: m.dir, Conn: m.w.network.Listen(m.addr()), Program: "motcua", Now: now})
+	m.w.must(err)
+	m.node = n
+	m.process = m.w.run(n.Run)
+	time.Sleep(5 * time.Second)
+	return func(d time.Duration) { ahead.Add(int64(d)) }
+}
+
+// overtake leaves a running node as a snapshot with its memory would: its backup has work that it has never seen.
+// The node is offline, and the machine that did that work runs.
+func (m *machine) overtake(work string) *machine {
+	other := m.w.machine()
+	other.dir = m.image()
+	m.cut(true)
+	m.w.must(other.serve())
+	time.Sleep(5 * time.Second)
+	other.work(work)
+	return other
+}
+
+func (m *machine) awaitEnd(want error) {
+	m.w.t.Helper()
+	m.w.until("the node ends", m.hasEnded)
+	if !errors.Is(m.err, want) {
+		m.w.t.Fatalf("it ends with %v, want %v", m.err, want)
+	}
+}
+
+// openLoss returns the open report of an old copy, or nil.
+func (m *machine) openLoss() *damage.Group {
+	r, err := upkeep.ReportOf(m.node.store, time.Now())
+	m.w.must(err)
+	for _, g := range r.Damage {
+		if g.Kind == damage.OldCopy && g.State == damage.Open {
+			return &g
+		}
+	}
+	return nil
+}
+
+func TestAResumedNodeReplaysBeforeItWrites(t *testing.T) {
+	withOldImage(t, func(t *testing.T, m *machine, _ string) {
+		m.stop()
+		jump := m.serveWithClock()
+		m.work("before")
+		m.overtake("later").stop()
+
+		m.cut(false)
+		jump(time.Minute)
+		if _, err := act(m.node, "stale"); !errors.Is(err, store.ErrFenced) {
+			t.Fatalf("the first action = %v, want a refusal", err)
+		}
+		m.awaitEnd(update.ErrRestart)
+
+		m.serveWithClock()
+		m.mustHave("before", "later")
+		if g := m.openLoss(); g == nil || !g.Replayed {
+			t.Errorf("report = %+v, want that of a replay", g)
+		}
+	})
+}
+
+func TestABrokenSessionFindsTheOtherWriter(t *testing.T) {
+	withOldImage(t, func(t *testing.T, m *machine, _ string) {
+		m.stop()
+		m.serveWithClock()
+		m.work("before")
+		nextRound := time.Now().Add(40 * time.Second)
+		other := m.overtake("later")
+
+		m.cut(false)
+		other.awaitEnd(directory.ErrFinal)
+		m.awaitEnd(update.ErrRestart)
+		if time.Now().After(nextRound) {
+			t.Error("the node has waited for its next round")
+		}
+
+		m.serveWithClock()
+		m.mustHave("before", "later")
+	})
+}
+
+func TestAResumedNodeKeepsItsOfflineWorkAndTells(t *testing.T) {
+	withOldImage(t, func(t *testing.T, m *machine, image string) {
+		m.rollBack(image) // an earlier loss, which is settled
+		m.serveWithClock()
+		decision := upkeep.Decision{Kind: damage.OldCopy, Seen: time.Now()}
+		decision.Reason = "compared"
+		_, err := upkeep.Settle(t.Context(), m.node.store, decision)
+		m.w.must(err)
+		m.stop()
+
+		jump := m.serveWithClock()
+		m.overtake("later").stop()
+		jump(time.Minute)
+		begun := time.Now()
+		m.enter("offline")
+		m.enter("offline too")
+		if took := time.Since(begun); took > jumpWait {
+			t.Errorf("two offline actions take %v", took)
+		}
+
+		m.cut(false)
+		m.w.until("the loss is reported", func() bool { return m.openLoss() != nil })
+		if m.openLoss().Replayed {
+			t.Error("the loss passes for a replay")
+		}
+		m.work("online")
+		m.mustHave("offline", "online")
+	})
+}
+
+func TestACopyThatStartedOfflineStopsWhenItConnects(t *testing.T) {
+	withOldImage(t, func(t *testing.T, m *machine, image string) {
+		second := m.w.machine()
+		second.dir = image
+		second.serveOffline()
+		second.work("offline")
+
+		second.cut(false)
+		second.awaitEnd(directory.ErrFinal)
+		m.work("third")
+		if g := m.openLoss(); g != nil {
+			t.Errorf("the copy has written to the backup: %+v", g)
+		}
+	})
+}
+
+func TestHarmlessSignsStopNoNode(t *testing.T) {
+	withOldImage(t, func(t *testing.T, m *machine, _ string) {
+		m.stop()
+		jump := m.serveWithClock()
+		for _, step := range []time.Duration{time.Minute, -time.Minute} {
+			jump(step)
+			begun := time.Now()
+			m.enter(step.String())
+			if took := time.Since(begun); took > time.Second {
+				t.Errorf("after a jump of %v, an action takes %v", step, took)
+			}
+			time.Sleep(2 * time.Second)
+		}
+
+		// The target is restored to an earlier state.
+		kept, earlier := filepath.Join(m.w.config.Dir, keepFolder), t.TempDir()
+		synctest.Wait()
+		m.w.must(os.CopyFS(earlier, os.DirFS(kept)))
+		m.work("forgotten")
+		m.w.server.stop()
+		m.w.must(os.RemoveAll(kept), os.CopyFS(kept, os.DirFS(earlier)))
+		m.w.startDirectory()
+		time.Sleep(20 * time.Second)
+		m.work("restored")
+
+		m.cut(true)
+		time.Sleep(2 * clockJump)
+		begun := time.Now()
+		m.enter("offline")
+		if took := time.Since(begun); took > 0 {
+			t.Errorf("an offline action takes %v", took)
+		}
+		if g := m.openLoss(); g != nil {
+			t.Errorf("false alarm: %+v", g)
+		}
+	})
+}
