@@ -22,12 +22,12 @@ func TestEveryCommandAsksAndRemembers(t *testing.T) {
 	// Each table has the unknown heading "Khác", so an answer must not reach another kind of table.
 	for _, c := range []struct{ preview, publish, output, table, meaning string }{
 		{"movein diff offices", "movein publish offices --yes --decision 1", "",
-			"code,Khác,level,parent\nH32.90,Ban thử,department,H32", "name"},
+			"code,Khác,level,parent\nH32.90,Ban thử,department,H32", "office_name"},
 		{"movein diff accounts", "movein publish accounts --yes", "--passwords",
 			"Cơ quan,Họ tên,Khác\nH32.02,Lê An,desk", "role"},
 		{"office contact --dry-run --file", "office contact --file", "", "Khác,Mã\n0258 000 0001,H32.02", "phone"},
 		{"catalogue diff", "catalogue publish --yes --author An --decision 1", "",
-			strings.Join(fees, "\t") + "\n1.001193\t\t\t15/01/2099\t\tMẫu\t1500\thồ sơ", "Mức thu (đồng)"},
+			strings.Join(fees, "\t") + "\n1.004873\t\t\t15/01/2099\t\tMẫu\t1500\thồ sơ", "Mức thu (đồng)"},
 		{"reform check", "reform publish --yes --anyway", "",
 			"day,decision,Khác,office,to\n01/07/2099,NQ 5,merge,phường Vĩnh Thọ,H32.22333", "Việc"},
 		{"", "host invite", "--out", "Khác,Cơ quan Office,Quản trị viên Admin,Điện thoại Telephone,Địa chỉ Address," +
