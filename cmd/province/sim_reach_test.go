@@ -28,7 +28,11 @@ type reach struct {
 	reached                map[string]bool // those, and such as "move certify"
 	occupied               map[string]bool // the places of those tables
 	pairs                  map[pair]bool
+	answers                map[string]tally // by their kind, such as "due dates"
 }
+
+// A tally tells how often a value was held against the simulator's own answer, and how often it had none.
+type tally struct{ checked, unknown int }
 
 // A pair has met when the upheaval has hit an office where the action was done before.
 type pair struct{ action, upheaval string }
@@ -36,7 +40,25 @@ type pair struct{ action, upheaval string }
 func newReach() *reach {
 	return &reach{
 		declared: map[string]bool{}, reached: map[string]bool{}, occupied: map[string]bool{}, pairs: map[pair]bool{},
+		answers: map[string]tally{},
 	}
+}
+
+func (r *reach) noteAnswer(kind string, checked bool) {
+	n := r.answers[kind]
+	if checked {
+		n.checked++
+	} else {
+		n.unknown++
+	}
+	r.answers[kind] = n
+}
+
+func (r *reach) answered() (line string) {
+	for _, kind := range slices.Sorted(maps.Keys(r.answers)) {
+		line += fmt.Sprintf("; %s: %d checked, %d not", kind, r.answers[kind].checked, r.answers[kind].unknown)
+	}
+	return line
 }
 
 // noteMove counts a move that did not pass. Earlier are those of the same story.
@@ -126,7 +148,7 @@ func (r *reach) String() string {
 	actions, upheavals := allMoves()
 	return fmt.Sprintf("%d stories, %d steps of which %d passed, %.0f office-years, %s, %s, %d of %d pairs",
 		r.stories, r.steps, r.passed, r.officeYears, count("action"), count("table"),
-		len(r.pairs), len(actions)*len(upheavals))
+		len(r.pairs), len(actions)*len(upheavals)) + r.answered()
 }
 
 // readReasons returns the names in [reachFile], each with its reason or "".
