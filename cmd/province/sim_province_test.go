@@ -101,6 +101,7 @@ type simulation struct {
 	lives    peopleRecord
 	money    moneyRecord
 	cases    casesRecord
+	answers  answersRecord
 }
 
 func newSimulation(w *world) *simulation {

@@ -1,0 +1,58 @@
+package province_test
+
+import (
+	"cmp"
+	"go/build"
+	"net/url"
+	"strings"
+	"testing"
+
+	"motcua/cmd/province/testdata/model"
+)
+
+func TestTheModelSharesNoCode(t *testing.T) {
+	p, err := build.ImportDir("testdata/model", 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, path := range p.Imports {
+		top, _, _ := strings.Cut(path, "/")
+		if top == "motcua" || strings.Contains(top, ".") {
+			t.Errorf("the model imports %s: with the product's code it would repeat the product's errors", path)
+		}
+	}
+}
+
+// answersRecord is what the model needs beside the dossiers.
+type answersRecord struct {
+	tables *model.Tables
+}
+
+// published are the tables as the model reads them.
+func (s *simulation) published() *model.Tables {
+	if s.answers.tables == nil {
+		tables, err := model.Read(s.tables)
+		s.fatal(err)
+		s.answers.tables = tables
+	}
+	return s.answers.tables
+}
+
+// filingOf is what was typed to file a dossier, before any correction.
+func (s *simulation) filingOf(d *toldDossier) model.Filing {
+	f := model.Filing{
+		Procedure: d.procedure,
+		Office:    cmp.Or(s.published().Procedure(d.procedure).Office, d.filed.Get("office"), string(d.office)),
+		Form:      url.Values{},
+		Complete:  d.channel == online,
+	}
+
+	for control, values := range d.filed {
+		field, ofForm := strings.CutPrefix(control, "form-") // a portal's controls have no prefix
+		if ofForm || d.channel == online {
+			f.Form[field] = values
+		}
+	}
+	return f.With(d.filed)
+}
