@@ -20,10 +20,11 @@ var ownLoops = map[string]string{
 	"directory/gateway/pass.go":        "it accepts connections",
 	"directory/server/servesession.go": "it serves one stream",
 
-	"crypto/dbfiles":      "it is the storage engine: a fault or panic there must stop the process, not be retried",
-	"directory/tables":    "it is the storage engine: a fault or panic there must stop the server, not be retried",
-	"node/store/files.go": "it is the storage engine's patrol, which goes on after a rewrite",
-	"cmd/rest":            "it follows the garbage collector, and must let an idle process sleep",
+	"crypto/dbfiles":        "it is the storage engine: a fault or panic there must stop the process, not be retried",
+	"directory/tables":      "it is the storage engine: a fault or panic there must stop the server, not be retried",
+	"node/store/files.go":   "it is the storage engine's patrol, which goes on after a rewrite",
+	"cmd/rest":              "it follows the garbage collector, and must let an idle process sleep",
+	"node/server/resume.go": "it reads the clock for the fence, and a late pass would count as a jump",
 
 	"directory/client/edition.go":      "it answers one long poll",
 	"directory/server/member_admin.go": "one request waits for a change of the servers",
