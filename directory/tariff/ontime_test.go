@@ -18,6 +18,7 @@ func TestTheDayOfADeathEarnsItsExemption(t *testing.T) {
 		{"on_time", `{"death": {"day": "2026"}}`, false},
 		{"on_time", `{}`, false},
 		{"on_time_30", `{"death": {"day": "2026-11-09"}}`, true},
+		{"30", `{"death": {"day": "2026-11-25"}}`, false},
 		{"poor", `{"death": {"day": "2026-11-25"}}`, false},
 	} {
 		p := directory.Procedure{Code: "1.000656", Fees: []directory.Fee{{Amount: 8000}}}

@@ -29,6 +29,7 @@ func TestWhatIsProposed(t *testing.T) {
 	const open, last, first = 1, "2026-12-31", "2027-01-01"
 	rule := []directory.Fee{fee(0, "HĐND")}
 	ways := []directory.Fee{fee(2000, "/trang (nộp trực tiếp)"), fee(9000, "Nộp trực tuyến")}
+	either := []directory.Fee{fee(9000, "Cấp mới"), fee(5000, "Cấp lại")}
 	for name, c := range map[string]struct {
 		code string
 		fees []directory.Fee
@@ -52,11 +53,42 @@ func TestWhatIsProposed(t *testing.T) {
 		"steps in other words":  {"9", []directory.Fee{fee(2000, "/trang, từ trang thứ ba 1.000")}, Case{}, open},
 		"by the product":        {"9", []directory.Fee{fee(9000, "9.000 đồng/lần/sản phẩm")}, Case{}, open},
 		"for the dossier":       {"9", []directory.Fee{fee(9000, "Mỗi lần; Thông tư 47/2019/TT-BTC")}, Case{}, 9000},
-		"alternatives":          {"9", []directory.Fee{fee(9000, "Cấp mới"), fee(5000, "Cấp lại")}, Case{}, open},
+		"alternatives":          {"9", either, Case{}, open},
+		"another case's fee":    {"9", either, Case{Spared: 1}, 5000},
+		"cases with a ceiling":  {"9", []directory.Fee{fee(9000, "Mỗi trường hợp, tối đa 20.000")}, Case{Cases: 3}, open},
+		"the largest count":     {"2", rule, Case{Pages: 1, Copies: MaxCount}, 3000 * MaxCount},
 	} {
 		p := b.Propose(directory.Procedure{Code: c.code, Fees: c.fees}, c.Case)
 		if p.Open() != (c.want == open) || !p.Open() && p.Total() != c.want {
 			t.Errorf("%s: %d, open %v; want %d", name, p.Total(), p.Open(), c.want)
 		}
+	}
+}
+
+func TestPagesAreAskedForOnlyWhereTheyChangeThePrice(t *testing.T) {
+	for name, c := range map[string]struct {
+		line Line
+		want bool
+	}{
+		"not counted": {Line{Rate: Rate{Per: PerPage}, Amount: 2000}, true},
+		"counted":     {Line{Rate: Rate{Per: PerPage}, Amount: 2000, Pages: 1}, false},
+		"exempt":      {Line{Rate: Rate{Per: PerPage}, Full: 2000}, false},
+		"by the copy": {Line{Rate: Rate{Per: PerCopy}, Amount: 2000}, false},
+	} {
+		if got := c.line.LacksPages(); got != c.want {
+			t.Errorf("%s: lacks pages = %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestALineIsFoundByThePlaceOfItsFee(t *testing.T) {
+	fees := []directory.Fee{fee(9000, "Nộp trực tiếp"), fee(5000, "Nộp trực tuyến")}
+	p := Book{}.Propose(directory.Procedure{Fees: fees}, Case{Channel: Online})
+
+	if _, found := p.Line(0); found {
+		t.Error("an online dossier has the fee of the counter")
+	}
+	if l, found := p.Line(1); !found || l.Amount != 5000 {
+		t.Errorf("online fee = %d, found %v; want 5000", l.Amount, found)
 	}
 }
