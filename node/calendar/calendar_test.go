@@ -130,6 +130,30 @@ func TestAddHalfHours(t *testing.T) {
 	}
 }
 
+func TestTheTimeLeftIsNegativeAfterTheDueDate(t *testing.T) {
+	due := moment(t, "2026-11-25 11:00")
+	for at, want := range map[string]time.Duration{
+		"2026-11-25 10:00": time.Hour,
+		"2026-11-25 11:00": 0,
+		"2026-11-25 14:00": -time.Hour,
+	} {
+		if got := open(t).Left(moment(t, at), due); got != want {
+			t.Errorf("left at %s = %v, want %v", at, got, want)
+		}
+	}
+}
+
+func TestTheTimeLeftIsCountedForAHundredYearsAtMost(t *testing.T) {
+	const century = 36525 // days
+	c := open(t)
+	from := moment(t, "2026-11-26 00:00")
+
+	want := c.Left(from, from.AddDate(0, 0, century))
+	if got := c.Left(from, from.AddDate(0, 0, century+7)); got != want {
+		t.Errorf("left = %v, want %v", got, want)
+	}
+}
+
 // TestProperties: a due moment is a working moment or a session's end, later receipt is never due earlier, and the
 // working time up to it is the limit.
 func TestProperties(t *testing.T) {

@@ -57,6 +57,13 @@ func TestWhatASwapMoves(t *testing.T) {
 	}
 }
 
+func TestAComparisonOfCalendarsIsBounded(t *testing.T) {
+	const changed = directory.Date("2026-11-23")
+	if days := Changed(open(t), swappedCalendar(t), changed.AddDays(-maxDays), changed); len(days) > 0 {
+		t.Errorf("more than %d days were compared: %+v", maxDays, days)
+	}
+}
+
 // TestShiftedProperties: nothing moves between a calendar and itself; a later due date never becomes the earlier one;
 // and as much work is done by the one as by the other.
 func TestShiftedProperties(t *testing.T) {
