@@ -20,7 +20,13 @@ func past(t *testing.T, n int) *life {
 // wantWait fails unless the root has one wait, of a kind, which is raised from a minute on.
 func (l *life) wantWait(t *testing.T, k Kind, minute int) {
 	t.Helper()
-	got := l.ladder.OfChain(l.root, l.plan.Asked(l.root), func(digest.Digest) bool { return true })
+	l.wantWaitOf(t, l.root, k, minute)
+}
+
+// wantWaitOf is wantWait for any chain.
+func (l *life) wantWaitOf(t *testing.T, s dossier.State, k Kind, minute int) {
+	t.Helper()
+	got := l.ladder.OfChain(s, l.plan.Asked(s), func(digest.Digest) bool { return true })
 	if len(got) != 1 || got[0].Kind != k || got[0].Due[Officer] != l.minutes[minute] {
 		t.Errorf("%+v, want %s from %d", got, k, l.minutes[minute])
 	}
@@ -59,4 +65,50 @@ func TestAnOpinionDoesNotBeginACheckAnew(t *testing.T) {
 	l := past(t, 1)
 	l.root.Referrals = []dossier.Referral{{At: l.minutes[5], ClosedAt: l.minutes[300]}}
 	l.wantWait(t, Unfinished, 240)
+}
+
+func TestADecisionGetsItsTimeFromTheLastOpinion(t *testing.T) {
+	l := past(t, 6)
+	l.plan.Procedure.Route[2].Budget = 1
+	l.root.Children = append(l.root.Children, dossier.Child{Question: "Ý kiến?", Noted: true, NotedAt: l.minutes[300]})
+	l.wantWait(t, Unfinished, 300+120)
+}
+
+func TestAReportGetsItsTimeFromTheLastOpinion(t *testing.T) {
+	l := past(t, 5)
+	l.child.First = "check" // the district has done both checks
+	l.child.Referrals = []dossier.Referral{{At: l.minutes[5], ClosedAt: l.minutes[300]}}
+	l.wantWaitOf(t, l.child, Unsent, 300+240)
+}
+
+func TestAConsultedOfficeHasUntilTheDateOfTheQuestion(t *testing.T) {
+	l := past(t, 4)
+	l.child.Question = "Ý kiến?"
+	l.wantWaitOf(t, l.child, Unanswered, l.partDue)
+}
+
+func TestSilenceThatIsConsentIsNotEscalated(t *testing.T) {
+	l := past(t, 1)
+	l.root.Children = []dossier.Child{{To: district, Question: "Ý kiến?", At: l.minutes[5], Silence: "Điều 1"}}
+	l.wantWait(t, Unfinished, 240)
+}
+
+func TestASilentTaxOfficeIsEscalatedWhileTheClockStands(t *testing.T) {
+	l := past(t, 1)
+	letter := dossier.Letter{Body: "Thuế", Due: l.minutes[900] / 1000}
+	l.root.Referrals = []dossier.Referral{{Letter: letter, Duty: true, At: l.minutes[5]}}
+	l.wantWait(t, Unanswered, 900)
+}
+
+func TestAnUnsignedResultIsEscalatedWhenItHoldsUpTheReturn(t *testing.T) {
+	l := past(t, 6)
+	l.root.Issues = []dossier.Issue{{Unsigned: true}}
+	l.wantWait(t, Unfinished, l.due)
+
+	l.root.Done, l.root.DoneAt = "decide", l.minutes[100]
+	l.wantWait(t, Unfinished, 100+240)
+
+	// Nobody has to sign a result that was recalled.
+	l.root.Issues[0].Amended = dossier.Amendment{At: l.minutes[200]}
+	l.wantWait(t, Unfinished, l.due)
 }

@@ -44,8 +44,9 @@ func newWorld(t *testing.T) *world {
 		t.Fatal("the built-in hours cannot be read")
 	}
 	for day := directory.Date("2026-12-01"); day < "2027-07-01"; day = day.AddDays(1) {
+		working := w.ladder.Days.Working(day)
 		for _, s := range sessions {
-			for m := s.From + 1; m <= s.To && w.ladder.Days.Working(day); m++ {
+			for m := s.From + 1; m <= s.To && working; m++ {
 				w.minutes = append(w.minutes, day.Time().Add(time.Duration(m)*time.Minute).UnixMilli())
 			}
 		}
