@@ -115,6 +115,36 @@ func TestAQuestionIsAskedWhereTheFormHasLostItsOption(t *testing.T) {
 	}
 }
 
+func TestTheCounterGoesOnWithAFormThatCannotBeRead(t *testing.T) {
+	p := licence()
+	p.Form = []byte(`{"type": "of a later version"}`)
+	p.Requirements[0] = AsForm(p.Requirements[0])
+
+	got := Of(define(t, p), Situation{Answers: []byte(`{"why":"lost"}`), Channel: dossier.InPerson})
+	if want := "5 open request card"; summary(got) != want {
+		t.Errorf("terms = %q, want %q", summary(got), want)
+	}
+}
+
+func TestAQuestionIsOpenOnlyWhileItsAnswerMatters(t *testing.T) {
+	d := define(t, licence())
+	d.Questions = append(d.Questions, guide.Question{ID: "urgent"})
+	d.Rules.Limits[0].When["urgent"] = []string{"yes"}
+
+	for again, want := range map[string]bool{"yes": true, "no": false} {
+		urgent := Of(d, Situation{Chosen: guide.Answers{"again": again}}).Questions[1]
+		if urgent.Open != want {
+			t.Errorf("again = %s: open = %v, want %v", again, urgent.Open, want)
+		}
+	}
+}
+
+func TestAProcedureWithoutRulesRecordsNoCase(t *testing.T) {
+	if got := Of(Tables{}.Define(licence()), Situation{}).Case; got != nil {
+		t.Errorf("case = %+v, want none", got)
+	}
+}
+
 func TestWhoMustSignGetsNoPost(t *testing.T) {
 	for why, sent := range map[card.Why]bool{card.Sign: false, card.Collect: false, card.Originals: true, "": true} {
 		delivery := Of(Definition{Card: card.Card{Why: why}}, Situation{}).Delivery
