@@ -37,3 +37,23 @@ func TestAMoveDoesNotBeginTheStepAgain(t *testing.T) {
 		t.Errorf("at the step since %d, want %d", got, was.DoneAt)
 	}
 }
+
+func TestOnlyTheFirstRequestOfAMigratedDossierIsDatedBack(t *testing.T) {
+	migrated := Submission{Earlier: sampleEarlier()}
+	asked := migrated.Earlier.DoneAt
+
+	for name, c := range map[string]struct {
+		state State
+		since int64
+		valid bool
+	}{
+		"the first request": {State{Submission: migrated}, asked, true},
+		"to another moment": {State{Submission: migrated}, asked - 1, false},
+		"a second request":  {State{Submission: migrated, Asks: 1}, asked, false},
+		"not migrated":      {State{}, asked, false},
+	} {
+		if _, err := foldAsked(c.state, Signed{}, Asked{Since: c.since}); (err == nil) != c.valid {
+			t.Errorf("%s: error = %v, want valid = %v", name, err, c.valid)
+		}
+	}
+}

@@ -35,3 +35,19 @@ func TestAPausedRootRecordsTheApologyOfTheOfficeInCharge(t *testing.T) {
 		t.Error("the counter's own apology was taken during the pause")
 	}
 }
+
+func TestTheOfficeInChargePutsOffItsOwnDateOnce(t *testing.T) {
+	for name, c := range map[string]struct {
+		state State
+		valid bool
+	}{
+		"once":             {State{IsChild: true, Due: 100}, true},
+		"twice":            {State{IsChild: true, Due: 100, Extended: true}, false},
+		"to the same date": {State{IsChild: true, Due: 200}, false},
+		"on the root":      {State{Due: 100}, false},
+	} {
+		if _, err := foldApologised(c.state, Signed{}, apologised{Due: 200}); (err == nil) != c.valid {
+			t.Errorf("%s: error = %v, want valid = %v", name, err, c.valid)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package dossier
 
 import (
+	"slices"
 	"testing"
 
 	"motcua/crypto/digest"
@@ -50,6 +51,7 @@ func TestACorrectionThatHidesTheOldValueIsNoEvent(t *testing.T) {
 	}
 	for name, spoil := range map[string]func(*Rectified){
 		"another old name":         func(b *Rectified) { b.Was.Applicant.Name = "C" },
+		"other old documents":      func(b *Rectified) { b.Was.Papers = []Handed{{Title: "Đơn", Copies: 1}} },
 		"no old answers":           func(b *Rectified) { b.Now.Answers = []byte(`{"a":1}`) },
 		"another account, online":  func(b *Rectified) { b.Now.Applicant.Account = "b" },
 		"a filer that was not one": func(b *Rectified) { b.Now.Filer.Name, b.Now.Authority.Kind = "D", Related },
@@ -58,6 +60,18 @@ func TestACorrectionThatHidesTheOldValueIsNoEvent(t *testing.T) {
 		spoil(&b)
 		if _, err := foldRectified(s, Signed{}, b); err == nil {
 			t.Errorf("%s passes", name)
+		}
+	}
+}
+
+func TestTheDocumentsReceivedAreThoseOfTheLastCorrection(t *testing.T) {
+	s := State{Submission: submission()}
+	for _, title := range []string{"Đơn", "Bản vẽ"} {
+		want := []Handed{{Title: title, Originals: 1}}
+		s.Corrections = append(s.Corrections, Correction{Rectified: Rectified{Now: Details{Papers: want}}})
+
+		if got := s.Details().Papers; !slices.Equal(got, want) {
+			t.Errorf("documents = %v, want %v", got, want)
 		}
 	}
 }

@@ -42,3 +42,12 @@ func TestAMalformedScanIsNoEvent(t *testing.T) {
 		}
 	}
 }
+
+func TestAFileIsScannedIntoADossierOnce(t *testing.T) {
+	s := story(t).run("xa accept")
+	s.do(AddScan(s.root, s.plan, s.by(xa), sampleScan()))
+
+	if _, err := AddScan(s.root, s.plan, s.by(xa), sampleScan()); refusal(err) != RuleSameScan {
+		t.Errorf("error = %v, want the rule %s", err, RuleSameScan)
+	}
+}

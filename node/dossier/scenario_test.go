@@ -107,6 +107,33 @@ func story(t testing.TB) *scenario {
 		at:     1_795_500_100_000, roles: everyone, result: true}
 }
 
+// by is an officer of an office, at the moment that the story has reached.
+func (s *scenario) by(office string) Act {
+	return Act{At: s.at, Account: "o1", Name: "Trần Văn Bình", Roles: s.roles, Office: office, Edition: 7}
+}
+
+// do adds an event to the root, and fails if it was refused.
+func (s *scenario) do(e Event, err error) {
+	s.t.Helper()
+	if err == nil {
+		err = s.add(s.root, e)
+	}
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+// refusal is the rule of an error, or else its text. It is "" for nil.
+func refusal(err error) RuleCode {
+	if err == nil {
+		return ""
+	}
+	if r, ok := errors.AsType[*Rule](err); ok {
+		return r.Code
+	}
+	return RuleCode(err.Error())
+}
+
 // run tells a story.
 func (s *scenario) run(lines string) *scenario {
 	s.t.Helper()
@@ -175,7 +202,7 @@ func (s *scenario) act(office, verb string) error {
 		s.at += 2 * 86_400_000
 		return nil
 	}
-	a := Act{At: s.at, Account: "o1", Name: "Trần Văn Bình", Roles: s.roles, Office: office, Edition: 7}
+	a := s.by(office)
 	st := s.mine(office)
 	asked, _ := s.root.Open()
 	// Whether a chain has begun already is known where chains are kept, not to the functions that begin one.
@@ -351,6 +378,13 @@ func TestStatusesOnTheWay(t *testing.T) {
 		if got := s.plan.StatusIn(s.root); got != c.want || next != c.next {
 			t.Errorf("after %q: %s, next %q; want %s, next %q", c.line, got, next, c.want, c.next)
 		}
+	}
+}
+
+func TestOnlyARootIsReadyForTheReturn(t *testing.T) {
+	child := State{IsChild: true, First: "issue", Last: "hand", Done: "issue", Status: StatusDecided}
+	if got := planFor(t).StatusIn(child); got != StatusDecided {
+		t.Errorf("status = %s, want %s", got, StatusDecided)
 	}
 }
 

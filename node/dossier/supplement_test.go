@@ -248,3 +248,56 @@ func TestAReplyChangesOnlyWhatWasAsked(t *testing.T) {
 		t.Error("a reply that its portal did not sign verifies")
 	}
 }
+
+func TestOneMissingDocumentIsEnoughToAsk(t *testing.T) {
+	wants := []Want{{Title: "Bản vẽ", Reason: "Chưa có"}}
+	s := story(t).run("xa accept\nxa step")
+	if _, err := Ask(s.root, s.plan, s.by(xa), Asked{Wants: wants, Until: s.root.Due}); err != nil {
+		t.Errorf("ask the applicant: %v", err)
+	}
+
+	s.run("xa forward\nhuyen receive")
+	if _, err := SendBack(s.mine(huyen), s.plan, s.by(huyen), wants, ""); err != nil {
+		t.Errorf("send back: %v", err)
+	}
+}
+
+func TestAReplyEitherAnswersOrWithdrawsOrCorrects(t *testing.T) {
+	id := paper(1).Blob
+	for name, c := range map[string]struct {
+		Reply
+		valid bool
+	}{
+		"answers":               {Reply{Ask: id}, true},
+		"withdraws":             {Reply{Withdraw: true}, true},
+		"corrects":              {Reply{Revision: &Revision{}}, true},
+		"does nothing":          {Reply{}, false},
+		"answers and withdraws": {Reply{Ask: id, Withdraw: true}, false},
+	} {
+		c.Chain, c.Portal, c.At = id, huyen, 1
+		if err := c.Validate(); (err == nil) != c.valid {
+			t.Errorf("%s: error = %v, want valid = %v", name, err, c.valid)
+		}
+	}
+}
+
+func TestAPartialReplyAddsNoDemandAndMovesNoDate(t *testing.T) {
+	s := story(t).run("xa accept\nxa ask")
+	reply := s.reply(s.root, false)
+	rest := s.root.Pause.Wants[2:]
+
+	for name, c := range map[string]struct {
+		open  []Want
+		due   int64
+		valid bool
+	}{
+		"the rest stays open": {rest, s.root.Due, true},
+		"a later date":        {rest, s.root.Due + 1, false},
+		"another demand":      {[]Want{{Title: "Ảnh", Reason: "Chưa có"}}, s.root.Due, false},
+	} {
+		_, err := foldSupplemented(s.root, Signed{}, Supplemented{Reply: reply, Open: c.open, Due: c.due})
+		if (err == nil) != c.valid {
+			t.Errorf("%s: error = %v, want valid = %v", name, err, c.valid)
+		}
+	}
+}
