@@ -50,16 +50,29 @@ func (c *casePage) do(name string) {
 		c.fillAction(name, c.get(address).ok().form("/"+name))
 	}
 	c.t.say("%s", name)
+	c.t.cases.done++
 	event, form := eventOf(name), c.sent
+	if c.chain.Root != "" {
+		event = cmp.Or(eventsOfParts[name], event)
+	}
 	if name == "review" || name == "decide" || name == "correct" {
 		if !c.issue() {
 			return
+		}
+		if c.t.signsByHand(c.office) {
+			c.confirmHandSigning()
 		}
 	}
 	if event != "" && (name != "rectify" || c.chain.Root == "") { // a part only asks the root to rectify
 		c.dossier.actions = append(c.dossier.actions, toldAction{c.t.toldAt(c.office), c.chain.ID, event, form})
 	}
+	if name == "accept" && c.t.ordinary {
+		c.chargeAsProposed()
+	}
 }
+
+// eventsOfParts are what the office in charge records, where another counter has the root.
+var eventsOfParts = map[string]string{"extend": "apologised", "scan": "scan_added"}
 
 // eventOf is what the history must have after an action. A stop may have to wait for another office.
 func eventOf(name string) string {
@@ -119,7 +132,7 @@ func (c *casePage) fillAction(name string, f webclient.Form) {
 	case "return", "return_part":
 		c.warnsIfOutdated(d, c.chain)
 	}
-	c.complete(f, file, typed...)
+	c.complete(f, file, append(typed, c.typed...)...)
 	switch name {
 	case "rectify":
 		if c.chain.Root == "" {
@@ -128,7 +141,7 @@ func (c *casePage) fillAction(name string, f webclient.Form) {
 	case "stands":
 		d.outdated = nil
 	case "scan":
-		if t.oneIn(2) {
+		if t.oneIn(2) && !t.ordinary {
 			c.complete(c.get(c.offers[name]).link("/strike/").form("/strike/"), nil)
 			t.say("strike")
 		}

@@ -40,13 +40,12 @@ func (t *turn) fileAtCounter(d *toldDossier) { t.fileAtCounterWith(d) }
 // fileAtCounterWith also types pairs of names and values into the procedure's form.
 func (t *turn) fileAtCounterWith(d *toldDossier, typed ...string) {
 	typed = append(typed, "confirm", "store", "pay-means", "0")
-	const counter = "/desk/counter"
 	who := d.applicant
-	b := t.desk(d.keeper, oneOf(t, clerk, second)).get(counter)
-	b.fill(counter, "q", d.procedure, "identity", who.Identity, "name", who.Name, "phone", who.Phone)
+	b := t.desk(d.keeper, oneOf(t, clerk, second)).get(counterPage)
+	b.fill(counterPage, "q", d.procedure, "identity", who.Identity, "name", who.Name, "phone", who.Phone)
 	inCharge := string(oneOf(t, d.keeper, t.someCommune()))
 	for range 4 {
-		f := b.form(counter)
+		f := b.form(counterPage)
 		if slices.Contains(f.Choices["office"], inCharge) {
 			f.Values.Set("office", inCharge)
 		}

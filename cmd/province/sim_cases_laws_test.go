@@ -93,7 +93,8 @@ func (t *turn) checkDue(d *toldDossier, v chainView) {
 	if v.Accepted.IsZero() || v.Due.IsZero() {
 		return
 	}
-	moves := v.count("accepted", "supplemented", "extended", "duty_settled", "progressed", "reopened", "interrupted")
+	moves := v.count("accepted", "supplemented", "extended", "duty_settled", "progressed", "reopened", "interrupted",
+		"case_corrected")
 	if was := d.due; was.moves == moves && !was.date.Equal(v.Due) && !t.lossSince(was.at) {
 		t.fail("%s was due on %v, and is due on %v without a reason: %v", v.Code, was.date, v.Due, v.History)
 	}
@@ -104,7 +105,7 @@ func (t *turn) checkDue(d *toldDossier, v chainView) {
 func (t *turn) checkOneStory() {
 	exports := map[directory.OfficeCode]map[string]string{}
 	t.eachDossier(func(d *toldDossier, v chainView) {
-		if !d.isCasework() || v.Accepted.IsZero() {
+		if !d.isCasework() || v.Accepted.IsZero() || d.changedTo != nil {
 			return
 		}
 		state := text.VI.State(v.Status).Label

@@ -45,6 +45,7 @@ type casesRecord struct {
 	apiKeys  map[directory.OfficeCode]string
 	codes    []string // all that were told
 	outgoing []toldDocument
+	done     int // the actions at the pages of dossiers
 }
 
 // caseNotes is what the staff were told about one dossier.
@@ -58,6 +59,11 @@ type caseNotes struct {
 	due        toldDue
 	outdated   map[string]string // the note of a rectification, by the id of each result that was issued before it
 	templated  bool              // its result was made from a template
+
+	// Only the filings of ordinary stories set these.
+	inCharge            directory.OfficeCode
+	correct             bool         // it has all answers and documents, and its people have no other dossier
+	replaces, changedTo *toldDossier // by a change of procedure
 }
 
 // A toldAction is one that a page has confirmed.

@@ -27,6 +27,7 @@ type casePage struct {
 	offers  map[string]string // the addresses of the actions, by their names
 	main    string            // the action of the main button
 	wayward bool              // the officer chooses by the dice, and not what leads to an approval
+	typed   []string          // pairs of names and values that go before the usual ones
 }
 
 func (t *turn) openCase(d *toldDossier, v chainView, officer post) *casePage {
@@ -73,8 +74,16 @@ func (t *turn) workOn(d *toldDossier, steps int, until ...dossier.Status) chainV
 
 // advance presses the main button, or else does the first action of the straight way that is taken.
 func (c *casePage) advance() {
+	do := c.do
+	if c.t.ordinary {
+		do = func(name string) { c.mustDo(name) }
+		if c.says("Hồ sơ đã thay đổi, cần trình lại") { // an outdated proposal can be read, but not signed
+			delete(c.offers, "review")
+		}
+	}
+
 	for _, name := range slices.Concat([]string{c.main}, straightWay) {
-		if c.offers[name] != "" && c.t.try(func() { c.do(name) }) {
+		if c.offers[name] != "" && c.t.try(func() { do(name) }) {
 			return
 		}
 	}

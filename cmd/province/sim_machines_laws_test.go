@@ -33,7 +33,8 @@ func (t *turn) checkCounter(code directory.OfficeCode) {
 
 func (s *simulation) hasCounter(code directory.OfficeCode) bool {
 	keeper, readable := s.booksOf(code)
-	return keeper == code && readable && code != landDepartment
+	above := []directory.OfficeCode{landDepartment, financeDepartment, centre, committee}
+	return keeper == code && readable && !slices.Contains(above, code)
 }
 
 func (t *turn) checkMachinesRun() {

@@ -49,14 +49,14 @@ func (t *turn) setUpTill(code directory.OfficeCode) {
 	b := t.desk(code, head).get("/desk/fee-account")
 	b.fill("/fee-account", "bank", "970436", "number", bankAccountOf(code), "holder", "UBND").shows()
 	if code != islandCommune {
-		letters := fmt.Sprintf("A%c", 'A'+slices.Index(t.offices, code))
+		letters := fmt.Sprintf("A%c", "ABCDEGHKLMNPQRSTUVXY"[slices.Index(t.offices, code)])
 		b.get("/desk/receipts/setup").fill("/setup",
 			"provider", "own", "tax_code", "0000000000", "address", "Khánh Hòa", "letters", letters, "used", "0").shows()
 	}
 }
 
 func bankAccountOf(code directory.OfficeCode) string {
-	return "10000" + strings.TrimPrefix(string(code), "H32.")
+	return "10000" + strings.NewReplacer("H32.", "", "H", "").Replace(string(code))
 }
 
 // withPad types the next paper receipt into a form that needs one.

@@ -38,6 +38,9 @@ func play(t *testing.T, story script, r *reach) (o outcome) {
 		}()
 		defer catch(&o.failure)
 		s.reach = r
+		if story.isOrdinary() {
+			s.newTurn("founding", story[0].dice).must((*turn).planOrdinaryDays)
+		}
 		s.must("founding", (*turn).foundProvince)
 		for _, st := range story {
 			o.played = append(o.played, step{move: st.move, dice: st.dice})
@@ -45,7 +48,7 @@ func play(t *testing.T, story script, r *reach) (o outcome) {
 		}
 		s.mendAll()
 		s.checkLaws()
-		r.stories++
+		r.noteStory(s)
 	})
 	return o
 }
@@ -64,7 +67,7 @@ func catch[T any](into *T) {
 func (s *simulation) playStep(st *step) {
 	m, _ := moveNamed(st.move)
 	t := s.newTurn(st.move, st.dice)
-	day := directory.DateOf(time.Now())
+	day := time.Now().In(directory.Zone).Format("2006-01-02 15:04")
 	defer func() { st.note = fmt.Sprintf("%s %s", day, strings.Join(t.notes, "; ")) }()
 	st.passed = !t.try(func() { m.do(t) })
 	s.reach.steps++

@@ -24,7 +24,7 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// The offices with a node. The other departments have none.
+// The offices that have a node in every story.
 const (
 	homeCommune    directory.OfficeCode = "H32.22651"
 	wardCommune    directory.OfficeCode = "H32.22366"
@@ -36,7 +36,7 @@ const firstDay directory.Date = "2026-11-24"
 
 const password = "bien xanh cat trang"
 
-// simulatedProcedures are the catalogue. A small one keeps each morning's start short.
+// simulatedProcedures are in every catalogue. A small one keeps each morning's start short.
 var simulatedProcedures = []string{
 	"1.001193", "1.000656", "1.004873", "2.000635", // birth, death, marital status, extract
 	"1.013831", "1.012783", "1.013225", "1.001612", // sale of land, its certificate, building, shop
@@ -93,7 +93,7 @@ type simulation struct {
 	made      []*turn // the steps that did not pass
 	tables    []byte  // the JSON with which the province was founded
 	visits    int
-	ordinary  bool // the story has no upheaval but outages, and the whole catalogue
+	ordinary  bool // the story has no upheaval but outages, and draws from the whole catalogue
 	mended    bool // the story is over, and every upheaval has ended
 
 	hardware machinesRecord
@@ -101,7 +101,9 @@ type simulation struct {
 	lives    peopleRecord
 	money    moneyRecord
 	cases    casesRecord
-	answers  answersRecord
+
+	catalogue drawnCatalogue
+	answers   answersRecord
 }
 
 func newSimulation(w *world) *simulation {
@@ -123,7 +125,7 @@ func (t *turn) foundProvince() {
 	t.fatal(err)
 	t.verifier = verifier
 	t.foundDirectory()
-	tables := simulatedTables()
+	tables := t.simulatedTables()
 	t.tables, err = json.Marshal(tables)
 	t.fatal(err)
 	admin[server.Published](t.world, "dir-1", "/publish", tables)
@@ -137,10 +139,10 @@ func (t *turn) foundProvince() {
 	}
 }
 
-func simulatedTables() server.Publication {
+func (s *simulation) simulatedTables() server.Publication {
 	p := builtin.TablesOf(khanhhoa.TwoTiers)
 	p.Procedures = slices.DeleteFunc(p.Procedures, func(q directory.Procedure) bool {
-		return !slices.Contains(simulatedProcedures, q.Code)
+		return !slices.Contains(simulatedProcedures, q.Code) && !s.catalogue.has(q.Code)
 	})
 	for _, th := range themes() {
 		if th.publish != nil {
@@ -194,14 +196,18 @@ func (t *turn) setUpOffice(code directory.OfficeCode) {
 			th.setUp(t, code)
 		}
 	}
-	t.makeFirstBackup(code)
+	if !t.ordinary {
+		t.makeFirstBackup(code)
+	}
 }
 
 // servePages gives a node its pages, and a signing program with the keys of the office and of its signatories.
 func (s *simulation) servePages(m *machine, c *node.Config) {
 	c.HTTP = s.lan.ListenTCP(m.addr)
 	c.Pages = func(o *office.Office, n *node.Server) (http.Handler, error) {
-		o.Signing.Connect(s.signingProgram(o.Code))
+		if !s.signsByHand(o.Code) {
+			o.Signing.Connect(s.signingProgram(o.Code))
+		}
 		o.Signing.TrustIn(s.roots)
 		o.Webhooks.Transport = webhookReceiver{}
 		return nodepages.WithoutReading()(o, n)

@@ -22,13 +22,14 @@ const reachFile = "testdata/reach.txt"
 
 // reach is how much of the product some stories have met.
 type reach struct {
-	stories, steps, passed int
-	officeYears            float64
-	declared               map[string]bool // such as "action accepted" and "table till/receipts"
-	reached                map[string]bool // those, and such as "move certify"
-	occupied               map[string]bool // the places of those tables
-	pairs                  map[pair]bool
-	answers                map[string]tally // by their kind, such as "due dates"
+	stories, steps, passed      int
+	ordinary, dossiers, actions int // of the stories that have ended
+	procedures                  map[string]bool
+	declared                    map[string]bool // such as "action accepted" and "table till/receipts"
+	reached                     map[string]bool // those, and such as "move certify"
+	occupied                    map[string]bool // the places of those tables
+	pairs                       map[pair]bool
+	answers                     map[string]tally // by their kind, such as "due dates"
 }
 
 // A tally tells how often a value was held against the simulator's own answer, and how often it had none.
@@ -40,7 +41,21 @@ type pair struct{ action, upheaval string }
 func newReach() *reach {
 	return &reach{
 		declared: map[string]bool{}, reached: map[string]bool{}, occupied: map[string]bool{}, pairs: map[pair]bool{},
-		answers: map[string]tally{},
+		answers: map[string]tally{}, procedures: map[string]bool{},
+	}
+}
+
+// noteStory counts the dossiers of a story, and the actions that people took on them.
+func (r *reach) noteStory(s *simulation) {
+	r.stories++
+	if s.ordinary {
+		r.ordinary++
+	}
+
+	r.dossiers += len(s.dossiers)
+	r.actions += s.cases.done + len(s.money.entries) + len(s.money.bookings)
+	for _, d := range s.dossiers {
+		r.procedures[d.procedure] = true
 	}
 }
 
@@ -64,7 +79,7 @@ func (r *reach) answered() (line string) {
 // noteMove counts a move that did not pass. Earlier are those of the same story.
 func (r *reach) noteMove(t *turn, earlier []*turn) {
 	r.reached["move "+t.name] = true
-	if !isUpheaval(t.name) {
+	if t.ordinary || !isUpheaval(t.name) {
 		return
 	}
 	for _, e := range earlier {
@@ -143,11 +158,12 @@ func (r *reach) String() string {
 				}
 			}
 		}
-		return fmt.Sprintf("%d of %d %ss", reached, all, kind)
+		return fmt.Sprintf("%d of %d kinds of %s", reached, all, kind)
 	}
 	actions, upheavals := allMoves()
-	return fmt.Sprintf("%d stories, %d steps of which %d passed, %.0f office-years, %s, %s, %d of %d pairs",
-		r.stories, r.steps, r.passed, r.officeYears, count("action"), count("table"),
+	work := fmt.Sprintf("%d dossiers of %d procedures, %d actions", r.dossiers, len(r.procedures), r.actions)
+	return fmt.Sprintf("%d stories, %d of them ordinary, %s, %d steps of which %d passed, %s, %s, %d of %d pairs",
+		r.stories, r.ordinary, work, r.steps, r.passed, count("action"), count("table"),
 		len(r.pairs), len(actions)*len(upheavals)) + r.answered()
 }
 
@@ -184,7 +200,7 @@ func (r *reach) checkListed(t *testing.T) {
 // missing are the moves, actions and tables that were not reached and have no reason.
 func (r *reach) missing(t *testing.T) (names []string) {
 	reasons := readReasons(t)
-	for _, m := range slices.Concat(allMoves()) {
+	for _, m := range everyMove() {
 		reasons["move "+m.name] = ""
 	}
 	for _, name := range slices.Sorted(maps.Keys(reasons)) {

@@ -10,7 +10,7 @@ import (
 // that passed, then ever smaller pieces: delta debugging, Zeller and Hildebrandt, 2002.
 func shorten(best outcome, replays int, replay func(script) outcome) outcome {
 	stillFails := func(s script) bool {
-		if replays == 0 {
+		if replays == 0 || s.isOrdinary() != best.played.isOrdinary() {
 			return false
 		}
 		replays--
@@ -31,6 +31,14 @@ func shorten(best outcome, replays int, replay func(script) outcome) outcome {
 		}
 	}
 	return best
+}
+
+func TestAShortenedStoryStaysOrdinary(t *testing.T) {
+	replay := func(s script) outcome { return outcome{played: s, failure: &failure{of: "a law"}} }
+	got := shorten(replay(drawOrdinaryScript(1, 40)), 60, replay).played
+	if len(got) != 1 || !got.isOrdinary() {
+		t.Errorf("the story is\n%swant only its first line", got)
+	}
 }
 
 func TestAStoryIsShortenedToItsCause(t *testing.T) {

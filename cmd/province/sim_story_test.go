@@ -9,7 +9,8 @@ import (
 )
 
 // A script is the steps of a story. It is drawn before the run, and each step has its own dice, so any step can be
-// left out. As text it has a line for each step: "certify 4711 # what came of it".
+// left out. As text it has a line for each step: "certify 4711 # what came of it". An ordinary story begins with
+// the step [ordinaryDays], which must stay.
 type script []step
 
 type step struct {
@@ -23,7 +24,7 @@ type step struct {
 // Of a hundred steps, so many are upheavals and nights. The rest are actions.
 const upheavalShare, nightShare = 9, 3
 
-// drawScript makes the story of a seed. Each seed switches off a part of the moves, so that the others meet often.
+// drawScript makes a story of upheavals. Each seed switches off a part of the moves, so that the others meet often.
 // This is swarm testing: Groce and others, ISSTA 2012.
 func drawScript(seed uint64, steps int) (s script) {
 	dice := rand.New(rand.NewPCG(seed, 0))
@@ -52,8 +53,11 @@ func allMoves() (actions, upheavals []move) {
 	return actions, upheavals
 }
 
+// everyMove lists the moves of both kinds of story.
+func everyMove() []move { return append(slices.Concat(allMoves()), ordinaryMoves()...) }
+
 func moveNamed(name string) (move, bool) {
-	for _, m := range slices.Concat(allMoves()) {
+	for _, m := range everyMove() {
 		if m.name == name {
 			return m, true
 		}

@@ -1,5 +1,6 @@
-// The simulator plays years of a few offices from a seed: people work through the pages and the API, while upheavals
-// hit the machines. It holds what the offices show against its own record of what people were told.
+// The simulator plays a few offices from a seed: people work through the pages and the API. With an even seed,
+// upheavals hit the machines. An odd seed has ordinary days, with many dossiers from the whole catalogue.
+// It holds what the offices show against its own record of what people were told.
 // Begin with [theme], then read sim_story_test.go and sim_play_test.go.
 
 package province_test
@@ -21,6 +22,7 @@ import (
 type theme struct {
 	actions   []move // of people
 	upheavals []move
+	ordinary  []move // are drawn only in ordinary stories
 	laws      []law
 
 	publish   func(*server.Publication)         // changes the tables with which the province is founded
@@ -50,21 +52,28 @@ type law struct {
 
 // themes are in the order of mending. Laws are checked in the reverse order, so the census comes last.
 func themes() []theme {
-	return []theme{machinesTheme(), reformsTheme(), peopleTheme(), moneyTheme(), casesTheme(), timeTheme(), auditTheme()}
+	return []theme{
+		machinesTheme(), reformsTheme(), peopleTheme(), moneyTheme(), casesTheme(), timeTheme(),
+		ordinaryTheme(), auditTheme(),
+	}
 }
 
 // The lengths of stories in steps, and how many long ones together reach everything.
 const shortStory, longStory, enoughSeeds = 40, 160, 100
 
-// TestSimulator plays one short seed, or long ones with MOTCUA_LONG.
+// TestSimulator plays one short story of each kind, or long ones with MOTCUA_LONG.
 func TestSimulator(t *testing.T) {
-	seeds, steps := uint64(1), shortStory
+	seeds, steps := uint64(2), shortStory
 	if testenv.Long() {
 		seeds, steps = enoughSeeds, longStory
 	}
 	r := newReach()
 	for seed := range testenv.Seeds(seeds) {
-		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) { playOrFail(t, drawScript(seed, steps), r) })
+		draw := drawScript
+		if seed%2 == 1 {
+			draw = drawOrdinaryScript
+		}
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) { playOrFail(t, draw(seed, steps), r) })
 	}
 	t.Log(r)
 	if missing := r.missing(t); testenv.Long() && len(missing) > 0 {
