@@ -367,7 +367,8 @@ func checkFigures(c *Census) error {
 	}
 	for id := range c.chainIDs() {
 		s, want := c.StateOf(id), ""
-		if _, on := c.Offices[directory.OfficeCode(s.Office)]; on && s.Successor == "" && (s.IsChild || s.Code != "") {
+		replaced := s.Successor != "" || s.ChangedTo != ""
+		if _, on := c.Offices[directory.OfficeCode(s.Office)]; on && !replaced && (s.IsChild || s.Code != "") {
 			want = s.Office
 		}
 		if counted[id] != want {
