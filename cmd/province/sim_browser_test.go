@@ -26,6 +26,8 @@ type browser struct {
 	office directory.OfficeCode
 	client *http.Client
 
+	officer post // "" outside the desk
+
 	url    *url.URL // of the page shown
 	status int
 	body   string
@@ -58,7 +60,9 @@ func (s *simulation) transportFrom(addr string) *http.Transport {
 
 // desk is a member of staff who has just signed in.
 func (t *turn) desk(code directory.OfficeCode, p post) *browser {
-	return t.guest(code).signIn("motcua-desk-"+string(code), p.at(code).ID)
+	b := t.guest(code)
+	b.officer = p
+	return b.signIn("motcua-desk-"+string(code), p.at(code).ID)
 }
 
 // portal is a citizen who has just signed in.

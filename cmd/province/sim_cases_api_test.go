@@ -57,6 +57,7 @@ type chainView struct {
 	Office, Holder                directory.OfficeCode
 	Status                        dossier.Status
 	Accepted, Due                 time.Time
+	Bill                          billView
 	History                       []historyLine
 	Results                       []struct {
 		ID      string

@@ -61,6 +61,7 @@ type caseNotes struct {
 	templated  bool              // its result was made from a template
 
 	// Only the filings of ordinary stories set these.
+	receivedBy          post
 	inCharge            directory.OfficeCode
 	correct             bool         // it has all answers and documents, and its people have no other dossier
 	replaces, changedTo *toldDossier // by a change of procedure

@@ -7,20 +7,13 @@ import (
 	"strings"
 	"time"
 
+	"motcua/cmd/province/testdata/model"
 	"motcua/directory"
 	"motcua/node/signer/trial"
 )
 
-// certifications are the procedure of each book, and its rate in đồng: for each of the first two pages of a copy, for
-// a signature, and for a contract.
-var certifications = map[string]struct {
-	procedure string
-	rate      int
-}{
-	"copies":       {"2.000815", 2_000},
-	"signatures":   {"2.000884", 10_000},
-	"transactions": {"2.001035", 50_000},
-}
+// certifications are the procedures, by their books.
+var certifications = map[string]string{"copies": "2.000815", "signatures": "2.000884", "transactions": "2.001035"}
 
 // A toldEntry is a number in a book of certification.
 type toldEntry struct {
@@ -58,16 +51,29 @@ func (t *turn) certifyPapers() {
 	p := t.somebody()
 	book := oneOf(t, "copies", "copies", "copies", "signatures")
 	typed := []string{"identity", p.Identity, "name", p.Name}
+	lengths := []int{1, 2}
+	if t.ordinary { // the price falls with the third page, and has a ceiling
+		lengths = append(lengths, 3, 9, 250)
+	}
+
+	price := 0
 	for i := range oneOf(t, 1, 1, 2) {
+		pages := oneOf(t, lengths...)
+		copies := oneOf(t, 1, 2, 20)
+		price += t.priceOfEntry(book, pages, copies)
 		line := fmt.Sprintf("p%d-", i+1)
 		typed = append(typed, line+"paper", t.documentTitle(i),
-			line+"pages", oneOf(t, "1", "2"), line+"copies", oneOf(t, "1", "2", "20"))
+			line+"pages", fmt.Sprint(pages), line+"copies", fmt.Sprint(copies))
 		if book == "signatures" {
 			typed = append(typed, line+"kind", "signature")
 		}
 	}
 	b := t.desk(t.someCommune(), t.someCashier()).get("/desk/certify")
-	t.certifyVisit(b.fill("/certify", typed...), p, book)
+	v := t.certifyVisit(b.fill("/certify", typed...), p, book)[0].visit
+	t.reach.noteAnswer("fees", true)
+	if paid := t.paidFor(v.toldDossier); paid != price {
+		t.fail("%s has paid %d đồng, want %d for %q", v.code, paid, price, typed)
+	}
 }
 
 // certifyContract certifies a sale of land, or only receives it: see [turn.enterAgain].
@@ -80,7 +86,7 @@ func (t *turn) certifyContract() {
 	t.checkStopsShown(b.ok(), plot)
 	if t.oneIn(4) {
 		v := t.receiveVisit(b.fill("/deed", "outcome", "later"), seller, "transactions")
-		t.noteBookings(b, v.toldDossier, nil, certifications[v.book].rate)
+		t.noteBookings(b, v.toldDossier, nil, t.priceOfEntry(v.book, 0, 0))
 		return
 	}
 	t.certifyVisit(b, seller, "transactions")
@@ -104,7 +110,7 @@ func (t *turn) receiveVisit(b *browser, p *person, book string) *certifiedVisit 
 		t.pass("the clock is in doubt, or no signer with a key is present")
 	}
 	d := &toldDossier{
-		told: t.toldAt(b.office), applicant: p, procedure: certifications[book].procedure,
+		told: t.toldAt(b.office), applicant: p, procedure: certifications[book],
 		chain: b.url.Query().Get("done"), keeper: b.office, forCertification: true,
 	}
 	t.tellCode(d, b.get(d.page()).shows().find(dossierCode))
@@ -174,7 +180,7 @@ func (t *turn) noteEntries(b *browser, v *certifiedVisit, earlier []string) (add
 		_, err := fmt.Sscanf(path.Base(address), "%d-"+v.book+"-%d", &e.year, &e.number)
 		t.fatal(err)
 		e.title = b.get(address).shows().find(`(Văn bản \d+/\d)`)
-		e.fee = priceOfEntry(v.book, amountIn(b.find(`(\d+) trang`)), amountIn(b.find(`× (\d+) bản`)))
+		e.fee = t.priceOfEntry(v.book, amountIn(b.find(`(\d+) trang`)), amountIn(b.find(`× (\d+) bản`)))
 		t.noteNumber(b.office, "entry", e.ref())
 		for _, other := range t.money.entries {
 			if other.title == e.title && other.holds() && !t.mayBeLost(other.told) {
@@ -190,15 +196,14 @@ func (t *turn) noteEntries(b *browser, v *certifiedVisit, earlier []string) (add
 	return added
 }
 
-func priceOfEntry(book string, pages, copies int) int {
-	rate := certifications[book].rate
-	switch book {
-	case "copies":
-		return rate * pages * max(copies, 1) // an electronic copy is one
-	case "signatures":
-		return rate * copies
+// priceOfEntry asks the model. Each signed copy is a case, and a contract is one.
+func (t *turn) priceOfEntry(book string, pages, copies int) int {
+	o := model.Order{Day: today().Time(), Channel: "direct", Pages: pages, Copies: copies}
+	o.Case.Procedure = t.published().Procedure(certifications[book])
+	if book == "signatures" {
+		o.Cases = copies
 	}
-	return rate
+	return t.tariffsAt(homeCommune).Prices(o)[0]
 }
 
 // feesOf is what a visit costs by the rates.

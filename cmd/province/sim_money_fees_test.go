@@ -9,12 +9,16 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/dossier"
 	webclient "motcua/node/testdata/browser"
-	"motcua/node/till"
 )
 
 const bookDay = "02/01/2006" // how the pages write a day
+
+func bookDayOf(at time.Time) string { return at.In(directory.Zone).Format(bookDay) }
+
+// The means of payment as forms name them, and cash as pages name it.
+const payLater, payCash, payTransfer = "0", "1", "2"
+const inCash = "tiền mặt"
 
 // A billLine is a payment on a dossier's page, or its refund.
 type billLine struct {
@@ -29,7 +33,10 @@ type billLine struct {
 type booking struct {
 	told
 	billLine
-	dossier *toldDossier
+	dossier  *toldDossier
+	cashier  post
+	closed   bool
+	transfer *toldTransfer // nil for cash
 }
 
 // A toldClosing is cash that a cashier has handed over.
@@ -42,7 +49,7 @@ type toldClosing struct {
 func (t *turn) someCashier() post { return oneOf(t, clerk, clerk, second) }
 
 // someMeans is cash or a transfer, as forms name them.
-func (t *turn) someMeans() string { return oneOf(t, "1", "1", "2") }
+func (t *turn) someMeans() string { return oneOf(t, payCash, payCash, payTransfer) }
 
 // setUpTill gives an office a bank account and electronic receipts. The island writes its receipts on paper.
 func (t *turn) setUpTill(code directory.OfficeCode) {
@@ -53,6 +60,9 @@ func (t *turn) setUpTill(code directory.OfficeCode) {
 		b.get("/desk/receipts/setup").fill("/setup",
 			"provider", "own", "tax_code", "0000000000", "address", "Khánh Hòa", "letters", letters, "used", "0").shows()
 	}
+	if t.ordinary {
+		t.enterOwnRate(code)
+	}
 }
 
 func bankAccountOf(code directory.OfficeCode) string {
@@ -62,10 +72,14 @@ func bankAccountOf(code directory.OfficeCode) string {
 // withPad types the next paper receipt into a form that needs one.
 func (t *turn) withPad(f webclient.Form) webclient.Form {
 	if f.Values.Has("series") && !f.Values.Has("payer") {
-		f.Values.Set("series", "BL/26")
-		f.Values.Set("number", fmt.Sprintf("%07d", t.money.pad+1))
+		f.Fill(t.nextOfPad("")...)
 	}
 	return f
+}
+
+// nextOfPad is the next paper receipt, as pairs of names and values. The names get a prefix.
+func (t *turn) nextOfPad(prefix string) []string {
+	return []string{prefix + "series", "BL/26", prefix + "number", fmt.Sprintf("%07d", t.money.pad+1)}
 }
 
 var paymentWords = regexp.MustCompile(`^([\d.]+) ₫ (tiền mặt|chuyển khoản), biên lai (\S+ \d+) ` +
@@ -93,7 +107,7 @@ func (b *browser) bill(d *toldDossier) (lines []billLine) {
 }
 
 // noteBookings records what a bill has gained. It must add up to the money that has changed hands.
-func (t *turn) noteBookings(b *browser, d *toldDossier, before []billLine, handed int) {
+func (t *turn) noteBookings(b *browser, d *toldDossier, before []billLine, handed int) (added []*booking) {
 	booked := 0
 	for i, line := range b.bill(d) {
 		if slices.Contains(before, line) {
@@ -103,15 +117,40 @@ func (t *turn) noteBookings(b *browser, d *toldDossier, before []billLine, hande
 			t.noteNumber(b.office, "receipt", line.receipt)
 			t.money.pad++
 		}
-		x := &booking{told: t.toldAt(b.office), billLine: line, dossier: d}
+		x := &booking{told: t.toldAt(b.office), billLine: line, dossier: d, cashier: b.officer}
 		x.dice += uint32(i)
 		t.money.bookings = append(t.money.bookings, x)
+		added = append(added, x)
 		booked += line.sum
 	}
 	t.say("%d đồng for %s", handed, d.code)
 	if booked != handed {
 		t.fail("%d đồng have changed hands, and %s books %d: %s", handed, d.code, booked, b.text())
 	}
+
+	t.noteTransfers(added)
+	return added
+}
+
+// notePayment is [turn.noteBookings] for one payment of today. The means is named as in forms.
+func (t *turn) notePayment(b *browser, d *toldDossier, before []billLine, handed int, means string) []*booking {
+	added := t.noteBookings(b, d, before, handed)
+	for _, x := range added {
+		if (x.means == inCash) != (means == payCash) || x.day != bookDayOf(x.at) {
+			t.fail("%s has paid today by means %s, and books %v", d.code, means, x.billLine)
+		}
+	}
+	return added
+}
+
+// askedFor is the amount in the form for a payment. It must be the model's debt.
+func (t *turn) askedFor(d *toldDossier, f webclient.Form) int {
+	asked := amountIn(f.Values.Get("amount"))
+	known := d.isCasework() && t.chargeOf(d).said && !t.lossSince(d.at)
+	if known && asked != t.debtOf(d) {
+		t.fail("%s of %s is asked for %d đồng, want %d", d.code, d.procedure, asked, t.debtOf(d))
+	}
+	return asked
 }
 
 func (t *turn) paidFor(d *toldDossier) (sum int) {
@@ -128,7 +167,8 @@ func (t *turn) someBill(action string) (*browser, *toldDossier, []billLine) {
 	var tried []*toldDossier
 	for {
 		d := pick(t, t.dossiers, func(d *toldDossier) bool {
-			return d.code != "" && d.chain != "" && t.isOn(d.keeper) && !slices.Contains(tried, d) && len(tried) < 6
+			isThere := d.code != "" && d.chain != "" && t.isOn(d.keeper)
+			return isThere && t.mayOffer(d, action) && !slices.Contains(tried, d) && len(tried) < 6
 		})
 		b := t.desk(d.keeper, t.someCashier())
 		lines := b.bill(d)
@@ -139,13 +179,30 @@ func (t *turn) someBill(action string) (*browser, *toldDossier, []billLine) {
 	}
 }
 
+// mayOffer narrows the search among the many dossiers of an ordinary story.
+func (t *turn) mayOffer(d *toldDossier, action string) bool {
+	switch {
+	case !t.ordinary:
+		return true
+	case action == "/refund":
+		return t.paidFor(d) > 0
+	}
+	return d.isCasework() && t.chargeOf(d).total > t.paidFor(d)
+}
+
 func (t *turn) chargeFee() {
 	b, d, _ := t.someBill("/charge")
 	t.setFee(b, d, oneOf(t, 2_000, 8_000, 60_000))
 }
 
 func (t *turn) setFee(b *browser, d *toldDossier, amount int) {
-	b.link("/charge").fill("/charge", "fee-0", fmt.Sprint(amount), "reason", "Tính lại").ok()
+	f := b.link("/charge").form("/charge")
+	if !f.Values.Has("fee-0") {
+		t.pass("the first fee is that of another case")
+	}
+
+	b.send(f, nil, "fee-0", fmt.Sprint(amount), "reason", "Tính lại").ok()
+	t.noteTypedFee(d, b.sent)
 	t.say("%s costs %d đồng", d.code, amount)
 	t.money.repriced = append(t.money.repriced, d.chain)
 }
@@ -163,48 +220,12 @@ func (t *turn) someDebt() (b *browser, d *toldDossier, lines []billLine) {
 func (t *turn) payFee() {
 	b, d, before := t.someDebt()
 	f := t.withPad(b.link("/pay").form("/pay"))
-	amount := amountIn(f.Values.Get("amount")) / oneOf(t, 1, 1, 2)
+	amount := t.askedFor(d, f) / oneOf(t, 1, 1, 2)
 	b.send(f, nil, "amount", fmt.Sprint(amount), "means", t.someMeans()).ok()
 	if t.oneIn(3) {
 		b.send(f, nil)
 	}
-	t.noteBookings(b, d, before, amount)
-}
-
-// payByBank transfers what is owed. The clerk uploads the bank's statement twice, and assigns what still waits.
-func (t *turn) payByBank() {
-	b, d, before := t.someDebt()
-	f := b.link("/pay").form("/pay")
-	if !f.Values.Has("payer") {
-		t.pass("%s writes its receipts by hand", b.office)
-	}
-	if t.lookUp(d).Status == dossier.StatusStopped {
-		t.pass("nobody is asked to pay for a stopped dossier")
-	}
-	amount := amountIn(f.Values.Get("amount"))
-	if slices.ContainsFunc(before, func(l billLine) bool { return l.sum == amount && l.means != "tiền mặt" }) {
-		t.pass("the office would take it for the transfer that it has recorded")
-	}
-	const layout = "Số tài khoản: %s\nNgày giao dịch;Số tham chiếu;Ghi nợ;Ghi có;Nội dung\n%s;FT%d;;%d;%s\n"
-	words := till.PurposeOf(d.code)
-	statement := fmt.Appendf(nil, layout, bankAccountOf(b.office), today().Time().Format(bookDay), t.dice, amount, words)
-	for range 2 {
-		b.send(b.get("/desk/statement").form("/statement"), upload("file", "sao-ke.csv", statement)).ok()
-		for _, confirmation := range b.page.Main().Forms() {
-			b.send(confirmation, nil, "checked", "true").ok()
-		}
-	}
-	time.Sleep(time.Second)
-	for link := range b.get("/desk/credits").page.Main().All("a") {
-		if link.Text() == fmt.Sprint("FT", t.dice) && isUnbooked(b.get(link.Get("href"))) {
-			b.fill("", "code", d.code).shows()
-		}
-	}
-	t.noteBookings(b, d, before, amount)
-}
-
-func isUnbooked(credit *browser) bool {
-	return strings.Contains(credit.page.Main().Text(), "Chưa ghi thu")
+	t.notePayment(b, d, before, amount, f.Values.Get("means"))
 }
 
 // refundFee gives the oldest payment of a dossier back, or a part of it.
@@ -218,7 +239,18 @@ func (t *turn) refundFee() {
 		f.Values.Set("amount", fmt.Sprint(amount))
 	}
 	b.send(f, nil, "payment", f.Choices.Get("payment"), "reason", "Thu nhầm").ok()
-	t.noteBookings(b, d, before, -amount)
+	if f.Values.Get("amount") != "" {
+		t.lowerFee(d, amount)
+	}
+
+	refund := t.noteBookings(b, d, before, -amount)[0]
+	isOwedAgain := f.Values.Get("amount") == "" && t.debtOf(d) >= amount && d.ended.IsZero()
+	if x := refund.transfer; isOwedAgain && x != nil && x.credit != nil {
+		x.credit.reversed += amount
+	}
+	if t.ordinary {
+		time.Sleep(time.Second) // a payment in the same instant would count as its replacement
+	}
 }
 
 // replaceReceipt corrects the payer and the means of a receipt. No money changes hands.
@@ -241,18 +273,60 @@ func (t *turn) refundOf(paid *booking) *booking {
 	return nil
 }
 
+// paymentOf is the payment that a booking makes or refunds.
+func (t *turn) paymentOf(x *booking) *booking {
+	for _, paid := range slices.Backward(t.money.bookings) {
+		if paid.sum > 0 && paid.dossier == x.dossier && paid.receipt == x.receipt {
+			return paid
+		}
+	}
+	t.fail("nobody has paid %v", x.billLine)
+	return nil
+}
+
+// emptyDrawer holds the cash of a closing against what the cashier has taken on that day since her last one.
+func (t *turn) emptyDrawer(code directory.OfficeCode, cashier post, day string, cash int) {
+	want := 0
+	known := true
+	for _, x := range t.money.bookings {
+		if x.office != code || x.day != day {
+			continue
+		}
+		known = known && t.mustBeBooked(x.told) && !t.lossSince(x.at)
+		if x.closed || x.cashier != cashier {
+			continue
+		}
+
+		x.closed = true
+		if x.means == inCash {
+			want += x.sum
+		}
+	}
+
+	if cash != 0 || want != 0 {
+		t.reach.noteAnswer("cash closings", known)
+	}
+	if known && cash != want {
+		t.fail("the %s of %s closes %s with %d đồng, and has taken %d", cashier, code, day, cash, want)
+	}
+}
+
 // closeCash has the cashiers of a day hand their cash over, perhaps years later.
 func (t *turn) closeCash() {
-	x := pick(t, t.money.bookings, func(*booking) bool { return true })
+	x := pick(t, t.money.bookings, func(x *booking) bool { return !t.ordinary || !x.closed })
 	earlier := len(t.money.closings)
 	for _, cashier := range posts {
 		b := t.desk(x.office, cashier).get("/desk/cash?day=" + x.day)
 		if !strings.Contains(b.body, `name="counted"`) {
+			if t.ordinary { // nobody has closed it on paper
+				t.emptyDrawer(x.office, cashier, x.day, 0)
+			}
 			continue
 		}
 		cash := amountIn(b.find(`Tiền mặt theo sổ (\S+)`))
 		counted := fmt.Sprint(max(cash, 0))
 		b.fill("/cash", "counted", counted, "to", "Thủ quỹ").ok()
+		t.emptyDrawer(x.office, cashier, x.day, cash)
 		c := &toldClosing{told: t.toldAt(x.office), name: path.Base(b.url.Path), day: x.day, cash: cash}
 		t.noteNumber(x.office, "closing", c.name)
 		t.money.closings = append(t.money.closings, c)
@@ -266,10 +340,4 @@ func (t *turn) closeCash() {
 	if len(t.money.closings) == earlier {
 		t.pass("%s has no open cash of %s", x.office, x.day)
 	}
-}
-
-// reportReceipts makes the summaries for the tax office, and delivers one by hand.
-func (t *turn) reportReceipts() {
-	b := t.desk(t.someCommune(), head).get("/desk/receipts").fill("/receipts").ok()
-	b.get(oneOf(t, b.links("/summaries/")...)).fill("", "reference", fmt.Sprint("TB-", t.dice)).ok()
 }

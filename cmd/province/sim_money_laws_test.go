@@ -88,8 +88,8 @@ func (t *turn) checkNothingToEnter() {
 const receiptYears = 10
 
 // mustBeBooked tells whether neither a loss nor the end of its retention may have taken a booking.
-func (t *turn) mustBeBooked(x *booking) bool {
-	return !t.mayBeLost(x.told) && today().Time().Year() <= x.at.Year()+receiptYears
+func (t *turn) mustBeBooked(x told) bool {
+	return !t.mayBeLost(x) && today().Time().Year() <= x.at.Year()+receiptYears
 }
 
 // checkMoney finds every booking once in the book of fees, with its receipt, and every closing.
@@ -103,7 +103,7 @@ func (t *turn) checkMoney() {
 		return days[page]
 	}
 	for _, x := range t.money.bookings {
-		if t.canReadBooks(x.office) && t.mustBeBooked(x) {
+		if t.canReadBooks(x.office) && t.mustBeBooked(x.told) {
 			b := open(x.office, x.day)
 			t.checkBooked(b, x)
 			t.checkReceipt(b, x)
@@ -185,7 +185,7 @@ func (t *turn) checkCash(day *browser) {
 	if total := amountIn(day.find(`Tất cả (\S+) ₫`)); total != sumOfColumn(rows, amountColumn) {
 		t.fail("%s %s does not add up to %d đồng: %v", day.office, day.url, total, rows)
 	}
-	rows = slices.DeleteFunc(rows, func(row bookRow) bool { return !strings.HasSuffix(row[amountColumn], "tiền mặt") })
+	rows = slices.DeleteFunc(rows, func(row bookRow) bool { return !strings.HasSuffix(row[amountColumn], inCash) })
 	drawers := day.bookRows("Tiền mặt theo sổ")
 	if sumOfColumn(drawers, "Tiền mặt theo sổ") != sumOfColumn(rows, amountColumn) {
 		t.fail("%s %s: the cashiers have %v, and the book %v", day.office, day.url, drawers, rows)
@@ -209,7 +209,7 @@ func (t *turn) checkExportedBooks() {
 		}
 	}
 	for _, x := range t.money.bookings {
-		if x.sum > 0 && t.mustBeBooked(x) {
+		if x.sum > 0 && t.mustBeBooked(x.told) {
 			expect("thu_phi", bookRow{"bien_lai": x.receipt, "ma_co_quan": string(x.office), "so_tien": fmt.Sprint(x.sum)})
 		}
 	}

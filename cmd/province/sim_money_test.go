@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"motcua/cmd/province/testdata/model"
 	"motcua/directory"
 )
 
@@ -20,6 +21,13 @@ type moneyRecord struct {
 	repriced []string // the chains in which an officer has set a fee of her own
 	numbers  []string // every legal number, with its office and its kind
 	pad      int      // the last number on the pads of paper receipts
+
+	tariffs      *model.Tariffs
+	typedCharges map[*toldDossier]charge
+	transfers    []*toldTransfer
+	credits      []*bankCredit
+	taxOffice    []taxLine
+	replaced     []string // the receipts of whose replacement the tax office knows
 }
 
 // moneyTheme certifies documents, and takes and refunds fees.
@@ -39,11 +47,20 @@ func moneyTheme() theme {
 			{name: "lift-stop", weight: 1, do: (*turn).liftStop},
 			{name: "charge", weight: 2, do: (*turn).chargeFee},
 			{name: "pay", weight: 3, do: (*turn).payFee},
-			{name: "bank-statement", weight: 2, do: (*turn).payByBank},
+			{name: "bank-statement", weight: 2, do: func(t *turn) { t.payByBank(false) }},
+			{name: "careless-transfer", weight: 1, do: func(t *turn) { t.payByBank(true) }},
 			{name: "refund", weight: 3, do: (*turn).refundFee},
 			{name: "replace-receipt", weight: 2, do: (*turn).replaceReceipt},
 			{name: "close-cash", weight: 5, do: (*turn).closeCash},
 			{name: "report-receipts", weight: 1, do: (*turn).reportReceipts},
+			{name: "report-all-receipts", weight: 3, do: (*turn).reportAllReceipts},
+		},
+		ordinary: []move{
+			{name: "pay-at-filing", weight: 10, do: func(t *turn) { t.payAtFiling(t.someMeans(), pricedProcedures...) }},
+			{name: "pay-at-return", weight: 2, do: (*turn).payAtReturn},
+			{name: "correct-paid-case", weight: 2, do: (*turn).correctPaidCase},
+			{name: "change-paid-procedure", weight: 1, do: (*turn).changePaidProcedure},
+			{name: "record-transfer", weight: 3, do: (*turn).recordTransfer},
 		},
 		laws: []law{
 			{name: "the books have every entry", check: (*turn).checkEntries},
@@ -51,12 +68,19 @@ func moneyTheme() theme {
 			{name: "a copy holds until it is recalled", check: (*turn).checkElectronicCopies},
 			{name: "a stop notice holds until it is lifted", check: (*turn).checkStops},
 			{name: "the books have all money", check: (*turn).checkMoney},
+			{name: "the books agree with the bank", check: (*turn).checkBank},
+			{name: "the tax office has each receipt once", check: (*turn).checkTaxOffice},
 			{name: "the export equals the books", atRest: true, check: (*turn).checkExportedBooks},
 		},
 		setUp:    (*turn).setUpTill,
-		mend:     (*turn).settleAllFees,
+		mend:     (*turn).mendMoney,
 		explains: (*turn).explainsMoney,
 	}
+}
+
+func (t *turn) mendMoney() {
+	t.settleAllFees()
+	t.deliverAllSummaries()
 }
 
 // explainsMoney knows of fees that nobody has settled yet, and of refunds that a loss has taken from their dossiers.
@@ -74,7 +98,7 @@ func (t *turn) explainsMoney(code directory.OfficeCode, d difference) bool {
 	case d.Kind != "fee_unsettled" && d.Kind != "fee_differs":
 		return false
 	case i < 0:
-		return slices.Contains(t.money.repriced, d.Chain)
+		return slices.Contains(t.money.repriced, d.Chain) || t.isOverpaid(d.Chain)
 	}
 	v := t.money.visits[i]
 	keeper, _ := t.booksOf(v.office)

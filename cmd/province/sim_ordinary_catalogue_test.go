@@ -41,7 +41,7 @@ func (t *turn) drawCatalogue() {
 		return p.Field == "authentication"
 	})
 
-	codes := append([]string{investment}, simulatedProcedures...)
+	codes := slices.Concat([]string{investment}, simulatedProcedures, pricedProcedures)
 	for range drawnProcedures {
 		p := t.someProcedure(func(p directory.Procedure) bool { return !slices.Contains(codes, p.Code) })
 		codes = append(codes, p.Code)

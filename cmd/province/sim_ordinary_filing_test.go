@@ -99,6 +99,7 @@ func (b *browser) finishVisit(d *toldDossier, typed ...string) {
 		if d.chain != "" {
 			d.told = t.toldAt(d.keeper)
 			d.filed = b.sent
+			d.receivedBy = b.officer
 			t.tellCode(d, b.find(dossierCode))
 			t.dossiers = append(t.dossiers, d)
 			t.say("%s", d.code)
@@ -232,14 +233,20 @@ func (t *turn) changeProcedure() {
 	right := t.someProcedure(func(p directory.Procedure) bool {
 		return p.Office == office && p.Code != wrong.procedure && p.Limit.Amount > 0
 	})
+	c.changeTo(right.Code)
+}
 
-	d := &toldDossier{applicant: wrong.applicant, keeper: wrong.keeper, procedure: right.Code}
+// changeTo returns the dossier that takes this one's place. Pairs of names and values are typed at the counter.
+func (c *casePage) changeTo(procedure string, typed ...string) *toldDossier {
+	t, wrong := c.t, c.dossier
+	d := &toldDossier{applicant: wrong.applicant, keeper: wrong.keeper, procedure: procedure}
 	d.inCharge = wrong.inCharge
 	d.channel = wrong.channel
 	d.replaces = wrong
-	t.insist(c.office, func() { c.link("?change=").fill(counterPage, "q", right.Code).finishVisit(d) })
+	t.insist(c.office, func() { c.link("?change=").fill(counterPage, "q", procedure).finishVisit(d, typed...) })
 
 	wrong.changedTo = d
 	c.note("procedure_changed", d.filed)
 	t.lookUp(wrong)
+	return d
 }

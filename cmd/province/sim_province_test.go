@@ -113,6 +113,7 @@ func newSimulation(w *world) *simulation {
 	}
 	s.successors = map[directory.OfficeCode]directory.OfficeCode{}
 	s.handingOver = map[directory.OfficeCode]bool{}
+	s.money.typedCharges = map[*toldDossier]charge{}
 	w.offices = []directory.OfficeCode{landDepartment, homeCommune, wardCommune, islandCommune}
 	w.configure = s.servePages
 	w.abort = func(err error) { panic(&failure{of: "the province", what: err.Error()}) }
@@ -126,6 +127,9 @@ func (t *turn) foundProvince() {
 	t.verifier = verifier
 	t.foundDirectory()
 	tables := t.simulatedTables()
+	if t.ordinary {
+		t.publishRates(&tables)
+	}
 	t.tables, err = json.Marshal(tables)
 	t.fatal(err)
 	admin[server.Published](t.world, "dir-1", "/publish", tables)

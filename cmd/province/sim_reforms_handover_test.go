@@ -124,14 +124,6 @@ func (t *turn) confirmCash(code directory.OfficeCode) {
 	}
 }
 
-func (t *turn) deliverSummaries(code directory.OfficeCode) {
-	b := t.desk(code, head).get("/desk/receipts")
-	t.try(func() { b.fill("/receipts") })
-	for _, summary := range b.links("/summaries/") {
-		t.try(func() { b.get(summary).fill("", "reference", fmt.Sprint("TB-", t.dice)) })
-	}
-}
-
 // retireAfterGrace comes before the directory, which would revoke such keys in the middle of some step.
 func (t *turn) retireAfterGrace() {
 	for _, p := range t.reforms.plans {

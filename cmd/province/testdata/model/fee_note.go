@@ -1,0 +1,35 @@
+package model
+
+import (
+	"fmt"
+	"strings"
+)
+
+// unitWords begin the notes of fees that are counted.
+var unitWords = map[string]string{
+	"Mỗi bản sao": "copy", "Mỗi trang": "page",
+	"Mỗi trường hợp": "case", "Mỗi giao dịch": "case", "Mỗi văn bản": "case", "Mỗi di chúc": "case",
+}
+
+// rate reads a fee's own amount and note. It knows the wordings of the built-in catalogue.
+func (f ListedFee) rate() Rate {
+	r := Rate{Amount: ByOfficer}
+	if strings.HasSuffix(f.Note.VI, "(nộp trực tiếp)") {
+		r.Channels = []string{"direct"}
+	}
+	if f.ByRule {
+		return r
+	}
+
+	r.Amount = int(f.Amount)
+	for words, unit := range unitWords {
+		if strings.HasPrefix(f.Note.VI, words) {
+			r.Per = unit
+		}
+	}
+
+	// Any other note leaves these at 0.
+	const falling = "Mỗi trang; từ trang thứ %d thu %d đồng, tối đa %d đồng một bản"
+	_, _ = fmt.Sscanf(strings.ReplaceAll(f.Note.VI, ".", ""), falling, &r.FromPage, &r.Later, &r.Most)
+	return r
+}
