@@ -26,7 +26,25 @@ func TestTheModelSharesNoCode(t *testing.T) {
 
 // answersRecord is what the model needs beside the dossiers.
 type answersRecord struct {
-	tables *model.Tables
+	tables  *model.Tables
+	outages []toldOutage
+}
+
+// answersTheme holds due dates and counts against the model. [turn.checkDossiers] checks dates and warnings.
+func answersTheme() theme {
+	return theme{
+		ordinary: []move{
+			{name: "ask-due-date", weight: 4, do: (*turn).askDueDate},
+			{name: "read-reports", weight: 2, do: (*turn).readReports},
+			{name: "order-outage", weight: 2, do: (*turn).orderOutage},
+			{name: "await-tax-office", weight: 2, do: (*turn).awaitTaxOffice},
+			{name: "reopen-stopped", weight: 2, do: (*turn).reopenStopped},
+		},
+		laws: []law{
+			{name: "the month's counts are right", check: (*turn).checkEveningCounts},
+			{name: "the year's counts are right", atRest: true, check: (*turn).checkYearCounts},
+		},
+	}
 }
 
 // published are the tables as the model reads them.
@@ -41,16 +59,18 @@ func (s *simulation) published() *model.Tables {
 
 // filingOf is what was typed to file a dossier, before any correction.
 func (s *simulation) filingOf(d *toldDossier) model.Filing {
+	byPortal := d.alias != ""
+	named := cmp.Or(string(d.inCharge), d.filed.Get("office"), string(d.office))
 	f := model.Filing{
 		Procedure: d.procedure,
-		Office:    cmp.Or(s.published().Procedure(d.procedure).Office, d.filed.Get("office"), string(d.office)),
+		Office:    cmp.Or(s.published().Procedure(d.procedure).Office, named),
 		Form:      url.Values{},
-		Complete:  d.channel == online,
+		Complete:  byPortal,
 	}
 
 	for control, values := range d.filed {
 		field, ofForm := strings.CutPrefix(control, "form-") // a portal's controls have no prefix
-		if ofForm || d.channel == online {
+		if ofForm || byPortal {
 			f.Form[field] = values
 		}
 	}

@@ -138,6 +138,10 @@ func (c *casePage) fillAction(name string, f webclient.Form) {
 		if c.chain.Root == "" {
 			d.outdate(c.chain, note)
 		}
+	case "stop", "discontinue":
+		if name == "discontinue" || c.chain.Holder != c.office {
+			d.requests = append(d.requests, toldAction{told: t.toldAt(c.office), event: "discontinued", form: c.sent})
+		}
 	case "stands":
 		d.outdated = nil
 	case "scan":

@@ -51,7 +51,9 @@ func (b *browser) decode(into any) {
 
 // A chainView is a dossier, or the part that an office was asked for, as the API shows it.
 type chainView struct {
-	at directory.OfficeCode
+	at       directory.OfficeCode
+	timeline []stampedLine
+	warningsView
 
 	ID, Root, Code, Step, Outcome string
 	Office, Holder                directory.OfficeCode
@@ -93,8 +95,11 @@ func (t *turn) chainAt(code directory.OfficeCode, id string) (v chainView, found
 	if b.status == http.StatusNotFound || b.status == http.StatusGone {
 		return v, false
 	}
+	var stamped struct{ History []stampedLine }
 	b.decode(&v)
+	b.decode(&stamped)
 	v.at = code
+	v.timeline = stamped.History
 	return v, true
 }
 
@@ -117,6 +122,7 @@ func (t *turn) lookUp(d *toldDossier) chainView {
 		d.ended = time.Now()
 	}
 	d.chain = v.ID
+	d.seen = v
 	return v
 }
 

@@ -155,6 +155,9 @@ func (t *turn) applicantActs() {
 	for _, f := range b.page.Main().Forms() {
 		if action := path.Base(f.Action); (action == "reply" || action == "correct") && !t.oneIn(4) {
 			b.submitDraft(b.send(f, nil).draftPath())
+			if action == "reply" {
+				d.requests = append(d.requests, toldAction{told: t.toldAt(b.office), event: "supplemented"})
+			}
 			t.say("%s %s", action, d.name())
 			return
 		}

@@ -41,6 +41,7 @@ func (t *turn) checkDossiers() {
 		}
 		chains[v.Code] = v.ID
 		t.checkFee(d, v)
+		t.checkWarnings(d, v)
 		t.checkHistory(d, v)
 		t.checkDue(d, v)
 		if t.mended {
@@ -86,20 +87,8 @@ func (t *turn) checkOtherOffices(d *toldDossier, root chainView) {
 			t.fail("%s has lost its part of %s", a.office, root.Code)
 		}
 		t.checkHistory(d, part)
+		t.checkWarnings(d, part)
 	}
-}
-
-// checkDue lets a due date change only by an action that says why.
-func (t *turn) checkDue(d *toldDossier, v chainView) {
-	if v.Accepted.IsZero() || v.Due.IsZero() {
-		return
-	}
-	moves := v.count("accepted", "supplemented", "extended", "duty_settled", "progressed", "reopened", "interrupted",
-		"case_corrected")
-	if was := d.due; was.moves == moves && !was.date.Equal(v.Due) && !t.lossSince(was.at) {
-		t.fail("%s was due on %v, and is due on %v without a reason: %v", v.Code, was.date, v.Due, v.History)
-	}
-	d.due = toldDue{t.toldAt(v.at), v.Due, moves}
 }
 
 // checkOneStory holds the desk, the portals, the statistics and the export against the API.
@@ -110,7 +99,7 @@ func (t *turn) checkOneStory() {
 			return
 		}
 		state := text.VI.State(v.Status).Label
-		desk := t.desk(v.at, head).get(v.page()).shows(v.Code)
+		desk := t.desk(v.at, head).get(v.page()).shows(v.Code).showsDue(d, v)
 		desk.get("/desk/list?view=all&scope=all&procedure=" + d.procedure).shows(v.Code)
 		t.checkCountedOnce(d, v)
 		if exports[v.at] == nil {
@@ -121,9 +110,9 @@ func (t *turn) checkOneStory() {
 		}
 		portal := t.someCommune()
 		last := d.applicant.Identity[8:]
-		t.guest(portal).get("/track").fill("/track", "code", v.Code, "last", last).shows(v.Code, state)
+		t.guest(portal).get("/track").fill("/track", "code", v.Code, "last", last).shows(v.Code, state).showsDue(d, v)
 		if d.hasAccount && !d.applicant.closed {
-			t.portal(portal, d.applicant).get("/dossiers/"+d.alias).shows(v.Code, state)
+			t.portal(portal, d.applicant).get("/dossiers/"+d.alias).shows(v.Code, state).showsDue(d, v)
 		}
 	})
 }

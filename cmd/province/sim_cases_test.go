@@ -56,6 +56,8 @@ type caseNotes struct {
 	accepted   told
 	collected  told // at another office
 	actions    []toldAction
+	requests   []toldAction // replies and stops, which take effect when they arrive
+	seen       chainView    // at the last look
 	due        toldDue
 	outdated   map[string]string // the note of a rectification, by the id of each result that was issued before it
 	templated  bool              // its result was made from a template

@@ -152,7 +152,7 @@ func (t *turn) declareOutage() {
 		"from", "8h "+text.VI.Day(today().AddDays(-2)))
 	b.complete(b.form("/order"), nil, "field", "*")
 	if t.oneIn(2) {
-		b.complete(b.form("/end"), nil, "to", text.VI.Time(time.Now()))
+		b.endOutage(today().AddDays(-2).Time().Add(8*time.Hour), time.Now(), "*")
 	}
 }
 

@@ -53,7 +53,7 @@ type law struct {
 // themes are in the order of mending. Laws are checked in the reverse order, so the census comes last.
 func themes() []theme {
 	return []theme{
-		machinesTheme(), reformsTheme(), peopleTheme(), moneyTheme(), casesTheme(), timeTheme(),
+		machinesTheme(), reformsTheme(), peopleTheme(), moneyTheme(), answersTheme(), casesTheme(), timeTheme(),
 		ordinaryTheme(), auditTheme(),
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 // Tables are what a province has published. Each procedure and each configuration table has one version.
 type Tables struct {
+	Calendar   Calendar
 	Procedures []Procedure
 	Annexes    []struct {
 		Annex string

@@ -1,0 +1,163 @@
+package province_test
+
+import (
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"motcua/cmd/province/testdata/model"
+	"motcua/directory"
+	"motcua/node/text"
+)
+
+// A figure is a number of an office's report, for one field of work or, without one, for all.
+type figure struct{ field, cell string }
+
+// counts are the dossiers that an office must count, by their codes.
+type counts struct {
+	sure    map[figure][]string
+	unknown int // these may be in any number
+}
+
+// checkEveningCounts reads the reporting month of each office, in ordinary stories.
+func (t *turn) checkEveningCounts() {
+	if t.ordinary && !t.mended {
+		year, month, _ := today().AddDays(-14).Time().Date()
+		t.checkCounts(directory.DateOf(time.Date(year, month, 15, 0, 0, 0, 0, directory.Zone)), today())
+	}
+}
+
+func (t *turn) checkYearCounts() { t.checkCounts(today().AddDays(-365), today()) }
+
+// readReports reads a period that begins and ends near days on which something was done.
+func (t *turn) readReports() {
+	someDay := func() directory.Date {
+		d := pick(t, t.dossiers, (*toldDossier).isCasework)
+		return min(today(), directory.DateOf(d.at).AddDays(oneOf(t, -1, 0, 0, 1, 7)))
+	}
+	a, b := someDay(), someDay()
+	t.say("%s to %s", min(a, b), max(a, b))
+
+	t.lookUpAll()
+	t.checkCounts(max(min(a, b), max(a, b).AddDays(-365)), max(a, b))
+}
+
+func (t *turn) lookUpAll() { t.eachDossier(func(*toldDossier, chainView) {}) }
+
+// checkCounts holds each office's report of some days against the model. The dossiers have just been looked up.
+func (t *turn) checkCounts(from, to directory.Date) {
+	for _, code := range t.running() {
+		if len(t.losses)+len(t.reforms.plans) > 0 || t.hadWrongClock() {
+			t.reach.noteAnswer("reports", false)
+			continue
+		}
+		t.whereReadable(func() { t.checkReport(code, from, to) })
+	}
+}
+
+// checkReport gives the counters a minute to tell an office of what they have received for it.
+func (t *turn) checkReport(code directory.OfficeCode, from, to directory.Date) {
+	for deadline := time.Now().Add(time.Minute); ; {
+		want := t.countsOf(code, from, to)
+		err := want.compare(t.figuresOf(code, from, to))
+		if err == nil {
+			t.reach.noteAnswer("reports", want.unknown == 0)
+			return
+		}
+		if time.Now().After(deadline) {
+			t.fail("the report of %s from %s to %s: %v", code, from, to, err)
+		}
+
+		for _, counter := range t.running() {
+			admin[any](t.world, string(counter), "/line", map[string]bool{"up": true})
+		}
+		t.runJobs()
+		time.Sleep(10 * time.Second)
+		t.lookUpAll()
+	}
+}
+
+// countsOf asks the model. A dossier counts at its office in charge, or at the counter if that office has no node.
+func (t *turn) countsOf(code directory.OfficeCode, from, to directory.Date) counts {
+	period := model.Span{From: from.Time(), To: to.AddDays(1).Time()}
+	if to == today() {
+		period.To = time.Now().Add(time.Millisecond)
+	}
+
+	c := counts{sure: map[figure][]string{}}
+	for _, d := range t.dossiers {
+		inCharge, travels := t.officeInCharge(d)
+		involved := d.keeper == code || travels && inCharge == code
+		if !involved || d.code == "" || d.changedTo != nil {
+			continue
+		}
+
+		cutOff := travels && (!t.isOnline(d.keeper) || !t.isOnline(inCharge))
+		switch {
+		case cutOff || d.doomed:
+			c.unknown++
+		case !travels || inCharge == code:
+			c.add(d.code, t.published().Procedure(d.procedure).Field, t.expect(d, d.seen), period)
+		}
+	}
+	return c
+}
+
+func (c *counts) add(code, field string, e expectation, period model.Span) {
+	cells := e.latest.CountsIn(period)
+	known := e.unknown() == "" && slices.Equal(cells, e.earliest.CountsIn(period))
+	if len(cells) > 0 && !known {
+		c.unknown++
+		return
+	}
+
+	for _, cell := range cells {
+		figures := []figure{{"", cell}}
+		if cell != "ended" && cell != "apologised" { // the page has only their totals
+			figures = append(figures, figure{field, cell})
+		}
+		for _, f := range figures {
+			c.sure[f] = append(c.sure[f], code)
+		}
+	}
+}
+
+// figuresOf reads the numbers of a report. Each that is not zero is a link to its dossiers, and may stand twice.
+func (t *turn) figuresOf(code directory.OfficeCode, from, to directory.Date) map[figure][]int {
+	b := t.desk(code, head).get(fmt.Sprintf("/desk/figures?from=%s&to=%s", text.VI.Day(from), text.VI.Day(to))).ok()
+	shown := map[figure][]int{}
+	for link := range b.page.Main().All("a") {
+		address, err := url.Parse(link.Get("href"))
+		t.fatal(err)
+		q := address.Query()
+		if !slices.Contains(model.Cells(), q.Get("cell")) || q.Has("requests") || q.Has("others") {
+			continue
+		}
+
+		n, err := strconv.Atoi(link.Text())
+		t.fatal(err)
+		f := figure{q.Get("field"), q.Get("cell")}
+		shown[f] = append(shown[f], n)
+	}
+	return shown
+}
+
+func (c *counts) compare(shown map[figure][]int) error {
+	var errs []error
+	for f, codes := range c.sure {
+		if shown[f] == nil {
+			errs = append(errs, fmt.Errorf("%v = 0, want %d: %v", f, len(codes), codes))
+		}
+	}
+
+	for f, numbers := range shown {
+		codes := c.sure[f]
+		if slices.Min(numbers) < len(codes) || slices.Max(numbers) > len(codes)+c.unknown {
+			errs = append(errs, fmt.Errorf("%v = %v, want %d: %v", f, numbers, len(codes), codes))
+		}
+	}
+	return errors.Join(errs...)
+}
