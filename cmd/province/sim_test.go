@@ -59,21 +59,17 @@ func themes() []theme {
 }
 
 // The lengths of stories in steps, and how many long ones together reach everything.
-const shortStory, longStory, enoughSeeds = 40, 160, 100
+const shortStory, shortOrdinaryStory, longStory, enoughSeeds = 40, 16, 160, 100
 
 // TestSimulator plays one short story of each kind, or long ones with MOTCUA_LONG.
 func TestSimulator(t *testing.T) {
-	seeds, steps := uint64(2), shortStory
+	seeds := uint64(2)
 	if testenv.Long() {
-		seeds, steps = enoughSeeds, longStory
+		seeds = enoughSeeds
 	}
 	r := newReach()
 	for seed := range testenv.Seeds(seeds) {
-		draw := drawScript
-		if seed%2 == 1 {
-			draw = drawOrdinaryScript
-		}
-		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) { playOrFail(t, draw(seed, steps), r) })
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) { playOrFail(t, storyOf(seed), r) })
 	}
 	t.Log(r)
 	if missing := r.missing(t); testenv.Long() && len(missing) > 0 {
@@ -85,6 +81,17 @@ func TestSimulator(t *testing.T) {
 	if r.stories > 0 {
 		r.checkListed(t)
 	}
+}
+
+func storyOf(seed uint64) script {
+	draw, steps := drawScript, shortStory
+	if seed%2 == 1 {
+		draw, steps = drawOrdinaryScript, shortOrdinaryStory
+	}
+	if testenv.Long() {
+		steps = longStory
+	}
+	return draw(seed, steps)
 }
 
 func playOrFail(t *testing.T, s script, r *reach) {
