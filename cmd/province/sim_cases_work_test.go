@@ -177,7 +177,10 @@ func (t *turn) endAllDossiers() {
 
 func (t *turn) endWaiting(d *toldDossier) {
 	root := t.lookUp(d)
-	if slices.ContainsFunc(t.chainsOf(root), func(v chainView) bool { return v.Step == "post" }) {
+	isPosted := func(v chainView) bool { // the step has other names in the whole catalogue
+		return v.Step == "post" || t.ordinary && t.openCase(d, v, head).offers["remark"] != ""
+	}
+	if slices.ContainsFunc(t.chainsOf(root), isPosted) {
 		t.openCase(d, root, head).do("discontinue")
 		time.Sleep(time.Second) // for the office in charge to agree
 		return
