@@ -32,7 +32,7 @@ func receipts(s *till.Standing) []Finding {
 	if warnings := s.Warnings(text.EN); len(warnings) > 0 {
 		grade = Doubt
 		words = directory.Text{EN: strings.Join(warnings, " "), VI: strings.Join(s.Warnings(text.VI), " ")}
-		do = Say("motcua node receipts --help, or the page Thu phí và chốt quỹ at the desk",
+		do = Say("motcua node receipts --help, or the page Fees and cash at the desk",
 			"motcua node receipts --help, hoặc trang Thu phí và chốt quỹ")
 	}
 	stuck := p.Name.IsOnline() && !p.Connected || p.Trouble == ereceipt.BadAccount || p.Trouble == ereceipt.BadSeries

@@ -43,8 +43,13 @@ func NewStoredData(l text.Lang, groups []damage.Group, read time.Time) StoredDat
 	}
 	p := StoredData{Read: read}
 	for _, g := range groups {
+		tag := tags[g.State]
+		if g.Replayed && g.State == damage.Open {
+			tag = ui.Tag{Label: l.T("data.replayed"), Tone: text.Wait}
+		}
+
 		what, remedy := l.Damage(g.Kind)
-		p.Damage = append(p.Damage, DamageCard{g, what, remedy, tags[g.State]})
+		p.Damage = append(p.Damage, DamageCard{g, what, remedy, tag})
 	}
 	return p
 }

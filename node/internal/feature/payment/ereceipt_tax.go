@@ -198,7 +198,7 @@ func heldForm(l text.Lang, r till.Report, in url.Values) *ui.TillForm {
 	reference := referenceField(l, site.Typed(in, "reference"))
 	reference.Hint = l.T("bl.summary_held_hint")
 	form := &ui.TillForm{
-		Text: l.T("bl.summary_held_text"), Button: l.T("bl.settle"), MoreTitle: l.T("bl.summary_missing"),
+		Text: l.T("bl.summary_held_text"), Button: l.T("bl.summary_answered"), MoreTitle: l.T("bl.summary_missing"),
 		Fields: []ui.Field{reference},
 	}
 
