@@ -81,6 +81,9 @@ func (k *Clocks) carryOut(ctx context.Context, o Outage) error {
 	if failed != nil {
 		return failed
 	}
+	if err := k.tellCounters(ctx, o); err != nil {
+		return fmt.Errorf("tell the counters of outage %s: %w", o.ID(), err)
+	}
 	return k.Store.Update(ctx, amend(o.ID(), func(o *Order) { o.Done = true }))
 }
 
@@ -102,9 +105,7 @@ func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest, also f
 	if err != nil || inCharge != "" && !h.State.IsChild {
 		return err
 	}
-	order := dossier.OutageOrder{
-		System: o.System, From: o.From, To: o.To, Number: o.Order.Number, By: o.Order.By, Notice: o.Notice.Plain,
-	}
+	order := recordedOrder(o)
 	c, err := k.change(ctx, h, order)
 	if err != nil || len(c.Events) == 0 {
 		return err
@@ -118,6 +119,13 @@ func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest, also f
 	c.Also(also)
 	_, err = k.Post.Commit(ctx, c)
 	return err
+}
+
+// recordedOrder is the order of an outage as a chain records it.
+func recordedOrder(o Outage) dossier.OutageOrder {
+	return dossier.OutageOrder{
+		System: o.System, From: o.From, To: o.To, Number: o.Order.Number, By: o.Order.By, Notice: o.Notice.Plain,
+	}
 }
 
 // decides tells whether an office is in charge of a dossier that another received, or has taken over from that one.

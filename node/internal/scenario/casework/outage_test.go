@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/blob"
+	"motcua/node/dossier"
 	ot "motcua/node/office/officetest"
 	"motcua/node/outage"
 	"motcua/node/store"
@@ -59,6 +60,26 @@ func TestTheHeadInChargeMovesWhatAnotherCounterReceived(t *testing.T) {
 	p.Carry()
 	if s := ot.MustOf(n.Ledger.Load("", chain)).State; here != 0 || there != 1 || s.Due <= was || len(s.Down) != 1 {
 		t.Errorf("moved %d and %d, from %d to %d", here, there, was, s.Due)
+	}
+}
+
+func TestAnOrderReachesWhatWasSentBackToItsCounter(t *testing.T) {
+	p, ctx := ot.NewProvince(t).WithFields(), t.Context()
+	counter := p.Offices[ot.Island]
+	received := counter.ReceivesBirth()
+	p.Carry()
+	counter.Post.Watches.Sweep(ctx)
+	was := ot.MustOf(counter.Ledger.Load("", received.Chain)).State.Due
+
+	p.Now = p.Now.Add(24 * time.Hour)
+	wants := []dossier.Want{{Title: "Giấy xác nhận", Reason: "Còn thiếu"}}
+	ot.Must(t, p.Offices[ot.Commune].Acts.SendBack(ctx, p.Officer(ot.Commune), received.Children[0].ID, wants, "", ""))
+	p.Carry()
+
+	ordered(p, ot.Commune, "Điện", 24*time.Hour)
+	p.Carry()
+	if due := ot.MustOf(counter.Ledger.Load("", received.Chain)).State.Due; due <= was {
+		t.Errorf("due = %d, want later than %d", due, was)
 	}
 }
 
