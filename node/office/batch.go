@@ -8,6 +8,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/people"
 )
@@ -30,6 +31,12 @@ func (bs Batches) Do(
 		if err := ac.requireHead(actor, k, h); err != nil {
 			return "", err
 		}
+		if act.Of(k).Form.OfStep {
+			if err := warned.RequireStep(ctx, h); err != nil {
+				return "", err
+			}
+		}
+
 		b, works := &ledger.Batch{Held: h}, people.WorksFor(k, h.Plan, h.State)
 		if err := decide(b, ac.Rights.ActOn(actor, works...)); err != nil {
 			ac.Post.drop(b.Change.Sends)

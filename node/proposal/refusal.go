@@ -17,6 +17,7 @@ import (
 	"motcua/node/internal/base/formality"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/result"
@@ -228,6 +229,9 @@ func (q *Queue) Reject(
 	token = ledger.ActToken(act.Of(act.Decided).Name, token)
 	answer, err := q.inTurn(ctx, token, func() (string, error) {
 		c, err := q.rejecting(actor, chain, r)
+		if err == nil {
+			err = warned.RequireStep(ctx, c.Held)
+		}
 		if err == nil {
 			err = q.Drafts.proofreadNotice(ctx, c)
 		}

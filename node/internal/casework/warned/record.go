@@ -86,6 +86,7 @@ func Reviewed(s *store.Store, actor directory.Account, chain digest.Digest, list
 type Shown struct {
 	IDs  []string // a page of several dossiers gives those of [LineIDs]
 	Told bool     // false for a program, which has no page
+	Step string   // the id of the step that the form finishes, if it names one
 	// Waives tells that the officer has said that the case does not need the documents which are missing.
 	Waives bool
 }

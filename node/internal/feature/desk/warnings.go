@@ -37,9 +37,13 @@ func (x *ActRequest) ShowWarned(p ui.Page, ofDocument warning.List) error {
 	return x.Show(p)
 }
 
-// Shown reads which warnings the page of a form showed.
+// stepControl is the hidden control with the step for which a form was made.
+const stepControl = "step-shown"
+
+// Shown reads which warnings and which step the page of a form showed.
 func Shown(form url.Values) (s warned.Shown) {
 	s.IDs, s.Told = ui.WarningsShown(form)
+	s.Step = form.Get(stepControl)
 	return s
 }
 

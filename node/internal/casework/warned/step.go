@@ -1,0 +1,27 @@
+package warned
+
+import (
+	"context"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/text"
+)
+
+// RequireStep refuses an action whose form was made for another step than the one at hand. Otherwise an officer who is
+// slower than a colleague would finish the following step unseen.
+func RequireStep(ctx context.Context, h ledger.Held) error {
+	s, _ := ctx.Value(showingKey{}).(showing)
+	if s.Step == "" || h.State.Ended() {
+		return nil
+	}
+
+	i, left := h.Plan.Next(h.State)
+	if !left || h.Plan.Procedure.Route[i].ID == s.Step {
+		return nil
+	}
+
+	message := directory.Text{VI: text.VI.T("fault.other_step"), EN: text.EN.T("fault.other_step")}
+	return &dossier.Rule{Code: dossier.RuleKind, Message: message}
+}
