@@ -257,7 +257,7 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	if !b.terms.covers(p.Field) {
 		return nil
 	}
-	d.Plan.Tariffs = b.Routes.Tariffs(directory.DateOf(time.UnixMilli(root.Submission.At)))
+	d.Plan.Tariffs = b.Routes.Tariffs(root.Submission.FeeDay())
 	s := subject{
 		Tree: d.Tree, purpose: b.terms.Purpose, source: string(b.Code), field: b.fields[i],
 		fieldTable: b.tables[p.Field], layout: b.layout(p),

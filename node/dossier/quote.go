@@ -18,9 +18,17 @@ func (c Channel) Tariff() tariff.Channel {
 	return tariff.Online
 }
 
+// FeeDay is the day whose rates and reliefs hold: that of filing, or after a change of procedure the first receipt.
+func (s Submission) FeeDay() directory.Date {
+	if s.Changed != nil {
+		return directory.DateOf(time.UnixMilli(s.Changed.Accepted))
+	}
+	return directory.DateOf(time.UnixMilli(s.At))
+}
+
 // FeeCase is what the fee of a submission depends on: its day, its channel and the counts among its answers.
 func (s Submission) FeeCase() tariff.Case {
-	return tariff.Case{On: directory.DateOf(time.UnixMilli(s.At)), Channel: s.Channel().Tariff()}.WithAnswers(s.Answers)
+	return tariff.Case{On: s.FeeDay(), Channel: s.Channel().Tariff()}.WithAnswers(s.Answers)
 }
 
 // Propose is what a dossier costs by the catalogue, before any relief.

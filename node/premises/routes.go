@@ -27,7 +27,7 @@ func (r *Routes) PlanNow(s dossier.Submission) (dossier.Plan, error) {
 	selected := r.Terms(p, terms.Filed(s)).Case
 	pl, err := r.planWith(selected, p, s, string(r.Code), string(r.Code), r.Today())
 	pl.WithoutNode = r.withoutNode(pl.Places, string(r.Code))
-	pl.Tariffs = r.Tariffs(directory.DateOf(time.UnixMilli(s.At)))
+	pl.Tariffs = r.Tariffs(s.FeeDay())
 	return pl, err
 }
 
@@ -48,7 +48,7 @@ func (r *Routes) PlanOf(root dossier.State) (dossier.Plan, error) {
 	if err != nil {
 		return pl, err
 	}
-	pl.Tariffs = r.Tariffs(directory.DateOf(time.UnixMilli(root.Submission.At)))
+	pl.Tariffs = r.Tariffs(root.Submission.FeeDay())
 	pl = pl.Asked(root)
 	pl.WithoutNode = r.withoutNode(pl.Places, root.Office)
 	return pl, nil

@@ -46,7 +46,12 @@ func (r *Routes) Terms(p directory.Procedure, s terms.Situation) terms.Terms {
 	if published, ok := r.Catalogue.Procedure(p.Code, p.Version); ok {
 		p = published
 	}
-	return terms.Of(r.Define(p, s.Day), s)
+
+	d := r.Define(p, s.Day)
+	if s.FeeDay != "" {
+		d.Tariffs = r.Tariffs(s.FeeDay)
+	}
+	return terms.Of(d, s)
 }
 
 // readTable returns the published table of a day, or else the built-in one.

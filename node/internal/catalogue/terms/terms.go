@@ -23,6 +23,7 @@ import (
 // Situation is what is known of a dossier, a draft or a visitor. Only Day is needed.
 type Situation struct {
 	Day     directory.Date // of filing
+	FeeDay  directory.Date // whose rates hold; "" for Day
 	Channel dossier.Channel
 	Office  string        // in charge
 	Chosen  guide.Answers // what somebody has answered about the case
@@ -38,6 +39,7 @@ type Situation struct {
 func Filed(s dossier.Submission) Situation {
 	return Situation{
 		Day:     directory.DateOf(time.UnixMilli(s.At)),
+		FeeDay:  s.FeeDay(),
 		Channel: s.Channel(),
 		Office:  cmp.Or(s.ForAnother(), s.Office),
 		Chosen:  s.Chosen,
@@ -98,7 +100,7 @@ func Of(d Definition, s Situation) Terms {
 	t.Procedure = t.Case.Adjust(s.Filer.Adjust(d.Procedure))
 	t.Documents = d.documents(t, s.Channel, answers)
 
-	t.Pricing = t.Case.Fees(tariff.Case{On: s.Day, Channel: s.Channel.Tariff()}.WithAnswers(s.Answers))
+	t.Pricing = t.Case.Fees(tariff.Case{On: cmp.Or(s.FeeDay, s.Day), Channel: s.Channel.Tariff()}.WithAnswers(s.Answers))
 	t.Fees = d.Tariffs.Propose(t.Procedure, t.Pricing)
 	return t
 }

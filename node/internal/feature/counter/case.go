@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
+	"motcua/directory"
 	"motcua/node/guide"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/ui"
@@ -21,10 +23,16 @@ func (f *visitForm) readCase(d terms.Definition) {
 		chosen[q.ID] = f.Values.Get(casePrefix + q.ID)
 	}
 
-	f.terms = terms.Of(d, terms.Situation{
+	situation := terms.Situation{
 		Day: f.Call.Date(), Channel: f.visit.Intake.Channel, Office: string(f.visit.InCharge),
 		Chosen: chosen, Answers: f.visit.Answers,
-	})
+	}
+	if f.wrong != nil {
+		situation.FeeDay = directory.DateOf(time.UnixMilli(f.wrong.State.AcceptedAt()))
+		d.Tariffs = f.Call.Routes.Tariffs(situation.FeeDay)
+	}
+
+	f.terms = terms.Of(d, situation)
 	f.procedure = f.terms.Procedure
 	f.visit.Chosen = f.terms.Chosen()
 
