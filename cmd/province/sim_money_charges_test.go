@@ -51,9 +51,14 @@ func (s *simulation) orderOf(d *toldDossier, actions int) model.Order {
 		}
 	}
 
+	filed := d.at
+	for wrong := d.replaces; wrong != nil; wrong = wrong.replaces {
+		filed = wrong.accepted.at
+	}
+
 	o := model.Order{
 		Case:    s.published().CaseOf(filing),
-		Day:     directory.DateOf(d.at).Time(),
+		Day:     directory.DateOf(filed).Time(),
 		Channel: map[channel]string{atCounter: "direct", online: "online", byPost: "postal"}[d.channel],
 		Copies:  amountIn(filing.Form.Get("copies")),
 		Pages:   amountIn(filing.Form.Get("pages")),
