@@ -216,7 +216,8 @@ func (t *turn) checkCredit(c *bankCredit) {
 // checkMissedTransfers wants just those listed that the bank lacks: after ten days, or once it reports a later day.
 func (t *turn) checkMissedTransfers(code directory.OfficeCode) {
 	known := t.isUndisturbed(code) && t.hasTime(code)
-	transfers := slices.DeleteFunc(slices.Clone(t.money.transfers), func(x *toldTransfer) bool { return x.office != code })
+	isElsewhere := func(x *toldTransfer) bool { return x.office != code }
+	transfers := slices.DeleteFunc(slices.Clone(t.money.transfers), isElsewhere)
 
 	var got, want []string
 	for _, x := range transfers {

@@ -314,8 +314,22 @@ func (t *turn) emptyDrawer(code directory.OfficeCode, cashier post, day string, 
 // closeCash has the cashiers of a day hand their cash over, perhaps years later.
 func (t *turn) closeCash() {
 	x := pick(t, t.money.bookings, func(x *booking) bool { return !t.ordinary || !x.closed })
+	t.closeDayOf(x, posts...)
+}
+
+// closeAllCash leaves no cash in any drawer.
+func (t *turn) closeAllCash() {
+	for _, x := range t.money.bookings {
+		if x.means == inCash && !x.closed {
+			t.closeDayOf(x, x.cashier)
+		}
+	}
+}
+
+// closeDayOf has some cashiers close the day of a booking.
+func (t *turn) closeDayOf(x *booking, cashiers ...post) {
 	earlier := len(t.money.closings)
-	for _, cashier := range posts {
+	for _, cashier := range cashiers {
 		b := t.desk(x.office, cashier).get("/desk/cash?day=" + x.day)
 		if !strings.Contains(b.body, `name="counted"`) {
 			if t.ordinary { // nobody has closed it on paper

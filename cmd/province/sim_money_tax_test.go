@@ -77,7 +77,7 @@ func (t *turn) reportAllReceipts() {
 	t.deliverSummaries(x.office)
 }
 
-// deliverSummary takes the file of a summary to the tax office. Of a held one, the cashier asks what that office lacks.
+// deliverSummary takes a summary's file to the tax office. Of a held one, the cashier asks what is missing there.
 func (t *turn) deliverSummary(b *browser, page string) (released bool) {
 	f := b.get(page).form("")
 	f.Fill("reference", fmt.Sprint("TB-", t.dice))

@@ -80,6 +80,9 @@ func moneyTheme() theme {
 
 func (t *turn) mendMoney() {
 	t.settleAllFees()
+	if t.ordinary {
+		t.closeAllCash()
+	}
 	t.deliverAllSummaries()
 }
 
