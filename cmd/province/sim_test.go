@@ -59,7 +59,7 @@ func themes() []theme {
 }
 
 // The lengths of stories in steps, and how many long ones together reach everything.
-const shortStory, shortOrdinaryStory, longStory, enoughSeeds = 40, 16, 160, 100
+const shortStory, shortOrdinaryStory, longStory, enoughSeeds = 40, 16, 160, 200
 
 // TestSimulator plays one short story of each kind, or long ones with MOTCUA_LONG.
 func TestSimulator(t *testing.T) {
