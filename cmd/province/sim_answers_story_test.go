@@ -11,7 +11,7 @@ import (
 	"motcua/node/dossier"
 )
 
-// This file tells the model what has happened to a dossier. All that was typed, and each outage, comes from the record.
+// This file tells the model what has happened to a dossier. Forms and outages come from the record.
 // The history says only which actions have reached the keeper, and at which second. See [turn.checkTimes].
 
 // A stampedLine is a line of a history with its time.
@@ -205,7 +205,9 @@ func (t *turn) whyUnknown(d *toldDossier, v chainView) string {
 	}
 
 	for _, o := range t.outagesOf(d, v) {
-		endsPart := func(a toldAction) bool { return (a.event == "decided" || a.event == "sent_back") && !a.at.After(o.at) }
+		endsPart := func(a toldAction) bool {
+			return (a.event == "decided" || a.event == "sent_back") && !a.at.After(o.at)
+		}
 		orderHasArrived := o.connected && time.Since(o.at) >= time.Second
 		decided := cmp.Or(v.timeOf("decided"), v.timeOf("answered"), time.Now())
 		switch {
