@@ -111,8 +111,12 @@ func (b *browser) request(method, address string, body []byte, header ...string)
 
 // load shows the answer to a request, and records what the request has reached.
 func (b *browser) load(r *http.Request) *browser {
-	b.t.touched[b.office] = true
 	page, err := webclient.Load(b.client, r)
+	return b.showAnswer(r, page, err)
+}
+
+func (b *browser) showAnswer(r *http.Request, page *webclient.Page, err error) *browser {
+	b.t.touched[b.office] = true
 	if err != nil {
 		b.t.fail("%s does not answer: %v", b.office, err)
 	}
@@ -178,6 +182,11 @@ func upload(control, name string, content []byte) *webclient.File {
 // send sends a form, which may be that of an earlier page. The file may be nil.
 func (b *browser) send(f webclient.Form, file *webclient.File, typed ...string) *browser {
 	f.Fill(typed...)
+	return b.load(b.postOf(f, file))
+}
+
+// postOf returns the request that sends a form.
+func (b *browser) postOf(f webclient.Form, file *webclient.File) *http.Request {
 	b.sent = maps.Clone(f.Values)
 	var files []webclient.File
 	if file != nil {
@@ -186,7 +195,7 @@ func (b *browser) send(f webclient.Form, file *webclient.File, typed ...string) 
 
 	r, err := f.Request(b.t.t.Context(), b.url.String(), files...)
 	b.t.fatal(err)
-	return b.load(r)
+	return r
 }
 
 // text is what the page's main part says.

@@ -73,7 +73,7 @@ func (t *turn) checkHistory(d *toldDossier, v chainView) {
 
 // checkOtherOffices wants what other offices have confirmed: their parts of the work, and the return of the result.
 func (t *turn) checkOtherOffices(d *toldDossier, root chainView) {
-	if at := d.collected; at.office != "" && root.count("collected") == 0 && !t.lossSince(at.at) {
+	if at := d.collected; at.office != "" && root.count("collected") == 0 && !t.transferMayBeLost(at.at) {
 		t.fail("%s does not know that %s has returned %s: %v", root.at, at.office, root.Code, root.History)
 	}
 	checked := map[string]bool{root.ID: true}

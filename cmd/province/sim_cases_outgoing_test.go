@@ -85,8 +85,10 @@ func (t *turn) checkOutgoing() {
 }
 
 // numberLetter takes a number for a document without a dossier, and sometimes strikes it out.
-func (t *turn) numberLetter() {
-	b := t.desk(t.someCommune(), head).get(outgoingPage + "/other")
+func (t *turn) numberLetter() { t.numberLetterAt(t.someCommune()) }
+
+func (t *turn) numberLetterAt(code directory.OfficeCode) {
+	b := t.desk(code, head).get(outgoingPage + "/other")
 	b.complete(b.form("/other"), nil, "kind", oneOf(t, "QĐ", "TB"), "subject", t.uniqueNote())
 	t.noteOutgoing(b.office)
 	if t.oneIn(3) {

@@ -104,5 +104,5 @@ func (n *notebook) lossSince(at time.Time) bool {
 
 // mayBeGone tells whether a destruction or a loss excuses a dossier that nobody has.
 func (n *notebook) mayBeGone(d *toldDossier) bool {
-	return d.doomed || n.mayBeLost(d.told) || n.mayBeLost(d.accepted) || d.code == "" && n.lossSince(d.at)
+	return d.doomed || n.mayBeLost(d.told) || n.mayBeLost(d.accepted) || d.code == "" && n.transferMayBeLost(d.at)
 }

@@ -1,6 +1,7 @@
 package province_test
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -74,8 +75,8 @@ func (t *turn) makeFirstBackup(code directory.OfficeCode) {
 	t.takeImage(code)
 }
 
-// awaitBackup returns a time after all work so far, up to which the backup is whole.
-func (t *turn) awaitBackup(code directory.OfficeCode) time.Time {
+// awaitBackup waits until a node says that its backup has all work so far.
+func (t *turn) awaitBackup(code directory.OfficeCode) {
 	time.Sleep(time.Second) // backups are dated in seconds
 	since := time.Now().Truncate(time.Second)
 	t.awaitMachines("the office has a backup", func() error {
@@ -85,15 +86,42 @@ func (t *turn) awaitBackup(code directory.OfficeCode) time.Time {
 		}
 		return nil
 	})
-	return since
 }
 
-// startAfterLoss starts an office that has lost its work since a time.
+const (
+	// backupLag is how much work an online office may lose. The manual says "about its last two seconds".
+	backupLag = 3 * time.Second
+	// catchUpTime is what a backup may take after an outage.
+	catchUpTime = 30 * time.Second
+)
+
+// backedUpAt returns up to when an office's backup had to be whole at a time. It asks no machine.
+func (s *simulation) backedUpAt(code directory.OfficeCode, at time.Time) time.Time {
+	until := at.Add(-backupLag)
+	for _, o := range slices.Concat(s.hardware.outages, s.hardware.repaired) {
+		caughtUp := !o.ended.IsZero() && at.Sub(o.ended) >= catchUpTime
+		if o.hits(code) && o.at.Before(at) && !caughtUp {
+			until = slices.MinFunc([]time.Time{until, s.backedUpAt(code, o.at)}, time.Time.Compare)
+		}
+	}
+	return until
+}
+
+// bringOnline ends all outages, and gives an office's backup the time to catch up.
+func (t *turn) bringOnline(code directory.OfficeCode) {
+	t.repairAll()
+	if time.Since(t.backedUpAt(code, time.Now())) > backupLag {
+		t.runJobs()
+		time.Sleep(catchUpTime)
+	}
+}
+
+// startAfterLoss starts an office that may have lost its work from one time until its disk died.
 //
-// Every loss comes after [turn.repairAll]. Only an office that is online before and after it is promised that no
-// number is given twice, and that holds and recalls come back.
-func (t *turn) startAfterLoss(code directory.OfficeCode, since time.Time) {
-	t.losses = append(t.losses, loss{office: code, from: since, to: time.Now()})
+// Every loss but [turn.loseOffline] comes after [turn.repairAll]. Only an office that is online before and after it is
+// promised that a rollback gives no number twice, and that holds and recalls come back.
+func (t *turn) startAfterLoss(code directory.OfficeCode, since, died time.Time) {
+	t.losses = append(t.losses, loss{office: code, from: since, to: time.Now(), brief: died.Sub(since) <= backupLag})
 	t.say("lost since %s", since.In(directory.Zone).Format(time.DateTime))
 	t.bootNode(code)
 	time.Sleep(3 * time.Second) // for what comes back from others
@@ -104,22 +132,25 @@ func (t *turn) startAfterLoss(code directory.OfficeCode, since time.Time) {
 func (t *turn) rollBackDisk() {
 	code := t.someMachine()
 	image := t.someImage(code)
+	t.repairAll()
 	t.putBack(image)
 	t.startOffline(t.machines[string(code)])
-	t.startAfterLoss(code, image.at)
+	t.startAfterLoss(code, image.at, time.Now())
 }
 
-// rollBackOnline loses nothing that the backup has.
+// rollBackOnline loses only the last seconds: the node fetches its backup.
 func (t *turn) rollBackOnline() {
 	code := t.someMachine()
 	image := t.someImage(code)
-	t.repairAll()
-	since := t.awaitBackup(code)
+	t.bringOnline(code)
 	if t.nodeStatus(code).Backup.Guardian != image.target {
-		since = image.at // it asks its former target
+		t.restoreOffice(code, time.Time{}) // the image would ask its former target
+		return
 	}
+
+	died := time.Now()
 	t.putBack(image)
-	t.startAfterLoss(code, since)
+	t.startAfterLoss(code, t.backedUpAt(code, died), died)
 }
 
 // putBack leaves a machine off, with one of its images.
@@ -127,7 +158,6 @@ func (t *turn) putBack(image *diskImage) {
 	code := image.office
 	inPlace := t.oneIn(2)
 	t.say("in place: %v", inPlace)
-	t.repairAll()
 	t.replaceDisk(t.machines[string(code)], image.dir, inPlace)
 	t.discardImages(code, image.at)
 }
@@ -147,11 +177,19 @@ func (t *turn) restoreEarlier() {
 
 // restoreOffice restores an office to a time. For zero, or if its backups are all later, it takes the latest.
 func (t *turn) restoreOffice(code directory.OfficeCode, at time.Time) {
-	t.repairAll()
+	t.bringOnline(code)
+	t.replaceMachine(code, at)
+}
+
+// replaceMachine is [turn.restoreOffice] for a machine that dies at this instant.
+func (t *turn) replaceMachine(code directory.OfficeCode, at time.Time) {
+	died := time.Now()
 	promised := t.nodeStatus(code).Backup.Until
 	t.wipeStandby(code)
 	t.discardImages(code, time.Time{})
 	t.burn(code)
+	t.endOutages(func(o *outage) bool { return o.hits(code) })
+
 	r := t.replacement(code)
 	r.Attempts = 3
 	if t.oneIn(2) {
@@ -171,7 +209,8 @@ func (t *turn) restoreOffice(code directory.OfficeCode, at time.Time) {
 	if !r.At.IsZero() && until.After(r.At) {
 		t.fail("restored until %v, want %v at most", until, r.At)
 	}
-	t.startAfterLoss(code, until)
+
+	t.startAfterLoss(code, t.backedUpAt(code, cmp.Or(r.At, died)), died)
 }
 
 func (t *turn) enrolByMistake(r node.Restoration) {

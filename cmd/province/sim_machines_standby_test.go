@@ -105,10 +105,12 @@ func (t *turn) forceTakeover() {
 	old, next := t.machines[string(code)], t.secondMachine(code)
 	dead := t.hasStandby(code) && !next.on()
 	if dead {
-		t.repairAll()
+		t.bringOnline(code)
 	} else {
 		t.runStandby(code)
 	}
+
+	died := time.Now()
 	backedUp := t.nodeStatus(code).Backup.Until
 	t.cut(old.name)
 	t.off(old)
@@ -124,7 +126,7 @@ func (t *turn) forceTakeover() {
 	t.heal(old.name)
 	t.start(old)
 	t.retire(old, next)
-	t.startAfterLoss(code, until)
+	t.startAfterLoss(code, died.Add(-backupLag), died)
 }
 
 // retire wipes the machine that an office has left, and makes the second machine the office's.

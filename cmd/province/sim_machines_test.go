@@ -11,10 +11,11 @@ import (
 
 // machinesRecord is what province IT knows.
 type machinesRecord struct {
-	outages []*outage
-	images  []*diskImage
-	shares  []recovery.Share
-	bought  int // machines for moves and standbys
+	outages  []*outage
+	repaired []*outage
+	images   []*diskImage
+	shares   []recovery.Share
+	bought   int // machines for moves and standbys
 }
 
 // machinesTheme breaks connections, clocks, disks and machines, and repairs them as the manual says.
@@ -36,6 +37,7 @@ func machinesTheme() theme {
 			{name: "old-disk-online", weight: 2, do: (*turn).rollBackOnline},
 			{name: "restore", weight: 3, do: (*turn).restoreLatest},
 			{name: "restore-earlier", weight: 1, do: (*turn).restoreEarlier},
+			{name: "loss-offline", weight: 3, do: (*turn).loseOffline},
 			{name: "rotate-keys", weight: 1, do: (*turn).rotateKeys},
 			{name: "move", weight: 2, do: (*turn).moveOffice},
 			{name: "standby", weight: 1, do: func(t *turn) { t.runStandby(t.someMachine()) }},
@@ -61,7 +63,10 @@ type outage struct {
 	// until is the morning on which it ends. One that ends tomorrow may be repaired today.
 	until directory.Date
 	end   func(*turn)
+	ended time.Time
 }
+
+func (o *outage) hits(code directory.OfficeCode) bool { return o.office == "" || o.office == code }
 
 func (t *turn) beginOutage(code directory.OfficeCode, what string, days int, end func(*turn)) {
 	o := &outage{told: t.toldAt(code), what: what, until: today().AddDays(days), end: end}
@@ -75,6 +80,8 @@ func (t *turn) endOutages(ends func(*outage) bool) {
 			t.hardware.outages = slices.DeleteFunc(t.hardware.outages, func(other *outage) bool { return other == o })
 			t.say("repaired %s %s", o.what, o.office)
 			o.end(t)
+			o.ended = time.Now()
+			t.hardware.repaired = append(t.hardware.repaired, o)
 		}
 	}
 }
@@ -116,7 +123,7 @@ func (t *turn) awaitMachines(what string, holds func() error) {
 
 // isOnline tells whether an office runs, and no outage hits it.
 func (s *simulation) isOnline(code directory.OfficeCode) bool {
-	hits := func(o *outage) bool { return o.office == "" || o.office == code }
+	hits := func(o *outage) bool { return o.hits(code) }
 	return s.isOn(code) && !slices.ContainsFunc(s.hardware.outages, hits)
 }
 

@@ -93,8 +93,8 @@ func (t *turn) certifyContract() {
 }
 
 // certifyVisit ends the form of a visit, and takes the money.
-func (t *turn) certifyVisit(b *browser, p *person, book string) []*toldEntry {
-	v := t.receiveVisit(b, p, book)
+func (t *turn) certifyVisit(b *browser, p *person, book string, typed ...string) []*toldEntry {
+	v := t.receiveVisit(b, p, book, typed...)
 	v.ended = time.Now()
 	entries := t.noteEntries(b, v, nil)
 	t.noteBookings(b, v.toldDossier, nil, t.feesOf(v))
@@ -102,8 +102,11 @@ func (t *turn) certifyVisit(b *browser, p *person, book string) []*toldEntry {
 }
 
 // receiveVisit holds that an open office with a sound clock takes every visit.
-func (t *turn) receiveVisit(b *browser, p *person, book string) *certifiedVisit {
-	if !t.try(func() { t.completeEntries(b, book, "transfer", oneOf(t, "", "", "", "true")) }) {
+func (t *turn) receiveVisit(b *browser, p *person, book string, typed ...string) *certifiedVisit {
+	if typed == nil {
+		typed = []string{"transfer", oneOf(t, "", "", "", "true")}
+	}
+	if !t.try(func() { t.completeEntries(b, book, typed...) }) {
 		if t.hasTime(b.office) && !b.says("chưa có khóa ký số") {
 			t.fail("%s does not certify: %s", b.office, b.text())
 		}

@@ -98,6 +98,7 @@ type simulation struct {
 
 	hardware machinesRecord
 	reforms  reformsRecord
+	rights   rightsRecord
 	lives    peopleRecord
 	money    moneyRecord
 	cases    casesRecord

@@ -59,7 +59,16 @@ func (d *toldDossier) page() string { return "/desk/dossiers/" + d.chain }
 // A loss is a time whose work an office may have lost.
 type loss struct {
 	office   directory.OfficeCode
-	from, to time.Time
+	from, to time.Time // by the simulator's clock, never by what a node says
+	brief    bool      // the office was online, and has its latest backup
+}
+
+// transferMayBeLost tells whether any office may have lost what was sent to it at a time, or has arrived since.
+func (n *notebook) transferMayBeLost(sent time.Time) bool {
+	return slices.ContainsFunc(n.losses, func(l loss) bool {
+		backedUp := l.brief && sent.Before(l.from)
+		return !l.to.Before(sent) && !backedUp
+	})
 }
 
 // isPastResending tells whether an office may have lost what it was sent, when its sender kept no copy any more.

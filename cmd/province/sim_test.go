@@ -54,7 +54,7 @@ type law struct {
 func themes() []theme {
 	return []theme{
 		machinesTheme(), reformsTheme(), peopleTheme(), moneyTheme(), answersTheme(), casesTheme(), timeTheme(),
-		ordinaryTheme(), auditTheme(),
+		ordinaryTheme(), raceTheme(), rightsTheme(), auditTheme(),
 	}
 }
 
