@@ -73,9 +73,10 @@ func (b *browser) finishVisit(d *toldDossier, typed ...string) {
 	onPaper := t.drawAnswers(d, b.office)
 
 	f := b.form(counterPage)
+	copied := url.Values{}
 	for range 5 { // an answer may bring further questions
 		before := f.Values.Encode()
-		b.copyFromPaper(f, onPaper)
+		maps.Copy(copied, b.copyFromPaper(f, onPaper))
 		t.answerCase(f)
 		if f.Values.Has("office") {
 			f.Fill("office", string(d.inCharge))
@@ -99,6 +100,7 @@ func (b *browser) finishVisit(d *toldDossier, typed ...string) {
 		if d.chain != "" {
 			d.told = t.toldAt(d.keeper)
 			d.filed = b.sent
+			maps.Copy(d.filed, copied) // the page has put names in the place of codes
 			d.receivedBy = b.officer
 			t.tellCode(d, b.find(dossierCode))
 			t.dossiers = append(t.dossiers, d)
@@ -111,15 +113,21 @@ func (b *browser) finishVisit(d *toldDossier, typed ...string) {
 }
 
 // copyFromPaper types whom a dossier is about, and the counts on which its fee depends.
-func (b *browser) copyFromPaper(f webclient.Form, onPaper url.Values) {
+// It returns the communes that it has typed.
+func (b *browser) copyFromPaper(f webclient.Form, onPaper url.Values) url.Values {
+	communes := url.Values{}
 	isEmpty := func(control string) bool { return f.Values.Has(control) && f.Values.Get(control) == "" }
 	for e := range b.page.Main().All("div", "fieldset") {
 		if !strings.Contains(e.Get("class"), "identifying") {
 			continue
 		}
 		for control := range e.AsForm().Values {
-			if isEmpty(control) {
-				f.Fill(control, onPaper.Get(strings.TrimPrefix(control, "form-")))
+			if !isEmpty(control) {
+				continue
+			}
+			f.Fill(control, onPaper.Get(strings.TrimPrefix(control, "form-")))
+			if strings.HasSuffix(control, "commune") {
+				communes[control] = f.Values[control]
 			}
 		}
 	}
@@ -129,6 +137,7 @@ func (b *browser) copyFromPaper(f webclient.Form, onPaper url.Values) {
 			f.Fill(count, b.t.someCount())
 		}
 	}
+	return communes
 }
 
 // caseControls are those of a form that ask about the case.
