@@ -205,15 +205,12 @@ func (t *turn) whyUnknown(d *toldDossier, v chainView) string {
 	}
 
 	for _, o := range t.outagesOf(d, v) {
-		endsPart := func(a toldAction) bool {
-			return (a.event == "decided" || a.event == "sent_back") && !a.at.After(o.at)
-		}
 		orderHasArrived := o.connected && time.Since(o.at) >= time.Second
 		decided := cmp.Or(v.timeOf("decided"), v.timeOf("answered"), time.Now())
 		switch {
 		case !decided.After(o.at) && !v.lastOf("reopened", "decision_undone", "step_undone").Before(o.at):
 			return "it may have been settled at the end of an outage"
-		case travels && (!orderHasArrived || slices.ContainsFunc(d.actions, endsPart)):
+		case travels && !orderHasArrived:
 			return "the counter may not have heard of an outage"
 		}
 	}
