@@ -30,6 +30,7 @@ func (t *turn) loseOffline() {
 	entry := t.certifyCopy(code, t.somebody(), t.documentTitle(1))
 	fee := t.lastBooking()
 	t.numberLetterAt(code)
+	time.Sleep(2 * backupLag) // so only the outage excuses the loss
 
 	t.replaceMachine(code, time.Time{})
 	if _, found := t.chainAt(code, entry.visit.chain); found {
