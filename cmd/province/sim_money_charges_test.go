@@ -36,7 +36,8 @@ func (b billView) prices() model.Prices {
 
 // A charge is what a dossier costs by the model.
 type charge struct {
-	total   int // đồng, or [model.ByOfficer]
+	total   int          // đồng, or [model.ByOfficer]
+	prices  model.Prices // before the relief
 	relief  string
 	said    bool // else the total is only proposed
 	actions int  // how many of the dossier's actions it follows
@@ -81,7 +82,8 @@ func (s *simulation) firstCharge(d *toldDossier) charge {
 
 	tariffs := s.tariffsAt(d.keeper)
 	c := charge{relief: cmp.Or(d.filed.Get("pay-relief"), o.Earned())}
-	c.total = tariffs.Total(o, tariffs.Prices(o), c.relief)
+	c.prices = tariffs.Prices(o)
+	c.total = tariffs.Total(o, c.prices, c.relief)
 	c.said = d.channel != online && c.total != model.ByOfficer
 	return c
 }
@@ -111,10 +113,13 @@ func (s *simulation) chargeOf(d *toldDossier) charge {
 			c.said = true
 		} else if maps.Equal(prices, tariffs.Prices(s.orderOf(d, c.actions))) {
 			continue
+		} else if c.said {
+			prices = tariffs.Corrected(c.prices, s.orderOf(d, c.actions), o)
 		}
 
 		if total := tariffs.Total(o, prices, c.relief); total != model.ByOfficer || !c.said {
 			c.total = total
+			c.prices = prices
 		}
 	}
 	return c
@@ -128,7 +133,7 @@ func (t *turn) noteTypedFee(d *toldDossier, sent url.Values) {
 		prices[place] = amountIn(sent.Get(fmt.Sprint("fee-", place)))
 	}
 
-	c := charge{relief: sent.Get("relief"), said: true, actions: len(d.actions)}
+	c := charge{prices: prices, relief: sent.Get("relief"), said: true, actions: len(d.actions)}
 	c.total = t.tariffsAt(d.keeper).Total(o, prices, c.relief)
 	t.money.typedCharges[d] = c
 }

@@ -77,12 +77,43 @@ func (bs Batches) dueWith(h ledger.Held, limit directory.Limit) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	due, _, err := days.Due(time.UnixMilli(h.State.ClockFrom()), limit)
-	return sheet.AfterPauses(h.State, limit, due, days).Unix(), err
+	restart, err := restartOf(h.Chain)
+	if err != nil {
+		return 0, err
+	}
+
+	var since dossier.State
+	for _, pause := range dossier.Uncounted(h.State) {
+		if pause.To > restart {
+			since.Stood = append(since.Stood, dossier.Stretch{From: max(pause.From, restart), To: pause.To})
+		}
+	}
+
+	due, _, err := days.Due(time.UnixMilli(max(h.State.ClockFrom(), restart)), limit)
+	return sheet.AfterPauses(since, limit, due, days).Unix(), err
+}
+
+// restartOf is the minute in which a dossier was last reopened with the full time, in Unix milliseconds, or 0.
+func restartOf(chain []dossier.Signed) (int64, error) {
+	for i, e := range slices.Backward(chain) {
+		if e.Event.Kind != act.Reopened {
+			continue
+		}
+
+		before, err := dossier.Replay(chain[:i])
+		if err != nil {
+			return 0, err
+		}
+		reopened, _ := dossier.BodyOf[dossier.Reopened](e.Event) // its chain is verified
+		if before.Status == dossier.StatusReturned && reopened.From != "" {
+			return time.UnixMilli(e.Event.At).Truncate(time.Minute).UnixMilli(), nil
+		}
+	}
+	return 0, nil
 }
 
 // chargeAgain follows a case with other fees, where an officer has said what is owed. A relief stays. If the amount
-// is not known, or the actor may not set fees, the bill stays and the dossier has a warning.
+// is not known, or the actor may not set fees, the bill stays. Each fee of another case in it has a warning.
 func (bs Batches) chargeAgain(ctx context.Context, b *ledger.Batch, by dossier.Act, before ledger.Held) error {
 	was, fees := before.Plan.Propose(before.State), b.Plan.Propose(b.State)
 	sameFee := func(x, y tariff.Line) bool { return x.Place == y.Place }
@@ -93,8 +124,12 @@ func (bs Batches) chargeAgain(ctx context.Context, b *ledger.Batch, by dossier.A
 
 	owed := dossier.Charged{Reason: text.VI.T("act.case_free")}
 	if len(fees.Lines) > 0 {
-		granted, _ := till.ChoiceOf(b.State.Bill.Charged, was)
-		charged, known, unfit := till.Choice{Relief: granted.Relief}.Charged(fees)
+		choice, ok := keptChoice(b.State.Bill.Charged, was, fees)
+		if !ok {
+			return nil
+		}
+
+		charged, known, unfit := choice.Charged(fees)
 		if !known || unfit != nil {
 			return nil
 		}
@@ -106,4 +141,31 @@ func (bs Batches) chargeAgain(ctx context.Context, b *ledger.Batch, by dossier.A
 		return err
 	}
 	return bs.Add(ctx, b, e)
+}
+
+// keptChoice carries over from a bill its relief, and its amounts for quantities that the form does not have. It is
+// false if an added fee may depend on such a quantity: a bill records only amounts.
+func keptChoice(bill dossier.Charged, was, fees tariff.Proposal) (till.Choice, bool) {
+	granted, _ := till.ChoiceOf(bill, was)
+	counted := map[int]uint64{}
+	for _, item := range bill.Items {
+		line, _ := was.Line(int(item.Fee))
+		beforeRelief := max(item.Amount, granted.Amounts[line.Place])
+		if line.Rate.Per != tariff.Once && beforeRelief > line.Full {
+			counted[line.Place] = beforeRelief
+		}
+	}
+
+	kept := till.Choice{Relief: granted.Relief, Amounts: map[int]uint64{}}
+	for _, line := range fees.Lines {
+		_, stays := was.Line(line.Place)
+		needsQuantity := !stays && line.Rate.Per != tariff.Once
+		if needsQuantity && len(counted) > 0 {
+			return till.Choice{}, false
+		}
+		if amount, ok := counted[line.Place]; ok {
+			kept.Amounts[line.Place] = amount
+		}
+	}
+	return kept, true
 }

@@ -26,6 +26,7 @@ type Clock struct {
 	filing Filing
 	limit  Limit
 	start  time.Time
+	again  time.Time // of the last reopening with the full time
 
 	supplement, duty bool      // what the office waits for
 	since            time.Time // when the clock stopped; zero while it runs
@@ -151,7 +152,8 @@ func (c *Clock) extend(a Action) {
 	c.setDue(c.tables.Calendar.closing(until))
 }
 
-// correctCase counts another limit from the start. A date that an apology has promised stays.
+// correctCase counts another limit from the start, or from a reopening with the full time. A date that an apology
+// has promised stays.
 func (c *Clock) correctCase(a Action) {
 	was := c.limit
 	c.filing = c.filing.With(c.typed(a))
@@ -160,9 +162,11 @@ func (c *Clock) correctCase(a Action) {
 		return
 	}
 
-	c.setDue(c.tables.Calendar.Due(c.start, c.limit))
+	c.setDue(c.tables.Calendar.Due(later(c.start, c.again), c.limit))
 	for _, pause := range c.pauses {
-		c.moveBy(pause)
+		if pause.To.After(c.again) {
+			c.moveBy(Span{later(pause.From, c.again), pause.To})
+		}
 	}
 }
 
@@ -188,6 +192,7 @@ func (c *Clock) reopen(a Action) {
 	case c.supplement:
 		c.Unknown = "the office stopped it during a pause"
 	case returned && c.typed(a).Get("from") != "":
-		c.setDue(later(c.Promised, c.tables.Calendar.Due(a.At.Truncate(time.Minute), c.limit)))
+		c.again = a.At.Truncate(time.Minute)
+		c.setDue(later(c.Promised, c.tables.Calendar.Due(c.again, c.limit)))
 	}
 }

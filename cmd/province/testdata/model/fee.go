@@ -68,6 +68,34 @@ func (t Tariffs) Prices(o Order) Prices {
 	return prices
 }
 
+// Corrected has the prices after an order's case is corrected. What was charged for a larger quantity than the form's
+// stays, and an added fee that needs a quantity is then left to an officer.
+func (t Tariffs) Corrected(charged Prices, before, o Order) Prices {
+	was, prices := t.Prices(before), t.Prices(o)
+	byQuantity := func(place int) bool { return t.rateOf(o.Case.Procedure.Fees[place], o).Per != "" }
+
+	counted := Prices{}
+	for place, price := range was {
+		if byQuantity(place) && charged[place] > max(price, 0) {
+			counted[place] = charged[place]
+		}
+	}
+	if len(counted) == 0 {
+		return prices
+	}
+
+	for place := range prices {
+		_, stays := was[place]
+		switch {
+		case counted[place] > 0:
+			prices[place] = counted[place]
+		case !stays && byQuantity(place):
+			prices[place] = ByOfficer
+		}
+	}
+	return prices
+}
+
 // rulesOut tells whether a question of a condition was answered with another option.
 func (c Case) rulesOut(when Condition) bool {
 	for question, options := range when {
