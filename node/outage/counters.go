@@ -13,7 +13,7 @@ import (
 )
 
 // tellCounters sends an order for the dossiers in progress that this office is in charge of, but has no work on at
-// present: it has sent them back, or they are with a third office. A counter that hears twice gives the time back once.
+// present: it has sent them back, or they are with a third office. A counter gives the time back only once.
 func (k *Clocks) tellCounters(ctx context.Context, o Outage) error {
 	var parts []digest.Digest
 	err := k.Store.View(func(t *store.Tx) error {
