@@ -93,9 +93,13 @@ func (rp *Reporter) SettleExcept(
 	defer rp.work.Send()
 	return rp.Store.Update(ctx, func(t *store.Tx) error {
 		r, kept, err := reports.Get(t, name)
-		if !kept {
-			return cmp.Or(err, errNotKept())
+		if err != nil {
+			return err
 		}
+		if !kept {
+			return errNotKept()
+		}
+
 		certain, err := certainSince(t)
 		if err != nil || !r.heldBefore(certain).IsHeld() {
 			return err
