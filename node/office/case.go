@@ -113,7 +113,7 @@ func restartOf(chain []dossier.Signed) (int64, error) {
 }
 
 // chargeAgain follows a case with other fees, where an officer has said what is owed. A relief stays. If the amount
-// is not known, or the actor may not set fees, the bill stays. Each fee of another case in it has a warning.
+// is not known, or the actor may not set fees, the bill stays, with a warning.
 func (bs Batches) chargeAgain(ctx context.Context, b *ledger.Batch, by dossier.Act, before ledger.Held) error {
 	was, fees := before.Plan.Propose(before.State), b.Plan.Propose(b.State)
 	sameFee := func(x, y tariff.Line) bool { return x.Place == y.Place }
@@ -144,7 +144,7 @@ func (bs Batches) chargeAgain(ctx context.Context, b *ledger.Batch, by dossier.A
 }
 
 // keptChoice carries over from a bill its relief, and its amounts for quantities that the form does not have. It is
-// false if an added fee may depend on such a quantity: a bill records only amounts.
+// false if an added fee is open or may need such a quantity: a bill records only amounts.
 func keptChoice(bill dossier.Charged, was, fees tariff.Proposal) (till.Choice, bool) {
 	granted, _ := till.ChoiceOf(bill, was)
 	counted := map[int]uint64{}
@@ -157,10 +157,10 @@ func keptChoice(bill dossier.Charged, was, fees tariff.Proposal) (till.Choice, b
 	}
 
 	kept := till.Choice{Relief: granted.Relief, Amounts: map[int]uint64{}}
-	for _, line := range fees.Lines {
+	for _, line := range fees.Grant(kept.Relief).Lines {
 		_, stays := was.Line(line.Place)
-		needsQuantity := !stays && line.Rate.Per != tariff.Once
-		if needsQuantity && len(counted) > 0 {
+		unpriced := !stays && (line.Open || line.Rate.Per != tariff.Once)
+		if unpriced && len(counted) > 0 {
 			return till.Choice{}, false
 		}
 		if amount, ok := counted[line.Place]; ok {

@@ -1,11 +1,14 @@
 package office_test
 
 import (
+	"slices"
 	"testing"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
@@ -58,6 +61,38 @@ func TestACorrectedCaseDoesNotChargeThreeCopiesAsOne(t *testing.T) {
 		if got := correctCase(p, chain, "yes").Bill.Left(); got != c.want {
 			t.Errorf("%s: owed = %d, want %d", c.name, got, c.want)
 		}
+	}
+}
+
+func TestAnAddedFeeWithoutAPriceWarnsUntilTheFeeIsSet(t *testing.T) {
+	both, again, other := directory.Text{VI: "both"}, directory.Text{VI: "again"}, directory.Text{VI: "other"}
+	for name, fees := range map[string][]directory.Fee{
+		"no rate":       {{Name: both, Amount: 24_000}, {Name: again, ByRule: true}},
+		"two open fees": {{Name: other, Amount: 8000, Note: copies.Note}, {Name: again, ByRule: true}},
+		"no quantity":   {{Name: both, Amount: 8000, Note: copies.Note}, {Name: again, Amount: 5000, Note: copies.Note}},
+	} {
+		p := officetest.NewProvince(t)
+		p.Fees = fees
+		n := p.Offices[xa]
+		alias := p.Submit(xa, p.Citizen("anh"))
+		chain := n.ChainOf(officetest.MustOf(n.Acts.Accept(t.Context(), p.Officer(xa), alias, "")))
+		warns := func(when string, want bool) {
+			t.Helper()
+			found := warned.Of(t.Context(), &n.Ledger, p.Officer(xa), chain)
+			if slices.Contains(found.IDs(), warning.New(warned.MissingFee, "again").ID()) != want {
+				t.Errorf("%s, %s: warnings = %v, want a missing fee: %t", name, when, found, want)
+			}
+		}
+
+		publishReissueRules(p)
+		correctCase(p, chain, "no")
+		items := []dossier.Charge{{Name: fees[0].Name.VI, Amount: 24_000}}
+		must(t, n.Acts.Charge(t.Context(), p.Officer(xa), chain, items, "", "first"))
+		correctCase(p, chain, "yes")
+		warns("corrected", true)
+
+		must(t, n.Acts.Charge(t.Context(), p.Officer(xa), chain, items, "Miễn khoản cấp lại", "second"))
+		warns("waived", false)
 	}
 }
 

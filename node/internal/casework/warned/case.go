@@ -1,7 +1,12 @@
 package warned
 
 import (
+	"fmt"
+	"slices"
+
 	"motcua/directory/tariff"
+	"motcua/node/act"
+	"motcua/node/dossier"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/catalogue/terms"
 )
@@ -10,6 +15,7 @@ import (
 const (
 	OtherCase      warning.Kind = "other_case"        // the code of the procedure
 	FeeOfOtherCase warning.Kind = "fee_of_other_case" // its name
+	MissingFee     warning.Kind = "missing_fee"       // its name
 )
 
 // otherCase finds a form whose amended answers select another time limit or fee than the dossier has.
@@ -44,4 +50,47 @@ func feesOfOtherCases(s warning.Subject) (found warning.List, _ error) {
 		}
 	}
 	return found, nil
+}
+
+// missingFees finds the fees that a corrected case has added since the bill was set. An officer who sets it again has
+// decided on them, also by leaving them out.
+func missingFees(s warning.Subject) (found warning.List, _ error) {
+	untilBill := untilOutdatedBill(s.Events)
+	if untilBill == nil {
+		return nil, nil
+	}
+	billed, err := dossier.Replay(untilBill)
+	if err != nil {
+		return nil, fmt.Errorf("case of the bill: %w", err)
+	}
+
+	offered := s.Plan.Propose(billed)
+	decidedSince := billed.Case.Fees(tariff.Case{}).Undecided &^ s.Root.Case.Fees(tariff.Case{}).Undecided
+	for _, line := range s.Plan.Propose(*s.Root).Lines {
+		_, wasOffered := offered.Line(line.Place)
+		added := !wasOffered || decidedSince>>line.Place&1 == 1
+		charged := slices.ContainsFunc(s.Root.Bill.Items, func(c dossier.Charge) bool { return int(c.Fee) == line.Place })
+		lacks := !charged && (line.Open || line.Amount > 0)
+		if added && lacks {
+			found = append(found, warning.New(MissingFee, line.Fee.Name.VI))
+		}
+	}
+	return found, nil
+}
+
+// untilOutdatedBill returns a chain up to its last bill, if the case was corrected after that. Else it returns nil.
+func untilOutdatedBill(chain []dossier.Signed) []dossier.Signed {
+	corrected := false
+	for i, e := range slices.Backward(chain) {
+		switch e.Event.Kind {
+		case act.CaseCorrected:
+			corrected = true
+		case act.Charged:
+			if !corrected {
+				return nil
+			}
+			return chain[:i+1]
+		}
+	}
+	return nil
 }
