@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -71,8 +72,9 @@ func (n news) status(t *store.Tx) (string, error) {
 	r, _, err := receipts.Get(t, n.Ref.String())
 	err = errors.Join(errLoss, ledger.UnlessDamaged(err))
 
+	// A lost refund is entered again with a later time. So while lost work is entered, the receipt's time decides.
 	at := r.At
-	if n.Cancelled {
+	if n.Cancelled && !serial.IsRecent(certain, time.UnixMilli(r.CancelledAt)) {
 		at = r.CancelledAt
 	}
 	if cmp.Or(at, n.Day.Time().UnixMilli()) < certain {

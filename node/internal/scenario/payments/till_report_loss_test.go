@@ -62,6 +62,38 @@ func TestAReceiptReachesTheTaxOfficeOnceAfterALoss(t *testing.T) {
 	}
 }
 
+func TestARefundReachesTheTaxOfficeOnceAfterALoss(t *testing.T) {
+	for name, reference := range map[string]string{"entered again": "TB-2", "made after the loss": ""} {
+		t.Run(name, func(t *testing.T) {
+			d, ctx := newDesk(t), t.Context()
+			gateway, taken := d.taxOffice()
+			r := d.pay("26TAA 00000001")
+			must(t, d.Reporter.ReportNow(ctx, d.officer), d.Reporter.Settle(ctx, d.officer, "2026-11-25-001", "TB-1"))
+			refund := func() {
+				d.ConnectSigner()
+				d.Reporter.Connect(gateway)
+				must(t, d.Acts.Refund(ctx, d.officer, d.chain, r.Payment, "Rút hồ sơ", "refund"))
+				must(t, d.Reporter.ReportNow(ctx, d.officer), d.Reporter.Work(ctx))
+			}
+
+			restore := d.backup()
+			if reference != "" {
+				refund()
+			}
+			d.wait(10 * time.Minute)
+			restore()
+			d.wait(time.Minute)
+			refund()
+
+			d.warns("held after a restore: 1")
+			must(t, d.Reporter.Settle(ctx, d.officer, d.reports()[1].Name(), reference), d.Reporter.Work(ctx))
+			if len(taken) != 1 {
+				t.Errorf("the refund was reported %d times", len(taken))
+			}
+		})
+	}
+}
+
 func TestASummaryThatComesBackIsNotRepeated(t *testing.T) {
 	d, ctx := newDesk(t), t.Context()
 	d.pay("26TAA 00000001")
