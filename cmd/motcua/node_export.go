@@ -36,67 +36,87 @@ func nodeExportCommand() *cli.Command {
 	asJSON := c.Flags.Bool("json", false, "print a line of JSON for each update")
 	guard := c.Flags.Bool("print-guard", false,
 		"print the SQL that keeps the offices of one PostgreSQL schema from changing each other's rows, and end")
-	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) (err error) {
+	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		if *guard {
 			_, err := fmt.Fprint(std.Out, export.Guard)
 			return err
 		}
-		if *all != "" {
-			narrowed := *to != "" || len(job.Terms.Fields) > 0
-			c.Flags.Visit(func(f *flag.Flag) { narrowed = narrowed || f.Name == "purpose" })
-			if narrowed {
-				return cli.Usagef("node export: give --all without --to, --field and --purpose")
-			}
-			*to = "parquet:" + filepath.Join(*all, "tables")
-			job.Terms.Purpose = dataset.Register
-			job.Once = true
-		}
-		if job.Target, err = export.ParseTarget(*to); err != nil {
-			return cli.Usagef("node export: --to: %v", err)
-		}
-		if err := job.Terms.Validate(); err != nil {
-			return cli.Usagef("node export: %v", err)
+
+		if err := setExportTarget(c, job, *to, *all); err != nil {
+			return err
 		}
 		if *every < 0 {
 			return cli.Usagef("node export: --every: give a time above 0, such as 10m")
 		}
+		job.Target.Every = cmp.Or(*every, job.Target.Every)
+
 		tool, err := node.client(ctx, c.Name)
 		if err != nil {
 			return err
 		}
-		if job.Once {
-			var stop func()
-			std, stop = cli.Busy(std, "exporting")
-			defer stop()
-		}
-		watchdog := service.Watch(ctx, newLog(std, false))
-		defer watchdog.Close()
-		job.Target.Every = cmp.Or(*every, job.Target.Every)
-		moved := func() { watchdog.Ready(ctx, service.Until(time.Now().Add(job.Target.Every+exportStall))) }
-		job.Node = exportingNode{tool, moved}
-		job.Failed = func(err error) {
-			moved()
-			fmt.Fprintf(std.Err, "Trying again: %v\n", err)
-		}
-		if job.Done = exportPrinter(std, !job.Once); *asJSON {
-			job.Done = func(r export.Report) { json.NewEncoder(std.Out).Encode(r) }
-		}
-		if *all == "" {
-			return job.Run(ctx)
-		}
-
-		report, err := exportAll(ctx, tool, job, *all)
-		if err != nil {
-			return err
-		}
-		if *asJSON {
-			return json.NewEncoder(std.Out).Encode(report)
-		}
-		fmt.Fprintf(std.Out, "Dossiers written: %d. They are not encrypted. Begin with %s.\n",
-			report.Dossiers, filepath.Join(*all, "README.txt"))
-		return nil
+		return runExport(ctx, std, tool, job, *all, *asJSON)
 	}
 	return c
+}
+
+// setExportTarget gives the job the target that --to or --all names, and checks its terms.
+func setExportTarget(c *cli.Command, job *export.Job, to, all string) (err error) {
+	if all != "" {
+		narrowed := to != "" || len(job.Terms.Fields) > 0
+		c.Flags.Visit(func(f *flag.Flag) { narrowed = narrowed || f.Name == "purpose" })
+		if narrowed {
+			return cli.Usagef("node export: give --all without --to, --field and --purpose")
+		}
+		to = "parquet:" + filepath.Join(all, "tables")
+		job.Terms.Purpose = dataset.Register
+		job.Once = true
+	}
+
+	if job.Target, err = export.ParseTarget(to); err != nil {
+		return cli.Usagef("node export: --to: %v", err)
+	}
+	if err := job.Terms.Validate(); err != nil {
+		return cli.Usagef("node export: %v", err)
+	}
+	return nil
+}
+
+// runExport runs the job, and prints its progress. All is the folder of --all, or "".
+func runExport(
+	ctx context.Context, std cli.Stdio, tool *admin.Client, job *export.Job, all string, asJSON bool,
+) error {
+	if job.Once {
+		var stop func()
+		std, stop = cli.Busy(std, "exporting")
+		defer stop()
+	}
+
+	watchdog := service.Watch(ctx, newLog(std, false))
+	defer watchdog.Close()
+	moved := func() { watchdog.Ready(ctx, service.Until(time.Now().Add(job.Target.Every+exportStall))) }
+	job.Node = exportingNode{tool, moved}
+	job.Failed = func(err error) {
+		moved()
+		fmt.Fprintf(std.Err, "Trying again: %v\n", err)
+	}
+	if job.Done = exportPrinter(std, !job.Once); asJSON {
+		job.Done = func(r export.Report) { json.NewEncoder(std.Out).Encode(r) }
+	}
+
+	if all == "" {
+		return job.Run(ctx)
+	}
+
+	report, err := exportAll(ctx, tool, job, all)
+	if err != nil {
+		return err
+	}
+	if asJSON {
+		return json.NewEncoder(std.Out).Encode(report)
+	}
+	fmt.Fprintf(std.Out, "Dossiers written: %d. They are not encrypted. Begin with %s.\n",
+		report.Dossiers, filepath.Join(all, "README.txt"))
+	return nil
 }
 
 func exportPrinter(std cli.Stdio, follows bool) func(export.Report) {
