@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
+	"motcua/node/internal/recovery/restorepoint"
 	"motcua/node/store"
 )
 
@@ -215,7 +216,9 @@ func caches() []lifecycle.Table {
 		lifecycle.DossierCache(lifecycle.Book(DraftCodes), lifecycle.Dossier(lifecycle.ByName)),
 		lifecycle.DossierCache(lifecycle.Book(unanswered), lifecycle.AnyDossier(lifecycle.ByName)),
 		lifecycle.Cache(store.CorePlace("upkeep"), store.SettingPlace(figuresName)),
-		lifecycle.Cache(store.SettingPlace(RestoredName), store.SettingPlace(copiedName)),
+		lifecycle.Cache(
+			store.SettingPlace(RestoredName), store.SettingPlace(copiedName), store.SettingPlace(restorepoint.Setting),
+		),
 		gapTable(),
 		lifecycle.Cache(store.BookPlace("update/served")), // package server writes it before the office opens
 	}

@@ -22,6 +22,7 @@ import (
 	"motcua/directory/replica"
 	"motcua/node/blob"
 	"motcua/node/guardian"
+	"motcua/node/internal/recovery/restorepoint"
 	"motcua/node/internal/recovery/settingscopy"
 	"motcua/node/office"
 	"motcua/node/regain"
@@ -461,7 +462,13 @@ func afterRestore(ctx context.Context, dir string, o store.Options, until time.T
 	}
 	defer blobs.Close()
 	at := time.Unix(max(time.Now().Unix(), until.Unix()), 0) // nobody has judged the new machine's clock yet
-	if err := s.Update(ctx, func(t *store.Tx) error { return regain.MarkRestored(t, at) }); err != nil {
+	err = s.Update(ctx, func(t *store.Tx) error {
+		if err := regain.MarkRestored(t, at); err != nil {
+			return err
+		}
+		return restorepoint.Set(t, restorepoint.Point{Until: until, At: at})
+	})
+	if err != nil {
 		return 0, err
 	}
 	err = s.Blobs(func(d digest.Digest) error {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/node/internal/recovery/restorepoint"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -24,5 +25,29 @@ func TestARestoreIsNotDatedBeforeItsBackup(t *testing.T) {
 	err = s.View(func(t *store.Tx) (err error) { loss, err = ledger.LastLoss(t); return err })
 	if err = errors.Join(err, s.Close()); err != nil || loss != until.UnixMilli() {
 		t.Errorf("restored on %s: %v", time.UnixMilli(loss), err)
+	}
+}
+
+func TestARestoreRemembersHowFarItsBackupReached(t *testing.T) {
+	dir, o := t.TempDir(), store.Options{NoMerging: true}
+	until := time.Now().Add(-time.Hour).Truncate(time.Second)
+	for _, known := range []time.Time{until, {}} { // a repeat after a crash may not know the time
+		if _, err := afterRestore(t.Context(), dir, o, known); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	s, err := store.Open(filepath.Join(dir, storeFolder), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+
+	p, err := restorepoint.Last(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !p.Until.Equal(until) {
+		t.Errorf("until = %s, want %s", p.Until, until)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/damage"
+	"motcua/node/internal/recovery/restorepoint"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -111,4 +112,32 @@ func TestThePageOfALossTellsWhatComesBack(t *testing.T) {
 			t.Fatalf("%q is missing, or comes too early", next)
 		}
 	}
+}
+
+func TestTheDeskTellsHowFarARestoreReaches(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.staff("xa", commune)
+	n := p.nodes[commune]
+	xa := n.officer(t, "xa")
+
+	until := p.clock().AddDate(0, 0, -10)
+	restore := func(at time.Time) {
+		must(t, n.Office.Store.Update(t.Context(), func(tx *store.Tx) error {
+			if err := ledger.SetRestored(tx, at); err != nil {
+				return err
+			}
+			return restorepoint.Set(tx, restorepoint.Point{Until: until, At: at})
+		}))
+	}
+	reach := "tính đến " + text.VI.Time(until)
+
+	restore(p.clock().AddDate(0, 0, -8))
+	if strings.Contains(xa.get("/vi/desk/list").text(), reach) {
+		t.Error("the alarm stays for more than a week")
+	}
+	xa.get("/vi/desk/data").sees(reach)
+
+	restore(p.clock())
+	xa.get("/vi/desk/list").sees(reach, "nhập lại").link("/desk/data").sees(reach)
 }

@@ -1,8 +1,12 @@
 package site
 
 import (
+	"time"
+
+	"motcua/directory"
 	"motcua/node/front"
 	"motcua/node/internal/records/quota"
+	"motcua/node/internal/recovery/restorepoint"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -79,6 +83,7 @@ func (fr *framer) alarms(c *Request) (out []ui.Alarm) {
 	}
 	if !c.ListsDamage {
 		out = ui.DamageAlarms(c.Lang, r.Damage, c.Now())
+		out = append(out, fr.restoreAlarms(c)...)
 	}
 	switch r.Room {
 	case upkeep.Full:
@@ -91,6 +96,26 @@ func (fr *framer) alarms(c *Request) (out []ui.Alarm) {
 		}
 	}
 	return append(out, fr.standbyAlarms(c)...)
+}
+
+// restoreAlarmTime is for how long the desk warns after a restore.
+const restoreAlarmTime = 7 * 24 * time.Hour
+
+// restoreAlarms tell the admin and the signatories which work a recent restore may have lost.
+func (fr *framer) restoreAlarms(c *Request) []ui.Alarm {
+	inCharge := c.Admin || c.staff != nil && c.staff.Has(c.Here, directory.Signatory, c.Date())
+	if !inCharge {
+		return nil
+	}
+
+	p, err := restorepoint.Last(fr.store)
+	if err != nil {
+		c.Log.Error("last restore not known", "err", err)
+	}
+	if c.Now().After(p.At.Add(restoreAlarmTime)) {
+		return nil
+	}
+	return []ui.Alarm{{Text: c.Lang.T("data.restored", c.Lang.Time(p.At), c.Lang.Time(p.Until)), Link: true}}
 }
 
 func (fr *framer) standbyAlarms(c *Request) []ui.Alarm {

@@ -10,6 +10,7 @@ import (
 	"motcua/node/damage"
 	"motcua/node/drill"
 	"motcua/node/internal/recovery/deposit"
+	"motcua/node/internal/recovery/restorepoint"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
@@ -54,6 +55,9 @@ func (h *dataPages) loss(c *site.Request, groups []damage.Group) (p *Loss, err e
 		}
 		return errors.Join(errStatus, errLately)
 	})
+	if err == nil && p != nil {
+		p.Restore, err = restorepoint.Last(h.store)
+	}
 	return p, ledger.UnlessDamaged(err)
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/recovery/deposit"
+	"motcua/node/internal/recovery/restorepoint"
 	"motcua/node/internal/ui"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -18,6 +19,8 @@ type Loss struct {
 	Meaning             string
 	Lost                []ui.Row // titles, and their advice
 	Other               []ui.Row // the same for lesser records
+
+	Restore restorepoint.Point // the last one; zero for none
 }
 
 // newLoss words the declarations of the tables.
