@@ -147,6 +147,16 @@ func TestValuesAreReadOrRefused(t *testing.T) {
 	}
 }
 
+func TestAHouseholdHasAWholeNumberOfMembers(t *testing.T) {
+	d, _ := builtin().For("1.011607")
+	for typed, want := range map[string]Fault{"3": "", "03": "", "10": "", "2,5": "whole", "2.5": "whole", "0": "whole"} {
+		e := Enter(find(d.Fields, "members"), "", map[string]string{"members": typed}, today)
+		if e.Fault != want {
+			t.Errorf("%s members: fault = %q, want %q", typed, e.Fault, want)
+		}
+	}
+}
+
 type annexes []directory.Annex
 
 func (all annexes) Annex(name string, on directory.Date) (directory.Annex, bool) {

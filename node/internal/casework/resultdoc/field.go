@@ -45,6 +45,7 @@ const (
 	Past   Kind = "past" // a date until today; its day, or day and month, may be unknown
 	Month  Kind = "month"
 	Number Kind = "number"
+	Whole  Kind = "whole" // a whole number from 1: a count or a year
 	Money  Kind = "money" // đồng; it has the part "words"
 	Choice Kind = "choice"
 	Bases  Kind = "bases" // the full title of a law on each line
@@ -107,7 +108,10 @@ func Enter(f Field, taken string, typed map[string]string, today directory.Date)
 	return e
 }
 
-var decimal = regexp.MustCompile(`^(\d+|[1-9]\d{0,2}(\.\d{3})+)(,\d+)?$`)
+var (
+	decimal     = regexp.MustCompile(`^(\d+|[1-9]\d{0,2}(\.\d{3})+)(,\d+)?$`)
+	wholeNumber = regexp.MustCompile(`^(0*[1-9]\d*|[1-9]\d{0,2}(\.\d{3})+)$`)
+)
 
 func (f Field) parse(value string, today directory.Date) (string, bool) {
 	switch f.Kind {
@@ -128,6 +132,8 @@ func (f Field) parse(value string, today directory.Date) (string, bool) {
 		return month, ok && len(month) == len("2006-01")
 	case Number:
 		return input.Plain(value), decimal.MatchString(input.Plain(value))
+	case Whole:
+		return input.Plain(value), wholeNumber.MatchString(input.Plain(value))
 	case Money:
 		dong, ok := input.Money(value)
 		return strconv.FormatUint(dong, 10), ok && dong > 0 && dong < 1e15

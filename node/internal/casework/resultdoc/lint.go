@@ -115,7 +115,7 @@ func (l *linter) document(path string, d Document) {
 // field checks a field after all texts that may name it.
 func (l *linter) field(path string, i int) {
 	f, before, later := l.doc.Fields[i], l.doc.Fields[:i], l.doc.Fields[i+1:]
-	kinds := []Kind{"", Lines, Date, Past, Month, Number, Money, Choice, Bases}
+	kinds := []Kind{"", Lines, Date, Past, Month, Number, Whole, Money, Choice, Bases}
 	l.require(idForm.MatchString(f.ID) && common[f.ID] == "" && find(before, f.ID).ID == "", path+".id",
 		"give an id of a-z, 0-9 and _ that no other field or common value has")
 	l.require(isPlain(f.Label.VI), path+".label", "give a Vietnamese label of one line, without braces")

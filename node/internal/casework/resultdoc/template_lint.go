@@ -74,7 +74,7 @@ func (b Blank) Has(t wordform.Tie) bool {
 }
 
 func (l *linter) blank(path string, b, table Blank) {
-	kinds := []Kind{"", Lines, Date, Past, Month, Number, Money, Choice, Rows}
+	kinds := []Kind{"", Lines, Date, Past, Month, Number, Whole, Money, Choice, Rows}
 	l.require(idForm.MatchString(b.ID) && common[b.ID] == "", path+".id", "give an id of a-z, 0-9 and _")
 	l.require(isPlain(b.Label), path+".label", "give a label of one line, without braces")
 	l.require(slices.Contains(kinds, b.Kind), path+".kind", "omit it, or write one of %v", kinds[1:])

@@ -34,7 +34,7 @@ func draftField(l text.Lang, e resultdoc.Entry) ui.Field {
 	case resultdoc.Rows:
 		f.Width = "m"
 		hints = append(hints, l.T("draft_field.how.rows"))
-	case resultdoc.Date, resultdoc.Past, resultdoc.Month, resultdoc.Number, resultdoc.Money:
+	case resultdoc.Date, resultdoc.Past, resultdoc.Month, resultdoc.Number, resultdoc.Whole, resultdoc.Money:
 		if f.Width = "m"; e.Fault != "" {
 			hints = append(hints, l.T("draft_field.how."+string(e.Kind)))
 		}
