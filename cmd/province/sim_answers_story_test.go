@@ -178,6 +178,10 @@ func (d *toldDossier) replySent(asked, taken stampedLine, slack time.Duration) t
 // outagesOf are those whose orders have met a dossier in progress.
 func (t *turn) outagesOf(d *toldDossier, v chainView) (all []toldOutage) {
 	inCharge, _ := t.officeInCharge(d)
+	if !t.hasNode(inCharge) {
+		inCharge = d.office // whose head gives the order in its place
+	}
+
 	settled := v.settledAt()
 	for _, o := range t.answers.outages {
 		ofField := o.field == "*" || o.field == t.published().Procedure(d.procedure).Field

@@ -15,6 +15,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/replication"
 )
 
 // Topic is that of the message by which the office in charge tells the receiving office of its head's order.
@@ -98,11 +99,10 @@ func amend(id string, change func(*Order)) func(*store.Tx) error {
 	}
 }
 
-// move carries out an order on one chain. The clock of what was received for another office is for that office's head.
+// move carries out an order on one chain.
 func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest, also func(*store.Tx) error) error {
 	h, err := k.Ledger.Load("outage", chain)
-	inCharge := h.Root.Submission.ForAnother()
-	if err != nil || inCharge != "" && !h.State.IsChild {
+	if err != nil || !h.State.IsChild && k.isOrderedElsewhere(h.Root) {
 		return err
 	}
 	order := recordedOrder(o)
@@ -119,6 +119,19 @@ func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest, also f
 	c.Also(also)
 	_, err = k.Post.Commit(ctx, c)
 	return err
+}
+
+// isOrderedElsewhere tells whether a dossier was received for an office with a node. Then only the head of that office
+// moves its due date. For an office without a node, the head of the receiving office does.
+func (k *Clocks) isOrderedElsewhere(root dossier.State) bool {
+	inCharge := root.Submission.ForAnother()
+	if inCharge == "" {
+		return false
+	}
+
+	heir := k.Routes.HeirFor(inCharge, root.Submission, "")
+	_, err := k.Directory.Resolve(replication.Name(heir))
+	return err == nil
 }
 
 // recordedOrder is the order of an outage as a chain records it.

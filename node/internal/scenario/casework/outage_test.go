@@ -12,6 +12,7 @@ import (
 	ot "motcua/node/office/officetest"
 	"motcua/node/outage"
 	"motcua/node/store"
+	"motcua/replication"
 )
 
 func outageNotice() *blob.Upload { return &blob.Upload{Name: "tb.pdf", Body: bytes.NewReader(ot.PDF)} }
@@ -60,6 +61,21 @@ func TestTheHeadInChargeMovesWhatAnotherCounterReceived(t *testing.T) {
 	p.Carry()
 	if s := ot.MustOf(n.Ledger.Load("", chain)).State; here != 0 || there != 1 || s.Due <= was || len(s.Down) != 1 {
 		t.Errorf("moved %d and %d, from %d to %d", here, there, was, s.Due)
+	}
+}
+
+func TestTheCountersHeadOrdersForAnOfficeWithoutANode(t *testing.T) {
+	p := ot.NewProvince(t).WithFields()
+	p.Book.Remove(replication.Name(ot.Commune))
+	counter := p.Offices[ot.Island]
+	received := counter.ReceivesBirth()
+
+	p.Now = p.Now.Add(24 * time.Hour)
+	if moved := ordered(p, ot.Island, "Điện", 24*time.Hour); moved != 1 {
+		t.Errorf("moved = %d, want 1", moved)
+	}
+	if due := ot.MustOf(counter.Ledger.Load("", received.Chain)).State.Due; due <= received.Due {
+		t.Errorf("due = %d, want later than %d", due, received.Due)
 	}
 }
 
