@@ -112,6 +112,14 @@ func TestEverybodyIsToldWhereAnEnteredDossierGoesOn(t *testing.T) {
 
 	enter("BT-0001", "end", "true")
 	allRead("BT-0001")
+	inEnglish := func(b *browser) {
+		t.Helper()
+		b.sees("Entered in Bộ Thử under code BT-0001").omits("Đã nhập vào")
+	}
+	for _, path := range []string{"/en/dossiers", "/en/dossiers/" + firstCode, "/en/account/data"} {
+		inEnglish(hai.get(path))
+	}
+	inEnglish(xa.get(strings.Replace(atDesk, "/vi/", "/en/", 1)))
 	xa.get("/vi/desk/list").fill("/desk/find", "find", "hai").sees("Đã nhập vào hệ thống khác")
 
 	enter("BT-0002").says("mở lại hồ sơ, rồi ghi lại")

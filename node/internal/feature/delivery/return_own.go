@@ -38,7 +38,7 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 		out.Warnings = append(out.Warnings, r.Lang.T("change.means", v.ChangedTo))
 	}
 	if v.GoesOn() != "" {
-		out.Warnings = append(out.Warnings, v.GoesOn())
+		out.Warnings = append(out.Warnings, present.GoesOn(r.Lang, v.GoesOn()))
 	}
 
 	r.askSignature(out, v)

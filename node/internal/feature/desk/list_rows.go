@@ -52,7 +52,7 @@ func caseRow(c *site.Request, l view.Line) Case {
 		k.Step = text.Address(status.Label, k.Step)
 	}
 	if goesOn := ledger.RowGoesOn(l.Row); goesOn != "" {
-		k.Step = goesOn
+		k.Step = present.GoesOn(c.Lang, goesOn)
 	}
 	if k.Reply = l.Status == dossier.StatusSupplement && !l.Due.IsZero(); k.Reply && c.Now().After(l.Due) {
 		k.Tag = site.Tag(c.Lang, "row.unanswered", text.Wait)

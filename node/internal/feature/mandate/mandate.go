@@ -106,7 +106,7 @@ func (h *mandatePages) shelf(c *site.Request, who premises.Citizen) error {
 			lines = append(lines, label+" "+c.Lang.Date(t.Due))
 		}
 		if t.GoesOn != "" {
-			lines = append(lines, t.GoesOn)
+			lines = append(lines, present.GoesOn(c.Lang, t.GoesOn))
 		}
 		sent.Cards = append(sent.Cards, ui.Card{
 			Title: cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")), URL: c.Base() + "/dossiers/" + t.Code,

@@ -45,7 +45,8 @@ func (p enteredPages) onDesk(c *site.Request, s desk.DossierSlot[desk.DeskDossie
 	}
 
 	m, err := p.lists.Linked(s.Dossier.Code)
-	if news := c.Lang.T("entered.reason", m.System, m.Code); m.Code != "" && news != s.Dossier.Reason {
+	if m.Code != "" && text.VI.T("entered.reason", m.System, m.Code) != s.Dossier.Reason {
+		news := c.Lang.T("entered.reason", m.System, m.Code)
 		s.Page.News = append(s.Page.News, news)
 	}
 	return err

@@ -135,7 +135,7 @@ func (h *myPages) filed(c *site.Request, who premises.Citizen, t view.Track) Fil
 	out := Filed{
 		Code: t.Code, Procedure: present.WithSubject(name, cmp.Or(h.portal.Concerns(who, t.Code), t.Subject), who),
 		Holder: c.OfficeName(t.Holder), Tag: present.StandingTag(c.Lang, t.Status, t.Certification, t.GoesOn),
-		GoesOn: t.GoesOn,
+		GoesOn: present.GoesOn(c.Lang, t.GoesOn),
 	}
 	if t.ChangedTo != "" {
 		out.Tag = ui.Tag{Label: c.Lang.T("change.state"), Tone: text.Info}

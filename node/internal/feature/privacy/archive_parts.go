@@ -23,6 +23,7 @@ func (a *archive) addDossier(n int, d personal.Dossier) {
 	out := dossierData{
 		Code: d.Code, Procedure: d.Procedure, ProcedureName: a.procedure(d.Procedure, d.ProcVersion), Status: d.Status,
 		Office: d.Root, HeldBy: d.Holders, FoundBy: d.Tie, Submitted: d.Submitted, Part: d.Part, Keep: d.Keep,
+		GoesOn: present.GoesOn(a.Lang, d.GoesOn),
 	}
 	if d.Part == a.data.Part && d.Tie != personal.AsFiler {
 		a.addContent(n, d, &out)

@@ -98,6 +98,7 @@ type dossierData struct {
 	Procedure     string                 `json:"procedure"`
 	ProcedureName string                 `json:"procedure_name"`
 	Status        dossier.Status         `json:"status"`
+	GoesOn        string                 `json:"goes_on,omitempty"`
 	Office        string                 `json:"office"`
 	HeldBy        []directory.OfficeCode `json:"held_by"`
 	FoundBy       personal.Tie           `json:"found_by"`

@@ -216,7 +216,8 @@ func (w wording) account(v personal.Survey) ui.Way {
 }
 
 func (w wording) dossierSummary(d personal.Dossier) string {
-	return sentences(w.procedure(d.Procedure, d.ProcVersion), w.State(d.Status).Label)
+	standing := cmp.Or(present.GoesOn(w.Lang, d.GoesOn), w.State(d.Status).Label)
+	return sentences(w.procedure(d.Procedure, d.ProcVersion), standing)
 }
 
 func (w wording) dossierNote(d personal.Dossier) string {

@@ -98,6 +98,9 @@ type Line struct {
 	Bytes       int64          `cbor:"9,keyasint,omitempty"` // of its files
 	Keep        Keep           `cbor:"10,keyasint,omitzero"`
 	Alias       string         `cbor:"11,keyasint,omitempty"` // the code of its submission
+
+	// GoesOn is [dossier.State.GoesOn], if the question asks for it.
+	GoesOn string `cbor:"614,keyasint,omitempty"`
 }
 
 // Draft is a submission that was not handed in.
@@ -225,11 +228,16 @@ func (x *search) addDossiers(t *store.Tx) error {
 			x.OtherName++
 			continue
 		}
-		x.Dossiers = append(x.Dossiers, Line{
+
+		line := Line{
 			Chain: r.Chain, Code: ledger.LineCode(r), Procedure: r.Procedure, ProcVersion: r.ProcVersion,
 			Status: dossier.Status(r.Status), Root: r.Root, Tie: tie, Submitted: Moment(in.At),
 			Keep: KeepOf(term.Class, term.Ended), Alias: r.Alias,
-		})
+		}
+		if x.who.WithGoesOn {
+			line.GoesOn = ledger.RowGoesOn(r)
+		}
+		x.Dossiers = append(x.Dossiers, line)
 	}
 	return err
 }

@@ -149,7 +149,12 @@ func (s *Service) askHolding(
 	ctx context.Context, office directory.OfficeCode, who Subject,
 ) (h Holding, inPart bool, err error) {
 	who.AllTables = true
+	who.WithGoesOn = true
 	h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
+	if directory.CodeOf(err) == directory.Newer {
+		who.WithGoesOn = false
+		h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
+	}
 	if directory.CodeOf(err) != directory.Newer {
 		return h, false, err
 	}

@@ -236,6 +236,23 @@ func TestAnOfficeOfTheThirdReleaseAnswersInPart(t *testing.T) {
 	equal(t, "records for the question of 0.3", kindsIn(heldAt(n, who)), "")
 }
 
+func TestAnOfficeOfTheFourthReleaseAnswersInFull(t *testing.T) {
+	p := connect(NewProvince(t))
+	topics := p.Offices[Commune].Answers.Topics
+	serve := topics[personal.HeldTopic]
+	topics[personal.HeldTopic] = func(ctx context.Context, from string, q wire.Raw) (wire.Raw, error) {
+		var s personal.Subject
+		if wire.Unmarshal(q, &s) != nil || s.WithGoesOn {
+			return nil, directory.Errorf("ask", directory.Newer, "unknown key")
+		}
+		return serve(ctx, from, q)
+	}
+
+	v := MustOf(p.Offices[Island].Personal.Survey(t.Context(), personal.Own(p.Citizen("anh"))))
+	equal(t, "offices in part", len(v.InPart), 0)
+	equal(t, "gaps", len(v.Gaps), 0)
+}
+
 func TestAClosedOfficeThatIsOffLeavesAGap(t *testing.T) {
 	p, ctx := NewProvince(t), t.Context()
 	who := personal.Own(p.Citizen("anh"))

@@ -26,7 +26,8 @@ func History(c *site.Request, v view.Dossier) (out []ui.Step) {
 		case e.Kind == act.Noted && e.Cause != 0:
 			s.Title = c.Lang.T("act.noted_off")
 		case e.Kind == act.CalledOff && e.Cause == dossier.Moot: // its note says what has ceased
-		case e.Cause == dossier.EnteredElsewhere: // its note says where
+		case e.Cause == dossier.EnteredElsewhere:
+			s.Note = GoesOn(c.Lang, e.Note)
 		case detail == act.ToOffice, e.Kind == act.DeliveryChosen && e.To.Code != "":
 			s.Title = c.Lang.Act(e.Kind) + ": " + c.OfficeName(e.To)
 		case liaisonDetail(c, e) != "":

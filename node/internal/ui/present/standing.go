@@ -1,6 +1,8 @@
 package present
 
 import (
+	"strings"
+
 	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/ui"
@@ -11,7 +13,9 @@ import (
 // A dossier with a [dossier.State.GoesOn] does not read as stopped.
 func Standing(l text.Lang, s dossier.Status, books certbook.State, goesOn string) text.StateWords {
 	if goesOn != "" {
-		return text.StateWords{Label: l.T("entered.state"), Means: goesOn, Do: l.T("entered.follow"), Tone: text.Info}
+		return text.StateWords{
+			Label: l.T("entered.state"), Means: GoesOn(l, goesOn), Do: l.T("entered.follow"), Tone: text.Info,
+		}
 	}
 
 	switch books {
@@ -25,6 +29,16 @@ func Standing(l text.Lang, s dossier.Status, books certbook.State, goesOn string
 		}
 	}
 	return l.State(s)
+}
+
+// GoesOn translates a [dossier.State.GoesOn], which chains record in Vietnamese. Any other text stays as it is.
+func GoesOn(l text.Lang, recorded string) string {
+	rest, entered := strings.CutPrefix(recorded, "Đã nhập vào ")
+	system, code, hasCode := strings.Cut(rest, " với mã ")
+	if !entered || !hasCode {
+		return recorded
+	}
+	return l.T("entered.reason", system, strings.TrimSuffix(code, "."))
 }
 
 // UnlessUnsigned is a tag of the desk, or else says that the dossier's result waits to be signed by hand.

@@ -37,6 +37,9 @@ func StopsElsewhere(c *site.Request, v view.Dossier) string {
 
 // EndReason is why a dossier has no result: the office's ground, if it stopped it, and the words that were given.
 func EndReason(l text.Lang, v view.Dossier) string {
+	if v.Cause == dossier.EnteredElsewhere {
+		return GoesOn(l, v.Reason)
+	}
 	if slices.Contains(dossier.Grounds(), v.Cause) {
 		return text.Upper(CauseWords(l, v.Cause)) + ". " + v.Reason
 	}
