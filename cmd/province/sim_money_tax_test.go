@@ -49,8 +49,16 @@ func (t *turn) submitSummary(file string) {
 			t.noteReplaced(fmt.Sprintf("%s %08d", l.OldSeries, l.OldNumber))
 		case explainedStatus:
 			l.Amount = -l.Amount
+			t.checkFirstRefund(taxLine{l.Series, l.Number, l.Amount})
 		}
 		t.money.taxOffice = append(t.money.taxOffice, taxLine{l.Series, l.Number, l.Amount})
+	}
+}
+
+// checkFirstRefund holds that the tax office hears of a refund once, also if it was lost and entered again.
+func (t *turn) checkFirstRefund(refund taxLine) {
+	if slices.Contains(t.money.taxOffice, refund) {
+		t.fail("the tax office is told of %v twice", refund)
 	}
 }
 

@@ -129,6 +129,10 @@ func (c *casePage) withdraw() {
 }
 
 func (c *casePage) proposeRejection() {
+	if c.get(c.offers["draft"]).page.Main().Addresses("button", "formaction", "?propose") == nil {
+		c.t.pass("the draft can only be saved at this step")
+	}
+
 	c.mustDo("draft", "outcome", "rejected")
 	c.dossier.correct = false
 	c.t.try(func() { c.t.workOn(c.dossier, 1) })

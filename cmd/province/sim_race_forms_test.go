@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/directory/khanhhoa"
+	"motcua/node/calendar"
 	"motcua/node/signer/trial"
 	webclient "motcua/node/testdata/browser"
 	"motcua/node/text"
@@ -76,7 +78,14 @@ func (c *casePage) fillIn(action string) *filledForm {
 // laterDueDay is a day that an apology may promise.
 func (c *casePage) laterDueDay() directory.Date {
 	due := max(today(), directory.DateOf(c.chain.Due), directory.DateOf(c.t.lookUp(c.dossier).Due))
-	return firstWorkingDay(due.AddDays(7))
+	days, err := calendar.New(khanhhoa.Calendar()) // it also knows the holidays of years that are not listed
+	c.t.fatal(err)
+
+	day := firstWorkingDay(due.AddDays(7))
+	for !days.Working(day) {
+		day = day.AddDays(1)
+	}
+	return day
 }
 
 func (c *casePage) openForm(action string) webclient.Form {
