@@ -43,6 +43,7 @@ func answersTheme() theme {
 		laws: []law{
 			{name: "the month's counts are right", check: (*turn).checkEveningCounts},
 			{name: "the year's counts are right", atRest: true, check: (*turn).checkYearCounts},
+			{name: "a filtered list has just what fits", atRest: true, check: (*turn).checkLists},
 		},
 	}
 }
