@@ -19,6 +19,7 @@ var certifications = map[string]string{"copies": "2.000815", "signatures": "2.00
 type toldEntry struct {
 	told
 	visit        *certifiedVisit
+	enteredBy    post
 	year, number int
 	month        time.Month
 	title        string // no other document has it
@@ -178,7 +179,7 @@ func (t *turn) noteEntries(b *browser, v *certifiedVisit, earlier []string) (add
 		if slices.Contains(earlier, address) {
 			continue
 		}
-		e := &toldEntry{told: t.toldAt(b.office), visit: v, month: today().Time().Month()}
+		e := &toldEntry{told: t.toldAt(b.office), visit: v, enteredBy: b.officer, month: today().Time().Month()}
 		e.dice += uint32(len(added))
 		_, err := fmt.Sscanf(path.Base(address), "%d-"+v.book+"-%d", &e.year, &e.number)
 		t.fatal(err)
@@ -220,9 +221,17 @@ func (t *turn) feesOf(v *certifiedVisit) (sum int) {
 }
 
 func (t *turn) signEntries() {
-	if t.signPiles(t.someCommune(), func(string) bool { return true }) == 0 {
+	var ticked []string
+	tickAll := func(ref string) bool {
+		ticked = append(ticked, ref)
+		return true
+	}
+
+	code := t.someCommune()
+	if t.signPiles(code, tickAll) == 0 {
 		t.pass("nothing waits")
 	}
+	t.trySignedEntries(code, ticked)
 }
 
 func (t *turn) signPiles(code directory.OfficeCode, ticks func(ref string) bool) (signed int) {
