@@ -2,6 +2,7 @@ package province_test
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"image"
 	"image/jpeg"
@@ -71,6 +72,10 @@ func (b *browser) objections() map[string]string {
 
 func answerTo(f webclient.Form, control, objection string) string {
 	usual := usualAnswers[control[strings.LastIndexAny(control, ".-")+1:]]
+	if person, ok := strings.CutSuffix(control, "born"); ok {
+		usual = cmp.Or(birthdayOf(f.Values.Get(person+"identity")), usual)
+	}
+
 	_, example, _ := strings.Cut(objection, "ví dụ ")
 	switch choices := f.Choices[control]; {
 	case len(choices) > 0 && !slices.Contains(choices, usual):

@@ -123,6 +123,15 @@ func (t *turn) drawAnswers(d *toldDossier, at directory.OfficeCode) url.Values {
 // identityNumber has the digits of the century and of the year of birth as its groups.
 var identityNumber = regexp.MustCompile(`^0\d\d(\d)(\d\d)\d{6}$`)
 
+// birthdayOf is a day that fits an identity number, and "" for any other text.
+func birthdayOf(number string) string {
+	digits := identityNumber.FindStringSubmatch(number)
+	if digits == nil {
+		return ""
+	}
+	return fmt.Sprintf("03/02/%d%s", 19+amountIn(digits[1])/2, digits[2])
+}
+
 // personalise gives the people of a form numbers of their own, and the years of birth that are in those.
 func (t *turn) personalise(d *toldDossier, f *form.Form, typed url.Values) url.Values {
 	const marriageOfCitizens = "1.000894"
@@ -146,8 +155,8 @@ func (t *turn) personalise(d *toldDossier, f *form.Form, typed url.Values) url.V
 	answers, _ := f.Decode(typed) // with the answers that one group takes from another
 	for id, number := range f.Values(answers) {
 		born := strings.TrimSuffix(id, "paper.number") + "born"
-		if digits := identityNumber.FindStringSubmatch(number); digits != nil && typed.Has(born) {
-			typed.Set(born, fmt.Sprintf("03/02/%d%s", 19+amountIn(digits[1])/2, digits[2]))
+		if day := birthdayOf(number); day != "" && typed.Has(born) {
+			typed.Set(born, day)
 		}
 	}
 	return typed

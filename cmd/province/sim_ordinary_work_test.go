@@ -54,7 +54,7 @@ func (d *toldDossier) askedOn() (day directory.Date) {
 		switch a.event {
 		case "asked":
 			day = directory.DateOf(a.at)
-		case "supplemented":
+		case "supplemented", "reopened":
 			day = ""
 		}
 	}

@@ -19,7 +19,7 @@ func (b *browser) deniesRight(j job) bool {
 	reasons := []string{
 		"Việc này cần vai trò", "Vai trò của tài khoản này không cho phép", "không có vai trò trong lĩnh vực",
 		"Không được phép xem trang này", "Chỉ người ký duyệt được yêu cầu thêm",
-		"Chỉ công chức Bộ phận Một cửa được",
+		"Chỉ công chức Bộ phận Một cửa được", "Văn bản này do người ký duyệt ký",
 	}
 	refusal := b.refusal()
 	isGiven := func(reason string) bool { return strings.Contains(refusal, reason) }
