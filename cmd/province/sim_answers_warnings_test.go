@@ -21,6 +21,8 @@ var warningCauses = map[string][]string{
 	"memorandum_old":  {"supplemented", "rectified"},
 	"result_outdated": {"rectified"},
 	"result_crossed":  {"rectified"},
+
+	"forwarding_unsigned": {"requested"}, // a plain forwarding, in the place of a memorandum
 }
 
 // checkWarnings wants none on a chain of a dossier in which nobody did anything wrong.

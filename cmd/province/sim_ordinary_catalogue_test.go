@@ -113,11 +113,22 @@ func (t *turn) drawAnswers(d *toldDossier, at directory.OfficeCode) url.Values {
 	for range 500 {
 		answers, problems := f.Decode(t.personalise(d, f, formtest.Random(f, t.Rand)))
 		if len(problems) == 0 {
-			return t.inOneCommune(d, f, form.AsPosted(f.Values(answers)))
+			return t.inOneCommune(d, f, asBrowserPosts(f, f.Values(answers)))
 		}
 	}
 	t.fail("the form of %s takes no answers", d.procedure)
 	return nil
+}
+
+// asBrowserPosts has a value for each ticked box.
+func asBrowserPosts(f *form.Form, values map[string]string) url.Values {
+	posted := form.AsPosted(values)
+	for id, value := range values {
+		if field, _ := f.Field(id); field.Kind == form.Ticks {
+			posted[id] = strings.Split(value, ",")
+		}
+	}
+	return posted
 }
 
 // identityNumber has the digits of the century and of the year of birth as its groups.
