@@ -72,6 +72,9 @@ func TestLandTaxWaitsUntilAnOfficerRecordsIt(t *testing.T) {
 	doesWithFile(b.link("/desk/dossiers/").seesTheTaxNotice(), "/answer", "verdict", "1", "amount", "49.250.000")
 	b.get("/vi/desk").lacks("Thuế đất chờ ghi nhận")
 
+	applicant := j.nodes[district].browser(t).get("/vi/track").fill("/track", "code", tax.Dossier, "last", "0123")
+	applicant.sees("Nếu có thông báo thuế").omits("Không cần làm gì")
+
 	tax.Failed = true
 	j.took(j.nation.PushTaxPayment(t.Context(), tax))
 	b.get(at).sees("không xác nhận khoản nộp 49.250.000")

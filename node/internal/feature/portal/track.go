@@ -131,9 +131,11 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	if present.Gone(t.Status) {
 		holder = ""
 	}
+	standing := present.Standing(c.Lang, t.Status, t.Certification, t.GoesOn)
 	due := present.DueIn(c, t.Status, t.Due)
 	if due == nil && t.Status == dossier.StatusWaiting {
 		due = &ui.Due{Promise: c.Lang.T("due.not_running", holder)}
+		standing.Do = c.Lang.T("track.if_taxed") // a track does not tell whether there is a tax notice
 	}
 	var do ui.Link
 	if t.Status == dossier.StatusSupplement {
@@ -146,7 +148,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	return Tracked{
 		Short: short, Do: do, Steps: trackedSteps(c, t),
 		Code: t.Code, Procedure: c.In(t.Procedure), Root: c.OfficeName(t.Office), Holder: holder,
-		Standing: present.Standing(c.Lang, t.Status, t.Certification, t.GoesOn),
+		Standing: standing,
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),
 	}
