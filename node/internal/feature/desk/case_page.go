@@ -154,8 +154,13 @@ func (p DeskDossier) Menu(l text.Lang, open ui.Page) actMenu {
 	return actMenu{
 		Groups: slices.DeleteFunc(groups, func(g []ui.Act) bool { return len(g) == 0 }),
 		Barred: slices.DeleteFunc(slices.Concat(usual, rare), func(a ui.Act) bool { return a.URL != "" }),
-		Idle:   len(usual) == 0 && main == nil && p.Accept == nil,
+		Idle:   len(usual) == 0 && main == nil && p.Accept == nil && !p.waits(),
 	}
+}
+
+// waits tells whether the page says that something is outstanding, such as a signature or a refund.
+func (p DeskDossier) waits() bool {
+	return p.Bar.Tag.Tone == text.Wait || p.Bill != nil && p.Bill.State.Tone == text.Wait
 }
 
 // shortcutActs are asked for while reading the application, so they stand below it as well as in the menu.
