@@ -78,7 +78,11 @@ func doneSteps(pl dossier.Plan, root []dossier.Signed, kids map[digest.Digest][]
 			}
 			if v.Kind == act.Served {
 				for _, st := range pl.Procedure.Route {
-					out[st.ID] = cmp.Or(out[st.ID], Step{Office: v.Office, At: v.At, By: v.Actor, For: v.For})
+					step := Step{Office: v.Office, At: v.At}
+					if st.Kind != directory.StepDecide { // the event does not say who signed
+						step.By, step.For = v.Actor, v.For
+					}
+					out[st.ID] = cmp.Or(out[st.ID], step)
 				}
 			}
 			if v.StepID != "" && v.Kind != act.Requested && v.Kind != act.PartReturned && v.Kind != act.Reopened &&
