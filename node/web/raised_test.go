@@ -35,6 +35,23 @@ func TestALateComplaintRisesWithoutItsCode(t *testing.T) {
 	huyen.get("/vi/desk/raised").omits(words[0])
 }
 
+func TestNobodyIsToldToWaitForADayThatHasPassed(t *testing.T) {
+	t.Parallel()
+	const wait, late = "cho đến ngày hẹn trả", "Đã qua ngày giờ hẹn trả"
+	p := newProvince(t)
+	p.staff("xa", commune)
+	n := p.nodes[commune]
+	hai := n.registered(t, "hai.nguyen")
+	alias := file(t, hai, "")
+	n.officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+	hai.get("/vi/dossiers/" + firstCode).sees(wait).omits(late)
+
+	p.later(20 * 24 * time.Hour)
+	n.browser(t).get("/vi/track").fill("/track", "code", firstCode, "last", "3456").sees(late).omits(wait)
+	hai = n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.nguyen", "password", password)
+	hai.get("/vi/dossiers/" + firstCode).sees(late).omits(wait)
+}
+
 func TestTheIndexCountsWhatTheNationHas(t *testing.T) {
 	t.Parallel()
 	const part = "Hồ sơ đồng bộ lên Cổng quốc gia "

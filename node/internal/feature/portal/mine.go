@@ -173,6 +173,7 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 		Due:  present.DueOf(c, v),
 		AsOf: v.AsOf, Fresh: v.Fresh, Steps: applicantsSteps(c, v), Groups: present.FiledGroups(c, v),
 	}
+	out.Standing = withLateAdvice(c.Lang, out.Standing, out.Due)
 	out.Groups = append(caseGroups(c, v.Terms, ""), out.Groups...)
 	if !v.Status.Ended() && v.Outcome != dossier.Rejected {
 		out.InPerson = c.In(v.Terms.Delivery.InPerson)

@@ -148,10 +148,18 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	return Tracked{
 		Short: short, Do: do, Steps: trackedSteps(c, t),
 		Code: t.Code, Procedure: c.In(t.Procedure), Root: c.OfficeName(t.Office), Holder: holder,
-		Standing: standing,
+		Standing: withLateAdvice(c.Lang, standing, due),
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),
 	}
+}
+
+// withLateAdvice replaces the advice to wait, once the due date has passed.
+func withLateAdvice(l text.Lang, standing text.StateWords, due *ui.Due) text.StateWords {
+	if due != nil && due.Late {
+		standing.Do = l.T("track.late")
+	}
+	return standing
 }
 
 // trackedSteps are the stages that every dossier goes through: its state tells no more. There are none for a dossier
