@@ -76,7 +76,8 @@ func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
 	summary := xa.get("/vi/desk/receipts").sees("Công ty <A&B>").link("/summaries/").path
 	holds(xa, summary+"/xml", "<GTrinh>Sai người nộp</GTrinh>", ".xml")
 	holds(xa, summary+"/xlsx", "xl/workbook.xml", ".xlsx")
-	xa.get(summary).fill(summary, "reference", "TB-7").sees("mã TB-7")
+	xa.get(summary).sees("tự nộp, rồi nhập mã").omits("hệ thống gửi lại")
+	xa.fill(summary, "reference", "TB-7").sees("mã TB-7")
 
 	alias = fileCopies(t, hai)
 	p.carry()

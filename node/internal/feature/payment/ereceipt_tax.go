@@ -177,6 +177,17 @@ func referenceField(l text.Lang, value string) ui.Field {
 	}
 }
 
+// deliveryForm asks for the tax office's reference. Only a node with a gateway offers to send the summary again.
+func deliveryForm(l text.Lang, hasGateway bool, in url.Values) *ui.TillForm {
+	reference := referenceField(l, site.Typed(in, "reference"))
+	if hasGateway {
+		return &ui.TillForm{Button: l.T("bl.settle"), Fields: []ui.Field{reference}}
+	}
+
+	reference.Hint = l.T("bl.reference_by_hand")
+	return &ui.TillForm{Button: l.T("bl.summary_answered"), Fields: []ui.Field{reference}}
+}
+
 // missingPrefix begins the names of the boxes for lines that the tax office lacks.
 const missingPrefix = "missing-"
 
@@ -239,8 +250,11 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Valu
 	} else if r.IsHeld() {
 		out.Ask = heldForm(l, r, in)
 	} else if !r.IsSettled() {
-		reference := site.Typed(in, "reference")
-		out.Ask = &ui.TillForm{Button: l.T("bl.settle"), Fields: []ui.Field{referenceField(l, reference)}}
+		s, err := h.standing.Standing()
+		if err != nil {
+			return err
+		}
+		out.Ask = deliveryForm(l, s.Gateway, in)
 	}
 	return site.ShowTill(c, out, faults)
 }
