@@ -128,6 +128,23 @@ func TestADossierForAnotherOfficeCountsOnceAfterAMerger(t *testing.T) {
 	}
 }
 
+func TestAnUncollectedResultCountsOnceAfterBothOfficesClose(t *testing.T) {
+	for name, countersHeir := range map[string]directory.OfficeCode{"together": district, "apart": officetest.Successor} {
+		t.Run(name, func(t *testing.T) {
+			p := counterProvince(t)
+			s := forTheCommune(p, will)
+			countsAt(p, commune)
+			decideAtTheCommune(p, s.Children[0].ID)
+			countsAt(p, commune)
+
+			p.Merge(commune, district)
+			countsAt(p, commune)
+			p.Merge(island, countersHeir)
+			countsAt(p, countersHeir)
+		})
+	}
+}
+
 func TestTheCounterCountsForANodeThatReadsNoEntries(t *testing.T) {
 	p := counterProvince(t)
 	p.Line = func(peer.Question) (time.Duration, error) {

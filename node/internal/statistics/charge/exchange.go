@@ -100,7 +100,8 @@ func (s *Service) tell(ctx context.Context, root digest.Digest) (done bool, err 
 	next := s.measure(tree, row)
 	next.Office, done = s.choose(ctx, tree.Root, before, next)
 	next.Rated, next.Made, next.Stored = rating.At, before.Made, before.Stored
-	if next.Office+before.Office == "" || reflect.DeepEqual(next, before) {
+	former := s.mayHaveCounted(tree.Root, before)
+	if next.Office == "" && len(former) == 0 || reflect.DeepEqual(next, before) {
 		return done, nil
 	}
 
@@ -115,9 +116,9 @@ func (s *Service) tell(ctx context.Context, root digest.Digest) (done bool, err 
 		// Only the answer may be lost, so a later entry takes this one back.
 		m.Entry.Office = ""
 		m.Entry.Made++
-		return false, s.send(ctx, m, before.Office, next.Office)
+		return false, s.send(ctx, m, append(former, next.Office)...)
 	}
-	return done, s.send(ctx, m, before.Office)
+	return done, s.send(ctx, m, former...)
 }
 
 // handOver gives an office its first entry directly, so that it counts the dossier before this office stops. It

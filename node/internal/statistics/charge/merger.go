@@ -2,11 +2,13 @@ package charge
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/incharge"
 	"motcua/node/peer"
 	"motcua/node/report"
 	"motcua/node/store"
@@ -34,6 +36,23 @@ func (s *Service) followMergers(ctx context.Context) error {
 		}
 	}
 	return s.leaveToOlderNodes(ctx)
+}
+
+// mayHaveCounted returns the offices that may count a dossier by an earlier entry. A closed counter hands over no
+// entries. So its successor must reckon with each closed office that has been in charge.
+func (s *Service) mayHaveCounted(root dossier.State, before Entry) []directory.OfficeCode {
+	if before.Office != "" {
+		return []directory.OfficeCode{before.Office}
+	}
+
+	code, _ := dossier.ParseCode(root.Code)
+	inherited := code.Office != s.Code
+	if !inherited || before.Code != "" {
+		return nil
+	}
+
+	isOpen := func(office directory.OfficeCode) bool { return !s.IsClosed(office) }
+	return slices.DeleteFunc(s.Routes.Holders(incharge.Named(root), root.Code), isOpen)
 }
 
 // uncollected is how long after its result a dossier is looked for among those that a counter hands over.
