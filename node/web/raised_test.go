@@ -47,7 +47,7 @@ func TestNobodyIsToldToWaitForADayThatHasPassed(t *testing.T) {
 	hai.get("/vi/dossiers/" + firstCode).sees(wait).omits(late)
 
 	p.later(20 * 24 * time.Hour)
-	n.browser(t).get("/vi/track").fill("/track", "code", firstCode, "last", "3456").sees(late).omits(wait)
+	n.browser(t).get("/vi/track").fill("/track", "code", firstCode, "last", "3456").sees(late, "xem giấy hẹn").omits(wait)
 	hai = n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.nguyen", "password", password)
 	hai.get("/vi/dossiers/" + firstCode).sees(late).omits(wait)
 }

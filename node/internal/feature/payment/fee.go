@@ -40,7 +40,7 @@ func billOf(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
 	switch {
 	case b.Over && b.Left() > 0 && v.Status != dossier.StatusStopped:
 		out.Note = c.Lang.T("fee.closed", c.Lang.Money(b.Left()), c.OfficeName(v.FeeHelp))
-	case !b.Said && !b.Over:
+	case !b.Said && !b.Over && !v.Status.Ended():
 		out.Note = c.Lang.T("fee.unsaid_text")
 	}
 	for _, x := range b.Items {

@@ -128,14 +128,19 @@ func TrackFault(l text.Lang, err error) ([]ui.Problem, error) {
 
 func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	holder := c.OfficeName(t.Holder)
+	untold := c.Lang.T("track.see_slip")
 	if present.Gone(t.Status) {
 		holder = ""
+		untold = ""
 	}
 	standing := present.Standing(c.Lang, t.Status, t.Certification, t.GoesOn)
 	due := present.DueIn(c, t.Status, t.Due)
 	if due == nil && t.Status == dossier.StatusWaiting {
 		due = &ui.Due{Promise: c.Lang.T("due.not_running", holder)}
 		standing.Do = c.Lang.T("track.if_taxed") // a track does not tell whether there is a tax notice
+	}
+	if t.Status == dossier.StatusStopped {
+		due = nil
 	}
 	var do ui.Link
 	if t.Status == dossier.StatusSupplement {
@@ -146,7 +151,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 		short = c.Short(p)
 	}
 	return Tracked{
-		Short: short, Do: do, Steps: trackedSteps(c, t),
+		Short: short, Do: do, Steps: trackedSteps(c, t), Untold: untold,
 		Code: t.Code, Procedure: c.In(t.Procedure), Root: c.OfficeName(t.Office), Holder: holder,
 		Standing: withLateAdvice(c.Lang, standing, due),
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
