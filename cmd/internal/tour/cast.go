@@ -159,11 +159,23 @@ func (t *Tour) addFactors(ctx context.Context) error {
 		if p.Part == Citizen || p.Part == Clerk || p.Part == Specialist {
 			continue
 		}
-		if err := t.addFactor(ctx, p); err != nil {
+		if err := patiently(func() error { return t.addFactor(ctx, p) }); err != nil {
 			return fmt.Errorf("second factor of %s: %w", p.Login, err)
 		}
 	}
 	return nil
+}
+
+// patiently repeats a request that the directory did not answer in time, as happens on a busy machine.
+func patiently(ask func() error) (err error) {
+	const attempts = 5
+	for range attempts {
+		err = ask()
+		if err == nil || directory.CodeOf(err) != directory.NoLeader {
+			break
+		}
+	}
+	return err
 }
 
 func (t *Tour) addFactor(ctx context.Context, p Person) error {
@@ -172,7 +184,7 @@ func (t *Tour) addFactor(ctx context.Context, p Person) error {
 		return err
 	}
 	a, err := t.Account(ctx, p)
-	if err != nil {
+	if err != nil || len(a.Factors) > 0 { // only the answer to an earlier attempt was late
 		return err
 	}
 	factor := directory.Factor{Kind: directory.TOTP, Label: "Điện thoại", Secret: []byte(rand.Text())}
