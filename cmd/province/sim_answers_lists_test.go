@@ -36,7 +36,7 @@ func (t *turn) fitsFilter(d *toldDossier, f listFilter) bool {
 	return inPeriod && ofProcedure && ofField
 }
 
-// checkLists filters each office's list around one dossier, in ordinary stories. The dossiers have just been looked up.
+// checkLists filters each office's list around one dossier, in ordinary stories. All have just been looked up.
 func (t *turn) checkLists() {
 	if !t.ordinary {
 		return

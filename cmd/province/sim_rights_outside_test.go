@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"motcua/directory"
 )
@@ -25,6 +26,10 @@ func (t *turn) tryOthersDossier() {
 	i := t.IntN(len(digits))
 	digits[i] = '0' + (digits[i]-'0'+5)%10
 	b := t.guest(portal).get("/track").fill("/track", "code", d.name(), "last", string(digits))
+	if b.says("đường truyền gián đoạn") { // a connection may just have been repaired
+		time.Sleep(time.Minute)
+		b.fill("/track")
+	}
 	if !b.says("Không có hồ sơ nào khớp") && !strings.HasSuffix(d.applicant.Phone, string(digits)) {
 		t.fail("%s is tracked with the wrong digits %s: %v", d.name(), digits, b)
 	}
