@@ -16,7 +16,7 @@ type shownWarning struct{ Code, Detail string }
 // warningCauses are the actions after which even a correctly filed dossier may have a warning, by its code.
 var warningCauses = map[string][]string{
 	"draft_outdated":  {"supplemented", "rectified"},
-	"draft_more":      {"asked", "rectified", "scanned", "scan_added"},
+	"draft_more":      {"asked", "rectified", "scanned", "scan_added", "reopened"},
 	"entry_changed":   {"supplemented", "rectified"},
 	"memorandum_old":  {"supplemented", "rectified"},
 	"result_outdated": {"rectified"},
