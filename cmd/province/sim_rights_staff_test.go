@@ -21,7 +21,10 @@ func (b *browser) deniesRight(j job) bool {
 		"Không được phép xem trang này", "Chỉ người ký duyệt được yêu cầu thêm",
 		"Chỉ công chức Bộ phận Một cửa được", "Văn bản này do người ký duyệt ký",
 	}
-	refusal := b.refusal()
+	refusal := b.text() // in full: alarms may come first
+	if len(b.objections()) > 0 {
+		refusal = b.refusal()
+	}
 	isGiven := func(reason string) bool { return strings.Contains(refusal, reason) }
 	return b.refused() && slices.ContainsFunc(reasons, isGiven)
 }
