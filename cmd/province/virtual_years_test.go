@@ -249,7 +249,8 @@ func (d *decade) buried(o *office.Office) error {
 // of the list is destroyed, and a database is rewritten only once a day.
 func (d *decade) askedOfficeIsCutOff() {
 	d.cut(string(dienKhanh))
-	if time.Sleep(15 * time.Minute); d.buried(d.node(dienAn)) == nil {
+	time.Sleep(30 * time.Minute) // the portal must also hear of that rest today
+	if d.buried(d.node(dienAn)) == nil {
 		d.t.Fatal("the list is carried out before the asked office has told its holds")
 	}
 }
