@@ -86,7 +86,7 @@ func (t *turn) tryOthersMoney() {
 func (t *turn) jobsFor(c *casePage, action string) []job {
 	may := slices.Clone(whoMayDo[action])
 	switch {
-	case action == "ask" && c.chain.count("asked") > 0:
+	case action == "ask" && c.chain.wasAskedSinceAcceptance():
 		may = []job{signatoryJob}
 	case action == "step" && c.says("Hoàn thành bước: Bộ phận Một cửa"):
 		may = append(may, deskJob)
@@ -96,6 +96,11 @@ func (t *turn) jobsFor(c *casePage, action string) []job {
 		may = append(may, registrarJob)
 	}
 	return may
+}
+
+// wasAskedSinceAcceptance leaves out the guidance on a submission, which is no request to supplement.
+func (v chainView) wasAskedSinceAcceptance() bool {
+	return v.count("accepted") > 0 && v.lastOf("asked").After(v.timeOf("accepted"))
 }
 
 func (t *turn) tryAction(c *casePage, action string, staff map[job]*browser) {
