@@ -50,6 +50,12 @@ func TestNobodyIsToldToWaitForADayThatHasPassed(t *testing.T) {
 	n.browser(t).get("/vi/track").fill("/track", "code", firstCode, "last", "3456").sees(late, "xem giấy hẹn").omits(wait)
 	hai = n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.nguyen", "password", password)
 	hai.get("/vi/dossiers/" + firstCode).sees(late).omits(wait)
+
+	track := func() *browser { return hai.get("/vi/track").fill("/track", "code", firstCode, "last", "3456") }
+	track().sees("Hạn trả kết quả")
+	desk := n.officer(t, "xa").get("/vi/desk/list?view=all&scope=all").link("/desk/dossiers/")
+	desk.link("/stop").fill("/stop", "cause", "1", "reason", "Không cần nữa", "requester", "Lê An")
+	track().sees(firstCode).omits("Hạn trả kết quả").omits("xem giấy hẹn")
 }
 
 func TestTheIndexCountsWhatTheNationHas(t *testing.T) {
