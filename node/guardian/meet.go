@@ -83,6 +83,7 @@ func (s *Streamer) dial(ctx context.Context, st *state) (*guardian.Session, erro
 	if s.cfg.Wanted != nil && st.guarded() && !slices.Contains(names, st.Guardian) {
 		names = append(names, st.Guardian) // it serves until the backup has moved
 	}
+
 	if i := slices.Index(names, st.Guardian); i >= 0 && st.guarded() {
 		if s.patient() {
 			names = names[i : i+1]
@@ -93,6 +94,7 @@ func (s *Streamer) dial(ctx context.Context, st *state) (*guardian.Session, erro
 	if len(names) == 0 {
 		return nil, errNoGuardian
 	}
+
 	var errs []error
 	for _, n := range names {
 		c, err := s.route().Dial(ctx, n)
@@ -104,6 +106,7 @@ func (s *Streamer) dial(ctx context.Context, st *state) (*guardian.Session, erro
 			errs = append(errs, fmt.Errorf("%s: %w", n, err))
 			continue
 		}
+
 		if n != st.Guardian && st.guarded() {
 			*st = state{Version: 1, Newest: st.newest(), Lineage: st.leaving(), Former: append(st.Former, st.Guardian)}
 		}

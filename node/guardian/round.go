@@ -40,6 +40,7 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 		return err
 	}
 	defer s.leave()
+
 	now, err := s.loadState() // a move may have ended meanwhile
 	if err != nil {
 		return err
@@ -48,11 +49,13 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 	if err := s.outdated(st); err != nil && !errors.Is(err, errNewer) { // also while the guardian is out of reach
 		return err
 	}
+
 	c, heads, err := s.meet(ctx, st)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
+
 	if err := s.agree(c, st, heads); err != nil {
 		return err
 	}
@@ -60,6 +63,7 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 	if err := s.push(c, st); err != nil {
 		return err
 	}
+
 	worked := s.worked.Load()
 	more, err := s.cut(ctx, st)
 	if err == nil && more {
@@ -68,6 +72,7 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 	if err != nil {
 		return err
 	}
+
 	s.sent.Store(worked)
 	return s.files(ctx, c, st)
 }
@@ -82,11 +87,13 @@ func (s *Streamer) agree(c *guardian.Session, st *state, heads []guardian.Head) 
 	if err != nil {
 		return err
 	}
+
 	i := slices.IndexFunc(heads, func(h guardian.Head) bool { return h.Stream == st.Head.Stream })
 	if st.Rewrites != done && st.Head.Number == 0 && (i < 0 || heads[i].Number == 0) {
 		// A stream without a segment serves again: each further one pushes an older one out, which may be whole.
 		st.Rewrites, st.Next = done, nil
 	}
+
 	if !s.anew.Swap(false) && st.Start != nil && st.Head.Number < compactAt && st.Rewrites == done &&
 		st.Recovery == sealing.ID() && st.Signer == s.cfg.Ring.Now().Sign.Public().ID() {
 		switch {
@@ -99,6 +106,7 @@ func (s *Streamer) agree(c *guardian.Session, st *state, heads []guardian.Head) 
 		}
 		s.log.Warn("the guardian has another backup than this folder remembers: a new one begins", "guardian", st.Guardian)
 	}
+
 	if err := s.begin(st); err != nil {
 		return err
 	}
