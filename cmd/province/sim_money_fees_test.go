@@ -258,8 +258,12 @@ func (t *turn) replaceReceipt() {
 	x := pick(t, t.money.bookings, func(x *booking) bool { return x.page != "" && t.refundOf(x) == nil })
 	b := t.desk(x.dossier.keeper, t.someCashier())
 	before := b.bill(x.dossier)
-	b.get(x.page).link("/replace")
-	b.fill("/replace", "payer", "Công ty Yến Sào", "means", t.someMeans(), "reason", "Sai người nộp").ok()
+
+	f := b.get(x.page).link("/replace").form("/replace")
+	if f.Values.Has("series") { // a successor that writes its receipts on paper
+		f.Fill(t.nextOfPad("")...)
+	}
+	b.send(f, nil, "payer", "Công ty Yến Sào", "means", t.someMeans(), "reason", "Sai người nộp").ok()
 	t.noteBookings(b, x.dossier, before, 0)
 }
 

@@ -87,14 +87,7 @@ func TestMoneyOfAFormerOfficeIsReadAtItsKeeper(t *testing.T) {
 	must(t, old.Reporter.Work(t.Context()))
 	former := "&office=" + string(commune)
 	keeper.officer(t, "dao").findsNone(takingsOfFirstDay + former)
-	p.Closed = successors{commune: {island}}
-	p.later(6 * 24 * time.Hour)
-	must(t, old.Giver.OrderHere(t.Context(), island))
-	for range 3 {
-		must(t, old.Giver.GiveAll(t.Context()))
-		p.carry()
-	}
-	p.setLine(commune, false)
+	giveBooksToIsland(t, p)
 
 	b = keeper.officer(t, "dao")
 	b.get(takingsOfFirstDay).sees("Sổ của cơ quan").omits(r.Name())
@@ -109,6 +102,43 @@ func TestMoneyOfAFormerOfficeIsReadAtItsKeeper(t *testing.T) {
 	b.get("/vi/desk/cash"+day).link("/clear").enter("day", "25/11/2036", "reason", "Biên bản 7").says("trước hôm nay")
 	b.enter("day", "25/11/2026").sees("Biên bản 7")
 	b.get("/vi/desk/cash?day=25/11/2026").omits("Biên bản 7")
+}
+
+// giveBooksToIsland closes the commune, and hands all its records to the island.
+func giveBooksToIsland(t *testing.T, p *province) {
+	old := p.nodes[commune]
+	p.Closed = successors{commune: {island}}
+	p.later(6 * 24 * time.Hour)
+	must(t, old.Giver.OrderHere(t.Context(), island))
+	for range 3 {
+		must(t, old.Giver.GiveAll(t.Context()))
+		p.carry()
+	}
+	p.setLine(commune, false)
+}
+
+func TestASuccessorReplacesAReceiptWithOneOfItsOwn(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		days                 time.Duration
+		series, number, want string
+	}{
+		"paper":        {0, "BL/26", "0000007", "BL/26 0000007"},
+		"typed":        {35, "27TBB", "00000007", "27TBB 00000007"},
+		"number later": {35, "", "", "đang chờ cấp số"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, _, r := paidForCopies(t)
+			p.staff("dao", island)
+			giveBooksToIsland(t, p)
+			p.later(c.days * 24 * time.Hour)
+
+			b := p.nodes[island].officer(t, "dao").get("/vi/desk/receipts/" + r.Payment.String()).link("/replace")
+			b.sees("tự báo cơ quan thuế").omits("mang số tiếp theo").sent(`name="number"`)
+			b.fill("/replace", "series", c.series, "number", c.number, "reason", "Ghi nhầm")
+			b.isAt("/vi/desk/dossiers/").sees(c.want)
+		})
+	}
 }
 
 // sent checks the bytes of an answer.

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/directory/tariff"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
@@ -265,26 +266,63 @@ func electronicPayFields(l text.Lang, owed uint64, in url.Values) []ui.Field {
 	return slices.Insert(out, 2, payerFields(l, in)...)
 }
 
-func replaceForm(c *site.Request, r ereceipt.Receipt) error {
-	return askReplacement(c, r, url.Values{
-		"amount": {c.Lang.Number(int64(r.Amount))}, "means": {fmt.Sprint(r.Means)},
-		"payer": {r.Payer.Name}, "tax_code": {r.Payer.TaxCode}, "address": {r.Payer.Address},
-	}, nil)
+func (h *receiptPages) replaceForm(c *site.Request, a directory.Account) error {
+	return h.atDesk(func(c *site.Request, r ereceipt.Receipt) error {
+		return h.askReplacement(c, r, h.offer(a), url.Values{
+			"amount": {c.Lang.Number(int64(r.Amount))}, "means": {fmt.Sprint(r.Means)},
+			"payer": {r.Payer.Name}, "tax_code": {r.Payer.TaxCode}, "address": {r.Payer.Address},
+		}, nil)
+	})(c, a)
 }
 
-func replaceFields(l text.Lang, in url.Values) []ui.Field {
-	return slices.Concat(PayFields(l, in.Get("amount"), in.Get("means"), "", "")[:2], payerFields(l, in),
-		[]ui.Field{{Name: "reason", Label: l.T("bl.why"), Kind: ui.TextField, Value: in.Get("reason"), Max: 255}})
+// offer says how an officer's next receipt is made. It proposes no fee.
+func (h *receiptPages) offer(a directory.Account) till.Offer {
+	return h.receipts.Till.Offer(a, directory.Procedure{}, tariff.Case{})
 }
 
-func askReplacement(c *site.Request, r ereceipt.Receipt, in url.Values, faults []ui.Problem) error {
-	lead := c.Lang.T("bl.replace_text", r.Name())
-	if r.AtProvider() {
-		lead = c.Lang.T("bl.replace_provider")
+func replaceFields(l text.Lang, o till.Offer, in url.Values) []ui.Field {
+	isTyped := o.Provider == ereceipt.Typed
+	out := PayFields(l, in.Get("amount"), in.Get("means"), "", "")[:2]
+	if o.Electronic || isTyped { // the payer of a paper receipt is only on the paper
+		out = append(out, payerFields(l, in)...)
 	}
+
+	if next := NextReceiptFields(l, o, in); next != nil {
+		series, number := ui.Named(next, "series"), ui.Named(next, "number")
+		series.Hint = l.T("bl.replace_series")
+		series.Optional = isTyped
+		number.Optional = isTyped
+		out = append(out, next...)
+	}
+
+	reason := ui.Field{Name: "reason", Label: l.T("bl.why"), Kind: ui.TextField, Value: in.Get("reason"), Max: 255}
+	return append(out, reason)
+}
+
+// replaceLead says what a replacement does. It names the wrong receipt only if one office makes both in the same way.
+func replaceLead(l text.Lang, r ereceipt.Receipt, books till.Books, o till.Offer) string {
+	sameWay := r.AtProvider() == (o.Provider != ereceipt.Own)
+	linked := books.AreOwn() && sameWay
+	switch {
+	case linked && r.AtProvider():
+		return l.T("bl.replace_provider")
+	case linked && o.Electronic:
+		return l.T("bl.replace_text", r.Name())
+	}
+	return l.T("bl.replace_unlinked")
+}
+
+func (h *receiptPages) askReplacement(
+	c *site.Request, r ereceipt.Receipt, o till.Offer, in url.Values, faults []ui.Problem,
+) error {
+	books, err := h.receipts.BooksOf(r)
+	if err != nil {
+		return fmt.Errorf("find the books of receipt %s: %w", r.Name(), err)
+	}
+
 	return c.AskForm(ui.Ask{
-		Heading: c.Lang.T("bl.replace"), Text: lead, Help: c.Lang.T("bl.replace_minor"), Button: c.Lang.T("bl.replace"),
-		Back: c.Base() + receiptPath(r), Fields: replaceFields(c.Lang, in),
+		Heading: c.Lang.T("bl.replace"), Text: replaceLead(c.Lang, r, books, o), Help: c.Lang.T("bl.replace_minor"),
+		Button: c.Lang.T("bl.replace"), Back: c.Base() + receiptPath(r), Fields: replaceFields(c.Lang, o, in),
 	}, faults)
 }
 
@@ -297,16 +335,21 @@ func (h *receiptPages) replace(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
+
+	offer := h.offer(a)
+	fields := map[dossier.RuleCode]string{dossier.RuleAmount: "amount", dossier.RuleReason: "reason"}
+	if AsksReceipt(offer) {
+		fields[dossier.RuleReceipt] = "number"
+	}
+
 	tender, faults := typedTender(c.Lang, in)
-	if faults = append(faults, ui.Overlong(c.Lang, replaceFields(c.Lang, in)...)...); len(faults) == 0 {
+	if faults = append(faults, ui.Overlong(c.Lang, replaceFields(c.Lang, offer, in)...)...); len(faults) == 0 {
 		wrong := dossier.Refunded{Payment: r.Payment, Reason: site.Typed(in, "reason")}
 		err = h.acts.ReplaceReceipt(c.R.Context(), a, r.Chain, wrong, tender, c.Token(a, in))
-		faults = ruleFaults(c, err, map[dossier.RuleCode]string{
-			dossier.RuleAmount: "amount", dossier.RuleReason: "reason",
-		})
+		faults = ruleFaults(c, err, fields)
 	}
 	if len(faults) > 0 {
-		return askReplacement(c, r, in, faults)
+		return h.askReplacement(c, r, offer, in, faults)
 	}
 	if err != nil {
 		return err

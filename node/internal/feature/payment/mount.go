@@ -144,7 +144,7 @@ func mountReceipts(h *site.Host, tax *taxPages, issuer *IssuerPages) {
 	})
 	h.Desk("GET /desk/receipts/{payment}", receipts.atDesk(receipts.show))
 	h.Desk("GET /desk/receipts/{payment}/{format}", receipts.atDesk(receipts.send))
-	h.Desk("GET /desk/receipts/{payment}/replace", receipts.atDesk(replaceForm))
+	h.Desk("GET /desk/receipts/{payment}/replace", receipts.replaceForm)
 	h.Desk("POST /desk/receipts/{payment}/replace", receipts.replace)
 	for path, form := range map[string]providerForm{
 		"number/{key}":  {page: numberPage, complete: receipts.completeNumberForm, save: receipts.typeNumber},
