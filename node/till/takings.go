@@ -27,6 +27,7 @@ type Taking struct {
 	By        string
 	Cashier   directory.AccountID // whose name By is
 	Reason    string              // why it was taken back
+	Payer     string              // on the receipt, if that is kept here and does not name the applicant
 }
 
 // MaxTakingDays bounds what can be asked for at once.
@@ -107,14 +108,20 @@ func (b Books) paidIn(t *store.Tx, from, to directory.Date) ([]digest.Digest, er
 }
 
 func (tl *Till) taking(t *store.Tx, x Extract, b Booking) Taking {
+	r, _, _ := locate(t, byPayment, b.Payment.String()) // one that is lost keeps its collection code, and has no payer
 	if _, ok := ereceipt.CollectionOf(b.Paid); ok {
-		r, _, _ := locate(t, byPayment, b.Payment.String()) // one that is lost keeps its collection code
 		b.Paid = numbered(b.Paid, r)
 	}
+
+	var payer string
+	if r.Payer.Name != x.Applicant {
+		payer = r.Payer.Name
+	}
+
 	p, _ := tl.Catalogue.Procedure(x.Procedure, x.Version)
 	return Taking{
 		Paid: b.Paid, At: premises.Millis(b.At), Event: b.Event, Chain: x.Chain, Code: x.Code, Applicant: x.Applicant,
-		Procedure: p.Name, Sum: b.sum(), By: b.By, Cashier: b.Cashier, Reason: b.Reason,
+		Procedure: p.Name, Sum: b.sum(), By: b.By, Cashier: b.Cashier, Reason: b.Reason, Payer: payer,
 	}
 }
 

@@ -141,6 +141,15 @@ func TestASuccessorReplacesAReceiptWithOneOfItsOwn(t *testing.T) {
 	}
 }
 
+func TestTheTakingsNameAPayerWhoIsNotTheApplicant(t *testing.T) {
+	t.Parallel()
+	_, b, r := paidForCopies(t)
+	b.get("/vi/desk/receipts/" + r.Payment.String() + "/replace")
+	b.fill("/replace", "payer", "Công ty Yến Sào", "reason", "Ghi nhầm").sees()
+
+	b.get(takingsOfFirstDay).sees("Lê Hai", "Người nộp tiền: Công ty Yến Sào").omits("Người nộp tiền: Lê Hai")
+}
+
 // sent checks the bytes of an answer.
 func (b *browser) sent(want string) {
 	b.t.Helper()

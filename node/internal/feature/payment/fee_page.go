@@ -33,7 +33,10 @@ type Takings struct {
 type Taking struct {
 	ui.Payment
 	Code, URL, Applicant, Sum string
+	Payer                     string // a note, if the receipt does not name the applicant
 }
+
+func (t Taking) note() string { return text.Address(t.Back, t.Payer) }
 
 // LinesTable returns Lines as a table.
 func (p Takings) LinesTable(l text.Lang) ui.Table {
@@ -44,7 +47,7 @@ func (p Takings) LinesTable(l text.Lang) ui.Table {
 		t.Rows = append(t.Rows, ui.TableRow{Cells: []ui.Cell{
 			ui.PersonCell(x.Applicant, x.Code, x.URL),
 			{Text: l.Time(x.At)},
-			{Text: x.Receipt, Small: x.Back},
+			{Text: x.Receipt, Small: x.note()},
 			{Text: x.By},
 			{Text: x.Sum, Small: x.Means},
 		}})

@@ -167,6 +167,9 @@ func takingRow(c *site.Request, t till.Taking) Taking {
 	if _, ok := ereceipt.CollectionOf(t.Paid); ok {
 		out.Receipt = c.Lang.T("bl.no_number_yet", t.Number)
 	}
+	if t.Payer != "" {
+		out.Payer = c.Lang.T("bl.payer") + ": " + t.Payer
+	}
 	if t.Sum < 0 {
 		out.Back = c.Lang.T("takings.refunded", t.Reason)
 	}
@@ -242,7 +245,8 @@ func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error 
 	for _, t := range lines {
 		x := takingRow(c, t)
 		rows = append(rows, []any{
-			c.Lang.Time(t.At), t.Series, t.Number, t.Sum, x.Means, t.Code, t.Applicant, c.In(t.Procedure), t.By, x.Back,
+			c.Lang.Time(t.At), t.Series, t.Number, t.Sum, x.Means, t.Code, t.Applicant, c.In(t.Procedure), t.By,
+			x.note(),
 		})
 	}
 	b, err := sheet.Table(c.Lang.T("takings.sheet"), head, []float64{18, 14, 12, 16, 14, 26, 30, 50, 24, 40}, rows)
