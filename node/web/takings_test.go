@@ -150,6 +150,15 @@ func TestTheTakingsNameAPayerWhoIsNotTheApplicant(t *testing.T) {
 	b.get(takingsOfFirstDay).sees("Lê Hai", "Người nộp tiền: Công ty Yến Sào").omits("Người nộp tiền: Lê Hai")
 }
 
+func TestClearedCashIsNotListedAsOpen(t *testing.T) {
+	t.Parallel()
+	p, _, _ := paidForCopies(t)
+	p.later(24 * time.Hour)
+
+	b := p.nodes[commune].officer(t, "xa").get("/vi/desk/cash?day=25/11/2026").sees("Chưa chốt")
+	b.link("/clear").enter("day", "25/11/2026", "reason", "Biên bản 7").sees("Đã quyết toán").omits("Chưa chốt")
+}
+
 // sent checks the bytes of an answer.
 func (b *browser) sent(want string) {
 	b.t.Helper()

@@ -63,10 +63,14 @@ func (h *cashPages) section(
 	if err != nil {
 		return err
 	}
-	out.Text, out.Lists = c.Lang.T("cash.nothing"), []ui.TillList{closingList(c, append(closed, open...))}
-	if err := h.addClearance(c, a, day, out); err != nil {
+	cleared, err := books.Clearance(day)
+	if err != nil {
 		return err
 	}
+
+	out.Text = c.Lang.T("cash.nothing")
+	out.Lists = []ui.TillList{closingList(c, append(closed, open...), cleared)}
+	h.addClearance(c, a, cleared, out)
 	if err := addCountersignatures(c, books, day, &out.Lists[0]); err != nil {
 		return err
 	}
@@ -105,13 +109,16 @@ func (h *cashPages) forgotten(c *site.Request, a directory.Account, day director
 	return out, nil
 }
 
-func closingList(c *site.Request, all []till.Closing) ui.TillList {
+func closingList(c *site.Request, all []till.Closing, cleared till.Clearance) ui.TillList {
 	out := ui.TillList{
 		Title: c.Lang.T("cash.all"), Empty: c.Lang.T("takings.none"),
 		Heads: []string{c.Lang.T("takings.by"), c.Lang.T("col.state"), c.Lang.T("cash.booked")},
 	}
 	for _, x := range all {
 		state := ui.Cell{Text: c.Lang.T("cash.open")}
+		if cleared.At > 0 {
+			state.Text = c.Lang.T("cash.accounted")
+		}
 		if x.Number > 0 {
 			state = ui.Cell{
 				Text: c.Lang.T("cash.one", x.Name()), URL: inBooks(c, c.Base()+"/desk/cash/"+x.Name()),

@@ -7,19 +7,18 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/till"
 )
 
 const clearPath = "/desk/cash/clear"
 
 // addClearance says who has cleared the open cash of a day, or offers that to a leader.
-func (h *cashPages) addClearance(c *site.Request, a directory.Account, day directory.Date, out *ui.TillPage) error {
-	x, err := chosenBooks(c, h.cash.Till).Clearance(day)
+func (h *cashPages) addClearance(c *site.Request, a directory.Account, x till.Clearance, out *ui.TillPage) {
 	if x.At > 0 {
 		out.Lists[0].Notes = []string{c.Lang.T("cash.cleared", x.By, c.Lang.Day(x.Through), x.Reason)}
 	} else if h.cash.Rights.Leads(a) {
 		out.Links = []ui.Link{{URL: inBooks(c, c.Base()+clearPath), Label: c.Lang.T("cash.clear")}}
 	}
-	return err
 }
 
 func clearFields(c *site.Request, in url.Values) []ui.Field {
