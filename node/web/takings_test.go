@@ -159,6 +159,17 @@ func TestClearedCashIsNotListedAsOpen(t *testing.T) {
 	b.link("/clear").enter("day", "25/11/2026", "reason", "Biên bản 7").sees("Đã quyết toán").omits("Chưa chốt")
 }
 
+func TestAFormerOfficesUnsignedSummaryOffersNoXML(t *testing.T) {
+	t.Parallel()
+	p, _, _ := paidForCopies(t)
+	p.staff("dao", island)
+	must(t, p.nodes[commune].Reporter.ReportNow(t.Context(), p.Accounts["xa"]))
+	giveBooksToIsland(t, p)
+
+	b := p.nodes[island].officer(t, "dao").get("/vi/desk/receipts?day=25/11/2026&office=" + string(commune))
+	b.link("/summaries/").sees("Chưa ký số", "XLSX").omits("XML")
+}
+
 // sent checks the bytes of an answer.
 func (b *browser) sent(want string) {
 	b.t.Helper()

@@ -240,7 +240,8 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Valu
 	if r.Status == "" && r.Text != "" {
 		out.Rows = append(out.Rows, ui.Row{Label: l.T("bl.problem"), Value: r.Text})
 	}
-	if !r.Signed && (r.IsHeld() || isCovered(r)) {
+	signable := books.AreOwn() && !r.IsHeld() && !isCovered(r)
+	if !r.Signed && !signable {
 		out.Buttons = out.Buttons[1:] // it gets no signed file
 	}
 	out.Back = inBooks(c, out.Back)

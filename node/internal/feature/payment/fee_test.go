@@ -1,10 +1,12 @@
 package payment
 
 import (
+	"strings"
 	"testing"
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/money"
 	"motcua/node/internal/site"
 	"motcua/node/text"
 	"motcua/node/till"
@@ -22,5 +24,19 @@ func TestCashiersOfOneNameCloseTheDayApart(t *testing.T) {
 	}
 	if len(got) != 2 || got[0] != text.VI.Money(15_000) || got[1] != text.VI.Money(20_000) {
 		t.Errorf("cash of two people: %v", got)
+	}
+}
+
+func TestAMatterOfAFormerOfficeAsksOnlyForWhatItsKeeperCanDo(t *testing.T) {
+	for kind, word := range map[money.Kind]string{money.TransferUnreported: "Upload", money.CashUnclosed: "closes"} {
+		m := money.Matter{Kind: kind}
+		if got := m.Remedy().EN; !strings.Contains(got, word) {
+			t.Errorf("remedy of %s in the own books = %q", kind, got)
+		}
+
+		m.Books = "H32.1"
+		if got := m.Remedy().EN; !strings.HasPrefix(got, "A leader") {
+			t.Errorf("remedy of %s in inherited books = %q", kind, got)
+		}
 	}
 }

@@ -60,6 +60,10 @@ func (m Matter) Remedy() directory.Text {
 	switch m.Kind {
 	case FeeRefunded, FeeLowered, MeansChanged:
 		return finding.Text("money.do.countersign")
+	case CashUnclosed, TransferUnreported:
+		if m.Books != "" { // inherited books take no closing and no statement
+			return finding.Text("money.do.former_" + string(m.Kind))
+		}
 	}
 	return finding.Text("money.do." + string(m.Kind))
 }
