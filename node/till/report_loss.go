@@ -9,7 +9,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/ereceipt"
-	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -72,12 +71,8 @@ func (n news) status(t *store.Tx) (string, error) {
 	r, _, err := receipts.Get(t, n.Ref.String())
 	err = errors.Join(errLoss, ledger.UnlessDamaged(err))
 
-	// A lost refund is entered again with a later time. So while lost work is entered, the receipt's time decides.
-	at := r.At
-	if n.Cancelled && !serial.IsRecent(certain, time.UnixMilli(r.CancelledAt)) {
-		at = r.CancelledAt
-	}
-	if cmp.Or(at, n.Day.Time().UnixMilli()) < certain {
+	// A lost refund is entered again with a later time. So the receipt's time decides for its refund too.
+	if cmp.Or(r.At, n.Day.Time().UnixMilli()) < certain {
 		return statusHeld, err
 	}
 	return "", err

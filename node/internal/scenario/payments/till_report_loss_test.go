@@ -63,7 +63,14 @@ func TestAReceiptReachesTheTaxOfficeOnceAfterALoss(t *testing.T) {
 }
 
 func TestARefundReachesTheTaxOfficeOnceAfterALoss(t *testing.T) {
-	for name, reference := range map[string]string{"entered again": "TB-2", "made after the loss": ""} {
+	for name, c := range map[string]struct {
+		reference string
+		after     time.Duration
+	}{
+		"entered again":       {"TB-2", time.Minute},
+		"entered again late":  {"TB-2", 100 * 24 * time.Hour},
+		"made after the loss": {"", time.Minute},
+	} {
 		t.Run(name, func(t *testing.T) {
 			d, ctx := newDesk(t), t.Context()
 			gateway, taken := d.taxOffice()
@@ -77,16 +84,17 @@ func TestARefundReachesTheTaxOfficeOnceAfterALoss(t *testing.T) {
 			}
 
 			restore := d.backup()
-			if reference != "" {
+			if c.reference != "" {
 				refund()
 			}
 			d.wait(10 * time.Minute)
 			restore()
-			d.wait(time.Minute)
+			d.wait(c.after)
 			refund()
 
 			d.warns("held after a restore: 1")
-			must(t, d.Reporter.Settle(ctx, d.officer, d.reports()[1].Name(), reference), d.Reporter.Work(ctx))
+			all := d.reports()
+			must(t, d.Reporter.Settle(ctx, d.officer, all[len(all)-1].Name(), c.reference), d.Reporter.Work(ctx))
 			if len(taken) != 1 {
 				t.Errorf("the refund was reported %d times", len(taken))
 			}
