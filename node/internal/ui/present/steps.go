@@ -162,7 +162,9 @@ func stepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
 		}
 	case sheet.StepCurrent:
 		out.State = ui.StepNow
-		if s.Office.Code != v.Office.Code && v.Status == dossier.StatusWaiting { // that office has told it
+		if awaitsSending(v, s) {
+			out.Label = c.Lang.T("step.todo")
+		} else if s.Office.Code != v.Office.Code && v.Status == dossier.StatusWaiting { // that office has told it
 			out.Label = c.Lang.T("step.now")
 			_, out.Due = askedWords(c.Lang, v, s)
 		}
@@ -175,6 +177,18 @@ func stepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
 	}
 	out.Where = cmp.Or(s.Body, out.Where)
 	return out
+}
+
+// awaitsSending tells whether the step at hand belongs to another office, which does not have the dossier yet.
+func awaitsSending(v view.Dossier, s sheet.Step) bool {
+	if s.Office.Code == v.Office.Code || v.Status.Ended() {
+		return false
+	}
+
+	asked := slices.ContainsFunc(v.History, func(e sheet.Event) bool {
+		return e.Kind == act.Requested && e.To.Code == s.Office.Code
+	})
+	return !asked || v.Holder.Code == v.Office.Code
 }
 
 // outcomeOf is the decision of a step, from the history.
