@@ -39,8 +39,21 @@ func Ended(s dossier.Status) bool {
 // Gone reports whether the dossier has ended, so that nobody works on it.
 func Gone(s dossier.Status) bool { return s.Ended() }
 
-// DueMoves explains each postponement of a due date.
+// hasOwnDue tells whether v is a request whose due date is not the whole dossier's.
+func hasOwnDue(v view.Dossier) bool {
+	whole := v.Explanation.Due
+	if len(v.Moves) > 0 {
+		whole = v.Moves[len(v.Moves)-1].Due
+	}
+	return v.IsChild && v.Due != sheet.SecondsOf(whole)
+}
+
+// DueMoves explains each postponement of a dossier's due date. It returns nil for a request with another date.
 func DueMoves(l text.Lang, v view.Dossier) (out []string) {
+	if hasOwnDue(v) {
+		return nil
+	}
+
 	if v.Earlier != nil && !v.IsChild {
 		out = append(out, l.T("earlier.due"))
 	}
@@ -81,7 +94,7 @@ func DueOf(c *site.Request, v view.Dossier) *ui.Due {
 		return &ui.Due{Promise: c.Lang.T("due.from_arrival", c.Lang.Limit(v.Procedure.Limit), c.OfficeName(v.Holder))}
 	}
 	first := v.Due.Time()
-	if len(v.Moves) > 0 {
+	if len(v.Moves) > 0 && !hasOwnDue(v) {
 		first = v.Moves[0].Was
 	}
 	return c.Due(v.Due.Time(), append(ExplainDue(c.Lang, first, v.Explanation), DueMoves(c.Lang, v)...), !Ended(v.Status))

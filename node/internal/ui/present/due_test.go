@@ -1,0 +1,31 @@
+package present
+
+import (
+	"testing"
+	"time"
+
+	"motcua/node/internal/site"
+	"motcua/node/sheet"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+func TestAnAskedOfficesDateIsNotExplainedByTheDossiers(t *testing.T) {
+	first := time.Unix(1_800_000_000, 0)
+	later := first.AddDate(0, 0, 7)
+	c := &site.Request{Lang: text.EN, Now: func() time.Time { return first }}
+
+	v := view.Dossier{IsChild: true, Moves: []sheet.Move{{At: first, Was: first, Due: later, Reason: "storm"}}}
+	v.Arrived = 1
+	v.Explanation.Due = first
+
+	v.Due = sheet.SecondsOf(first.AddDate(0, 0, -3))
+	if got := DueOf(c, v).Lines; len(got) != 0 {
+		t.Errorf("a date of its own is explained by %q", got)
+	}
+
+	v.Due = sheet.SecondsOf(later)
+	if got := DueMoves(c.Lang, v); len(got) != 2 {
+		t.Errorf("the dossier's date is explained by %q, want the arrival and the extension", got)
+	}
+}
