@@ -52,7 +52,7 @@ func (a *archive) addContent(n int, d personal.Dossier, out *dossierData) {
 	if v.Status == dossier.StatusRefused || v.Status == dossier.StatusStopped || v.Outcome == dossier.Rejected {
 		out.Reason = present.EndReason(a.Lang, v)
 	}
-	for _, e := range v.History {
+	for _, e := range present.InDateOrder(v.History) {
 		out.History = append(out.History, actData{
 			At: personal.Moment(e.At), What: present.EventTitle(a.Lang, v, e), By: e.Actor,
 			Office: a.c.OfficeName(e.Office), Amount: e.Amount, Receipt: e.Receipt,

@@ -3,7 +3,9 @@ package present
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
+	"time"
 
 	"motcua/node/act"
 	"motcua/node/dossier"
@@ -15,9 +17,40 @@ import (
 	"motcua/node/view"
 )
 
+// clocksApart is how far the clocks of two offices may differ.
+const clocksApart = 10 * time.Minute
+
+// InDateOrder returns a copy of a sheet's history, sorted by the minute. Clocks can be wrong, so the events of one
+// office keep their order, and those of an asked office stay after the request.
+func InDateOrder(history []sheet.Event) (out []sheet.Event) {
+	for _, e := range history {
+		i := len(out)
+		for i > 0 && goesBefore(e, out[i-1]) {
+			i--
+		}
+		out = slices.Insert(out, i, e)
+	}
+	return out
+}
+
+// goesBefore tells whether e is shown before an event that its sheet lists above it.
+func goesBefore(e, above sheet.Event) bool {
+	sameOffice := e.Office.Code == above.Office.Code && e.Child == above.Child
+	asked := above.Kind.Asks() && above.To.Code == e.Office.Code
+	if sameOffice || asked && e.Child {
+		return false
+	}
+
+	at := e.At.Time()
+	if e.Kind == act.Noted { // it stays after the answer that it records
+		at = at.Add(clocksApart)
+	}
+	return at.Before(above.At.Time().Truncate(time.Minute))
+}
+
 // History words every event of a dossier, as the desk shows them.
 func History(c *site.Request, v view.Dossier) (out []ui.Step) {
-	for _, e := range v.History {
+	for _, e := range InDateOrder(v.History) {
 		s := ui.Step{
 			Title: EventTitle(c.Lang, v, e), Where: c.OfficeName(e.Office), At: e.At.Time(),
 			By: ActorName(c.Lang, e.Actor, e.For), Note: e.Note,
