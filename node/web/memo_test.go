@@ -156,7 +156,15 @@ func TestTheDecidingOfficeHearsOfMissingLateAndUnsigned(t *testing.T) {
 	})
 	x.putAccount(specialist)
 	ward, _ := x.takenUp(firstWard, 0)
-	doesAct(doesAct(doesAct(x.b, "/lapse", "reason", "Gấp"), "/step"), "/forward")
+	doesAct(doesAct(x.b, "/lapse", "reason", "Gấp"), "/step")
+
+	sender := x.Accounts["chu"]
+	sender.Grants = slices.DeleteFunc(slices.Clone(sender.Grants), func(g directory.Grant) bool {
+		return g.Role == directory.Signatory
+	})
+	root, err := digest.Parse(path.Base(x.at))
+	must(t, err)
+	must(t, x.nodes[appraising].Acts.Forward(t.Context(), sender, root, "", "forward"))
 
 	chair, at := x.takenUp(deciding, 1)
 	chair.sees("nhưng chưa trả lời", "không có tờ trình")
@@ -164,6 +172,15 @@ func TestTheDecidingOfficeHearsOfMissingLateAndUnsigned(t *testing.T) {
 	x.carry()
 	x.carry()
 	chair.get(at).sees("có ý kiến không đồng ý", "không có chữ ký của người ký duyệt").omits("nhưng chưa trả lời")
+}
+
+func TestASignatoryWithOtherRolesForwardsWithoutAWarning(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t, deciding)
+	doesAct(doesAct(x.b, "/step"), "/forward")
+
+	chair, _ := x.takenUp(deciding, 0)
+	chair.sees().omits("không có tờ trình")
 }
 
 // division names a head for the field of a procedure at an office, and signs in that head and a specialist.
