@@ -87,6 +87,23 @@ func TestLandTaxWaitsUntilAnOfficerRecordsIt(t *testing.T) {
 	b.get("/vi/desk/national/taxes").sees("Không có hồ sơ nào")
 }
 
+func TestTrackingMentionsATaxThatBeganAfterTheDueDate(t *testing.T) {
+	t.Parallel()
+	const late, tax = "Đã qua ngày giờ hẹn trả", "Nếu có thông báo thuế"
+	p := newProvince(t)
+	n := p.nodes[district]
+	at := receivedAt(t, p, district, "1.012817").path
+	track := func() *browser {
+		return n.browser(t).get("/vi/track").fill("/track", "code", n.roots()[0].Code, "last", "0123")
+	}
+
+	p.later(33 * 24 * time.Hour)
+	track().sees(late).omits(tax)
+
+	doesAct(n.officer(t, "chu").get(at), "/ask_duty")
+	track().sees(late, tax)
+}
+
 func TestAPushedFilingWaitsForAHeadToNameItsOffice(t *testing.T) {
 	t.Parallel()
 	j := joinNation(t)

@@ -142,6 +142,13 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	if t.Status == dossier.StatusStopped {
 		due = nil
 	}
+
+	standing = withLateAdvice(c.Lang, standing, due)
+	late := due != nil && due.Late
+	if late && h.mayWaitForTax(c, t) { // a tax that begins after the due date leaves that date in the track
+		standing.Do += " " + c.Lang.T("track.if_taxed")
+	}
+
 	var do ui.Link
 	if t.Status == dossier.StatusSupplement {
 		do = ui.Link{URL: c.Base() + "/dossiers/" + t.Code, Label: c.Lang.T("track.reply")}
@@ -153,10 +160,25 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	return Tracked{
 		Short: short, Do: do, Steps: trackedSteps(c, t), Untold: untold,
 		Code: t.Code, Procedure: c.In(t.Procedure), Root: c.OfficeName(t.Office), Holder: holder,
-		Standing: withLateAdvice(c.Lang, standing, due),
+		Standing: standing,
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),
 	}
+}
+
+// mayWaitForTax reports whether a dossier is waiting, and its procedure is unknown or can have a financial duty.
+func (h *trackPages) mayWaitForTax(c *site.Request, t view.Track) bool {
+	if t.Status != dossier.StatusWaiting {
+		return false
+	}
+
+	p, known := h.portal.Catalogue.Procedure(t.ProcCode, t.ProcVersion)
+	if !known {
+		return true
+	}
+
+	plan := dossier.Plan{Course: c.Routes.Course(p, directory.DateOf(c.Now()))}
+	return plan.MayOweDuty()
 }
 
 // withLateAdvice replaces the advice to wait, once the due date has passed.
