@@ -94,6 +94,22 @@ func TestPagesInABrowser(t *testing.T) {
 	}
 }
 
+func TestTheSlipsTableHasItsBottomRule(t *testing.T) {
+	base, ctx := serve(t, render(t)), browser(t, testenv.Program(t, "chromium"))
+	if err := chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(base+"/vi-slip")); err != nil {
+		t.Fatal(err)
+	}
+
+	const rule = `getComputedStyle(document.querySelector(".sheet-table tbody tr:last-child td")).borderBottomStyle`
+	got, err := chromedp.Run(ctx, chromedp.Evaluate[string](rule))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got != "solid" {
+		t.Errorf("bottom rule = %q, want solid", got)
+	}
+}
+
 // violations opens a page on a phone and asks axe.
 func violations(t *testing.T, ctx context.Context, url, axe string) string {
 	t.Helper()
