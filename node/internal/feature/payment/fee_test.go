@@ -10,6 +10,7 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/text"
 	"motcua/node/till"
+	"motcua/node/view"
 )
 
 // TestCashiersOfOneNameCloseTheDayApart.
@@ -37,6 +38,23 @@ func TestAMatterOfAFormerOfficeAsksOnlyForWhatItsKeeperCanDo(t *testing.T) {
 		m.Books = "H32.1"
 		if got := m.Remedy().EN; !strings.HasPrefix(got, "A leader") {
 			t.Errorf("remedy of %s in inherited books = %q", kind, got)
+		}
+	}
+}
+
+func TestNoFeeIsAnnouncedAfterADossiersEnd(t *testing.T) {
+	c := &site.Request{Lang: text.VI}
+	for status, want := range map[dossier.Status]string{
+		dossier.StatusProcessing: c.Lang.T("fee.unsaid_text"),
+		dossier.StatusReturned:   "",
+		dossier.StatusRefused:    "",
+	} {
+		var v view.Dossier
+		v.Status = status
+		v.Bill = &dossier.Bill{}
+
+		if got := billOf(c, nil, v).Note; got != want {
+			t.Errorf("%s: note = %q, want %q", status, got, want)
 		}
 	}
 }
