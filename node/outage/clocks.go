@@ -110,7 +110,7 @@ func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest, also f
 	if err != nil || len(c.Events) == 0 {
 		return err
 	}
-	if k.decides(h.Root, string(k.Code)) {
+	if h.State.IsChild && k.decides(h.Root, string(k.Code)) {
 		told := ledger.ForRoot(h.Root.Chain, Told{h.Root.Chain, order})
 		if err := k.Post.Send(ctx, &c, h.Root.Answers(), Topic, told); err != nil {
 			return err
@@ -121,11 +121,14 @@ func (k *Clocks) move(ctx context.Context, o Outage, chain digest.Digest, also f
 	return err
 }
 
-// isOrderedElsewhere tells whether a dossier was received for an office with a node. Then only the head of that office
-// moves its due date. For an office without a node, the head of the receiving office does.
+// isOrderedElsewhere tells whether a dossier was sent to the node of its office in charge. Then only the head of that
+// office moves its due date. Otherwise the head of the receiving office does, even if the other has got a node since.
 func (k *Clocks) isOrderedElsewhere(root dossier.State) bool {
 	inCharge := root.Submission.ForAnother()
-	if inCharge == "" {
+	sentThere := func(c dossier.Child) bool {
+		return !c.Consults() && !c.TakenBack() && k.Routes.MayHold(c.To, inCharge, root.Code)
+	}
+	if inCharge == "" || !slices.ContainsFunc(root.Children, sentThere) {
 		return false
 	}
 

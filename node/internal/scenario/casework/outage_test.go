@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/liaison"
 	ot "motcua/node/office/officetest"
 	"motcua/node/outage"
 	"motcua/node/store"
@@ -76,6 +77,36 @@ func TestTheCountersHeadOrdersForAnOfficeWithoutANode(t *testing.T) {
 	}
 	if due := ot.MustOf(counter.Ledger.Load("", received.Chain)).State.Due; due <= received.Due {
 		t.Errorf("due = %d, want later than %d", due, received.Due)
+	}
+}
+
+func TestTheCountersHeadOrdersForWhatWentOnPaper(t *testing.T) {
+	for name, since := range map[string]func(*ot.Province){
+		"the office gets a node": func(p *ot.Province) {
+			p.Book.Add(replication.Name(ot.Commune), "", p.Offices[ot.Commune].Identity.Public())
+		},
+		"the office joins the counter": func(p *ot.Province) {
+			p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{ot.Commune: ot.Island})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := ot.NewProvince(t).WithFields()
+			p.Book.Remove(replication.Name(ot.Commune))
+			counter, begun := p.Offices[ot.Island], p.Now
+			received := counter.ReceivesBirth()
+			on := liaison.On{Actor: p.Officer(ot.Island), Chain: received.Chain}
+			to := liaison.Addressee{Name: "UBND xã", Day: counter.Acts.NextDay(2)}
+			ot.Must(t, counter.Liaison.Dispatch(t.Context(), on, to, "Tờ khai"))
+
+			since(p)
+			p.Now = p.Now.Add(24 * time.Hour)
+			if moved := ordered(p, ot.Island, "Điện", p.Now.Sub(begun)); moved != 1 {
+				t.Errorf("moved = %d, want 1", moved)
+			}
+			if due := ot.MustOf(counter.Ledger.Load("", received.Chain)).State.Due; due <= received.Due {
+				t.Errorf("due = %d, want later than %d", due, received.Due)
+			}
+		})
 	}
 }
 
