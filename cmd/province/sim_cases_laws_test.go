@@ -136,10 +136,7 @@ func (t *turn) checkCountedOnce(d *toldDossier, v chainView) {
 		allRead = allRead && read
 	}
 
-	// An office in charge counts by a message of the counter, which is not sent again for ever.
-	_, travels := t.officeInCharge(d)
-	mustCount := allRead && !(travels && t.isPastResending(d.accepted))
-	if len(counting) > 1 || len(counting) == 0 && mustCount {
+	if len(counting) > 1 || len(counting) == 0 && allRead {
 		t.fail("%s is counted at %v", v.Code, counting)
 	}
 }

@@ -128,7 +128,10 @@ func transferTables() []lifecycle.Table {
 				VI: "Nội dung đã gửi không được tra. Nó lặp lại bản ghi của các bảng khác.",
 				EN: "What was sent is not searched. It repeats records of other tables.",
 			})),
-			Kept:   lifecycle.Expiring(directory.Text{VI: "90 ngày", EN: "90 days"}),
+			Kept: lifecycle.Expiring(directory.Text{
+				VI: "90 ngày; số liệu thống kê và đánh giá của hồ sơ được giữ cùng hồ sơ",
+				EN: "90 days; a dossier's statistics and rating as long as the dossier",
+			}),
 			Merger: lifecycle.NotNeeded,
 			Loss:   lifecycle.Rebuilt,
 		},

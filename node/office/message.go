@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -133,10 +134,10 @@ func (ps *Post) messageAnew(ctx context.Context, w store.Waiting) (ledger.Outgoi
 	return ps.Pack(ctx, ps.nowTo(ctx, w), w.About, content.KindMessage, m.Message, m.Files)
 }
 
-// sweepMessages forgets the copies of old messages that have arrived.
+// sweepMessages forgets the copies of old messages that have arrived, except those that statistics rest on.
 func (ps *Post) sweepMessages(ctx context.Context) error {
-	for {
-		old, err := ps.oldMessages()
+	for start := ""; ; {
+		old, err := ps.oldMessages(start)
 		if err != nil || len(old) == 0 {
 			return err
 		}
@@ -151,22 +152,34 @@ func (ps *Post) sweepMessages(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+
+		last := old[len(old)-1]
+		start = ledger.MessagePlace(last.To, last.At)
 	}
 }
 
-func (ps *Post) oldMessages() (old []ledger.SentMessage, err error) {
+// oldMessages returns the next copies to forget, from a [ledger.MessagePlace] on.
+func (ps *Post) oldMessages(start string) (old []ledger.SentMessage, err error) {
 	before := ps.Now().Add(-messageLife).UnixMilli()
 	err = ps.Store.View(func(t *store.Tx) error {
-		return ledger.EachMessage(t, "", "", func(place string, id digest.Digest) (bool, error) {
+		return ledger.EachMessage(t, "", start, func(place string, id digest.Digest) (bool, error) {
 			if to, _, _ := strings.Cut(place, "/"); place >= ledger.MessagePlace(to, before) {
 				return true, nil
 			}
 			if out, sent, err := ledger.LastSent(t, content.KindMessage, id); err != nil || sent && out.Waits() {
 				return true, ledger.UnlessDamaged(err) // the copy stays: its parcel may have to be packed again
 			}
+
 			m, err := ledger.MessageOf(t, id)
+			if err != nil {
+				return false, err
+			}
+			if needed, err := charge.NeedsCopy(t, m); err != nil || needed {
+				return true, ledger.UnlessDamaged(err)
+			}
+
 			old = append(old, m)
-			return len(old) < sweptMessages, err
+			return len(old) < sweptMessages, nil
 		})
 	})
 	return old, err

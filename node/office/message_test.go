@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/office/officetest"
 	"motcua/node/peer"
@@ -55,6 +57,46 @@ func TestAMessageWaitsForItsReaderAndComesAgainAfterARestore(t *testing.T) {
 	if p.Carry(); !slices.Equal(heard(t, to), []string{"chào"}) {
 		t.Errorf("after the restore: heard %q", heard(t, to))
 	}
+}
+
+func TestTheLastStatisticsOfADossierComeAgainAfterALongLoss(t *testing.T) {
+	p, ctx := officetest.NewProvince(t).WithFields(), t.Context()
+	from, to := p.Offices[officetest.Island], p.Offices[officetest.Commune]
+	received := from.ReceivesBirth()
+	p.Carry()
+	restore := to.BackUp()
+	from.Post.Watches.Sweep(ctx)
+
+	// A second entry replaces the first.
+	wants := []dossier.Want{{Title: "Giấy xác nhận", Reason: "Còn thiếu"}}
+	officetest.Must(t, to.Acts.SendBack(ctx, p.Officer(to.Code), received.Children[0].ID, wants, "", ""))
+	p.Carry()
+	from.Post.Watches.Sweep(ctx)
+	p.Carry()
+
+	p.Now = p.Now.AddDate(0, 0, 100)
+	from.Sweep(ctx)
+	restore()
+
+	q := peer.Question{Kind: peer.AskHeld}
+	q.After = officetest.MustOf(to.Asker.Ask(ctx, string(from.Code), q)).Holding.Next
+	if q.After == "" {
+		t.Fatal("the counter lists no message")
+	}
+	messages := officetest.MustOf(to.Asker.Ask(ctx, string(from.Code), q)).Holding.Parcels
+	if len(messages) != 1 {
+		t.Errorf("messages kept = %d, want 1", len(messages))
+	}
+	officetest.Must(t, from.Post.SendAnew(ctx, string(to.Code), messages))
+	p.Carry()
+
+	officetest.Must(t, to.Store.View(func(tx *store.Tx) error {
+		entry, err := charge.Of(tx, received.Chain)
+		if entry.Office != to.Code {
+			t.Errorf("counted at %q, want %s", entry.Office, to.Code)
+		}
+		return err
+	}))
 }
 
 func TestAQuestionOfATopic(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/audit"
@@ -206,6 +207,26 @@ func (s *Service) send(ctx context.Context, m message, former ...directory.Offic
 
 	_, err := s.Post.Commit(ctx, c)
 	return err
+}
+
+// NeedsCopy tells whether a sent message must stay, so that its recipient can have it again after any loss.
+// That holds for the latest entry of a dossier, and for an entry that tells an office to stop counting it.
+func NeedsCopy(t *store.Tx, sent ledger.SentMessage) (bool, error) {
+	if sent.Message.Topic != topic {
+		return false, nil
+	}
+
+	var m message
+	if err := wire.Unmarshal(sent.Message.Body, &m); err != nil {
+		return false, fmt.Errorf("read the statistics sent to %s: %w", sent.To, err)
+	}
+	latest, err := Of(t, m.Entry.Chain)
+	if err != nil {
+		return false, fmt.Errorf("load the statistics of %s: %w", m.Entry.Code, err)
+	}
+
+	stopsCounting := string(m.Entry.Office) != sent.To
+	return stopsCounting || m.Entry.Made >= latest.Made, nil
 }
 
 // put stores an entry with its indexes, unless a later one is here.
