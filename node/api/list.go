@@ -38,7 +38,7 @@ type state struct {
 	Due     time.Time      `json:"due,omitzero" doc:"Left out while its clock has not started, or stands."`
 	Updated time.Time      `json:"updated"`
 	// Certification qualifies the status "returned".
-	Certification string `json:"certification,omitempty" doc:"Of a returned certification: unsigned, signed or void."`
+	Certification string `json:"certification,omitempty" doc:"Once returned: unsigned, signed, void or unknown."`
 	Unsigned      bool   `json:"unsigned,omitempty" doc:"A result waits to be signed by hand."`
 
 	ChangedTo string `json:"changed_to,omitempty" doc:"Its code under the right procedure. Count only that dossier."`

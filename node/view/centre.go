@@ -53,6 +53,7 @@ func (pt *Portal) putCentreCopy(c premises.Citizen, m *Track) {
 	}
 	if m.Status == v.Status || !v.AsOf.Before(m.AsOf) {
 		m.GoesOn = v.GoesOn()
+		m.Source = FromCentre
 	}
 	if v.AsOf.Before(m.AsOf) {
 		return

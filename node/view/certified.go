@@ -32,7 +32,7 @@ func (sh *Sheets) putSigner(out *sheet.Sheet, d ledger.Tree) {
 	steps := out.Steps[at:]
 	for i, s := range steps {
 		switch p.State {
-		case certbook.Unsigned:
+		case certbook.Unsigned, certbook.Unknown:
 			steps[i] = sheet.Step{Office: s.Office, State: sheet.StepAhead}
 		case certbook.Void:
 			steps[i] = sheet.Step{Office: s.Office, State: sheet.StepSkipped}
@@ -48,7 +48,7 @@ func (sh *Sheets) putSigner(out *sheet.Sheet, d ledger.Tree) {
 	}
 }
 
-// Certification tells whether a dossier that has ended at the counter is unsigned or void; "" for neither.
+// Certification tells whether a dossier that has ended at the counter is unsigned, void or unknown; else "".
 func (v Dossier) Certification() certbook.State {
 	served := slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.Kind == act.Served })
 	at := slices.IndexFunc(v.Steps, func(s sheet.Step) bool { return s.Step.Kind == directory.StepDecide })
@@ -60,6 +60,8 @@ func (v Dossier) Certification() certbook.State {
 		return certbook.Unsigned
 	case sheet.StepSkipped:
 		return certbook.Void
+	case sheet.StepAhead:
+		return certbook.Unknown
 	}
 	return ""
 }

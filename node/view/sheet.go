@@ -5,6 +5,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/homeward"
 	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -89,6 +90,11 @@ func (sh *Sheets) View(s sheet.Sheet) Dossier {
 	}
 	v.deliverPaper()
 	sh.putNames(&v)
+	if v.Certification() == certbook.Unknown {
+		for i, step := range v.Steps {
+			v.Steps[i].Unknown = step.State == sheet.StepAhead
+		}
+	}
 	if s.Bill != nil {
 		v.Giro = till.GiroOf(s.Code, *s.Bill, s.FeeAccount)
 		v.FeeHelp = sh.Ref(string(sh.Routes.StandsFor(s.Office.Code)), sh.Today())

@@ -106,6 +106,13 @@ func TestACertifiedDossierShowsItsSignerAndState(t *testing.T) {
 	}
 	p.setLine(commune, true)
 	reads("Chờ ký")
+
+	p.carry()
+	p.setLine(commune, false)
+	stranger := p.nodes[island].browser(t).get("/vi/track").fill("/track", "code", s.Code, "last", haiNumber[8:])
+	stranger.sees("Nếu chưa nhận được kết quả")
+	p.setLine(commune, true)
+
 	released := peer.Question{Kind: peer.AskTrack, Code: s.Code, LastFour: haiNumber[8:], After: peer.WithCorrections}
 	if a := officetest.MustOf(n.Portal.ServeTrack("older", released)); a.Certification != "" {
 		t.Errorf("a node of release 0.3 is told %q, which it cannot read", a.Certification)

@@ -127,6 +127,16 @@ func TestEverybodyIsToldWhereAnEnteredDossierGoesOn(t *testing.T) {
 	hai.get("/vi/dossiers").omits("BT-0001")
 	enter("BT-0002", "end", "true")
 	allRead("BT-0002")
+
+	p.setLine(commune, false)
+	saysLess := func(b *browser) {
+		t.Helper()
+		b.sees("Nếu chưa nhận được kết quả").omits("hãy nộp hồ sơ mới")
+	}
+	other := p.nodes[district]
+	saysLess(other.browser(t).get("/vi/track").fill("/track", "code", firstCode, "last", "3456"))
+	saysLess(hai.at(other).get("/vi/dossiers/" + firstCode))
+	hai.at(p.nodes[island]).get("/vi/dossiers/" + firstCode).sees(firstCode).omits("hãy nộp hồ sơ mới")
 }
 
 func TestEveryPreviewAsksAndRemembers(t *testing.T) {

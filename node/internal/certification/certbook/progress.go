@@ -8,6 +8,8 @@ const (
 	Unsigned  State = "unsigned" // an entry waits for its signer
 	Certified State = "signed"
 	Void      State = "void" // all entries are struck out or recalled
+
+	Unknown State = "unknown" // the dossier was handed over, and its entries are not here
 )
 
 // Progress sums up the entries of a dossier.

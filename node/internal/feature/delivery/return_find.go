@@ -151,7 +151,7 @@ func (h *returnPages) find(c *site.Request, a directory.Account, s sought) (out 
 }
 
 func ownEntry(c *site.Request, l view.Line) entry {
-	tag := present.StandingTag(c.Lang, l.Status, "", ledger.RowGoesOn(l.Row))
+	tag := present.StandingTag(c.Lang, l.Status, l.Certification, ledger.RowGoesOn(l.Row))
 	e := entry{chain: l.Chain, person: ledger.SubjectOf(l.Row), stage: inProgress, Waiting: Waiting{
 		Name: l.Applicant, Apart: l.Row.Place, Procedure: c.In(l.Procedure), Code: l.Code,
 		Tag: present.UnlessUnsigned(c.Lang, tag, l.Row.Unsigned),

@@ -29,7 +29,7 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 	}
 	out := &Handover{
 		Name: v.Applicant.Name, Procedure: r.Short(v.Procedure),
-		Tag:  present.StandingTag(r.Lang, v.Status, "", v.GoesOn()),
+		Tag:  present.StandingTag(r.Lang, v.Status, v.Certification(), v.GoesOn()),
 		Code: ui.Link{URL: r.Base() + desk.DossierPath(v), Label: cmp.Or(v.Code, v.Alias)},
 		Rows: present.FilledRows(r.Lang, "return.identity", v.Applicant.Identity),
 	}

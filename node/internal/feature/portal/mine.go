@@ -168,7 +168,7 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 		Code: code, Procedure: TitleOf(c, who, v), Root: c.OfficeName(v.Office), Holder: c.OfficeName(v.Holder),
 		Accepted:  v.Code != "" && v.Code != v.Alias,
 		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(),
-		Standing: present.Standing(c.Lang, v.Status, v.Certification(), v.GoesOn()),
+		Standing: present.DossierStanding(c.Lang, v),
 
 		Due:  present.DueOf(c, v),
 		AsOf: v.AsOf, Fresh: v.Fresh, Steps: applicantsSteps(c, v), Groups: present.FiledGroups(c, v),

@@ -133,7 +133,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 		holder = ""
 		untold = ""
 	}
-	standing := present.Standing(c.Lang, t.Status, t.Certification, t.GoesOn)
+	standing := present.TrackStanding(c.Lang, t)
 	due := present.DueIn(c, t.Status, t.Due)
 	if due == nil && t.Status == dossier.StatusWaiting {
 		due = &ui.Due{Promise: c.Lang.T("due.not_running", holder)}
@@ -208,7 +208,7 @@ func trackedSteps(c *site.Request, t view.Track) []ui.Step {
 	case dossier.StatusDone:
 		done = 2
 	case dossier.StatusReturned:
-		if t.Certification == certbook.Unsigned || t.Certification == certbook.Void {
+		if t.Certification != "" && t.Certification != certbook.Certified {
 			return nil
 		}
 		done = 3

@@ -63,6 +63,12 @@ func TestASuccessorNumbersOnlyWhatHadNoNumber(t *testing.T) {
 		if c := officetest.MustOf(next.books().CaseOf(unnumbered)); len(c.Prepared) != 1 {
 			t.Errorf("prepared entries = %d, want 1", len(c.Prepared))
 		}
+
+		shown := officetest.MustOf(next.Desk.Dossier(t.Context(), next.clerk, ended)).Certification()
+		if hasBooks := keeper == officetest.Successor; (shown == "unknown") == hasBooks {
+			t.Errorf("keeper %s: the successor shows the certification as %q", keeper, shown)
+		}
+
 		must(t, next.enters(unnumbered))
 		refusesBoth := func() {
 			next.refuses(next.enters(open), certify.RuleEntry, "no second number")

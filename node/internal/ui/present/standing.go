@@ -7,9 +7,10 @@ import (
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
+	"motcua/node/view"
 )
 
-// Standing words the state of a dossier. A certification that is unsigned or void does not read as returned.
+// Standing words the state of a dossier. A certification that is unsigned, void or unknown does not read as returned.
 // A dossier with a [dossier.State.GoesOn] does not read as stopped.
 func Standing(l text.Lang, s dossier.Status, books certbook.State, goesOn string) text.StateWords {
 	if goesOn != "" {
@@ -27,8 +28,39 @@ func Standing(l text.Lang, s dossier.Status, books certbook.State, goesOn string
 		return text.StateWords{
 			Label: l.T("certify.void"), Means: l.T("certify.void_means"), Do: l.T("certify.ask_desk"), Tone: text.Bad,
 		}
+	case certbook.Unknown:
+		return text.StateWords{
+			Label: l.T("untold.state"), Means: l.T("untold.means"), Do: l.T("untold.do"), Tone: text.Quiet,
+		}
 	}
 	return l.State(s)
+}
+
+// TrackStanding is the [Standing] of a track, whose office may not have answered.
+func TrackStanding(l text.Lang, t view.Track) text.StateWords {
+	fromOffice := t.Source == view.FromHolder || t.Source == view.FromCentre
+	if fromOffice || t.Certification != "" || t.GoesOn != "" {
+		return Standing(l, t.Status, t.Certification, t.GoesOn)
+	}
+	return bareStanding(l, t.Status)
+}
+
+// DossierStanding is the [Standing] of a dossier, of which only the last status may be known.
+func DossierStanding(l text.Lang, v view.Dossier) text.StateWords {
+	if v.LastStateOnly && v.Cause == 0 {
+		return bareStanding(l, v.Status)
+	}
+	return Standing(l, v.Status, v.Certification(), v.GoesOn())
+}
+
+// bareStanding gives no advice that rests on the outcome: an unsigned certification has the status "returned" too,
+// and a dossier that goes on in another system has "stopped".
+func bareStanding(l text.Lang, s dossier.Status) text.StateWords {
+	words := l.State(s)
+	if s == dossier.StatusReturned || s == dossier.StatusStopped {
+		words.Do = l.T("untold.do")
+	}
+	return words
 }
 
 // GoesOn translates a [dossier.State.GoesOn], which chains record in Vietnamese. Any other text stays as it is.
