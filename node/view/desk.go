@@ -239,6 +239,8 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 	v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
 	asked, asker := d.Request(row.Chain)
 	v.Asker, v.Parts = dk.Ref(asker.Answers(), dk.Today()), nil
+	v.Duty = dossier.Duty{} // that of the root does not stop a request's clock
+
 	var child dossier.State
 	if kid, ok := d.Kids[row.Chain]; ok {
 		var err error

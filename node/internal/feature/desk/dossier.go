@@ -56,7 +56,7 @@ func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
 		b.Heading, b.Code, b.Due = c.Lang.T("label.submission"), v.Alias, time.Time{}
 		b.Detail = text.Address(phone, c.Lang.T("submission.from", c.OfficeName(v.Portal), c.Lang.Time(v.Submitted.Time())))
 	}
-	if !v.Ask.ID.IsZero() || v.Duty.From != 0 {
+	if present.Paused(v) || v.Duty.From != 0 {
 		b.Due = time.Time{} // the clock stands
 	}
 	left := present.TimeLeftOf(c, v)

@@ -112,6 +112,16 @@ func TestStoryOfASaleOfLandHandedInOnAnIsland(t *testing.T) {
 	s.returns(1)
 }
 
+func TestAConsultedOfficesClockRunsDuringADuty(t *testing.T) {
+	s := open(t, land).handsIn("1.013949", district, district)
+	town := s.at(district).checks().forwards()
+	s.at(land).receives().checks().reports()
+	town.approves().asksTax().consults(by(island, "2026-11-30"))
+
+	asked := s.at(island).isDue("2026-11-30")
+	asked.expects("the clock stands since", asked.sees().Duty.From, 0)
+}
+
 func TestStoryOfAnAllocationOfLand(t *testing.T) {
 	s := open(t, land).handsIn("1.013949", district, district)
 	town := s.at(district).isDue("2026-12-16").checks().forwards()

@@ -80,11 +80,14 @@ func DueMoves(l text.Lang, v view.Dossier) (out []string) {
 	return out
 }
 
-// DueOf returns the due date of a dossier with its explanation. It returns nil while the applicant is asked for more,
-// or if there is no date.
+// Paused reports whether the clock stands because the applicant is asked for more. That of a request runs on, as in
+// lists and reports.
+func Paused(v view.Dossier) bool { return !v.IsChild && !v.Ask.ID.IsZero() }
+
+// DueOf returns the due date of a dossier with its explanation. It returns nil if it is [Paused] or has no date.
 func DueOf(c *site.Request, v view.Dossier) *ui.Due {
 	switch {
-	case !v.Ask.ID.IsZero():
+	case Paused(v):
 		return nil
 	case v.Duty.From != 0:
 		return &ui.Due{Promise: c.Lang.T("due.stands")}

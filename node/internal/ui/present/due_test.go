@@ -29,3 +29,20 @@ func TestAnAskedOfficesDateIsNotExplainedByTheDossiers(t *testing.T) {
 		t.Errorf("the dossier's date is explained by %q, want the arrival and the extension", got)
 	}
 }
+
+func TestARequestStaysDueWhileTheApplicantIsAsked(t *testing.T) {
+	now := time.Unix(1_800_000_000, 0)
+	c := &site.Request{Lang: text.EN, Now: func() time.Time { return now }}
+
+	v := view.Dossier{IsChild: true}
+	v.Accepted = 1
+	v.Ask.ID[0] = 1
+	v.Due = sheet.SecondsOf(now.AddDate(0, 0, 3))
+
+	if DueOf(c, v) == nil {
+		t.Error("the request has no due date")
+	}
+	if got := WantedOf(c, v).Clock; got != "" {
+		t.Errorf("the asked office reads %q", got)
+	}
+}
