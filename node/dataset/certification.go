@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/node/dossier"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/records/custody"
@@ -107,6 +108,22 @@ func stepsOf(c certbook.Entry) int {
 		return 2
 	}
 	return 1
+}
+
+// labelCertification words the state of a returned dossier as the desk does. The code of the state stays.
+func (b *builder) labelCertification(t *store.Tx, s *subject) error {
+	if s.status != dossier.StatusReturned {
+		return nil
+	}
+	if _, certifies := b.wordings.On(b.Catalogue, b.Today()).KindOf(s.Root.Procedure); !certifies {
+		return nil
+	}
+
+	state, _, err := certify.StateOf(t, s.Root.Chain)
+	if key := certbook.LabelKey(state); key != "" {
+		s.label = text.VI.T(key)
+	}
+	return err
 }
 
 // addCertifications adds the entries of a dossier. They outlive it, so nothing of their rows comes from it. Of two

@@ -270,6 +270,10 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	s.answers = s.layout.read(root.Submission.Answers, b.Routes.SharedLists())
 	s.own = b.Ledger.OwnParts(d.Tree)
 	s.course = courseOf(d.Tree, s.own, days)
+	if err := b.labelCertification(t, &s); err != nil {
+		return fmt.Errorf("read the state of its certification: %w", err)
+	}
+
 	for _, row := range s.rows() {
 		b.merge(row)
 	}

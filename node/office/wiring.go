@@ -239,7 +239,7 @@ func assemble(c Config) *Office {
 		},
 		Press: press.Press{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: copies, Desk: &o.Desk, Portal: &o.Portal,
-			Rights: &o.Rights, Nodes: c.Nodes, Staff: &o.Staff, Titles: &o.Signing,
+			Rights: &o.Rights, Nodes: c.Nodes, Staff: &o.Staff, Titles: &o.Signing, Lists: &o.Lists,
 		},
 		Checker: press.Checker{Premises: here, Province: c.Province, Recalls: &o.Recalls},
 

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/formset"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/premises"
@@ -52,10 +53,26 @@ func (p *Press) IssueBook(ctx context.Context, actor directory.Account, field st
 	if err != nil {
 		return "", err
 	}
+	p.markUncertified(d, rows)
+
 	v := d.values
 	v["field"], v["from"], v["to"] = p.fieldName(field), text.VI.Day(in.From), text.VI.Day(in.To)
 	r.About = text.Address(v["field"], v["from"]+" – "+v["to"])
 	return p.issue(ctx, d, r, nil, token)
+}
+
+// markUncertified replaces the time and method of the return where a certification is unsigned, void or unknown.
+func (p *Press) markUncertified(d draft, rows []store.Row) {
+	if p.Lists == nil {
+		return
+	}
+
+	for i, r := range rows {
+		if key := certbook.LabelKey(p.Lists.Certification(r)); key != "" {
+			d.rows[i]["ended"] = text.VI.T(key)
+			d.rows[i]["delivery"] = ""
+		}
+	}
 }
 
 func bounded(n, most int) error {

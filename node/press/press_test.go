@@ -211,6 +211,16 @@ func TestTheSheetsOfTheDesksOwnWork(t *testing.T) {
 	}
 }
 
+func TestTheBookSaysThatACertificationIsUnsigned(t *testing.T) {
+	p, ctx := officetest.NewProvince(t), t.Context()
+	p.Chart()
+	n, officer := p.Certifying(), p.Officer(commune)
+	n.CertifiesCopies("Học bạ")
+
+	id := officetest.MustOf(n.Press.IssueBook(ctx, officer, "", directory.Period{From: n.Today(), To: n.Today()}, ""))
+	printtest.Says(t, officetest.MustOf(n.Press.PrintRegister(ctx, officer, id, printout.A4)).Bytes, "Chờ ký")
+}
+
 func TestARejectionIsPrintedWhereTheDossierWasReceived(t *testing.T) {
 	d, ctx := newDesk(t), t.Context()
 	_, _, h, asked := d.p.UnderWay()

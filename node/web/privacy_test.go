@@ -125,6 +125,18 @@ func TestAnOwnerClosesTheAccount(t *testing.T) {
 	p.nodes[island].registered(t, "hai").get("/vi/account/data").lacks(code)
 }
 
+func TestAPersonsDataSayThatACertificationIsUnsigned(t *testing.T) {
+	t.Parallel()
+	p, b, _ := withOpenBooks(t)
+	n := p.nodes[commune]
+	n.Personal.Offices = func() []replication.Name { return []replication.Name{replication.Name(commune)} }
+	b.link("/certify/deed").enter(sale...).enter()
+	p.setLine(commune, true)
+
+	b.get("/vi/desk/personal").fill("/desk/personal", "identity", haiNumber, "name", "nguyen van hai", "seen", "true")
+	b.secondedAt(n).sees(n.roots()[0].Code, "Chờ ký").omits("Đã trả kết quả")
+}
+
 func TestADeskServesTheHolderOfACard(t *testing.T) {
 	t.Parallel()
 	p, hai, _, code := withRights(t)

@@ -12,6 +12,19 @@ const (
 	Unknown State = "unknown" // the dossier was handed over, and its entries are not here
 )
 
+// LabelKey returns the key of the words that a dossier in this state shows instead of "returned", or "" for none.
+func LabelKey(s State) string {
+	switch s {
+	case Unsigned:
+		return "certify.waits"
+	case Void:
+		return "certify.void"
+	case Unknown:
+		return "untold.state"
+	}
+	return ""
+}
+
 // Progress sums up the entries of a dossier.
 type Progress struct {
 	State   State

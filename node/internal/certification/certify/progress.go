@@ -1,7 +1,6 @@
 package certify
 
 import (
-	"cmp"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -16,40 +15,49 @@ func (b *Books) ProgressOf(chain digest.Digest, procedure string) (out certbook.
 	if _, certifies := b.Wording(b.Today()).KindOf(procedure); !certifies {
 		return out
 	}
+
 	var entries []certbook.Entry
-	var handed handedCase
 	err := b.Store.View(func(t *store.Tx) (err error) {
-		entries, err = EntriesOf(t, chain)
-		if err == nil && len(entries) == 0 {
-			handed, _, err = handedCases.Get(t, chain.String())
-		}
+		out.State, entries, err = StateOf(t, chain)
 		return err
 	})
 	if err != nil {
 		b.Log.Error("entries of a dossier not read", "chain", chain.Short(), "err", err)
 		return out
 	}
-	if len(handed.Numbers) > 0 {
-		return certbook.Progress{State: certbook.Unknown}
-	}
 
 	for _, e := range entries {
-		if e.Void() != nil {
-			out.State = cmp.Or(out.State, certbook.Void)
-			continue
-		}
-		if e.Typed {
-			return certbook.Progress{}
-		}
-		out.State = certbook.Certified
 		out.At = max(out.At, e.SignedAt)
 		out.Lines = append(out.Lines, text.VI.T("certify.entry", b.cite(e).Number)+": "+e.Paper)
 		if !slices.Contains(out.Signers, e.Signer.Name) {
 			out.Signers = append(out.Signers, e.Signer.Name)
 		}
 	}
-	if slices.ContainsFunc(entries, Waits) {
-		out.State = certbook.Unsigned
-	}
 	return out
+}
+
+// StateOf returns the state of [Books.ProgressOf], and the valid entries on which it rests.
+func StateOf(t *store.Tx, chain digest.Digest) (certbook.State, []certbook.Entry, error) {
+	entries, err := EntriesOf(t, chain)
+	if err != nil {
+		return "", nil, err
+	}
+	if len(entries) == 0 {
+		handed, _, err := handedCases.Get(t, chain.String())
+		if err != nil || len(handed.Numbers) == 0 {
+			return "", nil, err
+		}
+		return certbook.Unknown, nil, nil
+	}
+
+	valid := slices.DeleteFunc(entries, func(e certbook.Entry) bool { return e.Void() != nil })
+	switch {
+	case len(valid) == 0:
+		return certbook.Void, nil, nil
+	case slices.ContainsFunc(valid, func(e certbook.Entry) bool { return e.Typed }):
+		return "", nil, nil
+	case slices.ContainsFunc(valid, Waits):
+		return certbook.Unsigned, valid, nil
+	}
+	return certbook.Certified, valid, nil
 }

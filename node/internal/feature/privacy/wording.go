@@ -216,7 +216,7 @@ func (w wording) account(v personal.Survey) ui.Way {
 }
 
 func (w wording) dossierSummary(d personal.Dossier) string {
-	standing := cmp.Or(present.GoesOn(w.Lang, d.GoesOn), w.State(d.Status).Label)
+	standing := cmp.Or(present.GoesOn(w.Lang, d.GoesOn), present.Standing(w.Lang, d.Status, d.Certification, "").Label)
 	return sentences(w.procedure(d.Procedure, d.ProcVersion), standing)
 }
 

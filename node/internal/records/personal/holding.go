@@ -101,6 +101,8 @@ type Line struct {
 
 	// GoesOn is [dossier.State.GoesOn], if the question asks for it.
 	GoesOn string `cbor:"614,keyasint,omitempty"`
+	// Certification is what the office's books say of the dossier, if the question asks for GoesOn.
+	Certification certbook.State `cbor:"615,keyasint,omitempty"`
 }
 
 // Draft is a submission that was not handed in.
@@ -153,6 +155,9 @@ func (s *Service) holding(ctx context.Context, from string, who Subject) (Holdin
 	x, err := s.searchDossiers(who)
 	if err != nil {
 		return Holding{}, err
+	}
+	if who.WithGoesOn {
+		x.addCertificationStates()
 	}
 	if err := errors.Join(x.addSizes(), x.addTables(ctx), x.addPredecessors()); err != nil {
 		return Holding{}, err
@@ -240,6 +245,14 @@ func (x *search) addDossiers(t *store.Tx) error {
 		x.Dossiers = append(x.Dossiers, line)
 	}
 	return err
+}
+
+// addCertificationStates opens its own transactions, so it is no part of addDossiers.
+func (x *search) addCertificationStates() {
+	for i, l := range x.Dossiers {
+		row := store.Row{Chain: l.Chain, Procedure: l.Procedure, Status: string(l.Status)}
+		x.Dossiers[i].Certification = x.Service.Portal.Lists.Certification(row)
+	}
 }
 
 func (x *search) addSizes() error {

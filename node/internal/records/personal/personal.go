@@ -68,7 +68,7 @@ type Subject struct {
 	ClerkName string              `cbor:"6,keyasint,omitempty"`
 	// AllTables says that the asking office reads the keys of [Holding] from 11 on. Release 0.3 refuses it.
 	AllTables bool `cbor:"7,keyasint,omitempty"`
-	// WithGoesOn says that it also reads [Line.GoesOn]. Release 0.4 refuses it.
+	// WithGoesOn says that it also reads [Line.GoesOn] and [Line.Certification]. Release 0.4 refuses it.
 	WithGoesOn bool `cbor:"614,keyasint,omitempty"`
 }
 

@@ -107,3 +107,26 @@ func TestEntriesAreExportedAsLongAsTheirBookIsKept(t *testing.T) {
 	}))
 	expect("", true)
 }
+
+func TestAnUnsignedCertificationIsNotExportedAsReturned(t *testing.T) {
+	p := officetest.NewProvince(t)
+	n, r := p.Certifying(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
+	expect := func(words string) {
+		t.Helper()
+		b := officetest.MustOf(next(n, r))
+		r.Cursor = b.Cursor
+
+		table := b.Tables[slices.IndexFunc(b.Tables, func(t dataset.Table) bool { return t.Name == "ho_so" })]
+		for name, want := range map[string]string{"trang_thai": words, "ma_trang_thai": "returned"} {
+			column := slices.IndexFunc(table.Columns, func(c dataset.Column) bool { return c.Name == name })
+			if got := table.Rows[0][column]; got != want {
+				t.Errorf("%s = %q, want %q", name, got, want)
+			}
+		}
+	}
+
+	e := n.CertifiesCopies("Học bạ")
+	expect("Chờ ký")
+	officetest.MustOf(n.Reception.Books.Confirm(t.Context(), p.Officer(n.Code), []certbook.Ref{e.Ref}))
+	expect("Đã trả kết quả")
+}

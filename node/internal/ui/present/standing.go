@@ -19,18 +19,19 @@ func Standing(l text.Lang, s dossier.Status, books certbook.State, goesOn string
 		}
 	}
 
+	label := certbook.LabelKey(books)
 	switch books {
 	case certbook.Unsigned:
 		return text.StateWords{
-			Label: l.T("certify.waits"), Means: l.T("certify.waits_means"), Do: l.T("certify.ask_desk"), Tone: text.Wait,
+			Label: l.T(label), Means: l.T("certify.waits_means"), Do: l.T("certify.ask_desk"), Tone: text.Wait,
 		}
 	case certbook.Void:
 		return text.StateWords{
-			Label: l.T("certify.void"), Means: l.T("certify.void_means"), Do: l.T("certify.ask_desk"), Tone: text.Bad,
+			Label: l.T(label), Means: l.T("certify.void_means"), Do: l.T("certify.ask_desk"), Tone: text.Bad,
 		}
 	case certbook.Unknown:
 		return text.StateWords{
-			Label: l.T("untold.state"), Means: l.T("untold.means"), Do: l.T("untold.do"), Tone: text.Quiet,
+			Label: l.T(label), Means: l.T("untold.means"), Do: l.T("untold.do"), Tone: text.Quiet,
 		}
 	}
 	return l.State(s)

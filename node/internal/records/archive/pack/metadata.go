@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/records/retention"
+	"motcua/node/internal/ui/present"
 	"motcua/node/sheet"
 	"motcua/node/text"
 	"motcua/node/view"
@@ -104,6 +105,9 @@ func (j *packing) metadataOf(v view.Dossier, t retention.Term) metadata {
 	}
 	if v.Outcome != 0 {
 		m.Outcome = text.Address(l.Outcome(v.Outcome), text.Lower(m.Outcome))
+	}
+	if v.Certification() != "" {
+		m.Outcome = present.DossierStanding(l, v).Label
 	}
 	if v.GoesOn() != "" {
 		m.Outcome = v.GoesOn()

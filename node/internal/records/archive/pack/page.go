@@ -87,6 +87,10 @@ func facts(l text.Lang, v view.Dossier, m metadata) []ui.Row {
 	if m.Retention.Unconfirmed != "" {
 		basis += "\n" + l.T("archive.unconfirmed")
 	}
+	if v.Certification() != "" {
+		v.Decided, v.Returned = 0, 0 // both are only the time of the entry
+	}
+
 	return present.FilledRows(l,
 		"archive.procedure", m.Procedure.Name+" ("+m.Procedure.Code+")", "archive.submission", m.Submission,
 		"archive.submitted", at(v.Submitted), "archive.accepted", at(v.Accepted),

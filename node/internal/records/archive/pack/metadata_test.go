@@ -1,0 +1,24 @@
+package pack
+
+import (
+	"testing"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/records/retention"
+	"motcua/node/sheet"
+	"motcua/node/view"
+)
+
+func TestAnUnsignedCertificationIsNotArchivedAsReturned(t *testing.T) {
+	var v view.Dossier
+	v.Status = dossier.StatusReturned
+	v.Outcome = dossier.Approved
+	v.History = []sheet.Event{{Kind: act.Served}}
+	v.Steps = []sheet.Step{{Step: directory.Step{Kind: directory.StepDecide}, State: sheet.StepCurrent}}
+
+	if got := new(packing).metadataOf(v, retention.Term{}).Outcome; got != "Chờ ký" {
+		t.Errorf("outcome = %q, want that it waits for its signer", got)
+	}
+}
