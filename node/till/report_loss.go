@@ -71,8 +71,15 @@ func (n news) status(t *store.Tx) (string, error) {
 	r, _, err := receipts.Get(t, n.Ref.String())
 	err = errors.Join(errLoss, ledger.UnlessDamaged(err))
 
-	// A lost refund is entered again with a later time. So the receipt's time decides for its refund too.
-	if cmp.Or(r.At, n.Day.Time().UnixMilli()) < certain {
+	// A lost refund or replacement is entered again with a later time. So the old receipt's time decides for both.
+	at := cmp.Or(r.At, n.Day.Time().UnixMilli())
+	if r.Replaces.Number > 0 {
+		old, _, errOld := receipts.Get(t, r.Replaces.String())
+		err = errors.Join(err, ledger.UnlessDamaged(errOld))
+		at = min(at, old.At)
+	}
+
+	if at < certain {
 		return statusHeld, err
 	}
 	return "", err

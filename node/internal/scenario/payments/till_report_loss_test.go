@@ -102,6 +102,31 @@ func TestARefundReachesTheTaxOfficeOnceAfterALoss(t *testing.T) {
 	}
 }
 
+func TestAReplacementThatIsMadeAgainAfterALossIsHeld(t *testing.T) {
+	d, ctx := newDesk(t), t.Context()
+	gateway, taken := d.taxOffice()
+	r := d.pay("26TAA 00000001")
+	must(t, d.Reporter.ReportNow(ctx, d.officer), d.Reporter.Settle(ctx, d.officer, "2026-11-25-001", "TB-1"))
+	replace := func() {
+		d.ConnectSigner()
+		d.Reporter.Connect(gateway)
+		must(t, d.Acts.Refund(ctx, d.officer, d.chain, r.Payment, "Thu thừa", "refund"), d.try(d.chain, cash(500)))
+		must(t, d.Reporter.ReportNow(ctx, d.officer), d.Reporter.Work(ctx))
+	}
+
+	restore := d.backup()
+	replace()
+	d.wait(10 * time.Minute)
+	restore()
+	d.wait(time.Minute)
+	replace()
+
+	d.warns("held after a restore: 1")
+	if len(taken) != 1 {
+		t.Errorf("the replacement was reported %d times", len(taken))
+	}
+}
+
 func TestASummaryThatComesBackIsNotRepeated(t *testing.T) {
 	d, ctx := newDesk(t), t.Context()
 	d.pay("26TAA 00000001")
