@@ -98,6 +98,7 @@ type DeskDossier struct {
 	Open    string // the ID of the tab that is open; the first for ""
 	Others  []Case // of the same person
 	Request bool   // another office has asked for it
+	Child   bool   // the state is that of this office's part, which the applicant does not see
 	Left    ui.Tag // the time that is left
 	WhyLate string // one sentence, "" where it is not overdue
 

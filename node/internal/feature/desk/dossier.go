@@ -222,6 +222,7 @@ func (h *DossierPages) ownParts(c *site.Request, a directory.Account, v view.Dos
 		Ask: present.WantedOf(c, v), Unseen: present.UnseenWords(c, v), Told: present.ToldOf(c.Lang, v.Told),
 		Team: h.team.teamwork(c, a, v.Chain), Left: present.TimeLeftOf(c, v),
 	}
+	out.Child = v.IsChild
 	out.Request = out.Bar.Heading == c.Lang.T("label.request")
 	if len(v.Wished) > 0 && out.Ask == nil && !v.Status.Ended() {
 		out.Wish = &Wish{From: wisher(c, v), Items: present.WantedItems(c, v.Procedure, v.Wished)}
