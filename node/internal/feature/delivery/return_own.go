@@ -148,7 +148,7 @@ func standingRows(c *site.Request, v view.Dossier) (out []ui.Row) {
 		}
 		return out
 	}
-	add("return.held_by", c.OfficeName(v.Holder))
+	add("return.held_by", present.HolderName(c, v))
 	if v.Next != nil {
 		add("return.step", c.In(v.Next.Step.Name))
 	}

@@ -165,7 +165,7 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 		code = v.Alias
 	}
 	out := Dossier{
-		Code: code, Procedure: TitleOf(c, who, v), Root: c.OfficeName(v.Office), Holder: c.OfficeName(v.Holder),
+		Code: code, Procedure: TitleOf(c, who, v), Root: c.OfficeName(v.Office), Holder: present.HolderName(c, v),
 		Accepted:  v.Code != "" && v.Code != v.Alias,
 		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(),
 		Standing: present.DossierStanding(c.Lang, v),

@@ -127,7 +127,7 @@ func TrackFault(l text.Lang, err error) ([]ui.Problem, error) {
 }
 
 func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
-	holder := c.OfficeName(t.Holder)
+	holder := workingOffice(c, t)
 	untold := c.Lang.T("track.see_slip")
 	if present.Gone(t.Status) {
 		holder = ""
@@ -136,7 +136,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	standing := present.TrackStanding(c.Lang, t)
 	due := present.DueIn(c, t.Status, t.Due)
 	if due == nil && t.Status == dossier.StatusWaiting {
-		due = &ui.Due{Promise: c.Lang.T("due.not_running", holder)}
+		due = &ui.Due{Promise: c.Lang.T("due.not_running", c.OfficeName(t.Holder))}
 		standing.Do = c.Lang.T("track.if_taxed") // a track does not tell whether there is a tax notice
 	}
 	if t.Status == dossier.StatusStopped {
@@ -164,6 +164,15 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),
 	}
+}
+
+// workingOffice names the office that works on a dossier. It returns "" while the receiving office waits for a body
+// that the track does not name, such as an office without a node.
+func workingOffice(c *site.Request, t view.Track) string {
+	if t.Status == dossier.StatusWaiting && t.Holder.Code == t.Office.Code {
+		return ""
+	}
+	return c.OfficeName(t.Holder)
 }
 
 // mayWaitForTax reports whether a dossier is waiting, and its procedure is unknown or can have a financial duty.
@@ -204,7 +213,7 @@ func trackedSteps(c *site.Request, t view.Track) []ui.Step {
 		done = present.OneIf(err == nil)
 		steps[done].Label = c.Lang.T("step.waits")
 	case dossier.StatusAccepted, dossier.StatusProcessing, dossier.StatusWaiting, dossier.StatusDecided:
-		done, steps[1].Where = 1, c.OfficeName(t.Holder)
+		done, steps[1].Where = 1, workingOffice(c, t)
 	case dossier.StatusDone:
 		done = 2
 	case dossier.StatusReturned:

@@ -35,6 +35,18 @@ func StopsElsewhere(c *site.Request, v view.Dossier) string {
 	return " " + c.Lang.T("ending.elsewhere", c.OfficeName(v.Holder))
 }
 
+// HolderName names who works on a dossier: its holder, or the outside body to which the receiving office sent a step.
+func HolderName(c *site.Request, v view.Dossier) string {
+	if v.Status == dossier.StatusWaiting && v.Holder.Code == v.Office.Code {
+		for _, s := range v.Steps {
+			if s.State == sheet.StepSent && s.Body != "" {
+				return s.Body
+			}
+		}
+	}
+	return c.OfficeName(v.Holder)
+}
+
 // EndReason is why a dossier has no result: the office's ground, if it stopped it, and the words that were given.
 func EndReason(l text.Lang, v view.Dossier) string {
 	if v.Cause == dossier.EnteredElsewhere {

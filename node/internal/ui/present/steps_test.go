@@ -35,3 +35,12 @@ func TestAStepElsewhereIsNotInProgressBeforeItIsSent(t *testing.T) {
 		}
 	}
 }
+
+func TestADossierSentOnPaperIsAtTheOutsideBody(t *testing.T) {
+	v := view.Dossier{Sheet: sheet.Sheet{Status: dossier.StatusWaiting}}
+	v.Steps = []sheet.Step{{State: sheet.StepDone, Body: "Công an"}, {State: sheet.StepSent, Body: "Sở Nội vụ"}}
+
+	if got := HolderName(&site.Request{Lang: text.VI}, v); got != "Sở Nội vụ" {
+		t.Errorf("holder = %q, want Sở Nội vụ", got)
+	}
+}
