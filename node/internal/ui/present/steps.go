@@ -187,7 +187,11 @@ func stepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
 			out.Label, out.Due = c.Lang.T("liaison.waits"), s.Due.Time()
 		}
 	}
+
 	out.Where = cmp.Or(s.Body, out.Where)
+	if s.Body != "" && s.By != "" {
+		out.By = c.Lang.T("step.recorded_by", out.By)
+	}
 	return out
 }
 

@@ -44,3 +44,16 @@ func TestADossierSentOnPaperIsAtTheOutsideBody(t *testing.T) {
 		t.Errorf("holder = %q, want Sở Nội vụ", got)
 	}
 }
+
+func TestAnOutsideStepIsOnlyRecordedByTheClerk(t *testing.T) {
+	for _, c := range []struct{ body, by, want string }{
+		{"", "Lan", "Lan"},
+		{"Sở Nội vụ", "Lan", "recorded by Lan"},
+		{"Sở Nội vụ", "", ""},
+	} {
+		step := sheet.Step{State: sheet.StepDone, Body: c.body, By: c.by}
+		if got := stepOf(&site.Request{Lang: text.EN}, view.Dossier{}, step).By; got != c.want {
+			t.Errorf("body %q: by = %q, want %q", c.body, got, c.want)
+		}
+	}
+}
