@@ -160,11 +160,15 @@ func (r *reach) String() string {
 		}
 		return fmt.Sprintf("%d of %d kinds of %s", reached, all, kind)
 	}
-	actions, upheavals := allMoves()
+
 	work := fmt.Sprintf("%d dossiers of %d procedures, %d actions", r.dossiers, len(r.procedures), r.actions)
-	return fmt.Sprintf("%d stories, %d of them ordinary, %s, %d steps of which %d passed, %s, %s, %d of %d pairs",
-		r.stories, r.ordinary, work, r.steps, r.passed, count("action"), count("table"),
-		len(r.pairs), len(actions)*len(upheavals)) + r.answered()
+	line := fmt.Sprintf("%d stories, %d of them ordinary, %s, %d steps of which %d skipped, %s, %s",
+		r.stories, r.ordinary, work, r.steps, r.passed, count("action"), count("table"))
+	if r.ordinary < r.stories {
+		actions, upheavals := allMoves()
+		line += fmt.Sprintf(", %d of %d pairs", len(r.pairs), len(actions)*len(upheavals))
+	}
+	return line + r.answered()
 }
 
 // readReasons returns the names in [reachFile], each with its reason or "".

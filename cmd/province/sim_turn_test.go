@@ -54,7 +54,7 @@ func (t *turn) try(do func()) (done bool) {
 		do()
 	}()
 	if p != nil {
-		t.say("passed: %s", p.why)
+		t.say("skipped: %s", p.why)
 	}
 	return p == nil
 }
