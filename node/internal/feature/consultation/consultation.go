@@ -32,11 +32,7 @@ func LiaisonOf(c *site.Request, v view.Dossier) (out ui.Liaison) {
 		}
 		if x.ID == v.Chain && x.Closed == 0 {
 			title := c.Lang.T("liaison.asks", c.OfficeName(v.Asker))
-			lines := []string{step.Note}
-			if !step.Due.IsZero() {
-				lines = append(lines, c.Lang.T("liaison.day")+": "+c.Lang.Time(step.Due))
-			}
-			out.Notices = append(out.Notices, ui.LiaisonNotice{Title: title, Lines: lines})
+			out.Notices = append(out.Notices, ui.LiaisonNotice{Title: title, Lines: []string{step.Note}})
 		} else {
 			out.Exchanges = append(out.Exchanges, step)
 		}
