@@ -343,7 +343,8 @@ func (h *receiptPages) replace(c *site.Request, a directory.Account) error {
 	}
 
 	tender, faults := typedTender(c.Lang, in)
-	if faults = append(faults, ui.Overlong(c.Lang, replaceFields(c.Lang, offer, in)...)...); len(faults) == 0 {
+	faults = append(faults, ui.Overlong(c.Lang, replaceFields(c.Lang, offer, in)...)...)
+	if len(faults) == 0 {
 		wrong := dossier.Refunded{Payment: r.Payment, Reason: site.Typed(in, "reason")}
 		err = h.acts.ReplaceReceipt(c.R.Context(), a, r.Chain, wrong, tender, c.Token(a, in))
 		faults = ruleFaults(c, err, fields)
