@@ -359,6 +359,7 @@ func (s *service) searchCertifications(c *call, q certificationQuery) (certifica
 
 func (s *service) certificationLines(c *call, entries []certbook.Entry) []certificationLine {
 	return each(entries, func(e certbook.Entry) certificationLine {
+		e = s.office.Reception.Books.Numbered(e)
 		out := certificationLine{
 			ID: e.Ref.String(), Number: e.Ref.Number, Cited: s.office.Reception.Books.Wording(e.Day()).Number(e),
 			Kind: string(e.Kind), At: momentOf(e.At), Dossier: e.Chain, Code: e.Code, Paper: c.private(e.Paper),

@@ -7,9 +7,11 @@ import (
 	"testing"
 
 	"motcua/node/apikey"
+	"motcua/node/ereceipt"
 	"motcua/node/ledger"
 	ot "motcua/node/office/officetest"
 	"motcua/node/store"
+	"motcua/node/till"
 )
 
 func TestAProgramReadsTheBooks(t *testing.T) {
@@ -122,4 +124,19 @@ func TestAProgramReadsInheritedBooks(t *testing.T) {
 	g.get("/outgoing?office=" + string(ot.District)).is(404)
 	g.post("/certifications/2026-copies-1/strike"+former, `{"reason": "Giả"}`).is(200)
 	g.get("/books/2026-copies"+former).is(200, "total.struck", "1")
+}
+
+func TestAnEntryNamesAProvidersReceipt(t *testing.T) {
+	p := ot.NewProvince(t)
+	n, officer := p.Certifying(), p.Officer(ot.Commune)
+	ot.Must(t, n.Till.SetUpAs(t.Context(), "test", till.Change{Issuer: ot.Issuer(), Provider: new(ereceipt.Typed)}))
+	n.CertifiesCopies("Học bạ")
+
+	all, _, err := n.Receipts.OfDay(officer, n.Today())
+	ot.Must(t, err)
+	number := till.TypedNumber{Series: "26TBB", Number: "7"}
+	ot.Must(t, n.Receipts.TypeNumber(t.Context(), officer, all[0].Payment.String(), all[0].Parts[0].Key, number))
+
+	reader := newProgram(p, ot.Commune, func(k *apikey.Terms) { k.Roles = nil })
+	reader.get("/books/2026-copies/entries").is(200, "items.0.receipt", "26TBB 00000007")
 }

@@ -142,7 +142,7 @@ func (b *builder) addCertifications(t *store.Tx, id digest.Digest) error {
 		if place := slices.Index(keepers.Offices, b.Code); place >= 0 {
 			s.Root.Length = uint64(keepers.Term[0]*maxKeepers + place)
 		}
-		b.merge(s.certificationRow(c))
+		b.merge(s.certificationRow(certify.Numbered(t, c)))
 		b.changed[id] = max(b.changed[id], c.At, c.SignedAt, cmp.Or(c.Struck, &certbook.Strike{}).At)
 		for _, r := range c.Remarks {
 			b.changed[id] = max(b.changed[id], r.At)

@@ -25,6 +25,7 @@ type subject struct {
 	layout     formLayout
 	answers    filled
 	own        []ledger.OwnPart
+	receipts   map[string]string // by the name that the payment's event has
 	course
 }
 

@@ -80,7 +80,7 @@ func (s *subject) paymentRow(p dossier.Payment) Table {
 	e.put("ngay_thu", moment(p.At), "Thời điểm thu", "When it was paid")
 	e.put("so_tien", number(p.Amount), "Số tiền (đồng)", "The amount in đồng")
 	e.put("hinh_thuc", method(p.Means.Name()), "Tiền mặt hoặc chuyển khoản", "Cash or transfer")
-	e.put("bien_lai", words(p.Receipt()), "Ký hiệu và số biên lai", "Series and number of the receipt")
+	e.put("bien_lai", words(s.receipts[p.Receipt()]), "Ký hiệu và số biên lai", "Series and number of the receipt")
 	e.put("ngay_hoan", moment(p.Back), "Thời điểm hoàn trả hoặc hủy", "When it was taken back")
 	return s.end(e, 0)
 }

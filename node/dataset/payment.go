@@ -16,9 +16,18 @@ func (b *builder) addExtracted(t *store.Tx, id digest.Digest) error {
 		}
 		s := subject{purpose: b.terms.Purpose, source: string(b.Code)}
 		s.Root = dossier.State{Chain: id, Code: x.Code, Office: x.Root, Length: x.Length}
+		s.readReceipts(t, x.Payments)
 		for _, p := range x.Payments {
 			b.merge(s.paymentRow(p))
 		}
 	}
 	return err
+}
+
+// readReceipts finds the series and numbers of payments, whose events may have only a collection code.
+func (s *subject) readReceipts(t *store.Tx, payments []dossier.Payment) {
+	s.receipts = map[string]string{}
+	for _, p := range payments {
+		s.receipts[p.Receipt()] = till.WithNumbers(t, s.Root.Chain, p.Receipt())
+	}
 }

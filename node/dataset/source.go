@@ -60,14 +60,15 @@ type Waiting struct {
 	Cause string
 }
 
-// cursor is how far a database has come. It sweeps all dossiers by their ids, and then follows the feed and the
-// books of certification from where those stood when the sweep began.
+// cursor is how far a database has come. It sweeps all dossiers by their ids, and then follows the feed, the
+// books of certification and the numbers of receipts from where those stood when the sweep began.
 type cursor struct {
 	Basis   string
 	Swept   digest.Digest
 	Feed    store.Position
-	Books   certify.Position `json:",omitzero"`
-	Waiting []digest.Digest  `json:",omitempty"`
+	Books   certify.Position  `json:",omitzero"`
+	Numbers till.NumberChange `json:",omitzero"`
+	Waiting []digest.Digest   `json:",omitempty"`
 }
 
 // The bounds of a batch.
@@ -189,13 +190,16 @@ func (b *builder) resume(t *store.Tx, from string) (c cursor, err error) {
 	if json.Unmarshal([]byte(from), &c) == nil && c.Basis == basis {
 		at, errFeed := t.Feed().Resume(c.Feed)
 		whole, err := certify.HasChange(t, c.Books)
-		if err = errors.Join(errFeed, err); err != nil || at == c.Feed && whole {
+		_, hasNumbers, errNumbers := till.NumberChangesAfter(t, c.Numbers, batchSize)
+		goesOn := at == c.Feed && whole && hasNumbers
+		if err = errors.Join(errFeed, err, errNumbers); err != nil || goesOn {
 			return c, err
 		}
 	}
 	last, errFeed := t.Feed().Last()
 	books, err := certify.LastChange(t)
-	return cursor{Basis: basis, Feed: last, Books: books}, errors.Join(errFeed, err)
+	numbers, errNumbers := till.LastNumberChange(t)
+	return cursor{Basis: basis, Feed: last, Books: books, Numbers: numbers}, errors.Join(errFeed, err, errNumbers)
 }
 
 // advance moves the cursor, and returns the dossiers that it has passed.
@@ -214,8 +218,16 @@ func (b *builder) advance(t *store.Tx, c *cursor) (ids []digest.Digest, err erro
 		ids, c.Feed = append(ids, t.Feed().RootOf(e.Chain)), e.Position
 	}
 	certified, last, errBooks := certify.ChangedAfter(t, c.Books, batchSize)
-	b.More, c.Books = len(entries) == batchSize || len(certified) == batchSize, last
-	return append(ids, certified...), errors.Join(err, errBooks)
+	c.Books = last
+
+	numbered, _, errNumbers := till.NumberChangesAfter(t, c.Numbers, batchSize) // resume has found them whole
+	for _, change := range numbered {
+		ids = append(ids, change.Chain)
+		c.Numbers = change
+	}
+
+	b.More = max(len(entries), len(certified), len(numbered)) == batchSize
+	return append(ids, certified...), errors.Join(err, errBooks, errNumbers)
 }
 
 // chainsAfter returns the next dossiers of a sweep, also those of which only certifications or payments are here.
@@ -270,6 +282,7 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	s.answers = s.layout.read(root.Submission.Answers, b.Routes.SharedLists())
 	s.own = b.Ledger.OwnParts(d.Tree)
 	s.course = courseOf(d.Tree, s.own, days)
+	s.readReceipts(t, root.Bill.Payments)
 	if err := b.labelCertification(t, &s); err != nil {
 		return fmt.Errorf("read the state of its certification: %w", err)
 	}

@@ -37,6 +37,7 @@ const (
 	incomplete     store.Book[directory.Date] = "till/incomplete" // first day of a period; the value is its last
 	clearances     store.Book[Clearance]      = "till/clearances" // its last day
 	progress       store.Book[directory.Date] = "till/progress"   // rebuiltName, uncheckedName
+	numberChanges  store.Book[NumberChange]   = "till/numbered"   // see changeSlot; "": the latest
 )
 
 // The settings with the series and the number that each cashier typed last, by account.

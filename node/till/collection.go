@@ -50,6 +50,11 @@ func queueName(r ereceipt.Receipt) string { return fmt.Sprintf("%015d/%s", r.At,
 
 // putCollection stores a payment's receipts, and keeps it in the queue for as long as they need something.
 func putCollection(t *store.Tx, r ereceipt.Receipt) error {
+	before, _, _ := receipts.Get(t, r.Ref.String()) // one that cannot be read has shown no number
+	if err := noteNumbers(t, before, r); err != nil {
+		return err
+	}
+
 	q := queued{Ref: r.Ref, At: r.At}
 	for _, p := range r.Parts {
 		switch {

@@ -57,7 +57,7 @@ func (tl *Till) takingTables() []lifecycle.Table {
 			Merger:  lifecycle.ReadOnly,
 			Loss:    lifecycle.Rebuilt,
 		},
-		lifecycle.Cache(lifecycle.Book(progress), lifecycle.Book(extractChanges)),
+		lifecycle.Cache(lifecycle.Book(progress), lifecycle.Book(extractChanges), lifecycle.Book(numberChanges)),
 	}
 }
 
@@ -88,7 +88,7 @@ func (tl *Till) tables() []lifecycle.Table {
 				EN: "The payer's details and the amount",
 			}, receiptSearch()),
 			Kept:   lifecycle.Scheduled(retention.Receipts, Aged()...),
-			Merger: lifecycle.ReadOnly.WithUnsettled(unsettledReceipts).OnArrival(summaryArrived),
+			Merger: lifecycle.ReadOnly.WithUnsettled(unsettledReceipts).OnArrival(receiptArrived),
 			Loss:   lifecycle.Deposited(cancel).AndLost(lost.Advice),
 		},
 		{

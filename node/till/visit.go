@@ -3,7 +3,6 @@ package till
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
@@ -107,26 +106,4 @@ func (rs *Receipts) SameVisit(r ereceipt.Receipt) (others []ereceipt.Receipt, _ 
 		return nil, fmt.Errorf("read the visit of %s: %w", r.Ref, err)
 	}
 	return others, nil
-}
-
-// WithNumbers replaces the collection codes in a dossier's list of receipts by the numbers that they have got.
-// A code stays where its receipt has no number or cannot be read here.
-func (rs *Receipts) WithNumbers(chain digest.Digest, list string) string {
-	names := strings.Split(list, ", ")
-	for i, name := range names {
-		if !strings.HasPrefix(name, ereceipt.CollectionSeries+" ") {
-			continue
-		}
-
-		var r ereceipt.Receipt
-		err := rs.Store.View(func(t *store.Tx) (err error) {
-			r, _, err = receipts.Get(t, name)
-			return err
-		})
-		if err == nil && r.Chain == chain {
-			code := dossier.Paid{Series: r.Ref.Series, Number: r.Ref.Digits()}
-			names[i] = numbered(code, r).Receipt()
-		}
-	}
-	return strings.Join(names, ", ")
 }

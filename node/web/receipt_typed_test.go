@@ -1,10 +1,13 @@
 package web
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"motcua/directory"
+	"motcua/node/dataset"
 	"motcua/node/ereceipt"
 	"motcua/node/office/officetest"
 	"motcua/node/till"
@@ -61,6 +64,28 @@ func TestANumberLeftForLaterIsTypedFromTheList(t *testing.T) {
 		t.Errorf("the form leads to %s, want the list", b.path)
 	}
 	b.get("/vi/desk").omits("chưa nhập số")
+}
+
+func TestInheritedEntriesAndTheirExportNameTheReceipt(t *testing.T) {
+	t.Parallel()
+	p, b := typingNumbers(t)
+	b.copyAndSignature(haiCard).enter("series", "26TBB", "number", "7").sees("In lời chứng")
+	p.staff("dao", island)
+	p.setLine(commune, true)
+	giveBooksToIsland(t, p)
+
+	n := p.nodes[island]
+	n.officer(t, "dao").get(certifyPath + "/entries/2026-copies-1?office=" + string(commune)).sees("26TBB 00000007")
+
+	source := dataset.Source{Premises: n.Office.Premises, Ledger: &n.Office.Ledger, Looks: &n.Office.Looks}
+	batch, err := source.Next(t.Context(), dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}})
+	must(t, err)
+	for _, table := range batch.Tables {
+		hasReceipts := table.Name == "thu_phi" || table.Name == "so_chung_thuc"
+		if hasReceipts && !strings.Contains(fmt.Sprint(table.Rows), "26TBB 00000007") {
+			t.Errorf("%s lacks the receipt: %v", table.Name, table.Rows)
+		}
+	}
 }
 
 func TestIntakeTakesATypedNumber(t *testing.T) {

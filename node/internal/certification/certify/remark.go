@@ -14,6 +14,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
+	"motcua/node/till"
 )
 
 // remarks has a row for each, by chain, entry and time. So those of two offices both survive a merger and its undo.
@@ -45,6 +46,28 @@ func addRemark(t *store.Tx, e *certbook.Entry, r certbook.Remark) error {
 		return err
 	}
 	return errors.Join(unindexPersons(t, before), indexPersons(t, *e), index(t, *e))
+}
+
+// Numbered returns an entry with a provider's receipts in the place of collection codes, also in its remarks.
+// The result is for reading: never store or sign it.
+func Numbered(t *store.Tx, e certbook.Entry) certbook.Entry {
+	e.Receipt = till.WithNumbers(t, e.Chain, e.Receipt)
+	e.Remarks = slices.Clone(e.Remarks)
+	for i, r := range e.Remarks {
+		if r.Kind == certbook.Repriced {
+			e.Remarks[i].Text = till.WithNumbers(t, e.Chain, r.Text)
+		}
+	}
+	return e
+}
+
+// Numbered is [Numbered] in a transaction of its own. The codes stay if the store cannot be read.
+func (b *Books) Numbered(e certbook.Entry) certbook.Entry {
+	_ = b.Store.View(func(t *store.Tx) error {
+		e = Numbered(t, e)
+		return nil
+	})
+	return e
 }
 
 // ReceiptWords words an entry's receipts for a reader: a collection code is called by its name.

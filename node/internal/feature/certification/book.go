@@ -157,6 +157,16 @@ func linesOf(entries []certbook.Entry) (out []certify.Line) {
 	return out
 }
 
+// withReceipts returns a copy of some lines, with their receipts worded for a reader.
+func (p *pages) withReceipts(l text.Lang, lines []certify.Line) (out []certify.Line) {
+	for _, x := range lines {
+		x.Entry = p.books.Numbered(x.Entry)
+		x.Receipt = certify.ReceiptWords(l, x.Receipt)
+		out = append(out, x)
+	}
+	return out
+}
+
 func (p *pages) bookViews(c *site.Request, here certbook.Series) (out []ui.View) {
 	add := func(s certbook.Series, label string) {
 		out = append(out, ui.View{URL: p.link(c, seriesPath(s)), Label: label, Here: s == here})
@@ -310,15 +320,14 @@ func (p *pages) export(c *site.Request, title string, lines []certify.Line) erro
 		l.T("certify.remark"),
 	}
 	var rows [][]any
-	for _, x := range lines {
+	for _, x := range p.withReceipts(l, lines) {
 		if x.Run.Cause != "" {
 			rows = append(rows, []any{x.Run.Numbers(), "", "", runWords(l, x.Run)})
 			continue
 		}
-		receipt := certify.ReceiptWords(l, p.receipts.WithNumbers(x.Chain, x.Receipt))
 		rows = append(rows, []any{
 			int(x.Ref.Number), l.Date(x.Time()), x.Names(), x.Paper, int(x.Pages), int(x.Copies), nameAndTitle(x.Signer),
-			int(certbook.TallyOf(x.Entry).Fees), receipt, x.Code, strings.Join(remarks(l, x.Entry), "; "),
+			int(certbook.TallyOf(x.Entry).Fees), x.Receipt, x.Code, strings.Join(remarks(l, x.Entry), "; "),
 		})
 	}
 	if err := site.RecordList(c, p.downloads, lines, chainOf); err != nil {

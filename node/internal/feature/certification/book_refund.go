@@ -17,7 +17,7 @@ import (
 // tableWithRefunds is [entryTable] whose remarks also tell what was refunded since each entry was made.
 func (p *pages) tableWithRefunds(c *site.Request, lines []certify.Line, mixed bool) ui.Table {
 	const remarkColumn = 5
-	out := entryTable(c, lines, mixed)
+	out := entryTable(c, p.withReceipts(c.Lang, lines), mixed)
 	for i, x := range lines {
 		err := p.books.Store.View(func(t *store.Tx) error {
 			refunds, err := refundWords(t, c.Lang, x.Entry)

@@ -37,9 +37,7 @@ func (p *pages) entry(c *site.Request, a directory.Account) error {
 		return err
 	}
 
-	numbered := e
-	numbered.Receipt = p.receipts.WithNumbers(e.Chain, e.Receipt)
-	out := entryPage(c.Lang, p.books.Wording(e.Day()), numbered)
+	out := entryPage(c.Lang, p.books.Wording(e.Day()), p.books.Numbered(e))
 	out.Once, out.Back = site.NewOnce(), p.link(c, seriesPath(e.Ref.Series))
 	out.Over = p.titled(c, out.Over)
 	out.Warnings = append(p.warningsOf(c, a, e), out.Warnings...)

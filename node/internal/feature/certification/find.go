@@ -38,7 +38,7 @@ func (p *pages) findEntries(c *site.Request, s desk.SearchSlot) error {
 				return err
 			}
 			for _, e := range entries {
-				s.Add(entryHit(c, e))
+				s.Add(entryHit(c, p.books.Numbered(e)))
 			}
 		}
 	}

@@ -85,7 +85,7 @@ func (p *pages) numbersOf(c *site.Request, held certify.Case) (out []ui.Group) {
 			{Label: l.T("certify.paper"), Value: e.Paper + ", " + countWords(l, e)},
 			{Label: l.T("certify.signer"), Value: nameAndTitle(e.Signer) + " (" + stateOf(l, e).Label + ")"},
 		}
-		if said := remarks(l, e); len(said) > 0 {
+		if said := remarks(l, p.books.Numbered(e)); len(said) > 0 {
 			rows = append(rows, ui.Row{Label: l.T("certify.remark"), Value: strings.Join(said, "; ")})
 		}
 		if e.From != "" {

@@ -109,7 +109,7 @@ func (p *pages) printFormulas(c *site.Request, a directory.Account) error {
 	}
 
 	for i, e := range entries {
-		entries[i].Receipt = certify.ReceiptWords(text.VI, p.receipts.WithNumbers(e.Chain, e.Receipt))
+		entries[i].Receipt = certify.ReceiptWords(text.VI, p.books.Numbered(e).Receipt)
 	}
 	first := entries[0]
 	job.Slip = p.books.Wording(first.Day()).Slip(entries, p.headAt(first.From, first.Time()).Name, lookup)

@@ -94,7 +94,7 @@ func (p *pages) printMonth(c *site.Request, a directory.Account) error {
 		if err != nil {
 			return nil, err
 		}
-		return b.month(lines, month, part, parts).Document().PDF()
+		return b.month(p.withReceipts(text.VI, lines), month, part, parts).Document().PDF()
 	})
 }
 

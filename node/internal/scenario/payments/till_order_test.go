@@ -441,3 +441,30 @@ func TestAPaymentWakesTheQueue(t *testing.T) {
 	must(t, d.try(d.chain, cash(1000)))
 	<-issued
 }
+
+func TestAnExportFollowsTheNumbersOfAReceipt(t *testing.T) {
+	d := newProviderDesk(t, ereceipt.Typed)
+	d.Province.WithFields()
+	payment := d.take(1000)
+	code := d.receipt(payment).Ref.String()
+	var cursor string
+	expect := func(want string) {
+		t.Helper()
+		if rows := exported(d.Node, &cursor); len(rows) != 1 || !slices.Contains(rows[0], want) {
+			t.Errorf("payments = %v, want one with %s", rows, want)
+		}
+	}
+
+	expect(code)
+	must(t, d.typeNumber(payment, 0, "26TBB", "7"))
+	expect("26TBB 00000007")
+	if rows := exported(d.Node, &cursor); len(rows) != 0 {
+		t.Errorf("payments without a change = %v, want none", rows)
+	}
+
+	restore := d.backup()
+	must(t, d.typeNumber(payment, 0, "26TBB", "8"))
+	expect("26TBB 00000008")
+	restore()
+	expect("26TBB 00000007")
+}
