@@ -165,6 +165,7 @@ func (t *turn) checkReceipt(day *browser, x *booking) {
 		return
 	}
 	rows := day.bookRows("Tình trạng", amountColumn)
+	rows = slices.DeleteFunc(rows, func(row bookRow) bool { return strings.Contains(row["Tình trạng"], "chỉ ghi số") })
 	i := slices.IndexFunc(rows, func(row bookRow) bool { return strings.HasPrefix(row["Biên lai"], x.receipt) })
 	if i < 0 || amountIn(rows[i][amountColumn]) != x.sum {
 		t.fail("%v is not among the receipts of %s: %v", x.billLine, x.office, rows)

@@ -96,7 +96,7 @@ func TestIntakeTakesATypedNumber(t *testing.T) {
 
 	b.beginsVisit(hoaCard, statusCode).hasControls("pay-number", 1)
 	b.confirms("pay-fee-0", "15000", "pay-series", "26TBB", "pay-number", "12").stores()
-	b.get("/vi/desk/receipts").sees("ký hiệu 26TBB, số 00000012")
+	b.get("/vi/desk/receipts").sees("ký hiệu 26TBB, số 00000012").omits("Sổ này chỉ ghi số")
 }
 
 func TestIntakeQueriesANumberWithoutAPayment(t *testing.T) {
@@ -117,4 +117,14 @@ func TestNoPaperReceiptIsDemandedOnceTheyHaveEnded(t *testing.T) {
 	b.beginsVisit(hoaCard, statusCode).sees("nhập sau").confirms("pay-fee-0", "15000").stores().prints()
 	b.get("/vi/desk").sees("Biên lai giấy không còn", "chưa nhập số: 1").link("/desk/receipts").link("/number/")
 	b.enter("series", "27TBB", "number", "1").sees("ký hiệu 27TBB, số 00000001")
+}
+
+func TestTheDaysReceiptsHaveOneTypedBeforeTheSetup(t *testing.T) {
+	t.Parallel()
+	p, _, _ := onlyOffice(t, firstWard)
+	p.setClock(ereceipt.Mandatory.AddDays(3).Time().Add(9 * time.Hour))
+	b := p.nodes[firstWard].officer(t, "xa")
+
+	b.beginsVisit(hoaCard, statusCode).confirms("pay-fee-0", "15000", "pay-series", "27TBB", "pay-number", "12").stores()
+	b.get("/vi/desk/receipts").sees("27TBB 00000012", "Sổ này chỉ ghi số").omits("Không có biên lai điện tử")
 }

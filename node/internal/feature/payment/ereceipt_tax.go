@@ -29,7 +29,9 @@ type taxPages struct {
 }
 
 // section has the receipts of a day, and what waits for the provider or the tax office.
-func (h *taxPages) section(c *site.Request, a directory.Account, day directory.Date, out *ui.TillPage) error {
+func (h *taxPages) section(
+	c *site.Request, a directory.Account, day directory.Date, takings []till.Taking, out *ui.TillPage,
+) error {
 	books := chosenBooks(c, h.receipts.Till)
 	s, err := h.standing.Standing()
 	all, whole, errAll := books.ReceiptsOf(a, day)
@@ -40,6 +42,7 @@ func (h *taxPages) section(c *site.Request, a directory.Account, day directory.D
 		return err
 	}
 	list := receiptList(c, all, s.Provider.Name)
+	list.Rows = append(list.Rows, outsideRows(c, takings, all)...)
 	if !whole {
 		list.Notes = []string{c.Lang.T("takings.part")}
 	}
@@ -113,6 +116,30 @@ func receiptList(c *site.Request, all []ereceipt.Receipt, now ereceipt.Provider)
 		})
 	}
 	return out
+}
+
+// outsideRows lists the takings whose electronic receipt is not among those kept, such as one typed before the setup.
+func outsideRows(c *site.Request, takings []till.Taking, kept []ereceipt.Receipt) (rows [][]ui.Cell) {
+	listed := map[ereceipt.Ref]bool{}
+	for _, r := range kept {
+		for _, ref := range append(r.Numbers(), r.Ref) {
+			listed[ref] = true
+		}
+	}
+
+	for _, t := range takings {
+		ref, electronic := ereceipt.RefOf(t.Paid)
+		if !electronic || listed[ref] {
+			continue
+		}
+
+		x := takingRow(c, t)
+		rows = append(rows, []ui.Cell{
+			{Text: cmp.Or(t.Payer, t.Applicant), Small: t.Code}, {Text: ref.String(), Small: c.Lang.Time(t.At)},
+			{Text: c.Lang.T("bl.only_number"), Small: x.Back}, {Text: x.Sum, Small: x.Means},
+		})
+	}
+	return rows
 }
 
 func reportList(c *site.Request, all []till.Report) ui.TillList {

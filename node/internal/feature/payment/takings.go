@@ -63,7 +63,7 @@ func (h *takingsPages) show(c *site.Request, a directory.Account, q url.Values, 
 	lines, whole, err := books.Takings(a, from, to)
 	if from == to && ledger.UnlessDamaged(err) == nil {
 		out.Problems = refused
-		err = cmp.Or(h.addDay(c, a, from, q, &out), err)
+		err = cmp.Or(h.addDay(c, a, from, lines, q, &out), err)
 	}
 	if errors.Is(err, store.ErrDamaged) { // the receipts must still reach the tax office
 		out.Notes = append(out.Notes, c.Lang.T("takings.damaged"))
@@ -101,11 +101,11 @@ func (h *takingsPages) show(c *site.Request, a directory.Account, q url.Values, 
 
 // addDay adds the receipts, the closings, and what does not agree.
 func (h *takingsPages) addDay(
-	c *site.Request, a directory.Account, day directory.Date, in url.Values, out *Takings,
+	c *site.Request, a directory.Account, day directory.Date, lines []till.Taking, in url.Values, out *Takings,
 ) error {
 	out.Receipts = &ui.TillPage{Form: ui.Form{Once: site.NewOnce()}}
 	out.Unfolded = site.PathOf(c) == "/desk/receipts"
-	if err := h.tax.section(c, a, day, out.Receipts); err != nil {
+	if err := h.tax.section(c, a, day, lines, out.Receipts); err != nil {
 		return err
 	}
 	cash := &ui.TillPage{Form: ui.Form{Once: site.NewOnce()}}
