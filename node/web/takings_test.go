@@ -104,6 +104,27 @@ func TestMoneyOfAFormerOfficeIsReadAtItsKeeper(t *testing.T) {
 	b.get("/vi/desk/cash?day=25/11/2026").omits("Biên bản 7")
 }
 
+func TestAnInheritedUnsignedReceiptOffersNoFile(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.staff("xa", commune)
+	p.staff("dao", island)
+	old, keeper := p.nodes[commune], p.nodes[island]
+	old.makeReceipts()
+	b := old.officer(t, "xa").get("/vi/desk/counter/copies")
+	b.enter("p1-name", "Lê Hai", "p1-pages", "3", "p1-copies", "2").enter()
+	all, _, err := old.Receipts.OfDay(p.Accounts["xa"], old.Today())
+	must(t, err)
+
+	r := all[0]
+	atDesk := "/vi/desk/receipts/" + r.Payment.String()
+	b.get(atDesk).sees("Tệp ký số")
+	giveBooksToIsland(t, p)
+
+	keeper.officer(t, "dao").get(atDesk).sees(r.Name()).omits("Tệp ký số")
+	keeper.browser(t).get("/vi/receipts?code=" + r.Lookup).sees(r.Name()).omits("Tệp ký số").omits("tải lại sau")
+}
+
 // giveBooksToIsland closes the commune, and hands all its records to the island.
 func giveBooksToIsland(t *testing.T, p *province) {
 	old := p.nodes[commune]

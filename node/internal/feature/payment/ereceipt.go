@@ -32,16 +32,27 @@ type receiptPages struct {
 
 func receiptPath(r ereceipt.Receipt) string { return "/desk/receipts/" + r.Payment.String() }
 
-func receiptPage(c *site.Request, r ereceipt.Receipt, at string) ui.TillPage {
+// lacksXML tells whether a receipt was inherited unsigned. Its keeper cannot sign for the office that issued it.
+func lacksXML(tl *till.Till, r ereceipt.Receipt) bool {
+	books, _ := tl.BooksOf(r) // the download reports the error
+	return r.SignedAt == 0 && !books.AreOwn()
+}
+
+func receiptPage(c *site.Request, tl *till.Till, r ereceipt.Receipt, at string) ui.TillPage {
 	l := c.Lang
 	if r.AtProvider() {
 		return collectionPage(l, r, at)
 	}
 	out := ui.TillPage{
 		Heading: l.T("bl.one", r.Name()), Warnings: r.Remarks(l),
-		Buttons: append(paperButtons(l, at), ui.Link{URL: at + "/xml", Label: l.T("bl.xml")}),
+		Buttons: paperButtons(l, at),
 		Rows:    append(paymentRows(l, r), ui.Row{Label: l.T("bl.signature"), Value: r.Signature(l)}),
 	}
+	if lacksXML(tl, r) {
+		return out
+	}
+
+	out.Buttons = append(out.Buttons, ui.Link{URL: at + "/xml", Label: l.T("bl.xml")})
 	if r.SignedAt == 0 {
 		out.Text = l.T("bl.not_signed_yet")
 	}
@@ -66,7 +77,7 @@ func (h *receiptPages) lookUp(c *site.Request) error {
 	out := ui.TillPage{Heading: c.Lang.T("bl.lookup")}
 	switch r, err := h.receipts.LookUp(f.Value); {
 	case err == nil:
-		return c.Show(receiptPage(c, r, c.Base()+"/receipts/"+r.Lookup))
+		return c.Show(receiptPage(c, h.receipts.Till, r, c.Base()+"/receipts/"+r.Lookup))
 	case directory.CodeOf(err) != directory.NotFound:
 		return err
 	case c.R.URL.Query().Has("code"):
@@ -151,7 +162,7 @@ func (h *receiptPages) show(c *site.Request, r ereceipt.Receipt) error {
 	if err != nil {
 		return err
 	}
-	out := deskReceiptPage(c, r)
+	out := deskReceiptPage(c, h.receipts.Till, r)
 	if !books.AreOwn() {
 		out.Text = keeperWords(c, h.receipts.Till, books) + " " + c.Lang.T("bl.inherited")
 	} else if r.AtProvider() {
@@ -168,9 +179,9 @@ func (h *receiptPages) show(c *site.Request, r ereceipt.Receipt) error {
 	return c.Show(out)
 }
 
-func deskReceiptPage(c *site.Request, r ereceipt.Receipt) ui.TillPage {
+func deskReceiptPage(c *site.Request, tl *till.Till, r ereceipt.Receipt) ui.TillPage {
 	at := c.Base() + receiptPath(r)
-	out := receiptPage(c, r, at)
+	out := receiptPage(c, tl, r, at)
 	out.Back = c.Base() + "/desk/dossiers/" + r.Chain.String()
 	out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T("bl.lookup_code"), Value: ereceipt.Grouped(r.Lookup)})
 	if r.CancelledAt == 0 {
@@ -187,7 +198,7 @@ func correctionLinks(l text.Lang, at, dossier string) []ui.Link {
 }
 
 // paymentLinks lead to the receipt of a payment.
-func paymentLinks(c *site.Request, code string, p dossier.Payment) []ui.Link {
+func paymentLinks(c *site.Request, tl *till.Till, code string, p dossier.Payment) []ui.Link {
 	pdf := ui.Link{URL: ReceiptURL(c, p), Label: c.Lang.T("bl.pdf")}
 	more := ui.Link{URL: strings.Replace(pdf.URL, "/pdf?", "?", 1), Label: c.Lang.T("bl.title")}
 	if c.Site != ui.Desk {
@@ -202,6 +213,11 @@ func paymentLinks(c *site.Request, code string, p dossier.Payment) []ui.Link {
 		return []ui.Link{pdf, more}
 	}
 	if _, electronic := ereceipt.RefOf(p.Paid); electronic {
+		if c.Site != ui.Desk {
+			if r, _ := tl.Collected(p.ID); lacksXML(tl, r) {
+				return []ui.Link{pdf}
+			}
+		}
 		return []ui.Link{pdf, more}
 	}
 	return nil // the payer has the paper

@@ -52,7 +52,7 @@ func billOf(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
 	for _, p := range b.Payments {
 		x := ui.Payment{
 			At: time.UnixMilli(p.At), Amount: p.Amount, Means: meansName(c.Lang, p.Means), Receipt: receipt(p.Paid),
-			Links: paymentLinks(c, v.Code, p),
+			Links: paymentLinks(c, tl, v.Code, p),
 		}
 		if _, ok := ereceipt.CollectionOf(p.Paid); ok {
 			x.Collection, x.States = receiptWords(c.Lang, p.Paid), []string{c.Lang.T("bl.see_advice")}
