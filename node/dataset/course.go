@@ -35,7 +35,7 @@ func courseOf(d ledger.Tree, own []ledger.OwnPart, days *calendar.Calendar) cour
 	c := course{status: d.Plan.StatusIn(r), outcome: r.Outcome, reason: r.Reason, decidedAt: r.DecidedAt, promised: r.Due}
 	c.label = text.VI.State(c.status).Label
 	if !r.Ended() {
-		c.holder = ledger.Holder(r)
+		c.holder = holderOf(r, d.Plan)
 	}
 	if r.ChangedTo != "" { // the right dossier counts in its place
 		c.label, c.reason = text.VI.T("change.state"), text.VI.T("change.means", r.ChangedTo)
@@ -66,6 +66,16 @@ func courseOf(d ledger.Tree, own []ledger.OwnPart, days *calendar.Calendar) cour
 	c.putState(atHand, d.Plan)
 	c.putClock(r, atHand, d.Plan, days)
 	return c
+}
+
+// holderOf returns the code of the office that works on a chain, or "" if the step at hand was sent out on paper.
+func holderOf(s dossier.State, pl dossier.Plan) string {
+	i, left := pl.Next(s)
+	away := left && pl.Away(s, i)
+	if _, requested := s.Open(); away && !requested {
+		return ""
+	}
+	return ledger.Holder(s)
 }
 
 // arrived is the root of a dossier that was received for another office, with the due date that its arrival gives.
@@ -106,7 +116,7 @@ func (c *course) putState(p ledger.OwnPart, pl dossier.Plan) {
 	case part.Ended():
 		c.holder = ""
 	case part.Length > 0 && !p.Asked.Consults():
-		c.holder = ledger.Holder(part)
+		c.holder = holderOf(part, pl)
 	}
 	if sentBack(part) {
 		var reasons []string

@@ -16,3 +16,19 @@ func exports(t *testing.T, b *browser, words string) {
 		t.Errorf("no %q in %v: %v", words, book.Sheets, err)
 	}
 }
+
+func TestAWorkbookDoesNotPlaceADispatchedDossierAtTheWard(t *testing.T) {
+	t.Parallel()
+	p, b := clerkAlone(t)
+	b.takesPapers(1, saleOfLand)
+	b.link("/dispatch").fill("/dispatch", "body", registryBranch)
+
+	list := p.nodes[firstWard].officer(t, "xa").get("/vi/desk/list/xlsx?view=progress&scope=all")
+	book, err := sheet.ReadXLSX("x.xlsx", []byte(list.body))
+	must(t, err)
+
+	const officeColumn = 5
+	if got := book.Sheets[0].Rows[1][officeColumn]; got != "" {
+		t.Errorf("office = %q, want none", got)
+	}
+}

@@ -64,7 +64,7 @@ func caseRow(c *site.Request, l view.Line) Case {
 		k.Owed = c.Lang.T("fee.owing", c.Lang.Money(l.Owed))
 	}
 	if l.Holder.Code != c.Here {
-		k.Holder = c.OfficeName(l.Holder)
+		k.Holder = present.WorkingOffice(c, l.Status, l.Root, l.Holder)
 	}
 	if n := l.Row.Handling.Notes; n > 0 {
 		k.Notes = c.Lang.N("work.note_count", n)
@@ -187,8 +187,9 @@ func listWorkbook(c *site.Request, lines []view.Line) ([]byte, error) {
 			hours = math.Round(l.Left.Hours()*10) / 10
 		}
 		status := lineStanding(c.Lang, l)
+		holder := present.WorkingOffice(c, l.Status, l.Root, l.Holder)
 		rows = append(rows, []any{
-			k.Code, k.Applicant, k.Procedure, status.Label, c.In(stepOf(l)), c.OfficeName(l.Holder),
+			k.Code, k.Applicant, k.Procedure, status.Label, c.In(stepOf(l)), holder,
 			k.Officer, k.Received, k.Due, hours, int64(l.Owed),
 		})
 	}

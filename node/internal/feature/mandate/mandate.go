@@ -98,7 +98,12 @@ func (h *mandatePages) shelf(c *site.Request, who premises.Citizen) error {
 	sent := ui.CardSection{Title: c.Lang.T("mine.sent"), Empty: c.Lang.T("mandate.shelf_none")}
 	s.Dossiers, out.Pages = site.Paged(c, "/for/"+url.PathEscape(giver), "page", s.Dossiers)
 	for _, t := range s.Dossiers {
-		lines, label := []string{c.OfficeName(t.Holder)}, c.Lang.T("due.title")
+		var lines []string
+		if holder := present.WorkingOffice(c, t.Status, t.Office, t.Holder); holder != "" {
+			lines = append(lines, holder)
+		}
+
+		label := c.Lang.T("due.title")
 		if t.Status == dossier.StatusSupplement {
 			label = c.Lang.T("ask.until")
 		}

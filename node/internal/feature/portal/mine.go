@@ -134,7 +134,8 @@ func (h *myPages) filed(c *site.Request, who premises.Citizen, t view.Track) Fil
 	name := cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")+" "+t.Code)
 	out := Filed{
 		Code: t.Code, Procedure: present.WithSubject(name, cmp.Or(h.portal.Concerns(who, t.Code), t.Subject), who),
-		Holder: c.OfficeName(t.Holder), Tag: present.StandingTag(c.Lang, t.Status, t.Certification, t.GoesOn),
+		Holder: present.WorkingOffice(c, t.Status, t.Office, t.Holder),
+		Tag:    present.StandingTag(c.Lang, t.Status, t.Certification, t.GoesOn),
 		GoesOn: present.GoesOn(c.Lang, t.GoesOn),
 	}
 	if t.ChangedTo != "" {

@@ -127,7 +127,7 @@ func TrackFault(l text.Lang, err error) ([]ui.Problem, error) {
 }
 
 func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
-	holder := workingOffice(c, t)
+	holder := present.WorkingOffice(c, t.Status, t.Office, t.Holder)
 	untold := c.Lang.T("track.see_slip")
 	if present.Gone(t.Status) {
 		holder = ""
@@ -164,15 +164,6 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
 		Closed: h.lookup.ClosedElsewhere(c, t.Office.Code),
 	}
-}
-
-// workingOffice names the office that works on a dossier. It returns "" while the receiving office waits for a body
-// that the track does not name, such as an office without a node.
-func workingOffice(c *site.Request, t view.Track) string {
-	if t.Status == dossier.StatusWaiting && t.Holder.Code == t.Office.Code {
-		return ""
-	}
-	return c.OfficeName(t.Holder)
 }
 
 // mayWaitForTax reports whether a dossier is waiting, and its procedure is unknown or can have a financial duty.
@@ -213,7 +204,7 @@ func trackedSteps(c *site.Request, t view.Track) []ui.Step {
 		done = present.OneIf(err == nil)
 		steps[done].Label = c.Lang.T("step.waits")
 	case dossier.StatusAccepted, dossier.StatusProcessing, dossier.StatusWaiting, dossier.StatusDecided:
-		done, steps[1].Where = 1, workingOffice(c, t)
+		done, steps[1].Where = 1, present.WorkingOffice(c, t.Status, t.Office, t.Holder)
 	case dossier.StatusDone:
 		done = 2
 	case dossier.StatusReturned:

@@ -14,6 +14,7 @@ import (
 	"motcua/node/dataset"
 	"motcua/node/dossier"
 	"motcua/node/figures"
+	"motcua/node/liaison"
 	"motcua/node/office/officetest"
 	"motcua/node/report"
 	"motcua/replication"
@@ -197,4 +198,18 @@ func TestTheLastActIsNotDatedByAWrongClockBeforeIt(t *testing.T) {
 	if got := follow(n).update()["ho_so.ngay_cap_nhat"]; !strings.HasPrefix(got, string(n.Today())) {
 		t.Errorf("the act of %s is exported as of %q", n.Today(), got)
 	}
+}
+
+func TestADossierSentOnPaperIsExportedWithoutAHolder(t *testing.T) {
+	p := officetest.NewProvince(t).WithFields()
+	p.Book.Remove(replication.Name(officetest.Commune))
+	island := p.Offices[officetest.Island]
+	root := island.ReceivesBirth()
+	db := follow(island)
+	db.has(t, "ma_co_quan_dang_xu_ly", string(island.Code))
+
+	on := liaison.On{Actor: p.Officer(island.Code), Chain: root.Chain}
+	to := liaison.Addressee{Name: "UBND xã", Day: island.Acts.NextDay(2)}
+	officetest.Must(t, island.Liaison.Dispatch(t.Context(), on, to, "Tờ khai"))
+	db.has(t, "ma_trang_thai", "waiting", "ma_co_quan_dang_xu_ly", "")
 }

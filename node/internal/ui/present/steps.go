@@ -47,6 +47,15 @@ func HolderName(c *site.Request, v view.Dossier) string {
 	return c.OfficeName(v.Holder)
 }
 
+// WorkingOffice is [HolderName] for a track or a line of a list. These do not know an outside body, such as an office
+// without a node, so it returns "" while the receiving office waits for one.
+func WorkingOffice(c *site.Request, s dossier.Status, receiving, holder sheet.Ref) string {
+	if s == dossier.StatusWaiting && holder.Code == receiving.Code {
+		return ""
+	}
+	return c.OfficeName(holder)
+}
+
 // EndReason is why a dossier has no result: the office's ground, if it stopped it, and the words that were given.
 func EndReason(l text.Lang, v view.Dossier) string {
 	if v.Cause == dossier.EnteredElsewhere {
