@@ -245,11 +245,6 @@ func (ac *Acts) Forward(ctx context.Context, actor directory.Account, chain dige
 }
 
 func (ac *Acts) forward(ctx context.Context, b *ledger.Batch, a dossier.Act, note string) error {
-	// An event names one role. The deciding office is warned unless it is the signatory's.
-	if slices.Contains(a.Roles, directory.Signatory) && ac.replacesMemo(act.Requested, b.Held) {
-		a.Roles = []directory.Role{directory.Signatory}
-	}
-
 	for asked := 0; ; asked++ {
 		due, err := ac.childDue(b.Held, a.At)
 		if err != nil {

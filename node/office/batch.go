@@ -6,6 +6,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/apikey"
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/warned"
@@ -38,7 +39,13 @@ func (bs Batches) Do(
 		}
 
 		b, works := &ledger.Batch{Held: h}, people.WorksFor(k, h.Plan, h.State)
-		if err := decide(b, ac.Rights.ActOn(actor, works...)); err != nil {
+		a := ac.Rights.ActOn(actor, works...)
+		wantsSignatory := k != act.StepDone && ac.replacesMemo(k, h)
+		if wantsSignatory && actor.Kind != apikey.Kind { // a program's mandate is for decisions
+			a = asSignatory(a)
+		}
+
+		if err := decide(b, a); err != nil {
 			ac.Post.drop(b.Change.Sends)
 			return "", ac.Rights.NameWhoMay(err, k, works...)
 		}

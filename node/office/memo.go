@@ -24,7 +24,7 @@ func (p memoPost) Send(ctx context.Context, b *ledger.Batch, a dossier.Act, m do
 	case b.Plan.WithoutNode[m.To] != "":
 		e, err = p.letter(b.Held, a, m)
 	default:
-		return p.o.Acts.forward(ctx, b, a, "")
+		return p.o.Acts.forward(ctx, b, asSignatory(a), "")
 	}
 	if err != nil {
 		return err
@@ -83,6 +83,21 @@ func (ac *Acts) replacesMemo(k act.Kind, h ledger.Held) bool {
 		return left && memo.GoesWithReport(ac.Premises, h, i)
 	}
 	return left && memo.Decision(h.Plan, i) != "" && h.Plan.Places[i-1] == h.State.Office
+}
+
+// asSignatory drops the other roles of a signatory, also of one by delegation. An event names one role, and the
+// deciding office is warned of a forwarding or an opinion unless that role is the signatory's.
+func asSignatory(a dossier.Act) dossier.Act {
+	if slices.Contains(a.Roles, directory.Signatory) {
+		a.Roles = []directory.Role{directory.Signatory}
+		return a
+	}
+
+	if i := slices.IndexFunc(a.Acting, func(d dossier.Acting) bool { return d.Role == directory.Signatory }); i >= 0 {
+		a.Roles = nil
+		a.Acting = []dossier.Acting{a.Acting[i]}
+	}
+	return a
 }
 
 // followLateOpinion sends the dossier again to the offices that work on it, once an opinion has come after its time.

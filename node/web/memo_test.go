@@ -14,6 +14,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/liaison"
 	"motcua/node/pades"
 	"motcua/node/printout/printtest"
 	"motcua/node/signer"
@@ -181,6 +182,34 @@ func TestASignatoryWithOtherRolesForwardsWithoutAWarning(t *testing.T) {
 
 	chair, _ := x.takenUp(deciding, 0)
 	chair.sees().omits("không có tờ trình")
+}
+
+func TestASignatoryByDelegationCausesNoWarning(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t, deciding, firstWard)
+	deputyOf := func(login string, at directory.OfficeCode) directory.Account {
+		a := x.Staff("pho"+login, at, directory.Specialist)
+		today := directory.Period{From: x.nodes[at].Today(), To: x.nodes[at].Today()}
+		a.Acting = []directory.Delegation{{
+			ID: "1", From: x.Accounts[login].ID, To: a.ID, Decision: "12/QĐ-UBND",
+			Grant: directory.Grant{Office: at, Role: directory.Signatory, Valid: today},
+		}}
+		return a
+	}
+	root, err := digest.Parse(path.Base(x.at))
+	must(t, err)
+
+	doesAct(x.b, "/consult", "note", "Xin ý kiến", "office-1", string(firstWard))
+	x.takenUp(firstWard, 0)
+	on := liaison.On{Actor: deputyOf(strings.ToLower(string(firstWard)), firstWard), Chain: dossier.ChildID(root, 0)}
+	must(t, x.nodes[firstWard].Liaison.Opine(t.Context(), on, dossier.Opinion{Verdict: dossier.Agrees}, nil))
+	x.carry()
+
+	doesAct(x.b.get(x.at), "/step")
+	must(t, x.nodes[appraising].Acts.Forward(t.Context(), deputyOf("chu", appraising), root, "", "forward"))
+
+	chair, _ := x.takenUp(deciding, 1)
+	chair.sees().omits("không có tờ trình").omits("không có chữ ký của người ký duyệt")
 }
 
 // division names a head for the field of a procedure at an office, and signs in that head and a specialist.
