@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/ledger"
@@ -29,7 +30,13 @@ func (src Source) audit(_ context.Context, scope reconcile.Scope, f *reconcile.F
 		if err != nil {
 			return err
 		}
-		err = errors.Join(b.add(t, row.Chain), b.addCertifications(t, row.Chain))
+
+		state, err := b.certificationOf(t, row.Chain, row.Procedure, dossier.Status(row.Status))
+		if certbook.Uncertified(state) {
+			want.returned = "" // the row has only the time of the entry
+		}
+
+		err = errors.Join(err, b.add(t, row.Chain), b.addCertifications(t, row.Chain))
 		if errors.Is(err, store.ErrDamaged) {
 			return err
 		}

@@ -110,20 +110,37 @@ func stepsOf(c certbook.Entry) int {
 	return 1
 }
 
-// labelCertification words the state of a returned dossier as the desk does. The code of the state stays.
-func (b *builder) labelCertification(t *store.Tx, s *subject) error {
-	if s.status != dossier.StatusReturned {
-		return nil
+// certificationOf returns what the books say of a returned dossier, "" for nothing.
+func (b *builder) certificationOf(
+	t *store.Tx, id digest.Digest, procedure string, status dossier.Status,
+) (certbook.State, error) {
+	if status != dossier.StatusReturned {
+		return "", nil
 	}
-	if _, certifies := b.wordings.On(b.Catalogue, b.Today()).KindOf(s.Root.Procedure); !certifies {
-		return nil
+	if _, certifies := b.wordings.On(b.Catalogue, b.Today()).KindOf(procedure); !certifies {
+		return "", nil
 	}
 
-	state, _, err := certify.StateOf(t, s.Root.Chain)
+	state, _, err := certify.StateOf(t, id)
+	return state, err
+}
+
+// applyCertification words the state of a returned dossier as the desk does. One that is unsigned or void has no
+// decision and no return. The code of the state stays, as in the API.
+func (b *builder) applyCertification(t *store.Tx, s *subject) error {
+	state, err := b.certificationOf(t, s.Root.Chain, s.Root.Procedure, s.status)
+	if err != nil {
+		return err
+	}
+
 	if key := certbook.LabelKey(state); key != "" {
 		s.label = text.VI.T(key)
 	}
-	return err
+	if certbook.Uncertified(state) {
+		s.uncertified = true
+		s.outcome, s.decidedAt = 0, 0
+	}
+	return nil
 }
 
 // addCertifications adds the entries of a dossier. They outlive it, so nothing of their rows comes from it. Of two

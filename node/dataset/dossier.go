@@ -27,6 +27,8 @@ type subject struct {
 	own        []ledger.OwnPart
 	receipts   map[string]string // by the name that the payment's event has
 	course
+
+	uncertified bool // see [certbook.Uncertified]
 }
 
 // generalTables are those that every database has, without rows.
@@ -174,7 +176,7 @@ func (s *subject) putDossier(e *entry) {
 	e.put("bang_to_khai", words(s.layout.name), "Bảng chứa nội dung tờ khai", "The table with its form's answers")
 	e.put("hinh_thuc_nop", words(channels[sub.Channel()]),
 		"Trực tuyến, Trực tiếp, Bưu chính hoặc Trực tuyến có hỗ trợ", "Online, in person, by post, or with help")
-	e.put("hinh_thuc_tra", method(r.Method), "Cách trả kết quả", "How the result was returned")
+	e.put("hinh_thuc_tra", method(r.Method).when(!s.uncertified), "Cách trả kết quả", "How the result was returned")
 	s.putTimes(e)
 	bill := s.Plan.Bill(r)
 	e.put("phi_phai_thu", number(bill.Total()).when(bill.Said && r.Code != ""),
@@ -200,7 +202,7 @@ func (s *subject) putTimes(e *entry) {
 		"From when it counts as late, whatever extension; null while the clock stands, or it goes on elsewhere")
 	e.put("ngay_giai_quyet_xong", moment(f.Settled),
 		"Khi chỉ còn việc trả kết quả, hoặc khi dừng", "When only the return was left, or it was stopped")
-	e.put("ngay_tra", moment(r.EndedAt).when(r.Status == dossier.StatusReturned),
+	e.put("ngay_tra", moment(r.EndedAt).when(r.Status == dossier.StatusReturned && !s.uncertified),
 		"Thời điểm trả kết quả", "When the result was returned")
 	e.put("ngay_cap_nhat", moment(r.Dated()),
 		"Thao tác cuối của cơ quan tiếp nhận", "The last action of the receiving office")

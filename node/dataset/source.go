@@ -283,7 +283,7 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	s.own = b.Ledger.OwnParts(d.Tree)
 	s.course = courseOf(d.Tree, s.own, days)
 	s.readReceipts(t, root.Bill.Payments)
-	if err := b.labelCertification(t, &s); err != nil {
+	if err := b.applyCertification(t, &s); err != nil {
 		return fmt.Errorf("read the state of its certification: %w", err)
 	}
 

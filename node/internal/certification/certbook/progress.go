@@ -25,6 +25,9 @@ func LabelKey(s State) string {
 	return ""
 }
 
+// Uncertified reports whether a dossier in this state is known to lack a valid certification, although it has ended.
+func Uncertified(s State) bool { return s == Unsigned || s == Void }
+
 // Progress sums up the entries of a dossier.
 type Progress struct {
 	State   State

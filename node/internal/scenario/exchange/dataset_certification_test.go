@@ -127,6 +127,10 @@ func TestAnUnsignedCertificationIsNotExportedAsReturned(t *testing.T) {
 
 	e := n.CertifiesCopies("Học bạ")
 	expect("Chờ ký")
+	db := follow(n)
+	db.has(t, "ket_qua", "", "ngay_quyet_dinh", "", "ngay_tra", "", "hinh_thuc_tra", "")
+
 	officetest.MustOf(n.Reception.Books.Confirm(t.Context(), p.Officer(n.Code), []certbook.Ref{e.Ref}))
 	expect("Đã trả kết quả")
+	db.has(t, "ket_qua", "Phê duyệt", "ngay_quyet_dinh", "*", "ngay_tra", "*", "hinh_thuc_tra", "*")
 }

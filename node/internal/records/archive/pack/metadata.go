@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/retention"
 	"motcua/node/internal/ui/present"
 	"motcua/node/sheet"
@@ -108,6 +109,9 @@ func (j *packing) metadataOf(v view.Dossier, t retention.Term) metadata {
 	}
 	if v.Certification() != "" {
 		m.Outcome = present.DossierStanding(l, v).Label
+	}
+	if certbook.Uncertified(v.Certification()) {
+		m.Decided, m.Returned = time.Time{}, time.Time{} // both are only the time of the entry
 	}
 	if v.GoesOn() != "" {
 		m.Outcome = v.GoesOn()

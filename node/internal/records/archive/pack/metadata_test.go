@@ -21,4 +21,9 @@ func TestAnUnsignedCertificationIsNotArchivedAsReturned(t *testing.T) {
 	if got := new(packing).metadataOf(v, retention.Term{}).Outcome; got != "Chờ ký" {
 		t.Errorf("outcome = %q, want that it waits for its signer", got)
 	}
+
+	v.Decided, v.Returned = 1000, 2000
+	if m := new(packing).metadataOf(v, retention.Term{}); !m.Decided.IsZero() || !m.Returned.IsZero() {
+		t.Errorf("decided at %v and returned at %v, want neither", m.Decided, m.Returned)
+	}
 }
