@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"os"
@@ -64,6 +65,17 @@ func TestTheMostUsedProceduresRunToTheirEnd(t *testing.T) {
 			w.finish(c, w.fromPortal(c), "portal")
 		})
 	}
+}
+
+// The counter asks for the first plot's commune outside the table of plots.
+func TestASecondPlotHasItsCommuneAtTheCounter(t *testing.T) {
+	w := newCutOff(t)
+	c := w.caseOf("1.012784")
+	if !c.typed.Has("old.2.site.commune") {
+		t.Fatalf("answers = %v, want a second plot", c.typed)
+	}
+
+	w.at(c.office, w.fromPaper(c)+"?tab=form").sees(c.answers...)
 }
 
 // cutOff is the State of 2025 with three offices, an officer at each, a citizen, and one Chromium.
@@ -173,6 +185,7 @@ const answersJS = `(async (want, prefix) => {
 		const row = id.match(/^(.*)\.\d+\./);
 		if (row && !document.getElementsByName(prefix + id).length)
 			document.querySelector('[name=_add][value="' + prefix + row[1] + '"]').click();
+		while (document.querySelector("form[aria-busy]")) await new Promise(done => setTimeout(done, 20));
 	}
 	for (const d of document.querySelectorAll("main form details")) d.open = true;
 	const left = new Set(Object.keys(want));
@@ -201,6 +214,7 @@ func (k *keyboard) answers(typed url.Values, prefix string) *keyboard {
 func (w *cutOff) fromPaper(c aCase) string {
 	k := w.at(c.office, counterPath).types(hongsCard + "\n")
 	k.focus("[name=q]").types(c.Code+"\n").answers(c.typed, payment.FormPrefix)
+	fromCard := k.filledIn()
 	for range 4 { // she has had this procedure before, and the answers' case may demand more documents
 		if k.eval(`!!document.querySelector("#confirm")`) == "true" {
 			k.eval(`document.querySelector("#confirm").scrollIntoView(), document.querySelector("#confirm").click()`)
@@ -208,8 +222,22 @@ func (w *cutOff) fromPaper(c aCase) string {
 		if k.mends().activates(".send button"); strings.Contains(k.eval("location.search"), "done=") {
 			break
 		}
+
+		// The counter takes the card's details back from whoever has got another name, even those that both share.
+		again, stays := maps.Clone(c.typed), k.filledIn()
+		maps.DeleteFunc(again, func(id string, _ []string) bool { return !fromCard.Has(id) || stays.Has(id) })
+		k.answers(again, payment.FormPrefix)
+		fromCard = stays
 	}
 	return k.sees("Đã tiếp nhận").eval(`document.querySelector("#given a.code").pathname`)
+}
+
+// filledIn returns the answers that the counter has filled in by itself.
+func (k *keyboard) filledIn() url.Values {
+	k.t.Helper()
+	filled, err := url.ParseQuery(k.eval(`document.querySelector("[name=form-_filled]")?.value ?? ""`))
+	must(k.t, err)
+	return filled
 }
 
 // fromPortal files online, has the desk accept, and returns the dossier's address.

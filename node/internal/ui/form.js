@@ -4,9 +4,15 @@
 (() => {
   const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
+  const lastRow = (button) => [...button.closest("fieldset").querySelectorAll(".q-row")].pop();
+
+  // The counter asks for some cells outside their row. A copy would lack them, so the server adds the next row.
+  const isWhole = (row) =>
+    [...document.querySelectorAll(`[name^="${row.dataset.row}."]`)].every((e) => row.contains(e));
+
   // addRow copies the last row of a table, empty and under the next number.
   function addRow(button) {
-    const last = [...button.closest("fieldset").querySelectorAll(".q-row")].pop();
+    const last = lastRow(button);
     const row = last.cloneNode(true);
     const fold = row.querySelector(".q-fold");
     fold?.replaceWith(...fold.querySelectorAll(":scope > fieldset > :not(legend)"));
@@ -38,7 +44,7 @@
 
   document.addEventListener("click", (event) => {
     const button = event.target.closest(".q [name=_add]");
-    if (!button) return;
+    if (!button || !isWhole(lastRow(button))) return;
     event.preventDefault();
     addRow(button);
     countRows(button.closest("fieldset"));

@@ -233,7 +233,9 @@
     if (ahead || astray) return;
     if (event.submitter?.id === "confirm") return confirmPapers(true);
     if (event.submitter?.name === "confirm") confirmPapers(true);
-    if (event.submitter?.matches(".usual *")) return send("next", { [event.submitter.name]: event.submitter.value });
+    if (event.submitter?.matches(".usual *, [name=_add]")) {
+      return send("next", { [event.submitter.name]: event.submitter.value });
+    }
     let sheet = find("#given .do a");
     if (sheet?.dataset.paper && localStorage.paper === "roll") sheet = find("[data-paper=roll]");
     if (sheet && shown === String(values())) sheet.click();
