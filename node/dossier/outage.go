@@ -82,7 +82,11 @@ func Uncounted(s State) []Stretch {
 
 // LostTo are the parts of an outage in which the clock of a chain ran. No minute is given back twice.
 func LostTo(s State, o OutageOrder) []Stretch {
-	return Stretch{max(o.From, s.Begun, s.ClockFrom()), o.To}.Without(Uncounted(s)...)
+	from := max(s.Begun, s.ClockFrom())
+	if s.Submission.Changed != nil && !s.IsChild { // its time runs from the first receipt
+		from = s.ClockFrom()
+	}
+	return Stretch{max(o.From, from), o.To}.Without(Uncounted(s)...)
 }
 
 // Interrupt carries out an order on a chain. The node does it by itself. Due is in Unix seconds.

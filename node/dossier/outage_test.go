@@ -37,3 +37,12 @@ func TestAStretchWithoutOthersHasEachOtherMomentOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOutageCountsFromTheFirstReceiptOfAChangedProcedure(t *testing.T) {
+	s := State{Code: "H32.10-261225-0003", Begun: 5000, Submission: Submission{Changed: &Changed{Accepted: 2000}}}
+
+	got := LostTo(s, OutageOrder{From: 1000, To: 6000})
+	if want := (Stretch{2000, 6000}); len(got) != 1 || got[0] != want {
+		t.Errorf("lost time = %v, want %v", got, want)
+	}
+}
