@@ -175,6 +175,7 @@ func (tl *Till) Offer(actor directory.Account, p directory.Procedure, c tariff.C
 		out.Electronic = ok && (out.Provider != ereceipt.Own || n.left() > 0)
 		if !ok && tl.Today() >= ereceipt.Mandatory {
 			out.Provider = ereceipt.Typed
+			_, out.Electronic = ereceipt.RefOf(dossier.Paid{Series: out.Series, Number: "1"})
 		}
 
 		if out.Electronic { // a provider counts for all clerks together, so its next number is not known

@@ -136,8 +136,10 @@ func (d *Drawer) name(
 	ctx context.Context, p *payment, who dossier.Applicant, in Tender, day directory.Date,
 ) (err error) {
 	if in.Number != "" {
-		setup, _ := read(d.till.Store, setups, "") // admitOutside reports its error
-		if setup.Provider == ereceipt.Own {
+		setup, _ := read(d.till.Store, setups, "") // admitOutside or number reports its error
+		_, electronic := ereceipt.RefOf(in.Paid)
+		typedByDefault := setup.At == 0 && electronic && day >= ereceipt.Mandatory
+		if setup.Provider == ereceipt.Own && !typedByDefault {
 			if err := d.nameLost(ctx, p, in, day); err != nil || p.lostAt != 0 {
 				return err
 			}
@@ -170,7 +172,7 @@ func (tl *Till) admitOutside(in dossier.Paid, day directory.Date) error {
 }
 
 // number finds the next free number or a collection code, zero where receipts are on paper. Once the law has ended
-// those, an office that is not set up types its numbers later.
+// those, an office that is not set up types a provider's numbers.
 func (d *Drawer) number(
 	ctx context.Context, who dossier.Applicant, day directory.Date,
 ) (n numbering, ref ereceipt.Ref, err error) {
@@ -184,9 +186,7 @@ func (d *Drawer) number(
 			return err
 		}
 		if !ok {
-			office, _ := d.till.Directory.Office(d.till.Code)
-			n.setup.Issuer.Party.Name = office.NameOn(day).VI
-			n.setup.Provider = ereceipt.Typed
+			n.setup = d.till.defaultSetup(day)
 		}
 
 		if n.setup.Provider != ereceipt.Own {
@@ -207,6 +207,14 @@ func (d *Drawer) number(
 		return refusal(dossier.RuleReceipt, "till.used_up")
 	})
 	return n, ref, err
+}
+
+// defaultSetup stands in for a missing setup once the law has ended paper receipts.
+func (tl *Till) defaultSetup(day directory.Date) (s Setup) {
+	office, _ := tl.Directory.Office(tl.Code)
+	s.Issuer.Party.Name = office.NameOn(day).VI
+	s.Provider = ereceipt.Typed
+	return s
 }
 
 // isGiven tells whether a receipt or a payment has a number. Other offices bring payments back after a loss.

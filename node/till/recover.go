@@ -97,9 +97,16 @@ func (rs *Receipts) recoverChain(t *store.Tx, id digest.Digest) error {
 func (rs *Receipts) recoverCollection(
 	t *store.Tx, chain []dossier.Signed, id digest.Digest, ref ereceipt.Ref, setup Setup,
 ) error {
-	if _, kept, err := receiptFor(t, id); kept || err != nil || setup.At == 0 {
+	if _, kept, err := receiptFor(t, id); kept || err != nil {
 		return err
 	}
+	if setup.At == 0 {
+		if rs.Today() < ereceipt.Mandatory {
+			return nil // the setup is lost too, and comes first
+		}
+		setup = rs.defaultSetup(rs.Today())
+	}
+
 	_, used, err := receipts.Get(t, ref.String())
 	if used {
 		ref, err = freeCollectionCode(t, nil)

@@ -126,5 +126,17 @@ func TestTheDaysReceiptsHaveOneTypedBeforeTheSetup(t *testing.T) {
 	b := p.nodes[firstWard].officer(t, "xa")
 
 	b.beginsVisit(hoaCard, statusCode).confirms("pay-fee-0", "15000", "pay-series", "27TBB", "pay-number", "12").stores()
-	b.get("/vi/desk/receipts").sees("27TBB 00000012", "Sổ này chỉ ghi số").omits("Không có biên lai điện tử")
+	b.get("/vi/desk/receipts").sees("ký hiệu 27TBB, số 00000012").omits("Sổ này chỉ ghi số")
+
+	b.link("/desk/receipts/").sees("Sửa số đã nhập").link("/replace")
+	b.fill("/replace", "series", "27TBB", "number", "20", "reason", "Ghi nhầm").sees("số 00000020")
+	b.get("/vi/desk/receipts").sees("số 00000012 Ghi cách xử lý") // only the clerk knows what the provider did
+}
+
+func TestTheDaysReceiptsHaveOneMadeElsewhere(t *testing.T) {
+	t.Parallel()
+	_, _, b := onlyOffice(t, firstWard)
+
+	b.beginsVisit(hoaCard, statusCode).confirms("pay-fee-0", "15000", "pay-series", "26TBB", "pay-number", "12").stores()
+	b.get("/vi/desk/receipts").sees("26TBB 00000012", "Sổ này chỉ ghi số").omits("Không có biên lai điện tử")
 }

@@ -145,7 +145,7 @@ func TestASuccessorReplacesAReceiptWithOneOfItsOwn(t *testing.T) {
 		series, number, want string
 	}{
 		"paper":        {0, "BL/26", "0000007", "BL/26 0000007"},
-		"typed":        {35, "27TBB", "00000007", "27TBB 00000007"},
+		"typed":        {35, "27TBB", "00000007", "ký hiệu 27TBB, số 00000007"},
 		"number later": {35, "", "", "đang chờ cấp số"},
 	} {
 		t.Run(name, func(t *testing.T) {

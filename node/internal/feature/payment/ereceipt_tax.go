@@ -118,7 +118,7 @@ func receiptList(c *site.Request, all []ereceipt.Receipt, now ereceipt.Provider)
 	return out
 }
 
-// outsideRows lists the takings whose electronic receipt is not among those kept, such as one typed before the setup.
+// outsideRows lists the takings whose electronic receipt is not among those kept, such as one made elsewhere.
 func outsideRows(c *site.Request, takings []till.Taking, kept []ereceipt.Receipt) (rows [][]ui.Cell) {
 	listed := map[ereceipt.Ref]bool{}
 	for _, r := range kept {

@@ -14,6 +14,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/directory/tariff"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/provider/einvoice"
@@ -390,6 +391,32 @@ func TestTypedNumbersAreCheckedAndNeverGivenTwice(t *testing.T) {
 	d.nextDossier()
 	d.Province.Now = ereceipt.Mandatory.Time().Add(9 * time.Hour)
 	d.refused(d.typeNumber(d.take(1000), 0, "AA/26P", "1"), "such as 27TAA")
+}
+
+func TestAnOfficeThatIsNotSetUpWorksAsWithTypedNumbers(t *testing.T) {
+	p := officetest.NewProvince(t)
+	p.Fees = []directory.Fee{{Name: directory.Text{VI: "Lệ phí"}, Amount: 20_000}}
+	d := &providerDesk{desk: &desk{
+		Node: p.Offices[officetest.Commune], t: t, officer: p.Officer(officetest.Commune), citizen: p.Citizen("anh"),
+	}}
+	d.nextDossier()
+	p.Now = ereceipt.Mandatory.Time().Add(9 * time.Hour)
+	restore := d.backup()
+
+	must(t, d.try(d.chain, dossier.Paid{Amount: 1000, Means: dossier.Cash, Series: "27TAA", Number: "1"}))
+	if offer := d.Till.Offer(d.officer, directory.Procedure{}, tariff.Case{}); offer.Number != "" {
+		t.Errorf("next number = %q, want no guess", offer.Number)
+	}
+
+	chain := officetest.MustOf(d.Ledger.Load("test", d.chain)).Chain
+	lost := chain[len(chain)-1:] // another office gives the payment back
+	d.wait(time.Minute)
+	restore()
+	must(t, d.Store.Update(t.Context(), func(t *store.Tx) error { return t.Append(d.chain, lost[0].Event.Prev, lost) }))
+	must(t, d.Receipts.Recover(t.Context()))
+	if all := d.today(); len(all) != 1 || !all[0].Recovered {
+		t.Errorf("receipts = %+v, want the lost one", all)
+	}
 }
 
 func TestAReceiptThatLacksItsNumberOutlastsItsRetention(t *testing.T) {
