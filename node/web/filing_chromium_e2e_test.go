@@ -174,8 +174,10 @@ func TestAnUploadGoesOnAfterACut(t *testing.T) {
 	h.base = line.URL
 	h.open("/vi/guest?next=" + startFuneral)
 	h.writes("name", "Nguyễn Văn Hải", "identity", haiNumber, "phone", haiPhone).answers()
-	h.picks([]byte("<html>")).touch("[name=continue]", "").await(`document.body.innerText.includes("Không nhận loại")`)
-	h.picks(paper).touch("[name=continue]", "").await(`document.body.innerText.includes("Mất kết nối")`)
+
+	h.keys = true // the line of progress moves the button, so a tap can miss it
+	h.picks([]byte("<html>")).touch("[name=continue]", "\n").await(`document.body.innerText.includes("Không nhận loại")`)
+	h.picks(paper).touch("[name=continue]", "\n").await(`document.body.innerText.includes("Mất kết nối")`)
 	if h.eval(`dispatchEvent(new Event("beforeunload", {cancelable: true}))`) != "false" {
 		t.Error("the page can be left without a warning while a file waits")
 	}
