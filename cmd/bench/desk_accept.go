@@ -168,7 +168,7 @@ func emitAll(emit func(Measure) error, all ...Measure) error {
 func (r *acceptRun) bytesOfADossier(ctx context.Context) error {
 	for _, desks := range []int{1, mostDesks} {
 		r.Progress(fmt.Sprintf("whole dossiers at %d desks", desks))
-		before, _, err := r.office.Store.Dump(ctx, io.Discard, math.MaxUint64)
+		before, _, err := r.office.services.Store.Dump(ctx, io.Discard, math.MaxUint64)
 		if err != nil {
 			return err
 		}
@@ -178,7 +178,7 @@ func (r *acceptRun) bytesOfADossier(ctx context.Context) error {
 			err = each(ctx, n, desks, func(i int) error { return r.office.finish(ctx, codes[i]) })
 		}
 		var rows bytes.Buffer
-		_, _, errAfter := r.office.Store.Dump(ctx, &rows, before)
+		_, _, errAfter := r.office.services.Store.Dump(ctx, &rows, before)
 		if err = errors.Join(err, errAfter); err != nil {
 			return err
 		}

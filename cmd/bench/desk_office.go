@@ -25,7 +25,7 @@ import (
 // deskOffice is the node of a commune inside this process, with all its work in the background and its log. Its desks
 // call it as the pages do.
 type deskOffice struct {
-	*office.Office
+	services  *office.Office
 	dir       string
 	directory *fleet
 	officer   directory.Account
@@ -64,7 +64,7 @@ func (o *deskOffice) run(ctx context.Context, conn net.PacketConn) error {
 	ctx, stop := context.WithCancel(ctx)
 	ended := make(chan error, 1)
 	go func() { ended <- s.Run(ctx) }()
-	o.Office, o.stop = s.Office(), func() error { stop(); return errors.Join(<-ended, log.Close()) }
+	o.services, o.stop = s.Office(), func() error { stop(); return errors.Join(<-ended, log.Close()) }
 	return nil
 }
 
@@ -80,18 +80,18 @@ func (o *deskOffice) file(ctx context.Context, n int) (string, error) {
 		ID: directory.AccountID("c" + who.Identity), Kind: directory.Citizen, Login: who.Identity,
 		Name: who.Name, Identity: who.Identity, Phone: who.Phone,
 	}}
-	draft, err := o.Drafts.Start(ctx, c, guardianship, loneCode)
+	draft, err := o.services.Drafts.Start(ctx, c, guardianship, loneCode)
 	if err != nil {
 		return "", err
 	}
-	problems, err := o.Drafts.SaveAnswers(ctx, c, draft, url.Values{
+	problems, err := o.services.Drafts.SaveAnswers(ctx, c, draft, url.Values{
 		"guardian_name": {who.Name}, "guardian_id": {who.Identity}, "ward_name": {"Trẻ thử"},
 		"ward_born": {"20/11/2020"}, "kind": {"natural"}, "declaration": {"true"},
 	})
 	if err != nil || len(problems) > 0 {
 		return "", errors.Join(err, fmt.Errorf("the form has the problems %v", problems))
 	}
-	return o.Drafts.Submit(ctx, c, draft, "vi")
+	return o.services.Drafts.Submit(ctx, c, draft, "vi")
 }
 
 // fileAll returns the codes of n submissions that wait at the desk.
@@ -101,7 +101,7 @@ func (o *deskOffice) fileAll(ctx context.Context, n, atOnce int) ([]string, erro
 }
 
 func (o *deskOffice) accept(ctx context.Context, submission string) (code string, err error) {
-	return o.Acts.Accept(ctx, o.officer, submission, rand.Text())
+	return o.services.Acts.Accept(ctx, o.officer, submission, rand.Text())
 }
 
 // finish gives a submission its four events.
@@ -110,15 +110,15 @@ func (o *deskOffice) finish(ctx context.Context, submission string) error {
 	if err != nil {
 		return err
 	}
-	row, err := o.Ledger.RowByCode("bench", code, func(store.Row) bool { return true })
+	row, err := o.services.Ledger.RowByCode("bench", code, func(store.Row) bool { return true })
 	if err != nil {
 		return err
 	}
 	result := &blob.Upload{Name: "ket-qua.pdf", Body: strings.NewReader("%PDF-1.7\n1 0 obj\n<<>>\nendobj\n%%EOF\n")}
 	return errors.Join(
-		o.Acts.FinishStep(ctx, o.officer, row.Chain, "Đã đối chiếu.", rand.Text()),
-		o.Acts.Decide(ctx, o.officer, row.Chain, dossier.Approved, "", result, rand.Text()),
-		o.Acts.Return(ctx, o.officer, row.Chain, "desk", rand.Text()),
+		o.services.Acts.FinishStep(ctx, o.officer, row.Chain, "Đã đối chiếu.", rand.Text()),
+		o.services.Acts.Decide(ctx, o.officer, row.Chain, dossier.Approved, "", result, rand.Text()),
+		o.services.Acts.Return(ctx, o.officer, row.Chain, "desk", rand.Text()),
 	)
 }
 

@@ -11,8 +11,8 @@ import (
 // Ring is the identity that a machine acts under now, and those it had before: they open what is still sealed to them,
 // and sign nothing any more. It is safe for concurrent use.
 type Ring struct {
-	mu  sync.Mutex // held while replacing
-	now atomic.Pointer[ring]
+	mu  sync.Mutex   // held while replacing
+	now atomic.Value // a *ring; an atomic.Pointer would be compiled again in every importer
 }
 
 type ring struct {
@@ -27,12 +27,14 @@ func NewRing(now *Private, former ...*Private) *Ring {
 	return r
 }
 
+func (r *Ring) load() *ring { return r.now.Load().(*ring) }
+
 // Now is the identity in use.
-func (r *Ring) Now() *Private { return r.now.Load().now }
+func (r *Ring) Now() *Private { return r.load().now }
 
 // All are the identity in use and, after it, the former ones.
 func (r *Ring) All() []*Private {
-	v := r.now.Load()
+	v := r.load()
 	return append([]*Private{v.now}, v.former...)
 }
 
@@ -40,7 +42,7 @@ func (r *Ring) All() []*Private {
 func (r *Ring) Replace(next *Private) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	v := r.now.Load()
+	v := r.load()
 	if v.now.Public().ID() == next.Public().ID() {
 		return
 	}
@@ -52,7 +54,7 @@ func (r *Ring) Replace(next *Private) {
 func (r *Ring) Add(p *Private) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	v := r.now.Load()
+	v := r.load()
 	r.now.Store(&ring{v.now, append([]*Private{p}, without(v.former, p.Public().ID())...)})
 }
 
@@ -60,7 +62,7 @@ func (r *Ring) Add(p *Private) {
 func (r *Ring) Forget(id digest.Digest) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	v := r.now.Load()
+	v := r.load()
 	r.now.Store(&ring{v.now, without(v.former, id)})
 }
 

@@ -43,7 +43,7 @@ type PublicKey struct {
 	good    recent
 
 	mu       sync.Mutex
-	expanded weak.Pointer[mldsa65.PublicKey]
+	expanded func() *mldsa65.PublicKey // a weak.Pointer's Value: that type would be compiled again in every importer
 }
 
 // ParsePublicKey reads the bytes that Bytes returns.
@@ -64,12 +64,16 @@ func ParsePublicKey(b []byte) (*PublicKey, error) {
 func (k *PublicKey) lattice() *mldsa65.PublicKey {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	key := k.expanded.Value()
-	if key == nil {
-		key = new(mldsa65.PublicKey)
-		key.Unpack((*[mldsa65.PublicKeySize]byte)(k.bytes[pointSize:]))
-		k.expanded = weak.Make(key)
+
+	if k.expanded != nil {
+		if key := k.expanded(); key != nil {
+			return key
+		}
 	}
+
+	key := new(mldsa65.PublicKey)
+	key.Unpack((*[mldsa65.PublicKeySize]byte)(k.bytes[pointSize:]))
+	k.expanded = weak.Make(key).Value
 	return key
 }
 

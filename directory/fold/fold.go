@@ -126,20 +126,25 @@ var collators = sync.Pool{New: func() any { return collate.New(language.Vietname
 // Sort sorts in Vietnamese alphabetical order of the names (a ă â … d đ e ê …), numbers by value (Phường 2 before
 // Phường 10); names that sort alike keep their order.
 func Sort[T any](items []T, name func(T) string) {
-	type keyed struct {
-		key  []byte
-		item T
+	unsorted := append([]T(nil), items...)
+	for to, from := range alphabetical(len(items), func(i int) string { return name(items[i]) }) {
+		items[to] = unsorted[from]
 	}
+}
+
+// alphabetical returns the indexes of n names in the order of [Sort]. It is not generic, so Go compiles it once.
+func alphabetical(n int, name func(i int) string) []int {
 	c := collators.Get().(*collate.Collator)
 	defer collators.Put(c)
+
 	var buf collate.Buffer
-	rows := make([]keyed, len(items))
-	for i, it := range items {
-		rows[i] = keyed{slices.Clone(c.KeyFromString(&buf, norm.NFC.String(name(it)))), it}
+	keys, order := make([][]byte, n), make([]int, n)
+	for i := range n {
+		keys[i] = slices.Clone(c.KeyFromString(&buf, norm.NFC.String(name(i))))
+		order[i] = i
 		buf.Reset()
 	}
-	slices.SortStableFunc(rows, func(a, b keyed) int { return slices.Compare(a.key, b.key) })
-	for i, r := range rows {
-		items[i] = r.item
-	}
+
+	slices.SortStableFunc(order, func(a, b int) int { return slices.Compare(keys[a], keys[b]) })
+	return order
 }

@@ -19,8 +19,10 @@ type Index struct {
 	on      map[number][]int       // into effects, by the changed act
 	by      []number               // of each effect
 	laws    []namedLaw
-	home    string   // the province of the latest provincial act: a text that names no issuer means this one
-	read    sync.Map // the []citation of each text
+	home    string // the province of the latest provincial act: a text that names no issuer means this one
+
+	mu   sync.RWMutex
+	read map[string][]citation // by the text that cites them
 }
 
 // namedLaw is a law that texts may cite by name and year: "Luật Hộ tịch năm 2014".
@@ -74,11 +76,20 @@ var (
 
 // cited lists the acts that a text names. The caller must not change the list.
 func (x *Index) cited(text string) []citation {
-	if known, ok := x.read.Load(text); ok {
-		return known.([]citation)
+	x.mu.RLock()
+	found, known := x.read[text]
+	x.mu.RUnlock()
+	if known {
+		return found
 	}
-	found := x.findCitations(text)
-	x.read.Store(text, found)
+
+	found = x.findCitations(text)
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.read == nil {
+		x.read = map[string][]citation{}
+	}
+	x.read[text] = found
 	return found
 }
 

@@ -75,29 +75,39 @@ func actPath(k act.Kind) string { return "/dossiers/{id}/" + act.Of(k).Name }
 
 // addAct adds the operation of an act. It answers with the state that follows.
 func addAct[B any](s *service, k act.Kind, id string, do func(*actCall, B) error) {
+	add(s, actOperation(k, id), func(c *call, in actInput[B]) (state, error) {
+		return s.runAct(c, k, in.ID, func(x *actCall) error { return do(x, in.Body) })
+	})
+}
+
+func actOperation(k act.Kind, id string) operation {
 	entry := act.Of(k)
-	op := operation{
+	return operation{
 		ID: id, Route: "POST " + actPath(k), Summary: text.EN.T(entry.Words().Label),
 		Doc: fmt.Sprintf("Signs the event %s. It takes one of the roles %v.", entry.Event, entry.Roles),
 	}
-	add(s, op, func(c *call, in actInput[B]) (state, error) {
-		row, err := s.find(c, in.ID)
-		if err != nil {
-			return state{}, err
-		}
-		x := &actCall{call: c, service: s, acts: &s.office.Acts, kind: k, actor: s.office.Keys.Actor(c.key), row: row}
-		x.procedure, _ = s.office.Catalogue.Procedure(row.Procedure, row.ProcVersion)
-		if warned.Concerns(k) {
-			x.warnings = each(warned.Of(c.ctx, x.acts.Ledger, x.actor, row.Chain), c.warningOf)
-			c.ctx = warned.Showing(c.ctx, x.actor, warned.Shown{})
-		}
-		if err := do(x, in.Body); err != nil {
-			return state{}, x.explain(err)
-		}
-		out, err := x.state()
-		out.Warnings = x.warnings
-		return out, err
-	})
+}
+
+// runAct finds a dossier, does an act on it, and returns the state that follows.
+func (s *service) runAct(c *call, k act.Kind, dossierID string, do func(*actCall) error) (state, error) {
+	row, err := s.find(c, dossierID)
+	if err != nil {
+		return state{}, err
+	}
+
+	x := &actCall{call: c, service: s, acts: &s.office.Acts, kind: k, actor: s.office.Keys.Actor(c.key), row: row}
+	x.procedure, _ = s.office.Catalogue.Procedure(row.Procedure, row.ProcVersion)
+	if warned.Concerns(k) {
+		x.warnings = each(warned.Of(c.ctx, x.acts.Ledger, x.actor, row.Chain), c.warningOf)
+		c.ctx = warned.Showing(c.ctx, x.actor, warned.Shown{})
+	}
+	if err := do(x); err != nil {
+		return state{}, x.explain(err)
+	}
+
+	out, err := x.state()
+	out.Warnings = x.warnings
+	return out, err
 }
 
 func (x *actCall) state() (state, error) {

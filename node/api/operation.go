@@ -42,14 +42,23 @@ func (op operation) needsToken() bool { return strings.HasPrefix(op.Route, "POST
 
 // add makes a handler an operation of the interface and of its document.
 func add[In, Out any](s *service, op operation, handle func(*call, In) (Out, error)) {
+	s.mount(op, reflect.TypeFor[In](), reflect.TypeFor[Out](), func(c *call, in any) (any, error) {
+		return handle(c, in.(In))
+	})
+}
+
+// mount is the part of [add] that Go compiles once.
+func (s *service) mount(op operation, input, output reflect.Type, handle func(c *call, in any) (any, error)) {
 	op.Status = cmp.Or(op.Status, http.StatusOK)
-	shape := s.shapeOf(reflect.TypeFor[In]())
-	s.describe(op, shape, reflect.TypeFor[Out]())
+	shape := s.shapeOf(input)
+	s.describe(op, shape, output)
+
 	serve := func(c *call) error {
-		var in In
-		if err := shape.read(c, reflect.ValueOf(&in).Elem()); err != nil {
+		read := reflect.New(input).Elem()
+		if err := shape.read(c, read); err != nil {
 			return err
 		}
+		in := read.Interface()
 		return s.answer(c, op, in, func() (any, error) { return handle(c, in) })
 	}
 	s.mux.HandleFunc(strings.Replace(op.Route, " ", " "+Base, 1), func(w http.ResponseWriter, r *http.Request) {

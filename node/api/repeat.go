@@ -6,9 +6,9 @@ import (
 	"encoding/json"
 	"net/http"
 	"strings"
-	"sync"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/base/cache"
 	"motcua/node/store"
 )
 
@@ -23,7 +23,7 @@ var errReused = refuse(http.StatusUnprocessableEntity, "idempotency_key_reused",
 // repeats gives a request that comes again the answer that it got the first time.
 type repeats struct {
 	store   *store.Store
-	running sync.Map // by name: a channel that is closed when the request has ended
+	running cache.Map[string, chan struct{}] // by name: a channel that is closed when the request has ended
 }
 
 // once runs do unless the request's Idempotency-Key has an answer. A failure is not kept: the key may be used again.
@@ -75,12 +75,12 @@ func (rp *repeats) replay(c *call, name, content string) ([]byte, error) {
 func (rp *repeats) lock(ctx context.Context, name string) (unlock func(), err error) {
 	mine := make(chan struct{})
 	for {
-		other, taken := rp.running.LoadOrStore(name, mine)
+		other, taken := cache.LoadOrStore(&rp.running, name, mine)
 		if !taken {
-			return func() { rp.running.Delete(name); close(mine) }, nil
+			return func() { cache.Delete(&rp.running, name); close(mine) }, nil
 		}
 		select {
-		case <-other.(chan struct{}):
+		case <-other:
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}

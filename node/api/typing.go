@@ -3,7 +3,6 @@ package api
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -11,6 +10,7 @@ import (
 
 	"motcua/node/api/schema"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 )
 
 // typing writes answers as a person would type them, so that the form cleans and checks both alike.
@@ -63,7 +63,7 @@ func (t *typing) object(prefix string, parts []form.Field, given map[string]any)
 		}
 		delete(given, name)
 	}
-	if unknown := slices.Sorted(maps.Keys(given)); len(unknown) > 0 {
+	if unknown := sorting.Keys(given); len(unknown) > 0 {
 		t.faults = append(t.faults, schema.Fault{
 			Pointer: pointerTo(prefix) + "/" + pointerEscapes.Replace(unknown[0]), Detail: "is no question of the form",
 		})

@@ -7,6 +7,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/api/schema"
 	"motcua/node/cloudevent"
+	"motcua/node/internal/base/sorting"
 )
 
 // ownCodes are the codes that handlers give to refuse.
@@ -30,7 +31,7 @@ const ruleCodes = `addressee again all_recalled amount answers asked authority b
 // text: a generated client must go on reading when a later version adds a value.
 func (s *service) addValues() {
 	list := func(name, of, member string, values []string) {
-		slices.Sort(values)
+		sorting.Sort(values)
 		s.schemas.Named[name] = &schema.Schema{
 			Type: "string", Enum: slices.Compact(values),
 			Description: "The values of " + of + "." + member + ". Later versions add others.",

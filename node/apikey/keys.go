@@ -15,6 +15,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/directory/journal"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -63,8 +64,8 @@ func (ks *Keys) MakeHere(ctx context.Context, t Terms) (k Key, secret string, er
 func (ks *Keys) issue(ctx context.Context, admin directory.Account, t Terms) (k Key, secret string, err error) {
 	const op = "make key"
 	t.Name, t.Purpose = input.Line(t.Name), input.Line(t.Purpose)
-	t.Fields = slices.Compact(slices.Sorted(slices.Values(t.Fields)))
-	t.Roles = slices.Compact(slices.Sorted(slices.Values(t.Roles)))
+	t.Fields = slices.Compact(sorting.Sorted(t.Fields))
+	t.Roles = slices.Compact(sorting.Sorted(t.Roles))
 	known := ks.Catalogue.Fields(ks.Today())
 	if faults := t.Faults(ks.Today(), known); len(faults) > 0 {
 		return k, "", directory.Errorf(op, directory.Invalid, "missing or wrong: %s", explain(faults, known))

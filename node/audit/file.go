@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/report"
 )
 
@@ -238,7 +239,7 @@ func (b *Book) Merge(o *Book) *Book {
 		records[r.ID()] = r
 	}
 	all := slices.Concat(b.Versions(), o.Versions())
-	slices.SortFunc(all, Version.compare)
+	sorting.SortFunc(all, Version.compare)
 	all = slices.CompactFunc(all, func(x, y Version) bool { return x.ID == y.ID })
 	all = slices.Delete(all, 1, 1+max(0, len(all)-MaxVersions))
 	out := *b

@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 )
 
 // MaxEntries bounds the dossiers of one office in one month.
@@ -130,7 +131,7 @@ func listOf(s Statement, all []Dossier, codes []Run) List {
 	}
 	out := List{Piles: map[Pile][]byte{}, Codes: codes}
 	for p, entries := range piles {
-		slices.SortFunc(entries, bytes.Compare)
+		sorting.SortFunc(entries, bytes.Compare)
 		out.Piles[p] = bytes.Join(entries, nil)
 	}
 	return out

@@ -10,12 +10,12 @@ import (
 	"io"
 	"maps"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/seal"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/heavy"
 )
 
@@ -31,13 +31,13 @@ type Store struct {
 
 	shelf    Shelf
 	unsigned unsignedFiles
-	screen   atomic.Pointer[func(context.Context, digest.Digest, io.Reader) error]
+	screen   atom.Pointer[func(context.Context, digest.Digest, io.Reader) error]
 
 	mu   sync.Mutex
 	used map[digest.Digest]time.Time // when this process last said yes about a file; older ones are forgotten by Sweep
 
 	setting sync.Mutex // held while a damaged file is set aside
-	lost    atomic.Pointer[func(digest.Digest)]
+	lost    atom.Pointer[func(digest.Digest)]
 }
 
 // New makes a store on a shelf.

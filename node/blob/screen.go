@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 )
 
 // ErrMalware is why a file is neither stored nor opened. It is also ErrKind.
@@ -15,12 +16,12 @@ var ErrMalware = fmt.Errorf("%w: the virus scanner has found malware in it", Err
 
 // ScreenBy has f judge the plain bytes of each file that Put stores or Open opens. Both fail with its error.
 func (s *Store) ScreenBy(f func(ctx context.Context, name digest.Digest, file io.Reader) error) {
-	s.screen.Store(&f)
+	atom.Store(&s.screen, &f)
 }
 
 // Screen judges a file by the function of [Store.ScreenBy], and rewinds it. The file need not be in this store.
 func (s *Store) Screen(ctx context.Context, name digest.Digest, file io.ReadSeeker) error {
-	screen := s.screen.Load()
+	screen := atom.Load(&s.screen)
 	if screen == nil {
 		return nil
 	}
@@ -34,7 +35,7 @@ func (s *Store) Screen(ctx context.Context, name digest.Digest, file io.ReadSeek
 
 // screenStored removes a file that was just stored, unless it passes.
 func (s *Store) screenStored(ctx context.Context, a dossier.Attachment) error {
-	if s.screen.Load() == nil {
+	if atom.Load(&s.screen) == nil {
 		return nil
 	}
 

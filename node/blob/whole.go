@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/seal"
+	"motcua/node/internal/base/atom"
 )
 
 // ErrDamaged is returned for a file that is not what its name says, or that the disk cannot read. It wraps
@@ -18,7 +19,7 @@ import (
 var ErrDamaged = fmt.Errorf("file is damaged on this disk: %w", ErrNotFound)
 
 // OnLost has f called with the name of each file that was asked for and is damaged or not there. It must not block.
-func (s *Store) OnLost(f func(blob digest.Digest)) { s.lost.Store(&f) }
+func (s *Store) OnLost(f func(blob digest.Digest)) { atom.Store(&s.lost, &f) }
 
 // Raw returns the ciphertext of a file, which has been read through and is whole; ErrNotFound if there is none,
 // ErrDamaged if it was damaged. Close it.
@@ -33,7 +34,7 @@ func (s *Store) Raw(ctx context.Context, blob digest.Digest) (io.ReadSeekCloser,
 	if errors.Is(err, ErrDamaged) {
 		err = errors.Join(err, s.setAside(ctx, blob))
 	}
-	if tell := s.lost.Load(); tell != nil && errors.Is(err, ErrNotFound) {
+	if tell := atom.Load(&s.lost); tell != nil && errors.Is(err, ErrNotFound) {
 		(*tell)(blob)
 	}
 	return nil, err

@@ -5,10 +5,10 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/national"
 )
 
@@ -88,6 +88,6 @@ func faultyIDs(problems []form.Problem) string {
 	for _, p := range problems {
 		ids = append(ids, cmp.Or(p.Field, p.Message.VI))
 	}
-	slices.Sort(ids)
+	sorting.Sort(ids)
 	return strings.Join(ids, ", ")
 }

@@ -3,11 +3,11 @@ package bridge
 import (
 	"context"
 	"errors"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/provider/probe"
 	"motcua/node/national"
 	"motcua/node/notice"
@@ -56,7 +56,7 @@ type Bridge struct {
 	InCharge   func(directory.Procedure, directory.OfficeCode) bool
 	Leads      func(directory.Account) bool
 
-	nation atomic.Pointer[Nation]
+	nation atom.Pointer[Nation]
 	health healthState
 	visits visitsState
 	queue  queueState
@@ -69,14 +69,14 @@ const renamed store.Book[national.Names] = "bridge/names"
 // Connect has the bridge use a client from now on, none for nil.
 func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
 	if c == nil {
-		b.nation.Store(nil)
+		atom.Store(&b.nation, nil)
 		return
 	}
 	c.Names = func() national.Names {
 		names, _ := get(b.Line, renamed, "") // without them the nation refuses, and that is shown
 		return names
 	}
-	b.nation.Store(&Nation{c, c, c, c, patience, c})
+	atom.Store(&b.nation, &Nation{c, c, c, c, patience, c})
 	visitsOf(b).ringAll()
 	mailOf(b).hurry()
 	queueOf(b).wake.Send()
@@ -84,7 +84,7 @@ func (b *Bridge) Connect(c *national.Client, patience time.Duration) {
 
 // connected returns the nation, or why this node does not speak with it.
 func (b *Bridge) connected() (*Nation, error) {
-	if n := b.nation.Load(); n != nil && b.IsBridge() {
+	if n := atom.Load(&b.nation); n != nil && b.IsBridge() {
 		return n, nil
 	}
 	return nil, directory.Errorf("bridge", directory.NotFound,

@@ -3,13 +3,13 @@ package bridge
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/national"
 )
 
@@ -22,7 +22,7 @@ type shelf struct {
 func shelfOf(b *Bridge) *shelf { return &shelf{b, &b.shelf} }
 
 type shelfState struct {
-	refusal atomic.Pointer[string] // why the nation does not give it
+	refusal atom.Pointer[string] // why the nation does not give it
 
 	mu      sync.Mutex
 	next    time.Time
@@ -52,7 +52,7 @@ func (s *shelf) refresh(ctx context.Context, n *Nation) {
 	}
 	list, err := n.Catalogue.Procedures(ctx)
 	if national.IsRefusal(err) {
-		s.refusal.Store(new(national.Short(err.Error())))
+		atom.Store(&s.refusal, new(national.Short(err.Error())))
 	}
 	if !errors.Is(err, national.ErrNoCatalogue) && healthOf(s.Bridge).note(err) != nil {
 		s.refreshAt(s.Now().Add(time.Minute))
@@ -61,7 +61,7 @@ func (s *shelf) refresh(ctx context.Context, n *Nation) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.list, s.next = list, s.Now().Add(day)
-	s.refusal.Store(nil)
+	atom.Store(&s.refusal, nil)
 	clear(s.entries)
 }
 
@@ -104,7 +104,7 @@ func (s *shelf) mismatches() (out []Mismatch, compared bool) {
 		}
 		delete(theirs, p.Code)
 	}
-	for _, code := range slices.Sorted(maps.Keys(theirs)) {
+	for _, code := range sorting.Keys(theirs) {
 		out = append(out, Mismatch{Code: national.Short(code), Theirs: national.Short(theirs[code])})
 	}
 	return out, true

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/national"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -52,12 +54,12 @@ func (b *Bridge) Differences(office string, page int) (d Differences, err error)
 		return Differences{Bridge: b.bridge()}, nil
 	}
 	d = healthOf(b).standing()
-	if why := mailOf(b).refusal.Load(); why != nil {
+	if why := atom.Load(&mailOf(b).refusal); why != nil {
 		d.Fault = *why
 	}
 	if office == "" {
 		d.Catalogue, d.CatalogueCompared = shelfOf(b).mismatches()
-		if why := shelfOf(b).refusal.Load(); why != nil {
+		if why := atom.Load(&shelfOf(b).refusal); why != nil {
 			d.Fault = cmp.Or(d.Fault, *why)
 		}
 	}
@@ -99,7 +101,7 @@ func (d *Differences) read(t *store.Tx, office string, now time.Time) (err error
 		}
 		return true, nil
 	}))
-	slices.SortStableFunc(d.Dossiers, func(x, y Waiting) int { return cmp.Compare(x.Since, y.Since) })
+	sorting.SortStableFunc(d.Dossiers, func(x, y Waiting) int { return cmp.Compare(x.Since, y.Since) })
 	return cmp.Or(err, mended.Each(t, "", "", func(_ string, w Waiting) (bool, error) {
 		recent := now.Sub(time.UnixMilli(w.Since)) < 7*day
 		if recent && (office == "" || w.Office == office) {

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"motcua/crypto/job"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/store"
@@ -25,9 +27,9 @@ func mailOf(b *Bridge) *mail { return &mail{b, &b.mail} }
 
 type mailState struct {
 	wake      job.Signal
-	notBefore atomic.Int64           // Unix milliseconds
-	retryAll  atomic.Bool            // every stray letter is to be tried again
-	refusal   atomic.Pointer[string] // why the nation gives no letters
+	notBefore atomic.Int64         // Unix milliseconds
+	retryAll  atomic.Bool          // every stray letter is to be tried again
+	refusal   atom.Pointer[string] // why the nation gives no letters
 	retried   time.Time
 	misses    int // calls for letters in a row that have failed
 
@@ -71,8 +73,8 @@ func (m *mail) fetch(ctx context.Context, n *Nation) error {
 		return nil
 	}
 	m.misses = 0
-	m.refusal.Store(nil)
-	slices.SortFunc(letters, func(a, b national.Letter) int { return cmp.Compare(a.Number, b.Number) })
+	atom.Store(&m.refusal, nil)
+	sorting.SortFunc(letters, func(a, b national.Letter) int { return cmp.Compare(a.Number, b.Number) })
 	for _, l := range letters {
 		if l.Number <= last {
 			continue
@@ -88,7 +90,7 @@ func (m *mail) fetch(ctx context.Context, n *Nation) error {
 
 // ping finds out whether the nation answers, unless another call has just shown it.
 func (m *mail) ping(ctx context.Context, n *Nation) {
-	if m.refusal.Store(nil); healthOf(m.Bridge).answeredWithin(pingEvery) {
+	if atom.Store(&m.refusal, nil); healthOf(m.Bridge).answeredWithin(pingEvery) {
 		return
 	}
 	if err := healthOf(m.Bridge).note(n.client.Ping(ctx)); errors.Is(err, national.ErrSignIn) {
@@ -99,7 +101,7 @@ func (m *mail) ping(ctx context.Context, n *Nation) {
 // missed takes note of a call for letters that has failed.
 func (m *mail) missed(ctx context.Context, n *Nation, err error) {
 	if m.misses++; national.IsRefusal(err) || m.misses >= minFailures {
-		m.refusal.Store(new(national.Short(err.Error())))
+		atom.Store(&m.refusal, new(national.Short(err.Error())))
 	}
 	switch {
 	case errors.Is(err, national.ErrSilent): // one silent service is no outage

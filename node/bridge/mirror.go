@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -256,7 +257,7 @@ func (ms *Mirrors) MayHandOut(a directory.Account, m Mirror) bool {
 	return ms.MayHand(a)
 }
 
-func (ms *Mirrors) each(b store.Book[Mirror], a directory.Account, f func(Mirror)) error {
+func eachMirror(ms *Mirrors, b store.Book[Mirror], a directory.Account, f func(Mirror)) error {
 	sees := ms.seenBy(a)
 	return ms.Store.View(func(t *store.Tx) error {
 		return b.Each(t, "", "", func(_ string, m Mirror) (bool, error) {
@@ -270,13 +271,13 @@ func (ms *Mirrors) each(b store.Book[Mirror], a directory.Account, f func(Mirror
 
 // List returns those that somebody sees and that fit: results to hand over first, then the last changed.
 func (ms *Mirrors) List(a directory.Account, fits func(Mirror) bool) (out []Mirror, err error) {
-	err = ms.each(mirrors, a, func(m Mirror) {
+	err = eachMirror(ms, mirrors, a, func(m Mirror) {
 		if fits(m) {
 			out = append(out, m)
 		}
 	})
 	rank := map[national.State]int{national.Done: -1}
-	slices.SortStableFunc(out, func(x, y Mirror) int {
+	sorting.SortStableFunc(out, func(x, y Mirror) int {
 		return cmp.Or(rank[x.Standing()]-rank[y.Standing()], cmp.Compare(y.Changed, x.Changed))
 	})
 	return out, err
@@ -304,7 +305,7 @@ func (ms *Mirrors) Search(a directory.Account, search string, n int) (out []Mirr
 
 // Ready counts the results that wait to be handed over, of those that somebody sees.
 func (ms *Mirrors) Ready(a directory.Account) (n int, err error) {
-	err = ms.each(ready, a, func(Mirror) { n++ })
+	err = eachMirror(ms, ready, a, func(Mirror) { n++ })
 	return n, err
 }
 

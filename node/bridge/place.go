@@ -19,6 +19,7 @@ import (
 	"motcua/node/credit"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -92,7 +93,7 @@ func readAs[T any](ctx context.Context, p *placing, pass func(context.Context, T
 func requireFields(p *placing, holds map[string]bool) error {
 	maps.DeleteFunc(holds, func(_ string, ok bool) bool { return ok })
 	if len(holds) > 0 {
-		return p.stray(BadField, strings.Join(slices.Sorted(maps.Keys(holds)), ", "))
+		return p.stray(BadField, strings.Join(sorting.Keys(holds), ", "))
 	}
 	return nil
 }

@@ -6,13 +6,13 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"maps"
 	"net/http"
 	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/national"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -169,7 +169,7 @@ func (m *mail) takeFiling(ctx context.Context, n *Nation, p national.Push) (nati
 // filingID is the same for a repeat.
 func filingID(p national.Push) string {
 	content := jsonOf(p.Filing)
-	for _, id := range slices.Sorted(maps.Keys(p.Files)) {
+	for _, id := range sorting.Keys(p.Files) {
 		content = append(content, digest.Of(p.Files[id]).String()...)
 	}
 	return digest.Of(content).String()

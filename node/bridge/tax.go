@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/peer"
@@ -43,7 +44,7 @@ const (
 
 func taxesOf(t *store.Tx, root digest.Digest) ([]TaxNews, error) {
 	all, err := taxes.List(t, root.String()+"/", national.MaxTaxes)
-	slices.SortStableFunc(all, func(a, b TaxNews) int { return cmp.Compare(a.Received, b.Received) })
+	sorting.SortStableFunc(all, func(a, b TaxNews) int { return cmp.Compare(a.Received, b.Received) })
 	return all, err
 }
 
@@ -96,7 +97,7 @@ func (br *Branch) othersOf(d ledger.Tree) []string {
 			all = append(all, e.Event.Office)
 		}
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(o string) bool {
 		return o == string(br.Code) || br.IsClosed(directory.OfficeCode(o))
 	})
@@ -148,7 +149,7 @@ type Unrecorded struct {
 // Unrecorded lists those at which an officer of this office has a notice or a payment to record.
 func (br *Branch) Unrecorded() (out []Unrecorded, _ error) {
 	out, _, err := br.sortUnrecorded()
-	slices.SortStableFunc(out, func(a, b Unrecorded) int { return cmp.Compare(a.Since, b.Since) })
+	sorting.SortStableFunc(out, func(a, b Unrecorded) int { return cmp.Compare(a.Since, b.Since) })
 	return out, err
 }
 

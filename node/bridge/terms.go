@@ -3,12 +3,12 @@ package bridge
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/input"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/national"
 	"motcua/node/premises"
 )
@@ -26,7 +26,7 @@ type Terms struct {
 
 // nationalCode is the code by which the nation knows an office.
 func (t Terms) nationalCode(own string) string {
-	for _, theirs := range slices.Sorted(maps.Keys(t.Codes)) {
+	for _, theirs := range sorting.Keys(t.Codes) {
 		if string(t.Codes[theirs]) == own {
 			return string(theirs)
 		}
@@ -69,7 +69,7 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 	if !slices.ContainsFunc(t.Offices, func(o directory.Office) bool { return o.Code == terms.Bridge }) {
 		found(catalogue.BadAnnex, "bridge", fmt.Sprintf("no office has the code %q", terms.Bridge))
 	}
-	for _, theirs := range slices.Sorted(maps.Keys(terms.Codes)) {
+	for _, theirs := range sorting.Keys(terms.Codes) {
 		own := terms.Codes[theirs]
 		if err := theirs.Validate(); err != nil {
 			found(catalogue.BadAnnex, "codes", err.Error())

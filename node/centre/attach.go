@@ -5,13 +5,13 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"maps"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/steward"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formfile"
 )
 
@@ -100,7 +100,7 @@ func KeptFileFindings(c catalogue.Catalogue, annexes []directory.Annex, t catalo
 	for _, e := range c.Entries {
 		before := AttachedIn(t.Annexes, e.Code, t.On)
 		after := AttachedIn(annexes, e.Code, max(t.On, e.Valid.From))
-		for _, id := range slices.Sorted(maps.Keys(after)) {
+		for _, id := range sorting.Keys(after) {
 			renamed := formfile.DocumentName(newest[e.Code], id).VI != formfile.DocumentName(e.Procedure, id).VI
 			if renamed && before[id] == after[id] {
 				out = append(out, catalogue.Finding{

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/holiday"
+	"motcua/node/internal/base/sorting"
 )
 
 // YearOf returns the year of a date in the draft, which must be there.
@@ -29,8 +30,8 @@ func decide(y *directory.CalendarYear, decision string) {
 
 // SortYear orders the days of a year.
 func SortYear(y *directory.CalendarYear) {
-	slices.SortFunc(y.Off, func(a, b directory.DayOff) int { return strings.Compare(string(a.Date), string(b.Date)) })
-	slices.Sort(y.Worked)
+	sorting.SortFunc(y.Off, func(a, b directory.DayOff) int { return strings.Compare(string(a.Date), string(b.Date)) })
+	sorting.Sort(y.Worked)
 }
 
 // checkRemoved refuses the removal of a day that offices would count as off all the same.

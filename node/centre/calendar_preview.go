@@ -3,12 +3,12 @@ package centre
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
 	"motcua/directory"
 	"motcua/directory/state"
 	"motcua/node/calendar"
+	"motcua/node/internal/base/sorting"
 )
 
 // CalendarPreview is what a draft would move. No due date that was given moves by itself: Later counts the dossiers
@@ -111,6 +111,6 @@ func (p *CalendarPreview) dossiers(old, next *calendar.Calendar, open []state.Op
 			p.Offices = append(p.Offices, *o)
 		}
 	}
-	slices.SortFunc(p.Dates, func(a, b MovedDate) int { return cmp.Compare(a.Due, b.Due) })
-	slices.SortFunc(p.Offices, func(a, b MovedOffice) int { return cmp.Compare(a.Office, b.Office) })
+	sorting.SortFunc(p.Dates, func(a, b MovedDate) int { return cmp.Compare(a.Due, b.Due) })
+	sorting.SortFunc(p.Offices, func(a, b MovedOffice) int { return cmp.Compare(a.Office, b.Office) })
 }

@@ -12,6 +12,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/khanhhoa"
 	"motcua/directory/tariff"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formfile"
 )
 
@@ -41,7 +42,7 @@ func Records(t catalogue.Tables) (out []Record) {
 	for _, p := range procedures {
 		out = append(out, Record{Procedure: p, Card: book.Of(p), Marks: marks.Of(p), Open: open[p.Code]})
 	}
-	slices.SortStableFunc(out, func(a, b Record) int { return cmp.Or(card.ByRank(a.Card, b.Card), b.Open-a.Open) })
+	sorting.SortStableFunc(out, func(a, b Record) int { return cmp.Or(card.ByRank(a.Card, b.Card), b.Open-a.Open) })
 	for _, l := range book.Listed(procedures) {
 		p := directory.Procedure{Code: l.Code, Name: l.Name, Field: l.Field, Level: l.Level}
 		out = append(out, Record{Procedure: p, Card: l.Card, Listed: true})
@@ -132,7 +133,7 @@ func (e Edits) annexNames() (names []string) {
 	if len(e.Rates) > 0 {
 		names = append(names, tariff.Annex)
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	return slices.Compact(names)
 }
 

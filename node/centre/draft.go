@@ -18,6 +18,7 @@ import (
 	"motcua/directory/law"
 	"motcua/directory/reform"
 	"motcua/directory/steward"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formprint"
 )
 
@@ -165,7 +166,7 @@ func (d *Draft) Items() []string {
 	for _, a := range d.Annexes {
 		add(a)
 	}
-	slices.Sort(items)
+	sorting.Sort(items)
 	return items
 }
 

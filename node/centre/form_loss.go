@@ -10,6 +10,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/steward"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formedit"
 	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/catalogue/terms"
@@ -84,7 +85,7 @@ func lostReadings(rules terms.Rules, old, now *form.Form) (lost []form.Field) {
 		}
 	}
 
-	for _, id := range slices.Sorted(maps.Keys(read)) {
+	for _, id := range sorting.Keys(read) {
 		q, had := old.Field(id)
 		kept, _ := now.Field(id)
 		isGone := func(o form.Option) bool {

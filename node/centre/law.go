@@ -3,7 +3,6 @@ package centre
 import (
 	"cmp"
 	"encoding/json"
-	"maps"
 	"slices"
 
 	"motcua/directory"
@@ -13,6 +12,7 @@ import (
 	"motcua/node/complaint"
 	"motcua/node/counter"
 	"motcua/node/formset"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/resultdoc"
 )
 
@@ -95,7 +95,7 @@ func ruleUses(t catalogue.Tables, day directory.Date) (out []law.Use) {
 func itemsOf(body []byte) (out []json.RawMessage) {
 	var members map[string]json.RawMessage
 	json.Unmarshal(body, &members) // what is no object has no items
-	for _, name := range slices.Sorted(maps.Keys(members)) {
+	for _, name := range sorting.Keys(members) {
 		var list []json.RawMessage
 		if json.Unmarshal(members[name], &list) != nil {
 			list = []json.RawMessage{members[name]}

@@ -3,13 +3,13 @@ package centre
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/directory/reform"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/text"
 )
 
@@ -96,7 +96,7 @@ func (w previewWords) whole() Chapter {
 			c.add(w.l.T("reform.count."+what), w.l.Number(int64(n)))
 		}
 	}
-	slices.Sort(decrees)
+	sorting.Sort(decrees)
 	c.add(w.l.T("centre.f.decision"), slices.Compact(decrees)...)
 	return c
 }
@@ -133,7 +133,7 @@ func (w previewWords) gaps() Chapter {
 		about[g.Kind] = append(about[g.Kind], g.About)
 	}
 	for _, grave := range []bool{true, false} {
-		for _, k := range slices.Sorted(maps.Keys(about)) {
+		for _, k := range sorting.Keys(about) {
 			if k.Grave() == grave {
 				c.Items = append(c.Items, Item{w.l.T("reform.gap." + string(k)), []string{names(w, about[k])}, grave})
 			}
@@ -166,7 +166,7 @@ func (w previewWords) closing() Chapter {
 		if e.Dossiers+e.Asked > 0 {
 			lines = append(lines, w.l.T("reform.dossiers", e.Dossiers, e.Asked))
 		}
-		for _, to := range slices.Sorted(maps.Keys(e.After.Staff)) {
+		for _, to := range sorting.Keys(e.After.Staff) {
 			lines = append(lines, w.l.T("reform.staff", e.After.Staff[to], w.name(string(to))))
 		}
 		if e.Portal != "" && len(e.After.To) > 0 {

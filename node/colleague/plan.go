@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/people"
 	"motcua/node/text"
 )
@@ -52,7 +52,7 @@ func (m Maker) Plan(may Allowance, rows []Row) (all []Entry, faults []Fault) {
 func PlanForProvince(
 	office directory.OfficeCode, fields []directory.Field, staff []directory.Account, rows []Row,
 ) ([]Entry, []Fault) {
-	return plan(office, fields, Allowance{slices.Sorted(maps.Keys(roleWords)), len(rows), staff}, rows)
+	return plan(office, fields, Allowance{sorting.Keys(roleWords), len(rows), staff}, rows)
 }
 
 func plan(
@@ -288,7 +288,7 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 	if s.Most < 0 {
 		bad("most", "want 0 or more")
 	}
-	for _, code := range slices.Sorted(maps.Keys(s.Offices)) {
+	for _, code := range sorting.Keys(s.Offices) {
 		if s.Offices[code] < 0 ||
 			!slices.ContainsFunc(t.Offices, func(o directory.Office) bool { return o.Code == code }) {
 			bad("offices."+string(code), "want the code of an office, and 0 or more")

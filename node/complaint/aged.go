@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -104,5 +105,5 @@ func (r *Register) ServeDisputed(_ context.Context, from string, _ bool) (codes 
 			codes = append(codes, c.Dossier)
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(codes))), err
+	return slices.Compact(sorting.Sorted(codes)), err
 }

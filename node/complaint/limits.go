@@ -4,11 +4,11 @@ import (
 	_ "embed"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/node/internal/base/sorting"
 )
 
 // Annex names the annex of the catalogue that has the time limits.
@@ -55,7 +55,7 @@ func Lint(body []byte, _ catalogue.Tables) (out []catalogue.Finding) {
 		require(false, "", err.Error())
 		return out
 	}
-	kinds := slices.Sorted(maps.Keys(all))
+	kinds := sorting.Keys(all)
 	require(slices.Equal(kinds, []Kind{Appeal, Complaint, Feedback}), "", "give feedback, complaint and appeal")
 	for _, k := range kinds {
 		limit := func(name string, l directory.Limit, optional bool) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
@@ -39,8 +40,8 @@ func (c Case) wasSentTo(office string) bool {
 }
 
 // listed reads the cases of an index whose names lie between two prefixes, and keeps some of them.
-func (r *Register) listed(
-	index store.Book[string], first, last string, keep func(name string, c Case) bool,
+func listed(
+	r *Register, index store.Book[string], first, last string, keep func(name string, c Case) bool,
 ) (out []Case, err error) {
 	err = r.Store.View(func(t *store.Tx) error {
 		return index.Each(t, "", first, func(name, code string) (bool, error) {
@@ -66,14 +67,14 @@ func (r *Register) Waiting(a directory.Account) ([]Case, error) {
 }
 
 func (r *Register) waiting() ([]Case, error) {
-	all, err := r.listed(open, "", "", func(_ string, c Case) bool { return r.holds(c) && c.Open() })
-	slices.SortFunc(all, func(a, b Case) int { return a.Due().Compare(b.Due()) })
+	all, err := listed(r, open, "", "", func(_ string, c Case) bool { return r.holds(c) && c.Open() })
+	sorting.SortFunc(all, func(a, b Case) int { return a.Due().Compare(b.Due()) })
 	return all, err
 }
 
 // Overdue lists the cases with which this office is late. The caller shows their contents to nobody.
 func (r *Register) Overdue() ([]Case, error) {
-	return r.listed(open, "", "", func(_ string, c Case) bool { return r.holds(c) && c.Overdue(r.Now()) })
+	return listed(r, open, "", "", func(_ string, c Case) bool { return r.holds(c) && c.Overdue(r.Now()) })
 }
 
 // Received lists the cases that [Register.Count] counts and the inherited ones, the latest first.
@@ -84,12 +85,12 @@ func (r *Register) Received(a directory.Account, from, to directory.Date) ([]Cas
 	all, err := r.received(from, to)
 	inherited, errInherited := r.inherited(from, to)
 	all = append(all, inherited...)
-	slices.SortFunc(all, func(a, b Case) int { return cmp.Compare(b.Arrival().At, a.Arrival().At) })
+	sorting.SortFunc(all, func(a, b Case) int { return cmp.Compare(b.Arrival().At, a.Arrival().At) })
 	return all, errors.Join(err, errInherited)
 }
 
 func (r *Register) received(from, to directory.Date) ([]Case, error) {
-	return r.listed(byArrival, string(from), string(to), func(name string, c Case) bool {
+	return listed(r, byArrival, string(from), string(to), func(name string, c Case) bool {
 		return r.holds(c) && strings.HasPrefix(name, string(dayOf(c.Arrival())))
 	})
 }
@@ -106,7 +107,7 @@ func (r *Register) Mine(id directory.AccountID) ([]Case, error) {
 		}
 		return err
 	})
-	slices.SortStableFunc(all, func(a, b Case) int { return cmp.Compare(b.Entries[0].At, a.Entries[0].At) })
+	sorting.SortStableFunc(all, func(a, b Case) int { return cmp.Compare(b.Entries[0].At, a.Entries[0].At) })
 	return all, err
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/replication"
@@ -51,7 +52,7 @@ func (r *Register) MineAt(
 			offices = append(slices.Clip(offices), directory.OfficeCode(c.Holder()))
 		}
 	}
-	offices = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(offices))),
+	offices = slices.DeleteFunc(slices.Compact(sorting.Sorted(offices)),
 		func(o directory.OfficeCode) bool { return o == "" || o == r.Code })
 	ctx, cancel := context.WithTimeout(ctx, premises.AskTime)
 	defer cancel()
@@ -66,7 +67,7 @@ func (r *Register) MineAt(
 	}
 	asking.Wait()
 	all = append(all, slices.DeleteFunc(slices.Concat(lists...), func(c Case) bool { return c.Validate() != nil })...)
-	slices.SortStableFunc(all, func(a, b Case) int {
+	sorting.SortStableFunc(all, func(a, b Case) int {
 		return cmp.Or(cmp.Compare(b.Entries[0].At, a.Entries[0].At), cmp.Compare(a.Code, b.Code), Compare(b, a))
 	})
 	return slices.CompactFunc(all, func(a, b Case) bool { return a.Code == b.Code }), err

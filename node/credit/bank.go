@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/httpclient"
 	"motcua/node/national"
 	"motcua/node/notice"
@@ -54,22 +55,22 @@ const cursors store.Book[string] = "credit/cursors" // by bank and account
 
 // Connect has a bank asked from now on, none for nil.
 func (cs *Credits) Connect(b Bank) {
-	cs.bank.Store(&b)
-	cs.feed.Store(nil)
-	cs.contact.Store(&Contact{Connected: b != nil})
+	atom.Store(&cs.bank, &b)
+	atom.Store(&cs.feed, nil)
+	atom.Store(&cs.contact, &Contact{Connected: b != nil})
 	cs.wake.Send()
 }
 
 // Contact tells how the last call to the bank went.
 func (cs *Credits) Contact() Contact {
-	if c := cs.contact.Load(); c != nil {
+	if c := atom.Load(&cs.contact); c != nil {
 		return *c
 	}
 	return Contact{}
 }
 
 func (cs *Credits) askBank(ctx context.Context) {
-	b, before := cs.bank.Load(), cs.contact.Load()
+	b, before := atom.Load(&cs.bank), atom.Load(&cs.contact)
 	if b == nil || *b == nil {
 		return
 	}
@@ -80,7 +81,7 @@ func (cs *Credits) askBank(ctx context.Context) {
 	if err := cs.fetch(ctx, *b); err != nil {
 		c.Answered, c.Fault = cs.Contact().Answered, national.Short(err.Error())
 	}
-	cs.contact.CompareAndSwap(before, &c)
+	atom.CompareAndSwap(&cs.contact, before, &c)
 }
 
 // fetch asks about the office's account, and about those of the last month.

@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -121,10 +121,10 @@ type Credits struct {
 
 	booking sync.Mutex // held while a stored credit is changed
 	wake    job.Signal
-	bank    atomic.Pointer[Bank]
-	contact atomic.Pointer[Contact]
+	bank    atom.Pointer[Bank]
+	contact atom.Pointer[Contact]
 
-	feed     atomic.Pointer[Feed]
+	feed     atom.Pointer[Feed]
 	followed job.Signal
 }
 

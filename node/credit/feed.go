@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/node/internal/base/atom"
 	"motcua/node/national"
 	"motcua/node/store"
 	"motcua/node/till"
@@ -24,15 +25,15 @@ type Feed interface {
 
 // Follow has a feed read in the place of any bank or feed before.
 func (cs *Credits) Follow(f Feed) {
-	cs.bank.Store(nil)
-	cs.feed.Store(&f)
-	cs.contact.Store(&Contact{Connected: true, Provider: f.Name()})
+	atom.Store(&cs.bank, nil)
+	atom.Store(&cs.feed, &f)
+	atom.Store(&cs.contact, &Contact{Connected: true, Provider: f.Name()})
 	cs.followed.Send()
 }
 
 // followFeed is a job of its own, for booking must not make the feed miss its turn.
 func (cs *Credits) followFeed(ctx context.Context) (time.Duration, error) {
-	f := cs.feed.Load()
+	f := atom.Load(&cs.feed)
 	if f == nil {
 		return time.Hour, nil
 	}
@@ -44,7 +45,7 @@ func (cs *Credits) followFeed(ctx context.Context) (time.Duration, error) {
 }
 
 func (cs *Credits) readFeed(ctx context.Context) {
-	f, before := cs.feed.Load(), cs.contact.Load()
+	f, before := atom.Load(&cs.feed), atom.Load(&cs.contact)
 	accounts, err := cs.Accounts()
 	if f == nil || err == nil && len(accounts) == 0 {
 		return
@@ -56,7 +57,7 @@ func (cs *Credits) readFeed(ctx context.Context) {
 	if err != nil {
 		c.Answered, c.Fault = cs.Contact().Answered, national.Short(err.Error())
 	}
-	cs.contact.CompareAndSwap(before, &c)
+	atom.CompareAndSwap(&cs.contact, before, &c)
 }
 
 func (cs *Credits) fetchFeed(ctx context.Context, f Feed, accounts []string) error {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -29,7 +30,7 @@ func (cs *Credits) recorded(h ledger.Held, b dossier.Bill, c Credit, checked boo
 	if err != nil {
 		return nil, err
 	}
-	slices.SortStableFunc(all, func(p, q dossier.Payment) int { return cmp.Compare(q.Amount, p.Amount) })
+	sorting.SortStableFunc(all, func(p, q dossier.Payment) int { return cmp.Compare(q.Amount, p.Amount) })
 	// The desk sees the bank's account. It records the platform's money only when the list has asked it to.
 	deskKnew := c.Notice.Source != Platform || c.Why == refusal("credit.no_receipt", h.State.Code).Message
 	for _, p := range all {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // mendedShown is for how long a mended damage is still reported: its disk may be failing.
@@ -50,7 +52,7 @@ func Groups(all []Damage, now time.Time) []Group {
 		out[i].add(d)
 	}
 	rank := func(g Group) int { return slices.Index([]State{Open, Mended, Settled}, g.State) }
-	slices.SortStableFunc(out, func(a, b Group) int { return cmp.Or(rank(a)-rank(b), a.Since.Compare(b.Since)) })
+	sorting.SortStableFunc(out, func(a, b Group) int { return cmp.Or(rank(a)-rank(b), a.Since.Compare(b.Since)) })
 	return out
 }
 

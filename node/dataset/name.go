@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 )
 
 // The bounds of names, in bytes. PostgreSQL takes 63.
@@ -101,7 +102,7 @@ func fieldTables(fields []directory.Field) map[string]string {
 		taken[t.Name] = true
 	}
 	byID := func(a, b directory.Field) int { return strings.Compare(a.ID, b.ID) }
-	for _, f := range slices.SortedFunc(slices.Values(fields), byID) {
+	for _, f := range sorting.SortedFunc(fields, byID) {
 		out[f.ID] = taken.claim(identifier(f.Name.VI, maxField))
 	}
 	return out

@@ -10,6 +10,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/formula"
@@ -236,7 +237,7 @@ func chainsAfter(t *store.Tx, after digest.Digest) ([]digest.Digest, error) {
 	certified, err := certify.ChainsAfter(t, after, batchSize)
 	paid, errPaid := till.ExtractedAfter(t, after, batchSize)
 	all := slices.Concat(here, certified, paid)
-	slices.SortFunc(all, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
+	sorting.SortFunc(all, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
 	all = slices.Compact(all)
 	return all[:min(len(all), batchSize)], errors.Join(errHere, err, errPaid)
 }

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 )
@@ -50,11 +51,11 @@ func (src Source) Settle(t Terms) (Terms, error) {
 		}
 		if i < 0 {
 			return t, fmt.Errorf("no field %q; the catalogue has: %s", typed,
-				strings.Join(slices.Sorted(maps.Values(fieldTables(known))), ", "))
+				strings.Join(sorting.Sorted(slices.Collect(maps.Values(fieldTables(known)))), ", "))
 		}
 		ids = append(ids, known[i].ID)
 	}
-	slices.Sort(ids)
+	sorting.Sort(ids)
 	t.Office, t.Fields = src.Code, slices.Compact(ids)
 	t.Recipient, t.Basis = input.Line(t.Recipient), input.Line(t.Basis)
 	return t, t.Validate()

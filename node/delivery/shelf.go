@@ -15,6 +15,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -112,7 +113,7 @@ func (sh *Shelf) Waiting(a directory.Account) (out []Item, err error) {
 		})
 	})
 	out = slices.DeleteFunc(out, func(i Item) bool { return !i.Waits() || !sh.mayReturn(a, i.Offer) })
-	slices.SortFunc(out, func(a, b Item) int { return cmp.Compare(a.Arrived, b.Arrived) })
+	sorting.SortFunc(out, func(a, b Item) int { return cmp.Compare(a.Arrived, b.Arrived) })
 	return out, err
 }
 

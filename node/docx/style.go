@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/printout"
 )
 
@@ -156,6 +157,6 @@ func tabsOf(ps properties) (out []printout.Tab) {
 			seen[at] = true
 		}
 	}
-	slices.SortFunc(out, func(a, b printout.Tab) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortFunc(out, func(a, b printout.Tab) int { return cmp.Compare(a.At, b.At) })
 	return out
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/beevik/etree"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/printout"
 )
 
@@ -102,7 +103,7 @@ func (s stretch) replace(text string) {
 
 // apply makes the edits from the last to the first, so that the offsets of the others stay right.
 func (p *passage) apply() {
-	slices.SortStableFunc(p.edits, func(a, b edit) int { return cmp.Or(a.from-b.from, a.to-b.to) })
+	sorting.SortStableFunc(p.edits, func(a, b edit) int { return cmp.Or(a.from-b.from, a.to-b.to) })
 	unchanged := len(p.text)
 	for _, e := range slices.Backward(p.edits) {
 		e.to = min(e.to, unchanged) // two edits may claim the space between them

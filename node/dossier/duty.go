@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory/course"
 	"motcua/node/act"
+	"motcua/node/internal/base/sorting"
 )
 
 // The clock stands while the tax office sets a financial duty and the applicant meets it. It stands on the chain that
@@ -123,7 +124,7 @@ func withStops(s State, stops ...Stretch) (_ State, added []Stretch) {
 	for _, x := range stops {
 		parts := x.Without(Uncounted(s)...)
 		added, s.Stood = append(added, parts...), slices.Concat(s.Stood, parts)
-		slices.SortFunc(s.Stood, func(a, b Stretch) int { return cmp.Compare(a.From, b.From) })
+		sorting.SortFunc(s.Stood, func(a, b Stretch) int { return cmp.Compare(a.From, b.From) })
 	}
 	return s, added
 }

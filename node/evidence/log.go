@@ -2,12 +2,12 @@ package evidence
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 )
 
 // log checks the places of events in their node's log, and finds out since when each was there for others to see.
@@ -34,7 +34,7 @@ func (c *checker) log() {
 			all = append(all, seen{v, s.Entries})
 		}
 	}
-	slices.SortFunc(all, func(a, b seen) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortFunc(all, func(a, b seen) int { return cmp.Compare(a.At, b.At) })
 	for _, s := range all {
 		for _, e := range s.entries {
 			if err := e.Place.Check(s.Log, e.Event); err != nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/provider/probe"
 	"motcua/node/store"
 )
@@ -53,7 +54,7 @@ func (ws *Webhooks) reach(ctx context.Context, w store.Webhook) probe.Finding {
 
 func (ws *Webhooks) deliveries(w store.Webhook) probe.Finding {
 	const check = "delivering events"
-	if v, failing := ws.failures.Load(revisionOf(w)); failing {
+	if v, failing := cache.Load(&ws.failures, revisionOf(w)); failing {
 		return probe.Finding{
 			Check: check, Verdict: probe.Differs, Says: "the last attempt failed: " + v.Cause,
 			Remedy: "Tell whoever runs the receiving program. Its events wait, and none is lost.",

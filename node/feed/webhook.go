@@ -108,7 +108,7 @@ func (ws *Webhooks) check(ctx context.Context, key string) error {
 // Get returns the webhook of a key, which has no URL if there is none. Its Failure is zero while all is well.
 func (ws *Webhooks) Get(key string) (w store.Webhook, f Failure, err error) {
 	err = ws.Feed.Store.View(func(t *store.Tx) error { w, err = t.Feed().Webhook(key); return err })
-	f, _ = ws.failures.Load(revisionOf(w))
+	f, _ = cache.Load(&ws.failures, revisionOf(w))
 	return w, f, err
 }
 
@@ -136,7 +136,7 @@ func (ws *Webhooks) stopOthers(running map[revision]func(), wanted []store.Webho
 		if !slices.ContainsFunc(wanted, func(w store.Webhook) bool { return revisionOf(w) == r }) {
 			stop()
 			delete(running, r)
-			ws.failures.Delete(r)
+			cache.Delete(&ws.failures, r)
 		}
 	}
 }
@@ -178,7 +178,7 @@ func (d *delivery) follow(ctx context.Context) (time.Duration, error) {
 		d.Feed.Log.Warn("a webhook takes no events; they wait", "key", d.hook.Key, "err", err)
 	}
 	d.failure.Cause, d.pause = err.Error(), job.Backoff{First: firstPause, Max: longestPause}.Next(d.pause)
-	d.failures.Store(revisionOf(d.hook), d.failure)
+	cache.Store(&d.failures, revisionOf(d.hook), d.failure)
 	if refused, ok := errors.AsType[*refusal](err); ok {
 		d.pause = max(d.pause, refused.retryAfter)
 	}
@@ -214,7 +214,7 @@ func (d *delivery) deliver(ctx context.Context, events []cloudevent.Event) (err 
 		}
 		d.hook.Taken, _ = parseCursor(some[len(some)-1].Cursor)
 		d.failure, d.pause = Failure{}, 0
-		d.failures.Delete(revisionOf(d.hook))
+		cache.Delete(&d.failures, revisionOf(d.hook))
 	}
 	if d.hook.Taken == before {
 		return err

@@ -20,14 +20,14 @@ import (
 // tellMonths tells the months that can be asked for, once all dossiers of before are counted. An office that has
 // closed tells sooner what it has handed over, which counts elsewhere: its machine may be switched off then.
 func (ct *Counter) tellMonths(ctx context.Context) error {
-	if !ct.HasClosed() && ct.months.within(ct, monthsEvery) {
+	if !ct.HasClosed() && toldWithin(ct, &ct.months, monthsEvery) {
 		return nil
 	}
 	months, ready, err := ct.countMonths()
 	if err != nil || !ready {
 		return err
 	}
-	return ct.months.tell(ctx, ct, months, ct.Numbers.ReportFigures)
+	return tellChanges(ctx, ct, &ct.months, months, ct.Numbers.ReportFigures)
 }
 
 // countMonths counts the last months, from the first on in which there was anything.

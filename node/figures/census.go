@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -42,15 +43,17 @@ type lastTold[T comparable] struct {
 	recovery uint64    // the directory's last before that
 }
 
-// within tells whether it has been told in the last while, and has not been recovered since.
-func (l *lastTold[T]) within(ct *Counter, d time.Duration) bool {
+// toldWithin reports whether the directory has been told in the last while, and has not been recovered since.
+func toldWithin[T comparable](ct *Counter, l *lastTold[T], d time.Duration) bool {
 	return !l.at.IsZero() && l.recovery == ct.Reach.Recovery() && ct.Now().Sub(l.at) < d
 }
 
-// tell tells it what it does not know.
-func (l *lastTold[T]) tell(ctx context.Context, ct *Counter, what []T, tell func(context.Context, []T) error) error {
+// tellChanges tells the directory what it does not know.
+func tellChanges[T comparable](
+	ctx context.Context, ct *Counter, l *lastTold[T], what []T, tell func(context.Context, []T) error,
+) error {
 	now, recovery := ct.Now(), ct.Reach.Recovery()
-	if l.within(ct, censusAgain) && slices.Equal(what, l.what) {
+	if toldWithin(ct, l, censusAgain) && slices.Equal(what, l.what) {
 		return nil
 	}
 	if err := ct.Reach.Insist(ctx, premises.CallTime, func(ctx context.Context) error {
@@ -74,7 +77,7 @@ func (ct *Counter) tellOpen(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return ct.counts.tell(ctx, ct, counts, ct.Numbers.ReportOpen)
+	return tellChanges(ctx, ct, &ct.counts, counts, ct.Numbers.ReportOpen)
 }
 
 // openCounts counts the accepted dossiers that this office answers for and that stand in one of the desk's lists.
@@ -95,7 +98,7 @@ func (ct *Counter) openCounts() ([]directory.OpenCount, error) {
 		c.Open = open
 		out = append(out, c)
 	}
-	slices.SortFunc(out, func(a, b directory.OpenCount) int {
+	sorting.SortFunc(out, func(a, b directory.OpenCount) int {
 		return cmp.Or(cmp.Compare(a.Procedure, b.Procedure), cmp.Compare(a.Version, b.Version))
 	})
 	return out[:min(len(out), directory.MaxOpenCounts)], nil

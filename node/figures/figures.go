@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/complaint"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/report"
@@ -104,7 +105,7 @@ func (ct *Counter) Count(actor directory.Account, in Query) (out Table, err erro
 		out.Lines = append(out.Lines, *l)
 	}
 	if len(times) > 0 {
-		slices.Sort(times)
+		sorting.Sort(times)
 		out.Median = times[len(times)/2]
 	}
 	out.AsOf, out.Whole, out.Ready = r.now, !r.hidden, r.ready

@@ -3,12 +3,12 @@ package figures
 import (
 	"cmp"
 	"errors"
-	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -116,7 +116,7 @@ func (ct *Counter) late(actor directory.Account, in Query) (out []counted, err e
 			return nil, err
 		}
 	}
-	slices.SortStableFunc(out, func(a, b counted) int {
+	sorting.SortStableFunc(out, func(a, b counted) int {
 		return cmp.Or(cmp.Compare(b.item.Settled, a.item.Settled), cmp.Compare(a.item.Due, b.item.Due))
 	})
 	return out, nil

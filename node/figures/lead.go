@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"context"
 	"math"
-	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -69,7 +69,7 @@ func (ct *Counter) Quality(ctx context.Context, actor directory.Account, in Quer
 	for _, p := range g.paces {
 		out.Paces = append(out.Paces, *p)
 	}
-	slices.SortFunc(out.Paces, func(a, b Pace) int {
+	sorting.SortFunc(out.Paces, func(a, b Pace) int {
 		return cmp.Or(cmp.Compare(a.Shorter(), b.Shorter()), cmp.Compare(a.Procedure, b.Procedure))
 	})
 	out.Numbers[report.Feedback] = said.Settled + said.Overdue

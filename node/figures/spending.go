@@ -3,12 +3,12 @@ package figures
 import (
 	"bytes"
 	"cmp"
-	"slices"
 	"sync"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/report"
 )
 
@@ -112,7 +112,7 @@ func (ct *Counter) Spendings(actor directory.Account, in Query) (out Spendings, 
 		}
 		return nil
 	})
-	slices.SortFunc(all, func(a, b counted) int { return bytes.Compare(a.chain[:], b.chain[:]) })
+	sorting.SortFunc(all, func(a, b counted) int { return bytes.Compare(a.chain[:], b.chain[:]) })
 	for _, x := range all[:min(len(all), MaxSample)] {
 		if s := ct.spentBy(x); !s.at.IsZero() {
 			out.Chains, out.Each = append(out.Chains, x.chain), append(out.Each, s.Spending)
@@ -153,6 +153,6 @@ func (s Spendings) Gains(pace Pace) (out []Gain) {
 			out = append(out, g)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Gain) int { return cmp.Compare(a.Pace.Took, b.Pace.Took) })
+	sorting.SortStableFunc(out, func(a, b Gain) int { return cmp.Compare(a.Pace.Took, b.Pace.Took) })
 	return out
 }

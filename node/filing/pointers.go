@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -92,7 +93,7 @@ func (p *Pointers) keepersOf(key digest.Digest) []string {
 	for _, office := range all {
 		weight[office] = digest.Of([]byte(key.String() + office)).String()
 	}
-	slices.SortFunc(all, func(a, b string) int { return strings.Compare(weight[a], weight[b]) })
+	sorting.SortFunc(all, func(a, b string) int { return strings.Compare(weight[a], weight[b]) })
 	return all[:min(len(all), keepers)]
 }
 

@@ -14,6 +14,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/directory/search"
 	"motcua/node/guide"
+	"motcua/node/internal/base/sorting"
 )
 
 // Tables is the node's copy of the catalogue.
@@ -99,7 +100,7 @@ func (c *Catalogue) readCards(on directory.Date) {
 		cards[p.Code] = c.Cards.Of(p)
 	}
 	fold.Sort(c.Procedures, func(p directory.Procedure) string { return cards[p.Code].Name(p.Name).VI })
-	slices.SortStableFunc(c.Procedures, func(a, b directory.Procedure) int {
+	sorting.SortStableFunc(c.Procedures, func(a, b directory.Procedure) int {
 		return card.ByRank(cards[a.Code], cards[b.Code])
 	})
 	c.Listed = c.Cards.Listed(c.Procedures)

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/internal/base/sorting"
 )
 
 // Take reads answers that another system gives, as texts by their ids. Unlike [Form.Decode] it passes over nothing: an
@@ -65,7 +66,7 @@ func (f *Form) take(values url.Values, given map[string]string, whole bool) ([]b
 			problems = append(problems, p)
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(asked)) {
+	for _, id := range sorting.Keys(asked) {
 		if v := asked[id].read(values); answered(v) && markOf(v) != markOf(kept[id]) {
 			refused = append(refused, Problem{Field: id, Message: notAsked(asked[id])})
 		}
@@ -95,7 +96,7 @@ func notAsked(q Field) directory.Text {
 // enter puts the given texts into values. It returns the questions that they answer, and what it could not enter.
 func (f *Form) enter(values url.Values, given map[string]string) (asked map[string]Field, refused []Problem) {
 	asked = map[string]Field{}
-	for _, key := range slices.Sorted(maps.Keys(given)) {
+	for _, key := range sorting.Keys(given) {
 		id, text := key, given[key]
 		q, ok := f.Field(id)
 		paired := true

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 )
 
@@ -81,14 +82,14 @@ func (c *compiler) parts(r rawObject, in scope) (parts []Field, err error) {
 		return nil, err
 	}
 	orders := map[string]int{}
-	for _, name := range slices.Sorted(maps.Keys(r.Properties)) {
+	for _, name := range sorting.Keys(r.Properties) {
 		f, order, err := c.field(name, r.Properties[name], slices.Contains(r.Required, name), in)
 		if err != nil {
 			return nil, fmt.Errorf("field %q: %w", name, err)
 		}
 		orders[f.ID], parts = order, append(parts, f)
 	}
-	slices.SortStableFunc(parts, func(a, b Field) int { return cmp.Compare(orders[a.ID], orders[b.ID]) })
+	sorting.SortStableFunc(parts, func(a, b Field) int { return cmp.Compare(orders[a.ID], orders[b.ID]) })
 	return parts, nil
 }
 

@@ -3,13 +3,13 @@ package form
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 )
 
 // DropRow is the box of a row that takes the row away: members.2._drop. No question has such an id.
@@ -101,7 +101,7 @@ func (f Field) numberedRows(values url.Values) (out rows, numbers []int) {
 			typed[n][rest] = v
 		}
 	}
-	for _, n := range slices.Sorted(maps.Keys(typed)) {
+	for _, n := range sorting.Keys(typed) {
 		if len(out) > f.MaxRows || ticked(typed[n].Get(DropRow)) {
 			continue
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory/catalogue"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/letter"
 	"motcua/node/printout"
 )
@@ -84,7 +85,7 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 	whole := BuiltinOn(t.On)
 	maps.Copy(whole.Phrases, s.Phrases)
 	maps.Copy(whole.Forms, s.Forms)
-	for _, k := range slices.Sorted(maps.Keys(whole.Forms)) {
+	for _, k := range sorting.Keys(whole.Forms) {
 		for _, f := range whole.faults(k, whole.Forms[k]) {
 			add(catalogue.BadAnnex, f.path, f.why)
 		}
@@ -112,7 +113,7 @@ func (l *linter) require(ok bool, path, format string, args ...any) {
 func (s Set) faults(k letter.Kind, f Form) []fault {
 	l := linter{phrases: s.Phrases, path: "forms." + string(k)}
 	v, known := vocabularies[k]
-	if l.require(known, "", "no such sheet; there are %v", slices.Sorted(maps.Keys(vocabularies))); !known {
+	if l.require(known, "", "no such sheet; there are %v", sorting.Keys(vocabularies)); !known {
 		return l.found
 	}
 	return l.form(f, v)

@@ -12,10 +12,10 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 	"motcua/node/text"
 )
 
@@ -31,7 +31,7 @@ type Door struct {
 	pulse pulse
 	log   *slog.Logger
 
-	portals atomic.Pointer[[]Portal]
+	portals atom.Pointer[[]Portal]
 	listing sync.Mutex
 	next    time.Time // when the list is fetched again
 }
@@ -46,7 +46,7 @@ func NewDoor(from []string, now func() time.Time, log *slog.Logger) (*Door, erro
 		}
 		d.from = append(d.from, origin)
 	}
-	d.portals.Store(new([]Portal))
+	atom.Store(&d.portals, new([]Portal))
 	d.mux.HandleFunc("GET /", d.lead)
 	d.mux.HandleFunc("GET /front/ask", d.forOffice(d.ask))
 	d.mux.HandleFunc("GET /front/keep", d.forOffice(d.keep))
@@ -73,7 +73,7 @@ func (d *Door) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // offices returns the list as it was last fetched. Only the visitor who finds it old waits for the next.
 func (d *Door) offices(ctx context.Context) []Portal {
-	if known := *d.portals.Load(); len(known) == 0 {
+	if known := *atom.Load(&d.portals); len(known) == 0 {
 		d.listing.Lock()
 	} else if !d.listing.TryLock() {
 		return known
@@ -83,7 +83,7 @@ func (d *Door) offices(ctx context.Context) []Portal {
 		wait := d.fetch(context.WithoutCancel(ctx))
 		d.next = d.pulse.now().Add(wait)
 	}
-	return *d.portals.Load()
+	return *atom.Load(&d.portals)
 }
 
 func (d *Door) fetch(ctx context.Context) (wait time.Duration) {
@@ -96,7 +96,7 @@ func (d *Door) fetch(ctx context.Context) (wait time.Duration) {
 		for _, address := range slices.Backward(d.from) {
 			all = putFirst(all, func(p Portal) bool { return p.Address == address })
 		}
-		d.portals.Store(&all)
+		atom.Store(&d.portals, &all)
 		return listLife
 	}
 	return downFor

@@ -7,11 +7,11 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"sync"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/base/httpclient"
 )
 
@@ -99,16 +99,16 @@ func answering[T any](f func(*http.Request) T) http.Handler {
 // pulse asks sites how they are, and remembers for a moment which did not answer.
 type pulse struct {
 	now  func() time.Time
-	down sync.Map // until when, by address
+	down cache.Map[string, time.Time] // until when, by address
 }
 
 func (p *pulse) of(ctx context.Context, address string) Health {
-	if until, ok := p.down.Load(address); ok && p.now().Before(until.(time.Time)) {
+	if until, ok := cache.Load(&p.down, address); ok && p.now().Before(until) {
 		return Health{}
 	}
 	h, err := call[Health](ctx, address+"/front/health", nil)
 	if err != nil && ctx.Err() == nil {
-		p.down.Store(address, p.now().Add(downFor))
+		cache.Store(&p.down, address, p.now().Add(downFor))
 	}
 	return h
 }

@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+
+	"motcua/node/internal/base/atom"
 )
 
 const (
@@ -44,7 +46,7 @@ func (v *visitor) visit(p Portal) {
 
 // holders are the offices that have a visitor's session.
 func (d *Door) holders(v *visitor) []Portal {
-	return slices.DeleteFunc(slices.Clone(*d.portals.Load()), func(p Portal) bool { return !v.hasBeenAt(p) })
+	return slices.DeleteFunc(slices.Clone(*atom.Load(&d.portals)), func(p Portal) bool { return !v.hasBeenAt(p) })
 }
 
 // ask lends the session to an office. All holders are asked whether it was ended: the door may have been down then.

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 	"motcua/replication/guardian"
 	"motcua/replication/link"
@@ -227,7 +228,7 @@ func (p *purge) guardians() []replication.Name {
 		names = append(names, own.Guardian)
 	}
 	names = append(names, p.st.Former...)
-	slices.Sort(names)
+	sorting.Sort(names)
 	names = slices.DeleteFunc(names, func(n replication.Name) bool { return n == "" || n == p.st.Guardian })
 	return append([]replication.Name{p.st.Guardian}, slices.Compact(names)...)
 }

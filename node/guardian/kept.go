@@ -13,6 +13,7 @@ import (
 
 	"motcua/crypto/disk"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 	"motcua/replication/guardian"
 )
@@ -87,7 +88,7 @@ func keptIn(answers []answer) (all []Kept) {
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Kept) int { return b.Until.Compare(a.Until) })
+	sorting.SortStableFunc(all, func(a, b Kept) int { return b.Until.Compare(a.Until) })
 	return all
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/crypto/record"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 )
 
@@ -40,7 +41,7 @@ func (s *Streamer) offerKey(changed *job.Signal) job.Job {
 }
 
 func (s *Streamer) sortedGuardians() []replication.Name {
-	return slices.Sorted(slices.Values(s.cfg.Guardians()))
+	return sorting.Sorted(s.cfg.Guardians())
 }
 
 func (s *Streamer) takeKey(theirs *record.Record) {

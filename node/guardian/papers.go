@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/blob"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication/guardian"
 )
 
@@ -65,7 +66,7 @@ func (s *Streamer) renewOffer(ctx context.Context, st *state) error {
 	if goesOn {
 		list = append(list, o.rest...)
 	}
-	slices.SortFunc(list, func(a, b blob.Entry) int {
+	sorting.SortFunc(list, func(a, b blob.Entry) int {
 		return cmp.Or(cmp.Compare(a.Size, b.Size), bytes.Compare(a.Name[:], b.Name[:]))
 	})
 	*o = offer{st.Head.Stream, now, slices.CompactFunc(list, func(a, b blob.Entry) bool { return a.Name == b.Name })}

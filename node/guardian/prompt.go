@@ -3,6 +3,8 @@ package guardian
 import (
 	"context"
 	"time"
+
+	"motcua/node/internal/base/atom"
 )
 
 // Work starts a round at once. Housekeeping waits for the round of each minute, so an idle node sends no more.
@@ -17,21 +19,21 @@ const (
 func (s *Streamer) Worked() {
 	s.worked.Add(1)
 	s.unsent.Store(true)
-	if failed := s.failed.Load(); failed == nil || time.Since(*failed) > failedRest {
+	if failed := atom.Load(&s.failed); failed == nil || time.Since(*failed) > failedRest {
 		s.changed.Send()
 	}
 }
 
 // Online tells the streamer that the connection is up. If the last round has failed, it tries again at once.
 func (s *Streamer) Online() {
-	if s.failed.Load() != nil {
+	if atom.Load(&s.failed) != nil {
 		s.changed.Send()
 	}
 }
 
 // Flush sends the last work of a node that stops, unless the last round has failed. The jobs must have ended.
 func (s *Streamer) Flush(ctx context.Context) error {
-	if !s.unsent.Load() || s.failed.Load() != nil || s.Status().Segments == 0 {
+	if !s.unsent.Load() || atom.Load(&s.failed) != nil || s.Status().Segments == 0 {
 		return nil
 	}
 

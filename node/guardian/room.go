@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/directory/folder"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 	"motcua/replication/guardian"
 )
@@ -115,7 +116,7 @@ func (r room) lasts(left int64, used func(sample) int64) float64 {
 	if len(rates) < fewestRates {
 		return farthest
 	}
-	slices.Sort(rates)
+	sorting.Sort(rates)
 	sum := 0.0
 	for _, rate := range rates[1 : len(rates)-1] {
 		sum += rate

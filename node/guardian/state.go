@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/crypto/seal"
 	"motcua/crypto/wire"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 	"motcua/replication/guardian"
 )
@@ -53,7 +54,7 @@ func (s state) guarded() bool {
 
 // letGo adds to the former guardians. The present one is none of them.
 func (s *state) letGo(names ...replication.Name) {
-	all := slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.Former, names))))
+	all := slices.Compact(sorting.Sorted(slices.Concat(s.Former, names)))
 	s.Former = slices.DeleteFunc(all, func(n replication.Name) bool { return n == "" || n == s.Guardian })
 }
 

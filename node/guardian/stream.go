@@ -15,6 +15,7 @@ import (
 	"motcua/crypto/identity"
 	"motcua/crypto/job"
 	"motcua/node/blob"
+	"motcua/node/internal/base/atom"
 	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/guardian"
@@ -105,10 +106,10 @@ type Streamer struct {
 	measured time.Time    // when a round last asked for the guardian's room
 	offer    offer        // guarded by visiting
 
-	worked atomic.Uint64             // commits with work since the start
-	sent   atomic.Uint64             // how many of them the guardian has confirmed
-	unsent atomic.Bool               // work may wait for a round
-	failed atomic.Pointer[time.Time] // when the job's last round failed; nil if it ended well
+	worked atomic.Uint64           // commits with work since the start
+	sent   atomic.Uint64           // how many of them the guardian has confirmed
+	unsent atomic.Bool             // work may wait for a round
+	failed atom.Pointer[time.Time] // when the job's last round failed; nil if it ended well
 
 	moving   sync.Mutex  // held during a move
 	next     *Streamer   // fills the guardian to which the backup moves
@@ -170,15 +171,15 @@ func (s *Streamer) Jobs() []job.Job {
 		err := s.Round(ctx)
 		switch {
 		case err == nil:
-			s.failed.Store(nil)
+			atom.Store(&s.failed, nil)
 			wait = job.Jitter(every, 0.25)
 		case ctx.Err() != nil:
 			s.unsent.Store(true) // for Flush
 		case worked:
-			s.failed.Store(new(time.Now()))
+			atom.Store(&s.failed, new(time.Now()))
 			wait = min(wait, failedRest)
 		default:
-			s.failed.Store(new(time.Now()))
+			atom.Store(&s.failed, new(time.Now()))
 			wait = job.Backoff{First: firstWait, Max: longest}.Next(wait)
 		}
 		return wait, err

@@ -2,7 +2,6 @@ package guide
 
 import (
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/search"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 )
 
 // maxSteps bounds the steps of an event.
@@ -97,7 +97,7 @@ func (l *linter) questions(path string, ids []string) []Question {
 }
 
 func (l *linter) condition(path string, c Condition, asked []Question) {
-	for _, id := range slices.Sorted(maps.Keys(c)) {
+	for _, id := range sorting.Keys(c) {
 		q, ok := find(asked, func(q Question) bool { return q.ID == id })
 		if !l.want(ok && len(c[id]) > 0, catalogue.NotAsked, path, id) {
 			continue
@@ -122,7 +122,7 @@ func (l *linter) check(c Check) {
 			l.procedure(path, s.Instead)
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(c.Papers)) {
+	for _, id := range sorting.Keys(c.Papers) {
 		l.condition(path+".papers."+id, c.Papers[id], asked)
 		optional := func(r directory.Requirement) bool { return r.ID == id && r.Optional }
 		l.want(!known || slices.ContainsFunc(p.Requirements, optional), catalogue.NotInCatalogue, path+".papers", id)
@@ -137,7 +137,7 @@ func (l *linter) event(e Event) {
 	for i, s := range e.Steps {
 		path := fmt.Sprintf("%s.steps[#%d]", path, i+1)
 		l.condition(path, s.When, asked)
-		for _, id := range slices.Sorted(maps.Keys(s.Case)) {
+		for _, id := range sorting.Keys(s.Case) {
 			l.condition(path+".case", Condition{id: {s.Case[id]}}, l.book.Questions)
 		}
 		fields = append(fields, l.step(path, s)...)
@@ -163,7 +163,7 @@ func (l *linter) step(path string, s Step) (fields []string) {
 	if err != nil { // the procedure is missing, which was told
 		return nil
 	}
-	for _, id := range slices.Sorted(maps.Keys(s.Fixed)) {
+	for _, id := range sorting.Keys(s.Fixed) {
 		l.want(takes(f, id, s.Fixed[id]), catalogue.NotInCatalogue, path+".fixed", id+"="+s.Fixed[id])
 	}
 	for _, field := range slices.Concat(groupsIn(f.Parts()), f.Fields()) {

@@ -17,6 +17,8 @@ import (
 	"slices"
 	"strconv"
 	"time"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // The bounds of a hall.
@@ -85,7 +87,7 @@ func (q Queue) Waiting(lines ...uint8) Queue {
 	out := slices.DeleteFunc(slices.Clone(q), func(t Ticket) bool {
 		return !t.waits() || !slices.Contains(lines, t.Line)
 	})
-	slices.SortFunc(out, func(a, b Ticket) int {
+	sorting.SortFunc(out, func(a, b Ticket) int {
 		if a.Priority != b.Priority {
 			if a.Priority {
 				return -1
@@ -152,7 +154,7 @@ func (q Queue) Missed() Queue { return q.lastCalled(func(t Ticket) bool { return
 
 func (q Queue) lastCalled(keep func(Ticket) bool) Queue {
 	out := slices.DeleteFunc(slices.Clone(q), func(t Ticket) bool { return !keep(t) })
-	slices.SortFunc(out, func(a, b Ticket) int {
+	sorting.SortFunc(out, func(a, b Ticket) int {
 		return cmp.Or(cmp.Compare(b.Called, a.Called), cmp.Compare(a.Counter, b.Counter))
 	})
 	return out

@@ -5,12 +5,12 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -159,7 +159,7 @@ func (tk *Taker) unpackEarly(t *store.Tx, chain digest.Digest) error {
 }
 
 func (tk *Taker) unpack(t *store.Tx, b Belongings) (err error) {
-	for _, name := range slices.Sorted(maps.Keys(b.Parts)) {
+	for _, name := range sorting.Keys(b.Parts) {
 		err = cmp.Or(err, kinds(tk.LifeCycles, tk.Belongings)[name].take(t, b.Chain, b.Parts[name]))
 	}
 	return err

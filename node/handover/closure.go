@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
@@ -40,7 +41,7 @@ func (g *Giver) Closure() (c Closure, closes bool, err error) {
 		return c, false, nil
 	}
 	c.Closed, c.Past, c.Decision = f.Valid.To, g.Today() > f.Valid.To, closedBy(f)
-	if why := g.hindered.Load(); why != nil {
+	if why := atom.Load(&g.hindered); why != nil {
 		c.Hindrance = *why
 	}
 	for _, code := range g.heirs(f) {

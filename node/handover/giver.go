@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"slices"
 	"sync"
-	"sync/atomic"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -47,10 +47,10 @@ type Giver struct {
 	Asker      *peer.Asker
 	Belongings map[string]Belonging // beside those that the tables declare
 
-	giving   sync.Mutex             // one round at a time
-	wake     job.Signal             // there may be something to hand over
-	hindered atomic.Pointer[string] // why not all could be handed over, the last time
-	window   int                    // chains under way at once; zero for handOverWindow
+	giving   sync.Mutex           // one round at a time
+	wake     job.Signal           // there may be something to hand over
+	hindered atom.Pointer[string] // why not all could be handed over, the last time
+	window   int                  // chains under way at once; zero for handOverWindow
 }
 
 // handOverWindow is how many chains are under way at once: what they carry stands in the spool beside the files
@@ -70,10 +70,10 @@ func (g *Giver) giveNow(ctx context.Context) error {
 	err := g.GiveAll(ctx)
 	switch {
 	case err == nil:
-		g.hindered.Store(nil)
+		atom.Store(&g.hindered, nil)
 	case ctx.Err() == nil:
 		why := err.Error()
-		g.hindered.Store(&why)
+		atom.Store(&g.hindered, &why)
 	}
 	return err
 }

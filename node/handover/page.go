@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
 )
 
@@ -78,7 +79,7 @@ func (h header) noteIn(a custody.Arrival, withPage bool) custody.Arrival {
 		return a
 	}
 	a.Ahead = append(a.Ahead, h.Number)
-	slices.Sort(a.Ahead)
+	sorting.Sort(a.Ahead)
 	for len(a.Ahead) > 0 && a.Ahead[0] <= a.Pages+1 {
 		a.Pages = max(a.Pages, a.Ahead[0])
 		a.Ahead = a.Ahead[1:]

@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
@@ -120,7 +121,7 @@ func (g *Giver) tooOldFor(messages []digest.Digest) (all []directory.OfficeCode,
 			}
 		}
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.Compact(all), nil
 }
 

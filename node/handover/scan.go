@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -98,7 +99,7 @@ func (s *scan) readMarks(ctx context.Context, at *cursor) error {
 	if err != nil {
 		return err
 	}
-	slices.Sort(present)
+	sorting.Sort(present)
 	prefix := s.marksOf(at.Book)
 	return marks.Each(s.t, prefix, string(at.From), func(name string, m mark) (bool, error) {
 		at.From = []byte(name + "\x00")

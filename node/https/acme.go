@@ -14,6 +14,7 @@ import (
 	"golang.org/x/crypto/acme"
 
 	"motcua/directory/common"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/httpclient"
 	"motcua/node/internal/provider/probe"
 )
@@ -127,8 +128,8 @@ func (k *Keeper) prove(ctx context.Context, c *acme.Client, url string) error {
 	if err != nil {
 		return err
 	}
-	k.challenge.Store(&proof)
-	defer k.challenge.Store(nil)
+	atom.Store(&k.challenge, &proof)
+	defer atom.Store(&k.challenge, nil)
 	if _, err = c.Accept(ctx, z.Challenges[i]); err == nil {
 		_, err = c.WaitAuthorization(ctx, url)
 	}

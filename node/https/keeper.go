@@ -8,12 +8,12 @@ import (
 	"net"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/job"
 	"motcua/directory/common"
 	"motcua/directory/gateway"
+	"motcua/node/internal/base/atom"
 )
 
 // Config is what a keeper works with. All fields but File, Account, Aliases and Proxied are required.
@@ -47,8 +47,8 @@ const (
 // Keeper keeps the certificates of one portal. It is safe for concurrent use.
 type Keeper struct {
 	cfg       Config
-	challenge atomic.Pointer[tls.Certificate] // while ACME checks the name
-	aliases   map[string]*Keeper              // by name
+	challenge atom.Pointer[tls.Certificate] // while ACME checks the name
+	aliases   map[string]*Keeper            // by name
 
 	// These belong to the job.
 	claimed time.Time

@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/authority"
 	"motcua/directory/common"
 	"motcua/directory/gateway"
+	"motcua/node/internal/base/sorting"
 )
 
 // claim has the province pass this portal's browsers on. It is repeated daily: a restored directory may have lost it.
@@ -80,7 +81,7 @@ func (k *Keeper) hosts(root authority.Root) []string {
 	}
 	hosts = slices.DeleteFunc(hosts, func(host string) bool { return !root.Covers(host) })
 	hosts = hosts[:min(len(hosts), gateway.MaxHosts)]
-	slices.Sort(hosts)
+	sorting.Sort(hosts)
 	return slices.Compact(hosts)
 }
 

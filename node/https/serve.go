@@ -17,6 +17,7 @@ import (
 
 	"golang.org/x/crypto/acme"
 
+	"motcua/node/internal/base/atom"
 	"motcua/replication/link"
 )
 
@@ -32,7 +33,7 @@ func (k *Keeper) certificateFor(h *tls.ClientHelloInfo) (*tls.Certificate, error
 		return alias.certificateFor(h)
 	}
 	if slices.Contains(h.SupportedProtos, acme.ALPNProto) {
-		if proof := k.challenge.Load(); proof != nil {
+		if proof := atom.Load(&k.challenge); proof != nil {
 			return proof, nil
 		}
 		return nil, errors.New("no certificate is being ordered")

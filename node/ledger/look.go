@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -112,8 +113,8 @@ func FairShare(looks []sheet.Look, n int, group func(sheet.Look) string) []sheet
 		turn[l] = taken[group(l)]
 		taken[group(l)]++
 	}
-	slices.SortStableFunc(looks, func(a, b sheet.Look) int { return turn[a] - turn[b] })
-	slices.SortStableFunc(looks[:n], newestLook)
+	sorting.SortStableFunc(looks, func(a, b sheet.Look) int { return turn[a] - turn[b] })
+	sorting.SortStableFunc(looks[:n], newestLook)
 	return looks[:n]
 }
 
@@ -167,7 +168,7 @@ func (ls *Looks) WithOwn(brought []sheet.Look, chain digest.Digest) (out []sheet
 			out = append(out, l)
 		}
 	}
-	slices.SortStableFunc(out, newestLook)
+	sorting.SortStableFunc(out, newestLook)
 	return out, err
 }
 

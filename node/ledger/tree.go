@@ -9,6 +9,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -51,7 +52,7 @@ func (d Tree) Entries() (out []dossier.Registered) {
 			}
 		}
 	}
-	slices.SortFunc(out, func(a, b dossier.Registered) int { return cmp.Compare(a.Reference(), b.Reference()) })
+	sorting.SortFunc(out, func(a, b dossier.Registered) int { return cmp.Compare(a.Reference(), b.Reference()) })
 	return out
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 )
 
 // addApology adds the apology of the office in charge, unless the counter has given one. It is a letter at once, so
@@ -28,6 +29,6 @@ func (r *reader) addApology(root []dossier.Signed) {
 		}
 		r.due = time.Unix(f.Was, 0)
 		r.add(Extend, apology, f)
-		slices.SortStableFunc(r.letters, func(a, b Letter) int { return a.Length - b.Length })
+		sorting.SortStableFunc(r.letters, func(a, b Letter) int { return a.Length - b.Length })
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/filing"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/papers"
 	"motcua/node/premises"
 	"motcua/node/view"
@@ -35,7 +36,7 @@ type Access struct {
 func (ac *Access) Roles(ctx context.Context, c premises.Citizen) (out []premises.Citizen) {
 	r := ac.Register
 	all := r.under(ctx, c.Identity).All
-	slices.SortStableFunc(all, func(a, b directory.Mandate) int { return cmp.Compare(b.Power, a.Power) })
+	sorting.SortStableFunc(all, func(a, b directory.Mandate) int { return cmp.Compare(b.Power, a.Power) })
 	for _, m := range all {
 		role := premises.Citizen{Account: c.Account, SignedInAt: c.SignedInAt, Local: c.Local}
 		listed := func(o premises.Citizen) bool { return o.ID == m.Giver.Account }

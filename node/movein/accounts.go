@@ -1,13 +1,12 @@
 package movein
 
 import (
-	"maps"
-	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/node/colleague"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/text"
 )
 
@@ -33,7 +32,7 @@ func Accounts(b *Book, t catalogue.Tables, registry Registry) (out []directory.A
 		}
 	}
 	officeOf := map[string]directory.OfficeCode{} // by login
-	for _, office := range slices.Sorted(maps.Keys(byOffice)) {
+	for _, office := range sorting.Keys(byOffice) {
 		if !b.atMost(maxStaff, len(byOffice[office]), string(office)) {
 			continue
 		}

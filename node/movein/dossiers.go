@@ -14,6 +14,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 )
 
 // Dossier is what the rows of a book say of one dossier.
@@ -113,7 +114,7 @@ func Dossiers(b *Book, now time.Time) (out []*Dossier) {
 	}
 	b.addDetails(byAlias, now)
 	for _, d := range out {
-		slices.SortStableFunc(d.History, func(a, b dossier.EarlierAct) int { return cmp.Compare(a.At, b.At) })
+		sorting.SortStableFunc(d.History, func(a, b dossier.EarlierAct) int { return cmp.Compare(a.At, b.At) })
 	}
 	return out
 }

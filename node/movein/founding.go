@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 )
 
@@ -43,7 +44,7 @@ func Founding(name string, file []byte, from directory.Date) ([]directory.Office
 		return nil, b.Report, nil
 	}
 
-	slices.SortStableFunc(rows, func(x, y row) int { return cmp.Compare(x.code("office_code"), y.code("office_code")) })
+	sorting.SortStableFunc(rows, func(x, y row) int { return cmp.Compare(x.code("office_code"), y.code("office_code")) })
 	for _, r := range rows {
 		if o, ok := f.officeOf(r); ok {
 			f.add(r, o)

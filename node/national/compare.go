@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory/fold"
 	"motcua/directory/input"
+	"motcua/node/internal/base/sorting"
 )
 
 // Difference is a field, by its name on the wire, in which two sides differ. Only states and dates have their
@@ -40,7 +41,7 @@ func listed[T any](items []T, name func(T) string) string {
 	for _, x := range items {
 		names = append(names, name(x))
 	}
-	slices.Sort(names)
+	sorting.Sort(names)
 	return strings.Join(names, "; ")
 }
 

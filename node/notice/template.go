@@ -2,11 +2,10 @@ package notice
 
 import (
 	"cmp"
-	"maps"
-	"slices"
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/sms"
 	"motcua/node/text"
 )
@@ -63,12 +62,12 @@ func newsTemplate(n News) Template {
 
 // templates lists those of some news, and of all messages about no dossier.
 func templates(takes func(News) bool) (all []Template) {
-	for _, n := range slices.Sorted(maps.Keys(names)) {
+	for _, n := range sorting.Keys(names) {
 		if n == trial || takes(n) {
 			all = append(all, newsTemplate(n))
 		}
 	}
-	for _, key := range slices.Sorted(maps.Keys(wordings())) {
+	for _, key := range sorting.Keys(wordings()) {
 		all = append(all, wordingTemplate(key))
 	}
 	return all

@@ -5,13 +5,13 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/ledger"
 	"motcua/node/notice"
@@ -35,9 +35,9 @@ const (
 
 // way is how a channel is doing.
 type way struct {
-	look job.Signal             // there may be something to send
-	shut atomic.Pointer[string] // why nothing goes just now
-	off  time.Time              // since when it was found not to be set up, for who sends; zero while it is
+	look job.Signal           // there may be something to send
+	shut atom.Pointer[string] // why nothing goes just now
+	off  time.Time            // since when it was found not to be set up, for who sends; zero while it is
 }
 
 // isOff notes whether a way is set up, and tells whether it has not been for so long that nothing waits for it any
@@ -79,9 +79,9 @@ func (nt *Notifier) tellOnce(ctx context.Context, c notice.Channel) error {
 	err := nt.tellBy(ctx, c)
 	switch {
 	case err == nil:
-		nt.ways[c].shut.Store(nil)
+		atom.Store(&nt.ways[c].shut, nil)
 	case ctx.Err() == nil:
-		nt.ways[c].shut.Store(new(err.Error()))
+		atom.Store(&nt.ways[c].shut, new(err.Error()))
 	}
 	return err
 }

@@ -8,6 +8,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/premises"
@@ -43,7 +45,7 @@ func (nt *Notifier) Channels() (out []ChannelState, err error) {
 					return cmp.Compare(a.At, b.At)
 				}).At)
 			}
-			if why := nt.ways[c].shut.Load(); why != nil {
+			if why := atom.Load(&nt.ways[c].shut); why != nil {
 				v.Shut = *why
 			}
 			out = append(out, v)
@@ -73,7 +75,7 @@ type ToldView struct {
 // before it was sent.
 func (nt *Notifier) ToldOf(t *store.Tx, chain digest.Digest, a dossier.Applicant) (out []ToldView, err error) {
 	all, err := t.Notices().Of(chain, math.MaxInt)
-	slices.SortFunc(all, func(a, b store.Notice) int {
+	sorting.SortFunc(all, func(a, b store.Notice) int {
 		return cmp.Or(cmp.Compare(b.At, a.At), cmp.Compare(a.Channel, b.Channel))
 	})
 	for _, n := range all {

@@ -14,6 +14,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/provider/techid"
 	"motcua/node/internal/records/quota"
@@ -189,7 +190,7 @@ func (dr *Drafts) List(ctx context.Context, c premises.Citizen) (out []view.Draf
 			of, e := t.Drafts().Of(string(id), ledger.MaxDrafts)
 			kept, err = append(kept, of...), errors.Join(err, e)
 		}
-		slices.SortStableFunc(kept, func(a, b store.Draft) int { return cmp.Compare(b.Updated, a.Updated) })
+		sorting.SortStableFunc(kept, func(a, b store.Draft) int { return cmp.Compare(b.Updated, a.Updated) })
 		for _, k := range kept {
 			d, _, err := ledger.GetDraft(t, c, k.ID)
 			if err != nil {

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/internal/base/sorting"
 )
 
 // Claims are the names under which a service gives what is needed beside the identity number. Without a name, one
@@ -76,7 +76,7 @@ func (g given) codes(name string) (out []string) {
 }
 
 func (g given) lacks(format string, a ...any) error {
-	names := strings.Join(slices.Sorted(maps.Keys(g)), ", ")
+	names := strings.Join(sorting.Keys(g), ", ")
 	return &FormatError{fmt.Sprintf(format, a...) + fmt.Sprintf("; the service gave %.400s", names)}
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/pdf"
 )
 
@@ -117,7 +118,7 @@ func Check(file []byte, t Trust, now time.Time) ([]Signature, error) {
 	for i, d := range found {
 		all[i] = checkOne(f, file, d, t, now)
 	}
-	slices.SortStableFunc(all, func(a, b Signature) int { return a.Length - b.Length })
+	sorting.SortStableFunc(all, func(a, b Signature) int { return a.Length - b.Length })
 	for i, s := range all {
 		later := slices.DeleteFunc(slices.Clone(all), func(x Signature) bool { return x.Length <= s.Length })
 		if s.Integrity == Intact {

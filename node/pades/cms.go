@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // Identifiers of RFC 5652, 5035, 3161, 4055 and 5754.
@@ -169,7 +171,7 @@ func attribute(id string, v []byte) []byte { return sequence(oid(id), der(tagSet
 
 // sorted puts the members of a set in the order of DER.
 func sorted(members ...[]byte) []byte {
-	slices.SortFunc(members, bytes.Compare)
+	sorting.SortFunc(members, bytes.Compare)
 	return slices.Concat(members...)
 }
 

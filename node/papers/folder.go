@@ -15,6 +15,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/blob"
+	"motcua/node/internal/base/sorting"
 )
 
 // Folder is where the office's scanner writes. It follows no link. It is safe for concurrent use.
@@ -68,7 +69,7 @@ func (f *Folder) List() (out []Found, err error) {
 	if out, err = scansIn(root, ".", maxDepth, new(maxEntries)); err != nil {
 		return nil, err
 	}
-	slices.SortFunc(out, func(a, b Found) int { // within a second, scan9 comes before scan10
+	sorting.SortFunc(out, func(a, b Found) int { // within a second, scan9 comes before scan10
 		return cmp.Or(cmp.Compare(a.At.Unix(), b.At.Unix()), len(a.Name)-len(b.Name), cmp.Compare(a.Name, b.Name))
 	})
 	return f.settle(out), nil

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/paperkind"
 	"motcua/node/premises"
@@ -77,7 +78,7 @@ func (h *Holdings) Offer(
 	for _, d := range trees {
 		all = append(all, HeldIn(d)...)
 	}
-	slices.SortStableFunc(all, func(a, b Held) int { return a.At.Compare(b.At) })
+	sorting.SortStableFunc(all, func(a, b Held) int { return a.At.Compare(b.At) })
 	seen := VoidResults(trees) // also where a later dossier has one among its papers
 	for _, plain := range copies.Void {
 		seen[plain] = true

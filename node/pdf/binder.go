@@ -6,6 +6,8 @@ import (
 	"io"
 	"maps"
 	"slices"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // Binder makes a file of its caller's pages, and of those of other files. Their streams are copied as they are,
@@ -100,7 +102,7 @@ func (b *Binder) copy(o Object, depth int) Object {
 		return a
 	case Dict:
 		d := Dict{}
-		for _, key := range slices.Sorted(maps.Keys(o)) {
+		for _, key := range sorting.Keys(o) {
 			if o["Rect"] == nil || !slices.Contains(leadsAway, key) {
 				d[key] = b.copy(o[key], depth+1)
 			}

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 	"unicode/utf16"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // Update is a revision that is appended to a file. It leaves every earlier byte, and so every signature, as it is.
@@ -116,7 +118,7 @@ func (u *Update) copy(from *File, o Object, copied map[Ref]Ref) Object {
 		return a
 	case Dict:
 		d := Dict{}
-		for _, key := range slices.Sorted(maps.Keys(o)) {
+		for _, key := range sorting.Keys(o) {
 			d[key] = u.copy(from, o[key], copied)
 		}
 		return d
@@ -138,7 +140,8 @@ func (u *Update) Bytes() []byte {
 		rows = binary.BigEndian.AppendUint16(rows, uint16(ref.Generation))
 		index = append(index, ref.Number, 1)
 	}
-	for _, ref := range slices.SortedFunc(maps.Keys(u.objects), func(a, b Ref) int { return a.Number - b.Number }) {
+	byNumber := func(a, b Ref) int { return a.Number - b.Number }
+	for _, ref := range sorting.SortedFunc(slices.Collect(maps.Keys(u.objects)), byNumber) {
 		list(ref)
 		b = appendIndirect(b, ref, u.objects[ref])
 	}
@@ -182,7 +185,7 @@ func appendObject(b []byte, o Object) []byte {
 		return append(b, ']')
 	case Dict:
 		b = append(b, "<<"...)
-		for _, key := range slices.Sorted(maps.Keys(o)) {
+		for _, key := range sorting.Keys(o) {
 			if o[key] != nil {
 				b = appendObject(append(appendName(b, key), ' '), o[key])
 			}

@@ -6,11 +6,11 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
-	"sync/atomic"
 	"unicode/utf8"
 
 	"motcua/crypto/limit"
 	"motcua/directory"
+	"motcua/node/internal/base/atom"
 	"motcua/node/premises"
 	"motcua/node/session"
 	"motcua/node/store"
@@ -28,7 +28,7 @@ type Accounts struct {
 	current   current
 	unchecked limit.Limiter
 
-	appointments atomic.Pointer[appointments]
+	appointments atom.Pointer[appointments]
 }
 
 // Passwords makes and checks verifiers.

@@ -6,6 +6,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
+	"motcua/node/internal/base/atom"
 	"motcua/node/premises"
 )
 
@@ -24,7 +25,7 @@ type appointments struct {
 
 // Appointments returns the office's proposals of signatories, as last heard. The caller must not change them.
 func (s *Staff) Appointments() []command.Appointment {
-	if last := s.Accounts.appointments.Load(); last != nil {
+	if last := atom.Load(&s.Accounts.appointments); last != nil {
 		return last.all
 	}
 	return nil
@@ -56,7 +57,7 @@ func (ac *Accounts) refreshAppointments(ctx context.Context, staff []directory.A
 	for _, a := range staff {
 		versions += a.Version
 	}
-	if last := ac.appointments.Load(); last != nil && last.versions == versions {
+	if last := atom.Load(&ac.appointments); last != nil && last.versions == versions {
 		return nil
 	}
 
@@ -75,7 +76,7 @@ func (ac *Accounts) fetchAppointments(ctx context.Context, versions uint64) erro
 	return ac.Reach.Insist(ctx, changeTime, func(ctx context.Context) error {
 		all, err := servers.Appointments(ctx)
 		if err == nil {
-			ac.appointments.Store(&appointments{all: all, versions: versions})
+			atom.Store(&ac.appointments, &appointments{all: all, versions: versions})
 		}
 		return err
 	})

@@ -55,8 +55,15 @@ type Codes struct {
 	proofs  *Proofs
 	carrier Carrier
 	limiter *session.Limiter
-	sent    *session.Shelf[*sending]
+	sent    sendings
 	daily   *limit.Limiter
+}
+
+// sendings is a [session.Shelf]. As a field, that type would be compiled again in every importer.
+type sendings interface {
+	Put(*sending) (ticket string)
+	Get(ticket string) (*sending, bool)
+	Take(ticket string) (*sending, bool)
 }
 
 // sending is the codes of one request. A family's telephone gets one for each account.

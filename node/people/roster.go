@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -46,7 +47,7 @@ func (rt *Rights) everyStaff() (out []directory.Account, err error) {
 		}
 		return err
 	})
-	slices.SortFunc(out, func(a, b directory.Account) int { return strings.Compare(a.Login, b.Login) })
+	sorting.SortFunc(out, func(a, b directory.Account) int { return strings.Compare(a.Login, b.Login) })
 	fold.SortPeople(out, func(a directory.Account) string { return a.Name })
 	return out, err
 }

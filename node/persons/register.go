@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -83,7 +84,7 @@ func (rg *Register) Find(ctx context.Context, actor directory.Account, identity 
 // visible keeps the rows that an officer may see, the last received first.
 func (rg *Register) visible(actor directory.Account, rows []store.Row) []store.Row {
 	rows = slices.DeleteFunc(rows, func(r store.Row) bool { return !rg.Rights.SeesRow(actor, r) })
-	slices.SortStableFunc(rows, func(a, b store.Row) int {
+	sorting.SortStableFunc(rows, func(a, b store.Row) int {
 		return cmp.Compare(cmp.Or(b.Accepted, b.Updated), cmp.Or(a.Accepted, a.Updated))
 	})
 	return rows

@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/card"
+	"motcua/node/internal/base/atom"
 )
 
 // parsedCards is the book that was read last, with the edition, day and annexes that it is of.
@@ -18,7 +19,7 @@ type parsedCards struct {
 
 // Cards are today's short names and summaries of the procedures. They are parsed only when an edition changes them.
 func (r *Routes) Cards() card.Book {
-	last, next := r.cards.Load(), parsedCards{edition: r.Directory.Number(), on: r.Today()}
+	last, next := atom.Load(&r.cards), parsedCards{edition: r.Directory.Number(), on: r.Today()}
 	if last != nil && last.edition == next.edition && last.on == next.on {
 		return last.book
 	}
@@ -32,6 +33,6 @@ func (r *Routes) Cards() card.Book {
 	} else {
 		next.book = card.Read(next.annexes, next.on, r.builtinCards)
 	}
-	r.cards.Store(new(next))
+	atom.Store(&r.cards, new(next))
 	return next.book
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/identity"
@@ -15,6 +14,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/blob"
 	"motcua/node/calendar"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/records/lifecycle"
@@ -52,9 +52,9 @@ type Premises struct {
 	cases    annexCache
 	branches annexCache
 	guides   annexCache
-	cards    atomic.Pointer[parsedCards]
+	cards    atom.Pointer[parsedCards]
 	results  annexCache
-	ownRates atomic.Pointer[[]tariff.Rate]
+	ownRates atom.Pointer[[]tariff.Rate]
 }
 
 // Config has the fields of a [Premises] that its maker chooses.

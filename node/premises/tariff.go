@@ -3,19 +3,20 @@ package premises
 import (
 	"motcua/directory"
 	"motcua/directory/tariff"
+	"motcua/node/internal/base/atom"
 )
 
 // Tariffs returns the rates and exemptions that hold on a date, with the office's own rates. Do not modify them.
 func (r *Routes) Tariffs(on directory.Date) tariff.Book {
 	book := r.publishedTariffs(on)
-	if own := r.ownRates.Load(); own != nil {
+	if own := atom.Load(&r.ownRates); own != nil {
 		book.Own = *own
 	}
 	return book
 }
 
 // SetOwnRates replaces the office's own rates. Package till stores them.
-func (r *Routes) SetOwnRates(all []tariff.Rate) { r.ownRates.Store(&all) }
+func (r *Routes) SetOwnRates(all []tariff.Rate) { atom.Store(&r.ownRates, &all) }
 
 func (r *Routes) publishedTariffs(on directory.Date) tariff.Book {
 	a, published := r.Catalogue.Annex(tariff.Annex, on)

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/formset"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/letter"
@@ -46,7 +47,7 @@ func (p *Press) IssueBook(ctx context.Context, actor directory.Account, field st
 	if err := cmp.Or(err, bounded(len(rows), MaxBook)); err != nil {
 		return "", err
 	}
-	slices.SortFunc(rows, func(a, b store.Row) int {
+	sorting.SortFunc(rows, func(a, b store.Row) int {
 		return cmp.Or(cmp.Compare(a.Accepted, b.Accepted), cmp.Compare(a.Code, b.Code))
 	})
 	d, r, err := p.listing(letter.Book, actor, rows)

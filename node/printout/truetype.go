@@ -2,8 +2,9 @@ package printout
 
 import (
 	"encoding/binary"
-	"maps"
 	"slices"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // trueType is the tables of a font file, by their tags (ISO/IEC 14496-22). Only the embedded files are read, so
@@ -117,7 +118,7 @@ func (t trueType) file() []byte {
 	out, _ := binary.Append(nil, be, []uint16{1, 0, n, 64, 2, 16*n - 64}) // version 1.0; how to search 4 to 7 tables
 	var tables []byte
 	var head int
-	for _, tag := range slices.Sorted(maps.Keys(t)) {
+	for _, tag := range sorting.Keys(t) {
 		start, offset := len(tables), 12+16*len(t)+len(tables)
 		if tables = padded(append(tables, t[tag]...)); tag == "head" {
 			head = offset

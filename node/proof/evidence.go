@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -18,7 +17,9 @@ import (
 	"motcua/directory/edition"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -47,7 +48,7 @@ type Prover struct {
 
 	proving sync.Mutex   // held while evidence is made
 	shown   atomic.Int64 // Unix milliseconds of when the log was last shown to the directory
-	ahead   atomic.Pointer[time.Duration]
+	ahead   atom.Pointer[time.Duration]
 }
 
 // Province is what outsiders check evidence by.
@@ -329,7 +330,7 @@ func (pv *Prover) proveLogged(p *proof) error {
 		}
 		return nil
 	})
-	for _, size := range slices.Sorted(maps.Keys(seen)) {
+	for _, size := range sorting.Keys(seen) {
 		for i := range seen[size].Entries {
 			if e := &seen[size].Entries[i]; err == nil {
 				e.Place, err = pv.Store.LoggedBy(size, e.Place)

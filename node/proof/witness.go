@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/crypto/translog"
 	"motcua/directory"
+	"motcua/node/internal/base/atom"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -65,14 +66,14 @@ func (pv *Prover) ShowLog(ctx context.Context, older time.Duration) error {
 	}
 	now := pv.Now()
 	ahead := begun.Add(now.Sub(begun) / 2).Sub(at)
-	pv.ahead.Store(&ahead)
+	atom.Store(&pv.ahead, &ahead)
 	pv.shown.Store(now.UnixMilli())
 	return pv.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return t.PutSeen(log, word) })
 }
 
 // ClockAhead is how far this clock was ahead of the directory's when a server of it last saw the log, within some
 // seconds; nil before.
-func (pv *Prover) ClockAhead() *time.Duration { return pv.ahead.Load() }
+func (pv *Prover) ClockAhead() *time.Duration { return atom.Load(&pv.ahead) }
 
 // checkWord looks whether a server has given its word for this head, and returns when.
 func (pv *Prover) checkWord(word record.Record, log translog.Head) (time.Time, error) {

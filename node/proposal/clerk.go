@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
@@ -117,7 +118,7 @@ func (q *Queue) Signed(actor directory.Account) (out []*Case, total int, err err
 		})
 		return err
 	})
-	slices.SortStableFunc(all, func(a, b signature) int { return cmp.Compare(a.By.At, b.By.At) })
+	sorting.SortStableFunc(all, func(a, b signature) int { return cmp.Compare(a.By.At, b.By.At) })
 	for i := 0; err == nil && i < len(all); i++ {
 		if len(out) == MaxBatch {
 			return out, len(out) + len(all) - i, nil

@@ -67,7 +67,10 @@ func (ds *Drafts) Entries(ctx context.Context, c *Case, in Content) ([]Entry, er
 		return nil, err
 	}
 	f := ds.newFiller(c, p.Content)
-	err = ds.Templates.filled(ctx, b, nil, nil, func(_ *docx.File, names []string) error { f.values(names); return nil })
+	err = withFilled(ctx, ds.Templates, b, nil, nil, func(_ *docx.File, names []string) error {
+		f.values(names)
+		return nil
+	})
 	return f.entries(), err
 }
 
@@ -234,7 +237,7 @@ func (f *filler) entries() (all []Entry) {
 	return all
 }
 
-func (f *filler) fill(file *docx.File) error {
+func fillIn(file *docx.File, f *filler) error {
 	names, err := file.Fill(nil)
 	if err == nil {
 		_, err = file.Fill(f.values(names))
@@ -247,7 +250,7 @@ func (ds *Drafts) fillIn(ctx context.Context, b []byte, f *filler) (_ []byte, er
 	if isPDF(b) || f == nil {
 		return b, nil
 	}
-	err = ds.Templates.filled(ctx, b, f, nil, func(file *docx.File, _ []string) (err error) {
+	err = withFilled(ctx, ds.Templates, b, f, nil, func(file *docx.File, _ []string) (err error) {
 		b, err = file.Bytes()
 		return err
 	})

@@ -50,10 +50,11 @@ func (ts *Templates) read(ctx context.Context, a dossier.Attachment) ([]byte, er
 	return io.ReadAll(r)
 }
 
-// filled opens a DOCX and fills it in: first by the filler, if there is one, then with the values. It gives the file
-// to use with the names of the fields that are left.
-func (ts *Templates) filled(
-	ctx context.Context, b []byte, fl *filler, values map[string]string, use func(f *docx.File, left []string) error,
+// withFilled opens a DOCX and fills it in: first by the filler, if there is one, then with the values. It gives the
+// file to use with the names of the fields that are left.
+func withFilled(
+	ctx context.Context, ts *Templates, b []byte, fl *filler, values map[string]string,
+	use func(f *docx.File, left []string) error,
 ) error {
 	return ts.Blobs.Heavy.DoLarge(ctx, func(*heavy.Turn) error { return refusalOf(fill(b, fl, values, use)) })
 }
@@ -61,7 +62,7 @@ func (ts *Templates) filled(
 func fill(b []byte, fl *filler, values map[string]string, use func(f *docx.File, left []string) error) error {
 	f, err := docx.Open(b)
 	if err == nil && fl != nil {
-		err = fl.fill(f)
+		err = fillIn(f, fl)
 	}
 	if err != nil {
 		return err
@@ -99,7 +100,7 @@ func (ts *Templates) print(
 func (ts *Templates) laidOut(
 	ctx context.Context, draft []byte, fl *filler, values map[string]string, use func(printout.Document) error,
 ) error {
-	return ts.filled(ctx, draft, fl, values, func(f *docx.File, left []string) error {
+	return withFilled(ctx, ts, draft, fl, values, func(f *docx.File, left []string) error {
 		d, err := f.Layout()
 		if err = cmp.Or(err, unknownFields(left)); err != nil {
 			return err

@@ -82,7 +82,7 @@ func (ds *Drafts) encloseUpload(ctx context.Context, m *dossier.Memo, u *blob.Up
 
 	b, err := readUpload(*u)
 	if err == nil && !isPDF(b) {
-		err = ds.Templates.filled(ctx, b, nil, nil, func(f *docx.File, _ []string) error {
+		err = withFilled(ctx, ds.Templates, b, nil, nil, func(f *docx.File, _ []string) error {
 			_, err := f.Layout()
 			return err
 		})

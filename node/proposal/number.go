@@ -110,7 +110,7 @@ func (ds *Drafts) checkNumber(ctx context.Context, actor directory.Account, c *C
 	case isPDF(b):
 		return missing
 	}
-	return ds.Templates.filled(ctx, b, fl, nil, func(_ *docx.File, left []string) error {
+	return withFilled(ctx, ds.Templates, b, fl, nil, func(_ *docx.File, left []string) error {
 		if !slices.ContainsFunc(left, func(name string) bool { return docx.Key(name) == docx.Key(numberField) }) {
 			return missing
 		}

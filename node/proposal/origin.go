@@ -107,7 +107,7 @@ func (ds *Drafts) checkOrigin(ctx context.Context, c *Case, e *Edit) error {
 		if e.File = (&blob.Upload{Name: e.File.Name, Body: bytes.NewReader(b)}); err != nil || isPDF(b) {
 			return err
 		}
-		return ds.Templates.filled(ctx, b, nil, nil, func(_ *docx.File, left []string) error {
+		return withFilled(ctx, ds.Templates, b, nil, nil, func(_ *docx.File, left []string) error {
 			if slices.ContainsFunc(left, func(name string) bool { return docx.Key(name) == docx.Key("tên văn bản") }) {
 				return wrongField("title", "origin.title_taken", system.Name.VI)
 			}

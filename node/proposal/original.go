@@ -44,7 +44,7 @@ func (ds *Drafts) proofreadBlanks(ctx context.Context, c *Case, draft []byte, f 
 	if c.document.Template == nil || isPDF(draft) {
 		return nil, nil
 	}
-	err = ds.Templates.filled(ctx, draft, f, nil, func(file *docx.File, _ []string) error {
+	err = withFilled(ctx, ds.Templates, draft, f, nil, func(file *docx.File, _ []string) error {
 		dotted, err := file.HasDots()
 		if dotted {
 			found = []Doubt{dotsLeft}

@@ -14,6 +14,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/result"
@@ -114,7 +115,7 @@ func (q *Queue) Waiting(actor directory.Account) (out []Waiting, err error) {
 			}
 		}
 	}
-	slices.SortFunc(out, func(a, b Waiting) int {
+	sorting.SortFunc(out, func(a, b Waiting) int {
 		x, y := a.Row, b.Row
 		if c := cmp.Or(a.rank()-b.rank(), cmp.Compare(x.Due, y.Due)); c != 0 {
 			return c

@@ -46,7 +46,7 @@ func (ds *Drafts) notice(ctx context.Context, c *Case) (name string, b []byte, e
 
 func (ds *Drafts) fillNotice(ctx context.Context, c *Case, b []byte) ([]byte, error) {
 	values := valuesOf(ds.noticeFields(c))
-	err := ds.Templates.filled(ctx, b, nil, values, func(f *docx.File, _ []string) (err error) {
+	err := withFilled(ctx, ds.Templates, b, nil, values, func(f *docx.File, _ []string) (err error) {
 		b, err = f.Bytes()
 		return err
 	})

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/ledger"
@@ -87,6 +88,6 @@ func (ds *Drafts) approvedBeside(c *Case, identity string) (all []*Case, _ error
 		}
 		all = append(all, other)
 	}
-	slices.SortStableFunc(all, func(a, b *Case) int { return cmp.Compare(b.Root.AcceptedAt(), a.Root.AcceptedAt()) })
+	sorting.SortStableFunc(all, func(a, b *Case) int { return cmp.Compare(b.Root.AcceptedAt(), a.Root.AcceptedAt()) })
 	return all, nil
 }

@@ -114,7 +114,7 @@ func (ts *Templates) take(
 	if err != nil {
 		return file, "", err
 	}
-	err = ts.filled(ctx, b, nil, valuesOf(ts.Fields(p)), func(f *docx.File, left []string) error {
+	err = withFilled(ctx, ts, b, nil, valuesOf(ts.Fields(p)), func(f *docx.File, left []string) error {
 		_, err := f.Layout()
 		fault, _ = errors.AsType[docx.Fault](err)
 		return unknownFields(left)

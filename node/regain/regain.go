@@ -3,7 +3,6 @@ package regain
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/clock"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -167,7 +167,7 @@ func notAskedYet(t *store.Tx) (map[replication.Name]int64, error) {
 
 func putNotAsked(t *store.Tx, left map[replication.Name]int64) error {
 	list := []notAsked{}
-	for _, name := range slices.Sorted(maps.Keys(left)) {
+	for _, name := range sorting.Keys(left) {
 		list = append(list, notAsked{string(name), left[name]})
 	}
 	b, err := wire.Marshal(list)

@@ -7,6 +7,7 @@ import (
 
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 )
 
 // Party is who had a dossier.
@@ -95,7 +96,7 @@ func (w walk) cuts(asked, now int64) []int64 {
 	if was := w.last.Submission.Earlier; was != nil {
 		all = append(all, was.DoneAt)
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(at int64) bool { return at < from || at > to })
 }
 

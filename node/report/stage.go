@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 )
 
 // Stage is a kind of leg that procedures have in common, so that their times can be added up.
@@ -89,7 +90,7 @@ func Quicker(all []Spending, s Stage) (saved time.Duration, inTime int) {
 		times[x.Procedure] = append(times[x.Procedure], x.Times[s])
 	}
 	for _, of := range times {
-		slices.Sort(of)
+		sorting.Sort(of)
 	}
 	for _, x := range all {
 		of := times[x.Procedure]

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/pades"
 	"motcua/node/pdf"
 	"motcua/node/text"
@@ -35,7 +36,7 @@ type lettered struct {
 
 func pageOf(page int, letters []pdf.Letter) lettered {
 	letters = slices.DeleteFunc(letters, func(l pdf.Letter) bool { return strings.TrimSpace(l.Text) == "" })
-	slices.SortStableFunc(letters, func(a, b pdf.Letter) int {
+	sorting.SortStableFunc(letters, func(a, b pdf.Letter) int {
 		return cmp.Or(cmp.Compare(math.Round(b.Y), math.Round(a.Y)), cmp.Compare(a.X, b.X))
 	})
 	return lettered{page, letters}

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"image"
 	"math"
-	"slices"
 	"strings"
 
 	"motcua/directory/fold"
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/pades"
 	"motcua/node/pdf"
 	"motcua/node/printout"
@@ -155,7 +155,7 @@ const (
 
 // runsOf joins the letters that follow each other on a line, from the top of the page down.
 func runsOf(letters []pdf.Letter) (runs []pdf.Letter) {
-	slices.SortStableFunc(letters, func(a, b pdf.Letter) int {
+	sorting.SortStableFunc(letters, func(a, b pdf.Letter) int {
 		return cmp.Or(cmp.Compare(math.Round(b.Y), math.Round(a.Y)), cmp.Compare(a.X, b.X))
 	})
 	for _, l := range letters {

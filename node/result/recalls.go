@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -62,7 +63,7 @@ func (rc *Recalls) Jobs() []job.Job {
 // longestUnheard lists all offices, first those that were heard longest ago.
 func (rc *Recalls) longestUnheard() []replication.Name {
 	offices := rc.Offices()
-	slices.SortFunc(offices, func(a, b replication.Name) int {
+	sorting.SortFunc(offices, func(a, b replication.Name) int {
 		return rc.heard(directory.OfficeCode(a)).Compare(rc.heard(directory.OfficeCode(b)))
 	})
 	return offices
@@ -88,7 +89,7 @@ func (rc *Recalls) list(ref string) (all []store.Recall, err error) {
 // successors do too, because they keep what they were handed.
 func (rc *Recalls) heirs(office directory.OfficeCode) []directory.OfficeCode {
 	all := directory.Holders(office, "", rc.Today(), rc.Directory.Office)
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.Compact(all)
 }
 

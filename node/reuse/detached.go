@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/persons"
 	"motcua/node/premises"
@@ -122,7 +123,7 @@ func (p *Pointers) pointOwners(ctx context.Context, secret Secret) error {
 		return err
 	}
 	batch := directory.Pointers{Secret: secret.name()}
-	for _, identity := range slices.Compact(slices.Sorted(slices.Values(owners))) {
+	for _, identity := range slices.Compact(sorting.Sorted(owners)) {
 		batch.Tags = append(batch.Tags, secret.Tag(ledger.SubjectTerm(identity)))
 	}
 	call, cancel := context.WithTimeout(ctx, premises.CallTime)

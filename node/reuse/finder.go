@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/quota"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -61,7 +62,7 @@ func (f *Finder) Find(ctx context.Context, c Claim) (out Found) {
 		complete = false
 	}
 	out = Found{slices.Concat(lists...), !complete}
-	slices.SortStableFunc(out.Dossiers, func(a, b Past) int { return cmp.Compare(b.At, a.At) })
+	sorting.SortStableFunc(out.Dossiers, func(a, b Past) int { return cmp.Compare(b.At, a.At) })
 	out.compareCopies()
 	return out
 }
@@ -82,7 +83,7 @@ func (f *Finder) officesOf(ctx context.Context, c Claim) (offices []directory.Of
 		})
 		offices, complete = append(offices, f.Code), complete && err == nil
 	}
-	slices.Sort(offices)
+	sorting.Sort(offices)
 	return slices.DeleteFunc(slices.Compact(offices), func(o directory.OfficeCode) bool {
 		return o == f.Code && len(c.Accounts) == 0 || f.Routes.IsGone(string(o))
 	}), complete
@@ -149,7 +150,7 @@ func (f *Finder) Take(ctx context.Context, c Claim, picked Offer) Taken {
 
 func (f *Finder) takeAnswers(ctx context.Context, w Wish, it Item, out *Taken) (err error) {
 	var values map[string]string
-	if w.Fields = slices.Sorted(maps.Values(it.sources)); it.From.Office == f.Code {
+	if w.Fields = sorting.Sorted(slices.Collect(maps.Values(it.sources))); it.From.Office == f.Code {
 		values, err = f.Holder.Answers(ctx, string(f.Code), w)
 	} else {
 		values, err = peer.Call[map[string]string](ctx, f.Asker, string(it.From.Office), AnswersTopic, w)

@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/paperkind"
@@ -164,7 +165,7 @@ func (h *Holder) past(c Claim, d ledger.Tree) Past {
 	s, values := d.Root.Submission, h.values(d)
 	out := Past{
 		Office: h.Code, Code: cmp.Or(d.Root.Code, s.Code), Procedure: s.Procedure, ProcVersion: s.ProcVersion, At: s.At,
-		Subject: s.Applicant, Answered: slices.Sorted(maps.Keys(values)),
+		Subject: s.Applicant, Answered: sorting.Keys(values),
 		AboutAnother: h.Kinds.Book().AboutAnother(s.Procedure, values, s.Applicant.Name),
 		Filer:        cmp.Or(s.Handing(), &dossier.Intake{}).Filer.Name,
 	}

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/paperkind"
 	"motcua/node/persons"
 )
@@ -98,7 +99,7 @@ func (f Found) papersFor(
 			})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Item) int {
+	sorting.SortStableFunc(out, func(a, b Item) int {
 		return cmp.Or(first(a.Proposed)-first(b.Proposed), cmp.Compare(b.Paper.At, a.Paper.At))
 	})
 	var once Offer

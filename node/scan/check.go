@@ -4,6 +4,8 @@ import (
 	"errors"
 	"image"
 	"slices"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // Flaw is what is wrong with a page; "" for nothing.
@@ -97,7 +99,7 @@ func (p picture) flaw(m *image.Gray) Flaw {
 	edges, side := strokeEdges(m), max(m.Rect.Dx(), m.Rect.Dy())
 	long, fine := max(p.w, p.h), min(p.dpiX, p.dpiY) >= lawfulDPI
 	wide := func(widths []float64) bool { // a portrait or a seal may be soft: the sharpest third counts
-		slices.Sort(widths)
+		sorting.Sort(widths)
 		limit := max(sharpEdge, maxEdge*float64(side))
 		if fine { // a card is smaller than A4
 			limit = max(limit, maxEdge*a4Inches*p.dpiX*float64(side)/float64(long))

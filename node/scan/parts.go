@@ -4,9 +4,8 @@ import (
 	"bytes"
 	"image"
 	"iter"
-	"maps"
-	"slices"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/pdf"
 )
 
@@ -39,7 +38,7 @@ func (d *Document) Parts(page int) iter.Seq[image.Image] {
 // objectsOf lists the pictures and forms of a page or form.
 func (d *Document) objectsOf(owner pdf.Dict) (out []pdf.Object) {
 	all := d.pdf.Dict(d.pdf.Dict(owner["Resources"])["XObject"])
-	for _, name := range slices.Sorted(maps.Keys(all)) {
+	for _, name := range sorting.Keys(all) {
 		out = append(out, all[name])
 	}
 	return out

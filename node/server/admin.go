@@ -17,6 +17,8 @@ import (
 	"motcua/node/drill"
 	"motcua/node/guardian"
 	"motcua/node/https"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/records/archive/pack"
 	"motcua/node/internal/recovery/settingscopy"
@@ -114,7 +116,7 @@ func (n *Server) Status() (Status, error) {
 	s.Ahead, s.Clock = clockStatus(n)
 	s.HTTPS, s.Settings = httpsStatus(n.parts), n.setup.Status()
 	s.Signing = n.office.Signing.Status(context.Background())
-	s.Reading, s.Standby = n.reading.Load(), n.primary.Status()
+	s.Reading, s.Standby = atom.Load(&n.reading), n.primary.Status()
 	s.Protection = protectionOf(n.parts)
 	s.Keys.Revoked, s.Sent = n.Revoked(), n.link.Sent()
 	s.Update, s.Jobs = n.updates.Status(), n.jobs.Status()
@@ -349,7 +351,7 @@ func (n *Server) contents(to []string) (c bundle.Contents, err error) {
 				names = append(names, replication.Name(o))
 			}
 		}
-		slices.Sort(names)
+		sorting.Sort(names)
 		names = slices.Compact(names)
 		c.Files = n.bundleFiles(names)
 		for _, name := range names {

@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 	"motcua/replication/gossip"
 )
@@ -58,7 +59,7 @@ func (tl *tools) adminOffices(w http.ResponseWriter, _ *http.Request) {
 		}
 	}
 	byCode := func(a, b directory.Office) int { return cmp.Compare(a.Code, b.Code) }
-	answer(w, map[string]any{"offices": slices.SortedFunc(maps.Values(all), byCode)}, nil)
+	answer(w, map[string]any{"offices": sorting.SortedFunc(slices.Collect(maps.Values(all)), byCode)}, nil)
 }
 
 // EditionReport says which edition a node goes by after it was given one, and whether that is the one it was given.

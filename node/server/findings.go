@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"motcua/directory/health"
+	"motcua/node/internal/base/atom"
 )
 
 const maxFindings = 1 << 20 // bytes
@@ -12,7 +13,7 @@ const maxFindings = 1 << 20 // bytes
 // Findings are the troubles of this node and its machine, for its pages. The program that runs the node judges them,
 // and posts them to the admin socket. Judged is false until then. The caller must not change the list.
 func (n *Server) Findings() (all []health.Finding, judged bool) {
-	if last := n.findings.Load(); last != nil {
+	if last := atom.Load(&n.findings); last != nil {
 		return *last, true
 	}
 	return nil, false
@@ -22,7 +23,7 @@ func (n *Server) adminFindings(w http.ResponseWriter, r *http.Request) {
 	var all []health.Finding
 	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxFindings)).Decode(&all)
 	if err == nil {
-		n.findings.Store(&all)
+		atom.Store(&n.findings, &all)
 	}
 	answer(w, struct{}{}, err)
 }

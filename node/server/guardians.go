@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/guarding"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 )
 
@@ -78,7 +79,7 @@ func (g *guardianship) everGuarding(office directory.OfficeCode) []replication.N
 		names = append(names, s.Name)
 	}
 	names = append(names, policy.Chosen[office])
-	slices.Sort(names)
+	sorting.Sort(names)
 	return slices.DeleteFunc(slices.Compact(names), func(n replication.Name) bool {
 		return n == "" || n == replication.Name(office)
 	})

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"motcua/node/credit"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/bankfeed"
 	"motcua/node/internal/provider/checkout"
 	"motcua/node/internal/provider/paygate"
@@ -87,7 +88,7 @@ func (o outside) bank() (BankSettings, *bankfeed.Feed, credit.Bank) {
 // place is this office's among all that have a node. Nodes with the same edition agree on it.
 func (o outside) place() (place, of int) {
 	all := append(o.office.Checkout.Offices(), o.office.Code)
-	slices.Sort(all)
+	sorting.Sort(all)
 	all = slices.Compact(all)
 	return slices.Index(all, o.office.Code), len(all)
 }

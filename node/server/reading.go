@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/reading/ocr"
 	"motcua/node/internal/reading/textlayer"
 )
@@ -21,6 +22,6 @@ func (n *Server) Recogniser(ctx context.Context) (textlayer.Recogniser, error) {
 	if err != nil {
 		s.Problem = err.Error()
 	}
-	n.reading.Store(s)
+	atom.Store(&n.reading, s)
 	return found, err
 }

@@ -5,9 +5,9 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"net/http"
-	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 	"motcua/replication/link"
 	"motcua/replication/relay"
@@ -36,7 +36,7 @@ func (n *folder) relaysFor(to replication.Name) (names []replication.Name) {
 	for _, m := range n.replica.Members() {
 		names = append(names, replication.Name(m.Name))
 	}
-	slices.SortFunc(names, func(a, b replication.Name) int {
+	sorting.SortFunc(names, func(a, b replication.Name) int {
 		x, y := sha256.Sum256([]byte(to+"\x00"+a)), sha256.Sum256([]byte(to+"\x00"+b))
 		return bytes.Compare(x[:], y[:])
 	})

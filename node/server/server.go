@@ -8,7 +8,6 @@ import (
 	"net"
 	"net/http"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/identity"
@@ -20,6 +19,7 @@ import (
 	"motcua/directory/replica"
 	"motcua/node/drill"
 	"motcua/node/https"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/reading/malware"
 	"motcua/node/notice"
 	"motcua/node/office"
@@ -81,8 +81,8 @@ type Server struct {
 	sessions session.Verified
 	jobs     *job.Runner
 	mounted  []job.Job // by the features
-	reading  atomic.Pointer[ReadingStatus]
-	findings atomic.Pointer[[]health.Finding]
+	reading  atom.Pointer[ReadingStatus]
+	findings atom.Pointer[[]health.Finding]
 
 	ready  chan struct{}
 	opened closers

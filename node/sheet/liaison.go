@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 )
 
 // Exchange is a question to another office or an outside body, with what became of it.
@@ -52,7 +53,7 @@ func Parts(s dossier.State, pl dossier.Plan, days *calendar.Calendar) (out []Par
 // AfterPauses moves a due date by the pauses and outages of a dossier that are over.
 func AfterPauses(s dossier.State, limit directory.Limit, due time.Time, days *calendar.Calendar) time.Time {
 	stood := dossier.Uncounted(s)
-	slices.SortFunc(stood, func(a, b dossier.Stretch) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortFunc(stood, func(a, b dossier.Stretch) int { return cmp.Compare(a.From, b.From) })
 
 	minute := func(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) }
 	for _, x := range stood {
@@ -111,7 +112,7 @@ func exchangesOf(states []dossier.State) (out []Exchange) {
 			})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Exchange) int { return cmp.Compare(a.Asked, b.Asked) })
+	sorting.SortStableFunc(out, func(a, b Exchange) int { return cmp.Compare(a.Asked, b.Asked) })
 	return out
 }
 

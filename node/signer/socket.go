@@ -13,9 +13,9 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/httpclient"
 )
 
@@ -88,7 +88,7 @@ func handle[In, Out any](mux *http.ServeMux, name string, do func(context.Contex
 // Client calls the program at a socket. Its methods are those of [Program]; every error wraps a [Refusal].
 type Client struct {
 	http *http.Client
-	last atomic.Pointer[listing]
+	last atom.Pointer[listing]
 }
 
 // listing is an answer with keys. It has all pictures and seldom changes, so the same one is decoded only once.
@@ -109,13 +109,13 @@ func (c *Client) Keys(ctx context.Context) ([]Key, error) {
 	if err != nil {
 		return nil, err
 	}
-	last := c.last.Load()
+	last := atom.Load(&c.last)
 	if last == nil || !bytes.Equal(last.body, body) {
 		last = &listing{body: body}
 		if last.keys, err = valueOf[[]Key](body); err != nil {
 			return nil, err
 		}
-		c.last.Store(last)
+		atom.Store(&c.last, last)
 	}
 	return slices.Clone(last.keys), nil
 }

@@ -12,6 +12,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/remotesign"
 	"motcua/node/pades"
 	"motcua/node/signer"
@@ -188,7 +189,7 @@ func (ks *Keys) offered(ctx context.Context, h Holder, file []byte) (out []remot
 
 // choose gives a holder the best of some certificates. If none will do, it says what the nearest one lacks.
 func (ks *Keys) choose(h Holder, name string, offered []remotesign.Credential) (Holder, *x509.Certificate, error) {
-	slices.SortFunc(offered, func(a, b remotesign.Credential) int {
+	sorting.SortFunc(offered, func(a, b remotesign.Credential) int {
 		return b.Chain[0].NotAfter.Compare(a.Chain[0].NotAfter)
 	})
 	var why error = ErrNoCertificate

@@ -18,6 +18,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/journal"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/ledger"
 	"motcua/node/openid"
@@ -83,7 +84,7 @@ func (ts *Tools) List(admin directory.Account) (out []Tool, err error) {
 		_, kept := ts.stored(t.ID)
 		return !kept
 	})
-	slices.SortStableFunc(out, func(a, b Tool) int { return cmp.Compare(a.At, b.At) })
+	sorting.SortStableFunc(out, func(a, b Tool) int { return cmp.Compare(a.At, b.At) })
 	return out, err
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/base/sorting"
 )
 
 // Case is a stall that was raised.
@@ -46,7 +47,7 @@ func Merge(all []Case) (out []Case) {
 			out[i] = c
 		}
 	}
-	slices.SortFunc(out, Oldest)
+	sorting.SortFunc(out, Oldest)
 	return out
 }
 

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 )
 
 // Kind is what nobody has done. It is stored and sent. Append only.
@@ -207,7 +208,7 @@ func cameUp(s dossier.State, pl dossier.Plan) int64 {
 
 // putOff moves the end of a wait by the working time in which the clock stood since its beginning.
 func (l Ladder) putOff(since, due int64, pauses []dossier.Stretch) int64 {
-	slices.SortFunc(pauses, func(a, b dossier.Stretch) int { return cmp.Compare(a.From, b.From) })
+	sorting.SortFunc(pauses, func(a, b dossier.Stretch) int { return cmp.Compare(a.From, b.From) })
 	at := time.UnixMilli(due)
 	for _, x := range pauses {
 		at = l.Days.Resume(directory.Limit{}, at, time.UnixMilli(max(since, x.From)), time.UnixMilli(x.To))

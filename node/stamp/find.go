@@ -6,7 +6,6 @@ import (
 	"image"
 	"image/draw"
 	"math"
-	"slices"
 
 	"github.com/makiuchi-d/gozxing"
 	"github.com/makiuchi-d/gozxing/common"
@@ -15,6 +14,7 @@ import (
 	"github.com/makiuchi-d/gozxing/qrcode/decoder"
 	"github.com/makiuchi-d/gozxing/qrcode/detector"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/pdf"
 	"motcua/node/scan"
 	"motcua/node/text"
@@ -196,7 +196,7 @@ func read(part gozxing.LuminanceSource) (code string, ok bool) {
 // readFlat reads a code that lies flat, between any three of the clearest corners. The library tries only one guess of
 // corners and size, and on a worn copy that is often wrong.
 func readFlat(dots *gozxing.BitMatrix, corners []*detector.FinderPattern) (string, bool) {
-	slices.SortStableFunc(corners, func(a, b *detector.FinderPattern) int { return b.GetCount() - a.GetCount() })
+	sorting.SortStableFunc(corners, func(a, b *detector.FinderPattern) int { return b.GetCount() - a.GetCount() })
 	corners = corners[:min(len(corners), 6)]
 	for i, a := range corners {
 		for j, b := range corners[:i] {

@@ -21,6 +21,8 @@ type Aged struct {
 type Walk func(t *Tx, from string, fn func(place string, a Aged) (more bool)) error
 
 // Walk makes the walk of a book.
+//
+//go:noinline
 func (b Book[T]) Walk(age func(t *Tx, name string, v T) (Aged, error)) Walk {
 	return func(t *Tx, from string, fn func(string, Aged) bool) error {
 		return b.Each(t, "", from, func(name string, v T) (bool, error) {

@@ -12,6 +12,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 )
 
@@ -75,7 +76,7 @@ func (s *Store) attemptRows() (rows []attemptRow) {
 	for id, a := range s.attempts {
 		rows = append(rows, attemptRow{id, a.At.Unix(), a.Reason, a.Count})
 	}
-	slices.SortFunc(rows, func(a, b attemptRow) int {
+	sorting.SortFunc(rows, func(a, b attemptRow) int {
 		return cmp.Or(cmp.Compare(b.At, a.At), slices.Compare(a.Parcel[:], b.Parcel[:]))
 	})
 	return rows[:min(len(rows), maxAttempts)]

@@ -8,6 +8,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"motcua/crypto/disk"
+	"motcua/node/internal/base/atom"
 )
 
 // batch is a group of updates that share one commit.
@@ -78,7 +79,7 @@ func (b *batch) commit() {
 // it, or send it to another office.
 func (b *batch) publish() {
 	if len(b.all.writes) > 0 {
-		b.s.snapshots.renew(engineOf(b.s).db.NewTransaction(false), b.s.held.Load())
+		b.s.snapshots.renew(engineOf(b.s).db.NewTransaction(false), atom.Load(&b.s.held))
 	}
 	b.s.live.note(b.all)
 	for _, f := range b.all.then {
@@ -107,7 +108,7 @@ func (b *batch) write() error {
 		}
 	}
 	if b.full != nil && !b.s.HasRoom(b.s.options.Reserve/2) {
-		b.s.held.Store(b.all.clone())
+		atom.Store(&b.s.held, b.all.clone())
 		return nil
 	}
 	txn := engineOf(b.s).db.NewTransaction(true)
@@ -127,7 +128,7 @@ func (b *batch) write() error {
 	if err := engineOf(b.s).failure.Err(); err != nil { // Badger does not return that of the value log
 		return fmt.Errorf("store: %w: %w", ErrUnsure, err)
 	}
-	b.s.held.Store(nil)
+	atom.Store(&b.s.held, nil)
 	engineOf(b.s).last.Advance(engineOf(b.s).db)
 	return nil
 }

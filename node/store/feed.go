@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 )
 
 // Feed numbers the submissions and events of the store from 1 on, own and copied, in the update that stores them.
@@ -140,7 +141,7 @@ func (f Feed) Chains(after digest.Digest, n int) (out []digest.Digest, err error
 			out = append(out, idOf(k))
 		}
 	}
-	slices.SortFunc(out, compareIDs)
+	sorting.SortFunc(out, compareIDs)
 	out = slices.Compact(out)
 	return out[:min(n, len(out))], nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/dbfiles"
 	"motcua/crypto/disk"
+	"motcua/node/internal/base/atom"
 )
 
 var (
@@ -86,6 +87,6 @@ func (c Care) patrol(ctx context.Context) error {
 	defer stop()
 	c.s.inPlace.RLock()
 	defer c.s.inPlace.RUnlock()
-	c.s.stopPatrol.Store(&stop)
+	atom.Store(&c.s.stopPatrol, &stop)
 	return engineOf(c.s).files.Patrol(ctx.Done(), engineOf(c.s).db)
 }

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -20,6 +21,7 @@ import (
 	"motcua/crypto/dbfiles"
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
+	"motcua/node/internal/base/atom"
 )
 
 // Options of a store. The zero value is right for a node.
@@ -76,7 +78,7 @@ const (
 type Store struct {
 	dir     string
 	engine  any // see engineOf
-	lock    *os.File
+	lock    io.Closer
 	options Options
 
 	jobs    chan *job
@@ -87,7 +89,7 @@ type Store struct {
 
 	rewriting  sync.Mutex
 	inPlace    sync.RWMutex // held for reading by whoever reads the files past Badger
-	stopPatrol atomic.Pointer[context.CancelFunc]
+	stopPatrol atom.Pointer[context.CancelFunc]
 
 	snapshots snapshots
 	queue     queue
@@ -96,13 +98,13 @@ type Store struct {
 	proofs    logIndex
 	noted     notedDamage
 	suspects  *suspects
-	held      atomic.Pointer[layer] // what a full disk has not taken; replaced, never changed
-	checking  sync.WaitGroup        // the tables, after a quick start
-	inCheck   atomic.Bool           // while checking waits
-	unchecked error                 // why that check has not passed; read it after checking
+	held      atom.Pointer[layer] // what a full disk has not taken; replaced, never changed
+	checking  sync.WaitGroup      // the tables, after a quick start
+	inCheck   atomic.Bool         // while checking waits
+	unchecked error               // why that check has not passed; read it after checking
 
 	depositsDue chan struct{}
-	work        atomic.Pointer[workCounter] // nil before CountWork
+	work        atom.Pointer[workCounter] // nil before CountWork
 
 	attemptsBusy sync.Mutex // one at a time writes the file
 	mu           sync.Mutex

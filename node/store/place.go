@@ -1,9 +1,10 @@
 package store
 
 import (
-	"maps"
 	"slices"
 	"strings"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // Place is where the rows of one table are: a [Book], some settings, some printed sheets, or a part of the store's
@@ -50,7 +51,7 @@ var coreParts = map[string][]table{
 
 // CorePlaces lists the parts of the store's own tables. [Store.Erase] takes a destroyed dossier out of them.
 func CorePlaces() (all []Place) {
-	for _, name := range slices.Sorted(maps.Keys(coreParts)) {
+	for _, name := range sorting.Keys(coreParts) {
 		all = append(all, CorePlace(name))
 	}
 	return all

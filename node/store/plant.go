@@ -4,12 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"maps"
 	"slices"
 
 	"github.com/dgraph-io/badger/v4"
 
 	"motcua/crypto/wire"
+	"motcua/node/internal/base/sorting"
 )
 
 // Plant fills a closed store with rows that it does not have, to measure it at a size that takes years to reach.
@@ -84,7 +84,7 @@ func (p *planter) addCounts(t *Tx) error {
 }
 
 func (p *planter) flush() {
-	for _, k := range slices.Sorted(maps.Keys(p.values)) {
+	for _, k := range sorting.Keys(p.values) {
 		if p.err == nil {
 			p.err = p.batch.Set([]byte(k), p.values[k])
 		}

@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 )
 
@@ -149,7 +150,7 @@ func (ps Parcels) EachWaiting(to replication.Name, fn func(Waiting) (more bool))
 		ends = append(ends, slices.Clone(k[len(k)-8-digest.Size:]))
 		return true, nil
 	})
-	slices.SortFunc(ends, slices.Compare)
+	sorting.SortFunc(ends, slices.Compare)
 	for more := true; err == nil && more && len(ends) > 0; ends = ends[1:] {
 		more, err = visit(ends[0])
 	}

@@ -16,6 +16,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/node/damage"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 )
 
 // Replace puts a whole entry in the place of a damaged one. It returns false, and writes nothing, if the stored value
@@ -76,7 +77,7 @@ func (c Care) NoteFindings(ctx context.Context, now time.Time, rowsLost func(*Tx
 		}
 		return err
 	})
-	if err != nil || c.s.held.Load() != nil {
+	if err != nil || atom.Load(&c.s.held) != nil {
 		return err
 	}
 	// A crash here has them noted a second time.

@@ -14,6 +14,7 @@ import (
 	"motcua/crypto/dbfiles"
 	"motcua/crypto/disk"
 	"motcua/crypto/wire"
+	"motcua/node/internal/base/atom"
 )
 
 // Badger keeps the bytes of deleted rows in its files, those of the value log for ever. So the rows that are left are
@@ -178,7 +179,7 @@ func (c *copier) swapSoon(ctx context.Context) error {
 // swap runs while no update does. It copies the rest, and puts the second database in the place of the first.
 func (c *copier) swap() error {
 	s := c.s
-	if s.held.Load() != nil {
+	if atom.Load(&s.held) != nil {
 		return ErrFull
 	}
 	if !s.takeFiles() {
@@ -229,7 +230,7 @@ func (c *copier) finish() error {
 
 // takeFiles takes the locks inPlace and open, if both are free. It never makes a reader wait for a slower one.
 func (s *Store) takeFiles() bool {
-	if stop := s.stopPatrol.Load(); stop != nil {
+	if stop := atom.Load(&s.stopPatrol); stop != nil {
 		(*stop)()
 	}
 	if !s.inPlace.TryLock() {

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"motcua/crypto/disk"
+	"motcua/node/internal/base/atom"
 )
 
 // Badger writes through memory maps, where a full disk kills the process instead of failing the write. So the store
@@ -36,7 +37,7 @@ func (s *Store) writeHeld() error {
 	if err := makeRoom(s.dir); err != nil {
 		return err
 	}
-	return (&batch{s: s, all: s.held.Load().clone()}).write()
+	return (&batch{s: s, all: atom.Load(&s.held).clone()}).write()
 }
 
 // clone copies the writes of a layer, which may be nil.

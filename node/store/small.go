@@ -84,19 +84,35 @@ func (t *Tx) Looks(chain digest.Digest, n int) ([]sheet.Look, error) {
 }
 
 // collect reads at most n values under a prefix.
+//
+//go:noinline
 func collect[T any](t *Tx, prefix key, n int) ([]T, error) {
 	var out []T
-	err := t.scan(prefix, nil, func(k key) (bool, error) {
-		if len(out) >= n {
-			return false, nil
-		}
-		v, ok, err := load[T](t, k)
-		if ok {
+	err := eachValue(t, prefix, n, func(value []byte) error {
+		var v T
+		err := decodeInto(value, &v)
+		if err == nil {
 			out = append(out, v)
 		}
-		return true, err
+		return err
 	})
 	return out, err
+}
+
+// eachValue calls fn with at most n values under a prefix.
+func eachValue(t *Tx, prefix key, n int, fn func(value []byte) error) error {
+	return t.scan(prefix, nil, func(k key) (bool, error) {
+		if n <= 0 {
+			return false, nil
+		}
+
+		value, ok, err := t.get(k)
+		if err != nil || !ok {
+			return true, err
+		}
+		n--
+		return true, fn(value)
+	})
 }
 
 // trackRow is a track with whether the directory has been told.

@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/dbfiles"
 	"motcua/crypto/wire"
+	"motcua/node/internal/base/sorting"
 )
 
 // Tx is one update or view. It is valid within its function only, on that goroutine.
@@ -185,27 +186,38 @@ func (t *Tx) fail(err error) error {
 }
 
 // load reads a value that put wrote, false when there is none.
-func load[T any](t *Tx, k key) (T, bool, error) {
-	b, ok, err := t.get(k)
-	if err != nil || !ok {
-		var none T
-		return none, false, err
-	}
-	v, err := decode[T](b)
-	return v, err == nil, err
+func load[T any](t *Tx, k key) (v T, ok bool, err error) {
+	ok, err = loadInto(t, k, &v)
+	return v, ok, err
 }
 
-func decode[T any](b []byte) (T, error) {
-	var v T
+// loadInto is [load] into a pointer.
+func loadInto(t *Tx, k key, v any) (bool, error) {
+	b, ok, err := t.get(k)
+	if err != nil || !ok {
+		return false, err
+	}
+
+	err = decodeInto(b, v)
+	return err == nil, err
+}
+
+// decodeInto decodes what put wrote into a pointer.
+func decodeInto(b []byte, v any) error {
 	if len(b) == 0 || b[0] != format {
-		return v, fmt.Errorf("store: value of format %v, this program reads format %d: %w: "+
+		return fmt.Errorf("store: value of format %v, this program reads format %d: %w: "+
 			"install that version or a later one",
 			b[:min(1, len(b))], format, ErrNewer)
 	}
-	if err := wire.UnmarshalKept(b[1:], &v); err != nil {
-		return v, fmt.Errorf("store: %w", err)
+	if err := wire.UnmarshalKept(b[1:], v); err != nil {
+		return fmt.Errorf("store: %w", err)
 	}
-	return v, nil
+	return nil
+}
+
+func decode[T any](b []byte) (v T, err error) {
+	err = decodeInto(b, &v)
+	return v, err
 }
 
 // scan calls fn with the keys under prefix from start on, in order, until it returns false. A nil start is the first.
@@ -270,7 +282,7 @@ func (t *Tx) pending(prefix, start key) []string {
 			}
 		}
 	}
-	slices.Sort(out)
+	sorting.Sort(out)
 	return slices.Compact(out)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 )
 
 const (
@@ -240,7 +241,7 @@ func (s *searching) lastWays(part string) (out []key, err error) {
 		}
 		out = append(out, some...)
 	}
-	slices.SortFunc(out, func(a, b key) int { return bytes.Compare(a, b) })
+	sorting.SortFunc(out, func(a, b key) int { return bytes.Compare(a, b) })
 	return slices.CompactFunc(out, func(a, b key) bool { return bytes.Equal(a, b) }), nil
 }
 

@@ -3,6 +3,8 @@ package store
 import (
 	"crypto/rand"
 	"errors"
+
+	"motcua/node/internal/base/atom"
 )
 
 // WorkCounts has, for each run of the program, how many updates with acknowledged work it has stored. It is a version
@@ -18,11 +20,13 @@ type workCounter struct {
 
 // CountWork keeps [WorkCounts] from here on. Work is all but housekeeping: see [Store.SetHousekeeping]. Notify is
 // called after a commit with other work than the access log, and must not block.
-func CountWork(s *Store, notify func()) { s.work.Store(&workCounter{run: rand.Text(), notify: notify}) }
+func CountWork(s *Store, notify func()) {
+	atom.Store(&s.work, &workCounter{run: rand.Text(), notify: notify})
+}
 
 // countWork counts an update in its own transaction, if it has written work.
 func countWork(s *Store, t *Tx) error {
-	c := s.work.Load()
+	c := atom.Load(&s.work)
 	if c == nil {
 		return nil
 	}

@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -88,7 +89,7 @@ func (tm *Team) Headed(id directory.AccountID) (fields []string, err error) {
 			fields = append(fields, field)
 		}
 	}
-	slices.Sort(fields)
+	sorting.Sort(fields)
 	return fields, nil
 }
 

@@ -1,13 +1,13 @@
 package team
 
 import (
-	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 )
 
 // Presence knows which dossier each officer has open: the last one shown, until the officer goes back to a list or
@@ -53,6 +53,6 @@ func (p *Presence) Others(reader directory.AccountID, chain digest.Digest, now t
 			out = append(out, v)
 		}
 	}
-	slices.SortFunc(out, func(a, b Visit) int { return strings.Compare(a.Name, b.Name) })
+	sorting.SortFunc(out, func(a, b Visit) int { return strings.Compare(a.Name, b.Name) })
 	return out
 }

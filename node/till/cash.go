@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/store"
 )
 
@@ -130,7 +131,7 @@ func closingsOf(t *store.Tx, prefix string) (out []Closing, _ error) {
 		c.Taken, errTaken = takeOverOf(t, c)
 		out, err = append(out, c), errors.Join(err, errTaken)
 	}
-	slices.SortFunc(out, func(a, b Closing) int { return cmp.Or(cmp.Compare(a.Day, b.Day), a.Number-b.Number) })
+	sorting.SortFunc(out, func(a, b Closing) int { return cmp.Or(cmp.Compare(a.Day, b.Day), a.Number-b.Number) })
 	return out, err
 }
 
@@ -201,7 +202,7 @@ func (ca *Cash) Close(ctx context.Context, actor directory.Account, in Handing, 
 		number, err := nextOfDay(t, "closing", in.Day)
 		c.Office, c.Number, c.At = string(ca.Code), number, ca.Now().UnixMilli()
 		name = c.Name()
-		return errors.Join(err, ca.putSigned(t, closings, name, ClosingLabel, c), t.SetOnce(token, name))
+		return errors.Join(err, putSigned(ca, t, closings, name, ClosingLabel, c), t.SetOnce(token, name))
 	})
 	if err != nil {
 		return "", err
@@ -225,7 +226,7 @@ func (in Handing) closing(own []Closing) (Closing, error) {
 	return c, c.Count.check(c.toHandOver())
 }
 
-func (ca *Cash) putSigned(t *store.Tx, book store.Book[record.Record], name, label string, v any) error {
+func putSigned(ca *Cash, t *store.Tx, book store.Book[record.Record], name, label string, v any) error {
 	body, err := wire.Marshal(v)
 	if err = cmp.Or(err, ca.Clock.Ready()); err != nil {
 		return err
@@ -282,6 +283,6 @@ func (ca *Cash) TakeOver(ctx context.Context, actor directory.Account, name stri
 			return err
 		}
 		taken := TakeOver{id, ca.Now().UnixMilli(), actor.ID, actor.Name, in}
-		return ca.putSigned(t, takeOvers, name, TakeOverLabel, taken)
+		return putSigned(ca, t, takeOvers, name, TakeOverLabel, taken)
 	})
 }

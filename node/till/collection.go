@@ -17,6 +17,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -347,7 +348,7 @@ func (rs *Receipts) Pending(actor directory.Account, most int) (out []ereceipt.R
 	}
 	err = rs.Store.View(func(t *store.Tx) error {
 		all, err := queue.List(t, "", maxListed)
-		slices.SortStableFunc(all, func(a, b queued) int { return min(b.Held+b.Left, 1) - min(a.Held+a.Left, 1) })
+		sorting.SortStableFunc(all, func(a, b queued) int { return min(b.Held+b.Left, 1) - min(a.Held+a.Left, 1) })
 		var refs []ereceipt.Ref
 		for _, q := range all[:min(len(all), most)] {
 			refs = append(refs, q.Ref)

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -79,7 +80,7 @@ func (tl *Till) Former() (all []Books, err error) {
 		}
 		return err
 	})
-	slices.Sort(offices)
+	sorting.Sort(offices)
 	for _, office := range slices.Compact(offices) {
 		if office != "" && tl.IsClosed(office) {
 			all = append(all, tl.Books(office))

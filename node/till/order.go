@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/provider/einvoice"
 	"motcua/node/internal/provider/probe"
 	"motcua/node/ledger"
@@ -30,8 +31,8 @@ const (
 
 // ConnectProvider names the provider's client, nil for none: then the receipts wait.
 func (rs *Receipts) ConnectProvider(c *einvoice.Client) {
-	rs.provider.Store(c)
-	rs.trouble.Store(nil)
+	atom.Store(&rs.provider, c)
+	atom.Store(&rs.trouble, nil)
 	rs.orders.Send()
 }
 
@@ -40,11 +41,11 @@ func (rp *Reporter) Systems() []probe.System {
 	setup, _ := read(rp.Store, setups, "") // without one no provider is chosen
 	provider := probe.System{Name: "receipts from a provider", Command: "motcua node receipts"}
 	gateway := probe.System{Name: "summaries of receipts (tax office)", Command: provider.Command}
-	if c := rp.Receipts.provider.Load(); c != nil && c.Provider == setup.Provider {
+	if c := atom.Load(&rp.Receipts.provider); c != nil && c.Provider == setup.Provider {
 		provider.Name = "receipts (" + c.Provider.Words(text.EN) + ")"
 		provider.Try = func(ctx context.Context) []probe.Finding { return c.Probe(ctx, setup.Issuer.Party.TaxCode) }
 	}
-	if g := rp.gateway.Load(); g != nil {
+	if g := atom.Load(&rp.gateway); g != nil {
 		gateway.Try = g.Probe
 	}
 	return []probe.System{provider, gateway}
@@ -52,7 +53,7 @@ func (rp *Reporter) Systems() []probe.System {
 
 func (rs *Receipts) orderJob() job.Job {
 	step := func(ctx context.Context) (time.Duration, error) {
-		if rs.provider.Load() == nil {
+		if atom.Load(&rs.provider) == nil {
 			return 0, nil // until one is connected
 		}
 		return lookEvery, rs.Order(ctx)
@@ -66,7 +67,7 @@ func (rs *Receipts) orderJob() job.Job {
 func (rs *Receipts) Order(ctx context.Context) (err error) {
 	rs.ordering.Lock()
 	defer rs.ordering.Unlock()
-	c := rs.provider.Load()
+	c := atom.Load(&rs.provider)
 	if c == nil {
 		return nil
 	}
@@ -77,7 +78,7 @@ func (rs *Receipts) Order(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { rs.trouble.Store(troubleOf(err)) }()
+	defer func() { atom.Store(&rs.trouble, troubleOf(err)) }()
 	for _, q := range all {
 		if len(q.Waiting)+q.Held == 0 {
 			continue
@@ -109,10 +110,10 @@ func troubleOf(err error) *einvoice.Refusal {
 
 // ordering is one attempt at one receipt.
 type ordering struct {
-	*Receipts
-	client *einvoice.Client
-	ref    ereceipt.Ref
-	part   int
+	receipts *Receipts
+	client   *einvoice.Client
+	ref      ereceipt.Ref
+	part     int
 }
 
 // run tells whether other receipts are worth a try.
@@ -149,7 +150,7 @@ func (o ordering) run(ctx context.Context, r ereceipt.Receipt) (goOn bool, _ err
 // the receipt to a person. That of a payment which was taken back stays listed until it has a number.
 func (o ordering) awaitNumber(ctx context.Context, r ereceipt.Receipt, fault error) error {
 	p := r.Parts[o.part]
-	if r.CancelledAt > 0 || o.Now().UnixMilli()-max(r.At, p.SentAt, p.RetriedAt) < patience.Milliseconds() {
+	if r.CancelledAt > 0 || o.receipts.Now().UnixMilli()-max(r.At, p.SentAt, p.RetriedAt) < patience.Milliseconds() {
 		return fault
 	}
 	return o.change(ctx, func(_ *store.Tx, r ereceipt.Receipt, p *ereceipt.Part) error {
@@ -189,7 +190,7 @@ func (o ordering) send(ctx context.Context, order einvoice.Order) (goOn bool, _ 
 
 // change changes the part as it is stored: a person may have changed it during a call.
 func (o ordering) change(ctx context.Context, edit func(*store.Tx, ereceipt.Receipt, *ereceipt.Part) error) error {
-	return o.Store.Update(ctx, func(t *store.Tx) error {
+	return o.receipts.Store.Update(ctx, func(t *store.Tx) error {
 		r, ok, err := receipts.Get(t, o.ref.String())
 		if !ok {
 			return cmp.Or(err, errNotKept())
@@ -210,7 +211,7 @@ func (o ordering) prepare(t *store.Tx, r ereceipt.Receipt, p *ereceipt.Part) (no
 	if err = errors.Join(errSetup, errLoss, err); err != nil {
 		return none, err
 	}
-	now := o.Now().UnixMilli()
+	now := o.receipts.Now().UnixMilli()
 	if now-p.SentAt >= settleTime.Milliseconds() {
 		p.SentAt = 0
 	}
@@ -226,7 +227,7 @@ func (o ordering) prepare(t *store.Tx, r ereceipt.Receipt, p *ereceipt.Part) (no
 	case old.Key != "" && (old.Provider != p.Provider || old.Issued.By != ""):
 		p.Trouble, p.Detail = ereceipt.Replacement, old.Issued.Ref.String()
 	default:
-		order := einvoice.Order{Receipt: r, Part: *p, Today: o.Today(), Replaces: old, Reason: reason}
+		order := einvoice.Order{Receipt: r, Part: *p, Today: o.receipts.Today(), Replaces: old, Reason: reason}
 		p.SentAt, p.Tries, p.Replaces = now, p.Tries+1, old.Issued.Ref
 		return order, nil
 	}
@@ -256,7 +257,7 @@ func predecessor(t *store.Tx, r ereceipt.Receipt, p ereceipt.Part) (old ereceipt
 
 // recordIssued stores a provider's answer. It goes before whatever a clerk has typed.
 func (o ordering) recordIssued(ctx context.Context, is ereceipt.Issued) error {
-	is.At = o.Now().UnixMilli()
+	is.At = o.receipts.Now().UnixMilli()
 	return o.change(ctx, func(t *store.Tx, r ereceipt.Receipt, p *ereceipt.Part) error {
 		if p.IsIssued() && p.Issued.Ref != is.Ref {
 			p.Mistyped = append(p.Mistyped, p.Issued)

@@ -17,6 +17,8 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/provider/einvoice"
 	"motcua/node/ledger"
@@ -38,9 +40,9 @@ type Receipts struct {
 	Portal string // the address that payers open
 
 	wrongKey atomic.Bool // the office's key was not RSA when it was last asked for
-	provider atomic.Pointer[einvoice.Client]
-	trouble  atomic.Pointer[einvoice.Refusal] // what has kept all orders waiting at the last attempt
-	ordering sync.Mutex                       // held by Order
+	provider atom.Pointer[einvoice.Client]
+	trouble  atom.Pointer[einvoice.Refusal] // what has kept all orders waiting at the last attempt
+	ordering sync.Mutex                     // held by Order
 }
 
 const (
@@ -108,10 +110,10 @@ func (rs *Receipts) LookUp(code string) (ereceipt.Receipt, error) {
 	if code = ereceipt.TypedCode(code); len(code) != ereceipt.LookupLength {
 		return ereceipt.Receipt{}, errNotKept()
 	}
-	return rs.find(byLookup, code)
+	return findReceipt(rs, byLookup, code)
 }
 
-func (rs *Receipts) find(index store.Book[ereceipt.Ref], name string) (r ereceipt.Receipt, err error) {
+func findReceipt(rs *Receipts, index store.Book[ereceipt.Ref], name string) (r ereceipt.Receipt, err error) {
 	err = rs.Store.View(func(t *store.Tx) error {
 		found, in, err := locate(t, index, name)
 		if in == nil {
@@ -128,7 +130,7 @@ func (rs *Receipts) AtDesk(ctx context.Context, actor directory.Account, payment
 	if err := rs.RequireStaff("receipt", actor); err != nil {
 		return ereceipt.Receipt{}, err
 	}
-	r, err := rs.find(byPayment, payment)
+	r, err := findReceipt(rs, byPayment, payment)
 	if err != nil {
 		return r, err
 	}
@@ -200,7 +202,7 @@ func (b Books) ReceiptsOf(actor directory.Account, day directory.Date) (out []er
 		return err
 	})
 	if slices.ContainsFunc(out, ereceipt.Receipt.AtProvider) { // collection codes have no order
-		slices.SortStableFunc(out, func(a, b ereceipt.Receipt) int { return cmp.Compare(a.At, b.At) })
+		sorting.SortStableFunc(out, func(a, b ereceipt.Receipt) int { return cmp.Compare(a.At, b.At) })
 	}
 	return out, whole, err
 }

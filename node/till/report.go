@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/job"
@@ -15,6 +14,8 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/signer"
 	"motcua/node/store"
@@ -27,7 +28,7 @@ import (
 type Reporter struct {
 	*Till
 	Receipts *Receipts
-	gateway  atomic.Pointer[taxoffice.Gateway]
+	gateway  atom.Pointer[taxoffice.Gateway]
 }
 
 // Report is a summary and how far it has come.
@@ -58,7 +59,7 @@ const (
 
 // Connect names the gateway, nil for none: then people deliver the files.
 func (rp *Reporter) Connect(g *taxoffice.Gateway) {
-	rp.gateway.Store(g)
+	atom.Store(&rp.gateway, g)
 	rp.work.Send()
 }
 
@@ -206,7 +207,7 @@ func (b Books) open() (out []Report, lost int, _ error) {
 			out = append(out, r)
 		}
 	}
-	slices.SortFunc(out, oldestFirst)
+	sorting.SortFunc(out, oldestFirst)
 	if err := b.markHeld(out); err != nil {
 		return nil, 0, err
 	}
@@ -220,7 +221,7 @@ func (r Report) isDue(now time.Time) bool {
 
 func (rp *Reporter) deliver(ctx context.Context) error {
 	all, _, err := rp.Books("").open()
-	g := rp.gateway.Load()
+	g := atom.Load(&rp.gateway)
 	for _, r := range all {
 		if !r.isDue(rp.Now()) || r.Signed && g == nil {
 			continue
@@ -286,7 +287,7 @@ func (b Books) Reports(actor directory.Account, day directory.Date) ([]Report, e
 	}
 	open, _, errOpen := b.open()
 	all, err := list(b, reports, string(day))
-	slices.SortFunc(all, oldestFirst)
+	sorting.SortFunc(all, oldestFirst)
 	open = slices.DeleteFunc(open, func(r Report) bool { return r.Summary.Day == day })
 	errHeld := b.markHeld(all)
 	return append(all, open...), errors.Join(errOpen, errHeld, ledger.UnlessDamaged(err))

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -151,7 +152,7 @@ func dropRepeats(t *store.Tx, day directory.Date) error {
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(all, oldestFirst)
+	sorting.SortFunc(all, oldestFirst)
 
 	told := lineSet{}
 	for _, r := range all {

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/atom"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/taxoffice"
@@ -89,7 +90,7 @@ const fewNumbers = 500
 func (rp *Reporter) Standing() (Standing, error) {
 	today := rp.Today()
 	s := Standing{Mandatory: today >= ereceipt.Mandatory, Signer: rp.Receipts.Keys.SetUp()}
-	s.Gateway, s.WrongKey = rp.gateway.Load() != nil, rp.Receipts.wrongKey.Load()
+	s.Gateway, s.WrongKey = atom.Load(&rp.gateway) != nil, rp.Receipts.wrongKey.Load()
 	open, lost, err := rp.Books("").open()
 	s.Late = lost
 	for _, r := range open {
@@ -102,10 +103,10 @@ func (rp *Reporter) Standing() (Standing, error) {
 		}
 	}
 	err = errors.Join(err, rp.Store.View(func(t *store.Tx) error { return s.read(t, rp.Now()) }))
-	if c := rp.Receipts.provider.Load(); c != nil {
+	if c := atom.Load(&rp.Receipts.provider); c != nil {
 		s.Provider.Connected = c.Provider == s.Provider.Name
 	}
-	if trouble := rp.Receipts.trouble.Load(); trouble != nil && s.Provider.Waiting > 0 {
+	if trouble := atom.Load(&rp.Receipts.trouble); trouble != nil && s.Provider.Waiting > 0 {
 		s.Provider.Trouble, s.Provider.Code = trouble.Trouble, trouble.Code
 	}
 	if s.TakesFees = s.SetUp; !s.SetUp && err == nil {

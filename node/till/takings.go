@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -85,7 +86,7 @@ func (b Books) takingsIn(
 			}
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Taking) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Code, b.Code)) })
+	sorting.SortStableFunc(out, func(a, b Taking) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Code, b.Code)) })
 	return out, whole, err
 }
 
@@ -103,7 +104,7 @@ func (b Books) paidIn(t *store.Tx, from, to directory.Date) ([]digest.Digest, er
 		chains = append(chains, chain)
 		return true, nil
 	})
-	slices.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
+	sorting.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
 	return slices.Compact(chains), err
 }
 

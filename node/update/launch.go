@@ -15,6 +15,7 @@ import (
 
 	"motcua/crypto/disk"
 	"motcua/directory/release"
+	"motcua/node/internal/base/sorting"
 )
 
 // maxStarts is how often a change or a program on probation may break off.
@@ -204,7 +205,7 @@ func (r Report) changedSince(then Report) (parts []string) {
 			parts = append(parts, name)
 		}
 	}
-	slices.Sort(parts)
+	sorting.Sort(parts)
 	return slices.Compact(parts)
 }
 

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -65,7 +66,7 @@ func (pt *Portal) MyDossiers(ctx context.Context, c premises.Citizen) (out []Tra
 			pt.putCentreCopy(c, &out[i])
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Track) int {
+	sorting.SortStableFunc(out, func(a, b Track) int {
 		return cmp.Or(urgency(a.Status)-urgency(b.Status), b.AsOf.Compare(a.AsOf))
 	})
 	return out, askErr == nil, nil

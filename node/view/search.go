@@ -12,6 +12,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/apikey"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/paycode"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -72,7 +73,7 @@ func (rd *reading) proceduresNamed(typed string, procedures map[string]directory
 			out = append(out, Choice{code, name})
 		}
 	}
-	slices.SortFunc(out, func(a, b Choice) int {
+	sorting.SortFunc(out, func(a, b Choice) int {
 		return cmp.Or(len(a.Name.VI)-len(b.Name.VI), strings.Compare(a.Value, b.Value))
 	})
 	return out

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/content"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/stall"
 	"motcua/node/store"
@@ -62,7 +63,7 @@ func (w *Watch) officeAbove(code string) string {
 func (w *Watch) nodeOf(o directory.Office, but directory.OfficeCode) string {
 	all := []replication.Name{replication.Name(o.Code)}
 	if w.Offices != nil {
-		all = append(all, slices.Sorted(slices.Values(w.Offices()))...)
+		all = append(all, sorting.Sorted(w.Offices())...)
 	}
 	for _, name := range all {
 		x, _ := w.Directory.Office(directory.OfficeCode(name))
@@ -100,7 +101,7 @@ func (w *Watch) tellAbove(ctx context.Context, s survey) error {
 		return err
 	})
 	for to, all := range lists {
-		slices.SortFunc(all, stall.Oldest)
+		sorting.SortFunc(all, stall.Oldest)
 		err = cmp.Or(err, w.tell(ctx, to, all[:min(len(all), maxTold)], before[to]))
 	}
 	return err

@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/stall"
@@ -63,7 +64,7 @@ func (w *Watch) To(a directory.Account) (out []Raised, err error) {
 			}
 		}
 	}
-	slices.SortFunc(out, func(a, b Raised) int { return stall.Oldest(a.Case, b.Case) })
+	sorting.SortFunc(out, func(a, b Raised) int { return stall.Oldest(a.Case, b.Case) })
 	return out, err
 }
 

@@ -94,7 +94,7 @@ func (w *Watch) Sweep(ctx context.Context) error {
 	sent, failed := w.sentElsewhere(ctx)
 	before := w.survey()
 	next := survey{map[digest.Digest]*watched{}, map[string][]*watched{}}
-	round := climb{Watch: w, now: w.Now().UnixMilli(), above: map[string]string{}, changed: map[string]stall.Case{}}
+	round := climb{watch: w, now: w.Now().UnixMilli(), above: map[string]string{}, changed: map[string]stall.Case{}}
 	all, err := w.lateComplaints()
 	failed = cmp.Or(failed, err)
 	for _, r := range append(rows, sent...) {
@@ -120,7 +120,7 @@ func (w *Watch) Sweep(ctx context.Context) error {
 
 // climb is the raising of one sweep.
 type climb struct {
-	*Watch
+	watch   *Watch
 	now     int64
 	above   map[string]string     // by office
 	changed map[string]stall.Case // by name in the book
@@ -140,11 +140,11 @@ func (c climb) raise(x *watched) error {
 			return err
 		}
 		if _, found := c.above[s.Office]; !found {
-			c.above[s.Office] = c.officeAbove(s.Office)
+			c.above[s.Office] = c.watch.officeAbove(s.Office)
 		}
 		raised := stall.Case{
 			Stall: s, Code: ledger.LineCode(*x.row), Procedure: x.row.Procedure, Version: x.row.ProcVersion,
-			By: string(c.Code), Above: c.above[s.Office], Raised: old.Raised,
+			By: string(c.watch.Code), Above: c.above[s.Office], Raised: old.Raised,
 		}.Climb(c.now)
 		if x.cases = append(x.cases, raised); raised != old {
 			c.changed[name] = raised
@@ -158,7 +158,7 @@ func (c climb) caseOf(name string, s stall.Stall, known []stall.Case) (old stall
 	if i := slices.IndexFunc(known, func(k stall.Case) bool { return k.Stall == s }); i >= 0 {
 		return known[i], nil
 	}
-	err = c.Store.View(func(t *store.Tx) error { old, _, err = cases.Get(t, name); return err })
+	err = c.watch.Store.View(func(t *store.Tx) error { old, _, err = cases.Get(t, name); return err })
 	return old, ledger.UnlessDamaged(err)
 }
 

@@ -35,12 +35,12 @@ func (c *cachedPasswords) Check(ctx context.Context, verifier, password string) 
 }
 
 func computeOnce[V any](known *cache.Map[attempt, V], a attempt, compute func() (V, error)) (V, error) {
-	if v, ok := known.Load(a); ok {
+	if v, ok := cache.Load(known, a); ok {
 		return v, nil
 	}
 	v, err := compute()
 	if err == nil {
-		known.Store(a, v)
+		cache.Store(known, a, v)
 	}
 	return v, err
 }

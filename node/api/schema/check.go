@@ -6,7 +6,6 @@ import (
 	"encoding"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
 	"strconv"
@@ -15,6 +14,7 @@ import (
 	"unicode/utf8"
 
 	"motcua/directory/input"
+	"motcua/node/internal/base/sorting"
 )
 
 // Fault is one thing that is wrong with an input.
@@ -126,7 +126,7 @@ func (c *checker) object(s *Schema, at string) {
 		if _, twice := given[name]; twice {
 			c.fault(here, "is given twice")
 		} else if !known && s.Properties != nil {
-			c.fault(here, "is not known; the members are %v", slices.Sorted(maps.Keys(s.Properties)))
+			c.fault(here, "is not known; the members are %v", sorting.Keys(s.Properties))
 		}
 		first := c.token()
 		if given[name] = first != nil; given[name] {

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"sync"
 	"time"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // The paths of the two services, and that of the form by which a person makes a transfer.
@@ -108,7 +110,7 @@ func (b *Banks) page(number, size int, newestFirst bool, wanted func(transaction
 	if b.faults.Double {
 		all = append(all, all...)
 	}
-	slices.SortFunc(all, func(s, t transaction) int { return cmp.Or(s.at.Compare(t.at), s.number-t.number) })
+	sorting.SortFunc(all, func(s, t transaction) int { return cmp.Or(s.at.Compare(t.at), s.number-t.number) })
 	if newestFirst {
 		slices.Reverse(all)
 	}

@@ -2,9 +2,9 @@ package site
 
 import (
 	"bytes"
-	"sync/atomic"
 
 	"motcua/directory"
+	"motcua/node/internal/base/atom"
 )
 
 // Annex keeps what was read from an annex of the catalogue until its body changes. It is safe for concurrent use.
@@ -12,7 +12,7 @@ type Annex[T any] struct {
 	edition Edition
 	name    string
 	read    func(body []byte) T
-	last    atomic.Pointer[readAnnex[T]]
+	last    atom.Pointer[readAnnex[T]]
 }
 
 type readAnnex[T any] struct {
@@ -26,12 +26,14 @@ func NewAnnex[T any](e Edition, name string, read func(body []byte) T) *Annex[T]
 }
 
 // On returns what holds on a day. The caller must not change it.
+//
+//go:noinline
 func (a *Annex[T]) On(day directory.Date) T {
 	published, _ := a.edition.Annex(a.name, day)
-	last := a.last.Load()
+	last := atom.Load(&a.last)
 	if last == nil || !bytes.Equal(last.body, published.Body) {
 		last = &readAnnex[T]{published.Body, a.read(published.Body)}
-		a.last.Store(last)
+		atom.Store(&a.last, last)
 	}
 	return last.value
 }

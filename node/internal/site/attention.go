@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/ui"
 )
 
@@ -32,7 +33,7 @@ func (m *Menu) Attend(rank int, count attention) func(*Request, directory.Accoun
 		return lines, err
 	}
 	m.sources = append(m.sources, rankedAttention{rank, once})
-	slices.SortStableFunc(m.sources, func(a, b rankedAttention) int { return a.rank - b.rank })
+	sorting.SortStableFunc(m.sources, func(a, b rankedAttention) int { return a.rank - b.rank })
 	return func(c *Request, a directory.Account) (ui.Count, error) {
 		lines, err := once(c, a)
 		if len(lines) == 0 {

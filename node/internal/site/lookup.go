@@ -10,6 +10,7 @@ import (
 	"motcua/directory/card"
 	"motcua/directory/fold"
 	"motcua/node/calendar"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/ui"
@@ -201,7 +202,7 @@ func DeskOptions(c *Request, but directory.OfficeCode, chosen string) (out []ui.
 			out = append(out, ui.Option{Value: code, Label: name + " (" + code + ")", Chosen: code == chosen})
 		}
 	}
-	slices.SortFunc(out, func(a, b ui.Option) int { return cmp.Compare(fold.Plain(a.Label), fold.Plain(b.Label)) })
+	sorting.SortFunc(out, func(a, b ui.Option) int { return cmp.Compare(fold.Plain(a.Label), fold.Plain(b.Label)) })
 	return out
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/ui"
 )
 
@@ -83,7 +84,7 @@ func AllRoles() []directory.Role {
 // Add adds a page.
 func (m *Menu) Add(e Entry) {
 	m.entries = append(m.entries, e)
-	slices.SortStableFunc(m.entries, func(a, b Entry) int { return a.Rank - b.Rank })
+	sorting.SortStableFunc(m.entries, func(a, b Entry) int { return a.Rank - b.Rank })
 }
 
 // Open returns the pages that somebody may open.

@@ -9,10 +9,10 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
-	"sync"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/cache"
 	"motcua/node/store"
 )
 
@@ -21,7 +21,7 @@ import (
 type posts struct {
 	store   *store.Store
 	secret  []byte
-	running sync.Map // by account and token: a channel that is closed when the post has ended
+	running cache.Map[string, chan struct{}] // by account and token: a channel that is closed when the post has ended
 }
 
 // sentPost is stored for a post that has used its token. It holds nothing that was typed.
@@ -186,16 +186,16 @@ func (c *Request) postKey(token string) string {
 func (p *posts) lock(ctx context.Context, key string) (unlock func(), _ error) {
 	ended := make(chan struct{})
 	for {
-		other, runs := p.running.LoadOrStore(key, ended)
+		other, runs := cache.LoadOrStore(&p.running, key, ended)
 		if !runs {
 			return func() {
-				p.running.Delete(key)
+				cache.Delete(&p.running, key)
 				close(ended)
 			}, nil
 		}
 
 		select {
-		case <-other.(chan struct{}):
+		case <-other:
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}

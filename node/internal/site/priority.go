@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"sync/atomic"
 	"time"
+
+	"motcua/node/internal/base/atom"
 )
 
 const (
@@ -36,7 +38,7 @@ type deskPriority struct {
 
 	lanes        chan time.Duration // the free lanes, each as the time that it was used since its last pause
 	staffWaiting atomic.Int32       // requests within their lease
-	staffSeen    atomic.Pointer[time.Time]
+	staffSeen    atom.Pointer[time.Time]
 }
 
 // newDeskPriority gives the public a lane for every second processor, and at least one.
@@ -62,13 +64,13 @@ func (p *deskPriority) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func (p *deskPriority) deskInUse() bool {
-	seen := p.staffSeen.Load()
+	seen := atom.Load(&p.staffSeen)
 	return seen != nil && time.Since(*seen) < deskIdleAfter
 }
 
 // admitStaff never waits.
 func (p *deskPriority) admitStaff() (done func()) {
-	p.staffSeen.Store(new(time.Now()))
+	atom.Store(&p.staffSeen, new(time.Now()))
 	p.staffWaiting.Add(1)
 	return lease(staffLease, func() { p.staffWaiting.Add(-1) })
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"motcua/node/blob"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/quota"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
@@ -197,7 +198,7 @@ func (k *unsentForms) fileNotes(c *Request, owner unsent.Owner, files []blob.Upl
 
 // typedTexts are the values of a form that have several words: those that are worth copying.
 func typedTexts(v url.Values) (out []string) {
-	for _, name := range slices.Sorted(maps.Keys(v)) {
+	for _, name := range sorting.Keys(v) {
 		if s := Multiline(v, name); len(strings.Fields(s)) > 1 {
 			out = append(out, s)
 		}

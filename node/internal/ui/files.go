@@ -4,9 +4,9 @@ import (
 	"embed"
 	"io/fs"
 	"path"
-	"slices"
 	"strings"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/feature"
 )
 
@@ -28,6 +28,6 @@ func filesNamed(pattern string) (out []file) {
 			out = append(out, file{path.Base(name), source})
 		}
 	}
-	slices.SortFunc(out, func(a, b file) int { return strings.Compare(a.name, b.name) })
+	sorting.SortFunc(out, func(a, b file) int { return strings.Compare(a.name, b.name) })
 	return out
 }

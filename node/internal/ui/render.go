@@ -22,8 +22,23 @@ var slots = []string{"layout", "script", "top", "main"}
 // All pages share one copy of layout and parts. A language is parsed when its first page is shown: html/template binds
 // functions to a set, and ours speak one language.
 type Set struct {
-	byLang map[text.Lang]func() (*template.Template, error)
+	byLang map[text.Lang]func() (language, error)
 }
+
+// language is the templates of one language. As a field, a *template.Template would have every importer compile a
+// part of package reflect again.
+type language interface {
+	ExecuteTemplate(w io.Writer, name string, data any) error
+	defines(name string) bool
+}
+
+type parsed struct{ set *template.Template }
+
+func (p parsed) ExecuteTemplate(w io.Writer, name string, data any) error {
+	return p.set.ExecuteTemplate(w, name, data)
+}
+
+func (p parsed) defines(name string) bool { return p.set.Lookup(name) != nil }
 
 // Templates returns the templates. All callers share them.
 func Templates() *Set { return sharedSet() }
@@ -34,21 +49,21 @@ var sharedSet = sync.OnceValue(func() *Set { return newSet(constants.writeInto) 
 type preparation func(constants, *tree.ListNode)
 
 func newSet(prepare preparation) *Set {
-	s := &Set{map[text.Lang]func() (*template.Template, error){}}
+	s := &Set{map[text.Lang]func() (language, error){}}
 	for _, l := range text.Langs() {
-		s.byLang[l] = sync.OnceValues(func() (*template.Template, error) { return parse(l, prepare) })
+		s.byLang[l] = sync.OnceValues(func() (language, error) { return parse(l, prepare) })
 	}
 	return s
 }
 
-func (s *Set) in(l text.Lang) (*template.Template, error) {
+func (s *Set) in(l text.Lang) (language, error) {
 	if s.byLang[l] == nil {
 		return nil, fmt.Errorf("no language %q", l)
 	}
 	return s.byLang[l]()
 }
 
-func parse(l text.Lang, prepare preparation) (*template.Template, error) {
+func parse(l text.Lang, prepare preparation) (language, error) {
 	calls := funcs(l)
 	set := template.New("").Funcs(calls)
 	for _, f := range filesNamed("*.html") {
@@ -65,7 +80,7 @@ func parse(l text.Lang, prepare preparation) (*template.Template, error) {
 			prepare(constants{l}, t.Tree.Root)
 		}
 	}
-	return set, nil
+	return parsed{set}, nil
 }
 
 // addFile adds what a file defines to a set.
@@ -96,7 +111,7 @@ type view struct {
 	Title  string
 	Faults []Problem
 
-	set *template.Template
+	set language
 	out *bytes.Buffer
 }
 
@@ -126,19 +141,19 @@ func (v *view) inner() *view {
 }
 
 func (v *view) own(name string) (string, error) {
-	if t := v.slot(name); t != nil {
-		return "", t.Execute(v.out, v)
+	if slot := v.slot(name); v.set.defines(slot) {
+		return "", v.set.ExecuteTemplate(v.out, slot, v)
 	}
 	return "", nil
 }
 
-func (v *view) slot(name string) *template.Template { return v.set.Lookup(v.P.PageFile() + "/" + name) }
+func (v *view) slot(name string) string { return v.P.PageFile() + "/" + name }
 
 func (v *view) render() error {
-	if own := v.slot("layout"); own != nil {
-		return own.Execute(v.out, v)
+	if own := v.slot("layout"); v.set.defines(own) {
+		return v.set.ExecuteTemplate(v.out, own, v)
 	}
-	if v.slot("main") == nil {
+	if !v.set.defines(v.slot("main")) {
 		return fmt.Errorf(`%s.html defines no "main"`, v.P.PageFile())
 	}
 	return v.set.ExecuteTemplate(v.out, "_layout/layout", v)

@@ -3,10 +3,10 @@ package ui
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"maps"
-	"slices"
 	"strings"
 	"sync"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // scripts holds the scripts by name. Only a few pages have one, and all of them can be used without it. The address of
@@ -31,7 +31,7 @@ func ScriptNamed(name string) Style {
 
 // Scripts are the scripts of all pages.
 func Scripts() (all []Style) {
-	for _, name := range slices.Sorted(maps.Keys(scripts())) {
+	for _, name := range sorting.Keys(scripts()) {
 		all = append(all, scripts()[name])
 	}
 	return all

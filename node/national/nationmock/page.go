@@ -18,6 +18,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/national"
 	"motcua/node/text"
 )
@@ -32,7 +33,7 @@ var pages = template.Must(template.New("").Funcs(template.FuncMap{
 }).Parse(source))
 
 func (n *Nation) showPage(w http.ResponseWriter, r *http.Request) {
-	all := slices.SortedFunc(maps.Values(n.Dossiers()), func(a, b national.Held) int {
+	all := sorting.SortedFunc(slices.Collect(maps.Values(n.Dossiers())), func(a, b national.Held) int {
 		return cmp.Or(cmp.Compare(max(b.Filed, b.Accepted), max(a.Filed, a.Accepted)), cmp.Compare(b.Code, a.Code))
 	})
 	v := map[string]any{

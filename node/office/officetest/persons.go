@@ -13,6 +13,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/state"
 	"motcua/directory/verdict"
+	"motcua/node/internal/base/sorting"
 )
 
 // PersonTables are the directory's tables of mandates, pointers and deposits, in memory. The zero value is empty.
@@ -41,7 +42,7 @@ func (r rows) Delete(key string)              { delete(r, key) }
 func (r rows) Scan(prefix string, f func(string, []byte) error) error {
 	keys := slices.DeleteFunc(slices.Collect(maps.Keys(r)),
 		func(k string) bool { return !strings.HasPrefix(k, prefix) })
-	slices.Sort(keys)
+	sorting.Sort(keys)
 	for _, key := range keys {
 		if err := f(key, r[key]); err != nil {
 			return err

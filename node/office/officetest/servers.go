@@ -3,11 +3,11 @@ package officetest
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/base/sorting"
 )
 
 // Calls are the directory servers.
@@ -127,7 +127,7 @@ func (c Calls) Figures(_ context.Context, m client.Months) (out []directory.Offi
 	c.Province.mu.Lock()
 	defer c.Province.mu.Unlock()
 
-	for _, code := range slices.Sorted(maps.Keys(c.Province.Months)) {
+	for _, code := range sorting.Keys(c.Province.Months) {
 		f := directory.OfficeFigures{Office: code, At: c.Province.toldAt[code].UnixMilli()}
 		for _, x := range c.Province.Months[code][len(c.Province.Months[code])-1] {
 			if m.From <= x.Month && x.Month <= m.To {

@@ -1,12 +1,12 @@
 package officetest
 
 import (
-	"maps"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
+	"motcua/node/internal/base/sorting"
 	"motcua/replication"
 	"motcua/replication/replicationtest"
 )
@@ -104,7 +104,7 @@ func (d Tables) Offices(directory.Date) (all []directory.Office) {
 		return slices.Clone(d.p.full.Offices)
 	}
 
-	for _, code := range slices.Sorted(maps.Keys(d.p.Offices)) {
+	for _, code := range sorting.Keys(d.p.Offices) {
 		if o, ok := d.Office(code); ok {
 			all = append(all, o)
 		}

@@ -1,7 +1,7 @@
 // Package cache has two small containers for the fields of widely imported types. Both are safe for concurrent use.
 //
-// Go compiles the methods of a generic type again in every package that can reach the type, also through private
-// fields. A field of type lru.Cache or sync.Map adds some hundred functions to each importer. These add a few.
+// A field of type lru.Cache or sync.Map adds some hundred functions to each importer, for the reason that package atom
+// gives. So LRU is an interface, and Map has no methods.
 package cache
 
 import (
@@ -28,31 +28,49 @@ func NewLRU[K comparable, V any](size int) LRU[K, V] {
 
 // Map keeps its values until they are deleted. The zero value is empty.
 type Map[K comparable, V any] struct {
-	mu     sync.Mutex
+	mu     sync.RWMutex
 	values map[K]V
 }
 
 // Load returns the value of a key, and whether there is one.
-func (m *Map[K, V]) Load(key K) (V, bool) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
+func Load[K comparable, V any](m *Map[K, V], key K) (V, bool) {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+
 	value, ok := m.values[key]
 	return value, ok
 }
 
 // Store sets the value of a key.
-func (m *Map[K, V]) Store(key K, value V) {
+func Store[K comparable, V any](m *Map[K, V], key K, value V) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	if m.values == nil {
 		m.values = map[K]V{}
 	}
 	m.values[key] = value
 }
 
-// Delete removes a key.
-func (m *Map[K, V]) Delete(key K) {
+// LoadOrStore returns the value of a key and true. If the key has none, it stores the given value, and returns that.
+func LoadOrStore[K comparable, V any](m *Map[K, V], key K, value V) (actual V, loaded bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
+	if known, ok := m.values[key]; ok {
+		return known, true
+	}
+	if m.values == nil {
+		m.values = map[K]V{}
+	}
+	m.values[key] = value
+	return value, false
+}
+
+// Delete removes a key.
+func Delete[K comparable, V any](m *Map[K, V], key K) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+
 	delete(m.values, key)
 }

@@ -5,6 +5,8 @@ import (
 	"io"
 	"sync/atomic"
 	"time"
+
+	"motcua/node/internal/base/atom"
 )
 
 // Go has no priorities among goroutines. So work for which nobody stands at a counter looks, between its steps,
@@ -13,7 +15,7 @@ import (
 // desk is what the pool knows of the requests of staff.
 type desk struct {
 	underWay atomic.Int32
-	ended    atomic.Pointer[time.Time] // of the last one
+	ended    atom.Pointer[time.Time] // of the last one
 }
 
 const lookEvery = 2 * time.Millisecond
@@ -22,7 +24,7 @@ const lookEvery = 2 * time.Millisecond
 func (p *Pool) Attend() (done func()) {
 	p.desk.underWay.Add(1)
 	return func() {
-		p.desk.ended.Store(new(time.Now()))
+		atom.Store(&p.desk.ended, new(time.Now()))
 		p.desk.underWay.Add(-1)
 	}
 }
@@ -39,7 +41,7 @@ func (d *desk) isBusy(calm time.Duration) bool {
 	if d.underWay.Load() > 0 {
 		return true
 	}
-	ended := d.ended.Load()
+	ended := atom.Load(&d.ended)
 	return ended != nil && time.Since(*ended) < calm
 }
 

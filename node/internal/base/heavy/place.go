@@ -5,6 +5,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // The bounds of a place.
@@ -106,7 +108,7 @@ func (p *place) count(which func(*job) bool) (n int) {
 func (p *place) enqueue(j *job, rank [3]int) {
 	j.rank = rank
 	p.waiting = append(p.waiting, j)
-	slices.SortStableFunc(p.waiting, func(a, b *job) int { return slices.Compare(a.rank[:], b.rank[:]) })
+	sorting.SortStableFunc(p.waiting, func(a, b *job) int { return slices.Compare(a.rank[:], b.rank[:]) })
 	p.callNext()
 	if len(p.waiting) > maxWaiting {
 		p.waiting[maxWaiting].called <- ErrBusy

@@ -3,13 +3,13 @@ package centrecopy
 import (
 	"context"
 	"io"
-	"sync"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -37,7 +37,7 @@ type Service struct {
 	NationalCode func(submission string) string
 	WakeCourier  func(replication.Name)
 
-	updating sync.Map // the offices whose copies are being updated
+	updating cache.Map[string, bool] // the offices whose copies are being updated
 }
 
 const (

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/cache"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -35,10 +36,10 @@ func (s *Service) serveUpdate(ctx context.Context, office string, _ bool) (more 
 	if err := s.requireCentre(string(s.Code)); err != nil {
 		return false, err
 	}
-	if _, busy := s.updating.LoadOrStore(office, true); busy {
+	if _, busy := cache.LoadOrStore(&s.updating, office, true); busy {
 		return false, directory.Errorf("copy", directory.Exhausted, "an update is under way")
 	}
-	defer s.updating.Delete(office)
+	defer cache.Delete(&s.updating, office)
 	s.Reach.HeardFrom(replication.Name(office))
 
 	var at cursor

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -46,7 +47,7 @@ func Chains(s *store.Store, root dossier.State) (all [][]dossier.Signed, _ error
 // same decision.
 func InForce(chains [][]dossier.Signed) (out []Issued) {
 	events := slices.Concat(chains...)
-	slices.SortStableFunc(events, func(a, b dossier.Signed) int { return cmp.Compare(a.Event.At, b.Event.At) })
+	sorting.SortStableFunc(events, func(a, b dossier.Signed) int { return cmp.Compare(a.Event.At, b.Event.At) })
 
 	for _, e := range events {
 		if e.Event.Kind != act.MemoIssued {

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -94,7 +95,7 @@ func (s *Service) Waits(a directory.Account) (out []Wait, err error) {
 		p, _ := s.Catalogue.Procedure(w.Row.Procedure, w.Row.ProcVersion)
 		return !s.Rights.Sees(a, p) || !dossier.MayWrite(s.actOf(a, p))
 	})
-	slices.SortStableFunc(out, func(a, b Wait) int { return a.Since.Compare(b.Since) })
+	sorting.SortStableFunc(out, func(a, b Wait) int { return a.Since.Compare(b.Since) })
 	return out, err
 }
 

@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -58,7 +59,7 @@ func (s *Service) tellPortals(ctx context.Context, c *ledger.Change, root dossie
 			portals = append(portals, m.Office)
 		}
 	}
-	slices.Sort(portals)
+	sorting.Sort(portals)
 	for _, to := range slices.Compact(portals) {
 		if to == string(s.Code) || s.Routes.IsGone(to) {
 			continue

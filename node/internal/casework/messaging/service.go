@@ -15,6 +15,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
@@ -263,7 +264,7 @@ func (s *Service) readersOf(h ledger.Held) []string {
 	for _, c := range h.State.Children {
 		offices = append(offices, c.To)
 	}
-	slices.Sort(offices)
+	sorting.Sort(offices)
 	return slices.Compact(offices)
 }
 
@@ -273,7 +274,7 @@ func (s *Service) Ready(context.Context, string, bool) (bool, error) { return tr
 func (s *Service) isOlder(ctx context.Context, office string) (bool, error) {
 	_, err := peer.Call[bool](ctx, s.Asker, office, ReadyTopic, true)
 	if err == nil {
-		s.upgraded.Store(office, true)
+		cache.Store(&s.upgraded, office, true)
 	}
 	said, ok := errors.AsType[*directory.Error](err)
 	if ok && said.Op == "ask" && (said.Code == directory.Newer || said.Code == directory.NotFound) {
@@ -288,7 +289,7 @@ func (s *Service) unreadableAt(ctx context.Context, offices ...string) *dossier.
 	ctx, older := premises.WithPatience(ctx, premises.PortalGlance), make([]bool, len(offices))
 	var asking sync.WaitGroup
 	for i, office := range offices {
-		if _, known := s.upgraded.Load(office); known || office == "" || office == string(s.Code) {
+		if _, known := cache.Load(&s.upgraded, office); known || office == "" || office == string(s.Code) {
 			continue
 		}
 		ask := func(ctx context.Context) (bool, error) { return s.isOlder(ctx, office) }

@@ -15,6 +15,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -61,7 +62,7 @@ const (
 // sentAbout lists what was sent about the dossiers of a submission's code, oldest first.
 func sentAbout(t *store.Tx, code string) ([]outgoing, error) {
 	all, err := outbox.List(t, code+"/", math.MaxInt)
-	slices.SortFunc(all, func(a, b outgoing) int { return a.Order - b.Order })
+	sorting.SortFunc(all, func(a, b outgoing) int { return a.Order - b.Order })
 	return all, err
 }
 

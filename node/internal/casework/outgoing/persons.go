@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -55,7 +55,7 @@ func documentRecords(t *store.Tx, e serial.Entry[Document]) ([]lifecycle.Record,
 func findDocuments(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ error) {
 	codes, err := codesByYear(t, who.Dossiers)
 	entries, _, _ := book.Places()
-	for _, year := range slices.Sorted(maps.Keys(codes)) {
+	for _, year := range sorting.Keys(codes) {
 		prefix := fmt.Sprintf("%04d/", year)
 		err = errors.Join(err, entries.Each(t, prefix, func(row store.Stored) (bool, error) {
 			if !strings.HasPrefix(row.Name, prefix) {

@@ -2,12 +2,11 @@ package party
 
 import (
 	"encoding/json"
-	"maps"
-	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/offers/eligibility"
 )
 
@@ -24,7 +23,7 @@ func All(s dossier.Submission) []Person {
 		note(p)
 	}
 	answers := answersWithRows(s.Answers)
-	for _, id := range slices.Sorted(maps.Keys(answers)) {
+	for _, id := range sorting.Keys(answers) {
 		if p := personAt(answers, id); !seen[p.Name] || !seen[p.Identity] {
 			note(p)
 			all = append(all, p)

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/resultkind"
 	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/text"
@@ -43,7 +44,7 @@ func Items(f *form.Form, answers []byte, r resultkind.Result) []Item {
 		}
 		return len(r.Order)
 	}
-	slices.SortStableFunc(l.items, func(a, b Item) int { return rank(a) - rank(b) })
+	sorting.SortStableFunc(l.items, func(a, b Item) int { return rank(a) - rank(b) })
 	return l.items
 }
 

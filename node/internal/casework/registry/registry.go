@@ -18,6 +18,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/resultkind"
 	"motcua/node/ledger"
 	"motcua/node/people"
@@ -105,7 +106,7 @@ func (rg *Registry) Waiting(actor directory.Account) (out []Line, err error) {
 	approved, err := rg.approved()
 	sees := team.PerTask(func(r store.Row) bool { return rg.Rights.SeesRow(actor, r) })
 	out = slices.DeleteFunc(append(out, approved...), func(l Line) bool { return !sees(l.Row) })
-	slices.SortFunc(out, func(a, b Line) int {
+	sorting.SortFunc(out, func(a, b Line) int {
 		x, y := a.Row, b.Row
 		if x.Accepted != y.Accepted {
 			return cmp.Compare(x.Accepted, y.Accepted)

@@ -11,6 +11,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/directory/input"
 	"motcua/directory/law"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/base/spell"
 	"motcua/node/text"
 )
@@ -184,7 +185,7 @@ func (f Field) Parts() []string {
 			}
 		}
 	}
-	slices.Sort(parts)
+	sorting.Sort(parts)
 	return slices.Compact(parts)
 }
 

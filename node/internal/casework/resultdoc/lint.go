@@ -2,7 +2,6 @@ package resultdoc
 
 import (
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/law"
+	"motcua/node/internal/base/sorting"
 )
 
 // The bounds of a document.
@@ -50,13 +50,13 @@ func Lint(body []byte, t catalogue.Tables) []catalogue.Finding {
 	}
 	l.whole = builtin().with(s)
 	l.whole.acts = actsOf(directory.AnnexOn(t.Annexes, law.Annex, t.On))
-	for _, number := range slices.Sorted(maps.Keys(s.Laws)) {
+	for _, number := range sorting.Keys(s.Laws) {
 		l.law("laws."+number, s.Laws[number])
 	}
-	for _, code := range slices.Sorted(maps.Keys(s.Documents)) {
+	for _, code := range sorting.Keys(s.Documents) {
 		l.document("documents."+code, s.Documents[code])
 	}
-	for _, code := range slices.Sorted(maps.Keys(s.Allowances)) {
+	for _, code := range sorting.Keys(s.Allowances) {
 		l.allowance("allowances."+code, code, s.Allowances[code])
 	}
 	return l.found
@@ -139,7 +139,7 @@ func (l *linter) field(path string, i int) {
 			_, has := o.Says[part]
 			l.require(has && idForm.MatchString(part), at+".says", "give the part %q, as the other options do", part)
 		}
-		for _, part := range slices.Sorted(maps.Keys(o.Says)) {
+		for _, part := range sorting.Keys(o.Says) {
 			l.text(at+".says."+part, o.Says[part], later)
 		}
 	}

@@ -5,13 +5,13 @@ import (
 	_ "embed"
 	"encoding/json"
 	"maps"
-	"slices"
 	"strings"
 	"sync"
 
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/directory/law"
+	"motcua/node/internal/base/sorting"
 )
 
 // Annex is the name under which a [Set] is published.
@@ -138,7 +138,7 @@ func (s Set) For(procedure string) (Document, bool) {
 
 // Head is the one who leads an office, as a decision names him or her; "" if that is not known.
 func (s Set) Head(office string) (head string) {
-	for _, begins := range slices.Sorted(maps.Keys(s.Heads)) { // a longer beginning comes later, and wins
+	for _, begins := range sorting.Keys(s.Heads) { // a longer beginning comes later, and wins
 		if strings.HasPrefix(fold.Fold(office)+" ", fold.Fold(begins)+" ") {
 			head = s.Heads[begins] + " " + office
 		}

@@ -1,11 +1,10 @@
 package resultdoc
 
 import (
-	"maps"
-	"slices"
 	"strings"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/wordform"
 )
 
@@ -36,7 +35,7 @@ func (t Template) Word(file []byte, entries []Entry) ([]byte, error) {
 		}
 	}
 	var rows []docx.Row
-	for _, table := range slices.Sorted(maps.Keys(tables)) {
+	for _, table := range sorting.Keys(tables) {
 		count := Entry{read: readOf(entries, table)}.RowCount()
 		rows = append(rows, text.rows(tables[table], count)...)
 	}

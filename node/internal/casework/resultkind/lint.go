@@ -2,12 +2,12 @@ package resultkind
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 )
 
 // Lint checks the body of the annex that an editor has written.
@@ -60,7 +60,7 @@ func (l *linter) system(path string, s System) {
 		l.add(catalogue.AnnexText, path+".papers")
 	}
 	if styles := DateStyles(); styles[s.Dates] == "" {
-		l.add(catalogue.BadAnnex, path+".dates", fmt.Sprintf("want one of %q", slices.Sorted(maps.Keys(styles))[1:]))
+		l.add(catalogue.BadAnnex, path+".dates", fmt.Sprintf("want one of %q", sorting.Keys(styles)[1:]))
 	}
 	if !slices.Contains([]string{"", ",", "."}, s.Decimal) {
 		l.add(catalogue.BadAnnex, path+".decimal", `want "," or "."`)
@@ -69,7 +69,7 @@ func (l *linter) system(path string, s System) {
 		l.add(catalogue.BadAnnex, path+".places", `want "line" or "parts"`)
 	}
 	l.codes(path+".procedures", s.Procedures)
-	for _, code := range slices.Sorted(maps.Keys(s.Steps)) {
+	for _, code := range sorting.Keys(s.Steps) {
 		l.member(path+".steps", s, code)
 		decides := func(st directory.Step) bool { return st.ID == s.Steps[code] && st.Kind == directory.StepDecide }
 		if p, known := l.procedures[code]; known && !slices.ContainsFunc(p.Route, decides) {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/store"
 )
 
@@ -59,6 +60,6 @@ func withDestroyed(runs []Run, n uint32) (out []Run) {
 		}
 	}
 	out = append(out, own)
-	slices.SortFunc(out, func(a, b Run) int { return int(a.First) - int(b.First) })
+	sorting.SortFunc(out, func(a, b Run) int { return int(a.First) - int(b.First) })
 	return out
 }

@@ -1,12 +1,11 @@
 package warned
 
 import (
-	"maps"
-	"slices"
 	"strings"
 
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/catalogue/meaning"
 	"motcua/node/internal/offers/eligibility"
@@ -25,7 +24,7 @@ func OfBirthYear(year, identity string) warning.List {
 func birthYears(s warning.Subject) (found warning.List, _ error) {
 	filed := s.Root.Submission
 	answers := eligibility.ReadAnswers(filed.Answers)
-	for _, id := range slices.Sorted(maps.Keys(answers)) {
+	for _, id := range sorting.Keys(answers) {
 		if group, ok := strings.CutSuffix(id, string(meaning.Born)); ok {
 			year, _, _ := strings.Cut(answers[id], "-")
 			identity := identityIn(answers, strings.TrimRight(group, "._"), filed.Applicant)

@@ -2,12 +2,12 @@ package warned
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/memo"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/premises"
@@ -83,7 +83,7 @@ func (c checks) answers(states []dossier.State) (all []answer) {
 		}
 	}
 
-	slices.SortStableFunc(all, func(a, b answer) int { return cmp.Compare(a.asked, b.asked) })
+	sorting.SortStableFunc(all, func(a, b answer) int { return cmp.Compare(a.asked, b.asked) })
 	return all
 }
 
@@ -110,7 +110,7 @@ func (c checks) opinions(states []dossier.State) warning.List {
 }
 
 func byName(kinds map[string]warning.Kind) (found warning.List) {
-	for _, who := range slices.Sorted(maps.Keys(kinds)) {
+	for _, who := range sorting.Keys(kinds) {
 		found = append(found, warning.New(kinds[who], who))
 	}
 	return found

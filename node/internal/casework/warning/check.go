@@ -3,12 +3,11 @@ package warning
 import (
 	"context"
 	"log/slog"
-	"maps"
-	"slices"
 	"sync"
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 )
 
@@ -72,7 +71,7 @@ func (cs *Checks) About(ctx context.Context, s Subject) (all List) {
 func (cs *Checks) inOrder() (all []Check) {
 	cs.mu.RLock()
 	defer cs.mu.RUnlock()
-	for _, service := range slices.Sorted(maps.Keys(cs.byService)) {
+	for _, service := range sorting.Keys(cs.byService) {
 		all = append(all, cs.byService[service]...)
 	}
 	return all

@@ -18,6 +18,7 @@ import (
 	"sync"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 )
 
 // The names of the lists.
@@ -73,7 +74,7 @@ func Named(name string) (*List, bool) {
 
 // newList makes a list of the items. former gives more names, and may be nil.
 func newList(items []item, former func() []name) *List {
-	slices.SortFunc(items, func(a, b item) int { return strings.Compare(a.Code, b.Code) })
+	sorting.SortFunc(items, func(a, b item) int { return strings.Compare(a.Code, b.Code) })
 	names := sync.OnceValue(func() []name {
 		if former == nil {
 			return namesOf(items)

@@ -3,6 +3,8 @@ package codelist
 import (
 	"slices"
 	"strings"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // An index spares a query the comparison with every name.
@@ -33,7 +35,7 @@ func (l *List) beginning(q query) (out []name) {
 	for _, word := range words[:min(len(words), kindWords+1)] {
 		places = append(places, l.index().byWord[word]...)
 	}
-	slices.Sort(places)
+	sorting.Sort(places)
 	for _, i := range slices.Compact(places) {
 		if n := l.names()[i]; strings.Contains(q.key, n.key) {
 			out = append(out, n)

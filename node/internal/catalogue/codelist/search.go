@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // A Match is an entry that a search found.
@@ -57,7 +59,7 @@ func (l *List) Search(text string, most int) []Match {
 		}
 		hits = append(hits, hit{&names[i], rank})
 	}
-	slices.SortStableFunc(hits, func(a, b hit) int { return cmp.Compare(a.rank, b.rank) })
+	sorting.SortStableFunc(hits, func(a, b hit) int { return cmp.Compare(a.rank, b.rank) })
 
 	var found []Match
 	seen := map[string]bool{}

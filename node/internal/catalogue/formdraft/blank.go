@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/wordform"
 )
 
@@ -102,7 +103,7 @@ func (l *line) findBlanks(purpose Purpose) {
 	f.findDots()
 	f.findPrompts(purpose)
 	f.findGaps()
-	slices.SortStableFunc(l.blanks, func(a, b blank) int { return cmp.Compare(a.from, b.from) })
+	sorting.SortStableFunc(l.blanks, func(a, b blank) int { return cmp.Compare(a.from, b.from) })
 	l.takeDescriptions()
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/sorting"
 )
 
 var gap = regexp.MustCompile(`\s*\t\s*|\s{3,}|\s*$`)
@@ -106,13 +107,13 @@ func (l *line) insertBoxes(boxes []floatingBox) (sure bool) {
 // sortAsRead orders boxes by their lines, and each line from the left.
 func sortAsRead(boxes []floatingBox) {
 	const uneven = 7 // points by which boxes of one line may differ
-	slices.SortStableFunc(boxes, func(a, b floatingBox) int { return cmp.Compare(a.y, b.y) })
+	sorting.SortStableFunc(boxes, func(a, b floatingBox) int { return cmp.Compare(a.y, b.y) })
 	for i := 1; i < len(boxes); i++ {
 		if boxes[i].y-boxes[i-1].y < uneven {
 			boxes[i].y = boxes[i-1].y
 		}
 	}
-	slices.SortStableFunc(boxes, func(a, b floatingBox) int {
+	sorting.SortStableFunc(boxes, func(a, b floatingBox) int {
 		return cmp.Or(cmp.Compare(a.y, b.y), cmp.Compare(a.x, b.x))
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 )
 
 // alike is the likeness from which two labels are taken to ask the same.
@@ -16,7 +17,7 @@ type wordSet []string
 
 func wordsOf(label string) wordSet {
 	words := strings.Fields(synonyms.Replace(key(label)))
-	slices.Sort(words)
+	sorting.Sort(words)
 	return slices.DeleteFunc(slices.Compact(words), fillers.are)
 }
 
@@ -66,7 +67,7 @@ func matchOptions(boxes []Option, options []form.Option) []string {
 			}
 		}
 	}
-	slices.SortStableFunc(pairs, func(a, b pair) int { return cmp.Compare(b.likeness, a.likeness) })
+	sorting.SortStableFunc(pairs, func(a, b pair) int { return cmp.Compare(b.likeness, a.likeness) })
 
 	values := make([]string, len(boxes))
 	for _, p := range pairs {

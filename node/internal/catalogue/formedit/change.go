@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 )
 
 // Change changes, moves or removes a part. It returns the form, and the part's id in it: "" once it is removed.
@@ -111,7 +112,7 @@ func (c *change) keptOptions(all []option) (out []option) {
 		places[all[i].value] = 3*to + int64(cmp.Compare(to, at)) // one that moves passes the one that is there
 		out = append(out, option{all[i].value, label})
 	}
-	slices.SortStableFunc(out, func(a, b option) int { return cmp.Compare(places[a.value], places[b.value]) })
+	sorting.SortStableFunc(out, func(a, b option) int { return cmp.Compare(places[a.value], places[b.value]) })
 	return out
 }
 

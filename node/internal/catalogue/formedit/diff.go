@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/text"
 )
 
@@ -210,7 +211,7 @@ func (d *differ) others(id string) {
 
 // wordsIn lists the plain values in a value of JSON.
 func wordsIn(v any) (out []string) {
-	for _, key := range slices.Sorted(maps.Keys(objectOf(v))) {
+	for _, key := range sorting.Keys(objectOf(v)) {
 		out = append(out, wordsIn(objectOf(v)[key])...)
 	}
 	for _, item := range listOf(v) {

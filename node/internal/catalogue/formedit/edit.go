@@ -2,7 +2,6 @@ package formedit
 
 import (
 	"cmp"
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/text"
 )
 
@@ -84,7 +84,7 @@ func (f *Form) begin(settings []Setting, e Edit) *change {
 		}
 		c.take(s, typed)
 	}
-	for _, name := range slices.Sorted(maps.Keys(e.Seen)) {
+	for _, name := range sorting.Keys(e.Seen) {
 		if _, asked := c.values[name]; !asked && input.Line(e.Typed.Get(name)) != input.Line(e.Seen.Get(name)) {
 			c.fault("", "builder.clash_gone", cmp.Or(input.Line(e.Typed.Get(name)), "–"))
 		}

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // Merge adds to one editor's version what another editor has changed since their common base. The three are objects of
@@ -65,7 +67,7 @@ func mergeValues(key string, base, mine, theirs any) (_ any, ok bool) {
 		return number(max(a, b)), true
 	case key == "required" && objectOf(mine) == nil:
 		was, kept, other := stringsOf(base), stringsOf(mine), stringsOf(theirs)
-		all := slices.Compact(slices.Sorted(slices.Values(slices.Concat(kept, other))))
+		all := slices.Compact(sorting.Sorted(slices.Concat(kept, other)))
 		return listFrom(slices.DeleteFunc(all, func(name string) bool {
 			return slices.Contains(was, name) && !(slices.Contains(kept, name) && slices.Contains(other, name))
 		})), true

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 )
 
 // object is an object of JSON. Numbers are json.Number, so that none changes its spelling.
@@ -183,8 +184,8 @@ func (t tree) parts(id string) (out []string) {
 	for name, p := range propertiesIn(t.at(id)) {
 		orders[join(id, name)], _ = strconv.Atoi(stringOf(t.resolve(objectOf(p))["x-order"]))
 	}
-	out = slices.Sorted(maps.Keys(orders))
-	slices.SortStableFunc(out, func(a, b string) int { return cmp.Compare(orders[a], orders[b]) })
+	out = sorting.Keys(orders)
+	sorting.SortStableFunc(out, func(a, b string) int { return cmp.Compare(orders[a], orders[b]) })
 	return out
 }
 

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/directory/catalogue"
+	"motcua/node/internal/base/sorting"
 )
 
 // AnnexPrefix and the last digit of a procedure's code name the annex of its attachments.
@@ -93,7 +94,7 @@ func (t Table) With(next Attachment, from, today directory.Date) Table {
 	if !next.ID.IsZero() {
 		rows = append(rows, next)
 	}
-	slices.SortFunc(rows, func(a, b Attachment) int {
+	sorting.SortFunc(rows, func(a, b Attachment) int {
 		return cmp.Or(strings.Compare(a.Document(), b.Document()), cmp.Compare(a.Valid.From, b.Valid.From))
 	})
 	return Table{rows}

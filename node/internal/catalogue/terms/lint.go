@@ -2,7 +2,6 @@ package terms
 
 import (
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 
@@ -11,6 +10,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/node/form"
 	"motcua/node/guide"
+	"motcua/node/internal/base/sorting"
 )
 
 // The bounds of one procedure's rules.
@@ -195,4 +195,4 @@ func (l *linter) fields(path string, r Rules, p directory.Procedure) {
 	}
 }
 
-func sortedKeys[M ~map[string]V, V any](m M) []string { return slices.Sorted(maps.Keys(m)) }
+func sortedKeys[M ~map[string]V, V any](m M) []string { return sorting.Keys(m) }

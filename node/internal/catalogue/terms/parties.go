@@ -6,6 +6,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/idcard"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/meaning"
 )
 
@@ -38,7 +39,7 @@ func (d Definition) Identifying() (all []form.Field) {
 	for _, l := range d.Rules.Longer {
 		places = append(places, l.Field)
 	}
-	slices.Sort(places)
+	sorting.Sort(places)
 	for _, id := range slices.Compact(places) {
 		if q, asked := f.Field(id); asked && id != "" {
 			all = append(all, q)

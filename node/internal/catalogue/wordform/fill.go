@@ -3,13 +3,13 @@ package wordform
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/sorting"
 )
 
 // The bounds of an original.
@@ -60,7 +60,7 @@ func (o Original) Validate() error {
 	if len(spots) > maxSpots {
 		return docx.ErrTooLarge
 	}
-	slices.SortFunc(spots, func(a, b docx.Spot) int {
+	sorting.SortFunc(spots, func(a, b docx.Spot) int {
 		return cmp.Or(cmp.Compare(a.Paragraph, b.Paragraph), cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To))
 	})
 	for i := 1; i < len(spots); i++ {
@@ -96,7 +96,7 @@ func (o Original) Fill(f *docx.File, say func(Tie) string, rows func(table strin
 		tables[table][n] = append(tables[table][n], t)
 	}
 	var filled []docx.Row
-	for _, table := range slices.Sorted(maps.Keys(tables)) {
+	for _, table := range sorting.Keys(tables) {
 		count := 0
 		if rows != nil {
 			count = rows(table)
@@ -113,7 +113,7 @@ func (o Original) Fill(f *docx.File, say func(Tie) string, rows func(table strin
 type tiesByRow map[int][]Tie
 
 func (ties tiesByRow) rows(count int, say func(Tie) string) (out []docx.Row) {
-	numbers := slices.Sorted(maps.Keys(ties))
+	numbers := sorting.Keys(ties)
 	last := slices.Max(numbers)
 	for n := last; n < count; n++ {
 		numbers = append(numbers, n+1)

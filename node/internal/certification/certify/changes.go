@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/store"
 )
@@ -88,7 +89,7 @@ func ChainsAfter(t *store.Tx, after digest.Digest, n int) (out []digest.Digest, 
 			return len(out) < first+n, err
 		})
 	})
-	slices.SortFunc(out, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
+	sorting.SortFunc(out, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
 	out = slices.Compact(out)
 	return out[:min(len(out), n)], err
 }

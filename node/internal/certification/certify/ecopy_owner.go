@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
@@ -89,7 +90,7 @@ func (b *Books) CopiesOf(t *store.Tx, identity string) (out []store.Row, err err
 		}
 		return err
 	})
-	slices.SortStableFunc(out, func(x, y store.Row) int { return cmp.Compare(y.Accepted, x.Accepted) })
+	sorting.SortStableFunc(out, func(x, y store.Row) int { return cmp.Compare(y.Accepted, x.Accepted) })
 	return out, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/store"
 )
@@ -46,7 +47,7 @@ func index(t *store.Tx, e certbook.Entry) error {
 	block, _, err := textIndex.Get(t, key)
 	block = slices.DeleteFunc(block, func(x indexed) bool { return x.Number == e.Ref.Number })
 	block = append(block, indexed{e.Ref.Number, spaced(names...), spaced(rest...)})
-	slices.SortFunc(block, func(a, b indexed) int { return cmp.Compare(a.Number, b.Number) })
+	sorting.SortFunc(block, func(a, b indexed) int { return cmp.Compare(a.Number, b.Number) })
 	return errors.Join(err, textIndex.Put(t, key, block))
 }
 

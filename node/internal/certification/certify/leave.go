@@ -1,9 +1,8 @@
 package certify
 
 import (
-	"slices"
-
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 )
 
@@ -48,6 +47,6 @@ func (b *Books) Unattended(a directory.Account) (out []certbook.Entry, _ error) 
 			}
 		}
 	}
-	slices.SortStableFunc(out, byTime)
+	sorting.SortStableFunc(out, byTime)
 	return out[:min(len(out), MaxListed)], nil
 }

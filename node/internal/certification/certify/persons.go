@@ -2,11 +2,10 @@ package certify
 
 import (
 	"errors"
-	"maps"
-	"slices"
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/lifecycle"
@@ -92,7 +91,7 @@ func findECopies(t *store.Tx, who lifecycle.Subject) (all []lifecycle.Record, _ 
 	for _, chain := range append(named, who.Dossiers...) {
 		chains[chain.String()] = true
 	}
-	for _, chain := range slices.Sorted(maps.Keys(chains)) {
+	for _, chain := range sorting.Keys(chains) {
 		err = errors.Join(err, ecopies.Each(t, chain, "", func(_ string, c ECopy) (bool, error) {
 			found, err := ecopyRecords(t, c)
 			all = append(all, found...)

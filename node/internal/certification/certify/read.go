@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
@@ -173,7 +174,7 @@ func (b *Books) Search(actor directory.Account, q Query) (found []certbook.Entry
 		}
 		return nil
 	})
-	slices.SortStableFunc(found, func(a, b certbook.Entry) int {
+	sorting.SortStableFunc(found, func(a, b certbook.Entry) int {
 		return cmp.Or(byTime(b, a), cmp.Compare(b.Ref.Number, a.Ref.Number))
 	})
 	return found[:min(len(found), MaxListed)], len(found) > MaxListed, err

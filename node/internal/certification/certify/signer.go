@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/base/formality"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/store"
 )
@@ -156,7 +157,7 @@ func (b *Books) Pile(signer directory.Account) (out []certbook.Entry, err error)
 		}
 	}
 	out = append(out, unnamed...)
-	slices.SortStableFunc(out, byTime)
+	sorting.SortStableFunc(out, byTime)
 	return out[:min(len(out), MaxListed)], err
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory/catalogue"
 	"motcua/node/formset"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 )
 
@@ -82,7 +83,7 @@ func (o Origin) doubt() string { return o.Unsure }
 func (f Form) doubt() string   { return f.Unsure }
 
 func doubts[K ~string, V interface{ doubt() string }](basis, path string, all map[K]V) (out []catalogue.Finding) {
-	for _, k := range slices.Sorted(maps.Keys(all)) {
+	for _, k := range sorting.Keys(all) {
 		if all[k].doubt() != "" {
 			out = append(out, catalogue.Finding{
 				Code: catalogue.Unconfirmed, Path: path + "." + string(k), Args: []string{basis},
@@ -100,7 +101,7 @@ func faultIf(wrong bool, path, format string, args ...any) []catalogue.Finding {
 }
 
 func unknown[K ~string, V any](path string, all map[K]V, known []K) (out []catalogue.Finding) {
-	for _, k := range slices.Sorted(maps.Keys(all)) {
+	for _, k := range sorting.Keys(all) {
 		out = append(out, faultIf(!slices.Contains(known, k), path+"."+string(k), "no such name; there are %v", known)...)
 	}
 	return out
@@ -108,7 +109,7 @@ func unknown[K ~string, V any](path string, all map[K]V, known []K) (out []catal
 
 // faults are those of a whole set.
 func (s Set) faults() []catalogue.Finding {
-	names, texts := slices.Sorted(maps.Keys(vocabularies)), formset.Set{Phrases: s.Phrases}
+	names, texts := sorting.Keys(vocabularies), formset.Set{Phrases: s.Phrases}
 	person := formset.Form{Title: "person", Lines: []formset.Line{{Text: s.Person}}}
 	out := slices.Concat(
 		unknown("books", s.Books, certbook.Books()), unknown("kinds", s.Kinds, certbook.Kinds()),

@@ -3,7 +3,6 @@ package formula
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"motcua/node/formset"
 	"motcua/node/internal/base/formality"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/letter"
 	"motcua/node/printout"
@@ -46,9 +46,9 @@ func (s Set) numbers(entries []certbook.Entry) string {
 		byVolume[s.Volume(e)] = append(byVolume[s.Volume(e)], e.Ref.Number)
 	}
 	var out []string
-	for _, volume := range slices.Sorted(maps.Keys(byVolume)) {
+	for _, volume := range sorting.Keys(byVolume) {
 		var ranges []string
-		for rest := slices.Sorted(slices.Values(byVolume[volume])); len(rest) > 0; {
+		for rest := sorting.Sorted(byVolume[volume]); len(rest) > 0; {
 			n := 1
 			for n < len(rest) && rest[n] == rest[n-1]+1 {
 				n++

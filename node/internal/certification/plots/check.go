@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"sync"
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/land"
 	"motcua/node/premises"
 	"motcua/node/reuse"
@@ -122,7 +122,7 @@ func (r *Register) find(t *store.Tx, sought [][]term, except []string) (out []Fi
 	if err != nil {
 		return nil, err
 	}
-	for _, name := range slices.Sorted(maps.Keys(hits)) {
+	for _, name := range sorting.Keys(hits) {
 		p, end, err := r.endedAct(t, name)
 		if err != nil {
 			return nil, err
@@ -133,11 +133,11 @@ func (r *Register) find(t *store.Tx, sought [][]term, except []string) (out []Fi
 		f := hits[name]
 		f.Act, f.Office, f.Lifted = *p.Act, p.Office, premises.Millis(end.at)
 		f.Holds = f.IsStop() && end.at == 0 && !f.hasRunOut(r.Today())
-		slices.Sort(f.Plots)
+		sorting.Sort(f.Plots)
 		f.Plots = slices.Compact(f.Plots)
 		out = append(out, f)
 	}
-	slices.SortStableFunc(out, func(a, b Finding) int {
+	sorting.SortStableFunc(out, func(a, b Finding) int {
 		return cmp.Or(first(a.Holds, b.Holds), cmp.Compare(b.Day, a.Day), cmp.Compare(a.Number, b.Number))
 	})
 	return out, nil
@@ -221,6 +221,6 @@ func (r *Register) addStanding(t *store.Tx, f *Findings) error {
 			f.Behind = append(f.Behind, Behind{office, asOf, heard.Older})
 		}
 	}
-	slices.SortStableFunc(f.Behind, func(a, b Behind) int { return a.AsOf.Compare(b.AsOf) })
+	sorting.SortStableFunc(f.Behind, func(a, b Behind) int { return a.AsOf.Compare(b.AsOf) })
 	return err
 }

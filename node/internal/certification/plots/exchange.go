@@ -4,13 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/reuse"
@@ -110,51 +110,51 @@ func (r *Register) Compare(ctx context.Context) error {
 
 // source is another office, from which pointers are fetched.
 type source struct {
-	*Register
-	office directory.OfficeCode
+	register *Register
+	office   directory.OfficeCode
 	// hurried says that somebody waits. Then only the office's own pointers are fetched, and not from a silent one.
 	hurried bool
 }
 
 func ask[A any](ctx context.Context, s source, topic string, question any) (A, error) {
 	if s.hurried {
-		return peer.Call[A](ctx, s.Asker, string(s.office), topic, question)
+		return peer.Call[A](ctx, s.register.Asker, string(s.office), topic, question)
 	}
 	ctx, cancel := context.WithTimeout(ctx, 3*premises.CallTime)
 	defer cancel()
-	return peer.CallPatiently[A](ctx, s.Asker, string(s.office), topic, question)
+	return peer.CallPatiently[A](ctx, s.register.Asker, string(s.office), topic, question)
 }
 
 // catchUp fetches what the source has more, and notes as of when each set is whole.
 func (s source) catchUp(ctx context.Context) error {
-	began := s.Now().UnixMilli()
+	began := s.register.Now().UnixMilli()
 	totals, err := ask[[]total](ctx, s, totalsTopic, !s.hurried)
 	if code := directory.CodeOf(err); err != nil && (code == directory.Newer || code == directory.NotFound) {
 		return s.noteOlder(ctx)
 	}
 	whole := map[directory.OfficeCode]int64{}
 	for _, has := range totals {
-		if _, known := s.Directory.Office(has.Office); !known {
+		if _, known := s.register.Directory.Office(has.Office); !known {
 			continue // until this node has the edition that names it
 		}
 		errFetch := s.fetch(ctx, span{Office: has.Office}, has.Sum)
-		if errFetch == nil && has.Age >= 0 && has.Office != s.Code {
+		if errFetch == nil && has.Age >= 0 && has.Office != s.register.Code {
 			whole[has.Office] = began - has.Age
 		}
 		err = errors.Join(err, errFetch)
 	}
 	// A crash before this commit leaves the pointers, and an earlier time than is true.
-	return errors.Join(err, s.noteWhole(context.WithoutCancel(ctx), whole))
+	return errors.Join(err, s.register.noteWhole(context.WithoutCancel(ctx), whole))
 }
 
 func (s source) noteOlder(ctx context.Context) error {
 	var heard hearing
-	err := s.Store.View(func(t *store.Tx) (err error) { heard, err = hearingOf(t, s.office); return err })
+	err := s.register.Store.View(func(t *store.Tx) (err error) { heard, err = hearingOf(t, s.office); return err })
 	if err != nil || heard.Older {
 		return err
 	}
 	heard.Older = true
-	return s.Store.Update(ctx, func(t *store.Tx) error { return hearings.Put(t, string(s.office), heard) })
+	return s.register.Store.Update(ctx, func(t *store.Tx) error { return hearings.Put(t, string(s.office), heard) })
 }
 
 func (r *Register) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]int64) error {
@@ -179,7 +179,7 @@ func (r *Register) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]
 // fetch gets the pointers of a span, of which the source has a sum. It descends to the days that differ.
 func (s source) fetch(ctx context.Context, of span, theirs sum) error {
 	var ours sum
-	err := s.Store.View(func(t *store.Tx) (err error) { ours, _, err = sums.Get(t, of.key()); return err })
+	err := s.register.Store.View(func(t *store.Tx) (err error) { ours, _, err = sums.Get(t, of.key()); return err })
 	length, divisible := finer[len(of.Period)]
 	if err != nil || ours == theirs || theirs.Count == 0 {
 		return err
@@ -188,7 +188,7 @@ func (s source) fetch(ctx context.Context, of span, theirs sum) error {
 		return s.fetchAll(ctx, of)
 	}
 	parts, err := ask[map[string]sum](ctx, s, partsTopic, of)
-	for _, period := range slices.Backward(slices.Sorted(maps.Keys(parts))) { // the latest matter most
+	for _, period := range slices.Backward(sorting.Keys(parts)) { // the latest matter most
 		if len(period) != length || !strings.HasPrefix(period, of.Period) {
 			return fmt.Errorf("office %s names a part outside the period %q", s.office, of.Period)
 		}
@@ -208,14 +208,14 @@ func (s source) fetchAll(ctx context.Context, of span) (refused error) {
 			return err
 		}
 		got.Pointers = slices.DeleteFunc(got.Pointers, func(p pointer) bool {
-			err := p.verify(s.Premises)
+			err := p.verify(s.register.Premises)
 			if err != nil {
 				refused = fmt.Errorf("a pointer from office %s is refused: %w", s.office, err)
 			}
 			return err != nil
 		})
 		// A crash after this commit leaves a part of the span. Its sums show the next comparison what is missing.
-		err = s.Store.Update(ctx, func(t *store.Tx) error {
+		err = s.register.Store.Update(ctx, func(t *store.Tx) error {
 			for _, p := range got.Pointers {
 				if err := keep(t, p); err != nil {
 					return err

@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/reuse"
 	"motcua/node/store"
@@ -140,6 +141,6 @@ func indexed(t *store.Tx, more ...directory.OfficeCode) ([]directory.OfficeCode,
 		all = append(all, directory.OfficeCode(office))
 		return true, nil
 	})
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.Compact(all), errors.Join(errSums, ledger.UnlessDamaged(errHeard))
 }

@@ -51,8 +51,8 @@ func (r *Register) regainOwn(ctx context.Context, offices []directory.OfficeCode
 func (s source) fetchOwn(ctx context.Context) error {
 	totals, err := ask[[]total](ctx, s, totalsTopic, true)
 	for _, has := range totals {
-		if has.Office == s.Code {
-			return s.fetch(ctx, span{Office: s.Code}, has.Sum)
+		if has.Office == s.register.Code {
+			return s.fetch(ctx, span{Office: s.register.Code}, has.Sum)
 		}
 	}
 	return err

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/certification/land"
 	"motcua/node/peer"
@@ -109,7 +110,7 @@ func (r *Register) pointerTo(t *store.Tx, act Act, on []Plot) (pointer, error) {
 			p.Tags = append(p.Tags, key.Tag(term.text))
 		}
 	}
-	slices.SortFunc(p.Tags, func(a, b directory.Tag) int { return bytes.Compare(a[:], b[:]) })
+	sorting.SortFunc(p.Tags, func(a, b directory.Tag) int { return bytes.Compare(a[:], b[:]) })
 	if p.Tags = slices.Compact(p.Tags); len(p.Tags) > maxTags {
 		return p, form.Wrong("", "plots.fault.vague")
 	}

@@ -15,6 +15,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/land"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -203,7 +204,7 @@ func (r *Register) stopsWith(wanted []string) (out []Stop, err error) {
 			return true, err
 		})
 	})
-	slices.SortStableFunc(out, func(a, b Stop) int {
+	sorting.SortStableFunc(out, func(a, b Stop) int {
 		return cmp.Or(first(a.Holds, b.Holds), cmp.Compare(b.Day, a.Day), cmp.Compare(b.Entered.At, a.Entered.At))
 	})
 	return out, err

@@ -3,6 +3,7 @@ package plots
 import (
 	"slices"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/land"
 )
 
@@ -57,7 +58,7 @@ func termsOf(p Plot, in []string, standIn string) (out []term) {
 	if p.Serial != "" {
 		out = append(out, term{by: BySerial, text: "plot serial\n" + land.SerialKey(p.Serial)})
 	}
-	for _, scope := range slices.Compact(slices.Sorted(slices.Values(in))) {
+	for _, scope := range slices.Compact(sorting.Sorted(in)) {
 		onSheet := func(by Match, sheet string) term {
 			return term{by: by, text: "plot parcel\n" + scope + "\n" + sheet + "\n" + land.NumberKey(p.Parcel)}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -49,7 +50,7 @@ func (p *pages) offices(c *site.Request) ui.Page {
 		hours = c.Lang.Hours(days.Sessions)
 	}
 	levels := slices.Clone(tables.Levels(c.Date()))
-	slices.SortStableFunc(levels, func(a, b directory.Level) int { return cmp.Compare(a.Rank, b.Rank) })
+	sorting.SortStableFunc(levels, func(a, b directory.Level) int { return cmp.Compare(a.Rank, b.Rank) })
 	for _, l := range levels {
 		level := Level{Name: c.In(l.Name)}
 		for _, o := range found {

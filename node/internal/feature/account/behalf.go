@@ -2,12 +2,12 @@ package account
 
 import (
 	"errors"
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -120,7 +120,7 @@ func askConfirmation(l text.Lang, r behalf.Request, v url.Values, sent bool, sec
 // postedAgain are the hidden fields that repeat a form.
 func postedAgain(v url.Values, step string) []ui.Row {
 	rows := []ui.Row{{Label: stepControl, Value: step}}
-	for _, name := range slices.Sorted(maps.Keys(v)) {
+	for _, name := range sorting.Keys(v) {
 		if name == "once" || name == stepControl || name == codeControl {
 			continue
 		}

@@ -1,13 +1,13 @@
 package account
 
 import (
-	"slices"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/verdict"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/people"
@@ -42,7 +42,7 @@ func (h *historyPages) changes(c *site.Request, a directory.Account) error {
 	for _, r := range actions {
 		lines = append(lines, HistoryLine{At: time.UnixMilli(r.At), What: r.Kind.In(c.Lang), By: r.By(c.Lang)})
 	}
-	slices.SortStableFunc(lines, func(x, y HistoryLine) int { return y.At.Compare(x.At) })
+	sorting.SortStableFunc(lines, func(x, y HistoryLine) int { return y.At.Compare(x.At) })
 	out.Lines, out.Pages = site.Paged(c, c.AccountPath()+"/history", "page", lines)
 	return c.Show(out)
 }

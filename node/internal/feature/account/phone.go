@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
@@ -143,7 +144,7 @@ func askForCode(c *site.Request, v url.Values, phone, ticket, fault string) (Pho
 	p.Hidden = []ui.Row{
 		{Label: ticketField, Value: ticket}, {Label: sentToField, Value: phone}, {Label: firstField, Value: v.Get("once")},
 	}
-	for _, name := range slices.Sorted(maps.Keys(v)) {
+	for _, name := range sorting.Keys(v) {
 		if name != "once" && name != "phone" {
 			p.Hidden = append(p.Hidden, ui.Row{Label: name, Value: v.Get(name)})
 		}

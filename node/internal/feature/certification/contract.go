@@ -19,7 +19,7 @@ func contractID(c certbook.Contract) string { return string(c.Office) + "/" + c.
 func (s *screen) askContract(e *certbook.Entry) {
 	e.Deed.Amends = s.Line("amends", "certify.amends")
 	card, _ := site.TypedCard(s.Values.Get("a1-identity")) // its own field reports a fault
-	found, err := s.books.Contracts(s.actor, e.Deed.Amends, card.Identity)
+	found, err := s.pages.books.Contracts(s.actor, e.Deed.Amends, card.Identity)
 	s.Err = cmp.Or(s.Err, err)
 	if len(found) == 0 {
 		return
@@ -60,9 +60,9 @@ func (s *screen) askCancels() bool {
 }
 
 func (s *screen) cite(e certbook.Entry) string {
-	cited := text.VI.T("certify.cited", s.books.Wording(e.Day()).Number(e), text.VI.Day(e.Day()))
+	cited := text.VI.T("certify.cited", s.pages.books.Wording(e.Day()).Number(e), text.VI.Day(e.Day()))
 	if e.From != "" {
-		cited += ", " + s.headAt(e.From, e.Time()).Name
+		cited += ", " + s.pages.headAt(e.From, e.Time()).Name
 	}
 	return cited
 }
@@ -75,7 +75,7 @@ func (s *screen) takeContract(id string, e certbook.Entry) {
 		return
 	}
 	s.Grew = true
-	_, err := s.entriesOf(s.Call, s.actor, e.Chain.String())
+	_, err := s.pages.entriesOf(s.Call, s.actor, e.Chain.String())
 	s.Err = cmp.Or(s.Err, err)
 	if !s.typed("", "a1-identity", "b1-identity") {
 		fillSides(s.Values, e.Corrected())

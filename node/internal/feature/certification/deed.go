@@ -142,7 +142,7 @@ func (s *screen) warn(d *certbook.Deed, amended certbook.Contract) {
 	if amended.Office == s.Call.Here {
 		except = append(except, amended.Ref.String())
 	}
-	s.warning = s.land.Warn(s.Call, s.actor, d.Plots, except...)
+	s.warning = s.pages.land.Warn(s.Call, s.actor, d.Plots, except...)
 	if d.Warned = uint32(len(s.warning.Found.Rows)); d.Warned == 0 {
 		return
 	}
@@ -170,7 +170,7 @@ func (s *screen) askHelpers(e *certbook.Entry) {
 // askOutcome asks whether the deed is certified now, and for the posting of an estate. A procedure whose route has a
 // posting can only be received; for any other the office decides whether it posts.
 func (s *screen) askOutcome(e *certbook.Entry) {
-	p, _ := s.books.Procedure(e.Kind)
+	p, _ := s.pages.books.Procedure(e.Kind)
 	days, inRoute := s.wording.Kinds[e.Kind].PostingDays, slices.ContainsFunc(p.Route, posts)
 	if s.Begin(""); s.earlier == nil {
 		outcomes := []string{"now", "later"}

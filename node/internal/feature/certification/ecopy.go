@@ -53,7 +53,7 @@ func (s *screen) checkKeys() {
 	if i < 0 {
 		return
 	}
-	if err := s.books.CheckKeys(s.Call.R.Context(), s.entries[i].Signer.Account); err != nil {
+	if err := s.pages.books.CheckKeys(s.Call.R.Context(), s.entries[i].Signer.Account); err != nil {
 		s.Refused(err, func(dossier.RuleCode) string { return "signer" })
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"motcua/directory/tariff"
 	reception "motcua/node/counter"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/feature/counter"
@@ -23,7 +24,7 @@ func (s *screen) askFees() {
 	var offers []till.Offer
 	var reliefs []tariff.Relief
 	for _, k := range certbook.Kinds() {
-		if p, _ := s.books.Procedure(k); slices.ContainsFunc(s.entries, isKind(k)) {
+		if p, _ := s.pages.books.Procedure(k); slices.ContainsFunc(s.entries, isKind(k)) {
 			offer := s.FeeOffer(p, till.Choice{})
 			offers, reliefs = append(offers, offer), append(reliefs, offer.Reliefs...)
 		}
@@ -57,7 +58,7 @@ func isKind(k certbook.Kind) func(certbook.Entry) bool {
 }
 
 func uniqueReliefs(all []tariff.Relief) []tariff.Relief {
-	slices.SortStableFunc(all, func(a, b tariff.Relief) int { return strings.Compare(a.ID, b.ID) })
+	sorting.SortStableFunc(all, func(a, b tariff.Relief) int { return strings.Compare(a.ID, b.ID) })
 	return slices.CompactFunc(all, func(a, b tariff.Relief) bool { return a.ID == b.ID })
 }
 

@@ -7,7 +7,7 @@ import (
 
 // askLost asks, after a loss of data, for the numbers and the day on documents that were certified before it.
 func (s *screen) askLost() {
-	if s.later || len(s.entries) == 0 || !serial.LostLately(s.books.Store, s.books.Now()) {
+	if s.later || len(s.entries) == 0 || !serial.LostLately(s.pages.books.Store, s.pages.books.Now()) {
 		return
 	}
 

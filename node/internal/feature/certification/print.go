@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/base/formality"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/certprint"
@@ -47,7 +48,7 @@ func (p *pages) printable(c *site.Request, a directory.Account) (out []certbook.
 		e, err := p.books.Entry(c.R.Context(), a, ref)
 		return withFormula([]certbook.Entry{e}), err
 	}
-	ids := slices.Compact(slices.Sorted(slices.Values(q["dossier"])))
+	ids := slices.Compact(sorting.Sorted(q["dossier"]))
 	if len(ids) == 0 || len(ids) > certify.MaxPapers {
 		return nil, site.ErrNotFound
 	}
@@ -59,7 +60,7 @@ func (p *pages) printable(c *site.Request, a directory.Account) (out []certbook.
 		out = append(out, withFormula(entries)...)
 	}
 	place := func(e certbook.Entry) int { return slices.Index(certbook.Books(), e.Ref.Book) }
-	slices.SortFunc(out, func(x, y certbook.Entry) int {
+	sorting.SortFunc(out, func(x, y certbook.Entry) int {
 		return cmp.Or(place(x)-place(y), x.Ref.Year-y.Ref.Year, cmp.Compare(x.Ref.Number, y.Ref.Number))
 	})
 	return out, nil

@@ -49,7 +49,7 @@ func (p Screen) PageTitle(text.Lang) string { return p.Heading }
 // screen is one post of a [Screen]. It is a form of the counter, and works as those do.
 type screen struct {
 	*counter.Form
-	*pages
+	pages   *pages
 	actor   directory.Account
 	wording formula.Set
 	earlier *view.Dossier    // that was accepted before; nil for a visit that makes its dossiers
@@ -130,7 +130,7 @@ func (s *screen) kinds(books ...certbook.Book) []certbook.Kind {
 		if s.earlier != nil {
 			return !slices.Contains(s.wording.Kinds[k].Procedures, s.earlier.ProcCode)
 		}
-		_, ok := s.books.Procedure(k)
+		_, ok := s.pages.books.Procedure(k)
 		return !ok
 	})
 }
@@ -181,8 +181,8 @@ func (s *screen) askSigner() {
 	if len(kinds) == 0 {
 		return
 	}
-	may, errMay := s.books.Signers(s.actor.ID, kinds...)
-	last, err := s.books.LastSigner(s.actor.ID)
+	may, errMay := s.pages.books.Signers(s.actor.ID, kinds...)
+	last, err := s.pages.books.LastSigner(s.actor.ID)
 	s.Err = errors.Join(s.Err, errMay, err)
 	if len(may) == 1 {
 		last = may[0].Account
@@ -212,7 +212,7 @@ func (s *screen) askDoubts() {
 		if !slices.ContainsFunc(s.entries, func(e certbook.Entry) bool { return e.Kind.Book() == book }) {
 			continue
 		}
-		standing, err := s.books.Standing(s.books.Current(book))
+		standing, err := s.pages.books.Standing(s.pages.books.Current(book))
 		if s.Err = errors.Join(s.Err, err); standing.Doubt == "" {
 			continue
 		}
@@ -281,7 +281,7 @@ func (s *screen) finish(out Screen, blank bool) error {
 	if out.Ready {
 		out.Button, out.Sums = s.button(), s.sums()
 	}
-	return s.Answer(&out, &out.Growing, blank, s.given)
+	return s.Answer(&out, &out.Growing, blank, s.pages.given)
 }
 
 func (s *screen) fieldOfRule(code dossier.RuleCode) string {
@@ -326,7 +326,7 @@ func (s *screen) sums() []ui.Row {
 func (s *screen) store() error {
 	ctx := s.Call.R.Context()
 	for _, answer := range s.answers {
-		if err := s.books.GoOn(ctx, s.actor, answer); err != nil {
+		if err := s.pages.books.GoOn(ctx, s.actor, answer); err != nil {
 			return err
 		}
 	}

@@ -74,17 +74,17 @@ func typedSettlement(in url.Values) certify.Settlement {
 
 // askDifference prices the entries that are made again. A difference is shown before it is settled.
 func (s *screen) askDifference() {
-	held, err := s.books.CaseOf(s.earlier.Chain)
+	held, err := s.pages.books.CaseOf(s.earlier.Chain)
 	s.Err = errors.Join(s.Err, err)
 	if len(held.Replaceable()) == 0 {
 		return
 	}
-	balance, err := s.books.Quote(s.earlier.Chain, s.entries, s.typed("", "exemption"))
+	balance, err := s.pages.books.Quote(s.earlier.Chain, s.entries, s.typed("", "exemption"))
 	s.Err = errors.Join(s.Err, err)
 	s.balance = &balance
 	s.Grew = s.Grew || typedSettlement(s.Values).Difference != balance.Difference()
 	s.Hidden = append(s.Hidden, differenceSeen(balance))
-	s.Add(s.settleFields(s.Lang, s.actor, balance, s.Values)...)
+	s.Add(s.pages.settleFields(s.Lang, s.actor, balance, s.Values)...)
 	s.askExemption()
 }
 
@@ -92,9 +92,9 @@ func (s *screen) askDifference() {
 func (s *screen) enterEarlier() error {
 	ctx, once := s.Call.R.Context(), s.Call.Once(s.Values)
 	if s.balance == nil {
-		return s.books.EnterFor(ctx, s.actor, s.earlier.Chain, s.entries, once)
+		return s.pages.books.EnterFor(ctx, s.actor, s.earlier.Chain, s.entries, once)
 	}
-	return s.books.EnterAgain(ctx, s.actor, s.earlier.Chain, s.entries, typedSettlement(s.Values), once)
+	return s.pages.books.EnterAgain(ctx, s.actor, s.earlier.Chain, s.entries, typedSettlement(s.Values), once)
 }
 
 // balanceWithout is the balance once an entry is struck out. It is zero for somebody who cannot refund.

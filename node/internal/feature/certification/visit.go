@@ -196,7 +196,7 @@ func (s *screen) askLanguages(prefix string, kind certbook.Kind) *certbook.Langu
 	if kind != certbook.Translation {
 		return out
 	}
-	settings, err := s.books.Settings()
+	settings, err := s.pages.books.Settings()
 	s.Err = cmp.Or(s.Err, err)
 	options := []option{{"", s.Lang.T("choose")}}
 	for _, t := range settings.Translators {

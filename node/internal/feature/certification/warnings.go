@@ -22,7 +22,7 @@ func (s *screen) showWarnings() {
 	var all warning.List
 	for i, e := range s.entries {
 		s.entries[i].Shown = shown
-		all = append(all, s.books.WarningsOf(s.Call.R.Context(), s.actor, e).Except(all.IDs())...)
+		all = append(all, s.pages.books.WarningsOf(s.Call.R.Context(), s.actor, e).Except(all.IDs())...)
 	}
 	s.listed = ui.WarningsOf(s.Lang, all)
 	s.Hidden = append(s.Hidden, ui.Row{Label: ui.ShownField, Value: s.listed.IDs})

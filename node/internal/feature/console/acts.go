@@ -12,6 +12,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/holiday"
 	"motcua/node/centre"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
@@ -103,7 +104,7 @@ func actChoices(d draftRequest, t editing.Tables) optionLists {
 	for _, l := range t.Levels {
 		levels = append(levels, ui.Option{Value: string(l.ID), Label: d.In(l.Name)})
 	}
-	slices.SortFunc(procedures, func(a, b ui.Option) int { return cmp.Compare(a.Value, b.Value) })
+	sorting.SortFunc(procedures, func(a, b ui.Option) int { return cmp.Compare(a.Value, b.Value) })
 	return optionLists{
 		"procedure": procedures, "level": levels, "office": offices, "parent": offices,
 		"successor": offices, "successor2": offices, "successor3": offices,

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/centre"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -77,7 +78,7 @@ func listAttached(a attachRequest) error {
 		}
 		add(r.ID, a.In(r.Name), act, "")
 	}
-	for _, id := range slices.Sorted(maps.Keys(a.files)) {
+	for _, id := range sorting.Keys(a.files) {
 		if formfile.DocumentName(a.procedure, id).VI == "" && !a.files[id].ID.IsZero() {
 			add(id, a.Lang.T("formfile.dropped"), "formfile.remove", "/remove")
 		}

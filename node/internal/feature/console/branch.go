@@ -10,6 +10,7 @@ import (
 	editing "motcua/directory/catalogue"
 	"motcua/directory/fold"
 	"motcua/directory/steward"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/branch"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -125,7 +126,7 @@ func withBranch(m branch.Map, office directory.OfficeCode, offered []ui.Option, 
 		return slices.ContainsFunc(offered, func(o ui.Option) bool { return o.Value == code })
 	})
 	book.Procedures = append(book.Procedures, v[branchWorkField]...)
-	slices.Sort(book.Procedures)
+	sorting.Sort(book.Procedures)
 
 	edited := branch.Branch{Office: office}
 	for _, code := range v[servedField] {

@@ -14,6 +14,7 @@ import (
 	editing "motcua/directory/catalogue"
 	"motcua/directory/fold"
 	"motcua/node/centre"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/filedat"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -127,7 +128,7 @@ func confirmList(k checkRequest) error {
 	if k.department() != "" {
 		listed = k.filtered(k.items)
 		received, out.Counted = receivedByProcedure(k)
-		slices.SortStableFunc(listed, func(a, b centre.Record) int { return received[b.Code] - received[a.Code] })
+		sorting.SortStableFunc(listed, func(a, b centre.Record) int { return received[b.Code] - received[a.Code] })
 	}
 
 	shown, pages := site.Paged(k.Request, site.ProvincePath+"/confirm", "page", listed)

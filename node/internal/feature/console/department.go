@@ -13,6 +13,7 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/centre"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/formula"
 	"motcua/node/internal/feature/result"
@@ -82,7 +83,7 @@ func (k checkRequest) departmentFilter() ui.Field {
 		Name: "department", Label: k.Lang.T("editor.department"), Kind: ui.SelectField,
 		Unchosen: k.Lang.T("editor.all_departments"),
 	}
-	for _, code := range slices.Compact(slices.Sorted(maps.Values(k.departments))) {
+	for _, code := range slices.Compact(sorting.Sorted(slices.Collect(maps.Values(k.departments)))) {
 		o := ui.Option{Value: string(code), Label: k.officeName(code), Chosen: code == k.department()}
 		if code == noDepartment {
 			o.Label = k.Lang.T("editor.no_department")

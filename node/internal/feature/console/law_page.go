@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"maps"
 	"net/url"
 	"slices"
 	"strconv"
@@ -11,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/law"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -171,7 +171,7 @@ func (p lawBoards) list(b law.Book) ui.BoardSection {
 		ID: "acts", Title: p.lang.T("law.list"), Text: p.lang.T("law.list_text"), Empty: p.lang.T("centre.none"),
 		Heads: p.heads("law.f.number", "law.f.title", "law.f.from"),
 	}
-	acts := slices.SortedStableFunc(slices.Values(b.Acts), func(x, y law.Act) int { return cmp.Compare(y.From, x.From) })
+	acts := sorting.SortedFunc(b.Acts, func(x, y law.Act) int { return cmp.Compare(y.From, x.From) })
 	for _, a := range acts {
 		title := ui.Cell{Text: a.Title}
 		if a.Unconfirmed {
@@ -286,7 +286,7 @@ func (p lawBoards) uses(m law.Impact) (out []ui.TableRow) {
 			places[c.Procedure] = []string{p.lang.T("law.in_earlier")}
 		}
 	}
-	for _, code := range slices.Sorted(maps.Keys(places)) {
+	for _, code := range sorting.Keys(places) {
 		name := strings.TrimSpace(code + " " + p.names[code].In(string(p.lang)))
 		out = append(out, lineOfCells(ui.Cell{Text: cmp.Or(name, p.lang.T("law.every"))},
 			ui.Cell{Text: strings.Join(slices.Compact(places[code]), "; ")}, p.figure(open[code])))

@@ -15,6 +15,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/centre"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formedit"
 	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/site"
@@ -235,7 +236,7 @@ func putRow(
 	if _, taken := t.Newest()[next.Code]; e.entry.Code == "" && (taken || e.draft.Entry(next.Code) != nil) {
 		return "", e.fault("code", "centre.code_taken")
 	}
-	next.Check = slices.Compact(slices.Sorted(slices.Values(append(next.Check, e.entry.Check...))))
+	next.Check = slices.Compact(sorting.Sorted(append(next.Check, e.entry.Check...)))
 	e.draft.Put(next)
 	return "/procedures/" + next.Code, nil
 }

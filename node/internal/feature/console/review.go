@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"motcua/directory/law"
 	"motcua/directory/steward"
 	"motcua/node/centre"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/ui"
@@ -242,10 +242,10 @@ func officeEffects(w *reviewWords, r centre.Review) {
 			open[t.Holder] += t.Count
 		}
 	}
-	for _, o := range slices.Sorted(maps.Keys(open)) {
+	for _, o := range sorting.Keys(open) {
 		w.affected.add(w.officeName(o), w.Lang.T("centre.open_dossiers", open[o]))
 	}
-	for _, o := range slices.Sorted(maps.Keys(p.Staff)) {
+	for _, o := range sorting.Keys(p.Staff) {
 		w.affected.add(w.officeName(o), w.Lang.T("centre.staff_left", p.Staff[o]))
 	}
 	for _, n := range p.Nodes {

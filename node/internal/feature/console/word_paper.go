@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formdraft"
 	"motcua/node/text"
 )
@@ -98,7 +99,7 @@ func (p paper) table(rows [][]docx.Cell) (out [][]*paperCell) {
 
 func (p paper) runs(paragraph *docx.Paragraph) (out []paperRun) {
 	blanks := p.blanks[paragraph.Index]
-	slices.SortFunc(blanks, func(a, b paperBlank) int { return cmp.Or(a.From-b.From, a.To-b.To) })
+	sorting.SortFunc(blanks, func(a, b paperBlank) int { return cmp.Or(a.From-b.From, a.To-b.To) })
 	at := 0
 	for _, b := range blanks {
 		if b.From < at || b.To > len(paragraph.Text) {

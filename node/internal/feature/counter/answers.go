@@ -9,6 +9,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/idcard"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/meaning"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/payment"
@@ -209,7 +210,7 @@ func resolvedName(w formpage.Widget, posted url.Values) (id string, ok bool) {
 	for name := range posted {
 		shown[site.Typed(posted, name)] = true
 	}
-	for _, id := range slices.Sorted(maps.Keys(w.Values)) {
+	for _, id := range sorting.Keys(w.Values) {
 		if q, _ := w.Form.Field(id); q.Kind == form.Listed && !shown[w.Values[id]] {
 			return id, true
 		}

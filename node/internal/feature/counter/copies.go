@@ -14,6 +14,7 @@ import (
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/meaning"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certify"
@@ -108,7 +109,7 @@ func (f *copiesForm) askWork() bool {
 	if len(all) == 0 {
 		return false
 	}
-	slices.SortStableFunc(all, func(a, b till.Offer) int {
+	sorting.SortStableFunc(all, func(a, b till.Offer) int {
 		return present.OneIf(CountedBy(b, tariff.PerPage)) - present.OneIf(CountedBy(a, tariff.PerPage))
 	})
 	chosen := max(0, slices.IndexFunc(all, func(o till.Offer) bool { return o.Procedure.Code == code }))

@@ -12,6 +12,7 @@ import (
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/idcard"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/catalogue/filedat"
 	"motcua/node/internal/catalogue/terms"
@@ -234,7 +235,7 @@ func (f *visitForm) openDossiers() (out []OpenDossier) {
 		}
 		out = append(out, line)
 	}
-	slices.SortStableFunc(out, func(a, b OpenDossier) int { return cmp.Compare(b.Return, a.Return) }) // ready first
+	sorting.SortStableFunc(out, func(a, b OpenDossier) int { return cmp.Compare(b.Return, a.Return) }) // ready first
 	return out
 }
 

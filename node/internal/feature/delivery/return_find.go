@@ -12,6 +12,7 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/idcard"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -141,7 +142,7 @@ func (h *returnPages) find(c *site.Request, a directory.Account, s sought) (out 
 			out = append(out, h.shelfEntry(c, i))
 		}
 	}
-	slices.SortStableFunc(out, func(a, b entry) int {
+	sorting.SortStableFunc(out, func(a, b entry) int {
 		if a.stage == ready && b.stage == ready {
 			return cmp.Compare(a.since, b.since)
 		}

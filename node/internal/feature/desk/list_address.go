@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
@@ -205,7 +206,7 @@ func selectField(name, label, chosen string, options []ui.Option) ui.Field {
 }
 
 func optionsByName(c *site.Request, names map[string]directory.Text) (out []ui.Option) {
-	for _, value := range slices.Sorted(maps.Keys(names)) {
+	for _, value := range sorting.Keys(names) {
 		out = append(out, ui.Option{Value: value, Label: c.In(names[value])})
 	}
 	fold.Sort(out, func(o ui.Option) string { return o.Label })

@@ -2,15 +2,14 @@ package desk
 
 import (
 	"errors"
-	"maps"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/formpage"
@@ -95,7 +94,7 @@ func wished(ws []dossier.Want, name string) string {
 
 // TypedWants reads what is missing. A reason counts with or without its tick; a tick without a reason is a fault.
 func TypedWants(l text.Lang, v view.Dossier, in url.Values) (out []dossier.Want, faults []ui.Problem) {
-	for _, tick := range slices.Sorted(maps.Keys(in)) {
+	for _, tick := range sorting.Keys(in) {
 		if name, ok := strings.CutPrefix(tick, boxOf("")); ok && site.Typed(in, name) == "" {
 			faults = append(faults, ui.Problem{Field: name, Text: l.T("fault.want_reason")})
 		}

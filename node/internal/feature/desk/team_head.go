@@ -1,12 +1,12 @@
 package desk
 
 import (
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
@@ -33,7 +33,7 @@ func (h *teamPages) showHeads(c *site.Request, a directory.Account, v url.Values
 	list := ui.BoardSection{
 		Text: c.Lang.T("heads.how"), Heads: []string{c.Lang.T("heads.title"), c.Lang.T("search.field")},
 	}
-	for _, id := range slices.Sorted(maps.Keys(roster.Divisions)) {
+	for _, id := range sorting.Keys(roster.Divisions) {
 		var names []string
 		for _, field := range roster.Divisions[id] {
 			names = append(names, c.Lookup.FieldName(c, field))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -68,7 +69,7 @@ func (h *listPages) worklists(c *site.Request, a directory.Account, v view.Today
 		work := g.Bucket.AsksForWork()
 		return slices.Index([]bool{work && urgent, work || g.Bucket == "", g.Bucket == ledger.BucketReturn, true}, true)
 	}
-	slices.SortStableFunc(groups, func(a, b view.Group) int { return rank(a) - rank(b) })
+	sorting.SortStableFunc(groups, func(a, b view.Group) int { return rank(a) - rank(b) })
 	var shown []view.Line
 	for _, g := range groups {
 		lines := slices.DeleteFunc(g.Lines, func(l view.Line) bool { return lineIndex(shown, l.Chain) >= 0 })

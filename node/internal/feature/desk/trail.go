@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/team"
@@ -121,7 +122,7 @@ func (ts *Trails) after(c *site.Request, a directory.Account, chain digest.Diges
 func (t trail) remaining(lines []view.Line, at int) []view.Line {
 	lines = slices.DeleteFunc(lines, func(l view.Line) bool { return slices.Contains(t.chains[:at+1], l.Chain) })
 	place := func(l view.Line) int { return cmp.Or(slices.Index(t.chains, l.Chain)+1, len(t.chains)+1) }
-	slices.SortStableFunc(lines, func(a, b view.Line) int { return place(a) - place(b) })
+	sorting.SortStableFunc(lines, func(a, b view.Line) int { return place(a) - place(b) })
 	return lines
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -211,7 +212,7 @@ func (h *mandatePages) cards(c *site.Request, l mandate.List, identity, at strin
 	if len(l.All) == 0 && !l.Stale {
 		given.Empty = c.Lang.T("mandate.none")
 	}
-	slices.SortStableFunc(l.All, func(a, b directory.Mandate) int {
+	sorting.SortStableFunc(l.All, func(a, b directory.Mandate) int {
 		return present.OneIf(a.Over(c.Date())) - present.OneIf(b.Over(c.Date()))
 	})
 	l.All, out.Pages = site.Paged(c, at, "page", l.All)

@@ -2,14 +2,13 @@ package national
 
 import (
 	"cmp"
-	"maps"
 	"net/url"
-	"slices"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/bridge"
 	"motcua/node/figures"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -52,7 +51,7 @@ func (h *MinistryPages) Sources(c *site.Request, a directory.Account, in figures
 		latest[m.System] = max(latest[m.System], m.Changed)
 		linked[m.System] = max(linked[m.System], m.Worked)
 	})
-	for _, system := range slices.Sorted(maps.Keys(counts)) {
+	for _, system := range sorting.Keys(counts) {
 		q := url.Values{"from": {c.Lang.Day(in.From)}, "to": {c.Lang.Day(in.To)}, "system": {system}}
 		at := c.Base() + ministriesPath + "?" + q.Encode() + "&cell="
 		out = append(out, Source{system, time.UnixMilli(cmp.Or(latest[system], linked[system])), counts[system], at})

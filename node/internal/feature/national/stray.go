@@ -3,13 +3,12 @@ package national
 import (
 	"cmp"
 	"context"
-	"maps"
 	"net/url"
-	"slices"
 
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/bridge"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/national"
@@ -113,7 +112,7 @@ func (h *strayPages) showNames(c *site.Request, a directory.Account, v url.Value
 	out := ui.TillPage{
 		Heading: l.T("national.names"), Text: l.T("national.names_text"), Back: c.Base() + "/desk/national",
 	}
-	for _, ours := range slices.Sorted(maps.Keys(names)) {
+	for _, ours := range sorting.Keys(names) {
 		out.Rows = append(out.Rows, ui.Row{Label: ours, Value: names[ours]})
 	}
 	out.Ask = &ui.TillForm{Button: l.T("national.rename"), Fields: []ui.Field{

@@ -31,7 +31,7 @@ func (p deskPages) file(
 	c *site.Request, a directory.Account, it outreach.Item, d typedDraft, token string,
 ) (chain digest.Digest, err error) {
 	file := func() (err error) {
-		chain, err = p.FileAtCounter(c.R.Context(), a, it.ID, d.consent(c.Lang), token)
+		chain, err = p.offers.FileAtCounter(c.R.Context(), a, it.ID, d.consent(c.Lang), token)
 		return err
 	}
 	action := actionOf(behalf.AnswerOffer, it)

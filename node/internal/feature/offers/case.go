@@ -39,7 +39,7 @@ func (p deskPages) oneCase(c *site.Request, a directory.Account) error {
 		return err
 	}
 	ctx := c.R.Context()
-	it, err := p.Item(ctx, a, c.R.PathValue("id"))
+	it, err := p.offers.Item(ctx, a, c.R.PathValue("id"))
 	if err != nil {
 		return err
 	}
@@ -55,7 +55,7 @@ func (p deskPages) oneCase(c *site.Request, a directory.Account) error {
 			return c.RedirectDone("/desk/dossiers/"+chain.String(), "offer_filed")
 		}
 	default:
-		if err = p.Note(ctx, a, it.ID, word, v.Get("decision")); err == nil {
+		if err = p.offers.Note(ctx, a, it.ID, word, v.Get("decision")); err == nil {
 			return c.RedirectDone(c.OwnPath, "offer_noted")
 		}
 	}
@@ -69,7 +69,7 @@ func (p deskPages) oneCase(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	page := pageOfCase(c.Lang, it, p.MaySend, site.Typed(v, "decision"), faults)
+	page := pageOfCase(c.Lang, it, p.offers.MaySend, site.Typed(v, "decision"), faults)
 	if page.Once = site.NewOnce(); d.Form != nil {
 		w := d.widget(faults)
 		w.Dense = true
@@ -82,10 +82,10 @@ func (p deskPages) oneCase(c *site.Request, a directory.Account) error {
 // counterDraft has no form where this officer cannot take a yes.
 func (p deskPages) counterDraft(a directory.Account, it outreach.Item, v url.Values) (typedDraft, error) {
 	open := it.Answerable() || it.State == outreach.Doubtful
-	if !open || it.Rule.Action != eligibility.Prepare || !slices.Contains(p.Roles(a), directory.DeskOfficer) {
+	if !open || it.Rule.Action != eligibility.Prepare || !slices.Contains(p.offers.Roles(a), directory.DeskOfficer) {
 		return typedDraft{}, nil
 	}
-	d, err := p.Draft(it)
+	d, err := p.offers.Draft(it)
 	return typed(d, v), err
 }
 

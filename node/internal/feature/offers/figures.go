@@ -19,7 +19,7 @@ func (p deskPages) figures(c *site.Request, a directory.Account) error {
 	if c.R.URL.Query().Get("year") == strconv.Itoa(now-1) {
 		year--
 	}
-	counts, err := p.Figures(c.R.Context(), a, year)
+	counts, err := p.offers.Figures(c.R.Context(), a, year)
 	if err != nil {
 		return err
 	}

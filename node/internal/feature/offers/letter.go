@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/internal/base/mailmerge"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/offers/outreach"
@@ -18,7 +19,7 @@ import (
 
 // letters prints those of a batch, or of one case, that still await an answer. They come in the order of addresses.
 func (p deskPages) letters(c *site.Request, a directory.Account) error {
-	_, all, err := p.Items(c.R.Context(), a)
+	_, all, err := p.offers.Items(c.R.Context(), a)
 	if err != nil {
 		return err
 	}
@@ -30,11 +31,11 @@ func (p deskPages) letters(c *site.Request, a directory.Account) error {
 	if len(all) == 0 {
 		return site.ErrNotFound
 	}
-	slices.SortStableFunc(all, func(a, b outreach.Item) int { return strings.Compare(a.To.Address, b.To.Address) })
-	head := letter.HeadAt(p.Code, p.Now(), contact.Finder(p.Premises))
+	sorting.SortStableFunc(all, func(a, b outreach.Item) int { return strings.Compare(a.To.Address, b.To.Address) })
+	head := letter.HeadAt(p.offers.Code, p.offers.Now(), contact.Finder(p.offers.Premises))
 	var sheets []printout.Sheet
 	for _, it := range all {
-		sheets = append(sheets, letterOf(head, it, p.Link(it)))
+		sheets = append(sheets, letterOf(head, it, p.offers.Link(it)))
 	}
 	var file []byte
 	if err := site.InPool(c, func() (err error) { file, err = mailmerge.PDF(sheets); return err }); err != nil {

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/offers/residents"
@@ -89,7 +90,7 @@ func (q query) choose(all []outreach.Item) []outreach.Item {
 		return it.State != q.state || q.rule != "" && it.Rule.ID != q.rule
 	})
 	rank := map[eligibility.Action]int{eligibility.Prepare: 1, eligibility.Remind: 2}
-	slices.SortStableFunc(out, func(a, b outreach.Item) int {
+	sorting.SortStableFunc(out, func(a, b outreach.Item) int {
 		const never = "9999"
 		return cmp.Or(rank[a.Rule.Action]-rank[b.Rule.Action], cmp.Compare(cmp.Or(a.Until, never), cmp.Or(b.Until, never)))
 	})
@@ -106,7 +107,7 @@ func (p deskPages) list(c *site.Request, a directory.Account) error {
 	c.LogSearch(q.words)
 	faults := site.SearchFaults(c.Lang, q.words)
 	if ticks := posted["tick"]; len(ticks) > 0 {
-		batch, err := p.Send(c.R.Context(), a, ticks, outreach.Way(posted.Get("way")), c.Once(posted))
+		batch, err := p.offers.Send(c.R.Context(), a, ticks, outreach.Way(posted.Get("way")), c.Once(posted))
 		if err != nil {
 			return err
 		}
@@ -114,14 +115,14 @@ func (p deskPages) list(c *site.Request, a directory.Account) error {
 	} else if posted != nil {
 		faults = append(faults, ui.Problem{Text: c.Lang.T("offers.none_ticked")})
 	}
-	survey, all, err := p.Items(c.R.Context(), a)
+	survey, all, err := p.offers.Items(c.R.Context(), a)
 	if err != nil {
 		return err
 	}
 	shown, pages := site.Paged(c, listPath, "page", q.choose(all))
-	page := pageOfList(c.Lang, q, all, shown, p.MaySend)
+	page := pageOfList(c.Lang, q, all, shown, p.offers.MaySend)
 	page.Form, page.Pages = ui.Form{Once: site.NewOnce(), Problems: faults}, pages
-	page.Tools, page.Warnings = p.tools(c.Lang, survey, a), warnings(c.Lang, survey, p.MayBring(a))
+	page.Tools, page.Warnings = p.tools(c.Lang, survey, a), warnings(c.Lang, survey, p.offers.MayBring(a))
 	page.tellSent(c.Lang, asked.Get("batch"), all)
 	if page.Ticked = asked.Has("all"); page.Toggle != "" {
 		page.Toggle = toggle(c.Lang, asked)
@@ -144,9 +145,9 @@ func (p deskPages) tools(l text.Lang, v *outreach.Survey, a directory.Account) (
 			out = append(out, ui.Link{Label: l.T(key), URL: address(l, path)})
 		}
 	}
-	add(p.MayBring(a), "offers.residents", residentsPath)
-	add(p.MaySilence(v, a), "offers.silence", silencePath)
-	add(p.Rights.Leads(a), "offers.figures_short", figuresPath)
+	add(p.offers.MayBring(a), "offers.residents", residentsPath)
+	add(p.offers.MaySilence(v, a), "offers.silence", silencePath)
+	add(p.offers.Rights.Leads(a), "offers.figures_short", figuresPath)
 	return out
 }
 
@@ -296,7 +297,7 @@ func (p deskPages) silence(c *site.Request, a directory.Account) error {
 	wish := v.Get("wish")
 	faults := site.FaultIf(v != nil && wish != "never" && wish != "again", "wish", c.Lang.T("offers.no_wish"))
 	if v != nil && faults == nil {
-		if err = p.Silence(c.R.Context(), a, v.Get("identity"), wish == "never"); err == nil {
+		if err = p.offers.Silence(c.R.Context(), a, v.Get("identity"), wish == "never"); err == nil {
 			return c.RedirectDone(listPath, "offer_noted")
 		}
 		if faults, err = site.FieldFaults(c, err); err != nil {

@@ -38,14 +38,14 @@ func Mount(h *site.Host, accounts *account.Feature, atPortal *portal.Feature) {
 }
 
 type deskPages struct {
-	*outreach.Service
+	offers   *outreach.Service
 	behalf   *account.BehalfPages
 	previews *site.Previews[residents.List]
 	importer *site.Importer
 }
 
 func mountDesk(h *site.Host, p deskPages) {
-	service := p.Service
+	service := p.offers
 	h.Desk("GET POST "+listPath, p.list)
 	h.Desk("GET POST "+listPath+"/{id}", p.oneCase)
 	h.Desk("GET "+lettersPath+"{batch}", p.letters)

@@ -19,7 +19,7 @@ import (
 
 // portalPages let whoever has an offer read and answer it, with or without an account.
 type portalPages struct {
-	*outreach.Service
+	offers *outreach.Service
 	auth   *site.Auth
 	behalf *behalf.Service
 }
@@ -76,7 +76,7 @@ func (p *portalPages) offer(c *site.Request) error {
 func (p *portalPages) ownNumber(c *site.Request, code string) string {
 	who, ok := p.auth.SignedIn(c)
 	if ok && p.auth.Stage(c, who.Account) == site.StageNone &&
-		slices.ContainsFunc(p.Waiting(who.Account), func(it outreach.Item) bool { return it.Offer.Code == code }) {
+		slices.ContainsFunc(p.offers.Waiting(who.Account), func(it outreach.Item) bool { return it.Offer.Code == code }) {
 		return who.Identity
 	}
 	return ""
@@ -84,14 +84,14 @@ func (p *portalPages) ownNumber(c *site.Request, code string) string {
 
 func (p *portalPages) answer(c *site.Request, code, last string, v url.Values) error {
 	ctx := c.R.Context()
-	it, err := p.Open(ctx, code, last)
+	it, err := p.offers.Open(ctx, code, last)
 	if err != nil {
 		return err
 	}
 	c.OwnPath = offerPath + "/" + code
 	var d typedDraft
 	if it.Answerable() && it.Rule.Action == eligibility.Prepare {
-		if d.Draft, err = p.Draft(it); err != nil {
+		if d.Draft, err = p.offers.Draft(it); err != nil {
 			return err
 		}
 		d = typed(d.Draft, v)
@@ -102,7 +102,7 @@ func (p *portalPages) answer(c *site.Request, code, last string, v url.Values) e
 			return nil
 		}
 	case word == outreach.Reopen && it.State == outreach.Closed:
-		if err = p.Reply(ctx, code, last, word); err == nil {
+		if err = p.offers.Reply(ctx, code, last, word); err == nil {
 			return p.answer(c, code, last, nil)
 		}
 	case (word == outreach.Decline || word == outreach.DeclineAll) && it.Answerable():
@@ -127,7 +127,7 @@ func (p *portalPages) answer(c *site.Request, code, last string, v url.Values) e
 
 func (p *portalPages) decline(c *site.Request, it outreach.Item, last string, word outreach.Word) error {
 	mayBeOfficer := p.mayBeOfficer(c, it)
-	if err := p.Reply(c.R.Context(), it.Offer.Code, last, word); err != nil || !mayBeOfficer {
+	if err := p.offers.Reply(c.R.Context(), it.Offer.Code, last, word); err != nil || !mayBeOfficer {
 		return err
 	}
 	return p.noteAnswer(c, it, "")
@@ -139,7 +139,7 @@ func (p *portalPages) file(c *site.Request, it outreach.Item, last string, d typ
 	if mayBeOfficer && d.payee() != "" {
 		return form.Wrong("", "offers.payee_unproved")
 	}
-	filed, visit, err := p.FileOnline(c.R.Context(), it.Offer.Code, last, d.consent(c.Lang))
+	filed, visit, err := p.offers.FileOnline(c.R.Context(), it.Offer.Code, last, d.consent(c.Lang))
 	if filed == "" {
 		return err
 	}
@@ -214,7 +214,7 @@ func (p *portalPages) tracked(_ *site.Request, other *portal.OtherCode) error {
 	if err != nil {
 		return nil
 	}
-	known, err := p.Knows(code)
+	known, err := p.offers.Knows(code)
 	if known {
 		other.Path = offerPath + "/" + code
 	}
@@ -227,7 +227,7 @@ func (p *portalPages) needs(c *site.Request, s portal.NeedsSlot) error {
 		return nil
 	}
 
-	for _, it := range p.Waiting(s.Who.Account) {
+	for _, it := range p.offers.Waiting(s.Who.Account) {
 		if it.Rule.Action == eligibility.Prepare {
 			*s.Needs = append(*s.Needs, portal.Need{
 				Text: c.Lang.T("offers.need"), About: c.In(it.Rule.Name), Button: c.Lang.T("offers.open_do"),

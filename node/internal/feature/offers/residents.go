@@ -36,7 +36,7 @@ func (p deskPages) residents(c *site.Request, a directory.Account) error {
 }
 
 func (p deskPages) showHeld(c *site.Request, a directory.Account, faults ...ui.Problem) error {
-	list, left, err := p.HeldList(a)
+	list, left, err := p.offers.HeldList(a)
 	if err != nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func (p deskPages) showHeld(c *site.Request, a directory.Account, faults ...ui.P
 
 // withList reads the file of a post. It shows what is wrong with it, or passes it on.
 func (p deskPages) withList(c *site.Request, a directory.Account, use func([]byte, residents.List) error) error {
-	if _, _, err := p.HeldList(a); err != nil { // the right is checked before the file is read
+	if _, _, err := p.offers.HeldList(a); err != nil { // the right is checked before the file is read
 		return err
 	}
 
@@ -61,7 +61,7 @@ func (p deskPages) withList(c *site.Request, a directory.Account, use func([]byt
 	var read residents.List
 	if err == nil {
 		err = p.importer.Read(c, a, file, func(m *catalogue.Meanings) (err error) {
-			read, err = p.ReadAsking(a, file.Body, m)
+			read, err = p.offers.ReadAsking(a, file.Body, m)
 			return err
 		})
 	}
@@ -72,7 +72,7 @@ func (p deskPages) withList(c *site.Request, a directory.Account, use func([]byt
 }
 
 func (p deskPages) store(c *site.Request, a directory.Account, read residents.List) error {
-	if err := site.InPool(c, func() error { return p.StoreList(c.R.Context(), a, read) }); err != nil {
+	if err := site.InPool(c, func() error { return p.offers.StoreList(c.R.Context(), a, read) }); err != nil {
 		return p.refuseList(c, a, err, nil)
 	}
 	p.previews.Clear()
@@ -206,7 +206,7 @@ func (p deskPages) remove(c *site.Request, a directory.Account) error {
 	if v == nil {
 		return c.AskForm(removePage(c.Lang), nil)
 	}
-	if err := p.RemoveList(c.R.Context(), a); err != nil {
+	if err := p.offers.RemoveList(c.R.Context(), a); err != nil {
 		return err
 	}
 	p.previews.Clear()

@@ -27,7 +27,7 @@ func (p deskPages) upload(c *site.Request, a directory.Account) error {
 
 // preview shows what was read. A post stores it.
 func (p deskPages) preview(c *site.Request, a directory.Account) error {
-	held, _, err := p.HeldList(a)
+	held, _, err := p.offers.HeldList(a)
 	if err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (p deskPages) preview(c *site.Request, a directory.Account) error {
 	}
 	path := previewPath + "/" + c.R.PathValue("id")
 	shown, pages := site.Paged(c, path, "page", read.Skipped)
-	page := previewPage(c.Lang, path, p.Today(), held, read)
+	page := previewPage(c.Lang, path, p.offers.Today(), held, read)
 	if len(shown) > 0 {
 		page.Sections = append(page.Sections, leftSection(c.Lang, outreach.List{}, shown, &pages))
 	}

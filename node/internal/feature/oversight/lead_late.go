@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/figures"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -111,7 +112,7 @@ func longestFirst(rows []ui.ChartRow) {
 		return n
 	}
 	fold.Sort(rows, func(r ui.ChartRow) string { return r.Label })
-	slices.SortStableFunc(rows, func(a, b ui.ChartRow) int { return cmp.Compare(sum(b), sum(a)) })
+	sorting.SortStableFunc(rows, func(a, b ui.ChartRow) int { return cmp.Compare(sum(b), sum(a)) })
 }
 
 // late lists all that was late in a period, or the part of it behind a bar, each with its cause.

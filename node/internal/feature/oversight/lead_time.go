@@ -2,13 +2,13 @@ package oversight
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/figures"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/statistics/goals"
 	"motcua/node/internal/ui"
@@ -130,7 +130,7 @@ func (h *leadPages) stage(c *site.Request, a directory.Account, in figures.Query
 			places = append(places, i)
 		}
 	}
-	slices.SortStableFunc(places, func(i, j int) int {
+	sorting.SortStableFunc(places, func(i, j int) int {
 		return cmp.Compare(all.Each[j].Times[stage], all.Each[i].Times[stage])
 	})
 	shown, pages := site.PagedOrWhole(c, "/desk/lead/stage", "list", places)

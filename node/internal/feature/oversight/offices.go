@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/figures"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/statistics/below"
 	"motcua/node/internal/ui"
@@ -147,7 +148,9 @@ func officeRows(
 	fold.Sort(lines, func(l figures.OfficeLine) string { return c.OfficeName(l.Ref) })
 	for _, x := range officeColumns() {
 		if x.name == by {
-			slices.SortStableFunc(lines, func(a, b figures.OfficeLine) int { return cmp.Compare(x.by(b.Count), x.by(a.Count)) })
+			sorting.SortStableFunc(lines, func(a, b figures.OfficeLine) int {
+				return cmp.Compare(x.by(b.Count), x.by(a.Count))
+			})
 		}
 	}
 	var sum report.Count

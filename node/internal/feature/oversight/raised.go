@@ -197,7 +197,7 @@ func addUrging(c *site.Request, s *ui.BoardSection, caseOf func(line int) stall.
 func (h *EscalationPages) belowURL(c *site.Request, a directory.Account, code string) string {
 	var row store.Row
 	err := h.here.Store.View(func(t *store.Tx) (err error) { row, err = t.Rows().ByCode(code); return err })
-	if err != nil || !row.Own() || !h.urges.Rights.SeesRow(a, row) {
+	if err != nil || !row.Own() || !h.urges.Office.Rights.SeesRow(a, row) {
 		return ""
 	}
 	return c.Base() + "/desk/work/" + row.Chain.String()

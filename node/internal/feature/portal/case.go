@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/form"
 	"motcua/node/guide"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
@@ -171,7 +172,7 @@ func prefillCase(c *site.Request, s DraftSlot[BlankForm]) error {
 func carryCase(c *site.Request, s StartSlot) error {
 	answers := givenCase(c, s.Procedure, c.R.URL.Query())
 	maps.Copy(answers, givenCase(c, s.Procedure, c.R.PostForm))
-	for _, id := range slices.Sorted(maps.Keys(answers)) {
+	for _, id := range sorting.Keys(answers) {
 		s.Page.Case = append(s.Page.Case, ui.Row{Label: search.AnswerPrefix + id, Value: answers[id]})
 	}
 	return nil

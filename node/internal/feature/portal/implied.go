@@ -2,11 +2,11 @@ package portal
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/site"
@@ -81,7 +81,7 @@ func (dp *draftPages) contradictions(c *site.Request, who premises.Citizen, d vi
 	}
 
 	implied, given := impliedAnswers(c, d, f), f.Values(d.Answers)
-	for _, id := range slices.Sorted(maps.Keys(implied)) {
+	for _, id := range sorting.Keys(implied) {
 		if q, _ := f.Field(id); given[id] != "" && given[id] != implied[id] {
 			out = append(out, c.Lang.T("check.contradicts", c.In(q.FullLabel())))
 		}

@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui/present"
@@ -146,7 +147,7 @@ func needRank(t view.Track) int {
 // reads at most so many dossiers, the most urgent first.
 func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most int) (needs []Need, _ error) {
 	lines := slices.DeleteFunc(slices.Clone(a.dossiers), func(t view.Track) bool { return !mayNeed(c, t) })
-	slices.SortStableFunc(lines, func(a, b view.Track) int { return needRank(a) - needRank(b) })
+	sorting.SortStableFunc(lines, func(a, b view.Track) int { return needRank(a) - needRank(b) })
 	open := h.read(c, who, lines[:min(len(lines), most)])
 	asked := map[string]bool{}
 	for i, v := range open {

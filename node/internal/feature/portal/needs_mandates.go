@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/premises"
 )
@@ -31,7 +32,7 @@ func (h *myPages) allNeeds(c *site.Request, who premises.Citizen, own affairs, m
 		}
 	}
 
-	slices.SortStableFunc(needs, func(a, b Need) int { return cmp.Or(a.rank-b.rank, a.until.Compare(b.until)) })
+	sorting.SortStableFunc(needs, func(a, b Need) int { return cmp.Or(a.rank-b.rank, a.until.Compare(b.until)) })
 	return needs, errors.Join(errs...)
 }
 

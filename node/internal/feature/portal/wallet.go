@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -71,7 +72,7 @@ func (h *myPages) wallet(c *site.Request, who premises.Citizen) error {
 	if err := h.slots.Wallet.Fill(c, WalletSlot{who, a.dossiers, &out}); err != nil {
 		return err
 	}
-	slices.SortStableFunc(out.Results, func(a, b Result) int { return b.At.Compare(a.At) })
+	sorting.SortStableFunc(out.Results, func(a, b Result) int { return b.At.Compare(a.At) })
 	return c.Show(out)
 }
 
@@ -112,7 +113,7 @@ func fileLink(c *site.Request, v view.Dossier) func(digest.Digest) string {
 // unreached names each office that has not answered about some lines, and says how old the oldest of them is.
 func unreached(c *site.Request, lines []view.Track) (out []string) {
 	stale := slices.DeleteFunc(slices.Clone(lines), func(t view.Track) bool { return t.Fresh || t.Office.Code == "" })
-	slices.SortStableFunc(stale, func(a, b view.Track) int {
+	sorting.SortStableFunc(stale, func(a, b view.Track) int {
 		return cmp.Or(cmp.Compare(a.Office.Code, b.Office.Code), a.AsOf.Compare(b.AsOf))
 	})
 	for _, t := range slices.CompactFunc(stale, func(a, b view.Track) bool { return a.Office.Code == b.Office.Code }) {

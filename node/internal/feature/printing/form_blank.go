@@ -2,10 +2,10 @@ package printing
 
 import (
 	"bytes"
-	"sync"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
@@ -13,7 +13,7 @@ import (
 // blankLinks caches the link to each procedure's blank form. Making one compiles the form, and visitors read more
 // procedures than package form keeps compiled.
 type blankLinks struct {
-	byAddress sync.Map // of *blankLink; the address names language and procedure
+	byAddress cache.Map[string, *blankLink] // the address names language and procedure
 }
 
 type blankLink struct {
@@ -24,14 +24,13 @@ type blankLink struct {
 // of returns the link for the form that p has, nil for the general form. The caller must not change it.
 func (b *blankLinks) of(c *site.Request, p directory.Procedure) *ui.Print {
 	path := "/procedures/" + p.Code + "/print"
-	cached, _ := b.byAddress.Load(c.Base() + path)
-	if last, ok := cached.(*blankLink); ok && bytes.Equal(last.schema, p.Form) {
+	if last, ok := cache.Load(&b.byAddress, c.Base()+path); ok && bytes.Equal(last.schema, p.Form) {
 		return last.link
 	}
 	var link *ui.Print
 	if catalogue.HasOwnForm(p) {
 		link = OfferForm(c, c.Lang.T("formprint.blank"), path, p, nil)
 	}
-	b.byAddress.Store(c.Base()+path, &blankLink{p.Form, link})
+	cache.Store(&b.byAddress, c.Base()+path, &blankLink{p.Form, link})
 	return link
 }

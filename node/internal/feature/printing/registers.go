@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/formset"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/letter"
@@ -187,7 +188,7 @@ func chosenCodes(v url.Values) (codes []string) {
 			codes = append(codes, code)
 		}
 	}
-	slices.Sort(codes)
+	sorting.Sort(codes)
 	between := func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' }
 	for line := range strings.Lines(v.Get("codes")) {
 		codes = append(codes, strings.FieldsFunc(stamp.CodeIn(line), between)...)

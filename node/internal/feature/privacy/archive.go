@@ -131,7 +131,7 @@ func (a *archive) put(name string, method uint16, write func(io.Writer) error) {
 
 // folder takes the files of one dossier or draft.
 type folder struct {
-	*archive
+	archive     *archive
 	name, about string
 	fetch       func(sheet.File) ([]byte, error)
 	count       int
@@ -142,15 +142,15 @@ func (f *folder) add(files []sheet.File, warning func(sheet.File) string) (out [
 	for _, file := range files {
 		f.count++
 		x := fileData{Name: premises.FileName(file.Name, file.MediaType), Size: file.Size, Warning: warning(file)}
-		if f.err != nil {
+		if f.archive.err != nil {
 			break
 		}
 		if b, err := f.fetch(file); err != nil {
-			f.c.Log.Info("a file is missing from a person's download", "code", directory.CodeOf(err))
-			f.data.Missing = append(f.data.Missing, f.T("rights.missing_file", x.Name, f.about))
+			f.archive.c.Log.Info("a file is missing from a person's download", "code", directory.CodeOf(err))
+			f.archive.data.Missing = append(f.archive.data.Missing, f.archive.T("rights.missing_file", x.Name, f.about))
 		} else {
 			x.Path = fmt.Sprintf("%s/%02d-%s", f.name, f.count, plainName(x.Name))
-			f.put(x.Path, zip.Store, func(w io.Writer) error { _, err := w.Write(b); return err })
+			f.archive.put(x.Path, zip.Store, func(w io.Writer) error { _, err := w.Write(b); return err })
 		}
 		out = append(out, x)
 	}

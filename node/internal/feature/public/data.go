@@ -3,14 +3,13 @@ package public
 import (
 	"bytes"
 	"encoding/json"
-	"maps"
-	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/audit"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/statistics/publish"
 	"motcua/node/peer"
@@ -49,7 +48,7 @@ func interlinked(o publish.Office, m audit.Month) map[string]*int {
 }
 
 func (h *figurePages) dataRows(s *summary) []dataRow {
-	out, offices := []dataRow{}, slices.Sorted(maps.Keys(s.Offices))
+	out, offices := []dataRow{}, sorting.Keys(s.Offices)
 	for _, m := range s.months {
 		term := m.Term()
 		if t := s.totals[m]; t.offices > 0 {

@@ -2,12 +2,12 @@ package public
 
 import (
 	"cmp"
-	"slices"
 
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/directory/fold"
 	"motcua/node/audit"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/statistics/publish"
@@ -102,7 +102,7 @@ func rank(l text.Lang, all []entrant) (ranked []Place) {
 			unranked = append(unranked, e.Place)
 		}
 	}
-	slices.SortStableFunc(in, better)
+	sorting.SortStableFunc(in, better)
 	for i, e := range in {
 		timely, due := e.share()
 		e.Rank, e.Share = i+1, shareWords(l, timely, due, maybeOverdue(e.Figures))
@@ -201,7 +201,7 @@ func (h *figurePages) entrants(c *site.Request, s *summary, m audit.Month) (out 
 		}
 		out = append(out, e)
 	}
-	slices.SortFunc(out, func(a, b entrant) int { return cmp.Compare(a.URL, b.URL) })
+	sorting.SortFunc(out, func(a, b entrant) int { return cmp.Compare(a.URL, b.URL) })
 	return out, without
 }
 

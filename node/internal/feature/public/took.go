@@ -1,13 +1,12 @@
 package public
 
 import (
-	"maps"
-	"slices"
 	"sync"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/node/figures"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -55,7 +54,7 @@ func (t *took) row(l text.Lang) *ui.Row {
 		return nil
 	}
 	all, done := l.Number(int64(t.dossiers)), 0
-	for _, hours := range slices.Sorted(maps.Keys(t.byHours)) {
+	for _, hours := range sorting.Keys(t.byHours) {
 		done += t.byHours[hours]
 		if 2*done < t.dossiers {
 			continue

@@ -2,13 +2,13 @@ package records
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/directory"
 	"motcua/node/destruction"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/records/retention"
 	"motcua/node/internal/site"
@@ -95,7 +95,7 @@ func duePage(l text.Lang, s retention.Schedule, v disposal.Survey, ticked []stri
 // heldWords counts dossiers by their reasons, "" for none.
 func heldWords(l text.Lang, held map[disposal.Reason]int) string {
 	var parts []string
-	for _, r := range slices.Sorted(maps.Keys(held)) {
+	for _, r := range sorting.Keys(held) {
 		if r != "" && held[r] > 0 {
 			parts = append(parts, text.Lower(reason(l, r))+" ("+count(l, held[r])+")")
 		}

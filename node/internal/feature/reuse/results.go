@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -133,7 +134,7 @@ func (h *resultPages) askingFor(c *site.Request, past reuse.Past) (out []ui.Card
 			out = append(out, ui.Card{Title: c.Short(p), URL: c.Base() + "/procedures/" + p.Code})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b ui.Card) int { return cmp.Compare(len(a.Title), len(b.Title)) })
+	sorting.SortStableFunc(out, func(a, b ui.Card) int { return cmp.Compare(len(a.Title), len(b.Title)) })
 	return out[:min(len(out), maxAsking)]
 }
 

@@ -14,6 +14,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -53,7 +54,7 @@ func viewable(v view.Dossier) []sheet.File {
 	for _, e := range v.Entries {
 		files = append(files, e.File)
 	}
-	slices.SortStableFunc(files, func(a, b sheet.File) int { return rank(a) - rank(b) })
+	sorting.SortStableFunc(files, func(a, b sheet.File) int { return rank(a) - rank(b) })
 	return slices.DeleteFunc(files, func(f sheet.File) (again bool) {
 		again, seen[f.Blob] = seen[f.Blob], true
 		return again

@@ -10,6 +10,7 @@ import (
 	"motcua/directory/search"
 	"motcua/directory/tariff"
 	"motcua/node/finder"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
@@ -105,7 +106,7 @@ func (ix *index) some(inCharge func(directory.Procedure) bool, n int) []director
 	if len(mine) == 0 {
 		mine = slices.Clone(ix.Procedures)
 	}
-	slices.SortStableFunc(mine, func(a, b directory.Procedure) int {
+	sorting.SortStableFunc(mine, func(a, b directory.Procedure) int {
 		switch {
 		case (len(a.Synonyms) == 0) != (len(b.Synonyms) == 0):
 			return len(b.Synonyms) - len(a.Synonyms)

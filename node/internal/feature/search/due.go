@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/calendar"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -32,7 +33,7 @@ func (h *ProcedurePages) IfToday(c *site.Request, limit directory.Limit) *ui.Due
 	}
 
 	key, accepted := dueKey{limit, c.Lang}, c.Now().Truncate(time.Minute)
-	if last, _ := h.dueDates.Load(key); last.days == days && last.accepted.Equal(accepted) {
+	if last, _ := cache.Load(&h.dueDates, key); last.days == days && last.accepted.Equal(accepted) {
 		return last.due
 	}
 
@@ -41,6 +42,6 @@ func (h *ProcedurePages) IfToday(c *site.Request, limit directory.Limit) *ui.Due
 		return nil
 	}
 	due := c.Due(at, c.Lang.Explain(explanation), false)
-	h.dueDates.Store(key, dueDate{days, accepted, due})
+	cache.Store(&h.dueDates, key, dueDate{days, accepted, due})
 	return due
 }

@@ -10,6 +10,7 @@ import (
 	"motcua/directory/search"
 	"motcua/node/dossier"
 	"motcua/node/guide"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
@@ -66,7 +67,7 @@ func (h *GuidePages) askLife(c *site.Request, k LifeCase, faults []ui.Problem) e
 		Back: c.Base() + "/", Action: c.Base() + k.Path() + "/plan",
 	}
 	earlier := k.earlier(c)
-	for _, name := range slices.Sorted(maps.Keys(earlier)) {
+	for _, name := range sorting.Keys(earlier) {
 		out.Hidden = append(out.Hidden, ui.Row{Label: name, Value: earlier.Get(name)})
 	}
 	for _, s := range k.StepsFor(nil) {

@@ -14,6 +14,7 @@ import (
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -195,7 +196,7 @@ func (h *ProcedurePages) InCharge(c *site.Request, p directory.Procedure) (out [
 	}
 	fold.Sort(out, func(o directory.Office) string { return o.NameOn(c.Date()).VI })
 	here := directory.Standing(c.Here, c.Date(), h.offices.Office)
-	slices.SortStableFunc(out, func(a, b directory.Office) int {
+	sorting.SortStableFunc(out, func(a, b directory.Office) int {
 		return cmp.Compare(present.OneIf(!slices.Contains(here, a.Code)), present.OneIf(!slices.Contains(here, b.Code)))
 	})
 	return out

@@ -2,9 +2,10 @@ package search
 
 import (
 	"slices"
-	"sync"
 
 	"motcua/directory"
+	"motcua/node/internal/base/cache"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/topic"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -14,17 +15,17 @@ import (
 // taxonomy is the annex of topics. It remembers the topic of each field, since the home page asks for all of them.
 type taxonomy struct {
 	topic.Book
-	placed sync.Map // directory.Field → id of its topic
+	placed cache.Map[directory.Field, string] // the id of each field's topic
 }
 
 func newTaxonomy(annex []byte) *taxonomy { return &taxonomy{Book: topic.Read(annex)} }
 
 func (t *taxonomy) of(f directory.Field) string {
-	id, ok := t.placed.Load(f)
+	id, ok := cache.Load(&t.placed, f)
 	if !ok {
-		id, _ = t.placed.LoadOrStore(f, t.Of(f))
+		id, _ = cache.LoadOrStore(&t.placed, f, t.Of(f))
 	}
-	return id.(string)
+	return id
 }
 
 // Paths lists the pages of all topics, life events, procedures and listed entries, without the language.
@@ -97,7 +98,7 @@ func (h *ProcedurePages) topic(c *site.Request) error {
 		}
 	}
 	out.Fields = slices.DeleteFunc(out.Fields, func(s Shelf) bool { return len(s.Services) == 0 })
-	slices.SortStableFunc(out.Fields, func(a, b Shelf) int { return len(b.Services) - len(a.Services) })
+	sorting.SortStableFunc(out.Fields, func(a, b Shelf) int { return len(b.Services) - len(a.Services) })
 	if !out.Open() {
 		out.MostUsed = ix.names(c, ix.mostUsed(homeServices, func(p directory.Procedure) bool { return inTopic[p.Field] }))
 	}

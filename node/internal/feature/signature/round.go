@@ -3,11 +3,10 @@ package signature
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
-	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/signer"
@@ -160,7 +159,7 @@ func finishOf(l text.Lang, r signing.Round, signed int) *Finish {
 		Button: l.N("round.finish", signed), Start: signed == len(r.Papers),
 		Hidden: []ui.Row{{Label: site.PINControl, Value: r.ID}},
 	}
-	for _, name := range slices.Sorted(maps.Keys(values)) {
+	for _, name := range sorting.Keys(values) {
 		for _, value := range values[name] {
 			if name != "once" {
 				f.Hidden = append(f.Hidden, ui.Row{Label: name, Value: value})

@@ -6,8 +6,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // Answers are those of a form, as texts by the ids of their questions. The entry of a list is its code.
@@ -75,7 +76,7 @@ func (c Case) Prefill(k Known) Answers {
 		from.copy(ThePerson, k.Answers, c.Cause.group)
 	}
 	out, copies := Answers{}, c.Rule.Draft.Copies
-	for _, to := range slices.Sorted(maps.Keys(copies)) { // a question comes after its group
+	for _, to := range sorting.Keys(copies) { // a question comes after its group
 		out.copy(to, from, copies[to])
 	}
 	maps.Copy(out, c.Rule.Draft.Fixed)

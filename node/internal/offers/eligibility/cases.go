@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 )
 
 // Case is somebody who is or was due for a service, with the reasons.
@@ -44,7 +45,7 @@ func (b Body) Cases(facts []Fact, on directory.Date) (out []Case) {
 		for _, f := range x.byKind[cmp.Or(r.Fact, Resides)] {
 			found = append(found, r.cases(x, f, on)...)
 		}
-		slices.SortFunc(found, func(a, b Case) int {
+		sorting.SortFunc(found, func(a, b Case) int {
 			return cmp.Or(cmp.Compare(a.Day, b.Day), strings.Compare(a.Keys[0], b.Keys[0]), byTrust(a.Cause, b.Cause))
 		})
 		for _, c := range found {

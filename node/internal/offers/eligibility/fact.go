@@ -6,6 +6,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 )
 
 // The facts that a list of residents can give. Sources may state these too, and name further ones.
@@ -156,6 +157,6 @@ func Unnamed(facts []Fact, since directory.Date) (codes []string) {
 			codes = append(codes, f.Code)
 		}
 	}
-	slices.Sort(codes)
+	sorting.Sort(codes)
 	return slices.Compact(codes)
 }

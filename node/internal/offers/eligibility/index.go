@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 )
 
 // index finds the facts about a person.
@@ -49,7 +50,7 @@ func (x index) about(p Person) []*Fact {
 			out = append(out, f)
 		}
 	}
-	slices.SortFunc(out, byTrust)
+	sorting.SortFunc(out, byTrust)
 	return out
 }
 

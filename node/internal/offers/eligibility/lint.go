@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 )
 
 // The bounds of a body.
@@ -124,7 +125,7 @@ func (b Body) unknown(procedures map[string]directory.Procedure, own Body) (foun
 		}
 	}
 	for i, s := range b.Sources {
-		ids := slices.Concat(slices.Sorted(maps.Keys(s.When)), s.Thing, []string{s.Person + ".name", s.Day})
+		ids := slices.Concat(sorting.Keys(s.When), s.Thing, []string{s.Person + ".name", s.Day})
 		for _, code := range s.Procedures {
 			if !has(own.Sources, s) {
 				questions(sourcePath(i), code, ids...)
@@ -137,7 +138,7 @@ func (b Body) unknown(procedures map[string]directory.Procedure, own Body) (foun
 		}
 		d := r.Draft
 		questions(rulePath(i), r.Procedure, slices.Concat(
-			slices.Sorted(maps.Keys(d.Fixed)), slices.Sorted(maps.Keys(d.Copies)), d.Asks, []string{d.Applicant})...)
+			sorting.Keys(d.Fixed), sorting.Keys(d.Copies), d.Asks, []string{d.Applicant})...)
 		papers := procedures[r.Procedure].Requirements
 		asked := slices.ContainsFunc(papers, func(q directory.Requirement) bool { return q.ID == d.Result })
 		found.add(d.Result != "" && !asked, catalogue.NotInCatalogue, rulePath(i), r.Procedure+": "+d.Result)

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/ledger"
@@ -89,7 +90,7 @@ func (s *Service) isNotedDead(t *store.Tx, identity string) (bool, error) {
 func (d *deaths) readLists(ctx context.Context, s *Service) error {
 	kept, err := s.allLists()
 	kept = slices.DeleteFunc(kept, func(l keptList) bool { return s.Today() > l.Until() })
-	slices.SortStableFunc(kept, func(a, b keptList) int { return cmp.Compare(a.Day, b.Day) })
+	sorting.SortStableFunc(kept, func(a, b keptList) int { return cmp.Compare(a.Day, b.Day) })
 	isRead := func(l keptList, file digest.Digest) bool { return l.File.Blob == file }
 	if err != nil || slices.EqualFunc(kept, d.lists, isRead) {
 		return err

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/offers/eligibility"
 )
 
@@ -96,7 +97,7 @@ func ordered(counts map[string]*Count, b eligibility.Body) (out []Count) {
 	place := func(n Count) uint { // one that is gone comes last
 		return uint(slices.IndexFunc(b.Rules, func(r eligibility.Rule) bool { return r.ID == n.Rule.ID }))
 	}
-	slices.SortFunc(out, func(a, b Count) int {
+	sorting.SortFunc(out, func(a, b Count) int {
 		return cmp.Or(cmp.Compare(place(a), place(b)), strings.Compare(a.Rule.ID, b.Rule.ID))
 	})
 	return out

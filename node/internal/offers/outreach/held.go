@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/persons"
 )
@@ -119,7 +120,7 @@ func (s *Service) HeldAbout(ctx context.Context, identity, name string) (h Held,
 			otherName++
 		}
 	}
-	slices.SortFunc(h.Offers, func(a, b HeldOffer) int {
+	sorting.SortFunc(h.Offers, func(a, b HeldOffer) int {
 		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Rule, b.Rule))
 	})
 	if halt, ok := v.stopOf(identity); ok && nameless {

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/store"
 )
 
@@ -102,7 +103,7 @@ func (s *Service) offerOf(it Item) Offer {
 		rand.Read(random[:])
 		o = Offer{Code: dossier.SubmissionCode(random), Rule: it.Rule.ID, Day: s.Today()}
 	}
-	o.Keys = slices.Compact(slices.Sorted(slices.Values(slices.Concat(o.Keys, it.keys))))
+	o.Keys = slices.Compact(sorting.Sorted(slices.Concat(o.Keys, it.keys)))
 	return s.changed(o)
 }
 

@@ -31,6 +31,7 @@ import (
 	"motcua/directory"
 	"motcua/node/counter"
 	"motcua/node/filing"
+	"motcua/node/internal/base/atom"
 	"motcua/node/ledger"
 	"motcua/node/notify"
 	"motcua/node/peer"
@@ -61,7 +62,7 @@ type Service struct {
 	finder   finder
 	deaths   deaths
 	revision atomic.Uint64 // counts the writes of offers
-	last     atomic.Pointer[Survey]
+	last     atom.Pointer[Survey]
 	queued   job.Signal
 	limits   limit.Limiter
 }

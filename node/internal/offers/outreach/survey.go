@@ -8,6 +8,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -84,7 +86,7 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 	if err := s.Store.View(func(t *store.Tx) error { return s.readStamp(t, v) }); err != nil {
 		return nil, err
 	}
-	last := s.last.Load()
+	last := atom.Load(&s.last)
 	switch {
 	case last != nil && last.stamp == v.stamp && last.revision == v.revision:
 		return last, nil
@@ -94,7 +96,7 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 		v.Rules, v.Usable = eligibility.Read(published.Body)
 		s.renewFinder(last, v)
 		if err := s.findCases(ctx, v); err != nil {
-			s.last.Store(nil) // the finder may be for other rules than it
+			atom.Store(&s.last, nil) // the finder may be for other rules than it
 			return nil, err
 		}
 	}
@@ -102,7 +104,7 @@ func (s *Service) survey(ctx context.Context) (*Survey, error) {
 		return nil, err
 	}
 	s.join(v)
-	s.last.Store(v)
+	atom.Store(&s.last, v)
 	return v, nil
 }
 
@@ -217,7 +219,7 @@ func (v *Survey) codeOf(it Item, byKey map[string][]string) string {
 	var codes []string
 	for _, key := range it.Keys {
 		for _, name := range v.fingerprints(key) {
-			codes = append(slices.Sorted(slices.Values(byKey[name])), codes...)
+			codes = append(sorting.Sorted(byKey[name]), codes...)
 		}
 	}
 	first := ""
@@ -290,7 +292,7 @@ func (s *Service) Item(ctx context.Context, actor directory.Account, id string) 
 
 // DueCount is how many cases were due in somebody's fields at the last survey. It reads nothing.
 func (s *Service) DueCount(a directory.Account) (n int) {
-	if v := s.last.Load(); v != nil {
+	if v := atom.Load(&s.last); v != nil {
 		for field, due := range v.due {
 			if s.sees(a, field) {
 				n += due
@@ -302,7 +304,7 @@ func (s *Service) DueCount(a directory.Account) (n int) {
 
 // Waiting lists the offers that awaited the answer of a proved account at the last survey. It reads nothing.
 func (s *Service) Waiting(a directory.Account) []Item {
-	if v := s.last.Load(); v != nil && a.Proved() {
+	if v := atom.Load(&s.last); v != nil && a.Proved() {
 		return v.waiting[a.Identity]
 	}
 	return nil

@@ -15,6 +15,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/offers/eligibility"
 )
 
@@ -172,7 +173,7 @@ func (g *gatherer) addTable(t *table) error {
 		}
 	}
 	rows := slices.Concat(t.Records, t.HiddenRecords) // a hidden row may tell of a death
-	slices.Sort(rows)
+	sorting.Sort(rows)
 	if len(rows) == 0 {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/paygate"
 	"motcua/node/store"
 )
@@ -52,7 +53,7 @@ func (s *Service) dueAttempts() (out []Attempt, wait time.Duration, err error) {
 			return true, nil
 		})
 	})
-	slices.SortFunc(out, func(a, b Attempt) int { return cmp.Compare(b.Begun, a.Begun) })
+	sorting.SortFunc(out, func(a, b Attempt) int { return cmp.Compare(b.Begun, a.Begun) })
 	return out, wait, err
 }
 

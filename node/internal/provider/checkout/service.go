@@ -3,7 +3,6 @@ package checkout
 import (
 	"context"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/job"
@@ -12,6 +11,7 @@ import (
 	"motcua/node/bridge"
 	"motcua/node/credit"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/casework/centrecopy"
 	"motcua/node/internal/provider/paygate"
 	"motcua/node/ledger"
@@ -41,8 +41,8 @@ type Service struct {
 	// Disclose records the platform's look at a dossier, and returns the code by which the nation knows it.
 	Disclose func(context.Context, dossier.State) (code string, _ error)
 
-	client   atomic.Pointer[paygate.Client]
-	contact  atomic.Pointer[Contact]
+	client   atom.Pointer[paygate.Client]
+	contact  atom.Pointer[Contact]
 	changing sync.Mutex // held while a stored attempt is changed
 	begun    job.Signal
 	changed  job.Signal
@@ -51,13 +51,13 @@ type Service struct {
 
 // Connect has the platform used through a client, none for nil.
 func (s *Service) Connect(c *paygate.Client) {
-	s.client.Store(c)
+	atom.Store(&s.client, c)
 	s.begun.Send()
 	s.changed.Send()
 }
 
 // Client returns the connection to the platform, nil for none.
-func (s *Service) Client() *paygate.Client { return s.client.Load() }
+func (s *Service) Client() *paygate.Client { return atom.Load(&s.client) }
 
 // Topics are the questions that the service answers. It reads no field.
 func (s *Service) Topics() peer.Topics {

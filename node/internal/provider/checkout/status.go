@@ -5,10 +5,11 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"slices"
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/paygate"
 )
 
@@ -27,11 +28,11 @@ func (s *Service) noteCall(kind string, err error) {
 		call.Fault = err.Error()
 	}
 	for {
-		before, after := s.contact.Load(), Contact{}
+		before, after := atom.Load(&s.contact), Contact{}
 		if before != nil {
 			maps.Copy(after, *before)
 		}
-		if after[kind] = call; s.contact.CompareAndSwap(before, &after) {
+		if after[kind] = call; atom.CompareAndSwap(&s.contact, before, &after) {
 			return
 		}
 	}
@@ -57,7 +58,7 @@ const maxDoubtful = 50
 // Status reads all attempts.
 func (s *Service) Status() (Status, error) {
 	out := Status{Connected: s.Client() != nil, Bridge: s.bridge(), Offered: s.Offered()}
-	if c := s.contact.Load(); c != nil {
+	if c := atom.Load(&s.contact); c != nil {
 		out.Calls = *c
 	}
 	all, err := s.list("", func(a Attempt) bool {
@@ -73,7 +74,7 @@ func (s *Service) Status() (Status, error) {
 		return a.Fault != ""
 	})
 	// Money comes first: a platform may refuse every question about a page that nobody opened.
-	slices.SortFunc(all, func(a, b Attempt) int {
+	sorting.SortFunc(all, func(a, b Attempt) int {
 		return cmp.Or(cmp.Compare(min(b.Paid, 1), min(a.Paid, 1)), cmp.Compare(b.Begun, a.Begun))
 	})
 	out.Doubtful, out.More = all[:min(len(all), maxDoubtful)], max(0, len(all)-maxDoubtful)

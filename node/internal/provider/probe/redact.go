@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"motcua/node/internal/base/sorting"
 )
 
 // maxText bounds one text of a finding, in characters.
@@ -39,7 +41,7 @@ func redactor(secrets []string) func(string) string {
 	for _, secret := range secrets {
 		forms = append(forms, formsOf(strings.TrimSpace(secret))...)
 	}
-	slices.SortFunc(forms, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // the whole before its parts
+	sorting.SortFunc(forms, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // the whole before its parts
 	var known []*regexp.Regexp
 	for _, form := range forms {
 		pattern := regexp.QuoteMeta(string([]rune(form))) // regexp reads each invalid byte as one U+FFFD
@@ -75,7 +77,7 @@ func formsOf(secret string) (forms []string) {
 		forms = append(forms, s, url.QueryEscape(s), url.PathEscape(s), quoted[1:len(quoted)-1],
 			base64.RawStdEncoding.EncodeToString([]byte(s)))
 	}
-	slices.Sort(forms)
+	sorting.Sort(forms)
 	return slices.Compact(forms)
 }
 

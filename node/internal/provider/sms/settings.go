@@ -3,13 +3,13 @@ package sms
 import (
 	"context"
 	"fmt"
-	"maps"
 	"net"
 	"net/url"
 	"regexp"
 	"slices"
 	"strings"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/provider/probe"
 )
 
@@ -59,7 +59,7 @@ func providers() map[string]provider {
 }
 
 // Providers lists the names of the providers in settings.
-func Providers() []string { return slices.Sorted(maps.Keys(providers())) }
+func Providers() []string { return sorting.Keys(providers()) }
 
 // Settings name a provider and an office's account there. They hold no secret.
 //

@@ -1,12 +1,12 @@
 package statement
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
 	"motcua/directory/catalogue"
 	"motcua/directory/input"
+	"motcua/node/internal/base/sorting"
 )
 
 // layout says what the columns of a table hold.
@@ -56,7 +56,7 @@ const (
 // Answers lists what a status may mean, or a heading if the column is "".
 func Answers(column string) []string {
 	if column == "" {
-		return slices.Sorted(maps.Keys(answeredRoles))
+		return sorting.Keys(answeredRoles)
 	}
 	return []string{succeeded, failed}
 }

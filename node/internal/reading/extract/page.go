@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 )
 
 // Box is a rectangle on a page, in pixels from its top left corner.
@@ -119,7 +120,7 @@ func (l line) size() int {
 	for i, w := range l {
 		heights[i] = w.Box.Height()
 	}
-	slices.Sort(heights)
+	sorting.Sort(heights)
 	return max(1, heights[len(l)/2])
 }
 
@@ -191,7 +192,7 @@ func byLeft(a, b Word) int { return cmp.Compare(a.Box.Left, b.Box.Left) }
 // linesOf puts each word behind the nearest one on its left that is level with it. The lines go from top to bottom.
 func linesOf(words []Word) (out []line) {
 	words = slices.Clone(words[:min(len(words), MaxWords)])
-	slices.SortStableFunc(words, byLeft)
+	sorting.SortStableFunc(words, byLeft)
 	for _, w := range words {
 		best, nearest := -1, 0
 		_, y := w.Box.centre()
@@ -209,7 +210,7 @@ func linesOf(words []Word) (out []line) {
 			out[best] = append(out[best], w)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b line) int { return cmp.Compare(a.middle(), b.middle()) })
+	sorting.SortStableFunc(out, func(a, b line) int { return cmp.Compare(a.middle(), b.middle()) })
 	return out
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 )
 
 // part is a piece of a value on which the readings vote, such as the day of a date. The zero part is what does not
@@ -28,7 +29,7 @@ func (v spot) ballots(again []Reading) (out []ballot) {
 	}
 	for _, r := range again {
 		if r.Of == v.Box {
-			out = append(out, ballot{v.parse(slices.SortedStableFunc(slices.Values(r.Words), byLeft)), r.Plain})
+			out = append(out, ballot{v.parse(sorting.SortedFunc(r.Words, byLeft)), r.Plain})
 		}
 	}
 	return out

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/reading/extract"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -83,7 +84,7 @@ func (s *Service) shardsOf(root digest.Digest, text dossierText, more []string) 
 	})
 	out := make([][]byte, shardCount)
 	for shard, all := range hashes {
-		slices.Sort(all)
+		sorting.Sort(all)
 		out[shard] = []byte(strings.Join(slices.Compact(all), ""))
 	}
 	return out, err

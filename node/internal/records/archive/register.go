@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/evidence"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -109,7 +109,7 @@ func archivedHead(t *store.Tx, root digest.Digest) (_ digest.Digest, known bool,
 // HandOvers lists all hand-overs, the latest year and turn first.
 func (r *Register) HandOvers() (out []HandOver, err error) {
 	err = r.Store.View(func(t *store.Tx) error { out, err = handOvers.List(t, "", math.MaxInt); return err })
-	slices.SortFunc(out, func(a, b HandOver) int { return cmp.Or(b.Year-a.Year, b.Turn-a.Turn) })
+	sorting.SortFunc(out, func(a, b HandOver) int { return cmp.Or(b.Year-a.Year, b.Turn-a.Turn) })
 	return out, err
 }
 

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/retention"
 	"motcua/node/store"
 )
@@ -28,7 +29,7 @@ func (r *Register) Years(ctx context.Context) (out []Year, err error) {
 		years[year] = y
 		return err
 	}, nil)
-	return slices.SortedFunc(maps.Values(years), func(a, b Year) int { return b.Year - a.Year }), err
+	return sorting.SortedFunc(slices.Collect(maps.Values(years)), func(a, b Year) int { return b.Year - a.Year }), err
 }
 
 // rowsAtOnce is how many lines are read in one view.

@@ -12,6 +12,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/people"
 	"motcua/node/text"
 )
@@ -167,7 +168,7 @@ func (s *Service) list(wanted func(Request) bool) (all []Request) {
 		all = append(all, *r)
 	}
 	s.mu.Unlock()
-	slices.SortFunc(all, func(a, b Request) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.ID, b.ID)) })
+	sorting.SortFunc(all, func(a, b Request) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.ID, b.ID)) })
 	return slices.DeleteFunc(all, func(r Request) bool { return !wanted(r) })
 }
 

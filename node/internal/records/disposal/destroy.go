@@ -45,7 +45,7 @@ func (s *Service) CarryOut(ctx context.Context) error {
 		return err
 	}
 	for _, l := range due {
-		r := run{Service: s, number: l.Number, silent: silent}
+		r := run{service: s, number: l.Number, silent: silent}
 		if errList := r.all(ctx); errList != nil && !errors.Is(errList, errNotDue) {
 			err = errors.Join(err, fmt.Errorf("list %s: %w", l.Number, errList))
 		}
@@ -69,20 +69,20 @@ var errNotDue = errors.New("the list is not due")
 
 // run is the destruction of one list.
 type run struct {
-	*Service
-	number string
-	silent int
-	list   List // as the last commit has left it
+	service *Service
+	number  string
+	silent  int
+	list    List // as the last commit has left it
 	// unanswered are the offices that have not told their holds. Waits says that the part at hand concerns one.
 	unanswered []directory.OfficeCode
 	waits      bool
 }
 
 func (r *run) all(ctx context.Context) error {
-	defer r.surveys.forget()
+	defer r.service.surveys.forget()
 	err := r.step(ctx, func(t *store.Tx) (_ bool, err error) {
-		r.list.Begun, r.list.Silent = cmp.Or(r.list.Begun, r.Now().UnixMilli()), r.silent
-		r.unanswered, err = r.unheard(t, r.list)
+		r.list.Begun, r.list.Silent = cmp.Or(r.list.Begun, r.service.Now().UnixMilli()), r.silent
+		r.unanswered, err = r.service.unheard(t, r.list)
 		return true, err
 	})
 	for i := 0; err == nil && i < len(r.list.Parts); i++ {
@@ -94,8 +94,8 @@ func (r *run) all(ctx context.Context) error {
 		return err
 	}
 	return r.step(ctx, func(t *store.Tx) (bool, error) {
-		r.list.Ended = r.Now().UnixMilli()
-		return true, r.certify(t, r.list)
+		r.list.Ended = r.service.Now().UnixMilli()
+		return true, r.service.certify(t, r.list)
 	})
 }
 
@@ -104,7 +104,7 @@ func (r *run) check(t *store.Tx) (err error) {
 	if status, err := deposit.StatusIn(t); !status.CaughtUp() { // a hold may be missing
 		return cmp.Or(err, errNotDue)
 	}
-	if r.list, err = getList(t, r.number); err == nil && !(r.Clock.MaySweep() && r.isDue(r.list)) {
+	if r.list, err = getList(t, r.number); err == nil && !(r.service.Clock.MaySweep() && r.service.isDue(r.list)) {
 		return errNotDue
 	}
 	return err
@@ -112,13 +112,13 @@ func (r *run) check(t *store.Tx) (err error) {
 
 // step is one commit, which stores the list if fn says that it has changed it.
 func (r *run) step(ctx context.Context, fn func(*store.Tx) (changed bool, err error)) error {
-	r.changing.Lock()
-	defer r.changing.Unlock()
+	r.service.changing.Lock()
+	defer r.service.changing.Unlock()
 	return r.commit(ctx, fn)
 }
 
 func (r *run) commit(ctx context.Context, fn func(*store.Tx) (bool, error)) error {
-	return r.Store.Update(ctx, func(t *store.Tx) error {
+	return r.service.Store.Update(ctx, func(t *store.Tx) error {
 		if err := r.check(t); err != nil {
 			return err
 		}
@@ -137,7 +137,7 @@ func (r *run) part(ctx context.Context, i int) (err error) {
 	}
 	var walks []bookWalk
 	if err == nil {
-		err = r.Store.View(func(t *store.Tx) (err error) { walks, err = r.walks(t, p.Book); return err })
+		err = r.service.Store.View(func(t *store.Tx) (err error) { walks, err = r.service.walks(t, p.Book); return err })
 	}
 	for _, walk := range walks {
 		if slices.Contains(r.unanswered, walk.from) {
@@ -156,10 +156,10 @@ func (r *run) part(ctx context.Context, i int) (err error) {
 
 // dossiers destroys those of some blocks, and notes what became of each.
 func (r *run) dossiers(ctx context.Context, part, first int) error {
-	r.changing.Lock()
-	defer r.changing.Unlock()
+	r.service.changing.Lock()
+	defer r.service.changing.Unlock()
 	var all []Item
-	err := r.Store.View(func(t *store.Tx) (err error) {
+	err := r.service.Store.View(func(t *store.Tx) (err error) {
 		if err = r.check(t); err == nil {
 			all, err = getBlocks(t, r.list, part, first, blocksAtOnce)
 		}
@@ -180,7 +180,7 @@ func (r *run) dossiers(ctx context.Context, part, first int) error {
 			case err != nil:
 				return false, err
 			case all[i].Destroyed:
-			case buried && g.Number == r.number && g.Office == string(r.Code):
+			case buried && g.Number == r.number && g.Office == string(r.service.Code):
 				if all[i].Kept == TakenOut { // too late: between that crash and this run
 					r.list.Parts[part].Out--
 				}
@@ -209,7 +209,7 @@ func (r *run) destroy(ctx context.Context, all []Item) (map[digest.Digest]Reason
 	var j *judge
 	spare := func(t *store.Tx, chain digest.Digest) (_ bool, err error) {
 		if t != judged {
-			if j, err = r.judge(t); err != nil {
+			if j, err = r.service.judge(t); err != nil {
 				return true, err
 			}
 			if judged, err = t, r.check(t); err != nil {
@@ -221,13 +221,13 @@ func (r *run) destroy(ctx context.Context, all []Item) (map[digest.Digest]Reason
 		}
 		return kept[chain] != "", err
 	}
-	if _, err := r.Eraser.Destroy(ctx, r.list.decision(), chains, spare); err != nil {
+	if _, err := r.service.Eraser.Destroy(ctx, r.list.decision(), chains, spare); err != nil {
 		return nil, err
 	}
 	// The eraser passes over a dossier that is open again, and does not ask about it.
-	return kept, r.Store.View(func(t *store.Tx) error {
+	return kept, r.service.Store.View(func(t *store.Tx) error {
 		for _, chain := range chains {
-			if row, err := t.Rows().Get(chain); err == nil && kept[chain] == "" && r.Ledger.AnswersFor(row) {
+			if row, err := t.Rows().Get(chain); err == nil && kept[chain] == "" && r.service.Ledger.AnswersFor(row) {
 				kept[chain] = Open
 			}
 		}
@@ -263,7 +263,7 @@ func (r *run) entries(
 ) (next string, more bool, err error) {
 	err = r.step(ctx, func(t *store.Tx) (bool, error) {
 		p := &r.list.Parts[part]
-		if !r.list.Open() || !r.schedule().Year(p.Book, p.Year).Over(r.Today()) {
+		if !r.list.Open() || !r.service.schedule().Year(p.Book, p.Year).Over(r.service.Today()) {
 			return false, nil
 		}
 		var found []store.Aged
@@ -289,7 +289,7 @@ func (r *run) entries(
 
 // delete removes the records that nothing holds, and counts them.
 func (r *run) delete(t *store.Tx, all []store.Aged, from directory.OfficeCode) (n int, err error) {
-	j, err := r.judge(t)
+	j, err := r.service.judge(t)
 	held := map[digest.Digest]bool{}
 	for i := 0; err == nil && i < len(all); i++ {
 		var keeps bool

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/peer"
 	"motcua/node/reuse"
@@ -177,7 +178,7 @@ func (s *Service) Awaited(l List) (all []directory.OfficeCode, err error) {
 		}
 		return nil
 	})
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.Compact(all), err
 }
 

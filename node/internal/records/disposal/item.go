@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/store"
 )
 
@@ -57,7 +58,7 @@ func (p Part) blocks() int {
 }
 
 func (s *Service) putItems(ctx context.Context, number string, part int, all []Item) error {
-	slices.SortFunc(all, func(a, b Item) int { return cmp.Compare(a.Code, b.Code) })
+	sorting.SortFunc(all, func(a, b Item) int { return cmp.Compare(a.Code, b.Code) })
 	for first := 0; first*blockSize < len(all); first += blocksAtOnce {
 		some := all[first*blockSize : min(len(all), (first+blocksAtOnce)*blockSize)]
 		err := s.Store.Update(ctx, func(t *store.Tx) error { return putBlocks(t, number, part, first, some) })

@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -219,7 +220,7 @@ const maxParts = 100
 
 // parts refuses a choice with a group that is not free any more.
 func (c *counting) parts(names []string) (out []Part, _ error) {
-	names = slices.Compact(slices.Sorted(slices.Values(names)))
+	names = slices.Compact(sorting.Sorted(names))
 	for _, g := range c.groups() {
 		if due := c.due[g]; slices.Contains(names, g.Name()) && due.Free > 0 && due.List == "" {
 			out = append(out, partOf(*due, c.schedule.Class(g.Class)))

@@ -16,6 +16,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 )
@@ -92,7 +93,7 @@ func (s *Service) Hold(ctx context.Context, a directory.Account, in Order, token
 			}
 			o.Codes = append(o.Codes, code)
 		}
-		o.Codes = slices.Compact(slices.Sorted(slices.Values(o.Codes)))
+		o.Codes = slices.Compact(sorting.Sorted(o.Codes))
 		return errors.Join(orders.Put(t, o.ID, o), depositOrder(t, "entered", o))
 	})
 }
@@ -148,7 +149,7 @@ func (s *Service) Orders(a directory.Account) (all []Order, err error) {
 		return nil, err
 	}
 	err = s.Store.View(func(t *store.Tx) error { all, err = orders.List(t, "", math.MaxInt); return err })
-	slices.SortFunc(all, func(a, b Order) int {
+	sorting.SortFunc(all, func(a, b Order) int {
 		return cmp.Or(cmp.Compare(min(a.Lifted.At, 1), min(b.Lifted.At, 1)), cmp.Compare(b.Entered.At, a.Entered.At))
 	})
 	return all, err

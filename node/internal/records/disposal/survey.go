@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/retention"
 	"motcua/node/store"
 )
@@ -146,7 +147,9 @@ func (s *Service) count(ctx context.Context, names []string) (*counting, error) 
 	})
 }
 
-func (c *counting) groups() []Group { return slices.SortedFunc(maps.Keys(c.due), Group.compare) }
+func (c *counting) groups() []Group {
+	return sorting.SortedFunc(slices.Collect(maps.Keys(c.due)), Group.compare)
+}
 
 func (c *counting) dueOf(g Group) *Due {
 	if c.due[g] == nil {
@@ -245,7 +248,7 @@ func (c *counting) survey(now time.Time) Survey {
 	for _, g := range c.groups() {
 		v.Due = append(v.Due, *c.due[g])
 	}
-	for _, class := range slices.Sorted(maps.Keys(c.stock)) {
+	for _, class := range sorting.Keys(c.stock) {
 		v.Stock = append(v.Stock, c.stock[class])
 	}
 	return v

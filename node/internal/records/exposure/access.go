@@ -13,6 +13,7 @@ import (
 	"motcua/directory/breach"
 	"motcua/node/apikey"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/mandate"
@@ -270,7 +271,7 @@ func (x *inquiry) otherMachine() error {
 				as = append(as, role)
 			}
 		}
-		slices.Sort(as)
+		sorting.Sort(as)
 		return when(as != nil, "held as "+strings.Join(as, " and ")), err
 	}
 	x.table = func(lifecycle.Search) reason {

@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/retention"
 	"motcua/node/premises"
@@ -71,7 +72,7 @@ func Take(ctx context.Context, here *premises.Premises, l text.Lang) (Inventory,
 		}
 		return err
 	})
-	slices.SortFunc(v.Kinds, func(a, b Kind) int { return cmp.Compare(fold.Fold(a.Title), fold.Fold(b.Title)) })
+	sorting.SortFunc(v.Kinds, func(a, b Kind) int { return cmp.Compare(fold.Fold(a.Title), fold.Fold(b.Title)) })
 	return v, err
 }
 
@@ -81,7 +82,7 @@ func mainFirst(tables []lifecycle.Table) []lifecycle.Table {
 	loss := []lifecycle.LossKind{
 		lifecycle.LossDeposited, lifecycle.LossLost, lifecycle.LossRegained, lifecycle.LossRebuilt,
 	}
-	return slices.SortedStableFunc(slices.Values(tables), func(a, b lifecycle.Table) int {
+	return sorting.SortedFunc(tables, func(a, b lifecycle.Table) int {
 		return cmp.Or(
 			slices.Index(persons, a.Persons.Kind)-slices.Index(persons, b.Persons.Kind),
 			slices.Index(loss, a.Loss.Kind)-slices.Index(loss, b.Loss.Kind),

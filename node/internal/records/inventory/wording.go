@@ -2,11 +2,11 @@ package inventory
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/records/retention"
@@ -32,7 +32,7 @@ func (v Inventory) Lead(l text.Lang) string { return l.T("inventory.lead", v.Nam
 func (v Inventory) Sections(l text.Lang) (all []Section) {
 	if len(v.Undeclared) > 0 {
 		s := Section{Title: l.T("inventory.undeclared")}
-		for _, place := range slices.Sorted(maps.Keys(v.Undeclared)) {
+		for _, place := range sorting.Keys(v.Undeclared) {
 			s.Lines = append(s.Lines, Line{place, strconv.Itoa(v.Undeclared[place])})
 		}
 		all = append(all, s)

@@ -2,10 +2,10 @@ package lifecycle
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"sync"
 
+	"motcua/node/internal/base/sorting"
 	"motcua/node/store"
 )
 
@@ -78,7 +78,7 @@ func (r *Registry) All() []Table {
 
 	if r.all == nil {
 		var sorted [][]Table
-		for _, service := range slices.Sorted(maps.Keys(r.byService)) {
+		for _, service := range sorting.Keys(r.byService) {
 			sorted = append(sorted, r.byService[service])
 		}
 		r.all = slices.Concat(sorted...)

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/money/trail"
 	"motcua/node/internal/records/reconcile/finding"
@@ -137,7 +138,7 @@ func (s *search) add(m Matter) {
 }
 
 func (s *search) sorted() []Matter {
-	return slices.SortedFunc(maps.Values(s.found), func(a, b Matter) int {
+	return sorting.SortedFunc(slices.Collect(maps.Values(s.found)), func(a, b Matter) int {
 		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Code, b.Code), cmp.Compare(a.ID(), b.ID()),
 			cmp.Compare(a.Officer.Account, b.Officer.Account))
 	})

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
@@ -78,7 +79,7 @@ func (s Service) Glance() ([]Matter, error) {
 	})
 
 	found := s.newSearch()
-	slices.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
+	sorting.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
 	for _, chain := range slices.Compact(chains) {
 		err = errors.Join(err, found.visit(chain))
 	}

@@ -2,10 +2,10 @@ package personal
 
 import (
 	"errors"
-	"maps"
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/custody"
 	"motcua/node/store"
 	"motcua/replication"
@@ -17,10 +17,10 @@ func (x *search) addPredecessors() error {
 		return nil
 	}
 	x.Predecessors = map[directory.OfficeCode]bool{}
-	closed := x.predecessors()
-	return x.Store.View(func(t *store.Tx) (err error) {
+	closed := x.service.predecessors()
+	return x.service.Store.View(func(t *store.Tx) (err error) {
 		for _, office := range closed {
-			if x.Predecessors[office], err = custody.IsWhole(x.Premises, t, office); err != nil {
+			if x.Predecessors[office], err = custody.IsWhole(x.service.Premises, t, office); err != nil {
 				return err
 			}
 		}
@@ -67,7 +67,7 @@ func booksArrived(holdings []Holding) map[directory.OfficeCode]bool {
 
 // addStranded adds the closed offices that have no node to ask, and whose books no successor has.
 func (v *Survey) addStranded(arrived map[directory.OfficeCode]bool, asked []directory.OfficeCode) {
-	for _, office := range slices.Sorted(maps.Keys(arrived)) {
+	for _, office := range sorting.Keys(arrived) {
 		if !arrived[office] && !slices.Contains(asked, office) {
 			v.Gaps = append(v.Gaps, Gap{Office: office, Why: Closed})
 			v.Asked++

@@ -42,7 +42,7 @@ func (x *search) addInOwnForm(r lifecycle.Record) (added bool, _ error) {
 
 func (x *search) addAccount(a directory.Account) error {
 	x.Account = true
-	all, err := x.Proofs.Accounts.SignIns.List(a)
+	all, err := x.service.Proofs.Accounts.SignIns.List(a)
 	for _, in := range all {
 		x.SignIns = append(x.SignIns, SignIn{Moment(in.At.UnixMilli()), in.Agent, in.Place})
 	}
@@ -70,7 +70,7 @@ func (x *search) addComplaint(k complaint.Case) (err error) {
 	out.Keep = KeepOf(x.schedule.OfBook(retention.Complaints), ended)
 	if !x.who.AtDesk() {
 		out.Case = &k
-		err = x.Store.View(func(t *store.Tx) (err error) {
+		err = x.service.Store.View(func(t *store.Tx) (err error) {
 			out.Looks, err = t.Looks(k.ID(), MaxListed)
 			return err
 		})

@@ -140,7 +140,7 @@ type Entry struct {
 
 // search fills the Holding of this office.
 type search struct {
-	*Service
+	service *Service
 	Holding
 	who      Subject
 	schedule retention.Schedule
@@ -184,7 +184,7 @@ func (s *Service) holding(ctx context.Context, from string, who Subject) (Holdin
 
 // searchDossiers begins a search. Other tables find some of their records by the person's dossiers.
 func (s *Service) searchDossiers(who Subject) (*search, error) {
-	x := &search{Service: s, who: who, schedule: retention.On(s.Catalogue, s.Today())}
+	x := &search{service: s, who: who, schedule: retention.On(s.Catalogue, s.Today())}
 	return x, s.Store.View(x.addDossiers)
 }
 
@@ -251,7 +251,7 @@ func (x *search) addDossiers(t *store.Tx) error {
 func (x *search) addCertificationStates() {
 	for i, l := range x.Dossiers {
 		row := store.Row{Chain: l.Chain, Procedure: l.Procedure, Status: string(l.Status)}
-		x.Dossiers[i].Certification = x.Service.Portal.Lists.Certification(row)
+		x.Dossiers[i].Certification = x.service.Portal.Lists.Certification(row)
 	}
 }
 
@@ -260,7 +260,7 @@ func (x *search) addSizes() error {
 		if l.Tie == AsFiler {
 			continue
 		}
-		files, _, err := x.Ledger.FilesOf(l.Chain)
+		files, _, err := x.service.Ledger.FilesOf(l.Chain)
 		if err != nil {
 			return err
 		}

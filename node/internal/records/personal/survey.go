@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/mandate"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -225,7 +226,7 @@ func (s *Service) officesFor(tracks []directory.Track) []directory.OfficeCode {
 			all = append(all, directory.OfficeCode(name))
 		}
 	}
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(o directory.OfficeCode) bool { return o == "" })
 }
 
@@ -265,7 +266,7 @@ func dossiersOf(holdings []Holding) (out []Dossier) {
 			}
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Dossier) int {
+	sorting.SortStableFunc(out, func(a, b Dossier) int {
 		return cmp.Or(cmp.Compare(a.Submitted, b.Submitted), cmp.Compare(a.Code, b.Code))
 	})
 	part, count := 1, 0
@@ -303,7 +304,7 @@ func (s *Service) Content(ctx context.Context, p Person, d Dossier) (
 	if answered == nil {
 		return out, nil, err
 	}
-	slices.SortStableFunc(looks, func(a, b sheet.Look) int { return cmp.Compare(b.At, a.At) })
+	sorting.SortStableFunc(looks, func(a, b sheet.Look) int { return cmp.Compare(b.At, a.At) })
 	out.Sheet.LookLog = looks
 	return out, answered, nil
 }

@@ -28,7 +28,7 @@ type Record struct {
 }
 
 func (x *search) addTables(ctx context.Context) error {
-	for _, table := range x.LifeCycles.All() {
+	for _, table := range x.service.LifeCycles.All() {
 		records, err := x.find(ctx, table.Persons.Search)
 		if err != nil {
 			return fmt.Errorf("search the %s: %w", table.Place, err)
@@ -51,7 +51,7 @@ func (x *search) find(ctx context.Context, in lifecycle.Search) (own []lifecycle
 	if in.Of == nil {
 		return nil, nil
 	}
-	found, err := in.Of(ctx, x.Store, x.subject())
+	found, err := in.Of(ctx, x.service.Store, x.subject())
 	if err != nil && !errors.Is(err, lifecycle.ErrCut) && !errors.Is(err, store.ErrDamaged) {
 		return nil, err
 	}
@@ -126,7 +126,7 @@ func (s *Service) recordFiles(ctx context.Context, from string, w wish) ([]dossi
 }
 
 func (x *search) recordWith(ctx context.Context, kind string, file digest.Digest) (lifecycle.Record, error) {
-	for _, table := range x.LifeCycles.All() {
+	for _, table := range x.service.LifeCycles.All() {
 		if table.Persons.Search.Kind != kind {
 			continue
 		}

@@ -3,13 +3,13 @@ package retention
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strconv"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/node/internal/base/sorting"
 )
 
 // The bounds of periods.
@@ -138,7 +138,7 @@ func (s Schedule) unclassed(t catalogue.Tables) (found []catalogue.Finding) {
 			left[p.Field]++
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(left)) {
+	for _, id := range sorting.Keys(left) {
 		found = append(found, finding(catalogue.NoRetention, "fields", id, strconv.Itoa(left[id])))
 	}
 	for _, b := range Books() {

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -114,7 +115,7 @@ func visitAll(ctx context.Context, chains []digest.Digest, visit func(digest.Dig
 }
 
 func sortedSet(ids []digest.Digest) []digest.Digest {
-	slices.SortFunc(ids, func(a, b digest.Digest) int { return bytes.Compare(a[:], b[:]) })
+	sorting.SortFunc(ids, func(a, b digest.Digest) int { return bytes.Compare(a[:], b[:]) })
 	return slices.Compact(ids)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/module"
 	"motcua/node/office"
@@ -68,6 +69,6 @@ func officesOf(ctx context.Context, o *office.Office, v directory.Voucher) []dir
 		o.Log.Debug("sign-out not passed on to all offices", "err", err)
 	}
 
-	slices.Sort(all)
+	sorting.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(c directory.OfficeCode) bool { return c == "" || c == o.Code })
 }

@@ -139,7 +139,7 @@ func (r *Register) Check(ctx context.Context, name string, again func(t *store.T
 		return nil
 	}
 	own, loss, err := r.load(name)
-	if asked, ok := r.asked.Load(name); err != nil || ok && asked == loss {
+	if asked, ok := cache.Load(&r.asked, name); err != nil || ok && asked == loss {
 		return err
 	}
 	if own.Loss == loss && r.failedLately(name) {
@@ -150,7 +150,7 @@ func (r *Register) Check(ctx context.Context, name string, again func(t *store.T
 		return ErrUnsure
 	}
 	if err != nil {
-		r.failed.Store(name, r.here.Now())
+		cache.Store(&r.failed, name, r.here.Now())
 		return nil
 	}
 	err = r.here.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
@@ -166,14 +166,14 @@ func (r *Register) Check(ctx context.Context, name string, again func(t *store.T
 		return errors.Join(err, entries.Put(t, name, e))
 	})
 	if err == nil {
-		r.asked.Store(name, loss)
+		cache.Store(&r.asked, name, loss)
 	}
 	return err
 }
 
 // failedLately tells whether the directory has left a question about a name unanswered within retryTime.
 func (r *Register) failedLately(name string) bool {
-	at, ok := r.failed.Load(name)
+	at, ok := cache.Load(&r.failed, name)
 	return ok && r.here.Now().Sub(at).Abs() < retryTime
 }
 

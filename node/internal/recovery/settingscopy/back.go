@@ -7,11 +7,11 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/directory/folder"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/store"
 )
 
@@ -26,7 +26,7 @@ type Back struct {
 // repeated after a crash.
 func PutBack(s *store.Store, dir string) (Back, error) {
 	x, _, err := readIndex(s)
-	back := Back{Settings: slices.Sorted(maps.Keys(x.Settings)), Lacking: x.Lacking}
+	back := Back{Settings: sorting.Keys(x.Settings), Lacking: x.Lacking}
 	if err == nil {
 		dir, err = filepath.Abs(dir)
 	}

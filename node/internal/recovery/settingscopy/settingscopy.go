@@ -21,6 +21,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/store"
 )
 
@@ -182,7 +183,7 @@ func eachReference(b []byte, f func(name string) string) (v any, err error) {
 	var walk func(any)
 	walk = func(v any) {
 		object, _ := v.(map[string]any)
-		for _, key := range slices.Sorted(maps.Keys(object)) {
+		for _, key := range sorting.Keys(object) {
 			if name, _ := object[key].(string); name != "" && slices.Contains(references, key) {
 				object[key] = f(name)
 			}

@@ -10,7 +10,6 @@ import (
 	"context"
 	"errors"
 	"math"
-	"slices"
 	"strings"
 	"time"
 
@@ -19,6 +18,7 @@ import (
 	"motcua/node/docx"
 	"motcua/node/figures"
 	"motcua/node/internal/base/formality"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/result"
@@ -179,7 +179,7 @@ func (rs *Reports) List(actor directory.Account) (out []Signed, err error) {
 		return nil, err
 	}
 	err = rs.Register.Store.View(func(t *store.Tx) error { out, err = signed.List(t, "", math.MaxInt); return err })
-	slices.SortStableFunc(out, func(a, b Signed) int { return cmp.Compare(b.At, a.At) })
+	sorting.SortStableFunc(out, func(a, b Signed) int { return cmp.Compare(b.At, a.At) })
 	return out, err
 }
 

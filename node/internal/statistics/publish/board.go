@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -103,8 +104,8 @@ func (s *Service) ownBoard() (Board, error) {
 	if b.Apologies, err = s.apologies(); err != nil {
 		return b, err
 	}
-	slices.SortFunc(b.Ready, latestFirst)
-	slices.SortFunc(b.Apologies, func(x, y Apology) int { return latestFirst(x.Code, y.Code) })
+	sorting.SortFunc(b.Ready, latestFirst)
+	sorting.SortFunc(b.Apologies, func(x, y Apology) int { return latestFirst(x.Code, y.Code) })
 	b.Cut = max(len(b.Ready), len(b.Apologies)) > MaxCodes
 	b.Ready, b.Apologies = b.Ready[:min(len(b.Ready), MaxCodes)], b.Apologies[:min(len(b.Apologies), MaxCodes)]
 	s.own.Board = b

@@ -11,6 +11,8 @@ import (
 
 	"motcua/directory"
 	"motcua/node/audit"
+	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/peer"
 )
 
@@ -101,7 +103,7 @@ func (s *Service) Ask(ctx context.Context, office directory.OfficeCode) error {
 		return err
 	}
 	lacking := slices.DeleteFunc(n.Offers, func(x offer) bool { return x.Month < first || held.has(x) })
-	slices.SortFunc(lacking, func(a, b offer) int {
+	sorting.SortFunc(lacking, func(a, b offer) int {
 		return cmp.Or(cmp.Compare(b.Month, a.Month), cmp.Compare(a.Office, b.Office))
 	})
 	return errors.Join(s.keepBoard(ctx, office, n.Board), s.fetch(ctx, office, lacking), s.askParts(ctx, office, held))
@@ -126,7 +128,7 @@ func (s *Service) fetch(ctx context.Context, from directory.OfficeCode, all []of
 		if err := s.Take(ctx, file); err != nil {
 			refused = fmt.Errorf("month %s of %.40s, from %s: %w", x.Month, x.Office, from, err)
 		}
-		gained = gained || s.shelf.held.Load().has(x)
+		gained = gained || atom.Load(&s.shelf.held).has(x)
 	}
 	if gained && len(all) > maxFetched {
 		s.queue.add(from)
@@ -168,11 +170,11 @@ func (s *Service) longestUnasked() ([]directory.OfficeCode, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := slices.Sorted(slices.Values(s.Offices()))
+	all := sorting.Sorted(s.Offices())
 	i, _ := slices.BinarySearch(all, s.Code)
 	all = slices.DeleteFunc(slices.Concat(all[i:], all[:i]), func(o directory.OfficeCode) bool { return o == s.Code })
 	last := func(o directory.OfficeCode) time.Time { return cmp.Or(s.queue.lastTry(o), held.Offices[o].Heard) }
-	slices.SortStableFunc(all, func(a, b directory.OfficeCode) int { return last(a).Compare(last(b)) })
+	sorting.SortStableFunc(all, func(a, b directory.OfficeCode) int { return last(a).Compare(last(b)) })
 	return all, nil
 }
 

@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"maps"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/audit"
+	"motcua/node/internal/base/atom"
 	"motcua/node/store"
 )
 
@@ -65,12 +65,12 @@ func (h *Held) Total(m audit.Month) (sum audit.Figures, offices int) {
 // shelf has the books in memory, but for files and boards.
 type shelf struct {
 	writing sync.Mutex
-	held    atomic.Pointer[Held]
+	held    atom.Pointer[Held]
 }
 
 // Held returns what this node holds. It reads the store once.
 func (s *Service) Held() (*Held, error) {
-	if h := s.shelf.held.Load(); h != nil {
+	if h := atom.Load(&s.shelf.held); h != nil {
 		return h, nil
 	}
 	h := &Held{Offices: map[directory.OfficeCode]Office{}}
@@ -84,8 +84,8 @@ func (s *Service) Held() (*Held, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.shelf.held.CompareAndSwap(nil, h)
-	return s.shelf.held.Load(), nil
+	atom.CompareAndSwap(&s.shelf.held, nil, h)
+	return atom.Load(&s.shelf.held), nil
 }
 
 func (h *Held) loadVersions(_ string, all []storedVersion) (bool, error) {
@@ -124,7 +124,7 @@ func (s *Service) change(
 	show(&o)
 	after := &Held{Offices: maps.Clone(before.Offices)}
 	after.Offices[office] = o
-	s.shelf.held.Store(after)
+	atom.Store(&s.shelf.held, after)
 	return nil
 }
 

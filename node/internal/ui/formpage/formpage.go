@@ -12,13 +12,13 @@
 package formpage
 
 import (
-	"maps"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/node/form"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -74,7 +74,7 @@ func (w Widget) Field() ui.Field {
 	if b.long && len(b.contents) > 1 {
 		nest.Contents = b.contents
 	}
-	for _, name := range slices.Sorted(maps.Keys(b.lists)) {
+	for _, name := range sorting.Keys(b.lists) {
 		nest.Datalists = append(nest.Datalists, w.datalist(name, b.lists[name]))
 	}
 	return ui.Field{Kind: ui.FormField, Name: w.Prefix + "_form", Nest: nest}
