@@ -35,14 +35,15 @@ func main() {
 	if len(os.Args) < 3 {
 		log.Fatal("usage: apicheck NEW OLD...")
 	}
-	current, err := load(os.Args[1])
+	l := newLoader()
+	current, err := l.load(os.Args[1])
 	if err != nil {
 		log.Fatal(err)
 	}
 
 	var released *types.Package
 	for _, dir := range os.Args[2:] {
-		released, err = load(dir)
+		released, err = l.load(dir)
 		if err != nil {
 			log.Fatal(err)
 		}
@@ -86,7 +87,7 @@ func incompatible(released, current *types.Package) []string {
 // listed is a package as go list describes it.
 type listed struct {
 	ImportPath, Name, Dir string
-	GoFiles               []string
+	GoFiles, Imports      []string
 	ImportMap             map[string]string
 	Module                struct {
 		Path string
@@ -94,16 +95,23 @@ type listed struct {
 	}
 }
 
+// A loader checks a library once for all modules that have the same versions of it and of what it imports.
+type loader struct {
+	fset      *token.FileSet
+	libraries map[string]*types.Package // by folder and imported packages
+}
+
+func newLoader() loader { return loader{token.NewFileSet(), map[string]*types.Package{}} }
+
 // load returns the declarations of the module in dir as one package.
-func load(dir string) (*types.Package, error) {
-	list := exec.Command("go", "list", "-deps", "-json=ImportPath,Name,Dir,GoFiles,ImportMap,Module", "./...")
+func (l loader) load(dir string) (*types.Package, error) {
+	list := exec.Command("go", "list", "-deps", "-json=ImportPath,Name,Dir,GoFiles,Imports,ImportMap,Module", "./...")
 	list.Dir, list.Stderr = dir, os.Stderr
 	list.Env = append(os.Environ(), "CGO_ENABLED=0")
 	out, err := list.Output()
 	if err != nil {
 		return nil, fmt.Errorf("list the packages in %s: %w", dir, err)
 	}
-	fset := token.NewFileSet()
 	checked := map[string]*types.Package{"unsafe": types.Unsafe}
 	own := map[string]*types.Package{}
 	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); { // A package comes after those that it imports.
@@ -114,7 +122,7 @@ func load(dir string) (*types.Package, error) {
 		if p.ImportPath == "unsafe" || p.Name == "main" {
 			continue
 		}
-		if checked[p.ImportPath], err = check(fset, p, checked); err != nil {
+		if checked[p.ImportPath], err = l.checkOnce(p, checked); err != nil {
 			return nil, err
 		}
 		if p.Module.Main {
@@ -122,6 +130,22 @@ func load(dir string) (*types.Package, error) {
 		}
 	}
 	return merge(own), nil
+}
+
+// checkOnce returns the types of a package. Those of the module's own are never shared, because merge changes them.
+func (l loader) checkOnce(p listed, checked map[string]*types.Package) (_ *types.Package, err error) {
+	if p.Module.Main {
+		return check(l.fset, p, checked)
+	}
+
+	key := p.Dir
+	for _, path := range p.Imports {
+		key += fmt.Sprintf(" %p", checked[path])
+	}
+	if l.libraries[key] == nil {
+		l.libraries[key], err = check(l.fset, p, checked)
+	}
+	return l.libraries[key], err
 }
 
 type importer func(path string) (*types.Package, error)

@@ -20,7 +20,7 @@ func module(t *testing.T, packages map[string]string) *types.Package {
 	if err := os.CopyFS(dir, files); err != nil {
 		t.Fatal(err)
 	}
-	p, err := load(dir)
+	p, err := newLoader().load(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
