@@ -17,6 +17,7 @@ func TestReleasedDocumentsAreVerified(t *testing.T) {
 		second = "--province 5a68a0c7-6342b7d0-847dde6f-03366fbd-7734c032-1b6c752a-8b42ec4c-303c5a08"
 		third  = "--province 7c8615f4-98b0541a-b86f56c3-35dde249-89d791f1-0ab43e75-1423494a-5eb5b62f"
 		fourth = "--province ec163cf0-809cd069-e183c61a-9c5a9863-50c2e7f8-6c0ada3f-13e730cd-cf92232a"
+		fifth  = "--province 34a0da85-e53e4833-350030d1-e5b991ce-244c1a06-100de7d4-bb599611-dec7083e"
 	)
 	for release, lines := range map[string]map[string]string{
 		"c30a3fc5": {
@@ -32,6 +33,9 @@ func TestReleasedDocumentsAreVerified(t *testing.T) {
 		},
 		"b49c3aa2": {
 			fourth + " evidence.motcua": "Lý Văn Nhâm",
+		},
+		"c76ddf16": {
+			fifth + " evidence.motcua": "Trần Văn Già",
 		},
 	} {
 		dir := t.TempDir()
@@ -56,7 +60,7 @@ func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
 	}
 	noError(t, json.Unmarshal(document, &api))
 
-	for _, release := range []string{"3e76347d", "b49c3aa2"} {
+	for _, release := range []string{"3e76347d", "b49c3aa2", "c76ddf16"} {
 		list, err := os.ReadFile(testenv.Released(release + "-operations.txt"))
 		noError(t, err)
 		for line := range strings.Lines(string(list)) {
@@ -71,7 +75,7 @@ func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
 
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 	all := table()
-	for _, release := range []string{"f54de65", "c30a3fc5", "3e76347d", "b49c3aa2"} {
+	for _, release := range []string{"f54de65", "c30a3fc5", "3e76347d", "b49c3aa2", "c76ddf16"} {
 		list, err := os.ReadFile(testenv.Released(release + "-commands.txt"))
 		noError(t, err)
 		for line := range strings.Lines(string(list)) {

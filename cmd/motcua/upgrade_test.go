@@ -32,6 +32,7 @@ type earlierRelease struct {
 var (
 	thirdRelease  = earlierRelease{commit: "3e76347d", level: 7, variable: "MOTCUA_THIRD_RELEASE"}
 	fourthRelease = earlierRelease{commit: "b49c3aa2", level: 8, variable: "MOTCUA_FOURTH_RELEASE"}
+	fifthRelease  = earlierRelease{commit: "c76ddf16", level: 9, variable: "MOTCUA_FIFTH_RELEASE"}
 )
 
 // The upgrades follow the manual's order, but publish the catalogue before the last office is upgraded.
@@ -61,6 +62,17 @@ func TestAProvinceOfTheFourthReleaseIsUpgraded(t *testing.T) {
 	if out := u.publishCatalogue(); !strings.Contains(out, casesWait) {
 		t.Errorf("the cases do not wait for the last office:\n%s", out)
 	}
+	u.awaitEdition()
+	u.crossDossiers()
+
+	u.finish()
+}
+
+func TestAProvinceOfTheFifthReleaseIsUpgraded(t *testing.T) {
+	u := foundProvinceOf(t, fifthRelease)
+	u.upgradeAllButOneOffice()
+
+	u.publishCatalogue()
 	u.awaitEdition()
 	u.crossDossiers()
 
