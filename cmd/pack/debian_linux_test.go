@@ -3,13 +3,9 @@
 package main
 
 import (
-	"cmp"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
-	"sync"
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
@@ -221,20 +217,10 @@ func TestAPackageThatFollowsAPurgeHasAWayBack(t *testing.T) {
 	m.serves("/tmp/motcua/motcua")
 }
 
-// building lets one test at a time look for release 0.1, and build it.
-var building sync.Mutex
-
-// firstRelease is the program of release 0.1. It shares most libraries with this version, so it is quickly built.
+// firstRelease returns the path of the program of release 0.1.
 func firstRelease(t *testing.T) string {
-	building.Lock()
-	defer building.Unlock()
-	if exec.Command("git", "cat-file", "-e", "f54de65^{commit}").Run() != nil {
-		t.Fatal("this test needs the commit of release 0.1, f54de65: run git fetch --unshallow")
+	if program := os.Getenv("MOTCUA_RELEASED"); program != "" {
+		return program
 	}
-	program := cmp.Or(os.Getenv("MOTCUA_RELEASED"), filepath.Join(scratch, "f54de65"))
-	if _, err := os.Stat(program); err != nil {
-		sh(t, clone(t), `git checkout -q f54de65; CGO_ENABLED=0 go build -o "$1" \
-			-ldflags="-s -w" -trimpath -buildvcs=true -gcflags=all=-dwarf=false ./cmd/motcua`, program)
-	}
-	return program
+	return testenv.Installed(t, "motcua-f54de65")
 }
