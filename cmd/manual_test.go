@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"motcua/cmd/internal/buildversion"
 )
 
 const (
@@ -108,6 +110,13 @@ func TestOnlyOnePageNamesOlderReleases(t *testing.T) {
 		for _, name := range captures(older, readTop(t, page)) {
 			t.Errorf("%s has %q; move that to %s", page, name, compatibilityPage)
 		}
+	}
+}
+
+func TestTheCompatibilityPageHasTheSourcesNumber(t *testing.T) {
+	got := captures(`\| (\S+) \| this source \|`, readTop(t, compatibilityPage))
+	if want := buildversion.Number(); !slices.Equal(got, []string{want}) {
+		t.Errorf("%s calls this source %q, want %s", compatibilityPage, got, want)
 	}
 }
 

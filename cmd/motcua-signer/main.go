@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"motcua/cmd/internal/buildversion"
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/service"
 	"motcua/node/signer"
@@ -58,6 +59,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 	if err != nil {
 		return fail(1, err)
 	}
+	p.Log.Info("started", "version", buildversion.Running().Version()) // cmd/pack reads the number that this links in
 	fmt.Fprintf(stdout, "ready at %s\n", *socket)
 	watchdog := service.Watch(ctx, p.Log)
 	defer watchdog.Close()

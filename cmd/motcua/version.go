@@ -3,8 +3,9 @@ package main
 import (
 	"context"
 	"fmt"
-	"runtime/debug"
+	"runtime"
 
+	"motcua/cmd/internal/buildversion"
 	"motcua/cmd/internal/cli"
 )
 
@@ -12,33 +13,26 @@ func versionCommand() *cli.Command {
 	c := cli.New("version", "", "print what this program was built from", "motcua version")
 	c.Run = func(_ context.Context, std cli.Stdio, _ []string) error {
 		fmt.Fprintln(std.Out, version())
+		if err := buildversion.Running().CheckTag(); err != nil {
+			fmt.Fprintln(std.Err, "warning:", err)
+		}
 		return nil
 	}
 	return c
 }
 
-// version names the build: the module's version or the commit it was built from.
+// version names the build and its commit. Every release reads the second word as the [releaseVersion].
 func version() string {
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return "motcua (unknown build)"
+	build := buildversion.Running()
+	words := "motcua " + build.Version()
+	if build.Revision != "" {
+		words += " " + build.Revision
 	}
-	revision, dirty := "", ""
-	for _, s := range info.Settings {
-		switch {
-		case s.Key == "vcs.revision":
-			revision = " " + s.Value[:min(12, len(s.Value))]
-		case s.Key == "vcs.modified" && s.Value == "true":
-			dirty = " (modified)"
-		}
+	if build.Modified {
+		words += " (modified)"
 	}
-	return "motcua " + info.Main.Version + revision + dirty + ", " + info.GoVersion
+	return words + ", " + runtime.Version()
 }
 
-// releaseVersion is the module's version alone, by which releases are ordered.
-func releaseVersion() string {
-	if info, ok := debug.ReadBuildInfo(); ok {
-		return info.Main.Version
-	}
-	return ""
-}
+// releaseVersion is the semantic version alone, by which releases are ordered.
+func releaseVersion() string { return buildversion.Running().Version() }

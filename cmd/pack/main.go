@@ -38,7 +38,7 @@ func main() {
 	flag.StringVar(&o.targets, "targets", allTargets, "`platforms` to build for")
 	flag.Func("program", "pack this ready `file` of motcua or motcua-signer; repeat it for several",
 		func(path string) error { o.ready = append(o.ready, path); return nil })
-	flag.StringVar(&o.version, "version", "", "`version` for a trial package (default: the one that git gives)")
+	flag.StringVar(&o.version, "version", "", "`version` for a trial package (default: the program's own)")
 	if flag.Parse(); o.out == "" || flag.NArg() > 0 {
 		flag.Usage()
 		os.Exit(2)

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"testing"
 
+	"motcua/cmd/internal/buildversion"
 	"motcua/crypto/testdata/testenv"
 )
 
@@ -55,10 +56,7 @@ func clone(t *testing.T) string {
 }
 
 func testOptions(t *testing.T) options {
-	return options{
-		source: "../..", out: filepath.Join(scratch, "dist"), version: "v1.2.0-rc-1",
-		ready: []string{testenv.Motcua(t)},
-	}
+	return options{source: "../..", out: filepath.Join(scratch, "dist"), ready: []string{testenv.Motcua(t)}}
 }
 
 var packing struct {
@@ -84,13 +82,45 @@ func TestOtherToolsFindTheProgramInEachPackage(t *testing.T) {
 		"$2" completion zsh | cmp - deb/usr/share/zsh/vendor-completions/_motcua
 		"$2" completion fish | cmp - deb/usr/share/fish/vendor_completions.d/motcua.fish
 		"$2" manual --man man1; gunzip deb/usr/share/man/man1/*; diff -r man1 deb/usr/share/man/man1
-		dpkg --compare-versions "$(dpkg-deb -f "$1/motcua.deb" Version)" lt 1.2.0
 		tar -xf "$1/motcua.tar.gz"; cmp motcua/motcua "$2"; test -x motcua/install; test -x motcua/debian/postinst
 		skopeo --insecure-policy copy -q "oci-archive:$1/motcua.oci.tar" dir:image
 		tar -xf "image/$(jq -r '.layers[0].digest[7:]' image/manifest.json)"; cmp usr/bin/motcua "$2"
 		grep -q CERTIFICATE etc/ssl/certs/ca-certificates.crt
 		skopeo inspect --config "docker-archive:$1/motcua.oci.tar" | jq -e '.config.User == "8600:8600"'`,
 		filepath.Join(packed(t), here), testenv.Motcua(t))
+}
+
+func TestThePackagesHaveTheProgramsVersion(t *testing.T) {
+	testenv.Need(t, "dpkg-deb", "skopeo", "jq")
+	said := sh(t, "", `"$1" version`, testenv.Motcua(t))
+	contains(t, said, "motcua v"+buildversion.Number()+".")
+	version := strings.TrimSuffix(strings.Fields(said)[1], ",")
+
+	for script, want := range map[string]string{
+		`cat ../release/VERSION`:         version,
+		`dpkg-deb -f motcua.deb Version`: debianVersion(version),
+		`skopeo inspect --config oci-archive:motcua.oci.tar | jq -r '.config.Labels[]'`: version,
+	} {
+		if got := sh(t, filepath.Join(packed(t), here), script); got != want {
+			t.Errorf("%s = %s, want %s", script, got, want)
+		}
+	}
+
+	trial, err := readProgram(testenv.Motcua(t), "v1.2.0-rc-1")
+	check(t, err)
+	sh(t, "", `dpkg --compare-versions "$1" lt 1.2.0; dpkg --compare-versions "$1" gt 1.1`, debianVersion(trial.version))
+}
+
+func TestDpkgOrdersBuildsAsUpdatesDo(t *testing.T) {
+	testenv.Need(t, "dpkg")
+	earlier := "0~"
+	for _, b := range ascendingBuilds {
+		version := debianVersion(b.Version())
+		if err := exec.Command("dpkg", "--compare-versions", earlier, "lt", version).Run(); err != nil {
+			t.Errorf("%s is not later than %s: %v", version, earlier, err)
+		}
+		earlier = version
+	}
 }
 
 func TestTheProgramNeedsNoLibraryOfTheMachine(t *testing.T) {
@@ -122,8 +152,9 @@ func TestUnitsAreHardened(t *testing.T) {
 
 func TestGoInstallGivesTheSameProgram(t *testing.T) {
 	source, bin := clone(t), t.TempDir()
-	// With the flags of deploy/build, Go finds the packages in its cache.
-	sh(t, source, `GOBIN="$1" CGO_ENABLED=0 go install -trimpath -gcflags=all=-dwarf=false ./cmd/motcua`, bin)
+	// With the flags of deploy/build, Go finds every package in its cache: the main one contains git's data.
+	sh(t, source, `GOBIN="$1" CGO_ENABLED=0 go install \
+		-trimpath -buildvcs=auto -gcflags=all=-dwarf=false -ldflags="-s -w" ./cmd/motcua`, bin)
 	check(t, os.RemoveAll(source))
 	installed := filepath.Join(bin, "motcua")
 	const portrait = `"$1" --help; go version -m "$1" | grep -w dep`

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"debug/buildinfo"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -13,6 +12,8 @@ import (
 	"time"
 
 	"golang.org/x/mod/semver"
+
+	"motcua/cmd/internal/buildversion"
 )
 
 // program is motcua or its signing program, for one platform.
@@ -96,7 +97,8 @@ func build(source, name, target, folder string) (string, error) {
 	return path, nil
 }
 
-func readProgram(path, version string) (p program, err error) {
+// readProgram reads a built program. A trial version replaces its own.
+func readProgram(path, trialVersion string) (p program, err error) {
 	info, err := buildinfo.ReadFile(path)
 	if err != nil {
 		return p, err
@@ -105,24 +107,43 @@ func readProgram(path, version string) (p program, err error) {
 	for _, s := range info.Settings {
 		settings[s.Key] = s.Value
 	}
-	p = program{
-		name: strings.TrimPrefix(info.Path, "motcua/cmd/"), system: settings["GOOS"], arch: settings["GOARCH"],
-		version: cmp.Or(version, info.Main.Version),
-	}
+
+	p = program{name: strings.TrimPrefix(info.Path, "motcua/cmd/"), system: settings["GOOS"], arch: settings["GOARCH"]}
 	switch {
 	case p.name == signingProgram && (settings["CGO_ENABLED"] != "1" || compilers[p.platform()] == ""):
 		return p, fmt.Errorf("%s can load no token's driver on Linux; make it with deploy/build FILE %s", path, p.name)
 	case p.name != mainProgram && p.name != signingProgram || !strings.Contains(allTargets+",", p.platform()+","):
 		return p, fmt.Errorf("%s is not motcua for one of %s", path, allTargets)
-	case !semver.IsValid(p.version):
-		return p, fmt.Errorf("version %q: build in a clone of the repository, or give --version v1.2.0", p.version)
 	}
+
 	if p.path, err = filepath.Abs(path); err != nil {
 		return p, err
 	}
-	var errTime error
-	p.time, errTime = time.Parse(time.RFC3339, cmp.Or(settings["vcs.time"], "2026-01-01T00:00:00Z"))
 	p.mode = 0o755
-	p.body, err = os.ReadFile(path)
-	return p, errors.Join(err, errTime)
+	if p.body, err = os.ReadFile(path); err != nil {
+		return p, err
+	}
+
+	origin := buildversion.Of(buildversion.NumberIn(p.body), info)
+	p.time = cmp.Or(origin.Time, timeWithoutGit)
+	if p.version, err = packageVersion(origin, trialVersion); err != nil {
+		return p, fmt.Errorf("%s: %w", path, err)
+	}
+	return p, nil
+}
+
+// timeWithoutGit dates the files of a program that knows no commit.
+var timeWithoutGit = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// packageVersion returns the trial version if there is one, and otherwise that of the build.
+func packageVersion(origin buildversion.Build, trialVersion string) (string, error) {
+	if err := origin.CheckTag(); err != nil && trialVersion == "" {
+		return "", fmt.Errorf("%w; correct the tag, or the number in cmd/internal/buildversion", err)
+	}
+
+	version := cmp.Or(trialVersion, origin.Version())
+	if !semver.IsValid(version) {
+		return "", fmt.Errorf("version %q: give one like --version v1.2.0", version)
+	}
+	return version, nil
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/cmd/internal/buildversion"
 	"motcua/crypto/testdata/testenv"
 )
 
@@ -54,6 +55,7 @@ func TestTheSigningProgramInstallsAndFindsItsToken(t *testing.T) {
 	sh(t, stick, `cp "$1" .;`+fillToken, filepath.Join(signer, here, "motcua-signer.deb"))
 	m := boot(t, stick)
 	m.run("dpkg-deb -f motcua-signer.deb Depends", "libc6 (>= 2.")
+	m.run("dpkg-deb -f motcua-signer.deb Package Version", "Version: "+buildversion.Number()+".")
 	m.run("apt install -y ./motcua.deb ./motcua-signer.deb", "office/signing.md")
 	m.run(`cp lib*.so* /usr/local/lib; ldconfig; cd signer
 		install -D softhsm2.conf /etc/softhsm/softhsm2.conf
