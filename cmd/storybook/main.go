@@ -14,6 +14,7 @@ import (
 	"os"
 	"time"
 
+	"motcua/cmd/internal/storybook"
 	"motcua/node/page/sample"
 )
 
@@ -33,7 +34,8 @@ func serve(address string) error {
 	if err != nil {
 		return fmt.Errorf("%w; choose another address with --listen", err)
 	}
-	b := newBook(sample.All())
-	fmt.Printf("%d states of %d pages at http://%s/\n", len(b.states), len(b.chapters("")), l.Addr())
-	return (&http.Server{Handler: b.routes(), ReadHeaderTimeout: time.Minute}).Serve(l)
+	b := storybook.New(sample.All())
+	states, pages := b.Size()
+	fmt.Printf("%d states of %d pages at http://%s/\n", states, pages, l.Addr())
+	return (&http.Server{Handler: b.Handler(), ReadHeaderTimeout: time.Minute}).Serve(l)
 }

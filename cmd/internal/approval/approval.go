@@ -18,22 +18,23 @@ import (
 // State is how a control stands. Scripts match it.
 type State string
 
+// The states of a control.
 const (
-	met     State = "met"
-	builtIn State = "built_in" // the program always works so, and nothing was measured
-	partly  State = "partly"
-	lacking State = "lacking"
-	unknown State = "unknown"
+	Met     State = "met"
+	BuiltIn State = "built_in" // the program always works so, and nothing was measured
+	Partly  State = "partly"
+	Lacking State = "lacking"
+	Unknown State = "unknown"
 )
 
 var (
-	bestFirst  = []State{met, builtIn, partly, lacking, unknown}
+	bestFirst  = []State{Met, BuiltIn, Partly, Lacking, Unknown}
 	stateNames = map[State]directory.Text{
-		met:     say("met", "đạt"),
-		builtIn: say("built in", "có sẵn"),
-		partly:  say("partly", "một phần"),
-		lacking: say("lacking", "chưa đạt"),
-		unknown: say("unknown", "chưa rõ"),
+		Met:     say("met", "đạt"),
+		BuiltIn: say("built in", "có sẵn"),
+		Partly:  say("partly", "một phần"),
+		Lacking: say("lacking", "chưa đạt"),
+		Unknown: say("unknown", "chưa rõ"),
 	}
 	notice = say(
 		"Level 3 by Decree 331/2026: the controls of TCVN 14423:2026 that concern the application.\n"+
@@ -75,7 +76,7 @@ type Row struct {
 func Of(offices Offices, disk Disk, now time.Time, lang string) Table {
 	t := Table{Notice: notice.In(lang), Made: now, Offices: slices.Sorted(maps.Keys(offices)), lang: lang}
 	silent := result{
-		unknown, say("the office does not report it", "cơ quan không trả lời về mục này"),
+		Unknown, say("the office does not report it", "cơ quan không trả lời về mục này"),
 		say("start or upgrade the office", "khởi động hoặc nâng cấp máy của cơ quan"),
 	}
 

@@ -10,33 +10,34 @@ import (
 // drive, a file system or a hypervisor is not seen.
 type Disk int
 
+// What is known of a disk, the worst first.
 const (
-	unchecked Disk = iota
-	plain
-	encrypted
+	Unchecked Disk = iota
+	Plain
+	Encrypted
 )
 
 // DiskOf checks the disk of a folder on this machine.
-func DiskOf(dir string) Disk { return diskAt(deviceOf(dir)) }
+func DiskOf(dir string) Disk { return DiskAt(deviceOf(dir)) }
 
-// diskAt checks a block device by its folder in sysfs. A logical volume or RAID is encrypted if all its parts are.
-func diskAt(device string) Disk {
+// DiskAt checks a block device by its folder in sysfs. A logical volume or RAID is encrypted if all its parts are.
+func DiskAt(device string) Disk {
 	if _, err := os.Stat(device); err != nil {
-		return unchecked
+		return Unchecked
 	}
 
 	id, _ := os.ReadFile(filepath.Join(device, "dm", "uuid")) // only a mapped device has one
 	if strings.HasPrefix(string(id), "CRYPT-LUKS") || strings.HasPrefix(string(id), "CRYPT-PLAIN") {
-		return encrypted
+		return Encrypted
 	}
 
 	parts, _ := filepath.Glob(filepath.Join(device, "slaves", "*"))
 	if len(parts) == 0 {
-		return plain
+		return Plain
 	}
-	worst := encrypted
+	worst := Encrypted
 	for _, part := range parts {
-		worst = min(worst, diskAt(part))
+		worst = min(worst, DiskAt(part))
 	}
 	return worst
 }

@@ -33,7 +33,7 @@ var (
 
 // short notes a way in which a control falls short.
 func (r *result) short(here, left directory.Text) {
-	r.state = partly
+	r.state = Partly
 	r.here = both(r.here, here)
 	r.left = both(r.left, left)
 }
@@ -47,7 +47,7 @@ func both(a, b directory.Text) directory.Text {
 
 // metUnless is met unless one of the doctor's checks finds a problem.
 func (f facts) metUnless(here directory.Text, checks ...string) result {
-	r := result{state: met, here: here}
+	r := result{state: Met, here: here}
 	for _, en := range doctor.Node(*f.Status, f.now) {
 		if vi := en.In("vi"); en.Grade != doctor.Fine && slices.Contains(checks, en.Check) {
 			r.short(directory.Text{EN: en.Words, VI: vi.Words}, directory.Text{EN: en.Do, VI: vi.Do})
@@ -59,9 +59,9 @@ func (f facts) metUnless(here directory.Text, checks ...string) result {
 func encryption(f facts) result {
 	r := f.metUnless(say("records and transfers are encrypted", "hồ sơ và gói chuyển được mã hóa"), "https")
 	switch f.disk {
-	case encrypted:
+	case Encrypted:
 		r.here = both(r.here, say("the disk is encrypted", "ổ đĩa được mã hóa"))
-	case plain:
+	case Plain:
 		r.short(say("the disk with the keys is not encrypted by this machine", "máy này không mã hóa ổ đĩa chứa khóa"),
 			say("encrypt the disk", "mã hóa ổ đĩa"))
 	default:
@@ -93,11 +93,11 @@ func byPolicy(set, strict bool, here directory.Text) result {
 	left := say("%s --recommended", "%s --recommended", policyCommand)
 	switch {
 	case !set:
-		return result{lacking, say("the security policy has no such rule", "chính sách an ninh chưa quy định"), left}
+		return result{Lacking, say("the security policy has no such rule", "chính sách an ninh chưa quy định"), left}
 	case !strict:
-		return result{partly, both(here, say("that is weaker than suggested", "yếu hơn mức gợi ý")), left}
+		return result{Partly, both(here, say("that is weaker than suggested", "yếu hơn mức gợi ý")), left}
 	}
-	return result{met, here, nothing}
+	return result{Met, here, nothing}
 }
 
 // within tells whether a limit is set, and at most another.
@@ -139,7 +139,7 @@ func dormancy(f facts) result {
 }
 
 func privilege(f facts) result {
-	r := result{met, say("rights follow roles", "quyền được cấp theo vai trò"), nothing}
+	r := result{Met, say("rights follow roles", "quyền được cấp theo vai trò"), nothing}
 	if n := f.Protection.SigningAdmins; n > 0 {
 		r.short(say("admins who are also signatories: %d", "số quản trị viên kiêm người ký duyệt: %d", n),
 			say("give these roles to different people", "giao hai vai trò cho hai người"))
@@ -157,14 +157,14 @@ func secondFactor(f facts) result {
 
 	switch {
 	case !needs(directory.Admin):
-		return result{lacking, say("admins need none today", "hiện chưa bắt buộc với quản trị viên"), left}
+		return result{Lacking, say("admins need none today", "hiện chưa bắt buộc với quản trị viên"), left}
 	case needs(directory.Signatory) && needs(directory.Specialist) && needs(directory.DeskOfficer):
-		return result{met, say("all staff need one", "bắt buộc với mọi công chức"), nothing}
+		return result{Met, say("all staff need one", "bắt buộc với mọi công chức"), nothing}
 	case f.hasNetworks():
-		return result{met, say("admins need one, and the desk has a list of networks",
+		return result{Met, say("admins need one, and the desk has a list of networks",
 			"bắt buộc với quản trị viên; trang làm việc có giới hạn mạng"), nothing}
 	}
-	return result{partly, say("admins need one, but some staff can sign in from anywhere without",
+	return result{Partly, say("admins need one, but some staff can sign in from anywhere without",
 		"bắt buộc với quản trị viên, nhưng chưa bắt buộc với mọi công chức truy cập từ xa"), left}
 }
 
@@ -172,18 +172,18 @@ func (f facts) hasNetworks() bool { return len(f.rules.NetworksOf(directory.Offi
 
 func administration(f facts) result {
 	if f.hasNetworks() {
-		return result{partly, say("the desk has a list of networks, but shares the portal's port",
+		return result{Partly, say("the desk has a list of networks, but shares the portal's port",
 			"trang làm việc có giới hạn mạng, nhưng chung cổng với trang công khai"),
 			say("have the list approved in place of a port", "đề nghị chấp nhận giới hạn mạng thay cho cổng riêng")}
 	}
-	return result{lacking, say("the desk shares the portal's port, and opens from every address",
+	return result{Lacking, say("the desk shares the portal's port, and opens from every address",
 		"trang làm việc chung cổng với trang công khai, và mở được từ mọi địa chỉ"),
 		say("%s --networks …", "%s --networks …", policyCommand)}
 }
 
 func malware(f facts) result {
 	if f.Protection.Scanner == nil {
-		return result{lacking, say("no scanner is set", "chưa bật quét mã độc"),
+		return result{Lacking, say("no scanner is set", "chưa bật quét mã độc"),
 			say("install ClamAV, and set MOTCUA_CLAMD", "cài ClamAV và đặt MOTCUA_CLAMD")}
 	}
 	return f.metUnless(say("files go to ClamAV", "tệp được gửi cho ClamAV quét"), "malware")
@@ -196,14 +196,14 @@ func backups(f facts) result {
 			say("motcua node restore --verify", "motcua node restore --verify"))
 	}
 	if f.Backup.Until.IsZero() {
-		r.state = lacking
+		r.state = Lacking
 	}
 	return r
 }
 
 // copies is never met, because a node cannot tell on which medium or at which site a copy is.
 func copies(f facts) result {
-	r := result{lacking, say("the data", "dữ liệu gốc"), say("keep and document three copies, one in another building",
+	r := result{Lacking, say("the data", "dữ liệu gốc"), say("keep and document three copies, one in another building",
 		"duy trì và kê khai ba bản, một bản ở tòa nhà khác")}
 	if !f.Backup.Until.IsZero() {
 		r.short(say("a backup at %s", "bản sao lưu tại %s", f.Backup.Guardian), nothing)

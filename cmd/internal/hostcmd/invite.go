@@ -94,7 +94,7 @@ func inviteCommand() *cli.Command {
 		}
 		v := inviter{tool: tool, dir: *dir, out: *out, std: std}
 		read := func(m *catalogue.Meanings) error { return v.read(ctx, args[0], m) }
-		if err := answers.Read("hosts", catalogue.Choices{"": headings}, read); err != nil {
+		if err := answers.Read("hosts", catalogue.Choices{"": Headings}, read); err != nil {
 			return fmt.Errorf("%s: nothing was changed: %w", c.Name, err)
 		}
 		if err := v.invite(ctx); err != nil {
@@ -111,8 +111,8 @@ type inviter struct {
 	tool     *admin.Client
 	dir, out string
 	std      cli.Stdio
-	province province
-	rows     []row
+	province Province
+	rows     []Row
 }
 
 func (v *inviter) read(ctx context.Context, path string, m *catalogue.Meanings) error {
@@ -123,7 +123,7 @@ func (v *inviter) read(ctx context.Context, path string, m *catalogue.Meanings) 
 	if v.province, err = askProvince(ctx, v.tool); err != nil {
 		return err
 	}
-	if v.rows, err = rowsOf(s, v.province, m); err != nil {
+	if v.rows, err = RowsOf(s, v.province, m); err != nil {
 		return fmt.Errorf("%s:\n%w", path, err)
 	}
 	return nil
@@ -142,15 +142,15 @@ func (v *inviter) invite(ctx context.Context) error {
 }
 
 func (v *inviter) enterContacts(ctx context.Context) error {
-	q := command.ChangeOffices{On: v.province.today, Decision: "host invite"}
+	q := command.ChangeOffices{On: v.province.Today, Decision: "host invite"}
 	for _, r := range v.rows {
-		o, _ := v.province.office(r.code)
-		change := command.OfficeChange{Kind: directory.ActContact, Office: r.code}
-		if r.phone != o.Phone {
-			change.Phone = r.phone
+		o, _ := v.province.office(r.Code)
+		change := command.OfficeChange{Kind: directory.ActContact, Office: r.Code}
+		if r.Phone != o.Phone {
+			change.Phone = r.Phone
 		}
-		if r.address != o.Address.VI {
-			change.Address.VI = r.address
+		if r.Address != o.Address.VI {
+			change.Address.VI = r.Address
 		}
 		if change.Phone+change.Address.VI != "" {
 			q.Offices = append(q.Offices, change)
@@ -177,7 +177,7 @@ const (
 )
 
 var adminHeadings = []string{
-	headings[0], headings[1], headings[2], "Đăng nhập tại / Signs in at", headings[7], "Mật khẩu đầu / First password",
+	Headings[0], Headings[1], Headings[2], "Đăng nhập tại / Signs in at", Headings[7], "Mật khẩu đầu / First password",
 }
 
 // makeAdmins writes the passwords down before it makes the accounts, so that a crash leaves no account without one.
@@ -193,26 +193,26 @@ func (v *inviter) makeAdmins(ctx context.Context) error {
 	}
 	passwords := map[string]string{}
 	for _, r := range lacking {
-		i := slices.IndexFunc(listed, func(line []string) bool { return line[loginColumn] == r.login })
+		i := slices.IndexFunc(listed, func(line []string) bool { return line[loginColumn] == r.Login })
 		if i < 0 {
 			desk := ""
-			if r.server != "" {
-				desk = r.portal + "/vi/desk"
+			if r.Server != "" {
+				desk = r.Portal + "/vi/desk"
 			}
 			i, listed = len(listed), append(listed, []string{
-				string(r.code), r.name, r.admin, desk, r.login, session.FirstPassword(),
+				string(r.Code), r.Name, r.Admin, desk, r.Login, session.FirstPassword(),
 			})
 		}
-		passwords[r.login] = listed[i][passwordColumn]
+		passwords[r.Login] = listed[i][passwordColumn]
 	}
 	if err := writeAdmins(path, listed); err != nil {
 		return err
 	}
 	for _, r := range lacking {
-		grants := []directory.Grant{{Office: r.code, Role: directory.Admin}}
-		a := directory.Account{Login: r.login, Name: r.admin, Grants: grants}
-		if err := provincecmd.MakeStaffAccount(ctx, v.tool, a, passwords[r.login]); err != nil {
-			return fmt.Errorf("the admin of %s: %w", r.code, err)
+		grants := []directory.Grant{{Office: r.Code, Role: directory.Admin}}
+		a := directory.Account{Login: r.Login, Name: r.Admin, Grants: grants}
+		if err := provincecmd.MakeStaffAccount(ctx, v.tool, a, passwords[r.Login]); err != nil {
+			return fmt.Errorf("the admin of %s: %w", r.Code, err)
 		}
 	}
 	fmt.Fprintf(v.std.Out, "%d admins have an account. Their first passwords are in %s: give each to its owner.\n",
@@ -221,16 +221,16 @@ func (v *inviter) makeAdmins(ctx context.Context) error {
 }
 
 // lackingAdmins are the rows whose office has nobody of that login.
-func (v *inviter) lackingAdmins(ctx context.Context) (lacking []row, _ error) {
+func (v *inviter) lackingAdmins(ctx context.Context) (lacking []Row, _ error) {
 	for _, r := range v.rows {
-		if r.admin == "" {
+		if r.Admin == "" {
 			continue
 		}
 		var staff server.AccountList
-		if err := v.tool.Get(ctx, "/accounts?office="+url.QueryEscape(string(r.code)), &staff); err != nil {
+		if err := v.tool.Get(ctx, "/accounts?office="+url.QueryEscape(string(r.Code)), &staff); err != nil {
 			return nil, err
 		}
-		if !slices.ContainsFunc(staff.Accounts, func(a directory.Account) bool { return a.Login == r.login }) {
+		if !slices.ContainsFunc(staff.Accounts, func(a directory.Account) bool { return a.Login == r.Login }) {
 			lacking = append(lacking, r)
 		}
 	}
@@ -272,21 +272,21 @@ func (v *inviter) issueTokens(ctx context.Context) error {
 	}
 	byServer := map[string][]invitee{}
 	for _, r := range v.rows {
-		t, at := server.TokenAnswer{Token: kept[r.code]}, v.province.serverOf(r.code)
+		t, at := server.TokenAnswer{Token: kept[r.Code]}, v.province.serverOf(r.Code)
 		switch {
-		case r.server == "":
+		case r.Server == "":
 			continue
-		case at != "" && at != r.server:
-			fmt.Fprintf(v.std.Err, "%s has a machine at %s, and stays there; to move it, see motcua node move\n", r.code, at)
+		case at != "" && at != r.Server:
+			fmt.Fprintf(v.std.Err, "%s has a machine at %s, and stays there; to move it, see motcua node move\n", r.Code, at)
 			continue
 		case at != "" && t.Token == "":
 			continue
 		case t.Token == "":
-			if err := v.tool.Post(ctx, "/token", server.TokenRequest{Office: r.code}, &t); err != nil {
-				return fmt.Errorf("the token of %s: %w", r.code, err)
+			if err := v.tool.Post(ctx, "/token", server.TokenRequest{Office: r.Code}, &t); err != nil {
+				return fmt.Errorf("the token of %s: %w", r.Code, err)
 			}
 		}
-		byServer[r.server] = append(byServer[r.server], invitee{r.code, r.portal, t.Token})
+		byServer[r.Server] = append(byServer[r.Server], invitee{r.Code, r.Portal, t.Token})
 	}
 	for _, name := range slices.Sorted(maps.Keys(byServer)) {
 		path := filepath.Join(v.out, strings.ReplaceAll(name, ":", "-")+invitationEnd)
@@ -346,16 +346,16 @@ func (v *inviter) keptTokens(ctx context.Context) (map[directory.OfficeCode]stri
 func (v *inviter) writeNames() error {
 	var b bytes.Buffer
 	for _, r := range v.rows {
-		if at := v.province.serverOf(r.code); r.server == "" || at != "" && at != r.server {
+		if at := v.province.serverOf(r.Code); r.Server == "" || at != "" && at != r.Server {
 			continue
 		}
-		record := "CNAME " + r.server + "."
-		if ip := net.ParseIP(r.server); ip.To4() != nil {
-			record = "A " + r.server
+		record := "CNAME " + r.Server + "."
+		if ip := net.ParseIP(r.Server); ip.To4() != nil {
+			record = "A " + r.Server
 		} else if ip != nil {
-			record = "AAAA " + r.server
+			record = "AAAA " + r.Server
 		}
-		fmt.Fprintf(&b, "%s. IN %s\n", common.Host(r.portal), record)
+		fmt.Fprintf(&b, "%s. IN %s\n", common.Host(r.Portal), record)
 	}
 	path := filepath.Join(v.out, namesFile)
 	if err := disk.WriteFile(path, b.Bytes()); err != nil {

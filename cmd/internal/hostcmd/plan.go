@@ -21,47 +21,47 @@ import (
 	"motcua/directory/server"
 )
 
-// province is what the directory has today.
-type province struct {
-	today    directory.Date
-	offices  []directory.Office                         // that are open
-	machines map[directory.OfficeCode]server.NodeStatus // whose keys are trusted
+// Province is what the directory has today.
+type Province struct {
+	Today    directory.Date
+	Offices  []directory.Office                         // that are open
+	Machines map[directory.OfficeCode]server.NodeStatus // whose keys are trusted
 }
 
-func askProvince(ctx context.Context, tool *admin.Client) (province, error) {
+func askProvince(ctx context.Context, tool *admin.Client) (Province, error) {
 	var chart server.Chart
 	var status server.Status
 	if err := tool.Get(ctx, "/offices", &chart); err != nil {
-		return province{}, err
+		return Province{}, err
 	}
 	err := tool.Get(ctx, "/status", &status)
-	p := province{today: directory.DateOf(time.Now()), machines: map[directory.OfficeCode]server.NodeStatus{}}
-	p.offices = slices.DeleteFunc(chart.Offices, func(o directory.Office) bool { return !o.Valid.Contains(p.today) })
+	p := Province{Today: directory.DateOf(time.Now()), Machines: map[directory.OfficeCode]server.NodeStatus{}}
+	p.Offices = slices.DeleteFunc(chart.Offices, func(o directory.Office) bool { return !o.Valid.Contains(p.Today) })
 	for _, n := range status.Nodes {
 		if n.Revoked == nil && n.Retired == nil {
-			p.machines[n.Office] = n
+			p.Machines[n.Office] = n
 		}
 	}
 	return p, err
 }
 
-func (p province) office(code directory.OfficeCode) (directory.Office, bool) {
-	i := slices.IndexFunc(p.offices, func(o directory.Office) bool { return o.Code == code })
+func (p Province) office(code directory.OfficeCode) (directory.Office, bool) {
+	i := slices.IndexFunc(p.Offices, func(o directory.Office) bool { return o.Code == code })
 	if i < 0 {
 		return directory.Office{}, false
 	}
-	return p.offices[i], true
+	return p.Offices[i], true
 }
 
 // serverOf names the machine of an office, "" if it has none.
-func (p province) serverOf(code directory.OfficeCode) string {
-	name, _, _ := net.SplitHostPort(p.machines[code].Addr)
+func (p Province) serverOf(code directory.OfficeCode) string {
+	name, _, _ := net.SplitHostPort(p.Machines[code].Addr)
 	return name
 }
 
 // holderOf is the office whose portal has the same name as this one, "" for none.
-func (p province) holderOf(portal string) directory.OfficeCode {
-	for code, n := range p.machines {
+func (p Province) holderOf(portal string) directory.OfficeCode {
+	for code, n := range p.Machines {
 		if name := common.Host(n.Portal); name != "" && name == common.Host(portal) {
 			return code
 		}
@@ -97,16 +97,16 @@ func planCommand() *cli.Command {
 		}
 		var chosen []directory.OfficeCode
 		if *only != "" {
-			if chosen, err = resolve.Among(p.offices, *only); err != nil {
+			if chosen, err = resolve.Among(p.Offices, *only); err != nil {
 				return cli.Usagef("%s: --offices: %v", c.Name, err)
 			}
 		}
-		return writePlan(std, *out, p.plan(*domain, servers, chosen...))
+		return writePlan(std, *out, p.Plan(*domain, servers, chosen...))
 	}
 	return c
 }
 
-func writePlan(std cli.Stdio, path string, rows []row) error {
+func writePlan(std cli.Stdio, path string, rows []Row) error {
 	if len(rows) == 0 {
 		return errors.New("host plan: no open office lacks a machine; to publish offices, see motcua catalogue publish")
 	}
@@ -129,12 +129,12 @@ func Portals(
 ) (map[directory.OfficeCode]string, error) {
 	p, err := askProvince(ctx, tool)
 	for _, code := range renamed {
-		delete(p.machines, code)
+		delete(p.Machines, code)
 	}
 
 	portals := map[directory.OfficeCode]string{}
-	for _, r := range p.plan(domain, []string{""}) {
-		portals[r.code] = r.portal
+	for _, r := range p.Plan(domain, []string{""}) {
+		portals[r.Code] = r.Portal
 	}
 	return portals, err
 }
@@ -148,25 +148,25 @@ func numberOf(code directory.OfficeCode) string {
 	return strings.ToLower(cmp.Or(number, string(code)))
 }
 
-// plan gives each office without a machine, or only some of them, to the server that has the fewest.
-func (p province) plan(domain string, servers []string, only ...directory.OfficeCode) (rows []row) {
+// Plan gives each office without a machine, or only some of them, to the server that has the fewest.
+func (p Province) Plan(domain string, servers []string, only ...directory.OfficeCode) (rows []Row) {
 	load := map[string]int{}
-	for code := range p.machines {
+	for code := range p.Machines {
 		load[p.serverOf(code)]++
 	}
-	for _, o := range p.offices {
-		if _, has := p.machines[o.Code]; has || only != nil && !slices.Contains(only, o.Code) {
+	for _, o := range p.Offices {
+		if _, has := p.Machines[o.Code]; has || only != nil && !slices.Contains(only, o.Code) {
 			continue
 		}
-		r := row{
-			code: o.Code, name: o.NameOn(p.today).VI, phone: o.Phone, address: o.Address.VI, login: AdminLogin(o.Code),
-			server: slices.MinFunc(servers, func(a, b string) int { return load[a] - load[b] }),
-			portal: "https://" + p.labelOf(o) + "." + domain,
+		r := Row{
+			Code: o.Code, Name: o.NameOn(p.Today).VI, Phone: o.Phone, Address: o.Address.VI, Login: AdminLogin(o.Code),
+			Server: slices.MinFunc(servers, func(a, b string) int { return load[a] - load[b] }),
+			Portal: "https://" + p.labelOf(o) + "." + domain,
 		}
-		if p.holderOf(r.portal) != "" || slices.ContainsFunc(rows, func(e row) bool { return e.portal == r.portal }) {
-			r.portal = "https://" + p.labelOf(o) + "-" + strings.ReplaceAll(numberOf(o.Code), ".", "-") + "." + domain
+		if p.holderOf(r.Portal) != "" || slices.ContainsFunc(rows, func(e Row) bool { return e.Portal == r.Portal }) {
+			r.Portal = "https://" + p.labelOf(o) + "-" + strings.ReplaceAll(numberOf(o.Code), ".", "-") + "." + domain
 		}
-		load[r.server]++
+		load[r.Server]++
 		rows = append(rows, r)
 	}
 	return rows
@@ -177,11 +177,11 @@ const maxLabel = 48
 
 // labelOf names an office after its place, as in "xa-dien-tho". One without a place goes by its own name, without the
 // place of the office above: "so-tu-phap".
-func (p province) labelOf(o directory.Office) string {
+func (p Province) labelOf(o directory.Office) string {
 	name := fold.Fold(o.Place.VI)
 	if name == "" {
-		above, _ := p.office(o.ParentOn(p.today))
-		name = strings.TrimSuffix(fold.Fold(o.NameOn(p.today).VI), fold.Fold(above.Place.VI))
+		above, _ := p.office(o.ParentOn(p.Today))
+		name = strings.TrimSuffix(fold.Fold(o.NameOn(p.Today).VI), fold.Fold(above.Place.VI))
 	}
 	words := strings.FieldsFunc(name, func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
 	for len(strings.Join(words, "-")) > maxLabel {

@@ -101,7 +101,7 @@ func vouchCommand() *cli.Command {
 			return err
 		}
 		for _, q := range all {
-			n := p.machines[directory.OfficeCode(q.Office)]
+			n := p.Machines[directory.OfficeCode(q.Office)]
 			if n.Key != q.Machine.ID().Short() {
 				return fmt.Errorf("%s: the machine that asks for %q is not that office's: do not answer", c.Name, q.Office)
 			}

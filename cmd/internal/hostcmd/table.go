@@ -17,38 +17,40 @@ import (
 	"motcua/directory/input"
 )
 
-// row is one office in the table.
-type row struct {
-	code                  directory.OfficeCode
-	name                  string // for the reader alone
-	admin, phone, address string
-	server, portal, login string // no server: the office gets a machine of its own, or comes later
+// Row is one office in the table.
+type Row struct {
+	Code                  directory.OfficeCode
+	Name                  string // for the reader alone
+	Admin, Phone, Address string
+	Server, Portal, Login string // no server: the office gets a machine of its own, or comes later
 }
 
-var headings = []string{
+// Headings are those of the table's columns.
+var Headings = []string{
 	"Mã / Code", "Cơ quan / Office", "Quản trị viên / Admin", "Điện thoại / Telephone", "Địa chỉ / Address",
 	"Máy chủ / Server", "Trang web / Portal", "Tên đăng nhập / Login",
 }
 
-func (r row) cells() []string {
-	return []string{string(r.code), r.name, r.admin, r.phone, r.address, r.server, r.portal, r.login}
+// Cells are the row's texts, in the order of the headings.
+func (r Row) Cells() []string {
+	return []string{string(r.Code), r.Name, r.Admin, r.Phone, r.Address, r.Server, r.Portal, r.Login}
 }
 
-func rowOf(cells []string) row {
-	c := make([]string, len(headings))
+func rowOf(cells []string) Row {
+	c := make([]string, len(Headings))
 	copy(c, cells)
 	address := func(s string) string { return strings.TrimRight(strings.ToLower(input.Plain(s)), "/.") }
-	return row{
-		code: directory.OfficeCode(input.Code(c[0])), name: input.Line(c[1]), admin: input.Line(c[2]),
-		phone: input.Line(c[3]), address: input.Line(c[4]), server: address(c[5]), portal: address(c[6]),
-		login: directory.NormalLogin(c[7]),
+	return Row{
+		Code: directory.OfficeCode(input.Code(c[0])), Name: input.Line(c[1]), Admin: input.Line(c[2]),
+		Phone: input.Line(c[3]), Address: input.Line(c[4]), Server: address(c[5]), Portal: address(c[6]),
+		Login: directory.NormalLogin(c[7]),
 	}
 }
 
-func workbookOf(rows []row) ([]byte, error) {
-	s := catalogue.Sheet{Name: "Cơ quan", Rows: [][]string{headings}}
+func workbookOf(rows []Row) ([]byte, error) {
+	s := catalogue.Sheet{Name: "Cơ quan", Rows: [][]string{Headings}}
 	for _, r := range rows {
-		s.Rows = append(s.Rows, r.cells())
+		s.Rows = append(s.Rows, r.Cells())
 	}
 	return sheet.Blank(s)
 }
@@ -73,7 +75,7 @@ func readTable(path string) (catalogue.Sheet, error) {
 }
 
 func columnOf(heading string) string {
-	for _, h := range headings {
+	for _, h := range Headings {
 		if fold.Fold(h) == fold.Fold(heading) {
 			return h
 		}
@@ -84,30 +86,30 @@ func columnOf(heading string) string {
 // maxFaults is how many wrong rows are named at once.
 const maxFaults = 10
 
-// rowsOf checks a whole table against the province, and names the rows that are wrong.
-func rowsOf(s catalogue.Sheet, p province, m *catalogue.Meanings) (rows []row, _ error) {
-	tables, left := catalogue.FindAsking(m, s, nil, catalogue.Layout[string]{Column: columnOf, Required: headings})
+// RowsOf checks a whole table against the province, and names the rows that are wrong.
+func RowsOf(s catalogue.Sheet, p Province, m *catalogue.Meanings) (rows []Row, _ error) {
+	tables, left := catalogue.FindAsking(m, s, nil, catalogue.Layout[string]{Column: columnOf, Required: Headings})
 	if len(tables) != 1 || !tables[0].Whole() || tables[0].Twice() != nil || left.Rows(catalogue.NoHeadings) != nil {
 		return nil, fmt.Errorf("its rows must stand below the headings that host plan writes: %s",
-			strings.Join(headings, ", "))
+			strings.Join(Headings, ", "))
 	}
 	t := tables[0]
 	var faults []error
 	for _, i := range slices.Concat(t.Records, t.HiddenRecords) {
 		var cells []string
 		width := 0
-		for _, h := range headings {
+		for _, h := range Headings {
 			cells = append(cells, t.Value(i, h))
 			width = max(width, t.At(h)[0]+1)
 		}
 		r := rowOf(cells)
-		if r == (row{}) {
+		if r == (Row{}) {
 			continue
 		}
 		if doubt := s.FirstDoubt(i, width); doubt != nil {
 			faults = append(faults, doubt)
 		} else if err := cmp.Or(r.check(p), r.checkBeside(rows)); err != nil {
-			faults = append(faults, fmt.Errorf("row %d (%s): %w", i+1, r.code, err))
+			faults = append(faults, fmt.Errorf("row %d (%s): %w", i+1, r.Code, err))
 		} else {
 			rows = append(rows, r)
 		}
@@ -118,34 +120,34 @@ func rowsOf(s catalogue.Sheet, p province, m *catalogue.Meanings) (rows []row, _
 	return rows, errors.Join(faults...)
 }
 
-func (r row) check(p province) error {
-	switch _, open := p.office(r.code); {
+func (r Row) check(p Province) error {
+	switch _, open := p.office(r.Code); {
 	case !open:
 		return errors.New("no open office has this code; see motcua office list")
-	case r.server != "" && r.admin == "":
+	case r.Server != "" && r.Admin == "":
 		return errors.New("fill in the full name of its admin, or empty its server to host it later")
-	case len(r.admin) > directory.MaxAccountName:
+	case len(r.Admin) > directory.MaxAccountName:
 		return errors.New("the admin's name is too long")
-	case r.admin != "" && !directory.ValidLogin(r.login):
-		return fmt.Errorf("login %q: want 3 to 64 of a-z, 0-9 and . _ @ -", r.login)
-	case r.server == "":
+	case r.Admin != "" && !directory.ValidLogin(r.Login):
+		return fmt.Errorf("login %q: want 3 to 64 of a-z, 0-9 and . _ @ -", r.Login)
+	case r.Server == "":
 		return nil
 	}
-	if other := p.holderOf(r.portal); other != "" && other != r.code {
-		return fmt.Errorf("%s is the portal of %s; choose another", r.portal, other)
+	if other := p.holderOf(r.Portal); other != "" && other != r.Code {
+		return fmt.Errorf("%s is the portal of %s; choose another", r.Portal, other)
 	}
-	return cmp.Or(host.CheckServer(r.server), host.CheckPortal(r.portal))
+	return cmp.Or(host.CheckServer(r.Server), host.CheckPortal(r.Portal))
 }
 
-func (r row) checkBeside(earlier []row) error {
+func (r Row) checkBeside(earlier []Row) error {
 	for _, e := range earlier {
 		switch {
-		case e.code == r.code:
+		case e.Code == r.Code:
 			return errors.New("the office has a row already; keep one")
-		case e.admin != "" && r.admin != "" && e.login == r.login:
-			return fmt.Errorf("%s has the login %s too; choose another", e.code, r.login)
-		case e.server != "" && r.server != "" && common.Host(e.portal) == common.Host(r.portal):
-			return fmt.Errorf("%s has the portal %s too; choose another", e.code, r.portal)
+		case e.Admin != "" && r.Admin != "" && e.Login == r.Login:
+			return fmt.Errorf("%s has the login %s too; choose another", e.Code, r.Login)
+		case e.Server != "" && r.Server != "" && common.Host(e.Portal) == common.Host(r.Portal):
+			return fmt.Errorf("%s has the portal %s too; choose another", e.Code, r.Portal)
 		}
 	}
 	return nil

@@ -75,8 +75,8 @@ func isFounding(published, listed []directory.Office) bool {
 	return true
 }
 
-// nationalCodes leads each listed code to the open office of the same unit or name, if that has another code.
-func nationalCodes(t catalogue.Tables, listed []directory.Office) map[directory.OfficeCode]directory.OfficeCode {
+// NationalCodes leads each listed code to the open office of the same unit or name, if that has another code.
+func NationalCodes(t catalogue.Tables, listed []directory.Office) map[directory.OfficeCode]directory.OfficeCode {
 	key := func(o directory.Office) string {
 		if o.Unit != "" {
 			return o.Unit
@@ -99,9 +99,9 @@ func nationalCodes(t catalogue.Tables, listed []directory.Office) map[directory.
 	return codes
 }
 
-// withNationalCodes adds codes to the tables of the bridge, whether they are published or among the next ones.
+// WithNationalCodes adds codes to the tables of the bridge, whether they are published or among the next ones.
 // What the province has entered for a code or an office stays.
-func withNationalCodes(
+func WithNationalCodes(
 	next, published []directory.Annex, codes map[directory.OfficeCode]directory.OfficeCode,
 ) ([]directory.Annex, error) {
 	for _, a := range published {
@@ -150,11 +150,11 @@ func (e *Editor) provinceUpdate(
 		return u, cli.Usagef("--province: these are the offices of another province, %s", listed[0].Code)
 	}
 
-	codes := nationalCodes(have, listed)
+	codes := NationalCodes(have, listed)
 	if u, err = e.embeddedUpdate(ctx, std, have, from, anyway); err != nil || len(codes) == 0 {
 		return u, err
 	}
 	std.Lang.Sayf(std.Err, "The offices keep their codes. The bridge gets the national codes of %d.", len(codes))
-	u.Annexes, err = withNationalCodes(u.Annexes, have.Annexes, codes)
+	u.Annexes, err = WithNationalCodes(u.Annexes, have.Annexes, codes)
 	return u, err
 }

@@ -73,7 +73,7 @@ func readContacts(tell io.Writer, path string, m *catalogue.Meanings) (out []cha
 	for i, s := range book.Sheets {
 		switch {
 		case i == first:
-			out, err = contactsOf(tell, path, s, m)
+			out, err = ContactsOf(tell, path, s, m)
 		case s.Hidden.Sheet && len(s.Rows) > 0:
 			fmt.Fprintf(tell, "%s: the sheet %q is hidden, and is left out; to take it, show it and make it the first\n",
 				path, s.Name)
@@ -147,7 +147,8 @@ func (order contactOrder) read(s catalogue.Sheet, row int) (_ changes.OfficeChan
 	return contactOf(cells[:]), doubt
 }
 
-func contactsOf(
+// ContactsOf reads the offices' telephones and addresses from a sheet, and tells which columns it leaves unread.
+func ContactsOf(
 	tell io.Writer, path string, s catalogue.Sheet, m *catalogue.Meanings,
 ) (out []changes.OfficeChange, _ error) {
 	s.Decode()

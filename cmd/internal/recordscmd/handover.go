@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/bagit"
 	"motcua/crypto/disk"
 	"motcua/node/server"
 	"motcua/node/text"
@@ -86,12 +87,12 @@ func (h *HandOver) next(ctx context.Context, s *server.ArchiveStanding) (bool, e
 			return false, err
 		}
 	}
-	b, err := openBag(dir)
+	b, err := bagit.Open(dir)
 	if err == nil {
-		err = h.Node.Post(ctx, "/archive/confirm", server.ArchiveReceipt{Number: s.Number(), Digest: b.digest}, s)
+		err = h.Node.Post(ctx, "/archive/confirm", server.ArchiveReceipt{Number: s.Number(), Digest: b.Digest}, s)
 	}
 	if err != nil {
-		if _, broken := errors.AsType[*notWhole](err); broken || found {
+		if _, broken := errors.AsType[*bagit.NotWhole](err); broken || found {
 			err = fmt.Errorf("package %s is not confirmed: %w; if that stays so, remove this package's folder", dir, err)
 		}
 		return false, err
@@ -121,7 +122,7 @@ func (h *HandOver) fetch(ctx context.Context, s server.ArchiveStanding, dir stri
 	}
 	defer stream.Close()
 	dossiers := 0
-	name, err := unpack(stream, scratch, func(name string) {
+	name, err := bagit.Unpack(stream, scratch, func(name string) {
 		if path.Base(name) != metadataFile {
 			return
 		}
@@ -157,7 +158,7 @@ func (h *HandOver) finish(ctx context.Context, s server.ArchiveStanding) error {
 // elsewhere names the packages that are not in the folder.
 func (h *HandOver) elsewhere(s server.ArchiveStanding) (names []string) {
 	for _, p := range s.Confirmed {
-		if _, err := os.Stat(h.path(s, p.Name, tagList)); err != nil {
+		if _, err := os.Stat(h.path(s, p.Name, bagit.TagManifest)); err != nil {
 			names = append(names, p.Name)
 		}
 	}

@@ -42,12 +42,13 @@ func Commands() []*cli.Command {
 		if *asJSON {
 			return cli.PrintJSON(std.Out, s)
 		}
-		return printStatus(std.Out, s)
+		return PrintStatus(std.Out, s)
 	}
 	return []*cli.Command{c}
 }
 
-func printStatus(out io.Writer, s server.Records) error {
+// PrintStatus prints what is due for destruction, the lists for it, and what waits to be erased.
+func PrintStatus(out io.Writer, s server.Records) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	if len(s.Due) == 0 {
 		fmt.Fprintln(w, "Nothing has reached the end of its retention.")

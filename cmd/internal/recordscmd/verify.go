@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/cmd/internal/bagit"
 	"motcua/crypto/digest"
 	"motcua/directory/edition"
 	"motcua/node/evidence"
@@ -31,18 +32,18 @@ const (
 
 // IsArchive tells whether a path is the folder of a hand-over to the archive, its record, or one of its packages.
 func IsArchive(name string) bool {
-	for _, mark := range []string{recordFile, bagDeclaration, tagList} {
+	for _, mark := range []string{recordFile, bagit.Declaration, bagit.TagManifest} {
 		if _, err := os.Stat(filepath.Join(name, mark)); err == nil {
 			return true
 		}
 	}
-	b, _ := readFile(name, evidence.MaxArchiveRecord)
+	b, _ := bagit.ReadFile(name, evidence.MaxArchiveRecord)
 	return evidence.IsArchiveFile(b)
 }
 
 // KeysBeside returns the key file of the package in which a dossier's evidence lies, nil if there is none.
 func KeysBeside(evidencePath string) []byte {
-	b, _ := readFile(filepath.Join(filepath.Dir(evidencePath), "..", keysFile), maxKeysFile)
+	b, _ := bagit.ReadFile(filepath.Join(filepath.Dir(evidencePath), "..", keysFile), maxKeysFile)
 	return b
 }
 
@@ -92,7 +93,7 @@ func (r *ArchiveReport) doubt(key string, args ...any) {
 
 // keys opens a key file, or the reader's own edition if that is later.
 func (r *ArchiveReport) keys(name string) (t evidence.Tables, ok bool) {
-	b, _ := readFile(name, maxKeysFile)
+	b, _ := bagit.ReadFile(name, maxKeysFile)
 	f, ok := stamp.ReadKeyFile(b)
 	own, isFile := stamp.ReadKeyFile(r.known.Edition)
 	if !isFile {
@@ -124,7 +125,7 @@ func (r *ArchiveReport) record(name string) {
 	if !ok {
 		return
 	}
-	b, _ := readFile(name, evidence.MaxArchiveRecord)
+	b, _ := bagit.ReadFile(name, evidence.MaxArchiveRecord)
 	record, revoked, err := t.OpenArchiveFile(b)
 	if err != nil {
 		r.fault("archive.verify.forged", name)
@@ -157,11 +158,11 @@ func (r *ArchiveReport) packages(dir string) {
 
 // bag checks a package, and that it has the digest which its record names, if there is one.
 func (r *ArchiveReport) bag(dir string, want digest.Digest) {
-	b, err := openBag(dir)
-	if err != nil && !errors.Is(err, errUnlisted) {
+	b, err := bagit.Open(dir)
+	if err != nil && !errors.Is(err, bagit.ErrUnlisted) {
 		what := err.Error()
-		if broken, ok := errors.AsType[*notWhole](err); ok {
-			what = broken.path
+		if broken, ok := errors.AsType[*bagit.NotWhole](err); ok {
+			what = broken.Path
 		}
 		key := "archive.verify.changed"
 		if errors.Is(err, fs.ErrNotExist) {
@@ -170,14 +171,14 @@ func (r *ArchiveReport) bag(dir string, want digest.Digest) {
 		r.fault(key, filepath.Base(dir), what)
 		return
 	}
-	if !want.IsZero() && b.digest != want {
+	if !want.IsZero() && b.Digest != want {
 		r.fault("archive.verify.other", filepath.Base(dir))
 		return
 	}
-	for _, name := range b.added {
+	for _, name := range b.Added {
 		r.fault("archive.verify.added", filepath.Base(dir), name)
 	}
-	for _, name := range b.beside {
+	for _, name := range b.Beside {
 		r.Notes = append(r.Notes, evidence.Plain(r.l.T("archive.verify.beside", filepath.Base(dir), name)))
 	}
 	t, ok := r.keys(filepath.Join(dir, "data", keysFile))
@@ -186,7 +187,7 @@ func (r *ArchiveReport) bag(dir string, want digest.Digest) {
 	}
 	r.Packages++
 	folders := map[string]map[digest.Digest]bool{} // the documents of each dossier
-	for name, sum := range b.payload {
+	for name, sum := range b.Payload {
 		if parts := strings.Split(name, "/"); len(parts) > 2 {
 			if folders[parts[1]] == nil {
 				folders[parts[1]] = map[digest.Digest]bool{}
@@ -212,9 +213,9 @@ type described struct {
 }
 
 // dossier checks the evidence in a folder, and that the folder's documents are those that it names.
-func (r *ArchiveReport) dossier(b bag, t evidence.Tables, folder string, documents map[digest.Digest]bool) {
+func (r *ArchiveReport) dossier(b bagit.Bag, t evidence.Tables, folder string, documents map[digest.Digest]bool) {
 	var meta described
-	raw, _ := b.read(path.Join("data", folder, metadataFile), evidence.MaxSize)
+	raw, _ := b.Read(path.Join("data", folder, metadataFile), evidence.MaxSize)
 	report, err := check(b, t, folder)
 	switch err = errors.Join(err, json.Unmarshal(raw, &meta)); {
 	case err == nil && !report.Good && meta.EvidenceFault != "":
@@ -245,8 +246,8 @@ func (r *ArchiveReport) dossier(b bag, t evidence.Tables, folder string, documen
 	r.Dossiers++
 }
 
-func check(b bag, t evidence.Tables, folder string) (evidence.Report, error) {
-	raw, err := b.read(path.Join("data", folder, evidenceFile), evidence.MaxSize)
+func check(b bagit.Bag, t evidence.Tables, folder string) (evidence.Report, error) {
+	raw, err := b.Read(path.Join("data", folder, evidenceFile), evidence.MaxSize)
 	if err != nil {
 		return evidence.Report{}, err
 	}

@@ -21,17 +21,17 @@ import (
 func Command() *cli.Command {
 	c := cli.New("province status", "", "show all offices, worst first",
 		"motcua province status --data /var/lib/motcua/directory\nmotcua province status --only doubt --watch")
-	var f filter
+	var f Filter
 	dir := c.Flags.String("data", "", provincecmd.DirectoryFolder)
-	c.Flags.StringVar(&f.only, "only", "",
+	c.Flags.StringVar(&f.Only, "only", "",
 		"only offices in this `state`: wrong, doubt (a warning or worse), away (unreachable), or a trouble such as DiskLow")
-	c.Flags.StringVar(&f.offices, "office", "", "only these `offices`, separated by commas")
+	c.Flags.StringVar(&f.Offices, "office", "", "only these `offices`, separated by commas")
 	watch := c.Flags.Bool("watch", false, "show it again and again, until Ctrl-C")
 	every := c.Flags.Duration("every", 5*time.Second, "with --watch: `time` between updates")
 	lang := c.Language("en")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs; with --watch, a line each time")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := f.validate(); err != nil {
+		if err := f.Validate(); err != nil {
 			return cli.Usagef("%s: %v", c.Name, err)
 		}
 		if *every < time.Second {
@@ -46,22 +46,22 @@ func Command() *cli.Command {
 		case err != nil:
 			return err
 		case *watch:
-			return follow(ctx, std, *every, v, func() (view, error) { return look(ctx, tool, f) }, *lang, *asJSON)
+			return Follow(ctx, std, *every, v, func() (View, error) { return look(ctx, tool, f) }, *lang, *asJSON)
 		case *asJSON:
 			return cli.PrintJSON(std.Out, v.Province)
 		}
-		fmt.Fprint(std.Out, doctor.Paint(std.Out, v.text(*lang)))
+		fmt.Fprint(std.Out, doctor.Paint(std.Out, v.Text(*lang)))
 		return nil
 	}
 	return c
 }
 
-// follow shows a first view, and then fresh ones. A server that stops answering is shown, and asked again.
-func follow(
-	ctx context.Context, std cli.Stdio, every time.Duration, first view, fresh func() (view, error),
+// Follow shows a first view, and then fresh ones. A server that stops answering is shown, and asked again.
+func Follow(
+	ctx context.Context, std cli.Stdio, every time.Duration, first View, fresh func() (View, error),
 	lang string, asJSON bool,
 ) error {
-	next := func() (view, error) { return first, nil }
+	next := func() (View, error) { return first, nil }
 	out := std.Out
 	if asJSON {
 		out = cli.Plain(out)
@@ -83,40 +83,41 @@ func follow(
 			line, _ := json.Marshal(v.Province) // it was read from JSON
 			return string(line) + "\n"
 		}
-		return doctor.Paint(out, v.text(lang)) + "\n"
+		return doctor.Paint(out, v.Text(lang)) + "\n"
 	})
 }
 
-// view is a province with the offices that a filter lets through. Its grade stays that of the whole.
-type view struct {
+// View is a province with the offices that a filter lets through. Its grade stays that of the whole.
+type View struct {
 	health.Province
 	hidden int
 }
 
-func look(ctx context.Context, tool *admin.Client, f filter) (view, error) {
+func look(ctx context.Context, tool *admin.Client, f Filter) (View, error) {
 	var p health.Province
 	if err := tool.Get(ctx, "/health", &p); err != nil {
-		return view{}, err
+		return View{}, err
 	}
-	return f.apply(p)
+	return f.Apply(p)
 }
 
-// filter is what --only and --office ask for.
-type filter struct{ only, offices string }
+// Filter is what --only and --office ask for.
+type Filter struct{ Only, Offices string }
 
-func (f filter) validate() error {
-	if slices.Contains([]string{"", "wrong", "doubt", "away"}, f.only) || slices.ContainsFunc(health.Rules, f.names) {
+// Validate refuses a state that no office can be in.
+func (f Filter) Validate() error {
+	if slices.Contains([]string{"", "wrong", "doubt", "away"}, f.Only) || slices.ContainsFunc(health.Rules, f.names) {
 		return nil
 	}
 	return cli.Errorf("--only: want wrong, doubt, away, or the name of a trouble as this command shows it")
 }
 
-func (f filter) names(r health.Rule) bool {
-	return strings.EqualFold(r.Name, strings.TrimPrefix(f.only, "Motcua"))
+func (f Filter) names(r health.Rule) bool {
+	return strings.EqualFold(r.Name, strings.TrimPrefix(f.Only, "Motcua"))
 }
 
-func (f filter) passes(o health.Office) bool {
-	switch f.only {
+func (f Filter) passes(o health.Office) bool {
+	switch f.Only {
 	case "":
 		return true
 	case "wrong":
@@ -129,16 +130,17 @@ func (f filter) passes(o health.Office) bool {
 	return slices.ContainsFunc(o.Troubles, f.names)
 }
 
-func (f filter) apply(p health.Province) (view, error) {
-	codes := strings.Fields(strings.ToUpper(strings.ReplaceAll(f.offices, ",", " ")))
+// Apply leaves the offices that pass. It refuses the code of an office that has no node.
+func (f Filter) Apply(p health.Province) (View, error) {
+	codes := strings.Fields(strings.ToUpper(strings.ReplaceAll(f.Offices, ",", " ")))
 	for _, code := range codes {
 		if !slices.ContainsFunc(p.Offices, func(o health.Office) bool { return string(o.Code) == code }) {
-			return view{}, cli.Errorf("province status: %s is no office with a node; motcua office list shows them", code)
+			return View{}, cli.Errorf("province status: %s is no office with a node; motcua office list shows them", code)
 		}
 	}
 	all := len(p.Offices)
 	p.Offices = slices.DeleteFunc(slices.Clone(p.Offices), func(o health.Office) bool {
 		return !f.passes(o) || len(codes) > 0 && !slices.Contains(codes, string(o.Code))
 	})
-	return view{p, all - len(p.Offices)}, nil
+	return View{p, all - len(p.Offices)}, nil
 }

@@ -12,8 +12,8 @@ import (
 	"motcua/directory/health"
 )
 
-// text lays out the screen: a line on the directory, each trouble with its remedy, and a line for each office.
-func (v view) text(lang string) string {
+// Text lays out the screen: a line on the directory, each trouble with its remedy, and a line for each office.
+func (v View) Text(lang string) string {
 	var b strings.Builder
 	d, all := v.Directory, len(v.Offices)+v.hidden
 	b.WriteString(doctor.Say(

@@ -8,8 +8,8 @@ import (
 	"motcua/node/internal/ui"
 )
 
-// senderOf tells the pool of heavy work whose request this is.
-func senderOf(c *Request) heavy.Sender {
+// SenderOf tells the pool of heavy work whose request this is.
+func SenderOf(c *Request) heavy.Sender {
 	if c.Site == ui.Desk && c.Session.Account != "" {
 		return heavy.Sender{}
 	}

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/journal"
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/middleware"
 	"motcua/node/internal/catalogue/branding"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/services"
@@ -158,7 +159,7 @@ func (h *Host) Handler() http.Handler {
 			pages.ServeHTTP(w, r)
 		}
 	})
-	return newDeskPriority(all, h.IsStaff, runtime.GOMAXPROCS(0))
+	return middleware.NewDeskPriority(all, h.IsStaff, runtime.GOMAXPROCS(0))
 }
 
 // IsStaff reports whether a request bears a session of this office's desk that has not ended. Its path does not count.
@@ -172,7 +173,7 @@ func (h *Host) handle(l text.Lang, side ui.Site, serve Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		c := h.newRequest(w, r, l, side)
 		ctx := premises.ForPage(r.Context(), patienceOf(r, side))
-		c.R = r.WithContext(heavy.WithSender(ctx, func() heavy.Sender { return senderOf(c) }))
+		c.R = r.WithContext(heavy.WithSender(ctx, func() heavy.Sender { return SenderOf(c) }))
 		c.stays = c.hasStayCookie()
 		defer c.Parts.close()
 		defer c.post.end()

@@ -21,16 +21,16 @@ import (
 	"motcua/node/text"
 )
 
-// binder is a series that is being printed.
-type binder struct {
+// Binder is a series that is being printed.
+type Binder struct {
 	formula.Year
-	wording formula.Set
-	head    letter.Head
+	Wording formula.Set
+	Head    letter.Head
 }
 
 // binderOf reads the series of a request's path. Its wording and the office's name are those of the last day of a
 // month, from 1 to 12, or of today while that has not come.
-func (p *pages) binderOf(c *site.Request, a directory.Account, month int) (b binder, err error) {
+func (p *pages) binderOf(c *site.Request, a directory.Account, month int) (b Binder, err error) {
 	s, err := p.standingAsked(c, a)
 	if err != nil || !p.books.MayRead(a) {
 		return b, cmp.Or(err, certify.ErrDenied)
@@ -39,14 +39,14 @@ func (p *pages) binderOf(c *site.Request, a directory.Account, month int) (b bin
 	if at.After(c.Now()) {
 		at = c.Now()
 	}
-	b.Series, b.Closing, b.wording = s.Series, s.Closing, p.books.Wording(directory.DateOf(at))
-	b.head = p.headAt(p.books.From(), at)
+	b.Series, b.Closing, b.Wording = s.Series, s.Closing, p.books.Wording(directory.DateOf(at))
+	b.Head = p.headAt(p.books.From(), at)
 	b.Months, err = p.books.Months(s.Series)
 	return b, err
 }
 
 // note takes from some lines their volumes, and the day on which the book was opened.
-func (b *binder) note(lines []certify.Line) {
+func (b *Binder) note(lines []certify.Line) {
 	for _, x := range lines {
 		if x.Ref.Number == 1 {
 			b.Opened = x.Time()
@@ -94,7 +94,7 @@ func (p *pages) printMonth(c *site.Request, a directory.Account) error {
 		if err != nil {
 			return nil, err
 		}
-		return b.month(p.withReceipts(text.VI, lines), month, part, parts).Document().PDF()
+		return b.MonthPart(p.withReceipts(text.VI, lines), month, part, parts).Document().PDF()
 	})
 }
 
@@ -114,25 +114,25 @@ func (p *pages) partsPage(c *site.Request, s certbook.Series, month, parts int) 
 	}
 }
 
-// month words one part of a month's lines. The parts are about equal.
-func (b binder) month(lines []certify.Line, month, part, parts int) certprint.Month {
+// MonthPart words one part of a month's lines. The parts are about equal.
+func (b Binder) MonthPart(lines []certify.Line, month, part, parts int) certprint.Month {
 	b.note(lines)
-	vi, form := text.VI, b.wording.Books[b.Book]
+	vi, form := text.VI, b.Wording.Books[b.Book]
 	out := certprint.Month{
-		Office: b.head.Name, Form: form, Heading: vi.T("certify.month_of", b.VolumeNames(), form.Sign, month, b.Year.Year),
+		Office: b.Head.Name, Form: form, Heading: vi.T("certify.month_of", b.VolumeNames(), form.Sign, month, b.Year.Year),
 	}
 	if parts > 1 {
 		out.Heading += ", " + vi.T("certify.part", part, parts)
 	}
 	if part == parts {
-		out.End = b.wording.Month(b.Year, month, b.head.Name)
+		out.End = b.Wording.Month(b.Year, month, b.Head.Name)
 	}
 	for _, x := range partOf(lines, part, parts) {
 		line := certprint.Line{Struck: x.Struck != nil}
 		if x.Run.Cause != "" {
 			line.Cells = []string{x.Run.Numbers(), runWords(vi, x.Run)}
 		} else {
-			line.Cells = b.wording.Row(x.Entry, strings.Join(remarks(vi, x.Entry), "; "))
+			line.Cells = b.Wording.Row(x.Entry, strings.Join(remarks(vi, x.Entry), "; "))
 		}
 		out.Lines = append(out.Lines, line)
 	}
@@ -144,7 +144,7 @@ func partOf(lines []certify.Line, part, parts int) []certify.Line {
 }
 
 // readYear goes through a year, a month at a time. It returns the numbers that have no entry, a run a line.
-func (p *pages) readYear(a directory.Account, b *binder) (string, error) {
+func (p *pages) readYear(a directory.Account, b *Binder) (string, error) {
 	var passed []string
 	for month := 1; month <= 12; month++ {
 		lines, err := p.books.Month(a, b.Series, month)
@@ -169,7 +169,7 @@ func (p *pages) printCover(c *site.Request, a directory.Account) error {
 	}
 	return sendFromPool(c, b.Series.String()+"-cover", func() ([]byte, error) {
 		_, errRead := p.readYear(a, &b)
-		pdf, err := certprint.Cover(b.head.Name, b.wording.Books[b.Book], b.wording.Cover(b.Year, b.head.Name)).PDF()
+		pdf, err := certprint.Cover(b.Head.Name, b.Wording.Books[b.Book], b.Wording.Cover(b.Year, b.Head.Name)).PDF()
 		return pdf, errors.Join(errRead, err)
 	})
 }
@@ -186,6 +186,6 @@ func (p *pages) printClosing(c *site.Request, a directory.Account) error {
 			return nil, err
 		}
 		head := p.headAt(p.books.From(), time.UnixMilli(b.Closing.At))
-		return printout.PDF(b.wording.Closing(b.Year, head, passed), printout.A4)
+		return printout.PDF(b.Wording.Closing(b.Year, head, passed), printout.A4)
 	})
 }

@@ -20,7 +20,7 @@ import (
 const branchCommand = "catalogue export --annex branches"
 
 // The ticks on the page of a branch.
-const servedField, branchWorkField = "served", "branch_work"
+const ServedField, branchWorkField = "served", "branch_work"
 
 // draftBranches returns the branches as a draft has them, or else as they are published for its day.
 func draftBranches(d draftRequest, t editing.Tables) (m branch.Map, err error) {
@@ -67,11 +67,11 @@ func editBranch(d draftRequest) error {
 	work := branchWorkOptions(d, m, office, t)
 	return d.ask(draftForm{
 		Board: ui.Board{Heading: d.officeName(office)}, command: branchCommand, exact: true,
-		names:  servedField + "? " + branchWorkField + "?",
-		values: url.Values{servedField: served, branchWorkField: m.Procedures},
-		lists:  optionLists{servedField: communes, branchWorkField: work},
+		names:  ServedField + "? " + branchWorkField + "?",
+		values: url.Values{ServedField: served, branchWorkField: m.Procedures},
+		lists:  optionLists{ServedField: communes, branchWorkField: work},
 		apply: func(v url.Values) (string, error) {
-			file, err := json.Marshal(map[string]any{"annex": directory.BranchesAnnex, "body": withBranch(m, office, work, v)})
+			file, err := json.Marshal(map[string]any{"annex": directory.BranchesAnnex, "body": WithBranch(m, office, work, v)})
 			if err != nil {
 				return "", fmt.Errorf("write the branches: %w", err)
 			}
@@ -119,8 +119,8 @@ func branchWorkOptions(d draftRequest, m branch.Map, office directory.OfficeCode
 	return append(chosen, others...)
 }
 
-// withBranch returns the table with what was ticked for an office. One without communes leaves the table.
-func withBranch(m branch.Map, office directory.OfficeCode, offered []ui.Option, v url.Values) branch.Book {
+// WithBranch returns the table with what was ticked for an office. One without communes leaves the table.
+func WithBranch(m branch.Map, office directory.OfficeCode, offered []ui.Option, v url.Values) branch.Book {
 	book := m.Book
 	book.Procedures = slices.DeleteFunc(slices.Clone(m.Procedures), func(code string) bool {
 		return slices.ContainsFunc(offered, func(o ui.Option) bool { return o.Value == code })
@@ -129,7 +129,7 @@ func withBranch(m branch.Map, office directory.OfficeCode, offered []ui.Option, 
 	sorting.Sort(book.Procedures)
 
 	edited := branch.Branch{Office: office}
-	for _, code := range v[servedField] {
+	for _, code := range v[ServedField] {
 		edited.Communes = append(edited.Communes, directory.OfficeCode(code))
 	}
 
@@ -141,15 +141,17 @@ func withBranch(m branch.Map, office directory.OfficeCode, offered []ui.Option, 
 	return book
 }
 
-// reviewBranches tells what an order adds to the table of branches, and what it removes.
-func reviewBranches(w *reviewWords, o steward.Order, t editing.Tables) {
+// BranchChanges tells what an order adds to the table of branches, and what it removes.
+func BranchChanges(l text.Lang, o steward.Order, t editing.Tables) []ui.TableRow {
+	var changes reviewTable
 	for _, a := range o.Annexes {
 		if a.Name != directory.BranchesAnnex {
 			continue
 		}
 		before, _ := directory.AnnexOn(t.Annexes, a.Name, max(a.From, t.On))
-		w.compare(branchFacts(w.Lang, before.Body, t), branchFacts(w.Lang, a.Body, t))
+		changes.compare(l, branchFacts(l, before.Body, t), branchFacts(l, a.Body, t))
 	}
+	return changes
 }
 
 // branchFacts are all that a table of branches says, a line each. The findings name one that is unreadable.

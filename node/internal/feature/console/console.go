@@ -123,7 +123,7 @@ func (s stewardRequest) faults(err error) (out []ui.Problem) {
 		return out
 	}
 	if rival, ok := errors.AsType[*centre.Rival](err); ok {
-		return []ui.Problem{{Text: s.Lang.T("centre.rival", s.title(rival.Title), rival.Author.Name)}}
+		return []ui.Problem{{Text: s.Lang.T("centre.rival", Title(s.Lang, rival.Title), rival.Author.Name)}}
 	}
 	words := s.Lang.T("centre.refused", err.Error())
 	switch refusal, unread := errors.AsType[*xlsx.Refusal](err); {
@@ -175,7 +175,7 @@ func draftTable(s stewardRequest, role directory.Role, drafts []centre.Head) ui.
 		Action: s.url("/begin/" + string(role)), Button: s.Lang.T("centre.begin", s.of(role)),
 	}
 	for _, d := range drafts {
-		title := ui.Cell{Text: cmp.Or(s.title(d.Title), s.Lang.T("centre.draft")), URL: s.url("/drafts/" + d.ID)}
+		title := ui.Cell{Text: cmp.Or(Title(s.Lang, d.Title), s.Lang.T("centre.draft")), URL: s.url("/drafts/" + d.ID)}
 		if d.Proposal != "" {
 			title.Small = s.Lang.T("centre.state.returned")
 		}
@@ -224,7 +224,7 @@ func proposalTable(s stewardRequest, title string, all []directory.Proposal) ui.
 	}
 	for _, p := range all {
 		what := ui.Cell{
-			Text: s.of(p.Role) + ": " + s.title(p.Title), URL: s.url("/proposals/" + p.ID),
+			Text: s.of(p.Role) + ": " + Title(s.Lang, p.Title), URL: s.url("/proposals/" + p.ID),
 			Small: s.Lang.T("centre.state." + string(p.State)),
 		}
 		decree := ui.Cell{Text: p.Terms.Decision, Small: s.from(p.Terms)}
@@ -317,7 +317,7 @@ func showProposed(s stewardRequest, v url.Values, faults []ui.Problem) error {
 	at := "/proposals/" + c.ID
 	s.OwnPath = site.ProvincePath + at
 	b := ui.Board{
-		Over: s.of(c.Role), Heading: cmp.Or(s.title(c.Title), c.ID), Back: s.url(""),
+		Over: s.of(c.Role), Heading: cmp.Or(Title(s.Lang, c.Title), c.ID), Back: s.url(""),
 		Answer:   s.Lang.T("centre.state." + string(c.State)),
 		Sections: append([]ui.BoardSection{proposalFacts(s, c.Proposal)}, reviewSections(s, at, c.Order, r)...),
 	}
@@ -379,13 +379,4 @@ func checkEdits(s stewardRequest, id string) error {
 		return s.fault("", "centre.unsound")
 	}
 	return err
-}
-
-// title words the stored title of a draft or proposal, which names configuration tables by their ids.
-func (s stewardRequest) title(stored string) string {
-	names := strings.Split(stored, "; ")
-	for i, name := range names {
-		names[i] = annexName(s, name)
-	}
-	return strings.Join(names, "; ")
 }

@@ -48,7 +48,7 @@ func offerCorrections(s stewardRequest) []ui.BoardSection {
 		parts = append(parts, s.of(directory.CalendarKeeper))
 	}
 	for _, a := range o.Annexes {
-		parts = append(parts, annexName(s, a.Name))
+		parts = append(parts, annexName(s.Lang, a.Name))
 	}
 	return []ui.BoardSection{{
 		Title: s.Lang.T("centre.corrections"), Text: s.Lang.T("centre.corrections_text", strings.Join(parts, "; ")),

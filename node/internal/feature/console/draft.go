@@ -20,6 +20,7 @@ import (
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/text"
 )
 
 // draftRequest is a request about a steward's draft.
@@ -181,7 +182,7 @@ func changeContents(d draftRequest) ui.BoardSection {
 		item(code, code, "withdraw", "")
 	}
 	for _, a := range d.draft.Annexes {
-		item(a.Name, annexName(d.stewardRequest, a.Name), "annex", "")
+		item(a.Name, annexName(d.Lang, a.Name), "annex", "")
 		if a.Name == eligibility.Annex {
 			out.Links = append(out.Links, d.link("trial.title", d.at+trialPath))
 		}
@@ -266,7 +267,7 @@ func removeFromChange(d draftRequest) error {
 func dropChange(d draftRequest) error {
 	if !d.posted() {
 		drop := d.Lang.T("centre.drop")
-		return d.ask(draftForm{Board: ui.Board{Heading: drop, Answer: d.title(d.draft.Title)}, button: drop})
+		return d.ask(draftForm{Board: ui.Board{Heading: drop, Answer: Title(d.Lang, d.draft.Title)}, button: drop})
 	}
 	if _, err := d.Post(); err != nil {
 		return err
@@ -291,7 +292,7 @@ func fileForChange(d draftRequest) (err error) {
 	}
 	for _, k := range centre.AnnexKinds() {
 		current.Links = append(current.Links,
-			ui.Link{Label: annexName(d.stewardRequest, k.Name), URL: d.url("/export?annex=" + k.Name)})
+			ui.Link{Label: annexName(d.Lang, k.Name), URL: d.url("/export?annex=" + k.Name)})
 	}
 	control := d.fields(site.FileControl, nil, nil)
 	control[0].Kind = ui.FileField
@@ -349,18 +350,27 @@ func tablesInForce(s stewardRequest) (editing.Tables, error) {
 	return t, err
 }
 
-func annexName(s stewardRequest, name string) string {
+func annexName(l text.Lang, name string) string {
 	if slices.Contains(card.AnnexNames(), name) {
-		return s.Lang.T("editor.annex", name[len(name)-1:])
+		return l.T("editor.annex", name[len(name)-1:])
 	}
 	if digit, ok := strings.CutPrefix(name, formfile.AnnexPrefix); ok {
-		return s.Lang.T("formfile.annex", digit)
+		return l.T("formfile.annex", digit)
 	}
 	if code, ok := resultdoc.ProcedureOf(name); ok {
-		return s.Lang.T("review_result.name", code)
+		return l.T("review_result.name", code)
 	}
-	words, _ := s.Lang.Message("centre.annex." + name)
+	words, _ := l.Message("centre.annex." + name)
 	return cmp.Or(words, name)
+}
+
+// Title words the stored title of a draft or proposal, which names configuration tables by their ids.
+func Title(l text.Lang, stored string) string {
+	names := strings.Split(stored, "; ")
+	for i, name := range names {
+		names[i] = annexName(l, name)
+	}
+	return strings.Join(names, "; ")
 }
 
 // exportInForce sends the procedures or an annex as they are in force, to be edited and brought back.

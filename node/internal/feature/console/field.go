@@ -44,7 +44,7 @@ func (s stewardRequest) fields(names string, v url.Values, lists optionLists) (o
 			o.Chosen = o.Value == f.Value
 			f.Kind, f.Options = ui.SelectField, append(f.Options, o)
 		}
-		if name == servedField || name == branchWorkField {
+		if name == ServedField || name == branchWorkField {
 			f.Kind = ui.TicksField
 			for i, o := range f.Options {
 				f.Options[i].Chosen = slices.Contains(v[name], o.Value)

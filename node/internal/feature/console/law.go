@@ -79,7 +79,7 @@ func lawContents(d draftRequest) (out []ui.TableRow) {
 	for _, a := range d.draft.Law.Entered {
 		numbers = append(numbers, a.Number)
 	}
-	what := ui.Cell{Text: annexName(d.stewardRequest, law.Annex), Small: strings.Join(numbers, ", ")}
+	what := ui.Cell{Text: annexName(d.Lang, law.Annex), Small: strings.Join(numbers, ", ")}
 	return append(out, lineOfCells(what, ui.Cell{Text: d.Lang.T("centre.remove"), URL: d.url(d.at + "/remove/law")}))
 }
 

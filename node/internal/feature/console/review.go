@@ -15,6 +15,7 @@ import (
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/ui"
+	"motcua/node/text"
 )
 
 // reviewWords puts a review into three tables: what to look at, what changes, and who is affected.
@@ -69,13 +70,13 @@ func findingPlace(f editing.Finding) string {
 	return strings.TrimSpace(f.Place.String() + " " + f.Procedure)
 }
 
-// findingWords names configuration tables in words, where a finding has their ids.
-func (s stewardRequest) findingWords(f editing.Finding) string {
+// FindingWords names configuration tables in words, where a finding has their ids.
+func FindingWords(l text.Lang, f editing.Finding) string {
 	if f.Code == editing.FormInUse {
 		f.Args = slices.Clone(f.Args)
-		f.Args[0] = "“" + s.title(strings.ReplaceAll(f.Args[0], ",", ";")) + "”"
+		f.Args[0] = "“" + Title(l, strings.ReplaceAll(f.Args[0], ",", ";")) + "”"
 	}
-	return f.Words(string(s.Lang))
+	return f.Words(string(l))
 }
 
 func reviewFindings(w *reviewWords, r centre.Review) {
@@ -90,7 +91,7 @@ func reviewFindings(w *reviewWords, r centre.Review) {
 	for i, label := range w.heads("centre.error", "centre.to_look", "centre.warning") {
 		severity := []editing.Severity{editing.Error, editing.Check, editing.Warning}[i]
 		for _, f := range r.Findings {
-			if words := w.findingWords(f); f.Code.Severity() == severity && !said[f.Procedure+words] {
+			if words := FindingWords(w.Lang, f); f.Code.Severity() == severity && !said[f.Procedure+words] {
 				said[f.Procedure+words] = true
 				w.doubts.add(label+": "+findingPlace(f), words)
 			}
@@ -134,7 +135,7 @@ func reviewProcedures(w *reviewWords, at string, r centre.Review) {
 
 func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 	reviewAttached(w, o, r)
-	reviewBranches(w, o, r.Tables)
+	w.changes = append(w.changes, BranchChanges(w.Lang, o, r.Tables)...)
 	for _, c := range r.Annexes {
 		if strings.HasPrefix(c.Path, formfile.AnnexPrefix) || strings.HasPrefix(c.Path, directory.BranchesAnnex) {
 			continue
@@ -149,7 +150,7 @@ func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 		}
 	}
 	for _, a := range o.Annexes {
-		w.affected.add(annexName(w.stewardRequest, a.Name),
+		w.affected.add(annexName(w.Lang, a.Name),
 			w.Lang.T("centre.all_offices", w.from(directory.Terms{From: a.From})))
 	}
 }
@@ -276,18 +277,18 @@ func (w *reviewWords) calendarFacts(c directory.Calendar) []string {
 }
 
 // compare lists the facts that are removed or added.
-func (w *reviewWords) compare(was, is []string) {
+func (t *reviewTable) compare(l text.Lang, was, is []string) {
 	for _, fact := range slices.Concat(was, is) {
 		if !slices.Contains(is, fact) {
-			w.changes.add(w.Lang.T("centre.removed"), fact)
+			t.add(l.T("centre.removed"), fact)
 		} else if !slices.Contains(was, fact) {
-			w.changes.add(w.Lang.T("centre.added"), fact)
+			t.add(l.T("centre.added"), fact)
 		}
 	}
 }
 
 func reviewCalendar(w *reviewWords, next directory.Calendar, r centre.Review) {
-	w.compare(w.calendarFacts(r.InForce), w.calendarFacts(next))
+	w.changes.compare(w.Lang, w.calendarFacts(r.InForce), w.calendarFacts(next))
 	for _, y := range next.Years {
 		for _, d := range holiday.Missing(y) {
 			if d.Date >= w.Date() {

@@ -24,7 +24,7 @@ func reviewResults(w *reviewWords, at string, o steward.Order, r centre.Review) 
 		if !ok {
 			continue
 		}
-		subject := annexName(w.stewardRequest, a.Name)
+		subject := annexName(w.Lang, a.Name)
 		t, ok := resultdoc.ReadTemplate(a.Body)
 		if !ok {
 			w.changes.add(subject, w.Lang.T("review_result.ended"))

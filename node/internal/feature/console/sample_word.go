@@ -16,7 +16,7 @@ import (
 func sampleWord(s *sampler.Sampler) {
 	check, blocks := sampleCheck()
 	add := func(name string, problems []ui.Problem) {
-		p := questionsOf(s.Lang, check, directory.Procedure{}).page(blocks, nil, problems)
+		p := QuestionsOf(s.Lang, check, directory.Procedure{}).page(blocks, nil, problems)
 		p.Once = "0123456789abcdef"
 		p.Over = "1.001731"
 		p.Back = "/x"
@@ -24,7 +24,7 @@ func sampleWord(s *sampler.Sampler) {
 		s.AddDesk(name, p)
 	}
 	add("word-check", nil)
-	add("word-check-wrong", questionsOf(s.Lang, check, directory.Procedure{}).unsettled())
+	add("word-check-wrong", QuestionsOf(s.Lang, check, directory.Procedure{}).unsettled())
 	check.Purpose = formdraft.Result
 	add("word-check-result", nil)
 }

@@ -32,7 +32,7 @@ func checkWord(w wordRequest) error {
 	if v.Get("original") != w.check.File.ID.String() {
 		return w.showCheck(nil, []ui.Problem{{Text: w.Lang.T("word.other_file")}})
 	}
-	if problems := w.questions().apply(v); problems != nil {
+	if problems := w.questions().Apply(v); problems != nil {
 		return w.showCheck(v, problems)
 	}
 	if v.Has("trial") {
@@ -46,8 +46,8 @@ func checkWord(w wordRequest) error {
 	return nil
 }
 
-func (w wordRequest) questions() wordQuestions {
-	return questionsOf(w.Lang, w.check, w.entry.Procedure)
+func (w wordRequest) questions() WordQuestions {
+	return QuestionsOf(w.Lang, w.check, w.entry.Procedure)
 }
 
 func (w wordRequest) outline() (blocks []docx.Block, err error) {

@@ -86,7 +86,7 @@ func (w wordRequest) replaced(t editing.Tables) (ui.BoardSection, error) {
 		before.Form = w.check.Draft.Before // the check has been confirmed once
 	}
 	for _, f := range w.draft.BrokenBy(before, schema, t) {
-		out.Lines = append(out.Lines, lineOfCells(ui.Cell{Text: w.findingWords(f), Late: true}))
+		out.Lines = append(out.Lines, lineOfCells(ui.Cell{Text: FindingWords(w.Lang, f), Late: true}))
 	}
 	return out, nil
 }

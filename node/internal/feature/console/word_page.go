@@ -56,7 +56,7 @@ type wordQuestion struct {
 	Open         bool // one of More is wrong, or adds an option
 }
 
-func (w wordQuestions) page(blocks []docx.Block, typed url.Values, problems []ui.Problem) wordPage {
+func (w WordQuestions) page(blocks []docx.Block, typed url.Values, problems []ui.Problem) wordPage {
 	paper := newPaper(w.l, w.Draft, typed.Get("paragraph"))
 	p := wordPage{
 		Form: ui.Form{Problems: problems}, Heading: w.l.T("word.title." + string(w.Purpose)),
@@ -87,7 +87,7 @@ func textFields(texts []wordText, problems []ui.Problem) (out []ui.Field) {
 	return ui.Beside(out, problems)
 }
 
-func (w wordQuestions) question(q formdraft.Question, problems []ui.Problem) wordQuestion {
+func (w WordQuestions) question(q formdraft.Question, problems []ui.Problem) wordQuestion {
 	decision := ui.Field{Name: controlOf("mark", q), Options: []ui.Option{
 		{Value: string(formdraft.Taken), Label: w.l.T("word.take"), Chosen: q.Mark == formdraft.Taken},
 		{Value: string(formdraft.LeftOut), Label: w.l.T("word.leave"), Chosen: q.Mark == formdraft.LeftOut},
@@ -118,7 +118,7 @@ func (w wordQuestions) question(q formdraft.Question, problems []ui.Problem) wor
 	return out
 }
 
-func (w wordQuestions) notes(q formdraft.Question) (out []string) {
+func (w WordQuestions) notes(q formdraft.Question) (out []string) {
 	if w.printedOnly(q) {
 		out = append(out, w.l.T("word.printed_only", q.Label))
 	} else if (q.Mark == formdraft.LeftOut || w.kept(q) != nil) && q.Label != "" { // its controls are hidden

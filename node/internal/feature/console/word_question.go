@@ -20,17 +20,18 @@ const (
 	typedSource  = "-"  // stands for resultdraft.Typed: the empty value of a list is no choice
 )
 
-// wordQuestions makes the controls of a check, and reads them. A control has the id of its question in its name,
+// WordQuestions makes the controls of a check, and reads them. A control has the id of its question in its name,
 // because the numbers change when a blank is added.
-type wordQuestions struct {
+type WordQuestions struct {
 	*centre.WordCheck
 	l       text.Lang
 	sources []resultdraft.Source
 	targets formdraft.Targets
 }
 
-func questionsOf(l text.Lang, check *centre.WordCheck, p directory.Procedure) wordQuestions {
-	w := wordQuestions{WordCheck: check, l: l}
+// QuestionsOf returns the controls of a check of a Word file for a procedure.
+func QuestionsOf(l text.Lang, check *centre.WordCheck, p directory.Procedure) WordQuestions {
+	w := WordQuestions{WordCheck: check, l: l}
 	if check.Purpose == formdraft.Result {
 		w.sources = resultdraft.Sources(p)
 	} else {
@@ -43,12 +44,12 @@ func controlOf(setting string, q formdraft.Question) string {
 	return setting + "-" + strings.ReplaceAll(q.ID, "@", "-")
 }
 
-func (w wordQuestions) counts() string {
+func (w WordQuestions) counts() string {
 	return w.l.T("word.counts", w.Count(formdraft.Taken), w.Count(formdraft.Doubtful), w.Count(formdraft.LeftOut))
 }
 
 // printedOnly tells whether the office fills a blank of an application without asking.
-func (w wordQuestions) printedOnly(q formdraft.Question) bool {
+func (w WordQuestions) printedOnly(q formdraft.Question) bool {
 	return w.Purpose == formdraft.Application && strings.HasPrefix(q.ID, "@")
 }
 
@@ -62,7 +63,7 @@ func (t wordText) field() ui.Field {
 	return ui.Field{Name: t.name, Label: t.label, Kind: ui.TextField, Value: *t.value, MaxBytes: maxWordLabel}
 }
 
-func (w wordQuestions) ownTexts() []wordText {
+func (w WordQuestions) ownTexts() []wordText {
 	out := []wordText{{"title", w.l.T("word.name"), &w.Draft.Title}}
 	if w.Purpose == formdraft.Application {
 		out = append(out, wordText{"source", w.l.T("builder.f.source"), &w.Draft.Source})
@@ -71,7 +72,7 @@ func (w wordQuestions) ownTexts() []wordText {
 }
 
 // textsOf has the label first.
-func (w wordQuestions) textsOf(q *formdraft.Question) []wordText {
+func (w WordQuestions) textsOf(q *formdraft.Question) []wordText {
 	out := []wordText{{controlOf("label", *q), w.l.T("builder.f.question"), &q.Label}}
 	for i, o := range q.Options {
 		out = append(out, wordText{controlOf("option", *q) + "-" + o.ID, w.l.T("word.option", i+1), &q.Options[i].Label})
@@ -96,7 +97,7 @@ func kindsFor(q formdraft.Question) []formdraft.Kind {
 	}
 }
 
-func (w wordQuestions) kindField(q formdraft.Question) ui.Field {
+func (w WordQuestions) kindField(q formdraft.Question) ui.Field {
 	f := ui.Field{Name: controlOf("kind", q), Label: w.l.T("builder.f.answer"), Kind: ui.SelectField}
 	for _, k := range kindsFor(q) {
 		o := ui.Option{Value: string(k), Label: w.l.T("word.kind." + string(k)), Chosen: k == q.Kind}
@@ -106,7 +107,7 @@ func (w wordQuestions) kindField(q formdraft.Question) ui.Field {
 }
 
 // sourceField has nothing chosen if the form has lost the answer that was.
-func (w wordQuestions) sourceField(q formdraft.Question) ui.Field {
+func (w WordQuestions) sourceField(q formdraft.Question) ui.Field {
 	chosen := w.Sources[q.ID]
 	f := ui.Field{Name: controlOf("from", q), Label: w.l.T("word.source"), Kind: ui.SelectField}
 	f.Options = []ui.Option{{Value: typedSource, Label: w.l.T("word.typed"), Chosen: chosen == resultdraft.Typed}}
@@ -118,8 +119,8 @@ func (w wordQuestions) sourceField(q formdraft.Question) ui.Field {
 	return f
 }
 
-// apply takes all that was typed into the check, and names the texts that are too long.
-func (w wordQuestions) apply(v url.Values) (problems []ui.Problem) {
+// Apply takes all that was typed into the check, and names the texts that are too long.
+func (w WordQuestions) Apply(v url.Values) (problems []ui.Problem) {
 	texts := append(w.ownTexts(), w.missedText(""))
 	for i := range w.Draft.Questions {
 		q := &w.Draft.Questions[i]
@@ -137,11 +138,11 @@ func (w wordQuestions) apply(v url.Values) (problems []ui.Problem) {
 	return problems
 }
 
-func (w wordQuestions) missedText(typed string) wordText {
+func (w WordQuestions) missedText(typed string) wordText {
 	return wordText{"missed", w.l.T("word.missed"), &typed}
 }
 
-func (w wordQuestions) applyChoices(q *formdraft.Question, v url.Values) {
+func (w WordQuestions) applyChoices(q *formdraft.Question, v url.Values) {
 	if m := formdraft.Mark(v.Get(controlOf("mark", *q))); m == formdraft.Taken || m == formdraft.LeftOut {
 		q.Mark = m
 	}
@@ -164,7 +165,7 @@ func (w wordQuestions) applyChoices(q *formdraft.Question, v url.Values) {
 }
 
 // unsettled is what keeps the check from being confirmed.
-func (w wordQuestions) unsettled() (out []ui.Problem) {
+func (w WordQuestions) unsettled() (out []ui.Problem) {
 	if w.Draft.Title == "" {
 		out = append(out, ui.Problem{Field: "title", Text: w.l.T("centre.missing", w.l.T("word.name"))})
 	}
@@ -183,7 +184,7 @@ func (w wordQuestions) unsettled() (out []ui.Problem) {
 }
 
 // lacking names the setting that a question still needs, "" for none.
-func (w wordQuestions) lacking(q formdraft.Question) string {
+func (w WordQuestions) lacking(q formdraft.Question) string {
 	switch {
 	case q.Mark == formdraft.Doubtful:
 		return "mark"

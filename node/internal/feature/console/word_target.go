@@ -41,7 +41,7 @@ func wordTick(name, label string, ticked bool) ui.Field {
 }
 
 // kept is the question of the replaced form that fills a blank, nil for none.
-func (w wordQuestions) kept(q formdraft.Question) *formdraft.Target {
+func (w WordQuestions) kept(q formdraft.Question) *formdraft.Target {
 	if t := w.targets.Find(q.Target); t != nil && t.Meaning == "" {
 		return t
 	}
@@ -49,7 +49,7 @@ func (w wordQuestions) kept(q formdraft.Question) *formdraft.Target {
 }
 
 // tieFields say what fills a blank of an application.
-func (w wordQuestions) tieFields(q formdraft.Question) (out []ui.Field) {
+func (w WordQuestions) tieFields(q formdraft.Question) (out []ui.Field) {
 	if f := w.targetField(q); len(f.Options) > 1 {
 		out = append(out, f)
 	}
@@ -64,7 +64,7 @@ func (w wordQuestions) tieFields(q formdraft.Question) (out []ui.Field) {
 	return out
 }
 
-func (w wordQuestions) targetField(q formdraft.Question) ui.Field {
+func (w WordQuestions) targetField(q formdraft.Question) ui.Field {
 	options := []ui.Option{{Label: w.l.T("word.added")}}
 	for _, t := range w.targets {
 		if !t.Suits(q) {
@@ -80,7 +80,7 @@ func (w wordQuestions) targetField(q formdraft.Question) ui.Field {
 	return wordList(controlOf("tie", q), w.l.T("word.source"), q.Target, options...)
 }
 
-func (w wordQuestions) aboutField(q formdraft.Question) ui.Field {
+func (w WordQuestions) aboutField(q formdraft.Question) ui.Field {
 	var options []ui.Option
 	for _, about := range []string{"", "filer", "subject", "woman", "man"} {
 		options = append(options, ui.Option{Value: about, Label: w.l.T("word.about." + cmp.Or(about, "nobody"))})
@@ -88,7 +88,7 @@ func (w wordQuestions) aboutField(q formdraft.Question) ui.Field {
 	return wordList(controlOf("about", q), w.l.T("word.prefilled"), q.About, options...)
 }
 
-func (w wordQuestions) gridField(q formdraft.Question) ui.Field {
+func (w WordQuestions) gridField(q formdraft.Question) ui.Field {
 	chosen := gridTexts
 	if q.Cells != nil {
 		chosen = gridChoices
@@ -99,7 +99,7 @@ func (w wordQuestions) gridField(q formdraft.Question) ui.Field {
 }
 
 // boxFields say for which option of a kept question each box is ticked.
-func (w wordQuestions) boxFields(q formdraft.Question) (out []ui.Field) {
+func (w WordQuestions) boxFields(q formdraft.Question) (out []ui.Field) {
 	t := w.kept(q)
 	if t == nil || !q.HasBoxes() || t.IsBox() {
 		return nil
@@ -117,7 +117,7 @@ func (w wordQuestions) boxFields(q formdraft.Question) (out []ui.Field) {
 
 // applyTie reads the lists of a question. Another target brings its own options and person, unless the editor has
 // chosen another person too.
-func (w wordQuestions) applyTie(q *formdraft.Question, v url.Values) {
+func (w WordQuestions) applyTie(q *formdraft.Question, v url.Values) {
 	for i, f := range w.boxFields(*q) {
 		if value, ok := wordChoice(f, v); ok {
 			q.Options[i].Target = value
@@ -134,7 +134,7 @@ func (w wordQuestions) applyTie(q *formdraft.Question, v url.Values) {
 }
 
 // applyWhole reads what concerns several questions: the grids, and the questions that stay without a blank.
-func (w wordQuestions) applyWhole(v url.Values) {
+func (w WordQuestions) applyWhole(v url.Values) {
 	done := map[int]bool{0: true}
 	for _, q := range w.Draft.Questions {
 		if as, ok := wordChoice(w.gridField(q), v); ok && !done[q.Cell.Grid] {
@@ -156,7 +156,7 @@ func (w wordQuestions) applyWhole(v url.Values) {
 func stayControl(q form.Field) string { return "stay-" + q.ID }
 
 // stayFields offer to keep the questions that have no blank.
-func (w wordQuestions) stayFields() (out []ui.Field) {
+func (w WordQuestions) stayFields() (out []ui.Field) {
 	for _, q := range w.Draft.Untied() {
 		out = append(out, wordTick(stayControl(q), q.FullLabel().In(string(w.l)), slices.Contains(w.Draft.Stays, q.ID)))
 	}

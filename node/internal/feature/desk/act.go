@@ -3,6 +3,7 @@ package desk
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -34,6 +35,14 @@ type ActPages struct {
 	handlers map[act.Kind]ActHandler
 	fields   map[act.Field]ActField
 	variants map[string]actVariant
+}
+
+// NewActPages returns the pages with the desk's own handlers and fields. Later features add theirs.
+func NewActPages(acts *office.Acts, results *office.Results, dossiers *DossierPages) *ActPages {
+	return &ActPages{
+		acts: acts, results: results, dossiers: dossiers, slots: dossiers.slots, trails: dossiers.trails,
+		handlers: maps.Clone(actHandlers), fields: maps.Clone(actFields), variants: map[string]actVariant{},
+	}
 }
 
 // ActRequest is a request for the page of an act: what the table says of the act, who does it, and to which dossier.

@@ -3,8 +3,6 @@
 package desk
 
 import (
-	"maps"
-
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/internal/feature/account"
@@ -31,10 +29,8 @@ func Mount(h *site.Host, accounts *account.Feature) *Feature {
 	dossiers := &DossierPages{
 		branch: &o.Branch, desk: &o.Desk, lists: &o.Lists, lookup: h.Lookup, slots: slots, team: team, trails: trails,
 	}
-	f := &Feature{Slots: slots, Dossiers: dossiers, Trails: trails, Acts: &ActPages{
-		acts: &o.Acts, results: &o.Results, dossiers: dossiers, slots: slots, trails: trails,
-		handlers: maps.Clone(actHandlers), fields: maps.Clone(actFields), variants: map[string]actVariant{},
-	}}
+	acts := NewActPages(&o.Acts, &o.Results, dossiers)
+	f := &Feature{Slots: slots, Dossiers: dossiers, Trails: trails, Acts: acts}
 	accounts.Slots.SignOut.Add(func(_ *site.Request, s session.Session) error {
 		trails.presence.Leave(s.Account)
 		return nil

@@ -30,8 +30,8 @@ type feePages struct {
 	till  *till.Till
 }
 
-// billOf shows the fee of a dossier; nil for one that costs nothing.
-func billOf(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
+// BillOf shows the fee of a dossier; nil for one that costs nothing.
+func BillOf(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
 	if v.Bill == nil || v.IsChild {
 		return nil
 	}
@@ -143,7 +143,7 @@ func GiroOf(l text.Lang, g *till.Giro) *ui.Giro {
 
 // deskBill is bill with what an officer may do about it.
 func deskBill(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
-	out := billOf(c, tl, v)
+	out := BillOf(c, tl, v)
 	if out == nil {
 		return nil
 	}

@@ -80,7 +80,7 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 		return ""
 	}
 	slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
-		v, bill := s.Dossier, billOf(c, tl, s.Dossier)
+		v, bill := s.Dossier, BillOf(c, tl, s.Dossier)
 		if s.Page.Bill = bill; bill == nil || v.Bill.Owed() == 0 {
 			return nil
 		}

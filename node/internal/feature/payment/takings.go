@@ -74,7 +74,7 @@ func (h *takingsPages) show(c *site.Request, a directory.Account, q url.Values, 
 	if !whole {
 		out.Part = c.Lang.T("takings.part")
 	}
-	out.Sums = sumRows(c.Lang, lines)
+	out.Sums = SumRows(c.Lang, lines)
 	for _, t := range lines {
 		line := takingRow(c, t)
 		line.URL = dossierURL(c, h.till, t.Chain)
@@ -176,9 +176,9 @@ func takingRow(c *site.Request, t till.Taking) Taking {
 	return out
 }
 
-// sumRows are those by which cashiers close the day: of each means, of all, and the cash of each of them where there
+// SumRows are those by which cashiers close the day: of each means, of all, and the cash of each of them where there
 // are several, who may have one name.
-func sumRows(l text.Lang, lines []till.Taking) []ui.Row {
+func SumRows(l text.Lang, lines []till.Taking) []ui.Row {
 	var all int64
 	by, cash := map[dossier.Means]int64{}, map[directory.AccountID]int64{}
 	var cashiers []till.Taking

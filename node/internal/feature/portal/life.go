@@ -65,7 +65,7 @@ func stepFields(c *site.Request, who premises.Citizen, part guide.Part, posted u
 		Lang: c.Lang, Form: part.Form(), Prefix: part.Name(""), Values: part.Values(posted), Posted: posted,
 		Elsewhere: part.Shares,
 	}
-	filled := posted == nil && fillPart(part, w.Values, premises.Details(who.Person()))
+	filled := posted == nil && formpage.FillPart(part, w.Values, premises.Details(who.Person()))
 	var declarations []ui.Field
 	asked := map[string]bool{}
 	for _, q := range part.Asks {
@@ -78,7 +78,7 @@ func stepFields(c *site.Request, who premises.Citizen, part guide.Part, posted u
 	}
 	w.Asks = func(id string) bool { return asked[id] }
 	questions := site.FormField(c, w)
-	questions.Hint = fixedHint(c.Lang, part)
+	questions.Hint = formpage.FixedHint(c.Lang, part)
 	if filled {
 		questions.Hint = strings.TrimSpace(c.Lang.T("form.filled") + " " + questions.Hint)
 	}

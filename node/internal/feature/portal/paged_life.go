@@ -50,7 +50,7 @@ func (h *lifePages) askOffices(
 	}
 	for _, part := range parts {
 		out.Fields = append(out.Fields, h.officeField(c, part, posted).With(faults))
-		if hint := fixedHint(c.Lang, part); hint != "" {
+		if hint := formpage.FixedHint(c.Lang, part); hint != "" {
 			out.Fields = append(out.Fields, ui.Field{Kind: ui.InfoField, Name: part.Name("_fixed"), Label: hint})
 		}
 	}
@@ -177,7 +177,7 @@ func (h *lifePages) formPage(c *site.Request, who premises.Citizen) error {
 	}
 	p := j.pages(c, i)
 	p.prefill = func(d view.Draft, b *BlankForm) error {
-		b.Filled = !d.FormDone && fillPart(j.role(i), b.Widget.Values, premises.Details(who.Person()))
+		b.Filled = !d.FormDone && formpage.FillPart(j.role(i), b.Widget.Values, premises.Details(who.Person()))
 		return prefillImplied(c, DraftSlot[BlankForm]{who, d, b})
 	}
 	p.save = func(whole url.Values) (pagedForm, []form.Problem, error) {

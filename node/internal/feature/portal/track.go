@@ -158,7 +158,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 		short = c.Short(p)
 	}
 	return Tracked{
-		Short: short, Do: do, Steps: trackedSteps(c, t), Untold: untold,
+		Short: short, Do: do, Steps: TrackedSteps(c, t), Untold: untold,
 		Code: t.Code, Procedure: c.In(t.Procedure), Root: c.OfficeName(t.Office), Holder: holder,
 		Standing: standing,
 		Due:      due, AsOf: t.AsOf, Fresh: t.Fresh, Corrected: t.Corrected,
@@ -189,9 +189,9 @@ func withLateAdvice(l text.Lang, standing text.StateWords, due *ui.Due) text.Sta
 	return standing
 }
 
-// trackedSteps are the stages that every dossier goes through: its state tells no more. There are none for a dossier
+// TrackedSteps are the stages that every dossier goes through: its state tells no more. There are none for a dossier
 // that has ended without a result, or whose state this node does not know.
-func trackedSteps(c *site.Request, t view.Track) []ui.Step {
+func TrackedSteps(c *site.Request, t view.Track) []ui.Step {
 	steps := []ui.Step{
 		{Title: c.Lang.T("stage.accept"), Where: c.OfficeName(t.Office)}, {Title: c.Lang.T("stage.work")},
 		{Title: c.Lang.T("stage.return")},

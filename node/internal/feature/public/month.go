@@ -27,62 +27,63 @@ type Month struct {
 // chartMonths is how many months a chart shows.
 const chartMonths = 12
 
-// series is the months of the province or of one office.
-type series struct {
-	l      text.Lang
-	months []audit.Month
-	of     func(audit.Month) (audit.Figures, bool) // false where nothing is published
-	url    func(audit.Month) string
+// Series is the months of the province or of one office.
+type Series struct {
+	Lang   text.Lang
+	Months []audit.Month
+	Of     func(audit.Month) (audit.Figures, bool) // false where nothing is published
+	URL    func(audit.Month) string
 	chart  string // the name of the chosen one
 }
 
-func (s series) month(m audit.Month, goals report.Goals) Month {
-	term, i := m.Term(), slices.Index(s.months, m)
-	out := Month{Name: m.Title(s.l), Days: s.l.Day(term.From) + " – " + s.l.Day(term.To)}
+func (s Series) month(m audit.Month, goals report.Goals) Month {
+	term, i := m.Term(), slices.Index(s.Months, m)
+	out := Month{Name: m.Title(s.Lang), Days: s.Lang.Day(term.From) + " – " + s.Lang.Day(term.To)}
 	if i > 0 {
-		out.Before = ui.Link{URL: s.url(s.months[i-1]), Label: s.months[i-1].Title(s.l)}
+		out.Before = ui.Link{URL: s.URL(s.Months[i-1]), Label: s.Months[i-1].Title(s.Lang)}
 	}
-	if i+1 < len(s.months) {
-		out.After = ui.Link{URL: s.url(s.months[i+1]), Label: s.months[i+1].Title(s.l)}
+	if i+1 < len(s.Months) {
+		out.After = ui.Link{URL: s.URL(s.Months[i+1]), Label: s.Months[i+1].Title(s.Lang)}
 	}
-	if f, ok := s.of(m); ok && !f.Withheld {
-		for _, r := range rates(f, goals) {
-			out.Gauges = append(out.Gauges, r.gauge(s.l))
+	if f, ok := s.Of(m); ok && !f.Withheld {
+		for _, r := range Rates(f, goals) {
+			out.Gauges = append(out.Gauges, r.Gauge(s.Lang))
 		}
 		for _, name := range []string{"received", "carried", "settled", "on_time", "late", "open", "overdue"} {
-			out.Counts = append(out.Counts, ui.Row{Label: s.l.T("audit.figure." + name), Value: f.Column(name).Words(s.l)})
+			label := s.Lang.T("audit.figure." + name)
+			out.Counts = append(out.Counts, ui.Row{Label: label, Value: f.Column(name).Words(s.Lang)})
 		}
 	}
-	s.months = s.months[max(0, i+1-chartMonths):min(len(s.months), max(i+1, chartMonths))]
-	if !slices.ContainsFunc(s.months, func(m audit.Month) bool { f, _ := s.of(m); return f.Settled+f.Open > 0 }) {
+	s.Months = s.Months[max(0, i+1-chartMonths):min(len(s.Months), max(i+1, chartMonths))]
+	if !slices.ContainsFunc(s.Months, func(m audit.Month) bool { f, _ := s.Of(m); return f.Settled+f.Open > 0 }) {
 		return out
 	}
-	s.addChart(&out, s.url(m), goals)
+	s.addChart(&out, s.URL(m), goals)
 	return out
 }
 
-func (s series) addChart(to *Month, url string, goals report.Goals) {
+func (s Series) addChart(to *Month, url string, goals report.Goals) {
 	switch s.chart {
 	case "online":
 		to.Columns = new(s.columns("public.chart_received", "online", "counter", ui.ToneOther))
 	case "time":
-		to.Line = new(s.line("public.chart_shorter", shorter, goals))
+		to.Line = new(s.line("public.chart_shorter", Shorter, goals))
 	case "satisfied":
-		to.Line = new(s.line("public.satisfied", satisfied, goals))
+		to.Line = new(s.line("public.satisfied", Satisfied, goals))
 	default:
-		s.chart, to.Columns = "settled", new(s.onTimeColumns())
+		s.chart, to.Columns = "settled", new(s.OnTimeColumns())
 	}
-	all := rates(audit.Figures{}, goals)
-	for i, name := range []string{onTime: "settled", online: "online", shorter: "time", satisfied: "satisfied"} {
-		link := ui.View{Label: s.l.T(all[i].label), URL: url + "?chart=" + name + "#chart", Here: name == s.chart}
+	all := Rates(audit.Figures{}, goals)
+	for i, name := range []string{OnTime: "settled", Online: "online", Shorter: "time", Satisfied: "satisfied"} {
+		link := ui.View{Label: s.Lang.T(all[i].label), URL: url + "?chart=" + name + "#chart", Here: name == s.chart}
 		to.Charts = append(to.Charts, link)
 	}
 }
 
-// onTimeColumns shows what is overdue together with what was settled late, as the share counts it.
-func (s series) onTimeColumns() ui.Chart {
-	signed := s.of
-	s.of = func(m audit.Month) (audit.Figures, bool) {
+// OnTimeColumns shows what is overdue together with what was settled late, as the share counts it.
+func (s Series) OnTimeColumns() ui.Chart {
+	signed := s.Of
+	s.Of = func(m audit.Month) (audit.Figures, bool) {
 		f, published := signed(m)
 		if !f.Column("late").Withheld {
 			f.Late += f.Overdue
@@ -90,46 +91,46 @@ func (s series) onTimeColumns() ui.Chart {
 		return f, published
 	}
 	out := s.columns("public.chart_settled", "on_time", "late", ui.ToneLate)
-	out.Series[0].Name = s.l.T("public.on_time")
-	out.Series[1].Name = s.l.T("public.late")
+	out.Series[0].Name = s.Lang.T("public.on_time")
+	out.Series[1].Name = s.Lang.T("public.late")
 	s.addMaybeOverdue(&out)
 	return out
 }
 
 // addMaybeOverdue adds a series for the open dossiers whose state is withheld, if any month has some.
-func (s series) addMaybeOverdue(to *ui.Chart) {
+func (s Series) addMaybeOverdue(to *ui.Chart) {
 	var values []ui.ChartValue
-	for _, m := range s.months {
-		f, published := s.of(m)
+	for _, m := range s.Months {
+		f, published := s.Of(m)
 		values = append(values, s.value(audit.Column{N: maybeOverdue(f), Withheld: f.Withheld}, published))
 	}
 	if !slices.ContainsFunc(values, func(v ui.ChartValue) bool { return v.N > 0 }) {
 		return
 	}
-	to.Series = append(to.Series, ui.Series{Name: s.l.T("public.maybe_late"), Tone: ui.ToneOther})
+	to.Series = append(to.Series, ui.Series{Name: s.Lang.T("public.maybe_late"), Tone: ui.ToneOther})
 	for i, v := range values {
 		to.Rows[i].Values = append(to.Rows[i].Values, v)
 	}
 }
 
-func (s series) value(c audit.Column, published bool) ui.ChartValue {
+func (s Series) value(c audit.Column, published bool) ui.ChartValue {
 	if !published {
-		return ui.ChartValue{Text: s.l.T("public.unpublished"), Unknown: true}
+		return ui.ChartValue{Text: s.Lang.T("public.unpublished"), Unknown: true}
 	}
-	return ui.ChartValue{N: float64(c.N), Text: c.Words(s.l), Unknown: c.Withheld}
+	return ui.ChartValue{N: float64(c.N), Text: c.Words(s.Lang), Unknown: c.Withheld}
 }
 
-func (s series) row(m audit.Month) ui.ChartRow {
-	return ui.ChartRow{Label: m.Title(s.l), Short: fmt.Sprintf("%d/%02d", m%100, m/100%100), URL: s.url(m)}
+func (s Series) row(m audit.Month) ui.ChartRow {
+	return ui.ChartRow{Label: m.Title(s.Lang), Short: fmt.Sprintf("%d/%02d", m%100, m/100%100), URL: s.URL(m)}
 }
 
-func (s series) columns(title, first, second string, tone ui.Tone) ui.Chart {
-	out := ui.Chart{Title: s.l.T(title), Head: s.l.T("public.month"), Series: []ui.Series{
-		{Name: s.l.T("audit.figure." + first), Tone: ui.ToneMain}, {Name: s.l.T("audit.figure." + second), Tone: tone},
+func (s Series) columns(title, first, second string, tone ui.Tone) ui.Chart {
+	out := ui.Chart{Title: s.Lang.T(title), Head: s.Lang.T("public.month"), Series: []ui.Series{
+		{Name: s.Lang.T("audit.figure." + first), Tone: ui.ToneMain}, {Name: s.Lang.T("audit.figure." + second), Tone: tone},
 	}}
-	for _, m := range s.months {
+	for _, m := range s.Months {
 		row := s.row(m)
-		f, published := s.of(m)
+		f, published := s.Of(m)
 		for _, c := range []audit.Column{f.Column(first), f.Column(second)} {
 			row.Values = append(row.Values, s.value(c, published))
 		}
@@ -138,28 +139,29 @@ func (s series) columns(title, first, second string, tone ui.Tone) ui.Chart {
 	return out
 }
 
-func (s series) line(title string, which int, goals report.Goals) ui.Chart {
-	kind := rates(audit.Figures{}, goals)[which]
+func (s Series) line(title string, which int, goals report.Goals) ui.Chart {
+	kind := Rates(audit.Figures{}, goals)[which]
 	out := ui.Chart{
-		Title: s.l.T(title), Head: s.l.T("public.month"), Unit: "\u00a0%", Series: []ui.Series{{Name: s.l.T(kind.label)}},
+		Title: s.Lang.T(title), Head: s.Lang.T("public.month"), Unit: "\u00a0%",
+		Series: []ui.Series{{Name: s.Lang.T(kind.label)}},
 	}
 	if kind.goal > 0 {
-		out.Goal = ui.ChartValue{N: kind.goal, Text: kind.goalWords(s.l, "public.goal")}
+		out.Goal = ui.ChartValue{N: kind.goal, Text: kind.goalWords(s.Lang, "public.goal")}
 	}
-	for _, m := range s.months {
-		f, _ := s.of(m)
-		row, r := s.row(m), rates(f, goals)[which]
-		row.Values = []ui.ChartValue{{N: r.percent(), Text: r.words(s.l), Unknown: r.whole == 0}}
+	for _, m := range s.Months {
+		f, _ := s.Of(m)
+		row, r := s.row(m), Rates(f, goals)[which]
+		row.Values = []ui.ChartValue{{N: r.percent(), Text: r.Words(s.Lang), Unknown: r.whole == 0}}
 		out.Rows = append(out.Rows, row)
 	}
 	if !slices.ContainsFunc(out.Rows, func(r ui.ChartRow) bool { return !r.Values[0].Unknown }) {
-		out.Rows, out.Empty = nil, s.l.T("public.too_few", audit.MinGroup)
+		out.Rows, out.Empty = nil, s.Lang.T("public.too_few", audit.MinGroup)
 	}
 	return out
 }
 
-// rate is one of the four shares for which the province has goals.
-type rate struct {
+// Rate is one of the four shares for which the province has goals.
+type Rate struct {
 	label, note string  // keys of words
 	part, whole int     // whole is 0 where the group is too small
 	cases       int     // that the note names
@@ -170,28 +172,29 @@ type rate struct {
 
 // The places of the rates.
 const (
-	onTime = iota
-	online
-	shorter
-	satisfied
+	OnTime = iota
+	Online
+	Shorter
+	Satisfied
 )
 
-func rates(f audit.Figures, g report.Goals) []rate {
+// Rates returns the four shares of some figures, each at its place.
+func Rates(f audit.Figures, g report.Goals) []Rate {
 	s, received := f.Stated, f.Online+f.Counter
 	timely, due := report.Timeliness{OnTime: f.OnTime, Late: f.Late, Overdue: f.Overdue}.Share()
 	if f.Column("on_time").Withheld {
 		due = 0
 	}
-	quicker := rate{label: "public.shorter", note: "public.of_decided", cases: s.Decided, goal: g.Shorter, rounded: true}
+	quicker := Rate{label: "public.shorter", note: "public.of_decided", cases: s.Decided, goal: g.Shorter, rounded: true}
 	if s.Decided > 0 {
 		pace := figures.Pace{Took: float64(s.TookMinutes), Legal: float64(s.LegalMinutes)}
 		quicker.part, quicker.whole = pace.Shorter(), 100
 	}
-	return []rate{
-		onTime:    {"public.on_time", "public.of_settled", timely, due, due, g.OnTime, false, maybeOverdue(f)},
-		online:    {"public.online", "public.of_received", f.Online, received, received, g.Online, false, 0},
-		shorter:   quicker,
-		satisfied: {"public.satisfied", "public.of_rated", s.Satisfied, s.Rated, s.Rated, g.Satisfied, false, 0},
+	return []Rate{
+		OnTime:    {"public.on_time", "public.of_settled", timely, due, due, g.OnTime, false, maybeOverdue(f)},
+		Online:    {"public.online", "public.of_received", f.Online, received, received, g.Online, false, 0},
+		Shorter:   quicker,
+		Satisfied: {"public.satisfied", "public.of_rated", s.Satisfied, s.Rated, s.Rated, g.Satisfied, false, 0},
 	}
 }
 
@@ -216,21 +219,23 @@ func unknownWords(l text.Lang, unknown int) string {
 }
 
 // percent is the lower end of a range.
-func (r rate) percent() float64 { return 100 * float64(r.part) / float64(max(1, r.whole+r.unknown)) }
+func (r Rate) percent() float64 { return 100 * float64(r.part) / float64(max(1, r.whole+r.unknown)) }
 
-func (r rate) words(l text.Lang) string {
+// Words is the share as a percentage, or as a range of two.
+func (r Rate) Words(l text.Lang) string {
 	if r.rounded && r.whole > 0 {
 		return l.Number(int64(r.part)) + "\u00a0%"
 	}
 	return shareWords(l, r.part, r.whole, r.unknown)
 }
 
-func (r rate) goalWords(l text.Lang, key string) string {
+func (r Rate) goalWords(l text.Lang, key string) string {
 	return l.T(key, l.Hundredths(int(r.goal*100)))
 }
 
-func (r rate) gauge(l text.Lang) ui.Gauge {
-	g := ui.Gauge{Label: l.T(r.label), Figure: r.words(l), Note: l.T("public.too_few", audit.MinGroup)}
+// Gauge shows the share beside its goal.
+func (r Rate) Gauge(l text.Lang) ui.Gauge {
+	g := ui.Gauge{Label: l.T(r.label), Figure: r.Words(l), Note: l.T("public.too_few", audit.MinGroup)}
 	if r.whole == 0 {
 		return g
 	}

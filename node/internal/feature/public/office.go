@@ -52,10 +52,10 @@ func (h *figurePages) office(c *site.Request) error {
 	if err != nil || !known {
 		return site.ErrNotFound
 	}
-	own := series{
-		l: c.Lang, months: s.months, chart: c.R.URL.Query().Get("chart"),
-		of:  func(m audit.Month) (audit.Figures, bool) { v, ok := held.Latest(m); return v.Figures, ok },
-		url: func(m audit.Month) string { return officeURL(c, o.Code, m) },
+	own := Series{
+		Lang: c.Lang, Months: s.months, chart: c.R.URL.Query().Get("chart"),
+		Of:  func(m audit.Month) (audit.Figures, bool) { v, ok := held.Latest(m); return v.Figures, ok },
+		URL: func(m audit.Month) string { return officeURL(c, o.Code, m) },
 	}
 	out := Office{
 		Month: own.month(m, s.goals(m)), Code: string(o.Code), Office: c.In(o.NameOn(m.Term().To)),

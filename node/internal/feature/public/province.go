@@ -72,28 +72,28 @@ type Place struct {
 // minRanked is how many dossiers and requests a share must be of to be ranked. With fewer, one moves it by ten points.
 const minRanked = 10
 
-// entrant is an office with what it has published of a month.
-type entrant struct {
+// Entrant is an office with what it has published of a month.
+type Entrant struct {
 	Place
 	audit.Figures
-	published bool
-	part      publish.Part
+	Published bool
+	Part      publish.Part
 }
 
 // share is what is on time of the office's own work.
-func (e entrant) share() (timely, due int) { return e.part.Own(e.Figures).Share() }
+func (e Entrant) share() (timely, due int) { return e.Part.Own(e.Figures).Share() }
 
 // better orders offices by their shares, the highest first. Of a range the lower end counts.
-func better(a, b entrant) int {
+func better(a, b Entrant) int {
 	timelyA, dueA := a.share()
 	timelyB, dueB := b.share()
 	return cmp.Compare(timelyB*(dueA+maybeOverdue(a.Figures)), timelyA*(dueB+maybeOverdue(b.Figures)))
 }
 
-// rank sorts the offices, with those that have no rank last. Equal shares have the same rank.
-func rank(l text.Lang, all []entrant) (ranked []Place) {
-	fold.Sort(all, func(e entrant) string { return e.Name })
-	var in []entrant
+// Rank sorts the offices, with those that have no rank last. Equal shares have the same rank.
+func Rank(l text.Lang, all []Entrant) (ranked []Place) {
+	fold.Sort(all, func(e Entrant) string { return e.Name })
+	var in []Entrant
 	var unranked []Place
 	for _, e := range all {
 		if _, due := e.share(); due >= minRanked {
@@ -125,16 +125,16 @@ func (h *figurePages) province(c *site.Request) error {
 	if err != nil {
 		return err
 	}
-	all := series{
-		l: c.Lang, months: s.months, chart: c.R.URL.Query().Get("chart"),
-		of:  func(m audit.Month) (audit.Figures, bool) { return s.totals[m].Figures, s.totals[m].offices > 0 },
-		url: func(m audit.Month) string { return c.Base() + "/figures/months/" + m.String() },
+	all := Series{
+		Lang: c.Lang, Months: s.months, chart: c.R.URL.Query().Get("chart"),
+		Of:  func(m audit.Month) (audit.Figures, bool) { return s.totals[m].Figures, s.totals[m].offices > 0 },
+		URL: func(m audit.Month) string { return c.Base() + "/figures/months/" + m.String() },
 	}
 	entrants, without := h.entrants(c, s, m)
 	out := Province{Month: all.month(m, s.goals(m)), Covers: covers(c.Lang, entrants, without)}
 	out.Online = onlineWords(c.Lang, s.online())
 	out.Goals = goalWords(c.Lang, s.plan)
-	out.showFirst(c.Lang, rank(c.Lang, entrants), all.url(m)+"/offices")
+	out.showFirst(c.Lang, Rank(c.Lang, entrants), all.URL(m)+"/offices")
 	c.Cache = &h.rendered
 	return c.Show(out)
 }
@@ -172,13 +172,13 @@ func (h *figurePages) ranking(c *site.Request) error {
 	}
 	entrants, _ := h.entrants(c, s, m)
 	path := "/figures/months/" + m.String()
-	shown, pages := site.Paged(c, path+"/offices", "page", rank(c.Lang, entrants))
+	shown, pages := site.Paged(c, path+"/offices", "page", Rank(c.Lang, entrants))
 	c.Cache = &h.rendered
 	return c.Show(Ranking{m.Name(c.Lang), c.Base() + path, placesOf(shown), pages})
 }
 
 // entrants are the offices that have published a month or could have. Without counts those that have no node.
-func (h *figurePages) entrants(c *site.Request, s *summary, m audit.Month) (out []entrant, without int) {
+func (h *figurePages) entrants(c *site.Request, s *summary, m audit.Month) (out []Entrant, without int) {
 	listed := map[directory.OfficeCode]bool{}
 	for _, o := range h.lookup.Offices.Offices(m.Term().To) {
 		if listed[o.Code] = h.lookup.Enrolled(c, o.Code); !listed[o.Code] {
@@ -195,23 +195,23 @@ func (h *figurePages) entrants(c *site.Request, s *summary, m audit.Month) (out 
 		}
 		v, published := s.Offices[code].Latest(m)
 		part, _ := s.Offices[code].Part(m)
-		e := entrant{Place{Name: h.shortName(c, code, m), URL: officeURL(c, code, m)}, v.Figures, published, part}
+		e := Entrant{Place{Name: h.shortName(c, code, m), URL: officeURL(c, code, m)}, v.Figures, published, part}
 		if e.Says = c.Lang.T("public.few_settled", minRanked); !published {
 			e.Says = c.Lang.T("public.not_yet") + " " + heard(c, s, code)
 		}
 		out = append(out, e)
 	}
-	sorting.SortFunc(out, func(a, b entrant) int { return cmp.Compare(a.URL, b.URL) })
+	sorting.SortFunc(out, func(a, b Entrant) int { return cmp.Compare(a.URL, b.URL) })
 	return out, without
 }
 
-func covers(l text.Lang, all []entrant, without int) []string {
+func covers(l text.Lang, all []Entrant, without int) []string {
 	var counted, withheld, missing int
 	undivided := false
 	for _, e := range all {
 		undivided = undivided || e.Online+e.Counter+e.OnTime+e.Late+e.Overdue+e.InTime < e.Received+e.Settled+e.Open
 		switch {
-		case !e.published:
+		case !e.Published:
 			missing++
 		case e.Withheld:
 			withheld++
@@ -257,14 +257,14 @@ func (h *figurePages) onHome(c *site.Request, p *search.Home) error {
 		return err
 	}
 	m := s.lastThat(s.hasTotal)
-	all := rates(s.totals[m].Figures, s.goals(m))
+	all := Rates(s.totals[m].Figures, s.goals(m))
 	out := search.Figures{
 		About: c.Lang.T("public.whole") + ", " + m.Name(c.Lang),
 		More:  ui.Link{URL: c.Base() + "/figures", Label: c.Lang.T("public.each_office")},
 	}
-	for _, r := range []rate{all[onTime], all[satisfied]} {
+	for _, r := range []Rate{all[OnTime], all[Satisfied]} {
 		if r.whole > 0 {
-			out.Numbers = append(out.Numbers, ui.Row{Label: text.Lower(c.Lang.T(r.label)), Value: r.words(c.Lang)})
+			out.Numbers = append(out.Numbers, ui.Row{Label: text.Lower(c.Lang.T(r.label)), Value: r.Words(c.Lang)})
 		}
 	}
 	if len(out.Numbers) > 0 {

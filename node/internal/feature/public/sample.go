@@ -31,14 +31,14 @@ func someFigures(n int) audit.Figures {
 // sampleMonth is the last of twelve, of which the first is not published and the second withheld.
 func sampleMonth(s *sampler.Sampler, last audit.Figures, published bool) Month {
 	const first, end = audit.Month(202512), audit.Month(202611)
-	all := series{l: s.Lang, url: func(m audit.Month) string { return "/x/" + m.String() }}
+	all := Series{Lang: s.Lang, URL: func(m audit.Month) string { return "/x/" + m.String() }}
 	for m := first; m <= end; m = m.Add(1) {
-		all.months = append(all.months, m)
+		all.Months = append(all.Months, m)
 	}
 	if !published {
 		all.chart = "time"
 	}
-	all.of = func(m audit.Month) (audit.Figures, bool) {
+	all.Of = func(m audit.Month) (audit.Figures, bool) {
 		switch m {
 		case end:
 			return last, published
@@ -52,19 +52,19 @@ func sampleMonth(s *sampler.Sampler, last audit.Figures, published bool) Month {
 
 func sampleFigures(s *sampler.Sampler) {
 	l := s.Lang
-	var all []entrant
+	var all []Entrant
 	for i := range 170 { // the most offices that a province has
-		e := entrant{Figures: someFigures(i * 37 % 211), published: i%40 != 1}
+		e := Entrant{Figures: someFigures(i * 37 % 211), Published: i%40 != 1}
 		e.Name = fmt.Sprintf(s.Say("Xã số %d", "Commune %d"), i+1)
 		e.URL = fmt.Sprintf("/vi/figures/offices/H32.%d/2026-11", 22300+3*i)
-		if e.Says = l.T("public.few_settled", minRanked); !e.published {
+		if e.Says = l.T("public.few_settled", minRanked); !e.Published {
 			e.Figures, e.Says = audit.Figures{}, l.T("public.not_yet")+" "+l.T("public.heard", l.Time(s.Now))
 		}
 		all = append(all, e)
 	}
 	province := Province{Month: sampleMonth(s, someFigures(230), true), Covers: covers(l, all, 3)}
 	province.Online = onlineWords(l, card.Share{Procedures: 749, Whole: 412})
-	places := rank(l, all)
+	places := Rank(l, all)
 	province.showFirst(l, places, "/x")
 	for i, name := range []string{"public-ranking", "public-ranking-end"} {
 		from := 120 * i
@@ -72,7 +72,7 @@ func sampleFigures(s *sampler.Sampler) {
 		s.Add(name, "", Ranking{audit.Month(202611).Name(l), "/x", placesOf(places[from:][:50]), pages})
 	}
 	s.Add("public-province", "", province)
-	none := series{l: l, months: []audit.Month{202611}, of: func(audit.Month) (f audit.Figures, ok bool) { return }}
+	none := Series{Lang: l, Months: []audit.Month{202611}, Of: func(audit.Month) (f audit.Figures, ok bool) { return }}
 	s.Add("public-province-empty", "", Province{Month: none.month(202611, report.Goals{}), Covers: covers(l, nil, 0)})
 
 	version := func(f audit.Figures, daysAgo int) audit.Version {

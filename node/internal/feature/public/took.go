@@ -29,16 +29,20 @@ type timesTaken struct {
 
 	mu          sync.Mutex
 	counted     time.Time
-	byProcedure map[string]*took
+	byProcedure map[string]*Took
 }
 
-// took is a histogram of one procedure's dossiers. Those that are overdue and open count as the slowest.
-type took struct {
+// Took is a histogram of one procedure's dossiers. Those that are overdue and open count as the slowest.
+type Took struct {
 	dossiers int
 	byHours  map[int]int // of those that were decided, by working hours rounded up
 }
 
-func (t *took) add(i report.Item, cells report.Cells) {
+// NewTook returns an empty histogram.
+func NewTook() *Took { return &Took{byHours: map[int]int{}} }
+
+// Add counts a dossier that was decided or is overdue, and no other.
+func (t *Took) Add(i report.Item, cells report.Cells) {
 	switch {
 	case cells.Has(report.Decided):
 		t.byHours[max(1, int((i.Worked+time.Hour-1)/time.Hour))]++
@@ -48,8 +52,8 @@ func (t *took) add(i report.Item, cells report.Cells) {
 	}
 }
 
-// row words the median. It is nil for too few dossiers.
-func (t *took) row(l text.Lang) *ui.Row {
+// Row words the median. It is nil for too few dossiers.
+func (t *Took) Row(l text.Lang) *ui.Row {
 	if t == nil || t.dossiers < minTook {
 		return nil
 	}
@@ -75,18 +79,18 @@ func (h *timesTaken) onProcedure(c *site.Request, s search.ProcedureSlot) error 
 		h.counted = now
 		h.byProcedure = h.count(c)
 	}
-	s.Page.Took = h.byProcedure[s.Procedure.Code].row(c.Lang)
+	s.Page.Took = h.byProcedure[s.Procedure.Code].Row(c.Lang)
 	return nil
 }
 
 // count returns nil unless every dossier was counted. The page opens all the same.
-func (h *timesTaken) count(c *site.Request) map[string]*took {
-	out := map[string]*took{}
+func (h *timesTaken) count(c *site.Request) map[string]*Took {
+	out := map[string]*Took{}
 	add := func(_ digest.Digest, i report.Item, cells report.Cells) {
 		if out[i.Procedure] == nil {
-			out[i.Procedure] = &took{byHours: map[int]int{}}
+			out[i.Procedure] = NewTook()
 		}
-		out[i.Procedure].add(i, cells)
+		out[i.Procedure].Add(i, cells)
 	}
 	ready, err := h.figures.Each(c.Date().AddDays(-tookDays), c.Date().AddDays(-1), c.Now(), add)
 	if err != nil {

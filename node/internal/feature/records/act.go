@@ -23,13 +23,13 @@ func line(l text.Lang, name, label string) ui.Field {
 	return ui.Field{Name: name, Label: l.T(label), Kind: ui.TextField}
 }
 
-func (r review) approveForm(l text.Lang) ui.Ask {
+func (r Review) approveForm(l text.Lang) ui.Ask {
 	decision := line(l, "decision", "records.decision")
 	decision.Hint, decision.Value = l.T("records.decision_hint"), r.Decision
 	decision.Optional = len(r.Approvals) == 0
 	lead := l.T("records.approve_text", amount(l, r.Status()))
 	ask := askOn(l, r.List, "/approve", l.T("records.approve"), lead, decision)
-	ask.Warning, ask.Danger = strings.Join(r.warnings(l), " "), true
+	ask.Warning, ask.Danger = strings.Join(r.Warnings(l), " "), true
 	return ask
 }
 

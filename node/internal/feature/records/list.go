@@ -90,11 +90,11 @@ type ListPage struct {
 func (ListPage) PageFile() string               { return "records_list" }
 func (p ListPage) PageTitle(l text.Lang) string { return l.T("records.list_numbered", p.Number) }
 
-// review is a list with how it stands today.
-type review struct {
+// Review is a list with how it stands today.
+type Review struct {
 	disposal.List
 	held       map[disposal.Reason]int
-	unarchived int
+	Unarchived int
 	bar        string // why the reader cannot approve it
 	clockOff   bool
 	awaited    []string // the names of the offices whose answer it waits for
@@ -102,8 +102,8 @@ type review struct {
 	now        time.Time
 }
 
-func (p *pages) review(a directory.Account, list disposal.List) (r review, err error) {
-	r = review{List: list, held: map[disposal.Reason]int{}, bar: p.Bar(a, list), clockOff: !p.Clock.MaySweep()}
+func (p *pages) review(a directory.Account, list disposal.List) (r Review, err error) {
+	r = Review{List: list, held: map[disposal.Reason]int{}, bar: p.Bar(a, list), clockOff: !p.Clock.MaySweep()}
 	r.now = p.Now()
 	for i := 0; list.Open() && i < len(list.Parts); i++ {
 		lines, err := p.Lines(a, list, i)
@@ -112,7 +112,7 @@ func (p *pages) review(a directory.Account, list disposal.List) (r review, err e
 		}
 		for _, line := range lines {
 			if r.held[line.Hold]++; line.Unarchived && line.Hold == "" {
-				r.unarchived++
+				r.Unarchived++
 			}
 		}
 	}
@@ -135,12 +135,12 @@ func (p *pages) list(c *site.Request, a directory.Account, list disposal.List) e
 	return c.Show(r.page(c.Lang))
 }
 
-func (r review) page(l text.Lang) ListPage {
+func (r Review) page(l text.Lang) ListPage {
 	at := address(l, listPath(r.Number))
 	link := func(path, key string) ui.Link { return ui.Link{URL: at + path, Label: l.T(key)} }
 	page := ListPage{
 		Number: r.Number, Back: address(l, listsPath), Tag: stateTag(l, r.List), Answer: r.answer(l),
-		Warnings: r.warnings(l), Parts: r.parts(l), Steps: r.steps(l),
+		Warnings: r.Warnings(l), Parts: r.parts(l), Steps: r.steps(l),
 	}
 	switch {
 	case r.Ended != 0:
@@ -173,7 +173,7 @@ func amount(l text.Lang, s disposal.ListStatus) string {
 	return l.T("records.both", dossiers, entries)
 }
 
-func (r review) answer(l text.Lang) string {
+func (r Review) answer(l text.Lang) string {
 	s := r.Status()
 	switch s.State {
 	case disposal.Proposed:
@@ -188,7 +188,8 @@ func (r review) answer(l text.Lang) string {
 	return l.T("records.answer.called_off")
 }
 
-func (r review) warnings(l text.Lang) (out []string) {
+// Warnings are what the reader must know before deciding on the list.
+func (r Review) Warnings(l text.Lang) (out []string) {
 	if r.Ended != 0 && r.Silent > 0 {
 		out = append(out, l.N("records.warn.silent", r.Silent))
 	}
@@ -204,8 +205,8 @@ func (r review) warnings(l text.Lang) (out []string) {
 	if r.clockOff {
 		out = append(out, l.T("records.warn.clock"))
 	}
-	if r.unarchived > 0 {
-		out = append(out, l.N("records.warn.unarchived", r.unarchived))
+	if r.Unarchived > 0 {
+		out = append(out, l.N("records.warn.unarchived", r.Unarchived))
 	}
 	if held := heldWords(l, r.held); held != "" {
 		out = append(out, l.T("records.warn.held", held))
@@ -221,7 +222,7 @@ func partWords(p disposal.Part) destruction.Part {
 	return destruction.Part{Title: p.Title, Book: string(p.Book), Years: p.Years, Days: p.Days}
 }
 
-func (r review) parts(l text.Lang) ui.Table {
+func (r Review) parts(l text.Lang) ui.Table {
 	t := ui.Table{Wrap: "div", Amounts: true, Heads: []string{
 		l.T("records.col.group"), l.T("records.col.year"), l.T("records.col.period"), l.T("records.col.listed"),
 	}}
@@ -252,7 +253,7 @@ func partPath(number string, part int) string {
 }
 
 // steps are the way of a list. The first that is not done is the one at hand.
-func (r review) steps(l text.Lang) (out []ui.Step) {
+func (r Review) steps(l text.Lang) (out []ui.Step) {
 	add := func(key string, done bool, s ui.Step) {
 		switch s.Title, s.State = l.T(key), ui.StepTodo; {
 		case done:

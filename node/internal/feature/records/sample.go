@@ -82,16 +82,16 @@ func sampleList(s *sampler.Sampler, approvals, daysAgo int) disposal.List {
 
 func listSamples(s *sampler.Sampler) {
 	l := s.Lang
-	proposed := review{List: sampleList(s, 1, 1), unarchived: 37, held: map[disposal.Reason]int{disposal.Disputed: 1}}
-	approved := review{List: sampleList(s, 2, 12), bar: "records.fault.closed", clockOff: true}
-	off := review{List: sampleList(s, 2, 90), bar: approved.bar}
+	proposed := Review{List: sampleList(s, 1, 1), Unarchived: 37, held: map[disposal.Reason]int{disposal.Disputed: 1}}
+	approved := Review{List: sampleList(s, 2, 12), bar: "records.fault.closed", clockOff: true}
+	off := Review{List: sampleList(s, 2, 90), bar: approved.bar}
 	off.CalledOff, off.Why = sampleStamp(s, "Lê Văn Hùng", 80), "Chờ kết luận của Thanh tra tỉnh"
-	done := review{List: sampleList(s, 2, 30), bar: approved.bar, erasure: erasure.Standing{Unpublished: 2}}
+	done := Review{List: sampleList(s, 2, 30), bar: approved.bar, erasure: erasure.Standing{Unpublished: 2}}
 	done.Begun, done.Ended, done.Silent = s.Now.Add(-time.Minute).UnixMilli(), s.Now.UnixMilli(), 1
 	for i, p := range done.Parts {
 		done.Parts[i].Destroyed = p.Listed - p.Out - i%2
 	}
-	restored := review{List: sampleList(s, 0, 5), bar: "records.bar.role"}
+	restored := Review{List: sampleList(s, 0, 5), bar: "records.bar.role"}
 	restored.Voided = approved.Approvals
 	s.AddDesk("records-list-proposed", proposed.page(l))
 	s.AddDesk("records-list-approved", approved.page(l))

@@ -42,7 +42,7 @@ func (p *pages) sheet(c *site.Request, a directory.Account, list disposal.List) 
 	head := letter.HeadAt(p.Code, time.UnixMilli(cmp.Or(st.At, st.Proposer.At)), p.Directory.Office)
 	var b []byte
 	err = site.InPool(c, func() (err error) {
-		b, err = printout.PDF(sheetOf(head, st, codes, r.warnings(text.VI)), printout.A4)
+		b, err = printout.PDF(SheetOf(head, st, codes, r.Warnings(text.VI)), printout.A4)
 		return err
 	})
 	if err != nil {
@@ -51,12 +51,12 @@ func (p *pages) sheet(c *site.Request, a directory.Account, list disposal.List) 
 	return site.SendPDF(c, list.Number+".pdf", b)
 }
 
-// maxPrinted bounds the codes on a sheet: some 40 pages. More are in the workbooks and in the signed file.
-const maxPrinted = 5000
+// MaxPrinted bounds the codes on a sheet: some 40 pages. More are in the workbooks and in the signed file.
+const MaxPrinted = 5000
 
-// sheetOf lays a statement out, in Vietnamese. One that is not signed yet is a list for destruction. It has the
+// SheetOf lays a statement out, in Vietnamese. One that is not signed yet is a list for destruction. It has the
 // warnings of the list's page, because the council and the head decide on paper.
-func sheetOf(h letter.Head, st destruction.Statement, codes [][]string, warnings []string) printout.Sheet {
+func SheetOf(h letter.Head, st destruction.Statement, codes [][]string, warnings []string) printout.Sheet {
 	const l = text.VI
 	done, at := st.At != 0, time.UnixMilli(cmp.Or(st.At, st.Proposer.At)).In(directory.Zone)
 	above, issuer := formality.Letterhead(h.Name, h.Above)
@@ -118,7 +118,7 @@ func partsTable(st destruction.Statement) *printout.Table {
 
 func codeBlocks(st destruction.Statement, codes [][]string) (out []printout.Block) {
 	const l = text.VI
-	if n := len(slices.Concat(codes...)); n > maxPrinted {
+	if n := len(slices.Concat(codes...)); n > MaxPrinted {
 		return []printout.Block{{Text: l.N("records.sheet.too_many", n)}}
 	}
 	for i, some := range codes {

@@ -7,7 +7,6 @@ import (
 	"io"
 	"mime/multipart"
 	"net/url"
-	"sync/atomic"
 	"time"
 
 	"motcua/crypto/digest"
@@ -33,7 +32,7 @@ type evidencePages struct {
 	auth    *site.Auth
 	limiter *session.Limiter
 	prover  *proof.Prover
-	room    room
+	memory  *heavy.Memory // of all uploads
 }
 
 func (h *evidencePages) myEvidence(c *site.Request, who premises.Citizen) error {
@@ -69,41 +68,6 @@ func (h *evidencePages) verifyPage(c *site.Request, faults []ui.Problem) Verify 
 	}
 }
 
-// room is the memory that everybody's evidence takes together while it is sent and checked, in bytes. Anybody may send
-// some.
-type room struct{ taken atomic.Int64 }
-
-const allRoom = 2 * evidence.MaxSize
-
-var (
-	errNoRoom  = errors.New("too much evidence is sent at once")
-	errTooLong = errors.New("no evidence is so long")
-)
-
-// read reads at most evidence.MaxSize bytes. What it returns is to be given back; with errNoRoom and errTooLong that
-// is nothing.
-func (m *room) read(r io.Reader) (b []byte, err error) {
-	part := make([]byte, 32<<10)
-	for err == nil {
-		var n int
-		n, err = r.Read(part)
-		b = append(b, part[:n]...)
-		if taken := m.taken.Add(int64(n)); taken > allRoom || len(b) > evidence.MaxSize {
-			m.give(b)
-			if len(b) > evidence.MaxSize {
-				return nil, errTooLong
-			}
-			return nil, errNoRoom
-		}
-	}
-	if errors.Is(err, io.EOF) {
-		err = nil
-	}
-	return b, err
-}
-
-func (m *room) give(b []byte) { m.taken.Add(-int64(len(b))) }
-
 // checkTime bounds how long somebody waits for others who check.
 const checkTime = 20 * time.Second
 
@@ -117,11 +81,11 @@ func (h *evidencePages) verifyDo(c *site.Request) error {
 		return fault("fault.too_many")
 	}
 	sent, err := h.readEvidence(c)
-	defer h.room.give(sent.evidence)
+	defer h.memory.Release(sent.evidence)
 	switch {
-	case errors.Is(err, errNoRoom):
+	case errors.Is(err, heavy.ErrNoMemory):
 		return fault("evidence.busy")
-	case errors.Is(err, errTooLong):
+	case errors.Is(err, heavy.ErrTooLong):
 		return fault("evidence.too_big")
 	case err != nil:
 		return err
@@ -186,7 +150,7 @@ func (h *evidencePages) readEvidence(c *site.Request) (s sentEvidence, err error
 		if err != nil {
 			return s, site.ErrMalformed
 		}
-		if err := s.take(p, v, &h.room); errors.Is(err, errNoRoom) || errors.Is(err, errTooLong) {
+		if err := s.take(p, v, h.memory); errors.Is(err, heavy.ErrNoMemory) || errors.Is(err, heavy.ErrTooLong) {
 			return s, err
 		} else if err != nil {
 			return s, site.ErrMalformed
@@ -195,13 +159,13 @@ func (h *evidencePages) readEvidence(c *site.Request) (s sentEvidence, err error
 	return s, site.ErrMalformed
 }
 
-func (s *sentEvidence) take(p *multipart.Part, v url.Values, m *room) (err error) {
+func (s *sentEvidence) take(p *multipart.Part, v url.Values, m *heavy.Memory) (err error) {
 	switch {
 	case p.FormName() == "evidence" && s.evidence == nil:
-		s.evidence, err = m.read(p)
+		s.evidence, err = m.Read(p)
 		s.leftEmpty = len(s.evidence) == 0
 	case p.FormName() == "file" && s.leftEmpty && s.evidence == nil: // a signed result proves itself
-		s.evidence, err = m.read(p)
+		s.evidence, err = m.Read(p)
 	case p.FormName() == "file" && p.FileName() != "":
 		h := sha256.New()
 		_, err = io.Copy(h, io.LimitReader(p, dossier.MaxFile+1))

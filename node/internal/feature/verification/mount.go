@@ -5,6 +5,8 @@ package verification
 import (
 	"strings"
 
+	"motcua/node/evidence"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 )
@@ -16,7 +18,7 @@ type Feature struct{ stamps *stampPages }
 // the memory for such files. [Why] words the error.
 func (f *Feature) Brought(c *site.Request, use func(typed string, file []byte) error) error {
 	typed, file, err := f.stamps.read(c)
-	defer f.stamps.room.give(file)
+	defer f.stamps.memory.Release(file)
 	if err != nil {
 		c.Drain()
 		return err
@@ -29,12 +31,13 @@ func Mount(h *site.Host, atDesk *desk.Feature) *Feature {
 	o, applicant := h.Office, h.Auth.Applicant
 	proofs := &evidencePages{
 		checker: &o.Signatures, edition: h.Edition, auth: h.Auth, limiter: h.Limiter, made: h.Downloads, prover: &o.Prover,
+		memory: &heavy.Memory{Each: evidence.MaxSize, All: 2 * evidence.MaxSize},
 	}
 	whole := &wholePages{
 		desk: &o.Desk, dossierPages: atDesk.Dossiers, made: h.Downloads, portal: &o.Portal, prover: &o.Prover,
 	}
 	stamps := &stampPages{
-		checker: &o.Checker, auth: h.Auth, limiter: h.Limiter, made: h.Downloads, room: &proofs.room, signed: proofs,
+		checker: &o.Checker, auth: h.Auth, limiter: h.Limiter, made: h.Downloads, memory: proofs.memory, signed: proofs,
 		ledger: &o.Ledger,
 	}
 	h.Portal("GET /dossiers/{code}/evidence", applicant(proofs.myEvidence))

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -44,8 +45,8 @@ func (h *resultPages) check(c *site.Request, who premises.Citizen) error {
 	}
 
 	sent, err := h.fetch(c.R.Context(), who, c.R.PathValue("code"), blob)
-	defer h.evidence.room.give(sent.evidence)
-	if errors.Is(err, errNoRoom) {
+	defer h.evidence.memory.Release(sent.evidence)
+	if errors.Is(err, heavy.ErrNoMemory) {
 		return h.evidence.showVerify(c, nil, []ui.Problem{{Text: c.Lang.T("evidence.busy")}})
 	}
 	if err != nil {
@@ -73,6 +74,6 @@ func (h *resultPages) fetch(
 		return sent, err
 	}
 	defer proof.Close()
-	sent.evidence, err = h.evidence.room.read(proof)
+	sent.evidence, err = h.evidence.memory.Read(proof)
 	return sent, err
 }

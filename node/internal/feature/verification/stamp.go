@@ -23,7 +23,7 @@ type stampPages struct {
 	auth    *site.Auth
 	limiter *session.Limiter
 	made    *site.Downloads
-	room    *room
+	memory  *heavy.Memory
 	signed  *evidencePages
 	checker *press.Checker
 	ledger  *ledger.Ledger
@@ -43,7 +43,7 @@ func (h *stampPages) show(c *site.Request, told *stamp.Told, typed string, fault
 // checkDo changes nothing and keeps nothing, so it answers by itself.
 func (h *stampPages) checkDo(c *site.Request) error {
 	typed, file, err := h.read(c)
-	defer h.room.give(file)
+	defer h.memory.Release(file)
 	var r stamp.Report
 	field := "file"
 	switch {
@@ -54,7 +54,7 @@ func (h *stampPages) checkDo(c *site.Request) error {
 		field = "text"
 		r, err = h.checker.Check(c.R.Context(), []byte(strings.ToValidUTF8(typed, ""))) // so it is no picture
 	case h.limiter.Ask(c.Address()) > 0:
-		err = errNoRoom
+		err = heavy.ErrNoMemory
 	default:
 		r, err = h.checker.Check(c.R.Context(), file)
 	}
@@ -81,7 +81,7 @@ func (h *stampPages) changedTo(sheet *stamp.Claim) string {
 
 // Why says why a sheet was not checked; "" for an error that is not the visitor's matter.
 func Why(l text.Lang, err error) string {
-	if errors.Is(err, errNoRoom) || errors.Is(err, heavy.ErrBusy) {
+	if errors.Is(err, heavy.ErrNoMemory) || errors.Is(err, heavy.ErrBusy) {
 		return l.T("evidence.busy")
 	}
 	return stamp.Why(l, err)
@@ -97,7 +97,7 @@ func (h *stampPages) refuse(c *site.Request, field, typed string, err error) err
 	return h.show(c, nil, strings.ToValidUTF8(typed, ""), []ui.Problem{{Field: field, Text: why}})
 }
 
-// read reads the form. The file is to be given back to the room.
+// read reads the form. The file is to be released to the memory.
 func (h *stampPages) read(c *site.Request) (typed string, file []byte, err error) {
 	parts, err := c.R.MultipartReader()
 	if err != nil {
@@ -112,16 +112,16 @@ func (h *stampPages) read(c *site.Request) (typed string, file []byte, err error
 			return v.Get("text"), file, c.CheckOnce(v)
 		case err != nil:
 		case p.FormName() == "file" && file == nil:
-			file, err = h.room.read(io.LimitReader(p, stamp.MaxFile+1))
+			file, err = h.memory.Read(io.LimitReader(p, stamp.MaxFile+1))
 		default:
 			var b []byte
 			b, err = io.ReadAll(io.LimitReader(p, stamp.MaxText+1))
 			v.Add(p.FormName(), string(b))
 		}
 		switch {
-		case errors.Is(err, errTooLong) || len(file) > stamp.MaxFile:
+		case errors.Is(err, heavy.ErrTooLong) || len(file) > stamp.MaxFile:
 			return "", file, stamp.ErrTooLarge
-		case errors.Is(err, errNoRoom):
+		case errors.Is(err, heavy.ErrNoMemory):
 			return "", file, err
 		case err != nil:
 			return "", file, site.ErrMalformed
@@ -132,7 +132,7 @@ func (h *stampPages) read(c *site.Request) (typed string, file []byte, err error
 
 func (h *stampPages) keyFile(c *site.Request) error {
 	if h.limiter.Ask(c.Address()) > 0 {
-		return h.refuse(c, "", "", errNoRoom)
+		return h.refuse(c, "", "", heavy.ErrNoMemory)
 	}
 	var b []byte
 	err := site.InPool(c, func() error { // packing the keys takes tens of megabytes

@@ -106,7 +106,7 @@ func (h *history) addActions(t *store.Tx) error {
 	for i, a := range actions {
 		kind, amount := effectOf(a)
 		if !isLate(a.First) {
-			kind, amount = FeeRefunded, unexplained(actions, i, entries)
+			kind, amount = FeeRefunded, Unexplained(actions, i, entries)
 		}
 		if amount > 0 {
 			m := h.matter(kind, a.First, amount)

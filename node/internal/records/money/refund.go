@@ -7,9 +7,9 @@ import (
 	"motcua/node/internal/records/money/trail"
 )
 
-// unexplained is how much of an action's refund was neither paid again, nor the fee of an entry that was dropped or
+// Unexplained is how much of an action's refund was neither paid again, nor the fee of an entry that was dropped or
 // corrected since the refund before.
-func unexplained(actions []trail.Action, i int, entries []certbook.Entry) uint64 {
+func Unexplained(actions []trail.Action, i int, entries []certbook.Entry) uint64 {
 	var since int64
 	for _, earlier := range actions[:i] {
 		if earlier.Refunded() > 0 {

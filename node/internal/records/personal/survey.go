@@ -140,8 +140,8 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 		v.Asked++
 	}
 	v.addStranded(arrived, offices)
-	v.Dossiers = dossiersOf(v.Holdings)
-	v.Unfound = v.unfound(tracks)
+	v.Dossiers = DossiersOf(v.Holdings)
+	v.Unfound = v.Unaccounted(tracks)
 	return v, nil
 }
 
@@ -164,8 +164,8 @@ func (s *Service) askHolding(
 	return h, err == nil, err
 }
 
-// unfound are the tracks that neither a dossier nor a gap stands for. Their office may have lost data.
-func (v Survey) unfound(tracks []directory.Track) (codes []string) {
+// Unaccounted are the tracks that neither a dossier nor a gap stands for. Their office may have lost data.
+func (v Survey) Unaccounted(tracks []directory.Track) (codes []string) {
 	known := map[string]bool{}
 	for _, d := range v.Dossiers {
 		known[d.Code], known[cmp.Or(d.Alias, d.Code)] = true, true
@@ -240,8 +240,8 @@ func gapAt(office directory.OfficeCode, err error, tracks []directory.Track) Gap
 	return g
 }
 
-// dossiersOf lists each dossier once, and divides them among the parts of the download.
-func dossiersOf(holdings []Holding) (out []Dossier) {
+// DossiersOf lists each dossier once, and divides them among the parts of the download.
+func DossiersOf(holdings []Holding) (out []Dossier) {
 	at, bytes := map[digest.Digest]int{}, int64(0)
 	for _, h := range holdings {
 		for _, l := range h.Dossiers {

@@ -24,8 +24,8 @@ import (
 	"motcua/node/scan/scantest"
 )
 
-// office is the commune, with a dossier that a district has decided.
-type office struct {
+// readingOffice is the commune, with a dossier that a district has decided.
+type readingOffice struct {
 	*officetest.Province
 	*textlayer.Service
 	node    *officetest.Node
@@ -35,28 +35,30 @@ type office struct {
 	chain   digest.Digest
 }
 
-func newOffice(t *testing.T) *office {
+func newOffice(t *testing.T) *readingOffice {
 	p := officetest.NewProvince(t)
-	o := &office{Province: p, node: p.Offices[officetest.Commune], fake: new(ocrtest.Recogniser)}
+	o := &readingOffice{Province: p, node: p.Offices[officetest.Commune], fake: new(ocrtest.Recogniser)}
 	o.officer, o.chain = p.Officer(officetest.Commune), p.MarkedDossier("Ba", "056199000001").Chain
 	o.start()
 	return o
 }
 
-func (o *office) start() {
+func (o *readingOffice) start() {
 	o.Service = &textlayer.Service{Premises: o.node.Premises, Ledger: &o.node.Ledger, Rights: &o.node.Rights, Finder: o}
 	o.node.Declare(o.Module())
 }
 
-func (o *office) Recogniser(context.Context) (textlayer.Recogniser, error) { return o.fake, o.missing }
+func (o *readingOffice) Recogniser(context.Context) (textlayer.Recogniser, error) {
+	return o.fake, o.missing
+}
 
 // work runs the job until it has nothing to do.
-func (o *office) work() {
+func (o *readingOffice) work() {
 	for of(o.Step(o.T.Context())) < time.Second {
 	}
 }
 
-func (o *office) add(texts ...string) (*papers.Tray, []papers.Page) {
+func (o *readingOffice) add(texts ...string) (*papers.Tray, []papers.Page) {
 	var files [][]byte
 	for _, text := range texts {
 		files = append(files, o.fake.Scan(text))
@@ -65,7 +67,7 @@ func (o *office) add(texts ...string) (*papers.Tray, []papers.Page) {
 	return tray, of(tray.AddFile(o.T.Context(), bytes.NewReader(scantest.PDF(files...))))
 }
 
-func (o *office) save(tray *papers.Tray, pages []papers.Page) {
+func (o *readingOffice) save(tray *papers.Tray, pages []papers.Page) {
 	p := papers.Paper{Particulars: dossier.Particulars{Title: "Giấy", Owner: "Lê Ba"}, KeepFlawed: true}
 	for _, page := range pages {
 		p.Pages = append(p.Pages, page.ID)
@@ -73,7 +75,7 @@ func (o *office) save(tray *papers.Tray, pages []papers.Page) {
 	must(o.T, tray.Save(o.T.Context(), o.officer, p, rand.Text()))
 }
 
-func (o *office) find(a directory.Account, words string) []textlayer.Hit {
+func (o *readingOffice) find(a directory.Account, words string) []textlayer.Hit {
 	return of(o.Search(o.T.Context(), a, textlayer.Query{Words: words, Most: 5}))
 }
 

@@ -17,7 +17,7 @@ import (
 // The tone is [text.Bad] exactly where ledger.Late counts the dossier as overdue, and [text.Wait] on its last day. The
 // tag is zero before the acceptance, and once the result is ready.
 func TimeLeft(c *site.Request, s dossier.Status, due time.Time) ui.Tag {
-	return timeLeft(c.Lang, c.Lookup.WorkingDay(), c.Now(), s, due)
+	return TimeLeftAt(c.Lang, c.Lookup.WorkingDay(), c.Now(), s, due)
 }
 
 // TimeLeftOf is [TimeLeft] of a dossier that was loaded whole.
@@ -29,7 +29,10 @@ func TimeLeftOf(c *site.Request, v view.Dossier) ui.Tag {
 	return TimeLeft(c, v.Status, due)
 }
 
-func timeLeft(l text.Lang, working func(directory.Date) bool, now time.Time, s dossier.Status, due time.Time) ui.Tag {
+// TimeLeftAt is [TimeLeft] at any moment, and by any calendar.
+func TimeLeftAt(
+	l text.Lang, working func(directory.Date) bool, now time.Time, s dossier.Status, due time.Time,
+) ui.Tag {
 	today, last := directory.DateOf(now), directory.DateOf(due)
 	switch late := due.Unix() < now.Unix(); {
 	case Ended(s) || s == dossier.StatusSubmitted || s == dossier.StatusResubmitted:

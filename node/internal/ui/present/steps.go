@@ -96,7 +96,7 @@ func StepsOf(c *site.Request, v view.Dossier) []ui.Step {
 		if awaitsEarlierStep(v, i) {
 			s.State = sheet.StepAhead
 		}
-		out = append(out, stepOf(c, v, s))
+		out = append(out, StepOf(c, v, s))
 	}
 	out = withTakeovers(c, out, v)
 	if v.Code == "" && len(out) > 1 {
@@ -161,7 +161,8 @@ func withTakeovers(c *site.Request, out []ui.Step, v view.Dossier) []ui.Step {
 	return out
 }
 
-func stepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
+// StepOf words one step of a dossier's route.
+func StepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
 	out := ui.Step{
 		Title: c.In(s.Step.Name), Where: c.OfficeName(s.Office), At: s.At.Time(), By: ActorName(c.Lang, s.By, s.For),
 		Note: s.Note, State: ui.StepTodo,

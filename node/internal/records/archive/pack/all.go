@@ -67,7 +67,7 @@ func (j *packing) noteMissing(what string, why any) error {
 }
 
 func (j *packing) writeDossiers(ctx context.Context, by sheet.Look) error {
-	if err := j.add(dossiersFolder+"index.csv", indexCSV(nil)); err != nil {
+	if err := j.add(dossiersFolder+"index.csv", IndexCSV(nil)); err != nil {
 		return err
 	}
 

@@ -37,8 +37,8 @@ var errGone = errors.New("it was reopened or destroyed since it was listed")
 type packed struct {
 	row   store.Row
 	head  digest.Digest
-	meta  metadata
-	entry entry
+	meta  Metadata
+	entry Entry
 	small []file // evidence, metadata and page
 }
 
@@ -67,7 +67,7 @@ func (j *packing) read(ctx context.Context, it archive.Item) (d *packed, err err
 		return nil, err
 	}
 	v := o.Sheets.View(s)
-	d.meta = j.metadataOf(v, j.schedule.Dossier(d.row))
+	d.meta = MetadataOf(v, j.schedule.Dossier(d.row))
 	if n := len(tree.Chain); n > 0 {
 		d.head = tree.Chain[n-1].ID()
 	}
@@ -78,7 +78,7 @@ func (j *packing) read(ctx context.Context, it archive.Item) (d *packed, err err
 	if d.meta.Documents, err = j.documents(ctx, tree, v, report); err != nil {
 		return nil, err
 	}
-	d.entry = entryOf(j.folderOf(it), d.meta)
+	d.entry = EntryOf(j.folderOf(it), d.meta)
 	described, errMeta := json.MarshalIndent(d.meta, "", "  ")
 	page, errPage := j.dossierPage(v, d.meta).html()
 	d.small = []file{
@@ -162,7 +162,7 @@ func (j *packing) documents(
 			return nil, damaged(fmt.Sprintf("file %d of it (%s) is damaged or missing", len(out)+1, doc.Kind))
 		}
 		if doc.Absent == "" {
-			doc.Path = fmt.Sprintf("%ss/%02d-%s", doc.Kind, len(out)+1, fileName(doc.Name))
+			doc.Path = fmt.Sprintf("%ss/%02d-%s", doc.Kind, len(out)+1, FileName(doc.Name))
 		}
 		doc.Title = titleOf(v, copies[f.Digest])
 		out = append(out, doc)
@@ -271,8 +271,8 @@ func (j *packing) write(ctx context.Context, d *packed) error {
 
 const maxSlug = 48
 
-// fileName is a name that every file system takes, with its ending.
-func fileName(name string) string {
+// FileName is a name that every file system takes, with its ending.
+func FileName(name string) string {
 	ending := path.Ext(name)
 	stem := slug(fold.Fold(strings.TrimSuffix(name, ending)))
 	if len(ending) < 2 || len(ending) > 8 {

@@ -14,8 +14,8 @@ import (
 	"motcua/node/text"
 )
 
-// entry is a dossier in the index.
-type entry struct {
+// Entry is a dossier in the index.
+type Entry struct {
 	folder, code, applicant, outcome string
 	procedure                        named
 	accepted, closed                 directory.Date
@@ -24,8 +24,9 @@ type entry struct {
 	lacks                            bool
 }
 
-func entryOf(folder string, m metadata) entry {
-	e := entry{
+// EntryOf is the line of the index for the dossier in a folder.
+func EntryOf(folder string, m Metadata) Entry {
+	e := Entry{
 		folder: folder, code: m.Code, applicant: m.Applicant.Name, outcome: m.Outcome, procedure: m.Procedure,
 		closed: m.Closed, retention: m.Retention, lacks: m.lacks(),
 	}
@@ -39,24 +40,24 @@ func entryOf(folder string, m metadata) entry {
 }
 
 // room bounds the bytes of an entry in both indexes. An escaped character takes up to five in HTML and two in CSV.
-func (e entry) room() int64 { return 512 + 7*int64(len(strings.Join(e.cells(), ""))) }
+func (e Entry) room() int64 { return 512 + 7*int64(len(strings.Join(e.cells(), ""))) }
 
-func (e entry) note() string {
+func (e Entry) note() string {
 	if e.lacks {
 		return text.VI.T("archive.lacks_short")
 	}
 	return ""
 }
 
-func (e entry) cells() []string {
+func (e Entry) cells() []string {
 	return []string{
 		e.code, e.procedure.Code, e.procedure.Name, e.applicant, string(e.accepted), string(e.closed), e.outcome,
 		e.retention.Words, e.retention.Class, strconv.Itoa(e.documents), e.folder, e.note(),
 	}
 }
 
-// indexCSV is the index as RFC 4180 has it. The byte order mark tells a spreadsheet that it is UTF-8.
-func indexCSV(all []entry) []byte {
+// IndexCSV is the index as RFC 4180 has it. The byte order mark tells a spreadsheet that it is UTF-8.
+func IndexCSV(all []Entry) []byte {
 	rows := [][]string{heads(text.VI, "archive.code", "archive.procedure_code", "archive.procedure", "archive.applicant",
 		"archive.accepted", "archive.closed", "archive.outcome", "archive.retention", "archive.class",
 		"archive.document_count", "archive.folder", "archive.note")}

@@ -16,8 +16,8 @@ import (
 	"motcua/node/view"
 )
 
-// metadata is a dossier's metadata.json. Members are append only.
-type metadata struct {
+// Metadata is a dossier's metadata.json. Members are append only.
+type Metadata struct {
 	Format     string    `json:"format"`
 	Code       string    `json:"code"`
 	Submission string    `json:"submission_code"`
@@ -87,14 +87,15 @@ const (
 	absentElsewhere = "elsewhere" // another office has it, and never sent it here
 )
 
-func (m metadata) lacks() bool {
+func (m Metadata) lacks() bool {
 	return m.EvidenceFault != "" ||
 		slices.ContainsFunc(m.Documents, func(d document) bool { return d.Absent == absentDamaged })
 }
 
-func (j *packing) metadataOf(v view.Dossier, t retention.Term) metadata {
+// MetadataOf describes a dossier, without its documents.
+func MetadataOf(v view.Dossier, t retention.Term) Metadata {
 	l, c := text.VI, t.Class
-	m := metadata{
+	m := Metadata{
 		Format: "motcua archive dossier v1", Code: v.Code, Submission: v.Alias, Language: string(l),
 		Title:     v.Procedure.Name.VI + " – " + v.Applicant.Name,
 		Office:    named{Code: string(v.Office.Code), Name: v.Office.Name.VI},

@@ -119,7 +119,7 @@ type packing struct {
 	bag    *bag
 	out    evidence.ArchivePackage
 	items  []archive.Item
-	index  []entry
+	index  []Entry
 	booked int64 // bytes that the package will have at most, with what is in it
 }
 
@@ -201,7 +201,7 @@ func (j *packing) finish(ctx context.Context) (err error) {
 		return err
 	}
 	err = j.bag.addAll([]file{
-		{"README.txt", readme()}, {"index.html", index}, {"index.csv", indexCSV(j.index)}, {keysFile, j.keys},
+		{"README.txt", readme()}, {"index.html", index}, {"index.csv", IndexCSV(j.index)}, {keysFile, j.keys},
 	})
 	if err != nil {
 		return err

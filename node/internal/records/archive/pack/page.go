@@ -50,7 +50,7 @@ func heads(l text.Lang, keys ...string) (out []string) {
 	return out
 }
 
-func (j *packing) dossierPage(v view.Dossier, m metadata) page {
+func (j *packing) dossierPage(v view.Dossier, m Metadata) page {
 	l, who := j.words.Lang, v.Applicant
 	p := page{
 		Over: m.Office.Name, Title: l.T("archive.dossier", m.Code),
@@ -76,7 +76,7 @@ func (j *packing) dossierPage(v view.Dossier, m metadata) page {
 	return p
 }
 
-func facts(l text.Lang, v view.Dossier, m metadata) []ui.Row {
+func facts(l text.Lang, v view.Dossier, m Metadata) []ui.Row {
 	at := func(ms sheet.Millis) string {
 		if ms.IsZero() {
 			return ""

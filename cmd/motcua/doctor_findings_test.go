@@ -1,0 +1,262 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"math"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"motcua/cmd/doctor"
+	"motcua/directory"
+	"motcua/directory/cluster"
+	directorysrv "motcua/directory/server"
+	"motcua/node/guardian"
+	"motcua/node/server"
+)
+
+var checkedAt = time.Date(2026, 12, 18, 9, 0, 0, 0, directory.Zone)
+
+func beforeCheck(d time.Duration) time.Time { return checkedAt.Add(-d) }
+
+// healthyNode is a node with nothing wrong.
+func healthyNode() server.Status {
+	return server.Status{
+		Version: "1", Started: beforeCheck(time.Hour).Unix(), Line: true, Connected: []string{"dir-1"}, Seen: 12,
+		Directory: true, Edition: 7,
+		Calendar: directory.CalendarReach{Version: 3}, Keys: server.KeyStatus{Key: "9f27"}, Backup: guardian.Status{
+			Guardian: "H32", Key: 1, Until: beforeCheck(time.Minute),
+		},
+	}
+}
+
+// TestWhatIsWrongWithANodeIsNamed, and nothing where all is well.
+func TestWhatIsWrongWithANodeIsNamed(t *testing.T) {
+	if got := doctor.Node(healthyNode(), checkedAt); doctor.Worst(got) != doctor.Fine {
+		t.Errorf("all is well: %+v", got)
+	}
+	for name, c := range map[string]struct {
+		harm  func(*server.Status)
+		check string
+		grade doctor.Grade
+	}{
+		"revoked":          {func(s *server.Status) { s.Keys.Revoked = true }, "keys", doctor.Wrong},
+		"new keys refused": {func(s *server.Status) { s.Keys.Refusal = "too soon" }, "keys", doctor.Doubt},
+		"alone": {
+			func(s *server.Status) { s.Connected, s.Seen, s.Directory = nil, 0, false }, "line", doctor.Wrong,
+		},
+		"no directory":   {func(s *server.Status) { s.Directory = false }, "line", doctor.Doubt},
+		"drill":          {func(s *server.Status) { s.Line = false }, "line", doctor.Doubt},
+		"contradictions": {func(s *server.Status) { s.Forks = 1 }, "edition", doctor.Wrong},
+		"no edition":     {func(s *server.Status) { s.Edition = 0 }, "edition", doctor.Wrong},
+		"no calendar": {
+			func(s *server.Status) { s.Calendar = directory.Calendar{}.Reach(directory.DateOf(checkedAt)) },
+			"calendar", doctor.Wrong,
+		},
+		"the calendar ends": {func(s *server.Status) { s.Calendar.Warning = "it ends" }, "calendar", doctor.Doubt},
+		"a late parcel": {
+			func(s *server.Status) { s.Waiting, s.Unsent = 1, []server.Unsent{{Raised: true}} }, "parcels", doctor.Doubt,
+		},
+		"a parcel too old": {
+			func(s *server.Status) { s.Waiting, s.Unsent = 1, []server.Unsent{{Raised: true, Overdue: true}} },
+			"parcels", doctor.Wrong,
+		},
+		"a refused parcel": {
+			func(s *server.Status) { s.Refused = []server.Refused{{To: "H32.1"}} }, "refused", doctor.Doubt,
+		},
+		"untold applicants": {func(s *server.Status) {
+			since := beforeCheck(50 * time.Hour).Unix()
+			s.Notices = []server.NoticeStatus{{Channel: "mail", On: true, Waiting: 3, Since: since}}
+		}, "notices", doctor.Doubt},
+		"no key for backups":     {func(s *server.Status) { s.Backup = guardian.Status{} }, "backup", doctor.Doubt},
+		"a backup that fills up": {func(s *server.Status) { s.Backup.FullIn = new(59) }, "backup room", doctor.Doubt},
+		"a full backup":          {func(s *server.Status) { s.Backup.FullIn = new(0) }, "backup room", doctor.Wrong},
+		"no other server":        {func(s *server.Status) { s.Backup.Alone = true }, "guardian", doctor.Doubt},
+		"no backup yet":          {func(s *server.Status) { s.Backup.Until = time.Time{} }, "backup", doctor.Doubt},
+		"a target that is down":  {func(s *server.Status) { s.Backup.Problem = "no answer" }, "backup", doctor.Doubt},
+		"backup of yesterday": {func(s *server.Status) {
+			s.Backup.Until, s.Backup.Problem = beforeCheck(30*time.Hour),
+				"full"
+		}, "backup", doctor.Doubt},
+		"backup of last week": {func(s *server.Status) {
+			s.Backup.Until, s.Backup.Problem = beforeCheck(200*time.Hour),
+				"full"
+		}, "backup", doctor.Wrong},
+	} {
+		s := healthyNode()
+		c.harm(&s)
+		findsOnly(t, name, doctor.Node(s, checkedAt), c.check, c.grade)
+	}
+	quiet := healthyNode()
+	quiet.Backup.Until = beforeCheck(200 * time.Hour) // nothing was left to copy
+	quiet.Waiting, quiet.Unsent = 1, []server.Unsent{{Since: beforeCheck(time.Minute).Unix()}}
+	if got := doctor.Node(quiet, checkedAt); doctor.Worst(got) != doctor.Fine {
+		t.Errorf("a quiet office: %+v", got)
+	}
+}
+
+// findsOnly asserts that one check has found something, and says what to do.
+func findsOnly(t *testing.T, name string, found []doctor.Finding, check string, grade doctor.Grade) {
+	t.Helper()
+	for _, f := range found {
+		want := doctor.Fine
+		if f.Check == check {
+			want = grade
+		}
+		if f.Grade != want || f.Words == "" || (f.Do == "") != (f.Grade == doctor.Fine) {
+			t.Errorf("%s: %+v, want %s", name, f, want)
+		}
+	}
+	if doctor.Worst(found) != grade {
+		t.Errorf("%s: the worst is %s", name, doctor.Worst(found))
+	}
+}
+
+// findingOf returns the first finding of a check.
+func findingOf(t *testing.T, check string, found []doctor.Finding) doctor.Finding {
+	t.Helper()
+	i := slices.IndexFunc(found, func(f doctor.Finding) bool { return f.Check == check })
+	if i < 0 {
+		t.Fatalf("no finding of %q in %+v", check, found)
+	}
+	return found[i]
+}
+
+// directoryOf is a directory with servers that answer or do not; the first is asked.
+func directoryOf(leader string, up ...bool) directorysrv.Status {
+	s := directorysrv.Status{
+		Version: "1", Started: beforeCheck(time.Hour), EditionMost: 8 << 20, Calendar: directory.CalendarReach{Version: 3},
+	}
+	s.Name, s.Leader, s.Addr = "dir-1", leader, "10.0.0.1:8600"
+	s.Backup.Folder, s.Backup.Newest = "/srv/backup", beforeCheck(time.Hour)
+	for i, alive := range up {
+		s.Servers = append(s.Servers, directorysrv.ServerStatus{
+			ServerStatus: cluster.ServerStatus{Name: "dir-" + string('1'+rune(i)), Role: "voter", Alive: alive, Version: "1"},
+		})
+	}
+	return s
+}
+
+// TestWhatIsWrongWithTheDirectoryIsNamed, and nothing where all is well.
+func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
+	if got := doctor.Directory(directoryOf("dir-2", true, true, true), checkedAt); doctor.Worst(got) != doctor.Fine {
+		t.Errorf("all is well: %+v", got)
+	}
+	since := beforeCheck(time.Hour)
+	harmed := func(harm func(*directorysrv.Status)) directorysrv.Status {
+		s := directoryOf("dir-1", true, true, true)
+		harm(&s)
+		return s
+	}
+	node := func(n directorysrv.NodeStatus) directorysrv.Status {
+		return harmed(func(s *directorysrv.Status) { s.Nodes = []directorysrv.NodeStatus{{Connected: true}, n} })
+	}
+	for name, c := range map[string]struct {
+		s     directorysrv.Status
+		check string
+		grade doctor.Grade
+	}{
+		"a majority is away": {directoryOf("", true, false, false), "servers", doctor.Wrong},
+		"one is away":        {directoryOf("dir-1", true, true, false), "servers", doctor.Doubt},
+		"an election":        {directoryOf("", true, true, true), "servers", doctor.Doubt},
+		"one server":         {directoryOf("dir-1", true), "servers", doctor.Doubt},
+		"two servers":        {directoryOf("dir-1", true, true), "servers", doctor.Doubt},
+		"damaged tables":     {harmed(func(s *directorysrv.Status) { s.Failure = "damaged" }), "tables", doctor.Wrong},
+		"half an upgrade":    {harmed(func(s *directorysrv.Status) { s.Servers[1].Version = "2" }), "program", doctor.Doubt},
+		"a full edition": {
+			harmed(func(s *directorysrv.Status) { s.EditionSize = s.EditionMost - 1 }), "edition", doctor.Doubt,
+		},
+		"no backups": {harmed(func(s *directorysrv.Status) { s.Backup.Folder = "" }), "backup", doctor.Doubt},
+		"a failed backup": {
+			harmed(func(s *directorysrv.Status) { s.Backup.Problem = "no room" }), "backup", doctor.Doubt,
+		},
+		"a failing target": {harmed(func(s *directorysrv.Status) { s.FailingTargets = []string{"H32"} }),
+			"guardian", doctor.Doubt},
+		"an old backup": {harmed(func(s *directorysrv.Status) { s.Backup.Newest = beforeCheck(72 * time.Hour) }),
+			"backup", doctor.Doubt},
+		"too large for one": {
+			harmed(func(s *directorysrv.Status) { s.EditionSize, s.Pending = s.EditionMost+1, true }), "edition", doctor.Wrong,
+		},
+		"a rewritten log": {node(directorysrv.NodeStatus{Connected: true, LogAnew: &since}), "offices' logs", doctor.Doubt},
+		"it has moved":    {harmed(func(s *directorysrv.Status) { s.Astray = true }), "address", doctor.Doubt},
+		"not entered yet": {
+			harmed(func(s *directorysrv.Status) { s.Addr, s.Servers[0].Addr = "10.0.0.2:1", "10.0.0.1:1" }),
+			"address", doctor.Doubt,
+		},
+		"an office is away": {node(directorysrv.NodeStatus{Office: "H32.1"}), "offices", doctor.Wrong},
+		"an old parcel":     {node(directorysrv.NodeStatus{Connected: true, Oldest: 90_000}), "offices", doctor.Doubt},
+	} {
+		findsOnly(t, name, doctor.Directory(c.s, checkedAt), c.check, c.grade)
+	}
+	if do := doctor.Servers(directoryOf("dir-1", true, true)).Do; !strings.Contains(do, "three") {
+		t.Errorf("two servers, and neither is dead: %s", do)
+	}
+	long := beforeCheck(40 * 24 * time.Hour)
+	restored := node(directorysrv.NodeStatus{Connected: true, LogAnew: &long})
+	if got := doctor.Directory(restored, checkedAt); doctor.Worst(got) != doctor.Fine {
+		t.Errorf("an office that was restored long ago: %+v", got)
+	}
+	gone := node(directorysrv.NodeStatus{Connected: true, Oldest: 90_000, LogAnew: &since, Revoked: &since})
+	if got := doctor.Directory(gone, checkedAt); doctor.Worst(got) != doctor.Fine {
+		t.Errorf("of a node that is revoked: %+v", got)
+	}
+}
+
+// TestASilentServer has ended, or does not speak to this user.
+func TestASilentServer(t *testing.T) {
+	for want, err := range map[string]error{"journalctl -u motcua-node ": errors.New("no server is running"),
+		"sudo -u motcua motcua node ": fmt.Errorf("dial: %w", syscall.EACCES)} {
+		if f := doctor.Silent("node", err); f.Grade != doctor.Wrong || !strings.Contains(f.Do, want) {
+			t.Errorf("%v: %+v", err, f)
+		}
+	}
+}
+
+// TestWhatIsWrongWithTheMachineIsNamed, and nothing where all is well.
+func TestWhatIsWrongWithTheMachineIsNamed(t *testing.T) {
+	off := func(d time.Duration) *time.Duration { return &d }
+	fine := doctor.Machine{Dir: "/data", Free: 50 << 30, Mode: fs.ModeDir | 0o700}
+	for name, c := range map[string]struct {
+		harm  func(*doctor.Machine)
+		ahead *time.Duration
+		check string
+		grade doctor.Grade
+	}{
+		"all is well":          {func(*doctor.Machine) {}, nil, "", doctor.Fine},
+		"room is not known":    {func(m *doctor.Machine) { m.Free = math.MaxUint64 }, off(-time.Second), "", doctor.Fine},
+		"little room":          {func(m *doctor.Machine) { m.Free = 1 << 30 }, nil, "disk", doctor.Doubt},
+		"just room for papers": {func(m *doctor.Machine) { m.Free = 512 << 20 }, nil, "disk", doctor.Doubt},
+		"no room for papers":   {func(m *doctor.Machine) { m.Free = 512<<20 - 1 }, nil, "disk", doctor.Wrong},
+		"no room":              {func(m *doctor.Machine) { m.Free = 100 << 20 }, nil, "disk", doctor.Wrong},
+		"keys for all to read": {
+			func(m *doctor.Machine) { m.Mode = fs.ModeDir | 0o755 }, nil, "data folder", doctor.Wrong,
+		},
+		"Linux as it comes":       {func(m *doctor.Machine) { m.Buffer = 2 * 212992 }, nil, "UDP buffers", doctor.Doubt},
+		"large enough for bursts": {func(m *doctor.Machine) { m.Buffer = 7 << 20 }, nil, "", doctor.Fine},
+		"no time service":         {func(m *doctor.Machine) { m.Adrift = true }, off(0), "clock", doctor.Doubt},
+		"a clock behind":          {func(*doctor.Machine) {}, off(-5 * time.Minute), "clock", doctor.Doubt},
+		"another day":             {func(*doctor.Machine) {}, off(25 * time.Hour), "clock", doctor.Wrong},
+	} {
+		m := fine
+		c.harm(&m)
+		findsOnly(t, name, m.Check(c.ahead), c.check, c.grade)
+	}
+	if w := findingOf(t, "clock", fine.Check(off(-5*time.Minute))).Words; !strings.Contains(w, "5 minutes behind") {
+		t.Error(w)
+	}
+	if m, err := doctor.Examine(t.TempDir()); err != nil || m.Free == 0 || !m.Mode.IsDir() {
+		t.Errorf("%+v, %v", m, err)
+	}
+}
+
+func TestAServerBesideALaterDirectoryIsWrong(t *testing.T) {
+	s := directoryOf("dir-2", true, true, true)
+	s.Stores = []directorysrv.StoreStatus{{Name: "s3:main", Problem: "it fails"}}
+	findsOnly(t, "down", doctor.Directory(s, checkedAt), "guardian", doctor.Doubt)
+	s.Stores[0].Superseded = true
+	findsOnly(t, "superseded", doctor.Directory(s, checkedAt), "guardian", doctor.Wrong)
+}

@@ -1,3 +1,0 @@
-package pack
-
-func IndexOfApplicant(name string) []byte { return indexCSV([]entry{{applicant: name}}) }

@@ -1,0 +1,306 @@
+package casework_test
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/bridge"
+	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/records/erasure"
+	"motcua/node/letter"
+	ot "motcua/node/office/officetest"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/printout"
+	"motcua/node/sheet"
+	"motcua/node/view"
+)
+
+// copyWorld has one dossier at the commune. Its centre has no part in that.
+type copyWorld struct {
+	*ot.Province
+	office, centre *ot.Node
+	who            premises.Citizen
+	code           string
+	chain          digest.Digest
+}
+
+func newCopyWorld(t *testing.T, fees ...directory.Fee) *copyWorld {
+	t.Parallel()
+	w := &copyWorld{Province: ot.NewProvince(t)}
+	w.Fees = fees
+	w.office, w.centre = w.Offices[ot.Commune], w.Offices[ot.Island]
+	w.who = w.Citizen("anh")
+	w.code = ot.MustOf(w.office.Acts.Accept(t.Context(), w.Officer(ot.Commune), w.Submit(ot.Commune, w.who), "a"))
+	w.chain = w.office.ChainOf(w.code)
+
+	ot.Must(t, w.office.Portal.Copies.Update(t.Context())) // the centre joins later
+	w.Annexes = []directory.Annex{
+		{Name: bridge.Annex, Body: []byte(`{"bridge": "` + ot.Island + `"}`)}, {Name: terms.Annex, Body: []byte(`{}`)},
+	}
+	return w
+}
+
+// switchOff lets the office call the centre first.
+func (w *copyWorld) switchOff() {
+	w.Cut[w.office.Code] = false
+	w.Carry()
+	w.Report()
+	ot.Must(w.T, w.office.Portal.Copies.Update(w.T.Context()))
+	w.Cut[w.office.Code] = true
+}
+
+func (w *copyWorld) shown() view.Dossier {
+	return ot.MustOf(w.centre.Portal.MyDossier(w.T.Context(), w.who, w.code))
+}
+
+func (w *copyWorld) isCopied() bool {
+	_, ok := w.centre.Portal.Copies.OfChain(string(w.office.Code), w.chain)
+	return ok
+}
+
+func (w *copyWorld) ask(wants ...dossier.Want) {
+	ot.Must(w.T, w.office.Acts.Ask(w.T.Context(), w.Officer(ot.Commune), w.chain, ot.Demand(wants...), "ask"))
+}
+
+func (w *copyWorld) state() dossier.State {
+	return ot.MustOf(w.office.Ledger.Load("test", w.chain)).State
+}
+
+// decide returns the district's chain, and the result.
+func (w *copyWorld) decide() (child, result digest.Digest) {
+	ctx, officer := w.T.Context(), w.Officer(ot.Commune)
+	ot.Must(w.T, w.office.Acts.FinishStep(ctx, officer, w.chain, "", "b"))
+	ot.Must(w.T, w.office.Acts.Forward(ctx, officer, w.chain, "", "c"))
+	w.Carry()
+	child = w.state().Children[0].ID
+	w.Decided(child)
+	w.Carry()
+	return child, ot.MustOf(w.office.Ledger.ReadTree("test", w.chain)).Results()[0].Blob
+}
+
+func (w *copyWorld) finish() {
+	w.decide()
+	ot.Must(w.T, w.office.Acts.Return(w.T.Context(), w.Officer(ot.Commune), w.chain, dossier.AtDesk, "r"))
+	w.switchOff()
+	if !w.isCopied() {
+		w.T.Fatal("the ended dossier is not copied")
+	}
+}
+
+func TestTheCopyHasTheRequestAndTheLettersButNoForm(t *testing.T) {
+	w, ctx := newCopyWorld(t), t.Context()
+	w.ask(ot.NoForm)
+	w.switchOff()
+
+	if got := w.shown().Ask.Wants; !slices.Equal(got, []dossier.Want{ot.NoForm}) {
+		t.Errorf("request = %v, want %v", got, ot.NoForm)
+	}
+	lines, _, _ := w.centre.Portal.MyDossiers(ctx, w.who)
+	if got := directory.DateOf(lines[0].Due); got != ot.Demand().Until {
+		t.Errorf("the list's date = %s, want the last day for the reply", got)
+	}
+	if lines[0].Procedure.VI == "" {
+		t.Error("the list does not name the procedure")
+	}
+	if p, _ := w.centre.Portal.ProcedureOf(ctx, w.who, w.code, true); p.Code == "" {
+		t.Error("the procedure is unknown, so no mandate for it opens the dossier")
+	}
+	ot.MustOf(w.centre.Press.Mine(ctx, w.who, w.code, letter.Which{Kind: letter.Receipt}, printout.A4))
+
+	w.Cut[ot.Island] = true
+	if w.shown().Source != view.FromCentre {
+		t.Error("the copy is not shown without the directory")
+	}
+	w.Cut[ot.Island] = false
+	w.switchOff()
+	looks := ot.MustOf(w.office.Ledger.ReadTree("test", w.chain)).Looks
+	if !slices.ContainsFunc(looks, func(l sheet.Look) bool { return l.Office == string(ot.Island) }) {
+		t.Error("the office's access log lacks the access at the centre")
+	}
+
+	stored := w.centre.Remains()
+	for words, want := range map[string]bool{ot.NoForm.Reason: true, "Người cao tuổi": false, "tờ khai.pdf": false} {
+		if got := bytes.Contains(stored, []byte(words)); got != want {
+			t.Errorf("the centre stores %q: %v, want %v", words, got, want)
+		}
+	}
+}
+
+func TestNobodyElseGetsTheCopy(t *testing.T) {
+	w := newCopyWorld(t)
+	_, result := w.decide()
+	w.switchOff()
+
+	if rows := w.centre.Rows(); len(rows) > 0 {
+		t.Errorf("rows for the centre's desk = %d, want 0", len(rows))
+	}
+	stranger := premises.Citizen{Account: directory.Account{ID: "other"}}
+	if _, ok := w.centre.Portal.Copies.Find(stranger, string(ot.Commune), w.code); ok {
+		t.Error("another account finds the copy")
+	}
+	upload := w.state().Papers()[0].Blob
+	for asker, id := range map[directory.OfficeCode]digest.Digest{ot.District: result, ot.Island: upload} {
+		q := peer.Question{Chain: w.chain, Blob: id}
+		if _, _, err := w.office.Portal.Copies.ServeFile(t.Context(), string(asker), q); err == nil {
+			t.Errorf("%s gets a file that is not for it", asker)
+		}
+	}
+}
+
+func TestAReplyCountsFromWhenItWasSent(t *testing.T) {
+	w := newCopyWorld(t)
+	due := time.Unix(w.state().Due, 0)
+	w.ask(ot.NoForm, ot.NoReason)
+	w.switchOff()
+	w.Now = w.Now.AddDate(0, 0, 1)
+	sent := w.Now
+	w.Replies(ot.Island, w.who, w.code)
+
+	w.Now = w.Now.AddDate(0, 0, 12) // after the last day
+	for _, offline := range []bool{true, false} {
+		w.Cut[ot.Commune] = offline
+		err := w.office.Acts.Stop(t.Context(), w.Officer(ot.Commune), w.chain, dossier.Unanswered, "", "")
+		if !ot.Forbidden(err, dossier.RuleInTime) {
+			t.Fatalf("offline %v: stopping gives %v, want a refusal", offline, err)
+		}
+	}
+
+	w.Carry()
+	s := w.state()
+	if got, want := time.Unix(s.Due, 0), due.AddDate(0, 0, 1); !got.Equal(want) {
+		t.Errorf("due = %v, want %v", got, want)
+	}
+	if got := time.UnixMilli(s.Stood[0].To); !got.Equal(sent) {
+		t.Errorf("the pause ends at %v, want %v", got, sent)
+	}
+	if !bytes.Contains(s.Submission.Answers, []byte("hộ nghèo")) {
+		t.Errorf("answers = %s, want the corrected one", s.Submission.Answers)
+	}
+}
+
+func TestAResultIsGivenAndFollowsItsRecall(t *testing.T) {
+	w := newCopyWorld(t)
+	child, result := w.decide()
+	w.switchOff()
+
+	_, r, err := w.centre.Portal.File(t.Context(), w.who, w.code, result)
+	ot.Must(t, err)
+	defer r.Close()
+	if !bytes.Equal(ot.MustOf(io.ReadAll(r)), ot.PDF) {
+		t.Error("the result has other bytes")
+	}
+
+	ot.Must(t, w.Offices[ot.District].Results.Recall(t.Context(), w.Officer(ot.District), child, result, "Cấp nhầm", ""))
+	w.switchOff()
+	if w.shown().Results[0].Amended.IsZero() {
+		t.Error("the recalled result is shown as valid")
+	}
+}
+
+func TestBothPortalsGiveAResultWhoseFeeIsOwed(t *testing.T) {
+	w := newCopyWorld(t, directory.Fee{Name: directory.Text{VI: "Lệ phí"}, Amount: 8000})
+	_, result := w.decide()
+	w.switchOff()
+
+	if got := w.shown().Bill.Owed(); got != 8000 {
+		t.Errorf("owed = %d, want 8000", got)
+	}
+	for name, portal := range map[string]*view.Portal{"office": &w.office.Portal, "centre": &w.centre.Portal} {
+		_, r, err := portal.File(t.Context(), w.who, w.code, result)
+		if err != nil {
+			t.Fatalf("the %s withholds the result: %v", name, err)
+		}
+		r.Close()
+	}
+}
+
+func TestTheCopyFollowsARestore(t *testing.T) {
+	for name, want := range map[directory.OfficeCode]int{ot.Commune: 0, ot.Island: 1} {
+		t.Run(string(name), func(t *testing.T) {
+			w := newCopyWorld(t)
+			n, backup := w.Offices[name], t.TempDir()
+			n.Close()
+			ot.Must(t, os.CopyFS(backup, os.DirFS(n.Dir)))
+			ot.Must(t, os.Chmod(backup+"/store/store.key", 0o600))
+			n.Open(name)
+			w.ask(ot.NoForm)
+			w.switchOff()
+
+			n.Close()
+			ot.Must(t, os.RemoveAll(n.Dir), os.Rename(backup, n.Dir))
+			n.Open(name)
+			w.switchOff()
+			if got := len(w.shown().Ask.Wants); got != want {
+				t.Errorf("requested items = %d, want %d", got, want)
+			}
+		})
+	}
+}
+
+func TestASuccessorTakesTheCopyOver(t *testing.T) {
+	for name, before := range map[string]func(*copyWorld){"open": (*copyWorld).switchOff, "ended": (*copyWorld).finish} {
+		t.Run(name, func(t *testing.T) {
+			w := newCopyWorld(t)
+			before(w)
+			w.Cut[ot.Commune] = false
+			w.Merge(ot.Commune, ot.Successor)
+			w.switchOff()
+			if w.isCopied() {
+				t.Error("the closed office's copy stays")
+			}
+
+			w.office = w.Offices[ot.Successor]
+			w.switchOff()
+			if got := w.shown().Source; got != view.FromCentre {
+				t.Errorf("source = %s, want the centre", got)
+			}
+		})
+	}
+}
+
+func TestTheCopyExpires(t *testing.T) {
+	w := newCopyWorld(t)
+	w.finish()
+	ended := w.Now
+	for _, days := range []int{89, 91} {
+		w.Now = ended.AddDate(0, 0, days)
+		ot.Must(t, w.centre.Portal.Copies.Expire(t.Context()))
+		if got := w.isCopied(); got != (days < 90) {
+			t.Errorf("copied after %d days: %v", days, got)
+		}
+	}
+}
+
+func TestTheCopyIsDestroyedWithItsDossier(t *testing.T) {
+	w := newCopyWorld(t)
+	w.finish()
+	w.shown()
+
+	w.Cut[ot.Commune] = false
+	ot.MustOf(w.office.Eraser.Destroy(t.Context(), erasure.Decision{Number: "1"}, []digest.Digest{w.chain}, nil))
+	w.office.Erase()
+	w.centre.Erase()
+	if bytes.Contains(w.centre.Remains(), []byte(w.chain.String())) {
+		t.Error("rows of the copy remain")
+	}
+}
+
+func TestASessionWithoutAVoucherGetsNoCopy(t *testing.T) {
+	w := newCopyWorld(t)
+	w.switchOff()
+
+	for _, local := range []bool{false, true} {
+		w.who.Local = local
+		if _, found := w.centre.Portal.Copies.Find(w.who, string(w.office.Code), w.code); found == local {
+			t.Errorf("local = %v: found = %v", local, found)
+		}
+	}
+}

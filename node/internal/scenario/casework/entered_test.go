@@ -1,0 +1,95 @@
+package casework_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/bridge"
+	"motcua/node/dossier"
+	"motcua/node/figures"
+	"motcua/node/internal/statistics/periodic"
+	"motcua/node/ledger"
+	"motcua/node/movein"
+	ot "motcua/node/office/officetest"
+	"motcua/node/peer"
+	"motcua/node/report"
+)
+
+func TestAnEnteredDossierIsSettledOnlyByItsList(t *testing.T) {
+	p, ctx := ot.NewProvince(t), t.Context()
+	n, officer := p.Offices[ot.Commune], p.Officer(ot.Commune)
+	own := p.Accepted(p.HandedIn(p.Citizen("hai"))) // on 25 November, due on 9 December
+	chain := n.ChainOf(own)
+	in := figures.Query{From: "2026-11-01", To: "2026-12-31"}
+
+	link := func(at *ot.Node, code string) {
+		m := bridge.Mirror{Code: code, System: "Bộ Thử", Own: own, Worked: p.Now.UnixMilli()}
+		ot.Must(t, bridge.Lists{Premises: at.Premises}.Link(ctx, m))
+	}
+	end := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
+		return dossier.EndAsEntered(b.State, b.Plan, by, "Đã nhập")
+	}
+	mirrored := func(at *ot.Node) (all string) {
+		add := func(m bridge.Mirror, cells report.Cells) {
+			all += fmt.Sprint(m.Code, " ", directory.DateOf(time.UnixMilli(m.Item().Begun)))
+			for _, cell := range []report.Cell{report.InTime, report.Overdue, report.Timely, report.Late} {
+				if cells.Has(cell) {
+					all += " " + cell.String()
+				}
+			}
+		}
+		ot.Must(t, bridge.Lists{Premises: at.Premises}.EachCounted(report.Days(in.From, in.To, p.Now), add))
+		return all
+	}
+	reported := func(at *ot.Node) (count int) {
+		ot.Must(t, at.Figures.EachReported(in.From, in.To, func(digest.Digest, report.Item, report.Cells) { count++ }))
+		return count
+	}
+
+	link(n, "B-001")
+	ot.Must(t, n.Endings.Perform(ctx, officer, act.Stopped, chain, "first", end))
+	p.Now = p.Now.Add(time.Minute)
+	equal(t, "entered", mirrored(n), "B-001 2026-11-25 in-time")
+	equal(t, "own, once entered", reported(n), 0)
+
+	asked := peer.Question{Kind: peer.AskTrack, Code: own, LastFour: "4567", Seq: peer.WithCertification}
+	equal(t, "told to an older node", ot.MustOf(n.Portal.ServeTrack("older", asked)).GoesOn, "")
+	equal(t, "told to another office", ot.MustOf(p.Offices[ot.Island].Portal.Track(ctx, own, "4567")).GoesOn, "Đã nhập")
+
+	var published report.Count
+	ot.MustOf(n.Figures.Each(in.From, in.To, p.Now, func(_ digest.Digest, _ report.Item, cells report.Cells) {
+		published.Add(cells)
+	}))
+	equal(t, "published as stopped", published[report.Ended], 1)
+	equal(t, "audited as settled", periodic.TotalsOf(in, ot.MustOf(n.Figures.Count(officer, in))).Settled, 1)
+
+	ot.Must(t, n.Endings.Reopen(ctx, officer, chain, "", "Ghi nhầm", "reopen"))
+	equal(t, "reopened", mirrored(n), "")
+	equal(t, "own, once reopened", reported(n), 1)
+	ot.Must(t, n.Endings.Perform(ctx, officer, act.Stopped, chain, "second", end))
+	p.Carry()
+
+	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{ot.Commune: ot.Successor})
+	heir := p.Offices[ot.Successor]
+	n.Branch.HandOver(ctx)
+	p.FinishHandOvers()
+	equal(t, "at the closed office", mirrored(n), "")
+	equal(t, "at its successor", mirrored(heir), "B-001 2026-11-25 in-time")
+	equal(t, "told by the successor", ot.MustOf(heir.Portal.Track(ctx, own, "4567")).GoesOn, "Đã nhập")
+	equal(t, "own, after the merger", reported(n)+reported(heir), 0)
+
+	p.Now = p.Now.AddDate(0, 0, 15)
+	link(heir, "B-002")
+	const file = "code,procedure,name,accepted,due,returned\nB-002,1.001776,Lê Hai,02/12/2026,18/12/2026,15/12/2026\n"
+	_, news, err := heir.Mover.ReadList(movein.List{System: "Bộ Thử", File: []byte(file)}, nil)
+	lists := bridge.Lists{Premises: heir.Premises}
+	ot.Must(t, err, lists.Take(ctx, news))
+	equal(t, "corrected and listed", mirrored(heir), "B-002 2026-11-25 late")
+
+	ot.Must(t, lists.Remove(ctx, "Bộ Thử"))
+	equal(t, "without the list", mirrored(heir), "B-002 2026-11-25 overdue")
+}

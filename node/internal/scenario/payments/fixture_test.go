@@ -1,5 +1,0 @@
-package payments_test
-
-import "motcua/node/office/officetest"
-
-var must = officetest.Must

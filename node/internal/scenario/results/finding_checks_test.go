@@ -1,0 +1,277 @@
+package results_test
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"motcua/crypto/digest"
+	"motcua/node/audit"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/module"
+	"motcua/node/internal/records/disposal"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/retention"
+	"motcua/node/internal/statistics/periodic"
+	"motcua/node/ledger"
+	"motcua/node/letter"
+	"motcua/node/office/officetest"
+	"motcua/node/regain"
+	"motcua/node/report"
+	"motcua/node/sheet"
+	"motcua/node/store"
+	"motcua/node/till"
+)
+
+func TestTheBooksAgreeThroughTheirLife(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	p := o.Province
+	o.finds("after ordinary work", "")
+	o.strike(0)
+	o.finds("after a strike", "fees/fee_unsettled")
+	o.settle(o.Node, 0)
+	o.finds("after the correction", "")
+
+	o.hold(0, o.entries[2].Code)
+	o.bury(o.Node, o.marked.Chain, o.entries[0].Chain)
+	o.finds("before the erasure", "")
+	o.Erase()
+	p.Offices[officetest.District].Erase()
+	o.finds("after the destruction", "")
+	for name, f := range o.audit(o.Node, o.day) {
+		if f.Compared == 0 {
+			t.Errorf("%s has compared nothing", name)
+		}
+	}
+
+	now := p.Now
+	p.Merge(commune, successor) // it sets the clock
+	p.Now = now
+	next := p.Offices[successor]
+	o.finds("after the merger", "")
+	if n := o.audit(next, o.day)["cash"].Compared; n != 3 {
+		t.Errorf("inherited lines of closings = %d, want 3", n)
+	}
+	inherited := of(next.Reception.Books.Of(commune))
+	must(t, inherited.Strike(t.Context(), p.Officer(successor), o.entries[1].Ref, "sai"))
+	o.settle(next, 1)
+	p.Carry()
+	o.finds("after the successor's correction", "")
+	o.bury(next, o.entries[1].Chain)
+	next.Erase()
+	o.Erase()
+	o.finds("after the successor's destruction", "")
+	p.UndoMerger(commune)
+	o.finds("after the undo", "")
+}
+
+func TestAShortageDiffersUntilALeaderAccountsForIt(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.editClosing(func(c *till.Closing) { c.Count.Amount = 1000 })
+	o.finds("after the count", "cash/cash_differs")
+	must(t, o.Cash.Books("").Clear(t.Context(), o.head, o.day, "Biên bản 01"))
+	o.finds("after the confirmation", "")
+}
+
+func TestAnEntryWhoseSignerHasLeftIsFound(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.editEntry(func(e *certbook.Entry) { e.SignedAt = 0 })
+	put(o, "certify/piles", "gone/1", o.entries[0].Ref)
+	o.finds("after the signer has left", "certification_signers/signer_gone")
+}
+
+func TestALossExplainsItsGaps(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.update(func(tx *store.Tx) error { return regain.MarkRestored(tx, o.Now()) })
+	unknown := certify.GoOn{Series: o.entries[0].Ref.Series, Unknown: true}
+	must(t, o.Reception.Books.GoOn(t.Context(), o.head, unknown))
+	if e := o.CertifiesCopies("Bốn"); e.Ref.Number == 4 {
+		t.Fatal("the loss has left no gap")
+	}
+	of(o.Results.Outgoing.NumberOther(t.Context(), o.head, outgoing.Other{Kind: outgoing.Notice}, "later"))
+	of(o.Cash.Close(t.Context(), o.head, till.Handing{Day: o.Today(), Count: till.Count{Amount: 4000}, To: "An"}, "b"))
+	o.finds("after a loss", "")
+}
+
+func TestTheEndOfRetentionExplainsItsGaps(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.remove(store.BookPlace("receipt"), "00000002")
+	o.remove(store.BookPlace("report"), "")
+	o.finds("before",
+		"receipts/gap receipts/receipt_missing summaries/gap"+strings.Repeat(" summaries/summary_differs", 2))
+	o.Province.Now = o.Province.Now.AddDate(11, 0, 0)
+	o.finds("after", "")
+}
+
+func TestANightlyAuditReadsTheDaysWork(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.CertifiesCopies("Bốn")
+	o.strike(0)
+	found := o.audit(o.Node, o.Today())
+	for name, want := range map[string]int{"certification_numbers": 1, "receipts": 2, "cash": 0, "outgoing": 0} {
+		if got := found[name].Compared; got != want {
+			t.Errorf("%s has compared %d records, want %d", name, got, want)
+		}
+	}
+	if n := len(found["fees"].Differences); n != 1 {
+		t.Errorf("differences after the strike of an old entry = %d, want 1", n)
+	}
+}
+
+func TestEachDifferenceIsFound(t *testing.T) {
+	for _, f := range slices.Concat(numberFaults, moneyFaults, countFaults, destructionFaults) {
+		t.Run(f.want, func(t *testing.T) {
+			t.Parallel()
+			o := newOffice(t)
+			f.plant(o)
+			o.finds("planted", f.want)
+			whole := officetest.MustOf(o.SelfAudit().Whole(t.Context()))
+			nightly := officetest.MustOf(o.SelfAudit().Changes(t.Context()))
+			if nightly.Differences != whole.Differences {
+				t.Errorf("the next audit has %d of %d differences", nightly.Differences, whole.Differences)
+			}
+		})
+	}
+}
+
+// fault is a wrong record, with all the differences that it makes.
+type fault struct {
+	want  string
+	plant func(*auditedOffice)
+}
+
+var numberFaults = []fault{
+	{"certification_books/tally_differs certification_numbers/gap outgoing/gap", func(o *auditedOffice) {
+		o.remove(store.BookPlace("certify/entries"), "0000000002")
+		o.remove(store.BookPlace("outgoing/entries"), "TB/0000000003")
+	}},
+	{"outgoing/number_misplaced", func(o *auditedOffice) {
+		edit(o, "outgoing/entries", "2026/TB", func(e *serial.Entry[outgoing.Document]) { e.Of.Number = "02/TB-UBND" })
+	}},
+	{"certification_numbers/number_twice certification_numbers/number_twice", func(o *auditedOffice) {
+		o.editEntry(func(e *certbook.Entry) { e.Chain = o.marked.Chain })
+		put(o, "certify/doubled", "seen", o.entries[2].Ref)
+	}},
+	{"certification_numbers/numbered_again", func(o *auditedOffice) {
+		e := o.entries[0]
+		e.Fee = 0
+		const former = "inherited/H00.00/certify/"
+		put(o, former+"entries", "2026/copies/0000000001", serial.Entry[certbook.Entry]{Number: 1, Of: e})
+		put(o, former+"dossiers", e.Chain.String(), e.Ref)
+	}},
+	{"certification_books/copy_missing", func(o *auditedOffice) {
+		o.editEntry(signElectronically)
+		put(o, "certify/ecopies", o.entries[0].Chain.String()+"2026-copies/0000000001", certify.ECopy{})
+	}},
+	{"certification_books/copy_not_recalled", func(o *auditedOffice) {
+		o.strike(0)
+		o.settle(o.Node, 0)
+		o.editEntry(signElectronically)
+	}},
+	{"letters/number_twice", func(o *auditedOffice) {
+		o.remove(store.CorePlace("numbers"), string(letter.Receipt))
+		o.entries = append(o.entries, o.CertifiesCopies("Bốn"))
+	}},
+}
+
+func signElectronically(e *certbook.Entry) {
+	e.Electronic = true
+	e.SignedAt = e.At
+}
+
+var moneyFaults = []fault{
+	{"certification_books/tally_differs fees/fee_differs", func(o *auditedOffice) {
+		o.editEntry(func(e *certbook.Entry) { e.Fee++ })
+	}},
+	{"receipts/receipt_differs summaries/summary_differs", func(o *auditedOffice) {
+		edit(o, "receipt", "", func(r *ereceipt.Receipt) { r.Amount++ })
+	}},
+	{"receipts/refund_missing", func(o *auditedOffice) {
+		edit(o, "receipt", "", func(r *ereceipt.Receipt) { r.CancelledAt = r.At })
+	}},
+	{"receipts/receipt_not_cancelled", func(o *auditedOffice) {
+		o.strike(0)
+		o.settle(o.Node, 0)
+		edit(o, "receipt", "", func(r *ereceipt.Receipt) { r.CancelledAt = 0 })
+	}},
+	{"receipts/number_twice receipts/payment_missing", func(o *auditedOffice) {
+		var payment digest.Digest
+		edit(o, "receipt", "", func(r *ereceipt.Receipt) {
+			payment = r.Payment
+			r.Payment = r.Chain
+		})
+		o.remove(store.BookPlace("payment"), payment.String())
+	}},
+	{"cash/closing_differs receipts/payment_missing", func(o *auditedOffice) {
+		o.destroy(o.entries[0].Chain)
+		o.remove(store.BookPlace("till/extracts"), "")
+	}},
+	{"cash/cash_differs cash/closed_twice cash/closing_differs", func(o *auditedOffice) {
+		o.editClosing(func(c *till.Closing) {
+			c.Entries[1] = c.Entries[0]
+			c.Entries[2].Sum++
+		})
+	}},
+	{"cash/gap", func(o *auditedOffice) { o.remove(store.BookPlace("closing"), "") }},
+}
+
+var countFaults = []fault{
+	{"reports/report_differs statistics/miscounted", func(o *auditedOffice) {
+		o.editRow(func(r *store.Row) { r.Figure = nil })
+	}},
+	{"published/month_differs reports/report_differs statistics/miscounted", func(o *auditedOffice) {
+		o.editRow(reopenFigure)
+	}},
+	{"statistics/miscounted", func(o *auditedOffice) { // the later change explains month and report
+		o.editRow(reopenFigure)
+		o.editRow(func(r *store.Row) { r.Updated = o.Now().UnixMilli() })
+	}},
+	{"published/month_differs", func(o *auditedOffice) {
+		officetest.Miscount(o.t, o.Office, audit.MonthOf(o.day), officetest.LeavingOut(o.marked.Code))
+	}},
+	{"export/export_differs reports/report_unregistered", func(o *auditedOffice) {
+		o.editRow(func(r *store.Row) { r.Returned++ })
+		edit(o, "reports/signed", "", func(s *periodic.Signed) { s.Number = "01/BC-UBND" })
+	}},
+}
+
+func reopenFigure(r *store.Row) {
+	item := of(report.Unpack(r.Figure))
+	item.Settled = report.Never
+	r.Figure = item.Pack()
+}
+
+var destructionFaults = []fault{
+	{"holds/destroyed_under_hold", func(o *auditedOffice) {
+		o.hold(0, o.marked.Code)
+		o.destroy(o.marked.Chain)
+		o.hold(2026) // too late to be broken
+	}},
+	{"holds/destroyed_under_hold holds/destroyed_under_hold", func(o *auditedOffice) {
+		o.hold(2026)
+		o.destroy(o.marked.Chain)
+		part := disposal.Part{Group: disposal.Group{Book: retention.Receipts, Year: 2026}, Destroyed: 1}
+		put(o, "records/lists", "2", disposal.List{Number: "2", Begun: o.Now().UnixMilli(), Parts: []disposal.Part{part}})
+	}},
+	{"destroyed/file_kept destroyed/record_kept destroyed/record_kept", func(o *auditedOffice) {
+		chain := o.marked.Chain
+		o.destroy(chain)
+		table := lifecycle.DossierCache(store.BookPlace("trial"), lifecycle.Dossier(lifecycle.ByName))
+		o.Declare(module.Module{Name: "trial", Tables: []lifecycle.Table{table}})
+		put(o, "trial", o.marked.Code, "left")
+		o.update(func(t *store.Tx) error {
+			return errors.Join(t.HoldBlob(chain, ledger.OwnerOf(chain)), t.PutLook(sheet.Look{Chain: chain, At: 1}))
+		})
+	}},
+}

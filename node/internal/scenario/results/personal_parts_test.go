@@ -1,0 +1,47 @@
+package results_test
+
+import (
+	"slices"
+	"testing"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/internal/records/personal"
+)
+
+func TestADossierThatItsOfficeLacksIsNamed(t *testing.T) {
+	v := personal.Survey{
+		Dossiers: []personal.Dossier{
+			{Line: personal.Line{Code: "accepted", Alias: "filed"}}, {Line: personal.Line{Code: "old copy"}},
+		},
+	}
+	tracks := []directory.Track{{Code: "filed"}, {Code: "new", Alias: "old copy"}, {Code: "lost"}}
+	if v.Unfound = v.Unaccounted(tracks); !slices.Equal(v.Unfound, []string{"lost"}) || v.Complete() {
+		t.Errorf("not found: %v", v.Unfound)
+	}
+	if v.Gaps = []personal.Gap{{Codes: []string{"lost"}}}; v.Unaccounted(tracks) != nil {
+		t.Error("a dossier of a silent office is named twice")
+	}
+}
+
+func TestADownloadIsDividedByWholeDossiers(t *testing.T) {
+	parts := func(sizes ...int64) (out []int) {
+		var h personal.Holding
+		for i, n := range sizes {
+			h.Dossiers = append(h.Dossiers, personal.Line{
+				Chain: digest.Digest{byte(i)}, Submitted: personal.Moment(i), Bytes: n,
+			})
+		}
+		for _, d := range personal.DossiersOf([]personal.Holding{h, h}) {
+			out = append(out, d.Part)
+		}
+		return out
+	}
+	if got := parts(2*personal.MaxPartBytes, personal.MaxPartBytes-1, 1, 1); !slices.Equal(got, []int{1, 2, 2, 3}) {
+		t.Errorf("by size: %v", got)
+	}
+	got := parts(make([]int64, personal.MaxPartDossiers+1)...)
+	if !slices.Equal(got[personal.MaxPartDossiers-1:], []int{1, 2}) {
+		t.Errorf("by number: %v", got)
+	}
+}

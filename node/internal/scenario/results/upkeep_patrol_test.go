@@ -1,0 +1,45 @@
+package results_test
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"motcua/crypto/dbfiles"
+	"motcua/node/store"
+	"motcua/node/upkeep"
+)
+
+func TestATableThatIsDamagedInUseEndsTheStore(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		check := func(errs ...error) {
+			t.Helper()
+			if err := errors.Join(errs...); err != nil {
+				t.Fatal(err)
+			}
+		}
+		dir := t.TempDir()
+		s, err := store.Open(dir, store.Options{NoMerging: true})
+		check(err)
+		check(s.Update(t.Context(), func(tx *store.Tx) error { return tx.Set("a", []byte("b")) }), s.Close())
+		s, err = store.Open(dir, store.Options{NoMerging: true})
+		check(err)
+		defer s.Close()
+		k, err := upkeep.New(t.Context(), upkeep.Config{Store: s, Now: time.Now, Log: slog.Default()})
+		check(err)
+		table, err := os.OpenFile(filepath.Join(dir, "db", "000001.sst"), os.O_RDWR, 0)
+		check(err)
+		defer table.Close()
+		time.AfterFunc(time.Second, func() { table.WriteAt(make([]byte, 8), 4) }) // after the reading of the start
+		ctx, stop := context.WithTimeout(t.Context(), 2*dbfiles.PatrolEvery)
+		defer stop()
+		if k.Run(ctx); !errors.Is(s.Err(), store.ErrDamaged) {
+			t.Errorf("the store goes on: %v", s.Err())
+		}
+	})
+}

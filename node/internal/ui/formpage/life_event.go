@@ -1,0 +1,38 @@
+package formpage
+
+import (
+	"strings"
+
+	"motcua/node/dossier"
+	"motcua/node/guide"
+	"motcua/node/text"
+)
+
+// FillPart fills in the role that a life event gives the account, and tells whether that changes any value.
+func FillPart(part guide.Part, values map[string]string, owner dossier.Applicant) (filled bool) {
+	me := Person{Applicant: owner}
+	if part.ForAnother() {
+		filled = FillOwn(part.Form(), values, Person{}, &me)
+	} else {
+		filled = FillOwn(part.Form(), values, me, nil)
+	}
+	for _, id := range part.OwnNames() {
+		if values[id] == "" && !part.Shares(id) {
+			values[id] = owner.Name
+			filled = true
+		}
+	}
+	return filled
+}
+
+// FixedHint shows the answers that follow from the event and are not asked; "" for none.
+func FixedHint(l text.Lang, part guide.Part) string {
+	var said []string
+	for _, row := range part.Fixed() {
+		said = append(said, row.Label.In(string(l))+": "+row.Value.In(string(l)))
+	}
+	if len(said) == 0 {
+		return ""
+	}
+	return l.T("guide.fixed", strings.Join(said, "; "))
+}

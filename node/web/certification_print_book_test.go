@@ -1,0 +1,42 @@
+package web
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/certification/formula"
+	"motcua/node/internal/certification/formula/formulatest"
+	"motcua/node/internal/feature/certification"
+)
+
+func TestThePartsOfAMonthHaveEachLineOnce(t *testing.T) {
+	e := formulatest.Entry(certbook.Copy)
+	b := certification.Binder{
+		Year: formula.Year{Series: e.Ref.Series}, Wording: new(formula.Cache).On(formulatest.Annexes{}, e.Day()),
+	}
+	var lines []certify.Line
+	for n := range uint32(11) {
+		e.Ref.Number, e.Volume = 100+n, 1+n/8
+		lines = append(lines, certify.Line{Entry: e})
+	}
+	next := 100
+	for part := 1; part <= 3; part++ {
+		m := b.MonthPart(lines, 2, part, 3)
+		for _, l := range m.Lines {
+			if l.Cells[0] != strconv.Itoa(next) {
+				t.Fatalf("part %d has %s, want %d", part, l.Cells[0], next)
+			}
+			next++
+		}
+		if !strings.Contains(m.Heading, "01, 02/2026-SCT/BS, tháng 2 năm 2026, phần "+strconv.Itoa(part)+"/3") ||
+			(len(m.End.Lines) > 0) != (part == 3) {
+			t.Errorf("part %d is headed %q, and ends with %v", part, m.Heading, m.End.Lines)
+		}
+	}
+	if next != 111 {
+		t.Errorf("the parts end before %d", next)
+	}
+}
