@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
@@ -27,8 +28,7 @@ type program struct {
 	handler http.Handler
 	key     apikey.Key
 	secret  string
-	paths   map[string]any
-	schemas *jsonschema.Compiler
+	*description
 }
 
 // newProgram makes a key that may do all but decide. The changes narrow it.
@@ -40,17 +40,46 @@ func newProgram(p *officetest.Province, at directory.OfficeCode, changes ...func
 	for _, change := range changes {
 		change(&terms)
 	}
-	g := &program{t: p.T, node: p.Offices[at], schemas: jsonschema.NewCompiler()}
+	g := &program{t: p.T, node: p.Offices[at]}
 	var err error
 	g.key, g.secret, err = g.node.Keys.Make(p.T.Context(), p.Admin(at), terms)
 	officetest.Must(p.T, err)
 	g.connect()
-	document := officetest.MustOf(jsonschema.UnmarshalJSON(g.raw("GET", "/openapi.json", "").Body))
-	closeObjects(document)
-	g.paths = document.(object)["paths"].(object)
-	g.schemas.AssertFormat()
-	officetest.Must(p.T, g.schemas.AddResource("urn:document", document))
+	g.description = descriptionOf(p.T, g.raw("GET", "/openapi.json", "").Body.String())
 	return g
+}
+
+// description is a parsed OpenAPI document. Tests share it, so that each of its schemas is compiled once.
+type description struct {
+	paths   object
+	schemas *jsonschema.Compiler
+}
+
+var (
+	descriptions   = map[string]*description{} // by their text
+	descriptionsMu sync.Mutex                  // also guards their compilers
+)
+
+func descriptionOf(t *testing.T, text string) *description {
+	descriptionsMu.Lock()
+	defer descriptionsMu.Unlock()
+
+	if descriptions[text] == nil {
+		document := officetest.MustOf(jsonschema.UnmarshalJSON(strings.NewReader(text)))
+		closeObjects(document)
+
+		d := &description{paths: document.(object)["paths"].(object), schemas: jsonschema.NewCompiler()}
+		d.schemas.AssertFormat()
+		officetest.Must(t, d.schemas.AddResource("urn:document", document))
+		descriptions[text] = d
+	}
+	return descriptions[text]
+}
+
+func (d *description) schemaOf(content string) (*jsonschema.Schema, error) {
+	descriptionsMu.Lock()
+	defer descriptionsMu.Unlock()
+	return d.schemas.Compile("urn:document#" + content + "/schema")
 }
 
 // closeObjects makes a member that the document does not describe a fault.
@@ -121,7 +150,7 @@ func escaped(s string) string { return url.PathEscape(strings.ReplaceAll(s, "/",
 
 func (g *program) holds(content string, text []byte) {
 	g.t.Helper()
-	s, err := g.schemas.Compile("urn:document#" + content + "/schema")
+	s, err := g.schemaOf(content)
 	if err == nil {
 		err = s.Validate(officetest.MustOf(jsonschema.UnmarshalJSON(bytes.NewReader(text))))
 	}

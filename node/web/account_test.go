@@ -11,6 +11,7 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/internal/site"
 	"motcua/node/people"
@@ -47,7 +48,7 @@ func (n *node) background(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan struct{})
 	go func() { defer close(done); n.Background(ctx) }()
-	t.Cleanup(func() { stop(); <-done })
+	testenv.Cleanup(t, func() { stop(); <-done })
 }
 
 // enrol adds an authenticator at the page that says so, and returns its secret and the recovery codes.

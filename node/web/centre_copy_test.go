@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/office/officetest"
 )
 
@@ -41,7 +42,7 @@ func TestAnotherPortalLeadsToTheCentreWhileTheOfficeIsOff(t *testing.T) {
 	tables := n.tables(nil)
 	tables.Offices = withPortals{p.tables()}
 	server := httptest.NewServer(officetest.MustOf(New(n.Office, tables)))
-	t.Cleanup(server.Close)
+	testenv.Cleanup(t, server.Close)
 	citizen.base = server.URL
 
 	for _, off := range []bool{false, true} {

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"motcua/crypto/identity"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/directory/khanhhoa"
@@ -69,7 +70,7 @@ const (
 func (w *entranceWorld) tcp(host int) (net.Listener, string) {
 	l, err := net.Listen("tcp", fmt.Sprintf("127.0.0.%d:0", host))
 	must(w.t, err)
-	w.t.Cleanup(func() { l.Close() })
+	testenv.Cleanup(w.t, func() { l.Close() })
 	return l, "http://" + l.Addr().String()
 }
 
@@ -90,7 +91,7 @@ func (w *entranceWorld) run(run func(context.Context) error, ready <-chan struct
 		close(done)
 	}
 	stop = sync.OnceFunc(func() { cancel(); <-done })
-	w.t.Cleanup(stop)
+	testenv.Cleanup(w.t, stop)
 	return stop
 }
 

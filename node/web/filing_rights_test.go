@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/internal/feature/mandate"
 	"motcua/node/internal/feature/reuse"
 	"motcua/node/notice"
@@ -19,7 +20,7 @@ import (
 func (n *node) sendsSMS(t *testing.T) <-chan mailbox.Message {
 	sent := make(chan mailbox.Message, 10)
 	gateway := httptest.NewServer(&mailbox.Box{Take: func(m mailbox.Message) error { sent <- m; return nil }})
-	t.Cleanup(gateway.Close)
+	testenv.Cleanup(t, gateway.Close)
 	post := &notice.Post{Hasty: true}
 	post.Set(notice.Settings{SMS: &notice.Gateway{URL: gateway.URL}})
 	n.carriedBy(t, post)
@@ -29,7 +30,7 @@ func (n *node) sendsSMS(t *testing.T) <-chan mailbox.Message {
 func (n *node) carriedBy(t *testing.T, c notify.Carrier) {
 	n.Notifier.Carrier = c
 	pages := httptest.NewServer(officetest.MustOf(n.p.pagesOf(n)))
-	t.Cleanup(pages.Close)
+	testenv.Cleanup(t, pages.Close)
 	n.url = pages.URL
 }
 

@@ -3,6 +3,8 @@ package web
 import (
 	"net/http"
 	"testing"
+
+	"motcua/crypto/testdata/testenv"
 )
 
 // connections is the pool that the browsers and offices of all tests share.
@@ -12,5 +14,5 @@ func TestMain(m *testing.M) {
 	// An httptest.Server that ends closes all idle connections of the default transport. That can break a parallel
 	// test's request whose response has no body, so the wrapper hides the method.
 	http.DefaultTransport = struct{ http.RoundTripper }{connections}
-	m.Run()
+	testenv.RunWithFewCollections(m)
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/bridge"
 	"motcua/node/credit"
@@ -35,7 +36,7 @@ func joinNation(t *testing.T) joined {
 		[{"procedure": "1.001193", "system": "Hệ thống hộ tịch", "url": "https://hotich.example.vn"}]}`)})
 	nation := nationmock.New(nationmock.Config{Secret: "s3cret", Now: p.clock})
 	server, secret := httptest.NewServer(nation), filepath.Join(t.TempDir(), "secret")
-	t.Cleanup(server.Close)
+	testenv.Cleanup(t, server.Close)
 	must(t, os.WriteFile(secret, []byte("s3cret"), 0o600))
 	j, b := joined{p, nation, p.nodes[commune].officer(t, "xa"), server.URL}, &p.nodes[district].Bridge
 	j.desk.get("/en/desk/national").sees("has no connection")

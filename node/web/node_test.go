@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"motcua/crypto/identity"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/directorytest"
 	"motcua/directory/health"
@@ -48,7 +49,7 @@ func (p *province) addPages(code directory.OfficeCode) {
 		n.pages().ServeHTTP(w, r)
 	}))
 	n.url = server.URL
-	t.Cleanup(func() {
+	testenv.Cleanup(t, func() {
 		server.Close()
 		n.checkAllDeclared(t)
 	})

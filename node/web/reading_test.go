@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"motcua/crypto/job"
+	"motcua/crypto/testdata/testenv"
 	"motcua/node/internal/reading/ocr/ocrtest"
 	"motcua/node/internal/reading/textlayer"
 	"motcua/node/office/officetest"
@@ -49,7 +50,7 @@ func readingDesk(t *testing.T) (p *province, r *reader, desk *browser, at string
 	tables := n.tables(r)
 	tables.OCR = readerFinder{r}
 	pages := httptest.NewServer(officetest.MustOf(New(n.Office, tables)))
-	t.Cleanup(pages.Close)
+	testenv.Cleanup(t, pages.Close)
 	n.url = pages.URL
 	r.work()
 	desk = n.officer(t, "xa").link("/desk/counter")

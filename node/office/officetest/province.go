@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"motcua/crypto/identity"
+	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/internal/testsetup"
 	"motcua/node/notice"
@@ -121,7 +122,7 @@ func (p *Province) Enrol(c directory.OfficeCode) {
 	p.Book.Add(replication.Name(c), "", id.Public())
 	p.Offices[c] = n
 	n.Open(c)
-	p.T.Cleanup(n.Close)
+	testenv.Cleanup(p.T, n.Close)
 }
 
 // CloseOffices has offices close in favour of others at the end of the month, and lets the day come.

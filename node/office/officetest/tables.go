@@ -2,6 +2,7 @@ package officetest
 
 import (
 	"slices"
+	"sync"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -58,8 +59,8 @@ func (d Tables) Office(c directory.OfficeCode) (directory.Office, bool) {
 	return directory.Office{}, false
 }
 
-// fewOffices returns the offices of a province that is not a full one.
-func fewOffices() []directory.Office {
+// fewOffices returns the offices of a province that is not a full one. All provinces share them.
+var fewOffices = sync.OnceValue(func() []directory.Office {
 	name := func(s string) []directory.Named { return []directory.Named{{Text: directory.Text{VI: s}}} }
 	return []directory.Office{
 		{Code: "H32", Level: "province", Names: name("UBND tỉnh Khánh Hòa")},
@@ -70,7 +71,7 @@ func fewOffices() []directory.Office {
 		{Code: Successor, Level: "commune", Parent: "H32", Names: name("UBND phường Bắc Nha Trang")},
 		{Code: Island, Level: "commune", Parent: "H32.576", Names: name("UBND xã Song Tử Tây")},
 	}
-}
+})
 
 // withMergers returns an office with what Closed and Reopened say about it.
 func (p *Province) withMergers(o directory.Office) directory.Office {

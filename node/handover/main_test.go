@@ -1,0 +1,9 @@
+package handover_test
+
+import (
+	"testing"
+
+	"motcua/crypto/testdata/testenv"
+)
+
+func TestMain(m *testing.M) { testenv.RunWithFewCollections(m) }

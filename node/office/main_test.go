@@ -1,0 +1,13 @@
+//go:build !e2e
+
+// A test with the tag e2e measures memory.
+
+package office_test
+
+import (
+	"testing"
+
+	"motcua/crypto/testdata/testenv"
+)
+
+func TestMain(m *testing.M) { testenv.RunWithFewCollections(m) }
