@@ -1,7 +1,5 @@
 //go:build !e2e
 
-// A test with the tag e2e measures memory.
-
 package intake_test
 
 import (
@@ -10,4 +8,4 @@ import (
 	"motcua/crypto/testdata/testenv"
 )
 
-func TestMain(m *testing.M) { testenv.RunWithFewCollections(m) }
+func TestMain(m *testing.M) { testenv.RunQuick(m) }

@@ -1,3 +1,5 @@
+//go:build !e2e
+
 package results_test
 
 import (
@@ -6,4 +8,4 @@ import (
 	"motcua/crypto/testdata/testenv"
 )
 
-func TestMain(m *testing.M) { testenv.RunWithFewCollections(m) }
+func TestMain(m *testing.M) { testenv.RunQuick(m) }

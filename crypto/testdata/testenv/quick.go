@@ -1,0 +1,61 @@
+package testenv
+
+import (
+	"flag"
+	"os"
+	"runtime"
+	"testing"
+
+	"motcua/crypto/disk"
+)
+
+const (
+	// ballastBytes is how much more garbage may gather between two collections.
+	ballastBytes = 256 << 20
+
+	// memoryFolder is where Linux has a file system in memory. It is used only if it has minMemoryFree bytes.
+	memoryFolder  = "/dev/shm"
+	minMemoryFree = 4 << 30
+)
+
+// RunQuick is the body of TestMain for quick tests that make much garbage or open many offices. Put it behind the tag
+// !e2e: it does not suit tests that measure memory or start programs. It leaves benchmarks and long runs alone.
+//
+// Unless GOGC is set, a ballast makes the collector run less often. Nothing touches its pages. A higher GOGC would do
+// the same, but multiply the memory of all tests that run at once.
+//
+// Unless TMPDIR is set, temporary files are kept in memory where that is possible, as in the gate.
+func RunQuick(m *testing.M) {
+	flag.Parse()
+	if Long() || flag.Lookup("test.bench").Value.String() != "" {
+		m.Run()
+		return
+	}
+
+	if os.Getenv("GOGC") == "" {
+		defer runtime.KeepAlive(make([]byte, ballastBytes))
+	}
+	if os.Getenv("TMPDIR") == "" && memoryFolderIsUsable() {
+		os.Setenv("TMPDIR", memoryFolder) // it fails only for an invalid name
+	}
+	m.Run()
+}
+
+func memoryFolderIsUsable() bool {
+	free, err := disk.Free(memoryFolder)
+	if runtime.GOOS != "linux" || err != nil || free < minMemoryFree {
+		return false
+	}
+
+	probe, err := os.MkdirTemp(memoryFolder, "motcua")
+	return err == nil && os.Remove(probe) == nil
+}
+
+// Cleanup is t.Cleanup for a function that reaches much memory, such as an office. Package testing holds the cleanups
+// of a parallel test until all tests have ended; this one lets go of f once it has run.
+func Cleanup(t testing.TB, f func()) {
+	t.Cleanup(func() {
+		f()
+		f = nil
+	})
+}
