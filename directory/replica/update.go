@@ -154,6 +154,12 @@ func nextSteps(
 	if err != nil {
 		return nil
 	}
+
+	// A step to a body of mostly other bytes takes long to find, and is too large to keep.
+	if len(next) > 2*len(old)+edition.MaxStep {
+		return nil
+	}
+
 	all := append(have[:len(have):len(have)], edition.NewStep(before.Number, old, now.Number, next))
 	size := 0
 	for i := len(all) - 1; i >= 0; i-- {
