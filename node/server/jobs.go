@@ -28,13 +28,13 @@ func (n *Server) runJobs(ctx context.Context, claim *seat.Claim) error {
 		n.upkeep.AwaitRefill(ctx) // acts wait for the office's jobs
 		late.Go(func() { n.runFeatureJobs(ctx) })
 		n.awaitPages(ctx) // destruction and hand-over must know the tables that features declare
-		n.jobs.Run(ctx, n.office.Jobs()...)
+		n.jobs.Run(ctx, n.holdBack(n.office.Jobs())...)
 	})
 	late.Go(func() {
 		claim.Await(ctx) // a second machine must not draw the post to itself
 		n.jobs.Run(ctx, n.follower.PlaceJob(n.enrolment.Office, n.enrolment.Addr, n.enrolment.Portal))
 	})
-	n.jobs.Run(ctx, slices.Concat(sending, relaying, n.ownJobs())...)
+	n.jobs.Run(ctx, slices.Concat(sending, relaying, n.holdBack(n.ownJobs()))...)
 	return nil
 }
 
@@ -64,7 +64,32 @@ func (n *Server) runFeatureJobs(ctx context.Context) {
 	if jobs == nil {
 		jobs = n.office.FeatureJobs()
 	}
-	n.jobs.Run(ctx, jobs...)
+	n.jobs.Run(ctx, n.holdBack(jobs)...)
+}
+
+// holdBack makes the jobs that [Config.CatchUp] names wait for it, in place of their delay.
+func (n *Server) holdBack(jobs []job.Job) []job.Job {
+	if n.cfg.CatchUp == nil {
+		return jobs
+	}
+
+	for i, j := range jobs {
+		if !slices.Contains([]string{"backup/stream", "copies/centre", "reading/pages"}, j.Name) {
+			continue
+		}
+		jobs[i].Delay = 0
+		jobs[i].Start = func(ctx context.Context) (err error) {
+			if j.Start != nil { // first, because actions wait for the backup's
+				err = j.Start(ctx)
+			}
+			select {
+			case <-n.cfg.CatchUp:
+			case <-ctx.Done():
+			}
+			return err
+		}
+	}
+	return jobs
 }
 
 // ownJobs look after the node itself.

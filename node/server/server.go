@@ -63,6 +63,9 @@ type Config struct {
 	Addr, Portal string
 	// Program and Release are the path and the semantic version of the program, for updates.
 	Program, Release string
+	// CatchUp holds back the backup, the centre's copies and the reading of scans until it is closed. It is for a
+	// simulation that fills a new office. Leave it nil for a real one.
+	CatchUp <-chan struct{}
 	// Version of the program, told to peers.
 	Version string
 	Now     func() time.Time // the machine's clock; default time.Now
