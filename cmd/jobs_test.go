@@ -43,6 +43,7 @@ var ownLoops = map[string]string{
 	"cmd/export":                      "a command works in the foreground, and prints how it goes",
 	"cmd/internal/hostcmd/orders.go":  "a command waits for its result",
 	"cmd/internal/pilot/wait.go":      "a command waits for its result",
+	"cmd/internal/retry":              "the start of a demo waits for one answer",
 	"cmd/receiver":                    "it is an example for other programs",
 	"cmd/motcua/directory_members.go": "a command waits for its result",
 	"cmd/internal/cli/terminal.go":    "a command redraws its screen",

@@ -49,7 +49,7 @@ func (b *Bare) found(ctx context.Context, o Options, offices int) error {
 		return err
 	}
 	b.Plan.Offices = all[:1] // the others share one password: hashing 500 would take longer than all the rest
-	errCentre := f.province(ctx)
+	errCentre := f.province(ctx, f.tables())
 	b.Plan.Offices = all
 	verifier, errHash := session.NewPasswords(1).Hash(ctx, b.Password)
 	tool, err := admin.NewClient(b.folder(b.Plan.Servers[0].Name))
@@ -57,7 +57,7 @@ func (b *Bare) found(ctx context.Context, o Options, offices int) error {
 		return err
 	}
 	return inTurns(all[1:], 12, func(o OfficePlan) error { // the directory serves few strangers of one address
-		return cmp.Or(addStaff(ctx, tool, o, verifier), f.enrol(ctx, tool, o))
+		return cmp.Or(addStaff(ctx, tool, o, verifier), f.enrol(ctx, o))
 	})
 }
 

@@ -3,6 +3,7 @@ package province
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -206,27 +207,47 @@ func GetStatus(ctx context.Context, dir string) (Status, error) {
 	return s, c.Get(ctx, "/status", &s)
 }
 
-// Ask returns a client of the demo running in dir, or, with no dir, of the one this user started last.
+// Ask returns a client of the demo running in dir, or, with no dir, of the one this user started last. It fails while
+// that demo is starting.
 func Ask(dir string) (*admin.Client, error) {
-	if dir != "" {
-		return answering(dir)
+	if dir == "" {
+		return askLast()
 	}
+
+	c, err := answering(dir)
+	if err != nil && isStarting(dir) {
+		return nil, errStarting
+	}
+	return c, err
+}
+
+// askLast prefers a demo that is ready to one that is starting.
+func askLast() (*admin.Client, error) {
 	notices, err := filepath.Glob(filepath.Join(noticeFolder(), "*"))
 	if err != nil {
 		return nil, err
 	}
 	slices.SortFunc(notices, func(a, b string) int { return cmp.Compare(noticeTime(b), noticeTime(a)) })
+
+	whyNone := errors.New("no demo is running; start one with: motcua demo")
 	for _, n := range notices {
 		b, err := os.ReadFile(n)
-		if err != nil {
+		dir := strings.TrimSpace(string(b))
+		if err != nil || dir == "" {
 			continue
 		}
-		if c, err := answering(strings.TrimSpace(string(b))); err == nil {
+
+		c, err := Ask(dir)
+		switch {
+		case err == nil:
 			return c, nil
+		case errors.Is(err, errStarting), errors.Is(err, context.DeadlineExceeded):
+			whyNone = err
+		default:
+			os.Remove(n) // left by a demo that was killed
 		}
-		os.Remove(n) // left by a demo that was killed
 	}
-	return nil, errors.New("no demo is running; start one with: motcua demo")
+	return nil, whyNone
 }
 
 func answering(dir string) (*admin.Client, error) {
@@ -254,7 +275,7 @@ func noticeTime(path string) int64 {
 
 // announce leaves the notice and returns what takes it away again.
 func announce(dir string) (func(), error) {
-	path := filepath.Join(noticeFolder(), fmt.Sprint(os.Getpid()))
+	path := filepath.Join(noticeFolder(), rand.Text())
 	if err := os.MkdirAll(noticeFolder(), 0o700); err != nil {
 		return nil, fmt.Errorf("tell other terminals where the demo is: %w", err)
 	}

@@ -16,6 +16,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/child"
+	"motcua/cmd/internal/retry"
 	"motcua/crypto/disk"
 	"motcua/directory"
 	"motcua/directory/folder"
@@ -25,9 +26,9 @@ import (
 // DefaultPort is where the ports of a demo begin: directory servers from it, offices from ten above it.
 const DefaultPort = 8600
 
-// Bounds on how long a server may take. A first start founds the province, a later one replays what it holds.
+// Bounds on how long a server may take. All servers of a demo start at once, perhaps on a busy machine.
 const (
-	startTimeout = 30 * time.Second
+	startTimeout = 3 * time.Minute
 	againTimeout = 5 * time.Second
 	stopGrace    = 10 * time.Second
 )
@@ -79,7 +80,14 @@ type process struct {
 // Start founds or resumes a province and returns when every office answers. On an error nothing keeps running.
 func Start(ctx context.Context, o Options) (*Demo, error) {
 	d := &Demo{dir: o.Dir, stage: o.Stage, procs: map[string]*process{}}
-	if err := d.start(ctx, o); err != nil {
+	unmark, err := d.prepare(o)
+	if err != nil {
+		d.Close()
+		return nil, err
+	}
+	defer unmark()
+
+	if err := d.start(ctx); err != nil {
 		d.Close()
 		if d.founding {
 			d.empty()
@@ -92,32 +100,33 @@ func Start(ctx context.Context, o Options) (*Demo, error) {
 	return d, nil
 }
 
-// empty removes what an unfinished founding left in the folder, which was empty before.
-func (d *Demo) empty() {
-	entries, _ := os.ReadDir(d.dir)
-	for _, e := range entries {
-		os.RemoveAll(filepath.Join(d.dir, e.Name()))
-	}
-}
-
-func (d *Demo) start(ctx context.Context, o Options) error {
+// prepare checks the folder and the ports, and marks the demo as starting. It starts no server.
+func (d *Demo) prepare(o Options) (unmark func(), err error) {
 	fresh, err := d.openFolder(o)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := d.portsFree(); err != nil {
-		return err
+		return nil, err
 	}
 	if err := d.pathsFit(); err != nil {
-		return err
+		return nil, err
 	}
+
 	d.addProcesses(o)
 	d.founding = fresh
+	if fresh {
+		d.empty()
+	}
+	return d.markStarting()
+}
+
+func (d *Demo) start(ctx context.Context) error {
 	if err := d.makeScanFolders(); err != nil {
 		return err
 	}
 	f := founder{demo: d}
-	if fresh {
+	if d.founding {
 		if err := f.directory(); err != nil {
 			return err
 		}
@@ -125,11 +134,12 @@ func (d *Demo) start(ctx context.Context, o Options) error {
 	if err := d.startAll(d.serverNames()); err != nil {
 		return err
 	}
-	if fresh {
-		if err := f.province(ctx); err != nil {
+	if d.founding {
+		if err := f.province(ctx, withFewProcedures(f.tables())); err != nil {
 			return err
 		}
 	}
+
 	if err := d.openSigners(f.made); err != nil {
 		return err
 	}
@@ -139,20 +149,33 @@ func (d *Demo) start(ctx context.Context, o Options) error {
 	if err := d.nameIdentity(ctx); err != nil {
 		return err
 	}
+	if d.founding {
+		if err := f.catalogue(ctx); err != nil {
+			return err
+		}
+	}
+
 	if err := d.startAll(d.officeNames()); err != nil {
 		return err
+	}
+	if d.founding {
+		if err := f.awaitCatalogue(ctx); err != nil {
+			return err
+		}
 	}
 	if err := d.openTaxOffice(ctx); err != nil {
 		return err
 	}
-	if fresh && d.stage != nil {
+
+	if d.founding && d.stage != nil {
 		if err := d.stage.Founded(ctx, d); err != nil {
 			return err
 		}
 	}
-	if err := cmp.Or(d.joinNation(ctx), d.openEntrance(ctx)); err != nil || !fresh {
+	if err := cmp.Or(d.joinNation(ctx), d.openEntrance(ctx)); err != nil || !d.founding {
 		return err
 	}
+
 	d.Accounts = f.logins
 	return d.jsonFile(planFile).Save(d.Plan) // last: a folder with a plan is a whole province
 }
@@ -171,7 +194,7 @@ func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 	if err := os.MkdirAll(d.dir, 0o700); err != nil {
 		return false, fmt.Errorf("demo folder: %w", err)
 	}
-	if _, err := Ask(d.dir); err == nil {
+	if _, err := Ask(d.dir); err == nil || errors.Is(err, errStarting) {
 		return false, fmt.Errorf(
 			"demo folder %s: a demo is running in it; stop that one first, or choose another --data", d.dir)
 	}
@@ -181,7 +204,7 @@ func (d *Demo) openFolder(o Options) (fresh bool, err error) {
 		if d.stage != nil && err == nil {
 			d.Plan.keepOffices(d.stage.Offices, o.Port)
 		}
-		return true, errors.Join(err, mustBeEmpty(d.dir))
+		return true, errors.Join(err, mustBeUnused(d.dir))
 	}
 	if err != nil {
 		return false, fmt.Errorf("demo folder: %w", err)
@@ -209,18 +232,6 @@ func (d *Demo) pathsFit() error {
 		if _, err := admin.NewClient(d.folder(name)); err != nil {
 			return err
 		}
-	}
-	return nil
-}
-
-func mustBeEmpty(dir string) error {
-	entries, err := os.ReadDir(dir)
-	if err != nil {
-		return fmt.Errorf("demo folder: %w", err)
-	}
-	if len(entries) > 0 {
-		return fmt.Errorf("demo folder %s: it holds other files, or a demo that was interrupted while it was "+
-			"founded; empty it or choose another --data", dir)
 	}
 	return nil
 }
@@ -319,6 +330,20 @@ func (d *Demo) officeNames() []string {
 // startAll starts processes at the same time and joins their errors.
 func (d *Demo) startAll(names []string) error {
 	return each(names, func(n string) error { return d.procs[n].Start(startTimeout) })
+}
+
+// post sends a request that is safe to repeat to a server or an office, and repeats it while it gets no answer.
+func (d *Demo) post(ctx context.Context, name, path string, in, out any) error {
+	tool, err := admin.NewClient(d.folder(name))
+	if err != nil {
+		return err
+	}
+	return retry.Do(ctx, func() error { return tool.Post(ctx, path, in, out) })
+}
+
+// tellDirectory is [Demo.post] to the first directory server.
+func (d *Demo) tellDirectory(ctx context.Context, path string, in, out any) error {
+	return d.post(ctx, d.Plan.Servers[0].Name, path, in, out)
 }
 
 // each runs f for every name at once and joins the errors.

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"motcua/cmd/admin"
 	"motcua/cmd/builtin"
 	"motcua/cmd/ceremony"
+	"motcua/cmd/internal/retry"
 	"motcua/crypto/identity"
 	"motcua/crypto/recovery"
 	"motcua/directory"
@@ -28,9 +28,10 @@ type Login struct {
 
 // founder makes a province out of nothing, by the steps that province IT takes.
 type founder struct {
-	demo   *Demo
-	logins []Login
-	made   []directory.Account
+	demo    *Demo
+	logins  []Login
+	made    []directory.Account
+	edition uint64 // the first with all procedures
 }
 
 // directory makes the servers' identities and the genesis they share.
@@ -96,32 +97,30 @@ func (f *founder) backupKey(ctx context.Context) error {
 		return err
 	}
 	return each(f.demo.serverNames(), func(name string) error {
-		tool, err := admin.NewClient(f.demo.folder(name))
-		if err != nil {
-			return err
-		}
-		return tool.Post(ctx, "/backup-key", server.BackupKeyRequest{Record: b}, nil)
+		return f.demo.post(ctx, name, "/backup-key", server.BackupKeyRequest{Record: b}, nil)
 	})
 }
 
-// province publishes the tables, enrols every office and makes the accounts, all at the running directory.
-func (f *founder) province(ctx context.Context) error {
-	tool, err := admin.NewClient(f.demo.folder(f.demo.Plan.Servers[0].Name))
-	if err != nil {
-		return err
-	}
+// tables are the public tables with which the province is founded.
+func (f *founder) tables() server.Publication {
 	tables := builtin.TablesOf(f.demo.Plan.State)
 	tables.Offices = withPhones(tables.Offices)
 	if entrance := f.demo.Plan.Entrance; entrance != "" {
 		body := fmt.Appendf(nil, `{"address":%q}`, entrance)
 		tables.Annexes = append(tables.Annexes, directory.Annex{Name: front.Annex, Body: body})
 	}
-	if err := tool.Post(ctx, "/publish", tables, nil); err != nil {
+	return tables
+}
+
+// province publishes tables, enrols every office and makes the accounts, all at the running directory.
+func (f *founder) province(ctx context.Context, tables server.Publication) error {
+	if err := f.demo.tellDirectory(ctx, "/publish", tables, nil); err != nil {
 		return fmt.Errorf("publish the province's tables: %w", err)
 	}
 	if err := f.backupKey(ctx); err != nil {
 		return fmt.Errorf("publish the key for backups: %w", err)
 	}
+
 	accounts, err := f.accounts(ctx)
 	if err != nil {
 		return err
@@ -129,29 +128,33 @@ func (f *founder) province(ctx context.Context) error {
 	for _, a := range accounts {
 		f.made = append(f.made, a.Account)
 	}
-	if err := each(accounts,
-		func(q server.AccountRequest) error { return tool.Post(ctx, "/account", q, nil) }); err != nil {
+	err = each(accounts, func(q server.AccountRequest) error { return f.demo.tellDirectory(ctx, "/account", q, nil) })
+	if err != nil {
 		return fmt.Errorf("make accounts: %w", err)
 	}
-	return each(f.demo.Plan.Offices, func(o OfficePlan) error { return f.enrol(ctx, tool, o) })
+
+	return each(f.demo.Plan.Offices, func(o OfficePlan) error { return f.enrol(ctx, o) })
 }
 
 // enrol makes one office's node with a token, as `motcua node enrol` does.
-func (f *founder) enrol(ctx context.Context, tool *admin.Client, o OfficePlan) error {
+func (f *founder) enrol(ctx context.Context, o OfficePlan) error {
 	var t server.TokenAnswer
-	if err := tool.Post(ctx, "/token", server.TokenRequest{Office: o.Code, Hours: 1}, &t); err != nil {
+	if err := f.demo.tellDirectory(ctx, "/token", server.TokenRequest{Office: o.Code, Hours: 1}, &t); err != nil {
 		return fmt.Errorf("token for %s: %w", o.Code, err)
 	}
 	token, err := directory.ParseToken(t.Token)
 	if err != nil {
 		return err
 	}
-	conn, err := net.ListenPacket("udp", "127.0.0.1:0")
-	if err != nil {
-		return err
-	}
-	return node.Enrol(ctx, node.Enrolment{
-		Dir: f.demo.folder(string(o.Code)), Conn: conn, Token: token, Addr: o.Addr, Portal: o.Portal(),
+
+	return retry.Do(ctx, func() error {
+		conn, err := net.ListenPacket("udp", "127.0.0.1:0")
+		if err != nil {
+			return err
+		}
+		return node.Enrol(ctx, node.Enrolment{
+			Dir: f.demo.folder(string(o.Code)), Conn: conn, Token: token, Addr: o.Addr, Portal: o.Portal(),
+		})
 	})
 }
 

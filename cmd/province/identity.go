@@ -9,7 +9,6 @@ import (
 	"net/netip"
 	"time"
 
-	"motcua/cmd/admin"
 	"motcua/directory"
 	dirserver "motcua/directory/server"
 	"motcua/node/front"
@@ -59,21 +58,11 @@ func (n *Nation) mountIdentity(secret string, now func() time.Time) error {
 
 // nameIdentity has the directory believe the mock's tokens. That of an old folder must raise its level first.
 func (d *Demo) nameIdentity(ctx context.Context) error {
-	tool, err := admin.NewClient(d.folder(d.Plan.Servers[0].Name))
-	if err != nil {
-		return err
-	}
-
 	named := dirserver.Publication{Annexes: []directory.Annex{openid.Annex(d.Nation.Identity())}}
-	for deadline := time.Now().Add(startTimeout); ; time.Sleep(200 * time.Millisecond) {
-		err := tool.Post(ctx, "/publish", named, nil)
-		if err == nil {
-			return nil
-		}
-		if ctx.Err() != nil || time.Now().After(deadline) {
-			return fmt.Errorf("name the national identity: %w", err)
-		}
+	if err := d.tellDirectory(ctx, "/publish", named, nil); err != nil {
+		return fmt.Errorf("name the national identity: %w", err)
 	}
+	return nil
 }
 
 // openEntrance connects every office to the national identity, and opens the province's one address: two ports before
@@ -99,10 +88,6 @@ func (d *Demo) openEntrance(ctx context.Context) error {
 	d.Address, d.letterbox = cmp.Or(d.Plan.Entrance, "http://"+l.Addr().String()), append(d.letterbox, l)
 	go door.Serve(l) // it ends with its listener
 	return each(d.officeNames(), func(office string) error {
-		tool, err := admin.NewClient(d.folder(office))
-		if err != nil {
-			return err
-		}
-		return tool.Post(ctx, "/identity", server.IdentityChange{Service: new(d.Nation.Identity())}, nil)
+		return d.post(ctx, office, "/identity", server.IdentityChange{Service: new(d.Nation.Identity())}, nil)
 	})
 }

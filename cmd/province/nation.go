@@ -15,7 +15,6 @@ import (
 	"slices"
 	"time"
 
-	"motcua/cmd/admin"
 	"motcua/directory/khanhhoa"
 	"motcua/node/bridge"
 	"motcua/node/credit"
@@ -110,18 +109,18 @@ func (d *Demo) joinNation(ctx context.Context) error {
 		URL: n.URL + nationmock.AdapterPath, Secret: n.SecretFile, PushSecret: n.SecretFile, Mailbox: "on",
 	}}
 	return each(d.officeNames(), func(office string) error {
-		tool, err := admin.NewClient(d.folder(office))
-		if err != nil {
+		bank := credit.Gateway{URL: n.URL + nationmock.BankPath, Secret: n.SecretFile}
+		if err := d.post(ctx, office, "/bank", bank, nil); err != nil {
 			return err
 		}
+
 		var now bridge.Differences
-		err = cmp.Or(tool.Post(ctx, "/bridge", server.BridgeOrder{}, &now),
-			tool.Post(ctx, "/bank", credit.Gateway{URL: n.URL + nationmock.BankPath, Secret: n.SecretFile}, nil))
+		err := d.post(ctx, office, "/bridge", server.BridgeOrder{}, &now)
 		if err != nil || now.Bridge != office {
 			return err
 		}
 		i := slices.IndexFunc(d.Plan.Offices, func(o OfficePlan) bool { return string(o.Code) == office })
 		n.PushTo(d.Plan.Offices[i].Portal(), nil)
-		return tool.Post(ctx, "/bridge", server.BridgeOrder{Connect: &s}, nil)
+		return d.post(ctx, office, "/bridge", server.BridgeOrder{Connect: &s}, nil)
 	})
 }
