@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/cmd/internal/retry"
 	"motcua/cmd/province"
 	"motcua/directory"
 	dirserver "motcua/directory/server"
@@ -82,9 +83,9 @@ func Playing(part Part) Person {
 	return cast[slices.IndexFunc(cast, func(p Person) bool { return p.Part == part })]
 }
 
-// titleOf is what stands above the signature of somebody in the cast. A deputy signs for the head: Decree
+// TitleOf is what stands above the signature of somebody in the cast. A deputy signs for the head: Decree
 // 30/2020/NĐ-CP, article 13 and annex I.
-func titleOf(name string) string {
+func TitleOf(name string) string {
 	cast := Cast()
 	title := strings.ToUpper(cast[slices.IndexFunc(cast, func(p Person) bool { return p.Name == name })].Title)
 	if head, isDeputy := strings.CutPrefix(title, "PHÓ "); isDeputy {
@@ -124,6 +125,7 @@ func (p Person) account(office directory.OfficeCode) directory.Account {
 
 // accounts are those of the cast. They share one password: a hash for each would take seconds.
 func (t *Tour) accounts(ctx context.Context, plan province.Plan) (out []dirserver.AccountRequest, err error) {
+	t.begin(EnrolOffices)
 	t.kept.Password, t.kept.Accounts = session.FirstPassword(), map[string]directory.AccountID{}
 	if t.verifier, err = session.NewPasswords(1).Hash(ctx, t.kept.Password); err != nil {
 		return nil, err
@@ -159,23 +161,11 @@ func (t *Tour) addFactors(ctx context.Context) error {
 		if p.Part == Citizen || p.Part == Clerk || p.Part == Specialist {
 			continue
 		}
-		if err := patiently(func() error { return t.addFactor(ctx, p) }); err != nil {
+		if err := retry.Do(ctx, func() error { return t.addFactor(ctx, p) }); err != nil {
 			return fmt.Errorf("second factor of %s: %w", p.Login, err)
 		}
 	}
 	return nil
-}
-
-// patiently repeats a request that the directory did not answer in time, as happens on a busy machine.
-func patiently(ask func() error) (err error) {
-	const attempts = 5
-	for range attempts {
-		err = ask()
-		if err == nil || directory.CodeOf(err) != directory.NoLeader {
-			break
-		}
-	}
-	return err
 }
 
 func (t *Tour) addFactor(ctx context.Context, p Person) error {

@@ -8,6 +8,9 @@
 // All of them read one [Clock]. The province is founded three months ago, and the clock then skips from act to act.
 // At last it follows the real time. It can be moved forward, and never back.
 //
+// While the history is made, the nodes hold back their backups, the centre's copies and the reading of scans. The tour
+// is ready when the first two have caught up. So an office's backup begins on the day on which the tour was started.
+//
 // # What is in it
 //
 // Seven offices run: the communes Diên Khánh, Nha Trang and Trường Sa, the provincial centre, the departments for
@@ -35,4 +38,6 @@
 // Timers keep their real pace when the clock skips; only [Tour.Forward] hurries the jobs. The mock of the National
 // Portal gets the history in the first minute after the start. Fees that the catalogue leaves to the province's
 // council are entered as nothing.
+//
+// The tests of this package and of history are in package dashboard, so that only one test program links the offices.
 package tour

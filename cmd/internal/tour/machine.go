@@ -202,9 +202,10 @@ func (t *Tour) officeMachine(o province.OfficePlan, dir, scanFolder string) prov
 		pages = nodepages.Of(nil)
 	}
 	m := &machine{name: o.Slug, dir: dir, open: func(log *slog.Logger) (daemon, error) {
+		t.begin(StartOffices)
 		return t.openNode(o, server.Config{
 			Dir: dir, Scans: scanFolder, Pages: pages, PhonePages: web.PhonesOnly,
-			Version: t.options.Version, Log: log, Now: t.Clock.Now,
+			Version: t.options.Version, Log: log, Now: t.Clock.Now, CatchUp: t.historyMade,
 		})
 	}}
 	t.nodes[o.Slug] = m

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"motcua/cmd/admin"
+	"motcua/cmd/internal/retry"
 	"motcua/cmd/internal/tour/history"
 	"motcua/directory"
 	dirserver "motcua/directory/server"
@@ -19,19 +20,19 @@ func (t *Tour) makeHistory(ctx context.Context) error {
 	tool, err := admin.NewClient(t.Folder(t.Plan.Servers[0].Name))
 	errs := []error{err}
 	office := func(slug string) *history.Office {
-		o, err := t.staffed(ctx, slug)
+		o, err := t.Staffed(ctx, slug)
 		errs = append(errs, err)
 		return o
 	}
 	account := func(part Part) directory.Account {
-		a, err := t.Account(ctx, Playing(part))
+		a, err := t.awaitAccount(ctx, Playing(part))
 		errs = append(errs, err)
 		return a
 	}
 	p := history.Province{
 		Home: office(Home), Ward: office(Ward), Island: office(Island),
 		Centre: office(Centre), Finance: office(Finance), Land: office(Land), Committee: office(Committee),
-		Citizen: account(Citizen), Steward: account(Second), SkipTo: t.Clock.skipTo, Progress: t.showProgress,
+		Citizen: account(Citizen), Steward: account(Second), SkipTo: t.Clock.skipTo, Progress: t.noteDay,
 		Password: t.Password(),
 		Register: func(ctx context.Context, a directory.Account) error {
 			return tool.Post(ctx, "/account", dirserver.AccountRequest{Account: a, Verifier: t.verifier}, nil)
@@ -47,17 +48,8 @@ func (t *Tour) makeHistory(ctx context.Context) error {
 	return nil
 }
 
-// showProgress prints a line for each eighth of the days.
-func (t *Tour) showProgress(day, days, dossiers int) {
-	const lines = 8
-	if day*lines/days > (day-1)*lines/days {
-		fmt.Fprintf(t.options.Progress, "  %s  day %2d of %d  %3d visits and filings\n",
-			t.Clock.Now().In(directory.Zone).Format("02/01/2006"), day, days, dossiers)
-	}
-}
-
-// staffed is an office with its part of the cast.
-func (t *Tour) staffed(ctx context.Context, slug string) (*history.Office, error) {
+// Staffed is an office with its part of the cast.
+func (t *Tour) Staffed(ctx context.Context, slug string) (*history.Office, error) {
 	n, err := t.Node(slug)
 	if err != nil {
 		return nil, err
@@ -74,7 +66,7 @@ func (t *Tour) staffed(ctx context.Context, slug string) (*history.Office, error
 	}
 	for _, p := range Cast() {
 		if list := staff[p.Part]; list != nil && p.Office == slug {
-			a, err := t.Account(ctx, p)
+			a, err := t.awaitAccount(ctx, p)
 			if err != nil {
 				return nil, err
 			}
@@ -82,6 +74,15 @@ func (t *Tour) staffed(ctx context.Context, slug string) (*history.Office, error
 		}
 	}
 	return o, nil
+}
+
+// awaitAccount is [Tour.Account] for an office that may have to ask a busy directory.
+func (t *Tour) awaitAccount(ctx context.Context, p Person) (a directory.Account, err error) {
+	err = retry.Do(ctx, func() (err error) {
+		a, err = t.Account(ctx, p)
+		return err
+	})
+	return a, err
 }
 
 // signIn returns a session of somebody who has shown the password, and the second factor if there is one.

@@ -6,11 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"maps"
+	"net/netip"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"sync"
 	"time"
@@ -53,7 +52,7 @@ type Options struct {
 	Progress io.Writer
 }
 
-// Tour is a running tour.
+// Tour is a province with its clock and its cast.
 type Tour struct {
 	*province.Demo
 	Clock Clock
@@ -64,6 +63,12 @@ type Tour struct {
 	saving   sync.Mutex
 	kept     kept
 	verifier string // of the password, during the founding
+	port     int    // the first
+	// historyMade is closed when the nodes may do the work that they hold back. It is nil in a tour that resumes.
+	historyMade chan struct{}
+
+	progressMu sync.Mutex
+	progress   Progress
 }
 
 // kept is what a tour remembers beside its province.
@@ -74,79 +79,116 @@ type kept struct {
 	Accounts map[string]directory.AccountID `json:"accounts"` // by login
 }
 
-const keptFile = "tour.json"
+// The files in a tour's folder. The province writes its plan last, when it is whole.
+const (
+	keptFile = "tour.json"
+	planFile = "demo.json"
+)
 
-func keptIn(dir string) folder.JSONFile {
+func fileIn(dir, name string) folder.JSONFile {
 	return folder.JSONFile{
-		Path: filepath.Join(dir, keptFile), Remedy: "use the program that made it, or another --data", Required: true,
+		Path: filepath.Join(dir, name), Remedy: "use the program that made it, or another --data", Required: true,
 	}
 }
 
-// IsIn tells whether a folder keeps a tour.
-func IsIn(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, keptFile))
+// IsIn tells whether a folder keeps a tour that was founded to the end.
+func IsIn(dir string) bool { return holds(dir, keptFile) && holds(dir, planFile) }
+
+func holds(dir, name string) bool {
+	_, err := os.Stat(filepath.Join(dir, name))
 	return dir != "" && err == nil
 }
 
-// pastDays is how long before today the province is founded.
-const pastDays = 92
+// PastDays is how long before today the province is founded.
+const PastDays = 92
 
-// foundingGC trades memory for time while the tour starts.
-const foundingGC = 250
-
-// Start founds a tour and makes its history, or resumes the one in the folder. On an error nothing keeps running.
+// Start is [Open] and [Tour.Start].
 func Start(ctx context.Context, o Options) (*Tour, error) {
-	o.Progress = cmp.Or(o.Progress, io.Discard)
-	t := &Tour{options: o, nodes: map[string]*machine{}}
-	if err := t.load(); err != nil {
+	t, err := Open(o)
+	if err != nil {
 		return nil, err
 	}
-	defer debug.SetGCPercent(debug.SetGCPercent(foundingGC))
+	if err := t.Start(ctx); err != nil {
+		return nil, err
+	}
+	return t, nil
+}
+
+// Open reads the tour in the folder, or plans one. It returns at once, and starts nothing.
+func Open(o Options) (*Tour, error) {
+	o.Progress = cmp.Or(o.Progress, io.Discard)
+	t := &Tour{options: o, nodes: map[string]*machine{}, progress: Progress{Step: StartDirectory}}
+	if IsIn(o.Dir) {
+		return t, t.load()
+	}
+	if holds(o.Dir, planFile) {
+		return nil, fmt.Errorf(
+			"demo folder %s: it holds a demo that is no tour; leave --tour out, or choose another --data", o.Dir)
+	}
+
+	t.port, t.kept.Seed = o.Port, o.Seed
+	if !o.Today.IsZero() {
+		t.kept.Ahead = time.Until(o.Today)
+	}
+	t.Clock.ahead.Store(int64(t.kept.Ahead - PastDays*24*time.Hour))
+	t.progress.Steps = []Step{StartDirectory, EnrolOffices, StartOffices, MakeHistory, CatchUp, Connect}
+	t.historyMade = make(chan struct{})
+	return t, nil
+}
+
+// load reads the tour in the folder, and sets the clock to where that has left it.
+func (t *Tour) load() error {
+	o := t.options
+	var plan province.Plan
+	if err := errors.Join(fileIn(o.Dir, keptFile).Load(&t.kept), fileIn(o.Dir, planFile).Load(&plan)); err != nil {
+		return fmt.Errorf("demo folder: %w", err)
+	}
+	if o.Seed != DefaultSeed && o.Seed != t.kept.Seed {
+		return fmt.Errorf("demo folder %s: this tour was made from the seed %d; "+
+			"leave --seed out, or choose another --data", o.Dir, t.kept.Seed)
+	}
+
+	if len(plan.Servers) > 0 { // the province refuses a plan of another format
+		first, _ := netip.ParseAddrPort(plan.Servers[0].Addr)
+		t.port = int(first.Port())
+	}
+	t.Clock.ahead.Store(int64(t.kept.Ahead))
+	t.progress.Steps = []Step{StartDirectory, StartOffices}
+	return nil
+}
+
+// Port is the first of the tour's ports. It is known before the start.
+func (t *Tour) Port() int { return t.port }
+
+// Start founds the tour and makes its history, or resumes it. Call it once. On an error nothing keeps running.
+func (t *Tour) Start(ctx context.Context) error {
+	o := t.options
+	if !IsIn(o.Dir) {
+		fmt.Fprintln(o.Progress, "Founding the province: its directory, its catalogue and its offices …")
+	}
+
 	d, err := province.Start(ctx, province.Options{
 		Dir: o.Dir, Port: o.Port, State: khanhhoa.TwoTiers,
 		Stage: &province.Stage{
 			Offices: []string{Centre, Finance, Land, Home, Ward, Island, Committee}, Now: t.Clock.Now,
-			Server: t.serverMachine, Office: t.officeMachine, Accounts: t.accounts, Title: titleOf,
+			Server: t.serverMachine, Office: t.officeMachine, Accounts: t.accounts, Title: TitleOf,
 			Founded: t.founded,
 		},
 	})
 	if err != nil {
-		return nil, err
+		t.updateProgress(func(p *Progress) { p.Err = err })
+		return err
 	}
-	t.Demo = d
-	return t, nil
-}
 
-// load sets the clock: where the tour in the folder has left it, or to the day of the founding.
-func (t *Tour) load() error {
-	o := t.options
-	if IsIn(o.Dir) {
-		if err := keptIn(o.Dir).Load(&t.kept); err != nil {
-			return fmt.Errorf("demo folder: %w", err)
-		}
-		if o.Seed != DefaultSeed && o.Seed != t.kept.Seed {
-			return fmt.Errorf("demo folder %s: this tour was made from the seed %d; "+
-				"leave --seed out, or choose another --data", o.Dir, t.kept.Seed)
-		}
-		t.Clock.ahead.Store(int64(t.kept.Ahead))
-		return nil
-	}
-	if _, err := os.Stat(filepath.Join(o.Dir, "demo.json")); o.Dir != "" && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("demo folder %s: it holds a demo that is no tour; leave --tour out, or choose another --data",
-			o.Dir)
-	}
-	t.kept.Seed = o.Seed
-	if !o.Today.IsZero() {
-		t.kept.Ahead = time.Until(o.Today)
-	}
-	t.Clock.ahead.Store(int64(t.kept.Ahead - pastDays*24*time.Hour))
-	fmt.Fprintln(o.Progress, "Founding the province: its directory, its catalogue and its offices …")
+	t.Demo = d
+	t.begin(Ready)
 	return nil
 }
 
 // founded makes the three months that lie behind a new tour.
 func (t *Tour) founded(ctx context.Context, d *province.Demo) error {
 	t.Demo = d
+	t.begin(MakeHistory)
 	if err := t.addFactors(ctx); err != nil {
 		return err
 	}
@@ -154,7 +196,12 @@ func (t *Tour) founded(ctx context.Context, d *province.Demo) error {
 		return err
 	}
 	t.Clock.skipAhead(t.kept.Ahead)
-	return keptIn(t.Dir()).Save(t.kept)
+
+	t.begin(CatchUp)
+	t.catchUp(ctx)
+
+	t.begin(Connect)
+	return fileIn(t.Dir(), keptFile).Save(t.kept)
 }
 
 // Forward moves the clock of the whole province forward, and starts the jobs that wait for a time. A tour that resumes
@@ -167,7 +214,8 @@ func (t *Tour) Forward(by time.Duration) error {
 	}
 	moved := t.kept
 	moved.Ahead += by
-	if err := keptIn(t.Dir()).Save(moved); err != nil { // first: no record may be dated after the clock of the next start
+	// First: no record may be dated after the clock of the next start.
+	if err := fileIn(t.Dir(), keptFile).Save(moved); err != nil {
 		return fmt.Errorf("move the clock: %w", err)
 	}
 	t.kept.Ahead = moved.Ahead

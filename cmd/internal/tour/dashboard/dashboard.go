@@ -4,6 +4,8 @@
 // visitor in as somebody of the cast. It belongs to the demo. No node knows of it, or has a way in for it: the
 // dashboard signs in at a node's own pages, with the password and the second factor.
 //
+// Until the tour is ready, it shows the progress of the start.
+//
 // Whoever reaches it is master of the tour. So it listens on the loopback address, answers only under its own host
 // names, and refuses forms of other sites.
 package dashboard
@@ -14,10 +16,10 @@ import (
 	"html/template"
 	"net"
 	"net/http"
-	"net/netip"
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"motcua/cmd/internal/tour"
@@ -40,8 +42,9 @@ const portOffset = 7
 
 // Dashboard serves the page of one tour.
 type Dashboard struct {
-	// URL is the address to open.
-	URL string
+	// URL is the address to open. Scripts take it in the tour's output as the sign that the tour is ready, so print
+	// EarlyURL before that. It leads to the same page.
+	URL, EarlyURL string
 
 	tour     *tour.Tour
 	port     string
@@ -51,17 +54,19 @@ type Dashboard struct {
 	arrivals *session.Shelf[arrival]
 	signIns  *signIns
 
+	lastVisit atomic.Int64 // to the page of a start that had not failed, Unix milliseconds
+
 	switching sync.Mutex // one machine or line at a time
 }
 
 // Start serves the dashboard until Close: seven ports above the tour's first, or on any port if that is taken.
+// It shows the progress of the tour's start until the tour is ready.
 func Start(t *tour.Tour) (*Dashboard, error) {
 	d := &Dashboard{tour: t, arrivals: session.NewShelf[arrival](time.Now, time.Minute), signIns: newSignIns(t)}
 	if err := d.parse(); err != nil {
 		return nil, err
 	}
-	first := int(netip.MustParseAddrPort(t.Plan.Servers[0].Addr).Port())
-	l, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(first+portOffset))
+	l, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(t.Port()+portOffset))
 	if err != nil {
 		l, err = net.Listen("tcp", "127.0.0.1:0")
 	}
@@ -69,7 +74,7 @@ func Start(t *tour.Tour) (*Dashboard, error) {
 		return nil, fmt.Errorf("open the tour's page: %w", err)
 	}
 	d.port = strconv.Itoa(l.Addr().(*net.TCPAddr).Port)
-	d.URL = "http://localhost:" + d.port
+	d.URL, d.EarlyURL = "http://localhost:"+d.port, "http://127.0.0.1:"+d.port
 	d.server = &http.Server{Handler: d.handler(), ReadTimeout: time.Minute, MaxHeaderBytes: 64 << 10}
 	go d.server.Serve(l) // until Close
 	return d, nil
@@ -90,6 +95,17 @@ func (d *Dashboard) parse() (err error) {
 }
 
 func (d *Dashboard) handler() http.Handler {
+	starting, ready := d.startingHandler(), sync.OnceValue(d.readyHandler)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if d.tour.Progress().Step == tour.Ready {
+			ready().ServeHTTP(w, r)
+		} else {
+			starting.ServeHTTP(w, r)
+		}
+	})
+}
+
+func (d *Dashboard) readyHandler() http.Handler {
 	own := http.NewServeMux()
 	own.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/"+string(preferred(r.Header.Get("Accept-Language")))+"/", http.StatusSeeOther)

@@ -22,6 +22,8 @@ type page struct {
 	AllLetters       bool
 	Cast             []member
 
+	Start *start // nil once the tour is ready
+
 	Password, Entrance, Nation, Folder string
 
 	words text.Words

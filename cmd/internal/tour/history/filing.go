@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/cmd/internal/retry"
 	"motcua/cmd/internal/tour/specimen"
 	"motcua/directory"
 	"motcua/node/blob"
@@ -163,7 +164,7 @@ func (s *story) signIn() error {
 			ID: session.NewAccountID(), Login: s.who.login(), Kind: directory.Citizen, Name: s.who.name,
 			Identity: s.who.identity, Phone: s.who.phone, Email: s.who.login() + "@demo.invalid", Address: s.who.address(),
 		}
-		if err := s.Register(s.ctx, a); err != nil {
+		if err := retry.Do(s.ctx, func() error { return s.Register(s.ctx, a) }); err != nil {
 			return err
 		}
 	}

@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"motcua/cmd/internal/tour/specimen"
+	"motcua/cmd/internal/tour/timeline"
 	"motcua/directory"
 	"motcua/node/office"
 )
@@ -37,7 +38,7 @@ type Province struct {
 	Steward directory.Account
 	// Password is the steward's.
 	Password string
-	// Register makes the account of a citizen.
+	// Register makes the account of a citizen. It may be called again after an error.
 	Register func(context.Context, directory.Account) error
 	// SkipTo moves the clock of all offices forward, unless that time has passed.
 	SkipTo func(time.Time)
@@ -70,7 +71,7 @@ type director struct {
 	Province
 	ctx     context.Context
 	seed    uint64
-	hours   timetable
+	hours   timeline.Timetable
 	browser browser
 	// scanners are the idle ones, and signatories what the signing programs have said of an account.
 	scanners    chan *specimen.Scanner
@@ -87,7 +88,7 @@ func Make(ctx context.Context, p Province, seed uint64, present time.Time) error
 	}
 	d := &director{Province: p, ctx: ctx, seed: seed, browser: newBrowser()}
 	defer d.browser.CloseIdleConnections()
-	d.hours = newTimetable(days, p.Home.Today().AddDays(1), present)
+	d.hours = timeline.NewTimetable(days, p.Home.Today().AddDays(1), present)
 	d.scanners = make(chan *specimen.Scanner, 2)
 	for range cap(d.scanners) {
 		scanner, err := specimen.NewScanner()
@@ -100,16 +101,16 @@ func Make(ctx context.Context, p Province, seed uint64, present time.Time) error
 	if err != nil {
 		return err
 	}
-	threads := scheduler{present: present, skipTo: p.SkipTo}
-	threads.spawn("the offices' days", d.routine)
+	threads := timeline.Scheduler{Present: present, SkipTo: p.SkipTo}
+	threads.Spawn("the offices' days", d.routine)
 	for i, sc := range scenes {
 		name := fmt.Sprintf("story %d (%s at %s)", i, cmp.Or(sc.procedure.code, books[sc.certifies].name), sc.at.Code)
-		threads.spawn(name, d.newStory(i, sc).play)
+		threads.Spawn(name, d.newStory(i, sc).play)
 	}
-	if err := threads.run(ctx); err != nil {
+	if err := threads.Run(ctx); err != nil {
 		return err
 	}
-	d.SkipTo(present.Add(-slotTime))
+	d.SkipTo(present.Add(-timeline.SlotTime))
 	return d.finish()
 }
 
@@ -119,7 +120,7 @@ func (d *director) token() string {
 }
 
 // parcelTime bounds, in real time, how long a parcel may take on a busy machine.
-const parcelTime = 2 * time.Minute
+const parcelTime = 5 * time.Minute
 
 // await holds the clock until a parcel has had its effect.
 func (d *director) await(what string, has func() bool) error {

@@ -2,6 +2,7 @@ package history
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"strconv"
 	"strings"
 
@@ -59,6 +60,22 @@ var (
 	funeral       = procedure{"1.001731", socialAffairs, funeralMatter}
 	company       = procedure{"2.001610", justice, companyMatter}
 )
+
+// Sample is a matter as a seed makes it up, without any office. Tests compare it.
+type Sample struct {
+	Procedure string
+	Born      directory.Date // of the applicant
+	matter    matter
+}
+
+// Samples makes up a matter of each field of work on a day.
+func Samples(seed uint64, day directory.Date) (out []Sample) {
+	for _, p := range []procedure{birth, maritalStatus, landSale, building, funeral, shop} {
+		m := p.make(&dice{Rand: rand.New(rand.NewPCG(seed, 1)), commune: dienKhanh}, day, nil)
+		out = append(out, Sample{p.code, m.who.born, m})
+	}
+	return out
+}
 
 // applicant is who, or else somebody of an age.
 func (r *dice) applicant(who *person, on directory.Date, least, most int) person {

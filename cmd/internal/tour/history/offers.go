@@ -34,7 +34,7 @@ type household struct {
 
 func (d *director) household() household {
 	r := &dice{Rand: rand.New(rand.NewPCG(d.seed, 1<<32)), commune: dienKhanh, serial: residentsSerial}
-	on := func(ago slot) directory.Date { return directory.DateOf(d.hours.start(d.hours.last - ago)) }
+	on := func(ago slot) directory.Date { return directory.DateOf(d.hours.Start(d.hours.Last - ago)) }
 	born := directory.DateOf(on(grandmothersLetter).Time().AddDate(-75, 0, -3))
 	return household{
 		grandmother: person{
@@ -50,8 +50,8 @@ func (d *director) offerScenes() []scene {
 	h, died := d.household(), death
 	died.make = func(*dice, directory.Date, *person) matter { return h.pensioner }
 	return []scene{
-		{at: d.Home, procedure: pension, arrives: max(0, d.hours.last-grandmothersLetter), offered: true},
-		{at: d.Home, procedure: died, arrives: max(0, d.hours.last-pensionersDeathCame)},
+		{at: d.Home, procedure: pension, arrives: max(0, d.hours.Last-grandmothersLetter), offered: true},
+		{at: d.Home, procedure: died, arrives: max(0, d.hours.Last-pensionersDeathCame)},
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"motcua/cmd/internal/retry"
+	"motcua/cmd/internal/tour/timeline"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
@@ -85,7 +87,7 @@ func (s *story) interrupt(o *Office, h ledger.Held) (done bool, err error) {
 		return false, nil
 	}
 	s.twist = 0
-	left := s.hours.left(s.now, s.due)
+	left := s.hours.Left(s.now, s.due)
 	switch t {
 	case lacking:
 		if err = s.skip(min(left/4, hour) + 1); err == nil {
@@ -169,23 +171,27 @@ func (s *story) decide(o *Office, h ledger.Held) error {
 	if err := s.pause(signature, 5*hour); err != nil {
 		return err
 	}
-	choice := c.Choice(s.asSignatory(o, by))
 	if s.twist == sentBack {
 		s.twist = 0
-		return o.Proposals.SendBack(s.ctx, by, choice, "Đối chiếu lại nơi cư trú với cơ sở dữ liệu dân cư.", s.token())
+		const why = "Đối chiếu lại nơi cư trú với cơ sở dữ liệu dân cư."
+		return o.Proposals.SendBack(s.ctx, by, c.Choice(s.asSignatory(o, by)), why, s.token())
 	}
-	out, err := o.Proposals.Sign(s.ctx, by, []proposal.Choice{choice}, trial.PIN)
-	if err == nil && len(out.Left) > 0 {
-		err = fmt.Errorf("sign: %w", out.Left[0].Why)
-	}
-	return err
+
+	return retry.Do(s.ctx, func() error { // the signing program may answer late
+		out, err := o.Proposals.Sign(s.ctx, by, only(c.Choice(s.asSignatory(o, by))), trial.PIN)
+		if err == nil && len(out.Left) > 0 {
+			err = fmt.Errorf("sign: %w", out.Left[0].Why)
+		}
+		return err
+	})
 }
 
-// asSignatory is somebody who would sign today. The signing program is asked once for each.
+// asSignatory is somebody who would sign today. The signing program is asked until it has named the person's key.
 func (d *director) asSignatory(o *Office, a directory.Account) proposal.Signatory {
 	known, ok := d.signatories.Load(a.ID)
-	if !ok {
-		known, _ = d.signatories.LoadOrStore(a.ID, o.Proposals.Signatory(d.ctx, a))
+	if !ok || known.(proposal.Signatory).Refusal != "" {
+		known = o.Proposals.Signatory(d.ctx, a)
+		d.signatories.Store(a.ID, known)
 	}
 	by := known.(proposal.Signatory)
 	by.Day = o.Today()
@@ -196,7 +202,7 @@ func (d *director) asSignatory(o *Office, a directory.Account) proposal.Signator
 func (s *story) askOtherOffice(o *Office, h ledger.Held) (err error) {
 	child, asked := h.State.Open()
 	if !asked && s.rests == forwarding {
-		return errPresent
+		return timeline.ErrPresent
 	}
 	if !asked {
 		if err := o.Acts.Forward(s.ctx, s.specialist(o).Account, s.root, "", s.token()); err != nil {

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"motcua/cmd/internal/retry"
+	"motcua/cmd/internal/tour/timeline"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/steward"
@@ -18,21 +20,22 @@ import (
 )
 
 // routine is what the offices do beside their dossiers.
-func (d *director) routine(wait waitFunc) error {
-	communes, days := []*Office{d.Home, d.Ward, d.Island}, d.hours.workingDays()
+func (d *director) routine(wait timeline.WaitFunc) error {
+	communes, days := []*Office{d.Home, d.Ward, d.Island}, d.hours.WorkingDays()
 	year := days[0][:4]
-	if err := wait(wake{at: days[0].Time(), alone: true}); err != nil {
+	evening := func(day directory.Date) time.Time { return d.hours.Days.End(day).Add(timeline.SlotTime) }
+	if err := wait(timeline.Wake{At: days[0].Time(), Alone: true}); err != nil {
 		return err
 	}
 	if err := all(communes, func(o *Office) error { return d.openOffice(o, days[0]) }); err != nil {
 		return err
 	}
 	for i, day := range days {
-		if err := wait(wake{at: d.hours.days.End(day).Add(slotTime), alone: true}); err != nil {
+		if err := wait(timeline.Wake{At: evening(day), Alone: true}); err != nil {
 			return err
 		}
 		// The head has yet to take the cash of the last evening.
-		takesCash := i+1 < len(days) && d.hours.days.End(days[i+1]).Add(slotTime).Before(d.hours.present)
+		takesCash := i+1 < len(days) && evening(days[i+1]).Before(d.hours.Present)
 		if err := inParallel(d.offices(), func(o *Office) error { return d.evening(o, day, takesCash) }); err != nil {
 			return err
 		}
@@ -119,7 +122,7 @@ func (d *director) evening(o *Office, day directory.Date, takesCash bool) error 
 		return err
 	}
 	const always = time.Nanosecond // also if the node's own timer has just shown the log: the night is skipped
-	return o.Prover.ShowLog(d.ctx, always)
+	return retry.Do(d.ctx, func() error { return o.Prover.ShowLog(d.ctx, always) })
 }
 
 // uploadStatement has the bank report the transfers that the clerks have recorded.
@@ -158,14 +161,25 @@ func (d *director) closeCash(o *Office, c till.Closing, taken bool) error {
 // finish brings the directory and the offices above up to date, and leaves work for the province's people.
 func (d *director) finish() error {
 	err := inParallel(d.offices(), func(o *Office) error {
-		errs := []error{o.ReportTracks(d.ctx), o.Watch.Sweep(d.ctx), o.Prover.ShowLog(d.ctx, time.Nanosecond)}
-		errs = append(errs, o.Outreach.Follow(d.ctx))
-		for _, j := range o.Figures.Jobs() {
-			errs = append(errs, j.Do(d.ctx))
-		}
-		return errors.Join(append(errs, o.Public.Sign(d.ctx))...)
+		return retry.Do(d.ctx, func() error { return d.report(o) })
 	})
-	return cmp.Or(err, inParallel(d.offices(), d.gatherMonths), d.proposeChanges())
+	if err != nil {
+		return err
+	}
+	if err := inParallel(d.offices(), d.gatherMonths); err != nil {
+		return err
+	}
+	return d.proposeChanges()
+}
+
+// report does the jobs with which an office tells others of its work.
+func (d *director) report(o *Office) error {
+	errs := []error{o.ReportTracks(d.ctx), o.Watch.Sweep(d.ctx), o.Prover.ShowLog(d.ctx, time.Nanosecond)}
+	errs = append(errs, o.Outreach.Follow(d.ctx))
+	for _, j := range o.Figures.Jobs() {
+		errs = append(errs, j.Do(d.ctx))
+	}
+	return errors.Join(append(errs, o.Public.Sign(d.ctx))...)
 }
 
 // gatherMonths brings an office's portal what the others have published.
@@ -174,7 +188,7 @@ func (d *director) gatherMonths(o *Office) error {
 		if other == o {
 			return nil
 		}
-		return o.Public.Ask(d.ctx, other.Code)
+		return retry.Do(d.ctx, func() error { return o.Public.Ask(d.ctx, other.Code) })
 	})
 }
 
@@ -202,7 +216,10 @@ func (d *director) proposeChanges() error {
 		Offices: &command.ChangeOffices{On: from, Decision: decision, Offices: only(moved)},
 	}} {
 		order.Once = d.token()
-		if err := d.Centre.Centre.As(d.Steward).Post(ctx, "/proposals", order, new(directory.Proposal)); err != nil {
+		err := retry.Do(ctx, func() error {
+			return d.Centre.Centre.As(d.Steward).Post(ctx, "/proposals", order, new(directory.Proposal))
+		})
+		if err != nil {
 			return fmt.Errorf("propose a change: %w", err)
 		}
 	}

@@ -76,13 +76,13 @@ func (d *director) script() ([]scene, error) {
 
 // anyTime is a slot of the history, or of the rest of today. Mornings are busier, and so are the last days.
 func (d *director) anyTime(r *dice) slot {
-	all := slot(len(d.hours.starts))
+	all := slot(len(d.hours.Starts))
 	for {
 		s := r.slots(0, all-1)
 		if r.percent(8) {
 			s = r.slots(max(0, all-4*workday), all-1)
 		}
-		if at := d.hours.starts[s].In(directory.Zone).Hour(); at < 11 || at < 16 && r.percent(60) {
+		if at := d.hours.Starts[s].In(directory.Zone).Hour(); at < 11 || at < 16 && r.percent(60) {
 			return s
 		}
 	}
@@ -116,7 +116,7 @@ func (d *director) filings(r *dice) (out []scene) {
 	} {
 		for range l.count {
 			sc := scene{at: l.at, procedure: l.procedure, arrives: d.anyTime(r), online: r.percent(l.online)}
-			if sc.arrives < d.hours.last-8*workday { // what is open today is staged
+			if sc.arrives < d.hours.Last-8*workday { // what is open today is staged
 				sc.addTrouble(r)
 			}
 			out = append(out, sc)
@@ -141,9 +141,9 @@ func (sc *scene) addTrouble(r *dice) {
 // staged are the scenes that every history has. Most are placed by their due dates.
 func (d *director) staged() (out []scene, err error) {
 	h, home := d.hours, d.Home
-	ago := func(t slot) slot { return max(0, h.last-t) }
-	lateBy := func(p procedure, t slot) slot { return d.dueBy(p, h.start(ago(t)), &err) }
-	dueToday := func(p procedure) slot { return d.dueBy(p, h.today(), &err) }
+	ago := func(t slot) slot { return max(0, h.Last-t) }
+	lateBy := func(p procedure, t slot) slot { return d.dueBy(p, h.Start(ago(t)), &err) }
+	dueToday := func(p procedure) slot { return d.dueBy(p, h.Today(), &err) }
 	return []scene{
 		// Late, each for another reason.
 		{at: home, procedure: maritalStatus, arrives: lateBy(maritalStatus, workday), rests: check},
@@ -203,7 +203,7 @@ func (d *director) dueBy(p procedure, by time.Time, first *error) slot {
 	current, err := d.current(p)
 	var s slot
 	if err == nil {
-		s, err = d.hours.dueBy(current.Limit, by)
+		s, err = d.hours.DueBy(current.Limit, by)
 	}
 	*first = cmp.Or(*first, err)
 	return s

@@ -7,10 +7,20 @@ import (
 	"time"
 
 	"motcua/cmd/internal/tour/specimen"
+	"motcua/cmd/internal/tour/timeline"
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/premises"
+)
+
+// slot counts working time.
+type slot = timeline.Slot
+
+// Lengths of working time.
+const (
+	hour    = timeline.Hour
+	workday = timeline.Workday
 )
 
 // story is one dossier, or one visit for certification, while it happens.
@@ -19,7 +29,7 @@ type story struct {
 	scene
 	*dice
 	matter
-	wait waitFunc
+	wait timeline.WaitFunc
 	now  slot
 
 	clerk   Officer
@@ -41,7 +51,7 @@ func (d *director) newStory(n int, sc scene) *story {
 	return &story{director: d, scene: sc, dice: r, clerk: pick(r, sc.at.Clerks...)}
 }
 
-func (s *story) play(wait waitFunc) error {
+func (s *story) play(wait timeline.WaitFunc) error {
 	s.wait = wait
 	if err := s.skip(s.arrives); err != nil {
 		return err
@@ -54,7 +64,7 @@ func (s *story) play(wait waitFunc) error {
 	if err == nil && s.twist != refused {
 		err = s.work(s.at, s.root)
 	}
-	switch rests := errors.Is(err, errPresent) && s.code != ""; {
+	switch rests := errors.Is(err, timeline.ErrPresent) && s.code != ""; {
 	case rests && s.voice == complains:
 		return s.complain()
 	case rests && s.talk != nil:
@@ -68,9 +78,9 @@ func (s *story) play(wait waitFunc) error {
 // skip lets some working time pass.
 func (s *story) skip(n slot) error {
 	s.now += n
-	w := wake{at: s.hours.start(s.now).Add(time.Duration(s.IntN(240)) * time.Second)}
+	w := timeline.Wake{At: s.hours.Start(s.now).Add(time.Duration(s.IntN(240)) * time.Second)}
 	if s.root.IsZero() {
-		w.counter = s.at.Code
+		w.Counter = s.at.Code
 	}
 	return s.wait(w)
 }
@@ -79,26 +89,26 @@ func (s *story) skip(n slot) error {
 // have it wait longer.
 func (s *story) pause(at stage, most slot) error {
 	if at == s.rests {
-		return errPresent
+		return timeline.ErrPresent
 	}
 	if !s.due.IsZero() && at == s.slow && !s.late {
 		s.late = true
-		return s.skip(max(0, s.hours.left(s.now, s.due)) + s.slots(2*hour, 2*workday))
+		return s.skip(max(0, s.hours.Left(s.now, s.due)) + s.slots(2*hour, 2*workday))
 	}
 	if at == check && s.rests == signature && !s.overdue { // it was proposed a short while ago
-		return s.skip(max(1, s.hours.last-s.now-s.slots(3, 2*hour)))
+		return s.skip(max(1, s.hours.Last-s.now-s.slots(3, 2*hour)))
 	}
 	if !s.due.IsZero() && at < collection {
-		most = min(most, s.hours.left(s.now, s.due)/3)
+		most = min(most, s.hours.Left(s.now, s.due)/3)
 	}
 	if s.rests != 0 { // it must get there
-		most = min(most, (s.hours.last-s.now)/3)
+		most = min(most, (s.hours.Last-s.now)/3)
 	}
 	return s.skip(s.slots(max(1, most/3), max(1, most)))
 }
 
 // day is the date in the story.
-func (s *story) day() directory.Date { return directory.DateOf(s.hours.start(s.now)) }
+func (s *story) day() directory.Date { return directory.DateOf(s.hours.Start(s.now)) }
 
 // scan draws a paper.
 func (s *story) scan(p specimen.Paper) (*blob.Upload, error) {

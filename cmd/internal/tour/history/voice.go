@@ -89,7 +89,7 @@ func (s *story) write() error {
 
 // complain has the applicant of a dossier that rests write two working days before the present.
 func (s *story) complain() error {
-	if err := s.skip(max(1, s.hours.last-2*workday-s.now)); err != nil {
+	if err := s.skip(max(1, s.hours.Last-2*workday-s.now)); err != nil {
 		return err
 	}
 	return s.write()

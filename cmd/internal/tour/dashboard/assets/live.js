@@ -1,4 +1,4 @@
-// Keeps the parts that are marked data-live up to date. The page works without it.
+// Keeps the parts that are marked data-live up to date, and opens the tour when it is ready. Pages work without it.
 "use strict";
 
 const shown = new Map([...document.querySelectorAll("[data-live]")].map(part => [part.id, part.innerHTML]));
@@ -13,12 +13,15 @@ function replace(fresh) {
   if (focused) document.getElementById(focused)?.focus({preventScroll: true});
 }
 
+const isStarting = page => "starting" in page.body.dataset;
+
 async function refresh() {
   const ended = document.getElementById("ended");
   try {
     if (document.hidden) return;
     const answer = await fetch(document.body.dataset.source);
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+    if (isStarting(page) !== isStarting(document)) return location.replace(document.body.dataset.source);
     page.querySelectorAll("[data-live]").forEach(replace);
     ended.hidden = true;
   } catch {

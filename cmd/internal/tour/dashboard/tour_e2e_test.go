@@ -1,6 +1,6 @@
 //go:build e2e
 
-package tour
+package dashboard
 
 import (
 	"bytes"
@@ -8,16 +8,17 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"net"
-	"os"
+	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"motcua/cmd/internal/tour"
 	"motcua/cmd/internal/tour/history"
+	"motcua/cmd/province"
 	"motcua/crypto/testdata/testenv"
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/audit"
 	"motcua/node/blob"
@@ -30,23 +31,6 @@ import (
 	"motcua/node/store"
 )
 
-// unusedPorts finds the first of a run of ports for a tour. They lie below those of the other packages' tests.
-func unusedPorts(t testing.TB) int {
-	const first, run, runs = 16000, 20, 200
-	taken := func(port int) bool {
-		conn, l, err := listen(net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
-		return err != nil || conn.Close() != nil || l.Close() != nil
-	}
-	for i := range runs {
-		base := first + (os.Getpid()+i)%runs*run
-		if !slices.ContainsFunc([]int{0, 1, 2, 10, 11, 12, 13, 14, 15, 16}, func(n int) bool { return taken(base + n) }) {
-			return base
-		}
-	}
-	t.Fatal("no run of free ports")
-	return 0
-}
-
 // The first day has a new year behind it.
 func TestATourHasThreeMonthsBehindIt(t *testing.T) {
 	days := []string{"2027-01-12 10:30"}
@@ -56,30 +40,102 @@ func TestATourHasThreeMonthsBehindIt(t *testing.T) {
 	for i, day := range days {
 		t.Run(day[:10], func(t *testing.T) {
 			today, _ := time.ParseInLocation("2006-01-02 15:04", day, directory.Zone)
-			checkTour(t, Options{Port: unusedPorts(t), Seed: DefaultSeed + uint64(i), Today: today})
+			checkTour(t, tour.Options{Port: unusedPorts(t), Seed: tour.DefaultSeed + uint64(i), Today: today})
 		})
 	}
 }
 
-func checkTour(t *testing.T, o Options) {
-	var progress bytes.Buffer
-	var err error
-	if o.Dir, err = os.MkdirTemp("", "tour-"); err != nil { // short, for the sockets in it
-		t.Fatal(err)
+// terminal takes the lines that a tour prints. The start is held while check runs.
+type terminal struct {
+	bytes.Buffer
+	check func(line string)
+}
+
+func (w *terminal) Write(line []byte) (int, error) {
+	w.check(string(line))
+	return w.Buffer.Write(line)
+}
+
+// checkStarting wants the page and the commands to tell what the terminal tells.
+func checkStarting(t *testing.T, d *Dashboard, dir, line string) {
+	home := d.URL + "/en/"
+	var date string
+	var day, days int
+	if _, err := fmt.Sscanf(line, "%s day %d of %d", &date, &day, &days); err == nil {
+		answers(t, "GET", home, notReady, "Step 4 of 6.", fmt.Sprintf("working day %d of %d,", day, days))
 	}
-	defer os.RemoveAll(o.Dir)
-	o.Progress = &progress
-	begun := time.Now()
-	tour, err := Start(t.Context(), o)
+
+	if strings.HasPrefix(line, "Working") {
+		answers(t, "GET", home, notReady, "Step 4 of 6.", `value="23"`)
+		if _, err := province.GetStatus(t.Context(), dir); !strings.Contains(fmt.Sprint(err), "still starting") {
+			t.Errorf("status before the history: %v, want that the demo is still starting", err)
+		}
+	}
+}
+
+// checkHeldBack wants the offices to wait with their backups, copies and scans while the history is made.
+func checkHeldBack(t *testing.T, running *tour.Tour) {
+	home, err := running.Node(tour.Home)
 	if err != nil {
-		t.Fatal(err)
+		t.Error(err)
+		return
 	}
-	defer func() { tour.Close() }()
+	s, _ := home.Status()
+	waiting := 0
+	for _, j := range s.Jobs {
+		if slices.Contains([]string{"backup/stream", "copies/centre", "reading/pages"}, j.Name) && j.Last.IsZero() {
+			waiting++
+		}
+	}
+	if waiting != 3 {
+		t.Errorf("jobs held back = %d, want 3", waiting)
+	}
+}
+
+// checkCaughtUp wants a backup of each office that was made after the history, and the copies at the centre.
+func checkCaughtUp(t *testing.T, running *tour.Tour) {
+	for _, o := range running.Plan.Offices {
+		n, err := running.Node(o.Slug)
+		must(t, err)
+		s, err := n.Status()
+		must(t, err)
+		if age := running.Clock.Now().Sub(s.Backup.Files); age > time.Hour {
+			t.Errorf("the backup of %s is %v old", o.Slug, age)
+		}
+	}
+
+	centre, err := running.Node(tour.Centre)
+	must(t, err)
+	var copies []wire.Raw
+	must(t, centre.Office().Store.View(func(tx *store.Tx) (err error) {
+		copies, err = store.Book[wire.Raw]("centrecopy/copies").List(tx, "", 1000)
+		return err
+	}))
+	tally{"copies at the centre": len(copies)}.within(t, map[string][2]int{"copies at the centre": {60, 150}})
+}
+
+func checkTour(t *testing.T, o tour.Options) {
+	var progress terminal
+	o.Dir, o.Progress = testenv.SocketDir(t), &progress
+	running, page := openPage(t, o)
+	progress.check = func(line string) {
+		checkStarting(t, page, o.Dir, line)
+		if strings.Contains(line, " day ") {
+			checkHeldBack(t, running)
+		}
+	}
+
+	begun := time.Now()
+	must(t, running.Start(t.Context()))
+	defer func() { running.Close() }()
 	t.Logf("ready after %v", time.Since(begun))
-	if n := strings.Count(progress.String(), "\n"); n < 9 || tour.Clock.Now().Before(o.Today) {
-		t.Errorf("%d lines of progress; the clock says %v", n, tour.Clock.Now())
+	if n := strings.Count(progress.String(), "\n"); n < 9 || running.Clock.Now().Before(o.Today) {
+		t.Errorf("%d lines of progress; the clock says %v", n, running.Clock.Now())
 	}
-	s := takeStock(t, tour)
+	answers(t, "GET", page.EarlyURL+"/en/", http.StatusOK, "Six things to try")
+	checkCaughtUp(t, running)
+
+	s := takeStock(t, running)
 	s.checkMix(t)
 	s.checkWork(t)
 	s.checkMoney(t)
@@ -89,14 +145,15 @@ func checkTour(t *testing.T, o Options) {
 	s.checkOffers(t)
 	s.checkAudits(t)
 
-	tour.Close()
+	running.Close()
+	page.Close()
 	progress.Reset()
-	again, err := Start(t.Context(), Options{Dir: o.Dir, Seed: DefaultSeed, Progress: &progress})
-	if err != nil {
-		t.Fatal(err)
-	}
-	tour = again
-	if kept := takeStock(t, tour); len(kept.all) != len(s.all) || progress.Len() > 0 || kept.now.Before(s.now) {
+	again, _ := openPage(t, tour.Options{Dir: o.Dir, Seed: tour.DefaultSeed, Progress: &progress})
+	answers(t, "GET", page.URL+"/en/", notReady, "Step 1 of 2.")
+	must(t, again.Start(t.Context()))
+	answers(t, "GET", page.URL+"/en/", http.StatusOK, "Six things to try")
+	running = again
+	if kept := takeStock(t, running); len(kept.all) != len(s.all) || progress.Len() > 0 || kept.now.Before(s.now) {
 		t.Errorf("resumed with %d of %d dossiers at %v, and said %q", len(kept.all), len(s.all), kept.now, &progress)
 	}
 }
@@ -116,10 +173,10 @@ type held struct {
 	at *history.Office
 }
 
-func takeStock(t *testing.T, tour *Tour) *stock {
-	s := &stock{now: tour.Clock.Now(), offices: map[string]*history.Office{}}
-	for _, plan := range tour.Plan.Offices {
-		o, err := tour.staffed(t.Context(), plan.Slug)
+func takeStock(t *testing.T, running *tour.Tour) *stock {
+	s := &stock{now: running.Clock.Now(), offices: map[string]*history.Office{}}
+	for _, plan := range running.Plan.Offices {
+		o, err := running.Staffed(t.Context(), plan.Slug)
 		must(t, err)
 		s.offices[plan.Slug] = o
 		var rows []store.Row
@@ -136,16 +193,9 @@ func takeStock(t *testing.T, tour *Tour) *stock {
 			}
 		}
 	}
-	s.home = s.offices[Home]
+	s.home = s.offices[tour.Home]
 	s.head = s.home.Signatories[1].Account
 	return s
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 // tally counts by a name.
@@ -230,7 +280,7 @@ func (s *stock) checkWork(t *testing.T) {
 	pile, err := s.home.Reception.Books.Pile(s.home.Signatories[0].Account)
 	must(t, err)
 	n["certifications to sign"] = len(pile)
-	from, to := s.home.Today().AddDays(-pastDays), s.home.Today()
+	from, to := s.home.Today().AddDays(-tour.PastDays), s.home.Today()
 	letters, err := s.home.Complaints.Count(from, to)
 	must(t, err)
 	n["letters"], n["letters to answer"] = letters.Received, letters.Received-letters.Settled
@@ -266,7 +316,7 @@ func (s *stock) checkMoney(t *testing.T) {
 			inBook[e.Ref.Series.String()] = append(inBook[e.Ref.Series.String()], e.Ref.Number)
 		}
 	}
-	for day := s.home.Today().AddDays(-pastDays); day <= s.home.Today(); day = day.AddDays(1) {
+	for day := s.home.Today().AddDays(-tour.PastDays); day <= s.home.Today(); day = day.AddDays(1) {
 		receipts, _, err := s.home.Receipts.OfDay(s.head, day)
 		must(t, err)
 		for _, r := range receipts {
@@ -312,7 +362,7 @@ func (s *stock) checkEvidence(t *testing.T) {
 		must(t, err)
 		file, err := io.ReadAll(body)
 		must(t, errors.Join(err, body.Close()))
-		r, err := s.offices[Island].Prover.CheckEvidence(t.Context(), file)
+		r, err := s.offices[tour.Island].Prover.CheckEvidence(t.Context(), file)
 		if err != nil || !r.Good || len(r.Doubts) > 0 {
 			t.Errorf("evidence of %s (%s): %v, faults %v, doubts %v", h.State.Code, kind, err, r.Faults, r.Doubts)
 		}
@@ -325,7 +375,7 @@ func (s *stock) checkEvidence(t *testing.T) {
 
 // checkCounted wants a dossier in the published figures at another portal, unless its month has not ended.
 func (s *stock) checkCounted(t *testing.T, file []byte) {
-	portal := s.offices[Island]
+	portal := s.offices[tour.Island]
 	must(t, portal.Prover.OpenEvidence(t.Context(), file, func(o evidence.Opened) error {
 		claim, err := audit.FromEvidence(o)
 		must(t, err)
@@ -342,10 +392,11 @@ func (s *stock) checkFigures(t *testing.T) {
 		held, err := o.Public.Held()
 		must(t, err)
 		if n := len(held.Offices[s.home.Code].Months); n < 3 {
-			t.Errorf("the portal of %s has %d months of %s", slug, n, Home)
+			t.Errorf("the portal of %s has %d months of %s", slug, n, tour.Home)
 		}
 	}
-	table, err := s.home.Figures.Count(s.head, figures.Query{From: s.home.Today().AddDays(-pastDays), To: s.home.Today()})
+	today := s.home.Today()
+	table, err := s.home.Figures.Count(s.head, figures.Query{From: today.AddDays(-tour.PastDays), To: today})
 	must(t, err)
 	zeros := 0
 	for _, n := range table.Total {
@@ -406,12 +457,12 @@ func (s *stock) checkResults(t *testing.T) {
 // BenchmarkStart founds a tour as the command does.
 func BenchmarkStart(b *testing.B) {
 	for b.Loop() {
-		tour, err := Start(b.Context(), Options{Port: unusedPorts(b), Seed: DefaultSeed})
+		running, err := tour.Start(b.Context(), tour.Options{Port: unusedPorts(b), Seed: tour.DefaultSeed})
 		if err != nil {
 			b.Fatal(err)
 		}
 		b.StopTimer()
-		tour.Close()
+		running.Close()
 		b.StartTimer()
 	}
 }

@@ -1,8 +1,6 @@
-package history
+package timeline
 
 import (
-	"math/rand/v2"
-	"reflect"
 	"testing"
 	"time"
 
@@ -23,26 +21,15 @@ func TestOnAnyDaySomethingCanBeDueTodayAndNothingHappensInTheFuture(t *testing.T
 		"2027-01-01 08:00", "2027-01-04 09:00", "2031-01-23 15:00",
 	} {
 		present, _ := time.ParseInLocation("2006-01-02 15:04", text, directory.Zone)
-		h := newTimetable(days, directory.DateOf(present).AddDays(-91), present)
-		if end := h.start(h.last).Add(slotTime); end.After(present) || !h.start(h.last+1).After(present) {
+		h := NewTimetable(days, directory.DateOf(present).AddDays(-91), present)
+		if end := h.Start(h.Last).Add(SlotTime); end.After(present) || !h.Start(h.Last+1).After(present) {
 			t.Errorf("%s: the last slot ends at %v", text, end)
 		}
-		s, err := h.dueBy(limit, h.today())
-		due, _, _ := days.Due(h.start(s), limit)
+		s, err := h.DueBy(limit, h.Today())
+		due, _, _ := days.Due(h.Start(s), limit)
 		today := directory.DateOf(days.Roll(present.Add(time.Hour)))
 		if err != nil || !due.Add(-window).After(present) || directory.DateOf(due) != today {
 			t.Errorf("%s: what should be due today is due at %v: %v", text, due, err)
-		}
-	}
-}
-
-func TestTheSameSeedMakesUpTheSameMatter(t *testing.T) {
-	for _, p := range []procedure{birth, maritalStatus, landSale, building, funeral, shop} {
-		made := func(seed uint64) matter {
-			return p.make(&dice{Rand: rand.New(rand.NewPCG(seed, 1)), commune: dienKhanh}, "2026-05-13", nil)
-		}
-		if !reflect.DeepEqual(made(1), made(1)) || made(1).who.born == made(2).who.born {
-			t.Errorf("%s: want the same for one seed, and another person for another", p.code)
 		}
 	}
 }
