@@ -4,6 +4,9 @@ import (
 	"flag"
 	"os"
 	"runtime"
+	"runtime/debug"
+	"slices"
+	"strings"
 	"testing"
 
 	"motcua/crypto/disk"
@@ -18,8 +21,8 @@ const (
 	minMemoryFree = 4 << 30
 )
 
-// RunQuick is the body of TestMain for quick tests that make much garbage or open many offices. Put it behind the tag
-// !e2e: it does not suit tests that measure memory or start programs. It leaves benchmarks and long runs alone.
+// RunQuick is the body of TestMain for quick tests that make much garbage or open many offices. It changes nothing for
+// benchmarks, long runs and builds with the tag e2e, whose tests measure memory and start programs.
 //
 // Unless GOGC is set, a ballast makes the collector run less often. Nothing touches its pages. A higher GOGC would do
 // the same, but multiply the memory of all tests that run at once.
@@ -27,7 +30,8 @@ const (
 // Unless TMPDIR is set, temporary files are kept in memory where that is possible, as in the gate.
 func RunQuick(m *testing.M) {
 	flag.Parse()
-	if Long() || flag.Lookup("test.bench").Value.String() != "" {
+	measures := flag.Lookup("test.bench").Value.String() != ""
+	if measures || Long() || hasTagE2E() {
 		m.Run()
 		return
 	}
@@ -39,6 +43,13 @@ func RunQuick(m *testing.M) {
 		os.Setenv("TMPDIR", memoryFolder) // it fails only for an invalid name
 	}
 	m.Run()
+}
+
+func hasTagE2E() bool {
+	info, ok := debug.ReadBuildInfo()
+	return ok && slices.ContainsFunc(info.Settings, func(s debug.BuildSetting) bool {
+		return s.Key == "-tags" && slices.Contains(strings.Split(s.Value, ","), "e2e")
+	})
 }
 
 func memoryFolderIsUsable() bool {
