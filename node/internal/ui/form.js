@@ -91,7 +91,6 @@
     control.after(found);
     control.setAttribute("aria-controls", found.id);
     control.setAttribute("aria-expanded", "true");
-    found.scrollIntoView({ block: "nearest", behavior: "instant" });
   }
 
   function take(item) {
@@ -117,6 +116,9 @@
     target.parentNode.querySelector(".q-pick")?.remove(); // a pick would take the place of what is typed
     clearTimeout(timer);
     found.querySelector("[aria-selected=true]")?.removeAttribute("aria-selected");
+
+    // The style sheet asks for room below the control. It is made at the key, since suggestions may come late.
+    target.scrollIntoView({ block: "nearest", behavior: "instant" });
     if (target.value.trim().length < 2) close();
     else timer = setTimeout(suggest, 150, target);
   });

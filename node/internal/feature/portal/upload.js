@@ -55,9 +55,19 @@
     form.appendChild(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
   }
 
+  // reveal scrolls to a line within its box. The box has a fixed height, so that no button below it moves.
+  function reveal(line) {
+    const box = line.parentNode;
+    if (box.scrollHeight > box.clientHeight) box.tabIndex = 0;
+    box.scrollTop = line.offsetTop;
+  }
+
   // upload saves one file, and says on its line how that went.
   async function upload(input, file, reading, line) {
-    const say = (words) => { if (line.innerText !== words) line.innerText = words; };
+    const say = (words) => {
+      if (line.innerText !== words) line.innerText = words;
+      reveal(line);
+    };
     const bytes = await reading;
     let fault = form.dataset.unreadable;
     try {
@@ -70,6 +80,7 @@
     }
     line.className = fault ? "fault" : "";
     say(fault ? `${file.name}: ${fault}` : `✓ ${file.name}`);
+    if (refused.has(input)) reveal([...line.parentNode.querySelectorAll(".fault")].pop() || line);
   }
 
   // leaveToForm lets the form send a file whole, so that the server can answer with a page.
@@ -92,7 +103,6 @@
         .then((buffer) => new Uint8Array(buffer), () => null);
       const line = document.createElement("span");
       line.innerText = `${form.dataset.sending} ${file.name}`;
-      line.style.display = "block";
       document.getElementById("u-" + slotOf(input)).append(line);
 
       refused.delete(input);
@@ -114,7 +124,7 @@
 
     busy = true;
     while (waiting.length) {
-      waiting[0].scrollIntoView({ block: "center" });
+      waiting[0].scrollIntoView({ block: "nearest" });
       await queue;
     }
     busy = false;

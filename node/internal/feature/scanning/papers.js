@@ -5,9 +5,10 @@
 
   // Parts that are marked data-live are replaced when the server has changed them. Ticks and the focus stay.
   const served = new Map(all("[data-live]").map(part => [part.id, part.innerHTML]));
-  async function renew(url, headers) {
+  async function renew(url, headers, mustWait) {
     const page = new DOMParser().parseFromString(await (await fetch(url, {headers})).text(), "text/html");
     const parts = all("[data-live]", page), focus = document.activeElement.id;
+    if (mustWait?.()) return true;
     for (const fresh of parts.filter(part => part.innerHTML !== served.get(part.id))) {
       const old = document.getElementById(fresh.id);
       served.set(fresh.id, fresh.innerHTML);
@@ -31,10 +32,16 @@
     });
   }
 
+  // What arrives in the tray moves buttons, so it waits until the mouse or the finger has rested for a second.
+  let pointedAt = 0;
+  for (const kind of ["pointermove", "pointerdown"]) addEventListener(kind, () => (pointedAt = Date.now()));
+  const isPointing = () => Date.now() - pointedAt < 1000;
+
   // The tray is watched for ten minutes only, so that a page left open does not keep its session alive.
   const tray = document.querySelector("[data-watch]");
   async function watch(times) {
-    const open = document.hidden || await renew(tray.dataset.watch, {"Motcua-Background": "1"}).catch(() => true);
+    const headers = {"Motcua-Background": "1"};
+    const open = document.hidden || await renew(tray.dataset.watch, headers, isPointing).catch(() => true);
     if (open && times > 0) setTimeout(watch, 2000, times - 1);
   }
   if (tray) setTimeout(watch, 2000, 300);
