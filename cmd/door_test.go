@@ -100,7 +100,7 @@ func TestEverySwitchIsListed(t *testing.T) {
 	listed, used := captures(name, readTop(t, testingPage)), ""
 	files := slices.DeleteFunc(globTop(t, ".ci/*"), func(f string) bool { return f == ".ci/apicheck" })
 	for _, s := range house(t) {
-		if s.test || strings.HasSuffix(s.dir, "test") || within(s.dir, "crypto/golden", "crypto/testdata") {
+		if s.test || strings.HasSuffix(s.dir, "test") || within(s.dir, "crypto/golden", "crypto/testdata", "node/testdata") {
 			files = append(files, s.path)
 		}
 	}

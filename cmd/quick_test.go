@@ -24,7 +24,7 @@ func (s source) tag() string {
 }
 
 var (
-	needsMoreThanGo = regexp.MustCompile(`^(exec\.(Command|CommandContext|LookPath)|chromedp\.\w+|` +
+	needsMoreThanGo = regexp.MustCompile(`^(exec\.(Command|CommandContext|LookPath)|chromium\.\w+|` +
 		`testenv\.(Program|Need|Root|Installed|Axe|Motcua)|printtest\.(Tool|Run|Pages|Says|Picture|Scan)|` +
 		`(acmetest|scratchpg)\.Start)$`)
 	skipsTest = regexp.MustCompile(`^(.+\.Skip(f|Now)?|testing\.Short)$`)

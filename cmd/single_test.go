@@ -32,6 +32,8 @@ var (
 	logKey  = regexp.MustCompile(`^"\w+"$`)
 	anError = regexp.MustCompile(`^(\w+\.)*err(\.Error\(\))?$`)
 	renews  = regexp.MustCompile(`(?i)^"(motcua_)?(update|golden|renew|rewrite)"$`)
+
+	startsProgram = regexp.MustCompile(`^(exec|testenv)\.`)
 )
 
 func otherErrorKeys(s source) (found []string) {
@@ -67,7 +69,23 @@ func otherPacks(s source) (found []string) {
 	return found
 }
 
+// otherDrivers finds who imports chromedp, or looks for Chromium's program.
+func otherDrivers(s source) (found []string) {
+	for _, path := range s.imports() {
+		if strings.HasPrefix(path, "github.com/chromedp/") {
+			found = append(found, path)
+		}
+	}
+	s.eachCall(func(called string, args []string) {
+		if startsProgram.MatchString(called) && slices.Contains(args, `"chromium"`) {
+			found = append(found, called)
+		}
+	})
+	return found
+}
+
 func TestOneOfEach(t *testing.T) {
+	const driver = "node/testdata/chromium"
 	all := house(t)
 	for _, one := range []struct {
 		find                 func(source) []string
@@ -76,6 +94,8 @@ func TestOneOfEach(t *testing.T) {
 		{otherErrorKeys, "", `log an error under the key "err"`, `func f() { s.log.Warn("no luck", "cause", err) }`},
 		{otherRenewals, "crypto/golden", "let crypto/golden write the file", `var u = flag.Bool("update", false, "")`},
 		{otherPacks, "crypto/packs", "keep small files in crypto/packs", `var at = disk.NextByte(f, 'F', 0, 9)`},
+		{otherDrivers, driver, "drive Chromium with " + driver, `import "github.com/chromedp/chromedp"`},
+		{otherDrivers, driver, "drive Chromium with " + driver, `var c = exec.Command("chromium")`},
 	} {
 		second, err := parser.ParseFile(token.NewFileSet(), "", "package p\n"+one.second, 0)
 		if err != nil || one.find(source{file: second}) == nil {

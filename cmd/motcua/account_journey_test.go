@@ -3,18 +3,15 @@
 package main
 
 import (
-	"context"
-	"fmt"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/webauthn"
-	"github.com/chromedp/chromedp"
 	"github.com/pquerna/otp/totp"
 
 	"motcua/directory"
+	"motcua/node/testdata/chromium"
 )
 
 var (
@@ -131,7 +128,8 @@ func (j *journey) byRecovery(b *browser, codes []string) {
 // byKey adds a security key and signs in with it.
 func (j *journey) byKey(b *browser) {
 	b.open(j.local("/vi/desk/account/factors/add"))
-	j.plugIn(b, webauthn.VirtualAuthenticatorOptions{})
+	b.SetScripts(true)
+	b.PlugInKey(false)
 	b.press("Dùng khóa bảo mật")
 	b.press("Thêm khóa")
 	b.sees("Đã thêm cách xác thực bước hai", "Khóa bảo mật")
@@ -141,34 +139,14 @@ func (j *journey) byKey(b *browser) {
 	b.sees("Hôm nay")
 }
 
-// plugIn gives the browser a security key, and lets it run scripts.
-func (j *journey) plugIn(b *browser, key webauthn.VirtualAuthenticatorOptions) {
-	j.t.Helper()
-	key.Protocol, key.Transport = webauthn.AuthenticatorProtocolCtap2, webauthn.AuthenticatorTransportUsb
-	key.AutomaticPresenceSimulation = true
-	b.do("plug in a security key", chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
-		if err := scripts(ctx, true); err != nil {
-			return err
-		}
-		if _, err := chromedp.Call(ctx, webauthn.Enable, webauthn.EnableParams{}); err != nil {
-			return err
-		}
-		_, err := chromedp.Call(ctx, webauthn.AddVirtualAuthenticator,
-			webauthn.AddVirtualAuthenticatorParams{Options: &key})
-		return err
-	}))
-}
-
 // delegate lets the signatory delegate to a colleague, who sees it.
 func (j *journey) delegate(b, colleague *browser) {
 	b.open(j.local("/vi/desk/account"))
 	b.press("Ủy quyền ký thay, làm thay")
 	b.press("Ủy quyền")
 	b.sees("Chọn người", "Nhập ngày dạng")
-	b.eval(fmt.Sprintf(`(() => {
-		[...document.querySelector('%s').options].find(o => o.text.includes('Nguyễn Đình Phúc')).selected = true;
-		return '';
-	})()`, b.mark("list of people", byLabel, "Ủy quyền cho")))
+	b.EvalOn(chromium.Labelled("Ủy quyền cho"),
+		`[...e.options].find(o => o.text.includes("Nguyễn Đình Phúc")).selected = true`)
 	b.choose("Người ký duyệt")
 	today := directory.DateOf(time.Now()).Time()
 	b.fill("Từ ngày", today.Format("02/01/2006"))

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"motcua/node/testdata/chromium"
 )
 
 // TestAnEditorBuildsAFormInABrowser: it is built without JSON, tried, reviewed in words, published and then asked.
@@ -96,7 +98,7 @@ func (j stewardJourney) triesTheForm(b *browser, outline string) {
 		j.t.Error("the preview asks a question before its answer calls for it")
 	}
 	b.eval(`String(document.querySelectorAll('.preview details').forEach(d => d.open = true))`)
-	b.eval(`String(document.querySelector('[name=try-cach_nhan][value=chuyen_khoan]').click())`)
+	b.Click(chromium.CSS("[name=try-cach_nhan][value=chuyen_khoan]"))
 	if b.enters("Kiểm tra tờ khai", "Vốn góp", "nhiều"); !strings.Contains(preview(), "Tài khoản ngân hàng") {
 		j.t.Errorf("the trial has lost the change or the answer:\n%s", preview())
 	}

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,13 +11,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"motcua/cmd/internal/tour"
 	"motcua/cmd/internal/tour/dashboard"
 	"motcua/cmd/internal/tour/history"
 	"motcua/cmd/province"
 	"motcua/directory"
+	"motcua/node/testdata/chromium"
 )
 
 // tourToday is a Wednesday morning. With it and the seed, every run meets the same dossiers.
@@ -57,10 +55,7 @@ func visitTour(t *testing.T, demo *province.Demo, home string, steps []tourStep)
 	}
 	for _, step := range steps {
 		t.Run(step.name, func(t *testing.T) {
-			own := *b
-			own.t = t
-			step.do(visitor{&own, &journey{t: t, demo: demo}, home, portals})
-			b.n = own.n
+			step.do(visitor{b.inSubtest(t), &journey{t: t, demo: demo}, home, portals})
 		})
 	}
 }
@@ -87,8 +82,7 @@ func (v visitor) doesIn(lang, words string) {
 func (v visitor) flips(name string) {
 	v.t.Helper()
 	v.open(v.home + "/vi/")
-	v.eval(fmt.Sprintf(`document.querySelector('[role=switch][aria-label=%q]').textContent = 'this one'`, name))
-	v.press("this one")
+	v.Navigates(func() { v.Click(chromium.CSS(fmt.Sprintf("[role=switch][aria-label=%q]", name))) })
 }
 
 // awaits opens the present page again, until it says a phrase.
@@ -108,11 +102,7 @@ func (v visitor) isAt(office string) {
 // follow opens the first link of the page's main part whose address has some text.
 func (v visitor) follow(part string) {
 	v.t.Helper()
-	to := v.eval(fmt.Sprintf(`document.querySelector('main a[href*=%q]')?.href ?? ''`, part))
-	if to == "" {
-		v.t.Fatalf("no link has %q:\n%s", part, v.text())
-	}
-	v.open(to)
+	v.open(v.EvalOn(chromium.CSS(fmt.Sprintf("main a[href*=%q]", part)), "e.href"))
 }
 
 var homeCode = regexp.MustCompile(`H32\.22651-\d{6}-\d{4}`)
@@ -211,33 +201,19 @@ func (v visitor) killsMachines() {
 	v.awaits("Đặc khu Trường Sa\nđang chạy")
 
 	v.journey.order("start", "dir-1")
-	v.watches(`document.querySelector('iframe').contentDocument.querySelectorAll('.node.up').length == 10`)
+	v.Await(`document.querySelector('iframe').contentDocument.querySelectorAll('.node.up').length == 10`)
 
 	defer v.withScripts()()
 	v.open(v.home + "/vi/")
 	v.journey.order("cut", tour.Island)
-	v.watches(`document.querySelector('.node.cut') && document.body.innerText.includes('mất mạng')`)
+	v.Await(`document.querySelector('.node.cut') && document.body.innerText.includes('mất mạng')`)
 	v.journey.order("heal", tour.Island)
-}
-
-// watches waits until a condition holds, and does not open the page again.
-func (v visitor) watches(condition string) {
-	v.t.Helper()
-	for deadline := time.Now().Add(patience); v.eval("String(!!("+condition+"))") != "true"; {
-		if <-time.After(200 * time.Millisecond); time.Now().After(deadline) {
-			v.t.Fatalf("never %s:\n%s", condition, v.text())
-		}
-	}
 }
 
 // withScripts switches scripts on, and returns what switches them off.
 func (v visitor) withScripts() func() {
-	set := func(on bool) {
-		v.do("switch scripts",
-			chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error { return scripts(ctx, on) }))
-	}
-	set(true)
-	return func() { set(false) }
+	v.SetScripts(true)
+	return func() { v.SetScripts(false) }
 }
 
 // codes are those of the commune's dossiers on the page.

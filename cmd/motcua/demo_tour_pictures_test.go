@@ -8,17 +8,16 @@ import (
 	"image/png"
 	"strings"
 
-	"github.com/chromedp/chromedp"
-
 	"motcua/cmd/internal/tour"
 	"motcua/crypto/golden"
+	"motcua/node/testdata/chromium"
 )
 
 // takesPictures compares the pictures of the README and the manual with the pages, or makes them again.
 func (v visitor) takesPictures() {
 	defer v.withScripts()()
-	v.do("resize", chromedp.EmulateViewport(1366, 680))
-	defer v.do("resize", chromedp.EmulateViewport(1280, 900))
+	v.Resize(1366, 680)
+	defer v.resize(v.screen)
 	v.picturesOfTheReadme()
 	v.picturesOfTheCounter()
 	v.picturesOfCasework()
@@ -26,7 +25,7 @@ func (v visitor) takesPictures() {
 
 func (v visitor) picturesOfTheReadme() {
 	v.open(v.home + "/en/")
-	v.watches(`document.querySelector('.leads') && document.querySelectorAll('.node.up').length == 10 &&
+	v.Await(`document.querySelector('.leads') && document.querySelectorAll('.node.up').length == 10 &&
 		!document.querySelector('.parcels')`)
 	v.takes("start/tour")
 	v.opensAtHome("/en/")
@@ -46,9 +45,9 @@ func (v visitor) picturesOfTheCounter() {
 
 	v.opensAtHome("/vi/desk/counter")
 	v.fill("Quét thẻ, số định danh", "056185000123")
-	v.setValue(v.mark("name", byLabel, "Họ và tên"), "Nguyễn Thị Lan")
+	v.EvalOn(chromium.Labelled("Họ và tên"), `e.value = "Nguyễn Thị Lan"`)
 	v.click("Giấy xác nhận độc thân")
-	v.watches(`document.querySelector('[data-ticks]') && !document.querySelector('[aria-busy]')`)
+	v.Await(`document.querySelector('[data-ticks]') && !document.querySelector('[aria-busy]')`)
 	v.takes("vi/anh/tiep-nhan")
 
 	v.opensAtHome("/vi/desk/return")
@@ -99,10 +98,8 @@ const imagesAreLoaded = `[...document.images].every(i => i.complete || !i.checkV
 // takes compares the page with a picture of the manual.
 func (v visitor) takes(name string) {
 	v.t.Helper()
-	v.watches(imagesAreLoaded)
-	file, err := chromedp.Run(v.ctx, chromedp.CaptureScreenshot())
-	noError(v.t, err)
-	screen, err := png.Decode(bytes.NewReader(file))
+	v.Await(imagesAreLoaded)
+	screen, err := png.Decode(bytes.NewReader(v.Screenshot()))
 	noError(v.t, err)
 	golden.Picture(v.t, "../../deploy/manual/"+name+".png", screen, strings.Split(v.eval(traits), "\n"))
 }

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -11,10 +10,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-
-	"github.com/chromedp/cdproto/network"
-	"github.com/chromedp/cdproto/webauthn"
-	"github.com/chromedp/chromedp"
 
 	"motcua/cmd/admin"
 	"motcua/directory"
@@ -43,9 +38,8 @@ func byPasskey(j *journey, b *browser) {
 	b.fill("số điện thoại", "0905 000 123")
 	b.fill("Mật khẩu", j.password("congdan"))
 	b.press("Đăng nhập")
-	j.plugIn(b, webauthn.VirtualAuthenticatorOptions{
-		HasResidentKey: true, HasUserVerification: true, IsUserVerified: true,
-	})
+	b.SetScripts(true)
+	b.PlugInKey(true)
 	b.press("Thêm khóa truy cập")
 	b.press("Thêm khóa truy cập")
 	b.sees("Đã thêm khóa truy cập")
@@ -64,7 +58,7 @@ func byPasskey(j *journey, b *browser) {
 
 func intoATool(j *journey, b *browser) {
 	tool := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		fmt.Fprintf(w, `<html><p id="tool">has a code: %t`, r.URL.Query().Has("code"))
+		fmt.Fprintf(w, `<html><p>has a code: %t`, r.URL.Query().Has("code"))
 	}))
 	defer tool.Close()
 	b.open(j.url(commune, "/vi/desk/tools"))
@@ -79,7 +73,6 @@ func intoATool(j *journey, b *browser) {
 	b.fill("Tên đăng nhập", "mc.dien-an")
 	b.fill("Mật khẩu", j.password("mc.dien-an"))
 	b.press("Đăng nhập")
-	b.do("reach the tool", chromedp.WaitVisible(chromedp.CSS("#tool")))
 	b.sees("has a code: true")
 }
 
@@ -90,11 +83,7 @@ func byTheNationAndTheDoor(j *journey, b *browser, door string) {
 	b.fill("Mật khẩu", j.password("congdan"))
 	b.press("Đăng nhập")
 	b.sees("Đã xác thực bằng VNeID")
-	b.do("forget the offices' cookie", chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
-		_, err := chromedp.Call(ctx, network.DeleteCookies,
-			network.DeleteCookiesParams{Name: "motcua-citizen", Domain: "127.0.0.1"})
-		return err
-	}))
+	b.DeleteCookie(j.url(commune, "/"), "motcua-citizen") // that of all offices, not that of the door
 	j.order("stop", "trung-tam")
 	b.open(door + "/vi/")
 	b.sees("Trần Thị Bích Ngọc", "Tư pháp")

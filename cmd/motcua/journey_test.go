@@ -237,7 +237,7 @@ func (j *journey) papers(b *browser) {
 	b.sees("Không nhận loại tệp này")
 	b.attach(label, j.pdf)
 	if j.shots { // the session ends with a file chosen, and the big button is pressed
-		b.loseSession()
+		b.DeleteCookie(b.eval("location.href"), "motcua-citizen")
 		b.press("Tiếp tục")
 		b.shot("08-signed-out")
 		b.fill("Tên đăng nhập", "huong.dienan")
@@ -259,17 +259,13 @@ func (j *journey) track(code, state string) {
 	b.fill("Bốn số cuối", "9999")
 	b.press("Tra cứu")
 	b.sees("Không có hồ sơ nào khớp")
-	deadline := time.Now().Add(patience)
-	for {
+	b.Until(func() error {
 		b.open(j.url(third, "/vi/track"))
 		b.fill("Mã hồ sơ", code)
 		b.fill("Bốn số cuối", "1222")
 		b.press("Tra cứu")
-		if strings.Contains(b.text(), state) || time.Now().After(deadline) {
-			break
-		}
-	}
-	b.sees(code, state)
+		return b.says(code, state)
+	})
 	j.shot(b, "12-tracked")
 }
 

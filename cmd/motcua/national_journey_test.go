@@ -5,7 +5,6 @@ package main
 import (
 	"strings"
 	"testing"
-	"time"
 )
 
 // TestTheNationsBadDayInABrowser plays the mock's bad day in the demo, with scripts off.
@@ -18,7 +17,7 @@ func TestTheNationsBadDayInABrowser(t *testing.T) {
 	desk.fill("Tên đăng nhập", "mc.dien-an")
 	desk.fill("Mật khẩu", j.password("mc.dien-an"))
 	desk.press("Đăng nhập")
-	j.eventually(desk, differences, "Hai bên khớp nhau")
+	j.again(desk, differences, "Hai bên khớp nhau")
 
 	nation.open(j.demo.Nation.URL)
 	nation.press("Một ngày xấu")
@@ -26,14 +25,14 @@ func TestTheNationsBadDayInABrowser(t *testing.T) {
 	nation.press("Nộp hồ sơ")
 	nation.press("Ngừng 24 giờ")
 	code := j.workInTheDark()
-	j.eventually(desk, differences, code)
+	j.again(desk, differences, code)
 	desk.shot("61-differences")
 
 	nation.open(j.demo.Nation.URL)
 	nation.press("Hoạt động lại")
-	j.eventually(desk, j.url(commune, "/vi/desk/list?view=new"), "Người nộp thử")
-	j.eventually(nation, j.demo.Nation.URL, "Đã trả kết quả")
-	j.eventually(desk, differences, "Hai bên khớp nhau")
+	j.again(desk, j.url(commune, "/vi/desk/list?view=new"), "Người nộp thử")
+	j.again(nation, j.demo.Nation.URL, "Đã trả kết quả")
+	j.again(desk, differences, "Hai bên khớp nhau")
 	desk.shot("62-no-difference")
 	if strings.Contains(desk.text(), "gián đoạn từ") {
 		t.Error("the line about the outage has stayed")
@@ -48,8 +47,8 @@ func TestTheNationsBadDayInABrowser(t *testing.T) {
 // workInTheDark receives a dossier, whose code it returns, and hands over a ministry's result.
 func (j *journey) workInTheDark() string {
 	b := j.desk
-	j.eventually(j.citizen, j.url(third, "/vi/"), "Vẫn nộp được hồ sơ tại đây")
-	j.eventually(b, j.url(commune, "/vi/desk/counter"), "đề nghị người nộp xuất trình giấy tờ")
+	j.again(j.citizen, j.url(third, "/vi/"), "Vẫn nộp được hồ sơ tại đây")
+	j.again(b, j.url(commune, "/vi/desk/counter"), "đề nghị người nộp xuất trình giấy tờ")
 	b.fill("Quét thẻ", "056190000123||Người Đến Quầy|01011990|Nữ|Diên An, Khánh Hòa|01012022")
 	b.fill("Mã hoặc tên thủ tục", "chung thuc di chuc")
 	b.press("Tiếp tục")
@@ -65,16 +64,4 @@ func (j *journey) workInTheDark() string {
 	b.press("Trả kết quả giấy")
 	b.sees("Cán bộ trả")
 	return code
-}
-
-// eventually is again for what takes the bridge several of its pauses.
-func (j *journey) eventually(b *browser, url, phrase string) {
-	j.t.Helper()
-	for range 90 {
-		if b.open(url); strings.Contains(b.text(), phrase) {
-			return
-		}
-		<-time.After(time.Second)
-	}
-	b.sees(phrase)
 }

@@ -6,7 +6,6 @@ package main
 
 import (
 	"cmp"
-	"fmt"
 )
 
 // readsWhatIsLeftToDo also proves that the pilot is plain: it has no staff, no fees and no signing key.
@@ -30,14 +29,7 @@ func (u user) seesWhatWasFiled(d *pilotDossier) {
 	u.sees(d.applicant.identity, d.about)
 	u.click("Giấy tờ")
 	u.sees(d.photo)
-
-	const showsPicture = `String([...frames.viewer.document.images].some(picture => picture.naturalWidth > 0))`
-	eventually(u.t, func() error {
-		if u.eval(showsPicture) != "true" {
-			return fmt.Errorf("the viewer does not show %s to %s", d.photo, u.who.name)
-		}
-		return nil
-	})
+	u.Await(`[...frames.viewer.document.images].some(picture => picture.naturalWidth > 0)`)
 }
 
 func (u user) accepts(d *pilotDossier) {

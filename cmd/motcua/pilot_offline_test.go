@@ -14,13 +14,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"motcua/cmd/admin"
 	"motcua/crypto/job"
 	"motcua/node/credit/paymock"
 	"motcua/node/notice"
 	"motcua/node/notice/mailbox"
+	"motcua/node/testdata/chromium"
 )
 
 const provincialCentre = "H32.01"
@@ -203,9 +202,8 @@ func (u user) appliesForMaritalStatus(d *pilotDossier) {
 	u.fill("Ngày, tháng, năm sinh", "03/02/1985")
 	u.fill("Dân tộc", "Kinh")
 	u.fill("Quốc tịch", "Việt Nam")
-	u.eval(`String(document.activeElement.blur())`) // or late suggestions scroll the page away under the next click
 	for _, choice := range []string{"[value=never]", "[value=loan]", "[name=declaration]"} {
-		u.eval(`String(document.querySelector("input` + choice + `").click())`)
+		u.Click(chromium.CSS("input" + choice))
 	}
 	u.setValue(`[name="requester.relation"]`, "self")
 	u.press("Lưu và tiếp tục")
@@ -260,7 +258,7 @@ func (u user) paysOnline(address string, payPages <-chan string, d *pilotDossier
 	u.click("Đến trang thanh toán")
 	select {
 	case page := <-payPages: // the portal's page has led there by itself
-		u.arrivesAt(page)
+		u.Await(fmt.Sprintf("location.href == %q", page))
 	case <-time.After(patience):
 		u.t.Fatalf("the browser does not reach the platform; it says:\n%s", u.text())
 	}
@@ -269,18 +267,6 @@ func (u user) paysOnline(address string, payPages <-chan string, d *pilotDossier
 
 	u.reloadUntil(address+"/vi/dossiers/"+d.code, "không cần nộp lại")
 	u.checksPage("paid-at-centre")
-}
-
-// arrivesAt waits until the browser has loaded a page to which it goes by itself.
-func (u user) arrivesAt(page string) {
-	const loaded = `document.readyState == 'complete' ? location.href : ''`
-	eventually(u.t, func() error {
-		at, err := chromedp.Run(u.ctx, chromedp.Evaluate[string](loaded)) // it fails between two pages
-		if err == nil && at != page {
-			err = fmt.Errorf("the browser is at %q, want %s", at, page)
-		}
-		return err
-	})
 }
 
 func (u user) proposesAfterReply(d *pilotDossier) {

@@ -7,9 +7,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/chromedp/chromedp"
-
 	"motcua/crypto/testdata/testenv"
+	"motcua/node/testdata/chromium"
 )
 
 // pilotPassword is the password that everybody chooses.
@@ -35,7 +34,7 @@ type user struct {
 func (p *plainPilot) atDevice(who person, s screen) user {
 	p.t.Helper()
 	if p.chromium == nil {
-		p.chromium = newBrowser(p.t, chromedp.Env("HOME="+p.homeWithAuthority()))
+		p.chromium = newBrowser(p.t, chromium.Home(p.homeWithAuthority()))
 		p.chromium.scripted = true
 		p.chromium.downloads = p.httpClient()
 	}

@@ -27,7 +27,7 @@ func (u user) opensAndGoesBack(link string) {
 	before := u.text()
 	u.press(link)
 
-	if cached := u.back(); !cached {
+	if cached := u.Back(); !cached {
 		u.t.Error("Back loads the page again, want it from the back/forward cache")
 	}
 	u.sees(before)

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -11,6 +10,7 @@ import (
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
+	"motcua/node/testdata/chromium"
 )
 
 func TestAWardOfKhanhHoaStartsUnderItsNationalCode(t *testing.T) {
@@ -67,8 +67,7 @@ func (p *plainPilot) finishesADossier(office string) (shown string) {
 
 // readsPrint returns the text of the page or PDF that a link opens.
 func (u user) readsPrint(words string) string {
-	link := u.mark("link "+words, byWords, words)
-	body := u.fetch(u.eval(fmt.Sprintf(`document.querySelector('%s').href`, link)))
+	body := u.fetch(u.EvalOn(chromium.Saying(words), "e.href"))
 	if !strings.HasPrefix(body, "%PDF") {
 		return body
 	}

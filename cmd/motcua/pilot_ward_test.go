@@ -3,9 +3,9 @@
 package main
 
 import (
-	"errors"
-	"fmt"
 	"testing"
+
+	"motcua/node/testdata/chromium"
 )
 
 // TestAWardWithPaperAndPenNeedsFewClicks counts the links, buttons and ticks from intake to return, prints included.
@@ -69,14 +69,11 @@ func (u countedUser) receivesPapers(procedure, receipt string) string {
 func (u countedUser) receivesPapersOf(card, procedure, receipt string) string {
 	u.visit("/desk/counter")
 	u.fill("Quét thẻ", card+"\r")
-	u.awaitsCounter()
 	u.fill("Mã hoặc tên thủ tục", procedure+"\r")
-	u.awaitsCounter()
 
 	u.fill("Ký hiệu biên lai", u.eval(`new Date(Date.now() + 7*3600e3).getUTCFullYear() % 100 + "TAA"`))
 	u.fill("Số biên lai", receipt)
 	u.click("Đủ giấy tờ bắt buộc: tiếp nhận")
-	u.awaitsCounter()
 	u.sees("Đã tiếp nhận", "Đã thu 15.000")
 
 	u.prints("In tất cả")
@@ -150,22 +147,11 @@ func (u countedUser) choose(label string) {
 // prints downloads what a link opens for printing.
 func (u countedUser) prints(words string) {
 	*u.clicks++
-	link := u.mark("link "+words, byWords, words)
-	u.fetch(u.eval(fmt.Sprintf(`document.querySelector('%s').href`, link)))
+	u.fetch(u.EvalOn(chromium.Saying(words), "e.href"))
 }
 
 // proceeds goes from the first page to a dossier's next action.
 func (u countedUser) proceeds(code string) {
 	u.awaits("/desk", code)
 	u.press("Làm tiếp " + code)
-}
-
-// awaitsCounter waits until the counter's script has shown the server's answer.
-func (u user) awaitsCounter() {
-	eventually(u.t, func() error {
-		if u.eval(`String(document.querySelector("form[aria-busy]") === null)`) != "true" {
-			return errors.New("the counter still waits for its answer")
-		}
-		return nil
-	})
 }

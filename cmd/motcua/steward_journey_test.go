@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"motcua/cmd/internal/provincecmd"
+	"motcua/node/testdata/chromium"
 )
 
 const centreSlug = "trung-tam"
@@ -54,8 +55,8 @@ func (j stewardJourney) signIn(first *browser, login string) *browser {
 func (b *browser) enters(button string, fields ...string) {
 	b.t.Helper()
 	for i := 0; i < len(fields); i += 2 {
-		b.eval(fmt.Sprintf(`((e, v) => e.value = e.options ? [...e.options].find(o => o.text.includes(v)).value : v)(
-			document.querySelector('%s'), %q)`, b.mark("field "+fields[i], byLabel, fields[i]), fields[i+1]))
+		const set = `e.value = e.options ? [...e.options].find(o => o.text.includes(%q)).value : %[1]q`
+		b.EvalOn(chromium.Labelled(fields[i]), fmt.Sprintf(set, fields[i+1]))
 	}
 	if b.press(button); strings.Contains(b.text(), "⟦") || strings.Contains(b.text(), "%!") {
 		b.t.Errorf("words are missing:\n%s", b.text())

@@ -3,25 +3,24 @@
 package page_test
 
 import (
+	"errors"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"motcua/node/internal/feature/queue"
+	"motcua/node/testdata/chromium"
 )
 
 // TestAScreenOutlivesItsServer: while the node starts anew, a television in the hall shows what it did, and then goes
 // on by itself.
 func TestAScreenOutlivesItsServer(t *testing.T) {
-	chromium, _ := tools(t)
 	screen := strings.NewReplacer(`data-renew="4"`, `data-renew="1"`, `data-to="/x"`,
 		`data-to="/hall"`).Replace(render(t)["vi-numbers"])
 	var away atomic.Bool
-	asked, shown := make(chan struct{}), make(chan struct{}, 100)
+	asked, shown := make(chan struct{}, 1), make(chan struct{}, 100)
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case r.URL.Path == queue.HallScript().Path:
@@ -41,24 +40,24 @@ func TestAScreenOutlivesItsServer(t *testing.T) {
 		}
 	}))
 	t.Cleanup(srv.Close)
-	ctx := browser(t, chromium)
-	if err := chromedp.Do(ctx, chromedp.Navigate(srv.URL+"/hall")); err != nil {
-		t.Fatal(err)
-	}
+	b := chromium.Start(t)
+	b.Open(srv.URL + "/hall")
 	wait := func(c chan struct{}) {
 		t.Helper()
-		select {
-		case <-c:
-		case <-ctx.Done():
-			t.Fatal("the screen asks its server no more")
-		}
+		b.Until(func() error {
+			select {
+			case <-c:
+				return nil
+			default:
+				return errors.New("the screen asks its server no more")
+			}
+		})
 	}
 	away.Store(true)
 	wait(asked)
 	wait(asked)
-	if at, err := chromedp.Run(ctx, chromedp.Evaluate[string](
-		"location.pathname + document.querySelector('h1').innerText")); err != nil || at != "/hallMời đến quầy" {
-		t.Errorf("with its server away the screen shows %q, %v", at, err)
+	if at := b.Eval("location.pathname + document.querySelector('h1').innerText"); at != "/hallMời đến quầy" {
+		t.Errorf("with its server away the screen shows %q", at)
 	}
 	for len(shown) > 0 {
 		<-shown

@@ -6,8 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/chromedp"
+	"motcua/node/testdata/chromium"
 )
 
 // onSheets lays a page out in columns as wide as the text of an A4 sheet: browsers break columns as they break pages.
@@ -26,27 +25,22 @@ const onSheets = `(() => {
 // TestSignaturesAreNeverAloneOnASheet, wherever the sheet ends; and an ordinary slip or letter takes one sheet.
 func TestSignaturesAreNeverAloneOnASheet(t *testing.T) {
 	const a4 = 1009 // pixels between the margins
-	chromium, _ := tools(t)
 	pages, signed := render(t), 0
-	base, ctx := serve(t, pages), browser(t, chromium)
+	base, b := serve(t, pages), chromium.Start(t)
+	b.Resize(660, a4)
+	b.ShowAsPrinted()
 	for name, html := range pages {
 		if !strings.HasPrefix(name, "vi-") || !strings.Contains(html, "sheet-sign") {
 			continue
 		}
 		signed++
-		if err := chromedp.Do(ctx, chromedp.EmulateViewport(660, a4), chromedp.Navigate(base+"/"+name)); err != nil {
-			t.Fatal(err)
+		b.Open(base + "/" + name)
+		high := b.EvalInt(`document.querySelector("main").offsetHeight`)
+		if high > a4 && strings.Contains(html, `class="sheet"`) {
+			t.Errorf("%s is %d pixels high, a sheet %d", name, high, a4)
 		}
-		_, err := chromedp.Call(ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
-		if err != nil {
-			t.Fatal(err)
-		}
-		high, err := chromedp.Run(ctx, chromedp.Evaluate[int](`document.querySelector("main").offsetHeight`))
-		if err != nil || high > a4 && strings.Contains(html, `class="sheet"`) {
-			t.Errorf("%s is %d pixels high, a sheet %d; error %v", name, high, a4, err)
-		}
-		if alone, err := chromedp.Run(ctx, chromedp.Evaluate[string](onSheets)); err != nil || alone != "" {
-			t.Errorf("%s: the signatures are alone on sheets of %s pixels; error %v", name, alone, err)
+		if alone := b.Eval(onSheets); alone != "" {
+			t.Errorf("%s: the signatures are alone on sheets of %s pixels", name, alone)
 		}
 	}
 	if signed < 7 {

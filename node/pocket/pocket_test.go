@@ -5,7 +5,6 @@ package pocket
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"fmt"
 	"image"
 	"io"
@@ -17,12 +16,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
 	"rsc.io/qr"
 
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
-	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/node/formset"
@@ -30,6 +27,7 @@ import (
 	"motcua/node/printout"
 	"motcua/node/printout/printtest"
 	"motcua/node/stamp"
+	"motcua/node/testdata/chromium"
 	"motcua/node/text"
 )
 
@@ -97,41 +95,13 @@ func toldByANode(keys stamp.Keys, code string) (string, stamp.Verdict) {
 	return out + strings.Join(told.Notes[:len(told.Notes)-1], ""), r.Verdict
 }
 
-type phone struct {
-	t   *testing.T
-	ctx context.Context
-}
+const shownAnswer = `document.getElementById("answer").textContent`
 
-// newPhone starts a browser that resolves no name, and whose camera shows the picture in a file.
-func newPhone(t *testing.T, camera string) phone {
-	ctx, cancel := chromedp.NewExecAllocator(t.Context(), append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.ExecPath(testenv.Program(t, "chromium")), chromedp.Flag("no-sandbox", os.Geteuid() == 0),
-		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"), chromedp.DisableGPU,
-		chromedp.Flag("no-proxy-server", true), chromedp.Flag("disable-component-update", true),
-		chromedp.Flag("use-fake-device-for-media-stream", true), chromedp.Flag("use-fake-ui-for-media-stream", true),
-		chromedp.Flag("use-file-for-fake-video-capture", camera))...)
-	t.Cleanup(cancel)
-	ctx, cancel = chromedp.NewContext(ctx)
-	t.Cleanup(cancel)
-	ctx, cancel = context.WithTimeout(ctx, 3*time.Minute)
-	t.Cleanup(cancel)
-	return phone{t, ctx}
-}
-
-func (p phone) do(actions ...chromedp.Action[chromedp.Void]) {
-	p.t.Helper()
-	if err := chromedp.Do(p.ctx, actions...); err != nil {
-		p.t.Fatal(err)
-	}
-}
-
-// answerAfter runs a script and returns the answer on the page.
-func (p phone) answerAfter(script string) string {
-	return must(chromedp.Run(p.ctx, chromedp.Evaluate[string](script+`;document.getElementById("answer").textContent`)))
-}
-
-func (p phone) typed(code string) string {
-	return p.answerAfter(fmt.Sprintf(`document.forms[0].text.value = %q; document.forms[0].requestSubmit()`, code))
+// answerTo types a code, and returns the answer on the page.
+func answerTo(phone *chromium.Tab, code string) string {
+	phone.T.Helper()
+	return phone.Eval(fmt.Sprintf(`document.forms[0].text.value = %q; document.forms[0].requestSubmit();`, code) +
+		shownAnswer)
 }
 
 // files writes the page, a photo of a receipt that was copied twice, and a film of that copy.
@@ -166,25 +136,32 @@ func TestAPhoneWithoutANetworkSaysWhatANodeSays(t *testing.T) {
 	keys, genuine, codes := province()
 	page := must(Page(text.VI, keys, time.Now()))
 	dir := files(t, page, genuine)
-	p, saved := newPhone(t, filepath.Join(dir, "film.y4m")), chromedp.Navigate("file://"+dir+"/page.html")
-	p.do(chromedp.EmulateViewport(380, 1250), saved)
+	phone, saved := chromium.Start(t, chromium.Camera(filepath.Join(dir, "film.y4m"))), "file://"+dir+"/page.html"
+	phone.Resize(380, 1250)
+	phone.Open(saved)
 	for code, want := range codes {
 		words, verdict := toldByANode(keys, code)
-		if got := p.typed(code); verdict != want || got != words {
+		if got := answerTo(phone, code); verdict != want || got != words {
 			t.Errorf("%s: want %q\nthe node: %s\nthe phone: %s", code, want, words, got)
 		}
 	}
 	want, _ := toldByANode(keys, genuine)
-	for way, show := range map[string]chromedp.Action[chromedp.Void]{
-		"photo":  chromedp.SetUploadFiles("#picture", []string{filepath.Join(dir, "photo.jpg")}),
-		"camera": chromedp.Click("#scan"),
+	for way, show := range map[string]func(){
+		"photo":  func() { phone.Upload(chromium.CSS("#picture"), filepath.Join(dir, "photo.jpg")) },
+		"camera": func() { phone.Click(chromium.CSS("#scan")) },
 	} {
-		p.do(saved, show, chromedp.WaitVisible("#answer .box"))
-		if got := p.answerAfter(""); got != want {
+		phone.Open(saved)
+		staysPut := phone.StaysPut(chromium.CSS("#scan"))
+		show()
+		staysPut("while the " + way + " is read")
+
+		phone.Await(`document.querySelector("#answer .box")?.checkVisibility()`)
+		if got := phone.Eval(shownAnswer); got != want {
 			t.Errorf("by %s: %s", way, got)
 		}
+		staysPut("after the " + way)
 	}
-	printtest.Save(t, "pocket.png", must(chromedp.Run(p.ctx, chromedp.CaptureScreenshot())))
+	printtest.Save(t, "pocket.png", phone.Screenshot())
 
 	portal := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if w.Header().Set("Cache-Control", "no-store"); r.URL.Path == "/pocket" {
@@ -195,9 +172,13 @@ func TestAPhoneWithoutANetworkSaysWhatANodeSays(t *testing.T) {
 		io.WriteString(w, Worker)
 	}))
 	defer portal.Close()
-	p.do(chromedp.Navigate(portal.URL+"/pocket"), chromedp.WaitVisible("#kept:not(:empty)"), saved)
+	phone.Open(portal.URL + "/pocket")
+	phone.Await(`document.querySelector("#kept:not(:empty)")?.checkVisibility()`)
+	phone.Open(saved)
 	portal.Close()
-	if p.do(chromedp.Navigate(portal.URL + "/pocket")); p.typed(genuine) != want {
+
+	phone.Open(portal.URL + "/pocket")
+	if answerTo(phone, genuine) != want {
 		t.Error("the page does not work once its portal is gone")
 	}
 }

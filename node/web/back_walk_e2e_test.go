@@ -10,8 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"motcua/crypto/testdata/testenv"
 )
 
@@ -22,13 +20,14 @@ func TestAWalkBackAndForthSendsWhatWasChecked(t *testing.T) {
 	world := newCutOff(t)
 	for i, code := range mostUsed[:forms] {
 		t.Run(code, func(t *testing.T) {
-			world.k.t, world.t = t, t
+			world.t = t
+			world.k.reportsTo(t)
 			w := &formWalk{
 				keyboard: world.k, world: world, aCase: world.caseOf(code), last: map[string]savedAnswer{},
 				random: rand.New(rand.NewPCG(testenv.Seed(), uint64(i))),
 			}
 			w.begin()
-			w.scripts(i%2 == 0)
+			w.SetScripts(i%2 == 0)
 			for range steps {
 				w.step()
 			}
@@ -58,7 +57,7 @@ const historyEntry = "navigation.currentEntry?.key"
 
 func (w *formWalk) begin() {
 	c := w.aCase
-	w.scripts(true)
+	w.SetScripts(true)
 	w.window = w.world.nodes[c.office].browser(w.t).get("/vi/sign-in").signInAs("hong")
 	w.draft = w.window.get("/vi/procedures/"+c.Code+"/start").fill("/start", "office", string(c.office)).sees().path
 	w.world.at(c.office, w.draft+"/form").answers(c.typed, "").activates("main .do button")
@@ -72,8 +71,7 @@ func (w *formWalk) step() {
 		w.goBack()
 	case n == 3:
 		w.t.Log("reload")
-		w.do(chromedp.Reload())
-		w.await(answered)
+		w.Reload()
 	case n == 4 && question != "":
 		w.t.Log("mistake in", question)
 		w.save(question, strings.Repeat("dài ", 600)).sees("cần sửa")
@@ -104,10 +102,7 @@ func (w *formWalk) question() string {
 }
 
 func (w *formWalk) goBack() {
-	from := w.eval(historyEntry)
-	w.eval("history.back()")
-	w.await(fmt.Sprintf(`%s != %q && document.readyState == "complete"`, historyEntry, from))
-
+	w.Back()
 	w.t.Log("back to", w.path())
 	if !strings.HasPrefix(w.path(), w.draft) {
 		w.t.Fatalf("Back shows %s", w.eval("document.body.innerText"))

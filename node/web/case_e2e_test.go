@@ -6,43 +6,37 @@ import (
 	"fmt"
 	"testing"
 	"time"
-
-	"github.com/chromedp/chromedp"
 )
 
-// inViewJS tells whether the mouse reaches the first element that matches, without scrolling.
-const inViewJS = `(e => (r => e.contains(document.elementFromPoint(r.x + r.width/2, r.y + r.height/2)))(
-	e.getClientRects()[0] ?? new DOMRect(-9, -9)))(document.querySelector(%q))`
+// inViewJS tells whether the mouse reaches the first element that matches, or its label, without scrolling.
+const inViewJS = `(e => (r => (hit => e.contains(hit) || hit?.closest("label")?.control == e)(
+	document.elementFromPoint(r.x + r.width/2, r.y + r.height/2)))(e.getClientRects()[0]))(document.querySelector(%q))`
 
 // shows fails unless the page fits the window, with some elements in view.
 func (k *keyboard) shows(selectors ...string) *keyboard {
 	k.t.Helper()
+	for _, s := range selectors {
+		k.Await(fmt.Sprintf(inViewJS, s))
+	}
+
 	const scrolls = `[document.documentElement, document.querySelector("main")].some(e =>
 		e.scrollHeight > e.clientHeight || e.scrollWidth > e.clientWidth)`
 	if k.eval(scrolls) != "false" {
 		k.t.Errorf("%s does not fit the window", k.path())
 	}
-	for _, s := range selectors {
-		if k.eval(fmt.Sprintf(inViewJS, s)) != "true" {
-			k.t.Fatalf("%s does not show %s", k.path(), s)
-		}
-	}
 	return k
 }
 
-// points clicks on something that is in view.
+// points clicks on something that is in view, on a page that fits the window.
 func (k *keyboard) points(selector string) *keyboard {
 	k.t.Helper()
-	k.shows(selector).do(chromedp.Click(chromedp.CSS(selector)))
-	return k
+	return k.shows().clicks(selector)
 }
 
 // opens is points for what leads to another page.
 func (k *keyboard) opens(selector string) *keyboard {
 	k.t.Helper()
-	k.eval(`document.querySelector("main").old = true`)
-	k.points(selector).await(answered)
-	return k
+	return k.shows().clicksThrough(selector)
 }
 
 // TestADossierFitsTheScreen works on an application of many questions, with its files, on an office's screen. The
@@ -50,7 +44,7 @@ func (k *keyboard) opens(selector string) *keyboard {
 func TestADossierFitsTheScreen(t *testing.T) {
 	w := newCutOff(t)
 	at := w.fromPortal(w.caseOf("1.001193"))
-	w.k.do(chromedp.EmulateViewport(1366, 680))
+	w.k.Resize(1366, 680)
 	w.allIsInView(at)
 	w.jobsTakeThreeClicks(at)
 	w.answersAreSearched(at)
@@ -59,7 +53,7 @@ func TestADossierFitsTheScreen(t *testing.T) {
 func (w *cutOff) allIsInView(at string) {
 	t := w.t
 	for _, scripts := range []bool{false, true} {
-		w.k.scripts(scripts)
+		w.k.SetScripts(scripts)
 		k := w.k.open(at).shows("h1", ".case-main", "[aria-current=step]", "#form dd", "iframe")
 		if k.eval(`(e => e.scrollHeight > 3*e.clientHeight)(document.querySelector("#form"))`) != "true" {
 			t.Error("the application is too short to prove anything")

@@ -16,14 +16,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/office/officetest"
+	"motcua/node/testdata/chromium"
 	"motcua/node/text"
 	"motcua/replication/replicationtest"
 )
@@ -56,7 +55,7 @@ type givenPaper struct {
 	lost, struck bool
 }
 
-// clerk works at a Chromium of her own.
+// clerk works at a browser of her own.
 type clerk struct {
 	*keyboard
 	day   *certifyingDay
@@ -73,8 +72,9 @@ func TestADayOfThreeHundredCertifications(t *testing.T) {
 	}
 	m := newWardMachine(t, oldDay.Time().Add(14*time.Hour))
 	d := &certifyingDay{t: t, machine: m, today: oldDay, given: map[certbook.Ref]*givenPaper{}, codes: map[string]bool{}}
+	first := chromium.Start(t)
 	for _, login := range wardClerks {
-		k := (&node{url: m.url}).inChromium(t).open(certifyPath).signIn(login)
+		k := (&node{url: m.url}).inTab(t, first.NewPerson()).open(certifyPath).signIn(login)
 		d.clerks = append(d.clerks, &clerk{k, d, login, map[directory.Date]int64{}})
 	}
 	lan := d.clerks[0]
@@ -175,8 +175,8 @@ func (d *certifyingDay) atOnce(do func(i int, c *clerk)) {
 	for i, c := range d.clerks {
 		all.Go(func() {
 			d.t.Run(c.login, func(t *testing.T) {
-				defer func(before *testing.T) { c.t = before }(c.t)
-				c.t = t
+				defer c.reportsTo(c.t)
+				c.reportsTo(t)
 				do(i, c)
 			})
 		})
@@ -266,8 +266,7 @@ func (c *clerk) types(v wardVisit) {
 // goTo opens a screen, and again if the node was down.
 func (c *clerk) goTo(path string) {
 	for range 3 {
-		if chromedp.Do(c.ctx, chromedp.Navigate(c.base+path)) == nil && c.eval(hasScript) == "true" {
-			c.await(answered)
+		if c.TryOpen(c.base+path) == nil && c.eval(hasScript) == "true" {
 			return
 		}
 		c.day.machine.start(c.t)
@@ -429,7 +428,7 @@ func (d *certifyingDay) tally(s certbook.Series) (holding, struck int) {
 
 // signAndClose has the signer confirm the pile, close the old year, and read its report.
 func (d *certifyingDay) signAndClose() {
-	k := (&node{url: d.machine.url}).inChromium(d.t).open(certifyPath + "/pile").signIn(wardSigner)
+	k := (&node{url: d.machine.url}).inTab(d.t, d.clerks[0].NewPerson()).open(certifyPath + "/pile").signIn(wardSigner)
 	for _, words := range []string{"Đã ghi nhận 200 giấy tờ", "Không có giấy tờ nào"} {
 		k.eval(`document.querySelector("button[name=all]").focus()`)
 		k.asks("\n").sees(words)

@@ -7,9 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/chromedp/chromedp/kb"
-
 	"motcua/node/dossier"
+	"motcua/node/testdata/chromium"
 )
 
 // twenty are procedures of a commune, with the keys between confirming its papers and its code. Half are found
@@ -53,7 +52,7 @@ func TestCounterTwentyProceduresByKeyboard(t *testing.T) {
 			if k.types(numberOf((i+round)%len(twenty)) + "\n"); round == 0 {
 				k.types("Nguyễn Thị Hường\t0905123456\tThôn Văn Đăng, Vĩnh Lương\n")
 			}
-			k.types(cmp.Or(c.words, c.code) + "\n" + kb.F2 + c.keys)
+			k.types(cmp.Or(c.words, c.code) + "\n" + chromium.F2 + c.keys)
 			k.sees("Đã tiếp nhận "+dossier.NewCode(commune, n.Today(), uint32(round*len(twenty)+i+1)),
 				"In giấy tiếp nhận")
 			strokes = append(strokes, k.strokes)
@@ -78,7 +77,7 @@ func TestCounterTwentyProceduresByKeyboard(t *testing.T) {
 		}
 	}
 	slowAndLostAnswers(k)
-	k.scripts(false)
+	k.SetScripts(false)
 	k.open(counterPath).types(numberOf(5) + "\n" + funeral + "\n\n").sees("Chưa xác nhận giấy tờ nào")
 	k.reach("#confirm").types("\n\n").sees("Đã tiếp nhận H32.22327-261125-0042")
 	if all := n.roots(); len(all[len(all)-1].Submission.Intake.Papers) == 0 {
@@ -88,17 +87,19 @@ func TestCounterTwentyProceduresByKeyboard(t *testing.T) {
 
 // slowAndLostAnswers types ahead of the server, and loses the answer to the last Enter.
 func slowAndLostAnswers(k *keyboard) {
-	k.eval(`(window.real = fetch, window.held = new Promise(go => window.go = go),
-		window.fetch = (...all) => held.then(() => real(...all)))`)
-	k.press(numberOf(3) + "\n\nkhai sinx\bh\n" + kb.F2 + "\n").eval("go()")
-	k.await(answered)
+	release := k.holdsAnswers()
+	k.press(numberOf(3) + "\n\nkhai sinx\bh\n" + chromium.F2 + "\n")
+	release()
 	k.sees("Làm giấy khai sinh", "nhấn F2").shot("list") // nobody had seen it when F2 was pressed
 	k.eval("scrollTo({top: -1, behavior: 'instant'}), document.querySelector('.handed').style.marginTop = '200vh'")
-	k.press(kb.F2).sees("nhấn F2").eval("document.querySelector('.handed').style.marginTop = ''")
+	k.press(chromium.F2).sees("nhấn F2").eval("document.querySelector('.handed').style.marginTop = ''")
 	k.eval("document.querySelector('.handed').scrollIntoView({behavior: 'instant'})")
-	k.press(kb.F2).sees("Chưa lưu").shot("ready")
+	k.press(chromium.F2).sees("Chưa lưu").shot("ready")
+	staysPut := k.StaysPut(chromium.CSS(".send > button"))
 	k.press("12|A B\n").sees("Có thẻ khác được quét khi hồ sơ này chưa xong") // the next person's card, too soon
+	staysPut("after a warning")
 	k.eval(`window.fetch = (...all) => real(...all).then(() => { window.fetch = real; throw "lost" })`)
-	k.press("\n").await(answered)
-	k.sees("không trả lời").types("\n").sees("Đã tiếp nhận H32.22327-261125-0041").shot("received")
+	k.press("\n").sees("không trả lời")
+	staysPut("after a lost answer")
+	k.types("\n").sees("Đã tiếp nhận H32.22327-261125-0041").shot("received")
 }

@@ -8,9 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
-
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/internal/feature/payment"
@@ -18,6 +15,7 @@ import (
 	"motcua/node/office/officetest"
 	"motcua/node/printout"
 	"motcua/node/printout/printtest"
+	"motcua/node/testdata/chromium"
 )
 
 // overflowJS names the page and each box in it that has to be scrolled, with the pixels that are out of sight.
@@ -36,7 +34,7 @@ func (k *keyboard) fits(what string) *keyboard {
 }
 
 func (k *keyboard) onOfficeScreen() *keyboard {
-	k.do(chromedp.EmulateViewport(1366, 680))
+	k.Resize(1366, 680)
 	return k
 }
 
@@ -70,8 +68,10 @@ func TestSuggestionsAreTakenByArrowAndEnterOrByMouse(t *testing.T) {
 	b.takesIn(1, funeral)
 	k := p.nodes[commune].keyboard(t, "xa").onOfficeScreen()
 	const offered = `document.querySelector(".suggested [role=option]")`
+	staysPut := k.StaysPut(chromium.CSS("[name=q]"))
 	k.press("van ha").await(offered)
-	k.sees("Nguyễn Văn Hải").asks(kb.ArrowDown+"\n").sees("Đã có thông tin tại cơ quan", firstCode)
+	staysPut("below suggestions")
+	k.sees("Nguyễn Văn Hải").asks(chromium.ArrowDown+"\n").sees("Đã có thông tin tại cơ quan", firstCode)
 	k.press("dang ky ket h").await(offered)
 	k.clicksThrough(".suggested [role=option]").sees("1.000894", "(F2)")
 	k.open(counterPath).tabTo("name").press("Nguyễn Văn Hải").await(offered)

@@ -5,7 +5,7 @@ package web
 import (
 	"testing"
 
-	"github.com/chromedp/chromedp/kb"
+	"motcua/node/testdata/chromium"
 )
 
 func TestChoicesAtTheDeskShowTheirEffectAtOnce(t *testing.T) {
@@ -27,7 +27,7 @@ func TestChoicesAtTheDeskShowTheirEffectAtOnce(t *testing.T) {
 	choose("form-requester.relation", "other").showsControl("form-requester.relation_other", true)
 
 	begin("1.013225").sees("còn tùy").shot("counter-permit")
-	k.press(kb.ArrowDown).await(`!document.querySelector(".pane-end .tag")`)
+	k.press(chromium.ArrowDown).await(`!document.querySelector(".pane-end .tag")`)
 
 	k.open(at+"/draft").showsControl("field-account", false)
 	choose("field-request", "grant")

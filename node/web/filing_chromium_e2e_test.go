@@ -11,16 +11,14 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"sync/atomic"
 	"testing"
-
-	"github.com/chromedp/cdproto/network"
-	"github.com/chromedp/chromedp"
+	"time"
 
 	"motcua/node/office/officetest"
 	"motcua/node/scan"
 	"motcua/node/scan/scantest"
+	"motcua/node/testdata/chromium"
 )
 
 // handset is an applicant at a Chromium that is 360 pixels wide.
@@ -32,18 +30,15 @@ type handset struct {
 
 func (n *node) handset(t *testing.T) *handset {
 	h := &handset{keyboard: n.inChromium(t)}
-	h.do(chromedp.EmulateViewport(360, 640))
+	h.Resize(360, 640)
 	return h
 }
 
 // touch taps an element, or reaches it by Tab and presses a key.
 func (h *handset) touch(selector, key string) *handset {
 	h.t.Helper()
-	if h.eval(fmt.Sprintf("!document.querySelector(%q)", selector)) == "true" {
-		h.t.Fatalf("no %s in: %s", selector, h.eval("document.body.innerText"))
-	}
 	if !h.keys {
-		h.do(chromedp.Click(chromedp.CSS(selector)))
+		h.Click(chromium.CSS(selector))
 		return h
 	}
 	if h.reach(selector).eval("getComputedStyle(document.activeElement).outlineStyle") == "none" {
@@ -56,16 +51,12 @@ func (h *handset) touch(selector, key string) *handset {
 // goes follows a link or presses a button, and checks the page that comes.
 func (h *handset) goes(selector string, words ...string) *handset {
 	h.t.Helper()
-	h.eval(`document.querySelector("main").old = true`)
-	h.touch("main "+selector, "\n").await(answered)
+	h.getsAnswer(func() { h.touch("main "+selector, "\n") })
 	if h.sees(words...).eval("document.documentElement.scrollWidth > 360") != "false" {
 		h.t.Errorf("%s is wider than the phone", h.eval("location.pathname"))
 	}
-	if dir := os.Getenv("MOTCUA_SHOTS"); dir != "" {
-		h.pages++
-		png, err := chromedp.Run(h.ctx, chromedp.FullScreenshot(100))
-		must(h.t, err, os.WriteFile(fmt.Sprintf("%s/%s-%02d.png", dir, h.t.Name(), h.pages), png, 0o644))
-	}
+	h.pages++
+	h.Shot(fmt.Sprintf("%s-%02d", h.t.Name(), h.pages))
 	return h
 }
 
@@ -87,7 +78,7 @@ func (h *handset) picks(files ...[]byte) *handset {
 	if h.keys {
 		h.reach("#f-death_record")
 	}
-	h.do(chromedp.SetUploadFiles(chromedp.CSS("#f-death_record"), paths))
+	h.Upload(chromium.CSS("#f-death_record"), paths...)
 	return h
 }
 
@@ -115,13 +106,10 @@ func paperOf(t *testing.T, p *province, code, phone string) []byte {
 func TestOnAPhoneWithoutScriptsOverASlowLine(t *testing.T) {
 	p := filingProvince(t)
 	h := p.nodes[commune].handset(t)
-	h.scripts(false)
-	_, err := chromedp.Call(h.ctx, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
-		MatchedNetworkConditions: []*network.Conditions{{Latency: 600, DownloadThroughput: 8e3, UploadThroughput: 8e3}},
-	})
-	must(t, err)
-	size, err := strconv.Atoi(h.open("/vi/").eval("performance.getEntries().reduce((n, e) => n + ~~e.transferSize, 0)"))
-	if must(t, err); size == 0 || size > 50<<10 {
+	h.SetScripts(false)
+	h.ThrottleNetwork(600*time.Millisecond, 8e3)
+	size := h.open("/vi/").EvalInt("performance.getEntries().reduce((n, e) => n + ~~e.transferSize, 0)")
+	if size == 0 || size > 50<<10 {
 		t.Errorf("the first visit takes %d bytes", size)
 	}
 	t.Logf("first visit: %d bytes, %s ms", size, h.eval("~~performance.getEntriesByType('navigation')[0].domComplete"))
@@ -175,14 +163,12 @@ func TestAnUploadGoesOnAfterACut(t *testing.T) {
 	h.open("/vi/guest?next=" + startFuneral)
 	h.writes("name", "Nguyễn Văn Hải", "identity", haiNumber, "phone", haiPhone).answers()
 
-	h.keys = true // the line of progress moves the button, so a tap can miss it
-	h.picks([]byte("<html>")).touch("[name=continue]", "\n").await(`document.body.innerText.includes("Không nhận loại")`)
-	h.picks(paper).touch("[name=continue]", "\n").await(`document.body.innerText.includes("Mất kết nối")`)
+	h.picks([]byte("<html>")).touch("[name=continue]", "").sees("Không nhận loại")
+	h.picks(paper).touch("[name=continue]", "").sees("Mất kết nối")
 	if h.eval(`dispatchEvent(new Event("beforeunload", {cancelable: true}))`) != "false" {
 		t.Error("the page can be left without a warning while a file waits")
 	}
-	h.eval(`BeforeUnloadEvent.prototype.preventDefault = () => {}`) // the applicant leaves all the same
-	h.open(h.eval("location.pathname"))
+	h.open(h.eval("location.pathname")) // the applicant leaves all the same
 	back.Store(true)
 	if h.picks(paper).goes("[name=continue]").eval(`document.querySelectorAll("main [download]").length`) != "1" {
 		t.Error("the paper is not there once")
@@ -191,4 +177,27 @@ func TestAnUploadGoesOnAfterACut(t *testing.T) {
 	if got := paperOf(t, p, code, haiPhone); !bytes.Equal(got, paper) || int(arrived.Load()) > len(paper)+80<<10 {
 		t.Errorf("of %d bytes, %d were sent and %d are kept", len(paper), arrived.Load(), len(got))
 	}
+}
+
+func TestUploadsMoveNoButton(t *testing.T) {
+	h := filingProvince(t).nodes[commune].handset(t)
+	h.open("/vi/guest?next=" + startFuneral)
+	h.writes("name", "Nguyễn Văn Hải", "identity", haiNumber, "phone", haiPhone).answers()
+	staysPut := h.StaysPut(chromium.CSS("[name=continue]"))
+
+	release := h.holdsAnswers()
+	h.picks(pdf, []byte("<html>"), bytes.Repeat(pdf, 2)).sees("Đang tải")
+	staysPut("while files are sent")
+
+	h.Eval(`window.online = real, window.real = () => Promise.reject()`)
+	release()
+	h.sees("Mất kết nối")
+	staysPut("while the phone is offline")
+
+	h.Eval(`window.real = online`)
+	h.Await(`document.querySelector(".progress").innerText.match(/✓/g).length == 2`)
+	staysPut("after the upload")
+	h.sees("Không nhận loại").Await(`(box => box.querySelector(".fault").offsetTop - box.scrollTop < 20)(
+		document.querySelector(".progress"))`) // the refusal is in sight
+	h.shot("upload")
 }

@@ -11,6 +11,7 @@ import (
 
 	"motcua/node/internal/feature/payment"
 	"motcua/node/printout/printtest"
+	"motcua/node/testdata/chromium"
 )
 
 const (
@@ -114,7 +115,7 @@ func TestTheCounterPrintsTheFormInATabOfItsOwn(t *testing.T) {
 	k.types(numberOf(1) + "\nNguyễn Thị Hường\t0905123456\tThôn Văn Đăng\n")
 	k.types(marriageCode + "\n").sees("In tờ khai để ký")
 	k.eval(`addEventListener("submit", (e) => { window.held = e.defaultPrevented; e.preventDefault() })`)
-	k.eval(`document.querySelector("[name=print]").click()`)
+	k.Click(chromium.CSS("[name=print]"))
 	if held := k.eval("window.held"); held != "false" {
 		t.Errorf("the script has kept the button from opening its tab: %s", held)
 	}

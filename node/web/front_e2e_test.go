@@ -4,10 +4,7 @@ package web
 
 import (
 	"slices"
-	"strconv"
 	"testing"
-
-	"github.com/chromedp/chromedp"
 
 	"motcua/directory/khanhhoa"
 )
@@ -25,12 +22,12 @@ func TestTheFrontFitsAPhone(t *testing.T) {
 	p.nodes[ward].registered(t, "hai")
 	k := p.nodes[ward].inChromium(t)
 	k.open("/vi/sign-in").signIn("hai").sees("Đăng xuất")
-	k.do(chromedp.EmulateViewport(360, screen))
+	k.Resize(360, screen)
 	endsAbove := func(path, selector string, most int) {
 		js := "Math.ceil(document.querySelector('" + selector + "').getBoundingClientRect().bottom)"
-		bottom, err := strconv.Atoi(k.open(path).eval(js))
-		if t.Logf("%s: %d px", path, bottom); err != nil || bottom > most {
-			t.Errorf("%s: %s ends at %d px, at most %d; %v", path, selector, bottom, most, err)
+		bottom := k.open(path).EvalInt(js)
+		if t.Logf("%s: %d px", path, bottom); bottom > most {
+			t.Errorf("%s: %s ends at %d px, at most %d", path, selector, bottom, most)
 		}
 	}
 	// Beside the most used: the certifications, an entry that has only a name, and the longest list of papers.

@@ -4,13 +4,11 @@ package web
 
 import (
 	"fmt"
-	"strconv"
 	"testing"
-
-	"github.com/chromedp/chromedp"
 
 	"motcua/node/printout/printtest"
 	"motcua/node/signer/trial"
+	"motcua/node/testdata/chromium"
 )
 
 // rowsInSight counts the rows that are wholly visible. The page itself must not scroll.
@@ -19,30 +17,30 @@ func (k *keyboard) rowsInSight() int {
 	if k.eval(`document.documentElement.scrollHeight > innerHeight`) == "true" {
 		k.t.Errorf("%s is higher than the window", k.path())
 	}
-	n, err := strconv.Atoi(k.eval(`[...document.querySelectorAll(".work tbody tr")].filter(row => {
+	return k.EvalInt(`[...document.querySelectorAll(".work tbody tr")].filter(row => {
 		const box = row.getBoundingClientRect();
 		return row.contains(document.elementFromPoint(box.right - 20, box.bottom - 2));
-	}).length`))
-	must(k.t, err)
-	return n
+	}).length`)
 }
 
-// clicks presses the mouse in the middle of an element.
+// clicks clicks on something that is in view.
 func (k *keyboard) clicks(selector string) *keyboard {
 	k.t.Helper()
-	var x, y float64
-	_, err := fmt.Sscan(k.eval(fmt.Sprintf(`(b => [b.x + b.width / 2, b.y + b.height / 2].join(" "))(
-		document.querySelector(%q).getBoundingClientRect())`, selector)), &x, &y)
-	must(k.t, err)
-	k.do(chromedp.MouseClickXY(x, y))
+	k.Await(fmt.Sprintf(inViewJS, selector))
+	k.Click(chromium.CSS(selector))
 	return k
 }
 
 func (k *keyboard) clicksThrough(selector string) *keyboard {
 	k.t.Helper()
-	k.eval(`document.querySelector("main").old = true`)
-	k.clicks(selector).await(answered)
-	return k
+	return k.getsAnswer(func() { k.clicks(selector) })
+}
+
+// linkOver is the link that the mouse meets in the middle of a cell: a row's link covers the row.
+func linkOver(cell string) chromium.Element {
+	const link = `(r => document.elementFromPoint(r.x + r.width/2, r.y + r.height/2))(
+		%s.getBoundingClientRect()).closest("a")`
+	return chromium.Element{Name: "the link over " + cell, Find: fmt.Sprintf(link, chromium.CSS(cell).Find)}
 }
 
 func TestTwelveRowsAreInSightAndTenAreSignedInThreeClicks(t *testing.T) {
@@ -52,15 +50,16 @@ func TestTwelveRowsAreInSightAndTenAreSignedInThreeClicks(t *testing.T) {
 		b.get(at+"/draft").proposes("", nil, "number", fmt.Sprint(1+i, "/QĐ-UBND"))
 	}
 	k := p.nodes[district].keyboard(t, "huyen")
-	k.do(chromedp.EmulateViewport(1366, 680))
+	k.Resize(1366, 680)
 	for _, page := range []string{"view=todo", "view=progress&scope=all", "view=open&scope=all&ticked=all", "view=all"} {
 		if n := k.open("/vi/desk/list?" + page).shot("list-rows").rowsInSight(); n < 12 {
 			t.Errorf("%s shows %d rows", page, n)
 		}
 	}
-	k.clicksThrough(".work tbody .ref").sees("Nguyễn Văn Hải").await(`location.pathname.includes("/dossiers/")`)
+	k.Click(linkOver(".work tbody .ref"))
+	k.sees("Nguyễn Văn Hải").await(`location.pathname.includes("/dossiers/")`)
 
-	k.open("/vi/desk/signing").clicks(".work tbody .pick").clicks(".work tbody tr:nth-child(2) .left-info")
+	k.open("/vi/desk/signing").clicks(".work tbody .pick").Click(linkOver(".work tbody tr:nth-child(2) .left-info"))
 	k.await(`document.querySelector("#draft:not([aria-busy])")?.textContent.includes("Số: 2/QĐ-UBND")`)
 	if n := k.shot("queue-chosen").eval(`document.querySelectorAll(".work :checked").length`); n != "1" {
 		t.Errorf("%s ticks are left after another draft was shown", n)

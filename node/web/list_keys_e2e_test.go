@@ -5,22 +5,12 @@ package web
 import (
 	"strings"
 	"testing"
-
-	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/cdproto/input"
-	"github.com/chromedp/chromedp"
 )
 
 // alt presses an access key, and waits for the page that it leads to.
 func (k *keyboard) alt(key string) *keyboard {
 	k.t.Helper()
-	k.eval(`document.querySelector("main").old = true`)
-	_, err := chromedp.Call(k.ctx, input.DispatchKeyEvent, input.DispatchKeyEventParams{
-		Type: "keyDown", Modifiers: int64(chromedp.ModifierAlt), Key: key, Text: key, UnmodifiedText: key,
-	})
-	must(k.t, err)
-	k.await(answered)
-	return k
+	return k.getsAnswer(func() { k.PressAlt(key) })
 }
 
 func TestAListIsWorkedByItsKeys(t *testing.T) {
@@ -35,8 +25,7 @@ func TestAListIsWorkedByItsKeys(t *testing.T) {
 		t.Errorf("beside the step stands %s", shown)
 	}
 	k.alt("b").alt("x").sees("Đã ghi nhận bước", "-0002").alt("j").sees("-0003").alt("l").sees("3 hồ sơ")
-	_, err := chromedp.Call(k.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
-	must(t, err)
+	k.ShowAsPrinted()
 	k.shot("printed").sees("Vĩnh Hòa", "-0001", "Cán bộ an")
 	if n := k.eval(`[...document.querySelectorAll("input, button, nav")].filter(e => e.offsetWidth).length`); n != "0" {
 		t.Errorf("%s controls are printed", n)

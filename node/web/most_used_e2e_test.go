@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
 	"net/url"
@@ -16,9 +15,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/chromedp/cdproto/network"
-	"github.com/chromedp/chromedp"
 
 	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
@@ -31,6 +27,7 @@ import (
 	"motcua/node/printout/printtest"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
+	"motcua/node/testdata/chromium"
 	"motcua/replication/replicationtest"
 )
 
@@ -59,7 +56,8 @@ func TestTheMostUsedProceduresRunToTheirEnd(t *testing.T) {
 	}
 	for _, code := range codes {
 		t.Run(code, func(t *testing.T) {
-			w.k.t, w.t = t, t
+			w.t = t
+			w.k.reportsTo(t)
 			c := w.caseOf(code)
 			w.finish(c, w.fromPaper(c), "paper")
 			w.finish(c, w.fromPortal(c), "portal")
@@ -152,8 +150,7 @@ func (w *cutOff) at(c directory.OfficeCode, page string) *keyboard {
 		login = loginAt(c)
 	}
 	if w.seated != c { // cookies know hosts, not ports
-		_, err := chromedp.Call(w.k.ctx, network.ClearBrowserCookies, struct{}{})
-		must(w.t, err)
+		w.k.ClearCookies()
 		w.seated = c
 	}
 	if w.k.open(page); strings.HasSuffix(w.k.path(), "/sign-in") {
@@ -202,9 +199,7 @@ const answersJS = `(async (want, prefix) => {
 func (k *keyboard) answers(typed url.Values, prefix string) *keyboard {
 	k.t.Helper()
 	want, _ := json.Marshal(typed)
-	left, err := chromedp.Run(k.ctx, chromedp.Evaluate[string](fmt.Sprintf(answersJS, want, prefix),
-		chromedp.EvalAwaitPromise))
-	if must(k.t, err); left != "" {
+	if left := k.Eval(fmt.Sprintf(answersJS, want, prefix)); left != "" {
 		k.t.Fatalf("%s does not ask for %s", k.path(), left)
 	}
 	return k
@@ -217,7 +212,7 @@ func (w *cutOff) fromPaper(c aCase) string {
 	fromCard := k.filledIn()
 	for range 4 { // she has had this procedure before, and the answers' case may demand more documents
 		if k.eval(`!!document.querySelector("#confirm")`) == "true" {
-			k.eval(`document.querySelector("#confirm").scrollIntoView(), document.querySelector("#confirm").click()`)
+			k.Click(chromium.CSS("#confirm"))
 		}
 		if k.mends().activates(".send button"); strings.Contains(k.eval("location.search"), "done=") {
 			break
@@ -252,7 +247,6 @@ func (w *cutOff) fromPortal(c aCase) string {
 		if !r.Optional {
 			k.fills("file-"+r.ID, weekPaper).focus(fmt.Sprintf("[name=requirement][value=%q]", r.ID)).press("\n")
 			k.await(fmt.Sprintf(`document.querySelector("[aria-labelledby='s-%s'] .kept:not(.on-offer)")`, r.ID))
-			k.await(`document.readyState == "complete"`) // the next field may not be parsed yet
 		}
 	}
 	var typed []string // the form is among the papers of most procedures
@@ -376,20 +370,10 @@ func (k *keyboard) mends() *keyboard {
 // fetch downloads what the first link that matches leads to.
 func (w *cutOff) fetch(selector string) []byte {
 	w.t.Helper()
-	link := w.k.eval(fmt.Sprintf(`document.querySelector(%q)?.href`, selector))
-	r, err := http.NewRequestWithContext(w.t.Context(), http.MethodGet, link, nil)
-	must(w.t, err)
-	jar, err := chromedp.Call(w.k.ctx, network.GetCookies, network.GetCookiesParams{})
-	must(w.t, err)
-	for _, c := range jar.Cookies {
-		r.AddCookie(&http.Cookie{Name: c.Name, Value: c.Value})
-	}
-	res, err := http.DefaultClient.Do(r)
-	must(w.t, err)
-	defer res.Body.Close()
-	b, err := io.ReadAll(res.Body)
-	if must(w.t, err); !bytes.HasPrefix(b, []byte("%PDF")) {
-		w.t.Fatalf("%s gives %s: %.200s", link, res.Status, b)
+	link := w.k.EvalOn(chromium.CSS(selector), "e.href")
+	b := w.k.Download(http.DefaultClient, link)
+	if !bytes.HasPrefix(b, []byte("%PDF")) {
+		w.t.Fatalf("%s gives %.200s", link, b)
 	}
 	return b
 }

@@ -4,7 +4,6 @@ package web
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 	"testing"
 )
@@ -13,9 +12,7 @@ import (
 func (h *handset) heightToButtons(path string) int {
 	h.t.Helper()
 	const bottom = `Math.round(document.querySelector("main form .do").getBoundingClientRect().bottom + scrollY)`
-	height, err := strconv.Atoi(h.open(path).eval(bottom))
-	must(h.t, err)
-	return height
+	return h.open(path).EvalInt(bottom)
 }
 
 func TestPagesFitTwoScreensOfAPhone(t *testing.T) {
@@ -24,7 +21,7 @@ func TestPagesFitTwoScreensOfAPhone(t *testing.T) {
 	hai := n.registered(t, "hai")
 	h := n.handset(t)
 	h.open("/vi/sign-in").signIn("hai")
-	h.scripts(false)
+	h.SetScripts(false)
 	var birth string
 	for _, code := range []string{businessCode, "2.000986"} {
 		draft, _, _ := strings.Cut(hai.opensPages(code).path, "/questions/")
@@ -56,7 +53,7 @@ func TestPagesShowOneRowOfAHighTable(t *testing.T) {
 	}
 	h := n.handset(t)
 	h.open("/vi/sign-in").signIn("hai")
-	h.scripts(true)
+	h.SetScripts(true)
 	shows := func(want string) {
 		t.Helper()
 		const rows = `[...document.querySelectorAll(".q-row [name$=name]")].map(e => e.checkVisibility()).join()`
@@ -66,7 +63,7 @@ func TestPagesShowOneRowOfAHighTable(t *testing.T) {
 	}
 	h.open(hai.path).shot("paged-rows")
 	shows("true,false")
-	h.eval(`document.querySelector("[name=_add]").click()`)
+	h.touch("[name=_add]", "")
 	shows("true,false,true")
 	hai.fill(hai.path, "members.1.name", "Võ Mai").says("Có nội dung cần sửa")
 	if !strings.Contains(hai.body, " open><summary>Võ Mai") {

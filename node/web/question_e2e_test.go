@@ -3,11 +3,13 @@
 package web
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"motcua/node/internal/feature/counter"
 	"motcua/node/internal/site"
+	"motcua/node/testdata/chromium"
 )
 
 func TestTheLargestFormsKeepThePortalsBudget(t *testing.T) {
@@ -18,7 +20,7 @@ func TestTheLargestFormsKeepThePortalsBudget(t *testing.T) {
 	for _, code := range []string{allowanceCode, firstLand} {
 		at := hai.opensForm(code).path
 		h.open(at)
-		h.meetsBar().goTo("[data-list]").asks("\n").sees("Có nội dung cần sửa")
+		h.meetsBar().focus("[data-list]").asks("\n").sees("Có nội dung cần sửa")
 		h.meetsBar()
 		hai.get(at).fill("/form", p.sampleOf(code, "")...).sees("Đã lưu").get(at)
 		if size := len(site.Zipped([]byte(hai.body))); size > 14<<10 {
@@ -30,14 +32,7 @@ func TestTheLargestFormsKeepThePortalsBudget(t *testing.T) {
 
 func (k *keyboard) showsControl(name string, want bool) *keyboard {
 	k.t.Helper()
-	if got := k.eval(`document.getElementsByName("` + name + `")[0]?.checkVisibility()`); (got == "true") != want {
-		k.t.Fatalf("%s is shown: %s", name, got)
-	}
-	return k
-}
-
-func (k *keyboard) goTo(selector string) *keyboard {
-	k.eval(`document.querySelector("` + selector + `").focus()`)
+	k.Await(fmt.Sprintf(`Boolean(document.getElementsByName(%q)[0]?.checkVisibility()) == %t`, name, want))
 	return k
 }
 
@@ -53,46 +48,64 @@ func TestHidingRowsAndSearchInABrowser(t *testing.T) {
 	hai := n.registered(t, "hai.nguyen")
 	k := n.inChromium(t).open("/vi/sign-in").signIn("hai.nguyen")
 	for _, script := range []bool{true, false} {
-		k.scripts(script)
+		k.SetScripts(script)
 		k.open(hai.opensForm(businessCode).path).showsControl("members.1.name", false)
-		k.goTo("[name=founder][value=family]").press(" ").showsControl("members.1.name", true)
-		k.goTo("[name='owner.link_down']").press(" ").showsControl("owner.residence.commune", true)
-		k.goTo("[name='owner.residence.abroad']").press(" ").showsControl("owner.residence.commune", false)
+		k.focus("[name=founder][value=family]").press(" ").showsControl("members.1.name", true)
+		k.focus("[name='owner.link_down']").press(" ").showsControl("owner.residence.commune", true)
+		k.focus("[name='owner.residence.abroad']").press(" ").showsControl("owner.residence.commune", false)
 		if strings.Contains(k.eval("document.body.innerText"), "Chỉ khai khi") {
 			t.Error("the page says what it does itself")
 		}
 		k.eval("window.onePage = true")
-		k.goTo("[name='lines.1.name']").press("Bán phở bò").goTo("[name=_add][value=lines]")
+		k.focus("[name='lines.1.name']").press("Bán phở bò").focus("[name=_add][value=lines]")
 		if script {
 			k.press("\n")
 		} else {
 			k.asks("\n")
 		}
 		k.press("Giữ xe máy").holds("lines.2.name", "Giữ xe máy").holds("lines.1.name", "Bán phở bò")
-		k.goTo("[name='lines.1._drop']").press(" ").showsControl("lines.1.name", false).goTo("[name='" + commune + "']")
+		k.focus("[name='lines.1._drop']").press(" ").showsControl("lines.1.name", false).focus("[name='" + commune + "']")
 		if script {
 			k.press("loc tho nha tr").await(`document.querySelector("[role=option]")`)
 			k.sees("Tên cũ", "Lộc Thọ").shot("form-search").press("\n").holds(commune, ward)
 		} else {
-			k.asks("loc tho nha tr\n").shot("form-pick").goTo("[name='" + commune + "._picked']").press(" ")
+			k.asks("loc tho nha tr\n").shot("form-pick").focus("[name='" + commune + "._picked']").press(" ")
 		}
 		if stayed := k.eval("window.onePage") == "true"; stayed != script {
 			t.Errorf("with script %v the browser has stayed on the page: %v", script, stayed)
 		}
-		k.goTo("[name=capital]").asks("\n").sees("Có nội dung cần sửa").holds(commune, ward)
+		k.focus("[name=capital]").asks("\n").sees("Có nội dung cần sửa").holds(commune, ward)
 		k.holds("lines.1.name", "Giữ xe máy").showsControl("lines.2.name", false).showsControl("members.1.name", true)
 	}
-	k.scripts(true)
+	k.SetScripts(true)
 	for _, code := range []string{birthCode, marriageCode, firstLand, businessCode, allowanceCode} {
 		k.open(hai.opensForm(code).path).sees("Căn cứ:").shot("form-" + code)
 	}
+}
+
+// The control stands at the lower edge of the window, where its suggestions would find no room.
+func TestLateSuggestionsMoveNoButton(t *testing.T) {
+	_, n := officialProvince(t)
+	hai := n.registered(t, "hai").opensForm(businessCode)
+	k, control := hai.inChromium("127.0.0.1"), "[name='seat.site.commune']"
+	k.Resize(360, 640)
+	release := k.open(hai.path).holdsAnswers()
+	k.focus(control).Eval(`scrollBy(0, document.activeElement.getBoundingClientRect().bottom - innerHeight)`)
+
+	staysPut := k.press("nha trang").StaysPut(chromium.CSS("main .do button"))
+	release()
+	k.Await(fmt.Sprintf(inViewJS, "[role=option]"))
+	staysPut("when suggestions come")
+
+	k.clicks("[role=option]").Await(`document.activeElement.value.includes("Nha Trang")`)
+	staysPut("when one is taken")
 }
 
 func TestTheCounterTypesAFormByKeyboard(t *testing.T) {
 	_, n := officialProvince(t)
 	k := n.keyboard(t, "xa")
 	for _, code := range []string{birthCode, marriageCode, firstLand, allowanceCode, businessCode} {
-		k.open(counterPath).types(hoaCard + "\n0905123456\n").goTo("[name=q]").types(code + "\n")
+		k.open(counterPath).types(hoaCard + "\n0905123456\n").focus("[name=q]").types(code + "\n")
 		k.reach("details:has(.q) > summary").press(" ").showsControl(counter.KeepControl, true).shot("counter-" + code)
 	}
 	k.reach("#confirm").press("\n")

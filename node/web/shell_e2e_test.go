@@ -5,7 +5,7 @@ package web
 import (
 	"testing"
 
-	"github.com/chromedp/chromedp/kb"
+	"motcua/node/testdata/chromium"
 )
 
 func TestTheShellInABrowser(t *testing.T) {
@@ -19,10 +19,10 @@ func TestTheShellInABrowser(t *testing.T) {
 
 	k.open("/vi/desk/settings").press("/").press("van hai")
 	k.await(`document.querySelectorAll("#find-found [data-url]").length == 3`)
-	k.press(kb.ArrowDown).asks("\n")
+	k.press(chromium.ArrowDown).asks("\n")
 	k.await(`location.pathname.startsWith("/vi/desk/dossiers/")`)
 
-	k.open("/vi/desk/settings").reach(".me summary").press("\n").sees("Đăng xuất").press(kb.Escape)
+	k.open("/vi/desk/settings").reach(".me summary").press("\n").sees("Đăng xuất").press(chromium.Escape)
 	k.await(`!document.querySelector(".pop[open]") && document.activeElement.matches(".me summary")`)
 
 	// A long choice is searched by any of its words, and Escape leaves it as it was.
@@ -31,7 +31,7 @@ func TestTheShellInABrowser(t *testing.T) {
 		"</select></label>"), long.onchange = () => long.dataset.changed = long.value, long.focus()`)
 	k.press("dien").sees("Xã Diên Điền").press("\n")
 	k.await(`long.dataset.changed == 31 && document.activeElement == long`)
-	k.press("so 7").press(kb.Escape)
+	k.press("so 7").press(chromium.Escape)
 	k.await(`long.value == 31 && !document.querySelector(".choosing")`)
 
 	// The largest text keeps the rail beside the page.

@@ -5,18 +5,15 @@ package web
 import (
 	"crypto/sha256"
 	"encoding/base64"
-	"fmt"
 	"net/http/httptest"
-	"net/url"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"motcua/node/internal/provider/signmock"
 	"motcua/node/printout/printtest"
 	"motcua/node/signing"
+	"motcua/node/testdata/chromium"
 )
 
 // pcServer serves the mock of a PC over TLS, as the program does, and points the node's pages at it.
@@ -34,46 +31,56 @@ func (k *ownKey) pcServer() *httptest.Server {
 func TestSixtyAreSignedOnAPCFromABrowser(t *testing.T) {
 	k, desk, paths := proposedForKey(t, signing.OnPC, 62)
 	pin := sha256.Sum256(k.pcServer().Certificate().RawSubjectPublicKeyInfo)
-	trusted := chromedp.Flag("ignore-certificate-errors-spki-list", base64.StdEncoding.EncodeToString(pin[:]))
-	b := newScriptedTab(t, trusted)
-	b.do(chromedp.EmulateViewport(1366, 680), chromedp.Navigate(desk.base+"/vi/"))
-	for _, c := range desk.client.Jar.Cookies(&url.URL{Scheme: "http", Host: "127.0.0.1"}) {
-		b.until(fmt.Sprintf("document.cookie = '%s; path=/'", c))
-	}
+	b := desk.inChromium("127.0.0.1", chromium.TrustKey(base64.StdEncoding.EncodeToString(pin[:]))).onOfficeScreen()
+	call := chromium.CSS("#call")
 	signOne := func(at string) {
-		b.do(chromedp.Navigate(desk.base + at + "/review"))
-		b.click("form[action$='/signing'] button")
+		b.open(at + "/review").Click(chromium.Saying("Ký ngay hồ sơ này"))
+		b.Click(chromium.CSS("form[action$='/signing'] button"))
 	}
 
 	k.pc.SetFault(signmock.Down)
 	signOne(paths[0])
 	b.sees("Không kết nối được với VGCA Sign Service")
-	b.shot("sign-pc-absent")
+	b.Shot("sign-pc-absent")
+	messagesMoveNoButton(b, call)
 	k.pc.SetFault(signmock.Cancelled)
-	b.click("#call")
+	b.Click(call)
 	b.sees("VGCA Sign Service báo: Chưa ký số")
 	k.pc.SetFault(signmock.None)
-	b.click("#call")
+	b.Click(call)
 	b.sees("Đã ký 1 quyết định")
 
 	k.at(signing.SmartCA)
 	signOne(paths[1])
 	b.sees("Xác nhận ký 1 văn bản trên điện thoại")
-	b.shot("sign-phone")
+	b.Shot("sign-phone")
 	k.phone.Confirm(subscriberNumber)
 	b.sees("Đã ký 1 quyết định")
 
 	k.at(signing.OnPC).pc.SetFault(signmock.Unplugged)
-	b.do(chromedp.Navigate(desk.base + queuePage + "?all"))
-	b.shot("sign-queue-pc")
-	b.click(".signing-foot button")
+	b.open(queuePage + "?all")
+	b.Shot("sign-queue-pc")
+	b.Click(chromium.CSS(".signing-foot button"))
 	b.sees("Hoàn tất 30 văn bản")
-	b.shot("sign-pc-half")
+	b.Shot("sign-pc-half")
 	k.pc.SetFault(signmock.None)
-	b.click("#call")
+	b.Click(call)
 	b.sees("Đã ký 60 quyết định")
 	desk.get(bookPage).sees("Số tiếp theo 63/QĐ-UBND")
 	k.hasSigned(resultAt(desk, paths[61]), 3)
+}
+
+// messagesMoveNoButton calls a signing program that accepts the connection, and never answers.
+func messagesMoveNoButton(k *keyboard, call chromium.Element) {
+	staysPut := k.StaysPut(call)
+	k.Eval(`window.WebSocket = class { constructor() { window.socket = this } send() {} }`)
+	k.Click(call)
+	staysPut("while the page connects")
+
+	k.Eval("socket.onopen()")
+	k.Sees("Đang chờ bạn ký")
+	staysPut("while the program is open")
+	k.Reload()
 }
 
 func TestAPhoneThatDoesNotSignDecidesNothing(t *testing.T) {

@@ -8,14 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp/kb"
-
 	"motcua/crypto/testdata/testenv"
 	"motcua/node/counter"
 	counterpages "motcua/node/internal/feature/counter"
 	"motcua/node/internal/feature/result"
 	"motcua/node/internal/ui/present"
 	"motcua/node/signer/trial"
+	"motcua/node/testdata/chromium"
 )
 
 const (
@@ -131,7 +130,7 @@ func (w *week) returnResults() {
 }
 
 func (w *week) receive(procedure string) string {
-	k := w.as(weekDesk, counterPath).types(w.nextCard() + "\n\n" + procedure + "\n" + kb.F2 + "\n")
+	k := w.as(weekDesk, counterPath).types(w.nextCard() + "\n\n" + procedure + "\n" + chromium.F2 + "\n")
 	k.sees("Đã tiếp nhận")
 	return strings.TrimSuffix(k.eval(`document.querySelector('#given [href$="/scan"]').pathname`), "/scan")
 }

@@ -4,17 +4,14 @@ package web
 
 import (
 	"fmt"
-	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/network"
-	"github.com/chromedp/chromedp"
-
 	"motcua/directory"
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
+	"motcua/node/testdata/chromium"
 )
 
 // The logins of the week. The commune's people have one role each.
@@ -73,8 +70,7 @@ func (w *weekPeople) nodeOf(login string) *node { return w.nodes[w.Accounts[logi
 
 // atPortal gives Chromium to somebody without an account.
 func (w *weekPeople) atPortal(n *node) *keyboard {
-	_, err := chromedp.Call(w.chromium.ctx, network.ClearBrowserCookies, struct{}{})
-	must(w.t, err)
+	w.chromium.ClearCookies()
 	w.chromium.base, w.seated = n.url, ""
 	return w.chromium
 }
@@ -101,10 +97,8 @@ func (w *weekPeople) byForms(login string) *browser {
 // focus goes to the first match of a selector that can be seen.
 func (k *keyboard) focus(selector string) *keyboard {
 	k.t.Helper()
-	const js = `[...document.querySelectorAll(%q)].some(e => (e.focus(), document.activeElement == e))`
-	if k.eval(fmt.Sprintf(js, selector)) != "true" {
-		k.t.Fatalf("%s shows no %s: %s", k.path(), selector, k.eval("document.body.innerText"))
-	}
+	const first = `[...document.querySelectorAll(%q)].find(e => (e.focus(), document.activeElement == e))`
+	k.Focus(chromium.Element{Name: selector, Find: fmt.Sprintf(first, selector)})
 	return k
 }
 
@@ -161,9 +155,7 @@ func (k *keyboard) fills(typed ...string) *keyboard {
 		case "select-one":
 			k.eval(fmt.Sprintf("document.activeElement.value = %q", pair[1]))
 		case "file":
-			path, err := filepath.Abs(pair[1])
-			must(k.t, err)
-			k.do(chromedp.SetUploadFiles(chromedp.CSS(control), []string{path}))
+			k.Upload(chromium.CSS(control), pair[1])
 		default:
 			k.eval("document.activeElement.select()")
 			k.press(pair[1])

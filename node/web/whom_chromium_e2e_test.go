@@ -8,31 +8,24 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
-	"motcua/crypto/testdata/testenv"
 	"motcua/node/internal/feature/reuse"
+	"motcua/node/testdata/chromium"
 )
 
-// barFaults lists what axe finds, and whether the page is wider than the window or heavier than 50 KB with its style.
-const barFaults = `axe.run(document, {runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]}).then(r =>
-	r.violations.map(v => v.id + " " + v.nodes[0].html).join() +
-	(document.documentElement.scrollWidth > innerWidth ? " too wide" : "") +
-	(performance.getEntries().reduce((n, e) => n + ~~e.encodedBodySize, 0) > 50e3 ? " too heavy" : ""))`
+// barFaults tells whether the page is wider than the window, or heavier than 50 KB with its style.
+const barFaults = `(document.documentElement.scrollWidth > innerWidth ? " too wide" : "") +
+	(performance.getEntries().reduce((n, e) => n + ~~e.encodedBodySize, 0) > 50e3 ? " too heavy" : "")`
 
-// meetsBar checks the page at 320 pixels. Scripts are on for that alone.
+// meetsBar checks the page at 320 pixels, with axe too. It leaves scripts off.
 func (h *handset) meetsBar() *handset {
 	h.t.Helper()
-	axe := testenv.Axe(h.t)
-	h.scripts(true)
-	defer h.scripts(false)
-	h.do(chromedp.EmulateViewport(320, 640))
-	defer h.do(chromedp.EmulateViewport(360, 640))
-	h.do(chromedp.Evaluate[chromedp.Void](axe + ";0"))
-	faults, err := chromedp.Run(h.ctx, chromedp.Evaluate[string](barFaults, chromedp.EvalAwaitPromise))
-	if must(h.t, err); faults != "" {
-		h.t.Errorf("%s: %s", h.eval("location.pathname"), faults)
+	h.Resize(320, 640)
+	if faults := h.Violations() + h.Eval(barFaults); faults != "" {
+		h.t.Errorf("%s: %s", h.path(), faults)
 	}
+
+	h.Resize(360, 640)
+	h.SetScripts(false)
 	return h
 }
 
@@ -60,7 +53,7 @@ func (h *handset) attaches(requirements ...string) *handset {
 	for _, id := range requirements {
 		path := filepath.Join(h.t.TempDir(), id+".pdf")
 		must(h.t, os.WriteFile(path, append([]byte(string(pdf)), id...), 0o600))
-		h.do(chromedp.SetUploadFiles(chromedp.CSS("#f-"+id), []string{path}))
+		h.Upload(chromium.CSS("#f-"+id), path)
 	}
 	return h
 }
@@ -69,7 +62,7 @@ func (h *handset) attaches(requirements ...string) *handset {
 func TestForAnotherPersonInABrowser(t *testing.T) {
 	p := family(t)
 	h := p.nodes[commune].handset(t)
-	h.scripts(false)
+	h.SetScripts(false)
 	h.becomes("hai", p.nodes[commune], "/vi/procedures/"+oldAgePension+"/start").meetsBar().ticks(reuse.ForAnother)
 	h.goes(sendButton).ticks("grandparent").goes(sendButton).goes(sendButton, "Nhập tên").meetsBar()
 	h.writes("name", sauName, "identity", sauNumber).goes(sendButton, "Làm thay cho: "+sauName).goes("[href$=form]")
@@ -98,7 +91,7 @@ func TestACompanyWithTwoClerksInABrowser(t *testing.T) {
 	p := family(t)
 	here, there := p.nodes[commune], p.nodes[district]
 	h := here.handset(t)
-	h.scripts(false)
+	h.SetScripts(false)
 	h.becomes("cty", here, "/en/dossiers").goes("[href$=mandates]")
 	for _, clerk := range [][3]string{{lanName, lanNumber, "send"}, {"Nguyễn Văn Hải", haiNumber, "prepare"}} {
 		h.goes("[href$=give]").writes("name", clerk[0], "identity", clerk[1]).tabTo("matter").press("Constr")
