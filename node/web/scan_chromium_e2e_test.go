@@ -64,5 +64,8 @@ func nothingMovesUnderTheMouse(k *keyboard, scan func()) {
 	scan()
 	k.Await("told >= 2")
 	staysPut("while the mouse moves")
+	if strings.Contains(k.Text(), "scan0001") {
+		k.t.Error("the tray has changed while the mouse moves")
+	}
 	k.Eval("Date.now = clock")
 }
