@@ -5,16 +5,11 @@
 // [Pointer] has no methods, so only the package that uses it compiles anything.
 package atom
 
-import (
-	"sync"
-	"sync/atomic"
-)
+import "sync/atomic"
 
-// Pointer is a *T that goroutines may load and store at the same time. The zero value is nil.
+// Pointer is a *T that goroutines may load and store at the same time. The zero value is nil. Do not copy one.
 type Pointer[T any] struct {
-	_     [0]func()     // Go compiles no comparison for a type with this field
-	_     [0]sync.Mutex // go vet reports a copy
-	value atomic.Value
+	value atomic.Value // with a second field, Go would compile a comparison for each T
 }
 
 // Load returns what was stored last.

@@ -165,7 +165,7 @@ func mountCredits(h *site.Host) {
 	platform := &platformPages{checkout: &o.Checkout, branch: &o.Branch, portal: &o.Portal}
 	credits := &creditPages{credits: &o.Credits, money: money.Service{Office: o}}
 	statements := &statementPages{credits: &o.Credits, importer: statementImporter()}
-	o.Checkout.Mount(h.ProgramRoutes().Handle)
+	o.Checkout.Mount(h.ProgramRoutes())
 	h.Portal("GET /dossiers/{code}/pay", h.Auth.Applicant(platform.offer))
 	h.Portal("POST /dossiers/{code}/pay", h.Auth.Applicant(platform.begin))
 	h.Desk("GET /desk/credits", credits.list)

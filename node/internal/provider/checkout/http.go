@@ -20,9 +20,9 @@ const (
 const maxRequest = 64 << 10 // bytes
 
 // Mount mounts what the platform calls. A node without a connection answers "not found".
-func (s *Service) Mount(handle func(pattern string, h http.Handler)) {
-	handle("POST "+resultPath, s.serve(s.answerResult))
-	handle("POST "+lookupPath, s.serve(s.answerLookup))
+func (s *Service) Mount(mux *http.ServeMux) {
+	mux.Handle("POST "+resultPath, s.serve(s.answerResult))
+	mux.Handle("POST "+lookupPath, s.serve(s.answerLookup))
 }
 
 // serve adapts a function that returns a JSON value, or nil for "not found".

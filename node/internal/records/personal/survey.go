@@ -141,7 +141,7 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 	}
 	v.addStranded(arrived, offices)
 	v.Dossiers = DossiersOf(v.Holdings)
-	v.Unfound = v.Unaccounted(tracks)
+	v.Unfound = Unaccounted(v, tracks)
 	return v, nil
 }
 
@@ -165,7 +165,7 @@ func (s *Service) askHolding(
 }
 
 // Unaccounted are the tracks that neither a dossier nor a gap stands for. Their office may have lost data.
-func (v Survey) Unaccounted(tracks []directory.Track) (codes []string) {
+func Unaccounted(v Survey, tracks []directory.Track) (codes []string) {
 	known := map[string]bool{}
 	for _, d := range v.Dossiers {
 		known[d.Code], known[cmp.Or(d.Alias, d.Code)] = true, true

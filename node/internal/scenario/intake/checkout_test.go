@@ -103,7 +103,7 @@ func (w *world) refuses(s dossier.State, want checkout.Obstacle) {
 func (w *world) post(path string, body []byte, want string) {
 	w.T.Helper()
 	mux, answer := http.NewServeMux(), httptest.NewRecorder()
-	w.bridge().Mount(mux.Handle)
+	w.bridge().Mount(mux)
 	mux.ServeHTTP(answer, httptest.NewRequest(http.MethodPost, path, bytes.NewReader(body)))
 	if !strings.Contains(answer.Body.String(), want) {
 		w.T.Errorf("%s: %s, want %s", path, answer.Body, want)

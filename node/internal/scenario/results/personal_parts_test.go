@@ -16,10 +16,10 @@ func TestADossierThatItsOfficeLacksIsNamed(t *testing.T) {
 		},
 	}
 	tracks := []directory.Track{{Code: "filed"}, {Code: "new", Alias: "old copy"}, {Code: "lost"}}
-	if v.Unfound = v.Unaccounted(tracks); !slices.Equal(v.Unfound, []string{"lost"}) || v.Complete() {
+	if v.Unfound = personal.Unaccounted(v, tracks); !slices.Equal(v.Unfound, []string{"lost"}) || v.Complete() {
 		t.Errorf("not found: %v", v.Unfound)
 	}
-	if v.Gaps = []personal.Gap{{Codes: []string{"lost"}}}; v.Unaccounted(tracks) != nil {
+	if v.Gaps = []personal.Gap{{Codes: []string{"lost"}}}; personal.Unaccounted(v, tracks) != nil {
 		t.Error("a dossier of a silent office is named twice")
 	}
 }
