@@ -10,11 +10,19 @@ import (
 
 func TestATypedNumberFindsItsSeries(t *testing.T) {
 	for typed, want := range map[string]outgoing.Place{
-		"125/QĐ-UBND": {"QĐ", 125, ""}, "007 / qd-ubnd": {"QĐ", 7, ""}, "Số: 5/TB-STP": {"TB", 5, ""},
-		"125-QĐ/UBND": {"QĐ", 125, ""}, "12/2026/GPXD": {"GPXD", 12, ""}, "3/HĐ-UBND": {"HĐ", 3, ""},
-		"1/2026/GKS": {"GKS", 1, ""}, "9": {"GXN", 9, ""}, "9/STP-HCTP": {"GXN", 9, ""}, "9/UBND": {"GXN", 9, ""},
-		"12a/QĐ-UBND": {"QĐ", 0, "12a qd ubnd"}, "CS 123456": {"GXN", 0, "cs 123456"},
-		"1000000/QĐ": {"QĐ", 0, "1000000 qd"},
+		"125/QĐ-UBND":   {Kind: "QĐ", Number: 125},
+		"007 / qd-ubnd": {Kind: "QĐ", Number: 7},
+		"Số: 5/TB-STP":  {Kind: "TB", Number: 5},
+		"125-QĐ/UBND":   {Kind: "QĐ", Number: 125},
+		"12/2026/GPXD":  {Kind: "GPXD", Number: 12},
+		"3/HĐ-UBND":     {Kind: "HĐ", Number: 3},
+		"1/2026/GKS":    {Kind: "GKS", Number: 1},
+		"9":             {Kind: "GXN", Number: 9},
+		"9/STP-HCTP":    {Kind: "GXN", Number: 9},
+		"9/UBND":        {Kind: "GXN", Number: 9},
+		"12a/QĐ-UBND":   {Kind: "QĐ", Label: "12a qd ubnd"},
+		"CS 123456":     {Kind: "GXN", Label: "cs 123456"},
+		"1000000/QĐ":    {Kind: "QĐ", Label: "1000000 qd"},
 	} {
 		if got := outgoing.PlaceOf(typed, "GIẤY XÁC NHẬN khuyết tật", "STP"); got != want {
 			t.Errorf("%q: %+v, want %+v", typed, got, want)

@@ -49,7 +49,7 @@ func TestSettingsComeBackWithWhatTheyName(t *testing.T) {
 	}
 	must(os.RemoveAll(etc))
 	must(settingscopy.Keep(t.Context(), s, lost))
-	unread := []settingscopy.Unread{{roots, true}, {filepath.Join(etc, "phone"), true}, gone}
+	unread := []settingscopy.Unread{{Path: roots, Kept: true}, {Path: filepath.Join(etc, "phone"), Kept: true}, gone}
 	if got := settingscopy.Check(s, lost); !slices.Equal(got, unread) {
 		t.Errorf("unread = %v, want %v", got, unread)
 	}
