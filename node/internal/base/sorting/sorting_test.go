@@ -17,7 +17,7 @@ import (
 type row struct {
 	due  int
 	code string
-	rest [48]string
+	_    [48]string
 }
 
 func byDue(a, b row) int { return cmp.Compare(a.due, b.due) }
