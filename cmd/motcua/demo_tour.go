@@ -17,20 +17,23 @@ func runTour(ctx context.Context, std cli.Stdio, o province.Options, seed uint64
 	if o.State == khanhhoa.ThreeTiers {
 		return cli.Usagef("demo: the tour shows the %s data set; leave --state out", khanhhoa.TwoTiers)
 	}
+
+	// Scripts wait for the words of the last line, or for its address. The first line must have neither.
+	var page *dashboard.Dashboard
+	invite := func() { fmt.Fprintf(std.Out, "The tour is starting. Follow it in your browser: %s\n", page.EarlyURL) }
+
 	begun := time.Now()
 	t, err := tour.Open(tour.Options{
-		Dir: o.Dir, Port: o.Port, Phones: o.Phones, Seed: seed, Version: version(), Progress: std.Out,
+		Dir: o.Dir, Port: o.Port, Phones: o.Phones, Seed: seed, Version: version(), Progress: std.Out, Begun: invite,
 	})
 	if err != nil {
 		return err
 	}
-	page, err := dashboard.Start(t)
+	page, err = dashboard.Start(t)
 	if err != nil {
 		return err
 	}
 
-	// Scripts wait for the words of the last line, or for its address. This line must have neither.
-	fmt.Fprintf(std.Out, "The tour is starting. Follow it in your browser: %s\n", page.EarlyURL)
 	if err := startWithinLimit(ctx, t); err != nil {
 		page.ShowFailure(ctx)
 		page.Close()

@@ -49,6 +49,10 @@ func TestATourIsEndedWhileItStarts(t *testing.T) {
 	fails("still starting", "demo", "status", "--json")
 	fails("still starting", "demo", "cut", "--data", dir, "dien-khanh")
 	fails("a demo is running in it", "demo", "--tour", "--data", dir, "--port", itoa(port))
+	_, second := ran(t, "demo", "--tour", "--data", shortTemp(t), "--port", itoa(port))
+	if !strings.Contains(second, "addresses in use") || strings.Contains(second, "http://") {
+		t.Errorf("a second tour on the same ports must refuse, and name no page:\n%s", second)
+	}
 	noError(t, killed.Process.Kill())
 	killed.Wait()
 

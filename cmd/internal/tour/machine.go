@@ -173,6 +173,10 @@ func listen(addr string) (net.PacketConn, net.Listener, error) {
 
 // serverMachine makes the machine of a directory server.
 func (t *Tour) serverMachine(s province.ServerPlan, dir, genesisFile string) province.Machine {
+	if len(t.servers) == 0 { // the province asks for its machines after it has checked folder and ports
+		t.announce()
+	}
+
 	m := &machine{name: s.Name, dir: dir, open: func(log *slog.Logger) (daemon, error) {
 		cfg := dirserver.Config{Dir: dir, Version: t.options.Version, Log: log, Now: t.Clock.Now}
 		genesis, err := os.ReadFile(genesisFile)

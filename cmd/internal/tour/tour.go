@@ -50,6 +50,8 @@ type Options struct {
 	Version string
 	// Progress gets a line for each step of the founding; nil: nobody does.
 	Progress io.Writer
+	// Begun is called once the folder and the ports are known to be free, before the first line. It may be nil.
+	Begun func()
 }
 
 // Tour is a province with its clock and its cast.
@@ -163,10 +165,6 @@ func (t *Tour) Port() int { return t.port }
 // Start founds the tour and makes its history, or resumes it. Call it once. On an error nothing keeps running.
 func (t *Tour) Start(ctx context.Context) error {
 	o := t.options
-	if !IsIn(o.Dir) {
-		fmt.Fprintln(o.Progress, "Founding the province: its directory, its catalogue and its offices …")
-	}
-
 	d, err := province.Start(ctx, province.Options{
 		Dir: o.Dir, Port: o.Port, State: khanhhoa.TwoTiers,
 		Stage: &province.Stage{
@@ -183,6 +181,17 @@ func (t *Tour) Start(ctx context.Context) error {
 	t.Demo = d
 	t.begin(Ready)
 	return nil
+}
+
+// announce tells that the start has begun.
+func (t *Tour) announce() {
+	o := t.options
+	if o.Begun != nil {
+		o.Begun()
+	}
+	if !IsIn(o.Dir) {
+		fmt.Fprintln(o.Progress, "Founding the province: its directory, its catalogue and its offices …")
+	}
 }
 
 // founded makes the three months that lie behind a new tour.
