@@ -59,14 +59,14 @@ func (s *simulation) hasReported(code directory.OfficeCode) error {
 	return s.hasSentTracks(code)
 }
 
-func (t *turn) awaitRest() {
-	t.awaitMachines("nothing is on its way", func() error {
-		errs := []error{t.directoryRests()}
-		for _, code := range t.running() {
-			errs = append(errs, t.hasReported(code), t.hasDelivered(code))
-		}
-		return errors.Join(errs...)
-	})
+func (t *turn) awaitRest() { t.awaitMachines("nothing is on its way", t.isAtRest) }
+
+func (t *turn) isAtRest() error {
+	errs := []error{t.directoryRests()}
+	for _, code := range t.running() {
+		errs = append(errs, t.hasReported(code), t.hasDelivered(code))
+	}
+	return errors.Join(errs...)
 }
 
 // hasDelivered fails for a transfer that waits or was refused, unless it is a message about a lost dossier.

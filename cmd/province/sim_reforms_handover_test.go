@@ -127,11 +127,30 @@ func (t *turn) confirmCash(code directory.OfficeCode) {
 // retireAfterGrace comes before the directory, which would revoke such keys in the middle of some step.
 func (t *turn) retireAfterGrace() {
 	for _, p := range t.reforms.plans {
-		overdue := t.hasClosedMachine(p) && today() >= p.on.AddDays(reform.GraceDays)
-		if overdue && t.isOn(p.office) && len(t.handOverOf(p.office).Unsettled) == 0 {
+		if t.isPastGrace(p.office) && t.isOn(p.office) && len(t.handOverOf(p.office).Unsettled) == 0 {
 			t.retireOffice(p.office)
 		}
 	}
+}
+
+// isPastGrace tells whether a closed office still has its machine, although the directory may revoke its key.
+func (t *turn) isPastGrace(code directory.OfficeCode) bool {
+	for _, p := range t.reforms.plans {
+		if p.office == code && t.hasClosedMachine(p) && today() >= p.on.AddDays(reform.GraceDays) {
+			return true
+		}
+	}
+	return false
+}
+
+// wasRetiredFirst tells whether the directory has revoked such a key by itself. It does so within a step if a restore
+// has taken the office's last unsettled work away.
+func (t *turn) wasRetiredFirst(code directory.OfficeCode) bool {
+	knows := func(other directory.OfficeCode) bool {
+		key, _ := t.machines[string(other)].node.Replica().Node(code)
+		return key.Revoked != 0
+	}
+	return t.isPastGrace(code) && slices.ContainsFunc(t.running(), knows)
 }
 
 // retireOffice revokes the key of a closed office, and switches its machine off for good. Nothing can be handed over
@@ -139,10 +158,18 @@ func (t *turn) retireAfterGrace() {
 func (t *turn) retireOffice(code directory.OfficeCode) {
 	t.handingOver[code] = true
 	t.finishHandOvers()
-	t.awaitRest()
+	t.awaitMachines("nothing is on its way", func() error {
+		if t.wasRetiredFirst(code) {
+			return nil
+		}
+		return t.isAtRest()
+	})
+
 	t.wipeStandby(code)
 	t.off(t.machines[string(code)])
-	admin[any](t.world, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "Đã bàn giao"})
+	if !t.wasRetiredFirst(code) {
+		admin[any](t.world, "dir-1", "/revoke", server.RevokeRequest{Office: code, Reason: "Đã bàn giao"})
+	}
 	t.reforms.retired = append(t.reforms.retired, code)
 	t.repairAll()
 	for _, other := range t.running() {
