@@ -14,7 +14,8 @@
 // # What is proved
 //
 // The paper proves which office signed the parts above. The reader compares them with the sheet. The PDF proves every
-// field and every byte, because the file carries the fields and a signature over itself ([Seal]).
+// field and every byte, because the file carries the fields and a signature over itself ([Seal]). That of a
+// [Reprint] is by an office which the stamp's own has permitted to print this sheet.
 //
 // The signature is not post-quantum, and no witness dates it: so a sheet whose key was revoked later is in doubt. The
 // evidence of the dossier has neither limit. A stamp holds an identity number: never log it, nor put it in an address.

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"motcua/crypto/record"
+	"motcua/directory"
 	"motcua/node/pdf"
 	"motcua/node/printout"
 	"motcua/node/scan"
@@ -24,17 +25,30 @@ const (
 
 // Seal writes a sheet as a PDF in which no byte can change unnoticed. The key is one of the office that stamped it.
 func Seal(key *record.Key, s printout.Sheet, p printout.Paper) ([]byte, error) {
+	b, err := withFields(s, p)
+	if err != nil {
+		return nil, err
+	}
+	return withSeal(b, sealComment, key)
+}
+
+// withFields is the PDF of a sheet with the comment that has its fields.
+func withFields(s printout.Sheet, p printout.Paper) ([]byte, error) {
 	b, err := printout.PDF(s, p)
 	if err != nil {
 		return nil, err
 	}
+
 	var fields bytes.Buffer
 	w, _ := flate.NewWriter(&fields, flate.DefaultCompression) // the level is valid, and a buffer takes everything
 	io.WriteString(w, s.Text())
 	w.Close()
-	b = withComment(b, fieldsComment, fields.Bytes())
-	sig, err := key.SignShort(fileLabel, b)
-	return withComment(b, sealComment, sig), err
+	return withComment(b, fieldsComment, fields.Bytes()), nil
+}
+
+func withSeal(file []byte, name string, key *record.Key) ([]byte, error) {
+	sig, err := key.SignShort(fileLabel, file)
+	return withComment(file, name, sig), err
 }
 
 func withComment(file []byte, name string, value []byte) []byte {
@@ -86,7 +100,7 @@ func (k Keys) CheckPDF(s Stamp, file []byte) Report {
 	if DigestOf(fields) == s.Digest {
 		r.Fields = string(fields)
 	}
-	switch r.File = k.fileState(r, file); {
+	switch r.File = k.fileState(r, s, file); {
 	case r.File == Changed:
 		r.Verdict = Altered
 	case r.File == Unsealed && r.Verdict == Genuine:
@@ -95,23 +109,37 @@ func (k Keys) CheckPDF(s Stamp, file []byte) Report {
 	return r
 }
 
-// fileState takes the seal of the stamp's key, or of another that the office has never lost: a second paper may have
-// been printed years later.
-func (k Keys) fileState(r Report, file []byte) FileState {
-	sig := comment(file, sealComment)
+// fileState checks the seal of the stamp's office, or that of the printer whom it has permitted.
+func (k Keys) fileState(r Report, s Stamp, file []byte) FileState {
+	name, sealer := sealComment, r.Office
+	if permit := comment(file, permitComment); permit != nil {
+		printer, permitted := k.printerOf(r, s, permit)
+		if !permitted {
+			return Changed
+		}
+		name, sealer = reprintComment, printer
+	}
+
+	sig := comment(file, name)
 	if sig == nil {
 		return Unsealed
 	}
-	before, after, _ := bytes.Cut(file, []byte(sealComment+base64.StdEncoding.EncodeToString(sig)+"\n"))
-	if !bytes.HasPrefix(after, []byte("startxref")) {
+	before, after, _ := bytes.Cut(file, []byte(name+base64.StdEncoding.EncodeToString(sig)+"\n"))
+	isLast := bytes.HasPrefix(after, []byte("startxref"))
+	if !isLast || !k.hasSigned(r, sealer, fileLabel, slices.Concat(before, after), sig) {
 		return Changed
 	}
-	signed := slices.Concat(before, after)
+	return Unchanged
+}
+
+// hasSigned takes the stamp's key, or another that an office has never lost: a second paper may have been printed
+// years later.
+func (k Keys) hasSigned(r Report, office directory.OfficeCode, label string, message, sig []byte) bool {
 	for _, key := range k.All {
-		trusted := key.Office == r.Office && (key.Revoked == 0 || key.Name == r.key)
-		if trusted && record.VerifyShort(key.Point, fileLabel, signed, sig) {
-			return Unchanged
+		trusted := key.Office == office && (key.Revoked == 0 || key.Name == r.key)
+		if trusted && record.VerifyShort(key.Point, label, message, sig) {
+			return true
 		}
 	}
-	return Changed
+	return false
 }

@@ -118,9 +118,38 @@ func FuzzExamine(f *testing.F) {
 	keys, want := KeysOf(e), must(Parse(s.QR)).Claim
 	f.Add([]byte(s.QR))
 	f.Add(must(Seal(key, s, printout.Roll)))
+	f.Add(must(Reprint(key, s, printout.Roll, must(Permit(key, s, "H32.1")))))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if r, _ := keys.Examine(b); r.Claim != nil && *r.Claim != want {
 			t.Errorf("nobody signed %+v", r.Claim)
 		}
 	})
+}
+
+func TestOnlyThePermittedOfficeReprints(t *testing.T) {
+	key, e, s := fixture()
+	keyOf := func(office directory.OfficeCode, seed byte) *record.Key {
+		k := must(record.NewKey(bytes.Repeat([]byte{seed}, record.SeedSize)))
+		e.Nodes = append(e.Nodes, directory.Node{Office: office, Identity: identity.Public{Sign: k.Public().Bytes()}})
+		return k
+	}
+	printer, stranger := keyOf("H32.2", 8), keyOf("H32.3", 9)
+	permit := must(Permit(key, s, "H32.2"))
+	otherSheet := must(Put(key, s, Claim{Kind: "receipt", At: given}))
+	reprint := must(Reprint(printer, s, printout.A4, permit))
+
+	for name, c := range map[string]struct {
+		file []byte
+		want Verdict
+	}{
+		"permitted":             {reprint, Genuine},
+		"changed afterwards":    {bytes.Replace(reprint, []byte("%PDF-1"), []byte("%PDF-2"), 1), Altered},
+		"by another office":     {must(Reprint(stranger, s, printout.A4, permit)), Altered},
+		"by its own permit":     {must(Reprint(stranger, s, printout.A4, must(Permit(stranger, s, "H32.3")))), Altered},
+		"with another's permit": {must(Reprint(printer, otherSheet, printout.A4, permit)), Altered},
+	} {
+		if got := must(KeysOf(e).Examine(c.file)).Verdict; got != c.want {
+			t.Errorf("%s: verdict = %s, want %s", name, got, c.want)
+		}
+	}
 }
