@@ -17,19 +17,7 @@ import (
 
 // ReadChain reads and folds a chain of the store. It was verified before it was stored.
 func ReadChain(t *store.Tx, id digest.Digest) ([]dossier.Signed, dossier.State, error) {
-	rs, err := t.Chain(id)
-	if err != nil {
-		return nil, dossier.State{}, err
-	}
-	chain, err := dossier.ReadChain(rs)
-	var s dossier.State
-	if err == nil {
-		s, err = dossier.Replay(chain)
-	}
-	if err != nil {
-		err = errors.Join(store.CheckLinks(t, id, rs), err)
-	}
-	return chain, s, err
+	return store.Replay(t, id)
 }
 
 // ChainHere is ReadChain outside a transaction.

@@ -17,10 +17,12 @@ type batch struct {
 	base   *snapshot         // what they run on
 	read   map[string][]byte // what they have read of it
 	before *layer            // what the batch before wrote, if base does not have it
-	all    *layer            // what those that succeeded wrote, and what a full disk has held back
+	all    *layer            // what those that succeeded wrote, and what was held in memory
 	jobs   []*job            // all that have run, in order
 	full   error             // why the disk takes no ordinary update, nil if it does
-	short  bool              // the disk is full, or was
+	short  bool              // the disk is full, or something was held in memory
+
+	inMemory bool // it is held, and not written: see [UpdateUnsynced]
 
 	written chan struct{} // closed when all are answered
 	err     error         // of the commit
@@ -41,7 +43,10 @@ func (s *Store) newBatch(writing *batch) *batch {
 
 func (b *batch) call(j *job) (own *layer, a answer) {
 	own = newLayer()
-	t := &Tx{txn: b.base.txn, read: b.read, before: b.before, below: b.all, own: own, suspects: b.s.suspects}
+	t := &Tx{
+		txn: b.base.txn, read: b.read, before: b.before, below: b.all, own: own, suspects: b.s.suspects,
+		replays: &b.s.replays,
+	}
 	defer func() {
 		t.txn, t.read = nil, nil // a Tx kept beyond its function fails at once
 		if p := recover(); p != nil {
@@ -54,8 +59,10 @@ func (b *batch) call(j *job) (own *layer, a answer) {
 	if t.failed != nil {
 		return own, answer{err: t.failed}
 	}
-	if err := countWork(b.s, t); err != nil {
-		return own, answer{err: err}
+	if !j.unsynced {
+		if err := countWork(b.s, t); err != nil {
+			return own, answer{err: err}
+		}
 	}
 	return own, answer{err: t.Feed().number(b.s.feed.id)}
 }
@@ -102,13 +109,19 @@ func (b *batch) write() error {
 	if err := engineOf(b.s).failure.Err(); err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
+	if b.inMemory {
+		atom.Store(&b.s.held, b.all.clone())
+		return nil
+	}
 	if b.all.binds() {
 		if err := b.s.awaitCheck(); err != nil {
 			return fmt.Errorf("store: %w", err)
 		}
 	}
 	if b.full != nil && !b.s.HasRoom(b.s.options.Reserve/2) {
-		atom.Store(&b.s.held, b.all.clone())
+		held := b.all.clone()
+		held.forRoom = true
+		atom.Store(&b.s.held, held)
 		return nil
 	}
 	txn := engineOf(b.s).db.NewTransaction(true)

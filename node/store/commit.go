@@ -32,6 +32,7 @@ type job struct {
 	state      atomic.Int32
 	done       chan answer
 	evenIfFull bool
+	unsynced   bool
 	refused    error // by fn
 	// Of UpdateSigned: what is to be signed before fn runs, and what came of it.
 	statement *Statement
@@ -142,6 +143,7 @@ func (c *committer) run(j *job) {
 	if j.alone != nil {
 		c.flush()
 		c.awaitWrite()
+		c.writeUnsynced()
 		j.done <- answer{err: j.alone()}
 		return
 	}
@@ -150,7 +152,7 @@ func (c *committer) run(j *job) {
 		return
 	}
 	if c.open == nil {
-		if c.writing != nil && c.writing.short {
+		if c.writing != nil && (c.writing.short || c.writing.inMemory) {
 			c.awaitWrite() // only then is it known what is held in memory
 		}
 		c.open = c.s.newBatch(c.writing)
@@ -186,6 +188,7 @@ func (c *committer) run(j *job) {
 func (c *committer) flush() {
 	if c.awaitWrite(); c.open != nil {
 		c.writing, c.open = c.open, nil
+		c.writing.inMemory = c.writing.mayStayInMemory()
 		go c.writing.commit()
 	}
 }

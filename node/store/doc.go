@@ -3,7 +3,7 @@
 // # What it promises
 //
 //   - When [Store.Update] returns nil, everything its function wrote is on disk, whole. When it returns an error that
-//     is not [ErrUnsure], nothing of it is.
+//     is not [ErrUnsure], nothing of it is. Cursors and the like use [UpdateUnsynced], which a crash may take back.
 //   - Updates run one after another. Those that come together share one synced commit (a group commit), and one that
 //     fails leaves no trace in the others. The next updates run while that commit is on its way to the disk; they are
 //     answered after it, and fail with it. A reader waits for neither.
@@ -20,7 +20,7 @@
 //
 // # Limits
 //
-// It does not verify signatures, nor know what a state means: package ledger does both. Its encryption (AES-CTR, no
+// It does not verify signatures, nor judge a state: package ledger does both. Its encryption (AES-CTR, no
 // authentication) is only a second defence for a stolen disk. Attachments are in package blob. Rows of a table that is
 // damaged while the store is open read as missing until [Care.CheckFiles] finds that.
 //

@@ -50,6 +50,10 @@ const erasedAtOnce = 200
 // Erase deletes what is left of buried chains. It reads the small tables through, so give it many chains at once.
 // After a crash, call it again: the events, from which Names are made, go last.
 func (s *Store) Erase(ctx context.Context, e Erasure) (Erased, error) {
+	for _, chain := range e.Chains {
+		s.replays.chains.Remove(chain)
+	}
+
 	x := &eraser{Erasure: e, s: s}
 	if err := x.eraseOwned(ctx); err != nil || len(e.Chains) == 0 {
 		return x.Erased, err

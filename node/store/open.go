@@ -22,6 +22,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/cache"
 )
 
 // Options of a store. The zero value is right for a node.
@@ -94,11 +95,12 @@ type Store struct {
 	snapshots snapshots
 	queue     queue
 	live      liveRows
+	replays   replays
 	feed      *feedRun
 	proofs    logIndex
 	noted     notedDamage
 	suspects  *suspects
-	held      atom.Pointer[layer] // what a full disk has not taken; replaced, never changed
+	held      atom.Pointer[layer] // what is unsynced, or a full disk has not taken; replaced, never changed
 	checking  sync.WaitGroup      // the tables, after a quick start
 	inCheck   atomic.Bool         // while checking waits
 	unchecked error               // why that check has not passed; read it after checking
@@ -179,6 +181,7 @@ func openLocked(dir string, o Options) (*Store, error) {
 		jobs:     make(chan *job), closing: make(chan struct{}), stopped: make(chan struct{}),
 		attempts: make(map[digest.Digest]Attempt), feed: newFeedRun(), depositsDue: make(chan struct{}, 1),
 	}
+	s.replays.chains = cache.NewLRU[digest.Digest, *replayed](maxReplayed)
 	quick := takeSound(dir)
 	if err := s.openDatabase(quick); err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
@@ -272,7 +275,7 @@ func (s *Store) Close() error {
 		s.rewriting.Lock()
 		defer s.rewriting.Unlock()
 		if err := s.writeHeld(); err != nil {
-			s.options.Log.Error("what was held in memory on the full disk is not stored", "err", err)
+			s.options.Log.Error("what was held in memory is not stored", "err", err)
 		}
 		s.keepAttempts()
 		s.open.Lock()

@@ -16,7 +16,6 @@ import (
 	"motcua/crypto/record"
 	"motcua/node/damage"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/atom"
 )
 
 // Replace puts a whole entry in the place of a damaged one. It returns false, and writes nothing, if the stored value
@@ -77,7 +76,7 @@ func (c Care) NoteFindings(ctx context.Context, now time.Time, rowsLost func(*Tx
 		}
 		return err
 	})
-	if err != nil || atom.Load(&c.s.held) != nil {
+	if err != nil || c.s.waitsForRoom() {
 		return err
 	}
 	// A crash here has them noted a second time.

@@ -15,14 +15,14 @@ func (s *Store) View(fn func(*Tx) error) error {
 	}
 	now := s.snapshots.take()
 	defer now.release()
-	return fn(&Tx{txn: now.txn, below: now.held, suspects: s.suspects})
+	return fn(&Tx{txn: now.txn, below: now.held, suspects: s.suspects, replays: &s.replays})
 }
 
 // snapshot is the database behind one commit. All readers share it, for a transaction of their own would wait in
 // Badger until the next commit is on the disk. One that only reads may be used by several at once.
 type snapshot struct {
 	txn   transaction
-	held  *layer // what a full disk has not taken
+	held  *layer // as in Store
 	users atomic.Int64
 }
 

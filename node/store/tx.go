@@ -25,6 +25,7 @@ type Tx struct {
 	failed   error
 	rows     standing
 	suspects *suspects // told of damage that is met; it may be nil
+	replays  *replays  // it may be nil
 
 	unnumbered unnumbered
 
@@ -39,6 +40,8 @@ type layer struct {
 	then   []func(*Store) // done once the writes are committed
 	bytes  int            // of keys, and of values in the tables
 	long   int            // of values in the value log
+
+	forRoom bool // it is held in memory because the disk is full
 }
 
 func newLayer() *layer { return &layer{writes: make(map[string][]byte)} }
