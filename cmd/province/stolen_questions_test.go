@@ -145,6 +145,7 @@ func (th *theft) tryOfficesTopics() {
 
 	th.topic("complaint/show", v.complaint)
 	th.topic("copy/changes", fields{1: store.Position{}})
+	th.topic("copy/letter", fields{1: v.chain, 2: peer.Printed{Kind: "receipt", Paper: "a4"}})
 	th.topic("copy/update", true)
 	th.topic("delivery/returned", delivery.Returned{Chain: v.chain})
 	th.topic("delivery/warnings", v.chain.String())

@@ -95,3 +95,14 @@ func (p *Press) Serve(ctx context.Context, root digest.Digest, q peer.Printed) (
 	info := peer.File{Name: f.Name, MediaType: blob.PDF, Size: int64(len(f.Bytes))}
 	return info, io.NopCloser(bytes.NewReader(f.Bytes)), nil
 }
+
+// Words returns a letter as it is printed, and the name of its file. The caller checks who may see it.
+func (p *Press) Words(ctx context.Context, root digest.Digest, w letter.Which) (printout.Sheet, string, error) {
+	d, err := p.draft(root, w)
+	if err != nil {
+		return printout.Sheet{}, "", err
+	}
+
+	s, err := p.worded(ctx, d.name, func() (printout.Sheet, error) { return p.word(d) })
+	return s, fileName(d.values["code"], d.kind), err
+}

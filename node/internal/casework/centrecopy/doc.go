@@ -12,6 +12,7 @@
 //   - A copy is stored under the office that gave it, and read under the office that answers for the dossier. So no
 //     office can write another's.
 //   - No page of the desk reads a copy. Each access by an applicant reaches the office's access log.
+//   - Of a letter, the centre keeps the words with the office's QR code. It prints them when the applicant asks.
 //   - A copy is deleted 90 days after the last change of an ended dossier, and a year after that of an open one.
 //
 // # Limits

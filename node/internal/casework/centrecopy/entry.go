@@ -3,6 +3,7 @@ package centrecopy
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -17,9 +18,9 @@ import (
 // entry is a copy as the centre stores it. Keys are append only.
 type entry struct {
 	Snapshot Snapshot      `cbor:"1,keyasint"`
-	Version  digest.Digest `cbor:"2,keyasint,omitzero"` // zero while a file is missing
-	AsOf     int64         `cbor:"3,keyasint"`          // Unix milliseconds
-	Files    []storedFile  `cbor:"4,keyasint,omitempty"`
+	Version  digest.Digest `cbor:"2,keyasint,omitzero"`  // zero while a file is missing
+	AsOf     int64         `cbor:"3,keyasint"`           // Unix milliseconds
+	Files    []storedFile  `cbor:"4,keyasint,omitempty"` // results, and letters that came as PDFs
 }
 
 type storedFile struct {
@@ -62,28 +63,37 @@ func entriesOf(
 	return all, err
 }
 
-func (e entry) put(t *store.Tx) error {
+// put stores a copy with the letters that are fetched for it, by their names.
+func (e entry) put(t *store.Tx, fetched map[string]words) error {
 	told := e.Snapshot.Sheet
 	if _, destroyed, err := t.Grave(told.Chain); destroyed {
 		return err
 	}
 
 	name := copyName(string(told.Office.Code), told.Chain)
-	err := release(t, name)
+	err := release(t, name, e.Snapshot.Files)
+	for letterName, w := range fetched {
+		err = errors.Join(err, letters.Put(t, letterName, w))
+	}
 	for _, f := range e.Files {
 		err = errors.Join(err, t.HoldBlob(f.Bytes.Blob, f.owner()))
 	}
 	return errors.Join(err, copies.Put(t, name, e), byAccount.Put(t, indexName(told), []string{told.Code, told.Alias}))
 }
 
-// release frees the files and the index row of a copy, if there is one.
-func release(t *store.Tx, name string) error {
+// release frees the files and the index row of a copy, if there is one. It deletes the letters that do not stay.
+func release(t *store.Tx, name string, staying []file) error {
 	e, held, err := copies.Get(t, name)
 	if !held {
 		return ledger.UnlessDamaged(err)
 	}
 	for _, f := range e.Files {
 		err = errors.Join(err, t.ReleaseBlob(f.Bytes.Blob, f.owner()))
+	}
+	for _, f := range e.Snapshot.Files {
+		if f.isLetter() && !slices.Contains(staying, f) {
+			err = errors.Join(err, letters.Delete(t, letterName(name, f)))
+		}
 	}
 	return errors.Join(err, byAccount.Delete(t, indexName(e.Snapshot.Sheet)))
 }
@@ -94,7 +104,7 @@ func remove(t *store.Tx, name string) error {
 	for _, l := range unreported {
 		err = errors.Join(err, accesses.Delete(t, accessName(office, l)))
 	}
-	return errors.Join(err, release(t, name), copies.Delete(t, name), t.WantRewrite())
+	return errors.Join(err, release(t, name, nil), copies.Delete(t, name), t.WantRewrite())
 }
 
 // Expire deletes the copies whose life is over, also those of an office that never calls again.

@@ -13,7 +13,9 @@ import (
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
+	"motcua/node/letter"
 	"motcua/node/peer"
+	"motcua/node/printout"
 	"motcua/node/sheet"
 	"motcua/node/store"
 	"motcua/node/till"
@@ -32,6 +34,7 @@ type Service struct {
 	}
 	Press interface {
 		Serve(context.Context, digest.Digest, peer.Printed) (peer.File, io.ReadCloser, error)
+		Words(context.Context, digest.Digest, letter.Which) (sheet printout.Sheet, fileName string, err error)
 	}
 	Centre       func() directory.OfficeCode
 	NationalCode func(submission string) string
@@ -44,12 +47,14 @@ const (
 	topicUpdate   = "copy/update"
 	topicChanges  = "copy/changes"
 	topicSnapshot = "copy/snapshot"
+	topicLetter   = "copy/letter"
 	topicReply    = "copy/reply"
 )
 
 // The tables of the centre. Names are joined by slashes.
 const (
 	copies    store.Book[entry]      = "centrecopy/copies"   // by office and chain
+	letters   store.Book[words]      = "centrecopy/letters"  // by office, chain and event
 	byAccount store.Book[[]string]   = "centrecopy/accounts" // a dossier's codes, by account, chain and office
 	accesses  store.Book[sheet.Look] = "centrecopy/accesses" // not yet reported; see accessName
 	cursors   store.Book[cursor]     = "centrecopy/cursors"  // by office
@@ -69,11 +74,12 @@ func (s *Service) Module() module.Module {
 			topicUpdate:   peer.Serving(s.serveUpdate),
 			topicChanges:  peer.Serving(s.serveChanges),
 			topicSnapshot: peer.Serving(s.serveSnapshot),
+			topicLetter:   peer.Serving(s.serveLetter),
 			topicReply:    peer.Serving(s.serveReply),
 		},
 		Tables: []lifecycle.Table{lifecycle.Cache(lifecycle.Book(cursors)), {
 			Place: lifecycle.Book(copies),
-			Parts: []store.Place{lifecycle.Book(byAccount), lifecycle.Book(accesses)},
+			Parts: []store.Place{lifecycle.Book(letters), lifecycle.Book(byAccount), lifecycle.Book(accesses)},
 			Title: directory.Text{VI: "Bản lưu tại Trung tâm cho người nộp", EN: "The centre's copies for applicants"},
 			Owner: lifecycle.AnyDossier(lifecycle.BySegment(1)),
 			Persons: lifecycle.Public(directory.Text{

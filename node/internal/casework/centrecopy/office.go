@@ -176,7 +176,8 @@ func (s *Service) serveSnapshot(_ context.Context, from string, q snapshotQuesti
 	return snapshotAnswer{Snapshot: snapshot}, nil
 }
 
-// ServeFile gives the centre a file that a snapshot names, and no other. Close the reader.
+// ServeFile gives the centre a file that a snapshot names, and no other. Only a centre of an earlier release asks for
+// the PDF of a letter. Close the reader.
 func (s *Service) ServeFile(ctx context.Context, from string, q peer.Question) (peer.File, io.ReadCloser, error) {
 	if err := s.requireCentre(from); err != nil {
 		return peer.File{}, nil, err

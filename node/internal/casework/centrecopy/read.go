@@ -78,18 +78,45 @@ func (s *Service) FileFrom(
 	ctx context.Context, c premises.Citizen, office string, q peer.Question,
 ) (peer.File, io.ReadCloser, error) {
 	e, ok := s.find(c, office, q.Code)
-	slices.Reverse(e.Files) // letter 0 is the last of its kind
-	i := slices.IndexFunc(e.Files, func(f storedFile) bool { return f.Of.answers(q) })
-	if !ok || i < 0 || s.isReachable(ctx, c, office, q.Code) {
+	var open opener
+	if ok {
+		open = s.openerOf(ctx, e, q)
+	}
+	if open == nil || s.isReachable(ctx, c, office, q.Code) {
 		return s.Asker.FileFrom(ctx, c, office, q)
 	}
 
 	if err := s.RecordAccess(ctx, c, e.Snapshot.Sheet); err != nil {
 		return peer.File{}, nil, err
 	}
-	a := e.Files[i].Bytes
-	r, err := s.Blobs.Open(ctx, a.Blob, a.Key)
-	return peer.File{Name: a.Name, MediaType: a.MediaType, Size: a.Size}, r, premises.AsNotFound("file", err)
+	return open()
+}
+
+type opener func() (peer.File, io.ReadCloser, error)
+
+// openerOf returns nil if a copy lacks the result or letter that is asked for.
+func (s *Service) openerOf(ctx context.Context, e entry, q peer.Question) opener {
+	var wanted file
+	for _, f := range e.Snapshot.Files {
+		if f.answers(q) {
+			wanted = f // letter 0 is the last of its kind
+		}
+	}
+
+	if i := slices.IndexFunc(e.Files, func(f storedFile) bool { return f.Of == wanted }); i >= 0 {
+		return func() (peer.File, io.ReadCloser, error) {
+			a := e.Files[i].Bytes
+			r, err := s.Blobs.Open(ctx, a.Blob, a.Key)
+			return peer.File{Name: a.Name, MediaType: a.MediaType, Size: a.Size}, r, premises.AsNotFound("file", err)
+		}
+	}
+
+	told := e.Snapshot.Sheet
+	w, stored := s.storedLetter(letterName(copyName(string(told.Office.Code), told.Chain), wanted))
+	if !stored {
+		return nil
+	}
+	return func() (peer.File, io.ReadCloser, error) { return s.print(w, q.Printed.Paper) }
 }
 
 // isReachable asks a short question, because one for a file has no time limit.

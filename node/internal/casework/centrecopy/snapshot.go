@@ -55,10 +55,17 @@ func (s *Service) isCopied(row store.Row) bool {
 	return hasAccount && s.Ledger.AnswersFor(row) && !s.hasExpired(dossier.Status(row.Status), row.Updated)
 }
 
+func (s *Service) rowOf(chain digest.Digest) (row store.Row, err error) {
+	err = s.Store.View(func(t *store.Tx) (err error) {
+		row, err = t.Rows().Get(chain)
+		return err
+	})
+	return row, err
+}
+
 // snapshotOf returns nil for a dossier of which the centre is to have no copy.
 func (s *Service) snapshotOf(chain digest.Digest) (*Snapshot, error) {
-	var row store.Row
-	err := s.Store.View(func(t *store.Tx) (err error) { row, err = t.Rows().Get(chain); return err })
+	row, err := s.rowOf(chain)
 	if err != nil || !s.isCopied(row) {
 		return nil, err
 	}

@@ -70,8 +70,8 @@ func (s *Service) serveUpdate(ctx context.Context, office string, _ bool) (more 
 		at.AsOf = begun
 	}
 
-	// After a crash before this commit, the same dossiers are fetched again.
-	return more, s.Store.Update(ctx, func(t *store.Tx) error {
+	// After a crash the same dossiers may be fetched again, and the same accesses reported.
+	return more, store.UpdateUnsynced(ctx, s.Store, func(t *store.Tx) error {
 		err := cursors.Put(t, office, at)
 		for _, l := range unreported {
 			err = errors.Join(err, accesses.Delete(t, accessName(office, l)))
@@ -136,16 +136,41 @@ func (s *Service) fetch(ctx context.Context, office string, chain digest.Digest)
 	e := entry{Snapshot: *a.Snapshot, Version: versionOf(a.Snapshot), AsOf: s.Now().UnixMilli()}
 	keepRecalls(e.Snapshot.Sheet.Results, old.Snapshot.Sheet.Results)
 
+	fetched := map[string]words{}
 	for _, f := range e.Snapshot.Files {
 		i := slices.IndexFunc(old.Files, func(had storedFile) bool { return had.Of == f })
 		if i >= 0 && s.Blobs.IsWhole(ctx, old.Files[i].Bytes.Blob) {
 			e.Files = append(e.Files, old.Files[i])
-		} else if err := s.fetchFile(ctx, office, f, &e); err != nil {
+			continue
+		}
+		if f.isLetter() && s.fetchLetter(ctx, office, chain, f, fetched) {
+			continue
+		}
+		if err := s.fetchFile(ctx, office, f, &e); err != nil {
 			return err
 		}
 	}
+
 	// A crash before this commit leaves files that a sweep removes.
-	return s.Store.Update(ctx, e.put)
+	return s.Store.Update(ctx, func(t *store.Tx) error { return e.put(t, fetched) })
+}
+
+// fetchLetter adds the words of a letter to fetched, unless they are stored. It is false if the office does not give
+// them: one of an earlier release has only the PDF.
+func (s *Service) fetchLetter(
+	ctx context.Context, office string, chain digest.Digest, f file, fetched map[string]words,
+) bool {
+	name := letterName(copyName(office, chain), f)
+	if _, stored := s.storedLetter(name); stored {
+		return true
+	}
+
+	w, err := peer.CallPatiently[words](ctx, s.Asker, office, topicLetter, letterQuestion{chain, f.Letter})
+	if err != nil {
+		return false
+	}
+	fetched[name] = w
+	return true
 }
 
 // keepRecalls keeps a result recalled although its office has lost that event.

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/identity"
 	"motcua/directory"
+	"motcua/directory/edition"
 	"motcua/node/bridge"
 	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/terms"
@@ -20,6 +22,7 @@ import (
 	"motcua/node/premises"
 	"motcua/node/printout"
 	"motcua/node/sheet"
+	"motcua/node/stamp"
 	"motcua/node/view"
 )
 
@@ -303,4 +306,37 @@ func TestASessionWithoutAVoucherGetsNoCopy(t *testing.T) {
 			t.Errorf("local = %v: found = %v", local, found)
 		}
 	}
+}
+
+func TestTheCentrePrintsALetterFromItsWords(t *testing.T) {
+	w, ctx := newCopyWorld(t), t.Context()
+	w.switchOff()
+	for _, n := range []*ot.Node{w.office, w.centre} {
+		if bytes.Contains(n.Remains(), []byte("%PDF-")) {
+			t.Errorf("%s stores a PDF that nobody has asked for", n.Code)
+		}
+	}
+
+	receipt := letter.Which{Kind: letter.Receipt}
+	for _, paper := range []printout.Paper{printout.A4, printout.Roll} {
+		own := ot.MustOf(w.office.Press.Mine(ctx, w.who, w.code, receipt, paper))
+		copied := ot.MustOf(w.centre.Press.Mine(ctx, w.who, w.code, receipt, paper))
+
+		ownPages, _, _ := bytes.Cut(own.Bytes, []byte("%motcua-seal"))
+		copiedPages, _, _ := bytes.Cut(copied.Bytes, []byte("%motcua-permit"))
+		if !bytes.Equal(ownPages, copiedPages) {
+			t.Errorf("%s: the centre's print differs from the office's in more than its seal", paper)
+		}
+
+		keys := stamp.Keys{All: []stamp.Key{w.stampKey(w.office), w.stampKey(w.centre)}}
+		report := ot.MustOf(keys.Examine(copied.Bytes))
+		if report.Verdict != stamp.Genuine || report.Office != w.office.Code {
+			t.Errorf("%s: verdict = %s by %s, want genuine by the office", paper, report.Verdict, report.Office)
+		}
+	}
+}
+
+func (w *copyWorld) stampKey(n *ot.Node) stamp.Key {
+	node := directory.Node{Office: n.Code, Identity: identity.Public{Sign: n.Key().Public().Bytes()}}
+	return stamp.KeysOf(&edition.Edition{Nodes: []directory.Node{node}}).All[0]
 }
