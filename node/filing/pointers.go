@@ -128,7 +128,7 @@ func (p *Pointers) holders(_ context.Context, _ string, key digest.Digest) (out 
 
 // keep stores a pointer of an office, and drops those that it has stopped repeating.
 func (p *Pointers) keep(ctx context.Context, from string, key digest.Digest) (bool, error) {
-	return true, p.Store.Update(ctx, func(t *store.Tx) error {
+	return true, store.UpdateUnsynced(ctx, p.Store, func(t *store.Tx) error {
 		left, err := sweep(t, pointers, from+"/", func(until int64) bool { return until <= p.Now().Unix() })
 		if err == nil && left > maxPointers {
 			err = directory.Errorf("point", directory.Exhausted, "office %s points to too many drafts", from)
@@ -190,7 +190,7 @@ func (p *Pointers) Announce(ctx context.Context) error {
 // index returns the code of a draft, and enters one of release 0.1 into [ledger.DraftCodes].
 func (p *Pointers) index(ctx context.Context, id string) (string, error) {
 	var d ledger.Draft
-	err := p.Store.Update(ctx, func(t *store.Tx) error {
+	err := store.UpdateUnsynced(ctx, p.Store, func(t *store.Tx) error {
 		kept, err := t.Drafts().Get(id)
 		if err == nil {
 			err = wire.Unmarshal(kept.Body, &d)

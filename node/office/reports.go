@@ -57,8 +57,8 @@ func (o *Office) ReportTracks(ctx context.Context) error {
 	}
 	var fault error // of this machine, which says nothing of the directory's reach
 	sent := func(part []directory.Track) error {
-		// A crash here: they are reported again, which changes nothing at the directory.
-		fault = o.Store.Update(ctx, func(t *store.Tx) error { return t.Tracks().Sent(part) })
+		// After a crash they may be reported again, which changes nothing at the directory.
+		fault = store.UpdateUnsynced(ctx, o.Store, func(t *store.Tx) error { return t.Tracks().Sent(part) })
 		o.Reach.HeardFrom(premises.TheDirectory)
 		return fault
 	}

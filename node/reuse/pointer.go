@@ -173,8 +173,8 @@ func (p *Pointers) point(ctx context.Context, secret Secret) error {
 			premises.Wait(ctx, time.Second) // leaves the office's share of requests to people
 		}
 	}
-	// A crash before this commit has them told again, which changes nothing.
-	return p.Store.Update(ctx, func(t *store.Tx) error { return told.Put(t, "", now) })
+	// After a crash they may be told again, which changes nothing.
+	return store.UpdateUnsynced(ctx, p.Store, func(t *store.Tx) error { return told.Put(t, "", now) })
 }
 
 // gather adds the tags of the rows that changed since a time, reading at most some pages from a cursor on. It returns

@@ -140,11 +140,13 @@ func (x Index) CatchUp(ctx context.Context) error {
 			return err
 		}
 		for some := range slices.Chunk(all, rowsAtOnce) {
-			if err := x.Store.Update(ctx, func(t *store.Tx) error { return add(t, some) }); err != nil {
+			if err := store.UpdateUnsynced(ctx, x.Store, func(t *store.Tx) error { return add(t, some) }); err != nil {
 				return err
 			}
 		}
-		if err := x.Store.Update(ctx, func(t *store.Tx) error { return cursor.Put(t, "", last) }); err != nil {
+
+		err = store.UpdateUnsynced(ctx, x.Store, func(t *store.Tx) error { return cursor.Put(t, "", last) })
+		if err != nil {
 			return err
 		}
 	}

@@ -143,7 +143,7 @@ func (s source) catchUp(ctx context.Context) error {
 		}
 		err = errors.Join(err, errFetch)
 	}
-	// A crash before this commit leaves the pointers, and an earlier time than is true.
+	// A crash may leave the pointers, and an earlier time than is true.
 	return errors.Join(err, s.register.noteWhole(context.WithoutCancel(ctx), whole))
 }
 
@@ -162,7 +162,7 @@ func (r *Register) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]
 		return nil
 	}
 	now := r.Now().UnixMilli()
-	return r.Store.Update(ctx, func(t *store.Tx) error {
+	return store.UpdateUnsynced(ctx, r.Store, func(t *store.Tx) error {
 		for office, at := range asOf {
 			was, err := hearingOf(t, office)
 			if err == nil && (at > was.AsOf || was.AsOf > now) { // or the clock was set back
