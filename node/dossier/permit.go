@@ -15,10 +15,15 @@ type Action struct {
 
 // Allowed lists what can be done to a chain, and why not where it cannot. A zero state stands for a submission that
 // has no chain.
-func Allowed(s State, pl Plan, a Act) (out []Action) {
+func Allowed(s State, pl Plan, a Act) []Action {
+	return AllowedOf(s, pl, a, func(act.Kind) bool { return true })
+}
+
+// AllowedOf is [Allowed] for the kinds that are wanted.
+func AllowedOf(s State, pl Plan, a Act, wanted func(act.Kind) bool) (out []Action) {
 	on, t := sortOf(s), attempt{s, pl, a}
 	for e := range act.All() {
-		if e.On&on != 0 {
+		if e.On&on != 0 && wanted(e.Kind) {
 			out = append(out, Action{e.Kind, t.permit(e)})
 		}
 	}

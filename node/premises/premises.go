@@ -15,6 +15,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/calendar"
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/cache"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/records/lifecycle"
@@ -42,6 +43,7 @@ type Premises struct {
 	Warnings   *warning.Checks     // of all services
 
 	builtinCards func() map[string][]card.Builtin
+	vouchers     cache.LRU[string, verifiedVoucher]
 
 	mu       sync.Mutex
 	calendar *calendar.Calendar // of the version in it
@@ -79,6 +81,7 @@ func New(c Config) *Premises {
 		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
 		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: &Reach{Premises: pr}, Routes: &Routes{Premises: pr},
 		LifeCycles: new(lifecycle.Registry), Warnings: &warning.Checks{Log: c.Log}, builtinCards: c.BuiltinCards,
+		vouchers: cache.NewLRU[string, verifiedVoucher](maxVouchers),
 	}
 	return pr
 }

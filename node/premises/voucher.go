@@ -17,11 +17,38 @@ func (pr *Premises) Strict() bool {
 // Voucher checks that a voucher holds at every office: a directory server has signed it, it is not over, and the node
 // where the person signed in is not revoked. It asks nobody. The error is directory.ErrVoucher.
 func (pr *Premises) Voucher(text string) (directory.Voucher, error) {
-	v, err := directory.ReadVoucher(text, pr.trustedKeys, pr.Now())
+	v, err := pr.readVoucher(text)
 	if err != nil || v.Local || pr.trustedKeys(string(v.Office)) == nil {
 		return directory.Voucher{}, directory.ErrVoucher
 	}
 	return v, nil
+}
+
+// maxVouchers bounds the vouchers whose signature is remembered.
+const maxVouchers = 256
+
+// verifiedVoucher is a voucher with the keys under which its signature was good.
+type verifiedVoucher struct {
+	voucher directory.Voucher
+	keys    *identity.Keys
+}
+
+// readVoucher is [directory.ReadVoucher], but checks a signature only once. Each page of a citizen brings the voucher.
+func (pr *Premises) readVoucher(text string) (directory.Voucher, error) {
+	known, ok := pr.vouchers.Get(text)
+	if v := known.voucher; ok && pr.Now().Unix() < v.Expires && pr.trustedKeys(v.Server) == known.keys {
+		return v, nil
+	}
+
+	var keys *identity.Keys
+	v, err := directory.ReadVoucher(text, func(server string) *identity.Keys {
+		keys = pr.trustedKeys(server)
+		return keys
+	}, pr.Now())
+	if err == nil {
+		pr.vouchers.Add(text, verifiedVoucher{v, keys})
+	}
+	return v, err
 }
 
 // ShownVoucher checks a proof that another office has made of a voucher, as of a time. It asks nobody. The error is

@@ -2,7 +2,6 @@ package view
 
 import (
 	"errors"
-	"slices"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -19,8 +18,8 @@ func (dk *Desk) allowed(a directory.Account, s dossier.State, pl dossier.Plan) [
 	var out []dossier.Action
 	for _, k := range []act.Kind{act.StepDone, act.Scanned, act.Paid} {
 		works := people.WorksFor(k, pl, s)
-		alike := slices.DeleteFunc(dossier.Allowed(s, pl, dk.Rights.ActOn(a, works...)), func(x dossier.Action) bool {
-			return x.Kind.OfFee() != k.OfFee() || x.Kind.OfPapers() != k.OfPapers()
+		alike := dossier.AllowedOf(s, pl, dk.Rights.ActOn(a, works...), func(x act.Kind) bool {
+			return x.OfFee() == k.OfFee() && x.OfPapers() == k.OfPapers()
 		})
 		for _, x := range dk.named(a, alike, works...) {
 			if x.Why == nil {

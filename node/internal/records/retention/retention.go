@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"motcua/directory"
@@ -126,10 +127,17 @@ func On(c Catalogue, day directory.Date) Schedule {
 
 // Read reads a body, and gives the built-in schedule for none. A body that this version cannot read whole gives no
 // class at all: the built-in periods may be shorter than the province's.
-func Read(body []byte) (s Schedule) {
+func Read(body []byte) Schedule {
 	if len(body) == 0 {
-		body = Builtin()
+		return builtinSchedule()
 	}
+	return read(body)
+}
+
+// builtinSchedule is read once, because the page of each ended dossier asks for it. Do not change its classes.
+var builtinSchedule = sync.OnceValue(func() Schedule { return read(Builtin()) })
+
+func read(body []byte) (s Schedule) {
 	if decode(body, &s) != nil || len(s.errors()) > 0 {
 		return Schedule{}
 	}
