@@ -29,7 +29,8 @@ var why = map[string]string{
 
 // pure are the packages that take time, ids and the actor as arguments.
 var pure = []string{
-	"crypto/digest", "crypto/record", "crypto/translog", "crypto/wire", "directory", "directory/breach",
+	"crypto/digest", "crypto/internal/tally", "crypto/record", "crypto/translog", "crypto/wire", "directory",
+	"directory/breach",
 	"directory/card", "directory/catalogue", "directory/catalogue/sheet", "directory/command", "directory/course",
 	"directory/edition", "directory/fold", "directory/guarding", "directory/health", "directory/holiday",
 	"directory/input", "directory/internal/lazy", "directory/law", "directory/population", "directory/reform",

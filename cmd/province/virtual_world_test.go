@@ -188,13 +188,20 @@ func (w *world) found() {
 	admin[server.Published](w, "dir-1", "/publish", tables())
 	w.people()
 	for i, code := range w.offices {
-		w.machines[string(code)] = &machine{
-			name: string(code), addr: fmt.Sprintf("10.0.1.%d:7400", i+1), dir: filepath.Join(w.t.TempDir(), "node"),
-		}
+		m := w.addMachine(code, i)
 		w.enrol(code)
-		w.start(w.machines[string(code)])
+		w.start(m)
 	}
 	w.everybodyKnowsEverybody()
+}
+
+// addMachine gives the office at some place of the list an empty machine.
+func (w *world) addMachine(code directory.OfficeCode, place int) *machine {
+	m := &machine{
+		name: string(code), addr: fmt.Sprintf("10.0.1.%d:7400", place+1), dir: filepath.Join(w.t.TempDir(), "node"),
+	}
+	w.machines[m.name] = m
+	return m
 }
 
 // tables are the public tables as far as the virtual province needs them.

@@ -16,6 +16,7 @@ import (
 	"github.com/cloudflare/circl/sign/mldsa/mldsa65"
 
 	"motcua/crypto/digest"
+	"motcua/crypto/internal/tally"
 )
 
 // Sizes in bytes of the parts of keys and signatures.
@@ -92,6 +93,7 @@ func (k *PublicKey) verify(label string, msg, sig []byte) error {
 	if err != nil {
 		return ErrSignature
 	}
+	tally.Verifications.Add(1)
 	d := signedString(label, msg)
 	ok := ecdsa.VerifyASN1(k.classic, digest32(d), der)
 	if !mldsa65.Verify(k.lattice(), d, []byte(context), sig[ecdsaSize:]) || !ok {
@@ -139,6 +141,7 @@ func (k *Key) Public() *PublicKey { return k.public }
 func (k *Key) Seed() []byte { return k.seed }
 
 func (k *Key) sign(label string, msg []byte) ([]byte, error) {
+	tally.Signatures.Add(1)
 	d := signedString(label, msg)
 	der, err := k.classic.Sign(nil, digest32(d), crypto.SHA256)
 	if err != nil {
