@@ -18,6 +18,13 @@ func (s *Store) View(fn func(*Tx) error) error {
 	return fn(&Tx{txn: now.txn, below: now.held, suspects: s.suspects, replays: &s.replays})
 }
 
+// Revision grows whenever [Store.View] begins to show a commit. It begins again when the store is opened.
+func (s *Store) Revision() uint64 {
+	s.snapshots.mu.Lock()
+	defer s.snapshots.mu.Unlock()
+	return s.snapshots.renewals
+}
+
 // snapshot is the database behind one commit. All readers share it, for a transaction of their own would wait in
 // Badger until the next commit is on the disk. One that only reads may be used by several at once.
 type snapshot struct {
@@ -34,8 +41,9 @@ func (sn *snapshot) release() {
 
 // snapshots holds the newest snapshot.
 type snapshots struct {
-	mu     sync.Mutex
-	newest *snapshot
+	mu       sync.Mutex
+	newest   *snapshot
+	renewals uint64
 }
 
 // take returns the newest snapshot. Release it.
@@ -56,4 +64,5 @@ func (ss *snapshots) renew(txn transaction, held *layer) {
 		ss.newest.release()
 	}
 	ss.newest = next
+	ss.renewals++
 }
