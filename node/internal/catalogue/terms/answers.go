@@ -9,30 +9,47 @@ import (
 	"sync"
 
 	"motcua/node/form"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // formAnswers reads the answers of a form. Most procedures need none of it, so each part is made at its first use.
 type formAnswers struct {
-	form     func() *form.Form
-	tree     func() any
-	complete func() bool
+	schema, given []byte
+	lists         *codelist.Set
+
+	compiled                        *form.Form
+	decoded                         any
+	valid                           bool
+	compiling, decoding, validating sync.Once
 }
 
-func (d Definition) read(s Situation) formAnswers {
-	a := formAnswers{form: sync.OnceValue(d.form)}
-	a.tree = sync.OnceValue(func() (tree any) {
-		_ = json.Unmarshal(s.Answers, &tree) // a dossier on paper may have none
-		return tree
-	})
+func (d Definition) read(s Situation) *formAnswers {
+	return &formAnswers{schema: d.Procedure.Form, given: s.Answers, lists: d.lists}
+}
 
-	a.complete = sync.OnceValue(func() bool {
-		if given, _ := a.tree().(map[string]any); len(given) == 0 || a.form() == nil {
-			return false
-		}
-		problems, err := a.form().Validate(s.Answers)
-		return err == nil && len(problems) == 0
+// form is nil where this version of the program cannot read the form.
+func (a *formAnswers) form() *form.Form {
+	a.compiling.Do(func() { a.compiled, _ = form.CompileWith(a.schema, a.lists) })
+	return a.compiled
+}
+
+func (a *formAnswers) tree() any {
+	if len(a.given) > 0 { // a visitor has none, nor may a dossier on paper
+		a.decoding.Do(func() { _ = json.Unmarshal(a.given, &a.decoded) })
+	}
+	return a.decoded
+}
+
+func (a *formAnswers) complete() bool {
+	if given, _ := a.tree().(map[string]any); len(given) == 0 || a.form() == nil {
+		return false
+	}
+
+	a.validating.Do(func() {
+		problems, err := a.form().Validate(a.given)
+		a.valid = err == nil && len(problems) == 0
 	})
-	return a
+	return a.valid
 }
 
 // memberOf is an answer inside a group, or a row of a table by its number from 1. It is nil for none.
@@ -50,7 +67,7 @@ func memberOf(answer any, name string) any {
 }
 
 // values are the answer to a field as a [Reading] names it. Ticks have several.
-func (a formAnswers) values(id string) (all []string) {
+func (a *formAnswers) values(id string) (all []string) {
 	answer := a.tree()
 	for name := range strings.SplitSeq(id, ".") {
 		answer = memberOf(answer, name)
@@ -76,7 +93,7 @@ func (a formAnswers) values(id string) (all []string) {
 }
 
 // asks tells whether the form has all that some readings name.
-func (a formAnswers) asks(readings []Reading) bool {
+func (a *formAnswers) asks(readings []Reading) bool {
 	return len(readings) > 0 && a.form() != nil && len(lackedBy(a.form(), readings)) == 0
 }
 
@@ -101,7 +118,7 @@ func lackedBy(f *form.Form, readings []Reading) (lacking []string) {
 }
 
 // option is what the answers say by some readings, "" for nothing.
-func (a formAnswers) option(readings []Reading) string {
+func (a *formAnswers) option(readings []Reading) string {
 	if !a.asks(readings) {
 		return ""
 	}
@@ -109,7 +126,7 @@ func (a formAnswers) option(readings []Reading) string {
 	return first.Option
 }
 
-func (a formAnswers) holds(r Reading) bool {
+func (a *formAnswers) holds(r Reading) bool {
 	for id, wanted := range r.When {
 		isWanted := func(value string) bool { return slices.Contains(wanted, value) || slices.Contains(wanted, Any) }
 		if !slices.ContainsFunc(a.values(id), isWanted) {

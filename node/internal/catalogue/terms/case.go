@@ -110,7 +110,7 @@ func (d Definition) feesOf(chosen guide.Answers) (owes, spared, undecided uint64
 }
 
 // longerIn finds the rule that adds days in a dossier's place, zero for none.
-func (d Definition) longerIn(office, plot string, answers formAnswers) Longer {
+func (d Definition) longerIn(office, plot string, answers *formAnswers) Longer {
 	longer, _ := find(d.Rules.Longer, func(l Longer) bool {
 		place := d.Place(l.Place)
 		if commune := answers.values(l.Field); len(commune) > 0 && commune[0] != "" {

@@ -33,7 +33,7 @@ type Document struct {
 	Due bool
 }
 
-func (d Definition) documents(t Terms, channel dossier.Channel, answers formAnswers) (all []Document) {
+func (d Definition) documents(t Terms, channel dossier.Channel, answers *formAnswers) (all []Document) {
 	onPaper := channel == dossier.InPerson || channel == dossier.Postal
 	for _, r := range t.Procedure.Requirements {
 		if t.Case != nil && slices.Contains(t.Case.RulesOut, r.ID) {

@@ -28,7 +28,7 @@ type Question struct {
 
 // choose joins what the form says with what somebody has chosen. The form goes first. An option that an editor has
 // removed is no answer.
-func (d Definition) choose(given guide.Answers, answers formAnswers) guide.Answers {
+func (d Definition) choose(given guide.Answers, answers *formAnswers) guide.Answers {
 	chosen := guide.Answers{}
 	maps.Copy(chosen, given) // a guide asks more than a dossier records, such as who applies
 	delete(chosen, Plot)     // it counts only where it is asked
@@ -51,7 +51,7 @@ func chosenIn(c *dossier.Case) guide.Answers {
 	return chosen
 }
 
-func (d Definition) ask(chosen guide.Answers, answers formAnswers) (all []Question) {
+func (d Definition) ask(chosen guide.Answers, answers *formAnswers) (all []Question) {
 	conditions, binding := d.conditions(), d.bindingConditions()
 	for _, asked := range d.Questions {
 		readings := d.Rules.FromForm[asked.ID]

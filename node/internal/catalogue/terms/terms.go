@@ -87,22 +87,38 @@ type Terms struct {
 // Of returns the terms of a procedure in a situation.
 func Of(d Definition, s Situation) Terms {
 	answers := d.read(s)
-	t := Terms{Case: s.Kept, Delivery: d.delivery()}
+	t, chosen := d.price(s, answers)
 	t.HasCases = len(d.Questions)+len(d.Rules.Longer) > 0
+	t.Questions = d.ask(chosen, answers)
+	t.Documents = d.documents(t, s.Channel, answers)
+	t.Delivery = d.delivery()
+	return t
+}
+
+// FeesOf returns the Fees of [Of], for a caller that needs nothing else.
+func FeesOf(d Definition, s Situation) tariff.Proposal {
+	t, _ := d.price(s, d.read(s))
+	return t.Fees
+}
+
+// price selects the case, and returns its procedure and fees with the answers that have selected it.
+func (d Definition) price(s Situation, answers *formAnswers) (t Terms, chosen guide.Answers) {
 	if s.Accepted {
-		t.Questions = d.ask(chosenIn(s.Kept), answers)
+		chosen = chosenIn(s.Kept)
+		t.Case = s.Kept
 	} else {
-		chosen := d.choose(s.Chosen, answers)
-		t.Questions = d.ask(chosen, answers)
+		chosen = d.choose(s.Chosen, answers)
 		t.Case = d.caseOf(chosen, d.longerIn(s.Office, chosen[Plot], answers))
 	}
-
 	t.Procedure = t.Case.Adjust(s.Filer.Adjust(d.Procedure))
-	t.Documents = d.documents(t, s.Channel, answers)
 
-	t.Pricing = t.Case.Fees(tariff.Case{On: cmp.Or(s.FeeDay, s.Day), Channel: s.Channel.Tariff()}.WithAnswers(s.Answers))
+	pricing := tariff.Case{On: cmp.Or(s.FeeDay, s.Day), Channel: s.Channel.Tariff()}
+	if len(s.Answers) > 0 {
+		pricing = pricing.WithAnswers(s.Answers)
+	}
+	t.Pricing = t.Case.Fees(pricing)
 	t.Fees = d.Tariffs.Propose(t.Procedure, t.Pricing)
-	return t
+	return t, chosen
 }
 
 // Free tells that the case has no fee.
