@@ -7,8 +7,8 @@ import (
 	"motcua/node/text"
 )
 
-// constants writes into templates what is the same on every page of a language: {{base}}, {{desk}}, and messages
-// without arguments. Each would cost two calls by reflection: one for its value, and one to escape that.
+// constants writes into templates what is the same on every page of a language: {{lang}}, {{base}}, {{desk}}, and
+// messages without arguments. Each would cost two calls by reflection: one for its value, and one to escape that.
 type constants struct{ l text.Lang }
 
 // escaped are the characters that html/template changes in text and in quoted attributes.
@@ -49,6 +49,8 @@ func (c constants) valueOf(p *tree.PipeNode) string {
 	key, _ := args[len(args)-1].(*tree.StringNode)
 	switch {
 	case call == nil:
+	case len(args) == 1 && call.Ident == "lang":
+		return string(c.l)
 	case len(args) == 1 && call.Ident == "base":
 		return baseOf(c.l)
 	case len(args) == 1 && call.Ident == "desk":

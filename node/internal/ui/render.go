@@ -11,6 +11,7 @@ import (
 	texttemplate "text/template"
 	tree "text/template/parse"
 
+	"motcua/node/internal/base/atom"
 	"motcua/node/text"
 )
 
@@ -30,15 +31,19 @@ type Set struct {
 type language interface {
 	ExecuteTemplate(w io.Writer, name string, data any) error
 	defines(name string) bool
+	writeFooter(out *bytes.Buffer, f footer) error
 }
 
-type parsed struct{ set *template.Template }
+type parsed struct {
+	set        *template.Template
+	lastFooter atom.Pointer[renderedFooter]
+}
 
-func (p parsed) ExecuteTemplate(w io.Writer, name string, data any) error {
+func (p *parsed) ExecuteTemplate(w io.Writer, name string, data any) error {
 	return p.set.ExecuteTemplate(w, name, data)
 }
 
-func (p parsed) defines(name string) bool { return p.set.Lookup(name) != nil }
+func (p *parsed) defines(name string) bool { return p.set.Lookup(name) != nil }
 
 // Templates returns the templates. All callers share them.
 func Templates() *Set { return sharedSet() }
@@ -80,7 +85,7 @@ func parse(l text.Lang, prepare preparation) (language, error) {
 			prepare(constants{l}, t.Tree.Root)
 		}
 	}
-	return parsed{set}, nil
+	return &parsed{set: set}, nil
 }
 
 // addFile adds what a file defines to a set.
@@ -103,7 +108,8 @@ func addFile(set *template.Template, file *texttemplate.Template) error {
 	return nil
 }
 
-// view is what a template sees as its dot.
+// view is what a template sees as its dot. Package reflect finds an embedded field slowly, so the layout, which runs
+// for every page, names the Frame.
 type view struct {
 	Frame
 	P      Page
@@ -111,12 +117,16 @@ type view struct {
 	Title  string
 	Faults []Problem
 
+	// The results of the frame's methods. A template would allocate ten times for each call.
+	PortalName, Responsible, SignInNext string
+	Warns                               bool
+
 	set language
 	out *bytes.Buffer
 }
 
 // Slot writes what the page defines under a name, if anything. It writes to the output itself and returns no text, so
-// a layout may call it between elements only.
+// a layout may call it between elements only. Assigning the result to $_ spares its escaping.
 func (v *view) Slot(name string) (string, error) {
 	if name == "script" && v.Opened != nil {
 		if _, err := v.inner().own(name); err != nil {
@@ -171,6 +181,7 @@ func (s *Set) Render(w io.Writer, f Frame, p Page) error {
 		p = released.PageInstead(f.Lang)
 	}
 	v := &view{Frame: f, P: p, Title: p.PageTitle(f.Lang), set: set, out: buffers.Get().(*bytes.Buffer)}
+	v.PortalName, v.Responsible, v.SignInNext, v.Warns = f.PortalName(), f.Responsible(), f.SignInNext(), f.Fresh.Warns()
 	defer buffers.Put(v.out)
 	v.out.Reset()
 	if form, ok := p.(interface{ PageFaults() []Problem }); ok {

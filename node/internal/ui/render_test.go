@@ -39,7 +39,7 @@ func TestEachDefinitionIsParsedOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if have := len(set.(parsed).set.Templates()) - 1; have != defined { // one is the set itself
+	if have := len(set.(*parsed).set.Templates()) - 1; have != defined { // one is the set itself
 		t.Errorf("%d templates for %d definitions", have, defined)
 	}
 }

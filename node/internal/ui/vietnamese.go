@@ -14,32 +14,57 @@ import (
 // markVietnamese writes an English page with lang="vi" on its Vietnamese words, so that a screen reader pronounces
 // them (WCAG 3.1.2). They come from the catalogue and from users, also inside English sentences, so no template knows
 // where they are. Elements that name their language are left alone. The mark is a bdi element: no style applies to it.
+//
+// The page comes from html/template: it has no comments, its names are in lower case, and "<" and ">" only bound tags.
 func markVietnamese(out *bytes.Buffer, page []byte) {
-	z := html.NewTokenizer(bytes.NewReader(page))
 	skipped, depth, option := "", 0, false // the element that is left alone, and how many of its name are open
-	for kind := z.Next(); kind != html.ErrorToken; kind = z.Next() {
-		raw, inOption := z.Raw(), option
+	for rest := string(page); rest != ""; {
+		var text, tag string
+		text, tag, rest = cutTag(rest)
+		switch {
+		case option:
+			markOption(out, text)
+		case depth == 0:
+			markText(out, text)
+		default:
+			out.WriteString(text)
+		}
+		out.WriteString(tag)
+
+		name, nesting := elementOf(tag)
+		hasLang := strings.Contains(tag, ` lang="`)
 		option = false
 		switch {
-		case kind == html.TextToken && inOption:
-			markOption(out, string(raw))
-			continue
-		case kind == html.TextToken && depth == 0:
-			markText(out, string(raw))
-			continue
-		}
-		out.Write(raw)
-		hasLang := bytes.Contains(raw, []byte(` lang="`))
-		name, _ := z.TagName()
-		switch {
-		case kind == html.StartTagToken && depth == 0 && leftAlone(string(name), hasLang):
-			skipped, depth, option = string(name), 1, string(name) == "option" && !hasLang
-		case kind == html.StartTagToken && depth > 0 && string(name) == skipped:
-			depth++
-		case kind == html.EndTagToken && depth > 0 && string(name) == skipped:
-			depth--
+		case depth == 0 && nesting > 0 && leftAlone(name, hasLang):
+			skipped, depth, option = name, 1, name == "option" && !hasLang
+		case depth > 0 && name == skipped:
+			depth += nesting
 		}
 	}
+}
+
+// cutTag divides HTML at its first tag. The tag is "" if there is none.
+func cutTag(html string) (text, tag, rest string) {
+	from := strings.IndexByte(html, '<')
+	if from < 0 {
+		return html, "", ""
+	}
+	length := strings.IndexByte(html[from:], '>') + 1
+	if length == 0 {
+		return html, "", ""
+	}
+	return html[:from], html[from : from+length], html[from+length:]
+}
+
+// elementOf returns the name in a tag. Nesting is 1 for a start tag, -1 for an end tag, and 0 for one that is both.
+func elementOf(tag string) (name string, nesting int) {
+	switch {
+	case tag == "", strings.HasSuffix(tag, "/>"):
+		return "", 0
+	case tag[1] == '/':
+		return tag[len("</") : len(tag)-1], -1
+	}
+	return tag[1:strings.IndexAny(tag, " \n>")], 1
 }
 
 // leftAlone tells whether an element names its language, or can hold no mark.
@@ -66,7 +91,9 @@ func markOption(out *bytes.Buffer, text string) {
 func markText(out *bytes.Buffer, text string) {
 	done := 0
 	for _, r := range vietnameseRuns(text) {
-		out.WriteString(text[done:r.from] + `<bdi lang="vi">` + text[r.from:r.to] + `</bdi>`)
+		for _, part := range [...]string{text[done:r.from], `<bdi lang="vi">`, text[r.from:r.to], `</bdi>`} {
+			out.WriteString(part)
+		}
 		done = r.to
 	}
 	out.WriteString(text[done:])
@@ -78,6 +105,10 @@ type run struct{ from, to int }
 // vietnameseRuns finds the phrases that have a word with Vietnamese letters, or two capitalised syllables in a row, as
 // "Nha Trang". A run begins and ends at white space, so it never divides a code or an entity.
 func vietnameseRuns(text string) (out []run) {
+	if !mayBeVietnamese(text) {
+		return nil
+	}
+
 	var open run
 	sure, afterName, at := false, false, 0
 	end := func() {
@@ -104,6 +135,20 @@ func vietnameseRuns(text string) (out []run) {
 	}
 	end()
 	return out
+}
+
+// mayBeVietnamese is false for most English texts: those in ASCII with at most one capital letter.
+func mayBeVietnamese(text string) bool {
+	capitals := 0
+	for _, c := range []byte(text) {
+		if 'A' <= c && c <= 'Z' {
+			capitals++
+		}
+		if c > unicode.MaxASCII || capitals > 1 {
+			return true
+		}
+	}
+	return false
 }
 
 // wordClass is how Vietnamese a word looks.
@@ -141,13 +186,20 @@ var plainWords = sync.OnceValue(func() map[string]wordClass {
 var oneSyllable = regexp.MustCompile(`^[b-df-hj-np-tv-xz]*[aeiouyàáâãèéêìíòóôõùúý]+[cghmnpt]*$`)
 
 func classOf(word string) wordClass {
-	word = strings.TrimFunc(strings.ToLower(html.UnescapeString(word)), func(r rune) bool { return !unicode.IsLetter(r) })
+	if strings.ContainsFunc(word, onlyVietnamese) {
+		return accented
+	}
+
+	word = strings.TrimFunc(html.UnescapeString(word), func(r rune) bool { return !unicode.IsLetter(r) })
+	if len(word) > len("nghiêng") { // no other syllable is longer
+		return notVietnamese
+	}
+
+	word = strings.ToLower(word)
 	switch {
 	case !strings.ContainsFunc(word, func(r rune) bool { return r > unicode.MaxASCII }):
 		return plainWords()[word]
-	case strings.ContainsFunc(word, onlyVietnamese):
-		return accented
-	case len(word) <= len("nghiêng") && oneSyllable.MatchString(word):
+	case oneSyllable.MatchString(word):
 		return accented
 	}
 	return notVietnamese
@@ -155,5 +207,5 @@ func classOf(word string) wordClass {
 
 // onlyVietnamese tells the letters that the languages of western Europe lack.
 func onlyVietnamese(r rune) bool {
-	return r >= 'Ạ' && r <= 'ỹ' || strings.ContainsRune("ăđĩũơư", r)
+	return r >= 'Ạ' && r <= 'ỹ' || r > unicode.MaxLatin1 && strings.ContainsRune("ăđĩũơưĂĐĨŨƠƯ", r)
 }

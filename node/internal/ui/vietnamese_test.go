@@ -38,8 +38,7 @@ func FuzzMarksChangeNoText(f *testing.F) {
 	f.Add("<p>To Nha Trang, Khánh Hòa &amp; <option>Hòa</option>")
 	bare := strings.NewReplacer(`<bdi lang="vi">`, "", "</bdi>", "", ` lang="vi"`, "")
 	f.Fuzz(func(t *testing.T, page string) {
-		// A tag that never ends is dropped, and templates write none.
-		if got := bare.Replace(marked(page)); !strings.HasPrefix(bare.Replace(page), got) && bare.Replace(page) == page {
+		if got := bare.Replace(marked(page)); got != page && bare.Replace(page) == page {
 			t.Errorf("%q became %q", page, got)
 		}
 	})
