@@ -131,6 +131,8 @@ type pageTables struct {
 
 func (p *province) tables() pageTables { return pageTables{p.Tables(), p} }
 
+func (d pageTables) Number() uint64 { return d.Tables.Number() + d.p.editions.Load() }
+
 func (d pageTables) Cut() int64 { return d.p.clock().UnixMilli() }
 
 func (pageTables) Genesis() directory.Genesis { return directorytest.Genesis(3) }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -48,6 +49,8 @@ type province struct {
 	t     *testing.T
 	nodes map[directory.OfficeCode]*node
 	log   logged
+
+	editions atomic.Uint64 // since the first
 
 	configure func(*office.Config) // applies to the nodes that are added later; may be nil
 }
@@ -102,6 +105,12 @@ func (p *province) clock() (now time.Time) {
 func (p *province) setClock(now time.Time) { p.Locked(func() { p.Now = now }) }
 
 func (p *province) later(d time.Duration) { p.Locked(func() { p.Now = p.Now.Add(d) }) }
+
+// publish changes the tables in a further edition. Without one, the public's pages show no change for a minute.
+func (p *province) publish(change func()) {
+	change()
+	p.editions.Add(1)
+}
 
 func (p *province) setLine(c directory.OfficeCode, up bool) { p.Locked(func() { p.Cut[c] = !up }) }
 

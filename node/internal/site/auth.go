@@ -59,15 +59,22 @@ func (auth *Auth) SignedIn(c *Request) (premises.Citizen, bool) {
 	return premises.Citizen{Account: a, SignedInAt: s.Office, Local: c.isLocal()}, true
 }
 
-// Greet fills in the name of who is signed in, for pages that anyone may see.
-func (auth *Auth) Greet(c *Request) {
+// Greet fills in the name of who is signed in, for pages that anyone may see. It reports whether somebody is.
+func (auth *Auth) Greet(c *Request) bool {
 	if who, ok := auth.Guest(c); ok {
 		c.User, c.guest = who.Name, true
-	} else if s, ok := auth.Session(c); ok {
-		if a, ok := auth.Prolong(c, s); ok {
-			c.User = a.Name
-		}
+		return true
 	}
+
+	s, ok := auth.Session(c)
+	if !ok {
+		return false
+	}
+	a, ok := auth.Prolong(c, s)
+	if ok {
+		c.User = a.Name
+	}
+	return ok
 }
 
 // Citizen is middleware that requires a signed-in citizen who has no [Stage] to pass. The handler gets the citizen,

@@ -24,5 +24,6 @@
 //   - A request from another site changes nothing; no page takes anything from elsewhere, and none runs a script but
 //     this server's own.
 //   - Staff who are signed in go before the public, which waits two seconds for its turn at most.
+//   - A page from memory ([Host.Shared]) is the one that would be rendered at that moment.
 //   - Every body is bounded before it is read. Nothing about a person is logged.
 package site

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"log/slog"
 	"time"
 
 	"motcua/directory"
@@ -20,6 +21,7 @@ type framer struct {
 	line     Line
 	lookup   *Lookup
 	brand    *Annex[brand]
+	address  *Annex[string]
 	menu     *Menu
 	slot     Slot[*ui.Frame]
 	sendings *view.Sendings
@@ -47,19 +49,32 @@ func (fr *framer) frame(c *Request) ui.Frame {
 	if page := premises.PageOf(c.R.Context()); page != nil && f.Notice == "" && c.Site == ui.Portal {
 		f.Notice = behindNotice(c, page)
 	}
-	up, _ := fr.line.Reach()
-	f.Fresh.Cut = !fr.line.Line() || up == 0
-	f.Fresh.Alone = !f.Fresh.Cut && !fr.line.DirectoryInReach()
-	f.Fresh.Revoked = fr.line.Revoked()
-	if node, ok := fr.line.(Failover); ok {
-		f.Fresh.Paused = node.Paused()
-		f.Fresh.ReadOnly = node.ReadOnly()
-	}
-	if strip, err := fr.sendings.Strip(); err == nil {
-		f.Fresh.Synced, f.Fresh.Waiting = strip.Contact, strip.Waiting
+	if c.shared != nil {
+		f.Fresh = c.shared.stamp.fresh
 	} else {
-		c.Log.Error("freshness unknown", "err", err)
+		f.Fresh = fr.freshness(c.Log)
 	}
+	return f
+}
+
+// freshness returns the state of the node's connection, with times to the minute.
+func (fr *framer) freshness(log *slog.Logger) ui.Fresh {
+	f := ui.Fresh{Cut: !fr.line.Line(), Revoked: fr.line.Revoked()}
+	if !f.Cut && !fr.line.DirectoryInReach() {
+		up, _ := fr.line.Reach() // it walks the whole province, so it is asked last
+		f.Cut, f.Alone = up == 0, up > 0
+	}
+	if node, ok := fr.line.(Failover); ok {
+		f.Paused = node.Paused()
+		f.ReadOnly = node.ReadOnly()
+	}
+
+	strip, err := fr.sendings.Strip()
+	if err != nil {
+		log.Error("freshness unknown", "err", err)
+		return f
+	}
+	f.Synced, f.Waiting = strip.Contact.Truncate(time.Minute), strip.Waiting
 	return f
 }
 
@@ -129,8 +144,5 @@ func (fr *framer) standbyAlarms(c *Request) []ui.Alarm {
 	return nil
 }
 
-// provinceAddress is the one address of the province's portal, "" where it has none.
-func (fr *framer) provinceAddress(c *Request) string {
-	a, _ := fr.edition.Annex(front.Annex, c.Date())
-	return front.AddressIn(a)
-}
+// readAddress returns the one address of the province's portal, "" where it has none.
+func readAddress(annex []byte) string { return front.AddressIn(directory.Annex{Body: annex}) }

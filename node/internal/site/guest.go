@@ -11,8 +11,10 @@ import (
 	"motcua/node/session"
 )
 
+const guestCookiePrefix = "motcua-guest-"
+
 // guestCookie is the name of a guest's cookie. It includes the office, because a visit is valid at one node only.
-func guestCookie(c *Request) string { return "motcua-guest-" + string(c.Here) }
+func guestCookie(c *Request) string { return guestCookiePrefix + string(c.Here) }
 
 // SetGuestCookie gives the browser the token of a guest's visit, until it is closed. "" deletes the cookie.
 func SetGuestCookie(c *Request, token string) {

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/journal"
+	"motcua/node/front"
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/base/middleware"
 	"motcua/node/internal/catalogue/branding"
@@ -48,6 +49,7 @@ type Host struct {
 	routes   []string
 	log      *slog.Logger
 	framer   *framer
+	cache    pageCache
 	kept     *unsentForms
 	posts    *posts
 	saves    *ownSaves
@@ -76,8 +78,9 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 	}
 	frames := &framer{
 		edition: n.Edition, line: n.Line, lookup: lookup, sendings: &o.Sendings, store: o.Store, quota: o.Quota,
-		menu:  &Menu{roles: o.Roles},
-		brand: NewAnnex(n.Edition, branding.Annex, readBrand),
+		menu:    &Menu{roles: o.Roles},
+		brand:   NewAnnex(n.Edition, branding.Annex, readBrand),
+		address: NewAnnex(n.Edition, front.Annex, readAddress),
 	}
 	declared := services.Declare(o, n.OCR)
 	h := &Host{
@@ -89,6 +92,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 		posts: &posts{store: o.Store, secret: kept.Stamps.Secret}, shown: &shownPages{auth: auth},
 		saves: &ownSaves{prefix: NewOnce()[:8], marks: NewRepeats()},
 	}
+	h.cache.current = h.stamp
 	h.mountBasics()
 	return h, nil
 }
@@ -152,6 +156,10 @@ func (h *Host) ProgramRoutes() *http.ServeMux { return h.programs }
 func (h *Host) Handler() http.Handler {
 	pages := h.guard(h.pages)
 	all := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if isCacheable(r) && !mayBePersonal(r) && h.cache.serve(w, r) { // routing would cost more than the answer
+			return
+		}
+
 		r = r.WithContext(journal.WithOrigin(r.Context(), h.Office.Code, r.RemoteAddr))
 		if _, pattern := h.programs.Handler(r); pattern != "" {
 			h.programs.ServeHTTP(w, r)
@@ -164,6 +172,10 @@ func (h *Host) Handler() http.Handler {
 
 // IsStaff reports whether a request bears a session of this office's desk that has not ended. Its path does not count.
 func (h *Host) IsStaff(r *http.Request) bool {
+	if !mentionsCookie(r, deskCookiePrefix) {
+		return false
+	}
+
 	s, ok := h.Auth.Session(&Request{R: r, Site: ui.Desk, Here: h.Office.Code})
 	return ok && !h.Office.SignIns.Over(h.Sessions.Account(s), s)
 }
@@ -209,10 +221,12 @@ func patienceOf(r *http.Request, side ui.Site) time.Duration {
 }
 
 func (h *Host) newRequest(w http.ResponseWriter, r *http.Request, l text.Lang, side ui.Site) *Request {
+	now := h.Office.Now()
 	return &Request{
 		Here: h.Office.Code, Now: h.Office.Now, Log: h.log, framer: h.framer, Unsent: h.kept, Lookup: h.Lookup,
 		Pool: &h.Office.Blobs.Heavy, Lists: h.Office.Routes.SharedLists, W: w, R: r, Lang: l, Site: side,
 		Routes: h.Office.Routes, posts: h.posts, saves: h.saves, shown: h.shown,
+		begunMinute: now.Unix() / 60, begunOn: directory.DateOf(now),
 	}
 }
 

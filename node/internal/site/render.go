@@ -35,7 +35,7 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 	if err := c.framer.slot.Fill(c, &f); err != nil {
 		return err
 	}
-	body, err := bodyOf(c, f, p)
+	body, err := c.Unsent.render(c, f, p)
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 		h.Set("Content-Security-Policy", h.Get("Content-Security-Policy")+WithFrames)
 	}
 	// a form's redirect may pass by it
-	if province := c.framer.provinceAddress(c); province != "" && c.Site == ui.Portal {
+	if province := c.framer.address.On(c.Date()); province != "" && c.Site == ui.Portal {
 		const forms = "form-action 'self'"
 		h.Set("Content-Security-Policy", strings.Replace(h.Get("Content-Security-Policy"), forms, forms+" "+province, 1))
 	}
@@ -82,6 +82,7 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 	h.Set("Content-Language", string(c.Lang))
 	h.Set("Vary", "Accept-Encoding")
 	if Zips(c.R) {
+		body = Zipped(body)
 		h.Set("Content-Encoding", "gzip")
 	}
 	h.Set("Content-Length", strconv.Itoa(len(body)))
@@ -92,21 +93,6 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 	c.W.WriteHeader(status)
 	c.W.Write(body)
 	return nil
-}
-
-// bodyOf is a page as it is sent, compressed if the browser takes that.
-func bodyOf(c *Request, f ui.Frame, p ui.Page) ([]byte, error) {
-	if !Zips(c.R) {
-		return c.Unsent.render(c, f, p)
-	}
-	finish := func() ([]byte, error) {
-		b, err := c.Unsent.render(c, f, p)
-		return Zipped(b), err
-	}
-	if c.Cache == nil || c.User != "" || c.Session.Account != "" || c.R.URL.RawQuery != "" {
-		return finish()
-	}
-	return c.Cache.Page(f, p, finish)
 }
 
 // pagePath returns the address of this page without the language prefix. The link to the other language uses it.

@@ -48,6 +48,9 @@ type Request struct {
 	stays   bool // the session outlives the browser
 	undated bool // a form was sent while the office has no time
 
+	begunMinute int64 // since 1970
+	begunOn     directory.Date
+
 	// [Auth] sets these.
 	User        string // the name of who is signed in
 	Session     session.Session
@@ -62,23 +65,23 @@ type Request struct {
 	staff *directory.Account // who has passed every stage of signing in at the desk
 
 	// A handler may set these before it shows its page.
-	Status         int        // the HTTP status; 0 means 200 or 422
-	Cache          *PageCache // for a page that is the same for many visitors
-	OwnPath        string     // the path offered in the other language, where the request's own has no page
-	Viewer         string     // the address of the viewer beside the page
-	Sought         string     // what stands in the box that finds dossiers
-	Around         ui.Around  // what stands above the pages of a dossier
-	Embeds         bool       // the page embeds a PDF of this server
-	InlinePictures bool       // the page has pictures as data URLs
-	ListsDamage    bool       // the page lists the damage to stored data, so no alarm repeats it
-	ShowsSecret    bool       // the page has a key or a code, so it is served once
-	AsksForm       bool       // the page has the script of a procedure's form
+	Status         int       // the HTTP status; 0 means 200 or 422
+	OwnPath        string    // the path offered in the other language, where the request's own has no page
+	Viewer         string    // the address of the viewer beside the page
+	Sought         string    // what stands in the box that finds dossiers
+	Around         ui.Around // what stands above the pages of a dossier
+	Embeds         bool      // the page embeds a PDF of this server
+	InlinePictures bool      // the page has pictures as data URLs
+	ListsDamage    bool      // the page lists the damage to stored data, so no alarm repeats it
+	ShowsSecret    bool      // the page has a key or a code, so it is served once
+	AsksForm       bool      // the page has the script of a procedure's form
 
 	Parts formParts   // reads a form with files
 	again unsent.Form // that form, when it is shown again with a problem
 
 	post   postState
-	resent *resent // the post that was held back
+	resent *resent     // the post that was held back
+	shared *sharedPage // nil unless the page is rendered for all visitors
 
 	voucher      *string              // nil until UseVoucher
 	lacksVoucher bool                 // see Auth.lacksOwnVoucher
@@ -98,7 +101,13 @@ func (c *Request) In(t directory.Text) string { return t.In(string(c.Lang)) }
 func (c *Request) Short(p directory.Procedure) string { return c.In(c.Lookup.Cards().Name(p)) }
 
 // Date returns today's date.
-func (c *Request) Date() directory.Date { return directory.DateOf(c.Now()) }
+func (c *Request) Date() directory.Date {
+	now := c.Now()
+	if c.begunOn != "" && now.Unix()/60 == c.begunMinute { // a page asks dozens of times
+		return c.begunOn
+	}
+	return directory.DateOf(now)
+}
 
 // AccountPath returns the path of the user's own account, at the portal or at the desk.
 func (c *Request) AccountPath() string {
@@ -158,9 +167,14 @@ func EntranceOf(c *Request) ui.Entrance {
 // CameFrom returns the referring page if its path begins with one of the prefixes, and otherwise "".
 func CameFrom(c *Request, prefixes ...string) string {
 	u, err := url.Parse(c.R.Referer())
+	if err != nil {
+		return ""
+	}
+
+	from := u.RequestURI()
 	for _, p := range prefixes {
-		if err == nil && strings.HasPrefix(u.RequestURI(), c.Base()+p) {
-			return c.Next(u.RequestURI())
+		if strings.HasPrefix(from, c.Base()+p) {
+			return c.Next(from)
 		}
 	}
 	return ""

@@ -18,9 +18,11 @@ import (
 // office, so that several desks on one host do not sign each other out.
 const CitizenCookie = "motcua-citizen"
 
+const deskCookiePrefix = "motcua-desk-"
+
 func (c *Request) cookieName() string {
 	if c.Site == ui.Desk {
-		return "motcua-desk-" + string(c.Here)
+		return deskCookiePrefix + string(c.Here)
 	}
 	return CitizenCookie
 }

@@ -24,7 +24,7 @@ func putTariffs(c *site.Request, out *search.Procedure, d terms.Definition) {
 	var fees []ui.Fee
 	ways, listed, each := map[ui.Fee][]string{}, false, ""
 	for i, channel := range channels {
-		proposal := terms.Of(d, terms.Situation{Day: c.Date(), Channel: channel}).Fees
+		proposal := terms.FeesOf(d, terms.Situation{Day: c.Date(), Channel: channel})
 		for _, l := range proposal.Lines {
 			f := feeOfLine(c, l)
 			f.Note = search.FeeNote(c, d, l.Fee, f.Note)

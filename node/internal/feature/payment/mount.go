@@ -57,7 +57,7 @@ func Mount(h *site.Host, inSearch *search.Feature, atPortal *portal.Feature, atD
 
 func fillPayment(o *office.Office, inSearch *search.Feature, atPortal *portal.Feature, atDesk *desk.Feature) {
 	inSearch.Slots.Procedure.Add(func(c *site.Request, s search.ProcedureSlot) error {
-		putTariffs(c, s.Page, c.Routes.Define(s.Procedure, c.Date()))
+		putTariffs(c, s.Page, s.Definition)
 		return nil
 	})
 	fillPortal(atPortal.Slots, &o.Till, &o.Checkout, func() bool { return o.Checkout.Offered() || o.Branch.Joined() })

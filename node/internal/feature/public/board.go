@@ -65,7 +65,6 @@ func (h *figurePages) apologies(c *site.Request) error {
 }
 
 func (h *figurePages) showBoard(c *site.Request, out Board, rowsOf func(publish.Board) []ui.Row) error {
-	h.auth.Greet(c)
 	q := c.R.URL.Query()
 	typed := stamp.CodeIn(site.Typed(q, "code"))
 	sought, office := input.Code(typed), cmp.Or(directory.OfficeCode(q.Get("office")), c.Here)
@@ -85,6 +84,11 @@ func (h *figurePages) showBoard(c *site.Request, out Board, rowsOf func(publish.
 	if err != nil {
 		return err
 	}
+	c.ValidWhile(func() bool {
+		now, _, err := h.service.Board(office)
+		return err == nil && now.At == b.At
+	})
+
 	out.Code, out.Office, out.AsOf = string(office), h.lookup.OfficeName(c, office), boardAge(c.Lang, b, asking)
 	out.Other.URL = c.Base() + out.Other.URL + "?office=" + out.Code
 	out.Fields = boardFields(c.Lang, site.DeskOptions(c, "", out.Code), typed)
@@ -95,7 +99,6 @@ func (h *figurePages) showBoard(c *site.Request, out Board, rowsOf func(publish.
 	}
 	rows := slices.DeleteFunc(rowsOf(b), func(r ui.Row) bool { return !strings.Contains(r.Label, sought) })
 	out.Codes, out.Pages = site.Paged(c, out.Path, "page", rows)
-	c.Cache = &h.rendered
 	return c.Show(out)
 }
 

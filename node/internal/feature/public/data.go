@@ -124,7 +124,7 @@ func csvOf(rows []dataRow) (download, error) {
 }
 
 func (h *figurePages) csv(c *site.Request) error {
-	s, err := h.current()
+	s, err := h.current(c)
 	if err != nil {
 		return err
 	}
@@ -132,7 +132,7 @@ func (h *figurePages) csv(c *site.Request) error {
 }
 
 func (h *figurePages) json(c *site.Request) error {
-	s, err := h.current()
+	s, err := h.current(c)
 	if err != nil {
 		return err
 	}

@@ -17,22 +17,22 @@ import (
 // Mount mounts the pages.
 func Mount(h *site.Host, catalogue *search.Feature, applicants *portal.Feature, sheets *verification.Feature) {
 	o := h.Office
-	figures := &figurePages{auth: h.Auth, lookup: h.Lookup, service: &o.Public, finder: h.Finder}
+	figures := &figurePages{lookup: h.Lookup, service: &o.Public, finder: h.Finder}
 	times := &timesTaken{figures: &o.Figures}
 	checks := &checkPages{
 		auth: h.Auth, lookup: h.Lookup, limiter: h.Limiter, service: &o.Public, sheets: sheets, checker: &o.Checker,
 		prover: &o.Prover,
 	}
-	h.Portal("GET /figures", figures.province)
-	h.Portal("GET /figures/months/{month}", figures.province)
-	h.Portal("GET /figures/months/{month}/offices", figures.ranking)
-	h.Portal("GET /figures/offices/{office}", figures.office)
-	h.Portal("GET /figures/offices/{office}/{month}", figures.office)
+	h.Shared("/figures", figures.province)
+	h.Shared("/figures/months/{month}", figures.province)
+	h.Shared("/figures/months/{month}/offices", figures.ranking)
+	h.Shared("/figures/offices/{office}", figures.office)
+	h.Shared("/figures/offices/{office}/{month}", figures.office)
 	h.Portal("GET /figures/files/{office}/{month}", figures.file)
 	h.Portal("GET /figures/data.csv", figures.csv)
 	h.Portal("GET /figures/data.json", figures.json)
-	h.Portal("GET /figures/ready", figures.ready)
-	h.Portal("GET /figures/apologies", figures.apologies)
+	h.Shared("/figures/ready", figures.ready)
+	h.Shared("/figures/apologies", figures.apologies)
 	h.Portal("GET /figures/check", checks.ask)
 	h.Portal("POST /figures/check", checks.byPaper)
 	h.Portal("POST /figures/check/code", checks.byCode)

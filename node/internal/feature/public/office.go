@@ -41,8 +41,7 @@ func filePath(code directory.OfficeCode, m audit.Month) string {
 }
 
 func (h *figurePages) office(c *site.Request) error {
-	h.auth.Greet(c)
-	s, err := h.current()
+	s, err := h.current(c)
 	if err != nil {
 		return err
 	}
@@ -70,7 +69,6 @@ func (h *figurePages) office(c *site.Request) error {
 		out.addPart(c.Lang, versions[len(versions)-1].Figures, part, stated)
 		out.File = c.Base() + filePath(o.Code, m)
 	}
-	c.Cache = &h.rendered
 	return c.Show(out)
 }
 

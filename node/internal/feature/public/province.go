@@ -116,8 +116,7 @@ func Rank(l text.Lang, all []Entrant) (ranked []Place) {
 }
 
 func (h *figurePages) province(c *site.Request) error {
-	h.auth.Greet(c)
-	s, err := h.current()
+	s, err := h.current(c)
 	if err != nil {
 		return err
 	}
@@ -135,7 +134,6 @@ func (h *figurePages) province(c *site.Request) error {
 	out.Online = onlineWords(c.Lang, s.online())
 	out.Goals = goalWords(c.Lang, s.plan)
 	out.showFirst(c.Lang, Rank(c.Lang, entrants), all.URL(m)+"/offices")
-	c.Cache = &h.rendered
 	return c.Show(out)
 }
 
@@ -161,8 +159,7 @@ func (p *Province) showFirst(l text.Lang, all []Place, rest string) {
 }
 
 func (h *figurePages) ranking(c *site.Request) error {
-	h.auth.Greet(c)
-	s, err := h.current()
+	s, err := h.current(c)
 	if err != nil {
 		return err
 	}
@@ -173,7 +170,6 @@ func (h *figurePages) ranking(c *site.Request) error {
 	entrants, _ := h.entrants(c, s, m)
 	path := "/figures/months/" + m.String()
 	shown, pages := site.Paged(c, path+"/offices", "page", Rank(c.Lang, entrants))
-	c.Cache = &h.rendered
 	return c.Show(Ranking{m.Name(c.Lang), c.Base() + path, placesOf(shown), pages})
 }
 
@@ -252,7 +248,7 @@ func (h *figurePages) shortName(c *site.Request, code directory.OfficeCode, m au
 
 // onHome puts two figures of the last month on the home page.
 func (h *figurePages) onHome(c *site.Request, p *search.Home) error {
-	s, err := h.current()
+	s, err := h.current(c)
 	if err != nil {
 		return err
 	}

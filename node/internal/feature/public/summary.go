@@ -15,13 +15,11 @@ import (
 
 // figurePages show what this node holds.
 type figurePages struct {
-	auth    *site.Auth
 	lookup  *site.Lookup
 	service *publish.Service
 	finder  *finder.Finder
 
-	rendered site.PageCache
-	cached   struct {
+	cached struct {
 		sync.Mutex
 		*summary
 	}
@@ -47,12 +45,17 @@ type total struct {
 	offices int
 }
 
-func (h *figurePages) current() (*summary, error) {
+func (h *figurePages) current(c *site.Request) (*summary, error) {
 	s := h.service
 	held, err := s.Held()
 	if err != nil {
 		return nil, err
 	}
+	c.ValidWhile(func() bool { // the service replaces what it holds a moment after the commit
+		now, _ := s.Held()
+		return now == held
+	})
+
 	h.cached.Lock()
 	defer h.cached.Unlock()
 	edition, today := h.lookup.Edition.Number(), s.Today()

@@ -28,7 +28,7 @@ type timesTaken struct {
 	figures *figures.Counter
 
 	mu          sync.Mutex
-	counted     time.Time
+	counted     time.Time // a whole minute, so that no cached page outlives its count
 	byProcedure map[string]*Took
 }
 
@@ -75,7 +75,7 @@ func (t *Took) Row(l text.Lang) *ui.Row {
 func (h *timesTaken) onProcedure(c *site.Request, s search.ProcedureSlot) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if now := c.Now(); now.Sub(h.counted).Abs() >= tookAge {
+	if now := c.Now().Truncate(time.Minute); now.Sub(h.counted).Abs() >= tookAge {
 		h.counted = now
 		h.byProcedure = h.count(c)
 	}

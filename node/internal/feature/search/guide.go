@@ -106,7 +106,6 @@ func fitPath(p directory.Procedure) string { return "/procedures/" + p.Code + "/
 
 // fitInterview reads the procedure of the address and its questions.
 func (h *GuidePages) fitInterview(c *site.Request) (p directory.Procedure, check guide.Check, v interview, err error) {
-	h.auth.Greet(c)
 	if p, err = h.portalPages.Current(c); err != nil {
 		return p, check, v, err
 	}
@@ -156,6 +155,7 @@ func (h *GuidePages) askFit(c *site.Request, p directory.Procedure, fields []ui.
 }
 
 func (h *GuidePages) fit(c *site.Request) error {
+	h.auth.Greet(c)
 	p, check, v, err := h.fitInterview(c)
 	if err != nil {
 		return err

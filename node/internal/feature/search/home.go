@@ -47,7 +47,6 @@ func (Home) PageFile() string             { return "home" }
 func (Home) PageTitle(l text.Lang) string { return l.T("home.title") }
 
 func (h *ProcedurePages) home(c *site.Request) error {
-	h.auth.Greet(c)
 	ix, events := h.Catalogue.At(c.Date()), h.Events(c)
 	p := Home{Events: events[:min(len(events), homeEvents)], MoreEvents: len(events) > homeEvents, Fields: h.Topics(c)}
 	common := ix.mostUsed(homeServices, func(directory.Procedure) bool { return true })
@@ -58,7 +57,6 @@ func (h *ProcedurePages) home(c *site.Request) error {
 	if err := h.slots.Home.Fill(c, &p); err != nil {
 		return err
 	}
-	c.Cache = &h.finished
 	return c.Show(p)
 }
 

@@ -53,7 +53,6 @@ func (k LifeCase) earlier(c *site.Request) url.Values {
 }
 
 func (h *GuidePages) lifeQuestions(c *site.Request) error {
-	h.auth.Greet(c)
 	k, err := h.LifeCase(c)
 	if err != nil {
 		return err

@@ -74,6 +74,5 @@ func (h *ProcedurePages) showListed(c *site.Request, ix *index, l card.Listed) e
 	for _, paper := range l.Papers {
 		out.Papers = append(out.Papers, c.In(paper))
 	}
-	c.Cache = &h.finished
 	return c.Show(out)
 }

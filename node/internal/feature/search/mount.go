@@ -3,8 +3,8 @@
 package search
 
 import (
-	"motcua/directory"
 	"motcua/directory/law"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/catalogue/topic"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -19,17 +19,17 @@ type Feature struct {
 
 // Slots are the places on the catalogue's pages that later features fill.
 type Slots struct {
-	// Home fills Needs and Figures. It runs for every visit of the home page, so it must be cheap.
+	// Home fills Needs and Figures. It runs for every visit of who is signed in, so it must be cheap.
 	Home      site.Slot[*Home]
 	Procedure site.Slot[ProcedureSlot]
 	// Elsewhere links to the other system that handles a procedure. It is zero where there is none.
 	Elsewhere func(c *site.Request, code string) ui.Link
 }
 
-// ProcedureSlot is the page of a procedure. It is cached for all visitors, so it must not depend on who asks.
+// ProcedureSlot is the page of a procedure. It is shared by all visitors: see [site.Host.Shared].
 type ProcedureSlot struct {
-	Procedure directory.Procedure
-	Page      *Procedure
+	terms.Definition
+	Page *Procedure
 }
 
 // Mount mounts the home page, the search, and the pages of topics, procedures and life events.
@@ -37,22 +37,22 @@ func Mount(h *site.Host) *Feature {
 	o, slots := h.Office, &Slots{Elsewhere: func(*site.Request, string) ui.Link { return ui.Link{} }}
 	p := &ProcedurePages{
 		Catalogue: &Catalogue{finder: h.Finder, misses: &o.Misses, offices: h.Offices}, days: o.Days,
-		drafts: &o.Drafts, auth: h.Auth, heirs: o.Routes.Heirs, lookup: h.Lookup, offices: h.Offices,
+		drafts: &o.Drafts, heirs: o.Routes.Heirs, lookup: h.Lookup, offices: h.Offices,
 		procedures: h.Procedures, slots: slots, course: o.Routes.Course,
 		acts: site.NewAnnex(h.Edition, law.Annex, indexActs), topics: site.NewAnnex(h.Edition, topic.Annex, newTaxonomy),
 	}
 	guides := &GuidePages{
 		catalogue: p.Catalogue, auth: h.Auth, portalPages: p, procedures: h.Procedures, tariffs: o.Routes.Tariffs,
 	}
-	h.Portal("GET /{$}", p.home)
-	h.Portal("GET /search", p.search)
-	h.Portal("GET /topics/{topic}", p.topic)
-	h.Portal("GET /business", p.business)
-	h.Portal("GET /procedures/{code}", p.procedure)
+	h.Shared("/{$}", p.home)
+	h.Shared("/search", p.search)
+	h.Shared("/topics/{topic}", p.topic)
+	h.Shared("/business", p.business)
+	h.Shared("/procedures/{code}", p.procedure)
 	h.Portal("GET /procedures/{code}/files/{requirement}", sendFormFile)
-	h.Portal("GET /procedures/{code}/fit", guides.fitQuestions)
+	h.Shared("/procedures/{code}/fit", guides.fitQuestions)
 	h.Portal("GET /procedures/{code}/fit/result", guides.fit)
-	h.Portal("GET /life/{event}", guides.lifeQuestions)
+	h.Shared("/life/{event}", guides.lifeQuestions)
 	h.Portal("GET /life/{event}/plan", guides.lifePlan)
 	return &Feature{slots, p, guides}
 }

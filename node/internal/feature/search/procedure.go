@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -29,8 +30,6 @@ type ProcedurePages struct {
 	drafts     *office.Drafts
 	days       func() (*calendar.Calendar, error)
 	dueDates   cache.Map[dueKey, dueDate]
-	finished   site.PageCache
-	auth       *site.Auth
 	lookup     *site.Lookup
 	procedures site.ProcedureTables
 	heirs      func() reform.Map
@@ -45,7 +44,6 @@ type ProcedurePages struct {
 const searchPage = 20
 
 func (h *ProcedurePages) search(c *site.Request) error {
-	h.auth.Greet(c)
 	q := c.R.URL.Query()
 	query, field := site.Typed(q, "q"), q.Get("field")
 	from, _ := strconv.Atoi(q.Get("from"))
@@ -85,7 +83,6 @@ func (h *ProcedurePages) Current(c *site.Request) (directory.Procedure, error) {
 }
 
 func (h *ProcedurePages) procedure(c *site.Request) error {
-	h.auth.Greet(c)
 	p, err := h.Current(c)
 	w, ends := h.procedures.Withdrawal(p.Code)
 	ix := h.Catalogue.At(c.Date())
@@ -97,26 +94,27 @@ func (h *ProcedurePages) procedure(c *site.Request) error {
 			return err
 		}
 	}
-	s := h.Service(c, p)
 	way := h.way(c, p)
 	d := c.Routes.Define(p, c.Date())
-	online, atDesk := h.termsFor(c, d, dossier.Online, nil), h.termsFor(c, d, dossier.InPerson, nil)
+	online := h.termsFor(c, d, dossier.Online, nil)
+	atDesk := terms.FeesOf(d, h.situation(c, p, dossier.InPerson))
 	limit := online.Procedure.Limit
 
 	out := Procedure{
 		Back: cameFrom(c), Field: ix.fieldName(c, p.Field),
 		Elsewhere: way.Elsewhere, Start: way.Start, NoOffice: way.NoOffice,
 		Summary: summaryOf(c, p.Name, ix.Cards.Of(p), ix.unsure(c, p)),
-		Code:    p.Code, Name: s.Name, Where: s.Level, Limit: limit, Today: h.IfToday(c, limit),
-		Limits: limitRows(c, d), InPerson: c.In(online.Delivery.InPerson), Record: NationalRecord(c, p),
+		Code:    p.Code, Name: c.In(d.Card.Name(p.Name)), Where: h.decides(c, p), Limit: limit,
+		Today:  h.IfToday(c, limit),
+		Limits: limitRows(c, d), InPerson: c.In(online.Delivery.InPerson),
 		Who:        subjectWords(c.Lang, p.Subjects),
 		Conditions: c.In(p.Conditions), Result: c.In(p.Result), Legal: p.LegalBasis, Version: p.Version,
 		Decision: p.Decision, From: p.Valid.From,
 		Papers:       paperList(c, online),
 		HasQuestions: h.hasQuestions(c, d), MayBeAbolished: mayBeAbolished(p),
 	}
-	out.ResultTimes = h.ResultTimes(c, online, c.Date())
-	out.Summary.Prices = channelPrices(c, online.Fees, atDesk.Fees)
+	out.ResultTimes = h.resultTimes(c, online, d.Rules.Limits, c.Date())
+	out.Summary.Prices = channelPrices(c, online.Fees, atDesk)
 	out.Summary.Prices.Taxes = taxWords(c, ix.Cards.Of(p))
 	if ends {
 		out.Ends, out.Ended, out.EndedBy, out.EndNote = w.From, w.Covers(p, c.Date()), w.Decision, c.In(w.Note)
@@ -137,8 +135,11 @@ func (h *ProcedurePages) procedure(c *site.Request) error {
 	if byRule || len(p.Fees) > 1 { // alternatives or a rule: no sum to promise
 		out.Total = 0
 	}
-	if err := h.slots.Procedure.Fill(c, ProcedureSlot{p, &out}); err != nil {
+	if err := h.slots.Procedure.Fill(c, ProcedureSlot{d, &out}); err != nil {
 		return err
+	}
+	if out.Blank == nil { // a blank form shows that there is one, without parsing it again
+		out.Record = NationalRecord(c, p)
 	}
 	if online.Pricing.Undecided != 0 {
 		out.Total = 0
@@ -153,13 +154,12 @@ func (h *ProcedurePages) procedure(c *site.Request) error {
 		}
 		out.Route = append(out.Route, step)
 	}
-	c.Cache = &h.finished
 	return c.Show(out)
 }
 
-// cameFrom is the list or plan that led to a procedure, "" for none.
+// cameFrom is the list or plan that led to a procedure, or else the search.
 func cameFrom(c *site.Request) string {
-	return site.CameFrom(c, "/search", "/life/", "/topics/", "/business")
+	return site.BackLink(c, "/search", "/search", "/life/", "/topics/", "/business")
 }
 
 // place says where a step is done, before it is known which office accepts the dossier.

@@ -17,15 +17,22 @@ import (
 	"motcua/node/text"
 )
 
-// termsFor returns the terms for a visitor, who is taken to file at this office if it is in charge.
+// termsFor returns the terms for a visitor.
 func (h *ProcedurePages) termsFor(
 	c *site.Request, d terms.Definition, channel dossier.Channel, chosen guide.Answers,
 ) terms.Terms {
-	s := terms.Situation{Day: c.Date(), Channel: channel, Chosen: chosen}
-	if h.drafts.InCharge(d.Procedure, c.Here) {
+	s := h.situation(c, d.Procedure, channel)
+	s.Chosen = chosen
+	return terms.Of(d, s)
+}
+
+// situation is that of a visitor, who is taken to file at this office if it is in charge.
+func (h *ProcedurePages) situation(c *site.Request, p directory.Procedure, channel dossier.Channel) terms.Situation {
+	s := terms.Situation{Day: c.Date(), Channel: channel}
+	if h.drafts.InCharge(p, c.Here) {
 		s.Office = string(c.Here)
 	}
-	return terms.Of(d, s)
+	return s
 }
 
 // limitInList is the procedure's own limit. It says where case or place may give another.
@@ -119,9 +126,14 @@ func FeeNote(c *site.Request, d terms.Definition, fee directory.Fee, note string
 }
 
 // ResultTimes lists the results that have a time limit of their own: by the case, or else as their course says.
-func (h *ProcedurePages) ResultTimes(c *site.Request, t terms.Terms, on directory.Date) (out []ui.Row) {
+func (h *ProcedurePages) ResultTimes(c *site.Request, t terms.Terms, on directory.Date) []ui.Row {
+	return h.resultTimes(c, t, c.Routes.Define(t.Procedure, on).Rules.Limits, on)
+}
+
+func (h *ProcedurePages) resultTimes(
+	c *site.Request, t terms.Terms, rules []terms.LimitRule, on directory.Date,
+) (out []ui.Row) {
 	steps := h.course(t.Procedure, on)
-	rules := c.Routes.Define(t.Procedure, on).Rules.Limits
 	for _, s := range t.Procedure.Route {
 		step := steps.Step(s.ID)
 		ofStep := func(r terms.LimitRule) bool { return r.Step == s.ID }

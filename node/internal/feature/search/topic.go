@@ -84,7 +84,6 @@ func (p TopicPage) PageTitle(text.Lang) string { return p.Name }
 func (p TopicPage) Open() bool { return p.Count <= searchPage || len(p.Fields) == 1 }
 
 func (h *ProcedurePages) topic(c *site.Request) error {
-	h.auth.Greet(c)
 	all := h.Topics(c)
 	i := slices.IndexFunc(all, func(s Subject) bool { return s.ID == c.R.PathValue("topic") })
 	if i < 0 {
@@ -102,7 +101,6 @@ func (h *ProcedurePages) topic(c *site.Request) error {
 	if !out.Open() {
 		out.MostUsed = ix.names(c, ix.mostUsed(homeServices, func(p directory.Procedure) bool { return inTopic[p.Field] }))
 	}
-	c.Cache = &h.finished
 	return c.Show(out)
 }
 
@@ -131,7 +129,6 @@ func (Business) PageFile() string             { return "business" }
 func (Business) PageTitle(l text.Lang) string { return l.T("business.title") }
 
 func (h *ProcedurePages) business(c *site.Request) error {
-	h.auth.Greet(c)
 	ix, out := h.Catalogue.At(c.Date()), Business{Topics: h.Topics(c)}
 	events, fields := h.Events(c), ix.subjects(c)
 	for _, g := range h.topics.On(c.Date()).Business {
@@ -145,7 +142,6 @@ func (h *ProcedurePages) business(c *site.Request) error {
 			out.Groups = append(out.Groups, s)
 		}
 	}
-	c.Cache = &h.finished
 	return c.Show(out)
 }
 
