@@ -19,7 +19,7 @@ const portalVisitors = 32
 
 // The goals for the pages of procedures, as shares of the peer's rate.
 const (
-	cachedGoal   = 0.3
+	cachedGoal   = 0.7
 	uncachedGoal = 0.11
 )
 

@@ -27,15 +27,33 @@ func loadClient(callers int) *http.Client {
 	return https.ClientOptions{Redirects: true, Connections: https.Connections{Direct: true, MaxIdle: callers}}.Client()
 }
 
+// browserHeader is what a phone's Chrome sends with a click, with a cookie of the portal and two of its domain.
+func browserHeader() http.Header {
+	return http.Header{
+		"Accept":          {"text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,image/webp,*/*;q=0.8"},
+		"Accept-Encoding": {"gzip, deflate, br, zstd"},
+		"Accept-Language": {"vi-VN,vi;q=0.9,en-US;q=0.8,en;q=0.7"},
+		"Cookie":          {"_ga=GA1.1.1034522.1763971200; lang=vi; motcua-browser=5f0c9a7e41d2b8363c1e70a4d95b2f68"},
+		"Sec-Fetch-Dest":  {"document"},
+		"Sec-Fetch-Mode":  {"navigate"},
+		"Sec-Fetch-Site":  {"same-origin"},
+		"User-Agent": {
+			"Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/140.0.0.0 Mobile Safari/537.36",
+		},
+	}
+}
+
 // get returns a page as it comes, compressed. From is the address of the page before, "" for none.
 func (s *site) get(ctx context.Context, path, from string) ([]byte, error) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, s.base+path, nil)
 	if err != nil {
 		return nil, err
 	}
-	if r.Header.Set("Accept-Encoding", "gzip"); from != "" {
+	r.Header = browserHeader()
+	if from != "" {
 		r.Header.Set("Referer", from)
 	}
+
 	answer, err := s.client.Do(r)
 	if err != nil {
 		return nil, err
@@ -49,14 +67,16 @@ func (s *site) get(ctx context.Context, path, from string) ([]byte, error) {
 	return body, err
 }
 
-// visits go through some pages in turn. A page links back to the search that has led to it: where each visit comes
-// from another, no two pages are the same.
-func (s *site) visits(paths []string, searched bool) Op {
+// visits go through some pages in turn. Each comes from another search, to which its page links back. Uncached visits
+// have a query of their own, which the page repeats in its links: the node renders each.
+func (s *site) visits(paths []string, uncached bool) Op {
 	return func(ctx context.Context, visitor int, n uint64) error {
-		path, from := paths[(visitor*len(paths)/portalVisitors+int(n))%len(paths)], ""
-		if searched {
-			from = fmt.Sprintf("%s%s/search?q=%d+%d", s.base, path[:len("/vi")], visitor, n)
+		path := paths[(visitor*len(paths)/portalVisitors+int(n))%len(paths)]
+		from := fmt.Sprintf("%s%s/search?q=%d+%d", s.base, path[:len("/vi")], visitor, n)
+		if uncached {
+			path += fmt.Sprintf("?visit=%d-%d", visitor, n)
 		}
+
 		_, err := s.get(ctx, path, from)
 		return err
 	}
