@@ -110,8 +110,8 @@ type recorder struct {
 func (r *recorder) Header() http.Header    { return r.header }
 func (r *recorder) WriteHeader(status int) { r.status = status }
 
-// ValidWhile ties a cached page to a source that is neither the edition, the store nor the time. Each visit asks holds,
-// which must be quick and must not use the request.
+// ValidWhile ties a cached page to a source that is neither the edition, the store nor the time. Each visit asks
+// holds, which must be quick and must not use the request.
 func (c *Request) ValidWhile(holds func() bool) {
 	if c.shared != nil {
 		c.shared.conditions = append(c.shared.conditions, holds)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/net/html"
 )
@@ -195,11 +196,14 @@ func classOf(word string) wordClass {
 		return notVietnamese
 	}
 
-	word = strings.ToLower(word)
+	lower := make([]byte, 0, 16) // on the stack
+	for _, r := range word {
+		lower = utf8.AppendRune(lower, unicode.ToLower(r))
+	}
 	switch {
-	case !strings.ContainsFunc(word, func(r rune) bool { return r > unicode.MaxASCII }):
-		return plainWords()[word]
-	case oneSyllable.MatchString(word):
+	case utf8.RuneCount(lower) == len(lower):
+		return plainWords()[string(lower)]
+	case oneSyllable.MatchString(string(lower)):
 		return accented
 	}
 	return notVietnamese
