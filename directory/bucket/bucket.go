@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net/http"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -29,6 +30,7 @@ const (
 	requestTime = time.Minute
 	slowest     = 64 << 10 // bytes a second, below which an upload is given up
 	attempts    = 3
+	writePause  = time.Second // between two writes of one object, as some stores demand
 )
 
 // Bucket is a folder in a bucket. It is safe for concurrent use.
@@ -56,9 +58,24 @@ func Open(s guarding.Store, keys guarding.Keys) (*Bucket, error) {
 	}
 	c, err := minio.New(at.Host, &minio.Options{
 		Creds: credentials.NewStaticV4(keys.ID, keys.Secret, ""), Secure: at.Secure, Region: s.Region,
-		Transport: transport, MaxRetries: attempts,
+		Transport: pausing{transport}, MaxRetries: attempts,
 	})
 	return &Bucket{client: c, name: at.Bucket, prefix: at.Prefix}, err
+}
+
+// pausing delays the failure of an upload, because the library repeats one sooner than a store may take it.
+type pausing struct{ http.RoundTripper }
+
+func (p pausing) RoundTrip(r *http.Request) (*http.Response, error) {
+	answer, err := p.RoundTripper.RoundTrip(r)
+	failed := err != nil || answer.StatusCode >= http.StatusBadRequest
+	if failed && r.Method == http.MethodPut {
+		select {
+		case <-time.After(writePause):
+		case <-r.Context().Done():
+		}
+	}
+	return answer, err
 }
 
 // mapMissing returns fs.ErrNotExist if the store lacks an object. The library says NoSuchKey for any 404, also a

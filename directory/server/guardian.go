@@ -65,6 +65,7 @@ func (s *Server) openCustody() (err error) {
 	}
 	c.guardian, err = guardian.Open(cfg)
 	cfg.Dir = filepath.Join(s.cfg.Dir, passingFolder)
+	cfg.Self = replication.Name(s.Name())
 	cfg.BeforeStore = c.watch.coverMachine
 	c.stores = guardian.OpenStores(cfg, c.policy.bucket)
 	return err

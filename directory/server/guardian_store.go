@@ -150,7 +150,7 @@ func (s *custody) expiryJob() job.Job {
 		}
 		return failed
 	}
-	return job.Job{Name: "guardian/store-expire", Do: expire, Delay: time.Hour, Every: time.Hour}
+	return job.Job{Name: "guardian/store-expire", Do: expire, Delay: time.Hour, Every: time.Hour, Jitter: 0.1}
 }
 
 // StoreKept is what a store keeps. GET /guardian/stores answers with one for each.

@@ -21,6 +21,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
+	"motcua/replication"
 )
 
 // Bucket is an object store. A missing object is [fs.ErrNotExist], except for Delete. An object is durable when Put
@@ -36,44 +37,45 @@ type Bucket interface {
 
 // What is in a bucket, for each office:
 //
-//	files/NAME, segments/NAME, streams/STREAM/N, drops    as in a folder
-//	heads    where the streams stand; a record counts once this names it
-//	used     how many bytes there are; a crash leaves it too low until the next sweep
+//	files/NAME, segments/NAME, streams/STREAM/N, damaged/, drops    as in a folder
+//	heads    the lease: which server writes
+//	used     the summary: about how many bytes there are, and where the streams stand
 const (
 	headsKey = "heads"
 	usedKey  = "used"
 )
 
-// bucketShelf is an office's backup in a bucket, for the time of one conversation. Several servers share the bucket,
-// so nothing is remembered for longer. The office talks with one of them at a time.
+// smallFile is up to how many bytes a file passes to a store through memory.
+const smallFile = 256 << 10
+
+// bucketShelf is an office's backup in a bucket, for the time of one conversation. A round of the office costs three
+// requests: the lease is read, and a segment and its record are written.
 type bucketShelf struct {
-	tally
+	*bucketState
 	ctx    context.Context
 	b      Bucket
 	prefix string
+	self   replication.Name
 	local  *folder // files on their way
 	log    *slog.Logger
-	saved  int64 // the bytes that the object "used" says
+
+	seen    sighting // the last one
+	term    string   // of the lease under which the state was read
+	holding bool     // the lease was this server's in this conversation
+	stored  File     // the last one of this conversation
 }
 
-func (s *bucketShelf) load() error {
-	if err := s.loadHeads(); err != nil {
-		return err
+func (s *bucketShelf) fetch(key string) ([]byte, error) {
+	r, err := s.b.Get(s.ctx, s.prefix+key, 0)
+	if err != nil {
+		return nil, err
 	}
-	err := s.get(usedKey, &s.saved)
-	if s.used = s.saved; isDamage(err) {
-		return s.recount()
-	}
-	return err
+	defer r.Close()
+	return io.ReadAll(io.LimitReader(r, maxMessage))
 }
 
 func (s *bucketShelf) get(key string, v any) error {
-	r, err := s.b.Get(s.ctx, s.prefix+key, 0)
-	if err != nil {
-		return err
-	}
-	defer r.Close()
-	b, err := io.ReadAll(io.LimitReader(r, maxMessage))
+	b, err := s.fetch(key)
 	if err != nil {
 		return err
 	}
@@ -88,7 +90,11 @@ func (s *bucketShelf) set(key string, v any) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	return int64(len(b)), s.b.Put(s.ctx, s.prefix+key, bytes.NewReader(b), int64(len(b)))
+	return int64(len(b)), s.writeBytes(key, b)
+}
+
+func (s *bucketShelf) writeBytes(key string, b []byte) error {
+	return s.write(key, bytes.NewReader(b), int64(len(b)))
 }
 
 // each calls do with the objects below a folder, by their keys without the office's prefix.
@@ -97,81 +103,6 @@ func (s *bucketShelf) each(dir string, do func(key string, size int64)) error {
 		do(strings.TrimPrefix(key, s.prefix), size)
 		return true
 	})
-}
-
-func (s *bucketShelf) loadHeads() error {
-	var heads []Head
-	err := s.get(headsKey, &heads)
-	if isDamage(err) {
-		heads, err = s.findHeads()
-	}
-	if err != nil {
-		return err
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.heads = map[StreamID]Head{}
-	for _, h := range heads {
-		s.heads[h.Stream] = h
-	}
-	return nil
-}
-
-// findHeads reads the last record of each stream. It serves where the object "heads" is lost.
-func (s *bucketShelf) findHeads() (heads []Head, err error) {
-	last := map[StreamID]uint64{}
-	err = s.each(streamsFolder+"/", func(key string, _ int64) {
-		if p, ok := placeOf(key); ok {
-			last[p.Stream] = max(last[p.Stream], p.Number)
-		}
-	})
-	for id, n := range last {
-		if h, errRead := headAt(s, id, n); errRead == nil {
-			heads = append(heads, h)
-		} else if !isDamage(errRead) {
-			return nil, errRead
-		}
-	}
-	return heads, err
-}
-
-// setHead changes where one stream stands; nil drops it. It reads the heads first: another server may have written.
-func (s *bucketShelf) setHead(id StreamID, h *Head) error {
-	if err := s.loadHeads(); err != nil {
-		return err
-	}
-	s.mu.Lock()
-	if delete(s.heads, id); h != nil {
-		s.heads[id] = *h
-	}
-	s.mu.Unlock()
-	_, err := s.set(headsKey, append([]Head{}, s.list()...))
-	return err
-}
-
-func (s *bucketShelf) saveUsed() error {
-	if s.used == s.saved {
-		return nil
-	}
-	_, err := s.set(usedKey, s.used)
-	if err == nil {
-		s.saved = s.used
-	}
-	return err
-}
-
-func (s *bucketShelf) recount() error {
-	used := int64(0)
-	err := s.each("", func(key string, size int64) {
-		if key != headsKey && key != usedKey && key != dropsFile {
-			used += size
-		}
-	})
-	if err != nil {
-		return err
-	}
-	s.used = used
-	return s.saveUsed()
 }
 
 func recordKey(p Place) string { return fmt.Sprintf("%s/%x/%012d", streamsFolder, p.Stream, p.Number) }
@@ -200,27 +131,24 @@ func (s *bucketShelf) read(p Place) (r record.Record, err error) {
 }
 
 func (s *bucketShelf) put(p Place, r record.Record, next Head) error {
-	// The office may have gone on through another server since this conversation began. No record is replaced.
-	if err := s.loadHeads(); err != nil {
-		return err
-	}
-	if h, begun := s.head(p.Stream); begun && h.Number+1 != p.Number || !begun && p.Number > 0 {
-		return deny(OutOfTurn, nil)
-	}
-
 	size, err := s.set(recordKey(p), r)
 	if err != nil {
 		return err
 	}
-	// A crash here leaves a record that no head names. The machine sends it again.
-	s.used += size
-	if err := s.saveUsed(); err != nil {
-		return err
+
+	// The record counts from here on, for every server.
+	s.setHead(p.Stream, &next)
+	if p.Number == 0 { // so that the other servers never count zero bytes
+		s.noted = outdated
 	}
-	return s.setHead(p.Stream, &next)
+	return s.grow(size)
 }
 
 func (s *bucketShelf) has(name digest.Digest, segment bool) (int64, bool, error) {
+	if last := s.stored; segment && last.Segment && last.Name == name {
+		return last.Size, true, nil
+	}
+
 	size, err := s.b.Size(s.ctx, s.prefix+fileKey(name, segment))
 	if errors.Is(err, fs.ErrNotExist) {
 		return 0, false, nil
@@ -263,18 +191,46 @@ func (c checkedPaper) Read(p []byte) (int, error) {
 	if c.sum.Write(p[:n]); err == io.EOF && digest.Digest(c.sum.Sum(nil)) != c.name {
 		key := fileKey(c.name, false)
 		c.s.log.Error("an attachment in a store is damaged and is deleted", "path", c.s.prefix+key)
-		return n, cmp.Or(c.s.remove([]string{key}), err)
+		return n, cmp.Or(c.s.b.Delete(c.s.ctx, c.s.prefix+key), err)
 	}
 	return n, err
 }
 
-func (s *bucketShelf) shelf() shelf { return shelf{&s.tally, s, s, s, s.local} }
+func (s *bucketShelf) shelf() shelf { return shelf{&s.tally, s, s, s, s.local, s} }
 
-// fill takes a file onto this machine's disk, where it can resume and is checked, and then passes it on.
-func (s *bucketShelf) fill(v File, from int64, r io.Reader) error {
+// fill checks a file, and passes it on.
+func (s *bucketShelf) fill(v File, from int64, r io.Reader) (err error) {
+	if from == 0 && v.Size <= smallFile {
+		err = s.passThroughMemory(v, r)
+	} else {
+		err = s.passThroughDisk(v, from, r)
+	}
+	if err != nil {
+		return err
+	}
+
+	s.stored = v
+	return s.grow(v.Size)
+}
+
+func (s *bucketShelf) passThroughMemory(v File, r io.Reader) error {
+	b := make([]byte, v.Size)
+	if n, err := io.ReadFull(r, b); err != nil { // it resumes from the disk
+		return errors.Join(err, s.local.fill(v, 0, bytes.NewReader(b[:n])))
+	}
+	if digest.Of(b) != v.Name {
+		return deny(NotGenuine, nil)
+	}
+
+	s.local.removed(s.local.partPath(v.Name)) // an attempt may have left an empty one
+	return s.writeBytes(fileKey(v.Name, v.Segment), b)
+}
+
+func (s *bucketShelf) passThroughDisk(v File, from int64, r io.Reader) error {
 	if err := s.local.fill(v, from, r); err != nil {
 		return err
 	}
+
 	// A crash from here on leaves a file that the hourly job deletes. The machine sends it again.
 	name := s.local.filePath(v.Name, v.Segment)
 	defer s.local.removed(name)
@@ -283,16 +239,23 @@ func (s *bucketShelf) fill(v File, from int64, r io.Reader) error {
 		return err
 	}
 	defer f.Close()
-	if err := s.b.Put(s.ctx, s.prefix+fileKey(v.Name, v.Segment), f, v.Size); err != nil {
-		return err
-	}
-	s.used += v.Size
-	return s.saveUsed()
+	return s.write(fileKey(v.Name, v.Segment), f, v.Size)
 }
 
 func (s *bucketShelf) remove(keys []string) error {
-	return inParallel(len(keys), func(i int) error { return s.b.Delete(s.ctx, s.prefix+keys[i]) })
+	for some := range slices.Chunk(keys, atOnce) {
+		if err := s.hold(); err != nil {
+			return err
+		}
+		if err := inParallel(len(some), func(i int) error { return s.b.Delete(s.ctx, s.prefix+some[i]) }); err != nil {
+			s.local.tenure.state.Store(nil) // only the bucket knows what is left
+			return err
+		}
+	}
+	return nil
 }
+
+func keepNone(string) bool { return false }
 
 // removeIn deletes the objects below a folder that are not kept.
 func (s *bucketShelf) removeIn(dir string, kept func(key string) bool) error {
@@ -316,10 +279,10 @@ func (s *bucketShelf) saveDrops(b []byte) error {
 	if b == nil {
 		return s.remove([]string{dropsFile})
 	}
-	return s.b.Put(s.ctx, s.prefix+dropsFile, bytes.NewReader(b), int64(len(b)))
+	return s.writeBytes(dropsFile, b)
 }
 
-// erase does not sweep: the office may be sending a segment through another server.
+// erase does not sweep: the office may be about to send the record of a segment that is here.
 func (s *bucketShelf) erase(streams []Head) error {
 	theirs, err := namedSegments(s, streams)
 	if err != nil {
@@ -335,28 +298,27 @@ func (s *bucketShelf) erase(streams []Head) error {
 		return err
 	}
 	for _, h := range streams {
-		if err := s.removeIn(streamsFolder+"/"+streamName(h.Stream), func(string) bool { return false }); err != nil {
+		if err := s.removeIn(streamsFolder+"/"+streamName(h.Stream), keepNone); err != nil {
 			return err
 		}
-		if err := s.setHead(h.Stream, nil); err != nil {
-			return err
-		}
+		s.setHead(h.Stream, nil)
 	}
 	return s.recount()
 }
 
 func (s *bucketShelf) dropFiles(names []digest.Digest) error {
-	for _, name := range names {
-		size, _, err := s.has(name, false)
-		if err == nil {
-			err = s.remove([]string{fileKey(name, false)})
-		}
-		if err != nil {
-			return errors.Join(err, s.saveUsed())
-		}
-		s.used = max(1, s.used-size) // a stream stays
+	if len(names) == 0 {
+		return nil
 	}
-	return s.saveUsed()
+
+	var keys []string
+	for _, name := range names {
+		keys = append(keys, fileKey(name, false))
+	}
+	if err := s.remove(keys); err != nil {
+		return err
+	}
+	return s.recount()
 }
 
 func (s *bucketShelf) sweep() error {
@@ -381,33 +343,42 @@ func (s *bucketShelf) tidy(alone, keepsNothing bool) error {
 	if !alone {
 		return s.sweep()
 	}
-	err := s.local.tidy(true, true)
-	if err == nil && keepsNothing {
-		err = s.removeIn(filesFolder, func(string) bool { return false })
-	}
-	if err == nil {
-		err = s.sweep()
-	}
-	if err == nil && keepsNothing {
-		err = s.remove([]string{headsKey, usedKey})
-	}
-	return err
-}
 
-func (s *bucketShelf) cutBack(bad Place, why error, log *slog.Logger) error {
-	if err := s.loadHeads(); err != nil {
-		return err
+	err := errors.Join(s.local.tidy(true, true), s.removeIn(damagedFolder, keepNone))
+	if err == nil && keepsNothing {
+		err = s.removeIn(filesFolder, keepNone)
 	}
-	if h, kept := s.head(bad.Stream); !kept || h.Number < bad.Number {
-		return nil // trimmed or cut meanwhile
-	}
-	log.Error("a backup is damaged and is cut back", "path", s.prefix+recordKey(bad), "err", why)
-	if bad.Number == 0 {
-		return s.setHead(bad.Stream, nil)
-	}
-	h, err := headAt(s, bad.Stream, bad.Number-1)
 	if err != nil {
 		return err
 	}
-	return s.setHead(bad.Stream, &h)
+	return s.sweep()
+}
+
+// cutBack sets aside the records from a damaged one on. The caller has entered as the office's visit.
+func (s *bucketShelf) cutBack(bad Place, why error, log *slog.Logger) error {
+	if err := s.hold(); err != nil {
+		return err
+	}
+	h, kept := s.head(bad.Stream)
+	if !kept || h.Number < bad.Number {
+		return nil // trimmed or cut meanwhile
+	}
+	log.Error("a backup is damaged and is cut back", "path", s.prefix+recordKey(bad), "err", why)
+
+	// The last goes first: a crash leaves a stream that the next check cuts again.
+	defer s.local.tenure.state.Store(nil)
+	for n := h.Number + 1; n > bad.Number; n-- {
+		p := Place{bad.Stream, n - 1}
+		b, err := s.fetch(recordKey(p))
+		if err == nil {
+			err = s.writeBytes(damagedFolder+"/"+damagedName(p), b)
+		}
+		if err != nil && !isDamage(err) {
+			return err
+		}
+		if err := s.remove([]string{recordKey(p)}); err != nil {
+			return err
+		}
+	}
+	return nil
 }

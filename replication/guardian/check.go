@@ -52,9 +52,10 @@ func (g *Guardian) Jobs() []job.Job {
 
 func (g *Guardian) checkFetched(ctx context.Context) (failed error) {
 	for ctx.Err() == nil && len(g.fetched) > 0 {
-		f, err := g.shelf(ctx, <-g.fetched)
+		office := <-g.fetched
+		f, err := g.shelf(ctx, office)
 		if err == nil {
-			err = checker{f, g.cfg.Resolver, g.log}.streams(ctx)
+			err = checker{g, folderName(office), f}.streams(ctx)
 		}
 		failed = errors.Join(failed, err)
 	}
@@ -80,7 +81,7 @@ func (g *Guardian) checkDue(ctx context.Context) error {
 		}
 		f, err := g.folder(e.Name())
 		if err == nil {
-			c := checker{f.shelf(), g.cfg.Resolver, g.log}
+			c := checker{g, e.Name(), f.shelf()}
 			err = errors.Join(c.streams(ctx), c.attachments(ctx, f))
 		}
 		if err == nil {
@@ -101,9 +102,9 @@ func sleep(ctx context.Context, d time.Duration) error {
 
 // checker reads one office's folder through.
 type checker struct {
-	f    shelf
-	keys replication.Resolver
-	log  *slog.Logger
+	g      *Guardian
+	folder string
+	f      shelf
 }
 
 func (c checker) attachments(ctx context.Context, f *folder) error {
@@ -117,7 +118,7 @@ func (c checker) attachments(ctx context.Context, f *folder) error {
 				err = nil // deleted by order since it was listed
 			} else if isDamage(err) {
 				path := f.filePath(v.Name, false)
-				c.log.Error("an attachment of a backup is damaged and is set aside", "path", path, "err", err)
+				c.g.log.Error("an attachment of a backup is damaged and is set aside", "path", path, "err", err)
 				err = f.setAside(path, v.Name.String())
 			}
 			if after = v.Name; err != nil {
@@ -155,13 +156,20 @@ func (c checker) streams(ctx context.Context) error {
 	for _, h := range c.f.live(d) {
 		bad, err := c.stream(ctx, h)
 		if isDamage(err) {
-			err = c.f.cutBack(Place{h.Stream, bad}, err, c.log)
+			err = c.cutBack(ctx, Place{h.Stream, bad}, err)
 		}
 		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (c checker) cutBack(ctx context.Context, bad Place, why error) error {
+	if c.f.store == nil {
+		return c.f.cutBack(bad, why, c.g.log)
+	}
+	return c.g.alone(ctx, c.folder, func(v *visit) error { return v.f.cutBack(bad, why, c.g.log) })
 }
 
 // stream returns an error with the number of the first record at which it was met.
@@ -199,7 +207,7 @@ func (c checker) segment(ctx context.Context, office replication.Name, h Head) (
 
 // signed does not judge a record whose key is not known: the guardian's edition may be old.
 func (c checker) signed(r record.Record, office replication.Name, label string) error {
-	signer, err := replication.SignerOf(c.keys, office, r.Signer)
+	signer, err := replication.SignerOf(c.g.cfg.Resolver, office, r.Signer)
 	if err == nil && signer.Keys != nil && r.Verify(signer.Keys.Sign, label) != nil {
 		return errAltered
 	}
@@ -253,8 +261,10 @@ func (f *folder) setRecordAside(p Place) error {
 			return err
 		}
 	}
-	return f.setAside(f.recordPath(p), fmt.Sprintf("%x-%012d", p.Stream, p.Number))
+	return f.setAside(f.recordPath(p), damagedName(p))
 }
+
+func damagedName(p Place) string { return fmt.Sprintf("%x-%012d", p.Stream, p.Number) }
 
 func (f *folder) setAside(path, name string) error {
 	err := os.MkdirAll(filepath.Join(f.dir, damagedFolder), 0o700)

@@ -1,6 +1,7 @@
 package guardian
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -60,7 +61,7 @@ func (c *Session) reply() (r Reply, err error) {
 // Heads returns where our streams stand, newest first, and the guardian's key for backups; ours is handed over.
 func (c *Session) Heads(key *record.Record) ([]Head, *record.Record, error) {
 	r, err := c.ask(Request{Heads: true, Key: key})
-	return r.Heads, r.Key, err
+	return r.Heads, cmp.Or(r.Key, key), err
 }
 
 // WithDropped is Heads with the streams that were dropped within [Grace]. From then on, Files lists dropped

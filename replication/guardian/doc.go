@@ -24,7 +24,8 @@
 // # S3 stores
 //
 // A [Bucket] can take the place of the disk: see [Stores]. It promises the same, but it is not read through each week.
-// Its streams are checked when they are fetched, and so is each attachment.
+// Its streams are checked when they are fetched, and so is each attachment. One server at a time holds the lease on an
+// office's backup, and a takeover lasts three seconds. No object is written twice in a second.
 //
 // # The province's key for backups
 //

@@ -87,6 +87,10 @@ func (f shelf) drops() (d drops, err error) {
 
 // changeDrops edits a copy of the list, and saves it. The caller has entered as the office's visit.
 func (f shelf) changeDrops(edit func(*drops)) error {
+	if err := f.hold(); err != nil {
+		return err
+	}
+	f.recentDrops = nil
 	old, err := f.drops()
 	if err != nil {
 		return err

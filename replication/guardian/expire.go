@@ -38,7 +38,7 @@ func (g *Guardian) expired(at int64) bool {
 }
 
 func (g *Guardian) expire(ctx context.Context, folder string) error {
-	f, err := g.shelfIn(ctx, folder)
+	f, err := g.unloadedShelf(ctx, folder)
 	if err != nil {
 		return err
 	}
@@ -47,25 +47,34 @@ func (g *Guardian) expire(ctx context.Context, folder string) error {
 		return err
 	}
 
-	v := &visit{g: g, folder: folder, ended: make(chan struct{})}
-	if !g.enter(ctx, v) {
-		return ctx.Err()
-	}
-	defer g.leave(v)
-
-	if err := v.open(ctx); err != nil {
-		return err
-	}
-	if err := v.deleteExpired(); err != nil {
+	// The holder of a lease has two passes to do this itself, so that no round waits for a takeover.
+	overdue := g.expired(slices.Min(d.times()) + int64(2*lookEvery/time.Second))
+	err = g.alone(ctx, folder, func(v *visit) error {
+		if s := v.f.store; s != nil && s.seen.Holder != s.self && !overdue {
+			return errTaken
+		}
+		return v.deleteExpired()
+	})
+	switch {
+	case errors.Is(err, errTaken):
+		return nil
+	case err != nil:
 		return fmt.Errorf("delete dropped backups in %s: %w", folder, err)
 	}
 	g.log.Info("dropped backups are deleted", "path", folder)
 	return nil
 }
 
-func (v *visit) deleteExpired() error {
+func (v *visit) deleteExpired() (err error) {
 	v.f.Lock()
 	defer v.f.Unlock()
+
+	if err := v.f.hold(); err != nil {
+		return err
+	}
+	if v.drops, err = v.f.drops(); err != nil {
+		return err
+	}
 
 	streams := maps.Clone(v.drops.Streams)
 	maps.DeleteFunc(streams, func(_ string, at int64) bool { return !v.g.expired(at) })
@@ -83,18 +92,23 @@ func (v *visit) deleteExpired() error {
 	}
 
 	left := v.g.expired(v.drops.AllFiles)
-	if left && len(v.f.list()) == 0 {
+	empty := left && len(v.f.list()) == 0
+	if empty {
 		if err := v.f.tidy(true, true); err != nil {
 			return err
 		}
 	}
 
 	// A crash before this leaves the list, and the next pass deletes the rest.
-	return v.f.changeDrops(func(d *drops) {
+	err = v.f.changeDrops(func(d *drops) {
 		maps.DeleteFunc(d.Streams, func(name string, _ int64) bool { return streams[name] != 0 })
 		maps.DeleteFunc(d.Files, func(name digest.Digest, _ int64) bool { return files[name] != 0 })
 		if left {
 			d.AllFiles = 0
 		}
 	})
+	if err != nil || !empty || v.f.store == nil {
+		return err
+	}
+	return v.f.store.release()
 }

@@ -47,6 +47,7 @@ type folder struct {
 	tally
 	dir       string
 	lastDrops atomic.Pointer[drops]
+	tenure    tenure // of a folder through which files pass to a store
 }
 
 func folderName(office replication.Name) string { return digest.Of([]byte(office)).String()[:32] }
@@ -147,10 +148,7 @@ func (f *folder) put(p Place, r record.Record, next Head) error {
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(f.streamDir(p.Stream), 0o700); err != nil {
-		return disk.Full(err)
-	}
-	if err := disk.SyncDir(filepath.Join(f.dir, streamsFolder)); err != nil {
+	if err := makeFolder(f.streamDir(p.Stream)); err != nil {
 		return err
 	}
 	if err := disk.WriteFile(f.recordPath(p), b); err != nil {
@@ -191,7 +189,7 @@ func (f *folder) open(q Range) (io.ReadCloser, error) {
 	return r, nil
 }
 
-func (f *folder) shelf() shelf { return shelf{&f.tally, f, f, f, f} }
+func (f *folder) shelf() shelf { return shelf{&f.tally, f, f, f, f, nil} }
 
 // begun returns how much of a file is here.
 func (f *folder) begun(name digest.Digest) int64 {
@@ -256,14 +254,29 @@ func (f *folder) keep(v File, w *os.File) error {
 		return deny(NotGenuine, err)
 	}
 	path := f.filePath(v.Name, v.Segment)
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-		return disk.Full(err)
+	if err := makeFolder(filepath.Dir(path)); err != nil {
+		return err
 	}
 	// A crash before the rename leaves a part, which is found whole at the next attempt.
 	if err := os.Rename(f.partPath(v.Name), path); err != nil {
 		return disk.Full(err)
 	}
-	return errors.Join(disk.SyncDir(filepath.Dir(path)), disk.SyncDir(filepath.Dir(filepath.Dir(path))))
+	return disk.SyncDir(filepath.Dir(path))
+}
+
+// makeFolder makes a folder durably, unless it is there.
+func makeFolder(dir string) error {
+	if _, err := os.Stat(dir); err == nil {
+		return nil
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return disk.Full(err)
+	}
+
+	if err := disk.SyncDir(filepath.Dir(dir)); err != nil {
+		return errors.Join(err, os.Remove(dir)) // so that the next attempt syncs
+	}
+	return nil
 }
 
 // files lists at most MaxNames files after a name.

@@ -53,6 +53,8 @@ type Config struct {
 	Now func() time.Time
 	// BeforeStore is called each time before an office reaches a store. The office waits for it. It may be nil.
 	BeforeStore func(ctx context.Context, store, office replication.Name)
+	// Self names this server among those that share a store. Without it, each start takes the leases over again.
+	Self replication.Name
 }
 
 // Guardian keeps backups. It is safe for concurrent use.
@@ -107,10 +109,23 @@ func Open(cfg Config) (*Guardian, error) {
 
 // shelf opens the backup of an office. That of a store serves as long as ctx lasts.
 func (g *Guardian) shelf(ctx context.Context, office replication.Name) (shelf, error) {
-	return g.shelfIn(ctx, folderName(office))
+	return g.shelfIn(ctx, folderName(office), nil)
 }
 
-func (g *Guardian) shelfIn(ctx context.Context, folder string) (shelf, error) {
+// shelfIn opens the backup in a folder. Seen is a store's lease if the caller has read it, else nil.
+func (g *Guardian) shelfIn(ctx context.Context, folder string, seen *sighting) (shelf, error) {
+	f, err := g.unloadedShelf(ctx, folder)
+	if err != nil || f.store == nil {
+		return f, err
+	}
+	if err := f.store.load(seen); err != nil {
+		return shelf{}, err
+	}
+	return f.store.shelf(), nil
+}
+
+// unloadedShelf makes no request. So that of a store knows no heads yet.
+func (g *Guardian) unloadedShelf(ctx context.Context, folder string) (shelf, error) {
 	f, err := g.folder(folder)
 	if err != nil {
 		return shelf{}, err
@@ -118,13 +133,13 @@ func (g *Guardian) shelfIn(ctx context.Context, folder string) (shelf, error) {
 	if g.bucket == nil {
 		return f.shelf(), nil
 	}
+
 	b, err := g.bucket()
 	if err != nil {
 		return shelf{}, err
 	}
-	s := &bucketShelf{ctx: ctx, b: b, prefix: folder + "/", local: f, log: g.log}
-	if err := s.load(); err != nil {
-		return shelf{}, err
+	s := &bucketShelf{
+		bucketState: new(bucketState), ctx: ctx, b: b, prefix: folder + "/", self: g.cfg.Self, local: f, log: g.log,
 	}
 	return s.shelf(), nil
 }
@@ -194,6 +209,20 @@ func (g *Guardian) leave(v *visit) {
 	close(v.ended)
 }
 
+// alone does the guardian's own work on a folder, as a visit that no machine ends.
+func (g *Guardian) alone(ctx context.Context, folder string, do func(*visit) error) (err error) {
+	v := &visit{g: g, folder: folder, ended: make(chan struct{})}
+	if !g.enter(ctx, v) {
+		return ctx.Err()
+	}
+	defer g.leave(v)
+
+	if v.f, err = g.shelfIn(ctx, folder, nil); err != nil {
+		return err
+	}
+	return do(v)
+}
+
 // visit is one machine's conversation with its guardian.
 type visit struct {
 	g      *Guardian
@@ -204,24 +233,48 @@ type visit struct {
 
 	folder      string
 	drops       drops // as they were when the request came
+	readDrops   bool  // in this visit
 	seesDropped bool
+	seen        *sighting // the lease of a store, as it was when the machine called
 }
 
 // open makes the shelf ready for a request.
-func (v *visit) open(ctx context.Context) (err error) {
+func (v *visit) open(ctx context.Context, q Request) (err error) {
 	if v.f.tally == nil {
-		if v.f, err = v.g.shelfIn(ctx, v.folder); err != nil {
+		if v.f, err = v.g.shelfIn(ctx, v.folder, v.seen); err != nil {
 			return err
 		}
 	}
-	v.drops, err = v.f.drops()
-	return err
+	if q.Start != nil || q.Put != nil || q.Append != nil {
+		if err := v.f.hold(); err != nil {
+			return err
+		}
+	}
+
+	// A server of 0.5 changes the drops without taking the lease. Only a plain round can do without knowing that.
+	plainRound := q.Heads || q.Append != nil || q.Put != nil && q.Put.Segment
+	if v.f.recentDrops == nil || !plainRound && !v.readDrops {
+		d, err := v.f.drops()
+		if err != nil {
+			return err
+		}
+		v.f.recentDrops = &d
+		v.readDrops = true
+	}
+	v.drops = *v.f.recentDrops
+	return nil
 }
 
 func (g *Guardian) serve(ctx context.Context, from link.Caller, s *link.Stream) {
+	g.converse(ctx, from, s, nil)
+}
+
+func (g *Guardian) converse(ctx context.Context, from link.Caller, s *link.Stream, seen *sighting) {
 	defer context.AfterFunc(ctx, s.Cancel)()
 	s.SetStall(commitTime)
-	v := &visit{g: g, office: from.Peer.Name, folder: folderName(from.Peer.Name), s: s, ended: make(chan struct{})}
+	v := &visit{
+		g: g, office: from.Peer.Name, folder: folderName(from.Peer.Name), s: s, ended: make(chan struct{}), seen: seen,
+	}
 	if !g.enter(ctx, v) {
 		return
 	}
@@ -261,7 +314,9 @@ func (v *visit) answer(ctx context.Context, q Request) (r Reply, err error) {
 		if err := k.TakeFromPeer(q.Key); err != nil {
 			v.g.log.Error("the older key for backups stays in force", "err", err)
 		}
-		r.Key = k.Record()
+		if own := k.Record(); own != nil && (q.Key == nil || q.Key.ID() != own.ID()) {
+			r.Key = own
+		}
 	}
 	if !v.g.serves(v.office) {
 		if q.Heads || q.Key != nil {
@@ -269,7 +324,7 @@ func (v *visit) answer(ctx context.Context, q Request) (r Reply, err error) {
 		}
 		return r, deny(NotServed, nil)
 	}
-	if err := v.open(ctx); err != nil {
+	if err := v.open(ctx, q); err != nil {
 		return r, err
 	}
 	switch {
@@ -391,8 +446,11 @@ func (v *visit) take(file File) (Reply, error) {
 	if err := v.revive(file.Name); err != nil {
 		return Reply{}, err
 	}
-	if size, ok, err := v.f.has(file.Name, file.Segment); ok || err != nil {
-		return Reply{Have: true, Size: size}, err
+	// A store hardly ever has a segment already, so a small one is taken without the request that would tell.
+	if unasked := v.f.store != nil && file.Segment && file.Size <= smallFile; !unasked {
+		if size, ok, err := v.f.has(file.Name, file.Segment); ok || err != nil {
+			return Reply{Have: true, Size: size}, err
+		}
 	}
 	quota, _ := v.g.cfg.Limits()
 	from := min(v.f.parts.begun(file.Name), file.Size)

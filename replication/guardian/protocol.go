@@ -103,7 +103,7 @@ type Range struct {
 type Reply struct {
 	No      Denial          `cbor:"1,keyasint,omitempty"`
 	Heads   []Head          `cbor:"2,keyasint,omitempty"` // newest first
-	Key     *record.Record  `cbor:"3,keyasint,omitempty"`
+	Key     *record.Record  `cbor:"3,keyasint,omitempty"` // unless the request has the same
 	Missing []digest.Digest `cbor:"4,keyasint,omitempty"`
 	Have    bool            `cbor:"5,keyasint,omitempty"` // the file is here already, whole
 	From    int64           `cbor:"6,keyasint,omitempty"` // where its bytes are to go on

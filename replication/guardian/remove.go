@@ -18,6 +18,9 @@ func forget(f shelf, o Order, now int64) error {
 	f.Lock()
 	defer f.Unlock()
 
+	if err := f.hold(); err != nil {
+		return err
+	}
 	before, err := f.drops()
 	if err != nil {
 		return err

@@ -18,7 +18,16 @@ type shelf struct {
 	streamKeeper
 	fileKeeper
 	dropKeeper
-	parts *folder // in which files wait until they are whole
+	parts *folder      // in which files wait until they are whole
+	store *bucketShelf // nil for a folder of this machine
+}
+
+// hold comes before a change, and before the reading that decides on it: see [bucketShelf.hold].
+func (f shelf) hold() error {
+	if f.store == nil {
+		return nil
+	}
+	return f.store.hold()
 }
 
 // streamKeeper keeps the records of streams.
@@ -48,6 +57,8 @@ type tally struct {
 	mu    sync.Mutex
 	used  int64 // bytes
 	heads map[StreamID]Head
+
+	recentDrops *drops // as a visit last read them, nil after a change; it belongs to the office's visit
 }
 
 func (t *tally) head(id StreamID) (Head, bool) {

@@ -1,7 +1,9 @@
 package guardian
 
 import (
+	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -114,6 +116,7 @@ const partLife = 24 * time.Hour
 // OpenStores serves the link. [Config.Dir] takes files on their way. Bucket returns the client of a store.
 func OpenStores(cfg Config, bucket func(store replication.Name) (Bucket, error)) *Stores {
 	s := &Stores{cfg: cfg.withDefaults(), bucket: bucket, guardians: map[replication.Name]*Guardian{}}
+	s.cfg.Self = cmp.Or(cfg.Self, replication.Name(rand.Text()))
 	cfg.Link.Handle(StoreProtocol, link.Known, s.serve)
 	return s
 }
@@ -147,9 +150,10 @@ func (s *Stores) serve(ctx context.Context, from link.Caller, st *link.Stream) {
 		st.Cancel()
 		return
 	}
+	var seen sighting
 	g, err := s.Guardian(q.Store)
 	if err == nil {
-		err = g.reachBucket(ctx, from.Peer.Name) // if this server cannot, the office tries the next
+		seen, err = g.reachBucket(ctx, from.Peer.Name) // if this server cannot, the office tries the next
 	}
 	if err == nil && s.cfg.BeforeStore != nil {
 		s.cfg.BeforeStore(ctx, q.Store, from.Peer.Name)
@@ -164,21 +168,19 @@ func (s *Stores) serve(ctx context.Context, from link.Caller, st *link.Stream) {
 	switch {
 	case st.Send(r) != nil || err != nil:
 	case q.Protocol == Protocol:
-		g.serve(ctx, from, st)
+		g.converse(ctx, from, st, &seen)
 	default:
 		g.serveOrder(ctx, from, st)
 	}
 }
 
-func (g *Guardian) reachBucket(ctx context.Context, office replication.Name) error {
+// reachBucket tries the store by reading an office's lease.
+func (g *Guardian) reachBucket(ctx context.Context, office replication.Name) (sighting, error) {
 	b, err := g.bucket()
-	if err == nil {
-		_, err = b.Size(ctx, folderName(office)+"/"+headsKey)
+	if err != nil {
+		return sighting{}, err
 	}
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return err
+	return (&bucketShelf{ctx: ctx, b: b, prefix: folderName(office) + "/"}).readLease()
 }
 
 // Jobs check streams when they are fetched, and delete files that never got to a store.
