@@ -86,7 +86,9 @@ func (b *batch) commit() {
 // it, or send it to another office.
 func (b *batch) publish() {
 	if len(b.all.writes) > 0 {
-		b.s.snapshots.renew(engineOf(b.s).db.NewTransaction(false), atom.Load(&b.s.held))
+		txn := engineOf(b.s).db.NewTransaction(false)
+		b.s.recent.note(txn.ReadTs(), b.all)
+		b.s.snapshots.renew(txn, atom.Load(&b.s.held))
 	}
 	b.s.live.note(b.all)
 	for _, f := range b.all.then {

@@ -47,19 +47,13 @@ func (s *Store) dump(ctx context.Context, w io.Writer, since uint64, all bool) (
 	}
 	out := bufio.NewWriter(w)
 	out.WriteString(dumpHead)
-	from := since
-	if all {
-		from = 0
+	known := false
+	if !all {
+		until, rows, known, err = s.dumpRecent(out, since)
 	}
-	until, err = eachSince(engineOf(s).db, from, func(item *badger.Item) error {
-		if !all || !item.IsDeletedOrExpired() {
-			rows++
-		}
-		if item.Version() <= since {
-			return ctx.Err()
-		}
-		return errors.Join(ctx.Err(), dumpRow(out, item))
-	})
+	if !known {
+		until, rows, err = s.dumpByScan(ctx, out, since, all)
+	}
 	if err == nil {
 		out.Write(binary.AppendUvarint(nil, 0))
 		out.WriteByte(dumpEnd)
@@ -69,6 +63,23 @@ func (s *Store) dump(ctx context.Context, w io.Writer, since uint64, all bool) (
 		return 0, 0, fmt.Errorf("dump store: %w", err)
 	}
 	return until, rows, nil
+}
+
+func (s *Store) dumpByScan(ctx context.Context, w *bufio.Writer, since uint64, all bool) (uint64, int, error) {
+	from, rows := since, 0
+	if all {
+		from = 0
+	}
+	until, err := eachSince(engineOf(s).db, from, func(item *badger.Item) error {
+		if !all || !item.IsDeletedOrExpired() {
+			rows++
+		}
+		if item.Version() <= since {
+			return ctx.Err()
+		}
+		return errors.Join(ctx.Err(), dumpRow(w, item))
+	})
+	return until, rows, err
 }
 
 // eachSince calls fn with every row that was written or deleted after a version, as of one snapshot, and returns the
@@ -107,14 +118,17 @@ func dumpRow(w *bufio.Writer, item *badger.Item) error {
 	if err != nil || dbfiles.Unreadable(item, v) {
 		return err
 	}
-	w.Write(binary.AppendUvarint(nil, uint64(len(item.Key()))))
-	w.Write(item.Key())
+	writeBytes(w, item.Key())
 	if item.IsDeletedOrExpired() {
 		return w.WriteByte(rowDeleted)
 	}
 	w.WriteByte(rowValue)
-	w.Write(binary.AppendUvarint(nil, uint64(len(v))))
-	_, err = w.Write(v)
+	return writeBytes(w, v)
+}
+
+func writeBytes(w *bufio.Writer, b []byte) error {
+	w.Write(binary.AppendUvarint(nil, uint64(len(b))))
+	_, err := w.Write(b)
 	return err
 }
 

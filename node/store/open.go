@@ -107,6 +107,7 @@ type Store struct {
 
 	depositsDue chan struct{}
 	work        atom.Pointer[workCounter] // nil before CountWork
+	recent      recentKeys
 
 	attemptsBusy sync.Mutex // one at a time writes the file
 	mu           sync.Mutex
@@ -210,7 +211,9 @@ func (s *Store) openDatabase(quick bool) error {
 			"else restore from the backup", dir, err)
 	}
 	e.db, e.last, e.merges = db, last, merges
-	s.snapshots.renew(db.NewTransaction(false), nil)
+	txn := db.NewTransaction(false)
+	s.recent.reset(txn.ReadTs())
+	s.snapshots.renew(txn, nil)
 	if !o.NoMerging {
 		merges.Start(db)
 	}

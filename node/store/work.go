@@ -19,9 +19,20 @@ type workCounter struct {
 }
 
 // CountWork keeps [WorkCounts] from here on. Work is all but housekeeping: see [Store.SetHousekeeping]. Notify is
-// called after a commit with other work than the access log, and must not block.
+// called after a commit with work that may not wait for the backup, and must not block.
 func CountWork(s *Store, notify func()) {
 	atom.Store(&s.work, &workCounter{run: rand.Text(), notify: notify})
+}
+
+// mayWait tells whether a row may reach the backup a minute late. Any table that is not named here may not.
+func mayWait(k key, place Place) bool {
+	switch table(k[0]) {
+	case tLook, tDraft, tDraftOwner, tDraftPart:
+		return true
+	case tBlob: // the row that names the file decides
+		return true
+	}
+	return place == BookPlace("ledger/draft-cases") || place == BookPlace("ledger/draft-ticks")
 }
 
 // countWork counts an update in its own transaction, if it has written work.
@@ -32,19 +43,18 @@ func countWork(s *Store, t *Tx) error {
 	}
 
 	worked := false
-	seen := map[Place]bool{}
+	housekeeping := map[Place]bool{}
 	for k := range t.own.writes {
 		place := placeOfKey(key(k))
-		if seen[place] {
-			continue
+		if _, asked := housekeeping[place]; !asked {
+			housekeeping[place] = s.isHousekeeping(place)
 		}
-		seen[place] = true
-		if s.isHousekeeping(place) {
+		if housekeeping[place] {
 			continue
 		}
 
 		worked = true
-		if table(k[0]) != tLook {
+		if !mayWait(key(k), place) {
 			t.then(func(*Store) { c.notify() })
 			break
 		}
@@ -55,6 +65,21 @@ func countWork(s *Store, t *Tx) error {
 
 	c.count++
 	return WorkCounts.Put(t, c.run, c.count)
+}
+
+// HasWorkAfter tells whether this run has stored work, also such as may wait, after the version of a [Store.Dump].
+func HasWorkAfter(s *Store, version uint64) (has bool) {
+	c := atom.Load(&s.work)
+	if c == nil {
+		return false
+	}
+
+	err := s.View(func(t *Tx) error {
+		item, err := txnOf(t).Get(nameKey(t, string(WorkCounts), c.run))
+		has = err == nil && item.Version() > version
+		return nil
+	})
+	return err == nil && has
 }
 
 // HasWorkOf tells whether a store has all the acknowledged work of another copy of it.
