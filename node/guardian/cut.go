@@ -1,7 +1,6 @@
 package guardian
 
 import (
-	"bufio"
 	"context"
 	"crypto/hkdf"
 	"crypto/rand"
@@ -136,7 +135,8 @@ type dumped struct {
 	bytes int64 // before compression
 }
 
-// write writes the compressed and sealed rows into the segment's file, durably.
+// write writes the compressed and sealed rows into the segment's file. It does not sync: a segment that a power cut
+// has damaged is cut again.
 func (s *Streamer) write(ctx context.Context, key seal.Key, seg *guardian.Segment, since uint64) (d dumped, _ error) {
 	room := uint64(store.Reserve) // as long as acts are stored, they are backed up
 	if since == 0 {
@@ -150,7 +150,7 @@ func (s *Streamer) write(ctx context.Context, key seal.Key, seg *guardian.Segmen
 		return d, disk.Full(err)
 	}
 	defer f.Close()
-	sum, out := sha256.New(), bufio.NewWriterSize(f, 64<<10)
+	sum := sha256.New()
 	plain, in := io.Pipe()
 	done := make(chan error, 1)
 	go func() {
@@ -165,13 +165,13 @@ func (s *Streamer) write(ctx context.Context, key seal.Key, seg *guardian.Segmen
 	_, sealErr := seal.NewCipher(key).Encrypt(plain, chunkSize, func(c []byte) error {
 		sum.Write(c)
 		seg.Size += int64(len(c))
-		_, err := out.Write(c)
+		_, err := f.Write(c)
 		return err
 	})
 	plain.CloseWithError(sealErr)
-	if err := errors.Join(sealErr, <-done, out.Flush(), disk.Sync(f)); err != nil {
+	if err := errors.Join(sealErr, <-done, f.Close()); err != nil {
 		return d, disk.Full(err)
 	}
 	seg.File = digest.Digest(sum.Sum(nil))
-	return d, disk.SyncDir(s.cfg.Dir)
+	return d, nil
 }

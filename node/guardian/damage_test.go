@@ -99,7 +99,7 @@ func TestALostMachineIsRestoredFromWhatIsWhole(t *testing.T) {
 }
 
 func TestDamagedFilesOfTheStreamerCostNothing(t *testing.T) {
-	dataKey := func(b []byte) { b[bytes.LastIndex(b, []byte{5, 0x58, 32})-1] ^= 1 } // it ends before field 5
+	dataKey := func(b []byte) { b[bytes.LastIndex(b, []byte{4, 0x58, 32})+3] ^= 1 } // field 4, of 32 bytes
 	for _, c := range []struct {
 		file   string
 		change func([]byte)

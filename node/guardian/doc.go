@@ -16,10 +16,11 @@
 //
 // # What it promises
 //
-// A segment is stored durably here before its first byte leaves. So after a crash the node goes on with the same
-// bytes. The next segment is cut when the guardian has confirmed this one.
+// A segment's signed record is stored durably here before its first byte leaves. So after a crash the node knows the
+// guardian's head as its own. The next segment is cut when the guardian has confirmed this one.
 //
-// Work leaves within about a second of its commit, and no commit waits for that.
+// An action leaves within about a second of its commit, and no commit waits for that. Drafts, the access log and what
+// the node writes by itself leave within a minute. A node with nothing to send calls its guardian every ten minutes.
 //
 // A folder that is behind its backup replays it at the start: see [Replayer]. If each has work that the other lacks,
 // or the guardian has lost something, a new stream begins, and the old one is kept.

@@ -75,6 +75,8 @@ type machine struct {
 	// kept is the guardian that it runs, whose clock is ahead by skew, a duration.
 	kept *keeping.Guardian
 	skew atomic.Int64
+	// stores are those that it serves.
+	stores *keeping.Stores
 }
 
 func (w *world) machine(name replication.Name) *machine {

@@ -245,14 +245,21 @@ func (w *world) server(name replication.Name, b keeping.Bucket) *machine {
 	m := w.machine(name)
 	_, err := m.keyFile().Take(w.key)
 	w.fatal(err)
-	stores := keeping.OpenStores(keeping.Config{
-		Dir: m.dir + "/kept", Link: m.link, Resolver: w.book, Key: m.keyFile(), Reserve: 1, Now: m.clock,
-		Serves: func(replication.Name) bool { return true },
-	}, func(replication.Name) (keeping.Bucket, error) { return b, nil })
-	m.kept, err = stores.Guardian("s3:main")
-	w.fatal(err)
+	m.serveStore(b)
 	w.servers = append(w.servers, name)
 	return m
+}
+
+// serveStore begins with nothing in memory.
+func (m *machine) serveStore(b keeping.Bucket) {
+	m.stores = keeping.OpenStores(keeping.Config{
+		Dir: m.dir + "/kept", Link: m.link, Resolver: m.w.book, Key: m.keyFile(), Reserve: 1, Now: m.clock,
+		Serves: func(replication.Name) bool { return true }, Self: m.name,
+	}, func(replication.Name) (keeping.Bucket, error) { return b, nil })
+
+	var err error
+	m.kept, err = m.stores.Guardian("s3:main")
+	m.w.fatal(err)
 }
 
 func TestAStoreDoesWhatAGuardianDoes(t *testing.T) {

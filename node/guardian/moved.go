@@ -27,6 +27,9 @@ func Moved(dir string, stopped time.Time) error {
 		for i, own := range st.Lineage.Left {
 			if old.Start != nil && own.Head.Stream == old.Head.Stream {
 				st.Lineage.Left[i].Head.Number += 2
+				if old.Next != nil { // its progress file may have been copied too early
+					st.Lineage.Left[i].Head.Number++
+				}
 			}
 		}
 	}

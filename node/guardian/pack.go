@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"io"
+	"sync"
 
 	"github.com/klauspost/compress/zstd"
 
@@ -20,13 +21,22 @@ const packedMark = "\x28\xb5\x2f\xfd"
 // packWindow is how far back the encoder looks for repeats, and what a reader holds in memory at most, in bytes.
 const packWindow = 1 << 20
 
+// encoders are used again, because one takes megabytes to make.
+var encoders sync.Pool
+
 // pack compresses what dump writes, and returns its plain size in bytes.
-func pack(w io.Writer, dump func(io.Writer) error) (int64, error) {
-	z, err := zstd.NewWriter(w,
-		zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(packWindow), zstd.WithLowerEncoderMem(true))
-	if err != nil {
-		return 0, err
+func pack(w io.Writer, dump func(io.Writer) error) (_ int64, err error) {
+	z, pooled := encoders.Get().(*zstd.Encoder)
+	if !pooled {
+		z, err = zstd.NewWriter(nil,
+			zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(packWindow), zstd.WithLowerEncoderMem(true))
+		if err != nil {
+			return 0, err
+		}
 	}
+	defer encoders.Put(z)
+
+	z.Reset(w)
 	plain := &counter{w: z}
 	if err := dump(plain); err != nil {
 		return 0, err

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"slices"
 	"time"
 
@@ -23,6 +24,18 @@ type offer struct {
 	rest   []blob.Entry // the small ones first
 }
 
+// confirmed are the recent files that the guardian of a stream has, with the time at which each was written. A round
+// lists the files of the last hour, and a bucket would be asked about each of them again.
+type confirmed struct {
+	stream  guardian.StreamID
+	written map[digest.Digest]time.Time
+}
+
+func (c confirmed) has(f blob.Entry) bool {
+	at, ok := c.written[f.Name]
+	return ok && at.Equal(f.Modified)
+}
+
 // files hands over the sealed files that were written since they were last, the small ones first. Once a week it
 // offers all: the guardian may have found some damaged. It does so too after the time has gone back.
 func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) error {
@@ -36,6 +49,11 @@ func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) er
 		if err != nil {
 			return err
 		}
+		for _, f := range part {
+			if o.listed.Sub(f.Modified) <= slack {
+				s.confirmed.written[f.Name] = f.Modified
+			}
+		}
 		if o.rest = o.rest[len(part):]; len(o.rest) > 0 {
 			err = yield()
 		}
@@ -44,7 +62,7 @@ func (s *Streamer) files(ctx context.Context, c *guardian.Session, st *state) er
 		}
 	}
 	st.Files, *o = o.listed.Unix(), offer{}
-	return st.save(s.cfg.Dir)
+	return st.saveProgress(s.cfg.Dir)
 }
 
 // renewOffer adds the files that were written since the offer was listed, or begins one.
@@ -58,11 +76,17 @@ func (s *Streamer) renewOffer(ctx context.Context, st *state) error {
 	if since = since.Add(-slack); all || since.After(now) {
 		since = time.Unix(0, 0)
 	}
+	if since.Unix() == 0 || s.confirmed.stream != st.Head.Stream || s.confirmed.written == nil {
+		s.confirmed = confirmed{st.Head.Stream, map[digest.Digest]time.Time{}}
+	}
+	maps.DeleteFunc(s.confirmed.written, func(_ digest.Digest, at time.Time) bool { return at.Before(since) })
+
 	list, err := s.cfg.Blobs.Since(ctx, since)
 	if err != nil {
 		s.offerAll.CompareAndSwap(false, all)
 		return err
 	}
+	list = slices.DeleteFunc(list, s.confirmed.has)
 	if goesOn {
 		list = append(list, o.rest...)
 	}

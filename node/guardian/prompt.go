@@ -5,17 +5,19 @@ import (
 	"time"
 
 	"motcua/node/internal/base/atom"
+	"motcua/node/store"
 )
 
-// Work starts a round at once. Housekeeping waits for the round of each minute, so an idle node sends no more.
+// An action starts a round at once. Drafts, the access log and housekeeping wait for the round of each minute.
 const (
+	gatherTime = time.Second / 4  // for the writes that follow an action, which then share its segment
 	roundRest  = time.Second      // between two rounds that work starts
 	failedRest = 15 * time.Second // after a failed round, in which work starts none
 	fileTurn   = 5 * time.Second  // that files have before work breaks them off; what is under way is sent again
 	flushTime  = 2 * time.Second  // for the last round before a stop
 )
 
-// Worked tells the streamer that work was committed. It never blocks.
+// Worked tells the streamer that an action was committed. It never blocks.
 func (s *Streamer) Worked() {
 	s.worked.Add(1)
 	s.unsent.Store(true)
@@ -33,8 +35,12 @@ func (s *Streamer) Online() {
 
 // Flush sends the last work of a node that stops, unless the last round has failed. The jobs must have ended.
 func (s *Streamer) Flush(ctx context.Context) error {
-	if !s.unsent.Load() || atom.Load(&s.failed) != nil || s.Status().Segments == 0 {
+	if atom.Load(&s.failed) != nil || s.Status().Segments == 0 {
 		return nil
+	}
+	st, err := s.loadState()
+	if err != nil || !s.unsent.Load() && !store.HasWorkAfter(s.cfg.Store, st.Until) {
+		return err
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, flushTime)

@@ -110,7 +110,12 @@ func (s *Streamer) CheckPaper(ctx context.Context, f guardian.File) error {
 	if err == nil && digest.Digest(sum.Sum(nil)) != f.Name {
 		err = fmt.Errorf("file %s %w", f.Name.Short(), errAltered)
 	}
-	return blame(err)
+
+	err = blame(err)
+	if errors.Is(err, ErrBroken) {
+		s.offerAll.Store(true)
+	}
+	return err
 }
 
 // BeginAnew has the next round begin another stream, with the whole store, and offer all papers again.

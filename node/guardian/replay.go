@@ -127,6 +127,7 @@ func (s *Streamer) Compare(ctx context.Context) error {
 	}
 	defer s.leave()
 
+	s.met = time.Time{} // the guardian may have changed too
 	err := s.compare(ctx)
 	if err != nil && ctx.Err() == nil { // the first question may only find the connection dead
 		err = s.compare(ctx)

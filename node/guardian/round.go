@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"motcua/replication/guardian"
 )
@@ -50,6 +51,8 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 		return err
 	}
 
+	s.met = time.Time{}
+	saved := st.sum()
 	c, heads, err := s.meet(ctx, st)
 	if err != nil {
 		return err
@@ -58,6 +61,11 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 
 	if err := s.agree(c, st, heads); err != nil {
 		return err
+	}
+	if st.sum() != saved {
+		if err := st.save(s.cfg.Dir); err != nil {
+			return err
+		}
 	}
 	s.spare(ctx, st, heads)
 	if err := s.push(c, st); err != nil {
@@ -74,13 +82,23 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 	}
 
 	s.sent.Store(worked)
-	return s.files(ctx, c, st)
+	if err := s.files(ctx, c, st); err != nil {
+		return err
+	}
+	s.met = s.cfg.Now()
+	return nil
+}
+
+// goesOn tells whether the stream of a state may get further segments, after so many rewrites of the store.
+func (s *Streamer) goesOn(st state, rewrites uint64) bool {
+	_, sealing, known := s.cfg.Key.Now()
+	sameKeys := known && st.Recovery == sealing.ID() && st.Signer == s.cfg.Ring.Now().Sign.Public().ID()
+	return sameKeys && st.Start != nil && st.Head.Number < compactAt && st.Rewrites == rewrites
 }
 
 // agree makes sure that the guardian's stream is ours, as far as we know it; otherwise another begins.
 func (s *Streamer) agree(c *guardian.Session, st *state, heads []guardian.Head) error {
-	_, sealing, ok := s.cfg.Key.Now()
-	if !ok {
+	if _, _, known := s.cfg.Key.Now(); !known {
 		return ErrNoKey
 	}
 	done, err := s.rewrites()
@@ -94,8 +112,7 @@ func (s *Streamer) agree(c *guardian.Session, st *state, heads []guardian.Head) 
 		st.Rewrites, st.Next = done, nil
 	}
 
-	if !s.anew.Swap(false) && st.Start != nil && st.Head.Number < compactAt && st.Rewrites == done &&
-		st.Recovery == sealing.ID() && st.Signer == s.cfg.Ring.Now().Sign.Public().ID() {
+	if !s.anew.Swap(false) && s.goesOn(*st, done) {
 		switch {
 		case i >= 0 && heads[i].ID == st.Head.ID:
 			return nil
@@ -138,12 +155,10 @@ func (s *Streamer) push(c *guardian.Session, st *state) error {
 }
 
 func (s *Streamer) advance(st *state) error {
-	v, err := guardian.ReadSegment(*st.Next)
-	if err != nil {
+	if err := st.confirmNext(); err != nil {
 		return err
 	}
-	st.Head, st.Until, st.Next = v.After(st.Next.ID()), st.NextTo, nil
-	if err := st.save(s.cfg.Dir); err != nil {
+	if err := st.saveProgress(s.cfg.Dir); err != nil {
 		return err
 	}
 	s.note(*st, nil) // the files that follow may take long

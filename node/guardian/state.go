@@ -91,7 +91,8 @@ func (s *Streamer) loadState() (st state, err error) {
 	if st.Lineage == nil {
 		st.Lineage = &lineage{Base: st.newest()}
 	}
-	return st, nil
+	err = st.loadProgress(s.cfg.Dir)
+	return st, err
 }
 
 func (s state) sum() digest.Digest {

@@ -24,7 +24,7 @@ import (
 
 // The measures of streaming.
 const (
-	every   = time.Minute      // between two rounds without work
+	every   = time.Minute      // for which drafts and housekeeping may wait
 	longest = 10 * time.Minute // between attempts, where the guardian is out of reach
 	slack   = time.Hour        // sealed files are looked at again for so long: the clock may have stepped
 	reserve = 1 << 30          // bytes of the disk that the first segment of a stream, the whole store, needs
@@ -104,7 +104,11 @@ type Streamer struct {
 	settled  job.Signal   // the same, or another guardian is wanted
 	changed  job.Signal   // the guardians have changed, or work waits
 	measured time.Time    // when a round last asked for the guardian's room
-	offer    offer        // guarded by visiting
+
+	// These are guarded by visiting.
+	offer     offer
+	confirmed confirmed
+	met       time.Time // when the last round ended, by Config.Now; zero if it failed
 
 	worked atomic.Uint64           // commits with work since the start
 	sent   atomic.Uint64           // how many of them the guardian has confirmed
@@ -160,15 +164,26 @@ func New(cfg Config) (*Streamer, error) {
 // when these change.
 func (s *Streamer) Jobs() []job.Job {
 	changed, wait := &s.changed, firstWait+rand.N(firstWait)
-	var asked time.Time
+	var asked, due time.Time
 	stream := func(ctx context.Context) (time.Duration, error) {
 		if _, _, known := s.cfg.Key.Now(); !known || time.Since(asked) >= keyEvery {
 			asked = time.Now()
 			s.askAround(ctx)
 		}
 
+		woken := time.Now().Before(due)
+		select {
+		case <-changed.Sent(): // what came during the pause before this pass is a part of it
+			woken = true
+		default:
+		}
+
+		var err error
 		worked := s.unsent.Swap(false)
-		err := s.Round(ctx)
+		if woken || worked || !s.skipRound(ctx) {
+			err = s.Round(ctx)
+		}
+
 		switch {
 		case err == nil:
 			atom.Store(&s.failed, nil)
@@ -182,12 +197,13 @@ func (s *Streamer) Jobs() []job.Job {
 			atom.Store(&s.failed, new(time.Now()))
 			wait = job.Backoff{First: firstWait, Max: longest}.Next(wait)
 		}
+		due = time.Now().Add(wait)
 		return wait, err
 	}
 	return []job.Job{
 		{
 			Name: "backup/stream", Start: s.compare, Delay: wait, Step: stream, Wake: changed.Sent, Rest: roundRest,
-			Quiet: true,
+			Gather: gatherTime, Quiet: true,
 		},
 		s.forgetJob(), s.offerKey(changed), s.moveJob(),
 	}

@@ -12,6 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/crypto/disk"
 	"motcua/crypto/recovery"
 	"motcua/crypto/testdata/testenv"
@@ -19,6 +20,7 @@ import (
 	"motcua/directory"
 	dirserver "motcua/directory/server"
 	"motcua/node/ledger"
+	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/update"
 	"motcua/replication/replicationtest"
@@ -212,6 +214,26 @@ func TestHousekeepingStartsNoRound(t *testing.T) {
 		time.Sleep(30 * time.Second)
 		if after := m.node.backup.Status().Segments; after != before {
 			t.Errorf("segments = %d, want still %d", after, before)
+		}
+	})
+}
+
+func TestADraftWithADocumentStartsNoRound(t *testing.T) {
+	withOldImage(t, func(t *testing.T, m *machine, _ string) {
+		before := m.node.backup.Status().Segments
+		m.w.must(m.node.store.Update(t.Context(), func(tx *store.Tx) error {
+			d := ledger.Draft{Version: 1, Code: "ABC", Case: map[string]string{"a": "1"}, Ticks: []string{"b"}}
+			err := ledger.PutDraft(tx, premises.Citizen{}, "draft", d, time.Now())
+			return errors.Join(err, tx.HoldBlob(digest.Of(nil), ledger.DraftOwner("draft")))
+		}))
+
+		time.Sleep(30 * time.Second)
+		if after := m.node.backup.Status().Segments; after != before {
+			t.Errorf("segments = %d, want still %d", after, before)
+		}
+		time.Sleep(30 * time.Second)
+		if after := m.node.backup.Status().Segments; after != before+1 {
+			t.Errorf("after a minute, segments = %d, want %d", after, before+1)
 		}
 	})
 }
