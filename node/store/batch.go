@@ -87,8 +87,11 @@ func (b *batch) commit() {
 func (b *batch) publish() {
 	if len(b.all.writes) > 0 {
 		txn := engineOf(b.s).db.NewTransaction(false)
-		b.s.recent.note(txn.ReadTs(), b.all)
-		b.s.snapshots.renew(txn, atom.Load(&b.s.held))
+		held := atom.Load(&b.s.held)
+		if held == nil { // otherwise the next commit has these writes
+			b.s.recent.note(txn.ReadTs(), b.all)
+		}
+		b.s.snapshots.renew(txn, held)
 	}
 	b.s.live.note(b.all)
 	for _, f := range b.all.then {

@@ -34,7 +34,7 @@ func (r *recentKeys) reset(version uint64) {
 	r.base, r.commits, r.keys = version, nil, 0
 }
 
-// note remembers a commit. If another was not noted, or a full disk has held this one back, it forgets all.
+// note remembers a commit. If another was not noted, it forgets all.
 func (r *recentKeys) note(version uint64, l *layer) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
