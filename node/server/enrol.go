@@ -78,7 +78,7 @@ func Enrol(ctx context.Context, e Enrolment) error {
 		return fmt.Errorf("enrol: %w", err)
 	}
 	defer l.Close()
-	keep := func(w client.Welcome) error { return keepEdition(e.Dir, w) }
+	keep := editionKeeper(e.Dir)
 	welcome, err := client.Enrol(ctx, l, e.Token, client.Applicant{
 		Identity: id, Addr: e.Addr, Portal: e.Portal, Keep: keep,
 	})
@@ -98,16 +98,21 @@ func Enrol(ctx context.Context, e Enrolment) error {
 	return nil
 }
 
-// keepEdition takes the edition that the directory gave into the folder's replica.
-func keepEdition(dir string, w client.Welcome) error {
-	r, err := replica.Open(filepath.Join(dir, replicaFolder), w.Genesis)
-	if err == nil {
-		err = r.Install(w.Edition)
+// editionKeeper returns a function that takes the editions which the directory gives into the folder's replica.
+func editionKeeper(dir string) func(client.Welcome) error {
+	var r *replica.Replica // stays open, so that no edition is decoded again
+	return func(w client.Welcome) (err error) {
+		if r == nil {
+			r, err = replica.Open(filepath.Join(dir, replicaFolder), w.Genesis)
+		}
+		if err == nil {
+			err = r.Install(w.Edition)
+		}
+		if err != nil && !errors.Is(err, edition.ErrOld) { // kept before
+			return fmt.Errorf("keep what the directory gave: %w", err)
+		}
+		return nil
 	}
-	if err != nil && !errors.Is(err, edition.ErrOld) { // kept before
-		return fmt.Errorf("keep what the directory gave: %w", err)
-	}
-	return nil
 }
 
 // keep stores the enrolment, durably.
