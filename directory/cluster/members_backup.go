@@ -52,14 +52,15 @@ func (c *Cluster) Backup(officesKey *record.Record, size func(int64), to io.Writ
 	if err != nil {
 		return err
 	}
-	f, n, index, err := c.places.writeOut()
+	packed, err := c.places.pack()
 	if err != nil {
-		return err
+		return fmt.Errorf("compress the tables: %w", err)
 	}
-	defer f.Close()
+	defer packed.Close()
+
 	h := BackupHead{
-		Version: 1, Genesis: genesis, Index: index, Created: c.cfg.Now().UnixMilli(), Program: c.cfg.Version,
-		Size: uint64(n),
+		Version: 1, Genesis: genesis, Index: packed.index, Created: c.cfg.Now().UnixMilli(), Program: c.cfg.Version,
+		Size: packed.plainSize,
 	}
 	h.OfficesKey = officesKey
 	err = c.local(func(r state.Reader, _ uint64) error {
@@ -78,12 +79,7 @@ func (c *Cluster) Backup(officesKey *record.Record, size func(int64), to io.Writ
 	if err != nil {
 		return err
 	}
-	packed, err := c.places.pack(f)
-	if err != nil {
-		return fmt.Errorf("compress the tables: %w", err)
-	}
-	defer packed.Close()
-	label := vault.Label{Size: int64(len(head)) + packed.size, Rows: f.rows, Edition: h.Edition}
+	label := vault.Label{Size: int64(len(head)) + packed.size, Rows: packed.rows, Edition: h.Edition}
 	return vault.SealBackup(to, c.cfg.Genesis.Recovery, label, io.MultiReader(bytes.NewReader(head), packed), size)
 }
 

@@ -16,21 +16,42 @@ const packedMagic = "motcua directory backup 3\n"
 // packWindow is how far back a repeat may lie, in bytes. It bounds the memory of both sides.
 const packWindow = 8 << 20
 
-// pack compresses tables into another temporary file, which is ready to be read.
-func (s *places) pack(tables io.Reader) (*tableFile, error) {
-	f, err := createTableFile(s.dir, s.key)
-	if err != nil {
-		return nil, disk.Full(err)
+// packedTables is a temporary file with the compressed tables, ready to be read.
+type packedTables struct {
+	*tableFile
+	index, rows uint64
+	plainSize   uint64 // bytes before compression
+}
+
+// pack compresses the tables as they are. Only the result goes to disk: the plain tables are some twenty times as
+// large. It fails where the disk has lost rows.
+func (s *places) pack() (p packedTables, err error) {
+	if p.tableFile, err = createTableFile(s.dir, s.key); err != nil {
+		return p, disk.Full(err)
 	}
-	w, err := zstd.NewWriter(f, zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(packWindow))
+
+	w, err := zstd.NewWriter(p.tableFile, zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(packWindow))
 	if err == nil {
-		_, err = io.Copy(w, tables)
-		err = errors.Join(err, w.Close(), f.rewind())
+		plain := &countingWriter{to: w}
+		p.index, p.rows, err = s.writeTables(plain)
+		p.plainSize = plain.size
+		err = errors.Join(err, w.Close(), p.rewind())
 	}
 	if err != nil {
-		return nil, errors.Join(disk.Full(err), f.Close())
+		return p, errors.Join(disk.Full(err), p.Close())
 	}
-	return f, nil
+	return p, nil
+}
+
+type countingWriter struct {
+	to   io.Writer
+	size uint64
+}
+
+func (w *countingWriter) Write(b []byte) (int, error) {
+	n, err := w.to.Write(b)
+	w.size += uint64(n)
+	return n, err
 }
 
 // unpack undoes pack. It gives at most one byte more than the tables are said to have, so that a surplus is noticed.

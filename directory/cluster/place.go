@@ -177,18 +177,26 @@ func (s *places) writeOut() (f *tableFile, size int64, stands uint64, err error)
 	if f, err = createTableFile(s.dir, s.key); err != nil {
 		return nil, 0, 0, disk.Full(err)
 	}
-	err = s.tables.Read(func(r state.Reader, index uint64) (err error) {
-		stands = index
-		f.rows, err = tables.WriteSnapshot(f, r, index)
-		return err
-	})
-	if err == nil {
-		err = errors.Join(f.rewind(), s.tables.Audit())
+	if stands, _, err = s.writeTables(f); err == nil {
+		err = f.rewind()
 	}
 	if err != nil {
 		return nil, 0, 0, errors.Join(fmt.Errorf("write out the tables: %w", disk.Full(err)), f.Close())
 	}
 	return f, f.size, stands, nil
+}
+
+// writeTables writes all rows, and audits them. It returns where they stand, and their number.
+func (s *places) writeTables(to io.Writer) (stands, rows uint64, err error) {
+	err = s.tables.Read(func(r state.Reader, index uint64) (err error) {
+		stands = index
+		rows, err = tables.WriteSnapshot(to, r, index)
+		return err
+	})
+	if err != nil {
+		return 0, 0, err
+	}
+	return stands, rows, s.tables.Audit()
 }
 
 // keep makes a place the newest, and removes what it replaces; keeping is held.

@@ -17,7 +17,6 @@ type tableFile struct {
 	key       vault.Key
 	w         io.WriteCloser // nil once it is written
 	size      int64          // of the plain bytes that were written
-	rows      uint64         // set by places.writeOut
 	temporary bool           // Close removes it
 }
 
