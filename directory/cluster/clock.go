@@ -42,7 +42,7 @@ func (ld *leadership) entryTime(ctx context.Context) (int64, error) {
 		return now.UnixMilli(), nil
 	case 2*differ > len(ld.roster.electors()):
 		ld.log.Error("this server's clock differs from the others', so it cannot lead: correct the clock")
-		ld.awake().LeadershipTransfer() // to another; should it fail, this server is asked again
+		ld.raft.LeadershipTransfer() // to another; should it fail, this server is asked again
 	}
 	return 0, errNotLeader
 }

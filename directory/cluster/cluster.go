@@ -49,11 +49,8 @@ type Config struct {
 	files types.VFS // of the log; the disk's but in tests
 }
 
-// The times of Raft, tuned so that a killed leader is replaced in about 0.4 s and a loaded machine does not lose its
-// leadership for nothing.
+// The bounds of Raft's requests.
 const (
-	heartbeat  = 250 * time.Millisecond
-	lease      = 200 * time.Millisecond
 	rpcTimeout = 2 * time.Second
 	maxPool    = 8
 	maxAppend  = raftlog.MaxBatch
@@ -155,7 +152,7 @@ func (c *Cluster) open() (err error) {
 	if err != nil {
 		return err
 	}
-	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk, doze: &doze{setHeartbeat: c.setHeartbeat},
+	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk, followers: &c.followers,
 		takeSnapshot: func() { c.raft.Snapshot() },
 		NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 			Stream: c.layer, MaxPool: maxPool, MaxRPCsInFlight: maxInFlight, Timeout: rpcTimeout, Logger: hlog,
@@ -170,6 +167,7 @@ func (c *Cluster) open() (err error) {
 		return err
 	}
 	c.cfg.Link.Handle(membersProtocol, link.Anyone, c.contacts.answerTell)
+	c.cfg.Link.Handle(patientRaftProtocol, link.Known, c.layer.serve)
 	c.cfg.Link.Handle(raftProtocol, link.Known, c.layer.serve)
 	if c.raft, err = raft.NewRaft(conf, c.m, cache, c.wal, c.places, c.trans); err != nil {
 		return err
@@ -179,9 +177,9 @@ func (c *Cluster) open() (err error) {
 	}
 	c.cfg.Link.Handle(askProtocol, link.Known, c.answer)
 	c.cfg.Link.Handle(sessionProtocol, link.Known, c.leadership.serveSession)
-	go c.forwarder.watchLeader()
+	go c.forwarder.watchLeader(c.forwarder.observeLeader())
 	c.proposing.Go(c.leadership.proposer.run)
-	go c.watchSilence()
+	c.work.Go((&watch{member: c.member, news: &c.forwarder.news}).run)
 	close(c.contacts.started)
 	c.work.Go(func() { c.contacts.passGate(mine) })
 	c.work.Go(c.tend)
@@ -195,7 +193,7 @@ func (c *Cluster) raftConfig() *raft.Config {
 	}
 	conf := raft.DefaultConfig()
 	conf.LocalID = raft.ServerID(c.cfg.Self)
-	conf.HeartbeatTimeout, conf.ElectionTimeout, conf.LeaderLeaseTimeout = heartbeat, heartbeat+1, lease // see lookNow
+	conf.HeartbeatTimeout, conf.ElectionTimeout, conf.LeaderLeaseTimeout = slowPatience, slowPatience, slowPatience // see watch
 	conf.MaxAppendEntries, conf.BatchApplyCh = maxAppend, true
 	conf.SnapshotThreshold, conf.TrailingLogs, conf.SnapshotInterval = every, every/2, time.Minute
 	conf.NoLegacyTelemetry = true

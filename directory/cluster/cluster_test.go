@@ -38,6 +38,7 @@ type province struct {
 	ahead   sync.Map            // by name: how far a server's clock is ahead, time.Duration
 
 	syncFirst bool
+	machines  map[string]*machine // nil: TCP does not pass, and no process can be frozen
 }
 
 type server struct {
@@ -106,9 +107,13 @@ func (p *province) start(name string) *server {
 
 func (p *province) open(name string) (*server, error) {
 	p.t.Helper()
-	l, err := link.New(link.Config{
+	sockets := link.Config{
 		Name: replication.Name(name), Identity: p.ids[name], Resolver: p.book, Conn: p.net.Listen(p.addrs[name]),
-	})
+	}
+	if p.machines != nil {
+		p.machines[name] = newMachine(p.net, p.addrs[name], &sockets)
+	}
+	l, err := link.New(sockets)
 	if err != nil {
 		p.t.Fatal(err)
 	}

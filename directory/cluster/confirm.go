@@ -112,7 +112,7 @@ func (f *confirmer) heard(ctx context.Context, term uint64) bool {
 	ask := func(n int) {
 		for ; asked < min(n, len(others)); asked++ {
 			open++
-			go func(s raft.Server) { answers <- ballot{s.ID, f.heartbeat(s, term)} }(others[asked])
+			go func(s raft.Server) { answers <- ballot{s.ID, f.confirmAt(s, term)} }(others[asked])
 		}
 	}
 	ask(missing)
@@ -149,27 +149,16 @@ const hurry = 20 * time.Millisecond
 // voters are the other servers that vote, those who answered the last question first, and how many of them make a
 // majority with this one.
 func (f *confirmer) voters() (others []raft.Server, missing int) {
-	all, self := 0, 0
-	for _, s := range f.raft.GetConfiguration().Configuration().Servers {
-		switch {
-		case s.Suffrage != raft.Voter:
-			continue
-		case s.ID == raft.ServerID(f.cfg.Self):
-			self = 1
-		default:
-			others = append(others, s)
-		}
-		all++
-	}
+	others, missing = f.otherVoters()
 	slices.SortStableFunc(others, func(a, b raft.Server) int {
 		return slices.Index(f.quick, b.ID) - slices.Index(f.quick, a.ID)
 	})
 	f.quick = nil
-	return others, all/2 + 1 - self
+	return others, missing
 }
 
-// heartbeat tells one server that this one leads in a term, and whether it agrees.
-func (f *confirmer) heartbeat(to raft.Server, term uint64) bool {
+// confirmAt sends one server a heartbeat, unless too many are under way, and returns whether it agrees.
+func (f *confirmer) confirmAt(to raft.Server, term uint64) bool {
 	n, _ := f.under.LoadOrStore(to.ID, new(atomic.Int32))
 	under := n.(*atomic.Int32)
 	if under.Add(1) > maxHeartbeats {
@@ -177,11 +166,5 @@ func (f *confirmer) heartbeat(to raft.Server, term uint64) bool {
 		return false
 	}
 	defer under.Add(-1)
-	self := []byte(f.cfg.Self)
-	req := &raft.AppendEntriesRequest{
-		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: self, Addr: self}, Term: term,
-	}
-	var r raft.AppendEntriesResponse
-	err := f.trans.AppendEntries(to.ID, to.Address, req, &r)
-	return err == nil && r.Success && r.Term == term
+	return f.heartbeat(to, term)
 }

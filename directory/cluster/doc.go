@@ -24,7 +24,14 @@
 //	healer       fetches lost tables, and sends its own
 //	leadership   as leader: has changes decided and confirms reads
 //	forwarder    brings changes and reads to the leader
+//	watch        gives a silent leader up, and starts elections
 //	reconciler   as leader: adds and removes servers
+//
+// # Elections
+//
+// A server that is silent for 0.75 s is given up, unless its machine still accepts a TCP connection at its port. Then
+// the process is only slow, and is waited for up to ten seconds. So starved servers keep their leader, and a dead one
+// is replaced in about a second. No read or write relies on these times for its correctness.
 //
 // # On disk
 //

@@ -56,14 +56,19 @@ func (f *forwarder) askPeer(ctx context.Context, name string, a ask, moved <-cha
 	return s.ask(ctx, a, moved)
 }
 
-// watchLeader tells whoever waits when the leader changes, and leaves the sessions with those that lead no more.
-func (f *forwarder) watchLeader() {
+// observeLeader has Raft report each change of the leader from this moment on.
+func (f *forwarder) observeLeader() (*raft.Observer, <-chan raft.Observation) {
 	seen := make(chan raft.Observation, 1) // more than one at a time says no more
 	o := raft.NewObserver(seen, false, func(o *raft.Observation) bool {
 		_, ok := o.Data.(raft.LeaderObservation)
 		return ok
 	})
 	f.raft.RegisterObserver(o)
+	return o, seen
+}
+
+// watchLeader tells whoever waits when the leader changes, and leaves the sessions with those that lead no more.
+func (f *forwarder) watchLeader(o *raft.Observer, seen <-chan raft.Observation) {
 	defer f.raft.DeregisterObserver(o)
 	for {
 		select {
@@ -79,9 +84,9 @@ func (f *forwarder) watchLeader() {
 	}
 }
 
-// ask finds the leader and asks it, again and again.
+// ask finds the leader and asks it, again and again: at once when the leader changes, and else ever less often.
 func (f *forwarder) ask(ctx context.Context, op string, a ask) (reply, error) {
-	for {
+	for pause := retryPause; ; pause = min(2*pause, longestRetryPause) {
 		if err := f.Err(); err != nil {
 			return reply{}, directory.Errorf(op, directory.Internal, "%v", err)
 		}
@@ -95,7 +100,7 @@ func (f *forwarder) ask(ctx context.Context, op string, a ask) (reply, error) {
 		}
 		select {
 		case <-moved:
-		case <-time.After(retryPause):
+		case <-time.After(pause):
 		case <-f.ctx.Done():
 			return reply{}, ErrClosed
 		case <-ctx.Done():

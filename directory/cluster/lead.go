@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -21,6 +22,8 @@ type leadership struct {
 	proposer  *proposer
 	// clockGood is when this server's clock was last found to agree with a majority's.
 	clockGood atomic.Pointer[time.Time]
+	// undecided maps the id of each request that is being decided to its *sharedDecision.
+	undecided sync.Map
 }
 
 // lead does as leader what was asked. The error is errNotLeader when this server is not, or may no longer be.
@@ -47,12 +50,38 @@ func (ld *leadership) lead(ctx context.Context, a ask) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	response, err := ld.proposer.propose(ctx, entry)
+	response, err := ld.proposeOnce(ctx, a.Request, entry)
 	if err != nil {
 		return reply{}, err
 	}
 	r, err := resultOf(response)
 	return reply{Result: r}, err
+}
+
+// sharedDecision is the outcome of an entry, for all who ask for the same request.
+type sharedDecision struct {
+	done chan struct{}
+	decided
+}
+
+// proposeOnce has an entry decided, unless its request is being decided already. A node asks several servers when the
+// directory is slow, and each copy would make it slower. The tables give a copy the answer of the first anyway.
+func (ld *leadership) proposeOnce(ctx context.Context, id command.RequestID, entry []byte) (any, error) {
+	mine := &sharedDecision{done: make(chan struct{})}
+	if v, isCopy := ld.undecided.LoadOrStore(id, mine); isCopy {
+		first := v.(*sharedDecision)
+		select {
+		case <-first.done:
+			return first.response, first.err
+		case <-ctx.Done():
+			return nil, errNotLeader
+		}
+	}
+
+	mine.response, mine.err = ld.proposer.propose(ctx, entry)
+	ld.undecided.Delete(id)
+	close(mine.done)
+	return mine.response, mine.err
 }
 
 // mayEnter keeps out of the log what this server cannot read, which would stop every server, and what is malformed.

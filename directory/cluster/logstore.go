@@ -15,7 +15,7 @@ import (
 )
 
 // diskPatience is how long a write of the log may take before this server is no leader to rely on.
-const diskPatience = 2 * time.Second
+const diskPatience = 5 * time.Second
 
 // maxBehind is how many bytes of a leader's entries may wait for its disk; more wait to be taken.
 const maxBehind = 8 << 20

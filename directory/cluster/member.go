@@ -3,9 +3,7 @@ package cluster
 import (
 	"context"
 	"log/slog"
-	"math/rand/v2"
 	"sync"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -25,6 +23,8 @@ type member struct {
 	trans   transport
 	ctx     context.Context // ends with Close
 	work    sync.WaitGroup  // Close waits for it
+
+	followers followerTable
 }
 
 // Leader returns the name of the leader, "" if none is known, and whether it is this server.
@@ -94,50 +94,19 @@ func (m *member) askMember(ctx context.Context, name string, a ask) (r reply, er
 	return r, err
 }
 
-// silenceSpread keeps the followers from noticing a silent leader in the same moment: each would vote for itself.
-const silenceSpread = 80 * time.Millisecond
-
-// watchSilence has Raft look at the silence of the leader when it has lasted for the time of a heartbeat. By itself it
-// looks at intervals of one to two such times, and finds a dead leader only after up to three.
-func (m *member) watchSilence() {
-	patience := heartbeat + rand.N(silenceSpread)
-	for {
-		wait := patience
-		name, self := m.Leader()
-		m.trans.doze.look(self)
-		if name != "" && !self && m.raft.State() == raft.Follower {
-			silence := time.Since(m.raft.LastContact())
-			if wait -= silence; wait <= 0 {
-				m.lookNow()
-				patience = heartbeat + rand.N(silenceSpread)
-				wait = patience
-			}
+// otherVoters returns the other servers that vote, and how many of them make a majority with this one.
+func (m *member) otherVoters() (others []raft.Server, missing int) {
+	all, self := 0, 0
+	for _, s := range m.raft.GetConfiguration().Configuration().Servers {
+		switch {
+		case s.Suffrage != raft.Voter:
+			continue
+		case s.ID == raft.ServerID(m.cfg.Self):
+			self = 1
+		default:
+			others = append(others, s)
 		}
-		select {
-		case <-time.After(wait):
-		case <-m.ctx.Done():
-			return
-		}
+		all++
 	}
-}
-
-// lookNow wakes Raft: it looks again whenever the time of a heartbeat is made shorter.
-func (m *member) lookNow() {
-	m.setHeartbeat(heartbeat + 1)
-	m.setHeartbeat(heartbeat)
-}
-
-// awake wakes the leader and returns Raft, for a transfer of leadership. A transfer that fails holds up all changes
-// for ElectionTimeout, which is long while the leader dozes.
-func (m *member) awake() *raft.Raft {
-	m.trans.doze.wake(dozeAfter)
-	return m.raft
-}
-
-func (m *member) setHeartbeat(t time.Duration) {
-	r := m.raft.ReloadableConfig()
-	r.HeartbeatTimeout, r.ElectionTimeout = t, max(t, heartbeat+1)
-	if err := m.raft.ReloadConfig(r); err != nil {
-		m.log.Error("raft's heartbeat could not be changed", "err", err)
-	}
+	return others, all/2 + 1 - self
 }

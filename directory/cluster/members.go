@@ -13,8 +13,9 @@ import (
 
 // The times of looking after the members.
 const (
-	tellEvery   = 500 * time.Millisecond // what has not changed is told every third time
-	aliveFor    = 7 * tellEvery          // since a server was last heard of
+	tellEvery   = 500 * time.Millisecond
+	retellAfter = 3 * tellEvery // since a server was last heard of, though nothing has changed
+	aliveFor    = 7 * tellEvery // since a server was last heard of
 	caughtUpAgo = 2 * time.Second
 	changeTime  = 5 * time.Second
 )
@@ -31,10 +32,9 @@ func (c *Cluster) tend() {
 	var last tell
 	for round := 0; ; round++ {
 		c.contacts.witness.note(c.committed(), time.Now())
-		if mine := c.contacts.report(); mine != last || mine.Starting || round%3 == 0 {
-			c.contacts.tellAll(mine)
-			last = mine
-		}
+		mine := c.contacts.report()
+		c.contacts.tellAll(mine, mine != last || mine.Starting)
+		last = mine
 		if round%2 == 1 {
 			c.contacts.witness.know(c.roster.founding())
 			if err := c.contacts.witness.save(); err != nil {
@@ -109,14 +109,14 @@ func (c *contacts) transfer(to string) error {
 	var err error
 	switch {
 	case to == "":
-		err = c.awake().LeadershipTransfer().Error()
+		err = c.raft.LeadershipTransfer().Error()
 	case !slices.ContainsFunc(c.roster.electors(), func(m directory.Member) bool { return m.Name == to }):
 		return directory.Errorf("transfer leadership", directory.NotFound, "%s is none of the voting servers", to)
 	case !c.ready(to):
 		return directory.Errorf("transfer leadership", directory.Conflict,
 			"%s does not answer or is behind: look at motcua directory status", to)
 	default:
-		err = c.awake().LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
+		err = c.raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
 	}
 	if errors.Is(err, raft.ErrNotLeader) {
 		return directory.Errorf("transfer leadership", directory.NoLeader, "the leader changed meanwhile: try again")

@@ -95,11 +95,13 @@ func (c *contacts) report() tell {
 	}
 }
 
-// tellAll tells every other server, each in its own time: one that is away does not hold up the rest.
-func (c *contacts) tellAll(mine tell) {
+// tellAll tells every other server, each in its own time: one that is away does not hold up the rest. An exchange
+// informs both sides, so without news it leaves out those that were heard of lately.
+func (c *contacts) tellAll(mine tell, isNews bool) {
 	for _, s := range c.roster.servers() {
 		name := s.Member.Name
-		if name == c.cfg.Self || !c.busy.take(name) {
+		due := isNews || time.Since(c.witness.seen(name).At) >= retellAfter
+		if name == c.cfg.Self || !due || !c.busy.take(name) {
 			continue
 		}
 		c.work.Go(func() {

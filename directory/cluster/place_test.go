@@ -277,7 +277,6 @@ func TestALeaderRenewsASnapshotThatIsRefusedAsOutdated(t *testing.T) {
 		renewed := false
 		leader := transport{
 			NetworkTransport: listen(),
-			doze:             &doze{setHeartbeat: func(time.Duration) {}},
 			takeSnapshot:     func() { renewed = true },
 		}
 		err := leader.InstallSnapshot("dir-2", follower.LocalAddr(),

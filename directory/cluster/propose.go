@@ -36,8 +36,11 @@ const (
 	maxReply = 64 << 10
 )
 
-// retryPause is how long to wait before the leader is looked for again.
-const retryPause = 50 * time.Millisecond
+// How long to wait before the leader is looked for again.
+const (
+	retryPause        = 50 * time.Millisecond
+	longestRetryPause = time.Second
+)
 
 // errNotLeader: whoever was asked is not the leader, or ceased to be before it could tell.
 var errNotLeader = errors.New("not the leader")

@@ -72,7 +72,7 @@ func (rc *reconciler) nextRemoval(
 		if name == rc.cfg.Self {
 			return func(uint64) error {
 				rc.log.Info("this server leaves: another leads first")
-				return rc.awake().LeadershipTransfer().Error()
+				return rc.raft.LeadershipTransfer().Error()
 			}
 		}
 		return func(index uint64) error {

@@ -17,9 +17,9 @@ const maxAppendBytes = 4 << 20
 // ever.
 type transport struct {
 	*raft.NetworkTransport
-	fit    func() error
-	onDisk func(uint64) uint64
-	doze   *doze
+	fit       func() error
+	onDisk    func(uint64) uint64
+	followers *followerTable
 	// takeSnapshot does not wait for the snapshot.
 	takeSnapshot func()
 }
@@ -33,7 +33,8 @@ var (
 var errShortened = errors.New("the log was shortened meanwhile")
 
 // AppendEntries implements raft.Transport. Nothing is said to be committed that this server, if it counts itself,
-// might still lose. Raft goes on behind the last entry that the request holds when it returns.
+// might still lose. Raft goes on behind the last entry that the request holds when it returns. A request that
+// tells the follower nothing is answered here; Raft counts no entry as stored by that.
 func (t transport) AppendEntries(
 	id raft.ServerID, to raft.ServerAddress, a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse,
 ) error {
@@ -51,13 +52,13 @@ func (t transport) AppendEntries(
 			break
 		}
 	}
-	if len(a.Entries) > 0 {
-		defer t.doze.work()()
+
+	if t.followers.isRepeat(id, a) {
+		*r = raft.AppendEntriesResponse{Term: a.Term, LastLog: a.PrevLogEntry, Success: true}
+		return nil
 	}
 	err := t.NetworkTransport.AppendEntries(id, to, a, r)
-	if err != nil || !r.Success {
-		t.doze.wake(dozeAfterFailure)
-	}
+	t.followers.note(id, a, r, err)
 	return err
 }
 
@@ -66,8 +67,6 @@ func (t transport) InstallSnapshot(
 	id raft.ServerID, to raft.ServerAddress, a *raft.InstallSnapshotRequest, r *raft.InstallSnapshotResponse,
 	tables io.Reader,
 ) error {
-	defer t.doze.work()()
-	defer t.doze.wake(dozeAfterFailure) // it may fail
 	err := t.NetworkTransport.InstallSnapshot(id, to, a, r, tables)
 	if isOutdated(err) {
 		t.takeSnapshot()
