@@ -102,27 +102,36 @@ func (s Step) validate() error {
 
 // apply makes the body from the base. The error wraps ErrBase or ErrStep.
 func (s Step) apply(base []byte) ([]byte, error) {
-	if digest.Of(base) != s.BaseBody {
-		return nil, fmt.Errorf("from %d to %d: %w", s.Base, s.Number, ErrBase)
+	if body, ok := s.patch(base); ok && digest.Of(body) == s.Body {
+		return body, nil
 	}
+
+	// The base is hashed only to find the fault.
+	fault := ErrStep
+	if digest.Of(base) != s.BaseBody {
+		fault = ErrBase
+	}
+	return nil, fmt.Errorf("from %d to %d: %w", s.Base, s.Number, fault)
+}
+
+// patch carries out the operations. It is false if they do not fit the base or the size.
+func (s Step) patch(base []byte) ([]byte, bool) {
 	size := uint64(0)
 	for _, o := range s.Ops {
 		if uint64(o.From)+uint64(o.Copy) > uint64(len(base)) {
-			return nil, fmt.Errorf("from %d to %d: %w", s.Base, s.Number, ErrStep)
+			return nil, false
 		}
 		size += uint64(len(o.Insert)) + uint64(o.Copy)
 	}
 	if size != s.Size || size > MaxBody {
-		return nil, fmt.Errorf("from %d to %d: %w", s.Base, s.Number, ErrStep)
+		return nil, false
 	}
+
 	body := make([]byte, 0, size)
 	for _, o := range s.Ops {
 		body = append(append(body, o.Insert...), base[o.From:o.From+o.Copy]...)
 	}
-	if digest.Of(body) != s.Body {
-		return nil, fmt.Errorf("from %d to %d: %w", s.Base, s.Number, ErrStep)
-	}
-	return body, nil
+	return body, true
 }
 
 // Delta puts a step in the place of the body. It must be one that makes this edition.

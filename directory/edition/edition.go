@@ -187,7 +187,10 @@ func (s Signed) Verify(t Trust) (*Edition, error) {
 
 // Follow is Verify that also returns what the reader trusts from now on, this edition included. A reader that keeps
 // the edition must keep the successions with it.
-func (s Signed) Follow(t Trust) (*Edition, Trust, error) {
+func (s Signed) Follow(t Trust) (*Edition, Trust, error) { return s.follow(t, s.Digest()) }
+
+// follow is Follow for a caller that has the digest of the body.
+func (s Signed) follow(t Trust, body digest.Digest) (*Edition, Trust, error) {
 	h, err := headOf(s.Body)
 	if err != nil {
 		return nil, t, err
@@ -200,7 +203,6 @@ func (s Signed) Follow(t Trust) (*Edition, Trust, error) {
 	if err != nil {
 		return nil, t, fmt.Errorf("edition %d: %w", number, err)
 	}
-	body := s.Digest()
 	if err := s.verifySignatures(next, number, body); err != nil {
 		return nil, t, fmt.Errorf("edition %d: %w", number, err)
 	}
@@ -210,8 +212,10 @@ func (s Signed) Follow(t Trust) (*Edition, Trust, error) {
 	case number <= t.Number:
 		return nil, t, fmt.Errorf("edition %d, at hand is %d: %w", number, t.Number, ErrOld)
 	}
+
+	// These are the very bytes that the members have encoded and signed.
 	e := new(Edition)
-	if err := wire.Unmarshal(s.Body, e); err != nil {
+	if err := wire.UnmarshalKept(s.Body, e); err != nil {
 		return nil, t, fmt.Errorf("edition %d: %w", number, err)
 	}
 	if e.Epoch != next.Epoch || number <= next.Floor {

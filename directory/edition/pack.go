@@ -88,28 +88,38 @@ func unpack(b []byte) ([]byte, error) {
 // applied to the body that the reader holds, which is asked for only then. It checks no signature: see Signed.Verify.
 // The error wraps wire.ErrMalformed, ErrOld, ErrBase (also when body fails), ErrStep or ErrNewer.
 func Receive(b []byte, held Held, body func() ([]byte, error)) (Signed, error) {
+	s, _, err := receive(b, held, body)
+	return s, err
+}
+
+// receive also returns the step of a delta, and the zero step for a whole edition.
+func receive(b []byte, held Held, body func() ([]byte, error)) (Signed, Step, error) {
 	b, err := unpack(b)
 	if err != nil {
-		return Signed{}, err
+		return Signed{}, Step{}, err
 	}
 	if !isDelta(b) {
-		return Read(b)
+		s, err := Read(b)
+		return s, Step{}, err
 	}
+
 	if held == (Held{}) {
-		return Signed{}, fmt.Errorf("delta for a reader that holds none: %w", ErrBase)
+		return Signed{}, Step{}, fmt.Errorf("delta for a reader that holds none: %w", ErrBase)
 	}
 	d, err := readDelta(b)
 	if err != nil {
-		return Signed{}, err
+		return Signed{}, Step{}, err
 	}
 	if err := d.follows(held); err != nil {
-		return Signed{}, err
+		return Signed{}, Step{}, err
 	}
+
 	base, err := body()
 	if err != nil {
-		return Signed{}, fmt.Errorf("%w: the one at hand cannot be read: %w", ErrBase, err)
+		return Signed{}, Step{}, fmt.Errorf("%w: the one at hand cannot be read: %w", ErrBase, err)
 	}
-	return d.Apply(held, base)
+	s, err := d.Apply(held, base)
+	return s, d.Step, err
 }
 
 // isDelta tells the two forms apart: under key 1 a delta has a number, and an edition bytes.

@@ -112,15 +112,14 @@ func (f *Follower) takeFrom(ask func(edition.Held) ([]byte, error)) error {
 func (f *Follower) take(b []byte) (newer bool, err error) {
 	f.installing.Lock()
 	defer f.installing.Unlock()
-	held, before := f.cfg.Replica.Held(), f.cfg.Replica.Bytes()
 	err = f.cfg.Replica.Install(b)
 	switch {
 	case errors.Is(err, edition.ErrFork):
-		f.keepFork(before, wholeOf(b))
+		f.keepFork(f.cfg.Replica.Bytes(), wholeOf(b))
 	case errors.Is(err, edition.ErrOld):
 		return false, nil
-	case err == nil && !f.follows(held):
-		f.keepFork(before, f.cfg.Replica.Bytes())
+	case err == nil && f.cfg.Replica.Contradicted() != nil:
+		f.keepFork(f.cfg.Replica.Contradicted(), f.cfg.Replica.Bytes())
 	}
 	return err == nil, err
 }

@@ -33,12 +33,6 @@ func openEdition(b []byte) (o opened, err error) {
 	return o, err
 }
 
-// follows tells whether the edition that was just installed goes on from the one held before. One that comes several
-// numbers later cannot be compared.
-func (f *Follower) follows(held edition.Held) bool {
-	return held.Number == 0 || f.cfg.Replica.Number() != held.Number+1 || f.cfg.Replica.Prev() == held.Body
-}
-
 // wholeOf are the bytes of an edition that came whole, packed or not.
 func wholeOf(b []byte) []byte {
 	s, err := edition.Receive(b, edition.Held{}, func() ([]byte, error) { return nil, edition.ErrBase })

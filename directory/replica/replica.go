@@ -25,7 +25,9 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"motcua/crypto/digest"
 	"motcua/crypto/disk"
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/directory/folder"
@@ -72,7 +74,7 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 	if r.lost, err = readLost(dir, g); err != nil {
 		return nil, fmt.Errorf("open replica: %w", err)
 	}
-	b, err := os.ReadFile(filepath.Join(dir, editionFile))
+	s, err := r.read()
 	if errors.Is(err, os.ErrNotExist) {
 		v, err := newView(&edition.Edition{Members: r.trust.Members}, r.keys)
 		if err != nil {
@@ -81,10 +83,13 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 		r.now.Store(v)
 		return r, nil
 	}
-	if err != nil {
+	if _, unreadable := errors.AsType[*os.PathError](err); unreadable {
 		return nil, fmt.Errorf("open replica: %w", err)
 	}
-	v, err := r.reopen(b)
+	var v *view
+	if err == nil {
+		v, err = r.reopen(s)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("open replica: %s: %w; remove the file, and the node fetches the edition anew",
 			filepath.Join(dir, editionFile), err)
@@ -94,28 +99,34 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 	return r, nil
 }
 
-// reopen verifies the edition on disk again, from the members of its own epoch: the chain may have gone on.
-func (r *Replica) reopen(b []byte) (*view, error) {
-	s, err := edition.Read(b)
+// read reads the edition on disk. It checks neither digest nor signatures.
+func (r *Replica) read() (s edition.Signed, err error) {
+	b, err := os.ReadFile(filepath.Join(r.dir, editionFile))
 	if err != nil {
-		return nil, err
+		return s, err
 	}
+	err = wire.UnmarshalKept(b, &s)
+	return s, err
+}
+
+// reopen verifies the edition on disk again, from the members of its own epoch: the chain may have gone on.
+func (r *Replica) reopen(s edition.Signed) (*view, error) {
 	s.Chain = edition.After(r.chain, 0, s.Epoch)
 	e, t, err := s.Follow(edition.TrustOf(r.genesis))
 	if err != nil {
 		return nil, err
 	}
 	r.trust.Number, r.trust.Digest = t.Number, t.Digest
-	return r.view(e, s)
+	return r.view(e, s, t.Digest)
 }
 
-func (r *Replica) view(e *edition.Edition, s edition.Signed) (*view, error) {
+func (r *Replica) view(e *edition.Edition, s edition.Signed, body digest.Digest) (*view, error) {
 	signedNodes := e.Nodes
 	e.Nodes = r.withLostRevocations(signedNodes)
 	v, err := newView(e, r.keys)
 	if err == nil {
 		v.signedNodes = signedNodes
-		v.digest, v.signed = s.Digest(), s
+		v.digest, v.signed = body, s
 		v.signed.Body = nil
 	}
 	return v, err
@@ -136,29 +147,32 @@ func (r *Replica) Install(b []byte) error {
 
 func (r *Replica) install(b []byte) error {
 	v := r.now.Load()
-	before := sync.OnceValues(func() ([]byte, error) { return r.body(v) })
-	s, err := edition.Receive(b, v.held(), before)
+	base := func() ([]byte, error) {
+		s, err := r.read()
+		return s.Body, err
+	}
+	s, e, step, t, err := edition.Accept(b, v.held(), base, r.trust)
 	if err != nil {
 		return err
 	}
-	e, t, err := s.Follow(r.trust)
-	if err != nil {
-		return err
-	}
+
 	if err := r.keepIfLost(v, e); err != nil {
 		return err
 	}
 	all := extend(r.chain, s.Chain, r.trust.Epoch, t.Epoch)
-	next, err := r.view(e, edition.Signed{Body: s.Body, Cosignatures: s.Cosignatures, Chain: all, Epoch: s.Epoch})
+	next, err := r.view(e, edition.Signed{Cosignatures: s.Cosignatures, Chain: all, Epoch: s.Epoch}, t.Digest)
 	if err != nil {
 		return err
 	}
-	steps := nextSteps(r.steps, v.held(), before, next.held(), s.Body)
+	if next.contradicts(v) {
+		next.contradicted = append([]byte{}, r.Bytes()...)
+	}
+
 	if err := r.keep(s, t, all); err != nil {
 		return err
 	}
 	// A crash here leaves the new edition on disk, which the next Open takes into use.
-	r.chain, r.trust, r.steps = all, t, steps
+	r.chain, r.trust, r.steps = all, t, nextSteps(r.steps, step)
 	r.now.Store(next)
 	r.dropLost(next)
 	close(r.changed)
@@ -224,6 +238,11 @@ func (r *Replica) BytesFor(epoch uint64) []byte {
 	}
 	return b
 }
+
+// Contradicted returns the edition that was in use before, as [Replica.Bytes] did, if the present one has the next
+// number and does not go on from it. The two prove a fork. Otherwise, and after a restart, it returns nil.
+// The bytes are empty if the file was damaged.
+func (r *Replica) Contradicted() []byte { return r.now.Load().contradicted }
 
 // Genesis is what trust starts from.
 func (r *Replica) Genesis() directory.Genesis { return r.genesis }

@@ -129,11 +129,7 @@ var errDamaged = errors.New("the edition on the disk is damaged; the next one re
 
 // body reads the body of an edition in use from the disk: nearly nobody asks for it, and it is large.
 func (r *Replica) body(v *view) ([]byte, error) {
-	b, err := os.ReadFile(filepath.Join(r.dir, editionFile))
-	if err != nil {
-		return nil, err
-	}
-	s, err := edition.Read(b)
+	s, err := r.read()
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errDamaged, err)
 	}
@@ -144,23 +140,12 @@ func (r *Replica) body(v *view) ([]byte, error) {
 }
 
 // nextSteps adds what an edition has changed, and forgets the oldest.
-func nextSteps(
-	have []edition.Step, before edition.Held, body func() ([]byte, error), now edition.Held, next []byte,
-) []edition.Step {
-	if before.Number == 0 {
-		return nil
-	}
-	old, err := body()
-	if err != nil {
+func nextSteps(have []edition.Step, step edition.Step) []edition.Step {
+	if step.Number == 0 {
 		return nil
 	}
 
-	// A step to a body of mostly other bytes takes long to find, and is too large to keep.
-	if len(next) > 2*len(old)+edition.MaxStep {
-		return nil
-	}
-
-	all := append(have[:len(have):len(have)], edition.NewStep(before.Number, old, now.Number, next))
+	all := append(have[:len(have):len(have)], step)
 	size := 0
 	for i := len(all) - 1; i >= 0; i-- {
 		b, fits, err := all[i].Encode()

@@ -22,7 +22,8 @@ type view struct {
 	digest digest.Digest  // of the body; zero for none
 	signed edition.Signed // with the whole chain; its body is on the disk
 	// signedNodes are those of the body. Those of e also have the revocations that a recovery has lost.
-	signedNodes []directory.Node
+	signedNodes  []directory.Node
+	contradicted []byte // see Replica.Contradicted
 
 	offices    map[directory.OfficeCode]directory.Office
 	formerly   map[directory.OfficeCode][]directory.Office
@@ -36,6 +37,13 @@ type view struct {
 
 	packing sync.Mutex
 	packed  map[edition.Held][]byte // deltas to this edition
+}
+
+// contradicts tells whether the edition fails to go on from the one before. One that comes several numbers later
+// cannot be compared.
+func (v *view) contradicts(before *view) bool {
+	isNext := before.e.Number > 0 && v.e.Number == before.e.Number+1
+	return isNext && v.e.Prev != before.digest
 }
 
 // keyring keeps parsed keys from one edition to the next: parsing is the costly part of a new edition.

@@ -14,6 +14,9 @@ import (
 // maxDeltas bounds the deltas kept, each for nodes that hold one edition.
 const maxDeltas = 64
 
+// smallDelta is the size in bytes up to which a delta is sent without packing the whole edition to compare the two.
+const smallDelta = 32 << 10
+
 // shelf keeps what nodes ask for: the newest complete edition as each of them needs it. Most hold the one before and
 // take a delta of a few hundred bytes. What many want at once is made once, and who wants something else does not wait
 // for it.
@@ -36,16 +39,10 @@ func newShelf(s *store, log *slog.Logger) *shelf {
 // stock is what there is of one edition.
 type stock struct {
 	head   state.Head
-	whole  func() (whole, error)
-	deltas map[edition.Held]delta // by what they are for, see heldAs
-	making map[edition.Held]delta // not there yet, or not to be had
-}
-
-// whole is an edition as it is: without its body, which lies in packed, for a reader that trusts the members of the
-// genesis.
-type whole struct {
-	signed edition.Signed
-	packed []byte
+	signed func() (edition.Signed, error) // without its body
+	whole  func() ([]byte, error)         // packed, for a reader that trusts the members of the genesis; made only if asked for
+	deltas map[edition.Held]delta         // by what they are for, see heldAs
+	making map[edition.Held]delta         // not there yet, or not to be had
 }
 
 // delta makes a delta, at its first call; nil where there is none, and the whole edition is to be taken.
@@ -60,21 +57,29 @@ func (k *shelf) Update(held edition.Held) ([]byte, error) {
 	if err != nil || t == nil {
 		return nil, err
 	}
-	w, err := t.whole()
+	b, err := k.updateFrom(t, held)
 	if err != nil {
 		k.drop(t)
+	}
+	return b, err
+}
+
+func (k *shelf) updateFrom(t *stock, held edition.Held) ([]byte, error) {
+	if held.Number == 0 {
+		return t.whole()
+	}
+	signed, err := t.signed()
+	if err != nil {
 		return nil, err
 	}
-	if held.Number == 0 {
-		return w.packed, nil
-	}
-	held = heldAs(held, w.signed.Chain)
+
+	held = heldAs(held, signed.Chain)
 	b, err := k.delta(t, held)()
 	k.made(t, held, b)
-	if err != nil || b == nil {
-		return w.packed, err
+	if err != nil || b != nil {
+		return b, err
 	}
-	return b, nil
+	return t.whole()
 }
 
 // newest returns the stock of the newest complete edition, nil if it is not newer than a number.
@@ -90,10 +95,7 @@ func (k *shelf) newest(than uint64) (*stock, error) {
 		return nil, err
 	}
 	if k.now == nil || k.now.head != h {
-		k.now = &stock{
-			head: h, whole: sync.OnceValues(func() (whole, error) { return k.wholeOf(h.Number) }),
-			deltas: map[edition.Held]delta{}, making: map[edition.Held]delta{},
-		}
+		k.now = k.newStock(h)
 	}
 	return k.now, nil
 }
@@ -157,26 +159,38 @@ func heldAs(held edition.Held, chain []edition.SignedSuccession) edition.Held {
 	return held
 }
 
-func (k *shelf) wholeOf(number uint64) (w whole, err error) {
-	err = k.store.look(func(r state.Reader) error {
-		signed, ok, err := state.SignedEdition(r, number)
-		if err == nil && !ok {
+func (k *shelf) newStock(h state.Head) *stock {
+	t := &stock{head: h, deltas: map[edition.Held]delta{}, making: map[edition.Held]delta{}}
+	t.signed = sync.OnceValues(func() (edition.Signed, error) {
+		s, err := k.read(h.Number)
+		s.Body = nil // it would lie here for nobody
+		return s, err
+	})
+	t.whole = sync.OnceValues(func() ([]byte, error) {
+		s, err := k.read(h.Number)
+		if err != nil {
+			return nil, err
+		}
+		return packed(s)
+	})
+	return t
+}
+
+func (k *shelf) read(number uint64) (s edition.Signed, err error) {
+	err = k.store.look(func(r state.Reader) (err error) {
+		var ok bool
+		if s, ok, err = state.SignedEdition(r, number); err == nil && !ok {
 			err = fmt.Errorf("edition %d is not kept any more: ask for the newest", number)
 		}
-		w.signed = signed
 		return err
 	})
-	if err == nil {
-		w.packed, err = packed(w.signed)
-	}
-	w.signed.Body = nil // it would lie here for nobody
-	return w, err
+	return s, err
 }
 
 // deltaFor makes the delta from what a reader holds to an edition, or the whole where that is shorter; nil if it is
 // not known what the reader holds.
 func (k *shelf) deltaFor(t *stock, held edition.Held) ([]byte, error) {
-	w, err := t.whole()
+	signed, err := t.signed()
 	if err != nil {
 		return nil, err
 	}
@@ -189,11 +203,16 @@ func (k *shelf) deltaFor(t *stock, held edition.Held) ([]byte, error) {
 	if err != nil || !known {
 		return nil, err
 	}
-	b, err := packed(lacking(w.signed, held.Epoch).Delta(step))
-	if len(b) > len(w.packed) {
-		b = w.packed
+	b, err := packed(lacking(signed, held.Epoch).Delta(step))
+	if err != nil || len(b) <= smallDelta {
+		return b, err
 	}
-	return b, err
+
+	whole, err := t.whole()
+	if len(whole) < len(b) {
+		return whole, err
+	}
+	return b, nil
 }
 
 func packed(s interface{ Encode() ([]byte, error) }) ([]byte, error) {

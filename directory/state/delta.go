@@ -24,27 +24,33 @@ func stepPieceKey(number uint64, i int) string {
 	return fmt.Sprintf("%sdelta/%d/%05d", BulkPrefix, number%stepSlots, i)
 }
 
-// keepStep keeps what the edition cut now has changed. Where that cannot be told, or is too much, nothing is kept:
-// readers of earlier editions then take the whole.
-func (t editionTable) keepStep(prev, now Head, body []byte) error {
-	if prev.Number == 0 {
-		return nil
+// keepStep keeps what the edition cut now has changed, and returns the digest of its body. Where the change cannot be
+// told, or is too much, nothing is kept: readers of earlier editions then take the whole.
+func (t editionTable) keepStep(prev Head, number uint64, body []byte) (digest.Digest, error) {
+	base, err := bodyOf(t, prev)
+	if err != nil || len(base) == 0 {
+		return digest.Of(body), err
 	}
-	base, whole, err := bodyOf(t, prev)
-	if err != nil || !whole {
-		return err
+
+	step := edition.NewStep(prev.Number, base, number, body)
+	if step.BaseBody != prev.Digest { // the base is damaged
+		return step.Body, nil
 	}
-	b, fits, err := edition.NewStep(prev.Number, base, now.Number, body).Encode()
+	return step.Body, t.putStep(step)
+}
+
+func (t editionTable) putStep(step edition.Step) error {
+	b, fits, err := step.Encode()
 	if err != nil || !fits {
 		return err
 	}
-	h := stepHead{Number: now.Number, Base: prev.Number, Size: uint64(len(b)), Digest: digest.Of(b)}
+	h := stepHead{Number: step.Number, Base: step.Base, Size: uint64(len(b)), Digest: digest.Of(b)}
 	for i := 0; len(b) > 0; i++ {
 		n := min(pieceSize, len(b))
-		t.Set(stepPieceKey(now.Number, i), b[:n])
+		t.Set(stepPieceKey(step.Number, i), b[:n])
 		b = b[n:]
 	}
-	return put(t, stepKey(now.Number), h)
+	return put(t, stepKey(step.Number), h)
 }
 
 // StepFrom returns what has changed from the edition that a reader holds to a later one, false if that is not known

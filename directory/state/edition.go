@@ -6,6 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/edition"
@@ -69,17 +70,17 @@ func (t editionTable) cut(c *command.CutEdition) error {
 	if err != nil {
 		return err
 	}
-	body, err := e.Encode()
-	if directory.CodeOf(err) == directory.Exhausted {
-		return verdict.EditionTooLarge.Because(err, edition.MaxBody)
-	}
+	body, err := wire.Marshal(e)
 	if err != nil {
-		return err
+		return fmt.Errorf("edition %d: %w", e.Number, err)
 	}
-	h := Head{
-		Number: c.Number, Index: t.index, Cut: t.at, Digest: digest.Of(body), Size: uint64(len(body)), Epoch: e.Epoch,
+	if len(body) > edition.MaxBody {
+		tooLarge := directory.Errorf("cut edition", directory.Exhausted, "%d bytes, at most %d", len(body), edition.MaxBody)
+		return verdict.EditionTooLarge.Because(tooLarge, edition.MaxBody)
 	}
-	if err := t.keepStep(prev, h, body); err != nil {
+
+	h := Head{Number: c.Number, Index: t.index, Cut: t.at, Size: uint64(len(body)), Epoch: e.Epoch}
+	if h.Digest, err = t.keepStep(prev, h.Number, body); err != nil {
 		return err
 	}
 	for i := 0; len(body) > 0; i++ {
@@ -90,28 +91,35 @@ func (t editionTable) cut(c *command.CutEdition) error {
 	return errors.Join(put(t, headKey(c.Number), h), put(t, "meta/cut", h))
 }
 
-func (t editionTable) build(g directory.Genesis, number uint64, prev digest.Digest) (*edition.Edition, error) {
+// rawEdition encodes to the same bytes as an edition. Its procedures, which are most of it, are rows that were never
+// decoded.
+type rawEdition struct {
+	edition.Edition
+	Procedures []wire.Raw `cbor:"14,keyasint"` // hides the field of Edition
+}
+
+func (t editionTable) build(g directory.Genesis, number uint64, prev digest.Digest) (*rawEdition, error) {
 	at, err := StandingOf(t)
 	if err != nil {
 		return nil, err
 	}
-	e := &edition.Edition{
+	e := &rawEdition{Edition: edition.Edition{
 		Version: edition.Version, Number: number, Index: t.index, Cut: t.at, Prev: prev,
 		Genesis: g.Digest(), Province: g.Province, Prefix: g.Prefix, Members: at.Members, Epoch: at.Epoch,
-	}
+	}}
 	var errs [8]error
 	e.Levels, errs[0] = list[directory.Level](t, "level/")
 	e.Offices, errs[1] = list[directory.Office](t, "office/")
 	e.Nodes, errs[2] = Nodes(t)
 	e.Fields, errs[3] = list[directory.Field](t, "field/")
-	e.Procedures, errs[4] = list[directory.Procedure](t, "procedure/")
+	e.Procedures, errs[4] = list[wire.Raw](t, "procedure/")
 	c, ok, err := get[directory.Calendar](t, "calendar")
 	if ok {
 		e.Calendar = &c
 	}
 	errs[5] = err
 	e.Withdrawn, errs[6] = Withdrawals(t)
-	annexes, err := list[directory.Procedure](t, "annex/")
+	annexes, err := list[wire.Raw](t, "annex/")
 	e.Procedures, errs[7] = append(e.Procedures, annexes...), err
 	return e, errors.Join(errs[:]...)
 }
@@ -218,22 +226,23 @@ func SignedEdition(r Reader, number uint64) (edition.Signed, bool, error) {
 		return s, false, err
 	}
 	s.Epoch, s.Chain = h.Epoch, edition.After(chain, 0, h.Epoch)
-	body, whole, err := bodyOf(r, h)
-	if err == nil && !whole {
+	body, err := bodyOf(r, h)
+	if err == nil && digest.Of(body) != h.Digest {
 		err = fmt.Errorf("edition %d: its bytes are damaged: restore this server from another", number)
 	}
 	s.Body = body
 	return s, err == nil, err
 }
 
-// bodyOf puts the pieces of a body together; false if one is missing or damaged.
-func bodyOf(r Reader, h Head) (body []byte, whole bool, err error) {
+// bodyOf puts the pieces of a body together. It returns nil if one is missing, and does not check the digest.
+func bodyOf(r Reader, h Head) ([]byte, error) {
+	body := make([]byte, 0, min(h.Size, edition.MaxBody))
 	for i := 0; uint64(len(body)) < h.Size; i++ {
 		b, err := r.Get(pieceKey(h.Number, i))
 		if err != nil || len(b) == 0 {
-			return nil, false, err
+			return nil, err
 		}
 		body = append(body, b...)
 	}
-	return body, digest.Of(body) == h.Digest, nil
+	return body, nil
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"motcua/crypto/golden"
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/edition"
@@ -236,4 +237,27 @@ func TestFiguresAreReadFromAbove(t *testing.T) {
 	var b bytes.Buffer
 	s.Scan("figures/", func(k string, v []byte) error { fmt.Fprintf(&b, "%s %x\n", k, v); return nil })
 	golden.Check(t, "figures-rows", b.Bytes())
+}
+
+// TestABodyIsTheEncodingOfItsEdition, though it is made of rows that were never decoded: earlier releases sign and read
+// no other bytes.
+func TestABodyIsTheEncodingOfItsEdition(t *testing.T) {
+	s := founded(t)
+	s.fine(part(7, 1, 1))
+	s.fine(&command.Publish{Annexes: []directory.Annex{{Name: "guides", Body: []byte(`{}`)}}})
+	if err := s.cut().Err(); err != nil {
+		t.Fatal(err)
+	}
+
+	signed, _, err := state.SignedEdition(s, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var e edition.Edition
+	if err := wire.Unmarshal(signed.Body, &e); err != nil {
+		t.Fatal(err)
+	}
+	if len(e.Procedures) < 2 {
+		t.Errorf("procedures and annexes = %d, want at least 2", len(e.Procedures))
+	}
 }
