@@ -18,6 +18,10 @@ const (
 	hurry    = 700 * time.Millisecond
 )
 
+// longestReportWait bounds the time for which a report is left to one server. Nobody waits for a report, and a slow
+// directory only gets slower if each comes to every server. So that time is twice what the last report took.
+const longestReportWait = 8 * time.Second
+
 // attempt is what came of asking one server, or is on the way: neither silent nor alone ends it.
 type attempt struct {
 	server   string
@@ -42,6 +46,7 @@ type race struct {
 	q       Request
 	left    []string // servers not asked yet
 	running int
+	calm    time.Time    // before which only a failure has the next server asked
 	results chan attempt // has room for all that may come
 }
 
@@ -57,6 +62,11 @@ func (c *Client) call(ctx context.Context, name string, q Request, out any) erro
 	c.mu.Unlock()
 	left := c.servers.orderFor(q)
 	r := &race{c: c, name: name, q: q, left: left, results: make(chan attempt, 3*len(left))}
+	if q.Op == OpReport {
+		begun := time.Now()
+		r.calm = begun.Add(min(2*time.Duration(c.lastReport.Load()), longestReportWait))
+		defer func() { c.lastReport.Store(int64(time.Since(begun))) }()
+	}
 	a, ok := r.run(ctx)
 	if !ok {
 		return directory.Errorf(name, directory.NoLeader,
@@ -72,6 +82,8 @@ func (r *race) run(ctx context.Context) (attempt, bool) {
 		switch {
 		case !came:
 			r.ask(ctx)
+			continue
+		case a.silent && time.Now().Before(r.calm):
 			continue
 		case a.silent:
 			r.c.servers.missed(a.server)
@@ -121,7 +133,7 @@ func (r *race) askAlone(ctx context.Context, server string) {
 func (r *race) next(ctx context.Context) (attempt, bool) {
 	var moment <-chan time.Time
 	if len(r.left) > 0 {
-		timer := time.NewTimer(hurry)
+		timer := time.NewTimer(max(hurry, time.Until(r.calm)))
 		defer timer.Stop()
 		moment = timer.C
 	}

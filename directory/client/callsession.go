@@ -13,7 +13,8 @@ import (
 	"motcua/replication/link"
 )
 
-// Beat is how often a server shows that it is at work on calls.
+// Beat is how often a server shows that it is at work on calls. Once they have waited for some time, it may pause for a
+// quarter of that time.
 const Beat = 50 * time.Millisecond
 
 // The times of a session.
@@ -50,6 +51,7 @@ type session struct {
 	calls   calls.Pending[*waiting]
 	size    int       // of their requests
 	heard   time.Time // while calls wait: when a frame last came, or since when one could
+	waited  time.Time // likewise, of a frame with answers
 	quiet   time.Duration
 	started bool // the server has agreed
 }
@@ -99,9 +101,9 @@ func (s *session) put(request []byte, out chan<- attempt) bool {
 	}
 	now := time.Now()
 	if s.calls.Len() == 0 {
-		s.heard = now
+		s.heard, s.waited = now, now
 	}
-	silent := now.Sub(s.heard) > s.quiet
+	silent := now.Sub(s.heard) > s.allowedSilence()
 	if silent {
 		out <- attempt{server: s.server, silent: true}
 	}
@@ -167,7 +169,13 @@ func (s *session) carry() error {
 func (s *session) begin(took time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.started, s.heard, s.quiet = true, time.Now(), min(quietAtLeast+2*took, hurry)
+	s.started, s.quiet = true, min(quietAtLeast+2*took, hurry)
+	s.heard, s.waited = time.Now(), time.Now()
+}
+
+// allowedSilence is how long the next frame may take before the server counts as silent. See Beat.
+func (s *session) allowedSilence() time.Duration {
+	return s.quiet + min(s.heard.Sub(s.waited)/4, deadAfter/4)
 }
 
 // receive takes one frame in.
@@ -177,6 +185,9 @@ func (s *session) receive(a Answers) {
 	defer s.mu.Unlock()
 	if s.calls.Len() > 0 {
 		s.heard = time.Now()
+	}
+	if len(a.Answers) > 0 {
+		s.waited = s.heard
 	}
 	for i, answer := range a.Answers {
 		if w, ok := s.calls.Take(answer.Number); ok {
@@ -196,8 +207,8 @@ func (s *session) watch(bool) (time.Duration, bool) {
 	case s.calls.Len() == 0:
 		s.ended = silence >= idleAfter // whoever comes now has a session of his own
 		return idleAfter - silence, !s.ended
-	case silence < s.quiet:
-		return s.quiet - silence, true
+	case silence < s.allowedSilence():
+		return s.allowedSilence() - silence, true
 	}
 	for w := range s.calls.All() {
 		if !w.told {

@@ -379,3 +379,37 @@ func TestOlderServersAreNotTakenForUnreachable(t *testing.T) {
 		}
 	})
 }
+
+// TestReportsToASlowDirectoryGoToOneServer: only the first is put to the others too. A server that dies is still left.
+func TestReportsToASlowDirectoryGoToOneServer(t *testing.T) {
+	play(t, 3, func(s *stage) {
+		for _, a := range s.withSessions().servers {
+			a.mute.Store(true)
+			a.does(func(a *actor, sc *script, c Call, q Request) {
+				time.AfterFunc(3*time.Second, func() { sc.reply(t, c, q) })
+			})
+		}
+		report := func() {
+			if err := s.client.ask(s.t.Context(), "report", OpReport, "tracks", nil); err != nil {
+				t.Error(err)
+			}
+			time.Sleep(2 * time.Second)
+		}
+
+		const reports = 10
+		for range reports {
+			report()
+		}
+		total := 0
+		for _, a := range s.servers {
+			asked, alone := a.requests()
+			total += len(asked) + len(alone)
+		}
+		if want := reports + 2; total > want {
+			t.Errorf("requests = %d, want at most %d", total, want)
+		}
+
+		s.servers[0].link.SetLine(false)
+		report()
+	})
+}

@@ -22,6 +22,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"motcua/crypto/wire"
 	"motcua/directory"
@@ -49,10 +50,11 @@ type core struct {
 	mu   sync.Mutex
 	seen uint64 // place in the log of our last change
 
-	servers  *serverOrder
-	sessions *sessions
-	reports  reports
-	salt     [16]byte // of the ids of reports
+	servers    *serverOrder
+	sessions   *sessions
+	reports    reports
+	lastReport atomic.Int64 // how long it took, a time.Duration
+	salt       [16]byte     // of the ids of reports
 }
 
 // New makes a client, whose calls go over the link to the members that the replica knows.

@@ -106,16 +106,26 @@ func (e *Editions) await(ctx context.Context, s *link.Stream, q EditionQuestion)
 		if err != nil || len(b) > 0 {
 			return b, err
 		}
+		if again, err := awaitChange(ctx, s, changed, end); !again {
+			return nil, err
+		}
+	}
+}
+
+// awaitChange sends heartbeats until the shelf changes. It is false if the wait has ended before.
+func awaitChange(ctx context.Context, s *link.Stream, changed <-chan struct{}, end <-chan time.Time) (bool, error) {
+	for {
 		select {
 		case <-changed:
+			return true, nil
 		case <-time.After(untilWord(time.Now())):
 			if err := s.Send(EditionAnswer{Later: true}); err != nil {
-				return nil, err
+				return false, err
 			}
 		case <-end:
-			return nil, nil
+			return false, nil
 		case <-ctx.Done():
-			return nil, ctx.Err()
+			return false, ctx.Err()
 		}
 	}
 }

@@ -21,6 +21,9 @@ const sessionsPerOffice = 8
 // workerIdle is how long a worker waits for another call.
 const workerIdle = 2 * time.Second
 
+// slowestBeat stays well below the four seconds after which a node gives a session up.
+const slowestBeat = time.Second
+
 // session is one stream of a node's calls.
 type session struct {
 	s      *nodeService
@@ -30,9 +33,10 @@ type session struct {
 	work   sync.WaitGroup
 	jobs   chan numbered // for a worker that has nothing to do
 
-	mu   sync.Mutex
-	open int // calls without an answer
-	size int // bytes of their requests
+	mu     sync.Mutex
+	open   int       // calls without an answer
+	size   int       // bytes of their requests
+	waited time.Time // since when they have had no answer
 }
 
 // numbered is a call that is being answered.
@@ -123,6 +127,9 @@ func (v *session) begin(n, size int) bool {
 	if v.open+n > client.MaxSessionCalls || v.size+size > client.MaxSessionOpen {
 		return false
 	}
+	if v.open == 0 {
+		v.waited = time.Now()
+	}
 	v.open, v.size = v.open+n, v.size+size
 	v.sender.Wake()
 	return true
@@ -185,6 +192,7 @@ func (v *session) queue(n numbered, a client.Answer) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.open, v.size = v.open-1, v.size-n.size
+	v.waited = time.Now()
 	v.sender.Put(a)
 }
 
@@ -194,7 +202,8 @@ func (v *session) frame(answers []client.Answer) any {
 	return client.Answers{Answers: answers, Leader: leader}
 }
 
-// beat sends signs of life while calls wait and no answer goes out.
+// beat sends signs of life while calls wait and no answer goes out. The longer that lasts, the fewer it sends: a slow
+// server may owe answers to every node at once.
 func (v *session) beat(st *link.Stream) calls.Watch {
 	due := time.Now() // zero: none is due. The first tells the node that it is welcome.
 	return func(sent bool) (time.Duration, bool) {
@@ -210,7 +219,7 @@ func (v *session) beat(st *link.Stream) calls.Watch {
 			return calls.Never, true
 		}
 		if sent || due.IsZero() { // a call that comes does not put the beat off
-			due = time.Now().Add(client.Beat)
+			due = time.Now().Add(min(max(client.Beat, time.Since(v.waited)/4), slowestBeat))
 		}
 		return time.Until(due), true
 	}

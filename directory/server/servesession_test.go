@@ -254,3 +254,32 @@ func TestOneOfficeCannotCrowdOutAnother(t *testing.T) {
 		}
 	})
 }
+
+// TestBeatsThinOutWhileACallWaits, but never so far that a node gives its session up.
+func TestBeatsThinOutWhileACallWaits(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w, a, _ := twoOffices(t)
+		v := a.talk("dir-1")
+		w.stop("dir-2")
+		w.stop("dir-3")
+		v.say(1, lookup(t, dossierCode, client.Linearizable))
+
+		beats := 0
+		for last := time.Now(); ; beats++ {
+			frame, err := v.frame()
+			if err != nil {
+				t.Fatal(err)
+			}
+			if pause := time.Since(last); pause > 1100*time.Millisecond {
+				t.Errorf("pause = %v, want at most a second", pause)
+			}
+			if len(frame.Answers) > 0 {
+				break
+			}
+			last = time.Now()
+		}
+		if beats > 30 {
+			t.Errorf("beats in ten seconds = %d, want at most 30", beats)
+		}
+	})
+}

@@ -19,6 +19,7 @@ import (
 // The times of tending.
 const (
 	tendEvery   = 250 * time.Millisecond // a change of leader shows in no table
+	tendIdle    = 5 * time.Second        // while no duty waits for a leader; a change of the day shows in no table either
 	tendRest    = 10 * time.Millisecond  // between looks, however fast the tables change
 	calmFor     = 200 * time.Millisecond // without a change to the public tables before an edition is cut
 	calmAtMost  = time.Second            // but no longer after the first change
@@ -54,6 +55,13 @@ type duty struct {
 	retired  bool // cut will get no more signatures: the members who would give them have been succeeded
 	reforms  state.Duties
 	held     bool // a publication is under way: no edition is cut between its parts
+}
+
+// isDone tells whether the tables ask for nothing, whichever server leads.
+func (d duty) isDone() bool {
+	begun := d.founded && d.secret
+	published := !d.changed && d.signed
+	return begun && published && d.indexed && d.contacts
 }
 
 func (s *duties) duty() (d duty, err error) {
@@ -170,6 +178,9 @@ func (s *duties) tendOnce(ctx context.Context, c *calm) (time.Duration, error) {
 	}
 	if !d.changed {
 		*c = calm{}
+	}
+	if err == nil && leader != "" && d.isDone() {
+		return tendIdle, nil
 	}
 	return tendEvery, err
 }
