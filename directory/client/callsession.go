@@ -13,8 +13,8 @@ import (
 	"motcua/replication/link"
 )
 
-// Beat is how often a server shows that it is at work on calls. Once they have waited for some time, it may pause for a
-// quarter of that time.
+// Beat is how often a server shows that it is at work on calls. Once they have waited for some time, it may pause for
+// a quarter of that time.
 const Beat = 50 * time.Millisecond
 
 // The times of a session.

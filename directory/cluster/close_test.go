@@ -45,7 +45,8 @@ func newPair(t *testing.T, before ...func(*pair)) *pair {
 	p.other.contacts.gate.opened, p.other.contacts.peers.met = make(chan struct{}), map[string]error{"dir-1": nil}
 	close(p.other.contacts.gate.opened)
 	p.other.trans = transport{
-		fit: func() error { return nil }, followers: new(followerTable), NetworkTransport: raft.NewNetworkTransportWithConfig(
+		fit: func() error { return nil }, followers: new(followerTable),
+		NetworkTransport: raft.NewNetworkTransportWithConfig(
 			&raft.NetworkTransportConfig{Stream: p.other.layer, Logger: raftlog.NewLogger(p.other.log)}),
 	}
 	p.other.cfg.Link.Handle(raftProtocol, link.Known, p.other.layer.serve)

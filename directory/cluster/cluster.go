@@ -193,7 +193,8 @@ func (c *Cluster) raftConfig() *raft.Config {
 	}
 	conf := raft.DefaultConfig()
 	conf.LocalID = raft.ServerID(c.cfg.Self)
-	conf.HeartbeatTimeout, conf.ElectionTimeout, conf.LeaderLeaseTimeout = slowPatience, slowPatience, slowPatience // see watch
+	conf.HeartbeatTimeout, conf.ElectionTimeout = slowPatience, slowPatience // see watch
+	conf.LeaderLeaseTimeout = slowPatience
 	conf.MaxAppendEntries, conf.BatchApplyCh = maxAppend, true
 	conf.SnapshotThreshold, conf.TrailingLogs, conf.SnapshotInterval = every, every/2, time.Minute
 	conf.NoLegacyTelemetry = true

@@ -23,7 +23,7 @@ func calmTime(t *testing.T) time.Duration {
 }
 
 // TestNoElectionWithoutNeed: on a line of 20 ms there and back, 20 ms of jitter and one packet in a hundred lost, the
-// leader stays. The losses lie apart: a burst that hits both followers can outlast the lease, and then an election is
+// leader stays. The losses lie apart: a burst that hits both followers can outlast the wait, and then an election is
 // what Raft promises.
 func TestNoElectionWithoutNeed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

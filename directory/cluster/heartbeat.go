@@ -68,7 +68,9 @@ func (t *followerTable) isRepeat(id raft.ServerID, a *raft.AppendEntriesRequest)
 }
 
 // note records how a request has ended.
-func (t *followerTable) note(id raft.ServerID, a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse, err error) {
+func (t *followerTable) note(
+	id raft.ServerID, a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse, err error,
+) {
 	t.update(id, func(row *followerRow) {
 		if err == nil {
 			row.answered = time.Now()

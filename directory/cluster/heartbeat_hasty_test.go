@@ -9,8 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// TestAFollowerOfAnEarlierReleaseGetsMoreHeartbeats: it speaks only raftProtocol, and gives its leader up after 250 ms.
-// So it needs heartbeats both at rest and while its disk is slow.
+// TestAFollowerOfAnEarlierReleaseGetsMoreHeartbeats: it speaks only raftProtocol, and gives its leader up after
+// 250 ms. So it needs heartbeats both at rest and while its disk is slow.
 func TestAFollowerOfAnEarlierReleaseGetsMoreHeartbeats(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPair(t)

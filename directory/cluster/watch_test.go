@@ -15,8 +15,8 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// machine is the sockets of a server whose process can be frozen. Its packets then wait in both directions, and its TCP
-// port still accepts connections. Its timers go on, which is harder on it than a real freeze.
+// machine is the sockets of a server whose process can be frozen. Its packets then wait in both directions, and its
+// TCP port still accepts connections. Its timers go on, which is harder on it than a real freeze.
 type machine struct {
 	net.PacketConn
 	port    net.Listener

@@ -40,7 +40,7 @@ func newShelf(s *store, log *slog.Logger) *shelf {
 type stock struct {
 	head   state.Head
 	signed func() (edition.Signed, error) // without its body
-	whole  func() ([]byte, error)         // packed, for a reader that trusts the members of the genesis; made only if asked for
+	whole  func() ([]byte, error)         // packed, for a reader that trusts the members of the genesis
 	deltas map[edition.Held]delta         // by what they are for, see heldAs
 	making map[edition.Held]delta         // not there yet, or not to be had
 }

@@ -239,8 +239,8 @@ func TestFiguresAreReadFromAbove(t *testing.T) {
 	golden.Check(t, "figures-rows", b.Bytes())
 }
 
-// TestABodyIsTheEncodingOfItsEdition, though it is made of rows that were never decoded: earlier releases sign and read
-// no other bytes.
+// TestABodyIsTheEncodingOfItsEdition, though it is made of rows that were never decoded: earlier releases sign and
+// read no other bytes.
 func TestABodyIsTheEncodingOfItsEdition(t *testing.T) {
 	s := founded(t)
 	s.fine(part(7, 1, 1))
