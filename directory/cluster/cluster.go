@@ -64,6 +64,9 @@ const (
 // closePatience is how long Close waits for what it stops.
 const closePatience = 15 * time.Second
 
+// stepDownAfter is how long Close leaves a leader to decide the changes under way.
+const stepDownAfter = 200 * time.Millisecond
+
 // Cluster is this server's part in the directory.
 type Cluster struct {
 	*member
@@ -250,7 +253,7 @@ func (c *Cluster) Close() error {
 // closeAll closes what is open, from Raft down to the files that it writes.
 func (c *Cluster) closeAll() (err error) {
 	if c.raft != nil {
-		c.proposing.Wait() // Raft answers all that it was given, but not once it is told to stop
+		c.awaitProposals()
 		c.finish()
 		stopped := c.raft.Shutdown()
 		err = c.trans.Close() // first: Raft may be in the middle of reading a snapshot from a peer that is away
@@ -260,6 +263,25 @@ func (c *Cluster) closeAll() (err error) {
 		err = c.trans.Close()
 	}
 	return errors.Join(err, c.closeFiles())
+}
+
+// awaitProposals waits for the changes under way: Raft answers all that it was given, but not once it is told to stop.
+// The streams to the followers are closed, so a leader gives those changes up by stepping down.
+func (c *Cluster) awaitProposals() {
+	answered := make(chan struct{})
+	go func() {
+		c.proposing.Wait()
+		close(answered)
+	}()
+
+	for {
+		select {
+		case <-answered:
+			return
+		case <-time.After(stepDownAfter):
+			c.dropLeader(c.raft.CurrentTerm())
+		}
+	}
 }
 
 // finish lets what is committed be applied.

@@ -12,6 +12,9 @@ const (
 	// electionSpread keeps the servers from standing in the same moment: each would vote for itself. It doubles with
 	// each election that finds no leader, so that slow disks get the time to store their votes.
 	electionSpread = 120 * time.Millisecond
+	// preVoteTime is how long a pre-vote waits, beyond twice the time of the last answer. Asking again soon also makes
+	// QUIC notice that a cut line is back.
+	preVoteTime = 300 * time.Millisecond
 	// refusalGrace is how long the other answers to a pre-vote are awaited after a refusal.
 	refusalGrace = 100 * time.Millisecond
 )
@@ -44,6 +47,7 @@ func (w *watch) winsPreVote(term uint64, moved <-chan struct{}) bool {
 		return false // the log has just been replaced
 	}
 
+	begun := time.Now()
 	others, missing := w.otherVoters()
 	answers := make(chan *raft.RequestPreVoteResponse, len(others)) // nil: no answer
 	for _, s := range others {
@@ -51,12 +55,14 @@ func (w *watch) winsPreVote(term uint64, moved <-chan struct{}) bool {
 			r := new(raft.RequestPreVoteResponse)
 			if w.trans.RequestPreVote(s.ID, s.Address, request, r) != nil {
 				r = nil
+			} else {
+				w.lastAnswer.Store(int64(min(time.Since(begun), rpcTimeout)))
 			}
 			answers <- r
 		})
 	}
 
-	begun, late := time.Now(), time.After(rpcTimeout)
+	late := time.After(preVoteTime + 2*time.Duration(w.lastAnswer.Load()))
 	for open := len(others); missing > 0 && open >= missing; open-- {
 		select {
 		case r := <-answers:
@@ -102,12 +108,12 @@ func (w *watch) startElectionAt(id raft.ServerID) error {
 
 // dropLeader makes this server a follower without a leader in a term, by a heartbeat that names no sender. Raft
 // ignores it if it is in a later term. The server keeps its vote.
-func (w *watch) dropLeader(term uint64) {
+func (m *member) dropLeader(term uint64) {
 	request := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}, Term: term}
-	self := w.cfg.Self
-	err := w.trans.NetworkTransport.AppendEntries(
+	self := m.cfg.Self
+	err := m.trans.NetworkTransport.AppendEntries(
 		raft.ServerID(self), raft.ServerAddress(self), request, new(raft.AppendEntriesResponse))
 	if err != nil {
-		w.log.Debug("the leader was not dropped; tried again", "err", err)
+		m.log.Debug("the leader was not dropped; tried again", "err", err)
 	}
 }

@@ -27,6 +27,7 @@ type followerTable struct {
 type followerRow struct {
 	answered time.Time
 	accepted emptyRequest // zero after entries, a refusal or an error
+	awaited  bool         // a heartbeat is under way, and nothing was answered since
 	hasty    bool         // it speaks only raftProtocol
 }
 
@@ -73,7 +74,7 @@ func (t *followerTable) note(
 ) {
 	t.update(id, func(row *followerRow) {
 		if err == nil {
-			row.answered = time.Now()
+			row.answered, row.awaited = time.Now(), false
 		}
 		switch {
 		case err != nil || !r.Success:
@@ -84,9 +85,9 @@ func (t *followerTable) note(
 	})
 }
 
-// sendHeartbeats sends a heartbeat to each follower that has not answered lately, until the leader changes.
+// sendHeartbeats sends a heartbeat to each follower that has not answered lately, until the leader changes. One
+// that hangs in a dial holds up the next only until the follower answers anything.
 func (w *watch) sendHeartbeats(term uint64, moved <-chan struct{}) {
-	sending := busy{names: map[string]bool{}}
 	for {
 		check := heartbeatCheck
 		for _, s := range w.raft.GetConfiguration().Configuration().Servers {
@@ -95,12 +96,12 @@ func (w *watch) sendHeartbeats(term uint64, moved <-chan struct{}) {
 				after, check = hastyHeartbeat, hastyHeartbeat
 			}
 
-			name := string(s.ID)
-			due := name != w.cfg.Self && time.Since(row.answered) >= after
-			if due && sending.take(name) {
+			due := !row.awaited && time.Since(row.answered) >= after
+			if due && string(s.ID) != w.cfg.Self {
+				w.followers.update(s.ID, func(row *followerRow) { row.awaited = true })
 				w.work.Go(func() {
-					defer sending.done(name)
 					w.heartbeat(s, term)
+					w.followers.update(s.ID, func(row *followerRow) { row.awaited = false })
 				})
 			}
 		}

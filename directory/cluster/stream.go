@@ -144,7 +144,10 @@ func (l *layer) dialSelf() (net.Conn, error) {
 	near, far := net.Pipe()
 	select {
 	case l.streams <- far:
-		context.AfterFunc(l.c.ctx, func() { near.Close() })
+		go func() {
+			<-l.closed
+			near.Close()
+		}()
 		return near, nil
 	case <-l.closed:
 		return nil, net.ErrClosed

@@ -27,7 +27,8 @@ const (
 // Only availability depends on watch. It does to Raft what a timer or another server may do at any moment.
 type watch struct {
 	*member
-	news *news
+	news       *news
+	lastAnswer atomic.Int64 // how long the last answer to a pre-vote took, a time.Duration
 }
 
 // run watches one leader after the other, until the cluster is closed.

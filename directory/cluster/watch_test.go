@@ -268,3 +268,20 @@ func TestCopiesOfARequestShareOneEntry(t *testing.T) {
 		time.Sleep(3 * time.Second)
 	})
 }
+
+// TestABusyLeaderStopsAtOnce: it does not wait out Raft's lease for a change that can no longer be decided.
+func TestABusyLeaderStopsAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := onMachines(t)
+		l := p.leader()
+		p.net.Cut(p.addrs[l])
+		go p.up[l].Propose(t.Context(), cluster.NewRequest(), p.account())
+		time.Sleep(100 * time.Millisecond)
+
+		begun := time.Now()
+		p.stop(l)
+		if took := time.Since(begun); took > time.Second {
+			t.Errorf("the leader stopped after %v", took)
+		}
+	})
+}
