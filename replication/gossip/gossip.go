@@ -35,8 +35,8 @@ const KeySize = 32
 const (
 	probeInterval  = 5 * time.Second
 	probeTimeout   = 3 * time.Second
-	gossipInterval = time.Second
-	gossipNodes    = 8               // that are told each time
+	gossipInterval = probeInterval   // so that both wake the process together
+	gossipNodes    = 30              // that are told each time
 	pushPull       = 3 * time.Minute // memberlist makes it four times as long among 170 members
 	rejoinInterval = 20 * time.Second
 	settleInterval = 8 * time.Second // while the members that are seen become more
@@ -46,10 +46,14 @@ const (
 	answeredTime   = 5 * time.Minute
 	reclaimTime    = 10 * time.Second // after which a dead peer may come back elsewhere
 	leaveTime      = time.Second
-	waved          = 12 // members that hear a goodbye at once
-	updateTime     = 5 * time.Second
+	waved          = 12 // members that hear news of ourselves at once
+	updateTime     = time.Second
 	packetSize     = link.MaxPacket - 64
 )
+
+// retransmitMult has each member of a province pass a piece of news to twelve others or more, chosen by chance. Then
+// somebody misses about one piece in 8,000. With six others it would be one in twenty.
+const retransmitMult = 6
 
 // Meta is what a member says of itself.
 type Meta struct {
@@ -95,6 +99,7 @@ type Gossip struct {
 	cfg  Config
 	log  *slog.Logger
 	list *memberlist.Memberlist
+	few  bool // the province has fewer than manyMembers
 
 	ctx     context.Context
 	stop    context.CancelFunc
@@ -118,7 +123,7 @@ func New(cfg Config, meta Meta) (*Gossip, error) {
 	}
 	g := &Gossip{
 		cfg: cfg, log: cfg.Log, changed: make(chan struct{}, 1), meta: meta, there: map[replication.Name]Member{},
-		answered: map[replication.Name]time.Time{},
+		answered: map[replication.Name]time.Time{}, few: len(cfg.Seeds()) < manyMembers,
 	}
 	g.ctx, g.stop = context.WithCancel(context.Background())
 	carrier := newCarrier(g.ctx, cfg)
@@ -141,8 +146,8 @@ func (g *Gossip) config(t memberlist.NodeAwareTransport) *memberlist.Config {
 	c.RequireNodeNames = true
 	c.ProbeInterval, c.ProbeTimeout = probeInterval, probeTimeout
 	c.GossipInterval, c.PushPullInterval = gossipInterval, pushPull
-	c.GossipNodes = gossipNodes
-	if len(g.cfg.Seeds()) >= manyMembers {
+	c.GossipNodes, c.RetransmitMult = gossipNodes, retransmitMult
+	if !g.few {
 		slowDown(c)
 	}
 	c.EnableCompression = false // it allocates 70 KB for each packet; compressed ones are still read
@@ -161,13 +166,9 @@ func (g *Gossip) config(t memberlist.NodeAwareTransport) *memberlist.Config {
 // manyMembers is from how many on a member slows down.
 const manyMembers = 30
 
-// slowDown makes a member of a large province wake less often. It gossips in rarer rounds, each to more members. It
-// probes in every second round. The shortest and the longest time of a suspicion stay the same.
-//
-// Each member passes a piece of news to twelve others or more, chosen by chance. Then somebody misses about one piece
-// in 8,000. With six others it would be one in twenty.
+// slowDown makes a member of a large province probe in every second round. The shortest and the longest time of a
+// suspicion stay the same.
 func slowDown(c *memberlist.Config) {
-	c.GossipInterval, c.GossipNodes, c.RetransmitMult = probeInterval, 30, 6
 	c.ProbeInterval, c.SuspicionMult = 2*probeInterval, c.SuspicionMult/2
 }
 
@@ -261,13 +262,20 @@ func (g *Gossip) Close() error {
 	return nil
 }
 
-// wave pings some members, so that the goodbye goes with the pings. Among many, the next gossip comes too late.
+// wave pings some members, so that what waits to be told goes with the pings, before the next round of gossip.
 func (g *Gossip) wave() {
 	there := g.Members()
 	for _, i := range rand.Perm(len(there))[:min(len(there), waved)] {
 		if at, err := netip.ParseAddrPort(there[i].Addr); err == nil {
 			go g.list.Ping(string(there[i].Name), net.UDPAddrFromAddrPort(at))
 		}
+	}
+}
+
+// hurry tells our news at once in a small province, where that reaches most members.
+func (g *Gossip) hurry() {
+	if g.few {
+		g.wave()
 	}
 }
 
@@ -320,8 +328,14 @@ func (p *pings) NotifyPingComplete(n *memberlist.Node, _ time.Duration, _ []byte
 // events passes on what memberlist has noticed. It holds its lock while it calls.
 type events Gossip
 
-func (e *events) NotifyJoin(n *memberlist.Node)   { e.seen(n) }
-func (e *events) NotifyUpdate(n *memberlist.Node) { e.seen(n) }
+func (e *events) NotifyJoin(n *memberlist.Node) { e.seen(n) }
+
+func (e *events) NotifyUpdate(n *memberlist.Node) {
+	e.seen(n)
+	if replication.Name(n.Name) == e.cfg.Name {
+		(*Gossip)(e).hurry()
+	}
+}
 
 func (e *events) NotifyLeave(n *memberlist.Node) {
 	e.mu.Lock()

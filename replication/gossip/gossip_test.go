@@ -131,6 +131,24 @@ func TestMembersFindEachOther(t *testing.T) {
 	})
 }
 
+func TestAmongFewNewsWaitsForNoRound(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := newHamlet(t, 6)
+		h.net.SetWeather(replicationtest.Weather{Latency: 20 * time.Millisecond})
+		for i := range h.up {
+			h.start(i, 1)
+		}
+		time.Sleep(time.Minute + gossipInterval/2)
+		h.converge(0)
+
+		h.up[2].SetMeta(Meta{Edition: 9, Version: "test"})
+		time.Sleep(100 * time.Millisecond)
+		if len(h.seen) != 5 {
+			t.Errorf("members that have the news = %d, want 5", len(h.seen))
+		}
+	})
+}
+
 func TestEverybodyComesBackAfterAPowerCut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := newHamlet(t, 5)

@@ -45,6 +45,9 @@ func (g *Gossip) run() {
 			}
 			seen = there
 			g.rejoin(there)
+			if g.Count() > there {
+				g.hurry()
+			}
 			wait := rejoinInterval
 			if settling > 0 {
 				settling--
@@ -53,9 +56,7 @@ func (g *Gossip) run() {
 			}
 			next.Reset(wait*3/4 + rand.N(wait/2))
 		case <-g.changed:
-			if err := g.list.UpdateNode(updateTime); err != nil {
-				g.log.Debug("news of ourselves did not go out", "err", err)
-			}
+			_ = g.list.UpdateNode(updateTime) // what has not gone out by then goes with the next round
 		}
 	}
 }
