@@ -73,6 +73,7 @@ const (
 	livelyTime      = 5 * time.Second
 	handshakeTime   = 10 * time.Second
 	openingTimeout  = 10 * time.Second
+	keepAlive       = 25 * time.Second // some NATs forget a mapping after 30
 	strangerTime    = 2 * time.Minute
 	strangerStreams = 4
 	maxStreams      = 256
@@ -191,7 +192,7 @@ func quicConfig() *quic.Config {
 	return &quic.Config{
 		HandshakeIdleTimeout:           handshakeTime,
 		MaxIdleTimeout:                 60 * time.Second,
-		KeepAlivePeriod:                15 * time.Second,
+		KeepAlivePeriod:                keepAlive,
 		InitialStreamReceiveWindow:     512 << 10, // a small parcel's offer goes without waiting for credit
 		MaxStreamReceiveWindow:         1 << 20,
 		InitialConnectionReceiveWindow: 1 << 20,
