@@ -13,7 +13,7 @@ import (
 // A machine that is resumed from a snapshot with its memory passes no check at a start. Its signs are a clock that
 // jumps and a connection that breaks. Both are mostly harmless, so they only make the node ask its backup target.
 const (
-	clockTick = 2 * time.Second
+	clockTick = 5 * time.Second
 	clockJump = 10 * time.Second // between two readings, forwards or backwards
 	jumpWait  = 3 * time.Second  // for which updates await the target's answer after a jump
 	// restartRest follows a backup that was found ahead. Without it, a replay that fails would restart the node for
