@@ -50,8 +50,8 @@ type Service struct {
 // The waits of the job.
 const (
 	betweenPages = 100 * time.Millisecond
-	whenIdle     = 5 * time.Second
-	lookAgain    = time.Minute // for a recogniser
+	afterChange  = 5 * time.Second // of a dossier, and after the pool was busy
+	lookAgain    = time.Minute     // for a recogniser, and without work
 	// Dossiers are read once the desk has been calm for a moment, or else after deskPause. A tray waits no longer.
 	deskCalm  = 100 * time.Millisecond
 	deskPause = 2 * time.Second
@@ -60,12 +60,23 @@ const (
 // On tells whether pages are read here.
 func (s *Service) On() bool { return s.on.Load() }
 
-// Job reads the pages. A tray wakes it; it finds the papers of dossiers by itself.
+// Job reads the pages. A tray wakes it at once, and a change of a dossier within some seconds.
 func (s *Service) Job() job.Job {
 	return job.Job{
 		Name: "reading/pages", Step: s.Step, Wake: s.wake.Sent,
 		Retry: job.Backoff{First: 5 * time.Second, Max: lookAgain}, Patient: true,
 	}
+}
+
+// feedJob wakes the job that reads the pages, so that an idle node need not look for changed dossiers.
+func (s *Service) feedJob() job.Job {
+	wake := func(context.Context) error {
+		if s.On() { // or each change would start a search for the recogniser
+			s.wake.Send()
+		}
+		return nil
+	}
+	return job.Job{Name: "reading/changes", Do: wake, Wake: s.Store.FeedGrown, Gather: afterChange}
 }
 
 // Step reads at most one page, and tells when to go on.
@@ -93,11 +104,11 @@ func (s *Service) Step(ctx context.Context) (next time.Duration, err error) {
 	}
 	switch {
 	case errors.Is(err, heavy.ErrBusy):
-		return whenIdle, nil
+		return afterChange, nil
 	case more:
 		return betweenPages, err
 	}
-	return whenIdle, err
+	return lookAgain, err
 }
 
 // maxTries is how often the recogniser may fail on a page. Then the page stays without words.
