@@ -62,11 +62,17 @@ func TestWorkEndsADoze(t *testing.T) {
 	if now := settings(); now[0] != 1 || now[2] != -1 {
 		t.Errorf("dozes with %v", now)
 	}
-	for range 4 * dozeBytes >> 16 {
+	for range 8 * dozeBytes >> 16 {
 		garbage = make([]byte, 1<<16)
 	}
 	<-collected
 	if wake(); settings() != awake {
 		t.Errorf("wakes with %v, was %v", settings(), awake)
+	}
+}
+
+func TestCachesSeldomLookForExpiredEntries(t *testing.T) {
+	if cacheExpirySeconds != 3600 { // a variable that is linked to nothing stays zero
+		t.Errorf("ristretto's period = %d seconds, want an hour", cacheExpirySeconds)
 	}
 }
