@@ -76,9 +76,10 @@ func (r *Register) Check(ctx context.Context, a directory.Account, on []Plot, ex
 			out.Unplaced = append(out.Unplaced, plot.Commune)
 		}
 	}
+	recent := r.recent()
 	err := r.Store.View(func(t *store.Tx) (err error) {
 		out.Found, err = r.find(t, sought, except)
-		return errors.Join(err, r.addStanding(t, &out))
+		return errors.Join(err, r.addStanding(t, recent, &out))
 	})
 	return out, err
 }
@@ -89,12 +90,12 @@ func (r *Register) AskAll(ctx context.Context) {
 	defer cancel()
 	var group sync.WaitGroup
 	defer group.Wait()
-	now := r.Now()
+	now, recent := r.Now(), r.recent()
 	offices, _ := r.others() // addStanding reports what cannot be read
 	group.Go(func() { r.regainOwn(ctx, offices) })
 	for _, office := range offices {
 		var heard hearing
-		err := r.Store.View(func(t *store.Tx) (err error) { heard, err = hearingOf(t, office); return err })
+		err := r.Store.View(func(t *store.Tx) (err error) { heard, err = recent.of(t, office); return err })
 		if err == nil && heard.isCurrent(now) {
 			continue
 		}
@@ -201,11 +202,11 @@ func pointersWith(t *store.Tx, all []reuse.Secret, sought term) (names []string,
 }
 
 // addStanding says as of when each office is known. Those that are least known come first.
-func (r *Register) addStanding(t *store.Tx, f *Findings) error {
+func (r *Register) addStanding(t *store.Tx, recent recentHearings, f *Findings) error {
 	offices, err := indexed(t, append(r.Offices(), r.Code)...)
 	began := f.AsOf
 	for _, office := range offices {
-		heard, errHeard := hearingOf(t, office)
+		heard, errHeard := recent.of(t, office)
 		has, _, errSum := sums.Get(t, span{Office: office}.key())
 		err = errors.Join(err, errHeard, errSum)
 		switch asOf := premises.Millis(heard.AsOf); {

@@ -27,20 +27,29 @@ const (
 
 // Jobs announce this office's pointers, and fetch those that it lacks.
 func (r *Register) Jobs() []job.Job {
+	stop := func() {
+		if err := r.storeHearings(context.Background()); err != nil {
+			r.Log.Debug("the last comparisons of plots are not stored", "err", err)
+		}
+	}
 	return []job.Job{
 		{Name: "plots/announce", Do: r.Announce, Wake: r.news.Sent, Gather: time.Second, Quiet: true},
-		{Name: "plots/compare", Do: r.Compare, Delay: time.Minute, Every: compareEvery, Jitter: 0.2, Quiet: true},
+		{
+			Name: "plots/compare", Do: r.Compare, Stop: stop, Delay: time.Minute, Every: compareEvery, Jitter: 0.2,
+			Quiet: true,
+		},
 	}
 }
 
 // others lists the offices to talk to, beginning after this one: those that are open, and those that have closed and
 // whose last pointers may be missing.
 func (r *Register) others() (out []directory.OfficeCode, err error) {
+	recent := r.recent()
 	err = r.Store.View(func(t *store.Tx) error {
 		all, err := indexed(t, append(r.Offices(), r.Code)...)
 		at := slices.Index(all, r.Code)
 		for _, office := range slices.Concat(all[at+1:], all[:at]) {
-			heard, errRead := hearingOf(t, office)
+			heard, errRead := recent.of(t, office)
 			if err = errors.Join(err, errRead); !r.Routes.IsGone(string(office)) && !r.isFinal(office, heard) {
 				out = append(out, office)
 			}
@@ -130,7 +139,7 @@ func (s source) catchUp(ctx context.Context) error {
 	began := s.register.Now().UnixMilli()
 	totals, err := ask[[]total](ctx, s, totalsTopic, !s.hurried)
 	if code := directory.CodeOf(err); err != nil && (code == directory.Newer || code == directory.NotFound) {
-		return s.noteOlder(ctx)
+		return s.register.noteOlder(ctx, s.office)
 	}
 	whole := map[directory.OfficeCode]int64{}
 	for _, has := range totals {
@@ -143,37 +152,7 @@ func (s source) catchUp(ctx context.Context) error {
 		}
 		err = errors.Join(err, errFetch)
 	}
-	// A crash may leave the pointers, and an earlier time than is true.
 	return errors.Join(err, s.register.noteWhole(context.WithoutCancel(ctx), whole))
-}
-
-func (s source) noteOlder(ctx context.Context) error {
-	var heard hearing
-	err := s.register.Store.View(func(t *store.Tx) (err error) { heard, err = hearingOf(t, s.office); return err })
-	if err != nil || heard.Older {
-		return err
-	}
-	heard.Older = true
-	return s.register.Store.Update(ctx, func(t *store.Tx) error { return hearings.Put(t, string(s.office), heard) })
-}
-
-func (r *Register) noteWhole(ctx context.Context, asOf map[directory.OfficeCode]int64) error {
-	if len(asOf) == 0 {
-		return nil
-	}
-	now := r.Now().UnixMilli()
-	return store.UpdateUnsynced(ctx, r.Store, func(t *store.Tx) error {
-		for office, at := range asOf {
-			was, err := hearingOf(t, office)
-			if err == nil && (at > was.AsOf || was.AsOf > now) { // or the clock was set back
-				err = hearings.Put(t, string(office), hearing{AsOf: at})
-			}
-			if err != nil {
-				return err
-			}
-		}
-		return nil
-	})
 }
 
 // fetch gets the pointers of a span, of which the source has a sum. It descends to the days that differ.

@@ -59,18 +59,6 @@ func (s span) parts(t *store.Tx) (map[string]sum, error) {
 	})
 }
 
-// hearing says how well an office's set is known here.
-type hearing struct {
-	AsOf  int64 `cbor:"1,keyasint,omitempty"` // Unix milliseconds: all that it had then is here
-	Older bool  `cbor:"2,keyasint,omitempty"` // its node does not know the exchange
-}
-
-// hearingOf takes a damaged row for none: the next hearing replaces it.
-func hearingOf(t *store.Tx, office directory.OfficeCode) (hearing, error) {
-	heard, _, err := hearings.Get(t, string(office))
-	return heard, ledger.UnlessDamaged(err)
-}
-
 func tagPrefix(tag directory.Tag) string { return string(tag[:]) }
 
 // keep adds a verified pointer to the index. A repeat changes nothing.

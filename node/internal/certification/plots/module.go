@@ -13,7 +13,7 @@ func (r *Register) Module() module.Module {
 	return module.Module{
 		Name:      "plots",
 		Jobs:      r.Jobs,
-		Questions: topics(r.Premises),
+		Questions: topics(r),
 		Tables:    tables(),
 	}
 }

@@ -37,6 +37,7 @@ type Register struct {
 	unannounced []string // names of pointers
 	turn        int      // how many offices were compared with
 	regained    int64    // the last ledger.LastLoss after which a lookup has fetched the own pointers
+	asOf        recentHearings
 }
 
 // Plot is what the register is about.

@@ -9,7 +9,6 @@ import (
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/peer"
-	"motcua/node/premises"
 	"motcua/node/reuse"
 	"motcua/node/store"
 )
@@ -55,13 +54,13 @@ var questions = &limit.Rate{Burst: 3000, Every: 50 * time.Millisecond} // of one
 
 // server answers other offices from the index.
 type server struct {
-	*premises.Premises
+	*Register
 	asked limit.Limiter
 }
 
 // topics are the questions about plots that an office answers.
-func topics(pr *premises.Premises) peer.Topics {
-	s := &server{Premises: pr}
+func topics(r *Register) peer.Topics {
+	s := &server{Register: r}
 	return peer.Topics{
 		totalsTopic: serving(s, s.totals), partsTopic: serving(s, s.parts), pageTopic: serving(s, s.page),
 		announceTopic: serving(s, s.take),
@@ -82,6 +81,7 @@ func serving[Q, A any](s *server, answer func(context.Context, Q) (A, error)) pe
 }
 
 func (s *server) totals(_ context.Context, all bool) (out []total, err error) {
+	recent := s.recent()
 	err = s.Store.View(func(t *store.Tx) (err error) {
 		offices := []directory.OfficeCode{s.Code}
 		if all {
@@ -89,7 +89,7 @@ func (s *server) totals(_ context.Context, all bool) (out []total, err error) {
 		}
 		for _, office := range offices {
 			has, _, errSum := sums.Get(t, span{Office: office}.key())
-			heard, errHeard := hearingOf(t, office)
+			heard, errHeard := recent.of(t, office)
 			err = errors.Join(err, errSum, errHeard)
 			next := total{office, has, -1}
 			if office == s.Code {

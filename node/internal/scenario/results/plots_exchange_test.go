@@ -52,6 +52,40 @@ func TestWithTheLineCutWhatWasKnownStillWarns(t *testing.T) {
 	p.finds(district, bySerial, "15/QĐ! 01 02 07")
 }
 
+func TestAComparisonWithoutNewsIsStoredOnceAnHour(t *testing.T) {
+	p := newProvince(t)
+	p.compare(island)
+	compareLater := func(d time.Duration) time.Time {
+		p.Cut[island] = false
+		p.pass(d)
+		compared := p.Now
+		p.compare(island)
+		p.pass(time.Minute)
+		p.Cut[island] = true
+		return compared
+	}
+	isKnownAsOf := func(at time.Time) {
+		t.Helper()
+		p.isBehind(p.finds(island, field, ""),
+			plots.Behind{Office: commune, AsOf: at}, plots.Behind{Office: district, AsOf: at})
+	}
+	crash := func() { p.restart(island, func(string) {}) }
+
+	stored := compareLater(time.Hour)
+	isKnownAsOf(compareLater(5 * time.Minute))
+	crash()
+	isKnownAsOf(stored)
+
+	last := compareLater(5 * time.Minute)
+	for _, j := range p.at[island].Jobs() {
+		if j.Stop != nil {
+			j.Stop()
+		}
+	}
+	crash()
+	isKnownAsOf(last)
+}
+
 // TestTheJobsAndAPageInVirtualTime runs the jobs by themselves, and then looks up over a line that swallows all.
 func TestTheJobsAndAPageInVirtualTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
