@@ -6,12 +6,12 @@ import (
 	"encoding/base64"
 	"fmt"
 	"log/slog"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory/input"
+	"motcua/directory/internal/lazy"
 )
 
 // AccountID names an account for ever; it says nothing about the person.
@@ -109,24 +109,24 @@ func (a Account) LogValue() slog.Value { return slog.StringValue(string(a.ID)) }
 func (a Account) String() string { return string(a.ID) }
 
 var (
-	loginForm = regexp.MustCompile(`^[a-z0-9][a-z0-9._@-]{2,63}$`)
-	cccd      = regexp.MustCompile(`^[0-9]{12}$`)
-	taxCode   = regexp.MustCompile(`^[0-9]{10}(-[0-9]{3})?$`)
-	phone     = regexp.MustCompile(`^0[0-9]{9,10}$`)
+	loginForm = lazy.Regexp(`^[a-z0-9][a-z0-9._@-]{2,63}$`)
+	cccd      = lazy.Regexp(`^[0-9]{12}$`)
+	taxCode   = lazy.Regexp(`^[0-9]{10}(-[0-9]{3})?$`)
+	phone     = lazy.Regexp(`^0[0-9]{9,10}$`)
 )
 
 // NormalLogin folds a typed login: cleaned, lower case.
 func NormalLogin(s string) string { return strings.ToLower(input.Plain(s)) }
 
 // ValidLogin tells whether s has the form of a login, as NormalLogin folds it.
-func ValidLogin(s string) bool { return loginForm.MatchString(s) }
+func ValidLogin(s string) bool { return loginForm().MatchString(s) }
 
 // MaxAccountName bounds the name of an account, in bytes.
 const MaxAccountName = 200
 
 // KindOf is the kind of the account that somebody registers under an identity: a tax code is a business's.
 func KindOf(identity string) AccountKind {
-	if taxCode.MatchString(identity) {
+	if taxCode().MatchString(identity) {
 		return Business
 	}
 	return Citizen
@@ -138,10 +138,10 @@ func ValidIdentity(s string) bool {
 	if _, _, ok := ParsePassport(s); ok {
 		return true
 	}
-	if cccd.MatchString(s) {
+	if cccd().MatchString(s) {
 		return s[3] <= '5' // century and sex: 0–5 for births of 1900–2199
 	}
-	if !taxCode.MatchString(s) {
+	if !taxCode().MatchString(s) {
 		return false
 	}
 	sum := 0
@@ -153,7 +153,7 @@ func ValidIdentity(s string) bool {
 
 // ValidPhone tells whether s is a Vietnamese telephone number in digits, or a foreign one: + and digits.
 func ValidPhone(s string) bool {
-	return phone.MatchString(s) || foreignPhone.MatchString(s) && !strings.HasPrefix(s, "+84")
+	return phone().MatchString(s) || foreignPhone().MatchString(s) && !strings.HasPrefix(s, "+84")
 }
 
 // Validate checks the forms of login, identity and phone.

@@ -1,15 +1,15 @@
 package directory
 
 import (
-	"regexp"
 	"strings"
 
 	"motcua/directory/input"
+	"motcua/directory/internal/lazy"
 )
 
 var (
-	passportForm = regexp.MustCompile(`^([A-Z]{3})-([A-Z0-9]{5,14})$`)
-	foreignPhone = regexp.MustCompile(`^\+[1-9][0-9]{6,14}$`) // ITU-T E.164
+	passportForm = lazy.Regexp(`^([A-Z]{3})-([A-Z0-9]{5,14})$`)
+	foreignPhone = lazy.Regexp(`^\+[1-9][0-9]{6,14}$`) // ITU-T E.164
 )
 
 // Passport returns the identity of a passport's holder, as in DEU-C01X00T47. The country is a three-letter code of
@@ -20,7 +20,7 @@ func Passport(country, number string) string {
 
 // ParsePassport is the opposite of [Passport]. It is false for any other identity.
 func ParsePassport(identity string) (country, number string, ok bool) {
-	m := passportForm.FindStringSubmatch(identity)
+	m := passportForm().FindStringSubmatch(identity)
 	if m == nil || !strings.ContainsAny(m[2], "0123456789") {
 		return "", "", false
 	}
@@ -29,5 +29,5 @@ func ParsePassport(identity string) (country, number string, ok bool) {
 
 // Abroad tells whether the account has a passport for its identity, or a foreign telephone number.
 func (a Account) Abroad() bool {
-	return passportForm.MatchString(a.Identity) || foreignPhone.MatchString(a.Phone)
+	return passportForm().MatchString(a.Identity) || foreignPhone().MatchString(a.Phone)
 }

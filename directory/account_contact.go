@@ -1,15 +1,15 @@
 package directory
 
 import (
-	"regexp"
 	"strings"
 
 	"motcua/directory/input"
+	"motcua/directory/internal/lazy"
 )
 
 var (
 	numberMarks = strings.NewReplacer(".", "", "-", "", "(", "", ")", "")
-	emailForm   = regexp.MustCompile(
+	emailForm   = lazy.Regexp(
 		`^[^\s@<>",;:\\()\[\]]{1,64}@[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)+$`)
 )
 
@@ -27,7 +27,7 @@ func NormalPhone(s string) string {
 			return "0" + strings.TrimPrefix(rest, "0")
 		}
 	}
-	if rest, ok := strings.CutPrefix(s, "00"); ok && !phone.MatchString(s) { // stored numbers must stay in normal form
+	if rest, ok := strings.CutPrefix(s, "00"); ok && !phone().MatchString(s) { // stored numbers must stay in normal form
 		return "+" + rest
 	}
 	return s
@@ -38,7 +38,7 @@ func NormalEmail(s string) string { return strings.ToLower(strings.TrimSpace(s))
 
 // ValidEmail tells whether s has the form of an e-mail address, as NormalEmail folds it, of at most 254 bytes (RFC
 // 5321).
-func ValidEmail(s string) bool { return len(s) <= 254 && emailForm.MatchString(s) }
+func ValidEmail(s string) bool { return len(s) <= 254 && emailForm().MatchString(s) }
 
 // Mailable tells whether mail can be sent to an address: it is valid and in ASCII, with no stray dot (RFC 5321). An
 // address that is entered must be mailable. Stored accounts and the log hold some that are only valid.

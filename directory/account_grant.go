@@ -3,8 +3,9 @@ package directory
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
+
+	"motcua/directory/internal/lazy"
 )
 
 // StepAccept stands in a grant for what comes before a route begins: to accept, to refuse, to ask for a supplement.
@@ -147,8 +148,8 @@ func (d Delegation) Clip(own []Grant) (Delegation, bool) {
 }
 
 var (
-	fieldForm = regexp.MustCompile(`^[A-Za-z0-9_.@:-]{1,64}$`)
-	stepForm  = regexp.MustCompile(`^(accept|check|decide|return|[0-9]\.[0-9]{6}(\.[0-9A-Z]{1,8})*/[a-z0-9_]{1,40})$`)
+	fieldForm = lazy.Regexp(`^[A-Za-z0-9_.@:-]{1,64}$`)
+	stepForm  = lazy.Regexp(`^(accept|check|decide|return|[0-9]\.[0-9]{6}(\.[0-9A-Z]{1,8})*/[a-z0-9_]{1,40})$`)
 )
 
 // Validate checks a grant by itself.
@@ -169,12 +170,12 @@ func (g Grant) Validate() error {
 		return errors.New("grant: the office's own admin has no fields or steps")
 	}
 	for _, f := range g.Fields {
-		if !fieldForm.MatchString(f) {
+		if !fieldForm().MatchString(f) {
 			return fmt.Errorf("grant: malformed field %.40q", f)
 		}
 	}
 	for _, s := range g.Steps {
-		if !stepForm.MatchString(s) {
+		if !stepForm().MatchString(s) {
 			return fmt.Errorf("grant: malformed step %.60q: want accept, check, decide, return or PROCEDURE/STEP", s)
 		}
 	}

@@ -28,7 +28,7 @@ const MaxAnnex = 192 << 10
 // Validate checks name, date, and that the body is JSON within bounds.
 func (a Annex) Validate() error {
 	switch {
-	case !slug.MatchString(a.Name):
+	case !slug().MatchString(a.Name):
 		return fmt.Errorf("configuration table %.40q: malformed name, want letters a to z, digits and _", a.Name)
 	case len(a.Body) > MaxAnnex:
 		return fmt.Errorf("configuration table %s: %d bytes, at most %d; shorten it", a.Name, len(a.Body), MaxAnnex)

@@ -4,7 +4,8 @@ import (
 	_ "embed"
 	"encoding/json"
 	"fmt"
-	"regexp"
+
+	"motcua/directory/internal/lazy"
 )
 
 // BlockRef begins a form's reference to one of its blocks.
@@ -23,12 +24,12 @@ func Blocks() map[string]json.RawMessage {
 	return out
 }
 
-var blockRef = regexp.MustCompile(`"\$ref"\s*:\s*"#/\$defs/([a-z0-9_]+)"`)
+var blockRef = lazy.Regexp(`"\$ref"\s*:\s*"#/\$defs/([a-z0-9_]+)"`)
 
 // WithBlocks copies into a form the shared blocks that it refers to and lacks. So a published form is complete in
 // itself, and means the same to every later version. A form that lacks none is returned as it is.
 func WithBlocks(form json.RawMessage) (json.RawMessage, error) {
-	refs := blockRef.FindAllSubmatch(form, -1)
+	refs := blockRef().FindAllSubmatch(form, -1)
 	if len(refs) == 0 {
 		return form, nil
 	}
@@ -48,7 +49,7 @@ func WithBlocks(form json.RawMessage) (json.RawMessage, error) {
 	shared, had := Blocks(), len(own)
 	for ; len(refs) > 0; refs = refs[1:] {
 		if name := string(refs[0][1]); own[name] == nil && shared[name] != nil {
-			own[name], refs = shared[name], append(refs, blockRef.FindAllSubmatch(shared[name], -1)...)
+			own[name], refs = shared[name], append(refs, blockRef().FindAllSubmatch(shared[name], -1)...)
 		}
 	}
 	if len(own) == had {

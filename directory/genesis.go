@@ -2,13 +2,13 @@ package directory
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
+	"motcua/directory/internal/lazy"
 )
 
 // Genesis is what a province begins with: the same bytes on every server and every node. Trust in editions starts from
@@ -36,7 +36,7 @@ const (
 	MaxGenesis    = 64 << 10 // of its bytes
 )
 
-var memberName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,31}$`)
+var memberName = lazy.Regexp(`^[a-z][a-z0-9-]{0,31}$`)
 
 // Validate checks names, keys and numbers. A member's name is never an office code.
 func (g Genesis) Validate() error {
@@ -70,7 +70,7 @@ func ValidMembers(members []Member) error {
 func validMembers(members []Member) error {
 	names, keys := map[string]bool{}, map[string]bool{}
 	for _, m := range members {
-		if !memberName.MatchString(m.Name) || names[m.Name] {
+		if !memberName().MatchString(m.Name) || names[m.Name] {
 			return fmt.Errorf("genesis: member %q: malformed or repeated name, want a-z 0-9 - as in dir-1", m.Name)
 		}
 		if m.Addr == "" || len(m.Addr) > 200 {

@@ -3,10 +3,11 @@ package directory
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"motcua/directory/internal/lazy"
 )
 
 // Mandate (ủy quyền) lets a person act for another person or for an organisation, at every office, in one matter and
@@ -59,10 +60,10 @@ const (
 // MaxMandates bounds the mandates that are listed under one identity number. Those that are over give way.
 const MaxMandates = 300
 
-var mandateCode = regexp.MustCompile(`^UQ(-[0-9A-Z]{4}){3}$`)
+var mandateCode = lazy.Regexp(`^UQ(-[0-9A-Z]{4}){3}$`)
 
 // ValidMandateCode tells whether s has the form UQ-XXXX-XXXX-XXXX.
-func ValidMandateCode(s string) bool { return mandateCode.MatchString(s) }
+func ValidMandateCode(s string) bool { return mandateCode().MatchString(s) }
 
 // StandInPrefix begins the id under which the dossiers of a mandate lie that a desk has recorded.
 const StandInPrefix = "mandate:"

@@ -2,8 +2,9 @@ package directory
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
+
+	"motcua/directory/internal/lazy"
 )
 
 // OfficeCode is the identifier of an office under Decision 20/2020/QĐ-TTg, read left to right: "H32" is the
@@ -11,11 +12,11 @@ import (
 // the dossier codes it gives, so it never changes and is never given to another office.
 type OfficeCode string
 
-var officeCode = regexp.MustCompile(`^[A-Z0-9]{1,8}(\.[A-Z0-9]{1,8}){0,4}$`)
+var officeCode = lazy.Regexp(`^[A-Z0-9]{1,8}(\.[A-Z0-9]{1,8}){0,4}$`)
 
 // Validate checks the form of the code.
 func (c OfficeCode) Validate() error {
-	if !officeCode.MatchString(string(c)) {
+	if !officeCode().MatchString(string(c)) {
 		return fmt.Errorf("office code %q: want groups of A-Z and 0-9 separated by dots, as in H32.22327", string(c))
 	}
 	return nil

@@ -3,8 +3,9 @@ package directory
 import (
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"time"
+
+	"motcua/directory/internal/lazy"
 )
 
 // Field is a field of work (civil status, land, construction …) that procedures belong to.
@@ -130,8 +131,8 @@ func (p Procedure) Interlinked() bool {
 func (p Procedure) Free() bool { return len(p.Fees) == 0 }
 
 var (
-	procedureCode = regexp.MustCompile(`^[0-9]\.[0-9]{6}(\.[0-9A-Z]{1,8})*$`)
-	slug          = regexp.MustCompile(`^[a-z0-9_]{1,40}$`)
+	procedureCode = lazy.Regexp(`^[0-9]\.[0-9]{6}(\.[0-9A-Z]{1,8})*$`)
+	slug          = lazy.Regexp(`^[a-z0-9_]{1,40}$`)
 )
 
 // MaxForm bounds the bytes of a form.
@@ -143,7 +144,7 @@ func (p Procedure) Validate() error {
 		return fmt.Errorf("procedure %s: "+format, append([]any{p.Code}, a...)...)
 	}
 	switch {
-	case !procedureCode.MatchString(p.Code):
+	case !procedureCode().MatchString(p.Code):
 		return fail("malformed code, want d.dddddd")
 	case p.Version == 0:
 		return fail("no version")
@@ -169,7 +170,7 @@ func (p Procedure) Validate() error {
 	}
 	seen := map[string]bool{}
 	for _, r := range p.Requirements {
-		if !slug.MatchString(r.ID) || r.Name.VI == "" || seen["r"+r.ID] {
+		if !slug().MatchString(r.ID) || r.Name.VI == "" || seen["r"+r.ID] {
 			return fail("requirement %q: malformed or repeated id, or no Vietnamese name", r.ID)
 		}
 		seen["r"+r.ID] = true
@@ -182,7 +183,7 @@ func (p Procedure) validateRoute(seen map[string]bool, fail func(string, ...any)
 		return fail("route has %d steps, want 1 to 64", len(p.Route))
 	}
 	for i, s := range p.Route {
-		if !slug.MatchString(s.ID) || s.Name.VI == "" || seen["s"+s.ID] {
+		if !slug().MatchString(s.ID) || s.Name.VI == "" || seen["s"+s.ID] {
 			return fail("step %q: malformed or repeated id, or no Vietnamese name", s.ID)
 		}
 		seen["s"+s.ID] = true

@@ -71,7 +71,7 @@ func (w Withdrawal) Covers(p Procedure, on Date) bool {
 // Validate checks the withdrawal by itself.
 func (w Withdrawal) Validate() error {
 	switch {
-	case !procedureCode.MatchString(w.Code):
+	case !procedureCode().MatchString(w.Code):
 		return fmt.Errorf("withdrawal of %.40q: malformed code, want d.dddddd", w.Code)
 	case w.Version == 0:
 		return fmt.Errorf("withdrawal of %s: no version", w.Code)
@@ -111,7 +111,7 @@ func ValidCounts(counts []OpenCount) error {
 		return fmt.Errorf("%d counts, at most %d", len(counts), MaxOpenCounts)
 	}
 	for i, c := range counts {
-		if !procedureCode.MatchString(c.Procedure) || len(c.Procedure) > 64 || c.Version == 0 || c.Open == 0 {
+		if !procedureCode().MatchString(c.Procedure) || len(c.Procedure) > 64 || c.Version == 0 || c.Open == 0 {
 			return fmt.Errorf("count of %.40q: malformed code, no version, or nothing open", c.Procedure)
 		}
 		if i > 0 && (c.Procedure < counts[i-1].Procedure || c.Procedure == counts[i-1].Procedure &&

@@ -124,7 +124,7 @@ func (signed signedVoucher) verify(keys func(server string) *identity.Keys, now 
 	if wire.Unmarshal(signed.Body, &v) != nil {
 		return Voucher{}, ErrVoucher
 	}
-	if !memberName.MatchString(v.Server) || now.Unix() >= v.Expires {
+	if !memberName().MatchString(v.Server) || now.Unix() >= v.Expires {
 		return Voucher{}, ErrVoucher
 	}
 

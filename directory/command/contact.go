@@ -2,16 +2,16 @@ package command
 
 import (
 	"fmt"
-	"regexp"
 
 	"motcua/directory"
+	"motcua/directory/internal/lazy"
 )
 
 // LevelContact is from which level on the telephone number and address of an office can be changed.
 const LevelContact = 6
 
 // dialled is one number as people write it: with its area code, or a hotline such as 1022 or 1900 1234.
-var dialled = regexp.MustCompile(`^\(?((0|\+84)([ .()-]{0,2}[0-9]){9,10}|1([ .-]?[0-9]){3,9})$`)
+var dialled = lazy.Regexp(`^\(?((0|\+84)([ .()-]{0,2}[0-9]){9,10}|1([ .-]?[0-9]){3,9})$`)
 
 func (o OfficeChange) setsContact() bool { return o.Phone != "" || o.Address != directory.Text{} }
 
@@ -19,7 +19,7 @@ func (o OfficeChange) validateContact() error {
 	switch a := o.Address; {
 	case !o.setsContact():
 		return fmt.Errorf("office %s: neither a telephone number nor an address", o.Office)
-	case o.Phone != "" && !dialled.MatchString(o.Phone):
+	case o.Phone != "" && !dialled().MatchString(o.Phone):
 		return fmt.Errorf("office %s: telephone %.40q: want one number with its leading 0, as in 0258 372 7001",
 			o.Office, o.Phone)
 	case a.VI == "" && a.EN != "" || len(a.VI) > maxName || len(a.EN) > maxName:

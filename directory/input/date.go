@@ -4,16 +4,18 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"motcua/directory/internal/lazy"
 )
 
 const dateMark = `(?: ?[-/.,] ?| )`
 
 // dateForms are the ways to write a date.
-var dateForms = []*regexp.Regexp{
-	regexp.MustCompile(`^(?P<d>\d\d)(?P<m>\d\d)(?P<y>\d{4})$`), // an iPhone's keypad has digits alone
-	regexp.MustCompile(`^(?:ngày )?(?P<d>\d\d?)` + dateMark + `(?P<m>\d\d?)` + dateMark + `(?P<y>\d{4})\.?$`),
-	regexp.MustCompile(`^(?P<y>\d{4})` + dateMark + `(?P<m>\d\d?)` + dateMark + `(?P<d>\d\d?)\.?$`),
-	regexp.MustCompile(`^(?:ng[àa]y )?(?P<d>\d\d?) th[áa]ng (?P<m>\d\d?),? n[ăa]m (?P<y>\d{4})\.?$`),
+var dateForms = []func() *regexp.Regexp{
+	lazy.Regexp(`^(?P<d>\d\d)(?P<m>\d\d)(?P<y>\d{4})$`), // an iPhone's keypad has digits alone
+	lazy.Regexp(`^(?:ngày )?(?P<d>\d\d?)` + dateMark + `(?P<m>\d\d?)` + dateMark + `(?P<y>\d{4})\.?$`),
+	lazy.Regexp(`^(?P<y>\d{4})` + dateMark + `(?P<m>\d\d?)` + dateMark + `(?P<d>\d\d?)\.?$`),
+	lazy.Regexp(`^(?:ng[àa]y )?(?P<d>\d\d?) th[áa]ng (?P<m>\d\d?),? n[ăa]m (?P<y>\d{4})\.?$`),
 }
 
 // Date reads a day of the years 1900 to 2200 and returns it as yyyy-mm-dd. It takes 27/07/1968, 27071968, 27 7 1968,
@@ -21,10 +23,10 @@ var dateForms = []*regexp.Regexp{
 func Date(s string) (date string, ok bool) {
 	s = strings.ToLower(Plain(s))
 	for _, form := range dateForms {
-		if !form.MatchString(s) {
+		if !form().MatchString(s) {
 			continue
 		}
-		t, err := time.Parse("2006-1-2", form.ReplaceAllString(s, "$y-$m-$d"))
+		t, err := time.Parse("2006-1-2", form().ReplaceAllString(s, "$y-$m-$d"))
 		if err == nil && t.Year() >= 1900 && t.Year() <= 2200 {
 			return t.Format(time.DateOnly), true
 		}
@@ -39,10 +41,10 @@ func Year(s string) (year string, ok bool) {
 }
 
 // monthForms are the ways to write a month with its year.
-var monthForms = []*regexp.Regexp{
-	regexp.MustCompile(`^(?:00)?(?P<m>\d\d)(?P<y>\d{4})$`),
-	regexp.MustCompile(`^(?:0{0,2}[-/.]|th[áa]ng )?(?P<m>\d\d?)(?:` + dateMark + `|,? n[ăa]m )(?P<y>\d{4})\.?$`),
-	regexp.MustCompile(`^(?P<y>\d{4})` + dateMark + `(?P<m>\d\d?)(?:-00)?$`),
+var monthForms = []func() *regexp.Regexp{
+	lazy.Regexp(`^(?:00)?(?P<m>\d\d)(?P<y>\d{4})$`),
+	lazy.Regexp(`^(?:0{0,2}[-/.]|th[áa]ng )?(?P<m>\d\d?)(?:` + dateMark + `|,? n[ăa]m )(?P<y>\d{4})\.?$`),
+	lazy.Regexp(`^(?P<y>\d{4})` + dateMark + `(?P<m>\d\d?)(?:-00)?$`),
 }
 
 // PartialDate reads a date whose day, or day and month, are not known, and returns it as yyyy-mm or yyyy. It takes
@@ -50,10 +52,10 @@ var monthForms = []*regexp.Regexp{
 func PartialDate(s string) (date string, ok bool) {
 	s = strings.ToLower(Plain(s))
 	for _, form := range monthForms {
-		if !form.MatchString(s) {
+		if !form().MatchString(s) {
 			continue
 		}
-		month, year := form.ReplaceAllString(s, "$m"), form.ReplaceAllString(s, "$y")
+		month, year := form().ReplaceAllString(s, "$m"), form().ReplaceAllString(s, "$y")
 		if month == "00" {
 			return Year(year)
 		}

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"regexp"
 	"slices"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -174,7 +174,7 @@ func (b *Bridge) requireLeader(a directory.Account) error {
 	return nil
 }
 
-var fieldName = regexp.MustCompile(`^[A-Za-z][0-9A-Za-z_]{1,59}$`)
+var fieldName = lazy.Regexp(`^[A-Za-z][0-9A-Za-z_]{1,59}$`)
 
 // Rename says what the nation calls a field from now on, and mends what has waited for it. An empty name undoes that.
 func (b *Bridge) Rename(ctx context.Context, actor directory.Account, ours, theirs string) error {
@@ -192,7 +192,7 @@ func (b *Bridge) Rename(ctx context.Context, actor directory.Account, ours, thei
 			}
 			names[ours] = theirs
 		}
-		if !fieldName.MatchString(ours) || !fieldName.MatchString(theirs) || len(names) > 200 {
+		if !fieldName().MatchString(ours) || !fieldName().MatchString(theirs) || len(names) > 200 {
 			return refusal("national.bad_name")
 		}
 		return cmp.Or(err, renamed.Put(t, "", names))

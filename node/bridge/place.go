@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"motcua/node/credit"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/national"
@@ -45,7 +45,7 @@ const passed store.Book[string] = "bridge/passed"
 
 const maxPaper = 20 << 20
 
-var codeForm = regexp.MustCompile(`^[0-9A-Za-z][0-9A-Za-z._-]{3,49}$`)
+var codeForm = lazy.Regexp(`^[0-9A-Za-z][0-9A-Za-z._-]{3,49}$`)
 
 // aliasOf is the submission code of a filing. It follows from the nation's code, so a repeat is known anywhere.
 func aliasOf(code string) string {
@@ -63,7 +63,7 @@ func (p *placing) stray(why Cause, detail string) *Stray {
 
 func (p *placing) read(ctx context.Context) error {
 	p.Office = TermsAt(p.Premises).ownCode(p.Office)
-	if !codeForm.MatchString(p.Letter.Code) {
+	if !codeForm().MatchString(p.Letter.Code) {
 		return p.stray(BadField, "MaHoSo")
 	}
 	switch p.Kind {
@@ -268,7 +268,7 @@ func (p *placing) tax(ctx context.Context, lines []national.LandTax) error {
 
 func (p *placing) wish(ctx context.Context, w national.Wish) error {
 	r, err := get(p.Line, records, p.Letter.Code)
-	if err = cmp.Or(err, requireFields(p, map[string]bool{"MaYeuCau": codeForm.MatchString(w.ID)})); err != nil {
+	if err = cmp.Or(err, requireFields(p, map[string]bool{"MaYeuCau": codeForm().MatchString(w.ID)})); err != nil {
 		return err
 	}
 	if r.Chain.IsZero() {
@@ -307,7 +307,7 @@ func (p *placing) payment(ctx context.Context, m national.Payment) error {
 	p.Office = cmp.Or(r.Office, p.Office)
 	to, errTo := p.addressee()
 	err = cmp.Or(err, errTo, requireFields(p, map[string]bool{
-		"MaGiaoDich": codeForm.MatchString(m.ID), "SoTien": m.Amount > 0 && m.Amount <= dossier.MaxMoney,
+		"MaGiaoDich": codeForm().MatchString(m.ID), "SoTien": m.Amount > 0 && m.Amount <= dossier.MaxMoney,
 		"ThoiGianGD": m.At.Millis() > 0, "MaLoi": notNumber == nil,
 	}))
 	if err != nil {

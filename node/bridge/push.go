@@ -135,7 +135,7 @@ func jsonOf(v any) []byte {
 // takeFiling passes a filing on. The same code with other content is the filer's supplement.
 func (m *mail) takeFiling(ctx context.Context, n *Nation, p national.Push) (national.Reply, error) {
 	switch {
-	case !codeForm.MatchString(p.Code):
+	case !codeForm().MatchString(p.Code):
 		return replyOf(national.Faulty, "national.reply.bad_code"), nil
 	case len(p.Filing.Papers) > dossier.MaxAttachments:
 		return replyOf(national.Faulty, "national.reply.many_files", dossier.MaxAttachments), nil
@@ -214,7 +214,7 @@ func (m *mail) storeFiles(ctx context.Context, p national.Push) (map[string]doss
 // takeTaxes passes on each notice or payment by itself. One for an unknown dossier is a fault, but is kept: its office
 // may only be cut off.
 func (m *mail) takeTaxes(ctx context.Context, n *Nation, lines []national.LandTax) (national.Reply, error) {
-	if slices.ContainsFunc(lines, func(t national.LandTax) bool { return !codeForm.MatchString(t.Dossier) }) {
+	if slices.ContainsFunc(lines, func(t national.LandTax) bool { return !codeForm().MatchString(t.Dossier) }) {
 		return replyOf(national.Faulty, "national.reply.bad_code"), nil
 	}
 	var taken, unknown []string

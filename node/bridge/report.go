@@ -3,7 +3,6 @@ package bridge
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -85,7 +85,7 @@ func (br *Branch) recordOf(d ledger.Tree) (record, error) {
 	return r, err
 }
 
-var taxCode = regexp.MustCompile(`^\d{10}(-\d{3})?$`)
+var taxCode = lazy.Regexp(`^\d{10}(-\d{3})?$`)
 
 func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Dossier {
 	sub, on := s.Submission, directory.DateOf(premises.Millis(s.Dated()))
@@ -111,7 +111,7 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 			d.Subject = "2"
 		}
 	}
-	if taxCode.MatchString(who.Identity) {
+	if taxCode().MatchString(who.Identity) {
 		d.Subject = "2"
 	}
 	if kind := map[int]string{12: "1", 9: "2"}[len(who.Identity)]; kind != "" && d.Subject == "1" {

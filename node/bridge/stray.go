@@ -160,7 +160,7 @@ func (b *Bridge) Settle(ctx context.Context, actor directory.Account, id, reason
 		err = refusal("national.no_reason")
 	}
 	var r record
-	if err == nil && s.Kind == national.KindFiling && codeForm.MatchString(s.Code) {
+	if err == nil && s.Kind == national.KindFiling && codeForm().MatchString(s.Code) {
 		r, err = b.refused(ctx, s, reason)
 	}
 	if err != nil {

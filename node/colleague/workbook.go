@@ -12,6 +12,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/text"
 )
 
@@ -20,15 +21,15 @@ func Columns() []string { return []string{"name", "login", "role", "field", "pho
 
 // headings match what people write above each column, folded. A column of fields that is overlooked would give every
 // field, so any heading that speaks of them counts.
-var headings = map[string]*regexp.Regexp{
-	"name": regexp.MustCompile(
+var headings = map[string]func() *regexp.Regexp{
+	"name": lazy.Regexp(
 		`^((ho (chu dem )?(va )?)?ten( can bo| cong chuc| vien chuc| nhan vien| cbcc| day du| khai sinh)*|(full ?)?name)$`),
-	"login":  regexp.MustCompile(`^((ten )?(tai khoan|(tai khoan )?dang nhap)|login|user ?name)$`),
-	"role":   regexp.MustCompile(`^(vai tro( (tren|trong) (he thong|phan mem)| duoc (giao|phan cong))?|roles?)$`),
-	"field":  regexp.MustCompile(`\b(linh ?vuc|fields?)\b`),
-	"phone":  regexp.MustCompile(`^((so )?(dien thoai|dt|di dong)( di dong| lien he)?|sdt|phone|telephone)$`),
-	"email":  regexp.MustCompile(`^(dia chi )?(thu dien tu|e ?mail)( cong vu)?$`),
-	"office": regexp.MustCompile(`^((ma |ten )?(co quan|don vi|co quan don vi)( cong tac)?|office)$`),
+	"login":  lazy.Regexp(`^((ten )?(tai khoan|(tai khoan )?dang nhap)|login|user ?name)$`),
+	"role":   lazy.Regexp(`^(vai tro( (tren|trong) (he thong|phan mem)| duoc (giao|phan cong))?|roles?)$`),
+	"field":  lazy.Regexp(`\b(linh ?vuc|fields?)\b`),
+	"phone":  lazy.Regexp(`^((so )?(dien thoai|dt|di dong)( di dong| lien he)?|sdt|phone|telephone)$`),
+	"email":  lazy.Regexp(`^(dia chi )?(thu dien tu|e ?mail)( cong vu)?$`),
+	"office": lazy.Regexp(`^((ma |ten )?(co quan|don vi|co quan don vi)( cong tac)?|office)$`),
 }
 
 // HeadsFields tells whether a heading is that of the fields of work.
@@ -44,7 +45,7 @@ func layout() catalogue.Layout[string] {
 func columnOf(heading string) string {
 	bare := catalogue.BareHeading(heading)
 	for _, c := range append(Columns(), "office") {
-		if headings[c].MatchString(bare) {
+		if headings[c]().MatchString(bare) {
 			return c
 		}
 	}

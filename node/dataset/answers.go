@@ -3,7 +3,6 @@ package dataset
 import (
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/codelist"
 )
 
@@ -69,9 +69,9 @@ func (c columns) put(e *entry, a filled) {
 }
 
 var (
-	wholeForm   = regexp.MustCompile(`^(0|-?[1-9][0-9]{0,14})$`)
-	decimalForm = regexp.MustCompile(`^-?(0|[1-9][0-9]{0,14})(\.[0-9]{1,2})?$`)
-	yearForm    = regexp.MustCompile(`^[1-9][0-9]{3}(-[0-9]{2}){0,2}$`)
+	wholeForm   = lazy.Regexp(`^(0|-?[1-9][0-9]{0,14})$`)
+	decimalForm = lazy.Regexp(`^-?(0|[1-9][0-9]{0,14})(\.[0-9]{1,2})?$`)
+	yearForm    = lazy.Regexp(`^[1-9][0-9]{3}(-[0-9]{2}){0,2}$`)
 )
 
 // answer is null where an answer is not what its question asks for: free text never reaches another kind of column.
@@ -79,7 +79,7 @@ func (a filled) answer(q question, f form.Field) value {
 	text := a.typed[a.prefix+f.ID]
 	switch {
 	case q.aspect == year:
-		return value{text: text[:min(4, len(text))], kind: Integer}.when(yearForm.MatchString(text))
+		return value{text: text[:min(4, len(text))], kind: Integer}.when(yearForm().MatchString(text))
 	case q.aspect == month:
 		return monthOf(text)
 	case q.aspect == rowCount:
@@ -92,14 +92,14 @@ func (a filled) answer(q question, f form.Field) value {
 		return a.listed(q.aspect, f)
 	case f.Kind == form.Date:
 		_, err := time.Parse(time.DateOnly, text)
-		return value{text, Date, detail}.when(err == nil && yearForm.MatchString(text))
+		return value{text, Date, detail}.when(err == nil && yearForm().MatchString(text))
 	case identifies(f):
-		return value{text, Integer, detail}.when(wholeForm.MatchString(text))
+		return value{text, Integer, detail}.when(wholeForm().MatchString(text))
 	case f.Kind == form.Integer:
-		return value{text: text, kind: Integer}.when(wholeForm.MatchString(text))
+		return value{text: text, kind: Integer}.when(wholeForm().MatchString(text))
 	case f.Kind == form.Number:
 		text = strings.Replace(text, ",", ".", 1)
-		return value{text: text, kind: Decimal}.when(decimalForm.MatchString(text))
+		return value{text: text, kind: Decimal}.when(decimalForm().MatchString(text))
 	case f.Kind == form.Boolean:
 		return yesNo(text == "true").when(text == "true" || text == "" && a.leftUnticked(f))
 	case f.Kind == form.Choice:
@@ -141,7 +141,7 @@ func (a filled) listed(wanted aspect, f form.Field) value {
 // monthOf is the number of a date's month, null where it has none.
 func monthOf(date string) value {
 	t, err := time.Parse("2006-01", date[:min(len(date), len("2006-01"))])
-	return value{strconv.Itoa(int(t.Month())), Integer, detail}.when(err == nil && yearForm.MatchString(date))
+	return value{strconv.Itoa(int(t.Month())), Integer, detail}.when(err == nil && yearForm().MatchString(date))
 }
 
 // object has the answers that a purpose allows as one value, by the names of their columns. Rows are a list.

@@ -1,7 +1,6 @@
 package dataset
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 )
 
@@ -52,7 +52,7 @@ func identifier(s string, limit int) string {
 // systemNames are, or begin, the names that databases keep for themselves.
 var systemNames = []string{"pg", "sqlite", "xmin", "xmax", "cmin", "cmax", "ctid", "tableoid"}
 
-var remark = regexp.MustCompile(`\s*\([^)]*\)`)
+var remark = lazy.Regexp(`\s*\([^)]*\)`)
 
 // pathName names a question by the labels of its groups and its own: nguoi_me_noi_cu_tru_quoc_gia. A group has the
 // same first words in all its columns, unless they leave no room for the question.
@@ -65,7 +65,7 @@ func pathName(labels []string) string {
 			if i == 0 {
 				limit = maxOuterGroup
 			}
-			prefix += identifier(remark.ReplaceAllString(label, ""), limit-cut) + "_"
+			prefix += identifier(remark().ReplaceAllString(label, ""), limit-cut) + "_"
 		}
 		if own := identifier(labels[last], maxColumn); len(prefix)+min(len(own), minQuestion) <= maxPath {
 			return identifier(prefix+own, maxPath)
@@ -73,14 +73,14 @@ func pathName(labels []string) string {
 	}
 }
 
-var dateWords = regexp.MustCompile(`^(?i)(ngày, tháng, năm|ngày|năm) `)
+var dateWords = lazy.Regexp(`^(?i)(ngày, tháng, năm|ngày|năm) `)
 
 // dateLabel words the label of a date for its day, year or month: "Ngày, tháng, năm sinh" becomes "năm sinh".
 func dateLabel(label, word string) string {
-	if word == "ngày" && !dateWords.MatchString(label) {
+	if word == "ngày" && !dateWords().MatchString(label) {
 		return label
 	}
-	return word + " " + dateWords.ReplaceAllString(label, "")
+	return word + " " + dateWords().ReplaceAllString(label, "")
 }
 
 // names gives each name once.
@@ -108,7 +108,7 @@ func fieldTables(fields []directory.Field) map[string]string {
 	return out
 }
 
-var nationalCode = regexp.MustCompile(`^[0-9]\.[0-9]{6}$`)
+var nationalCode = lazy.Regexp(`^[0-9]\.[0-9]{6}$`)
 
 // procedureTable names the table of a procedure: ho_tich_dang_ky_khai_sinh_1_001193. Its end keeps it apart from all
 // others, whatever is published later.
@@ -119,7 +119,7 @@ func procedureTable(field string, p directory.Procedure) string {
 }
 
 func procedureEnd(p directory.Procedure) string {
-	if !nationalCode.MatchString(p.Code) {
+	if !nationalCode().MatchString(p.Code) {
 		return digest.Of([]byte(p.Code)).Short()
 	}
 	return strings.ReplaceAll(p.Code, ".", "_")

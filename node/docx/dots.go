@@ -1,15 +1,16 @@
 package docx
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"motcua/node/internal/base/lazy"
 )
 
 var (
 	// andSoOn finds the three dots that end a list: "gà, vịt...", "gà, vịt, …".
-	andSoOn  = regexp.MustCompile(`(?:,[\pL\pM ]*[\pL\pM]|, ?|v\.v)(?:…\.?|\.{3})(?:[ ),;]|$)`)
-	openDots = regexp.MustCompile(`…|\.{3}|\. \. \.|\pL.*_{3}`) // a line that stands alone is a rule
+	andSoOn  = lazy.Regexp(`(?:,[\pL\pM ]*[\pL\pM]|, ?|v\.v)(?:…\.?|\.{3})(?:[ ),;]|$)`)
+	openDots = lazy.Regexp(`…|\.{3}|\. \. \.|\pL.*_{3}`) // a line that stands alone is a rule
 )
 
 // HasDots tells whether the body has dots or a leader to write on. It fails like [File.Outline].
@@ -32,5 +33,5 @@ func (b Block) hasDots() bool {
 			copy(text[s.From:], strings.Repeat(" ", s.To-s.From))
 		}
 	}
-	return openDots.Match(andSoOn.ReplaceAll(text, nil))
+	return openDots().Match(andSoOn().ReplaceAll(text, nil))
 }

@@ -2,16 +2,16 @@ package docx
 
 import (
 	"bytes"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/beevik/etree"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
-var field = regexp.MustCompile(`\{\{([^{}]{1,300})\}\}`)
+var field = lazy.Regexp(`\{\{([^{}]{1,300})\}\}`)
 
 // Key is the form in which the names of fields are compared.
 func Key(name string) string { return fold.Fold(strings.ReplaceAll(name, "_", " ")) }
@@ -62,7 +62,7 @@ func joined(all []*element) string {
 func (fl *filler) paragraph(p *element) error {
 	all := texts(p)
 	whole := joined(all)
-	for _, at := range slices.Backward(field.FindAllStringSubmatchIndex(whole, maxFields+1)) {
+	for _, at := range slices.Backward(field().FindAllStringSubmatchIndex(whole, maxFields+1)) {
 		name := strings.TrimSpace(whole[at[2]:at[3]])
 		value, known := fl.values[Key(name)]
 		if name == strings.ToUpper(name) {

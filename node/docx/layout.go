@@ -2,11 +2,11 @@ package docx
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"motcua/node/internal/base/lazy"
 	"motcua/node/printout"
 )
 
@@ -219,7 +219,7 @@ func controlText(field *element) string {
 }
 
 var (
-	symbolFont = regexp.MustCompile(`^(?i:symbol|wingdings|webdings)`)
+	symbolFont = lazy.Regexp(`^(?i:symbol|wingdings|webdings)`)
 	plain      = strings.NewReplacer("\n", " ", "☐", "□", "☑", tickedBox)
 )
 
@@ -228,7 +228,7 @@ func (r *reader) text(e *element, ps properties) string {
 	if r.isRecoded(e, font) {
 		r.fail(ErrOldFont)
 	}
-	if symbolFont.MatchString(font) {
+	if symbolFont().MatchString(font) {
 		return r.symbols(font, e.Text())
 	}
 	if ps.on("caps") || ps.on("smallCaps") {

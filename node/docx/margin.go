@@ -2,19 +2,19 @@ package docx
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
+	"motcua/node/internal/base/lazy"
 	"motcua/node/printout"
 )
 
-var pageNumber = regexp.MustCompile(`^(?i:trang|page|of|[\d\s/–|-])*$`)
+var pageNumber = lazy.Regexp(`^(?i:trang|page|of|[\d\s/–|-])*$`)
 
 // saysMore tells whether a header or footer has more than the number of the page.
 func (f *File) saysMore(part string) bool {
 	doc := f.parts[part]
-	return doc != nil && (!pageNumber.MatchString(joined(below(doc.Root(), "t"))) ||
+	return doc != nil && (!pageNumber().MatchString(joined(below(doc.Root(), "t"))) ||
 		below(doc.Root(), "blip", "imagedata", "textpath") != nil)
 }
 

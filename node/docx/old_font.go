@@ -1,11 +1,12 @@
 package docx
 
 import (
-	"regexp"
 	"strings"
+
+	"motcua/node/internal/base/lazy"
 )
 
-var oldFont = regexp.MustCompile(`^(?i:\.vn|vni-)`)
+var oldFont = lazy.Regexp(`^(?i:\.vn|vni-)`)
 
 // sharedCodes are Vietnamese letters in Unicode, and other letters in TCVN3 and VNI.
 const sharedCodes = "àáâãèéêìíòóôõùúýÀÁÂÃÈÉÊÌÍÒÓÔÕÙÚÝ"
@@ -14,7 +15,7 @@ const sharedCodes = "àáâãèéêìíòóôõùúýÀÁÂÃÈÉÊÌÍÒÓÔÕ�
 // its styles, so the font alone does not tell.
 func (r *reader) isRecoded(text *element, font string) bool {
 	isHigh := func(c rune) bool { return c > 0xa0 && c <= 0xff }
-	if !strings.ContainsFunc(text.Text(), isHigh) || !oldFont.MatchString(font) {
+	if !strings.ContainsFunc(text.Text(), isHigh) || !oldFont().MatchString(font) {
 		return false
 	}
 

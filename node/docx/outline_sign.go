@@ -98,7 +98,7 @@ func (s *signReader) readText(e *element, whole Sign, ps properties) {
 		s.fail(ErrOldFont)
 	}
 
-	symbols := symbolFont.MatchString(font)
+	symbols := symbolFont().MatchString(font)
 	before, letters := len(s.signs), 0
 	for i, c := range e.Text() {
 		s.x += look.Size * letterWidth
@@ -206,7 +206,7 @@ func isBoxSymbol(font, character string) bool {
 		return true
 	}
 	font = strings.ToLower(font)
-	if code>>8 == 0xf0 && !symbolFont.MatchString(font) {
+	if code>>8 == 0xf0 && !symbolFont().MatchString(font) {
 		font = "wingdings"
 	}
 	code &^= 0xf000

@@ -2,13 +2,13 @@ package docx
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/printout"
 )
 
@@ -19,14 +19,14 @@ const (
 
 var (
 	// dottedLine finds all that an answer may take away.
-	dottedLine = regexp.MustCompile(`(?:[` + dotSigns + spaceSigns + `\t]|-{3,})+`)
+	dottedLine = lazy.Regexp(`(?:[` + dotSigns + spaceSigns + `\t]|-{3,})+`)
 	// hint finds the words that may stand in a blank: notes, prompts, and the symbol in "…/QĐ-…".
-	hint       = regexp.MustCompile(`\([^()]*\)|\[[^][]*\]|<[^<>]*>|(?i:địa danh|nam ?/ ?nữ)|/[\d/ -]*\p{Lu}[\pL\d/ -]*`)
-	begunYear  = regexp.MustCompile(`(?:^|\D)((?:19|20)\d?)[` + spaceSigns + `]*$`)
-	inSymbol   = regexp.MustCompile(`/\S*-$`)
-	restOfDate = regexp.MustCompile(`^\p{Zs}*(/|tháng|năm)`)
-	somePlace  = regexp.MustCompile(`(?:^|[\n\t])\p{Zs}*(\(?Địa danh\)?\p{Zs}*)$`)
-	wholeYear  = regexp.MustCompile(`^\d{4}$`)
+	hint       = lazy.Regexp(`\([^()]*\)|\[[^][]*\]|<[^<>]*>|(?i:địa danh|nam ?/ ?nữ)|/[\d/ -]*\p{Lu}[\pL\d/ -]*`)
+	begunYear  = lazy.Regexp(`(?:^|\D)((?:19|20)\d?)[` + spaceSigns + `]*$`)
+	inSymbol   = lazy.Regexp(`/\S*-$`)
+	restOfDate = lazy.Regexp(`^\p{Zs}*(/|tháng|năm)`)
+	somePlace  = lazy.Regexp(`(?:^|[\n\t])\p{Zs}*(\(?Địa danh\)?\p{Zs}*)$`)
+	wholeYear  = lazy.Regexp(`^\d{4}$`)
 )
 
 // isBlank allows signs and hints between the dots: "…(1)…", "…/…". They stay.
@@ -34,7 +34,7 @@ func (s stretch) isBlank() bool {
 	if _, ok := s.box(); ok && utf8.RuneCountInString(s.text()) == 1 {
 		return true // in a font of symbols a box is a letter
 	}
-	return s.isPrompt() || !strings.ContainsFunc(hint.ReplaceAllString(s.text(), ""), unicode.IsLetter)
+	return s.isPrompt() || !strings.ContainsFunc(hint().ReplaceAllString(s.text(), ""), unicode.IsLetter)
 }
 
 // isPrompt tells whether a spot has only what an empty control shows: "Click here to enter text".
@@ -50,14 +50,14 @@ func (s stretch) gaps() (out []stretch) {
 	if s.isPrompt() {
 		return []stretch{s}
 	}
-	outside := hint.ReplaceAllStringFunc(s.text(), func(note string) string {
+	outside := hint().ReplaceAllStringFunc(s.text(), func(note string) string {
 		if strings.ContainsFunc(note, isAlphanumeric) {
 			return strings.Repeat("x", len(note))
 		}
 		return note
 	})
 	empty := stretch{s.in, s.to, s.to}
-	for _, m := range dottedLine.FindAllStringIndex(outside, maxBlanks) {
+	for _, m := range dottedLine().FindAllStringIndex(outside, maxBlanks) {
 		gap := stretch{s.in, s.from + m[0], s.from + m[1]}
 		dots := strings.Trim(gap.text(), spaceSigns)
 		switch {
@@ -201,14 +201,14 @@ func (l blankLine) complete(text string) {
 			gap.to = gap.from + tab + 1
 			over := gap.in.setting(gap.from).Width(" "+text+" ") + gap.in.excess - sum(gap.widths())
 			gap.in.noteExcess(over)
-			if restOfDate.MatchString(whole.after()) {
+			if restOfDate().MatchString(whole.after()) {
 				gap = whole
 				gap.clearStops()
 			} else if over < 0 {
 				gap.to--
 			}
 		}
-		if m := somePlace.FindStringSubmatch(gap.before()); m != nil && text != "" {
+		if m := somePlace().FindStringSubmatch(gap.before()); m != nil && text != "" {
 			gap.from -= len(m[1])
 		}
 		if rest := strings.TrimLeft(gap.after(), spaceSigns); strings.HasPrefix(rest, ",") ||
@@ -218,9 +218,9 @@ func (l blankLine) complete(text string) {
 		if wording := strings.TrimRight(gap.before(), spaceSigns); strings.HasSuffix(wording, "/") {
 			gap.from = len(wording)
 		}
-		century := begunYear.FindStringSubmatch(gap.before())
+		century := begunYear().FindStringSubmatch(gap.before())
 		switch {
-		case century == nil || !wholeYear.MatchString(text):
+		case century == nil || !wholeYear().MatchString(text):
 			gap.put(unrepeated(gap.before(), text))
 		case strings.HasPrefix(text, century[1]):
 			gap.from = len(strings.TrimRight(gap.before(), spaceSigns))
@@ -275,7 +275,7 @@ func (s stretch) put(text string) {
 
 func (s stretch) spaceBefore() string {
 	r, n := utf8.DecodeLastRuneInString(s.before())
-	if n == 0 || unicode.IsSpace(r) || strings.ContainsRune("([/“", r) || inSymbol.MatchString(s.before()) {
+	if n == 0 || unicode.IsSpace(r) || strings.ContainsRune("([/“", r) || inSymbol().MatchString(s.before()) {
 		return ""
 	}
 	return " "

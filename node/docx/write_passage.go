@@ -181,7 +181,7 @@ func (p *passage) answerLook(e edit) *element {
 		dropChildren(look, "sz", "szCs")
 		addElement(look, "sz", "val", strconv.Itoa(int(2*size)))
 	}
-	if font := p.font(e.from); oldFont.MatchString(font) || symbolFont.MatchString(font) {
+	if font := p.font(e.from); oldFont().MatchString(font) || symbolFont().MatchString(font) {
 		setFont(look, textFont)
 	}
 	return look

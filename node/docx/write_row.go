@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"github.com/beevik/etree"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 // Row is what is written into one row of a table or list.
@@ -99,12 +99,12 @@ func dropUnique(e *element) {
 	}
 }
 
-var rowLabel = regexp.MustCompile(`^[\s\x{a0}(]*(?:\d+\.)*?(\d{1,2}|n)(?:[.)/](?:\D|$)|[\s\x{a0}]*$)`)
+var rowLabel = lazy.Regexp(`^[\s\x{a0}(]*(?:\d+\.)*?(\d{1,2}|n)(?:[.)/](?:\D|$)|[\s\x{a0}]*$)`)
 
 // number counts on in a copy of a numbered row, and fills an empty cell below "STT".
 func (w *writer) number(row filledRow) {
 	p := w.passage(cmp.Or(first(row.begin, "p"), row.begin))
-	label := rowLabel.FindStringSubmatchIndex(p.text)
+	label := rowLabel().FindStringSubmatchIndex(p.text)
 	switch {
 	case child(p.paragraph, "pPr", "numPr") != nil: // Word counts
 	case row.Added && label != nil && !slices.ContainsFunc(p.taken, func(s Spot) bool { return s.From < label[3] }):

@@ -2,7 +2,6 @@ package guide
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,13 +10,14 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/search"
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 )
 
 // maxSteps bounds the steps of an event.
 const maxSteps = 20
 
-var idForm = regexp.MustCompile(`^[a-z0-9_]{1,40}$`)
+var idForm = lazy.Regexp(`^[a-z0-9_]{1,40}$`)
 
 type linter struct {
 	book       Book
@@ -74,7 +74,7 @@ func (l *linter) item(list, id string, wellFormed bool) string {
 }
 
 func (l *linter) named(list, id string, name directory.Text) string {
-	path := l.item(list, id, idForm.MatchString(id))
+	path := l.item(list, id, idForm().MatchString(id))
 	l.want(name.VI != "", catalogue.AnnexText, path)
 	return path
 }

@@ -3,7 +3,6 @@ package movein
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 )
 
 // Answer is what the system before holds for one question of a dossier's form.
@@ -68,14 +68,14 @@ func (q question) isLabelled(typed string) bool {
 	return len(labels) == 0
 }
 
-var rowInID = regexp.MustCompile(`\.[0-9]+\.`)
+var rowInID = lazy.Regexp(`\.[0-9]+\.`)
 
 // find returns the question that an answer is for, and its id.
 func (an Answer) find(at spot, procedure string, all []question) (question, string, bool) {
 	var found []question
 	var ids []string
 	for _, q := range all {
-		if q.id(0) == rowInID.ReplaceAllString(an.Question, ".") {
+		if q.id(0) == rowInID().ReplaceAllString(an.Question, ".") {
 			found = []question{q}
 			break
 		}
@@ -88,9 +88,9 @@ func (an Answer) find(at spot, procedure string, all []question) (question, stri
 		at.fail("question", "movein.no_question", procedure, an.Question)
 	case len(found) > 1:
 		at.fail("question", "movein.which_question", an.Question, strings.Join(ids, ", "))
-	case an.Row == 0 && found[0].table != "" && rowInID.MatchString(an.Question):
+	case an.Row == 0 && found[0].table != "" && rowInID().MatchString(an.Question):
 		return found[0], an.Question, true
-	case (an.Row == 0) != (found[0].table == "") || an.Row > 0 && rowInID.MatchString(an.Question):
+	case (an.Row == 0) != (found[0].table == "") || an.Row > 0 && rowInID().MatchString(an.Question):
 		at.fail("row", "movein.row_number")
 	default:
 		return found[0], found[0].id(an.Row), true

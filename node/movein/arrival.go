@@ -114,7 +114,7 @@ func (a *arrival) findStep() bool {
 		a.next = len(route) - 1
 		return true
 	}
-	steps, typed := route[:len(route)-1], cmp.Or(zeroFraction.ReplaceAllString(a.Step, ""), "1")
+	steps, typed := route[:len(route)-1], cmp.Or(zeroFraction().ReplaceAllString(a.Step, ""), "1")
 	found := stepsCalled(steps, typed, isWholly)
 	if len(found) == 0 {
 		found = stepsCalled(steps, typed, isOneOf)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 )
 
@@ -223,17 +223,17 @@ func (d *Dossier) checkDates(r row) {
 func isMidnight(t time.Time) bool { return t.Equal(directory.DateOf(t).Time()) }
 
 var (
-	asFraction = regexp.MustCompile(`^\d[.,]\d+$`)
-	asInteger  = regexp.MustCompile(`^(\d)[.,]?(\d{3})[.,]?(\d{3})$`)
+	asFraction = lazy.Regexp(`^\d[.,]\d+$`)
+	asInteger  = lazy.Regexp(`^(\d)[.,]?(\d{3})[.,]?(\d{3})$`)
 )
 
 // procedureCode undoes what a spreadsheet does to a code that it takes for a number: 1.00157 is 1.001570.
 func procedureCode(s string) string {
-	if asFraction.MatchString(s) {
+	if asFraction().MatchString(s) {
 		n, _ := strconv.ParseFloat(strings.Replace(s, ",", ".", 1), 64)
 		return fmt.Sprintf("%.6f", n)
 	}
-	return asInteger.ReplaceAllString(s, "$1.$2$3")
+	return asInteger().ReplaceAllString(s, "$1.$2$3")
 }
 
 func readApplicant(r row) dossier.Applicant {

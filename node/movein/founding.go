@@ -2,13 +2,13 @@ package movein
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
 )
@@ -17,12 +17,12 @@ import (
 const ofFounding Kind = "founding"
 
 var (
-	committeeWords  = regexp.MustCompile(`(?i)^(UBND|(Ủy|Uỷ|Uy) ban nh[aâ]n d[aâ]n) `)
-	dashAndProvince = regexp.MustCompile(`(?i) - (tỉnh|thành phố) `)
+	committeeWords  = lazy.Regexp(`(?i)^(UBND|(Ủy|Uỷ|Uy) ban nh[aâ]n d[aâ]n) `)
+	dashAndProvince = lazy.Regexp(`(?i) - (tỉnh|thành phố) `)
 	// The others match folded names.
-	unitName   = regexp.MustCompile(`^(ubnd|uy ban nhan dan|xa|phuong|dac khu) `)
-	centreName = regexp.MustCompile(`^trung tam (pvhcc|(phuc vu )?hanh chinh cong)`)
-	landName   = regexp.MustCompile(`^(chi nhanh )?(van phong dang ky dat dai|vpdk)`)
+	unitName   = lazy.Regexp(`^(ubnd|uy ban nhan dan|xa|phuong|dac khu) `)
+	centreName = lazy.Regexp(`^trung tam (pvhcc|(phuc vu )?hanh chinh cong)`)
+	landName   = lazy.Regexp(`^(chi nhanh )?(van phong dang ky dat dai|vpdk)`)
 )
 
 // Founding reads a province's list of offices, which are open from a day on. Levels, parents and administrative units
@@ -62,7 +62,7 @@ type founding struct {
 	places   map[string]string // where each office code and each unit was first read
 }
 
-func placeOf(r row) string { return committeeWords.ReplaceAllString(r.line("office_name"), "") }
+func placeOf(r row) string { return committeeWords().ReplaceAllString(r.line("office_name"), "") }
 
 // takeProvince tells whether a row is the province's own, and notes it.
 func (f *founding) takeProvince(r row) (ok bool) {
@@ -75,7 +75,7 @@ func (f *founding) takeProvince(r row) (ok bool) {
 // officeOf reads a row. It is false, with a warning, for one that is left out.
 func (f *founding) officeOf(r row) (directory.Office, bool) {
 	o := officeIn(r)
-	o.Names[0].Text.VI = dashAndProvince.ReplaceAllStringFunc(o.Names[0].Text.VI, func(s string) string {
+	o.Names[0].Text.VI = dashAndProvince().ReplaceAllStringFunc(o.Names[0].Text.VI, func(s string) string {
 		return strings.ToLower(strings.TrimPrefix(s, " -"))
 	})
 	o.Level = "department"
@@ -90,19 +90,19 @@ func (f *founding) officeOf(r row) (directory.Office, bool) {
 	case !belongs:
 		r.warn("office_code", "movein.other_province", o.Code, f.prefix)
 		return o, false
-	case unitName.MatchString(name):
+	case unitName().MatchString(name):
 		commune, ok := f.communeOf(r)
 		if !ok {
 			r.warn("office_name", "movein.no_commune", r.line("office_name"))
 			return o, false
 		}
 		return committeeOf(o, "commune", commune), true
-	case landName.MatchString(name):
+	case landName().MatchString(name):
 		o.Parent = f.above(o.Code)
 	case strings.Contains(number, "."):
 		r.warn("office_name", "movein.inner_unit", r.line("office_name"))
 		return o, false
-	case centreName.MatchString(name):
+	case centreName().MatchString(name):
 		o.Level = "province"
 	}
 	return o, true

@@ -2,7 +2,6 @@ package movein
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"motcua/directory/command"
 	"motcua/directory/fold"
 	"motcua/directory/reform/workbook"
+	"motcua/node/internal/base/lazy"
 )
 
 // chart finds offices by what people call them.
@@ -94,7 +94,7 @@ func validate(changes []command.OfficeChange, on directory.Date) error {
 }
 
 // lacksZero matches a fixed or mobile number whose leading 0 a spreadsheet has dropped. A hotline begins with 1.
-var lacksZero = regexp.MustCompile(`^(2\d{9}|[35789]\d{8})(\.0)?$`)
+var lacksZero = lazy.Regexp(`^(2\d{9}|[35789]\d{8})(\.0)?$`)
 
 func readOffice(r row, words *catalogue.Map) directory.Office {
 	level, ok := words.Level(r.line("level"))
@@ -117,7 +117,7 @@ func officeIn(r row) directory.Office {
 		Phone: r.line("phone"),
 	}
 	if !strings.Contains(o.Phone, " ") {
-		o.Phone = lacksZero.ReplaceAllString(r.code("phone"), "0$1")
+		o.Phone = lacksZero().ReplaceAllString(r.code("phone"), "0$1")
 	}
 	return o
 }

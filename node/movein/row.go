@@ -1,13 +1,13 @@
 package movein
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"motcua/directory/catalogue"
 	"motcua/directory/input"
+	"motcua/node/internal/base/lazy"
 )
 
 // row reads the cells of a row, by the ids of their columns. An empty cell gives the zero value. So does one that
@@ -31,12 +31,12 @@ func (r row) has(columns ...string) bool {
 func (r row) line(column string) string { return strings.Join(strings.Fields(r.cells[column]), " ") }
 
 // rounded matches a long number of which a spreadsheet has kept the first digits alone.
-var rounded = regexp.MustCompile(`^\d([.,]\d+)?E\+?\d+$`)
+var rounded = lazy.Regexp(`^\d([.,]\d+)?E\+?\d+$`)
 
 // code reads a code or number, without the signs that keep a spreadsheet from computing with it.
 func (r row) code(column string) string {
 	s := strings.Trim(input.Code(r.cells[column]), `'="`)
-	if rounded.MatchString(s) {
+	if rounded().MatchString(s) {
 		r.fail(column, "movein.rounded", s)
 	}
 	return s
@@ -51,10 +51,10 @@ func (r row) digits(column string, length int) string {
 	return s
 }
 
-var zeroFraction = regexp.MustCompile(`[.,]00?$`)
+var zeroFraction = lazy.Regexp(`[.,]00?$`)
 
 func (r row) number(column string, most uint64) uint64 {
-	n, ok := input.Money(zeroFraction.ReplaceAllString(r.cells[column], ""))
+	n, ok := input.Money(zeroFraction().ReplaceAllString(r.cells[column], ""))
 	if r.cells[column] != "" && (!ok || n > most) {
 		r.fail(column, "movein.number", r.cells[column])
 		return 0

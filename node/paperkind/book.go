@@ -4,13 +4,13 @@ import (
 	_ "embed"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/lazy"
 )
 
 // Annex is the name under which a Book is published.
@@ -64,8 +64,8 @@ func Read(body []byte) (*Book, error) {
 }
 
 var (
-	idForm    = regexp.MustCompile(`^[a-z][a-z0-9_]{0,36}$`)
-	paperForm = regexp.MustCompile(`^` + PaperPrefix + `[a-z0-9_]{1,36}$`)
+	idForm    = lazy.Regexp(`^[a-z][a-z0-9_]{0,36}$`)
+	paperForm = lazy.Regexp(`^` + PaperPrefix + `[a-z0-9_]{1,36}$`)
 )
 
 // Lint checks the body that an editor has written.
@@ -83,7 +83,7 @@ func Lint(body []byte, _ catalogue.Tables) (out []catalogue.Finding) {
 	}
 	enter := func(list string, i int, id string, texts ...directory.Text) {
 		path = fmt.Sprintf("%s[%d]", list, i)
-		want(idForm.MatchString(id) && !slices.Contains(seen, list+id), "an id of its own, of a-z, 0-9 and _")
+		want(idForm().MatchString(id) && !slices.Contains(seen, list+id), "an id of its own, of a-z, 0-9 and _")
 		seen = append(seen, list+id)
 		for _, t := range texts {
 			want(t.VI != "" && fits(t), "Vietnamese words, of at most 600 bytes")
@@ -102,7 +102,7 @@ func Lint(body []byte, _ catalogue.Tables) (out []catalogue.Finding) {
 		want(len(r.Papers) <= dossier.MaxFilerPapers, "at most 8 papers")
 		for j, p := range r.Papers {
 			enter(fmt.Sprintf("relations[%d].papers", i), j, p.ID, p.Name)
-			want(paperForm.MatchString(p.ID), "an id that begins with "+PaperPrefix)
+			want(paperForm().MatchString(p.ID), "an id that begins with "+PaperPrefix)
 			want(fits(p.Note), "a note of at most 600 bytes")
 		}
 	}

@@ -1,13 +1,13 @@
 package paperkind
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 // Kind is a paper that several procedures ask for.
@@ -40,8 +40,8 @@ type Name struct {
 }
 
 var (
-	leadNumber = regexp.MustCompile(`^([0-9]+|[a-z]) `)
-	ageLimit   = regexp.MustCompile(`(?:khong|chua) qua ([0-9]{1,2}) (?:[a-z]+ )?thang`)
+	leadNumber = lazy.Regexp(`^([0-9]+|[a-z]) `)
+	ageLimit   = lazy.Regexp(`(?:khong|chua) qua ([0-9]{1,2}) (?:[a-z]+ )?thang`)
 )
 
 // Name reads the Vietnamese name of a paper.
@@ -57,7 +57,7 @@ func (b *Book) Name(vi string) Name {
 			}
 		}
 	}
-	if limit := ageLimit.FindStringSubmatch(n.words); limit != nil {
+	if limit := ageLimit().FindStringSubmatch(n.words); limit != nil {
 		n.months, _ = strconv.Atoi(limit[1]) // one or two digits
 	}
 	n.personal = n.personal && len(n.kinds) > 0
@@ -78,7 +78,7 @@ func (b *Book) NameOf(id string) string { return b.written[id] }
 func (b *Book) withoutLead(words string) string {
 	for {
 		rest := strings.TrimSpace(words[len(begins(words, b.LeadWords)):])
-		if rest = rest[len(leadNumber.FindString(rest)):]; rest == words {
+		if rest = rest[len(leadNumber().FindString(rest)):]; rest == words {
 			return words
 		}
 		words = rest

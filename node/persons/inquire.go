@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -31,7 +31,7 @@ const (
 // errProofWaits keeps an inquiry until the proof of the number holds at this office.
 var errProofWaits = errors.New("the proof of the identity number does not hold here yet")
 
-var hintForm = regexp.MustCompile(`^[0-9a-f]{6}$`)
+var hintForm = lazy.Regexp(`^[0-9a-f]{6}$`)
 
 // hintName names the list of the offices that have sent a hint.
 func hintName(hint string) string { return hintPrefix + hint }
@@ -62,7 +62,7 @@ func (lk *Links) Serve(ctx context.Context, from replication.Name, q peer.Questi
 
 // takeHint keeps a hint for those who come later, and asks at once about those who have been here.
 func (lk *Links) takeHint(ctx context.Context, from replication.Name, hint string) error {
-	if !hintForm.MatchString(hint) {
+	if !hintForm().MatchString(hint) {
 		return directory.Errorf("link", directory.Invalid, "a hint has six hex digits")
 	}
 	err := lk.Store.Update(ctx, func(t *store.Tx) error {

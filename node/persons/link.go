@@ -3,7 +3,6 @@ package persons
 import (
 	"context"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -111,12 +111,12 @@ func Code(id directory.AccountID) string { return codePrefix + string(id) }
 
 const codePrefix = "tk:"
 
-var codeForm = regexp.MustCompile("^" + codePrefix + "[a-z0-9_.@:-]{1,64}$")
+var codeForm = lazy.Regexp("^" + codePrefix + "[a-z0-9_.@:-]{1,64}$")
 
 // named finds an account by what its owner says or shows.
 func (lk *Links) named(ctx context.Context, name string) (a directory.Account, err error) {
 	switch name = strings.ReplaceAll(directory.NormalLogin(name), " ", ""); {
-	case codeForm.MatchString(name):
+	case codeForm().MatchString(name):
 		a, err = lk.Accounts.Account(ctx, directory.AccountID(name[len(codePrefix):]))
 		if err != nil {
 			return a, errors.Join(ErrNoAccount, err)

@@ -2,13 +2,13 @@ package result
 
 import (
 	"bytes"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/node/docx"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/pdf"
 	"motcua/node/printout"
 	"motcua/node/text"
@@ -18,7 +18,7 @@ import (
 func MarkUnfilled(label string) string { return "[chưa điền: " + label + "]" }
 
 // unfilled matches a field of a template, and a mark. The text of a PDF may lack its spaces.
-var unfilled = regexp.MustCompile(`\{\{[^{}]{1,300}\}\}|(?i:\[chưa\s*điền:[^\]]{1,300}\])`)
+var unfilled = lazy.Regexp(`\{\{[^{}]{1,300}\}\}|(?i:\[chưa\s*điền:[^\]]{1,300}\])`)
 
 // Words is the text of a PDF, as far as it can be read. A scan has none.
 // Two braces on different lines stay apart: typed text is printed as "{ {", and a line may end at that space.
@@ -46,7 +46,7 @@ func Words(file []byte) (string, error) {
 // UnfilledIn names the first unfilled fields of a text; "" if it has none.
 func UnfilledIn(words string) string {
 	var names []string
-	for _, name := range unfilled.FindAllString(words, 100) {
+	for _, name := range unfilled().FindAllString(words, 100) {
 		if len(names) < 8 && !slices.Contains(names, name) {
 			names = append(names, name)
 		}

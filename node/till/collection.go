@@ -7,7 +7,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -196,8 +196,8 @@ func dossierWithNumber(t *store.Tx, ref ereceipt.Ref, office string) (string, er
 }
 
 var (
-	anySeries    = regexp.MustCompile(`^[0-9A-Z][0-9A-Z/.-]{1,24}$`)
-	providerCode = regexp.MustCompile(`^[0-9A-Za-z._-]{0,100}$`)
+	anySeries    = lazy.Regexp(`^[0-9A-Z][0-9A-Z/.-]{1,24}$`)
+	providerCode = lazy.Regexp(`^[0-9A-Za-z._-]{0,100}$`)
 )
 
 // typedRef checks the series and number of a provider's receipt for a payment of a day.
@@ -206,7 +206,7 @@ func typedRef(series, number string, paid, today directory.Date) (ereceipt.Ref, 
 	n, err := strconv.ParseUint(number, 10, 32)
 	_, legal := ereceipt.RefOf(dossier.Paid{Series: series, Number: "1"})
 	switch {
-	case !anySeries.MatchString(series) || series == ereceipt.CollectionSeries || !legal && paid >= ereceipt.Mandatory:
+	case !anySeries().MatchString(series) || series == ereceipt.CollectionSeries || !legal && paid >= ereceipt.Mandatory:
 		return ereceipt.Ref{}, wrong("series", "bl.bad_series", ereceipt.SeriesOn("27TAA", today))
 	case series != ereceipt.SeriesOn(series, paid) && series != ereceipt.SeriesOn(series, today):
 		return ereceipt.Ref{}, wrong("series", "bl.bad_year", ereceipt.SeriesOn(series, today))
@@ -280,7 +280,7 @@ func (rs *Receipts) TypeNumber(
 			return wrong("number", "bl.not_by_hand")
 		case err != nil:
 			return err
-		case !providerCode.MatchString(is.Code):
+		case !providerCode().MatchString(is.Code):
 			return wrong("code", "bl.bad_code")
 		case p.Issued.Ref == ref && p.Issued.Code == is.Code && p.Trouble == "":
 			return nil // the form was sent twice

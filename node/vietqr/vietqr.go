@@ -6,9 +6,10 @@ package vietqr
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"motcua/node/internal/base/lazy"
 )
 
 // Account is where money goes.
@@ -25,8 +26,8 @@ const MaxPurpose = 25
 const MaxHolder = 200
 
 var (
-	number  = regexp.MustCompile(`^[0-9A-Z]{4,19}$`)
-	purpose = regexp.MustCompile(`^[0-9A-Z ]{0,25}$`)
+	number  = lazy.Regexp(`^[0-9A-Z]{4,19}$`)
+	purpose = lazy.Regexp(`^[0-9A-Z ]{0,25}$`)
 )
 
 // The parts of an account that can be wrong.
@@ -42,7 +43,7 @@ func (a Account) Validate() error {
 	switch {
 	case BankName(a.Bank) == "":
 		return ErrBank
-	case !number.MatchString(a.Number):
+	case !number().MatchString(a.Number):
 		return ErrNumber
 	case a.Holder == "" || len(a.Holder) > MaxHolder:
 		return ErrHolder
@@ -56,7 +57,7 @@ func Text(to Account, amount uint64, what string) (string, error) {
 	if err := to.Validate(); err != nil {
 		return "", fmt.Errorf("write VietQR: %w", err)
 	}
-	if amount == 0 || !purpose.MatchString(what) {
+	if amount == 0 || !purpose().MatchString(what) {
 		return "", fmt.Errorf("write VietQR: no amount, or a purpose that is not of up to %d of A-Z, 0-9 and spaces",
 			MaxPurpose)
 	}

@@ -1,18 +1,18 @@
 package sheet
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/directory/internal/lazy"
 )
 
 // serial is how a workbook keeps a day: as a number of days. Those from 1906 on are looked at. A smaller number may be
 // a year that was typed into a column of dates.
-var serial = regexp.MustCompile(`^([1-9]\d{4}|[3-9]\d{3}|2[2-9]\d\d)(\.\d+)?$`)
+var serial = lazy.Regexp(`^([1-9]\d{4}|[3-9]\d{3}|2[2-9]\d\d)(\.\d+)?$`)
 
 // from1904 is how many days later a workbook begins to count that was made by an old Excel for Mac.
 const from1904 = 1462
@@ -22,7 +22,7 @@ func dayZero() time.Time { return time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC) 
 
 // dateOf reads a number as a day. Form is what [dateForm] says of its cell.
 func dateOf(number, form string, epoch int) (catalogue.DateCell, bool) {
-	if form == "" || !serial.MatchString(number) {
+	if form == "" || !serial().MatchString(number) {
 		return catalogue.DateCell{}, false
 	}
 	days, _ := strconv.ParseFloat(number, 64)
@@ -31,7 +31,7 @@ func dateOf(number, form string, epoch int) (catalogue.DateCell, bool) {
 }
 
 // unread are the parts of a form of numbers that stand for themselves.
-var unread = regexp.MustCompile(`"[^"]*"|\\.|\[[^\]]*\]`)
+var unread = lazy.Regexp(`"[^"]*"|\\.|\[[^\]]*\]`)
 
 // wholeDate is the form of a date with day, month and year.
 const wholeDate = "02/01/2006"
@@ -42,7 +42,7 @@ const maxFormat = 255
 // dateForm tells how somebody types what a format shows as a date, "" if it shows none: "12/2026" is shown as a month
 // and a year, "1/12" as a day and a month.
 func dateForm(format string) string {
-	format = strings.ToLower(unread.ReplaceAllString(format[:min(len(format), maxFormat)], ""))
+	format = strings.ToLower(unread().ReplaceAllString(format[:min(len(format), maxFormat)], ""))
 	day, year := strings.Contains(format, "d"), strings.Contains(format, "y")
 	switch {
 	case day && year:

@@ -2,10 +2,11 @@ package sheet
 
 import (
 	"bytes"
-	"regexp"
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"motcua/directory/internal/lazy"
 )
 
 // tag is a start tag, with what its attributes say of a table.
@@ -41,12 +42,12 @@ func (b *hiddenBox) end(name string) {
 }
 
 var (
-	hides      = regexp.MustCompile(`(?i)(^|[;\s])(display\s*:\s*none|visibility\s*:\s*(hidden|collapse))`)
-	zeroHeight = regexp.MustCompile(`(?i)(^|[;\s])height\s*:\s*0(\.0*)?[a-z]*\s*(;|!|$)`)
-	zeroWidth  = regexp.MustCompile(`(?i)(^|[;\s])width\s*:\s*0(\.0*)?[a-z]*\s*(;|!|$)`)
+	hides      = lazy.Regexp(`(?i)(^|[;\s])(display\s*:\s*none|visibility\s*:\s*(hidden|collapse))`)
+	zeroHeight = lazy.Regexp(`(?i)(^|[;\s])height\s*:\s*0(\.0*)?[a-z]*\s*(;|!|$)`)
+	zeroWidth  = lazy.Regexp(`(?i)(^|[;\s])width\s*:\s*0(\.0*)?[a-z]*\s*(;|!|$)`)
 	// lastSelector matches the end of a selector that names a class or an id: ".old", "table tr.old", "#old".
 	// To hide all cells of an element, as ".old td" does, is to hide the element.
-	lastSelector = regexp.MustCompile(`(?:^|[\s>])(\w*[.#][\w-]+)(?:[\s>]+td)?\s*$`)
+	lastSelector = lazy.Regexp(`(?:^|[\s>])(\w*[.#][\w-]+)(?:[\s>]+td)?\s*$`)
 )
 
 // hidingStyles are the selectors by which a page's own style sheets hide elements, such as ".old" and "tr.old".
@@ -58,9 +59,9 @@ func (h hidingStyles) learn(css []byte) error {
 	for rule := range bytes.SplitSeq(css, []byte("}")) {
 		selectors, body, _ := bytes.Cut(rule, []byte("{"))
 		opened := bytes.Count(rule, []byte("{"))
-		if depth == 0 && opened == 1 && hides.Match(body) {
+		if depth == 0 && opened == 1 && hides().Match(body) {
 			for s := range bytes.SplitSeq(selectors, []byte(",")) {
-				if m := lastSelector.FindSubmatch(s); m != nil {
+				if m := lastSelector().FindSubmatch(s); m != nil {
 					h[strings.ToLower(string(m[1]))] = true
 				}
 			}
@@ -118,7 +119,7 @@ func (h hidingStyles) readTag(z *html.Tokenizer) tag {
 func (t *tag) readStyle(style []byte) {
 	style = bytes.ToLower(style)
 	has := func(word string) bool { return bytes.Contains(style, []byte(word)) }
-	t.hidden = t.hidden || (has("display") || has("visibility")) && hides.Match(style)
-	t.flat = t.flat || t.name == "tr" && has("height") && zeroHeight.Match(style)
-	t.narrow = t.narrow || t.name == "col" && has("width") && zeroWidth.Match(style)
+	t.hidden = t.hidden || (has("display") || has("visibility")) && hides().Match(style)
+	t.flat = t.flat || t.name == "tr" && has("height") && zeroHeight().Match(style)
+	t.narrow = t.narrow || t.name == "col" && has("width") && zeroWidth().Match(style)
 }

@@ -3,9 +3,9 @@ package sheet
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/internal/lazy"
 )
 
 // oldWorkbook is how files begin that are workbooks of before 2007 (.xls), and those with a password.
@@ -52,29 +52,29 @@ func readWith(read reader, name string, b []byte, budget Budget) (catalogue.Book
 const headSize = 8 << 10
 
 var (
-	markupStart  = regexp.MustCompile(`^[\s\x{FEFF}]*<([!?]|[a-zA-Z][\w:.-]*[\s/>])`)
-	archiveStart = regexp.MustCompile(`(?i)^\s*(mime-version|from|content-type):`)
-	multipart    = regexp.MustCompile(`(?im)^content-type:\s*multipart/related`)
-	workbookRoot = regexp.MustCompile(`^(?s:[\s\x{FEFF}]|<\?.*?\?>|<!--.*?-->)*<(\w+:)?Workbook[\s>]`)
-	charsetName  = regexp.MustCompile(`(?i)<(?:meta|\?xml)\s[^>]*(?:charset|encoding)\s*=\s*["']?([\w-]+)`)
+	markupStart  = lazy.Regexp(`^[\s\x{FEFF}]*<([!?]|[a-zA-Z][\w:.-]*[\s/>])`)
+	archiveStart = lazy.Regexp(`(?i)^\s*(mime-version|from|content-type):`)
+	multipart    = lazy.Regexp(`(?im)^content-type:\s*multipart/related`)
+	workbookRoot = lazy.Regexp(`^(?s:[\s\x{FEFF}]|<\?.*?\?>|<!--.*?-->)*<(\w+:)?Workbook[\s>]`)
+	charsetName  = lazy.Regexp(`(?i)<(?:meta|\?xml)\s[^>]*(?:charset|encoding)\s*=\s*["']?([\w-]+)`)
 )
 
 // lateMarkup matches a web page that begins with words. A quotation mark before the tag may open a cell of CSV.
-var lateMarkup = regexp.MustCompile(`(?i)^[^\n]*<table[\s>]|^[^"]*\n\s*<(table|html|meta|style|br|!doctype)[\s/>]`)
+var lateMarkup = lazy.Regexp(`(?i)^[^\n]*<table[\s>]|^[^"]*\n\s*<(table|html|meta|style|br|!doctype)[\s/>]`)
 
 // readText finds out what a text is.
 func readText(b []byte, t *tally) ([]catalogue.Sheet, error) {
 	head, _ := catalogue.InUTF8(b[:min(len(b), headSize)], "utf-8")
 	switch {
-	case archiveStart.Match(head) && multipart.Match(head):
+	case archiveStart().Match(head) && multipart().Match(head):
 		return nil, webArchive.with()
 	case bytes.HasPrefix(head, []byte("%PDF-")) || bytes.Count(head, []byte{0}) > len(head)/100+1:
 		return nil, noTable.with()
-	case !markupStart.Match(head) && !lateMarkup.Match(head):
+	case !markupStart().Match(head) && !lateMarkup().Match(head):
 		return readCSV(b, t)
 	}
 	charset := ""
-	if m := charsetName.FindSubmatch(head); m != nil {
+	if m := charsetName().FindSubmatch(head); m != nil {
 		charset = string(m[1])
 	}
 	text, known := catalogue.InUTF8(b, charset)
@@ -82,7 +82,7 @@ func readText(b []byte, t *tally) ([]catalogue.Sheet, error) {
 		return nil, otherEncoding.with(charset)
 	}
 	text = bytes.ToValidUTF8(text, []byte("\uFFFD")) // importers name the cell that has it
-	if workbookRoot.Match(head) {
+	if workbookRoot().Match(head) {
 		return readXML2003(text, t)
 	}
 	return readHTML(text, t)

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode/utf16"
@@ -14,6 +13,7 @@ import (
 	"golang.org/x/net/html/charset"
 
 	"motcua/directory/catalogue"
+	"motcua/directory/internal/lazy"
 )
 
 // xlsx is a workbook in the format of ECMA-376: an archive of parts in XML.
@@ -205,13 +205,13 @@ func (x *xlsx) readStrings() error {
 func isText(e *element) bool { return e.name == "t" && !e.in("rPh") }
 
 // escaped is how a workbook writes characters that XML cannot hold, in the units of UTF-16.
-var escaped = regexp.MustCompile(`(?:_x[0-9a-fA-F]{4}_)+`)
+var escaped = lazy.Regexp(`(?:_x[0-9a-fA-F]{4}_)+`)
 
 func unescaped(s string) string {
 	if !strings.Contains(s, "_x") {
 		return s
 	}
-	return escaped.ReplaceAllStringFunc(s, func(m string) string {
+	return escaped().ReplaceAllStringFunc(s, func(m string) string {
 		var units []uint16
 		for ; m != ""; m = m[len("_x0000_"):] {
 			n, _ := strconv.ParseUint(m[2:6], 16, 16)

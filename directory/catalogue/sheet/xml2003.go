@@ -118,7 +118,7 @@ func (x *xml2003) putData(text string) error {
 	case "DateTime":
 		t, err := time.Parse("2006-01-02T15:04:05", strings.TrimSpace(text))
 		days := strconv.FormatFloat(float64(t.Unix()-dayZero().Unix())/(24*60*60), 'f', -1, 64)
-		if err == nil && serial.MatchString(days) {
+		if err == nil && serial().MatchString(days) {
 			return x.grid.putNumber(x.at, days, cmp.Or(x.form, wholeDate))
 		}
 	}

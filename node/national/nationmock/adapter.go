@@ -7,9 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"regexp"
 	"strings"
 	"time"
+
+	"motcua/node/internal/base/lazy"
 )
 
 // AdapterPath is where the adapter is, as provinces have it. It insists on the Portal's dstcode. The same services
@@ -151,7 +152,7 @@ func (n *Nation) signIn(c call) []byte {
 	return n.encode("session", session, nil)
 }
 
-var stateAsText = regexp.MustCompile(`"TrangThaiHoSo":"([1-9]\d*)"`)
+var stateAsText = lazy.Regexp(`"TrangThaiHoSo":"([1-9]\d*)"`)
 
 func (n *Nation) encode(name string, v any, no error) []byte {
 	out := map[string]any{"error_code": 0, "message": "Thành công", name: v}
@@ -167,7 +168,7 @@ func (n *Nation) encode(name string, v any, no error) []byte {
 	}
 	b, _ := json.Marshal(out) // it holds texts and numbers
 	if changed {
-		b = stateAsText.ReplaceAll(b, []byte(`"TRANGTHAIHOSO":$1,"NguonDuLieu":{"PhienBan":2}`))
+		b = stateAsText().ReplaceAll(b, []byte(`"TRANGTHAIHOSO":$1,"NguonDuLieu":{"PhienBan":2}`))
 	}
 	if n.strikes(Renamed, 1) {
 		b = bytes.ReplaceAll(b, []byte(oldName), []byte(newName))

@@ -2,13 +2,13 @@ package resultdoc
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"motcua/directory"
 	"motcua/directory/law"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/text"
 )
 
@@ -20,13 +20,13 @@ func actsOf(table directory.Annex, published bool) func() *law.Index {
 	return sync.OnceValue(func() *law.Index { return law.Parse(table.Body).Index() })
 }
 
-var lawNumber = regexp.MustCompile(`\d[\d.]*/\d{4}/[\pL\d-]+`)
+var lawNumber = lazy.Regexp(`\d[\d.]*/\d{4}/[\pL\d-]+`)
 
 // Cite words a legal basis for a result of a day, as [law.Index.Cite] does.
 func (s Set) Cite(laws []string, day directory.Date) (titles []string) {
 	for _, named := range laws {
 		title := s.acts().Cite(named, day)
-		if own, ok := s.Laws[cmp.Or(lawNumber.FindString(named), named)]; ok && !s.hasEnded(named, day) {
+		if own, ok := s.Laws[cmp.Or(lawNumber().FindString(named), named)]; ok && !s.hasEnded(named, day) {
 			if !(directory.Period{From: own.From, To: own.To}).Contains(day) {
 				continue
 			}

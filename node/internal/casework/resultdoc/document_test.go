@@ -65,7 +65,7 @@ func TestEverySourceIsAQuestionOfItsProcedure(t *testing.T) {
 	}
 	for code, d := range builtin().Documents {
 		for _, f := range d.Fields {
-			for _, name := range named.FindAllString(strings.Join(f.From, ""), -1) {
+			for _, name := range named().FindAllString(strings.Join(f.From, ""), -1) {
 				id, wanted, _ := strings.Cut(strings.Trim(name, "{}"), "=")
 				asked := question(forms[code], id)
 				// Dossiers in progress keep the form that the permit had before.

@@ -1,7 +1,6 @@
 package resultdoc
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/directory/input"
 	"motcua/directory/law"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/base/spell"
 	"motcua/node/text"
@@ -110,8 +110,8 @@ func Enter(f Field, taken string, typed map[string]string, today directory.Date)
 }
 
 var (
-	decimal     = regexp.MustCompile(`^(\d+|[1-9]\d{0,2}(\.\d{3})+)(,\d+)?$`)
-	wholeNumber = regexp.MustCompile(`^(0*[1-9]\d*|[1-9]\d{0,2}(\.\d{3})+)$`)
+	decimal     = lazy.Regexp(`^(\d+|[1-9]\d{0,2}(\.\d{3})+)(,\d+)?$`)
+	wholeNumber = lazy.Regexp(`^(0*[1-9]\d*|[1-9]\d{0,2}(\.\d{3})+)$`)
 )
 
 func (f Field) parse(value string, today directory.Date) (string, bool) {
@@ -132,9 +132,9 @@ func (f Field) parse(value string, today directory.Date) (string, bool) {
 		month, ok := input.PartialDate(value)
 		return month, ok && len(month) == len("2006-01")
 	case Number:
-		return input.Plain(value), decimal.MatchString(input.Plain(value))
+		return input.Plain(value), decimal().MatchString(input.Plain(value))
 	case Whole:
-		return input.Plain(value), wholeNumber.MatchString(input.Plain(value))
+		return input.Plain(value), wholeNumber().MatchString(input.Plain(value))
 	case Money:
 		dong, ok := input.Money(value)
 		return strconv.FormatUint(dong, 10), ok && dong > 0 && dong < 1e15
@@ -280,7 +280,7 @@ func (d Document) Entries(facts Facts, typed map[string]string) (all []Entry) {
 func (f Field) take(answer func(id string) string) string {
 	for _, source := range f.From {
 		whole := true
-		value := named.ReplaceAllStringFunc(source, func(name string) string {
+		value := named().ReplaceAllStringFunc(source, func(name string) string {
 			id, wanted, isCondition := strings.Cut(strings.Trim(name, "{}"), "=")
 			words := answer(id)
 			if isCondition {

@@ -2,13 +2,13 @@ package resultdoc
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/law"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 )
 
@@ -20,7 +20,7 @@ const (
 	MaxTitle  = 80   // characters
 )
 
-var idForm = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
+var idForm = lazy.Regexp(`^[a-z][a-z0-9_]{0,39}$`)
 
 // linter goes through one annex.
 type linter struct {
@@ -116,7 +116,7 @@ func (l *linter) document(path string, d Document) {
 func (l *linter) field(path string, i int) {
 	f, before, later := l.doc.Fields[i], l.doc.Fields[:i], l.doc.Fields[i+1:]
 	kinds := []Kind{"", Lines, Date, Past, Month, Number, Whole, Money, Choice, Bases}
-	l.require(idForm.MatchString(f.ID) && common[f.ID] == "" && find(before, f.ID).ID == "", path+".id",
+	l.require(idForm().MatchString(f.ID) && common[f.ID] == "" && find(before, f.ID).ID == "", path+".id",
 		"give an id of a-z, 0-9 and _ that no other field or common value has")
 	l.require(isPlain(f.Label.VI), path+".label", "give a Vietnamese label of one line, without braces")
 	l.require(slices.Contains(kinds, f.Kind), path+".kind", "omit it, or write one of %v", kinds[1:])
@@ -125,19 +125,19 @@ func (l *linter) field(path string, i int) {
 	l.require(f.After == "" || f.Kind == Date && (first == Date || first == Past), path+".after",
 		"a date may follow a date that stands before it in the list")
 	for j, source := range f.From {
-		l.require(named.MatchString(source) && paired(source), fmt.Sprintf("%s.from[%d]", path, j),
+		l.require(named().MatchString(source) && paired(source), fmt.Sprintf("%s.from[%d]", path, j),
 			"name an answer of the form in braces: nothing is filled in that nobody entered")
 	}
 	l.require((f.Kind == Choice) == (len(f.Options) > 0), path+".options", "a choice has options, and no other kind")
 	for j, o := range f.Options {
 		at := fmt.Sprintf("%s.options[%d]", path, j)
 		isTwice := slices.ContainsFunc(f.Options[:j], func(other Option) bool { return other.ID == o.ID })
-		l.require(idForm.MatchString(o.ID) && !isTwice && isPlain(o.Label.VI), at, "give an id of its own, and a label")
+		l.require(idForm().MatchString(o.ID) && !isTwice && isPlain(o.Label.VI), at, "give an id of its own, and a label")
 		_, hasText := o.Says[mainPart]
 		l.require(o.Says == nil || hasText, at+".says", "give the part %q", mainPart)
 		for _, part := range f.Parts()[1:] {
 			_, has := o.Says[part]
-			l.require(has && idForm.MatchString(part), at+".says", "give the part %q, as the other options do", part)
+			l.require(has && idForm().MatchString(part), at+".says", "give the part %q, as the other options do", part)
 		}
 		for _, part := range sorting.Keys(o.Says) {
 			l.text(at+".says."+part, o.Says[part], later)
@@ -155,13 +155,13 @@ func find(fields []Field, id string) Field {
 	return Field{}
 }
 
-func paired(s string) bool { return !strings.ContainsAny(named.ReplaceAllString(s, ""), "{}") }
+func paired(s string) bool { return !strings.ContainsAny(named().ReplaceAllString(s, ""), "{}") }
 
 // text checks that a text names only common values and some fields.
 func (l *linter) text(path, s string, fields []Field) {
 	l.require(paired(s), path, "a brace lacks its partner, or is inside another")
 	l.require(len(s) <= maxText, path, "longer than %d bytes", maxText)
-	for _, name := range named.FindAllString(s, -1) {
+	for _, name := range named().FindAllString(s, -1) {
 		whole := strings.ToLower(strings.Trim(name, "{}"))
 		id, part, _ := strings.Cut(whole, ".")
 		f := find(fields, id)

@@ -3,8 +3,9 @@ package resultdoc
 import (
 	"fmt"
 	"html"
-	"regexp"
 	"strings"
+
+	"motcua/node/internal/base/lazy"
 )
 
 // Report is a document with all of its words. It has no fields, so braces in it are text.
@@ -52,7 +53,7 @@ const (
 )
 
 // aboveLine is the paragraph of the frame that names the body above the issuer.
-var aboveLine = regexp.MustCompile(`<w:p>.*\n.*\{\{CƠ QUAN CHỦ QUẢN\}\}.*\n`)
+var aboveLine = lazy.Regexp(`<w:p>.*\n.*\{\{CƠ QUAN CHỦ QUẢN\}\}.*\n`)
 
 // XML is the report as a Word document: its main part and its styles.
 func (r Report) XML() (main, itsStyles string) {
@@ -65,7 +66,7 @@ func (r Report) XML() (main, itsStyles string) {
 	text := func(s string) string { return words.Replace(html.EscapeString(s)) }
 	head, page, _ := strings.Cut(frame, "<w:p/>\n")
 	if r.Above == "" {
-		head = aboveLine.ReplaceAllString(head, "")
+		head = aboveLine().ReplaceAllString(head, "")
 	}
 	head = strings.NewReplacer(
 		"{{CƠ QUAN CHỦ QUẢN}}", text(strings.ToUpper(r.Above)), "{{CƠ QUAN BAN HÀNH}}", text(strings.ToUpper(r.Issuer)),

@@ -75,7 +75,7 @@ func (b Blank) Has(t wordform.Tie) bool {
 
 func (l *linter) blank(path string, b, table Blank) {
 	kinds := []Kind{"", Lines, Date, Past, Month, Number, Whole, Money, Choice, Rows}
-	l.require(idForm.MatchString(b.ID) && common[b.ID] == "", path+".id", "give an id of a-z, 0-9 and _")
+	l.require(idForm().MatchString(b.ID) && common[b.ID] == "", path+".id", "give an id of a-z, 0-9 and _")
 	l.require(isPlain(b.Label), path+".label", "give a label of one line, without braces")
 	l.require(slices.Contains(kinds, b.Kind), path+".kind", "omit it, or write one of %v", kinds[1:])
 	likes := []string{"", "name", "identity", "account", "payout", "status"}
@@ -85,7 +85,7 @@ func (l *linter) blank(path string, b, table Blank) {
 	l.require(b.Table == "" || table.Kind == Rows && b.Kind != Rows, path+".table", "name a blank of the kind rows")
 	l.require((b.Kind == Choice) == (len(b.Options) > 0), path+".options", "a choice has options, and no other kind")
 	for i, o := range b.Options {
-		l.require(idForm.MatchString(o.ID) && isPlain(o.Label.VI) && o.Says == nil,
+		l.require(idForm().MatchString(o.ID) && isPlain(o.Label.VI) && o.Says == nil,
 			fmt.Sprintf("%s.options[%d]", path, i), "give an id and a label, and no wording")
 	}
 }

@@ -1,12 +1,12 @@
 package resultdoc
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/wordform"
 )
 
@@ -34,20 +34,20 @@ func (text paragraphs) lacks(s docx.Spot) bool {
 
 // The wording beside a blank that its value has too.
 var (
-	century    = regexp.MustCompile(`\b(19|20)\d?\p{Zs}*$`)
-	dayWord    = regexp.MustCompile(`(?i)ngày\p{Zs}*$`)
-	restOfDay  = regexp.MustCompile(`^([^\pL\n]*tháng[^\pL\n]*năm|[\p{Zs}.…]*/[\p{Zs}.…]*/)(\p{Zs}*[\d.…_]+)*`)
-	numberSign = regexp.MustCompile(`^(\p{Zs}*[/-]\p{Zs}*|\p{Zs}*[.…]+|\p{Zs}*\(\d+\)|[\pL\d&])*`)
-	signBegun  = regexp.MustCompile(`/[\pL\d/-]*\p{Zs}*$`)
-	officeKind = regexp.MustCompile(`((?i:ủy ban nhân dân|uỷ ban nhân dân|UBND)(?i: tỉnh| thành phố| xã| phường)?|` +
+	century    = lazy.Regexp(`\b(19|20)\d?\p{Zs}*$`)
+	dayWord    = lazy.Regexp(`(?i)ngày\p{Zs}*$`)
+	restOfDay  = lazy.Regexp(`^([^\pL\n]*tháng[^\pL\n]*năm|[\p{Zs}.…]*/[\p{Zs}.…]*/)(\p{Zs}*[\d.…_]+)*`)
+	numberSign = lazy.Regexp(`^(\p{Zs}*[/-]\p{Zs}*|\p{Zs}*[.…]+|\p{Zs}*\(\d+\)|[\pL\d&])*`)
+	signBegun  = lazy.Regexp(`/[\pL\d/-]*\p{Zs}*$`)
+	officeKind = lazy.Regexp(`((?i:ủy ban nhân dân|uỷ ban nhân dân|UBND)(?i: tỉnh| thành phố| xã| phường)?|` +
 		`^SỞ[ \p{Lu}]*|Sở)\p{Zs}*$`)
 )
 
 // The words that a file has in the place of a value.
 var (
-	someOffice = regexp.MustCompile(`(?s)^(?:.*\n)?\p{Zs}*((?:TÊN|CƠ QUAN|TỔ CHỨC) [^.…]*)$`)
-	someHead   = regexp.MustCompile(`(?m:^)\p{Zs}*(THỦ TRƯỞNG|QUYỀN HẠN|THẨM QUYỀN BAN)[^\p{Ll}\x{fffc}]*$`)
-	someName   = regexp.MustCompile(`(?i)(?m:^)\p{Zs}*\(?(Nguyễn Văn A|Họ và tên|Họ tên|Địa danh)\)?\p{Zs}*$`)
+	someOffice = lazy.Regexp(`(?s)^(?:.*\n)?\p{Zs}*((?:TÊN|CƠ QUAN|TỔ CHỨC) [^.…]*)$`)
+	someHead   = lazy.Regexp(`(?m:^)\p{Zs}*(THỦ TRƯỞNG|QUYỀN HẠN|THẨM QUYỀN BAN)[^\p{Ll}\x{fffc}]*$`)
+	someName   = lazy.Regexp(`(?i)(?m:^)\p{Zs}*\(?(Nguyễn Văn A|Họ và tên|Họ tên|Địa danh)\)?\p{Zs}*$`)
 )
 
 // widened are the ties with the spots that their fields take. The outgoing number brings its sign, the day of signing
@@ -77,7 +77,7 @@ func (text paragraphs) widened(ties []wordform.Tie) (out []wordform.Tie, _ error
 		}
 		s := text.widen(t)
 		t.At = append([]docx.Spot{s}, slices.DeleteFunc(t.At[1:], s.Overlaps)...)
-		if both := text.standInOverTwo(t, ties); both != nil && !someOffice.MatchString(text[s.Paragraph][:s.To]) {
+		if both := text.standInOverTwo(t, ties); both != nil && !someOffice().MatchString(text[s.Paragraph][:s.To]) {
 			t.At = both
 		}
 		if i < len(first) {
@@ -93,7 +93,7 @@ func (text paragraphs) standInOverTwo(t wordform.Tie, all []wordform.Tie) []docx
 	s := t.At[0]
 	above := docx.Spot{Paragraph: s.Paragraph - 1, To: len(text[s.Paragraph-1])}
 	isAbove := func(other wordform.Tie) bool { return other.At[0].Paragraph == above.Paragraph }
-	m := someOffice.FindStringSubmatch(text[above.Paragraph])
+	m := someOffice().FindStringSubmatch(text[above.Paragraph])
 	switch {
 	case t.ID != wordform.Issuer && t.ID != wordform.Above, m == nil:
 		return nil
@@ -116,22 +116,22 @@ func (text paragraphs) widen(t wordform.Tie) docx.Spot {
 	s := t.At[0]
 	switch before, after := text.before(s), text.after(s); {
 	case t.ID == wordform.Number:
-		s.From -= len(signBegun.FindString(before))
-		s.To += len(numberSign.FindString(after))
+		s.From -= len(signBegun().FindString(before))
+		s.To += len(numberSign().FindString(after))
 	case isDateLine(t):
-		s.From -= len(dayWord.FindString(before))
-		s.To += len(restOfDay.FindString(after))
+		s.From -= len(dayWord().FindString(before))
+		s.To += len(restOfDay().FindString(after))
 	case t.Part == wordform.Year:
-		s.From -= len(century.FindString(before))
+		s.From -= len(century().FindString(before))
 	case t.ID == wordform.Signatory, t.ID == wordform.Place:
-		s.From -= len(someName.FindString(before))
+		s.From -= len(someName().FindString(before))
 	case t.ID == wordform.Head, t.ID == wordform.Role:
-		s.From -= len(someHead.FindString(before))
+		s.From -= len(someHead().FindString(before))
 	case t.ID != wordform.Issuer && t.ID != wordform.Above:
-	case !text.isDotted(s) && someOffice.MatchString(before):
-		s.From -= len(someOffice.FindStringSubmatch(before)[1])
+	case !text.isDotted(s) && someOffice().MatchString(before):
+		s.From -= len(someOffice().FindStringSubmatch(before)[1])
 	default:
-		s.From -= len(officeKind.FindString(before[strings.LastIndex(before, "\n")+1:]))
+		s.From -= len(officeKind().FindString(before[strings.LastIndex(before, "\n")+1:]))
 	}
 	if s.From < s.To && strings.HasPrefix(text[s.Paragraph][s.To-1:], "./.") && !strings.HasPrefix(text.after(s), "/..") {
 		s.To-- // the mark that ends a document
@@ -150,8 +150,8 @@ func (text paragraphs) inHeading(s docx.Spot) bool {
 }
 
 var (
-	signHere   = regexp.MustCompile(`(?i)\([^()]{0,40}ký[^()]{0,40}(dấu|họ tên|họ và tên)[^()]{0,30}\)`)
-	translated = regexp.MustCompile(`(?i)^\s*\(sign`)
+	signHere   = lazy.Regexp(`(?i)\([^()]{0,40}ký[^()]{0,40}(dấu|họ tên|họ và tên)[^()]{0,30}\)`)
+	translated = lazy.Regexp(`(?i)^\s*\(sign`)
 )
 
 // signature puts the signatory's name below "(Ký tên, đóng dấu)", with room for the signature and the stamp. It does
@@ -162,7 +162,7 @@ func (text paragraphs) signature(ties []wordform.Tie) []docx.Entry {
 	var found []int
 	for i, words := range text {
 		placed = placed || strings.Contains(strings.ToLower(words), name)
-		if signHere.MatchString(words) {
+		if signHere().MatchString(words) {
 			found = append(found, i)
 		}
 	}
@@ -170,7 +170,7 @@ func (text paragraphs) signature(ties []wordform.Tie) []docx.Entry {
 		return nil
 	}
 	i := found[0]
-	if translated.MatchString(text[i+1]) {
+	if translated().MatchString(text[i+1]) {
 		i++
 	}
 	at := docx.Spot{Paragraph: i, From: len(text[i]), To: len(text[i])}

@@ -5,8 +5,9 @@ import (
 	_ "embed"
 	"fmt"
 	"html"
-	"regexp"
 	"strings"
+
+	"motcua/node/internal/base/lazy"
 )
 
 // The frame has the layout of Decree 30/2020, annex I.
@@ -31,11 +32,11 @@ var common = map[string]string{
 // Prefix begins the name of a document's field in a Word template: {{kết quả.amount}}.
 const Prefix = "kết quả."
 
-var named = regexp.MustCompile(`\{[^{}]*\}`)
+var named = lazy.Regexp(`\{[^{}]*\}`)
 
 // inWord writes the values of a text as fields of a Word template.
 func inWord(s string) string {
-	return named.ReplaceAllStringFunc(s, func(id string) string {
+	return named().ReplaceAllStringFunc(s, func(id string) string {
 		id = strings.Trim(id, "{}")
 		name := cmp.Or(common[strings.ToLower(id)], Prefix+id)
 		if id == strings.ToUpper(id) {

@@ -2,15 +2,15 @@ package resultdoc
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/node/idcard"
+	"motcua/node/internal/base/lazy"
 )
 
-var addressed = regexp.MustCompile(`([Ôô]ng)/bà \{(\w+)\}`)
+var addressed = lazy.Regexp(`([Ôô]ng)/bà \{(\w+)\}`)
 
 // Addressing returns the document with "ông" or "bà" for each "ông/bà" before a person whose sex is known.
 func (d Document) Addressing(facts Facts, typed map[string]string) Document {
@@ -19,7 +19,7 @@ func (d Document) Addressing(facts Facts, typed map[string]string) Document {
 		values[e.ID] = e.Value
 	}
 	address := func(words string) string {
-		m := addressed.FindStringSubmatch(words)
+		m := addressed().FindStringSubmatch(words)
 		male, id := m[1], m[2]
 		switch facts.sexOf(values[strings.ToLower(id)], values) {
 		case idcard.Male:
@@ -31,11 +31,11 @@ func (d Document) Addressing(facts Facts, typed map[string]string) Document {
 	}
 	d.Lines = slices.Clone(d.Lines)
 	for i, l := range d.Lines {
-		d.Lines[i].Text = addressed.ReplaceAllStringFunc(l.Text, address)
+		d.Lines[i].Text = addressed().ReplaceAllStringFunc(l.Text, address)
 	}
 	d.Recipients = slices.Clone(d.Recipients)
 	for i, r := range d.Recipients {
-		d.Recipients[i] = addressed.ReplaceAllStringFunc(r, address)
+		d.Recipients[i] = addressed().ReplaceAllStringFunc(r, address)
 	}
 	return d
 }
@@ -54,12 +54,12 @@ func (f Facts) sexOf(name string, values map[string]string) string {
 }
 
 // A commune stands before its province. A street may be named "Xã Đàn".
-var communeInside = regexp.MustCompile(`, (Xã|Phường|Đặc khu) [^,\n]+, (?i:tỉnh|thành phố) `)
+var communeInside = lazy.Regexp(`, (Xã|Phường|Đặc khu) [^,\n]+, (?i:tỉnh|thành phố) `)
 
 // InAddresses writes the kind of a commune in small letters inside the addresses of a text.
 func InAddresses(s string) string {
-	return communeInside.ReplaceAllStringFunc(s, func(place string) string {
-		kind := communeInside.FindStringSubmatch(place)[1]
+	return communeInside().ReplaceAllStringFunc(s, func(place string) string {
+		kind := communeInside().FindStringSubmatch(place)[1]
 		return strings.Replace(place, kind, strings.ToLower(kind), 1)
 	})
 }

@@ -36,7 +36,7 @@ func (d Draft) Add(paragraph docx.Paragraph, label string) Draft {
 }
 
 func freeSpot(p docx.Paragraph, used []docx.Spot) docx.Spot {
-	for _, m := range anyDots.FindAllStringIndex(p.Text, maxBlanks) {
+	for _, m := range anyDots().FindAllStringIndex(p.Text, maxBlanks) {
 		at := docx.Spot{Paragraph: p.Index, From: m[0], To: m[1]}
 		if !slices.ContainsFunc(used, at.Overlaps) {
 			return at

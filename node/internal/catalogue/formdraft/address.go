@@ -1,13 +1,13 @@
 package formdraft
 
 import (
-	"regexp"
 	"slices"
 
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/wordform"
 )
 
-var lastHamlet = regexp.MustCompile(`(?i):?(?: tại)? (?:thôn|số nhà)$`)
+var lastHamlet = lazy.Regexp(`(?i):?(?: tại)? (?:thôn|số nhà)$`)
 
 // mergeAddresses asks once for an address that has blanks for its commune and province.
 func mergeAddresses(items []*item) (out []*item) {
@@ -51,7 +51,7 @@ func (q *item) placePart() wordform.Part {
 		return wordform.District
 	case provinces.begin(q.Label):
 		return wordform.Province
-	case streets.begin(q.Label), lastHamlet.MatchString(q.Label), q.Kind == Address:
+	case streets.begin(q.Label), lastHamlet().MatchString(q.Label), q.Kind == Address:
 		return wordform.Street
 	}
 	return ""
@@ -61,7 +61,7 @@ func (q *item) placePart() wordform.Part {
 func addressLabel(first *item) string {
 	switch {
 	case !streets.begin(first.Label) && !communes.begin(first.Label):
-		return lastHamlet.ReplaceAllString(first.Label, "")
+		return lastHamlet().ReplaceAllString(first.Label, "")
 	case placeHeads.in(first.owner):
 		return clip(capitalise(first.owner), maxLabel)
 	}

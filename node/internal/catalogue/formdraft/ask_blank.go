@@ -26,7 +26,7 @@ func (a *asker) continues(l *line, i int) bool {
 		last.Options != nil || last.Ties[0].Part == wordform.Letters || last.ID != "" && l.zone != "" {
 		return false
 	}
-	if l.number == "" && noteMark.MatchString(l.before(0)) && hasLetters(after) {
+	if l.number == "" && noteMark().MatchString(l.before(0)) && hasLetters(after) {
 		return false
 	}
 	end := &last.Ties[len(last.Ties)-1]
@@ -78,7 +78,7 @@ func (a *asker) askBlank(l *line, i int) {
 	q.same, q.repeats = n.same, n.repeats
 	if isParty(n.label) && n.label != requester && !n.repeats && n.doubt == "" && n.of == "" &&
 		(!plainNames.are(n.label) || a.owner == "") {
-		owner, _, _ := strings.Cut(withoutBrackets(namePrefix.ReplaceAllString(q.Label, "")), ":")
+		owner, _, _ := strings.Cut(withoutBrackets(namePrefix().ReplaceAllString(q.Label, "")), ":")
 		a.setOwner(cmp.Or(owner, applicant), l)
 	}
 	if capitals.in(n.hint) && q.Ties[0].Part == "" {
@@ -95,8 +95,8 @@ func (a *asker) askColumns(l *line) {
 		name = unnamedTable
 	}
 	for _, c := range l.columns {
-		w := wordingOf(anyDots.ReplaceAllString(c.head, " "))
-		if anyDots.MatchString(c.head) && len(w.notes) > 0 {
+		w := wordingOf(anyDots().ReplaceAllString(c.head, " "))
+		if anyDots().MatchString(c.head) && len(w.notes) > 0 {
 			w.label = cmp.Or(named(a.notes[w.notes[0]]), w.label)
 		}
 		q := a.add(l, w, "")

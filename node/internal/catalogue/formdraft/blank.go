@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/wordform"
 )
@@ -41,29 +42,29 @@ const (
 )
 
 var (
-	noteMark = regexp.MustCompile(`\( ?(\d{1,3}|\*+) ?\)`)
-	anyDots  = regexp.MustCompile(dots)
+	noteMark = lazy.Regexp(`\( ?(\d{1,3}|\*+) ?\)`)
+	anyDots  = lazy.Regexp(dots)
 	// dottedBlank takes in the mark of a note, and the further parts of a number such as …/QĐ-….
-	dottedBlank = regexp.MustCompile(`\(\.+(\d\d?)\.+\)|(?:\b(?:19|20))?` + dots + `(?:` + furtherPart + `)*` +
+	dottedBlank = lazy.Regexp(`\(\.+(\d\d?)\.+\)|(?:\b(?:19|20))?` + dots + `(?:` + furtherPart + `)*` +
 		`(?: ?[-–] ?20` + dots + `)?` + // a school year
 		`(?: *` + typedMark + `(?: *` + dots + `)?)?`)
-	dates = []*regexp.Regexp{
-		regexp.MustCompile(`(?i:ngày):?\s*?(` + dots + `|\s+)[\s,]*tháng` + month + `năm(?:\(\d\))? *` + year),
-		regexp.MustCompile(`(` + dots + `) */ *(` + dots + `) */ *` + year),
-		regexp.MustCompile(`(?i:ngày):?( {2,})/( {2,})/` + year),
-		regexp.MustCompile(`(?i:tháng):? *(` + dots + `) *(?:/|năm) *` + year),
+	dates = []func() *regexp.Regexp{
+		lazy.Regexp(`(?i:ngày):?\s*?(` + dots + `|\s+)[\s,]*tháng` + month + `năm(?:\(\d\))? *` + year),
+		lazy.Regexp(`(` + dots + `) */ *(` + dots + `) */ *` + year),
+		lazy.Regexp(`(?i:ngày):?( {2,})/( {2,})/` + year),
+		lazy.Regexp(`(?i:tháng):? *(` + dots + `) *(?:/|năm) *` + year),
 	}
-	digitBoxes    = regexp.MustCompile(`□(?:[\s-]*□){4,}|(?:\|_){5,}\|`)
-	tickBox       = regexp.MustCompile(`□|\[ +\]`)
-	prompt        = regexp.MustCompile(`\[\pL[^\[\]]{3,200}\]|<\pL[^<>]{3,200}>|\(\pL[^()]{3,200}\)`)
-	markAlone     = regexp.MustCompile(`(?:^|(?:là:|gửi:|của|[Đđ]ề nghị|được|đến) )\s*(` + typedMark + `)`)
-	sexWords      = regexp.MustCompile(`(?i:nam ?/ ?nữ)`)
-	innerColon    = regexp.MustCompile(`:(?:\s{3,}|\s*\t|\s*;)\s*\pL[^:□]*?`)
-	missingNumber = regexp.MustCompile(`[Ss]ố:?( {2,})/`)
-	spaced        = regexp.MustCompile(`^Số \pL[^:…□]{2,40}?( {12,})\S`)
-	dashes        = regexp.MustCompile(`: *(-{5,})`)
-	rule          = regexp.MustCompile(`^[\s_-]+$`)
-	symbol        = regexp.MustCompile(`^/?\p{Lu}{2}|^/`)
+	digitBoxes    = lazy.Regexp(`□(?:[\s-]*□){4,}|(?:\|_){5,}\|`)
+	tickBox       = lazy.Regexp(`□|\[ +\]`)
+	prompt        = lazy.Regexp(`\[\pL[^\[\]]{3,200}\]|<\pL[^<>]{3,200}>|\(\pL[^()]{3,200}\)`)
+	markAlone     = lazy.Regexp(`(?:^|(?:là:|gửi:|của|[Đđ]ề nghị|được|đến) )\s*(` + typedMark + `)`)
+	sexWords      = lazy.Regexp(`(?i:nam ?/ ?nữ)`)
+	innerColon    = lazy.Regexp(`:(?:\s{3,}|\s*\t|\s*;)\s*\pL[^:□]*?`)
+	missingNumber = lazy.Regexp(`[Ss]ố:?( {2,})/`)
+	spaced        = lazy.Regexp(`^Số \pL[^:…□]{2,40}?( {12,})\S`)
+	dashes        = lazy.Regexp(`: *(-{5,})`)
+	rule          = lazy.Regexp(`^[\s_-]+$`)
+	symbol        = lazy.Regexp(`^/?\p{Lu}{2}|^/`)
 )
 
 // longestStandIn bounds the words in brackets that stand for a value of a result: "(địa chỉ trụ sở)".
@@ -110,14 +111,14 @@ func (l *line) findBlanks(purpose Purpose) {
 func (f finder) findDates() {
 	parts := []wordform.Part{wordform.Day, wordform.Month, wordform.Year}
 	for _, date := range dates {
-		for _, m := range date.FindAllStringSubmatchIndex(f.text, -1) {
+		for _, m := range date().FindAllStringSubmatchIndex(f.text, -1) {
 			b := blank{from: m[2], to: m[1], shape: dated}
 			before, after := f.around(b.from, b.to)
 			onlyWords := strings.HasPrefix(f.text[b.from:], " tháng năm") && (after != "" || !strings.Contains(before, ","))
-			if onlyWords || numbers.end(before) || symbol.MatchString(after) && !days.end(before) {
+			if onlyWords || numbers.end(before) || symbol().MatchString(after) && !days.end(before) {
 				continue
 			}
-			for i, part := range parts[len(parts)-date.NumSubexp():] {
+			for i, part := range parts[len(parts)-date().NumSubexp():] {
 				from, to := m[2+2*i], m[3+2*i]
 				if from == to || strings.Trim(f.text[from:to], "0123456789") != "" {
 					b.ties = append(b.ties, tie(part, f.room(from, to)...))
@@ -129,7 +130,7 @@ func (f finder) findDates() {
 }
 
 func (f finder) findBoxes() {
-	for _, m := range digitBoxes.FindAllStringIndex(f.text, -1) {
+	for _, m := range digitBoxes().FindAllStringIndex(f.text, -1) {
 		letters := tie(wordform.Letters)
 		for i, r := range f.text[m[0]:m[1]] {
 			if string(r) == box || r == '_' {
@@ -138,7 +139,7 @@ func (f finder) findBoxes() {
 		}
 		f.claim(blank{from: m[0], to: m[1], shape: digits, ties: []wordform.Tie{letters}})
 	}
-	for _, m := range tickBox.FindAllStringIndex(f.text, -1) {
+	for _, m := range tickBox().FindAllStringIndex(f.text, -1) {
 		if before, after := f.around(m[0], m[1]); !tickOrders.end(before) || after == "" || endsInColon(before) {
 			f.claim(blank{from: m[0], to: m[1], shape: boxed})
 		}
@@ -146,9 +147,9 @@ func (f finder) findBoxes() {
 }
 
 func (f finder) findDots() {
-	for _, m := range dottedBlank.FindAllStringSubmatchIndex(f.text, -1) {
+	for _, m := range dottedBlank().FindAllStringSubmatchIndex(f.text, -1) {
 		if !f.meansAndSoOn(m[0], m[1]) {
-			f.claim(blank{from: m[0], to: m[1], note: string(dottedBlank.ExpandString(nil, "$1$2", f.text, m))})
+			f.claim(blank{from: m[0], to: m[1], note: string(dottedBlank().ExpandString(nil, "$1$2", f.text, m))})
 		}
 	}
 }
@@ -167,7 +168,7 @@ func (l *line) meansAndSoOn(from, to int) bool {
 	if to-from > len("....") || numbers.end(before) || endsLoose(before) || days.end(before) {
 		return false
 	}
-	inList := strings.Count(before, ",")+strings.Count(before, ";") >= 2 && !anyDots.MatchString(before)
+	inList := strings.Count(before, ",")+strings.Count(before, ";") >= 2 && !anyDots().MatchString(before)
 	switch {
 	case strings.HasSuffix(before, ":"):
 		return false
@@ -185,7 +186,7 @@ func (f finder) touchesDots(from, to int) bool {
 }
 
 func (f finder) findPrompts(purpose Purpose) {
-	for _, m := range prompt.FindAllStringIndex(f.text, -1) {
+	for _, m := range prompt().FindAllStringIndex(f.text, -1) {
 		says := f.text[m[0]+1 : m[1]-1]
 		before, after := f.around(m[0], m[1])
 		inPlace := before == "" || endsLoose(before) || endsInColon(before) || !beginsLower(says)
@@ -197,7 +198,7 @@ func (f finder) findPrompts(purpose Purpose) {
 			f.claim(blank{from: m[0], to: m[1], shape: prompted, says: says})
 		}
 	}
-	for _, m := range markAlone.FindAllStringSubmatchIndex(f.text, -1) {
+	for _, m := range markAlone().FindAllStringSubmatchIndex(f.text, -1) {
 		before, after := f.around(m[2], m[3])
 		raised := f.at[m[2]] == f.at[m[3]-1]
 		numbered := before == "" && after != "" && !beginsLower(after)
@@ -206,7 +207,7 @@ func (f finder) findPrompts(purpose Purpose) {
 			f.claim(blank{from: m[2], to: m[3], shape: prompted, note: f.text[m[4]:m[5]]})
 		}
 	}
-	for _, m := range sexWords.FindAllStringIndex(f.text, -1) {
+	for _, m := range sexWords().FindAllStringIndex(f.text, -1) {
 		if _, after := f.around(m[0], m[1]); after == "" || after[0] == ';' || after[0] == ',' {
 			f.claim(blank{from: m[0], to: m[1], shape: prompted, says: sexLabel})
 		}
@@ -215,20 +216,20 @@ func (f finder) findPrompts(purpose Purpose) {
 
 // findGaps finds the room that spaces leave within a line.
 func (f finder) findGaps() {
-	for _, m := range innerColon.FindAllStringIndex(f.text, -1) {
+	for _, m := range innerColon().FindAllStringIndex(f.text, -1) {
 		if _, after := f.around(m[0], m[1]); strings.Contains(after, ":") && !strings.Contains(after, box) {
 			f.claim(blank{from: m[0] + 1, to: m[0] + 1, shape: open})
 		}
 	}
-	for _, m := range spaced.FindAllStringSubmatchIndex(f.text, -1) {
+	for _, m := range spaced().FindAllStringSubmatchIndex(f.text, -1) {
 		if !f.touchesDots(m[2], m[3]) {
 			f.claim(blank{from: m[2], to: m[2], shape: open})
 		}
 	}
-	for _, m := range dashes.FindAllStringSubmatchIndex(f.text, -1) {
+	for _, m := range dashes().FindAllStringSubmatchIndex(f.text, -1) {
 		f.claim(blank{from: m[2], to: m[3]})
 	}
-	for _, m := range missingNumber.FindAllStringSubmatchIndex(f.text, -1) {
+	for _, m := range missingNumber().FindAllStringSubmatchIndex(f.text, -1) {
 		f.claim(blank{from: m[2], to: m[3]})
 	}
 }
@@ -238,7 +239,7 @@ func (l *line) takeDescriptions() {
 	var out []blank
 	for i := 0; i < len(l.blanks); i++ {
 		b, after := l.blanks[i], l.before(i+1)
-		m := brackets.FindStringIndex(after)
+		m := brackets().FindStringIndex(after)
 		if m != nil && b.shape <= dated && trim(after[:m[0]]) == "" && hasLetters(after[:m[1]]) {
 			b.says = after[m[0]+1 : m[1]-1]
 			b.to += m[1]

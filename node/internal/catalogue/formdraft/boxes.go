@@ -141,7 +141,7 @@ func cutAtGap(s string) (option, label string) {
 	if !endsInColon(s) {
 		return s, ""
 	}
-	at := gap.FindStringIndex(s)[0]
+	at := gap().FindStringIndex(s)[0]
 	word := firstWords(s, 1)
 	if shortOptions.are(word) && !beginsLower(s[len(word):]) && hasLetters(withoutBrackets(s[len(word):])) {
 		at = len(word)

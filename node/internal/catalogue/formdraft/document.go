@@ -8,7 +8,7 @@ func (a *asker) nameDetail(n *naming, document string, labelled bool) bool {
 	if issuedOn.end(label) && beginsLower(label) {
 		label = lastWords(label, 2)
 	}
-	if m := lastDetail.FindStringSubmatch(label); m != nil && !labelled && documentIn(m[1]) != "" {
+	if m := lastDetail().FindStringSubmatch(label); m != nil && !labelled && documentIn(m[1]) != "" {
 		document, label = documentIn(m[1]), m[2]
 	}
 	for _, d := range details {
@@ -20,7 +20,7 @@ func (a *asker) nameDetail(n *naming, document string, labelled bool) bool {
 			return true
 		}
 	}
-	name, _, _ := strings.Cut(documentIn(numberWord.ReplaceAllString(label, "")), ":")
+	name, _, _ := strings.Cut(documentIn(numberWord().ReplaceAllString(label, "")), ":")
 	if numbers.are(label) {
 		name = document
 	}

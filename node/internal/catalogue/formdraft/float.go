@@ -3,15 +3,15 @@ package formdraft
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 )
 
-var gap = regexp.MustCompile(`\s*\t\s*|\s{3,}|\s*$`)
+var gap = lazy.Regexp(`\s*\t\s*|\s{3,}|\s*$`)
 
 // floatingBox is a drawn box. Word often anchors it in a paragraph above its words.
 type floatingBox struct {
@@ -35,7 +35,7 @@ func (p *paper) addFloats(from *docx.Paragraph) {
 func (p *paper) takeFloats(l *line, height float64, last bool) (beside []floatingBox) {
 	const edge, overhang = 2, 6 // points
 	var below []floatingBox
-	grows := len(p.floats) > 0 && anyDots.MatchString(l.text) // a long answer moves the words below, but no box
+	grows := len(p.floats) > 0 && anyDots().MatchString(l.text) // a long answer moves the words below, but no box
 	for _, b := range p.floats {
 		between := !last && math.Abs(b.y-height) < edge
 		if b.y < height || last {
@@ -71,7 +71,7 @@ func (l *line) insertBoxes(boxes []floatingBox) (sure bool) {
 		return true
 	}
 	text := l.text
-	gaps := gap.FindAllStringIndex(text, -1)
+	gaps := gap().FindAllStringIndex(text, -1)
 	if len(gaps) > len(boxes) && strings.HasSuffix(strings.TrimSpace(text), ".") {
 		gaps = gaps[:len(gaps)-1]
 	}
@@ -86,7 +86,7 @@ func (l *line) insertBoxes(boxes []floatingBox) (sure bool) {
 	for i, b := range slices.Backward(boxes) {
 		l.insert(gaps[spare+i][0], box, b.at)
 	}
-	if anyDots.MatchString(text[:gaps[len(gaps)-1][0]]) { // an answer moves the words behind it
+	if anyDots().MatchString(text[:gaps[len(gaps)-1][0]]) { // an answer moves the words behind it
 		return false
 	}
 	if spare == 0 {

@@ -2,8 +2,9 @@ package formdraft
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
+
+	"motcua/node/internal/base/lazy"
 )
 
 // naming is the label of a blank.
@@ -16,29 +17,29 @@ type naming struct {
 }
 
 var (
-	unit = regexp.MustCompile(`^\s*((?:(?:triệu |tỷ )?đồng|VNĐ|VND|USD|%|m[²³23]|ha|km|kg|kW|CV|tấn|lít|giờ|phút)` +
+	unit = lazy.Regexp(`^\s*((?:(?:triệu |tỷ )?đồng|VNĐ|VND|USD|%|m[²³23]|ha|km|kg|kW|CV|tấn|lít|giờ|phút)` +
 		`(?:/\pL+)?)(?:$|[^\pL:])|` +
 		`^\s*((?:người|tháng|năm|ngày|bản|bộ|tuổi|chiếc|con|xe|chuyến|tầng|m|phiếu|thành viên)(?:/\pL+)?)\s*[.,;)]`)
-	namePrefix   = regexp.MustCompile(`^(?i:(?:họ,? (?:chữ đệm,? )?(?:và )?)?tên(?: của)? ?)`)
-	numberWord   = regexp.MustCompile(`^(?i:số) |(?::? (?i:số))+$`)
-	restOfNumber = regexp.MustCompile(`^\s*/[\p{Lu}\d/-]{2,}g?`)
-	lastDetail   = regexp.MustCompile(`^(.*?)(?: số)? ((?:cấp )?ngày|do)$`)
-	fromDay      = regexp.MustCompile(`(?i:\(?từ(?: ngày)?\)?)$`)
-	validity     = regexp.MustCompile(`có (?:giá trị|hiệu lực|thời hạn).{0,50}ngày$`)
-	request      = regexp.MustCompile(`^Xét .*(?:đề nghị|[Đđ]ơn|hồ sơ).* của$`)
-	localOffice  = regexp.MustCompile(`(?:Sở \p{Lu}\pL+ \pL+|(?i:ủy ban nhân dân|UBND))(?i:[ ,/]+(?:tỉnh|thành phố))*$`)
+	namePrefix   = lazy.Regexp(`^(?i:(?:họ,? (?:chữ đệm,? )?(?:và )?)?tên(?: của)? ?)`)
+	numberWord   = lazy.Regexp(`^(?i:số) |(?::? (?i:số))+$`)
+	restOfNumber = lazy.Regexp(`^\s*/[\p{Lu}\d/-]{2,}g?`)
+	lastDetail   = lazy.Regexp(`^(.*?)(?: số)? ((?:cấp )?ngày|do)$`)
+	fromDay      = lazy.Regexp(`(?i:\(?từ(?: ngày)?\)?)$`)
+	validity     = lazy.Regexp(`có (?:giá trị|hiệu lực|thời hạn).{0,50}ngày$`)
+	request      = lazy.Regexp(`^Xét .*(?:đề nghị|[Đđ]ơn|hồ sơ).* của$`)
+	localOffice  = lazy.Regexp(`(?:Sở \p{Lu}\pL+ \pL+|(?i:ủy ban nhân dân|UBND))(?i:[ ,/]+(?:tỉnh|thành phố))*$`)
 )
 
 // unitAfter is the unit that stands behind a blank.
 func (l *line) unitAfter(i int) string {
-	after := noteMark.ReplaceAllString(l.before(i+1), "")
+	after := noteMark().ReplaceAllString(l.before(i+1), "")
 	if i+1 == len(l.blanks) || counted.are(after) && strings.HasSuffix(after, "\t") {
 		after += "."
 	}
 	if says := l.blanks[i].says; wordCount(says) == 1 {
 		after = says + "."
 	}
-	m := unit.FindStringSubmatch(after)
+	m := unit().FindStringSubmatch(after)
 	if m == nil || l.blanks[i].shape != dotted || strings.HasPrefix(key(after), " ngày tháng ") ||
 		strings.HasPrefix(key(after), " đồng ý ") {
 		return ""
@@ -66,7 +67,7 @@ func qualified(label, of string) string {
 func (l *line) ownWords(i int) string {
 	s := l.before(i)
 	if i > 0 {
-		s = restOfNumber.ReplaceAllString(s, "")
+		s = restOfNumber().ReplaceAllString(s, "")
 		s = strings.TrimPrefix(strings.TrimSpace(s), l.unitAfter(i-1))
 	}
 	if at := strings.LastIndexAny(s, "(["); at > strings.LastIndexAny(s, ")]") { // the blank stands in brackets
@@ -96,8 +97,8 @@ func (a *asker) name(l *line, i int) naming {
 	switch {
 	case i == 0 && days.are(n.label) && strings.HasPrefix(strings.TrimSpace(l.before(1)), ","):
 		n.label, n.doubt = l.excerpt(i, n.label), InSentence
-	case validity.MatchString(n.label):
-		n.label = validity.FindString(n.label)
+	case validity().MatchString(n.label):
+		n.label = validity().FindString(n.label)
 	case a.nameDetail(&n, document, labelled):
 		if b.note != "" && key(before) == key("của") && parties.begin(described) {
 			n.label, n.of, n.repeats = described, "", true
@@ -113,10 +114,10 @@ func (a *asker) name(l *line, i int) naming {
 		}
 	case rewordings[key(n.label)] != "":
 		n.label = rewordings[key(n.label)]
-	case request.MatchString(n.label):
+	case request().MatchString(n.label):
 		n.label = requester
-	case localOffice.MatchString(n.label):
-		n.label, n.of, n.repeats = localOffice.FindString(n.label), locality, true
+	case localOffice().MatchString(n.label):
+		n.label, n.of, n.repeats = localOffice().FindString(n.label), locality, true
 		n.same = cmp.Or(n.same, key(firstWords(n.label, 3)))
 	case !hasLetters(n.label) && alone:
 		a.nameFromAbove(&n, l, i)
@@ -140,7 +141,7 @@ func (a *asker) name(l *line, i int) naming {
 		n.label, n.doubt = l.excerpt(i, n.label), InSentence
 		n.repeats = n.same != ""
 	}
-	if name := numberWord.ReplaceAllString(n.label, ""); a.document == "" && documents.in(firstWords(name, 4)) {
+	if name := numberWord().ReplaceAllString(n.label, ""); a.document == "" && documents.in(firstWords(name, 4)) {
 		a.document = cmp.Or(documentIn(name), name)
 	}
 	if registered.begin(n.label) && a.document == "" {
@@ -242,7 +243,7 @@ func (a *asker) nameFromAbove(n *naming, l *line, i int) {
 func (a *asker) subject(l *line, i int) string {
 	first := wordingOf(clip(l.before(0), maxLabel)).label
 	if i > 0 && first != "" && !dependents.are(first) && !sentences.begin(first) {
-		return trim(fromDay.ReplaceAllString(first, ""))
+		return trim(fromDay().ReplaceAllString(first, ""))
 	}
 	if sentences.begin(a.top().label) {
 		return ""

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/printout"
 )
 
@@ -65,8 +66,8 @@ func (l *line) spot(from, to int) docx.Spot {
 
 // room is where an answer is written in a stretch. Wording stays, so the answer takes its dots, or else follows it.
 func (l *line) room(from, to int) (out []docx.Spot) {
-	if text := l.text[from:to]; hasLetters(flatBrackets.ReplaceAllString(text, "")) {
-		for _, m := range anyDots.FindAllStringIndex(text, -1) {
+	if text := l.text[from:to]; hasLetters(flatBrackets().ReplaceAllString(text, "")) {
+		for _, m := range anyDots().FindAllStringIndex(text, -1) {
 			out = append(out, l.room(from+m[0], from+m[1])...)
 		}
 		from = to
@@ -85,9 +86,9 @@ func (l *line) room(from, to int) (out []docx.Spot) {
 }
 
 var (
-	flatBrackets = regexp.MustCompile(`\([^()]*\)|\[[^][]*\]`)
-	raisedMark   = regexp.MustCompile(`^[\s(\[]*(\d{1,2}|\*+)[\s).,\]]*$`)
-	metres       = regexp.MustCompile(`(?:^|\PL)[kcd]?m$`)
+	flatBrackets = lazy.Regexp(`\([^()]*\)|\[[^][]*\]`)
+	raisedMark   = lazy.Regexp(`^[\s(\[]*(\d{1,2}|\*+)[\s).,\]]*$`)
+	metres       = lazy.Regexp(`(?:^|\PL)[kcd]?m$`)
 	powers       = map[string]string{"2": "²", "3": "³"}
 )
 
@@ -104,10 +105,10 @@ func (p *paper) signText(s docx.Sign, text string) string {
 		p.notes[mark] = clip(oneLine(strings.TrimLeft(norm.NFC.String(s.Note), "() ")), maxHint)
 		return "(" + mark + ")"
 	case docx.Raised:
-		if power := powers[strings.TrimSpace(own)]; power != "" && metres.MatchString(text[max(0, s.From-6):s.From]) {
+		if power := powers[strings.TrimSpace(own)]; power != "" && metres().MatchString(text[max(0, s.From-6):s.From]) {
 			return strings.Replace(own, strings.TrimSpace(own), power, 1)
 		}
-		return raisedMark.ReplaceAllString(norm.NFC.String(own), "($1) ")
+		return raisedMark().ReplaceAllString(norm.NFC.String(own), "($1) ")
 	}
 	return ""
 }
@@ -180,21 +181,21 @@ const (
 )
 
 var (
-	numbering = regexp.MustCompile(`^\s*(Điều \d+[.:]?|(?:[IVX]+|[A-E])[./)-]\s|[IVX]+\.|\[\d[\d.a-z]*\]\.?|` +
+	numbering = lazy.Regexp(`^\s*(Điều \d+[.:]?|(?:[IVX]+|[A-E])[./)-]\s|[IVX]+\.|\[\d[\d.a-z]*\]\.?|` +
 		`\d{1,2}(?:\.\d{1,2})+\.?|\d{1,2}(?:[.)/\t]|- )|[a-zđ][).]|[-–+*•])\s*`)
 	ranks = []struct {
-		number *regexp.Regexp
+		number func() *regexp.Regexp
 		rank   int
 	}{
-		{regexp.MustCompile(`^\p{Lu}`), rankPart}, {regexp.MustCompile(`\d\.\d`), rankSubitem},
-		{regexp.MustCompile(`\d`), rankItem}, {regexp.MustCompile(`\pL`), rankLetter},
-		{regexp.MustCompile(`\+`), rankPlus}, {regexp.MustCompile(`.`), rankDash},
+		{lazy.Regexp(`^\p{Lu}`), rankPart}, {lazy.Regexp(`\d\.\d`), rankSubitem},
+		{lazy.Regexp(`\d`), rankItem}, {lazy.Regexp(`\pL`), rankLetter},
+		{lazy.Regexp(`\+`), rankPlus}, {lazy.Regexp(`.`), rankDash},
 	}
 )
 
 // takeNumber moves a typed number out of the text.
 func (l *line) takeNumber() {
-	if m := numbering.FindStringSubmatch(l.text); m != nil {
+	if m := numbering().FindStringSubmatch(l.text); m != nil {
 		l.number = strings.TrimSpace(m[1])
 		l.text, l.at = l.text[len(m[0]):], l.at[len(m[0]):]
 	}
@@ -202,7 +203,7 @@ func (l *line) takeNumber() {
 
 func (l *line) rank() int {
 	for _, r := range ranks {
-		if r.number.MatchString(l.number) {
+		if r.number().MatchString(l.number) {
 			return r.rank
 		}
 	}

@@ -1,17 +1,18 @@
 package formdraft
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"motcua/node/internal/base/lazy"
 )
 
 // itemMark stands before the number of an item, as the mark of a note that names the item.
 const itemMark = "#"
 
 var (
-	aboutItems = regexp.MustCompile(`^\s*(?:Thông tin|Mục|Trường)(?: số)?((?:(?:,| và)? ?\(?\d{1,2}\)?)+) ?:`)
-	itemDigits = regexp.MustCompile(`\d+`)
+	aboutItems = lazy.Regexp(`^\s*(?:Thông tin|Mục|Trường)(?: số)?((?:(?:,| và)? ?\(?\d{1,2}\)?)+) ?:`)
+	itemDigits = lazy.Regexp(`\d+`)
 )
 
 // takeItemNote gives the note about an item to its first question.
@@ -42,8 +43,8 @@ func (p *paper) readNotes() {
 			marks = nil
 			continue
 		}
-		if m := aboutItems.FindStringSubmatch(l.text); m != nil {
-			begin(itemMark + strings.Join(itemDigits.FindAllString(m[1], -1), ","+itemMark))
+		if m := aboutItems().FindStringSubmatch(l.text); m != nil {
+			begin(itemMark + strings.Join(itemDigits().FindAllString(m[1], -1), ","+itemMark))
 			add(l.text[len(m[0]):])
 			continue
 		}
@@ -51,7 +52,7 @@ func (p *paper) readNotes() {
 			begin(strings.TrimRight(l.number, ".)"))
 		}
 		from := 0
-		for _, m := range noteStart.FindAllStringSubmatchIndex(l.text, -1) {
+		for _, m := range noteStart().FindAllStringSubmatchIndex(l.text, -1) {
 			add(l.text[from:m[0]])
 			begin(l.text[m[2]:m[3]])
 			from = m[1]
@@ -71,7 +72,7 @@ func (a *asker) describe(n *naming, l *line, i int) string {
 			return ""
 		}
 	}
-	if m := noteMark.FindStringSubmatch(firstWords(l.before(i+1), 1)); m != nil && mark == "" {
+	if m := noteMark().FindStringSubmatch(firstWords(l.before(i+1), 1)); m != nil && mark == "" {
 		mark = m[1]
 	}
 	if mark != "" {
@@ -91,8 +92,8 @@ func (a *asker) describe(n *naming, l *line, i int) string {
 		says = before[at+1 : len(before)-1]
 	}
 	name := named(says)
-	if b.shape == prompted || b.shape == dotted && (descriptions.begin(name) || order.MatchString(says)) {
-		n.same = strings.TrimSpace(key(namePrefix.ReplaceAllString(name, "")))
+	if b.shape == prompted || b.shape == dotted && (descriptions.begin(name) || order().MatchString(says)) {
+		n.same = strings.TrimSpace(key(namePrefix().ReplaceAllString(name, "")))
 		return name
 	}
 	return ""

@@ -2,10 +2,10 @@ package formdraft
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/wordform"
 )
 
@@ -17,8 +17,8 @@ var officeLabels = map[string]string{
 }
 
 var (
-	placeName   = regexp.MustCompile(`^\s*(\(?Địa danh\)?),`)
-	wholeNumber = regexp.MustCompile(`^\s*Số ?:? ?(\s*\S(?: {0,3}\S)*)`)
+	placeName   = lazy.Regexp(`^\s*(\(?Địa danh\)?),`)
+	wholeNumber = lazy.Regexp(`^\s*Số ?:? ?(\s*\S(?: {0,3}\S)*)`)
 )
 
 // officeID is the id of a blank that the office fills in, "" for any other.
@@ -77,18 +77,18 @@ func (a *asker) addKnown(l *line, id string, b blank) {
 
 // askOffice ties the words of a letterhead or a signature that stand for what the office knows.
 func (a *asker) askOffice(l *line) {
-	m := placeName.FindStringSubmatchIndex(l.text)
+	m := placeName().FindStringSubmatchIndex(l.text)
 	if m != nil && l.isDateline() && a.officeID(l, len(l.blanks)-1) != "" {
 		a.tieStretch(l, wordform.Place, m[2], m[3])
 	}
 	if a.purpose != Result || strings.TrimSpace(l.text) == "" {
 		return
 	}
-	number := wholeNumber.FindStringSubmatchIndex(l.text)
+	number := wholeNumber().FindStringSubmatchIndex(l.text)
 	switch {
 	case l.zone == Signature && signerNames.are(l.text) && !a.known[wordform.Signatory]:
 		a.tieStretch(l, wordform.Signatory, 0, len(l.text))
-	case ownNumber.MatchString(l.text) && number != nil && (l.zone == Letterhead || l.zone == "" && l.centred):
+	case ownNumber().MatchString(l.text) && number != nil && (l.zone == Letterhead || l.zone == "" && l.centred):
 		a.tieStretch(l, wordform.Number, number[2], number[3])
 	case a.heads[l] != "" && !a.known[a.heads[l]]:
 		a.tieStretch(l, a.heads[l], 0, len(l.text))
@@ -103,13 +103,13 @@ func (a *asker) tieStretch(l *line, id string, from, to int) {
 	inside := func(b blank) bool { return b.from <= to && from <= b.to }
 	b := blank{ties: []wordform.Tie{tie("", l.room(from, to)...)}}
 	first := slices.IndexFunc(l.blanks, inside)
-	if first >= 0 && !anyDots.MatchString(l.text[from:to]) {
+	if first >= 0 && !anyDots().MatchString(l.text[from:to]) {
 		b.ties = l.blanks[first].ties
 	}
 	l.blanks = slices.DeleteFunc(l.blanks, inside)
 	if id == wordform.Issuer || id == wordform.Above {
 		b.ties[0].Part = wordform.Capitals
-		if m := noteMark.FindStringSubmatch(l.text); m != nil {
+		if m := noteMark().FindStringSubmatch(l.text); m != nil {
 			b.note = m[1]
 		}
 	}
@@ -146,7 +146,7 @@ func (p *paper) issuerLines() map[*line]string {
 	var names [][]*line
 	for _, l := range p.lines {
 		switch n := len(names); {
-		case l.zone != Letterhead || l.cell.table == 0 || ownNumber.MatchString(l.text) || letterhead.begin(l.text):
+		case l.zone != Letterhead || l.cell.table == 0 || ownNumber().MatchString(l.text) || letterhead.begin(l.text):
 		case l.isMotto():
 			for i, name := range names {
 				id := wordform.Above

@@ -65,7 +65,7 @@ func readPaper(blocks []docx.Block, purpose Purpose) (*paper, error) {
 	p := &paper{purpose: purpose, notes: map[string]string{}, loose: map[docx.Spot]bool{}}
 	blanks, labelled := 0, false
 	for _, l := range p.flatten(blocks) {
-		if rule.MatchString(l.text) && (!labelled || l.centred) {
+		if rule().MatchString(l.text) && (!labelled || l.centred) {
 			continue
 		}
 		if len(l.text) > maxLineText {

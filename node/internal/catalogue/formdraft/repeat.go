@@ -16,8 +16,8 @@ func mergeRepeats(items []*item) []*item {
 				continue
 			}
 			names := []string{q.ID, q.same}
-			if namePrefix.MatchString(q.Label) {
-				names = append(names, strings.TrimSpace(key(namePrefix.ReplaceAllString(q.Label, ""))))
+			if namePrefix().MatchString(q.Label) {
+				names = append(names, strings.TrimSpace(key(namePrefix().ReplaceAllString(q.Label, ""))))
 			}
 			for _, name := range names {
 				if name != "" && first[name] == nil {
@@ -27,7 +27,7 @@ func mergeRepeats(items []*item) []*item {
 		}
 	}
 	names := slices.DeleteFunc(slices.Clone(items), func(q *item) bool {
-		return q.repeats || !q.isAsked() || q.Column || q.Options != nil || !namePrefix.MatchString(q.Label) ||
+		return q.repeats || !q.isAsked() || q.Column || q.Options != nil || !namePrefix().MatchString(q.Label) ||
 			!isParty(q.Label)
 	})
 	names = names[:min(len(names), mostNames)]

@@ -2,8 +2,9 @@ package formdraft
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
+
+	"motcua/node/internal/base/lazy"
 )
 
 // settleSections gives a heading to the questions that stand under none, if others do.
@@ -21,7 +22,7 @@ func settleSections(items []*item) {
 	}
 }
 
-var aboutPrefix = regexp.MustCompile(`^Thông tin (?:chung |liên hệ )?(?:về |của )?`)
+var aboutPrefix = lazy.Regexp(`^Thông tin (?:chung |liên hệ )?(?:về |của )?`)
 
 // tellApart adds to each label that several questions have whom it is about, or else a number.
 func tellApart(items []*item) {
@@ -33,7 +34,7 @@ func tellApart(items []*item) {
 	}
 	seen := map[[2]string]int{}
 	for _, q := range items {
-		owner := aboutPrefix.ReplaceAllString(q.owner, "")
+		owner := aboutPrefix().ReplaceAllString(q.owner, "")
 		brief := (wordCount(q.Label) <= 4 || q.Kind == Identity) && q.Kind != Number && wordCount(owner) <= 9 &&
 			!isParty(q.Label) || plainNames.are(q.Label)
 		personal := q.Kind != Lines && !fields.begin(q.Label) || q.fact() != "" || documents.begin(q.Label)

@@ -1,11 +1,11 @@
 package formdraft
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/lazy"
 )
 
 // column is a column of a table whose rows are alike.
@@ -25,9 +25,9 @@ type cell struct {
 const maxColumns = 63 // as in Word
 
 var (
-	formula      = regexp.MustCompile(`[({]?\s*\[\d+\]\s*=.*`)
-	rowNumber    = regexp.MustCompile(`^(?:[\d.…]*|n|[IVX]+|[a-z]\)?)$`)
-	columnNumber = regexp.MustCompile(`^(?:[\d\s()\[\]=+*x/.-]*|\(?[A-Z]\)?)$`)
+	formula      = lazy.Regexp(`[({]?\s*\[\d+\]\s*=.*`)
+	rowNumber    = lazy.Regexp(`^(?:[\d.…]*|n|[IVX]+|[a-z]\)?)$`)
+	columnNumber = lazy.Regexp(`^(?:[\d\s()\[\]=+*x/.-]*|\(?[A-Z]\)?)$`)
 )
 
 func (c cell) writable() bool { return len(c.Blocks) > 0 && c.Blocks[0].Paragraph != nil }
@@ -106,7 +106,7 @@ func (p *paper) table(source [][]docx.Cell) (out []*line) {
 func gridAt(rows [][]cell) (head, body [][]cell) {
 	const mostHeads, mostTitles = 4, 3
 	noHead := func(c cell) bool {
-		return !c.worded() || strings.Contains(c.text, box) || nation.in(c.text) || signCue.MatchString(c.text) &&
+		return !c.worded() || strings.Contains(c.text, box) || nation.in(c.text) || signCue().MatchString(c.text) &&
 			!c.Ruled || strings.Contains(withoutBrackets(c.text), ":")
 	}
 	top := rows[0]
@@ -130,7 +130,7 @@ func gridAt(rows [][]cell) (head, body [][]cell) {
 
 func continuesHead(row []cell) bool {
 	merged := slices.ContainsFunc(row, func(c cell) bool { return c.Merged })
-	numbered := !slices.ContainsFunc(row, func(c cell) bool { return !columnNumber.MatchString(c.text) })
+	numbered := !slices.ContainsFunc(row, func(c cell) bool { return !columnNumber().MatchString(c.text) })
 	return merged && slices.ContainsFunc(row, cell.worded) || numbered && !slices.ContainsFunc(row, cell.empty)
 }
 
@@ -138,7 +138,7 @@ func continuesHead(row []cell) bool {
 func headOf(head [][]cell, of cell) (s string) {
 	for _, row := range head {
 		for _, c := range row {
-			if c.Column <= of.Column && of.Column < c.Column+c.Span && !columnNumber.MatchString(c.text) {
+			if c.Column <= of.Column && of.Column < c.Column+c.Span && !columnNumber().MatchString(c.text) {
 				s = join(" – ", s, clip(c.text, maxLabel))
 			}
 		}
@@ -151,7 +151,7 @@ func gridLines(head, body [][]cell, table int) (out []*line) {
 	var alike *line
 	numbered := ordinals.begin(head[0][0].text) || ordinals.end(head[0][0].text)
 	for i, row := range body {
-		if numbered && len(row) > 1 && rowNumber.MatchString(row[0].text) {
+		if numbered && len(row) > 1 && rowNumber().MatchString(row[0].text) {
 			row = row[1:]
 		}
 		name := slices.IndexFunc(row, cell.worded)
@@ -161,7 +161,7 @@ func gridLines(head, body [][]cell, table int) (out []*line) {
 			if name >= 0 && !examples.begin(row[name].text) && !row[0].Merged {
 				out = append(out, rowLines(row)...)
 			}
-		case name == 0 && len(row[0].lines) > 1 && anyDots.MatchString(row[0].text): // it has blanks of its own
+		case name == 0 && len(row[0].lines) > 1 && anyDots().MatchString(row[0].text): // it has blanks of its own
 			out = append(out, row[0].lines...)
 		case total || name == 0 && !examples.begin(row[0].text):
 			out = append(out, namedRow(head, row[name:], total && alike != nil, Cell{Grid: table, Row: i})...)
@@ -200,7 +200,7 @@ func (l *line) addRow(head [][]cell, row []cell) {
 
 // namedRow asks for each empty cell of a row. Its boxes are one choice.
 func namedRow(head [][]cell, row []cell, sum bool, at Cell) (out []*line) {
-	name := trim(anyDots.ReplaceAllString(formula.ReplaceAllString(row[0].text, ""), ""))
+	name := trim(anyDots().ReplaceAllString(formula().ReplaceAllString(row[0].text, ""), ""))
 	choice := &line{namedRow: true}
 	for _, c := range row[1:] {
 		switch {
@@ -209,7 +209,7 @@ func namedRow(head [][]cell, row []cell, sum bool, at Cell) (out []*line) {
 				choice.add(name+":", c.spot())
 				out = append(out, choice)
 			}
-			choice.add(box+anyDots.ReplaceAllString(headOf(head, c), ""), c.spot())
+			choice.add(box+anyDots().ReplaceAllString(headOf(head, c), ""), c.spot())
 		case c.empty() && !signatures.in(headOf(head, c)):
 			l := &line{label: join(" – ", name, headOf(head, c))}
 			l.add(ellipsis, c.spot())
@@ -221,7 +221,7 @@ func namedRow(head [][]cell, row []cell, sum bool, at Cell) (out []*line) {
 				l.zone = UnclearTable
 			}
 			out = append(out, l)
-		case anyDots.MatchString(c.text) || strings.Contains(c.text, box):
+		case anyDots().MatchString(c.text) || strings.Contains(c.text, box):
 			c.lines[0].label = join(" – ", name, headOf(head, c))
 			out = append(out, c.lines...)
 		}
@@ -236,8 +236,8 @@ func rowLines(row []cell) (out []*line) {
 	for i, c := range row {
 		lines := c.lines
 		if len(lines) == 0 && c.empty() {
-			labelled := i > 0 && row[i-1].worded() && !anyDots.MatchString(row[i-1].text) &&
-				!strings.Contains(row[i-1].text, box) && !signCue.MatchString(row[i-1].text)
+			labelled := i > 0 && row[i-1].worded() && !anyDots().MatchString(row[i-1].text) &&
+				!strings.Contains(row[i-1].text, box) && !signCue().MatchString(row[i-1].text)
 			l := &line{}
 			leads := i+1 < len(row) && row[i+1].worded() && !row[i+1].Ruled
 			if c.Ruled && c.Width > 0 && c.Width < widestBox && (len(out) > 0 || len(row) > 4 || leads) {
@@ -261,7 +261,7 @@ func rowLines(row []cell) (out []*line) {
 			last.at = append(last.at, lines[0].at...)
 			lines = lines[1:]
 		}
-		joinsNext = mute && !anyDots.MatchString(c.text) && len(c.lines) <= 1
+		joinsNext = mute && !anyDots().MatchString(c.text) && len(c.lines) <= 1
 		out = append(out, lines...)
 	}
 	return out

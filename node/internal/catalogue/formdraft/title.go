@@ -21,7 +21,7 @@ func (p *paper) readTitle(start int) {
 		p.title = join(" ", p.title, titleOf(l.text, p.title == ""))
 	}
 	for _, l := range p.lines[:start] {
-		number := formNumber.FindString(l.text)
+		number := formNumber().FindString(l.text)
 		p.source = cmp.Or(p.source, clip(oneLine(number), maxLabel))
 		if rest := l.text[len(number):]; p.title == "" && letterTitles.begin(l.text) && !annexes.begin(rest) {
 			p.title = capitalise(strings.TrimPrefix(titleOf(rest, true), "Mẫu "))
@@ -32,7 +32,7 @@ func (p *paper) readTitle(start int) {
 
 // titleOf is a line of a title, without blanks and in small letters.
 func titleOf(text string, first bool) string {
-	s := capitalise(wordingOf(anyDots.ReplaceAllString(text, " ")).label)
+	s := capitalise(wordingOf(anyDots().ReplaceAllString(text, " ")).label)
 	if word := firstWords(s, 1); !first && !isUpper(word) {
 		return strings.ToLower(word) + s[len(word):]
 	}

@@ -1,12 +1,12 @@
 package formdraft
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 // The bounds of texts, in bytes. Package form takes 1,000.
@@ -17,12 +17,12 @@ const (
 )
 
 var (
-	brackets    = regexp.MustCompile(`\((?:[^()]|\([^()]*\))*\)`)
-	itemNumber  = regexp.MustCompile(`\[\d[\d.a-z]*\]\.?|^[\s.,;]*\d{1,2}(?:\.\d+)*\.|^[\s.,;]*[a-hđ]\)`)
+	brackets    = lazy.Regexp(`\((?:[^()]|\([^()]*\))*\)`)
+	itemNumber  = lazy.Regexp(`\[\d[\d.a-z]*\]\.?|^[\s.,;]*\d{1,2}(?:\.\d+)*\.|^[\s.,;]*[a-hđ]\)`)
 	looseSigns  = strings.NewReplacer("()", "", "( )", "", " ,", ",", " :", ":", " ;", ";", "( ", "(", " )", ")")
-	sentenceEnd = regexp.MustCompile(`[.;] `)
-	order       = regexp.MustCompile(`^(?i:(?:ghi|nêu|điền)(?: rõ| cụ thể| đầy đủ)?:? )`)
-	noteEnd     = regexp.MustCompile(`[.;:] |, ví dụ| theo (?:quy định|Danh mục|Giấy)| và gửi| được ghi| đối với`)
+	sentenceEnd = lazy.Regexp(`[.;] `)
+	order       = lazy.Regexp(`^(?i:(?:ghi|nêu|điền)(?: rõ| cụ thể| đầy đủ)?:? )`)
+	noteEnd     = lazy.Regexp(`[.;:] |, ví dụ| theo (?:quy định|Danh mục|Giấy)| và gửi| được ghi| đối với`)
 )
 
 func hasLetters(s string) bool        { return strings.ContainsFunc(s, unicode.IsLetter) }
@@ -30,7 +30,7 @@ func isUpper(s string) bool           { return hasLetters(s) && !strings.Contain
 func wordCount(s string) int          { return len(strings.Fields(s)) }
 func oneLine(s string) string         { return strings.Join(strings.Fields(s), " ") }
 func trim(s string) string            { return strings.Trim(oneLine(s), ` .,;:-–+*•/…_[]`) }
-func withoutBrackets(s string) string { return tidy(brackets.ReplaceAllString(s, " ")) }
+func withoutBrackets(s string) string { return tidy(brackets().ReplaceAllString(s, " ")) }
 func tidy(s string) string            { return looseSigns.Replace(oneLine(s)) }
 
 func beginsLower(s string) bool {
@@ -100,11 +100,11 @@ type wording struct {
 
 func wordingOf(s string) (w wording) {
 	const longestAside = 6 // words
-	for _, m := range noteMark.FindAllStringSubmatch(s, 4) {
+	for _, m := range noteMark().FindAllStringSubmatch(s, 4) {
 		w.notes = append(w.notes, m[1])
 	}
-	s = itemNumber.ReplaceAllString(noteMark.ReplaceAllString(s, " "), " ")
-	s = brackets.ReplaceAllStringFunc(balanced(s), func(aside string) string {
+	s = itemNumber().ReplaceAllString(noteMark().ReplaceAllString(s, " "), " ")
+	s = brackets().ReplaceAllStringFunc(balanced(s), func(aside string) string {
 		if hasLetters(aside) && (instructions.begin(aside) || wordCount(aside) > longestAside) {
 			w.hint = clip(join(". ", w.hint, capitalise(trim(aside[1:len(aside)-1]))), maxHint)
 			return " "
@@ -138,7 +138,7 @@ func lastSentence(s string) string {
 	if wordCount(s) <= 36 && !beginsLower(s) && (wordCount(s) <= 10 || !strings.Contains(s, ". ")) {
 		return s
 	}
-	all := sentenceEnd.Split(s, -1)
+	all := sentenceEnd().Split(s, -1)
 	return balanced(all[len(all)-1])
 }
 
@@ -159,9 +159,9 @@ func lastClause(s string) string {
 
 // named is what a note or a bracket says that its blank holds, "" if it only says how or when to write.
 func named(note string) string {
-	s := order.ReplaceAllString(withoutBrackets(note), "")
+	s := order().ReplaceAllString(withoutBrackets(note), "")
 	if instructions.begin(s) {
 		return ""
 	}
-	return clip(trim(noteEnd.Split(s, 2)[0]), maxLabel/2)
+	return clip(trim(noteEnd().Split(s, 2)[0]), maxLabel/2)
 }

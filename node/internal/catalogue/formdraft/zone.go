@@ -2,21 +2,22 @@ package formdraft
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
+
+	"motcua/node/internal/base/lazy"
 )
 
 var (
-	signCue = regexp.MustCompile(`(?i)\(\s*(?:ký|kí|chữ ký)(?:[,;)/]| tên| và| ghi| số| hoặc| của| đóng| điện)|` +
+	signCue = lazy.Regexp(`(?i)\(\s*(?:ký|kí|chữ ký)(?:[,;)/]| tên| và| ghi| số| hoặc| của| đóng| điện)|` +
 		`^\s*ký(?: tên|,)|ký tên,? (?:và )?đóng dấu\)|chữ ký, dấu`)
-	officeWrites = regexp.MustCompile(`(?i)\((?:phần này )?do (?:cơ quan|cán bộ|công chức)[^(),]* (?:ghi|điền)\)`)
-	formNumber   = regexp.MustCompile(`^\s*(?i:m[ẫẩ]u)(?: (?i:số))?:? *[\p{Lu}-]*\d(?:[\pL\d/-]|\.\d)*`)
-	ownNumber    = regexp.MustCompile(`^\s*Số ?(?::|[.…]|\s{2})`)
+	officeWrites = lazy.Regexp(`(?i)\((?:phần này )?do (?:cơ quan|cán bộ|công chức)[^(),]* (?:ghi|điền)\)`)
+	formNumber   = lazy.Regexp(`^\s*(?i:m[ẫẩ]u)(?: (?i:số))?:? *[\p{Lu}-]*\d(?:[\pL\d/-]|\.\d)*`)
+	ownNumber    = lazy.Regexp(`^\s*Số ?(?::|[.…]|\s{2})`)
 	// placeWords is what stands before the day on which a document is made.
-	placeWords = regexp.MustCompile(`(?:^\s*|\s{4}|\t)(?:(?:(?:Làm|Lập) tại|Tại)?[\s:.…_()\d]*,?|` +
+	placeWords = lazy.Regexp(`(?:^\s*|\s{4}|\t)(?:(?:(?:Làm|Lập) tại|Tại)?[\s:.…_()\d]*,?|` +
 		`[.…]*\(?(?:(?i:địa danh|tỉnh|thành phố)[^,]{0,20}|(?:\p{Lu}\pL*\.? ?){1,4}|Hà nội)[\s).…]*,)\s*[Nn]gày\s*$`)
-	noteStart = regexp.MustCompile(`(?:^|[;:.] )[\s-]*\( ?(\d{1,2}(?:, ?\d{1,2})*|\*+) ?\)[\s:.]*`)
+	noteStart = lazy.Regexp(`(?:^|[;:.] )[\s-]*\( ?(\d{1,2}(?:, ?\d{1,2})*|\*+) ?\)[\s:.]*`)
 )
 
 func (l *line) isMotto() bool {
@@ -27,7 +28,7 @@ func (l *line) isMotto() bool {
 func (l *line) isDateline() bool {
 	n := len(l.blanks)
 	return n > 0 && l.blanks[n-1].shape == dated && l.number == "" && !l.amidBlanks && !hasLetters(l.before(n)) &&
-		placeWords.MatchString(l.text[:l.blanks[n-1].from]) && !strings.Contains(l.text[l.blanks[n-1].from:], "/")
+		placeWords().MatchString(l.text[:l.blanks[n-1].from]) && !strings.Contains(l.text[l.blanks[n-1].from:], "/")
 }
 
 func (l *line) isTitle() bool {
@@ -57,8 +58,8 @@ func (p *paper) endOfHead(motto int) int {
 	for i := motto + 1; i < len(p.lines); i++ {
 		l := p.lines[i]
 		beside := home.table != 0 && l.cell.table == home.table && l.cell.row <= home.row+2
-		belongs := beside || l.framed || l.isDateline() || letterhead.begin(l.text) || ownNumber.MatchString(l.text) ||
-			!hasLetters(l.text) && len(l.blanks) == 0 && l.columns == nil || rule.MatchString(l.text)
+		belongs := beside || l.framed || l.isDateline() || letterhead.begin(l.text) || ownNumber().MatchString(l.text) ||
+			!hasLetters(l.text) && len(l.blanks) == 0 && l.columns == nil || rule().MatchString(l.text)
 		if !belongs || officerHeads.begin(l.text) || l.isTitle() || greetings.begin(l.text) || l.isMotto() {
 			return i
 		}
@@ -86,7 +87,7 @@ func (p *paper) markZones() {
 			next := p.lines[i+1]
 			l.amidBlanks = len(next.blanks) > 0 && !next.bare() && !isUpper(next.text) && !greetings.begin(next.text)
 		}
-		if z.zone != OtherForm && (l.isMotto() || z.signed && formNumber.MatchString(l.text) && !l.framed) {
+		if z.zone != OtherForm && (l.isMotto() || z.signed && formNumber().MatchString(l.text) && !l.framed) {
 			z.markFurtherHead(i)
 		}
 		if z.zone != "" && z.ends(l) {
@@ -147,7 +148,7 @@ func (z *zoner) markSigner(i int) {
 
 func (z *zoner) opens(l *line) Reason {
 	head, _, _ := strings.Cut(l.text, ":")
-	marked := strings.HasPrefix(strings.TrimSpace(l.text), "(") && noteStart.MatchString(l.text) && !l.bare()
+	marked := strings.HasPrefix(strings.TrimSpace(l.text), "(") && noteStart().MatchString(l.text) && !l.bare()
 	switch {
 	case z.zone == OtherForm || l.zone != "" || l.title:
 		return ""
@@ -164,7 +165,7 @@ func (z *zoner) opens(l *line) Reason {
 		return ForOfficer
 	case z.purpose == Application && z.signed && isUpper(l.text) && examinations.begin(l.text):
 		return ForOfficer
-	case l.isDateline(), signCue.MatchString(l.text),
+	case l.isDateline(), signCue().MatchString(l.text),
 		recipients.are(head) && (len(l.blanks) == 0 || l.cell.table != 0):
 		return Signature
 	}
@@ -176,7 +177,7 @@ func (l *line) headsOfficersPart() bool {
 	stressed := l.bold || l.centred || isUpper(firstWords(l.text, 3)) || l.rank() == rankPart
 	isHeading := len(l.blanks) == 0 && (stressed || key(firstWords(l.text, 1)) == key("phần"))
 	named := partHeads.begin(l.text) && byOfficers.in(l.text) && !ownParts.in(l.text)
-	return isHeading && (named || officeWrites.MatchString(l.text))
+	return isHeading && (named || officeWrites().MatchString(l.text))
 }
 
 func (z *zoner) ends(l *line) bool {
@@ -194,11 +195,11 @@ func (z *zoner) ends(l *line) bool {
 		return leftCell || !z.signed || from.cell.table == 0 && labelled && l.rank() != rankDash && !l.centred &&
 			!isUpper(l.text)
 	case z.zone == InNote:
-		asks := len(l.blanks) > 0 && !noteStart.MatchString(l.text) || l.columns != nil
+		asks := len(l.blanks) > 0 && !noteStart().MatchString(l.text) || l.columns != nil
 		if z.signed { // the form goes on behind a remark
 			return l.rank() == rankPart && l.number != "" && isUpper(l.text) && !isUpper(from.text)
 		}
-		return asks || l.rank() <= rankSubitem || signCue.MatchString(l.text) || recipients.begin(l.text)
+		return asks || l.rank() <= rankSubitem || signCue().MatchString(l.text) || recipients.begin(l.text)
 	}
 	sibling := from.number != "" && l.number != "" && l.rank() <= from.rank()
 	if from.number != "" && from.headsOfficersPart() { // it has sentences and titles of its own

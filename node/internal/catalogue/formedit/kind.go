@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"hash/crc32"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/codelist"
 )
 
@@ -146,7 +146,7 @@ func setKind(whole object, kind string) {
 		return
 	}
 	for i, o := range options {
-		if kind == kindTicks && !wellFormed.MatchString(o.value) {
+		if kind == kindTicks && !wellFormed().MatchString(o.value) {
 			options[i].value = nameFrom(o.label.VI, valuesOf(options))
 		}
 	}
@@ -175,7 +175,7 @@ type option struct {
 
 // key names an option among the settings. The value of an enum may be any text.
 func (o option) key() string {
-	if wellFormed.MatchString(o.value) {
+	if wellFormed().MatchString(o.value) {
 		return o.value
 	}
 	return fmt.Sprintf("%d", crc32.ChecksumIEEE([]byte(o.value)))
@@ -210,8 +210,8 @@ func setOptions(whole object, options []option) {
 }
 
 var (
-	wellFormed = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
-	notInName  = regexp.MustCompile(`[^a-z0-9]+`)
+	wellFormed = lazy.Regexp(`^[a-z][a-z0-9_]{0,39}$`)
+	notInName  = lazy.Regexp(`[^a-z0-9]+`)
 )
 
 // reservedNames mean something else in a rule or on the page that asks a form.
@@ -222,7 +222,7 @@ const maxName = 30
 
 // nameFrom makes the name of a part or option from its label: "Họ và tên" gives ho_va_ten.
 func nameFrom(label string, taken []string) string {
-	base := strings.Trim(notInName.ReplaceAllString(fold.Fold(label), "_"), "_")
+	base := strings.Trim(notInName().ReplaceAllString(fold.Fold(label), "_"), "_")
 	if base == "" || base[0] <= '9' {
 		base = strings.TrimSuffix("q_"+base, "_")
 	}

@@ -52,7 +52,7 @@ func Gone(old, now []byte) []form.Field {
 	}
 
 	gone := losing(a.Parts(), b, func(q form.Field) bool { return q.ID != "" })
-	return slices.DeleteFunc(gone, func(q form.Field) bool { return rowInID.MatchString(q.ID) })
+	return slices.DeleteFunc(gone, func(q form.Field) bool { return rowInID().MatchString(q.ID) })
 }
 
 func losing(parts []form.Field, now *form.Form, has func(form.Field) bool) (out []form.Field) {

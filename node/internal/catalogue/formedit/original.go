@@ -2,18 +2,18 @@ package formedit
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/formprint"
 )
 
 // original is the Word file into which the form is printed, with its ties; nil if it has none.
 func (t tree) original() object { return objectOf(objectOf(t.root["x-print"])["original"]) }
 
-var rowInID = regexp.MustCompile(`\.\d+\.`)
+var rowInID = lazy.Regexp(`\.\d+\.`)
 
 // carryTies lets the ties follow a part that has moved, and drops those that the changed form cannot fill. An answer
 // that loses its blank is printed on the added sheet.
@@ -42,7 +42,7 @@ func (c *change) carryTies() {
 
 // followTie is [change.follow] for an id that may have the number of a row.
 func (c *change) followTie(id string) string {
-	row := rowInID.FindStringIndex(id)
+	row := rowInID().FindStringIndex(id)
 	if row == nil {
 		return c.follow(id, "")
 	}
@@ -58,7 +58,7 @@ func (t tree) blanks() map[string][]string {
 	out := map[string][]string{}
 	for _, tie := range listOf(t.original()["ties"]) {
 		for name := range strings.SplitSeq(stringOf(objectOf(tie)["id"]), ",") {
-			id, _ := t.placed(rowInID.ReplaceAllString(name, "."))
+			id, _ := t.placed(rowInID().ReplaceAllString(name, "."))
 			out[id] = append(out[id], string(encode(tie)))
 		}
 	}

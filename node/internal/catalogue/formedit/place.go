@@ -3,11 +3,11 @@ package formedit
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/text"
 )
 
@@ -159,11 +159,11 @@ func (t tree) takeOut(id string) object {
 }
 
 // linePiece is a piece of a line: words in brackets, or a question with the words before it.
-var linePiece = regexp.MustCompile(`\[[^][]*\]|[^][{}]*\{[^{}]*\}`)
+var linePiece = lazy.Regexp(`\[[^][]*\]|[^][{}]*\{[^{}]*\}`)
 
 // withoutName takes a question out of a line, with the words that belong to it.
 func withoutName(line, name string) string {
-	return linePiece.ReplaceAllStringFunc(line, func(piece string) string {
+	return linePiece().ReplaceAllStringFunc(line, func(piece string) string {
 		switch {
 		case !strings.Contains(piece, "{"+name+"}"):
 			return piece

@@ -1,17 +1,17 @@
 package formedit
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/formprint"
 )
 
 // printPlace finds the ids in a place for answers, {ID,ID}, or in a box, [ID=OPTION].
-var printPlace = regexp.MustCompile(`([{[][\^!]?)([\w.]+(?:,[\w.]+)*)(\}|(?:=[^][]+)?\])`)
+var printPlace = lazy.Regexp(`([{[][\^!]?)([\w.]+(?:,[\w.]+)*)(\}|(?:=[^][]+)?\])`)
 
 // rewording gives the lines that take the place of a wording. Table is that whose rows it is repeated for, or "".
 type rewording func(wording, table string) []string
@@ -41,7 +41,7 @@ func rewordLines(lines []any, table string, visit rewording) []any {
 // rewordBlock is false if nothing is left of the block.
 func rewordBlock(block object, table string, visit rewording) bool {
 	if block["table"] == nil {
-		had := printPlace.Match(encode(stringsOf(block["lines"])))
+		had := printPlace().Match(encode(stringsOf(block["lines"])))
 		block["lines"] = rewordLines(listOf(block["lines"]), table, visit)
 		return len(listOf(block["lines"])) > 0 && (!had || placesAnswers(block["lines"]))
 	}
@@ -64,11 +64,11 @@ func rewordBlock(block object, table string, visit rewording) bool {
 	return !had || placesAnswers(rows)
 }
 
-func placesAnswers(v any) bool { return slices.ContainsFunc(wordsIn(v), printPlace.MatchString) }
+func placesAnswers(v any) bool { return slices.ContainsFunc(wordsIn(v), printPlace().MatchString) }
 
 // placedBy are the parts that a wording has a place for. A detail, as in born.year, counts as its question.
 func (t tree) placedBy(wording, table string) (out []string) {
-	for _, m := range printPlace.FindAllStringSubmatch(wording, -1) {
+	for _, m := range printPlace().FindAllStringSubmatch(wording, -1) {
 		for name := range strings.SplitSeq(m[2], ",") {
 			id, _ := t.placed(join(table, name))
 			out = append(out, id)
@@ -170,8 +170,8 @@ func (c *change) carryPrint() {
 // carryColumn is false if all places of the column are gone. Where only some are, they stay, and the check names them.
 func (c *change) carryColumn(column, table string) (string, bool) {
 	places, gone := 0, 0
-	column = printPlace.ReplaceAllStringFunc(column, func(place string) string {
-		m := printPlace.FindStringSubmatch(place)
+	column = printPlace().ReplaceAllStringFunc(column, func(place string) string {
+		m := printPlace().FindStringSubmatch(place)
 		var names []string
 		for name := range strings.SplitSeq(m[2], ",") {
 			if name = c.follow(name, table); name != "" {

@@ -3,12 +3,12 @@ package wordform
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/node/docx"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 )
 
@@ -21,11 +21,11 @@ const (
 // IDs are the answers that a tie names.
 func (t Tie) IDs() []string { return strings.Split(t.ID, ",") }
 
-var cellID = regexp.MustCompile(`^([^,]+?)\.(\d+)\.`)
+var cellID = lazy.Regexp(`^([^,]+?)\.(\d+)\.`)
 
 // Row is the table and the row of a tie's answer. Outside a table they are zero.
 func (t Tie) Row() (table string, n int) {
-	m := cellID.FindStringSubmatch(t.ID)
+	m := cellID().FindStringSubmatch(t.ID)
 	if m == nil {
 		return "", 0
 	}
@@ -37,7 +37,7 @@ func (t Tie) Row() (table string, n int) {
 func (t Tie) inRow(n int) Tie {
 	ids := t.IDs()
 	for i, id := range ids {
-		ids[i] = cellID.ReplaceAllString(id, "${1}."+strconv.Itoa(n)+".")
+		ids[i] = cellID().ReplaceAllString(id, "${1}."+strconv.Itoa(n)+".")
 	}
 	t.ID = strings.Join(ids, ",")
 	return t

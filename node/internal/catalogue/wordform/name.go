@@ -1,31 +1,32 @@
 package wordform
 
 import (
-	"regexp"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
+
+	"motcua/node/internal/base/lazy"
 )
 
 const areaKind = `(?i:xã|phường|đặc khu|thị trấn|tỉnh|thành phố)`
 
 var (
-	area       = regexp.MustCompile(`(?:^| )(` + areaKind + `) ([\p{Lu}\d].*)`)
-	lastKinds  = regexp.MustCompile(`(?:(?:^|\PL+)` + areaKind + `)+\PL*$`)
-	provincial = regexp.MustCompile(`(?i)tỉnh|thành phố`)
+	area       = lazy.Regexp(`(?:^| )(` + areaKind + `) ([\p{Lu}\d].*)`)
+	lastKinds  = lazy.Regexp(`(?:(?:^|\PL+)` + areaKind + `)+\PL*$`)
+	provincial = lazy.Regexp(`(?i)tỉnh|thành phố`)
 	// aside finds white space, hints and the marks of notes.
-	aside = regexp.MustCompile(`(?:\([^()]*\)|[\d\t\p{Zs}\x{fffc}])+`)
+	aside = lazy.Regexp(`(?:\([^()]*\)|[\d\t\p{Zs}\x{fffc}])+`)
 	// greeting finds all that stands before the name of a body.
-	greeting = regexp.MustCompile(`(?is)^(?:.*(?:[:;.\n]|gửi|đề nghị|kính trình|kính mong))?\PL*(?:chủ tịch |giám đốc )?`)
-	body     = regexp.MustCompile(`(?i)^(?:ủy ban|sở|bộ|cục|chi cục|chi nhánh|phòng|ban|trung tâm|văn phòng|công an|` +
+	greeting = lazy.Regexp(`(?is)^(?:.*(?:[:;.\n]|gửi|đề nghị|kính trình|kính mong))?\PL*(?:chủ tịch |giám đốc )?`)
+	body     = lazy.Regexp(`(?i)^(?:ủy ban|sở|bộ|cục|chi cục|chi nhánh|phòng|ban|trung tâm|văn phòng|công an|` +
 		`bảo hiểm|cơ sở|ngân hàng|hội đồng|thuế|trường)(?:\PL|$)`)
 	spelledOut = strings.NewReplacer("UBND", "Ủy ban nhân dân", "Uỷ", "Ủy", "UỶ", "ỦY")
 )
 
 // fitArea leaves out the kind of a commune or province if the wording ends with it: "Xã/Phường:".
 func fitArea(wording, name string) string {
-	kinds := strings.ToLower(lastKinds.FindString(norm.NFC.String(wording)))
-	if m := area.FindStringSubmatch(name); m != nil && strings.Contains(kinds, strings.ToLower(m[1])) {
+	kinds := strings.ToLower(lastKinds().FindString(norm.NFC.String(wording)))
+	if m := area().FindStringSubmatch(name); m != nil && strings.Contains(kinds, strings.ToLower(m[1])) {
 		return m[2]
 	}
 	return name
@@ -34,13 +35,13 @@ func fitArea(wording, name string) string {
 // fitAddressee is what the wording lacks of the name of an office. Behind the name of another body it is "": the
 // office does not know which branch is meant.
 func fitAddressee(wording, office string) string {
-	named := greeting.ReplaceAllString(aside.ReplaceAllString(norm.NFC.String(wording), " "), "")
+	named := greeting().ReplaceAllString(aside().ReplaceAllString(norm.NFC.String(wording), " "), "")
 	named = strings.TrimSpace(spelledOut.Replace(named))
-	if !body.MatchString(named) {
+	if !body().MatchString(named) {
 		return office
 	}
-	kinds, own := lastKinds.FindString(named), area.FindStringSubmatch(office)
-	if kinds != "" && own != nil && provincial.MatchString(kinds) == provincial.MatchString(own[1]) {
+	kinds, own := lastKinds().FindString(named), area().FindStringSubmatch(office)
+	if kinds != "" && own != nil && provincial().MatchString(kinds) == provincial().MatchString(own[1]) {
 		return fitArea(kinds, strings.TrimSpace(own[0]))
 	}
 	words, n := strings.Fields(spelledOut.Replace(office)), len(strings.Fields(named))

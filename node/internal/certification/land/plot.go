@@ -9,6 +9,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/directory/input"
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 )
 
 // Plot is a piece of land as a paper names it. It needs a Serial, or a Commune with a Book or a Parcel.
@@ -32,21 +33,21 @@ const (
 
 // What people write around a number.
 var (
-	serialLabel = regexp.MustCompile(`(?i)^((s[ốo] )?(ph[áa]t h[àa]nh|s[êe]-?ri)|số)[ :.]*`)
-	bookLabel   = regexp.MustCompile(`(?i)^(s[ốo] v[àa]o s[ổo]( c[ấa]p GCN)?|số)[ :.]*`)
-	sheetLabel  = regexp.MustCompile(`(?i)^(t[ờo]( b[ảa]n [đd][ồo])?|TB[ĐD])?[ :.]*(s[ốo])?[ :.]*`)
-	parcelLabel = regexp.MustCompile(`(?i)^(th[ửu]a( [đd][ấa]t)?)?[ :.]*(s[ốo])?[ :.]*`)
-	areaUnit    = regexp.MustCompile(`(?i) *(m2|m²|mét vuông)$`)
-	remark      = regexp.MustCompile(`\([^)]*\)`)
+	serialLabel = lazy.Regexp(`(?i)^((s[ốo] )?(ph[áa]t h[àa]nh|s[êe]-?ri)|số)[ :.]*`)
+	bookLabel   = lazy.Regexp(`(?i)^(s[ốo] v[àa]o s[ổo]( c[ấa]p GCN)?|số)[ :.]*`)
+	sheetLabel  = lazy.Regexp(`(?i)^(t[ờo]( b[ảa]n [đd][ồo])?|TB[ĐD])?[ :.]*(s[ốo])?[ :.]*`)
+	parcelLabel = lazy.Regexp(`(?i)^(th[ửu]a( [đd][ấa]t)?)?[ :.]*(s[ốo])?[ :.]*`)
+	areaUnit    = lazy.Regexp(`(?i) *(m2|m²|mét vuông)$`)
+	remark      = lazy.Regexp(`\([^)]*\)`)
 )
 
 // The forms of numbers. All but that of an area are matched against the result of [NumberKey].
 var (
-	serialForm = regexp.MustCompile(`^([a-z]{1,3} )?[0-9]{1,15}$`)
-	numberForm = regexp.MustCompile(`^[a-z0-9 ]*[0-9][a-z0-9 ]*$`)
-	several    = regexp.MustCompile(`(?i)[0-9][a-z]? *([,;+&]| v[àa] | ) *[0-9]`)
-	areaForm   = regexp.MustCompile(`^[0-9]+([., ][0-9]+)*$`)
-	numberPart = regexp.MustCompile(`[0-9]+|[^0-9 ]+`)
+	serialForm = lazy.Regexp(`^([a-z]{1,3} )?[0-9]{1,15}$`)
+	numberForm = lazy.Regexp(`^[a-z0-9 ]*[0-9][a-z0-9 ]*$`)
+	several    = lazy.Regexp(`(?i)[0-9][a-z]? *([,;+&]| v[àa] | ) *[0-9]`)
+	areaForm   = lazy.Regexp(`^[0-9]+([., ][0-9]+)*$`)
+	numberPart = lazy.Regexp(`[0-9]+|[^0-9 ]+`)
 )
 
 // Clean returns the plot without pasted characters, and without the words that [Plot.String] adds itself.
@@ -58,9 +59,9 @@ func (p Plot) Clean() Plot {
 		return s
 	}
 	return Plot{
-		Serial: strings.ToUpper(without(serialLabel, p.Serial)), Book: strings.ToUpper(without(bookLabel, p.Book)),
-		Commune: input.Line(p.Commune), Sheet: without(sheetLabel, p.Sheet), Parcel: without(parcelLabel, p.Parcel),
-		Address: input.Line(p.Address), Area: without(areaUnit, p.Area),
+		Serial: strings.ToUpper(without(serialLabel(), p.Serial)), Book: strings.ToUpper(without(bookLabel(), p.Book)),
+		Commune: input.Line(p.Commune), Sheet: without(sheetLabel(), p.Sheet), Parcel: without(parcelLabel(), p.Parcel),
+		Address: input.Line(p.Address), Area: without(areaUnit(), p.Area),
 	}
 }
 
@@ -78,20 +79,20 @@ func (p Plot) Validate() error {
 			all = append(all, form.Wrong(field, key)...)
 		}
 	}
-	isNumber := func(s string) bool { return s == "" || numberForm.MatchString(NumberKey(s)) }
-	isSingle := func(s string) bool { return isNumber(s) && !several.MatchString(remark.ReplaceAllString(s, "")) }
+	isNumber := func(s string) bool { return s == "" || numberForm().MatchString(NumberKey(s)) }
+	isSingle := func(s string) bool { return isNumber(s) && !several().MatchString(remark().ReplaceAllString(s, "")) }
 	local := p.Book != "" || p.Parcel != ""
 	if p.Serial == "" && !local {
 		all = form.Wrong("serial", "plots.fault.none")
 	}
-	check("serial", p.Serial, maxNumber, p.Serial == "" || serialForm.MatchString(SerialKey(p.Serial)),
+	check("serial", p.Serial, maxNumber, p.Serial == "" || serialForm().MatchString(SerialKey(p.Serial)),
 		"plots.fault.serial")
 	check("book", p.Book, maxNumber, isNumber(p.Book), "plots.fault.book")
 	check("parcel", p.Parcel, maxNumber, isSingle(p.Parcel), "plots.fault.parcel")
 	check("sheet", p.Sheet, maxNumber, isSingle(p.Sheet), "plots.fault.sheet")
 	check("commune", p.Commune, maxCommune, !local || fold.Fold(p.Commune) != "", "plots.fault.commune")
 	check("address", p.Address, maxAddress, true, "")
-	check("area", p.Area, maxNumber, p.Area == "" || areaForm.MatchString(p.Area), "plots.fault.area")
+	check("area", p.Area, maxNumber, p.Area == "" || areaForm().MatchString(p.Area), "plots.fault.area")
 	if len(all) > 0 {
 		return all
 	}
@@ -147,7 +148,7 @@ func join(between string, parts ...string) (out string) {
 // NumberKey is a number's runs of letters and of digits, folded and without leading zeros: "ch 1234" for "CH-01234".
 // What stands in brackets is left out.
 func NumberKey(s string) string {
-	parts := numberPart.FindAllString(fold.Fold(remark.ReplaceAllString(s, " ")), -1)
+	parts := numberPart().FindAllString(fold.Fold(remark().ReplaceAllString(s, " ")), -1)
 	for i, part := range parts {
 		parts[i] = strings.TrimLeft(part[:len(part)-1], "0") + part[len(part)-1:]
 	}
@@ -156,8 +157,8 @@ func NumberKey(s string) string {
 
 // SerialKey is [NumberKey] for a serial, in which blanks and dots mean nothing.
 func SerialKey(s string) string {
-	return NumberKey(strings.Join(fold.Words(remark.ReplaceAllString(s, "")), ""))
+	return NumberKey(strings.Join(fold.Words(remark().ReplaceAllString(s, "")), ""))
 }
 
 // WithoutRemarks leaves out what stands in brackets.
-func WithoutRemarks(s string) string { return remark.ReplaceAllString(s, " ") }
+func WithoutRemarks(s string) string { return remark().ReplaceAllString(s, " ") }

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
-	"regexp"
 	"slices"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/node/form"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 )
 
@@ -24,7 +24,7 @@ const (
 
 // word is the form of ids, and of the answers that a source may ask for. No name or number has it, so a trial cannot
 // ask an office about one person.
-var word = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
+var word = lazy.Regexp(`^[a-z][a-z0-9_]{0,39}$`)
 
 type findings []catalogue.Finding
 
@@ -59,10 +59,10 @@ func (b Body) errors() (found findings) {
 	facts := listedFacts()
 	for i, s := range b.Sources {
 		facts = append(facts, s.Fact)
-		found.add(!word.MatchString(s.Fact), catalogue.AnnexID, sourcePath(i)+".fact", s.Fact)
+		found.add(!word().MatchString(s.Fact), catalogue.AnnexID, sourcePath(i)+".fact", s.Fact)
 		found.add(s.Person == "" || len(s.Procedures) == 0, bad, sourcePath(i), "give procedures and person")
 		for _, answer := range slices.Concat(slices.Collect(maps.Values(s.When))...) {
-			found.add(answer != "" && !word.MatchString(answer), bad, sourcePath(i)+".when", answer+" is no id of an option")
+			found.add(answer != "" && !word().MatchString(answer), bad, sourcePath(i)+".when", answer+" is no id of an option")
 		}
 	}
 	known := func(path string, named ...string) {
@@ -75,8 +75,8 @@ func (b Body) errors() (found findings) {
 	}
 	for i, r := range b.Rules {
 		path, again := rulePath(i), slices.ContainsFunc(b.Rules[:i], func(o Rule) bool { return o.ID == r.ID })
-		found.add(again || !word.MatchString(r.ID), catalogue.AnnexID, path+".id", r.ID)
-		found.add(!word.MatchString(r.Matter), catalogue.AnnexID, path+".matter", r.Matter)
+		found.add(again || !word().MatchString(r.ID), catalogue.AnnexID, path+".id", r.ID)
+		found.add(!word().MatchString(r.Matter), catalogue.AnnexID, path+".matter", r.Matter)
 		found.add(r.Name.VI == "", catalogue.AnnexText, path+".name")
 		found.add(r.Text.VI == "", catalogue.AnnexText, path+".text")
 		found.add(r.Basis == "", catalogue.AnnexText, path+".basis")

@@ -6,19 +6,20 @@ import (
 	"strings"
 
 	"motcua/directory/input"
+	"motcua/node/internal/base/lazy"
 )
 
 // These match in lower case.
 var (
-	deathWords  = regexp.MustCompile(`chết|đã mất|từ trần|qua đời|khai tử|tử vong|\b(da chet|da mat|deceased|deaths)\b`)
-	movedWords  = regexp.MustCompile(`chuyển đi($|[^\pL])|\b(chuyen di|moved away)\b`)
-	livingWords = regexp.MustCompile(`không|chưa|trừ |loại |gồm|kể cả|còn sống|thân nhân`)
-	ordinal     = regexp.MustCompile(`^([ivx]+|[a-e]|\d+)([.)/ ]|$)`)
-	mainOrdinal = regexp.MustCompile(`^[ivx]+[.)/ ]`)
+	deathWords  = lazy.Regexp(`chết|đã mất|từ trần|qua đời|khai tử|tử vong|\b(da chet|da mat|deceased|deaths)\b`)
+	movedWords  = lazy.Regexp(`chuyển đi($|[^\pL])|\b(chuyen di|moved away)\b`)
+	livingWords = lazy.Regexp(`không|chưa|trừ |loại |gồm|kể cả|còn sống|thân nhân`)
+	ordinal     = lazy.Regexp(`^([ivx]+|[a-e]|\d+)([.)/ ]|$)`)
+	mainOrdinal = lazy.Regexp(`^[ivx]+[.)/ ]`)
 )
 
 func speaksOf(words *regexp.Regexp, caption string) bool {
-	return words.MatchString(caption) && !livingWords.MatchString(caption)
+	return words.MatchString(caption) && !livingWords().MatchString(caption)
 }
 
 // texts are the cells of a row that are not empty.
@@ -31,7 +32,7 @@ func lowerLine(texts ...string) string { return strings.ToLower(input.Line(strin
 // caption is the text of a row that has one text and perhaps its number, "" for any other row.
 func (t *table) caption(row int) string {
 	texts := t.texts(row)
-	if len(texts) == 1 || len(texts) == 2 && ordinal.MatchString(lowerLine(texts[0])) {
+	if len(texts) == 1 || len(texts) == 2 && ordinal().MatchString(lowerLine(texts[0])) {
 		return lowerLine(texts...)
 	}
 	return ""
@@ -55,8 +56,8 @@ func (t *table) markAmong(doubts map[int]Column, last int, c Column, words *rege
 		switch caption := t.caption(row); {
 		case speaksOf(words, caption):
 			open = caption
-		case mainOrdinal.MatchString(open) && !mainOrdinal.MatchString(caption): // a part of that section
-		case ordinal.MatchString(caption), section.MatchString(caption):
+		case mainOrdinal().MatchString(open) && !mainOrdinal().MatchString(caption): // a part of that section
+		case ordinal().MatchString(caption), section().MatchString(caption):
 			open = ""
 		}
 		if all || open != "" {

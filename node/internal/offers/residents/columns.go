@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 // Column is what a column holds. It is stored, and is the end of a key of package text.
@@ -46,13 +47,13 @@ func Columns() []Column {
 }
 
 // ofOthers matches a folded heading that is about another person, or about a document.
-var ofOthers = regexp.MustCompile(
+var ofOthers = lazy.Regexp(
 	`\b(chu ho|cha|me|vo|chong|giam ho|nhan thay|uy quyen|ngay cap|noi cap|noi sinh|que quan|` +
 		`nguoi (than|khai|bao tin|lap|nuoi|cham soc)|than nhan|dai dien|thoi han|het han|head)\b`)
 
 // otherSense matches a folded heading that denies a fact, asks for it, or only shares a word with it: "Thoát nghèo",
 // "Đề nghị hưởng BTXH", "Mất sức".
-var otherSense = regexp.MustCompile(`^(no|danh sach|thoi$)\b|\b(khong|chua|thoat|ngung|tam dung|cat|ra khoi|` +
+var otherSense = lazy.Regexp(`^(no|danh sach|thoi$)\b|\b(khong|chua|thoat|ngung|tam dung|cat|ra khoi|` +
 	`tung|not|` +
 	`(thoi|dung|het|se) (huong|nhan|tro cap|luong|ngheo)|de nghi|de xuat|xin|dang ky huong|nhu cau|du kien|dieu kien|` +
 	`nguy co|hiem ngheo|mat (suc|tich|the|giay|cccd|can cuoc|kha nang|nang luc|lien lac))\b`)
@@ -62,47 +63,47 @@ const hamlet = `^(so nha|thon|to dan pho|ap|khu pho)( (ten|duong|thon|xom|to|dan
 	`xa|phuong|va|hoac|cu|tru|moi|hien|nay|tai|sau|sap|nhap))*$`
 
 // headingNumber is the number of a column, or the year of a list.
-var headingNumber = regexp.MustCompile(`^(\d\d? )| 20\d\d\b`)
+var headingNumber = lazy.Regexp(`^(\d\d? )| 20\d\d\b`)
 
 // headings match folded headings. The first that matches is taken.
 var headings = []struct {
 	column Column
-	words  *regexp.Regexp
+	words  func() *regexp.Regexp
 }{
-	{month, regexp.MustCompile(`^thang sinh$`)},
-	{subheading, regexp.MustCompile(`^(ngay|thang|nam|nu|co|so|xa|phuong|tinh)$`)},
-	{Name, regexp.MustCompile(`^ho (va |chu dem (va )?)?ten\b|^ten (cong dan|nhan khau|doi tuong)$|^(full )?name$`)},
-	{Born, regexp.MustCompile(`^((ngay|thang|nam) ?)+sinh\b|^(sinh (ngay|nam)|date of birth|born|dob)\b`)},
-	{Number, regexp.MustCompile(`\b(dinh danh|cccd|can cuoc|ddcn|personal number)\b`)},
-	{Sex, regexp.MustCompile(`^(gioi tinh|gioi|sex|gender)\b`)},
-	{Ethnicity, regexp.MustCompile(`^(dan toc|ethnic)`)},
-	{Nationality, regexp.MustCompile(`^(quoc tich|nationality)\b`)},
-	{Phone, regexp.MustCompile(`\b(dien thoai|sdt|phone|telephone)\b`)},
-	{Household, regexp.MustCompile(`\b(ngheo|dien ho|poor)\b|^household$`)},
-	{Pension, regexp.MustCompile(`\b(huu tri xa hoi|htxh|social pension)\b`)},
-	{Insured, regexp.MustCompile(`\b(luong huu|tro cap (bhxh|bao hiem)|insurance pension)\b`)},
-	{Allowance, regexp.MustCompile(`\b(tro cap xa hoi|bao tro xa hoi|btxh|social allowance)\b`)},
-	{Died, regexp.MustCompile(`^((ngay|thang|nam) )*(da )?(chet|tu tran|qua doi)\b|^(date of death|died)\b|` +
+	{month, lazy.Regexp(`^thang sinh$`)},
+	{subheading, lazy.Regexp(`^(ngay|thang|nam|nu|co|so|xa|phuong|tinh)$`)},
+	{Name, lazy.Regexp(`^ho (va |chu dem (va )?)?ten\b|^ten (cong dan|nhan khau|doi tuong)$|^(full )?name$`)},
+	{Born, lazy.Regexp(`^((ngay|thang|nam) ?)+sinh\b|^(sinh (ngay|nam)|date of birth|born|dob)\b`)},
+	{Number, lazy.Regexp(`\b(dinh danh|cccd|can cuoc|ddcn|personal number)\b`)},
+	{Sex, lazy.Regexp(`^(gioi tinh|gioi|sex|gender)\b`)},
+	{Ethnicity, lazy.Regexp(`^(dan toc|ethnic)`)},
+	{Nationality, lazy.Regexp(`^(quoc tich|nationality)\b`)},
+	{Phone, lazy.Regexp(`\b(dien thoai|sdt|phone|telephone)\b`)},
+	{Household, lazy.Regexp(`\b(ngheo|dien ho|poor)\b|^household$`)},
+	{Pension, lazy.Regexp(`\b(huu tri xa hoi|htxh|social pension)\b`)},
+	{Insured, lazy.Regexp(`\b(luong huu|tro cap (bhxh|bao hiem)|insurance pension)\b`)},
+	{Allowance, lazy.Regexp(`\b(tro cap xa hoi|bao tro xa hoi|btxh|social allowance)\b`)},
+	{Died, lazy.Regexp(`^((ngay|thang|nam) )*(da )?(chet|tu tran|qua doi)\b|^(date of death|died)\b|` +
 		`^((ngay|thang|nam|da) )+mat\b|^mat($| (ngay|thang|nam|vao|trong|chet)\b)`)},
-	{Status, regexp.MustCompile(`^((tinh trang|trang thai)( cu tru)?|ghi chu|status|notes?)$`)},
-	{Address, regexp.MustCompile(`\b(dia chi|thuong tru|noi cu tru|address)\b|` + hamlet)},
+	{Status, lazy.Regexp(`^((tinh trang|trang thai)( cu tru)?|ghi chu|status|notes?)$`)},
+	{Address, lazy.Regexp(`\b(dia chi|thuong tru|noi cu tru|address)\b|` + hamlet)},
 }
 
-var camelCase = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+var camelCase = lazy.Regexp(`(\p{Ll})(\p{Lu})`)
 
 func columnOf(heading string) Column {
-	spaced := camelCase.ReplaceAllString(heading, "$1 $2")
+	spaced := camelCase().ReplaceAllString(heading, "$1 $2")
 	spellings := []string{catalogue.BareHeading(heading), catalogue.BareHeading(spaced), fold.Fold(heading)}
-	if ofOthers.MatchString(fold.Fold(spaced)) {
+	if ofOthers().MatchString(fold.Fold(spaced)) {
 		return ""
 	}
 	for _, words := range slices.Compact(spellings) {
-		words = headingNumber.ReplaceAllString(words, "")
-		if otherSense.MatchString(words) {
+		words = headingNumber().ReplaceAllString(words, "")
+		if otherSense().MatchString(words) {
 			return ""
 		}
 		for _, h := range headings {
-			if h.words.MatchString(words) {
+			if h.words().MatchString(words) {
 				return h.column
 			}
 		}
@@ -114,7 +115,7 @@ func columnOf(heading string) Column {
 func columnBelow(upper, lower string) Column {
 	above, below := columnOf(upper), columnOf(lower)
 	switch word := fold.Fold(lower); {
-	case ofOthers.MatchString(fold.Fold(upper)), otherSense.MatchString(fold.Fold(upper)):
+	case ofOthers().MatchString(fold.Fold(upper)), otherSense().MatchString(fold.Fold(upper)):
 		return ""
 	case above == Born && word == "ngay":
 		return day

@@ -1,18 +1,18 @@
 package residents
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"motcua/directory/catalogue"
 	"motcua/directory/input"
+	"motcua/node/internal/base/lazy"
 )
 
 var (
-	dayFirst = regexp.MustCompile(`^(\d\d?)[/.-](\d\d?)[/.-](\d\d|\d{4})$`)
-	dayCount = regexp.MustCompile(`^\d{4,5}$`)
+	dayFirst = lazy.Regexp(`^(\d\d?)[/.-](\d\d?)[/.-](\d\d|\d{4})$`)
+	dayCount = lazy.Regexp(`^\d{4,5}$`)
 )
 
 // date reads a whole or partial date that is not after today, "" if there is none. Year is that of the person's
@@ -45,7 +45,7 @@ func (t *table) dateTexts(row int, c Column) (out []string) {
 }
 
 func (t *table) readDate(text, year string) string {
-	if m := dayFirst.FindStringSubmatch(text); m != nil && year != "" && m[3] == year[2:] {
+	if m := dayFirst().FindStringSubmatch(text); m != nil && year != "" && m[3] == year[2:] {
 		text = m[1] + "/" + m[2] + "/" + year
 	}
 	if at, ok := catalogue.ReadMoment(text); ok {
@@ -55,7 +55,7 @@ func (t *table) readDate(text, year string) string {
 		return date
 	}
 	// A date that has lost its format is a count of days.
-	if days, _ := strconv.Atoi(text); dayCount.MatchString(text) {
+	if days, _ := strconv.Atoi(text); dayCount().MatchString(text) {
 		date := time.Date(1899, 12, 30+days+t.Epoch, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 		if date[:4] == year || year == "" && len(text) == 5 {
 			return date

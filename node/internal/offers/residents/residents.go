@@ -180,8 +180,8 @@ func (g *gatherer) addTable(t *table) error {
 
 	t.sortColumns()
 	doubts := map[int]Column{}
-	t.markAmong(doubts, rows[len(rows)-1], Status, movedWords)
-	t.markAmong(doubts, rows[len(rows)-1], Died, deathWords)
+	t.markAmong(doubts, rows[len(rows)-1], Status, movedWords())
+	t.markAmong(doubts, rows[len(rows)-1], Died, deathWords())
 	for _, i := range rows {
 		g.addRow(t, i, doubts[i])
 	}

@@ -2,7 +2,6 @@ package residents
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/directory/input"
 	"motcua/node/idcard"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/offers/eligibility"
 )
 
@@ -19,21 +19,21 @@ const maxText = 200
 
 var (
 	// These match folded cells.
-	receives   = regexp.MustCompile(`^(dang huong|co huong|[1-9][0-9 ]*(d|dong|vnd)?)$`)
-	lacks      = regexp.MustCompile(`^(0 0+|(khong|chua) huong|binh thuong|(thoat|khong) ngheo|(con |dang )?song|alive)$`)
-	dayOfDeath = regexp.MustCompile(`[0-9]|^((khong|chua) (ro|nho|biet)( ngay)?|unknown)$`)
+	receives   = lazy.Regexp(`^(dang huong|co huong|[1-9][0-9 ]*(d|dong|vnd)?)$`)
+	lacks      = lazy.Regexp(`^(0 0+|(khong|chua) huong|binh thuong|(thoat|khong) ngheo|(con |dang )?song|alive)$`)
+	dayOfDeath = lazy.Regexp(`[0-9]|^((khong|chua) (ro|nho|biet)( ngay)?|unknown)$`)
 	// emptyDate is how programs show a date that has no value. A dummyDate may also be an unknown day.
-	emptyDate = regexp.MustCompile(`^(0+|00? 0?1 1900|0?1 00? 1900|1900 01 00)( 0+)*$`)
-	dummyDate = regexp.MustCompile(`\b(0001|1753|1899|1900|9999)\b`)
-	arrived   = regexp.MustCompile(
+	emptyDate = lazy.Regexp(`^(0+|00? 0?1 1900|0?1 00? 1900|1900 01 00)( 0+)*$`)
+	dummyDate = lazy.Regexp(`\b(0001|1753|1899|1900|9999)\b`)
+	arrived   = lazy.Regexp(
 		`^((da )?chuyen (khau|noi( o)?) (den|ve)|moved (in|here|back))\b|\b(quay|tro) (ve|lai)\b`)
-	poor = regexp.MustCompile(`^((ho )?(can )?ngheo|(near )?poor)$`)
-	dead = regexp.MustCompile(
+	poor = lazy.Regexp(`^((ho )?(can )?ngheo|(near )?poor)$`)
+	dead = lazy.Regexp(
 		`^((da )?(chet|mat|tu tran|tu vong|qua doi|khai tu)( (ngay|thang|nam|[0-9]+))*|dead|died|deceased)$`)
-	moved     = regexp.MustCompile(`^(da )?chuyen (di|khau|noi)\b|^moved\b`)
-	nearDeath = regexp.MustCompile(`\b(chet|mat|tu tran|qua doi|khai tu|tu vong|xoa|dead|died)\b`)
-	citizen   = regexp.MustCompile(`\b(viet ?nam(ese)?|vnm?)\b`)
-	formerly  = regexp.MustCompile(`\b(goc|thoi|khong|mat|not|non|former)\b`)
+	moved     = lazy.Regexp(`^(da )?chuyen (di|khau|noi)\b|^moved\b`)
+	nearDeath = lazy.Regexp(`\b(chet|mat|tu tran|qua doi|khai tu|tu vong|xoa|dead|died)\b`)
+	citizen   = lazy.Regexp(`\b(viet ?nam(ese)?|vnm?)\b`)
+	formerly  = lazy.Regexp(`\b(goc|thoi|khong|mat|not|non|former)\b`)
 )
 
 func (t *table) text(row int, c Column) string {
@@ -41,12 +41,12 @@ func (t *table) text(row int, c Column) string {
 }
 
 // section matches the name of a hamlet above its people, in lower case.
-var section = regexp.MustCompile(`^([ivx\d]+[.)] ?)?(thôn|tổ|ấp|khu phố|khóm|xóm|tdp) `)
+var section = lazy.Regexp(`^([ivx\d]+[.)] ?)?(thôn|tổ|ấp|khu phố|khóm|xóm|tdp) `)
 
 // isSection tells whether a row only names a hamlet.
 func (t *table) isSection(row int) bool {
 	for _, c := range Columns() {
-		if text := t.text(row, c); text != "" && !section.MatchString(strings.ToLower(text)) {
+		if text := t.text(row, c); text != "" && !section().MatchString(strings.ToLower(text)) {
 			return false
 		}
 	}
@@ -60,14 +60,14 @@ func ticked(cell string, c Column) (is, known bool) {
 	}
 	words := fold.Fold(cell)
 	switch {
-	case lacks.MatchString(words), emptyDate.MatchString(words):
+	case lacks().MatchString(words), emptyDate().MatchString(words):
 		return false, true
-	case c == Died && dummyDate.MatchString(words):
+	case c == Died && dummyDate().MatchString(words):
 		return false, false
 	case c == Died:
-		is = dead.MatchString(words) || dayOfDeath.MatchString(words)
+		is = dead().MatchString(words) || dayOfDeath().MatchString(words)
 	default:
-		is = receives.MatchString(words) || c == Household && poor.MatchString(words)
+		is = receives().MatchString(words) || c == Household && poor().MatchString(words)
 	}
 	return is, is
 }
@@ -187,8 +187,8 @@ func (t *table) readFacts(row int, r *eligibility.Resident, fail func(Column, Fa
 		}
 	}
 	nation := fold.Fold(t.text(row, Nationality))
-	state(eligibility.Foreign, nation != "" && !citizen.MatchString(nation))
-	if citizen.MatchString(nation) && formerly.MatchString(nation) { // "Mỹ, gốc Việt Nam"
+	state(eligibility.Foreign, nation != "" && !citizen().MatchString(nation))
+	if citizen().MatchString(nation) && formerly().MatchString(nation) { // "Mỹ, gốc Việt Nam"
 		fail(Nationality, Unclear)
 	}
 	for _, cell := range t.Values(row, Died) {

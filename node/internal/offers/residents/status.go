@@ -2,12 +2,12 @@ package residents
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory/fold"
 	"motcua/directory/input"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/offers/eligibility"
 )
 
@@ -20,11 +20,11 @@ const (
 
 var (
 	// These match folded texts.
-	noteHeading    = regexp.MustCompile(`\b(ghi chu|notes?)\b`)
-	presentHeading = regexp.MustCompile(`\b(dia chi|noi|cho)\b.*\b(hien nay|hien tai|tam tru)\b`)
-	resides        = regexp.MustCompile(`^((dang )?(thuong tru|tam tru|cu tru|sinh song)|resident)$`)
+	noteHeading    = lazy.Regexp(`\b(ghi chu|notes?)\b`)
+	presentHeading = lazy.Regexp(`\b(dia chi|noi|cho)\b.*\b(hien nay|hien tai|tam tru)\b`)
+	resides        = lazy.Regexp(`^((dang )?(thuong tru|tam tru|cu tru|sinh song)|resident)$`)
 
-	goneCell = regexp.MustCompile(`(?i)^(đã mất|(đã )?(chết|từ trần|qua đời|chuyển đi))($|[ ,(])`)
+	goneCell = lazy.Regexp(`(?i)^(đã mất|(đã )?(chết|từ trần|qua đời|chuyển đi))($|[ ,(])`)
 )
 
 func columnNamed(_, answer string) Column {
@@ -39,13 +39,13 @@ func (t *table) sortColumns() {
 	permanent := false
 	for j, c := range t.Columns {
 		switch heading := fold.Fold(t.Headings[j]); {
-		case c == Status && noteHeading.MatchString(heading):
+		case c == Status && noteHeading().MatchString(heading):
 			t.notes = append(t.notes, j)
 		case c == Address && strings.Contains(heading, "thuong tru"):
 			permanent = true
-		case c == Address && presentHeading.MatchString(heading):
+		case c == Address && presentHeading().MatchString(heading):
 			t.present = append(t.present, j)
-		case c == "" && !ofOthers.MatchString(heading) && t.meanings.Heading(t.Headings[j]) == "":
+		case c == "" && !ofOthers().MatchString(heading) && t.meanings.Heading(t.Headings[j]) == "":
 			t.unasked = append(t.unasked, j)
 		}
 	}
@@ -71,14 +71,14 @@ func (t *table) address(row int) string {
 func (t *table) statusFact(row, column int) (fact string, known bool) {
 	cell := t.Cell(row, column)
 	switch words := fold.Fold(cell); {
-	case dead.MatchString(words):
+	case dead().MatchString(words):
 		return eligibility.Death, true
-	case moved.MatchString(words) && !arrived.MatchString(words):
+	case moved().MatchString(words) && !arrived().MatchString(words):
 		return eligibility.Moved, true
-	case resides.MatchString(words), lacks.MatchString(words):
+	case resides().MatchString(words), lacks().MatchString(words):
 		return "", true
 	case slices.Contains(t.notes, column): // "chồng đã mất", "mất thẻ"
-		return "", !nearDeath.MatchString(words) && !moved.MatchString(words)
+		return "", !nearDeath().MatchString(words) && !moved().MatchString(words)
 	}
 
 	facts := map[string]string{LivesHere: "", HasDied: eligibility.Death, HasMoved: eligibility.Moved}
@@ -88,5 +88,5 @@ func (t *table) statusFact(row, column int) (fact string, known bool) {
 
 // mayBeGone tells whether a column that is not read says that a person has died or left.
 func (t *table) mayBeGone(row int) bool {
-	return slices.ContainsFunc(t.unasked, func(j int) bool { return goneCell.MatchString(t.Cell(row, j)) })
+	return slices.ContainsFunc(t.unasked, func(j int) bool { return goneCell().MatchString(t.Cell(row, j)) })
 }

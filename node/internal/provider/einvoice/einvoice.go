@@ -28,7 +28,6 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
-	"regexp"
 	"strconv"
 	"strings"
 	"sync"
@@ -39,6 +38,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/base/httpclient"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/notice"
 	"motcua/node/text"
 )
@@ -58,9 +58,9 @@ type Settings struct {
 }
 
 var (
-	formPattern   = regexp.MustCompile(`^[0-9A-Za-z/.-]{1,20}$`)
-	seriesPattern = regexp.MustCompile(`^[0-9A-Z][0-9A-Z/-]{0,24}$`)
-	codePattern   = regexp.MustCompile(`^[0-9A-Za-z._-]{1,100}$`)
+	formPattern   = lazy.Regexp(`^[0-9A-Za-z/.-]{1,20}$`)
+	seriesPattern = lazy.Regexp(`^[0-9A-Z][0-9A-Z/-]{0,24}$`)
+	codePattern   = lazy.Regexp(`^[0-9A-Za-z._-]{1,100}$`)
 )
 
 // Validate checks the settings of a provider that is online, and that their secrets can be read.
@@ -78,7 +78,7 @@ func (s Settings) Validate() error {
 		return errors.New("want the account at the provider, and the file with its password")
 	case s.Provider == ereceipt.VNPT && (s.Admin == "" || s.AdminSecret == ""):
 		return errors.New("want also VNPT's admin account, and the file with its password")
-	case !formPattern.MatchString(s.Form) || !seriesPattern.MatchString(s.Series):
+	case !formPattern().MatchString(s.Form) || !seriesPattern().MatchString(s.Series):
 		return errors.New("want form and series as they are registered at the provider, such as EBL01 and 27TAA")
 	case s.Portal != "" && (err != nil || portal.Scheme != "https" || portal.Host == "" || len(s.Portal) > 200):
 		return errors.New("want an https address of at most 200 characters where payers look up their receipts")
@@ -151,10 +151,10 @@ func (c *Client) Issue(ctx context.Context, o Order) (ereceipt.Issued, error) {
 func (c *Client) issued(series, number, code string) (ereceipt.Issued, error) {
 	series = strings.ToUpper(strings.TrimSpace(series))
 	n, err := strconv.ParseUint(strings.TrimSpace(number), 10, 32)
-	if err != nil || n == 0 || n > ereceipt.MaxNumber || !seriesPattern.MatchString(series) {
+	if err != nil || n == 0 || n > ereceipt.MaxNumber || !seriesPattern().MatchString(series) {
 		return ereceipt.Issued{}, ErrNoNumber
 	}
-	if code = strings.TrimSpace(code); !codePattern.MatchString(code) {
+	if code = strings.TrimSpace(code); !codePattern().MatchString(code) {
 		code = ""
 	}
 	return ereceipt.Issued{Ref: ereceipt.Ref{Series: series, Number: uint32(n)}, Code: code, Portal: c.Portal}, nil

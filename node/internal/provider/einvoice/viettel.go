@@ -6,11 +6,11 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
-	"regexp"
 	"strings"
 	"time"
 
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/text"
 )
 
@@ -30,10 +30,10 @@ type viettelReceipt struct {
 	Date int64  `json:"issueDate"` // Unix milliseconds; only in the answer to a search
 }
 
-var viettelName = regexp.MustCompile(`^(.*\D)(\d+)$`)
+var viettelName = lazy.Regexp(`^(.*\D)(\d+)$`)
 
 func (c *Client) issuedAtViettel(r viettelReceipt) (ereceipt.Issued, error) {
-	m := viettelName.FindStringSubmatch(r.Name)
+	m := viettelName().FindStringSubmatch(r.Name)
 	if m == nil {
 		return ereceipt.Issued{}, ErrNoNumber
 	}
@@ -130,11 +130,11 @@ func viettelResult(status int, answer []byte) (json.RawMessage, error) {
 }
 
 // viettelCode matches a code, as opposed to a sentence, which might quote the order.
-var viettelCode = regexp.MustCompile(`^([A-Za-z_.]{1,80}|\d{1,5})$`)
+var viettelCode = lazy.Regexp(`^([A-Za-z_.]{1,80}|\d{1,5})$`)
 
 func viettelRefusal(code, words string) error {
 	r := &Refusal{Trouble: ereceipt.BadData, Code: code, Text: line(words, ereceipt.MaxText)}
-	if !viettelCode.MatchString(code) {
+	if !viettelCode().MatchString(code) {
 		r.Code, r.Text = "no code", line(code+" "+words, ereceipt.MaxText)
 	}
 	switch upper := strings.ToUpper(code); {

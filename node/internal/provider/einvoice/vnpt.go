@@ -9,13 +9,14 @@ import (
 
 	"motcua/crypto/xades"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/text"
 )
 
 const vnptNamespace = "http://tempuri.org/"
 
 // vnptError matches a refusal, which comes under status 200.
-var vnptError = regexp.MustCompile(`^ERR:\s*(\d{1,3})`)
+var vnptError = lazy.Regexp(`^ERR:\s*(\d{1,3})`)
 
 // soap calls an operation of a service, and returns the text of its result.
 func (c *Client) soap(ctx context.Context, service, operation string, params ...xades.Element) (string, error) {
@@ -65,7 +66,7 @@ func (c *Client) findAtVNPT(ctx context.Context, key string) (ereceipt.Issued, e
 	}
 	// An unknown key may also be answered with nothing, or with 6, which in this service is "not found". Should that
 	// be wrong, the order is refused with 13.
-	switch m := vnptError.FindStringSubmatch(result); {
+	switch m := vnptError().FindStringSubmatch(result); {
 	case result == "" || m != nil && m[1] == "6":
 		return ereceipt.Issued{}, nil
 	case m != nil:
@@ -109,7 +110,7 @@ func (c *Client) issueAtVNPT(ctx context.Context, o Order) (ereceipt.Issued, err
 	if err != nil {
 		return ereceipt.Issued{}, err
 	}
-	m := vnptError.FindStringSubmatch(result)
+	m := vnptError().FindStringSubmatch(result)
 	if m != nil && m[1] != "13" {
 		return ereceipt.Issued{}, vnptRefusal(m[1], ereceipt.BadData)
 	}

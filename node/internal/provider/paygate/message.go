@@ -6,11 +6,11 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"regexp"
 	"strings"
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/base/lazy"
 )
 
 const (
@@ -76,10 +76,10 @@ type Refusal struct{ Code string }
 
 func (r Refusal) Error() string { return "the payment platform refuses, with the code " + r.Code }
 
-var faultForm = regexp.MustCompile(`^-?\w{1,6}$`)
+var faultForm = lazy.Regexp(`^-?\w{1,6}$`)
 
 func refusal(code string) error {
-	if !faultForm.MatchString(code) {
+	if !faultForm().MatchString(code) {
 		return ErrFormat
 	}
 	return Refusal{code}

@@ -5,13 +5,13 @@ import (
 	"crypto/subtle"
 	"errors"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/national"
 	"motcua/node/notice"
 )
@@ -35,11 +35,11 @@ type Result struct {
 	Code        string    // of the dossier, if the message names it
 }
 
-var amountForm = regexp.MustCompile(`^([1-9]\d{0,12})(\.00?)?$`)
+var amountForm = lazy.Regexp(`^([1-9]\d{0,12})(\.00?)?$`)
 
 func paid(reference string, m message) (Result, error) {
 	r := Result{Reference: reference, State: Paid, Transaction: national.Cut(m.text("MaGiaoDich"), 100)}
-	if digits := amountForm.FindStringSubmatch(m.text("SoTien")); digits != nil {
+	if digits := amountForm().FindStringSubmatch(m.text("SoTien")); digits != nil {
 		r.Amount, _ = strconv.ParseUint(digits[1], 10, 64)
 	}
 	if r.Amount == 0 || r.Amount > dossier.MaxMoney || !strings.EqualFold(cmp.Or(m.text("MaTienTe"), "VND"), "VND") {

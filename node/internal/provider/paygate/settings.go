@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 
+	"motcua/node/internal/base/lazy"
 	"motcua/node/national"
 	"motcua/node/notice"
 )
@@ -31,8 +31,8 @@ type Settings struct {
 const DefaultSuffix = ".01"
 
 var (
-	codeForm   = regexp.MustCompile(`^[0-9A-Za-z._-]{1,50}$`)
-	lookupForm = regexp.MustCompile(`^[0-9A-Za-z_-]{20,200}$`)
+	codeForm   = lazy.Regexp(`^[0-9A-Za-z._-]{1,50}$`)
+	lookupForm = lazy.Regexp(`^[0-9A-Za-z_-]{20,200}$`)
 )
 
 // Validate checks the addresses and codes, and that the secrets can be read.
@@ -48,7 +48,7 @@ func (s Settings) Validate() error {
 		codes = append(codes, owner, code)
 	}
 	for _, code := range codes {
-		if !codeForm.MatchString(code) {
+		if !codeForm().MatchString(code) {
 			return fmt.Errorf("%.60q is no code: want up to 50 letters, digits, dots and hyphens", code)
 		}
 	}
@@ -58,7 +58,7 @@ func (s Settings) Validate() error {
 	_, errKey := notice.ReadSecret(s.Secret)
 	_, errToken := notice.ReadSecret(s.Token)
 	lookup, err := notice.ReadSecret(s.LookupSecret)
-	if lookup != "" && !lookupForm.MatchString(lookup) {
+	if lookup != "" && !lookupForm().MatchString(lookup) {
 		err = errors.New("the lookup secret is part of an address: want 20 to 200 letters and digits")
 	}
 	return cmp.Or(errKey, errToken, err)

@@ -1,11 +1,11 @@
 package statement
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 // role is what a heading or a label stands for.
@@ -121,14 +121,14 @@ func wholeRole(heading string) (first role) {
 	return first
 }
 
-var partMarks = regexp.MustCompile(`[/\n(]`)
+var partMarks = lazy.Regexp(`[/\n(]`)
 
 // roleOf also takes a heading of which only the first language is known.
 func roleOf(heading string) role {
 	if r := wholeRole(heading); r != unknown || len(heading) > maxHeading {
 		return r
 	}
-	if r := wholeRole(partMarks.Split(heading, 2)[0]); r != balance && r != account {
+	if r := wholeRole(partMarks().Split(heading, 2)[0]); r != balance && r != account {
 		return r
 	}
 	return unknown

@@ -238,7 +238,7 @@ func (r *reader) readEntry(i int, at time.Time, rest string) *Note {
 	if n := r.checkAhead(i, at); n != nil {
 		return n
 	}
-	e := entry{change: change, serial: serialForm.MatchString(cellOf(cells, l.date())), Line: Line{
+	e := entry{change: change, serial: serialForm().MatchString(cellOf(cells, l.date())), Line: Line{
 		Row: i + 1, At: at, Amount: uint64(max(change, 0)), Text: r.text(cells),
 		Reference: national.Cut(cmp.Or(referenceOf(cellOf(cells, l.column(reference))), rest), 100),
 	}}

@@ -2,26 +2,26 @@ package statement
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/vietqr"
 )
 
 var (
 	// accountForm is a bank's number, or one of the Treasury's with its dots.
-	accountForm = regexp.MustCompile(`\b\d(?:[ .-]?\d){5,}\b`)
-	dateInText  = regexp.MustCompile(`\d\d?[-/.]\d\d?[-/.]\d{4}`)
-	periodWords = regexp.MustCompile(`\b(tu|from)\b.*\b(den|to)\b`)
+	accountForm = lazy.Regexp(`\b\d(?:[ .-]?\d){5,}\b`)
+	dateInText  = lazy.Regexp(`\d\d?[-/.]\d\d?[-/.]\d{4}`)
+	periodWords = lazy.Regexp(`\b(tu|from)\b.*\b(den|to)\b`)
 	// These match within a folded title.
-	accountInTitle = regexp.MustCompile(`\b(?:so tai khoan|tai khoan(?: so)?|so tk|stk|^tk|` +
+	accountInTitle = lazy.Regexp(`\b(?:so tai khoan|tai khoan(?: so)?|so tk|stk|^tk|` +
 		`account(?: no| number)?)\.? ?` +
 		`(?:\(?` + foreignMoney + `\)?|\([a-z]{3}\)|vnd)?(?: so)?[: ']*` +
 		`(\d(?:[ .-]?\d){5,})\b(?:[ (/|-]*` + foreignMoney + `)?`)
-	currencyInTitle = regexp.MustCompile(`\b(?:loai tien|tien te|currency)[: |]*` + foreignMoney)
+	currencyInTitle = lazy.Regexp(`\b(?:loai tien|tien te|currency)[: |]*` + foreignMoney)
 )
 
 const foreignMoney = `(usd|eur|jpy|cny|gbp|aud|cad|chf|hkd|krw|sgd|thb|rub|nzd|twd|myr|lak|khr|inr|sek|nok|dkk)\b`
@@ -41,7 +41,7 @@ func (r *reader) readAbove(i int) *Note {
 		if title == "" {
 			continue
 		}
-		if !accountForm.MatchString(title) {
+		if !accountForm().MatchString(title) {
 			title += " " + nextText(cells, j)
 		}
 		if n := r.readWithin(fold.Line(title), r.at(i, j)); n != nil {
@@ -52,17 +52,17 @@ func (r *reader) readAbove(i int) *Note {
 }
 
 func (r *reader) readWithin(title, cell string) *Note {
-	if m := currencyInTitle.FindStringSubmatch(title); m != nil {
+	if m := currencyInTitle().FindStringSubmatch(title); m != nil {
 		return note("statement.currency", cell, strings.ToUpper(m[1]))
 	}
-	m := accountInTitle.FindStringSubmatch(title)
+	m := accountInTitle().FindStringSubmatch(title)
 	if m == nil {
 		return nil
 	}
 	if unit := cmp.Or(m[3], m[1]); !isDong(unit) {
 		return note("statement.currency", cell, strings.ToUpper(unit))
 	}
-	if dateInText.FindString(m[2]) == m[2] {
+	if dateInText().FindString(m[2]) == m[2] {
 		return nil
 	}
 	return r.setAccount(vietqr.Number(m[2]))
@@ -111,11 +111,11 @@ func appendStated(all []statedTotal, row int, cells ...string) []statedTotal {
 	return all
 }
 
-var closingLabel = regexp.MustCompile(`^((so )?du cuoi( ky)?( |$))?((closing|ending) balance)?$`)
+var closingLabel = lazy.Regexp(`^((so )?du cuoi( ky)?( |$))?((closing|ending) balance)?$`)
 
 func isClosing(label string) bool {
 	label = strings.Join(words(label), " ")
-	return label != "" && closingLabel.MatchString(label)
+	return label != "" && closingLabel().MatchString(label)
 }
 
 func isCreditTotal(label string) bool {
@@ -140,7 +140,7 @@ func (r *reader) readTitle(i int) (known bool, _ *Note) {
 		if known = true; role == currency && value != "" && !isDong(value) {
 			return true, note("statement.currency", r.at(i, j), value)
 		}
-		if number := vietqr.Number(accountForm.FindString(referenceOf(value))); role == account && number != "" {
+		if number := vietqr.Number(accountForm().FindString(referenceOf(value))); role == account && number != "" {
 			if n := r.setAccount(number); n != nil {
 				return true, n
 			}
@@ -150,8 +150,8 @@ func (r *reader) readTitle(i int) (known bool, _ *Note) {
 }
 
 func (r *reader) readPeriod(row string) bool {
-	dates := dateInText.FindAllString(row, 3)
-	if len(dates) != 2 || !periodWords.MatchString(fold.Fold(row)) {
+	dates := dateInText().FindAllString(row, 3)
+	if len(dates) != 2 || !periodWords().MatchString(fold.Fold(row)) {
 		return false
 	}
 	for _, s := range dates {

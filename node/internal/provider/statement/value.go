@@ -2,7 +2,6 @@ package statement
 
 import (
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -10,22 +9,23 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/input"
+	"motcua/node/internal/base/lazy"
 )
 
 var (
 	// textMarks keep a spreadsheet from reading a cell as a number: '0123 and ="0123".
-	textMarks = regexp.MustCompile(`^'|^="(.*)"$`)
-	numberish = regexp.MustCompile(`^[-+( ]*(₫|(?i:vnd))? ?\d`)
-	moneyForm = regexp.MustCompile(`^([-+(]?) ?(.*?) ?([-)]?)$`)
+	textMarks = lazy.Regexp(`^'|^="(.*)"$`)
+	numberish = lazy.Regexp(`^[-+( ]*(₫|(?i:vnd))? ?\d`)
+	moneyForm = lazy.Regexp(`^([-+(]?) ?(.*?) ?([-)]?)$`)
 	// storedForm is how Java stores ten million and more in a workbook. With "E+" it would be a rounded display.
-	storedForm = regexp.MustCompile(`^-?\d\.\d+E(\d|1[0-2])$`)
+	storedForm = lazy.Regexp(`^-?\d\.\d+E(\d|1[0-2])$`)
 	// noFraction is a fraction of zeros that cannot be a group of thousands.
-	noFraction = regexp.MustCompile(`^(.*\d)[.,](?:00?|0{4,})( ?\D*)$`)
+	noFraction = lazy.Regexp(`^(.*\d)[.,](?:00?|0{4,})( ?\D*)$`)
 )
 
-func plain(cell string) string { return textMarks.ReplaceAllString(input.Plain(cell), "$1") }
+func plain(cell string) string { return textMarks().ReplaceAllString(input.Plain(cell), "$1") }
 
-func beginsAsNumber(cell string) bool { return numberish.MatchString(plain(cell)) }
+func beginsAsNumber(cell string) bool { return numberish().MatchString(plain(cell)) }
 
 // blank tells whether a cell of money says nothing.
 func blank(cell string) bool { return strings.Trim(plain(cell), "- ") == "" }
@@ -35,15 +35,15 @@ func money(cell string) (dong int64, ok bool) {
 	if blank(cell) {
 		return 0, true
 	}
-	if s := plain(cell); storedForm.MatchString(s) {
+	if s := plain(cell); storedForm().MatchString(s) {
 		n, _ := strconv.ParseFloat(s, 64)
 		return int64(n), n == math.Trunc(n)
 	}
-	m := moneyForm.FindStringSubmatch(plain(cell))
+	m := moneyForm().FindStringSubmatch(plain(cell))
 	if m == nil || (m[1] == "(") != (m[3] == ")") || m[3] == "-" && m[1] != "" {
 		return 0, false
 	}
-	n, ok := input.Money(noFraction.ReplaceAllString(m[2], "$1$2"))
+	n, ok := input.Money(noFraction().ReplaceAllString(m[2], "$1$2"))
 	if !ok || n > math.MaxInt64/(2*MaxLines) {
 		return 0, false
 	}
@@ -54,7 +54,7 @@ func money(cell string) (dong int64, ok bool) {
 }
 
 var (
-	serialForm = regexp.MustCompile(`^[3-7]\d{4}(\.\d+)?$`)
+	serialForm = lazy.Regexp(`^[3-7]\d{4}(\.\d+)?$`)
 	// shortYears are of this century in a statement.
 	shortYears = []string{"2/1/06", "2-1-06", "2.1.06", "2-Jan-06"}
 )
@@ -63,7 +63,7 @@ var (
 // Epoch is that of the workbook, for a cell that holds a number of days.
 func moment(cell string, epoch int) (at time.Time, rest string, ok bool) {
 	s := plain(cell)
-	if serialForm.MatchString(s) {
+	if serialForm().MatchString(s) {
 		days, _ := strconv.ParseFloat(s, 64)
 		zero := time.Date(1899, 12, 30+epoch, 0, 0, 0, 0, directory.Zone)
 		return zero.Add(time.Duration(math.Round(days*86400)) * time.Second), "", true
@@ -101,10 +101,10 @@ func timeOfDay(cell string) time.Duration {
 }
 
 // roundedForm is a long number of which a spreadsheet has kept only the first digits.
-var roundedForm = regexp.MustCompile(`(?i)^\d[.,]?\d*e\+\d+$`)
+var roundedForm = lazy.Regexp(`(?i)^\d[.,]?\d*e\+\d+$`)
 
 func referenceOf(cell string) string {
-	if s := plain(cell); !roundedForm.MatchString(s) {
+	if s := plain(cell); !roundedForm().MatchString(s) {
 		return s
 	}
 	return ""

@@ -9,13 +9,13 @@ package techid
 
 import (
 	"context"
-	"regexp"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -53,7 +53,7 @@ type Filed struct {
 	TechID string        `cbor:"3,keyasint"`
 }
 
-var form = regexp.MustCompile(`^[!-~]{1,128}$`)
+var form = lazy.Regexp(`^[!-~]{1,128}$`)
 
 // Of returns the id of a dossier's applicant, "" if this office knows none.
 func Of(t *store.Tx, root dossier.State) (string, error) {
@@ -76,7 +76,7 @@ type Register struct {
 // Keep notes the id with which the owner of a proved account has just signed in. It ignores a malformed one.
 func (r *Register) Keep(ctx context.Context, a directory.Account, techID string) error {
 	now := Account{a.ID, a.Identity, techID}
-	if known, _ := r.Serve(ctx, "", now); known == techID || !a.Proved() || !form.MatchString(techID) {
+	if known, _ := r.Serve(ctx, "", now); known == techID || !a.Proved() || !form().MatchString(techID) {
 		return nil
 	}
 	return r.Store.Update(ctx, func(t *store.Tx) error { return accounts.Put(t, string(a.ID), now) })
@@ -127,7 +127,7 @@ func (r *Register) find(ctx context.Context, who premises.Citizen) string {
 			techID, _ = peer.Call[string](ctx, r.Asker, string(office), AskTopic, q)
 		}
 	}
-	if !form.MatchString(techID) {
+	if !form().MatchString(techID) {
 		return ""
 	}
 	return techID
@@ -135,7 +135,7 @@ func (r *Register) find(ctx context.Context, who premises.Citizen) string {
 
 // take stores what a portal has sent. It may come before its submission.
 func take(_ context.Context, from string, f Filed) (ledger.Change, error) {
-	if !form.MatchString(f.TechID) {
+	if !form().MatchString(f.TechID) {
 		return ledger.Change{}, content.Refuse("the national account's id is malformed", nil)
 	}
 	f.Portal = from

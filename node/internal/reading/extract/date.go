@@ -1,19 +1,19 @@
 package extract
 
 import (
-	"regexp"
 	"strings"
 	"time"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 var (
 	// These match the text of fold.Line.
-	placeAndDay = regexp.MustCompile(`^(?:[^:()]{2,40}[,.] ?|(?:[a-z]+ ){2,3})?ngay.{0,9}th.ng.{0,9}nam.{0,10}$`)
-	dayInWords  = regexp.MustCompile(`n..y(.{0,9}?)th.ng(.{0,9}?)n..?m[ .]*((?:19|20)\d\d)[ .,]*$`)
-	dayInDigits = regexp.MustCompile(`(?:^|[ :])(\d\d?) ?/ ?(\d\d?) ?/ ?((?:19|20)\d\d)[ .,]*$`)
-	dayLabel    = regexp.MustCompile(`^(?:ngay cap|ngay,? thang,? nam (?:cap|dang ky)|ngay dang ky|dang ky lan dau)`)
+	placeAndDay = lazy.Regexp(`^(?:[^:()]{2,40}[,.] ?|(?:[a-z]+ ){2,3})?ngay.{0,9}th.ng.{0,9}nam.{0,10}$`)
+	dayInWords  = lazy.Regexp(`n..y(.{0,9}?)th.ng(.{0,9}?)n..?m[ .]*((?:19|20)\d\d)[ .,]*$`)
+	dayInDigits = lazy.Regexp(`(?:^|[ :])(\d\d?) ?/ ?(\d\d?) ?/ ?((?:19|20)\d\d)[ .,]*$`)
+	dayLabel    = lazy.Regexp(`^(?:ngay cap|ngay,? thang,? nam (?:cap|dang ky)|ngay dang ky|dang ky lan dau)`)
 )
 
 // dateSpot finds the day of issue: "Nha Trang, ngày … tháng … năm …" by itself on the right, or else a labelled day.
@@ -27,10 +27,10 @@ func (s sheet) dateSpot() []spot {
 		for _, l := range l.phrases(4) {
 			text := fold.Line(trimSpecks(l).text())
 			v := []spot{{Fact: Fact{Field: Date, Box: l.box()}, words: l, parse: parseDate}}
-			if placeAndDay.MatchString(text) && l.box().Left > s.text.Left+s.text.Width()/4 && !dayLabel.MatchString(text) {
+			if placeAndDay().MatchString(text) && l.box().Left > s.text.Left+s.text.Width()/4 && !dayLabel().MatchString(text) {
 				return v
 			}
-			if labelled == nil && dayLabel.MatchString(text) {
+			if labelled == nil && dayLabel().MatchString(text) {
 				labelled = v
 			}
 		}
@@ -61,9 +61,9 @@ func trimSpecks(l line) line {
 func parseDate(l line) []part {
 	l = trimSpecks(l)
 	text := fold.Line(l.text())
-	m := dayInWords.FindStringSubmatch(text)
+	m := dayInWords().FindStringSubmatch(text)
 	if m == nil {
-		m = dayInDigits.FindStringSubmatch(text)
+		m = dayInDigits().FindStringSubmatch(text)
 	}
 	if m == nil {
 		return nil

@@ -41,7 +41,7 @@ const provinces = "An Giang, Bà Rịa, Vũng Tàu, Bạc Liêu, Bắc Giang, B�
 // at the last line that begins like the name of a body.
 func (s sheet) letterhead() Fact {
 	var words line
-	isLabel := func(w Word) bool { return numberLabel.MatchString(w.Text) && !inCapitals(w.Text) }
+	isLabel := func(w Word) bool { return numberLabel().MatchString(w.Text) && !inCapitals(w.Text) }
 	for i := max(s.head.motto-1, 0); i < min(s.head.motto+5, s.head.end); i++ {
 		l := s.head.leftOf(s.lines[i]).where(func(w Word) bool { return isWritten(w) && inCapitals(w.Text) })
 		if i == s.head.title || words != nil && slices.ContainsFunc(s.lines[i], isLabel) {

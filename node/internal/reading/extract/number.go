@@ -1,21 +1,21 @@
 package extract
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 var (
-	numberLabel = regexp.MustCompile(`^\PL?(?:S[ốôỗồổóoáé6ỐÔÓ]|số)(?:[:;.,]+|$|\d)`)
+	numberLabel = lazy.Regexp(`^\PL?(?:S[ốôỗồổóoáé6ỐÔÓ]|số)(?:[:;.,]+|$|\d)`)
 	// The label as any reading gives it: "Số:", "$6:", "Sé6".
-	anyLabel   = regexp.MustCompile(`^(?:\S{1,4}?[:;]|[S$]\S{1,2} |S[ốôỐÔ])`)
-	serialForm = regexp.MustCompile(`^\d{1,6}[a-zA-D]?$`)
+	anyLabel   = lazy.Regexp(`^(?:\S{1,4}?[:;]|[S$]\S{1,2} |S[ốôỐÔ])`)
+	serialForm = lazy.Regexp(`^\d{1,6}[a-zA-D]?$`)
 	// What follows the serial number: /2020, /2025/QĐ-UBND, -QĐ/TU, /TTr-CAT(PC04).
-	symbolForm = regexp.MustCompile(`^[/-](?:\d{4}|(?:\d{4}/)?\p{Lu}[\pL\d]+(?:[-./&][\pL\d]+)*(?:\(\w+\))?)$`)
-	codeForm   = regexp.MustCompile(`^[A-Z]{0,2}\d{2}[A-Z\d]{4,10}$`) // of a certificate: 37A8012345
+	symbolForm = lazy.Regexp(`^[/-](?:\d{4}|(?:\d{4}/)?\p{Lu}[\pL\d]+(?:[-./&][\pL\d]+)*(?:\(\w+\))?)$`)
+	codeForm   = lazy.Regexp(`^[A-Z]{0,2}\d{2}[A-Z\d]{4,10}$`) // of a certificate: 37A8012345
 )
 
 // numberSpot finds "Số: …" in the head. Of several it takes one with a symbol, for a stamp of arrival has a number
@@ -27,7 +27,7 @@ func (s sheet) numberSpot() (out []spot) {
 			if len(left) > 0 && (s.head.title < 0 || i < s.head.title) {
 				l = left
 			}
-			at := slices.IndexFunc(l, func(w Word) bool { return numberLabel.MatchString(w.Text) })
+			at := slices.IndexFunc(l, func(w Word) bool { return numberLabel().MatchString(w.Text) })
 			if at < 0 || Legible(l[:at]) > 0 || !hasNumber(l[at:]) {
 				continue
 			}
@@ -53,7 +53,7 @@ func hasNumber(l line) bool {
 // numberIn is the text behind the label, without spaces and without the dots of a form's line.
 func numberIn(l line) string {
 	var out strings.Builder
-	for word := range strings.FieldsSeq(anyLabel.ReplaceAllString(trimSpecks(l).text(), "")) {
+	for word := range strings.FieldsSeq(anyLabel().ReplaceAllString(trimSpecks(l).text(), "")) {
 		out.WriteString(strings.Trim(word, ".…:;,_|'‘’“”\"`"))
 	}
 	return strings.NewReplacer("ĐÐ", "Đ", "ÐĐ", "Đ", "Ð", "Đ", "§", "8", "–", "-", "—", "-").Replace(out.String())
@@ -68,10 +68,11 @@ func parseNumber(l line) []part {
 	}
 	serial, symbol := part{text: text[:at]}, part{text: spellSymbol(text[at:]), confidence: 100} // it is no word
 	serial.confidence = confidenceOf(l, strings.ToLower(serial.text))
-	if serial.text = strings.NewReplacer("I", "1", "l", "1").Replace(serial.text); !serialForm.MatchString(serial.text) {
+	serial.text = strings.NewReplacer("I", "1", "l", "1").Replace(serial.text)
+	if !serialForm().MatchString(serial.text) {
 		serial.text = ""
 	}
-	if !symbolForm.MatchString(symbol.text) {
+	if !symbolForm().MatchString(symbol.text) {
 		symbol.text = ""
 	}
 	return []part{serial, symbol}
@@ -87,17 +88,17 @@ func confidenceOf(l line, text string) int {
 }
 
 func parseCode(l line) []part {
-	if code := numberIn(l); codeForm.MatchString(code) {
+	if code := numberIn(l); codeForm().MatchString(code) {
 		return []part{{text: code, confidence: confidenceOf(l, strings.ToLower(code))}}
 	}
 	return nil
 }
 
-var symbolWord = regexp.MustCompile(`\pL+`)
+var symbolWord = lazy.Regexp(`\pL+`)
 
 // spellSymbol corrects the abbreviations that are always written in one way, and drops the marks that none has.
 func spellSymbol(symbol string) string {
-	return symbolWord.ReplaceAllStringFunc(symbol, func(word string) string {
+	return symbolWord().ReplaceAllStringFunc(symbol, func(word string) string {
 		if word == "TIr" || word == "TTIr" || word == "TITr" {
 			return "TTr"
 		}

@@ -1,12 +1,12 @@
 package extract
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 // Role is what a label calls a person. Its values are stored: append only.
@@ -48,7 +48,7 @@ const maxPeople = 6
 var (
 	nameLabels     = []string{"ho va ten", "ho ten", "ho chu dem ten", "ho chu dem va ten", "ong ba", "ong", "ba"}
 	identityLabels = []string{"dinh danh", "can cuoc", "cccd", "cmnd", "chung minh", "tuy than", "so no"}
-	identityForm   = regexp.MustCompile(`(?:^|[^\d/])(0\d{11}|\d{9})(?:$|[^\d/])`)
+	identityForm   = lazy.Regexp(`(?:^|[^\d/])(0\d{11}|\d{9})(?:$|[^\d/])`)
 )
 
 // personSpots finds names and identity numbers. A number goes with the nearest name above it in its column.
@@ -185,7 +185,7 @@ func parseName(l line, words int) (out []part) {
 
 func parseIdentity(l line) []part {
 	for _, w := range l {
-		if m := identityForm.FindStringSubmatch(w.Text); m != nil {
+		if m := identityForm().FindStringSubmatch(w.Text); m != nil {
 			return []part{{text: m[1], confidence: w.Confidence}}
 		}
 	}

@@ -3,12 +3,12 @@ package retention
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 )
 
@@ -19,7 +19,7 @@ const (
 	minDraftDays, maxDraftDays = 60, 366 // the portal promises the first
 )
 
-var classID = regexp.MustCompile(`^[a-z0-9_]{1,40}$`)
+var classID = lazy.Regexp(`^[a-z0-9_]{1,40}$`)
 
 // Lint checks the body of the annex that an editor has written.
 func Lint(body []byte, t catalogue.Tables) []catalogue.Finding {
@@ -52,7 +52,7 @@ func (s Schedule) errors() (found []catalogue.Finding) {
 	}
 	for i, c := range s.Classes {
 		path := pathOf(i)
-		if !classID.MatchString(c.ID) || again("id", c.ID) {
+		if !classID().MatchString(c.ID) || again("id", c.ID) {
 			found = append(found, finding(catalogue.AnnexID, path+".id", c.ID))
 		}
 		if c.Name.VI == "" {
