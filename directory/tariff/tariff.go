@@ -1,12 +1,12 @@
 package tariff
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // Tariff is the price of one copy.
@@ -20,18 +20,18 @@ type Tariff struct {
 
 // These match the note of a fee, in small letters without accents.
 var (
-	perCopy = regexp.MustCompile(`(?:^|(?:dong|vnd|\d ?d) ?)(?:/ ?(?:0?1 )?|(?:cho )?(?:moi|mot|0?1) )` +
+	perCopy = lazy.Regexp(`(?:^|(?:dong|vnd|\d ?d) ?)(?:/ ?(?:0?1 )?|(?:cho )?(?:moi|mot|0?1) )` +
 		`(?:ban sao\b|trich luc\b|(?:ban|phieu) ?(?:$|[;,.:(/\d]))`)
-	perPage = regexp.MustCompile(`^(?:/ ?(?:0?1 )?|(?:cho )?moi )trang` +
+	perPage = lazy.Regexp(`^(?:/ ?(?:0?1 )?|(?:cho )?moi )trang` +
 		`(?:[;,.] tu trang thu (\d{1,3})(?: tro (?:len|di))?,? thu ([\d.]{1,11}) dong(?:/trang)?)?` +
 		`(?:[;,.] toi da(?: thu)?(?: khong qua)? ([\d.]{1,11}) dong(?: mot |/)ban)?\.?$`)
-	perCase = regexp.MustCompile(`^(?:/ ?(?:0?1 )?|(?:cho )?moi )(?:truong hop|giao dich|hop dong|van ban|di chuc)\b`)
+	perCase = lazy.Regexp(`^(?:/ ?(?:0?1 )?|(?:cho )?moi )(?:truong hop|giao dich|hop dong|van ban|di chuc)\b`)
 	// ways ends the note of a fee that is for some channels only, as package catalogue writes it.
-	ways = regexp.MustCompile(`(?:^| \()nop ((?:(?:truc tiep|truc tuyen|buu chinh)(?:, )?)+)\)?$`)
+	ways = lazy.Regexp(`(?:^| \()nop ((?:(?:truc tiep|truc tuyen|buu chinh)(?:, )?)+)\)?$`)
 	// stepped marks a rate that does not hold for every copy.
-	stepped = regexp.MustCompile(`\b(toi da|toi thieu|khong qua|tiep theo|dau tien|tu [a-z ]+ thu)\b`)
+	stepped = lazy.Regexp(`\b(toi da|toi thieu|khong qua|tiep theo|dau tien|tu [a-z ]+ thu)\b`)
 	// measured marks a rate for each of something of which a dossier may have several.
-	measured = regexp.MustCompile(`(?:/ ?|\bmoi )(?:0?1 )?(?:trang|ban|to|m[23]?|ha|km|kg|tan|nguoi|xe|tau|` +
+	measured = lazy.Regexp(`(?:/ ?|\bmoi )(?:0?1 )?(?:trang|ban|to|m[23]?|ha|km|kg|tan|nguoi|xe|tau|` +
 		`phuong tien|san pham|mat hang|mau|thua|con|lo|thiet bi|chi tieu|ngay|thang|nam)\b`)
 )
 
@@ -41,11 +41,11 @@ func Of(f directory.Fee) (Tariff, bool) {
 	if f.ByRule {
 		return Tariff{}, false
 	}
-	note := ways.ReplaceAllString(fold.Line(f.Note.VI), "")
-	if m := perPage.FindStringSubmatch(note); m != nil {
+	note := ways().ReplaceAllString(fold.Line(f.Note.VI), "")
+	if m := perPage().FindStringSubmatch(note); m != nil {
 		return Tariff{ByPage: true, rate: f.Amount, from: figure(m[1]), later: figure(m[2]), most: figure(m[3])}, true
 	}
-	return Tariff{rate: f.Amount}, perCopy.MatchString(note) && !stepped.MatchString(note)
+	return Tariff{rate: f.Amount}, perCopy().MatchString(note) && !stepped().MatchString(note)
 }
 
 // noted is the rate that a fee has by its own amount and note.
@@ -56,10 +56,10 @@ func noted(f directory.Fee) Rate {
 		r.Per, r.FromPage, r.Later, r.Most = PerPage, t.from, t.later, t.most
 	case counted:
 		r.Per = PerCopy
-	case !f.ByRule && perCase.MatchString(note) && !stepped.MatchString(note):
+	case !f.ByRule && perCase().MatchString(note) && !stepped().MatchString(note):
 		r.Per = PerCase
 	}
-	if m := ways.FindStringSubmatch(note); m != nil {
+	if m := ways().FindStringSubmatch(note); m != nil {
 		channels := map[string]Channel{"truc tiep": Direct, "truc tuyen": Online, "buu chinh": Postal}
 		for way := range strings.SplitSeq(m[1], ", ") {
 			r.Channels = append(r.Channels, channels[way])
@@ -74,7 +74,7 @@ func uncounted(f directory.Fee, noted Rate) bool {
 		return false
 	}
 	note := fold.Line(f.Note.VI)
-	return stepped.MatchString(note) || measured.MatchString(note)
+	return stepped().MatchString(note) || measured().MatchString(note)
 }
 
 // Price is what one copy of so many pages costs, in đồng. The caller bounds pages and the fee's amount.

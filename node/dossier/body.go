@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 	"unicode/utf8"
 
 	"motcua/crypto/digest"
@@ -13,6 +12,7 @@ import (
 	"motcua/crypto/seal"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/internal/base/lazy"
 )
 
 // Bounds of what an event or submission may hold.
@@ -27,7 +27,7 @@ const (
 )
 
 // accountForm is what the directory takes for the id of an account, as a submission's track will name it there.
-var accountForm = regexp.MustCompile(`^[A-Za-z0-9_.@:-]{1,64}$`)
+var accountForm = lazy.Regexp(`^[A-Za-z0-9_.@:-]{1,64}$`)
 
 // ChildID is the id of the chain of request number n (from 0) of a chain.
 func ChildID(root digest.Digest, n int) digest.Digest {
@@ -94,7 +94,7 @@ func (s Submission) Validate() error {
 		return errors.New("submission: no language")
 	case s.At <= 0 || s.At > MaxAt:
 		return errors.New("submission: not dated")
-	case s.Applicant.Account != "" && !accountForm.MatchString(string(s.Applicant.Account)):
+	case s.Applicant.Account != "" && !accountForm().MatchString(string(s.Applicant.Account)):
 		return errors.New("submission: the applicant's account is no account id")
 	}
 	if err := errors.Join(directory.OfficeCode(s.Office).Validate(),

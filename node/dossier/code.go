@@ -2,7 +2,6 @@ package dossier
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -10,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/internal/base/lazy"
 )
 
 // NewCode makes the official code of the n-th dossier an office accepts on a day: office, date and running number, as
@@ -25,11 +25,11 @@ type Code struct {
 	Number uint32
 }
 
-var codeForm = regexp.MustCompile(`^([A-Z0-9]{1,8}(?:\.[A-Z0-9]{1,8}){0,4})-([0-9]{6})-([0-9]{4,9})$`)
+var codeForm = lazy.Regexp(`^([A-Z0-9]{1,8}(?:\.[A-Z0-9]{1,8}){0,4})-([0-9]{6})-([0-9]{4,9})$`)
 
 // ParseCode reads an official code as a person types it: case and spaces do not matter.
 func ParseCode(s string) (Code, error) {
-	m := codeForm.FindStringSubmatch(input.Code(s))
+	m := codeForm().FindStringSubmatch(input.Code(s))
 	if m == nil {
 		return Code{}, fmt.Errorf("dossier code: want office-yymmdd-number, as in H32.22327-261124-0001")
 	}

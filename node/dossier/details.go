@@ -48,7 +48,7 @@ func (d Details) Validate() error {
 		return newer("authority", d.Authority.Kind)
 	case d.Applicant.Name == "" || (d.Filer.Name == "") != (d.Authority.Kind == 0):
 		return errors.New("a person without a name, or a filer without an authority")
-	case d.Applicant.Account != "" && !accountForm.MatchString(string(d.Applicant.Account)):
+	case d.Applicant.Account != "" && !accountForm().MatchString(string(d.Applicant.Account)):
 		return errors.New("the applicant's account is no account id")
 	case len(d.Answers) > 0 && !json.Valid(d.Answers) || len(d.Answers) > MaxAnswers:
 		return fmt.Errorf("answers are no JSON or over %d bytes", MaxAnswers)

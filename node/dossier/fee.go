@@ -3,7 +3,6 @@ package dossier
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/tariff"
 	"motcua/node/act"
+	"motcua/node/internal/base/lazy"
 )
 
 // What a dossier costs its applicant (phí, lệ phí) and what he has paid. The root's desk alone talks to him, so it
@@ -65,8 +65,8 @@ type Refunded struct {
 }
 
 var (
-	receiptSeries = regexp.MustCompile(`^[0-9A-Za-z][0-9A-Za-z/.-]{0,29}$`)
-	receiptNumber = regexp.MustCompile(`^[0-9]{1,15}$`)
+	receiptSeries = lazy.Regexp(`^[0-9A-Za-z][0-9A-Za-z/.-]{0,29}$`)
+	receiptNumber = lazy.Regexp(`^[0-9]{1,15}$`)
 )
 
 // Validate checks form and bounds.
@@ -89,7 +89,7 @@ func (b Paid) Validate() error {
 		return newer("means of payment", b.Means)
 	case b.Means == 0 || b.Amount == 0 || b.Amount > MaxMoney:
 		return errors.New("no means or no proper amount")
-	case !receiptSeries.MatchString(b.Series) || !receiptNumber.MatchString(b.Number):
+	case !receiptSeries().MatchString(b.Series) || !receiptNumber().MatchString(b.Number):
 		return errors.New("no receipt")
 	}
 	return nil
@@ -281,7 +281,7 @@ func Pay(s State, pl Plan, a Act, in Paid) (Event, error) {
 	switch {
 	case in.Amount == 0 || in.Amount > pl.Bill(s).Left():
 		return Event{}, rule(RuleAmount)
-	case !receiptSeries.MatchString(in.Series) || !receiptNumber.MatchString(in.Number):
+	case !receiptSeries().MatchString(in.Series) || !receiptNumber().MatchString(in.Number):
 		return Event{}, rule(RuleReceipt)
 	}
 	return a.event(s, act.Paid, in)

@@ -19,7 +19,7 @@ type Linked struct {
 
 // Validate checks form and bounds.
 func (b Linked) Validate() error {
-	if !accountForm.MatchString(string(b.Account)) {
+	if !accountForm().MatchString(string(b.Account)) {
 		return errors.New("no account")
 	}
 	return directory.OfficeCode(b.SeenAt).Validate()

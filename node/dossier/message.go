@@ -46,7 +46,7 @@ func (m Message) Validate() error {
 		return errors.New("message: of no kind, or about no dossier")
 	case m.At <= 0 || m.At > MaxAt || m.Name == "":
 		return errors.New("message: not dated, or by nobody")
-	case (m.Kind == act.MessageReceived) != accountForm.MatchString(string(m.Account)):
+	case (m.Kind == act.MessageReceived) != accountForm().MatchString(string(m.Account)):
 		return errors.New("message: only the applicant's has an account")
 	case silent && len(m.Text)+len(m.Files) > 0:
 		return errors.New("message: a mark brings nothing")

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 // A public posting (niêm yết) gives others time to object, and nothing shortens it. The catalogue says it in the name
@@ -20,9 +20,9 @@ import (
 
 // These match a clause of a step's name, without accents and punctuation.
 var (
-	posts = regexp.MustCompile(`\bniem yet\b(?:.*?\b(\d{1,3}) ` + numberWords + `ngay\b( lam viec)?)?`)
+	posts = lazy.Regexp(`\bniem yet\b(?:.*?\b(\d{1,3}) ` + numberWords + `ngay\b( lam viec)?)?`)
 	// mentions are what follows a posting, and the listing of prices and shares.
-	mentions = regexp.MustCompile(`\b(ket thuc|sau|sau khi|het han|het thoi (gian|han)|bien ban|da) niem yet` +
+	mentions = lazy.Regexp(`\b(ket thuc|sau|sau khi|het han|het thoi (gian|han)|bien ban|da) niem yet` +
 		`|ket qua niem yet|niem yet (gia|chung khoan|co phieu)\b`)
 )
 
@@ -35,12 +35,12 @@ const numberWords = `(?:(?:mot|hai|ba|bon|nam|lam|sau|bay|tam|chin|muoi) )*`
 func Posting(s directory.Step) (directory.Limit, bool) {
 	for i, clause := range strings.FieldsFunc(s.Name.VI, func(r rune) bool { return r == ',' || r == ';' }) {
 		clause = fold.Fold(clause)
-		m := posts.FindStringSubmatch(clause)
-		if m == nil || s.Kind != directory.StepCheck || mentions.MatchString(clause) {
+		m := posts().FindStringSubmatch(clause)
+		if m == nil || s.Kind != directory.StepCheck || mentions().MatchString(clause) {
 			continue
 		}
 		if m[1] == "" { // "Niêm yết, thông báo công khai 5 ngày"
-			m = posts.FindStringSubmatch(fold.Fold(s.Name.VI))
+			m = posts().FindStringSubmatch(fold.Fold(s.Name.VI))
 		}
 		switch days, err := strconv.ParseUint(m[1], 10, 16); {
 		case err == nil && m[2] != "":

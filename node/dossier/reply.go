@@ -98,7 +98,7 @@ func (r Reply) Validate() error {
 		return fmt.Errorf("reply: answers are no JSON or over %d bytes", MaxAnswers)
 	case r.At <= 0 || r.At > MaxAt:
 		return errors.New("reply: not dated")
-	case r.Account != "" && !accountForm.MatchString(string(r.Account)):
+	case r.Account != "" && !accountForm().MatchString(string(r.Account)):
 		return errors.New("reply: the applicant's account is no account id")
 	}
 	return errors.Join(directory.OfficeCode(r.Portal).Validate(), validText("note", r.Note, false),

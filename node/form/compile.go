@@ -6,13 +6,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"motcua/directory"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/codelist"
 )
 
@@ -303,4 +303,4 @@ func compileSchema(schema []byte) (*jsonschema.Schema, error) {
 	return s, nil
 }
 
-var fieldID = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
+var fieldID = lazy.Regexp(`^[a-z][a-z0-9_]{0,39}$`)

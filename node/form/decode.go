@@ -13,6 +13,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/internal/base/lazy"
 )
 
 // Decode reads a posted page: one value a field, under the field's id. A date may also come in three parts, under the
@@ -121,17 +122,17 @@ func (f Field) readTicks(values []string) any {
 }
 
 var (
-	typedTime = regexp.MustCompile(`^(?:(\d\d?) ?[:.hg] ?(\d\d?)|(\d\d)(\d\d)|(\d\d?) ?[hg]) ?p?$`)
-	keptTime  = regexp.MustCompile(`^([01][0-9]|2[0-3]):[0-5][0-9]$`)
+	typedTime = lazy.Regexp(`^(?:(\d\d?) ?[:.hg] ?(\d\d?)|(\d\d)(\d\d)|(\d\d?) ?[hg]) ?p?$`)
+	keptTime  = lazy.Regexp(`^([01][0-9]|2[0-3]):[0-5][0-9]$`)
 )
 
 // timeOfDay brings 7:05, 7h05, 0705, "7 giờ 5 phút" and 7h to hh:mm. Anything else stays as typed.
 func timeOfDay(text string) string {
-	m := typedTime.FindStringSubmatch(plainTime.Replace(strings.ToLower(input.Plain(text))))
+	m := typedTime().FindStringSubmatch(plainTime.Replace(strings.ToLower(input.Plain(text))))
 	if m == nil {
 		return text
 	}
-	if t := fmt.Sprintf("%02s:%02s", m[1]+m[3]+m[5], m[2]+m[4]); keptTime.MatchString(t) {
+	if t := fmt.Sprintf("%02s:%02s", m[1]+m[3]+m[5], m[2]+m[4]); keptTime().MatchString(t) {
 		return t
 	}
 	return text
@@ -142,15 +143,15 @@ var plainTime = strings.NewReplacer("giờ", "h", "gio", "h", "phút", "p", "phu
 // The ways to write a number with at most two decimals: the last comma or point before one or two digits sets off the
 // decimals; before three digits a point only groups them, and a comma would be either, so that it is none of these.
 var (
-	vietnamese = regexp.MustCompile(`^(-?)([0-9]+|[1-9][0-9]{0,2}(?:[. ][0-9]{3})+)(?:,([0-9]{1,2}))?$`)
-	pointed    = regexp.MustCompile(`^(-?)([0-9]+|[1-9][0-9]{0,2}(?:[, ][0-9]{3})+)\.([0-9]{1,2})$`)
+	vietnamese = lazy.Regexp(`^(-?)([0-9]+|[1-9][0-9]{0,2}(?:[. ][0-9]{3})+)(?:,([0-9]{1,2}))?$`)
+	pointed    = lazy.Regexp(`^(-?)([0-9]+|[1-9][0-9]{0,2}(?:[, ][0-9]{3})+)\.([0-9]{1,2})$`)
 )
 
 // decimal reads 1.250,5 and 1,250.5 as 1250.5, in canonical form.
 func decimal(s string) (json.Number, bool) {
-	m := vietnamese.FindStringSubmatch(s)
+	m := vietnamese().FindStringSubmatch(s)
 	if m == nil {
-		m = pointed.FindStringSubmatch(s)
+		m = pointed().FindStringSubmatch(s)
 	}
 	if m == nil {
 		return "", false
@@ -163,7 +164,7 @@ func decimal(s string) (json.Number, bool) {
 	if n != "0" {
 		n = m[1] + n
 	}
-	return json.Number(n), canonical.MatchString(n)
+	return json.Number(n), canonical().MatchString(n)
 }
 
 // fitted returns the spelling of a code or number that the field's pattern takes, or else the text as it is. Only

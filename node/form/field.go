@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/catalogue/codelist"
 )
 
@@ -112,7 +113,7 @@ func readField(b []byte) (r rawField, err error) {
 }
 
 // token is the form of what goes into an HTML attribute.
-var token = regexp.MustCompile(`^[a-z0-9 -]{0,60}$`)
+var token = lazy.Regexp(`^[a-z0-9 -]{0,60}$`)
 
 func (r rawField) lintTexts() error {
 	if r.Label.VI == "" {
@@ -123,7 +124,7 @@ func (r rawField) lintTexts() error {
 			return fmt.Errorf("a text is over %d bytes or has no Vietnamese", maxLabel)
 		}
 	}
-	if !token.MatchString(r.Autocomplete) || !token.MatchString(r.InputMode) {
+	if !token().MatchString(r.Autocomplete) || !token().MatchString(r.InputMode) {
 		return errors.New("x-autocomplete and x-inputmode take the tokens of HTML")
 	}
 	return nil
@@ -178,7 +179,7 @@ func (r rawField) settleTicks(f *Field) error {
 	if !r.Unique || r.MinItems != 0 || r.MaxItems != 0 || r.Widget != "" || items.Type != "" && items.Type != "string" {
 		return errors.New("ticks are strings with uniqueItems true, and take no minItems, maxItems or widget")
 	}
-	if slices.ContainsFunc(f.Options, func(o Option) bool { return !fieldID.MatchString(o.Value) }) {
+	if slices.ContainsFunc(f.Options, func(o Option) bool { return !fieldID().MatchString(o.Value) }) {
 		return errors.New("the const of a tick is malformed, want a-z, 0-9 and _, at most 40")
 	}
 	return nil

@@ -95,7 +95,7 @@ func (c *compiler) parts(r rawObject, in scope) (parts []Field, err error) {
 
 // field reads one property; it returns the field and its place in the order.
 func (c *compiler) field(name string, b []byte, required bool, in scope) (Field, int, error) {
-	if !fieldID.MatchString(name) {
+	if !fieldID().MatchString(name) {
 		return Field{}, 0, errors.New("malformed id, want a-z, 0-9 and _, at most 40")
 	}
 	if c.fields++; c.fields > MaxInAll {
@@ -154,7 +154,7 @@ func (c *compiler) resolve(b []byte) (whole []byte, block string, err error) {
 		return nil, "", fmt.Errorf("beside $ref: %w", err)
 	}
 	block, local := strings.CutPrefix(r.Ref, directory.BlockRef)
-	if !local || !fieldID.MatchString(block) || json.Unmarshal(c.blocks[block], &merged) != nil || merged == nil {
+	if !local || !fieldID().MatchString(block) || json.Unmarshal(c.blocks[block], &merged) != nil || merged == nil {
 		return nil, "", fmt.Errorf("$ref %.60q names no block of this form's $defs", r.Ref)
 	}
 	delete(own, "$ref")
@@ -227,10 +227,10 @@ func (f Field) lintLine() error {
 		return nil
 	}
 	for _, line := range []string{f.line.VI, f.line.In("en")} {
-		if strings.Join(lineOptional.FindAllString(line, -1), "") != line {
+		if strings.Join(lineOptional().FindAllString(line, -1), "") != line {
 			return errors.New("x-line has a bracket that is not closed, or one inside another")
 		}
-		for _, m := range lineField.FindAllStringSubmatch(line, -1) {
+		for _, m := range lineField().FindAllStringSubmatch(line, -1) {
 			if part, ok := f.find(f.ID + "." + m[1]); !ok || part.heads() {
 				return fmt.Errorf("x-line names %.40q, which is no question of the group", m[1])
 			}

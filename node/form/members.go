@@ -8,9 +8,10 @@ import (
 	"io"
 	"iter"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"motcua/node/internal/base/lazy"
 )
 
 // members are the answers of a form or row by the ids of its fields. A value is a string, json.Number, bool, ticks,
@@ -156,7 +157,7 @@ var ErrAnswers = errors.New("answers of a form cannot be read")
 
 // canonical is a number of at most 15 digits and two decimals as it is kept: it has one spelling and, never becoming a
 // float, one value. It also keeps 1e999999999 away from arithmetic without bounds.
-var canonical = regexp.MustCompile(`^(0|-?[1-9][0-9]{0,14}|-?(0|[1-9][0-9]{0,14})\.[0-9]?[1-9])$`)
+var canonical = lazy.Regexp(`^(0|-?[1-9][0-9]{0,14}|-?(0|[1-9][0-9]{0,14})\.[0-9]?[1-9])$`)
 
 // parse reads one object: no null, no repeated member, no more nesting than a form can have, nothing after it.
 func parse(answers []byte) (map[string]any, error) {
@@ -191,7 +192,7 @@ func countMembers(value any, depth int) (n int, _ error) {
 	case nil:
 		return 0, errors.New("a member is null")
 	case json.Number:
-		if !canonical.MatchString(v.String()) {
+		if !canonical().MatchString(v.String()) {
 			return 0, errors.New("a number is not in canonical form, or has over 15 digits or two decimals")
 		}
 		return 0, nil

@@ -4,12 +4,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 // hint is x-hint. It carries the rules because release 0.1 ignores unknown members here and refuses a form with
@@ -50,19 +50,19 @@ func (r rules) conditions() []*Condition {
 }
 
 // birthOrDeath are the ids under which forms that were published without rules ask for these dates.
-var birthOrDeath = regexp.MustCompile(`(^|_)(born|died|deceased_on)$`)
+var birthOrDeath = lazy.Regexp(`(^|_)(born|died|deceased_on)$`)
 
 // The id and the folded label of a birth.
 var (
-	birthID    = regexp.MustCompile(`(^|_)born$`)
-	birthLabel = regexp.MustCompile(`^ngay (thang nam )?sinh\b`)
+	birthID    = lazy.Regexp(`(^|_)born$`)
+	birthLabel = lazy.Regexp(`^ngay (thang nam )?sinh\b`)
 )
 
 // asksBirth tells whether a field is a date of birth.
 func (r rawField) asksBirth(id string) bool {
 	label := fold.Fold(r.Label.VI)
-	named := birthLabel.MatchString(label) && !strings.Contains(label, "sinh hoat") // which is a meeting
-	return r.Format == "date" && (named || birthID.MatchString(id) || r.Autocomplete == "bday")
+	named := birthLabel().MatchString(label) && !strings.Contains(label, "sinh hoat") // which is a meeting
+	return r.Format == "date" && (named || birthID().MatchString(id) || r.Autocomplete == "bday")
 }
 
 // rules are those that the field states. A birth or death that states none is bounded by today. Such a birth may be
@@ -73,7 +73,7 @@ func (r rawField) rules(id string) rules {
 		return *r.Hint.Rules
 	case r.asksBirth(id):
 		return rules{NotAfter: []string{today}, YearAlone: !strings.HasPrefix(id, "child_")}
-	case r.Format == "date" && birthOrDeath.MatchString(id):
+	case r.Format == "date" && birthOrDeath().MatchString(id):
 		return rules{NotAfter: []string{today}}
 	}
 	return rules{}

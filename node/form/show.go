@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/spell"
 )
 
@@ -112,7 +112,7 @@ func (f Field) details(value any) map[string]string {
 		switch parts := strings.Split(v+"--", "-"); {
 		case f.Kind == Choice:
 			return map[string]string{"code": v}
-		case f.Kind == Time && keptTime.MatchString(v):
+		case f.Kind == Time && keptTime().MatchString(v):
 			return map[string]string{"hour": v[:2], "minute": v[3:]}
 		case f.Kind == Date && f.words(v) != "":
 			return map[string]string{"year": parts[0], "month": parts[1], "day": parts[2], "words": f.words(v)}
@@ -158,7 +158,7 @@ func streetAlone(street, commune string) string {
 	parts := strings.Split(street, ",")
 	for _, name := range slices.Backward(strings.Split(commune, ",")) {
 		whole, last := fold.Fold(name), fold.Fold(parts[len(parts)-1])
-		if len(parts) == 1 || last != whole && last != placeKind.ReplaceAllString(whole, "") {
+		if len(parts) == 1 || last != whole && last != placeKind().ReplaceAllString(whole, "") {
 			break
 		}
 		parts = parts[:len(parts)-1]
@@ -166,12 +166,12 @@ func streetAlone(street, commune string) string {
 	return strings.Join(parts, ",")
 }
 
-var placeKind = regexp.MustCompile(`^(xa|phuong|dac khu|tinh|thanh pho) `)
+var placeKind = lazy.Regexp(`^(xa|phuong|dac khu|tinh|thanh pho) `)
 
 // The parts of an x-line: an id in braces, and words in brackets that are left out if an answer among them is empty.
 var (
-	lineField    = regexp.MustCompile(`\{([^{}]*)\}`)
-	lineOptional = regexp.MustCompile(`\[[^][]*\]|[^][]+`)
+	lineField    = lazy.Regexp(`\{([^{}]*)\}`)
+	lineOptional = lazy.Regexp(`\[[^][]*\]|[^][]+`)
 )
 
 func (f Field) sayLine(answers members) directory.Text {
@@ -179,9 +179,9 @@ func (f Field) sayLine(answers members) directory.Text {
 		return directory.Text{}
 	}
 	in := func(lang string) string {
-		line := lineOptional.ReplaceAllStringFunc(f.line.In(lang), func(piece string) string {
+		line := lineOptional().ReplaceAllStringFunc(f.line.In(lang), func(piece string) string {
 			whole, some := true, false
-			out := lineField.ReplaceAllStringFunc(strings.Trim(piece, "[]"), func(name string) string {
+			out := lineField().ReplaceAllStringFunc(strings.Trim(piece, "[]"), func(name string) string {
 				part, _ := f.find(f.ID + "." + strings.Trim(name, "{}"))
 				said := part.say(answers).In(lang)
 				whole = whole && said != ""

@@ -153,7 +153,7 @@ func (f *Form) problem(q Field, answers members, fault jsonschema.ErrorKind) (di
 	case fault != nil:
 		return malformed(q, fault), true
 	case isText && (!utf8.ValidString(text) || strings.ContainsFunc(text, unprintable)),
-		q.Kind == Date && isText && !civilYear(text), q.Kind == Time && isText && !keptTime.MatchString(text):
+		q.Kind == Date && isText && !civilYear(text), q.Kind == Time && isText && !keptTime().MatchString(text):
 		return malformed(q, nil), true
 	}
 	return q.notOne(value)

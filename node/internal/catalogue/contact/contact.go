@@ -6,9 +6,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"regexp"
 
 	"motcua/directory"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -19,10 +19,10 @@ const (
 	AddressSetting = "press/address"
 )
 
-var printedPhone = regexp.MustCompile(`^([+( .)-]*\d){4}.{0,50}$`)
+var printedPhone = lazy.Regexp(`^([+( .)-]*\d){4}.{0,50}$`)
 
 // IsPhone accepts a number as an office writes it: also a short hotline, and with an extension behind it.
-func IsPhone(s string) bool { return len(s) <= 100 && printedPhone.MatchString(s) }
+func IsPhone(s string) bool { return len(s) <= 100 && printedPhone().MatchString(s) }
 
 // Finder returns a function that finds offices in the directory, and the node's own with what its admin has entered.
 func Finder(here *premises.Premises) func(directory.OfficeCode) (directory.Office, bool) {

@@ -2,7 +2,6 @@ package terms
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
 	"motcua/directory"
@@ -10,6 +9,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/node/form"
 	"motcua/node/guide"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
 )
 
@@ -19,7 +19,7 @@ const (
 	maxLimit     = 3660 // ten years of days
 )
 
-var idForm = regexp.MustCompile(`^[a-z0-9_]{1,40}$`)
+var idForm = lazy.Regexp(`^[a-z0-9_]{1,40}$`)
 
 type linter struct {
 	tables Tables
@@ -83,7 +83,7 @@ func (l *linter) item(list, id string, wellFormed bool) string {
 }
 
 func (l *linter) named(list, id string, name directory.Text) string {
-	path := l.item(list, id, idForm.MatchString(id))
+	path := l.item(list, id, idForm().MatchString(id))
 	l.want(name.VI != "", catalogue.AnnexText, path)
 	return path
 }

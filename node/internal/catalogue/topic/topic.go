@@ -10,7 +10,6 @@ import (
 	_ "embed"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -18,6 +17,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
+	"motcua/node/internal/base/lazy"
 )
 
 // Annex names the annex.
@@ -111,7 +111,7 @@ func (b Book) Of(f directory.Field) string {
 	return id
 }
 
-var validID = regexp.MustCompile(`^[a-z0-9_]{1,40}$`)
+var validID = lazy.Regexp(`^[a-z0-9_]{1,40}$`)
 
 // Validate checks that the names fit the home page, and that no field is in two topics.
 func (b Book) Validate() error {
@@ -120,7 +120,7 @@ func (b Book) Validate() error {
 	}
 	ids, topicOf := map[string]bool{Other: true}, map[string]string{}
 	for _, t := range b.Topics {
-		if !validID.MatchString(t.ID) || ids[t.ID] {
+		if !validID().MatchString(t.ID) || ids[t.ID] {
 			return fmt.Errorf("topic %.40q: want an id of a to z, digits and _ that is unique, and not %q", t.ID, Other)
 		}
 		ids[t.ID] = true
