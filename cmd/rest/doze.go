@@ -8,9 +8,8 @@ import (
 	"sync"
 )
 
-// dozeBytes may be allocated before the next garbage collection, which ends a doze. An idle node's memory
-// grows by up to so much before it is released again.
-const dozeBytes = 4 << 20
+// dozeBytes may be allocated between two collections of a doze. An idle node's memory grows by about so much.
+const dozeBytes = 3 << 20
 
 // dozing guards the runtime's settings, where one process has several servers.
 var dozing sync.Mutex

@@ -15,6 +15,8 @@ const (
 	quietRate  = 512 << 10
 	quietTime  = 30 * time.Second
 	firstQuiet = 5 * time.Second
+	// idleCycle is the least time between two collections of a process that stays idle.
+	idleCycle = time.Minute
 	// worthBytes must have been allocated since the last release: a release costs two collections.
 	worthBytes = 4 << 20
 )
@@ -55,11 +57,24 @@ func (p process) run(ctx context.Context) {
 			released = p.allocated()
 		}
 		collected, wake := p.collected(), p.doze()
+		p.awaitWork(ctx, collected)
+		wake()
+	}
+}
+
+// awaitWork returns at a collection that comes soon after the last, or when ctx ends. The others only clear the
+// garbage of idle minutes, whose room is used again.
+func (p process) awaitWork(ctx context.Context, collected <-chan struct{}) {
+	for ; ; collected = p.collected() {
+		began := time.Now()
 		select {
 		case <-collected:
 		case <-ctx.Done():
+			return
 		}
-		wake()
+		if time.Since(began) < idleCycle {
+			return
+		}
 	}
 }
 

@@ -39,6 +39,27 @@ func TestMemoryIsReleasedOnceAfterWork(t *testing.T) {
 	})
 }
 
+func TestOnlyCollectionsInQuickSuccessionEndADoze(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		collected := make(chan struct{})
+		var wakes atomic.Int32
+		doze := func() func() { return func() { wakes.Add(1) } }
+		go process{func() uint64 { return 0 }, func() <-chan struct{} { return collected }, func() {}, doze}.run(t.Context())
+
+		for i, step := range []struct {
+			after time.Duration
+			want  int32
+		}{{10 * time.Minute, 0}, {10 * time.Minute, 0}, {time.Second, 1}} {
+			time.Sleep(step.after)
+			collected <- struct{}{}
+			synctest.Wait()
+			if n := wakes.Load(); n != step.want {
+				t.Fatalf("collection %d: wakes = %d, want %d", i, n, step.want)
+			}
+		}
+	})
+}
+
 func TestTheRuntimeTellsOfCollections(t *testing.T) {
 	before, collected := allocated(), nextCollection()
 	release()
@@ -62,7 +83,7 @@ func TestWorkEndsADoze(t *testing.T) {
 	if now := settings(); now[0] != 1 || now[2] != -1 {
 		t.Errorf("dozes with %v", now)
 	}
-	for range 8 * dozeBytes >> 16 {
+	for range 12 * dozeBytes >> 16 {
 		garbage = make([]byte, 1<<16)
 	}
 	<-collected
