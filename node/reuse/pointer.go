@@ -184,8 +184,12 @@ func (p *Pointers) gather(
 ) (_ store.Cursor, err error) {
 	const page = 50
 	for range pages {
+		size := page
+		if from == "" && since > 0 { // mostly the newest row shows that none has changed
+			size = 1
+		}
 		var rows []store.Row
-		err = p.Store.View(func(t *store.Tx) (err error) { rows, from, err = t.Rows().Newest(from, page); return err })
+		err = p.Store.View(func(t *store.Tx) (err error) { rows, from, err = t.Rows().Newest(from, size); return err })
 		for _, r := range rows {
 			if term := ledger.SubjectOf(r); r.Updated >= since && r.Code != "" && term != "" && p.Ledger.AnswersFor(r) {
 				found[secret.Tag(term)] = true
