@@ -91,9 +91,3 @@ func TestWorkEndsADoze(t *testing.T) {
 		t.Errorf("wakes with %v, was %v", settings(), awake)
 	}
 }
-
-func TestCachesSeldomLookForExpiredEntries(t *testing.T) {
-	if cacheExpirySeconds != 3600 { // a variable that is linked to nothing stays zero
-		t.Errorf("ristretto's period = %d seconds, want an hour", cacheExpirySeconds)
-	}
-}
