@@ -16,6 +16,8 @@ type reconciler struct {
 	roster     *roster
 	contacts   *contacts
 	leadership *leadership
+
+	settledAt uint64 // the index at which the tables last called for no succession
 }
 
 // reconcile takes the next step, if there is one.
@@ -112,10 +114,17 @@ func (rc *reconciler) nextCommand(rows []directory.Server, in map[string]raft.Se
 	}
 	var due, waits bool
 	var epoch uint64
-	err := rc.local(func(r state.Reader, _ uint64) (err error) {
+	err := rc.local(func(r state.Reader, index uint64) (err error) {
+		if index == rc.settledAt && len(ready) == 0 { // an idle leader would read the genesis twice a second
+			return nil
+		}
 		if due, epoch, err = state.SuccessionDue(r, ready); err != nil {
 			return err
 		}
+		if !due && len(ready) == 0 {
+			rc.settledAt = index
+		}
+
 		p, waiting, err := state.PendingSuccession(r)
 		waits = waiting && rc.cfg.Now().UnixMilli() < p.At+state.PendingPatience
 		return err
