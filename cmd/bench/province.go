@@ -39,6 +39,7 @@ type provinceFigures struct {
 	founded, ready, settled, firstPage float64
 	nodesLoad, serversLoad, idleWire   float64
 	filing, day, caughtUp              float64
+	dayProcessor                       float64 // seconds of all processes but the one that is killed
 	soundFiling                        float64 // dossiers a second before the faults
 	morning, opening, evening          footprint
 	disk, allDisks, tables             float64
@@ -143,6 +144,7 @@ func (r *provinceRun) measures() []Measure {
 		figure("filing through the pages", "1/s", g.soundFiling),
 		figure("filing, whole day with its faults", "1/s", float64(r.Dossiers)/g.filing),
 		figure("working day", "s", g.day),
+		figure("working day/processor time a dossier", "ms", 1000*g.dayProcessor/float64(r.Dossiers)),
 		figure("caught up after the cut", "s", g.caughtUp),
 		figure("evening/memory of all", "GB", g.evening.all/1000),
 		figure("evening/memory of an office", "MB", g.evening.resident),

@@ -219,6 +219,12 @@ func (r *provinceRun) steady() (out []string) {
 	return out
 }
 
+// neverDown are the offices and servers whose processes last through the day.
+func (r *provinceRun) neverDown() []string {
+	all := slices.Concat(r.offices, r.servers)
+	return slices.DeleteFunc(all, func(name string) bool { return name == string(r.down.Code) })
+}
+
 // take reads what the province uses at this moment.
 func (r *provinceRun) take(ctx context.Context) (f footprint, err error) {
 	const megabytes = mebi / 1e6
@@ -279,6 +285,11 @@ func (r *provinceRun) workDay(ctx context.Context) (err error) {
 	}
 	r.say("signing in")
 	err = r.atWork(ctx, func(o *workday.Office) error { return r.day.SignIn(ctx, o, r.demo.Password) })
+	if err != nil {
+		return err
+	}
+
+	before, err := r.processor(r.neverDown())
 	began := time.Now()
 	for hour := 0; hour < workingHours && err == nil; hour++ {
 		r.say("hour %d of %d", hour+1, workingHours)
@@ -293,6 +304,12 @@ func (r *provinceRun) workDay(ctx context.Context) (err error) {
 		err = cmp.Or(err, r.file(ctx, hour), r.desks(ctx))
 	}
 	r.got.day = time.Since(began).Seconds()
+	if err != nil {
+		return err
+	}
+
+	after, err := r.processor(r.neverDown())
+	r.got.dayProcessor = after - before
 	return err
 }
 
