@@ -123,10 +123,18 @@ func (e *Edition) Encode() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("edition %d: %w", e.Number, err)
 	}
-	if len(b) > MaxBody {
-		return nil, directory.Errorf("cut edition", directory.Exhausted, "%d bytes, at most %d", len(b), MaxBody)
+	if err := CheckSize(b); err != nil {
+		return nil, err
 	}
 	return b, nil
+}
+
+// CheckSize refuses a body of more than [MaxBody] bytes, with the code Exhausted.
+func CheckSize(body []byte) error {
+	if len(body) > MaxBody {
+		return directory.Errorf("cut edition", directory.Exhausted, "%d bytes, at most %d", len(body), MaxBody)
+	}
+	return nil
 }
 
 // Sign makes a member's signature under a body.

@@ -74,9 +74,8 @@ func (t editionTable) cut(c *command.CutEdition) error {
 	if err != nil {
 		return fmt.Errorf("edition %d: %w", e.Number, err)
 	}
-	if len(body) > edition.MaxBody {
-		tooLarge := directory.Errorf("cut edition", directory.Exhausted, "%d bytes, at most %d", len(body), edition.MaxBody)
-		return verdict.EditionTooLarge.Because(tooLarge, edition.MaxBody)
+	if err := edition.CheckSize(body); err != nil {
+		return verdict.EditionTooLarge.Because(err, edition.MaxBody)
 	}
 
 	h := Head{Number: c.Number, Index: t.index, Cut: t.at, Size: uint64(len(body)), Epoch: e.Epoch}
