@@ -222,9 +222,11 @@ func (c Care) CheckFiles(ctx context.Context, pause func(bytes int)) error {
 	}.Run(ctx)
 }
 
-// Tend writes what a full disk has held back, and renews the ballast and the spare heads of the logs. It also follows
-// the growth of the tables: see [Store.fitToTables].
+// Tend writes what is held in memory, and renews the ballast and the spare heads of the logs. It also follows
+// the growth of the tables: see [Store.fitToTables]. It forgets the replayed chains, so that they hold no idle memory,
+// and hide no damage for long.
 func (c Care) Tend(ctx context.Context) error {
+	c.s.replays.chains.Purge()
 	if !c.s.HasRoom(c.s.options.Reserve) {
 		return nil
 	}

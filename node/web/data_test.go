@@ -71,6 +71,8 @@ func TestADamagedDossierIsExplained(t *testing.T) {
 	must(t, err)
 	_, err = f.WriteAt(make([]byte, 1<<20), 20)
 	must(t, err, f.Close())
+	must(t, n.Office.Store.Care().Tend(t.Context())) // until then, the dossier is read from memory
+
 	words := text.VI.T("problem.damaged.what")
 	for _, path := range []string{at, at + "/step", "/vi/desk/slips/" + code} {
 		xa.get(path).stuck(http.StatusServiceUnavailable, words)

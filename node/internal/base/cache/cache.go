@@ -15,6 +15,7 @@ type LRU[K comparable, V any] interface {
 	Get(K) (V, bool)
 	Add(K, V) (evicted bool)
 	Remove(K) (present bool)
+	Purge()
 }
 
 // NewLRU returns a cache of at most size values. It panics unless size is positive.
