@@ -15,7 +15,7 @@ import (
 // only slow, and is waited for until slowPatience. Otherwise it is given up after probeTicks.
 const (
 	suspectAfter = 500 * time.Millisecond
-	slowPatience = 10 * time.Second
+	slowPatience = 8 * time.Second // so that the next leader answers within the ten seconds of a request
 	// The wait for the connection is counted in ticks, so a time in which this server stood still counts as one.
 	probeTick  = 50 * time.Millisecond
 	probeTicks = 5

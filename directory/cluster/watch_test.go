@@ -178,7 +178,7 @@ func TestALeaderThatStaysFrozenIsReplaced(t *testing.T) {
 		p := onMachines(t)
 		l := p.leader()
 		p.machines[l].freeze(15 * time.Second)
-		if took := p.nextChange(p.other(l)); took > 12*time.Second {
+		if took := p.nextChange(p.other(l)); took > 9500*time.Millisecond {
 			t.Errorf("the next change took %v", took)
 		}
 		p.holds(1)
