@@ -105,7 +105,7 @@ func assemble(c Config) *Office {
 		copies = &centrecopy.Service{
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Till: &o.Till, Portal: &o.Portal, Press: &o.Press,
 			Centre:       func() directory.OfficeCode { return bridge.TermsAt(here).Bridge },
-			NationalCode: o.Branch.Origin, WakeCourier: c.Wake,
+			NationalCode: o.Branch.Origin, WakeCourier: c.Wake, Words: o.Press.Words,
 		}
 		guard = &vouched.Guard{
 			Premises: here, Account: o.Accounts.Account, Agents: o.Whom.Access.Roles, Ended: o.SignIns.Ended,

@@ -30,7 +30,10 @@ type letterQuestion struct {
 
 func (f file) isLetter() bool { return f.Letter.Kind != "" }
 
-func letterName(copyName string, f file) string { return copyName + "/" + f.ID.String() }
+// letterName has the kind too, because one event may have two letters.
+func letterName(copyName string, f file) string {
+	return fmt.Sprintf("%s/%s/%s/%d", copyName, f.ID, f.Letter.Kind, f.Letter.N)
+}
 
 // serveLetter gives the centre the words of a letter to an applicant.
 func (s *Service) serveLetter(ctx context.Context, from string, q letterQuestion) (words, error) {
@@ -44,7 +47,7 @@ func (s *Service) serveLetter(ctx context.Context, from string, q letterQuestion
 		return words{}, directory.Errorf("copy", directory.NotFound, "no such letter is copied")
 	}
 
-	sheet, name, err := s.Press.Words(ctx, q.Chain, which)
+	sheet, name, err := s.Words(ctx, q.Chain, which)
 	if err != nil {
 		return words{}, err
 	}

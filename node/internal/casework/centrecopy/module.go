@@ -34,8 +34,8 @@ type Service struct {
 	}
 	Press interface {
 		Serve(context.Context, digest.Digest, peer.Printed) (peer.File, io.ReadCloser, error)
-		Words(context.Context, digest.Digest, letter.Which) (sheet printout.Sheet, fileName string, err error)
 	}
+	Words        func(context.Context, digest.Digest, letter.Which) (sheet printout.Sheet, fileName string, err error)
 	Centre       func() directory.OfficeCode
 	NationalCode func(submission string) string
 	WakeCourier  func(replication.Name)
@@ -54,7 +54,7 @@ const (
 // The tables of the centre. Names are joined by slashes.
 const (
 	copies    store.Book[entry]      = "centrecopy/copies"   // by office and chain
-	letters   store.Book[words]      = "centrecopy/letters"  // by office, chain and event
+	letters   store.Book[words]      = "centrecopy/letters"  // see letterName
 	byAccount store.Book[[]string]   = "centrecopy/accounts" // a dossier's codes, by account, chain and office
 	accesses  store.Book[sheet.Look] = "centrecopy/accesses" // not yet reported; see accessName
 	cursors   store.Book[cursor]     = "centrecopy/cursors"  // by office

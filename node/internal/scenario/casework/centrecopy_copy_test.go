@@ -308,8 +308,10 @@ func TestASessionWithoutAVoucherGetsNoCopy(t *testing.T) {
 	}
 }
 
-func TestTheCentrePrintsALetterFromItsWords(t *testing.T) {
-	w, ctx := newCopyWorld(t), t.Context()
+func TestTheCentrePrintsEachLetterFromItsWords(t *testing.T) {
+	w := newCopyWorld(t)
+	w.ask(ot.NoForm)
+	ot.Must(t, w.office.Acts.Stop(t.Context(), w.Officer(ot.Commune), w.chain, dossier.Withdrawn, "", "stop"))
 	w.switchOff()
 	for _, n := range []*ot.Node{w.office, w.centre} {
 		if bytes.Contains(n.Remains(), []byte("%PDF-")) {
@@ -317,22 +319,28 @@ func TestTheCentrePrintsALetterFromItsWords(t *testing.T) {
 		}
 	}
 
-	receipt := letter.Which{Kind: letter.Receipt}
-	for _, paper := range []printout.Paper{printout.A4, printout.Roll} {
-		own := ot.MustOf(w.office.Press.Mine(ctx, w.who, w.code, receipt, paper))
-		copied := ot.MustOf(w.centre.Press.Mine(ctx, w.who, w.code, receipt, paper))
-
-		ownPages, _, _ := bytes.Cut(own.Bytes, []byte("%motcua-seal"))
-		copiedPages, _, _ := bytes.Cut(copied.Bytes, []byte("%motcua-permit"))
-		if !bytes.Equal(ownPages, copiedPages) {
-			t.Errorf("%s: the centre's print differs from the office's in more than its seal", paper)
+	for _, kind := range []letter.Kind{letter.Receipt, letter.Ask, letter.Withdraw, letter.Stop} {
+		for _, paper := range []printout.Paper{printout.A4, printout.Roll} {
+			w.comparePrints(letter.Which{Kind: kind}, paper)
 		}
+	}
+}
 
-		keys := stamp.Keys{All: []stamp.Key{w.stampKey(w.office), w.stampKey(w.centre)}}
-		report := ot.MustOf(keys.Examine(copied.Bytes))
-		if report.Verdict != stamp.Genuine || report.Office != w.office.Code {
-			t.Errorf("%s: verdict = %s by %s, want genuine by the office", paper, report.Verdict, report.Office)
-		}
+// comparePrints holds the centre's print of a letter against the office's.
+func (w *copyWorld) comparePrints(which letter.Which, paper printout.Paper) {
+	own := ot.MustOf(w.office.Press.Mine(w.T.Context(), w.who, w.code, which, paper))
+	copied := ot.MustOf(w.centre.Press.Mine(w.T.Context(), w.who, w.code, which, paper))
+
+	ownPages, _, _ := bytes.Cut(own.Bytes, []byte("%motcua-seal"))
+	copiedPages, _, _ := bytes.Cut(copied.Bytes, []byte("%motcua-permit"))
+	if !bytes.Equal(ownPages, copiedPages) {
+		w.T.Errorf("%s on %s: the centre's print differs from the office's in more than its seal", which.Kind, paper)
+	}
+
+	keys := stamp.Keys{All: []stamp.Key{w.stampKey(w.office), w.stampKey(w.centre)}}
+	report := ot.MustOf(keys.Examine(copied.Bytes))
+	if report.Verdict != stamp.Genuine || report.Office != w.office.Code {
+		w.T.Errorf("%s on %s: %s by %s, want genuine by the office", which.Kind, paper, report.Verdict, report.Office)
 	}
 }
 
