@@ -30,8 +30,8 @@
 // # Elections
 //
 // A server that is silent for 0.75 s is given up, unless its machine still accepts a TCP connection at its port. Then
-// the process is only slow, and is waited for up to eight seconds. So starved servers keep their leader, and a dead one
-// is replaced in about a second. No read or write relies on these times for its correctness.
+// the process is only slow, and is waited for up to eight seconds. So starved servers keep their leader, and a dead
+// one is replaced in about a second. No read or write relies on these times for its correctness.
 //
 // # On disk
 //
