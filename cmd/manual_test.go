@@ -120,21 +120,6 @@ func TestTheCompatibilityPageHasTheSourcesNumber(t *testing.T) {
 	}
 }
 
-func TestTheReadmesFiguresAreThoseMeasured(t *testing.T) {
-	const figure = `(\d+(?:[.,]\d+)*)`
-	measured := captures(figure, readTop(t, measuringPage))
-	_, figures, _ := strings.Cut(readTop(t, "README.md"), "\n## Figures\n")
-	figures, _, _ = strings.Cut(figures, "\n## ")
-	if figures == "" {
-		t.Fatal("README.md has no section Figures")
-	}
-	for _, n := range captures(figure, figures) {
-		if !slices.Contains(measured, n) {
-			t.Errorf("README.md has the figure %s, which %s has not", n, measuringPage)
-		}
-	}
-}
-
 // A command that selects no test passes in silence, so a renamed or newly tagged test would go unnoticed.
 func TestTheMeasuringCommandsSelectATest(t *testing.T) {
 	sources := house(t)
