@@ -2,6 +2,7 @@ package store
 
 import (
 	"fmt"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -116,4 +117,21 @@ func TestUpdatesOfBothKindsFormOneSequence(t *testing.T) {
 		}
 		return err
 	})
+}
+
+func TestACommitKeepsAnUnsyncedUpdateJustBeforeIt(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // so the second update comes before the first is shown
+	s := open(t, t.TempDir())
+	c := &committer{s: s} // the store's own has nothing to do
+
+	for _, name := range []string{"unsynced", "synced"} {
+		set := func(tx *Tx) error { return tx.Set(name, []byte("kept")) }
+		c.run(&job{fn: set, unsynced: name == "unsynced", done: make(chan answer, 1)})
+		c.flush()
+	}
+	c.awaitWrite()
+
+	if got := settingIn(t, s, "unsynced"); got != "kept" {
+		t.Errorf("the unsynced value = %q, want it kept", got)
+	}
 }
