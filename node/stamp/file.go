@@ -100,7 +100,9 @@ func (k Keys) CheckPDF(s Stamp, file []byte) Report {
 	if DigestOf(fields) == s.Digest {
 		r.Fields = string(fields)
 	}
-	switch r.File = k.fileState(r, s, file); {
+
+	r.File = k.fileState(r, s, file)
+	switch {
 	case r.File == Changed:
 		r.Verdict = Altered
 	case r.File == Unsealed && r.Verdict == Genuine:

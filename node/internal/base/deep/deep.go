@@ -20,25 +20,37 @@ func unshare(v reflect.Value) {
 	case reflect.Array:
 		unshareElements(v)
 	case reflect.Slice:
-		if v.Cap() > 0 {
-			own := reflect.MakeSlice(v.Type(), v.Len(), v.Len())
-			reflect.Copy(own, v)
-			unshareElements(own)
-			v.Set(own)
-		}
+		unshareSlice(v)
 	case reflect.Pointer:
 		if !v.IsNil() {
 			v.Set(copyOf(v.Elem()).Addr())
 		}
 	case reflect.Map:
-		if !v.IsNil() {
-			own := reflect.MakeMapWithSize(v.Type(), v.Len())
-			for key, value := range v.Seq2() {
-				own.SetMapIndex(key, copyOf(value))
-			}
-			v.Set(own)
-		}
+		unshareMap(v)
 	}
+}
+
+func unshareSlice(v reflect.Value) {
+	if v.Cap() == 0 {
+		return
+	}
+
+	own := reflect.MakeSlice(v.Type(), v.Len(), v.Len())
+	reflect.Copy(own, v)
+	unshareElements(own)
+	v.Set(own)
+}
+
+func unshareMap(v reflect.Value) {
+	if v.IsNil() {
+		return
+	}
+
+	own := reflect.MakeMapWithSize(v.Type(), v.Len())
+	for key, value := range v.Seq2() {
+		own.SetMapIndex(key, copyOf(value))
+	}
+	v.Set(own)
 }
 
 func unshareElements(list reflect.Value) {
