@@ -35,6 +35,8 @@ type Issue struct {
 	Undone  bool // its decision was taken back or is made again, so no correction brings it back
 	// Unsigned tells that its original is on paper, and that nobody has confirmed the signature.
 	Unsigned bool
+	// SignedAt is when it was signed digitally, or its signature by hand was confirmed; Unix milliseconds, 0 before.
+	SignedAt int64
 }
 
 // Amendment says since when a result does not hold. It is zero for one that does.
@@ -91,13 +93,17 @@ func (b AmendmentNoted) facts() Facts   { return Facts{Follows: b.Head} }
 
 // issued adds the result of an event, if it has one.
 func (s State) issued(e Signed, step string, files []Attachment) State {
-	if len(files) > 0 {
-		s.Results = append(slices.Clip(s.Results), files...)
-		s.Issues = append(slices.Clip(s.Issues), Issue{
-			Ref: RefAfter(s.Head), Seq: e.Event.Seq, Step: step, Files: files,
-			Unsigned: slices.ContainsFunc(files, Attachment.OnPaper),
-		})
+	if len(files) == 0 {
+		return s
 	}
+
+	result := Issue{Ref: RefAfter(s.Head), Seq: e.Event.Seq, Step: step, Files: files, Unsigned: true}
+	if !slices.ContainsFunc(files, Attachment.OnPaper) {
+		result.markSigned(e.Event.At)
+	}
+
+	s.Results = append(slices.Clip(s.Results), files...)
+	s.Issues = append(slices.Clip(s.Issues), result)
 	return s
 }
 

@@ -38,17 +38,6 @@ func Withheld(s State) bool {
 	return AwaitsSignature(s) || neverSigned && !holds && !decidedBelow
 }
 
-// Told is a status as the applicant is told it: a result that is [Withheld] is not ready.
-func (s Status) Told(withheld bool) Status {
-	if s == StatusDone && withheld {
-		return StatusDecided
-	}
-	return s
-}
-
-// StatusTold is [Plan.StatusIn] for the applicant.
-func (p Plan) StatusTold(s State) Status { return p.StatusIn(s).Told(Withheld(s)) }
-
 // handSigned confirms a signed sheet. Its File is the result's from here on: the print, or a scan.
 //
 // It is signed and sent as an entry in a register, whose Step is signedMark and the result's reference. No route has
@@ -134,7 +123,7 @@ func ConfirmSigned(s State, a Act, ref string, scan *Attachment) (Event, error) 
 	return a.event(s, act.HandSigned, b)
 }
 
-func foldHandSigned(s State, _ Signed, b handSigned) (State, error) {
+func foldHandSigned(s State, e Signed, b handSigned) (State, error) {
 	i, f, found := paperOf(s, strings.TrimPrefix(b.Step, signedMark))
 	if !found {
 		return s, fmt.Errorf("no such result stands on paper: %w", ErrChain)
@@ -143,21 +132,29 @@ func foldHandSigned(s State, _ Signed, b handSigned) (State, error) {
 	s.Results = slices.Concat(s.Results, b.files())
 	s.Issues = slices.Clone(s.Issues)
 	is := &s.Issues[i]
-	is.Unsigned = false
+	is.markSigned(e.Event.At)
 	is.Files = slices.Clone(is.Files)
 	is.Files[f] = b.File
 	return s, nil
+}
+
+// markSigned keeps the first moment: a scan may follow the confirmation.
+func (is *Issue) markSigned(at int64) {
+	if is.Unsigned {
+		is.Unsigned = false
+		is.SignedAt = at
+	}
 }
 
 // everyStep stands for all steps in handedOut.
 const everyStep = ""
 
 // handedOut takes the results of a step for signed, because their sheets have left the office.
-func handedOut(s State, step string) State {
+func handedOut(s State, step string, at int64) State {
 	s.Issues = slices.Clone(s.Issues)
 	for i, is := range s.Issues {
 		if is.AwaitsSignature() && (step == everyStep || is.Step == step) {
-			s.Issues[i].Unsigned = false
+			s.Issues[i].markSigned(at)
 		}
 	}
 	return s

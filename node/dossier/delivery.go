@@ -210,7 +210,7 @@ func foldCollected(s State, e Signed, b Collected) (State, error) {
 	if !s.Ended() {
 		s.Collected, s.CollectedIn = b, e.ID()
 	} else if b.Desk == e.Event.Office { // a replacement
-		s = handedOut(s, everyStep)
+		s = handedOut(s, everyStep, e.Event.At)
 	}
 	return s, nil
 }

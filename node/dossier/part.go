@@ -106,7 +106,7 @@ func foldPartReturned(s State, e Signed, b PartReturned) (State, error) {
 	maps.Copy(returned, s.PartsReturned)
 	s.PartsReturned = returned
 	if b.Method != Electronic {
-		s = handedOut(s, b.Step)
+		s = handedOut(s, b.Step, e.Event.At)
 	}
 	return s, nil
 }

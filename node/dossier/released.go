@@ -7,7 +7,7 @@ import (
 	"motcua/node/act"
 )
 
-// This file keeps the names of release 0.1 for the programs that use them.
+// This file keeps the names of earlier releases for the programs that use them.
 
 // Deprecated: use [act.Kind].
 type Kind = act.Kind
@@ -48,3 +48,19 @@ func FinishStep(s State, pl Plan, a Act, note string) (Event, error) {
 func Report(s State, pl Plan, a Act, note string) (Event, error) {
 	return Record(act.Reported, s, pl, a, note)
 }
+
+// Deprecated: use [ContinueElsewhere], which also records the system and the code by themselves.
+func EndAsEntered(s State, pl Plan, a Act, reason string) (Event, error) {
+	return ContinueElsewhere(s, pl, a, Continuation{}, reason)
+}
+
+// Told is a status as the applicant is told it: a result that is [Withheld] is not ready.
+func (s Status) Told(withheld bool) Status {
+	if s == StatusDone && withheld {
+		return StatusDecided
+	}
+	return s
+}
+
+// StatusTold is [Plan.StatusIn] for the applicant.
+func (p Plan) StatusTold(s State) Status { return p.StatusIn(s).Told(Withheld(s)) }

@@ -113,6 +113,8 @@ type State struct {
 	Messages []RecordedMessage // between the applicant and the officers, oldest first
 
 	ChangedTo string // the code of the dossier that has taken its place, under the right procedure
+	// Continuation is where it goes on, of a dossier that has ended as [EnteredElsewhere].
+	Continuation Continuation
 
 	Stopping    Stopping
 	Reopenings  int
@@ -322,15 +324,15 @@ func foldDecided(s State, e Signed, b Decided) (State, error) {
 	return s, s.free()
 }
 
-func foldReported(s State, _ Signed, _ Reported) (State, error) {
+func foldReported(s State, e Signed, _ Reported) (State, error) {
 	if !s.IsChild {
 		return s, fmt.Errorf("only a child reports: %w", ErrChain)
 	}
 	s.Status, s.Wished = StatusReported, nil
-	return handedOut(s, everyStep), allAnswered(s)
+	return handedOut(s, everyStep, e.Event.At), allAnswered(s)
 }
 
-func foldReturned(s State, _ Signed, b Returned) (State, error) {
+func foldReturned(s State, e Signed, b Returned) (State, error) {
 	if s.IsChild {
 		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
 	}
@@ -339,7 +341,7 @@ func foldReturned(s State, _ Signed, b Returned) (State, error) {
 	}
 	s.Status, s.Method = StatusReturned, b.Method
 	if b.Method != Electronic {
-		s = handedOut(s, everyStep)
+		s = handedOut(s, everyStep, e.Event.At)
 	}
 	return s, allAnswered(s)
 }

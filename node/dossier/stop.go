@@ -42,15 +42,22 @@ func (s State) GoesOn() string {
 	return s.Reason
 }
 
-// EndAsEntered ends a dossier as [EnteredElsewhere]. No other office may have it.
-func EndAsEntered(s State, pl Plan, a Act, reason string) (Event, error) {
+// Continuation names a dossier in another system.
+type Continuation struct {
+	System string `cbor:"1,keyasint"`
+	Code   string `cbor:"2,keyasint"`
+}
+
+// ContinueElsewhere ends a dossier as [EnteredElsewhere]. No other office may have it. The reason says the same as
+// next, in Vietnamese, for the prints and for programs that read only the reason.
+func ContinueElsewhere(s State, pl Plan, a Act, next Continuation, reason string) (Event, error) {
 	if r := permit(act.Stopped, s, pl, a); r != nil {
 		return Event{}, r
 	}
 	if _, away := s.Open(); away {
 		return Event{}, rule(RuleWaiting)
 	}
-	return a.stop(s, act.Stopped, Stopped{Cause: EnteredElsewhere, Reason: reason})
+	return a.stop(s, act.Stopped, Stopped{Cause: EnteredElsewhere, Reason: reason, Continuation: next})
 }
 
 // Grounds lists the causes for which a signatory ends a dossier.

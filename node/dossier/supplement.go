@@ -79,6 +79,8 @@ type Stopped struct {
 	By     string         `cbor:"45,keyasint,omitempty"` // who asked at the desk, if not the applicant
 	// AskedAt is when the stop was asked for, where it had to wait; Unix milliseconds.
 	AskedAt int64 `cbor:"130,keyasint,omitempty"`
+	// Continuation is set for the cause [EnteredElsewhere]. Release 0.5 has said it only in the Reason.
+	Continuation Continuation `cbor:"610,keyasint,omitzero"`
 }
 
 // SentBack ends a child chain before its steps are done.
@@ -134,7 +136,8 @@ func (b Stopped) Validate() error {
 	case b.Cause == 0:
 		return errors.New("no cause")
 	}
-	return errors.Join(validText("reason", b.Reason, false), validNames(b.By))
+	return errors.Join(validText("reason", b.Reason, false),
+		validNames(b.By, b.Continuation.System, b.Continuation.Code))
 }
 
 // Validate checks form and bounds.
@@ -432,6 +435,7 @@ func foldStopped(s State, e Signed, b Stopped) (State, error) {
 	}
 	s = s.goesOn(e.Event.At)
 	s.Status, s.Cause, s.Reason, s.Stopping = StatusStopped, b.Cause, b.Reason, Stopping{}
+	s.Continuation = b.Continuation
 	return dropQuestions(s, e.Event.At), s.free()
 }
 

@@ -1,0 +1,132 @@
+package status
+
+import (
+	"slices"
+
+	"motcua/node/dossier"
+)
+
+// Of says where a chain stands: a dossier's root, or the part that an office was asked for.
+//
+// Two facts lie outside a chain. Whoever has them adds them with [Summary.WithResults] and [Summary.WithBooks].
+func Of(s *dossier.State, pl *dossier.Plan) Summary {
+	code := pl.StatusIn(*s)
+	out := Summary{
+		Code:     code,
+		Holder:   holderOf(s, pl, code),
+		Due:      Due(s),
+		Next:     nextOf(s),
+		Unsigned: dossier.AwaitsSignature(*s),
+	}.in(phaseOf(s, code))
+
+	if duty := dossier.OpenDuty(*s); duty.From != 0 && out.Phase.InProgress() {
+		out = out.withDuty(duty)
+	}
+	return out
+}
+
+// Ending is the phase in which a chain has ended, "" for one that has not. It needs no plan.
+func Ending(s *dossier.State) Phase {
+	if !s.Ended() {
+		return ""
+	}
+	return phaseOf(s, s.Status)
+}
+
+// OfRequest says where a part stands that its office has not taken in hand.
+func OfRequest(c dossier.Child) Summary {
+	return Summary{Code: dossier.StatusRequested, Holder: Holder{Office: c.To}, Due: c.Due}.in(Requested)
+}
+
+func phaseOf(s *dossier.State, code dossier.Status) Phase {
+	switch {
+	case s.ChangedTo != "":
+		return ProcedureChanged
+	case s.GoesOn() != "":
+		return Continued
+	case code == dossier.StatusReported && s.Cause != 0:
+		return Stopped
+	case code == dossier.StatusReported && len(s.Wished) > 0:
+		return SentBack
+	case code == dossier.StatusDone && dossier.Withheld(*s):
+		return Unsigned
+	}
+	return Phase(code)
+}
+
+// holderOf is the office with an open request, or whoever got the step at hand by letter, or else the chain's own.
+func holderOf(s *dossier.State, pl *dossier.Plan, code dossier.Status) Holder {
+	if request, open := s.Open(); open {
+		return Holder{Office: request.Holder()}
+	}
+
+	own := Holder{Office: s.Answers()}
+	step, left := pl.Next(*s)
+	if code != dossier.StatusWaiting || !left || !pl.Away(*s, step) {
+		return own
+	}
+
+	for _, letter := range s.Referrals {
+		if !letter.Open() || letter.Step == "" {
+			continue
+		}
+		if step < len(pl.Places) && pl.Places[step] != s.Office {
+			return Holder{Office: pl.Places[step], Body: letter.Body}
+		}
+		return Holder{Body: letter.Body}
+	}
+	return own
+}
+
+func nextOf(s *dossier.State) Ref {
+	if note := s.GoesOn(); note != "" {
+		return Ref{System: s.Continuation.System, Code: s.Continuation.Code, Note: note}
+	}
+	return Ref{Code: s.ChangedTo}
+}
+
+// Due is [Summary.Due] of a chain. It needs no plan.
+func Due(s *dossier.State) int64 {
+	if s.Paused() {
+		return s.Pause.Until
+	}
+
+	stoppedAt := dossier.Stands(*s) / 1000
+	if stoppedAt != 0 && stoppedAt < s.Due {
+		return 0
+	}
+	return s.Due
+}
+
+func (s Summary) withDuty(duty dossier.Duty) Summary {
+	if s.Due == 0 {
+		s.Clock = PausedForDuty
+	}
+	if duty.NoticeAt != 0 {
+		s.Turn = Applicant
+	}
+	return s
+}
+
+// WithResults adds the results of all chains of a dossier. An office that has reported may have corrected its result
+// since, and not signed the correction yet.
+func (s Summary) WithResults(all []dossier.Issue) Summary {
+	if s.Phase == Ready && slices.ContainsFunc(all, dossier.Issue.AwaitsSignature) {
+		return s.in(Unsigned)
+	}
+	return s
+}
+
+// Books is what the books of certification say of a dossier. Phase is "" where they add nothing.
+type Books interface{ Phase() Phase }
+
+// WithBooks adds what an office's books of certification say. A counter ends the chain when it enters a certification,
+// so only the books know whether that was signed.
+func (s Summary) WithBooks(books Books, office string) Summary {
+	if s.Phase != Returned || books.Phase() == "" {
+		return s
+	}
+
+	s.Holder.Office = office
+	return s.in(books.Phase())
+}

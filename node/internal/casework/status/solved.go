@@ -1,0 +1,45 @@
+package status
+
+import (
+	"math"
+
+	"motcua/node/dossier"
+)
+
+// Never is later than every moment.
+const Never = math.MaxInt64
+
+// SolvedAt is when the clock of an accepted dossier stopped for good, in Unix milliseconds, or [Never].
+//
+// A dossier is solved when all its steps are done and its result is signed, or when it ends without a result. It does
+// not matter when the applicant comes, nor whether a signed result is corrected later.
+func SolvedAt(s *dossier.State, pl *dossier.Plan) int64 {
+	switch pl.StatusIn(*s) {
+	case dossier.StatusStopped:
+		return s.EndedAt
+	case dossier.StatusDone:
+		return max(dossier.ReadyAt(*s), signedAt(s))
+	case dossier.StatusReturned:
+		return max(dossier.ReadyAt(*s), min(signedAt(s), s.EndedAt))
+	default:
+		return Never
+	}
+}
+
+// signedAt is when each step of a chain first had a signed result. It is 0 for a chain without results.
+func signedAt(s *dossier.State) (at int64) {
+	firstOfStep := map[string]int64{}
+	for _, result := range s.Issues {
+		if !result.Undone && firstOfStep[result.Step] == 0 {
+			firstOfStep[result.Step] = result.SignedAt
+		}
+	}
+
+	for _, signed := range firstOfStep {
+		if signed == 0 && dossier.Withheld(*s) {
+			return Never
+		}
+		at = max(at, signed)
+	}
+	return at
+}
