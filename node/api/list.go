@@ -14,6 +14,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/apikey"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -30,9 +31,13 @@ type state struct {
 	Version   uint32 `json:"procedure_version"`
 	Field     string `json:"field"`
 	Office    string `json:"office" doc:"The office that answers to the applicant."`
-	Holder    string `json:"holder" doc:"The office that works on it."`
+	Holder    string `json:"holder" doc:"The office that works on it, or did last. Empty while an outside body has it."`
+	// HolderName is how the letter was addressed.
+	HolderName string `json:"holder_name,omitempty" doc:"Who has it on paper: an outside body, or an office without a node."`
 
 	Status  dossier.Status `json:"status" doc:"Such as submitted, accepted, processing, waiting, done, returned."`
+	Phase   status.Phase   `json:"phase" doc:"The status, told more exactly: also unsigned, void, continued and others."`
+	Turn    status.Turn    `json:"turn,omitempty" doc:"Who acts next: applicant, desk, officer, signatory or other."`
 	List    string         `json:"list,omitempty" doc:"The list of this office's desk that it stands in."`
 	Step    string         `json:"step,omitempty" doc:"The id of the step at hand."`
 	Due     time.Time      `json:"due,omitzero" doc:"Left out while its clock has not started, or stands."`
@@ -54,17 +59,22 @@ type warning struct {
 
 func (s *service) stateOf(r store.Row) state {
 	p, _ := s.office.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+	line := s.office.Lists.Line(r)
+	summary := line.Summary.At(s.office.Now())
 	out := state{
-		ID: r.Chain, Root: r.Parent, Code: ledger.LineCode(r), Procedure: r.Procedure, Version: r.ProcVersion,
-		Field: p.Field, Office: r.Root, Holder: r.Holder, Status: dossier.Status(r.Status), List: r.Bucket,
-		Step: r.Step, Updated: local(premises.Millis(min(r.Updated, s.office.Now().UnixMilli()))),
+		ID: r.Chain, Root: r.Parent, Code: line.Code, Procedure: r.Procedure, Version: r.ProcVersion, Field: p.Field,
+		Office: r.Root, Holder: summary.Holder.Office, HolderName: summary.Holder.Body,
+		Status: summary.Code, Phase: summary.Phase, Turn: summary.Turn,
+		List: r.Bucket, Step: r.Step, Updated: local(line.Updated),
+		Certification: string(line.Certification), Unsigned: summary.Unsigned,
+		ChangedTo: summary.ChangedTo(), GoesOn: summary.Next.Note,
 	}
-	_, out.ChangedTo = ledger.RowChange(r)
-	out.GoesOn = ledger.RowGoesOn(r)
-	out.Unsigned = r.Unsigned
-	out.Certification = string(s.office.Lists.Certification(r))
-	if r.Due > 0 && out.Status != dossier.StatusSupplement { // else the row has the last day for the reply
-		out.Due = local(time.Unix(r.Due, 0))
+
+	if summary.Phase.Ended() {
+		out.Holder = r.Holder
+	}
+	if summary.Due > 0 && !summary.Phase.Asked() { // else that is the last day for the reply
+		out.Due = local(summary.DueTime())
 	}
 	return out
 }

@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/evidence"
 	"motcua/node/internal/casework/incharge"
+	"motcua/node/internal/casework/status"
 	"motcua/node/letter"
 	"motcua/node/report"
 	"motcua/node/stamp"
@@ -156,10 +157,12 @@ func FromEvidence(o evidence.Opened) (Claim, error) {
 	}
 	c, _ := FromRef(code, RefOfRoot(last)) // it has a key
 	c.Basis, c.known = ByEvidence, last.At
-	if last.Holds(string(o.Report.Maker.Code)) && last.ChangedTo == "" { // a copy, or a replaced chain, may be behind
+
+	ending := status.Ending(&last)
+	if last.Holds(string(o.Report.Maker.Code)) && ending != status.ProcedureChanged { // else it may be behind
 		c.known = o.Report.Made.UnixMilli()
 	}
-	c.inexact = (last.Extended || last.Status == dossier.StatusStopped) && len(dossier.Uncounted(last)) > 0
+	c.inexact = (last.Extended || ending.WithoutResult()) && len(dossier.Uncounted(last)) > 0
 	for _, office := range append(slices.Clip(last.Former), last.Answers()) {
 		c.holders = append(c.holders, directory.OfficeCode(office))
 	}
@@ -177,7 +180,7 @@ func stagesOf(chain []dossier.Signed, last dossier.State, e *edition.Edition) (o
 		if s, err = dossier.Apply(s, event); err != nil {
 			return nil, err
 		}
-		if s.Code != "" && s.ChangedTo == "" {
+		if s.Code != "" && status.Ending(&s) != status.ProcedureChanged {
 			out = append(out, stage{s.At, report.OfDossier(s, plan, days)})
 		}
 	}

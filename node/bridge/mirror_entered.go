@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/report"
@@ -45,7 +45,7 @@ func (m Mirror) withIntake(t *store.Tx) (Mirror, error) {
 	if ledger.UnlessGone(err) != nil {
 		return m, fmt.Errorf("read the dossier of a mirror: %w", err)
 	}
-	stopped := row.Status == string(dossier.StatusStopped)
+	stopped := ledger.RowSummary(&row).Phase.WithoutResult()
 	if row.Code == "" || stopped && len(row.Figure) == 0 {
 		return m, nil // it ended at a closed office, which has handed its intake over
 	}
@@ -73,9 +73,7 @@ func (m Mirror) replaces(t *store.Tx, row store.Row) (bool, error) {
 	if row.Grave != nil { // the cause was destroyed with the chain
 		return m.Settled > 0, nil
 	}
-
-	_, s, err := ledger.ReadChain(t, row.Chain)
-	return s.Cause == dossier.EnteredElsewhere, ledger.UnlessGone(err)
+	return ledger.RowSummary(&row).Phase == status.Continued, nil
 }
 
 // staysInMerger tells whether it goes on counting at an office that closes.

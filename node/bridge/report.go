@@ -12,6 +12,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -37,35 +38,28 @@ type record struct {
 func (r record) fromPortal() bool { return r.Alias == aliasOf(r.Dossier.Code) }
 
 // stateOf maps a chain to the Portal's states. A rejection is "stopped": the last two states promise a result.
-func stateOf(s dossier.State, pl dossier.Plan) national.State {
-	switch {
-	case s.Status == dossier.StatusRefused, s.ChangedTo != "", s.Cause == dossier.EnteredElsewhere:
+func stateOf(s *dossier.State, summary status.Summary) national.State {
+	switch phase := summary.Phase; {
+	case phase == status.Refused, phase.Replaced():
 		return national.Refused // a stopped dossier would count as solved
-	case s.Outcome == dossier.Rejected && concluded(s, pl):
-		return national.Stopped
-	case s.Status == dossier.StatusReturned:
-		return national.Returned
-	case s.Status == dossier.StatusStopped && s.Cause == dossier.Withdrawn:
+	case phase.Failed() && s.Cause == dossier.Withdrawn:
 		return national.Withdrawn
-	case s.Status == dossier.StatusStopped:
+	case phase.Failed(), phase.HasResult() && s.Outcome == dossier.Rejected:
 		return national.Stopped
-	case s.Paused():
+	case phase.Ended():
+		return national.Returned
+	case phase.Asked():
 		return national.Supplement
-	case dossier.Stands(s) != 0:
+	case dossier.Stands(*s) != 0:
 		return national.Paying
-	case s.Code == "":
+	case phase.Filed():
 		return national.Filed
-	case pl.StatusTold(s) == dossier.StatusDone:
+	case phase == status.Ready:
 		return national.Done
-	case s.Status == dossier.StatusAccepted:
+	case phase == status.Accepted:
 		return national.Accepted
 	}
 	return national.Processing
-}
-
-// concluded tells whether the work is done, with a result or a rejection.
-func concluded(s dossier.State, pl dossier.Plan) bool {
-	return s.Status == dossier.StatusReturned || s.Code != "" && pl.StatusTold(s) == dossier.StatusDone
 }
 
 // recordOf describes a dossier whose root this office holds.
@@ -125,22 +119,21 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 
 // addOutcome adds the state with its dates, and papers, fees and results.
 func addOutcome(out *national.Dossier, d ledger.Tree) {
-	s := d.Root
-	switch out.State = stateOf(s, d.Plan); {
-	case s.Cause == dossier.EnteredElsewhere:
-		out.Refused, out.Note = national.TimeOf(s.EndedAt), s.Reason
-	case s.ChangedTo != "":
-		out.Refused, out.Note = national.TimeOf(s.EndedAt), text.VI.T("change.means", s.ChangedTo)
+	s, summary := d.Root, d.Summary()
+	out.State = stateOf(&s, summary)
+	switch {
 	case out.State == national.Refused:
-		out.Refused, out.Note = national.TimeOf(s.EndedAt), national.Cut(s.Reason, 1000)
-	case s.Status == dossier.StatusStopped:
+		out.Refused = national.TimeOf(s.EndedAt)
+		out.Note = national.Cut(cmp.Or(text.VI.Continuation(summary), s.Reason), 1000)
+	case summary.Phase.Failed():
 		out.Settled = national.TimeOf(s.EndedAt)
-	case concluded(s, d.Plan):
-		out.Settled, out.Returned = national.TimeOf(dossier.ReadyAt(s)), national.TimeOf(s.EndedAt)
+	case summary.Phase.HasResult():
+		out.Settled, out.Returned = national.TimeOf(status.SolvedAt(&s, &d.Plan)), national.TimeOf(s.EndedAt)
 		if s.Outcome == dossier.Rejected {
 			out.Note = national.Cut(whyRejected(d), 1000)
 		}
 	}
+
 	for _, f := range standingResults(d) {
 		out.Results = append(out.Results, national.Result{ID: f.Blob.String()[:32], Name: f.Name, URL: tokenOf(f)})
 	}
@@ -174,7 +167,7 @@ func whyRejected(d ledger.Tree) (reason string) {
 
 // standingResults are those that hold: all once the work is done, and before that the parts that were handed out.
 func standingResults(d ledger.Tree) (files []dossier.Attachment) {
-	done := concluded(d.Root, d.Plan)
+	done := d.Summary().Phase.HasResult()
 	for _, is := range d.Issues() {
 		if is.Amended.IsZero() && (done || d.Root.PartsReturned[is.Step] != 0) {
 			files = append(files, is.Files...)
@@ -199,7 +192,7 @@ func (r *record) addHistory(d ledger.Tree) error {
 		}
 		step := national.Step{
 			By: cmp.Or(e.Event.Actor.Name, text.VI.T("national.by_system")), At: national.TimeOf(s.Dated()),
-			What: stepWords(e.Event, d.Plan.Procedure), State: stateOf(s, d.Plan),
+			What: stepWords(e.Event, d.Plan.Procedure), State: stateOf(&s, status.Of(&s, &d.Plan)),
 		}
 		if !slices.Contains(r.Steps, step) && !e.Event.Kind.OfMessages() {
 			r.Steps = append(r.Steps, step)

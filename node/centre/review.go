@@ -17,6 +17,7 @@ import (
 	"motcua/directory/state"
 	"motcua/directory/steward"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/formprint"
 )
 
@@ -131,7 +132,7 @@ func Examine(ctx context.Context, t steward.Tool, o steward.Order, now time.Time
 
 // closedStates are those of dossiers that have ended. A result that waits for its applicant is handed over too.
 func closedStates() []string {
-	return slices.DeleteFunc(EndedStates(), func(s string) bool { return s == string(dossier.StatusDone) })
+	return slices.DeleteFunc(EndedStates(), func(s string) bool { return status.Phase(s) == status.Ready })
 }
 
 // noteRefusal makes the directory's refusal part of the review, and returns any other error.

@@ -52,6 +52,7 @@ type Facts struct {
 	ProcVersion uint32    `json:"procedure_version"`
 	Field       string    `json:"field,omitempty"`
 	Status      string    `json:"status" doc:"Of the chain, after this event."`
+	Phase       string    `json:"phase,omitempty" doc:"The status, told more exactly: also unsigned, continued and others."`
 	Due         time.Time `json:"due,omitzero" doc:"Of the chain. Absent until the time limit counts."`
 	Step        string    `json:"step,omitempty" doc:"The step that was done."`
 	NextStep    string    `json:"next_step,omitempty"`

@@ -350,7 +350,7 @@ func (cs *Credits) load(code string) (ledger.Held, error) {
 	if err != nil {
 		return ledger.Held{}, err
 	}
-	if _, right := ledger.RowChange(row); right != "" {
+	if right := ledger.RowSummary(&row).ChangedTo(); right != "" {
 		return cs.load(right)
 	}
 	return cs.Ledger.Load("pay", row.Chain)

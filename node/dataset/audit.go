@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
@@ -31,7 +32,7 @@ func (src Source) audit(_ context.Context, scope reconcile.Scope, f *reconcile.F
 			return err
 		}
 
-		state, err := b.certificationOf(t, row.Chain, row.Procedure, dossier.Status(row.Status))
+		state, err := b.certificationOf(t, row.Chain, row.Procedure, ledger.RowSummary(&row).Phase)
 		if certbook.Uncertified(state) {
 			want.returned = "" // the row has only the time of the entry
 		}
@@ -62,7 +63,7 @@ func outlineAtDesk(t *store.Tx, row store.Row) (o outline, _ error) {
 		return o, err
 	}
 	o = outline{code: row.Code, accepted: moment(row.Accepted).text, returned: moment(row.Returned).text}
-	if _, right := ledger.RowChange(row); right != "" {
+	if ledger.RowSummary(&row).Phase == status.ProcedureChanged {
 		o.accepted = "" // the right dossier counts as received
 	}
 	bill, err := ledger.RowBill(row)

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/records/custody"
@@ -112,9 +112,9 @@ func stepsOf(c certbook.Entry) int {
 
 // certificationOf returns what the books say of a returned dossier, "" for nothing.
 func (b *builder) certificationOf(
-	t *store.Tx, id digest.Digest, procedure string, status dossier.Status,
+	t *store.Tx, id digest.Digest, procedure string, phase status.Phase,
 ) (certbook.State, error) {
-	if status != dossier.StatusReturned {
+	if phase != status.Returned {
 		return "", nil
 	}
 	if _, certifies := b.wordings.On(b.Catalogue, b.Today()).KindOf(procedure); !certifies {
@@ -128,14 +128,12 @@ func (b *builder) certificationOf(
 // applyCertification words the state of a returned dossier as the desk does. One that is unsigned or void has no
 // decision and no return. The code of the state stays, as in the API.
 func (b *builder) applyCertification(t *store.Tx, s *subject) error {
-	state, err := b.certificationOf(t, s.Root.Chain, s.Root.Procedure, s.status)
+	state, err := b.certificationOf(t, s.Root.Chain, s.Root.Procedure, s.summary.Phase)
 	if err != nil {
 		return err
 	}
 
-	if key := certbook.LabelKey(state); key != "" {
-		s.label = text.VI.T(key)
-	}
+	s.summary = s.summary.WithBooks(state, s.source)
 	if certbook.Uncertified(state) {
 		s.uncertified = true
 		s.outcome, s.decidedAt = 0, 0

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"motcua/node/act"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/report"
 	"motcua/node/text"
@@ -16,9 +16,7 @@ import (
 // course is how far a dossier has come. An office that was asked has the root chain only up to that request, so its
 // own parts say the rest.
 type course struct {
-	status    dossier.Status
-	label     string // of the status
-	holder    string // "" after the end, and where it is not known
+	summary   status.Summary
 	outcome   dossier.Outcome
 	reason    string
 	decidedAt int64       // Unix milliseconds
@@ -32,21 +30,18 @@ func courseOf(d ledger.Tree, own []ledger.OwnPart, days *calendar.Calendar) cour
 	if len(own) > 0 && r.OnItsWay() {
 		r = arrived(d, days)
 	}
-	c := course{status: d.Plan.StatusIn(r), outcome: r.Outcome, reason: r.Reason, decidedAt: r.DecidedAt, promised: r.Due}
-	c.label = text.VI.State(c.status).Label
-	if !r.Ended() {
-		c.holder = holderOf(r, d.Plan)
-	}
-	if r.ChangedTo != "" { // the right dossier counts in its place
-		c.label, c.reason = text.VI.T("change.state"), text.VI.T("change.means", r.ChangedTo)
+
+	c := course{summary: d.Summary(), outcome: r.Outcome, reason: r.Reason, decidedAt: r.DecidedAt, promised: r.Due}
+	if c.summary.Phase == status.ProcedureChanged { // the right dossier counts in its place
+		c.reason = text.VI.Continuation(c.summary)
 		c.promised = 0
 		return c
 	}
+
 	if r.Code != "" {
 		c.figure = report.OfDossier(r, d.Plan, days)
 	}
-	if r.GoesOn() != "" { // only the other system knows when it is settled
-		c.label = text.VI.T("entered.state")
+	if c.summary.Phase.Replaced() { // only the other system knows when it is settled
 		c.figure.Settled = report.Never
 		c.figure.Due = report.Never
 		return c
@@ -66,16 +61,6 @@ func courseOf(d ledger.Tree, own []ledger.OwnPart, days *calendar.Calendar) cour
 	c.putState(atHand, d.Plan)
 	c.putClock(r, atHand, d.Plan, days)
 	return c
-}
-
-// holderOf returns the code of the office that works on a chain, or "" if the step at hand was sent out on paper.
-func holderOf(s dossier.State, pl dossier.Plan) string {
-	i, left := pl.Next(s)
-	away := left && pl.Away(s, i)
-	if _, requested := s.Open(); away && !requested {
-		return ""
-	}
-	return ledger.Holder(s)
 }
 
 // arrived is the root of a dossier that was received for another office, with the due date that its arrival gives.
@@ -102,33 +87,25 @@ func lastBeforeReturn(c dossier.Child, pl dossier.Plan) bool {
 
 // putState takes the state of the part, as the office's desk shows it.
 func (c *course) putState(p ledger.OwnPart, pl dossier.Plan) {
-	part := p.State
-	switch {
-	case part.Length == 0:
-		c.status = dossier.StatusRequested
-	case part.Cause != 0:
-		c.status, c.reason = dossier.StatusStopped, part.Reason
-	default:
-		c.status = pl.StatusIn(part)
+	part, holder := p.State, c.summary.Holder
+	c.summary = status.OfRequest(p.Asked)
+	if part.Length > 0 {
+		c.summary = status.Of(&part, &pl)
 	}
-	c.label = text.VI.State(c.status).Label
+
 	switch {
-	case part.Ended():
-		c.holder = ""
-	case part.Length > 0 && !p.Asked.Consults():
-		c.holder = holderOf(part, pl)
-	}
-	if sentBack(part) {
+	case c.summary.Phase.WithoutResult():
+		c.summary.Code = dossier.Status(status.Stopped)
+		c.reason = part.Reason
+	case c.summary.Phase == status.SentBack:
 		var reasons []string
 		for _, w := range part.Wished {
 			reasons = append(reasons, w.Reason)
 		}
-		c.label, c.reason = text.VI.Act(act.SentBack), strings.Join(reasons, "; ")
+		c.reason = strings.Join(reasons, "; ")
+	case p.Asked.Consults() && !part.Ended(): // an office that gives an opinion does not hold the dossier
+		c.summary.Holder = holder
 	}
-}
-
-func sentBack(part dossier.State) bool {
-	return part.Ended() && part.Cause == 0 && len(part.Wished) > 0
 }
 
 // putClock settles the dossier where the end of the part does. After any other end the dossier goes on elsewhere, and
@@ -136,7 +113,7 @@ func sentBack(part dossier.State) bool {
 func (c *course) putClock(r dossier.State, p ledger.OwnPart, pl dossier.Plan, days *calendar.Calendar) {
 	part := p.State
 	stopped := part.Cause != 0
-	finished := part.Ended() && !sentBack(part) && p.Serial() &&
+	finished := c.summary.Phase == status.Reported && p.Serial() &&
 		(part.Outcome == dossier.Rejected || lastBeforeReturn(p.Asked, pl))
 	if stopped || finished {
 		r.Children, r.Referrals = nil, nil

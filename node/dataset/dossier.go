@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/incharge"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/report"
@@ -148,11 +149,13 @@ func (s *subject) putOutline(e *entry) {
 	e.put("chu_ho_so", words(who.Name).as(naming), "Họ tên hoặc tên chủ hồ sơ", "The person concerned")
 	e.put("so_dinh_danh_chu_ho_so", words(who.Identity).as(detail),
 		"Số định danh, hộ chiếu hoặc mã số thuế", "Personal number, passport or tax code")
-	e.put("trang_thai", words(s.label), "Trạng thái; ở cơ quan được chuyển đến, là của phần việc tại đó",
+	e.put("trang_thai", words(text.VI.Summary(s.summary).Label),
+		"Trạng thái; ở cơ quan được chuyển đến, là của phần việc tại đó",
 		"The state, in words; at an office that was asked, that of its part")
 	e.put("ket_qua", words(text.VI.Outcome(s.outcome)), "Quyết định gần nhất", "The last decision")
 	e.put("bi_thu_hoi", yesNo(s.recalled()), "Kết quả đã bị thu hồi, chưa cấp lại", "Its result stands recalled")
-	e.put("ngay_tiep_nhan", moment(r.AcceptedAt()).when(r.ChangedTo == ""), "Thời điểm tiếp nhận", "When it was accepted")
+	e.put("ngay_tiep_nhan", moment(r.AcceptedAt()).when(s.summary.Phase != status.ProcedureChanged),
+		"Thời điểm tiếp nhận", "When it was accepted")
 	e.put("ngay_quyet_dinh", moment(s.decidedAt),
 		"Thời điểm cơ quan xuất dòng này có quyết định", "When the exporting office had the decision")
 }
@@ -165,9 +168,9 @@ var channels = map[dossier.Channel]string{
 func (s *subject) putDossier(e *entry) {
 	r, sub := s.Root, s.Root.Submission
 	s.putOutline(e)
-	e.put("ma_trang_thai", words(string(s.status)), "Mã trạng thái", "The state, as programs name it")
+	e.put("ma_trang_thai", words(string(s.summary.Code)), "Mã trạng thái", "The state, as programs name it")
 	e.put("co_quan", words(s.officeName), "Tên cơ quan khi hồ sơ thay đổi lần cuối", "Its name at the last change")
-	e.put("ma_co_quan_dang_xu_ly", words(s.holder), "Nơi đang giải quyết", "The office that works on it")
+	e.put("ma_co_quan_dang_xu_ly", words(s.summary.Holder.Office), "Nơi đang giải quyết", "The office that works on it")
 	e.put("ma_linh_vuc", words(s.field.ID), "Mã lĩnh vực", "The id of the field")
 	e.put("linh_vuc", words(s.field.Name.VI), "Lĩnh vực", "The field")
 	e.put("ma_thu_tuc", words(r.Procedure), "Mã thủ tục hành chính", "The code of the procedure")
@@ -183,6 +186,10 @@ func (s *subject) putDossier(e *entry) {
 		"Phí, lệ phí (đồng); trống khi chưa xác định", "Fees in đồng; null until they are known")
 	e.put("phi_da_thu", number(bill.Received()), "Đã thu, trừ hoàn trả (đồng)", "Paid in đồng, less refunds")
 	e.put("ly_do", words(s.reason).as(detail), "Lý do quyết định, từ chối hoặc dừng", "Why it was decided or ended so")
+	e.put("ma_giai_doan", words(string(s.summary.Phase)), "Mã trạng thái chi tiết, như unsigned, void, continued",
+		"The state, told more exactly: also unsigned, void, continued and others")
+	e.put("noi_giu_ho_so_giay", words(s.summary.Holder.Body), "Cơ quan ngoài hệ thống đang giữ hồ sơ giấy",
+		"Who has it on paper: an outside body, or an office without a node")
 	e.put("nguoi_nop_thay", words(cmp.Or(sub.Handing(), &dossier.Intake{}).Filer.Name).as(detail),
 		"Người nộp thay chủ hồ sơ", "Who filed for the person concerned")
 	e.put("dia_chi", words(sub.Applicant.Address).as(detail), "Địa chỉ chủ hồ sơ", "The person's address")
@@ -190,10 +197,13 @@ func (s *subject) putDossier(e *entry) {
 	e.put("email", words(sub.Applicant.Email).as(contact), "Thư điện tử của chủ hồ sơ", "The person's e-mail")
 }
 
+// returned tells whether the result was handed over. An office that was asked does not hear of that.
+func (s *subject) returned() bool { return s.Tree.Summary().Phase == status.Returned && !s.uncertified }
+
 // putTimes adds the dates, and judges them as the office's figures do.
 func (s *subject) putTimes(e *entry) {
 	r, f := s.Root, s.figure
-	settled := r.Code != "" && r.ChangedTo == "" && f.Settled != report.Never
+	settled := r.Code != "" && !s.summary.Phase.Replaced() && f.Settled != report.Never
 	e.put("ngay_nop", moment(r.Submission.At), "Thời điểm nộp", "When it was handed in")
 	e.put("ngay_hen_tra", moment(s.promised*1000), "Hạn trả đã hẹn; trống khi hồ sơ chưa đến cơ quan giải quyết",
 		"The promised due date; null until the office in charge has it")
@@ -201,8 +211,8 @@ func (s *subject) putTimes(e *entry) {
 		"Hạn để tính quá hạn, không kể gia hạn; trống khi thời hạn không chạy, hoặc hồ sơ tiếp tục ở nơi khác",
 		"From when it counts as late, whatever extension; null while the clock stands, or it goes on elsewhere")
 	e.put("ngay_giai_quyet_xong", moment(f.Settled),
-		"Khi chỉ còn việc trả kết quả, hoặc khi dừng", "When only the return was left, or it was stopped")
-	e.put("ngay_tra", moment(r.EndedAt).when(r.Status == dossier.StatusReturned && !s.uncertified),
+		"Khi kết quả đã ký và chỉ còn việc trả, hoặc khi dừng", "When the result was signed and ready, or it was stopped")
+	e.put("ngay_tra", moment(r.EndedAt).when(s.returned()),
 		"Thời điểm trả kết quả", "When the result was returned")
 	e.put("ngay_cap_nhat", moment(r.Dated()),
 		"Thao tác cuối của cơ quan tiếp nhận", "The last action of the receiving office")

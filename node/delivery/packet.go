@@ -14,6 +14,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -72,7 +73,7 @@ func offerOf(t ledger.Tree) (Offer, bool) {
 			o.OnPaper = append(o.OnPaper, p.Name)
 		}
 	}
-	if t.Plan.StatusIn(s) != dossier.StatusDone || slices.ContainsFunc(t.Issues(), dossier.Issue.AwaitsSignature) {
+	if t.Summary().Phase != status.Ready {
 		o.Outcome, o.Results = dossier.Approved, partsOf(t, o.Parts...).Results
 		return o, len(o.Parts) > 0
 	}

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/people"
@@ -173,7 +174,7 @@ func (rs *Returns) Grant(ctx context.Context, from string, w Wish) (Granted, err
 		}
 	}
 
-	g := Granted{Chain: h.State.Chain, Ready: h.Plan.StatusTold(h.State) == dossier.StatusDone}
+	g := Granted{Chain: h.State.Chain, Ready: ledger.RowSummary(&h.Row).Phase == status.Ready}
 	g.Ready = g.Ready || !h.Row.Unsigned && slices.ContainsFunc(h.Plan.Parts(h.State), dossier.Part.Waits)
 	if here := string(rs.Code); rs.Routes.DeliveryOf(h.State).At(here) == w.Delivery.At(here) && !h.State.Ended() {
 		return g, nil

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 )
@@ -121,7 +122,7 @@ func (en *Endings) dueAgain(h ledger.Held, from string) (int64, error) {
 	switch {
 	case err != nil:
 		return 0, err
-	case s.Status == dossier.StatusReturned && from != "":
+	case status.Ending(&s) == status.Returned && from != "":
 		due, _, err := days.Due(now, limit)
 		return max(s.Due, due.Unix()), err
 	case dossier.StoodSince(s) > 0:

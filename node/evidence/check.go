@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/branch"
 )
 
@@ -198,13 +199,25 @@ func (c *checker) dossier() error {
 	}
 	root := c.states[0]
 	c.r.Code, c.r.Status = Plain(root.Code), root.Status
-	c.r.GoesOn = Plain(root.GoesOn())
+	c.putSummary(&root)
 	c.about(root.Submission)
 	c.steps(root.Submission)
 	if len(c.r.Faults) == 0 {
 		c.tree()
 	}
 	return nil
+}
+
+// putSummary says where the dossier stands. Which office does a step changes no phase.
+func (c *checker) putSummary(root *dossier.State) {
+	p, _ := c.procedure(root.Submission)
+	p = root.Case.Adjust(p)
+	plan := dossier.Plan{Procedure: p, Places: slices.Repeat([]string{root.Office}, len(p.Route))}
+
+	summary := status.Of(root, &plan)
+	c.r.Phase = summary.Phase
+	c.r.ChangedTo = Plain(summary.ChangedTo())
+	c.r.GoesOn = Plain(summary.Next.Note)
 }
 
 // submission checks one that nobody has accepted or refused.
@@ -221,7 +234,7 @@ func (c *checker) submission() error {
 		c.fault(codeOf(err), -1, err)
 		return nil
 	}
-	c.r.Status = dossier.StatusSubmitted
+	c.r.Status, c.r.Phase = dossier.Status(status.Submitted), status.Submitted
 	c.about(s)
 	c.files(-1, false, s.Attachments)
 	if c.said != nil && c.said.Submission != r.ID() {

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 )
 
 // Report is what a check has found, for people ([Report.Tell]) and programs. Its fields may grow.
@@ -39,6 +40,8 @@ type Report struct {
 	Received   bool           `json:"received_by_office,omitempty"` // by the staff of Portal, and not online
 	Procedure  directory.Text `json:"procedure"`
 	Status     dossier.Status `json:"status"`
+	Phase      status.Phase   `json:"phase,omitempty"` // as far as the chains tell: they lack the books of certification
+	ChangedTo  string         `json:"changed_to,omitempty"`
 	GoesOn     string         `json:"goes_on,omitempty"` // see [dossier.State.GoesOn]
 	Events     []Event        `json:"events"`
 	Files      []File         `json:"files"`

@@ -1,12 +1,14 @@
 package evidence
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/internal/casework/status"
 	"motcua/node/text"
 )
 
@@ -114,10 +116,8 @@ func (r Report) rows(l text.Lang) (out []Row) {
 		}
 		add("label.submitted", l.T(how, l.Time(r.Filed), in(l, r.Portal.Name)))
 	}
-	if r.GoesOn != "" {
-		add("evidence.status", r.GoesOn)
-	} else if r.Status != "" {
-		add("evidence.status", l.State(r.Status).Label)
+	if r.Status != "" {
+		add("evidence.status", r.statusWords(l))
 	}
 	if r.Maker.Code != "" {
 		add("evidence.maker", l.T("evidence.made", in(l, r.Maker.Name), l.Time(r.Made)))
@@ -278,4 +278,16 @@ func Why(l text.Lang, err error) string {
 		return l.T("evidence.no_code")
 	}
 	return l.T("evidence.damaged")
+}
+
+// statusWords also serve a report that was read from JSON, or made by an earlier release.
+func (r Report) statusWords(l text.Lang) string {
+	summary := status.Summary{
+		Phase: cmp.Or(r.Phase, status.Phase(r.Status)),
+		Next:  status.Ref{Code: r.ChangedTo, Note: r.GoesOn},
+	}
+	if next := l.Continuation(summary); next != "" {
+		return l.Summary(summary).Label + ". " + next
+	}
+	return l.Summary(summary).Label
 }

@@ -12,6 +12,7 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/cloudevent"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -176,10 +177,11 @@ var outcomes = map[dossier.Outcome]string{dossier.Approved: "approved", dossier.
 
 // standing says where a chain stands, without personal data.
 func standing(root, s dossier.State, pl dossier.Plan) *cloudevent.Facts {
+	summary := status.Of(&s, &pl)
 	d := &cloudevent.Facts{
 		Chain: s.Chain.String(), Position: s.Length, Office: s.Office, Code: root.Code,
 		Submission: root.Submission.Code, Procedure: s.Procedure, ProcVersion: s.ProcVersion,
-		Field: pl.Procedure.Field, Status: string(pl.StatusIn(s)), Due: timeOf(s.Due * 1000),
+		Field: pl.Procedure.Field, Status: string(summary.Code), Phase: string(summary.Phase), Due: timeOf(s.Due * 1000),
 		Outcome: outcomes[s.Outcome],
 	}
 	if i, ok := pl.Next(s); ok {

@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/internal/records/reconcile/finding"
 	"motcua/node/internal/statistics/charge"
@@ -83,7 +84,7 @@ func (ct *Counter) countsRight(t *store.Tx, row store.Row) (bool, error) {
 		return false, err
 	}
 	s.Keeper = "" // it counts where it ended
-	if !s.Holds(string(ct.Code)) || s.ChangedTo != "" {
+	if !s.Holds(string(ct.Code)) || status.Ending(&s) == status.ProcedureChanged {
 		return len(row.Figure) == 0, nil
 	}
 	days, errDays := ct.Days()

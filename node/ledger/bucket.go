@@ -3,7 +3,7 @@ package ledger
 import (
 	"time"
 
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/store"
 )
 
@@ -12,7 +12,7 @@ import (
 // Every page counts by these definitions:
 //
 //   - open (chưa kết thúc): in any bucket, from the submission to the return of the result;
-//   - in progress (đang giải quyết): see [Bucket.InProgress];
+//   - in progress (đang giải quyết): see [Bucket.InProgress], and any row whose [ClockRuns];
 //   - overdue (quá hạn): see [Late];
 //   - to do (cần xử lý): see [Bucket.AsksForWork].
 //
@@ -38,22 +38,20 @@ func Buckets() []Bucket {
 	return []Bucket{BucketNew, BucketArrived, BucketWork, BucketAsked, BucketWait, BucketReturn}
 }
 
-// bucketOf is the list that a chain of this office stands in.
-func (l *Ledger) bucketOf(s dossier.State, pl dossier.Plan) Bucket {
+// bucketOf is the list in which a chain stands that this office holds.
+func (l *Ledger) bucketOf(s status.Summary) Bucket {
 	switch {
-	case s.Successor != "":
-		return BucketNone
-	case s.Ended() && l.HasClosed():
+	case s.Phase.Ended() && l.HasClosed():
 		return BucketEnded
-	case s.Ended():
+	case s.Phase.Ended():
 		return BucketNone
-	case s.Paused():
+	case s.Phase.Asked():
 		return BucketAsked
-	case s.Status == dossier.StatusSubmitted:
+	case s.Phase.Filed():
 		return BucketNew
-	case pl.Waits(s):
+	case s.Phase == status.Waiting:
 		return BucketWait
-	case pl.StatusIn(s) == dossier.StatusDone:
+	case s.Phase.StepsDone():
 		return BucketReturn
 	}
 	return BucketWork
@@ -69,9 +67,16 @@ func (b Bucket) AsksForWork() bool { return b == BucketNew || b == BucketArrived
 // waits for the applicant to complete the dossier or to fetch the result.
 func (b Bucket) HasDue() bool { return b == BucketArrived || b == BucketWork || b == BucketWait }
 
+// ClockRuns tells whether the office can be late with a row. A result that nobody has signed stands among those to
+// hand over, and its time still runs.
+func ClockRuns(r *store.Row) bool {
+	b := Bucket(r.Bucket)
+	return b.HasDue() || b == BucketReturn && RowSummary(r).Clock == status.Running
+}
+
 // Late tells whether a row is overdue at a moment: its clock runs, and the date that was last promised has passed.
 func Late(r *store.Row, at time.Time) bool {
-	return r.Due > 0 && r.Due < at.Unix() && Bucket(r.Bucket).HasDue()
+	return r.Due > 0 && r.Due < at.Unix() && ClockRuns(r)
 }
 
 // InProgress returns the open rows, those of all the desk's lists, as [store.Store.LiveRows] does.

@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/wire"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/store"
 )
 
@@ -23,6 +24,8 @@ type Extra struct {
 	ChangedTo string           `cbor:"361,keyasint,omitempty"`
 	// GoesOn is [dossier.State.GoesOn] of a root chain.
 	GoesOn string `cbor:"605,keyasint,omitempty"`
+	// Summary is as the Exact of a [status.Record]. Ask [RowSummary].
+	Summary *status.Summary `cbor:"610,keyasint,omitempty"`
 }
 
 // extraFormat is the first byte of an extra. Append only; below a space, where nothing of release 0.1 begins.
@@ -41,12 +44,6 @@ func (x Extra) Pack() []byte {
 func RowChange(r store.Row) (from *dossier.Changed, to string) {
 	x, _ := extraOf(r) // [RowBill] reports what cannot be read
 	return x.Changed, x.ChangedTo
-}
-
-// RowGoesOn is [dossier.State.GoesOn] of a row.
-func RowGoesOn(r store.Row) string {
-	x, _ := extraOf(r) // [RowBill] reports what cannot be read
-	return x.GoesOn
 }
 
 // firstTwin is what release 0.1 kept in the row of a submission that shares its code.

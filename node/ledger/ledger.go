@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/node/dossier"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -15,6 +16,10 @@ import (
 // Ledger reads the chains that an office holds, and derives their rows and tracks.
 type Ledger struct {
 	*premises.Premises
+	// Books are those of certification. They may be nil.
+	Books interface {
+		ProgressOf(chain digest.Digest, procedure string) certbook.Progress
+	}
 }
 
 // Held is a chain as this node holds it, folded, with the plan of its procedure.

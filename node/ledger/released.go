@@ -6,6 +6,8 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/node/content"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/store"
 )
 
@@ -26,3 +28,9 @@ func SentFor(t *store.Tx, k content.Kind, key digest.Digest) (store.Outgoing, bo
 	out, sent, _ := LastSent(t, k, key)
 	return out, sent
 }
+
+// DueNow is the date that counts now, in Unix seconds: the last day for a reply while the applicant is asked for one.
+func DueNow(s dossier.State) int64 { return status.Due(&s) }
+
+// RowGoesOn is [dossier.State.GoesOn] of a row.
+func RowGoesOn(r store.Row) string { return RowSummary(&r).Next.Note }

@@ -6,58 +6,80 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/report"
 	"motcua/node/store"
 )
 
 // RootRow is the row of a root chain, this office's or a copy.
 func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
-	sub := s.Submission
+	return l.rootRow(s, pl, l.summaryOf(&s, &pl, nil))
+}
+
+// Listing is the row and the track of a root chain that is about to be stored with some chains below it.
+func (l *Ledger) Listing(s dossier.State, pl dossier.Plan, brought [][]dossier.Signed) (store.Row, directory.Track) {
+	summary := l.summaryOf(&s, &pl, brought)
+	return l.rootRow(s, pl, summary), l.trackOf(s, summary)
+}
+
+func (l *Ledger) rootRow(s dossier.State, pl dossier.Plan, summary status.Summary) store.Row {
+	sub, here := s.Submission, string(l.Code)
+	codes := slices.Concat([]string{s.Code, sub.Code}, feeTerms(s, pl), personTerms(sub))
 	r := store.Row{
-		Chain: s.Chain, Kind: store.RowRoot, Code: s.Code, Alias: sub.Code, Root: cmp.Or(s.Keeper, s.Office),
-		Holder:    Holder(s),
-		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Applicant: sub.Applicant.Name,
-		Account: string(sub.Applicant.Account),
-		Status:  string(pl.StatusIn(s)), Step: stepID(pl, s), Due: DueNow(s), Updated: s.At, Decided: s.DecidedAt,
-		Terms: terms(sub.Applicant.Name,
-			slices.Concat([]string{s.Code, sub.Code}, feeTerms(s, pl), personTerms(sub))...),
+		Chain: s.Chain, Kind: store.RowRoot, Code: s.Code, Alias: sub.Code,
+		Root: cmp.Or(s.Keeper, s.Office), Holder: Holder(s),
+		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Step: stepID(pl, s),
+		Applicant: sub.Applicant.Name, Account: string(sub.Applicant.Account),
+		Accepted: s.AcceptedAt(), Updated: s.At, Decided: s.DecidedAt,
+		Terms: terms(sub.Applicant.Name, codes...), Figure: l.figureOf(s, pl),
 	}
-	extra := Extra{Changed: sub.Changed, ChangedTo: s.ChangedTo, GoesOn: s.GoesOn()}
-	if b := l.BillOf(s, pl); s.Code != "" && (b.Owed() > 0 || BillIsTold(s)) {
-		extra.Bill = &b
-	}
-	r.Extra = extra.Pack()
-	r.Copy = r.Root != string(l.Code) && s.Office != string(l.Code) && !slices.Contains(s.Former, string(l.Code))
+	r.Copy = r.Root != here && s.Office != here && !slices.Contains(s.Former, here)
 	r.Born, r.Place = toldApart(sub.Applicant)
 	_, r.Entered = dossier.EntryOf(s, pl.Register.Step)
-	r.Accepted, r.Figure = s.AcceptedAt(), l.figureOf(s, pl)
-	if s.Status == dossier.StatusReturned {
+	if summary.Phase == status.Returned {
 		r.Returned = s.EndedAt
 	}
-	if s.Holds(string(l.Code)) {
-		r.Bucket = string(l.bucketOf(s, pl))
+
+	if s.Holds(here) {
+		r.Bucket = string(l.bucketOf(summary))
 	}
-	if sub.ForAnother() != "" && len(s.Children) == 0 && r.Bucket == string(BucketWork) { // it goes on paper
-		i, left := pl.Next(s)
-		r.Elsewhere = left && pl.Places[i] != s.Office
-	}
-	if s.Case.OfficeOf(r.Step) != "" && r.Bucket == string(BucketWork) { // the route does not tell of a branch
-		if i, left := pl.Next(s); left && !pl.Procedure.Route[i].Elsewhere() {
-			r.Elsewhere = pl.Places[i] != s.Office
-		}
+	if r.Bucket == string(BucketWork) {
+		r.Elsewhere = goesOnward(s, pl)
 	}
 	if s.Status == dossier.StatusSubmitted && r.Bucket != "" {
 		r.Kind = store.RowSubmission
 	}
+
 	if !r.Copy || s.Ended() { // an ended one may have been handed to this office
 		markUnsigned(&r, s)
 	}
 	if len(s.Former) > 0 || s.Keeper != "" {
 		r.Terms = append(r.Terms, TakenTerm)
 	}
+
+	extra := Extra{Changed: sub.Changed}
+	if bill := l.BillOf(s, pl); s.Code != "" && (bill.Owed() > 0 || BillIsTold(s)) {
+		extra.Bill = &bill
+	}
+	putSummary(&r, extra, summary)
 	return r
+}
+
+// goesOnward tells whether another office does the step at hand of a root chain, where the route does not say so: the
+// dossier goes there on paper, or its case names a branch.
+func goesOnward(s dossier.State, pl dossier.Plan) bool {
+	i, left := pl.Next(s)
+	if !left || i >= len(pl.Places) || pl.Places[i] == s.Office {
+		return false
+	}
+
+	step := pl.Procedure.Route[i]
+	onPaper := s.Submission.ForAnother() != "" && len(s.Children) == 0
+	toBranch := s.Case.OfficeOf(step.ID) != "" && !step.Elsewhere()
+	return onPaper || toBranch
 }
 
 // ChildRow is the row of a child chain that this office writes or is asked to.
@@ -65,28 +87,46 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 	sub := root.Submission
 	r := store.Row{
 		Chain: c.ID, Kind: store.RowChild, Parent: root.Chain, Root: root.Answers(), Holder: c.To,
-		Procedure: root.Procedure, ProcVersion: root.ProcVersion, Applicant: sub.Applicant.Name,
-		Account: string(sub.Applicant.Account),
-		Status:  string(dossier.StatusRequested), Step: c.First, Due: c.Due, Updated: c.At,
-		Bucket: string(BucketArrived),
-		Terms:  terms(sub.Applicant.Name, root.Code, sub.Code), Extra: Extra{Asked: root.Code}.Pack(),
-		Figure: l.requestFigure(root, c, child),
+		Procedure: root.Procedure, ProcVersion: root.ProcVersion, Step: c.First,
+		Applicant: sub.Applicant.Name, Account: string(sub.Applicant.Account),
+		Updated: c.At, Bucket: string(BucketArrived),
+		Terms: terms(sub.Applicant.Name, root.Code, sub.Code), Figure: l.requestFigure(root, c, child),
 	}
 	r.Born, r.Place = toldApart(sub.Applicant)
+
+	summary := status.OfRequest(c)
 	if child.Length > 0 {
-		r.Status, r.Step, r.Updated, r.Accepted = string(pl.StatusIn(child)), stepID(pl, child), child.At, child.Begun
-		r.Bucket, r.Decided, r.Holder, r.Due = "", child.DecidedAt, child.Answers(), DueNow(child)
+		summary = status.Of(&child, &pl)
+		r.Holder, r.Step, r.Bucket = child.Answers(), stepID(pl, child), ""
+		r.Accepted, r.Updated, r.Decided = child.Begun, child.At, child.DecidedAt
 		_, r.Entered = dossier.EntryOf(child, pl.Register.Step)
-		if child.Holds(string(l.Code)) {
-			r.Bucket = string(l.bucketOf(child, pl))
-			i, left := pl.Next(child)
-			r.Elsewhere = left && i < len(pl.Places) && pl.Places[i] != child.Office
-		}
 	}
+	if child.Holds(string(l.Code)) {
+		r.Bucket = string(l.bucketOf(summary))
+		i, left := pl.Next(child)
+		r.Elsewhere = left && i < len(pl.Places) && pl.Places[i] != child.Office
+	}
+
 	markUnsigned(&r, child)
 	if len(child.Former) > 0 || child.Keeper != "" {
 		r.Terms = append(r.Terms, TakenTerm)
 	}
+	putSummary(&r, Extra{Asked: root.Code}, summary)
+	return r
+}
+
+// PortalRow brings the row at the portal of a submission up to what its office has told. The copy of the chain ends
+// at what concerned the applicant last, so the track says the rest unless the chain has ended.
+func PortalRow(r store.Row, copied dossier.State, tr directory.Track, bill *dossier.Bill) store.Row {
+	r.Kind, r.Code, r.Bucket = store.RowRoot, copied.Code, ""
+	r.Root, r.Holder = string(tr.Root), string(tr.Holder)
+	r.Accepted, r.Updated = copied.AcceptedAt(), tr.AsOf
+
+	summary := status.FromRecord(TrackRecord(tr))
+	if copied.Ended() && copied.Status == summary.Code {
+		summary = status.Of(&copied, &dossier.Plan{}).ForApplicant()
+	}
+	putSummary(&r, Extra{Bill: bill}, summary)
 	return r
 }
 
@@ -106,19 +146,8 @@ func (l *Ledger) SubmissionRow(id digest.Digest, s dossier.Submission) store.Row
 	return r
 }
 
-// DueNow is the date that counts now, Unix seconds: while the applicant is asked for something, that by which he is to
-// reply. There is none while the clock stands for a financial duty, unless it was overdue before.
-func DueNow(s dossier.State) int64 {
-	if s.Paused() {
-		return s.Pause.Until
-	}
-	if since := dossier.Stands(s); since != 0 && since/1000 < s.Due {
-		return 0
-	}
-	return s.Due
-}
-
-// Holder is the office at which a dossier is: the one with an open request, else the one that answers for it.
+// Holder is the node at which a dossier is: the one with an open request, else the one that answers for it. Whoever
+// got it on paper has no node; a [status.Summary] names that holder too.
 func Holder(s dossier.State) string {
 	if c, open := s.Open(); open {
 		return c.Holder()
@@ -142,7 +171,7 @@ func (l *Ledger) AnswersFor(r store.Row) bool {
 func (l *Ledger) figureOf(s dossier.State, pl dossier.Plan) []byte {
 	s.Keeper = "" // it counts where it ended
 	days, err := l.Days()
-	if err != nil || s.Code == "" || s.ChangedTo != "" || !s.Holds(string(l.Code)) {
+	if err != nil || s.Code == "" || status.Ending(&s) == status.ProcedureChanged || !s.Holds(string(l.Code)) {
 		return nil
 	}
 	return report.OfDossier(s, pl, days).Pack()

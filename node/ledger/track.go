@@ -6,14 +6,24 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 )
 
 // TrackOf is what the directory is told of a root chain.
 func (l *Ledger) TrackOf(s dossier.State, pl dossier.Plan) directory.Track {
+	return l.trackOf(s, l.summaryOf(&s, &pl, nil))
+}
+
+// TrackRecord is what a track says of where its dossier stands.
+func TrackRecord(tr directory.Track) status.Record {
+	return status.Record{Code: dossier.Status(tr.State), Office: string(tr.Root), Holder: string(tr.Holder), Due: tr.Due}
+}
+
+func (l *Ledger) trackOf(s dossier.State, summary status.Summary) directory.Track {
 	sub := s.Submission
 	tr := directory.Track{
 		Code: s.Code, Alias: sub.Code, Root: directory.OfficeCode(s.Office), Holder: directory.OfficeCode(Holder(s)),
-		State: string(pl.StatusTold(s)), Due: DueNow(s), AsOf: s.At, Applicant: sub.Applicant.Account,
+		State: string(summary.ForDirectory()), Due: summary.Due, AsOf: s.At, Applicant: sub.Applicant.Account,
 	}
 	if s.Keeper == string(l.Code) {
 		tr.Root = l.Code

@@ -10,6 +10,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -88,7 +89,7 @@ func (l *Ledger) tree(t *store.Tx, root digest.Digest) (d Tree, err error) {
 		return d, err
 	}
 	d.Plan, err = l.Routes.PlanOf(d.Root)
-	if d.Root.Status == dossier.StatusRefused {
+	if status.Ending(&d.Root) == status.Refused {
 		err = nil // there is nothing to plan, perhaps for want of a plan
 	}
 	return d, err

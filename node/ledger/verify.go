@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/store"
 	"motcua/replication"
 )
@@ -64,7 +65,7 @@ func CheckRow(r store.Row, s dossier.State) error {
 		return nil
 	case r.Updated < s.At && r.Kind != store.RowSubmission: // a message does not cost a submission its turn
 		wrong = "last change"
-	case r.Due != DueNow(s):
+	case r.Due != status.Due(&s):
 		wrong = "due date"
 	default:
 		return nil
@@ -73,14 +74,14 @@ func CheckRow(r store.Row, s dossier.State) error {
 }
 
 // mayShow tells whether a chain has a status under some plan. The plan changes with the edition, and the row does not.
-func mayShow(s dossier.State, status dossier.Status) bool {
+func mayShow(s dossier.State, code dossier.Status) bool {
 	switch {
 	case s.Ended():
-		return status == s.Status
+		return code == s.Status
 	case s.Paused():
-		return status == dossier.StatusSupplement
+		return code == dossier.StatusSupplement
 	case s.Status == dossier.StatusSubmitted:
-		return status == s.Status || status == dossier.StatusResubmitted
+		return code == s.Status || code == dossier.StatusResubmitted
 	}
-	return status == s.Status || status == dossier.StatusWaiting || status == dossier.StatusDone
+	return code == s.Status || code == dossier.StatusWaiting || code == dossier.StatusDone
 }

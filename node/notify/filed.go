@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/limit"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/store"
@@ -41,7 +42,8 @@ func (nt *Notifier) writtenCode(
 		}
 		return err
 	})
-	if state = store.NoticeWaits; row.Status != string(dossier.StatusSubmitted) {
+	state = store.NoticeWaits
+	if ledger.RowSummary(&row).Phase != status.Submitted {
 		state = store.NoticeOvertaken
 	}
 	return nt.message(n, s, now), addressOf(contactOf(s), notice.Channel(n.Channel)), state, err

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/premises"
@@ -57,18 +58,18 @@ type Carrier interface {
 
 // newsOf is what an event on a root chain tells its applicant: the notice of its act, unless the state says more.
 func newsOf(before, next dossier.State, pl dossier.Plan, e dossier.Event) notice.News {
-	if e.Kind == act.Stopped && next.Cause == dossier.EnteredElsewhere { // that notice would advise to file again
+	was, is := status.Of(&before, &pl).Phase, status.Of(&next, &pl).Phase
+	if e.Kind == act.Stopped && is.Replaced() { // that notice would advise to file again
 		return notice.None
 	}
 
 	news := notice.ParseNews(act.Of(e.Kind).Notice)
-	unseen := before.Status == dossier.StatusSubmitted && !before.Paused() &&
-		len(before.Supplements) == dossier.Revisions(before)
-	wasReady := pl.StatusTold(before) == dossier.StatusDone
+	unseen := was.Filed() && len(before.Supplements) == dossier.Revisions(before)
+	wasReady := was == status.Ready
 	switch {
-	case pl.StatusTold(next) == dossier.StatusDone && (!wasReady || news == notice.Moved):
+	case is == status.Ready && (!wasReady || news == notice.Moved):
 		return notice.Ready
-	case e.Kind == act.HandSigned && next.Status == dossier.StatusReturned && dossier.AwaitsSignature(before):
+	case e.Kind == act.HandSigned && is == status.Returned && dossier.AwaitsSignature(before):
 		return notice.Ready
 	case e.Kind.Undoes() && !wasReady && dossier.FactsOf(e).Amends == "", amendsUnseen(before, e):
 		return notice.None // the applicant has neither heard of that decision nor a file of it

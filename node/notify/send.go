@@ -12,8 +12,8 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/contact"
-	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -243,7 +243,7 @@ func overtaken(chain []dossier.Signed, pl dossier.Plan, event digest.Digest) boo
 		if told == act.AmendmentNoted && e.Event.Kind == told { // it may note only a signature, without a notice
 			alike = false
 		}
-		if err != nil || next.ChangedTo != "" ||
+		if err != nil || status.Ending(&next) == status.ProcedureChanged ||
 			past && (e.Event.Kind == act.HandedOver || alike && newsOf(s, next, pl, e.Event) != notice.None) {
 			return true
 		}
@@ -288,7 +288,7 @@ func (nt *Notifier) message(n store.Notice, s dossier.State, now time.Time) noti
 	if msg.Guest {
 		msg.Code = s.Submission.Code // that of the dossier would not open it
 	}
-	if due := ledger.DueNow(s); due > 0 && !s.Ended() {
+	if due := status.Due(&s); due > 0 && !s.Ended() {
 		msg.Until = time.Unix(due, 0)
 	}
 	return msg

@@ -121,7 +121,7 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 	if next.IsChild {
 		err = ac.followChild(ctx, &c, h, next, chain)
 	} else {
-		err = ac.followRoot(ctx, &c, h.State, next, h.Plan, chain)
+		err = ac.followRoot(ctx, &c, h, next, chain)
 	}
 	if !next.IsChild && replacement.NotesOnlySignature(chain, h.Brought) {
 		c.Notices = nil // the applicant has heard of that replacement
@@ -147,10 +147,13 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 
 // followRoot adds row, track and parcels of a root chain that has grown.
 func (ac *Acts) followRoot(
-	ctx context.Context, c *ledger.Change, before, next dossier.State, pl dossier.Plan, chain []dossier.Signed,
+	ctx context.Context, c *ledger.Change, h ledger.Held, next dossier.State, chain []dossier.Signed,
 ) error {
-	c.Rows = append(c.Rows, ac.Ledger.RootRow(next, pl))
-	c.Tracks = append(c.Tracks, ac.Ledger.TrackOf(next, pl))
+	before, pl := h.State, h.Plan
+	row, track := ac.Ledger.Listing(next, pl, h.Brought)
+	c.Rows = append(c.Rows, row)
+	c.Tracks = append(c.Tracks, track)
+
 	registry.Follow(c, before, next, pl)
 	c.Also(ac.contacts.Remember(next))
 	c.Notices = ac.Notifier.Notices(before, next, pl, chain[len(chain)-1].Event)

@@ -201,6 +201,9 @@ func (an *Answers) serveApplicant(
 			s.Corrections = nil
 			s.DropMessages()
 		}
+		if q.Chain != peer.WithSummary() {
+			s.Exact = nil
+		}
 		return peer.Answer{Sheet: &s}, nil, err
 	}
 	info, r, err := an.fileFor(ctx, row, q)

@@ -13,6 +13,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/clock"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
@@ -295,16 +296,10 @@ func (ar *Arrivals) mayTellStatus(from string, root dossier.State, tr directory.
 // mistake puts all later statuses of its dossier so far ahead, for their times only order them.
 const statusAhead = clock.LongestStop
 
-// rootStatus tells whether this version knows a status of a chain that has begun.
-func rootStatus(s string) bool {
-	switch dossier.Status(s) {
-	case dossier.StatusSubmitted, dossier.StatusAccepted, dossier.StatusProcessing, dossier.StatusWaiting,
-		dossier.StatusDecided, dossier.StatusDone,
-		dossier.StatusReturned, dossier.StatusRefused, dossier.StatusSupplement, dossier.StatusResubmitted,
-		dossier.StatusStopped:
-		return true
-	}
-	return false
+// rootStatus tells whether this version knows a status of a root chain.
+func rootStatus(code string) bool {
+	phase := status.Phase(code)
+	return phase.Known() && phase != status.Requested && phase != status.Reported
 }
 
 // validStatus checks that a track is of the chain it came with, and of a form that lists can show.
@@ -348,10 +343,7 @@ func (ar *Arrivals) storeStatus(
 			return err
 		}
 	}
-	row.Kind, row.Code, row.Root, row.Bucket = store.RowRoot, root.Code, string(tr.Root), ""
-	row.Status, row.Holder, row.Due, row.Updated = tr.State, string(tr.Holder), tr.Due, tr.AsOf
-	row.Accepted, row.Extra = root.AcceptedAt(), ledger.Extra{Bill: bill}.Pack()
-	if err := t.Rows().Put(row); err != nil || len(root.Corrections) == 0 {
+	if err := t.Rows().Put(ledger.PortalRow(row, root, tr, bill)); err != nil || len(root.Corrections) == 0 {
 		return err
 	}
 	return ledger.FollowCorrections(t, root.Chain, len(root.Corrections))

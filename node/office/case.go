@@ -11,6 +11,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -105,7 +106,7 @@ func restartOf(chain []dossier.Signed) (int64, error) {
 			return 0, err
 		}
 		reopened, _ := dossier.BodyOf[dossier.Reopened](e.Event) // its chain is verified
-		if before.Status == dossier.StatusReturned && reopened.From != "" {
+		if status.Ending(&before) == status.Returned && reopened.From != "" {
 			return time.UnixMilli(e.Event.At).Truncate(time.Minute).UnixMilli(), nil
 		}
 	}

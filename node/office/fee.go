@@ -75,7 +75,8 @@ func (f feeAct) change(ctx context.Context, ac *Acts, decide func(feeAct) error)
 		return c, err
 	}
 	chain := slices.Concat(f.Chain, c.Events)
-	err := ac.followRoot(ctx, &c, before, next, f.Plan, chain)
+	last := ledger.Held{State: before, Plan: f.Plan, Brought: f.Brought}
+	err := ac.followRoot(ctx, &c, last, next, chain)
 	if err == nil && next.Keeper != "" {
 		err = ac.Post.followKept(ctx, &c, next, chain, f.Brought)
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -62,9 +63,8 @@ func (ps *Post) sealed(ctx context.Context, as []dossier.Attachment) (out []repl
 func (ps *Post) statusChange(
 	ctx context.Context, before, next dossier.State, pl dossier.Plan, chain []dossier.Signed,
 ) ([]ledger.Outgoing, error) {
-	now := pl.StatusTold(next)
-	result := now != pl.StatusTold(before) &&
-		(now == dossier.StatusDone || pl.StatusTold(before) == dossier.StatusDone || next.Ended()) ||
+	was, is := status.Of(&before, &pl).Phase, status.Of(&next, &pl).Phase
+	result := is != was && (is == status.Ready || was == status.Ready || is.Ended()) ||
 		next.Reopenings > before.Reopenings
 	if !result && next.Code == before.Code && next.Paused() == before.Paused() && next.Due == before.Due &&
 		dossier.Stands(next) == dossier.Stands(before) && next.Case == before.Case &&

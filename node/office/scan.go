@@ -57,7 +57,9 @@ func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.S
 	byOfficer := chain[len(chain)-1].Event.Actor.Account != ""
 	counterApologised := k == act.Extended && byOfficer && root.Submission.ForAnother() != ""
 	always := k.OfPapers() || k.OfMessages() || k.Corrects() || counterApologised
-	if !always && (k != act.Supplemented || root.Status == dossier.StatusWaiting) {
+	request, open := root.Open()
+	whollyAway := open && !request.Parallel
+	if !always && (k != act.Supplemented || whollyAway) {
 		return nil
 	}
 	var kids [][]dossier.Signed

@@ -121,7 +121,7 @@ func assemble(c Config) *Office {
 	*o = Office{
 		Premises: here,
 		Reports:  c.Reports,
-		Ledger:   ledger.Ledger{Premises: here},
+		Ledger:   ledger.Ledger{Premises: here, Books: books},
 		Looks:    ledger.Looks{Premises: here},
 		Asker:    peer.Asker{Premises: here, Peers: c.Peers},
 		Quota:    room,

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/damage"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/counter"
 	"motcua/node/internal/feature/delivery"
@@ -520,7 +521,7 @@ func SignFields(l text.Lang, typed url.Values) []Field { return result.SignField
 func SignInFields(l text.Lang, login string) []Field { return ui.SignInFields(l, login) }
 
 // Deprecated: it is internal to the node's pages.
-func StateTag(l text.Lang, s dossier.Status) Tag { return ui.StateTag(l, s) }
+func StateTag(l text.Lang, s dossier.Status) Tag { return ui.PhaseTag(l, status.Phase(s)) }
 
 // Deprecated: it is internal to the node's pages.
 func Submitted(l text.Lang, code string) Trouble { return portal.Submitted(l, code) }

@@ -179,10 +179,7 @@ func HeldIn(d ledger.Tree) (out []Held) {
 		}
 		out = append(out, v)
 	}
-	if s.Outcome != dossier.Approved {
-		return out
-	}
-	if status := d.Plan.StatusIn(s); status != dossier.StatusDone && status != dossier.StatusReturned {
+	if s.Outcome != dossier.Approved || !d.Summary().Phase.HasResult() {
 		return out
 	}
 	for _, a := range d.ReusableResults() {

@@ -4,6 +4,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/directory"
+	"motcua/node/internal/casework/status"
 	"motcua/node/sheet"
 )
 
@@ -107,6 +108,8 @@ type Answer struct {
 	ChangedTo string `cbor:"360,keyasint,omitempty"`
 	// GoesOn says in which other system the dossier of a track goes on. See [WithGoesOn].
 	GoesOn string `cbor:"605,keyasint,omitempty"`
+	// Exact is as in a [status.Record], of the dossier of a track. See [WithSummary].
+	Exact *status.Summary `cbor:"610,keyasint,omitempty"`
 }
 
 // WithCertification, as the Seq of a question for a track or line, asks for the answer's Certification too. Release
@@ -117,13 +120,20 @@ const WithCertification = 1
 // it, and cannot read such an answer.
 const WithGoesOn = 1
 
-// For leaves out Certification and GoesOn, unless the question asks for them.
+// WithSummary, as the Chain of a question for a track, line or sheet, asks for the Exact of the answer or its sheet
+// too. Release 0.5 ignores it, and cannot read such an answer.
+func WithSummary() digest.Digest { return digest.Digest{1} }
+
+// For leaves out Certification, GoesOn and Exact, unless the question asks for them.
 func (a Answer) For(q Question) Answer {
 	if q.Seq != WithCertification {
 		a.Certification = ""
 	}
 	if q.Since != WithGoesOn {
 		a.GoesOn = ""
+	}
+	if q.Chain != WithSummary() {
+		a.Exact = nil
 	}
 	return a
 }

@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -24,7 +25,7 @@ type source struct {
 	checked bool // an officer had its bearer at the counter, and did not refuse it
 }
 
-func (s source) refused() bool { return dossier.Status(s.row.Status) == dossier.StatusRefused }
+func (s source) refused() bool { return ledger.RowSummary(&s.row).Phase == status.Refused }
 
 // readSources reads what the first of some rows say of a person. A damaged one is passed over: the counter goes on.
 func readSources(t *store.Tx, identity string, rows []store.Row) (out []source, _ error) {

@@ -11,7 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/formset"
 	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/premises"
@@ -54,26 +54,11 @@ func (p *Press) IssueBook(ctx context.Context, actor directory.Account, field st
 	if err != nil {
 		return "", err
 	}
-	p.markUncertified(d, rows)
 
 	v := d.values
 	v["field"], v["from"], v["to"] = p.fieldName(field), text.VI.Day(in.From), text.VI.Day(in.To)
 	r.About = text.Address(v["field"], v["from"]+" – "+v["to"])
 	return p.issue(ctx, d, r, nil, token)
-}
-
-// markUncertified replaces the time and method of the return where a certification is unsigned, void or unknown.
-func (p *Press) markUncertified(d draft, rows []store.Row) {
-	if p.Lists == nil {
-		return
-	}
-
-	for i, r := range rows {
-		if key := certbook.LabelKey(p.Lists.Certification(r)); key != "" {
-			d.rows[i]["ended"] = text.VI.T(key)
-			d.rows[i]["delivery"] = ""
-		}
-	}
 }
 
 func bounded(n, most int) error {
@@ -112,17 +97,22 @@ func (p *Press) entry(s dossier.State) formset.Values {
 	d := p.about(s, letter.Book, s.Office, premises.Millis(s.AcceptedAt()))
 	v, ended := d.values, brief(premises.Millis(s.EndedAt))
 	v["received"], v["due"] = brief(d.at), brief(d.due)
-	switch s.Status {
-	case dossier.StatusReturned:
+	if !s.Ended() {
+		return v
+	}
+
+	summary := p.Ledger.WithBooks(&s, status.Of(&s, &dossier.Plan{}))
+	label := text.VI.Summary(summary).Label
+	v["delivery"] = ""
+	switch {
+	case summary.Phase == status.Returned:
 		v["ended"], v["delivery"] = ended, text.VI.T("method."+s.Method)
-	case dossier.StatusStopped:
-		v["ended"], v["delivery"] = text.VI.State(s.Status).Label+" "+ended, ""
-		if s.ChangedTo != "" {
-			v["ended"] = text.VI.T("change.state") + " " + s.ChangedTo
-		}
-		if s.GoesOn() != "" {
-			v["ended"] = s.GoesOn()
-		}
+	case summary.Phase.Replaced():
+		v["ended"] = cmp.Or(summary.Next.Note, label+" "+summary.Next.Code)
+	case s.Served: // the chain has only the time of the entry
+		v["ended"] = label
+	default:
+		v["ended"] = label + " " + ended
 	}
 	return v
 }

@@ -16,7 +16,7 @@ import (
 // ForReturn prints what another desk hands out beside the results: the cover, and the letter of a rejection that has
 // no notice.
 func (p *Press) ForReturn(ctx context.Context, t ledger.Tree) (out []File, err error) {
-	if !HasCover(t.Plan.StatusIn(t.Root)) { // a part goes out early
+	if !HasCover(t.Summary().Code) { // a part goes out early
 		return nil, nil
 	}
 	kinds := []letter.Kind{letter.Cover}

@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/formset"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/ledger"
 	"motcua/node/letter"
@@ -169,7 +170,7 @@ func (p *Press) draft(root digest.Digest, w letter.Which) (draft, error) {
 	case w.N != 0:
 	case w.Kind == letter.Control && s.Code != "":
 		return p.control(t)
-	case w.Kind == letter.Cover && s.Code != "" && HasCover(t.Plan.StatusIn(s)):
+	case w.Kind == letter.Cover && s.Code != "" && HasCover(t.Summary().Code):
 		return p.cover(t), nil
 	case w.Kind == letter.Withdraw && !s.Ended() && s.DecidedAt == 0: // to be signed before the desk records it
 		d := p.about(s, w.Kind, s.Office, p.Now())
@@ -181,7 +182,7 @@ func (p *Press) draft(root digest.Digest, w letter.Which) (draft, error) {
 }
 
 // HasCover tells whether a dossier of this status has a result to hand out.
-func HasCover(s dossier.Status) bool { return s == dossier.StatusDone || s == dossier.StatusReturned }
+func HasCover(s dossier.Status) bool { return status.Phase(s).HasResult() }
 
 func (p *Press) cover(t ledger.Tree) draft {
 	s := t.Root

@@ -23,7 +23,7 @@ type Press struct {
 	*premises.Premises
 	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
-	Lists  *view.Lists // nil: the follow-up book does not ask whether a certification is signed
+	Lists  *view.Lists // released, and not read
 	Nodes  Nodes       // nil: sheets name no portal
 	Asker  interface {
 		FileFrom(context.Context, premises.Citizen, string, peer.Question) (peer.File, io.ReadCloser, error)

@@ -8,6 +8,7 @@ import (
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 )
 
 // Party is who had a dossier.
@@ -82,7 +83,8 @@ type walk struct {
 
 // cuts are all moments at which the keeper may change, the first and the last among them.
 func (w walk) cuts(asked, now int64) []int64 {
-	from, to := cmp.Or(asked, w.last.AcceptedAt(), now), min(now, settled(w.last, w.plan), cmp.Or(w.last.EndedAt, Never))
+	from := cmp.Or(asked, w.last.AcceptedAt(), now)
+	to := min(now, status.SolvedAt(&w.last, &w.plan), cmp.Or(w.last.EndedAt, Never))
 	all := []int64{from, to, w.last.ArrivedAt}
 	for _, s := range w.states[1:] {
 		all = append(all, s.Dated(), w.postedUntil(s))
@@ -136,8 +138,8 @@ func (w walk) legFrom(at int64) Leg {
 		return l
 	}
 	l := Leg{Keeper: Keeper{Party: Here}, Counts: true}
-	if n > 0 && (s.Ended() || w.plan.StatusIn(s) == dossier.StatusDone) {
-		anew := s.Status != dossier.StatusStopped && w.last.Due > s.Due // the reopening gave it the whole limit
+	if n > 0 && (s.Ended() || status.Of(&s, &w.plan).Phase == status.Ready) {
+		anew := !status.Ending(&s).WithoutResult() && w.last.Due > s.Due // the reopening gave it the whole limit
 		l.Party, l.Counts = Closed, dossier.StoodSince(s) == 0 && !anew
 		return l
 	}

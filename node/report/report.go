@@ -4,8 +4,8 @@
 // # What is counted
 //
 // A dossier counts from its acceptance, with its code, at the office that answers for it. A submission that was
-// refused, or still waits, does not count. A dossier is settled when only the return of its result is left: the
-// National Portal calls this "done processing". So an applicant who fetches a result late makes no office late. A
+// refused, or still waits, does not count. A dossier is settled when its result is signed and only its return is left:
+// the National Portal calls this "done processing". So an applicant who fetches a result late makes no office late. A
 // dossier that its applicant withdraws or does not complete is settled when it ends.
 //
 // The statutory tables and the index of service quality are dated [Definitions]. They are made of these numbers:
@@ -42,6 +42,7 @@ import (
 	"motcua/directory"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 )
 
 // Mark is something known of an item that does not change with the period. Append only: marks are stored.
@@ -86,8 +87,8 @@ const Never = math.MaxInt64
 // OfDossier measures a root chain that was accepted.
 func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
 	i := Item{
-		Begun: s.AcceptedAt(), Settled: settled(s, pl), Due: due(s, pl.Procedure.Limit, c), Procedure: s.Procedure,
-		Version: s.ProcVersion,
+		Begun: s.AcceptedAt(), Settled: status.SolvedAt(&s, &pl), Due: due(s, pl.Procedure.Limit, c),
+		Procedure: s.Procedure, Version: s.ProcVersion,
 	}
 	if s.Case != nil {
 		i.Limit = pl.Procedure.Limit
@@ -102,7 +103,7 @@ func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
 	if scanned(s) {
 		i.Marks |= Scanned
 	}
-	if s.Status == dossier.StatusStopped {
+	if status.Ending(&s).WithoutResult() {
 		i.Marks |= Stopped
 	} else if s.Served {
 		i.Marks |= Served
@@ -190,16 +191,6 @@ func (i Item) Judged() Item {
 	return i
 }
 
-func settled(s dossier.State, pl dossier.Plan) int64 {
-	switch {
-	case s.Status == dossier.StatusStopped:
-		return s.EndedAt
-	case s.Status == dossier.StatusReturned, pl.StatusIn(s) == dossier.StatusDone:
-		return dossier.ReadyAt(s)
-	}
-	return Never
-}
-
 // due is the due date without what an apology added to it, Unix milliseconds.
 func due(s dossier.State, limit directory.Limit, c *calendar.Calendar) int64 {
 	if s.OnItsWay() {
@@ -212,7 +203,7 @@ func due(s dossier.State, limit directory.Limit, c *calendar.Calendar) int64 {
 	for _, x := range s.Stood {
 		// What is asked for moves the date when it comes: it did already, but after the date was put off, or where it
 		// never came.
-		if s.Extended && x.From >= s.PutOff.At || s.Status == dossier.StatusStopped && x.To == s.EndedAt {
+		if s.Extended && x.From >= s.PutOff.At || status.Ending(&s).WithoutResult() && x.To == s.EndedAt {
 			at = c.Resume(limit, at, minute(x.From), minute(x.To))
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 )
 
 const (
@@ -470,7 +471,7 @@ func TestADossierIsSettledWhenItsResultWaitsForNothing(t *testing.T) {
 	} {
 		s.Status = dossier.StatusReturned
 		s.DoneAt = decided
-		if got := settled(s, dossier.Plan{}); got != answered {
+		if got := status.SolvedAt(&s, &dossier.Plan{}); got != answered {
 			t.Errorf("after %s it is settled at %d, want %d", name, got, answered)
 		}
 	}

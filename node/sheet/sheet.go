@@ -1,8 +1,11 @@
 package sheet
 
 import (
+	"cmp"
+
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/vietqr"
 )
 
@@ -64,6 +67,33 @@ type Sheet struct {
 
 	Chosen map[string]string `cbor:"500,keyasint,omitempty"` // about the case, as it was filed
 	Case   *dossier.Case     `cbor:"501,keyasint,omitempty"` // of an accepted dossier
+
+	// Exact is as in a [status.Record]. Ask [Sheet.Summary].
+	Exact *status.Summary `cbor:"610,keyasint,omitempty"`
+}
+
+// Summary says where the dossier stands, without what the books of certification say: those speak through the Steps.
+func (s *Sheet) Summary() status.Summary { return status.FromRecord(s.record()) }
+
+// PutSummary makes the sheet tell a summary. It comes after Holder, Due, Ask and Reason are set.
+func (s *Sheet) PutSummary(summary status.Summary) {
+	s.Status = summary.Code
+	s.Exact = s.record().Beyond(summary)
+}
+
+func (s *Sheet) record() status.Record {
+	ending := dossier.State{Status: s.Status, Cause: s.Cause, Reason: s.Reason}
+	r := status.Record{
+		Code: s.Status, Office: string(s.Office.Code), Holder: string(s.Holder.Code),
+		Due: int64(cmp.Or(s.Ask.Until, s.Due)), ChangedTo: s.ChangedTo, GoesOn: ending.GoesOn(), Exact: s.Exact,
+	}
+
+	for _, step := range s.Steps {
+		if step.State == StepSent {
+			r.Body = cmp.Or(r.Body, step.Body)
+		}
+	}
+	return r
 }
 
 // Details are what an office can correct, as they are now.
@@ -98,7 +128,7 @@ func OfSubmission(id digest.Digest, s dossier.Submission) Sheet {
 // what it has from its ledger: Holder, Results, LookLog, Bill and FeeAccount.
 func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[digest.Digest][]dossier.Signed) Sheet {
 	out := OfSubmission(s.Chain, s.Submission)
-	out.Code, out.Status, out.Office, out.Written = s.Code, pl.StatusIn(s), RefTo(s.Office), Millis(s.Dated())
+	out.Code, out.Office, out.Written = s.Code, RefTo(s.Office), Millis(s.Dated())
 	out.Accepted, out.Due, out.Decided = Millis(s.AcceptedAt()), Seconds(s.Due), Millis(s.DecidedAt)
 	out.Outcome, out.Reason, out.Cause, out.Arrived = s.Outcome, s.Reason, s.Cause, Millis(s.ArrivedAt)
 	out.Corrections, out.Messages = s.Corrections, Messages(s)
@@ -110,7 +140,7 @@ func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[diges
 	if out.Earlier != nil || out.ChangedFrom != "" {
 		out.Submitted = out.Accepted
 	}
-	if s.Status == dossier.StatusReturned {
+	if status.Ending(&s) == status.Returned {
 		out.Returned = Millis(s.EndedAt)
 	}
 	if p := s.Pause; s.Paused() {
@@ -127,5 +157,6 @@ func Of(s dossier.State, pl dossier.Plan, chain []dossier.Signed, kids map[diges
 	states := statesOf(s, kids)
 	out.Exchanges, out.Duty = exchangesOf(states), dossier.OpenDuty(s)
 	markOutside(out.Steps, pl, states)
+	out.PutSummary(status.Of(&s, &pl))
 	return out
 }

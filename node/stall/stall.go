@@ -11,6 +11,7 @@ import (
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 )
 
 // Kind is what nobody has done. It is stored and sent. Append only.
@@ -93,10 +94,11 @@ func (l Ladder) OfComplaint(id digest.Digest, office string, since, due int64) S
 // OfChain are the waits of a chain. Delivered tells whether the node of an asked office has acknowledged a request:
 // from then on that node watches who takes it in hand.
 func (l Ladder) OfChain(s dossier.State, pl dossier.Plan, delivered func(child digest.Digest) bool) []Stall {
+	phase := status.Of(&s, &pl).Phase
 	switch {
-	case s.Ended(), s.Paused(), s.Successor != "":
+	case phase.Ended(), phase.Asked(), s.Successor != "":
 		return nil
-	case s.Status == dossier.StatusSubmitted:
+	case phase.Filed():
 		since := s.Submission.At
 		for _, x := range s.Supplements {
 			if !x.Unasked { // the applicant's own correction gives the office no more time
@@ -106,7 +108,7 @@ func (l Ladder) OfChain(s dossier.State, pl dossier.Plan, delivered func(child d
 		return []Stall{l.OfSubmission(s.Chain, s.Office, since)}
 	}
 	out := slices.Concat(l.ofRequests(s, delivered), l.ofLetters(s))
-	if pl.Waits(s) || s.Stopping.Waits() || pl.StatusTold(s) == dossier.StatusDone || dossier.Stands(s) != 0 {
+	if phase == status.Waiting || phase == status.Ready || s.Stopping.Waits() || dossier.Stands(s) != 0 {
 		return out
 	}
 	return append(out, l.resumed(s, l.ofStep(s, pl)))

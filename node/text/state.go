@@ -1,10 +1,13 @@
 package text
 
 import (
+	"cmp"
+
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 )
 
 // Tone is the colour family of a state; it never carries meaning alone, the label does.
@@ -27,32 +30,32 @@ type StateWords struct {
 	Tone  Tone
 }
 
-// tones lists the states that have words; a status that is not here is written by a newer version.
-var tones = map[dossier.Status]Tone{
-	dossier.StatusSubmitted:  Info,
-	dossier.StatusAccepted:   Info,
-	dossier.StatusProcessing: Info,
-	dossier.StatusWaiting:    Wait,
-	dossier.StatusDecided:    Info,
-	dossier.StatusDone:       Good,
-	dossier.StatusReturned:   Good,
-	dossier.StatusRefused:    Bad,
-	dossier.StatusRequested:  Wait,
-	dossier.StatusReported:   Quiet,
-
-	dossier.StatusSupplement:  Wait,
-	dossier.StatusResubmitted: Info,
-	dossier.StatusStopped:     Quiet,
+// Summary says in plain words where a dossier stands. A phase that this version does not know says so.
+func (l Lang) Summary(s status.Summary) StateWords {
+	keys := s.Words()
+	return StateWords{
+		Label: l.T(keys.Label),
+		Means: cmp.Or(l.Continuation(s), l.T(keys.Means)),
+		Do:    l.T(keys.Do),
+		Tone:  Tone(keys.Tone),
+	}
 }
 
-// State returns the words of a state. A state this version does not know says so.
-func (l Lang) State(s dossier.Status) StateWords {
-	tone, ok := tones[s]
-	key := "state." + string(s)
-	if !ok {
-		tone, key = Quiet, "state.unknown"
+// Continuation says under which code, and in which system, a dossier goes on. It is "" unless it does.
+func (l Lang) Continuation(s status.Summary) string {
+	switch next := s.Next; {
+	case next.System != "":
+		return l.T("entered.reason", next.System, next.Code)
+	case next.Code != "":
+		return l.T("change.means", next.Code)
+	default:
+		return next.Note
 	}
-	return StateWords{l.T(key), l.T(key + ".means"), l.T(key + ".do"), tone}
+}
+
+// State returns the words of a status code. Several phases share a code, so pages use [Lang.Summary].
+func (l Lang) State(s dossier.Status) StateWords {
+	return l.Summary(status.FromRecord(status.Record{Code: s}))
 }
 
 // Outcome names a decision.

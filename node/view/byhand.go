@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -23,7 +24,7 @@ func (v Dossier) OnPaper() bool {
 
 // deliverPaper rules out the electronic delivery of an original on paper.
 func (v *Dossier) deliverPaper() {
-	unscanned := v.Status == dossier.StatusDone && v.Outcome == dossier.Approved && len(v.Results) == 0
+	unscanned := v.Summary().Phase == status.Ready && v.Outcome == dossier.Approved && len(v.Results) == 0
 	if !v.OnPaper() && !(unscanned && len(v.Exchanges) > 0) {
 		return
 	}
@@ -37,7 +38,7 @@ func (v *Dossier) deliverPaper() {
 
 // hideUnsigned takes what nobody has signed out of the applicant's sheet.
 func hideUnsigned(s *sheet.Sheet, d ledger.Tree) {
-	s.Status = s.Status.Told(dossier.Withheld(d.Root) || slices.ContainsFunc(s.Results, sheet.File.AwaitsSignature))
+	s.PutSummary(s.Summary().ForApplicant())
 	s.Results = slices.DeleteFunc(s.Results, func(f sheet.File) bool { return f.Unsigned })
 
 	for i, p := range s.Parts {

@@ -1,7 +1,6 @@
 package view
 
 import (
-	"cmp"
 	"context"
 
 	"motcua/directory"
@@ -29,7 +28,7 @@ func (pt *Portal) centreCopy(
 	}
 
 	v := pt.Sheets.View(s)
-	if tr.AsOf > copied.Changed && tr.State != string(v.Status) {
+	if tr.AsOf > copied.Changed && tr.State != string(v.Summary().ForDirectory()) {
 		pt.putTrack(&v, tr)
 		v.keepLastState()
 	}
@@ -47,20 +46,18 @@ func (pt *Portal) putCentreCopy(c premises.Citizen, m *Track) {
 
 	v := pt.Sheets.View(copied.Sheet)
 	m.Procedure, m.Subject = pt.Routes.Cards().Name(v.Procedure), v.Applicant.Name
-	m.ChangedTo, m.Certification = v.ChangedTo, v.Certification()
 	if v.Bill != nil {
 		m.Owed = v.Bill.Owed()
 	}
-	if m.Status == v.Status || !v.AsOf.Before(m.AsOf) {
-		m.GoesOn = v.GoesOn()
+
+	copiedIsLater := !v.AsOf.Before(m.AsOf)
+	if copiedIsLater || v.Summary().Explains(m.Summary()) {
+		m.putSummary(v.Summary())
+		m.Certification = v.Certification()
 		m.Source = FromCentre
 	}
-	if v.AsOf.Before(m.AsOf) {
-		return
-	}
-	m.AsOf = v.AsOf
-	if m.Status != v.Status {
-		m.Status, m.Holder, m.Due = v.Status, v.Holder, cmp.Or(v.Ask.Until, v.Due).Time()
+	if copiedIsLater {
+		m.AsOf, m.Holder = v.AsOf, v.Holder
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
@@ -52,7 +52,7 @@ func (sh *Sheets) putSigner(out *sheet.Sheet, d ledger.Tree) {
 func (v Dossier) Certification() certbook.State {
 	served := slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.Kind == act.Served })
 	at := slices.IndexFunc(v.Steps, func(s sheet.Step) bool { return s.Step.Kind == directory.StepDecide })
-	if !served || at < 0 || v.Status != dossier.StatusReturned {
+	if !served || at < 0 || v.Sheet.Summary().Phase != status.Returned {
 		return ""
 	}
 	switch v.Steps[at].State {
@@ -68,7 +68,7 @@ func (v Dossier) Certification() certbook.State {
 
 // Certification is what this office's books say of a returned dossier, "" for nothing.
 func (ls *Lists) Certification(r store.Row) certbook.State {
-	if ls.Books == nil || dossier.Status(r.Status) != dossier.StatusReturned {
+	if ls.Books == nil || status.Phase(r.Status) != status.Returned {
 		return ""
 	}
 	return ls.Books.ProgressOf(r.Chain, r.Procedure).State

@@ -13,6 +13,7 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/notify"
@@ -235,12 +236,13 @@ func (dk *Desk) child(t *store.Tx, c dossier.Child, kid []dossier.Signed) Child 
 
 // turnToChild turns the root's view into that of a child chain of this office.
 func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor directory.Account) error {
-	v.Chain, v.IsChild, v.Status, v.Due = row.Chain, true, dossier.Status(row.Status), sheet.Seconds(row.Due)
+	v.Chain, v.IsChild, v.Due = row.Chain, true, sheet.Seconds(row.Due)
 	v.Freshness = Freshness{AsOf: dk.Now(), Fresh: true, Source: FromHolder}
 	asked, asker := d.Request(row.Chain)
 	v.Asker, v.Parts = dk.Ref(asker.Answers(), dk.Today()), nil
 	v.Duty = dossier.Duty{} // that of the root does not stop a request's clock
 
+	summary := status.OfRequest(asked)
 	var child dossier.State
 	if kid, ok := d.Kids[row.Chain]; ok {
 		var err error
@@ -256,14 +258,19 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		})
 		v.Results = append(v.Results, SafeNames(sheet.Results(d.MarkPrints(d.Recalled.Mark(child.Issues))))...)
 		v.putDecision(child)
-		v.SentBack, v.Cause = child.Ended() && len(child.Wished) > 0, child.Cause
-		if child.GoesOn() != "" {
+
+		plan := d.Plan.Asked(child)
+		summary = status.Of(&child, &plan)
+		v.SentBack, v.Cause = summary.Phase == status.SentBack, child.Cause
+		if summary.Phase.Replaced() {
 			v.Reason = child.Reason
 		}
 		if child.Ended() && row.Holder == string(dk.Code) {
 			v.EndedAt = dk.keptFor(child)
 		}
 	}
+	v.Status, v.Exact = summary.Code, &summary
+
 	if child.Length == 0 {
 		works := people.Receiving(d.Plan.Procedure, asked.First)
 		why, _ := receiveRule(asker, asked, dk.Rights.ActOn(actor, works...))

@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/letter"
 	"motcua/node/notify"
@@ -85,18 +86,15 @@ func (v Dossier) Withdrawable() bool {
 			return false
 		}
 	}
-	switch v.Status {
-	case dossier.StatusSubmitted, dossier.StatusResubmitted, dossier.StatusWaiting,
-		dossier.StatusAccepted, dossier.StatusProcessing, dossier.StatusSupplement:
-		return !v.Chain.IsZero() && v.Decided.IsZero()
-	}
-	return false
+
+	phase := v.Summary().Phase
+	open := phase.Filed() || phase.Asked() || phase.InProgress()
+	return open && !v.Chain.IsZero() && v.Decided.IsZero()
 }
 
 // Correctable tells whether its applicant may add to a submission and correct it unasked.
 func (v Dossier) Correctable() bool {
-	waits := v.Status == dossier.StatusSubmitted || v.Status == dossier.StatusResubmitted
-	return waits && !v.Chain.IsZero() && !v.LacksForm()
+	return v.Summary().Phase.Filed() && !v.Chain.IsZero() && !v.LacksForm()
 }
 
 // Child is a request to another office as the root office sees it.
@@ -119,7 +117,10 @@ type Look struct {
 	SignedInAt sheet.Ref
 }
 
-// GoesOn is as [dossier.State.GoesOn].
-func (v Dossier) GoesOn() string {
-	return dossier.State{Status: v.Status, Cause: v.Cause, Reason: v.Reason}.GoesOn()
+// Summary says where the dossier stands; of a child, where that part does.
+func (v Dossier) Summary() status.Summary {
+	return v.Sheet.Summary().WithBooks(v.Certification(), string(v.Office.Code))
 }
+
+// GoesOn is as [dossier.State.GoesOn]. Pages ask [Dossier.Summary].
+func (v Dossier) GoesOn() string { return v.Summary().Next.Note }

@@ -121,10 +121,11 @@ func (rd *reading) narrow(f Filter) {
 func (rd *reading) listed(r *store.Row) bool {
 	const day = 24 * 60 * 60
 	switch b := ledger.Bucket(r.Bucket); {
-	case rd.Bucket != "" && !rd.News && b != rd.Bucket, rd.InProgress && !b.InProgress(), rd.ToDo && !b.AsksForWork(),
+	case rd.Bucket != "" && !rd.News && b != rd.Bucket, rd.ToDo && !b.AsksForWork(),
+		rd.InProgress && !b.InProgress() && !ledger.ClockRuns(r),
 		rd.Overdue && !ledger.Late(r, rd.now),
 		rd.Unclaimed && (r.Proposed() || rd.holder(r) != nil),
-		rd.DueOn != "" && (!b.HasDue() || r.Due < max(rd.dueDay, rd.now.Unix()) || r.Due >= rd.dueDay+day):
+		rd.DueOn != "" && (!ledger.ClockRuns(r) || r.Due < max(rd.dueDay, rd.now.Unix()) || r.Due >= rd.dueDay+day):
 		return false
 	case rd.All || rd.Holder != "":
 		return rd.sees(r)

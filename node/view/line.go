@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -23,7 +24,8 @@ type Line struct {
 	Code      string // dossier code, or the submission code before acceptance
 	Procedure directory.Text
 	Applicant string
-	Status    dossier.Status
+	Status    dossier.Status // the Code of its Summary
+	Summary   status.Summary
 	Step      directory.Text
 	StepKind  directory.StepKind
 	Onward    bool // another office does the step
@@ -56,6 +58,7 @@ func (ls *Lists) Line(r store.Row) Line {
 		Status: dossier.Status(r.Status), Root: ls.Ref(r.Root, on), Holder: ls.Ref(r.Holder, on),
 		Updated: updated, Procedure: directory.Text{VI: r.Procedure}, Certification: ls.Certification(r),
 	}
+	l.Summary = ledger.RowSummary(&r).WithBooks(l.Certification, r.Root)
 	if r.Grave != nil { // figures still count it
 		l.Applicant = "—"
 	}
@@ -76,7 +79,7 @@ func (ls *Lists) Line(r store.Row) Line {
 		if days, err := ls.Days(); err == nil && r.Bucket != "" && r.Bucket != string(ledger.BucketEnded) {
 			l.Left = days.Left(ls.Now(), l.Due)
 		}
-		l.Overdue = ledger.Late(&r, ls.Now())
+		l.Overdue = ledger.Late(&r, ls.Now()) || l.Summary.Phase == status.Uncertified && l.Summary.Overdue(ls.Now())
 	}
 	return l
 }

@@ -10,9 +10,8 @@ import (
 
 	"motcua/crypto/wire"
 	"motcua/directory"
-	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -67,17 +66,17 @@ func (pt *Portal) MyDossiers(ctx context.Context, c premises.Citizen) (out []Tra
 		}
 	}
 	sorting.SortStableFunc(out, func(a, b Track) int {
-		return cmp.Or(urgency(a.Status)-urgency(b.Status), b.AsOf.Compare(a.AsOf))
+		return cmp.Or(urgency(a.Summary().Phase)-urgency(b.Summary().Phase), b.AsOf.Compare(a.AsOf))
 	})
 	return out, askErr == nil, nil
 }
 
 // urgency orders a citizen's list: what waits for the citizen, then what is under way, then what has ended.
-func urgency(s dossier.Status) int {
+func urgency(phase status.Phase) int {
 	switch {
-	case s == dossier.StatusSupplement, s == dossier.StatusDone:
+	case phase.Asked(), phase == status.Ready:
 		return 0
-	case !s.Ended():
+	case !phase.Ended():
 		return 1
 	}
 	return 2
@@ -133,36 +132,26 @@ func (pt *Portal) refreshMine(ctx context.Context, c premises.Citizen, out []Tra
 }
 
 func (pt *Portal) refreshLine(ctx context.Context, c premises.Citizen, m *Track) {
-	q := peer.Question{Kind: peer.AskLine, Code: m.Code, Seq: peer.WithCertification, Since: peer.WithGoesOn}
+	q := askingAll(peer.Question{Kind: peer.AskLine, Code: m.Code})
 	a, _, err := pt.glance(ctx, c, string(m.Office.Code), q)
 	m.Unanswered = err != nil && premises.OutOfReach(err) && !errors.Is(err, premises.ErrLate)
 	if err != nil || a.Track == nil {
 		return
 	}
-	v := pt.trackOf(*a.Track)
-	m.Freshness = Freshness{AsOf: v.AsOf, Fresh: true, Source: FromHolder}
-	m.Code, m.Alias, m.Status, m.Office, m.Holder, m.Due = v.Code, v.Alias, v.Status, v.Office, v.Holder, v.Due
-	m.ChangedTo = a.ChangedTo
-	m.GoesOn = a.GoesOn
-	m.Certification = certbook.State(a.Certification)
+
+	answered := pt.answeredTrack(a)
+	answered.Procedure, answered.Subject, answered.Owed = m.Procedure, m.Subject, m.Owed
+	*m = answered
 	if p, ok := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); ok {
 		m.Procedure = pt.Routes.Cards().Name(p)
 	}
 }
 
 func (pt *Portal) mineRow(r store.Row) Track {
-	l := pt.Lists.Line(r)
-	m := Track{
-		Freshness: Freshness{AsOf: l.Updated, Source: FromCopy}, Code: l.Code, Alias: r.Alias, Procedure: l.Procedure,
-		Status: l.Status.Told(r.Withheld), Office: l.Root, Holder: l.Holder, Due: l.Due, Subject: r.Applicant,
-		Certification: l.Certification, GoesOn: ledger.RowGoesOn(r),
-	}
-	_, m.ChangedTo = ledger.RowChange(r)
+	m := pt.lineTrack(r)
+	m.Subject = r.Applicant
 	if bill, _ := ledger.RowBill(r); bill != nil {
 		m.Owed = bill.Owed()
-	}
-	if r.Root == string(pt.Code) {
-		m.Fresh, m.Source = true, FromHolder
 	}
 	return m
 }
@@ -178,9 +167,8 @@ func (pt *Portal) mergeTrack(out []Track, tr directory.Track) []Track {
 		return append(out, m)
 	case !out[i].Fresh && !out[i].AsOf.After(m.AsOf):
 		m.Procedure, m.Subject, m.Owed, m.Unanswered = out[i].Procedure, out[i].Subject, out[i].Owed, out[i].Unanswered
-		m.ChangedTo = out[i].ChangedTo
-		if m.Status == out[i].Status {
-			m.GoesOn = out[i].GoesOn
+		if known := out[i].Summary(); known.Explains(m.Summary()) {
+			m.putSummary(known)
 		}
 		if m.Alias == "" {
 			m.Alias = out[i].Alias

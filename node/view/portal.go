@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/centrecopy"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -88,7 +89,7 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 		return tr
 	})
 	defer time.AfterFunc(premises.HurriedTime, func() { lastTrack() }).Stop()
-	q := peer.Question{Kind: peer.AskSheet, Code: normal, After: peer.WithCorrections}
+	q := peer.Question{Kind: peer.AskSheet, Code: normal, After: peer.WithCorrections, Chain: peer.WithSummary()}
 	a, fresh, err := pt.glance(asked, c, root, q)
 	if destroyed, ok := ledger.AsDestroyed(err); ok {
 		return Dossier{}, &ledger.DossierDestroyed{Code: normal, On: destroyed.On}
@@ -218,8 +219,9 @@ func (pt *Portal) copyOf(ctx context.Context, c premises.Citizen, row store.Row,
 	if err != nil {
 		return Dossier{}, err
 	}
-	s.Status, s.Holder = dossier.Status(row.Status), sheet.RefTo(row.Holder)
+	s.Holder = sheet.RefTo(row.Holder)
 	s.Due, s.Written = sheet.Seconds(row.Due), sheet.Millis(changed(row, pt.Now()).UnixMilli())
+	s.PutSummary(ledger.RowSummary(&row).ForApplicant())
 	if err := pt.Sheets.putRowBill(&s, row); err != nil {
 		return Dossier{}, err
 	}
@@ -234,16 +236,26 @@ func (pt *Portal) copyOf(ctx context.Context, c premises.Citizen, row store.Row,
 // putTrack brings a copy up to what the directory says.
 func (pt *Portal) putTrack(v *Dossier, tr directory.Track) {
 	t := pt.trackOf(tr)
-	v.Freshness, v.Status, v.Holder, v.Due = t.Freshness, t.Status, t.Holder, sheet.SecondsOf(t.Due)
+	v.Freshness = t.Freshness
+	if v.Summary().Explains(t.Summary()) {
+		return
+	}
+
+	told := t.Summary()
 	v.Code = cmp.Or(v.Code, acceptedCode(t))
+	v.Holder, v.Due = t.Holder, sheet.SecondsOf(t.Due)
+	v.Status, v.Exact = told.Code, &told
 }
 
 // keepLastState drops from a copy what its later status has outdated.
 func (v *Dossier) keepLastState() {
-	if v.Status != dossier.StatusSupplement { // the copy may end before the reply
+	phase := v.Summary().Phase
+	if !phase.Asked() { // the copy may end before the reply
+		summary := v.Sheet.Summary()
 		v.Ask = sheet.Ask{}
+		v.PutSummary(summary)
 	}
-	if v.Status != dossier.StatusWaiting && v.Status != dossier.StatusSupplement {
+	if phase != status.Waiting && !phase.Asked() {
 		v.Duty = dossier.Duty{}
 	}
 	v.markUnknown("")
@@ -254,10 +266,11 @@ func (t Track) AsDossier() Dossier {
 	v := Dossier{
 		Freshness: t.Freshness,
 		Sheet: sheet.Sheet{
-			Code: acceptedCode(t), Alias: cmp.Or(t.Alias, t.Code), Status: t.Status,
+			Code: acceptedCode(t), Alias: cmp.Or(t.Alias, t.Code),
 			Office: t.Office, Holder: t.Holder, Due: sheet.SecondsOf(t.Due),
 		},
 	}
+	v.PutSummary(t.Summary())
 	v.markUnknown("")
 	return v
 }

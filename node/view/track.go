@@ -4,15 +4,12 @@ import (
 	"context"
 	"slices"
 	"sync"
-	"time"
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
-	"motcua/node/sheet"
 	"motcua/node/store"
 	"motcua/replication"
 )
@@ -87,6 +84,8 @@ func (pt *Portal) trackElsewhere(ctx context.Context, row store.Row, held bool, 
 		return pt.rowTrack(row), nil
 	case unknown == nil && string(tr.Root) != root:
 		return pt.freshest(ctx, pt.trackOf(tr), code, lastFour)
+	case unknown == nil && held && pt.rowTrack(row).Summary().Explains(pt.trackOf(tr).Summary()):
+		return pt.rowTrack(row), nil
 	case unknown == nil:
 		return pt.trackOf(tr), nil
 	case held:
@@ -135,9 +134,7 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 	if office == "" || office == string(pt.Code) {
 		return Track{}, directory.Errorf("track", directory.NotFound, "no other office to ask")
 	}
-	q := peer.Question{Kind: peer.AskTrack, Code: code, LastFour: lastFour, After: peer.WithCorrections}
-	q.Seq = peer.WithCertification
-	q.Since = peer.WithGoesOn
+	q := askingAll(peer.Question{Kind: peer.AskTrack, Code: code, LastFour: lastFour, After: peer.WithCorrections})
 	a, err := pt.Asker.Ask(ctx, office, q)
 	if err != nil {
 		return Track{}, err
@@ -145,12 +142,10 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 	if a.Track == nil {
 		return Track{}, directory.Errorf("track", directory.Internal, "office %s gave no track", office)
 	}
-	out := pt.trackOf(*a.Track)
-	out.Fresh, out.Source, out.ProcCode, out.ProcVersion = true, FromHolder, a.Procedure, a.ProcVersion
-	out.ChangedTo = a.ChangedTo
-	out.GoesOn = a.GoesOn
+
+	out := pt.answeredTrack(a)
+	out.ProcCode, out.ProcVersion = a.Procedure, a.ProcVersion
 	out.Corrected = premises.Millis(a.Corrected)
-	out.Certification = certbook.State(a.Certification)
 	if p, ok := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); ok {
 		out.Procedure = p.Name // the legal one, as on the slip that is in the reader's hand
 	}
@@ -205,17 +200,11 @@ func (pt *Portal) proven(row store.Row, lastFour string) error {
 }
 
 func (pt *Portal) rowTrack(r store.Row) Track {
-	l := pt.Lists.Line(r)
-	v := Track{
-		Freshness: Freshness{AsOf: l.Updated, Source: FromCopy}, Code: l.Code, Alias: r.Alias,
-		Status: l.Status.Told(r.Withheld),
-		Office: l.Root, Holder: l.Holder, Due: l.Due, Procedure: l.Procedure, Certification: l.Certification,
-		ProcCode: r.Procedure, ProcVersion: r.ProcVersion, Corrected: premises.Millis(pt.correctedAt(r)),
-	}
-	_, v.ChangedTo = ledger.RowChange(r)
-	v.GoesOn = ledger.RowGoesOn(r)
-	if r.Root == string(pt.Code) {
-		v.Freshness = Freshness{AsOf: pt.Now(), Fresh: true, Source: FromHolder}
+	v := pt.lineTrack(r)
+	v.ProcCode, v.ProcVersion = r.Procedure, r.ProcVersion
+	v.Corrected = premises.Millis(pt.correctedAt(r))
+	if v.Fresh {
+		v.AsOf = pt.Now()
 	}
 	return v
 }
@@ -237,50 +226,6 @@ type Tracks interface {
 	Mine(context.Context, directory.AccountID) ([]directory.Track, error)
 }
 
-// Track answers "where is my dossier". It is also a line of a citizen's list.
-type Track struct {
-	Freshness
-	Code   string // dossier code, or the submission code before acceptance
-	Alias  string
-	Status dossier.Status
-	Office sheet.Ref
-	Holder sheet.Ref
-	Due    time.Time // zero before acceptance
-	// Procedure is known where this node holds the dossier or its holder answered.
-	Procedure   directory.Text
-	ProcCode    string // with ProcVersion, only from Portal.Track
-	ProcVersion uint32
-
-	Subject string // the person concerned; only in a citizen's own list, and where this node has the dossier
-
-	// Only in a citizen's own list: the đồng that this node knows to be owed, and whether its office failed to answer.
-	Owed       uint64
-	Unanswered bool
-
-	ChangedTo string // as in [dossier.State]; only from the office that answers for it
-	GoesOn    string // see [dossier.State.GoesOn]; the directory does not know it
-
-	Corrected time.Time // when the office last corrected it; zero for never, and where only the directory answers
-
-	Certification certbook.State // see [Lists.Certification]
-}
-
-func (pt *Portal) trackOf(tr directory.Track) Track {
-	on := directory.DateOf(premises.Millis(tr.AsOf))
-	root := tr.Root
-	if root == "" {
-		root = tr.Holder
-	}
-	v := Track{
-		Freshness: Freshness{AsOf: premises.Millis(tr.AsOf), Source: FromDirectory}, Code: tr.Code, Alias: tr.Alias,
-		Status: dossier.Status(tr.State), Office: pt.Ref(string(root), on), Holder: pt.Ref(string(tr.Holder), on),
-	}
-	if tr.Due > 0 {
-		v.Due = time.Unix(tr.Due, 0)
-	}
-	return v
-}
-
 // ServeTrack answers for the right digits. Each office has tries of its own: one cannot use up those of the others.
 func (pt *Portal) ServeTrack(from replication.Name, q peer.Question) (peer.Answer, error) {
 	code, _ := dossier.NormalCode(q.Code)
@@ -299,18 +244,4 @@ func (pt *Portal) ServeTrack(from replication.Name, q peer.Question) (peer.Answe
 		a.Corrected = pt.correctedAt(row)
 	}
 	return a, nil
-}
-
-// LineAnswer says where a dossier that this office answers for is.
-func (pt *Portal) LineAnswer(row store.Row) peer.Answer {
-	tr := directory.Track{
-		Code: ledger.LineCode(row), Alias: row.Alias, Root: pt.Code,
-		Holder: directory.OfficeCode(row.Holder), Due: row.Due, AsOf: pt.Now().UnixMilli(),
-		State: string(dossier.Status(row.Status).Told(row.Withheld)),
-	}
-	_, changedTo := ledger.RowChange(row)
-	return peer.Answer{
-		Track: &tr, Procedure: row.Procedure, ProcVersion: row.ProcVersion, ChangedTo: changedTo,
-		Certification: string(pt.Lists.Certification(row)), GoesOn: ledger.RowGoesOn(row),
-	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 )
@@ -19,7 +20,7 @@ func (v *Dossier) markUnknown(known directory.OfficeCode) {
 	for i := range v.Steps {
 		switch s := &v.Steps[i]; {
 		case s.State == sheet.StepDone, s.State == sheet.StepSkipped, known != "" && s.Office.Code == known:
-		case s.Step.Kind == directory.StepReturn && v.Status == dossier.StatusReturned:
+		case s.Step.Kind == directory.StepReturn && v.Sheet.Summary().Phase == status.Returned:
 			s.State = sheet.StepDone
 		default:
 			s.Unknown = true

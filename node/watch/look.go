@@ -8,7 +8,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/content"
-	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/stall"
@@ -110,8 +109,7 @@ const (
 )
 
 func unanswered(r store.Row) bool {
-	s := dossier.Status(r.Status)
-	return r.Bucket == "" && (s == dossier.StatusSubmitted || s == dossier.StatusResubmitted)
+	return r.Bucket == "" && ledger.RowSummary(&r).Phase.Filed()
 }
 
 // sentElsewhere returns the rows of submissions to other offices that have no answer.

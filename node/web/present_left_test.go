@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/text"
@@ -33,7 +34,8 @@ func TestTimeLeftCountsWorkingDays(t *testing.T) {
 		{friday, at("2026-11-18", 17), dossier.StatusDone, "", ""},
 		{friday, at("2026-11-25", 17), dossier.StatusSubmitted, "", ""},
 	} {
-		got := present.TimeLeftAt(text.VI, working, c.now, c.status, c.due)
+		summary := status.FromRecord(status.Record{Code: c.status, Due: max(0, c.due.Unix())})
+		got := present.TimeLeftAt(text.VI, working, c.now, summary)
 		if got != (ui.Tag{Label: c.label, Tone: c.tone}) {
 			t.Errorf("%s, due %s, at %s: %v, want %s", c.status, c.due, c.now, got, c.label)
 		}

@@ -41,7 +41,7 @@ func TestADossierSentOnPaperIsAtTheOutsideBody(t *testing.T) {
 	v := view.Dossier{Sheet: sheet.Sheet{Status: dossier.StatusWaiting}}
 	v.Steps = []sheet.Step{{State: sheet.StepDone, Body: "Công an"}, {State: sheet.StepSent, Body: "Sở Nội vụ"}}
 
-	if got := present.HolderName(&site.Request{Lang: text.VI}, v); got != "Sở Nội vụ" {
+	if got := present.HolderName(&site.Request{Lang: text.VI}, v.Summary(), v.Holder); got != "Sở Nội vụ" {
 		t.Errorf("holder = %q, want Sở Nội vụ", got)
 	}
 }

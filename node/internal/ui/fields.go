@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/text"
 )
 
@@ -70,10 +71,10 @@ func MethodField(l text.Lang, method string) Field {
 	return f
 }
 
-// StateTag is the tag of a dossier's state.
-func StateTag(l text.Lang, s dossier.Status) Tag {
-	w := l.State(s)
-	return Tag{w.Label, w.Tone}
+// PhaseTag is the tag of a phase that is known without a dossier, such as that of a result on a shelf.
+func PhaseTag(l text.Lang, p status.Phase) Tag {
+	words := l.Summary(status.Summary{Phase: p})
+	return Tag{words.Label, words.Tone}
 }
 
 // TakesFile reports whether one of the fields is for a file.

@@ -106,7 +106,7 @@ func toldPart(s sheet.Sheet) sheet.Sheet {
 		Returned: s.Returned, Outcome: s.Outcome, Reason: s.Reason, Cause: s.Cause,
 		Steps: s.Steps, History: s.History, Parts: s.Parts, Duty: s.Duty, Ask: s.Ask,
 		Bill: s.Bill, FeeAccount: s.FeeAccount, Applicant: s.Applicant, Results: s.Results,
-		Delivery: s.Delivery.Wished(s.Applicant, s.Intake),
+		Delivery: s.Delivery.Wished(s.Applicant, s.Intake), Exact: s.Exact,
 	}
 	if f := s.Filer; f != nil { // a request may name a document that the filer's relation demands
 		out.Filer = &dossier.Filer{Person: dossier.Applicant{Name: f.Person.Name}, Papers: f.Papers, Waived: f.Waived}

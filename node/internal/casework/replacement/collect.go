@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
 	"motcua/node/text"
@@ -17,7 +18,7 @@ import (
 // replacement is returned like any result. After an electronic return, the applicant has it at the portal.
 func (s Status) waitsSince(valid []issued, below [][]dossier.Signed) int64 {
 	replaced := slices.ContainsFunc(valid, func(is issued) bool { return is.event.Kind == act.Corrected })
-	if !replaced || s.State.Status != dossier.StatusReturned || s.State.Method == dossier.Electronic {
+	if !replaced || status.Ending(&s.State) != status.Returned || s.State.Method == dossier.Electronic {
 		return 0
 	}
 	for _, signed := range slices.Backward(s.Chain[min(s.settled.Length, s.State.Length):]) {

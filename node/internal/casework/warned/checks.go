@@ -141,14 +141,14 @@ func namedOtherwise(t *store.Tx, identity, name string, own digest.Digest) (bool
 	rows, err := ledger.RowsOf(t, identity, maxCompared)
 	sawReturned := false
 	for _, r := range rows {
-		status := dossier.Status(r.Status)
-		if r.Chain == own || r.Code == "" || r.Copy || status == dossier.StatusStopped || status.Ended() && sawReturned {
+		phase := ledger.RowSummary(&r).Phase
+		if r.Chain == own || r.Code == "" || r.Copy || phase.WithoutResult() || phase.Ended() && sawReturned {
 			continue
 		}
 		if fold.Name(r.Applicant) != name {
 			return true, nil
 		}
-		sawReturned = sawReturned || status.Ended()
+		sawReturned = sawReturned || phase.Ended()
 	}
 	return false, err
 }

@@ -1,5 +1,7 @@
 package certbook
 
+import "motcua/node/internal/casework/status"
+
 // State is what the books say of a dossier that has ended at the counter. The API returns it.
 type State string
 
@@ -12,17 +14,18 @@ const (
 	Unknown State = "unknown" // the dossier was handed over, and its entries are not here
 )
 
-// LabelKey returns the key of the words that a dossier in this state shows instead of "returned", or "" for none.
-func LabelKey(s State) string {
+// Phase is the one that a dossier in this state has instead of "returned", "" for none.
+func (s State) Phase() status.Phase {
 	switch s {
 	case Unsigned:
-		return "certify.waits"
+		return status.Uncertified
 	case Void:
-		return "certify.void"
+		return status.Void
 	case Unknown:
-		return "untold.state"
+		return status.Untold
+	default:
+		return ""
 	}
-	return ""
 }
 
 // Uncertified reports whether a dossier in this state is known to lack a valid certification, although it has ended.

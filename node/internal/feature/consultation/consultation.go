@@ -8,6 +8,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/printing"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -54,7 +55,7 @@ func LiaisonOf(c *site.Request, v view.Dossier) (out ui.Liaison) {
 // is owed comes before both.
 func liaisonAdvice(l text.Lang, v view.Dossier, usual string) string {
 	switch {
-	case v.Status != dossier.StatusWaiting, v.Bill != nil && v.Bill.Owed() > 0:
+	case v.Summary().Phase != status.Waiting, v.Bill != nil && v.Bill.Owed() > 0:
 	case v.Duty.NoticeAt != 0:
 		return l.T("told.duty.do")
 	case slices.ContainsFunc(v.Parts, func(p sheet.Part) bool { return p.Part.Waits() }):
@@ -86,7 +87,7 @@ func partStep(c *site.Request, v view.Dossier, p sheet.Part) ui.Step {
 		out.Label = c.Lang.T("liaison.part_ready")
 	case !rejected && v.LastStateOnly:
 		out.State = ui.StepUnknown
-	case rejected || present.Ended(v.Status):
+	case rejected || v.Status.Ended() || v.Summary().Phase.StepsDone():
 		out.Label, out.State = c.Lang.T("liaison.part_none"), ui.StepBad
 	default:
 		out.Label, out.State, out.Due = c.Lang.T("liaison.part_open"), ui.StepTodo, p.Due.Time()

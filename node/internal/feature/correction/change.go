@@ -38,8 +38,7 @@ func (p changePages) atDesk(c *site.Request, s desk.DossierSlot[desk.DeskDossier
 	}
 	s.Page.News = append(s.Page.News, changeNews(c.Lang, s.Dossier)...)
 
-	if code := s.Dossier.ChangedTo; code != "" {
-		s.Page.Bar.Tag.Label = c.Lang.T("change.state")
+	if code := s.Dossier.Summary().ChangedTo(); code != "" {
 		s.Page.Acts = []ui.Act{
 			{Label: c.Lang.T("change.open", code), URL: c.Base() + "/desk/find?q=" + url.QueryEscape(code), Main: true},
 		}
@@ -59,13 +58,11 @@ func (p changePages) beforeStop(c *site.Request, s desk.ActSlot) error {
 
 func (p changePages) atPortal(c *site.Request, s portal.DossierSlot) error {
 	s.Page.News = append(s.Page.News, changeNews(c.Lang, s.Dossier)...)
-	code := s.Dossier.ChangedTo
+	code := s.Dossier.Summary().ChangedTo()
 	if code == "" {
 		return nil
 	}
 
-	s.Page.Standing = changedStanding(c.Lang, code)
-	s.Page.Onward.Again, s.Page.Rate = false, false
 	if s.Who.ID.IsGuest() { // a guest opens a dossier by its submission code
 		if right, err := p.portal.MyDossier(c.R.Context(), s.Who, code); err == nil {
 			code = right.Alias
@@ -76,17 +73,10 @@ func (p changePages) atPortal(c *site.Request, s portal.DossierSlot) error {
 }
 
 func trackedChange(c *site.Request, s portal.TrackedSlot) error {
-	if code := s.Track.ChangedTo; code != "" {
-		s.Page.Standing = changedStanding(c.Lang, code)
+	if code := s.Track.Summary().ChangedTo(); code != "" {
 		s.Page.Do = ui.Link{URL: c.Base() + "/track?code=" + url.QueryEscape(code), Label: c.Lang.T("change.open", code)}
 	}
 	return nil
-}
-
-func changedStanding(l text.Lang, code string) text.StateWords {
-	return text.StateWords{
-		Label: l.T("change.state"), Means: l.T("change.means", code), Do: l.T("change.do"), Tone: text.Info,
-	}
 }
 
 func changeNews(l text.Lang, v view.Dossier) []string {

@@ -13,6 +13,7 @@ import (
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/catalogue/formprint"
 	"motcua/node/internal/catalogue/terms"
@@ -73,7 +74,7 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	c.AsksForm = true // the counter's script brings the form in later
 	f.openBrought()
 	if err := f.openWrong(); err != nil {
-		if f.wrong != nil && f.wrong.State.ChangedTo != "" { // the form was sent twice
+		if f.wrong != nil && status.Ending(&f.wrong.State).Replaced() { // the form was sent twice
 			return c.Redirect("/desk/dossiers/" + f.wrong.State.Chain.String())
 		}
 		return err
@@ -193,7 +194,7 @@ func allGiven(c *site.Request, done []view.Dossier) (out []ui.Given, _ error) {
 	sheets := 0
 	for _, v := range done {
 		given := GivenOf(c, v)
-		if out = append(out, given); v.Code != "" && v.Status != dossier.StatusRefused {
+		if out = append(out, given); v.Code != "" {
 			chains, sheets = append(chains, v.Chain), sheets+len(given.Sheets)
 		}
 	}
@@ -212,12 +213,12 @@ func GivenOf(c *site.Request, v view.Dossier) ui.Given {
 	}
 	kind, label := letter.Receipt, "counter.print_receipt"
 	switch due := present.DueOf(c, v); {
-	case v.Status == dossier.StatusRefused:
+	case v.Summary().Phase == status.Refused:
 		out.Heading, kind, label = c.Lang.T("counter.refused"), letter.Refuse, "counter.print_refusal"
 	case v.Code == "":
 		out.Heading, kind, label = c.Lang.T("counter.asked"), letter.Ask, "counter.print_ask"
 	case v.Status.Ended():
-		out.Heading = present.Standing(c.Lang, v.Status, "", v.GoesOn()).Label
+		out.Heading = present.StatusTag(c, v.Summary()).Label
 		if last := v.History[len(v.History)-1]; last.Kind == act.Served && last.Note != "" {
 			out.Facts = append(out.Facts, last.Note)
 		}

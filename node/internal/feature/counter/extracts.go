@@ -18,7 +18,7 @@ import (
 func (h *counterPages) offerCopies(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
 	v := s.Dossier
 	n := search.CopiesWanted(v.Answers)
-	if n == 0 || v.Code == "" || v.Outcome == dossier.Rejected || v.Status == dossier.StatusStopped {
+	if n == 0 || v.Code == "" || v.Outcome == dossier.Rejected || v.Summary().Phase.WithoutResult() {
 		return nil
 	}
 	p, listed := h.reception.Catalogue.Current(search.ExtractCopies, c.Date())

@@ -3,7 +3,7 @@ package counter
 import (
 	"strconv"
 
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/ui"
@@ -116,11 +116,11 @@ func sampleCounterFilled(s *sampler.Sampler, form ui.Growing) {
 	p.Open = []OpenDossier{{
 		Link:      ui.Link{URL: "/x", Label: sampler.CounterCode},
 		Procedure: s.Say("Đăng ký khai sinh", "Registering a birth"),
-		Tag:       ui.StateTag(l, dossier.StatusAccepted), Same: true,
+		Tag:       ui.PhaseTag(l, status.Accepted), Same: true,
 	}, {
 		Link:      ui.Link{URL: "/x", Label: sampler.CounterCode},
 		Procedure: s.Say("Đăng ký kết hôn", "Register a marriage"),
-		Tag:       ui.StateTag(l, dossier.StatusDone), Return: "/x",
+		Tag:       ui.PhaseTag(l, status.Ready), Return: "/x",
 	}}
 	s.AddDesk("counter-duplicate", p)
 }

@@ -227,9 +227,8 @@ func (f *visitForm) openDossiers() (out []OpenDossier) {
 	for _, d := range f.subject.known.Open {
 		line := OpenDossier{
 			Link:      ui.Link{URL: f.Call.Base() + "/desk/dossiers/" + d.Chain.String(), Label: d.Code},
-			Procedure: f.Call.In(d.Procedure), Tag: ui.StateTag(f.Lang, d.Status), Same: d.ProcCode == f.procedure.Code,
+			Procedure: f.Call.In(d.Procedure), Tag: present.StatusTag(f.Call, d.Summary), Same: d.ProcCode == f.procedure.Code,
 		}
-		line.Tag = present.UnlessUnsigned(f.Lang, line.Tag, d.Row.Unsigned)
 		if d.Row.Bucket == string(ledger.BucketReturn) {
 			line.Return = delivery.ReturnURL(f.Call, d.Chain)
 		}

@@ -14,6 +14,7 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/ending"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
@@ -175,7 +176,7 @@ func addTask(c *site.Request, s portal.DraftSlot[portal.Tasks]) error {
 // sayWay lets the state of a finished dossier name the same way as its SMS.
 func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
 	switch way := deliveryFormOf(v).now.At(string(v.Office.Code)); {
-	case v.Status != dossier.StatusDone:
+	case v.Summary().Phase != status.Ready:
 	case way.Desk != "":
 		state.Means = c.Lang.T("told.collect_at", c.Lookup.OfficeName(c, directory.OfficeCode(way.Desk)))
 	case way.Method == dossier.ByPost:
@@ -226,7 +227,7 @@ func deliveryGroups(c *site.Request, v view.Dossier, change string) []ui.Group {
 		return []ui.Group{deliveryFormOf(v).group(c, change)}
 	}
 	for i, e := range slices.Backward(v.History) {
-		if e.Kind != act.Returned || v.Status != dossier.StatusReturned {
+		if e.Kind != act.Returned || !v.Summary().Phase.HasResult() {
 			continue
 		}
 		in := dossier.Collected{Desk: string(e.Office.Code), Officer: e.Actor, At: int64(e.At)}

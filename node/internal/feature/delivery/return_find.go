@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/idcard"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -152,13 +153,10 @@ func (h *returnPages) find(c *site.Request, a directory.Account, s sought) (out 
 }
 
 func ownEntry(c *site.Request, l view.Line) entry {
-	tag := present.StandingTag(c.Lang, l.Status, l.Certification, ledger.RowGoesOn(l.Row))
 	e := entry{chain: l.Chain, person: ledger.SubjectOf(l.Row), stage: inProgress, Waiting: Waiting{
 		Name: l.Applicant, Apart: l.Row.Place, Procedure: c.In(l.Procedure), Code: l.Code,
-		Tag: present.UnlessUnsigned(c.Lang, tag, l.Row.Unsigned),
+		Tag: present.StatusTag(c, l.Summary),
 	}}
-	_, changedTo := ledger.RowChange(l.Row)
-	e.Tag = present.UnlessChanged(c.Lang, e.Tag, changedTo)
 
 	if l.Row.Born > 0 {
 		e.Apart = text.Address(c.Lang.T("list.born", strconv.Itoa(l.Row.Born)), e.Apart)
@@ -170,7 +168,7 @@ func ownEntry(c *site.Request, l view.Line) entry {
 		e.stage, e.since = ready, cmp.Or(l.Row.Decided, l.Updated.UnixMilli())
 		e.Since = c.Lang.Date(premises.Millis(e.since))
 	default:
-		e.Since = present.TimeLeft(c, l.Status, l.Due).Label
+		e.Since = present.TimeLeft(c, l.Summary).Label
 	}
 	if l.Owed > 0 {
 		e.Owed = c.Lang.Money(l.Owed)
@@ -181,7 +179,7 @@ func ownEntry(c *site.Request, l view.Line) entry {
 func (h *returnPages) shelfEntry(c *site.Request, i delivery.Item) entry {
 	e := entry{chain: i.Chain, onShelf: true, since: i.Arrived, Waiting: Waiting{
 		Name: i.Offer.Applicant, Apart: c.Lang.T("return.sent_by", h.rootOf(c, i)), Procedure: h.procedure(c, i.Offer),
-		Code: i.Offer.Code, Since: c.Lang.Date(premises.Millis(i.Arrived)), Tag: ui.StateTag(c.Lang, dossier.StatusDone),
+		Code: i.Offer.Code, Since: c.Lang.Date(premises.Millis(i.Arrived)), Tag: ui.PhaseTag(c.Lang, status.Ready),
 	}}
 	if i.Offer.Owed > 0 {
 		e.Owed = c.Lang.Money(i.Offer.Owed)

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/printing"
@@ -27,18 +28,16 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 	if err != nil {
 		return err
 	}
+
+	summary := v.Summary()
 	out := &Handover{
 		Name: v.Applicant.Name, Procedure: r.Short(v.Procedure),
-		Tag:  present.StandingTag(r.Lang, v.Status, v.Certification(), v.GoesOn()),
+		Tag:  present.StatusTag(r.Request, summary),
 		Code: ui.Link{URL: r.Base() + desk.DossierPath(v), Label: cmp.Or(v.Code, v.Alias)},
 		Rows: present.FilledRows(r.Lang, "return.identity", v.Applicant.Identity),
 	}
-	out.Tag = present.UnlessChanged(r.Lang, out.Tag, v.ChangedTo)
-	if v.ChangedTo != "" {
-		out.Warnings = append(out.Warnings, r.Lang.T("change.means", v.ChangedTo))
-	}
-	if v.GoesOn() != "" {
-		out.Warnings = append(out.Warnings, present.GoesOn(r.Lang, v.GoesOn()))
+	if next := r.Lang.Continuation(summary); next != "" {
+		out.Warnings = append(out.Warnings, next)
 	}
 
 	r.askSignature(out, v)
@@ -49,14 +48,14 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 		case listed && why == nil:
 			r.askReturn(out, v, k)
 			return nil
-		case listed && k == act.Returned && v.Status == dossier.StatusDone:
+		case listed && k == act.Returned && summary.Phase.StepsDone():
 			out.Warnings = append(out.Warnings, r.In(why.Message))
 		}
 	}
 	if err := r.askReplacement(out, v); err != nil || out.Action != "" {
 		return err
 	}
-	if !present.Ended(v.Status) {
+	if !v.Status.Ended() && !summary.Phase.StepsDone() {
 		out.Warnings = append(out.Warnings, r.Lang.T("return.not_ready"))
 	}
 	out.Rows = append(out.Rows, standingRows(r.Request, v)...)
@@ -69,7 +68,6 @@ func (r *returning) askSignature(out *Handover, v view.Dossier) {
 		return
 	}
 
-	out.Tag = present.UnlessUnsigned(r.Lang, out.Tag, true)
 	out.Warnings = append(out.Warnings, r.Lang.T("by_hand.sign_first"))
 	out.ByHand = ui.HandSigning{Once: site.NewOnce(), Return: v.Chain.String()}
 	for _, f := range v.Given {
@@ -148,12 +146,12 @@ func standingRows(c *site.Request, v view.Dossier) (out []ui.Row) {
 		}
 		return out
 	}
-	add("return.held_by", present.HolderName(c, v))
+	add("return.held_by", present.HolderName(c, v.Summary(), v.Holder))
 	if v.Next != nil {
 		add("return.step", c.In(v.Next.Step.Name))
 	}
 	if due := present.DueOf(c, v); due != nil {
-		add("due.title", text.Address(cmp.Or(due.Promise, c.Lang.Time(due.At)), present.TimeLeftOf(c, v).Label))
+		add("due.title", text.Address(cmp.Or(due.Promise, c.Lang.Time(due.At)), present.TimeLeft(c, v.Summary()).Label))
 	}
 	if wanted := present.WantedOf(c, v); wanted != nil {
 		for _, item := range wanted.Items {
@@ -177,7 +175,7 @@ func (r *returning) give(done string) (identity string, _ error) {
 	}
 	v, err := r.desk.Dossier(r.R.Context(), r.actor, chain)
 	partly := slices.ContainsFunc(v.Parts, func(p sheet.Part) bool { return p.Part.ReturnedAt != 0 })
-	if err != nil || v.Status != dossier.StatusReturned && !partly {
+	if err != nil || v.Summary().Phase != status.Returned && !partly {
 		return "", err
 	}
 	r.page.Given = []ui.Given{givenOf(r.Request, v)}
@@ -205,7 +203,7 @@ func givenOf(c *site.Request, v view.Dossier) ui.Given {
 		Heading: c.Lang.T("return.done"), Code: v.Code, URL: c.Base() + desk.DossierPath(v),
 		Facts: []string{v.Applicant.Name, c.Short(v.Procedure)},
 	}
-	if v.Status != dossier.StatusReturned {
+	if v.Summary().Phase != status.Returned {
 		out.Heading = c.Lang.T("return.done_partly")
 	}
 	bound := printing.HasRejection(v)

@@ -9,11 +9,13 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
+	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/text"
 	"motcua/node/view"
@@ -21,7 +23,13 @@ import (
 
 // A replacement waits at the return desk, though its dossier has ended.
 
-func replacementTag(l text.Lang) ui.Tag { return site.Tag(l, "replacement.waits", text.Good) }
+// replacementTag says that a replacement waits: for its signature, or else to be collected.
+func replacementTag(c *site.Request, s status.Summary) ui.Tag {
+	if s.Unsigned {
+		return present.StatusTag(c, s)
+	}
+	return site.Tag(c.Lang, "replacement.waits", text.Good)
+}
 
 // withReplacements marks the dossiers whose replacement waits. Without a search it adds all of them.
 func (h *returnPages) withReplacements(
@@ -30,7 +38,7 @@ func (h *returnPages) withReplacements(
 	all, err := h.replacements.ToHandOver(a)
 	for _, l := range all {
 		e := ownEntry(c, h.lists.Line(l.Row))
-		e.stage, e.Tag = ready, present.UnlessUnsigned(c.Lang, replacementTag(c.Lang), l.Row.Unsigned)
+		e.stage, e.Tag = ready, replacementTag(c, ledger.RowSummary(&l.Row))
 		e.since, e.Since = l.Waits, c.Lang.Date(premises.Millis(l.Waits))
 		if i := slices.IndexFunc(found, func(other entry) bool { return other.chain == e.chain }); i >= 0 {
 			found[i] = e
@@ -43,20 +51,20 @@ func (h *returnPages) withReplacements(
 
 // askReplacement adds the form that hands over a replacement, if one waits.
 func (r *returning) askReplacement(out *Handover, v view.Dossier) error {
-	if v.Status != dossier.StatusReturned {
+	if v.Summary().Phase != status.Returned {
 		return nil
 	}
-	status, err := r.replacements.Status(v.Chain)
-	if err != nil || status.Waits == 0 {
+	replaced, err := r.replacements.Status(v.Chain)
+	if err != nil || replaced.Waits == 0 {
 		return err
 	}
 	out.arrange(handingFields(r.Lang, r.filledIn(dossier.AtDesk)), r.page.Problems)
 	out.Action = r.Base() + r.within(returnPath+"/"+v.Chain.String()+"/replacement", url.Values{})
-	out.Hidden = append(out.Hidden, ui.Row{Label: "seen", Value: strconv.FormatUint(status.State.Length, 10)})
-	out.Tag = present.UnlessUnsigned(r.Lang, replacementTag(r.Lang), v.AwaitsSignature())
+	out.Hidden = append(out.Hidden, ui.Row{Label: "seen", Value: strconv.FormatUint(replaced.State.Length, 10)})
+	out.Tag = replacementTag(r.Request, v.Summary())
 	out.Button = r.Lang.T("replacement.hand_over")
 	out.Files = resultFiles(r.Request, v)
-	out.Rows = append(out.Rows, entitledRow(r.Lang, status.State.Submission.Entitled()))
+	out.Rows = append(out.Rows, entitledRow(r.Lang, replaced.State.Submission.Entitled()))
 	out.Warnings = append(out.Warnings, r.Lang.T("replacement.old_is_void"))
 	if v.Bill != nil {
 		out.Owed = payment.BillTag(r.Lang, *v.Bill).Label

@@ -12,6 +12,7 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/idcard"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/portal"
@@ -140,11 +141,11 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 	}
 	out := &Handover{
 		Name: i.Offer.Applicant, Procedure: r.procedure(r.Request, i.Offer), Code: ui.Link{Label: i.Offer.Code},
-		Tag: ui.StateTag(r.Lang, dossier.StatusDone), Rows: r.rows(r.Request, i), Files: sentFiles(r.Request, i),
+		Tag: ui.PhaseTag(r.Lang, status.Ready), Rows: r.rows(r.Request, i), Files: sentFiles(r.Request, i),
 	}
 	r.chosen, r.identity, r.page.Chosen = chain, identityOf(i.Offer), out
 	if !i.Waits() {
-		out.Tag = ui.StateTag(r.Lang, dossier.StatusReturned)
+		out.Tag = ui.PhaseTag(r.Lang, status.Returned)
 		out.Rows = append(out.Rows, returnedGroup(r.Request, dossier.AtDesk, i.Collected).Rows...)
 		for _, record := range desk.WithWarned(r.Request, r.desk.Ledger, chain, nil) {
 			out.Rows = append(out.Rows, ui.Row{Label: record.Title, Value: record.Note})

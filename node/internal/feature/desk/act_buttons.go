@@ -9,7 +9,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
-	"motcua/node/internal/ui/present"
 	"motcua/node/text"
 	"motcua/node/view"
 )
@@ -61,7 +60,7 @@ func (h *DossierPages) acts(c *site.Request, v view.Dossier) []ui.Act {
 			may = slices.Insert(may, at, button)
 		}
 	}
-	if v.Status.Ended() || len(may) == 0 && present.Ended(v.Status) {
+	if v.Status.Ended() || len(may) == 0 && v.Summary().Phase.StepsDone() {
 		return may // amending a result is never the next thing to do
 	}
 	if len(may) > 0 {

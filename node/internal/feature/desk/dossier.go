@@ -33,33 +33,27 @@ type DossierPages struct {
 
 // DossierBar tells which dossier a page of the desk is about.
 func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
-	phone := dossier.Contact(v.Applicant, v.Filer.Or(nil)).Phone
+	phone, summary := dossier.Contact(v.Applicant, v.Filer.Or(nil)).Phone, v.Summary()
 	b := ui.Bar{
 		Heading: c.Lang.T("label.dossier"), Code: v.Code, Procedure: c.Short(v.Procedure), Applicant: v.Applicant.Name,
-		Detail: phone,
-		Tag:    present.StandingTag(c.Lang, v.Status, v.Certification(), v.GoesOn()), Due: v.Due.Time(),
+		Detail: phone, Tag: present.StatusTag(c, summary), Due: v.Due.Time(),
 	}
-	b.Tag = present.UnlessUnsigned(c.Lang, b.Tag, v.AwaitsSignature())
+
 	switch {
 	case v.IsChild:
 		if v.Intake == nil || v.Intake.InCharge != string(c.Here) {
 			b.Heading = c.Lang.T("label.request")
-		}
-		if v.Cause != 0 && v.GoesOn() == "" {
-			b.Tag = ui.StateTag(c.Lang, dossier.StatusStopped)
-		}
-		if v.SentBack {
-			b.Tag = ui.Tag{Label: c.Lang.Act(act.SentBack), Tone: text.Quiet}
 		}
 		b.Detail = text.Address(phone, c.Lang.T("label.root")+": "+c.OfficeName(v.Office))
 	case v.Accepted.IsZero():
 		b.Heading, b.Code, b.Due = c.Lang.T("label.submission"), v.Alias, time.Time{}
 		b.Detail = text.Address(phone, c.Lang.T("submission.from", c.OfficeName(v.Portal), c.Lang.Time(v.Submitted.Time())))
 	}
-	if present.Paused(v) || v.Duty.From != 0 {
+
+	if summary.Phase.Asked() || v.Duty.From != 0 {
 		b.Due = time.Time{} // the clock stands
 	}
-	left := present.TimeLeftOf(c, v)
+	left := present.TimeLeft(c, v.Summary())
 	b.Left, b.Late = left.Label, left.Tone == text.Bad
 	return b
 }
@@ -169,7 +163,7 @@ func isRecalled(v view.Dossier) bool {
 			return false
 		}
 	}
-	return len(v.Results) > 0 && (v.Status == dossier.StatusDone || v.Status == dossier.StatusReturned)
+	return len(v.Results) > 0 && (v.Summary().Phase.HasResult() || v.Summary().Phase.StepsDone())
 }
 
 // tabAfter is the tab that shows what an act has just done, by the name of its notice; "" for the first.
@@ -193,7 +187,7 @@ func tabAfter(done string) string {
 func otherCases(c *site.Request, lines []view.Line) (out []Case) {
 	for _, l := range lines {
 		out = append(out, Case{
-			Code: l.Code, URL: c.Base() + rowPath(l.Row), Procedure: c.In(l.Procedure), Tag: stateOf(c.Lang, l),
+			Code: l.Code, URL: c.Base() + rowPath(l.Row), Procedure: c.In(l.Procedure), Tag: stateOf(c, l),
 			Received: time.UnixMilli(cmp.Or(l.Row.Accepted, l.Row.Updated)),
 		})
 	}
@@ -220,14 +214,14 @@ func (h *DossierPages) ownParts(c *site.Request, a directory.Account, v view.Dos
 		Forgotten: present.Forgotten(c.Lang, v),
 		Evidence:  c.Base() + "/desk/evidence/" + v.Chain.String(), Forked: v.Forks > 0,
 		Ask: present.WantedOf(c, v), Unseen: present.UnseenWords(c, v), Told: present.ToldOf(c.Lang, v.Told),
-		Team: h.team.teamwork(c, a, v.Chain), Left: present.TimeLeftOf(c, v),
+		Team: h.team.teamwork(c, a, v.Chain), Left: present.TimeLeft(c, v.Summary()),
 	}
 	out.Child = v.IsChild
 	out.Request = out.Bar.Heading == c.Lang.T("label.request")
 	if len(v.Wished) > 0 && out.Ask == nil && !v.Status.Ended() {
 		out.Wish = &Wish{From: wisher(c, v), Items: present.WantedItems(c, v.Procedure, v.Wished)}
 	}
-	if v.Status == dossier.StatusStopped || v.Status == dossier.StatusRefused || v.Outcome == dossier.Rejected {
+	if !v.IsChild && v.Summary().Phase.WithoutResult() || v.Outcome == dossier.Rejected {
 		out.Reason = present.EndReason(c.Lang, v)
 	}
 	if v.EndedAt.Code != "" {

@@ -141,7 +141,7 @@ func (f finder) suggest(c *site.Request, a directory.Account) error {
 		for _, l := range found {
 			hits = append(hits, hit{
 				Name: l.Applicant, About: text.Address(c.In(l.Procedure), apartWords(c, l.Row), l.Code),
-				State: stateOf(c.Lang, l).Label, URL: c.Base() + rowPath(l.Row),
+				State: stateOf(c, l).Label, URL: c.Base() + rowPath(l.Row),
 			})
 		}
 		if len(found) == 0 {

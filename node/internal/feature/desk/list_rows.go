@@ -1,13 +1,13 @@
 package desk
 
 import (
+	"cmp"
 	"math"
 	"strconv"
 	"time"
 
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet"
-	"motcua/node/dossier"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -33,38 +33,28 @@ func caseRows(c *site.Request, ls []view.Line) (out []Case) {
 	return out
 }
 
-// lineStanding is the status of a line, on the page and in its workbook.
-func lineStanding(lang text.Lang, l view.Line) ui.Tag {
-	_, changedTo := ledger.RowChange(l.Row)
-	tag := present.StandingTag(lang, l.Status, l.Certification, ledger.RowGoesOn(l.Row))
-	tag = present.UnlessUnsigned(lang, tag, l.Row.Unsigned)
-	return present.UnlessChanged(lang, tag, changedTo)
-}
-
 func caseRow(c *site.Request, l view.Line) Case {
-	left, status := timeOf(c, l), lineStanding(c.Lang, l)
+	left, label := timeOf(c, l), present.StatusTag(c, l.Summary).Label
 	k := Case{
 		Code: l.Code, URL: c.Base() + rowPath(l.Row), Applicant: l.Applicant, Procedure: c.In(l.Procedure),
-		Tag: stateOf(c.Lang, l), Due: l.Due, Late: l.Overdue, Left: left.Label, Tone: left.Tone,
+		Tag: stateOf(c, l), Due: l.Due, Late: l.Overdue, Left: left.Label, Tone: left.Tone,
 		Received: time.UnixMilli(l.Row.Received()), Officer: l.Officer, News: newsWords(c.Lang, l.Row),
 	}
-	if k.Step = c.In(stepOf(l)); k.Tag.Label != status.Label {
-		k.Step = text.Address(status.Label, k.Step)
+
+	k.Step = cmp.Or(c.Lang.Continuation(l.Summary), c.In(stepOf(l)))
+	if k.Tag.Label != label {
+		k.Step = text.Address(label, k.Step)
 	}
-	if goesOn := ledger.RowGoesOn(l.Row); goesOn != "" {
-		k.Step = present.GoesOn(c.Lang, goesOn)
-	}
-	if k.Reply = l.Status == dossier.StatusSupplement && !l.Due.IsZero(); k.Reply && c.Now().After(l.Due) {
-		k.Tag = site.Tag(c.Lang, "row.unanswered", text.Wait)
-	}
+	k.Reply = l.Summary.Phase.Asked() && !l.Due.IsZero()
+
 	if isOpen(l) || hasResult(l) {
 		k.Tick = tickOf(l.Row)
 	}
 	if l.Owed > 0 {
 		k.Owed = c.Lang.T("fee.owing", c.Lang.Money(l.Owed))
 	}
-	if l.Holder.Code != c.Here {
-		k.Holder = present.WorkingOffice(c, l.Status, l.Root, l.Holder)
+	if l.Holder.Code != c.Here || l.Summary.Holder.Body != "" {
+		k.Holder = present.HolderName(c, l.Summary, l.Holder)
 	}
 	if n := l.Row.Handling.Notes; n > 0 {
 		k.Notes = c.Lang.N("work.note_count", n)
@@ -79,7 +69,7 @@ func isOpen(l view.Line) bool { return l.Row.Bucket != "" && !l.Status.Ended() }
 
 // hasResult tells whether a decision was made on a line, here or at an office that has reported.
 func hasResult(l view.Line) bool {
-	return l.Row.Decided != 0 || l.Status == dossier.StatusDone || l.Status == dossier.StatusReturned
+	return l.Row.Decided != 0 || l.Summary.Phase.HasResult()
 }
 
 func stepOf(l view.Line) directory.Text {
@@ -89,33 +79,17 @@ func stepOf(l view.Line) directory.Text {
 	return l.Step
 }
 
-// stateOf says in two or three words what a line waits for.
-func stateOf(lang text.Lang, l view.Line) ui.Tag {
-	r := l.Row
-	if _, to := ledger.RowChange(r); to != "" {
-		return site.Tag(lang, "change.state", text.Quiet)
-	}
-	switch b := ledger.Bucket(r.Bucket); {
-	case b == ledger.BucketNew && l.Status == dossier.StatusSubmitted:
-		return site.Tag(lang, "row.new", text.Info)
-	case b == ledger.BucketNew && l.Status == dossier.StatusResubmitted:
-		return site.Tag(lang, "row.completed", text.Info)
-	case b == ledger.BucketArrived:
-		return site.Tag(lang, "row.arrived", text.Wait)
-	case b == ledger.BucketAsked:
-		return site.Tag(lang, "row.asked", text.Quiet)
-	case r.Unsigned:
-		return site.Tag(lang, "by_hand.row", text.Wait)
-	case b == ledger.BucketReturn:
-		return site.Tag(lang, "row.return", text.Good)
-	case b == ledger.BucketWait:
-		return ui.Tag{Label: lang.State(dossier.StatusWaiting).Label, Tone: text.Quiet}
-	case b != ledger.BucketWork:
-	case r.SentBack():
+// stateOf says in two or three words what a line waits for. While an officer has it, the office knows more than the
+// phase says.
+func stateOf(c *site.Request, l view.Line) ui.Tag {
+	lang, summary := c.Lang, l.Summary.At(c.Now())
+	switch {
+	case ledger.Bucket(l.Row.Bucket) != ledger.BucketWork || summary.Unsigned:
+	case l.Row.SentBack():
 		return site.Tag(lang, "row.back", text.Bad)
 	case l.InReview:
 		return site.Tag(lang, "row.review", text.Wait)
-	case r.Proposed():
+	case l.Row.Proposed():
 		return site.Tag(lang, "row.sign", text.Wait)
 	case l.Onward:
 		return site.Tag(lang, "row.onward", text.Info)
@@ -124,17 +98,22 @@ func stateOf(lang text.Lang, l view.Line) ui.Tag {
 	case l.StepKind == directory.StepCheck:
 		return site.Tag(lang, "row.check", text.Info)
 	}
-	return present.StandingTag(lang, l.Status, l.Certification, ledger.RowGoesOn(r))
+
+	words := summary.ListWords()
+	if l.Row.Bucket == "" { // it is nobody's work here
+		words = summary.Words()
+	}
+	return site.Tag(lang, words.Label, text.Tone(words.Tone))
 }
 
 // timeOf is the time that is left of a line. Before the acceptance it says when it was filed, and once the result is
 // ready, how the statistics judge it.
 func timeOf(c *site.Request, l view.Line) ui.Tag {
-	left := present.TimeLeft(c, l.Status, l.Due)
+	left := present.TimeLeft(c, l.Summary)
 	if left.Label != "" {
 		return left
 	}
-	if ledger.Bucket(l.Row.Bucket) == ledger.BucketNew {
+	if l.Summary.Phase.Filed() {
 		return ui.Tag{Label: c.Lang.T("row.filed", c.Lang.Date(l.Updated)), Tone: text.Quiet}
 	}
 	switch i, err := report.Unpack(l.Row.Figure); {
@@ -160,7 +139,7 @@ func newsWords(l text.Lang, r store.Row) string {
 
 // clockRuns tells whether the working time that is left of a line means something.
 func clockRuns(l view.Line) bool {
-	return !l.Due.IsZero() && ledger.Bucket(l.Row.Bucket).HasDue() && (l.Overdue || l.Left >= 0)
+	return !l.Due.IsZero() && ledger.ClockRuns(&l.Row) && (l.Overdue || l.Left >= 0)
 }
 
 // apartWords tells people of one name apart.
@@ -186,10 +165,10 @@ func listWorkbook(c *site.Request, lines []view.Line) ([]byte, error) {
 		if clockRuns(l) {
 			hours = math.Round(l.Left.Hours()*10) / 10
 		}
-		status := lineStanding(c.Lang, l)
-		holder := present.WorkingOffice(c, l.Status, l.Root, l.Holder)
+		label := present.StatusTag(c, l.Summary).Label
+		holder := present.HolderName(c, l.Summary, l.Holder)
 		rows = append(rows, []any{
-			k.Code, k.Applicant, k.Procedure, status.Label, c.In(stepOf(l)), holder,
+			k.Code, k.Applicant, k.Procedure, label, c.In(stepOf(l)), holder,
 			k.Officer, k.Received, k.Due, hours, int64(l.Owed),
 		})
 	}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
@@ -32,7 +33,7 @@ func sampleSupplements(s *sampler.Sampler) {
 	d := portal.Dossier{
 		Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Root: root, Holder: root, Accepted: true,
 		Submitted: s.Now, AcceptedAt: s.Now,
-		Standing: l.State(dossier.StatusSupplement), AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s), Ask: asked,
+		Standing: sampler.Words(s, status.Supplement), AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s), Ask: asked,
 		Withdraw: "/x",
 	}
 	s.Add("dossier-asked", name, d)

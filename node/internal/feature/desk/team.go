@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/store"
 	"motcua/node/team"
 	"motcua/node/view"
@@ -35,8 +36,8 @@ func (h *teamPages) teamwork(c *site.Request, a directory.Account, chain digest.
 		Once: site.NewOnce(), At: c.Base() + "/desk/work/" + chain.String(), News: newsWords(c.Lang, s.Row),
 		Holder: c.Lang.T("work.nobody"), InProgress: s.Row.Bucket != "", MayClaim: s.MayClaim, MayAssign: len(s.Fit) > 0,
 	}
-	if l := h.lists.Line(s.Row); isOpen(l) && stateOf(c.Lang, l).Label != c.Lang.State(l.Status).Label {
-		out.State = stateOf(c.Lang, l)
+	if l := h.lists.Line(s.Row); isOpen(l) && stateOf(c, l).Label != present.StatusTag(c, l.Summary).Label {
+		out.State = stateOf(c, l)
 	}
 	if s.Holder != nil {
 		out.Holder = s.Holder.Name

@@ -65,7 +65,7 @@ func (h *listPages) worklists(c *site.Request, a directory.Account, v view.Today
 	h.trails.presence.Leave(a.ID)
 	groups := append([]view.Group{{Count: v.Tally.News, Lines: v.News[:min(shownNews, len(v.News))]}}, v.Groups...)
 	rank := func(g view.Group) int {
-		urgent := len(g.Lines) > 0 && pressing(present.TimeLeft(c, g.Lines[0].Status, g.Lines[0].Due))
+		urgent := len(g.Lines) > 0 && pressing(present.TimeLeft(c, g.Lines[0].Summary))
 		work := g.Bucket.AsksForWork()
 		return slices.Index([]bool{work && urgent, work || g.Bucket == "", g.Bucket == ledger.BucketReturn, true}, true)
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -99,24 +100,16 @@ func (h *mandatePages) shelf(c *site.Request, who premises.Citizen) error {
 	sent := ui.CardSection{Title: c.Lang.T("mine.sent"), Empty: c.Lang.T("mandate.shelf_none")}
 	s.Dossiers, out.Pages = site.Paged(c, "/for/"+url.PathEscape(giver), "page", s.Dossiers)
 	for _, t := range s.Dossiers {
-		var lines []string
-		if holder := present.WorkingOffice(c, t.Status, t.Office, t.Holder); holder != "" {
-			lines = append(lines, holder)
+		summary := t.Summary()
+		lines := []string{present.HolderName(c, summary, t.Holder), c.Lang.Continuation(summary)}
+		if due := present.DueIn(c, summary); due != nil && summary.Clock != status.Over {
+			lines = append(lines, cmp.Or(due.Label, c.Lang.T("due.title"))+" "+c.Lang.Date(t.Due))
 		}
 
-		label := c.Lang.T("due.title")
-		if t.Status == dossier.StatusSupplement {
-			label = c.Lang.T("ask.until")
-		}
-		if !t.Due.IsZero() && !present.Ended(t.Status) {
-			lines = append(lines, label+" "+c.Lang.Date(t.Due))
-		}
-		if t.GoesOn != "" {
-			lines = append(lines, present.GoesOn(c.Lang, t.GoesOn))
-		}
 		sent.Cards = append(sent.Cards, ui.Card{
 			Title: cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")), URL: c.Base() + "/dossiers/" + t.Code,
-			Code: t.Code, Tag: present.StandingTag(c.Lang, t.Status, t.Certification, t.GoesOn), Lines: lines,
+			Code: t.Code, Tag: present.StatusTag(c, summary),
+			Lines: slices.DeleteFunc(lines, func(line string) bool { return line == "" }),
 		})
 	}
 	out.Sections = []ui.CardSection{drafts, sent}

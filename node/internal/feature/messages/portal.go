@@ -55,7 +55,7 @@ func (h *portalPages) thread(c *site.Request, who premises.Citizen) (err error) 
 		return err
 	}
 	talk := conversation{Thread: shown, Action: c.Base() + portalPath(code), Means: c.Lang.T("messages.for_applicant")}
-	if v.Status == dossier.StatusSupplement {
+	if v.Summary().Phase.Asked() {
 		talk.Instead = ui.Link{URL: portal.DossierURL(c, v), Label: c.Lang.T("messages.reply_instead")}
 	}
 	talk.open(c, t, "messages.yours", last)

@@ -9,6 +9,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/bridge"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -35,7 +36,7 @@ func mountEntered(h *site.Host, atDesk *desk.Feature) {
 
 func (p enteredPages) mayRecord(a directory.Account, v view.Dossier) bool {
 	works := slices.ContainsFunc(p.lists.Roles(a), func(r directory.Role) bool { return r != directory.Admin })
-	return works && v.Code != "" && v.ChangedTo == "" && !p.lists.HasClosed()
+	return works && v.Code != "" && v.Summary().Phase != status.ProcedureChanged && !p.lists.HasClosed()
 }
 
 func (p enteredPages) onDesk(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
@@ -90,7 +91,8 @@ func (p enteredPages) form(c *site.Request, a directory.Account) error {
 // office cannot reopen it, so it may correct the link alone.
 func needsReopening(d view.Dossier, system, code string) bool {
 	mayReopen := !d.IsChild && d.EndedAt.Code == ""
-	differs := d.GoesOn() != "" && d.GoesOn() != text.VI.T("entered.reason", system, code)
+	recorded := d.Summary().Next.Note
+	differs := recorded != "" && recorded != text.VI.T("entered.reason", system, code)
 	return mayReopen && differs
 }
 
@@ -105,7 +107,8 @@ func (p enteredPages) record(c *site.Request, a directory.Account, d view.Dossie
 	}
 
 	end := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
-		return dossier.EndAsEntered(b.State, b.Plan, by, text.VI.T("entered.reason", system, code))
+		next := dossier.Continuation{System: system, Code: code}
+		return dossier.ContinueElsewhere(b.State, b.Plan, by, next, text.VI.T("entered.reason", system, code))
 	}
 	return p.perform(c.R.Context(), a, act.Stopped, d.Chain, c.Token(a, v), end)
 }

@@ -65,7 +65,7 @@ func (h *leadPages) addMatters(c *site.Request, a directory.Account, out *Lead) 
 		Against: c.Lang.T("lead.overdue_goal"), Alarm: late > 0,
 	}
 	if late > 0 {
-		g.Note = c.Lang.T("lead.longest", text.Lower(present.TimeLeft(c, all[0].Status, all[0].Due).Label))
+		g.Note = c.Lang.T("lead.longest", text.Lower(present.TimeLeft(c, all[0].Summary).Label))
 	}
 
 	others, err := h.overdueForOthers(all)
@@ -150,7 +150,7 @@ func (h *leadPages) inWords(c *site.Request, a directory.Account, all []matter) 
 func (h *leadPages) matterOf(c *site.Request, a directory.Account, roster *team.Roster, m matter) Matter {
 	out := Matter{
 		Who: ui.Link{URL: dossierURL(c, m.Chain), Label: cmp.Or(m.Applicant, m.Code)}, Procedure: c.In(m.Procedure),
-		Left: present.TimeLeft(c, m.Status, m.Due),
+		Left: present.TimeLeft(c, m.Summary),
 	}
 	if r := m.raised; r != nil && r.Stall.Kind == stall.Unheeded {
 		at := raisedURL(c, *r)

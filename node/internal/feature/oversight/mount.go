@@ -54,11 +54,11 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, nation 
 	mountRatings(h)
 
 	atPortal.Slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
-		s.Page.Raised = raised.forApplicant(c, s.Page.Code, s.Dossier.Status, s.Dossier.Office, s.Dossier.Holder)
+		s.Page.Raised = raised.forApplicant(c, s.Page.Code, s.Dossier.Summary(), s.Dossier.Office, s.Dossier.Holder)
 		return nil
 	})
 	atPortal.Slots.Tracked.Add(func(c *site.Request, s portal.TrackedSlot) error {
-		s.Page.Raised = raised.forApplicant(c, s.Track.Code, s.Track.Status, s.Track.Office, s.Track.Holder)
+		s.Page.Raised = raised.forApplicant(c, s.Track.Code, s.Track.Summary(), s.Track.Office, s.Track.Holder)
 		return nil
 	})
 	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {

@@ -8,7 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/complaint"
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/urge"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
@@ -83,9 +83,9 @@ func (h *EscalationPages) atDesk(c *site.Request, code string) []string {
 
 // forApplicant are the words for somebody who has proved the right to follow a dossier.
 func (h *EscalationPages) forApplicant(
-	c *site.Request, code string, s dossier.Status, root, holder sheet.Ref,
+	c *site.Request, code string, s status.Summary, root, holder sheet.Ref,
 ) []string {
-	if s.Ended() || s == dossier.StatusDone || s == dossier.StatusSupplement {
+	if s.Clock == status.Over || s.Phase.Asked() {
 		return nil
 	}
 	return h.words(c, h.watch.Of(c.R.Context(), code, root.Code, holder.Code))

@@ -7,7 +7,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
-	"motcua/node/dossier"
 	"motcua/node/figures"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
@@ -85,7 +84,7 @@ func (h *whyPages) sentence(c *site.Request, chain digest.Digest, late string) s
 func behind(c *site.Request, x figures.Course) string {
 	switch excused := x.Item.Marks&report.Excused != 0; {
 	case !excused && ledger.Late(&x.Row, c.Now()):
-		return present.TimeLeft(c, dossier.Status(x.Row.Status), time.Unix(x.Row.Due, 0)).Label
+		return present.TimeLeft(c, ledger.RowSummary(&x.Row)).Label
 	case x.Behind < time.Minute:
 		return c.Lang.T("figures.late")
 	case excused:

@@ -38,7 +38,7 @@ func BillOf(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
 	b := *v.Bill
 	out := &ui.Bill{State: BillTag(c.Lang, b), Relief: b.Reason, Giro: GiroOf(c.Lang, v.Giro)}
 	switch {
-	case b.Over && b.Left() > 0 && v.Status != dossier.StatusStopped:
+	case b.Over && b.Left() > 0 && !v.Summary().Phase.WithoutResult():
 		out.Note = c.Lang.T("fee.closed", c.Lang.Money(b.Left()), c.OfficeName(v.FeeHelp))
 	case !b.Said && !b.Over && !v.Status.Ended():
 		out.Note = c.Lang.T("fee.unsaid_text")

@@ -93,7 +93,7 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 		if bill.Online != "" {
 			bill.Advice = c.Lang.T("fee.or_desk")
 		}
-		if v.Status != dossier.StatusSupplement && v.Status != dossier.StatusDone && v.Status != dossier.StatusReturned {
+		if phase := v.Summary().Phase; !phase.Asked() && !phase.HasResult() {
 			s.Page.Standing.Do = "" // it says that there is nothing to do
 		}
 		return nil
@@ -110,7 +110,7 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 			if n.URL == "" && v.Giro == nil {
 				n.Button = c.Lang.T("need.pay_how")
 			}
-			if v.Due != 0 && v.Status != dossier.StatusSupplement {
+			if v.Due != 0 && !v.Summary().Phase.Asked() {
 				n.Detail = c.Lang.T("due.title") + " " + c.Lang.Date(v.Due.Time())
 			}
 			*s.Needs = append(*s.Needs, n)

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/ui"
@@ -32,7 +33,7 @@ func Samples(s *sampler.Sampler) {
 		Code: "H32.22327-261120-0007", Procedure: sampler.Services(s)[0].Name, Root: root, Holder: root,
 		Accepted:  true,
 		Submitted: s.Now, AcceptedAt: s.Now,
-		Standing: l.State(dossier.StatusProcessing), AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s), Bill: &owed,
+		Standing: sampler.Words(s, status.Processing), AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s), Bill: &owed,
 		Due: sampler.Due(s, false),
 	}
 	owed.Owed, owed.Advice, owed.Online = 16_000, l.T("fee.do_transfer", l.Money(16_000)), "/x/pay"

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/office"
@@ -171,10 +172,11 @@ func (h *carryPages) again(c *site.Request, who premises.Citizen) error {
 
 // onward is how an applicant can go on from the page of a dossier.
 func onward(c *site.Request, v view.Dossier) Onward {
-	over := v.Status.Ended() && v.GoesOn() == ""
+	phase := v.Summary().Phase
+	over := phase.Ended() && !phase.Replaced()
 	return Onward{
-		Once: site.NewOnce(), Back: site.CameFrom(c, "/dossiers?"), Correct: v.Correctable(), Calendar: hasDate(nextDate(v)),
+		Once: site.NewOnce(), Back: site.CameFrom(c, "/dossiers?"), Correct: v.Correctable(), Calendar: hasDate(v.AsTrack()),
 		Again:  over && !v.Chain.IsZero(),
-		Failed: v.Status != dossier.StatusReturned || v.Outcome == dossier.Rejected,
+		Failed: phase != status.Returned || v.Outcome == dossier.Rejected,
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -132,19 +133,18 @@ func (a affairs) gaps(l text.Lang) string {
 
 func (h *myPages) filed(c *site.Request, who premises.Citizen, t view.Track) Filed {
 	name := cmp.Or(c.In(t.Procedure), c.Lang.T("label.dossier")+" "+t.Code)
+	summary := t.Summary()
 	out := Filed{
 		Code: t.Code, Procedure: present.WithSubject(name, cmp.Or(h.portal.Concerns(who, t.Code), t.Subject), who),
-		Holder: present.WorkingOffice(c, t.Status, t.Office, t.Holder),
-		Tag:    present.StandingTag(c.Lang, t.Status, t.Certification, t.GoesOn),
-		GoesOn: present.GoesOn(c.Lang, t.GoesOn),
+		Holder: present.HolderName(c, summary, t.Holder),
+		Tag:    present.StatusTag(c, summary),
+		GoesOn: c.Lang.Continuation(summary),
 	}
-	if t.ChangedTo != "" {
-		out.Tag = ui.Tag{Label: c.Lang.T("change.state"), Tone: text.Info}
-	}
-	if !present.Ended(t.Status) {
+
+	if summary.Clock != status.Over {
 		out.Due = t.Due
 	}
-	if t.Status == dossier.StatusSupplement {
+	if summary.Phase.Asked() {
 		out.DueLabel = c.Lang.T("ask.until")
 	}
 	return out
@@ -165,11 +165,14 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	if code == "" {
 		code = v.Alias
 	}
+
+	summary := v.Summary()
 	out := Dossier{
-		Code: code, Procedure: TitleOf(c, who, v), Root: c.OfficeName(v.Office), Holder: present.HolderName(c, v),
+		Code: code, Procedure: TitleOf(c, who, v), Root: c.OfficeName(v.Office),
+		Holder:    present.HolderName(c, summary, v.Holder),
 		Accepted:  v.Code != "" && v.Code != v.Alias,
 		Submitted: v.Submitted.Time(), AcceptedAt: v.Accepted.Time(),
-		Standing: present.DossierStanding(c.Lang, v),
+		Standing: present.StatusWords(c, summary),
 
 		Due:  present.DueOf(c, v),
 		AsOf: v.AsOf, Fresh: v.Fresh, Steps: applicantsSteps(c, v), Groups: present.FiledGroups(c, v),
@@ -192,9 +195,9 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	if out.Accepted {
 		out.Alias = v.Alias
 	}
-	if present.Gone(v.Status) {
+	if summary.Phase.Ended() {
 		out.Holder = ""
-		out.Rate = v.GoesOn() == ""
+		out.Rate = !summary.Phase.Replaced()
 	}
 	if out.Ask, err = h.offered(c, who, code, v); err != nil {
 		return err
@@ -208,12 +211,11 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	if v.Withdrawable() && who.May(directory.MaySend) == nil {
 		out.Withdraw = c.Base() + "/dossiers/" + code + "/withdraw"
 	}
-	stopped := v.Status == dossier.StatusStopped && v.GoesOn() == ""
-	if v.Status == dossier.StatusRefused || stopped || v.Outcome == dossier.Rejected {
+	if summary.Phase.Failed() || v.Outcome == dossier.Rejected {
 		out.Reason = present.EndReason(c.Lang, v)
 	}
 	out.Papers, out.Results = namedPapers(c, v), resultFiles(c, who, v)
-	out.Faulted, out.Over = faulted(out.Papers, v.Ask.Wants), present.Ended(v.Status)
+	out.Faulted, out.Over = faulted(out.Papers, v.Ask.Wants), summary.Clock == status.Over
 	if err := h.slots.Dossier.Fill(c, DossierSlot{who, v, &out}); err != nil {
 		return err
 	}
@@ -228,7 +230,7 @@ func applicantsSteps(c *site.Request, v view.Dossier) []ui.Step {
 		if i > 0 && s.Where == steps[i-1].Where {
 			steps[i].Where = ""
 		}
-		if s.State == ui.StepNow && v.Status == dossier.StatusSupplement {
+		if s.State == ui.StepNow && v.Summary().Phase.Asked() {
 			steps[i].Label = c.Lang.T("step.waits")
 		}
 	}
@@ -306,7 +308,7 @@ func (h *myPages) unheard(c *site.Request, who premises.Citizen, v view.Dossier)
 		return c.Lang.T("reply.kept", c.Lang.Time(lost.At)), err
 	case ok && !lost.Withdraw:
 		return c.Lang.T("reply.lost", c.Lang.Time(lost.At), c.OfficeName(v.Office)), err
-	case v.Status == dossier.StatusSupplement && v.Ask.ID.IsZero():
+	case v.Summary().Phase.Asked() && v.Ask.ID.IsZero():
 		return c.Lang.T("ask.unseen", c.OfficeName(v.Office)), err
 	}
 	return "", err

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui/present"
@@ -127,17 +128,17 @@ const (
 // mayNeed tells whether a dossier may wait for its applicant. The line of another office's does not say what is owed.
 func mayNeed(c *site.Request, t view.Track) bool {
 	elsewhere := t.Office.Code != c.Here && t.Fresh && !t.Status.Ended()
-	return t.Status == dossier.StatusSupplement || t.Status == dossier.StatusDone || t.Owed > 0 || elsewhere
+	return t.Summary().Turn == status.Applicant || t.Owed > 0 || elsewhere
 }
 
 // needRank orders lines as their needs are ordered. Those that may need nothing come last.
 func needRank(t view.Track) int {
 	switch {
-	case t.Status == dossier.StatusSupplement:
+	case t.Summary().Phase.Asked():
 		return 0
 	case t.Owed > 0:
 		return 1
-	case t.Status == dossier.StatusDone:
+	case t.Summary().Phase == status.Ready:
 		return 2
 	}
 	return 3
@@ -151,7 +152,7 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 	open := h.read(c, who, lines[:min(len(lines), most)])
 	asked := map[string]bool{}
 	for i, v := range open {
-		if v.Status != dossier.StatusSupplement {
+		if !v.Summary().Phase.Asked() {
 			continue
 		}
 		sent, err := h.drafts.ReplyStands(h.ownerOf(c, who, lines[i]), v.Chain, v.Ask.ID)
@@ -169,7 +170,7 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 		return nil, err
 	}
 	for _, v := range open {
-		if v.Status == dossier.StatusDone {
+		if v.Summary().Phase == status.Ready {
 			needs = append(needs, h.collectNeed(c, who, v))
 		}
 	}
@@ -183,7 +184,7 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 
 func supplementNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need {
 	n := Need{
-		Text: c.Lang.State(v.Status).Label, About: TitleOf(c, who, v), Page: DossierURL(c, v),
+		Text: present.StatusTag(c, v.Summary()).Label, About: TitleOf(c, who, v), Page: DossierURL(c, v),
 		Button: c.Lang.T("need.open"), rank: rankSupplement, until: cmp.Or(v.Ask.Until, v.Due).Time(),
 	}
 	if !n.until.IsZero() {
@@ -199,7 +200,7 @@ func supplementNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need 
 // collectNeed says where a result waits, or how it will come.
 func (h *myPages) collectNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need {
 	n := Need{
-		Text: c.Lang.State(v.Status).Label, About: TitleOf(c, who, v), Page: DossierURL(c, v),
+		Text: present.StatusTag(c, v.Summary()).Label, About: TitleOf(c, who, v), Page: DossierURL(c, v),
 		Button: c.Lang.T("need.collect"), rank: rankResult,
 	}
 	switch wish := v.Delivery.Wished(v.Applicant, v.Intake); {

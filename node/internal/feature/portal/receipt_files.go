@@ -29,20 +29,11 @@ func (h *calendarPages) mine(c *site.Request, who premises.Citizen) error {
 	if err != nil {
 		return err
 	}
-	t := nextDate(v)
+	t := v.AsTrack()
 	if desk := v.Delivery.Wished(v.Applicant, v.Intake).Desk; desk != "" && v.Ask.ID.IsZero() {
 		t.Office = sheet.RefTo(desk)
 	}
 	return sendCalendar(c, t, h.lookup)
-}
-
-// nextDate is a dossier with the date that its applicant must mind.
-func nextDate(v view.Dossier) view.Track {
-	t := view.Track{Code: cmp.Or(v.Code, v.Alias), Status: v.Status, Office: v.Office, Due: v.Due.Time()}
-	if !v.Ask.ID.IsZero() {
-		t.Due = v.Ask.Until.Time()
-	}
-	return t
 }
 
 func hasDate(t view.Track) bool { return !t.Due.IsZero() && !t.Status.Ended() }
@@ -54,7 +45,7 @@ func sendCalendar(c *site.Request, t view.Track, offices *site.Lookup) error {
 		return site.ErrNotFound
 	}
 	key, do, code := "ics.result", "ics.result.do", t.Code
-	if t.Status == dossier.StatusSupplement {
+	if t.Summary().Phase.Asked() {
 		key, do = "ics.reply", "ics.reply.do"
 	}
 	if _, err := dossier.ParseCode(code); err != nil {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
@@ -35,11 +35,11 @@ func sampleCarrying(s *sampler.Sampler) {
 	}})
 	sent := Dossier{
 		Code: d.Code, Procedure: d.Procedure, Root: d.Office, Submitted: s.Now, AsOf: s.Now, Fresh: true,
-		Standing: l.State(dossier.StatusSubmitted), Contacts: sampler.Contacts(s),
+		Standing: sampler.Words(s, status.Submitted), Contacts: sampler.Contacts(s),
 		Onward: Onward{Once: "g4", Correct: true},
 	}
 	s.Put("carry-correctable", guest, sent)
-	sent.Standing, sent.Onward = l.State(dossier.StatusRefused), Onward{Once: "g4", Again: true, Failed: true}
+	sent.Standing, sent.Onward = sampler.Words(s, status.Refused), Onward{Once: "g4", Again: true, Failed: true}
 	s.Put("carry-again", guest, sent)
 	for _, name := range []string{"phone", "phone-old"} {
 		p := account.PhoneCode(l, "0905123456", name == "phone")

@@ -6,6 +6,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/sheet"
@@ -151,7 +152,7 @@ func sampleFollowing(s *sampler.Sampler) {
 		s.Say("UBND thành phố Nha Trang", "Nha Trang City")
 	tracked := Tracked{
 		Code: "H32.22327-261120-0007", Procedure: sampler.Draft(s).Procedure, Root: root, Holder: district,
-		Standing: l.State(dossier.StatusWaiting), Due: sampler.Due(s, false), AsOf: s.Now.Add(-time.Hour),
+		Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false), AsOf: s.Now.Add(-time.Hour),
 	}
 	s.Add("tracked", "", tracked)
 	moved := tracked
@@ -159,7 +160,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	s.Add("tracked-moved-in", "", moved)
 	tracked.Fresh, tracked.Steps, tracked.Due = true, sampler.Steps(s), sampler.Due(s, true)
 	s.Add("tracked-late", "", tracked)
-	tracked.Due, tracked.Standing, tracked.Rate, tracked.Once = nil, l.State(dossier.StatusReturned),
+	tracked.Due, tracked.Standing, tracked.Rate, tracked.Once = nil, sampler.Words(s, status.Returned),
 		[]ui.Row{{Label: "code", Value: tracked.Code}, {Label: "last", Value: "1234"}}, "k2"
 	s.Add("tracked-ended", "", tracked)
 	s.Add("dossiers", name, Dossiers{Needs: sampleNeeds(s), Rows: []Filed{
@@ -176,7 +177,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	d := Dossier{
 		Code: "H32.22327-261120-0007", Alias: "N4K7-Q2MX-8RTD", Procedure: sampler.Draft(s).Procedure, Root: root,
 		Holder: district, Accepted: true, Submitted: s.Now.Add(-60 * time.Hour),
-		AcceptedAt: s.Now.Add(-50 * time.Hour), Standing: l.State(dossier.StatusWaiting), Due: sampler.Due(s, false),
+		AcceptedAt: s.Now.Add(-50 * time.Hour), Standing: sampler.Words(s, status.Waiting), Due: sampler.Due(s, false),
 		AsOf: s.Now, Fresh: true, Steps: sampler.Steps(s),
 		Groups: []ui.Group{{Title: l.T("dossier.form"), Rows: sampler.Groups(s)[1].Rows}},
 		Papers: sampler.Slots(s, true)[0].Files,
@@ -191,7 +192,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	shared := d
 	shared.Liaison = sampler.Liaison(s)
 	s.Add("dossier-liaison", name, shared)
-	d.Standing, d.Results = l.State(dossier.StatusDone), []ui.Download{{
+	d.Standing, d.Results = sampler.Words(s, status.Ready), []ui.Download{{
 		File: sheet.File{Name: "quyet-dinh-1234.pdf", Size: 91_000},
 		URL:  "/x/r1", Type: "PDF", From: district,
 	}}
@@ -199,7 +200,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	d.Steps[2].State, d.Steps[2].Label, d.Steps[3].State = ui.StepDone, l.Outcome(dossier.Approved), ui.StepNow
 	s.Add("dossier-done", name, d)
 	s.Add("dossier-last-state", name, Dossier{
-		Code: d.Code, Procedure: d.Procedure, Root: root, Accepted: true, Standing: l.State(dossier.StatusDone),
+		Code: d.Code, Procedure: d.Procedure, Root: root, Accepted: true, Standing: sampler.Words(s, status.Ready),
 		AsOf: s.Now.Add(-3 * time.Hour), Unseen: l.T("step.unseen", root), Steps: []ui.Step{
 			d.Steps[0], {Title: d.Steps[1].Title, Where: root, State: ui.StepUnknown},
 			{Title: d.Steps[2].Title, Where: district, State: ui.StepUnknown},
@@ -207,7 +208,7 @@ func sampleFollowing(s *sampler.Sampler) {
 	})
 	r := Dossier{
 		Code: "N4K7-Q2MX-8RTD", Procedure: d.Procedure, Root: root, Holder: root, Submitted: s.Now,
-		Standing: l.State(dossier.StatusRefused),
+		Standing: sampler.Words(s, status.Refused),
 		Reason:   s.Long(s.Say("Thiếu biên bản ủy quyền có xác nhận.", "The confirmed authorisation is missing.")),
 		AsOf:     s.Now.Add(-3 * time.Hour), Steps: []ui.Step{
 			{Title: l.Act(act.Refused), Where: root, State: ui.StepBad, At: s.Now},

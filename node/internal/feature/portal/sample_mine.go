@@ -3,7 +3,7 @@ package portal
 import (
 	"time"
 
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/sampler"
 	"motcua/node/sheet"
@@ -15,7 +15,7 @@ func sampleNeeds(s *sampler.Sampler) []Need {
 	l, draft := s.Lang, sampler.Draft(s)
 	return []Need{
 		{
-			Text: l.State(dossier.StatusSupplement).Label, About: draft.Procedure + " – Trần Gia Hân", Page: "/x/1",
+			Text: sampler.Words(s, status.Supplement).Label, About: draft.Procedure + " – Trần Gia Hân", Page: "/x/1",
 			Detail: l.T("ask.until") + " " + l.Date(s.Now), Button: l.T("ask.begin"), URL: "/x/1/reply", Once: "n1",
 		},
 		{
@@ -23,7 +23,7 @@ func sampleNeeds(s *sampler.Sampler) []Need {
 			Button: l.T("need.pay_do"),
 		},
 		{
-			Text: l.State(dossier.StatusDone).Label, About: sampler.Services(s)[4].Name, Page: "/x/3",
+			Text: sampler.Words(s, status.Ready).Label, About: sampler.Services(s)[4].Name, Page: "/x/3",
 			Detail: l.T("told.collect_at", draft.Office), Button: l.T("need.collect"),
 		},
 		{

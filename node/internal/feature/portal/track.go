@@ -7,7 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/input"
 	"motcua/node/dossier"
-	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -88,7 +88,7 @@ func (h *trackPages) trackDo(c *site.Request) error {
 	if err := h.slots.Tracked.Fill(c, TrackedSlot{code, t, &out}); err != nil {
 		return err
 	}
-	if continues := t.ChangedTo != "" || t.GoesOn != ""; t.Status.Ended() && !continues {
+	if phase := t.Summary().Phase; phase.Ended() && !phase.Replaced() {
 		out.Rate, out.Once = []ui.Row{{Label: "code", Value: code}, {Label: "last", Value: last}}, site.NewOnce()
 	}
 	return c.Show(out)
@@ -127,19 +127,21 @@ func TrackFault(l text.Lang, err error) ([]ui.Problem, error) {
 }
 
 func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
-	holder := present.WorkingOffice(c, t.Status, t.Office, t.Holder)
+	summary := t.Summary()
+	holder := present.HolderName(c, summary, t.Holder)
 	untold := c.Lang.T("track.see_slip")
-	if present.Gone(t.Status) {
+	if summary.Phase.Ended() {
 		holder = ""
 		untold = ""
 	}
-	standing := present.TrackStanding(c.Lang, t)
-	due := present.DueIn(c, t.Status, t.Due)
-	if due == nil && t.Status == dossier.StatusWaiting {
+
+	standing := present.StatusWords(c, summary)
+	due := present.DueIn(c, summary)
+	if due == nil && summary.Phase == status.Waiting {
 		due = &ui.Due{Promise: c.Lang.T("due.not_running", c.OfficeName(t.Holder))}
 		standing.Do = c.Lang.T("track.if_taxed") // a track does not tell whether there is a tax notice
 	}
-	if t.Status == dossier.StatusStopped {
+	if summary.Phase.WithoutResult() {
 		due = nil
 	}
 
@@ -150,7 +152,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 	}
 
 	var do ui.Link
-	if t.Status == dossier.StatusSupplement {
+	if summary.Phase.Asked() {
 		do = ui.Link{URL: c.Base() + "/dossiers/" + t.Code, Label: c.Lang.T("track.reply")}
 	}
 	short := ""
@@ -168,7 +170,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 
 // mayWaitForTax reports whether a dossier is waiting, and its procedure is unknown or can have a financial duty.
 func (h *trackPages) mayWaitForTax(c *site.Request, t view.Track) bool {
-	if t.Status != dossier.StatusWaiting {
+	if t.Summary().Phase != status.Waiting {
 		return false
 	}
 
@@ -197,20 +199,19 @@ func TrackedSteps(c *site.Request, t view.Track) []ui.Step {
 		{Title: c.Lang.T("stage.return")},
 	}
 	done := 0
-	switch t.Status {
-	case dossier.StatusSubmitted, dossier.StatusResubmitted:
-	case dossier.StatusSupplement:
+	switch summary := t.Summary(); {
+	case !summary.Phase.Known():
+		return nil
+	case summary.Phase.Filed():
+	case summary.Phase.Asked():
 		_, err := dossier.ParseCode(t.Code)
 		done = present.OneIf(err == nil)
 		steps[done].Label = c.Lang.T("step.waits")
-	case dossier.StatusAccepted, dossier.StatusProcessing, dossier.StatusWaiting, dossier.StatusDecided:
-		done, steps[1].Where = 1, present.WorkingOffice(c, t.Status, t.Office, t.Holder)
-	case dossier.StatusDone:
+	case summary.Phase.InProgress():
+		done, steps[1].Where = 1, present.HolderName(c, summary, t.Holder)
+	case summary.Phase == status.Ready:
 		done = 2
-	case dossier.StatusReturned:
-		if t.Certification != "" && t.Certification != certbook.Certified {
-			return nil
-		}
+	case summary.Phase == status.Returned:
 		done = 3
 	default:
 		return nil

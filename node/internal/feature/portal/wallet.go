@@ -51,7 +51,7 @@ func (Wallet) PageTitle(l text.Lang) string { return l.T("wallet.tab") }
 // mayHaveResult leaves out what was never accepted, or was stopped. A dossier under way may have partial results.
 func mayHaveResult(t view.Track) bool {
 	_, err := dossier.ParseCode(t.Code)
-	return err == nil && t.Status != dossier.StatusStopped
+	return err == nil && !t.Summary().Phase.WithoutResult()
 }
 
 func (h *myPages) wallet(c *site.Request, who premises.Citizen) error {
@@ -64,7 +64,7 @@ func (h *myPages) wallet(c *site.Request, who premises.Citizen) error {
 	lines, out.Pages = site.Paged(c, "/results", "page", lines)
 	for i, v := range h.read(c, who, lines) {
 		lines[i].Freshness = v.Freshness
-		if len(v.Results) > 0 || v.Status == dossier.StatusDone || v.Status == dossier.StatusReturned {
+		if len(v.Results) > 0 || v.Summary().Phase.HasResult() {
 			out.Results = append(out.Results, resultOf(c, who, v))
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -219,7 +220,7 @@ func (h *letterPages) asPage(c *site.Request, a directory.Account, chain digest.
 func withoutPlainRejection(v view.Dossier, all []letter.Letter) []letter.Letter {
 	holds := func(f sheet.File) bool { return f.Amended.IsZero() && result.IsRefusal(f.Name) }
 	last, found := letter.Find(all, letter.Reject, 0)
-	withheld := v.Status == dossier.StatusDecided && v.Outcome == dossier.Rejected && !v.IsChild // until it is signed
+	withheld := v.Summary().Phase == status.Decided && v.Outcome == dossier.Rejected && !v.IsChild // until it is signed
 	if !found || !withheld && !slices.ContainsFunc(v.Results, holds) {
 		return all
 	}

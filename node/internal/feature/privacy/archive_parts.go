@@ -23,7 +23,7 @@ func (a *archive) addDossier(n int, d personal.Dossier) {
 	out := dossierData{
 		Code: d.Code, Procedure: d.Procedure, ProcedureName: a.procedure(d.Procedure, d.ProcVersion), Status: d.Status,
 		Office: d.Root, HeldBy: d.Holders, FoundBy: d.Tie, Submitted: d.Submitted, Part: d.Part, Keep: d.Keep,
-		GoesOn: present.GoesOn(a.Lang, d.GoesOn),
+		Phase: d.Summary().Phase, GoesOn: a.Lang.Continuation(d.Summary()),
 	}
 	if d.Part == a.data.Part && d.Tie != personal.AsFiler {
 		a.addContent(n, d, &out)
@@ -43,13 +43,14 @@ func (a *archive) addContent(n int, d personal.Dossier, out *dossierData) {
 		return
 	}
 	v := a.sheets.View(content.Sheet)
+	v.Exact = d.Exact
 	files := &folder{archive: a, name: fmt.Sprintf("ho-so/%03d-%s", n+1, plainName(d.Code+".")), about: d.Code}
 	files.fetch = func(f sheet.File) ([]byte, error) { return a.service.File(ctx, who, d.Chain, f, answered) }
 	out.FromCopy = string(answered[0]) != d.Root
 	out.Applicant, out.Answers = particularsOf(v.Applicant), answersOf(v.Answers)
 	out.Papers = files.add(v.Papers, noWarning)
 	out.Results = files.add(v.Results, func(f sheet.File) string { return present.AmendedWords(a.Lang, f) })
-	if v.Status == dossier.StatusRefused || v.Status == dossier.StatusStopped || v.Outcome == dossier.Rejected {
+	if v.Summary().Phase.WithoutResult() || v.Outcome == dossier.Rejected {
 		out.Reason = present.EndReason(a.Lang, v)
 	}
 	for _, e := range present.InDateOrder(v.History) {

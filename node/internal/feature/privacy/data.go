@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/records/personal"
 )
@@ -98,6 +99,7 @@ type dossierData struct {
 	Procedure     string                 `json:"procedure"`
 	ProcedureName string                 `json:"procedure_name"`
 	Status        dossier.Status         `json:"status"`
+	Phase         status.Phase           `json:"phase"`
 	GoesOn        string                 `json:"goes_on,omitempty"`
 	Office        string                 `json:"office"`
 	HeldBy        []directory.OfficeCode `json:"held_by"`

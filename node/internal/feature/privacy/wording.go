@@ -216,8 +216,8 @@ func (w wording) account(v personal.Survey) ui.Way {
 }
 
 func (w wording) dossierSummary(d personal.Dossier) string {
-	standing := cmp.Or(present.GoesOn(w.Lang, d.GoesOn), present.Standing(w.Lang, d.Status, d.Certification, "").Label)
-	return sentences(w.procedure(d.Procedure, d.ProcVersion), standing)
+	summary := d.Summary()
+	return sentences(w.procedure(d.Procedure, d.ProcVersion), w.Lang.Summary(summary).Label, w.Lang.Continuation(summary))
 }
 
 func (w wording) dossierNote(d personal.Dossier) string {

@@ -7,7 +7,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/act"
-	"motcua/node/dossier"
 	"motcua/node/internal/casework/registry"
 	outagepages "motcua/node/internal/feature/outage"
 	"motcua/node/internal/site"
@@ -79,7 +78,7 @@ func (h *entryPages) cells(c *site.Request, a directory.Account, l registry.Line
 		since.Small = c.Lang.T("entry.in_outage", down[i].System)
 	}
 	if at := time.Unix(r.Due, 0); !l.Approved && r.Due > 0 {
-		due = ui.Cell{Text: c.Lang.Time(at), Small: present.TimeLeft(c, dossier.Status(r.Status), at).Label}
+		due = ui.Cell{Text: c.Lang.Time(at), Small: present.TimeLeft(c, ledger.RowSummary(r)).Label}
 	} else if !l.Approved {
 		due.Text = present.OrDash("")
 	}

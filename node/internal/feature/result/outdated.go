@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/rectify"
 	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -60,14 +61,14 @@ func (h *outdatedPages) addTasks(c *site.Request, s desk.StaffSlot[desk.List]) e
 
 // tagWaiting says in the head of a returned dossier that a replacement waits to be collected.
 func (h *outdatedPages) tagWaiting(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) error {
-	if v := s.Dossier; v.IsChild || v.Status != dossier.StatusReturned || len(v.Results) < 2 {
+	if v := s.Dossier; v.IsChild || v.Summary().Phase != status.Returned || len(v.Results) < 2 {
 		return nil
 	}
-	status, err := h.replacements.Status(s.Dossier.Chain)
+	replaced, err := h.replacements.Status(s.Dossier.Chain)
 	if directory.CodeOf(err) == directory.NotFound {
 		return nil
 	}
-	if status.Waits != 0 && !s.Dossier.AwaitsSignature() {
+	if replaced.Waits != 0 && !s.Dossier.AwaitsSignature() {
 		s.Page.Bar.Tag = site.Tag(c.Lang, "replacement.to_return", text.Wait)
 	}
 	return err

@@ -293,7 +293,7 @@ func (h *signingPages) queueOf(c *site.Request, a directory.Account, ticked tick
 }
 
 func queueLine(c *site.Request, k *proposal.Case, by proposal.Signatory) QueueLine {
-	p, left := k.Proposal, present.TimeLeft(c, dossier.Status(k.Row.Status), time.Unix(k.Row.Due, 0))
+	p, left := k.Proposal, present.TimeLeft(c, ledger.RowSummary(&k.Row))
 	line := QueueLine{
 		URL: c.Base() + proposalPath(k), Code: k.Root.Code, Applicant: k.Root.Submission.Applicant.Name,
 		Procedure: c.Short(k.Plan.Procedure), Tag: stageTag(c.Lang, p.Stage), Warnings: proposalWarnings(c.Lang, p),

@@ -75,8 +75,7 @@ func (h *stampPages) changedTo(sheet *stamp.Claim) string {
 		return ""
 	}
 	row, _ := h.ledger.RowByCode("check sheet", sheet.Code, h.ledger.AnswersFor) // the check holds without it
-	_, code := ledger.RowChange(row)
-	return code
+	return ledger.RowSummary(&row).ChangedTo()
 }
 
 // Why says why a sheet was not checked; "" for an error that is not the visitor's matter.

@@ -77,7 +77,7 @@ func (c Checks) staff() (all []officer, err error) {
 // lacksOfficer tells why nobody can work on a row. Leave is no reason if the officer is back by the due date.
 func (c Checks) lacksOfficer(staff []officer, r *store.Row) (why kind, stuck bool) {
 	neededBy := c.Today()
-	if ledger.Bucket(r.Bucket).HasDue() {
+	if ledger.ClockRuns(r) {
 		neededBy = max(neededBy, directory.DateOf(time.Unix(r.Due, 0)))
 	}
 	why = nobodyMay

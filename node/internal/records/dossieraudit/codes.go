@@ -95,7 +95,7 @@ func (c Checks) checkTwins(t *store.Tx, id digest.Digest, damages []damage.Damag
 // repeats tells whether another dossier with the same submission code is of the same filing, and was not stopped.
 // Two portals may give one code to different filings.
 func repeats(t *store.Tx, r, other store.Row) bool {
-	stands := isOpen(other) || dossier.Status(other.Status) == dossier.StatusReturned
+	stands := isOpen(other) || ledger.RowSummary(&other).Phase.HasResult()
 	if other.Chain == r.Chain || other.Code == "" || !stands {
 		return false
 	}

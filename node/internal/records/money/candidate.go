@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/credit"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/records/money/trail"
@@ -64,7 +65,7 @@ func (h *history) addPayments(t *store.Tx) error {
 			h.candidates = append(h.candidates, h.matter(TransferUnreported, e, amount))
 		}
 
-		if p.Back == 0 && h.state.Status == dossier.StatusStopped {
+		if p.Back == 0 && status.Ending(&h.state).WithoutResult() {
 			m := h.matter(FeeKept, e, p.Amount)
 			m.Books = h.state.Office // which stopped it
 			h.candidates = append(h.candidates, m)

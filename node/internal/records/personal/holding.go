@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/records/lifecycle"
@@ -103,6 +104,14 @@ type Line struct {
 	GoesOn string `cbor:"614,keyasint,omitempty"`
 	// Certification is what the office's books say of the dossier, if the question asks for GoesOn.
 	Certification certbook.State `cbor:"615,keyasint,omitempty"`
+	// Exact is as in a [status.Record], if the question asks for it.
+	Exact *status.Summary `cbor:"616,keyasint,omitempty"`
+}
+
+// Summary says where the dossier stands, as its applicant is told.
+func (l Line) Summary() status.Summary {
+	record := status.Record{Code: l.Status, GoesOn: l.GoesOn, Exact: l.Exact}
+	return status.FromRecord(record).WithBooks(l.Certification, l.Root)
 }
 
 // Draft is a submission that was not handed in.
@@ -234,13 +243,17 @@ func (x *search) addDossiers(t *store.Tx) error {
 			continue
 		}
 
+		summary := ledger.RowSummary(&r).ForApplicant()
 		line := Line{
 			Chain: r.Chain, Code: ledger.LineCode(r), Procedure: r.Procedure, ProcVersion: r.ProcVersion,
-			Status: dossier.Status(r.Status), Root: r.Root, Tie: tie, Submitted: Moment(in.At),
+			Status: summary.Code, Root: r.Root, Tie: tie, Submitted: Moment(in.At),
 			Keep: KeepOf(term.Class, term.Ended), Alias: r.Alias,
 		}
 		if x.who.WithGoesOn {
-			line.GoesOn = ledger.RowGoesOn(r)
+			line.GoesOn = summary.Next.Note
+		}
+		if x.who.WithSummary {
+			line.Exact = &summary
 		}
 		x.Dossiers = append(x.Dossiers, line)
 	}

@@ -70,6 +70,8 @@ type Subject struct {
 	AllTables bool `cbor:"7,keyasint,omitempty"`
 	// WithGoesOn says that it also reads [Line.GoesOn] and [Line.Certification]. Release 0.4 refuses it.
 	WithGoesOn bool `cbor:"614,keyasint,omitempty"`
+	// WithSummary says that it also reads [Line.Exact]. Release 0.5 refuses it.
+	WithSummary bool `cbor:"616,keyasint,omitempty"`
 }
 
 // AtDesk tells whether a clerk asks.

@@ -134,6 +134,7 @@ func (s *Service) content(ctx context.Context, from string, w wish) (out Content
 	if out.Sheet, err = s.Portal.OwnSheet(row); tie == ByNumber {
 		hideFiler(&out.Sheet)
 	}
+	out.Sheet.Exact = nil              // the dossier's Line has it, for an office that can read it
 	for i := range out.Sheet.History { // officers write these for each other
 		out.Sheet.History[i].Note = ""
 	}

@@ -149,19 +149,17 @@ func (s *Service) Survey(ctx context.Context, p Person) (Survey, error) {
 func (s *Service) askHolding(
 	ctx context.Context, office directory.OfficeCode, who Subject,
 ) (h Holding, inPart bool, err error) {
-	who.AllTables = true
-	who.WithGoesOn = true
+	who.WithSummary, who.WithGoesOn, who.AllTables = true, true, true
 	h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
-	if directory.CodeOf(err) == directory.Newer {
-		who.WithGoesOn = false
+
+	for _, newest := range []*bool{&who.WithSummary, &who.WithGoesOn, &who.AllTables} {
+		if directory.CodeOf(err) != directory.Newer {
+			break
+		}
+		*newest = false
 		h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
 	}
-	if directory.CodeOf(err) != directory.Newer {
-		return h, false, err
-	}
-	who.AllTables = false
-	h, err = ask(ctx, s, office, HeldTopic, who, s.holding)
-	return h, err == nil, err
+	return h, err == nil && !who.AllTables, err
 }
 
 // Unaccounted are the tracks that neither a dossier nor a gap stands for. Their office may have lost data.

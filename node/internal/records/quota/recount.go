@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -165,8 +165,8 @@ func (q *Quota) standing(t *store.Tx, c *charge, chain digest.Digest) (counts, a
 	if err != nil {
 		return false, false, err
 	}
-	status := dossier.Status(row.Status)
-	replied := c.At > row.Accepted && (status == dossier.StatusSupplement || status == dossier.StatusResubmitted)
+	phase := ledger.RowSummary(&row).Phase
+	replied := c.At > row.Accepted && (phase.Asked() || phase == status.Resubmitted)
 	asks, err := ledger.HasUnanswered(t, chain)
 	if err != nil {
 		return false, false, err
@@ -174,6 +174,6 @@ func (q *Quota) standing(t *store.Tx, c *charge, chain digest.Digest) (counts, a
 	if row.Code != "" && !replied && !(asks && c.At > row.Accepted) {
 		return false, true, nil
 	}
-	onOurDesk := row.Root == string(q.here.Code) && !status.Ended()
+	onOurDesk := row.Root == string(q.here.Code) && !phase.Ended()
 	return onOurDesk || q.here.Now().Sub(time.UnixMilli(row.Updated)) < EndedLife, false, nil
 }

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/store"
 )
 
@@ -184,10 +184,10 @@ func (s Schedule) Dossier(r store.Row) Term {
 		p, _ = s.catalogue.Procedure(r.Procedure, r.ProcVersion)
 	}
 	t := Term{Class: s.OfProcedure(r.Procedure, p.Field)}
-	switch status := dossier.Status(r.Status); {
-	case !status.Ended():
+	switch phase := status.Phase(r.Status); {
+	case !phase.Ended():
 		return t
-	case status == dossier.StatusReturned || r.Decided != 0 || r.Entered:
+	case phase.HasResult() || r.Decided != 0 || r.Entered:
 	case r.Code == "":
 		t.Class = s.OfBook(Refused)
 	default:

@@ -17,6 +17,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/incharge"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -167,7 +168,7 @@ func (s *Service) choose(
 ) (office directory.OfficeCode, done bool) {
 	staysSettled := max(before.item().Settled, next.item().Settled) != report.Never
 	switch {
-	case root.GoesOn() != "":
+	case status.Ending(&root) == status.Continued:
 		return "", true // the counter has entered it there, and counts it by that system's list
 	case before.Office != "" && staysSettled:
 		return before.Office, true // it counts where it ended

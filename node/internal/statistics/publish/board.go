@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -97,7 +98,7 @@ func (s *Service) ownBoard() (Board, error) {
 		return b, err
 	}
 	for _, r := range rows {
-		if r.Kind == store.RowRoot && s.Ledger.AnswersFor(*r) && r.Code != "" && !r.Withheld {
+		if r.Kind == store.RowRoot && s.Ledger.AnswersFor(*r) && ledger.RowSummary(r).Phase == status.Ready {
 			b.Ready = append(b.Ready, r.Code)
 		}
 	}
@@ -139,7 +140,7 @@ func (s *Service) apologies() (out []Apology, err error) {
 				return err
 			}
 			a := Apology{Code: r.Code, Settled: done}
-			if !done && r.Due > 0 && ledger.Bucket(r.Bucket).HasDue() {
+			if !done && r.Due > 0 && ledger.ClockRuns(&r) {
 				a.Due = directory.DateOf(time.Unix(r.Due, 0))
 			}
 			out = append(out, a)

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"motcua/node/calendar"
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/sheet"
@@ -22,22 +22,14 @@ func ExplainDue(l text.Lang, due time.Time, x calendar.Explanation) []string {
 	return l.Explain(x)
 }
 
-// DueIn returns the due date as it is shown in a status, without its explanation.
-func DueIn(c *site.Request, s dossier.Status, at time.Time) *ui.Due {
-	d := c.Due(at, nil, !Ended(s) && s != dossier.StatusSupplement)
-	if d != nil && s == dossier.StatusSupplement {
-		d.Label = c.Lang.T("ask.until")
+// DueIn returns the date that counts now, without its explanation.
+func DueIn(c *site.Request, s status.Summary) *ui.Due {
+	due := c.Due(s.DueTime(), nil, s.Clock == status.Running)
+	if due != nil && s.Phase.Asked() {
+		due.Label = c.Lang.T("ask.until")
 	}
-	return d
+	return due
 }
-
-// Ended reports whether the due date has stopped running: the result is ready, or the dossier has ended.
-func Ended(s dossier.Status) bool {
-	return s.Ended() || s == dossier.StatusDone
-}
-
-// Gone reports whether the dossier has ended, so that nobody works on it.
-func Gone(s dossier.Status) bool { return s.Ended() }
 
 // hasOwnDue tells whether v is a request whose due date is not the whole dossier's.
 func hasOwnDue(v view.Dossier) bool {
@@ -80,25 +72,26 @@ func DueMoves(l text.Lang, v view.Dossier) (out []string) {
 	return out
 }
 
-// Paused reports whether the clock stands because the applicant is asked for more. That of a request runs on, as in
-// lists and reports.
-func Paused(v view.Dossier) bool { return !v.IsChild && !v.Ask.ID.IsZero() }
-
-// DueOf returns the due date of a dossier with its explanation. It returns nil if it is [Paused] or has no date.
+// DueOf returns the due date of a dossier with its explanation. It returns nil if there is no date, and while the page
+// shows what the applicant is asked for.
 func DueOf(c *site.Request, v view.Dossier) *ui.Due {
+	summary := v.Summary()
+	onItsWay := summary.Phase == status.Waiting && v.Due == 0 && v.Intake != nil
 	switch {
-	case Paused(v):
+	case summary.Phase.Asked() && !v.Ask.ID.IsZero():
 		return nil
 	case v.Duty.From != 0:
 		return &ui.Due{Promise: c.Lang.T("due.stands")}
-	case v.Status == dossier.StatusSupplement: // known from elsewhere, without what is asked for
-		return DueIn(c, v.Status, v.Due.Time())
-	case v.Due == 0 && v.Intake != nil && v.Status == dossier.StatusWaiting:
+	case summary.Phase.Asked(): // known from elsewhere, without what is asked for
+		return DueIn(c, summary)
+	case onItsWay:
 		return &ui.Due{Promise: c.Lang.T("due.from_arrival", c.Lang.Limit(v.Procedure.Limit), c.OfficeName(v.Holder))}
 	}
+
 	first := v.Due.Time()
 	if len(v.Moves) > 0 && !hasOwnDue(v) {
 		first = v.Moves[0].Was
 	}
-	return c.Due(v.Due.Time(), append(ExplainDue(c.Lang, first, v.Explanation), DueMoves(c.Lang, v)...), !Ended(v.Status))
+	explanation := append(ExplainDue(c.Lang, first, v.Explanation), DueMoves(c.Lang, v)...)
+	return c.Due(v.Due.Time(), explanation, summary.Clock != status.Over)
 }

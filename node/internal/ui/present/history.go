@@ -60,7 +60,9 @@ func History(c *site.Request, v view.Dossier) (out []ui.Step) {
 			s.Title = c.Lang.T("act.noted_off")
 		case e.Kind == act.CalledOff && e.Cause == dossier.Moot: // its note says what has ceased
 		case e.Cause == dossier.EnteredElsewhere:
-			s.Note = GoesOn(c.Lang, e.Note)
+			if summary := v.Summary(); summary.Next.Note == e.Note { // else it was reopened since
+				s.Note = c.Lang.Continuation(summary)
+			}
 		case detail == act.ToOffice, e.Kind == act.DeliveryChosen && e.To.Code != "":
 			s.Title = c.Lang.Act(e.Kind) + ": " + c.OfficeName(e.To)
 		case liaisonDetail(c, e) != "":

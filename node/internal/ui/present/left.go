@@ -4,40 +4,29 @@ import (
 	"time"
 
 	"motcua/directory"
-	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
-	"motcua/node/view"
 )
 
 // TimeLeft says how much time the office has left for a dossier. Every page of the desk takes these words from here.
-// Days are working days. A zero due means that the clock does not run.
+// Days are working days.
 //
 // The tone is [text.Bad] exactly where ledger.Late counts the dossier as overdue, and [text.Wait] on its last day. The
-// tag is zero before the acceptance, and once the result is ready.
-func TimeLeft(c *site.Request, s dossier.Status, due time.Time) ui.Tag {
-	return TimeLeftAt(c.Lang, c.Lookup.WorkingDay(), c.Now(), s, due)
-}
-
-// TimeLeftOf is [TimeLeft] of a dossier that was loaded whole.
-func TimeLeftOf(c *site.Request, v view.Dossier) ui.Tag {
-	due := v.Due.Time()
-	if !v.IsChild && v.Duty.From != 0 && v.Duty.From/1000 < due.Unix() { // as ledger.DueNow
-		due = time.Time{}
-	}
-	return TimeLeft(c, v.Status, due)
+// tag is zero before the acceptance, and once the result is signed.
+func TimeLeft(c *site.Request, s status.Summary) ui.Tag {
+	return TimeLeftAt(c.Lang, c.Lookup.WorkingDay(), c.Now(), s)
 }
 
 // TimeLeftAt is [TimeLeft] at any moment, and by any calendar.
-func TimeLeftAt(
-	l text.Lang, working func(directory.Date) bool, now time.Time, s dossier.Status, due time.Time,
-) ui.Tag {
+func TimeLeftAt(l text.Lang, working func(directory.Date) bool, now time.Time, s status.Summary) ui.Tag {
+	due := s.DueTime()
 	today, last := directory.DateOf(now), directory.DateOf(due)
-	switch late := due.Unix() < now.Unix(); {
-	case Ended(s) || s == dossier.StatusSubmitted || s == dossier.StatusResubmitted:
+	switch late := s.Overdue(now); {
+	case s.Clock == status.Over || s.Phase.Filed():
 		return ui.Tag{}
-	case s == dossier.StatusSupplement || due.Unix() <= 0:
+	case s.Clock != status.Running:
 		return ui.Tag{Label: l.T("time_left.stands"), Tone: text.Quiet}
 	case late && last == today:
 		return ui.Tag{Label: l.T("time_left.late_today", l.Clock(due)), Tone: text.Bad}

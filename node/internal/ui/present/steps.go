@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/sheet"
@@ -35,38 +36,6 @@ func StopsElsewhere(c *site.Request, v view.Dossier) string {
 	return " " + c.Lang.T("ending.elsewhere", c.OfficeName(v.Holder))
 }
 
-// HolderName names who works on a dossier: its holder, or the outside body to which the receiving office sent a step.
-func HolderName(c *site.Request, v view.Dossier) string {
-	if v.Status == dossier.StatusWaiting && v.Holder.Code == v.Office.Code {
-		for _, s := range v.Steps {
-			if s.State == sheet.StepSent && s.Body != "" {
-				return s.Body
-			}
-		}
-	}
-	return c.OfficeName(v.Holder)
-}
-
-// WorkingOffice is [HolderName] for a track or a line of a list. These do not know an outside body, such as an office
-// without a node, so it returns "" while the receiving office waits for one.
-func WorkingOffice(c *site.Request, s dossier.Status, receiving, holder sheet.Ref) string {
-	if s == dossier.StatusWaiting && holder.Code == receiving.Code {
-		return ""
-	}
-	return c.OfficeName(holder)
-}
-
-// EndReason is why a dossier has no result: the office's ground, if it stopped it, and the words that were given.
-func EndReason(l text.Lang, v view.Dossier) string {
-	if v.Cause == dossier.EnteredElsewhere {
-		return GoesOn(l, v.Reason)
-	}
-	if slices.Contains(dossier.Grounds(), v.Cause) {
-		return text.Upper(CauseWords(l, v.Cause)) + ". " + v.Reason
-	}
-	return v.Reason
-}
-
 // StepsOf returns the progress of a dossier: its acceptance, then the steps of its route.
 func StepsOf(c *site.Request, v view.Dossier) []ui.Step {
 	var out []ui.Step
@@ -81,7 +50,7 @@ func StepsOf(c *site.Request, v view.Dossier) []ui.Step {
 		if e.Kind == act.Refused {
 			return []ui.Step{
 				{Title: s.Title, Where: s.Where, State: ui.StepBad, At: s.At, By: s.By,
-					Label: c.Lang.State(dossier.StatusRefused).Label},
+					Label: ui.PhaseTag(c.Lang, status.Refused).Label},
 			}
 		}
 		out = append(out, s)
@@ -126,8 +95,8 @@ func admissionByState(c *site.Request, v view.Dossier) []ui.Step {
 	switch {
 	case v.Code != "":
 		return []ui.Step{{Title: c.Lang.Act(act.Accepted), State: ui.StepDone}}
-	case v.Status == dossier.StatusRefused:
-		return []ui.Step{{Title: c.Lang.Act(act.Refused), State: ui.StepBad, Label: c.Lang.State(v.Status).Label}}
+	case v.Summary().Phase == status.Refused:
+		return []ui.Step{{Title: c.Lang.Act(act.Refused), State: ui.StepBad, Label: StatusTag(c, v.Summary()).Label}}
 	case v.Status.Ended():
 		return nil
 	}
@@ -186,7 +155,7 @@ func StepOf(c *site.Request, v view.Dossier, s sheet.Step) ui.Step {
 		out.State = ui.StepNow
 		if awaitsSending(v, s) {
 			out.Label = c.Lang.T("step.todo")
-		} else if s.Office.Code != v.Office.Code && v.Status == dossier.StatusWaiting { // that office has told it
+		} else if s.Office.Code != v.Office.Code && v.Summary().Phase == status.Waiting { // that office has told it
 			out.Label = c.Lang.T("step.now")
 			_, out.Due = askedWords(c.Lang, v, s)
 		}
@@ -232,7 +201,7 @@ func outcomeOf(v view.Dossier, s sheet.Step) dossier.Outcome {
 func askedWords(l text.Lang, v view.Dossier, s sheet.Step) (label string, due time.Time) {
 	label = l.T("step.todo") // of a nested step, until its office is asked
 	if slices.ContainsFunc(v.History, func(e sheet.Event) bool { return e.To.Code == s.Office.Code }) {
-		label = l.State(dossier.StatusRequested).Label
+		label = ui.PhaseTag(l, status.Requested).Label
 	}
 	// The date in the first request to the office in charge is no promise: the clock starts on arrival.
 	onArrival := v.Intake != nil && v.Intake.InCharge != ""
@@ -272,7 +241,7 @@ func EventTitle(l text.Lang, v view.Dossier, e sheet.Event) string {
 		return l.T("liaison.tax_relayed")
 	}
 	if e.Cause == dossier.EnteredElsewhere {
-		return l.T("entered.state")
+		return ui.PhaseTag(l, status.Continued).Label
 	}
 	return l.Act(e.Kind)
 }

@@ -19,7 +19,7 @@ func WantedOf(c *site.Request, v view.Dossier) *ui.Asked {
 		return nil
 	}
 	out := &ui.Asked{Until: v.Ask.Until.Time(), Items: WantedItems(c, v.Procedure, v.Ask.Wants), Note: v.Ask.Note}
-	if Paused(v) && !v.Accepted.IsZero() {
+	if v.Summary().Phase.Asked() && !v.Accepted.IsZero() {
 		out.Clock = c.Lang.T("ask.clock", c.Lang.Time(v.Ask.Since.Time()))
 	}
 	return out

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/ui"
 	"motcua/node/letter"
 	"motcua/node/sheet"
@@ -135,7 +136,7 @@ func Steps(s *Sampler) []ui.Step {
 			At: s.Now.Add(-26 * time.Hour), By: "Lê Quang Minh",
 			Note: s.Say("Đã đối chiếu bản chính.", "Compared with the originals.")},
 		{Title: s.Say("Thẩm định và quyết định", "Appraise and decide"), Where: district, State: ui.StepNow,
-			Due: s.Now.Add(240 * time.Hour), Label: s.Lang.State(dossier.StatusRequested).Label},
+			Due: s.Now.Add(240 * time.Hour), Label: ui.PhaseTag(s.Lang, status.Requested).Label},
 		{Title: s.Say("Trả kết quả", "Return the result"), Where: root, State: ui.StepTodo},
 	}
 }
@@ -211,4 +212,9 @@ func Due(s *Sampler, late bool) *ui.Due {
 }
 
 // Tag is the tag of a state.
-func Tag(s *Sampler, st dossier.Status) ui.Tag { return ui.StateTag(s.Lang, st) }
+func Tag(s *Sampler, st dossier.Status) ui.Tag { return ui.PhaseTag(s.Lang, status.Phase(st)) }
+
+// Words are those of a phase.
+func Words(s *Sampler, p status.Phase) text.StateWords {
+	return s.Lang.Summary(status.Summary{Phase: p})
+}

@@ -8,9 +8,9 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/retention"
-	"motcua/node/internal/ui/present"
 	"motcua/node/sheet"
 	"motcua/node/text"
 	"motcua/node/view"
@@ -33,6 +33,7 @@ type Metadata struct {
 
 	Closed    directory.Date `json:"closed_on"`
 	Status    dossier.Status `json:"status"`
+	Phase     status.Phase   `json:"phase"`
 	Outcome   string         `json:"outcome"` // in words
 	Retention term           `json:"retention"`
 	Documents []document     `json:"documents"`
@@ -94,7 +95,7 @@ func (m Metadata) lacks() bool {
 
 // MetadataOf describes a dossier, without its documents.
 func MetadataOf(v view.Dossier, t retention.Term) Metadata {
-	l, c := text.VI, t.Class
+	l, c, summary := text.VI, t.Class, v.Summary()
 	m := Metadata{
 		Format: "motcua archive dossier v1", Code: v.Code, Submission: v.Alias, Language: string(l),
 		Title:     v.Procedure.Name.VI + " – " + v.Applicant.Name,
@@ -102,21 +103,19 @@ func MetadataOf(v view.Dossier, t retention.Term) Metadata {
 		Procedure: named{v.ProcCode, v.ProcVersion, v.Procedure.Name.VI},
 		Applicant: person{v.Applicant.Name, v.Applicant.Identity},
 		Submitted: moment(v.Submitted), Accepted: moment(v.Accepted), Decided: moment(v.Decided),
-		Returned: moment(v.Returned), Closed: t.Ended, Status: v.Status, Outcome: l.State(v.Status).Label,
+		Returned: moment(v.Returned), Closed: t.Ended, Status: v.Status, Phase: summary.Phase,
+		Outcome:   l.Summary(summary).Label,
 		Retention: term{termWords(l, t), c.ID, c.Name.VI, c.Years, c.Permanent, t.Until, c.Basis, c.Unconfirmed},
 	}
-	if v.Outcome != 0 {
+	switch {
+	case summary.Phase.Replaced():
+		m.Outcome += ". " + l.Continuation(summary)
+	case certbook.Uncertified(v.Certification()):
+		m.Decided, m.Returned = time.Time{}, time.Time{} // both are only the time of the entry
+	case v.Outcome != 0 && summary.Phase != status.Untold:
 		m.Outcome = text.Address(l.Outcome(v.Outcome), text.Lower(m.Outcome))
 	}
-	if v.Certification() != "" {
-		m.Outcome = present.DossierStanding(l, v).Label
-	}
-	if certbook.Uncertified(v.Certification()) {
-		m.Decided, m.Returned = time.Time{}, time.Time{} // both are only the time of the entry
-	}
-	if v.GoesOn() != "" {
-		m.Outcome = v.GoesOn()
-	}
+
 	if json.Valid(v.Answers) {
 		m.Answers = v.Answers
 	}

@@ -7,6 +7,7 @@ import (
 
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 )
 
 // Action is what an officer did to a bill with one press: refunds, another total and a payment, in this order.
@@ -66,7 +67,7 @@ func (a Action) PaidOut() bool {
 	bill := a.Before.Bill
 	overpaid := bill.Said && bill.Received() > bill.Total()
 	repriced := a.Lowered() > 0 || bill.Said != a.After.Bill.Said
-	return repriced || overpaid || a.Before.Status == dossier.StatusStopped
+	return repriced || overpaid || status.Ending(&a.Before).WithoutResult()
 }
 
 // Reason is the one that the officer gave.

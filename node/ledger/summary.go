@@ -1,0 +1,70 @@
+package ledger
+
+import (
+	"slices"
+
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
+	"motcua/node/store"
+)
+
+// RowSummary says where the chain of a row stands. A view.Line adds what the books of certification say.
+func RowSummary(r *store.Row) status.Summary {
+	x, _ := extraOf(*r) // [RowBill] reports what cannot be read
+	return status.FromRecord(recordOf(r, x))
+}
+
+func recordOf(r *store.Row, x Extra) status.Record {
+	writer := r.Root
+	if r.Kind == store.RowChild {
+		writer = "" // its Holder is the office that was asked
+	}
+	return status.Record{
+		Code: dossier.Status(r.Status), Office: writer, Holder: r.Holder, Due: r.Due,
+		Unsigned: r.Unsigned, Withheld: r.Withheld, ChangedTo: x.ChangedTo, GoesOn: x.GoesOn, Exact: x.Summary,
+	}
+}
+
+// putSummary makes a row tell a summary. It packs the extra of the row, and so comes after the row's Holder is set.
+func putSummary(r *store.Row, x Extra, s status.Summary) {
+	r.Status = string(s.Code)
+	r.Due = s.Due
+
+	x.ChangedTo = s.ChangedTo()
+	x.GoesOn = s.Next.Note
+	x.Summary = recordOf(r, x).Beyond(s)
+	r.Extra = x.Pack()
+}
+
+// Summary says where the whole dossier stands, as far as this node holds it.
+func (d Tree) Summary() status.Summary {
+	return status.Of(&d.Root, &d.Plan).WithResults(d.Issues())
+}
+
+// WithBooks adds to the summary of a root chain what this office's books of certification say.
+func (l *Ledger) WithBooks(s *dossier.State, summary status.Summary) status.Summary {
+	if l.Books == nil || !s.Served {
+		return summary
+	}
+	return summary.WithBooks(l.Books.ProgressOf(s.Chain, s.Procedure).State, string(l.Code))
+}
+
+// summaryOf is [Tree.Summary] for a root chain that is about to be stored with the brought chains. It reads the chains
+// below only where one of them has corrected a result.
+func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossier.Signed) status.Summary {
+	summary := status.Of(s, pl)
+	amended := func(c dossier.Child) bool { return !c.Amendment.IsZero() }
+	if summary.Phase != status.Ready || !slices.ContainsFunc(s.Children, amended) {
+		return summary
+	}
+
+	tree := Tree{Root: *s}
+	err := l.Store.View(func(t *store.Tx) (err error) {
+		tree.Kids, err = Children(t, *s, brought...)
+		return err
+	})
+	if err != nil {
+		l.Log.Error("a dossier is listed without the results of other offices", "chain", s.Chain.Short(), "err", err)
+	}
+	return summary.WithResults(tree.Issues())
+}
