@@ -1,6 +1,7 @@
 package casework_test
 
 import (
+	"cmp"
 	"errors"
 	"reflect"
 	"testing"
@@ -52,24 +53,24 @@ func TestAnEventThatWasNotCommittedIsNotReplayed(t *testing.T) {
 	w := newCopyWorld(t)
 	held := ot.MustOf(w.office.Ledger.Load("test", w.chain))
 	by := w.office.Rights.ActOn(w.Officer(ot.Commune), people.WorksFor(act.StepDone, held.Plan, held.State)...)
-	event := ot.MustOf(dossier.Record(act.StepDone, held.State, held.Plan, by, ""))
-	signed, _, err := w.office.Ledger.Sign(held.State, event)
-	ot.Must(t, err)
+	finishStep := func(tx *store.Tx, note string) error {
+		event := ot.MustOf(dossier.Record(act.StepDone, held.State, held.Plan, by, note))
+		signed := ot.MustOf(dossier.Sign(w.office.Key(), event))
+		return tx.Append(w.chain, held.State.Head, []dossier.Signed{signed})
+	}
 
 	undone := errors.New("undone")
-	err = w.office.Store.Update(t.Context(), func(tx *store.Tx) error {
-		errAppend := tx.Append(w.chain, held.State.Head, []dossier.Signed{signed})
+	err := w.office.Store.Update(t.Context(), func(tx *store.Tx) error {
+		errAppend := finishStep(tx, "undone")
 		_, _, errReplay := store.Replay(tx, w.chain)
-		if err := errors.Join(errAppend, errReplay); err != nil {
-			return err
-		}
-		return undone
+		return cmp.Or(errAppend, errReplay, undone)
 	})
 	if !errors.Is(err, undone) {
 		t.Fatal(err)
 	}
 
-	w.ask(ot.NoForm) // another event in the same place
+	// Another event takes the same place. A read before that would replace what the store remembers.
+	ot.Must(t, w.office.Store.Update(t.Context(), func(tx *store.Tx) error { return finishStep(tx, "committed") }))
 	if got, want := w.state(), w.freshState(); !reflect.DeepEqual(got, want) {
 		t.Errorf("state = %+v, want %+v", got, want)
 	}
