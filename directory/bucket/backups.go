@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"path"
@@ -41,6 +42,8 @@ const (
 	originKey = "origin.json"
 	maxOrigin = 16 << 10 // bytes
 	daysKept  = 14
+	// originAttempts is enough for five servers that replace the origin one after the other.
+	originAttempts = 10
 )
 
 func (b Backups) prefix() string { return "directory/" + b.Genesis.Short() + "/" }
@@ -63,19 +66,68 @@ func (b Backups) List(ctx context.Context) (all []Backup, _ error) {
 	return all, err
 }
 
-// Add stores a backup. Then it deletes all but the newest two, and the last one of each of 14 days.
+// Add stores a backup, unless another server has stored one of that name. It stores the origin, unless there is a newer
+// backup. Then it deletes all but the newest two, and the last one of each of 14 days.
 func (b Backups) Add(ctx context.Context, v Backup, from Origin, r io.Reader, size int64) error {
-	if err := b.Store.Put(ctx, b.Key(v), r, size); err != nil {
+	err := writeOnce(ctx, b.Store, b.Key(v), func() error { return b.Store.Put(ctx, b.Key(v), r, size) })
+	if err != nil {
 		return err
 	}
+
 	// A crash here leaves the origin of the backup before, until the next one is added.
+	for range originAttempts {
+		if err = b.replaceOrigin(ctx, v, from); !errors.Is(err, errOvertaken) {
+			break
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("write %s: %w", originKey, err)
+	}
+	return b.prune(ctx)
+}
+
+// replaceOrigin does nothing if a backup is newer than v. It returns errOvertaken if another server writes meanwhile.
+func (b Backups) replaceOrigin(ctx context.Context, v Backup, from Origin) error {
+	if err := b.awaitOriginAtRest(ctx); err != nil {
+		return err
+	}
+
+	all, err := b.List(ctx)
+	if err != nil || len(all) > 0 && all[0].follows(v) {
+		return err
+	}
+
 	text, err := json.Marshal(from)
 	if err != nil {
 		return err
 	}
-	if err := b.Store.Put(ctx, b.prefix()+originKey, bytes.NewReader(text), int64(len(text))); err != nil {
-		return err
+	return b.Store.Put(ctx, b.prefix()+originKey, bytes.NewReader(text), int64(len(text)))
+}
+
+func (v Backup) follows(other Backup) bool {
+	return v.Epoch > other.Epoch || v.Epoch == other.Epoch && v.Index > other.Index
+}
+
+// awaitOriginAtRest returns nil once the store may take a write of the origin, and errOvertaken if that changes first.
+func (b Backups) awaitOriginAtRest(ctx context.Context) error {
+	if _, isFolder := b.Store.(Folder); isFolder { // a disk takes writes at any rate
+		return nil
 	}
+
+	before, err := b.readOrigin(ctx)
+	if err != nil {
+		return unlessMissing(err)
+	}
+	pause(ctx)
+
+	after, err := b.readOrigin(ctx)
+	if err == nil && !bytes.Equal(before, after) {
+		return errOvertaken
+	}
+	return err
+}
+
+func (b Backups) prune(ctx context.Context) error {
 	all, err := b.List(ctx)
 	if err != nil {
 		return err
@@ -93,11 +145,19 @@ func (b Backups) Add(ctx context.Context, v Backup, from Origin, r io.Reader, si
 
 // Origin reads where the newest backup comes from.
 func (b Backups) Origin(ctx context.Context) (o Origin, _ error) {
-	r, err := b.Store.Get(ctx, b.prefix()+originKey, 0)
+	text, err := b.readOrigin(ctx)
 	if err != nil {
 		return o, err
 	}
-	defer r.Close()
-	err = json.NewDecoder(io.LimitReader(r, maxOrigin)).Decode(&o)
+	err = json.Unmarshal(text, &o)
 	return o, err
+}
+
+func (b Backups) readOrigin(ctx context.Context) ([]byte, error) {
+	r, err := b.Store.Get(ctx, b.prefix()+originKey, 0)
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	return io.ReadAll(io.LimitReader(r, maxOrigin))
 }

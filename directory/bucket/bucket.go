@@ -15,7 +15,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"net/http"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -30,7 +29,6 @@ const (
 	requestTime = time.Minute
 	slowest     = 64 << 10 // bytes a second, below which an upload is given up
 	attempts    = 3
-	writePause  = time.Second // between two writes of one object, as some stores demand
 )
 
 // Bucket is a folder in a bucket. It is safe for concurrent use.
@@ -63,21 +61,6 @@ func Open(s guarding.Store, keys guarding.Keys) (*Bucket, error) {
 	return &Bucket{client: c, name: at.Bucket, prefix: at.Prefix}, err
 }
 
-// pausing delays the failure of an upload, because the library repeats one sooner than a store may take it.
-type pausing struct{ http.RoundTripper }
-
-func (p pausing) RoundTrip(r *http.Request) (*http.Response, error) {
-	answer, err := p.RoundTripper.RoundTrip(r)
-	failed := err != nil || answer.StatusCode >= http.StatusBadRequest
-	if failed && r.Method == http.MethodPut {
-		select {
-		case <-time.After(writePause):
-		case <-r.Context().Done():
-		}
-	}
-	return answer, err
-}
-
 // mapMissing returns fs.ErrNotExist if the store lacks an object. The library says NoSuchKey for any 404, also a
 // misrouted proxy's. So an answer with neither the XML nor the request id of S3 counts only if a list agrees.
 func (b *Bucket) mapMissing(ctx context.Context, key string, err error) error {
@@ -101,7 +84,8 @@ func (b *Bucket) mapMissing(ctx context.Context, key string, err error) error {
 
 var errUnconfirmed = errors.New("the store's list does not confirm a status 404; check its address and any proxy")
 
-// Put stores an object, whole or not at all.
+// Put stores an object, whole or not at all. If the store refuses to replace one so soon, Put fails a second later:
+// read the object again before you repeat that.
 func (b *Bucket) Put(ctx context.Context, key string, r io.Reader, size int64) error {
 	versioned, err := b.upload(ctx, key, r, size)
 	if err != nil || !versioned {
@@ -114,10 +98,16 @@ func (b *Bucket) Put(ctx context.Context, key string, r io.Reader, size int64) e
 func (b *Bucket) upload(ctx context.Context, key string, r io.Reader, size int64) (versioned bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTime+time.Duration(size/slowest)*time.Second)
 	defer cancel()
+	ctx, stop := b.yielding(ctx, key)
+	defer stop(nil)
+
 	// Every store checks an MD5 sum. Not every store reads a body that is signed in chunks.
 	info, err := b.client.PutObject(ctx, b.name, b.prefix+key, r, size,
 		minio.PutObjectOptions{SendContentMd5: true, DisableContentSha256: true})
-	return isVersion(info.VersionID), err
+	if err != nil {
+		return false, cmp.Or(context.Cause(ctx), err)
+	}
+	return isVersion(info.VersionID), nil
 }
 
 // Get reads an object from an offset on.

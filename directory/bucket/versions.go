@@ -47,7 +47,10 @@ func (b *Bucket) noteVersions(ctx context.Context, key string) error {
 		return nil
 	}
 	if _, never := b.versioning(ctx); !never && b.readsVersion(ctx, key) {
-		_, err := b.upload(ctx, versionsKey, strings.NewReader(versionsNote), int64(len(versionsNote)))
+		err := writeOnce(ctx, b, versionsKey, func() error {
+			_, err := b.upload(ctx, versionsKey, strings.NewReader(versionsNote), int64(len(versionsNote)))
+			return err
+		})
 		if err != nil {
 			return err
 		}

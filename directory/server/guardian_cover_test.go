@@ -110,6 +110,25 @@ func TestAnOldImageLeavesItsLaterBackupAlone(t *testing.T) {
 	})
 }
 
+// The store keeps the origin of its later backup, so it would not name the second server.
+func TestNoServerJoinsAnOldImage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newPilot(t)
+		all, err := p.backups.List(t.Context())
+		p.check(err)
+		later := all[0]
+		later.Index += 100
+		p.check(p.backups.Add(t.Context(), later, bucket.Origin{}, strings.NewReader("later"), 5))
+
+		card, err := server.WriteCard(p.card("dir-2"))
+		p.check(err)
+		_, _, said := admin[server.JoinAnswer](p.world, "dir-1", http.MethodPost, "/join", server.JoinRequest{Card: card})
+		if !strings.Contains(said, "the backup of a later directory") {
+			t.Errorf("the answer is %.200q, want a refusal", said)
+		}
+	})
+}
+
 func TestASecondServerJoinsOnlyOnceTheStoreNamesIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPilot(t)

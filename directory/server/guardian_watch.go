@@ -141,15 +141,20 @@ func (w *storeWatch) tend(ctx context.Context, s guarding.Store, index uint64) e
 		return err
 	}
 	next, err := w.position()
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+
+	sameEpoch := len(kept) > 0 && kept[0].Epoch == next.Epoch
+	switch {
 	case len(kept) > 0 && kept[0].Epoch > next.Epoch:
 		return errSuperseded
-	case len(kept) > 0 && kept[0].Epoch == next.Epoch && IsOldImage(w.policy.dir, s.Server, kept[0]):
+	case sameEpoch && IsOldImage(w.policy.dir, s.Server, kept[0]):
 		return errSuperseded
-	case len(kept) > 0 && kept[0].Epoch == next.Epoch && kept[0].Index >= index:
+	case sameEpoch && kept[0].Index >= index:
 		return nil
+	case sameEpoch && kept[0].Index > next.Index && w.policy.alone(): // a backup would not replace the origin
+		return errSuperseded
 	}
 	return w.backUp(ctx, backups, next, s)
 }

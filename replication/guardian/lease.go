@@ -16,7 +16,8 @@ import (
 // Several servers share a bucket, which may have no conditional writes. So one server at a time holds the lease on an
 // office's folder, by Fischer's timed mutual exclusion. The object "heads" names it. A server changes the folder only
 // within leaseTime of reading its own name there. One that takes over writes its name, waits for settleTime, and
-// checks that the name is still there.
+// checks that the name is still there. Of two that write at one instant, a bucket that refuses the later write keeps
+// the earlier name, and any other the later one.
 //
 // No record depends on that timing: each is an object of its own, and the listing says where a stream ends. A write
 // that the bucket delays for longer can set back the list of drops, which the office's weekly offer repairs.
