@@ -66,8 +66,8 @@ func (b Backups) List(ctx context.Context) (all []Backup, _ error) {
 	return all, err
 }
 
-// Add stores a backup, unless another server has stored one of that name. It stores the origin, unless there is a newer
-// backup. Then it deletes all but the newest two, and the last one of each of 14 days.
+// Add stores a backup, unless one of that name is there. It stores the origin, unless there is a newer backup.
+// Then it deletes all but the newest two, and the last one of each of 14 days.
 func (b Backups) Add(ctx context.Context, v Backup, from Origin, r io.Reader, size int64) error {
 	err := writeOnce(ctx, b.Store, b.Key(v), func() error { return b.Store.Put(ctx, b.Key(v), r, size) })
 	if err != nil {
