@@ -71,7 +71,7 @@ func (b Bucket) HasDue() bool { return b == BucketArrived || b == BucketWork || 
 // hand over, and its time still runs.
 func ClockRuns(r *store.Row) bool {
 	b := Bucket(r.Bucket)
-	return b.HasDue() || b == BucketReturn && RowSummary(r).Clock == status.Running
+	return b.HasDue() || b == BucketReturn && RowSummary(r).Phase == status.Unsigned
 }
 
 // Late tells whether a row is overdue at a moment: its clock runs, and the date that was last promised has passed.

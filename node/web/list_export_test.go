@@ -17,7 +17,7 @@ func exports(t *testing.T, b *browser, words string) {
 	}
 }
 
-func TestAWorkbookDoesNotPlaceADispatchedDossierAtTheWard(t *testing.T) {
+func TestAWorkbookNamesWhoHasADispatchedDossier(t *testing.T) {
 	t.Parallel()
 	p, b := clerkAlone(t)
 	b.takesPapers(1, saleOfLand)
@@ -28,7 +28,7 @@ func TestAWorkbookDoesNotPlaceADispatchedDossierAtTheWard(t *testing.T) {
 	must(t, err)
 
 	const officeColumn = 5
-	if got := book.Sheets[0].Rows[1][officeColumn]; got != "" {
-		t.Errorf("office = %q, want none", got)
+	if got := book.Sheets[0].Rows[1][officeColumn]; got != registryBranch {
+		t.Errorf("office = %q, want %q", got, registryBranch)
 	}
 }
