@@ -61,21 +61,23 @@ type syncMap interface {
 }
 
 // New prepares a published calendar. The error is that of its Validate.
-func New(c directory.Calendar) (*Calendar, error) {
-	if err := c.Validate(); err != nil {
+func New(published directory.Calendar) (*Calendar, error) {
+	if err := published.Validate(); err != nil {
 		return nil, err
 	}
+
 	out := &Calendar{
-		version: c.Version, sessions: c.Sessions, published: c, completed: new(sync.Map),
+		version: published.Version, sessions: published.Sessions, published: published, completed: new(sync.Map),
 		off: map[directory.Date]directory.Text{}, worked: map[directory.Date]bool{}, final: map[int]bool{},
 	}
-	for _, y := range c.Years {
-		out.final[int(y.Year)] = y.Final
-		for _, d := range y.Off {
-			out.off[d.Date] = d.Name
+
+	for _, year := range published.Years {
+		out.final[int(year.Year)] = year.Final
+		for _, day := range year.Off {
+			out.off[day.Date] = day.Name
 		}
-		for _, d := range y.Worked {
-			out.worked[d] = true
+		for _, day := range year.Worked {
+			out.worked[day] = true
 		}
 	}
 	return out, nil
@@ -119,6 +121,7 @@ func (c *Calendar) holiday(d directory.Date) (name directory.Text, off bool) {
 		name, off = c.off[d]
 		return name, off
 	}
+
 	days, known := c.completed.Load(year)
 	if !known {
 		days, _ = c.completed.LoadOrStore(year, holiday.Year(c.published, year).Off)
@@ -146,21 +149,21 @@ func at(t time.Time, minute uint16) time.Time {
 func (c *Calendar) end(t time.Time) time.Time { return at(t, c.sessions[len(c.sessions)-1].To) }
 
 // nextDay is 00:00 of the first working day after the civil day of t.
-func (c *Calendar) nextDay(t time.Time, x *Explanation) time.Time {
+func (c *Calendar) nextDay(t time.Time, explanation *Explanation) time.Time {
 	d := midnight(t)
 	for range maxDays {
 		d = d.AddDate(0, 0, 1)
-		if c.pass(d, x) {
+		if c.pass(d, explanation) {
 			return d
 		}
 	}
 	return d
 }
 
-// pass tells whether the day of t is worked and notes in the explanation what a reader would wonder about.
-func (c *Calendar) pass(t time.Time, x *Explanation) bool {
+// pass tells whether the day of t is worked. It notes a holiday, a weekend or a swapped day in the explanation.
+func (c *Calendar) pass(t time.Time, explanation *Explanation) bool {
 	k := c.kind(t)
-	x.note(c, t, k)
+	explanation.note(c, t, k)
 	return k >= workday
 }
 
@@ -168,79 +171,88 @@ func (c *Calendar) pass(t time.Time, x *Explanation) bool {
 // it.
 func (c *Calendar) Roll(t time.Time) time.Time { return c.roll(t, &Explanation{}) }
 
-func (c *Calendar) roll(t time.Time, x *Explanation) time.Time {
+func (c *Calendar) roll(t time.Time, explanation *Explanation) time.Time {
 	t = t.In(directory.Zone)
-	if c.pass(t, x) {
-		for _, s := range c.sessions {
-			if from := at(t, s.From); t.Before(from) {
+	if c.pass(t, explanation) {
+		for _, session := range c.sessions {
+			if from := at(t, session.From); t.Before(from) {
 				return from
 			}
-			if t.Before(at(t, s.To)) {
+			if t.Before(at(t, session.To)) {
 				return t
 			}
 		}
 	}
-	return at(c.nextDay(t, x), c.sessions[0].From)
+	return at(c.nextDay(t, explanation), c.sessions[0].From)
 }
 
 // Due returns when a dossier received at a moment is due, with how that came about.
 func (c *Calendar) Due(received time.Time, limit directory.Limit) (time.Time, Explanation, error) {
-	x := Explanation{Calendar: c.version, Received: received.In(directory.Zone), Limit: limit}
-	start := c.roll(received, &x)
-	x.Start = start
+	explanation := Explanation{Calendar: c.version, Received: received.In(directory.Zone), Limit: limit}
+	start := c.roll(received, &explanation)
+	explanation.Start = start
+
 	due := start
 	switch {
 	case limit.Amount == 0:
-		due = c.sameDay(start, &x)
+		due = c.sameDay(start, &explanation)
 	case limit.Unit == directory.WorkingDay:
-		due = c.workingDays(start, limit.Amount, &x)
+		due = c.workingDays(start, limit.Amount, &explanation)
 	case limit.Unit == directory.Day:
-		due = c.lastDay(start, int(limit.Amount), &x)
+		due = c.lastDay(start, int(limit.Amount), &explanation)
 	case limit.Unit == directory.WorkingHour:
-		due = c.add(start, time.Duration(limit.Amount)*time.Hour, &x)
+		due = c.add(start, time.Duration(limit.Amount)*time.Hour, &explanation)
 	default:
-		return time.Time{}, x, fmt.Errorf(
+		return time.Time{}, explanation, fmt.Errorf(
 			"due date: time limit in %q: this version knows working_day, day and working_hour; upgrade", limit.Unit)
 	}
-	x.Due = due
-	return due, x, nil
+
+	explanation.Due = due
+	return due, explanation, nil
 }
 
-func (c *Calendar) workingDays(start time.Time, days uint16, x *Explanation) time.Time {
+// workingDays is the due date of a limit in working days.
+func (c *Calendar) workingDays(start time.Time, days uint16, explanation *Explanation) time.Time {
 	day := start
 	for range days - 1 {
-		day = c.nextDay(day, x)
+		day = c.nextDay(day, explanation)
 	}
-	if x.WholeDays = !c.firstRules && start.Before(at(start, c.sessions[0].From+1)); x.WholeDays {
+
+	atOpening := start.Before(at(start, c.sessions[0].From+1))
+	explanation.WholeDays = atOpening && !c.firstRules
+	if explanation.WholeDays {
 		return c.end(day)
 	}
-	return c.nextDay(day, x).Add(start.Sub(midnight(start)))
+	return c.nextDay(day, explanation).Add(start.Sub(midnight(start)))
 }
 
-func (c *Calendar) sameDay(start time.Time, x *Explanation) time.Time {
+// sameDay is the due date of a limit of 0.
+func (c *Calendar) sameDay(start time.Time, explanation *Explanation) time.Time {
 	if start.After(at(start, lastSameDay)) {
-		x.NextDay = true
-		return c.end(c.nextDay(start, x))
+		explanation.NextDay = true
+		return c.end(c.nextDay(start, explanation))
 	}
 	return c.end(start)
 }
 
-func (c *Calendar) lastDay(start time.Time, days int, x *Explanation) time.Time {
+// lastDay is the due date of a limit in calendar days.
+func (c *Calendar) lastDay(start time.Time, days int, explanation *Explanation) time.Time {
 	last := midnight(start).AddDate(0, 0, days)
-	x.year(c, last)
+	explanation.year(c, last)
 	if c.kind(last) >= workday {
 		return c.end(last)
 	}
-	x.Moved = true
-	x.note(c, last, c.kind(last))
-	return c.end(c.nextDay(last, x))
+
+	explanation.Moved = true
+	explanation.note(c, last, c.kind(last))
+	return c.end(c.nextDay(last, explanation))
 }
 
 // add runs d of working time from a working moment on. It may end with a session.
-func (c *Calendar) add(t time.Time, d time.Duration, x *Explanation) time.Time {
+func (c *Calendar) add(t time.Time, d time.Duration, explanation *Explanation) time.Time {
 	for range maxDays {
-		for _, s := range c.sessions {
-			from, to := at(t, s.From), at(t, s.To)
+		for _, session := range c.sessions {
+			from, to := at(t, session.From), at(t, session.To)
 			if t.Before(from) {
 				t = from
 			}
@@ -252,10 +264,11 @@ func (c *Calendar) add(t time.Time, d time.Duration, x *Explanation) time.Time {
 				t = to
 			}
 		}
+
 		if d < time.Minute && !c.firstRules { // dates are told to the minute: seconds do not reach into another day
 			return t
 		}
-		t = c.nextDay(t, x)
+		t = c.nextDay(t, explanation)
 	}
 	return t
 }
@@ -268,16 +281,16 @@ func (c *Calendar) Add(t time.Time, quarters int) time.Time {
 
 // AddTime is [Calendar.Add] for the time of steps, in which eight hours are all the sessions of a day.
 func (c *Calendar) AddTime(t time.Time, budget time.Duration) time.Time {
-	x := &Explanation{}
+	explanation := &Explanation{}
 	minute := c.day() / (8 * 60)
-	return c.add(c.roll(t, x), budget/time.Minute*minute, x)
+	return c.add(c.roll(t, explanation), budget/time.Minute*minute, explanation)
 }
 
 // day is the working time of a day.
 func (c *Calendar) day() time.Duration {
 	n := 0
-	for _, s := range c.sessions {
-		n += int(s.To - s.From)
+	for _, session := range c.sessions {
+		n += int(session.To - session.From)
 	}
 	return time.Duration(n) * time.Minute
 }
@@ -287,13 +300,14 @@ func (c *Calendar) Left(a, b time.Time) time.Duration {
 	if b.Before(a) {
 		return -c.Left(b, a)
 	}
+
 	total := time.Duration(0)
 	for day, i := midnight(a), 0; day.Before(b) && i < 36525; day, i = day.AddDate(0, 0, 1), i+1 {
 		if c.kind(day) < workday {
 			continue
 		}
-		for _, s := range c.sessions {
-			from, to := at(day, s.From), at(day, s.To)
+		for _, session := range c.sessions {
+			from, to := at(day, session.From), at(day, session.To)
 			if from.Before(a) {
 				from = a
 			}

@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"errors"
+	"fmt"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -11,23 +12,23 @@ import (
 	"motcua/replication"
 )
 
-// Change is everything one act writes, in one transaction.
+// Change is everything that one action writes, in one transaction.
 type Change struct {
-	Token, Answer string // of the act; "" for an act that cannot be repeated
+	Token, Answer string // a repeat of the action gets the Answer; "" where nothing repeats it
 	Chain         digest.Digest
-	Expect        digest.Digest // head of the chain
+	Expect        digest.Digest // the head of the chain, as the action has read it
 	Events        []dossier.Signed
 	State         *dossier.State // behind Events, where it is at hand; it saves folding the chain again
 	Rows          []store.Row
 	Sends         []Outgoing
 	Tracks        []directory.Track
 	Notices       []store.Notice
-	Files         []dossier.Attachment // to be kept for the chain
-	Extra         func(*store.Tx) error
-	Reports       bool                // Extra queues a track
-	Outcome       replication.Outcome // of the receipt, where it is another than delivered
-	TakenAt       int64               // the time of the receipt, Unix seconds, where a clock starts with it
-	Asker         *Held               // as in Held, after this change
+	Files         []dossier.Attachment  // to be kept for the chain
+	Extra         func(*store.Tx) error // writes more: see [Change.Also]
+	Reports       bool                  // Extra queues a track
+	Outcome       replication.Outcome   // of the receipt, where it is another than delivered
+	TakenAt       int64                 // the time of the receipt, Unix seconds, where a clock starts with it
+	Asker         *Held                 // as in Held, after this change
 
 	besides []Change // of other chains, which Extra writes
 }
@@ -42,49 +43,16 @@ func (c Change) knownState() (dossier.State, bool) {
 
 // Write stores all of a change. It fails if it has events and the head of the chain is not Expect.
 func (c Change) Write(t *store.Tx) error {
-	if len(c.Events) > 0 {
-		if err := t.Append(c.Chain, c.Expect, c.Events); err != nil {
-			return err
-		}
-	}
-	for _, r := range c.Rows {
-		if err := t.Rows().Put(r); err != nil {
-			return err
-		}
-	}
-	for _, e := range c.Events {
-		if err := followNews(t, e.Event); err != nil {
-			return err
-		}
-	}
-	if err := followMessages(t, c.Events); err != nil {
+	if err := c.writeChain(t); err != nil {
 		return err
 	}
-	for _, s := range c.Sends {
-		put := t.Parcels().PutOutgoing
-		if s.Kind == content.KindEnded {
-			put = t.Parcels().PutLast
-		}
-		if err := put(s.Parcel, s.About, s.Kind.String()); err != nil {
-			return err
-		}
-		if err := t.Set(SentName(s.Kind, s.Key), id(s.Parcel)); err != nil {
-			return err
-		}
+	if err := c.writeOutbox(t); err != nil {
+		return fmt.Errorf("queue what follows from chain %s: %w", c.Chain.Short(), err)
 	}
-	for _, tr := range c.Tracks {
-		if err := t.Tracks().Queue(tr); err != nil {
-			return err
-		}
-	}
-	for _, n := range c.Notices {
-		if err := t.Notices().Put(n); err != nil {
-			return err
-		}
-	}
-	for _, a := range c.Files {
-		if err := t.HoldBlob(a.Blob, OwnerOf(c.Chain)); err != nil {
-			return err
+
+	for _, file := range c.Files {
+		if err := t.HoldBlob(file.Blob, OwnerOf(c.Chain)); err != nil {
+			return fmt.Errorf("keep file %s: %w", file.Blob.Short(), err)
 		}
 	}
 	if c.Extra != nil {
@@ -92,10 +60,60 @@ func (c Change) Write(t *store.Tx) error {
 			return err
 		}
 	}
+
 	if c.Token == "" {
 		return nil
 	}
 	return t.SetOnce(c.Token, c.Answer)
+}
+
+// writeChain appends the events, and brings the desk's lists up to them.
+func (c Change) writeChain(t *store.Tx) error {
+	if len(c.Events) > 0 {
+		if err := t.Append(c.Chain, c.Expect, c.Events); err != nil {
+			return err
+		}
+	}
+
+	for _, row := range c.Rows {
+		if err := t.Rows().Put(row); err != nil {
+			return err
+		}
+	}
+	for _, signed := range c.Events {
+		if err := followNews(t, signed.Event); err != nil {
+			return err
+		}
+	}
+	return followMessages(t, c.Events)
+}
+
+// writeOutbox queues what others are told: transfers for offices, tracks for the directory, notices for applicants.
+func (c Change) writeOutbox(t *store.Tx) error {
+	for _, send := range c.Sends {
+		put := t.Parcels().PutOutgoing
+		if send.Kind == content.KindEnded {
+			put = t.Parcels().PutLast
+		}
+		if err := put(send.Parcel, send.About, send.Kind.String()); err != nil {
+			return err
+		}
+		if err := t.Set(SentName(send.Kind, send.Key), id(send.Parcel)); err != nil {
+			return err
+		}
+	}
+
+	for _, track := range c.Tracks {
+		if err := t.Tracks().Queue(track); err != nil {
+			return err
+		}
+	}
+	for _, notice := range c.Notices {
+		if err := t.Notices().Put(notice); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Outgoing is a packed parcel on its way into the outbox.
@@ -148,21 +166,23 @@ func (l *Ledger) AnswerTo(token string) (answer string, ok bool, err error) {
 	return answer, ok, err
 }
 
-// OnlyOnce does an act, unless its token was used before: then the answer is the one given then, also when that
-// happened while this act was being decided.
-func (l *Ledger) OnlyOnce(token string, act func() (string, error)) (string, error) {
-	if old, ok, err := l.AnswerTo(token); err != nil || ok {
-		return old, err
+// OnlyOnce does an action, unless its token was used before. Then it returns the answer that was given then, also where
+// another request used the token while this action was being decided.
+func (l *Ledger) OnlyOnce(token string, action func() (string, error)) (string, error) {
+	if earlier, used, err := l.AnswerTo(token); err != nil || used {
+		return earlier, err
 	}
-	out, err := act()
+
+	answer, err := action()
 	if err == nil {
-		return out, nil
+		return answer, nil
 	}
-	if errors.Is(err, store.ErrUnsure) { // a stored answer would be this act's own, which may not last
+	if errors.Is(err, store.ErrUnsure) { // a stored answer would be this action's own, which may not last
 		return "", err
 	}
-	if old, ok, e := l.AnswerTo(token); e == nil && ok {
-		return old, nil
+
+	if earlier, used, readErr := l.AnswerTo(token); readErr == nil && used {
+		return earlier, nil
 	}
 	return "", err
 }

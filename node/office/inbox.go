@@ -15,7 +15,7 @@ import (
 	"motcua/replication"
 )
 
-// Inbox takes parcels in; it is the courier's replication.Inbox.
+// Inbox takes in the transfers that the courier brings, and answers each with a signed receipt.
 type Inbox struct{ arrivals *Arrivals }
 
 var _ replication.Inbox = Inbox{}
@@ -23,118 +23,148 @@ var _ replication.Inbox = Inbox{}
 // Inbox returns the inbox of the office.
 func (ar *Arrivals) Inbox() Inbox { return Inbox{ar} }
 
-// Taken returns the receipt given for a parcel, false if none was. It fails for one that still has no room here.
-func (in Inbox) Taken(ctx context.Context, id digest.Digest) (r record.Record, ok bool, err error) {
-	err = in.arrivals.Store.View(func(t *store.Tx) error { r, ok, err = t.Parcels().Receipt(id); return err })
-	if err == nil && !ok {
-		err = in.arrivals.Quota.StillWaits(ctx, id)
+// Taken returns the receipt that was given for a transfer, and false if none was. It fails for a transfer for which
+// this node still has no room.
+func (in Inbox) Taken(ctx context.Context, id digest.Digest) (receipt record.Record, given bool, err error) {
+	err = in.arrivals.Store.View(func(t *store.Tx) error {
+		receipt, given, err = t.Parcels().Receipt(id)
+		return err
+	})
+	if err != nil {
+		return receipt, false, fmt.Errorf("read the receipt of parcel %s: %w", id.Short(), err)
 	}
-	return r, ok, err
+
+	if !given {
+		return receipt, false, in.arrivals.Quota.StillWaits(ctx, id)
+	}
+	return receipt, true, nil
 }
 
 // maxReceiptNote bounds the reason in a receipt, in bytes.
 const maxReceiptNote = 500
 
-// attempts bounds how often a content is decided anew because the chain it touches has grown meanwhile.
+// attempts bounds how often a transfer is judged again because its chain has grown meanwhile.
 const attempts = 5
 
-// Take commits the effect of a parcel once and returns the signed receipt. Files are stored before the commit: a crash
-// in between leaves files that a sweep removes, and the parcel is sent again.
-func (in Inbox) Take(ctx context.Context, p replication.Parcel, c replication.Content) (record.Record, error) {
-	if err := in.arrivals.Clock.Ready(); err != nil { // a receipt is dated; the parcel comes again
+// Take commits the effect of a transfer once, and returns the signed receipt. Files are stored before the commit. A
+// crash in between leaves files that a sweep removes, and the sender sends the transfer again.
+func (in Inbox) Take(ctx context.Context, parcel replication.Parcel, body replication.Content) (record.Record, error) {
+	if err := in.arrivals.Clock.Ready(); err != nil { // a receipt is dated; the transfer comes again
 		return record.Record{}, err
 	}
-	in.arrivals.Regainer.AwaitOffice(ctx, p.Manifest.From)
+	in.arrivals.Regainer.AwaitOffice(ctx, parcel.Manifest.From)
+
 	for range attempts {
-		r, err := in.take(ctx, p, c)
-		if errors.Is(err, store.ErrDestroyed) { // its sender has not read the certificate yet
-			return in.settle(ctx, p, "", "", ledger.Change{})
+		receipt, err := in.take(ctx, parcel, body)
+		if errors.Is(err, store.ErrDestroyed) { // its sender has not read the certificate of destruction yet
+			return in.settle(ctx, parcel, "", "", ledger.Change{})
 		}
 		if !errors.Is(err, store.ErrHeadMoved) {
-			return r, err
+			return receipt, err
 		}
 	}
 	return record.Record{}, fmt.Errorf("take parcel %s: its dossier changes too fast; it will be sent again",
-		p.ID().Short())
+		parcel.ID().Short())
 }
 
-func (in Inbox) take(ctx context.Context, p replication.Parcel, c replication.Content) (record.Record, error) {
-	ch, err := in.arrivals.judge(ctx, p, c)
-	if u, ok := errors.AsType[*content.Unwelcome](err); ok && in.arrivals.Regainer.IsComplete() {
-		in.arrivals.Log.Warn("parcel refused", "parcel", p.ID().Short(), "from", p.Manifest.From, "refusal", u.Why)
-		return in.settle(ctx, p, u.Why, u.Note, ledger.Change{Extra: u.Evidence})
+// take is one attempt of [Inbox.Take].
+func (in Inbox) take(ctx context.Context, parcel replication.Parcel, body replication.Content) (record.Record, error) {
+	ar, sender := in.arrivals, parcel.Manifest.From
+	change, err := ar.judge(ctx, parcel, body)
+
+	// A node that still recovers lost data refuses nothing for good: the transfer may fit what comes back.
+	refusal, refused := errors.AsType[*content.Unwelcome](err)
+	if refused && ar.Regainer.IsComplete() {
+		ar.Log.Warn("parcel refused", "parcel", parcel.ID().Short(), "from", sender, "refusal", refusal.Why)
+		return in.settle(ctx, parcel, refusal.Why, refusal.Note, ledger.Change{Extra: refusal.Evidence})
 	}
 	if err != nil {
 		return record.Record{}, err
 	}
-	if err := in.arrivals.Regainer.CatchUp(ctx, ch.Chain); err != nil { // nobody waits for a parcel: it comes again
-		in.arrivals.Post.drop(ch.Sends)
+
+	// If this brings lost events back, the commit below finds that the head has moved.
+	if err := ar.Regainer.CatchUp(ctx, change.Chain); err != nil {
+		ar.Post.drop(change.Sends)
 		return record.Record{}, err
 	}
-	// If the chain has just come back, its head has moved.
-	r, err := in.settle(ctx, p, "", "", ch)
-	if err == nil {
-		in.arrivals.Reach.HeardFrom(p.Manifest.From)
-		in.arrivals.Log.Info("parcel taken", "trace", in.arrivals.Post.traceOf(ch.Chain, ch.Rows...),
-			"parcel", p.ID().Short(), "from", p.Manifest.From)
-		in.arrivals.Post.announce(ch, false)
-		in.arrivals.Post.Watches.Follow(ctx, ch)
+	receipt, err := in.settle(ctx, parcel, "", "", change)
+	if err != nil {
+		return receipt, err
 	}
-	return r, err
+
+	ar.Reach.HeardFrom(sender)
+	ar.Log.Info("parcel taken", "trace", ar.Post.traceOf(change.Chain, change.Rows...),
+		"parcel", parcel.ID().Short(), "from", sender)
+	ar.Post.announce(change, false)
+	ar.Post.Watches.Follow(ctx, change)
+	return receipt, nil
 }
 
 // Refuse stores and returns a signed refusal.
 func (in Inbox) Refuse(
-	ctx context.Context, p replication.Parcel, why replication.Refusal, note string,
+	ctx context.Context, parcel replication.Parcel, why replication.Refusal, note string,
 ) (record.Record, error) {
 	if err := in.arrivals.Clock.Ready(); err != nil {
 		return record.Record{}, err
 	}
-	return in.settle(ctx, p, why, note, ledger.Change{})
+	return in.settle(ctx, parcel, why, note, ledger.Change{})
 }
 
-// settle stores the receipt of a parcel with its effect, or returns the receipt given before.
+// settle stores the receipt of a transfer and its effect in one commit, or returns the receipt that was given before.
+// Why is "" for a transfer that is taken.
 func (in Inbox) settle(
-	ctx context.Context, p replication.Parcel, why replication.Refusal, note string, ch ledger.Change,
+	ctx context.Context, parcel replication.Parcel, why replication.Refusal, note string, change ledger.Change,
 ) (record.Record, error) {
 	if len(note) > maxReceiptNote {
 		note = strings.ToValidUTF8(note[:maxReceiptNote], "")
 	}
-	receipt, st, err := in.arrivals.receipt(p, why, note, ch)
+	receipt, statement, err := in.arrivals.receipt(parcel, why, note, change)
 	if err != nil {
-		return record.Record{}, err
+		return record.Record{}, fmt.Errorf("make the receipt of parcel %s: %w", parcel.ID().Short(), err)
 	}
-	var out record.Record
+
+	var answer record.Record
 	repeated := false
-	err = in.arrivals.Store.UpdateSigned(ctx, st, func(t *store.Tx, signed record.Record) error {
-		old, given, err := t.Parcels().Receipt(p.ID())
+	err = in.arrivals.Store.UpdateSigned(ctx, statement, func(t *store.Tx, signed record.Record) error {
+		earlier, given, err := t.Parcels().Receipt(parcel.ID())
 		if err != nil || given {
-			out, repeated = old, given
+			answer, repeated = earlier, given
 			return err
 		}
-		out = signed
-		if err := in.arrivals.Post.Watches.Write(t, ch); err != nil {
+
+		answer = signed
+		if err := in.arrivals.Post.Watches.Write(t, change); err != nil {
 			return err
 		}
 		return t.Parcels().PutReceipt(signed, receipt)
 	})
-	// A crash after this commit: the sender asks again and gets the receipt that is stored.
-	if (err != nil || repeated) && !errors.Is(err, store.ErrUnsure) {
-		in.arrivals.Post.drop(ch.Sends)
+
+	// After a crash behind this commit, the sender asks again and gets the stored receipt.
+	withoutEffect := err != nil || repeated
+	if withoutEffect && !errors.Is(err, store.ErrUnsure) {
+		in.arrivals.Post.drop(change.Sends)
 	}
-	return out, err
+	return answer, err
 }
 
-// receipt is the answer to a parcel, bound to all that this node has signed before, and what is to be signed of it.
+// receipt returns the answer to a transfer, and the statement that is signed of it. The answer names the head of this
+// node's log, which binds it to all that the node has signed before.
 func (ar *Arrivals) receipt(
-	p replication.Parcel, why replication.Refusal, note string, ch ledger.Change,
-) (v replication.Receipt, st store.Statement, err error) {
+	parcel replication.Parcel, why replication.Refusal, note string, change ledger.Change,
+) (replication.Receipt, store.Statement, error) {
 	var head replication.LogHead
-	if err = ar.Store.View(func(t *store.Tx) (err error) { head, err = t.LogHead(); return err }); err != nil {
-		return v, st, err
+	err := ar.Store.View(func(t *store.Tx) (err error) {
+		head, err = t.LogHead()
+		return err
+	})
+	if err != nil {
+		return replication.Receipt{}, store.Statement{}, err
 	}
-	v = p.Answer(why, note, cmp.Or(ch.TakenAt, ar.Now().Unix()))
-	v.Log, v.Outcome = &head, cmp.Or(ch.Outcome, v.Outcome)
-	b, err := v.Bytes()
-	return v, store.Statement{Key: ar.Key(), Label: replication.ReceiptLabel, Body: b}, err
+
+	receipt := parcel.Answer(why, note, cmp.Or(change.TakenAt, ar.Now().Unix()))
+	receipt.Log = &head
+	receipt.Outcome = cmp.Or(change.Outcome, receipt.Outcome)
+
+	body, err := receipt.Bytes()
+	return receipt, store.Statement{Key: ar.Key(), Label: replication.ReceiptLabel, Body: body}, err
 }

@@ -2,6 +2,7 @@ package office
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"motcua/crypto/digest"
@@ -16,85 +17,95 @@ import (
 	"motcua/node/view"
 )
 
-// Accept accepts a submission by its code and returns the dossier code.
+// Accept accepts a submission by its code, and returns the dossier's code.
 func (ac *Acts) Accept(ctx context.Context, actor directory.Account, code, token string) (string, error) {
 	token = ledger.ActToken(act.Of(act.Accepted).Name, token)
 	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, actor, code, token) })
 }
 
 func (ac *Acts) accept(ctx context.Context, actor directory.Account, code, token string) (string, error) {
-	w, err := ac.Ledger.LoadUndecided("accept", code)
+	waiting, err := ac.Ledger.LoadUndecided("accept", code)
 	if err != nil {
 		return "", err
 	}
-	pl, err := ac.Routes.PlanNow(w.Submission)
+	plan, err := ac.Routes.PlanNow(waiting.Submission)
 	if err != nil {
 		return "", err
 	}
-	if err := ac.Rights.RequireSight("accept", actor, w.Procedure, w.ProcVersion); err != nil {
+	if err := ac.Rights.RequireSight("accept", actor, waiting.Procedure, waiting.ProcVersion); err != nil {
 		return "", err
 	}
-	b := &ledger.Batch{Held: ledger.Held{Chain: w.Chain, State: w.State, Plan: pl}}
-	by := ac.Rights.ActOn(actor, people.Accepting(pl.Procedure))
-	if err := ac.Admit(ctx, b, by, w.Record, w.Record.ID()); err != nil {
+
+	// One commit accepts the dossier, charges it, and sends it on if another office does its first step.
+	batch := &ledger.Batch{Held: ledger.Held{Chain: waiting.Chain, State: waiting.State, Plan: plan}}
+	by := ac.Rights.ActOn(actor, people.Accepting(plan.Procedure))
+	if err := ac.Admit(ctx, batch, by, waiting.Record, waiting.Record.ID()); err != nil {
 		return "", err
 	}
-	if err := (Batches{ac}).chargeOwnRates(ctx, b, by); err != nil {
+	if err := (Batches{ac}).chargeOwnRates(ctx, batch, by); err != nil {
 		return "", err
 	}
-	if err := ac.SendOn(ctx, b, by); err != nil {
+	if err := ac.SendOn(ctx, batch, by); err != nil {
 		return "", err
 	}
-	b.Change.Token, b.Change.Answer = token, b.State.Code
-	return ac.Post.Commit(ctx, b.Change)
+
+	batch.Change.Token = token
+	batch.Change.Answer = batch.State.Code
+	return ac.Post.Commit(ctx, batch.Change)
 }
 
-// Admit adds the acceptance of a submission to a batch. The code is taken under a name: who tries again under the
-// same name gets the same code.
+// Admit adds the acceptance of a submission to a batch: it gives the dossier its code and its due date. The code is
+// reserved under a name, and whoever tries again under that name gets the same code.
 func (ac *Acts) Admit(
-	ctx context.Context, b *ledger.Batch, by dossier.Act, sub record.Record, name digest.Digest,
+	ctx context.Context, batch *ledger.Batch, by dossier.Act, signed record.Record, name digest.Digest,
 ) error {
-	s, err := dossier.ReadSubmission(sub)
+	submission, err := dossier.ReadSubmission(signed)
+	if err != nil {
+		return fmt.Errorf("read submission %s: %w", signed.ID().Short(), err)
+	}
+
+	clockFrom := by.At
+	if submission.Changed != nil { // a changed procedure counts from the first receipt
+		clockFrom = submission.Changed.Accepted
+	}
+	due, explanation, err := ac.Due(time.UnixMilli(clockFrom), batch.Plan.Procedure.Limit)
 	if err != nil {
 		return err
 	}
-	from := by.At
-	if s.Changed != nil {
-		from = s.Changed.Accepted
+
+	// The rules are asked first, so that a refused action uses up no code.
+	if err := reasonAgainst(dossier.Allowed(batch.State, batch.Plan, by), act.Accepted); err != nil {
+		return ac.Rights.NameWhoMay(err, act.Accepted, people.Accepting(batch.Plan.Procedure))
 	}
-	due, x, err := ac.Due(time.UnixMilli(from), b.Plan.Procedure.Limit)
+	code, err := ac.Auditor.CodeFor(ctx, &batch.Change, name, submission.Code)
 	if err != nil {
 		return err
 	}
-	if err := reasonAgainst(dossier.Allowed(b.State, b.Plan, by), act.Accepted); err != nil {
-		return ac.Rights.NameWhoMay(err, act.Accepted, people.Accepting(b.Plan.Procedure))
-	}
-	code, err := ac.Auditor.CodeFor(ctx, &b.Change, name, s.Code)
+
+	batch.Plan.OwnCounter = atOwnCounter(ac.Premises, by.Office, submission)
+	acceptance := dossier.Acceptance{Code: code, Due: due.Unix(), Calendar: explanation.Calendar}
+	event, err := dossier.Accept(batch.State, signed, batch.Plan, by, acceptance)
 	if err != nil {
 		return err
 	}
-	b.Plan.OwnCounter = atOwnCounter(ac.Premises, by.Office, s)
-	in := dossier.Acceptance{Code: code, Due: due.Unix(), Calendar: x.Calendar}
-	e, err := dossier.Accept(b.State, sub, b.Plan, by, in)
-	if err != nil {
-		return err
-	}
-	b.Change.Also(func(t *store.Tx) error { return view.KeepCalendar(t, ac.Catalogue) })
-	return ac.Add(ctx, b, e)
+
+	batch.Change.Also(func(t *store.Tx) error { return view.KeepCalendar(t, ac.Catalogue) })
+	return ac.Add(ctx, batch, event)
 }
 
 // Add signs an event, and adds it to a batch with all that follows from it.
-func (ac *Acts) Add(ctx context.Context, b *ledger.Batch, e dossier.Event) error {
-	c, err := ac.following(ctx, b.Held, e)
+func (ac *Acts) Add(ctx context.Context, batch *ledger.Batch, event dossier.Event) error {
+	change, err := ac.following(ctx, batch.Held, event)
 	if err != nil {
 		return err
 	}
-	c.Files = dossier.AttachmentsOf(c.Events[len(c.Events)-1])
-	b.Add(c)
+
+	change.Files = dossier.AttachmentsOf(change.Events[len(change.Events)-1])
+	batch.Add(change)
 	return nil
 }
 
-// Refuse refuses a submission by its code, for a reason.
+// Refuse refuses a submission by its code, with the reason that the applicant is told.
 func (ac *Acts) Refuse(ctx context.Context, actor directory.Account, code, reason, token string) error {
 	token = ledger.ActToken(act.Of(act.Refused).Name, token)
 	_, err := ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.refuse(ctx, actor, code, reason, token) })
@@ -102,23 +113,28 @@ func (ac *Acts) Refuse(ctx context.Context, actor directory.Account, code, reaso
 }
 
 func (ac *Acts) refuse(ctx context.Context, actor directory.Account, code, reason, token string) (string, error) {
-	w, err := ac.Ledger.LoadUndecided("refuse", code)
+	waiting, err := ac.Ledger.LoadUndecided("refuse", code)
 	if err != nil {
 		return "", err
 	}
-	if err := ac.Rights.RequireSight("refuse", actor, w.Procedure, w.ProcVersion); err != nil {
+	if err := ac.Rights.RequireSight("refuse", actor, waiting.Procedure, waiting.ProcVersion); err != nil {
 		return "", err
 	}
-	p, _ := ac.Catalogue.Procedure(w.Procedure, w.ProcVersion)
-	e, err := dossier.Refuse(w.State, w.Record, ac.Rights.ActOn(actor, people.Accepting(p)), premises.Visible(reason))
+
+	procedure, _ := ac.Catalogue.Procedure(waiting.Procedure, waiting.ProcVersion)
+	work := people.Accepting(procedure)
+	event, err := dossier.Refuse(waiting.State, waiting.Record, ac.Rights.ActOn(actor, work), premises.Visible(reason))
 	if err != nil {
-		return "", ac.Rights.NameWhoMay(err, act.Refused, people.Accepting(p))
+		return "", ac.Rights.NameWhoMay(err, act.Refused, work)
 	}
-	// No step is left after a refusal: it needs no plan, and a submission that cannot be placed must not stay for ever.
-	b := &ledger.Batch{Held: ledger.Held{Chain: w.Chain, State: w.State}}
-	if err := ac.Add(ctx, b, e); err != nil {
+
+	// A refusal needs no plan. So a submission whose steps cannot be placed can still be refused.
+	batch := &ledger.Batch{Held: ledger.Held{Chain: waiting.Chain, State: waiting.State}}
+	if err := ac.Add(ctx, batch, event); err != nil {
 		return "", err
 	}
-	b.Change.Token, b.Change.Answer = token, "refused"
-	return ac.Post.Commit(ctx, b.Change)
+
+	batch.Change.Token = token
+	batch.Change.Answer = "refused"
+	return ac.Post.Commit(ctx, batch.Change)
 }

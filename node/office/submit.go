@@ -2,6 +2,7 @@ package office
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"strings"
 
@@ -16,146 +17,178 @@ import (
 	"motcua/node/store"
 )
 
-// Submit hands a draft in and returns its submission code. The draft's id is the identity of the act: handed in again,
-// the answer is the same. A submission is filed under the version in force. It is refused with a [dossier.Rule] if
-// the procedure is withdrawn, the office is not in charge, or the answers do not fit that version.
-func (dr *Drafts) Submit(ctx context.Context, c premises.Citizen, id, lang string) (string, error) {
-	if err := c.May(directory.MaySend); err != nil {
+// Submit hands a draft in and returns its submission code. The draft's id is the identity of the action: handed in
+// again, it gets the same answer. A submission is filed under the version in force. It is refused with a
+// [dossier.Rule] if the procedure is withdrawn, the office is not in charge, or the answers do not fit that version.
+func (dr *Drafts) Submit(ctx context.Context, citizen premises.Citizen, id, lang string) (string, error) {
+	if err := citizen.May(directory.MaySend); err != nil {
 		return "", err
 	}
-	token := ledger.ActToken("submit", string(c.ID)+"/"+id)
-	code, err := dr.Ledger.OnlyOnce(token, func() (string, error) { return dr.submit(ctx, c, id, lang, token) })
+
+	token := submitToken(citizen, id)
+	code, err := dr.Ledger.OnlyOnce(token, func() (string, error) { return dr.submit(ctx, citizen, id, lang, token) })
 	return strings.TrimPrefix(code, replied), err
 }
 
-// replied marks the answer to a draft that was a reply.
+func submitToken(citizen premises.Citizen, draft string) string {
+	return ledger.ActToken("submit", string(citizen.ID)+"/"+draft)
+}
+
+// replied begins the stored answer to a draft that was a reply to a request of the office.
 const replied = "reply/"
 
 // Submitted returns the submission code of a draft that was handed in, or the code of the dossier that it was a reply
 // about; false for one that was not.
-func (dr *Drafts) Submitted(c premises.Citizen, id string) (code string, reply, ok bool, err error) {
-	code, ok, err = dr.Ledger.AnswerTo(ledger.ActToken("submit", string(c.ID)+"/"+id))
+func (dr *Drafts) Submitted(citizen premises.Citizen, id string) (code string, reply, ok bool, err error) {
+	code, ok, err = dr.Ledger.AnswerTo(submitToken(citizen, id))
 	code, reply = strings.CutPrefix(code, replied)
 	return code, reply, ok, err
 }
 
-func (dr *Drafts) submit(ctx context.Context, c premises.Citizen, id, lang, token string) (string, error) {
-	d, err := dr.Load(c, id)
+func (dr *Drafts) submit(ctx context.Context, citizen premises.Citizen, id, lang, token string) (string, error) {
+	stored, err := dr.Load(citizen, id)
 	if err != nil {
 		return "", err
 	}
-	if err := dr.Mender.AreWhole(ctx, d.Papers); err != nil {
+	if err := dr.Mender.AreWhole(ctx, stored.Papers); err != nil {
 		return "", err
 	}
-	if d.Reply.Corrects() {
-		if _, err := dr.correctable(ctx, c, d.Reply.Code); err != nil {
+
+	if stored.Reply.Corrects() {
+		if _, err := dr.correctable(ctx, citizen, stored.Reply.Code); err != nil {
 			return "", err
 		}
 	}
-	if d.Reply != nil {
-		return dr.submitReply(ctx, c, id, d, token)
+	if stored.Reply != nil {
+		return dr.submitReply(ctx, citizen, id, stored, token)
 	}
-	if c.Agent != nil && d.For != nil { // the dossier would call the agent that person's relative
-		return "", &dossier.Rule{Code: "mandate", Message: directory.Text{
-			VI: "Đây là hồ sơ " + c.Name + " làm thay cho người khác, nên phải do chính " + c.Name + " nộp.",
-			EN: c.Name + " has written this for another person, and must be the one who hands it in.",
+
+	draft, err := dr.readyToFile(citizen, stored)
+	if err != nil {
+		return "", err
+	}
+	change, err := dr.filing(ctx, citizen, draft, lang)
+	if err != nil {
+		return "", err
+	}
+
+	// The draft goes in the same commit, so a crash leaves either the draft or the submission.
+	change.Token = token
+	storeSubmission := change.Extra
+	change.Extra = func(t *store.Tx) error { return sameDraft(t, citizen, id, stored) }
+	change.Also(storeSubmission)
+	change.Also(func(t *store.Tx) error { return ledger.DropDraft(t, id, draft) })
+	return dr.Post.Commit(ctx, change)
+}
+
+// readyToFile returns a stored draft under the version in force, or the reason why it cannot be handed in.
+func (dr *Drafts) readyToFile(citizen premises.Citizen, stored ledger.Draft) (ledger.Draft, error) {
+	if citizen.Agent != nil && stored.For != nil { // the dossier would call the agent that person's relative
+		return stored, &dossier.Rule{Code: "mandate", Message: directory.Text{
+			VI: "Đây là hồ sơ " + citizen.Name + " làm thay cho người khác, nên phải do chính " + citizen.Name + " nộp.",
+			EN: citizen.Name + " has written this for another person, and must be the one who hands it in.",
 		}}
 	}
 
-	stored := d
-	d, err = dr.inForce(c, stored)
+	draft, err := dr.inForce(citizen, stored)
 	if err != nil {
-		return "", err
+		return draft, err
 	}
-	if err := dr.isComplete(c, d); err != nil {
-		return "", err
+	return draft, dr.isComplete(citizen, draft)
+}
+
+// filing signs a draft as a submission. It returns the change that stores the submission, and that sends it to its
+// office if that is another one.
+func (dr *Drafts) filing(
+	ctx context.Context, citizen premises.Citizen, draft ledger.Draft, lang string,
+) (ledger.Change, error) {
+	demands := dr.termsOf(citizen, draft)
+	signed, submission, err := dr.signSubmission(citizen, draft, demands, lang)
+	if err != nil {
+		return ledger.Change{}, err
+	}
+	if err := readableThere(ctx, dr.Asker, submission); err != nil {
+		return ledger.Change{}, err
 	}
 
-	demands := dr.termsOf(c, d)
-	r, s, err := dr.signSubmission(c, d, demands, lang)
-	if err != nil {
-		return "", err
-	}
-	if err := readableThere(ctx, dr.Asker, s); err != nil {
-		return "", err
-	}
-	ch := dr.Arrivals.Arrive(r, s)
-	ch.Token, ch.Answer, ch.Notices = token, s.Code, dr.Notifier.Filed(r.ID(), s)
-	if s.Office != string(dr.Code) {
-		if err := quota.Parcel(ctx, r.ID(), r.ID(), s.Attachments); err != nil {
-			return "", err
+	chain := signed.ID()
+	change := dr.Arrivals.Arrive(signed, submission)
+	change.Answer = submission.Code
+	change.Notices = dr.Notifier.Filed(chain, submission)
+
+	if submission.Office != string(dr.Code) {
+		if err := quota.Parcel(ctx, chain, chain, submission.Attachments); err != nil {
+			return change, err
 		}
-		out, err := dr.Post.Pack(ctx, s.Office, r.ID(), content.KindSubmission,
-			content.Submission{Submission: r}, s.Attachments)
+		body := content.Submission{Submission: signed}
+		transfer, err := dr.Post.Pack(ctx, submission.Office, chain, content.KindSubmission, body, submission.Attachments)
 		if err != nil {
-			return "", err
+			return change, err
 		}
-		ch.Sends = []ledger.Outgoing{out}
+		change.Sends = []ledger.Outgoing{transfer}
 	}
-	if err := dr.techIDs.Attach(ctx, &ch, c, r.ID(), s); err != nil {
-		return "", err
+
+	if err := dr.techIDs.Attach(ctx, &change, citizen, chain, submission); err != nil {
+		return change, fmt.Errorf("attach the national account id to submission %s: %w", chain.Short(), err)
 	}
-	if err := dr.sendCase(ctx, &ch, r.ID(), s, demands); err != nil {
-		return "", err
+	if err := dr.sendCase(ctx, &change, chain, submission, demands); err != nil {
+		return change, fmt.Errorf("send the case of submission %s: %w", chain.Short(), err)
 	}
-	quota.Record(ctx, r.ID(), r.ID())
-	arrived := ch.Extra
-	ch.Extra = func(t *store.Tx) error {
-		if err := sameDraft(t, c, id, stored); err != nil {
-			return err
-		}
-		if err := arrived(t); err != nil {
-			return err
-		}
-		return ledger.DropDraft(t, id, d)
-	}
-	return dr.Post.Commit(ctx, ch)
+	quota.Record(ctx, chain, chain)
+	return change, nil
 }
 
-// sameDraft refuses a draft that has changed since it was signed: a paper or answer that came meanwhile is not dropped
-// unseen.
-func sameDraft(t *store.Tx, c premises.Citizen, id string, d ledger.Draft) error {
-	now, _, err := ledger.GetDraft(t, c, id)
-	if err == nil && (now.Mark() != d.Mark() || !maps.Equal(now.Case, d.Case)) {
-		err = directory.Errorf("submit", directory.Conflict,
-			"the draft was changed while it was handed in; look at it again and hand it in")
-	}
-	return err
-}
-
-// isComplete tells whether a draft may be handed in. Missing papers do not keep it back: the desk decides.
-func (dr *Drafts) isComplete(c premises.Citizen, d ledger.Draft) error {
-	if d.For.Open() {
-		return directory.Errorf("submit", directory.Invalid, "the draft does not say for whom it is; say so first")
-	}
-	_, f, err := dr.formOf(d)
+// sameDraft refuses a draft that has changed since it was signed. Else a document or an answer that came meanwhile
+// would be dropped unseen.
+func sameDraft(t *store.Tx, citizen premises.Citizen, id string, signed ledger.Draft) error {
+	current, _, err := ledger.GetDraft(t, citizen, id)
 	if err != nil {
 		return err
 	}
-	problems, err := withHolders(f, c, d).Validate(d.Answers)
+
+	if current.Mark() != signed.Mark() || !maps.Equal(current.Case, signed.Case) {
+		return directory.Errorf("submit", directory.Conflict,
+			"the draft was changed while it was handed in; look at it again and hand it in")
+	}
+	return nil
+}
+
+// isComplete refuses a draft whose form is not filled in. Missing documents do not keep it back: the desk decides.
+func (dr *Drafts) isComplete(citizen premises.Citizen, draft ledger.Draft) error {
+	if draft.For.Open() {
+		return directory.Errorf("submit", directory.Invalid, "the draft does not say for whom it is; say so first")
+	}
+
+	_, questions, err := dr.formOf(draft)
+	if err != nil {
+		return err
+	}
+	problems, err := withHolders(questions, citizen, draft).Validate(draft.Answers)
 	if err != nil || len(problems) > 0 {
 		return directory.Errorf("submit", directory.Invalid, "the form is not complete; fill it in and save it first")
 	}
 	return nil
 }
 
+// signSubmission signs a draft with this node's key. It refuses while the node's clock is in doubt.
 func (dr *Drafts) signSubmission(
-	c premises.Citizen, d ledger.Draft, demands terms.Terms, lang string,
+	citizen premises.Citizen, draft ledger.Draft, demands terms.Terms, lang string,
 ) (record.Record, dossier.Submission, error) {
 	if err := dr.Clock.Ready(); err != nil {
 		return record.Record{}, dossier.Submission{}, err
 	}
-	s := dossier.Submission{
-		Version: 1, Code: d.Code, Procedure: d.Procedure, ProcVersion: d.ProcVersion, Office: d.Office,
-		Portal: string(dr.Code),
-		At:     dr.Now().UnixMilli(), Edition: dr.Directory.Number(), Answers: d.Answers,
-		Attachments: d.Papers, Lang: lang, Delivery: demands.Delivery.Granted(d.Delivery),
-		Reused: d.StillReused(),
+
+	submission := dossier.Submission{
+		Version: 1, Code: draft.Code, Procedure: draft.Procedure, ProcVersion: draft.ProcVersion,
+		Office: draft.Office, Portal: string(dr.Code), At: dr.Now().UnixMilli(), Edition: dr.Directory.Number(),
+		Answers: draft.Answers, Attachments: draft.Papers, Reused: draft.StillReused(),
+		Lang: lang, Delivery: demands.Delivery.Granted(draft.Delivery),
 	}
-	s.Applicant, s.Filer = d.For.People(c)
+	submission.Applicant, submission.Filer = draft.For.People(citizen)
 	if dr.signsCase() {
-		s.Chosen = demands.Chosen()
+		submission.Chosen = demands.Chosen()
 	}
-	r, err := dossier.SignSubmission(dr.Key(), s)
-	return r, s, err
+
+	signed, err := dossier.SignSubmission(dr.Key(), submission)
+	return signed, submission, err
 }

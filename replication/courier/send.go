@@ -3,84 +3,97 @@ package courier
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 
 	"motcua/replication"
 	"motcua/replication/link"
 )
 
-// send brings one parcel to its recipient and settles it.
-func (c *Courier) send(ctx context.Context, p replication.Parcel) error {
-	if p.Manifest.To == c.cfg.Self {
-		return c.sendSelf(ctx, p)
+// send brings one transfer to its recipient, and stores the receipt. It offers the transfer first, and then sends only
+// the chunks that the recipient lacks. So a transfer that was cut off goes on where it stopped.
+func (c *Courier) send(ctx context.Context, parcel replication.Parcel) error {
+	if parcel.Manifest.To == c.cfg.Self {
+		return c.sendSelf(ctx, parcel)
 	}
-	if p.Manifest.Small() {
-		defer c.traffic.begin(p.Manifest.To)()
+
+	if parcel.Manifest.Small() {
+		defer c.traffic.begin(parcel.Manifest.To)()
 	}
-	s, err := c.cfg.Link.BeginBulk(ctx, p.Manifest.To, replication.TransferProtocol)
+	stream, err := c.cfg.Link.BeginBulk(ctx, parcel.Manifest.To, replication.TransferProtocol)
 	if err != nil {
 		return err
 	}
-	defer s.Close()
-	defer context.AfterFunc(ctx, s.Cancel)()
-	reply, err := c.offer(s, p)
+	defer stream.Close()
+	defer context.AfterFunc(ctx, stream.Cancel)()
+
+	reply, err := c.offer(stream, parcel)
 	if err != nil {
 		return err
 	}
-	if peer, err := c.cfg.Resolver.Resolve(p.Manifest.To); err == nil && peer.Keys != nil {
-		peer.Keys.Seal.MayShare(true) // who has answered opens keys that were sealed together
+	if peer, err := c.cfg.Resolver.Resolve(parcel.Manifest.To); err == nil && peer.Keys != nil {
+		peer.Keys.Seal.MayShare(true) // a node that answers can open keys that were sealed together
 	}
+
 	if reply.Want != nil {
-		if reply, err = c.supply(ctx, s, p, reply.Want.Have); err != nil {
+		if reply, err = c.supply(ctx, stream, parcel, reply.Want.Have); err != nil {
 			return err
 		}
 	}
+
 	switch {
 	case reply.Receipt != nil:
-		return c.settle(ctx, p, *reply.Receipt, true)
+		return c.settle(ctx, parcel, *reply.Receipt, true)
 	case reply.NotNow != "":
 		return &replication.NotNow{Obstacle: reply.NotNow}
 	}
 	return &replication.NotNow{Obstacle: replication.NotGenuine} // it still wants chunks that we have sent
 }
 
-// sendSelf delivers a parcel of an office to itself, by the same steps and without a network.
-func (c *Courier) sendSelf(ctx context.Context, p replication.Parcel) error {
-	r, err := c.Deliver(ctx, p, nil)
+// sendSelf delivers a transfer of an office to itself, by the same steps and without a network.
+func (c *Courier) sendSelf(ctx context.Context, parcel replication.Parcel) error {
+	receipt, err := c.Deliver(ctx, parcel, nil)
 	if err != nil {
 		return err
 	}
-	return c.settle(ctx, p, r, true)
+	return c.settle(ctx, parcel, receipt, true)
 }
 
-func (c *Courier) offer(s *link.Stream, p replication.Parcel) (replication.Reply, error) {
-	o, err := c.eager(p)
+// offer sends the manifest of a transfer, and returns what the recipient answers.
+func (c *Courier) offer(stream *link.Stream, parcel replication.Parcel) (replication.Reply, error) {
+	offer, err := c.eager(parcel)
 	if err != nil {
 		return replication.Reply{}, err
 	}
-	s.SetStall(stallTime)
-	if err := s.Send(o); err != nil {
-		return replication.Reply{}, c.lastWord(s, p, err)
+
+	stream.SetStall(stallTime)
+	if err := stream.Send(offer); err != nil {
+		return replication.Reply{}, c.lastWord(stream, parcel, err)
 	}
-	return c.reply(s, p)
+	return c.reply(stream, parcel)
 }
 
-// eager makes the offer of a parcel, with its chunks if it is small.
-func (c *Courier) eager(p replication.Parcel) (o replication.Offer, err error) {
-	o.Record = p.Record
-	m := p.Manifest
-	if m.Small() {
-		o.Chunks = make([][]byte, len(m.Chunks))
-		for i := 0; i < len(o.Chunks) && err == nil; i++ {
-			o.Chunks[i], err = c.cfg.Spool.Chunk(p.ID(), i)
+// eager makes the offer of a transfer. A small one has its chunks inside, which saves a round trip.
+func (c *Courier) eager(parcel replication.Parcel) (replication.Offer, error) {
+	offer := replication.Offer{Record: parcel.Record}
+	if !parcel.Manifest.Small() {
+		return offer, nil
+	}
+
+	offer.Chunks = make([][]byte, len(parcel.Manifest.Chunks))
+	for i := range offer.Chunks {
+		chunk, err := c.cfg.Spool.Chunk(parcel.ID(), i)
+		if err != nil {
+			return offer, fmt.Errorf("read chunk %d: %w", i, err)
 		}
+		offer.Chunks[i] = chunk
 	}
-	return o, err
+	return offer, nil
 }
 
-// held is how many bytes of a parcel a bitmap marks.
-func held(p replication.Parcel, have replication.Bitmap) (n int64) {
-	for i, chunk := range p.Manifest.Chunks {
+// held is how many bytes of a transfer the recipient has, by its bitmap of chunks.
+func held(parcel replication.Parcel, have replication.Bitmap) (n int64) {
+	for i, chunk := range parcel.Manifest.Chunks {
 		if have.Has(i) {
 			n += int64(chunk.Size)
 		}
@@ -90,38 +103,42 @@ func held(p replication.Parcel, have replication.Bitmap) (n int64) {
 
 // supply sends the chunks that the recipient lacks.
 func (c *Courier) supply(
-	ctx context.Context, s *link.Stream, p replication.Parcel, have replication.Bitmap,
+	ctx context.Context, stream *link.Stream, parcel replication.Parcel, have replication.Bitmap,
 ) (replication.Reply, error) {
-	s.SetStall(stallTime)
-	if !p.Manifest.Small() {
-		s.SetPace(func(int) error { return c.traffic.pace(ctx, p.Manifest.To) })
+	stream.SetStall(stallTime)
+	if !parcel.Manifest.Small() {
+		stream.SetPace(func(int) error { return c.traffic.pace(ctx, parcel.Manifest.To) })
 	}
-	done := held(p, have)
-	for i, chunk := range p.Manifest.Chunks {
+
+	done := held(parcel, have)
+	for i, chunk := range parcel.Manifest.Chunks {
 		if have.Has(i) {
 			continue
 		}
-		c.board.change(p.ID(), func(p *replication.Progress) { p.Done = done })
+
+		c.board.change(parcel.ID(), func(progress *replication.Progress) { progress.Done = done })
 		done += int64(chunk.Size)
-		b, err := c.cfg.Spool.Chunk(p.ID(), i)
+
+		data, err := c.cfg.Spool.Chunk(parcel.ID(), i)
 		if err != nil {
 			return replication.Reply{}, err
 		}
-		if err := s.Send(replication.Piece{Index: uint32(i), Bytes: b}); err != nil {
-			return replication.Reply{}, c.lastWord(s, p, err)
+		if err := stream.Send(replication.Piece{Index: uint32(i), Bytes: data}); err != nil {
+			return replication.Reply{}, c.lastWord(stream, parcel, err)
 		}
 	}
-	return c.reply(s, p)
+	return c.reply(stream, parcel)
 }
 
-// lastWord looks for the reply of a recipient that has stopped reading: it says why, where the broken stream does not.
-func (c *Courier) lastWord(s *link.Stream, p replication.Parcel, broken error) error {
+// lastWord explains a broken stream. A recipient that has stopped reading may have said why in its reply.
+func (c *Courier) lastWord(stream *link.Stream, parcel replication.Parcel, broken error) error {
 	if errors.Is(broken, os.ErrDeadlineExceeded) || errors.Is(broken, errClosed) {
-		return broken // it has stopped saying anything, or we have
+		return broken // the recipient is silent, or this courier has closed
 	}
-	r, err := c.reply(s, p)
-	if err == nil && r.NotNow != "" {
-		return &replication.NotNow{Obstacle: r.NotNow}
+
+	reply, err := c.reply(stream, parcel)
+	if err == nil && reply.NotNow != "" {
+		return &replication.NotNow{Obstacle: reply.NotNow}
 	}
 	if _, ok := errors.AsType[*link.Refused](err); ok {
 		return err
@@ -129,11 +146,13 @@ func (c *Courier) lastWord(s *link.Stream, p replication.Parcel, broken error) e
 	return broken
 }
 
-func (c *Courier) reply(s *link.Stream, p replication.Parcel) (replication.Reply, error) {
-	s.SetStall(commitTime)
-	var r replication.Reply
-	if err := s.Receive(&r, replication.MaxReply); err != nil {
-		return r, err
+// reply waits for the next answer of the recipient, which may have to commit first.
+func (c *Courier) reply(stream *link.Stream, parcel replication.Parcel) (replication.Reply, error) {
+	stream.SetStall(commitTime)
+
+	var reply replication.Reply
+	if err := stream.Receive(&reply, replication.MaxReply); err != nil {
+		return reply, err
 	}
-	return r, r.Validate(len(p.Manifest.Chunks))
+	return reply, reply.Validate(len(parcel.Manifest.Chunks))
 }
