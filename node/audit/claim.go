@@ -16,6 +16,7 @@ import (
 	"motcua/node/evidence"
 	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/letter"
 	"motcua/node/report"
 	"motcua/node/stamp"
@@ -195,7 +196,7 @@ func rulesOf(s dossier.State, e *edition.Edition) (dossier.Plan, *calendar.Calen
 		a, isAnnex := edition.AnnexIn(row)
 		switch {
 		case !isAnnex && row.Code == s.Procedure && row.Version == s.ProcVersion:
-			p = s.Case.Adjust(s.Submission.Filer.Adjust(row))
+			p = terms.Adjust(row, s.Submission.Filer, s.Case)
 		case a.Name == course.Annex && a.From >= courses.From && a.From <= directory.DateOf(time.UnixMilli(s.Begun)):
 			courses = a
 		}

@@ -31,7 +31,8 @@ func (s Submission) FeeCase() tariff.Case {
 	return tariff.Case{On: s.FeeDay(), Channel: s.Channel().Tariff()}.WithAnswers(s.Answers)
 }
 
-// Propose is what a dossier costs by the catalogue, before any relief.
+// Propose is what a dossier costs by the catalogue, before any relief. The rules of this package check bills against
+// it. Other packages of the node ask package terms, which gives the same.
 func (p Plan) Propose(s State) tariff.Proposal {
 	return p.Tariffs.Propose(p.Procedure, s.Case.Fees(s.Submission.FeeCase()))
 }

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/node/dossier"
+	caseterms "motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -76,7 +77,7 @@ func (l *Ledger) LoadOpen(op string, id digest.Digest) (h Held, err error) {
 		return h, err
 	}
 	h.Plan.Procedure, _ = l.Catalogue.Procedure(h.State.Procedure, h.State.ProcVersion)
-	h.Plan.Procedure = h.State.Submission.Filer.Adjust(h.Plan.Procedure)
+	h.Plan.Procedure = caseterms.Adjust(h.Plan.Procedure, h.State.Submission.Filer, nil)
 	return h, nil
 }
 

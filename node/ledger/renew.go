@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/job"
 	"motcua/crypto/wire"
 	"motcua/node/dossier"
+	caseterms "motcua/node/internal/catalogue/terms"
 	"motcua/node/store"
 )
 
@@ -100,7 +101,7 @@ func (l *Ledger) figureNow(t *store.Tx, r store.Row) ([]byte, error) {
 	pl, err := l.Routes.PlanOf(s)
 	if err != nil { // an office of its route is gone, and none has taken its place: the steps still tell what is done
 		p, _ := l.Catalogue.Procedure(s.Procedure, s.ProcVersion)
-		pl = dossier.Plan{Procedure: s.Case.Adjust(p)}
+		pl = dossier.Plan{Procedure: caseterms.Adjust(p, s.Submission.Filer, s.Case)}
 	}
 	return l.figureOf(s, pl), nil
 }

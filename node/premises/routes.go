@@ -58,7 +58,7 @@ func (r *Routes) PlanOf(root dossier.State) (dossier.Plan, error) {
 func (r *Routes) planWith(
 	c *dossier.Case, p directory.Procedure, s dossier.Submission, origin, root string, on directory.Date,
 ) (dossier.Plan, error) {
-	pl, err := r.begunBy(c.Adjust(p), s, origin, root, on)
+	pl, err := r.begunBy(terms.Adjust(p, s.Filer, c), s, origin, root, on)
 	pl.Case = c
 
 	for i := range pl.Places {
@@ -98,7 +98,6 @@ func (r *Routes) withoutNode(offices []string, root string) (names map[string]st
 func (r *Routes) begunBy(
 	p directory.Procedure, s dossier.Submission, origin, root string, on directory.Date,
 ) (dossier.Plan, error) {
-	p = s.Filer.Adjust(p)
 	if other := s.ForAnother(); other != "" {
 		return r.placedFor(p, s, other, root, on)
 	}

@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/formset"
 	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/premises"
@@ -59,7 +60,7 @@ func twoDigits(n uint32) string { return fmt.Sprintf("%02d", n) }
 
 func (p *Press) procedure(s dossier.State) directory.Procedure {
 	procedure, _ := p.Catalogue.Procedure(s.Submission.Procedure, cmp.Or(s.ProcVersion, s.Submission.ProcVersion))
-	return s.Case.Adjust(s.Submission.Filer.Adjust(procedure))
+	return terms.Adjust(procedure, s.Submission.Filer, s.Case)
 }
 
 func (p *Press) fieldName(id string) string {

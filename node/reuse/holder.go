@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/vouched"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/paperkind"
 	"motcua/node/papers"
@@ -148,7 +149,7 @@ func (h *Holder) read(r store.Row) (ledger.Tree, error) {
 		d.Root.Chain, d.Root.Begun = r.Chain, d.Root.Submission.At
 	}
 	p, _ := h.Catalogue.Procedure(r.Procedure, r.ProcVersion)
-	d.Plan.Procedure = d.Root.Submission.Filer.Adjust(p)
+	d.Plan.Procedure = terms.Adjust(p, d.Root.Submission.Filer, nil)
 	return d, err
 }
 

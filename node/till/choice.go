@@ -11,6 +11,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -165,7 +166,9 @@ type Offer struct {
 // Offer proposes the fee of a procedure, for today if the case has no date.
 func (tl *Till) Offer(actor directory.Account, p directory.Procedure, c tariff.Case) Offer {
 	c.On = cmp.Or(c.On, tl.Today())
-	out := Offer{Proposal: tl.Routes.Tariffs(c.On).Propose(p, c), Procedure: p}
+	defined := terms.Definition{Procedure: p, Tariffs: tl.Routes.Tariffs(c.On)}
+	out := Offer{Proposal: defined.FeesFor(c), Procedure: p}
+
 	// It only saves typing: the payment reads the store again, and reports its errors.
 	_ = tl.Store.View(func(t *store.Tx) error {
 		n, ok, _ := numberingOn(t, tl.Today())

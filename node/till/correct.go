@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/store"
 )
 
@@ -134,7 +135,7 @@ func (d *Drawer) Correct(
 // charged is the bill with the corrected total. It goes on naming its relief.
 func (c Correction) charged(s dossier.State, pl dossier.Plan) dossier.Charged {
 	old := pl.Bill(s).Charged
-	proposal := pl.Propose(s)
+	proposal := terms.OfDossier(pl, s).Fees
 	choice, _ := ChoiceOf(old, proposal)
 	relief := reliefWords(proposal.Grant(choice.Relief).Relief)
 	out := dossier.Charged{Reason: strings.TrimPrefix(relief+"; "+c.Reason, "; ")}

@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -70,12 +71,12 @@ func (d *Drawer) Close() {
 func (d *Drawer) Take(
 	ctx context.Context, s dossier.State, pl dossier.Plan, a dossier.Act, ch Choice, add AddEvent,
 ) (dossier.State, error) {
-	proposal := pl.Tariffs.Propose(pl.Procedure, ch.Case(s.Case.Fees(s.Submission.FeeCase())))
-	if len(proposal.Lines) == 0 { // the case has no fee
+	demands := terms.OfDossier(pl, s)
+	if demands.Free() {
 		return s, nil
 	}
 
-	owed, said, err := ch.Charged(proposal)
+	owed, said, err := ch.Charged(demands.FeesFor(ch.Case(demands.Pricing)))
 	if err != nil || !said {
 		return s, err
 	}

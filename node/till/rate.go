@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/tariff"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -138,7 +139,7 @@ func (r OwnRate) Rate() tariff.Rate {
 // StandingCharge is what an accepted dossier owes by the office's own rates. It is false unless they leave nothing
 // to an officer.
 func StandingCharge(s dossier.State, pl dossier.Plan) (dossier.Charged, bool) {
-	p := pl.Propose(s)
+	p := terms.OfDossier(pl, s).Fees
 	typed := func(l tariff.Line) bool { return !l.Own || l.Rate.Per != tariff.Once && l.Count == 0 }
 	if s.Bill.Said || slices.ContainsFunc(p.Lines, typed) {
 		return dossier.Charged{}, false

@@ -14,6 +14,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/notify"
@@ -169,7 +170,7 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 	if !v.Terms.HasCases {
 		v.Allowed = slices.DeleteFunc(v.Allowed, func(a dossier.Action) bool { return a.Kind == act.CaseCorrected })
 	}
-	v.Fees = d.Plan.Propose(d.Root)
+	v.Fees = terms.OfDossier(d.Plan, d.Root).Fees
 	dk.stepAtHand(v, d.Root, d.Plan)
 	dk.addLiaison(v, actor, d.Root, d.Plan)
 	v.Letters = letter.All(d.Chain, d.Kids)

@@ -26,7 +26,7 @@ type Sheets struct {
 // putBill adds the fee of a dossier to its sheet; the account only where this office answers for it.
 func (sh *Sheets) putBill(out *sheet.Sheet, d ledger.Tree) {
 	b := sh.Ledger.BillOf(d.Root, d.Plan)
-	free := len(b.Items)+len(b.Payments) == 0 && len(d.Plan.Propose(d.Root).Lines) == 0
+	free := len(b.Items)+len(b.Payments) == 0 && terms.OfDossier(d.Plan, d.Root).Free()
 	if d.Root.Code == "" || free {
 		return
 	}

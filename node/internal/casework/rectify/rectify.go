@@ -19,6 +19,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/persons"
@@ -136,7 +137,9 @@ func (cs *Corrections) judge(root dossier.State, in dossier.Rectified) (_ dossie
 	case !known:
 		return in, directory.Errorf("correct", directory.NotFound, "the catalogue here lacks the dossier's procedure")
 	}
-	if why := checkPapers(root.Submission.Filer.Adjust(p), body.Was.Papers, body.Now.Papers); why != nil {
+
+	listed := terms.Adjust(p, root.Submission.Filer, root.Case)
+	if why := checkPapers(listed, body.Was.Papers, body.Now.Papers); why != nil {
 		return in, why
 	}
 	return body, cs.checkAnswers(p, root.Submission, body.Now.Answers)

@@ -119,7 +119,7 @@ func lackedBy(f *form.Form, readings []Reading) (lacking []string) {
 
 // option is what the answers say by some readings, "" for nothing.
 func (a *formAnswers) option(readings []Reading) string {
-	if !a.asks(readings) {
+	if len(a.given) == 0 || !a.asks(readings) { // without answers, the form need not be compiled
 		return ""
 	}
 	first, _ := find(readings, a.holds)

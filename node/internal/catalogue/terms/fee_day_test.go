@@ -21,7 +21,12 @@ func TestAChangedProcedureHasTheRatesOfTheFirstReceipt(t *testing.T) {
 	if got := Of(Definition{Procedure: p, Tariffs: book}, Filed(s)).Fees.Total(); got != 25_000 {
 		t.Errorf("the terms have %d đồng, want 25000", got)
 	}
-	if got := book.Propose(p, s.FeeCase()).Total(); got != 25_000 {
+
+	plan, root := dossier.Plan{Procedure: p, Tariffs: book}, dossier.State{Submission: s}
+	if got := OfDossier(plan, root).Fees.Total(); got != 25_000 {
 		t.Errorf("the till has %d đồng, want 25000", got)
+	}
+	if got := plan.Propose(root).Total(); got != 25_000 {
+		t.Errorf("the dossier's rules have %d đồng, want 25000", got)
 	}
 }

@@ -1,6 +1,6 @@
 // Package terms says what a procedure demands and promises in one situation: documents, time limit, fees, ways of
 // delivery and the persons concerned. It is pure. Portal, counter, slip, warnings, till, return, API and the editor's
-// preview all ask [Of].
+// preview all ask [Of], or for prices alone [FeesOf] and [OfDossier].
 //
 // A case is the answers to a few questions. The form answers those that it asks anyway. Where a question stays open,
 // the procedure's own entry holds, so nothing is refused for the lack of a case.
@@ -77,17 +77,22 @@ type Terms struct {
 	Questions []Question
 	Documents []Document // without those of other cases
 
-	// Fees are before any relief. Pricing is what they depend on, for whoever counts copies or grants a relief.
+	// Fees are before any relief. Pricing is what they depend on: see [Terms.FeesFor].
 	Fees    tariff.Proposal
 	Pricing tariff.Case
 
 	Delivery Delivery
+
+	tariffs tariff.Book
 }
 
 // Of returns the terms of a procedure in a situation.
 func Of(d Definition, s Situation) Terms {
 	answers := d.read(s)
-	t, chosen := d.price(s, answers)
+	selected, chosen := d.selectCase(s, answers)
+
+	t := d.price(s, selected)
+	t.Procedure = Adjust(d.Procedure, s.Filer, selected)
 	t.HasCases = len(d.Questions)+len(d.Rules.Longer) > 0
 	t.Questions = d.ask(chosen, answers)
 	t.Documents = d.documents(t, s.Channel, answers)
@@ -95,31 +100,18 @@ func Of(d Definition, s Situation) Terms {
 	return t
 }
 
-// FeesOf returns the Fees of [Of], for a caller that needs nothing else.
-func FeesOf(d Definition, s Situation) tariff.Proposal {
-	t, _ := d.price(s, d.read(s))
-	return t.Fees
+// Adjust returns a procedure of the catalogue with the documents and the time limit of a filer and a case. Either may
+// be nil.
+func Adjust(p directory.Procedure, filer *dossier.Filer, c *dossier.Case) directory.Procedure {
+	return c.Adjust(filer.Adjust(p))
 }
 
-// price selects the case, and returns its procedure and fees with the answers that have selected it.
-func (d Definition) price(s Situation, answers *formAnswers) (t Terms, chosen guide.Answers) {
+// selectCase returns the case of a situation, with the answers that have selected it.
+func (d Definition) selectCase(s Situation, answers *formAnswers) (*dossier.Case, guide.Answers) {
 	if s.Accepted {
-		chosen = chosenIn(s.Kept)
-		t.Case = s.Kept
-	} else {
-		chosen = d.choose(s.Chosen, answers)
-		t.Case = d.caseOf(chosen, d.longerIn(s.Office, chosen[Plot], answers))
+		return s.Kept, chosenIn(s.Kept)
 	}
-	t.Procedure = t.Case.Adjust(s.Filer.Adjust(d.Procedure))
 
-	pricing := tariff.Case{On: cmp.Or(s.FeeDay, s.Day), Channel: s.Channel.Tariff()}
-	if len(s.Answers) > 0 {
-		pricing = pricing.WithAnswers(s.Answers)
-	}
-	t.Pricing = t.Case.Fees(pricing)
-	t.Fees = d.Tariffs.Propose(t.Procedure, t.Pricing)
-	return t, chosen
+	chosen := d.choose(s.Chosen, answers)
+	return d.caseOf(chosen, d.longerIn(s.Office, chosen[Plot], answers)), chosen
 }
-
-// Free tells that the case has no fee.
-func (t Terms) Free() bool { return len(t.Fees.Lines) == 0 }

@@ -10,6 +10,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/ledger"
 )
@@ -136,7 +137,7 @@ func (b *Books) mayEnter(h ledger.Held, c Case, by dossier.Act, papers int) erro
 		return refusal(RuleEntry, "certify.entered")
 	case !s.Status.Ended() && dossier.PostingAhead(s, h.Plan):
 		return refusal(RuleEntry, "certify.posting_step")
-	case !s.Bill.Said && len(h.Plan.Propose(s).Lines) > 0:
+	case !s.Bill.Said && !terms.OfDossier(h.Plan, s).Free():
 		return refusal(RuleEntry, "certify.uncharged")
 	}
 	return nil

@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -23,12 +24,14 @@ func CountsOf(e certbook.Entry) till.Choice {
 
 // price is what a paper costs by the rates and the relief of its dossier, 0 where an officer must say that.
 func price(s dossier.State, pl dossier.Plan, e certbook.Entry) uint64 {
-	granted, _ := till.ChoiceOf(s.Bill.Charged, pl.Propose(s))
+	demands := terms.OfDossier(pl, s)
+	granted, _ := till.ChoiceOf(s.Bill.Charged, demands.Fees)
 	counts := CountsOf(e)
 	counts.Relief = granted.Relief
-	c := s.Case.Fees(s.Submission.FeeCase())
-	c.Pages, c.Copies = 0, 0 // those of the entry count, not those of the form
-	return pl.Tariffs.Propose(pl.Procedure, counts.Case(c)).Total()
+
+	pricing := demands.Pricing
+	pricing.Pages, pricing.Copies = 0, 0 // those of the entry count, not those of the form
+	return demands.FeesFor(counts.Case(pricing)).Total()
 }
 
 // feesOf adds up the entries that hold, as their remarks price them, in đồng.

@@ -13,6 +13,7 @@ import (
 	"motcua/directory/input"
 	"motcua/directory/tariff"
 	"motcua/node/centre"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
@@ -197,7 +198,7 @@ func publishedRate(s stewardRequest, r ruleFee, book tariff.Book) (amounts, basi
 	var parts []string
 	var desk uint64
 	for _, channel := range []tariff.Channel{tariff.Direct, tariff.Online} {
-		lines := book.Propose(r.item.Procedure, tariff.Case{On: s.Date(), Channel: channel}).Lines
+		lines := terms.Rates(book, r.item.Procedure, s.Date(), channel).Lines
 		i := slices.IndexFunc(lines, func(l tariff.Line) bool { return l.Listed && l.Fee.Name.VI == r.fee.Name.VI })
 		if i < 0 {
 			continue

@@ -17,43 +17,42 @@ import (
 	"motcua/node/view"
 )
 
-// putTariffs lets the page of a procedure show the rates of today instead of the procedure's own, and the exemptions.
+// putTariffs gives the page of a procedure the fees of today, by channel, and the exemptions.
 func putTariffs(c *site.Request, out *search.Procedure, d terms.Definition) {
 	channels := []dossier.Channel{dossier.InPerson, dossier.Online, dossier.Postal}
-	keys := []string{"till.direct", "till.online", "till.postal"}
-	var fees []ui.Fee
-	ways, listed, each := map[ui.Fee][]string{}, false, ""
-	for i, channel := range channels {
+	ways, listed := map[ui.Fee][]string{}, false
+	for _, channel := range channels {
+		way := c.Lang.T("till." + string(channel.Tariff()))
 		proposal := terms.FeesOf(d, terms.Situation{Day: c.Date(), Channel: channel})
 		for _, l := range proposal.Lines {
 			f := feeOfLine(c, l)
 			f.Note = search.FeeNote(c, d, l.Fee, f.Note)
 			if ways[f] == nil {
-				fees = append(fees, f)
+				out.Fees = append(out.Fees, f)
 			}
-			ways[f], listed = append(ways[f], c.Lang.T(keys[i])), listed || l.Listed
-			each = unitWords(c.Lang, tariff.Rate{Per: l.Rate.Per})
+			ways[f] = append(ways[f], way)
+			listed = listed || l.Listed
+			out.Each = unitWords(c.Lang, tariff.Rate{Per: l.Rate.Per})
 		}
+
 		for _, r := range proposal.Reliefs {
 			name := reliefName(c, r)
 			if len(r.Channels) > 0 {
-				name += " (" + c.Lang.T(keys[i]) + ")"
+				name += " (" + way + ")"
 			}
 			if !slices.Contains(out.Reliefs, name) {
 				out.Reliefs = append(out.Reliefs, name)
 			}
 		}
 	}
-	if !listed {
-		return
-	}
-	for i, f := range fees {
-		if len(ways[f]) < len(channels) {
-			fees[i].Name += " (" + strings.Join(ways[f], ", ") + ")"
+
+	for i, f := range out.Fees {
+		if listed && len(ways[f]) < len(channels) { // without a rate, the fee's own note names its channels
+			out.Fees[i].Name += " (" + strings.Join(ways[f], ", ") + ")"
 		}
 	}
-	if out.Fees, out.Total = fees, 0; len(fees) == 1 {
-		out.Total, out.Each = fees[0].Amount, each
+	if len(out.Fees) == 1 && !out.Fees[0].ByRule { // several fees may be alternatives
+		out.Total = out.Fees[0].Amount
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"motcua/directory/tariff"
 	"motcua/node/dossier"
 	"motcua/node/finder"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -154,7 +155,7 @@ func (h *ratePages) overridden(c *site.Request, p directory.Procedure, r till.Ow
 	on := max(c.Date(), r.From)
 	published := func(l tariff.Line) bool { return l.Fee.Name.VI == r.Fee && l.Listed && !l.Own }
 	for _, ch := range rateChannels[1:] {
-		lines := h.till.Routes.Tariffs(on).Propose(p, tariff.Case{On: on, Channel: ch}).Lines
+		lines := terms.Rates(h.till.Routes.Tariffs(on), p, on, ch).Lines
 		if (r.Channel == "" || r.Channel == ch) && !slices.ContainsFunc(lines, published) {
 			return false
 		}

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/tariff"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -28,7 +29,7 @@ func (h *ratePages) rowOf(c *site.Request, p directory.Procedure, fee directory.
 	row := feeRow{procedure: p, fee: fee, published: true, inForce: map[tariff.Channel]tariff.Rate{}}
 	book := h.till.Routes.Tariffs(c.Date())
 	for _, channel := range rateChannels[1:] {
-		for _, line := range book.Propose(p, tariff.Case{On: c.Date(), Channel: channel}).Lines {
+		for _, line := range terms.Rates(book, p, c.Date(), channel).Lines {
 			if line.Fee.Name.VI != fee.Name.VI {
 				continue
 			}

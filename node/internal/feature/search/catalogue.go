@@ -8,9 +8,10 @@ import (
 	"motcua/directory/card"
 	"motcua/directory/catalogue"
 	"motcua/directory/search"
-	"motcua/directory/tariff"
+	"motcua/node/dossier"
 	"motcua/node/finder"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
@@ -164,7 +165,7 @@ func (h *ProcedurePages) Hits(c *site.Request, hits []search.Hit) (out []ui.Serv
 		}
 		p := *hit.Procedure
 		d := c.Routes.Define(p, c.Date())
-		k, fees := d.Card, d.Tariffs.Propose(p, tariff.Case{On: c.Date(), Channel: tariff.Online})
+		k, fees := d.Card, terms.FeesOf(d, terms.Situation{Day: c.Date(), Channel: dossier.Online})
 		out = append(out, ui.Service{
 			Code: p.Code, Name: c.In(k.Name(p.Name)), Purpose: c.In(k.Purpose), Level: h.decides(c, p),
 			Limit: limitInList(c, d), Free: p.Free(), Interlinked: p.Interlinked(),

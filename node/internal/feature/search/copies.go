@@ -5,6 +5,8 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/tariff"
+	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 )
@@ -33,7 +35,11 @@ func (h *GuidePages) copiesOffer(c *site.Request, at directory.OfficeCode, on di
 	if !listed || n <= 0 {
 		return tariff.Proposal{}
 	}
-	return h.tariffsAt(c, at, on).Propose(p, tariff.Case{On: on, Channel: tariff.Direct, Copies: uint64(n)})
+
+	demands := termsAt(c, c.Routes.Terms(p, terms.Situation{Day: on, Channel: dossier.InPerson}), at)
+	pricing := demands.Pricing
+	pricing.Copies = uint64(n)
+	return demands.FeesFor(pricing)
 }
 
 func copyRows(c *site.Request, offer tariff.Proposal) []ui.Row {

@@ -24,7 +24,6 @@ type GuidePages struct {
 	auth        *site.Auth
 	portalPages *ProcedurePages
 	procedures  site.ProcedureTables
-	tariffs     func(directory.Date) tariff.Book
 }
 
 // AnswerPrefix keeps the editor's ids of questions apart from the other names in an address.
@@ -198,7 +197,7 @@ func feeQuestions(c *site.Request, book tariff.Book, p directory.Procedure) (out
 	per := map[tariff.Unit]bool{}
 	reliefs := []ui.Option{{Value: "-", Label: c.Lang.T("guide.no_relief")}}
 	for _, channel := range []tariff.Channel{tariff.Online, tariff.Direct} {
-		offer := book.Propose(p, tariff.Case{On: c.Date(), Channel: channel})
+		offer := terms.Rates(book, p, c.Date(), channel)
 		for _, l := range offer.Lines {
 			per[l.Rate.Per] = true
 		}
@@ -228,7 +227,7 @@ func (h *GuidePages) fees(c *site.Request, t terms.Terms, v interview) (out []ui
 	pricing.Copies, pricing.Pages, pricing.Relief = v.count("copies"), v.count("pages"), v.Query.Get("relief")
 	by := func(channel tariff.Channel) []ui.Row {
 		pricing.Channel = channel
-		return proposedRows(c, h.tariffs(c.Date()).Propose(t.Procedure, pricing))
+		return proposedRows(c, t.FeesFor(pricing))
 	}
 
 	online, direct := by(tariff.Online), by(tariff.Direct)

@@ -41,9 +41,7 @@ func Mount(h *site.Host) *Feature {
 		procedures: h.Procedures, slots: slots, course: o.Routes.Course,
 		acts: site.NewAnnex(h.Edition, law.Annex, indexActs), topics: site.NewAnnex(h.Edition, topic.Annex, newTaxonomy),
 	}
-	guides := &GuidePages{
-		catalogue: p.Catalogue, auth: h.Auth, portalPages: p, procedures: h.Procedures, tariffs: o.Routes.Tariffs,
-	}
+	guides := &GuidePages{catalogue: p.Catalogue, auth: h.Auth, portalPages: p, procedures: h.Procedures}
 	h.Shared("/{$}", p.home)
 	h.Shared("/search", p.search)
 	h.Shared("/topics/{topic}", p.topic)

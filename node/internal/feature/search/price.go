@@ -64,36 +64,36 @@ func (h *GuidePages) taxRows(c *site.Request, p directory.Procedure) (out []ui.R
 	return out
 }
 
-func (h *GuidePages) tariffsAt(c *site.Request, at directory.OfficeCode, on directory.Date) tariff.Book {
-	book := h.tariffs(on)
+// termsAt returns terms with the rates of an office. This node knows no other office's own rates.
+func termsAt(c *site.Request, t terms.Terms, at directory.OfficeCode) terms.Terms {
 	if at != c.Here {
-		book.Own = nil // that office has its own
+		return t.AtAnotherOffice()
 	}
-	return book
+	return t
 }
 
 // proposal is the price of some terms at an office, after the exemptions that the answers earn.
-func (h *GuidePages) proposal(c *site.Request, t terms.Terms, at directory.OfficeCode) tariff.Proposal {
-	offer := h.tariffsAt(c, at, t.Pricing.On).Propose(t.Procedure, t.Pricing)
-	return offer.Grant(offer.Earned)
+func proposal(c *site.Request, t terms.Terms, at directory.OfficeCode) tariff.Proposal {
+	fees := termsAt(c, t, at).Fees
+	return fees.Grant(fees.Earned)
 }
 
 // FeeRows word the fees of some terms at an office.
 func (h *GuidePages) FeeRows(c *site.Request, t terms.Terms, at directory.OfficeCode) []ui.Row {
-	return proposedRows(c, h.proposal(c, t, at))
+	return proposedRows(c, proposal(c, t, at))
 }
 
 // HasFee tells whether something may have to be paid for a submission.
 func (h *GuidePages) HasFee(c *site.Request, v view.Dossier) bool {
 	on := directory.DateOf(v.Submitted.Time())
-	offer := h.proposal(c, v.Terms, v.Office.Code)
+	offer := proposal(c, v.Terms, v.Office.Code)
 	copies := h.copiesOffer(c, v.Office.Code, on, CopiesWanted(v.Answers))
 	return offer.Open() || copies.Open() || offer.Total()+copies.Total() > 0
 }
 
 // Price is all that a draft costs if it is sent today: fees, exemptions, copies and taxes.
 func (h *GuidePages) Price(c *site.Request, d view.Draft) []ui.Row {
-	offer := h.proposal(c, d.Terms, d.Office.Code)
+	offer := proposal(c, d.Terms, d.Office.Code)
 	rows := proposedRows(c, offer)
 	var byProof []string
 	for _, r := range offer.Reliefs {

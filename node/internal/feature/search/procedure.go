@@ -124,23 +124,13 @@ func (h *ProcedurePages) procedure(c *site.Request) error {
 	} else {
 		out.Summary.BasisEnded = h.basisEnded(c, p)
 	}
-	byRule := false
-	for _, f := range p.Fees {
-		note := FeeNote(c, d, f, c.In(f.Note))
-		out.Fees = append(out.Fees, ui.Fee{Name: c.In(f.Name), Note: note, Amount: f.Amount, ByRule: f.ByRule})
-		out.Total += f.Amount
-		out.Each = present.FeeUnit(c.Lang, f)
-		byRule = byRule || f.ByRule
-	}
-	if byRule || len(p.Fees) > 1 { // alternatives or a rule: no sum to promise
-		out.Total = 0
-	}
 	if err := h.slots.Procedure.Fill(c, ProcedureSlot{d, &out}); err != nil {
 		return err
 	}
 	if out.Blank == nil { // a blank form shows that there is one, without parsing it again
 		out.Record = NationalRecord(c, p)
 	}
+
 	if online.Pricing.Undecided != 0 {
 		out.Total = 0
 	} else if len(online.Fees.Lines) > 1 && isFixed(online.Fees) {
