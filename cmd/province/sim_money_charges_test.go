@@ -41,6 +41,7 @@ type charge struct {
 	relief  string
 	said    bool // else the total is only proposed
 	actions int  // how many of the dossier's actions it follows
+	setAt   int  // how many of them there were when it was set
 }
 
 // orderOf is what the fees of a dossier depend on after its first actions. It has the counts of the form alone.
@@ -114,12 +115,18 @@ func (s *simulation) chargeOf(d *toldDossier) charge {
 		} else if maps.Equal(prices, tariffs.Prices(s.orderOf(d, c.actions))) {
 			continue
 		} else if c.said {
-			prices = tariffs.Corrected(c.prices, s.orderOf(d, c.actions), o)
+			billed := s.orderOf(d, c.setAt)
+			partlyRefunded := c.total != tariffs.Total(billed, c.prices, c.relief)
+			if len(prices) > 0 && (partlyRefunded || tariffs.SetByHand(c.prices, billed, o)) {
+				continue
+			}
+			prices = tariffs.Corrected(c.prices, billed, o)
 		}
 
 		if total := tariffs.Total(o, prices, c.relief); total != model.ByOfficer || !c.said {
 			c.total = total
 			c.prices = prices
+			c.setAt = c.actions + 1
 		}
 	}
 	return c
@@ -133,7 +140,7 @@ func (t *turn) noteTypedFee(d *toldDossier, sent url.Values) {
 		prices[place] = amountIn(sent.Get(fmt.Sprint("fee-", place)))
 	}
 
-	c := charge{prices: prices, relief: sent.Get("relief"), said: true, actions: len(d.actions)}
+	c := charge{prices: prices, relief: sent.Get("relief"), said: true, actions: len(d.actions), setAt: len(d.actions)}
 	c.total = t.tariffsAt(d.keeper).Total(o, prices, c.relief)
 	t.money.typedCharges[d] = c
 }

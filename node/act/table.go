@@ -411,7 +411,7 @@ var table = []Entry{
 	},
 	{
 		Kind: Charged, Event: "charged", Name: "charge", On: Root, Group: Fee, Place: BeyondEnd,
-		Roles: roles{desk, specialist, signatory},
+		Roles: roles{desk, specialist, signatory}, ByNode: true, // after a correction that has come from elsewhere
 		Needs: []Need{IsRoot, HasCode, SameProcedure, HasFees},
 		Form:  Form{Fields: []Field{Charges}, Text: "reason", Lead: true},
 	},

@@ -8,7 +8,6 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/tariff"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
@@ -16,8 +15,6 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
-	"motcua/node/text"
-	"motcua/node/till"
 )
 
 // CorrectCase changes answers about the case of a dossier; the others stay. The dossier gets the documents, fees and
@@ -41,7 +38,7 @@ func (bs Batches) CorrectCase(
 		}
 		in.Due = due
 
-		before := b.Held
+		before := b.State
 		corrected := b.Root
 		corrected.Case = next.Case
 		placed, err := bs.Acts.Routes.PlanOf(corrected)
@@ -63,7 +60,7 @@ func (bs Batches) CorrectCase(
 		if err := bs.Add(ctx, b, e); err != nil {
 			return err
 		}
-		return bs.chargeAgain(ctx, b, by, before)
+		return bs.Acts.priceAgain(ctx, b, by, before)
 	})
 }
 
@@ -111,62 +108,4 @@ func restartOf(chain []dossier.Signed) (int64, error) {
 		}
 	}
 	return 0, nil
-}
-
-// chargeAgain follows a case with other fees, where an officer has said what is owed. A relief stays. If the amount
-// is not known, or the actor may not set fees, the bill stays, with a warning.
-func (bs Batches) chargeAgain(ctx context.Context, b *ledger.Batch, by dossier.Act, before ledger.Held) error {
-	was, fees := before.Plan.Propose(before.State), b.Plan.Propose(b.State)
-	sameFee := func(x, y tariff.Line) bool { return x.Place == y.Place }
-	mayCharge := reasonAgainst(dossier.Allowed(b.State, b.Plan, by), act.Charged) == nil
-	if !b.State.Bill.Said || !mayCharge || slices.EqualFunc(was.Lines, fees.Lines, sameFee) {
-		return nil
-	}
-
-	owed := dossier.Charged{Reason: text.VI.T("act.case_free")}
-	if len(fees.Lines) > 0 {
-		choice, ok := keptChoice(b.State.Bill.Charged, was, fees)
-		if !ok {
-			return nil
-		}
-
-		charged, known, unfit := choice.Charged(fees)
-		if !known || unfit != nil {
-			return nil
-		}
-		owed = charged
-	}
-
-	e, err := dossier.Impose(b.State, b.Plan, by, owed)
-	if err != nil {
-		return err
-	}
-	return bs.Add(ctx, b, e)
-}
-
-// keptChoice carries over from a bill its relief, and its amounts for quantities that the form does not have. It is
-// false if an added fee is open or may need such a quantity: a bill records only amounts.
-func keptChoice(bill dossier.Charged, was, fees tariff.Proposal) (till.Choice, bool) {
-	granted, _ := till.ChoiceOf(bill, was)
-	counted := map[int]uint64{}
-	for _, item := range bill.Items {
-		line, _ := was.Line(int(item.Fee))
-		beforeRelief := max(item.Amount, granted.Amounts[line.Place])
-		if line.Rate.Per != tariff.Once && beforeRelief > line.Full {
-			counted[line.Place] = beforeRelief
-		}
-	}
-
-	kept := till.Choice{Relief: granted.Relief, Amounts: map[int]uint64{}}
-	for _, line := range fees.Grant(kept.Relief).Lines {
-		_, stays := was.Line(line.Place)
-		unpriced := !stays && (line.Open || line.Rate.Per != tariff.Once)
-		if unpriced && len(counted) > 0 {
-			return till.Choice{}, false
-		}
-		if amount, ok := counted[line.Place]; ok {
-			kept.Amounts[line.Place] = amount
-		}
-	}
-	return kept, true
 }

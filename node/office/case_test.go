@@ -117,3 +117,25 @@ func TestACorrectedCaseCountsFromAReopeningWithTheFullTime(t *testing.T) {
 		t.Errorf("due with the first limit = %d, want %d", got, reopened.Due)
 	}
 }
+
+func TestACorrectedCaseKeepsAFeeThatWasSetByHand(t *testing.T) {
+	p := officetest.NewProvince(t)
+	p.Fees = []directory.Fee{
+		{Name: directory.Text{VI: "both"}, Amount: 8000}, {Name: directory.Text{VI: "again"}, Amount: 5000},
+	}
+	n := p.Offices[xa]
+	alias := p.Submit(xa, p.Citizen("anh"))
+	chain := n.ChainOf(officetest.MustOf(n.Acts.Accept(t.Context(), p.Officer(xa), alias, "")))
+
+	publishReissueRules(p)
+	correctCase(p, chain, "no")
+	must(t, n.Acts.Charge(t.Context(), p.Officer(xa), chain, nil, "Hộ nghèo", ""))
+
+	if got := correctCase(p, chain, "yes").Bill.Total(); got != 0 {
+		t.Errorf("the waived fee became %d", got)
+	}
+	found := warned.Of(t.Context(), &n.Ledger, p.Officer(xa), chain)
+	if !slices.Contains(found.IDs(), warning.New(warned.FeeOutdated).ID()) {
+		t.Errorf("warnings = %v, want an outdated fee", found)
+	}
+}

@@ -21,11 +21,16 @@ func performer(ac *Acts) ledger.Performer {
 			if closed := ac.Desk.FeeClosed(k, b.State); closed != nil {
 				return closed
 			}
+
+			before := b.State
 			e, err := decide(b, by)
 			if err != nil {
 				return err
 			}
-			return ac.Add(ctx, b, e)
+			if err := ac.Add(ctx, b, e); err != nil {
+				return err
+			}
+			return ac.priceAgain(ctx, b, by, before)
 		})
 	}
 }

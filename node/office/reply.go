@@ -293,9 +293,14 @@ func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	ch, err := dr.Acts.following(ctx, h, e)
-	ch.Files = append(v.Attachments[:len(v.Attachments):len(v.Attachments)], ledger.Attachments(h.Begun)...)
-	return ch, err
+
+	batch := &ledger.Batch{Held: h}
+	if err := dr.Acts.Add(ctx, batch, e); err != nil {
+		return ledger.Change{}, err
+	}
+	err = dr.Acts.priceAgain(ctx, batch, dr.System(), h.State)
+	batch.Change.Files = slices.Concat(v.Attachments, ledger.Attachments(h.Begun))
+	return batch.Change, err
 }
 
 // replyIn is the ID of the reply in an event, zero for none.

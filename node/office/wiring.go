@@ -165,7 +165,7 @@ func assemble(c Config) *Office {
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
 		Corrections: rectify.Corrections{
 			Premises: here, Ledger: &o.Ledger, Acts: batches, Post: &o.Post, Links: &o.Links, Asker: &o.Asker,
-			Books: books,
+			Books: books, PriceAgain: o.Acts.priceAgain,
 		},
 		Messages: messaging.Service{
 			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post, Accounts: &o.Accounts, Rights: &o.Rights,

@@ -161,16 +161,23 @@ func TestAFeeForEachCopyIsProposedForAllCopies(t *testing.T) {
 
 func TestTheDeskIsToldWhenASupplementChangesTheCopies(t *testing.T) {
 	t.Parallel()
+	afterTwoMoreCopies(t, "24.000").sees("Còn phải nộp 40.000").omits("Hãy xác định lại phí")
+	afterTwoMoreCopies(t, "30.000").sees("Kiểm tra lại số tiền", "5 bản: 40.000", "30.000", "Hãy xác định lại phí")
+}
+
+// afterTwoMoreCopies charges an amount for three copies, and opens the dossier after a supplement that asks for five.
+func afterTwoMoreCopies(t *testing.T, amount string) *browser {
 	p := newProvince(t)
 	p.staff("xa", commune)
 	hai := p.nodes[commune].registered(t, "hai.nguyen").get("/en/procedures/2.000635").sees("₫ a copy")
 	alias := fileCopies(t, hai)
-	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept").fill("/charge")
+	xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+	xa.fill("/charge", "fee-0", amount).sees()
 	open := func() *browser { return xa.get("/vi/desk/list?view=all").link("/dossiers/") }
 	open().link("/ask").fill("/ask", "answer-copies", "Cần mấy bản?").sees()
 	hai.get("/vi/dossiers/"+alias).fill("/reply").link("/form").fill("/form", "copies", "5")
 	hai.link("/check").fill("/submit").sees("Đã gửi nội dung bổ sung")
-	open().sees("Kiểm tra lại số tiền", "5 bản: 40.000")
+	return open()
 }
 
 func TestADueDateExplainsItselfBetweenTwoSeconds(t *testing.T) {

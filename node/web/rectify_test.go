@@ -119,15 +119,13 @@ func TestTheApplicantReadsTheCorrectionAtAnotherPortal(t *testing.T) {
 	}
 }
 
-func TestAFeeThatRestedOnACorrectedAnswerIsFlagged(t *testing.T) {
+func TestAFeeThatRestedOnACorrectedAnswerFollowsIt(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
 	p.nodes[commune].makeReceipts()
 	b.enter("name", "Lê Ba", "q", "2.000635").confirms("form-copies", "2").enter().link("/desk/dossiers/")
-	b.link("/rectify").enter("form-copies", "3", "reason", "Cần ba bản").sees("24.000")
-	if s := p.nodes[commune].roots()[0]; s.Bill.Total() != 16_000 {
-		t.Errorf("the bill has changed by itself: %+v", s.Bill)
-	}
+	b.link("/rectify").enter("form-copies", "3", "reason", "Cần ba bản").sees("24.000", "Còn phải nộp 8.000")
+	billsAre(t, p.nodes[commune], [2]uint64{24_000, 16_000})
 }
 
 func TestADraftThatUsedTheOldValueSaysSoAndIsNotSigned(t *testing.T) {

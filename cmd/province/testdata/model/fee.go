@@ -96,6 +96,26 @@ func (t Tariffs) Corrected(charged Prices, before, o Order) Prices {
 	return prices
 }
 
+// SetByHand tells whether an officer has chosen an amount that the correction of an order's case would overrule.
+// The bill then stays. An amount for a larger quantity is no such choice.
+func (t Tariffs) SetByHand(charged Prices, billed, o Order) bool {
+	was, prices := t.Prices(billed), t.Prices(o)
+	for place, amount := range charged {
+		price, proposed := was[place]
+		next, stays := prices[place]
+		counted := proposed && t.rateOf(o.Case.Procedure.Fees[place], o).Per != "" && amount > max(price, 0)
+
+		switch {
+		case counted:
+		case price != ByOfficer && amount != price:
+			return true
+		case price == ByOfficer && stays && amount > 0 && amount != next:
+			return true
+		}
+	}
+	return false
+}
+
 // rulesOut tells whether a question of a condition was answered with another option.
 func (c Case) rulesOut(when Condition) bool {
 	for question, options := range when {

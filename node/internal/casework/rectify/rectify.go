@@ -4,7 +4,7 @@
 // write there, so it sends a request. The root's node records that by itself, or answers why it does not. Until the
 // root chain has come back, the asked office shows the old values, and says that its correction waits.
 //
-// A correction changes no result, no fee that was set and no sheet that was printed.
+// A correction changes no result and no sheet that was printed. The fee follows the corrected answers.
 //
 // It does not reach an office that has closed, nor the successor of an office that had finished its part.
 package rectify
@@ -40,6 +40,9 @@ type Corrections struct {
 	Post interface {
 		Send(ctx context.Context, c *ledger.Change, to, topic string, body any, files ...dossier.Attachment) error
 	}
+	// PriceAgain adds another bill to a batch, if the dossier costs something else than in an earlier state.
+	PriceAgain func(ctx context.Context, b *ledger.Batch, by dossier.Act, before dossier.State) error
+
 	Links *persons.Links
 	Asker *peer.Asker
 	// Books are those of certification. They may be nil.
@@ -109,9 +112,15 @@ func (cs *Corrections) record(ctx context.Context, b *ledger.Batch, by dossier.A
 	if b.State.Submission.Intake != nil { // another office may have confirmed an account of the right person
 		b.Change.Also(func(t *store.Tx) error { return cs.Links.Expect(t, body.Now.Applicant) })
 	}
-	if err := cs.Acts.Add(ctx, b, e); err != nil || cs.Books == nil {
+
+	before := b.State
+	if err := cs.Acts.Add(ctx, b, e); err != nil {
 		return err
 	}
+	if err := cs.PriceAgain(ctx, b, by, before); err != nil || cs.Books == nil {
+		return err
+	}
+
 	s := b.State
 	last := s.Corrections[len(s.Corrections)-1]
 	b.Change.Also(func(t *store.Tx) error { return cs.Books.FollowCorrection(t, s.Chain, last) })

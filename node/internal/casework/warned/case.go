@@ -1,14 +1,15 @@
 package warned
 
 import (
-	"fmt"
+	"bytes"
+	"context"
 	"slices"
 
 	"motcua/directory/tariff"
-	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/catalogue/terms"
+	"motcua/node/till"
 )
 
 // The kinds about the case, with their facts.
@@ -16,6 +17,7 @@ const (
 	OtherCase      warning.Kind = "other_case"        // the code of the procedure
 	FeeOfOtherCase warning.Kind = "fee_of_other_case" // its name
 	MissingFee     warning.Kind = "missing_fee"       // its name
+	FeeOutdated    warning.Kind = "fee_outdated"
 )
 
 // otherCase finds a form whose amended answers select another time limit or fee than the dossier has.
@@ -29,12 +31,16 @@ func (c checks) otherCase(s warning.Subject) (warning.List, error) {
 	p, _ := c.Catalogue.Procedure(root.Procedure, root.ProcVersion)
 	kept := c.Routes.Terms(p, terms.Recorded(root))
 	byForm := c.Routes.Terms(p, terms.Corrected(root, nil))
-	sameFees := kept.Pricing.Undecided != 0 || kept.Pricing.Spared == byForm.Pricing.Spared
 	sameLimit := kept.Procedure.Limit == byForm.Procedure.Limit
-	if sameFees && sameLimit && kept.SameOffices(byForm) {
+	if !hasOtherFees(kept, byForm) && sameLimit && kept.SameOffices(byForm) {
 		return nil, nil
 	}
 	return warning.List{warning.New(OtherCase, p.Code)}, nil
+}
+
+// hasOtherFees tells whether the case that a form selects has other fees than the dossier's.
+func hasOtherFees(kept, byForm terms.Terms) bool {
+	return kept.Pricing.Undecided == 0 && kept.Pricing.Spared != byForm.Pricing.Spared
 }
 
 // feesOfOtherCases finds the charges that the case of a dossier rules out.
@@ -43,54 +49,52 @@ func feesOfOtherCases(s warning.Subject) (found warning.List, _ error) {
 		return nil, nil
 	}
 
-	pricing := s.Root.Case.Fees(tariff.Case{})
 	for _, charge := range s.Root.Bill.Items {
-		if pricing.Spares(int(charge.Fee)) {
+		if s.Root.Case != nil && terms.OfDossier(*s.Plan, *s.Root).Pricing.Spares(int(charge.Fee)) {
 			found = append(found, warning.New(FeeOfOtherCase, charge.Name))
 		}
 	}
 	return found, nil
 }
 
-// missingFees finds the fees that a corrected case has added since the bill was set. An officer who sets it again has
-// decided on them, also by leaving them out.
-func missingFees(s warning.Subject) (found warning.List, _ error) {
-	untilBill := untilOutdatedBill(s.Events)
-	if untilBill == nil {
-		return nil, nil
-	}
-	billed, err := dossier.Replay(untilBill)
-	if err != nil {
-		return nil, fmt.Errorf("case of the bill: %w", err)
+// outdatedBill finds a bill that has stayed although a correction has changed what the dossier costs, or whom a relief
+// is for. An officer who sets it again has decided on that. It also looks at returned dossiers.
+func (c checks) outdatedBill(_ context.Context, s warning.Subject) (warning.List, error) {
+	billed, corrected, err := terms.BilledState(s.Events)
+	if !corrected || s.Plan.Bill(*s.Root).Over {
+		return nil, err
 	}
 
-	offered := s.Plan.Propose(billed)
-	decidedSince := billed.Case.Fees(tariff.Case{}).Undecided &^ s.Root.Case.Fees(tariff.Case{}).Undecided
-	for _, line := range s.Plan.Propose(*s.Root).Lines {
-		_, wasOffered := offered.Line(line.Place)
+	was, now := terms.OfDossier(*s.Plan, billed), terms.OfDossier(*s.Plan, *s.Root)
+	fits := was.SameFees(now) && !isReliefOfAnother(billed, *s.Root, was.Fees)
+	if fits && s.Root.Case != nil && !bytes.Equal(billed.Submission.Answers, s.Root.Submission.Answers) {
+		fits = !hasOtherFees(now, c.Routes.Terms(s.Plan.Procedure, terms.Corrected(*s.Root, nil)))
+	}
+	if fits {
+		return nil, nil
+	}
+	return append(missingFees(s.Root.Bill, was, now), warning.New(FeeOutdated)), nil
+}
+
+// isReliefOfAnother tells whether a relief was granted on the proof of a person whose number was corrected since.
+func isReliefOfAnother(billed, root dossier.State, fees tariff.Proposal) bool {
+	granted, _ := till.ChoiceOf(billed.Bill.Charged, fees)
+	onProof := granted.Relief != "" && granted.Relief != fees.Earned
+	identity := billed.Submission.Applicant.Identity
+	return onProof && identity != "" && identity != root.Submission.Applicant.Identity
+}
+
+// missingFees finds the fees that a corrected case has added, and a bill lacks.
+func missingFees(bill dossier.Bill, was, now terms.Terms) (found warning.List) {
+	decidedSince := was.Pricing.Undecided &^ now.Pricing.Undecided
+	for _, line := range now.Fees.Lines {
+		_, wasOffered := was.Fees.Line(line.Place)
 		added := !wasOffered || decidedSince>>line.Place&1 == 1
-		charged := slices.ContainsFunc(s.Root.Bill.Items, func(c dossier.Charge) bool { return int(c.Fee) == line.Place })
+		charged := slices.ContainsFunc(bill.Items, func(c dossier.Charge) bool { return int(c.Fee) == line.Place })
 		lacks := !charged && (line.Open || line.Amount > 0)
 		if added && lacks {
 			found = append(found, warning.New(MissingFee, line.Fee.Name.VI))
 		}
 	}
-	return found, nil
-}
-
-// untilOutdatedBill returns a chain up to its last bill, if the case was corrected after that. Else it returns nil.
-func untilOutdatedBill(chain []dossier.Signed) []dossier.Signed {
-	corrected := false
-	for i, e := range slices.Backward(chain) {
-		switch e.Event.Kind {
-		case act.CaseCorrected:
-			corrected = true
-		case act.Charged:
-			if !corrected {
-				return nil
-			}
-			return chain[:i+1]
-		}
-	}
-	return nil
+	return found
 }

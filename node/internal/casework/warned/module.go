@@ -18,7 +18,7 @@ func Module(here *premises.Premises) module.Module {
 	return module.Module{
 		Name: "warned",
 		Warnings: []warning.Check{
-			whileOpen(c.otherCase), whileOpen(feesOfOtherCases), whileOpen(missingFees),
+			whileOpen(c.otherCase), whileOpen(feesOfOtherCases), c.outdatedBill,
 			whileOpen(c.ofOthers), whileOpen(c.missingDocuments), whileOpen(c.twoNames), c.twoNamesOfEntry,
 			whileOpen(birthYears), whileOpen(c.unnamed),
 		},

@@ -12,6 +12,8 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -148,6 +150,10 @@ func deskBill(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
 		return nil
 	}
 	out.Note = recountNote(c.Lang, v.Bill.Recount(v.Fees))
+	if strings.Contains(c.Around.Warnings.IDs, warning.New(warned.FeeOutdated).ID()) {
+		out.State = ui.Tag{Label: c.Lang.T("fee.outdated"), Tone: text.Wait}
+	}
+
 	due := !v.Bill.Over && !v.Bill.Settled()
 	for _, a := range v.Allowed {
 		if e := act.Of(a.Kind); e.Group == act.Fee && a.Why == nil {
@@ -277,18 +283,7 @@ func SlipFee(b dossier.Bill, g *till.Giro) string {
 	if len(receipts) > 0 {
 		words = append(words, vi.T("fee.received", vi.Money(b.Received()), strings.Join(receipts, ", ")))
 	}
-	switch {
-	case b.Owed() > 0:
-		words = append(words, text.Lower(vi.T("fee.owing", vi.Money(b.Owed()))))
-	case !b.Said && !b.Over:
-		words = append(words, text.Lower(vi.T("fee.unsaid")))
-	case b.Total() == 0:
-		words = append(words, text.Lower(vi.T("fee.exempt")))
-	case b.Settled():
-		words = append(words, text.Lower(vi.T("fee.settled")))
-	default:
-		words = append(words, text.Lower(vi.T("fee.over_now")))
-	}
+	words = append(words, text.Lower(BillTag(vi, b).Label))
 	if g != nil {
 		words = append(words, vi.T("giro.line", vietqr.BankName(g.Bank), g.Number, g.Purpose))
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"net/url"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -11,6 +12,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/records/money"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -116,13 +118,30 @@ func (h *takingsPages) addDay(
 	if !chosenBooks(c, h.till).AreOwn() {
 		return nil
 	}
-	err := h.closing.Fill(c, ClosingSlot{a, day, out})
+
+	if err := h.closing.Fill(c, ClosingSlot{a, day, out}); err != nil {
+		return err
+	}
+	err := h.addDifferences(c, out)
 	if f := cash.Ask; f != nil {
 		f.Fields[0].Focus = len(out.Findings) == 0 && !out.Unfolded // the focus would scroll past them
 		f.Fields = ui.Beside(f.Fields, out.Problems)
 		f.More = ui.Beside(f.More, out.Problems)
 	}
 	return err
+}
+
+// addDifferences names the money that corrections have left to refund or to take, whenever it was paid.
+func (h *takingsPages) addDifferences(c *site.Request, out *Takings) error {
+	matters, err := h.cash.money.Glance()
+	for _, m := range matters {
+		page := c.Base() + "/desk/dossiers/" + m.Chain.String()
+		named := slices.ContainsFunc(out.Findings, func(l ui.Link) bool { return l.URL == page })
+		if !named && (m.Kind == money.FeeOverpaid || m.Kind == money.FeeOwed) {
+			out.Findings = append(out.Findings, ui.Link{URL: page, Label: m.Code + ": " + c.In(m.What())})
+		}
+	}
+	return ledger.UnlessDamaged(err)
 }
 
 // notes is officeChoice with the warning that a period may lack payments.

@@ -11,6 +11,7 @@ import (
 	"motcua/node/credit"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/records/money/trail"
@@ -33,8 +34,31 @@ func candidatesOf(t *store.Tx, chain digest.Digest) ([]Matter, error) {
 	}
 
 	h := history{events: events, state: state}
+	h.addDifference()
 	err = errors.Join(h.addPayments(t), h.addActions(t))
 	return h.candidates, err
+}
+
+// addDifference adds what is left to refund or to take, if the last bill has followed a correction. All payments of a
+// stopped dossier are matters anyway.
+func (h *history) addDifference() {
+	bill := h.state.Bill
+	if bill.Received() == bill.Total() || h.state.Status == dossier.StatusStopped {
+		return
+	}
+
+	for i, e := range slices.Backward(h.events) {
+		switch {
+		case e.Event.Kind != act.Charged:
+			continue
+		case !terms.MayChangeFees(h.events[i-1].Event.Kind):
+		case bill.Left() > 0:
+			h.candidates = append(h.candidates, h.matter(FeeOwed, e, bill.Left()))
+		default:
+			h.candidates = append(h.candidates, h.matter(FeeOverpaid, e, bill.Received()-bill.Total()))
+		}
+		return
+	}
 }
 
 func (h *history) matter(kind Kind, e dossier.Signed, amount uint64) Matter {

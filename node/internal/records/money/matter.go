@@ -27,6 +27,8 @@ const (
 	CashUnclosed       Kind = "cash_unclosed"
 	TransferUnreported Kind = "transfer_unreported"
 	FeeKept            Kind = "fee_kept"
+	FeeOverpaid        Kind = "fee_overpaid"
+	FeeOwed            Kind = "fee_owed"
 	FeeRefunded        Kind = "fee_refunded"
 	FeeLowered         Kind = "fee_lowered"
 	MeansChanged       Kind = "means_changed"
