@@ -69,6 +69,7 @@ func TestOnePlacePricesAProcedure(t *testing.T) {
 		[]string{
 			termsPackage,
 			"node/dossier/fee.go", "node/dossier/quote.go", // the rules that check a bill: terms imports them
+			"directory/catalogue/draft.go", // it stands to the left of node, and asks only what a fee is counted by
 		},
 		`var fees = h.Plan.Propose(s)`, `var fees = r.Tariffs(day).Propose(p, c)`, `var c = s.Case.Fees(zero)`,
 		`var c = tariff.Case{On: day}`, `func f() { for _, fee := range p.Fees { total += fee.Amount } }`)
