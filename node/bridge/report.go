@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -166,9 +167,10 @@ func whyRejected(d ledger.Tree) (reason string) {
 }
 
 // standingResults are those that hold: all once the work is done, and before that the parts that were handed out.
+// It leaves out those that wait for the fee.
 func standingResults(d ledger.Tree) (files []dossier.Attachment) {
 	done := d.Summary().Phase.HasResult()
-	for _, is := range d.Issues() {
+	for _, is := range unpaid.Given(d) {
 		if is.Amended.IsZero() && (done || d.Root.PartsReturned[is.Step] != 0) {
 			files = append(files, is.Files...)
 		}

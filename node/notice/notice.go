@@ -111,7 +111,7 @@ type Notice struct {
 	Desk   string    // where to find and call it, "" if that is not known
 	Until  time.Time // for a reply, or when the result is due; zero for neither
 	Portal string    // the address that people type, "" for none
-	// Pickup says how a result comes, where that is not at the desk of Office.
+	// Pickup names the fee that a result waits for, and says how it comes where that is not at the desk of Office.
 	Pickup string
 	// NoAccount tells that the dossier is in no account, so that signing in would not show it.
 	NoAccount bool

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
@@ -13,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/notice"
 	"motcua/node/premises"
@@ -219,6 +221,9 @@ func (nt *Notifier) written(
 	}
 	pl, _ := nt.Routes.PlanOf(s) // what was refused may have none
 	msg = nt.message(n, s, now)
+	if msg.News == notice.Ready || msg.News == notice.PartReady { // the fee comes first: an SMS may be cut short
+		msg.Pickup = strings.TrimSpace(unpaid.Of(s, pl).ShortWords(msg.Lang) + " " + msg.Pickup)
+	}
 	switch {
 	case overtaken(chain, pl, eventOf(n)):
 		return msg, "", store.NoticeOvertaken, nil

@@ -12,6 +12,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/ledger"
 	"motcua/node/paperkind"
 	"motcua/node/premises"
@@ -151,7 +152,7 @@ func VoidResults(trees []ledger.Tree) map[digest.Digest]bool {
 	return out
 }
 
-// HeldIn lists the papers of a dossier, and its results once it is approved in the end.
+// HeldIn lists the papers of a dossier, and its results once it is approved in the end and its fee is settled.
 func HeldIn(d ledger.Tree) (out []Held) {
 	s, p := d.Root, d.Plan.Procedure
 	held := func(a dossier.Attachment, title string, at int64) Held {
@@ -179,7 +180,7 @@ func HeldIn(d ledger.Tree) (out []Held) {
 		}
 		out = append(out, v)
 	}
-	if s.Outcome != dossier.Approved || !d.Summary().Phase.HasResult() {
+	if s.Outcome != dossier.Approved || !d.Summary().Phase.HasResult() || unpaid.Of(s, d.Plan).Holds() {
 		return out
 	}
 	for _, a := range d.ReusableResults() {

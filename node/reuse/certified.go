@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/records/custody"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/ledger"
@@ -28,7 +29,7 @@ type Copies interface {
 // Certified tells whether a paper is a certified electronic copy.
 func (p Paper) Certified() bool { return p.Requirement == papers.CertifiedCopy }
 
-// certifiedIn counts the copies of expired papers as void.
+// certifiedIn counts the copies of expired papers as void. It leaves out those that wait for their fee.
 func (h *Holder) certifiedIn(chain digest.Digest) (out papers.Certified, err error) {
 	if h.Copies == nil {
 		return out, nil
@@ -38,6 +39,9 @@ func (h *Holder) certifiedIn(chain digest.Digest) (out papers.Certified, err err
 		if v.Until != "" && v.Until < h.Today() {
 			out.Void = append(out.Void, v.Sealed.Plain)
 		}
+	}
+	if len(out.Held) > 0 && unpaid.OfChain(h.Ledger, chain).Holds() {
+		out.Held = nil
 	}
 	return out, err
 }
@@ -61,6 +65,9 @@ func (h *Holder) pickUp(ctx context.Context, from string, w Wish) (none dossier.
 	chain, err := h.chainOf(w.Code)
 	if err == nil {
 		a, err = h.Copies.PickUp(chain, w.PickUp)
+	}
+	if err == nil && unpaid.OfChain(h.Ledger, chain).Holds() {
+		err = errNotHeld
 	}
 	if err == nil && h.mayLackStrikes() || directory.CodeOf(err) == directory.NotFound && h.lacksBooksOf(w.Code) {
 		err = errSilent

@@ -19,6 +19,7 @@ func (pt *Portal) centreCopy(
 	ctx context.Context, c premises.Citizen, copied centrecopy.Snapshot, row store.Row, tr directory.Track,
 ) (Dossier, error) {
 	s := copied.Sheet
+	hideToldUnpaid(&s)
 	if err := pt.Copies.RecordAccess(ctx, c, s); err != nil {
 		return Dossier{}, err
 	}

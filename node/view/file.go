@@ -72,12 +72,17 @@ func (pt *Portal) File(ctx context.Context, c premises.Citizen, code string,
 			return pt.OpenOwn(ctx, root, files, blob)
 		}
 		files = slices.DeleteFunc(files, func(a dossier.Attachment) bool { return pt.refuseUnsigned(root, a) != nil })
-		if info, r, err := pt.Desk.Open(ctx, namePrints(files), blob); err == nil {
-			return info, r, nil
+		if pt.refuseUnpaid(root, blob) == nil { // else the office may know of a payment
+			if info, r, err := pt.Desk.Open(ctx, namePrints(files), blob); err == nil {
+				return info, r, nil
+			}
 		}
 	}
 	root, _, _, err := pt.WhereIs(ctx, c, normal, row, rowErr == nil)
 	if err != nil {
+		return peer.File{}, nil, err
+	}
+	if err := pt.refuseUnpaidCopy(c, root, normal, blob); err != nil {
 		return peer.File{}, nil, err
 	}
 	q := peer.Question{Version: 1, Kind: peer.AskFile, Code: normal, Blob: blob}
@@ -106,6 +111,9 @@ func (pt *Portal) FileHere(
 	if err := pt.refuseUnsigned(root, files[i]); err != nil {
 		return a, false, err
 	}
+	if pt.refuseUnpaid(root, blob) != nil {
+		return a, false, nil
+	}
 	if here, err = pt.Blobs.Has(ctx, blob); !here {
 		return a, false, err
 	}
@@ -117,6 +125,9 @@ func (pt *Portal) OpenOwn(ctx context.Context, chain digest.Digest, files []doss
 	id digest.Digest) (peer.File, io.ReadCloser, error) {
 	if i := slices.IndexFunc(files, func(a dossier.Attachment) bool { return a.Blob == id }); i >= 0 {
 		if err := pt.refuseUnsigned(chain, files[i]); err != nil {
+			return peer.File{}, nil, err
+		}
+		if err := pt.refuseUnpaid(chain, id); err != nil {
 			return peer.File{}, nil, err
 		}
 		return pt.Desk.Open(ctx, namePrints(files), id)

@@ -105,6 +105,7 @@ func (pt *Portal) MyDossier(ctx context.Context, c premises.Citizen, code string
 	}
 	if err == nil && a.Sheet != nil {
 		s := *a.Sheet
+		hideToldUnpaid(&s)
 		if rowErr == nil { // what this portal has shown of its own copy is known here alone
 			if s.LookLog, err = pt.Looks.WithOwn(s.LookLog, row.Chain); err != nil {
 				return Dossier{}, err
@@ -186,6 +187,7 @@ func (pt *Portal) OwnSheet(row store.Row) (sheet.Sheet, error) {
 	if err == nil {
 		s := pt.Sheets.sheetOf(d)
 		hideUnsigned(&s, d)
+		pt.hideUnpaid(&s, d, row)
 		s.Office = sheet.RefTo(row.Root) // it may have been handed over since
 		return s, nil
 	}

@@ -87,7 +87,9 @@ func (pt *Portal) trackElsewhere(ctx context.Context, row store.Row, held bool, 
 	case unknown == nil && held && pt.rowTrack(row).Summary().Explains(pt.trackOf(tr).Summary()):
 		return pt.rowTrack(row), nil
 	case unknown == nil:
-		return pt.trackOf(tr), nil
+		v = pt.trackOf(tr)
+		v.putFee(pt.unpaidFee(row)) // of this node's copy, if it has one
+		return v, nil
 	case held:
 		return pt.rowTrack(row), nil
 	case premises.OutOfReach(unknown) && directory.CodeOf(err) == directory.Denied:
@@ -146,6 +148,7 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 	out := pt.answeredTrack(a)
 	out.ProcCode, out.ProcVersion = a.Procedure, a.ProcVersion
 	out.Corrected = premises.Millis(a.Corrected)
+	out.putFee(unpackFee(a.Body))
 	if p, ok := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); ok {
 		out.Procedure = p.Name // the legal one, as on the slip that is in the reader's hand
 	}
@@ -206,6 +209,7 @@ func (pt *Portal) rowTrack(r store.Row) Track {
 	if v.Fresh {
 		v.AsOf = pt.Now()
 	}
+	v.putFee(pt.unpaidFee(r))
 	return v
 }
 
@@ -242,6 +246,7 @@ func (pt *Portal) ServeTrack(from replication.Name, q peer.Question) (peer.Answe
 	a := pt.LineAnswer(row).For(q)
 	if q.After == peer.WithCorrections {
 		a.Corrected = pt.correctedAt(row)
+		a.Body = packFee(pt.unpaidFee(row))
 	}
 	return a, nil
 }

@@ -31,9 +31,9 @@ type Track struct {
 
 	Subject string // the person concerned; only in a citizen's own list, and where this node has the dossier
 
-	// Only in a citizen's own list: the đồng that this node knows to be owed, and whether its office failed to answer.
-	Owed       uint64
-	Unanswered bool
+	Owed       uint64 // the đồng that this node knows to be owed
+	FeeUnset   bool   // no officer has said what is owed; only from Portal.Track
+	Unanswered bool   // its office failed to answer; only in a citizen's own list
 
 	ChangedTo string // as in [dossier.State]; only from the office that answers for it
 	GoesOn    string // see [dossier.State.GoesOn]; the directory does not know it

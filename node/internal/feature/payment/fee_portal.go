@@ -6,6 +6,8 @@ import (
 
 	"motcua/directory/tariff"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/feature/search"
@@ -80,6 +82,13 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 	}
 	slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
 		v, bill := s.Dossier, BillOf(c, tl, s.Dossier)
+		if why := unpaid.Explain(c.Lang, &v.Sheet); why != "" {
+			if hasPaid(v) {
+				why = c.Lang.T("unpaid.booking")
+			}
+			s.Page.News = append(s.Page.News, why)
+		}
+
 		if s.Page.Bill = bill; bill == nil || v.Bill.Owed() == 0 {
 			return nil
 		}
@@ -97,6 +106,7 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 		}
 		return nil
 	})
+	slots.Tracked.Add(putUnpaid)
 	slots.Needs.Add(func(c *site.Request, s portal.NeedsSlot) error {
 		for _, v := range s.Open {
 			if v.Bill == nil || v.Bill.Owed() == 0 || hasPaid(v) {
@@ -116,4 +126,14 @@ func fillPortal(slots *portal.Slots, tl *till.Till, platform *checkout.Service, 
 		}
 		return nil
 	})
+}
+
+// putUnpaid tells whoever tracks a dossier of the fee that its result waits for. One that is not set is no news before
+// the result is ready.
+func putUnpaid(c *site.Request, s portal.TrackedSlot) error {
+	fee := unpaid.Fee{Owed: s.Track.Owed, Unset: s.Track.FeeUnset && s.Track.Summary().Phase == status.Ready}
+	if fee.Holds() && !s.Track.Status.Ended() {
+		s.Page.Fee = fee.Words(c.Lang)
+	}
+	return nil
 }

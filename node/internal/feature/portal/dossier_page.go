@@ -22,7 +22,8 @@ type Tracked struct {
 	Short string  // the short name of the procedure, where it is known
 	Do    ui.Link // where the applicant does what is needed; zero for nothing
 
-	Untold string // where to find the fee and the way of delivery, which a track lacks
+	Untold string // where to find the fee and the way of delivery, which a track may lack
+	Fee    string // says what the result waits for, "" for nothing
 
 	Earlier  string   // the code of the system before, where it was asked for by that
 	Complain string   // the address

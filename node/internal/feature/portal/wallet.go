@@ -9,6 +9,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -81,10 +82,10 @@ func resultOf(c *site.Request, who premises.Citizen, v view.Dossier) Result {
 		Code: v.Code, Title: TitleOf(c, who, v), URL: DossierURL(c, v), Office: c.OfficeName(v.Office),
 		At: cmp.Or(v.Decided, v.Returned, v.Accepted).Time(), Files: resultFiles(c, who, v),
 	}
-	switch {
+	switch out.Note = unpaid.Explain(c.Lang, &v.Sheet); {
 	case v.Outcome == dossier.Rejected:
 		out.Note = c.Lang.Outcome(v.Outcome)
-	case len(out.Files) > 0:
+	case len(out.Files) > 0 || out.Note != "":
 	case v.Fresh:
 		out.Note = c.Lang.T("wallet.no_file")
 	default:

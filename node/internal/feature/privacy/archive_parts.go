@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/records/personal"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -50,6 +51,9 @@ func (a *archive) addContent(n int, d personal.Dossier, out *dossierData) {
 	out.Applicant, out.Answers = particularsOf(v.Applicant), answersOf(v.Answers)
 	out.Papers = files.add(v.Papers, noWarning)
 	out.Results = files.add(v.Results, func(f sheet.File) string { return present.AmendedWords(a.Lang, f) })
+	if why := unpaid.Explain(a.Lang, &v.Sheet); why != "" {
+		a.data.Missing = append(a.data.Missing, d.Code+": "+why)
+	}
 	if v.Summary().Phase.WithoutResult() || v.Outcome == dossier.Rejected {
 		out.Reason = present.EndReason(a.Lang, v)
 	}

@@ -43,7 +43,7 @@ func candidatesOf(t *store.Tx, chain digest.Digest) ([]Matter, error) {
 // stopped dossier are matters anyway.
 func (h *history) addDifference() {
 	bill := h.state.Bill
-	if bill.Received() == bill.Total() || h.state.Status == dossier.StatusStopped {
+	if bill.Received() == bill.Total() || status.Ending(&h.state).WithoutResult() {
 		return
 	}
 

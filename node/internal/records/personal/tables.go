@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/unpaid"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -117,6 +118,9 @@ func (s *Service) recordFiles(ctx context.Context, from string, w wish) ([]dossi
 	}
 	if err := s.admit(ctx, from, w.Subject); err != nil {
 		return nil, err
+	}
+	if w.Kind == "certified_copy" && unpaid.OfChain(s.Ledger, r.Readers.Dossier).Holds() {
+		return nil, errNotTheirs
 	}
 	logs := []digest.Digest{r.Readers.Log}
 	if slices.Contains(x.subject().Dossiers, r.Readers.Dossier) { // a destroyed one has no log

@@ -208,7 +208,7 @@ func TestAResultIsGivenAndFollowsItsRecall(t *testing.T) {
 	}
 }
 
-func TestBothPortalsGiveAResultWhoseFeeIsOwed(t *testing.T) {
+func TestNeitherPortalGivesAResultWhoseFeeIsOwed(t *testing.T) {
 	w := newCopyWorld(t, directory.Fee{Name: directory.Text{VI: "Lệ phí"}, Amount: 8000})
 	_, result := w.decide()
 	w.switchOff()
@@ -217,11 +217,10 @@ func TestBothPortalsGiveAResultWhoseFeeIsOwed(t *testing.T) {
 		t.Errorf("owed = %d, want 8000", got)
 	}
 	for name, portal := range map[string]*view.Portal{"office": &w.office.Portal, "centre": &w.centre.Portal} {
-		_, r, err := portal.File(t.Context(), w.who, w.code, result)
-		if err != nil {
-			t.Fatalf("the %s withholds the result: %v", name, err)
+		if _, r, err := portal.File(t.Context(), w.who, w.code, result); err == nil {
+			r.Close()
+			t.Errorf("the %s gives the result", name)
 		}
-		r.Close()
 	}
 }
 

@@ -1,0 +1,110 @@
+// Package unpaid applies the desk's rule on fees to all that an applicant gets online: a result is not given while
+// its fee is unpaid or not set, unless the desk has handed it out with a reason. A rejection is always given.
+//
+// A payment counts once the dossier's office has booked it. That office leaves the result out of what it tells
+// portals and the centre, so those of release 0.5 keep the rule without knowing it.
+package unpaid
+
+import (
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
+	"motcua/node/ledger"
+	"motcua/node/sheet"
+	"motcua/node/text"
+)
+
+// Fee is what stands between an applicant and a result. It is zero where nothing does. Keys are append only.
+type Fee struct {
+	Owed  uint64 `cbor:"1,keyasint,omitempty"` // đồng
+	Unset bool   `cbor:"2,keyasint,omitempty"` // no officer has said the amount
+}
+
+// Holds tells whether results wait for the fee.
+func (f Fee) Holds() bool { return f != Fee{} }
+
+func feeOf(bill *dossier.Bill, ended bool) Fee {
+	if bill == nil || bill.Over || ended {
+		return Fee{}
+	}
+	return Fee{Owed: bill.Left(), Unset: !bill.Said}
+}
+
+// Of returns the fee of a root chain.
+func Of(root dossier.State, plan dossier.Plan) Fee {
+	bill := plan.Bill(root)
+	return feeOf(&bill, root.Ended() || root.Code == "")
+}
+
+// OfSheet returns the fee of a dossier as its applicant is told.
+func OfSheet(s *sheet.Sheet) Fee { return feeOf(s.Bill, s.Returned != 0) }
+
+// OfChain is [Of] for a stored chain. It is zero for one that cannot be read, such as a destroyed one.
+func OfChain(l *ledger.Ledger, root digest.Digest) Fee {
+	h, err := l.Load("unpaid fee", root)
+	if err != nil {
+		return Fee{}
+	}
+	return Of(h.Root, h.Plan)
+}
+
+// Withholds tells whether the result of a step waits for the fee. Step is "" for the only decision of a route.
+func (f Fee) Withholds(history []sheet.Event, step string) bool {
+	rejected := false
+	for _, e := range history {
+		switch {
+		case step != "" && e.StepID != step:
+		case e.Kind == act.PartReturned:
+			return false
+		case e.Outcome == dossier.Approved || e.Outcome == dossier.Rejected:
+			rejected = e.Outcome == dossier.Rejected
+		}
+	}
+	return f.Holds() && !rejected
+}
+
+// Given returns the results of a dossier that do not wait for its fee.
+func Given(d ledger.Tree) []dossier.Issue {
+	issues, fee := d.Issues(), Of(d.Root, d.Plan)
+	if len(issues) == 0 || !fee.Holds() {
+		return issues
+	}
+
+	history := sheet.Of(d.Root, d.Plan, d.Chain, d.Kids).History
+	return slices.DeleteFunc(issues, func(is dossier.Issue) bool { return fee.Withholds(history, is.Step) })
+}
+
+// Explain tells an applicant that a result is ready and waits for the fee. It is "" where none does.
+func Explain(l text.Lang, s *sheet.Sheet) string {
+	approved := s.Summary().Phase == status.Ready && s.Outcome != dossier.Rejected
+	partWaits := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool { return p.Part.Waits() })
+	if !approved && !partWaits {
+		return ""
+	}
+	return OfSheet(s).Words(l)
+}
+
+// Words say on a page what opens the result. They are "" for the zero Fee.
+func (f Fee) Words(l text.Lang) string {
+	switch {
+	case f.Unset:
+		return l.T("unpaid.unset")
+	case f.Owed > 0:
+		return l.T("unpaid.owed", l.Money(f.Owed))
+	}
+	return ""
+}
+
+// ShortWords are [Fee.Words] for an e-mail or SMS.
+func (f Fee) ShortWords(l text.Lang) string {
+	switch {
+	case f.Unset:
+		return l.T("unpaid.unset_short")
+	case f.Owed > 0:
+		return l.T("unpaid.owed_short", l.Number(int64(f.Owed)))
+	}
+	return ""
+}
