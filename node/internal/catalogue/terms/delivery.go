@@ -52,6 +52,15 @@ func (d Delivery) Allows(wish dossier.Delivery) bool {
 	return len(d.Ways) == 0 || slices.Contains(d.Ways, wish.Method)
 }
 
+// Without returns the terms without one of their ways.
+func (d Delivery) Without(way string) Delivery {
+	if len(d.Ways) == 0 {
+		d.Ways = allWays
+	}
+	d.Ways = slices.DeleteFunc(slices.Clone(d.Ways), func(w string) bool { return w == way })
+	return d
+}
+
 // Granted returns a wish that is allowed, and else the zero one.
 func (d Delivery) Granted(wish dossier.Delivery) dossier.Delivery {
 	if d.Allows(wish) {
