@@ -14,7 +14,7 @@ import (
 //   - open (chưa kết thúc): in any bucket, from the submission to the return of the result;
 //   - in progress (đang giải quyết): see [Bucket.InProgress], and any row whose [ClockRuns];
 //   - overdue (quá hạn): see [Late];
-//   - to do (cần xử lý): see [Bucket.AsksForWork].
+//   - to do (cần xử lý): see [Bucket.AsksForWork], and any row whose summary gives the turn to desk or signatory.
 //
 // The statistics of package report mean the same by "in progress". They count requests of other offices apart, and
 // judge lateness by the date that was promised before any apology.

@@ -38,7 +38,11 @@ func putSummary(r *store.Row, x Extra, s status.Summary) {
 
 // Summary says where the whole dossier stands, as far as this node holds it.
 func (d Tree) Summary() status.Summary {
-	return status.Of(&d.Root, &d.Plan).WithResults(d.Issues())
+	summary := status.Of(&d.Root, &d.Plan).WithResults(d.Issues())
+	if summary.Phase == status.Ready && d.AllRecalled() {
+		summary.Turn = status.Signatory // gives another result, or reopens the dossier
+	}
+	return summary
 }
 
 // WithBooks adds to the summary of a root chain what this office's books of certification say.
@@ -50,15 +54,17 @@ func (l *Ledger) WithBooks(s *dossier.State, summary status.Summary) status.Summ
 }
 
 // summaryOf is [Tree.Summary] for a root chain that is about to be stored with the brought chains. It reads the chains
-// below only where one of them has corrected a result.
+// below only where a result was corrected or recalled.
 func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossier.Signed) status.Summary {
 	summary := status.Of(s, pl)
 	amended := func(c dossier.Child) bool { return !c.Amendment.IsZero() }
-	if summary.Phase != status.Ready || !slices.ContainsFunc(s.Children, amended) {
+	void := func(is dossier.Issue) bool { return !is.Amended.IsZero() }
+	changed := slices.ContainsFunc(s.Children, amended) || slices.ContainsFunc(s.Issues, void)
+	if summary.Phase != status.Ready || !changed {
 		return summary
 	}
 
-	tree := Tree{Root: *s}
+	tree := Tree{Root: *s, Plan: *pl}
 	err := l.Store.View(func(t *store.Tx) (err error) {
 		tree.Kids, err = Children(t, *s, brought...)
 		return err
@@ -66,5 +72,5 @@ func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossi
 	if err != nil {
 		l.Log.Error("a dossier is listed without the results of other offices", "chain", s.Chain.Short(), "err", err)
 	}
-	return summary.WithResults(tree.Issues())
+	return tree.Summary()
 }

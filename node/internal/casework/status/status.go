@@ -104,6 +104,9 @@ func (s Summary) ForApplicant() Summary {
 		s = s.in(Decided)
 		s.Code = dossier.StatusDecided
 	}
+	if s.Phase == Ready { // whose turn it is after a recall stays in the office
+		s = s.in(Ready)
+	}
 	return s
 }
 
