@@ -69,6 +69,9 @@ const (
 	otherCase News = 14 // the office has corrected its case
 	Changed   News = 15 // it takes the place of a dossier under a wrong procedure
 
+	Reminded   News = 16 // the last day for a reply is near
+	Unanswered News = 17 // it has passed
+
 	Reopened   News = 130
 	Complaint  News = 131 // the office has acted on feedback or a complaint
 	Complained News = 132 // a portal or desk has taken feedback or a complaint, and tells its code
@@ -84,7 +87,7 @@ const (
 // names are the words for the news in keys of package text and in settings.
 var names = map[News]string{
 	PartReady: "part", DutySet: "duty", Resumed: "resumed",
-	Filed: "filed", Complained: "complained", Changed: "changed",
+	Filed: "filed", Complained: "complained", Changed: "changed", Reminded: "reminded", Unanswered: "unanswered",
 	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended",
 	Ready: "ready", Returned: "returned",
 	Stopped: "stopped", Moved: "moved", Arrived: "arrived", Amended: "amended", trial: "trial",

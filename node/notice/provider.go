@@ -16,6 +16,11 @@ type providerLine struct{ sms.Client }
 
 // Send implements Line.
 func (l providerLine) Send(ctx context.Context, to string, n Notice) error {
+	isReminder := n.News == Reminded || n.News == Unanswered
+	if isReminder && l.Settings.NeedsIDs() && l.Settings.Templates[n.News.String()] == "" {
+		return &Refusal{Code: "no template " + n.News.String()} // other notices do not wait for it
+	}
+
 	err := l.Client.Send(ctx, n.message(to, l.Settings))
 	if f, ok := errors.AsType[*sms.Fault](err); ok && (f.Cause == sms.BadMessage || f.Cause == sms.BadNumber) {
 		words := strings.Trim(f.Meaning+": "+f.Words, ": ")

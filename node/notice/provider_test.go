@@ -386,8 +386,8 @@ func TestAProvidersSettingsAreChangedAndChecked(t *testing.T) {
 
 func TestOnlyTheTemplatesOfTheChosenNewsAreNeeded(t *testing.T) {
 	g := notice.Gateway{URL: "vnpt+https://a.vn#template.asked=5", News: []string{"asked", "ready"}}
-	want := "ready arrived complaint complained filed trial on_behalf code_allow code_confirm code_open " +
-		"code_phone code_recover mandate_ended mandate_given offer undo"
+	want := "ready arrived reminded unanswered complaint complained filed trial on_behalf code_allow code_confirm " +
+		"code_open code_phone code_recover mandate_ended mandate_given offer undo"
 	if got := strings.Join(g.Unregistered(), " "); got != want {
 		t.Errorf("got %s", got)
 	}

@@ -65,6 +65,8 @@ func (s Settings) Takes(c Channel, n News) bool {
 		return true
 	case n == Complaint, n == Complained: // its sender may have no account
 		return true
+	case (n == Reminded || n == Unanswered) && s.Takes(SMS, Asked):
+		return true
 	case len(s.SMS.News) == 0:
 		return slices.Contains(DefaultSMS(), n)
 	}

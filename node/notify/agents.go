@@ -14,7 +14,8 @@ import (
 // maxAgents are told besides the applicant: the filer, and the colleague who took over.
 const maxAgents = 2
 
-var errMandatesUnknown = errors.New("the mandates cannot be read")
+// errNotYet puts a notice off: the mandates cannot be read, or a reply may be on its way.
+var errNotYet = errors.New("it is not known yet whom to tell what")
 
 func (nt *Notifier) underMandate(s dossier.State) bool {
 	in := s.Submission.Handing()
@@ -22,12 +23,12 @@ func (nt *Notifier) underMandate(s dossier.State) bool {
 }
 
 // forAgents returns the notices for the agents of a dossier. Who they are is decided when these are sent.
-func (nt *Notifier) forAgents(s dossier.State, at int64, news notice.News) (out []store.Notice) {
+func (nt *Notifier) forAgents(chain, about digest.Digest, at int64, news notice.News) (out []store.Notice) {
 	for _, c := range notice.Channels() {
 		mayTake := nt.Carrier.Takes(c, news) || c == notice.SMS && nt.Carrier.TakesAll()
 		for place := 1; mayTake && place <= maxAgents; place++ {
-			n := nt.waiting(s.Chain, digest.Of(fmt.Appendln(nil, s.Head, place)), c, at, news)
-			n.Place, n.About = place, s.Head
+			n := nt.waiting(chain, digest.Of(fmt.Appendln(nil, about, place)), c, at, news)
+			n.Place, n.About = place, about
 			out = append(out, n)
 		}
 	}
@@ -45,7 +46,7 @@ func (nt *Notifier) recipients(ctx context.Context, chain []dossier.Signed, s do
 	if nt.underMandate(s) && place >= len(all) {
 		agents, known := nt.Mandates.Agents(ctx, chain, s)
 		if !known {
-			return nil, errMandatesUnknown
+			return nil, errNotYet
 		}
 		all = append(all, agents...)
 	}

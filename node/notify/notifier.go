@@ -40,6 +40,8 @@ type Notifier struct {
 	}
 	// WithContacts completes a masked account, and its copy. It is called only for such accounts.
 	WithContacts func(context.Context, directory.Account, directory.Ground) directory.Account
+	// CheckUnanswered fails while the reply to a dossier may be on its way. It may be nil.
+	CheckUnanswered func(context.Context, dossier.State) error
 
 	ways  [notice.SMS + 1]way // by channel
 	codes limit.Limiter
@@ -118,18 +120,24 @@ func (nt *Notifier) Notices(before, next dossier.State, pl dossier.Plan, e dossi
 	in := next.Submission.Intake
 	hasSlip := news == notice.Accepted && in != nil && in.Channel != dossier.Postal
 
-	who := contactOf(next)
-	_ = nt.Store.View(func(t *store.Tx) error { who, _ = partyOf(t, next, who).present(t); return nil })
-	out = nt.NoticesTo(who, next.Chain, next.Head, e.At, news)
-	if len(out) == 0 { // these fail unless an address is confirmed by then, and the desk sees that
-		out = nt.NoticesTo(contactOf(next), next.Chain, next.Head, e.At, news)
-	}
-	if nt.underMandate(next) {
-		out = append(out, nt.forAgents(next, e.At, news)...)
-	}
-	return slices.DeleteFunc(out, func(n store.Notice) bool {
+	return slices.DeleteFunc(nt.noticesOf(next, next.Head, e.At, news), func(n store.Notice) bool {
 		return hasSlip && !nt.Carrier.Takes(notice.Channel(n.Channel), news)
 	})
+}
+
+// noticesOf tell the applicant of a dossier, and its agents, of an event or a last day.
+func (nt *Notifier) noticesOf(s dossier.State, about digest.Digest, at int64, news notice.News) []store.Notice {
+	who := contactOf(s)
+	_ = nt.Store.View(func(t *store.Tx) error { who, _ = partyOf(t, s, who).present(t); return nil })
+
+	out := nt.NoticesTo(who, s.Chain, about, at, news)
+	if len(out) == 0 { // these fail unless an address is confirmed by then, and the desk sees that
+		out = nt.NoticesTo(contactOf(s), s.Chain, about, at, news)
+	}
+	if nt.underMandate(s) {
+		out = append(out, nt.forAgents(s.Chain, about, at, news)...)
+	}
+	return out
 }
 
 // NoticesTo tell somebody of an event of a chain or complaint, by each channel that takes the news. The news of a

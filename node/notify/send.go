@@ -54,7 +54,7 @@ func (w *way) isOff(off bool, now time.Time) bool {
 	return off && now.Sub(w.off) > noticeOff
 }
 
-// Jobs send what waits, one job for each channel. A way that is closed is tried again at the next look.
+// Jobs store reminders, and send what waits by one job for each channel. A closed way is tried again at the next look.
 func (nt *Notifier) Jobs() []job.Job { return nt.jobsOf(notice.Channels()...) }
 
 func (nt *Notifier) jobsOf(channels ...notice.Channel) (jobs []job.Job) {
@@ -66,7 +66,7 @@ func (nt *Notifier) jobsOf(channels ...notice.Channel) (jobs []job.Job) {
 		wake := nt.ways[c].look.Sent
 		jobs = append(jobs, job.Job{Name: "notices/" + c.String(), Do: send, Every: noticeEvery, Wake: wake})
 	}
-	return jobs
+	return append(jobs, job.Job{Name: "notices/reminders", Do: nt.remind, Every: remindEvery})
 }
 
 // Wake makes the jobs look at once at what waits: there is news, the settings have changed, or the line is back.
@@ -134,7 +134,7 @@ func (w *teller) tell(ctx context.Context, n store.Notice) (store.Notice, error)
 		return become(n, store.NoticeLate, now), nil
 	}
 	msg, to, state, err := w.notifier.written(ctx, n, now)
-	if errors.Is(err, errMandatesUnknown) {
+	if errors.Is(err, errNotYet) {
 		return become(n, store.NoticeWaits, now.Add(noticeRetry)), nil
 	}
 	if err != nil { // of this dossier: others are told all the same
@@ -225,8 +225,10 @@ func (nt *Notifier) written(
 		msg.Pickup = strings.TrimSpace(unpaid.Of(s, pl).ShortWords(msg.Lang) + " " + msg.Pickup)
 	}
 	switch {
-	case overtaken(chain, pl, eventOf(n)):
+	case isReminder(n) && !nt.reminderHolds(n, &s, now), !isReminder(n) && overtaken(chain, pl, eventOf(n)):
 		return msg, "", store.NoticeOvertaken, nil
+	case msg.News == notice.Unanswered && nt.CheckUnanswered != nil && nt.CheckUnanswered(ctx, s) != nil:
+		return msg, "", store.NoticeWaits, errNotYet
 	case msg.News == notice.Asked && now.After(msg.Until):
 		return msg, "", store.NoticeLate, nil
 	}
@@ -286,7 +288,7 @@ func (nt *Notifier) message(n store.Notice, s dossier.State, now time.Time) noti
 		msg.Pickup = l.T("told.collect_at", nt.Ref(d.Desk, nt.Today()).Name.In(string(l)))
 	case d.Method == dossier.ByPost:
 		msg.Pickup = l.T("told.by_post")
-	case nt.isOnPaper(n.Chain):
+	case nt.isOnPaper(n.Chain), d.Method == dossier.Electronic && msg.NoAccount && s.Submission.Applicant.Account == "":
 		msg.Pickup = l.T("told.on_paper")
 	}
 	msg.Phone, msg.Guest = f.Phone, s.Submission.Applicant.Account.IsGuest()

@@ -88,7 +88,8 @@ func (nt *Notifier) ToldOf(t *store.Tx, chain digest.Digest, a dossier.Applicant
 			v.At = premises.Millis(n.At)
 		}
 		v.Heard = slices.ContainsFunc(all, func(o store.Notice) bool {
-			return o.State == store.NoticeSent && o.At >= n.At
+			saysAsMuch := isReminder(n) || !isReminder(o) // a reminder leaves the request itself untold
+			return o.State == store.NoticeSent && o.At >= n.At && saysAsMuch
 		})
 		if !v.Heard && (n.State == store.NoticeLate || n.State == store.NoticeRefused) {
 			v.Call = changedPhone(t, chain)

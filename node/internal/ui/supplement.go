@@ -17,6 +17,7 @@ type Asked struct {
 	Until             time.Time
 	Items             []Item
 	Note, Clock       string // Clock says since when the time limit stands still
+	Passed            bool   // Until has
 }
 
 // DayField asks for a day.

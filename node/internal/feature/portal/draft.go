@@ -82,6 +82,7 @@ func (dp *draftPages) draft(c *site.Request, who premises.Citizen) error {
 
 	at := c.Base() + "/drafts/" + d.ID
 	out := Tasks{Form: ui.Form{Once: site.NewOnce()}, Draft: head, Tasks: draftTasks(c, d, at)}
+	out.KeptUntil = keptUntil(c, dp.drafts.Premises, d)
 	if head.Asked() {
 		out.Tasks = replyTasks(c, d, at)
 	}

@@ -32,6 +32,7 @@ type Tasks struct {
 	Tasks []ui.Task
 
 	WholeForm string // address of the single page of a form that has several
+	KeptUntil string // says when the draft is deleted
 }
 
 func (Tasks) PageFile() string { return "tasks" }

@@ -145,7 +145,7 @@ func (h *myPages) filed(c *site.Request, who premises.Citizen, t view.Track) Fil
 		out.Due = t.Due
 	}
 	if summary.Phase.Asked() {
-		out.DueLabel = c.Lang.T("ask.until")
+		out.DueLabel = present.ReplyLabel(c, t.Due)
 	}
 	return out
 }

@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/search"
+	"motcua/node/internal/records/retention"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui/present"
 	"motcua/node/premises"
@@ -176,7 +177,7 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 	}
 	for _, d := range a.drafts {
 		if !asked[d.Alias] { // else the supplement's button opens it
-			needs = append(needs, draftNeed(c, who, d))
+			needs = append(needs, h.draftNeed(c, who, d))
 		}
 	}
 	return needs, nil
@@ -188,7 +189,7 @@ func supplementNeed(c *site.Request, who premises.Citizen, v view.Dossier) Need 
 		Button: c.Lang.T("need.open"), rank: rankSupplement, until: cmp.Or(v.Ask.Until, v.Due).Time(),
 	}
 	if !n.until.IsZero() {
-		n.Detail = c.Lang.T("ask.until") + " " + c.Lang.Date(n.until)
+		n.Detail = present.ReplyLabel(c, n.until) + " " + c.Lang.Date(n.until)
 	}
 	if v.Ask.ID.IsZero() { // its office does not answer
 		return n
@@ -217,12 +218,19 @@ func (h *myPages) collectNeed(c *site.Request, who premises.Citizen, v view.Doss
 	return n
 }
 
-func draftNeed(c *site.Request, who premises.Citizen, d view.Draft) Need {
+func (h *myPages) draftNeed(c *site.Request, who premises.Citizen, d view.Draft) Need {
+	saved := text.Address(c.OfficeName(d.Office), c.Lang.T("mine.saved", c.Lang.Time(d.Updated)))
 	return Need{
 		Text: c.Lang.T("mine.drafts"), About: present.WithSubject(c.Short(d.Procedure), present.SubjectOf(who, d), who),
-		Detail: text.Address(c.OfficeName(d.Office), c.Lang.T("mine.saved", c.Lang.Time(d.Updated))),
+		Detail: saved + ". " + keptUntil(c, h.drafts.Premises, d),
 		Page:   c.Base() + "/drafts/" + d.ID, Button: c.Lang.T("need.go_on"), rank: rankDraft,
 	}
+}
+
+// keptUntil names the last whole day of a draft.
+func keptUntil(c *site.Request, here *premises.Premises, d view.Draft) string {
+	days := retention.On(here.Catalogue, here.Today()).DraftDays()
+	return c.Lang.T("mine.kept_until", c.Lang.Date(d.Updated.AddDate(0, 0, days-1)))
 }
 
 // hurry cancels what a request asks elsewhere after a time, until the returned function is called. It sets no

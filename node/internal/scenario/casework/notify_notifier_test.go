@@ -232,9 +232,9 @@ func TestOldNewsIsNoNews(t *testing.T) {
 	tellAll(root, ctx)
 	b.listen()
 	tellAll(root, ctx)
-	b.says("đã được tiếp nhận")
-	if v := officetest.MustOf(root.Desk.Submission(ctx, officer, asked)).Told; len(v) != 1 ||
-		v[0].State != store.NoticeLate || v[0].Heard {
+	b.says("đã được tiếp nhận", "đã hết hạn bổ sung")
+	if v := officetest.MustOf(root.Desk.Submission(ctx, officer, asked)).Told; len(v) != 2 ||
+		v[1].State != store.NoticeLate || v[1].Heard {
 		t.Errorf("asked for too late: %+v", v)
 	}
 	must(t, root.Acts.Extend(ctx, officer, root.ChainOf(code), "2026-12-18", "Chờ xác minh", "c"))

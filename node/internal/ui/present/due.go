@@ -26,9 +26,17 @@ func ExplainDue(l text.Lang, due time.Time, x calendar.Explanation) []string {
 func DueIn(c *site.Request, s status.Summary) *ui.Due {
 	due := c.Due(s.DueTime(), nil, s.Clock == status.Running)
 	if due != nil && s.Phase.Asked() {
-		due.Label = c.Lang.T("ask.until")
+		due.Label = ReplyLabel(c, due.At)
 	}
 	return due
+}
+
+// ReplyLabel stands before the last day for a reply, and says whether that has passed.
+func ReplyLabel(c *site.Request, lastDay time.Time) string {
+	if !lastDay.IsZero() && c.Now().After(lastDay) {
+		return c.Lang.T("ask.passed")
+	}
+	return c.Lang.T("ask.until")
 }
 
 // hasOwnDue tells whether v is a request whose due date is not the whole dossier's.

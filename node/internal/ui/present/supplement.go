@@ -6,6 +6,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/formpage"
@@ -19,6 +20,7 @@ func WantedOf(c *site.Request, v view.Dossier) *ui.Asked {
 		return nil
 	}
 	out := &ui.Asked{Until: v.Ask.Until.Time(), Items: WantedItems(c, v.Procedure, v.Ask.Wants), Note: v.Ask.Note}
+	out.Passed = v.Summary().At(c.Now()).Phase == status.Unanswered
 	if v.Summary().Phase.Asked() && !v.Accepted.IsZero() {
 		out.Clock = c.Lang.T("ask.clock", c.Lang.Time(v.Ask.Since.Time()))
 	}
