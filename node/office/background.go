@@ -32,7 +32,9 @@ func (o *Office) Background(ctx context.Context) {
 func (o *Office) ownJobs() []job.Job {
 	const minute = premises.RefreshEvery
 	showLog := func(ctx context.Context) error { return o.Prover.ShowLog(ctx, proof.ShowEvery) }
+	returnDrafts := func(ctx context.Context) error { return o.Proposals.Drafts.ReturnOutdated(ctx, digest.Digest{}) }
 	own := []job.Job{
+		{Name: "proposals/outdated", Do: returnDrafts, Every: time.Hour},
 		o.reportJob(),
 		{Name: "directory/witness", Do: showLog, Delay: minute, Every: minute, Quiet: true},
 		{Name: "parcels/repack", Do: o.repack, Every: minute},

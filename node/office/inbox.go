@@ -96,7 +96,7 @@ func (in Inbox) take(ctx context.Context, parcel replication.Parcel, body replic
 	ar.Log.Info("parcel taken", "trace", ar.Post.traceOf(change.Chain, change.Rows...),
 		"parcel", parcel.ID().Short(), "from", sender)
 	ar.Post.announce(change, false)
-	ar.Post.Watches.Follow(ctx, change)
+	ar.Post.follow(ctx, change)
 	return receipt, nil
 }
 

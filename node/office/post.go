@@ -8,9 +8,11 @@ import (
 	"motcua/crypto/record"
 	"motcua/crypto/seal"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/premises"
+	"motcua/node/proposal"
 	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/spool"
@@ -43,6 +45,8 @@ type Post struct {
 	Regainer interface {
 		AwaitChain(context.Context, digest.Digest)
 	}
+
+	proposals *proposal.Drafts
 }
 
 // Spool packs parcels durably.
@@ -93,8 +97,21 @@ func (ps *Post) CommitNow(ctx context.Context, c ledger.Change) (string, error) 
 		return "", err
 	}
 	ps.announce(c, repeated)
-	ps.Watches.Follow(ctx, c)
+	ps.follow(ctx, c)
 	return answer, nil
+}
+
+// follow does the work that a committed change calls for. What fails is left to a job.
+func (ps *Post) follow(ctx context.Context, c ledger.Change) {
+	ps.Watches.Follow(ctx, c)
+
+	proposes := len(c.Events) > 0 && c.Events[len(c.Events)-1].Event.Kind == act.StepDone
+	if c.Chain.IsZero() || proposes {
+		return
+	}
+	if err := ps.proposals.ReturnOutdated(ctx, c.Chain); err != nil && ctx.Err() == nil {
+		ps.Log.Warn("work on a chain put off", "err", err)
+	}
 }
 
 // announce wakes whoever carries on what was committed.

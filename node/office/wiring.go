@@ -102,6 +102,11 @@ func assemble(c Config) *Office {
 		line       = &bridge.Line{
 			Premises: here, Asker: &o.Asker, Post: &o.Post, Questions: questions, Messages: messages,
 		}
+		proposals = &proposal.Drafts{
+			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Rights: &o.Rights, Acts: &o.Acts, Post: &o.Post,
+			Outgoing: register, Templates: &proposal.Templates{Premises: here, Rights: &o.Rights, Files: &o.Mender},
+			Team: &o.Team, Memos: memoPost{o},
+		}
 		copies = &centrecopy.Service{
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Till: &o.Till, Portal: &o.Portal, Press: &o.Press,
 			Centre:       func() directory.OfficeCode { return bridge.TermsAt(here).Bridge },
@@ -148,7 +153,7 @@ func assemble(c Config) *Office {
 		Post: Post{
 			Premises: here, Arrivals: &o.Arrivals, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks,
 			Auditor: &o.Auditor, Giver: &o.Giver, Notifier: &o.Notifier, Regainer: &o.Regainer, Watches: watches,
-			Spool: c.Spool, Wake: c.Wake, Finder: c.Tracks,
+			Spool: c.Spool, Wake: c.Wake, Finder: c.Tracks, proposals: proposals,
 		},
 		Arrivals: Arrivals{
 			Premises: here, Topics: messages, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks, Post: &o.Post,
@@ -199,7 +204,8 @@ func assemble(c Config) *Office {
 		Whom:    o.whom(here, books, c),
 		Misses:  finder.Misses{Premises: here, Editor: c.Numbers},
 		Notifier: notify.Notifier{
-			Premises: here, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal, Complaints: &o.Complaints,
+			CheckUnanswered: copies.CheckUnanswered,
+			Premises:        here, Ledger: &o.Ledger, Carrier: c.Carrier, Portal: c.Portal, Complaints: &o.Complaints,
 			Accounts: &o.Proofs, Mandates: &o.Whom.Mandates, WithContacts: o.Proofs.WithContacts,
 		},
 		Ratings: Ratings{
@@ -253,15 +259,11 @@ func assemble(c Config) *Office {
 		},
 
 		// Results, their delivery and their evidence.
-		Issuer:   result.Issuer{Premises: here, Keys: &o.Signing},
-		Results:  Results{Acts: &o.Acts, Issuer: &o.Issuer, Outgoing: register},
-		Recalls:  result.Recalls{Premises: here, Asker: &o.Asker, Offices: c.Offices},
-		Registry: registry.Registry{Premises: here, Rights: &o.Rights, Acts: batches},
-		Proposals: proposal.Queue{Issuer: &o.Issuer, Drafts: &proposal.Drafts{
-			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Rights: &o.Rights, Acts: &o.Acts, Post: &o.Post,
-			Outgoing: register, Templates: &proposal.Templates{Premises: here, Rights: &o.Rights, Files: &o.Mender},
-			Team: &o.Team, Memos: memoPost{o},
-		}},
+		Issuer:    result.Issuer{Premises: here, Keys: &o.Signing},
+		Results:   Results{Acts: &o.Acts, Issuer: &o.Issuer, Outgoing: register},
+		Recalls:   result.Recalls{Premises: here, Asker: &o.Asker, Offices: c.Offices},
+		Registry:  registry.Registry{Premises: here, Rights: &o.Rights, Acts: batches},
+		Proposals: proposal.Queue{Issuer: &o.Issuer, Drafts: proposals},
 		Signatures: result.Checker{
 			Premises: here, Keys: &o.Signing, Ledger: &o.Ledger, Recalls: &o.Recalls, Files: &o.Mender,
 			OfficeKeys: o.Checker.Keys,

@@ -175,7 +175,9 @@ func (c *Case) judgeProposal() {
 		p.Memo.To, p.Stage = c.memo.To, Outdated
 	}
 	for _, e := range c.Chain[min(p.Length, len(c.Chain)):] {
-		if k := e.Event.Kind; p.Stage != SentBack && (k == act.Supplemented || k == c.action() || k.Undoes()) {
+		k := e.Event.Kind
+		outdates := k == act.Supplemented || k == act.CaseCorrected || k == c.action() || k.Undoes()
+		if outdates && p.Stage != SentBack {
 			p.Stage = Outdated
 		}
 	}

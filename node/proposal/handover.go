@@ -35,7 +35,8 @@ func TakeDraft(t *store.Tx, chain digest.Digest, p Proposal) error {
 		return err
 	}
 	p.Version, p.Stage, p.Number, p.Claim = 0, Outdated, "", ""
-	return put(t, chain, p)
+	toSpecialists := func(h *store.Handling) { h.Back = p.Step }
+	return errors.Join(put(t, chain, p), t.Rows().Handle(chain, toSpecialists))
 }
 
 // PackTemplates reads the templates of an office that has closed. They go with no chain.

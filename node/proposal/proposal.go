@@ -134,7 +134,10 @@ func put(t *store.Tx, chain digest.Digest, p Proposal) error {
 	p.Version++
 	mark := func(h *store.Handling) {
 		at := map[Stage]string{p.Stage: p.Step}
-		h.Proposed, h.Back = at[Proposed], at[SentBack]
+		h.Proposed = at[Proposed]
+		if p.Stage != Drafted { // what has come back stays with its author until it is proposed
+			h.Back = at[SentBack]
+		}
 		h.Reviewed = p.Reviewed.Account != ""
 	}
 	return errors.Join(err, swapFile(t, old.File, p.File), proposals.Put(t, name, p), t.Rows().Handle(chain, mark),

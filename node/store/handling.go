@@ -12,7 +12,7 @@ type Handling struct {
 	Officer directory.AccountID `cbor:"1,keyasint,omitempty"` // to whom the chain is assigned
 	News    string              `cbor:"2,keyasint,omitempty"` // what has come in and was not seen yet
 	Notes   int                 `cbor:"3,keyasint,omitempty"` // how many notes colleagues have written
-	// Proposed and Back are the step whose decision was proposed to the signatory, or sent back from there.
+	// Proposed and Back are the step whose decision was proposed to the signatory, or was sent back or outdated.
 	Proposed string `cbor:"100,keyasint,omitempty"`
 	Back     string `cbor:"101,keyasint,omitempty"`
 	Reviewed bool   `cbor:"425,keyasint,omitempty"` // the head of division has passed the proposal on

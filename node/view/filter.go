@@ -2,12 +2,14 @@ package view
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"time"
 
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/apikey"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -120,8 +122,14 @@ func (rd *reading) narrow(f Filter) {
 // listed tells whether a row in memory stands in the list, before that is narrowed.
 func (rd *reading) listed(r *store.Row) bool {
 	const day = 24 * 60 * 60
-	switch b := ledger.Bucket(r.Bucket); {
-	case rd.Bucket != "" && !rd.News && b != rd.Bucket, rd.ToDo && !b.AsksForWork(),
+	b := ledger.Bucket(r.Bucket)
+	var turn directory.Role
+	if rd.ToDo || rd.Personal {
+		turn = roleInTurn(r, rd.now)
+	}
+
+	switch {
+	case rd.Bucket != "" && !rd.News && b != rd.Bucket, rd.ToDo && !b.AsksForWork() && turn == "",
 		rd.InProgress && !b.InProgress() && !ledger.ClockRuns(r),
 		rd.Overdue && !ledger.Late(r, rd.now),
 		rd.Unclaimed && (r.Proposed() || rd.holder(r) != nil),
@@ -129,10 +137,29 @@ func (rd *reading) listed(r *store.Row) bool {
 		return false
 	case rd.All || rd.Holder != "":
 		return rd.sees(r)
-	case rd.Personal && !b.AsksForWork():
-		return rd.holderOf(r) == rd.actor.ID
+	case turn != "" && slices.Contains(rd.Roles(rd.actor.In(rd.factsOf(r).field)), turn):
+		return true
+	case (rd.ToDo || rd.Personal) && !b.AsksForWork():
+		return rd.Personal && rd.holderOf(r) == rd.actor.ID
 	}
 	return rd.mine(r)
+}
+
+// roleInTurn says who must act on a row that stands among those which wait for their applicants: the desk once the
+// last day for a reply has passed, and a signatory where no result is signed or none holds. It is "" for other rows.
+func roleInTurn(r *store.Row, now time.Time) directory.Role {
+	if b := ledger.Bucket(r.Bucket); b != ledger.BucketAsked && b != ledger.BucketReturn {
+		return ""
+	}
+
+	switch ledger.RowSummary(r).At(now).Turn {
+	case status.Desk:
+		return directory.DeskOfficer
+	case status.Signatory:
+		return directory.Signatory
+	default:
+		return ""
+	}
 }
 
 type stepKey struct {
