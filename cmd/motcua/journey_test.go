@@ -485,11 +485,12 @@ func (j *journey) carry(from, to string) {
 	}
 }
 
-// writePDF makes the smallest file that is a PDF with a page.
+// writePDF makes the smallest file that is a PDF with a page. It looks signed, so as a result it needs no pen.
 func writePDF(t *testing.T) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "giay-chung-tu.pdf")
-	body := "%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n" +
+	body := "%PDF-1.4\n% /ByteRange\n" +
+		"1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n" +
 		"3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n"
 	if err := os.WriteFile(path, []byte(body), 0o600); err != nil {
 		t.Fatal(err)

@@ -59,9 +59,7 @@ func (c *casePage) do(name string) {
 		if !c.issue() {
 			return
 		}
-		if c.t.signsByHand(c.office) {
-			c.confirmHandSigning()
-		}
+		c.confirmHandSigning()
 	}
 	if event != "" && (name != "rectify" || c.chain.Root == "") { // a part only asks the root to rectify
 		c.dossier.actions = append(c.dossier.actions, toldAction{c.t.toldAt(c.office), c.chain.ID, event, form})

@@ -191,7 +191,7 @@ func (f *filledForm) noteConfirmed() {
 	case "decide", "undo_decision", "recall", "reopen":
 		d.correct = false
 	}
-	if isSignature(f.action) && t.signsByHand(f.office) {
+	if isSignature(f.action) {
 		f.confirmHandSigning()
 	}
 }

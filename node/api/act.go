@@ -52,6 +52,7 @@ func (s *service) addActs() {
 	addAct(s, act.Charged, "charge", (*actCall).charge)
 	addAct(s, act.Paid, "pay", (*actCall).pay)
 	addAct(s, act.Refunded, "refund", (*actCall).refund)
+	s.addConfirmSigned()
 }
 
 // actCall is a call that acts on a chain.

@@ -34,6 +34,17 @@ func approval(g *program) string {
 	return `{"step": "approve", "outcome": "approved", "result": {` + g.file("%PDF-1.4 quyết định") + `}}`
 }
 
+func TestAProgramConfirmsASignatureByHand(t *testing.T) {
+	p := ot.NewProvince(t)
+	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()
+	_, child := atTheDistrict(commune, district)
+	district.post(child+"/decide", approval(district)).is(200, "unsigned", "true")
+
+	sheet := `{"reference": "` + district.get(child).is(200, "results.0.paper", "print").at("results.0.reference") + `"}`
+	district.post(child+"/signed", sheet).is(200, "unsigned", "")
+	district.post(child+"/signed", sheet).is(409, "rule", "no_result")
+}
+
 func TestAnAskedOfficeTellsItsOwnDecisionAndWhatItCannotKnow(t *testing.T) {
 	p := ot.NewProvince(t)
 	commune, district := newProgram(p, ot.Commune), newProgram(p, ot.District).mandated()

@@ -5,6 +5,8 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory/input"
+	"motcua/node/act"
+	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/office"
 )
@@ -52,4 +54,30 @@ type undoInput struct {
 
 func (x *actCall) undo(in undoInput) error {
 	return x.service.office.Results.Undo(x.ctx, x.actor, x.kind, x.row.Chain, in.Step, input.Text(in.Reason), x.token)
+}
+
+type signedInput struct {
+	Reference string       `json:"reference" min:"1" doc:"That of the result."`
+	Scan      *namedUpload `json:"scan,omitempty" doc:"Of the signed sheet. It becomes the file of the result."`
+}
+
+func (s *service) addConfirmSigned() {
+	add(s, operation{
+		ID: "confirmSigned", Route: "POST /dossiers/{id}/signed", Summary: "Confirm that a result is signed by hand",
+		Doc: "Signs the event hand_signed: the sheet of a result without a digital signature is signed and stamped. " +
+			"It takes the role desk, or a mandate.",
+	}, func(c *call, in actInput[signedInput]) (state, error) {
+		return s.runAct(c, act.HandSigned, in.ID, func(x *actCall) error { return x.confirmSigned(in.Body) })
+	})
+}
+
+func (x *actCall) confirmSigned(in signedInput) (err error) {
+	var scan *blob.Upload
+	if in.Scan != nil {
+		if scan, err = x.service.open(x.call, *in.Scan); err != nil {
+			return err
+		}
+	}
+
+	return x.service.office.Results.ConfirmSigned(x.ctx, x.actor, x.row.Chain, in.Reference, scan, x.token)
 }

@@ -37,6 +37,8 @@ type Issue struct {
 	Unsigned bool
 	// SignedAt is when it was signed digitally, or its signature by hand was confirmed; Unix milliseconds, 0 before.
 	SignedAt int64
+
+	print digest.Digest // of the sheet that was confirmed; a scan may have taken its place in Files
 }
 
 // Amendment says since when a result does not hold. It is zero for one that does.

@@ -133,6 +133,9 @@ func foldHandSigned(s State, e Signed, b handSigned) (State, error) {
 	s.Issues = slices.Clone(s.Issues)
 	is := &s.Issues[i]
 	is.markSigned(e.Event.At)
+	if is.Files[f].Requirement == PaperPrint {
+		is.print = is.Files[f].Blob
+	}
 	is.Files = slices.Clone(is.Files)
 	is.Files[f] = b.File
 	return s, nil

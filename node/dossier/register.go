@@ -64,11 +64,19 @@ func foldRegistered(s State, _ Signed, b Registered) (State, error) {
 // EntryOf is the entry for a step. It is false for none, and where the decision that gave its file was taken back.
 func EntryOf(s State, step string) (Registered, bool) {
 	for _, e := range s.Entries {
-		if is, _ := IssueOf(s.Issues, e.File.Blob); e.Step == step && !is.Undone {
+		if e.Step == step && !wasUndone(s, e.File) {
 			return e, true
 		}
 	}
 	return Registered{}, false
+}
+
+// wasUndone tells whether a file was given by a decision that was taken back. A scan may have taken its place there.
+func wasUndone(s State, file Attachment) bool {
+	isFile := func(a Attachment) bool { return a.Blob == file.Blob }
+	return slices.ContainsFunc(s.Issues, func(is Issue) bool {
+		return is.Undone && (slices.ContainsFunc(is.Files, isFile) || is.print == file.Blob)
+	})
 }
 
 // withEntry puts the file of a step's entry before the other results of its approval.

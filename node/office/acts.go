@@ -12,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/centrecopy"
+	"motcua/node/internal/casework/papermark"
 	"motcua/node/internal/casework/registry"
 	"motcua/node/internal/casework/replacement"
 	"motcua/node/internal/casework/warned"
@@ -105,6 +106,11 @@ func (ac *Acts) following(ctx context.Context, h ledger.Held, e dossier.Event) (
 	if err := reportable(ctx, ac.Asker, h, e.Kind); err != nil {
 		return ledger.Change{}, err
 	}
+	e, err := papermark.Mark(ctx, ac.Blobs, &h.State, e)
+	if err != nil {
+		return ledger.Change{}, err
+	}
+
 	signed, next, err := ac.Ledger.Sign(h.State, e)
 	if err != nil {
 		return ledger.Change{}, err

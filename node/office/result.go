@@ -12,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/casework/handsign"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -76,6 +77,14 @@ func (rs *Results) Recall(
 ) error {
 	recall := rs.amending(act.Recalled, old, reason)
 	return rs.give(ctx, actor, act.Recalled, chain, Given{}, token, inPlaceOf(old), recall)
+}
+
+// ConfirmSigned records that the sheet of a result without a digital signature is signed and stamped. Ref is that of
+// its [dossier.Issue]. The scan may be nil.
+func (rs *Results) ConfirmSigned(
+	ctx context.Context, actor directory.Account, chain digest.Digest, ref string, scan *blob.Upload, token string,
+) error {
+	return handsign.Service{Drafts: rs.Acts.Post.proposals}.Confirm(ctx, actor, chain, ref, scan, token)
 }
 
 // resultEvent makes the event that gives some files.

@@ -12,7 +12,6 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/ledger"
-	"motcua/node/pades"
 	"motcua/node/result"
 	"motcua/node/signing"
 	"motcua/node/store"
@@ -264,9 +263,6 @@ func (q *Queue) decide(ctx context.Context, d decision) (string, error) {
 		file, err := ds.Templates.seal(ctx, name, d.file)
 		if err != nil {
 			return "", err
-		}
-		if !d.digital && !pades.LooksSigned(d.file) { // a draft may have been signed in another program
-			file.Requirement = dossier.PaperPrint
 		}
 		in.Results, answer = append(in.Results, file), answer+" "+d.numberText()
 	}

@@ -1,10 +1,12 @@
 package view
 
 import (
+	"context"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/papermark"
 	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/premises"
@@ -29,22 +31,52 @@ func (v *Dossier) deliverPaper() {
 		return
 	}
 
-	ways := &v.Terms.Delivery.Ways
-	*ways = slices.DeleteFunc(slices.Clone(*ways), func(way string) bool { return way == dossier.Electronic })
-	if v.Delivery.Wished(v.Applicant, v.Intake).Method == dossier.Electronic {
+	v.Terms.Delivery = v.Terms.Delivery.Without(dossier.Electronic)
+	if v.Delivery.Wished(v.Applicant, v.Intake).Method == dossier.Electronic && !v.Status.Ended() {
 		v.Delivery = dossier.Delivery{Method: dossier.AtDesk}
 	}
+}
+
+// deliverScans rules out the electronic delivery of a result that has come by letter and was only scanned. No mark
+// says so: it is not this office's to sign.
+func (dk *Desk) deliverScans(ctx context.Context, v *Dossier, d ledger.Tree) {
+	if len(v.Exchanges) == 0 || v.IsChild || v.Status.Ended() {
+		return
+	}
+
+	for _, f := range d.ValidResults() {
+		if signed, err := papermark.IsSigned(ctx, dk.Blobs, f); err == nil && !signed {
+			v.Terms.Delivery = v.Terms.Delivery.Without(dossier.Electronic)
+		}
+	}
+}
+
+// withheld tells whether a result is kept from its applicant. An unsigned one is, unless a program has returned it
+// electronically: then the applicant has the file, which says that the original is on paper.
+func withheld(d ledger.Tree, is dossier.Issue) bool {
+	returnedAt := d.Root.PartsReturned[is.Step]
+	if status.Ending(&d.Root) == status.Returned {
+		returnedAt = d.Root.EndedAt
+	}
+
+	own := slices.ContainsFunc(d.Root.Issues, func(other dossier.Issue) bool { return other.Ref == is.Ref })
+	sent := own && is.Amended.IsZero() && d.Chain[is.Seq].Event.At < returnedAt
+	return is.Unsigned && !sent
 }
 
 // hideUnsigned takes what nobody has signed out of the applicant's sheet.
 func hideUnsigned(s *sheet.Sheet, d ledger.Tree) {
 	s.PutSummary(s.Summary().ForApplicant())
-	s.Results = slices.DeleteFunc(s.Results, func(f sheet.File) bool { return f.Unsigned })
 
-	for i, p := range s.Parts {
-		waits := func(is dossier.Issue) bool { return is.Step == p.Part.Step && is.AwaitsSignature() }
-		if slices.ContainsFunc(d.Issues(), waits) {
-			s.Parts[i].Part.Ready = false
+	for _, is := range d.Issues() {
+		if !withheld(d, is) {
+			continue
+		}
+		s.Results = slices.DeleteFunc(s.Results, func(f sheet.File) bool { return f.Ref == is.Ref })
+		for i, p := range s.Parts {
+			if p.Part.Step == is.Step && is.AwaitsSignature() {
+				s.Parts[i].Part.Ready = false
+			}
 		}
 	}
 }
@@ -59,7 +91,7 @@ func (pt *Portal) refuseUnsigned(root digest.Digest, a dossier.Attachment) error
 	}
 
 	d, err := pt.Ledger.ReadTree("file", root)
-	if is, _ := dossier.IssueOf(d.Issues(), a.Blob); is.Unsigned {
+	if is, _ := dossier.IssueOf(d.Issues(), a.Blob); withheld(d, is) {
 		return errNoFile
 	}
 	return err

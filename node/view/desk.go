@@ -154,6 +154,7 @@ func (dk *Desk) Dossier(ctx context.Context, actor directory.Account, chain dige
 	} else {
 		err = dk.addRoot(&v, d, row, actor)
 	}
+	dk.deliverScans(ctx, &v, d)
 	return v, errors.Join(err, dk.addWaiting(&v, actor), dk.markLost(ctx, &v))
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"motcua/directory"
+	"motcua/node/internal/ui"
 )
 
 const (
@@ -101,4 +102,34 @@ func TestAReplacementIsUnsignedUntilItIsHandedOver(t *testing.T) {
 
 	b.get(strings.Replace(at, "/dossiers/", "/return?dossier=", 1)).sees(unsignedSays).fill("/replacement").sees()
 	hai.get(handDossier).sees("08-QĐ")
+}
+
+func TestTheDeskDeliversNoSheetElectronically(t *testing.T) {
+	t.Parallel()
+	_, b, at := approvedWithoutKey(t)
+	b.get(at+"/return").fill("/return", "method", "electronic").says("không trả trực tuyến")
+	b.get(at+"/delivery").fill("/delivery", "method", "electronic").says("không trả trực tuyến")
+
+	ofAProgram := b.get(at + "/return").form("/return")
+	ofAProgram.values.Del(ui.ShownField)
+	b.send(ofAProgram, "", nil, "method", "electronic", "reason", "Thu sau").sees("Đã ghi nhận trả kết quả")
+}
+
+func TestTheDeskDeliversNothingElectronicallyWithoutAnAccount(t *testing.T) {
+	t.Parallel()
+	_, _, b := onlyOffice(t, firstWard)
+	at := b.takesPapers(1, saleOfLand)
+	b.get(at + "/delivery").lacks(`value="electronic"`)
+	b.fill("/delivery", "method", "electronic").says("chưa có tài khoản")
+}
+
+func TestThePileOffersAFileThatItCannotPrint(t *testing.T) {
+	t.Parallel()
+	_, b, at := approvedWithoutKey(t)
+	unreadable := []byte("%PDF-1.4\n")
+	b.attach(b.get(at+"/correct").form("/correct"), "qd.pdf", unreadable, "reason", "Sai tên").sees()
+
+	if got := b.get(handPile).link("/by-hand/print").body; got != string(unreadable) {
+		t.Errorf("the pile gave %d bytes, want the file", len(got))
+	}
 }

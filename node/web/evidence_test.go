@@ -49,7 +49,8 @@ func TestAnOutsiderChecksAResult(t *testing.T) {
 	check(t, stranger, evidence, "qd.pdf", append([]byte{}, pdf[1:]...)).sees("Hợp lệ",
 		"“qd.pdf” không phải giấy tờ hay kết quả của hồ sơ này")
 	for _, c := range []struct{ evidence, words string }{
-		{"", "Chọn một tệp"}, {string(pdf), "không phải tệp bằng chứng"}, {evidence[:len(evidence)/2], "thiếu phần cuối"},
+		{"", "Chọn một tệp"}, {"%PDF-1.7\nmột cửa", "không phải tệp bằng chứng"},
+		{evidence[:len(evidence)/2], "thiếu phần cuối"},
 		{evidence[:len(evidence)-1] + "x", "bị hỏng"}, {strings.Repeat("x", 33<<20), "quá lớn"},
 	} {
 		check(t, stranger, c.evidence, "", nil).stuck(http.StatusUnprocessableEntity, c.words)

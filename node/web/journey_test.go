@@ -11,7 +11,12 @@ import (
 	"motcua/node/internal/site"
 )
 
-var pdf = append([]byte("%PDF-1.7\n"), bytes.Repeat([]byte("một cửa "), 2000)...)
+// pdf looks signed, so as a result it needs no signature by hand.
+var pdf = append([]byte("%PDF-1.7\n% /ByteRange\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n"+
+	"2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n"+
+	"3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R>>endobj\n"+
+	"4 0 obj<</Length 12>>stream\n0 0 9 9 re f\nendstream endobj\n"+
+	"trailer<</Root 1 0 R>>\n%%EOF\n%"), bytes.Repeat([]byte("một cửa "), 2000)...)
 
 // registered is somebody new, signed in.
 func (n *node) registered(t *testing.T, login string) *browser {

@@ -158,6 +158,7 @@ func (w *week) theBirthIsRegistered() {
 	w.until(11)
 	w.as(weekChairman, w.birth).mainAct("/review").shot("week-review").focus(".review summary").press("\n")
 	k.fills("pin", trial.PIN).asks("\n").sees("Đã chấp thuận 1 hồ sơ")
+	w.byForms(weekChairman).get(handPile).fill(handPile, "all", "shown").sees("Đã ghi nhận văn bản đã ký")
 }
 
 func (w *week) theBirthGoesOnWithoutALine() {
@@ -213,7 +214,7 @@ func (w *week) policeAndInsuranceAnswer() {
 func (w *week) theDistrictDecides() {
 	w.as(weekDistrict, "/vi/desk").follows("/desk/dossiers/").mainAct("/receive").submits().
 		act("/decide").submits("outcome", "approved", "file", weekPaper).sees(strangersFile).submits().
-		mainAct("/report").submits()
+		sees("In, ký tay và xác nhận").act("/report").sees("Kết quả chưa ký").submits()
 }
 
 func (w *week) theBirthIsComplete() {

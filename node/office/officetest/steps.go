@@ -18,8 +18,8 @@ import (
 	"motcua/node/view"
 )
 
-// PDF is a small file that is taken as a paper.
-var PDF = []byte("%PDF-1.7\n1 0 obj\n<<>>\nendobj\ntrailer\n<<>>\n%%EOF\n")
+// PDF is a small file that is taken as a paper. It looks signed, so as a result it needs no signature by hand.
+var PDF = []byte("%PDF-1.7\n% /ByteRange\n1 0 obj\n<<>>\nendobj\ntrailer\n<<>>\n%%EOF\n")
 
 // Submit hands in at an office for Commune and returns the submission code.
 func (p *Province) Submit(at directory.OfficeCode, c premises.Citizen) string {

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
@@ -42,6 +43,8 @@ func (s *story) work(o *Office, chain digest.Digest) error {
 func (s *story) nextStep(o *Office, h ledger.Held) error {
 	i, left := h.Plan.Next(h.State)
 	switch {
+	case dossier.AwaitsSignature(h.State):
+		return s.confirmSigned(o, h)
 	case h.State.IsChild && !left:
 		return o.Acts.Report(s.ctx, s.specialist(o).Account, h.State.Chain, "", s.token())
 	case !left || h.State.Outcome == dossier.Rejected || h.Plan.Procedure.Route[i].Kind == directory.StepReturn:
@@ -186,6 +189,19 @@ func (s *story) decide(o *Office, h ledger.Held) error {
 	})
 }
 
+// confirmSigned records that the sheet from a ministry's register is signed. Its picture shows the seal, so it is the
+// scan too.
+func (s *story) confirmSigned(o *Office, h ledger.Held) error {
+	is := h.State.Issues[len(h.State.Issues)-1]
+	picture, err := o.Blobs.Open(s.ctx, is.Files[0].Blob, is.Files[0].Key)
+	if err != nil {
+		return err
+	}
+	defer picture.Close()
+
+	return o.Results.ConfirmSigned(s.ctx, s.signatory(o).Account, h.State.Chain, is.Ref, &blob.Upload{Body: picture}, "")
+}
+
 // asSignatory is somebody who would sign today. The signing program is asked until it has named the person's key.
 func (d *director) asSignatory(o *Office, a directory.Account) proposal.Signatory {
 	known, ok := d.signatories.Load(a.ID)
@@ -298,11 +314,12 @@ func (s *story) handOver() error {
 		return err
 	}
 
-	_, root, err := s.at.Ledger.ChainHere(s.root)
+	d, err := s.at.Ledger.ReadTree("history", s.root)
 	if err != nil {
 		return err
 	}
-	if s.at.Routes.CheckDelivery(root, dossier.Delivery{Method: method}) != nil { // somebody must come for it
+	onPaper := slices.ContainsFunc(d.ValidResults(), dossier.Attachment.OnPaper)
+	if onPaper || s.at.Routes.CheckDelivery(d.Root, dossier.Delivery{Method: method}) != nil { // somebody must come
 		method = dossier.AtDesk
 	}
 	return s.at.Acts.Return(s.ctx, s.clerk.Account, s.root, method, s.token())

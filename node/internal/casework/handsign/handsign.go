@@ -22,6 +22,7 @@ import (
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/proposal"
+	"motcua/node/scan"
 	"motcua/node/store"
 )
 
@@ -32,20 +33,17 @@ type Service struct{ *proposal.Drafts }
 type Sheet struct {
 	Row     store.Row
 	Ref     string
-	File    dossier.Attachment
-	Decided dossier.Event // its actor signs
+	Files   []dossier.Attachment // that are to be signed; at least one
+	Decided dossier.Event        // its actor signs
 }
 
 func sheetOf(h ledger.Held, is dossier.Issue) (Sheet, bool) {
-	f := slices.IndexFunc(is.Files, dossier.Attachment.OnPaper)
-	if f < 0 {
-		return Sheet{}, false
-	}
-	return Sheet{h.Row, is.Ref, is.Files[f], h.Chain[is.Seq].Event}, true
+	files := slices.DeleteFunc(slices.Clone(is.Files), func(a dossier.Attachment) bool { return !a.OnPaper() })
+	return Sheet{h.Row, is.Ref, files, h.Chain[is.Seq].Event}, len(files) > 0
 }
 
 // Title is the kind and number of the document.
-func (s Sheet) Title() string { return strings.TrimSuffix(s.File.Name, path.Ext(s.File.Name)) }
+func (s Sheet) Title() string { return strings.TrimSuffix(s.Files[0].Name, path.Ext(s.Files[0].Name)) }
 
 // May tells whether somebody confirms the sheets of a procedure: its signatories and desk, and any records clerk.
 func (sv Service) May(a directory.Account, p directory.Procedure) bool {
@@ -93,12 +91,16 @@ func (sv Service) Pile(a directory.Account, wanted func(Sheet) bool) (out []Shee
 // maxPrinted bounds the files of one print, in bytes.
 const maxPrinted = 64 << 20
 
-// Print binds sheets of the actor's pile into one PDF, and records the access to each.
-func (sv Service) Print(ctx context.Context, a directory.Account, sheets []Sheet) ([]byte, error) {
-	all := pdf.NewBinder()
+// Print binds sheets of the actor's pile into one PDF, and records the access to each. It leaves out, and returns
+// apart, the files that only their own program prints: Word files, and PDFs that are locked or cannot be read. The
+// PDF is nil if that leaves nothing.
+func (sv Service) Print(
+	ctx context.Context, a directory.Account, sheets []Sheet,
+) (bound []byte, apart []dossier.Attachment, _ error) {
+	all, files := pdf.NewBinder(), 0
 	for _, s := range sheets {
 		if all.Size() > maxPrinted {
-			return nil, form.Wrong("", "by_hand.too_large")
+			return nil, nil, form.Wrong("", "by_hand.too_large")
 		}
 
 		root := s.Row.Chain
@@ -106,27 +108,36 @@ func (sv Service) Print(ctx context.Context, a directory.Account, sheets []Sheet
 			root = s.Row.Parent
 		}
 		if err := sv.Looks.Record(ctx, root, a, sv.Looks.AtDesk(ledger.LookFile)); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 
-		open := func() (io.ReadCloser, error) { return sv.Templates.Files.OpenWhole(ctx, s.File) }
-		bind := func(_ *heavy.Turn, file []byte) error { return copyPages(all, file) }
-		if err := sv.Blobs.Heavy.Read(ctx, s.File.Size, open, bind); err != nil {
-			return nil, fmt.Errorf("print result %s: %w", s.Ref, err)
+		for _, f := range s.Files {
+			files++
+			open := func() (io.ReadCloser, error) { return sv.Templates.Files.OpenWhole(ctx, f) }
+			err := sv.Blobs.Heavy.Read(ctx, f.Size, open, func(turn *heavy.Turn, file []byte) error {
+				if bindPages(all, turn, file) != nil && turn.Err() == nil {
+					apart = append(apart, f)
+				}
+				return turn.Err()
+			})
+			if err != nil {
+				return nil, nil, fmt.Errorf("print result %s: %w", s.Ref, err)
+			}
 		}
 	}
-	return all.Bytes(), nil
+
+	if len(apart) == files {
+		return nil, apart, nil
+	}
+	return all.Bytes(), apart, nil
 }
 
-func copyPages(to *pdf.Binder, file []byte) error {
-	f, err := pdf.Open(file)
-	if err != nil {
-		return err
-	}
-
-	pages, err := f.Pages()
-	for i := 0; err == nil && i < len(pages); i++ {
-		err = to.CopyPage(f, pages[i], 0)
+// bindPages adds the pages of a PDF or a picture.
+func bindPages(to *pdf.Binder, turn *heavy.Turn, file []byte) error {
+	budget := scan.Budget{Pixels: scan.MaxPixels, Meter: turn}
+	document, err := budget.Open(file)
+	for i := 0; err == nil && i < document.Pages(); i++ {
+		err = document.Bind(to, i, 0)
 	}
 	return err
 }
@@ -153,7 +164,7 @@ func (sv Service) Load(a directory.Account, chain digest.Digest, ref string) (Sh
 // Confirm records that a sheet is signed and stamped. A scan, which may be nil, becomes the file of the result. The
 // same token has no second effect.
 func (sv Service) Confirm(
-	ctx context.Context, a directory.Account, chain digest.Digest, ref string, scan *blob.Upload, token string,
+	ctx context.Context, a directory.Account, chain digest.Digest, ref string, upload *blob.Upload, token string,
 ) error {
 	token = ledger.ActToken("by-hand/"+ref, token)
 	_, err := sv.Ledger.OnlyOnce(token, func() (string, error) {
@@ -165,7 +176,7 @@ func (sv Service) Confirm(
 			return "", form.Wrong("", "replacement.denied")
 		}
 
-		file, err := sv.keepScan(ctx, h, s, scan) // after a failure below, a sweep removes it
+		file, err := sv.keepScan(ctx, h, s, upload) // after a failure below, a sweep removes it
 		if err != nil {
 			return "", err
 		}
@@ -201,7 +212,7 @@ func (sv Service) keepScan(ctx context.Context, h ledger.Held, s Sheet, u *blob.
 	if err != nil {
 		return nil, err
 	}
-	isPrint := slices.ContainsFunc(h.State.Results, func(a dossier.Attachment) bool {
+	isPrint := f.MediaType == blob.PDF && slices.ContainsFunc(h.State.Results, func(a dossier.Attachment) bool {
 		return a.Requirement == dossier.PaperPrint && a.Plain == f.Plain
 	})
 	if isPrint || !slices.Contains([]string{blob.PDF, blob.JPEG, blob.PNG}, f.MediaType) {

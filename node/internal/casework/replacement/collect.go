@@ -15,10 +15,14 @@ import (
 )
 
 // waitsSince is when the root learnt of a replacement that the applicant lacks; 0 for none. Before the return, a
-// replacement is returned like any result. After an electronic return, the applicant has it at the portal.
+// replacement is returned like any result. After an electronic return, the applicant has it at the portal, unless its
+// original is on paper.
 func (s Status) waitsSince(valid []issued, below [][]dossier.Signed) int64 {
-	replaced := slices.ContainsFunc(valid, func(is issued) bool { return is.event.Kind == act.Corrected })
-	if !replaced || status.Ending(&s.State) != status.Returned || s.State.Method == dossier.Electronic {
+	toCollect := slices.ContainsFunc(valid, func(is issued) bool {
+		atPortal := s.State.Method == dossier.Electronic && !slices.ContainsFunc(is.Files, dossier.Attachment.OnPaper)
+		return is.event.Kind == act.Corrected && !atPortal
+	})
+	if !toCollect || status.Ending(&s.State) != status.Returned {
 		return 0
 	}
 	for _, signed := range slices.Backward(s.Chain[min(s.settled.Length, s.State.Length):]) {

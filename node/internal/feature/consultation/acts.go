@@ -276,13 +276,14 @@ func (h *liaisonActs) partFields(x *desk.ActRequest) []ui.Field {
 	if b := x.Dossier.Bill; b != nil && !b.Settled() {
 		note.Label, note.Hint, note.Optional = x.Lang.T("fee.why_unpaid"), x.Lang.T("own_rate.why_only"), false
 	}
-	method := present.MethodField(x.Request, x.Dossier.Terms.Delivery, x.Typed.Get("method"))
+	method := present.MethodField(x.Request, x.Dossier, x.Typed.Get("method"))
 	out := []ui.Field{choiceField(x, "part", "liaison.part", options), method}
 	return append(append(out, h.fees.SettleFields(x)...), note)
 }
 
 func readPart(x *desk.ActRequest) []ui.Problem {
-	return append(x.FaultUnless(x.Typed.Get("part") != "", "part", "liaison.choose"), payment.ReadMethod(x)...)
+	unchosen := x.FaultUnless(x.Typed.Get("part") != "", "part", "liaison.choose")
+	return slices.Concat(unchosen, payment.ReadMethod(x), present.CheckMethod(x.Request, x.Dossier, x.Typed))
 }
 
 func leadOfLetter(x *desk.ActRequest, key string) string {

@@ -21,6 +21,7 @@ import (
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
 	"motcua/node/office"
 	"motcua/node/premises"
 	"motcua/node/text"
@@ -57,6 +58,16 @@ type deliveryForm struct {
 
 func deliveryFormOf(v view.Dossier) deliveryForm {
 	return deliveryForm{v.Office.Code, v.Delivery.Wished(v.Applicant, v.Intake), v.Applicant.Address, v.Terms.Delivery}
+}
+
+// deskFormOf is [deliveryFormOf] with the ways that a desk may use. A wish for another one counts as this desk.
+func deskFormOf(v view.Dossier) deliveryForm {
+	f := deliveryFormOf(v)
+	f.allowed = present.DeskWays(v)
+	if !f.offers(f.now.Method) {
+		f.now = dossier.Delivery{Method: dossier.AtDesk}
+	}
+	return f
 }
 
 // offers tells whether the terms allow a method of the form.
@@ -268,12 +279,12 @@ func (h *deliveryPages) deskDelivery(c *site.Request, v view.Dossier) ([]ui.Grou
 }
 
 func choiceFields(x *desk.ActRequest) []ui.Field {
-	return deliveryFormOf(x.Dossier).fields(x.Request, x.Typed)
+	return deskFormOf(x.Dossier).fields(x.Request, x.Typed)
 }
 
 func readChoice(x *desk.ActRequest) (faults []ui.Problem) {
-	entered(x).delivery, faults = deliveryFormOf(x.Dossier).read(x.Lang, x.Typed)
-	return faults
+	entered(x).delivery, faults = deskFormOf(x.Dossier).read(x.Lang, x.Typed)
+	return append(faults, present.CheckMethod(x.Request, x.Dossier, x.Typed)...)
 }
 
 func (h *deliveryPages) chooseDelivery(ctx context.Context, x *desk.ActRequest, token string) error {

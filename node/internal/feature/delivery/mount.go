@@ -50,7 +50,7 @@ func (h *deliveryPages) mountActs(acts *desk.ActPages) {
 	acts.Handle(act.DeliveryChosen, desk.ActHandler{Do: h.chooseDelivery})
 	acts.Handle(act.Discontinued, desk.ActHandler{Do: h.discontinue, Lead: desk.StopLead})
 	acts.Handle(act.Reopened, desk.ActHandler{Do: h.reopen})
-	acts.Field(act.Delivery, desk.ActField{Show: h.returnFields, Read: payment.ReadMethod})
+	acts.Field(act.Delivery, desk.ActField{Show: h.returnFields, Read: readReturn})
 	acts.Field(act.DeliveryChoice, desk.ActField{Show: choiceFields, Read: readChoice})
 	acts.Field(act.Collector, desk.ActField{Show: collectorFields, Read: readCollector})
 	acts.Field(act.StopGround, desk.ActField{Show: stopGroundFields, Read: readStopGround})

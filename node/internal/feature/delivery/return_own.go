@@ -78,7 +78,7 @@ func (r *returning) askSignature(out *Handover, v view.Dossier) {
 }
 
 func (r *returning) askReturn(out *Handover, v view.Dossier, k act.Kind) {
-	x, method := r.acts.Embedded(r.Request, r.actor, k), deliveryFormOf(v).now.Method
+	x, method := r.acts.Embedded(r.Request, r.actor, k), deskFormOf(v).now.Method
 	if r.sought.card.Identity != "" {
 		method = dossier.AtDesk
 	}
@@ -107,15 +107,8 @@ func trimHints(c *site.Request, out *Handover, v view.Dossier) {
 			out.Money[i].Hint = ""
 		}
 	}
-	if deliveryFormOf(v).now.At(string(c.Here)) != (dossier.Delivery{}) {
-		return
-	}
-	how := ui.Named(out.How, "method")
-	how.Hint = ""
-	for i, o := range how.Options {
-		if o.Value == dossier.Electronic && v.Applicant.Account == "" {
-			how.Options[i].Hint = c.Lang.T("counter.no_account")
-		}
+	if deskFormOf(v).now.At(string(c.Here)) == (dossier.Delivery{}) {
+		ui.Named(out.How, "method").Hint = ""
 	}
 }
 

@@ -332,14 +332,11 @@ func returnLead(x *desk.ActRequest, key string) string {
 // returnFields ask how a result is handed over, and why before the fee is settled.
 func (h *deliveryPages) returnFields(x *desk.ActRequest) []ui.Field {
 	l, v, in := x.Lang, x.Dossier, x.Typed
-	wish := deliveryFormOf(v).now
-	out := []ui.Field{present.MethodField(x.Request, v.Terms.Delivery, in.Get("method"))}
+	wish := deskFormOf(v).now
+	out := []ui.Field{present.MethodField(x.Request, v, in.Get("method"))}
 	if v.Intake != nil || v.Delivery.Method != "" {
-		out[0] = present.MethodField(x.Request, v.Terms.Delivery, cmp.Or(in.Get("method"), wish.Method))
+		out[0] = present.MethodField(x.Request, v, cmp.Or(in.Get("method"), wish.Method))
 		out[0].Hint = l.T("delivery.wished", deliveryWords(x.Request, wish, v.Office.Code)) + "."
-		if v.Applicant.Account == "" {
-			out[0].Hint += " " + l.T("counter.no_account")
-		}
 	}
 	if v.Bill != nil && !v.Bill.Settled() {
 		why := unpaidField(l, in)
@@ -347,4 +344,8 @@ func (h *deliveryPages) returnFields(x *desk.ActRequest) []ui.Field {
 		out = append(append(out, h.fees.SettleFields(x)...), why)
 	}
 	return out
+}
+
+func readReturn(x *desk.ActRequest) []ui.Problem {
+	return append(payment.ReadMethod(x), present.CheckMethod(x.Request, x.Dossier, x.Typed)...)
 }

@@ -8,12 +8,14 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/internal/casework/handsign"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
+	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/proposal"
 	"motcua/node/store"
@@ -28,6 +30,7 @@ type HandPile struct {
 	Papers []HandPiled
 	All    ui.HandSigning
 	Tabs   []ui.View
+	Rest   string // the address that prints all but the files which the problems name
 }
 
 // HandPiled is a line of a [HandPile], with the fields of the widget "pile-line".
@@ -139,13 +142,23 @@ func (h *signingPages) toSignByHand(c *site.Request, a directory.Account, done [
 }
 
 func (h *handPages) show(c *site.Request, a directory.Account, faults []ui.Problem) error {
-	only := c.R.URL.Query().Get("dossier")
-	sheets, err := h.sheets.Pile(a, func(s handsign.Sheet) bool { return only == "" || only == s.Row.Chain.String() })
+	page, err := h.pile(c, a)
 	if err != nil {
 		return err
 	}
 
-	out := HandPile{Form: ui.Form{Problems: faults}, All: handSigning(sheets), Tabs: h.menu.Tabs(c, a, SigningPath)}
+	page.Problems = faults
+	return c.Show(page)
+}
+
+func (h *handPages) pile(c *site.Request, a directory.Account) (HandPile, error) {
+	only := c.R.URL.Query().Get("dossier")
+	sheets, err := h.sheets.Pile(a, func(s handsign.Sheet) bool { return only == "" || only == s.Row.Chain.String() })
+	if err != nil {
+		return HandPile{}, err
+	}
+
+	out := HandPile{All: handSigning(sheets), Tabs: h.menu.Tabs(c, a, SigningPath)}
 	for _, s := range sheets {
 		chain := s.Row.Chain
 		out.Papers = append(out.Papers, HandPiled{
@@ -155,7 +168,7 @@ func (h *handPages) show(c *site.Request, a directory.Account, faults []ui.Probl
 			Warnings: desk.Warnings(c, h.sheets.Ledger, a, chain),
 		})
 	}
-	return c.Show(out)
+	return out, nil
 }
 
 // named are the sheets of the pile with some references.
@@ -174,11 +187,38 @@ func (h *handPages) print(c *site.Request, a directory.Account) error {
 		return site.ErrNotFound
 	}
 
-	file, err := h.sheets.Print(c.R.Context(), a, sheets)
-	if err != nil {
+	bound, apart, err := h.sheets.Print(c.R.Context(), a, sheets)
+	switch {
+	case err != nil:
 		return h.showFault(c, a, err)
+	case len(apart) == 0, bound != nil && c.R.URL.Query().Has("rest"):
+		return site.SendPDF(c, "ky-tay-"+string(c.Date())+".pdf", bound)
+	case bound == nil && len(apart) == 1:
+		return h.download(c, apart[0])
 	}
-	return site.SendPDF(c, "ky-tay-"+string(c.Date())+".pdf", file)
+
+	page, err := h.pile(c, a)
+	if err != nil {
+		return err
+	}
+	for _, f := range apart {
+		page.Problems = append(page.Problems, ui.Problem{Text: c.Lang.T("by_hand.apart", f.Name)})
+	}
+	if bound != nil {
+		page.Rest = c.R.URL.RequestURI() + "&rest"
+	}
+	return c.Show(page)
+}
+
+func (h *handPages) download(c *site.Request, f dossier.Attachment) error {
+	body, err := h.sheets.Templates.Files.OpenWhole(c.R.Context(), f)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+
+	name := premises.FileName(f.Name, f.MediaType)
+	return site.SendFile(c, f.Blob, peer.File{Name: name, MediaType: f.MediaType, Size: f.Size}, body)
 }
 
 func (h *handPages) showFault(c *site.Request, a directory.Account, err error) error {

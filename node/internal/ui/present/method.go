@@ -1,16 +1,42 @@
 package present
 
 import (
+	"net/url"
 	"slices"
 
 	"motcua/node/dossier"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/view"
 )
 
-// MethodField asks by which of the allowed ways a result is handed over, and says who must come.
-func MethodField(c *site.Request, allowed terms.Delivery, method string) ui.Field {
+// DeskWays are the ways by which a desk may deliver a result. Nothing is sent electronically to somebody who has
+// neither an account nor a guest's access.
+func DeskWays(v view.Dossier) terms.Delivery {
+	filer := v.Filer.Or(v.Intake)
+	if v.Applicant.Account != "" || filer != nil && filer.Filer.Account != "" {
+		return v.Terms.Delivery
+	}
+	return v.Terms.Delivery.Without(dossier.Electronic)
+}
+
+// CheckMethod refuses an electronic delivery that the form of the desk has not offered. A post that comes from no
+// page is a program's, and is judged as the API judges it.
+func CheckMethod(c *site.Request, v view.Dossier, sent url.Values) []ui.Problem {
+	way := dossier.Delivery{Method: sent.Get("method")}
+	if way.Method != dossier.Electronic || !sent.Has(ui.ShownField) || DeskWays(v).Allows(way) {
+		return nil
+	}
+	if v.Terms.Delivery.Allows(way) {
+		return []ui.Problem{{Field: "method", Text: c.Lang.T("counter.no_account")}}
+	}
+	return []ui.Problem{{Field: "method", Text: c.Lang.T("delivery.not_online")}}
+}
+
+// MethodField asks by which of the [DeskWays] a result is handed over, and says who must come.
+func MethodField(c *site.Request, v view.Dossier, method string) ui.Field {
+	allowed := DeskWays(v)
 	f := ui.MethodField(c.Lang, method)
 	f.Options = slices.DeleteFunc(f.Options, func(o ui.Option) bool {
 		return !allowed.Allows(dossier.Delivery{Method: o.Value})
