@@ -97,3 +97,22 @@ func selected(e ast.Expr) (owner, name string) {
 	}
 	return owner, selector.Sel.Name
 }
+
+// TestOnlyOnePackageMovesADueDate keeps callers from rounding and ordering pauses, each in its own way.
+func TestOnlyOnePackageMovesADueDate(t *testing.T) {
+	const argumentsOfResume = 4 // those of the calendar's; other methods of that name have fewer
+	for _, s := range house(t) {
+		if s.test || s.path == "node/internal/casework/status/deadline.go" {
+			continue
+		}
+
+		ast.Inspect(s.file, func(n ast.Node) bool {
+			if call, ok := n.(*ast.CallExpr); ok && len(call.Args) == argumentsOfResume {
+				if _, name := selected(call.Fun); name == "Resume" {
+					t.Errorf("%s calls calendar.Resume: ask a status.Deadline", s.path)
+				}
+			}
+			return true
+		})
+	}
+}

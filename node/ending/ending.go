@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -114,20 +113,11 @@ func (en *Endings) recallNotices(ctx context.Context, b *ledger.Batch, by dossie
 	return nil
 }
 
-// dueAgain is the due date of a reopened dossier, Unix seconds. One that is decided again after its return gets the
-// whole time limit; one whose clock stood gets what was left; any other keeps its date.
+// dueAgain is the due date of a dossier that is reopened now, in Unix seconds.
 func (en *Endings) dueAgain(h ledger.Held, from string) (int64, error) {
-	s, limit, now := h.State, h.Plan.Procedure.Limit, en.Now().Truncate(time.Minute)
 	days, err := en.Days()
-	switch {
-	case err != nil:
+	if err != nil {
 		return 0, err
-	case status.Ending(&s) == status.Returned && from != "":
-		due, _, err := days.Due(now, limit)
-		return max(s.Due, due.Unix()), err
-	case dossier.StoodSince(s) > 0:
-		since := time.UnixMilli(dossier.StoodSince(s)).Truncate(time.Minute)
-		return days.Resume(limit, time.Unix(s.Due, 0), since, now).Unix(), nil
 	}
-	return s.Due, nil
+	return status.Deadline{Days: days, Limit: h.Plan.Procedure.Limit}.Reopened(&h.State, from, en.Now())
 }

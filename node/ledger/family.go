@@ -3,7 +3,6 @@ package ledger
 import (
 	"errors"
 	"slices"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -11,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/store"
 )
 
@@ -164,8 +164,5 @@ func (d Tree) filesBy(of func(dossier.Signed) []dossier.Attachment) (out []dossi
 // Resume moves the due dates of a procedure's dossiers by the published calendar, to the minute.
 func (l *Ledger) Resume(p directory.Procedure) (dossier.Resume, error) {
 	days, err := l.Days()
-	minute := func(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) }
-	return func(due int64, x dossier.Stretch) int64 {
-		return days.Resume(p.Limit, time.Unix(due, 0), minute(x.From), minute(x.To)).Unix()
-	}, err
+	return status.Deadline{Days: days, Limit: p.Limit}.After, err
 }

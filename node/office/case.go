@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -15,6 +14,8 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
+	"motcua/node/text"
+	"motcua/node/till"
 )
 
 // CorrectCase changes answers about the case of a dossier; the others stay. The dossier gets the documents, fees and
@@ -75,37 +76,5 @@ func (bs Batches) dueWith(h ledger.Held, limit directory.Limit) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	restart, err := restartOf(h.Chain)
-	if err != nil {
-		return 0, err
-	}
-
-	var since dossier.State
-	for _, pause := range dossier.Uncounted(h.State) {
-		if pause.To > restart {
-			since.Stood = append(since.Stood, dossier.Stretch{From: max(pause.From, restart), To: pause.To})
-		}
-	}
-
-	due, _, err := days.Due(time.UnixMilli(max(h.State.ClockFrom(), restart)), limit)
-	return sheet.AfterPauses(since, limit, due, days).Unix(), err
-}
-
-// restartOf is the minute in which a dossier was last reopened with the full time, in Unix milliseconds, or 0.
-func restartOf(chain []dossier.Signed) (int64, error) {
-	for i, e := range slices.Backward(chain) {
-		if e.Event.Kind != act.Reopened {
-			continue
-		}
-
-		before, err := dossier.Replay(chain[:i])
-		if err != nil {
-			return 0, err
-		}
-		reopened, _ := dossier.BodyOf[dossier.Reopened](e.Event) // its chain is verified
-		if status.Ending(&before) == status.Returned && reopened.From != "" {
-			return time.UnixMilli(e.Event.At).Truncate(time.Minute).UnixMilli(), nil
-		}
-	}
-	return 0, nil
+	return status.Deadline{Days: days, Limit: limit}.Anew(h.Chain, &h.State)
 }

@@ -9,8 +9,8 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
-	"motcua/node/sheet"
 	"motcua/node/store"
 )
 
@@ -35,8 +35,9 @@ func (bs Batches) requestsWith(s dossier.State, pl dossier.Plan, due int64) (mov
 		if budget := pl.Time(place(c.First), place(c.Last)); budget > 0 && c.Due < s.Due {
 			asked := max(c.At, s.ClockFrom())
 			earlier := func(x dossier.Stretch) bool { return x.From < asked }
-			since := dossier.State{Stood: slices.DeleteFunc(dossier.Uncounted(s), earlier)}
-			byBudget := sheet.AfterPauses(since, pl.Procedure.Limit, days.AddTime(time.UnixMilli(asked), budget), days)
+			pauses := slices.DeleteFunc(dossier.Uncounted(s), earlier)
+			deadline := status.Deadline{Days: days, Limit: pl.Procedure.Limit}
+			byBudget := deadline.AfterAll(days.AddTime(time.UnixMilli(asked), budget), pauses)
 			next.Due = min(due, byBudget.Unix())
 		}
 		moved = append(moved, next)

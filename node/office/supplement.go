@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
@@ -18,6 +17,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/internal/casework/incharge"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/view"
@@ -219,9 +219,9 @@ func (ac *Acts) complete(
 		if err != nil {
 			return dossier.Event{}, err
 		}
-		minute := func(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) } // as due dates are
+		deadline := status.Deadline{Days: days, Limit: h.Plan.Procedure.Limit}
 		dueFrom := func(at int64) int64 {
-			return days.Resume(h.Plan.Procedure.Limit, time.Unix(h.State.Due, 0), minute(h.State.Pause.At), minute(at)).Unix()
+			return deadline.After(h.State.Due, dossier.Stretch{From: h.State.Pause.At, To: at})
 		}
 
 		sent := a.At

@@ -87,7 +87,8 @@ const Never = math.MaxInt64
 // OfDossier measures a root chain that was accepted.
 func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
 	i := Item{
-		Begun: s.AcceptedAt(), Settled: status.SolvedAt(&s, &pl), Due: due(s, pl.Procedure.Limit, c),
+		Begun: s.AcceptedAt(), Settled: status.SolvedAt(&s, &pl),
+		Due:       status.Deadline{Days: c, Limit: pl.Procedure.Limit}.Counted(&s),
 		Procedure: s.Procedure, Version: s.ProcVersion,
 	}
 	if s.Case != nil {
@@ -167,7 +168,7 @@ func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *
 		i.Begun, i.Due = child.Begun, child.Due*1000 // the clock started on arrival
 	}
 	if len(dossier.Duties(child))+len(child.Down) > 0 || child.Extended {
-		i.Due = due(child, directory.Limit{}, c) // a request counts in working time
+		i.Due = status.Deadline{Days: c}.Counted(&child) // a request counts in working time
 	}
 	if child.Ended() {
 		i.Settled = child.EndedAt
@@ -190,41 +191,6 @@ func (i Item) Judged() Item {
 	}
 	return i
 }
-
-// due is the due date without what an apology added to it, Unix milliseconds.
-func due(s dossier.State, limit directory.Limit, c *calendar.Calendar) int64 {
-	if s.OnItsWay() {
-		return Never
-	}
-	at := time.Unix(s.Due, 0)
-	if s.Extended {
-		at = time.Unix(s.PutOff.Due, 0)
-	}
-	for _, x := range s.Stood {
-		// What is asked for moves the date when it comes: it did already, but after the date was put off, or where it
-		// never came.
-		if s.Extended && x.From >= s.PutOff.At || status.Ending(&s).WithoutResult() && x.To == s.EndedAt {
-			at = c.Resume(limit, at, minute(x.From), minute(x.To))
-		}
-	}
-	for _, d := range s.Down {
-		if s.Extended && d.At >= s.PutOff.At {
-			at = c.Resume(limit, at, minute(d.From), minute(d.To))
-		}
-	}
-	if s.Paused() && at.After(minute(s.Pause.At)) {
-		return Never
-	}
-	for _, d := range dossier.Duties(s) { // still open, or the dossier was stopped meanwhile
-		if d.To == s.EndedAt && at.After(minute(d.From)) {
-			return Never
-		}
-	}
-	return at.UnixMilli()
-}
-
-// minute is a moment as due dates are: to the minute.
-func minute(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) }
 
 func scanned(s dossier.State) bool {
 	n := len(s.Submission.Attachments) + len(s.ValidScans())

@@ -88,6 +88,8 @@ func accepted(t rapid.TB, at time.Time, limit directory.Limit, papers int) *life
 	return l
 }
 
+func minute(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) }
+
 func paper(requirement string) dossier.Attachment {
 	return dossier.Attachment{
 		Blob: digest.Of([]byte{1}), Plain: digest.Of([]byte{2}), Size: 3, Sealed: 19, Name: "a.pdf",

@@ -10,6 +10,7 @@ import (
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/status"
 )
 
 // Exchange is a question to another office or an outside body, with what became of it.
@@ -52,16 +53,7 @@ func Parts(s dossier.State, pl dossier.Plan, days *calendar.Calendar) (out []Par
 
 // AfterPauses moves a due date by the pauses and outages of a dossier that are over.
 func AfterPauses(s dossier.State, limit directory.Limit, due time.Time, days *calendar.Calendar) time.Time {
-	stood := dossier.Uncounted(s)
-	sorting.SortFunc(stood, func(a, b dossier.Stretch) int { return cmp.Compare(a.From, b.From) })
-
-	minute := func(ms int64) time.Time { return time.UnixMilli(ms).Truncate(time.Minute) }
-	for _, x := range stood {
-		if x.To != dossier.MaxAt {
-			due = days.Resume(limit, due, minute(x.From), minute(x.To))
-		}
-	}
-	return due
+	return status.Deadline{Days: days, Limit: limit}.AfterAll(due, dossier.Uncounted(s))
 }
 
 // partDue is when the result of a step is due if the clock never stands: by the case, or else by the budgets of the

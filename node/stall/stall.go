@@ -1,7 +1,6 @@
 package stall
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -10,7 +9,6 @@ import (
 	"motcua/directory"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
-	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/status"
 )
 
@@ -210,10 +208,5 @@ func cameUp(s dossier.State, pl dossier.Plan) int64 {
 
 // putOff moves the end of a wait by the working time in which the clock stood since its beginning.
 func (l Ladder) putOff(since, due int64, pauses []dossier.Stretch) int64 {
-	sorting.SortFunc(pauses, func(a, b dossier.Stretch) int { return cmp.Compare(a.From, b.From) })
-	at := time.UnixMilli(due)
-	for _, x := range pauses {
-		at = l.Days.Resume(directory.Limit{}, at, time.UnixMilli(max(since, x.From)), time.UnixMilli(x.To))
-	}
-	return at.UnixMilli()
+	return status.Deadline{Days: l.Days}.EndOfWait(since, due, pauses)
 }
