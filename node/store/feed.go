@@ -52,6 +52,14 @@ func (f Feed) AddDestroyed(root digest.Digest) {
 	f.tx.unnumbered.events = append(f.tx.unnumbered.events, dossier.Event{Chain: root, Seq: destroyedSeq})
 }
 
+// changedSeq is the Seq of the entry of [Feed.AddChanged]. As an int it is negative, so the API passes over it.
+const changedSeq = destroyedSeq - 1
+
+// AddChanged numbers a change of a dossier that is no event, for the readers that follow whole dossiers.
+func (f Feed) AddChanged(root digest.Digest) {
+	f.tx.unnumbered.events = append(f.tx.unnumbered.events, dossier.Event{Chain: root, Seq: changedSeq})
+}
+
 // feedState is how far the feed has come.
 type feedState struct {
 	Last Position `cbor:"1,keyasint"`

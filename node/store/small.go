@@ -168,7 +168,7 @@ func (ts Tracks) Sent(sent []directory.Track) error {
 		if err != nil {
 			return ts.tx.fail(err)
 		}
-		if !ok || !r.Waits || r.Track.AsOf != tr.AsOf {
+		if !ok || !r.Waits || r.Track.AsOf != tr.AsOf || r.Track.State != tr.State {
 			continue
 		}
 		r.Waits = false

@@ -30,8 +30,10 @@ func (a Auditor) changesBetween(from, to bookmark) (changes, error) {
 	firstAdded := map[digest.Digest]uint64{}
 	err := a.Store.View(func(t *store.Tx) error {
 		entries, err := t.Feed().After(from.Feed.Number, maxEntries)
-		for _, e := range slices.Backward(entries) {
-			firstAdded[e.Chain] = e.Seq
+		for _, e := range entries {
+			if first, seen := firstAdded[e.Chain]; !seen || e.Seq < first {
+				firstAdded[e.Chain] = e.Seq
+			}
 		}
 		return err
 	})
