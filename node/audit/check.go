@@ -60,6 +60,8 @@ type Line struct {
 	Settled  time.Time `json:"settled_at,omitzero"`
 	Moves    Moves     `json:"moves,omitempty"`
 	Findings []Finding `json:"findings,omitempty"`
+	// Unsigned tells that it is counted as release 0.5 did: as settled before its result was signed by hand.
+	Unsigned bool `json:"settled_unsigned,omitempty"`
 }
 
 // Result is how a dossier was counted, for people ([Result.Tell]) and programs. Its fields may grow.
@@ -187,7 +189,7 @@ func (w *walk) missing(b *Book) []Finding {
 		return nil // it was moved in after this version
 	}
 	stages, known := w.stagesAt(b.At)
-	settled := func(s stage) bool { return s.Settled < b.Period().From }
+	settled := func(s stage) bool { return s.stepsDone < b.Period().From }
 	wasOpen := w.before.State != 0 && w.before.Month.Add(1) == b.Month
 	provenOpen := w.Basis == ByEvidence && w.known >= b.Period().From && !slices.ContainsFunc(stages, settled)
 	if !first && !wasOpen && !provenOpen {
@@ -233,7 +235,13 @@ func (c Claim) lookUp(b *Book) Line {
 	if pile != pile.group() {
 		l.State = pile
 	}
-	l.Findings = append(l.Findings, c.compare(e, b.Statement)...)
+
+	found := c.compare(e, b.Statement, true)
+	if len(found) > 0 && !e.BySignature {
+		found = c.compare(e, b.Statement, false)
+		l.Unsigned = len(found) == 0
+	}
+	l.Findings = append(l.Findings, found...)
 
 	// The office in charge may have signed before the counter's last word reached it.
 	mayLag := c.inCharge != "" && b.Office != c.Code.Office
@@ -245,9 +253,12 @@ func (c Claim) lookUp(b *Book) Line {
 }
 
 // compare holds an entry against what the office had signed before. One stage that bears it out is enough.
-func (c Claim) compare(e Entry, s Statement) (out []Finding) {
+func (c Claim) compare(e Entry, s Statement, bySignature bool) (out []Finding) {
 	stages, known := c.stagesAt(s.At)
 	for _, stage := range stages {
+		if !bySignature {
+			stage.Settled = stage.stepsDone
+		}
 		if out = c.differences(e, stage.Item, s.Period(), known); len(out) == 0 {
 			break
 		}
@@ -268,7 +279,8 @@ func (c Claim) differences(e Entry, item report.Item, p report.Period, known boo
 	if e.Accepted < seconds(c.first.Term().From.Time().UnixMilli()) {
 		add(AcceptedSooner, true, signed.Accepted, e.Accepted)
 	}
-	if c.Basis == ByEvidence && e.Settled == Never && signed.Settled != Never {
+	mayBeUnsigned := e.BySignature && item.Marks&report.Served != 0 // only the books of certification know
+	if c.Basis == ByEvidence && e.Settled == Never && signed.Settled != Never && !mayBeUnsigned {
 		add(KeptOpen, known, Never, Never) // older evidence does not know whether it was reopened
 	}
 	if c.Basis == ByEvidence && e.Online != signed.Online {

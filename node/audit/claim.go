@@ -63,6 +63,7 @@ type Claim struct {
 type stage struct {
 	from int64
 	report.Item
+	stepsDone int64 // is what Settled would be without waiting for a signature by hand
 }
 
 // RefOf is what a receipt's stamp says to find a dossier that was accepted at a time, Unix milliseconds. It is the
@@ -182,7 +183,9 @@ func stagesOf(chain []dossier.Signed, last dossier.State, e *edition.Edition) (o
 			return nil, err
 		}
 		if s.Code != "" && status.Ending(&s) != status.ProcedureChanged {
-			out = append(out, stage{s.At, report.OfDossier(s, plan, days)})
+			withoutResults := s
+			withoutResults.Issues = nil
+			out = append(out, stage{s.At, report.OfDossier(s, plan, days), status.SolvedAt(&withoutResults, &plan)})
 		}
 	}
 	return out, nil

@@ -22,5 +22,6 @@
 // # Limits
 //
 // Only the holder of a key can check its entry: an office can invent dossiers, or miscount one that nobody checks.
-// Time taken and ratings are signed, but have no entries.
+// Time taken and ratings are signed, but have no entries. No evidence shows when a certification was signed. An entry
+// without [Entry.BySignature] may be settled by its last step, as in release 0.5: the check accepts that, and says so.
 package audit

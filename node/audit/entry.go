@@ -45,6 +45,8 @@ type Entry struct {
 	Settled  uint32 // Never while it is in progress
 	Online   bool
 	Moves    Moves
+	// BySignature tells that Settled waits for a signature by hand. Release 0.5 has counted the last step instead.
+	BySignature bool
 }
 
 // Never is later than every time of an entry.
@@ -130,6 +132,12 @@ const (
 	factsSize = 3*4 + 1
 )
 
+// The last byte of the facts has these two flags, and the Moves between them.
+const (
+	flagOnline      = 1
+	flagBySignature = 128
+)
+
 // secret has the two tags of a dossier in one version of a month, and the pad of its facts. Without the key, nobody
 // can link the two tags, nor those of other months and versions.
 type secret struct{ state, channel, pad []byte }
@@ -147,9 +155,13 @@ func (s secret) seal(e Entry) []byte {
 	for _, t := range []uint32{e.Accepted, e.Due, e.Settled} {
 		b = binary.BigEndian.AppendUint32(b, t)
 	}
+
 	flags := byte(e.Moves << 1)
 	if e.Online {
-		flags |= 1
+		flags |= flagOnline
+	}
+	if e.BySignature {
+		flags |= flagBySignature
 	}
 	b = append(b, flags)
 	subtle.XORBytes(b[tagSize:], b[tagSize:], s.pad)
@@ -160,5 +172,9 @@ func (s secret) open(sealed []byte) Entry {
 	b := make([]byte, factsSize)
 	subtle.XORBytes(b, sealed[tagSize:], s.pad)
 	at := func(i int) uint32 { return binary.BigEndian.Uint32(b[4*i:]) }
-	return Entry{Accepted: at(0), Due: at(1), Settled: at(2), Online: b[12]&1 != 0, Moves: Moves(b[12] >> 1)}
+	flags := b[factsSize-1]
+	return Entry{
+		Accepted: at(0), Due: at(1), Settled: at(2), Moves: Moves((flags &^ flagBySignature) >> 1),
+		Online: flags&flagOnline != 0, BySignature: flags&flagBySignature != 0,
+	}
 }

@@ -86,7 +86,11 @@ func (x Line) tell(l text.Lang, office string) ToldMonth {
 			t.Rows = append(t.Rows, Row{l.T("audit.moved"), l.T(key)})
 		}
 	}
-	add("audit.settled", x.Settled)
+	if x.Unsigned {
+		add("audit.settled_unsigned", x.Settled)
+	} else {
+		add("audit.settled", x.Settled)
+	}
 	add("audit.signed", x.Signed)
 	if x.Versions > 1 {
 		t.Rows = append(t.Rows, Row{l.T("audit.versions"), l.Number(int64(x.Versions))})

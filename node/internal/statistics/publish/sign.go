@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/node/audit"
+	"motcua/node/dossier"
 	"motcua/node/internal/statistics/charge"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -220,7 +222,8 @@ func asFirstReceived(row store.Row) store.Row {
 	return row
 }
 
-// dossier reads a chain only where it has a case, was changed, or has another due date than its procedure gives.
+// dossier reads a chain only where it has a case, was changed, was not settled by its decision, or has another due
+// date than its procedure gives.
 func (s *Service) dossier(t *store.Tx, id digest.Digest, i report.Item, p report.Period) (audit.Dossier, error) {
 	row, err := charge.Row(t, id)
 	if err != nil {
@@ -236,10 +239,13 @@ func (s *Service) dossier(t *store.Tx, id digest.Digest, i report.Item, p report
 	procedure, _ := s.Catalogue.Procedure(i.Procedure, i.Version)
 	due, _, err := s.Due(time.UnixMilli(i.Begun), procedure.Limit)
 	asProcedure := err == nil && due.UnixMilli() == i.Due
-	if asProcedure && i.Limit.Unit == "" && row.Chain == id {
+	if asProcedure && i.Limit.Unit == "" && row.Chain == id && i.Settled == row.Decided {
 		return d, nil
 	}
+
 	chain, state, err := ledger.ReadChain(t, id)
 	d.Moves = audit.MovesOf(chain, state)
+	byHand := state.Served || slices.ContainsFunc(state.Results, dossier.Attachment.OnPaper)
+	d.BySignature = byHand && i.Settled != dossier.ReadyAt(state)
 	return d, err
 }
