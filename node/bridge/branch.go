@@ -174,7 +174,7 @@ func (br *Branch) read(t *store.Tx, chain digest.Digest) (r record, ours bool, e
 			return r, false, err
 		}
 	}
-	r, err = br.recordOf(d.Tree)
+	r, err = br.recordOf(t, d.Tree)
 	if was := d.Root.Submission.Earlier; was != nil {
 		r.Dossier.Filed = r.Dossier.Accepted
 		if _, err := dossier.ParseCode(was.Code); err == nil { // the system before has reported it under that code

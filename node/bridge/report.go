@@ -17,6 +17,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
+	"motcua/node/store"
 	"motcua/node/text"
 )
 
@@ -64,11 +65,16 @@ func stateOf(s *dossier.State, summary status.Summary) national.State {
 }
 
 // recordOf describes a dossier whose root this office holds.
-func (br *Branch) recordOf(d ledger.Tree) (record, error) {
+func (br *Branch) recordOf(t *store.Tx, d ledger.Tree) (record, error) {
 	s := d.Root
+	counted, err := br.Ledger.AsCounted(t, s, &d.Plan)
+	if err != nil {
+		return record{}, err
+	}
+
 	r := record{Chain: s.Chain, Office: s.Office, Alias: s.Submission.Code, Changed: s.At}
 	r.Dossier = br.describe(s, d.Plan.Procedure)
-	addOutcome(&r.Dossier, d)
+	addOutcome(&r.Dossier, d, &counted)
 	if s.OnItsWay() { // the nation requires a date: until the arrival sets one, count from the counter
 		due, _, err := br.Due(premises.Millis(s.Begun), d.Plan.Procedure.Limit)
 		if err != nil {
@@ -76,7 +82,7 @@ func (br *Branch) recordOf(d ledger.Tree) (record, error) {
 		}
 		r.Dossier.Due = national.TimeOf(due.UnixMilli())
 	}
-	err := r.addHistory(d)
+	err = r.addHistory(d, &counted)
 	return r, err
 }
 
@@ -119,8 +125,12 @@ func (br *Branch) describe(s dossier.State, p directory.Procedure) national.Doss
 }
 
 // addOutcome adds the state with its dates, and papers, fees and results.
-func addOutcome(out *national.Dossier, d ledger.Tree) {
-	s, summary := d.Root, d.Summary()
+func addOutcome(out *national.Dossier, d ledger.Tree, counted *dossier.State) {
+	s, summary := *counted, d.Summary()
+	if s.Served {
+		summary = status.Of(&s, &d.Plan)
+	}
+
 	out.State = stateOf(&s, summary)
 	switch {
 	case out.State == national.Refused:
@@ -185,7 +195,9 @@ func tokenOf(f dossier.Attachment) string {
 }
 
 // addHistory adds a step for each event of the root chain but its messages, and the requests for supplements.
-func (r *record) addHistory(d ledger.Tree) error {
+// A certification is in progress until its books say otherwise, and that is a step too.
+func (r *record) addHistory(d ledger.Tree, counted *dossier.State) error {
+	solved := status.SolvedAt(counted, &d.Plan)
 	var before dossier.State
 	for _, e := range d.Chain {
 		s, err := dossier.Apply(before, e)
@@ -196,10 +208,27 @@ func (r *record) addHistory(d ledger.Tree) error {
 			By: cmp.Or(e.Event.Actor.Name, text.VI.T("national.by_system")), At: national.TimeOf(s.Dated()),
 			What: stepWords(e.Event, d.Plan.Procedure), State: stateOf(&s, status.Of(&s, &d.Plan)),
 		}
+		if s.Served && counted.Served {
+			step.State = r.Dossier.State
+			if s.Dated() < solved {
+				step.State = national.Processing
+			}
+		}
 		if !slices.Contains(r.Steps, step) && !e.Event.Kind.OfMessages() {
 			r.Steps = append(r.Steps, step)
 		}
 		r.Dossier.Asks, before = withAsk(r.Dossier.Asks, before, s, step), s
+	}
+
+	if counted.Served && solved != status.Never && solved > d.Root.EndedAt {
+		step := national.Step{
+			By: text.VI.T("national.by_system"), At: national.TimeOf(solved), State: r.Dossier.State,
+			What: text.VI.T(status.Of(counted, &d.Plan).Words().Label),
+		}
+		later := slices.IndexFunc(append(slices.Clip(r.Steps), step), func(x national.Step) bool {
+			return x.At > step.At || x == step
+		})
+		r.Steps = slices.Insert(r.Steps, later, step)
 	}
 	return nil
 }

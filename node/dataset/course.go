@@ -24,9 +24,8 @@ type course struct {
 	figure    report.Item // zero before the acceptance
 }
 
-// courseOf needs days only for a dossier that was accepted.
-func courseOf(d ledger.Tree, own []ledger.OwnPart, days *calendar.Calendar) course {
-	r := d.Root
+// courseOf takes the root as [ledger.Ledger.AsCounted] gives it. It needs days only for a dossier that was accepted.
+func courseOf(d ledger.Tree, r dossier.State, own []ledger.OwnPart, days *calendar.Calendar) course {
 	if len(own) > 0 && r.OnItsWay() {
 		r = arrived(d, days)
 	}

@@ -282,7 +282,11 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	}
 	s.answers = s.layout.read(root.Submission.Answers, b.Routes.SharedLists())
 	s.own = b.Ledger.OwnParts(d.Tree)
-	s.course = courseOf(d.Tree, s.own, days)
+	counted, err := b.Ledger.AsCounted(t, root, &d.Plan)
+	if err != nil {
+		return fmt.Errorf("read when it was signed: %w", err)
+	}
+	s.course = courseOf(d.Tree, counted, s.own, days)
 	s.readReceipts(t, root.Bill.Payments)
 	if err := b.applyCertification(t, &s); err != nil {
 		return fmt.Errorf("read the state of its certification: %w", err)

@@ -74,7 +74,8 @@ func isIndexed(t *store.Tx, row store.Row) (found bool, err error) {
 	return found, err
 }
 
-// countsRight compares the dates of a dossier's figure with its chain. It leaves out what a later calendar changes.
+// countsRight compares the dates of a dossier's figure with its chain and its entries in the books. It leaves out
+// what a later calendar changes.
 func (ct *Counter) countsRight(t *store.Tx, row store.Row) (bool, error) {
 	if row.Grave != nil || row.Kind != store.RowRoot || row.Code == "" {
 		return true, nil
@@ -92,7 +93,12 @@ func (ct *Counter) countsRight(t *store.Tx, row store.Row) (bool, error) {
 	if errDays != nil || errPlan != nil { // the edition lacks what it is measured by
 		return true, nil
 	}
-	want := report.OfDossier(s, plan, days)
+	counted, err := ct.Ledger.AsCounted(t, s, &plan)
+	if err != nil {
+		return false, err
+	}
+
+	want := report.OfDossier(counted, plan, days)
 	got, err := report.Unpack(row.Figure)
 	sameDue := got.Due == want.Due || len(dossier.Uncounted(s)) > 0
 	return err == nil && got.Begun == want.Begun && got.Settled == want.Settled && sameDue, nil

@@ -3,10 +3,12 @@ package figures
 import (
 	"cmp"
 	"errors"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/statistics/charge"
@@ -50,7 +52,9 @@ func (ct *Counter) course(t *store.Tx, id digest.Digest) (out Course, err error)
 	}
 
 	now, asked := ct.Now().UnixMilli(), int64(0)
+	until := now + 1 // the last leg is that of this very moment
 	if i, err := report.Unpack(out.Row.Figure); err == nil {
+		until = min(until, i.Settled)
 		if i.Asked {
 			asked = i.Begun
 		}
@@ -64,8 +68,33 @@ func (ct *Counter) course(t *store.Tx, id digest.Digest) (out Course, err error)
 	if out.Procedure = pl.Procedure; out.Row.Grave != nil {
 		return out, nil
 	}
-	out.Legs, err = report.Legs(chain, pl, days, asked, now+1) // the last leg is that of this very moment
+	if out.Legs, err = report.Legs(chain, pl, days, asked, until); err != nil {
+		return out, err
+	}
+
+	signedAfterItsEnd := out.Item.Begun != 0 && out.Row.Returned != 0 && out.Row.Returned < until
+	if signedAfterItsEnd {
+		var signing report.Leg
+		signing, err = ct.signingLeg(t, &out, days, until)
+		out.Legs = append(out.Legs, signing)
+	}
 	return out, err
+}
+
+// signingLeg is the time for which a certification has waited for its signers. Its chain has ended before that.
+func (ct *Counter) signingLeg(t *store.Tx, x *Course, days *calendar.Calendar, until int64) (report.Leg, error) {
+	books, err := ct.Ledger.Books.ProgressIn(t, x.Row.Chain)
+	l := report.Leg{
+		Stretch: dossier.Stretch{From: x.Row.Returned, To: until}, Keeper: report.Keeper{Party: report.Here},
+		By: strings.Join(books.Signers, ", "), Counts: true,
+		Time: days.Left(time.UnixMilli(x.Row.Returned), time.UnixMilli(until)),
+	}
+	for _, step := range x.Procedure.Route {
+		if step.Kind == directory.StepDecide {
+			l.Step = step.ID
+		}
+	}
+	return l, err
 }
 
 // chainOf reads the chain of a row. A request that nobody has taken in hand has none, nor has a destroyed dossier.

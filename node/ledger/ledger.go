@@ -20,7 +20,11 @@ type Ledger struct {
 	// Books are those of certification. They may be nil.
 	Books interface {
 		ProgressOf(chain digest.Digest, procedure string) certbook.Progress
+		ProgressIn(t *store.Tx, chain digest.Digest) (certbook.Progress, error)
+		Unsigned(t *store.Tx) ([]digest.Digest, error)
 	}
+	// Recounted is called in the transaction in which [Ledger.Recount] has changed a figure. It may be nil.
+	Recounted func(t *store.Tx, root digest.Digest, now time.Time) error
 }
 
 // Held is a chain as this node holds it, folded, with the plan of its procedure.

@@ -4,13 +4,17 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/crypto/wire"
+	"motcua/directory"
 	"motcua/node/dossier"
-	caseterms "motcua/node/internal/catalogue/terms"
+	"motcua/node/report"
 	"motcua/node/store"
 )
 
@@ -20,17 +24,28 @@ import (
 const (
 	renewAgain = time.Hour
 	renewFirst = 20 // steps at the start: a small office has no more
+
+	recountedAtOnce = 50 // dossiers in one commit, so that no action waits long behind it
 )
 
 // Jobs make all rows as this version does, once. Until then the rows of before answer. What fails is tried again after
 // a while: an edition may bring what is missing.
 func (l *Ledger) Jobs() []job.Job {
-	renew := func(ctx context.Context) error { return cmp.Or(l.Store.Rebuild(ctx, l.renewed), job.ErrDone) }
+	renew := func(ctx context.Context) error {
+		if err := l.Store.Rebuild(ctx, l.renewed); err != nil {
+			return err
+		}
+		return cmp.Or(errors.Join(l.recountUnsigned(ctx), l.recountTargets(ctx)), job.ErrDone)
+	}
 	return []job.Job{{Name: "store/lists", Do: renew, Retry: job.Backoff{First: renewAgain}}}
 }
 
-// RenewAtOnce makes the rows of a small office before anybody reads them.
+// RenewAtOnce makes the rows of a small office, and counts what is unsigned, before anybody reads or signs.
 func (l *Ledger) RenewAtOnce() {
+	if err := l.recountUnsigned(context.Background()); err != nil {
+		l.Log.Warn("unsigned results may count as settled for a while", "err", err)
+	}
+
 	for range renewFirst {
 		if done, err := l.Store.RebuildSome(context.Background(), l.renewed); done || err != nil {
 			if err != nil {
@@ -63,22 +78,134 @@ func (l *Ledger) renewed(t *store.Tx, r store.Row) (store.Row, error) {
 	return r, UnlessDamaged(err) // a damaged chain keeps the figure that it has
 }
 
-// figuresName is the setting in which release 0.1 kept whether all its rows had figures.
+// recountUnsigned counts again what waits for a signature and counts as settled, as release 0.5 has left it. After a
+// rollback, that release may also have signed a certification that counts as open.
+func (l *Ledger) recountUnsigned(ctx context.Context) error {
+	unsigned, err := UnsignedRows(l)
+	if err != nil || l.Books == nil {
+		return err
+	}
+
+	stale := map[digest.Digest]bool{}
+	err = l.Store.View(func(t *store.Tx) error {
+		waiting, err := l.Books.Unsigned(t)
+		for _, chain := range waiting {
+			stale[chain] = true
+		}
+		for _, row := range unsigned {
+			stale[row.Chain] = row.Bucket != ""
+		}
+
+		kind, open := report.Period{From: report.Never}.First(false)
+		return errors.Join(err, t.Rows().Figures(kind, open, func(figure []byte, chain digest.Digest) bool {
+			item, _ := report.Unpack(figure) // the self-audit reports what cannot be read
+			stale[chain] = item.Marks&report.Served != 0 && !stale[chain]
+			return true
+		}))
+	})
+	if err != nil {
+		return fmt.Errorf("list what is unsigned: %w", err)
+	}
+
+	maps.DeleteFunc(stale, func(_ digest.Digest, isStale bool) bool { return !isStale })
+	return l.recountAll(ctx, slices.Collect(maps.Keys(stale)))
+}
+
+// recountTargets gives the figures of release 0.5 the marks that the province's targets rest on. It goes over the rows
+// that have changed since it last ran, so it also finds those of a rollback.
+func (l *Ledger) recountTargets(ctx context.Context) error {
+	var last figuresState
+	if err := l.Store.View(last.read); err != nil {
+		return err
+	}
+	var since int64
+	if last.After.Validate() == nil {
+		since = last.After.Time().UnixMilli()
+	}
+
+	today, found := l.Today(), false
+	for from := store.Cursor(""); ; {
+		var rows []store.Row
+		err := l.Store.View(func(t *store.Tx) (err error) {
+			rows, from, err = t.Rows().Newest(from, recountedAtOnce)
+			return err
+		})
+		rows = slices.DeleteFunc(rows, func(r store.Row) bool { return r.Updated < since })
+
+		var chains []digest.Digest
+		for _, row := range rows {
+			if mayLackMark(row.Figure) || row.Withheld && row.Bucket != "" { // its unsigned result may be recalled
+				chains = append(chains, row.Chain)
+				found = true
+			}
+		}
+		if err = errors.Join(err, l.recountAll(ctx, chains)); err != nil {
+			return err
+		}
+		if from == "" || len(rows) == 0 {
+			break
+		}
+	}
+	if !found || last.After == today {
+		return nil
+	}
+
+	state, _ := wire.Marshal(figuresState{After: today, Done: true}) // plain values, which never fail
+	return l.Store.Update(ctx, func(t *store.Tx) error { return t.Set(figuresName, state) })
+}
+
+func mayLackMark(figure []byte) bool {
+	item, err := report.Unpack(figure)
+	online := item.Marks&(report.OnPaper|report.NoVisit) == 0
+	paperless := item.Marks&(report.Interlinked|report.ByLetter) == report.Interlinked
+	return err == nil && !item.Asked && (online || paperless)
+}
+
+func (l *Ledger) recountAll(ctx context.Context, roots []digest.Digest) error {
+	for some := range slices.Chunk(roots, recountedAtOnce) {
+		_, errCalendar := l.Days()
+		if err := cmp.Or(errCalendar, l.Clock.Ready()); err != nil {
+			return err
+		}
+
+		err := l.Store.Update(ctx, func(t *store.Tx) (err error) {
+			for _, root := range some {
+				err = errors.Join(err, l.Recount(t, root))
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// figuresName is the setting that has the figuresState.
 const figuresName = "figures"
+
+// figuresState is how far figures are made. Every release since 0.1 reads it, and refuses another key.
+type figuresState struct {
+	// After is the day on which recountTargets last ran. Release 0.1 has kept a cursor here.
+	After directory.Date `cbor:"1,keyasint,omitempty"`
+	Done  bool           `cbor:"2,keyasint,omitempty"` // all rows of release 0.1 have figures
+}
+
+func (f *figuresState) read(t *store.Tx) error {
+	stored, found, err := t.Get(figuresName)
+	if err != nil || !found {
+		return err
+	}
+	return wire.UnmarshalKept(stored, f)
+}
 
 // FiguresReady tells whether all dossiers are counted.
 func FiguresReady(t *store.Tx) (bool, error) {
 	if rebuilt, err := t.Rows().Rebuilt(); rebuilt || err != nil {
 		return rebuilt, err
 	}
-	var f struct {
-		After string `cbor:"1,keyasint,omitempty"`
-		Done  bool   `cbor:"2,keyasint,omitempty"`
-	}
-	b, ok, err := t.Get(figuresName)
-	if err == nil && ok {
-		err = wire.UnmarshalKept(b, &f)
-	}
+	var f figuresState
+	err := f.read(t)
 	return f.Done, err
 }
 
@@ -98,12 +225,7 @@ func (l *Ledger) figureNow(t *store.Tx, r store.Row) ([]byte, error) {
 	if err != nil || r.Kind == store.RowChild {
 		return l.requestNow(t, s, r.Chain, err)
 	}
-	pl, err := l.Routes.PlanOf(s)
-	if err != nil { // an office of its route is gone, and none has taken its place: the steps still tell what is done
-		p, _ := l.Catalogue.Procedure(s.Procedure, s.ProcVersion)
-		pl = dossier.Plan{Procedure: caseterms.Adjust(p, s.Submission.Filer, s.Case)}
-	}
-	return l.figureOf(s, pl), nil
+	return l.measure(t, s, l.planToCount(s), nil)
 }
 
 func (l *Ledger) requestNow(t *store.Tx, root dossier.State, id digest.Digest, err error) ([]byte, error) {

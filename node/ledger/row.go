@@ -16,16 +16,19 @@ import (
 
 // RootRow is the row of a root chain, this office's or a copy.
 func (l *Ledger) RootRow(s dossier.State, pl dossier.Plan) store.Row {
-	return l.rootRow(s, pl, l.summaryOf(&s, &pl, nil))
+	return l.rootRow(s, pl, l.summaryOf(&s, &pl, nil), nil)
 }
 
-// Listing is the row and the track of a root chain that is about to be stored with some chains below it.
+// Listing is the row and the track of a root chain that is about to be stored. Brought are the chains that
+// are stored in that commit: itself, and some below it.
 func (l *Ledger) Listing(s dossier.State, pl dossier.Plan, brought [][]dossier.Signed) (store.Row, directory.Track) {
 	summary := l.summaryOf(&s, &pl, brought)
-	return l.rootRow(s, pl, summary), l.trackOf(s, summary)
+	return l.rootRow(s, pl, summary, brought), l.trackOf(s, summary)
 }
 
-func (l *Ledger) rootRow(s dossier.State, pl dossier.Plan, summary status.Summary) store.Row {
+func (l *Ledger) rootRow(
+	s dossier.State, pl dossier.Plan, summary status.Summary, brought [][]dossier.Signed,
+) store.Row {
 	sub, here := s.Submission, string(l.Code)
 	codes := slices.Concat([]string{s.Code, sub.Code}, feeTerms(s, pl), personTerms(sub))
 	r := store.Row{
@@ -34,7 +37,7 @@ func (l *Ledger) rootRow(s dossier.State, pl dossier.Plan, summary status.Summar
 		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Step: stepID(pl, s),
 		Applicant: sub.Applicant.Name, Account: string(sub.Applicant.Account),
 		Accepted: s.AcceptedAt(), Updated: s.At, Decided: s.DecidedAt,
-		Terms: terms(sub.Applicant.Name, codes...), Figure: l.figureOf(s, pl),
+		Terms: terms(sub.Applicant.Name, codes...), Figure: l.figureOf(s, pl, brought),
 	}
 	r.Copy = r.Root != here && s.Office != here && !slices.Contains(s.Former, here)
 	r.Born, r.Place = toldApart(sub.Applicant)
@@ -165,16 +168,6 @@ func stepID(pl dossier.Plan, s dossier.State) string {
 // AnswersFor tells whether this office answers for a row.
 func (l *Ledger) AnswersFor(r store.Row) bool {
 	return r.Root == string(l.Code) && r.Kind != store.RowChild
-}
-
-// figureOf is what figures count a root chain of this office by, nil for one that they leave out.
-func (l *Ledger) figureOf(s dossier.State, pl dossier.Plan) []byte {
-	s.Keeper = "" // it counts where it ended
-	days, err := l.Days()
-	if err != nil || s.Code == "" || status.Ending(&s) == status.ProcedureChanged || !s.Holds(string(l.Code)) {
-		return nil
-	}
-	return report.OfDossier(s, pl, days).Pack()
 }
 
 // requestFigure is figureOf for work that another office asks of this one.

@@ -5,6 +5,7 @@ import (
 
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/certification/certbook"
 	"motcua/node/store"
 )
 
@@ -51,6 +52,14 @@ func (l *Ledger) WithBooks(s *dossier.State, summary status.Summary) status.Summ
 		return summary
 	}
 	return summary.WithBooks(l.Books.ProgressOf(s.Chain, s.Procedure).State, string(l.Code))
+}
+
+// progressIn is what the books say of a root chain; nothing unless it has ended at the counter.
+func (l *Ledger) progressIn(t *store.Tx, s *dossier.State) (certbook.Progress, error) {
+	if l.Books == nil || !s.Served {
+		return certbook.Progress{}, nil
+	}
+	return l.Books.ProgressIn(t, s.Chain)
 }
 
 // summaryOf is [Tree.Summary] for a root chain that is about to be stored with the brought chains. It reads the chains

@@ -21,6 +21,7 @@ func TrackRecord(tr directory.Track) status.Record {
 
 func (l *Ledger) trackOf(s dossier.State, summary status.Summary) directory.Track {
 	sub := s.Submission
+	summary = l.WithBooks(&s, summary)
 	tr := directory.Track{
 		Code: s.Code, Alias: sub.Code, Root: directory.OfficeCode(s.Office), Holder: directory.OfficeCode(Holder(s)),
 		State: string(summary.ForDirectory()), Due: summary.Due, AsOf: s.At, Applicant: sub.Applicant.Account,

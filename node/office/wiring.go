@@ -41,6 +41,7 @@ import (
 	"motcua/node/internal/records/retention"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/recovery/revocation"
+	"motcua/node/internal/statistics/charge"
 	"motcua/node/internal/statistics/publish"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
@@ -120,13 +121,13 @@ func assemble(c Config) *Office {
 			Team:   &o.Team,
 			Rights: &o.Rights, Staff: &o.Staff, Looks: &o.Looks, Plots: onLand, Auditor: &o.Auditor, Batches: batches,
 			Trays: &o.Trays, Issuer: &o.Issuer, Files: &o.Mender, Pointers: &o.Whom.Pointers,
-			Fees: corrector{&o.Acts}, Outgoing: register,
+			Fees: corrector{&o.Acts}, Outgoing: register, Ledger: &o.Ledger,
 		})
 	)
 	*o = Office{
 		Premises: here,
 		Reports:  c.Reports,
-		Ledger:   ledger.Ledger{Premises: here, Books: books},
+		Ledger:   ledger.Ledger{Premises: here, Books: books, Recounted: charge.Renew},
 		Looks:    ledger.Looks{Premises: here},
 		Asker:    peer.Asker{Premises: here, Peers: c.Peers},
 		Quota:    room,

@@ -38,7 +38,7 @@ const (
 
 	// These are for the index. They follow what is known of a dossier today, also in a period that is over.
 	Punctual     // timely, or in time and its applicant not asked twice
-	WhollyOnline // of Online, but for results on paper
+	WhollyOnline // of Online, without any visit
 	WithFee      // of Begun
 	PaidOnline   // of WithFee
 	Digitised    // of Results, with papers as files
@@ -139,7 +139,7 @@ func (i Item) forIndex(s Cells) (more Cells) {
 	for cell, counts := range [cells]bool{
 		Decided:      s.Has(Settled) && !s.Has(Ended),
 		Punctual:     s.Has(Timely) || s.Has(InTime) && !is(AskedTwice),
-		WhollyOnline: s.Has(Online) && !is(Served),
+		WhollyOnline: s.Has(Online) && is(NoVisit),
 		WithFee:      s.Has(Begun) && is(Chargeable),
 		PaidOnline:   s.Has(Begun) && is(Chargeable|OnlineMoney),
 		Digitised:    s.Has(Results) && is(Scanned),

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/directory"
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
@@ -143,6 +144,9 @@ func (w walk) legFrom(at int64) Leg {
 		l.Party, l.Counts = Closed, dossier.StoodSince(s) == 0 && !anew
 		return l
 	}
+	if n > 0 && status.Of(&s, &w.plan).Phase == status.Unsigned {
+		return w.signing(&s, at)
+	}
 	if n < len(w.chain) {
 		l.By = w.chain[n].Event.Actor.Name
 	}
@@ -153,6 +157,19 @@ func (w walk) legFrom(at int64) Leg {
 		l.Party, l.By, l.Allowed = Posting, "", left(w.days, dossier.AtStepSince(s), until)
 	} else if until != 0 {
 		l.Allowed = 0 // the posting has had the step's budget
+	}
+	return l
+}
+
+// signing is the wait for a signature by hand. It belongs to the step that has decided, and to whoever did that.
+func (w walk) signing(s *dossier.State, at int64) Leg {
+	waiting := max(0, slices.IndexFunc(s.Issues, dossier.Issue.AwaitsSignature)) // or it was recalled, unsigned
+	result := s.Issues[waiting]
+	l := Leg{Keeper: Keeper{Party: Here}, Step: result.Step, By: w.chain[result.Seq].Event.Actor.Name, Counts: true}
+
+	decides := func(step directory.Step) bool { return step.ID == result.Step }
+	if i := slices.IndexFunc(w.plan.Procedure.Route, decides); i >= 0 {
+		l.Allowed = w.budget(at, i)
 	}
 	return l
 }

@@ -6,7 +6,8 @@
 // A dossier counts from its acceptance, with its code, at the office that answers for it. A submission that was
 // refused, or still waits, does not count. A dossier is settled when its result is signed and only its return is left:
 // the National Portal calls this "done processing". So an applicant who fetches a result late makes no office late. A
-// dossier that its applicant withdraws or does not complete is settled when it ends.
+// certification is settled when its entries are signed or void. A dossier that its applicant withdraws or does not
+// complete is settled when it ends.
 //
 // The statutory tables and the index of service quality are dated [Definitions]. They are made of these numbers:
 //
@@ -64,7 +65,8 @@ const (
 	OnlineMoney                  // something was paid online
 	KnownPapers                  // a paper was taken from another dossier
 	Interlinked                  // another office or a body was asked
-	ByLetter                     // … on paper
+	ByLetter                     // … on paper, or an opinion, memo or decision was signed by hand
+	NoVisit                      // nobody comes to an office for it: to file, supplement, pay, sign or collect
 )
 
 // Item is a dossier, or work that another office asked for, as figures count it.
@@ -84,7 +86,8 @@ type Item struct {
 // Never is later than every time.
 const Never = math.MaxInt64
 
-// OfDossier measures a root chain that was accepted.
+// OfDossier measures a root chain that was accepted, by that chain alone. An office adds what its books of
+// certification, the other chains and the catalogue say. Only so does an item get the mark [NoVisit].
 func OfDossier(s dossier.State, pl dossier.Plan, c *calendar.Calendar) Item {
 	i := Item{
 		Begun: s.AcceptedAt(), Settled: status.SolvedAt(&s, &pl),

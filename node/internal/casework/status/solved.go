@@ -43,3 +43,21 @@ func signedAt(s *dossier.State) (at int64) {
 	}
 	return at
 }
+
+// Certified returns a chain that has ended at the counter as if it had recorded what the books say, so that
+// [SolvedAt] follows them. At is when the last entry was signed or made void, in Unix milliseconds.
+func Certified(s dossier.State, books Books, at int64) dossier.State {
+	s.EndedAt = max(s.EndedAt, at)
+	switch books.Phase() {
+	case Uncertified:
+		s.Status = dossier.StatusDone
+		s.EndedAt = 0
+		s.Issues = []dossier.Issue{{Unsigned: true}}
+	case Void:
+		s.Status = dossier.StatusStopped
+	default:
+		s.DoneAt = max(s.DoneAt, at)
+		s.DecidedAt = s.DoneAt
+	}
+	return s
+}

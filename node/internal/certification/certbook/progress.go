@@ -35,6 +35,6 @@ func Uncertified(s State) bool { return s == Unsigned || s == Void }
 type Progress struct {
 	State   State
 	Signers []string
-	At      int64    // of the last signature, Unix milliseconds
+	At      int64    // of the last signature, or when the last entry was made void; Unix milliseconds
 	Lines   []string // one for each entry, in the words of the book
 }

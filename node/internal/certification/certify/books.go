@@ -8,6 +8,7 @@
 //     turn out to be an old copy. The counters' browsers remember the last numbers that they have seen, so they find
 //     an old copy out even with the line cut: see [Books.Witness].
 //   - A wrong entry is struck out and keeps its number. A closed year changes only by a signer's confirmation.
+//   - A dossier's statistics and its track change in the commit that makes, signs or voids its entry.
 //   - An entry changes in the commit that changes its bill. [Books.Compare] lists what is left to be settled.
 //   - Of an electronic copy only the signed file is kept, for its person: see [ECopy].
 //   - A correction, an amendment, and a recall or refund after the closing are dated remarks: see [certbook.Remark].
@@ -54,6 +55,7 @@ type Config struct {
 	Rights *people.Rights
 	Staff  *people.Staff
 	Team   *team.Team
+	Ledger *ledger.Ledger
 	Looks  *ledger.Looks
 	Plots  *plots.Register
 	Fees   Fees
@@ -149,6 +151,7 @@ func (b *Books) commit(ctx context.Context, change func(*store.Tx) error) error 
 		return err
 	}
 	defer unlock()
+	defer b.Reach.Poke() // a track may have changed
 	return b.Store.Update(ctx, func(t *store.Tx) error { return change(t.Inherited(string(b.from))) })
 }
 

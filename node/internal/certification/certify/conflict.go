@@ -40,7 +40,7 @@ func (b *Books) salvageEntry(t *store.Tx, book store.Place, value []byte) error 
 		e.Struck = lost.Struck
 		err = errors.Join(err, b.recall(t, e, store.Recalls.Issue))
 	}
-	return errors.Join(err, replace(t, e))
+	return errors.Join(err, b.replaceAndCount(t, e))
 }
 
 // feeArrived gives an entry of a reopened office the fee that its keeper has set.

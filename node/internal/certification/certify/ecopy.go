@@ -205,7 +205,7 @@ func (b *Books) changeECopy(
 			return refusal(RuleEntry, "ecopy.over")
 		}
 		freed, err = rewrite(t, e, func(c *ECopy) error { return do(t, &e, c) })
-		return errors.Join(err, replace(t, e))
+		return errors.Join(err, b.replaceAndCount(t, e))
 	})
 	if err == nil {
 		b.erase(ctx, freed)

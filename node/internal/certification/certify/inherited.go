@@ -2,9 +2,11 @@ package certify
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"strings"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/casework/serial"
 	"motcua/node/internal/certification/certbook"
@@ -136,21 +138,36 @@ func SeriesName(l text.Lang, s certbook.Series) string {
 	return l.T("certify.series", l.T("certify.book."+string(s.Book)), s.Year)
 }
 
-// entryArrived recalls a copy that another office has struck out, for this one is asked whether it holds.
+// entryArrived recalls a copy that another office has struck out, for this one is asked whether it holds. The rows of
+// a dossier's entries come in any order, so it is counted again after each.
 func (b *Books) entryArrived(t *store.Tx, book store.Place, name string) error {
-	if book == lifecycle.Book(remarks) {
-		return b.remarkArrived(t, name)
+	switch book {
+	case lifecycle.Book(remarks):
+		return errors.Join(b.remarkArrived(t, name), b.recountByName(t, name))
+	case lifecycle.Book(byDossier):
+		return b.recountByName(t, name)
+	case entriesPlace():
+		return book.Each(t, name, func(row store.Stored) (bool, error) {
+			e, err := store.Decode[serial.Entry[certbook.Entry]](row)
+			if err != nil || row.Name != name {
+				return false, err
+			}
+			if e.Of.Struck != nil {
+				err = b.recall(t, e.Of, store.Recalls.Issue)
+			}
+			return false, errors.Join(err, b.Ledger.Recount(t, e.Of.Chain))
+		})
 	}
-	if book != entriesPlace() {
-		return nil
+	return nil
+}
+
+// recountByName counts the dossier again with whose id the name of a row begins.
+func (b *Books) recountByName(t *store.Tx, name string) error {
+	chain, err := digest.Parse(name[:min(len(name), 2*digest.Size)])
+	if err != nil {
+		return nil // the row belongs to no dossier
 	}
-	return book.Each(t, name, func(row store.Stored) (bool, error) {
-		e, err := store.Decode[serial.Entry[certbook.Entry]](row)
-		if err != nil || row.Name != name || e.Of.Struck == nil {
-			return false, err
-		}
-		return false, b.recall(t, e.Of, store.Recalls.Issue)
-	})
+	return b.Ledger.Recount(t, chain)
 }
 
 // ProcedureOf is the procedure of an entry, also where its dossier is not here. It is zero where none is known.

@@ -210,6 +210,9 @@ func (p *Pen) Write(t *store.Tx) error {
 		if err := cmp.Or(write(t, e), beginECopy(t, e), p.books.notePlots(t, e)); err != nil {
 			return err
 		}
+		if err := p.books.Ledger.Recount(t, e.Chain); err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -1,6 +1,9 @@
 package certify
 
 import (
+	"cmp"
+	"errors"
+	"math"
 	"slices"
 
 	"motcua/crypto/digest"
@@ -16,27 +19,36 @@ func (b *Books) ProgressOf(chain digest.Digest, procedure string) (out certbook.
 		return out
 	}
 
-	var entries []certbook.Entry
 	err := b.Store.View(func(t *store.Tx) (err error) {
-		out.State, entries, err = StateOf(t, chain)
+		out, err = b.ProgressIn(t, chain)
 		return err
 	})
 	if err != nil {
 		b.Log.Error("entries of a dossier not read", "chain", chain.Short(), "err", err)
-		return out
 	}
+	return out
+}
 
+// ProgressIn is [Books.ProgressOf] in a transaction.
+func (b *Books) ProgressIn(t *store.Tx, chain digest.Digest) (out certbook.Progress, err error) {
+	var entries []certbook.Entry
+	out.State, entries, err = StateOf(t, chain)
 	for _, e := range entries {
+		if void := e.Void(); void != nil { // one that was signed before kept nobody waiting
+			out.At = max(out.At, cmp.Or(e.SignedAt, void.At))
+			continue
+		}
+
 		out.At = max(out.At, e.SignedAt)
 		out.Lines = append(out.Lines, text.VI.T("certify.entry", b.cite(e).Number)+": "+e.Paper)
 		if !slices.Contains(out.Signers, e.Signer.Name) {
 			out.Signers = append(out.Signers, e.Signer.Name)
 		}
 	}
-	return out
+	return out, err
 }
 
-// StateOf returns the state of [Books.ProgressOf], and the valid entries on which it rests.
+// StateOf returns the state of [Books.ProgressOf], and the entries on which it rests: the valid ones, or else all.
 func StateOf(t *store.Tx, chain digest.Digest) (certbook.State, []certbook.Entry, error) {
 	entries, err := EntriesOf(t, chain)
 	if err != nil {
@@ -50,14 +62,28 @@ func StateOf(t *store.Tx, chain digest.Digest) (certbook.State, []certbook.Entry
 		return certbook.Unknown, nil, nil
 	}
 
-	valid := slices.DeleteFunc(entries, func(e certbook.Entry) bool { return e.Void() != nil })
+	valid := slices.DeleteFunc(slices.Clone(entries), func(e certbook.Entry) bool { return e.Void() != nil })
 	switch {
 	case len(valid) == 0:
-		return certbook.Void, nil, nil
+		return certbook.Void, entries, nil
 	case slices.ContainsFunc(valid, func(e certbook.Entry) bool { return e.Typed }):
 		return "", nil, nil
 	case slices.ContainsFunc(valid, Waits):
 		return certbook.Unsigned, valid, nil
 	}
 	return certbook.Certified, valid, nil
+}
+
+// Unsigned lists the dossier of each entry that waits for a signer of this office.
+func (b *Books) Unsigned(t *store.Tx) (chains []digest.Digest, err error) {
+	waiting, err := listed(t, piles, "", math.MaxInt)
+	for _, e := range waiting {
+		chains = append(chains, e.Chain)
+	}
+	return chains, err
+}
+
+// replaceAndCount stores an entry that may have been signed or made void. Its dossier's statistics follow.
+func (b *Books) replaceAndCount(t *store.Tx, e certbook.Entry) error {
+	return errors.Join(replace(t, e), b.Ledger.Recount(t, e.Chain))
 }

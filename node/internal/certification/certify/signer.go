@@ -187,7 +187,7 @@ func (b *Books) Confirm(ctx context.Context, actor directory.Account, refs []cer
 			}
 			err = piles.Delete(t, pileKey(e))
 			e.Signer, e.SignedAt, n = cmp.Or(e.Signer, as[r.Book]), b.Now().UnixMilli(), n+1
-			if err = errors.Join(err, replace(t, e)); err != nil {
+			if err = errors.Join(err, b.replaceAndCount(t, e)); err != nil {
 				return err
 			}
 		}

@@ -29,7 +29,7 @@ func (b *Books) change(ctx context.Context, r certbook.Ref, do func(*store.Tx, *
 		if err := do(t, &e); err != nil {
 			return err
 		}
-		return replace(t, e)
+		return b.replaceAndCount(t, e)
 	})
 }
 
@@ -166,5 +166,5 @@ func (b *Books) restoreStrike(t *store.Tx, _ string, s struck) error {
 	if _, err := b.strikeOut(t, e); err != nil {
 		return err
 	}
-	return errors.Join(b.recall(t, e, store.Recalls.Put), replace(t, e))
+	return errors.Join(b.recall(t, e, store.Recalls.Put), b.replaceAndCount(t, e))
 }

@@ -11,6 +11,7 @@ import (
 	"motcua/node/figures"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
@@ -57,7 +58,7 @@ func (h *leadPages) keptBy(c *site.Request, x figures.Delay, roster *team.Roster
 		return c.Lang.T("lead.by_unknown")
 	case x.Cause.Party != report.Here:
 		return h.why.keeper(c, x.Cause.Keeper)
-	case !x.Lasts || open == nil:
+	case !x.Lasts || open == nil, ledger.RowSummary(open).Turn == status.Signatory:
 		return cmp.Or(x.Cause.By, c.Lang.T("why.here"))
 	case outgoing.Waits(*open):
 		return c.Lang.T("lead.by_signing")

@@ -9,7 +9,9 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/figures"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/statistics/charge"
@@ -42,12 +44,44 @@ func (h *leadPages) matters(c *site.Request, a directory.Account) (out []matter,
 	for _, l := range page.Lines {
 		out, listed[l.Chain] = append(out, matter{Line: l}), true
 	}
+
+	unsigned, errUnsigned := h.overdueCertifications(a)
+	late = page.Total
+	for _, l := range unsigned {
+		if !listed[l.Chain] {
+			out = append(out, matter{Line: l})
+			late++
+		}
+	}
+	if late > page.Total {
+		sorting.SortStableFunc(out, func(x, y matter) int { return cmp.Compare(x.Summary.Due, y.Summary.Due) })
+	}
+
 	for _, x := range raised {
 		if !listed[x.Row.Chain] {
 			out, listed[x.Row.Chain] = append(out, matter{h.lists.Line(*x.Row), &x}), true
 		}
 	}
-	return out, page.Total, cmp.Or(err, errRaised)
+	return out, late, cmp.Or(err, errRaised, errUnsigned)
+}
+
+// overdueCertifications are those that still wait for their signers. Their chains have ended.
+func (h *leadPages) overdueCertifications(a directory.Account) (out []view.Line, err error) {
+	today := h.figures.Today()
+	late, err := h.figures.Late(a, figures.Query{From: today, To: today})
+	if err != nil {
+		return nil, err
+	}
+
+	err = h.ledger.Store.View(func(t *store.Tx) error {
+		for _, chain := range late {
+			if row, _ := t.Rows().Get(chain); row.Returned != 0 { // the self-audit reports a damaged one
+				out = append(out, h.lists.Line(row))
+			}
+		}
+		return nil
+	})
+	return slices.DeleteFunc(out, func(l view.Line) bool { return l.Summary.Phase != status.Uncertified }), err
 }
 
 // firstMatters is how many the head's page shows: with them, the charts begin on an office's screen.
@@ -169,6 +203,12 @@ func (h *leadPages) matterOf(c *site.Request, a directory.Account, roster *team.
 		out.Cause.Label, out.Act = c.Lang.T("lead.unread"), ui.Link{URL: out.Who.URL, Label: c.Lang.T("why.open")}
 		return out
 	}
+	if m.Summary.Turn == status.Signatory {
+		out.Cause = ui.Link{URL: whyURL(c, m.Chain), Label: c.Lang.T("lead.by_signing") + "."}
+		out.Act = ui.Link{URL: out.Who.URL, Label: c.Lang.T("why.open")}
+		return out
+	}
+
 	out.Cause, out.Act = ui.Link{URL: whyURL(c, m.Chain), Label: h.standing(c, roster, x)}, h.remedy(c, a, roster, x)
 	if r := m.raised; r != nil && r.Stall.Kind != stall.Unfinished && r.Stall.Kind != stall.Unsent &&
 		r.Stall.Kind != stall.Unreceived { // it was raised for whom it waits for, whatever the office does meanwhile

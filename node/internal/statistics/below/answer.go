@@ -24,11 +24,14 @@ import (
 // The numbers of an answer that are no [report.Cell].
 const (
 	Interlinked = "interlinked" // dossiers that another office or body worked on
-	ByLetter    = "by-letter"   // … and got on paper
+	ByLetter    = "by-letter"   // … and got or signed on paper
 	Rated       = "rated"
 	Satisfied   = "satisfied"
 
 	paced, took, legal = "paced", "took", "legal" // as in figures.Pace
+
+	// strict is 1 in an answer that knows of visits and of signatures by hand. Release 0.5 does not.
+	strict = "strict"
 )
 
 // ByProcedure, as the List of a question, asks how many dossiers of each procedure were received.
@@ -99,6 +102,7 @@ func (s *Service) answer(_ context.Context, from string, q Question) (out Answer
 
 	pace, err := s.Figures.Pace(q.From, q.To, s.Now())
 	numbers[paced], numbers[took], numbers[legal] = pace.N, int(pace.Took), int(pace.Legal)
+	numbers[strict] = 1
 	return Answer{Numbers: numbers}, err
 }
 
