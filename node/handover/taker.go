@@ -329,5 +329,5 @@ func (tk *Taker) storeEnded(t *store.Tx, in handedOver, looks []sheet.Look) erro
 	if tk.HasClosed() { // it is handed on
 		row.Bucket = string(ledger.BucketEnded)
 	}
-	return errors.Join(t.Rows().Put(row), tk.Looks.Put(t, in.root.Chain, looks))
+	return errors.Join(t.Rows().Put(row), tk.Ledger.Recount(t, row.Chain), tk.Looks.Put(t, in.root.Chain, looks))
 }

@@ -156,9 +156,12 @@ func (ac *Acts) followRoot(
 	ctx context.Context, c *ledger.Change, h ledger.Held, next dossier.State, chain []dossier.Signed,
 ) error {
 	before, pl := h.State, h.Plan
-	row, track := ac.Ledger.Listing(next, pl, h.Brought)
+	row, track := ac.Ledger.Listing(next, pl, append(slices.Clip(h.Brought), chain))
 	c.Rows = append(c.Rows, row)
 	c.Tracks = append(c.Tracks, track)
+	if next.Served { // its entries may be made or signed between here and the commit
+		c.Also(func(t *store.Tx) error { return ac.Ledger.Recount(t, row.Chain) })
+	}
 
 	registry.Follow(c, before, next, pl)
 	c.Also(ac.contacts.Remember(next))

@@ -220,7 +220,7 @@ func (rg *Regainer) relist(t *store.Tx, chain []dossier.Signed, s dossier.State)
 		return t.Rows().Put(rg.Ledger.ChildRow(root, asked, s, pl.Asked(s)))
 	}
 	return errors.Join(ledger.ListRoot(t, chain, rg.Ledger.RootRow(root, pl)),
-		t.Tracks().Queue(rg.Ledger.TrackOf(root, pl)))
+		t.Tracks().Queue(rg.Ledger.TrackOf(root, pl)), rg.Ledger.Recount(t, root.Chain))
 }
 
 // lacking are the papers and results of a chain or a submission that are not here.
