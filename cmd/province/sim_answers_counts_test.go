@@ -99,6 +99,8 @@ func (t *turn) countsOf(code directory.OfficeCode, from, to directory.Date) coun
 		switch {
 		case cutOff || d.doomed:
 			c.unknown++
+		case d.forCertification && d.at.Before(period.To): // the record does not have when its entries were signed
+			c.unknown++
 		case !travels || inCharge == code:
 			c.add(d.code, t.published().Procedure(d.procedure).Field, t.expect(d, d.seen), period)
 		}

@@ -136,5 +136,6 @@ func trackLine(v view.Track, err error) string {
 	if err != nil {
 		return "error: " + err.Error()
 	}
-	return fmt.Sprintf("%s alias %s %s at %s, due %d", v.Code, v.Alias, v.Status, v.Holder.Code, v.Due.Unix())
+	state := v.Summary().ForDirectory()
+	return fmt.Sprintf("%s alias %s %s at %s, due %d", v.Code, v.Alias, state, v.Holder.Code, v.Due.Unix())
 }

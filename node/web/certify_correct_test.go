@@ -107,11 +107,14 @@ func TestACertifiedDossierShowsItsSignerAndState(t *testing.T) {
 	p.setLine(commune, true)
 	reads("Chờ ký")
 
-	p.carry()
-	p.setLine(commune, false)
-	stranger := p.nodes[island].browser(t).get("/vi/track").fill("/track", "code", s.Code, "last", haiNumber[8:])
-	stranger.sees("Nếu chưa nhận được kết quả")
-	p.setLine(commune, true)
+	readsOffline := func(words string) {
+		t.Helper()
+		p.carry()
+		p.setLine(commune, false)
+		p.nodes[island].browser(t).get("/vi/track").fill("/track", "code", s.Code, "last", haiNumber[8:]).sees(words)
+		p.setLine(commune, true)
+	}
+	readsOffline("Đã có quyết định")
 
 	released := peer.Question{Kind: peer.AskTrack, Code: s.Code, LastFour: haiNumber[8:], After: peer.WithCorrections}
 	if a := officetest.MustOf(n.Portal.ServeTrack("older", released)); a.Certification != "" {
@@ -123,6 +126,7 @@ func TestACertifiedDossierShowsItsSignerAndState(t *testing.T) {
 	b.get(firstSale).link("/deed?dossier=").enter().enter()
 	vinh.get(signersPile).enter("all", "shown")
 	reads("Đã trả kết quả")
+	readsOffline("Nếu chưa nhận được kết quả")
 	for _, step := range officetest.MustOf(n.Desk.Dossier(t.Context(), p.Accounts["lan"], s.Chain)).Steps {
 		if (step.Step.Kind == directory.StepDecide) != (step.By == "Cán bộ vinh") {
 			t.Errorf("step %s is by %s", step.Step.ID, step.By)

@@ -41,7 +41,12 @@ func newWorld(t *testing.T) *world { return worldWith(t, func(*national.Settings
 const secret = "s3cret-of-the-mock"
 
 func worldWith(t *testing.T, change func(*national.Settings)) *world {
-	w := &world{Province: ot.NewProvince(t), secret: filepath.Join(t.TempDir(), "secret")}
+	return worldOf(ot.NewProvince(t), change)
+}
+
+func worldOf(p *ot.Province, change func(*national.Settings)) *world {
+	t := p.T
+	w := &world{Province: p, secret: filepath.Join(t.TempDir(), "secret")}
 	w.settings = national.Settings{URL: "http://127.0.0.1", Secret: w.secret, Unit: "H32"}
 	change(&w.settings)
 	w.commune, w.officer, w.leader = w.Offices[ot.Commune], w.Officer(ot.Commune), w.Officer(ot.District)

@@ -152,7 +152,7 @@ type fault struct {
 }
 
 var numberFaults = []fault{
-	{"certification_books/tally_differs certification_numbers/gap outgoing/gap", func(o *auditedOffice) {
+	{"certification_books/tally_differs certification_numbers/gap outgoing/gap" + miscounted, func(o *auditedOffice) {
 		o.remove(store.BookPlace("certify/entries"), "0000000002")
 		o.remove(store.BookPlace("outgoing/entries"), "TB/0000000003")
 	}},
@@ -170,11 +170,11 @@ var numberFaults = []fault{
 		put(o, former+"entries", "2026/copies/0000000001", serial.Entry[certbook.Entry]{Number: 1, Of: e})
 		put(o, former+"dossiers", e.Chain.String(), e.Ref)
 	}},
-	{"certification_books/copy_missing", func(o *auditedOffice) {
+	{"certification_books/copy_missing" + miscounted, func(o *auditedOffice) {
 		o.editEntry(signElectronically)
 		put(o, "certify/ecopies", o.entries[0].Chain.String()+"2026-copies/0000000001", certify.ECopy{})
 	}},
-	{"certification_books/copy_not_recalled", func(o *auditedOffice) {
+	{"certification_books/copy_not_recalled" + miscounted, func(o *auditedOffice) {
 		o.strike(0)
 		o.settle(o.Node, 0)
 		o.editEntry(signElectronically)
@@ -184,6 +184,9 @@ var numberFaults = []fault{
 		o.entries = append(o.entries, o.CertifiesCopies("Bốn"))
 	}},
 }
+
+// miscounted follows an entry that is lost or signed without its dossier's figure.
+const miscounted = " statistics/miscounted"
 
 func signElectronically(e *certbook.Entry) {
 	e.Electronic = true
