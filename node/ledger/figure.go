@@ -12,7 +12,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
-	caseterms "motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/report"
 	"motcua/node/store"
 )
@@ -128,7 +128,7 @@ func (l *Ledger) needsNoVisit(s *dossier.State, pl *dossier.Plan, paper paper) b
 		return false
 	}
 
-	delivery := l.Routes.Terms(pl.Procedure, caseterms.Recorded(*s)).Delivery
+	delivery := l.Routes.Terms(pl.Procedure, terms.Recorded(*s)).Delivery
 	if delivery.InPerson.VI != "" || l.Routes.Cards().Of(pl.Procedure).Online != card.Whole {
 		return false
 	}
@@ -228,7 +228,7 @@ func (l *Ledger) planToCount(s dossier.State) dossier.Plan {
 	pl, err := l.Routes.PlanOf(s)
 	if err != nil {
 		p, _ := l.Catalogue.Procedure(s.Procedure, s.ProcVersion)
-		return dossier.Plan{Procedure: caseterms.Adjust(p, s.Submission.Filer, s.Case)}
+		return dossier.Plan{Procedure: terms.Adjust(p, s.Submission.Filer, s.Case)}
 	}
 	return pl
 }

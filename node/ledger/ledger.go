@@ -8,7 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/record"
 	"motcua/node/dossier"
-	caseterms "motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -81,7 +81,7 @@ func (l *Ledger) LoadOpen(op string, id digest.Digest) (h Held, err error) {
 		return h, err
 	}
 	h.Plan.Procedure, _ = l.Catalogue.Procedure(h.State.Procedure, h.State.ProcVersion)
-	h.Plan.Procedure = caseterms.Adjust(h.Plan.Procedure, h.State.Submission.Filer, nil)
+	h.Plan.Procedure = terms.Adjust(h.Plan.Procedure, h.State.Submission.Filer, nil)
 	return h, nil
 }
 

@@ -9,7 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
-	caseterms "motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/premises"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -46,7 +46,7 @@ func (l *Ledger) ReadInvolvement(t *store.Tx, id digest.Digest) (d Involvement, 
 		return d, err
 	}
 	d.Plan.Procedure, _ = l.Catalogue.Procedure(d.Root.Procedure, d.Root.ProcVersion)
-	d.Plan.Procedure = caseterms.Adjust(d.Plan.Procedure, d.Root.Submission.Filer, d.Root.Case)
+	d.Plan.Procedure = terms.Adjust(d.Plan.Procedure, d.Root.Submission.Filer, d.Root.Case)
 	if !l.isOrSucceeds(d.Root.Submission.Office) {
 		d.Since = slices.IndexFunc(d.Chain, func(e dossier.Signed) bool {
 			return l.isOrSucceeds(e.Event.Office) || l.isOrSucceeds(dossier.SentTo(e.Event)) ||

@@ -37,7 +37,7 @@ func (l *Ledger) rootRow(
 		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Step: stepID(pl, s),
 		Applicant: sub.Applicant.Name, Account: string(sub.Applicant.Account),
 		Accepted: s.AcceptedAt(), Updated: s.At, Decided: s.DecidedAt,
-		Terms: terms(sub.Applicant.Name, codes...), Figure: l.figureOf(s, pl, brought),
+		Terms: searchTerms(sub.Applicant.Name, codes...), Figure: l.figureOf(s, pl, brought),
 	}
 	r.Copy = r.Root != here && s.Office != here && !slices.Contains(s.Former, here)
 	r.Born, r.Place = toldApart(sub.Applicant)
@@ -93,7 +93,7 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 		Procedure: root.Procedure, ProcVersion: root.ProcVersion, Step: c.First,
 		Applicant: sub.Applicant.Name, Account: string(sub.Applicant.Account),
 		Updated: c.At, Bucket: string(BucketArrived),
-		Terms: terms(sub.Applicant.Name, root.Code, sub.Code), Figure: l.requestFigure(root, c, child),
+		Terms: searchTerms(sub.Applicant.Name, root.Code, sub.Code), Figure: l.requestFigure(root, c, child),
 	}
 	r.Born, r.Place = toldApart(sub.Applicant)
 
@@ -140,7 +140,7 @@ func (l *Ledger) SubmissionRow(id digest.Digest, s dossier.Submission) store.Row
 		Procedure: s.Procedure, ProcVersion: s.ProcVersion, Applicant: s.Applicant.Name,
 		Account: string(s.Applicant.Account),
 		Status:  string(dossier.StatusSubmitted), Updated: s.At,
-		Terms: terms(s.Applicant.Name, append([]string{s.Code}, personTerms(s)...)...),
+		Terms: searchTerms(s.Applicant.Name, append([]string{s.Code}, personTerms(s)...)...),
 	}
 	r.Born, r.Place = toldApart(s.Applicant)
 	if r.Copy = s.Office != string(l.Code); !r.Copy {
@@ -184,8 +184,8 @@ func (l *Ledger) requestFigure(root dossier.State, asked dossier.Child, child do
 // TakenTerm finds the rows of chains that another office handed over. No word of a search is like it.
 const TakenTerm = store.MarkTaken
 
-// terms are the words that a search finds a row by: the words of the name without accents, and the codes.
-func terms(name string, codes ...string) []string {
+// searchTerms are the words that a search finds a row by: the words of the name without accents, and the codes.
+func searchTerms(name string, codes ...string) []string {
 	out := words(name)
 	for _, c := range codes {
 		if c != "" {

@@ -5,7 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
-	caseterms "motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/premises"
 )
 
@@ -23,7 +23,7 @@ func (w *Whom) Adjust(p directory.Procedure) directory.Procedure {
 	if w == nil {
 		return p
 	}
-	return caseterms.Adjust(p, &w.Filer, nil)
+	return terms.Adjust(p, &w.Filer, nil)
 }
 
 // People returns the person concerned of what a citizen files, and the filer if that is another. W may be nil.

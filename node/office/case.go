@@ -3,7 +3,6 @@ package office
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -13,9 +12,6 @@ import (
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/premises"
-	"motcua/node/sheet"
-	"motcua/node/text"
-	"motcua/node/till"
 )
 
 // CorrectCase changes answers about the case of a dossier; the others stay. The dossier gets the documents, fees and
