@@ -13,16 +13,17 @@ import (
 	"motcua/node/act"
 )
 
-// Act is who does something, when and where. Roles are those the actor has of his own, in the office, on that day, for
-// the work at hand; Acting are those that others have delegated to him.
+// Act is who does something, when and where. The functions of this package decide on it without touching a store: each
+// returns the event of the act, or a *Rule that says why the law forbids it.
 type Act struct {
 	At      int64 // Unix milliseconds; see After
 	Account directory.AccountID
 	Name    string
-	Roles   []directory.Role
-	Acting  []Acting
+	Roles   []directory.Role // the actor's own, at that office, on that day, for the work at hand
+	Acting  []Acting         // the roles that others have delegated to the actor
 	Office  string
 	Edition uint64
+
 	// DeskAside says that the role of the desk is for all its acts but finishing a check, and taking one back.
 	DeskAside bool
 	// Booked says that the same commit enters the dossier's certification in its book, under an official who may sign.
@@ -47,118 +48,133 @@ type Acceptance struct {
 	Calendar uint32
 }
 
-// Accept makes a dossier of a verified submission. Its root chain begins with that, and s is the zero State; but where
-// it was handed over it has one. The error is a *Rule if the act is forbidden, as with every function here.
-func Accept(s State, sub record.Record, pl Plan, a Act, in Acceptance) (Event, error) {
-	v, err := toBeDecided(s, sub, a)
+// Accept makes a dossier of a verified submission. The state is zero, unless the submission has a chain already, as
+// after a hand-over.
+func Accept(state State, submission record.Record, plan Plan, by Act, in Acceptance) (Event, error) {
+	filed, err := toBeDecided(state, submission, by)
 	if err != nil {
 		return Event{}, err
 	}
-	if pl.Procedure.Code != v.Procedure || pl.Procedure.Version != v.ProcVersion {
+	if plan.Procedure.Code != filed.Procedure || plan.Procedure.Version != filed.ProcVersion {
 		return Event{}, rule(RuleProcedure)
 	}
-	if c, err := ParseCode(in.Code); err != nil || string(c.Office) != a.Office {
+	if code, err := ParseCode(in.Code); err != nil || string(code.Office) != by.Office {
 		return Event{}, rule(RuleCodeForm)
 	}
-	body := Accepted{Code: in.Code, Submission: sub, Due: in.Due, Calendar: in.Calendar, Case: pl.Case}
-	if c := v.Changed; c != nil { // its clock runs already
-		body.Due = min(in.Due, cmp.Or(c.Missed, in.Due))
-	} else if v.ForAnother() != "" && pl.Places[0] != a.Office && pl.ByLetter(0) == "" && !pl.OwnCounter {
-		body.Due, body.OnArrival = 0, true
+
+	body := Accepted{Code: in.Code, Submission: submission, Due: in.Due, Calendar: in.Calendar, Case: plan.Case}
+	if earlier := filed.Changed; earlier != nil { // its clock has run under another procedure
+		body.Due = min(in.Due, cmp.Or(earlier.Missed, in.Due))
+	} else if startsOnArrival(filed, plan, by.Office) {
+		body.Due = 0
+		body.OnArrival = true
 	}
-	return begin(s, sub.ID(), a, act.Accepted, body)
+	return begin(state, submission.ID(), by, act.Accepted, body)
 }
 
-// Refuse ends the root chain of a verified submission that is not accepted. It has one as with Accept.
-func Refuse(s State, sub record.Record, a Act, reason string) (Event, error) {
-	if _, err := toBeDecided(s, sub, a); err != nil {
+// startsOnArrival tells whether a counter receives a dossier for another office, whose clock starts when it has it.
+func startsOnArrival(filed Submission, plan Plan, counter string) bool {
+	return filed.ForAnother() != "" && plan.Places[0] != counter && plan.ByLetter(0) == "" && !plan.OwnCounter
+}
+
+// Refuse ends the root chain of a verified submission that is not accepted. The state is as for [Accept].
+func Refuse(state State, submission record.Record, by Act, reason string) (Event, error) {
+	if _, err := toBeDecided(state, submission, by); err != nil {
 		return Event{}, err
 	}
 	if reason = strings.TrimSpace(reason); reason == "" {
 		return Event{}, rule(RuleReason)
 	}
-	return begin(s, sub.ID(), a, act.Refused, Refused{Submission: sub, Reason: reason})
+	return begin(state, submission.ID(), by, act.Refused, Refused{Submission: submission, Reason: reason})
 }
 
 // toBeDecided reads a submission that is for the office of an act, or has the chain that this one took over.
-func toBeDecided(s State, sub record.Record, a Act) (Submission, error) {
-	v, err := ReadSubmission(sub)
+func toBeDecided(state State, submission record.Record, by Act) (Submission, error) {
+	filed, err := ReadSubmission(submission)
 	if err != nil {
-		return v, err
+		return filed, err
 	}
-	if s.Length == 0 && v.Office != a.Office || s.Length > 0 && s.Chain != sub.ID() {
-		return v, rule(RuleAddressee)
+
+	if state.Length == 0 && filed.Office != by.Office || state.Length > 0 && state.Chain != submission.ID() {
+		return filed, rule(RuleAddressee)
 	}
-	return v, nil
+	return filed, nil
 }
 
+// validated is the body of an event, which checks its own fields.
+type validated interface{ Validate() error }
+
 // begin makes the first event of a chain, or that by which a submission which was handed over is decided.
-func begin(s State, chain digest.Digest, a Act, k act.Kind, body interface{ Validate() error }) (Event, error) {
-	if r := permit(k, s, Plan{}, a); r != nil {
-		return Event{}, r
+func begin(state State, chain digest.Digest, by Act, kind act.Kind, body validated) (Event, error) {
+	if why := permit(kind, state, Plan{}, by); why != nil {
+		return Event{}, why
 	}
-	s.Chain = chain
-	return a.event(s, k, body)
+	state.Chain = chain
+	return by.event(state, kind, body)
 }
 
 // plainBody is the body of an act for which a person gives one text and no more.
 type plainBody interface {
 	// fromText makes the body of an act that is permitted, or returns the rule that refuses the text.
-	fromText(s State, pl Plan, text string) (eventBody, *Rule)
+	fromText(state State, plan Plan, text string) (eventBody, *Rule)
 }
 
 // IsPlain tells whether [Record] does the acts of a kind.
-func IsPlain(k act.Kind) bool {
-	_, ok := bodies[k].zero.(plainBody)
+func IsPlain(kind act.Kind) bool {
+	_, ok := bodies[kind].zero.(plainBody)
 	return ok
 }
 
 // Record does an act for which a person gives one text and no more, such as ending a check step.
-func Record(k act.Kind, s State, pl Plan, a Act, text string) (Event, error) {
-	plain, ok := bodies[k].zero.(plainBody)
+func Record(kind act.Kind, state State, plan Plan, by Act, text string) (Event, error) {
+	plain, ok := bodies[kind].zero.(plainBody)
 	if !ok {
-		return Event{}, fmt.Errorf("an event of kind %d cannot be made from a text alone", k)
+		return Event{}, fmt.Errorf("an event of kind %d cannot be made from a text alone", kind)
 	}
-	if r := permit(k, s, pl, a); r != nil {
-		return Event{}, r
+	if why := permit(kind, state, plan, by); why != nil {
+		return Event{}, why
 	}
-	body, r := plain.fromText(s, pl, strings.TrimSpace(text))
-	if r != nil {
-		return Event{}, r
+
+	body, why := plain.fromText(state, plan, strings.TrimSpace(text))
+	if why != nil {
+		return Event{}, why
 	}
-	return a.event(s, k, body)
+	return by.event(state, kind, body)
 }
 
-func (b StepDone) fromText(s State, pl Plan, note string) (eventBody, *Rule) {
-	i, _ := pl.Next(s)
-	if note == "" && len(RemarksOn(s, pl.Procedure.Route[i].ID)) > 0 {
+func (StepDone) fromText(state State, plan Plan, note string) (eventBody, *Rule) {
+	next, _ := plan.Next(state)
+	step := plan.Procedure.Route[next].ID
+	if note == "" && len(RemarksOn(state, step)) > 0 {
 		return nil, rule(RuleRemarks)
 	}
-	return StepDone{Step: pl.Procedure.Route[i].ID, Note: note}, nil
+	return StepDone{Step: step, Note: note}, nil
 }
 
-func (b Reported) fromText(_ State, _ Plan, note string) (eventBody, *Rule) {
+func (Reported) fromText(_ State, _ Plan, note string) (eventBody, *Rule) {
 	return Reported{Note: note}, nil
 }
 
 // Forward asks the office of the step at hand for it and the steps after it that are done there too. Due is when its
 // answer is expected, Unix seconds.
-func Forward(s State, pl Plan, a Act, note string, due int64) (Event, error) {
-	if r := permit(act.Requested, s, pl, a); r != nil {
-		return Event{}, r
+func Forward(state State, plan Plan, by Act, note string, due int64) (Event, error) {
+	if why := permit(act.Requested, state, plan, by); why != nil {
+		return Event{}, why
 	}
-	b := pl.request(s)
-	b.Note, b.Due = strings.TrimSpace(note), due
-	return a.event(s, act.Requested, b)
+
+	request := plan.request(state)
+	request.Note = strings.TrimSpace(note)
+	request.Due = due
+	return by.event(state, act.Requested, request)
 }
 
 // Receive begins the child chain that a chain asks this office for.
-func Receive(asker State, child digest.Digest, a Act) (Event, error) {
-	body, r := receiving(asker, child, a)
-	if r != nil {
-		return Event{}, r
+func Receive(asker State, child digest.Digest, by Act) (Event, error) {
+	body, why := receiving(asker, child, by)
+	if why != nil {
+		return Event{}, why
 	}
-	return begin(State{}, child, a, act.Received, body)
+	return begin(State{}, child, by, act.Received, body)
 }
 
 // Decision is an outcome with its reason and results.
@@ -170,58 +186,74 @@ type Decision struct {
 
 // Decide ends the decide step at hand. A rejection needs a reason; the approval that concludes the route needs a
 // result. The file of an entry in a ministry's register is one.
-func Decide(s State, pl Plan, a Act, in Decision) (Event, error) {
-	if r := permit(act.Decided, s, pl, a); r != nil {
-		return Event{}, r
+func Decide(state State, plan Plan, by Act, in Decision) (Event, error) {
+	if why := permit(act.Decided, state, plan, by); why != nil {
+		return Event{}, why
 	}
-	i, _ := pl.Next(s)
+
+	next, _ := plan.Next(state)
+	step := plan.Procedure.Route[next].ID
 	in.Reason = strings.TrimSpace(in.Reason)
 	if in.Outcome == Approved {
-		in.Results = withEntry(s, pl.Procedure.Route[i].ID, in.Results)
+		in.Results = withEntry(state, step, in.Results)
 	}
+
+	needsResult := plan.finalDecision(next) || plan.How(next).Result.VI != ""
 	switch {
 	case in.Outcome == Rejected && in.Reason == "":
 		return Event{}, rule(RuleReason)
-	case in.Outcome == Approved && len(in.Results) == 0 && (pl.finalDecision(i) || pl.How(i).Result.VI != ""):
+	case in.Outcome == Approved && len(in.Results) == 0 && needsResult:
 		return Event{}, rule(RuleResult)
 	}
-	return a.event(s, act.Decided, Decided{
-		Step: pl.Procedure.Route[i].ID, Outcome: in.Outcome, Reason: in.Reason, Results: in.Results,
-	})
+
+	body := Decided{Step: step, Outcome: in.Outcome, Reason: in.Reason, Results: in.Results}
+	return by.event(state, act.Decided, body)
 }
 
-// Note takes note of a child that has been verified and has reported. The plan is that of the asker: the child must
-// have done all it was asked for, as the route has it, for what it says is a decision of the dossier from here on.
-func Note(asker, child State, pl Plan, a Act) (Event, error) {
-	if r := permit(act.Noted, asker, Plan{}, a); r != nil {
-		return Event{}, r
+// Note takes note of a child that has been verified and has reported. The plan is that of the asker. The child must
+// have done all that it was asked for, because what it says is a decision of the dossier from here on.
+func Note(asker, child State, plan Plan, by Act) (Event, error) {
+	if why := permit(act.Noted, asker, Plan{}, by); why != nil {
+		return Event{}, why
 	}
-	i := childIndex(asker, child.Chain)
-	if i < 0 || asker.Children[i].Noted {
+
+	at := childIndex(asker, child.Chain)
+	if at < 0 || asker.Children[at].Noted {
 		return Event{}, rule(RuleNoRequest)
 	}
-	c := asker.Children[i]
-	if r := cmp.Or(answers(asker, c, child), unless(child.Status == StatusReported, RuleUnanswered)); r != nil {
-		return Event{}, r
+	asked := asker.Children[at]
+	if why := answers(asker, asked, child); why != nil {
+		return Event{}, why
 	}
-	if r := pl.completes(asker, child); r != nil {
-		return Event{}, r
+	if child.Status != StatusReported {
+		return Event{}, rule(RuleUnanswered)
 	}
-	in := Noted{Child: c.ID, Head: child.End, Outcome: child.Outcome, Wants: child.Wished, Opinion: child.Opinion}
-	in.CalledOff, in.Apart = child.Cause, c.Parallel && in.Outcome == Rejected && pl.standsApart(asker, c.Last)
-	if len(in.Wants) > 0 || in.CalledOff != 0 {
-		in.Done = pl.reached(child)
+	if why := plan.completes(asker, child); why != nil {
+		return Event{}, why
 	}
-	return a.event(asker, act.Noted, in)
+
+	body := Noted{
+		Child:     asked.ID,
+		Head:      child.End,
+		Outcome:   child.Outcome,
+		Wants:     child.Wished,
+		Opinion:   child.Opinion,
+		CalledOff: child.Cause,
+		Apart:     asked.Parallel && child.Outcome == Rejected && plan.standsApart(asker, asked.Last),
+	}
+	if len(body.Wants) > 0 || body.CalledOff != 0 {
+		body.Done = plan.reached(child)
+	}
+	return by.event(asker, act.Noted, body)
 }
 
 // answers checks that a child chain was begun for a request.
-func answers(asker State, c Child, child State) *Rule {
+func answers(asker State, asked Child, child State) *Rule {
 	switch {
-	case child.Chain != c.ID || child.Root != RootOf(asker) || child.Request != c.Request:
+	case child.Chain != asked.ID || child.Root != RootOf(asker) || child.Request != asked.Request:
 		return rule(RuleNoRequest)
-	case child.Origin != c.To || child.First != c.First || child.Last != c.Last,
-		child.Nests != c.Nests || child.Question != c.Question || !slices.Equal(child.Granted, c.Granted):
+	case child.Origin != asked.To || child.First != asked.First || child.Last != asked.Last,
+		child.Nests != asked.Nests || child.Question != asked.Question || !slices.Equal(child.Granted, asked.Granted):
 		return rule(RuleAddressee)
 	case child.Procedure != asker.Procedure || child.ProcVersion != asker.ProcVersion:
 		return rule(RuleProcedure)
@@ -230,41 +262,45 @@ func answers(asker State, c Child, child State) *Rule {
 }
 
 // Return hands the result to the applicant. Where the fee is not settled the note says why.
-func Return(s State, pl Plan, a Act, method, note string) (Event, error) {
-	if r := permit(act.Returned, s, pl, a); r != nil {
-		return Event{}, r
+func Return(state State, plan Plan, by Act, method, note string) (Event, error) {
+	if why := permit(act.Returned, state, plan, by); why != nil {
+		return Event{}, why
 	}
+
 	note = strings.TrimSpace(note)
-	if !pl.Bill(s).Settled() && note == "" {
+	if !plan.Bill(state).Settled() && note == "" {
 		return Event{}, rule(RuleOwed)
 	}
-	return a.event(s, act.Returned, Returned{Method: method, Note: note})
+	return by.event(state, act.Returned, Returned{Method: method, Note: note})
 }
 
 // event makes the event that follows a state.
-func (a Act) event(s State, k act.Kind, body interface{ Validate() error }) (Event, error) {
+func (by Act) event(state State, kind act.Kind, body validated) (Event, error) {
 	if body.Validate() != nil {
 		return Event{}, rule(RuleText)
 	}
-	b, err := wire.Marshal(body)
+	encoded, err := wire.Marshal(body)
 	if err != nil {
 		return Event{}, fmt.Errorf("make event: %w", err)
 	}
-	role, behalf, _ := a.role(act.Of(k), s)
-	actor := Actor{Account: a.Account, Name: a.Name, Role: role, For: behalf}
+
+	role, behalf, _ := by.role(act.Of(kind), state)
+	actor := Actor{Account: by.Account, Name: by.Name, Role: role, For: behalf}
 	if role == SystemRole {
 		actor = Actor{Role: role}
 	}
-	e := Event{
-		Chain: s.Chain, Seq: s.Length, Prev: s.Head, Office: a.Office, At: a.After(s),
-		Actor: actor, Edition: a.Edition, Kind: k, Body: b,
+
+	event := Event{
+		Chain: state.Chain, Seq: state.Length, Prev: state.Head, Office: by.Office, At: by.After(state),
+		Actor: actor, Edition: by.Edition, Kind: kind, Body: encoded,
 	}
-	e.Version, e.Back = e.format(), s.Length > 0 && e.At < s.Dated()
-	if s.Keeper != "" {
-		e.KeptFor = s.Office
-		e.KeptDetails = amendsDetails(k)
+	event.Version = event.format()
+	event.Back = state.Length > 0 && event.At < state.Dated()
+	if state.Keeper != "" {
+		event.KeptFor = state.Office
+		event.KeptDetails = amendsDetails(kind)
 	}
-	return e, nil
+	return event, nil
 }
 
 // clocksApart is how far the clocks of two offices may differ while both are believed, in milliseconds.
@@ -272,9 +308,9 @@ const clocksApart = 10 * 60 * 1000
 
 // After is the date of the act's event behind a state. It lies after the last event, unless that one is dated so far
 // ahead that its clock was wrong: then the act keeps its own time.
-func (a Act) After(s State) int64 {
-	if last := s.Dated(); last-a.At <= clocksApart {
-		return max(a.At, last+1)
+func (by Act) After(state State) int64 {
+	if last := state.Dated(); last-by.At <= clocksApart {
+		return max(by.At, last+1)
 	}
-	return a.At
+	return by.At
 }

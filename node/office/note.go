@@ -18,160 +18,191 @@ import (
 
 // takeReport takes note of a child chain that has ended, or has news before its end.
 func (ar *Arrivals) takeReport(
-	ctx context.Context, from string, b content.Report, files []replication.File,
+	ctx context.Context, from string, report content.Report, files []replication.File,
 ) (ledger.Change, error) {
-	kid, child, err := ar.Ledger.VerifyChain(b.Child)
+	chains, child, err := ar.verifyReport(from, report)
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	if child.Office != from && child.Keeper != from || !child.IsChild {
-		return ledger.Change{}, content.Refuse("the report is another office's", nil)
-	}
-	if !child.Ended() && !b.Interim {
-		return ledger.Change{}, content.Refuse("the report does not answer the request: its chain has not ended", nil)
-	}
-	below, _, err := ar.Ledger.VerifyBelow(child, b.Chains)
+
+	asker, err := ar.loadAsker(ctx, child)
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	h, err := ar.loadAsker(ctx, child)
-	if err != nil {
-		return ledger.Change{}, err
-	}
-	h.Brought = append([][]dossier.Signed{kid}, below...)
-	asked, _ := ledger.ChildOf(h.State, child.Chain)
-	sentOnAtOnce := h.State.IsChild || h.State.Keeper != "" || len(child.Scans) > 0 || asked.Lapsed
-	if sentOnAtOnce {
-		if err := ar.storeFiles(ctx, ledger.Attachments(h.Brought...), files); err != nil {
+	asker.Brought = chains
+
+	request, _ := ledger.ChildOf(asker.State, child.Chain)
+	sentOnAtOnce := asker.State.IsChild || asker.State.Keeper != "" || len(child.Scans) > 0 || request.Lapsed
+	if sentOnAtOnce { // the parcel that takes the files further is packed before the commit
+		if err := ar.storeFiles(ctx, ledger.Attachments(chains...), files); err != nil {
 			return ledger.Change{}, err
 		}
 	}
-	noted := &ledger.Batch{Held: h}
-	err = ar.note(ctx, noted, child)
-	c := noted.Change
+
+	batch := &ledger.Batch{Held: asker}
+	err = ar.note(ctx, batch, child)
+	change := batch.Change
 	if rule, ok := errors.AsType[*dossier.Rule](err); ok {
-		return c, ar.refuseReport(h, kid, rule)
+		return change, ar.refuseReport(asker, chains[0], rule)
 	}
-	c.Chain, c.Files = h.State.Chain, ledger.Attachments(h.Brought...)
-	c.Also(func(t *store.Tx) error {
-		return errors.Join(ar.Ledger.PutCopies(t, h.Brought),
-			ar.Looks.Put(t, child.Root, b.Looks, writers(h.Brought)...))
+
+	change.Chain = asker.State.Chain
+	change.Files = ledger.Attachments(chains...)
+	change.Also(func(tx *store.Tx) error {
+		return errors.Join(
+			ar.Ledger.PutCopies(tx, chains),
+			ar.Looks.Put(tx, child.Root, report.Looks, writers(chains)...),
+		)
 	})
-	return c, err
+	return change, err
 }
 
-func (ar *Arrivals) refuseReport(h ledger.Held, kid []dossier.Signed, why *dossier.Rule) error {
-	u := &content.Unwelcome{Why: replication.Unwelcome, Note: "the report does not answer the request: " + why.Error()}
-	if asked, _ := ledger.ChildOf(h.State, kid[0].Event.Chain); asked.Noted { // a second end: both are kept
-		u.Evidence = func(t *store.Tx) error { return ar.Ledger.PutCopy(t, kid) }
+// verifyReport returns the chains of a report, the child's own first, and the state of the child.
+func (ar *Arrivals) verifyReport(from string, report content.Report) ([][]dossier.Signed, dossier.State, error) {
+	chain, child, err := ar.Ledger.VerifyChain(report.Child)
+	if err != nil {
+		return nil, child, err
 	}
-	return u
+
+	isSenders := child.Office == from || child.Keeper == from
+	if !isSenders || !child.IsChild {
+		return nil, child, content.Refuse("the report is another office's", nil)
+	}
+	if !child.Ended() && !report.Interim {
+		return nil, child, content.Refuse("the report does not answer the request: its chain has not ended", nil)
+	}
+
+	below, _, err := ar.Ledger.VerifyBelow(child, report.Chains)
+	return append([][]dossier.Signed{chain}, below...), child, err
+}
+
+// refuseReport words why a report is not taken. A second ending of a child that has reported is kept as evidence.
+func (ar *Arrivals) refuseReport(asker ledger.Held, chain []dossier.Signed, why *dossier.Rule) error {
+	refusal := &content.Unwelcome{
+		Why:  replication.Unwelcome,
+		Note: "the report does not answer the request: " + why.Error(),
+	}
+	if request, _ := ledger.ChildOf(asker.State, chain[0].Event.Chain); request.Noted {
+		refusal.Evidence = func(tx *store.Tx) error { return ar.Ledger.PutCopy(tx, chain) }
+	}
+	return refusal
 }
 
 // writers are the offices that have written in some chains.
-func writers(chains [][]dossier.Signed) (out []string) {
-	for _, e := range slices.Concat(chains...) {
-		if !slices.Contains(out, e.Event.Office) {
-			out = append(out, e.Event.Office)
+func writers(chains [][]dossier.Signed) (offices []string) {
+	for _, signed := range slices.Concat(chains...) {
+		if !slices.Contains(offices, signed.Event.Office) {
+			offices = append(offices, signed.Event.Office)
 		}
 	}
-	return out
+	return offices
 }
 
 // loadAsker loads the chain that has asked for a child. It starts the clock if the child has overtaken the receipt.
 func (ar *Arrivals) loadAsker(ctx context.Context, child dossier.State) (ledger.Held, error) {
-	h, err := ar.Ledger.Load("take report", child.Asker)
+	asker, err := ar.Ledger.Load("take report", child.Asker)
 	if directory.CodeOf(err) == directory.NotFound {
-		return h, ar.notHere()
+		return asker, ar.notHere()
 	}
-	asked, ok := ledger.ChildOf(h.State, child.Chain)
+	if err != nil {
+		return asker, err
+	}
+
+	request, found := ledger.ChildOf(asker.State, child.Chain)
 	switch {
-	case err != nil:
-		return h, err
-	case !ok:
-		return h, ar.Ledger.RefuseUnasked("this office has not asked for it")
-	case child.Origin != asked.To:
-		return h, content.Refuse("the report does not answer the request: another office was asked", nil)
-	case asked.TakenBack():
-		return h, content.Refuse("the request was taken back, because it had not arrived", nil)
-	case !h.State.OnItsWay():
-		return h, nil
+	case !found:
+		return asker, ar.Ledger.RefuseUnasked("this office has not asked for it")
+	case child.Origin != request.To:
+		return asker, content.Refuse("the report does not answer the request: another office was asked", nil)
+	case request.TakenBack():
+		return asker, content.Refuse("the request was taken back, because it had not arrived", nil)
+	case !asker.State.OnItsWay():
+		return asker, nil
 	}
+
 	if err := ar.startClock(ctx, child.Root, child.Begun/1000); err != nil {
-		return h, err
+		return asker, err
 	}
 	return ar.Ledger.Load("take report", child.Asker)
 }
 
-// noteHere takes note of a child whose asker is at this office too, as one of them was handed over to it.
-func (ar *Arrivals) noteHere(ctx context.Context, c *ledger.Change, child ledger.Held) error {
+// noteHere takes note of a child whose asker is at this office too, because one of the two was handed over to it.
+func (ar *Arrivals) noteHere(ctx context.Context, change *ledger.Change, child ledger.Held) error {
 	ar.Regainer.AwaitChain(ctx, child.State.Asker)
-	h, err := ar.loadAsker(ctx, child.State)
+	asker, err := ar.loadAsker(ctx, child.State)
 	if err != nil {
 		return err
 	}
-	b := &ledger.Batch{Held: *cmp.Or(child.Asker, &h)}
-	b.Brought = append([][]dossier.Signed{child.Chain}, child.Brought...)
-	err = ar.note(ctx, b, child.State)
-	c.Beside(b.Change)
-	c.Asker = &b.Held
+
+	batch := &ledger.Batch{Held: *cmp.Or(child.Asker, &asker)}
+	batch.Brought = append([][]dossier.Signed{child.Chain}, child.Brought...)
+	err = ar.note(ctx, batch, child.State)
+
+	change.Beside(batch.Change)
+	change.Asker = &batch.Held
 	return err
 }
 
-// note adds what a child, whose chain is the first of b.Brought, changes on the chain that asked for it.
-func (ar *Arrivals) note(ctx context.Context, b *ledger.Batch, child dossier.State) error {
-	s := b.State
-	asked, _ := ledger.ChildOf(s, child.Chain)
-	reported := asked.Noted && !asked.Lapsed && (asked.Head == child.End || !child.Ended())
-	here := string(ar.Code)
-	wrote := s.Office == here && s.Successor == ""
-	switch holds := s.Holds(here) || s.Keeper == here && reported; {
-	case reported && !amended(b.Brought[0], asked):
-		if wrote && s.IsChild && len(b.Brought) > 1 { // it may have been passed up
-			return ar.passUp(ctx, b)
+// note adds what a child changes on the chain that asked for it. The child's chain is the first of batch.Brought.
+func (ar *Arrivals) note(ctx context.Context, batch *ledger.Batch, child dossier.State) error {
+	here, asker := string(ar.Code), batch.State
+	request, _ := ledger.ChildOf(asker, child.Chain)
+
+	reported := request.Noted && !request.Lapsed && (request.Head == child.End || !child.Ended())
+	holds := asker.Holds(here) || asker.Keeper == here && reported
+	isOwnChild := asker.IsChild && asker.Office == here && asker.Successor == ""
+
+	switch {
+	case reported && !amended(batch.Brought[0], request):
+		if isOwnChild && len(batch.Brought) > 1 { // the news may come from further below
+			return ar.passUp(ctx, batch)
 		}
 		return nil
-	case !holds && !s.Ended():
-		return ar.heldBy(s.Answers())
-	case s.Ended() && s.IsChild && wrote && ar.HasClosed() && reported:
-		return ar.passUp(ctx, b)
-	case !holds && s.Keeper != "" && reported:
-		return &content.Unwelcome{Why: replication.HandedOver, Note: s.Keeper}
-	case s.Ended() && (!holds || ar.HasClosed() || !asked.Noted):
+	case !holds && !asker.Ended():
+		return ar.heldBy(asker.Answers())
+	case asker.Ended() && isOwnChild && ar.HasClosed() && reported:
+		return ar.passUp(ctx, batch)
+	case !holds && asker.Keeper != "" && reported:
+		return &content.Unwelcome{Why: replication.HandedOver, Note: asker.Keeper}
+	case asker.Ended() && (!holds || ar.HasClosed() || !request.Noted):
 		return nil // nobody writes on this chain any more, or waits for the answer
 	}
-	err := ar.noteProgress(ctx, b, child)
-	if err == nil && !reported && incharge.WorksOn(b.Root, child) {
-		err = ar.noteInCharge(ctx, b, child)
+
+	err := ar.noteProgress(ctx, batch, child)
+	if err == nil && !reported && incharge.WorksOn(batch.Root, child) {
+		err = ar.noteInCharge(ctx, batch, child)
 	}
-	if err == nil && child.Ended() && !asked.Lapsed {
-		err = ar.noteEnd(ctx, b, child, reported)
+	if err == nil && child.Ended() && !request.Lapsed {
+		err = ar.noteEnd(ctx, batch, child, reported)
 	}
+
 	if err != nil {
-		ar.Post.drop(b.Change.Sends)
-		b.Change = ledger.Change{}
+		ar.Post.drop(batch.Change.Sends)
+		batch.Change = ledger.Change{}
 	}
 	return err
 }
 
-func (ar *Arrivals) noteProgress(ctx context.Context, b *ledger.Batch, child dossier.State) error {
-	resume, err := ar.Ledger.Resume(b.Plan.Procedure)
+// noteProgress records how far a child has come, and the time in which its clock stood.
+func (ar *Arrivals) noteProgress(ctx context.Context, batch *ledger.Batch, child dossier.State) error {
+	resume, err := ar.Ledger.Resume(batch.Plan.Procedure)
 	if err != nil {
 		return err
 	}
-	e, news, err := dossier.NoteProgress(b.State, child, b.Plan, ar.System(), resume)
+
+	event, news, err := dossier.NoteProgress(batch.State, child, batch.Plan, ar.System(), resume)
 	if !news {
 		return err
 	}
-	return ar.Acts.Add(ctx, b, e)
+	return ar.Acts.Add(ctx, batch, event)
 }
 
 // noteInCharge records the apology and the scans of the office in charge.
-func (ar *Arrivals) noteInCharge(ctx context.Context, b *ledger.Batch, child dossier.State) error {
-	for _, theirs := range b.Brought[0] {
-		e, noted, err := dossier.NoteInCharge(b.State, child, b.Plan, ar.System(), theirs)
+func (ar *Arrivals) noteInCharge(ctx context.Context, batch *ledger.Batch, child dossier.State) error {
+	for _, theirs := range batch.Brought[0] {
+		event, noted, err := dossier.NoteInCharge(batch.State, child, batch.Plan, ar.System(), theirs)
 		if noted {
-			err = ar.Acts.Add(ctx, b, e)
+			err = ar.Acts.Add(ctx, batch, event)
 		}
 		if err != nil {
 			return err
@@ -181,39 +212,46 @@ func (ar *Arrivals) noteInCharge(ctx context.Context, b *ledger.Batch, child dos
 }
 
 // noteEnd takes note of a child's report, or of what it has amended since.
-func (ar *Arrivals) noteEnd(ctx context.Context, b *ledger.Batch, child dossier.State, reported bool) (err error) {
-	var e dossier.Event
+func (ar *Arrivals) noteEnd(ctx context.Context, batch *ledger.Batch, child dossier.State, reported bool) error {
+	var event dossier.Event
+	var err error
 	if reported {
-		e, err = dossier.NoteAmendment(b.State, child, ar.System())
+		event, err = dossier.NoteAmendment(batch.State, child, ar.System())
 	} else {
-		e, err = dossier.Note(b.State, child, b.Plan, ar.System())
+		event, err = dossier.Note(batch.State, child, batch.Plan, ar.System())
 	}
 	if err != nil {
 		return err
 	}
-	return ar.Acts.Add(ctx, b, e)
+	return ar.Acts.Add(ctx, batch, event)
 }
 
 // amended tells whether a child whose report was noted has amended a result since its asker last took note.
-func amended(kid []dossier.Signed, asked dossier.Child) bool {
-	known := cmp.Or(asked.Amendment, asked.Head)
-	i := slices.IndexFunc(kid, func(e dossier.Signed) bool { return e.ID() == known }) // -1: it was overtaken
-	amends := func(e dossier.Signed) bool { return e.Event.Kind != act.Progressed }
-	return i >= 0 && slices.ContainsFunc(kid[i+1:], amends)
+func amended(chain []dossier.Signed, request dossier.Child) bool {
+	lastNoted := cmp.Or(request.Amendment, request.Head)
+	at := slices.IndexFunc(chain, func(signed dossier.Signed) bool { return signed.ID() == lastNoted })
+	if at < 0 {
+		return false // a later report has overtaken this one
+	}
+
+	amends := func(signed dossier.Signed) bool { return signed.Event.Kind != act.Progressed }
+	return slices.ContainsFunc(chain[at+1:], amends)
 }
 
 // passUp sends on what came from below a child, without an event. Nobody writes on a chain that has ended at an
 // office which has closed, but a recall from below it must reach the desk that hands the result out.
-func (ar *Arrivals) passUp(ctx context.Context, b *ledger.Batch) error {
-	_, asker, err := ar.Ledger.ChainHere(b.State.Asker)
+func (ar *Arrivals) passUp(ctx context.Context, batch *ledger.Batch) error {
+	_, asker, err := ar.Ledger.ChainHere(batch.State.Asker)
 	if err != nil {
 		return err
 	}
-	to := directory.OfficeCode(ar.Routes.HeirFor(asker.Answers(), b.Root.Submission, b.Root.Answers()))
+
+	to := directory.OfficeCode(ar.Routes.HeirFor(asker.Answers(), batch.Root.Submission, batch.Root.Answers()))
 	if to == ar.Code {
-		return ar.noteHere(ctx, &b.Change, b.Held)
+		return ar.noteHere(ctx, &batch.Change, batch.Held)
 	}
-	out, err := ar.Post.reportParcel(ctx, b.Held, string(to))
-	b.Change.Sends = []ledger.Outgoing{out}
+
+	parcel, err := ar.Post.reportParcel(ctx, batch.Held, string(to))
+	batch.Change.Sends = []ledger.Outgoing{parcel}
 	return err
 }

@@ -1,0 +1,161 @@
+package office
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/papermark"
+	"motcua/node/internal/casework/registry"
+	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/casework/warned"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// following signs an event and returns all that follows from it: rows, tracks, notices and parcels.
+func (ac *Acts) following(ctx context.Context, held ledger.Held, event dossier.Event) (ledger.Change, error) {
+	if err := reportable(ctx, ac.Asker, held, event.Kind); err != nil {
+		return ledger.Change{}, err
+	}
+	event, err := papermark.Mark(ctx, ac.Blobs, &held.State, event)
+	if err != nil {
+		return ledger.Change{}, err
+	}
+
+	signed, next, err := ac.Ledger.Sign(held.State, event)
+	if err != nil {
+		return ledger.Change{}, err
+	}
+	recordWarnings, err := warned.FollowEvent(ctx, ac.Ledger, event.Kind, next)
+	if err != nil {
+		return ledger.Change{}, err
+	}
+
+	chain := append(slices.Clip(held.Chain), signed)
+	change := ledger.Change{Chain: next.Chain, Events: append(slices.Clip(held.Begun), signed), State: &next}
+	if len(held.Begun) == 0 {
+		change.Expect = held.State.Head
+	}
+
+	if next.IsChild {
+		err = ac.followChild(ctx, &change, held, next, chain)
+	} else {
+		err = ac.followRoot(ctx, &change, held, next, chain)
+	}
+	if err != nil {
+		return change, err
+	}
+	change.Also(recordWarnings)
+
+	if err := ac.Post.followTakeBack(ctx, &change, next, event); err != nil {
+		return change, err
+	}
+	if err := ac.Post.followLateOpinion(ctx, &change, chain, held.Brought); err != nil {
+		return change, err
+	}
+	if next.Keeper != "" {
+		if err := ac.Post.followKept(ctx, &change, next, chain, held.Brought); err != nil {
+			return change, err
+		}
+	}
+
+	if row := &change.Rows[0]; row.Kind == store.RowSubmission {
+		keepPlaceInInbox(row, held.Row, event.Kind)
+	}
+	return change, nil
+}
+
+// keepPlaceInInbox carries over what tells a waiting submission from another with the same code. The inbox is sorted
+// by the row's time, so a message keeps that too: a question must not cost the applicant her turn.
+func keepPlaceInInbox(row *store.Row, before store.Row, kind act.Kind) {
+	row.Extra = before.Extra
+	if kind.OfMessages() {
+		row.Updated = before.Updated
+	}
+}
+
+// followRoot adds row, track, notices and parcels of a root chain that has grown.
+func (ac *Acts) followRoot(
+	ctx context.Context, change *ledger.Change, held ledger.Held, next dossier.State, chain []dossier.Signed,
+) error {
+	before, plan := held.State, held.Plan
+
+	row, track := ac.Ledger.Listing(next, plan, append(slices.Clip(held.Brought), chain))
+	change.Rows = append(change.Rows, row)
+	change.Tracks = append(change.Tracks, track)
+	if next.Served { // its entries in the books may be made or signed between here and the commit
+		change.Also(func(tx *store.Tx) error { return ac.Ledger.Recount(tx, row.Chain) })
+	}
+	registry.Follow(change, before, next, plan)
+
+	change.Also(ac.contacts.Remember(next))
+	if !replacement.NotesOnlySignature(chain, held.Brought) { // else the applicant has heard of that result
+		change.Notices = ac.Notifier.Notices(before, next, plan, chain[len(chain)-1].Event)
+	}
+
+	if err := ac.Post.followScan(ctx, change, next, chain); err != nil {
+		return err
+	}
+	if err := ac.Post.followRequest(ctx, change, next, chain); err != nil {
+		return err
+	}
+
+	parcels, err := ac.Post.statusChange(ctx, before, next, plan, chain)
+	change.Sends = append(change.Sends, parcels...)
+	return err
+}
+
+// followChild adds row, request and report of a child chain that has grown.
+func (ac *Acts) followChild(
+	ctx context.Context, change *ledger.Change, held ledger.Held, next dossier.State, chain []dossier.Signed,
+) error {
+	_, root, err := ac.Ledger.ChainHere(next.Root)
+	if err != nil {
+		return err
+	}
+	request, asker, err := ac.Ledger.RequestHere(root, next.Chain)
+	if err != nil {
+		return err
+	}
+	if asker, err = ac.Ledger.WithKeeper(asker); err != nil {
+		return fmt.Errorf("find who keeps the chain that asked: %w", err)
+	}
+	if root, err = ac.Ledger.WithKeeper(root); err != nil {
+		return fmt.Errorf("find who keeps the dossier: %w", err)
+	}
+
+	change.Rows = append(change.Rows, ac.Ledger.ChildRow(root, request, next, held.Plan))
+	registry.Follow(change, held.State, next, held.Plan)
+	if err := ac.Post.followRequest(ctx, change, next, chain); err != nil {
+		return err
+	}
+
+	if !held.Plan.HasNews(held.State, next, chain[len(chain)-1].Event.Kind) {
+		return nil
+	}
+	held.State, held.Chain = next, chain
+	return ac.tellAsker(ctx, change, held, asker, root)
+}
+
+// tellAsker adds the report of a child chain to the chain that asked for it.
+func (ac *Acts) tellAsker(
+	ctx context.Context, change *ledger.Change, child ledger.Held, asker, root dossier.State,
+) error {
+	here := string(ac.Code)
+	if asker.Holds(here) || asker.Keeper == here {
+		return ac.Arrivals.noteHere(ctx, change, child)
+	}
+
+	to := ac.Routes.AddresseeOf(asker, root)
+	amendedAfterEnd := child.State.Ended() && child.State.Head != child.State.End
+	if amendedAfterEnd && to == here {
+		return nil // the asker's office has closed, and only a copy of its chain is left here
+	}
+
+	parcel, err := ac.Post.reportParcel(ctx, child, to)
+	change.Sends = append(change.Sends, parcel)
+	return err
+}
