@@ -81,7 +81,7 @@ func offerOf(t ledger.Tree) (Offer, bool) {
 	if s.Outcome == dossier.Approved && len(t.Issues())+len(o.OnPaper) == 0 && len(s.Referrals) > 0 { // nobody scanned it
 		o.OnPaper = []directory.Text{t.Plan.Procedure.Name}
 	}
-	return o, !t.AllRecalled()
+	return o, true
 }
 
 // stillToHand are the valid results, without the parts that were handed out early. A part that was ever corrected

@@ -39,11 +39,7 @@ func putSummary(r *store.Row, x Extra, s status.Summary) {
 
 // Summary says where the whole dossier stands, as far as this node holds it.
 func (d Tree) Summary() status.Summary {
-	summary := status.Of(&d.Root, &d.Plan).WithResults(d.Issues())
-	if summary.Phase == status.Ready && d.AllRecalled() {
-		summary.Turn = status.Signatory // gives another result, or reopens the dossier
-	}
-	return summary
+	return status.Of(&d.Root, &d.Plan).WithResults(d.Issues(), d.AllRecalled())
 }
 
 // WithBooks adds to the summary of a root chain what this office's books of certification say.

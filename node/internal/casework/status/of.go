@@ -109,12 +109,18 @@ func (s Summary) withDuty(duty dossier.Duty) Summary {
 }
 
 // WithResults adds the results of all chains of a dossier. An office that has reported may have corrected its result
-// since, and not signed the correction yet.
-func (s Summary) WithResults(all []dossier.Issue) Summary {
-	if s.Phase == Ready && slices.ContainsFunc(all, dossier.Issue.AwaitsSignature) {
+// since, and not signed the correction yet; or recalled it, so that nothing is left to return.
+func (s Summary) WithResults(all []dossier.Issue, noneHolds bool) Summary {
+	switch {
+	case s.Phase != Ready:
+		return s
+	case noneHolds:
+		return s.in(Recalled)
+	case slices.ContainsFunc(all, dossier.Issue.AwaitsSignature):
 		return s.in(Unsigned)
+	default:
+		return s
 	}
-	return s
 }
 
 // Books is what the books of certification say of a dossier. Phase is "" where they add nothing.

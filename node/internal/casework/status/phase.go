@@ -26,6 +26,7 @@ const (
 const (
 	Unanswered       Phase = "unanswered"        // the last day for a supplement has passed
 	Unsigned         Phase = "unsigned"          // all steps are done, and the result is still to be signed by hand
+	Recalled         Phase = "recalled"          // all steps are done, and every result is recalled before the return
 	Uncertified      Phase = "uncertified"       // entered in a book of certification, and still to be signed
 	Void             Phase = "void"              // all its entries in those books are struck out or recalled
 	Untold           Phase = "untold"            // handed over without its entries in those books
@@ -84,6 +85,7 @@ var phases = map[Phase]row{
 	Decided:     {inProgress, Officer, Running, said("state.decided", "info"), Words{}},
 	Unsigned:    {inProgress, Signatory, Running, said("state.unsigned", "wait"), listed("by_hand.row", "wait")},
 	Uncertified: {inProgress, Signatory, Running, said("state.uncertified", "wait"), Words{}},
+	Recalled:    {inProgress, Signatory, Over, said("state.recalled", "bad"), Words{}},
 
 	Ready:    {ready, Applicant, Over, said("state.done", "good"), listed("row.return", "good")},
 	Returned: {handedOut, Nobody, Over, said("state.returned", "good"), Words{}},
@@ -149,8 +151,8 @@ func (p Phase) Asked() bool { return p.row().stage == asked }
 // InProgress tells whether an office works on the dossier, or is to sign its result.
 func (p Phase) InProgress() bool { return p.row().stage == inProgress }
 
-// StepsDone tells whether only the return is left, and perhaps the signature by hand before it.
-func (p Phase) StepsDone() bool { return p == Ready || p == Unsigned }
+// StepsDone tells whether only the return is left, and perhaps a signature or another result before it.
+func (p Phase) StepsDone() bool { return p == Ready || p == Unsigned || p == Recalled }
 
 // HasResult tells whether the result can be collected, or has been. A rejection is a result too.
 func (p Phase) HasResult() bool { return p.row().stage == ready || p.row().stage == handedOut }

@@ -104,17 +104,14 @@ func (s Summary) ForApplicant() Summary {
 		s = s.in(Decided)
 		s.Code = dossier.StatusDecided
 	}
-	if s.Phase == Ready { // whose turn it is after a recall stays in the office
-		s = s.in(Ready)
-	}
 	return s
 }
 
-// ForDirectory is the status code that the directory is told. It keeps nothing else of a phase, so a certification
-// that is unsigned or void must not read as returned there.
+// ForDirectory is the status code that the directory is told. It keeps nothing else of a phase, so what is
+// unsigned, recalled or void must not read as ready or returned there.
 func (s Summary) ForDirectory() dossier.Status {
 	switch s.Phase {
-	case Uncertified:
+	case Uncertified, Recalled:
 		return dossier.StatusDecided
 	case Void:
 		return dossier.StatusStopped

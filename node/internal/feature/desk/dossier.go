@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/bridge"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -150,13 +151,13 @@ func (h *DossierPages) Page(c *site.Request, a directory.Account, v view.Dossier
 		out.Team.State = ui.Tag{} // beside it, the bar's tag would read as what the applicant sees
 	}
 	if isRecalled(v) {
-		out.Bar.Tag = site.Tag(c.Lang, "case.recalled", text.Bad)
+		out.Bar.Tag = ui.PhaseTag(c.Lang, status.Recalled)
 		out.Team.State = ui.Tag{}
 	}
 	return out, err
 }
 
-// isRecalled tells whether a finished dossier has no valid result left.
+// isRecalled tells whether a finished dossier has no valid result left, also after its return.
 func isRecalled(v view.Dossier) bool {
 	for _, r := range v.Results {
 		if r.Amended.At == 0 {
