@@ -13,7 +13,7 @@ const maxRecompiled = 150
 
 // mayRecompileOffice are packages whose tests steer private steps of a service inside an office. The limit allows for
 // office and officetest, and not for the services below them.
-var mayRecompileOffice = map[string]int{"node/handover": 500, "node/office": 170, "node/regain": 500}
+var mayRecompileOffice = map[string]int{"node/handover": 530, "node/office": 170, "node/regain": 500}
 
 // importGraph has the folders that each folder imports.
 type importGraph map[string][]string

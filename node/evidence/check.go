@@ -14,6 +14,7 @@ import (
 	"motcua/directory/edition"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/catalogue/branch"
 )
 
@@ -211,7 +212,7 @@ func (c *checker) dossier() error {
 // putSummary says where the dossier stands. Which office does a step changes no phase.
 func (c *checker) putSummary(root *dossier.State) {
 	p, _ := c.procedure(root.Submission)
-	p = root.Case.Adjust(p)
+	p = terms.Adjust(p, root.Submission.Filer, root.Case)
 	plan := dossier.Plan{Procedure: p, Places: slices.Repeat([]string{root.Office}, len(p.Route))}
 
 	summary := status.Of(root, &plan)

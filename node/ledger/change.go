@@ -166,8 +166,8 @@ func (l *Ledger) AnswerTo(token string) (answer string, ok bool, err error) {
 	return answer, ok, err
 }
 
-// OnlyOnce does an action, unless its token was used before. Then it returns the answer that was given then, also where
-// another request used the token while this action was being decided.
+// OnlyOnce does an action, unless its token was used before. Then it returns the answer that was given then, also
+// where another request used the token while this action was being decided.
 func (l *Ledger) OnlyOnce(token string, action func() (string, error)) (string, error) {
 	if earlier, used, err := l.AnswerTo(token); err != nil || used {
 		return earlier, err

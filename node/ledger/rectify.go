@@ -46,7 +46,9 @@ func withPerson(r store.Row, s dossier.Submission) store.Row {
 	if r.Kind != store.RowChild {
 		others = append(others, personTerms(s)...)
 	}
-	r.Applicant, r.Account, r.Terms = s.Applicant.Name, string(s.Applicant.Account), searchTerms(s.Applicant.Name, others...)
+	r.Applicant = s.Applicant.Name
+	r.Account = string(s.Applicant.Account)
+	r.Terms = searchTerms(s.Applicant.Name, others...)
 	r.Born, r.Place = toldApart(s.Applicant)
 	return r
 }
