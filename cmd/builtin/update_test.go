@@ -11,6 +11,7 @@ import (
 	"motcua/cmd/builtin/internal/merge"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/directory/card"
 	"motcua/directory/catalogue"
 	"motcua/directory/command"
 	"motcua/directory/edition"
@@ -433,4 +434,23 @@ func TestOfficialFormsReplaceTheShortFormsOfRelease03(t *testing.T) {
 	check("before", false)
 	p.update(carriedNow())
 	check("after", true)
+}
+
+func TestAProvinceOfRelease05GetsTheListAndKeepsItsOwnEntries(t *testing.T) {
+	const local, national = "L.691969", "1.013708"
+	p := releasedProvince(t, 4)
+	p.set(card.AnnexOf(local), "listed", `{"code": "`+local+`", "name": {"vi": "Hội tự giải thể"}, `+
+		`"field": "association", "level": "commune", "card": {"short": {"vi": "Tên của tỉnh"}}}`)
+	if u := p.update(carriedNow()); len(u.Procedures)+len(u.KeptLines) > 0 {
+		t.Errorf("%d procedures come and %v are kept, want none", len(u.Procedures), u.KeptLines)
+	}
+
+	listed := khanhhoa.Cards(p.Annexes, someDay).Listed(p.Current(someDay))
+	if len(listed) < 1800 {
+		t.Errorf("%d entries are listed, want the whole list", len(listed))
+	}
+	i := slices.IndexFunc(listed, func(l card.Listed) bool { return l.Code == national })
+	if got := listed[i].Card.Short.VI; got != "Tên của tỉnh" {
+		t.Errorf("%s has the short name %q, want the editor's", national, got)
+	}
 }

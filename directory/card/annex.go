@@ -1,7 +1,6 @@
 package card
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"slices"
@@ -88,13 +87,7 @@ func (b Body) Part(name string) Body {
 }
 
 // JSON is the body as it is published.
-func (b Body) JSON() json.RawMessage {
-	var out bytes.Buffer
-	e := json.NewEncoder(&out)
-	e.SetEscapeHTML(false)
-	_ = e.Encode(b) // it holds only texts and numbers
-	return bytes.TrimSpace(out.Bytes())
-}
+func (b Body) JSON() json.RawMessage { return published(b) }
 
 // Annexes divides a whole catalogue's cards among the ten annexes.
 func (b Body) Annexes() (out []directory.Annex) {

@@ -3,6 +3,7 @@ package card
 import (
 	"encoding/json"
 	"slices"
+	"sync"
 
 	"motcua/directory"
 )
@@ -20,6 +21,7 @@ type Book struct {
 	listed  []Listed
 	read    map[string]bool // the annexes that are published and readable
 	builtin func() map[string][]Builtin
+	list    func() List // decodes the annexes of the list when they are first needed
 }
 
 // Read makes the book of the annexes that hold on a date. It leaves out what is not valid, and takes an annex that
@@ -41,7 +43,22 @@ func Read(annexes []directory.Annex, on directory.Date, builtin func() map[strin
 		invalid := func(l Listed) bool { return l.Validate() != nil }
 		b.listed = append(b.listed, slices.DeleteFunc(body.Listed, invalid)...)
 	}
+
+	var lists []directory.Annex
+	for _, name := range ListNames() {
+		if a, ok := directory.AnnexOn(annexes, name, on); ok {
+			lists = append(lists, a)
+		}
+	}
+	b.list = sync.OnceValue(func() List { return readList(lists) })
 	return b
+}
+
+func (b Book) provinceList() List {
+	if b.list == nil {
+		return List{}
+	}
+	return b.list()
 }
 
 // Of returns the card of a procedure, the zero Card if it has none.
@@ -63,18 +80,24 @@ func (b Book) Published(code string) bool { return b.read[AnnexOf(code)] }
 // Name is what lists and headings call a procedure: its short name, or else the legal one.
 func (b Book) Name(p directory.Procedure) directory.Text { return b.Of(p).Name(p.Name) }
 
-// Listed returns the listed entries, without those that have become procedures. Do not modify what they hold.
+// Listed returns the listed entries, and then those of the list, without those that have become procedures.
+// Do not modify what they hold. A whole province's take a megabyte, so keep the result.
 func (b Book) Listed(procedures []directory.Procedure) []Listed {
-	if len(b.listed) == 0 {
+	if len(b.listed)+len(b.provinceList().Rows) == 0 {
 		return nil
 	}
 	known := map[string]bool{}
 	for _, p := range procedures {
 		known[p.Code], known[p.Name.VI] = true, true
 	}
-	return slices.DeleteFunc(slices.Clone(b.listed), func(l Listed) bool {
+
+	entries := slices.DeleteFunc(slices.Clone(b.listed), func(l Listed) bool {
 		return known[l.Code] || l.Agency == "" && l.NationalCode() == "" && known[l.Name.VI]
 	})
+	for i := range entries {
+		entries[i].Levels = []directory.LevelID{entries[i].Level}
+	}
+	return b.withRows(entries, procedures)
 }
 
 // Body returns the cards of procedures as an annex would hold them.

@@ -6,6 +6,8 @@
 // Both travel in ten annexes, "cards_0" to "cards_9", because one annex is too small for a whole catalogue. The last
 // digit of a code names its annex, so a card stays where it is when its procedure changes name, field or office.
 // A card belongs to a code and not to a version.
+//
+// The province's [List] travels in ten more, "list_0" to "list_9". It adds entries of which only the name is known.
 package card
 
 import (

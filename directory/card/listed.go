@@ -26,13 +26,27 @@ type Listed struct {
 	Where  directory.Text   `json:"where,omitzero"`
 	Papers []directory.Text `json:"papers,omitempty"`
 	URL    string           `json:"url,omitempty"`
+
+	// The members below come from the province's [List], and are not published with the entry.
+
+	// Levels are all levels that handle it, Level among them. [Book.Listed] always sets them.
+	Levels []directory.LevelID `json:"-"`
+	// Former is the code under which the annex of cards has the entry, where that is not Code.
+	Former string `json:"-"`
+	// FromList is set for an entry that only the list has. It has no short name, and no Where or URL of an agency.
+	FromList bool `json:"-"`
 }
 
 // Agency is a central authority with offices of its own in the province (cơ quan ngành dọc). Append only.
 type Agency string
 
-// Agencies are all vertical agencies.
-func Agencies() []Agency { return []Agency{"police", "tax", "social_insurance", "customs"} }
+// Agencies are all vertical agencies. "other" stands for one that is not known by name.
+func Agencies() []Agency {
+	return []Agency{
+		"police", "tax", "social_insurance", "customs", "state_bank", "treasury", "military", "border_guard", "court",
+		"other",
+	}
+}
 
 const localPrefix = "L."
 

@@ -42,7 +42,9 @@ func TestEveryEntryHasACardOfItsOwn(t *testing.T) {
 			all = append(all, card.Entry{Procedure: p.Code, Card: book.Of(p)})
 		}
 		for _, l := range book.Listed(procedures) {
-			all = append(all, card.Entry{Procedure: l.Code, Card: l.Card})
+			if !l.FromList {
+				all = append(all, card.Entry{Procedure: l.Code, Card: l.Card})
+			}
 		}
 		wantWhole(t, all)
 	}
@@ -53,7 +55,7 @@ func TestEveryListedEntryIsShown(t *testing.T) {
 	for _, l := range cards2025(fieldFiles()).Listed {
 		if err := l.Validate(); err != nil {
 			t.Errorf("%s %s: %v", l.Code, l.Name.VI, err)
-		} else if !slices.ContainsFunc(shown, func(s card.Listed) bool { return s.Code == l.Code }) {
+		} else if !slices.ContainsFunc(shown, func(s card.Listed) bool { return cmp.Or(s.Former, s.Code) == l.Code }) {
 			t.Errorf("%s %s is a procedure too", l.Code, l.Name.VI)
 		}
 	}

@@ -68,7 +68,8 @@ func TestWhatTheBusinessPageOffersIsInEnglish(t *testing.T) {
 		t.Errorf("checked %d procedures, want at least 140", checked)
 	}
 	for _, l := range book.Listed(procedures) {
-		if slices.Contains(offers, l.Code) || slices.Contains(offers, l.Field) {
+		// The page of an entry that only the province's list has says that it has no English.
+		if slices.Contains(offers, l.Code) || slices.Contains(offers, l.Field) && !l.FromList {
 			l.Name = l.Card.Name(l.Name)
 			wantEnglish(t, l.Code, l)
 		}

@@ -114,10 +114,10 @@ func readAnnexes2025() []directory.Annex {
 	written := func(name string) directory.Annex {
 		return annex(name, read[json.RawMessage]("2025/annexes/"+name+".json"))
 	}
-	return append([]directory.Annex{
+	return slices.Concat([]directory.Annex{
 		written("cases"), written("courses"), written("guides"), annex("marks", map[string]any{"marks": marked}),
 		annex(nationalAnnex, map[string]any{"bridge": centre, "elsewhere": elsewhere}), written("words"),
-	}, cards2025(fields).Annexes()...)
+	}, cards2025(fields).Annexes(), list2025().Annexes())
 }
 
 func annex(name string, body any) directory.Annex {

@@ -104,6 +104,9 @@ func (p Province) Annexes(embedded []directory.Annex) (out []directory.Annex) {
 		for _, code := range absent {
 			a.Body = withoutLines(a.Body, code)
 		}
+		if !p.IsKhanhHoa() {
+			a.Body = listElsewhere(a, absent)
+		}
 		out = append(out, a)
 	}
 

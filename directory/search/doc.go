@@ -17,6 +17,9 @@
 // A card adds its short name and other names as lines, its sentence as a weak text, and a small bonus if it is among
 // the most used. Listed entries are ranked like procedures.
 //
+// The entries that only the province's list has are many and seldom sought. They have an index of their own, so they
+// change no procedure's score. They are shown only if they match well, and first only if they match clearly better.
+//
 // The papers that a procedure asks for give no features. They would mislead: a marriage asks for a divorce judgment.
 // But a procedure that holds every word of a question, in its papers or elsewhere, is listed behind the others, unless
 // the question just names another authority's matter.

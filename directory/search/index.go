@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -12,7 +13,8 @@ import (
 type Source struct {
 	// Procedures are those in force. Their order is the last resort of ranking.
 	Procedures []directory.Procedure
-	// Listed are found like procedures, and come after them where all else is equal.
+	// Listed are found like procedures, and come after them where all else is equal. Those that only the province's
+	// list has must match well.
 	Listed []card.Listed
 	Cards  card.Book
 	Fields []directory.Field
@@ -33,7 +35,9 @@ type Index struct {
 	matters    []Matter
 	events     []Event
 
-	listed []card.Listed
+	listed []*card.Listed
+	// rare is the index of the entries that only the province's list has; see rare.go. It shares lexicon and speller.
+	rare *Index
 
 	lexicon  *lexicon
 	spelling *speller
@@ -84,16 +88,23 @@ const (
 // builder fills an index.
 type builder struct {
 	*Index
-	texts splitter
+	texts   splitter
+	aliases map[string]string // see [card.Book.Aliases]
 }
 
 // New makes an index. It keeps the procedures, which must not change afterwards.
 func New(s Source) *Index {
-	b := builder{texts: splitter{}, Index: &Index{
-		procedures: withListed(s), listed: s.Listed, events: s.Events, spelling: newSpeller(),
-		byCode: map[string]int{}, byName: map[string][]int{}, postings: map[string]*posting{},
-		literal: literalIndex{docs: map[string][]int32{}},
-	}}
+	var described, rare []*card.Listed
+	for i := range s.Listed {
+		if l := &s.Listed[i]; l.FromList {
+			rare = append(rare, l)
+		} else {
+			described = append(described, l)
+		}
+	}
+
+	b := builder{texts: splitter{}, aliases: s.Cards.Aliases(s.Procedures), Index: emptyIndex(s.Procedures, described)}
+	b.events, b.spelling = s.Events, newSpeller()
 	b.lexicon = newLexicon(s.Words, b.texts, b.spelling)
 	b.topics = newTopicFinder(b.texts, b.spelling)
 	b.names = newNameWords(b.texts)
@@ -109,15 +120,24 @@ func New(s Source) *Index {
 		b.addLines(len(b.procedures)+len(b.matters)+i, nameStrength, e.Said...)
 	}
 	b.weigh()
-	b.spelling.finish()
 	b.literal.finish()
+	b.rare = b.indexOfRare(s, rare)
+	b.spelling.finish()
 	return b.Index
 }
 
+func emptyIndex(procedures []directory.Procedure, listed []*card.Listed) *Index {
+	return &Index{
+		procedures: withListed(procedures, listed), listed: listed,
+		byCode: map[string]int{}, byName: map[string][]int{}, postings: map[string]*posting{},
+		literal: literalIndex{docs: map[string][]int32{}},
+	}
+}
+
 // withListed returns the procedures, followed by a stand-in for each listed entry.
-func withListed(s Source) []directory.Procedure {
-	all := slices.Clip(s.Procedures)
-	for _, l := range s.Listed {
+func withListed(procedures []directory.Procedure, listed []*card.Listed) []directory.Procedure {
+	all := slices.Grow(slices.Clip(procedures), len(listed))
+	for _, l := range listed {
 		p := directory.Procedure{Code: l.Code, Name: l.Name, Field: l.Field, Level: l.Level}
 		for _, paper := range l.Papers {
 			p.Requirements = append(p.Requirements, directory.Requirement{Name: paper})
@@ -130,7 +150,7 @@ func withListed(s Source) []directory.Procedure {
 // listedAt returns the listed entry of a document, nil for a procedure.
 func (ix *Index) listedAt(doc int) *card.Listed {
 	if i := doc - (len(ix.procedures) - len(ix.listed)); i >= 0 {
-		return &ix.listed[i]
+		return ix.listed[i]
 	}
 	return nil
 }
@@ -156,8 +176,9 @@ func (b builder) addProcedures(s Source) {
 		fields[f.ID] = f.Name
 	}
 	for _, p := range s.Words.Procedures {
-		said[p.Code] = append(said[p.Code], p.Said...)
-		hints[p.Code] = append(hints[p.Code], p.Hints...)
+		code := cmp.Or(b.aliases[p.Code], p.Code)
+		said[code] = append(said[code], p.Said...)
+		hints[code] = append(hints[code], p.Hints...)
 	}
 	for doc, p := range b.procedures {
 		b.byCode[p.Code] = doc
@@ -186,6 +207,12 @@ func (b builder) addProcedures(s Source) {
 		}
 		for _, r := range p.Requirements {
 			b.literal.add(doc, b.texts.split(r.Name.VI+" "+r.Name.EN))
+		}
+	}
+
+	for alias, code := range b.aliases {
+		if doc, ok := b.byCode[code]; ok {
+			b.byCode[alias] = doc
 		}
 	}
 }

@@ -6,14 +6,19 @@ import (
 )
 
 func TestQuestionsAboutWhatIsLacking(t *testing.T) {
-	for _, file := range []string{"lacking-2025", "lacking-2025-kept-aside", "kept-aside-2025"} {
-		var lacking, denied, doubted, there, found, foundInDoubt int
+	rare := rareCodes()
+	files := []string{"lacking-2025", "lacking-2025-kept-aside", "kept-aside-2025", "list-2025", "list-2025-kept-aside"}
+	for _, file := range files {
+		var lacking, denied, doubted, there, found, foundInDoubt, ofList, foundInList int
 		for _, q := range readQuestions(t, "testdata/"+file+".tsv") {
 			r := province2025().Search(q.text, "")
 			right := slices.ContainsFunc(offered(r), func(code string) bool { return slices.Contains(q.answers, code) })
-			switch q.answers[0] {
-			case aboutPortal:
-			case notThere:
+			switch first := q.answers[0]; {
+			case first == aboutPortal:
+			case rare[first]:
+				ofList++
+				foundInList += oneIf(right)
+			case first == notThere:
 				lacking++
 				denied += oneIf(r.Near)
 				doubted += oneIf(r.Unsure)
@@ -25,6 +30,10 @@ func TestQuestionsAboutWhatIsLacking(t *testing.T) {
 		}
 		t.Logf("%s: of %d lacking, %d are said to be and %d may be; of %d others, %d are found, %d of them as unsure",
 			file, lacking, denied, doubted, there, found, foundInDoubt)
+		t.Logf("%s: of %d that only the province's list has, %d are found", file, ofList, foundInList)
+		if foundInList*3 < ofList {
+			t.Errorf("%s: less than a third of what only the list has is found", file)
+		}
 		if (denied+doubted)*100 < 70*lacking {
 			t.Errorf("%s: less than 70 %% of what is lacking is told", file)
 		}
@@ -56,7 +65,7 @@ func TestNamesAndKeywordsAreSure(t *testing.T) {
 
 func TestAMatterGetsNoChanceProcedures(t *testing.T) {
 	for q, want := range map[string]string{
-		"điện mặt trời": "industry", "lap dien mat troi": "utilities", "become a Vietnamese citizen": "nationality",
+		"giấy phép karaoke": "entertainment", "lap dien nuoc moi": "utilities", "register a trademark": "trademark",
 	} {
 		if r := province2025().Search(q, ""); len(r.Hits) > 0 || !slices.Contains(offered(r), want) {
 			t.Errorf("%q offers %v, want only %s", q, offered(r), want)

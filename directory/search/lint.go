@@ -83,11 +83,21 @@ func (l *linter) add(fault catalogue.Fault, path string, args ...string) {
 func (l *linter) codes(path string, codes ...string) bool {
 	before := len(l.found)
 	for _, code := range codes {
-		if _, ok := l.index.byCode[code]; !ok {
+		if l.entry(code).Code == "" {
 			l.add(catalogue.NotInCatalogue, path, code)
 		}
 	}
 	return len(l.found) == before
+}
+
+// entry returns the procedure, or the stand-in of the listed entry, to which a code leads. It is zero for none.
+func (l *linter) entry(code string) directory.Procedure {
+	for _, ix := range []*Index{l.index, l.index.rare} {
+		if doc, ok := ix.byCode[code]; ok {
+			return ix.procedures[doc]
+		}
+	}
+	return directory.Procedure{}
 }
 
 func (l *linter) terms() {
@@ -161,7 +171,7 @@ func (l *linter) has(text, term string) bool {
 }
 
 func (l *linter) sayings(path, code string, all []string) {
-	p := l.index.procedures[l.index.byCode[code]]
+	p := l.entry(code)
 	for _, said := range all {
 		meaning := l.meaning(said)
 		if len(meaning) == 0 || len(meaning) == 1 && meaning[0].general && !l.has(p.Name.VI, meaning[0].key) {
@@ -172,7 +182,7 @@ func (l *linter) sayings(path, code string, all []string) {
 			continue
 		}
 		found := l.index.Search(said, "").Hits
-		if !holds(found[:min(len(found), 2*nearest)], code) {
+		if !holds(found[:min(len(found), 2*nearest)], p.Code) {
 			l.add(catalogue.WordMisses, path, said, code, found[0].Code())
 		}
 	}
@@ -203,11 +213,11 @@ func (l *linter) probes() {
 	for _, p := range l.words.Probes {
 		path := "probes[" + p.Query + "]"
 		found := l.index.Search(p.Query, "").Hits
-		if p.Finds != "" && l.codes(path, p.Finds) && !holds(found[:min(len(found), nearest)], p.Finds) {
+		if p.Finds != "" && l.codes(path, p.Finds) && !holds(found[:min(len(found), nearest)], l.entry(p.Finds).Code) {
 			l.add(catalogue.WordMisses, path, p.Query, p.Finds, found[0].Code())
 		}
 		for _, code := range p.Never {
-			if holds(found, code) {
+			if holds(found, l.entry(code).Code) {
 				l.add(catalogue.LeadsAstray, path, p.Query, code)
 			}
 		}

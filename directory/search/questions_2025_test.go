@@ -139,6 +139,7 @@ func TestTheWordsOf2025NameOnlyEntriesThatExist(t *testing.T) {
 	}
 	for _, l := range khanhhoa.Cards(tables.Annexes, tables.On).Listed(tables.Procedures) {
 		exists[l.Code] = true
+		exists[l.Former] = true
 	}
 	want := func(where string, codes ...string) {
 		for _, code := range codes {

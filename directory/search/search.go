@@ -65,20 +65,23 @@ const (
 	generalShare = 0.3  // how much a general term or an unknown pair counts towards fitShare
 	fitShare     = 0.6  // of a question, which a procedure must match if it shares no subject with it
 	leastCover   = 0.35 // of one of its lines, which the question must then hold
-	sureEvidence = 2.3  // see [Index.sure]
+	sureEvidence = 2.3  // see [match.sure]
 	keywords     = 2    // so few words name a subject, and ask for no one procedure
 )
 
 // match is how well one document answers a question.
 type match struct {
-	score   float32
-	share   float32 // of the question
-	line    float32 // the score of its best line
-	cover   float32 // the most that the question holds of one line
-	subject bool    // they share a subject
-	paired  bool    // they share two words in a row
-	touched bool    // they share more than general terms
-	foreign bool    // they share a subject that no procedure has
+	score float32
+	share float32 // of the question
+	line  float32 // the score of its best line
+	cover float32 // the most that the question holds of one line
+	// evidence adds up how much of the question it has, how much of a line the question has, and how rare that is.
+	evidence float32
+
+	subject bool // they share a subject
+	paired  bool // they share two words in a row
+	touched bool // they share more than general terms
+	foreign bool // they share a subject that no procedure has
 }
 
 func (m match) fits() bool {
@@ -90,29 +93,41 @@ func (m match) fits() bool {
 // named tells whether the question is mostly about the document, whatever else it asks.
 func (m match) named() bool { return m.share >= fitShare && (m.subject || m.cover >= asideCover) }
 
-// sure tells whether a document matches well. One shared subject is too little: a sailor's book is no land book. The
-// evidence adds up how much of the question it has, how much of a line the question has, and how rare that is.
-func (ix *Index) sure(m match) bool {
-	if m.share >= fitCover && m.cover >= fitCover {
-		return true
-	}
-	return m.share+lineShare*m.cover+m.score/ix.rarity(0) >= sureEvidence
-}
+// sure tells whether a document matches well. One shared subject is too little: a sailor's book is no land book.
+func (m match) sure() bool { return m.whole() || m.evidence >= sureEvidence }
+
+// whole tells whether the question and a line of the document say the same.
+func (m match) whole() bool { return m.share >= fitCover && m.cover >= fitCover }
+
+// hasKeywords tells whether a question of so many words only names a subject, and the document has it.
+func (m match) hasKeywords(words int) bool { return words <= keywords && m.share >= fitCover }
 
 // Search answers a question, or a code or its beginning, within a field or in all if that is empty. A question without
 // words lists the field. Only the first fold.MaxQuery bytes are read.
-func (ix *Index) Search(query, field string) (r Result) {
+func (ix *Index) Search(query, field string) Result {
 	query = strings.ToValidUTF8(query[:min(len(query), fold.MaxQuery)], " ")
-	outside := func(doc int) bool { return field != "" && ix.procedures[doc].Field != field }
 	words := splitter{}.split(query)
 	if len(words) == 0 {
-		return ix.list(r, slices.DeleteFunc(ix.all(), outside), len(ix.procedures))
+		return resultOf(slices.Concat(ix.hitsIn(field, ix.all()), ix.rare.hitsIn(field, ix.rare.all())))
 	}
-	if docs := slices.DeleteFunc(ix.coded(query), outside); len(docs) > 0 {
-		return ix.list(r, docs, MaxFound)
+
+	coded := slices.Concat(ix.hitsIn(field, ix.coded(query)), ix.rare.hitsIn(field, ix.rare.coded(query)))
+	if len(coded) > 0 {
+		return resultOf(coded[:min(len(coded), MaxFound)])
 	}
-	literal := slices.DeleteFunc(ix.literal.find(ix.lexicon.withMarks(words), len(ix.procedures)), outside)
+
 	repaired := ix.spelling.repair(shortened(words))
+	r, best := ix.answer(words, repaired, field)
+	r = ix.rare.addRare(r, best, words, repaired, field)
+	r.Hits = r.Hits[:min(len(r.Hits), MaxFound)]
+	r.Procedures = proceduresOf(r.Hits)
+	return r
+}
+
+// answer finds the words among procedures and described entries. It also returns the best match of the first hits.
+func (ix *Index) answer(words, repaired []word, field string) (r Result, best match) {
+	outside := ix.outside(field)
+	literal := slices.DeleteFunc(ix.literal.find(ix.lexicon.withMarks(words), len(ix.procedures)), outside)
 	matches := ix.match(words, repaired, literal)
 	docs := ranked(matches[:len(ix.procedures)], outside)
 	fits, onlyTopics := match.fits, false
@@ -139,15 +154,27 @@ func (ix *Index) Search(query, field string) (r Result) {
 	case len(r.Matters) == 0:
 		r.Near, docs = true, firstThree(slices.Concat(docs, ix.common, ix.all()), outside)
 	case fit && lead == ahead:
-		docs = slices.DeleteFunc(docs, func(doc int) bool { return !matches[doc].named() && !ix.sure(matches[doc]) })
+		docs = slices.DeleteFunc(docs, func(doc int) bool { return !matches[doc].named() && !matches[doc].sure() })
 		r.Near, docs = true, firstThree(append(docs, ix.related(r.Matters)...), outside)
 	default:
 		r.Near, docs = true, firstThree(ix.related(r.Matters), outside)
 	}
 	r.Unsure = !r.Near && !slices.ContainsFunc(docs[:min(len(docs), nearest)], func(doc int) bool {
-		return ix.sure(matches[doc]) || len(words) <= keywords && matches[doc].share >= fitCover
+		return matches[doc].sure() || matches[doc].hasKeywords(len(words))
 	})
-	return ix.list(r, docs, MaxFound)
+
+	for _, doc := range docs[:min(len(docs), nearest)] {
+		if matches[doc].evidence > best.evidence {
+			best = matches[doc]
+		}
+	}
+	r.Hits = ix.hitsIn(field, docs)
+	return r, best
+}
+
+// outside returns the test of whether a document is left out of a search in a field.
+func (ix *Index) outside(field string) func(doc int) bool {
+	return func(doc int) bool { return field != "" && ix.procedures[doc].Field != field }
 }
 
 // shortened leaves out the middle of a long text. People say what they want at its beginning or at its end.
@@ -180,16 +207,28 @@ func (ix *Index) all() []int {
 	return docs
 }
 
-// list puts the first documents into a result.
-func (ix *Index) list(r Result, docs []int, most int) Result {
-	docs = docs[:min(len(docs), most)]
-	r.Hits, r.Procedures = make([]Hit, len(docs)), make([]directory.Procedure, 0, len(docs))
+// hitsIn returns the hits of those documents that are in a field, or of all if that is empty.
+func (ix *Index) hitsIn(field string, docs []int) []Hit {
+	docs = slices.DeleteFunc(docs, ix.outside(field))
+	hits := make([]Hit, len(docs))
 	for i, doc := range docs {
-		if r.Hits[i].Listed = ix.listedAt(doc); r.Hits[i].Listed == nil {
-			r.Hits[i].Procedure, r.Procedures = &ix.procedures[doc], append(r.Procedures, ix.procedures[doc])
+		if hits[i].Listed = ix.listedAt(doc); hits[i].Listed == nil {
+			hits[i].Procedure = &ix.procedures[doc]
 		}
 	}
-	return r
+	return hits
+}
+
+func resultOf(hits []Hit) Result { return Result{Hits: hits, Procedures: proceduresOf(hits)} }
+
+func proceduresOf(hits []Hit) []directory.Procedure {
+	out := make([]directory.Procedure, 0, len(hits))
+	for _, h := range hits {
+		if h.Procedure != nil {
+			out = append(out, *h.Procedure)
+		}
+	}
+	return out
 }
 
 var (
@@ -242,6 +281,12 @@ func (ix *Index) match(words, repaired []word, literal []int) []match {
 	}
 	for _, doc := range ix.byName[joined(words)] {
 		matches[doc].score, matches[doc].share = best*commonBonus*usedBonus+1, 1
+	}
+
+	rarest := ix.rarity(0)
+	for i := range matches {
+		m := &matches[i]
+		m.evidence = m.share + lineShare*m.cover + m.score/rarest
 	}
 	return matches
 }

@@ -119,9 +119,12 @@ func TestWhatTheCatalogueListsIsNoOtherAuthoritysMatter(t *testing.T) {
 
 func TestWordsThatAreScatteredOverPapersFindNothing(t *testing.T) {
 	for _, q := range []string{"dang ky nuoi cho", "dang ky nghia vu quan su"} {
-		if r := province2025().Search(q, ""); !r.Near {
+		if r := withoutList().Search(q, ""); !r.Near {
 			t.Errorf("%q finds %v", q, offered(r))
 		}
+	}
+	if r := province2025().Search("dang ky nuoi cho", ""); !r.Near {
+		t.Errorf("with the province's list it finds %v", offered(r))
 	}
 }
 
@@ -156,7 +159,9 @@ func TestEveryShortNameOf2025FindsItsEntryFirst(t *testing.T) {
 		want[p.Code] = s.Cards.Of(p).Short
 	}
 	for _, l := range s.Listed {
-		want[l.Code] = l.Card.Short
+		if !l.FromList { // see TestEveryNameOfTheListFindsItsEntry
+			want[l.Code] = l.Card.Short
+		}
 	}
 	for code, name := range want {
 		for _, q := range []string{name.VI, name.EN} {

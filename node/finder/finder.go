@@ -42,7 +42,8 @@ func New(t Tables, log *slog.Logger) *Finder { return &Finder{tables: t, log: lo
 // Catalogue is the procedures in force on a day, with their cards, words and guides. Nobody may change it.
 type Catalogue struct {
 	Procedures []directory.Procedure // the most used first, then by short name
-	Listed     []card.Listed         // by short name
+	Listed     []card.Listed         // by short name; those that only the province's list has come last
+	Aliases    map[string]string     // see [card.Book.Aliases]
 	Cards      card.Book
 	Marks      catalogue.OpenMarks
 	Fields     []directory.Field // by name
@@ -69,7 +70,7 @@ func (f *Finder) At(on directory.Date) *Catalogue {
 }
 
 func annexNames() []string {
-	return append(card.AnnexNames(), search.Annex, guide.Annex, catalogue.MarksAnnex)
+	return slices.Concat(card.AnnexNames(), card.ListNames(), []string{search.Annex, guide.Annex, catalogue.MarksAnnex})
 }
 
 func (f *Finder) read(on directory.Date) *Catalogue {
@@ -104,7 +105,15 @@ func (c *Catalogue) readCards(on directory.Date) {
 		return card.ByRank(cards[a.Code], cards[b.Code])
 	})
 	c.Listed = c.Cards.Listed(c.Procedures)
-	fold.Sort(c.Listed, func(l card.Listed) string { return l.Card.Name(l.Name).VI })
+	c.Aliases = c.Cards.Aliases(c.Procedures)
+
+	described := slices.IndexFunc(c.Listed, func(l card.Listed) bool { return l.FromList })
+	if described < 0 {
+		described = len(c.Listed)
+	}
+	name := func(l card.Listed) string { return l.Card.Name(l.Name).VI }
+	fold.Sort(c.Listed[:described], name)
+	fold.Sort(c.Listed[described:], name)
 }
 
 func (c *Catalogue) prepare(on directory.Date, log *slog.Logger) {

@@ -155,7 +155,8 @@ func (l *linter) step(path string, s Step) (fields []string) {
 		l.want(known, catalogue.NotInCatalogue, path, s.Matter)
 		return nil
 	}
-	if slices.ContainsFunc(l.listed, func(e card.Listed) bool { return e.Code == s.Procedure }) {
+	isIt := func(e card.Listed) bool { return e.Code == s.Procedure || e.Former != "" && e.Former == s.Procedure }
+	if slices.ContainsFunc(l.listed, isIt) {
 		return nil // it has no form
 	}
 	p, _ := l.procedure(path, s.Procedure)

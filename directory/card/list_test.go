@@ -1,0 +1,83 @@
+package card_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+
+	"motcua/directory"
+	"motcua/directory/card"
+)
+
+func bookWithList() card.Book {
+	both := []directory.LevelID{"commune", "department"}
+	entry := func(code string) card.Listed {
+		return card.Listed{Code: code, Name: directory.Text{VI: "Của biên tập " + code}, Field: "a", Level: "commune"}
+	}
+	row := func(code, knownAs string) card.Row {
+		return card.Row{Code: code, Name: "Của danh sách", Field: "b", Levels: both, KnownAs: knownAs}
+	}
+
+	cards := card.Body{Listed: []card.Listed{entry("L.000001"), entry("L.000002")}}
+	list := card.List{Rows: []card.Row{
+		row("1.000011", "L.000001"), row("1.000012", ""), row("1.000013", "2.000013"), row("no code", ""),
+	}}
+	return card.Read(slices.Concat(cards.Annexes(), list.Annexes()), "2026-11-25", nil)
+}
+
+func TestTheListJoinsEntriesAndProcedures(t *testing.T) {
+	for name, c := range map[string]struct {
+		procedures, listed []string
+		aliases            map[string]string
+	}{
+		"no procedure": {
+			listed:  []string{"1.000011 a 2", "L.000002 a 1", "1.000012 b 2", "1.000013 b 2"},
+			aliases: map[string]string{"L.000001": "1.000011"},
+		},
+		"procedures under national, longer and former codes": {
+			procedures: []string{"1.000011", "1.000012.000.00.00.H32", "2.000013"},
+			listed:     []string{"L.000002 a 1"},
+			aliases: map[string]string{
+				"L.000001": "1.000011", "1.000012": "1.000012.000.00.00.H32", "1.000013": "2.000013",
+			},
+		},
+	} {
+		var procedures []directory.Procedure
+		for _, code := range c.procedures {
+			procedures = append(procedures, directory.Procedure{Code: code})
+		}
+
+		var listed []string
+		for _, l := range bookWithList().Listed(procedures) {
+			listed = append(listed, fmt.Sprint(l.Code, " ", l.Field, " ", len(l.Levels)))
+		}
+		if !slices.Equal(listed, c.listed) {
+			t.Errorf("%s: listed = %q, want %q", name, listed, c.listed)
+		}
+		if got := bookWithList().Aliases(procedures); !maps.Equal(got, c.aliases) {
+			t.Errorf("%s: aliases = %v, want %v", name, got, c.aliases)
+		}
+	}
+}
+
+func TestAProvinceCorrectsAndLeavesOutEmbeddedRows(t *testing.T) {
+	const corrected, left, untouched = "2.001955", "2.001631", "2.002036"
+	own := card.Row{Code: corrected, Name: "Của tỉnh", Field: "a", Levels: []directory.LevelID{"commune"}}
+	list := card.List{Embedded: true, Rows: []card.Row{own}, Without: []string{left}}
+
+	found := map[string][]string{}
+	for _, l := range card.Read(list.Annexes(), "2026-11-25", nil).Listed(nil) {
+		found[l.Code] = append(found[l.Code], fmt.Sprint(l.Level, " ", l.Card.ModelWritten))
+
+		row := card.Row{Code: l.Code, Name: l.Name.VI, Field: l.Field, Levels: l.Levels, Agency: l.Agency}
+		if err := row.Validate(); err != nil {
+			t.Errorf("%s: %v", l.Code, err)
+		}
+	}
+	for code, want := range map[string][]string{corrected: {"commune false"}, left: nil, untouched: {"department true"}} {
+		if !slices.Equal(found[code], want) {
+			t.Errorf("%s is listed as %q, want %q", code, found[code], want)
+		}
+	}
+}
