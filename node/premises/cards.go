@@ -23,7 +23,7 @@ func (r *Routes) Cards() card.Book {
 	if last != nil && last.edition == next.edition && last.on == next.on {
 		return last.book
 	}
-	for _, name := range card.AnnexNames() {
+	for _, name := range slices.Concat(card.AnnexNames(), card.ListNames()) {
 		a, _ := r.Catalogue.Annex(name, next.on)
 		next.annexes = append(next.annexes, a)
 	}
