@@ -86,7 +86,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: front.Annex, builtin: front.Builtin, lint: front.Lint},
 		{Name: branding.Annex, builtin: branding.Builtin, lint: branding.Lint},
 		{Name: topic.Annex, Dated: true, builtin: topic.Builtin, lint: topic.Lint},
-	}, slices.Concat(cardKinds(), fileKinds())...)
+	}, slices.Concat(cardKinds(), fileKinds(), listKinds())...)
 }
 
 // AnnexNames lists their names.

@@ -1,6 +1,7 @@
 package centre
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -24,12 +25,13 @@ func builtinCards(name string, t catalogue.Tables, on directory.Date) []byte {
 	return khanhhoa.Cards(nil, on).Body(t.Current(on)).Part(name).JSON()
 }
 
-// cardLint checks one annex of cards.
+// cardLint checks one annex of cards, or of the list.
 type cardLint struct {
-	annex string
-	seen  map[string]bool
-	named map[string][]string // the codes of the whole catalogue, by the key of their short name
-	found []catalogue.Finding
+	annex   string
+	annexOf func(code string) string
+	seen    map[string]bool
+	named   map[string][]string // the codes of the whole catalogue, by the key of their short name
+	found   []catalogue.Finding
 }
 
 func lintCards(name string, body []byte, t catalogue.Tables) []catalogue.Finding {
@@ -37,7 +39,7 @@ func lintCards(name string, body []byte, t catalogue.Tables) []catalogue.Finding
 	if err := catalogue.DecodeStrictly(body, &b); err != nil {
 		return []catalogue.Finding{{Code: catalogue.BadAnnex, Args: []string{err.Error()}}}
 	}
-	l := cardLint{annex: name, seen: map[string]bool{}, named: codesByShortName(t)}
+	l := cardLint{annex: name, annexOf: card.AnnexOf, seen: map[string]bool{}, named: codesByShortName(t)}
 	newest := t.Newest()
 	for i, e := range b.Cards {
 		at := fmt.Sprintf("cards[%d]", i)
@@ -50,14 +52,21 @@ func lintCards(name string, body []byte, t catalogue.Tables) []catalogue.Finding
 	for i, e := range b.Listed {
 		at := fmt.Sprintf("listed[%d]", i)
 		l.check(at, e.Code, e.Card, e.Validate())
-		if !slices.ContainsFunc(t.Fields, func(f directory.Field) bool { return f.ID == e.Field }) {
-			l.add(catalogue.UnknownField, at, e.Code, e.Field)
-		}
-		if !slices.ContainsFunc(t.Levels, func(v directory.Level) bool { return v.ID == e.Level }) {
-			l.add(catalogue.UnknownLevel, at, e.Code, string(e.Level))
-		}
+		l.checkPlace(at, e.Code, e.Field, []directory.LevelID{e.Level}, t)
 	}
 	return l.found
+}
+
+// checkPlace checks that the field and the levels of a listed entry exist.
+func (l *cardLint) checkPlace(at, code, field string, levels []directory.LevelID, t catalogue.Tables) {
+	if !slices.ContainsFunc(t.Fields, func(f directory.Field) bool { return f.ID == field }) {
+		l.add(catalogue.UnknownField, at, code, field)
+	}
+	for _, id := range levels {
+		if !slices.ContainsFunc(t.Levels, func(v directory.Level) bool { return v.ID == id }) {
+			l.add(catalogue.UnknownLevel, at, code, string(id))
+		}
+	}
 }
 
 func codesByShortName(t catalogue.Tables) map[string][]string {
@@ -71,7 +80,7 @@ func codesByShortName(t catalogue.Tables) map[string][]string {
 		add(p.Code, book.Of(p))
 	}
 	for _, l := range book.Listed(procedures) {
-		add(l.Code, l.Card)
+		add(cmp.Or(l.Former, l.Code), l.Card)
 	}
 	return out
 }
@@ -81,7 +90,7 @@ func (l *cardLint) add(fault catalogue.Fault, at, code, arg string) {
 }
 
 func (l *cardLint) check(at, code string, c card.Card, invalid error) {
-	switch want := card.AnnexOf(code); {
+	switch want := l.annexOf(code); {
 	case invalid != nil:
 		l.add(catalogue.BadAnnex, at, code, invalid.Error())
 	case code == "" || l.seen[code]:

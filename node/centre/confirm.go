@@ -20,17 +20,18 @@ import (
 // field and level.
 type Record struct {
 	directory.Procedure
-	Card   card.Card
-	Marks  []catalogue.Mark
-	Listed bool
-	Open   int // dossiers in progress at all offices
+	Card    card.Card
+	Marks   []catalogue.Mark
+	Absence card.Absence
+	Listed  bool
+	Open    int // dossiers in progress at all offices
 }
 
-// Unconfirmed tells whether its page says that something is not sure.
-func (r Record) Unconfirmed() bool { return r.Card.ModelWritten || len(r.Marks) > 0 }
+// Unconfirmed tells whether its page says that something is not sure, or whether it may have ended.
+func (r Record) Unconfirmed() bool { return r.Card.ModelWritten || len(r.Marks) > 0 || r.Absence != "" }
 
 // Records are all that is in force, the most used first: by rank, then by the dossiers in progress. Listed entries
-// come last.
+// come last, under the codes of their cards. What only the province's list has is left out: it has nothing to confirm.
 func Records(t catalogue.Tables) (out []Record) {
 	book, marks, procedures := khanhhoa.Cards(t.Annexes, t.On), t.OpenMarks(), t.Current(t.On)
 	open := map[string]int{}
@@ -40,12 +41,18 @@ func Records(t catalogue.Tables) (out []Record) {
 		}
 	}
 	for _, p := range procedures {
-		out = append(out, Record{Procedure: p, Card: book.Of(p), Marks: marks.Of(p), Open: open[p.Code]})
+		out = append(out, Record{
+			Procedure: p, Card: book.Of(p), Marks: marks.Of(p), Absence: book.Absence(p.Code), Open: open[p.Code],
+		})
 	}
 	sorting.SortStableFunc(out, func(a, b Record) int { return cmp.Or(card.ByRank(a.Card, b.Card), b.Open-a.Open) })
 	for _, l := range book.Listed(procedures) {
-		p := directory.Procedure{Code: l.Code, Name: l.Name, Field: l.Field, Level: l.Level}
-		out = append(out, Record{Procedure: p, Card: l.Card, Listed: true})
+		if l.FromList {
+			continue
+		}
+
+		p := directory.Procedure{Code: cmp.Or(l.Former, l.Code), Name: l.Name, Field: l.Field, Level: l.Level}
+		out = append(out, Record{Procedure: p, Card: l.Card, Absence: book.Absence(l.Code), Listed: true})
 	}
 	return out
 }
@@ -68,7 +75,8 @@ type CardEdit struct {
 	Code   string     `json:"code"`
 	Listed bool       `json:"listed,omitempty"`
 	Card   *card.Card `json:"card,omitempty"` // nil keeps the published one
-	// Confirmed ends the marks of Version and of those before it, the card's doubts, and the note on its author.
+	// Confirmed ends the marks of Version and of those before it, its absence from the list, the card's doubts, and
+	// the note on its author.
 	Confirmed bool   `json:"confirmed,omitempty"`
 	Version   uint32 `json:"version,omitempty"`
 }
@@ -124,7 +132,7 @@ func (d *Draft) Confirm(r Record) {
 func (e Edits) annexNames() (names []string) {
 	for _, c := range e.Cards {
 		if names = append(names, card.AnnexOf(c.Code)); c.Confirmed {
-			names = append(names, catalogue.MarksAnnex)
+			names = append(names, catalogue.MarksAnnex, card.ListOf(c.Code))
 		}
 	}
 	for _, a := range e.Files {
@@ -164,6 +172,9 @@ func (d *Draft) editedAnnexes(t catalogue.Tables, on directory.Date) ([]director
 func (e Edits) apply(annex string, body []byte, from, today directory.Date) ([]byte, error) {
 	if strings.HasPrefix(annex, formfile.AnnexPrefix) {
 		return e.withFiles(annex, body, from, today)
+	}
+	if slices.Contains(card.ListNames(), annex) {
+		return e.withoutAbsences(body)
 	}
 	switch annex {
 	case tariff.Annex:

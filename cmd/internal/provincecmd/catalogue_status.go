@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/directory/catalogue"
+	"motcua/directory/khanhhoa"
 	"motcua/node/centre"
 	"motcua/node/text"
 )
@@ -21,6 +22,8 @@ type catalogueStatus struct {
 	Listed      int         `json:"listed"`
 	Unconfirmed int         `json:"unconfirmed"`
 	ToConfirm   []toConfirm `json:"to_confirm"`
+	// Absent are the codes that the editor must check because they may have ended.
+	Absent map[card.Absence][]string `json:"absent,omitempty"`
 }
 
 type toConfirm struct {
@@ -57,7 +60,14 @@ func catalogueStatusCommand() *cli.Command {
 func statusOf(t catalogue.Tables, top uint) catalogueStatus {
 	items := centre.Records(t)
 	s := catalogueStatus{Online: centre.OnlineShare(t), ToConfirm: []toConfirm{}}
-	s.Listed = len(items) - s.Online.Procedures
+	s.Listed = len(khanhhoa.Cards(t.Annexes, t.On).Listed(t.Current(t.On)))
+	s.Absent = map[card.Absence][]string{}
+	for _, i := range items {
+		if i.Absence != "" {
+			s.Absent[i.Absence] = append(s.Absent[i.Absence], i.Code)
+		}
+	}
+
 	items = slices.DeleteFunc(items, func(i centre.Record) bool { return !i.Unconfirmed() })
 	s.Unconfirmed = len(items)
 	for _, i := range items[:min(uint(len(items)), top)] {
@@ -76,6 +86,15 @@ func (e *Editor) printStatus(w io.Writer, s catalogueStatus) {
 	for _, why := range card.Reasons() {
 		if n.Why[why] > 0 {
 			fmt.Fprintf(w, "%6d  %s\n", n.Why[why], l.T("online.why."+string(why)))
+		}
+	}
+	for _, a := range []card.Absence{card.Removed, card.Unlisted} {
+		if codes := s.Absent[a]; len(codes) > 0 {
+			fmt.Fprintf(w, e.say("Có thể đã hết hiệu lực, %s: %d\n", "May have ended, %s: %d\n"),
+				l.T("editor.absence."+string(a)), len(codes))
+			for line := range slices.Chunk(codes, 10) {
+				fmt.Fprintln(w, " ", strings.Join(line, " "))
+			}
 		}
 	}
 	fmt.Fprintf(w, e.say("Cần xác nhận: %d\n", "To confirm: %d\n"), s.Unconfirmed)

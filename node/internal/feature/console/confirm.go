@@ -69,9 +69,12 @@ func (k checkRequest) self(path string) string {
 func (k checkRequest) filtered(all []centre.Record) []centre.Record {
 	q := k.R.URL.Query()
 	words, field := fold.Words(site.Typed(q, "q")), q.Get("field")
-	department := k.department()
+	department, absence := k.department(), card.Absence(q.Get("absence"))
 	return slices.DeleteFunc(slices.Clone(all), func(i centre.Record) bool {
 		if department != "" && k.departments[i.Code] != department {
+			return true
+		}
+		if absence != "" && i.Absence != absence {
 			return true
 		}
 		if outside := field != "" && i.Field != field; outside || len(words) == 0 {
@@ -122,6 +125,9 @@ func confirmList(k checkRequest) error {
 	open := slices.DeleteFunc(slices.Clone(k.items), func(i centre.Record) bool { return !i.Unconfirmed() })
 	out := confirmPage{checkHead: k.head("/confirm", faults)}
 	out.Tiles, out.Reasons = shareTiles(k, len(open))
+	if slices.ContainsFunc(open, func(i centre.Record) bool { return i.Absence != "" }) {
+		out.Filter = append(out.Filter, k.absenceFilter())
+	}
 
 	var received map[string]int
 	listed := k.filtered(open)
@@ -144,6 +150,24 @@ func confirmList(k checkRequest) error {
 	}
 	out.Pages = pages
 	return k.Show(out)
+}
+
+// absenceFilter narrows the list to what may have ended, and says how many those are.
+func (k checkRequest) absenceFilter() ui.Field {
+	f := ui.Field{
+		Name: "absence", Label: k.Lang.T("editor.absence"), Kind: ui.SelectField, Unchosen: k.Lang.T("editor.any_absence"),
+	}
+	count := map[card.Absence]int{}
+	for _, i := range k.items {
+		count[i.Absence]++
+	}
+
+	for _, a := range []card.Absence{card.Removed, card.Unlisted} {
+		label := k.Lang.T("editor.absence."+string(a)) + " (" + strconv.Itoa(count[a]) + ")"
+		chosen := k.R.URL.Query().Get("absence") == string(a)
+		f.Options = append(f.Options, ui.Option{Value: string(a), Label: label, Chosen: chosen})
+	}
+	return f
 }
 
 // itemID names the version that the editor has seen.
@@ -181,6 +205,9 @@ func confirmRowOf(k checkRequest, i centre.Record) confirmRow {
 		ID: itemID(i), Code: i.Code, Rank: c.Rank, Open: i.Open, Name: k.In(c.Name(i.Name)), Legal: k.In(i.Name),
 		Purpose: k.In(c.Purpose), Source: c.Source, Doubts: k.In(c.Doubts), Listed: i.Listed, Done: edit.Confirmed,
 		Parts: markWords(k.stewardRequest, c.ModelWritten, i.Marks), Published: !i.Unconfirmed(),
+	}
+	if i.Absence != "" {
+		r.Parts = strings.TrimSuffix(k.Lang.T("editor.absence."+string(i.Absence))+"; "+r.Parts, "; ")
 	}
 	if c.Why != "" {
 		r.Online = onlineWords(k.stewardRequest, c.Why)

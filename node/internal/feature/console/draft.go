@@ -354,6 +354,9 @@ func annexName(l text.Lang, name string) string {
 	if slices.Contains(card.AnnexNames(), name) {
 		return l.T("editor.annex", name[len(name)-1:])
 	}
+	if slices.Contains(card.ListNames(), name) {
+		return l.T("editor.list", name[len(name)-1:])
+	}
 	if digit, ok := strings.CutPrefix(name, formfile.AnnexPrefix); ok {
 		return l.T("formfile.annex", digit)
 	}

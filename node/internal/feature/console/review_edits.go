@@ -9,19 +9,27 @@ import (
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
 	"motcua/directory/tariff"
+	"motcua/node/internal/base/lazy"
 )
 
 // cardPath matches the path of a member of a card: code, member, and the language of a text.
 var cardPath = regexp.MustCompile(`^cards_.\.(?:cards|listed)\[([^]]+)\]\.(?:card\.)?(\w+)(?:\.(vi|en))?$`)
+
+// absencePath matches the path of the codes that an annex of the list asks the editor to check.
+var absencePath = lazy.Regexp(`^list_.\.(unlisted|removed)$`)
 
 // editWords tells the second person what a confirmation, the form of a card or the table of fees has changed. For any
 // other change of an annex, words is "".
 func editWords(s stewardRequest, c editing.AnnexChange) (subject, words string) {
 	var marks editing.VersionMarks
 	var rate tariff.Rate
+	absence := absencePath().FindStringSubmatch(c.Path)
 	switch m := cardPath.FindStringSubmatch(c.Path); {
 	case m != nil:
 		return codeAndName(s, m[1]), cardChangeWords(s, m[2], m[3], c)
+	case absence != nil && c.New == "":
+		codes := strings.Trim(strings.ReplaceAll(c.Old, `","`, ", "), `[]"`)
+		return codeAndName(s, codes), s.Lang.T("editor.checked", s.Lang.T("editor.absence."+absence[1]))
 	case c.Path == "marks.marks" && c.New == "" && json.Unmarshal([]byte(c.Old), &marks) == nil:
 		return codeAndName(s, marks.Procedure), s.Lang.T("editor.checked", markWords(s, false, marks.Check))
 	case c.Path == "tariffs.rates" && c.Old == "" && json.Unmarshal([]byte(c.New), &rate) == nil:

@@ -169,3 +169,21 @@ func TestAnAnnexOfCardsIsLinted(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatTheListLacksIsToBeConfirmed(t *testing.T) {
+	const removed = "1.000894"
+	tables := carded()
+	row := card.Row{Code: "1.099991", Name: "Mở nhóm trẻ", Field: "education", Levels: []directory.LevelID{"commune"}}
+	row.KnownAs = "L.000003"
+	tables.Annexes = append(tables.Annexes, card.List{Rows: []card.Row{row}, Removed: []string{removed}}.Annexes()...)
+	if got := unconfirmed(tables); !slices.Contains(got, removed) {
+		t.Fatalf("to confirm: %v, want %s among them", got, removed)
+	}
+
+	var d centre.Draft
+	d.Confirm(recordOf(tables, removed))
+	d.Confirm(recordOf(tables, row.KnownAs))
+	if got := unconfirmed(published(t, &d, tables)); slices.Contains(got, removed) || slices.Contains(got, row.KnownAs) {
+		t.Errorf("still to confirm: %v", got)
+	}
+}
