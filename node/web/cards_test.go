@@ -96,3 +96,38 @@ func TestListedEntriesAreReadAndNotFiled(t *testing.T) {
 	desk := n.officer(t, "xa").get(counterPath).enter("identity", haiCard).enter("q", "cấp giấy thông hành")
 	desk.says("không tiếp nhận trên hệ thống này", "Cơ quan Công an").holds("procedure", "")
 }
+
+func TestTheProvincesListHasPagesAndIsFound(t *testing.T) {
+	t.Parallel()
+	both := []directory.LevelID{"commune", "department"}
+	cards := card.Body{Listed: []card.Listed{
+		{Code: "L.000001", Name: directory.Text{VI: "Cho phép nuôi đà điểu"}, Field: "civil_status", Level: "commune"},
+	}}
+	list := card.List{Rows: []card.Row{
+		{Code: "1.099991", Name: "Nuôi đà điểu", Field: "civil_status", Levels: both, KnownAs: "L.000001"},
+		{Code: "1.099992", Name: "Xác nhận kim cương thô", Field: "civil_status", Levels: both},
+		{Code: "1.099993", Name: "Tất toán ngân quỹ", Field: "civil_status", Levels: both, Agency: "treasury"},
+		{Code: "1.099994", Name: "Đăng ký khai sinh", Field: "civil_status", Levels: both, KnownAs: "1.001193"},
+	}}
+	p := newProvince(t)
+	p.Annexes = append(cards.Annexes(), list.Annexes()...)
+	p.staff("xa", commune)
+	b := p.nodes[commune].browser(t)
+
+	b.seeks("kim cương").link("/procedures/1.099992").sees("Cấp xã; Sở, ban, ngành", "1.099992").omits("do máy chép")
+	b.get("/en/procedures/1.099992").sees("Xác nhận kim cương thô", "this name only in Vietnamese")
+	b.get("/vi/procedures/1.099993").sees("Kho bạc Nhà nước khu vực").omits("Mở trang nộp hồ sơ")
+	b.get("/vi/procedures/L.000001").sees("Cho phép nuôi đà điểu", "Mã thủ tục 1.099991").omits("do máy chép")
+	b.get("/vi/procedures/1.099994").sees("Nộp hồ sơ", "1.001193")
+
+	b.get("/vi/topics/family").sees("đà điểu", "2 thủ tục chỉ có tên").omits("kim cương")
+	b.link("field=civil_status").sees("kim cương")
+}
+
+func TestAnEmbeddedRowSaysThatNobodyHasCheckedIt(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.Annexes = card.List{Embedded: true}.Annexes()
+	p.staff("xa", commune)
+	p.nodes[commune].browser(t).get("/vi/procedures/2.001955").sees("nội quy lao động", "do máy chép")
+}

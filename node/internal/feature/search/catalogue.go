@@ -14,6 +14,7 @@ import (
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/text"
 )
 
 // Catalogue finds procedures for the portal and the desk.
@@ -176,9 +177,17 @@ func (h *ProcedurePages) Hits(c *site.Request, hits []search.Hit) (out []ui.Serv
 }
 
 func (h *ProcedurePages) listedService(c *site.Request, l card.Listed) ui.Service {
+	var levels []string
+	for _, id := range l.Levels {
+		levels = append(levels, h.level(c, id))
+	}
+
+	name := l.Card.Name(l.Name)
 	s := ui.Service{
-		Code: l.Code, Name: c.In(l.Card.Name(l.Name)), Purpose: c.In(l.Card.Purpose), Level: h.level(c, l.Level),
-		Listed: true,
+		Code: l.Code, Name: c.In(name), Purpose: c.In(l.Card.Purpose), Level: strings.Join(levels, "; "), Listed: true,
+	}
+	if c.Lang == text.EN && name.EN == "" && s.Purpose == "" {
+		s.Purpose = c.Lang.T("listed.untranslated")
 	}
 	if l.Agency != "" {
 		s.Level = c.Lang.T("agency." + string(l.Agency))

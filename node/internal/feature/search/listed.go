@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"slices"
 
 	"motcua/directory"
@@ -51,12 +52,17 @@ type Listed struct {
 	Where, URL string
 	Papers     []string
 	Back       string
+	// Record finds it on the National Portal. Transcribed tells that a model copied it, and nobody has checked that.
+	Record      string
+	Transcribed bool
 }
 
 func (Listed) PageFile() string             { return "listed" }
 func (p Listed) PageTitle(text.Lang) string { return p.Name }
 
+// listed finds an entry by its code, or by the one that it had before.
 func (ix *index) listed(code string) (card.Listed, bool) {
+	code = cmp.Or(ix.Aliases[code], code)
 	if i := slices.IndexFunc(ix.Listed, func(l card.Listed) bool { return l.Code == code }); i >= 0 {
 		return ix.Listed[i], true
 	}
@@ -70,6 +76,14 @@ func (h *ProcedurePages) showListed(c *site.Request, ix *index, l card.Listed) e
 		Code: l.NationalCode(), Name: s.Name, Field: ix.fieldName(c, l.Field), Who: s.Level, Agency: l.Agency != "",
 		Summary: summaryOf(c, l.Name, l.Card, unsure), Where: c.In(l.Where), URL: l.URL,
 		Back: cameFrom(c),
+	}
+	out.Summary.Purpose = s.Purpose
+	if l.FromList {
+		out.Summary.Unsure, out.Transcribed = ui.Unsure{}, l.Card.ModelWritten
+		out.Record = nationalSearch + l.Code
+	}
+	if l.FromList && out.Agency {
+		out.Where = c.Lang.T("agency.where." + string(l.Agency))
 	}
 	for _, paper := range l.Papers {
 		out.Papers = append(out.Papers, c.In(paper))

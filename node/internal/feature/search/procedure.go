@@ -87,6 +87,9 @@ func (h *ProcedurePages) procedure(c *site.Request) error {
 	w, ends := h.procedures.Withdrawal(p.Code)
 	ix := h.Catalogue.At(c.Date())
 	if err != nil {
+		if code, ok := ix.Aliases[c.R.PathValue("code")]; ok {
+			return c.Redirect("/procedures/" + code)
+		}
 		if l, ok := ix.listed(c.R.PathValue("code")); ok {
 			return h.showListed(c, ix, l)
 		}

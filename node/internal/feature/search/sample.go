@@ -163,6 +163,10 @@ func sampleListed(s *sampler.Sampler) {
 		Papers:  []string{s.Say("Tờ khai thay đổi thông tin cư trú", "Declaration of a change of residence")},
 		Summary: Summary{Online: card.Whole, Why: card.NothingInPerson, Unsure: ui.Unsure{Page: true}},
 	})
+	s.Add("listed-row", "", Listed{
+		Code: "3.000114", Name: "Thủ tục tất toán tài khoản", Agency: true, Who: s.Lang.T("agency.treasury"),
+		Where: s.Lang.T("agency.where.treasury"), Record: nationalSearch + "3.000114", Transcribed: true,
+	})
 	hit := ui.Service{Code: "L.000001", Name: named.Name, Level: named.Who, Listed: true}
 	s.Add("search-listed", "", Search{Query: "nhom tre", Hits: append(sampler.Services(s)[:1], hit), Total: 2})
 }

@@ -62,7 +62,7 @@ func (h *ProcedurePages) topicsOn(on directory.Date, l text.Lang) (out []Subject
 	return slices.DeleteFunc(out, func(s Subject) bool { return s.Count == 0 })
 }
 
-// TopicPage lists all that a topic has, by field.
+// TopicPage lists what a topic has, by field.
 type TopicPage struct {
 	Subject
 	MostUsed []ui.Service
@@ -75,7 +75,12 @@ type Shelf struct {
 	Services []ui.Service
 	Events   []LifeEvent
 	Fields   []Subject // where there is more
+	// Rest are the entries of a field that only the province's list has. They are too many to be named here.
+	Rest Subject
 }
+
+// Count is the number of its procedures, named or not.
+func (s Shelf) Count() int { return len(s.Services) + s.Rest.Count }
 
 func (TopicPage) PageFile() string             { return "topic" }
 func (p TopicPage) PageTitle(text.Lang) string { return p.Name }
@@ -90,13 +95,15 @@ func (h *ProcedurePages) topic(c *site.Request) error {
 		return site.ErrNotFound
 	}
 	ix, book, inTopic := h.Catalogue.At(c.Date()), h.topics.On(c.Date()), map[string]bool{}
-	out := TopicPage{Subject: all[i]}
+	out, counts := TopicPage{Subject: all[i]}, ix.counts()
 	for _, f := range ix.Fields {
 		if inTopic[f.ID] = book.of(f) == out.ID; inTopic[f.ID] {
-			out.Fields = append(out.Fields, Shelf{Name: c.In(f.Name), Services: ix.namesIn(c, f.ID)})
+			named := ix.namesIn(c, f.ID)
+			rest := Subject{ID: f.ID, Count: counts[f.ID] - len(named)}
+			out.Fields = append(out.Fields, Shelf{Name: c.In(f.Name), Services: named, Rest: rest})
 		}
 	}
-	out.Fields = slices.DeleteFunc(out.Fields, func(s Shelf) bool { return len(s.Services) == 0 })
+	out.Fields = slices.DeleteFunc(out.Fields, func(s Shelf) bool { return s.Count() == 0 })
 	sorting.SortStableFunc(out.Fields, func(a, b Shelf) int { return len(b.Services) - len(a.Services) })
 	if !out.Open() {
 		out.MostUsed = ix.names(c, ix.mostUsed(homeServices, func(p directory.Procedure) bool { return inTopic[p.Field] }))
@@ -104,7 +111,7 @@ func (h *ProcedurePages) topic(c *site.Request) error {
 	return c.Show(out)
 }
 
-// namesIn lists the procedures of a field, and then its listed entries.
+// namesIn lists the procedures of a field, and then those of its listed entries that the list has not added.
 func (ix *index) namesIn(c *site.Request, field string) (out []ui.Service) {
 	for _, p := range ix.Procedures {
 		if p.Field == field {
@@ -112,7 +119,7 @@ func (ix *index) namesIn(c *site.Request, field string) (out []ui.Service) {
 		}
 	}
 	for _, l := range ix.Listed {
-		if l.Field == field {
+		if l.Field == field && !l.FromList {
 			out = append(out, ui.Service{Code: l.Code, Name: c.In(l.Card.Name(l.Name)), Listed: true})
 		}
 	}
