@@ -194,6 +194,9 @@ func stagesOf(chain []dossier.Signed, last dossier.State, e *edition.Edition) (o
 // rulesOf finds the procedure and the calendar of a dossier. Which office does a step changes no date.
 func rulesOf(s dossier.State, e *edition.Edition) (dossier.Plan, *calendar.Calendar, error) {
 	var p directory.Procedure
+	if entered := s.Submission.Local; entered != nil {
+		p = terms.Adjust(entered.Procedure(), s.Submission.Filer, s.Case)
+	}
 	courses := directory.Annex{Body: course.Builtin()}
 	for _, row := range e.Procedures {
 		a, isAnnex := edition.AnnexIn(row)

@@ -38,6 +38,10 @@ type filing struct {
 func (r *Reception) check(actor directory.Account, v Visit, name digest.Digest) (*filing, error) {
 	today := r.Today()
 	p, ok := r.Catalogue.Current(v.Procedure, today)
+	if v.Local != nil { // it stands for no procedure that the catalogue has, or has withdrawn
+		ok = p.Code != v.Local.Code
+		p = v.Local.Procedure()
+	}
 	if !ok {
 		return nil, refusal(dossier.RuleProcedure, "Thủ tục này không có hiệu lực hôm nay. Hãy chọn thủ tục khác.",
 			"This procedure is not in force today. Choose another.")
@@ -135,7 +139,7 @@ func (r *Reception) submission(f *filing, p directory.Procedure) dossier.Submiss
 		Version: 1, Code: dossier.SubmissionCode([8]byte(f.name[:])), Procedure: p.Code, ProcVersion: p.Version,
 		Office: string(r.Code), Portal: string(r.Code), At: f.by.At, Edition: f.by.Edition,
 		Applicant: f.Applicant, Answers: f.Answers, Attachments: f.Papers, Lang: cmp.Or(f.Lang, "vi"), Intake: &in,
-		Reused: f.Reused, Chosen: f.Chosen, Changed: f.changed,
+		Reused: f.Reused, Chosen: f.Chosen, Changed: f.changed, Local: f.Local,
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/till"
 )
@@ -16,6 +17,8 @@ import (
 // Visit is one dossier that somebody brings, or that comes by post.
 type Visit struct {
 	Procedure string
+	// Local is the procedure as the office has entered it. It is nil for one of the catalogue.
+	Local *local.Entry `json:",omitempty"`
 	// InCharge is the office that decides. Without one it is the only office that can, or else this one.
 	InCharge  directory.OfficeCode
 	Applicant dossier.Applicant

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/codelist"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/certification/formula"
 	"motcua/node/ledger"
@@ -303,7 +304,7 @@ func (b *builder) layout(p directory.Procedure) formLayout {
 	name := fmt.Sprint(p.Code, " ", p.Version)
 	if _, known := b.layouts[name]; !known {
 		var versions []directory.Procedure
-		for v := range p.Version {
+		for v := uint32(0); v < p.Version && !local.IsVersion(p.Version); v++ {
 			if earlier, ok := b.Catalogue.Procedure(p.Code, v); ok {
 				versions = append(versions, earlier)
 			}

@@ -114,7 +114,19 @@ func (s Submission) Validate() error {
 		return errors.New("submission: applicant without a name")
 	}
 	return errors.Join(s.validIntake(), s.Delivery.Validate(), s.validFiler(), s.validEarlier(),
-		s.Changed.validate(), validFiles(s.Attachments))
+		s.Changed.validate(), s.validLocal(), validFiles(s.Attachments))
+}
+
+func (s Submission) validLocal() error {
+	switch {
+	case s.Local == nil:
+		return nil
+	case s.Intake == nil:
+		return errors.New("submission: only a counter enters a procedure")
+	case s.Local.Code != s.Procedure || s.Local.Version() != s.ProcVersion:
+		return errors.New("submission: the entered procedure has another code or version")
+	}
+	return s.Local.Validate()
 }
 
 func validFiles(as []Attachment) error {

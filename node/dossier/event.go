@@ -54,6 +54,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/internal/catalogue/local"
 )
 
 // Labels of the signed formats of this package.
@@ -163,6 +164,9 @@ type Submission struct {
 
 	// Chosen are the answers about the case: the ids of options, by question.
 	Chosen map[string]string `cbor:"500,keyasint,omitempty"`
+
+	// Local is the procedure as the office has entered it, where the catalogue does not have it.
+	Local *local.Entry `cbor:"980,keyasint,omitempty"`
 }
 
 // Accepted starts a root chain, or goes on with one that Submitted has started. The chain's id is the ID of the

@@ -35,6 +35,9 @@ func (c *checker) chain(i int, rs []record.Record) (s dossier.State, err error) 
 		c.root = chain
 	}
 	good, bad := dossier.VerifiedAmong(chain, c.keys.of, c.keys.office)
+	if errors.Is(bad, wire.ErrNewer) { // of a submission or reply inside an event
+		return s, bad
+	}
 	if bad != nil {
 		c.broken(chain[good].Event, first+good, uint64(good), bad)
 	}

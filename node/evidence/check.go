@@ -257,10 +257,13 @@ func (c *checker) about(s dossier.Submission) {
 	}
 }
 
-// procedure is that of a submission, as the edition has it.
+// procedure is that of a submission, as its office has entered it or the edition has it.
 func (c *checker) procedure(s dossier.Submission) (p directory.Procedure, ok bool) {
 	if c.keys.edition == nil {
 		return p, false
+	}
+	if s.Local != nil {
+		return s.Local.Procedure(), true
 	}
 	all := c.keys.edition.Procedures
 	i := slices.IndexFunc(all, func(p directory.Procedure) bool {

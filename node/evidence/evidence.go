@@ -93,6 +93,9 @@ type Statement struct {
 	Borrowed   []Borrowed           `cbor:"8,keyasint,omitempty"`
 	// Behind says that the file may lack a recall by the office, which has lost data.
 	Behind bool `cbor:"9,keyasint,omitempty"`
+	// Local says that the dossier's procedure is one that an office has entered. The key makes release 0.5 ask for its
+	// upgrade: without it, that release would call the submission altered.
+	Local bool `cbor:"980,keyasint,omitempty"`
 }
 
 // Borrowed names an event of the office that was dated while its own clock was wrong: by the time that an officer had

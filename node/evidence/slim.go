@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/text"
 )
 
@@ -19,6 +20,7 @@ type Slim struct {
 	Procedure   string            `cbor:"3,keyasint"`
 	ProcVersion uint32            `cbor:"4,keyasint"`
 	Amended     dossier.Amendment `cbor:"5,keyasint,omitzero"`
+	Local       *local.Entry      `cbor:"980,keyasint,omitempty"` // as in the submission
 }
 
 // GivesResults tells whether the files of an event of a kind are results.
@@ -51,7 +53,7 @@ func (c *checker) slim() error {
 	case said == nil || said.Event != e.ID() || len(files) == 0:
 		c.fault(BadStatement, whole, nil)
 	default:
-		about := dossier.Submission{Procedure: said.Procedure, ProcVersion: said.ProcVersion}
+		about := dossier.Submission{Procedure: said.Procedure, ProcVersion: said.ProcVersion, Local: said.Local}
 		c.r.Code, c.r.Events[0].Good = Plain(said.Code), true
 		c.detail(&c.r.Events[0], e.Event)
 		c.about(about)

@@ -11,6 +11,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -194,6 +195,9 @@ func (tk *Taker) storeTaken(
 	}
 	if err == nil {
 		err = t.Append(next.Chain, in.state.Head, []dossier.Signed{taken})
+	}
+	if err == nil {
+		err = localversions.KeepOf(t, in.chain)
 	}
 	for _, c := range in.copies {
 		if err == nil {

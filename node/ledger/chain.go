@@ -12,6 +12,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/store"
 )
 
@@ -73,6 +74,9 @@ func (l *Ledger) PutCopy(t *store.Tx, chain []dossier.Signed) error {
 			chain[0].Event.Office)
 	}
 	if err != nil {
+		return err
+	}
+	if err := localversions.KeepOf(t, chain); err != nil {
 		return err
 	}
 	return followMessages(t, chain)

@@ -18,6 +18,7 @@ import (
 	"motcua/node/internal/base/cache"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/casework/warning"
+	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
 	"motcua/replication"
@@ -43,6 +44,7 @@ type Premises struct {
 	Warnings   *warning.Checks     // of all services
 
 	builtinCards func() map[string][]card.Builtin
+	entered      *localversions.Index
 	vouchers     cache.LRU[string, verifiedVoucher]
 
 	mu       sync.Mutex
@@ -78,7 +80,8 @@ type Config struct {
 func New(c Config) *Premises {
 	pr := new(Premises)
 	*pr = Premises{
-		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
+		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory,
+		Catalogue: withLocal{c.Catalogue, pr}, entered: localversions.NewIndex(c.Store),
 		Now: c.Now, Clock: c.Clock, Log: c.Log, Reach: &Reach{Premises: pr}, Routes: &Routes{Premises: pr},
 		LifeCycles: new(lifecycle.Registry), Warnings: &warning.Checks{Log: c.Log}, builtinCards: c.BuiltinCards,
 		vouchers: cache.NewLRU[string, verifiedVoucher](maxVouchers),

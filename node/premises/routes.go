@@ -6,6 +6,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/reform"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/replication"
 )
@@ -19,7 +20,7 @@ type Routes struct {
 
 // PlanNow places the steps of a submission's procedure, as if this office accepted it today.
 func (r *Routes) PlanNow(s dossier.Submission) (dossier.Plan, error) {
-	p, err := r.procedure(s.Procedure, s.ProcVersion)
+	p, err := r.procedure(s.Procedure, s.ProcVersion, s.Local)
 	if err != nil {
 		return dossier.Plan{}, err
 	}
@@ -38,7 +39,7 @@ func (r *Routes) PlanOf(root dossier.State) (dossier.Plan, error) {
 	if root.Status == dossier.StatusSubmitted {
 		return dossier.Plan{}, nil
 	}
-	p, err := r.procedure(root.Procedure, root.ProcVersion)
+	p, err := r.procedure(root.Procedure, root.ProcVersion, root.Submission.Local)
 	if err != nil {
 		return dossier.Plan{}, err
 	}
@@ -136,7 +137,12 @@ func (r *Routes) placed(
 	return pl, err
 }
 
-func (r *Routes) procedure(code string, version uint32) (directory.Procedure, error) {
+// procedure is the one that a submission has brought along, or else the catalogue's.
+func (r *Routes) procedure(code string, version uint32, entered *local.Entry) (directory.Procedure, error) {
+	if entered != nil {
+		return r.entered.Learn(entered), nil
+	}
+
 	p, ok := r.Catalogue.Procedure(code, version)
 	if !ok {
 		return p, directory.Errorf("find procedure", directory.NotFound,

@@ -4,11 +4,16 @@ import (
 	"motcua/directory"
 	"motcua/node/guide"
 	"motcua/node/internal/catalogue/branch"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/terms"
 )
 
 // Define gathers what the tables of a day say of a procedure. Cards and lists are today's.
 func (r *Routes) Define(p directory.Procedure, on directory.Date) terms.Definition {
+	if local.IsVersion(p.Version) { // cases and guides of its code are written for the catalogue's versions
+		return terms.Tables{Tariffs: r.Tariffs(on), Lists: r.SharedLists()}.Define(p)
+	}
+
 	tables := terms.Tables{
 		Cases:   r.casesOf(p, on),
 		Guides:  readTable(r, &r.guides, guide.Annex, on, guide.Builtin, guide.Read),

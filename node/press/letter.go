@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/formset"
 	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
 	"motcua/node/letter"
@@ -43,6 +44,9 @@ func (p *Press) about(s dossier.State, k letter.Kind, office string, at time.Tim
 		"delivery": p.deliveryWords(s, at),
 		"decided":  formset.Moment(premises.Millis(s.DecidedAt)),
 		"channel":  text.VI.T("letter.channel_" + strconv.Itoa(int(sub.Channel()))),
+	}
+	if local.IsStandIn(sub.Procedure) {
+		d.values["procedure_code"] = text.VI.T("letter.no_code")
 	}
 	if in := sub.Handing(); in != nil {
 		addIntake(d.values, *in)

@@ -24,6 +24,9 @@ func (p *Press) addTerms(d *draft, s dossier.State) {
 	}
 	v["delivery"] = sentences(v["delivery"], t.Delivery.InPerson.VI)
 
+	if e := s.Submission.Local; e != nil {
+		v["subject"] = sentences(v["subject"], text.VI.T("letter.entered", e.Decision))
+	}
 	if t.Case == nil {
 		return
 	}

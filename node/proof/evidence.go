@@ -221,6 +221,7 @@ func (pv *Prover) prove(root, result digest.Digest) (p *proof, err error) {
 			return err
 		}
 		p.code = cmp.Or(s.Code, s.Submission.Code)
+		p.said.Local = s.Submission.Local != nil
 		if err := p.chain(t, pv.Premises, chain); err != nil {
 			return err
 		}

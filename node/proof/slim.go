@@ -35,6 +35,7 @@ func (p *proof) slim(t *store.Tx, here *premises.Premises, root, file digest.Dig
 			p.code, p.Result, p.own = s.Code+"-ket-qua", &e.Record, []dossier.Signed{e}
 			p.said.Slim = &evidence.Slim{
 				Event: e.ID(), Code: s.Code, Procedure: s.Procedure, ProcVersion: s.ProcVersion, Amended: is.Amended,
+				Local: s.Submission.Local,
 			}
 			return p.noteBehind(t, []dossier.Issue{is}, chain, recalled)
 		}

@@ -6,6 +6,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/vietqr"
 )
 
@@ -70,6 +71,8 @@ type Sheet struct {
 
 	// Exact is as in a [status.Record]. Ask [Sheet.Summary].
 	Exact *status.Summary `cbor:"610,keyasint,omitempty"`
+
+	Local *local.Entry `cbor:"980,keyasint,omitempty"` // the procedure, where the office has entered it
 }
 
 // Summary says where the dossier stands, without what the books of certification say: those speak through the Steps.
@@ -119,7 +122,7 @@ func OfSubmission(id digest.Digest, s dossier.Submission) Sheet {
 		ProcCode: s.Procedure, ProcVersion: s.ProcVersion,
 		Office: RefTo(s.Office), Holder: RefTo(s.Office), Portal: RefTo(s.Portal),
 		Applicant: s.Applicant, Answers: s.Answers, Papers: Files(s.Attachments), Delivery: s.Delivery,
-		Filer: s.Filer, Reused: s.Reused, Earlier: s.Earlier, Chosen: s.Chosen,
+		Filer: s.Filer, Reused: s.Reused, Earlier: s.Earlier, Chosen: s.Chosen, Local: s.Local,
 		Submitted: Millis(s.At), Written: Millis(s.At), Intake: s.Intake,
 	}
 }

@@ -142,7 +142,7 @@ func (pt *Portal) refreshLine(ctx context.Context, c premises.Citizen, m *Track)
 	answered := pt.answeredTrack(a)
 	answered.Procedure, answered.Subject, answered.Owed = m.Procedure, m.Subject, m.Owed
 	*m = answered
-	if p, ok := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); ok {
+	if p, _ := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); p.Name.VI != "" {
 		m.Procedure = pt.Routes.Cards().Name(p)
 	}
 }

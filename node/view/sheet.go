@@ -81,6 +81,9 @@ func (sh *Sheets) View(s sheet.Sheet) Dossier {
 	v.Papers, v.Results = SafeNames(s.Papers), SafeNames(s.Results)
 	putSteps(v.Results)
 	v.Procedure, _ = sh.Catalogue.Procedure(s.ProcCode, s.ProcVersion)
+	if s.Local != nil {
+		v.Procedure = s.Local.Procedure()
+	}
 	if v.Procedure.Code == "" {
 		v.Procedure.Code, v.Procedure.Version, v.Procedure.Name.VI = s.ProcCode, s.ProcVersion, s.ProcCode
 	}

@@ -149,7 +149,7 @@ func (pt *Portal) askTrack(ctx context.Context, office, code, lastFour string) (
 	out.ProcCode, out.ProcVersion = a.Procedure, a.ProcVersion
 	out.Corrected = premises.Millis(a.Corrected)
 	out.putFee(unpackFee(a.Body))
-	if p, ok := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); ok {
+	if p, _ := pt.Catalogue.Procedure(a.Procedure, a.ProcVersion); p.Name.VI != "" {
 		out.Procedure = p.Name // the legal one, as on the slip that is in the reader's hand
 	}
 	return out, nil

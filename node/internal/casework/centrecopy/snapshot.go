@@ -100,7 +100,7 @@ func toldPart(s sheet.Sheet) sheet.Sheet {
 	s.DropMessages()
 	out := sheet.Sheet{
 		Version: s.Version, Chain: s.Chain, Code: s.Code, Alias: s.Alias, Status: s.Status,
-		ProcCode: s.ProcCode, ProcVersion: s.ProcVersion, Case: s.Case,
+		ProcCode: s.ProcCode, ProcVersion: s.ProcVersion, Local: s.Local, Case: s.Case,
 		Office: s.Office, Holder: s.Holder, Portal: s.Portal, ChangedFrom: s.ChangedFrom, ChangedTo: s.ChangedTo,
 		Submitted: s.Submitted, Accepted: s.Accepted, Arrived: s.Arrived, Due: s.Due, Decided: s.Decided,
 		Returned: s.Returned, Outcome: s.Outcome, Reason: s.Reason, Cause: s.Cause,
