@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/premises"
 	"motcua/node/store"
 )
@@ -87,7 +88,11 @@ func (ct *Counter) openCounts() ([]directory.OpenCount, error) {
 	rows, err := ct.Ledger.InProgress()
 	for _, r := range rows {
 		if r.Kind == store.RowRoot && r.Root == string(ct.Code) && r.ProcVersion > 0 {
-			n[directory.OpenCount{Procedure: r.Procedure, Version: r.ProcVersion}]++
+			c := directory.OpenCount{Procedure: r.Procedure, Version: r.ProcVersion}
+			if local.IsStandIn(c.Procedure) { // the directory refuses all counts for one code that is not national
+				c = directory.OpenCount{Procedure: "0.000000", Version: 1}
+			}
+			n[c]++
 		}
 	}
 	if err != nil {
