@@ -153,6 +153,7 @@ func (th *theft) tryOfficesTopics() {
 	th.topic("handover/progress", handoverHeader())
 	th.topic("handover/whole", victimsOffice)
 	th.topic("homeward/step", fields{1: v.chain, 2: v.chain, 3: ""})
+	th.topic("local/entries", "")
 	th.topic("national/checkout", fields{1: "1", 2: v.code, 3: victimsOffice, 4: 1000})
 	th.topic("national/differences", 0)
 	th.topic("offers/trial", fields{1: []byte{}, 2: firstDay})

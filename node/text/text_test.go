@@ -92,7 +92,7 @@ func TestKeys(t *testing.T) {
 		"work.tab_")
 	made = append(made, "national.state.", "national.cause.", "national.field.", "national.kind.")
 	made = append(made, "counter.for.", "counter.channel.", "counter.ground.", "counter.count.", "counter.return.",
-		"counter.outcome.")
+		"counter.outcome.", "local.unit.", "local.fee.")
 	made = append(made, "proposal.stage.", "docx.", "template.field.")
 	made = append(made, "draft_field.how.", "draft_field.fault.")
 	made = append(made, "colleague.column.", "colleague.does.")

@@ -84,7 +84,8 @@ func TestListedEntriesAreReadAndNotFiled(t *testing.T) {
 	t.Parallel()
 	n := withCards(t).nodes[commune]
 	b := n.registered(t, "hai")
-	b.seeks("nuôi đà điểu").sees("Chỉ có thông tin").link("/procedures/L.000001").sees("Hỏi ở đâu").omits("L.000001")
+	b.seeks("nuôi đà điểu").sees("Chỉ có thông tin").link("/procedures/L.000001").
+		sees("đến nộp tại Bộ phận Một cửa").omits("L.000001")
 	b.seeks("thông hành").sees("Cơ quan Công an").link("/procedures/1.099992")
 	if b.sees("Phòng xuất nhập cảnh", "Hai ảnh chân dung"); b.countLinks("example.org/apply") != 1 ||
 		b.countLinks("/start") != 0 {
@@ -94,7 +95,7 @@ func TestListedEntriesAreReadAndNotFiled(t *testing.T) {
 		t.Errorf("a listed entry is begun: status %d", b.status)
 	}
 	desk := n.officer(t, "xa").get(counterPath).enter("identity", haiCard).enter("q", "cấp giấy thông hành")
-	desk.says("không tiếp nhận trên hệ thống này", "Cơ quan Công an").holds("procedure", "")
+	desk.says("không tiếp nhận tại quầy này", "Cơ quan Công an").holds("procedure", "")
 }
 
 func TestTheProvincesListHasPagesAndIsFound(t *testing.T) {

@@ -55,6 +55,7 @@ func (w *fullProvince) fill(days int) {
 		w.setUp, w.decideAtDistrict, w.payOnline, w.certify, w.registerBirth, w.rejectInWriting, w.refuseGuest,
 		w.withdrawOnTheWay, w.complain, w.stopPlot, w.giveMandate, w.exchangeWithNation, w.leaveWorkOpen,
 		w.declareOutage, w.closeCash, w.workOnPaper, w.receiveForIsland, w.useHall, w.report, w.answerForData,
+		w.enterProcedure,
 	)
 	w.later(time.Duration(days)*24*time.Hour + 20*time.Minute) // no waiting time is about to reach a full hour
 	w.do(w.makeKeys, w.offer, w.beginDraft, w.planAbsence)
@@ -343,6 +344,10 @@ func (w *fullProvince) receiveForIsland() {
 	visit := counter.Visit{Procedure: birthAlone, InCharge: island, Applicant: who}
 	_, err := w.nodes[district].Reception.Receive(w.t.Context(), w.Accounts["huyen"], visit, "")
 	must(w.t, err)
+}
+
+func (w *fullProvince) enterProcedure() {
+	w.clerk.entersKite("national", "1.099990").sees(kiteName)
 }
 
 func (w *fullProvince) useHall() {

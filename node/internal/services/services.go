@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/casework/homeward"
 	"motcua/node/internal/casework/subjects"
 	"motcua/node/internal/casework/urge"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/meanings"
 	"motcua/node/internal/module"
 	"motcua/node/internal/reading/malware"
@@ -31,7 +32,7 @@ import (
 	"motcua/node/upkeep"
 )
 
-// Services are those of the list that pages call, and what they share with the pages.
+// Services are those that pages call, and what they share with them.
 type Services struct {
 	Behalf    *behalf.Service
 	Below     *below.Service
@@ -45,8 +46,8 @@ type Services struct {
 
 // Declare makes the services of an office and declares them to it. With a nil ocr, no scan is read.
 //
-// Call it before the office's feature jobs start. A second call replaces the services of the first: pages do that,
-// because only they are told whether the node reads scans.
+// Call it before the office's feature jobs start. A second call replaces the services: pages do that, because
+// only they know whether the node reads scans.
 func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 	limiter := session.NewLimiter(o.Now)
 	codes := people.NewCodes(&o.Proofs, o.Notifier.Carrier, limiter)
@@ -72,6 +73,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		(&homeward.Service{
 			Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit, CallOff: o.Endings.Watch().Step,
 		}).Module(),
+		localmemory.Module(o.Premises),
 		malware.Module(),
 		meanings.Module(),
 		money.Service{Office: o}.Module(),

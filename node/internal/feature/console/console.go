@@ -16,8 +16,10 @@ import (
 	plans "motcua/directory/reform/workbook"
 	"motcua/directory/steward"
 	"motcua/node/centre"
+	"motcua/node/finder"
 	"motcua/node/form"
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/internal/site"
 	"motcua/node/internal/statistics/below"
@@ -31,6 +33,8 @@ type consolePages struct {
 	made       *site.Downloads
 	outreach   *outreach.Service
 	statistics *below.Service
+	memory     *localmemory.Memory
+	finder     *finder.Finder
 	records    func() centre.Inheritance
 	importers  map[string]*site.Importer // by the kind of table
 }

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/centre"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/site"
 )
 
@@ -14,9 +15,10 @@ import (
 func Mount(h *site.Host) {
 	p := &consolePages{
 		centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads, outreach: &h.Office.Outreach,
-		statistics: h.Services.Below,
-		importers:  newImporters(),
-		records:    func() centre.Inheritance { return centre.InheritanceOf(h.Office.LifeCycles.All()) },
+		statistics: h.Services.Below, finder: h.Finder,
+		memory:    &localmemory.Memory{Premises: h.Office.Premises, Asker: &h.Office.Asker},
+		importers: newImporters(),
+		records:   func() centre.Inheritance { return centre.InheritanceOf(h.Office.LifeCycles.All()) },
 	}
 	route := func(methods, path string, serve func(*site.Request, directory.Account) error) {
 		h.Desk(methods+" "+site.ProvincePath+path, serve)
@@ -31,6 +33,7 @@ func Mount(h *site.Host) {
 	route("GET", "/forms", p.admit(formsInDoubt))
 	route("GET POST", "/confirm", p.admit(withItems(confirmList)))
 	route("GET POST", "/fees", p.admit(withItems(councilFees)))
+	route("GET POST", "/entered", p.admit(showEntered))
 	route("GET", "/reforms", p.admit(provinceReforms))
 	route("GET", "/reforms/export", p.admit(exportReform))
 	route("GET", "/law", p.admit(showLaw))
@@ -101,6 +104,7 @@ func mountRail(h *site.Host) {
 	page("editor.title", "/confirm", "check", editor)
 	page("editor.fees", "/fees", "money", editor)
 	page("builder.doubts_tab", "/forms", "file", editor)
+	page("adoption.title", "/entered", "in", editor)
 	page("law.title", "/law", "book", editor)
 	page("reform.title", "/reforms", "map", registrar, operator)
 	page("centre.history", "/history", "clock", directory.ProvinceRoles()...)

@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/catalogue/formprint"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/internal/feature/account"
@@ -44,6 +45,7 @@ type counterPages struct {
 	links     *persons.Links
 	services  *search.ProcedurePages
 	lookup    *site.Lookup
+	memory    *localmemory.Memory
 	offices   site.OfficeTables
 	province  counterWhom
 	reception *counter.Reception
@@ -64,6 +66,11 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
+	if g.Posts && g.Values.Has(enterControl) {
+		return g.leaveToEnter()
+	}
+	g.resumeEntered()
+
 	if digits := g.Values.Get("identity"); g.Posts && filing.IsTicket(digits) {
 		return h.brought.scan(c, premises.Citizen{Account: a}, digits)
 	}
@@ -105,8 +112,11 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	out := Counter{Growing: g.Finish(f.rest), Parts: g.Parts, Warnings: warnings}
 	out.Known, out.Open, out.Brought = f.subject.Identity != "", f.openDossiers(), f.draft.id != ""
 	out.FiledAt = f.filedAt
+	if f.visit.Local != nil {
+		out.Entered = f.visit.Procedure
+	}
 	if out.Print, out.Chosen = offerVisitForm(f), f.visit.Procedure != ""; !out.Chosen {
-		out.Usual = f.usual()
+		out.Usual, out.Listed = f.usual(), f.toEnter
 	}
 	if f.unconfirmed && f.accepts() && out.Ready {
 		out.Ready, out.Advice = false, c.Lang.T("counter.confirm_next")

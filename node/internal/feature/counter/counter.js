@@ -233,7 +233,7 @@
     if (ahead || astray) return;
     if (event.submitter?.id === "confirm") return confirmPapers(true);
     if (event.submitter?.name === "confirm") confirmPapers(true);
-    if (event.submitter?.matches(".usual *, [name=_add]")) {
+    if (event.submitter?.matches(".usual *, [name=_add], [name=enter]")) {
       return send("next", { [event.submitter.name]: event.submitter.value });
     }
     let sheet = find("#given .do a");

@@ -16,6 +16,8 @@ type Counter struct {
 	Chosen  bool        // there is a procedure
 	Brought bool        // the form goes on with a draft that the person has brought
 	Usual   []ui.Option // the procedures that are buttons until then
+	Listed  []ui.Option // the listed entries that were found, and that the office has not entered
+	Entered string      // the code of the chosen procedure, if the office has entered it
 
 	Changes string // the heading, where the procedure of a dossier is changed
 	FiledAt string // which system takes the procedure online

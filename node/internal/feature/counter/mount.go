@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/mandate"
@@ -36,6 +37,7 @@ func Mount(
 		lookup: h.Lookup, services: inSearch.Pages, replyDay: o.Acts.ReplyDay, lists: &o.Lists,
 		offices: h.Offices, reception: &o.Reception, originals: h.Lookup.Files.Read,
 		register: &o.Persons, roles: o.Roles, till: &o.Till, behalf: accounts.Behalf,
+		memory: &localmemory.Memory{Premises: o.Premises},
 		province: counterWhom{
 			between: mandates.Pages.Desk.Between, finder: &o.Whom.Finder, matter: mandates.Pages.Matter,
 			pages: held.Pages,
@@ -48,6 +50,7 @@ func Mount(
 		Daily: site.Roles(directory.DeskOfficer),
 	})
 	h.Desk("POST /desk/counter/suggest", p.suggest)
+	h.Desk("GET POST "+enterPath, p.enter)
 	h.Desk("GET POST /desk/counter/copies", p.copies)
 	h.Desk("GET POST /desk/counter/account", p.confirmAccount)
 	h.Desk("GET /desk/counter/draft", brought.atCounter(brought.ask))

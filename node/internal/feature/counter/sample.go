@@ -3,7 +3,10 @@ package counter
 import (
 	"strconv"
 
+	"motcua/directory"
+	"motcua/directory/card"
 	"motcua/node/internal/casework/status"
+	"motcua/node/internal/catalogue/local"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/feature/portal"
 	"motcua/node/internal/ui"
@@ -16,6 +19,20 @@ func Samples(s *sampler.Sampler) {
 	sampleNested(s)
 	sampleBrought(s)
 	sampleCounter(s)
+	sampleEnter(s)
+}
+
+func sampleEnter(s *sampler.Sampler) {
+	f := &entryForm{Form: &Form{GrowingForm: GrowingForm{Lang: s.Lang}}, listed: &card.Listed{}}
+	f.Values = entryValues(local.Entry{
+		Decision: "1234/QĐ-UBND", Result: "Giấy phép bán lẻ rượu", Fee: 200_000,
+		Limit:     directory.Limit{Amount: 10, Unit: directory.WorkingDay},
+		Documents: []local.Document{{Name: "Đơn đề nghị", Originals: 1}, {Name: "Hợp đồng thuê", Copies: 1, Optional: true}},
+	})
+	s.AddDesk("counter-enter", Enter{
+		Form: ui.Form{Once: "sample"}, Name: "Cấp Giấy phép bán lẻ rượu", Action: "/x", Saved: true,
+		About: f.askAbout(), Documents: f.askDocuments(), Terms: f.askTerms(),
+	})
 }
 
 func sampleCounterChoice(s *sampler.Sampler, name string, values ...string) ui.Field {

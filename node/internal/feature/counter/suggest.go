@@ -53,6 +53,7 @@ func (h *counterPages) suggest(c *site.Request, a directory.Account) error {
 			s := h.services.Service(c, p)
 			out = append(out, suggestion{p.Code, s.Name, text.Address(p.Code, s.Level, s.Elsewhere.Label)})
 		}
+		out = h.suggestLocal(c, out, typed)
 	case utf8.RuneCountInString(typed) >= leastOfPerson:
 		c.LogSearch(typed)
 		found, err := h.register.Suggest(a, typed)

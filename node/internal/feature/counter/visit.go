@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/fold"
@@ -15,6 +16,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/incharge"
 	"motcua/node/internal/catalogue/filedat"
+	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/delivery"
 	"motcua/node/internal/feature/desk"
@@ -54,6 +56,9 @@ type visitForm struct {
 	fee, means string     // in words
 	rest       string     // see growing.finish
 	filedAt    string     // see [Counter]
+
+	entered map[string]localmemory.Remembered // the hits that the office has entered, by code
+	toEnter []ui.Option                       // the listed hits that it may enter
 
 	proposed    []string // the ticks that confirming the list would set
 	unseen      []string // documents that the case needs, if the page before had another case
@@ -114,8 +119,10 @@ func (f *visitForm) askProcedure() bool {
 	words := f.Line("q", "counter.search")
 	found := f.search(words)
 	hits, list := found.Procedures, ui.Field{Name: "procedure", Label: f.Lang.T("counter.hits"), Kind: ui.RadioField}
-	f.Need(words == "", "q", "counter.no_procedure")
-	if f.Fault(words != "" && len(hits) == 0, "q", "counter.no_hit"); len(hits) == 0 {
+	if len(hits) == 0 {
+		inVain := words != "" && len(f.toEnter) == 0
+		f.Need(!inVain, "q", "counter.no_procedure")
+		f.Fault(inVain, "q", "counter.no_hit")
 		return false
 	}
 	if found.Near {
@@ -124,7 +131,7 @@ func (f *visitForm) askProcedure() bool {
 	var elsewhere ui.Link
 	for _, p := range hits[:min(len(hits), maxHits)] {
 		s, chosen := f.services.Service(f.Call, p), p.Code == f.Values.Get("procedure")
-		hint := " " + p.Code + " · " + s.Limit + " · " + s.Level
+		hint := " " + strings.TrimPrefix(shownCode(p.Code)+" · "+s.Limit+" · "+s.Level, " · ")
 		if chosen {
 			f.procedure, f.visit.Procedure, elsewhere = p, p.Code, s.Elsewhere
 			if elsewhere.Label == "" {
@@ -139,6 +146,7 @@ func (f *visitForm) askProcedure() bool {
 	if f.Need(f.visit.Procedure == "", "procedure", "counter.no_procedure"); f.visit.Procedure == "" {
 		return false
 	}
+	f.useEntered()
 	if elsewhere.Label != "" {
 		f.Note(ui.Tag{Label: elsewhere.Label, Tone: text.Wait})
 	}
@@ -155,20 +163,28 @@ func (f *visitForm) askProcedure() bool {
 // search finds the procedures of some words. For words that have changed it chooses the best, if one fits.
 func (f *visitForm) search(words string) (found search.Result) {
 	changed, ix := f.changed("q", words), f.catalogue.At(f.Call.Date())
-	switch {
-	case len(fold.Words(words)) == 0 || len(words) > fold.MaxQuery || idcard.IsScan(words):
-	case !changed:
-		found = ix.Search(words, "")
-	default:
-		f.Values.Del("procedure")
-		if found = ix.Search(words, ""); !found.Near && len(found.Hits) > 0 && found.Hits[0].Listed == nil {
-			f.Values.Set("procedure", found.Procedures[0].Code)
-		}
+	if len(fold.Words(words)) == 0 || len(words) > fold.MaxQuery || idcard.IsScan(words) {
+		return found
 	}
+
+	found, f.entered = f.withLocal(ix.Catalogue, words, ix.Search(words, ""))
+	f.toEnter = f.enterable(f.Call, found)
+	if len(f.toEnter) > 0 && found.Hits[0].Listed != nil { // weaker hits would stand above what was sought
+		found.Procedures = proceduresAmong(found.Hits)
+	}
+
+	fits := !found.Near && len(found.Hits) > 0
+	if changed {
+		f.Values.Del("procedure")
+	}
+	if changed && fits && found.Hits[0].Listed == nil {
+		f.Values.Set("procedure", found.Procedures[0].Code)
+	}
+
 	for _, m := range searchpages.MatterList(f.Call, found.Matters) {
 		f.Note(ui.Tag{Label: m.Name + ": " + m.Whose, Tone: text.Info})
 	}
-	if !found.Near && len(found.Hits) > 0 && found.Hits[0].Listed != nil {
+	if fits && found.Hits[0].Listed != nil && !f.mayEnter(f.Call, found.Hits[0].Listed) {
 		s := f.services.Hits(f.Call, found.Hits[:1])[0]
 		f.Note(ui.Tag{Label: f.Lang.T("counter.listed", s.Name, s.Level), Tone: text.Info})
 	}

@@ -1,0 +1,200 @@
+// Package localmemory is an office's memory of the procedures that it has entered itself: the latest entry of each
+// code. The counter offers them, and the catalogue's editor asks all offices for them. No change alters a dossier.
+package localmemory
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/finder"
+	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/local"
+	"motcua/node/internal/catalogue/localversions"
+	"motcua/node/internal/module"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/peer"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// Memory is that of one office. Its callers check who may change it.
+type Memory struct {
+	*premises.Premises
+	Asker *peer.Asker // only [Memory.Ask] needs it
+}
+
+// Remembered is an entry, and the day on which it was saved.
+type Remembered struct {
+	Entry local.Entry    `cbor:"1,keyasint"`
+	On    directory.Date `cbor:"2,keyasint"`
+}
+
+const (
+	latest store.Book[Remembered] = "local/latest" // by code
+
+	topic = "local/entries"
+
+	maxRemembered = 2000
+	maxTold       = 200 // in one answer; the older ones follow as the editor publishes these
+)
+
+// ErrFull says that the office must forget an entry before it saves another.
+var ErrFull = errors.New("too many entered procedures")
+
+// Module declares the tables, and the answer to the editor.
+func Module(here *premises.Premises) module.Module {
+	m := &Memory{Premises: here}
+	title := directory.Text{VI: "Thủ tục do cơ quan tự ghi", EN: "Procedures that the office has entered"}
+	table := lifecycle.Setting(title, lifecycle.Book(latest))
+	table.Merger = lifecycle.Joined("local/latest", pack, take)
+
+	return module.Module{
+		Name:      "local",
+		Questions: peer.Topics{topic: peer.Serving(m.answer)},
+		Tables:    []lifecycle.Table{table, localversions.Table(title)},
+	}
+}
+
+func pack(t *store.Tx, row store.Row) ([]Remembered, []dossier.Attachment, error) {
+	if !row.Chain.IsZero() {
+		return nil, nil, nil
+	}
+	all, err := latest.List(t, "", maxRemembered)
+	return all, nil, err
+}
+
+// take stores an entry of a closed office, unless the successor has its own.
+func take(t *store.Tx, _ digest.Digest, r Remembered) error {
+	if _, has, err := latest.Get(t, r.Entry.Code); err != nil || has {
+		return err
+	}
+	return put(t, r)
+}
+
+func put(t *store.Tx, r Remembered) error {
+	if err := localversions.Keep(t, &r.Entry); err != nil {
+		return err
+	}
+	return latest.Put(t, r.Entry.Code, r)
+}
+
+// List returns all entries, in the order of their codes.
+func (m *Memory) List() (all []Remembered, err error) {
+	err = m.Store.View(func(t *store.Tx) (err error) {
+		all, err = latest.List(t, "", maxRemembered)
+		return err
+	})
+	return all, err
+}
+
+// Save stores an entry in the place of the one with a code, which may be another code or none.
+func (m *Memory) Save(ctx context.Context, e local.Entry, replaces string) error {
+	err := m.Store.Update(ctx, func(t *store.Tx) error {
+		if err := latest.Delete(t, cmp.Or(replaces, e.Code)); err != nil {
+			return err
+		}
+
+		all, err := latest.List(t, "", maxRemembered)
+		if err != nil {
+			return err
+		}
+		if len(all) == maxRemembered {
+			return ErrFull
+		}
+		return put(t, Remembered{e, m.Today()})
+	})
+	if err != nil {
+		return fmt.Errorf("save entered procedure %s: %w", e.Code, err)
+	}
+	return nil
+}
+
+// Forget drops the entry of a code.
+func (m *Memory) Forget(ctx context.Context, code string) error {
+	return m.Store.Update(ctx, func(t *store.Tx) error { return latest.Delete(t, code) })
+}
+
+// Overruled tells whether the catalogue has a procedure in the place of an entry, has withdrawn it, or lists it
+// otherwise. An entry without a national code is matched by name and level too.
+func (m *Memory) Overruled(e *local.Entry, c *finder.Catalogue) bool {
+	if m.IsPublished(e.Code) {
+		return true
+	}
+
+	byName := local.IsStandIn(e.Code)
+	for i := range c.Procedures {
+		if p := &c.Procedures[i]; byName && p.Level == e.Level && SameName(p.Name, e.Name) {
+			return true
+		}
+	}
+
+	namesake := false
+	for i := range c.Listed {
+		l := &c.Listed[i]
+		if l.Code == e.Code {
+			asListed := l.Name.VI == e.Name.VI && l.Field == e.Field && l.Level == e.Level
+			return l.Agency != "" || !asListed
+		}
+		if byName && SameName(l.Name, e.Name) {
+			namesake = namesake || l.Level == e.Level || l.Agency != ""
+		}
+	}
+	return namesake
+}
+
+// IsPublished tells whether the catalogue has a procedure of a code, in force or withdrawn.
+func (m *Memory) IsPublished(code string) bool {
+	p, _ := m.Catalogue.Current(code, m.Today())
+	return p.Code == code
+}
+
+// SameName compares the names of two procedures, without case and a leading "Thủ tục".
+func SameName(a, b directory.Text) bool {
+	return strings.EqualFold(strings.TrimPrefix(a.VI, "Thủ tục "), strings.TrimPrefix(b.VI, "Thủ tục "))
+}
+
+// answer tells any office the latest entries: they repeat published decisions, and name nobody.
+func (m *Memory) answer(context.Context, string, string) ([]Remembered, error) {
+	all, err := m.List()
+	all = slices.DeleteFunc(all, func(r Remembered) bool { return m.IsPublished(r.Entry.Code) })
+	sorting.SortStableFunc(all, func(a, b Remembered) int { return cmp.Compare(b.On, a.On) })
+	return all[:min(len(all), maxTold)], err
+}
+
+// Told is the answer of one office. Err is set where it has given none.
+type Told struct {
+	Office  directory.OfficeCode
+	Entries []Remembered
+	Err     error
+}
+
+// Ask asks some offices at once for their entries, and leaves out malformed ones. This office may be among them.
+func (m *Memory) Ask(ctx context.Context, offices ...directory.OfficeCode) []Told {
+	out := make([]Told, len(offices))
+	var asking sync.WaitGroup
+	for i, office := range offices {
+		asking.Go(func() {
+			all, err := m.askOne(ctx, office)
+			all = slices.Clone(all[:min(len(all), maxTold)]) // other pages share an answer
+			all = slices.DeleteFunc(all, func(r Remembered) bool { return r.Entry.Validate() != nil })
+			out[i] = Told{office, all, err}
+		})
+	}
+	asking.Wait()
+	return out
+}
+
+func (m *Memory) askOne(ctx context.Context, office directory.OfficeCode) ([]Remembered, error) {
+	if office == m.Code {
+		return m.answer(ctx, "", "")
+	}
+	return peer.Glance[[]Remembered](ctx, m.Asker, string(office), topic, "")
+}
