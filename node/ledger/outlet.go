@@ -23,7 +23,7 @@ const (
 
 // Involvement is a dossier with this office's part in it. Events and tables for programs are made from it.
 type Involvement struct {
-	// Tree has no looks, and of its plan the procedure alone, which is zero if the edition lacks it.
+	// Tree has no looks, and of its plan only the places and the procedure, which is zero if the edition lacks it.
 	// A submission without a chain has a Root all the same.
 	Tree
 	// Since is the first event of the root chain that concerns this office: 0 for its own dossier, else the request
@@ -59,7 +59,23 @@ func (l *Ledger) ReadInvolvement(t *store.Tx, id digest.Digest) (d Involvement, 
 			d.Since = 0
 		}
 	}
+
+	d.Plan.Places = l.placesOf(&d.Root)
 	return d, nil
+}
+
+// placesOf are the offices of the steps, which a summary needs once a dossier has written to others or asked them.
+// They are nil before that, and where this node's edition cannot place the steps.
+func (l *Ledger) placesOf(root *dossier.State) []string {
+	if len(root.Referrals)+len(root.Children) == 0 {
+		return nil
+	}
+
+	plan, err := l.Routes.PlanOf(*root)
+	if err != nil {
+		return nil
+	}
+	return plan.Places
 }
 
 // askedBelow tells whether a child, or a chain below it, has asked this office.
