@@ -53,7 +53,7 @@ func (pt *Portal) MyDossiers(ctx context.Context, c premises.Citizen) (out []Tra
 	var askErr error
 	var asking sync.WaitGroup
 	asking.Go(func() { tracks, askErr = pt.tracksOf(ctx, c) })
-	asked := map[string]bool{}
+	asked := askedOffices{}
 	pt.refreshMine(ctx, c, out, asked)
 	asking.Wait()
 	for _, tr := range tracks {
@@ -117,14 +117,19 @@ func (pt *Portal) glance(
 // maxRefreshed bounds the lines of one list that other offices are asked about.
 const maxRefreshed = 20
 
+// askedOffices has the office that was last asked about a line, by the line's code.
+type askedOffices map[string]directory.OfficeCode
+
 // refreshMine asks the offices that answer for the lines this node does not, all at once. What is known already stands
-// where one does not answer. None is asked twice: asked are the codes of those that were.
-func (pt *Portal) refreshMine(ctx context.Context, c premises.Citizen, out []Track, asked map[string]bool) {
+// where one does not answer. No office is asked twice about a line, but its successor is asked too.
+func (pt *Portal) refreshMine(ctx context.Context, c premises.Citizen, out []Track, asked askedOffices) {
 	var group sync.WaitGroup
 	for i := range out {
 		m := &out[i]
-		if !m.Fresh && m.Office.Code != "" && len(asked) < maxRefreshed && !asked[m.Code] && !asked[m.Alias] {
-			asked[m.Code] = true
+		office := m.Office.Code
+		wasAsked := asked[m.Code] == office || asked[m.Alias] == office
+		if !m.Fresh && office != "" && len(asked) < maxRefreshed && !wasAsked {
+			asked[m.Code] = office
 			group.Go(func() { pt.refreshLine(ctx, c, m) })
 		}
 	}
