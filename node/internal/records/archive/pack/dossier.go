@@ -66,6 +66,7 @@ func (j *packing) read(ctx context.Context, it archive.Item) (d *packed, err err
 	if err != nil {
 		return nil, err
 	}
+	s.PutSummary(ledger.RowSummary(&d.row)) // the sheet is the applicant's, who is not told of an unsigned result
 	v := o.Sheets.View(s)
 	d.meta = MetadataOf(v, j.schedule.Dossier(d.row))
 	if n := len(tree.Chain); n > 0 {
