@@ -24,7 +24,7 @@ func (a *archive) addDossier(n int, d personal.Dossier) {
 	out := dossierData{
 		Code: d.Code, Procedure: d.Procedure, ProcedureName: a.procedure(d.Procedure, d.ProcVersion), Status: d.Status,
 		Office: d.Root, HeldBy: d.Holders, FoundBy: d.Tie, Submitted: d.Submitted, Part: d.Part, Keep: d.Keep,
-		Phase: d.Summary().Phase, GoesOn: a.Lang.Continuation(d.Summary()),
+		Phase: d.Summary().At(a.now).Phase, GoesOn: a.Lang.Continuation(d.Summary()),
 	}
 	if d.Part == a.data.Part && d.Tie != personal.AsFiler {
 		a.addContent(n, d, &out)

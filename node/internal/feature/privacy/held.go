@@ -32,7 +32,7 @@ func homeOf(c *site.Request) string {
 
 func (p *pages) wordingOf(c *site.Request) wording {
 	return wording{
-		Lang: c.Lang, base: c.Base(), home: c.Base() + homeOf(c), here: c.Here, today: c.Date(),
+		Lang: c.Lang, base: c.Base(), home: c.Base() + homeOf(c), here: c.Here, now: c.Now(), today: c.Date(),
 		schedule: retention.On(p.service.Catalogue, c.Date()),
 		office:   func(code directory.OfficeCode) string { return c.Lookup.OfficeName(c, code) },
 		procedure: func(code string, version uint32) string {

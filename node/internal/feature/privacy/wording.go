@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"motcua/directory"
 	"motcua/node/complaint"
@@ -22,6 +23,7 @@ type wording struct {
 	text.Lang
 	base, home string // the addresses of the language, and of the page that shows what is held
 	here       directory.OfficeCode
+	now        time.Time
 	today      directory.Date
 	schedule   retention.Schedule
 	office     func(directory.OfficeCode) string
@@ -216,7 +218,7 @@ func (w wording) account(v personal.Survey) ui.Way {
 }
 
 func (w wording) dossierSummary(d personal.Dossier) string {
-	summary := d.Summary()
+	summary := d.Summary().At(w.now)
 	return sentences(w.procedure(d.Procedure, d.ProcVersion), w.Lang.Summary(summary).Label, w.Lang.Continuation(summary))
 }
 
