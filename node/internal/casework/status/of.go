@@ -13,7 +13,7 @@ func Of(s *dossier.State, pl *dossier.Plan) Summary {
 	code := pl.StatusIn(*s)
 	out := Summary{
 		Code:     code,
-		Holder:   holderOf(s, pl, code),
+		Holder:   holderOf(s, pl),
 		Due:      Due(s),
 		Next:     nextOf(s),
 		Unsigned: dossier.AwaitsSignature(*s),
@@ -55,14 +55,14 @@ func phaseOf(s *dossier.State, code dossier.Status) Phase {
 }
 
 // holderOf is the office with an open request, or whoever got the step at hand by letter, or else the chain's own.
-func holderOf(s *dossier.State, pl *dossier.Plan, code dossier.Status) Holder {
+func holderOf(s *dossier.State, pl *dossier.Plan) Holder {
 	if request, open := s.Open(); open {
 		return Holder{Office: request.Holder()}
 	}
 
 	own := Holder{Office: s.Answers()}
 	step, left := pl.Next(*s)
-	if code != dossier.StatusWaiting || !left || !pl.Away(*s, step) {
+	if !left || !pl.Away(*s, step) {
 		return own
 	}
 
