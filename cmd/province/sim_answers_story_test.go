@@ -17,6 +17,7 @@ import (
 // A stampedLine is a line of a history with its time.
 type stampedLine struct {
 	Event  string
+	Step   string
 	At     time.Time
 	Actor  string
 	Office directory.OfficeCode
@@ -68,7 +69,8 @@ func (v chainView) settledAt() time.Time {
 	case dossier.StatusStopped:
 		return v.lastOf("stopped", "discontinued", "procedure_changed")
 	case dossier.StatusDone, dossier.StatusReturned:
-		return v.lastOf("accepted", "step_done", "decided", "noted", "answered", "lapsed", "duty_settled", "served")
+		stepsDone := v.lastOf("accepted", "step_done", "decided", "noted", "answered", "lapsed", "duty_settled", "served")
+		return v.history().SolvedAt(stepsDone)
 	}
 	return time.Time{}
 }

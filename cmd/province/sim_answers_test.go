@@ -30,7 +30,7 @@ type answersRecord struct {
 	outages []toldOutage
 }
 
-// answersTheme holds due dates and counts against the model. [turn.checkDossiers] checks dates and warnings.
+// answersTheme holds phases, due dates and counts against the model. [turn.checkDossiers] checks dates and warnings.
 func answersTheme() theme {
 	return theme{
 		ordinary: []move{
@@ -39,8 +39,10 @@ func answersTheme() theme {
 			{name: "order-outage", weight: 2, do: (*turn).orderOutage},
 			{name: "await-tax-office", weight: 2, do: (*turn).awaitTaxOffice},
 			{name: "reopen-stopped", weight: 2, do: (*turn).reopenStopped},
+			{name: "leave-unsigned", weight: 3, do: (*turn).leaveUnsigned},
 		},
 		laws: []law{
+			{name: "phase, holder and punctuality are right", check: (*turn).checkPositions},
 			{name: "the month's counts are right", check: (*turn).checkEveningCounts},
 			{name: "the year's counts are right", atRest: true, check: (*turn).checkYearCounts},
 			{name: "a filtered list has just what fits", atRest: true, check: (*turn).checkLists},

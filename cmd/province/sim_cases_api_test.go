@@ -56,14 +56,20 @@ type chainView struct {
 	warningsView
 
 	ID, Root, Code, Step, Outcome string
+	Phase                         string
+	HolderName                    string `json:"holder_name"`
 	Office, Holder                directory.OfficeCode
 	Status                        dossier.Status
 	Accepted, Due                 time.Time
 	Bill                          billView
 	History                       []historyLine
 	Results                       []struct {
-		ID      string
-		Amended *struct{}
+		ID, Paper string
+		Amended   *struct{}
+	}
+	Steps []struct {
+		ID, Kind string
+		Office   directory.OfficeCode
 	}
 }
 

@@ -93,7 +93,7 @@ func (t *turn) checkOtherOffices(d *toldDossier, root chainView) {
 
 // checkOneStory holds the desk, the portals, the statistics and the export against the API.
 func (t *turn) checkOneStory() {
-	exports := map[directory.OfficeCode]map[string]string{}
+	exports := map[directory.OfficeCode]exportedDossiers{}
 	t.eachDossier(func(d *toldDossier, v chainView) {
 		if !d.isCasework() || v.Accepted.IsZero() || d.changedTo != nil {
 			return
@@ -103,9 +103,9 @@ func (t *turn) checkOneStory() {
 		desk.get("/desk/list?view=all&scope=all&procedure=" + d.procedure).shows(v.Code)
 		t.checkCountedOnce(d, v)
 		if exports[v.at] == nil {
-			exports[v.at] = t.exportedStates(v.at)
+			exports[v.at] = t.exportOf(v.at)
 		}
-		if got := exports[v.at][v.Code]; got != string(v.Status) {
+		if got := exports[v.at][v.Code]["ma_trang_thai"]; got != string(v.Status) {
 			t.fail("%s exports %s as %q, and shows it as %q", v.at, v.Code, got, v.Status)
 		}
 		portal := t.someCommune()
@@ -141,24 +141,28 @@ func (t *turn) checkCountedOnce(d *toldDossier, v chainView) {
 	}
 }
 
-// exportedStates are the states in an office's export, by the dossiers' codes.
-func (t *turn) exportedStates(code directory.OfficeCode) map[string]string {
-	states := map[string]string{}
+// exportedDossiers are the values of an export's table of dossiers, by column. A dossier is found by its id and code.
+type exportedDossiers map[string]map[string]string
+
+func (t *turn) exportOf(code directory.OfficeCode) exportedDossiers {
+	all := exportedDossiers{}
 	request := dataset.Request{Terms: dataset.Terms{Purpose: dataset.Statistics}}
 	for more := true; more; {
 		batch := admin[dataset.Batch](t.world, string(code), "/export", request)
-		for _, table := range batch.Tables {
-			column := func(name string) int {
-				return slices.IndexFunc(table.Columns, func(c dataset.Column) bool { return c.Name == name })
-			}
+		isOther := func(table dataset.Table) bool { return table.Name != "ho_so" }
+		for _, table := range slices.DeleteFunc(batch.Tables, isOther) {
 			for _, row := range table.Rows {
-				if table.Name == "ho_so" {
-					states[row.Value(column("ma_ho_so"))] = row.Value(column("ma_trang_thai"))
+				values := map[string]string{}
+				for i, column := range table.Columns {
+					values[column.Name] = row.Value(i)
 				}
+				all[values[dataset.DossierColumn]] = values
+				all[values["ma_ho_so"]] = values
 			}
 		}
+
 		request.Cursor = batch.Cursor
 		more = batch.More
 	}
-	return states
+	return all
 }

@@ -59,6 +59,7 @@ type caseNotes struct {
 	requests   []toldAction // replies and stops, which take effect when they arrive
 	seen       chainView    // at the last look
 	due        toldDue
+	tracked    trackedAs
 	outdated   map[string]string // the note of a rectification, by the id of each result that was issued before it
 	templated  bool              // its result was made from a template
 
@@ -66,6 +67,7 @@ type caseNotes struct {
 	receivedBy          post
 	inCharge            directory.OfficeCode
 	correct             bool         // it has all answers and documents, and its people have no other dossier
+	leftUnsigned        bool         // nobody takes up the pen after its decision
 	replaces, changedTo *toldDossier // by a change of procedure
 }
 

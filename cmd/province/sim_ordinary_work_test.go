@@ -185,6 +185,10 @@ func (c *casePage) chargeAsProposed() {
 
 // confirmHandSigning confirms that the sheets which wait for a pen are signed and stamped.
 func (c *casePage) confirmHandSigning() {
+	if c.dossier.leftUnsigned {
+		return
+	}
+
 	const pile = "/desk/by-hand"
 	b := c.t.desk(c.office, head).get(pile).ok()
 	if f, waits := b.page.Main().FindForm(pile); waits {

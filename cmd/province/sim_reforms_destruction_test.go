@@ -185,13 +185,13 @@ func (t *turn) checkDestroyed() {
 	}
 	time.Sleep(6 * time.Second) // a node gathers certificates before it erases
 	for _, code := range t.running() {
-		exported := t.exportedStates(code)
+		exported := t.exportOf(code)
 		holds := t.desk(code, head).get(holdsPage)
 		for _, d := range t.reforms.destroyed {
 			if holds.says(d.name()) && len(holds.links("/lift")) > 0 {
 				continue // an office keeps its copy while it has a hold of its own
 			}
-			if d.code != "" && exported[d.code] != "" {
+			if d.code != "" && exported[d.code]["ma_trang_thai"] != "" {
 				t.fail("%s exports %s", code, d.code)
 			}
 			t.checkNoTrace(code, d)

@@ -78,7 +78,7 @@ func (c *Clock) Apply(a Action) {
 	case "case_corrected":
 		c.correctCase(a)
 	case "interrupted":
-		if c.end.Event == "" {
+		if c.end.Event == "" && a.Outage.From.Before(c.Promised) {
 			c.giveBack(Span{later(a.Outage.From, c.start), a.Outage.To})
 		}
 	case "stopped", "discontinued", "procedure_changed", "returned", "served":

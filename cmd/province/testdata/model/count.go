@@ -7,7 +7,7 @@ type Dossier struct {
 	*Clock
 	Online   bool
 	Accepted time.Time
-	Settled  time.Time // when it was stopped, or only its return was left; zero while it is in progress
+	Settled  time.Time // when it was stopped, or its result was signed and ready; zero while it is in progress
 }
 
 // Cells names all numbers that [Dossier.CountsIn] knows, as "What the reports count" in the manual does.
@@ -24,7 +24,7 @@ func (d Dossier) CountsIn(period Span) []string {
 		return nil
 	}
 
-	timeliness := d.timeliness(period.To)
+	timeliness := d.Timeliness(period.To)
 	cells := []string{"received", d.origin(period), timeliness}
 	if d.Extended && (timeliness == "late" || timeliness == "overdue") {
 		cells = append(cells, "apologised")
@@ -53,8 +53,8 @@ func (d Dossier) origin(period Span) string {
 	return "counter"
 }
 
-// timeliness judges the dossier as it stands at a moment. One without a result is never early.
-func (d Dossier) timeliness(at time.Time) string {
+// Timeliness judges the dossier as it stands at a moment. One without a result is never early.
+func (d Dossier) Timeliness(at time.Time) string {
 	switch {
 	case !d.isSettledBy(at) && d.isLate(at):
 		return "overdue"

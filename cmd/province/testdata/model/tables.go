@@ -1,4 +1,4 @@
-// Package model gives the simulator its own answers: due dates, fees and each office's counts. It is pure.
+// Package model gives the simulator its own answers: phases, due dates, fees and each office's counts. It is pure.
 //
 // It follows the manual, and shares no code with the product. Its inputs are the published tables, as JSON, and what
 // people typed and when. Never give it a date, fee or count that the product has computed.
@@ -6,6 +6,7 @@ package model
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 )
@@ -19,7 +20,8 @@ type Tables struct {
 		Body  json.RawMessage
 	}
 
-	cases cases
+	cases   cases
+	courses courses
 }
 
 // A Procedure is an entry of the catalogue.
@@ -50,7 +52,7 @@ func Read(publication []byte) (*Tables, error) {
 	if err := json.Unmarshal(publication, &t); err != nil {
 		return nil, fmt.Errorf("read the publication: %w", err)
 	}
-	return &t, t.Annex("cases", &t.cases)
+	return &t, errors.Join(t.Annex("cases", &t.cases), t.Annex("courses", &t.courses))
 }
 
 // Annex decodes a configuration table. It does nothing if that table is not published.
