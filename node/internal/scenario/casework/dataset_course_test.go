@@ -200,7 +200,7 @@ func TestTheLastActIsNotDatedByAWrongClockBeforeIt(t *testing.T) {
 	}
 }
 
-func TestADossierSentOnPaperIsExportedWithoutAHolder(t *testing.T) {
+func TestADossierSentOnPaperIsExportedWithItsHolder(t *testing.T) {
 	p := officetest.NewProvince(t).WithFields()
 	p.Book.Remove(replication.Name(officetest.Commune))
 	island := p.Offices[officetest.Island]
@@ -211,5 +211,6 @@ func TestADossierSentOnPaperIsExportedWithoutAHolder(t *testing.T) {
 	on := liaison.On{Actor: p.Officer(island.Code), Chain: root.Chain}
 	to := liaison.Addressee{Name: "UBND xã", Day: island.Acts.NextDay(2)}
 	officetest.Must(t, island.Liaison.Dispatch(t.Context(), on, to, "Tờ khai"))
-	db.has(t, "ma_trang_thai", "waiting", "ma_co_quan_dang_xu_ly", "")
+	db.has(t, "ma_trang_thai", "waiting", "ma_co_quan_dang_xu_ly", string(officetest.Commune),
+		"noi_giu_ho_so_giay", to.Name)
 }
