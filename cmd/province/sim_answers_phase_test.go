@@ -34,6 +34,7 @@ func (v chainView) history() model.History {
 	h := model.History{Office: string(v.at), Rejects: v.Outcome == "rejected"}
 	if n := len(v.Results); n > 0 {
 		h.OnPaper = v.Results[n-1].Paper != ""
+		h.Recalled = len(v.validResults()) == 0
 	}
 
 	for _, line := range v.timeline {
@@ -115,7 +116,7 @@ type trackedAs struct {
 
 // noteRarePosition lets the report say how often the seeds reach what few dossiers come to.
 func (t *turn) noteRarePosition(p model.Position) {
-	if slices.Contains([]string{"unsigned", "procedure_changed", "unanswered"}, p.Phase) {
+	if slices.Contains([]string{"unsigned", "recalled", "procedure_changed", "unanswered"}, p.Phase) {
 		t.reach.noteAnswer("phase "+p.Phase, true)
 	}
 	if p.OnPaper {

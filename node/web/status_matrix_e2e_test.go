@@ -136,7 +136,7 @@ func rowsInProgress() []phaseRow {
 			atLastAction: recorded{"supplement", "Cần bổ sung hồ sơ"},
 		},
 		applicant: bilingual{"Đã hết hạn bổ sung", "Last day for the reply has passed"},
-		cell:      "in-time", notice: notice.Asked, national: national.Supplement,
+		cell:      "in-time", notice: notice.Unanswered, national: national.Supplement,
 	}, {
 		name:      "paused for a financial duty",
 		wednesday: func(d *rowDossier) { d.accept(withDuty).do("/ask_duty").recordTaxNotice() },
@@ -239,6 +239,15 @@ func rowsWithResult() []phaseRow {
 		part:      expected{phase: "reported", status: "reported", label: "Đã báo kết quả"},
 		applicant: bilingual{"Đã có kết quả", "Result ready"},
 		cell:      "before", notice: notice.Ready, national: national.Done,
+	}, {
+		name:   "recalled before the return",
+		monday: func(d *rowDossier) { d.accept(funeral).approveDraft().sign().do("/recall", "reason", "Cấp nhầm") },
+		want: expected{
+			phase: "recalled", status: "done", turn: "signatory", holder: commune, label: "Kết quả bị thu hồi",
+		},
+		applicant:     bilingual{"Kết quả bị thu hồi", "Result recalled"},
+		fromDirectory: bilingual{"Đã có quyết định", "Decided"},
+		cell:          "before", notice: notice.Amended, national: national.Processing,
 	}, {
 		name:      "signed in time, and collected late",
 		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft().sign() },

@@ -8,11 +8,12 @@ import (
 
 // A History is what has happened to a dossier. The events of a part follow the request for it.
 type History struct {
-	Office  string // that has the dossier, while there is no event
-	Route   []Step
-	Events  []Event
-	OnPaper bool // the original of its last result is a sheet of paper
-	Rejects bool // its last decision is a rejection
+	Office   string // that has the dossier, while there is no event
+	Route    []Step
+	Events   []Event
+	OnPaper  bool // the original of its last result is a sheet of paper
+	Recalled bool // it has had results, and none of them holds
+	Rejects  bool // its last decision is a rejection
 }
 
 // A Step is one of a route, with the office that does it.
@@ -281,6 +282,8 @@ func (w *walk) position() Position {
 	case w.duty, w.letter == forOpinion && (next.Kind != "check" || next.Office != w.keeper):
 		here.Phase = "waiting"
 	case next.Kind != "return" && !w.Rejects:
+	case w.Recalled && !w.Rejects:
+		here.Phase = "recalled"
 	case w.unsigned && w.OnPaper:
 		here.Phase = "unsigned"
 	default:
