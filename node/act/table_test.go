@@ -91,7 +91,7 @@ func TestWhatAnEntryLacksIsNamed(t *testing.T) {
 
 // TestEveryActKindHasAnEntry reads the constants from the source: a list here could forget one too.
 func TestEveryActKindHasAnEntry(t *testing.T) {
-	f, err := parser.ParseFile(token.NewFileSet(), "table.go", nil, 0)
+	f, err := parser.ParseFile(token.NewFileSet(), "kind.go", nil, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,8 +14,8 @@ import (
 	"motcua/directory/edition"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
-	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/catalogue/branch"
+	"motcua/node/internal/catalogue/terms"
 )
 
 // checker is one check under way.
@@ -215,7 +215,14 @@ func (c *checker) putSummary(root *dossier.State) {
 	p = terms.Adjust(p, root.Submission.Filer, root.Case)
 	plan := dossier.Plan{Procedure: p, Places: slices.Repeat([]string{root.Office}, len(p.Route))}
 
-	summary := status.Of(root, &plan)
+	var results []dossier.Issue
+	for _, chain := range c.states {
+		if chain.Question == "" { // an opinion is no result
+			results = append(results, chain.Issues...)
+		}
+	}
+
+	summary := status.Of(root, &plan).WithResults(root, &plan, results)
 	c.r.Phase = summary.Phase
 	c.r.ChangedTo = Plain(summary.ChangedTo())
 	c.r.GoesOn = Plain(summary.Next.Note)

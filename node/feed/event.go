@@ -178,6 +178,11 @@ var outcomes = map[dossier.Outcome]string{dossier.Approved: "approved", dossier.
 // standing says where a chain stands, without personal data.
 func standing(root, s dossier.State, pl dossier.Plan) *cloudevent.Facts {
 	summary := status.Of(&s, &pl)
+	mayHaveResults := func(c dossier.Child) bool { return !c.Consults() }
+	if !slices.ContainsFunc(s.Children, mayHaveResults) { // else their own events tell what has become of them
+		summary = summary.WithResults(&s, &pl, s.Issues)
+	}
+
 	d := &cloudevent.Facts{
 		Chain: s.Chain.String(), Position: s.Length, Office: s.Office, Code: root.Code,
 		Submission: root.Submission.Code, Procedure: s.Procedure, ProcVersion: s.ProcVersion,

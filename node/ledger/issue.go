@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
 )
 
 // Issues are the [Tree.Results], with what has become of them.
@@ -37,10 +38,7 @@ func (d Tree) ValidResults() (out []dossier.Attachment) {
 }
 
 // AllRecalled tells whether a dossier is approved, and none of the results that were given holds.
-func (d Tree) AllRecalled() bool {
-	return d.Root.Outcome == dossier.Approved && len(d.Issues()) > 0 && len(d.ValidResults()) == 0 &&
-		!slices.ContainsFunc(d.Plan.Parts(d.Root), func(p dossier.Part) bool { return p.Ready }) // on paper
-}
+func (d Tree) AllRecalled() bool { return status.AllRecalled(&d.Root, &d.Plan, d.Issues()) }
 
 // CheckReturn refuses the return of a dossier whose results are all recalled. The root chain alone cannot tell.
 func CheckReturn(l *Ledger, chain digest.Digest) error {

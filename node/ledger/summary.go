@@ -39,7 +39,7 @@ func putSummary(r *store.Row, x Extra, s status.Summary) {
 
 // Summary says where the whole dossier stands, as far as this node holds it.
 func (d Tree) Summary() status.Summary {
-	return status.Of(&d.Root, &d.Plan).WithResults(d.Issues(), d.AllRecalled())
+	return status.Of(&d.Root, &d.Plan).WithResults(&d.Root, &d.Plan, d.Issues())
 }
 
 // WithBooks adds to the summary of a root chain what this office's books of certification say.

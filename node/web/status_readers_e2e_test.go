@@ -638,7 +638,9 @@ func (r *phaseReading) nationalPortal() {
 	r.each(func(c phaseCell) {
 		got := told[c.code]
 		c.equal("state", string(got.State), string(c.national))
-		if settled := got.Settled != ""; settled != c.isSettled() {
+
+		atWorkAgain := c.national == national.Processing // after a recall; the report keeps the day of the first result
+		if settled := got.Settled != ""; settled != (c.isSettled() && !atWorkAgain) {
 			c.t.Errorf("settled at %v, and it is %q", got.Settled, c.cell)
 		}
 	})

@@ -110,17 +110,28 @@ func (s Summary) withDuty(duty dossier.Duty) Summary {
 
 // WithResults adds the results of all chains of a dossier. An office that has reported may have corrected its result
 // since, and not signed the correction yet; or recalled it, so that nothing is left to return.
-func (s Summary) WithResults(all []dossier.Issue, noneHolds bool) Summary {
+func (s Summary) WithResults(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) Summary {
 	switch {
 	case s.Phase != Ready:
 		return s
-	case noneHolds:
+	case AllRecalled(root, pl, all):
 		return s.in(Recalled)
 	case slices.ContainsFunc(all, dossier.Issue.AwaitsSignature):
 		return s.in(Unsigned)
 	default:
 		return s
 	}
+}
+
+// AllRecalled tells whether a dossier is approved, and none of the results that were given holds.
+func AllRecalled(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) bool {
+	holds := func(result dossier.Issue) bool { return result.Amended.IsZero() && len(result.Files) > 0 }
+	if root.Outcome != dossier.Approved || len(all) == 0 || slices.ContainsFunc(all, holds) {
+		return false
+	}
+
+	cameOnPaper := func(part dossier.Part) bool { return part.Ready }
+	return !slices.ContainsFunc(pl.Parts(*root), cameOnPaper)
 }
 
 // Books is what the books of certification say of a dossier. Phase is "" where they add nothing.
