@@ -27,6 +27,7 @@ import (
 	"motcua/node/dataset"
 	"motcua/node/internal/records/archive/pack"
 	"motcua/node/ledger"
+	"motcua/node/national"
 	"motcua/node/office/officetest"
 	pdffile "motcua/node/pdf"
 	"motcua/node/sheet"
