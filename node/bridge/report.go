@@ -139,7 +139,11 @@ func addOutcome(out *national.Dossier, d ledger.Tree, counted *dossier.State) {
 	case summary.Phase.Failed():
 		out.Settled = national.TimeOf(s.EndedAt)
 	case summary.Phase.HasResult():
-		out.Settled, out.Returned = national.TimeOf(status.SolvedAt(&s, &d.Plan)), national.TimeOf(s.EndedAt)
+		solved := status.SolvedAt(&s, &d.Plan)
+		if s.Ended() { // the Portal has no state for a result that is returned and unsigned
+			solved = min(solved, s.EndedAt)
+		}
+		out.Settled, out.Returned = national.TimeOf(solved), national.TimeOf(s.EndedAt)
 		if s.Outcome == dossier.Rejected {
 			out.Note = national.Cut(whyRejected(d), 1000)
 		}

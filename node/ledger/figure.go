@@ -157,6 +157,9 @@ func (l *Ledger) recount(t *store.Tx, root digest.Digest) error {
 		return err
 	}
 
+	if err := l.renewSummary(t, &row, &s); err != nil {
+		return err
+	}
 	moved, errFigure := l.renewFigure(t, row, &s)
 	told, err := l.renewTrack(t, row, &s)
 	if moved || told {
@@ -202,8 +205,9 @@ func (l *Ledger) renewFigure(t *store.Tx, row store.Row, s *dossier.State) (move
 // renewTrack tells whether the directory is to be told another state. The track keeps its time, which is that of the
 // chain: a restored office compares the two.
 func (l *Ledger) renewTrack(t *store.Tx, row store.Row, s *dossier.State) (bool, error) {
+	mayDiffer := s.Served || row.Bucket == string(BucketReturn)
 	keeper, err := l.KeeperOf(t, row)
-	if err != nil || !s.Served || keeper != string(l.Code) {
+	if err != nil || !mayDiffer || keeper != string(l.Code) {
 		return false, err
 	}
 	books, err := l.progressIn(t, s)

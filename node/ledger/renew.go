@@ -93,7 +93,7 @@ func (l *Ledger) recountUnsigned(ctx context.Context) error {
 			stale[chain] = true
 		}
 		for _, row := range unsigned {
-			stale[row.Chain] = row.Bucket != ""
+			stale[row.Chain] = true
 		}
 
 		kind, open := report.Period{From: report.Never}.First(false)
@@ -111,8 +111,8 @@ func (l *Ledger) recountUnsigned(ctx context.Context) error {
 	return l.recountAll(ctx, slices.Collect(maps.Keys(stale)))
 }
 
-// recountTargets gives the figures of release 0.5 the marks that the province's targets rest on. It goes over the rows
-// that have changed since it last ran, so it also finds those of a rollback.
+// recountTargets gives the figures of release 0.5 the marks that the province's targets rest on, and its rows the
+// phase after a recall. It goes over the rows that have changed since it last ran, so it also finds a rollback's.
 func (l *Ledger) recountTargets(ctx context.Context) error {
 	var last figuresState
 	if err := l.Store.View(last.read); err != nil {
@@ -134,7 +134,7 @@ func (l *Ledger) recountTargets(ctx context.Context) error {
 
 		var chains []digest.Digest
 		for _, row := range rows {
-			if mayLackMark(row.Figure) || row.Withheld && row.Bucket != "" { // its unsigned result may be recalled
+			if mayLackMark(row.Figure) || row.Bucket == string(BucketReturn) { // its results may be recalled
 				chains = append(chains, row.Chain)
 				found = true
 			}

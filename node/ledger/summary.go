@@ -62,10 +62,7 @@ func (l *Ledger) progressIn(t *store.Tx, s *dossier.State) (certbook.Progress, e
 // below only where a result was corrected or recalled.
 func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossier.Signed) status.Summary {
 	summary := status.Of(s, pl)
-	amended := func(c dossier.Child) bool { return !c.Amendment.IsZero() }
-	void := func(is dossier.Issue) bool { return !is.Amended.IsZero() }
-	changed := slices.ContainsFunc(s.Children, amended) || slices.ContainsFunc(s.Issues, void)
-	if summary.Phase != status.Ready || !changed {
+	if !summary.Phase.StepsDone() || !hasAmendment(s) {
 		return summary
 	}
 
@@ -78,4 +75,31 @@ func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossi
 		l.Log.Error("a dossier is listed without the results of other offices", "chain", s.Chain.Short(), "err", err)
 	}
 	return tree.Summary()
+}
+
+// hasAmendment tells whether a result was corrected or recalled, on a root chain or below it.
+func hasAmendment(s *dossier.State) bool {
+	below := func(c dossier.Child) bool { return !c.Amendment.IsZero() }
+	own := func(is dossier.Issue) bool { return !is.Amended.IsZero() }
+	return slices.ContainsFunc(s.Children, below) || slices.ContainsFunc(s.Issues, own)
+}
+
+// renewSummary corrects a row that release 0.5 has left as ready, although its results are recalled or unsigned.
+func (l *Ledger) renewSummary(t *store.Tx, row *store.Row, s *dossier.State) (err error) {
+	if row.Bucket != string(BucketReturn) || !hasAmendment(s) {
+		return nil
+	}
+
+	tree := Tree{Root: *s, Plan: l.planToCount(*s)}
+	if tree.Kids, err = Children(t, *s); err != nil {
+		return err
+	}
+	summary := tree.Summary()
+	extra, err := extraOf(*row)
+	if err != nil || summary == RowSummary(row) {
+		return err
+	}
+
+	putSummary(row, extra, summary)
+	return t.Rows().Put(*row)
 }

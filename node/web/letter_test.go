@@ -125,7 +125,9 @@ func TestARejectionByAnotherOfficeHasItsLetter(t *testing.T) {
 	p.carry()
 	b := p.nodes[district].officer(t, "huyen").link("/desk/dossiers/").link("/receive").fill("/receive")
 	b.link("/decide")
-	b.attach(b.form("/decide"), "", nil, "outcome", "rejected", "reason", "Đã hưởng").link("/report").fill("/report")
+	bare := b.form("/decide").asReleased() // the page itself would make a notice
+	bare.values.Del("number")
+	b.attach(bare, "", nil, "outcome", "rejected", "reason", "Đã hưởng").link("/report").fill("/report")
 	p.carry()
 	xa.get(xa.path).link("/reject").sees("Nha Trang thông báo không chấp thuận", "Đã hưởng", "Cán bộ huyen")
 }

@@ -105,7 +105,8 @@ func TestAnOutdatedProposalIsNotCounted(t *testing.T) {
 	_, b, paths := newProvince(t).atDistrict(t, 1)
 	b.get(paths[0]+"/draft").proposes("", nil, "number", "7/QĐ-UBND").get("/vi/desk").sees("Chờ tôi ký")
 	exports(t, b.get("/vi"+result.SigningPath), "7/QĐ-UBND")
-	b.attach(b.get(paths[0]+"/decide").form("/decide"), "", nil, "outcome", "rejected", "reason", "Nhầm").sees()
+	b.get(paths[0]+"/decide").fill("/decide", "outcome", "rejected", "reason", "Nhầm").says("Nhập mã PIN ký số")
+	b.fill("/decide", "pin", trial.PIN).sees()
 	b.get(paths[0]).link("/undo_decision").fill("/undo_decision", "reason", "Ký nhầm").sees("cần trình lại")
 	b.get("/vi/desk").omits("Chờ tôi ký")
 }

@@ -155,6 +155,15 @@ func rowsInProgress() []phaseRow {
 		applicant: bilingual{"Đã có quyết định", "Decided"},
 		cell:      "in-time", notice: notice.Accepted, national: national.Processing,
 	}, {
+		name:      "rejected in time, and left unsigned",
+		wednesday: func(d *rowDossier) { d.accept(funeral).rejectDirectly() },
+		want: expected{
+			phase: "unsigned", status: "done", turn: "signatory", holder: commune,
+			label: "Đã có kết quả, chưa ký", listed: "Chờ ký tay",
+		},
+		applicant: bilingual{"Đã có quyết định", "Decided"},
+		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
+	}, {
 		name:      "approved in time, and left unsigned",
 		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft() },
 		want: expected{
@@ -248,6 +257,14 @@ func rowsWithResult() []phaseRow {
 		applicant:     bilingual{"Kết quả bị thu hồi", "Result recalled"},
 		fromDirectory: bilingual{"Đã có quyết định", "Decided"},
 		cell:          "before", notice: notice.Amended, national: national.Processing,
+	}, {
+		name:      "recalled before its signature",
+		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft().do("/recall", "reason", "Cấp nhầm") },
+		want: expected{
+			phase: "recalled", status: "done", turn: "signatory", holder: commune, label: "Kết quả bị thu hồi",
+		},
+		applicant: bilingual{"Đã có quyết định", "Decided"},
+		cell:      "overdue", notice: notice.Accepted, national: national.Processing,
 	}, {
 		name:      "signed in time, and collected late",
 		wednesday: func(d *rowDossier) { d.accept(funeral).approveDraft().sign() },

@@ -297,6 +297,13 @@ func (d *rowDossier) approveDraft() *rowDossier {
 	return d.settle()
 }
 
+// rejectDirectly is a signatory without a token, who rejects on the page of the decision.
+func (d *rowDossier) rejectDirectly() *rowDossier {
+	b := d.do("/step").open().get(d.page() + "/decide")
+	b.attach(b.form("/decide"), "", nil, "outcome", "rejected", "reason", "Không đủ điều kiện").sees()
+	return d.settle()
+}
+
 func (d *rowDossier) uploadResult() *rowDossier {
 	doesWithFile(d.open(), "/decide", "outcome", "approved").sees()
 	return d.settle()

@@ -112,15 +112,24 @@ func (s Summary) withDuty(duty dossier.Duty) Summary {
 // since, and not signed the correction yet; or recalled it, so that nothing is left to return.
 func (s Summary) WithResults(root *dossier.State, pl *dossier.Plan, all []dossier.Issue) Summary {
 	switch {
-	case s.Phase != Ready:
+	case !s.Phase.StepsDone():
 		return s
 	case AllRecalled(root, pl, all):
-		return s.in(Recalled)
+		return s.recalled(SolvedAt(root, pl) != Never)
 	case slices.ContainsFunc(all, dossier.Issue.AwaitsSignature):
 		return s.in(Unsigned)
 	default:
 		return s
 	}
+}
+
+// recalled puts a summary into that phase. Its time runs on if no result was ever signed.
+func (s Summary) recalled(wasSigned bool) Summary {
+	s = s.in(Recalled)
+	if !wasSigned {
+		s.Clock = Running
+	}
+	return s
 }
 
 // AllRecalled tells whether a dossier is approved, and none of the results that were given holds.

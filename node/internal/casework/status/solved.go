@@ -12,7 +12,8 @@ const Never = math.MaxInt64
 // SolvedAt is when the clock of an accepted dossier stopped for good, in Unix milliseconds, or [Never].
 //
 // A dossier is solved when all its steps are done and its result is signed, or when it ends without a result. It does
-// not matter when the applicant comes, nor whether a signed result is corrected later.
+// not matter when the applicant comes, nor whether a signed result is corrected later. An electronic return signs
+// nothing.
 func SolvedAt(s *dossier.State, pl *dossier.Plan) int64 {
 	switch pl.StatusIn(*s) {
 	case dossier.StatusStopped:
@@ -20,7 +21,11 @@ func SolvedAt(s *dossier.State, pl *dossier.Plan) int64 {
 	case dossier.StatusDone:
 		return max(dossier.ReadyAt(*s), signedAt(s))
 	case dossier.StatusReturned:
-		return max(dossier.ReadyAt(*s), min(signedAt(s), s.EndedAt))
+		signed := signedAt(s)
+		if signed == Never && !dossier.AwaitsSignature(*s) { // it was recalled unsigned, and nothing is left to sign
+			signed = s.EndedAt
+		}
+		return max(dossier.ReadyAt(*s), signed)
 	default:
 		return Never
 	}

@@ -100,7 +100,8 @@ func (s Summary) DueTime() time.Time {
 // ForApplicant is the summary as the applicant is told it. An unsigned result is not ready, and calls nobody.
 func (s Summary) ForApplicant() Summary {
 	s.Unsigned = false
-	if s.Phase == Unsigned {
+	neverSigned := s.Phase == Recalled && s.Clock == Running
+	if s.Phase == Unsigned || neverSigned {
 		s = s.in(Decided)
 		s.Code = dossier.StatusDecided
 	}

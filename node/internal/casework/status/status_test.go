@@ -157,7 +157,9 @@ func TestADossierIsSolvedWhenItsResultIsSigned(t *testing.T) {
 		{"corrected, and then signed", open, []dossier.Issue{replaced(unsigned), signedAt(signedAgain)}, signedAgain},
 		{"decided again, and unsigned", open, []dossier.Issue{undone, unsigned}, status.Never},
 		{"collected long after the signature", dossier.StatusReturned, []dossier.Issue{signedAt(signed)}, signed},
-		{"returned unsigned", dossier.StatusReturned, []dossier.Issue{unsigned}, ended},
+		{"returned unsigned", dossier.StatusReturned, []dossier.Issue{unsigned}, status.Never},
+		{"returned unsigned, and recalled", dossier.StatusReturned, []dossier.Issue{replaced(unsigned)}, ended},
+		{"signed after the return", dossier.StatusReturned, []dossier.Issue{signedAt(ended + 1)}, ended + 1},
 		{"stopped unsigned", dossier.StatusStopped, []dossier.Issue{unsigned}, ended},
 	} {
 		s := dossier.State{Office: "ward", Status: c.status, Done: "decide", DoneAt: decided, Issues: c.results}

@@ -153,6 +153,9 @@ func (h *officePages) table(c *site.Request, o below.Office) ui.Table {
 		}
 		holder := h.lookup.OfficeName(c, directory.OfficeCode(d.Holder))
 		state := ui.Cell{Text: l.T("below.urge"), URL: urgeURL(c, d.Code, d.Holder), Small: l.T("below.at", holder)}
+		if item.Marks&report.ByLetter != 0 { // its papers may be with a body that has no node
+			state.Small = l.T("below.followed", holder)
+		}
 		if d.System != "" {
 			state = ui.Cell{Text: l.T("figures.open")}
 		}

@@ -50,17 +50,19 @@ func entered(x *desk.ActRequest) *resultInput { return desk.InputOf[resultInput]
 // printedControl is the control of the number that an unsigned file bears.
 const printedControl = "printed"
 
-// wantsSignature tells whether the form asks for a signature. Without that, a file is attached as it is. A key
-// that is elsewhere has no PIN to say so, and signs every rejection that comes without a file.
+// wantsSignature tells whether the form asks for a signature. Without that, a file is attached as it is. A rejection
+// without a file gets a notice, which is signed like any result. Only a released script's post can leave that out.
 func wantsSignature(x *desk.ActRequest) bool {
 	t := x.Typed
-	notice := entered(x).place != signing.AtNode && x.Input.File == nil && desk.TypedOutcome(t) == dossier.Rejected
+	bareRejection := x.Input.File == nil && desk.TypedOutcome(t) == dossier.Rejected
 	if fromPage(x) { // its title and text are filled in beforehand
 		pin := site.Typed(t, site.PINControl)
-		return notice || wantsPreview(x) || pin != "" || entered(x).role != "" && site.Typed(t, "number") != ""
+		return bareRejection || wantsPreview(x) || pin != "" || entered(x).role != "" && site.Typed(t, "number") != ""
 	}
-	return notice || wantsPreview(x) || strings.TrimSpace(t.Get("title")+t.Get("number")+t.Get("content")+
-		t.Get(site.PINControl)) != ""
+
+	hasNoPIN := entered(x).place != signing.AtNode
+	typed := strings.TrimSpace(t.Get("title") + t.Get("number") + t.Get("content") + t.Get(site.PINControl))
+	return bareRejection && hasNoPIN || wantsPreview(x) || typed != ""
 }
 
 func wantsPreview(x *desk.ActRequest) bool { return x.R.URL.Query().Has("preview") }

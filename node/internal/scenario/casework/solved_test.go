@@ -18,6 +18,7 @@ import (
 	"motcua/node/counter"
 	"motcua/node/dossier"
 	"motcua/node/figures"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/records/reconcile"
 	"motcua/node/ledger"
@@ -291,4 +292,22 @@ func TestTheTargetsCountNoVisitAndNoPaper(t *testing.T) {
 			equal(t, "marks after the upgrade", marks(), c.want)
 		})
 	}
+}
+
+func TestTheUpgradeTellsOfARecall(t *testing.T) {
+	p := ot.NewProvince(t)
+	n, s := unsignedResult(p)
+	result := of(n.Ledger.Load("test", s.Chain)).State.Issues[0].Files[0]
+	must(t, n.Results.Recall(t.Context(), p.Officer(commune), s.Chain, result.Blob, "Cấp nhầm", ""))
+
+	row := rowOf(n, s.Chain)
+	row.Extra, row.Withheld = nil, false // as release 0.5 leaves a signed result that is recalled
+	must(t, n.Store.Update(t.Context(), func(tx *store.Tx) error { return tx.Rows().Put(row) }))
+	equal(t, "before", ledger.RowSummary(&row).Phase, status.Ready)
+
+	if err := n.Ledger.Jobs()[0].Do(t.Context()); !errors.Is(err, job.ErrDone) {
+		t.Fatal(err)
+	}
+	row = rowOf(n, s.Chain)
+	equal(t, "after", ledger.RowSummary(&row).Phase, status.Recalled)
 }
