@@ -64,7 +64,7 @@ func (t *turn) checkPosition(d *toldDossier, v chainView, exported exportedDossi
 			return
 		}
 		if attempt == attempts {
-			t.fail("%s of %s: %v: %v", d.name(), d.procedure, err, v.timeline)
+			t.fail("%s of %s: %v: %v, on the route %v", d.name(), d.procedure, err, v.timeline, v.Steps)
 		}
 
 		time.Sleep(time.Second)

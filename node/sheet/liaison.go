@@ -118,9 +118,13 @@ func markOutside(steps []Step, pl dossier.Plan, states []dossier.State) {
 			}
 			steps[i].Body, steps[i].Due = r.Body, Seconds(r.Due)
 			for covered := pl.FirstStepOf(s, r); covered < i; covered++ {
-				if state := steps[covered].State; state == StepSent || state == StepSkipped {
+				planned := steps[covered]
+				if planned.State == StepSent || planned.State == StepSkipped {
 					steps[covered] = steps[i]
 					steps[covered].Note = ""
+				}
+				if planned.State == StepSent { // one letter may go on through several offices without a node
+					steps[covered].Office = planned.Office
 				}
 			}
 		}
