@@ -41,8 +41,8 @@ func TestTransfersGoOnAtAnotherAddress(t *testing.T) {
 		if n, err := s.Read(got); n != 0 || err != io.EOF {
 			t.Errorf("%d bytes more, %v", n, err)
 		}
-		time.Sleep(20 * time.Second)       // a sign of life has come from there
-		over(t, b, "A", true, time.Second) // by the connection that moved
+		time.Sleep(keepAlive + 10*time.Second) // a sign of life has come from there
+		over(t, b, "A", true, time.Second)     // by the connection that moved
 	})
 }
 
