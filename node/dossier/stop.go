@@ -33,6 +33,9 @@ const (
 // EnteredElsewhere ends a dossier that goes on in another system. Its reason names that system, and its code there.
 const EnteredElsewhere Cause = 9
 
+// lastCause is the highest cause that this version knows.
+const lastCause = EnteredElsewhere
+
 // GoesOn says, in Vietnamese, in which system and under which code a dossier goes on. It is "" unless the dossier has
 // ended as [EnteredElsewhere]. Whatever tells of such a dossier says this, and not that it is stopped.
 func (s State) GoesOn() string {

@@ -131,7 +131,7 @@ func (b Extended) Validate() error {
 // Validate checks form and bounds.
 func (b Stopped) Validate() error {
 	switch {
-	case b.Cause > EnteredElsewhere:
+	case b.Cause > lastCause:
 		return newer("cause", b.Cause)
 	case b.Cause == 0:
 		return errors.New("no cause")
