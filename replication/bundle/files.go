@@ -54,11 +54,7 @@ func (f Files) write(w io.Writer) error {
 		return nil
 	}
 	if f.Asks {
-		var list []byte
-		for _, id := range f.Held {
-			list = append(list, id[:]...)
-		}
-		if err := writeSection(w, kindHeld, list); err != nil {
+		if err := writeSection(w, kindHeld, joinDigests(f.Held)); err != nil {
 			return err
 		}
 	}
@@ -103,7 +99,6 @@ func (b *reader) files() error {
 }
 
 func (b *reader) filePart(sink FileSink, k kind, n uint32) error {
-	const idSize = len(digest.Digest{})
 	body, err := readBody(b.r, n)
 	switch {
 	case err != nil:
@@ -112,12 +107,8 @@ func (b *reader) filePart(sink FileSink, k kind, n uint32) error {
 		if err = sink.File(body); err == nil {
 			b.report.Files++
 		}
-	case k == kindHeld && len(body)%idSize == 0:
-		var held []digest.Digest
-		for id := range slices.Chunk(body, idSize) {
-			held = append(held, digest.Digest(id))
-		}
-		err = sink.Held(held)
+	case k == kindHeld && len(body)%digest.Size == 0:
+		err = sink.Held(splitDigests(body))
 	default:
 		return fmt.Errorf("section %d out of place: %w", k, ErrDamaged)
 	}
@@ -125,4 +116,19 @@ func (b *reader) filePart(sink FileSink, k kind, n uint32) error {
 		b.fault(digest.Digest{}, err)
 	}
 	return nil
+}
+
+func joinDigests(ids []digest.Digest) (list []byte) {
+	for _, id := range ids {
+		list = append(list, id[:]...)
+	}
+	return list
+}
+
+// splitDigests reads a list whose length is a multiple of a digest's.
+func splitDigests(list []byte) (ids []digest.Digest) {
+	for id := range slices.Chunk(list, digest.Size) {
+		ids = append(ids, digest.Digest(id))
+	}
+	return ids
 }

@@ -26,6 +26,8 @@ const (
 	kindParcel  kind = 4
 	kindChunk   kind = 5
 	kindEnd     kind = 6
+	kindRetired kind = 7
+	kindWanted  kind = 8
 
 	// Those of the appendix.
 	kindHeld kind = 32
@@ -52,7 +54,7 @@ func (k kind) max() (bytes uint32, known bool) {
 		return replication.MaxRecord, true
 	case kindChunk:
 		return replication.ChunkSize + 16, true
-	case kindHeld, kindFile:
+	case kindHeld, kindFile, kindRetired, kindWanted:
 		return maxFile, true
 	case kindEnd:
 		return 0, true

@@ -132,6 +132,9 @@ func (b *reader) part(k kind, n uint32) error {
 	if err != nil {
 		return err
 	}
+	if k == kindRetired || k == kindWanted {
+		return b.retiredPart(k, body)
+	}
 	if k == kindEdition {
 		if err := b.sink.Edition(b.ctx, body); err != nil {
 			b.fault(digest.Digest{}, err)

@@ -37,6 +37,7 @@ type Contents struct {
 	Edition       []byte
 	EditionNumber uint64
 	Files         Files
+	Retired       Retired
 }
 
 // fit leaves out what is more than a number of parcels or receipts.
@@ -120,6 +121,7 @@ func (c Contents) index() (Index, error) {
 	if len(c.Files.Carried) > 0 {
 		ix.To = append(ix.To, c.Files.To...)
 	}
+	ix.To = append(ix.To, c.Retired.To...)
 	slices.Sort(ix.To)
 	ix.To = slices.Compact(ix.To)
 	return ix, ix.validate()
@@ -172,6 +174,9 @@ func (c Contents) write(out io.Writer, chunks func(replication.Parcel) error) er
 	put(kindIndex, ix)
 	if err == nil && len(c.Edition) > 0 {
 		err = writeSection(out, kindEdition, c.Edition)
+	}
+	if err == nil {
+		err = c.Retired.write(out)
 	}
 	for _, r := range c.Receipts {
 		put(kindReceipt, r)
@@ -242,6 +247,8 @@ type passing struct{}
 
 func (passing) Held([]digest.Digest) error                   { return nil }
 func (passing) File([]byte) error                            { return nil }
+func (passing) Retired([]byte) error                         { return nil }
+func (passing) Wanted([]digest.Digest) error                 { return nil }
 func (passing) Index(Index) error                            { return nil }
 func (passing) Edition(context.Context, []byte) error        { return nil }
 func (passing) Receipt(context.Context, record.Record) error { return nil }
