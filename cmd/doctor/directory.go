@@ -98,8 +98,15 @@ func upgrades(s server.Status) Finding {
 func Edition(s server.Status) Finding {
 	size := Say("number %d, %.1f of %d MiB", "số %d, dùng %.1f trong %d MiB",
 		s.Edition, float64(s.EditionSize)/(1<<20), s.EditionMost>>20)
-	todo := Say("withdraw what no office needs any more from the catalogue",
-		"bãi bỏ khỏi danh mục những thủ tục không cơ quan nào còn dùng")
+	todo := Say("shorten the longest forms and texts, and publish them as corrections",
+		"rút gọn các tờ khai và nội dung dài nhất, rồi công bố bản sửa")
+	if len(s.RetiringWaitsFor) > 0 {
+		todo = Say("old versions leave the editions once all servers and nodes are upgraded: "+
+			"upgrade and connect, or revoke, %v",
+			"các phiên bản cũ rời khỏi ấn bản khi mọi máy đã nâng cấp: hãy nâng cấp và kết nối, hoặc thu hồi, %v",
+			s.RetiringWaitsFor)
+	}
+
 	switch {
 	case s.Pending && s.EditionSize > s.EditionMost:
 		return Found("edition", Wrong, Say(

@@ -290,6 +290,9 @@ func printDirectoryStatus(w io.Writer, s server.Status) {
 	} else if len(s.Vouchers.WaitsFor) > 0 {
 		fmt.Fprintf(t, "vouchers\tnot demanded yet: upgrade and connect, or revoke, %v\n", s.Vouchers.WaitsFor)
 	}
+	if len(s.RetiringWaitsFor) > 0 {
+		fmt.Fprintf(t, "old versions\tstay in editions: upgrade and connect, or revoke, %v\n", s.RetiringWaitsFor)
+	}
 	fmt.Fprintf(t, "backup\t%s\n", warning(doctor.DirectoryBackup(s.Backup, time.Now())))
 	fmt.Fprintf(t, "jobs\t%s\n", jobsWords(s.Jobs))
 	t.Flush()

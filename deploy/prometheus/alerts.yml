@@ -177,7 +177,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: editions are nearly full"
-          description: "withdraw procedures that no office needs"
+          description: "upgrade every server and node, so that old versions retire"
       - alert: MotcuaCalendarEnds
         expr: motcua_directory_calendar_left_seconds < 5184000
         for: 15m

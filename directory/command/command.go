@@ -195,6 +195,7 @@ var kinds = map[Kind]struct {
 	KindChangeDeposits:  {"change deposits", func() Command { return new(ChangeDeposits) }},
 	KindUnpoint:         {"unpoint", func() Command { return new(Unpoint) }},
 
+	KindRetire:    {"retire", func() Command { return new(Retire) }},
 	KindStoreFile: {"store file", func() Command { return new(StoreFile) }},
 	KindDeposit:   {"deposit", func() Command { return new(Deposit) }},
 

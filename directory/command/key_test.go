@@ -38,6 +38,7 @@ func TestKeyCommandsKeepTheirForm(t *testing.T) {
 			Grant: directory.Grant{Office: "H32.22327", Role: directory.Signatory},
 		},
 		"kind-110": &command.DemandVouchers{},
+		"kind-120": &command.Retire{},
 		"kind-52": &command.RestrictAgain{From: "H32.22327", Accounts: []command.Restriction{{
 			ID: "a1", Version: 2, Erased: true, Since: 3, Disabled: &directory.Closed{Reason: "left"},
 			Grants: []directory.Grant{{Office: "H32.22327", Role: directory.DeskOfficer}}, Delegations: []string{"d"},

@@ -31,7 +31,8 @@ import "motcua/directory"
 //	   the security policy has rules; offices tell of passwords that a recovery has brought back
 //	   steps take minutes; proposals hold edits: see LevelEdits
 //	   the directory vouches for sign-ins: see DemandVouchers
-const Level = 9
+//	10 old versions leave the editions: see Retire
+const Level = 10
 
 // levelMinutes is from which level on a step has minutes.
 const levelMinutes = 9

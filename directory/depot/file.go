@@ -7,12 +7,13 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory/command"
+	"motcua/directory/health"
 	"motcua/replication"
 	"motcua/replication/link"
 )
 
 // A node sends the digest of a file of the catalogue. It gets the size, 0 for none, and then the bytes.
-const fileProtocol = "catalogue-file/1"
+const fileProtocol = health.FilesProtocol
 
 // ErrNoFile means that a server has answered, and does not have the file.
 var ErrNoFile = errors.New("it does not have the file")

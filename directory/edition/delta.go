@@ -116,13 +116,12 @@ func (s Step) apply(base []byte) ([]byte, error) {
 
 // patch carries out the operations. It is false if they do not fit the base or the size.
 func (s Step) patch(base []byte) ([]byte, bool) {
-	size := uint64(0)
 	for _, o := range s.Ops {
 		if uint64(o.From)+uint64(o.Copy) > uint64(len(base)) {
 			return nil, false
 		}
-		size += uint64(len(o.Insert)) + uint64(o.Copy)
 	}
+	size := s.made()
 	if size != s.Size || size > MaxBody {
 		return nil, false
 	}
@@ -132,6 +131,14 @@ func (s Step) patch(base []byte) ([]byte, bool) {
 		body = append(append(body, o.Insert...), base[o.From:o.From+o.Copy]...)
 	}
 	return body, true
+}
+
+// made is how many bytes the operations make.
+func (s Step) made() (size uint64) {
+	for _, o := range s.Ops {
+		size += uint64(len(o.Insert)) + uint64(o.Copy)
+	}
+	return size
 }
 
 // Delta puts a step in the place of the body. It must be one that makes this edition.

@@ -19,6 +19,11 @@
 // new body from the old, byte for byte. The reader then checks the signatures of the whole body. [Receive] reads both
 // forms, compressed or not.
 //
+// # What leaves it
+//
+// A version that will not be in force again retires: editions then hold only its number, dates and digest. See
+// [Retired].
+//
 // # Limits
 //
 // An edition holds no account, track or secret, so anybody may read it. It does not prove that no newer edition
@@ -64,7 +69,7 @@ type Edition struct {
 	// Nodes are the nodes in use and every revoked key, which old signatures are still checked against.
 	Nodes      []directory.Node      `cbor:"12,keyasint"`
 	Fields     []directory.Field     `cbor:"13,keyasint"`
-	Procedures []directory.Procedure `cbor:"14,keyasint"` // every version ever published, then [AnnexRow]s
+	Procedures []directory.Procedure `cbor:"14,keyasint"` // versions, [AnnexRow]s, then [Retired.Row]
 	// Calendar is absent until the first is published.
 	Calendar *directory.Calendar `cbor:"15,keyasint,omitempty"`
 	// Withdrawn are the withdrawals of procedures, by code and version.

@@ -13,10 +13,11 @@ import (
 	"motcua/directory/replica"
 )
 
-// catalogueChange is two editions with the whole catalogue. The second has another version of one procedure.
+// catalogueChange is editions with the whole catalogue. The second has another version of one procedure, and a
+// third has another telephone number.
 type catalogueChange struct {
-	genesis      directory.Genesis
-	first, delta []byte
+	genesis             directory.Genesis
+	first, delta, phone []byte
 }
 
 func newCatalogueChange(t testing.TB) catalogueChange {
@@ -32,6 +33,12 @@ func newCatalogueChange(t testing.TB) catalogueChange {
 	two, err := edition.Read(directorytest.Edition(t, c.genesis, e))
 	check(t, err)
 	c.delta, err = two.Delta(edition.NewStep(1, one.Body, 2, two.Body)).Encode()
+	check(t, err)
+
+	e.Number, e.Prev, e.Offices[9].Phone = 3, two.Digest(), "0258 3822 000"
+	three, err := edition.Read(directorytest.Edition(t, c.genesis, e))
+	check(t, err)
+	c.phone, err = three.Delta(edition.NewStep(2, two.Body, 3, three.Body)).Encode()
 	check(t, err)
 	return c
 }
@@ -70,8 +77,9 @@ func TestAnEditionIsReadOnce(t *testing.T) {
 		most float64
 	}{
 		{"first start", func() { install(t, f, c.first) }, 6.5},
-		{"change", func() { install(t, f, c.delta) }, 8.5},
-		{"restart", func() { c.start(t, dir) }, 4.2},
+		{"change", func() { install(t, f, c.delta) }, 4.2},
+		{"telephone number", func() { install(t, f, c.phone) }, 0.5},
+		{"restart", func() { c.start(t, dir) }, 3.2},
 	} {
 		var before, after runtime.MemStats
 		runtime.GC()

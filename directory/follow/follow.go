@@ -5,10 +5,12 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"motcua/crypto/job"
 	"motcua/directory/client"
+	"motcua/directory/depot"
 	"motcua/directory/edition"
 	"motcua/directory/replica"
 	"motcua/replication"
@@ -37,6 +39,8 @@ type Follower struct {
 	sighted  job.Signal       // a server of the directory may be in reach again
 	// installing is held while an edition is taken, so that each is compared with the one before.
 	installing sync.Mutex
+	// readersWaitFrom is from when on a reader waits for a retired version again, in Unix milliseconds.
+	readersWaitFrom atomic.Int64
 }
 
 // New returns a follower that answers other nodes at once. Its jobs fetch editions.
@@ -46,6 +50,8 @@ func New(cfg Config) *Follower {
 	}
 	cfg.Link.OnContact(f.sight)
 	cfg.Link.Handle(client.EditionProtocol, link.Known, f.handOut)
+	cfg.Replica.FetchWith(f.fetchForReader)
+	depot.ServeFiles(cfg.Link, cfg.Replica.RetiredBytes)
 	return f
 }
 

@@ -15,6 +15,9 @@ const Protocol = "health/1"
 // FormsProtocol carries nothing. A node takes its streams if it reads forms with groups, tables and a first day.
 const FormsProtocol = "forms/2"
 
+// FilesProtocol asks for a file of the catalogue, or a retired version, by its digest. Nodes of release 0.5 refuse it.
+const FilesProtocol = "catalogue-file/1"
+
 // CasesProtocol carries nothing. A node takes its streams if it reads those forms, and dossiers with a case.
 const CasesProtocol = "cases/1"
 
@@ -90,6 +93,8 @@ type Sighting struct {
 	NestedForms bool `json:"nested_forms"`
 	// Cases is true once it has taken a stream of [CasesProtocol]. Nodes of release 0.4 refuse it.
 	Cases bool `json:"cases,omitempty"`
+	// Retires is true once it has taken a stream of [FilesProtocol]: it then fetches versions that have retired.
+	Retires bool `json:"retires,omitempty"`
 	// Backup is nil for a node that has never told it.
 	Backup *Guarded `json:"backup,omitempty"`
 	// BackupFails tells that its last attempt at its backup target has failed.

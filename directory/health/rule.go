@@ -127,7 +127,7 @@ var Rules = []Rule{
 		both("Dọn hoặc thay ổ đĩa", "free or enlarge the disk")},
 	{"EditionFull", "directory_edition_fill_ratio", ">", 0.875, Doubt, 15,
 		both("Ấn bản sắp đầy", "editions are nearly full"),
-		both("Bãi bỏ các thủ tục không còn dùng", "withdraw procedures that no office needs")},
+		both("Nâng cấp mọi máy để phiên bản cũ rời ấn bản", "upgrade every server and node, so that old versions retire")},
 	{"CalendarEnds", "directory_calendar_left_seconds", "<", 60 * day, Doubt, 15,
 		both("Lịch làm việc còn dưới 60 ngày", "the calendar ends within 60 days"),
 		both("Công bố lịch năm sau", "publish the next year: motcua calendar --help")},

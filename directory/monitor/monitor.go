@@ -50,6 +50,7 @@ type Monitor struct {
 	failing atomic.Pointer[[]string]
 	seen    sync.Map // of office codes
 	cases   sync.Map // of office codes to their Sighting.Cases
+	retires sync.Map // of office codes to their Sighting.Retires
 }
 
 // HasSeen tells whether this server has ever seen an office's node. It asks nobody, and does not wait.
@@ -88,6 +89,12 @@ func (m *Monitor) AllUpgraded(ctx context.Context, offices []directory.OfficeCod
 	return all
 }
 
+// Retires tells whether an office's node was last seen to know [health.FilesProtocol]. It does not wait.
+func (m *Monitor) Retires(office directory.OfficeCode) bool {
+	takes, _ := m.retires.Load(office)
+	return takes == true
+}
+
 // FailingTargets names the backup targets that failed a node, by the last reports. It asks nobody, and does not wait.
 func (m *Monitor) FailingTargets() []string {
 	if names := m.failing.Load(); names != nil {
@@ -101,6 +108,7 @@ func (m *Monitor) publish() {
 	var names []string
 	for office, s := range m.nodes {
 		m.cases.Store(office, s.Cases)
+		m.retires.Store(office, s.Retires)
 		if !s.Seen.IsZero() {
 			m.seen.Store(office, true)
 		}
@@ -231,6 +239,9 @@ func (m *Monitor) ask(ctx context.Context, code directory.OfficeCode, s *health.
 	}
 	if restarted || !s.Cases {
 		s.Cases = m.takes(ctx, code, health.CasesProtocol)
+	}
+	if restarted || !s.Retires {
+		s.Retires = s.Cases && m.takes(ctx, code, health.FilesProtocol)
 	}
 	if restarted || !s.NestedForms {
 		s.NestedForms = s.Cases || m.takes(ctx, code, health.FormsProtocol)

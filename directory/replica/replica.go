@@ -9,6 +9,8 @@
 //   - If it has missed changes of the members, it follows their signed successions from the members that it trusts.
 //   - A key that it knows to be revoked stays revoked after a recovery of the directory.
 //   - An installed edition survives a crash.
+//   - A version that retires from the editions stays on disk while dossiers use it. Any other is taken from whoever
+//     brings it, if the edition names its digest.
 //   - A reader sees one whole edition, never a mixture of two.
 //
 // # Limits
@@ -26,8 +28,6 @@ import (
 	"sync/atomic"
 
 	"motcua/crypto/digest"
-	"motcua/crypto/disk"
-	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/directory/folder"
@@ -37,21 +37,23 @@ import (
 // format marks the folder of a replica.
 const format = "motcua directory replica 1"
 
-const editionFile = "edition"
-
 // Replica is one verified copy. It is safe for concurrent use.
 type Replica struct {
 	dir     string
 	genesis directory.Genesis
 	now     atomic.Pointer[view]
+	retired retiredFolder
+	fetch   atomic.Pointer[func(digest.Digest)]
 
-	mu      sync.Mutex // held while installing
-	changed chan struct{}
-	chain   []edition.SignedSuccession // that lead from the genesis to the members trusted now
-	trust   edition.Trust
-	keys    *keyring
-	steps   []edition.Step // that lead to the edition in use, oldest first
-	lost    []lostEdition  // at most one for each recovery, oldest first
+	watching sync.Mutex
+	changed  chan struct{}
+
+	mu    sync.Mutex                 // held while installing
+	chain []edition.SignedSuccession // that lead from the genesis to the members trusted now
+	trust edition.Trust
+	keys  *keyring
+	steps []edition.Step // that lead to the edition in use, oldest first
+	lost  []lostEdition  // at most one for each recovery, oldest first
 }
 
 var _ replication.Resolver = (*Replica)(nil)
@@ -66,6 +68,7 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 		return nil, fmt.Errorf("open replica: %w", err)
 	}
 	r := &Replica{dir: dir, genesis: g, changed: make(chan struct{}), keys: newKeyring()}
+	r.retired.dir = filepath.Join(dir, retiredName)
 	var err error
 	if r.chain, r.trust, err = readChain(dir, g); err != nil {
 		return nil, fmt.Errorf(
@@ -74,9 +77,9 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 	if r.lost, err = readLost(dir, g); err != nil {
 		return nil, fmt.Errorf("open replica: %w", err)
 	}
-	s, err := r.read()
+	s, at, err := r.readStored()
 	if errors.Is(err, os.ErrNotExist) {
-		v, err := newView(&edition.Edition{Members: r.trust.Members}, r.keys)
+		v, err := r.view(&edition.Edition{Members: r.trust.Members}, nil)
 		if err != nil {
 			return nil, fmt.Errorf("open replica: %w", err)
 		}
@@ -88,119 +91,68 @@ func Open(dir string, g directory.Genesis) (*Replica, error) {
 	}
 	var v *view
 	if err == nil {
-		v, err = r.reopen(s)
+		v, err = r.reopen(s, at)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("open replica: %s: %w; remove the file, and the node fetches the edition anew",
 			filepath.Join(dir, editionFile), err)
 	}
 	r.now.Store(v)
-	r.steps = readSteps(dir, v.held())
+	r.steps = readSteps(dir, v)
 	return r, nil
 }
 
-// read reads the edition on disk. It checks neither digest nor signatures.
-func (r *Replica) read() (s edition.Signed, err error) {
-	b, err := os.ReadFile(filepath.Join(r.dir, editionFile))
-	if err != nil {
-		return s, err
-	}
-	err = wire.UnmarshalKept(b, &s)
-	return s, err
-}
-
 // reopen verifies the edition on disk again, from the members of its own epoch: the chain may have gone on.
-func (r *Replica) reopen(s edition.Signed) (*view, error) {
+func (r *Replica) reopen(s edition.Signed, at stored) (*view, error) {
 	s.Chain = edition.After(r.chain, 0, s.Epoch)
 	e, t, err := s.Follow(edition.TrustOf(r.genesis))
 	if err != nil {
 		return nil, err
 	}
 	r.trust.Number, r.trust.Digest = t.Number, t.Digest
-	return r.view(e, s, t.Digest)
+
+	if at.procedures, err = edition.SpanOf(e, s.Body); err != nil {
+		return nil, err
+	}
+	v, err := r.view(e, nil)
+	if err != nil {
+		return nil, err
+	}
+
+	s.Body = nil
+	v.signed, v.digest, v.stored = s, t.Digest, at
+	return v, nil
 }
 
-func (r *Replica) view(e *edition.Edition, s edition.Signed, body digest.Digest) (*view, error) {
+// view indexes an edition. Its catalogue is same, or else the one that it brings.
+func (r *Replica) view(e *edition.Edition, same *catalogue) (_ *view, err error) {
+	if same == nil {
+		if same, err = newCatalogue(e.Procedures); err != nil {
+			return nil, err
+		}
+	}
+
 	signedNodes := e.Nodes
-	e.Nodes = r.withLostRevocations(signedNodes)
-	v, err := newView(e, r.keys)
+	e.Nodes, e.Procedures = r.withLostRevocations(signedNodes), nil
+	v, err := newView(e, same, r.keys)
 	if err == nil {
 		v.signedNodes = signedNodes
-		v.digest, v.signed = body, s
-		v.signed.Body = nil
 	}
 	return v, err
 }
 
-// Install verifies an edition's bytes, in any form that edition.Receive reads, and takes it into use. An edition that
-// is not newer is refused with edition.ErrOld; see there for the other refusals. After edition.ErrBase and
-// edition.ErrStep the whole edition is to be asked for. Once it returns nil the edition is on disk, and the
-// successions of the members that it brought.
-func (r *Replica) Install(b []byte) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if err := r.install(b); err != nil {
-		return fmt.Errorf("install edition: %w", err)
-	}
-	return nil
-}
-
-func (r *Replica) install(b []byte) error {
-	v := r.now.Load()
-	base := func() ([]byte, error) {
-		s, err := r.read()
-		return s.Body, err
-	}
-	s, e, step, t, err := edition.Accept(b, v.held(), base, r.trust)
-	if err != nil {
-		return err
-	}
-
-	if err := r.keepIfLost(v, e); err != nil {
-		return err
-	}
-	all := extend(r.chain, s.Chain, r.trust.Epoch, t.Epoch)
-	next, err := r.view(e, edition.Signed{Cosignatures: s.Cosignatures, Chain: all, Epoch: s.Epoch}, t.Digest)
-	if err != nil {
-		return err
-	}
-	if next.contradicts(v) {
-		next.contradicted = append([]byte{}, r.Bytes()...)
-	}
-
-	if err := r.keep(s, t, all); err != nil {
-		return err
-	}
-	// A crash here leaves the new edition on disk, which the next Open takes into use.
-	r.chain, r.trust, r.steps = all, t, nextSteps(r.steps, step)
-	r.now.Store(next)
-	r.dropLost(next)
+// announce wakes those who watch.
+func (r *Replica) announce() {
+	r.watching.Lock()
+	defer r.watching.Unlock()
 	close(r.changed)
 	r.changed = make(chan struct{})
-	writeSteps(r.dir, r.steps)
-	return nil
 }
 
-// keep writes an edition that was verified, and the chain that leads to its members.
-func (r *Replica) keep(s edition.Signed, t edition.Trust, all []edition.SignedSuccession) error {
-	if t.Epoch != r.trust.Epoch {
-		if err := writeChain(r.dir, all); err != nil {
-			return err
-		}
-		// A crash here leaves a chain that is ahead of the edition: the next Open reads the edition by its own epoch.
-	}
-	s.Chain = nil
-	kept, err := s.Encode()
-	if err != nil {
-		return err
-	}
-	return disk.WriteFile(filepath.Join(r.dir, editionFile), kept)
-}
-
-// Watch returns a channel that is closed when the next edition is installed.
+// Watch returns a channel that is closed when the next edition is installed, or a retired row comes or is wanted.
 func (r *Replica) Watch() <-chan struct{} {
-	r.mu.Lock()
-	defer r.mu.Unlock()
+	r.watching.Lock()
+	defer r.watching.Unlock()
 	return r.changed
 }
 

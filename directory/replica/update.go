@@ -12,8 +12,8 @@ import (
 	"motcua/directory/edition"
 )
 
-// stepsFile holds what the last editions have changed, for other nodes. It is a cache: without it they take whole
-// editions.
+// stepsFile holds what the last editions before the whole one on disk have changed, for other nodes. It is a cache:
+// without it they take whole editions.
 const stepsFile = "steps"
 
 // The bounds of the steps that a replica keeps.
@@ -129,14 +129,14 @@ var errDamaged = errors.New("the edition on the disk is damaged; the next one re
 
 // body reads the body of an edition in use from the disk: nearly nobody asks for it, and it is large.
 func (r *Replica) body(v *view) ([]byte, error) {
-	s, err := r.read()
+	body, err := r.readBody(v.stored)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errDamaged, err)
 	}
-	if s.Digest() != v.digest {
+	if digest.Of(body) != v.digest {
 		return nil, errDamaged
 	}
-	return s.Body, nil
+	return body, nil
 }
 
 // nextSteps adds what an edition has changed, and forgets the oldest.
@@ -164,8 +164,19 @@ func writeSteps(dir string, all []edition.Step) {
 	}
 }
 
-// readSteps reads the steps that lead to an edition; none if the file is of another one or cannot be read.
-func readSteps(dir string, held edition.Held) []edition.Step {
+// readSteps returns the last steps that lead to an edition on disk: those to its whole file, and its changes.
+func readSteps(dir string, v *view) []edition.Step {
+	whole := v.held()
+	if since := v.stored.steps; len(since) > 0 {
+		whole = edition.Held{Number: since[0].Base, Body: since[0].BaseBody}
+	}
+
+	all := append(readStepsTo(dir, whole), v.stored.steps...)
+	return all[max(0, len(all)-maxSteps):]
+}
+
+// readStepsTo reads the steps that lead to an edition; none if the file is of another one or cannot be read.
+func readStepsTo(dir string, held edition.Held) []edition.Step {
 	b, err := os.ReadFile(filepath.Join(dir, stepsFile))
 	var s steps
 	if err != nil || len(b) > 2*maxStepsBytes || wire.UnmarshalVersioned(b, &s, 1) != nil || len(s.Steps) == 0 {

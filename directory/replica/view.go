@@ -24,16 +24,16 @@ type view struct {
 	// signedNodes are those of the body. Those of e also have the revocations that a recovery has lost.
 	signedNodes  []directory.Node
 	contradicted []byte // see Replica.Contradicted
+	stored       stored
 
-	offices    map[directory.OfficeCode]directory.Office
-	formerly   map[directory.OfficeCode][]directory.Office
-	procedures map[string][]directory.Procedure // by code, newest version first
-	withdrawn  map[string][]directory.Withdrawal
-	annexes    []directory.Annex
-	nodes      map[directory.OfficeCode]directory.Node
-	peers      map[replication.Name]replication.Peer
-	byTLS      map[digest.Digest]replication.Peer
-	bySign     map[digest.Digest]replication.Peer
+	offices   map[directory.OfficeCode]directory.Office
+	formerly  map[directory.OfficeCode][]directory.Office
+	catalogue *catalogue // shared by the editions that leave it as it is
+	withdrawn map[string][]directory.Withdrawal
+	nodes     map[directory.OfficeCode]directory.Node
+	peers     map[replication.Name]replication.Peer
+	byTLS     map[digest.Digest]replication.Peer
+	bySign    map[digest.Digest]replication.Peer
 
 	packing sync.Mutex
 	packed  map[edition.Held][]byte // deltas to this edition
@@ -68,17 +68,18 @@ func (k *keyring) parse(p identity.Public) (*identity.Keys, error) {
 	return parsed, err
 }
 
-func newView(e *edition.Edition, keys *keyring) (*view, error) {
+// newView indexes an edition, whose procedures are in c.
+func newView(e *edition.Edition, c *catalogue, keys *keyring) (*view, error) {
 	v := &view{
-		e:          e,
-		offices:    map[directory.OfficeCode]directory.Office{},
-		formerly:   map[directory.OfficeCode][]directory.Office{},
-		procedures: map[string][]directory.Procedure{},
-		withdrawn:  map[string][]directory.Withdrawal{},
-		nodes:      map[directory.OfficeCode]directory.Node{},
-		peers:      map[replication.Name]replication.Peer{},
-		byTLS:      map[digest.Digest]replication.Peer{},
-		bySign:     map[digest.Digest]replication.Peer{},
+		e:         e,
+		catalogue: c,
+		offices:   map[directory.OfficeCode]directory.Office{},
+		formerly:  map[directory.OfficeCode][]directory.Office{},
+		withdrawn: map[string][]directory.Withdrawal{},
+		nodes:     map[directory.OfficeCode]directory.Node{},
+		peers:     map[replication.Name]replication.Peer{},
+		byTLS:     map[digest.Digest]replication.Peer{},
+		bySign:    map[digest.Digest]replication.Peer{},
 	}
 	for _, o := range e.Offices {
 		v.offices[o.Code] = o
@@ -86,22 +87,12 @@ func newView(e *edition.Edition, keys *keyring) (*view, error) {
 			v.formerly[s] = append(v.formerly[s], o)
 		}
 	}
-	for _, p := range e.Procedures {
-		if a, ok := edition.AnnexIn(p); ok {
-			v.annexes = append(v.annexes, a)
-			continue
-		}
-		v.procedures[p.Code] = append(v.procedures[p.Code], p)
-	}
-	rules, _ := directory.AnnexOn(v.annexes, reform.Annex, "")
+	rules, _ := directory.AnnexOn(c.annexes, reform.Annex, "")
 	parts := reform.ReadRules(rules).Parts
 	for _, o := range e.Offices {
 		for _, s := range parts[o.Code] {
 			v.formerly[s] = append(v.formerly[s], o)
 		}
-	}
-	for _, versions := range v.procedures {
-		slices.SortFunc(versions, func(a, b directory.Procedure) int { return cmp.Compare(b.Version, a.Version) })
 	}
 	for _, w := range e.Withdrawn {
 		v.withdrawn[w.Code] = append(v.withdrawn[w.Code], w)
@@ -278,76 +269,6 @@ func (r *Replica) Fields(directory.Date) []directory.Field {
 	return slices.Clone(r.now.Load().e.Fields)
 }
 
-// Procedures returns the version of each procedure that is in force on a date, in the order of their codes.
-func (r *Replica) Procedures(on directory.Date) []directory.Procedure {
-	v := r.now.Load()
-	out := make([]directory.Procedure, 0, len(v.procedures))
-	for code := range v.procedures {
-		if p, ok := v.inForce(code, on); ok {
-			out = append(out, p)
-		}
-	}
-	slices.SortFunc(out, func(a, b directory.Procedure) int { return cmp.Compare(a.Code, b.Code) })
-	return out
-}
-
-// Procedure returns one version of a procedure, in force or not.
-func (r *Replica) Procedure(code string, version uint32) (directory.Procedure, bool) {
-	for _, p := range r.now.Load().procedures[code] {
-		if p.Version == version {
-			return p, true
-		}
-	}
-	return directory.Procedure{}, false
-}
-
-// Current returns the version of a procedure that is in force on a date.
-func (r *Replica) Current(code string, on directory.Date) (directory.Procedure, bool) {
-	return r.now.Load().inForce(code, on)
-}
-
-// inForce: of the versions valid on a date, the newest, unless it is withdrawn.
-func (v *view) inForce(code string, on directory.Date) (directory.Procedure, bool) {
-	for _, p := range v.procedures[code] {
-		if p.Valid.Contains(on) {
-			_, withdrawn := v.withdrawal(p, on)
-			return p, !withdrawn
-		}
-	}
-	return directory.Procedure{}, false
-}
-
-func (v *view) withdrawal(p directory.Procedure, on directory.Date) (directory.Withdrawal, bool) {
-	for _, w := range v.withdrawn[p.Code] {
-		if w.Covers(p, on) {
-			return w, true
-		}
-	}
-	return directory.Withdrawal{}, false
-}
-
-// Last returns a procedure that was withdrawn by a date, as it stood, with its withdrawal: to be read, not begun. It
-// is false for one that is in force, or that was never there.
-func (r *Replica) Last(code string, on directory.Date) (directory.Procedure, directory.Withdrawal, bool) {
-	v := r.now.Load()
-	for _, p := range v.procedures[code] {
-		if p.Valid.Contains(on) {
-			w, withdrawn := v.withdrawal(p, on)
-			return p, w, withdrawn
-		}
-	}
-	return directory.Procedure{}, directory.Withdrawal{}, false
-}
-
-// Withdrawal returns when and why a procedure is to end, also while that is still to come; false if it goes on.
-func (r *Replica) Withdrawal(code string) (directory.Withdrawal, bool) {
-	v := r.now.Load()
-	if all := v.procedures[code]; len(all) > 0 {
-		return v.withdrawal(all[0], "9999-12-31")
-	}
-	return directory.Withdrawal{}, false
-}
-
 // Calendar returns the calendar in force, false before the first is published.
 func (r *Replica) Calendar() (directory.Calendar, bool) {
 	c := r.now.Load().e.Calendar
@@ -355,11 +276,6 @@ func (r *Replica) Calendar() (directory.Calendar, bool) {
 		return directory.Calendar{}, false
 	}
 	return *c, true
-}
-
-// Annex returns the annex of a name that holds on a date, false if none is published. Its body must not be changed.
-func (r *Replica) Annex(name string, on directory.Date) (directory.Annex, bool) {
-	return directory.AnnexOn(r.now.Load().annexes, name, on)
 }
 
 // IsMember tells whether a name is that of a directory server.

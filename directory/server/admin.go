@@ -55,6 +55,8 @@ type Status struct {
 	FailingTargets []string `json:"failingTargets,omitempty"`
 	// Vouchers tells whether a sign-in needs the directory's voucher at other offices.
 	Vouchers VoucherStatus `json:"vouchers"`
+	// RetiringWaitsFor are the offices for whose nodes' upgrade old versions stay in the editions.
+	RetiringWaitsFor []directory.OfficeCode `json:"retiringWaitsFor,omitempty"`
 	// Jobs are this server's background jobs, by name.
 	Jobs []job.Status `json:"jobs"`
 }
@@ -249,6 +251,9 @@ func (s *Server) Status() (Status, error) {
 			return err
 		}
 		if out.Vouchers, _, err = s.voucherStatus(r); err != nil {
+			return err
+		}
+		if out.RetiringWaitsFor, err = s.duties.retirer.waitsFor(r); err != nil {
 			return err
 		}
 		nodes, err := state.Nodes(r)

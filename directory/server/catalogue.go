@@ -47,7 +47,7 @@ type publicAdmin struct {
 func (s *publicAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /publish", answer(s.publish))
 	mux.HandleFunc("POST /withdraw", answer(s.withdraw))
-	mux.HandleFunc("GET /catalogue", answer(s.catalogue))
+	mux.HandleFunc("GET /catalogue", s.sendCatalogue)
 	mux.HandleFunc("GET /sought", answer(s.sought))
 	mux.HandleFunc("GET /publications", answer(s.publications))
 	mux.HandleFunc("GET /edition", s.sendEdition)
@@ -113,9 +113,15 @@ func (s *publicAdmin) withdraw(ctx context.Context, q WithdrawRequest) (out Publ
 	return Published{Changed: int(v.Changed), Publication: v.Publication}, err
 }
 
-func (s *publicAdmin) catalogue(ctx context.Context, _ struct{}) (out Catalogue, err error) {
+// sendCatalogue answers GET /catalogue. With ?since=DAY it leaves out what was replaced before that day.
+func (s *publicAdmin) sendCatalogue(w http.ResponseWriter, r *http.Request) {
+	since := directory.Date(r.FormValue("since"))
+	answer(func(ctx context.Context, _ struct{}) (Catalogue, error) { return s.catalogue(ctx, since) })(w, r)
+}
+
+func (s *publicAdmin) catalogue(ctx context.Context, since directory.Date) (out Catalogue, err error) {
 	err = s.store.consult(ctx, cluster.Linearizable, func(r state.Reader, _ uint64) error {
-		c, err := state.CatalogueOf(r)
+		c, err := state.CatalogueSince(r, since)
 		if err != nil {
 			return err
 		}
@@ -129,10 +135,7 @@ func (s *publicAdmin) catalogue(ctx context.Context, _ struct{}) (out Catalogue,
 			}
 		}
 		out.Levels, out.Offices, out.Fields, out.Procedures = c.Levels, c.Offices, c.Fields, c.Procedures
-		out.Withdrawn, out.Calendar = c.Withdrawn, c.Calendar
-		if out.Annexes, err = state.Annexes(r); err != nil {
-			return err
-		}
+		out.Withdrawn, out.Calendar, out.Annexes = c.Withdrawn, c.Calendar, c.Annexes
 		out.Open, err = state.OpenDossiers(r)
 		return err
 	})

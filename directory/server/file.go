@@ -63,10 +63,13 @@ func (f catalogueFiles) get(ctx context.Context, id digest.Digest) ([]byte, erro
 	return file, err
 }
 
-// local needs no majority.
+// local returns a file or a retired version. It needs no majority.
 func (f catalogueFiles) local(id digest.Digest) (file []byte) {
 	f.store.lookOrLog("catalogue file", func(r state.Reader) (err error) {
-		file, err = state.File(r, id)
+		if file, err = state.File(r, id); err != nil || file != nil {
+			return err
+		}
+		file, err = state.RetiredBytes(r, id)
 		return err
 	})
 	return file

@@ -16,7 +16,7 @@ func (s *publicAdmin) checkReaders(ctx context.Context, c *command.Publish) erro
 		return nil
 	}
 
-	have, err := s.catalogue(ctx, struct{}{})
+	have, err := s.catalogue(ctx, "")
 	if err != nil || needsUpgradedNodes(have.Procedures, have.Annexes) {
 		return err
 	}

@@ -111,6 +111,7 @@ func newServer(cfg Config) *Server {
 		identity: cfg.Identity, welcome: cfg.Welcome, rotated: make(chan struct{}),
 	}
 	s.duties = &duties{store: s.store, member: s.member, log: s.log, now: cfg.Now, ready: make(chan struct{})}
+	s.duties.retirer = &retirer{store: s.store, now: cfg.Now}
 	s.shelf = newShelf(s.store, s.log)
 	s.nodes = &nodeService{
 		store: s.store, member: s.member, limits: s.limits, log: s.log, now: cfg.Now,
@@ -215,6 +216,7 @@ func (s *Server) serve() (err error) {
 		File: filepath.Join(s.cfg.Dir, sightingsFile), Link: s.link, Gossip: s.gossip, Now: s.cfg.Now, Log: s.log,
 	}
 	s.publicAdmin.sightings = s.monitor.Sightings
+	s.duties.retirer.monitor = s.monitor
 	s.depot = depot.New(depot.Config{
 		Dir: filepath.Join(s.cfg.Dir, depotFolder), Recovery: s.cfg.Genesis.Recovery, Link: s.link,
 		Sightings: s.monitor.Sightings,
@@ -296,7 +298,7 @@ func (s *Server) Run(ctx context.Context) error {
 	var work sync.WaitGroup
 	full := make(chan error, 1)
 	own := []job.Job{s.rosterJob(), s.duties.job(), s.reformAdmin().job(), s.roomJob(full), s.typist.job()}
-	own = append(own, s.voucherJob())
+	own = append(own, s.voucherJob(), s.duties.retirer.job())
 	work.Go(func() { s.jobs.Run(ctx, slices.Concat(own, s.custody.start(ctx), s.monitor.Jobs(), s.cfg.Jobs)...) })
 	if s.cfg.Browsers != nil {
 		work.Go(func() { s.gateway.Pass(ctx, s.cfg.Browsers) })

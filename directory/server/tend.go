@@ -30,10 +30,11 @@ const (
 
 // duties does what no request asks for: it founds the province, signs editions and, as leader, has them cut.
 type duties struct {
-	store  *store
-	member *membership
-	log    *slog.Logger
-	now    func() time.Time
+	store   *store
+	member  *membership
+	retirer *retirer
+	log     *slog.Logger
+	now     func() time.Time
 
 	founded   atomic.Bool // the tables have a genesis, which does not change any more
 	full      time.Time   // when an edition was found too large to be cut
@@ -210,6 +211,10 @@ func (s *duties) cut(ctx context.Context, c *calm, d duty) (time.Duration, error
 		!d.retired && !old {
 		return tendEvery, nil
 	}
+	if err := s.retirer.retire(ctx); err != nil { // a revocation must not wait for that
+		s.log.Warn("old versions stay in this edition", "err", err)
+	}
+
 	err := s.store.propose(ctx, &command.CutEdition{Number: d.cut.Number + 1})
 	if directory.CodeOf(err) == directory.Exhausted {
 		s.full = time.Now()

@@ -32,7 +32,7 @@ func (t publicTable) withEditsMerged(c *command.Publish) (*command.Publish, erro
 	if len(c.Edits) == 0 {
 		return c, nil
 	}
-	published, err := Annexes(t)
+	published, err := tablesSince(t, c.Edits)
 	if err != nil {
 		return nil, err
 	}

@@ -94,6 +94,8 @@ func (t *transition) change(c command.Command) (any, error) {
 		return t.accounts().changeAccounts(c)
 	case command.KindDemandVouchers / 10:
 		return t.public().writePublic([]row{strictRow()}, nil)
+	case command.KindRetire / 10:
+		return nil, t.public().retire()
 	case command.KindTakeKeys / 10:
 		return t.nodes().changeKeys(c)
 	case command.KindReform / 10:

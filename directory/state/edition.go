@@ -106,7 +106,7 @@ func (t editionTable) build(g directory.Genesis, number uint64, prev digest.Dige
 		Version: edition.Version, Number: number, Index: t.index, Cut: t.at, Prev: prev,
 		Genesis: g.Digest(), Province: g.Province, Prefix: g.Prefix, Members: at.Members, Epoch: at.Epoch,
 	}}
-	var errs [8]error
+	var errs [9]error
 	e.Levels, errs[0] = list[directory.Level](t, "level/")
 	e.Offices, errs[1] = list[directory.Office](t, "office/")
 	e.Nodes, errs[2] = Nodes(t)
@@ -119,7 +119,8 @@ func (t editionTable) build(g directory.Genesis, number uint64, prev digest.Dige
 	errs[5] = err
 	e.Withdrawn, errs[6] = Withdrawals(t)
 	annexes, err := list[wire.Raw](t, "annex/")
-	e.Procedures, errs[7] = append(e.Procedures, annexes...), err
+	errs[7] = err
+	e.Procedures, errs[8] = withRetiredLists(t, append(e.Procedures, annexes...))
 	return e, errors.Join(errs[:]...)
 }
 

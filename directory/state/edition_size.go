@@ -21,7 +21,7 @@ const (
 
 // publicPrefixes are those of the rows of which a body consists: see build.
 var publicPrefixes = [...]string{
-	"level/", "office/", "node/", "revoked/", "field/", "procedure/", "withdrawn/", "annex/",
+	"level/", "office/", "node/", "revoked/", "field/", "procedure/", "withdrawn/", "annex/", retiredPrefix,
 }
 
 // EditionSize is how many bytes the next edition will have at most: its rows lie in it as they lie in the tables. More
@@ -51,7 +51,31 @@ func EditionSize(r Reader) (size int, err error) {
 
 // FitsEdition refuses a publication, all parts of it together, that editions have no room for.
 func FitsEdition(r Reader, c *command.Publish) error {
-	return inWords(c.Kind(), fits(r, roomForTables, publishedRows(c)...))
+	rows, err := withoutRetired(r, publishedRows(c))
+	if err != nil {
+		return err
+	}
+	return inWords(c.Kind(), fitsPublished(r, rows))
+}
+
+// offerKey is that of the table which offers a release to the nodes.
+const offerKey = "annex/release"
+
+// fitsPublished is fits for the rows of a publication. The offer of a release may take of the room for keys: a full
+// province gets room by upgrading its nodes.
+func fitsPublished(r Reader, rows []row) error {
+	if len(rows) != 1 || rows[0].key != offerKey {
+		return fits(r, roomForTables, rows...)
+	}
+
+	level, err := Level(r)
+	if err != nil {
+		return err
+	}
+	if level < command.LevelRetire {
+		return fits(r, roomForTables, rows...)
+	}
+	return fits(r, roomForKeys, rows...)
 }
 
 // fits refuses rows that make the next edition larger than leaves so much room. Servers of the first upgrade level did

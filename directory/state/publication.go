@@ -104,7 +104,7 @@ func (t publicTable) withdraw(c *command.Withdraw) (any, error) {
 	today := directory.DateOf(time.UnixMilli(t.at))
 	var rows []row
 	for _, w := range c.Withdrawals {
-		b, err := t.Get(procedureKey(w.Code, w.Version))
+		b, err := versionBytes(t, w.Code, w.Version)
 		if err != nil {
 			return nil, err
 		}
@@ -165,15 +165,19 @@ type Catalogue struct {
 	Procedures []directory.Procedure // every version, by code and version
 	Withdrawn  []directory.Withdrawal
 	Calendar   *directory.Calendar
+	Annexes    []directory.Annex
 }
 
 // CatalogueOf reads them.
-func CatalogueOf(r Reader) (c Catalogue, err error) {
+func CatalogueOf(r Reader) (Catalogue, error) { return CatalogueSince(r, "") }
+
+// CatalogueSince reads them without the versions and tables that were replaced before a day: see historySince.
+func CatalogueSince(r Reader, since directory.Date) (c Catalogue, err error) {
 	var errs [6]error
 	c.Levels, errs[0] = list[directory.Level](r, "level/")
 	c.Offices, errs[1] = list[directory.Office](r, "office/")
 	c.Fields, errs[2] = list[directory.Field](r, "field/")
-	c.Procedures, errs[3] = list[directory.Procedure](r, "procedure/")
+	c.Procedures, c.Annexes, errs[3] = historySince(r, since)
 	c.Withdrawn, errs[4] = Withdrawals(r)
 	days, ok, err := get[directory.Calendar](r, "calendar")
 	if ok {

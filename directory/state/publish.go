@@ -41,8 +41,11 @@ func (t publicTable) publish(c *command.Publish) (any, error) {
 	if c, err = t.withEditsMerged(c); err != nil {
 		return nil, err
 	}
-	rows := publishedRows(c)
-	if err := fits(t, roomForTables, rows...); err != nil {
+	rows, err := withoutRetired(t, publishedRows(c))
+	if err != nil {
+		return nil, err
+	}
+	if err := fitsPublished(t, rows); err != nil {
 		return nil, err
 	}
 	old, err := t.replaced(c.Calendar)
@@ -221,7 +224,7 @@ func (t publicTable) checkProcedure(p directory.Procedure, k *known) error {
 			return verdict.StepWithoutOffice.Refuse(p.Code, s.ID, s.Office)
 		}
 	}
-	old, err := t.Get(procedureKey(p.Code, p.Version))
+	old, err := versionBytes(t, p.Code, p.Version)
 	if err != nil || old == nil {
 		return err
 	}

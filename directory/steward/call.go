@@ -19,6 +19,9 @@ const Protocol = "steward/1"
 const (
 	MaxCall = 4 << 10
 	MaxBody = 64 << 20
+
+	// maxReply holds the catalogue with a century of its corrections.
+	maxReply = 512 << 20
 )
 
 const (
@@ -108,7 +111,7 @@ func converse(ctx context.Context, s *link.Stream, c Call, body []byte) (_ Reply
 
 func exchange(s *link.Stream, v any) (r Reply, err error) {
 	if err = s.Send(v); err == nil {
-		err = s.Receive(&r, MaxBody)
+		err = s.Receive(&r, maxReply)
 	}
 	if err == nil && r.Failure != nil {
 		err = r.Failure

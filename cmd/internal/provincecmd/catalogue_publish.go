@@ -263,10 +263,14 @@ func (e *Editor) warnOfForms(
 	return unread
 }
 
-// fits refuses what would no longer fit an edition, before any of it is in force.
+// fits refuses a catalogue that fits no edition, even when its old versions have retired. The server counts exactly.
 func fits(t catalogue.Tables, plan catalogue.Plan) error {
 	size := 0
-	for _, p := range append(t.Procedures, plan.Procedures()...) {
+	next := t.Newest()
+	for _, p := range plan.Procedures() {
+		next[p.Code] = p
+	}
+	for _, p := range next {
 		b, err := wire.Marshal(p)
 		if err != nil {
 			return err
@@ -274,7 +278,7 @@ func fits(t catalogue.Tables, plan catalogue.Plan) error {
 		size += len(b)
 	}
 	if most := edition.MaxBody - 2<<20; size > most {
-		return cli.Errorf("publish: all versions of all procedures would take %d bytes of an edition, at most %d; "+
+		return cli.Errorf("publish: the procedures would take %d bytes of an edition, at most %d; "+
 			"publish fewer, or shorten long texts", size, most)
 	}
 	return nil

@@ -1,0 +1,143 @@
+package state
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/crypto/wire"
+	"motcua/directory"
+	"motcua/directory/edition"
+)
+
+const (
+	retiredPrefix = "retired-rows/"
+	retiredDayKey = "meta/retired"
+)
+
+func retiredBytesKey(id digest.Digest) string { return BulkPrefix + "retired/" + id.String() }
+
+// retire takes rows out of the editions. The tables keep them for ever.
+func (t publicTable) retire() error {
+	due, err := dueRows(t, t.today())
+	if err != nil || len(due) == 0 {
+		return err
+	}
+
+	for i := range due {
+		if err := t.retireRow(&due[i]); err != nil {
+			return fmt.Errorf("retire %s: %w", due[i].key, err)
+		}
+	}
+	return errors.Join(put(t, retiredDayKey, t.today()), t.touch())
+}
+
+func (t publicTable) retireRow(row *storedRow) error {
+	list, err := retiredOf(t, row.Code)
+	if err != nil {
+		return err
+	}
+
+	// A table that was published again for a past day takes the place of the retired one.
+	list = slices.DeleteFunc(list, func(r edition.RetiredRow) bool { return r.Is(&row.Procedure) })
+	id := digest.Of(row.bytes)
+	list = append(list, edition.RetiredRow{Version: row.Version, Valid: row.Valid, Digest: id})
+	slices.SortFunc(list, func(a, b edition.RetiredRow) int {
+		return cmp.Or(cmp.Compare(a.Version, b.Version), cmp.Compare(a.Valid.From, b.Valid.From))
+	})
+	encoded, err := wire.Marshal(list)
+	if err != nil {
+		return err
+	}
+
+	t.Set(retiredBytesKey(id), row.bytes)
+	t.Delete(row.key)
+	return put(t, retiredPrefix+row.Code, edition.RetiredList{Code: row.Code, Rows: encoded})
+}
+
+func retiredOf(r Reader, code string) (rows []edition.RetiredRow, err error) {
+	list, ok, err := get[edition.RetiredList](r, retiredPrefix+code)
+	if err != nil || !ok {
+		return nil, err
+	}
+	return rows, wire.UnmarshalKept(list.Rows, &rows)
+}
+
+// retiredLists reads what editions say of the retired rows.
+func retiredLists(r Reader) (all edition.Retired, err error) {
+	all.Day, _, err = get[directory.Date](r, retiredDayKey)
+	if err != nil {
+		return all, err
+	}
+
+	all.Lists, err = list[edition.RetiredList](r, retiredPrefix)
+	return all, err
+}
+
+// withRetiredLists adds the row that names the retired rows, once there are any.
+func withRetiredLists(r Reader, rows []wire.Raw) ([]wire.Raw, error) {
+	all, err := retiredLists(r)
+	if err != nil || len(all.Lists) == 0 {
+		return rows, err
+	}
+
+	row, err := all.Row()
+	if err != nil {
+		return nil, err
+	}
+	encoded, err := wire.Marshal(row)
+	return append(rows, encoded), err
+}
+
+// RetiredBytes returns the retired row of a digest, nil if there is none.
+func RetiredBytes(r Reader, id digest.Digest) ([]byte, error) { return r.Get(retiredBytesKey(id)) }
+
+// versionBytes returns a version of a procedure, retired or not. It is nil if that was never published.
+func versionBytes(r Reader, code string, version uint32) ([]byte, error) {
+	b, err := r.Get(procedureKey(code, version))
+	if err != nil || b != nil {
+		return b, err
+	}
+
+	list, err := retiredOf(r, code)
+	for _, retired := range list {
+		if retired.Version == version {
+			return RetiredBytes(r, retired.Digest)
+		}
+	}
+	return nil, err
+}
+
+// withoutRetired leaves out the rows that are published once more after they have retired. They change nothing.
+func withoutRetired(r Reader, rows []row) (out []row, err error) {
+	for _, w := range rows {
+		retired, err := hasRetired(r, w)
+		if err != nil {
+			return nil, fmt.Errorf("row %s: %w", w.key, err)
+		}
+		if !retired {
+			out = append(out, w)
+		}
+	}
+	return out, nil
+}
+
+func hasRetired(r Reader, w row) (bool, error) {
+	p, ok := w.value.(directory.Procedure)
+	if !ok {
+		return false, nil
+	}
+	list, err := retiredOf(r, p.Code)
+	if err != nil || len(list) == 0 {
+		return false, err
+	}
+	if present, err := has(r, w.key); err != nil || present {
+		return false, err
+	}
+
+	b, err := wire.Marshal(p)
+	id := digest.Of(b)
+	return slices.ContainsFunc(list, func(retired edition.RetiredRow) bool { return retired.Digest == id }), err
+}
