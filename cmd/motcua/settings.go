@@ -37,7 +37,7 @@ func publishedSettings(ctx context.Context, name, dir string) (*admin.Client, co
 		return nil, common.Settings{}, err
 	}
 	today := directory.DateOf(time.Now())
-	t, _, err := centre.Tables(ctx, tool, today)
+	t, _, err := centre.RecentTables(ctx, tool, today)
 	return tool, common.In(directory.AnnexOn(t.Annexes, common.Annex, today)), err
 }
 

@@ -235,7 +235,7 @@ func (d *Draft) Prepare(ctx context.Context, t steward.Tool, now time.Time) (p P
 func (d *Draft) catalogueOrder(
 	ctx context.Context, tool steward.Tool, terms directory.Terms, today directory.Date,
 ) (o steward.Order, plan catalogue.Plan, _ error) {
-	t, nodes, err := Tables(ctx, tool, today)
+	t, nodes, err := tablesFor(ctx, tool, today, d.Catalogue.Entries)
 	if err != nil {
 		return o, plan, err
 	}

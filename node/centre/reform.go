@@ -32,7 +32,7 @@ func StandingPlans(ctx context.Context, t steward.Tool) (out []reform.Plan, _ er
 func ReadReform(
 	ctx context.Context, tool steward.Tool, name string, b []byte, today directory.Date,
 ) (*command.Reform, error) {
-	t, _, err := Tables(ctx, tool, today)
+	t, _, err := RecentTables(ctx, tool, today)
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func ReformOrder(c command.Reform, terms directory.Terms) steward.Order {
 func ReformWorkbook(
 	ctx context.Context, tool steward.Tool, l text.Lang, today, on directory.Date, example bool,
 ) ([]byte, error) {
-	t, _, err := Tables(ctx, tool, today)
+	t, _, err := RecentTables(ctx, tool, today)
 	if err != nil {
 		return nil, err
 	}

@@ -21,16 +21,6 @@ import (
 	"motcua/node/internal/catalogue/formprint"
 )
 
-// Tables reads what is published, and which offices have a node.
-func Tables(ctx context.Context, t steward.Tool, on directory.Date) (catalogue.Tables, []directory.OfficeCode, error) {
-	var c steward.Catalogue
-	err := t.Get(ctx, "/catalogue", &c)
-	return catalogue.Tables{
-		Levels: c.Levels, Offices: c.Offices, Fields: c.Fields, Procedures: c.Procedures, Withdrawn: c.Withdrawn,
-		Annexes: c.Annexes, Open: c.Open, Calendar: c.Calendar, On: on,
-	}, c.Nodes, err
-}
-
 // ReadCatalogue reads procedures from JSON or any table that package sheet reads, for a command.
 func ReadCatalogue(name string, b []byte, m *catalogue.Map, progress func(int)) (c catalogue.Catalogue, err error) {
 	return readCatalogue(name, b, m, progress, sheet.Command())
@@ -158,7 +148,7 @@ func (r *Review) calendar(ctx context.Context, t steward.Tool, draft directory.C
 }
 
 func (r *Review) catalogue(ctx context.Context, tool steward.Tool, o steward.Order, today directory.Date) error {
-	t, nodes, err := Tables(ctx, tool, today)
+	t, nodes, err := RecentTables(ctx, tool, today)
 	if err != nil {
 		return err
 	}

@@ -129,13 +129,14 @@ func (c *checker) directory(own []byte) error {
 		}
 		own = nil
 	}
+	var earlier *edition.Edition
 	if err == nil && len(own) > 0 {
 		later, err := openKeys(c.e.Charter, own)
 		if err != nil {
 			return fmt.Errorf("%w: %w", ErrEdition, err)
 		}
 		if later.edition.Number > k.edition.Number {
-			k = later
+			k, earlier = later, k.edition
 		}
 	}
 	switch {
@@ -144,12 +145,17 @@ func (c *checker) directory(own []byte) error {
 	case err != nil:
 		c.fault(BadEdition, -1, err)
 	default:
-		c.use(k)
+		c.use(k, earlier)
 	}
 	return nil
 }
 
-func (c *checker) use(k keys) {
+// use takes the edition that the file is checked by. Earlier is the file's own where that is another, or nil.
+func (c *checker) use(k keys, earlier *edition.Edition) {
+	k, err := k.withRetired(c.e.Retired, earlier)
+	if err != nil {
+		c.fault(BadEdition, -1, err)
+	}
 	c.keys, c.r.Edition, c.r.EditionAt = k, k.edition.Number, moment(k.edition.Cut)
 }
 

@@ -76,6 +76,9 @@ type Evidence struct {
 	// that one had.
 	Entries []Entry `cbor:"7,keyasint,omitempty"`
 	Seen    []Seen  `cbor:"8,keyasint,omitempty"`
+	// Retired are the dossier's version of its procedure, and the courses of its day, where they have left the
+	// editions. The edition proves them by their digests.
+	Retired [][]byte `cbor:"9,keyasint,omitempty"`
 	// Result is the one event of a slim proof, which has neither chains nor a submission.
 	Result *record.Record `cbor:"55,keyasint,omitempty"`
 }

@@ -14,12 +14,19 @@ type Tables struct {
 	Edition  *edition.Edition
 	keys     keys
 	province directory.Fingerprint
+	earlier  *edition.Edition // see Tables.After
 }
 
 // OpenTables verifies an edition, from the province's charter on. The bytes are as edition.Receive reads them.
 func OpenTables(c directory.Charter, b []byte) (Tables, error) {
 	k, err := openKeys(c, b)
-	return Tables{k.edition, k, c.Fingerprint()}, err
+	return Tables{Edition: k.edition, keys: k, province: c.Fingerprint()}, err
+}
+
+// After returns the tables for files that were made with an earlier edition: its versions may have retired since.
+func (t Tables) After(earlier Tables) Tables {
+	t.earlier = earlier.Edition
+	return t
 }
 
 // Check is [Evidence.Check] by these tables, whatever edition the evidence has. Many files then share the work of
@@ -29,7 +36,7 @@ func (t Tables) Check(e *Evidence) (Report, error) {
 	if err := c.province(&t.province); err != nil || len(c.r.Faults) > 0 {
 		return c.r, err
 	}
-	c.use(t.keys)
+	c.use(t.keys, t.earlier)
 	err := c.rest()
 	return c.r, err
 }
@@ -58,5 +65,5 @@ func (e *Evidence) Open(known Known) (Opened, error) {
 	if err := c.check(known); err != nil || !c.r.Good {
 		return Opened{Report: c.r}, err
 	}
-	return Opened{c.r, Tables{c.keys.edition, c.keys, c.r.Fingerprint}, c.root}, nil
+	return Opened{c.r, Tables{Edition: c.keys.edition, keys: c.keys, province: c.r.Fingerprint}, c.root}, nil
 }

@@ -34,7 +34,7 @@ func (l *Ledger) HasChain(id digest.Digest) (has bool, err error) {
 }
 
 // VerifyChain reads, verifies and folds a chain that came from another office. A signer not known yet means "not now":
-// a newer edition may know it.
+// a newer edition may know it. So does a retired version of its procedure that is not here yet.
 func (l *Ledger) VerifyChain(rs []record.Record) ([]dossier.Signed, dossier.State, error) {
 	if len(rs) > content.MaxEvents {
 		return nil, dossier.State{},
@@ -54,6 +54,11 @@ func (l *Ledger) VerifyChain(rs []record.Record) ([]dossier.Signed, dossier.Stat
 	s, err := dossier.Replay(chain)
 	if err != nil {
 		return nil, dossier.State{}, content.UnlessLater("a chain breaks a rule", err)
+	}
+
+	// Also a dossier that has ended is counted by its version.
+	if err := l.Routes.AwaitRetired(s.Procedure, s.ProcVersion); err != nil {
+		return nil, dossier.State{}, err
 	}
 	return chain, s, nil
 }

@@ -144,6 +144,9 @@ func (r *Routes) procedure(code string, version uint32, entered *local.Entry) (d
 	}
 
 	p, ok := r.Catalogue.Procedure(code, version)
+	if !ok && isRetired(&p) {
+		return p, errRetired(&p)
+	}
 	if !ok {
 		return p, directory.Errorf("find procedure", directory.NotFound,
 			"version %d of procedure %s is not in this node's edition %d: connect it to the directory, "+

@@ -15,6 +15,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/directory/edition"
+	"motcua/directory/replica"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
 	"motcua/node/internal/base/atom"
@@ -159,6 +160,9 @@ func (pv *Prover) ProofOf(ctx context.Context, root, result digest.Digest) (peer
 	if err == nil {
 		p.Edition, err = pv.Province.Update(edition.Held{})
 	}
+	if err == nil {
+		err = pv.addRetired(p) // after the edition, which may have retired more
+	}
 	if err != nil {
 		return peer.File{}, nil, premises.AsNotFound("evidence", err)
 	}
@@ -176,6 +180,9 @@ func (pv *Prover) WithoutEdition(ctx context.Context, root digest.Digest) (*evid
 		return nil, err
 	}
 	p, err := pv.prove(root, digest.Digest{})
+	if err == nil {
+		err = pv.addRetired(p)
+	}
 	return &p.Evidence, err
 }
 
@@ -200,9 +207,11 @@ func (pv *Prover) prepare(ctx context.Context) error {
 // proof is evidence in the making.
 type proof struct {
 	evidence.Evidence
-	said evidence.Statement
-	code string
-	own  []dossier.Signed // events that this office has written
+	said     evidence.Statement
+	code     string
+	versions []replica.Use    // of the procedure
+	begun    directory.Date   // when it was accepted; "" if it was not, and in a slim proof
+	own      []dossier.Signed // events that this office has written
 }
 
 // prove collects what goes into the file but for the edition, and signs it.
@@ -222,6 +231,7 @@ func (pv *Prover) prove(root, result digest.Digest) (p *proof, err error) {
 		}
 		p.code = cmp.Or(s.Code, s.Submission.Code)
 		p.said.Local = s.Submission.Local != nil
+		p.noteVersion(&s)
 		if err := p.chain(t, pv.Premises, chain); err != nil {
 			return err
 		}
@@ -273,6 +283,7 @@ func (p *proof) submission(t *store.Tx, id digest.Digest) error {
 	}
 	s, err := dossier.ReadSubmission(r)
 	p.code, p.Submission, p.said.Submission = s.Code, &r, id
+	p.versions = []replica.Use{{Code: s.Procedure, Version: s.ProcVersion}}
 	return err
 }
 

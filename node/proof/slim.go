@@ -2,6 +2,7 @@ package proof
 
 import (
 	"motcua/crypto/digest"
+	"motcua/directory/replica"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
 	"motcua/node/internal/recovery/deposit"
@@ -33,6 +34,7 @@ func (p *proof) slim(t *store.Tx, here *premises.Premises, root, file digest.Dig
 		if is, ok := dossier.IssueOf(recalled.Mark(state.Issues), file); ok {
 			e := chain[is.Seq]
 			p.code, p.Result, p.own = s.Code+"-ket-qua", &e.Record, []dossier.Signed{e}
+			p.versions = []replica.Use{{Code: s.Procedure, Version: s.ProcVersion}}
 			p.said.Slim = &evidence.Slim{
 				Event: e.ID(), Code: s.Code, Procedure: s.Procedure, ProcVersion: s.ProcVersion, Amended: is.Amended,
 				Local: s.Submission.Local,

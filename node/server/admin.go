@@ -354,6 +354,9 @@ func (n *Server) contents(to []string) (c bundle.Contents, err error) {
 		sorting.Sort(names)
 		names = slices.Compact(names)
 		c.Files = n.bundleFiles(names)
+		if c.Retired, err = n.bundleRetired(names); err != nil {
+			return fmt.Errorf("write bundle: %w", err)
+		}
 		for _, name := range names {
 			if err := gather(t, name, bundleShare(len(names)), &c); err != nil {
 				return err

@@ -105,6 +105,6 @@ func (n *Server) ownJobs() []job.Job {
 		n.scanner.Jobs(),
 		n.guardian.Jobs(),
 		n.updates.Jobs(),
-		[]job.Job{n.presenceJob(), n.formFilesJob(), n.rotation.job(n.calls)},
+		[]job.Job{n.presenceJob(), n.formFilesJob(), n.follower.RetiredJob(n.usedVersions), n.rotation.job(n.calls)},
 	)
 }

@@ -45,7 +45,7 @@ func open(ctx context.Context, name, dir string) (*province, error) {
 		return nil, err
 	}
 	today := directory.DateOf(time.Now())
-	t, nodes, err := centre.Tables(ctx, tool, today)
+	t, nodes, err := centre.RecentTables(ctx, tool, today)
 	policy := guarding.In(directory.AnnexOn(t.Annexes, guarding.Annex, today))
 	return &province{tool: tool, tables: t, nodes: nodes, policy: policy}, err
 }

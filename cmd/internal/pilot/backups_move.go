@@ -106,7 +106,7 @@ func (m *machine) backupPolicy(ctx context.Context) (guarding.Policy, error) {
 		return guarding.Policy{}, err
 	}
 	today := directory.DateOf(time.Now())
-	tables, _, err := centre.Tables(ctx, tool, today)
+	tables, _, err := centre.RecentTables(ctx, tool, today)
 	return guarding.In(directory.AnnexOn(tables.Annexes, guarding.Annex, today)), err
 }
 

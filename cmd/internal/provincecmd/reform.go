@@ -186,7 +186,7 @@ func (r *reformTool) readPlans(ctx context.Context, path string) (*changes.Refor
 	if err != nil {
 		return nil, err
 	}
-	t, _, err := centre.Tables(ctx, r.Tool, directory.DateOf(time.Now()))
+	t, _, err := centre.RecentTables(ctx, r.Tool, directory.DateOf(time.Now()))
 	if err != nil {
 		return nil, err
 	}

@@ -106,7 +106,7 @@ func (r *ArchiveReport) keys(name string) (t evidence.Tables, ok bool) {
 	if err == nil && len(own.Edition) > 0 {
 		var later evidence.Tables
 		if later, err = evidence.OpenTables(f.Charter, own.Edition); err == nil && later.Edition.Number > t.Edition.Number {
-			t = later
+			t = later.After(t)
 		}
 	}
 	switch {

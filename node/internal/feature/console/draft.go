@@ -346,7 +346,7 @@ func takeCatalogueFile(d draftRequest) error {
 }
 
 func tablesInForce(s stewardRequest) (editing.Tables, error) {
-	t, _, err := centre.Tables(s.ctx, s.tool, s.Date())
+	t, _, err := centre.RecentTables(s.ctx, s.tool, s.Date())
 	return t, err
 }
 

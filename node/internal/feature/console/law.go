@@ -19,7 +19,7 @@ func watchLaw(s stewardRequest) (law.Book, lawBoards, error) {
 	if !s.has(directory.Editor) {
 		return law.Book{}, lawBoards{}, site.ErrNotFound
 	}
-	t, nodes, err := centre.Tables(s.ctx, s.tool, s.Date())
+	t, nodes, err := centre.RecentTables(s.ctx, s.tool, s.Date())
 	if err != nil {
 		return law.Book{}, lawBoards{}, err
 	}

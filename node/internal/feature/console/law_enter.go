@@ -59,7 +59,7 @@ func enterAct(d draftRequest) error {
 	if d.draft.Role != directory.Editor {
 		return site.ErrNotFound
 	}
-	t, nodes, err := centre.Tables(d.ctx, d.tool, d.Date())
+	t, nodes, err := centre.RecentTables(d.ctx, d.tool, d.Date())
 	if err != nil {
 		return err
 	}

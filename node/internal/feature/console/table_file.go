@@ -55,7 +55,7 @@ func postedTable(d draftRequest) (site.Imported, error) {
 
 // readTable has a file read against the tables in force, with the office's answers for its kind.
 func readTable(d draftRequest, kind string, file site.Imported, read func(editing.Tables) error) error {
-	t, err := tablesInForce(d.stewardRequest)
+	t, _, err := centre.Tables(d.ctx, d.tool, d.Date())
 	if err != nil {
 		return err
 	}

@@ -31,6 +31,7 @@ type directoryOf struct {
 
 func (d directoryOf) Get(_ context.Context, path string, out any) error {
 	t := d.tables
+	path, _, _ = strings.Cut(path, "?")
 	b, _ := json.Marshal(map[string]any{
 		"/forms/readers": []string{"H32.1"},
 		"/catalogue": map[string]any{

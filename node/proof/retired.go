@@ -1,0 +1,40 @@
+package proof
+
+import (
+	"time"
+
+	"motcua/directory"
+	"motcua/directory/course"
+	"motcua/directory/replica"
+	"motcua/node/dossier"
+)
+
+// withRetired is a [Province] from whose editions old versions retire.
+type withRetired interface {
+	Proofs(of []replica.Use, on directory.Date, tables ...string) ([][]byte, error)
+}
+
+// addRetired adds what the dossier is checked by, and editions do not hold any more: its version of the procedure, and
+// the courses of the day on which it was accepted.
+func (pv *Prover) addRetired(p *proof) (err error) {
+	province, ok := pv.Province.(withRetired)
+	if !ok {
+		return nil
+	}
+
+	var tables []string
+	if p.begun != "" {
+		tables = append(tables, course.Annex)
+	}
+	p.Retired, err = province.Proofs(p.versions, p.begun, tables...)
+	return err
+}
+
+// noteVersion notes which version a dossier was filed under, and when and under which it was accepted.
+func (p *proof) noteVersion(root *dossier.State) {
+	p.versions = []replica.Use{{Code: root.Submission.Procedure, Version: root.Submission.ProcVersion}}
+	if root.Code != "" {
+		p.versions = append(p.versions, replica.Use{Code: root.Procedure, Version: root.ProcVersion})
+		p.begun = directory.DateOf(time.UnixMilli(root.Begun))
+	}
+}
