@@ -9,8 +9,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
-	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
@@ -173,13 +171,23 @@ func TestADossierOutlivesItsVersion(t *testing.T) {
 		// A reader's own edition may be later than the file's.
 		later := evidence.Known{Edition: w.machines[string(dienKhanh)].node.Replica().Bytes()}
 		w.verifies(d, before, later)
-		after := w.evidenceOf(d, suoiHiep)
+		old, after := w.evidenceOf(d, suoiHiep), w.evidenceOf(d, suoiHiep)
 		if len(before.Retired) != 0 || len(after.Retired) != 2 {
 			t.Fatalf("retired rows = %d, then %d, want 0, then version and courses", len(before.Retired), len(after.Retired))
 		}
 		after.Retired[0] = bytes.Replace(after.Retired[0], []byte("bản 2"), []byte("bản 7"), 1)
 		if r, _ := after.Check(evidence.Known{}); r.Good {
 			t.Error("evidence with an altered version is good")
+		}
+
+		// After a year, editions name the version only through the earlier part of its list.
+		w.night(400 * 24 * time.Hour)
+		w.correct()
+		later = evidence.Known{Edition: w.machines[string(dienKhanh)].node.Replica().Bytes()}
+		w.verifies(d, old, later)
+		w.fatal(w.rest(time.Hour))
+		if got := len(w.evidenceOf(d, suoiHiep).Retired); got != 4 {
+			t.Errorf("retired rows = %d, want version and courses, each with the earlier part of its list", got)
 		}
 
 		w.enrolLate(dienAn)
@@ -234,6 +242,8 @@ func TestAnEndedDossierWaitsForItsVersion(t *testing.T) {
 	inTwoOffices(t, func(w *world) {
 		d := w.finishAt(suoiHiep)
 		w.correct()
+		w.night(400 * 24 * time.Hour)
+		w.correct()
 		w.enrolLate(dienAn)
 		w.reform()
 		w.cut(string(dienAn))
@@ -241,12 +251,6 @@ func TestAnEndedDossierWaitsForItsVersion(t *testing.T) {
 		w.handsOver(suoiHiep, dienAn)
 		time.Sleep(time.Minute)
 
-		// The sender has had the version for long, so its first bundle does not carry it.
-		long := time.Now().AddDate(-1, 0, 0)
-		files, _ := filepath.Glob(filepath.Join(w.machines[string(suoiHiep)].dir, "replica", "retired", "*"))
-		for _, path := range files {
-			w.fatal(os.Chtimes(path, long, long))
-		}
 		first := admin[node.BundleReport](w, string(dienAn), "/bundle", w.writeBundle(suoiHiep, dienAn))
 		if len(first.Faults) != 1 || !strings.Contains(first.Faults[0], "USB drive") {
 			t.Fatalf("faults = %q, want one that says to exchange a USB drive", first.Faults)

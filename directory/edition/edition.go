@@ -21,7 +21,7 @@
 //
 // # What leaves it
 //
-// A version that will not be in force again retires: editions then hold only its number, dates and digest. See
+// A version that will not be in force again retires: editions then hold only a digest that proves it. See
 // [Retired].
 //
 // # Limits

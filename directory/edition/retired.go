@@ -21,20 +21,47 @@ type RetiredRow struct {
 	Digest  digest.Digest // of the row's bytes, as they stood in editions
 }
 
-// Is tells whether a row of the same code has this one's version, or for a table its first day.
-func (r RetiredRow) Is(row *directory.Procedure) bool {
-	return r.Version == row.Version && (r.Version > 0 || r.Valid.From == row.Valid.From)
-}
-
-// RetiredList is the retired rows of one code.
+// RetiredList names the retired rows of one code, in the order in which they retired. It holds the last of them.
+// The others are in a row of their own, which has retired too: so a list does not grow with the years.
 type RetiredList struct {
 	_    struct{} `cbor:",toarray"`
 	Code string
-	Rows wire.Raw // []RetiredRow, oldest first. Few lists are ever read, so they stay encoded.
+	Last wire.Raw // []RetiredRow. Few lists are ever read, so they stay encoded.
+	// Earlier is the digest of the [EarlierRow] that holds the others, zero if there are none.
+	Earlier digest.Digest
+	UpTo    uint32 // the highest version among the others
 }
 
-// Retired names every row that has left the editions. A signed edition thus proves such a row, whoever brings it, and
-// a node that holds the row needs nobody to renew that proof. The zero value names none.
+// EarlierRow returns the bytes of the row that holds the earlier part of a list.
+func EarlierRow(code string, rows []RetiredRow) ([]byte, error) {
+	body, err := wire.Marshal(rows)
+	if err != nil {
+		return nil, err
+	}
+	return wire.Marshal(directory.Procedure{Code: code, Form: body})
+}
+
+// Rows returns what the list names. Find returns the retired row of a digest; it may be nil. Whole is false if the
+// earlier part is not found.
+func (l RetiredList) Rows(find func(digest.Digest) (directory.Procedure, bool)) (rows []RetiredRow, whole bool) {
+	var last []RetiredRow
+	if l.Code != "" && wire.UnmarshalKept(l.Last, &last) != nil {
+		return nil, false
+	}
+	if l.Earlier.IsZero() || find == nil {
+		return last, l.Earlier.IsZero()
+	}
+
+	earlier, found := find(l.Earlier)
+	if !found || wire.UnmarshalKept(earlier.Form, &rows) != nil {
+		return last, false
+	}
+	return append(rows, last...), true
+}
+
+// Retired names every row that has left the editions, so a signed edition proves such a row, whoever brings it.
+// A row stays in the last part of its list for a year. A node that has had any edition of that year can therefore make
+// the earlier part itself, and needs nobody to renew its proofs. The zero value names none.
 type Retired struct {
 	// Day is when rows last retired. From that day on, none of them is in force.
 	Day   directory.Date `cbor:"1,keyasint"`
@@ -60,25 +87,30 @@ func CutRetired(all []directory.Procedure) (r Retired, rows []directory.Procedur
 	return r, slices.Clip(all[:last]), nil
 }
 
-// Of returns the retired rows of a code, oldest first.
-func (r Retired) Of(code string) (rows []RetiredRow) {
+// Of returns the list of a code, zero if nothing of it has retired.
+func (r Retired) Of(code string) RetiredList {
 	byCode := func(l RetiredList, code string) int { return cmp.Compare(l.Code, code) }
-	i, found := slices.BinarySearchFunc(r.Lists, code, byCode)
-	if !found || wire.UnmarshalKept(r.Lists[i].Rows, &rows) != nil {
-		return nil
+	if i, found := slices.BinarySearchFunc(r.Lists, code, byCode); found {
+		return r.Lists[i]
 	}
-	return rows
+	return RetiredList{}
 }
 
-// Open decodes the bytes of a retired row. It is false unless the lists name exactly these bytes.
-func (r Retired) Open(b []byte) (row directory.Procedure, named bool) {
+// Open decodes the bytes of a retired row, or of the earlier part of a list. It is false unless the lists name exactly
+// these bytes. Find is as for [RetiredList.Rows].
+func (r Retired) Open(
+	b []byte, find func(digest.Digest) (directory.Procedure, bool),
+) (row directory.Procedure, named bool) {
 	if wire.Dense(b) || wire.UnmarshalKept(b, &row) != nil {
 		return directory.Procedure{}, false
 	}
 
-	id := digest.Of(b)
-	if !slices.ContainsFunc(r.Of(row.Code), func(retired RetiredRow) bool { return retired.Digest == id }) {
-		return directory.Procedure{}, false
+	id, list := digest.Of(b), r.Of(row.Code)
+	names := func(rows []RetiredRow, _ bool) bool {
+		return slices.ContainsFunc(rows, func(retired RetiredRow) bool { return retired.Digest == id })
 	}
-	return row, true
+	if id == list.Earlier || names(list.Rows(nil)) || names(list.Rows(find)) {
+		return row, true
+	}
+	return directory.Procedure{}, false
 }

@@ -88,6 +88,7 @@ func (f *Follower) RetiredJob(used func() ([]replica.Use, error)) job.Job {
 				return fmt.Errorf("remove unused versions: %w", err)
 			}
 		}
+		f.fetchLacking(ctx, f.cfg.Replica.WantedElsewhere()) // nothing here waits for them; the next pass tries again
 		return f.fetchLacking(ctx, f.cfg.Replica.Lacking(versions))
 	}
 	return job.Job{

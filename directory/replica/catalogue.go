@@ -95,12 +95,11 @@ func (r *Replica) Procedure(code string, version uint32) (directory.Procedure, b
 		}
 	}
 
-	id, retired := c.retiredVersion(Use{code, version})
-	if !retired {
+	found := r.findVersion(c, Use{code, version})
+	if found.isNone() {
 		return directory.Procedure{}, false
 	}
-
-	if p, ok := r.retiredRow(id); ok {
+	if p, ok := r.open(found); ok {
 		return p, true
 	}
 
@@ -111,16 +110,6 @@ func (r *Replica) Procedure(code string, version uint32) (directory.Procedure, b
 	return lacking, false
 }
 
-// retiredVersion returns the digest of a version, if that has retired.
-func (c *catalogue) retiredVersion(use Use) (id digest.Digest, retired bool) {
-	for _, row := range c.retired.Of(use.Code) {
-		if row.Version == use.Version && use.Version > 0 {
-			return row.Digest, true
-		}
-	}
-	return id, false
-}
-
 // Current returns the version of a procedure that is in force on a date.
 func (r *Replica) Current(code string, on directory.Date) (directory.Procedure, bool) {
 	return r.inForce(r.now.Load(), code, on)
@@ -128,37 +117,29 @@ func (r *Replica) Current(code string, on directory.Date) (directory.Procedure, 
 
 // inForce returns the newest of the versions that are valid on a date, unless it is withdrawn.
 func (r *Replica) inForce(v *view, code string, on directory.Date) (directory.Procedure, bool) {
-	p, retired := v.catalogue.validOn(code, on)
+	p, retired := v.catalogue.validOn(code, on), place{}
+	if on < v.catalogue.retired.Day {
+		p, retired = r.findValid(v.catalogue, code, on)
+	}
 	if _, withdrawn := v.withdrawal(p, on); withdrawn || p.Code == "" {
 		return p, false
 	}
 
-	if retired.IsZero() {
+	if retired.isNone() {
 		return p, true
 	}
-	return r.retiredRow(retired)
+	return r.open(retired)
 }
 
-// validOn returns the newest version that is valid on a date, zero if none is. Of a retired one it returns code,
-// number and digest alone.
-func (c *catalogue) validOn(code string, on directory.Date) (p directory.Procedure, retired digest.Digest) {
+// validOn returns the newest version that is valid on a date and has not retired, zero if there is none.
+func (c *catalogue) validOn(code string, on directory.Date) directory.Procedure {
 	versions := c.procedures[code]
 	for i := range versions {
 		if versions[i].Valid.Contains(on) {
-			p = versions[i]
-			break
+			return versions[i]
 		}
 	}
-	if p.Code != "" && on >= c.retired.Day {
-		return p, retired
-	}
-
-	for _, row := range c.retired.Of(code) {
-		if row.Version > p.Version && row.Valid.Contains(on) {
-			p, retired = directory.Procedure{Code: code, Version: row.Version}, row.Digest
-		}
-	}
-	return p, retired
+	return directory.Procedure{}
 }
 
 func (v *view) withdrawal(p directory.Procedure, on directory.Date) (directory.Withdrawal, bool) {
@@ -174,13 +155,17 @@ func (v *view) withdrawal(p directory.Procedure, on directory.Date) (directory.W
 // is false for one that is in force, or that was never there.
 func (r *Replica) Last(code string, on directory.Date) (directory.Procedure, directory.Withdrawal, bool) {
 	v := r.now.Load()
-	p, retired := v.catalogue.validOn(code, on)
+	if len(v.withdrawn[code]) == 0 {
+		return directory.Procedure{}, directory.Withdrawal{}, false
+	}
+
+	p, retired := r.findValid(v.catalogue, code, on)
 	w, withdrawn := v.withdrawal(p, on)
-	if !withdrawn || retired.IsZero() {
+	if !withdrawn || retired.isNone() {
 		return p, w, withdrawn
 	}
 
-	p, ok := r.retiredRow(retired)
+	p, ok := r.open(retired)
 	return p, w, ok
 }
 
@@ -191,11 +176,13 @@ func (r *Replica) Withdrawal(code string) (directory.Withdrawal, bool) {
 		return directory.Withdrawal{}, false
 	}
 
-	newest := directory.Procedure{Code: code}
+	list := v.catalogue.retired.Of(code)
+	newest := directory.Procedure{Code: code, Version: list.UpTo}
 	if versions := v.catalogue.procedures[code]; len(versions) > 0 {
-		newest.Version = versions[0].Version
+		newest.Version = max(newest.Version, versions[0].Version)
 	}
-	for _, row := range v.catalogue.retired.Of(code) {
+	last, _ := list.Rows(nil)
+	for _, row := range last {
 		newest.Version = max(newest.Version, row.Version)
 	}
 	return v.withdrawal(newest, "9999-12-31")
@@ -205,28 +192,13 @@ func (r *Replica) Withdrawal(code string) (directory.Withdrawal, bool) {
 // Until a retired one has been fetched, the one that holds today stands in for it.
 func (r *Replica) Annex(name string, on directory.Date) (directory.Annex, bool) {
 	c := r.now.Load().catalogue
-	id, retired := c.retiredTable(name, on)
-	if !retired {
+	retired := r.findTable(c, name, on)
+	if retired.isNone() {
 		return directory.AnnexOn(c.annexes, name, on)
 	}
 
-	if row, here := r.retiredRow(id); here {
+	if row, here := r.open(retired); here {
 		return edition.AnnexIn(row)
 	}
 	return directory.AnnexOn(c.annexes, name, c.retired.Day)
-}
-
-// retiredTable returns the digest of the table of a name that holds on a date, if that one has retired.
-func (c *catalogue) retiredTable(name string, on directory.Date) (id digest.Digest, retired bool) {
-	if on >= c.retired.Day {
-		return id, false
-	}
-
-	present, isPresent := directory.AnnexOn(c.annexes, name, on)
-	for _, row := range c.retired.Of(edition.AnnexRow(directory.Annex{Name: name}).Code) {
-		if row.Valid.From <= on && (!isPresent || row.Valid.From > present.From) {
-			id, retired = row.Digest, true
-		}
-	}
-	return id, retired
 }

@@ -144,12 +144,10 @@ func syncFile(path string) error {
 // want notes that an office lacks a row, and tells whether that was not known. A wish that is lost is made again.
 func (rf *retiredFolder) want(id digest.Digest, office directory.OfficeCode) bool {
 	path := rf.fileOf(id).path + wishMark + string(office)
-	_, err := os.Stat(path)
-	isNew := errors.Is(err, fs.ErrNotExist)
-	if !isNew && office == "" {
+	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return false
 	}
-	return os.MkdirAll(rf.dir, 0o700) == nil && os.WriteFile(path, nil, 0o600) == nil && isNew
+	return os.MkdirAll(rf.dir, 0o700) == nil && os.WriteFile(path, nil, 0o600) == nil
 }
 
 // list returns the rows and wishes, none if the folder cannot be read.

@@ -37,7 +37,7 @@ func editionAt(t *testing.T, newest uint32) []byte {
 	for n := uint32(1); n < newest; n++ {
 		rows = append(rows, edition.RetiredRow{Version: n, Digest: idOf(n)})
 	}
-	retired := edition.Retired{Lists: []edition.RetiredList{{Code: retiringCode, Rows: must(wire.Marshal(rows))}}}
+	retired := edition.Retired{Lists: []edition.RetiredList{{Code: retiringCode, Last: must(wire.Marshal(rows))}}}
 	return signedEdition(t, uint64(newest), func(e *edition.Edition) {
 		e.Procedures = []directory.Procedure{versionOf(newest), must(retired.Row())}
 	})

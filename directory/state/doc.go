@@ -67,8 +67,8 @@
 //	publishing                     the publication under way, during which no edition is cut
 //	withdrawn/CODE/VERSION         withdrawals of procedures
 //	annex/NAME[@DATE]              documents of the catalogue as a whole
-//	retired-rows/CODE  meta/retired  the rows of a code that have left the editions; the last day on which any did
-//	bulk/retired/DIGEST            such a row
+//	retirements/CODE  meta/retired  the rows of a code that have left the editions; the last day on which any did
+//	retired-list/CODE  bulk/retired/DIGEST  what editions say of them; such a row, or the earlier part of a list
 //	file/DIGEST  meta/files        the size of a catalogue file, and of all; its bytes are at bulk/file/DIGEST/PIECE
 //	reform/DATE  meta/reforms      the plan of a day; what is still to follow from plans
 //	carried/ID                     the roles that plans have given an account

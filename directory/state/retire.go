@@ -13,9 +13,19 @@ import (
 )
 
 const (
-	retiredPrefix = "retired-rows/"
-	retiredDayKey = "meta/retired"
+	retiredPrefix     = "retired-list/" // as editions have it
+	retirementsPrefix = "retirements/"
+	retiredDayKey     = "meta/retired"
 )
+
+// listedDays is for how long editions name a retired row themselves: see [edition.Retired].
+const listedDays = 365
+
+// retirement is a row that has retired, and when.
+type retirement struct {
+	Row edition.RetiredRow `cbor:"1,keyasint"`
+	Day directory.Date     `cbor:"2,keyasint"`
+}
 
 func retiredBytesKey(id digest.Digest) string { return BulkPrefix + "retired/" + id.String() }
 
@@ -35,34 +45,59 @@ func (t publicTable) retire() error {
 }
 
 func (t publicTable) retireRow(row *storedRow) error {
-	list, err := retiredOf(t, row.Code)
+	all, _, err := get[[]retirement](t, retirementsPrefix+row.Code)
 	if err != nil {
 		return err
 	}
 
-	// A table that was published again for a past day takes the place of the retired one.
-	list = slices.DeleteFunc(list, func(r edition.RetiredRow) bool { return r.Is(&row.Procedure) })
 	id := digest.Of(row.bytes)
-	list = append(list, edition.RetiredRow{Version: row.Version, Valid: row.Valid, Digest: id})
-	slices.SortFunc(list, func(a, b edition.RetiredRow) int {
-		return cmp.Or(cmp.Compare(a.Version, b.Version), cmp.Compare(a.Valid.From, b.Valid.From))
-	})
-	encoded, err := wire.Marshal(list)
-	if err != nil {
-		return err
-	}
-
+	all = append(all, retirement{edition.RetiredRow{Version: row.Version, Valid: row.Valid, Digest: id}, t.today()})
 	t.Set(retiredBytesKey(id), row.bytes)
 	t.Delete(row.key)
-	return put(t, retiredPrefix+row.Code, edition.RetiredList{Code: row.Code, Rows: encoded})
+	return errors.Join(put(t, retirementsPrefix+row.Code, all), t.putRetiredList(row.Code, all))
 }
 
-func retiredOf(r Reader, code string) (rows []edition.RetiredRow, err error) {
-	list, ok, err := get[edition.RetiredList](r, retiredPrefix+code)
-	if err != nil || !ok {
-		return nil, err
+// putRetiredList writes what editions say of the retired rows of a code.
+func (t publicTable) putRetiredList(code string, all []retirement) (err error) {
+	list, longAgo := edition.RetiredList{Code: code}, t.today().AddDays(-listedDays)
+	var earlier, last []edition.RetiredRow
+	for _, r := range all {
+		if r.Day >= longAgo {
+			last = append(last, r.Row)
+			continue
+		}
+		earlier = append(earlier, r.Row)
+		list.UpTo = max(list.UpTo, r.Row.Version)
 	}
-	return rows, wire.UnmarshalKept(list.Rows, &rows)
+
+	if len(earlier) > 0 {
+		b, err := edition.EarlierRow(code, earlier)
+		if err != nil {
+			return err
+		}
+		list.Earlier = digest.Of(b)
+		t.Set(retiredBytesKey(list.Earlier), b)
+	}
+
+	if list.Last, err = wire.Marshal(last); err != nil {
+		return err
+	}
+	return put(t, retiredPrefix+code, list)
+}
+
+// retiredOf returns the retired rows of a code, oldest first. Of a table that was published again for a past day, it
+// returns the last.
+func retiredOf(r Reader, code string) (rows []edition.RetiredRow, err error) {
+	all, _, err := get[[]retirement](r, retirementsPrefix+code)
+	for _, one := range slices.Backward(all) {
+		rows = append(rows, one.Row)
+	}
+
+	byAge := func(a, b edition.RetiredRow) int {
+		return cmp.Or(cmp.Compare(a.Version, b.Version), cmp.Compare(a.Valid.From, b.Valid.From))
+	}
+	slices.SortStableFunc(rows, byAge)
+	return slices.CompactFunc(rows, func(a, b edition.RetiredRow) bool { return byAge(a, b) == 0 }), err
 }
 
 // retiredLists reads what editions say of the retired rows.

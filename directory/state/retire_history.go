@@ -51,7 +51,7 @@ func historyRows(r Reader, since directory.Date) (rows []directory.Procedure, er
 		return nil, err
 	}
 	for _, l := range retired.Lists {
-		earlier, err := retiredSince(r, retired.Of(l.Code), byCode[l.Code], since)
+		earlier, err := retiredSince(r, l.Code, byCode[l.Code], since)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", l.Code, err)
 		}
@@ -67,8 +67,13 @@ func historyRows(r Reader, since directory.Date) (rows []directory.Procedure, er
 
 // retiredSince reads the retired rows of one code that historySince returns. Present are its rows in editions.
 func retiredSince(
-	r Reader, list []edition.RetiredRow, present []directory.Procedure, since directory.Date,
+	r Reader, code string, present []directory.Procedure, since directory.Date,
 ) (rows []directory.Procedure, err error) {
+	list, err := retiredOf(r, code)
+	if err != nil {
+		return nil, err
+	}
+
 	named := namedParts{}
 	var next *directory.Procedure // the row that has replaced the one at hand
 	for i := len(present) - 1; i >= 0; i-- {
@@ -79,8 +84,8 @@ func retiredSince(
 	for _, retired := range slices.Backward(list) {
 		isRecent := next == nil || next.Valid.From >= since || next.Version < retired.Version
 		isTable := retired.Version == 0
-		isReplaced := slices.ContainsFunc(present, func(p directory.Procedure) bool { return retired.Is(&p) })
-		if isReplaced || isTable && !isRecent {
+		ofItsDay := func(p directory.Procedure) bool { return p.Valid.From == retired.Valid.From }
+		if isTable && (!isRecent || slices.ContainsFunc(present, ofItsDay)) {
 			continue
 		}
 

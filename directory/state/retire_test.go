@@ -159,7 +159,7 @@ func TestRetiringChangesNoAnswer(t *testing.T) {
 				last = b
 			}
 		}
-		for range 30 {
+		for range 36 {
 			change := drawChange(random, plain.today(), newest)
 			if a, b := plain.apply(change).Failure, retiring.apply(change).Failure; !reflect.DeepEqual(a, b) {
 				t.Fatalf("seed %d: %s fails with %v, and without retiring with %v", seed, change.Kind(), b, a)

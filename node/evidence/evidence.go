@@ -77,7 +77,7 @@ type Evidence struct {
 	Entries []Entry `cbor:"7,keyasint,omitempty"`
 	Seen    []Seen  `cbor:"8,keyasint,omitempty"`
 	// Retired are the dossier's version of its procedure, and the courses of its day, where they have left the
-	// editions. The edition proves them by their digests.
+	// editions. The edition proves them by their digests, or through the earlier part of a list, which is here too.
 	Retired [][]byte `cbor:"9,keyasint,omitempty"`
 	// Result is the one event of a slim proof, which has neither chains nor a submission.
 	Result *record.Record `cbor:"55,keyasint,omitempty"`

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/edition"
@@ -15,29 +16,28 @@ const maxRetired = 8
 
 var errNotRetired = errors.New("it carries a version of a procedure that the edition does not name")
 
-// withRetired returns the keys with an edition that also has the retired rows which a file carries, and those of an
-// earlier edition that have retired since. So all checks find a version in one place.
+// withRetired returns the keys with an edition that also has the retired rows which a file carries, and the rows of an
+// earlier edition, which may have retired since. So all checks find a version in one place. Earlier may be nil.
 func (k keys) withRetired(carried [][]byte, earlier *edition.Edition) (keys, error) {
-	retired, present, err := edition.CutRetired(k.edition.Procedures)
-	if err != nil {
-		return k, err
-	}
 	if len(carried) > maxRetired {
 		return k, errNotRetired
 	}
 
 	var rows []directory.Procedure
 	for _, b := range carried {
-		row, named := retired.Open(b)
-		switch {
-		case named:
-			rows = append(rows, row)
-		case !hasRow(present, b) && (earlier == nil || !namesRow(earlier, b)):
+		row, proven := provenBy(k.edition, b, carried)
+		if !proven && earlier != nil {
+			row, proven = provenBy(earlier, b, carried)
+		}
+		if !proven {
 			return k, errNotRetired
 		}
+		if isListPart := row.Version == 0 && row.Valid == (directory.Period{}); !isListPart {
+			rows = append(rows, row)
+		}
 	}
-	if earlier != nil && len(retired.Lists) > 0 {
-		rows = append(rows, retiredSince(earlier, retired)...)
+	if earlier != nil {
+		rows = append(rows, goneSince(earlier, k.edition)...)
 	}
 	if len(rows) == 0 {
 		return k, nil
@@ -49,36 +49,51 @@ func (k keys) withRetired(carried [][]byte, earlier *edition.Edition) (keys, err
 	return k, nil
 }
 
-// retiredSince returns the rows of an edition that a later one lists as retired.
-func retiredSince(earlier *edition.Edition, retired edition.Retired) (rows []directory.Procedure) {
-	for i := range earlier.Procedures {
-		row := &earlier.Procedures[i]
-		if slices.ContainsFunc(retired.Of(row.Code), func(r edition.RetiredRow) bool { return r.Is(row) }) {
-			rows = append(rows, *row)
-		}
+// provenBy decodes a carried row, if an edition names it as retired, or still has it.
+func provenBy(e *edition.Edition, b []byte, carried [][]byte) (row directory.Procedure, proven bool) {
+	retired, present, err := edition.CutRetired(e.Procedures)
+	if err != nil {
+		return row, false
 	}
-	return rows
-}
 
-// namesRow tells whether an edition lists these bytes as retired.
-func namesRow(e *edition.Edition, b []byte) bool {
-	retired, _, err := edition.CutRetired(e.Procedures)
-	_, named := retired.Open(b)
-	return err == nil && named
-}
+	find := func(id digest.Digest) (found directory.Procedure, ok bool) {
+		i := slices.IndexFunc(carried, func(other []byte) bool { return digest.Of(other) == id })
+		ok = i >= 0 && wire.UnmarshalKept(carried[i], &found) == nil
+		return found, ok
+	}
+	if row, named := retired.Open(b, find); named {
+		return row, true
+	}
 
-// hasRow tells whether these bytes are one of the rows: it has retired only after their edition.
-func hasRow(rows []directory.Procedure, b []byte) bool {
-	var row directory.Procedure
 	if wire.Dense(b) || wire.UnmarshalKept(b, &row) != nil {
-		return false
+		return row, false
 	}
-
-	return slices.ContainsFunc(rows, func(p directory.Procedure) bool {
-		if p.Code != row.Code || p.Version != row.Version {
+	return row, slices.ContainsFunc(present, func(p directory.Procedure) bool {
+		if p.Code != row.Code {
 			return false
 		}
 		encoded, err := wire.Marshal(p)
 		return err == nil && bytes.Equal(encoded, b)
 	})
+}
+
+// goneSince returns the versions and dated tables of an edition that a later one does not hold.
+func goneSince(earlier, later *edition.Edition) (rows []directory.Procedure) {
+	type name struct {
+		code    string
+		version uint32
+		from    directory.Date
+	}
+	held := map[name]bool{}
+	for i := range later.Procedures {
+		p := &later.Procedures[i]
+		held[name{p.Code, p.Version, p.Valid.From}] = true
+	}
+
+	for i := range earlier.Procedures {
+		if p := &earlier.Procedures[i]; !held[name{p.Code, p.Version, p.Valid.From}] {
+			rows = append(rows, *p)
+		}
+	}
+	return rows
 }

@@ -158,10 +158,7 @@ func (pv *Prover) ProofOf(ctx context.Context, root, result digest.Digest) (peer
 	defer pv.proving.Unlock()
 	p, err := pv.prove(root, result)
 	if err == nil {
-		p.Edition, err = pv.Province.Update(edition.Held{})
-	}
-	if err == nil {
-		err = pv.addRetired(p) // after the edition, which may have retired more
+		err = pv.addEdition(p)
 	}
 	if err != nil {
 		return peer.File{}, nil, premises.AsNotFound("evidence", err)

@@ -5,6 +5,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/course"
+	"motcua/directory/edition"
 	"motcua/directory/replica"
 	"motcua/node/dossier"
 )
@@ -12,6 +13,21 @@ import (
 // withRetired is a [Province] from whose editions old versions retire.
 type withRetired interface {
 	Proofs(of []replica.Use, on directory.Date, tables ...string) ([][]byte, error)
+}
+
+// addEdition adds the edition in use, and the retired rows that it proves.
+func (pv *Prover) addEdition(p *proof) (err error) {
+	for {
+		number := pv.Directory.Number()
+		if p.Edition, err = pv.Province.Update(edition.Held{}); err != nil {
+			return err
+		}
+
+		err = pv.addRetired(p)
+		if err != nil || len(p.Retired) == 0 || pv.Directory.Number() == number {
+			return err
+		}
+	}
 }
 
 // addRetired adds what the dossier is checked by, and editions do not hold any more: its version of the procedure, and

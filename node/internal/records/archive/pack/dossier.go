@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/node/blob"
 	"motcua/node/dossier"
@@ -111,6 +112,10 @@ func (j *packing) evidence(ctx context.Context, root digest.Digest) ([]byte, evi
 	r, err := j.tables.Check(e)
 	if err != nil {
 		return nil, r, err
+	}
+	if !r.Good && r.Faults[0].Code == evidence.BadEdition {
+		return nil, r, directory.Errorf("pack dossier", directory.Conflict,
+			"its procedure was corrected while the package was written: write the package again")
 	}
 	if !r.Good && !j.AcceptDamage {
 		return nil, r, damaged(fmt.Sprintf("its evidence does not verify (%s)", r.Faults[0].Code))
