@@ -175,6 +175,8 @@ func TestTheFirstReleaseIsUpgradedAndTakenBack(t *testing.T) {
 	m := releasedOffice(t)
 	m.run("apt install -y ./motcua.deb", "hides the installed unit")
 	m.serves("/usr/bin/motcua")
+	// That unit kills for a system call that it does not allow. The server checks its machine after ten seconds.
+	m.run("sleep 15; ! journalctl -u motcua-node | grep 31/SYS")
 	m.run(`rm /etc/systemd/system/motcua-node.service; systemctl reenable motcua-node; systemctl restart motcua-node`)
 	m.serves("/usr/bin/motcua")
 	m.ends(7, "curl -k https://127.0.0.1/") // the port stays free for the office's proxy
