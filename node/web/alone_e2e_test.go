@@ -81,7 +81,9 @@ func (p *province) finishAlone(b *browser, at string) dossier.Plan {
 
 // corresponds sends the open form of a letter or of its answer.
 func (b *browser) corresponds() {
-	switch action := path.Base(b.path); action {
+	switch action, _, _ := strings.Cut(path.Base(b.path), "?"); action {
+	case "by-hand": // a register's file goes out early
+		b.fill(handPile, "all", "shown")
 	case "answer":
 		b.form("/answer").values.Set("of", b.first(`name="of"[^>]* value="(\w+)"`))
 		b.answersWithFile("1")

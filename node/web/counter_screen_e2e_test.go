@@ -130,8 +130,10 @@ func TestTheCounterPrintsOnce(t *testing.T) {
 	}
 }
 
+// certificate looks signed, so as a result it needs no signature by hand.
 func certificate(words string) []byte {
-	return officetest.MustOf(printout.PDF(printout.Sheet{Title: words}, printout.A4))
+	sheet := officetest.MustOf(printout.PDF(printout.Sheet{Title: words}, printout.A4))
+	return append(sheet, "% /ByteRange\n"...)
 }
 
 func TestAResultIsFoundByItsReceiptPaidHandedOverAndPrinted(t *testing.T) {
