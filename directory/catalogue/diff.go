@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"motcua/directory"
 	"motcua/directory/fold"
 )
@@ -146,7 +148,7 @@ func (d *differ) one(what DifferenceKind, old, now directory.Text) {
 // texts tells a text that differs; where only the translation does, that.
 func (d *differ) texts(what DifferenceKind, old, now directory.Text) {
 	switch {
-	case old.VI != now.VI:
+	case norm.NFC.String(old.VI) != norm.NFC.String(now.VI): // a workbook gives composed letters
 		d.add(what, directory.Text{}, old, now)
 	case old.EN != now.EN:
 		d.add(DiffTranslation, now, directory.Text{}, directory.Text{})

@@ -48,11 +48,13 @@ func (l life) version(n uint32) (p directory.Procedure) {
 	return p
 }
 
-// after is the first day after a day on which another version begins to hold, "" if none is decided.
-func (l life) after(day directory.Date) (next directory.Date) {
+// after is the first day after a day on which another version begins to hold, "" if none is decided. A version that
+// only repeats the one before, as a cancellation leaves it, does not count.
+func (l life) after(day directory.Date, t Tables) (next directory.Date) {
 	for _, p := range l {
-		if from := p.Valid.From; from > day && (next == "" || from < next) && l.on(from).Version == p.Version {
-			next = from
+		from := p.Valid.From
+		if begins := from > day && l.on(from).Version == p.Version; begins && l.turns(from, t) {
+			next = min(cmp.Or(next, from), from)
 		}
 	}
 	return next

@@ -148,7 +148,7 @@ func planOne(
 	}
 	p.Version, p.Decision = c.Version, cmp.Or(p.Decision, decision)
 	p.Valid = directory.Period{From: first, To: known.end(p.Valid)}
-	if next := known.after(first); next != "" && (p.Valid.To == "" || p.Valid.To >= next) {
+	if next := known.after(first, t); next != "" && (p.Valid.To == "" || p.Valid.To >= next) {
 		p.Valid.To, c.Next = next.AddDays(-1), next
 	}
 	return p, c

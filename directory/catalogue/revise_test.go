@@ -64,3 +64,33 @@ func TestARevisionThatMakesNoSenseIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestACorrectionOutlastsAVersionThatWasTakenBack(t *testing.T) {
+	tables := planned()
+	cancelled, _, err := catalogue.Revision{On: "2027-03-01", Decision: "CV 1"}.Plan(tables, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	tables.Procedures = append(tables.Procedures, cancelled.Procedures()...)
+
+	corrected := tables.Current("2027-02-01")[0]
+	corrected.Limit.Amount, corrected.Valid = 6, directory.Period{}
+	file := catalogue.Catalogue{Entries: []catalogue.Entry{{Procedure: corrected}}}
+	plan := catalogue.PlanOf(file, tables, nil, "2027-02-01", "QĐ 2")
+	tables.Procedures = append(tables.Procedures, plan.Procedures()...)
+
+	for day, want := range map[directory.Date]uint16{"2027-02-01": 6, "2027-03-01": 6, "2027-05-01": 9} {
+		if got := tables.Current(day)[0].Limit.Amount; got != want {
+			t.Errorf("limit on %s = %d, want %d", day, got, want)
+		}
+	}
+}
+
+func TestComposingTheLettersOfANameIsNoChange(t *testing.T) {
+	old := planned().Procedures[0]
+	next := old
+	old.Name.VI, next.Name.VI = "Ca\u0302\u0301p phe\u0301p", "Cấp phép"
+	if differences := catalogue.Diff(old, next, planned()); len(differences) > 0 {
+		t.Errorf("differences = %v, want none", differences)
+	}
+}
