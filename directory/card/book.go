@@ -17,11 +17,12 @@ type Builtin struct {
 
 // Book is the cards and listed entries of a catalogue. The zero Book has none. It does not change.
 type Book struct {
-	cards   map[string]Card
-	listed  []Listed
-	read    map[string]bool // the annexes that are published and readable
-	builtin func() map[string][]Builtin
-	list    func() List // decodes the annexes of the list when they are first needed
+	cards    map[string]Card
+	listed   []Listed
+	ofListed map[string]int  // places in listed, by code, and by legal name for an entry without a national code
+	read     map[string]bool // the annexes that are published and readable
+	builtin  func() map[string][]Builtin
+	list     func() List // decodes the annexes of the list when they are first needed
 }
 
 // Read makes the book of the annexes that hold on a date. It leaves out what is not valid, and takes an annex that
@@ -44,6 +45,14 @@ func Read(annexes []directory.Annex, on directory.Date, builtin func() map[strin
 		b.listed = append(b.listed, slices.DeleteFunc(body.Listed, invalid)...)
 	}
 
+	b.ofListed = map[string]int{}
+	for i, l := range b.listed {
+		b.ofListed[l.Code] = i
+		if l.NationalCode() == "" {
+			b.ofListed[l.Name.VI] = i
+		}
+	}
+
 	var lists []directory.Annex
 	for _, name := range ListNames() {
 		if a, ok := directory.AnnexOn(annexes, name, on); ok {
@@ -61,8 +70,29 @@ func (b Book) provinceList() List {
 	return b.list()
 }
 
-// Of returns the card of a procedure, the zero Card if it has none.
+// Of returns the card of a procedure, the zero Card if it has none. A procedure that was a listed entry keeps that
+// entry's card until it gets its own.
 func (b Book) Of(p directory.Procedure) Card {
+	own := b.ownCard(&p)
+	if entry, wasListed := b.listedAs(&p); wasListed && own.Short.VI == "" {
+		return entry.Card
+	}
+	return own
+}
+
+// listedAs returns the listed entry that a procedure has taken the place of.
+func (b Book) listedAs(p *directory.Procedure) (*Listed, bool) {
+	i, ok := b.ofListed[p.Code]
+	if !ok {
+		i, ok = b.ofListed[p.Name.VI]
+	}
+	if !ok || b.listed[i].Agency != "" && b.listed[i].Code != p.Code {
+		return nil, false
+	}
+	return &b.listed[i], true
+}
+
+func (b Book) ownCard(p *directory.Procedure) Card {
 	if b.builtin == nil || b.Published(p.Code) {
 		return b.cards[p.Code]
 	}

@@ -169,6 +169,12 @@ func (b Book) Aliases(procedures []directory.Procedure) map[string]string {
 			aliases[r.KnownAs] = code
 		}
 	}
+
+	for i := range procedures {
+		if entry, wasListed := b.listedAs(&procedures[i]); wasListed && entry.Code != procedures[i].Code {
+			aliases[entry.Code] = procedures[i].Code
+		}
+	}
 	return aliases
 }
 

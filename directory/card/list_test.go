@@ -81,3 +81,19 @@ func TestAProvinceCorrectsAndLeavesOutEmbeddedRows(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAdoptedEntryKeepsItsCardAndItsAddress(t *testing.T) {
+	entry := card.Listed{
+		Code: "L.000002", Name: directory.Text{VI: "Cấp Giấy phép bán lẻ rượu"}, Field: "a", Level: "commune",
+		Card: card.Card{Short: directory.Text{VI: "Giấy phép bán rượu", EN: "Liquor licence"}},
+	}
+	book := card.Read(card.Body{Listed: []card.Listed{entry}}.Annexes(), "2026-11-25", nil)
+	adopted := directory.Procedure{Code: "2.000620", Name: entry.Name}
+
+	if got := book.Name(adopted); got != entry.Card.Short {
+		t.Errorf("name = %v, want %v", got, entry.Card.Short)
+	}
+	if got := book.Aliases([]directory.Procedure{adopted})[entry.Code]; got != adopted.Code {
+		t.Errorf("%s leads to %q, want %s", entry.Code, got, adopted.Code)
+	}
+}
