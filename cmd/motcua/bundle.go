@@ -203,7 +203,7 @@ func readBundles(ctx context.Context, std cli.Stdio, tool *admin.Client, files [
 				"or for other offices)\n", path, rep.From, rep.Parcels, rep.Receipts, rep.Passed)
 		}
 		if !asJSON && rep.Files > 0 {
-			fmt.Fprintf(std.Out, "%d form files taken\n", rep.Files)
+			fmt.Fprintf(std.Out, "%d form files or earlier versions taken\n", rep.Files)
 		}
 		for _, f := range rep.Faults {
 			errs = append(errs, fmt.Errorf("%s: %s", path, f))

@@ -286,6 +286,23 @@ func TestAVersionIsAskedForByUSBDrive(t *testing.T) {
 	})
 }
 
+func TestARestoredNodeNeedsNoConnectionForItsVersions(t *testing.T) {
+	inTwoOffices(t, func(w *world) {
+		shares := w.ceremony()
+		d := w.finishAt(suoiHiep)
+		w.correct()
+		w.touch(suoiHiep)
+		w.streamed(suoiHiep)
+
+		w.burn(suoiHiep)
+		w.openBackup(time.Time{}, suoiHiep, shares)
+		w.startOffline(w.machines[string(suoiHiep)])
+		if _, err := w.node(suoiHiep).Ledger.Load("open", d.chain); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
 func TestNothingRetiresUntilEveryNodeIsKnownToFetch(t *testing.T) {
 	inTwoOffices(t, func(w *world) {
 		unseen := w.addMachine(dienAn, len(w.offices))
@@ -307,9 +324,11 @@ func TestNothingRetiresUntilEveryNodeIsKnownToFetch(t *testing.T) {
 		}
 
 		w.start(unseen)
+		time.Sleep(20 * time.Second)
+		w.off(unseen)
 		time.Sleep(3 * time.Minute)
 		if !replica.HasRetired() {
-			t.Error("nothing has retired three minutes after the last node was seen")
+			t.Error("nothing has retired three minutes after the last node was briefly seen")
 		}
 	})
 }

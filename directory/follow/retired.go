@@ -12,6 +12,7 @@ import (
 	"motcua/directory/depot"
 	"motcua/directory/replica"
 	"motcua/replication"
+	"motcua/replication/link"
 )
 
 // The measures of fetching retired versions.
@@ -19,6 +20,7 @@ const (
 	readerWaits  = 3 * time.Second  // for one that a page or a transfer needs
 	readersPause = 30 * time.Second // after that has failed: no reader waits, and the job goes on trying
 	askOneFor    = 15 * time.Second
+	fetchAllFor  = 10 * time.Minute
 	pruneEvery   = 24 * time.Hour
 )
 
@@ -110,4 +112,32 @@ func (f *Follower) fetchLacking(ctx context.Context, ids []digest.Digest) error 
 			"or exchange a USB drive with another office", lacking)
 	}
 	return nil
+}
+
+// FetchAllRetired fetches every retired row from the directory, for a node that is being restored: it may have no
+// connection when it first serves its dossiers. It stops at the first failure, and after some minutes.
+func FetchAllRetired(ctx context.Context, r *replica.Replica, l *link.Link) error {
+	ctx, cancel := context.WithTimeout(ctx, fetchAllFor)
+	defer cancel()
+
+	var servers []replication.Name
+	for _, m := range r.Members() {
+		servers = append(servers, replication.Name(m.Name))
+	}
+
+	f := &Follower{cfg: Config{Replica: r, Link: l}}
+	for range 2 { // the earlier parts of lists name more
+		for _, id := range r.Lacking(r.EveryUse()) {
+			if err := f.fetchRetired(ctx, id, connectedFirst(servers, l)); err != nil {
+				return fmt.Errorf("fetch earlier versions of procedures: %w", err)
+			}
+		}
+	}
+	return nil
+}
+
+// connectedFirst spares each request the wait for a server that is down.
+func connectedFirst(names []replication.Name, l *link.Link) []replication.Name {
+	isAway := func(name replication.Name) bool { return !slices.Contains(l.Connected(), name) }
+	return append(slices.DeleteFunc(slices.Clone(names), isAway), names...)
 }

@@ -29,6 +29,7 @@ const (
 	lookEvery = 30 * time.Second // who is there; it costs no traffic
 	askEvery  = 5 * time.Minute  // while nobody wants to know
 	freshFor  = 10 * time.Second // however many want to know
+	greetRest = 5 * time.Second
 	askTime   = 4 * time.Second
 )
 
@@ -95,6 +96,27 @@ func (m *Monitor) Retires(office directory.OfficeCode) bool {
 	return takes == true
 }
 
+// greet asks the nodes that have not been in a round yet whether they fetch retired versions. So a node that runs for
+// a moment after its enrolment, and is then switched off, keeps nothing from retiring.
+func (m *Monitor) greet(ctx context.Context) error {
+	defer m.takeTurn()()
+	if m.nodes == nil {
+		m.load()
+	}
+	m.look()
+
+	ctx, cancel := context.WithTimeout(ctx, askTime)
+	defer cancel()
+	for code, s := range m.nodes {
+		if unasked := s.Up && s.Pulse == nil; unasked && !s.Retires {
+			s.Retires = m.takes(ctx, code, health.FilesProtocol)
+			m.nodes[code] = s
+			m.retires.Store(code, s.Retires)
+		}
+	}
+	return nil
+}
+
 // FailingTargets names the backup targets that failed a node, by the last reports. It asks nobody, and does not wait.
 func (m *Monitor) FailingTargets() []string {
 	if names := m.failing.Load(); names != nil {
@@ -132,7 +154,14 @@ func (m *Monitor) Jobs() []job.Job {
 			m.Log.Warn("when nodes were last seen is not kept", "err", err)
 		}
 	}
+	contact := new(job.Signal)
+	m.Link.OnContact(func(name replication.Name) {
+		if office := directory.OfficeCode(name); office.Validate() == nil && !m.Retires(office) {
+			contact.Send()
+		}
+	})
 	return []job.Job{
+		{Name: "monitor/greet", Do: m.greet, Wake: contact.Sent, Gather: time.Second, Rest: greetRest},
 		{Name: "monitor/look", Do: look, Delay: lookEvery, Every: lookEvery, Stop: keepLast},
 		{Name: "monitor/save", Do: keep, Delay: askEvery, Every: askEvery},
 	}

@@ -3,6 +3,7 @@ package replica
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -129,6 +130,14 @@ func (r *Replica) needed(used []Use) (ids map[digest.Digest]bool, all bool) {
 		}
 	}
 	return ids, all
+}
+
+// EveryUse stands for the dossiers of a node that cannot read them yet: they may have any version.
+func (r *Replica) EveryUse() (all []Use) {
+	for _, list := range r.now.Load().catalogue.retired.Lists {
+		all = append(all, Use{Code: list.Code, Version: math.MaxUint32})
+	}
+	return all
 }
 
 // Lacking returns the retired rows that are not here, although dossiers use them or a reader has asked for them.

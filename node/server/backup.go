@@ -19,6 +19,7 @@ import (
 	"motcua/crypto/identity"
 	"motcua/crypto/recovery"
 	"motcua/directory"
+	"motcua/directory/follow"
 	"motcua/directory/replica"
 	"motcua/node/blob"
 	"motcua/node/guardian"
@@ -336,7 +337,13 @@ func (r Restoration) fetch(ctx context.Context, e enrolment, g directory.Genesis
 		return f, err
 	}
 	defer from.Blobs.Close()
-	return from.Fetch(ctx)
+	if f, err = from.Fetch(ctx); err != nil {
+		return f, err
+	}
+
+	// A failure must not stop the restore. The node fetches what is missing later, and its status says so until then.
+	_ = follow.FetchAllRetired(ctx, known, from.Link)
+	return f, nil
 }
 
 // source leads to all who may have the office's backup. Close its link.
