@@ -12,6 +12,7 @@ import (
 	tree "text/template/parse"
 
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/text"
 )
 
@@ -193,6 +194,10 @@ func (s *Set) Render(w io.Writer, f Frame, p Page) error {
 	if err := v.render(); err != nil {
 		return fmt.Errorf("render page %s: %w", p.PageFile(), err)
 	}
+	if len(v.Faults) > 0 && f.Site != Portal {
+		leaveFocusToControl(v.out)
+	}
+
 	page := v.out
 	if f.Site == Portal && f.Lang != text.VI {
 		page = buffers.Get().(*bytes.Buffer)
@@ -202,6 +207,20 @@ func (s *Set) Render(w io.Writer, f Frame, p Page) error {
 	}
 	_, err = w.Write(page.Bytes())
 	return err
+}
+
+var focusedControl = lazy.Regexp(`<(?:input|select|textarea|button|fieldset)\b[^>]* autofocus[ >]`)
+
+// leaveFocusToControl takes autofocus from the error summary if a control asks for it too. A browser would prefer the
+// summary, which comes first. At the desk, the next scan of a card or code must arrive in its field.
+func leaveFocusToControl(page *bytes.Buffer) {
+	if !focusedControl().Match(page.Bytes()) {
+		return
+	}
+
+	changed := bytes.Replace(page.Bytes(), []byte(`"errors-title" autofocus>`), []byte(`"errors-title">`), 1)
+	page.Reset()
+	page.Write(changed)
 }
 
 // TemplateOf names the file that shows a page.

@@ -72,3 +72,29 @@ func TestNoTwoFilesHaveOneName(t *testing.T) {
 		}
 	}
 }
+
+func TestTheErrorSummaryTakesTheFocus(t *testing.T) {
+	for _, c := range []struct {
+		name               string
+		site               Site
+		fieldAsks, summary bool
+	}{
+		{"portal", Portal, false, true},
+		{"portal, before a field that asks for it", Portal, true, true},
+		{"desk", Desk, false, true},
+		{"desk, with a field for the scanner", Desk, true, false},
+	} {
+		page := Ask{Fields: []Field{{Name: "code", Label: "Code", Focus: c.fieldAsks}}}
+		page.Problems = []Problem{{Field: "code", Text: "Enter a code"}}
+		var b bytes.Buffer
+		if err := Templates().Render(&b, Frame{Lang: text.EN, Site: c.site}, page); err != nil {
+			t.Fatal(err)
+		}
+
+		before, _, found := strings.Cut(b.String(), " autofocus")
+		element := before[strings.LastIndex(before, "<"):]
+		if !found || strings.Contains(element, `class="errors"`) != c.summary {
+			t.Errorf("%s: the focus goes to %s", c.name, element)
+		}
+	}
+}
