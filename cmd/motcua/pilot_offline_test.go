@@ -249,7 +249,7 @@ func (u user) repliesWithPhotoAndDate(d *pilotDossier) {
 	u.photographs(d, "Giấy tờ chứng minh nơi cư trú")
 	u.press("Tiếp tục")
 	u.press("Gửi bổ sung")
-	u.sees("tính từ lúc ông/bà gửi")
+	u.sees("Đã gửi bổ sung", "tính từ lúc ông/bà gửi")
 }
 
 func (u user) paysOnline(address string, payPages <-chan string, d *pilotDossier) {

@@ -82,6 +82,11 @@ func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {
 	if strings.TrimSpace(s.Basis) == "" {
 		add(catalogue.BadAnnex, "basis", "name the circular that prescribes the forms")
 	}
+	for _, reason := range sorting.Keys(s.English) {
+		if strings.TrimSpace(s.English[reason]) == "" {
+			add(catalogue.BadAnnex, "english", fmt.Sprintf("translate %.60q, or leave it out", reason))
+		}
+	}
 	whole := BuiltinOn(t.On)
 	maps.Copy(whole.Phrases, s.Phrases)
 	maps.Copy(whole.Forms, s.Forms)

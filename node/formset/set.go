@@ -21,6 +21,8 @@ type Set struct {
 	// Phrases are texts that several forms share, and name like values. "desk" is the name of the counter.
 	Phrases map[string]string    `json:"phrases,omitempty"`
 	Forms   map[letter.Kind]Form `json:"forms"`
+	// English translates standard reasons, by their Vietnamese words. Pages use it; printed sheets do not.
+	English map[string]string `json:"english,omitempty"`
 }
 
 // Form is the wording of one kind of sheet.
@@ -91,6 +93,7 @@ func BuiltinOn(day directory.Date) Set {
 	}
 	s := builtins()[n]()
 	s.Phrases, s.Forms = maps.Clone(s.Phrases), maps.Clone(s.Forms)
+	s.English = maps.Clone(s.English)
 	return s
 }
 
@@ -146,6 +149,7 @@ func On(a Annexes, day directory.Date) (Set, error) {
 	}
 	s.Basis = published.Basis
 	maps.Copy(s.Phrases, published.Phrases)
+	maps.Copy(s.English, published.English)
 	var errs []error
 	for k := range s.Forms {
 		f, ok := published.Forms[k]

@@ -46,6 +46,7 @@ func TestLintNamesFaultsAndWhatIsUnconfirmed(t *testing.T) {
 		{"{code}", "[{code}", "forms.receipt.subtitle", catalogue.BadAnnex},
 		{"{due}", "sớm", "forms.receipt", catalogue.BadAnnex},
 		{`"cover"`, `"covers"`, "forms.covers", catalogue.BadAnnex},
+		{"Natural disaster or force majeure.", " ", "english", catalogue.BadAnnex},
 		{`"bold"`, `"fat"`, "", catalogue.BadAnnex},
 	} {
 		found := Lint([]byte(strings.Replace(string(Builtin()), c.old, c.new, 1)), catalogue.Tables{On: "2026-11-25"})
@@ -86,4 +87,26 @@ func FuzzText(f *testing.F) {
 			t.Error(got)
 		}
 	})
+}
+
+func TestEveryStandardReasonHasItsEnglish(t *testing.T) {
+	const day = "2026-10-10"
+	s, err := On(published(`{"basis": "1/QĐ", "english": {"Bão.": "A storm."}}`), day)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for kind, f := range s.Forms {
+		for _, reason := range f.Reasons {
+			if s.English[reason] == "" {
+				t.Errorf("%s: %q is not translated", kind, reason)
+			}
+		}
+	}
+	if got := s.English["Bão."]; got != "A storm." {
+		t.Errorf("the province's own reason = %q", got)
+	}
+	if got := BuiltinOn(day).English["Bão."]; got != "" {
+		t.Errorf("the built-in set has taken %q from a published one", got)
+	}
 }

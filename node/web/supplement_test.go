@@ -3,6 +3,12 @@ package web
 import (
 	"strings"
 	"testing"
+
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui/present"
+	"motcua/node/text"
 )
 
 // wantPaper is the name of the first paper's field on the form that asks for more.
@@ -42,6 +48,10 @@ func TestMoreIsAskedThroughThePages(t *testing.T) {
 	hai.attach(hai.forms[uploadForm(hai)], "to khai moi.pdf", pdf).sees("to khai moi.pdf")
 	hai.fill("/papers", "continue", "true").sees("Chưa bổ sung: Giấy chứng tử")
 	hai.fill("/submit").sees("Đã gửi nội dung bổ sung", "đang gửi đến")
+	for _, page := range []string{"/vi/dossiers/" + alias, "/vi/dossiers"} { // the office does not have the reply yet
+		hai.get(page).sees("Đã gửi bổ sung")
+		hai.omits("Cần bổ sung hồ sơ").omits("Bổ sung trước").omits("Đang chờ bổ sung")
+	}
 	p.carry()
 	hai.get("/vi/dossiers/"+alias).sees("Cần bổ sung hồ sơ", "Giấy chứng tử").fill("/reply").link("/check")
 	if strings.Count(hai.body, "Chưa bổ sung") != 1 {
@@ -131,4 +141,48 @@ func TestTheDeskKeepsOpenWhatWasNotBrought(t *testing.T) {
 	released.values.Del("keep-rest")
 	b.attach(released, "c.pdf", pdf).sees().omits(stands)
 	b.attach(asks(), "", nil, "note", "Không cần nữa").sees().omits(stands)
+}
+
+func TestStandardReasonsReachAnEnglishReaderInEnglish(t *testing.T) {
+	t.Parallel()
+	const (
+		lacking = "Hồ sơ chưa đầy đủ thành phần theo quy định."
+		storm   = "Thiên tai hoặc sự kiện bất khả kháng."
+		twice   = "Yêu cầu trùng với một hồ sơ đang được giải quyết."
+	)
+	p := newProvince(t)
+	p.staff("xa", commune)
+	hai := p.nodes[commune].registered(t, "hai.nguyen")
+	xa := p.nodes[commune].officer(t, "xa")
+
+	asked := file(t, hai, "")
+	xa.get("/vi/desk/submissions/" + asked).link("/ask")
+	xa.fill("/ask", "title-0", "Bản vẽ", "other-0", "Bị mờ", "standard", lacking, "note", "Xin gửi sớm")
+	hai.get("/en/dossiers/"+asked).sees("The dossier lacks required documents.", "Xin gửi sớm").omits(lacking)
+	hai.get("/vi/dossiers/"+asked).sees(lacking, "Xin gửi sớm")
+
+	refused := file(t, hai, "")
+	xa.get("/vi/desk/submissions/"+refused).link("/refuse").fill("/refuse", "standard", twice)
+	hai.get("/en/dossiers/" + refused).sees("The request repeats a dossier that is in progress.").omits(twice)
+
+	extended := file(t, hai, "")
+	xa.get("/vi/desk/submissions/" + extended).fill("/accept").link("/extend")
+	xa.fill("/extend", "until", "25/12/2026", "standard", storm)
+	hai.get("/en/dossiers/" + extended).sees("Natural disaster or force majeure.").omits(storm)
+}
+
+func TestTheCountersProposedReasonIsTranslated(t *testing.T) {
+	required := directory.Requirement{ID: "plan", Originals: 2}
+	procedure := directory.Procedure{Requirements: []directory.Requirement{required}}
+	proposed := present.NotBrought(text.VI, required)
+
+	for given, want := range map[string]string{
+		proposed:              "Not handed in; needed: 2 originals",
+		proposed + ", có dấu": proposed + ", có dấu",
+	} {
+		wants := []dossier.Want{{Requirement: required.ID, Reason: given}}
+		if got := present.WantedItems(&site.Request{Lang: text.EN}, procedure, wants)[0].Reason; got != want {
+			t.Errorf("%q reads %q, want %q", given, got, want)
+		}
+	}
 }

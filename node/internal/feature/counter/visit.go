@@ -309,7 +309,7 @@ func (f *visitForm) askOutcome() {
 func (f *visitForm) askWants() {
 	for _, r := range f.listed {
 		name, proposed := "paper-"+r.ID, ""
-		usual := text.VI.T("counter.not_brought", present.CopiesWords(text.VI, r))
+		usual := present.NotBrought(text.VI, r)
 		if slices.Contains(f.missing, r) {
 			proposed = usual
 		}

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -112,7 +113,12 @@ func (h *myPages) dossiers(c *site.Request, who premises.Citizen) error {
 	var lines []view.Track
 	lines, out.Pages = site.Paged(c, "/dossiers", "page", a.dossiers)
 	for _, t := range lines {
-		out.Rows = append(out.Rows, h.filed(c, who, t))
+		row := h.filed(c, who, t)
+		if a.replied[t.Code] {
+			row.Tag = repliedTag(c.Lang)
+			row.Due = time.Time{} // it was the last day to reply
+		}
+		out.Rows = append(out.Rows, row)
 	}
 	out.AsOf, out.Unreached = a.gaps(c.Lang), unreached(c, slices.DeleteFunc(lines, func(t view.Track) bool {
 		return !t.Unanswered
@@ -166,6 +172,7 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 		code = v.Alias
 	}
 
+	present.TranslateReasons(c, &v)
 	summary := v.Summary()
 	out := Dossier{
 		Code: code, Procedure: TitleOf(c, who, v), Root: c.OfficeName(v.Office),
@@ -202,6 +209,9 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	if out.Ask, err = h.offered(c, who, code, v); err != nil {
 		return err
 	}
+	if out.Ask != nil && out.Ask.Sent != "" {
+		showAsReplied(c.Lang, &out)
+	}
 	if out.Unheard, err = h.unheard(c, who, v); err != nil {
 		return err
 	}
@@ -220,6 +230,20 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 		return err
 	}
 	return c.Show(out)
+}
+
+// repliedTag stands for the status of a dossier whose office has yet to record the reply that was sent from here.
+func repliedTag(l text.Lang) ui.Tag { return ui.Tag{Label: l.T("ask.replied"), Tone: text.Info} }
+
+// showAsReplied keeps a dossier's page from asking for a reply that is on its way.
+func showAsReplied(l text.Lang, page *Dossier) {
+	tag := repliedTag(l)
+	page.Standing = text.StateWords{Label: tag.Label, Tone: tag.Tone}
+	for i, step := range page.Steps {
+		if step.State == ui.StepNow {
+			page.Steps[i].Label = tag.Label
+		}
+	}
 }
 
 // applicantsSteps are the steps of a dossier. While it waits for a supplement, the step at hand says so. An office

@@ -50,6 +50,8 @@ type affairs struct {
 	drafts   []view.Draft
 	complete bool // the directory has answered
 	mandated bool // see [NeedsSlot]
+
+	replied map[string]bool // by code, the dossiers whose reply is on its way; needsOf fills it
 }
 
 func (h *myPages) affairsOf(c *site.Request, who premises.Citizen) (affairs, error) {
@@ -60,6 +62,7 @@ func (h *myPages) affairsOf(c *site.Request, who premises.Citizen) (affairs, err
 		complete = true // the connection is up, and the page's warning says what is missing
 	}
 	a := affairs{dossiers: append(mine, filed...), drafts: append(drafts, begun...), complete: complete && whole}
+	a.replied = map[string]bool{}
 	return a, cmp.Or(errMine, errDrafts, err)
 }
 
@@ -163,6 +166,7 @@ func (h *myPages) needsOf(c *site.Request, who premises.Citizen, a affairs, most
 		if !v.Ask.ID.IsZero() { // without its request, the need has no button that opens the reply
 			asked[v.Alias] = true
 		}
+		a.replied[lines[i].Code] = sent
 		if !sent {
 			needs = append(needs, supplementNeed(c, who, v))
 		}

@@ -45,6 +45,7 @@ func (a *archive) addContent(n int, d personal.Dossier, out *dossierData) {
 	}
 	v := a.sheets.View(content.Sheet)
 	v.Exact = d.Exact
+	present.TranslateReasons(a.c, &v)
 	files := &folder{archive: a, name: fmt.Sprintf("ho-so/%03d-%s", n+1, plainName(d.Code+".")), about: d.Code}
 	files.fetch = func(f sheet.File) ([]byte, error) { return a.service.File(ctx, who, d.Chain, f, answered) }
 	out.FromCopy = string(answered[0]) != d.Root

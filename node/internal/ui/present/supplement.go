@@ -30,7 +30,7 @@ func WantedOf(c *site.Request, v view.Dossier) *ui.Asked {
 // WantedItems names what is asked for in the words of the procedure.
 func WantedItems(c *site.Request, p directory.Procedure, wants []dossier.Want) (out []ui.Item) {
 	for i, name := range letter.Wanted(p, wants) {
-		out = append(out, ui.Item{Name: c.In(name), Reason: wants[i].Reason})
+		out = append(out, ui.Item{Name: c.In(name), Reason: wantReason(c.Lang, p, wants[i])})
 	}
 	return out
 }
