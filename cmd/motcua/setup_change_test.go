@@ -98,3 +98,17 @@ func TestAPilotTakesOtherSettingsAndIsRestoredWithThem(t *testing.T) {
 	firstMatch(t, "is up to date", p.output(p.changing("--address", "127.0.0.3")...))
 	p.hasItsDossier("127.0.0.3")
 }
+
+func TestAPilotsDomainLeadsToItsCentre(t *testing.T) {
+	t.Parallel()
+	p := newPilot(t, dienKhanh, provincialCentre)
+	p.servePatiently(p.settingUp("--address", "127.0.0.2")...)
+	firstMatch(t, `for all offices: https://127.0.0.2\S+\nSlips and messages name it once`, p.printed)
+
+	said := p.output(p.changing("--domain", "motcua.internal")...)
+	centre := firstMatch(t, provincialCentre+` +(https://\S+)`, said)
+	if got := firstMatch(t, `for all offices: (\S+)`, said); got != centre {
+		t.Errorf("the citizens' portal is %s, want %s", got, centre)
+	}
+	p.awaitRedirect("https://motcua.internal:"+itoa(p.base+1)+"/", centre+"/")
+}

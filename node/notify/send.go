@@ -279,7 +279,7 @@ func (nt *Notifier) message(n store.Notice, s dossier.State, now time.Time) noti
 		Event: n.Event, At: now, News: notice.News(n.News), Lang: l, Code: cmp.Or(s.Code, s.Submission.Code),
 		Office:    nt.Ref(string(nt.Code), nt.Today()).Name.In(string(l)),
 		Desk:      text.Address(f.Address.In(string(l)), f.Phone),
-		Portal:    contact.PortalOn(nt.Catalogue, nt.Today(), nt.Portal).Address(),
+		Portal:    contact.PortalOf(nt.Premises, nt.Portal).Address(),
 		NoAccount: contactOf(s).Account == "",
 	}
 	switch d := nt.Routes.DeliveryOf(s); {

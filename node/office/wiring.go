@@ -85,6 +85,7 @@ func assemble(c Config) *Office {
 		Code: c.Code, Ring: c.Ring, Store: c.Store, Blobs: c.Blobs, Directory: c.Directory, Catalogue: c.Catalogue,
 		Now: c.Now, Clock: c.Clock, Log: c.Log, BuiltinCards: khanhhoa.BuiltinCards,
 	})
+	here.CentrePortal = o.centrePortal
 	c.Peers = peer.Sparing(c.Peers, here.Reach)
 	var (
 		revocations = revocation.New(here, c.Registry)
@@ -422,4 +423,17 @@ func withNode(here *premises.Premises, all func() []replication.Name) func() []d
 		}
 		return out
 	}
+}
+
+// centrePortal is [premises.Premises.CentrePortal].
+func (o *Office) centrePortal() string {
+	if o.Press.Nodes == nil {
+		return ""
+	}
+
+	node, _ := o.Press.Nodes.Node(o.Portal.Copies.Centre())
+	if node.Revoked != 0 {
+		return ""
+	}
+	return node.Portal
 }

@@ -43,6 +43,9 @@ type Premises struct {
 	LifeCycles *lifecycle.Registry // of all tables in Store
 	Warnings   *warning.Checks     // of all services
 
+	// CentrePortal returns the address of the provincial centre's portal, "" while it has none. It may be nil.
+	CentrePortal func() string
+
 	builtinCards func() map[string][]card.Builtin
 	entered      *localversions.Index
 	vouchers     cache.LRU[string, verifiedVoucher]

@@ -100,7 +100,7 @@ func (p *Press) fill(d draft, head letter.Head) (printout.Sheet, error) {
 	if p.Nodes != nil {
 		node, _ = p.Nodes.Node(head.Code)
 	}
-	d.values["portal"] = contact.PortalOn(p.Catalogue, p.Today(), node.Portal).Address()
+	d.values["portal"] = contact.PortalOf(p.Premises, node.Portal).Address()
 
 	forms := p.formsFor(d)
 	f := forms.Fill(d.kind, head, d.at, d.values, d.rows)

@@ -98,6 +98,6 @@ func (st *settings) tryNotice(ctx context.Context, to string) error {
 	defer line.Close()
 	now := st.cfg.Now()
 	f, _ := st.replica.Office(st.enrolment.Office)
-	portal := contact.PortalOn(st.replica, directory.DateOf(now), st.enrolment.Portal).Address()
+	portal := contact.PortalOf(st.office.Premises, st.enrolment.Portal).Address()
 	return line.Send(ctx, at, notice.Trial(text.VI, f.NameOn(directory.DateOf(now)).VI, portal, now))
 }

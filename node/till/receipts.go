@@ -280,7 +280,7 @@ func (rs *Receipts) PDF(ctx context.Context, r ereceipt.Receipt, paper printout.
 
 // LookupPage is where payers type a lookup code, "" where they cannot do so from home.
 func (rs *Receipts) LookupPage() string {
-	return contact.PortalOn(rs.Catalogue, rs.Today(), rs.Portal).PageAt(rs.Code, "/vi/receipts")
+	return contact.PortalOf(rs.Premises, rs.Portal).PageAt(rs.Code, "/vi/receipts")
 }
 
 // sheetKind begins the names of the sheets of receipts.

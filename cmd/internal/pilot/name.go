@@ -82,11 +82,11 @@ func (p Plan) readCertificate(portals map[directory.OfficeCode]string) (string, 
 	return string(b), nil
 }
 
-// placement is where the host is. The bare domain leads to the first office, whose portal serves for all.
+// placement is where the host is. The bare domain leads to the centre, or else to the first office.
 func (p Plan) placement(m *machine) host.Placement {
 	q := host.Placement{Name: m.Address}
 	if p.Domain != "" && len(p.Offices) > 0 {
-		q.Aliases = map[directory.OfficeCode]string{p.Offices[0]: "https://" + p.domainName()}
+		q.Aliases = map[directory.OfficeCode]string{cmp.Or(p.Centre, p.Offices[0]): "https://" + p.domainName()}
 	}
 	return q
 }

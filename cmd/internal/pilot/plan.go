@@ -47,6 +47,9 @@ type Plan struct {
 
 	Signatories map[directory.OfficeCode]string `json:"signatories,omitempty"` // their names
 
+	// Centre is the provincial centre, if it is among Offices. The plans of releases before 0.6 name none.
+	Centre directory.OfficeCode `json:"centre,omitempty"`
+
 	// Province is a name or a file, and Founded its offices. Both are empty where the codes are the project's own.
 	Province string             `json:"province,omitempty"`
 	Founded  []directory.Office `json:"founded,omitempty"`
@@ -156,6 +159,9 @@ func (a answers) plan(ctx context.Context, m *machine) (Plan, error) {
 		if err := v.ask(ctx, q); err != nil {
 			return p, err
 		}
+	}
+	if centre := p.provincialCentre(); slices.Contains(p.Offices, centre) {
+		p.Centre = centre
 	}
 	if !isBucket(p.Backups) {
 		p.Roots = ""

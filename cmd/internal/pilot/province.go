@@ -1,6 +1,7 @@
 package pilot
 
 import (
+	"encoding/json"
 	"strings"
 	"unicode"
 
@@ -8,6 +9,7 @@ import (
 	"motcua/cmd/internal/provincecmd"
 	"motcua/directory"
 	"motcua/directory/khanhhoa"
+	"motcua/node/bridge"
 )
 
 // provinceOf is a value of --province as a plan keeps it.
@@ -44,4 +46,16 @@ func (p Plan) prefix() string { return string(p.allOffices()[0].Code) }
 // provinceName is without "tỉnh" or "thành phố".
 func (p Plan) provinceName() string {
 	return strings.TrimLeftFunc(p.allOffices()[0].Place.VI, func(r rune) bool { return !unicode.IsUpper(r) })
+}
+
+// provincialCentre is the office that the first catalogue names as the centre, "" for none.
+func (p Plan) provincialCentre() directory.OfficeCode {
+	builtin := []directory.Annex{{Name: bridge.Annex, Body: bridge.Builtin()}}
+	fitted := khanhhoa.ProvinceOf(p.Founded).Annexes(builtin)[0]
+
+	var terms bridge.Terms
+	if json.Unmarshal(fitted.Body, &terms) != nil {
+		return ""
+	}
+	return terms.Bridge
 }

@@ -279,6 +279,20 @@ func (s *setup) reportLogin(login, password string) {
 	}
 }
 
+// reportPortal names the centre's portal, which serves the applicants of all offices.
+func (s *setup) reportPortal(hosted []host.Office) {
+	i := slices.IndexFunc(hosted, func(o host.Office) bool { return o.Office == s.Centre })
+	if i < 0 {
+		return
+	}
+
+	std := s.m.std
+	std.Lang.Sayf(std.Out, "Citizens' portal, for all offices: %s", hosted[i].Portal)
+	if s.Domain == "" {
+		std.Lang.Sayf(std.Out, "Slips and messages name it once it has a public name: motcua setup --domain DOMAIN")
+	}
+}
+
 // report says where to sign in, and what to do with the kit.
 func (s *setup) report(ctx context.Context) error {
 	var hosted host.Status
@@ -295,6 +309,7 @@ func (s *setup) report(ctx context.Context) error {
 		s.m.listPortals(ctx, hosted.Offices)
 		fmt.Fprintln(std.Out)
 	}
+	s.reportPortal(hosted.Offices)
 	for _, o := range hosted.Offices {
 		if o.Office == s.Offices[0] {
 			std.Lang.Sayf(std.Out, "Sign in at:      %s/en/desk", o.Portal)

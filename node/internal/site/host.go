@@ -13,6 +13,7 @@ import (
 	"motcua/node/internal/base/heavy"
 	"motcua/node/internal/base/middleware"
 	"motcua/node/internal/catalogue/branding"
+	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/catalogue/formfile"
 	"motcua/node/internal/services"
 	"motcua/node/internal/ui"
@@ -69,6 +70,7 @@ func NewHost(o *office.Office, n Node) (*Host, error) {
 	lookup := &Lookup{
 		Edition: n.Edition, Offices: n.Offices, Procedures: n.Procedures, Cards: o.Routes.Cards, Days: o.Days,
 		Files: formfile.Of(o.Store).ScreenedBy(o.Blobs), store: o.Store,
+		Portal: func(own string) contact.Portal { return contact.PortalOf(o.Premises, own) },
 	}
 	sessions := people.NewSessions(&o.Accounts)
 	auth := &Auth{

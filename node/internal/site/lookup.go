@@ -29,6 +29,9 @@ type Lookup struct {
 	Cards      func() card.Book
 	Days       func() (*calendar.Calendar, error)
 	Files      formfile.Screened
+
+	// Portal returns the address to give to people, for the office's own.
+	Portal func(own string) contact.Portal
 }
 
 // WorkingDay returns a test for the days on which the office works. Without a calendar, every day passes.

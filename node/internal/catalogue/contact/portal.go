@@ -7,25 +7,28 @@ import (
 	"motcua/directory"
 	"motcua/node/front"
 	"motcua/node/internal/base/formality"
+	"motcua/node/premises"
 )
 
-// Tables are the province's configuration tables.
-type Tables interface {
-	Annex(name string, on directory.Date) (directory.Annex, bool)
+// Portal decides which web address stands in an office's messages and prints. The first of these counts: the
+// province's published address, the centre's portal, the office's own. The last two count only if people can open them
+// from home.
+type Portal struct{ province, centre, own string }
+
+// PortalOf returns today's Portal for an office whose own address is given.
+func PortalOf(here *premises.Premises, own string) Portal {
+	table, _ := here.Catalogue.Annex(front.Annex, here.Today())
+	p := Portal{province: front.AddressIn(table), own: reachable(own)}
+	if p.province == "" && here.CentrePortal != nil {
+		p.centre = reachable(here.CentrePortal())
+	}
+	return p
 }
 
-// Portal decides which web address stands in an office's messages and prints: the province's once it is published,
-// else the office's own if people can open it from home.
-type Portal struct{ province, own string }
-
-// PortalOn returns the Portal of a day, for an office whose own address is given.
-func PortalOn(t Tables, day directory.Date, own string) Portal {
-	table, _ := t.Annex(front.Annex, day)
-	return Portal{front.AddressIn(table), formality.Reachable(strings.TrimSuffix(own, "/"))}
-}
+func reachable(address string) string { return formality.Reachable(strings.TrimSuffix(address, "/")) }
 
 // Address has no path. It is "" where there is none to give.
-func (p Portal) Address() string { return cmp.Or(p.province, p.own) }
+func (p Portal) Address() string { return cmp.Or(p.province, p.centre, p.own) }
 
 // Page links to a path that every office answers. It is "" without an address.
 func (p Portal) Page(path string) string {
@@ -38,7 +41,7 @@ func (p Portal) Page(path string) string {
 // PageAt is Page for a path that only the office itself answers.
 func (p Portal) PageAt(office directory.OfficeCode, path string) string {
 	if p.province != "" {
-		path += "?" + front.AtOffice + "=" + string(office)
+		return p.Page(path + "?" + front.AtOffice + "=" + string(office))
 	}
-	return p.Page(path)
+	return Portal{own: p.own}.Page(path) // unlike a front server, the centre leads to no other office
 }

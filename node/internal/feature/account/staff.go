@@ -12,7 +12,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/command"
 	"motcua/node/internal/base/formality"
-	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/records/behalf"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -389,7 +388,7 @@ func (h *staffPages) issueReset(
 // resetPage is where an account's reset code is typed. Staff can do so only at their office.
 func (h *staffPages) resetPage(c *site.Request, of directory.Account) string {
 	own, _ := h.offices.Node(c.Here)
-	portal := contact.PortalOn(c.Lookup.Edition, c.Date(), own.Portal)
+	portal := c.Lookup.Portal(own.Portal)
 	if of.Kind == directory.Staff {
 		return portal.PageAt(c.Here, c.Base()+"/reset")
 	}

@@ -10,7 +10,6 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/serial"
-	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -114,7 +113,7 @@ func (p *pages) slip(c *site.Request, a directory.Account) error {
 	if c.R.TLS != nil {
 		own = "https://" + c.R.Host
 	}
-	portal := contact.PortalOn(c.Lookup.Edition, c.Date(), cmp.Or(p.receipts.Portal, own))
+	portal := c.Lookup.Portal(cmp.Or(p.receipts.Portal, own))
 	sheet, err := p.books.Slip(a, chain, portal.Page("/vi"+pickUpPath))
 	if err != nil {
 		return err

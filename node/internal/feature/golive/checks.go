@@ -43,6 +43,7 @@ type checklistPages struct {
 func (p *checklistPages) check(c *site.Request) (left, optional, done []ui.Card, _ error) {
 	for _, task := range []func(*site.Request) (ui.Card, error){
 		p.details.check, p.checkStaff, p.checkFees, p.checkNumbers, p.checkCalendar, p.checkKey, p.checkDrill,
+		p.checkAddress,
 	} {
 		card, err := task(c)
 		if err != nil {
@@ -140,4 +141,14 @@ func (p *checklistPages) checkDrill(c *site.Request) (ui.Card, error) {
 		card.Lines = []string{c.Lang.T("golive.drill_failed")}
 	}
 	return card, err
+}
+
+// checkAddress shows the address that slips and messages name. An office can do without one.
+func (p *checklistPages) checkAddress(c *site.Request) (ui.Card, error) {
+	own, _ := p.offices.Node(c.Here)
+	card := ui.Card{Title: c.Lang.T("golive.portal"), Code: c.Lookup.Portal(own.Portal).Address()}
+	if card.Code == "" {
+		card.Advice = c.Lang.T("golive.no_portal")
+	}
+	return card, nil
 }

@@ -11,7 +11,6 @@ import (
 
 	"motcua/directory"
 	"motcua/node/hall"
-	"motcua/node/internal/catalogue/contact"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/lobby"
@@ -214,7 +213,7 @@ func (hp *queuePages) number(c *site.Request) error {
 	}
 	out.Renew, out.Print = again, true
 	own, _ := hp.offices.Node(c.Here)
-	portal := contact.PortalOn(c.Lookup.Edition, c.Date(), own.Portal)
+	portal := c.Lookup.Portal(own.Portal)
 	if link := portal.PageAt(c.Here, c.Base()+"/hall/numbers/"+t.Name()); link != "" {
 		if qr, err := ui.NewQR(link); err == nil {
 			out.QR = &qr

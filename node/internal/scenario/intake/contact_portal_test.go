@@ -2,27 +2,48 @@ package intake_test
 
 import (
 	"testing"
+	"time"
 
 	"motcua/directory"
 	"motcua/node/internal/catalogue/contact"
+	"motcua/node/premises"
 )
 
-type publishedPortal string
+type publishedPortal struct {
+	premises.Catalogue
+	address string
+}
 
 func (p publishedPortal) Annex(string, directory.Date) (directory.Annex, bool) {
-	return directory.Annex{Body: []byte(`{"address": "` + p + `"}`)}, true
+	return directory.Annex{Body: []byte(`{"address": "` + p.address + `"}`)}, true
 }
 
 func TestTheProvincesAddressComesFirst(t *testing.T) {
-	for _, c := range []struct{ province, own, want string }{
-		{"", "https://192.168.1.2", ""},
-		{"", "https://xa.example.vn/", "https://xa.example.vn/vi/receipts"},
-		{"https://tinh.example.vn", "https://xa.example.vn", "https://tinh.example.vn/vi/receipts?at=A"},
-		{"http://127.0.0.1:8070", "", "http://127.0.0.1:8070/vi/receipts?at=A"},
+	const (
+		province = "https://tinh.example.vn"
+		centre   = "https://trung-tam.example.vn"
+		own      = "https://xa.example.vn"
+		private  = "https://192.168.1.2"
+	)
+	for _, c := range []struct{ province, centre, own, address, receipts string }{
+		{"", "", private, "", ""},
+		{"", "", own + "/", own, own + "/vi/receipts"},
+		{"", private, own, own, own + "/vi/receipts"},
+		{"", centre + "/", own, centre, own + "/vi/receipts"},
+		{"", centre, private, centre, ""},
+		{province, centre, own, province, province + "/vi/receipts?at=A"},
+		{"http://127.0.0.1:8070", "", "", "http://127.0.0.1:8070", "http://127.0.0.1:8070/vi/receipts?at=A"},
 	} {
-		portal := contact.PortalOn(publishedPortal(c.province), "2027-01-04", c.own)
-		if got := portal.PageAt("A", "/vi/receipts"); got != c.want {
-			t.Errorf("link of %q and %q = %q, want %q", c.province, c.own, got, c.want)
+		here := &premises.Premises{
+			Catalogue: publishedPortal{address: c.province}, Now: time.Now,
+			CentrePortal: func() string { return c.centre },
+		}
+		portal := contact.PortalOf(here, c.own)
+		if got := portal.Address(); got != c.address {
+			t.Errorf("%+v: address = %q", c, got)
+		}
+		if got := portal.PageAt("A", "/vi/receipts"); got != c.receipts {
+			t.Errorf("%+v: link to the office's receipts = %q", c, got)
 		}
 	}
 }
