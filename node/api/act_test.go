@@ -11,6 +11,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/apikey"
 	"motcua/node/dossier"
+	"motcua/node/ledger"
 	ot "motcua/node/office/officetest"
 	"motcua/node/peer"
 	"motcua/node/text"
@@ -188,7 +189,13 @@ func TestWhatIsMissingIsAskedForAndBrought(t *testing.T) {
 	g.post(at+"/complete", `{"papers": [{"want": 2, `+g.file(somePDF)+`}]}`).
 		is(400, "errors.0.pointer", "/papers/0/want")
 	g.post(at+"/complete", `{"answers": {"reason": "85 tuổi"}, "papers": [{"want": 1, `+g.file(somePDF)+`}]}`).is(200)
-	g.get(at).is(200, "answers.reason", "85 tuổi", "papers.1.name", "Ảnh.pdf")
+	g.get(at).is(200, "answers.reason", "85 tuổi", "papers.1.name", "Ảnh.pdf", "status", "waiting")
+	g.post(at+"/forward", `{}`).is(200) // the node has done it
+	p.Carry()
+	again := "/dossiers/" + p.Offices[ot.District].Only(ledger.BucketArrived).Chain.String()
+	district.post(again+"/receive", `{}`).is(200)
+	district.post(again+"/send_back", wants).is(200)
+	p.Carry()
 	g.post(at+"/extend", `{"due": "2026-12-21", "reason": "bão"}`).is(200, "due", "2026-12-21T17:00:00+07:00")
 	g.post(at+"/ask", `{"wants": [{"requirement": "form", "reason": "mờ"}]}`).is(200)
 	g.post(at+"/complete", `{"answers": {"reason": "khác"}}`).is(400, "errors.0.pointer", "/answers/reason")

@@ -58,6 +58,7 @@ func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replicati
 		return ledger.Change{}, content.Unreadable(err)
 	}
 	from := string(p.Manifest.From)
+	store := func(files []dossier.Attachment) error { return ar.storeFiles(ctx, files, c.Files) }
 	switch body.Kind {
 	case content.KindSubmission:
 		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Submission) (ledger.Change, error) {
@@ -67,7 +68,6 @@ func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replicati
 		return judged(ctx, ar, body, from, c.Files, ar.takeRequest)
 	case content.KindMessage:
 		return judged(ctx, ar, body, from, c.Files, func(from string, m content.Message) (ledger.Change, error) {
-			store := func(files []dossier.Attachment) error { return ar.storeFiles(ctx, files, c.Files) }
 			change, err := ar.takeMessage(ledger.WithParcelFiles(ctx, store), from, m)
 			return change, ar.refuseIfLost(err, p.Manifest.Created)
 		})
@@ -85,7 +85,7 @@ func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replicati
 		})
 	case content.KindReply:
 		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Reply) (ledger.Change, error) {
-			return ar.takeReply(ctx, p.ID(), from, b)
+			return ar.takeReply(ledger.WithParcelFiles(ctx, store), p.ID(), from, b)
 		})
 	case content.KindReport:
 		return judged(ctx, ar, body, from, c.Files, func(from string, b content.Report) (ledger.Change, error) {

@@ -30,7 +30,10 @@ func performer(ac *Acts) ledger.Performer {
 			if err := ac.Add(ctx, b, e); err != nil {
 				return err
 			}
-			return ac.priceAgain(ctx, b, by, before)
+			if err := ac.priceAgain(ctx, b, by, before); err != nil || k != act.Supplemented {
+				return err
+			}
+			return ac.followSupplement(ctx, b, before)
 		})
 	}
 }

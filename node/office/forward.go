@@ -16,11 +16,16 @@ import (
 )
 
 // Forward asks the office of the step at hand for it, and the offices of the steps that run in parallel to it. The
-// requests are in the outbox when it returns.
+// requests are in the outbox when it returns. If the node has asked by itself, Forward does nothing, and the note is
+// not kept.
 func (ac *Acts) Forward(ctx context.Context, actor directory.Account, chain digest.Digest, note, token string) error {
-	return Batches{ac}.Do(ctx, actor, act.Requested, chain, token, func(batch *ledger.Batch, by dossier.Act) error {
+	err := Batches{ac}.Do(ctx, actor, act.Requested, chain, token, func(batch *ledger.Batch, by dossier.Act) error {
 		return ac.forward(ctx, batch, by, note)
 	})
+	if _, refused := errors.AsType[*dossier.Rule](err); refused && ac.forwardedByNode(actor, chain) {
+		return nil
+	}
+	return err
 }
 
 func (ac *Acts) forward(ctx context.Context, batch *ledger.Batch, by dossier.Act, note string) error {

@@ -31,9 +31,14 @@ func (oa outsideActs) Take(ctx context.Context, h ledger.Held, r dossier.Reply) 
 	if err != nil {
 		return c, err
 	}
-	c, err = ac.following(ctx, h, e)
-	c.Files = append(ledger.Attachments(h.Begun), r.Attachments...)
-	return c, err
+
+	batch := &ledger.Batch{Held: h}
+	if err := ac.Add(ctx, batch, e); err != nil {
+		return c, err
+	}
+	err = ac.followSupplement(ctx, batch, h.State)
+	batch.Change.Files = append(ledger.Attachments(h.Begun), r.Attachments...)
+	return batch.Change, err
 }
 
 // Pay records a transfer with its receipt, as an officer or, for the zero account, as the node.

@@ -298,9 +298,23 @@ func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (
 	if err := dr.Acts.Add(ctx, batch, e); err != nil {
 		return ledger.Change{}, err
 	}
-	err = dr.Acts.priceAgain(ctx, batch, dr.System(), h.State)
+	if err := dr.Acts.priceAgain(ctx, batch, dr.System(), h.State); err != nil {
+		return ledger.Change{}, err
+	}
+
+	if lackedDocument(&batch.Held) { // the parcel that takes the files further is packed before the commit
+		err = ledger.StoreFiles(ctx, v.Attachments)
+	}
+	if err == nil {
+		err = dr.Acts.followSupplement(ctx, batch, h.State)
+	}
+	if err != nil {
+		dr.Post.drop(batch.Change.Sends)
+		return ledger.Change{}, err
+	}
+
 	batch.Change.Files = slices.Concat(v.Attachments, ledger.Attachments(h.Begun))
-	return batch.Change, err
+	return batch.Change, nil
 }
 
 // replyIn is the ID of the reply in an event, zero for none.

@@ -111,8 +111,7 @@ func TestTheClockStandsWhileTheApplicantIsAsked(t *testing.T) {
 	if f := v.Papers[len(v.Papers)-1]; f.Name != "Bản vẽ: tầng 1-2.pdf" || f.Requirement != "" || !f.Here {
 		t.Errorf("the paper that the procedure does not know: %+v", f)
 	}
-	must(t, root.Acts.Extend(ctx, officer, chain, "2026-12-18", "Chờ xác minh thực địa", "g"),
-		root.Acts.Forward(ctx, officer, chain, "", "h"))
+	must(t, root.Acts.Extend(ctx, officer, chain, "2026-12-18", "Chờ xác minh thực địa", "g"))
 	p.Carry()
 	kid = district.Only(ledger.BucketArrived).Chain
 	if v, err = district.Desk.Dossier(ctx, leader, kid); err != nil || len(v.Papers) != 2 || !v.Papers[1].Here {

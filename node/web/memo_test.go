@@ -139,6 +139,22 @@ func TestADossierThatCameBackGetsAnotherMemorandum(t *testing.T) {
 	chair.proposes("", nil).get(queuePage).sees("02-TTr-STC", "Bản đã sửa").omits("01-TTr-STC")
 }
 
+func TestASupplementReturnsToTheCommitteeWithItsMemorandum(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t, deciding)
+	x.b.issuesMemo(x.at, "outcome", "approved")
+	chair, _ := x.takenUp(deciding, 0)
+	doesAct(chair, "/send_back", "title-0", "Bản đồ", "other-0", "Còn thiếu").sees()
+	x.carry()
+
+	doesAct(x.b.get(x.at), "/ask").link("/complete")
+	x.b.attach(x.b.form("/complete"), "a.pdf", pdf).sees()
+	x.b.get(x.at + "/forward").fill("/forward").sees() // as a released script does
+
+	chair, _ = x.takenUp(deciding, 1)
+	chair.sees("Bản đồ.pdf", "01-TTr-STC").omits("không có tờ trình")
+}
+
 func TestAMemorandumGoesByLetterToAnOfficeWithoutANode(t *testing.T) {
 	t.Parallel()
 	x := newInvestment(t)

@@ -122,7 +122,8 @@ func (c checks) unsigned(s warning.Subject, chains [][]dossier.Signed) warning.L
 	for _, chain := range chains {
 		for i, signed := range chain {
 			e, kind := signed.Event, opinionUnsigned
-			if e.Kind == act.Requested && e.Chain != s.Dossier.Chain && c.wantsMemorandum(*s.Plan, chain[:i], e) {
+			forwarded := e.Kind == act.Requested && e.Actor.Role != dossier.SystemRole // the node only repeats a request
+			if forwarded && e.Chain != s.Dossier.Chain && c.wantsMemorandum(*s.Plan, chain[:i], e) {
 				kind = forwardingUnsigned
 			} else if e.Kind != act.Opined {
 				continue

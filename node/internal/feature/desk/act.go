@@ -14,6 +14,7 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/site"
@@ -85,7 +86,7 @@ func (h *ActPages) act(c *site.Request, a directory.Account) error {
 	switch why, ok := x.allowed(); {
 	case !ok:
 		return site.ErrNotFound
-	case why != nil && !x.reportedByNode():
+	case why != nil && !x.doneByNode():
 		return why
 	case h.dossiers.unreachable(c, x.Dossier, x.Entry):
 		return &site.Refusal{Code: http.StatusConflict, Page: ui.Absent(c.Lang, c.OfficeName(x.Dossier.Forward))}
@@ -93,10 +94,14 @@ func (h *ActPages) act(c *site.Request, a directory.Account) error {
 	return x.showForm(nil)
 }
 
-// reportedByNode tells whether the form is that of a report which the node has sent. Posting it is no error.
-func (x *ActRequest) reportedByNode() bool {
-	byNode := func(e sheet.Event) bool { return e.Kind == act.Reported && e.Actor == "" && e.Office.Code == x.Here }
-	return x.Entry.Kind == act.Reported && x.Dossier.Status.Ended() && slices.ContainsFunc(x.Dossier.History, byNode)
+// doneByNode tells whether the form is that of a report or a request which the node has sent. Posting it is no error.
+func (x *ActRequest) doneByNode() bool {
+	kind := x.Entry.Kind
+	reported := kind == act.Reported && x.Dossier.Status.Ended()
+	forwarded := kind == act.Requested && x.Dossier.Summary().Turn == status.Other
+
+	byNode := func(e sheet.Event) bool { return e.Kind == kind && e.Actor == "" && e.Office.Code == x.Here }
+	return (reported || forwarded) && slices.ContainsFunc(x.Dossier.History, byNode)
 }
 
 // actDo does an act. It does not ask whether it is allowed: a repeat of a form finds its answer before any rule.
