@@ -171,6 +171,25 @@ func (b *Books) Confirm(ctx context.Context, actor directory.Account, refs []cer
 	if len(refs) > MaxListed {
 		return 0, refusal(RuleEntry, "certify.too_many", MaxListed)
 	}
+
+	for some := range slices.Chunk(refs, confirmAtOnce) {
+		confirmed, err := b.confirmSome(ctx, actor, as, some)
+		if err != nil {
+			return n, err
+		}
+		n += confirmed
+	}
+	return n, nil
+}
+
+// confirmAtOnce bounds the papers of one commit: each has its dossier counted again. A repeat finishes what a failure
+// has left.
+const confirmAtOnce = 20
+
+// confirmSome is Confirm in one commit. As is the actor's signature for each book.
+func (b *Books) confirmSome(
+	ctx context.Context, actor directory.Account, as map[certbook.Book]certbook.Official, refs []certbook.Ref,
+) (n int, err error) {
 	err = b.update(ctx, func(t *store.Tx) error {
 		n = 0
 		for _, r := range refs {
