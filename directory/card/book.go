@@ -74,7 +74,8 @@ func (b Book) provinceList() List {
 // entry's card until it gets its own.
 func (b Book) Of(p directory.Procedure) Card {
 	own := b.ownCard(&p)
-	if entry, wasListed := b.listedAs(&p); wasListed && own.Short.VI == "" {
+	_, isPublished := b.cards[p.Code]
+	if entry, wasListed := b.listedAs(&p); wasListed && !isPublished && own.Short.VI == "" {
 		return entry.Card
 	}
 	return own
