@@ -196,10 +196,10 @@ func (l *Ledger) renewFigure(t *store.Tx, row store.Row, s *dossier.State) (move
 	}
 
 	row.Figure = figure
-	if err := t.Rows().Put(row); err != nil || l.Recounted == nil {
+	if err := t.Rows().Put(row); err != nil || l.Charges == nil {
 		return moved, err
 	}
-	return moved, l.Recounted(t, row.Chain, l.Now())
+	return moved, l.Charges.Recounted(t, row.Chain, l.Now())
 }
 
 // renewTrack tells whether the directory is to be told another state. The track keeps its time, which is that of the

@@ -23,8 +23,10 @@ type Ledger struct {
 		ProgressIn(t *store.Tx, chain digest.Digest) (certbook.Progress, error)
 		Unsigned(t *store.Tx) ([]digest.Digest, error)
 	}
-	// Recounted is called in the transaction in which [Ledger.Recount] has changed a figure. It may be nil.
-	Recounted func(t *store.Tx, root digest.Digest, now time.Time) error
+	// Charges are told in the transaction in which [Ledger.Recount] has changed a figure. They may be nil.
+	Charges interface {
+		Recounted(t *store.Tx, root digest.Digest, now time.Time) error
+	}
 }
 
 // Held is a chain as this node holds it, folded, with the plan of its procedure.

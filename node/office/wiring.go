@@ -41,7 +41,6 @@ import (
 	"motcua/node/internal/records/retention"
 	"motcua/node/internal/recovery/deposit"
 	"motcua/node/internal/recovery/revocation"
-	"motcua/node/internal/statistics/charge"
 	"motcua/node/internal/statistics/publish"
 	"motcua/node/ledger"
 	"motcua/node/liaison"
@@ -128,7 +127,7 @@ func assemble(c Config) *Office {
 	*o = Office{
 		Premises: here,
 		Reports:  c.Reports,
-		Ledger:   ledger.Ledger{Premises: here, Books: books, Recounted: charge.Renew},
+		Ledger:   ledger.Ledger{Premises: here, Books: books, Charges: renewedCharges{}},
 		Looks:    ledger.Looks{Premises: here},
 		Asker:    peer.Asker{Premises: here, Peers: c.Peers},
 		Quota:    room,
@@ -172,7 +171,7 @@ func assemble(c Config) *Office {
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
 		Corrections: rectify.Corrections{
 			Premises: here, Ledger: &o.Ledger, Acts: batches, Post: &o.Post, Links: &o.Links, Asker: &o.Asker,
-			Books: books, PriceAgain: o.Acts.priceAgain,
+			Books: books, Prices: prices{&o.Acts},
 		},
 		Messages: messaging.Service{
 			Premises: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post, Accounts: &o.Accounts, Rights: &o.Rights,
