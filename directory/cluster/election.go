@@ -101,18 +101,19 @@ func (w *watch) stand(term uint64) {
 }
 
 // startElectionAt has a server stand at once, as in a transfer of leadership.
-func (w *watch) startElectionAt(id raft.ServerID) error {
-	request := &raft.TimeoutNowRequest{RPCHeader: w.header()}
-	return w.trans.TimeoutNow(id, raft.ServerAddress(id), request, new(raft.TimeoutNowResponse))
+func (m *member) startElectionAt(id raft.ServerID) error {
+	request := &raft.TimeoutNowRequest{RPCHeader: m.header()}
+	return m.trans.TimeoutNow(id, raft.ServerAddress(id), request, new(raft.TimeoutNowResponse))
 }
 
 // dropLeader makes this server a follower without a leader in a term, by a heartbeat that names no sender. Raft
 // ignores it if it is in a later term. The server keeps its vote.
-func (m *member) dropLeader(term uint64) {
+func (m *member) dropLeader(term uint64) { m.dropLeaderAt(raft.ServerID(m.cfg.Self), term) }
+
+// dropLeaderAt is dropLeader for any server.
+func (m *member) dropLeaderAt(id raft.ServerID, term uint64) {
 	request := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}, Term: term}
-	self := m.cfg.Self
-	err := m.trans.NetworkTransport.AppendEntries(
-		raft.ServerID(self), raft.ServerAddress(self), request, new(raft.AppendEntriesResponse))
+	err := m.trans.NetworkTransport.AppendEntries(id, raft.ServerAddress(id), request, new(raft.AppendEntriesResponse))
 	if err != nil {
 		m.log.Debug("the leader was not dropped; tried again", "err", err)
 	}
