@@ -83,7 +83,7 @@ func TestAWardReceivesAndReturnsAnAlcoholLicenceOffline(t *testing.T) {
 		t.Errorf("the slip gives a stand-in as the national code: %s", slip)
 	}
 
-	b.get(at).sees(alcoholName, "Thẩm định hồ sơ", "200.000")
+	b.get(at).sees("Xin giấy phép bán lẻ rượu", "Thẩm định hồ sơ", "200.000")
 	b.get(at+"/draft").proposes("", nil, "outcome", "approved").sees("Đã trình")
 	b.get(at+"/review").fill(queuePage).get(handPile).fill(handPile, "all", "shown")
 	b.get(at+"/pay").fill("/pay", "means", "1", "series", "AA/26", "number", "0001").sees()
