@@ -288,9 +288,7 @@ func (ar *Arrivals) takeStatus(from string, b content.Status) (ledger.Change, er
 
 // mayTellStatus tells whether an office answers for a dossier. No event names the successor that keeps an ended one.
 func (ar *Arrivals) mayTellStatus(from string, root dossier.State, tr directory.Track) bool {
-	state := dossier.Status(tr.State)
-	chainEnded := state.Ended() || state == dossier.StatusDecided // a served certification is told so until it is signed
-	keeps := chainEnded && ar.Routes.MayHold(from, root.Office, root.Code)
+	keeps := status.MayHaveEnded(dossier.Status(tr.State)) && ar.Routes.MayHold(from, root.Office, root.Code)
 	return string(tr.Root) == from && (root.Office == from || keeps)
 }
 

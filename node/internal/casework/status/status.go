@@ -121,6 +121,10 @@ func (s Summary) ForDirectory() dossier.Status {
 	}
 }
 
+// MayHaveEnded tells whether [Summary.ForDirectory] gives a code for some chain that has ended. A certification that
+// was served reads as decided until it is signed.
+func MayHaveEnded(told dossier.Status) bool { return told.Ended() || told == dossier.StatusDecided }
+
 // in puts a summary into a phase, with the turn and the clock that go with it.
 func (s Summary) in(p Phase) Summary {
 	row := p.row()
