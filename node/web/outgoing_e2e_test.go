@@ -51,5 +51,9 @@ func TestARefusalReachesItsApplicantSigned(t *testing.T) {
 	b.attach(preview, "", nil, reject...).printed("THÔNG BÁO", "Đã nhận hỗ trợ")
 	b.attach(form, "", nil, append(reject, "pin", "sai")...).says("Mã PIN không đúng")
 	b.attach(b.form("/decide"), "", nil, "pin", trial.PIN).sees("02-TB-UBND", "Chữ ký số hợp lệ")
-	b.attach(b.get(paths[2]+"/decide").form("/decide"), "", nil, reject...).sees("chưa có chữ ký").omits("TB-UBND")
+
+	b.attach(b.get(paths[2]+"/decide").form("/decide"), "", nil, reject...).says("Nhập mã PIN ký số")
+	bare := b.get(paths[2] + "/decide").form("/decide").asReleased()
+	bare.values.Del("number")
+	b.attach(bare, "", nil, reject...).sees("chưa có chữ ký").omits("TB-UBND")
 }
