@@ -137,7 +137,7 @@ func (d *toldDossier) actionsIn(v chainView, slack time.Duration) (all []model.A
 		seen[line.Event]++
 		last[line.Event] = line
 
-		endsPart := line.Event == "called_off" || line.Event == "sent_back"
+		endsPart := slices.Contains([]string{"called_off", "sent_back", "memo_returned"}, line.Event)
 		switch {
 		case seen["accepted"] == 0 || line.Event == "interrupted":
 			continue

@@ -43,6 +43,9 @@ const HandSigned Kind = 350
 // MemoIssued records a memorandum or a written opinion to another office.
 const MemoIssued Kind = 420
 
+// MemoReturned ends a child chain that sends a memorandum back. Nothing is asked of the applicant.
+const MemoReturned Kind = 421
+
 // Rectified is the kind by which an office corrects or completes person, contact, answers or papers received.
 const Rectified Kind = 340
 

@@ -111,6 +111,12 @@ var table = []Entry{
 		Needs: []Need{ClockRuns, Admitted, IsChild, NoRequest, SameProcedure, StepLeft},
 		Form:  Form{Fields: []Field{Wants, Note}, Text: "note", Lead: true},
 	},
+	{ // Package memo says where a memorandum is expected.
+		Kind: MemoReturned, Event: "memo_returned", Name: "return_memo", On: Child, Group: Aside, Place: InProgress,
+		Roles: roles{specialist, signatory},
+		Needs: []Need{Admitted, IsChild, HasSteps, NoRequest, NotStopping, SameProcedure, StepLeft},
+		Form:  Form{Fields: []Field{Reason}, Text: "reason", Lead: true},
+	},
 	{
 		Kind: Asked, Event: "asked", Name: "ask", On: Submission | Root, Group: Aside, Place: UntilEnd,
 		Roles: roles{specialist, desk, signatory}, Again: roles{signatory},

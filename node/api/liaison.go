@@ -25,7 +25,14 @@ func (s *service) addLiaison() {
 	addAct(s, act.DutySettled, "settleDuty", settleDuty)
 	addAct(s, act.PartReturned, "returnPart", returnPart)
 	addAct(s, act.Remarked, "remark", (*actCall).record)
+	addAct(s, act.MemoReturned, "returnMemo", returnMemo)
 }
+
+type memoReasonInput struct {
+	Reason string `json:"reason" min:"1" doc:"For the office that wrote the memorandum."`
+}
+
+func returnMemo(x *actCall, in memoReasonInput) error { return x.record(noteInput{Note: in.Reason}) }
 
 var (
 	verdicts = map[dossier.Verdict]string{dossier.Agrees: "agrees", dossier.Objects: "objects", dossier.Lacks: "lacks"}

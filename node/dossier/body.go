@@ -220,11 +220,14 @@ func (b Noted) Validate() error {
 	if b.Outcome > Rejected {
 		return newer("outcome", b.Outcome)
 	}
-	if len(b.Wants) == 0 && b.CalledOff == 0 && b.Done != "" || len(b.Done) > 40 {
+	if !b.unfinished() && b.Done != "" || len(b.Done) > 40 {
 		return errors.New("a step that a child which was not sent back has come to")
 	}
-	return errors.Join(validWants(b.Wants), b.Opinion.validIfGiven())
+	return errors.Join(validWants(b.Wants), b.Opinion.validIfGiven(), validStep(b.Again...))
 }
+
+// unfinished tells whether the child has ended before its steps were done.
+func (b Noted) unfinished() bool { return len(b.Wants) > 0 || b.CalledOff != 0 || len(b.Again) > 0 }
 
 // Validate checks form and bounds.
 func (b HandedOver) Validate() error {

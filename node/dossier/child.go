@@ -155,12 +155,15 @@ func foldNoted(s State, e Signed, b Noted) (State, error) {
 	if c.Consults() {
 		return s, nil
 	}
-	c.Unfinished, c.Done = len(b.Wants) > 0 || b.CalledOff != 0, b.Done
+	c.Unfinished, c.Done = b.unfinished(), b.Done
 	if b.CalledOff != 0 {
 		s.Stopping.PartEnded = s.Stopping.Waits()
 	}
 	s.Wished, s.Status, s.DoneAt = slices.Concat(s.Wished, b.Wants), StatusProcessing, e.Event.At
 	switch {
+	case len(b.Again) > 0:
+		s = repeating(s, b.Again)
+		s.Done = b.Done
 	case c.Parallel: // see Plan.marks
 	case c.Unfinished:
 		s.Done = cmp.Or(b.Done, s.Done)

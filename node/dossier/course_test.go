@@ -33,6 +33,7 @@ func init() {
 	document := files[0]
 	document.Requirement = MemoSigned
 	sampleBodies[act.MemoIssued] = Memo{"H32", "decide", opinion, []Attachment{document}, "Điều 1."}
+	sampleBodies[act.MemoReturned] = memoReturned{"Chưa rõ vốn"}
 	scan := files[0]
 	scan.Requirement = PaperScan
 	sampleBodies[act.HandSigned] = handSigned{

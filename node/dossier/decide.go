@@ -241,7 +241,9 @@ func Note(asker, child State, plan Plan, by Act) (Event, error) {
 		CalledOff: child.Cause,
 		Apart:     asked.Parallel && child.Outcome == Rejected && plan.standsApart(asker, asked.Last),
 	}
-	if len(body.Wants) > 0 || body.CalledOff != 0 {
+	if child.MemoReturned {
+		body.Again, body.Done = plan.afterMemoReturned(asker, asked)
+	} else if body.unfinished() {
 		body.Done = plan.reached(child)
 	}
 	return by.event(asker, act.Noted, body)

@@ -265,6 +265,9 @@ type Noted struct {
 
 	Opinion Opinion `cbor:"110,keyasint,omitzero"`  // of a consulted office
 	Apart   bool    `cbor:"111,keyasint,omitempty"` // its rejection is of its own partial result alone
+
+	// Again are the steps that are done again, where the child has sent a memorandum back. Done is the one before them.
+	Again []string `cbor:"421,keyasint,omitempty"`
 }
 
 // Returned ends a root chain.

@@ -53,6 +53,7 @@ var bodies = map[act.Kind]bodyType{
 	act.Consulted:    foldedBy(foldConsulted),
 	act.Opined:       foldedBy(foldOpined),
 	act.MemoIssued:   foldedBy(foldMemo),
+	act.MemoReturned: foldedBy(foldMemoReturned),
 	act.Referred:     foldedBy(foldReferred),
 	act.Answered:     foldedBy(foldAnswered),
 	act.Lapsed:       foldedBy(foldLapsed),

@@ -2,6 +2,7 @@ package dossier
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -59,3 +60,45 @@ func IssueMemo(s State, a Act, m Memo) (Event, error) {
 }
 
 func foldMemo(s State, _ Signed, _ Memo) (State, error) { return s, s.free() }
+
+// memoReturned ends a child chain without its decision: the office that has appraised the dossier is to write another
+// memorandum. Nothing is asked of the applicant, so the clock runs on.
+type memoReturned struct {
+	Reason string `cbor:"1,keyasint"`
+}
+
+// Validate checks form and bounds.
+func (b memoReturned) Validate() error { return validText("reason", b.Reason, true) }
+
+func (b memoReturned) facts() Facts { return Facts{Note: b.Reason} }
+
+func (memoReturned) fromText(_ State, _ Plan, reason string) (eventBody, *Rule) {
+	return memoReturned{Reason: reason}, unless(reason != "", RuleReason)
+}
+
+func foldMemoReturned(s State, _ Signed, _ memoReturned) (State, error) {
+	if !s.IsChild || s.Question != "" || s.Outcome != 0 {
+		return s, fmt.Errorf("only a child that has steps and no decision sends a memorandum back: %w", ErrChain)
+	}
+
+	s.Status, s.Wished = StatusReported, nil
+	s.MemoReturned = true
+	return s, allAnswered(s)
+}
+
+// afterMemoReturned gives the steps that are done again, and the step before them. They are all that the request was
+// for. The appraisal before them is among them if another office has done it, for that office must be asked again.
+func (p Plan) afterMemoReturned(asker State, asked Child) (again []string, done string) {
+	route, from := p.Procedure.Route, p.index(asked.First)
+	if first, _ := p.span(asker); from > first && p.Places[from-1] != asker.Office {
+		from--
+	}
+
+	for _, step := range route[from : p.index(asked.Last)+1] {
+		again = append(again, step.ID)
+	}
+	if from > 0 {
+		done = route[from-1].ID
+	}
+	return again, done
+}

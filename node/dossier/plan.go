@@ -191,7 +191,7 @@ func (p Plan) completes(root, child State) *Rule {
 
 // finishedAll tells whether a child says that it has come to the end of its steps.
 func finishedAll(child State) bool {
-	return len(child.Wished) == 0 && child.Outcome != Rejected && child.Cause == 0
+	return len(child.Wished) == 0 && child.Outcome != Rejected && child.Cause == 0 && !child.MemoReturned
 }
 
 // finished checks how step i was done.

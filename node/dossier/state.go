@@ -136,6 +136,8 @@ type State struct {
 	Opinion  Opinion       // its answer
 	Granted  []string      // as in [Child]
 
+	MemoReturned bool // it has ended by sending a memorandum back
+
 	// Wished is what an asked office misses: of a child that was sent back, and of its root until the applicant is asked.
 	Wished []Want
 }

@@ -33,7 +33,7 @@ func (en *Endings) Watch() ledger.Watch {
 		Marks: stopMarks, Step: en.step,
 		After: []act.Kind{
 			act.StopAsked, act.Noted, act.Lapsed, act.Stopped, act.Discontinued, act.CalledOff,
-			act.Decided, act.Answered, act.Reported, act.SentBack, act.Opined, act.Returned, act.Served,
+			act.Decided, act.Answered, act.Reported, act.SentBack, act.MemoReturned, act.Opined, act.Returned, act.Served,
 		},
 		Needs: func(s dossier.State) bool { return s.Stopping.Waits() || len(dossier.ToCallOff(s)) > 0 },
 	}

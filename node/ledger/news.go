@@ -18,6 +18,7 @@ const (
 	NewsArrived   News = "arrived"    // another counter has received it for this office
 	NewsBack      News = "back"       // another office has done its part
 	NewsTakenBack News = "taken_back" // it has not reached the other office
+	newsMemoBack  News = "memo_back"  // another office has sent a memorandum back
 	NewsAnswer    News = "answer"     // of an office that was consulted, or from outside
 	NewsProgress  News = "progress"   // another office has a partial result, or has stopped or restarted the clock
 	NewsReply     News = "reply"      // the applicant has completed it
@@ -62,6 +63,8 @@ func followNews(t *store.Tx, e dossier.Event) error {
 	news, by, group := newsOf[e.Kind], e.Actor.Account, act.Of(e.Kind).Group
 	if news != "" && dossier.FactsOf(e).Verdict != 0 {
 		news = NewsAnswer
+	} else if notesReturnedMemo(e) {
+		news = newsMemoBack
 	} else if e.Kind == act.Lapsed && by == "" { // the node's only other reason is consent
 		news = NewsTakenBack
 	} else if news == NewsWithdrawn && dossier.FactsOf(e).Cause == dossier.EnteredElsewhere {
@@ -77,6 +80,14 @@ func followNews(t *store.Tx, e dossier.Event) error {
 			h.News = ""
 		}
 	}))
+}
+
+func notesReturnedMemo(e dossier.Event) bool {
+	if e.Kind != act.Noted {
+		return false
+	}
+	noted, _ := dossier.BodyOf[dossier.Noted](e) // it was folded before
+	return len(noted.Again) > 0
 }
 
 // intakeTime is for how long after the acceptance the papers that are scanned count as those that were handed in.

@@ -11,6 +11,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/centrecopy"
+	"motcua/node/internal/casework/memo"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/ledger"
 	"motcua/node/notify"
@@ -112,6 +113,10 @@ func (ac *Acts) Record(
 	}
 
 	decide := func(held ledger.Held, by dossier.Act) (dossier.Event, []dossier.Attachment, error) {
+		if kind == act.MemoReturned && !memo.MayReturn(ac.Premises, held.Plan, held.State) {
+			return dossier.Event{}, nil, noMemoToReturn()
+		}
+
 		event, err := dossier.Record(kind, held.State, held.Plan, by, premises.Visible(text))
 		return event, nil, err
 	}

@@ -99,7 +99,7 @@ func (ac *Acts) followRoot(
 	if err := ac.Post.followScan(ctx, change, next, chain); err != nil {
 		return err
 	}
-	if err := ac.Post.followRequest(ctx, change, next, chain); err != nil {
+	if err := ac.Post.followRequest(ctx, change, next, chain, held.Brought); err != nil {
 		return err
 	}
 
@@ -129,7 +129,7 @@ func (ac *Acts) followChild(
 
 	change.Rows = append(change.Rows, ac.Ledger.ChildRow(root, request, next, held.Plan))
 	registry.Follow(change, held.State, next, held.Plan)
-	if err := ac.Post.followRequest(ctx, change, next, chain); err != nil {
+	if err := ac.Post.followRequest(ctx, change, next, chain, held.Brought); err != nil {
 		return err
 	}
 

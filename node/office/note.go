@@ -33,7 +33,7 @@ func (ar *Arrivals) takeReport(
 
 	request, _ := ledger.ChildOf(asker.State, child.Chain)
 	sentOnAtOnce := asker.State.IsChild || asker.State.Keeper != "" || len(child.Scans) > 0 || request.Lapsed
-	if sentOnAtOnce { // the parcel that takes the files further is packed before the commit
+	if sentOnAtOnce || child.MemoReturned { // the parcel that takes the files further is packed before the commit
 		if err := ar.storeFiles(ctx, ledger.Attachments(chains...), files); err != nil {
 			return ledger.Change{}, err
 		}
@@ -223,7 +223,11 @@ func (ar *Arrivals) noteEnd(ctx context.Context, batch *ledger.Batch, child doss
 	if err != nil {
 		return err
 	}
-	return ar.Acts.Add(ctx, batch, event)
+
+	if err := ar.Acts.Add(ctx, batch, event); err != nil || reported || !child.MemoReturned {
+		return err
+	}
+	return ar.Acts.followReturnedMemo(ctx, batch, child)
 }
 
 // amended tells whether a child whose report was noted has amended a result since its asker last took note.

@@ -42,7 +42,7 @@ func reportable(ctx context.Context, k Releases, h ledger.Held, kind act.Kind) e
 			return notUpgraded("older.asker")
 		}
 	case act.Consulted, act.Referred, act.DutyAsked, act.Remarked, act.StepUndone, act.DecisionUndone, act.Interrupted,
-		act.Registered, act.MemoIssued:
+		act.Registered, act.MemoIssued, act.MemoReturned:
 		if h.State.IsChild && k.NeedsUpgrade(ctx, h.Root.Answers()) {
 			return notUpgraded("older.asker")
 		}

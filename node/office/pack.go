@@ -121,13 +121,13 @@ func (ps *Post) StatusParcel(
 
 // followRequest adds to a change the request that the last event of a chain has made, if it has made one.
 func (ps *Post) followRequest(
-	ctx context.Context, change *ledger.Change, asker dossier.State, chain []dossier.Signed,
+	ctx context.Context, change *ledger.Change, asker dossier.State, chain []dossier.Signed, brought [][]dossier.Signed,
 ) error {
 	if !chain[len(chain)-1].Event.Kind.Asks() {
 		return nil
 	}
 
-	transfer, err := ps.requestParcel(ctx, asker, asker.Children[len(asker.Children)-1], chain)
+	transfer, err := ps.requestParcel(ctx, asker, asker.Children[len(asker.Children)-1], chain, brought...)
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
+	"motcua/node/text"
 )
 
 // Work that came back undone goes out again in the commit that makes this possible, and so exactly once.
@@ -94,4 +95,27 @@ func (ac *Acts) forwardedByNode(actor directory.Account, chain digest.Digest) bo
 		byNode := signed.Event.Kind == act.Requested && signed.Event.Actor.Role == dossier.SystemRole
 		return byNode && !request.Noted
 	})
+}
+
+func noMemoToReturn() *dossier.Rule {
+	const key = "memo.none_to_return"
+	return &dossier.Rule{Code: dossier.RuleKind, Message: directory.Text{VI: text.VI.T(key), EN: text.EN.T(key)}}
+}
+
+// followReturnedMemo passes a memorandum that has come back on to the office that wrote it, if that is another.
+func (ac *Acts) followReturnedMemo(ctx context.Context, batch *ledger.Batch, child dossier.State) error {
+	next, left := batch.Plan.Next(batch.State)
+	if !left || batch.Plan.Procedure.Route[next].ID == child.First {
+		return nil
+	}
+
+	// Steps that are done again go to whoever is in charge today.
+	plan, err := ac.Routes.PlanOf(batch.Root)
+	if err != nil {
+		return err
+	}
+	batch.Plan = plan.Asked(batch.State)
+
+	_, err = ac.forwardByNode(ctx, batch, "")
+	return err
 }

@@ -121,7 +121,7 @@ func (p *Press) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m move,
 		m.taker = p.officeName(f.To, at)
 	case act.Received:
 		m.giver, m.taker = p.officeName(t.Root.Origin, at), by
-	case act.Reported, act.SentBack, act.CalledOff:
+	case act.Reported, act.SentBack, act.MemoReturned, act.CalledOff:
 		m.taker = p.officeName(t.Root.Office, at)
 	case act.StepUndone, act.DecisionUndone:
 		m.remark = f.Note

@@ -175,7 +175,7 @@ func OfRequest(root dossier.State, asked dossier.Child, child dossier.State, c *
 	}
 	if child.Ended() {
 		i.Settled = child.EndedAt
-		if len(child.Wished) > 0 || child.Cause != 0 { // sent back for what the applicant lacks, or called off
+		if len(child.Wished) > 0 || child.MemoReturned || child.Cause != 0 { // sent back, or called off
 			i.Marks |= Stopped
 		}
 		i.Worked = worked(c, i.Begun, i.Settled, dossier.Uncounted(child))

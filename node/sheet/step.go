@@ -46,9 +46,10 @@ func stepsOf(root dossier.State, pl dossier.Plan, done map[string]Step) []Step {
 	earlier := slices.IndexFunc(pl.Procedure.Route, func(st directory.Step) bool {
 		return root.Submission.Earlier != nil && root.Submission.Earlier.Done == st.ID
 	})
+	repeats := root.Reopenings > 0 || slices.ContainsFunc(root.Children, func(c dossier.Child) bool { return c.Void })
 	for i, st := range pl.Procedure.Route {
 		out[i] = Step{Office: RefTo(pl.Places[i]), State: StepAhead}
-		if v, ok := done[st.ID]; ok && (root.Reopenings == 0 || !left || i < next) {
+		if v, ok := done[st.ID]; ok && (!repeats || !left || i < next) {
 			v.State = StepDone
 			out[i] = v
 			continue

@@ -13,6 +13,7 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/memo"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/ledger"
@@ -281,6 +282,9 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 		pl := d.Plan.Asked(child)
 		work := people.WorkAt(pl, child)
 		v.Allowed = dk.named(actor, dossier.Allowed(child, pl, dk.Rights.ActOn(actor, work)), work)
+		if !memo.MayReturn(dk.Premises, pl, child) {
+			v.Allowed = slices.DeleteFunc(v.Allowed, func(a dossier.Action) bool { return a.Kind == act.MemoReturned })
+		}
 		dk.allowAmending(v, actor, child, pl)
 		dk.allowRectifying(v, actor, child, pl.Procedure)
 		dk.stepAtHand(v, child, pl)

@@ -14,6 +14,8 @@ import (
 	"motcua/directory/khanhhoa"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/casework/status"
+	"motcua/node/ledger"
 	"motcua/node/liaison"
 	"motcua/node/pades"
 	"motcua/node/printout/printtest"
@@ -153,6 +155,109 @@ func TestASupplementReturnsToTheCommitteeWithItsMemorandum(t *testing.T) {
 
 	chair, _ = x.takenUp(deciding, 1)
 	chair.sees("Bản đồ.pdf", "01-TTr-STC").omits("không có tờ trình")
+}
+
+const unclearCapital = "trả lại tờ trình: Chưa rõ vốn"
+
+// returnsMemo has the Committee send back the memorandum of request number n.
+func (x investment) returnsMemo(n int) {
+	x.t.Helper()
+	chair, _ := x.takenUp(deciding, n)
+	chair.link("/return_memo").omits("Người nộp đọc nguyên văn")
+	chair.fill("/return_memo", "reason", "Chưa rõ vốn").sees("Đã trả lại tờ trình")
+	x.carry()
+}
+
+// rootAt loads the dossier at the office that has accepted it.
+func (x investment) rootAt(code directory.OfficeCode) ledger.Held {
+	x.t.Helper()
+	root, err := digest.Parse(path.Base(x.at))
+	must(x.t, err)
+	held, err := x.nodes[code].Ledger.Load("test", root)
+	must(x.t, err)
+	return held
+}
+
+func TestTheCommitteeSendsAMemorandumBack(t *testing.T) {
+	t.Parallel()
+	x := newInvestment(t, deciding)
+	x.b.issuesMemo(x.at, "outcome", "approved", "decision", "Bản đầu")
+	due := x.rootAt(appraising).State.Due
+	x.returnsMemo(0)
+
+	root := x.rootAt(appraising)
+	want := status.Summary{
+		Phase: status.Processing, Code: dossier.StatusProcessing, Holder: status.Holder{Office: string(appraising)},
+		Turn: status.Officer, Clock: status.Running, Due: due,
+	}
+	if got := status.Of(&root.State, &root.Plan); got != want {
+		t.Errorf("status = %+v, want %+v", got, want)
+	}
+	x.b.get("/vi/desk/list?view=todo&scope=all").sees(root.State.Code, "Tờ trình bị trả lại")
+	x.b.get(x.at).sees(unclearCapital).omits("đề nghị yêu cầu người nộp")
+
+	x.b.issuesMemo(x.at, "decision", "Bản đã sửa").get(x.at).omits(unclearCapital)
+	chair, at := x.takenUp(deciding, 1)
+	chair.get(at + "/draft").sees("Bản đã sửa")
+}
+
+func TestAMemorandumGoesBackThroughTheCounterThatPassedItOn(t *testing.T) {
+	t.Parallel()
+	const counter = "H32.01"
+	p := signingProvince(t, counter, homeAffairs, deciding)
+	b := receivedAt(t, p, counter, "2.001481")
+	x := investment{p, b, b.path}
+	doesAct(doesAct(b, "/step"), "/forward").sees()
+
+	director, part := x.takenUp(homeAffairs, 0)
+	director.omits("Trả lại tờ trình").issuesMemo(part, "outcome", "approved", "decision", "Bản đầu")
+	p.carry()
+	doesAct(b.get(x.at), "/forward").sees()
+	x.returnsMemo(1)
+
+	director, part = x.takenUp(homeAffairs, 2)
+	director.sees(unclearCapital).issuesMemo(part, "outcome", "approved", "decision", "Bản đã sửa")
+	p.carry()
+	doesAct(b.get(x.at).omits(unclearCapital), "/forward").sees()
+	chair, at := x.takenUp(deciding, 3)
+	chair.get(at + "/draft").sees("Bản đã sửa")
+}
+
+func TestAMemorandumGoesBackToADepartmentBehindTheCentre(t *testing.T) {
+	t.Parallel()
+	const centre = "H32.01"
+	p := signingProvince(t, centre, appraising, deciding)
+	b := receivedAt(t, p, centre, "1.009645")
+	x := investment{p, b, b.path}
+	p.carry()
+
+	pageOf := func(chain digest.Digest) string { return "/vi/desk/dossiers/" + chain.String() }
+	before := x.rootAt(centre).State
+	part := before.Children[0].ID
+	director := p.nodes[appraising].officer(t, strings.ToLower(string(appraising)))
+	director.issuesMemo(pageOf(part), "outcome", "approved", "decision", "Bản đầu")
+
+	below := investment{p, director, pageOf(part)}
+	below.returnsMemo(0)
+	p.carry()
+	director.get(below.at).sees(unclearCapital)
+	if after := x.rootAt(centre).State; after.Due != before.Due || len(after.Wished) > 0 {
+		t.Errorf("due = %d, wished = %v, want %d and nothing", after.Due, after.Wished, before.Due)
+	}
+
+	director.issuesMemo(below.at, "decision", "Bản đã sửa")
+	chair, at := below.takenUp(deciding, 1)
+	chair.get(at + "/draft").sees("Bản đã sửa")
+	decision := dossier.ChildID(part, 1)
+	signatory := p.Accounts[strings.ToLower(string(deciding))]
+	must(t, p.nodes[deciding].Acts.Decide(t.Context(), signatory, decision, dossier.Rejected, "Thiếu vốn", nil, ""))
+	for _, from := range []directory.OfficeCode{deciding, appraising} {
+		p.sendsHome(t, from)
+		p.carry()
+	}
+	if got := x.rootAt(centre).State.Outcome; got != dossier.Rejected {
+		t.Errorf("outcome at the centre = %v, want a rejection", got)
+	}
 }
 
 func TestAMemorandumGoesByLetterToAnOfficeWithoutANode(t *testing.T) {

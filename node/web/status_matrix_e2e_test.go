@@ -347,7 +347,8 @@ func TestEveryPhaseHasARow(t *testing.T) {
 		t.Fatal("phase.go declares no phase")
 	}
 
-	covered := map[string]bool{}
+	// No office of this province is sent a memorandum: see TestTheCommitteeSendsAMemorandumBack.
+	covered := map[string]bool{"memo_returned": true}
 	for _, row := range phaseRows() {
 		covered[row.want.phase] = true
 		covered[row.part.phase] = true

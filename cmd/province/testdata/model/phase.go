@@ -201,7 +201,7 @@ func (w *walk) followPart(e Event) {
 		if e.Step != "" {
 			w.below = w.after(e.Step)
 		}
-	case "handed_over", "step_undone", "decision_undone", "consulted":
+	case "handed_over", "step_undone", "decision_undone", "consulted", "memo_returned":
 		w.uncertain = "the model does not follow " + e.Event + " in a part"
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/letter"
@@ -113,7 +114,7 @@ func toldPart(s sheet.Sheet) sheet.Sheet {
 	}
 
 	for i, e := range out.History {
-		if betweenOffices := e.Kind.Asks() || e.Verdict != 0; betweenOffices {
+		if betweenOffices := e.Kind.Asks() || e.Kind == act.MemoReturned || e.Verdict != 0; betweenOffices {
 			out.History[i].Note = ""
 		}
 	}

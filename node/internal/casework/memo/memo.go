@@ -97,3 +97,16 @@ func GoesWithReport(here *premises.Premises, h ledger.Held, i int) bool {
 	to := h.Plan.Places[i+1]
 	return to != h.State.Office && to != h.Root.Answers() && Expected(here, h.State.Office, to)
 }
+
+// MayReturn tells whether a child chain was asked for a decision where a memorandum is expected, and has not decided.
+// It is false beside parallel steps, which the route may have passed since.
+func MayReturn(here *premises.Premises, pl dossier.Plan, child dossier.State) bool {
+	first := slices.IndexFunc(pl.Procedure.Route, func(s directory.Step) bool { return s.ID == child.First })
+	if child.Outcome != 0 || Decision(pl, first) == "" {
+		return false
+	}
+
+	after := min(pl.Stretch(first)+1, len(pl.Places)-1)
+	parallel := pl.How(first).Parallel || pl.How(after).Parallel
+	return !parallel && Expected(here, pl.Places[first-1], child.Office)
+}

@@ -48,6 +48,8 @@ func phaseOf(s *dossier.State, code dossier.Status) Phase {
 		return Stopped
 	case code == dossier.StatusReported && len(s.Wished) > 0:
 		return SentBack
+	case s.MemoReturned:
+		return MemoReturned
 	case code == dossier.StatusDone && dossier.Withheld(*s):
 		return Unsigned
 	}

@@ -33,6 +33,7 @@ const (
 	ProcedureChanged Phase = "procedure_changed" // it goes on under the right procedure
 	Continued        Phase = "continued"         // it goes on in another system
 	SentBack         Phase = "sent_back"         // of a part: the applicant must be asked for something first
+	MemoReturned     Phase = "memo_returned"     // of a part: another memorandum is needed first
 	Closed           Phase = "closed"            // it has ended without a result here, and the cause is not known
 )
 
@@ -101,6 +102,8 @@ var phases = map[Phase]row{
 	SentBack: {ended, Nobody, Over, said("state.sent_back", "quiet"), Words{}},
 	Untold:   {ended, Nobody, Over, said("state.untold", "quiet"), Words{}},
 	Closed:   {ended, Nobody, Over, said("state.closed", "quiet"), Words{}},
+
+	MemoReturned: {ended, Nobody, Over, said("state.memo_returned", "quiet"), Words{}},
 }
 
 // row is that of a phase. One that a later version has written reads as in progress, and its words say so.

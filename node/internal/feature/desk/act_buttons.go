@@ -82,7 +82,7 @@ func isOutOfTurn(why *dossier.Rule) bool {
 }
 
 // holdsUp tells whether an act makes the applicant wait. A page does not suggest one for want of anything else.
-func holdsUp(k act.Kind) bool { return k == act.Asked || k == act.SentBack }
+func holdsUp(k act.Kind) bool { return k == act.Asked || k == act.SentBack || k == act.MemoReturned }
 
 // isRare tells whether the button of an act is folded away: few dossiers need it, and this one does not call for it.
 func isRare(v view.Dossier, k act.Kind, now time.Time) bool {

@@ -66,7 +66,11 @@ func noteFields(x *ActRequest) []ui.Field {
 
 func reasonFields(optional bool) func(*ActRequest) []ui.Field {
 	return func(x *ActRequest) []ui.Field {
-		return []ui.Field{ui.WhyField(x.Lang, x.Typed.Get("reason"), optional)}
+		field := ui.WhyField(x.Lang, x.Typed.Get("reason"), optional)
+		if x.Entry.Kind == act.MemoReturned {
+			field.Hint = "" // it says that the applicant is told
+		}
+		return []ui.Field{field}
 	}
 }
 

@@ -222,6 +222,9 @@ func (h *DossierPages) ownParts(c *site.Request, a directory.Account, v view.Dos
 	if len(v.Wished) > 0 && out.Ask == nil && !v.Status.Ended() {
 		out.Wish = &Wish{From: wisher(c, v), Items: present.WantedItems(c, v.Procedure, v.Wished)}
 	}
+	if e, waits := returnedMemo(v); waits {
+		out.News = append(out.News, c.Lang.T("memo.returned_by", c.OfficeName(e.Office), e.Note))
+	}
 	if !v.IsChild && v.Summary().Phase.WithoutResult() || v.Outcome == dossier.Rejected {
 		out.Reason = present.EndReason(c.Lang, v)
 	}
@@ -260,6 +263,19 @@ func wisher(c *site.Request, v view.Dossier) string {
 		}
 	}
 	return c.OfficeName(v.Office)
+}
+
+// returnedMemo is the event by which an office has sent a memorandum back, until that office is asked again.
+func returnedMemo(v view.Dossier) (returned sheet.Event, waits bool) {
+	for _, e := range v.History {
+		askedAgain := e.Kind == act.Requested && e.To.Code == returned.Office.Code
+		if e.Kind == act.MemoReturned {
+			returned, waits = e, true
+		} else if askedAgain || e.Kind == act.MemoIssued {
+			waits = false
+		}
+	}
+	return returned, waits && !v.Status.Ended()
 }
 
 // Load reads the dossier of the address.

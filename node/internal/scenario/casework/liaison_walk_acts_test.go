@@ -32,7 +32,7 @@ var (
 )
 
 func TestTheWalkKnowsEveryAct(t *testing.T) {
-	ofOtherProcedures := []act.Kind{act.Served, act.Remarked, act.Registered, act.CaseCorrected}
+	ofOtherProcedures := []act.Kind{act.Served, act.Remarked, act.Registered, act.CaseCorrected, act.MemoReturned}
 	known := slices.Concat(onward, aside, ofOtherProcedures)
 	for e := range act.All() {
 		if (e.Group == act.Route || e.Group == act.Aside) && !slices.Contains(known, e.Kind) {

@@ -50,7 +50,8 @@ func goesBefore(e, above sheet.Event) bool {
 
 // History words every event of a dossier, as the desk shows them.
 func History(c *site.Request, v view.Dossier) (out []ui.Step) {
-	for _, e := range InDateOrder(v.History) {
+	history := InDateOrder(v.History)
+	for i, e := range history {
 		s := ui.Step{
 			Title: EventTitle(c.Lang, v, e), Where: c.OfficeName(e.Office), At: e.At.Time(),
 			By: ActorName(c.Lang, e.Actor, e.For), Note: e.Note,
@@ -58,6 +59,8 @@ func History(c *site.Request, v view.Dossier) (out []ui.Step) {
 		switch detail := act.Of(e.Kind).Detail; {
 		case e.Kind == act.Noted && e.Cause != 0:
 			s.Title = c.Lang.T("act.noted_off")
+		case e.Kind == act.Noted && i > 0 && history[i-1].Kind == act.MemoReturned:
+			s.Title = c.Lang.T("work.news_memo_back")
 		case e.Kind == act.CalledOff && e.Cause == dossier.Moot: // its note says what has ceased
 		case e.Cause == dossier.EnteredElsewhere:
 			if summary := v.Summary(); summary.Next.Note == e.Note { // else it was reopened since
