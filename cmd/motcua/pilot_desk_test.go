@@ -113,6 +113,15 @@ func (u user) signsByHand(d *pilotDossier) {
 	u.sees("Đã ghi nhận văn bản đã ký", "Không có kết quả nào chờ ký tay")
 }
 
+// confirmsArrival scans the code of an original that another office has signed.
+func (u user) confirmsArrival(d *pilotDossier) {
+	u.awaits("/desk/return/arrivals", d.code)
+	u.checksPage("arrivals")
+
+	u.fill("Quét mã QR trên kết quả", d.code+"\r")
+	u.sees("Đã ghi nhận bản giấy đến nơi trả", "Không có bản giấy nào đang đến")
+}
+
 func (u user) handsOver(d *pilotDossier) {
 	u.awaits("/desk/list?view=return", d.code)
 	u.press(d.code)

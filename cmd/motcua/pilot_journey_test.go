@@ -43,6 +43,8 @@ func TestTheMainJobOnAPlainPilot(t *testing.T) {
 	director.signsByHand(d)
 
 	// At the ward again.
+	applicant.follows(d, "Kết quả đang chuyển đến nơi trả")
+	clerk.confirmsArrival(d)
 	applicant.follows(d, "Đã có kết quả", "Phê duyệt", director.who.name, "đến nhận bản giấy", "chỉ để đọc")
 	clerk.handsOver(d)
 	applicant.follows(d, "Đã trả kết quả")

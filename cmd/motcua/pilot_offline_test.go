@@ -32,8 +32,7 @@ func TestFromAnSMSToTheResultWhileTheWardIsOff(t *testing.T) {
 	ward := p.addOnSite(dienKhanh)
 	address := p.publishAddress(ward.portal, p.portalOf(provincialCentre))
 	payPages := p.connectPayments()
-	p.output("node", "receipts", "--data", ward.data, "--provider", "own", "--letters", "AA", "--used", "0",
-		"--tax-code", "0000000000", "--address", "xã Diên Khánh")
+	p.issuesReceipts(ward.data)
 	sms := ward.connectSMS()
 
 	officer := p.officer(person{name: "Đỗ Thị Thu", login: "thu", office: dienKhanh, roles: "admin,desk,specialist"})
@@ -51,7 +50,9 @@ func TestFromAnSMSToTheResultWhileTheWardIsOff(t *testing.T) {
 	ward.switchOff()
 	applicant.opensFrom(link, d)
 	applicant.repliesWithPhotoAndDate(d)
-	applicant.paysOnline(address, payPages, d)
+	applicant.paysOnline("15.000", payPages)
+	applicant.reloadUntil(address+"/vi/dossiers/"+d.code, "không cần nộp lại")
+	applicant.checksPage("paid-at-centre")
 
 	ward.switchOn()
 	officer.awaits("/desk/credits", "Đã thu 15.000")
@@ -154,6 +155,11 @@ func (p *plainPilot) connectPayments() <-chan string {
 	return opened
 }
 
+func (p *plainPilot) issuesReceipts(data string) {
+	p.output("node", "receipts", "--data", data, "--provider", "own", "--letters", "AA", "--used", "0",
+		"--tax-code", "0000000000", "--address", "xã Diên Khánh")
+}
+
 // smsInbox has the texts that an office has sent.
 type smsInbox chan string
 
@@ -252,9 +258,9 @@ func (u user) repliesWithPhotoAndDate(d *pilotDossier) {
 	u.sees("Đã gửi bổ sung", "tính từ lúc ông/bà gửi")
 }
 
-func (u user) paysOnline(address string, payPages <-chan string, d *pilotDossier) {
+func (u user) paysOnline(amount string, payPages <-chan string) {
 	u.press("Thanh toán")
-	u.sees("15.000")
+	u.sees(amount)
 	u.click("Đến trang thanh toán")
 	select {
 	case page := <-payPages: // the portal's page has led there by itself
@@ -264,9 +270,6 @@ func (u user) paysOnline(address string, payPages <-chan string, d *pilotDossier
 	}
 	u.sees("Không có tiền thật")
 	u.press("Thanh toán")
-
-	u.reloadUntil(address+"/vi/dossiers/"+d.code, "không cần nộp lại")
-	u.checksPage("paid-at-centre")
 }
 
 func (u user) proposesAfterReply(d *pilotDossier) {

@@ -83,6 +83,11 @@ func (u countedUser) receivesPapersOf(card, procedure, receipt string) string {
 // proposesMaritalStatus needs one round, because a choice reveals its field at once.
 func (u countedUser) proposesMaritalStatus(code string) {
 	u.proceeds(code)
+	u.draftsMaritalStatus()
+	*u.clicks++ // the button that proposes
+}
+
+func (u user) draftsMaritalStatus() {
 	u.fill("Dân tộc", "Kinh")
 	u.fill("Quốc tịch", "Việt Nam")
 	u.setValue("[name=field-time]", "now")

@@ -37,6 +37,13 @@ func (v chainView) history() model.History {
 		h.Recalled = len(v.validResults()) == 0
 	}
 
+	h.Results, h.Desk = len(v.Results), v.Delivery.Desk
+	for _, result := range v.Results {
+		if result.Paper != "" {
+			h.Sheets++
+		}
+	}
+
 	for _, line := range v.timeline {
 		action := model.Action{At: line.At, Event: line.Event}
 		h.Events = append(h.Events, model.Event{Action: action, Office: string(line.Office), Step: line.Step})
@@ -116,7 +123,7 @@ type trackedAs struct {
 
 // noteRarePosition lets the report say how often the seeds reach what few dossiers come to.
 func (t *turn) noteRarePosition(p model.Position) {
-	if slices.Contains([]string{"unsigned", "recalled", "procedure_changed", "unanswered"}, p.Phase) {
+	if slices.Contains([]string{"unsigned", "on_its_way", "recalled", "procedure_changed", "unanswered"}, p.Phase) {
 		t.reach.noteAnswer("phase "+p.Phase, true)
 	}
 	if p.OnPaper {

@@ -56,12 +56,13 @@ type chainView struct {
 	warningsView
 
 	ID, Root, Code, Step, Outcome string
-	Phase                         string
+	Phase, Post                   string
 	HolderName                    string `json:"holder_name"`
 	Office, Holder                directory.OfficeCode
 	Status                        dossier.Status
 	Accepted, Due                 time.Time
 	Bill                          billView
+	Delivery                      struct{ Desk string }
 	History                       []historyLine
 	Results                       []struct {
 		ID, Paper string

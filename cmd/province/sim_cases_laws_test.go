@@ -98,7 +98,7 @@ func (t *turn) checkOneStory() {
 		if !d.isCasework() || v.Accepted.IsZero() || d.changedTo != nil {
 			return
 		}
-		state := text.VI.State(v.Status).Label
+		state := v.label()
 		desk := t.desk(v.at, head).get(v.page()).shows(v.Code).showsDue(d, v)
 		desk.get("/desk/list?view=all&scope=all&procedure=" + d.procedure).shows(v.Code)
 		t.checkCountedOnce(d, v)
@@ -115,6 +115,17 @@ func (t *turn) checkOneStory() {
 			t.portal(portal, d.applicant).get("/dossiers/"+d.alias).shows(v.Code, state).showsDue(d, v)
 		}
 	})
+}
+
+// label is what an applicant reads as the status.
+func (v chainView) label() string {
+	switch {
+	case v.Phase == "on_its_way":
+		return "Kết quả đang chuyển đến nơi trả"
+	case v.Post == "sent":
+		return "Đã gửi qua bưu chính"
+	}
+	return text.VI.State(v.Status).Label
 }
 
 // checkCountedOnce wants a dossier in the statistics of exactly one of the offices that have had it.

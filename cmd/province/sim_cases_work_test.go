@@ -15,8 +15,9 @@ const allSteps = 30
 
 // straightWay are the actions that bring a dossier nearer to its result, the most pressing first.
 var straightWay = []string{
-	"accept", "receive", "complete", "answer", "settle_duty", "opine", "report", "return", "forward", "review", "step",
-	"decide", "reopen", // after a recall
+	"accept", "receive", "complete", "answer", "settle_duty", "opine", "report", "confirm_arrival", "return", "forward",
+	"review", "step", "decide",
+	"reopen", // after a recall
 }
 
 // A casePage is an officer at the page of a chain.

@@ -129,6 +129,7 @@ func (th *theft) tryMessages() {
 		},
 	})
 	th.tell("complaint/word", complaint.Word{Code: v.complaint, Act: complaint.Add, At: now, Text: "Thêm"})
+	th.tell("delivery/arrived", fields{1: v.chain, 2: v.file, 3: stolenWard, 4: th.officer.Name})
 	th.tell("delivery/handed", fields{1: v.chain, 2: v.file, 3: dossier.Collected{Desk: string(stolenWard), At: now}})
 	th.tell("delivery/packet", fields{1: v.chain, 2: 9, 3: delivery.Offer{Code: v.code}})
 	th.tell("ending/call-off", fields{1: v.chain, 2: v.chain, 3: dossier.Withdrawn})

@@ -126,6 +126,9 @@ func (k Kind) OfMessages() bool { return k >= MessageReceived && k <= MessageSet
 // Asks tells whether an event asks another office to begin a child chain.
 func (k Kind) Asks() bool { return k == Requested || k == Consulted }
 
+// OfPost tells whether an event follows a result through the public post.
+func (k Kind) OfPost() bool { return k >= Mailed && k <= Undelivered }
+
 // Amends tells whether an event corrects or recalls a result.
 func (k Kind) Amends() bool { return k == Corrected || k == Recalled }
 

@@ -46,6 +46,14 @@ const MemoIssued Kind = 420
 // MemoReturned ends a child chain that sends a memorandum back. Nothing is asked of the applicant.
 const MemoReturned Kind = 421
 
+// The kinds of events that follow a result on paper.
+const (
+	PaperArrived Kind = 430 // root: the desk that returns the result has its original
+	Mailed       Kind = 431 // root: the public post has the result, or has given it a tracking number
+	Delivered    Kind = 432 // root: the post has delivered it
+	Undelivered  Kind = 433 // root: it has come back
+)
+
 // Rectified is the kind by which an office corrects or completes person, contact, answers or papers received.
 const Rectified Kind = 340
 

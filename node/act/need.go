@@ -64,6 +64,8 @@ const (
 	Correctable Need = "it has given a result that no other has replaced"
 	EntryDue    Need = "the decision that a ministry's register issues is this office's, and is ahead or holds"
 	Recallable  Need = "it has given a result that holds"
+	PaperDue    Need = "a result could be handed out, but its original is on its way"
+	SentByPost  Need = "its result was returned by post"
 )
 
 // Needs of the bill.

@@ -61,6 +61,13 @@ var table = []Entry{
 		Form:  Form{Fields: []Field{Note}, Text: "note", Lead: true},
 	},
 	{
+		Kind: PaperArrived, Event: "paper_arrived", Name: "confirm_arrival", On: Root, Group: Aside, Place: InProgress,
+		Roles: roles{desk}, ByNode: true, // where another desk has confirmed it
+		Needs:  []Need{Admitted, IsRoot, PaperDue},
+		Form:   Form{Fields: []Field{Note}, Text: "note", Lead: true},
+		Detail: ToOffice,
+	},
+	{
 		Kind: Returned, Event: "returned", Name: "return", On: Root, Group: Route, Place: InProgress,
 		Roles:  roles{desk},
 		Needs:  []Need{ClockRuns, Admitted, IsRoot, NoRequest, SameProcedure, StepHere, ReturnStep},
@@ -229,6 +236,14 @@ var table = []Entry{
 		Roles: roles{desk}, ByNode: true, // where another desk handed it out
 		Needs:  []Need{IsRoot, HasCode},
 		Detail: ToOffice,
+	},
+	{Kind: Mailed, Event: "mailed", Place: BeyondEnd, Roles: roles{desk}, Needs: []Need{IsRoot, SentByPost}},
+	{Kind: Delivered, Event: "delivered", Place: BeyondEnd, Roles: roles{desk}, Needs: []Need{IsRoot, SentByPost}},
+	{
+		Kind: Undelivered, Event: "undelivered", Place: BeyondEnd,
+		Roles:  roles{desk},
+		Needs:  []Need{IsRoot, SentByPost},
+		Notice: "undelivered",
 	},
 
 	{

@@ -32,7 +32,8 @@ func TestEveryActIsWhole(t *testing.T) {
 // lacks names what is missing in an entry and in its words. Packages dossier and web look for the rest.
 func lacks(e act.Entry) (out []string) {
 	named := e.Name != ""
-	inPile := e.Kind == act.HandSigned || e.Kind == act.MemoIssued // many are done at once, on a page of their own
+	// Many of these are done at once, on a page of their own.
+	inPile := e.Kind == act.HandSigned || e.Kind == act.MemoIssued || e.Kind.OfPost()
 	ownForm := !inPile && e.Kind != act.Apologised && e.Kind != act.ScanAdded
 	for what, missing := range map[string]bool{
 		"a Kind":                             e.Kind == 0,

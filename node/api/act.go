@@ -23,7 +23,7 @@ import (
 
 // addActs gives each act of the table of package act its operation.
 func (s *service) addActs() {
-	addAct(s, act.Accepted, "accept", (*actCall).accept)
+	add(s, actOperation(act.Accepted, "accept"), s.accept)
 	addAct(s, act.Refused, "refuse", (*actCall).refuse)
 	addAct(s, act.Received, "receive", (*actCall).receive)
 	addAct(s, act.StepDone, "finishStep", (*actCall).finishStep)
@@ -32,6 +32,7 @@ func (s *service) addActs() {
 	addAct(s, act.Registered, "recordEntry", (*actCall).recordEntry)
 	addAct(s, act.Reported, "report", (*actCall).record)
 	addAct(s, act.Returned, "returnResult", (*actCall).returnResult)
+	addAct(s, act.PaperArrived, "confirmArrival", (*actCall).record)
 	addAct(s, act.Served, "serve", (*actCall).record)
 	addAct(s, act.SentBack, "sendBack", (*actCall).sendBack)
 	addAct(s, act.Asked, "ask", (*actCall).ask)

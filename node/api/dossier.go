@@ -201,6 +201,12 @@ func each[From, To any](list []From, convert func(From) To) []To {
 }
 
 func (s *service) getDossier(c *call, in dossierPath) (dossierDetail, error) {
+	if waiting, found, err := s.atCentre(c, in.ID); err != nil {
+		return dossierDetail{}, err
+	} else if found {
+		return s.waitingDetail(c, waiting)
+	}
+
 	row, err := s.find(c, in.ID)
 	if err != nil {
 		return dossierDetail{}, err

@@ -169,6 +169,14 @@ type filePath struct {
 }
 
 func (s *service) getFile(c *call, in filePath) (none, error) {
+	if waiting, found, _ := s.atCentre(c, in.ID); found && c.require(apikey.PersonalAll) == nil {
+		f, r, err := s.office.CentreInbox.File(c.ctx, s.office.Keys.Reader(c.key), waiting, in.File)
+		if err == nil {
+			sendFile(c, f, r)
+		}
+		return none{}, err
+	}
+
 	return none{}, s.download(c, in.ID, func(chain digest.Digest) (peer.File, io.ReadCloser, error) {
 		return s.office.Desk.File(c.ctx, s.office.Keys.Reader(c.key), chain, in.File)
 	})

@@ -36,15 +36,16 @@ type state struct {
 	HolderName string `json:"holder_name,omitempty" doc:"Who has it on paper: an outside body, or an office without a node."`
 
 	Status  dossier.Status `json:"status" doc:"Such as submitted, accepted, processing, waiting, done, returned."`
-	Phase   status.Phase   `json:"phase" doc:"The status, told more exactly: also unsigned, void, continued and others."`
+	Phase   status.Phase   `json:"phase" doc:"The status, told more exactly: also unsigned, on_its_way, void and others."`
 	Turn    status.Turn    `json:"turn,omitempty" doc:"Who acts next: applicant, desk, officer, signatory or other."`
 	List    string         `json:"list,omitempty" doc:"The list of this office's desk that it stands in."`
 	Step    string         `json:"step,omitempty" doc:"The id of the step at hand."`
 	Due     time.Time      `json:"due,omitzero" doc:"Left out while its clock has not started, or stands."`
 	Updated time.Time      `json:"updated"`
 	// Certification qualifies the status "returned".
-	Certification string `json:"certification,omitempty" doc:"Once returned: unsigned, signed, void or unknown."`
-	Unsigned      bool   `json:"unsigned,omitempty" doc:"A result waits to be signed by hand."`
+	Certification string      `json:"certification,omitempty" doc:"Once returned: unsigned, signed, void or unknown."`
+	Post          status.Post `json:"post,omitempty" doc:"Returned by post, and not delivered: sent or came_back."`
+	Unsigned      bool        `json:"unsigned,omitempty" doc:"A result waits to be signed by hand."`
 
 	ChangedTo string `json:"changed_to,omitempty" doc:"Its code under the right procedure. Count only that dossier."`
 	GoesOn    string `json:"goes_on,omitempty" doc:"Stopped only here: the system and code under which it goes on."`
@@ -66,7 +67,7 @@ func (s *service) stateOf(r store.Row) state {
 		Office: r.Root, Holder: summary.Holder.Office, HolderName: summary.Holder.Body,
 		Status: summary.Code, Phase: summary.Phase, Turn: summary.Turn,
 		List: r.Bucket, Step: r.Step, Updated: local(line.Updated),
-		Certification: string(line.Certification), Unsigned: summary.Unsigned,
+		Certification: string(line.Certification), Unsigned: summary.Unsigned, Post: summary.Post,
 		ChangedTo: summary.ChangedTo(), GoesOn: summary.Next.Note,
 	}
 
@@ -175,6 +176,7 @@ func (s *service) listDossiers(c *call, q dossierQuery) (dossierPage, error) {
 			named = append(named, l.Chain)
 		}
 	}
+	s.addWaiting(c, q, &out)
 	return out, s.recordList(c, named)
 }
 
@@ -255,6 +257,9 @@ func rowNamed(t *store.Tx, id string) (store.Row, error) {
 }
 
 func (s *service) getState(c *call, in dossierPath) (state, error) {
-	row, err := s.find(c, in.ID)
+	row, found, err := s.atCentre(c, in.ID)
+	if err == nil && !found {
+		row, err = s.find(c, in.ID)
+	}
 	return s.stateOf(row), err
 }

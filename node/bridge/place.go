@@ -20,6 +20,7 @@ import (
 	"motcua/node/form"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/ledger"
 	"motcua/node/national"
 	"motcua/node/premises"
@@ -122,6 +123,7 @@ func (p *placing) filing(ctx context.Context, f national.Filing) error {
 	if s.Code = alias; s.Validate() != nil {
 		return p.stray(BadField, s.Validate().Error())
 	}
+	inbox.Address(p.Premises, &s)
 	to := firstTaker(p, s)
 	w := Waiting{Code: p.Letter.Code, Office: to, Since: p.Now().UnixMilli(), State: national.Filed, Inbound: true}
 	closed := p.IsClosed(directory.OfficeCode(input.Code(p.Office))) // then what has ended may never be reported
@@ -159,7 +161,7 @@ func (p *placing) findOffice(f national.Filing) error {
 func firstTaker(p *placing, s dossier.Submission) string {
 	named, _ := p.Directory.Office(directory.OfficeCode(input.Code(p.Office)))
 	wasOpen := directory.DateOf(premises.Millis(s.At)) <= named.Valid.To
-	if p.forced == "" && wasOpen && slices.Contains(p.Offices(), replication.Name(named.Code)) {
+	if p.forced == "" && s.InCharge == "" && wasOpen && slices.Contains(p.Offices(), replication.Name(named.Code)) {
 		return string(named.Code)
 	}
 	return s.Office

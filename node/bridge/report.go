@@ -56,7 +56,7 @@ func stateOf(s *dossier.State, summary status.Summary) national.State {
 		return national.Paying
 	case phase.Filed():
 		return national.Filed
-	case phase == status.Ready:
+	case phase.ToReturn():
 		return national.Done
 	case phase == status.Accepted:
 		return national.Accepted

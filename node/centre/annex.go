@@ -24,6 +24,7 @@ import (
 	"motcua/node/formset"
 	"motcua/node/front"
 	"motcua/node/guide"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/resultkind"
 	"motcua/node/internal/catalogue/branch"
@@ -73,6 +74,7 @@ func AnnexKinds() []AnnexKind {
 		{Name: stall.Annex, Dated: true, builtin: stall.Builtin, lint: stall.Lint},
 		{Name: directory.StaffingAnnex, Dated: true, builtin: directory.BuiltinStaffing, lint: colleague.Lint},
 		{Name: bridge.Annex, Dated: true, builtin: bridge.Builtin, lint: bridge.Lint},
+		{Name: inbox.Annex, Dated: true, builtin: inbox.Builtin, lint: inbox.Lint},
 		{Name: retention.Annex, Dated: true, builtin: retention.Builtin, lint: retention.Lint},
 		{Name: eligibility.Annex, Dated: true, builtin: eligibility.Builtin, lint: eligibility.Lint},
 		{Name: common.Annex, builtin: common.Builtin, lint: setup.Lint},
@@ -87,6 +89,11 @@ func AnnexKinds() []AnnexKind {
 		{Name: branding.Annex, builtin: branding.Builtin, lint: branding.Lint},
 		{Name: topic.Annex, Dated: true, builtin: topic.Builtin, lint: topic.Lint},
 	}, slices.Concat(cardKinds(), fileKinds(), listKinds())...)
+}
+
+// InboxAt is the table by which an office receives what is filed online for the departments.
+func InboxAt(centre directory.OfficeCode) directory.Annex {
+	return directory.Annex{Name: inbox.Annex, Body: inbox.Naming(centre)}
 }
 
 // AnnexNames lists their names.

@@ -6,6 +6,9 @@
 // can hand out the result offline, and tells the root when it can. The root ends the dossier and tells the offices
 // that decided.
 //
+// An original that is signed by hand travels apart. The desk confirms its arrival, and only then does the root call
+// the applicant.
+//
 // A desk whose line is cut cannot know that a result was recalled or collected elsewhere meanwhile. The root records
 // what that desk did in any case, and ends the dossier only if the files handed out are still the valid ones.
 //

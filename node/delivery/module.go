@@ -24,7 +24,10 @@ func (rs *Returns) Module() module.Module {
 			WishTopic:     peer.Serving(rs.Grant),
 			warningsTopic: peer.Serving(rs.tellWarnings),
 		},
-		Messages: map[string]ledger.Reader{HandedTopic: ledger.Reading(rs.TakeHanded)},
+		Messages: map[string]ledger.Reader{
+			HandedTopic:  ledger.Reading(rs.TakeHanded),
+			arrivedTopic: ledger.Reading(rs.takeArrived),
+		},
 		Tables: []lifecycle.Table{
 			{
 				Place:   lifecycle.Book(placements),

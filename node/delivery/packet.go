@@ -14,7 +14,6 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -73,7 +72,7 @@ func offerOf(t ledger.Tree) (Offer, bool) {
 			o.OnPaper = append(o.OnPaper, p.Name)
 		}
 	}
-	if t.Summary().Phase != status.Ready {
+	if !t.Summary().Phase.ToReturn() {
 		o.Outcome, o.Results = dossier.Approved, partsOf(t, o.Parts...).Results
 		return o, len(o.Parts) > 0
 	}
@@ -232,7 +231,7 @@ func (rs *Returns) TakeHanded(ctx context.Context, from string, m Handed) (c led
 	case recorded || s.Ended() && (rs.HasClosed() || !s.Holds(string(rs.Code))):
 		return c, nil
 	case !s.Holds(string(rs.Code)):
-		err = rs.passOn(ctx, &c, tree, m)
+		err = rs.passOn(ctx, &c, tree, HandedTopic, m)
 		return c, err
 	}
 	c, err = rs.record(ctx, tree, m)
@@ -254,11 +253,11 @@ func (rs *Returns) mayHaveLostChoice(tree ledger.Tree) (lost bool, err error) {
 }
 
 // passOn sends a message after a dossier that this office has handed over.
-func (rs *Returns) passOn(ctx context.Context, c *ledger.Change, tree ledger.Tree, m Handed) error {
+func (rs *Returns) passOn(ctx context.Context, c *ledger.Change, tree ledger.Tree, topic string, m any) error {
 	if !ledger.Wrote(tree.Chain, string(rs.Code)) {
 		return errors.New("the dossier has not been handed over to this office yet")
 	}
-	return rs.Post.Send(ctx, c, tree.Root.Answers(), HandedTopic, ledger.ForRoot(m.Chain, m))
+	return rs.Post.Send(ctx, c, tree.Root.Answers(), topic, ledger.ForRoot(tree.Root.Chain, m))
 }
 
 // past tells whether the desk of a hand-out was ever chosen, and whether the chain has that hand-out.

@@ -9,7 +9,6 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/people"
@@ -26,6 +25,7 @@ const (
 	PacketTopic   = "delivery/packet"
 	HandedTopic   = "delivery/handed"
 	ReturnedTopic = "delivery/returned"
+	arrivedTopic  = "delivery/arrived"
 )
 
 // Post commits changes, with their messages to other offices.
@@ -174,7 +174,7 @@ func (rs *Returns) Grant(ctx context.Context, from string, w Wish) (Granted, err
 		}
 	}
 
-	g := Granted{Chain: h.State.Chain, Ready: ledger.RowSummary(&h.Row).Phase == status.Ready}
+	g := Granted{Chain: h.State.Chain, Ready: ledger.RowSummary(&h.Row).Phase.ToReturn()}
 	g.Ready = g.Ready || !h.Row.Unsigned && slices.ContainsFunc(h.Plan.Parts(h.State), dossier.Part.Waits)
 	if here := string(rs.Code); rs.Routes.DeliveryOf(h.State).At(here) == w.Delivery.At(here) && !h.State.Ended() {
 		return g, nil
@@ -219,7 +219,7 @@ type Handing struct {
 	Unpaid    string // why it is handed out though the fee is not settled
 }
 
-// Return hands out the result of one of this office's dossiers.
+// Return hands out the result of one of this office's dossiers. One that goes by post is followed from there on.
 func (rs *Returns) Return(
 	ctx context.Context, actor directory.Account, chain digest.Digest, in Handing, token string,
 ) error {
@@ -238,7 +238,15 @@ func (rs *Returns) Return(
 			if err := rs.addCollector(ctx, b, by, in); err != nil {
 				return dossier.Event{}, err
 			}
-			return dossier.Return(b.State, b.Plan, by, in.Method, in.Unpaid)
+
+			returned, err := dossier.Return(b.State, b.Plan, by, in.Method, in.Unpaid)
+			if err != nil || in.Method != dossier.ByPost {
+				return returned, err
+			}
+			if err := rs.Acts.Add(ctx, b, returned); err != nil {
+				return dossier.Event{}, err
+			}
+			return dossier.Record(act.Mailed, b.State, b.Plan, by, in.PostItem)
 		})
 }
 

@@ -44,6 +44,7 @@ type Item struct {
 	Root      string            `cbor:"2,keyasint"`
 	Arrived   int64             `cbor:"3,keyasint"` // Unix milliseconds
 	Collected dossier.Collected `cbor:"4,keyasint,omitzero"`
+	HasPaper  bool              `cbor:"5,keyasint,omitempty"` // this desk has confirmed the original
 }
 
 // Waits tells whether the result can be collected.
@@ -91,7 +92,7 @@ func (sh *Shelf) Take(_ context.Context, from string, p Packet) (ledger.Change, 
 			old.Length = p.Length
 			return old.put(t)
 		}
-		return Item{Packet: p, Root: from, Arrived: sh.Now().UnixMilli()}.put(t)
+		return Item{Packet: p, Root: from, Arrived: sh.Now().UnixMilli(), HasPaper: old.HasPaper && same}.put(t)
 	}}, nil
 }
 

@@ -104,6 +104,9 @@ func (s State) issued(e Signed, step string, files []Attachment) State {
 		result.markSigned(e.Event.At)
 	}
 
+	if len(s.Issues) > 0 { // what was recorded is about the result before
+		s.PaperAt = ""
+	}
 	s.Results = append(slices.Clip(s.Results), files...)
 	s.Issues = append(slices.Clip(s.Issues), result)
 	return s

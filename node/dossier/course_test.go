@@ -34,6 +34,10 @@ func init() {
 	document.Requirement = MemoSigned
 	sampleBodies[act.MemoIssued] = Memo{"H32", "decide", opinion, []Attachment{document}, "Điều 1."}
 	sampleBodies[act.MemoReturned] = memoReturned{"Chưa rõ vốn"}
+	sampleBodies[act.PaperArrived] = paperArrived{"H32.01", "Nhận trực tiếp", "Lê Thị Lan"}
+	for _, kind := range []act.Kind{act.Mailed, act.Delivered, act.Undelivered} {
+		sampleBodies[kind] = mailed{"EB123456789VN"}
+	}
 	scan := files[0]
 	scan.Requirement = PaperScan
 	sampleBodies[act.HandSigned] = handSigned{

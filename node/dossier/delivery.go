@@ -209,8 +209,9 @@ func foldCollected(s State, e Signed, b Collected) (State, error) {
 	}
 	if !s.Ended() {
 		s.Collected, s.CollectedIn = b, e.ID()
-	} else if b.Desk == e.Event.Office { // a replacement
+	} else if b.Desk == e.Event.Office { // a replacement, or what the post has brought back
 		s = handedOut(s, everyStep, e.Event.At)
+		s.Mail.Last = 0
 	}
 	return s, nil
 }

@@ -111,6 +111,8 @@ type Event struct {
 	// KeptDetails marks a keeper's correction, scan or link. The key makes an older node wait for its upgrade: without
 	// it, that node would refuse the event for good.
 	KeptDetails bool `cbor:"360,keyasint,omitempty"`
+	// PaperAt is the office that has signed by hand a result which this event takes note of. The original is there.
+	PaperAt string `cbor:"430,keyasint,omitempty"`
 }
 
 // Attachment is a paper or result kept as a sealed file.
@@ -167,6 +169,9 @@ type Submission struct {
 
 	// Local is the procedure as the office has entered it, where the catalogue does not have it.
 	Local *local.Entry `cbor:"980,keyasint,omitempty"`
+
+	// InCharge is the department for which the provincial centre receives an online filing. See ForAnother.
+	InCharge string `cbor:"990,keyasint,omitempty"`
 }
 
 // Accepted starts a root chain, or goes on with one that Submitted has started. The chain's id is the ID of the

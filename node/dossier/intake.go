@@ -84,7 +84,7 @@ func (s Submission) Channel() Channel {
 // ForAnother is the office in charge of a submission that another office received for it, else "".
 func (s Submission) ForAnother() string {
 	if s.Intake == nil {
-		return ""
+		return s.InCharge
 	}
 	return s.Intake.InCharge
 }
@@ -100,6 +100,10 @@ func Contact(a Applicant, in *Intake) Applicant {
 
 func (s Submission) validIntake() error {
 	switch {
+	case s.InCharge != "" && (s.Intake != nil || s.InCharge == s.Office):
+		return errors.New("submission: only an online filing at another office names the office in charge so")
+	case s.InCharge != "":
+		return directory.OfficeCode(s.InCharge).Validate()
 	case s.Intake == nil:
 		return nil
 	case s.Portal != s.Office || s.Intake.InCharge == s.Office:

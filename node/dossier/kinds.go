@@ -48,6 +48,11 @@ var bodies = map[act.Kind]bodyType{
 	act.DeliveryChosen: foldedBy(foldDeliveryChosen),
 	act.Collected:      foldedBy(foldCollected),
 
+	act.PaperArrived: foldedBy(foldPaperArrived),
+	act.Mailed:       foldedBy(foldMail),
+	act.Delivered:    foldedBy(foldMail),
+	act.Undelivered:  foldedBy(foldMail),
+
 	act.ProcedureChanged: foldedBy(foldProcedureChanged),
 
 	act.Consulted:    foldedBy(foldConsulted),

@@ -49,8 +49,13 @@ func (p Plan) Parts(s State) (out []Part) {
 	return out
 }
 
-// ready leaves out an unsigned part. A chain that has ended names it, so that its step is not done again.
+// ready leaves out an unsigned part. A chain that has ended names it, so that its step is not done again. A root
+// names none while an original is on its way.
 func (p Plan) ready(s State) (steps []string) {
+	if PaperTravels(&s) {
+		return nil
+	}
+
 	for _, part := range p.Parts(s) {
 		unsigned := func(is Issue) bool { return is.Step == part.Step && is.AwaitsSignature() }
 		if part.Ready && (s.Ended() || !slices.ContainsFunc(s.Issues, unsigned)) {

@@ -189,6 +189,8 @@ var checks = map[act.Need]needCheck{
 	act.EntryDue:    entryDue,
 	act.Correctable: hasResultFor(act.Corrected),
 	act.Recallable:  hasResultFor(act.Recalled),
+	act.PaperDue:    paperDue,
+	act.SentByPost:  sentByPost,
 	act.CheckedLast: undoableBy(act.StepUndone),
 	act.DecidedLast: undoableBy(act.DecisionUndone),
 

@@ -159,7 +159,9 @@ func foldReopened(s State, e Signed, b Reopened) (State, error) {
 	if b.From != "" {
 		s.Done, s.DoneAt = b.Done, e.Event.At
 		s = repeating(s, b.Again)
+		s.PaperAt = ""
 	}
+	s.Mail = Mail{}
 	if b.Approved {
 		s.Outcome = Approved
 	} else if b.From != "" || s.Served {

@@ -123,6 +123,10 @@ type State struct {
 	Collected   Collected     // zero where the applicant took the result at the root's desk
 	CollectedIn digest.Digest // ID of that event
 
+	// PaperAt is the office that has the originals, as it was last recorded; "" if it never was. See [PaperTravels].
+	PaperAt string
+	Mail    Mail // of a result that was returned by post
+
 	// Of a child chain.
 	IsChild bool
 	Root    digest.Digest
@@ -200,6 +204,7 @@ func Apply(s State, e Signed) (State, error) {
 	if err != nil {
 		return s, fmt.Errorf("event %d of chain %s, kind %d: %w", v.Seq, v.Chain.Short(), v.Kind, err)
 	}
+	next.PaperAt = cmp.Or(v.PaperAt, next.PaperAt)
 	next.Head, next.Length, next.At, next.BackAt = e.ID(), s.Length+1, v.At, 0
 	if v.Back || s.BackAt != 0 && v.At <= s.At {
 		next.At, next.BackAt = s.At+1, v.At

@@ -33,7 +33,7 @@ func Successors(
 
 // byKeeper tells whether the keeper of an ended chain may write events of a kind.
 func byKeeper(k act.Kind) bool {
-	ofResult := k.Amends() || k == act.HandSigned
+	ofResult := k.Amends() || k == act.HandSigned || k.OfPost()
 	return ofResult || k.OfFee() || amendsDetails(k) || k == act.AmendmentNoted || k == act.Progressed
 }
 

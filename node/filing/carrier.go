@@ -189,7 +189,7 @@ func (cr *Carrier) Scan(ctx context.Context, text string) (ledger.Draft, error) 
 		return ledger.Draft{}, err
 	}
 	if _, known := cr.Directory.Office(directory.OfficeCode(t.Office)); known {
-		d, err := cr.Fetch(ctx, Proof{t.Draft.Code, t.Draft.Person.Phone}, t.Office)
+		d, err := cr.Fetch(ctx, Proof{Code: t.Draft.Code, Phone: t.Draft.Person.Phone}, t.Office)
 		if err == nil || directory.CodeOf(err) == directory.Conflict {
 			return d, err
 		}
@@ -222,13 +222,11 @@ func (cr *Carrier) Again(
 	case !v.Status.Ended():
 		return "", false, directory.Errorf("hand in again", directory.Conflict, "the dossier has not ended")
 	}
-	d := ledger.Draft{Procedure: v.ProcCode, Office: string(v.Office.Code), Answers: v.Answers, Delivery: v.Delivery}
+	d := ledger.Draft{Procedure: v.ProcCode, Answers: v.Answers, Delivery: v.Delivery}
+	d.Office = cmp.Or(v.ForAnother(), string(v.Office.Code))
 	d.Case = v.Terms.Chosen()
 	if v.Filer != nil && !v.Filer.Authority.Mandate {
 		d.For = &ledger.Whom{Subject: v.Applicant, Filer: *v.Filer}
-	}
-	if v.Intake != nil {
-		d.Office = cmp.Or(v.Intake.InCharge, d.Office)
 	}
 	here := cr.filesHere(c, code)
 	for _, f := range v.Papers[:min(len(v.Papers), ledger.MaxPapers)] {

@@ -3,15 +3,18 @@ package filing
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/view"
+	"motcua/replication"
 )
 
 const (
@@ -19,11 +22,12 @@ const (
 	topicClaim = "filing/claim"
 )
 
-// Proof opens a draft, or what was filed without an account. The code is the submission code: that of a dossier can
-// be guessed.
+// Proof opens a draft, or a dossier that is in no account. A dossier code can be guessed, and staff see both codes of
+// what a counter has received. So these need the Secret of the slip, or a one-time code.
 type Proof struct {
-	Code  string `cbor:"1,keyasint"`
-	Phone string `cbor:"2,keyasint"`
+	Code   string `cbor:"1,keyasint"`
+	Phone  string `cbor:"2,keyasint"`
+	Secret string `cbor:"3,keyasint,omitempty"`
 }
 
 // Opened is what a proof leads to.
@@ -33,7 +37,15 @@ type Opened struct {
 	Draft  string            `cbor:"2,keyasint,omitempty"` // its id; "" once it is handed in
 	// Reached tells that the office can send Who a code. So a portal that cannot is no way around one.
 	Reached bool `cbor:"3,keyasint,omitempty"`
+
+	// Submission is the submission code, where code and phone alone open nothing. A portal of an earlier release
+	// cannot read the key, and so opens nothing either.
+	Submission string `cbor:"4,keyasint,omitempty"`
+	BySecret   bool   `cbor:"5,keyasint,omitempty"` // the secret of the slip fits
 }
+
+// ErrNeedsSecret says that code and phone fit, but that no one-time code can be sent.
+var ErrNeedsSecret = errors.New("the dossier opens only with its secret or submission code")
 
 var errNoFit = directory.Errorf("open", directory.Denied, "nothing fits this code and telephone number")
 
@@ -41,23 +53,28 @@ var errNoFit = directory.Errorf("open", directory.Denied, "nothing fits this cod
 // is Denied where nothing fits, Exhausted after too many tries, NoLeader where an office is out of reach.
 func (g *Guests) Open(ctx context.Context, p Proof, hint string) (Opened, error) {
 	var unreached error
+	asked := map[string]bool{"": true}
 	for _, offices := range []func() []string{
 		func() []string { return []string{cmp.Or(hint, string(g.Code))} },
-		func() (out []string) {
-			tr, err := g.Portal.Track(ctx, p.Code, p.Phone[max(0, len(p.Phone)-4):])
+		func() []string {
+			office, err := g.officeOf(ctx, p)
 			if directory.CodeOf(err) == directory.NoLeader {
 				unreached = err
-			} else if err == nil {
-				out = []string{string(tr.Office.Code)}
 			}
-			return out
+			parsed, _ := dossier.ParseCode(p.Code) // a submission code names no office
+			return []string{string(office), string(g.Routes.StandsFor(parsed.Office))}
 		},
 		func() []string { return append(g.Pointers.where(ctx, p.Code), string(g.Code)) },
 	} {
 		for _, office := range offices() {
+			if asked[office] || office != string(g.Code) && !g.hasNode(office) {
+				continue
+			}
+			asked[office] = true
+
 			found, err := ask(ctx, g.Asker, office, topicOpen, p, g.open)
 			switch found.Office = office; directory.CodeOf(err) {
-			case directory.NotFound:
+			case directory.NotFound, directory.Newer: // an earlier release opens nothing by a secret
 			case directory.NoLeader:
 				unreached = err
 			case "":
@@ -67,7 +84,31 @@ func (g *Guests) Open(ctx context.Context, p Proof, hint string) (Opened, error)
 			}
 		}
 	}
-	return Opened{}, cmp.Or[error](unreached, errNoFit)
+
+	if unreached == nil {
+		return Opened{}, errNoFit
+	}
+	copied, held := g.Portal.Copies.OfGuest(p.Code)
+	if !held {
+		return Opened{}, unreached
+	}
+	found, err := g.judge(ctx, string(g.Code), p, Opened{Who: copied.Guest()}, copied.Sheet.Alias)
+	found.Office = string(copied.Sheet.Office.Code)
+	return found, err
+}
+
+func (g *Guests) hasNode(office string) bool {
+	_, err := g.Directory.Resolve(replication.Name(office))
+	return err == nil
+}
+
+// officeOf finds the office that answers for the dossier of a proof, "" for none.
+func (g *Guests) officeOf(ctx context.Context, p Proof) (directory.OfficeCode, error) {
+	if p.Secret != "" { // its holder may have no telephone
+		return g.Portal.OfficeOf(ctx, p.Code)
+	}
+	tr, err := g.Portal.Track(ctx, p.Code, p.Phone[max(0, len(p.Phone)-4):])
+	return tr.Office.Code, err
 }
 
 // confirmed asks the office that answers for a dossier of which this portal has a copy: an account may have claimed
@@ -82,26 +123,42 @@ func (g *Guests) confirmed(ctx context.Context, p Proof, found Opened) Opened {
 	return found
 }
 
-// open judges a proof by what this node holds. Each office has tries of its own.
+// open judges a proof by what this node holds.
 func (g *Guests) open(ctx context.Context, from string, p Proof) (Opened, error) {
+	submission := p.Code
 	found, err := g.draftOf(ctx, p.Code)
 	if err == nil && found.Draft == "" {
-		found.Who, err = g.filerOf(p.Code)
+		found.Who, submission, err = g.filerOf(p.Code)
 	}
-	switch tries := from + " " + p.Code; {
-	case err != nil:
+	if err != nil {
 		return Opened{}, err
-	case !g.guesses.Allow(g.Now(), view.Guessing.Of(tries)):
-		return Opened{}, directory.Errorf("open", directory.Exhausted, "the number was wrong too often; wait an hour")
-	case p.Phone == "" || p.Phone != found.Who.Phone:
-		return Opened{}, errNoFit
-	default:
-		g.guesses.Undo(g.Now(), view.Guessing.Of(tries))
 	}
-	if found.Draft == "" && !found.Who.Account.IsGuest() {
+	return g.judge(ctx, from, p, found, submission)
+}
+
+// judge compares a proof with the draft or dossier that has its code. Each office has tries of its own.
+func (g *Guests) judge(ctx context.Context, from string, p Proof, found Opened, submission string) (Opened, error) {
+	tries := view.Guessing.Of(from + " " + submission)
+	if !g.guesses.Allow(g.Now(), tries) {
+		return Opened{}, directory.Errorf("open", directory.Exhausted, "the number was wrong too often; wait an hour")
+	}
+
+	owner := found.Who.Account
+	found.BySecret = slip.Fits(owner, p.Secret)
+	if phoneFits := p.Phone != "" && p.Phone == found.Who.Phone; !phoneFits && !found.BySecret {
+		return Opened{}, errNoFit
+	}
+	if found.BySecret || p.Secret == "" {
+		g.guesses.Undo(g.Now(), tries)
+	}
+	if found.Draft == "" && !owner.IsGuest() {
 		return Opened{}, nil
 	}
+
 	vouched.NoteOpened(ctx, found.Draft)
+	if slip.Is(owner) || p.Code != submission {
+		found.Submission = submission
+	}
 	found.Reached = g.Notifier.SendsCodes(found.Who)
 	return found, nil
 }
@@ -109,11 +166,23 @@ func (g *Guests) open(ctx context.Context, from string, p Proof) (Opened, error)
 // NeedsCode tells whether a guest must type a one-time code beside the proof. Staff see code and phone of what was
 // handed in, and the bearer of a draft's file has those of the draft.
 func (g *Guests) NeedsCode(ctx context.Context, found Opened) bool {
+	if found.Submission != "" {
+		return !found.BySecret
+	}
 	if reached := found.Reached || g.Notifier.SendsCodes(found.Who); !reached || found.Draft == "" {
 		return reached
 	}
 	filed, _, err := g.Portal.MyDossiers(ctx, g.AsCitizen(found.Who))
 	return err != nil || len(filed) > 0 || g.hasFiled(found.Who.Identity)
+}
+
+// CheckCode returns [ErrNeedsSecret] if no office can send the one-time code that a dossier needs.
+func (g *Guests) CheckCode(found Opened) error {
+	reached := found.Reached || g.Notifier.SendsCodes(found.Who)
+	if found.Submission != "" && !(reached && slip.TakesCode(found.Who)) {
+		return ErrNeedsSecret
+	}
+	return nil
 }
 
 // hasFiled tells whether this portal has a dossier that a person has filed as a guest, under whichever id. Their
@@ -155,23 +224,17 @@ func (g *Guests) draftOf(ctx context.Context, code string) (found Opened, err er
 	return Opened{Who: premises.Details(a), Draft: kept.ID}, err
 }
 
-// filerOf is who handed a submission in, with the account that it is in today.
-func (g *Guests) filerOf(code string) (dossier.Applicant, error) {
-	row, err := g.Ledger.RowByCode("open", code, func(r store.Row) bool {
-		return r.Alias == code && r.Kind != store.RowChild
-	})
+// filerOf is who opens the dossier of either code, with the id that has it today, and its submission code.
+func (g *Guests) filerOf(code string) (who dossier.Applicant, submission string, _ error) {
+	row, err := g.Ledger.RowByCode("open", code, func(r store.Row) bool { return r.Kind != store.RowChild })
 	if err != nil {
-		return dossier.Applicant{}, err
+		return who, "", err
 	}
+
 	s, err := g.Portal.OwnSheet(row)
-	who := s.Applicant
-	if s.Filer != nil {
-		who = s.Filer.Person
-	} else if s.ChangedFrom != "" && s.Intake != nil && s.Intake.Filer.Name != "" {
-		who = s.Intake.Filer
-	}
-	who.Account = directory.AccountID(row.Account)
-	return who, err
+	who = slip.Opener(&s)
+	who.Account = slip.Owner(g.Ledger, row)
+	return who, row.Alias, err
 }
 
 type claim struct {
@@ -245,13 +308,13 @@ func (g *Guests) relist(ctx context.Context, guest premises.Citizen, q claim) er
 
 func (g *Guests) claim(ctx context.Context, from string, q claim) (bool, error) {
 	row, err := g.Ledger.RowByCode("claim", q.Code, func(r store.Row) bool {
-		of := directory.AccountID(r.Account)
+		of := slip.Owner(g.Ledger, r)
 		return g.Ledger.AnswersFor(r) && (of == q.Account || of == q.Guest && of.IsGuest())
 	})
 	if err = cmp.Or(err, admit(g.Asker, from, q.Account)); err != nil || row.Account == string(q.Account) {
 		return err == nil, err
 	}
-	filer, err := g.filerOf(row.Alias)
+	filer, _, err := g.filerOf(row.Alias)
 	a, unknown := g.Accounts.Account(ctx, q.Account)
 	if err = cmp.Or(err, unknown); err != nil || a.Identity != filer.Identity {
 		return false, cmp.Or[error](err, errOthers)
@@ -259,6 +322,9 @@ func (g *Guests) claim(ctx context.Context, from string, q claim) (bool, error) 
 	h, err := g.Ledger.LoadOpen("claim", row.Chain)
 	if err != nil {
 		return false, err
+	}
+	if slip.Is(q.Guest) && a.Identity != h.State.Submission.Applicant.Identity { // it is the account of who brought it
+		return false, errOthers
 	}
 	return true, g.Acts.Link(ctx, h, g.System(), dossier.Linked{Account: a.ID, SeenAt: from, Guest: q.Guest})
 }

@@ -34,7 +34,7 @@ func openingOf(p Proof, found Opened) opening {
 	if found.Draft != "" {
 		return opening{Owner: found.Who.Account, Draft: found.Draft}
 	}
-	return opening{Owner: found.Who.Account, Code: p.Code}
+	return opening{Owner: found.Who.Account, Code: cmp.Or(found.Submission, p.Code)}
 }
 
 // Has tells whether a visit has what a proof opens.
@@ -136,6 +136,9 @@ func (g *Guests) submissionCode(ctx context.Context, owner premises.Citizen, cod
 	}
 	if row, err := g.Portal.OwnRow("open", owner, code); err == nil {
 		return row.Alias
+	}
+	if copied, held := g.Portal.Copies.OfGuest(code); held && owner.Is(copied.Sheet.Applicant.Account) {
+		return copied.Sheet.Alias
 	}
 	_, tr, _, _ := g.Portal.WhereIs(ctx, owner, code, store.Row{}, false)
 	return cmp.Or(tr.Alias, code)

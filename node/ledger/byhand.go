@@ -20,9 +20,14 @@ func markUnsigned(r *store.Row, s dossier.State) {
 	r.Unsigned = dossier.AwaitsSignature(s)
 	r.Withheld = dossier.Withheld(s)
 	if r.Unsigned {
-		excess := max(0, len(r.Terms)+2-store.MaxTerms) // one is kept for TakenTerm
-		r.Terms = append(r.Terms[excess:], unsignedTerm)
+		addTerm(r, unsignedTerm)
 	}
+}
+
+// addTerm makes room for a term, if need be at the cost of the first word of the name.
+func addTerm(r *store.Row, term string) {
+	excess := max(0, len(r.Terms)+2-store.MaxTerms) // one is kept for TakenTerm
+	r.Terms = append(r.Terms[excess:], term)
 }
 
 // UnsignedRows lists the chains whose results this office has still to sign by hand, the oldest first.

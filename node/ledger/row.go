@@ -58,6 +58,9 @@ func (l *Ledger) rootRow(
 
 	if !r.Copy || s.Ended() { // an ended one may have been handed to this office
 		markUnsigned(&r, s)
+		if list := paperListOf(&s, &pl, summary); list != "" {
+			addTerm(&r, string(list))
+		}
 	}
 	if len(s.Former) > 0 || s.Keeper != "" {
 		r.Terms = append(r.Terms, TakenTerm)

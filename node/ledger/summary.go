@@ -84,9 +84,10 @@ func hasAmendment(s *dossier.State) bool {
 	return slices.ContainsFunc(s.Children, below) || slices.ContainsFunc(s.Issues, own)
 }
 
-// renewSummary corrects a row that release 0.5 has left as ready, although its results are recalled or unsigned.
+// renewSummary corrects a row that release 0.5 has left as ready, although its results are recalled, unsigned or on
+// their way to another desk.
 func (l *Ledger) renewSummary(t *store.Tx, row *store.Row, s *dossier.State) (err error) {
-	if row.Bucket != string(BucketReturn) || !hasAmendment(s) {
+	if row.Bucket != string(BucketReturn) || !hasAmendment(s) && !dossier.PaperTravels(s) {
 		return nil
 	}
 

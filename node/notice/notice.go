@@ -72,6 +72,8 @@ const (
 	Reminded   News = 16 // the last day for a reply is near
 	Unanswered News = 17 // it has passed
 
+	Undelivered News = 18 // the post has brought the result back
+
 	Reopened   News = 130
 	Complaint  News = 131 // the office has acted on feedback or a complaint
 	Complained News = 132 // a portal or desk has taken feedback or a complaint, and tells its code
@@ -86,7 +88,7 @@ const (
 
 // names are the words for the news in keys of package text and in settings.
 var names = map[News]string{
-	PartReady: "part", DutySet: "duty", Resumed: "resumed",
+	PartReady: "part", DutySet: "duty", Resumed: "resumed", Undelivered: "undelivered",
 	Filed: "filed", Complained: "complained", Changed: "changed", Reminded: "reminded", Unanswered: "unanswered",
 	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended",
 	Ready: "ready", Returned: "returned",

@@ -12,6 +12,8 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/internal/casework/centrecopy"
+	"motcua/node/internal/casework/inbox"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/personal"
@@ -35,6 +37,7 @@ type Answers struct {
 	Topics   peer.Topics // of the office's own services
 	added    *module.Set // see [Office.Declare]
 	copies   *centrecopy.Service
+	inbox    *inbox.Service
 	guard    *vouched.Guard
 	Recalls  *result.Recalls
 	Personal *personal.Service
@@ -122,6 +125,9 @@ func (an *Answers) serve(
 	case peer.AskCopied:
 		info, r, err := an.copies.ServeFile(ctx, string(from), q)
 		return peer.Answer{File: &info}, r, err
+	case peer.AskInbox:
+		info, r, err := an.inbox.ServeFile(ctx, string(from), q)
+		return peer.Answer{File: &info}, r, err
 	case peer.AskReused:
 		return an.Holder.ServeFile(ctx, string(from), q)
 	case peer.AskLink, peer.AskConfirmed:
@@ -150,11 +156,11 @@ func (an *Answers) serve(
 func (an *Answers) askedRow(ctx context.Context, code string, id directory.AccountID) (store.Row, error) {
 	find := func(a directory.Account) (store.Row, error) {
 		return an.Ledger.RowByCode("ask", code, func(r store.Row) bool {
-			return an.Ledger.AnswersFor(r) && a.Is(directory.AccountID(r.Account))
+			return an.Ledger.AnswersFor(r) && slip.Opens(an.Ledger, a, r)
 		})
 	}
 	row, err := find(directory.Account{ID: id})
-	if directory.CodeOf(err) != directory.NotFound {
+	if directory.CodeOf(err) != directory.NotFound || id.IsGuest() {
 		return row, err
 	}
 	a, unknown := an.Accounts.Account(ctx, id)

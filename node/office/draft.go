@@ -15,6 +15,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/form"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/provider/techid"
 	"motcua/node/internal/records/quota"
@@ -218,8 +219,8 @@ func (dr *Drafts) draftView(c premises.Citizen, d ledger.Draft, kept store.Draft
 		Delivery: demands.Delivery.Granted(d.Delivery), Case: d.Case, Ticks: d.Ticks, Terms: demands,
 		ID: kept.ID, Procedure: demands.Procedure, Office: dr.Ref(d.Office, dr.Today()), Answers: d.Answers,
 		Updated: premises.Millis(kept.Updated),
-		For:     d.For,
-		Alias:   d.Code, Mark: dr.markOf(d, demands),
+		For:     d.For, Counter: dr.Ref(inbox.For(dr.Premises, d.Office), dr.Today()),
+		Alias: d.Code, Mark: dr.markOf(d, demands),
 		Papers: view.SafeNames(sheet.Files(d.Papers)),
 	}
 	if err := dr.Mender.Mark(context.Background(), v.Papers); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"motcua/directory"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 )
@@ -25,7 +26,7 @@ func (dr *Drafts) SetOffice(ctx context.Context, c premises.Citizen, id string, 
 	readsOrigins := len(d.Reused) > 0 && dr.whom.Pointers.TakesPart(ctx, office) // see [Whom.Use]
 	return dr.Edit(ctx, c, id, func(d *ledger.Draft) error {
 		d.Office = string(office)
-		d.Delivery = d.Delivery.At(d.Office)
+		d.Delivery = d.Delivery.At(inbox.For(dr.Premises, d.Office))
 		if !readsOrigins {
 			d.Reused = nil
 		}

@@ -8,6 +8,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -44,7 +45,7 @@ func (dr *Drafts) ChooseDelivery(ctx context.Context, c premises.Citizen, id str
 		return err
 	}
 	return dr.changeDraft(ctx, c, id, func(_ *store.Tx, d *ledger.Draft) error {
-		d.Delivery = to.At(d.Office)
+		d.Delivery = to.At(inbox.For(dr.Premises, d.Office))
 		return dr.termsOf(c, *d).Delivery.Check(d.Delivery)
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/filing"
 	"motcua/node/form"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/catalogue/sameas"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
@@ -96,7 +97,7 @@ func (dr *Drafts) Renew(old ledger.Draft) (ledger.Draft, error) {
 	d.For, d.Person, d.Giver, d.From = dr.whom.renewed(old.For, p), old.Person, old.Giver, old.From
 	desk := directory.OfficeCode(old.Delivery.Desk)
 	if old.Delivery.Validate() == nil && (desk == "" || dr.Routes.IsOpen(desk) && !dr.Routes.IsGone(string(desk))) {
-		d.Delivery = old.Delivery.At(d.Office)
+		d.Delivery = old.Delivery.At(inbox.For(dr.Premises, d.Office))
 	}
 	p, f, err := dr.formOf(d)
 	if err != nil {

@@ -25,6 +25,10 @@ func (ac *Acts) following(ctx context.Context, held ledger.Held, event dossier.E
 		return ledger.Change{}, err
 	}
 
+	if event.PaperAt, err = ac.paperAt(&held, event); err != nil {
+		return ledger.Change{}, fmt.Errorf("find the originals of chain %s: %w", held.State.Chain.Short(), err)
+	}
+
 	signed, next, err := ac.Ledger.Sign(held.State, event)
 	if err != nil {
 		return ledger.Change{}, err

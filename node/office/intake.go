@@ -20,10 +20,27 @@ import (
 // Accept accepts a submission by its code, and returns the dossier's code.
 func (ac *Acts) Accept(ctx context.Context, actor directory.Account, code, token string) (string, error) {
 	token = ledger.ActToken(act.Of(act.Accepted).Name, token)
-	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, actor, code, token) })
+	asOfficer := func(p directory.Procedure) (dossier.Act, error) {
+		return ac.Rights.ActOn(actor, people.Accepting(p)), ac.Rights.RequireSight("accept", actor, p.Code, p.Version)
+	}
+	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, asOfficer, code, token) })
 }
 
-func (ac *Acts) accept(ctx context.Context, actor directory.Account, code, token string) (string, error) {
+// acceptAs is Accept for an officer of the office in charge, whose node has checked the officer's rights.
+func (ac *Acts) acceptAs(ctx context.Context, officer, code, token string) (string, error) {
+	token = ledger.ActToken("accept for", token)
+	asOfficer := func(directory.Procedure) (dossier.Act, error) {
+		by := ac.System()
+		by.Name = officer
+		by.Roles = []directory.Role{directory.DeskOfficer}
+		return by, nil
+	}
+	return ac.Ledger.OnlyOnce(token, func() (string, error) { return ac.accept(ctx, asOfficer, code, token) })
+}
+
+func (ac *Acts) accept(
+	ctx context.Context, actOn func(directory.Procedure) (dossier.Act, error), code, token string,
+) (string, error) {
 	waiting, err := ac.Ledger.LoadUndecided("accept", code)
 	if err != nil {
 		return "", err
@@ -32,13 +49,13 @@ func (ac *Acts) accept(ctx context.Context, actor directory.Account, code, token
 	if err != nil {
 		return "", err
 	}
-	if err := ac.Rights.RequireSight("accept", actor, waiting.Procedure, waiting.ProcVersion); err != nil {
+	by, err := actOn(plan.Procedure)
+	if err != nil {
 		return "", err
 	}
 
 	// One commit accepts the dossier, charges it, and sends it on if another office does its first step.
 	batch := &ledger.Batch{Held: ledger.Held{Chain: waiting.Chain, State: waiting.State, Plan: plan}}
-	by := ac.Rights.ActOn(actor, people.Accepting(plan.Procedure))
 	if err := ac.Admit(ctx, batch, by, waiting.Record, waiting.Record.ID()); err != nil {
 		return "", err
 	}

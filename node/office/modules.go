@@ -105,6 +105,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Feed.Module(),
 		o.Figures.Module(),
 		o.charges(o.Premises).Module(),
+		o.CentreInbox.Module(),
 		o.Liaison.Module(),
 		o.Messages.Module(),
 		o.Misses.Module(),

@@ -25,6 +25,7 @@ import (
 	"motcua/node/finder"
 	"motcua/node/handover"
 	"motcua/node/internal/base/clock"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/casework/messaging"
 	"motcua/node/internal/casework/rectify"
 	"motcua/node/internal/casework/registry"
@@ -122,17 +123,18 @@ type Office struct {
 	Ratings  Ratings
 	Answers  Answers
 
-	Centre    centre.Centre
-	Persons   persons.Register
-	Links     persons.Links
-	Liaison   liaison.Liaison
-	Filing    Filing
-	Quota     *quota.Quota
-	Whom      Whom
-	Reception counter.Reception
-	Plots     *plots.Register
-	Outreach  outreach.Service
-	Mover     movein.Mover
+	Centre      centre.Centre
+	Persons     persons.Register
+	Links       persons.Links
+	CentreInbox inbox.Service
+	Liaison     liaison.Liaison
+	Filing      Filing
+	Quota       *quota.Quota
+	Whom        Whom
+	Reception   counter.Reception
+	Plots       *plots.Register
+	Outreach    outreach.Service
+	Mover       movein.Mover
 
 	Personal   personal.Service
 	Complaints complaint.Register

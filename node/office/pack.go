@@ -72,7 +72,7 @@ func (ps *Post) statusChange(
 // concernsApplicant tells whether an event changes what an applicant has, owes or is promised. Steps do not.
 func concernsApplicant(before, next *dossier.State, plan *dossier.Plan) bool {
 	was, is := status.Of(before, plan).Phase, status.Of(next, plan).Phase
-	result := is != was && (is == status.Ready || was == status.Ready || is.Ended())
+	result := is != was && (is.ToReturn() || was.ToReturn() || is.Ended())
 	reopened := next.Reopenings > before.Reopenings
 
 	accepted := next.Code != before.Code

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
@@ -266,7 +267,7 @@ func (dr *Drafts) takeReply(ctx context.Context, from string, b content.Reply) (
 	case !h.State.Holds(string(dr.Code)):
 		return ledger.Change{}, dr.Arrivals.heldBy(h.State.Answers())
 	}
-	if err := dr.isApplicant(ctx, v.Account, h.State); err != nil {
+	if err := dr.isApplicant(ctx, v.Account, &h); err != nil {
 		return ledger.Change{}, err
 	}
 	if err := dr.guard.CheckDeed(ctx, deedOf(v), v.Proof, h); errors.Is(err, directory.ErrVoucher) {
@@ -327,8 +328,8 @@ func replyIn(e dossier.Signed) digest.Digest {
 
 // isApplicant refuses a reply of somebody else. An account that was merged into his is his: then the directory tells,
 // where this node has not heard.
-func (dr *Drafts) isApplicant(ctx context.Context, id directory.AccountID, s dossier.State) error {
-	of := s.Submission.Applicant.Account
+func (dr *Drafts) isApplicant(ctx context.Context, id directory.AccountID, h *ledger.Held) error {
+	of := cmp.Or(h.State.Submission.Applicant.Account, slip.Holder(h.Chain, &h.State))
 	if id == of && id != "" {
 		return nil
 	}

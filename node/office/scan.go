@@ -51,12 +51,13 @@ func (ac *Acts) Strike(
 }
 
 // followScan tells the offices that work on child chains of a message, or of papers that were just added or struck
-// out. Those that have done their part hear of a correction too.
+// out. Those that have done their part hear of a correction too. The office in charge hears of the fee.
 func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.State, chain []dossier.Signed) error {
 	k := chain[len(chain)-1].Event.Kind
 	byOfficer := chain[len(chain)-1].Event.Actor.Account != ""
 	counterApologised := k == act.Extended && byOfficer && root.Submission.ForAnother() != ""
-	always := k.OfPapers() || k.OfMessages() || k.Corrects() || counterApologised
+	counterCharged := k.OfFee() && root.Submission.ForAnother() != ""
+	always := k.OfPapers() || k.OfMessages() || k.Corrects() || counterApologised || counterCharged
 	request, open := root.Open()
 	whollyAway := open && !request.Parallel
 	if !always && (k != act.Supplemented || whollyAway) {

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
@@ -184,6 +185,7 @@ func (dr *Drafts) signSubmission(
 		Answers: draft.Answers, Attachments: draft.Papers, Reused: draft.StillReused(),
 		Lang: lang, Delivery: demands.Delivery.Granted(draft.Delivery),
 	}
+	inbox.Address(dr.Premises, &submission)
 	submission.Applicant, submission.Filer = draft.For.People(citizen)
 	if dr.signsCase() {
 		submission.Chosen = demands.Chosen()

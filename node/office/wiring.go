@@ -21,6 +21,7 @@ import (
 	"motcua/node/handover"
 	"motcua/node/internal/base/cache"
 	"motcua/node/internal/casework/centrecopy"
+	"motcua/node/internal/casework/inbox"
 	"motcua/node/internal/casework/messaging"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/rectify"
@@ -165,7 +166,11 @@ func assemble(c Config) *Office {
 			Premises: here, Topics: questions, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings,
 			Accounts: &o.Accounts, Asker: &o.Asker, Keeper: &o.Keeper, Portal: &o.Portal, Prover: &o.Prover,
 			Press: &o.Press, Links: &o.Links, Recalls: &o.Recalls, Mover: &o.Filing.Mover, Holder: &o.Whom.Holder,
-			Personal: &o.Personal, added: added, copies: copies, guard: guard,
+			Personal: &o.Personal, added: added, copies: copies, guard: guard, inbox: &o.CentreInbox,
+		},
+		CentreInbox: inbox.Service{
+			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Rights: &o.Rights,
+			AcceptAs: o.Acts.acceptAs,
 		},
 		Liaison: liaison.Liaison{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
 		Endings: ending.Endings{Premises: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
@@ -247,6 +252,7 @@ func assemble(c Config) *Office {
 		Press: press.Press{
 			Premises: here, Ledger: &o.Ledger, Looks: &o.Looks, Asker: copies, Desk: &o.Desk, Portal: &o.Portal,
 			Rights: &o.Rights, Nodes: c.Nodes, Staff: &o.Staff, Titles: &o.Signing, Lists: &o.Lists,
+			Notifier: &o.Notifier,
 		},
 		Checker: press.Checker{Premises: here, Province: c.Province, Recalls: &o.Recalls},
 

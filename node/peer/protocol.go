@@ -41,6 +41,7 @@ const (
 	AskReused    QuestionKind = 170 // a file of an earlier dossier: the Body of Behalf is a reuse.Wish
 	AskOwnFile   QuestionKind = 190 // a file for a person who asks for all their data: the Body of Behalf names both
 	AskCopied    QuestionKind = 191 // a result or letter of a Chain, for the copy at the provincial centre
+	AskInbox     QuestionKind = 192 // a document of a filing that waits at the centre, for its department
 
 	AskEvidence QuestionKind = 9 // the evidence of a dossier, for its applicant
 

@@ -77,7 +77,7 @@ func WorksFor(k act.Kind, pl dossier.Plan, s dossier.State) []directory.Work {
 		checking.Kind = directory.StepCheck
 		return append(feeWork(pl.Procedure), WorkAt(pl, s), checking)
 	}
-	if k.OfFee() || k == act.DeliveryChosen {
+	if k.OfFee() || k == act.DeliveryChosen || k == act.PaperArrived || k.OfPost() {
 		return feeWork(pl.Procedure)
 	}
 	for _, st := range pl.Procedure.Route {

@@ -40,6 +40,7 @@ type draft struct {
 	due, until time.Time // the values of these names, for the stamp
 	amount     uint64
 	ref        string // finds the dossier in the published figures; the stamp of its receipt has it
+	secret     string // opens the dossier online; "" where a one-time code or an account does
 
 	edition string           // of a letter that is given anew; it follows the subtitle
 	more    []printout.Block // follow those of the form
@@ -106,6 +107,9 @@ func (p *Press) fill(d draft, head letter.Head) (printout.Sheet, error) {
 	f := forms.Fill(d.kind, head, d.at, d.values, d.rows)
 	if i := slices.IndexFunc(forms.Forms[d.kind].Signs, signsForOffice); i >= 0 && d.signer.Role != "" {
 		f.Signs[i].Role, f.Signs[i].Name = d.signer.Role, d.signer.Name
+	}
+	if d.secret != "" {
+		f.Blocks = append(f.Blocks, printout.Block{Label: text.VI.T("letter.secret"), Text: d.secret, Bold: true})
 	}
 	if d.edition != "" {
 		f.Subtitle, f.Blocks = strings.TrimSpace(f.Subtitle+" ("+d.edition+")"), append(f.Blocks, d.more...)

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/node/dossier"
 	"motcua/node/formset"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -40,6 +41,7 @@ type Press struct {
 		RequireAdmin(op string, a directory.Account) error
 		SeesRow(directory.Account, store.Row) bool
 	}
+	Notifier interface{ SendsCodes(dossier.Applicant) bool } // nil: no slip has a secret
 	// Staff and Titles say who signs for the office. Without Titles, sheets keep the caption of their form.
 	Staff interface {
 		Colleagues(directory.Account) ([]directory.Account, error)

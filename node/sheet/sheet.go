@@ -73,6 +73,13 @@ type Sheet struct {
 	Exact *status.Summary `cbor:"610,keyasint,omitempty"`
 
 	Local *local.Entry `cbor:"980,keyasint,omitempty"` // the procedure, where the office has entered it
+
+	InCharge string `cbor:"990,keyasint,omitempty"` // as in a submission
+}
+
+// ForAnother is [dossier.Submission.ForAnother].
+func (s *Sheet) ForAnother() string {
+	return dossier.Submission{Intake: s.Intake, InCharge: s.InCharge}.ForAnother()
 }
 
 // Summary says where the dossier stands, without what the books of certification say: those speak through the Steps.
@@ -123,7 +130,7 @@ func OfSubmission(id digest.Digest, s dossier.Submission) Sheet {
 		Office: RefTo(s.Office), Holder: RefTo(s.Office), Portal: RefTo(s.Portal),
 		Applicant: s.Applicant, Answers: s.Answers, Papers: Files(s.Attachments), Delivery: s.Delivery,
 		Filer: s.Filer, Reused: s.Reused, Earlier: s.Earlier, Chosen: s.Chosen, Local: s.Local,
-		Submitted: Millis(s.At), Written: Millis(s.At), Intake: s.Intake,
+		Submitted: Millis(s.At), Written: Millis(s.At), Intake: s.Intake, InCharge: s.InCharge,
 	}
 }
 

@@ -106,7 +106,7 @@ func (l Ladder) OfChain(s dossier.State, pl dossier.Plan, delivered func(child d
 		return []Stall{l.OfSubmission(s.Chain, s.Office, since)}
 	}
 	out := slices.Concat(l.ofRequests(s, delivered), l.ofLetters(s))
-	if phase == status.Waiting || phase == status.Ready || s.Stopping.Waits() || dossier.Stands(s) != 0 {
+	if phase == status.Waiting || phase.ToReturn() || s.Stopping.Waits() || dossier.Stands(s) != 0 {
 		return out
 	}
 	return append(out, l.resumed(s, l.ofStep(s, pl)))

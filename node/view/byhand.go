@@ -64,9 +64,14 @@ func withheld(d ledger.Tree, is dossier.Issue) bool {
 	return is.Unsigned && !sent
 }
 
-// hideUnsigned takes what nobody has signed out of the applicant's sheet.
+// hideUnsigned takes what nobody has signed out of the applicant's sheet. No part is ready while an original travels.
 func hideUnsigned(s *sheet.Sheet, d ledger.Tree) {
 	s.PutSummary(s.Summary().ForApplicant())
+	if dossier.PaperTravels(&d.Root) {
+		for i, p := range s.Parts {
+			s.Parts[i].Part.Ready = p.Part.ReturnedAt != 0
+		}
+	}
 
 	for _, is := range d.Issues() {
 		if !withheld(d, is) {

@@ -64,6 +64,10 @@ func (pt *Portal) putCentreCopy(c premises.Citizen, m *Track) {
 
 // copiedFrom finds the office of a copy without the directory: the one that gave the code, or its successor.
 func (pt *Portal) copiedFrom(c premises.Citizen, code string) (office string, ok bool) {
+	if copied, ok := pt.Copies.OfGuest(code); ok && c.Is(copied.Sheet.Applicant.Account) {
+		return string(copied.Sheet.Office.Code), true
+	}
+
 	parsed, _ := dossier.ParseCode(code) // a submission's code names no office, and finds no copy
 	office = string(pt.Routes.StandsFor(parsed.Office))
 	_, ok = pt.Copies.Find(c, office, code)

@@ -107,7 +107,7 @@ func (dk *Desk) Submission(ctx context.Context, actor directory.Account, code st
 		dk.cannotAccept(&v)
 		return v, dk.markLost(ctx, &v)
 	}
-	if due, x, err := dk.Due(dk.Now(), pl.Procedure.Limit); err == nil && w.ForAnother() == "" {
+	if due, x, err := dk.Due(dk.Now(), pl.Procedure.Limit); err == nil && (w.ForAnother() == "" || w.InCharge != "") {
 		v.Due, v.Explanation = sheet.SecondsOf(due), x // if it is accepted now
 	}
 	return v, dk.markLost(ctx, &v)

@@ -18,7 +18,8 @@ import (
 type Draft struct {
 	ID        string
 	Procedure directory.Procedure
-	Office    sheet.Ref
+	Office    sheet.Ref    // in charge
+	Counter   sheet.Ref    // accepts it and returns the result: Office, or the provincial centre
 	For       *ledger.Whom // nil: for the account itself
 	Answers   []byte       // JSON object, "" while nothing was saved
 	FormDone  bool         // the answers are valid

@@ -11,6 +11,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -42,6 +43,12 @@ func (pt *Portal) MyDossiers(ctx context.Context, c premises.Citizen) (out []Tra
 	if err != nil {
 		return nil, false, err
 	}
+	if code, isSlip := slip.CodeOf(c.ID); isSlip {
+		if row, err := pt.OwnRow("dossiers", c, code); err == nil {
+			rows = append(rows, row)
+		}
+	}
+
 	for _, r := range rows {
 		if r.Kind != store.RowChild {
 			out = append(out, pt.mineRow(r))
@@ -84,6 +91,14 @@ func urgency(phase status.Phase) int {
 
 // tracksOf asks the directory for the tracks of a citizen's dossiers.
 func (pt *Portal) tracksOf(ctx context.Context, c premises.Citizen) ([]directory.Track, error) {
+	if code, isSlip := slip.CodeOf(c.ID); isSlip { // the directory does not know its holder
+		tr, err := pt.lookup(ctx, code, "", true)
+		if directory.CodeOf(err) == directory.Denied {
+			return nil, nil
+		}
+		return slices.DeleteFunc([]directory.Track{tr}, func(tr directory.Track) bool { return tr.Code == "" }), err
+	}
+
 	ask := func(ctx context.Context) (out []directory.Track, err error) {
 		err = pt.Reach.Consult(ctx, func(ctx context.Context) (err error) {
 			out, err = pt.Tracks.Mine(ctx, c.ID)

@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/centrecopy"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -46,7 +47,7 @@ type Portal struct {
 // OwnRow is a row of this node whose applicant the citizen is.
 func (pt *Portal) OwnRow(op string, c premises.Citizen, code string) (store.Row, error) {
 	row, err := pt.Ledger.RowByCode(op, code, func(r store.Row) bool {
-		return c.Is(directory.AccountID(r.Account)) && r.Kind != store.RowChild
+		return r.Kind != store.RowChild && slip.Opens(pt.Ledger, c.Account, r)
 	})
 	if normal, _ := dossier.NormalCode(code); directory.CodeOf(err) == directory.NotFound {
 		err = cmp.Or(pt.Ledger.LostHere(normal, func(tr directory.Track) bool { return c.Is(tr.Applicant) }), err)

@@ -117,7 +117,7 @@ func (sh *Sheets) View(s sheet.Sheet) Dossier {
 func situationOf(s sheet.Sheet) terms.Situation {
 	return terms.Recorded(dossier.State{Code: s.Code, Case: s.Case, Submission: dossier.Submission{
 		At: int64(s.Submitted), Office: string(s.Office.Code), Intake: s.Intake, Filer: s.Filer, Earlier: s.Earlier,
-		Chosen: s.Chosen, Answers: s.Answers,
+		Chosen: s.Chosen, Answers: s.Answers, InCharge: s.InCharge,
 	}})
 }
 

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -117,6 +118,15 @@ func (pt *Portal) lookup(ctx context.Context, code, lastFour string, proven bool
 			"this office does not hold the dossier, and the directory cannot be reached now; try again later")
 	}
 	return tr, err
+}
+
+// OfficeOf asks the directory which office answers for a code. The caller has a proof for that office to judge.
+func (pt *Portal) OfficeOf(ctx context.Context, code string) (directory.OfficeCode, error) {
+	ctx, cancel := context.WithTimeout(ctx, premises.AskTime)
+	defer cancel()
+
+	tr, err := pt.lookup(ctx, code, "", true)
+	return cmp.Or(tr.Root, tr.Holder), err
 }
 
 // freshest asks the office that answers for a dossier; what is known already stands where it does not answer.

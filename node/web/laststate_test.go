@@ -46,6 +46,9 @@ func TestAPageWithOnlyTheLastStateCallsNoStepUndone(t *testing.T) {
 	huyen.link("/report").fill("/report")
 	for p.carry() > 0 {
 	}
+	doesAct(xa.get(atCommune), "/confirm_arrival")
+	for p.carry() > 0 {
+	}
 
 	p.setLine(commune, false)
 	hai.get(mine).sees("Đã có kết quả", unknown, unseen).callsNothingUndone()

@@ -242,6 +242,17 @@ func rowsWithResult() []phaseRow {
 		applicant: bilingual{"Đã có kết quả", "Result ready"},
 		cell:      "late", notice: notice.Ready, national: national.Done,
 	}, {
+		name:   "signed by hand at the district, and on its way",
+		monday: func(d *rowDossier) { d.accept(byDistrict).forward().signByHandAtDistrict() },
+		want: expected{
+			phase: "on_its_way", status: "done", turn: "desk", holder: commune,
+			label: "Kết quả đang chuyển đến nơi trả", listed: "Bản giấy đang đến",
+		},
+		part:          expected{phase: "reported", status: "reported", label: "Đã báo kết quả"},
+		applicant:     bilingual{"Kết quả đang chuyển đến nơi trả", "Result on its way"},
+		fromDirectory: bilingual{"Đã có quyết định", "Decided"},
+		cell:          "before", notice: notice.Accepted, national: national.Done,
+	}, {
 		name:      "approved by the district",
 		monday:    func(d *rowDossier) { d.accept(byDistrict).forward().approveAtDistrict() },
 		want:      ready,

@@ -352,6 +352,12 @@ func (d *rowDossier) approveAtDistrict() *rowDossier {
 	return d.settle()
 }
 
+func (d *rowDossier) signByHandAtDistrict() *rowDossier {
+	d.receiveAtDistrict().openPart().approvesOnPaper()
+	doesAct(d.openPart(), "/report").sees()
+	return d.settle()
+}
+
 func (d *rowDossier) changeProcedure(right string) *rowDossier {
 	d.open().link("/counter?change=").enter("q", right).enter().sees("Đã tiếp nhận H32")
 	return d.settle()

@@ -47,6 +47,7 @@ type apiAnswer struct {
 	ID, Code, Detail string
 	Due              time.Time
 	Terms            apiTerms
+	Items            []struct{ ID, Code string }
 	Warnings         []map[string]any
 	Bill             struct {
 		Charged bool

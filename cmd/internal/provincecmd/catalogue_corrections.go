@@ -3,14 +3,17 @@ package provincecmd
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 
 	"motcua/cmd/internal/cli"
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/server"
 	"motcua/directory/steward"
+	"motcua/node/bridge"
 	"motcua/node/centre"
 )
 
@@ -81,4 +84,26 @@ func foundingRates(have catalogue.Tables, first server.Publication) []directory.
 		return nil
 	}
 	return centre.Corrections(catalogue.Tables{Procedures: first.Procedures, Annexes: have.Annexes}, "").Annexes
+}
+
+// foundingInbox lets the centre of a new province receive online filings. It is empty for any later publication,
+// and where the province has no centre.
+func foundingInbox(have catalogue.Tables, first server.Publication) []directory.Annex {
+	if len(have.Procedures) > 0 {
+		return nil
+	}
+
+	national, named := directory.AnnexOn(first.Annexes, bridge.Annex, have.On)
+	if !named {
+		national.Body = bridge.Builtin()
+	}
+	var terms bridge.Terms
+	isCentre := func(o directory.Office) bool { return o.Code == terms.Bridge }
+	if json.Unmarshal(national.Body, &terms) != nil {
+		return nil
+	}
+	if !slices.ContainsFunc(slices.Concat(have.Offices, first.Offices), isCentre) {
+		return nil
+	}
+	return []directory.Annex{centre.InboxAt(terms.Bridge)}
 }

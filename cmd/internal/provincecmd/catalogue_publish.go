@@ -168,7 +168,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 	}
 	e.warnOfKept(std, update)
 	tables := update.Publication
-	tables.Annexes = slices.Concat(foundingRates(published, tables), tables.Annexes)
+	tables.Annexes = slices.Concat(foundingRates(published, tables), foundingInbox(published, tables), tables.Annexes)
 	if *p.Dry {
 		std.Lang.Sayf(std.Out, "would publish %d offices, %d fields, %d procedures", len(tables.Offices),
 			len(tables.Fields), len(tables.Procedures))

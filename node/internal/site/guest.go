@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/filing"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/ui"
 	"motcua/node/premises"
 	"motcua/node/session"
@@ -43,8 +44,12 @@ func (auth *Auth) Applicant(h func(*Request, premises.Citizen) error) Handler {
 		if !ok {
 			return auth.Citizen(h)(c)
 		}
-		if owner, ok := auth.SignedIn(c); ok && owner.Identity == who.Identity { // has signed in at another portal
-			if _, err := auth.ClaimVisit(c, owner.Account); err != nil {
+
+		// A slip opens its dossier also where that cannot be moved into the account.
+		owner := auth.guestOwner(c, who)
+		account, signedIn := auth.SignedIn(c)
+		if signedIn && account.Identity == who.Identity && !slip.Is(owner.ID) { // has signed in at another portal
+			if _, err := auth.ClaimVisit(c, account.Account); err != nil {
 				return err
 			}
 			return auth.Citizen(h)(c)
@@ -52,19 +57,19 @@ func (auth *Auth) Applicant(h func(*Request, premises.Citizen) error) Handler {
 		c.admit(who.Account, session.Session{Account: who.ID})
 		c.guest, c.Visit = true, who
 		defer ChargeQuota(c, auth.Quota, who.Account)()
-		return h(c, auth.guestOwner(c))
+		return h(c, owner)
 	}
 }
 
 // guestOwner returns the owner in whose name a guest opens the draft or dossier in the path.
-func (auth *Auth) guestOwner(c *Request) premises.Citizen {
+func (auth *Auth) guestOwner(c *Request, visit filing.Visit) premises.Citizen {
 	switch route := c.R.Pattern; {
 	case strings.Contains(route, "/drafts/{id}"):
-		return auth.Guests.OwnerOfDraft(c.R.Context(), c.Visit, c.R.PathValue("id"))
+		return auth.Guests.OwnerOfDraft(c.R.Context(), visit, c.R.PathValue("id"))
 	case strings.Contains(route, "/dossiers/{code}"), strings.Contains(route, "/submissions/{code}"):
-		return auth.Guests.OwnerOfDossier(c.R.Context(), c.Visit, c.R.PathValue("code"))
+		return auth.Guests.OwnerOfDossier(c.R.Context(), visit, c.R.PathValue("code"))
 	}
-	return c.Visit.Citizen
+	return visit.Citizen
 }
 
 // EndVisit ends the visit of a guest, if the browser has one.

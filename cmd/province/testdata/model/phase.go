@@ -14,6 +14,9 @@ type History struct {
 	OnPaper  bool // the original of its last result is a sheet of paper
 	Recalled bool // it has had results, and none of them holds
 	Rejects  bool // its last decision is a rejection
+
+	Results, Sheets int    // how many results it has had, and how many of them on paper
+	Desk            string // where the applicant collects, if that is another office
 }
 
 // A Step is one of a route, with the office that does it.
@@ -53,7 +56,14 @@ type walk struct {
 	unsigned  bool
 	onItsWay  bool // to a successor
 	uncertain string
+
+	paperAt    string // the office that has decided last, or arrived
+	paperMoved bool   // an original may be at another office than the dossier
+	paperLost  bool   // the model does not follow it
 }
+
+// arrived stands for the desk that returns the result.
+const arrived = "arrived"
 
 // progress is how far the work has come.
 type progress struct {
@@ -73,6 +83,7 @@ func (t *Tables) PositionAt(h History, now time.Time) Position {
 
 	for _, e := range h.Events {
 		w.followSignature(e)
+		w.followPaper(e)
 		switch {
 		case w.onItsWay && e.Event == "taken":
 			w.keeper = e.Office
@@ -93,6 +104,9 @@ func (t *Tables) PositionAt(h History, now time.Time) Position {
 
 	p := w.position()
 	p.Unknown = w.uncertain
+	if p.Phase == "done" && w.Sheets > 0 && (w.paperMoved || w.Desk != "") {
+		p.Phase, p.Unknown = w.phaseOfPaper(p.Unknown)
+	}
 	if w.asked != nil {
 		p.Phase, p.Unknown = t.phaseOfAsked(*w.asked, now, p.Unknown)
 	}
@@ -122,6 +136,32 @@ func (w *walk) followSignature(e Event) {
 	case e.Event == "recalled" && w.unsigned && w.OnPaper:
 		w.uncertain = "an unsigned result was recalled"
 	}
+}
+
+func (w *walk) followPaper(e Event) {
+	switch e.Event {
+	case "decided":
+		w.paperAt = e.Office
+		w.paperMoved = w.paperMoved || e.Office != w.keeper
+	case "paper_arrived":
+		w.paperAt = arrived
+		w.paperMoved = true
+	case "delivery_chosen":
+		w.paperLost = w.paperLost || w.paperAt == arrived
+	case "taken", "reopened", "part_returned", "answered":
+		w.paperLost = true
+	}
+}
+
+// phaseOfPaper is that of a dossier whose steps are done, and whose result is signed by hand.
+func (w *walk) phaseOfPaper(unknown string) (phase, _ string) {
+	switch {
+	case w.paperLost || w.Results > 1:
+		return "", "the model follows one original, on one way"
+	case w.paperAt == arrived || w.paperAt == cmp.Or(w.Desk, w.keeper):
+		return "done", unknown
+	}
+	return "on_its_way", unknown
 }
 
 // signs tells whether an event shows that a sheet is signed: somebody confirms that, or the sheet leaves its office.

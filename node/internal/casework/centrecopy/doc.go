@@ -1,4 +1,4 @@
-// Package centrecopy keeps, at the provincial centre, what applicants with an account were told and given. The
+// Package centrecopy keeps, at the provincial centre, what applicants were told and given. The
 // centre's portal shows that copy while a dossier's office is unreachable. The centre is the office of the bridge.
 //
 //  1. An office calls the centre when its feed has grown, and every ten minutes.
@@ -17,5 +17,6 @@
 //
 // # Limits
 //
+// There is no copy of what has ended at the counter at once, or has come from another system.
 // The centre lacks what an office has done since its last call. Nothing travels by USB drive.
 package centrecopy

@@ -36,6 +36,16 @@ func indexName(s sheet.Sheet) string {
 	return string(s.Applicant.Account) + "/" + s.Chain.String() + "/" + string(s.Office.Code)
 }
 
+// codeNames are the rows by which a guest's copy is found without the guest's id. An account's copy has none.
+func codeNames(s sheet.Sheet) (names []string) {
+	for _, code := range []string{s.Code, s.Alias} {
+		if normal, valid := dossier.NormalCode(code); valid && s.Applicant.Account.IsGuest() {
+			names = append(names, normal+"/"+s.Chain.String()+"/"+string(s.Office.Code))
+		}
+	}
+	return names
+}
+
 // entryOf returns the zero entry for a copy that is missing or unreadable.
 func (s *Service) entryOf(name string) (e entry) {
 	_ = s.Store.View(func(t *store.Tx) (err error) { e, _, err = copies.Get(t, name); return err })
@@ -78,10 +88,13 @@ func (e entry) put(t *store.Tx, fetched map[string]words) error {
 	for _, f := range e.Files {
 		err = errors.Join(err, t.HoldBlob(f.Bytes.Blob, f.owner()))
 	}
+	for _, code := range codeNames(told) {
+		err = errors.Join(err, byCode.Put(t, code, true))
+	}
 	return errors.Join(err, copies.Put(t, name, e), byAccount.Put(t, indexName(told), []string{told.Code, told.Alias}))
 }
 
-// release frees the files and the index row of a copy, if there is one. It deletes the letters that do not stay.
+// release frees the files and the index rows of a copy, if there is one. It deletes the letters that do not stay.
 func release(t *store.Tx, name string, staying []file) error {
 	e, held, err := copies.Get(t, name)
 	if !held {
@@ -94,6 +107,9 @@ func release(t *store.Tx, name string, staying []file) error {
 		if f.isLetter() && !slices.Contains(staying, f) {
 			err = errors.Join(err, letters.Delete(t, letterName(name, f)))
 		}
+	}
+	for _, code := range codeNames(e.Snapshot.Sheet) {
+		err = errors.Join(err, byCode.Delete(t, code))
 	}
 	return errors.Join(err, byAccount.Delete(t, indexName(e.Snapshot.Sheet)))
 }

@@ -56,6 +56,7 @@ const (
 	copies    store.Book[entry]      = "centrecopy/copies"   // by office and chain
 	letters   store.Book[words]      = "centrecopy/letters"  // see letterName
 	byAccount store.Book[[]string]   = "centrecopy/accounts" // a dossier's codes, by account, chain and office
+	byCode    store.Book[bool]       = "centrecopy/codes"    // of guests: by either code, chain and office
 	accesses  store.Book[sheet.Look] = "centrecopy/accesses" // not yet reported; see accessName
 	cursors   store.Book[cursor]     = "centrecopy/cursors"  // by office
 )
@@ -79,7 +80,9 @@ func (s *Service) Module() module.Module {
 		},
 		Tables: []lifecycle.Table{lifecycle.Cache(lifecycle.Book(cursors)), {
 			Place: lifecycle.Book(copies),
-			Parts: []store.Place{lifecycle.Book(letters), lifecycle.Book(byAccount), lifecycle.Book(accesses)},
+			Parts: []store.Place{
+				lifecycle.Book(letters), lifecycle.Book(byAccount), lifecycle.Book(byCode), lifecycle.Book(accesses),
+			},
 			Title: directory.Text{VI: "Bản lưu tại Trung tâm cho người nộp", EN: "The centre's copies for applicants"},
 			Owner: lifecycle.AnyDossier(lifecycle.BySegment(1)),
 			Persons: lifecycle.Public(directory.Text{

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/dossier"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -47,6 +49,37 @@ func (s *Service) find(c premises.Citizen, office, code string) (e entry, ok boo
 		return entry{}, false
 	}
 	return e, ok && s.Centre() == s.Code && !s.hasExpired(e.Snapshot.Sheet.Status, e.Snapshot.Changed)
+}
+
+// OfGuest returns the copy of a dossier without an account, by either code. Show nothing of it before the guest's
+// proof is judged. Of the copies of several offices it takes the newest: the others have handed the dossier over.
+func (s *Service) OfGuest(code string) (newest Snapshot, found bool) {
+	if s == nil || s.Centre() != s.Code {
+		return newest, false
+	}
+
+	prefix := code + "/"
+	err := s.Store.View(func(t *store.Tx) error {
+		return byCode.Each(t, prefix, prefix, func(name string, _ bool) (bool, error) {
+			chain, office, _ := strings.Cut(strings.TrimPrefix(name, prefix), "/")
+			e, held, err := copies.Get(t, office+"/"+chain)
+			if held && s.mayAnswer(office, e.Snapshot.Sheet.Code) && e.Snapshot.Changed >= newest.Changed {
+				newest, found = e.Snapshot, true
+			}
+			return true, err
+		})
+	})
+	if err != nil {
+		s.Log.Warn("a guest's copy cannot be read", "err", err)
+	}
+	return newest, found && !s.hasExpired(newest.Sheet.Status, newest.Changed)
+}
+
+// mayAnswer tells whether an office has given a dossier code, or has taken over from the one that did. A submission
+// has no such code.
+func (s *Service) mayAnswer(office, code string) bool {
+	parsed, err := dossier.ParseCode(code)
+	return code == "" || err == nil && s.Routes.MayHold(office, string(parsed.Office), code)
 }
 
 // OfChain returns the copy by which a fee is paid.

@@ -22,7 +22,8 @@ const replyGrace = 7 * day
 // CheckUnanswered forbids stopping a dossier for want of a reply while one waits at the centre, or may wait there.
 func (s *Service) CheckUnanswered(ctx context.Context, root dossier.State) error {
 	centre, joined := s.OtherCentre()
-	if account := root.Submission.Applicant.Account; !joined || account == "" || account.IsGuest() {
+	ofNationalPortal := root.Submission.Applicant.Account == "" && root.Submission.Intake == nil
+	if !joined || ofNationalPortal {
 		return nil
 	}
 

@@ -1,15 +1,16 @@
 package centrecopy
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/wire"
-	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/letter"
 	"motcua/node/peer"
 	"motcua/node/printout"
@@ -32,6 +33,15 @@ type Snapshot struct {
 	// Excerpt has the answers that the applicant is asked to correct: see [form.Form.Excerpt].
 	Excerpt      []byte `cbor:"4,keyasint,omitempty"`
 	NationalCode string `cbor:"5,keyasint,omitempty"` // of a filing at the National Portal
+	// Filer opens a guest's or a counter's dossier, where that is not the person whom it concerns.
+	Filer dossier.Applicant `cbor:"6,keyasint,omitzero"`
+}
+
+// Guest is who opens the dossier without an account.
+func (s *Snapshot) Guest() dossier.Applicant {
+	who := cmp.Or(s.Filer, s.Sheet.Applicant)
+	who.Account = s.Sheet.Applicant.Account
+	return who
 }
 
 // file names a result by its blob, or a letter by its event.
@@ -52,8 +62,8 @@ func (s *Service) hasExpired(status dossier.Status, changed int64) bool {
 }
 
 func (s *Service) isCopied(row store.Row) bool {
-	hasAccount := row.Account != "" && !directory.AccountID(row.Account).IsGuest()
-	return hasAccount && s.Ledger.AnswersFor(row) && !s.hasExpired(dossier.Status(row.Status), row.Updated)
+	served := row.Account == "" && row.Returned != 0 && row.Returned == row.Decided
+	return !served && s.Ledger.AnswersFor(row) && !s.hasExpired(dossier.Status(row.Status), row.Updated)
 }
 
 func (s *Service) rowOf(chain digest.Digest) (row store.Row, err error) {
@@ -75,9 +85,20 @@ func (s *Service) snapshotOf(chain digest.Digest) (*Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
+	owner := slip.Owner(s.Ledger, row)
+	if owner == "" || slip.Is(owner) && whole.Earlier != nil {
+		return nil, nil
+	}
+
 	out := &Snapshot{
 		Sheet: toldPart(whole), Changed: row.Updated, Excerpt: s.excerptOf(whole),
 		NationalCode: s.NationalCode(row.Alias),
+	}
+	if owner.IsGuest() {
+		out.Sheet.Applicant.Account = owner
+		if who := slip.Opener(&whole); who.Name != whole.Applicant.Name || who.Phone != whole.Applicant.Phone {
+			out.Filer = who
+		}
 	}
 	for _, f := range out.Sheet.Results {
 		out.Files = append(out.Files, file{ID: f.Blob})
@@ -107,7 +128,7 @@ func toldPart(s sheet.Sheet) sheet.Sheet {
 		Returned: s.Returned, Outcome: s.Outcome, Reason: s.Reason, Cause: s.Cause,
 		Steps: s.Steps, History: s.History, Parts: s.Parts, Duty: s.Duty, Ask: s.Ask,
 		Bill: s.Bill, FeeAccount: s.FeeAccount, Applicant: s.Applicant, Results: s.Results,
-		Delivery: s.Delivery.Wished(s.Applicant, s.Intake), Exact: s.Exact,
+		Delivery: s.Delivery.Wished(s.Applicant, s.Intake), Exact: s.Exact, InCharge: s.InCharge,
 	}
 	if f := s.Filer; f != nil { // a request may name a document that the filer's relation demands
 		out.Filer = &dossier.Filer{Person: dossier.Applicant{Name: f.Person.Name}, Papers: f.Papers, Waived: f.Waived}

@@ -16,6 +16,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
 	"motcua/node/peer"
@@ -209,7 +210,7 @@ func (s *Service) checkWriter(ctx context.Context, h ledger.Held, m dossier.Mess
 // isApplicant also knows an account that the applicant's was merged into, and a guest who has taken an account since.
 func (s *Service) isApplicant(ctx context.Context, h ledger.Held, id directory.AccountID) (bool, error) {
 	owner := h.State.Submission.Applicant.Account
-	if id == owner {
+	if id == owner || slip.Is(id) && id == slip.Holder(h.Chain, &h.State) {
 		return true, nil
 	}
 	if id.IsGuest() {

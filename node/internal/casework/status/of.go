@@ -3,6 +3,7 @@ package status
 import (
 	"slices"
 
+	"motcua/node/act"
 	"motcua/node/dossier"
 )
 
@@ -21,6 +22,14 @@ func Of(s *dossier.State, pl *dossier.Plan) Summary {
 
 	if duty := dossier.OpenDuty(*s); duty.From != 0 && out.Phase.InProgress() {
 		out = out.withDuty(duty)
+	}
+
+	switch s.Mail.Last {
+	case act.Mailed:
+		out.Post = InThePost
+	case act.Undelivered:
+		out.Post = CameBack
+		out.Turn = Applicant
 	}
 	return out
 }
@@ -52,6 +61,8 @@ func phaseOf(s *dossier.State, code dossier.Status) Phase {
 		return MemoReturned
 	case code == dossier.StatusDone && dossier.Withheld(*s):
 		return Unsigned
+	case code == dossier.StatusDone && dossier.PaperTravels(s):
+		return OnItsWay
 	}
 	return Phase(code)
 }

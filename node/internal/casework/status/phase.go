@@ -26,6 +26,7 @@ const (
 const (
 	Unanswered       Phase = "unanswered"        // the last day for a supplement has passed
 	Unsigned         Phase = "unsigned"          // all steps are done, and the result is still to be signed by hand
+	OnItsWay         Phase = "on_its_way"        // it is signed by hand, and has not reached the desk that returns it
 	Recalled         Phase = "recalled"          // all steps are done, and every result is recalled before the return
 	Uncertified      Phase = "uncertified"       // entered in a book of certification, and still to be signed
 	Void             Phase = "void"              // all its entries in those books are struck out or recalled
@@ -44,7 +45,7 @@ const (
 	inProgress stage = iota
 	filed            // not accepted or refused yet
 	asked            // its applicant is to complete it
-	ready            // its result can be collected
+	ready            // its result is signed, and not returned yet
 	handedOut        // it has ended with a result, which may be a rejection
 	failed           // it has ended without a result
 	replaced         // it has ended, and goes on under another code
@@ -88,6 +89,7 @@ var phases = map[Phase]row{
 	Uncertified: {inProgress, Signatory, Running, said("state.uncertified", "wait"), Words{}},
 	Recalled:    {inProgress, Signatory, Over, said("state.recalled", "bad"), Words{}},
 
+	OnItsWay: {ready, Desk, Over, said("state.on_its_way", "wait"), listed("row.on_its_way", "wait")},
 	Ready:    {ready, Applicant, Over, said("state.done", "good"), listed("row.return", "good")},
 	Returned: {handedOut, Nobody, Over, said("state.returned", "good"), Words{}},
 
@@ -104,6 +106,12 @@ var phases = map[Phase]row{
 	Closed:   {ended, Nobody, Over, said("state.closed", "quiet"), Words{}},
 
 	MemoReturned: {ended, Nobody, Over, said("state.memo_returned", "quiet"), Words{}},
+}
+
+// postWords take the place of the words of [Returned].
+var postWords = map[Post]Words{
+	InThePost: said("state.in_the_post", "info"),
+	CameBack:  said("state.came_back", "wait"),
 }
 
 // row is that of a phase. One that a later version has written reads as in progress, and its words say so.
@@ -142,6 +150,9 @@ func (s Summary) worded() row {
 	if s.Unsigned && !overtaken {
 		return Unsigned.row()
 	}
+	if words, followed := postWords[s.Post]; followed {
+		return row{words: words}
+	}
 	return s.Phase.row()
 }
 
@@ -155,10 +166,13 @@ func (p Phase) Asked() bool { return p.row().stage == asked }
 func (p Phase) InProgress() bool { return p.row().stage == inProgress }
 
 // StepsDone tells whether only the return is left, and perhaps a signature or another result before it.
-func (p Phase) StepsDone() bool { return p == Ready || p == Unsigned || p == Recalled }
+func (p Phase) StepsDone() bool { return p.ToReturn() || p == Unsigned || p == Recalled }
 
-// HasResult tells whether the result can be collected, or has been. A rejection is a result too.
-func (p Phase) HasResult() bool { return p.row().stage == ready || p.row().stage == handedOut }
+// ToReturn tells whether the result is signed, and waits at the desk that returns it or is on its way there.
+func (p Phase) ToReturn() bool { return p.row().stage == ready }
+
+// HasResult tells whether the result is to be returned, or has been. A rejection is a result too.
+func (p Phase) HasResult() bool { return p.ToReturn() || p.row().stage == handedOut }
 
 // Ended tells whether nobody has anything left to do for the dossier.
 func (p Phase) Ended() bool { return p.row().stage >= handedOut }

@@ -32,7 +32,17 @@ type Summary struct {
 	Unsigned bool `cbor:"8,keyasint,omitempty"`
 	// Partial tells that only the status code was known: see [FromDirectory].
 	Partial bool `cbor:"9,keyasint,omitempty"`
+	Post    Post `cbor:"10,keyasint,omitempty"`
 }
+
+// Post is where a result is that was returned by post. It is "" once the applicant has it. The API returns it.
+type Post string
+
+// The places of such a result. Append only.
+const (
+	InThePost Post = "sent"
+	CameBack  Post = "came_back"
+)
 
 // Holder is who has a dossier. It is zero after the end, and where that is not known.
 type Holder struct {
@@ -98,11 +108,15 @@ func (s Summary) DueTime() time.Time {
 }
 
 // ForApplicant is the summary as the applicant is told it. An unsigned result is not ready, and calls nobody.
+// Nor does one that is on its way.
 func (s Summary) ForApplicant() Summary {
 	s.Unsigned = false
 	neverSigned := s.Phase == Recalled && s.Clock == Running
 	if s.Phase == Unsigned || neverSigned {
 		s = s.in(Decided)
+		s.Code = dossier.StatusDecided
+	}
+	if s.Phase == OnItsWay {
 		s.Code = dossier.StatusDecided
 	}
 	return s

@@ -11,7 +11,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/node/act"
 	"motcua/node/dossier"
-	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/text"
@@ -79,7 +78,7 @@ func Given(d ledger.Tree) []dossier.Issue {
 
 // Explain tells an applicant that a result is ready and waits for the fee. It is "" where none does.
 func Explain(l text.Lang, s *sheet.Sheet) string {
-	approved := s.Summary().Phase == status.Ready && s.Outcome != dossier.Rejected
+	approved := s.Summary().Phase.ToReturn() && s.Outcome != dossier.Rejected
 	partWaits := slices.ContainsFunc(s.Parts, func(p sheet.Part) bool { return p.Part.Waits() })
 	if !approved && !partWaits {
 		return ""

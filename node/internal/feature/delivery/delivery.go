@@ -24,6 +24,7 @@ import (
 	"motcua/node/internal/ui/present"
 	"motcua/node/office"
 	"motcua/node/premises"
+	"motcua/node/sheet"
 	"motcua/node/text"
 	"motcua/node/view"
 )
@@ -167,7 +168,7 @@ func (h *deliveryPages) ofDraft(c *site.Request, who premises.Citizen) error {
 }
 
 func deliveryFormOfDraft(who premises.Citizen, d view.Draft) deliveryForm {
-	return deliveryForm{d.Office.Code, d.Delivery, who.Address, d.Terms.Delivery}
+	return deliveryForm{d.Counter.Code, d.Delivery, who.Address, d.Terms.Delivery}
 }
 
 // addTask offers the choice before the last task of a draft, with the way that holds until one is chosen.
@@ -187,6 +188,8 @@ func addTask(c *site.Request, s portal.DraftSlot[portal.Tasks]) error {
 // sayWay lets the state of a finished dossier name the same way as its SMS.
 func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
 	switch way := deliveryFormOf(v).now.At(string(v.Office.Code)); {
+	case v.Summary().Phase == status.OnItsWay && way.Method == dossier.ByPost:
+		state.Do = c.Lang.T("told.by_post")
 	case v.Summary().Phase != status.Ready:
 	case way.Desk != "":
 		state.Means = c.Lang.T("told.collect_at", c.Lookup.OfficeName(c, directory.OfficeCode(way.Desk)))
@@ -248,7 +251,55 @@ func deliveryGroups(c *site.Request, v view.Dossier, change string) []ui.Group {
 				in.PostItem, in.Collector.Name = "", by.Note
 			}
 		}
+		if e.Method == dossier.ByPost {
+			return []ui.Group{postedGroup(c, in, v.History[i:])}
+		}
 		return []ui.Group{returnedGroup(c, e.Method, in)}
+	}
+	return nil
+}
+
+// postedGroup is returnedGroup with what has become of the result since: the later events.
+func postedGroup(c *site.Request, in dossier.Collected, later []sheet.Event) ui.Group {
+	var rows []ui.Row
+	for _, e := range later {
+		sentAgain := e.Kind == act.Mailed && len(rows) > 0
+		if e.Kind.OfPost() && (e.Note != "" || sentAgain) {
+			in.PostItem = e.Note
+		}
+		if e.Kind == act.Mailed {
+			rows = nil
+		} else if e.Kind.OfPost() || e.Kind == act.Collected {
+			rows = append(rows, ui.Row{Label: c.Lang.Act(e.Kind), Value: c.Lang.Time(e.At.Time())})
+		}
+	}
+
+	g := returnedGroup(c, dossier.ByPost, in)
+	g.Rows = append(g.Rows, rows...)
+	return g
+}
+
+// returnDesk names the office whose desk returns the result.
+func returnDesk(c *site.Request, v view.Dossier) (code directory.OfficeCode, name string) {
+	code = cmp.Or(directory.OfficeCode(deliveryFormOf(v).now.Desk), v.Office.Code)
+	return code, c.Lookup.OfficeName(c, code)
+}
+
+func arrivalLead(x *desk.ActRequest, key string) string {
+	_, name := returnDesk(x.Request, x.Dossier)
+	return x.Lang.T(key) + " " + x.Lang.T("arrival.desk", name)
+}
+
+// paperNews tells an office that has signed a result by hand, or holds one, where the original must go.
+func (h *deliveryPages) paperNews(c *site.Request, v view.Dossier) []string {
+	sends := v.Summary().Phase == status.OnItsWay
+	if v.IsChild && v.OnPaper() && v.Summary().Phase == status.Reported {
+		heard, _ := h.returns.Heard(v.Root) // without it, the advice stands a little longer
+		sends = heard.Method == ""
+	}
+
+	if code, name := returnDesk(c, v); sends && code != c.Here {
+		return []string{c.Lang.T("arrival.send_to", name)}
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/act"
+	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/feature/portal"
@@ -39,7 +40,7 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payment
 		return nil
 	})
 	atDesk.Slots.Dossier.Add(func(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) (err error) {
-		s.Page.News = append(s.Page.News, endingNews(c, s.Dossier)...)
+		s.Page.News = slices.Concat(s.Page.News, endingNews(c, s.Dossier), p.paperNews(c, s.Dossier))
 		s.Page.Delivery, err = p.deskDelivery(c, s.Dossier)
 		return err
 	})
@@ -47,6 +48,7 @@ func Mount(h *site.Host, atPortal *portal.Feature, atDesk *desk.Feature, payment
 
 func (h *deliveryPages) mountActs(acts *desk.ActPages) {
 	acts.Handle(act.Returned, h.fees.Settled(desk.ActHandler{Do: h.returnResult, Lead: returnLead}))
+	acts.Handle(act.PaperArrived, desk.ActHandler{Lead: arrivalLead})
 	acts.Handle(act.DeliveryChosen, desk.ActHandler{Do: h.chooseDelivery})
 	acts.Handle(act.Discontinued, desk.ActHandler{Do: h.discontinue, Lead: desk.StopLead})
 	acts.Handle(act.Reopened, desk.ActHandler{Do: h.reopen})
@@ -64,11 +66,15 @@ func mountReturn(h *site.Host, atDesk *desk.Feature) {
 		acts: atDesk.Acts, desk: &o.Desk, lists: &o.Lists, shelf: &o.Shelf, lookup: h.Lookup, made: h.Downloads,
 		searches: site.NewRepeats(), replacements: o.Proposals.Drafts.Replacements(),
 	}
+	p.mailroom = mailroom.Service{Returns: &o.Returns, Rights: &o.Rights}
+	mountMailroom(h, p.mailroom)
+
 	atDesk.Slots.List.Add(p.countForCard)
 	h.Desk("GET "+returnPath, p.open)
 	h.Desk("POST "+returnPath, p.lookFor)
 	h.Desk("POST "+returnPath+"/{chain}/{act}", p.handOver)
 	h.Desk("POST "+returnPath+"/{chain}/replacement", p.handOverReplacement)
+	h.Desk("POST "+returnPath+"/{chain}/came_back", p.handOverCameBack)
 	h.Desk("GET "+shelfPath, func(c *site.Request, a directory.Account) error { return p.askFetch(c, a, nil, nil) })
 	h.Desk("POST "+shelfPath, p.findSent)
 	h.Desk("GET "+shelfPath+"/{chain}", func(c *site.Request, a directory.Account) error {
@@ -81,4 +87,17 @@ func mountReturn(h *site.Host, atDesk *desk.Feature) {
 		About: "about.return", Count: p.count, Daily: site.Roles(directory.DeskOfficer),
 		For: func(a directory.Account) bool { return slices.Contains(o.Roles(a), directory.DeskOfficer) },
 	})
+}
+
+// mountMailroom mounts the pages that follow results on paper.
+func mountMailroom(h *site.Host, service mailroom.Service) {
+	p := &mailPages{mailroom: service, shelf: &h.Office.Shelf, made: h.Downloads, importer: carrierImporter()}
+	h.Desk("GET "+arrivalPath, p.arrivals)
+	h.Desk("POST "+arrivalPath, p.arrivals)
+	h.Desk("GET "+postPath, p.post)
+	h.Desk("POST "+postPath, p.post)
+	h.Desk("GET "+dispatchPath, p.dispatchList)
+	h.Desk("POST "+newsPath, p.news)
+	h.Desk("POST "+carrierPath, p.carrierFile)
+	h.Menu.Attend(40, p.attention)
 }

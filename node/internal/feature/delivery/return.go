@@ -10,6 +10,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/casework/replacement"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
@@ -29,6 +30,7 @@ type returnPages struct {
 	made     *site.Downloads
 	searches *site.Repeats
 
+	mailroom     mailroom.Service
 	replacements replacement.Service
 }
 

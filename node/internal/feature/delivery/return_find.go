@@ -162,6 +162,8 @@ func ownEntry(c *site.Request, l view.Line) entry {
 		e.Apart = text.Address(c.Lang.T("list.born", strconv.Itoa(l.Row.Born)), e.Apart)
 	}
 	switch {
+	case l.Summary.Post == status.CameBack:
+		e.stage, e.since = ready, l.Updated.UnixMilli()
 	case l.Status.Ended():
 		e.stage = ended
 	case l.Row.Bucket == string(ledger.BucketReturn) && l.Kind == store.RowRoot:
@@ -179,7 +181,7 @@ func ownEntry(c *site.Request, l view.Line) entry {
 func (h *returnPages) shelfEntry(c *site.Request, i delivery.Item) entry {
 	e := entry{chain: i.Chain, onShelf: true, since: i.Arrived, Waiting: Waiting{
 		Name: i.Offer.Applicant, Apart: c.Lang.T("return.sent_by", h.rootOf(c, i)), Procedure: h.procedure(c, i.Offer),
-		Code: i.Offer.Code, Since: c.Lang.Date(premises.Millis(i.Arrived)), Tag: ui.PhaseTag(c.Lang, status.Ready),
+		Code: i.Offer.Code, Since: c.Lang.Date(premises.Millis(i.Arrived)), Tag: shelfTag(c.Lang, i),
 	}}
 	if i.Offer.Owed > 0 {
 		e.Owed = c.Lang.Money(i.Offer.Owed)

@@ -40,6 +40,11 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 		out.Warnings = append(out.Warnings, next)
 	}
 
+	if summary.Phase == status.OnItsWay {
+		out.Warnings = append(out.Warnings, r.Lang.T("arrival.not_yet"))
+		out.Again = ui.Link{URL: r.Base() + desk.ActPath(v, act.PaperArrived), Label: r.Lang.T("act.confirm_arrival")}
+	}
+
 	r.askSignature(out, v)
 	out.Against = desk.Warnings(r.Request, r.desk.Ledger, r.actor, chain)
 	r.chosen, r.identity, r.page.Chosen = chain, v.Applicant.Identity, out
@@ -54,6 +59,10 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 	}
 	if err := r.askReplacement(out, v); err != nil || out.Action != "" {
 		return err
+	}
+	r.askCameBack(out, v)
+	if out.Action != "" {
+		return nil
 	}
 	if !v.Status.Ended() && !summary.Phase.StepsDone() {
 		out.Warnings = append(out.Warnings, r.Lang.T("return.not_ready"))

@@ -73,37 +73,9 @@ func (r *returning) askReplacement(out *Handover, v view.Dossier) error {
 }
 
 func (h *returnPages) handOverReplacement(c *site.Request, a directory.Account) error {
-	chain, err := digest.Parse(c.R.PathValue("chain"))
-	if err != nil {
-		return site.ErrNotFound
-	}
-	r := h.begin(c, a)
-	if r.typed, err = c.Post(); err != nil {
-		return err
-	}
-	if r.page.Problems, err = r.recordReplacement(chain); err != nil {
-		return err
-	}
-	if len(r.page.Problems) == 0 {
-		return r.seeDone(chain)
-	}
-	if err := r.chooseOwn(chain); err != nil {
-		return err
-	}
-	return r.show()
-}
-
-func (r *returning) recordReplacement(chain digest.Digest) ([]ui.Problem, error) {
-	who, faults := typedCollector(r.Lang, r.typed)
-	if who == (dossier.Collector{}) { // the applicant in person
-		faults = nil
-	}
-	faults = append(faults, ui.Overlong(r.Lang, handingFields(r.Lang, r.typed)...)...)
-	if len(faults) > 0 {
-		return faults, nil
-	}
-	in := replacement.Handing{Collector: who, PostItem: site.TypedCode(r.typed, "item")}
-	in.Seen, _ = strconv.ParseUint(r.typed.Get("seen"), 10, 64)
-	ctx := desk.Showing(r.Request, r.actor, r.typed)
-	return ruleAsFault(r.Request, r.replacements.HandOver(ctx, r.actor, chain, in, r.Token(r.actor, r.typed)))
+	return h.handOverEnded(c, a, func(r *returning, chain digest.Digest, who dossier.Collector) error {
+		in := replacement.Handing{Collector: who, PostItem: site.TypedCode(r.typed, "item")}
+		in.Seen, _ = strconv.ParseUint(r.typed.Get("seen"), 10, 64)
+		return h.replacements.HandOver(desk.Showing(c, a, r.typed), a, chain, in, c.Token(a, r.typed))
+	})
 }

@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -17,6 +18,29 @@ func Samples(s *sampler.Sampler) {
 			[]ui.Option{{Value: "x", Label: office.Place}}),
 	})
 	sampleReturn(s)
+	sampleMailroom(s)
+}
+
+func sampleMailroom(s *sampler.Sampler) {
+	l := s.Lang
+	lines := func(id string, outcomes ...string) []MailLine {
+		line := MailLine{
+			ID: id, Name: "Nguyễn Văn Hải", About: "Thôn Văn Đăng", Code: ui.Link{URL: "/x", Label: sampler.CounterCode},
+		}
+		if len(outcomes) > 0 {
+			line.Fields = newsFields(l, id, "EB123456789VN", nil, outcomes...)
+		}
+		return []MailLine{line}
+	}
+
+	s.AddDesk("arrivals", arrivalsPage(l, "/x", lines("a"), nil))
+	s.AddDesk("arrivals-wrong", arrivalsPage(l, "/x", nil, []ui.Problem{{Field: "code", Text: l.T("arrival.unknown")}}))
+
+	read := Mailroom{Done: l.T("post.file_done", "2"), Notes: []string{l.T("post.rows_strange", "7")}}
+	s.AddDesk("post", postPage(l, "/x", read, postLists{
+		toPost: lines("a"), sent: lines("b", "delivered", "came_back"), back: lines("c", "again"),
+		days: []directory.Date{directory.DateOf(s.Now)},
+	}))
 }
 
 func sampleReturn(s *sampler.Sampler) {

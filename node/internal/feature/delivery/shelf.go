@@ -141,7 +141,7 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 	}
 	out := &Handover{
 		Name: i.Offer.Applicant, Procedure: r.procedure(r.Request, i.Offer), Code: ui.Link{Label: i.Offer.Code},
-		Tag: ui.PhaseTag(r.Lang, status.Ready), Rows: r.rows(r.Request, i), Files: sentFiles(r.Request, i),
+		Tag: shelfTag(r.Lang, i), Rows: r.rows(r.Request, i), Files: sentFiles(r.Request, i),
 	}
 	r.chosen, r.identity, r.page.Chosen = chain, identityOf(i.Offer), out
 	if !i.Waits() {
@@ -152,6 +152,10 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 		}
 		return nil
 	}
+	if i.AwaitsPaper() {
+		out.Again = ui.Link{URL: r.Base() + arrivalPath, Label: r.Lang.T("act.confirm_arrival")}
+	}
+
 	typed := r.filledIn(dossier.AtDesk)
 	fields := CollectorFields(r.Lang, typed.Get)
 	if i.Offer.Unsettled {
@@ -171,6 +175,13 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 	}
 	out.Hidden = []ui.Row{{Label: "seen", Value: strconv.FormatUint(i.Length, 10)}}
 	return nil
+}
+
+func shelfTag(l text.Lang, i delivery.Item) ui.Tag {
+	if i.AwaitsPaper() {
+		return ui.PhaseTag(l, status.OnItsWay)
+	}
+	return ui.PhaseTag(l, status.Ready)
 }
 
 // identityOf is the number of the first person who may collect a result, "" for none.

@@ -92,7 +92,7 @@ func isRare(v view.Dossier, k act.Kind, now time.Time) bool {
 	case act.Registered:
 		return len(v.Entries) > 0 || v.Status.Ended()
 	case act.Extended:
-		forAnother := !v.IsChild && v.Intake != nil && v.Intake.InCharge != ""
+		forAnother := !v.IsChild && v.ForAnother() != ""
 		return forAnother && v.Holder.Code != v.Office.Code || v.Due.Time().Sub(now) > 24*time.Hour
 	case act.Stopped, act.Discontinued, act.Reopened, act.CaseCorrected:
 		return true
@@ -103,7 +103,7 @@ func isRare(v view.Dossier, k act.Kind, now time.Time) bool {
 // comesFirst tells whether an act that belongs to no step is what a dossier waits for.
 func comesFirst(v view.Dossier, k act.Kind) bool {
 	wished := (k == act.Asked || k == act.SentBack) && len(v.Wished) > 0
-	return wished || k == v.OutsideAct || k == act.DutySettled && v.Duty.NoticeAt != 0
+	return wished || k == act.PaperArrived || k == v.OutsideAct || k == act.DutySettled && v.Duty.NoticeAt != 0
 }
 
 // hasButton tells whether an act stands among the buttons of a dossier, with the rule that forbids it or nil.

@@ -42,13 +42,16 @@ func DossierBar(c *site.Request, v view.Dossier) ui.Bar {
 
 	switch {
 	case v.IsChild:
-		if v.Intake == nil || v.Intake.InCharge != string(c.Here) {
+		if v.ForAnother() != string(c.Here) {
 			b.Heading = c.Lang.T("label.request")
 		}
 		b.Detail = text.Address(phone, c.Lang.T("label.root")+": "+c.OfficeName(v.Office))
 	case v.Accepted.IsZero():
 		b.Heading, b.Code, b.Due = c.Lang.T("label.submission"), v.Alias, time.Time{}
 		b.Detail = text.Address(phone, c.Lang.T("submission.from", c.OfficeName(v.Portal), c.Lang.Time(v.Submitted.Time())))
+		if v.InCharge != "" {
+			b.Detail = text.Address(b.Detail, c.Lang.T("inbox.for", c.Lookup.OfficeName(c, directory.OfficeCode(v.InCharge))))
+		}
 	}
 
 	if summary.Phase.Asked() || v.Duty.From != 0 {

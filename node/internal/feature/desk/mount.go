@@ -75,11 +75,17 @@ func (f *Feature) mountDossiers(h *site.Host, behalf *account.BehalfPages) {
 	intake := &intakePages{
 		acts: &o.Acts, desk: &o.Desk, dossierPages: f.Dossiers, lists: &o.Lists, trails: f.Trails, behalf: behalf,
 	}
-	h.Desk("GET /desk/submissions/{code}", intake.undecided(f.Dossiers.show))
+	centre := &inboxPages{inbox: &o.CentreInbox, sheets: o.Desk.Sheets, dossiers: f.Dossiers}
+	f.Slots.List.Add(centre.onList)
+	h.Desk("GET /desk/submissions/{code}", centre.orAtCentre(intake.undecided(f.Dossiers.show), centre.show))
+	h.Desk("GET /desk/submissions/{code}/files/{blob}", centre.file)
 	h.Desk("GET /desk/submissions/{code}/refuse", intake.undecided(intake.askRefusal))
 	for k, do := range intakeHandlers {
-		h.Desk("POST /desk/submissions/{code}/"+act.Of(k).Name,
-			func(c *site.Request, a directory.Account) error { return do(intake, c, a) })
+		own := func(c *site.Request, a directory.Account) error { return do(intake, c, a) }
+		if k == act.Accepted {
+			own = centre.orAtCentre(own, centre.accept)
+		}
+		h.Desk("POST /desk/submissions/{code}/"+act.Of(k).Name, own)
 	}
 	h.Desk("GET /desk/dossiers/{chain}", f.Dossiers.deskDossier)
 	h.Desk("GET "+proceedPath+"{chain}", f.Dossiers.proceed)

@@ -1,10 +1,17 @@
 package desk
 
-import "motcua/node/internal/ui/sampler"
+import (
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/sampler"
+)
 
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
 	sampleSupplements(s)
 	sampleStoredData(s)
 	sampleDeskPages(s)
+	s.AddDesk("inboxed", Inboxed{
+		Form: ui.Form{Once: "x"}, Bar: ui.Bar{Code: "N4K7-Q2MX-8RTD", Procedure: s.Say("Đầu tư", "Investment")},
+		Centre: s.Frame(ui.Portal, "").Office.Name, Action: "/x", Back: "/x",
+	})
 }

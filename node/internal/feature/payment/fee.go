@@ -32,9 +32,10 @@ type feePages struct {
 	till  *till.Till
 }
 
-// BillOf shows the fee of a dossier; nil for one that costs nothing.
+// BillOf shows the fee of a dossier; nil for one that costs nothing. Of the asked offices, only the one in charge
+// sees it.
 func BillOf(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
-	if v.Bill == nil || v.IsChild {
+	if v.Bill == nil || v.IsChild && v.ForAnother() != string(c.Here) {
 		return nil
 	}
 	b := *v.Bill
@@ -149,6 +150,14 @@ func deskBill(c *site.Request, tl *till.Till, v view.Dossier) *ui.Bill {
 	if out == nil {
 		return nil
 	}
+	if v.IsChild { // the receipts are the counter's
+		out.Note = c.Lang.T("fee.at_counter", c.OfficeName(v.Office))
+		for i := range out.Payments {
+			out.Payments[i].Links = nil
+		}
+		return out
+	}
+
 	out.Note = recountNote(c.Lang, v.Bill.Recount(v.Fees))
 	if strings.Contains(c.Around.Warnings.IDs, warning.New(warned.FeeOutdated).ID()) {
 		out.State = ui.Tag{Label: c.Lang.T("fee.outdated"), Tone: text.Wait}

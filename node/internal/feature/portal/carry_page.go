@@ -49,14 +49,16 @@ func GuestDetails(l text.Lang, values map[string]string, next string) ui.Ask {
 	}
 }
 
-// OpenByCode asks for the code and phone of what was begun or filed without an account.
+// OpenByCode asks for the code and phone of what was begun or filed without an account, or for its secret.
 func OpenByCode(l text.Lang, code, phone string) ui.Ask {
 	return ui.Ask{
 		Heading: l.T("open.title"), Text: l.T("open.text"), Button: l.T("open.do"), Help: l.T("open.lost"),
 		Fields: []ui.Field{
-			{Name: "code", Label: l.T("confirm.code"), Hint: l.T("open.code_hint"), Kind: ui.TextField, Value: code,
+			{Name: "code", Label: l.T("open.code"), Hint: l.T("open.code_hint"), Kind: ui.TextField, Value: code,
 				Width: "m", Auto: "off"},
 			{Name: "phone", Label: l.T("register.phone"), Kind: ui.TelField, Value: phone, Width: "m", Auto: "tel"},
+			{Name: "secret", Label: l.T("open.secret"), Hint: l.T("open.secret_hint"), Kind: ui.TextField, Width: "m",
+				Auto: "off", Optional: true},
 		},
 	}
 }

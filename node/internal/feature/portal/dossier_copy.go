@@ -1,6 +1,7 @@
 package portal
 
 import (
+	"net/url"
 	"strings"
 
 	"motcua/node/internal/site"
@@ -10,14 +11,17 @@ import (
 // whileUnreachable says what waits for an office that does not answer. Another portal leads to the centre's.
 func (h *myPages) whileUnreachable(c *site.Request, s DossierSlot) error {
 	v, out := s.Dossier, s.Page
-	if v.Source == view.FromHolder || s.Who.ID.IsGuest() {
+	if v.Source == view.FromHolder {
 		return nil
 	}
 
 	if v.Source != view.FromCentre {
-		centre, joined := h.portal.Copies.OtherCentre()
-		if n, _ := h.offices.Node(centre); joined && centre != v.Office.Code && n.Portal != "" {
-			out.AtCentre = strings.TrimSuffix(n.Portal, "/") + DossierURL(c, v)
+		path := DossierURL(c, v)
+		if s.Who.ID.IsGuest() { // a visit holds at one portal
+			path = openURL(c, v.Alias)
+		}
+		if at := centrePortal(h.portal, h.offices); at != "" && h.portal.Copies.Centre() != v.Office.Code {
+			out.AtCentre = at + path
 		}
 		return nil
 	}
@@ -31,4 +35,18 @@ func (h *myPages) whileUnreachable(c *site.Request, s DossierSlot) error {
 		out.Groups, out.Onward.Again = nil, false
 	}
 	return nil
+}
+
+// centrePortal is the address of the centre's portal, "" if there is none or this is the centre.
+func centrePortal(portal *view.Portal, offices site.OfficeTables) string {
+	centre, joined := portal.Copies.OtherCentre()
+	if node, _ := offices.Node(centre); joined {
+		return strings.TrimSuffix(node.Portal, "/")
+	}
+	return ""
+}
+
+// openURL is where a dossier is opened without an account.
+func openURL(c *site.Request, code string) string {
+	return c.Base() + "/open?code=" + url.QueryEscape(code)
 }

@@ -12,12 +12,14 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/people"
 	"motcua/node/premises"
 	"motcua/node/session"
+	"motcua/node/stamp"
 	"motcua/node/text"
 	"motcua/node/view"
 )
@@ -28,6 +30,7 @@ type guestPages struct {
 	guests  *filing.Guests
 	limiter *session.Limiter
 	mover   *filing.Mover
+	offices site.OfficeTables
 
 	codes    *account.CodePages
 	openings *session.Shelf[opening]
@@ -141,17 +144,38 @@ func (h *guestPages) openDo(c *site.Request) error {
 	if err != nil {
 		return err
 	}
-	proof, faults := TypedCodeAndPhone(c.Lang, v)
+	proof, faults := typedProof(c.Lang, v)
 	if len(faults) == 0 && h.limiter.Ask(c.Address()) > 0 {
 		faults = []ui.Problem{{Text: c.Lang.T("fault.too_many")}}
 	}
 	if len(faults) == 0 {
-		if faults, err = OpenFault(c.Lang, h.find(c, proof, v.Get("once"))); len(faults) == 0 {
+		refused := h.find(c, proof, v.Get("once"))
+		if faults, err = OpenFault(c.Lang, refused); len(faults) == 0 {
 			return err
 		}
+		if at := centrePortal(h.guests.Portal, h.offices); at != "" && premises.OutOfReach(refused) {
+			faults = append(faults, ui.Problem{Text: c.Lang.T("open.at_centre", at)})
+		}
 	}
-	return c.AskForm(OpenByCode(c.Lang, site.Typed(v, "code"), site.Typed(v, "phone")), faults)
+
+	page := OpenByCode(c.Lang, site.Typed(v, "code"), site.Typed(v, "phone"))
+	ui.Named(page.Fields, "secret").Value = site.Typed(v, "secret")
+	return c.AskForm(page, faults)
 }
+
+// typedProof reads either code of a dossier, with the telephone number or the secret of the slip.
+func typedProof(l text.Lang, v url.Values) (filing.Proof, []ui.Problem) {
+	code, valid := dossier.NormalCode(stamp.CodeIn(site.Typed(v, "code")))
+	p := filing.Proof{Code: code, Phone: directory.NormalPhone(v.Get("phone")), Secret: site.TypedCode(v, "secret")}
+	needsPhone := p.Secret == "" && !directory.ValidPhone(p.Phone)
+	return p, slices.Concat(
+		site.FaultIf(!valid, "code", l.T("fault.code")),
+		site.FaultIf(needsPhone, "phone", l.T("fault.phone")),
+		site.FaultIf(len(p.Secret) > maxSecret, "secret", l.T("open.no_fit")))
+}
+
+// maxSecret bounds what is typed as a secret, in bytes.
+const maxSecret = 40
 
 // opening is a proof that waits for its one-time code.
 type opening struct {
@@ -182,6 +206,10 @@ func (h *guestPages) find(c *site.Request, proof filing.Proof, once string) erro
 	if known || !h.guests.NeedsCode(c.R.Context(), found) {
 		return h.redirectToOpened(c, proof, found)
 	}
+	if err := h.guests.CheckCode(found); err != nil {
+		return err
+	}
+
 	ticket, err := h.codes.Once(c, once+proof.Code, func(ctx context.Context) (string, error) {
 		return h.codes.Codes.AskToOpen(ctx, c.Lang, guest, proof.Code)
 	})
@@ -240,7 +268,10 @@ func (h *guestPages) redirectToOpened(c *site.Request, proof filing.Proof, found
 		if _, err := h.auth.ClaimVisit(c, who.Account); err != nil {
 			return err
 		}
-		return c.RedirectDone("/dossiers", site.ClaimNotice(h.guests.ClaimOpened(ctx, proof, found, who)))
+		// A slip opens its dossier also where that cannot be moved into the account.
+		if err := h.guests.ClaimOpened(ctx, proof, found, who); err == nil || !slip.Is(guest.ID) {
+			return c.RedirectDone("/dossiers", site.ClaimNotice(err))
+		}
 	}
 	visit, _ := h.auth.Guest(c)
 	token, err := h.guests.Admit(ctx, visit, proof, found)
@@ -253,6 +284,7 @@ func (h *guestPages) redirectToOpened(c *site.Request, proof filing.Proof, found
 	return c.Redirect(at)
 }
 
+// TypedCodeAndPhone reads the proof of a draft.
 func TypedCodeAndPhone(l text.Lang, v url.Values) (filing.Proof, []ui.Problem) {
 	code, _ := dossier.NormalCode(site.TypedCode(v, "code"))
 	code, err := dossier.ParseSubmissionCode(code)
@@ -270,6 +302,7 @@ func OpenFault(l text.Lang, err error) ([]ui.Problem, error) {
 	for cause, words := range map[error]string{
 		filing.ErrUnreadable: "open.unreadable", people.ErrNotSent: "open.not_sent", people.ErrManyCodes: "code.many",
 		people.ErrWrongCode: "open.wrong", people.ErrOldCode: "code.old",
+		filing.ErrNeedsSecret: "open.needs_secret",
 	} {
 		if errors.Is(err, cause) {
 			key = words

@@ -14,6 +14,7 @@ import (
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
+	"motcua/node/ledger"
 	"motcua/node/letter"
 	"motcua/node/mandate"
 	"motcua/node/office"
@@ -164,6 +165,9 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 	if directory.CodeOf(err) == directory.NoLeader {
 		return &site.Refusal{Code: http.StatusServiceUnavailable, Page: ui.Unreached(c.Lang)}
 	}
+	if isUnknown(err) && !who.Local {
+		return &site.Refusal{Code: http.StatusNotFound, Page: notInAccount(c)}
+	}
 	if err != nil {
 		return err
 	}
@@ -230,6 +234,21 @@ func (h *myPages) dossier(c *site.Request, who premises.Citizen) error {
 		return err
 	}
 	return c.Show(out)
+}
+
+// isUnknown tells whether an error says no more than that the reader has no such dossier.
+func isUnknown(err error) bool {
+	_, destroyed := ledger.AsDestroyed(err)
+	return directory.CodeOf(err) == directory.NotFound && !destroyed && !ledger.SaysLost(err)
+}
+
+// notInAccount leads to the way by which a slip opens a dossier. It does not tell whether there is one.
+func notInAccount(c *site.Request) ui.Trouble {
+	code, _ := dossier.NormalCode(c.R.PathValue("code"))
+	return ui.Trouble{
+		Heading: c.Lang.T("open.not_yours"), What: c.Lang.T("open.not_yours_text"),
+		Link: ui.Link{URL: openURL(c, code), Label: c.Lang.T("open.title")},
+	}
 }
 
 // repliedTag stands for the status of a dossier whose office has yet to record the reply that was sent from here.

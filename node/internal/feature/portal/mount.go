@@ -154,7 +154,7 @@ func mountGuests(h *site.Host, accounts *account.Feature) {
 	o := h.Office
 	p := &guestPages{
 		auth: h.Auth, guests: &o.Filing.Guests, limiter: h.Limiter, mover: &o.Filing.Mover, codes: accounts.Codes,
-		openings: session.NewShelf[opening](o.Now, time.Hour),
+		openings: session.NewShelf[opening](o.Now, time.Hour), offices: h.Offices,
 	}
 	h.Portal("GET /guest", p.details)
 	h.Portal("POST /guest", p.detailsDo)

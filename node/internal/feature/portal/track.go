@@ -153,7 +153,7 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 
 	var do ui.Link
 	if summary.Phase.Asked() {
-		do = ui.Link{URL: c.Base() + "/dossiers/" + t.Code, Label: c.Lang.T("track.reply")}
+		do = ui.Link{URL: openURL(c, t.Code), Label: c.Lang.T("track.reply")}
 	}
 	short := ""
 	if p, ok := h.portal.Catalogue.Procedure(t.ProcCode, t.ProcVersion); ok {
@@ -209,7 +209,7 @@ func TrackedSteps(c *site.Request, t view.Track) []ui.Step {
 		steps[done].Label = c.Lang.T("step.waits")
 	case summary.Phase.InProgress():
 		done, steps[1].Where = 1, present.HolderName(c, summary, t.Holder)
-	case summary.Phase == status.Ready:
+	case summary.Phase.ToReturn():
 		done = 2
 	case summary.Phase == status.Returned:
 		done = 3

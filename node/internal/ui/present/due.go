@@ -84,7 +84,7 @@ func DueMoves(l text.Lang, v view.Dossier) (out []string) {
 // shows what the applicant is asked for.
 func DueOf(c *site.Request, v view.Dossier) *ui.Due {
 	summary := v.Summary()
-	onItsWay := summary.Phase == status.Waiting && v.Due == 0 && v.Intake != nil
+	onItsWay := summary.Phase == status.Waiting && v.Due == 0 && (v.Intake != nil || v.InCharge != "")
 	switch {
 	case summary.Phase.Asked() && !v.Ask.ID.IsZero():
 		return nil

@@ -204,7 +204,7 @@ func askedWords(l text.Lang, v view.Dossier, s sheet.Step) (label string, due ti
 		label = ui.PhaseTag(l, status.Requested).Label
 	}
 	// The date in the first request to the office in charge is no promise: the clock starts on arrival.
-	onArrival := v.Intake != nil && v.Intake.InCharge != ""
+	onArrival := v.ForAnother() != ""
 	var first directory.OfficeCode
 	for _, e := range v.History {
 		switch {

@@ -1,0 +1,72 @@
+package api
+
+import (
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// A department's programs also list, read and accept the filings that wait for it at the provincial centre.
+
+// atCentre finds such a filing, unless the dossier is at this office. It fails only if the centre does not answer.
+func (s *service) atCentre(c *call, id string) (row store.Row, found bool, _ error) {
+	if s.office.CentreInbox.Centre() == "" {
+		return row, false, nil
+	}
+	if _, err := s.find(c, id); directory.CodeOf(err) != directory.NotFound {
+		return row, false, nil
+	}
+
+	row, err := s.office.CentreInbox.Find(c.ctx, s.office.Keys.Actor(c.key), id)
+	if err != nil && premises.OutOfReach(err) {
+		return row, false, err
+	}
+	return row, err == nil, nil
+}
+
+func (s *service) accept(c *call, in actInput[none]) (state, error) {
+	row, found, err := s.atCentre(c, in.ID)
+	if err != nil {
+		return state{}, err
+	}
+	if !found {
+		return s.runAct(c, act.Accepted, in.ID, func(x *actCall) error { return x.accept(in.Body) })
+	}
+
+	row, err = s.office.CentreInbox.Accept(c.ctx, s.office.Keys.Actor(c.key), row, c.token)
+	return s.stateOf(row), err
+}
+
+// addWaiting adds the filings at the centre to the first page of the list of submissions.
+func (s *service) addWaiting(c *call, q dossierQuery, page *dossierPage) {
+	dated := q.From != "" || q.To != "" || q.Overdue
+	if ledger.Bucket(q.List) != ledger.BucketNew || q.Cursor != "" || dated {
+		return
+	}
+
+	actor := s.office.Keys.Actor(c.key)
+	rows, _ := s.office.CentreInbox.Waiting(c.ctx, actor) // the office's own are listed without the centre too
+	for _, r := range rows {
+		barred := q.Actionable && s.office.CentreInbox.Forbidden(actor, r) != nil
+		if !barred && (q.Procedure == "" || q.Procedure == r.Procedure) {
+			page.Items = append(page.Items, dossierLine{state: s.stateOf(r), Applicant: c.name(r.Applicant)})
+			page.Total++
+		}
+	}
+}
+
+func (s *service) waitingDetail(c *call, row store.Row) (dossierDetail, error) {
+	filed, err := s.office.CentreInbox.Read(c.ctx, s.office.Keys.Reader(c.key), row)
+	if err != nil {
+		return dossierDetail{}, err
+	}
+
+	out := c.detailOf(s.office.Desk.Sheets.View(filed))
+	out.state = s.stateOf(row)
+	if s.office.CentreInbox.Forbidden(s.office.Keys.Actor(c.key), row) == nil {
+		out.Allowed = append(out.Allowed, act.Of(act.Accepted).Name)
+	}
+	return out, nil
+}

@@ -1,0 +1,140 @@
+package dossier
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/act"
+)
+
+// An original that is signed by hand has to reach the desk that returns the result. Until that desk confirms it, the
+// applicant is not called. A result that goes by post is followed until it is delivered, or has come back.
+
+// RuleNoPaper refuses to follow an original that is not on its way.
+const RuleNoPaper RuleCode = "no_paper"
+
+// ReturnDesk is the office whose desk hands the result out, or gives it to the post.
+func ReturnDesk(s *State) string { return cmp.Or(DeliveryOf(*s).Desk, s.Office) }
+
+// PaperHolder is the office that has the signed originals of a root chain, "" if there are none.
+func PaperHolder(s *State) string {
+	signedHere := s.PaperAt == "" && slices.ContainsFunc(s.Issues, Issue.IsSignedPaper)
+	if signedHere || slices.Contains(s.Former, s.PaperAt) {
+		return s.Office
+	}
+	return s.PaperAt
+}
+
+// IsSignedPaper tells that a result holds, and that its original is a sheet which is signed.
+func (is Issue) IsSignedPaper() bool {
+	return is.Amended.IsZero() && !is.Undone && !is.Unsigned && slices.ContainsFunc(is.Files, Attachment.OnPaper)
+}
+
+// PaperTravels tells whether an original has still to reach the [ReturnDesk].
+func PaperTravels(s *State) bool {
+	if s.IsChild || s.Ended() {
+		return false
+	}
+	holder := PaperHolder(s)
+	return holder != "" && holder != ReturnDesk(s)
+}
+
+func paperDue(t *attempt) *Rule {
+	if PaperTravels(&t.State) && (t.concluded() || partWaits(t)) {
+		return nil
+	}
+	return &Rule{RuleNoPaper, directory.Text{
+		VI: "Hồ sơ này không có bản giấy nào đang chuyển đến nơi trả kết quả.",
+		EN: "No original of this dossier is on its way to the desk that returns it.",
+	}}
+}
+
+// paperArrived says that a desk has the originals.
+type paperArrived struct {
+	Desk string `cbor:"1,keyasint"`
+	Note string `cbor:"2,keyasint,omitempty"`
+	By   string `cbor:"3,keyasint,omitempty"` // the officer of another desk
+}
+
+func (b paperArrived) Validate() error {
+	return errors.Join(directory.OfficeCode(b.Desk).Validate(), validText("note", b.Note, false), validNames(b.By))
+}
+
+func (b paperArrived) facts() Facts { return Facts{To: b.Desk, Note: b.Note, By: b.By} }
+
+func (paperArrived) fromText(s State, _ Plan, note string) (eventBody, *Rule) {
+	return paperArrived{Desk: ReturnDesk(&s), Note: note}, nil
+}
+
+// NoteArrival records that an officer of another desk has confirmed the originals. The node does it by itself.
+func NoteArrival(s State, pl Plan, a Act, officer string) (Event, error) {
+	if why := permit(act.PaperArrived, s, pl, a); why != nil {
+		return Event{}, why
+	}
+	return a.event(s, act.PaperArrived, paperArrived{Desk: ReturnDesk(&s), By: officer})
+}
+
+func foldPaperArrived(s State, _ Signed, b paperArrived) (State, error) {
+	if s.IsChild {
+		return s, fmt.Errorf("only the root office returns a result: %w", ErrChain)
+	}
+	s.PaperAt = b.Desk
+	return s, nil
+}
+
+// Mail is what is known of a result that was returned by post.
+type Mail struct {
+	Last   act.Kind // of the post; 0 if it is not followed, or was collected after all
+	Item   string   // the tracking number
+	SentAt int64    // when the carrier got it, Unix milliseconds
+
+	events int
+}
+
+// maxMailEvents bounds what is recorded of one result's way through the post.
+const maxMailEvents = 30
+
+// MaxItem bounds a tracking number, in bytes.
+const MaxItem = 40
+
+// mailed is the body of the events of the post.
+type mailed struct {
+	Item string `cbor:"1,keyasint,omitempty"`
+}
+
+func (b mailed) Validate() error { return validNames(b.Item) }
+func (b mailed) facts() Facts    { return Facts{Note: b.Item} }
+
+func (mailed) fromText(s State, _ Plan, item string) (eventBody, *Rule) {
+	return mailed{item}, unless(s.Mail.events < maxMailEvents, RuleOften)
+}
+
+func sentByPost(t *attempt) *Rule {
+	if t.Status == StatusReturned && t.Method == ByPost {
+		return nil
+	}
+	return &Rule{RuleNoPaper, directory.Text{
+		VI: "Kết quả của hồ sơ này không gửi qua bưu chính.",
+		EN: "The result of this dossier was not sent by post.",
+	}}
+}
+
+// foldMail keeps the tracking number through an event without one, unless the result is sent again.
+func foldMail(s State, e Signed, b mailed) (State, error) {
+	if s.Status != StatusReturned || s.Method != ByPost {
+		return s, fmt.Errorf("only a result that was returned by post is followed there: %w", ErrChain)
+	}
+
+	kind := e.Event.Kind
+	if kind == act.Mailed && s.Mail.Last != act.Mailed {
+		s.Mail.Item = ""
+		s.Mail.SentAt = e.Event.At
+	}
+	s.Mail.Last = kind
+	s.Mail.Item = cmp.Or(b.Item, s.Mail.Item)
+	s.Mail.events++
+	return s, nil
+}

@@ -1,0 +1,91 @@
+package mailroom
+
+import (
+	"slices"
+	"strconv"
+
+	"motcua/directory"
+	"motcua/node/internal/catalogue/contact"
+	"motcua/node/printout"
+	"motcua/node/text"
+)
+
+// An A4 sheet has two columns of labels. Lengths are in points.
+const (
+	pageWidth, pageHeight = 595.28, 841.89
+	pageMargin            = 24.0
+	labelWidth            = (pageWidth - 2*pageMargin) / 2
+	labelHeight           = 150.0
+	labelInset            = 10.0
+)
+
+func (s Service) sender() (name, address string) {
+	own, _ := contact.Finder(s.Premises)(s.Code)
+	return s.Ref(string(s.Code), s.Today()).Name.VI, text.Address(own.Address.VI, own.Phone)
+}
+
+// Labels prints an address label for each item. A label does not name the procedure: anybody reads an envelope.
+func (s Service) Labels(items []Item) ([]byte, error) {
+	office, officeAddress := s.sender()
+	line := func(words string, size, before float64, bold bool) printout.Part {
+		span := printout.Span{Text: printout.Printable(words), Look: printout.Look{Size: size, Bold: bold}}
+		return printout.Part{Paragraph: printout.Paragraph{Spans: []printout.Span{span}, Size: size, Before: before}}
+	}
+
+	d := printout.Document{
+		Width: pageWidth, Height: pageHeight, Left: pageMargin, Right: pageMargin, Top: pageMargin, Bottom: pageMargin,
+	}
+	for pair := range slices.Chunk(items, 2) {
+		row := printout.Part{Least: labelHeight, Whole: true}
+		for column, item := range pair {
+			to := item.Recipient()
+			row.Cells = append(row.Cells, printout.Cell{
+				X: float64(column) * labelWidth, Width: labelWidth, Left: labelInset, Right: labelInset,
+				Borders: [4]bool{true, true, true, true},
+				Parts: []printout.Part{
+					line(text.VI.T("post.from", text.Address(office, officeAddress)), 9, labelInset, false),
+					line(text.VI.T("post.to", to.Name), 13, labelInset, true),
+					line(to.Address, 12, 2, false),
+					line(to.Phone, 12, 2, false),
+					line(text.VI.T("post.code", item.Row.Code), 10, labelInset, false),
+				},
+			})
+		}
+		d.Parts = append(d.Parts, row)
+	}
+	return d.PDF()
+}
+
+// DispatchTable has the heads and rows of a dispatch list. [ReadFile] reads the carrier's filled-in copy.
+func DispatchTable(items []Item) (heads []string, rows [][]string) {
+	vi := text.VI
+	heads = []string{
+		vi.T("post.head_n"), vi.T("post.head_code"), vi.T("post.head_name"),
+		vi.T("post.head_address"), vi.T("post.head_phone"), vi.T("post.head_number"),
+	}
+	for n, item := range items {
+		to := item.Recipient()
+		rows = append(rows, []string{
+			strconv.Itoa(n + 1), item.Row.Code, to.Name, to.Address, to.Phone, item.State.Mail.Item,
+		})
+	}
+	return heads, rows
+}
+
+// DispatchList prints the list that the carrier signs for the items of a day.
+func (s Service) DispatchList(day directory.Date, items []Item) ([]byte, error) {
+	heads, rows := DispatchTable(items)
+	table := &printout.Table{Rows: rows}
+	for i, width := range []int{2, 8, 7, 11, 4, 6} {
+		table.Columns = append(table.Columns, printout.Column{Head: heads[i], Width: width})
+	}
+
+	office, _ := s.sender()
+	vi := text.VI
+	return printout.PDF(printout.Sheet{
+		Issuer: office, Title: vi.T("post.list_title"), Subtitle: vi.T("post.list_day", vi.Day(day)), Wide: true,
+		Blocks: []printout.Block{{Label: vi.T("post.list_count"), Text: strconv.Itoa(len(rows)), Table: table}},
+		Signs:  []printout.Sign{{Role: vi.T("post.giver")}, {Role: vi.T("post.taker")}},
+		At:     s.Now().Unix(),
+	}, printout.A4)
+}

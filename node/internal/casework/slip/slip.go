@@ -1,0 +1,116 @@
+// Package slip lets somebody who has handed in at a counter open that dossier online, without an account.
+//
+// The holder of a slip is a guest whose id belongs to that one dossier. Id and secret follow from the signature of the
+// submission. So nothing is stored, they hold after a merger and a restore, and older dossiers have them too. Neither
+// can be guessed from a code or an address. Whoever has the whole chain can work both out.
+//
+// Once the dossier is in an account, its slip opens nothing.
+package slip
+
+import (
+	"crypto/subtle"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/sheet"
+	"motcua/node/store"
+)
+
+// An id is the prefix, the submission code, a dot, and 128 bits in hex.
+const (
+	prefix   = directory.GuestPrefix + "slip."
+	idDigits = 32
+)
+
+// Holder is the id of who holds the slip of a root chain. It is "" unless a counter has received the dossier, and
+// no account has it.
+func Holder(chain []dossier.Signed, s *dossier.State) directory.AccountID {
+	if len(chain) == 0 || s.Submission.Intake == nil || s.Submission.Applicant.Account != "" {
+		return ""
+	}
+
+	filed, _ := dossier.SubmissionOf(chain[0]) // the first event of every root has it
+	key := digest.Of(slices.Concat([]byte("motcua slip id v1\n"), s.Chain[:], filed.Signature))
+	return directory.AccountID(prefix + s.Submission.Code + "." + key.String()[:idDigits])
+}
+
+// CodeOf is the submission code in the id of a slip's holder, false for any other id.
+func CodeOf(id directory.AccountID) (string, bool) {
+	rest, isSlip := strings.CutPrefix(string(id), prefix)
+	code, _, _ := strings.Cut(rest, ".")
+	return code, isSlip
+}
+
+// Is tells whether an id is that of a slip's holder.
+func Is(id directory.AccountID) bool { return strings.HasPrefix(string(id), prefix) }
+
+// Owner is who opens the dossier of a row at a portal: its account or guest, else the [Holder].
+func Owner(l *ledger.Ledger, r store.Row) directory.AccountID {
+	if r.Account != "" || r.Kind == store.RowChild {
+		return directory.AccountID(r.Account)
+	}
+
+	chain, s, err := l.ChainHere(r.Chain)
+	if err != nil {
+		return ""
+	}
+	return Holder(chain, &s)
+}
+
+// Opens tells whether an account or guest is the [Owner] of a row.
+func Opens(l *ledger.Ledger, a directory.Account, r store.Row) bool {
+	if Is(a.ID) {
+		return a.ID == Owner(l, r)
+	}
+	return a.Is(directory.AccountID(r.Account))
+}
+
+// Opener is the person who opens a dossier without an account, and gets the one-time code. Its Account is not set
+// for a slip.
+func Opener(s *sheet.Sheet) dossier.Applicant {
+	switch {
+	case s.Filer != nil:
+		return s.Filer.Person
+	case s.Applicant.Account == "":
+		return dossier.Contact(s.Applicant, s.Intake)
+	case s.ChangedFrom != "" && s.Intake != nil && s.Intake.Filer.Name != "": // a guest had filed the wrong one
+		return s.Intake.Filer
+	}
+	return s.Applicant
+}
+
+// letters leave out I, L, O and U, as submission codes do.
+const letters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+
+// secretLength gives 50 bits.
+const secretLength = 10
+
+// Secret is what a slip shows where its holder cannot be sent a one-time code: two groups of five characters.
+func Secret(holder directory.AccountID) string {
+	key := digest.Of([]byte("motcua slip secret v1\n" + holder))
+	var b strings.Builder
+	for i, random := range key[:secretLength] {
+		if i == secretLength/2 {
+			b.WriteByte('-')
+		}
+		b.WriteByte(letters[int(random)%len(letters)])
+	}
+	return b.String()
+}
+
+// Fits tells whether somebody has typed a holder's secret. Case, spaces and hyphens do not count, nor O for 0, I or L
+// for 1.
+func Fits(holder directory.AccountID, typed string) bool {
+	plain := strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "")
+	want, got := plain.Replace(Secret(holder)), plain.Replace(input.Code(typed))
+	return Is(holder) && subtle.ConstantTimeCompare([]byte(want), []byte(got)) == 1
+}
+
+// TakesCode tells whether a person has what goes with a one-time code: a telephone number, and four characters of an
+// identity number.
+func TakesCode(who dossier.Applicant) bool { return who.Phone != "" && len(who.Identity) >= 4 }

@@ -1,0 +1,56 @@
+package delivery
+
+import (
+	"slices"
+
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// Mailroom is a page about results that travel on paper: those that arrive, or those that go by post.
+type Mailroom struct {
+	ui.Form
+	Heading, Text, Back string
+	Done                string   // what the form before has done
+	Notes               []string // what it has left out
+	Meanings            *ui.Meanings
+	Sections            []MailSection
+}
+
+// MailSection is one form of [Mailroom]. Without lines and fields it says Empty.
+type MailSection struct {
+	ID, Title, Text, Empty string
+	Action                 string
+	Fields                 []ui.Field
+	Lines                  []MailLine
+	Buttons                []MailButton // Enter presses the first
+	Links                  []ui.Link
+}
+
+// MailLine is a dossier in a [MailSection].
+type MailLine struct {
+	ID          string // of its chain; the form sends it as "shown"
+	Name, About string
+	Code        ui.Link
+	Ticks       bool // it has a box
+	Fields      []ui.Field
+}
+
+// MailButton sends its Value as "do".
+type MailButton struct {
+	Label, Value string
+	Prints       bool
+}
+
+// Tick is the box of a line.
+func (l MailLine) Tick() ui.Field {
+	return ui.Field{Name: pickPrefix + l.ID, Kind: ui.CheckField, Label: l.Name}
+}
+
+// Uploads tells whether the form takes a file.
+func (s MailSection) Uploads() bool {
+	return slices.ContainsFunc(s.Fields, func(f ui.Field) bool { return f.Kind == ui.FileField })
+}
+
+func (Mailroom) PageFile() string             { return "mailroom" }
+func (p Mailroom) PageTitle(text.Lang) string { return p.Heading }

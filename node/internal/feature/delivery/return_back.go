@@ -1,0 +1,68 @@
+package delivery
+
+import (
+	"net/url"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/view"
+)
+
+// A result that the post has brought back waits at the return desk, though its dossier has ended.
+
+// askCameBack adds the form that hands such a result over.
+func (r *returning) askCameBack(out *Handover, v view.Dossier) {
+	if v.Summary().Post != status.CameBack {
+		return
+	}
+
+	filed := dossier.Submission{Applicant: v.Applicant, Intake: v.Intake, Filer: v.Filer}
+	out.arrange(handingFields(r.Lang, r.filledIn(dossier.AtDesk))[1:], r.page.Problems) // without the tracking number
+	out.Action = r.Base() + r.within(returnPath+"/"+v.Chain.String()+"/came_back", url.Values{})
+	out.Button = r.Lang.T("act.return_do")
+	out.Rows = append(out.Rows, entitledRow(r.Lang, filed.Entitled()))
+}
+
+func (h *returnPages) handOverCameBack(c *site.Request, a directory.Account) error {
+	return h.handOverEnded(c, a, func(r *returning, chain digest.Digest, who dossier.Collector) error {
+		return h.mailroom.HandOver(c.R.Context(), a, chain, who, c.Token(a, r.typed))
+	})
+}
+
+// handOverEnded takes a form that hands over a result of a dossier which has ended.
+func (h *returnPages) handOverEnded(
+	c *site.Request, a directory.Account, record func(*returning, digest.Digest, dossier.Collector) error,
+) error {
+	chain, err := digest.Parse(c.R.PathValue("chain"))
+	if err != nil {
+		return site.ErrNotFound
+	}
+	r := h.begin(c, a)
+	if r.typed, err = c.Post(); err != nil {
+		return err
+	}
+
+	who, faults := typedCollector(r.Lang, r.typed)
+	if who == (dossier.Collector{}) { // the applicant in person
+		faults = nil
+	}
+	faults = append(faults, ui.Overlong(r.Lang, handingFields(r.Lang, r.typed)...)...)
+	if len(faults) == 0 {
+		if faults, err = ruleAsFault(c, record(r, chain, who)); err != nil {
+			return err
+		}
+	}
+	if len(faults) == 0 {
+		return r.seeDone(chain)
+	}
+
+	r.page.Problems = faults
+	if err := r.chooseOwn(chain); err != nil {
+		return err
+	}
+	return r.show()
+}

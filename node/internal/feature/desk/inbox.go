@@ -1,0 +1,138 @@
+package desk
+
+import (
+	"errors"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/inbox"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/present"
+	"motcua/node/premises"
+	"motcua/node/store"
+	"motcua/node/text"
+	"motcua/node/view"
+)
+
+// inboxPages let a department read and accept what waits for it at the provincial centre.
+type inboxPages struct {
+	inbox    *inbox.Service
+	sheets   *view.Sheets
+	dossiers *DossierPages
+}
+
+// Inboxed is a filing that waits at the centre.
+type Inboxed struct {
+	ui.Form
+	Bar            ui.Bar
+	Centre, Barred string
+	Action, Back   string
+	Groups         []ui.Group
+	Files          []ui.Download
+}
+
+func (Inboxed) PageFile() string               { return "inboxed" }
+func (p Inboxed) PageTitle(l text.Lang) string { return l.T("label.submission") + " " + p.Bar.Code }
+
+// onList adds the filings that wait at the centre to the list of what is filed online.
+func (h *inboxPages) onList(c *site.Request, s StaffSlot[List]) error {
+	centre := directory.OfficeCode(h.inbox.Centre())
+	if s.Page.View != "new" || centre == "" {
+		return nil
+	}
+
+	name := c.Lookup.OfficeName(c, centre)
+	rows, err := h.inbox.Waiting(c.R.Context(), s.Actor)
+	if err != nil && s.Page.Warning == "" {
+		s.Page.Warning = c.Lang.T("inbox.unreached", name)
+	}
+	for _, r := range rows {
+		p, _ := h.inbox.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+		label := c.Lang.T("inbox.line", name, r.Alias, r.Applicant, c.Short(p))
+		s.Page.Tasks = append(s.Page.Tasks, ui.Link{URL: c.Base() + submissionPath(r.Alias), Label: label})
+	}
+	return nil
+}
+
+// deskHandler serves a page of the desk.
+type deskHandler = func(*site.Request, directory.Account) error
+
+// orAtCentre serves the address of a submission by atCentre if the centre has it for this office, else by own.
+func (h *inboxPages) orAtCentre(
+	own deskHandler, atCentre func(*site.Request, directory.Account, store.Row) error,
+) deskHandler {
+	return func(c *site.Request, a directory.Account) error {
+		code := c.R.PathValue("code")
+		if h.inbox.Centre() == "" || h.inbox.IsOwn(code) {
+			return own(c, a)
+		}
+
+		found, err := h.inbox.Find(c.R.Context(), a, code)
+		switch {
+		case err == nil:
+			return atCentre(c, a, found)
+		case premises.OutOfReach(err):
+			return err
+		}
+		return own(c, a)
+	}
+}
+
+func (h *inboxPages) show(c *site.Request, a directory.Account, found store.Row) error {
+	filed, err := h.inbox.Read(c.R.Context(), a, found)
+	if directory.CodeOf(err) == directory.Conflict {
+		return c.RedirectDone("/desk", "inbox_settled")
+	}
+	if err != nil {
+		return err
+	}
+
+	v, at := h.sheets.View(filed), c.Base()+submissionPath(found.Alias)
+	page := Inboxed{
+		Form: ui.Form{Once: site.NewOnce()}, Bar: DossierBar(c, v), Centre: c.OfficeName(v.Office),
+		Action: at + "/accept", Back: officeList("new").url(c), Groups: h.dossiers.groups(c, v),
+		Files: present.FileRows(c.Lang, v.Papers, func(blob digest.Digest) string { return at + "/files/" + blob.String() }),
+	}
+	if why := h.inbox.Forbidden(a, found); why != nil {
+		page.Barred = c.In(why.Message)
+	} else if v.Summary().Phase.Asked() {
+		page.Barred = c.Lang.T("inbox.asked")
+	}
+	return c.Show(page)
+}
+
+func (h *inboxPages) file(c *site.Request, a directory.Account) error {
+	blob, err := digest.Parse(c.R.PathValue("blob"))
+	if err != nil {
+		return site.ErrNotFound
+	}
+	found, err := h.inbox.Find(c.R.Context(), a, c.R.PathValue("code"))
+	if err != nil {
+		return err
+	}
+
+	info, body, err := h.inbox.File(c.R.Context(), a, found, blob)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+	return site.SendFile(c, blob, info, body)
+}
+
+func (h *inboxPages) accept(c *site.Request, a directory.Account, found store.Row) error {
+	v, err := c.Post()
+	if err != nil {
+		return err
+	}
+
+	_, err = h.inbox.Accept(c.R.Context(), a, found, c.Token(a, v))
+	if _, refused := errors.AsType[*dossier.Rule](err); !refused && directory.CodeOf(err) == directory.Conflict {
+		return c.RedirectDone("/desk", "inbox_settled")
+	}
+	if err != nil {
+		return err
+	}
+	return c.RedirectDone("/desk", "inbox_accepted")
+}

@@ -1,0 +1,48 @@
+package ledger
+
+import (
+	"slices"
+
+	"motcua/node/dossier"
+	"motcua/node/internal/casework/status"
+	"motcua/node/store"
+)
+
+// PaperList is a list of dossiers whose results travel on paper. Its value is a term of their rows.
+type PaperList string
+
+// The lists. A dossier stands in one at most.
+const (
+	PaperAwaited PaperList = "~awaited"   // an original is on its way to this office's desk
+	ToPost       PaperList = "~to_post"   // the result is ready, and wished by post
+	InThePost    PaperList = "~in_post"   // the carrier has it
+	CameBack     PaperList = "~came_back" // the carrier has brought it back
+)
+
+// paperListOf is "" for a dossier that stands in no such list.
+func paperListOf(s *dossier.State, pl *dossier.Plan, summary status.Summary) PaperList {
+	switch {
+	case summary.Post == status.InThePost:
+		return InThePost
+	case summary.Post == status.CameBack:
+		return CameBack
+	case summary.Phase == status.Ready && dossier.DeliveryOf(*s).Method == dossier.ByPost:
+		return ToPost
+	case !dossier.PaperTravels(s) || dossier.ReturnDesk(s) != s.Office:
+		return ""
+	case summary.Phase == status.OnItsWay, slices.ContainsFunc(pl.Parts(*s), dossier.Part.Waits):
+		return PaperAwaited
+	}
+	return ""
+}
+
+// PaperRows returns the newest n rows of a list, the oldest first.
+func PaperRows(l *Ledger, list PaperList, n int) (rows []store.Row, err error) {
+	err = l.Store.View(func(t *store.Tx) error {
+		rows, err = t.Rows().ByTerm(string(list), n)
+		return err
+	})
+
+	slices.Reverse(rows)
+	return slices.DeleteFunc(rows, func(r store.Row) bool { return !l.AnswersFor(r) }), err
+}

@@ -1,0 +1,82 @@
+package office
+
+import (
+	"slices"
+
+	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// paperAt is [dossier.Event.PaperAt] for an event by which a root takes note of another office's work. It is "" for
+// any other event, and unless the applicant is to get an original of that office.
+func (ac *Acts) paperAt(held *ledger.Held, event dossier.Event) (string, error) {
+	notes := event.Kind == act.Noted || event.Kind == act.AmendmentNoted || event.Kind == act.Progressed
+	if !notes || held.State.IsChild || held.State.Ended() {
+		return "", nil
+	}
+
+	next, err := dossier.Apply(held.State, dossier.Signed{Event: event})
+	if err != nil {
+		return "", err
+	}
+
+	signers := held.Brought
+	switch concluded := onlyDeskWorkLeft(&next, &held.Plan); {
+	case event.Kind == act.Progressed && !hasMoreParts(&held.State, &next):
+		return "", nil
+	case event.Kind == act.Noted && !concluded:
+		return "", nil
+	case event.Kind == act.Noted && held.State.PaperAt == "": // an office that has reported earlier may have signed one
+		err = ac.Store.View(func(t *store.Tx) error {
+			stored, err := ledger.Below(t, held.State)
+			signers = slices.Concat(held.Brought, stored)
+			return err
+		})
+	case event.Kind == act.AmendmentNoted && !concluded && held.State.PaperAt == "":
+		return "", nil
+	}
+	return signerOnPaper(signers, &next), err
+}
+
+// onlyDeskWorkLeft tells whether no office has anything left to decide, and no other office anything to do.
+func onlyDeskWorkLeft(s *dossier.State, plan *dossier.Plan) bool {
+	next, left := plan.Next(*s)
+	for i := next; left && i < len(plan.Places); i++ {
+		if plan.Places[i] != s.Office || plan.Procedure.Route[i].Kind == directory.StepDecide {
+			return false
+		}
+	}
+	return left
+}
+
+// hasMoreParts tells whether another office has told of a partial result, or of the correction of one.
+func hasMoreParts(before, next *dossier.State) bool {
+	for i, c := range before.Children {
+		now := next.Children[i].Progress
+		if len(now.Ready) > len(c.Progress.Ready) || now.Amended > c.Progress.Amended {
+			return true
+		}
+	}
+	return false
+}
+
+// signerOnPaper is the office of the first chain with an original that the applicant has still to get, "" for none.
+// Of two copies of a chain, the first counts.
+func signerOnPaper(chains [][]dossier.Signed, root *dossier.State) string {
+	for i, chain := range chains {
+		same := func(earlier []dossier.Signed) bool { return earlier[0].ID() == chain[0].ID() }
+		part, err := dossier.Replay(chain)
+		if err != nil || !part.IsChild || part.Question != "" || slices.ContainsFunc(chains[:i], same) {
+			continue
+		}
+
+		toHand := func(is dossier.Issue) bool { return is.IsSignedPaper() && root.PartsReturned[is.Step] == 0 }
+		if slices.ContainsFunc(part.Issues, toHand) {
+			return part.Answers()
+		}
+	}
+	return ""
+}

@@ -1,0 +1,169 @@
+package web
+
+import (
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+
+	"motcua/directory"
+	"motcua/node/bridge"
+	"motcua/node/counter"
+	"motcua/node/dossier"
+	"motcua/node/notice/mailbox"
+)
+
+const slipPhone = "0905123456"
+
+// askedAtCounter has a man without an account, who has handed in at the commune and is asked for a document. The
+// district is the centre, and has its copy.
+func askedAtCounter(t *testing.T, setUp func(*province)) (p *province, clerk *browser) {
+	p = newProvince(t)
+	p.Annexes = append(p.Annexes, directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568"}`)})
+	p.staff("xa", commune)
+	if setUp != nil {
+		setUp(p)
+	}
+
+	who := dossier.Applicant{Name: "Nguyễn Văn Hải", Identity: haiNumber, Phone: slipPhone}
+	n := p.nodes[commune]
+	s, err := n.Reception.Receive(t.Context(), p.Accounts["xa"], counter.Visit{Procedure: funeral, Applicant: who}, "")
+	must(t, err)
+
+	clerk = n.officer(t, "xa").get("/vi/desk/dossiers/" + s.Chain.String())
+	doesAct(clerk, "/ask", "title-0", "Giấy chứng tử", "other-0", "Chưa nộp").sees()
+	p.Report()
+	must(t, n.Portal.Copies.Update(t.Context()))
+	return p, clerk
+}
+
+var printedSecret = regexp.MustCompile(`người khác\):? ([0-9A-Z]{5}-[0-9A-Z]{5})`)
+
+// secretOnSlip is "" if the slip has none.
+func secretOnSlip(clerk *browser) string {
+	tab := *clerk
+	if found := printedSecret.FindStringSubmatch(tab.get("/vi/desk/slips/" + firstCode).sees().text()); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
+func (b *browser) opensSlip(typed ...string) *browser {
+	b.t.Helper()
+	return b.get("/vi/open?code="+firstCode).fill("/open", typed...)
+}
+
+func (b *browser) sendsDocument() *browser {
+	b.t.Helper()
+	b.sees("Giấy chứng tử", "Chưa nộp").fill("/reply").link("/papers")
+	b.attach(b.forms[uploadForm(b)], "chung tu.pdf", pdf)
+	return b.fill("/papers", "continue", "true").fill("/submit").sees("Đã gửi")
+}
+
+func TestASlipOpensItsDossierAtAnyPortal(t *testing.T) {
+	t.Parallel()
+	for _, portal := range []directory.OfficeCode{commune, island} {
+		p, clerk := askedAtCounter(t, nil)
+		b := p.nodes[portal].browser(t)
+		b.get("/vi/track").fill("/track", "code", firstCode, "last", slipPhone[6:]).sees().omits("Giấy chứng tử")
+		b.link("/open").fill("/open", "phone", haiPhone).says("nhập đúng mã bí mật")
+		b.opensSlip("secret", "AAAAA-AAAAA").says("Không có hồ sơ nào khớp")
+		b.opensSlip("secret", "AAAAA-AAAAA", "phone", haiPhone).says("nhập đúng mã bí mật")
+		b.get("/vi/dossiers/" + firstCode).isAt("/vi/sign-in")
+
+		b.opensSlip("secret", strings.ToLower(secretOnSlip(clerk))).sendsDocument()
+		p.carry()
+		clerk.get(clerk.path).sees("Giấy chứng tử.pdf")
+		b.get("/vi/dossiers").sees(firstCode)
+	}
+}
+
+func TestASlipOpensItsDossierAtTheCentreWhileTheOfficeIsOff(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	secret := secretOnSlip(clerk)
+	p.setLine(commune, false)
+
+	b := p.nodes[district].browser(t)
+	b.opensSlip("phone", haiPhone).says("nhập đúng mã bí mật")
+	b.opensSlip("secret", "AAAAA-AAAAA").says("Không có hồ sơ nào khớp")
+	b.opensSlip("secret", secret).sees("phải chờ cơ quan").sendsDocument()
+
+	p.setLine(commune, true)
+	p.carry()
+	clerk.get(clerk.path).sees("Giấy chứng tử.pdf")
+}
+
+func TestAOneTimeCodeTakesThePlaceOfTheSecret(t *testing.T) {
+	t.Parallel()
+	var sent <-chan mailbox.Message
+	p, clerk := askedAtCounter(t, func(p *province) {
+		p.nodes[commune].sendsSMS(t)
+		sent = p.nodes[district].sendsSMS(t)
+	})
+	if secret := secretOnSlip(clerk); secret != "" {
+		t.Errorf("the slip has the secret %s", secret)
+	}
+	p.setLine(commune, false)
+
+	b := p.nodes[district].browser(t).opensSlip("phone", haiPhone).sees("Nhập mã xác nhận").omits("Giấy chứng tử")
+	code := regexp.MustCompile(`\b\d{8}\b`).FindString((<-sent).Text)
+	b.fill("", "code", code, "last", "0000").says("không đúng")
+	b.fill("", "code", code, "last", haiNumber[8:]).sendsDocument()
+}
+
+func TestASlipOpensNothingElse(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	n := p.nodes[commune]
+	who := dossier.Applicant{Name: "Nguyễn Văn Hải", Identity: haiNumber, Phone: slipPhone}
+	visit := counter.Visit{Procedure: funeral, Applicant: who}
+	second, err := n.Reception.Receive(t.Context(), p.Accounts["xa"], visit, "")
+	must(t, err)
+
+	secret := secretOnSlip(clerk)
+	b := n.browser(t)
+	b.opensSlip("code", second.Code, "secret", secret).says("Không có hồ sơ nào khớp")
+	b.opensSlip("code", second.Submission.Code, "phone", haiPhone).says("nhập đúng mã bí mật") // staff see both
+	b.opensSlip("secret", secret).sees()
+	b.get("/vi/dossiers/" + second.Code).isRefused(http.StatusNotFound)
+	b.get("/vi/dossiers").sees(firstCode).omits(second.Code)
+}
+
+func TestASlipPutsItsDossierIntoItsOwnersAccount(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	secret := secretOnSlip(clerk)
+
+	b := p.nodes[island].registered(t, "hai.nguyen")
+	b.get("/vi/dossiers/" + firstCode).says("mở bằng mã trên giấy hẹn").link("/open")
+	b.fill("/open", "secret", secret).sees("đã được đưa vào tài khoản")
+	p.Report()
+	b.get("/vi/dossiers").sees(firstCode).get("/vi/dossiers/" + firstCode).sendsDocument()
+
+	stranger := p.nodes[commune].browser(t)
+	stranger.opensSlip("secret", secret, "phone", haiPhone).says("nằm trong một tài khoản")
+}
+
+func TestAGuestReadsTheRequestAtTheCentreWhileTheOfficeIsOff(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.Annexes = append(p.Annexes, directory.Annex{Name: bridge.Annex, Body: []byte(`{"bridge": "H32.568"}`)})
+	p.staff("xa", commune)
+	n := p.nodes[commune]
+	alias := fileWhole(t, n.asGuest(t), "Vĩnh Hòa")
+
+	clerk := n.officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+	doesAct(clerk, "/ask", "title-0", "Giấy chứng tử", "other-0", "Chưa nộp").sees()
+	p.Report()
+	must(t, n.Portal.Copies.Update(t.Context()))
+	p.setLine(commune, false)
+
+	b := p.nodes[district].browser(t)
+	b.opensSlip("phone", haiPhone).says("dùng mã nộp hồ sơ") // a dossier code can be guessed
+	b.opens(alias, haiPhone).sendsDocument()
+
+	p.setLine(commune, true)
+	p.carry()
+	clerk.get(clerk.path).sees("Giấy chứng tử.pdf")
+}
