@@ -49,7 +49,8 @@ func TestAnInvestorDealsOnlyWithTheCentre(t *testing.T) {
 	clerk.postsResult(d, "EB123456789VN")
 	investor.follows(d, "Đã gửi qua bưu chính", "EB123456789VN")
 	clerk.readsCarriersFile("Số hiệu bưu gửi;Trạng thái\nEB123456789VN;Phát thành công\n")
-	investor.follows(d, "Đã trả kết quả", "Bưu chính đã phát")
+	investor.follows(d, "Đã trả kết quả")
+	investor.awaits("/dossiers/"+d.code, "Bưu chính đã phát")
 
 	p.recordsAgree(provincialCentre, agriculture)
 }
@@ -85,6 +86,9 @@ func (u user) acceptsForTheDepartment(d *pilotDossier) {
 
 	u.press("Tiếp nhận và cấp mã hồ sơ")
 	d.code = u.reads(u.who.office + `-\d{6}-\d{4}`)
+	u.sees("6.000.000")
+	u.press("Lưu")
+	u.sees("Đã lưu số tiền phải nộp")
 }
 
 func (u user) findsTheMapMissing(d *pilotDossier) {
@@ -115,7 +119,16 @@ func (u user) repliesWithPhoto(d *pilotDossier, document string) {
 
 func (u user) proposesTheLicence(d *pilotDossier) {
 	u.takesUp(d)
-	u.reloadUntil(u.eval("location.href"), "Đã nộp đủ")
+	u.act("Nhận yêu cầu")
+	u.press("Nhận xử lý")
+
+	u.takesUp(d)
+	page := u.eval("location.href")
+	u.Until(func() error {
+		u.open(page)
+		u.click("Phí")
+		return u.says("Đã nộp đủ")
+	})
 	u.checksPage("department")
 
 	u.act("Soạn dự thảo, trình ký")

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"motcua/directory"
 	"motcua/node/act"
@@ -90,8 +91,24 @@ type Mail struct {
 	Last   act.Kind // of the post; 0 if it is not followed, or was collected after all
 	Item   string   // the tracking number
 	SentAt int64    // when the carrier got it, Unix milliseconds
+	// Address is "" unless it was sent again, to another address than the applicant had given.
+	Address string
 
+	former string // the tracking numbers of earlier attempts, each after a space
 	events int
+}
+
+// WasSentAs tells whether a tracking number is that of an attempt before the last.
+func (m Mail) WasSentAs(number string) bool {
+	return number != m.Item && slices.Contains(strings.Fields(m.former), number)
+}
+
+// SendAgain records that the carrier has got a result which had come back. Address is "" for the same as before.
+func SendAgain(s State, pl Plan, a Act, number, address string) (Event, error) {
+	if why := cmp.Or(permit(act.Mailed, s, pl, a), unless(s.Mail.events < maxMailEvents, RuleOften)); why != nil {
+		return Event{}, why
+	}
+	return a.event(s, act.Mailed, mailed{Item: number, Address: address})
 }
 
 // maxMailEvents bounds what is recorded of one result's way through the post.
@@ -102,14 +119,18 @@ const MaxItem = 40
 
 // mailed is the body of the events of the post.
 type mailed struct {
-	Item string `cbor:"1,keyasint,omitempty"`
+	Item    string `cbor:"1,keyasint,omitempty"`
+	Address string `cbor:"2,keyasint,omitempty"`
 }
 
-func (b mailed) Validate() error { return validNames(b.Item) }
-func (b mailed) facts() Facts    { return Facts{Note: b.Item} }
+func (b mailed) Validate() error {
+	return errors.Join(validNames(b.Item), validText("address", b.Address, false))
+}
+
+func (b mailed) facts() Facts { return Facts{Note: b.Item} }
 
 func (mailed) fromText(s State, _ Plan, item string) (eventBody, *Rule) {
-	return mailed{item}, unless(s.Mail.events < maxMailEvents, RuleOften)
+	return mailed{Item: item}, unless(s.Mail.events < maxMailEvents, RuleOften)
 }
 
 func sentByPost(t *attempt) *Rule {
@@ -130,11 +151,13 @@ func foldMail(s State, e Signed, b mailed) (State, error) {
 
 	kind := e.Event.Kind
 	if kind == act.Mailed && s.Mail.Last != act.Mailed {
+		s.Mail.former += " " + s.Mail.Item
 		s.Mail.Item = ""
 		s.Mail.SentAt = e.Event.At
 	}
 	s.Mail.Last = kind
 	s.Mail.Item = cmp.Or(b.Item, s.Mail.Item)
+	s.Mail.Address = cmp.Or(b.Address, s.Mail.Address)
 	s.Mail.events++
 	return s, nil
 }

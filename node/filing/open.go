@@ -156,7 +156,7 @@ func (g *Guests) judge(ctx context.Context, from string, p Proof, found Opened, 
 	}
 
 	vouched.NoteOpened(ctx, found.Draft)
-	if slip.Is(owner) || p.Code != submission {
+	if ofSlip, _ := slip.CodeOf(owner); ofSlip == submission || p.Code != submission { // its holder may file others
 		found.Submission = submission
 	}
 	found.Reached = g.Notifier.SendsCodes(found.Who)

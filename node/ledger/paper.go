@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
 	"motcua/node/store"
@@ -11,13 +12,16 @@ import (
 // PaperList is a list of dossiers whose results travel on paper. Its value is a term of their rows.
 type PaperList string
 
-// The lists. A dossier stands in one at most.
+// The lists of what is left to do. A dossier stands in one at most.
 const (
 	PaperAwaited PaperList = "~awaited"   // an original is on its way to this office's desk
 	ToPost       PaperList = "~to_post"   // the result is ready, and wished by post
 	InThePost    PaperList = "~in_post"   // the carrier has it
 	CameBack     PaperList = "~came_back" // the carrier has brought it back
 )
+
+// SentOn lists what the carrier has got on a day, whatever has become of it.
+func SentOn(day directory.Date) PaperList { return PaperList("~sent/" + day) }
 
 // paperListOf is "" for a dossier that stands in no such list.
 func paperListOf(s *dossier.State, pl *dossier.Plan, summary status.Summary) PaperList {

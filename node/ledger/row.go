@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -60,6 +61,9 @@ func (l *Ledger) rootRow(
 		markUnsigned(&r, s)
 		if list := paperListOf(&s, &pl, summary); list != "" {
 			addTerm(&r, string(list))
+		}
+		if s.Mail.SentAt != 0 {
+			addTerm(&r, string(SentOn(directory.DateOf(time.UnixMilli(s.Mail.SentAt)))))
 		}
 	}
 	if len(s.Former) > 0 || s.Keeper != "" {

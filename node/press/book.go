@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/formset"
 	"motcua/node/internal/base/sorting"
@@ -106,7 +107,7 @@ func (p *Press) entry(s dossier.State) formset.Values {
 	v["delivery"] = ""
 	switch {
 	case summary.Phase == status.Returned:
-		v["ended"], v["delivery"] = ended, text.VI.T("method."+s.Method)
+		v["ended"], v["delivery"] = ended, text.Address(text.VI.T("method."+s.Method), postRemark(s.Mail))
 	case summary.Phase.Replaced():
 		v["ended"] = cmp.Or(summary.Next.Note, label+" "+summary.Next.Code)
 	case s.Served: // the chain has only the time of the entry
@@ -115,6 +116,17 @@ func (p *Press) entry(s dossier.State) formset.Values {
 		v["ended"] = label + " " + ended
 	}
 	return v
+}
+
+// postRemark says that the post has not delivered a result, and whether it was collected since.
+func postRemark(m dossier.Mail) string {
+	switch {
+	case m.Last == act.Undelivered:
+		return text.VI.T("book.came_back")
+	case m.Last == 0 && m.SentAt != 0:
+		return text.VI.T("book.collected")
+	}
+	return ""
 }
 
 // HandOver is the passing of the papers of dossiers to a unit, another office or a carrier.

@@ -189,7 +189,12 @@ func TestAResultIsFollowedThroughThePost(t *testing.T) {
 	x.applicant.get(page).sees("Bưu chính không phát được")
 	x.hasTold(notice.Undelivered, 1)
 
-	x.clerk.get(thePost).fill("/news", "outcome-"+id, "again").sees("Đã lưu")
+	x.clerk.get("/vi/desk/return").sees(firstCode, "Bưu chính chuyển hoàn")
+	exports(t, x.clerk.get(thePost), firstCode)
+
+	again := x.clerk.get(thePost).form("/news")
+	x.clerk.send(again, "", nil, "do", "labels", "address-"+id, "77 Lê Lợi").showsPDF()
+	x.clerk.get(thePost).fill("/news", "outcome-"+id, "again", "address-"+id, "77 Lê Lợi").sees("Đã lưu", "77 Lê Lợi")
 	x.applicant.get(page).sees("Đã gửi qua bưu chính").omits("EB123456789VN")
 
 	x.clerk.fill("/news", "outcome-"+id, "came_back").get("/vi/desk").sees("Bưu chính chuyển hoàn")
@@ -222,6 +227,25 @@ func TestACarriersFileSaysWhatBecameOfTheItems(t *testing.T) {
 		"H32.22327-261125-0003": "Bưu chính không phát được",
 	} {
 		x.applicant.get("/vi/dossiers/" + code).sees(want)
+	}
+}
+
+func TestACarriersFileTellsOfEarlierAttemptsToo(t *testing.T) {
+	t.Parallel()
+	const (
+		first = "Mã hồ sơ,Số hiệu,Trạng thái\n" + firstCode + ",EA111111111VN,Phát hoàn thành công\n"
+		both  = first + firstCode + ",EA999999999VN,Phát thành công\n"
+	)
+	for _, sentAgain := range [][]string{nil, {"outcome-", "again"}, {"number-", "EA999999999VN"}} {
+		x := inThePost(t)
+		id := x.clerk.get(thePost).first(`dossier=(\w{64})">` + firstCode)
+		x.clerk.attach(x.clerk.form("/file"), "1.csv", []byte(first)).sees("có tin mới: 1")
+		if sentAgain != nil {
+			x.clerk.get(thePost).fill("/news", sentAgain[0]+id, sentAgain[1]).sees("Đã lưu")
+		}
+
+		x.clerk.attach(x.clerk.get(thePost).form("/file"), "2.csv", []byte(both)).sees("có tin mới: 1")
+		x.applicant.get("/vi/dossiers/"+firstCode).sees("Bưu chính đã phát", "EA999999999VN")
 	}
 }
 

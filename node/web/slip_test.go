@@ -94,6 +94,22 @@ func TestASlipOpensItsDossierAtTheCentreWhileTheOfficeIsOff(t *testing.T) {
 	clerk.get(clerk.path).sees("Giấy chứng tử.pdf")
 }
 
+func TestTheHolderOfASlipAsksAndIsAnswered(t *testing.T) {
+	t.Parallel()
+	for _, portal := range []directory.OfficeCode{commune, district, island} {
+		p, clerk := askedAtCounter(t, nil)
+		b := p.nodes[portal].browser(t).opensSlip("secret", secretOnSlip(clerk)).link("/messages")
+		thread := b.path
+		b.attach(b.form("/messages"), "", nil, "text", "Bản sao có được không?").sees()
+		p.carry()
+
+		clerk.get(clerk.path).sees("Bản sao có được không?")
+		clerk.attach(clerk.form("/messages"), "", nil, "text", "Bản sao là đủ.").sees()
+		p.carry()
+		b.get(thread).sees("Bản sao là đủ.")
+	}
+}
+
 func TestAOneTimeCodeTakesThePlaceOfTheSecret(t *testing.T) {
 	t.Parallel()
 	var sent <-chan mailbox.Message
@@ -128,6 +144,16 @@ func TestASlipOpensNothingElse(t *testing.T) {
 	b.opensSlip("secret", secret).sees()
 	b.get("/vi/dossiers/" + second.Code).isRefused(http.StatusNotFound)
 	b.get("/vi/dossiers").sees(firstCode).omits(second.Code)
+}
+
+func TestWhatTheHolderOfASlipFilesOpensAsAGuestsDoes(t *testing.T) {
+	t.Parallel()
+	p, clerk := askedAtCounter(t, nil)
+	n := p.nodes[commune]
+	alias := fileWhole(t, n.browser(t).opensSlip("secret", secretOnSlip(clerk)), "Vĩnh Hòa")
+
+	b := n.browser(t).opens(alias, haiPhone).sees(alias)
+	b.get("/vi/dossiers/" + firstCode).isRefused(http.StatusNotFound)
 }
 
 func TestASlipPutsItsDossierIntoItsOwnersAccount(t *testing.T) {

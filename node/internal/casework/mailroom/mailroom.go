@@ -43,7 +43,7 @@ func (i *Item) Recipient() dossier.Applicant {
 	return dossier.Applicant{
 		Name:    filed.Applicant.Name,
 		Phone:   dossier.Contact(filed.Applicant, filed.Handing()).Phone,
-		Address: cmp.Or(dossier.DeliveryOf(i.State).Address, filed.Applicant.Address),
+		Address: cmp.Or(i.State.Mail.Address, dossier.DeliveryOf(i.State).Address, filed.Applicant.Address),
 	}
 }
 
@@ -126,6 +126,7 @@ func (s Service) Dispatch(ctx context.Context, actor directory.Account, i *Item,
 type News struct {
 	Number  string   // the tracking number, "" if it is not told
 	Outcome act.Kind // Delivered, Undelivered, Mailed for one that is sent again, or 0 for none
+	Address string   // of one that is sent again, "" for the same
 }
 
 var numberForm = lazy.Regexp(`^[A-Z0-9][A-Z0-9./_-]{3,39}$`)
@@ -149,12 +150,51 @@ func (s Service) Follow(
 	if news.Number == "" && (news.Outcome == 0 || kind == known.Last) {
 		return false, nil
 	}
-	if err := s.record(ctx, actor, kind, i.Row.Chain, news.Number, token); err != nil {
+
+	if kind == act.Mailed && news.Address != "" && news.Address != i.Recipient().Address {
+		err = s.sendElsewhere(ctx, actor, i.Row.Chain, news, token)
+	} else {
+		err = s.record(ctx, actor, kind, i.Row.Chain, news.Number, token)
+	}
+	if err != nil {
 		return false, err
 	}
 
 	_, i.State, err = s.Ledger.ChainHere(i.Row.Chain)
 	return i.State.Mail != known, err
+}
+
+func (s Service) sendElsewhere(
+	ctx context.Context, actor directory.Account, chain digest.Digest, news News, token string,
+) error {
+	decide := func(b *ledger.Batch, by dossier.Act) (dossier.Event, error) {
+		return dossier.SendAgain(b.State, b.Plan, by, news.Number, news.Address)
+	}
+	return s.Perform(ctx, actor, act.Mailed, chain, tokenFor(token, act.Mailed, chain, news.Number), decide)
+}
+
+// Take is [Service.Follow] for a line of a carrier's file. Such a file repeats what is known, and tells of earlier
+// attempts too. Neither changes anything.
+func (s Service) Take(
+	ctx context.Context, actor directory.Account, i *Item, news News, token string,
+) (changed bool, err error) {
+	known := i.State.Mail
+	if known.WasSentAs(news.Number) {
+		return false, nil
+	}
+
+	anotherNumber := news.Number != "" && known.Item != "" && news.Number != known.Item
+	if known.Last == act.Undelivered && anotherNumber {
+		if changed, err = s.Follow(ctx, actor, i, News{Number: news.Number, Outcome: act.Mailed}, token); err != nil {
+			return false, err
+		}
+	}
+	if i.State.Mail.Last != act.Mailed {
+		return false, nil
+	}
+
+	told, err := s.Follow(ctx, actor, i, news, token)
+	return changed || told, err
 }
 
 // HandOver hands a result that has come back to whoever may collect it. The zero collector is the applicant.

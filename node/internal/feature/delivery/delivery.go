@@ -190,6 +190,10 @@ func sayWay(c *site.Request, v view.Dossier, state *text.StateWords) {
 	switch way := deliveryFormOf(v).now.At(string(v.Office.Code)); {
 	case v.Summary().Phase == status.OnItsWay && way.Method == dossier.ByPost:
 		state.Do = c.Lang.T("told.by_post")
+	case v.Summary().Post == status.InThePost:
+		if number := trackingNumber(v.History); number != "" {
+			state.Means += " " + c.Lang.T("post.head_number") + ": " + number + "."
+		}
 	case v.Summary().Phase != status.Ready:
 	case way.Desk != "":
 		state.Means = c.Lang.T("told.collect_at", c.Lookup.OfficeName(c, directory.OfficeCode(way.Desk)))
@@ -263,10 +267,6 @@ func deliveryGroups(c *site.Request, v view.Dossier, change string) []ui.Group {
 func postedGroup(c *site.Request, in dossier.Collected, later []sheet.Event) ui.Group {
 	var rows []ui.Row
 	for _, e := range later {
-		sentAgain := e.Kind == act.Mailed && len(rows) > 0
-		if e.Kind.OfPost() && (e.Note != "" || sentAgain) {
-			in.PostItem = e.Note
-		}
 		if e.Kind == act.Mailed {
 			rows = nil
 		} else if e.Kind.OfPost() || e.Kind == act.Collected {
@@ -274,9 +274,31 @@ func postedGroup(c *site.Request, in dossier.Collected, later []sheet.Event) ui.
 		}
 	}
 
+	if slices.ContainsFunc(later, func(e sheet.Event) bool { return e.Kind.OfPost() }) {
+		in.PostItem = trackingNumber(later)
+	}
+
 	g := returnedGroup(c, dossier.ByPost, in)
 	g.Rows = append(g.Rows, rows...)
 	return g
+}
+
+// trackingNumber is that of the last attempt to post a result, "" if it is not known.
+func trackingNumber(history []sheet.Event) string {
+	for i, e := range slices.Backward(history) {
+		begins := e.Kind == act.Returned || e.Kind == act.Undelivered && hasMailed(history[i:])
+		switch {
+		case begins:
+			return ""
+		case e.Kind.OfPost() && e.Note != "":
+			return e.Note
+		}
+	}
+	return ""
+}
+
+func hasMailed(events []sheet.Event) bool {
+	return slices.ContainsFunc(events, func(e sheet.Event) bool { return e.Kind == act.Mailed })
 }
 
 // returnDesk names the office whose desk returns the result.
@@ -290,8 +312,13 @@ func arrivalLead(x *desk.ActRequest, key string) string {
 	return x.Lang.T(key) + " " + x.Lang.T("arrival.desk", name)
 }
 
-// paperNews tells an office that has signed a result by hand, or holds one, where the original must go.
+// paperNews tells an office that has signed a result by hand, or holds one, where the original must go. It also
+// says where to go on with a result that the post has brought back.
 func (h *deliveryPages) paperNews(c *site.Request, v view.Dossier) []string {
+	if v.Summary().Post == status.CameBack {
+		return []string{c.Lang.T("post.at_desk")}
+	}
+
 	sends := v.Summary().Phase == status.OnItsWay
 	if v.IsChild && v.OnPaper() && v.Summary().Phase == status.Reported {
 		heard, _ := h.returns.Heard(v.Root) // without it, the advice stands a little longer

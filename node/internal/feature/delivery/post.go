@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/feature/desk"
+	"motcua/node/internal/feature/payment"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/ledger"
@@ -26,6 +28,7 @@ const (
 
 	numberPrefix  = "number-"
 	outcomePrefix = "outcome-"
+	addressPrefix = "address-"
 )
 
 // outcomes are the values of the control that says what became of an item.
@@ -75,10 +78,15 @@ func (h *mailPages) dispatch(c *site.Request, a directory.Account, items []mailr
 		}
 	}
 
-	if len(faults) > 0 {
-		return h.showProblems(c, a, nil, faults...)
+	if len(faults) == 0 {
+		return c.RedirectDone(postPath, "dispatched")
 	}
-	return c.RedirectDone(postPath, "dispatched")
+
+	page := Mailroom{Form: ui.Form{Problems: faults}}
+	if given := len(items) - len(faults); given > 0 {
+		page.Done = c.Lang.T("post.dispatched_some", c.Lang.Number(int64(given)))
+	}
+	return h.showPost(c, a, page, nil)
 }
 
 func chainOf(i mailroom.Item) digest.Digest { return i.Row.Chain }
@@ -102,7 +110,7 @@ func sentOn(i *mailroom.Item) directory.Date {
 	return directory.DateOf(premises.Millis(i.State.Mail.SentAt))
 }
 
-// dispatchList sends the list of what the carrier got on a day, and still has: as a print, or as a workbook.
+// dispatchList sends the list of what the carrier got on a day: as a print, or as a workbook.
 func (h *mailPages) dispatchList(c *site.Request, a directory.Account) error {
 	if err := h.require(a); err != nil {
 		return err
@@ -115,11 +123,10 @@ func (h *mailPages) dispatchList(c *site.Request, a directory.Account) error {
 		return site.ErrNotFound
 	}
 
-	items, err := h.mailroom.List(a, ledger.InThePost)
+	items, err := h.mailroom.List(a, ledger.SentOn(day))
 	if err != nil {
 		return err
 	}
-	items = slices.DeleteFunc(items, func(i mailroom.Item) bool { return sentOn(&i) != day })
 	if !site.WantsWorkbook(c) {
 		print := func(items []mailroom.Item) ([]byte, error) { return h.mailroom.DispatchList(day, items) }
 		return h.sendPrint(c, "bang-ke-"+string(day)+".pdf", items, print)
@@ -165,7 +172,21 @@ func (h *mailPages) news(c *site.Request, a directory.Account) error {
 	var faults []ui.Problem
 	for _, i := range items {
 		id := i.Row.Chain.String()
-		news := mailroom.News{Number: site.TypedCode(v, numberPrefix+id), Outcome: outcomes[v.Get(outcomePrefix+id)]}
+		faults = append(faults, ui.Overlong(c.Lang, addressField(c.Lang, id, typedAddress(v, id)))...)
+	}
+	switch {
+	case len(faults) > 0:
+		return h.showProblems(c, a, v, faults...)
+	case v.Get("do") == "labels":
+		return h.labelsAgain(c, items, v)
+	}
+
+	for _, i := range items {
+		id := i.Row.Chain.String()
+		news := mailroom.News{
+			Number: site.TypedCode(v, numberPrefix+id), Outcome: outcomes[v.Get(outcomePrefix+id)],
+			Address: typedAddress(v, id),
+		}
 		_, err := h.mailroom.Follow(c.R.Context(), a, &i, news, c.Token(a, v))
 
 		refused, err := noteRefusal(c, nil, i.Row.Code, err)
@@ -183,6 +204,25 @@ func (h *mailPages) news(c *site.Request, a directory.Account) error {
 	return c.RedirectDone(postPath, "post_news")
 }
 
+func addressField(l text.Lang, id, address string) ui.Field {
+	return ui.Field{Name: addressPrefix + id, Label: l.T("post.head_address"), Value: address, Max: 300}
+}
+
+func typedAddress(v url.Values, id string) string { return site.Typed(v, addressPrefix+id) }
+
+// labelsAgain prints the labels of what has come back, with the addresses that are typed.
+func (h *mailPages) labelsAgain(c *site.Request, items []mailroom.Item, v url.Values) error {
+	items = slices.DeleteFunc(items, func(i mailroom.Item) bool { return !v.Has(addressPrefix + i.Row.Chain.String()) })
+	if len(items) == 0 {
+		return site.ErrNotFound
+	}
+
+	for n, i := range items {
+		items[n].State.Mail.Address = cmp.Or(typedAddress(v, i.Row.Chain.String()), i.State.Mail.Address)
+	}
+	return h.sendPrint(c, "nhan-buu-gui.pdf", items, h.mailroom.Labels)
+}
+
 func (h *mailPages) showProblems(c *site.Request, a directory.Account, typed url.Values, faults ...ui.Problem) error {
 	return h.showPost(c, a, Mailroom{Form: ui.Form{Problems: faults}}, typed)
 }
@@ -190,7 +230,7 @@ func (h *mailPages) showProblems(c *site.Request, a directory.Account, typed url
 // postLists are the lines of the page of the post.
 type postLists struct {
 	toPost, sent, back []MailLine
-	days               []directory.Date // on which the carrier got what it has, the latest first
+	days               []directory.Date // on which the carrier got them, the latest first
 	older              int              // items in the post that the page leaves out
 }
 
@@ -227,22 +267,23 @@ func (h *mailPages) showPost(c *site.Request, a directory.Account, page Mailroom
 func (p *postLists) add(c *site.Request, list ledger.PaperList, i *mailroom.Item, typed url.Values, bad []ui.Problem) {
 	address := i.Recipient().Address
 	if list == ledger.ToPost {
-		if bill, _ := ledger.RowBill(i.Row); bill != nil && bill.Owed() > 0 {
-			address = text.Address(address, c.Lang.T("fee.owing", c.Lang.Money(bill.Owed())))
+		if bill, _ := ledger.RowBill(i.Row); bill != nil && !bill.Settled() {
+			address = text.Address(address, payment.BillTag(c.Lang, *bill).Label)
 		}
 		p.toPost = append(p.toPost, ownLine(c, i, address))
 		return
 	}
 
+	p.days = append(p.days, sentOn(i))
 	line := ownLine(c, i, text.Address(address, c.Lang.T("post.sent_on", c.Lang.Day(sentOn(i)))))
 	if list == ledger.CameBack {
-		line.Fields = ui.Beside(newsFields(c.Lang, line.ID, "", typed, "again"), bad)
+		to := addressField(c.Lang, line.ID, cmp.Or(typedAddress(typed, line.ID), address))
+		line.Fields = ui.Beside(append([]ui.Field{to}, newsFields(c.Lang, line.ID, "", typed, "again")...), bad)
 		p.back = append(p.back, line)
 		return
 	}
 	line.Fields = ui.Beside(newsFields(c.Lang, line.ID, i.State.Mail.Item, typed, "delivered", "came_back"), bad)
 	p.sent = append(p.sent, line)
-	p.days = append(p.days, sentOn(i))
 }
 
 // newsFields ask for the tracking number of an item, and for one of some outcomes.
@@ -273,6 +314,7 @@ func postPage(l text.Lang, base string, page Mailroom, lists postLists) Mailroom
 	}
 
 	save := []MailButton{{Label: l.T("post.save")}}
+	labels := MailButton{Label: l.T("post.labels"), Value: "labels", Prints: true}
 	sent := MailSection{
 		ID: "sent", Title: l.T("post.sent"), Empty: l.T("post.none"), Action: base + newsPath, Lines: lists.sent,
 		Buttons: save,
@@ -292,13 +334,13 @@ func postPage(l text.Lang, base string, page Mailroom, lists postLists) Mailroom
 	page.Sections = []MailSection{{
 		ID: "waiting", Title: l.T("post.to_post"), Empty: l.T("post.none"), Action: base + postPath, Lines: lists.toPost,
 		Buttons: []MailButton{
-			{Label: l.T("post.labels"), Value: "labels", Prints: true},
+			labels,
 			{Label: l.T("post.dispatch_ticked"), Value: "ticked"},
 			{Label: l.T("post.dispatch_all"), Value: "all"},
 		},
 	}, {
 		ID: "back", Title: l.T("post.came_back"), Empty: l.T("post.none"), Action: base + newsPath, Lines: lists.back,
-		Buttons: save,
+		Buttons: append(save, labels),
 	}, sent, {
 		ID: "carrier", Title: l.T("post.file"), Action: base + carrierPath, Fields: []ui.Field{file.With(page.Problems)},
 		Buttons: []MailButton{{Label: l.T("post.file_do")}},

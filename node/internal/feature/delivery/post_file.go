@@ -7,7 +7,6 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
-	"motcua/node/act"
 	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -84,10 +83,7 @@ func (h *mailPages) takeLines(
 		}
 
 		for _, i := range named {
-			if i.State.Mail.Last != act.Mailed { // an older row must not undo what is known
-				continue
-			}
-			changed, err := h.mailroom.Follow(c.R.Context(), a, i, line.News, token)
+			changed, err := h.mailroom.Take(c.R.Context(), a, i, line.News, token)
 			if changed && err == nil {
 				recorded[i.Row.Chain] = true
 			}

@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"net/url"
+	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -9,10 +10,26 @@ import (
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/ledger"
 	"motcua/node/view"
 )
 
 // A result that the post has brought back waits at the return desk, though its dossier has ended.
+
+// withCameBack adds such results to the list of all that waits. A search finds them by itself.
+func (h *returnPages) withCameBack(c *site.Request, a directory.Account, s sought, found []entry) ([]entry, error) {
+	if s.words != "" {
+		return found, nil
+	}
+
+	rows, err := h.mailroom.Rows(a, ledger.CameBack)
+	for _, row := range rows {
+		if !slices.ContainsFunc(found, func(e entry) bool { return e.chain == row.Chain }) {
+			found = append(found, ownEntry(c, h.lists.Line(row)))
+		}
+	}
+	return found, err
+}
 
 // askCameBack adds the form that hands such a result over.
 func (r *returning) askCameBack(out *Handover, v view.Dossier) {

@@ -137,6 +137,9 @@ func (h *returnPages) find(c *site.Request, a directory.Account, s sought) (out 
 	if out, err = h.withReplacements(c, a, s, out); err != nil {
 		return nil, false, err
 	}
+	if out, err = h.withCameBack(c, a, s, out); err != nil {
+		return nil, false, err
+	}
 	sent, err := h.shelf.Waiting(a)
 	for _, i := range sent {
 		if s.words == "" || s.fits(i.Offer) {

@@ -334,10 +334,14 @@ func (h *deliveryPages) returnResult(ctx context.Context, x *desk.ActRequest, to
 }
 
 func returnLead(x *desk.ActRequest, key string) string {
+	lead := x.Lang.T(key)
 	if b := x.Dossier.Bill; b != nil && !b.Settled() {
-		return x.Lang.T("fee.unpaid", text.Lower(payment.BillTag(x.Lang, *b).Label))
+		lead = x.Lang.T("fee.unpaid", text.Lower(payment.BillTag(x.Lang, *b).Label))
 	}
-	return x.Lang.T(key)
+	if x.Dossier.Summary().Phase == status.OnItsWay {
+		lead = x.Lang.T("arrival.not_yet") + " " + lead
+	}
+	return lead
 }
 
 // returnFields ask how a result is handed over, and why before the fee is settled.

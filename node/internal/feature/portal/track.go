@@ -151,6 +151,10 @@ func (h *trackPages) tracked(c *site.Request, t view.Track) Tracked {
 		standing.Do += " " + c.Lang.T("track.if_taxed")
 	}
 
+	if summary.Phase == status.Ready { // a track does not tell how it is returned
+		standing.Do += " " + c.Lang.T("track.if_sent")
+	}
+
 	var do ui.Link
 	if summary.Phase.Asked() {
 		do = ui.Link{URL: openURL(c, t.Code), Label: c.Lang.T("track.reply")}
