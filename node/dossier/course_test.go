@@ -36,7 +36,7 @@ func init() {
 	sampleBodies[act.MemoReturned] = memoReturned{"Chưa rõ vốn"}
 	sampleBodies[act.PaperArrived] = paperArrived{"H32.01", "Nhận trực tiếp", "Lê Thị Lan"}
 	for _, kind := range []act.Kind{act.Mailed, act.Delivered, act.Undelivered} {
-		sampleBodies[kind] = mailed{"EB123456789VN"}
+		sampleBodies[kind] = mailed{Item: "EB123456789VN"}
 	}
 	scan := files[0]
 	scan.Requirement = PaperScan

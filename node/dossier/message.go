@@ -115,8 +115,6 @@ func (b Messaged) files() []Attachment {
 type RecordedMessage struct {
 	Message
 	ID digest.Digest // of its record
-
-	event, prev digest.Digest
 }
 
 // MayWrite tells whether an officer has a role in which one writes to applicants.
@@ -147,7 +145,7 @@ func foldMessaged(s State, e Signed, b Messaged) (State, error) {
 		return s, fmt.Errorf("the message is of another chain or kind, or stands there already: %w", ErrChain)
 	}
 	m.Seen = uint16(min(int(m.Seen), len(s.Messages)))
-	s.Messages = append(slices.Clip(s.Messages), RecordedMessage{m, id, e.ID(), e.Event.Prev})
+	s.Messages = append(slices.Clip(s.Messages), RecordedMessage{m, id})
 	return s, nil
 }
 
@@ -156,13 +154,5 @@ func (s State) HasMessage(id digest.Digest) bool {
 	return slices.ContainsFunc(s.Messages, func(m RecordedMessage) bool { return m.ID == id })
 }
 
-// LastAct is the ID of the last event that is no message.
-func (s State) LastAct() digest.Digest {
-	head := s.Head
-	for _, m := range slices.Backward(s.Messages) {
-		if m.event == head {
-			head = m.prev
-		}
-	}
-	return head
-}
+// LastAct is the ID of the last event that is no message, and not of the fee.
+func (s State) LastAct() digest.Digest { return s.lastAct }

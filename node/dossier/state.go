@@ -127,6 +127,8 @@ type State struct {
 	PaperAt string
 	Mail    Mail // of a result that was returned by post
 
+	lastAct digest.Digest
+
 	// Of a child chain.
 	IsChild bool
 	Root    digest.Digest
@@ -206,6 +208,9 @@ func Apply(s State, e Signed) (State, error) {
 	}
 	next.PaperAt = cmp.Or(v.PaperAt, next.PaperAt)
 	next.Head, next.Length, next.At, next.BackAt = e.ID(), s.Length+1, v.At, 0
+	if !v.Kind.OfMessages() && !v.Kind.OfFee() {
+		next.lastAct = next.Head
+	}
 	if v.Back || s.BackAt != 0 && v.At <= s.At {
 		next.At, next.BackAt = s.At+1, v.At
 	}

@@ -66,6 +66,10 @@ func (c *Case) ToIssue() Choice {
 
 // passToClerk signs the PDF that the signatory was shown, and leaves it for the records clerk.
 func (b *batch) passToClerk(ctx context.Context, c *Case, token string) (string, error) {
+	if by := c.signature.By.Account; by != "" && by != b.actor.ID { // one may replace only one's own signature
+		return "", wrongField("", "clerk.no_change")
+	}
+
 	ds, chain := b.Drafts, c.State.Chain
 	s := signature{Chain: chain, By: ds.Templates.hand(b.actor), Title: b.by.Title, Office: c.office}
 	recordWarnings, err := warned.Follow(ctx, ds.Ledger, chain, warned.Sign)

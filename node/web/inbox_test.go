@@ -148,7 +148,9 @@ func TestTheOfficeInChargeSeesTheFeeThatTheCentreTakes(t *testing.T) {
 	department.get("/vi/desk/list?view=todo&scope=all").link("/desk/dossiers/")
 	department.sees("800.000", "Do Trung tâm").omits("Đã nộp đủ")
 
+	part := department.path
+	department.get(part+"/draft").proposes("", nil).sees("Đã trình")
 	clerk.get(at+"/pay").fill("/pay", "means", "1", "series", "26TAA", "number", "0000007").sees()
 	p.carry()
-	department.get(department.path).sees("Đã nộp đủ")
+	department.get(part).sees("Đã nộp đủ").link("/review").sees().omits("diễn biến mới sau khi trình")
 }

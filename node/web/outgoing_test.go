@@ -36,6 +36,9 @@ func TestARecordsClerkIssuesFromTheList(t *testing.T) {
 		b.get(at+"/draft").proposes("", nil).link("/review").fill(queuePage, "pin", trial.PIN).sees("Đã chuyển văn thư")
 	}
 	b.omits("Đã ký 1").get(paths[0]).sees("Chờ văn thư ban hành").get(paths[0] + "/draft").sees("không sửa được")
+	p.staff("pho", district)
+	p.nodes[district].officer(t, "pho").get(paths[0]+"/decide").
+		fill("/decide", "outcome", "rejected", "reason", "Không đủ", "pin", trial.PIN).says("không sửa được")
 	clerk.get("/vi/desk").sees("Chờ cấp số").link(result.IssuePath).sees("2 văn bản chờ").link(result.IssuePath + "/")
 	clerk.railCounts(result.IssuePath, "2")
 	clerk.fill("/back", "reason", "Sai thể thức").sees("Đã trả lại hồ sơ vừa xem", "1 văn bản chờ")
