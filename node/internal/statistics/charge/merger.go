@@ -39,15 +39,13 @@ func (s *Service) followMergers(ctx context.Context) error {
 }
 
 // mayHaveCounted returns the offices that may count a dossier by an earlier entry. A closed counter hands over no
-// entries. So its successor must reckon with each closed office that has been in charge.
+// entries, and a restored one may have lost some. Either must reckon with each closed office that has been in charge.
 func (s *Service) mayHaveCounted(root dossier.State, before Entry) []directory.OfficeCode {
 	if before.Office != "" {
 		return []directory.OfficeCode{before.Office}
 	}
 
-	code, _ := dossier.ParseCode(root.Code)
-	inherited := code.Office != s.Code
-	if !inherited || before.Code != "" {
+	if before.Code != "" {
 		return nil
 	}
 
