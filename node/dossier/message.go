@@ -153,6 +153,3 @@ func foldMessaged(s State, e Signed, b Messaged) (State, error) {
 func (s State) HasMessage(id digest.Digest) bool {
 	return slices.ContainsFunc(s.Messages, func(m RecordedMessage) bool { return m.ID == id })
 }
-
-// LastAct is the ID of the last event that is no message, and not of the fee.
-func (s State) LastAct() digest.Digest { return s.lastAct }

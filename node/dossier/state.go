@@ -208,7 +208,7 @@ func Apply(s State, e Signed) (State, error) {
 	}
 	next.PaperAt = cmp.Or(v.PaperAt, next.PaperAt)
 	next.Head, next.Length, next.At, next.BackAt = e.ID(), s.Length+1, v.At, 0
-	if !v.Kind.OfMessages() && !v.Kind.OfFee() {
+	if isAct(v.Kind) {
 		next.lastAct = next.Head
 	}
 	if v.Back || s.BackAt != 0 && v.At <= s.At {

@@ -192,16 +192,11 @@ func (c *Case) judgeProposal() {
 	}
 }
 
-// immaterial are the events that no decision rests on, beside those of the fee and messages.
-var immaterial = []act.Kind{
-	act.Extended, act.Apologised, act.Interrupted, act.Linked, act.DeliveryChosen, act.PartReturned,
-}
-
 // basisOf stands for all that a decision rests on: its chain, and the copy of the root.
 func basisOf(h ledger.Held) digest.Digest {
 	var last, root digest.Digest
 	for _, e := range slices.Backward(h.Chain) {
-		if k := e.Event.Kind; !k.OfFee() && !k.OfMessages() && !slices.Contains(immaterial, k) {
+		if dossier.BearsOnDecision(e.Event.Kind) {
 			last = e.ID()
 			break
 		}
