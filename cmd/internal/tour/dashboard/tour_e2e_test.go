@@ -107,14 +107,14 @@ func checkCaughtUp(t *testing.T, running *tour.Tour) {
 	centre, err := running.Node(tour.Centre)
 	must(t, err)
 	var copies []wire.Raw
-	const fewest, patience = 60, 2 * time.Minute // on a busy machine, the last are on their way when the tour is ready
+	const fewest, patience = 150, 2 * time.Minute // on a busy machine, the last are on their way when it is ready
 	for begun := time.Now(); len(copies) < fewest && time.Since(begun) < patience; time.Sleep(time.Second) {
 		must(t, centre.Office().Store.View(func(tx *store.Tx) (err error) {
 			copies, err = store.Book[wire.Raw]("centrecopy/copies").List(tx, "", 1000)
 			return err
 		}))
 	}
-	tally{"copies at the centre": len(copies)}.within(t, map[string][2]int{"copies at the centre": {fewest, 150}})
+	tally{"copies at the centre": len(copies)}.within(t, map[string][2]int{"copies at the centre": {fewest, 330}})
 }
 
 func checkTour(t *testing.T, o tour.Options) {
