@@ -35,7 +35,8 @@ func TestDirectoryOutage(t *testing.T) {
 		w.night(20 * time.Hour)
 		w.process(before, dienAn, act.StepDone, act.Requested)
 		w.process(before, dienKhanh, act.Received, act.Decided, act.Reported)
-		w.awaitStatus(before, locTho, dossier.StatusDone, true) // the portal asks the office in charge, not the directory
+		// The portal asks the office in charge, not the directory. The original is still on its way.
+		w.awaitStatus(before, locTho, dossier.StatusDecided, true)
 
 		w.cut(string(dienAn))
 		w.process(before, dienAn, act.Returned)
