@@ -32,8 +32,7 @@ func (q *Queue) warnOfAllowance(_ context.Context, s warning.Subject) (warning.L
 		return nil, err
 	}
 	c.document, _ = resultdoc.On(ds.Catalogue, ds.Today()).For(c.Plan.Procedure.Code)
-	twice, err := ds.secondGrantWarnings(c)
-	return append(ds.allowanceWarnings(c, c.Proposal.Content), twice...), err
+	return ds.allowanceWarnings(c, c.Proposal.Content), nil
 }
 
 func (ds *Drafts) allowanceWarnings(c *Case, in Content) (found warning.List) {

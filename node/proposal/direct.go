@@ -107,7 +107,7 @@ func (ds *Drafts) Preview(ctx context.Context, actor directory.Account, c *Case,
 	if err != nil {
 		return Preview{}, err
 	}
-	twice, err := ds.secondGrantWarnings(c)
+	twice, err := ds.personWarnings(c)
 	if err != nil {
 		return Preview{}, err
 	}

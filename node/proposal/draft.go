@@ -12,6 +12,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/casework/personfact"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
@@ -41,6 +42,8 @@ type Drafts struct {
 	Post interface {
 		Commit(context.Context, ledger.Change) (string, error)
 	}
+
+	persons personfact.Memory
 }
 
 // Edit is a change of a proposal.
@@ -57,6 +60,7 @@ type Edit struct {
 // Save keeps a draft, or proposes it. A proposal also finishes the check before the decision, if that is the step at
 // hand. What the actor can mend is [motcua/node/form.Problems].
 func (ds *Drafts) Save(ctx context.Context, actor directory.Account, chain digest.Digest, e Edit) error {
+	defer ds.persons.Drafted(chain)
 	e.Token = ledger.ActToken("draft", e.Token)
 	_, err := ds.Ledger.OnlyOnce(e.Token, func() (string, error) {
 		c, err := ds.Case(actor, chain)

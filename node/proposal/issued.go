@@ -27,12 +27,11 @@ func (q *Queue) warnOfIssued(_ context.Context, s warning.Subject) (warning.List
 	if err := ds.readProposal(c); err != nil {
 		return nil, err
 	}
-	twice, err := ds.secondGrantWarnings(c)
 	if !c.proposalGave(last) {
-		return twice, err
+		return nil, nil
 	}
 	c.Proposal.Typed = ds.stillTyped(c) // a later correction of the dossier has a warning of its own
-	return slices.Concat(ds.departureWarnings(c), ds.allowanceWarnings(c, c.Proposal.Content), twice), err
+	return slices.Concat(ds.departureWarnings(c), ds.allowanceWarnings(c, c.Proposal.Content)), nil
 }
 
 // proposalGave tells whether a result was made from the stored proposal. A signatory's file leaves that as it was.

@@ -26,9 +26,9 @@ const (
 	draftOutdated warning.Kind = "draft_outdated"
 )
 
-// Checks declares the warnings about drafts, and about the files of ministries' registers.
+// Checks declares the warnings about drafts, about persons, and about the files of ministries' registers.
 func (q *Queue) Checks() module.Module {
-	checks := []warning.Check{warnOfEntry, q.warnOfDraft, q.warnOfAllowance, q.warnOfIssued}
+	checks := []warning.Check{warnOfEntry, q.warnOfDraft, q.warnOfAllowance, q.warnOfIssued, q.Drafts.warnOfPersons}
 	return module.Module{Name: "proposal/checks", Warnings: checks}
 }
 

@@ -23,7 +23,11 @@ func WarningsOf(l text.Lang, list warning.List) Warnings {
 		for i, fact := range w.Facts {
 			facts[i] = fact
 		}
-		out.Lines = append(out.Lines, l.T("warning."+string(w.Kind), facts...))
+		line := l.T("warning."+string(w.Kind), facts...)
+		if d := w.Source; d.Code != "" {
+			line += " " + l.T("warning.source", d.Code, l.Day(d.Day), d.Procedure.In(string(l)))
+		}
+		out.Lines = append(out.Lines, line)
 	}
 	return out
 }

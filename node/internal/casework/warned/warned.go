@@ -4,7 +4,8 @@
 // which computes the list again and adds a [Record] to the action's commit.
 //
 // A record is no event of the chain. It stays in the office, so neither applicants nor other nodes read it. The facts
-// of a warning come from its own dossier alone, so nothing of another outlives that one's destruction.
+// of a warning come from its own dossier alone, and its source is not stored. So nothing of another dossier outlives
+// that one's destruction.
 package warned
 
 import (

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
 )
 
 // Kind is the cause of a warning. It is stored and returned by the API, so it never changes. The service that checks
@@ -24,6 +25,22 @@ type Warning struct {
 	Kind Kind `cbor:"1,keyasint"`
 	// Facts fill the blanks of its sentence: names, numbers and dates, which read the same in every language.
 	Facts []string `cbor:"2,keyasint,omitempty"`
+	// Source is the other dossier that it rests on, zero for none. It is only shown: a record would outlive that
+	// dossier, and another office has no part in it.
+	Source Dossier `cbor:"-"`
+}
+
+// Dossier is how a warning cites one.
+type Dossier struct {
+	Procedure directory.Text
+	Code      string
+	Day       directory.Date // of its entry or decision, or else of its acceptance
+}
+
+// From returns the warning with its source.
+func (w Warning) From(d Dossier) Warning {
+	w.Source = d
+	return w
 }
 
 // New makes a warning.

@@ -97,10 +97,8 @@ func (f *finder) dossier(s *Service, t *store.Tx, r store.Row) readDossier {
 // sourceDossier is what rules read of a dossier, with the files of its result.
 type sourceDossier struct {
 	eligibility.Dossier
-	results  []dossier.Attachment
-	recalled bool
-	entered  bool
-	charge   charge
+	results []dossier.Attachment
+	charge  charge
 }
 
 // readSource reads the dossier of a row. With an error it has what the row says.
@@ -134,8 +132,6 @@ func readSource(t *store.Tx, r store.Row) (d sourceDossier, err error) {
 	d.Day = directory.DateOf(time.UnixMilli(cmp.Or(own.DecidedAt, sub.At)))
 	d.Standing = standingOf(own)
 	d.results = own.Results
-	d.recalled = allRecalled(own)
-	d.entered = hasEntry(own)
 	d.charge = charge{receivedFor: directory.OfficeCode(sub.ForAnother()), isStep: r.Kind == store.RowChild}
 	decided := cmp.Or(own.DecidedAt, own.EndedAt)
 	i := slices.IndexFunc(events, func(e dossier.Signed) bool { return e.Event.At >= decided })

@@ -3,6 +3,7 @@ package intake_test
 import (
 	"testing"
 
+	"motcua/node/internal/casework/personfact"
 	"motcua/node/internal/casework/warning"
 	. "motcua/node/internal/offers/outreach"
 	. "motcua/node/office/officetest"
@@ -41,11 +42,11 @@ func TestAStoredOrInheritedDeathWarnsUntilItIsRecalled(t *testing.T) {
 	s := newStory(t)
 	death := s.receiveDeath(lanh)
 	s.approve(death)
-	s.warnsOfLanh(Died) // the index is built only here
+	s.warnsOfLanh(personfact.Died) // the index is built only here
 	s.at(Island)
 	s.warnsOfLanh("")
 	s.Merge(Commune, Island)
-	s.warnsOfLanh(Died)
+	s.warnsOfLanh(personfact.Died)
 	result := MustOf(s.n.Ledger.Load("test", death)).State.Results[0]
 	s.must(s.n.Results.Recall(t.Context(), s.officer, death, result.Blob, "Nhầm người", s.token()))
 	s.warnsOfLanh("")
