@@ -163,6 +163,8 @@ func (t *turn) personalise(d *toldDossier, f *form.Form, typed url.Values) url.V
 		typed.Set(id, value)
 	}
 
+	setApart(d.applicant, typed)
+
 	answers, _ := f.Decode(typed) // with the answers that one group takes from another
 	for id, number := range f.Values(answers) {
 		born := strings.TrimSuffix(id, "paper.number") + "born"
@@ -171,6 +173,33 @@ func (t *turn) personalise(d *toldDossier, f *form.Form, typed url.Values) url.V
 		}
 	}
 	return typed
+}
+
+var (
+	nameOfConcerned = regexp.MustCompile(`^(child|deceased|veteran|husband|wife|person)[._]name$`)
+	otherPaper      = regexp.MustCompile(`^([A-Z]\d|\d{3})\d{6}$`) // a passport, or an old card
+)
+
+// setApart gives those whom a form is about names and papers of their own. With those of the examples, one child
+// would be born many times.
+func setApart(applicant *person, typed url.Values) {
+	serial := applicant.Identity[6:]
+	word := "H" + strings.Map(func(digit rune) rune { return 'a' + digit - '0' }, serial)
+	concerned := map[string]bool{}
+	for id := range typed {
+		if name := typed.Get(id); nameOfConcerned.MatchString(id) && name != "" && name != applicant.Name {
+			concerned[name] = true
+		}
+	}
+
+	for id := range typed {
+		switch value := typed.Get(id); {
+		case concerned[value]:
+			typed.Set(id, value+" "+word)
+		case strings.HasSuffix(id, "paper.number") && otherPaper.MatchString(value):
+			typed.Set(id, value[:len(value)-len(serial)]+serial)
+		}
+	}
 }
 
 // inOneCommune puts all addresses of a form into the commune in charge, or into some commune for a department.
