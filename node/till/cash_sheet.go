@@ -9,9 +9,11 @@ import (
 	"strings"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/records/feekind"
 	"motcua/node/ledger"
 	"motcua/node/printout"
 	"motcua/node/stamp"
@@ -111,6 +113,7 @@ func (c Closing) sheet(office string, takings []Taking) printout.Sheet {
 	}
 	s.Blocks = []printout.Block{{Table: table}} // the sums follow it, so that they stand above the signatures
 	s.Blocks = append(s.Blocks, c.refundReasons(takings)...)
+	s.Blocks = append(s.Blocks, c.byKind(takings))
 	for _, f := range c.Facts(vi) {
 		s.Blocks = append(s.Blocks, printout.Block{Label: f[0], Text: f[1], Bold: f[0] == vi.T("cash.counted")})
 	}
@@ -122,6 +125,34 @@ func (c Closing) sheet(office string, takings []Taking) printout.Sheet {
 		s.Notes = []string{vi.T("cash.negative")}
 	}
 	return s
+}
+
+// byKind is the table of the sums of each kind of fee.
+func (c Closing) byKind(takings []Taking) printout.Block {
+	fees := map[digest.Digest]feekind.Split{}
+	for _, x := range takings {
+		fees[x.Event] = x.Fees
+	}
+	all, cash := feekind.Sums{}, feekind.Sums{}
+	for _, e := range c.Entries {
+		all.Add(fees[e.Event], e.Sum)
+		if e.Means == dossier.Cash {
+			cash.Add(fees[e.Event], e.Sum)
+		}
+	}
+
+	vi := text.VI
+	table := &printout.Table{Columns: []printout.Column{
+		{Head: vi.T("takings.kind"), Width: 12}, {Head: vi.T("takings.all"), Width: 4, Align: printout.Right},
+		{Head: vi.T("fee.in_cash"), Width: 4, Align: printout.Right},
+		{Head: vi.T("takings.transfers"), Width: 5, Align: printout.Right},
+	}}
+	for _, name := range all.Names() {
+		table.Rows = append(table.Rows, []string{
+			name, vi.Number(all[name]), vi.Number(cash[name]), vi.Number(all[name] - cash[name]),
+		})
+	}
+	return printout.Block{Label: vi.T("takings.by_kind"), Table: table}
 }
 
 func (c Closing) refundReasons(takings []Taking) (out []printout.Block) {

@@ -3,12 +3,16 @@ package till
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/ereceipt"
+	"motcua/node/internal/catalogue/terms"
+	"motcua/node/internal/records/feekind"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -37,6 +41,7 @@ type Booking struct {
 	By      string              `cbor:"5,keyasint,omitempty"`
 	Cashier directory.AccountID `cbor:"6,keyasint,omitempty"`
 	Reason  string              `cbor:"7,keyasint,omitempty"` // for a refund
+	Fees    feekind.Split       `cbor:"8,keyasint,omitempty"`
 }
 
 func (b Booking) day() directory.Date { return directory.DateOf(premises.Millis(b.At)) }
@@ -72,11 +77,16 @@ func (x Extract) put(t *store.Tx) error {
 }
 
 // extractsFrom reads a dossier, and returns an extract for each office that has taken or refunded money for it.
-func extractsFrom(t *store.Tx, r store.Row) (map[string]Extract, error) {
+func (tl *Till) extractsFrom(t *store.Tx, r store.Row) (map[string]Extract, error) {
 	chain, s, err := ledger.ReadChain(t, r.Chain)
 	if err != nil {
 		return nil, err
 	}
+	fees, err := tl.feesPaid(chain, s)
+	if err != nil {
+		return nil, err
+	}
+
 	all := map[string]Extract{}
 	for _, e := range chain {
 		v := e.Event
@@ -100,11 +110,47 @@ func extractsFrom(t *store.Tx, r store.Row) (map[string]Extract, error) {
 		}
 		i := slices.IndexFunc(s.Bill.Payments, func(p dossier.Payment) bool { return p.ID == b.Payment })
 		b.Paid = s.Bill.Payments[i].Paid // of a chain that was folded
+		b.Fees = fees[b.Payment]
 		x.Bookings = append(x.Bookings, b)
 		if v.Kind == act.Paid {
 			x.Payments = append(x.Payments, s.Bill.Payments[i])
 		}
 		all[v.Office] = x
+	}
+	return all, nil
+}
+
+// feesPaid splits each payment of a chain over the bill of its moment, as its receipt does.
+func (tl *Till) feesPaid(chain []dossier.Signed, s dossier.State) (map[digest.Digest]feekind.Split, error) {
+	all := map[digest.Digest]feekind.Split{}
+	if len(s.Bill.Payments) == 0 {
+		return all, nil
+	}
+
+	p, _ := tl.Catalogue.Procedure(s.Procedure, s.ProcVersion)
+	plan := dossier.Plan{Procedure: terms.Adjust(p, s.Submission.Filer, s.Case)}
+	s.Bill = dossier.Bill{}
+	bill := plan.Bill(s) // until a charge is recorded
+	amounts, received := map[digest.Digest]uint64{}, uint64(0)
+	for _, e := range chain {
+		var err error
+		switch e.Event.Kind {
+		case act.Charged:
+			bill.Charged, err = dossier.BodyOf[dossier.Charged](e.Event)
+		case act.Paid:
+			var paid dossier.Paid
+			paid, err = dossier.BodyOf[dossier.Paid](e.Event)
+			all[e.ID()] = feekind.Of(ereceipt.ItemsOf(bill.Items, received, paid.Amount))
+			amounts[e.ID()] = paid.Amount
+			received += paid.Amount
+		case act.Refunded:
+			var refund dossier.Refunded
+			refund, err = dossier.BodyOf[dossier.Refunded](e.Event)
+			received -= amounts[refund.Payment]
+		}
+		if err != nil {
+			return nil, fmt.Errorf("split the payments of %s: %w", s.Code, err)
+		}
 	}
 	return all, nil
 }
@@ -116,7 +162,7 @@ func (b Books) extractOf(t *store.Tx, chain digest.Digest) (Extract, error) {
 	if err != nil {
 		return stored, cmp.Or(errStored, ledger.UnlessNotFound(err))
 	}
-	all, err := extractsFrom(t, row)
+	all, err := b.till.extractsFrom(t, row)
 	if x := all[string(b.Office())]; x.Length >= stored.Length {
 		return x, err
 	}
@@ -126,7 +172,7 @@ func (b Books) extractOf(t *store.Tx, chain digest.Digest) (Extract, error) {
 // KeepExtracts stores the extracts of a dossier in the books that are here. Call it in the update that destroys the
 // dossier, while that can still be read. A damaged dossier marks its period as incomplete.
 func (tl *Till) KeepExtracts(t *store.Tx, r store.Row) error {
-	all, err := extractsFrom(t, r)
+	all, err := tl.extractsFrom(t, r)
 	if errors.Is(err, store.ErrDamaged) {
 		return tl.markIncomplete(t, r)
 	}

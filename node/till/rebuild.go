@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/records/feekind"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -164,10 +165,14 @@ func (tl *Till) fromReceipt(t *store.Tx, r ereceipt.Receipt) error {
 		}
 		paid := dossier.Paid{Amount: r.Amount, Means: r.Means, Series: r.Ref.Series, Number: r.Ref.Digits()}
 		x.Applicant = cmp.Or(x.Applicant, r.Payer.Name)
-		x.Bookings = append(x.Bookings, Booking{Event: r.Payment, At: r.At, Payment: r.Payment, Paid: paid, By: r.Cashier})
+		fees := feekind.Of(r.Items)
+		x.Bookings = append(x.Bookings, Booking{
+			Event: r.Payment, At: r.At, Payment: r.Payment, Paid: paid, By: r.Cashier, Fees: fees,
+		})
 		if r.CancelledAt > 0 {
 			x.Bookings = append(x.Bookings, Booking{
 				Event: unknownRefund(r.Payment), At: r.CancelledAt, Payment: r.Payment, Paid: paid, Reason: r.Reason,
+				Fees: fees,
 			})
 		}
 	})

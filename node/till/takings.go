@@ -10,6 +10,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/feekind"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -29,6 +30,7 @@ type Taking struct {
 	Cashier   directory.AccountID // whose name By is
 	Reason    string              // why it was taken back
 	Payer     string              // on the receipt, if that is kept here and does not name the applicant
+	Fees      feekind.Split
 }
 
 // MaxTakingDays bounds what can be asked for at once.
@@ -123,7 +125,17 @@ func (tl *Till) taking(t *store.Tx, x Extract, b Booking) Taking {
 	return Taking{
 		Paid: b.Paid, At: premises.Millis(b.At), Event: b.Event, Chain: x.Chain, Code: x.Code, Applicant: x.Applicant,
 		Procedure: p.Name, Sum: b.sum(), By: b.By, Cashier: b.Cashier, Reason: b.Reason, Payer: payer,
+		Fees: b.Fees.In(tl.fieldName(p.Field, b.day())),
 	}
+}
+
+func (tl *Till) fieldName(id string, on directory.Date) string {
+	for _, f := range tl.Catalogue.Fields(on) {
+		if f.ID == id {
+			return f.Name.VI
+		}
+	}
+	return ""
 }
 
 // cashierName names who took a payment, which may be the node.

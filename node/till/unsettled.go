@@ -97,7 +97,7 @@ func (tl *Till) cashHold(t *store.Tx) (lifecycle.Held, error) {
 		if bill, err := ledger.RowBill(r); err != nil || bill == nil {
 			return false, err
 		}
-		all, err := extractsFrom(t, r)
+		all, err := tl.extractsFrom(t, r)
 		for office, x := range all {
 			books := tl.Books(directory.OfficeCode(office))
 			for _, b := range x.Bookings {

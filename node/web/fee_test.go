@@ -118,7 +118,8 @@ func TestAFeeIsPaidThroughThePages(t *testing.T) {
 		"Vietcombank 0123456789, UBND phường Vĩnh Hòa – Cán bộ xa đặt lúc")
 	xa.link("/takings/table")
 	book, err := sheet.ReadXLSX("x.xlsx", []byte(xa.body))
-	if err != nil || len(book.Sheets) != 1 || len(book.Sheets[0].Rows) != 5 ||
+	if err != nil || len(book.Sheets) != 1 || len(book.Sheets[0].Rows) != 6 ||
+		book.Sheets[0].Rows[5][10] != "24000" ||
 		book.Sheets[0].Rows[1][2] != "0000007" || book.Sheets[0].Rows[1][3] != "8000" {
 		t.Errorf("the table: %+v %v", book, err)
 	}

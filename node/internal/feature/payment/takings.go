@@ -12,6 +12,7 @@ import (
 	"motcua/directory/fold"
 	"motcua/node/dossier"
 	"motcua/node/ereceipt"
+	"motcua/node/internal/records/feekind"
 	"motcua/node/internal/records/money"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -77,6 +78,10 @@ func (h *takingsPages) show(c *site.Request, a directory.Account, q url.Values, 
 		out.Part = c.Lang.T("takings.part")
 	}
 	out.Sums = SumRows(c.Lang, lines)
+	kinds := sumKinds(lines...)
+	for _, name := range kinds.Names() {
+		out.Sums = append(out.Sums, ui.Row{Label: name, Value: dongWords(c.Lang, kinds[name])})
+	}
 	for _, t := range lines {
 		line := takingRow(c, t)
 		line.URL = dossierURL(c, h.till, t.Chain)
@@ -226,6 +231,22 @@ func SumRows(l text.Lang, lines []till.Taking) []ui.Row {
 	return out
 }
 
+func sumKinds(lines ...till.Taking) feekind.Sums {
+	all := feekind.Sums{}
+	for _, t := range lines {
+		all.Add(t.Fees, t.Sum)
+	}
+	return all
+}
+
+// withKinds adds to a row of the workbook a cell for each kind of fee.
+func withKinds(row []any, names []string, sums feekind.Sums) []any {
+	for _, name := range names {
+		row = append(row, sums[name])
+	}
+	return row
+}
+
 // dongWords is a sum that may be below 0.
 func dongWords(l text.Lang, n int64) string {
 	if n < 0 {
@@ -234,7 +255,7 @@ func dongWords(l text.Lang, n int64) string {
 	return l.Money(uint64(n))
 }
 
-// takingsTable sends the same as a workbook.
+// takingsTable sends the same as a workbook. Each kind of fee has a column, and its sum in the last row.
 func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error {
 	from, to, faults := typedRange(c, c.R.URL.Query())
 	if len(faults) > 0 {
@@ -254,6 +275,9 @@ func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error 
 		"col.applicant", "col.procedure", "takings.by", "takings.note"} {
 		head = append(head, c.Lang.T(key))
 	}
+	kinds := sumKinds(lines...)
+	names := kinds.Names()
+	widths := append([]float64{18, 14, 12, 16, 14, 26, 30, 50, 24, 40}, slices.Repeat([]float64{20}, len(names))...)
 	var rows [][]any
 	if !whole {
 		notes = append(notes, c.Lang.T("takings.part"))
@@ -263,12 +287,15 @@ func (h *takingsPages) takingsTable(c *site.Request, a directory.Account) error 
 	}
 	for _, t := range lines {
 		x := takingRow(c, t)
-		rows = append(rows, []any{
+		rows = append(rows, withKinds([]any{
 			c.Lang.Time(t.At), t.Series, t.Number, t.Sum, x.Means, t.Code, t.Applicant, c.In(t.Procedure), t.By,
 			x.note(),
-		})
+		}, names, sumKinds(t)))
 	}
-	b, err := sheet.Table(c.Lang.T("takings.sheet"), head, []float64{18, 14, 12, 16, 14, 26, 30, 50, 24, 40}, rows)
+	if len(lines) > 0 {
+		rows = append(rows, withKinds([]any{"", "", "", "", "", "", "", "", "", c.Lang.T("takings.by_kind")}, names, kinds))
+	}
+	b, err := sheet.Table(c.Lang.T("takings.sheet"), append(head, names...), widths, rows)
 	if err != nil {
 		return err
 	}

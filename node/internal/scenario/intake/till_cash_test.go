@@ -1,12 +1,16 @@
 package intake_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/office/officetest"
+	"motcua/node/printout"
+	"motcua/node/printout/printtest"
+	"motcua/node/result"
 	"motcua/node/store"
 	"motcua/node/till"
 )
@@ -65,5 +69,27 @@ func TestEachTakingIsClosedOnce(t *testing.T) {
 	if err != nil || len(closed) != 1 || closed[0].Sum(dossier.Transfer) != 5000 || closed[0].Taken.By != other.Name ||
 		len(open) != 1 || open[0].Sum(dossier.Cash) != -8000 {
 		t.Errorf("%+v %+v %v", closed, open, err)
+	}
+}
+
+func TestTheCashSheetSumsByKindOfFee(t *testing.T) {
+	d, ctx := newDesk(t), t.Context()
+	first := d.pay("26TAA 00000001")
+	must(t, d.try(d.chain, cash(30_000)))
+	must(t, d.try(d.chain, dossier.Paid{Amount: 5000, Means: dossier.Transfer}))
+	must(t, d.Acts.Refund(ctx, d.officer, d.chain, first.Payment, "Ghi nhầm", "b"))
+
+	handing := till.Handing{Day: d.Today(), Count: till.Count{Amount: 30_000}, To: "Thủ quỹ"}
+	name, err := d.Cash.Close(ctx, d.officer, handing, "a")
+	must(t, err)
+	closed, _, err := d.Cash.Day(d.officer, d.Today())
+	must(t, err)
+	file, err := d.Cash.PDF(ctx, closed[0], printout.A4)
+	must(t, err)
+	printtest.Save(t, "cash.pdf", file)
+
+	words, err := result.Words(file)
+	if err != nil || !strings.Contains(words, "Lệ phí"+"35.000"+"30.000"+"5.000") {
+		t.Errorf("the sheet of %s: %s, %v", name, words, err)
 	}
 }
