@@ -118,3 +118,14 @@ func TestAReportOfSomeFieldsSaysSoToItsReader(t *testing.T) {
 		t.Errorf("the report speaks to its writer: %s", word)
 	}
 }
+
+func TestAReportCountsLatenessUntilTheEndOfItsPeriod(t *testing.T) {
+	const november = "/desk/report?from=2026-11-01&to=2026-11-25"
+	p := newProvince(t)
+	p.staff("xa", commune)
+	p.movesIn("CU-1", p.clock().AddDate(0, 0, -7), time.Time{})
+	p.later(20 * 24 * time.Hour)
+
+	head := p.nodes[commune].officer(t, "xa").get("/vi" + november)
+	head.fill(november, "do", "pdf", "role", "Chủ tịch").printed("Quá hạn 4 ngày; chưa xong")
+}

@@ -139,7 +139,7 @@ func (h *leadPages) late(c *site.Request, a directory.Account, in figures.Query)
 		},
 	}
 	for _, d := range all {
-		x := h.why.lateness(c, d.chain)
+		x := h.why.lateness(c, d.chain, c.Now())
 		s.Lines = append(s.Lines, ui.TableRow{Cells: []ui.Cell{
 			{Text: cmp.Or(x.applicant, "–"), URL: whyURL(c, d.chain), Small: x.procedure},
 			{Text: x.behind, Late: true, Small: x.state}, {Text: x.cause}, {Text: x.code, Code: true},
@@ -154,10 +154,10 @@ func (h *leadPages) late(c *site.Request, a directory.Account, in figures.Query)
 // lateWords are a late chain in words.
 type lateWords struct{ code, applicant, procedure, behind, state, cause string }
 
-func (h *whyPages) lateness(c *site.Request, chain digest.Digest) lateWords {
-	x, err := h.figures.CourseOf(chain)
+func (h *whyPages) lateness(c *site.Request, chain digest.Digest, at time.Time) lateWords {
+	x, err := h.courseAt(chain, at)
 	out := lateWords{
-		code: ledger.LineCode(x.Row), applicant: x.Row.Applicant, procedure: c.Short(x.Procedure), behind: behind(c, x),
+		code: ledger.LineCode(x.Row), applicant: x.Row.Applicant, procedure: c.Short(x.Procedure), behind: behind(c, x, at),
 		state: c.Lang.T("figures.not_done"), cause: h.cause(c, x),
 	}
 	if err != nil {

@@ -307,8 +307,9 @@ func (x reportForm) lateAppendix(c *site.Request, all []digest.Digest, period st
 			{Head: l.T("lead.cause"), Width: 42, Align: "left"},
 		},
 	}
+	end := time.UnixMilli(min(x.in.To.AddDays(1).Time().UnixMilli()-1, c.Now().UnixMilli())) // as the figures count
 	for i, chain := range all[:min(len(all), maxLateRows)] {
-		w := x.numbers.why.lateness(c, chain)
+		w := x.numbers.why.lateness(c, chain, end)
 		out.Rows = append(out.Rows, []string{
 			strconv.Itoa(i + 1), w.code, w.procedure, w.behind + "; " + text.Lower(w.state), w.cause,
 		})

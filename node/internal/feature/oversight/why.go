@@ -2,6 +2,7 @@ package oversight
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -80,11 +81,31 @@ func (h *whyPages) sentence(c *site.Request, chain digest.Digest, late string) s
 	return late + ". " + h.cause(c, x)
 }
 
-// behind says how late a chain is. Of one that the lists show as overdue, it has their words.
-func behind(c *site.Request, x figures.Course) string {
+// courseAt is the course of a chain without what has happened after a moment.
+func (h *whyPages) courseAt(chain digest.Digest, at time.Time) (figures.Course, error) {
+	x, err := h.figures.CourseOf(chain)
+	end := at.UnixMilli()
+	if err != nil || !x.Late || x.Item.Settled <= end {
+		return x, err
+	}
+	days, err := h.figures.Days()
+	if err != nil {
+		return x, err
+	}
+
+	x.Item.Settled, x.Behind = report.Never, days.Left(time.UnixMilli(x.Item.Due), at)
+	x.Legs = slices.DeleteFunc(x.Legs, func(l report.Leg) bool { return l.From > end })
+	for i, l := range x.Legs {
+		x.Legs[i].Time = min(l.Time, days.Left(time.UnixMilli(l.From), at))
+	}
+	return x, nil
+}
+
+// behind says how late a chain is at a moment. Of one that the lists show as overdue, it has their words.
+func behind(c *site.Request, x figures.Course, at time.Time) string {
 	switch excused := x.Item.Marks&report.Excused != 0; {
-	case !excused && ledger.Late(&x.Row, c.Now()):
-		return present.TimeLeft(c, ledger.RowSummary(&x.Row)).Label
+	case !excused && ledger.Late(&x.Row, at):
+		return present.TimeLeftAt(c.Lang, c.Lookup.WorkingDay(), at, ledger.RowSummary(&x.Row)).Label
 	case x.Behind < time.Minute:
 		return c.Lang.T("figures.late")
 	case excused:
@@ -113,7 +134,7 @@ func (h *whyPages) show(c *site.Request, a directory.Account) error {
 		Links:    []ui.Link{{URL: at, Label: c.Lang.T("why.open")}},
 	}
 	if x.Late {
-		out.Answer = behind(c, x) + ". " + h.cause(c, x)
+		out.Answer = behind(c, x, c.Now()) + ". " + h.cause(c, x)
 	}
 	for _, remedy := range []act.Kind{act.Lapsed, act.Extended} {
 		if form := desk.ActURL(c, v, remedy); form != "" {
