@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"motcua/crypto/testdata/testenv"
 	"motcua/node/testdata/chromium"
@@ -68,7 +69,13 @@ func (p *plainPilot) firstAdmin(office string) user {
 // officer appoints a person, who signs in.
 func (p *plainPilot) officer(who person) user {
 	p.t.Helper()
-	return p.firstSignIn(who, p.appoint(who.office, who.roles, who.name, who.login))
+	u := p.firstSignIn(who, p.appoint(who.office, who.roles, who.name, who.login))
+	if strings.Contains(who.roles, "signatory") {
+		u.visit("/desk/title")
+		u.fill("Chức vụ ghi trên chữ ký", "Chủ tịch")
+		u.press("Lưu")
+	}
+	return u
 }
 
 // firstSignIn has an officer sign in at a PC, and replace the first password.

@@ -105,8 +105,8 @@ func (p *Press) fill(d draft, head letter.Head) (printout.Sheet, error) {
 
 	forms := p.formsFor(d)
 	f := forms.Fill(d.kind, head, d.at, d.values, d.rows)
-	if i := slices.IndexFunc(forms.Forms[d.kind].Signs, signsForOffice); i >= 0 && d.signer.Role != "" {
-		f.Signs[i].Role, f.Signs[i].Name = d.signer.Role, d.signer.Name
+	if i := slices.IndexFunc(forms.Forms[d.kind].Signs, signsForOffice); i >= 0 {
+		p.entitle(&f.Signs[i], d, head)
 	}
 	if d.secret != "" {
 		f.Blocks = append(f.Blocks, printout.Block{Label: text.VI.T("letter.secret"), Text: d.secret, Bold: true})

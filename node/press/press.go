@@ -42,7 +42,7 @@ type Press struct {
 		SeesRow(directory.Account, store.Row) bool
 	}
 	Notifier interface{ SendsCodes(dossier.Applicant) bool } // nil: no slip has a secret
-	// Staff and Titles say who signs for the office. Without Titles, sheets keep the caption of their form.
+	// Staff and Titles say who signs for the office. Without Titles, sheets bear the head's title.
 	Staff interface {
 		Colleagues(directory.Account) ([]directory.Account, error)
 	}

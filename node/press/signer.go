@@ -9,6 +9,8 @@ import (
 	"motcua/directory"
 	"motcua/node/formset"
 	"motcua/node/internal/base/formality"
+	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/letter"
 	"motcua/node/printout"
 )
 
@@ -49,4 +51,15 @@ func (p *Press) signerOf(d draft) (none printout.Sign, _ error) {
 	}
 	presumed := formality.PresumedSigner(signers)
 	return printout.Sign{Role: presumed.Title, Name: presumed.Name}, nil
+}
+
+// entitle puts a title in the place of a form's caption: the signer's, or else that of the head of such an office.
+func (p *Press) entitle(s *printout.Sign, d draft, head letter.Head) {
+	post := resultdoc.On(p.Catalogue, directory.DateOf(d.at)).Post(head.Name)
+	switch {
+	case d.signer.Role != "":
+		s.Role, s.Name = d.signer.Role, d.signer.Name
+	case post != "":
+		s.Role = strings.TrimSpace(d.values["deputy"] + " " + post)
+	}
 }

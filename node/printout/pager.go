@@ -49,9 +49,9 @@ func (d Document) pages() ([]page, error) {
 		}
 		for j, part := range parts {
 			if part.keepsNext() && (j == 0 || !parts[j-1].keepsNext()) {
-				p.keepTogether(parts[j:])
+				p.keepTogether(0, parts[j:])
 			}
-			if err := p.set(part); err != nil {
+			if err := p.set(part, parts[j+1:]); err != nil {
 				return nil, err
 			}
 		}
@@ -122,12 +122,20 @@ func (p *pager) flowAt(y float64) *flow {
 	return f
 }
 
-// keepTogether ends the column if the first parts, which keep with each other, do not fit there and are few.
-func (p *pager) keepTogether(parts []Part) {
-	f, height := p.flowAt(0), 0.0
+// keptLines is how many lines of a long paragraph keep with the next part. Those before them fill their page.
+const keptLines = 3
+
+// isLong tells that of a paragraph by its strips, of which two are the gaps around it.
+func isLong(strips []strip) bool { return len(strips)-2 > 2*keptLines }
+
+// keepTogether ends the column if some height and the first parts, which keep with each other, do not fit there and
+// are few.
+func (p *pager) keepTogether(height float64, parts []Part) {
+	f := p.flowAt(0)
 	for _, part := range parts {
 		strips := part.strips(f)
-		if !part.keepsNext() {
+		last := !part.keepsNext() || isLong(strips)
+		if last {
 			if strips = strips[:2]; !strips[1].stays() {
 				strips[1] = gap(min(strips[1].height, max(part.Least, leastText)))
 			}
@@ -135,7 +143,7 @@ func (p *pager) keepTogether(parts []Part) {
 		if height += heightOf(strips); height > p.text.length()*0.6 {
 			return
 		}
-		if !part.keepsNext() {
+		if last {
 			break
 		}
 	}
@@ -144,7 +152,7 @@ func (p *pager) keepTogether(parts []Part) {
 	}
 }
 
-func (p *pager) set(part Part) error {
+func (p *pager) set(part Part, following []Part) error {
 	if part.NewPage && len(p.pages[len(p.pages)-1].marks) > 0 {
 		p.turn, p.column = true, 0
 	} else if part.NewColumn {
@@ -162,8 +170,11 @@ func (p *pager) set(part Part) error {
 	} else {
 		p.flow.y = p.y
 	}
-	pages := len(p.pages)
-	for _, s := range part.strips(p.flow) {
+	pages, strips := len(p.pages), part.strips(p.flow)
+	for i, s := range strips {
+		if part.KeepNext && isLong(strips) && i == len(strips)-1-keptLines && len(following) > 0 {
+			p.keepTogether(heightOf(strips[i:]), following)
+		}
 		if err := p.place(s); err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"motcua/node/dossier"
+	"motcua/node/internal/base/pagefit"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/printout"
@@ -69,7 +70,7 @@ func endOfText(parts []printout.Part) int {
 		}
 	}
 	for i, p := range slices.Backward(parts) {
-		if len(p.Cells) == 0 && !isBlank(p) {
+		if len(p.Cells) == 0 && !pagefit.IsBlank(p) {
 			return i + 1
 		}
 	}

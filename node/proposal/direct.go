@@ -95,7 +95,7 @@ func (ds *Drafts) Preview(ctx context.Context, actor directory.Account, c *Case,
 	if err != nil {
 		return Preview{}, err
 	}
-	file, err := ds.Templates.print(ctx, draft, f, c.shownValues(by))
+	file, err := ds.Templates.print(ctx, draft, f, c.shownValues(ds.Templates.titled(by)))
 	if err != nil {
 		return Preview{}, err
 	}

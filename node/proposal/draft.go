@@ -200,7 +200,7 @@ func (ds *Drafts) unfilled(
 		if c.WholeText(p.Content) {
 			d = resultdoc.Document{}
 		}
-		b, err = ds.Templates.choose(ctx, c.State.Procedure, d, d.Entries(facts, typed))
+		b, err = ds.Templates.choose(ctx, c.State.Procedure, d, d.Entries(facts, typed), p.Content)
 	}
 	return name, b, err
 }
@@ -306,7 +306,7 @@ func (ds *Drafts) PDF(ctx context.Context, actor directory.Account, c *Case, by 
 	if err != nil {
 		return nil, err
 	}
-	return ds.Templates.print(ctx, b, f, c.shownValues(by))
+	return ds.Templates.print(ctx, b, f, c.shownValues(ds.Templates.titled(by)))
 }
 
 // Drawings is [Drafts.PDF] for the screen. A draft that came as a PDF has none.
@@ -318,7 +318,7 @@ func (ds *Drafts) Drawings(
 		return nil, err
 	}
 	draw := func(d printout.Document) error { pages, err = d.Drawings(); return err }
-	err = ds.Templates.laidOut(ctx, b, f, c.shownValues(by), draw)
+	err = ds.Templates.laidOut(ctx, b, f, c.shownValues(ds.Templates.titled(by)), draw)
 	return pages, err
 }
 

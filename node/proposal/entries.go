@@ -129,6 +129,10 @@ func (ds *Drafts) newFiller(c *Case, in Content) *filler {
 			f.slots[docx.Key(textField)] = slot{wording: c.document.Addressing(facts, f.typed).Body()}
 		case field.Name == moreTextField, field.Name == textField && in.Text != "":
 			f.slots[docx.Key(field.Name)] = slot{wording: asText(in.Text), hasText: true}
+		case field.Name == basisField && field.Value == "" && !in.needsBasis():
+			f.offer(field).entry.Fault = ""
+		case field.Name == subjectField, field.Name == basisField:
+			f.offer(field)
 		case field.optional || field.Value != "" && field.kind != resultdoc.Bases:
 			f.fix(field.Name, field.Value)
 		default:
@@ -137,6 +141,10 @@ func (ds *Drafts) newFiller(c *Case, in Content) *filler {
 	}
 	return f
 }
+
+// needsBasis tells whether a document is refused without a legal basis. A decision is, unless it comes from the form
+// of release 0.1, which has no field for one.
+func (in Content) needsBasis() bool { return resultdoc.IsDecision(in.Title) && in.Typed != "" }
 
 func (ds *Drafts) facts(c *Case) resultdoc.Facts {
 	who := c.Root.Submission.Applicant
@@ -152,8 +160,7 @@ func (f *filler) fix(name, value string) { f.slots[docx.Key(name)] = slot{wordin
 
 // offer lets the specialist type a value that the dossier lacks, and change the legal bases.
 func (f *filler) offer(field Field) slot {
-	key := docx.Key(field.Name)
-	id := strings.ReplaceAll(key, " ", "_")
+	key, id := docx.Key(field.Name), entryID(field.Name)
 	q := resultdoc.Field{ID: id, Kind: field.kind, Label: field.Label, Hint: field.hint}
 	if q.Label.VI == "" {
 		q.Label = directory.Text{VI: text.VI.T("template.field." + id), EN: text.EN.T("template.field." + id)}
@@ -166,6 +173,8 @@ func (f *filler) offer(field Field) slot {
 	f.slots[key], f.order = slot{entry: &e}, append(f.order, &e)
 	return f.slots[key]
 }
+
+func entryID(field string) string { return strings.ReplaceAll(docx.Key(field), " ", "_") }
 
 // find knows every name of an answer or of a document's field: a template outlasts versions of the form.
 func (f *filler) find(name string) (slot, bool) {
@@ -271,7 +280,8 @@ func (ds *Drafts) Departures(c *Case) (out []Entry) {
 		return nil
 	}
 	for _, e := range ds.newFiller(c, p.Content).order {
-		if e.Taken != "" && e.Value != e.Taken && e.Kind != resultdoc.Bases && e.ID != resultdoc.AmountField {
+		worded := e.Kind == resultdoc.Bases || e.ID == entryID(subjectField) || e.ID == entryID(basisField)
+		if e.Taken != "" && e.Value != e.Taken && !worded && e.ID != resultdoc.AmountField {
 			out = append(out, *e)
 		}
 	}

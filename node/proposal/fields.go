@@ -42,15 +42,26 @@ func signingFields(number string, by Signatory) []Field {
 	return []Field{
 		{Name: "số", Value: cmp.Or(number, blank)},
 		{Name: "ngày ký", Value: text.VI.T("proposal.day", day.Day(), month, day.Year())},
-		{Name: "chức vụ", Value: cmp.Or(by.Title, text.VI.T("proposal.head"))},
+		{Name: titleField, Value: cmp.Or(by.Title, blank)},
 		{Name: "người ký", Value: cmp.Or(by.Name, blank)},
 	}
 }
 
 const blank = "…………"
 
-// The names of the specialist's text and of the form's answers.
+// titled gives the title of the office's head to a signatory who has none, or who is not known yet.
+func (ts *Templates) titled(by Signatory) Signatory {
+	by.Title = cmp.Or(by.Title, resultdoc.On(ts.Catalogue, ts.Today()).Post(ts.head().Name))
+	return by
+}
+
+func (ts *Templates) head() letter.Head { return letter.HeadAt(ts.Code, ts.Now(), ts.Directory.Office) }
+
+// The names of the fields that are treated apart, and of the form's answers.
 const (
+	titleField    = "chức vụ"
+	subjectField  = "trích yếu"
+	basisField    = "căn cứ pháp lý" // unlike "căn cứ", it names an act without a citation as the catalogue does
 	textField     = "nội dung"
 	moreTextField = "nội dung thêm"
 	answerPrefix  = "tờ khai."
@@ -60,7 +71,7 @@ const (
 func (ts *Templates) dossierFields(
 	root dossier.State, p directory.Procedure, d resultdoc.Document, in Content,
 ) []Field {
-	head, who := letter.HeadAt(ts.Code, ts.Now(), ts.Directory.Office), root.Submission.Applicant
+	head, who := ts.head(), root.Submission.Applicant
 	set, laws := resultdoc.On(ts.Catalogue, ts.Today()), d.Bases
 	if laws == nil {
 		laws = p.LegalBasis
@@ -84,6 +95,8 @@ func (ts *Templates) dossierFields(
 		{Name: moreTextField, Value: in.Text, optional: true},
 		{Name: "tờ khai", Value: answered(answers), kind: resultdoc.Lines},
 	}, answers, []Field{
+		{Name: subjectField, Value: formality.Subject(p.Name.VI)},
+		{Name: basisField, Value: ts.cite(laws), kind: resultdoc.Lines, hint: set.LeftOut(laws, ts.Today())},
 		{
 			Name: "căn cứ", Value: strings.Join(set.Cite(laws, ts.Today()), "\n"), kind: resultdoc.Bases,
 			hint: set.LeftOut(laws, ts.Today()),

@@ -14,6 +14,7 @@ import (
 	"motcua/node/docx"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/heavy"
+	"motcua/node/internal/base/pagefit"
 	"motcua/node/pades"
 	"motcua/node/pdf"
 	"motcua/node/premises"
@@ -83,7 +84,7 @@ func unknownFields(names []string) error {
 
 // trialValues fill the [signingFields] of a draft that is printed only to be checked.
 func (ts *Templates) trialValues(number string) map[string]string {
-	return valuesOf(signingFields(number, Signatory{Day: ts.Today()}))
+	return valuesOf(signingFields(number, ts.titled(Signatory{Day: ts.Today()})))
 }
 
 // print makes the PDF of a draft. The same arguments give the same bytes.
@@ -105,7 +106,7 @@ func (ts *Templates) laidOut(
 		if err = cmp.Or(err, unknownFields(left)); err != nil {
 			return err
 		}
-		return use(balanced(withClosing(d, values[closingValue])))
+		return use(pagefit.Signed(withClosing(d, values[closingValue]), values[docx.Key(titleField)]))
 	})
 }
 

@@ -102,14 +102,16 @@ func (ds *Drafts) encloseTyped(ctx context.Context, c *Case) error {
 
 	head := letter.HeadAt(directory.OfficeCode(m.To), ds.Now(), ds.Directory.Office)
 	above, issuer := formality.Letterhead(head.Name, head.Above)
-	in := Content{Title: text.VI.T("memo.draft_of", suggestedTitle(&Case{Held: c.Held})), Text: m.Draft}
+	set, title := resultdoc.On(ds.Catalogue, ds.Today()), suggestedTitle(&Case{Held: c.Held})
+	in := Content{Title: text.VI.T("memo.draft_of", title), Text: m.Draft}
 	values := valuesOf(ds.Templates.dossierFields(c.Root, c.Plan.Procedure, resultdoc.Document{}, in))
-	maps.Copy(values, valuesOf(append(signingFields("", Signatory{Day: ds.Today()}),
+	maps.Copy(values, valuesOf(append(signingFields("", Signatory{Title: set.Post(head.Name), Day: ds.Today()}),
+		Field{Name: "người đứng đầu", Value: set.Head(head.Name)},
 		Field{Name: "cơ quan chủ quản", Value: above}, Field{Name: "cơ quan ban hành", Value: issuer},
 		Field{Name: "địa danh", Value: text.Upper(head.Place)}, Field{Name: dayField, Value: "ngày … tháng … năm …"},
 	)))
 
-	b, err := docx.Pack(resultdoc.General().XML())
+	b, err := docx.Pack(resultdoc.General(title, m.Draft, set.Head(head.Name) != "").XML())
 	if err == nil {
 		b, err = ds.Templates.print(ctx, b, nil, values)
 	}

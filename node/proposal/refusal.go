@@ -83,7 +83,11 @@ func (ds *Drafts) legalBasis(c *Case) string {
 	if laws == nil {
 		laws = c.Plan.Procedure.LegalBasis
 	}
-	basis := resultdoc.On(ds.Catalogue, ds.Today()).Cite(laws, ds.Today())
+	return ds.Templates.cite(laws)
+}
+
+func (ts *Templates) cite(laws []string) string {
+	basis := resultdoc.On(ts.Catalogue, ts.Today()).Cite(laws, ts.Today())
 	for i, law := range basis {
 		basis[i] = text.VI.T("proposal.basis", withKind(law))
 	}

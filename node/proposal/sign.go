@@ -15,7 +15,6 @@ import (
 	"motcua/node/result"
 	"motcua/node/signing"
 	"motcua/node/store"
-	"motcua/node/text"
 )
 
 // Outcome is what became of a batch.
@@ -208,7 +207,7 @@ func (b *batch) signAlone(ctx context.Context, c *Case) (result.Unsealed, error)
 
 func (b *batch) draft(c *Case, number string, file []byte) result.Draft {
 	return result.Draft{
-		Number: number, Title: c.Proposal.DocumentTitle(), Role: cmp.Or(b.by.Title, text.VI.T("proposal.head")),
+		Number: number, Title: c.Proposal.DocumentTitle(), Role: b.Drafts.Templates.titled(b.by).Title,
 		PDF: file, Stamping: &b.stamps, Keys: &b.keys,
 	}
 }

@@ -49,13 +49,13 @@ func (ts *Templates) List() (all []Template, err error) {
 // For returns the template that holds for a procedure.
 func (ts *Templates) For(ctx context.Context, procedure string) ([]byte, error) {
 	d, _ := resultdoc.On(ts.Catalogue, ts.Today()).For(procedure)
-	return ts.choose(ctx, procedure, d, nil)
+	return ts.choose(ctx, procedure, d, nil, Content{})
 }
 
 // choose takes the first that there is: the office's template for a procedure, the catalogue's document, the office's
 // general template, the built-in general one.
 func (ts *Templates) choose(
-	ctx context.Context, procedure string, d resultdoc.Document, entries []Entry,
+	ctx context.Context, procedure string, d resultdoc.Document, entries []Entry, in Content,
 ) ([]byte, error) {
 	var own Template
 	var found bool
@@ -73,7 +73,7 @@ func (ts *Templates) choose(
 	case d.Template != nil:
 		return ts.original(ctx, d.Template, entries)
 	case d.Lines == nil:
-		d = resultdoc.General()
+		d = resultdoc.General(in.Title, in.Text, resultdoc.On(ts.Catalogue, ts.Today()).Head(ts.head().Name) != "")
 	}
 	return docx.Pack(d.XML())
 }

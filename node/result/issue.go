@@ -268,7 +268,7 @@ func (is *Issuer) sheet(actor directory.Account, c Case, d Draft) printout.Sheet
 		Above: strings.ToUpper(above), Issuer: strings.ToUpper(issuer), Number: l.T("result.sheet_number", d.Number),
 		Nation: strings.ToUpper(l.T("sheet.nation")), Motto: l.T("sheet.motto"),
 		Place: text.Upper(l.T("sheet.place", head.Place, now.Day(), int(now.Month()), now.Year())),
-		Title: strings.ToUpper(d.Title), Subtitle: c.Procedure, At: now.Unix(), Sealed: true,
+		Title: strings.ToUpper(d.Title), Subtitle: formality.Subject(c.Procedure), At: now.Unix(), Sealed: true,
 		Blocks: []printout.Block{
 			{Label: l.T("result.sheet_for"), Text: c.Applicant, Bold: true},
 			{Label: l.T("result.sheet_code"), Text: c.Code},

@@ -66,6 +66,9 @@ func TestASignatoryWithoutATitleIsToldAndEntersIt(t *testing.T) {
 
 	p.nodes[district].Signing.Connect(nil)
 	b.get(queuePage).sees(warning)
+	if !strings.Contains(b.body, "<button disabled>") {
+		t.Error("one can sign without a title")
+	}
 	b.get(paths[0] + "/review").sees(warning).link("/desk/title").enter().says("Nhập chức vụ của Cán bộ huyen")
 	b.enter("title", deputysTitle).isAt(paths[0]+"/review").sees("KT. CHỦ TỊCH", "PHÓ CHỦ TỊCH").omits(warning)
 }

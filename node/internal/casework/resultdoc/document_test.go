@@ -252,3 +252,27 @@ func TestResultsCiteByTheTableOfActs(t *testing.T) {
 		}
 	}
 }
+
+func TestAGeneralDocumentAddsWhatItsTextLacks(t *testing.T) {
+	for _, c := range [][3]string{
+		{"Quyết định", "Điều 1.", "{{NGƯỜI ĐỨNG ĐẦU}}|{{căn cứ pháp lý}}|Xét hồ sơ"},
+		{"Quyết định", "QUYẾT ĐỊNH:\nĐiều 1.", "{{NGƯỜI ĐỨNG ĐẦU}}|{{căn cứ pháp lý}}|{{nội dung}}"},
+		{"Quyết định", "CHỦ TỊCH\nCăn cứ Luật Đầu tư;\nĐiều 1.", "{{nội dung}}"},
+		{"Giấy phép", "Cấp cho", "{{căn cứ pháp lý}}|{{nội dung}}"},
+	} {
+		if got := strings.ReplaceAll(General(c[0], c[1], true).Body(), "\n", "|"); !strings.HasPrefix(got, c[2]) {
+			t.Errorf("%s with %q: %s", c[0], c[1], got)
+		}
+	}
+}
+
+func TestTheHeadOfAnOfficeHasATitle(t *testing.T) {
+	for office, want := range map[string]string{
+		"Ủy ban nhân dân xã Diên An": "Chủ tịch", "Phòng Kinh tế": "Trưởng Phòng", "Thanh tra tỉnh": "Chánh Thanh tra",
+		"Văn phòng Ủy ban nhân dân tỉnh": "Chánh Văn phòng", "Văn phòng đăng ký đất đai": "Giám đốc", "Quỹ": "",
+	} {
+		if got := builtin().Post(office); got != want {
+			t.Errorf("Post(%q) = %q, want %q", office, got, want)
+		}
+	}
+}

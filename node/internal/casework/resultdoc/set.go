@@ -137,11 +137,29 @@ func (s Set) For(procedure string) (Document, bool) {
 }
 
 // Head is the one who leads an office, as a decision names him or her; "" if that is not known.
-func (s Set) Head(office string) (head string) {
+func (s Set) Head(office string) string {
+	if kind := s.kindOf(office); kind != "" {
+		return s.Heads[kind] + " " + office
+	}
+	return ""
+}
+
+// Post is the title of that person above a signature; "" if it is not known.
+func (s Set) Post(office string) string {
+	kind := s.kindOf(office)
+	post := s.Heads[kind]
+	if post == "Trưởng" || post == "Chánh" { // no titles by themselves
+		return post + " " + kind
+	}
+	return post
+}
+
+// kindOf is the longest key of Heads that begins the name of an office.
+func (s Set) kindOf(office string) (kind string) {
 	for _, begins := range sorting.Keys(s.Heads) { // a longer beginning comes later, and wins
 		if strings.HasPrefix(fold.Fold(office)+" ", fold.Fold(begins)+" ") {
-			head = s.Heads[begins] + " " + office
+			kind = begins
 		}
 	}
-	return head
+	return kind
 }

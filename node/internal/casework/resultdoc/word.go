@@ -18,15 +18,11 @@ var (
 	styles string
 )
 
-// General is the document of a procedure that has none: the specialist writes all of its text.
-func General() Document {
-	return Document{Subject: "{procedure}", Lines: []Line{{Text: "{text}"}}, Recipients: []string{"{applicant}"}}
-}
-
 // common are the values that every document may name, with their names in a Word template.
 var common = map[string]string{
 	"office": "cơ quan", "head": "người đứng đầu", "bases": "căn cứ", "procedure": "thủ tục", "code": "mã hồ sơ",
 	"received": "ngày tiếp nhận", "applicant": "họ tên", "text": "nội dung", "content": "nội dung thêm",
+	"subject_line": "trích yếu", "legal_basis": "căn cứ pháp lý",
 }
 
 // Prefix begins the name of a document's field in a Word template: {{kết quả.amount}}.

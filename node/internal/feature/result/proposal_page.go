@@ -44,6 +44,7 @@ type ProposalForm struct {
 type ProposalButton struct {
 	Label, Action string
 	Main          bool
+	Disabled      bool
 	Key           string // its access key, "" for none
 }
 

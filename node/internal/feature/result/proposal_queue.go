@@ -85,7 +85,7 @@ func signForm(c *site.Request, by proposal.Signatory, button string) ProposalFor
 	key := signature.KeyField(c.Lang, by.Place, PINField(c.Lang))
 	f := ProposalForm{
 		Action: c.Base() + SigningPath, Text: c.Lang.T("proposal.sign_how"), Fields: []ui.Field{key},
-		Buttons: []ProposalButton{{Label: c.Lang.T(button)}}, AskTitle: askTitle(c, by),
+		Buttons: []ProposalButton{{Label: c.Lang.T(button), Disabled: by.Title == ""}}, AskTitle: askTitle(c, by),
 	}
 	if f.Fields[0].Hint = ""; by.Keyless() {
 		f.Text, f.Fields = c.Lang.T("proposal.keyless"), nil

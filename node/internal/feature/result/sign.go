@@ -12,6 +12,8 @@ import (
 	"motcua/directory/input"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/formset"
+	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/signature"
@@ -25,7 +27,6 @@ import (
 	"motcua/node/result"
 	"motcua/node/signer"
 	"motcua/node/signing"
-	"motcua/node/text"
 )
 
 // resultActs are the acts that give, correct and recall a result.
@@ -75,8 +76,14 @@ func (h *resultActs) noteKey(x *desk.ActRequest) {
 	}
 	if role, err := h.results.Issuer.Role(x.R.Context(), x.Actor); err == nil {
 		in.place = h.results.Issuer.Keys.PlaceOf(x.Actor.ID)
-		in.role = cmp.Or(strings.ReplaceAll(role, "\n", ";"), text.VI.T("proposal.head"))
+		in.role = cmp.Or(strings.ReplaceAll(role, "\n", ";"), h.headsPost())
 	}
+}
+
+// headsPost stands for a title that nobody has entered.
+func (h *resultActs) headsPost() string {
+	ds := h.queue.Drafts
+	return cmp.Or(resultdoc.On(ds.Catalogue, ds.Today()).Post(ds.Outgoing.Head().Name), formset.Dots)
 }
 
 // resultFields ask for a result that comes as a file.
@@ -132,7 +139,7 @@ func (h *resultActs) readResult(x *desk.ActRequest) (faults []ui.Problem) {
 	entered(x).given = office.Given{File: x.Input.File, Number: site.Typed(x.Typed, printedControl)}
 	if fromPage(x) {
 		entered(x).given.Number = cmp.Or(entered(x).given.Number, site.Typed(x.Typed, "number"))
-		x.Typed.Set("role", cmp.Or(entered(x).role, text.VI.T("proposal.head")))
+		x.Typed.Set("role", cmp.Or(entered(x).role, h.headsPost()))
 	}
 	faults = ui.Overlong(x.Lang, *ui.Named(SignFields(x.Lang, x.Typed), "content"))
 	if fromTemplate(x) || !wantsSignature(x) || wantsNotice(x) {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"motcua/directory"
 	"motcua/directory/khanhhoa"
 	"motcua/node/blob"
 	"motcua/node/form/testdata/formtest"
@@ -53,6 +54,9 @@ func TestEveryDocumentIsSignedOnlyWhenFilled(t *testing.T) {
 		file := c.result(chain)
 		printtest.Save(t, "result-"+code+".pdf", file)
 		hasFullLastSheet(t, code, file)
+		if n := len(printtest.Pages(t, file)); n > 1 {
+			t.Errorf("%s takes %d pages", code, n)
+		}
 		words, err := result.Words(file)
 		if err != nil || strings.ContainsAny(words, "{}[]⟦") || !strings.Contains(words, strings.ToUpper(d.Title)) ||
 			!strings.Contains(words, "Căn cứ") {
@@ -179,7 +183,7 @@ func hasFullLastSheet(t *testing.T, name string, file []byte) {
 func TestNoLengthOfTextLeavesANearlyEmptySheet(t *testing.T) {
 	c := newCommune(t)
 	c.ConnectSigner()
-	for lines := range 10 {
+	for lines := 0; lines < 30; lines += 2 {
 		chain := c.received(khanhhoa.TwoTiers, "1.004873", "")
 		must(t, c.propose(chain, typing("sex", "female", "residence", "Thôn Đông, Xã Diên Khánh, tỉnh Khánh Hòa"),
 			func(e *proposal.Edit) {
@@ -206,5 +210,34 @@ func TestAPensionHasAmountAndPayeeOnItsFirstPage(t *testing.T) {
 	_, file := c.read(chain)
 	if first := printtest.Pages(t, file)[0]; !strings.Contains(first, "Người nhận:") {
 		t.Errorf("the first page ends before amount and payee: %s", first)
+	}
+}
+
+func TestADecisionWithoutATemplateHasASubjectALawAndATitle(t *testing.T) {
+	c := newCommune(t)
+	all := khanhhoa.TwoTiers.Procedures()
+	p := all[slices.IndexFunc(all, func(p directory.Procedure) bool {
+		return strings.HasPrefix(p.Name.VI, "Thủ tục chấp thuận chủ trương đầu tư")
+	})]
+	chain := c.received(khanhhoa.TwoTiers, p.Code, "")
+	text := func(e *proposal.Edit) {
+		e.Title, e.Text = "Quyết định", "Điều 1. Chấp thuận.\nĐiều 2. Thi hành."
+	}
+	lacks(t, c.propose(chain, text, typing("can_cu_phap_ly", "")), "can_cu_phap_ly")
+
+	must(t, c.propose(chain, text))
+	_, seen := c.read(chain)
+	printtest.Save(t, "result-general.pdf", seen)
+	pages := printtest.Says(t, seen, "Về việc chấp thuận chủ trương đầu tư", "Căn cứ Nghị định", "QUYẾT ĐỊNH: Điều 1.",
+		"CHỦ TỊCH "+c.head.Name)
+	if len(pages) != 1 || strings.Contains(pages[0], "Thủ tục") {
+		t.Errorf("the decision: %q", pages)
+	}
+
+	must(t, c.propose(chain, text, typing("trich_yeu", "Về dự án Biển Xanh")))
+	_, seen = c.read(chain)
+	printtest.Says(t, seen, "QUYẾT ĐỊNH Về dự án Biển Xanh")
+	if got := c.Proposals.Drafts.Departures(c.item(chain).Case); got != nil {
+		t.Errorf("a subject of one's own is a departure: %+v", got)
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"motcua/node/docx"
 	"motcua/node/figures"
 	"motcua/node/internal/base/formality"
+	"motcua/node/internal/base/pagefit"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/resultdoc"
@@ -84,7 +85,7 @@ func PDF(r resultdoc.Report) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return d.PDF()
+	return pagefit.Signed(d, r.Role).PDF()
 }
 
 // HasClerk tells whether a records clerk gives number, day and seal.
