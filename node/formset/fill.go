@@ -158,6 +158,9 @@ func (w filler) say(s string) string {
 		}
 		return inner(part)
 	})
+	if strings.HasPrefix(w.own["office"], w.phrases["desk"]+" ") { // the desk is an office itself, and is named once
+		s = strings.ReplaceAll(s, "{desk}, {office}", "{office}")
+	}
 	w.depth++
 	return named.ReplaceAllStringFunc(s, func(m string) string {
 		name := inner(m)

@@ -110,3 +110,19 @@ func TestEveryStandardReasonHasItsEnglish(t *testing.T) {
 		t.Errorf("the built-in set has taken %q from a published one", got)
 	}
 }
+
+func TestADeskThatIsAnOfficeIsNamedOnce(t *testing.T) {
+	const desk = "Trung tâm Phục vụ hành chính công"
+	s := BuiltinOn("2027-01-04")
+	for _, k := range letter.Kinds() {
+		got := s.Fill(k, letter.Head{Name: desk + " tỉnh Khánh Hòa"}, time.Unix(0, 0), nil, nil).Text()
+		if strings.Contains(got, desk+", "+desk) {
+			t.Errorf("%s: %s", k, got)
+		}
+	}
+
+	got := s.Fill(letter.Receipt, letter.Head{Name: "Ủy ban nhân dân xã Diên An"}, time.Unix(0, 0), nil, nil).Text()
+	if !strings.Contains(got, desk+", Ủy ban nhân dân xã Diên An") {
+		t.Errorf("a ward's slip: %s", got)
+	}
+}

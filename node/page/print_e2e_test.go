@@ -24,7 +24,7 @@ const onSheets = `(() => {
 
 // TestSignaturesAreNeverAloneOnASheet, wherever the sheet ends; and an ordinary slip or letter takes one sheet.
 func TestSignaturesAreNeverAloneOnASheet(t *testing.T) {
-	const a4 = 1009 // pixels between the margins
+	const a4, room = 1009, 40 // pixels between the margins, and those to spare for a longer address or note
 	pages, signed := render(t), 0
 	base, b := serve(t, pages), chromium.Start(t)
 	b.Resize(660, a4)
@@ -36,8 +36,8 @@ func TestSignaturesAreNeverAloneOnASheet(t *testing.T) {
 		signed++
 		b.Open(base + "/" + name)
 		high := b.EvalInt(`document.querySelector("main").offsetHeight`)
-		if high > a4 && strings.Contains(html, `class="sheet"`) {
-			t.Errorf("%s is %d pixels high, a sheet %d", name, high, a4)
+		if high > a4-room && strings.Contains(html, `class="sheet"`) {
+			t.Errorf("%s is %d pixels high, a sheet %d", name, high, a4-room)
 		}
 		if alone := b.Eval(onSheets); alone != "" {
 			t.Errorf("%s: the signatures are alone on sheets of %s pixels", name, alone)

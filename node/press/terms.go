@@ -1,6 +1,7 @@
 package press
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -27,19 +28,23 @@ func (p *Press) addTerms(d *draft, s dossier.State) {
 	if e := s.Submission.Local; e != nil {
 		v["subject"] = sentences(v["subject"], text.VI.T("letter.entered", e.Decision))
 	}
-	if t.Case == nil {
-		return
+	v["subject"] = sentences(v["subject"], p.landCertificate(s))
+	v["subject"] = sentences(v["subject"], strings.Join(t.Facts(), ". "))
+}
+
+// landCertificate names the land certificate that a dossier's form is about, "" for none.
+func (p *Press) landCertificate(s dossier.State) string {
+	f, err := p.FormOf(p.procedure(s))
+	if err != nil {
+		return "" // the slip is given without it
 	}
-	var grounds []string
-	for _, a := range t.Case.Answers {
-		if slices.ContainsFunc(t.Questions, func(q terms.Question) bool { return q.ID == a.ID && q.Binds }) {
-			grounds = append(grounds, a.Question.VI+" "+a.Chosen.VI)
-		}
+
+	said := f.Say(s.Submission.Answers)
+	serial := cmp.Or(said["certificate.serial"].VI, said["property.serial"].VI)
+	if serial == "" {
+		return ""
 	}
-	if t.Case.Place.VI != "" {
-		grounds = append(grounds, text.VI.T("submission.case_place")+": "+t.Case.Place.VI)
-	}
-	v["subject"] = sentences(v["subject"], strings.Join(grounds, ". "))
+	return text.VI.T("letter.certificate", serial)
 }
 
 // typedRows name the form of a dossier that has none on paper, unless it came as a file too.

@@ -131,3 +131,14 @@ func TestADraftFollowsItsPlot(t *testing.T) {
 		}
 	}
 }
+
+func TestALandSlipStatesFacts(t *testing.T) {
+	t.Parallel()
+	p, clerk := wardWithBranches(t)
+	filed := p.nodes[firstWard].apiClient(t).call(t, "/dossiers", `{"procedure": "1.013831", "channel": "in_person",
+		"applicant": {"name": "Võ Biển"}, "case": {"plot_commune": "22651", "land_transfer": "transfer"}}`,
+		http.StatusCreated)
+
+	clerk.get("/vi/desk/slips/"+filed.Code).sees("Trường hợp: Mua bán", "Nơi có thửa đất: ").
+		omits("việc gì?").omits("phường nào?")
+}

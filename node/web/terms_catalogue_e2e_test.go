@@ -5,6 +5,7 @@ package web
 import (
 	"bytes"
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"hash/crc32"
 	"maps"
@@ -165,6 +166,7 @@ type promise struct {
 	terms.Terms
 	due       time.Time
 	documents []directory.Requirement
+	serial    string // of a land certificate
 }
 
 func (w *caseOffice) promiseOf(t *testing.T, c drawnCase, channel dossier.Channel, answers []byte) promise {
@@ -172,6 +174,11 @@ func (w *caseOffice) promiseOf(t *testing.T, c drawnCase, channel dossier.Channe
 		Day: w.Today(), Channel: channel, Office: string(w.code), Chosen: c.chosen, Answers: answers,
 	})}
 	want.documents = want.Missing(func(string) bool { return false })
+
+	var land struct{ Certificate struct{ Serial string } }
+	if json.Unmarshal(answers, &land) == nil {
+		want.serial = land.Certificate.Serial
+	}
 
 	due, _, err := w.Due(w.Now(), want.Procedure.Limit)
 	must(t, err)
@@ -311,4 +318,10 @@ func (w *caseOffice) agrees(t *testing.T, id string, want promise) {
 	desk.lacks(`late-text">` + text.VI.T("papers.missing"))
 	want.isOn(desk)
 	want.isOn(w.clerk.get("/vi/desk/slips/" + got.Code).sees(formset.Moment(want.due)))
+	for _, q := range want.Questions {
+		w.clerk.omits(q.Text.VI)
+	}
+	if want.serial != "" {
+		w.clerk.sees("có số phát hành " + want.serial)
+	}
 }

@@ -31,6 +31,9 @@ func (p Letter) PageTitle(text.Lang) string { return text.Address(p.Sheet.Title,
 // EndsFrom is the number of the block that stays on one page with the signatures.
 func (p Letter) EndsFrom() int { return max(0, len(p.Sheet.Blocks)-1) }
 
+// Long tells whether the sheet needs smaller type to share a page with its stub.
+func (p Letter) Long() bool { return len([]rune(p.Sheet.Text())) > 2150 }
+
 // Registers lists the books and hand-over sheets of the office, and the forms in force.
 type Registers struct {
 	Made   *ui.Print // just now

@@ -47,6 +47,8 @@ func Samples(s *sampler.Sampler) {
 		Fee: vi.T("fee.owing", "16.000 ₫") + "; " +
 			vi.T("giro.line", "Vietcombank", "0123456789", "HS223272611200007ZVN")}
 	s.AddDesk("slip-owed", slip)
+	slip.Sheet.Notes = append([]string{strings.Repeat("Không tính ngày nghỉ lễ và cuối tuần. ", 12)}, slip.Sheet.Notes...)
+	s.AddDesk("slip-long", slip)
 	for _, k := range []letter.Kind{letter.Ask, letter.Extend, letter.Reject} {
 		s.AddDesk("letter-"+string(k), sampleLetter(s, k))
 	}
