@@ -3,8 +3,9 @@
 //
 // A hall has up to [MaxLines] lines, such as land and civil status, with numbers of their own: A001, B001. A counter
 // serves one line or several. People with priority are called before the others of those lines: the elderly, people
-// with disabilities, pregnant women, and parents with small children. Otherwise people are called in the order in
-// which they came.
+// with disabilities, pregnant women, and parents with small children. Next are those whose appointment has begun.
+// The others are called in the order in which they came. Before its time, an appointment is called only if nobody else
+// waits.
 //
 // The package is pure. A queue is only its tickets. A function that decides returns the tickets in their new state,
 // and the caller stores them.
@@ -45,6 +46,7 @@ type Ticket struct {
 	Counter  uint8  `cbor:"6,keyasint,omitempty"` // by which, from 1
 	Over     int64  `cbor:"7,keyasint,omitempty"` // when its turn was
 	Missed   bool   `cbor:"8,keyasint,omitempty"` // nobody came
+	Booked   int64  `cbor:"9,keyasint,omitempty"` // the time of its appointment, 0 for none
 }
 
 // Name is what people read: the line's letter and the number.
@@ -82,21 +84,39 @@ func (q Queue) Take(line uint8, priority bool, at int64) (Ticket, error) {
 	return Ticket{Line: line, Number: last + 1, Priority: priority, Taken: at}, nil
 }
 
-// Waiting are those of some lines who wait, in the order in which they are called.
+// Waiting are those of some lines who wait, in the order of calling as of the last ticket or call.
 func (q Queue) Waiting(lines ...uint8) Queue {
+	var last int64
+	for _, t := range q {
+		last = max(last, t.Taken, t.Called, t.Over)
+	}
+	return q.waitingAt(last, lines)
+}
+
+func (q Queue) waitingAt(now int64, lines []uint8) Queue {
 	out := slices.DeleteFunc(slices.Clone(q), func(t Ticket) bool {
 		return !t.waits() || !slices.Contains(lines, t.Line)
 	})
 	sorting.SortFunc(out, func(a, b Ticket) int {
-		if a.Priority != b.Priority {
-			if a.Priority {
-				return -1
-			}
-			return 1
-		}
-		return cmp.Or(cmp.Compare(a.Taken, b.Taken), cmp.Compare(a.Line, b.Line), cmp.Compare(a.Number, b.Number))
+		return cmp.Or(
+			cmp.Compare(a.rank(now), b.rank(now)), cmp.Compare(a.Booked, b.Booked),
+			cmp.Compare(a.Taken, b.Taken), cmp.Compare(a.Line, b.Line), cmp.Compare(a.Number, b.Number),
+		)
 	})
 	return out
+}
+
+// rank groups those who wait. The lowest group is called first.
+func (t Ticket) rank(now int64) int {
+	switch {
+	case t.Priority:
+		return 0
+	case t.Booked == 0:
+		return 2
+	case t.Booked <= now:
+		return 1
+	}
+	return 3
 }
 
 // At is who is at a counter.
@@ -110,7 +130,7 @@ func (q Queue) At(counter uint8) (Ticket, bool) {
 
 // Next calls whoever is next to a counter; the turn of who is there is over.
 func (q Queue) Next(counter uint8, lines []uint8, at int64) (Queue, error) {
-	waiting := q.Waiting(lines...)
+	waiting := q.waitingAt(at, lines)
 	if len(waiting) == 0 {
 		return q.End(counter, false, at), ErrEmpty
 	}

@@ -161,3 +161,26 @@ func TestNumbersEnd(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAppointmentIsCalledAheadOfTheLineFromItsTime(t *testing.T) {
+	walkIn := Ticket{Number: 1, Taken: 10}
+	booked := Ticket{Number: 2, Taken: 20, Booked: 100}
+	elder := Ticket{Number: 3, Taken: 30, Priority: true}
+	for _, c := range []struct {
+		name  string
+		queue Queue
+		at    int64
+		want  uint16
+	}{
+		{"before its time", Queue{booked, {Number: 4, Taken: 40}}, 99, 4},
+		{"early, in an empty hall", Queue{booked}, 99, 2},
+		{"at its time", Queue{walkIn, booked}, 100, 2},
+		{"after priority", Queue{walkIn, booked, elder}, 100, 3},
+		{"the earlier time first", Queue{booked, {Number: 4, Taken: 40, Booked: 90}}, 100, 4},
+	} {
+		called, err := c.queue.Next(1, []uint8{0}, c.at)
+		if err != nil || called[0].Number != c.want {
+			t.Errorf("%s: called %v, %v; want number %d", c.name, called, err, c.want)
+		}
+	}
+}
