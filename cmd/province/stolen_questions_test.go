@@ -85,6 +85,9 @@ func (th *theft) tryQuestions() {
 func (th *theft) tryPersonsTopics() {
 	v := th.victim
 	draft := ledger.DraftPlace{Office: string(victimsOffice), Owner: v.ID, ID: v.draft}
+	th.topic("booking/mine", v.ID)
+	th.book(v.ID)
+	th.as("as a guest", func() { th.book("") })
 	th.topic("complaint/mine", v.ID)
 	th.topic("filing/case", draft)
 	th.topic("filing/claim", fields{1: v.alias, 2: v.ID, 3: th.puppet.ID})
@@ -100,6 +103,16 @@ func (th *theft) tryPersonsTopics() {
 		})
 	}
 	th.askAsDesk()
+}
+
+// book asks for an appointment in an account's name.
+func (th *theft) book(account directory.AccountID) {
+	code := "LH-" + string(victimsOffice) + "-1111-1111-1111"
+	wish := fields{1: code, 2: time.Now().UnixMilli(), 4: th.puppet.Name, 5: "0905009999"}
+	if account != "" {
+		wish[6] = account
+	}
+	th.topic("booking/book", wish)
 }
 
 func (th *theft) askAsDesk() {
@@ -143,6 +156,8 @@ func (th *theft) tryOfficesTopics() {
 	each(fields{2: 100}, "national/visit", "national/visit2")
 	each(v.code, "urge/officers", "watch/cases")
 
+	th.topic("booking/change", fields{1: v.appointment})
+	th.topic("booking/times", "")
 	th.topic("complaint/show", v.complaint)
 	th.topic("copy/changes", fields{1: store.Position{}})
 	th.topic("copy/letter", fields{1: v.chain, 2: peer.Printed{Kind: "receipt", Paper: "a4"}})

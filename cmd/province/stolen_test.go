@@ -28,6 +28,7 @@ import (
 	"motcua/node/premises"
 	node "motcua/node/server"
 	"motcua/node/session"
+	"motcua/node/store"
 	"motcua/replication/link"
 )
 
@@ -68,11 +69,13 @@ func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
 	})
 }
 
-// A victim has a dossier, a draft and a complaint at another office, and has once typed the password at the ward.
+// A victim has a dossier, a draft, a complaint and an appointment at another office, and has once typed the password
+// at the ward.
 type victim struct {
 	directory.Account // as the ward has cached it
 
 	code, alias, draft, complaint string
+	appointment                   string
 	chain, file, draftFile        digest.Digest
 }
 
@@ -200,6 +203,14 @@ func (th *theft) addVictim(i int, verifier string) {
 		Head: complaint.Head{Kind: complaint.Feedback, Sender: sender}, To: string(victimsOffice), Text: privateAnswer(),
 	}, v.code)
 	th.fatal(err)
+
+	// The service of appointments is internal to the node, so its row is written here.
+	v.appointment = fmt.Sprintf("LH-%s-0000-0000-000%d", victimsOffice, i)
+	nextWeek := time.Now().AddDate(0, 0, 7).UnixMilli()
+	row := fields{1: v.appointment, 2: nextWeek, 3: 30, 6: v.Name, 7: v.Phone, 8: v.ID, 10: 1}
+	th.fatal(home.Store.Update(ctx, func(t *store.Tx) error {
+		return store.Book[fields]("booking/bookings").Put(t, v.appointment, row)
+	}))
 	th.victims = append(th.victims, v)
 }
 

@@ -60,7 +60,7 @@ func TestAQuestionAboutThePortalIsAnsweredWithItsPage(t *testing.T) {
 		key := "search.topic." + string(topic)
 		b.seeks(asked[topic]).sees(text.Lang("vi").T(key + ".text")).omits("Các thủ tục gần nhất").omits(key)
 		switch to := button.FindStringSubmatch(b.body); {
-		case topic == "hours" || topic == "queue":
+		case topic == "hours":
 			b.sees("Thứ Hai đến thứ Sáu")
 		case to == nil:
 			t.Errorf("%s has no link", topic)

@@ -58,7 +58,7 @@ func (w *fullProvince) fill(days int) {
 		w.enterProcedure,
 	)
 	w.later(time.Duration(days)*24*time.Hour + 20*time.Minute) // no waiting time is about to reach a full hour
-	w.do(w.makeKeys, w.offer, w.beginDraft, w.planAbsence)
+	w.do(w.makeKeys, w.offer, w.beginDraft, w.planAbsence, w.bookTime)
 }
 
 func (w *fullProvince) do(steps ...func()) {
@@ -430,6 +430,19 @@ func (w *fullProvince) planAbsence() {
 	w.clerk.get("/vi/desk/team").post("/vi/desk/team", "officer", "id-vinh", "deputy", "id-xa", "from", day, "until", day)
 	w.expect("team/absences", deskPage("/team"), day)
 	must(w.t, w.node.Team.SetHead(w.t.Context(), w.Accounts["xa"], "id-xa", []string{"division"}))
+}
+
+func (w *fullProvince) bookTime() {
+	w.clerk.offersAppointments()
+	day := w.clock().AddDate(0, 0, 7)
+	for !officetest.MustOf(w.node.Days()).Working(directory.DateOf(day)) {
+		day = day.AddDate(0, 0, 1)
+	}
+
+	query := "?day=" + string(directory.DateOf(day))
+	hai := w.node.portalOf(w.t, "hai").get("/vi/appointments" + query)
+	hai.fill(query[1:], "at", hai.first(`<option value="(\d{13})"`)).sees("Đã đặt")
+	w.expect("booking/bookings", deskPage("/appointments"+query), "Nguyễn Văn Hải")
 }
 
 func (w *fullProvince) beginDraft() {

@@ -89,7 +89,7 @@ func mountFeatures(h *site.Host) error {
 	records.Mount(h, staff)
 	privacy.Mount(h, accounts)
 	offers.Mount(h, accounts, applicants)
-	queue.Mount(h)
+	queue.Mount(h, catalogue, applicants)
 	archive.Mount(h)
 	integration.Mount(h)
 	console.Mount(h)

@@ -12,6 +12,7 @@ import (
 	"motcua/node/internal/casework/homeward"
 	"motcua/node/internal/casework/subjects"
 	"motcua/node/internal/casework/urge"
+	"motcua/node/internal/catalogue/booking"
 	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/meanings"
 	"motcua/node/internal/module"
@@ -36,6 +37,7 @@ import (
 type Services struct {
 	Behalf    *behalf.Service
 	Below     *below.Service
+	Bookings  *booking.Service
 	Codes     *people.Codes
 	Limiter   *session.Limiter
 	Reports   *periodic.Reports
@@ -56,6 +58,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 			Premises: o.Premises, Proofs: &o.Proofs, Rights: &o.Rights, Codes: codes, Notifier: &o.Notifier,
 		},
 		Below:     &below.Service{Premises: o.Premises, Figures: &o.Figures, Asker: &o.Asker},
+		Bookings:  &booking.Service{Premises: o.Premises, Lobby: &o.Lobby, Asker: &o.Asker},
 		Codes:     codes,
 		Limiter:   limiter,
 		Reports:   &periodic.Reports{Register: o.Results.Outgoing, Issuer: &o.Issuer, Figures: &o.Figures},
@@ -79,6 +82,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		money.Service{Office: o}.Module(),
 		s.Behalf.Module(),
 		s.Below.Module(),
+		s.Bookings.Module(),
 		s.Reports.Module(),
 		s.SignInLog.Module(),
 		s.Subjects.Module(),

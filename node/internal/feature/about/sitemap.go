@@ -30,6 +30,7 @@ func fixedPages(l text.Lang) []Section {
 	return []Section{
 		{l.T("nav.services"), []ui.Link{
 			link("/", "sitemap.home"), link("/search", "search.title"), link("/business", "business.title"),
+			link("/appointments", "booking.title"),
 		}},
 		{l.T("sitemap.yours"), []ui.Link{
 			link("/track", "nav.track"), link("/dossiers", "nav.mine"), link("/open", "open.title"),

@@ -11,6 +11,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/hall"
+	"motcua/node/internal/catalogue/booking"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/lobby"
@@ -23,13 +24,14 @@ import (
 
 // queuePages serve the waiting hall: its screen, its kiosks and the counters that call numbers.
 type queuePages struct {
-	lobby   *lobby.Lobby
-	lookup  *site.Lookup
-	offices site.OfficeTables
-	rights  site.Admins
-	script  ui.Style
-	signIns *people.SignIns
-	staff   *people.Staff
+	bookings *booking.Service
+	lobby    *lobby.Lobby
+	lookup   *site.Lookup
+	offices  site.OfficeTables
+	rights   site.Admins
+	script   ui.Style
+	signIns  *people.SignIns
+	staff    *people.Staff
 }
 
 // How often what nobody touches renews itself.
@@ -149,6 +151,7 @@ func (hp *queuePages) askLine(c *site.Request, again Renew, faults []ui.Problem)
 	}
 	return c.Show(Kiosk{
 		Form: ui.Form{Once: site.NewOnce(), Problems: faults}, Renew: again, Lines: hallLines(c, h, h.Open()),
+		Bookings: hp.bookings.InUse(),
 	})
 }
 
@@ -181,6 +184,37 @@ func (hp *queuePages) takeNumber(c *site.Request) error {
 	return c.Redirect("/hall/numbers/" + name)
 }
 
+// arrive gives somebody with an appointment their number, for the telephone number under which it was booked.
+func (hp *queuePages) arrive(c *site.Request) error {
+	if !hp.isKiosk(c) || hp.lookup.ThisOffice(c).Closed != nil {
+		return c.Redirect("/hall")
+	}
+	out := Kiosk{Form: ui.Form{Once: site.NewOnce()}, Renew: hp.renew(c, kioskEvery, "/hall/take")}
+	v, err := site.PostedForm(c)
+	if err != nil {
+		return err
+	}
+
+	if v != nil {
+		name, err := hp.bookings.ArriveAtKiosk(c.R.Context(), directory.NormalPhone(v.Get("phone")))
+		switch {
+		case err == nil:
+			return c.Redirect("/hall/numbers/" + name)
+		case errors.Is(err, hall.ErrFull):
+			out.Problems = []ui.Problem{{Text: c.Lang.T("fault.hall_full")}}
+		case errors.Is(err, booking.ErrNotToday):
+			out.Problems = []ui.Problem{{Field: "phone", Text: c.Lang.T("booking.no.phone")}}
+		default:
+			return err
+		}
+	}
+
+	phone := phoneField(c.Lang, v.Get("phone")).With(out.Problems)
+	phone.Focus = true
+	out.Phone = &phone
+	return c.Show(out)
+}
+
 // number shows somebody's number: on paper at the device that gave it, and from then on at a phone.
 func (hp *queuePages) number(c *site.Request) error {
 	kiosk, again := hp.isKiosk(c), Renew{}
@@ -200,7 +234,7 @@ func (hp *queuePages) number(c *site.Request) error {
 	if int(t.Line) < len(h.Lines) {
 		out.Line = h.Lines[t.Line]
 	}
-	if ahead := h.Queue.Ahead(t); t.Called == 0 && ahead > 0 {
+	if ahead := h.Queue.Ahead(t); t.Called == 0 && t.Booked == 0 && ahead > 0 {
 		if wait := h.Queue.Wait(t.Line, ahead, c.Now().UnixMilli()); wait > time.Minute {
 			out.Wait = c.Lang.T("hall.wait", c.Lang.Number(int64(wait.Round(time.Minute)/time.Minute)))
 		}
@@ -231,6 +265,8 @@ func turnWords(l text.Lang, q hall.Queue, t hall.Ticket) string {
 		return l.T("hall.over")
 	case t.Called > 0:
 		return l.T("hall.come", l.T("hall.counter", t.Counter))
+	case t.Booked > 0:
+		return l.T("booking.called_at", l.Clock(time.UnixMilli(t.Booked)))
 	}
 	if ahead := q.Ahead(t); ahead > 0 {
 		return l.N("hall.ahead", ahead)

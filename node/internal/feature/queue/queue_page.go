@@ -38,7 +38,9 @@ func (Numbers) PageTitle(l text.Lang) string { return l.T("hall.board") }
 type Kiosk struct {
 	ui.Form
 	Renew
-	Lines []HallLine
+	Lines    []HallLine
+	Bookings bool      // the office has appointments
+	Phone    *ui.Field // asks for the number of an appointment, in the place of the lines
 }
 
 // HallLine is a line that people wait in.
@@ -49,8 +51,14 @@ type HallLine struct {
 	Chosen       bool
 }
 
-func (Kiosk) PageFile() string             { return "kiosk" }
-func (Kiosk) PageTitle(l text.Lang) string { return l.T("hall.take") }
+func (Kiosk) PageFile() string { return "kiosk" }
+
+func (p Kiosk) PageTitle(l text.Lang) string {
+	if p.Phone != nil {
+		return l.T("booking.have_one")
+	}
+	return l.T("hall.take")
+}
 
 // Number is a number that somebody waits with, to be printed, or followed from a phone.
 type Number struct {
@@ -82,6 +90,21 @@ type Caller struct {
 
 func (Caller) PageFile() string             { return "caller" }
 func (Caller) PageTitle(l text.Lang) string { return l.T("hall.title") }
+
+// Times offers the free times of an office, for a new appointment or for one that moves.
+type Times struct {
+	ui.Form
+	Heading, Text, Back string
+	Links               []ui.Link
+	Offices             []ui.Field // chooses the office
+	Where               string     // its name, address and telephone number
+	Notice              string     // why no time is offered
+	Days                []ui.View
+	Ask                 *ui.TillForm
+}
+
+func (Times) PageFile() string             { return "times" }
+func (p Times) PageTitle(text.Lang) string { return p.Heading }
 
 // HallScript is the script that renews the screens of the waiting hall.
 func HallScript() ui.Style { return ui.ScriptNamed("hall") }

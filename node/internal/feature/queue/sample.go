@@ -9,6 +9,7 @@ import (
 // Samples adds the feature's pages in each of their states.
 func Samples(s *sampler.Sampler) {
 	sampleHall(s)
+	sampleTimes(s)
 	s.Put("closed-kiosk", search.SampleClosedFrame(s), Kiosk{})
 }
 
@@ -29,7 +30,9 @@ func sampleHall(s *sampler.Sampler) {
 		{Letter: "B", Name: "Đất đai, xây dựng và môi trường", Value: "1", Waiting: 1, Chosen: false},
 		{Letter: "C", Name: "Lao động, thương binh và xã hội", Value: "2", Waiting: 0, Chosen: true},
 	}
-	bare("kiosk", Kiosk{Form: ui.Form{Once: "h1"}, Lines: lines})
+	bare("kiosk", Kiosk{Form: ui.Form{Once: "h1"}, Lines: lines, Bookings: true})
+	phone := phoneField(l, "")
+	bare("kiosk-arrive", Kiosk{Form: ui.Form{Once: "h1"}, Phone: &phone})
 	bare("kiosk-one", Kiosk{
 		Form: ui.Form{Once: "h1"}, Lines: []HallLine{
 			{Letter: "A", Name: l.T("hall.all"), Value: "0", Waiting: 1, Chosen: true},
@@ -65,4 +68,32 @@ func sampleHall(s *sampler.Sampler) {
 	s.AddDesk("caller-wrong", call)
 	call.Form, call.Begin, call.Settings, call.Counter.Value = ui.Form{Once: "h3"}, l.T("hall.begin", 40), "", ""
 	s.AddDesk("caller-new", call)
+}
+
+// sampleTimes is the page that offers appointments.
+func sampleTimes(s *sampler.Sampler) {
+	l := s.Lang
+	p := Times{
+		Heading: l.T("booking.title"), Text: l.T("booking.lead"), Notice: l.T("booking.no.unreachable"),
+		Where: "Ủy ban nhân dân xã Vĩnh Lương, 12 Quốc lộ 1, 0258 3839 012",
+		Links: []ui.Link{{URL: "/x", Label: l.T("booking.find")}},
+		Offices: []ui.Field{{
+			Name: "office", Label: l.T("booking.where"), Kind: ui.SelectField,
+			Options: []ui.Option{{Value: "1", Label: "Xã Vĩnh Lương", Chosen: true}},
+		}},
+	}
+	s.Add("times-unreachable", "", p)
+
+	p.Once, p.Notice = "t1", ""
+	for n := range 10 {
+		p.Days = append(p.Days, ui.View{Label: l.Weekday(s.Now.AddDate(0, 0, n)), URL: "/x", Here: n == 0})
+	}
+	p.Ask = &ui.TillForm{Action: "/x", Button: l.T("booking.book"), Fields: []ui.Field{
+		{
+			Name: "at", Label: l.T("booking.time_on", l.Weekday(s.Now)), Kind: ui.SelectField,
+			Options: []ui.Option{{Value: "1", Label: "09:30"}},
+		},
+		phoneField(l, ""),
+	}}
+	s.Add("times", "", p)
 }

@@ -15,7 +15,7 @@ type PortalAnswer struct {
 var topicPaths = map[search.Topic]string{
 	"password": "/forgot", "sign_in": "/sign-in", "register": "/register", "account": "/account", "track": "/track",
 	"pay": "/dossiers", "dossiers": "/dossiers", "filing": "/search", "complaint": "/complaints", "rate": "/rate",
-	"verify": "/verify/sheet", "mandate": "/mandates",
+	"verify": "/verify/sheet", "mandate": "/mandates", "queue": "/appointments",
 }
 
 // PortalAnswers returns the answers to questions about the portal.

@@ -84,6 +84,7 @@ type Procedure struct {
 
 	Limits   []ui.Row // by case and place
 	InPerson string   // who must come
+	Bookable bool     // this office offers appointments
 	Record   string   // the address of the national record, "" for none
 }
 

@@ -1,0 +1,165 @@
+package booking
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/hall"
+	"motcua/node/internal/base/atom"
+	"motcua/node/store"
+)
+
+// Grace is how late somebody may come and keep their turn. After it they get an ordinary ticket.
+const Grace = 15 * time.Minute
+
+// InUse tells whether the office offers times or still has bookings. It is true if that cannot be read.
+func (s *Service) InUse() (used bool) {
+	err := s.Store.View(func(t *store.Tx) error {
+		p, err := readPlan(t)
+		if err != nil {
+			return err
+		}
+
+		some, err := bookings.List(t, "", 1)
+		used = p.On || len(some) > 0
+		return err
+	})
+	return used || err != nil
+}
+
+// List returns all bookings to staff, in the order of their times.
+func (s *Service) List(actor directory.Account) ([]Booking, error) {
+	if err := s.RequireStaff("list appointments", actor); err != nil {
+		return nil, err
+	}
+
+	d, err := s.read()
+	if err != nil {
+		return nil, err
+	}
+	return d.all, nil
+}
+
+// Clashes counts the open bookings outside working time. Only another calendar or closing day makes new ones, so the
+// table is not read again while there are none.
+func (s *Service) Clashes() (n int, _ error) {
+	published, known := s.Catalogue.Calendar()
+	office, _ := s.Directory.Office(s.Code)
+	under := fmt.Sprint(published.Version, " ", office.Valid.To)
+	if last := atom.Load(&s.noClashUnder); !known || last != nil && *last == under {
+		return 0, nil
+	}
+
+	d, err := s.read()
+	if err != nil {
+		return 0, err
+	}
+	for _, b := range d.all {
+		if b.Clashes {
+			n++
+		}
+	}
+
+	if n == 0 {
+		atom.Store(&s.noClashUnder, &under)
+	}
+	return n, nil
+}
+
+// BookAtDesk is [Service.Book] for a clerk, at this office.
+func (s *Service) BookAtDesk(ctx context.Context, actor directory.Account, w Wish) (Booking, error) {
+	if err := s.RequireStaff("book", actor); err != nil {
+		return Booking{}, err
+	}
+	return s.book(ctx, "", w)
+}
+
+// ChangeAtDesk is [Service.Change] for a clerk, at this office.
+func (s *Service) ChangeAtDesk(ctx context.Context, actor directory.Account, c Change) (Booking, error) {
+	if err := s.RequireStaff("change an appointment", actor); err != nil {
+		return Booking{}, err
+	}
+	return s.change(ctx, c, true)
+}
+
+// Arrive gives a booking of today its ticket, as a clerk. A repeat gets the same ticket. The error may be
+// hall.ErrFull.
+func (s *Service) Arrive(ctx context.Context, actor directory.Account, code string) (Booking, error) {
+	if err := s.RequireStaff("note an arrival", actor); err != nil {
+		return Booking{}, err
+	}
+	return s.arrive(ctx, code)
+}
+
+// ArriveAtKiosk is Arrive for a telephone number that is typed at a kiosk. It takes that number's booking of today
+// that is nearest to now. The caller has checked the device.
+func (s *Service) ArriveAtKiosk(ctx context.Context, phone string) (ticket string, _ error) {
+	d, err := s.read()
+	if err != nil {
+		return "", err
+	}
+
+	var nearest Booking
+	for _, b := range d.on(s.Today(), "") {
+		nearer := d.now.Sub(b.Time()).Abs() < d.now.Sub(nearest.Time()).Abs()
+		if b.Phone == phone && !b.Cancelled && nearer {
+			nearest = b
+		}
+	}
+	if nearest.Code == "" {
+		return "", ErrNotToday
+	}
+
+	b, err := s.arrive(ctx, nearest.Code)
+	return b.Ticket, err
+}
+
+func (s *Service) arrive(ctx context.Context, code string) (Booking, error) {
+	h, err := s.Lobby.Hall()
+	if err != nil {
+		return Booking{}, fmt.Errorf("note an arrival: %w", err)
+	}
+
+	return s.update(ctx, code, func(t *store.Tx, d *diary, b *Booking) error {
+		switch {
+		case b.Code == "":
+			return ErrUnknown
+		case b.Ticket != "":
+			return nil
+		case b.Cancelled:
+			return ErrChanged
+		case b.Day() != directory.DateOf(d.now):
+			return ErrNotToday
+		}
+
+		queue, err := t.Tickets(string(b.Day()))
+		if err != nil {
+			return fmt.Errorf("read today's tickets: %w", err)
+		}
+		ticket, err := ticketFor(b, queue, h.Open(), d.now)
+		if err != nil {
+			return err
+		}
+
+		// The ticket and the booking are stored in one commit, so a crash leaves both or neither.
+		b.Ticket = ticket.Name()
+		return t.PutTicket(string(b.Day()), ticket)
+	})
+}
+
+// ticketFor takes the next number of the booking's line, or of the first open one if that has been closed.
+func ticketFor(b *Booking, queue hall.Queue, open []uint8, now time.Time) (hall.Ticket, error) {
+	line := b.Line
+	if !slices.Contains(open, line) {
+		line = open[0]
+	}
+
+	ticket, err := queue.Take(line, false, now.UnixMilli())
+	if now.Sub(b.Time()) <= Grace {
+		ticket.Booked = b.At
+	}
+	return ticket, err
+}

@@ -1,0 +1,145 @@
+package queue
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+	"strconv"
+
+	"motcua/node/internal/catalogue/booking"
+	"motcua/node/internal/site"
+	"motcua/node/internal/ui"
+	"motcua/node/text"
+)
+
+// found finds the booking whose code is in the address.
+func found(next func(*booker, *booking.Booking) error) func(*booker) error {
+	return func(c *booker) error {
+		code, office, ok := booking.ParseCode(c.R.PathValue("code"))
+		if !ok {
+			return site.ErrNotFound
+		}
+
+		b, err := c.change(c.R.Context(), booking.Change{Code: code})
+		if err == nil {
+			b.Code = code // links are made of it, so it is not taken from another node
+			return next(c, &b)
+		}
+		if errors.Is(err, booking.ErrUnknown) {
+			c.Status = http.StatusNotFound
+		}
+
+		words, err := c.refusal(err, office)
+		if err != nil {
+			return err
+		}
+		return c.Show(ui.Docket{
+			Heading: c.Lang.T("booking.one"), Code: code, Back: c.Base() + c.path, Warnings: []string{words},
+			Rows: []ui.Row{{Label: c.Lang.T("booking.where"), Value: c.contact(office)}},
+		})
+	}
+}
+
+func officeOf(b *booking.Booking) string {
+	_, office, _ := booking.ParseCode(b.Code)
+	return office
+}
+
+func (c *booker) stateOf(b *booking.Booking) ui.Tag {
+	switch {
+	case b.Cancelled:
+		return site.Tag(c.Lang, "booking.cancelled", text.Quiet)
+	case b.Ticket != "":
+		return ui.Tag{Label: c.Lang.T("booking.arrived", b.Ticket), Tone: text.Good}
+	case b.Clashes:
+		return site.Tag(c.Lang, "booking.clashes", text.Bad)
+	case !b.IsOpen(c.Date()):
+		return site.Tag(c.Lang, "booking.over", text.Quiet)
+	}
+	return site.Tag(c.Lang, "booking.booked", text.Info)
+}
+
+// docket is what the person and the clerk both see of a booking.
+func (c *booker) docket(b *booking.Booking) ui.Docket {
+	l, at := c.Lang, c.Base()+c.path+"/"+b.Code
+	out := ui.Docket{Heading: l.T("booking.one"), Code: b.Code, Tag: c.stateOf(b), Back: c.Base() + c.path}
+	out.Rows = slices.DeleteFunc([]ui.Row{
+		{Label: l.T("booking.time"), Value: when(l, b.Time())},
+		{Label: l.T("booking.where"), Value: c.contact(officeOf(b))},
+		{Label: l.T("booking.matter"), Value: b.Matter},
+		{Label: l.T("register.name"), Value: b.Name},
+		{Label: l.T("register.phone"), Value: b.Phone},
+	}, func(r ui.Row) bool { return r.Value == "" })
+
+	if b.Clashes {
+		out.Warnings = []string{l.T("booking.clash_text")}
+	}
+	if b.IsOpen(c.Date()) {
+		out.Buttons = []ui.Link{
+			{URL: at + "/move", Label: l.T("booking.move")}, {URL: at + "/cancel", Label: l.T("booking.cancel")},
+		}
+	}
+	return out
+}
+
+// seenTime tells the office which time the page has shown.
+func seenTime(b *booking.Booking) []ui.Row {
+	return []ui.Row{{Label: "from", Value: strconv.FormatInt(b.At, 10)}}
+}
+
+func (c *booker) move(b *booking.Booking) error {
+	v, err := site.PostedForm(c.Request)
+	if err != nil {
+		return err
+	}
+
+	l, own := c.Lang, c.path+"/"+b.Code
+	to := postedTime(v, "at")
+	faults := site.FaultIf(v != nil && to == 0, "at", l.T("booking.choose_time"))
+	if to != 0 {
+		_, err := c.change(c.R.Context(), booking.Change{Code: b.Code, From: postedTime(v, "from"), To: to})
+		if err == nil {
+			return c.RedirectDone(own, "saved")
+		}
+		if faults, err = c.faultsOf(err, officeOf(b)); err != nil {
+			return err
+		}
+	}
+
+	p := Times{Heading: l.T("booking.move"), Text: l.T("booking.move_text", when(l, b.Time())), Back: c.Base() + own}
+	if !b.IsOpen(c.Date()) {
+		p.Text, p.Notice = "", l.T("booking.no.changed")
+		return c.showTimes(p, nil)
+	}
+	if _, err := c.offerTimes(&p, officeOf(b), b.Code, own+"/move?", v); err != nil {
+		return err
+	}
+	if p.Ask != nil {
+		p.Ask.Button, p.Ask.Hidden = l.T("booking.move"), seenTime(b)
+	}
+	return c.showTimes(p, faults)
+}
+
+func (c *booker) cancel(b *booking.Booking) error {
+	v, err := site.PostedForm(c.Request)
+	if err != nil {
+		return err
+	}
+
+	own := c.path + "/" + b.Code
+	var faults []ui.Problem
+	if v != nil {
+		_, err := c.change(c.R.Context(), booking.Change{Code: b.Code, From: postedTime(v, "from"), Cancel: true})
+		if err == nil {
+			return c.Redirect(own)
+		}
+		if faults, err = c.faultsOf(err, officeOf(b)); err != nil {
+			return err
+		}
+	}
+
+	return c.AskForm(ui.Ask{
+		Heading: c.Lang.T("booking.cancel"), Text: b.Name + ": " + when(c.Lang, b.Time()), Back: c.Base() + own,
+		Button: c.Lang.T("booking.cancel"), Danger: true, Hidden: seenTime(b),
+	}, faults)
+}
