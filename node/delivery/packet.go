@@ -14,6 +14,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/content"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/party"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
 	"motcua/node/store"
@@ -62,7 +63,7 @@ func offerOf(t ledger.Tree) (Offer, bool) {
 	s, bill := t.Root, t.Plan.Bill(t.Root)
 	o := Offer{
 		Code: s.Code, Procedure: s.Procedure, ProcVersion: s.ProcVersion, Applicant: s.Submission.Applicant.Name,
-		Entitled: s.Submission.Entitled(), Outcome: s.Outcome, Results: stillToHand(t),
+		Entitled: party.Entitled(s.Submission), Outcome: s.Outcome, Results: stillToHand(t),
 		Unsettled: !bill.Settled(), Owed: bill.Owed(), Reopenings: s.Reopenings,
 	}
 	for _, p := range t.Plan.Parts(s) {

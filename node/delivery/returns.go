@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/party"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/people"
@@ -254,9 +255,9 @@ func (rs *Returns) Return(
 func (rs *Returns) addCollector(ctx context.Context, b *ledger.Batch, by dossier.Act, in Handing) (err error) {
 	c := dossier.Collected{Desk: by.Office, Officer: by.Name, At: by.At, PostItem: in.PostItem}
 	if in.Collector != (dossier.Collector{}) {
-		c.Collector, err = in.Collector.Checked(b.State.Submission.Entitled())
+		c.Collector, err = in.Collector.Checked(party.Entitled(b.State.Submission))
 	}
-	if err != nil || c.Collector.Authority.Kind == 0 && c.PostItem == "" {
+	if err != nil || c.Collector.Authority == (dossier.Authority{}) && c.PostItem == "" {
 		return err
 	}
 	e, err := dossier.Collect(b.State, by, c)

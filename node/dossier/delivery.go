@@ -106,14 +106,16 @@ func foldDeliveryChosen(s State, _ Signed, b DeliveryChosen) (State, error) {
 	return s, nil
 }
 
-// Collector is who takes a result at a desk. The applicant in person has no Authority.
+// Collector is who takes a result at a desk. The applicant in person has no Authority. That of another party to the
+// dossier has no Kind, and the party's role as its Relation.
 type Collector struct {
 	Name      string    `cbor:"1,keyasint"`
 	Identity  string    `cbor:"2,keyasint,omitempty"`
 	Authority Authority `cbor:"3,keyasint,omitzero"`
 }
 
-// Entitled lists who may collect without a further paper: the person concerned, and who filed for that person.
+// Entitled lists the applicant, and who filed for that person. They may collect without a further paper, as may the
+// parties that the form names.
 func (s Submission) Entitled() (out []Collector) {
 	in := s.Handing()
 	if in == nil || !in.Organisation {
@@ -145,9 +147,9 @@ func (c Collector) Checked(entitled []Collector) (Collector, error) {
 		return c, nil
 	}
 	return c, &Rule{RuleCollector, directory.Text{
-		VI: "Số giấy tờ không phải của chủ hồ sơ hay người đã nộp. Kiểm tra lại số; nếu là người nhận thay, " +
+		VI: "Số giấy tờ không phải của chủ hồ sơ hay người được nhận. Kiểm tra lại số; nếu là người nhận thay, " +
 			"ghi họ tên, tư cách và giấy ủy quyền hoặc quan hệ.",
-		EN: "The number is neither the applicant's nor the filer's. Check it. Of somebody else, give the name, " +
+		EN: "The number is not that of somebody who may collect. Check it. Of somebody else, give the name, " +
 			"the right to collect, and the letter of authority or the relation.",
 	}}
 }

@@ -50,5 +50,6 @@ func withPerson(r store.Row, s dossier.Submission) store.Row {
 	r.Account = string(s.Applicant.Account)
 	r.Terms = searchTerms(s.Applicant.Name, others...)
 	r.Born, r.Place = toldApart(s.Applicant)
+	putAbout(&r, s)
 	return r
 }

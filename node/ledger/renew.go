@@ -35,7 +35,7 @@ func (l *Ledger) Jobs() []job.Job {
 		if err := l.Store.Rebuild(ctx, l.renewed); err != nil {
 			return err
 		}
-		return cmp.Or(errors.Join(l.recountUnsigned(ctx), l.recountTargets(ctx)), job.ErrDone)
+		return cmp.Or(errors.Join(l.recountUnsigned(ctx), l.recountTargets(ctx), l.nameEarlierRows(ctx)), job.ErrDone)
 	}
 	return []job.Job{{Name: "store/lists", Do: renew, Retry: job.Backoff{First: renewAgain}}}
 }

@@ -42,6 +42,7 @@ func (l *Ledger) rootRow(
 	}
 	r.Copy = r.Root != here && s.Office != here && !slices.Contains(s.Former, here)
 	r.Born, r.Place = toldApart(sub.Applicant)
+	putAbout(&r, sub)
 	_, r.Entered = dossier.EntryOf(s, pl.Register.Step)
 	if summary.Phase == status.Returned {
 		r.Returned = s.EndedAt
@@ -103,6 +104,7 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 		Terms: searchTerms(sub.Applicant.Name, root.Code, sub.Code), Figure: l.requestFigure(root, c, child),
 	}
 	r.Born, r.Place = toldApart(sub.Applicant)
+	putAbout(&r, sub)
 
 	summary := status.OfRequest(c)
 	if child.Length > 0 {
@@ -150,6 +152,7 @@ func (l *Ledger) SubmissionRow(id digest.Digest, s dossier.Submission) store.Row
 		Terms: searchTerms(s.Applicant.Name, append([]string{s.Code}, personTerms(s)...)...),
 	}
 	r.Born, r.Place = toldApart(s.Applicant)
+	putAbout(&r, s)
 	if r.Copy = s.Office != string(l.Code); !r.Copy {
 		r.Bucket = string(BucketNew)
 	}

@@ -114,7 +114,7 @@ func (nt *Notifier) Notices(before, next dossier.State, pl dossier.Plan, e dossi
 	news := newsOf(before, next, pl, e)
 	// he was there
 	if nt.Carrier == nil || news == notice.None || news == notice.Returned && next.Method == dossier.AtDesk &&
-		next.Collected.Collector.Authority.Kind == 0 {
+		next.Collected.Collector.Authority == (dossier.Authority{}) {
 		return nil
 	}
 	in := next.Submission.Intake

@@ -108,6 +108,9 @@ func (p *Press) entry(s dossier.State) formset.Values {
 	switch {
 	case summary.Phase == status.Returned:
 		v["ended"], v["delivery"] = ended, text.Address(text.VI.T("method."+s.Method), postRemark(s.Mail))
+		if who := s.Collected.Collector; who.Authority != (dossier.Authority{}) {
+			v["delivery"] += "\n" + who.Name
+		}
 	case summary.Phase.Replaced():
 		v["ended"] = cmp.Or(summary.Next.Note, label+" "+summary.Next.Code)
 	case s.Served: // the chain has only the time of the entry

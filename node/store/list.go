@@ -34,6 +34,9 @@ const (
 // MarkTaken is the term of rows that ListTaken lists.
 const MarkTaken = ListTaken
 
+// MarkAbout begins the terms that lists show. [Store.LiveRows] keeps them.
+const MarkAbout = "~about "
+
 // ListOf names the list of an applicant's dossiers.
 func ListOf(account string) string { return ofAccount + account }
 

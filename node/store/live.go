@@ -49,8 +49,9 @@ func (lv *liveRows) takeChanged() map[digest.Digest]bool {
 	return changed
 }
 
-// LiveRows returns the rows of some buckets, or of ListNews, in no order and without their terms. They include every
-// update that has returned. The rows are shared: do not change them. Do not call it inside a transaction.
+// LiveRows returns the rows of some buckets, or of ListNews, in no order and with no terms but those of MarkAbout.
+// They include every update that has returned. The rows are shared: do not change them. Do not call it inside a
+// transaction.
 func (s *Store) LiveRows(lists ...string) (out []*Row, err error) {
 	lv := &s.live
 	lv.reading.Lock()
@@ -112,7 +113,14 @@ func (lv *liveRows) readMissing(t *Tx, lists []string) error {
 // keep makes a row fit to be kept. Rows share the few words by which they are counted: every page of the desk compares
 // them in all rows, which is quicker while they stay in the processor's cache.
 func (lv *liveRows) keep(r Row) *Row {
+	terms := r.Terms
 	r.Terms = nil
+	for _, term := range terms {
+		if strings.HasPrefix(term, MarkAbout) {
+			r.Terms = append(r.Terms, term)
+		}
+	}
+
 	for _, word := range []*string{&r.Procedure, &r.Step, &r.Status, &r.Bucket, (*string)(&r.Handling.Officer)} {
 		if _, known := lv.words[*word]; !known {
 			lv.words[*word] = *word

@@ -18,6 +18,7 @@ import (
 	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/casework/party"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -209,7 +210,7 @@ func (s Service) HandOver(
 		taken := dossier.Collected{Desk: by.Office, Officer: by.Name, At: by.At}
 		taken.Collector.Name = b.State.Submission.Applicant.Name
 		if who != (dossier.Collector{}) {
-			if taken.Collector, err = who.Checked(b.State.Submission.Entitled()); err != nil {
+			if taken.Collector, err = who.Checked(party.Entitled(b.State.Submission)); err != nil {
 				return dossier.Event{}, err
 			}
 		}

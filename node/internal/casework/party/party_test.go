@@ -48,3 +48,34 @@ func TestAllAlsoReadsListsAndOtherGroups(t *testing.T) {
 		t.Errorf("Of = %v, want %v", got, want[:1])
 	}
 }
+
+func TestWhomADossierIsAboutAndWhoMayCollect(t *testing.T) {
+	const (
+		tho = `{"name": "Thọ", "paper": {"number": "056045007777"}}`
+		sen = `{"name": "Sen", "paper": {"number": "056195001111"}}`
+	)
+	for answers, want := range map[string][2]string{
+		`{}`: {"", "Thọ"},
+		`{"husband": ` + tho + `, "wife": ` + sen + `}`:              {"Sen", "Thọ, Sen Bên nữ"},
+		`{"requester": ` + sen + `, "wife": ` + sen + `}`:            {"Sen", "Thọ, Sen Người yêu cầu"},
+		`{"person": {"name": "Thọ"}}`:                                {"", "Thọ"},
+		`{"child": {"name": "Thơ"}, "mother": ` + sen + `}`:          {"Thơ", "Thọ"},
+		`{"deceased": ` + sen + `, "witness": {"name": "Tám"}}`:      {"Sen", "Thọ"},
+		`{"deceased": ` + tho + `, "requester": ` + sen + `}`:        {"", "Sen Người yêu cầu"},
+		`{"deceased": {"name": "Thọ", "paper": {"number": "B123"}}}`: {"Thọ", "Thọ"},
+	} {
+		s := dossier.Submission{Answers: []byte(answers)}
+		s.Applicant = dossier.Applicant{Name: "Thọ", Identity: "056045007777"}
+
+		var about, entitled []string
+		for _, p := range About(s) {
+			about = append(about, p.Name)
+		}
+		for _, c := range Entitled(s) {
+			entitled = append(entitled, strings.TrimSpace(c.Name+" "+c.Authority.Relation))
+		}
+		if got := [2]string{strings.Join(about, ", "), strings.Join(entitled, ", ")}; got != want {
+			t.Errorf("%s: about and entitled = %q, want %q", answers, got, want)
+		}
+	}
+}

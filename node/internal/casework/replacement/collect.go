@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/casework/warned"
 	"motcua/node/ledger"
@@ -87,5 +88,5 @@ func (in Handing) collector(filed dossier.Submission) (dossier.Collector, error)
 	if in.Collector == (dossier.Collector{}) {
 		return dossier.Collector{Name: filed.Applicant.Name}, nil
 	}
-	return in.Collector.Checked(filed.Entitled())
+	return in.Collector.Checked(party.Entitled(filed))
 }

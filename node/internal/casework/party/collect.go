@@ -1,0 +1,43 @@
+package party
+
+import (
+	"slices"
+
+	"motcua/directory/fold"
+	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/meaning"
+)
+
+// About lists whom a dossier is about besides its applicant: the child, the deceased, the other spouse.
+func About(s dossier.Submission) []Person {
+	applicant := Person{Name: s.Applicant.Name, Identity: s.Applicant.Identity}
+	return slices.DeleteFunc(Of(s), func(p Person) bool {
+		return !p.Role.Concerned() || p.Name == "" || p.is(applicant)
+	})
+}
+
+// Entitled lists who may collect a result without a further document: the applicant, the filer, and whoever acts in
+// the form. The deceased never does, even where the dossier is in that name.
+func Entitled(s dossier.Submission) []dossier.Collector {
+	all := s.Entitled()
+	for _, p := range Of(s) {
+		listed := func(c dossier.Collector) bool { return p.is(Person{Name: c.Name, Identity: c.Identity}) }
+		switch {
+		case p.Role == meaning.Deceased && p.Identity != "":
+			all = slices.DeleteFunc(all, func(c dossier.Collector) bool { return c.Identity == p.Identity })
+		case p.Role == Applicant, p.Role == Filer, !p.Acts, p.Name == "":
+		case !slices.ContainsFunc(all, listed):
+			role := dossier.Authority{Relation: p.Role.Name().VI}
+			all = append(all, dossier.Collector{Name: p.Name, Identity: p.Identity, Authority: role})
+		}
+	}
+	return all
+}
+
+// is tells whether two are one person: by their numbers, or where one has none, by their names with all marks.
+func (p Person) is(other Person) bool {
+	if p.Identity != "" && other.Identity != "" {
+		return p.Identity == other.Identity
+	}
+	return fold.Key(p.Name) == fold.Key(other.Name)
+}
