@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/casework/match"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -22,7 +23,7 @@ type Suggestion struct {
 // The bounds of suggestions.
 const (
 	maxSuggested = 6
-	maxSearched  = 100 // rows
+	maxSearched  = 100 // rows of a phone number
 )
 
 // Suggest finds persons by a whole phone number, or by words of the name, the last of which may be a beginning. It
@@ -37,7 +38,7 @@ func (rg *Register) Suggest(actor directory.Account, typed string) (out []Sugges
 		if directory.ValidPhone(directory.NormalPhone(typed)) {
 			rows, err = ledger.RowsOfPhone(t, typed, maxSearched)
 		} else {
-			rows, _, err = t.Rows().Found(store.Search{Name: typed, Sees: sees}, "", maxSearched)
+			rows, _, err = match.Rows(t, store.Search{Name: typed, Sees: sees})
 		}
 		return err
 	})
@@ -48,8 +49,11 @@ func (rg *Register) Suggest(actor directory.Account, typed string) (out []Sugges
 			continue
 		}
 		named, out = append(named, who), append(out, Suggestion{r.Chain, r.Applicant, r.Born, r.Place})
+		if len(out) == maxSuggested {
+			break
+		}
 	}
-	return out[:min(len(out), maxSuggested)], err
+	return out, err
 }
 
 // IdentityIn is the identity number of the person whom a dossier concerns. Give it to [Register.Find], which records

@@ -211,6 +211,27 @@ func (rs Rows) ByCode(code string) (Row, error) {
 	return r, err
 }
 
+// maxCoders bounds Coders: the codes of an earlier system may have any form.
+const maxCoders = 2000
+
+// Coders lists what stands before the first hyphen in the codes that begin with a province's prefix: the offices that
+// have given them. It reads one key for each.
+func (rs Rows) Coders(province string) (offices []string, err error) {
+	table := tRowCode.key()
+	prefix := slices.Concat(table, key(clean(province)))
+	for start := prefix; start != nil && len(offices) < maxCoders; {
+		next, err := rs.some(prefix, start, 1)
+		if err != nil || len(next) == 0 {
+			return offices, err
+		}
+
+		office, _, _ := bytes.Cut(next[0][len(table):], []byte("-"))
+		offices = append(offices, string(office))
+		start = end(slices.Concat(table, office, key("-")))
+	}
+	return offices, nil
+}
+
 func (rs Rows) lookup(k key) (digest.Digest, bool, error) {
 	if len(k) > maxKey {
 		return digest.Digest{}, false, nil

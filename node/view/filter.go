@@ -79,6 +79,7 @@ type reading struct {
 	dueDay     int64 // the beginning of DueOn, Unix seconds
 	steps      map[stepKey]*stepFacts
 	legalNames map[string]directory.Text // by code, of the procedures in steps
+	open       []*store.Row              // the work in progress, where a running number is sought
 }
 
 func (ls *Lists) read(actor directory.Account, f Filter) (*reading, error) {

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/match"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -60,7 +61,8 @@ var (
 // MaxWhole dossiers that are not all in progress.
 //
 // A search takes a code, the number of a receipt, the text of a transfer, or words of a name, the last of which may be
-// a beginning. Staff also search by phone, by identity number, and by the code or words of a procedure.
+// a beginning. Staff also search by phone, by identity number, by the end of a code, and by the code or words of a
+// procedure. They get a name as it was typed before its other spellings.
 func (ls *Lists) List(ctx context.Context, actor directory.Account, f Filter) (p Page, err error) {
 	f.Search, f.N = strings.TrimSpace(f.Search), min(cmp.Or(max(f.N, 0), 50), MaxPage)
 	if f.Whole {
@@ -72,6 +74,11 @@ func (ls *Lists) List(ctx context.Context, actor directory.Account, f Filter) (p
 	}
 	if f.inMemory() {
 		return rd.fromMemory()
+	}
+	if end, ok := match.EndOfCode(f.Search); ok && end.Day == "" {
+		if rd.open, err = ls.Ledger.InProgress(); err != nil {
+			return p, err
+		}
 	}
 	err = ls.Store.View(func(t *store.Tx) error { p, err = rd.fromDisk(t); return err })
 	if code, ok := dossier.NormalCode(f.Search); ok && err == nil && p.Total == 0 {

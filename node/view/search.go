@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 
 	"motcua/crypto/digest"
@@ -13,6 +14,7 @@ import (
 	"motcua/node/apikey"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/match"
 	"motcua/node/internal/provider/paycode"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -51,12 +53,39 @@ func (rd *reading) searchNames(t *store.Tx) (Page, error) {
 		return Page{}, err
 	}
 	p, err := rd.indexed(t, total, func(from store.Cursor, n int) ([]store.Row, store.Cursor, error) {
-		return t.Rows().Found(q, from, n)
+		if rd.actor.Kind == apikey.Kind || rd.needsAllRows() {
+			return t.Rows().Found(q, from, n)
+		}
+		return bestFirst(t, q, from, n)
 	})
 	if !whole && !rd.needsAllRows() {
 		p.Total, p.Over = max(total, len(p.Lines)), p.Next != "" || rd.From != ""
 	}
 	return p, err
+}
+
+// amongRanked begins a cursor that counts the rows of [match.Rows]. None of the store's cursors does.
+const amongRanked = "r"
+
+// bestFirst pages through [match.Rows], and then through the older rows.
+func bestFirst(t *store.Tx, q store.Search, from store.Cursor, n int) ([]store.Row, store.Cursor, error) {
+	count, ranked := strings.CutPrefix(string(cmp.Or(from, amongRanked+"0")), amongRanked)
+	shown, err := strconv.Atoi(count)
+	if !ranked || err != nil || shown < 0 {
+		return t.Rows().Found(q, from, n) // which refuses a wrong cursor
+	}
+
+	rows, older, err := match.Rows(t, q)
+	rows = rows[min(shown, len(rows)):]
+	switch {
+	case len(rows) > n:
+		return rows[:n], store.Cursor(amongRanked + strconv.Itoa(shown+n)), err
+	case len(rows) == n, older == "", err != nil:
+		return rows, older, err
+	}
+
+	more, next, err := t.Rows().Found(q, older, n-len(rows))
+	return append(rows, more...), next, err
 }
 
 // proceduresNamed are those with a code, or with all of some words in their short or legal name. The shortest name
@@ -110,6 +139,46 @@ func (rd *reading) rowsNumbered(t *store.Tx) ([]store.Row, error) {
 		add(ledger.RowsOf(t, identity, MaxWhole))
 		add(ledger.RowsFiledBy(t, identity, MaxWhole))
 		add(ledger.RowsOfPhone(t, rd.Search, MaxWhole))
+		add(rd.rowsEnding(t))
+	}
+	return rows, err
+}
+
+// daysOfNumber is for how many days back a running number alone finds the office's dossiers that have ended.
+const daysOfNumber = 366
+
+// rowsEnding finds by the end of a code. Each day has the same numbers, so a number alone finds many.
+func (rd *reading) rowsEnding(t *store.Tx) (rows []store.Row, err error) {
+	end, ok := match.EndOfCode(rd.Search)
+	if !ok {
+		return nil, nil
+	}
+
+	var codes []string
+	if end.Day == "" {
+		for back := range daysOfNumber {
+			day := rd.now.In(directory.Zone).AddDate(0, 0, -back).Format("060102")
+			codes = append(codes, string(rd.Code)+"-"+day+"-"+end.Number)
+		}
+	} else {
+		province, _, _ := strings.Cut(string(rd.Code), ".")
+		if codes, err = t.Rows().Coders(province); err != nil {
+			return nil, err
+		}
+		for i := range codes {
+			codes[i] += "-" + end.Day + "-" + end.Number
+		}
+	}
+	for _, r := range rd.open {
+		codes = append(codes, ledger.LineCode(*r))
+	}
+
+	sorting.Sort(codes)
+	for _, code := range slices.Compact(codes) {
+		if end.Ends(code) {
+			more, errCode := SearchCode(t, code, MaxPage)
+			rows, err = append(rows, more...), errors.Join(err, errCode)
+		}
 	}
 	return rows, err
 }

@@ -13,6 +13,8 @@ import (
 	"motcua/crypto/job"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/match"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -29,6 +31,7 @@ const (
 	entriesAtOnce = 256  // of the feed, which a search also reads before they are indexed
 	rowsAtOnce    = 500  // in one update
 	maxTried      = 2000 // rows of the index, in one search
+	maxRanked     = 200  // dossiers that are read in search of a name with its marks
 )
 
 // Index is the index of one office.
@@ -170,20 +173,34 @@ func add(t *store.Tx, all []pointer) error {
 type Hit struct {
 	Row store.Row
 	Subject
+	Rank match.Rank
 }
 
-// Search returns the newest dossiers that somebody may see and that have a subject. Whole is false while the index is
-// being made.
+// Search returns the newest dossiers that somebody may see and that have a subject, those with the typed marks first.
+// Whole is false while the index is being made.
 func (x Index) Search(actor directory.Account, typed string, most int) (hits []Hit, whole bool, err error) {
-	term := termOf(typed)
+	term, name, fitting := termOf(typed), match.Typed(typed), 0
+	enough := func() bool { return fitting >= most || len(hits) >= max(most, maxRanked) }
 	try := func(t *store.Tx, row store.Row) error {
 		listed := slices.ContainsFunc(hits, func(h Hit) bool { return h.Row.Chain == row.Chain })
-		if listed || len(hits) == most || !row.Own() || !x.Rights.SeesRow(actor, row) {
+		if listed || enough() || !row.Own() || !x.Rights.SeesRow(actor, row) {
 			return nil
 		}
 		subjects, _, err := read(t, row)
-		if i := slices.IndexFunc(subjects, func(s Subject) bool { return slices.Contains(s.terms, term) }); i >= 0 {
-			hits = append(hits, Hit{row, subjects[i]})
+		var found []Hit
+		for _, s := range subjects {
+			if slices.Contains(s.terms, term) {
+				found = append(found, Hit{row, s, name.Rank(s.Text)})
+			}
+		}
+		if len(found) == 0 {
+			return err
+		}
+
+		sorting.SortStableFunc(found, byRank)
+		hits = append(hits, found[0])
+		if found[0].Rank < match.OtherMarks {
+			fitting++
 		}
 		return err
 	}
@@ -200,11 +217,15 @@ func (x Index) Search(actor directory.Account, typed string, most int) (hits []H
 			if err == nil {
 				err = try(t, row)
 			}
-			return len(hits) < most && tried < maxTried, unlessUnreadable(err)
+			return !enough() && tried < maxTried, unlessUnreadable(err)
 		}))
 	})
-	return hits, whole, err
+
+	sorting.SortStableFunc(hits, byRank)
+	return hits[:min(len(hits), most)], whole, err
 }
+
+func byRank(a, b Hit) int { return cmp.Compare(a.Rank, b.Rank) }
 
 // unindexed lists the rows that have changed since the last pass, if they are few.
 func unindexed(t *store.Tx) (rows []store.Row, few bool, err error) {

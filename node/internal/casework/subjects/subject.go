@@ -19,7 +19,8 @@ import (
 // Subject is a name or number that a dossier is found by.
 type Subject struct {
 	Text   string
-	Source string // the register, or the body that a letter went to; "" for what the form says
+	Source string       // the register, or the body that a letter went to; "" for what the form says
+	Person party.Person // whose name or number it is, if anybody's
 	terms  []string
 }
 
@@ -35,8 +36,8 @@ func termOf(text string) string {
 }
 
 // named is found by its whole name, and by its last words: Vietnamese people are called by those.
-func named(name string) Subject {
-	s := Subject{Text: name, terms: []string{termOf(name)}}
+func named(p party.Person) Subject {
+	s := Subject{Text: p.Name, Person: p, terms: []string{termOf(p.Name)}}
 	words := strings.Fields(s.terms[0])
 	for i := max(1, len(words)-maxNameWords); i < len(words); i++ {
 		s.terms = append(s.terms, strings.Join(words[i:], " "))
@@ -52,7 +53,7 @@ func subjectsOf(s dossier.Submission, own dossier.State, code string) (all []Sub
 	}
 	all = append(all, lettersOf(own, code)...)
 	for _, p := range party.All(s) {
-		all = append(all, named(p.Name), Subject{Text: p.Identity, terms: []string{termOf(p.Identity)}})
+		all = append(all, named(p), Subject{Text: p.Identity, Person: p, terms: []string{termOf(p.Identity)}})
 	}
 	applicant := []string{"", termOf(s.Applicant.Name), termOf(s.Applicant.Identity)}
 	all = slices.DeleteFunc(all, func(x Subject) bool { return slices.Contains(applicant, x.terms[0]) })
