@@ -2,6 +2,8 @@ package team
 
 import (
 	"context"
+	"errors"
+	"slices"
 
 	"motcua/directory"
 	"motcua/node/ledger"
@@ -17,13 +19,37 @@ type Absence struct {
 	By      directory.AccountID `cbor:"4,keyasint"` // who recorded it
 }
 
-// absences has the last absence of each officer.
+// absences has the absences by officer and first day. Releases up to 0.5 kept one for each officer, by the officer
+// alone.
 const absences store.Book[Absence] = "team/absences"
 
-// maxAway is in how many days an absence must end.
-const maxAway = 366
+// The bounds of an officer's absences.
+const (
+	maxAway     = 366 // in how many days each must end
+	maxAbsences = 20  // present and planned
+)
 
-// Away records an absence in the place of the officer's last one. Who leads may do it for a colleague.
+// Refusals of an absence.
+const (
+	ErrOverlap  Refusal = "overlap"  // see [Absence.ConflictsWith]
+	errAbsences Refusal = "absences" // the officer has maxAbsences
+)
+
+// ConflictsWith tells whether two absences of one officer share a day. An absence may only prolong the other: with all
+// of its days, and the same deputy.
+func (a Absence) ConflictsWith(other Absence) bool {
+	return a.Officer == other.Officer && a.overlaps(other) && !a.prolongs(other)
+}
+
+func (a Absence) overlaps(b Absence) bool {
+	return a.Days.From <= b.Days.To && b.Days.From <= a.Days.To
+}
+
+func (a Absence) prolongs(b Absence) bool {
+	return a.Deputy == b.Deputy && a.Days.From <= b.Days.From && b.Days.To <= a.Days.To
+}
+
+// Away adds an absence to those of an officer, unless it conflicts with one. Who leads may do it for a colleague.
 func (tm *Team) Away(ctx context.Context, actor directory.Account, a Absence, token string) error {
 	return tm.once("away", token, func(token string) error {
 		if err := tm.requireSelfOrLeader(actor, a.Officer); err != nil {
@@ -39,12 +65,53 @@ func (tm *Team) Away(ctx context.Context, actor directory.Account, a Absence, to
 			return ErrDays
 		}
 		a.By = actor.ID
-		return tm.commit(ctx, token, func(t *store.Tx) error { return absences.Put(t, string(a.Officer), a) })
+		return tm.commit(ctx, token, func(t *store.Tx) error { return addAbsence(t, a, tm.Today()) })
 	})
 }
 
-// Back ends an officer's absence, or calls a planned one off.
+// addAbsence also deletes the officer's absences that are over, or that the new one prolongs.
+func addAbsence(t *store.Tx, a Absence, today directory.Date) error {
+	kept, err := dropAbsences(t, a.Officer, func(old Absence) bool { return old.Days.To < today || a.prolongs(old) })
+	switch {
+	case err != nil:
+		return err
+	case slices.ContainsFunc(kept, a.ConflictsWith):
+		return ErrOverlap
+	case len(kept) >= maxAbsences:
+		return errAbsences
+	}
+	return absences.Put(t, string(a.Officer)+"/"+string(a.Days.From), a)
+}
+
+// dropAbsences deletes some absences of an officer, and returns the others.
+func dropAbsences(t *store.Tx, officer directory.AccountID, drop func(Absence) bool) (kept []Absence, err error) {
+	var dropped []string
+	err = absences.Each(t, string(officer), string(officer), func(name string, a Absence) (bool, error) {
+		switch {
+		case a.Officer != officer: // whose id begins alike
+		case drop(a):
+			dropped = append(dropped, name)
+		default:
+			kept = append(kept, a)
+		}
+		return true, nil
+	})
+
+	for _, name := range dropped {
+		err = errors.Join(err, absences.Delete(t, name))
+	}
+	return kept, err
+}
+
+// Back ends an officer's present absence, or else calls the next one off.
 func (tm *Team) Back(ctx context.Context, actor directory.Account, officer directory.AccountID, token string) error {
+	return tm.BackFrom(ctx, actor, officer, "", token)
+}
+
+// BackFrom is [Team.Back] for the absence with a first day. The officer's other absences stay.
+func (tm *Team) BackFrom(
+	ctx context.Context, actor directory.Account, officer directory.AccountID, first directory.Date, token string,
+) error {
 	return tm.once("back", token, func(token string) error {
 		if err := tm.requireSelfOrLeader(actor, officer); err != nil {
 			return err
@@ -53,11 +120,14 @@ func (tm *Team) Back(ctx context.Context, actor directory.Account, officer direc
 		if err != nil {
 			return err
 		}
-		if _, away := ro.AbsenceOf(officer); !away {
-			return nil
+		if next, away := ro.AbsenceOf(officer); away && first == "" {
+			first = next.Days.From
 		}
-		ended := Absence{Officer: officer, By: actor.ID}
-		return tm.commit(ctx, token, func(t *store.Tx) error { return absences.Put(t, string(officer), ended) })
+
+		return tm.commit(ctx, token, func(t *store.Tx) error {
+			_, err := dropAbsences(t, officer, func(a Absence) bool { return a.Days.From == first })
+			return err
+		})
 	})
 }
 
@@ -100,6 +170,7 @@ func (tm *Team) Loads(ro *Roster) (map[directory.AccountID]Load, error) {
 
 func (ro *Roster) uncovered(r *store.Row) bool {
 	may := func(id directory.AccountID) bool { m := ro.Member(id); return m != nil && ro.worksOn(*m, *r) }
-	a, away := ro.AbsenceOf(r.Handling.Officer)
-	return away && may(a.Officer) && !may(a.Deputy)
+	return slices.ContainsFunc(ro.Absences, func(a Absence) bool {
+		return a.Officer == r.Handling.Officer && may(a.Officer) && !may(a.Deputy)
+	})
 }

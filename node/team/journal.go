@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"motcua/crypto/digest"
@@ -13,6 +14,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/ledger"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // Entry is a line in the office's own journal of a chain: a note, or an assignment. It is never changed.
@@ -89,6 +91,28 @@ func (e Entry) apply(h *store.Handling) {
 	if h.News == "" && h.Officer != "" && h.Officer != e.By {
 		h.News = string(news)
 	}
+}
+
+// Written counts the notes of a row that somebody has typed. It leaves out the entries that only say that a draft was
+// proposed or reviewed. Those have no mark but their words, also in the journals of earlier releases.
+func (tm *Team) Written(r *store.Row) (n int) {
+	var entries []Entry
+	err := tm.Store.View(func(t *store.Tx) (err error) {
+		entries, err = journal.List(t, r.Chain.String(), math.MaxInt)
+		return err
+	})
+	if err != nil { // the dossier's page reports it
+		return r.Handling.Notes
+	}
+
+	proposed := strings.TrimSuffix(text.VI.T("proposal.noted", ""), ".")
+	for _, e := range entries {
+		bareProposal := strings.HasPrefix(e.Text, proposed) && !strings.Contains(e.Text, ". ")
+		if e.Text != "" && !bareProposal && e.Text != text.VI.T("proposal.noted_review") {
+			n++
+		}
+	}
+	return n
 }
 
 // Standing is what the office knows of a chain beside its events.

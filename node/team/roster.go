@@ -1,11 +1,14 @@
 package team
 
 import (
+	"cmp"
 	"math"
 	"reflect"
 	"slices"
 
 	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/ledger"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -24,7 +27,7 @@ type Team struct {
 // Roster is who works here today, and who is away. Use it for one request or one round, on one goroutine.
 type Roster struct {
 	Members  []directory.Account // by name
-	Absences []Absence           // present and planned
+	Absences []Absence           // present and planned, the earliest first
 	// Divisions are the fields of work of each head of division, also of one who is away or gone.
 	Divisions map[directory.AccountID][]string
 
@@ -55,6 +58,7 @@ func (tm *Team) Roster() (*Roster, error) {
 		return err
 	})
 	ro.Absences = slices.DeleteFunc(ro.Absences, func(a Absence) bool { return a.Days.To < ro.today })
+	sorting.SortStableFunc(ro.Absences, func(a, b Absence) int { return cmp.Compare(a.Days.From, b.Days.From) })
 	ro.findHeads()
 	return ro, err
 }
@@ -119,7 +123,7 @@ func (ro *Roster) present(id directory.AccountID) *directory.Account {
 	return nil // they have named each other
 }
 
-// AbsenceOf is the present or planned absence of an officer.
+// AbsenceOf is the present absence of an officer, or else the next.
 func (ro *Roster) AbsenceOf(id directory.AccountID) (Absence, bool) {
 	if i := slices.IndexFunc(ro.Absences, func(a Absence) bool { return a.Officer == id }); i >= 0 {
 		return ro.Absences[i], true
@@ -130,8 +134,27 @@ func (ro *Roster) AbsenceOf(id directory.AccountID) (Absence, bool) {
 // Mine returns a test for the work of an officer: what he or she holds, or may take from the common queue.
 func (ro *Roster) Mine(a directory.Account) func(*store.Row) bool {
 	may := PerTask(func(r store.Row) bool { return ro.worksOn(a, r) })
+	leaves := PerTask(func(r store.Row) bool { return ro.leavesToSpecialists(a, r) })
 	return ro.withHeads(a, func(r *store.Row) bool {
-		return may(r) && (ro.Holds(a.ID, r) || ro.Holder(r) == nil)
+		return may(r) && (ro.Holds(a.ID, r) || ro.Holder(r) == nil && !leaves(r))
+	})
+}
+
+// leavesToSpecialists tells that a signatory without another role could do the check of a row, but need not: a
+// specialist who may is here today.
+func (ro *Roster) leavesToSpecialists(a directory.Account, r store.Row) bool {
+	p, _ := ro.rights.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+	has := func(a directory.Account, role directory.Role) bool {
+		return slices.Contains(ro.rights.Roles(a.In(p.Field)), role)
+	}
+	onlySigns := has(a, directory.Signatory) && !has(a, directory.Specialist) && !has(a, directory.DeskOfficer)
+	if !onlySigns || r.Proposed() || ro.rights.NextAct(r) != act.StepDone {
+		return false
+	}
+
+	return slices.ContainsFunc(ro.Members, func(m directory.Account) bool {
+		here := ro.present(m.ID)
+		return here != nil && here.ID == m.ID && has(m, directory.Specialist) && ro.worksOn(m, r)
 	})
 }
 

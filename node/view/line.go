@@ -18,7 +18,7 @@ import (
 
 // Line is one line of the desk's lists.
 type Line struct {
-	Row       store.Row // that it is made of
+	Row       store.Row // that it is made of; in lists it counts only the notes that somebody has written
 	Chain     digest.Digest
 	Kind      store.RowKind
 	Code      string // dossier code, or the submission code before acceptance
@@ -95,6 +95,9 @@ func (rd *reading) line(r *store.Row) Line {
 	l := rd.Line(*r)
 	if holder := rd.roster.Holder(r); holder != nil {
 		l.Officer = holder.Name
+	}
+	if r.Handling.Notes > 0 && !rd.Whole {
+		l.Row.Handling.Notes = rd.Team.Written(r)
 	}
 	l.InReview = rd.roster.InReview(r)
 	l.Viewers = rd.Team.Presence.Others(rd.actor.ID, r.Chain, rd.now)

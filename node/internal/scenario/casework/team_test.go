@@ -13,6 +13,7 @@ import (
 	"motcua/node/office/officetest"
 	"motcua/node/store"
 	"motcua/node/team"
+	"motcua/node/text"
 	"motcua/node/view"
 )
 
@@ -155,4 +156,72 @@ func TestAHeadTakesWorkAwayOnlyInTheirField(t *testing.T) {
 	in := func(field string) directory.Account { return officetest.OnlyIn(c.head, directory.Signatory, field) }
 	c.gets(team.ErrHeld, c.Team.Assign(ctx, in("land"), c.chain, c.binh.ID, "", ""))
 	c.gets(nil, c.Team.Assign(ctx, in("social"), c.chain, c.binh.ID, "", ""))
+}
+
+func TestAnOfficerHasSeveralAbsences(t *testing.T) {
+	c, ctx := newCommune(t), t.Context()
+	c.gets(nil, c.Team.Claim(ctx, c.an, c.chain, ""))
+	start := c.Today()
+	absence := func(deputy directory.Account, from, to int) team.Absence {
+		days := directory.Period{From: start.AddDays(from), To: start.AddDays(to)}
+		return team.Absence{Officer: c.an.ID, Deputy: deputy.ID, Days: days}
+	}
+	asRelease05 := func(t *store.Tx) error {
+		return store.Book[team.Absence]("team/absences").Put(t, string(c.an.ID), absence(c.binh, 0, 0))
+	}
+	c.gets(nil, c.Store.Update(ctx, asRelease05))
+
+	for _, day := range []int{5, 3, 4} {
+		c.gets(nil, c.Team.Away(ctx, c.an, absence(c.binh, day, day), ""))
+	}
+	c.listedFor(work, "binh")
+	c.gets(team.ErrOverlap, c.Team.Away(ctx, c.an, absence(c.head, 0, 1), ""))
+	c.gets(nil, c.Team.Away(ctx, c.an, absence(c.binh, 0, 1), "")) // it prolongs the first
+	c.gets(team.ErrOverlap, c.Team.Away(ctx, c.an, absence(c.binh, 1, 2), ""))
+	c.gets(team.ErrLeader, c.Team.BackFrom(ctx, c.binh, c.an.ID, start.AddDays(4), ""))
+	c.gets(nil, c.Team.BackFrom(ctx, c.an, c.an.ID, start.AddDays(4), ""))
+
+	for _, want := range []string{"binh", "binh", "an", "binh", "an", "binh", "an"} {
+		c.listedFor(work, want)
+		c.Province.Now = c.Province.Now.AddDate(0, 0, 1)
+	}
+}
+
+func TestASignatoryLeavesChecksToSpecialistsWhoAreHere(t *testing.T) {
+	c, ctx := newCommune(t), t.Context()
+	signer := c.head
+	signer.Grants, signer.Version = []directory.Grant{{Office: c.Code, Role: directory.Signatory}}, 2
+	c.keep(signer)
+	own := func() int { return officetest.MustOf(c.Lists.List(ctx, signer, work)).Total }
+	if own() != 0 {
+		t.Error("a check is the signatory's own work")
+	}
+
+	today := directory.Period{From: c.Today(), To: c.Today()}
+	for _, a := range []directory.Account{c.an, c.binh} {
+		c.gets(nil, c.Team.Away(ctx, a, team.Absence{Officer: a.ID, Deputy: signer.ID, Days: today}, ""))
+	}
+	if own() != 1 {
+		t.Error("the check is nobody's work while all specialists are away")
+	}
+}
+
+func TestListsCountOnlyTheNotesThatSomebodyHasWritten(t *testing.T) {
+	c := newCommune(t)
+	for _, note := range []struct {
+		text string
+		want int
+	}{
+		{text.VI.T("proposal.noted", "chấp thuận"), 0},
+		{text.VI.T("proposal.noted_review"), 0},
+		{text.VI.T("proposal.noted", "chấp thuận") + " Đã gọi lại", 1},
+		{"Gọi lại", 2},
+	} {
+		write := func(t *store.Tx) error { return team.Write(t, c.chain, team.Entry{By: c.an.ID, Text: note.text}) }
+		c.gets(nil, c.Store.Update(t.Context(), write))
+		page := officetest.MustOf(c.Lists.List(t.Context(), c.an, work))
+		if got := page.Lines[0].Row.Handling.Notes; got != note.want {
+			t.Errorf("notes after %q = %d, want %d", note.text, got, note.want)
+		}
+	}
 }
