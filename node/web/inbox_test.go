@@ -66,7 +66,8 @@ func TestADepartmentCanAcceptWhatWaitsAtTheCentre(t *testing.T) {
 	alias := applicant.filesInvestment()
 	p.carry()
 
-	department.get(onlineList).sees("Đang chờ tại Trung tâm", alias).link("/submissions/").sees("Dự án thử")
+	department.get(onlineList).sees("chờ tiếp nhận: 1 hồ sơ").omits("Không có hồ sơ")
+	department.sees("Đang chờ tại Trung tâm", alias).link("/submissions/").sees("Dự án thử")
 	department.hasThePaper()
 	accept := department.form("/accept")
 

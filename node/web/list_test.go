@@ -64,7 +64,7 @@ func TestColleaguesShareAList(t *testing.T) {
 	t.Parallel()
 	p, an, binh, applicant := threeAccepted(t)
 	claim := binh.get(workList).link("/dossiers/").form("/claim")
-	an.get(workList).sees("Cán bộ binh đang mở").link("/dossiers/").sees("Cán bộ binh cũng đang mở")
+	an.get(workList).omits("đang mở").link("/dossiers/").sees("Cán bộ binh cũng đang mở")
 	first := an.fill("/claim").sees("Người xử lý: Cán bộ an").path
 	binh.send(claim, "", nil).says("Đồng nghiệp đã nhận")
 	binh.get(first).link("/note").fill("/note").says("Nhập ghi chú").fill("/note", "note", "<b>Gọi lại</b>")
@@ -77,6 +77,9 @@ func TestColleaguesShareAList(t *testing.T) {
 	binh.fill(binh.path).says("Chọn một đồng nghiệp").fill(binh.path, "to", "id-an").sees("0 hồ sơ")
 	an.get("/vi/desk/menu").link("/team").fill("/team", "deputy", "id-binh", "until", "1/1/2020").says("Ngày cuối phải")
 	an.fill("/team", "until", "27/11/2026").sees("Cán bộ binh làm thay")
+	an.fill("/team", "deputy", "id-binh", "from", "27/11/2026", "until", "30/11/2026").says("Vắng từ 25/11/2026 đến 27")
+	an.fill("/team", "from", "21/12/2026", "until", "22/12/2026").sees("Vắng từ 25/11/2026", "Vắng từ 21/12/2026")
+	an.link("/back?from=2026-12-21").sees("21/12/2026").fill("/back").sees("Vắng từ 25/11").omits("Vắng từ 21/12")
 	binh.get("/vi/desk").sees("Hồ sơ tôi đang giữ: 3", "Vắng từ 25/11/2026", "Mới được phân công")
 	an.link("/back").fill("/back").link("holder=id-an&view=progress").sees("3 hồ sơ")
 	an.get(first).link("/assign").fill("/assign", "to", "none").sees("Người xử lý: Chưa ai nhận")

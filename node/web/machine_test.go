@@ -32,7 +32,9 @@ func TestAdminAndHeadSeeTheServersTroubles(t *testing.T) {
 
 	p.setLine(commune, true)
 	p.admin("hoa", commune)
-	n.officer(t, "hoa").get("/en/desk").sees("The server has errors: Backup")
+	n.findings = append(n.findings, health.Finding{Grade: health.Doubt, Name: directory.Text{EN: "clock"}})
+	n.officer(t, "hoa").get("/en/desk").sees("The server has errors: Backup", "The server has warnings: Clock")
+	head.get("/en/desk").sees("The server has errors").omits("The server has warnings")
 
 	p.staff("thu", commune)
 	clerk := p.Accounts["thu"]

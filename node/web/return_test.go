@@ -112,3 +112,23 @@ func TestWhoIsLookedForIsNotKeptPastTheSession(t *testing.T) {
 	p.setLine(commune, true)
 	b.get(returnPath).loseSession().looksFor(cardOf(1)).omits("vẫn được giữ").signInAs("xa").lacks(numberOf(1))
 }
+
+func TestTheBrideCollectsWhatTheGroomHasFiled(t *testing.T) {
+	t.Parallel()
+	_, b := wardAlone(t)
+	marries := func(groom, bride int, entry string) string {
+		at := b.takesIn(groom, "1.000894", "confirm", "store", "form-wife.name", "Lê Thị Sen",
+			"form-wife.paper.kind", "card", "form-wife.paper.number", numberOf(bride))
+		b.decides(at, entry, pdf)
+		return at
+	}
+	first, second := marries(1, 2, "1"), marries(3, 4, "2")
+	b.get(returnPath).sees("Bên nữ: Lê Thị Sen").looksFor("0001").sees("Lê Thị Sen · Bên nữ").holds("collector", "")
+	b.enter("collector", numberOf(4)).says("không phải của chủ hồ sơ")
+
+	b.looksFor(cardOf(2)).holds("collector", numberOf(2)).enter().sees("Đã ghi nhận trả kết quả", "-0001")
+	b.looksFor(numberOf(4)).holds("collector", numberOf(4)).enter().sees("Đã ghi nhận trả kết quả", "-0002")
+	for _, at := range []string{first, second} {
+		b.get(at).sees("Người đến nhận Lê Thị Sen · Bên nữ")
+	}
+}

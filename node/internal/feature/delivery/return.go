@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/mailroom"
 	"motcua/node/internal/casework/replacement"
+	"motcua/node/internal/casework/subjects"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -29,6 +30,7 @@ type returnPages struct {
 	lookup   *site.Lookup
 	made     *site.Downloads
 	searches *site.Repeats
+	subjects subjects.Index
 
 	mailroom     mailroom.Service
 	replacements replacement.Service
@@ -53,6 +55,7 @@ type returning struct {
 
 	chosen   digest.Digest
 	identity string // of the person whom the chosen dossier concerns
+	entitled []dossier.Collector
 }
 
 // begin finds the search that an address names. One that the node has forgotten is none.
@@ -141,7 +144,7 @@ func (r *returning) goOn(done string) error {
 	if err != nil {
 		return err
 	}
-	if r.sought.card.Identity == "" {
+	if r.sought.number() == "" {
 		r.search, r.sought = "", sought{words: identity}
 	}
 	if err := r.chooseFirst(ready); err != nil || r.page.Chosen != nil {
@@ -262,11 +265,11 @@ func (r *returning) export(all []entry, more bool) error {
 	}
 	heads := []string{
 		r.Lang.T("col.applicant"), r.Lang.T("return.apart"), r.Lang.T("col.procedure"), r.Lang.T("col.code"),
-		r.Lang.T("return.since"), r.Lang.T("return.owed"),
+		r.Lang.T("return.since"), r.Lang.T("return.owed"), r.Lang.T("work.col_about"),
 	}
 	var rows [][]any
 	for _, e := range all {
-		rows = append(rows, []any{e.Name, e.Apart, e.Procedure, e.Code, e.Since, e.Owed})
+		rows = append(rows, []any{e.Name, e.Apart, e.Procedure, e.Code, e.Since, e.Owed, e.About})
 	}
 	if err := site.RecordList(r.Request, r.made, all, func(e entry) digest.Digest { return e.chain }); err != nil {
 		return err
@@ -274,12 +277,18 @@ func (r *returning) export(all []entry, more bool) error {
 	return r.made.SendTable(r.Request, r.Lang.T("delivery.waiting"), heads, rows)
 }
 
-// filledIn is what the form that hands over begins with: what was sent, or else the card that was scanned.
+// filledIn is what the form that hands over begins with: what was sent, or else the card that was scanned. A
+// typed number counts too if it is another party's, because the empty field stands for the applicant.
 func (r *returning) filledIn(method string) url.Values {
 	if r.typed != nil {
 		return r.typed
 	}
-	return url.Values{"collector": {r.sought.card.Identity}, "method": {method}}
+
+	collector, number := r.sought.card.Identity, r.sought.number()
+	if number != r.identity && isEntitled(r.entitled, number) {
+		collector = number
+	}
+	return url.Values{"collector": {collector}, "method": {method}}
 }
 
 // goesAway tells whether the form has another way chosen than this desk.

@@ -37,11 +37,10 @@ func (r *returning) askCameBack(out *Handover, v view.Dossier) {
 		return
 	}
 
-	filed := dossier.Submission{Applicant: v.Applicant, Intake: v.Intake, Filer: v.Filer}
 	out.arrange(handingFields(r.Lang, r.filledIn(dossier.AtDesk))[1:], r.page.Problems) // without the tracking number
 	out.Action = r.Base() + r.within(returnPath+"/"+v.Chain.String()+"/came_back", url.Values{})
 	out.Button = r.Lang.T("act.return_do")
-	out.Rows = append(out.Rows, entitledRow(r.Lang, filed.Entitled()))
+	out.Rows = append(out.Rows, entitledRow(r.Lang, r.entitled))
 }
 
 func (h *returnPages) handOverCameBack(c *site.Request, a directory.Account) error {

@@ -13,6 +13,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/idcard"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/casework/match"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/site"
@@ -57,12 +58,25 @@ func (s sought) code() string {
 	return code
 }
 
+// number is the identity number that is sought, "" where it is something else.
+func (s sought) number() string {
+	number := directory.NormalIdentity(s.words)
+	isPhone := directory.ValidPhone(directory.NormalPhone(s.words)) // some look like tax codes
+	isCodeEnd := strings.Index(s.words, "-") == len("270103")
+	if s.card.Identity == "" && (isPhone || isCodeEnd || !directory.ValidIdentity(number)) {
+		return ""
+	}
+	return number
+}
+
+func isEntitled(all []dossier.Collector, number string) bool {
+	return number != "" && slices.ContainsFunc(all, func(e dossier.Collector) bool { return e.Identity == number })
+}
+
 // fits tells whether the result of another office is sought. Its packet has no phone number.
 func (s sought) fits(o delivery.Offer) bool {
-	number := directory.NormalIdentity(s.words)
-	if o.Code == s.code() || slices.ContainsFunc(o.Entitled, func(e dossier.Collector) bool {
-		return e.Identity != "" && e.Identity == number
-	}) {
+	end, _ := match.EndOfCode(s.words)
+	if o.Code == s.code() || end.Ends(o.Code) || isEntitled(o.Entitled, directory.NormalIdentity(s.words)) {
 		return true
 	}
 	name, words := fold.Words(o.Applicant), fold.Words(s.words)
@@ -76,7 +90,9 @@ type entry struct {
 	person  string // the same for all of this office's dossiers of one identity number
 	onShelf bool
 	stage   stage
-	since   int64 // Unix milliseconds
+	since   int64  // Unix milliseconds
+	foundBy string // the name that a search has found, if it is not the applicant's
+	rank    match.Rank
 }
 
 // stage orders what is found of a person.
@@ -134,6 +150,9 @@ func (h *returnPages) find(c *site.Request, a directory.Account, s sought) (out 
 	for _, l := range own.Lines {
 		out = append(out, ownEntry(c, l))
 	}
+	if out, err = h.withParties(c, a, s, out); err != nil {
+		return nil, false, err
+	}
 	if out, err = h.withReplacements(c, a, s, out); err != nil {
 		return nil, false, err
 	}
@@ -146,19 +165,55 @@ func (h *returnPages) find(c *site.Request, a directory.Account, s sought) (out 
 			out = append(out, h.shelfEntry(c, i))
 		}
 	}
-	sorting.SortStableFunc(out, func(a, b entry) int {
-		if a.stage == ready && b.stage == ready {
-			return cmp.Compare(a.since, b.since)
-		}
-		return cmp.Compare(a.stage, b.stage)
-	})
+
+	typed := match.Typed(s.words)
+	for i := 0; s.words != "" && i < len(out); i++ {
+		out[i].rank = typed.Rank(cmp.Or(out[i].foundBy, out[i].Name))
+	}
+	sorting.SortStableFunc(out, compareEntries)
 	return out, own.Next != "", err
+}
+
+// compareEntries puts names with other marks than were typed last, and otherwise what is ready first.
+func compareEntries(a, b entry) int {
+	if (a.rank == match.OtherMarks) != (b.rank == match.OtherMarks) {
+		return cmp.Compare(a.rank, b.rank)
+	}
+	if a.stage == ready && b.stage == ready {
+		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.since, b.since))
+	}
+	return cmp.Or(cmp.Compare(a.stage, b.stage), cmp.Compare(a.rank, b.rank))
+}
+
+// maxByParty bounds the dossiers that are found by the persons in their forms.
+const maxByParty = 20
+
+// withParties adds the dossiers of which a search names a party, or the child or the deceased. A number finds only
+// those which its holder may collect.
+func (h *returnPages) withParties(c *site.Request, a directory.Account, s sought, found []entry) ([]entry, error) {
+	if s.words == "" || s.code() != "" {
+		return found, nil
+	}
+
+	hits, _, err := h.subjects.Search(a, s.words, maxByParty)
+	for _, hit := range hits {
+		who := hit.Person
+		wanted := who.Acts || who.Role.Concerned() && hit.Text == who.Name
+		if wanted && !slices.ContainsFunc(found, func(e entry) bool { return e.chain == hit.Row.Chain }) {
+			e := ownEntry(c, h.lists.Line(hit.Row))
+			if hit.Text == who.Name {
+				e.foundBy = who.Name
+			}
+			found = append(found, e)
+		}
+	}
+	return found, err
 }
 
 func ownEntry(c *site.Request, l view.Line) entry {
 	e := entry{chain: l.Chain, person: ledger.SubjectOf(l.Row), stage: inProgress, Waiting: Waiting{
 		Name: l.Applicant, Apart: l.Row.Place, Procedure: c.In(l.Procedure), Code: l.Code,
-		Tag: present.StatusTag(c, l.Summary),
+		Tag: present.StatusTag(c, l.Summary), About: desk.AboutWords(c, l.Row),
 	}}
 
 	if l.Row.Born > 0 {
@@ -198,7 +253,6 @@ func ofOnePerson(s sought, found []entry) bool {
 	another := func(e entry) bool {
 		return e.person != found[0].person || e.Name != found[0].Name || e.Apart != found[0].Apart
 	}
-	isPhone := directory.ValidPhone(directory.NormalPhone(s.words)) // some look like tax codes
-	exact := s.code() != "" || !isPhone && directory.ValidIdentity(directory.NormalIdentity(s.words))
+	exact := s.code() != "" || s.number() != ""
 	return len(found) > 0 && (exact || !slices.ContainsFunc(found, another))
 }

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/party"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/feature/desk"
 	"motcua/node/internal/feature/payment"
@@ -36,6 +37,12 @@ func (r *returning) chooseOwn(chain digest.Digest) error {
 		Code: ui.Link{URL: r.Base() + desk.DossierPath(v), Label: cmp.Or(v.Code, v.Alias)},
 		Rows: present.FilledRows(r.Lang, "return.identity", v.Applicant.Identity),
 	}
+	filed := dossier.Submission{Applicant: v.Applicant, Intake: v.Intake, Filer: v.Filer, Answers: v.Answers}
+	for _, p := range party.About(filed) {
+		out.Rows = append(out.Rows, ui.Row{Label: r.In(p.Role.Name()), Value: p.Name})
+	}
+	r.entitled = party.Entitled(filed)
+
 	if next := r.Lang.Continuation(summary); next != "" {
 		out.Warnings = append(out.Warnings, next)
 	}
@@ -102,8 +109,7 @@ func (r *returning) askReturn(out *Handover, v view.Dossier, k act.Kind) {
 		out.Rows = append(out.Rows, ui.Row{Label: r.Lang.T("act.outcome"), Value: r.Lang.Outcome(v.Outcome)})
 	}
 	out.Rows = append(out.Rows, cameBackRows(r.Request, v)...)
-	filed := dossier.Submission{Applicant: v.Applicant, Intake: v.Intake, Filer: v.Filer}
-	out.Rows = append(out.Rows, entitledRow(r.Lang, filed.Entitled()))
+	out.Rows = append(out.Rows, entitledRow(r.Lang, r.entitled))
 	if v.Bill != nil {
 		out.Owed = payment.BillTag(r.Lang, *v.Bill).Label
 	}

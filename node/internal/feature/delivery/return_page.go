@@ -26,6 +26,7 @@ type Returning struct {
 type Waiting struct {
 	URL, Name, Apart string // Apart tells people of one name apart, or names the other office
 	Procedure, Code  string
+	About            string // whom it is about besides the applicant
 	Since, Owed      string
 	Tag              ui.Tag
 	Here             bool // it is the chosen one

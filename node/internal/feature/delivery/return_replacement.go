@@ -64,7 +64,7 @@ func (r *returning) askReplacement(out *Handover, v view.Dossier) error {
 	out.Tag = replacementTag(r.Request, v.Summary())
 	out.Button = r.Lang.T("replacement.hand_over")
 	out.Files = resultFiles(r.Request, v)
-	out.Rows = append(out.Rows, entitledRow(r.Lang, replaced.State.Submission.Entitled()))
+	out.Rows = append(out.Rows, entitledRow(r.Lang, r.entitled))
 	out.Warnings = append(out.Warnings, r.Lang.T("replacement.old_is_void"))
 	if v.Bill != nil {
 		out.Owed = payment.BillTag(r.Lang, *v.Bill).Label

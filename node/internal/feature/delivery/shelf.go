@@ -144,6 +144,7 @@ func (r *returning) chooseSent(chain digest.Digest) error {
 		Tag: shelfTag(r.Lang, i), Rows: r.rows(r.Request, i), Files: sentFiles(r.Request, i),
 	}
 	r.chosen, r.identity, r.page.Chosen = chain, identityOf(i.Offer), out
+	r.entitled = i.Offer.Entitled
 	if !i.Waits() {
 		out.Tag = ui.PhaseTag(r.Lang, status.Returned)
 		out.Rows = append(out.Rows, returnedGroup(r.Request, dossier.AtDesk, i.Collected).Rows...)

@@ -49,20 +49,21 @@ type Case struct {
 	Who string
 
 	// Only a WorkTable shows the rest.
-	Received                            time.Time
-	Step, Officer, Viewers, News, Notes string
-	Tick                                string    // the value of its tick, "" for none
-	Proceed                             string    // the address of its next action, "" for none
-	Fault                               string    // why an act on it was refused
-	Reply                               bool      // Due is the day by which the applicant is to reply
-	Tone                                text.Tone // of Left
-	Ticked, Here                        bool      // Here marks the row whose details stand beside the table
+	Received                          time.Time
+	Step, Officer, About, News, Notes string
+	Tick                              string    // the value of its tick, "" for none
+	Proceed                           string    // the address of its next action, "" for none
+	Fault                             string    // why an act on it was refused
+	Reply                             bool      // Due is the day by which the applicant is to reply
+	Tone                              text.Tone // of Left
+	Ticked, Here                      bool      // Here marks the row whose details stand beside the table
 }
 
 // Whole says in lines what a row of one line cuts off or leaves out.
 func (k Case) Whole(l text.Lang) string {
 	lines := []string{
-		k.Applicant, k.Who, k.Procedure, k.Code, k.Step, text.Address(k.Holder, k.Officer), k.News, k.Notes, k.Owed,
+		k.Applicant, k.Who, k.Procedure, k.About, k.Code, k.Step, text.Address(k.Holder, k.Officer), k.News, k.Notes,
+		k.Owed,
 	}
 	if k.Reply {
 		lines = append(lines, l.T("ask.reply")+": "+l.Time(k.Due))

@@ -13,6 +13,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/idcard"
+	"motcua/node/internal/casework/match"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/stamp"
@@ -140,18 +141,23 @@ func (f finder) suggest(c *site.Request, a directory.Account) error {
 		}
 		for _, l := range found {
 			hits = append(hits, hit{
-				Name: l.Applicant, About: text.Address(c.In(l.Procedure), apartWords(c, l.Row), l.Code),
+				Name:  l.Applicant,
+				About: text.Address(c.In(l.Procedure), AboutWords(c, l.Row), apartWords(c, l.Row), l.Code),
 				State: stateOf(c, l).Label, URL: c.Base() + rowPath(l.Row),
 			})
 		}
-		if len(found) == 0 {
+		typed := match.Typed(words)
+		if len(found) == 0 || typed.Rank(found[0].Applicant) == match.OtherMarks {
 			inPapers, err := f.inPapers(c, SearchSlot{Actor: a, Words: words, Most: suggestedDossiers, Quick: true})
 			if err != nil {
 				return err
 			}
-			for _, p := range inPapers.Hits {
-				hits = append(hits, hit{Name: p.Name, About: text.Address(p.Page.Label, p.About), URL: p.URL})
+			for _, p := range slices.Backward(inPapers.Hits) { // a child's name as typed, before applicants of other names
+				if len(found) == 0 || typed.Rank(p.Page.Label) != match.OtherMarks {
+					hits = slices.Insert(hits, 0, hit{Name: p.Name, About: text.Address(p.Page.Label, p.About), URL: p.URL})
+				}
 			}
+			hits = hits[:min(len(hits), suggestedDossiers)]
 		}
 		hits = append(hits, f.pagesNamed(c, a, words)...)
 	}

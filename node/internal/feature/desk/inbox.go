@@ -53,7 +53,21 @@ func (h *inboxPages) onList(c *site.Request, s StaffSlot[List]) error {
 		label := c.Lang.T("inbox.line", name, r.Alias, r.Applicant, c.Short(p))
 		s.Page.Tasks = append(s.Page.Tasks, ui.Link{URL: c.Base() + submissionPath(r.Alias), Label: label})
 	}
+	countWaiting(c, s.Page, len(rows))
 	return nil
+}
+
+// countWaiting adds the filings that wait at the centre to the numbers above the list.
+func countWaiting(c *site.Request, page *List, waiting int) {
+	for i := range page.Scopes {
+		page.Scopes[i].N += waiting
+	}
+	for i := range page.Views {
+		if chip := &page.Views[i]; chip.Here && waiting > 0 {
+			chip.N += waiting
+			page.Total = chip.Label + ": " + c.Lang.N("list.total", chip.N)
+		}
+	}
 }
 
 // deskHandler serves a page of the desk.

@@ -39,6 +39,7 @@ func caseRow(c *site.Request, l view.Line) Case {
 		Code: l.Code, URL: c.Base() + rowPath(l.Row), Applicant: l.Applicant, Procedure: c.In(l.Procedure),
 		Tag: stateOf(c, l), Due: l.Due, Late: l.Overdue, Left: left.Label, Tone: left.Tone,
 		Received: time.UnixMilli(l.Row.Received()), Officer: l.Officer, News: newsWords(c.Lang, l.Row),
+		About: AboutWords(c, l.Row),
 	}
 
 	k.Step = cmp.Or(c.Lang.Continuation(l.Summary), c.In(stepOf(l)))
@@ -58,9 +59,6 @@ func caseRow(c *site.Request, l view.Line) Case {
 	}
 	if n := l.Row.Handling.Notes; n > 0 {
 		k.Notes = c.Lang.N("work.note_count", n)
-	}
-	for _, v := range l.Viewers {
-		k.Viewers = text.Address(k.Viewers, c.Lang.T("work.viewing", v.Name))
 	}
 	return k
 }
@@ -142,6 +140,14 @@ func clockRuns(l view.Line) bool {
 	return !l.Due.IsZero() && ledger.ClockRuns(&l.Row) && (l.Overdue || l.Left >= 0)
 }
 
+// AboutWords name whom a dossier is about besides its applicant, each with the role.
+func AboutWords(c *site.Request, r store.Row) (words string) {
+	for _, p := range ledger.RowAbout(r) {
+		words = text.Address(words, c.In(p.Role.Name())+": "+p.Name)
+	}
+	return words
+}
+
 // apartWords tells people of one name apart.
 func apartWords(c *site.Request, r store.Row) string {
 	born := ""
@@ -156,6 +162,7 @@ func listWorkbook(c *site.Request, lines []view.Line) ([]byte, error) {
 	var head []string
 	for _, column := range []string{
 		"code", "applicant", "procedure", "state", "step", "office", "holder", "received", "due", "hours", "owed",
+		"about",
 	} {
 		head = append(head, c.Lang.T("work.col_"+column))
 	}
@@ -169,8 +176,8 @@ func listWorkbook(c *site.Request, lines []view.Line) ([]byte, error) {
 		holder := present.HolderName(c, l.Summary, l.Holder)
 		rows = append(rows, []any{
 			k.Code, k.Applicant, k.Procedure, label, c.In(stepOf(l)), holder,
-			k.Officer, k.Received, k.Due, hours, int64(l.Owed),
+			k.Officer, k.Received, k.Due, hours, int64(l.Owed), k.About,
 		})
 	}
-	return sheet.Table(c.Lang.T("nav.list"), head, []float64{26, 26, 44, 20, 28, 30, 24, 18, 18, 14, 14}, rows)
+	return sheet.Table(c.Lang.T("nav.list"), head, []float64{26, 26, 44, 20, 28, 30, 24, 18, 18, 14, 14, 36}, rows)
 }

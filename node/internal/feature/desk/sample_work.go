@@ -20,7 +20,7 @@ func sampleWorkTable(s *sampler.Sampler, status dossier.Status, n int) WorkTable
 		}
 	}
 	t.Rows[0].News = s.Lang.T("work.news_back")
-	t.Rows[1].Notes, t.Rows[1].Viewers = s.Lang.N("work.note_count", 2), s.Lang.T("work.viewing", "Lê Quang Minh")
+	t.Rows[1].Notes, t.Rows[1].About = s.Lang.N("work.note_count", 2), "Người con: Lê Quang Minh"
 	return t
 }
 
@@ -99,9 +99,11 @@ func sampleTeamwork(s *sampler.Sampler, p DeskDossier) {
 			{Name: "deputy", Label: l.T("work.deputy"), Kind: ui.SelectField},
 		},
 		Rows: []Colleague{
-			{Name: f.User, Open: counts[2], Late: counts[3], Away: "", Back: "", Uncovered: 0},
-			{Name: who, Open: counts[0], Late: ui.Count{},
-				Away: l.T("work.away", "24/11/2026", "27/11/2026", f.User), Back: "/x", Uncovered: 2},
+			{Name: f.User, Open: counts[2], Late: counts[3]},
+			{Name: who, Open: counts[0], Late: ui.Count{}, Uncovered: 2, Absences: []ui.Link{
+				{Label: l.T("work.away", "24/11/2026", "27/11/2026", f.User), URL: "/x"},
+				{Label: l.T("work.away", "21/12/2026", "23/12/2026", f.User)},
+			}},
 		},
 	})
 }

@@ -171,7 +171,7 @@ func assignFields(c *site.Request, tm *team.Team, officers []directory.Account, 
 	options := officerOptions(officers)
 	for i, a := range officers {
 		options[i].Hint = c.Lang.T("work.load", loads[a.ID].Open, loads[a.ID].Late)
-		if away, ok := roster.AbsenceOf(a.ID); ok {
+		for _, away := range absencesOf(roster, a.ID) {
 			options[i].Hint += " · " + absenceWords(c, tm, away)
 		}
 	}

@@ -47,14 +47,24 @@ func (h *teamPages) showTeam(c *site.Request, a directory.Account, v url.Values,
 			Name: m.Name, Open: ui.Count{URL: open.URL, N: open.N}, Late: ui.Count{URL: late.URL, N: late.N},
 			Uncovered: loads[m.ID].Uncovered,
 		}
-		if away, ok := roster.AbsenceOf(m.ID); ok {
-			if row.Away = absenceWords(c, h.team, away); h.team.MayAssign(a, &m) {
-				row.Back = c.Base() + teamPath + "/" + url.PathEscape(string(m.ID)) + "/back"
+		for _, away := range absencesOf(roster, m.ID) {
+			line := ui.Link{Label: absenceWords(c, h.team, away)}
+			if h.team.MayAssign(a, &m) {
+				line.URL = backURL(c, away)
 			}
+			row.Absences = append(row.Absences, line)
 		}
 		out.Rows = append(out.Rows, row)
 	}
 	return c.Show(out)
+}
+
+func absencesOf(roster *team.Roster, officer directory.AccountID) []team.Absence {
+	return slices.DeleteFunc(slices.Clone(roster.Absences), func(a team.Absence) bool { return a.Officer != officer })
+}
+
+func backURL(c *site.Request, a team.Absence) string {
+	return c.Base() + teamPath + "/" + url.PathEscape(string(a.Officer)) + "/back?from=" + string(a.Days.From)
 }
 
 func absenceWords(c *site.Request, tm *team.Team, a team.Absence) string {
@@ -94,15 +104,12 @@ func (h *teamPages) away(c *site.Request, a directory.Account) error {
 	if faults := slices.Concat(badFrom, badUntil); len(faults) > 0 {
 		return h.showTeam(c, a, v, faults)
 	}
-	err = h.team.Away(c.R.Context(), a, team.Absence{
+
+	away := team.Absence{
 		Officer: cmp.Or(directory.AccountID(v.Get("officer")), a.ID), Deputy: directory.AccountID(v.Get("deputy")),
 		Days: directory.Period{From: from, To: until},
-	}, c.Token(a, v))
-	control := "deputy"
-	if errors.Is(err, team.ErrDays) {
-		control = "until"
 	}
-	switch faults, err := refusalFault(c, control, err); {
+	switch faults, err := h.absenceFaults(c, away, h.team.Away(c.R.Context(), a, away, c.Token(a, v))); {
 	case err != nil:
 		return err
 	case faults != nil:
@@ -111,16 +118,40 @@ func (h *teamPages) away(c *site.Request, a directory.Account) error {
 	return c.RedirectDone(teamPath, "queue_handed")
 }
 
+// absenceFaults puts a refusal beside its control, and names the absence that stands in the way.
+func (h *teamPages) absenceFaults(c *site.Request, away team.Absence, refused error) ([]ui.Problem, error) {
+	switch {
+	case errors.Is(refused, team.ErrDays):
+		return refusalFault(c, "until", refused)
+	case !errors.Is(refused, team.ErrOverlap):
+		return refusalFault(c, "deputy", refused)
+	}
+
+	roster, err := h.team.Roster()
+	if err != nil {
+		return nil, err
+	}
+	words := refusalWords(c, refused)
+	if i := slices.IndexFunc(roster.Absences, away.ConflictsWith); i >= 0 {
+		words += " " + absenceWords(c, h.team, roster.Absences[i]) + "."
+	}
+	return []ui.Problem{{Field: "from", Text: words}}, nil
+}
+
 func (h *teamPages) back(c *site.Request, _ directory.Account) error {
 	roster, err := h.team.Roster()
 	if err != nil {
 		return err
 	}
-	away, ok := roster.AbsenceOf(directory.AccountID(c.R.PathValue("id")))
-	if !ok {
+	all, first := absencesOf(roster, directory.AccountID(c.R.PathValue("id"))), c.R.URL.Query().Get("from")
+	i := slices.IndexFunc(all, func(a team.Absence) bool { return first == "" || string(a.Days.From) == first })
+	if i < 0 {
 		return c.Redirect(teamPath)
 	}
+
+	away := all[i]
 	return c.AskForm(ui.Ask{
+		Hidden:  []ui.Row{{Label: "from", Value: string(away.Days.From)}},
 		Heading: c.Lang.T("work.back"), Button: c.Lang.T("work.back"), Back: c.Base() + teamPath,
 		Text: h.team.Staff.NameOf(away.Officer) + " · " + absenceWords(c, h.team, away),
 	}, nil)
@@ -129,7 +160,8 @@ func (h *teamPages) back(c *site.Request, _ directory.Account) error {
 func (h *teamPages) backDo(c *site.Request, a directory.Account) error {
 	v, err := c.Post()
 	if err == nil {
-		err = h.team.Back(c.R.Context(), a, directory.AccountID(c.R.PathValue("id")), c.Token(a, v))
+		officer, first := directory.AccountID(c.R.PathValue("id")), directory.Date(v.Get("from"))
+		err = h.team.BackFrom(c.R.Context(), a, officer, first, c.Token(a, v))
 	}
 	if err != nil {
 		return refusalPage(c, err)

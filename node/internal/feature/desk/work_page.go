@@ -138,8 +138,8 @@ type Team struct {
 type Colleague struct {
 	Name       string
 	Open, Late ui.Count
-	Away, Back string // the absence in words, and the address that ends it; both may be ""
-	Uncovered  int    // dossiers on which the deputy may not work
+	Absences   []ui.Link // each in words, with the address that ends it if the reader may
+	Uncovered  int       // dossiers on which the deputy may not work
 }
 
 func (Team) PageFile() string             { return "team" }

@@ -67,7 +67,8 @@ func capital(s string) string {
 	return string(unicode.ToUpper(first)) + s[size:]
 }
 
-// addLines names the errors in one line, and the warnings in another, so that the work stays on the screen.
+// addLines names the errors in one line, and the warnings in another, so that the work stays on the screen. The
+// warnings are technical, and only for admins.
 func (p *pages) addLines(c *site.Request, s desk.StaffSlot[desk.Today]) error {
 	if !p.rights.Leads(s.Actor) {
 		return nil
@@ -88,7 +89,9 @@ func (p *pages) addLines(c *site.Request, s desk.StaffSlot[desk.Today]) error {
 		}
 	}
 	add(&s.Page.Failures, health.Wrong, "machine.has_errors")
-	add(&s.Page.Troubles, health.Doubt, "machine.has_warnings")
+	if slices.Contains(p.rights.Roles(s.Actor), directory.Admin) {
+		add(&s.Page.Troubles, health.Doubt, "machine.has_warnings")
+	}
 	return nil
 }
 
