@@ -2,7 +2,10 @@
 
 package main
 
-import "regexp"
+import (
+	"regexp"
+	"strings"
+)
 
 // counterKnows receives a dossier of the citizen at the commune, which knows the person from earlier dossiers. It
 // reaches the account at a third portal once the commune has seen the card too: another office's word alone waits.
@@ -20,10 +23,11 @@ func (j *journey) counterKnows(open string, signatory, elsewhere *browser, offic
 	b.sees(open, "Thông tin tự khai trực tuyến")
 	b.shot("50-counter")
 	b.choose("Dùng họ và tên tự khai")
-	b.press("Tiếp nhận")
-	b.sees("Chưa xác nhận giấy tờ nào")
 	b.press("Xác nhận đã nhận tờ khai")
-	b.press("Tiếp nhận")
+	b.press("Đủ giấy tờ bắt buộc: tiếp nhận")
+	if !strings.Contains(b.text(), "In giấy tiếp nhận") { // it shows the name first
+		b.press("Đủ giấy tờ bắt buộc: tiếp nhận")
+	}
 	b.sees("In giấy tiếp nhận")
 	code := dossierCode.FindString(b.text())
 

@@ -159,7 +159,8 @@ type Offer struct {
 	Procedure  directory.Procedure
 	Electronic bool              // the node makes the receipt, or has a provider make it
 	Provider   ereceipt.Provider // Typed also where paper receipts have ended, and nothing is set up
-	// Series and Number follow the last receipt that the officer has recorded by hand.
+	// Series and Number follow the last receipt that was recorded by hand: the officer's, or in an electronic series
+	// the office's.
 	Series, Number string
 }
 
@@ -181,9 +182,14 @@ func (tl *Till) Offer(actor directory.Account, p directory.Procedure, c tariff.C
 			_, out.Electronic = ereceipt.RefOf(dossier.Paid{Series: out.Series, Number: "1"})
 		}
 
-		if out.Electronic { // a provider counts for all clerks together, so its next number is not known
+		if out.Electronic { // a provider counts for all clerks together
 			out.Series = ereceipt.SeriesOn(out.Series, tl.Today())
-		} else if last, err := strconv.ParseUint(string(number), 10, 64); err == nil {
+			number, _, _ = t.Get(highestName(out.Series))
+		}
+		if out.Electronic && out.Provider != ereceipt.Typed {
+			return nil
+		}
+		if last, err := strconv.ParseUint(string(number), 10, 64); err == nil {
 			out.Number = fmt.Sprintf("%0*d", len(number), last+1)
 		}
 		return nil

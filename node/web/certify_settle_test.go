@@ -101,7 +101,7 @@ func TestPayingLaterKeepsTheButtonThatConfirmsDocuments(t *testing.T) {
 	const confirms = "Đủ giấy tờ bắt buộc: tiếp nhận"
 	b.enter("identity", haiCard, "q", "1.000894").sees(confirms)
 	b.enter("pay-means", "0", "look", "stay").sees(confirms)
-	b.enter("look", "next").omits(confirms)
+	b.enter("look", "next").sees(confirms)
 }
 
 func TestTheSlipOfAPartRefundSaysWhatGoesBack(t *testing.T) {

@@ -55,8 +55,8 @@ func TestTheMostUsedProceduresFitTheCountersScreen(t *testing.T) {
 		for _, r := range p.Requirements {
 			k.sees(strings.Join(strings.Fields(r.Name.VI), " "))
 		}
-		if k.sees("Hạn trả kết quả").fits(code); k.eval(`document.querySelector(".handed :checked")`) != "null" {
-			t.Errorf("%s has a paper ticked in advance", code)
+		if k.sees("Hạn trả kết quả").fits(code); k.eval(`document.querySelector(".handed :checked:not([name=has-identity])")`) != "null" {
+			t.Errorf("%s has a paper ticked in advance, beside the scanned card", code)
 		}
 	}
 	k.open(certifyPath).fits("the empty certification").types(hongsCard + "\n1\t2\t3\n2\t1\t2\n").fits("two copies")
@@ -90,7 +90,7 @@ func TestADossierIsReceivedInThreeClicks(t *testing.T) {
 		t.Error("the button has confirmed no paper")
 	}
 	k.types(sauCard + "\n").clicksThrough(`[name=pick][value="1.000894"]`).focus(".handed input").press(" ")
-	if words := k.eval(`document.querySelector(".send > button").innerText`); words != "Tiếp nhận" {
+	if words := k.eval(`document.querySelector(".send > button").innerText`); words != "Đủ giấy tờ bắt buộc: tiếp nhận" {
 		t.Errorf("after a tick by hand, the button says %q", words)
 	}
 }

@@ -18,7 +18,7 @@ type Growing struct {
 	Advice string // stands in the place of Ready while no paper is confirmed
 	Warns  bool   // Advice is a warning
 
-	Confirms Row // words and value of the button while it also confirms the papers; zero where it does not
+	Confirms string // the value of the button while it ticks the proposed papers
 }
 
 // Script is the address of [CounterScript].
@@ -40,6 +40,7 @@ type Part struct {
 	Offers []Field // ticks below the notes; each fills in a field
 	Papers []PaperRow
 	Folded bool   // behind its title
+	Quiet  bool   // the Tab key unfolds it
 	Key    string // the access key that unfolds it, "" for none
 	// Confirm names the ticks that one button sets, with blanks between them; "" for no such button.
 	Confirm string
@@ -62,6 +63,8 @@ type PaperRow struct {
 	Paper  Field // a tick, or the title of a paper that the procedure does not list
 	Counts []Field
 	Held   string // address of what the office has already; then there are no Counts
+
+	Shown bool // it is usually given back, so the Counts wait until the officer comes to its row
 
 	FormFile Link // the prescribed form
 }

@@ -254,6 +254,11 @@ func (f *detailsForm) askForm() {
 	if !posted.Has(form.SeenField) {
 		fillGaps(posted, form.AsPosted(questions.Values(filing.Answers)))
 	}
+	for _, scan := range formpage.TakeCards(questions, posted) {
+		_, fault := site.TypedCard(scan.Typed)
+		f.Fault(fault != "", payment.FormPrefix+scan.Field, cmp.Or(fault, "counter.scan_parts"))
+		f.Grew = true
+	}
 	posted, clashes := questions.Merge(posted, filing.Answers)
 	w := formpage.Widget{
 		Form: questions, Prefix: payment.FormPrefix, Values: questions.Posted(posted), Posted: f.Values, Dense: true,

@@ -17,7 +17,6 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/formpage"
 	"motcua/node/persons"
-	"motcua/node/text"
 )
 
 // filledControl and KeepControl name two fields beside the answers: what was filled in for the officer, and the tick
@@ -28,6 +27,7 @@ const filledControl, KeepControl = payment.FormPrefix + "_filled", payment.FormP
 type typedForm struct {
 	formpage.Widget
 	filled      map[string]string // for the officer
+	onCards     map[string]string // what the cards say that were scanned into the form
 	identifying []form.Field      // the questions that stand outside the folded form
 	used        bool              // the officer has worked on the folded form
 }
@@ -51,11 +51,13 @@ func readAnswers(f *visitForm, d terms.Definition) *typedForm {
 
 	whole := f.needsWholeForm()
 	posted := formpage.Unprefixed(f.Values, payment.FormPrefix)
+	scans := takeCards(f, questions, posted)
+	f.scanned = len(scans) > 0
 	t := &typedForm{Widget: formpage.Widget{
 		Lang: f.Lang, Form: questions, Prefix: payment.FormPrefix, Values: questions.Posted(posted), Posted: f.Values,
 		Dense: true, Partial: !whole,
 	}}
-	if id, ok := resolvedName(t.Widget, posted); ok {
+	if id, ok := resolvedName(t.Widget, posted); ok && !f.scanned {
 		f.Grew = true
 		f.GoTo(payment.FormPrefix + id)
 	}
@@ -68,8 +70,11 @@ func readAnswers(f *visitForm, d terms.Definition) *typedForm {
 			return slices.ContainsFunc(q.Shown, func(c form.Condition) bool { return !c.Holds(t.Values) })
 		})
 	}
+	keepCards(f, t, scans)
+	noteCleared(f, sent, t.Values)
+
 	folded := maps.Clone(t.Values)
-	maps.DeleteFunc(folded, func(id, _ string) bool { return t.identifies(id) })
+	maps.DeleteFunc(folded, func(id, value string) bool { return t.identifies(id) || value == t.onCards[id] })
 	t.used = whole || f.Values.Get(KeepControl) != "" || formpage.Typed(folded, t.filled)
 
 	refilled := !maps.Equal(sent, t.Values) && (t.used || formpage.Typed(t.Values, t.filled))
@@ -89,7 +94,7 @@ func keptValues(f *visitForm, t *typedForm) map[string]string {
 		worked := formpage.Typed(t.Values, t.filled)
 		maps.DeleteFunc(kept, func(id, value string) bool {
 			seen := worked && t.identifies(id)
-			return !seen && value != proved[id]
+			return !seen && value != proved[id] && value != t.onCards[id]
 		})
 	}
 
@@ -97,43 +102,6 @@ func keptValues(f *visitForm, t *typedForm) map[string]string {
 		formpage.NameNumbers(t.Form, kept)
 	}
 	return kept
-}
-
-// askIdentifying asks whom a dossier on paper is about.
-func askIdentifying(f *visitForm, t *typedForm) {
-	if t == nil || len(t.identifying) == 0 {
-		return
-	}
-
-	nest := &ui.Nest{Class: "abreast identifying", Search: f.Call.Base() + "/lists/"}
-	for _, q := range t.identifying {
-		field := t.Question(q)
-		field.Hint = ""
-		if m, ok := meaning.Of(q.ID); ok && q.Within.VI != "" { // its own label needs that of its group
-			field.Label = f.Call.In(m.Name)
-		}
-		nest.Parts = append(nest.Parts, field)
-	}
-
-	f.Begin("")
-	f.Add(ui.Field{Kind: ui.FormField, Nest: nest})
-	if f.accepts() {
-		noteUnnamed(f, t)
-	}
-}
-
-// noteUnnamed says below their fields which persons have no name yet. Typing begins at the first.
-func noteUnnamed(f *visitForm, t *typedForm) {
-	typed := dossier.Submission{Applicant: f.visit.Applicant, Answers: f.visit.Answers, Intake: &f.visit.Intake}
-	for _, role := range f.terms.Unnamed(typed) {
-		f.Note(ui.Tag{Label: f.Lang.T("warning.unnamed", f.Call.In(role.Name())), Tone: text.Wait})
-
-		for _, q := range t.identifying {
-			if f.another && meaning.Is(q.ID, role.ID(meaning.Name)) {
-				f.rest = cmp.Or(f.rest, t.Prefix+q.ID)
-			}
-		}
-	}
 }
 
 // askAnswers offers the rest of the form. Only an assisted filing needs it: others bring it on paper.
@@ -248,9 +216,16 @@ func (who Attendee) details() formpage.Person {
 	return p
 }
 
+// cardDetails ends the name of the hidden field that carries them.
+const cardDetails = "card-details"
+
+func detailsIn(kept url.Values) idcard.Details {
+	return idcard.Details{Born: kept.Get("born"), Sex: kept.Get("sex"), Issued: kept.Get("issued")}
+}
+
 // keepCard reads the details of a scanned card, and carries them from post to post while its number stays.
 func (g *Form) keepCard(prefix, scan string, card idcard.Card, who *Attendee) {
-	name := prefix + "card-details"
+	name := prefix + cardDetails
 	kept, _ := url.ParseQuery(g.Values.Get(name)) // what cannot be read is not known
 	if d := idcard.ReadDetails(scan); d != (idcard.Details{}) {
 		kept = url.Values{"of": {card.Identity}, "born": {d.Born}, "sex": {d.Sex}, "issued": {d.Issued}}
@@ -261,7 +236,7 @@ func (g *Form) keepCard(prefix, scan string, card idcard.Card, who *Attendee) {
 	if who.Identity == "" || kept.Get("of") != who.Identity {
 		return
 	}
-	who.card = idcard.Details{Born: kept.Get("born"), Sex: kept.Get("sex"), Issued: kept.Get("issued")}
+	who.card = detailsIn(kept)
 	who.cardAddress = kept.Get("address")
 	g.Hidden = append(g.Hidden, ui.Row{Label: name, Value: kept.Encode()})
 }

@@ -61,15 +61,6 @@ func (f *visitForm) askBindingCase() {
 	}
 }
 
-// askOtherCase offers the questions that only select documents. An officer may as well tick those by hand.
-func (f *visitForm) askOtherCase() {
-	if fields := f.caseFields(false); len(fields) > 0 {
-		f.Begin(f.Lang.T("counter.case"))
-		f.Add(fields...)
-		f.FoldIfEmpty()
-	}
-}
-
 func (f *visitForm) caseFields(binding bool) (fields []ui.Field) {
 	for _, q := range f.terms.Questions {
 		byForm := q.ByForm != "" || q.InForm && f.needsWholeForm() || q.ID == terms.Plot && f.plotInForm

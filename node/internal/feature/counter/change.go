@@ -191,12 +191,6 @@ func (f *visitForm) showChange(out *Counter) {
 	}
 	out.Button = f.Lang.T("change.title")
 
-	for _, field := range f.Part().Controls() { // the fee comes last
-		if field.Name == payment.FeePrefix+"means" && s.Bill.Received() > 0 {
-			field.Label = f.Lang.T("change.rest")
-		}
-	}
-
 	if days, err := f.reception.Days(); err == nil {
 		first := carry.Receipt(s, report.OfDossier(s, f.wrong.Plan, days), f.Call.Now().UnixMilli())
 		due, _, _ := days.Due(time.UnixMilli(first.Accepted), f.procedure.Limit) // storing reports the error

@@ -111,27 +111,44 @@ func (h *counterPages) receive(c *site.Request, a directory.Account) error {
 	}
 	out := Counter{Growing: g.Finish(f.rest), Parts: g.Parts, Warnings: warnings}
 	out.Known, out.Open, out.Brought = f.subject.Identity != "", f.openDossiers(), f.draft.id != ""
-	out.FiledAt = f.filedAt
 	if f.visit.Local != nil {
 		out.Entered = f.visit.Procedure
 	}
 	if out.Print, out.Chosen = offerVisitForm(f), f.visit.Procedure != ""; !out.Chosen {
 		out.Usual, out.Listed = f.usual(), f.toEnter
 	}
-	if f.unconfirmed && f.accepts() && out.Ready {
-		out.Ready, out.Advice = false, c.Lang.T("counter.confirm_next")
-		focused := out.AtEnd && g.Values.Get("look") != "stay" // after a choice the script leaves the focus there
-		if f.warned {
-			out.Advice, out.Warns = c.Lang.T("counter.unconfirmed"), true
-		} else if !focused && f.outcome == "accept" { // a second Enter must not press it
-			out.Confirms = ui.Row{Label: c.Lang.T("counter.confirm_accept"), Value: confirmAndStore}
-		}
-	}
-	if out.Sums = f.sums(); f.outcome != "" {
-		out.Button = c.Lang.T("counter.outcome." + f.outcome)
-	}
+	out.Sums = f.sums()
+	f.showButton(&out.Growing)
 	f.showChange(&out)
 	return g.Answer(&out, &out.Growing, blank, allGiven)
+}
+
+// showButton words the main button. Its words change only by a choice of the officer's: another outcome, or no
+// documents. While no document is ticked, it ticks those that the list proposes.
+func (f *visitForm) showButton(out *ui.Growing) {
+	switch {
+	case f.outcome == "":
+		return
+	case f.outcome != "accept":
+		out.Button = f.Lang.T("counter.outcome." + f.outcome)
+	case f.noPapers:
+		out.Button = f.Lang.T("counter.accept_without")
+	default:
+		out.Button = f.Lang.T("counter.confirm_accept")
+	}
+	if !f.unconfirmed || f.noPapers || !f.accepts() {
+		return
+	}
+
+	if f.outcome == "accept" {
+		out.Confirms = confirmAndStore
+	}
+	if out.Ready {
+		out.Ready, out.Advice, out.Warns = false, f.Lang.T("counter.confirm_next"), f.warned
+	}
+	if out.Warns {
+		out.Advice = f.Lang.T("counter.unconfirmed")
+	}
 }
 
 // visitFields are where the officer mends what a rule refuses.

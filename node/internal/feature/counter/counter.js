@@ -6,7 +6,8 @@
   const form = () => find("form.counter");
   const values = () => new URLSearchParams(new FormData(form()));
   const hasNewNumber = (control) =>
-    /identity$/.test(control.id) && !control.closest(".q") && control.value !== control.defaultValue;
+    control.value !== control.defaultValue &&
+    (/\d{12}\|/.test(control.value) || (/identity$/.test(control.id) && !control.closest(".q")));
   if (!form()) return;
 
   const live = Object.assign(document.createElement("p"), { className: "hide" });
@@ -18,6 +19,28 @@
   let astray = false; // a card is being scanned into a tick or button, which its blanks and its Enter would press
   let latest = 0; // only the answer to the last request is shown
 
+  // post has no page if no answer comes.
+  async function post(...parts) {
+    try {
+      const body = new URLSearchParams(parts.join("&"));
+      const answer = await fetch(form().action, { method: "POST", body, signal: AbortSignal.timeout?.(30000) });
+      return { answer, page: new DOMParser().parseFromString(await answer.text(), "text/html") };
+    } catch {
+      return {};
+    }
+  }
+
+  // followSums brings date and price up to date. It leaves the fields alone, for the officer may be typing in the next.
+  let latestSums = 0;
+  async function followSums() {
+    const [turn, own] = [latest, ++latestSums];
+    const { page } = await post(values(), "look=stay");
+    const sums = page?.querySelector(".totals");
+    if (turn !== latest || own !== latestSums || !sums || sums.textContent === find(".totals")?.textContent) return;
+    find(".totals")?.replaceWith(sums);
+    live.textContent = sums.textContent;
+  }
+
   // send posts the form. "enter" may store it; "next" and "stay" only look up, and "stay" leaves the focus alone.
   // A choice is the name and value of a button or suggestion.
   async function send(how, choice = {}) {
@@ -25,22 +48,14 @@
     const sent = String(values());
     if (how !== "stay") ahead = ahead || [];
     form().setAttribute("aria-busy", "true");
-    let answer, page;
-    try {
-      answer = await fetch(form().action, {
-        method: "POST",
-        body: new URLSearchParams([sent, new URLSearchParams(choice), how === "enter" ? "" : "look=" + how].join("&")),
-        signal: AbortSignal.timeout?.(30000),
-      });
-      page = new DOMParser().parseFromString(await answer.text(), "text/html");
-    } catch {
-      // fail says so, below
-    }
+    const { answer, page } = await post(sent, new URLSearchParams(choice), (how === "enter" ? "pressed=" : "look=") + how);
     if (turn !== latest) return;
     if (!page?.querySelector("form.counter")) return answer?.redirected ? location.assign(answer.url) : fail(page);
     if (how === "stay" && sent !== String(values())) return send(how);
     history.replaceState(null, "", answer.url);
-    show(page, how === "stay" && document.activeElement.id);
+    const { id, selectionStart, selectionEnd } = document.activeElement;
+    show(page, how === "stay" && id);
+    if (how === "stay" && selectionStart != null) document.getElementById(id)?.setSelectionRange(selectionStart, selectionEnd);
     replay();
   }
 
@@ -75,6 +90,12 @@
     control?.select?.();
   }
 
+  const visible = (control) => control.offsetParent && getComputedStyle(control).visibility === "visible";
+
+  // stops are the controls at which Tab stops, with those of the parts that it unfolds.
+  const stops = (within) => [...within.querySelectorAll("[name]:not([type=hidden], .hide)")].filter((e) =>
+    (e.type !== "radio" || e.checked) && (e.closest(".quiet") || (visible(e) && !e.closest("details:not([open])"))));
+
   // replay types the kept keys. Their Enter never stores: nobody has seen the page yet.
   function replay() {
     while (ahead?.length) {
@@ -83,7 +104,7 @@
       if (key === "Enter") {
         if (shown !== String(values())) return send("next");
       } else if (key === "Tab") {
-        const all = [...form().elements].filter((e) => e.name && e.offsetParent && (e.type !== "radio" || e.checked));
+        const all = stops(form());
         focus(all[all.indexOf(at) + 1]);
       } else if (at.selectionStart != null) {
         const erase = key === "Backspace";
@@ -113,11 +134,12 @@
     leavePapersAlone();
   }
 
-  // Once the officer has said which papers are there, the main button only stores.
+  // Once the officer has ticked a paper, the main button adds none: the server says if one is missing.
   function leavePapersAlone() {
-    const button = find(".send [name=confirm]");
-    button?.removeAttribute("name");
-    button?.replaceChildren(button.dataset.plain);
+    find(".send [name=confirm]")?.removeAttribute("name");
+    const none = find("[name=no-papers]");
+    none?.closest(".field").remove();
+    if (none?.checked) send("stay");
   }
 
   // stepInPapers moves to the same control of the next paper above or below.
@@ -126,7 +148,8 @@
     const i = rows.findIndex((row) => row.includes(event.target));
     if (i < 0 || !rows[i + step]) return;
     event.preventDefault();
-    focus(rows[i + step][rows[i].indexOf(event.target)] || rows[i + step][0]);
+    const same = rows[i + step][rows[i].indexOf(event.target)];
+    focus(same && visible(same) ? same : rows[i + step][0]);
   }
 
   // Suggestions stand below the field of a procedure, a name or a number. None is marked until an arrow key marks it,
@@ -211,6 +234,24 @@
     }
   });
 
+  // Tab passes through a quiet part as if it were unfolded.
+  let tab = 0; // its direction, while it is down
+  document.addEventListener("keydown", ({ key, shiftKey }) => {
+    tab = key !== "Tab" ? 0 : shiftKey ? -1 : 1;
+    if (!tab) return;
+    for (const title of document.querySelectorAll(".quiet > summary")) title.tabIndex = title.parentNode.open ? -1 : 0;
+  });
+
+  document.addEventListener("focusin", ({ target }) => {
+    if (tab && target.matches(".quiet > summary")) focus(stops(target.parentNode).at(tab > 0 ? 0 : -1));
+    tab = 0;
+  });
+
+  document.addEventListener("change", ({ target }) => {
+    const decides = target.form === form() && !target.closest(".pane-who, .handed") && target.name !== "q";
+    if (decides && !ahead && !form().ariaBusy && find(".totals")) setTimeout(() => ahead || followSums());
+  });
+
   document.addEventListener("keyup", ({ key }) => {
     if (["Enter", "Tab", "Escape"].includes(key)) astray = false;
   });
@@ -232,7 +273,7 @@
     event.preventDefault();
     if (ahead || astray) return;
     if (event.submitter?.id === "confirm") return confirmPapers(true);
-    if (event.submitter?.name === "confirm") confirmPapers(true);
+    if (event.submitter?.name === "confirm" && !find("[name=no-papers]:checked")) confirmPapers(true);
     if (event.submitter?.matches(".usual *, [name=_add], [name=enter]")) {
       return send("next", { [event.submitter.name]: event.submitter.value });
     }
@@ -260,7 +301,8 @@
     const tick = target.closest(".handed")?.querySelector("[type=checkbox]");
     if (tick && tick !== target) tick.checked = true;
     if (tick) leavePapersAlone();
-    const decides = target.type === "radio" || target.matches("select[name^=a-]");
+    if (/^pay-fee-\d/.test(target.name)) find(".pane-end .quiet:has([name=pay-means])")?.setAttribute("open", "");
+    const decides = target.matches("[type=radio], select[name^=a-], [name=no-papers]");
     if (decides && target.form === form() && !target.closest(".q") && !ahead) send("stay");
   });
 })();

@@ -20,7 +20,6 @@ type Counter struct {
 	Entered string      // the code of the chosen procedure, if the office has entered it
 
 	Changes string // the heading, where the procedure of a dossier is changed
-	FiledAt string // which system takes the procedure online
 
 	Warnings ui.Warnings
 }

@@ -131,6 +131,11 @@ func (g *GrowingForm) Begin(title string) {
 	g.Parts = append(g.Parts, ui.Part{Title: title, Pane: g.pane})
 }
 
+// BeginQuiet starts a part that is seldom needed. The Tab key unfolds it, so it costs no key.
+func (g *GrowingForm) BeginQuiet(title string, folded bool) {
+	g.Parts = append(g.Parts, ui.Part{Title: title, Pane: g.pane, Quiet: true, Folded: folded})
+}
+
 // NextPane puts the parts that follow into the screen's next pane.
 func (g *GrowingForm) NextPane() { g.pane++ }
 

@@ -21,8 +21,8 @@ const (
 	maxHeldShown = 12
 )
 
-// askPapers asks what was handed in. Nothing is ticked in advance. The list proposes what the case requires, with
-// the numbers that it names, or what the office has already; one key or button confirms that.
+// askPapers asks what was handed in. Only a scanned card is ticked in advance. The list proposes what the case
+// requires, with the numbers that it names, or what the office has already; one key or button confirms that.
 func (f *visitForm) askPapers() {
 	held, err := f.holdings.Offer(f.Call.R.Context(), f.actor, f.subject.Identity, f.procedure)
 	f.Err = cmp.Or(f.Err, err)
@@ -30,6 +30,7 @@ func (f *visitForm) askPapers() {
 	if len(f.procedure.Requirements) > 0 {
 		f.Begin(f.Lang.T("counter.papers"))
 	}
+	f.tickScanned()
 	nameRelationPapers(f)
 	files := f.Call.FormFiles(f.procedure.Code)
 	for _, r := range f.procedure.Requirements {
@@ -69,7 +70,8 @@ func (f *visitForm) askPapers() {
 // proposePaper notes a tick that confirming the list sets. Only a list that was shown before can be confirmed.
 func proposePaper(f *visitForm, document, tick string) {
 	shownBefore := !f.another && !f.subject.fresh && !slices.Contains(f.unseen, document)
-	if f.Values.Has("confirm") && shownBefore {
+	none := f.Values.Get(noPapersControl) != "" && f.Values.Get("confirm") == confirmAndStore
+	if f.Values.Has("confirm") && shownBefore && !none {
 		f.Values.Set(tick, "true")
 	}
 	if f.Values.Get(tick) == "" {
@@ -77,26 +79,44 @@ func proposePaper(f *visitForm, document, tick string) {
 	}
 }
 
-// confirmAndStore is the value of the main button while its words say that the papers are there.
-const confirmAndStore = "store"
+const (
+	// confirmAndStore is the value of the main button while no document is ticked.
+	confirmAndStore = "store"
+	noPapersControl = "no-papers"
+	// pressedControl comes with each Enter in a browser. A program that posts the form presses nothing.
+	pressedControl = "pressed"
+)
 
-// offerConfirmation adds the button that confirms the list. While no paper at all is confirmed, Enter first says so,
-// and the next Enter stores the dossier without papers.
+// offerConfirmation adds the button that confirms the list, and the tick that says that nothing was handed in. Without
+// either, Enter stores nothing. A released program knows no such tick: it is told once, and its next post is stored.
 func offerConfirmation(f *visitForm, list *ui.Part) {
 	f.Grew = f.Grew || f.Values.Has("confirm") && f.Values.Get("confirm") != confirmAndStore
 	if len(f.proposed) == 0 || f.wrong != nil { // a change has ticked what was handed in
 		return
 	}
+
 	list.Confirm = strings.Join(f.proposed, " ")
-	if f.unconfirmed = len(f.visit.Intake.Papers) == 0; !f.unconfirmed || f.another || f.subject.fresh || !f.accepts() {
+	f.unconfirmed = !slices.ContainsFunc(f.visit.Intake.Papers, func(h dossier.Handed) bool {
+		return "has-"+h.Requirement != f.cardTick
+	})
+	if !f.unconfirmed || !f.accepts() {
 		return
 	}
-	if f.Values.Get("waived") != "" { // the officer has said that this case needs none
+
+	tick := f.Field(noPapersControl, f.Lang.T("counter.no_papers"), ui.CheckField)
+	list.Fields = slices.Insert(list.Fields, 0, tick)
+	if f.noPapers = tick.Value != ""; f.noPapers {
+		return
+	}
+
+	f.rest = cmp.Or(f.rest, f.proposed[0])
+	if f.another || f.subject.fresh || f.scanned || f.Values.Get("waived") != "" {
 		return
 	}
 	if f.warned = f.Values.Get("was-unconfirmed") != "" || !f.Values.Has("look"); f.warned {
 		f.changed("unconfirmed", "1")
 	}
+	f.Grew = f.Grew || f.Values.Has(pressedControl)
 }
 
 // askRequired asks for one paper of the procedure. Held is zero where the office has none that fits.
@@ -132,6 +152,7 @@ func (f *visitForm) askRequired(doc terms.Document, held papers.Held, formFile u
 	h, counts := f.AskCounts(tick)
 	rows := f.Part().Papers
 	rows[len(rows)-1].FormFile = formFile
+	rows[len(rows)-1].Shown = doc.Use == terms.Shown && h.Shown
 	if tick.Value == "" {
 		f.Fault(counts != usual && !h.Shown, name, "counter.not_ticked", tick.Label)
 		h = dossier.Handed{}

@@ -10,6 +10,7 @@ import (
 	"motcua/node/idcard"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
+	"motcua/node/internal/ui/formpage"
 	"motcua/node/internal/ui/present"
 	"motcua/node/persons"
 	"motcua/node/text"
@@ -23,6 +24,8 @@ type Attendee struct {
 	fresh   bool              // looked up by this post
 	scanned bool
 
+	former formpage.Person // whom this post has replaced
+
 	filer       bool // hands in for another
 	card        idcard.Details
 	cardAddress string // of a filer
@@ -35,6 +38,7 @@ func (a Attendee) Sex() string { return a.card.Sex }
 func (g *Form) Person(prefix, numberLabel, nameLabel string) (who Attendee) {
 	g.takeKnown(prefix)
 	name := prefix + "identity"
+	g.takeScan(prefix)
 	card, fault := site.TypedCard(g.Values.Get(name))
 	who.Identity, who.scanned = card.Identity, idcard.IsScan(g.Values.Get(name))
 	who.filer = prefix == "filer-"
@@ -57,6 +61,7 @@ func (g *Form) Person(prefix, numberLabel, nameLabel string) (who Attendee) {
 	} else if who.fresh = g.changed(name, card.Identity) || who.scanned && g.Posts; who.fresh {
 		fills := who.scanned || who.known.Name != ""
 		if before != "" && before != card.Identity && (fills || filled != "") { // else a slip in the number is mended
+			who.former = g.formerPerson(prefix)
 			g.forgetPerson(prefix)
 		}
 		if g.Grew, filled = true, ""; fills {
@@ -72,6 +77,29 @@ func (g *Form) Person(prefix, numberLabel, nameLabel string) (who Attendee) {
 		g.Note(ui.Tag{Label: g.Lang.T("counter.other_name", known), Tone: text.Bad})
 	}
 	return who
+}
+
+// takeScan moves a card that was scanned into the name, or behind what was typed, to the field of the number.
+func (g *Form) takeScan(prefix string) {
+	for _, field := range []string{prefix + "identity", prefix + "name"} {
+		if before, scan := formpage.SplitScan(g.Values.Get(field)); idcard.IsScan(scan) {
+			g.Values.Set(field, before)
+			g.Values.Set(prefix+"identity", scan)
+		}
+	}
+}
+
+// formerPerson returns the person of the page before, and says that another has taken the place.
+func (g *Form) formerPerson(prefix string) formpage.Person {
+	var who Attendee
+	who.Identity, who.Name = g.Values.Get("was-"+prefix+"identity"), site.Typed(g.Values, prefix+"name")
+	g.Note(ui.Tag{Label: g.Lang.T("counter.replaced", cmp.Or(who.Name, who.Identity)), Tone: text.Wait})
+
+	kept, _ := url.ParseQuery(g.Values.Get(prefix + cardDetails)) // what cannot be read is not known
+	if kept.Get("of") == who.Identity {
+		who.card = detailsIn(kept)
+	}
+	return who.details()
 }
 
 func (g *Form) forgetPerson(prefix string) {
@@ -194,7 +222,13 @@ func (f *visitForm) askPeople() {
 		f.Values.Set("for", "organisation")
 		f.Grew = true
 	}
-	f.Begin("")
+
+	fields := f.Part().Fields
+	f.Part().Fields = fields[:len(fields)-1]
+	email := fields[len(fields)-1]
+	f.BeginQuiet(f.Lang.T("counter.unusual"), false)
+	f.Add(email)
+
 	in := &f.visit.Intake
 	f.whom = f.Choice("for", "counter.for", "self", "another", "organisation")
 	if f.Values.Get("assist") != "" {
@@ -202,6 +236,8 @@ func (f *visitForm) askPeople() {
 	}
 	in.Channel = present.Channels[f.Choice("channel", "counter.channel", "counter", "post", "assisted")]
 	f.visit.Applicant, in.Organisation = f.subject.Applicant, f.whom == "organisation"
+	f.Part().Folded = email.Value == "" && f.whom == "self" && in.Channel == dossier.InPerson
+
 	present, prefix := f.subject, ""
 	if f.whom != "self" {
 		f.filer = f.askFiler()
@@ -210,12 +246,16 @@ func (f *visitForm) askPeople() {
 	if present.scanned && present.fresh {
 		f.Values.Set(prefix+"card", "true")
 	}
+	if f.whom == "self" && (present.card == idcard.Details{} || f.Values.Get("card") == "") && present.Identity != "" {
+		f.Begin("") // no scan has answered it
+	}
 	if in.Channel == dossier.Postal {
 		in.PostItem = f.Line("item", "counter.item")
 	} else {
 		in.CardSeen = f.Tick(prefix+"card", "counter.card")
 	}
 	if f.subject.Name != "" && len(dossier.TrackNumbers(f.visit.Applicant, in)) == 0 {
+		f.Begin("")
 		f.Note(site.Tag(f.Lang, "counter.no_track", text.Wait))
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"motcua/node/internal/catalogue/filedat"
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/directory/search"
@@ -14,13 +15,10 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/idcard"
 	"motcua/node/internal/base/sorting"
-	"motcua/node/internal/casework/incharge"
-	"motcua/node/internal/catalogue/filedat"
 	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/delivery"
 	"motcua/node/internal/feature/desk"
-	"motcua/node/internal/feature/payment"
 	searchpages "motcua/node/internal/feature/search"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -29,7 +27,6 @@ import (
 	"motcua/node/papers"
 	"motcua/node/persons"
 	"motcua/node/text"
-	"motcua/node/till"
 	"motcua/node/view"
 )
 
@@ -55,15 +52,20 @@ type visitForm struct {
 	outcome    string     // "" until there is a procedure
 	fee, means string     // in words
 	rest       string     // see growing.finish
-	filedAt    string     // see [Counter]
+	filedAt string // which system takes the procedure online
+	seldom     usualAnswers
 
 	entered map[string]localmemory.Remembered // the hits that the office has entered, by code
 	toEnter []ui.Option                       // the listed hits that it may enter
 
 	proposed    []string // the ticks that confirming the list would set
 	unseen      []string // documents that the case needs, if the page before had another case
-	unconfirmed bool     // papers are proposed, and none at all is ticked
-	warned      bool     // the page says that Enter stores it so
+	unconfirmed bool     // papers are proposed, and the officer has ticked none
+	noPapers    bool     // the officer has ticked that none was handed in
+	warned      bool     // the page says that none is ticked
+	cardTick    string   // the tick that a scan has set
+	scanned     bool     // this post has brought a card for the form
+	partyCards  int      // scanned for other persons of the form
 }
 
 const maxHits = 5
@@ -74,6 +76,7 @@ func (f *visitForm) ask() {
 		f.Parts[0].Notes = append(f.Parts[0].Notes, site.Tag(f.Lang, "brought.declared", text.Wait))
 	}
 	if f.NextPane(); !f.askProcedure() {
+		f.keepWork()
 		return
 	}
 	f.askBrought()
@@ -94,8 +97,8 @@ func (f *visitForm) ask() {
 	f.askBindingCase()
 	askIdentifying(f, answers)
 	followPlot(f, definition)
+	f.askUsual()
 	f.askPapers()
-	f.askOtherCase()
 	askAnswers(f, answers)
 	f.askFacts()
 
@@ -151,8 +154,7 @@ func (f *visitForm) askProcedure() bool {
 		f.Note(ui.Tag{Label: elsewhere.Label, Tone: text.Wait})
 	}
 	if f.another = f.changed("procedure", fmt.Sprint(f.procedure.Code, "/", f.procedure.Version)); f.another {
-		f.Forget("office", "twice", "waived", "outcome", "paper-", "has-", "held-", payment.FeePrefix, payment.FormPrefix)
-		f.Forget(casePrefix)
+		f.forgetWork()
 		if len(hits) > 1 {
 			f.GoTo("procedure")
 		}
@@ -211,6 +213,10 @@ func (f *visitForm) askOffice() {
 			f.visit.InCharge = o.Code
 		}
 	}
+	if f.visit.InCharge == f.Call.Here {
+		f.usually(f.Lang.T("counter.decided_here"), list)
+		return
+	}
 	f.Add(list)
 	f.Need(f.visit.InCharge == "" && f.Values.Get("outcome") != "refuse", "office", "fault.office")
 }
@@ -268,6 +274,9 @@ func (f *visitForm) askFacts() {
 			f.Note(site.Tag(f.Lang, "counter.no_account", text.Wait))
 		}
 	}
+	if f.filedAt != "" {
+		f.Note(ui.Tag{Label: f.filedAt, Tone: text.Quiet})
+	}
 	f.FoldIfEmpty()
 }
 
@@ -281,7 +290,9 @@ func (f *visitForm) askOutcome() {
 		(!f.reception.Books.Keeps(f.procedure) || f.Values.Get("outcome") == "serve") {
 		outcomes = slices.Insert(outcomes, 1, "serve")
 	}
-	f.Begin("")
+	if f.Begin(""); slices.Equal(outcomes, []string{"accept", "ask", "refuse"}) {
+		f.BeginQuiet(f.Lang.T("counter.not_yet"), f.accepts())
+	}
 	f.outcome = f.Choice("outcome", "counter.outcome", outcomes...)
 	f.Begin("")
 	switch f.outcome {
@@ -332,59 +343,6 @@ func (f *visitForm) askWants() {
 	until, badDay := site.TypedDay(f.Lang, f.Values, "until")
 	f.visit.Wants, f.visit.Until, f.Faults = wants, until, slices.Concat(f.Faults, badWants, badDay)
 	f.Need(len(wants) == 0, "title-0", "counter.no_wants")
-}
-
-func (f *visitForm) askFee() {
-	if f.fee = f.Lang.T("fee.free"); f.terms.Free() {
-		return
-	}
-	choice, faults := payment.TypedFeeChoice(f.Lang, f.procedure, f.Values, payment.FeePrefix)
-	offer := f.till.Offer(f.actor, f.procedure, choice.Case(f.terms.Pricing))
-	f.Begin(f.Lang.T("counter.fee"))
-	f.Add(slices.Concat(f.counts, payment.CounterFeeFields(f.Call, offer, f.Values, payment.FeePrefix))...)
-	for _, field := range f.Part().Fields {
-		if field.Name == payment.FeePrefix+"means" {
-			f.means = field.Options[field.Stop()].Label
-		}
-		if field.Name == payment.FeePrefix+"means" && field.Value == payment.CashIfTyped {
-			if f.means = f.Lang.T("till.later"); choice.Means == dossier.Cash {
-				f.means = f.Lang.T("fee.in_cash")
-			}
-		}
-	}
-	f.visit.Fee, f.Faults, f.fee = choice, append(f.Faults, faults...), payment.FeeSum(f.Lang, offer.Proposal)
-	if sum, said := ChargedSum(choice, offer); said {
-		f.fee = f.Lang.Money(sum)
-	}
-
-	// Without a payment, a typed number would be lost. A proposed number says nothing.
-	typed := payment.AsksReceipt(offer) && offer.Number == "" && choice.Number != ""
-	moved := f.wrong != nil && f.wrong.State.Bill.Received() > 0
-	f.Fault(typed && !moved && choice.Means == 0, payment.FeePrefix+"number", "till.number_unpaid")
-}
-
-// ChargedSum is what a choice comes to, in đồng; false while that cannot be said.
-func ChargedSum(choice till.Choice, offer till.Offer) (uint64, bool) {
-	owed, said, err := choice.Charged(offer.Proposal)
-	return dossier.Bill{Charged: owed}.Total(), said && err == nil
-}
-
-// sums are the due date and the fee, as they would be now.
-func (f *visitForm) sums() []ui.Row {
-	if f.fee == "" {
-		return nil
-	}
-	when := f.Lang.Limit(f.procedure.Limit)
-	to := f.visit.InCharge
-	startsHere := to == f.Call.Here || incharge.OwnCounter(f.Call.Here, to, f.Call.Date(), f.offices.Office)
-	if to != "" && !startsHere && f.lookup.Enrolled(f.Call, to) {
-		when = f.Lang.T("due.from_arrival", when, f.lookup.OfficeName(f.Call, to))
-	} else if due := f.ifToday(f.Call, f.procedure.Limit); due != nil && to != "" && !f.visit.Done {
-		when = dueWords(f.Call, due.At)
-	}
-	return []ui.Row{
-		{Label: f.Lang.T("due.title"), Value: when}, {Label: f.Lang.T("counter.fee"), Value: text.Address(f.fee, f.means)},
-	}
 }
 
 // askReturn offers the ways of delivery that the procedure allows.

@@ -149,7 +149,7 @@ func askElsewhere(f *visitForm, r directory.Requirement) (taken bool) {
 
 // askConsent asks whether other offices may be asked.
 func askConsent(f *visitForm) {
-	if !mayConsent(f) || len(f.procedure.Requirements) == 0 {
+	if !mayConsent(f) || len(f.procedure.Requirements) == 0 || !hasNeighbours(f) {
 		return
 	}
 	switch agreed := f.Tick("elsewhere", "reuse.counter_consent"); {
@@ -158,6 +158,13 @@ func askConsent(f *visitForm) {
 	case agreed && len(f.elsewhere.offer) == 0:
 		f.Note(site.Tag(f.Lang, "reuse.counter_none", text.Quiet))
 	}
+}
+
+// hasNeighbours tells whether any other office has a node that could be asked.
+func hasNeighbours(f *visitForm) bool {
+	return slices.ContainsFunc(f.offices.Offices(f.Call.Date()), func(o directory.Office) bool {
+		return o.Code != f.Call.Here && f.lookup.Enrolled(f.Call, o.Code)
+	})
 }
 
 // takeElsewhere fetches the ticked papers of other offices into the visit.

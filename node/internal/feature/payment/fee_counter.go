@@ -83,6 +83,9 @@ func NumberHint(l text.Lang, o till.Offer) string {
 	if o.Provider != ereceipt.Typed {
 		return ""
 	}
+	if o.Number != "" {
+		return l.T("bl.number_next")
+	}
 	return l.T("bl.number_later")
 }
 

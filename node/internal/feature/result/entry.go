@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -41,9 +42,10 @@ func ownEntry(v view.Dossier) (view.Entry, bool) {
 func (h *entryPages) entryFields(x *desk.ActRequest) []ui.Field {
 	get := x.Typed.Get
 	before, again := ownEntry(x.Dossier)
-	if again && len(x.Typed) == 0 {
+	if len(x.Typed) == 0 {
+		day := x.Lang.Day(cmp.Or(before.Day, x.Date()))
 		get = func(name string) string {
-			return map[string]string{"number": before.Number, "volume": before.Volume, "day": x.Lang.Day(before.Day)}[name]
+			return map[string]string{"number": before.Number, "volume": before.Volume, "day": day}[name]
 		}
 	}
 	out := entryPageFields(x.Lang, get)

@@ -10,8 +10,9 @@ import (
 	"motcua/node/internal/catalogue/meaning"
 )
 
-// OfCards is what scanned cards prove of the [Known] answers: name, number, birth, sex and the day of issue. People
-// move and keep their cards, so it has no address. It leaves out a group that need not be the applicant's.
+// OfCards is what scanned cards prove of the [Known] answers: name, number, birth, sex, nationality and the day of
+// issue. People move and keep their cards, so it has no address. It leaves out a group that need not be the
+// applicant's.
 func OfCards(f *form.Form, subject Person, filer *Person) map[string]string {
 	if filer != nil {
 		filer = new(filer.onCard())
@@ -32,7 +33,7 @@ func (p Person) onCard() Person {
 	return Person{Applicant: dossier.Applicant{Name: p.Name, Identity: p.Identity}, Card: p.Card}
 }
 
-// ForgetCard takes birth, sex and the day of issue out of the groups that bear a name, where the saved answers are
+// ForgetCard takes what a card has said out of the groups that bear a name, where the saved answers are
 // those of a form on paper. What has been changed since stays.
 func ForgetCard(f *form.Form, values, saved map[string]string, name string) {
 	if !OnlyIdentifies(f, saved) {
@@ -40,7 +41,7 @@ func ForgetCard(f *form.Form, values, saved map[string]string, name string) {
 	}
 
 	for id, value := range saved {
-		for _, fact := range []string{string(meaning.Born), string(meaning.Sex), "paper.issued"} {
+		for _, fact := range []string{string(meaning.Born), string(meaning.Sex), "nationality", "paper.issued"} {
 			person, isFact := strings.CutSuffix(id, fact)
 			if isFact && saved[person+string(meaning.Name)] == name && values[id] == value {
 				delete(values, id)
@@ -65,7 +66,7 @@ func OnlyIdentifies(f *form.Form, values map[string]string) bool {
 	for id := range values {
 		q, _ := f.Field(id)
 		m, meant := meaning.Of(id)
-		ofPerson := q.Known != "" || strings.Contains(id, ".paper.")
+		ofPerson := q.Known != "" || strings.Contains(id, ".paper.") || strings.HasSuffix(id, "nationality")
 		if !ofPerson && (!meant || m.Kind == meaning.Count) {
 			return false
 		}

@@ -20,6 +20,14 @@ type Person struct {
 
 func (p Person) sex() string { return cmp.Or(p.Card.Sex, idcard.SexOf(p.Identity)) }
 
+// nationality is known of who has shown a citizen's card.
+func (p Person) nationality() string {
+	if p.Card == (idcard.Details{}) {
+		return ""
+	}
+	return "Việt Nam"
+}
+
 // Known returns the answers that are known of the person concerned and of who files for them, as [form.Form.Values]
 // has answers. Filer is nil where people file for themselves. An answer that the form would refuse is left out.
 func Known(f *form.Form, subject Person, filer *Person) map[string]string {
@@ -63,13 +71,28 @@ func roleBySex(p Person) string {
 // knownParts are the questions, places and papers that a card or account may know.
 func knownParts(parts []form.Field) (out []form.Field) {
 	for _, q := range parts {
-		if q.Known != "" {
+		if q.Known = cmp.Or(q.Known, knownNationality(q, parts)); q.Known != "" {
 			out = append(out, q)
 		} else if q.Kind == form.Group {
 			out = append(out, knownParts(q.Parts)...)
 		}
 	}
 	return out
+}
+
+// knownNationality says whose nationality a question asks for: that of the known name beside it.
+func knownNationality(q form.Field, beside []form.Field) string {
+	group, ok := strings.CutSuffix(q.ID, "nationality")
+	if !ok || q.List != codelist.Countries {
+		return ""
+	}
+
+	for _, other := range beside {
+		if role, isName := strings.CutSuffix(other.Known, ".name"); isName && other.ID == group+"name" {
+			return role + ".nationality"
+		}
+	}
+	return ""
 }
 
 // AsksKnown tells whether a form says which of its questions a card or account may know.
@@ -96,7 +119,7 @@ func (p Person) answers(fact string, q form.Field) map[string]string {
 	}
 	return map[string]string{"": map[string]string{
 		"name": p.Name, "born": p.Card.Born, "sex": p.sex(), "identity": number, "paper": number,
-		"address": p.Address, "phone": p.Phone, "email": p.Email,
+		"address": p.Address, "phone": p.Phone, "email": p.Email, "nationality": p.nationality(),
 	}[fact]}
 }
 

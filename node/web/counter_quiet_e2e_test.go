@@ -1,0 +1,59 @@
+//go:build e2e
+
+package web
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"motcua/node/dossier"
+	"motcua/node/testdata/chromium"
+)
+
+// controlsJS counts the fields, choices, buttons and links that the page shows beside its frame.
+const controlsJS = `[...document.querySelectorAll("main :is(input, select, textarea, button, summary, a)")]
+	.filter(e => e.checkVisibility({visibilityProperty: true}) && !e.closest(".hide")).length`
+
+// TestAWardsMorningByKeyboardAndScanner plays the commonest dossiers, with the slips that clerks make.
+func TestAWardsMorningByKeyboardAndScanner(t *testing.T) {
+	p, n := officialProvince(t)
+	n.makeReceipts()
+	k := n.keyboard(t, "xa").onOfficeScreen()
+	const button = "Đủ giấy tờ bắt buộc: tiếp nhận"
+
+	k.types(hoaCard + "\n\n" + statusCode + "\n").shot("status").onOfficeScreen()
+	const most = 26 // with the tick that asks other offices
+	if n, _ := strconv.Atoi(k.eval(controlsJS)); n == 0 || n > most {
+		t.Errorf("marital status shows %d controls, want at most %d", n, most)
+	}
+	k.tabTo("phone").types("0905123456\n\n\n").sees("Chưa xác nhận giấy tờ nào", button)
+	k.clicksThrough(".send > button").sees("In giấy tiếp nhận")
+
+	k.types(groomCard + "\n\n" + marriageCode + "\n" + brideCard + "\n").shot("marriage").onOfficeScreen()
+	k.types(chromium.F2 + "\n").sees("In giấy tiếp nhận")
+
+	k.types(sauCard + "\n\n2.000635\n").press(chromium.F2 + "3\t").sees("24.000")
+	k.open(counterPath).types(sauCard + "\n\n" + funeral + "\n").tabTo("no-papers").asks(" ")
+	k.sees("Tiếp nhận, không có giấy tờ").types("\n").sees("In giấy tiếp nhận")
+
+	// Tab leads through what is folded.
+	k.types(haiCard + "\n").press("\t\thai@example.com\t\t").asks(chromium.ArrowRight)
+	k.types("\tRB123456789VN\n" + funeral + "\n" + chromium.F2 + "\n").sees("In giấy tiếp nhận")
+
+	all := p.nodes[n.code].roots()
+	if len(all) != 4 {
+		t.Fatalf("%d dossiers, want 4", len(all))
+	}
+	for i, want := range []bool{true, true, false, true} {
+		if got := all[i].Submission.Intake.Papers; len(got) > 0 != want {
+			t.Errorf("%s has the documents %+v", all[i].Code, got)
+		}
+	}
+	if answers := string(all[1].Submission.Answers); !strings.Contains(answers, "Yến") || !strings.Contains(answers, "Hùng") {
+		t.Errorf("the couple is %s", answers)
+	}
+	if s := all[3].Submission; s.Applicant.Email != "hai@example.com" || s.Intake.Channel != dossier.Postal {
+		t.Errorf("the letter came as %+v, by %v", s.Applicant, s.Intake.Channel)
+	}
+}
