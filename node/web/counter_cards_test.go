@@ -14,8 +14,7 @@ const (
 
 func TestEachPersonsFieldTakesACard(t *testing.T) {
 	t.Parallel()
-	_, n := officialProvince(t)
-	b := n.officer(t, "xa")
+	p, b := wardAlone(t)
 	for i, scan := range [][]string{
 		{"form-wife.paper.number", brideCard},
 		{"form-wife.name", brideCard},
@@ -28,7 +27,7 @@ func TestEachPersonsFieldTakesACard(t *testing.T) {
 		b.holds("form-wife.name", "Trịnh Thị Yến", "form-husband.name", "Lê Văn Hùng")
 		b.confirms("twice", "true").stores()
 
-		answers := n.roots()[i].Submission.Answers
+		answers := p.nodes[firstWard].roots()[i].Submission.Answers
 		for id, want := range map[string]string{
 			"wife.paper.number": "056197000445", "wife.born": "1997-10-10", "wife.paper.issued": "2022-06-11",
 			"husband.paper.number": "056094000444", "husband.born": "1994-09-09",

@@ -157,7 +157,7 @@ func TestTheCardFillsTheFormAtTheCounter(t *testing.T) {
 		"form-wife.paper.number", "056190000456", "form-wife.paper.issued", "15/04/2021", "form-husband.name", "",
 		"form-wife.residence.street", "12 Trần Phú", "form-wife.residence.commune", "Phường Nha Trang, tỉnh Khánh Hòa")
 	xa.stores()
-	const ofCard = `{"wife":{"born":"1990-05-07","name":"Lê Thị Hoa",` +
+	const ofCard = `{"wife":{"born":"1990-05-07","name":"Lê Thị Hoa","nationality":{"code":"VNM","name":"Việt Nam"},` +
 		`"paper":{"issued":"2021-04-15","kind":"citizen_card","number":"056190000456"}}}`
 	if got := n.answersOf(0); got != ofCard {
 		t.Errorf("answers of a folded form = %s, want %s", got, ofCard)

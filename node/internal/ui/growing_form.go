@@ -44,6 +44,7 @@ type Part struct {
 	Key    string // the access key that unfolds it, "" for none
 	// Confirm names the ticks that one button sets, with blanks between them; "" for no such button.
 	Confirm string
+	Instead *Field // the tick beside that button
 	Pane    int    // in which of the screen's panes it stands, from 0
 	Hint    string // beside the title of a folded part
 }

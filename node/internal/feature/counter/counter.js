@@ -130,16 +130,17 @@
     for (const tick of ticks) tick.checked = true;
     Object.assign(find("#state"), { className: "small", textContent: button.dataset.done });
     if (document.activeElement === button) focus(ticks[0]);
-    button.parentElement.remove();
     leavePapersAlone();
+    button.parentElement.remove();
   }
 
   // Once the officer has ticked a paper, the main button adds none: the server says if one is missing.
   function leavePapersAlone() {
     find(".send [name=confirm]")?.removeAttribute("name");
     const none = find("[name=no-papers]");
-    none?.closest(".field").remove();
-    if (none?.checked) send("stay");
+    if (!none?.checked) return;
+    none.checked = false;
+    send("stay");
   }
 
   // stepInPapers moves to the same control of the next paper above or below.

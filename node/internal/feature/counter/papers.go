@@ -104,7 +104,7 @@ func offerConfirmation(f *visitForm, list *ui.Part) {
 	}
 
 	tick := f.Field(noPapersControl, f.Lang.T("counter.no_papers"), ui.CheckField)
-	list.Fields = slices.Insert(list.Fields, 0, tick)
+	list.Instead = &tick
 	if f.noPapers = tick.Value != ""; f.noPapers {
 		return
 	}
