@@ -26,6 +26,7 @@ type browser struct {
 	forms  []formSeen
 	links  []string
 	around int // so many links stand before the main part
+	mended int // forms that it has filled in
 }
 
 // formSeen is a form of the page shown.

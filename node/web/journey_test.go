@@ -145,10 +145,15 @@ func fileWith(t *testing.T, b *browser, place, requirement string) string {
 func (b *browser) mend() *browser {
 	b.t.Helper()
 	f := b.form("/form")
+	answer := haiNumber
+	if b.mended++; b.mended > 1 { // else the office would warn of a second dossier about one person
+		answer = numberOf(500 + b.mended)
+	}
+
 	var typed []string
 	for name := range f.values {
 		if name != "once" {
-			typed = append(typed, name, "056185000123")
+			typed = append(typed, name, answer)
 		}
 	}
 	for _, m := range dates.FindAllStringSubmatch(b.body, -1) {
