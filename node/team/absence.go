@@ -35,18 +35,19 @@ const (
 	errAbsences Refusal = "absences" // the officer has maxAbsences
 )
 
-// ConflictsWith tells whether two absences of one officer share a day. An absence may only prolong the other: with all
-// of its days, and the same deputy.
+// ConflictsWith tells whether two absences of one officer share a day. An absence may only replace the other: with
+// the same first day, or with all of its days and the same deputy.
 func (a Absence) ConflictsWith(other Absence) bool {
-	return a.Officer == other.Officer && a.overlaps(other) && !a.prolongs(other)
+	return a.Officer == other.Officer && a.overlaps(other) && !a.replaces(other)
 }
 
 func (a Absence) overlaps(b Absence) bool {
 	return a.Days.From <= b.Days.To && b.Days.From <= a.Days.To
 }
 
-func (a Absence) prolongs(b Absence) bool {
-	return a.Deputy == b.Deputy && a.Days.From <= b.Days.From && b.Days.To <= a.Days.To
+func (a Absence) replaces(b Absence) bool {
+	prolongs := a.Deputy == b.Deputy && a.Days.From <= b.Days.From && b.Days.To <= a.Days.To
+	return prolongs || a.Days.From == b.Days.From
 }
 
 // Away adds an absence to those of an officer, unless it conflicts with one. Who leads may do it for a colleague.
@@ -69,9 +70,9 @@ func (tm *Team) Away(ctx context.Context, actor directory.Account, a Absence, to
 	})
 }
 
-// addAbsence also deletes the officer's absences that are over, or that the new one prolongs.
+// addAbsence also deletes the officer's absences that are over, or that the new one replaces.
 func addAbsence(t *store.Tx, a Absence, today directory.Date) error {
-	kept, err := dropAbsences(t, a.Officer, func(old Absence) bool { return old.Days.To < today || a.prolongs(old) })
+	kept, err := dropAbsences(t, a.Officer, func(old Absence) bool { return old.Days.To < today || a.replaces(old) })
 	switch {
 	case err != nil:
 		return err

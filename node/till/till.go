@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"strconv"
-	"strings"
 	"sync"
 
 	"motcua/crypto/job"
@@ -63,21 +61,7 @@ func (tl *Till) recordOutside(t *store.Tx, s dossier.State, by dossier.Actor) er
 		return refusal(dossier.RuleReceipt, "bl.number_used", ref.String(), holder.Code)
 	}
 	return errors.Join(t.Set(seriesName(by.Account), []byte(last.Series)),
-		t.Set(numberName(by.Account), []byte(last.Number)), countInSeries(t, last))
-}
-
-// countInSeries remembers the highest number of an electronic series, which all clerks of the office share.
-func countInSeries(t *store.Tx, paid dossier.Paid) error {
-	if _, electronic := ereceipt.RefOf(paid); !electronic {
-		return nil
-	}
-
-	stored, _, err := t.Get(highestName(paid.Series))
-	highest, _ := strconv.ParseUint(string(stored), 10, 64) // 0 before the first
-	if n, _ := strconv.ParseUint(paid.Number, 10, 64); err != nil || n <= highest {
-		return err
-	}
-	return t.Set(highestName(paid.Series), []byte(paid.Number))
+		t.Set(numberName(by.Account), []byte(last.Number)))
 }
 
 // receiptUsed forbids the number of a receipt that stands for another payment for the same dossier, or for somebody
@@ -116,4 +100,3 @@ var ReceiptNumber = regexp.MustCompile(`^[0-9]{1,15}$`)
 
 func seriesName(a directory.AccountID) string { return seriesPrefix + string(a) }
 func numberName(a directory.AccountID) string { return numberPrefix + string(a) }
-func highestName(series string) string        { return numberPrefix + "series/" + strings.ToUpper(series) }

@@ -175,8 +175,9 @@ func TestAnOfficerHasSeveralAbsences(t *testing.T) {
 		c.gets(nil, c.Team.Away(ctx, c.an, absence(c.binh, day, day), ""))
 	}
 	c.listedFor(work, "binh")
-	c.gets(team.ErrOverlap, c.Team.Away(ctx, c.an, absence(c.head, 0, 1), ""))
-	c.gets(nil, c.Team.Away(ctx, c.an, absence(c.binh, 0, 1), "")) // it prolongs the first
+	c.gets(team.ErrOverlap, c.Team.Away(ctx, c.an, absence(c.head, 2, 3), ""))
+	c.gets(nil, c.Team.Away(ctx, c.an, absence(c.head, 0, 2), "")) // it replaces the first
+	c.gets(nil, c.Team.Away(ctx, c.an, absence(c.binh, 0, 1), "")) // and is shortened
 	c.gets(team.ErrOverlap, c.Team.Away(ctx, c.an, absence(c.binh, 1, 2), ""))
 	c.gets(team.ErrLeader, c.Team.BackFrom(ctx, c.binh, c.an.ID, start.AddDays(4), ""))
 	c.gets(nil, c.Team.BackFrom(ctx, c.an, c.an.ID, start.AddDays(4), ""))
