@@ -152,6 +152,7 @@ func (tl *Till) setNumber(t *store.Tx, r ereceipt.Receipt, p *ereceipt.Part, is 
 			err = giveUpNumber(t, r, p.Issued.Ref)
 		}
 	}
+	err = errors.Join(err, countInSeries(t, is.Ref, p.Issued.Ref))
 	p.Issued, p.SentAt, p.Trouble, p.Detail, p.Replaces = is, 0, "", "", ereceipt.Ref{}
 	if shared {
 		return err
@@ -408,4 +409,18 @@ func ByProviderNumber(t *store.Tx, number string) (chains []digest.Digest, _ err
 		err = errors.Join(err, errList)
 	}
 	return chains, err
+}
+
+func highestName(series string) string { return numberPrefix + "series/" + series }
+
+// countInSeries remembers the highest number of a series, which all clerks of the office share. A correction of that
+// number may lower it.
+func countInSeries(t *store.Tx, given, replaced ereceipt.Ref) error {
+	stored, _, err := t.Get(highestName(given.Series))
+	highest, _ := strconv.ParseUint(string(stored), 10, 32) // 0 before the first
+	corrected := replaced == ereceipt.Ref{Series: given.Series, Number: uint32(highest)}
+	if err != nil || given.Number <= uint32(highest) && !corrected {
+		return err
+	}
+	return t.Set(highestName(given.Series), []byte(given.Digits()))
 }

@@ -404,8 +404,8 @@ func TestAnOfficeThatIsNotSetUpWorksAsWithTypedNumbers(t *testing.T) {
 	restore := d.backup()
 
 	must(t, d.try(d.chain, dossier.Paid{Amount: 1000, Means: dossier.Cash, Series: "27TAA", Number: "1"}))
-	if offer := d.Till.Offer(d.officer, directory.Procedure{}, tariff.Case{}); offer.Number != "2" {
-		t.Errorf("next number = %q, want 2", offer.Number)
+	if offer := d.Till.Offer(d.officer, directory.Procedure{}, tariff.Case{}); offer.Number != "00000002" {
+		t.Errorf("next number = %q, want 00000002", offer.Number)
 	}
 
 	chain := officetest.MustOf(d.Ledger.Load("test", d.chain)).Chain
