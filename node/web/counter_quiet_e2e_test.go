@@ -33,7 +33,10 @@ func TestAWardsMorningByKeyboardAndScanner(t *testing.T) {
 	k.types(groomCard + "\n\n" + marriageCode + "\n" + brideCard + "\n").shot("marriage").onOfficeScreen()
 	k.types(chromium.F2 + "\n").sees("In giấy tiếp nhận")
 
-	k.types(sauCard + "\n\n2.000635\n").press(chromium.F2 + "3\t").sees("24.000")
+	k.types(sauCard + "\n\n2.000635\n").press(chromium.F2 + "3\t").sees("24.000").types("\n")
+	if k.eval(`document.querySelector("[name=form-_keep]").checkVisibility()`) != "false" {
+		t.Error("the number of copies has unfolded the whole form")
+	}
 	k.open(counterPath).types(sauCard + "\n\n" + funeral + "\n").tabTo("no-papers").asks(" ")
 	k.sees("Tiếp nhận, không có giấy tờ").types("\n").sees("In giấy tiếp nhận")
 
@@ -50,7 +53,8 @@ func TestAWardsMorningByKeyboardAndScanner(t *testing.T) {
 			t.Errorf("%s has the documents %+v", all[i].Code, got)
 		}
 	}
-	if answers := string(all[1].Submission.Answers); !strings.Contains(answers, "Yến") || !strings.Contains(answers, "Hùng") {
+	answers := string(all[1].Submission.Answers)
+	if !strings.Contains(answers, "Yến") || !strings.Contains(answers, "Hùng") {
 		t.Errorf("the couple is %s", answers)
 	}
 	if s := all[3].Submission; s.Applicant.Email != "hai@example.com" || s.Intake.Channel != dossier.Postal {

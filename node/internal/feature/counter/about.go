@@ -12,7 +12,7 @@ import (
 	"motcua/node/text"
 )
 
-// askIdentifying asks whom a dossier on paper is about. Where that is the applicant, it waits for [visitForm.askUsual].
+// askIdentifying asks whom a dossier on paper is about. The applicant is left to [visitForm.askUsual].
 func askIdentifying(f *visitForm, t *typedForm) {
 	if t == nil || len(t.identifying) == 0 {
 		return

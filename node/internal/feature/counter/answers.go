@@ -74,7 +74,9 @@ func readAnswers(f *visitForm, d terms.Definition) *typedForm {
 	noteCleared(f, sent, t.Values)
 
 	folded := maps.Clone(t.Values)
-	maps.DeleteFunc(folded, func(id, value string) bool { return t.identifies(id) || value == t.onCards[id] })
+	maps.DeleteFunc(folded, func(id, value string) bool {
+		return t.identifies(id) || isCount(id) || value == t.onCards[id]
+	})
 	t.used = whole || f.Values.Get(KeepControl) != "" || formpage.Typed(folded, t.filled)
 
 	refilled := !maps.Equal(sent, t.Values) && (t.used || formpage.Typed(t.Values, t.filled))
@@ -93,7 +95,7 @@ func keptValues(f *visitForm, t *typedForm) map[string]string {
 		proved := formpage.OfCards(t.Form, f.subject.details(), f.filerDetails())
 		worked := formpage.Typed(t.Values, t.filled)
 		maps.DeleteFunc(kept, func(id, value string) bool {
-			seen := worked && t.identifies(id)
+			seen := worked && t.identifies(id) || isCount(id)
 			return !seen && value != proved[id] && value != t.onCards[id]
 		})
 	}
@@ -156,6 +158,12 @@ func readVisitAnswers(f *visitForm, questions *form.Form, values map[string]stri
 	}
 }
 
+// isCount tells whether a question asks for a number that a fee may depend on.
+func isCount(id string) bool {
+	m, _ := meaning.Of(id)
+	return m.Kind == meaning.Count
+}
+
 // moveCounts moves the questions that the fee depends on to the fee. It returns their ids.
 func moveCounts(f *visitForm, w formpage.Widget) (moved []string) {
 	if f.terms.Free() || !f.accepts() {
@@ -163,7 +171,7 @@ func moveCounts(f *visitForm, w formpage.Widget) (moved []string) {
 	}
 
 	for _, q := range w.Form.Fields() {
-		if m, _ := meaning.Of(q.ID); m.Kind == meaning.Count && len(q.Shown) == 0 {
+		if isCount(q.ID) && len(q.Shown) == 0 {
 			field := w.Question(q)
 			f.counts, moved = append(f.counts, field), append(moved, q.ID)
 			f.Need(field.Value == "" && q.Required && w.Partial, field.Name, "counter.no_count", field.Label)

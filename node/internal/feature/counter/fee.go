@@ -48,7 +48,7 @@ func (f *visitForm) addFee(fields []ui.Field, choice till.Choice, offer till.Off
 	owes := said && sum > 0
 	needed := map[string]bool{
 		"fee-copies": true, "fee-pages": true, "fee-cases": true, "relief": offer.Earned != "",
-		"means": owes, "series": owes && offer.Series == "" && choice.Means != 0, "number": owes,
+		"means": owes, "series": owes && offer.Series == "", "number": owes,
 	}
 	for _, l := range offer.Lines {
 		needed["fee-"+strconv.Itoa(l.Place)] = l.Open

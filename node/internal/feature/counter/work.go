@@ -24,7 +24,7 @@ var (
 	}
 )
 
-// keepWork carries what was typed for a procedure unseen while the search has none, so that a slip there loses nothing.
+// keepWork carries what was typed for a procedure while the search has none, so that a slip there loses nothing.
 func (f *visitForm) keepWork() {
 	if !f.Values.Has("was-procedure") {
 		return
