@@ -71,7 +71,9 @@ func (u countedUser) receivesPapersOf(card, procedure, receipt string) string {
 	u.fill("Quét thẻ", card+"\r")
 	u.fill("Mã hoặc tên thủ tục", procedure+"\r")
 
-	u.fill("Ký hiệu biên lai", u.eval(`new Date(Date.now() + 7*3600e3).getUTCFullYear() % 100 + "TAA"`))
+	if u.eval(`document.querySelector("[name=pay-series]").value`) == "" { // it is asked for the first receipt only
+		u.fill("Ký hiệu biên lai", u.eval(`new Date(Date.now() + 7*3600e3).getUTCFullYear() % 100 + "TAA"`))
+	}
 	u.fill("Số biên lai", receipt)
 	u.click("Đủ giấy tờ bắt buộc: tiếp nhận")
 	u.sees("Đã tiếp nhận", "Đã thu 15.000")
