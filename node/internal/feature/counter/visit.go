@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"motcua/node/internal/catalogue/filedat"
 	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/directory/search"
@@ -15,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/idcard"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/filedat"
 	"motcua/node/internal/catalogue/localmemory"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/feature/delivery"
@@ -52,7 +52,7 @@ type visitForm struct {
 	outcome    string     // "" until there is a procedure
 	fee, means string     // in words
 	rest       string     // see growing.finish
-	filedAt string // which system takes the procedure online
+	filedAt    string     // which system takes the procedure online
 	seldom     usualAnswers
 
 	entered map[string]localmemory.Remembered // the hits that the office has entered, by code
