@@ -40,7 +40,8 @@ func TestOneTypedReceiptCoversAVisit(t *testing.T) {
 	b.get("/vi/desk/list?q=00000007").sees(visit[0].Code, visit[1].Code)
 	b.get("/vi/desk/cash").omits("sai lệch")
 
-	b.copyAndSignature(haiCard).holds("series", "26TBB", "number", "").enter("number", "7").says("đã ghi cho hồ sơ")
+	b.copyAndSignature(haiCard).holds("series", "26TBB", "number", "00000008")
+	b.enter("number", "7").says("đã ghi cho hồ sơ")
 
 	// The number is free only when both dossiers have given it up.
 	for _, s := range visit {
