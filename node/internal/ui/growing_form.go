@@ -18,7 +18,7 @@ type Growing struct {
 	Advice string // stands in the place of Ready while no paper is confirmed
 	Warns  bool   // Advice is a warning
 
-	Confirms string // the value of the button while it ticks the proposed papers
+	Confirms Row // words and value of the button while it also confirms the papers; zero where it does not
 }
 
 // Script is the address of [CounterScript].

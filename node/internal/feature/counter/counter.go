@@ -141,7 +141,7 @@ func (f *visitForm) showButton(out *ui.Growing) {
 	}
 
 	if f.outcome == "accept" {
-		out.Confirms = confirmAndStore
+		out.Confirms = ui.Row{Label: out.Button, Value: confirmAndStore}
 	}
 	if out.Ready {
 		out.Ready, out.Advice, out.Warns = false, f.Lang.T("counter.confirm_next"), f.warned

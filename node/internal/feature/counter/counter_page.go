@@ -20,6 +20,7 @@ type Counter struct {
 	Entered string      // the code of the chosen procedure, if the office has entered it
 
 	Changes string // the heading, where the procedure of a dossier is changed
+	FiledAt string // a released name that the page does not read: Parts say it
 
 	Warnings ui.Warnings
 }

@@ -57,6 +57,8 @@ type Case struct {
 	Reply                             bool      // Due is the day by which the applicant is to reply
 	Tone                              text.Tone // of Left
 	Ticked, Here                      bool      // Here marks the row whose details stand beside the table
+
+	Viewers string // a released name that lists do not show
 }
 
 // Whole says in lines what a row of one line cuts off or leaves out.

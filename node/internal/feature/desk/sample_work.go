@@ -100,10 +100,11 @@ func sampleTeamwork(s *sampler.Sampler, p DeskDossier) {
 		},
 		Rows: []Colleague{
 			{Name: f.User, Open: counts[2], Late: counts[3]},
-			{Name: who, Open: counts[0], Late: ui.Count{}, Uncovered: 2, Absences: []ui.Link{
-				{Label: l.T("work.away", "24/11/2026", "27/11/2026", f.User), URL: "/x"},
-				{Label: l.T("work.away", "21/12/2026", "23/12/2026", f.User)},
-			}},
+			{
+				Name: who, Open: counts[0], Late: ui.Count{}, Uncovered: 2,
+				Away: l.T("work.away", "24/11/2026", "27/11/2026", f.User), Back: "/x",
+				Later: &[]ui.Link{{Label: l.T("work.away", "21/12/2026", "23/12/2026", f.User)}},
+			},
 		},
 	})
 }

@@ -47,12 +47,16 @@ func (h *teamPages) showTeam(c *site.Request, a directory.Account, v url.Values,
 			Name: m.Name, Open: ui.Count{URL: open.URL, N: open.N}, Late: ui.Count{URL: late.URL, N: late.N},
 			Uncovered: loads[m.ID].Uncovered,
 		}
+		var lines []ui.Link
 		for _, away := range absencesOf(roster, m.ID) {
 			line := ui.Link{Label: absenceWords(c, h.team, away)}
 			if h.team.MayAssign(a, &m) {
 				line.URL = backURL(c, away)
 			}
-			row.Absences = append(row.Absences, line)
+			lines = append(lines, line)
+		}
+		if len(lines) > 0 {
+			row.Away, row.Back, row.Later = lines[0].Label, lines[0].URL, new(lines[1:])
 		}
 		out.Rows = append(out.Rows, row)
 	}

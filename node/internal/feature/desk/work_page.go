@@ -138,8 +138,20 @@ type Team struct {
 type Colleague struct {
 	Name       string
 	Open, Late ui.Count
-	Absences   []ui.Link // each in words, with the address that ends it if the reader may
-	Uncovered  int       // dossiers on which the deputy may not work
+	Away, Back string     // the first absence in words, and the address that ends it; both may be ""
+	Later      *[]ui.Link // the further ones, nil for none; a pointer keeps the released type comparable
+	Uncovered  int        // dossiers on which the deputy may not work
+}
+
+// Absences has each in words, with the address that ends it if the reader may.
+func (c Colleague) Absences() (all []ui.Link) {
+	if c.Away != "" {
+		all = append(all, ui.Link{Label: c.Away, URL: c.Back})
+	}
+	if c.Later != nil {
+		all = append(all, *c.Later...)
+	}
+	return all
 }
 
 func (Team) PageFile() string             { return "team" }
