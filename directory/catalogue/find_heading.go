@@ -24,7 +24,7 @@ func (l *Layout[C]) column(heading string) (c C) {
 
 // answer is the column that a person has named for a heading.
 func (l *Layout[C]) answer(heading string) (c C, ok bool) {
-	if l.answered == nil || len(heading) > maxHeadingText {
+	if l.answered == nil {
 		return c, false
 	}
 	return l.answered(heading)
@@ -33,7 +33,7 @@ func (l *Layout[C]) answer(heading string) (c C, ok bool) {
 // below reads a heading in two rows. Alone tells that the upper one has no other column: a lower one that is unknown
 // is then a remark. Among several it may mean the opposite, as "Không" does beside "Có".
 func (l *Layout[C]) below(upper, lower string, alone bool) (c C) {
-	if said, ok := l.answer(upper + " " + lower); ok {
+	if said, ok := l.answer(upper[:min(len(upper), maxHeadingText)] + " " + lower); ok {
 		return said
 	}
 
@@ -55,8 +55,50 @@ func (l *Layout[C]) below(upper, lower string, alone bool) (c C) {
 	return c
 }
 
-// headings reads the headings that begin in a row.
+// headings reads the headings that begin in a row. Lower rows count by their shape where their words are unknown, so
+// that they can be asked about.
 func (f finder[C]) headings(l *Layout[C], row int) *Table[C] {
+	t := f.knownHeadings(l, row)
+	for height := t.first - row + 1; height <= 3 && f.continuesHeadings(t); height++ {
+		taller := f.read(l, row, height)
+		if t.Whole() && !taller.Whole() {
+			break
+		}
+		t = taller
+	}
+	return t
+}
+
+// continuesHeadings tells whether the row below a table's headings is neither a record nor the head of another table.
+func (f finder[C]) continuesHeadings(t *Table[C]) bool {
+	if !f.isStacked(t.Bottom()) || t.hasOwnKey(t.first) {
+		return false
+	}
+	if t.Whole() {
+		return t.countRequired(t.first) == 0
+	}
+	return !f.read(t.Layout, t.first, 1).Whole()
+}
+
+// isStacked tells whether a row and the next have the shape of headings in two rows: an upper cell stands alone, and
+// another spans several lower ones.
+func (f finder[C]) isStacked(row int) bool {
+	rows := f.sheet.Rows
+	if row+1 >= len(rows) || slices.ContainsFunc(rows[row], isOfTitle) || slices.ContainsFunc(rows[row+1], isValue) {
+		return false
+	}
+
+	filled := func(i, j int) bool { return hasText(f.sheet.Text(Cell{row + i, j})) }
+	alone, spans := false, false
+	for j := range rows[row] {
+		alone = alone || filled(0, j) && !filled(1, j)
+		spans = spans || filled(0, j) && filled(1, j) && !filled(0, j+1) && filled(1, j+1)
+	}
+	return alone && spans
+}
+
+// knownHeadings takes as many rows for headings as their words and merged cells prove.
+func (f finder[C]) knownHeadings(l *Layout[C], row int) *Table[C] {
 	rows := f.sheet.Rows
 	one := f.read(l, row, 1)
 	if len(one.at) == 0 || row+1 == len(rows) || slices.ContainsFunc(rows[row+1], isValue) {
@@ -113,6 +155,9 @@ func (f finder[C]) hasThirdRow(one *Table[C]) bool {
 func (t *Table[C]) hasOwnKey(row int) bool {
 	var none C
 	at := t.required(t.Layout.Required[0])
+	if at == nil {
+		return false
+	}
 	text := input.Text(t.Text(Cell{row, at[0]}))
 	return text != "" && t.Layout.column(text) == none
 }

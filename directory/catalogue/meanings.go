@@ -17,6 +17,9 @@ import (
 type Meanings struct {
 	Answers map[string]string // by [Question.Key]
 	Asked   []Question        // the answered ones too, so that an answer can be changed
+
+	listed         map[Question]bool // those of Asked, in lower case and without their answers
+	open, answered map[string]int    // how many of Asked are about each column
 }
 
 // Question asks what a heading means, or a word in a column.
@@ -54,12 +57,26 @@ func (c Choices) Parse(pairs []string) (map[string]string, error) {
 	return out, nil
 }
 
-// maxQuestions bounds the questions about the headings of a file, and those about the words of each column.
-const maxQuestions = 60
+// Bounds of the questions that one reading lists about the headings, and about the words of each column. Further open
+// ones are listed once these are answered. Further answers are used all the same.
+const (
+	maxOpen     = 60
+	maxAnswered = 240
+)
 
 // Key is the same for all spellings of a text.
-func (q Question) Key() string {
-	return q.Column + "." + digest.Of([]byte(cmp.Or(fold.Fold(q.Text), q.Text))).String()[:16]
+func (q Question) Key() string { return q.Column + "." + spellingHash(askable(q.Text)) }
+
+func spellingHash(text string) string {
+	return digest.Of([]byte(cmp.Or(fold.Fold(text), text))).String()[:16]
+}
+
+// askable shortens a long text. A hash stands for the rest, so that one answer never holds for two texts.
+func askable(text string) string {
+	if len(text) <= maxHeadingText {
+		return text
+	}
+	return fmt.Sprintf("%.200s… %s", text, spellingHash(text))
 }
 
 // Ask returns the answer for a word in a column, or for a heading if the column is "". It is "" while there is none.
@@ -68,23 +85,32 @@ func (m *Meanings) Ask(column, text string) string {
 		return ""
 	}
 
-	q := Question{Column: column, Text: input.Line(text)}
-	asked := 0
-	for _, earlier := range m.Asked {
-		if earlier.Column != column {
-			continue
-		}
-		if strings.EqualFold(earlier.Text, q.Text) {
-			return earlier.Answer
-		}
-		asked++
+	q := Question{Column: column, Text: askable(input.Line(text))}
+	q.Answer = m.Answers[q.Key()]
+	m.list(q)
+	return q.Answer
+}
+
+// list adds a question to Asked, once, if there is room.
+func (m *Meanings) list(q Question) {
+	if m.listed == nil || len(m.Asked) == 0 {
+		m.listed = map[Question]bool{}
+		m.open = map[string]int{}
+		m.answered = map[string]int{}
 	}
 
-	q.Answer = m.Answers[q.Key()]
-	if asked < maxQuestions && len(text) <= maxHeadingText {
-		m.Asked = append(m.Asked, q)
+	count, most := m.open, maxOpen
+	if q.Answer != "" {
+		count, most = m.answered, maxAnswered
 	}
-	return q.Answer
+	id := Question{Column: q.Column, Text: strings.ToLower(q.Text)}
+	if m.listed[id] || count[q.Column] == most {
+		return
+	}
+
+	m.listed[id] = true
+	count[q.Column]++
+	m.Asked = append(m.Asked, q)
 }
 
 // Heading returns the answer for a heading, and asks nothing.
@@ -120,18 +146,14 @@ func FindAsking[C comparable](
 		return tables, left
 	}
 
-	for _, t := range tables {
+	asked := tables
+	if len(tables) == 0 {
+		asked = finder[C]{s, mergesOf(s), layouts}.likely()
+	}
+	for _, t := range asked {
 		for j, heading := range t.Headings {
 			if !t.reads(j) && !positions[fold.Fold(heading)] || m.Heading(heading) != "" {
 				m.Ask("", heading)
-			}
-		}
-	}
-	if len(tables) == 0 {
-		var none C
-		for _, heading := range likelyHeadings(s) {
-			if layouts[0].column(heading) == none || m.Heading(heading) != "" {
-				m.Ask("", input.Line(heading))
 			}
 		}
 	}
@@ -146,4 +168,19 @@ func likelyHeadings(s Sheet) (widest []string) {
 		}
 	}
 	return widest
+}
+
+// likely returns at most one table, for a sheet with too few known headings. It is headed by [likelyHeadings], and by
+// the rows that are stacked with these.
+func (f finder[C]) likely() []*Table[C] {
+	widest := likelyHeadings(f.sheet)
+	if widest == nil {
+		return nil
+	}
+
+	top := slices.IndexFunc(f.sheet.Rows, func(cells []string) bool { return slices.Equal(cells, widest) })
+	for top > 0 && f.isStacked(top-1) {
+		top--
+	}
+	return []*Table[C]{f.headings(&f.layouts[0], top)}
 }
