@@ -1,7 +1,6 @@
 package catalogue
 
 import (
-	"slices"
 	"strings"
 
 	"motcua/directory/fold"
@@ -10,7 +9,7 @@ import (
 
 // nextAgency matches a comma before the name of an agency. Other commas are part of a name: "Văn hóa, Thể thao".
 var nextAgency = lazy.Regexp(`,\s*((?:Sở|Bộ|Cục|Chi [cC]ục|Chi nhánh|Ban|Phòng|Văn phòng|Trung tâm|Cơ quan|` +
-	`Công an|Cảng vụ|Ủy ban|Uỷ ban|UBND|Chủ tịch)\s)`)
+	`Công an|Cảng vụ|Ủy ban|Uỷ ban|UBND|Chủ tịch|Giám đốc|Tổ chức|Đơn vị)\s)`)
 
 // divided takes apart the texts that name several agencies. One that the editor's map names stays whole.
 func (m *Map) divided(texts []string) (out []string) {
@@ -18,19 +17,16 @@ func (m *Map) divided(texts []string) (out []string) {
 		if _, mapped := m.agencies[fold.Fold(s)]; !mapped {
 			s = nextAgency().ReplaceAllString(s, "\n$1")
 		}
-		for name := range strings.SplitSeq(s, "\n") {
-			if !slices.Contains(out, name) {
-				out = append(out, name)
-			}
-		}
+		out = append(out, strings.Split(s, "\n")...)
 	}
-	return out
+	return distinctTexts(out)
 }
 
 // The departments that units belong to, folded: that of today, then that before March 2025.
 var (
 	ofLand        = []string{"so nong nghiep va moi truong", "so tai nguyen va moi truong"}
 	ofAgriculture = []string{"so nong nghiep va moi truong", "so nong nghiep va phat trien nong thon"}
+	ofZones       = []string{"ban quan ly khu", "ban quan ly cac khu"}
 )
 
 // subunits are the bodies that records name and that are part of a department. The ministry of a record says nothing
@@ -44,6 +40,8 @@ var subunits = []struct {
 	{"chi cuc thuy san", ofAgriculture},
 	{"chi cuc trong trot", ofAgriculture},
 	{"chi cuc chan nuoi", ofAgriculture},
+	{"ban quan ly khu", ofZones},
+	{"ban quan ly cac khu", ofZones},
 	{"trung tam tro giup phap ly", []string{"so tu phap"}},
 }
 

@@ -135,6 +135,17 @@ const (
 	RowLeftOut       Fault = "row-left-out"
 	EndRemoved       Fault = "end-removed"
 	UnitOfOffice     Fault = "unit-of-office"
+	NotInForce       Fault = "not-in-force"
+
+	unknownState  Fault = "unknown-state"
+	recordRemark  Fault = "record-remark"
+	pageDivided   Fault = "page-divided"
+	limitGuessed  Fault = "limit-guessed"
+	limitByCase   Fault = "limit-by-case"
+	officeGuessed Fault = "office-guessed"
+	otherLevel    Fault = "other-level"
+	otherProvince Fault = "other-province"
+	remarkMoved   Fault = "remark-moved"
 )
 
 type faultWords struct {
@@ -381,6 +392,25 @@ var faults = map[Fault]faultWords{
 		"%q was taken off the end of the name; see whether the name lacks anything"},
 	UnitOfOffice: {Warning, "%q không có trong danh mục; ghi cơ quan chủ quản là %s",
 		"%q is no office of the tables; %s, to which it belongs, is taken"},
+	NotInForce: {Error, "bản ghi cho biết thủ tục đã hết hiệu lực (%s); hãy xóa dòng này, và bãi bỏ nếu đã công bố",
+		"the record says that the procedure has ended (%s); delete it here, and withdraw it if it is published"},
+	unknownState: {Error, "không nhận ra trạng thái %q; chỉ nhập lại nếu thủ tục đang có hiệu lực",
+		"the state %q is not recognised; import the record again only if the procedure is in force"},
+	recordRemark: {Warning, "bản ghi có ghi chú không được nhập: %q", "a remark of the record is not taken over: %q"},
+	pageDivided: {Warning, "các ô của trang web bị dính liền và đã được tách; hãy đối chiếu căn cứ pháp lý và kết quả",
+		"the cells of a web page ran together and were divided; compare the legal basis and the result"},
+	limitGuessed: {Warning, "không ghi rõ thời hạn; tạm lấy %s%.0s theo phần khác của bản ghi hoặc bản đang công bố",
+		"no clear time limit; %.0s%s is taken from the rest of the record or from the published version"},
+	limitByCase: {Warning, "bản ghi còn nêu thời hạn khác (%s); nếu tùy trường hợp, hãy ghi vào phụ lục cases",
+		"the record names other time limits too (%s); enter those of cases in the configuration table “cases”"},
+	officeGuessed: {Warning, "bản ghi không nêu rõ cơ quan nào của tỉnh giải quyết; tạm ghi %s",
+		"the record leaves open which of the province's offices is in charge; %s is assumed"},
+	otherLevel: {Warning, "bản ghi nêu cấp thực hiện %q; bản nháp chỉ ghi một nơi giải quyết",
+		"the record gives the level as %q; the draft has one place in charge"},
+	otherProvince: {Warning, "%q có thể là của tỉnh khác; hãy xem thủ tục có áp dụng ở tỉnh mình không",
+		"%q may belong to another province; check that the procedure applies here"},
+	remarkMoved: {Warning, "%q là lời lưu ý, không phải giấy tờ; đã chuyển vào yêu cầu, điều kiện",
+		"%q is a remark and no document; it was moved to the conditions"},
 	BadAnnex:  {Error, "phụ lục không hợp lệ: %s", "the configuration table is not valid: %s"},
 	BadTariff: {Error, "%s%.0s", "%.0s%s"}, // the reason in both languages
 	LongDivided: {Warning, "tên dài được chia: phần sau nằm ở ghi chú",

@@ -25,6 +25,9 @@ type Map struct {
 	fresh    map[string]directory.Field
 	freshIDs []string
 	inForce  map[string]directory.Procedure // by code
+
+	top         directory.Office                // the province's committee
+	usualOffice map[string]directory.OfficeCode // by field: the office with most of its procedures
 }
 
 type named struct {
@@ -38,10 +41,22 @@ func NewMap(t Tables) *Map {
 		levels: map[string]directory.LevelID{}, fields: map[string]string{}, offices: map[string]directory.OfficeCode{},
 		agencies: map[string]string{}, subjects: map[string]string{}, units: map[string]string{}, tables: t,
 		fresh: map[string]directory.Field{}, inForce: map[string]directory.Procedure{},
+		usualOffice: map[string]directory.OfficeCode{},
 	}
+
+	count := map[[2]string]int{}
 	for _, p := range t.Current(t.On) {
 		m.inForce[p.Code] = p
+		if p.Office == "" {
+			continue
+		}
+		key := [2]string{p.Field, string(p.Office)}
+		count[key]++
+		if count[key] > count[[2]string{p.Field, string(m.usualOffice[p.Field])}] {
+			m.usualOffice[p.Field] = p.Office
+		}
 	}
+
 	for _, l := range t.Levels {
 		for _, s := range []string{string(l.ID), l.Name.VI, l.Name.EN} {
 			if w := fold.Fold(s); w != "" {
@@ -65,6 +80,7 @@ func (m *Map) addOffices() {
 	province := ""
 	for _, o := range m.tables.Offices {
 		if o.Parent == "" {
+			m.top = o
 			province = fold.Fold(o.Place.VI)
 		}
 	}
@@ -253,6 +269,7 @@ func (m *Map) agency(s string) (place, bool) {
 	if rest, ok := committee(w); ok { // a police station of a commune is no people's committee
 		return m.committeeOf(rest)
 	}
+	w = strings.TrimPrefix(strings.TrimPrefix(w, "giam doc "), "bo phan mot cua ")
 	for _, n := range m.short {
 		if strings.HasPrefix(w+" ", n.words+" ") {
 			return m.placeOf(n.code), true

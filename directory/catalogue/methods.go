@@ -1,13 +1,14 @@
 package catalogue
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"motcua/directory"
-	"motcua/directory/catalogue/internal/phrase"
 	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
 )
 
 // channels are the ways to hand in, the counter first, and what to call them.
@@ -61,8 +62,10 @@ func (e *Entry) readMethods(s source, m *Map) {
 			return
 		}
 	}
-	e.chooseLimit(all)
+
+	e.chooseLimit(all, limitHintsOf(s), m.inForce[e.Code].Limit)
 	e.readFees(all)
+	e.compareFees(s)
 }
 
 func channelRank(id string) int {
@@ -74,9 +77,9 @@ func channelRank(id string) int {
 	return len(channels)
 }
 
-// chooseLimit takes the limit of the first way that has one. Without any, the fault is that of the first that says
-// something.
-func (e *Entry) chooseLimit(all []method) {
+// chooseLimit takes the limit of the first way that has one. Without any, and without a hint, the fault is that of the
+// first that says something.
+func (e *Entry) chooseLimit(all []method, hints limitHints, published directory.Limit) {
 	var good []method
 	for _, x := range all {
 		if x.limit.ok() {
@@ -84,7 +87,9 @@ func (e *Entry) chooseLimit(all []method) {
 		}
 	}
 	if len(good) == 0 {
-		e.noLimit(all)
+		if !e.guessLimit(all, hints, published) {
+			e.noLimit(all)
+		}
 		return
 	}
 	best := good[0].limit
@@ -95,6 +100,7 @@ func (e *Entry) chooseLimit(all []method) {
 	}
 	e.Limit = best.limit
 	e.tellLimit(best)
+	e.compareLimit(all, hints)
 	var words []string
 	differs := false
 	for _, x := range good {
@@ -179,6 +185,34 @@ func (e *Entry) readFees(all []method) {
 	}
 }
 
+// feeIsPaid matches the words with which a record's prose has the applicant pay, folded.
+var feeIsPaid = lazy.Regexp(`\b(?:nop|thu|thanh toan) (?:du |tien )?(?:le )?phi\b`)
+
+// compareFees marks fees that the rest of the record puts in doubt. Several amounts may be alternatives. The Portal
+// has an amount of 0 also where none was entered, so a record that speaks of paying is not free.
+func (e *Entry) compareFees(s source) {
+	if len(s.objects("fees")) > 0 { // those of no channel
+		e.readFees([]method{{source: source{object{"fee_kind": "amount", "fees": s.fields["fees"]}}}})
+	}
+
+	descriptions := plain(s.column("methods", "description"))
+	namesPrice := priced().MatchString(Clean(descriptions))
+	if len(e.Fees) > 0 {
+		if len(e.Fees) > 1 || namesPrice {
+			e.mark(MarkFee)
+		}
+		return
+	}
+
+	prose := fold.Fold(descriptions + " " + s.text("steps") + " " + s.text("documents"))
+	noChannel := len(s.objects("methods")) == 0 && e.Limit.Unit != ""
+	if namesPrice || noChannel || feeIsPaid().MatchString(prose) {
+		e.Fees = []directory.Fee{{Name: feeName, ByRule: true, Note: ruleNote}}
+		e.find(FeeUnstated, "fees")
+		e.mark(MarkFee)
+	}
+}
+
 func joined(a, b string) string {
 	if a == "" {
 		return strings.ToUpper(b[:1]) + b[1:]
@@ -213,27 +247,33 @@ func listedFees(x source) (r feeReading) {
 	for _, f := range x.objects("fees") {
 		amount, currency := f.text("amount"), strings.ToUpper(f.text("currency"))
 		note := f.text("note")
-		fee := directory.Fee{Name: feeName, Note: directory.Text{VI: note}}
+		fee := feeOf(f.text("kind"), note)
+		fee.Note.VI = note
 		n, inText, ok := Amount(amount)
 		if currency == "" {
 			currency = inText
 		}
 		switch {
-		case !ok && amount != "":
+		case !ok && amount != "", strings.HasPrefix(amount, "-"):
 			r.raw = amount
 			r.find(FeeUnreadable, excerpt(amount+" "+currency))
-		case amount == "":
+		case n == 0 && saysFree().MatchString(fold.Fold(note)), ok && n == 0 && note == "":
+			r.free = true
+		case n == 0:
 			r.rule(fee, note, FeeByRule)
 		case currency == "":
 			r.raw = amount
 			r.find(FeeNoCurrency, amount)
 		case !vnd[fold.Fold(currency)]:
 			r.rule(fee, strings.TrimSpace(amount+" "+currency+" "+note), FeeForeign)
-		case n == 0:
-			r.free = true
+		case n < leastFee: // a rate, a foreign price, or a 1 typed to fill the field
+			r.rule(fee, cmp.Or(note, amount), FeeByRule)
 		default:
 			fee.Amount = n
 			r.fees = append(r.fees, fee)
+			if namesOtherPrice(note, n) {
+				r.find(FeeSeveral, excerpt(note))
+			}
 		}
 	}
 	if len(r.fees) == 0 && len(r.faults) == 0 && !r.free {
@@ -242,70 +282,19 @@ func listedFees(x source) (r feeReading) {
 	return r
 }
 
-var vnd = map[string]bool{"vnd": true, "dong": true, "d": true, "vn dong": true}
+// leastFee is the smallest amount that is taken for đồng.
+const leastFee = 1000
 
-// readDocuments reads the papers to hand in.
-func (e *Entry) readDocuments(s source) {
-	for i, d := range s.objects("documents") {
-		at := path("requirements", i)
-		q := directory.Requirement{Name: directory.Text{VI: d.text("name")}}
-		q.Originals = e.count(at+".originals", d, "originals", "original", "originalQty")
-		q.Copies = e.count(at+".copies", d, "copies", "copy", "copyQty")
-		q.Note.VI = noteOf(d)
-		if d.text("count_was_glued") == "true" {
-			e.find(CountGlued, at+".name.vi", excerpt(q.Name.VI))
-			e.mark(MarkRequirements)
-		}
-		if q.Originals+q.Copies == 0 {
-			q.Optional = true
-			e.find(NoPaperAsked, at, excerpt(q.Name.VI))
-			e.mark(MarkRequirements)
-		}
-		if onlyIf(d.text("case")) {
-			q.Optional = true
-			e.mark(MarkRequirements)
-		}
-		e.Requirements = append(e.Requirements, q)
-	}
-}
+var saysFree = lazy.Regexp(`^(?:khong|khong co|khong thu|mien|mien thu)(?: phi)?(?: le phi)?$`)
 
-// count reads a number of papers.
-func (e *Entry) count(at string, d source, keys ...string) uint8 {
-	for _, k := range keys {
-		s := d.text(k)
-		if s == "" {
-			continue
-		}
-		n, err := strconv.ParseFloat(s, 64)
-		if err != nil || n < 0 || n > 99 || n != float64(uint8(n)) {
-			e.keep(at, s)
-			e.find(CountUnreadable, at, excerpt(s))
-			return 0
-		}
-		return uint8(n)
-	}
-	return 0
-}
-
-// noteOf says in which case a paper is asked for, and which form it has.
-func noteOf(d source) string {
-	var parts []string
-	if c := strings.TrimLeft(d.text("case"), "*- "); c != "" {
-		parts = append(parts, c)
-	}
-	if f := d.text("form"); f != "" && !phrase.IsFile(f) { // a citizen cannot open the portal's file
-		parts = append(parts, "Mẫu: "+f)
-	}
-	return strings.Join(parts, "\n")
-}
-
-// onlyIf tells whether a case is one among several, so that the paper is not always asked for.
-func onlyIf(c string) bool {
-	w := fold.Fold(c)
-	for _, begin := range []string{"truong hop", "doi voi", "neu", "ho so doi voi", "rieng"} {
-		if strings.HasPrefix(w, begin) {
+// namesOtherPrice tells whether the note of a fee has another amount, or a percentage.
+func namesOtherPrice(note string, amount uint64) bool {
+	for _, price := range priced().FindAllString(Clean(note), -1) {
+		if n, currency, _ := Amount(price); n != amount || currency != "VND" {
 			return true
 		}
 	}
-	return false
+	return strings.Contains(note, "%")
 }
+
+var vnd = map[string]bool{"vnd": true, "dong": true, "d": true, "vn dong": true, "viet nam dong": true}

@@ -7,6 +7,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"iter"
 	"reflect"
 	"slices"
 	"strings"
@@ -22,7 +24,9 @@ const (
 	MaxRecords = 100_000
 )
 
-// Read reads a file of JSON: the own form, a list of procedures, or records of the portal, one a line or in a list.
+// Read reads a file of JSON: the own form, a list of procedures, or records of the portal. Records may follow one
+// another, stand in a list, or lie in the envelope of an API's answer.
+//
 // The error is of a file that is none of these at all; a record that cannot be read is an entry that says so. progress
 // is told how many records are read; it may be nil.
 func Read(name string, b []byte, m *Map, progress func(done int)) (Catalogue, error) {
@@ -44,21 +48,32 @@ func Read(name string, b []byte, m *Map, progress func(done int)) (Catalogue, er
 	if c, ok, err := r.own(b); ok {
 		return c, err
 	}
-	if err := oneValue(b); err != nil {
-		return Catalogue{}, fmt.Errorf("read %s: %w", name, err)
+
+	first, _, more := bytes.Cut(b, []byte("\n"))
+	oneALine := bytes.HasSuffix(bytes.TrimSpace(first), []byte("}")) && !json.Valid(b)
+	if !more || oneALine {
+		return r.lines(b)
 	}
-	return r.lines(b)
+	return r.values(b)
 }
 
-// oneValue names the fault of a file that is one value in JSON, over several lines, and broken somewhere. Records one
-// a line are none.
-func oneValue(b []byte) error {
-	first, _, more := bytes.Cut(b, []byte("\n"))
-	if !more || json.Valid(first) || bytes.HasSuffix(bytes.TrimSpace(first), []byte("}")) {
-		return nil
+// values reads records that take several lines each.
+func (r *reader) values(b []byte) (Catalogue, error) {
+	var all []json.RawMessage
+	for d := json.NewDecoder(bytes.NewReader(b)); len(all) <= MaxRecords; {
+		var raw json.RawMessage
+		from := d.InputOffset()
+		err := d.Decode(&raw)
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			rest := append(bytes.Repeat([]byte("\n"), bytes.Count(b[:from], []byte("\n"))), b[from:]...)
+			return Catalogue{}, fmt.Errorf("read %s: %w", r.file, placed(rest, cmp.Or(json.Unmarshal(rest, &raw), err)))
+		}
+		all = append(all, raw)
 	}
-	var v json.RawMessage
-	return placed(b, json.Unmarshal(b, &v))
+	return r.records(b, all)
 }
 
 // placed gives a fault of JSON its line and column.
@@ -130,20 +145,25 @@ func (r *reader) own(b []byte) (Catalogue, bool, error) {
 			return Catalogue{}, true, fmt.Errorf("read %s: %s: %w; fix the table", r.file, what, err)
 		}
 	}
-	r.each(b, head.Procedures, r.ownEntry)
+	for raw, row := range withRows(b, 1, head.Procedures) {
+		r.add(r.ownEntry(raw, row))
+	}
 	r.out.Format = Format
 	return r.out, true, nil
 }
 
-// each reads the values of a file, which lie in it in this order, with the line that each begins on.
-func (r *reader) each(b []byte, all []json.RawMessage, read func([]byte, int) Entry) {
-	row, at := 1, 0
-	for _, raw := range all {
-		if i := bytes.Index(b[at:], raw); i >= 0 {
-			row += bytes.Count(b[at:at+i], []byte("\n"))
-			at += i
+// withRows yields the values that lie in b in this order, each with the line that it begins on. b begins on line row.
+func withRows(b []byte, row int, all []json.RawMessage) iter.Seq2[[]byte, int] {
+	return func(yield func([]byte, int) bool) {
+		for _, raw := range all {
+			before, after, _ := bytes.Cut(b, raw)
+			row += bytes.Count(before, []byte("\n"))
+			if !yield(raw, row) {
+				return
+			}
+			row += bytes.Count(raw, []byte("\n"))
+			b = after
 		}
-		r.add(read(raw, row))
 	}
 }
 
@@ -153,11 +173,64 @@ func (r *reader) list(b []byte) (Catalogue, error) {
 	if err := json.Unmarshal(b, &all); err != nil {
 		return Catalogue{}, fmt.Errorf("read %s: it is no list in JSON: %w", r.file, placed(b, err))
 	}
+	return r.records(b, all)
+}
+
+// records reads the values of a file.
+func (r *reader) records(b []byte, all []json.RawMessage) (Catalogue, error) {
 	if len(all) > MaxRecords {
 		return Catalogue{}, fmt.Errorf("read %s: %d records, at most %d; divide the file", r.file, len(all), MaxRecords)
 	}
-	r.each(b, all, r.entry)
+	for raw, row := range withRows(b, 1, all) {
+		if err := r.unwrap(raw, row, maxEnvelopes); err != nil {
+			return Catalogue{}, err
+		}
+	}
 	return r.out, nil
+}
+
+// maxEnvelopes is how deep a record may lie in an API's answer.
+const maxEnvelopes = 3
+
+// unwrap reads a record, or those in the envelope of an API's answer.
+func (r *reader) unwrap(raw []byte, row, depth int) error {
+	if len(r.out.Entries) >= MaxRecords {
+		return fmt.Errorf("read %s: more than %d records; divide the file", r.file, MaxRecords)
+	}
+
+	inside, isEnvelope := envelopeContent(raw)
+	switch {
+	case !isEnvelope || depth == 0:
+		r.add(r.entry(raw, row))
+		return nil
+	case len(inside) == 0:
+		r.add(r.broken(raw, row, fmt.Errorf("the answer holds no record: %s", excerpt(string(raw)))))
+	}
+
+	for value, row := range withRows(raw, row, inside) {
+		if err := r.unwrap(value, row, depth-1); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// envelopeContent returns the values in an envelope. An object with a name is a record, and no envelope.
+func envelopeContent(raw []byte) (inside []json.RawMessage, isEnvelope bool) {
+	var members map[string]json.RawMessage
+	if json.Unmarshal(raw, &members) != nil || members["name"] != nil || members["form"] != nil {
+		return nil, false
+	}
+
+	for _, key := range []string{"data", "result", "items", "content"} {
+		if content := members[key]; content != nil {
+			if json.Unmarshal(content, &inside) != nil {
+				inside = []json.RawMessage{content}
+			}
+			return inside, true
+		}
+	}
+	return nil, false
 }
 
 // lines reads records one a line; a blank line is none.
@@ -169,10 +242,9 @@ func (r *reader) lines(b []byte) (Catalogue, error) {
 		if len(line) == 0 {
 			continue
 		}
-		if len(r.out.Entries) >= MaxRecords {
-			return r.out, fmt.Errorf("read %s: more than %d records; divide the file", r.file, MaxRecords)
+		if err := r.unwrap(line, row, maxEnvelopes); err != nil {
+			return r.out, err
 		}
-		r.add(r.entry(bytes.Clone(line), row))
 	}
 	return r.out, s.Err()
 }

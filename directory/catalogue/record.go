@@ -2,6 +2,7 @@ package catalogue
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,15 +10,14 @@ import (
 	"strconv"
 	"strings"
 
-	"motcua/directory"
 	"motcua/directory/fold"
 	"motcua/directory/internal/lazy"
 )
 
-// record reads a record of the portal: code, name, field, ministry, level[], agency{}, methods[], documents[], steps,
-// results, legal_basis, conditions, subjects, kind, decision. Any of them may be missing or of another type; numbers
-// may be texts, lists single values. Of what it has, the description of the steps in prose, the ministry and the kind
-// have no place in a procedure and stay in the source.
+// record reads a plain record, or one that [PortalRecord] translates: code, name, field, ministry, level[], agency{},
+// methods[], documents[], steps, results, legal_basis, conditions, subjects, kind, decision. Any of them may be missing
+// or of another type; numbers may be texts, lists single values. The description of the steps in prose, the ministry
+// and the kind have no place in a procedure and stay in the source.
 func (r *reader) record(raw []byte, row int) Entry {
 	v, err := decodeAny(raw)
 	fields, ok := v.(map[string]any)
@@ -25,16 +25,17 @@ func (r *reader) record(raw []byte, row int) Entry {
 		return r.broken(raw, row, fmt.Errorf("want a JSON object: %v", err))
 	}
 	e := Entry{Place: Place{File: r.file, Row: row}}
-	s := source{fields}
+	s := source{PortalRecord(fields)}
 	e.Code = e.mendCode(s.text("code"))
 	e.readName(oneLine(s.text("name")))
 	e.Decision = strings.Join(s.texts("decision"), "; ")
 	e.Conditions.VI = none(strings.Join(s.texts("conditions"), "\n"))
 	e.Result.VI = strings.Join(s.texts("results"), "; ")
-	e.LegalBasis = s.texts("legal_basis")
+	e.LegalBasis = distinctTexts(s.texts("legal_basis"))
 	if len(e.LegalBasis) == 0 {
 		e.LegalBasis = splitLines(s.text("legal_basis_text"))
 	}
+	e.readState(s)
 	e.readField(s, r.m)
 	e.readSubjects(s.texts("subjects"), r.m)
 	slices.SortFunc(e.Subjects, func(a, b string) int {
@@ -55,6 +56,7 @@ var used = []string{
 	"code", "name", "decision", "conditions", "results", "legal_basis", "legal_basis_text", "field", "subjects",
 	"level", "level_text", "agency",
 	"methods", "methods_text", "documents", "source", "quality", "detail", "era", "accepts_online",
+	"state", "remarks", "vertical", "case_limits", "fees", "from_page",
 }
 
 // leave counts what a record says and a procedure has no place for, so that the editor is told what stays in the
@@ -138,6 +140,37 @@ func plains(v any) (out []string) {
 
 func (s source) text(key string) string    { return plain(s.fields[key]) }
 func (s source) texts(key string) []string { return plains(s.fields[key]) }
+
+// is tells whether a flag is set.
+func (s source) is(key string) bool {
+	return strings.EqualFold(s.text(key), "true") || s.text(key) == "1"
+}
+
+// has tells whether any of the members is there.
+func (s source) has(keys ...string) bool {
+	return slices.ContainsFunc(keys, func(key string) bool { return s.fields[key] != nil })
+}
+
+// column returns one member of each object of a list.
+func (s source) column(list, key string) (out []any) {
+	for _, x := range s.objects(list) {
+		out = append(out, x.text(key))
+	}
+	return out
+}
+
+// first returns the first text of a column.
+func (s source) first(list, key string) string { return cmp.Or(plains(s.column(list, key))...) }
+
+// distinctTexts removes the texts that repeat an earlier one.
+func distinctTexts(texts []string) []string {
+	seen := map[string]bool{}
+	return slices.DeleteFunc(texts, func(s string) bool {
+		repeated := seen[s]
+		seen[s] = true
+		return repeated
+	})
+}
 
 // objects are the objects of a list; a bare value is one with that as its name.
 func (s source) objects(key string) (out []source) {
@@ -252,85 +285,6 @@ func (e *Entry) readSubjects(texts []string, m *Map) {
 		e.find(NoSubject, "subjects")
 		e.mark(MarkSubjects)
 	}
-}
-
-// readPlace finds who is in charge: the agency where it is recognised, else the level.
-func (e *Entry) readPlace(s source, m *Map) {
-	levels, unknown := e.readLevels(s, m)
-	agencies := m.divided(agenciesOf(s))
-	var found []place
-	sure := true
-	for i, a := range agencies {
-		p, ok := m.agency(a)
-		if ok && !slices.ContainsFunc(found, p.is) {
-			found = append(found, p)
-		}
-		sure = sure && (ok || i > 0)
-	}
-	switch {
-	case len(found) > 0:
-		e.Level, e.Office = found[0].level, found[0].office
-		if len(found) > 1 || !sure {
-			e.find(SeveralAgencies, "office", strings.Join(agencies, "; "))
-			e.mark(MarkOffice)
-		}
-		if found[0].unit != "" {
-			e.find(UnitOfOffice, "office", excerpt(found[0].unit), string(e.Office))
-			e.mark(MarkOffice)
-		}
-	case len(agencies) > 0 && len(levels) > 0:
-		e.Level = levels[0]
-		e.keep("office", agencies[0])
-		e.find(UnknownAgency, "office", excerpt(agencies[0]))
-	case len(levels) > 0:
-		e.Level, e.Office = levels[0], m.head(levels[0])
-		e.mark(MarkOffice)
-		if len(levels) > 1 {
-			e.find(SeveralLevels, "level", plain(s.fields["level"]))
-		}
-	case len(unknown) > 0:
-		e.keep("level", unknown[0])
-		e.find(UnknownLevel, "level", strings.Join(unknown, ", "))
-	}
-}
-
-// readLevels returns the levels that are known, nearest to the citizen first, and the words for others.
-func (e *Entry) readLevels(s source, m *Map) (known []directory.LevelID, unknown []string) {
-	for _, w := range s.texts("level") {
-		for _, part := range strings.FieldsFunc(w, func(r rune) bool { return r == ',' || r == ';' || r == '\n' }) {
-			id, ok := m.Level(part)
-			switch {
-			case !ok:
-				unknown = append(unknown, strings.TrimSpace(part))
-			case !slices.Contains(known, id):
-				known = append(known, id)
-			}
-		}
-	}
-	rank := map[directory.LevelID]int{}
-	for _, l := range m.tables.Levels {
-		rank[l.ID] = int(l.Rank)
-	}
-	slices.SortStableFunc(known, func(a, b directory.LevelID) int { return rank[a] - rank[b] })
-	return known, unknown
-}
-
-// agenciesOf are the names of agencies, who executes first.
-func agenciesOf(s source) (out []string) {
-	a, ok := s.fields["agency"].(map[string]any)
-	if !ok {
-		a = map[string]any{"executing": s.fields["agency"]}
-	}
-	for _, k := range []string{"executing", "competent", "listed"} {
-		for _, text := range plains(a[k]) {
-			for _, name := range strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == ';' }) {
-				if name = Clean(name); name != "" && !slices.Contains(out, name) {
-					out = append(out, name)
-				}
-			}
-		}
-	}
-	return out
 }
 
 var brackets = lazy.Regexp(`\([^()]*\)`)

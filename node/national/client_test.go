@@ -56,7 +56,7 @@ func TestTheClientSpeaksAsTheAdapterIsDescribed(t *testing.T) {
 
 func TestTheImportReadsANationalEntry(t *testing.T) {
 	b, _ := json.Marshal(Procedure{Code: "1.000001", Name: "Cấp giấy", Ways: []Way{
-		{"1", []Term{{"3", "Ngày làm việc", []Rate{{Amount: "8000", Note: "Lệ phí"}}}}},
+		{"1", []Term{{Amount: "3", Unit: "Ngày làm việc", Rates: []Rate{{Amount: "8000", Note: "Lệ phí"}}}}},
 	}}.Record())
 	c, err := catalogue.Read("nation.jsonl", b, catalogue.NewMap(catalogue.Tables{}), nil)
 	for _, want := range []string{"1.000001", "Amount:3 Unit:working_day", "Amount:8000"} {

@@ -72,17 +72,30 @@ type Procedure struct {
 	Results    []Outcome `json:"KETQUATHUCHIEN,omitempty"`
 	Conditions string    `json:"YEUCAU,omitempty"`
 	Cases      []Case    `json:"THANHPHANHOSO,omitempty"`
+
+	// Only [Procedure.Record] reads these. They are kept as they came, so that an unexpected shape holds up no dossier.
+	State       json.RawMessage `json:"TRANGTHAI,omitempty"`
+	Levels      json.RawMessage `json:"CAPTHUCHIEN,omitempty"`
+	Agencies    json.RawMessage `json:"COQUANTHUCHIEN,omitempty"`
+	AgencyNote  json.RawMessage `json:"MOTACOQUANTHUCHIEN,omitempty"`
+	Authorities json.RawMessage `json:"COQUANCOTHAMQUYEN,omitempty"`
+	Subjects    json.RawMessage `json:"DOITUONGTHUCHIEN,omitempty"`
+	LegalBasis  json.RawMessage `json:"CANCUPHAPLY,omitempty"`
+	Steps       json.RawMessage `json:"TRINHTUTHUCHIEN,omitempty"`
 }
 
 // Case lists the papers that a procedure requires in one case.
 type Case struct {
 	Papers []Required `json:"GIAYTO"`
+	Name   string     `json:"TRUONGHOP,omitempty"`
 }
 
 // Required is a paper of the catalogue.
 type Required struct {
-	Code string `json:"MAGIAYTO"`
-	Name string `json:"TENGIAYTO"`
+	Code      string `json:"MAGIAYTO"`
+	Name      string `json:"TENGIAYTO"`
+	Originals string `json:"SOBANCHINH,omitempty"`
+	Copies    string `json:"SOBANSAO,omitempty"`
 }
 
 // Field is a field of work.
@@ -102,13 +115,15 @@ type Term struct {
 	Amount string `json:"THOIGIANGIAIQUYET"`
 	Unit   string `json:"DONVITINH"`
 	Rates  []Rate `json:"PHILEPHI"`
+	Note   string `json:"MOTA,omitempty"`
 }
 
 // Rate is a fee of the catalogue.
 type Rate struct {
-	Amount string `json:"SOTIEN"`
-	Note   string `json:"MOTA"`
-	Code   string `json:"MAPHILEPHI,omitempty"`
+	Amount   string `json:"SOTIEN"`
+	Note     string `json:"MOTA"`
+	Code     string `json:"MAPHILEPHI,omitempty"`
+	Currency string `json:"DONVI,omitempty"`
 }
 
 // Outcome is a kind of result.

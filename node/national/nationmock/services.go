@@ -5,14 +5,10 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"motcua/crypto/digest"
-	"motcua/directory"
-	"motcua/directory/catalogue"
 	"motcua/node/national"
 )
 
@@ -113,43 +109,4 @@ func (n *Nation) Statuses(code string) []Status {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return slices.Clone(n.data.Statuses[code])
-}
-
-// catalogue is the whole entry of one procedure, or the list of all for "".
-func (n *Nation) catalogue(code string) []object {
-	out := []object{}
-	for _, p := range n.config.Procedures {
-		switch code {
-		case "":
-			out = append(out, object{"MATTHC": p.Code, "TENTTHC": p.Name.VI})
-		case p.Code:
-			out = append(out, n.entryOf(p))
-		}
-	}
-	return out
-}
-
-// entryOf makes up the national codes of a procedure. They all have G00, which is no ministry.
-func (n *Nation) entryOf(p directory.Procedure) object {
-	rates, papers, fields := []object{}, []object{}, []object{}
-	for _, f := range p.Fees {
-		rates = append(rates, object{"SOTIEN": strconv.FormatUint(f.Amount, 10), "MOTA": f.Name.VI, "MAPHILEPHI": "2"})
-	}
-	for i, r := range p.Requirements {
-		papers = append(papers, object{"MAGIAYTO": fmt.Sprintf("TP-G00.%06d", i+1), "TENGIAYTO": r.Name.VI})
-	}
-	if i := slices.IndexFunc(n.config.Fields, func(f directory.Field) bool { return f.ID == p.Field }); i >= 0 {
-		fields = []object{{"MALINHVUC": fmt.Sprintf("G00-LV%02d", i+1), "TENLINHVUC": n.config.Fields[i].Name.VI}}
-	}
-	term := object{
-		"THOIGIANGIAIQUYET": strconv.Itoa(int(p.Limit.Amount)), "DONVITINH": catalogue.UnitWords(p.Limit.Unit),
-		"PHILEPHI": rates,
-	}
-	_, number, _ := strings.Cut(p.Code, ".")
-	return object{
-		"MATTHC": p.Code, "TENTTHC": p.Name.VI, "YEUCAU": p.Conditions.VI, "LINHVUCTHUCHIEN": fields,
-		"KETQUATHUCHIEN":   []object{{"MAKETQUA": "KQ.G00." + number, "TENKETQUA": p.Result.VI}},
-		"CACHTHUCTHUCHIEN": []object{{"KENH": "1", "THOIGIAN": []object{term}}},
-		"THANHPHANHOSO":    []object{{"GIAYTO": papers}},
-	}
 }

@@ -1,0 +1,179 @@
+package catalogue
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"motcua/directory"
+	"motcua/directory/fold"
+	"motcua/directory/internal/lazy"
+)
+
+// readPlace finds who is in charge: the agency where it is recognised, else that of the published version, else the
+// level.
+func (e *Entry) readPlace(s source, m *Map) {
+	levels, unknown := e.readLevels(s, m)
+	agencies := m.divided(agenciesOf(s))
+	if len(agencies) == 0 && s.is("vertical") {
+		agencies = []string{"Cơ quan ngành dọc"}
+	}
+
+	var found []place
+	described, unrecognised := false, false
+	for _, a := range agencies {
+		p, ok := m.agency(a)
+		if ok && !slices.ContainsFunc(found, p.is) {
+			found = append(found, p)
+		}
+		described = described || m.isDescription(a)
+		unrecognised = unrecognised || !ok
+	}
+
+	old := m.inForce[e.Code]
+	central := centralAgency().MatchString(fold.Fold(strings.Join(agencies, " ")))
+	switch {
+	case len(found) > 0:
+		e.choosePlace(found, place{office: old.Office, level: old.Level})
+		if len(found) > 1 || unrecognised {
+			e.find(SeveralAgencies, "office", strings.Join(agencies, "; "))
+			e.mark(MarkOffice)
+		} else if !m.isOnlyLevel(e.Level, levels, unknown) {
+			e.find(otherLevel, "level", excerpt(s.text("level")))
+			e.mark(MarkOffice)
+		}
+	case !central && slices.ContainsFunc(levels, func(l directory.LevelID) bool { return m.sameTier(l, old.Level) }):
+		e.Level, e.Office = old.Level, old.Office
+		e.find(officeGuessed, "office", cmp.Or(string(old.Office), string(old.Level)))
+		e.mark(MarkOffice)
+		return
+	case len(levels) > 0 && (len(agencies) == 0 || described):
+		e.Level, e.Office = levels[0], m.head(levels[0])
+		e.mark(MarkOffice)
+		if len(levels) > 1 {
+			e.find(SeveralLevels, "level", s.text("level"))
+		}
+	case len(levels) > 0:
+		e.Level = levels[0]
+		e.keep("office", agencies[0])
+		e.find(UnknownAgency, "office", excerpt(agencies[0]))
+	case len(unknown) > 0:
+		e.keep("level", unknown[0])
+		e.find(UnknownLevel, "level", strings.Join(unknown, ", "))
+	}
+
+	if e.Office != "" && e.Office == m.top.Code {
+		e.guessDepartment(s, m, described || len(agencies) == 0)
+	}
+	e.checkProvince(agencies, m)
+}
+
+// choosePlace takes the place of the published version if the record names it, for the Portal's lists have no fixed
+// order. Else it takes the first.
+func (e *Entry) choosePlace(found []place, published place) {
+	p := found[max(0, slices.IndexFunc(found, published.is))]
+	e.Level, e.Office = p.level, p.office
+
+	if p.unit != "" {
+		e.find(UnitOfOffice, "office", excerpt(p.unit), string(e.Office))
+		e.mark(MarkOffice)
+	}
+}
+
+// isOnlyLevel tells whether a record names no level but that of its agency.
+func (m *Map) isOnlyLevel(level directory.LevelID, known []directory.LevelID, unknown []string) bool {
+	if len(known) == 0 {
+		return len(unknown) == 0
+	}
+	return !slices.ContainsFunc(known, func(l directory.LevelID) bool { return !m.sameTier(l, level) })
+}
+
+// sameTier tells whether a record's level covers one of ours. To the Portal, departments are the province's level.
+func (m *Map) sameTier(theirs, ours directory.LevelID) bool {
+	return theirs == ours || theirs == m.top.Level && ours == "department"
+}
+
+var (
+	// describedAgency matches, folded, how a ministry speaks of a body that each province appoints.
+	describedAgency = lazy.Regexp(`^(?:co quan (?:duoc|do|chuyen mon|chuyen nganh|(?:co )?chuc nang|co tham quyen|` +
+		`quan ly|phan cap|dang ky kinh doanh)|chi cuc|phong (?:dang ky kinh doanh|chuyen mon|kinh te|van hoa))\b`)
+	// centralAgency matches the bodies that answer to a ministry wherever they sit.
+	centralAgency = lazy.Regexp(`\b(?:thue|hai quan|cong an|quan su|du tru|thi hanh an|xuat nhap canh|can cuoc|` +
+		`nganh doc|hang hai|dang kiem|vung|(?:thuoc|duoc|cua) bo)\b`)
+	// namedProvince matches the end of a name such as "Sở Xây dựng - tỉnh Quảng Ninh".
+	namedProvince = lazy.Regexp(`(?:[tT]ỉnh |[tT]hành phố |TP\.? ?)(\p{Lu}.*)`)
+)
+
+// isDescription tells whether a text describes one of the province's bodies, and leaves open which it is.
+func (m *Map) isDescription(agency string) bool {
+	w := fold.Fold(agency)
+	_, mapped := m.agencies[w]
+	return !mapped && describedAgency().MatchString(w) && !centralAgency().MatchString(w)
+}
+
+// guessDepartment replaces the province's committee by the department of the published version. If the record leaves
+// the body open, the department with most procedures of its field or the namesake of its ministry will do too.
+func (e *Entry) guessDepartment(s source, m *Map, open bool) {
+	office := m.inForce[e.Code].Office
+	if open {
+		namesake, _ := m.agency(strings.Replace(Clean(s.text("ministry")), "Bộ ", "Sở ", 1))
+		office = cmp.Or(office, m.usualOffice[e.Field], namesake.office, e.Office)
+	} else if office == "" || office == e.Office {
+		return
+	}
+
+	e.Level, e.Office = m.placeOf(office).level, office
+	e.find(officeGuessed, "office", string(office))
+	e.mark(MarkOffice)
+}
+
+// checkProvince marks a record whose agency is named after another province.
+func (e *Entry) checkProvince(agencies []string, m *Map) {
+	for _, a := range agencies {
+		named := namedProvince().FindStringSubmatch(a)
+		if named != nil && !hasWords(fold.Fold(m.top.Place.VI), fold.Fold(named[1])) {
+			e.find(otherProvince, "office", excerpt(a))
+			e.mark(MarkOffice)
+			return
+		}
+	}
+}
+
+// readLevels returns the levels that are known, nearest to the citizen first, and the words for others.
+func (e *Entry) readLevels(s source, m *Map) (known []directory.LevelID, unknown []string) {
+	for _, w := range s.texts("level") {
+		for _, part := range strings.FieldsFunc(w, func(r rune) bool { return r == ',' || r == ';' || r == '\n' }) {
+			id, ok := m.Level(part)
+			switch {
+			case !ok:
+				unknown = append(unknown, strings.TrimSpace(part))
+			case !slices.Contains(known, id):
+				known = append(known, id)
+			}
+		}
+	}
+	rank := map[directory.LevelID]int{}
+	for _, l := range m.tables.Levels {
+		rank[l.ID] = int(l.Rank)
+	}
+	slices.SortStableFunc(known, func(a, b directory.LevelID) int { return rank[a] - rank[b] })
+	return known, unknown
+}
+
+// agenciesOf are the names of agencies, who executes first.
+func agenciesOf(s source) (out []string) {
+	a, ok := s.fields["agency"].(map[string]any)
+	if !ok {
+		a = map[string]any{"executing": s.fields["agency"]}
+	}
+	for _, k := range []string{"executing", "competent", "listed"} {
+		for _, text := range plains(a[k]) {
+			for _, name := range strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == ';' }) {
+				if name = none(Clean(name)); name != "" {
+					out = append(out, name)
+				}
+			}
+		}
+	}
+	return distinctTexts(out)
+}
