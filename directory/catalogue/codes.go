@@ -122,6 +122,7 @@ const (
 	FormEarly        Fault = "form-early"
 	FormUnread       Fault = "form-needs-upgrade"
 	FormInUse        Fault = "form-in-use"
+	NotRefreshed     Fault = "not-refreshed"
 	FormLoses        Fault = "form-loses"
 	FileKept         Fault = "file-kept"
 	Fragment         Fault = "fragment"
@@ -356,7 +357,8 @@ var faults = map[Fault]faultWords{
 			"this form, and takes no dossier of the procedure; upgrade them before it holds"},
 	FormInUse: {Warning, "phụ lục %[1]s còn dùng câu hỏi “%[2]s” mà tờ khai đã bỏ hoặc đổi kiểu; hãy sửa cả phụ lục",
 		"the configuration table %[1]s still uses “%[3]s”, which the form has removed or changed; fix that table too"},
-	FormLoses: {Warning, "tờ khai mất %[1]s", "the form loses %[2]s"},
+	NotRefreshed: {Warning, "%[1]s", "%[2]s"},
+	FormLoses:    {Warning, "tờ khai mất %[1]s", "the form loses %[2]s"},
 	FileKept: {Warning, "giấy tờ có tệp mẫu %q đã đổi tên hoặc bị bỏ; nếu mẫu không còn đúng, hãy thay hoặc gỡ tệp",
 		"the document with the form file %q is renamed or dropped; replace or remove the file if it does not fit"},
 	Fragment: {Error,

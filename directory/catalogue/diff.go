@@ -214,24 +214,46 @@ func (d *differ) fees(old, now []directory.Fee) {
 		d.add(BecomesFree, directory.Text{}, feesText(old), directory.Text{})
 		return
 	}
-	if len(old) == len(now) {
-		for i := range old {
-			if old[i] != now[i] {
-				d.add(FeeChanged, now[i].Name, feeText(old[i]), feeText(now[i]))
-			}
-		}
-		return
-	}
-	for _, f := range old {
-		if !slices.Contains(now, f) {
+
+	told := len(d.out)
+	before := pairUp(len(old), len(now),
+		func(i, j int) bool { return old[i] == now[j] },
+		func(i, j int) bool { return old[i].Name.VI == now[j].Name.VI && old[i].Note.VI == now[j].Note.VI },
+		func(i, j int) bool { return old[i].Name.VI == now[j].Name.VI },
+		func(i, j int) bool { return i == j && len(old) == len(now) })
+	for i, f := range old {
+		if !slices.Contains(before, i) {
 			d.add(FeeRemoved, f.Name, feeText(f), directory.Text{})
 		}
 	}
-	for _, f := range now {
-		if !slices.Contains(old, f) {
+	for j, f := range now {
+		if i := before[j]; i < 0 {
 			d.add(FeeAdded, f.Name, directory.Text{}, feeText(f))
+		} else if old[i] != f {
+			d.add(FeeChanged, f.Name, feeText(old[i]), feeText(f))
 		}
 	}
+
+	if len(d.out) == told && !slices.Equal(old, now) { // only their order differs
+		d.add(FeeChanged, directory.Text{}, feesText(old), feesText(now))
+	}
+}
+
+// pairUp returns, for each item of a later list, the place of the same item in the earlier one, or -1.
+// Each rule pairs what the rules before it have left.
+func pairUp(earlier, later int, rules ...func(i, j int) bool) []int {
+	before, taken := slices.Repeat([]int{-1}, later), make([]bool, earlier)
+	for _, isSame := range rules {
+		for j := range before {
+			for i := 0; i < earlier && before[j] < 0; i++ {
+				if !taken[i] && isSame(i, j) {
+					before[j] = i
+					taken[i] = true
+				}
+			}
+		}
+	}
+	return before
 }
 
 func feeText(f directory.Fee) directory.Text {
@@ -252,42 +274,28 @@ func feesText(fs []directory.Fee) (out directory.Text) {
 	return directory.Text{VI: strings.Join(vi, "; "), EN: strings.Join(en, "; ")}
 }
 
-// requirements compares papers by their ids. One that is gone and one that is new, and much alike, are one that was
-// renamed.
+// requirements compares documents by name before id, because an import numbers the ids of names that begin alike.
+// One that is gone and one that is added, and much alike, are one that was renamed.
 func (d *differ) requirements(old, now []directory.Requirement) {
-	find := func(in []directory.Requirement, id string) *directory.Requirement {
-		for i := range in {
-			if in[i].ID == id {
-				return &in[i]
-			}
-		}
-		return nil
-	}
-	var gone, fresh []directory.Requirement
-	for _, q := range old {
-		if find(now, q.ID) == nil {
-			gone = append(gone, q)
-		}
-	}
-	for _, q := range now {
-		before := find(old, q.ID)
-		if before == nil {
-			fresh = append(fresh, q)
-		} else {
-			d.requirement(*before, q)
-		}
-	}
-	for _, q := range fresh {
-		i := slices.IndexFunc(gone, func(g directory.Requirement) bool { return alike(g.Name.VI, q.Name.VI) })
-		if i < 0 {
+	sameName := func(i, j int) bool { return old[i].Name.VI == now[j].Name.VI }
+	before := pairUp(len(old), len(now),
+		func(i, j int) bool { return old[i] == now[j] },
+		func(i, j int) bool { return sameName(i, j) && old[i].Note == now[j].Note },
+		sameName,
+		func(i, j int) bool { return old[i].ID == now[j].ID },
+		func(i, j int) bool { return alike(old[i].Name.VI, now[j].Name.VI) })
+
+	for j, q := range now {
+		if i := before[j]; i < 0 {
 			d.add(PaperAdded, q.Name, directory.Text{}, countText(q))
-			continue
+		} else {
+			d.requirement(old[i], q)
 		}
-		d.requirement(gone[i], q)
-		gone = slices.Delete(gone, i, i+1)
 	}
-	for _, q := range gone {
-		d.add(PaperRemoved, q.Name, directory.Text{}, directory.Text{})
+	for i, q := range old {
+		if !slices.Contains(before, i) {
+			d.add(PaperRemoved, q.Name, directory.Text{}, directory.Text{})
+		}
 	}
 }
 

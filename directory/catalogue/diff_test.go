@@ -187,3 +187,34 @@ func TestATableOfTheFileWins(t *testing.T) {
 		t.Errorf("%+v", plan.Fields)
 	}
 }
+
+func TestOneInsertionIsOneDifference(t *testing.T) {
+	document := func(id, name string) directory.Requirement {
+		return directory.Requirement{ID: id, Name: text(name, ""), Originals: 1}
+	}
+	fee := func(name string) directory.Fee { return directory.Fee{Name: text(name, ""), Amount: 5000} }
+	old := directory.Procedure{
+		Requirements: []directory.Requirement{document("copy", "Bản sao A"), document("copy_2", "Bản sao B")},
+		Fees:         []directory.Fee{fee("A"), fee("B"), fee("C")},
+		LegalBasis:   []string{"Luật A", "Luật B"},
+	}
+	next := directory.Procedure{
+		Requirements: []directory.Requirement{
+			document("copy", "Bản sao X"), document("copy_2", "Bản sao A"), document("copy_3", "Bản sao B"),
+		},
+		Fees:       []directory.Fee{fee("X"), fee("A"), fee("B")},
+		LegalBasis: []string{"Luật A", "Luật X", "Luật B"},
+	}
+
+	var got []string
+	for _, d := range catalogue.Diff(old, next, catalogue.Tables{}) {
+		got = append(got, d.Words("en"))
+	}
+	want := []string{
+		"no longer the fee C: 5.000 đồng", "new fee X: 5.000 đồng",
+		"new requirement “Bản sao X” (1 originals, 0 copies)", "legal basis: adds “Luật X”",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("differences = %q, want %q", got, want)
+	}
+}

@@ -101,7 +101,9 @@ func wording(p directory.Procedure) []Difference {
 	say("tên", "name", p.Name)
 	say("kết quả", "result", p.Result)
 	say("yêu cầu, điều kiện", "conditions", p.Conditions)
-	say("căn cứ pháp lý", "legal basis", directory.Text{VI: strings.Join(p.LegalBasis, "; ")})
+	for _, act := range p.LegalBasis {
+		say("căn cứ pháp lý", "legal basis", directory.Text{VI: act})
+	}
 	say("từ khóa tìm kiếm", "search words", directory.Text{VI: strings.Join(p.Synonyms, "; ")})
 	for _, f := range p.Fees {
 		say("khoản thu", "fee", f.Name, f.Note)

@@ -63,6 +63,12 @@ func SubjectWords(id, lang string) string {
 
 // Words tells the difference in a language, "vi" or "en".
 func (d Difference) Words(lang string) string {
+	if d.What == DiffLegalBasis {
+		if acts := actWords(d.Old.VI, d.New.VI, lang); acts != "" {
+			return acts
+		}
+	}
+
 	w := differenceWords[d.What]
 	form := w[0]
 	if lang == "en" {
@@ -70,6 +76,29 @@ func (d Difference) Words(lang string) string {
 	}
 	return strings.NewReplacer("%[1]s", excerpt(d.Item.In(lang)), "%[2]s", d.part(d.Old, lang), "%[3]s",
 		d.part(d.New, lang)).Replace(form)
+}
+
+// actWords names only the acts that a legal basis gains or loses. It is "" if there are none.
+func actWords(old, now, lang string) string {
+	head, gains, loses := "căn cứ pháp lý: ", "thêm", "bỏ"
+	if lang == "en" {
+		head, gains, loses = "legal basis: ", "adds", "drops"
+	}
+
+	var parts []string
+	name := func(verb, these, others string) {
+		for act := range strings.SplitSeq(these, "; ") {
+			if act != "" && !strings.Contains("; "+others+"; ", "; "+act+"; ") {
+				parts = append(parts, verb+" “"+oneLine(act)+"”")
+			}
+		}
+	}
+	name(gains, now, old)
+	name(loses, old, now)
+	if parts == nil {
+		return ""
+	}
+	return head + strings.Join(parts, "; ")
 }
 
 func (d Difference) part(t directory.Text, lang string) string {
