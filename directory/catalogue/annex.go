@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -95,52 +94,6 @@ func diffJSON(path string, old, now any) (out []AnnexChange) {
 		return []AnnexChange{{path, a, b}}
 	}
 	return nil
-}
-
-// diffLists pairs items by their names, so that one insertion is one change.
-func diffLists(path string, old, now []any) (out []AnnexChange) {
-	oldNames, nowNames := itemNames(old), itemNames(now)
-	var kept, order []string
-	for i, name := range oldNames {
-		if j := slices.Index(nowNames, name); j >= 0 {
-			kept = append(kept, name)
-			out = append(out, diffJSON(path+"["+name+"]", old[i], now[j])...)
-		} else {
-			out = append(out, AnnexChange{Path: path, Old: jsonText(old[i])})
-		}
-	}
-	for j, name := range nowNames {
-		if slices.Contains(oldNames, name) {
-			order = append(order, name)
-		} else {
-			out = append(out, AnnexChange{Path: path, New: jsonText(now[j])})
-		}
-	}
-	if !slices.Equal(kept, order) {
-		out = append(out, AnnexChange{path, jsonText(kept), jsonText(order)})
-	}
-	return out
-}
-
-// itemNames gives each item of a list a name of its own: a plain value is its name, an object has one as a member.
-func itemNames(items []any) (names []string) {
-	seen := map[string]int{}
-	for _, item := range items {
-		name := fmt.Sprint(item)
-		if object, ok := item.(map[string]any); ok {
-			name = ""
-			for _, k := range []string{"id", "code", "kind", "name", "procedure", "means", "number"} {
-				if s, _ := object[k].(string); name == "" {
-					name = s
-				}
-			}
-		}
-		if seen[name]++; seen[name] > 1 || name == "" {
-			name += "#" + strconv.Itoa(seen[name])
-		}
-		names = append(names, name)
-	}
-	return names
 }
 
 func jsonText(v any) string {
