@@ -75,6 +75,9 @@
 
   window.desk = { listbox, searchField }; // for the scripts of pages
 
+  // A browser gives the first focus only when it paints, and a scanner may begin sooner.
+  if (document.activeElement === document.body && !location.hash) document.querySelector("[autofocus]")?.focus();
+
   // The box. What is typed or scanned while no control has the focus goes into it.
   const box = document.getElementById("find");
   if (box) {
