@@ -150,7 +150,7 @@ func TestEveryPreviewAsksAndRemembers(t *testing.T) {
 	}
 
 	const people = "Họ tên;Ngày sinh;CCCD;Biến động\nLê Một;1945;056045000001;\nLê Hai;1944;056044000002;Vắng"
-	give("/en/desk/offers/residents", "/preview", people).sees("Lê Hai")
+	give("/en/desk/offers/residents", "/preview", people).sees("Biến động: Vắng").omits("Lê Hai")
 	b.explains("", "Biến động", "status").sees("Lê Một").omits("Lê Hai")
 	b.explains("status", "Vắng", "resident").sees("Lê Hai")
 	give("/en/desk/offers/residents", "/preview", people).sees("Lê Hai")

@@ -20,9 +20,9 @@ import (
 func residentsImporter() *site.Importer {
 	choices := func(l text.Lang, column string) []ui.Option {
 		if column == "" {
-			return site.Choices(l, "offers.column.", residents.Columns()...)
+			return site.Choices(l, "offers.column.", residents.Meanings()...)
 		}
-		return site.Choices(l, "import.is.", residents.LivesHere, residents.HasDied, residents.HasMoved)
+		return site.Choices(l, "offers.means.", residents.Answers(column)...)
 	}
 	return &site.Importer{Kind: "residents", Path: previewPath, MaxBytes: residents.MaxBytes, Choices: choices}
 }
@@ -94,7 +94,7 @@ func listFault(c *site.Request, err error, left []residents.Skipped) (string, er
 	case refused:
 		return c.Lang.T("offers.unreadable", c.In(refusal.Why)), nil
 	case errors.Is(err, outreach.ErrNobody) && len(left) > 0:
-		return c.Lang.T("offers.nobody_first", left[0].Row, faultWords(c.Lang, left[0])), nil
+		return c.Lang.T("offers.nobody_first", left[0].Row, text.Upper(faultWords(c.Lang, left[0]))), nil
 	case errors.Is(err, outreach.ErrNobody):
 		return c.Lang.T("offers.nobody"), nil
 	}
@@ -104,6 +104,9 @@ func listFault(c *site.Request, err error, left []residents.Skipped) (string, er
 func faultWords(l text.Lang, s residents.Skipped) string {
 	if s.Column == "" && s.Why == residents.Unclear {
 		return catalogue.NoHeadings.Words().In(string(l))
+	}
+	if s.Words != "" {
+		return l.T("offers.unexplained", s.Words)
 	}
 	words := l.T("offers.fault." + string(s.Why))
 	if s.Column == "" {
@@ -141,7 +144,7 @@ func residentsPage(
 
 func columnWords(l text.Lang, columns []residents.Column) string {
 	var read []string
-	for _, c := range residents.Columns() {
+	for _, c := range residents.Meanings() {
 		if slices.Contains(columns, c) {
 			read = append(read, l.T("offers.column."+string(c)))
 		}

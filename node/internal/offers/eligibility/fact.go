@@ -21,6 +21,9 @@ const (
 	Allowance = "allowance"
 )
 
+// Unexplained is the only fact of a person whose row has a remark that nobody has explained. It may tell of a death.
+const Unexplained = "unexplained"
+
 func listedFacts() []string {
 	return []string{Resides, Death, Moved, Foreign, Poor, Insured, Pension, Allowance}
 }
@@ -67,6 +70,9 @@ type Resident struct {
 // Dead tells whether the list has the person as dead.
 func (r Resident) Dead() bool { return slices.Contains(r.Facts, Death) }
 
+// Held tells whether the list leaves open what is so of the person: see [Unexplained].
+func (r Resident) Held() bool { return slices.Contains(r.Facts, Unexplained) }
+
 // Listed returns the facts of a list. That somebody resides is left out where no rule can ask for it on that day.
 func (b Body) Listed(all []Resident, on directory.Date) (out []Fact) {
 	latest := "" // year of birth of those who may be due
@@ -79,7 +85,7 @@ func (b Body) Listed(all []Resident, on directory.Date) (out []Fact) {
 		}
 	}
 	for _, r := range all {
-		if !r.Dead() && r.year() <= latest {
+		if !r.Dead() && !r.Held() && r.year() <= latest {
 			out = append(out, Fact{Kind: Resides, Person: r.Person, Standing: Granted})
 		}
 		for _, kind := range r.Facts {

@@ -87,6 +87,7 @@ func deathOf(p Person, about []*Fact) (sure, perhaps bool) {
 		if f.Kind == Death {
 			sure, perhaps = sure || f.Standing == Granted && p.is(f.Person), true
 		}
+		perhaps = perhaps || f.Kind == Unexplained
 	}
 	return sure, perhaps
 }

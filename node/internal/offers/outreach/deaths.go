@@ -81,7 +81,7 @@ func (d *deaths) readLists(ctx context.Context, s *Service) error {
 		for _, r := range all {
 			if r.Dead() {
 				d.listed[r.Identity] = l.Day
-			} else if d.listed[r.Identity] < l.Day {
+			} else if !r.Held() && d.listed[r.Identity] < l.Day {
 				delete(d.listed, r.Identity)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"motcua/directory"
 	"motcua/directory/catalogue"
@@ -101,15 +102,15 @@ func (s *Service) StoreList(ctx context.Context, actor directory.Account, read r
 		Day: s.Today(), By: actor.Name, People: len(read.People), Dead: read.Dead(), Columns: read.Columns,
 		Left: len(read.Skipped),
 	}
-	if l.File, err = s.seal(ctx, read.People); err != nil {
+	if l.File, err = s.seal(ctx, read); err != nil {
 		return err
 	}
 	// A crash here leaves a sealed file without a key, which a sweep removes.
 	return s.replaceList(ctx, "", l, read.Skipped[:min(l.Left, MaxSkipped)])
 }
 
-// seal stores residents, with the deaths that only the list before has.
-func (s *Service) seal(ctx context.Context, all []eligibility.Resident) (dossier.Attachment, error) {
+// seal stores residents, with the deaths that only the list before has. A row that is held back denies no death.
+func (s *Service) seal(ctx context.Context, read residents.List) (dossier.Attachment, error) {
 	var old List
 	err := s.Store.View(func(t *store.Tx) (err error) { old, _, err = lists.Get(t, ""); return err })
 	if err != nil {
@@ -119,7 +120,7 @@ func (s *Service) seal(ctx context.Context, all []eligibility.Resident) (dossier
 	if err != nil && !errors.Is(err, blob.ErrNotFound) { // a damaged list must be replaceable
 		return dossier.Attachment{}, err
 	}
-	text, err := json.Marshal(append(all, droppedDeaths(before, all, s.Today())...))
+	text, err := json.Marshal(slices.Concat(read.People, droppedDeaths(before, read.People, s.Today()), read.Held))
 	if err != nil {
 		return dossier.Attachment{}, err
 	}

@@ -31,6 +31,9 @@ const (
 	Died        Column = "died"
 	Status      Column = "status"
 
+	// Left says that a person has moved away, or when. Only an answer gives a column this meaning.
+	Left Column = "left"
+
 	// The parts of a date of birth.
 	day   Column = "day"
 	month Column = "month"
@@ -46,6 +49,16 @@ func Columns() []Column {
 	}
 }
 
+// Meanings lists what an unknown column may be said to hold.
+func Meanings() []Column { return append(Columns(), Left) }
+
+func columnNamed(_, answer string) Column {
+	if !slices.Contains(Meanings(), Column(answer)) {
+		return ""
+	}
+	return Column(answer)
+}
+
 // ofOthers matches a folded heading that is about another person, or about a document.
 var ofOthers = lazy.Regexp(
 	`\b(chu ho|cha|me|vo|chong|giam ho|nhan thay|uy quyen|ngay cap|noi cap|noi sinh|que quan|` +
@@ -54,7 +67,7 @@ var ofOthers = lazy.Regexp(
 // otherSense matches a folded heading that denies a fact, asks for it, or only shares a word with it: "Thoát nghèo",
 // "Đề nghị hưởng BTXH", "Mất sức".
 var otherSense = lazy.Regexp(`^(no|danh sach|thoi$)\b|\b(khong|chua|thoat|ngung|tam dung|cat|ra khoi|` +
-	`tung|not|` +
+	`tung|not|xoa|chuyen|` +
 	`(thoi|dung|het|se) (huong|nhan|tro cap|luong|ngheo)|de nghi|de xuat|xin|dang ky huong|nhu cau|du kien|dieu kien|` +
 	`nguy co|hiem ngheo|mat (suc|tich|the|giay|cccd|can cuoc|kha nang|nang luc|lien lac))\b`)
 
@@ -86,7 +99,8 @@ var headings = []struct {
 	{Died, lazy.Regexp(`^((ngay|thang|nam) )*(da )?(chet|tu tran|qua doi)\b|^(date of death|died)\b|` +
 		`^((ngay|thang|nam|da) )+mat\b|^mat($| (ngay|thang|nam|vao|trong|chet)\b)`)},
 	{Status, lazy.Regexp(`^((tinh trang|trang thai)( cu tru)?|ghi chu|status|notes?)$`)},
-	{Address, lazy.Regexp(`\b(dia chi|thuong tru|noi cu tru|address)\b|` + hamlet)},
+	{Address, lazy.Regexp(`\b(dia chi|address)\b|^((noi|ho khau|hk|dang ky|dk|dkhk) )*thuong tru\b|^noi cu tru\b|` +
+		hamlet)},
 }
 
 var camelCase = lazy.Regexp(`(\p{Ll})(\p{Lu})`)
@@ -143,11 +157,32 @@ type table struct {
 	today directory.Date
 	birth []int // the columns of day, month and year, where a birth has three
 
-	sheetName string // in lower case
-	meanings  *catalogue.Meanings
-	notes     []int // the columns of Status that hold free text
-	unasked   []int // the columns that are not read, and of which nobody has said so
-	present   []int // the columns of a present address beside a permanent one
+	meanings *catalogue.Meanings
+	kinds    []Column // of each column, also of those that are not read
+	present  []int    // the columns of a present address beside a permanent one
+
+	titles   []string // that need an answer
+	groups   []group  // around the row at hand, the outermost first
+	openNote string   // a footnote that nobody has explained
+}
+
+var presentHeading = lazy.Regexp(`\b(dia chi|noi|cho)\b.*\b(hien nay|hien tai|tam tru)\b`)
+
+// sortColumns finds the columns that are read in a way of their own.
+func (t *table) sortColumns() {
+	permanent := false
+	for j, c := range t.Columns {
+		t.kinds = append(t.kinds, t.findKind(j))
+		switch heading := fold.Fold(t.Headings[j]); {
+		case c == Address && strings.Contains(heading, "thuong tru"):
+			permanent = true
+		case c == Address && presentHeading().MatchString(heading):
+			t.present = append(t.present, j)
+		}
+	}
+	if !permanent {
+		t.present = nil
+	}
 }
 
 func (t *table) ambiguous(at []int) error {

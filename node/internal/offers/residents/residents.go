@@ -1,8 +1,8 @@
 // Package residents is the import of a list of residents: it reads the spreadsheet that an office brings. It is pure.
 //
-// Its tables may have any shape that [catalogue.Find] knows. Columns that no rule can use are not read. A row
-// with a fault is left out and named by its number, unless it tells of a death: that is never lost. Nothing is guessed
-// that could have the wrong person written to.
+// Its tables may have any shape that [catalogue.Find] knows. A row with a fault is left out and named by its number,
+// unless it tells of a death: that is never lost. A remark, or a value in an unknown column, holds its row back until
+// somebody says what it means. Nothing is guessed that could have the wrong person written to.
 package residents
 
 import (
@@ -15,6 +15,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/fold"
+	"motcua/directory/input"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/offers/eligibility"
 )
@@ -27,7 +28,9 @@ const (
 
 // List is what a file has.
 type List struct {
-	People  []eligibility.Resident
+	People []eligibility.Resident
+	// Held are the people whom a remark holds back. Each has only a name, a number and [eligibility.Unexplained].
+	Held    []eligibility.Resident
 	Columns []Column // that were found
 	Skipped []Skipped
 	LeftOut catalogue.Omissions // the rows that are no persons, such as titles and totals
@@ -44,13 +47,18 @@ func (l List) Dead() (n int) {
 	return n
 }
 
-// Skipped is a row that was left out, or of which only the death was taken. It is stored, and so holds
-// nothing of the row.
+// Skipped is a row that was left out, or of which only the death was taken. It is stored without
+// anything of the row.
 type Skipped struct {
 	Sheet  string `cbor:"1,keyasint,omitempty"` // "" in a file with one
 	Row    int    `cbor:"2,keyasint"`           // from 1
 	Column Column `cbor:"3,keyasint,omitempty"`
 	Why    Fault  `cbor:"4,keyasint"`
+	Words  string `cbor:"-" json:"-"` // that are [Unexplained], for the preview
+}
+
+func (s Skipped) unexplained(words string) Skipped {
+	return Skipped{Sheet: s.Sheet, Row: s.Row, Why: Unexplained, Words: words}
 }
 
 // Fault is why a row is left out. It is stored, and is the end of a key of package text.
@@ -65,6 +73,8 @@ const (
 	Hidden    Fault = "hidden"
 	NoDay     Fault = "no_day"  // the death counts, but its date cannot be read
 	Shifted   Fault = "shifted" // it has more cells than there are headings
+
+	Unexplained Fault = "unexplained" // nobody has said what a remark about the person means
 )
 
 // Read reads a file in any format of package sheet. The error wraps a [*sheet.Refusal].
@@ -75,10 +85,10 @@ func Read(file []byte, today directory.Date, m *catalogue.Meanings) (List, error
 	if err != nil {
 		return List{}, err
 	}
-	g := gatherer{byNumber: map[string]int{}, maybeGone: map[string]Column{}, meanings: m}
+	g := gatherer{byNumber: map[string]int{}, unexplained: map[string]string{}, meanings: m}
 	for _, s := range book.Sheets {
 		s.Decode()
-		name := lowerLine(s.Name)
+		name := input.Line(s.Name)
 		if len(book.Sheets) == 1 {
 			s.Name = ""
 		}
@@ -96,13 +106,13 @@ func refusal(vi, en string, args ...any) error {
 // gatherer joins the rows of all sheets.
 type gatherer struct {
 	List
-	places    []Skipped // of People; Why is set for one that goes at the end
-	byNumber  map[string]int
-	outside   []Skipped         // the rows of no table, and those of hidden sheets
-	maybeGone map[string]Column // by personal number: Died or Status, which a caption puts in doubt
-	tables    []*table          // of People
-	meanings  *catalogue.Meanings
-	lacking   []Column // of the first table that is not whole
+	places      []Skipped // of People; Why is set for one that goes at the end
+	byNumber    map[string]int
+	outside     []Skipped         // the rows of no table, and those of hidden sheets
+	unexplained map[string]string // the words that hold a person back, by personal number
+	tables      []*table          // of People
+	meanings    *catalogue.Meanings
+	lacking     []Column // of the first table that is not whole
 }
 
 // guideSheets name the sheet that explains the blank file.
@@ -123,16 +133,30 @@ func (g *gatherer) addSheet(s catalogue.Sheet, name string, today directory.Date
 			g.LeftOut = append(g.LeftOut, o)
 		}
 	}
-	for _, t := range tables {
+
+	isFirstSheet := g.Columns == nil
+	for i, t := range tables {
 		if g.lacking == nil {
 			g.lacking = t.Lacking()
 		}
 		if !t.Whole() || s.Hidden.Sheet {
 			continue
 		}
-		if err := g.addTable(&table{Table: t, today: today, sheetName: name, meanings: g.meanings}); err != nil {
+
+		end := len(s.Rows)
+		if i+1 < len(tables) {
+			end = tables[i+1].Top
+		}
+		between := left.Rows(catalogue.RemarkRow)
+		from, _ := slices.BinarySearch(between, t.Top)
+		to, _ := slices.BinarySearch(between, end)
+
+		own := &table{Table: t, today: today, meanings: g.meanings}
+		own.findTitles(name, isFirstSheet)
+		if err := g.addColumns(own); err != nil {
 			return err
 		}
+		g.addRows(own, between[from:to], i+1 == len(tables))
 	}
 	return nil
 }
@@ -154,11 +178,11 @@ func (g *gatherer) skipAll(o catalogue.Omission, why Fault) {
 // maxUnread bounds the headings that are named as not understood.
 const maxUnread = 100
 
-func (g *gatherer) addTable(t *table) error {
+func (g *gatherer) addColumns(t *table) error {
 	if err := t.check(); err != nil {
 		return err
 	}
-	for _, c := range Columns() {
+	for _, c := range Meanings() {
 		if len(t.At(c)) > 0 && !slices.Contains(g.Columns, c) {
 			g.Columns = append(g.Columns, c)
 		}
@@ -172,41 +196,67 @@ func (g *gatherer) addTable(t *table) error {
 			g.Unread = append(g.Unread, heading)
 		}
 	}
-	rows := slices.Concat(t.Records, t.HiddenRecords) // a hidden row may tell of a death
-	sorting.Sort(rows)
-	if len(rows) == 0 {
-		return nil
-	}
-
 	t.sortColumns()
-	doubts := map[int]Column{}
-	t.markAmong(doubts, rows[len(rows)-1], Status, movedWords())
-	t.markAmong(doubts, rows[len(rows)-1], Died, deathWords())
-	for _, i := range rows {
-		g.addRow(t, i, doubts[i])
-	}
 	return nil
 }
 
-func (g *gatherer) addRow(t *table, i int, doubt Column) {
-	if t.isSection(i) {
-		g.LeftOut.Add(t.Name, i, catalogue.RemarkRow)
+// addRows adds the people of a table. Between are its rows that [catalogue.Find] has left out as remarks.
+func (g *gatherer) addRows(t *table, between []int, isLastTable bool) {
+	rows := slices.Concat(t.Records, t.HiddenRecords, between) // a hidden row may tell of a death
+	sorting.Sort(rows)
+	captions := t.findCaptions(rows, isLastTable)
+
+	for _, i := range rows {
+		caption, isCaption := captions[i]
+		if caption != "" {
+			t.enter(caption)
+		}
+
+		switch _, isLeftOut := slices.BinarySearch(between, i); {
+		case isLeftOut:
+		case isCaption:
+			g.LeftOut.Add(t.Name, i, catalogue.RemarkRow)
+		default:
+			g.addRow(t, i)
+			if len(t.groups) > 0 {
+				t.groups[len(t.groups)-1].filled = true
+			}
+		}
+	}
+}
+
+// holdBack keeps every other row, and every dossier, from making a person due.
+func (g *gatherer) holdBack(r eligibility.Resident, words string) {
+	if r.Identity == "" || g.unexplained[r.Identity] != "" {
 		return
 	}
+	g.unexplained[r.Identity] = words
+	g.Held = append(g.Held, eligibility.Resident{
+		Person: eligibility.Person{Name: fmt.Sprintf("%.*s", maxText, r.Name), Identity: r.Identity},
+		Facts:  []string{eligibility.Unexplained},
+	})
+}
+
+func (g *gatherer) addRow(t *table, i int) {
 	r, at := t.resident(i)
-	if doubt != "" && r.Identity != "" {
-		g.maybeGone[r.Identity] = doubt
+	words := t.readRemarks(i, &r)
+	if words != "" {
+		r.Died = "" // the death counts, but no letter to the family follows from it yet
+		g.holdBack(r, words)
+		if at.Why == "" || r.Dead() {
+			at = at.unexplained(words)
+		}
 	}
-	if at.Column == Status && r.Identity != "" { // no other row makes this person due
-		g.maybeGone[r.Identity] = Status
-	}
+
 	g.add(t, r, at)
 	switch {
 	case !r.Dead() || r.Name == "":
+	case words != "":
+		g.Skipped = append(g.Skipped, at)
 	case r.Identity == "" && r.Born == "": // a name alone does not say who has died
 		g.Skipped = append(g.Skipped, at)
 	case r.Died == "" && strings.ContainsAny(t.text(i, Died), "123456789"):
-		g.Skipped = append(g.Skipped, Skipped{at.Sheet, at.Row, Died, NoDay})
+		g.Skipped = append(g.Skipped, Skipped{Sheet: at.Sheet, Row: at.Row, Column: Died, Why: NoDay})
 	}
 }
 
@@ -226,7 +276,7 @@ func (g *gatherer) add(t *table, r eligibility.Resident, at Skipped) {
 		g.LeftOut.Add(at.Sheet, at.Row-1, catalogue.SameRow)
 	case r.Dead() || g.People[i].Dead():
 		if fold.Fold(r.Name) != fold.Fold(g.People[i].Name) {
-			g.Skipped = append(g.Skipped, Skipped{at.Sheet, at.Row, Number, Twice})
+			g.Skipped = append(g.Skipped, Skipped{Sheet: at.Sheet, Row: at.Row, Column: Number, Why: Twice})
 		}
 		g.People[i] = withDeath(g.People[i], r)
 		g.places[i].Why = ""
@@ -258,9 +308,7 @@ func joined(r, more eligibility.Resident) eligibility.Resident {
 	r.Address = cmp.Or(r.Address, more.Address)
 	r.Phone = cmp.Or(r.Phone, more.Phone)
 	for _, fact := range more.Facts {
-		if !slices.Contains(r.Facts, fact) {
-			r.Facts = append(r.Facts, fact)
-		}
+		addFact(&r, fact)
 	}
 	return r
 }
@@ -302,9 +350,8 @@ func (g *gatherer) finish() (List, error) {
 	}
 	out := List{Columns: g.Columns, Skipped: g.Skipped, LeftOut: g.LeftOut, Unread: g.Unread}
 	for i, r := range g.People {
-		if doubt := g.maybeGone[r.Identity]; doubt != "" && !r.Dead() && !slices.Contains(r.Facts, eligibility.Moved) {
-			g.places[i].Column = doubt
-			g.places[i].Why = Unclear
+		if words := g.unexplained[r.Identity]; words != "" && !r.Dead() {
+			g.places[i] = g.places[i].unexplained(words)
 		}
 		if g.places[i].Why == "" {
 			out.People = append(out.People, r)
@@ -313,5 +360,9 @@ func (g *gatherer) finish() (List, error) {
 		}
 	}
 	out.Skipped = append(out.Skipped, g.outside...)
+	out.Held = slices.DeleteFunc(g.Held, func(r eligibility.Resident) bool {
+		i, listed := g.byNumber[r.Identity]
+		return listed && g.People[i].Dead()
+	})
 	return out, nil
 }

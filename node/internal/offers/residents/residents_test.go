@@ -26,8 +26,14 @@ Võ Văn Phú,1948,001048000002,Thôn 2,,,x,05/11/2026
 const cleanSays = "Lê Thị Nở|056150000001|1950-07-27|female|Thôn 1|0905000001|[poor]|\n" +
 	"Võ Văn Phú|001048000002|1948|male|Thôn 2||[insured death]|2026-11-05\n"
 
-func said(file []byte) string {
-	l, err := Read(file, today, nil)
+// said reads a file with some answers, each as TEXT=MEANING.
+func said(file []byte, answers ...string) string {
+	known, err := catalogue.Choices{"": {"died", "left", "status"}, "status": Answers("status")}.Parse(answers)
+	if err != nil {
+		return err.Error()
+	}
+
+	l, err := Read(file, today, &catalogue.Meanings{Answers: known})
 	if refusal, ok := errors.AsType[*sheet.Refusal](err); ok {
 		return refusal.Why.EN
 	}
@@ -86,7 +92,9 @@ func TestADirtyListReadsAsTheCleanOne(t *testing.T) {
 		"a column for each sex": changed("Ngày sinh,", "Năm sinh,,", "Ngày mất\n", "Ngày mất\n,Nam,Nữ\n",
 			"27/07/1950", ",27/07/1950", "1948,", "1948,,"),
 	} {
-		if got := said([]byte(file)); got != cleanSays {
+		got := said([]byte(file), "Họ và tên chủ hộ=ignore", "Diện hộ Khá=ignore", "Mất sức=ignore",
+			"Chưa có lương hưu=ignore", "Đảng viên=ignore")
+		if got != cleanSays {
 			t.Errorf("%s:\n%s", name, got)
 		}
 	}
@@ -98,11 +106,8 @@ func TestNothingIsGuessed(t *testing.T) {
 		"row 2 number missing":    changed("056150000001", ""),
 		"row 2 number other_year": changed("27/07/1950", "27/07/1940"),
 		"row 2 born unclear":      changed("27/07/1950", "31/02/1950"),
-		"row 2 household unclear": changed(",x,,\n", ",đang xét,,\n"),
 		"row 2  shifted":          changed("Thôn 1", "Số 5, Thôn 1", ",x,,\n", ",x,,0\n"),
-		"row 2 status unclear":    changed("Ngày mất", "Ghi chú", ",x,,\n", ",x,,chồng đã mất\n"),
 		"row 4 number twice":      clean + "Lê Thị Sen,01/01/1950,056150000001\n",
-		"row 2 died unclear":      changed(",x,,\n", ",x,,đi vắng\n"),
 		"row 3 number missing":    changed("Lê Thị Nở,27/07/1950,056150000001", "\nLê Thị Nở,,"),
 		"changed places":          changed("27/07/1950", "07/27/1950"),
 		"mean the same":           changed("Địa chỉ", "CCCD"),
@@ -120,9 +125,12 @@ func TestWhoMayBeGoneIsNotDue(t *testing.T) {
 	for name, file := range map[string]string{
 		"an unknown word":   changed("Điện thoại", "Trạng thái cư trú", "0905000001", "Tạm vắng"),
 		"an unknown column": changed("Điện thoại", "Biến động", "0905000001", "Đã mất"),
+		"words for a tick":  changed(",x,,\n", ",đang xét,,\n"),
+		"words for a date":  changed(",x,,\n", ",x,,đi vắng\n"),
+		"another's death":   changed("Ngày mất", "Ghi chú", ",x,,\n", ",x,,chồng đã mất\n"),
 		"a title":           "DANH SÁCH CHUYỂN ĐI\n" + clean,
 	} {
-		if got := said([]byte(file)); strings.Contains(got, "Nở|") || !strings.Contains(got, "status unclear") {
+		if got := said([]byte(file)); strings.Contains(got, "Nở|") || !strings.Contains(got, "unexplained") {
 			t.Errorf("%s:\n%s", name, got)
 		}
 	}
@@ -200,8 +208,8 @@ func TestWhoIsListedAmongTheDeadIsNotDue(t *testing.T) {
 		"a title":   sheettest.XLSX(tab("A", "Trừ người đã chết", head, alive), tab("B", "NGƯỜI ĐÃ CHẾT", head, dead)),
 		"a dummy":   []byte(lines(head+",Ngày chết", alive, dead+",01/01/1900")),
 	} {
-		got := said(file)
-		if !strings.Contains(got, "Nở|") || strings.Contains(got, "Phú|") || !strings.Contains(got, "died unclear") {
+		got := said(file, "Trừ người đã chết=resident")
+		if !strings.Contains(got, "Nở|") || strings.Contains(got, "Phú|") || !strings.Contains(got, "unexplained") {
 			t.Errorf("%s:\n%s", name, got)
 		}
 	}
@@ -210,7 +218,7 @@ func TestWhoIsListedAmongTheDeadIsNotDue(t *testing.T) {
 func TestTheOnlySheetMayBeOfTheDead(t *testing.T) {
 	for name, dead := range map[string]bool{"Thôn 1": false, "Đã chết": true} {
 		got := said(sheettest.XLSX(sheettest.Sheet(name, "Họ và tên;Ngày sinh;Số định danh", "Võ Phú;1948;001048000002")))
-		if strings.Contains(got, "Phú|") == dead || strings.Contains(got, "died unclear") != dead {
+		if strings.Contains(got, "Phú|") == dead || strings.Contains(got, "unexplained") != dead {
 			t.Errorf("%s:\n%s", name, got)
 		}
 	}
@@ -218,6 +226,7 @@ func TestTheOnlySheetMayBeOfTheDead(t *testing.T) {
 
 func FuzzRead(f *testing.F) {
 	f.Add([]byte(clean))
+	f.Add([]byte(changed("Nở", "Nở (vắng)", "\nVõ", "\nII. Cắt khẩu\nThôn 2\nVõ") + "Ghi chú: hết"))
 	f.Fuzz(func(t *testing.T, file []byte) {
 		l, _ := Read(file, today, nil)
 		for _, r := range l.People {

@@ -2,6 +2,7 @@ package residents
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -19,19 +20,14 @@ const maxText = 200
 
 var (
 	// These match folded cells.
-	receives   = lazy.Regexp(`^(dang huong|co huong|[1-9][0-9 ]*(d|dong|vnd)?)$`)
-	lacks      = lazy.Regexp(`^(0 0+|(khong|chua) huong|binh thuong|(thoat|khong) ngheo|(con |dang )?song|alive)$`)
-	dayOfDeath = lazy.Regexp(`[0-9]|^((khong|chua) (ro|nho|biet)( ngay)?|unknown)$`)
+	receives = lazy.Regexp(`^(dang huong|co huong|[1-9][0-9 ]*(d|dong|vnd)?)$`)
+	lacks    = lazy.Regexp(`^(0 0+|(khong|chua) huong|binh thuong|(thoat|khong) ngheo|(con |dang )?song|alive)$`)
+	someDay  = lazy.Regexp(`^((ngay|thang|nam|khoang|t|[0-9]+|am lich|al|am|pm|sa|ch) ?)+$|` +
+		`^((khong|chua) (ro|nho|biet)( ngay)?|unknown)$`)
 	// emptyDate is how programs show a date that has no value. A dummyDate may also be an unknown day.
 	emptyDate = lazy.Regexp(`^(0+|00? 0?1 1900|0?1 00? 1900|1900 01 00)( 0+)*$`)
 	dummyDate = lazy.Regexp(`\b(0001|1753|1899|1900|9999)\b`)
-	arrived   = lazy.Regexp(
-		`^((da )?chuyen (khau|noi( o)?) (den|ve)|moved (in|here|back))\b|\b(quay|tro) (ve|lai)\b`)
-	poor = lazy.Regexp(`^((ho )?(can )?ngheo|(near )?poor)$`)
-	dead = lazy.Regexp(
-		`^((da )?(chet|mat|tu tran|tu vong|qua doi|khai tu)( (ngay|thang|nam|[0-9]+))*|dead|died|deceased)$`)
-	moved     = lazy.Regexp(`^(da )?chuyen (di|khau|noi)\b|^moved\b`)
-	nearDeath = lazy.Regexp(`\b(chet|mat|tu tran|qua doi|khai tu|tu vong|xoa|dead|died)\b`)
+	poor      = lazy.Regexp(`^((ho )?(can )?ngheo|(near )?poor)$`)
 	citizen   = lazy.Regexp(`\b(viet ?nam(ese)?|vnm?)\b`)
 	formerly  = lazy.Regexp(`\b(goc|thoi|khong|mat|not|non|former)\b`)
 )
@@ -40,17 +36,22 @@ func (t *table) text(row int, c Column) string {
 	return strings.ReplaceAll(t.Value(row, c), "\n", " ")
 }
 
-// section matches the name of a hamlet above its people, in lower case.
-var section = lazy.Regexp(`^([ivx\d]+[.)] ?)?(thôn|tổ|ấp|khu phố|khóm|xóm|tdp) `)
-
-// isSection tells whether a row only names a hamlet.
-func (t *table) isSection(row int) bool {
-	for _, c := range Columns() {
-		if text := t.text(row, c); text != "" && !section().MatchString(strings.ToLower(text)) {
-			return false
+// address joins the parts of the permanent address, or else those of the present one.
+func (t *table) address(row int) string {
+	var permanent, present []string
+	for _, j := range t.Filled(row, Address) {
+		if slices.Contains(t.present, j) {
+			present = append(present, t.Cell(row, j))
+		} else {
+			permanent = append(permanent, t.Cell(row, j))
 		}
 	}
-	return true
+	return input.Line(cmp.Or(strings.Join(permanent, ", "), strings.Join(present, ", ")))
+}
+
+func isDay(cell string) bool {
+	_, ok := catalogue.ReadMoment(cell)
+	return ok || someDay().MatchString(fold.Fold(cell))
 }
 
 // ticked reads a cell that says yes or no. Known is false for any other.
@@ -62,10 +63,12 @@ func ticked(cell string, c Column) (is, known bool) {
 	switch {
 	case lacks().MatchString(words), emptyDate().MatchString(words):
 		return false, true
-	case c == Died && dummyDate().MatchString(words):
+	case (c == Died || c == Left) && dummyDate().MatchString(words):
 		return false, false
 	case c == Died:
-		is = dead().MatchString(words) || dayOfDeath().MatchString(words)
+		is = dead().MatchString(words) || dead().MatchString("da "+words) || isDay(cell)
+	case c == Left:
+		is = moved().MatchString(words) || isDay(cell)
 	default:
 		is = receives().MatchString(words) || c == Household && poor().MatchString(words)
 	}
@@ -83,10 +86,10 @@ func (t *table) resident(row int) (r eligibility.Resident, at Skipped) {
 	if t.Hidden.Row(row) {
 		fail("", Hidden)
 	}
-	if t.Stray(row) != "" {
+	if stray := t.Stray(row); stray != "" && !someWord().MatchString(stray) { // words are asked about
 		fail("", Shifted)
 	}
-	r.Name = strings.Join(strings.Fields(t.text(row, Name)), " ")
+	r.Name, _ = cutRemark(t.text(row, Name))
 	fail(Name, textFault(r.Name, true))
 	number := personalNumber(t.text(row, Number))
 	r.Born = t.date(row, Born, eligibility.BirthYear(number))
@@ -165,52 +168,58 @@ func sexOf(cell string) string {
 	return ""
 }
 
-func (t *table) readFacts(row int, r *eligibility.Resident, fail func(Column, Fault)) {
-	state := func(fact string, holds bool) {
-		if holds && !slices.Contains(r.Facts, fact) {
-			r.Facts = append(r.Facts, fact)
-		}
+func addFact(r *eligibility.Resident, fact string) {
+	if fact != "" && !slices.Contains(r.Facts, fact) {
+		r.Facts = append(r.Facts, fact)
 	}
+}
+
+func (t *table) readFacts(row int, r *eligibility.Resident, fail func(Column, Fault)) {
 	for _, tick := range []struct {
 		column Column
 		fact   string
 	}{
 		{Household, eligibility.Poor}, {Insured, eligibility.Insured}, {Pension, eligibility.Pension},
-		{Allowance, eligibility.Allowance},
+		{Allowance, eligibility.Allowance}, {Died, eligibility.Death}, {Left, eligibility.Moved},
 	} {
 		for _, cell := range t.Values(row, tick.column) {
-			is, known := ticked(cell, tick.column)
-			state(tick.fact, is)
-			if !known {
-				fail(tick.column, Unclear)
+			if is, _ := ticked(cell, tick.column); is { // other words are a remark
+				addFact(r, tick.fact)
 			}
 		}
 	}
-	nation := fold.Fold(t.text(row, Nationality))
-	state(eligibility.Foreign, nation != "" && !citizen().MatchString(nation))
-	if citizen().MatchString(nation) && formerly().MatchString(nation) { // "Mỹ, gốc Việt Nam"
+
+	if nation := fold.Fold(t.text(row, Nationality)); nation != "" && !citizen().MatchString(nation) {
+		addFact(r, eligibility.Foreign)
+	} else if formerly().MatchString(nation) { // "Mỹ, gốc Việt Nam"
 		fail(Nationality, Unclear)
 	}
-	for _, cell := range t.Values(row, Died) {
-		is, known := ticked(cell, Died)
-		state(eligibility.Death, is)
-		if !known {
-			fail(Died, Unclear)
-		}
-	}
+
 	if r.Dead() {
 		if day := directory.Date(t.date(row, Died, "")); day.Validate() == nil {
 			r.Died = day
 		}
 	}
-	for _, j := range t.Filled(row, Status) {
-		fact, known := t.statusFact(row, j)
-		state(fact, fact != "")
-		if !known && !r.Dead() {
-			fail(Status, Unclear)
+}
+
+// maxShown bounds the characters that are shown of the remarks of one row.
+const maxShown = 300
+
+// readRemarks adds what the remarks about a row state. It returns the words of those that nobody has explained.
+func (t *table) readRemarks(row int, r *eligibility.Resident) string {
+	var open []string
+	take := func(all []remark) {
+		for _, said := range all {
+			addFact(r, said.fact())
+			if said.answer == "" {
+				open = append(open, fmt.Sprintf("%.*s", maxShown, said.words))
+			}
 		}
 	}
-	if !r.Dead() && t.mayBeGone(row) {
-		fail(Status, Unclear)
+
+	take(t.remarks(row))
+	if !r.Dead() {
+		take(t.remarksAround())
 	}
+	return fmt.Sprintf("%.*s", maxShown, strings.Join(open, "; "))
 }

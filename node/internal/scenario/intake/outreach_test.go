@@ -130,6 +130,25 @@ func TestADeathInAnEarlierListIsRemembered(t *testing.T) {
 	s.has("after_birth doubtful")
 }
 
+func TestNobodyWhoseRowIsHeldBackIsWrittenTo(t *testing.T) {
+	s := newStory(t)
+	s.approve(s.receive("1.001193", "child.name", "Hồ Bảo An", "child.born", "02/11/2026"))
+	father := son.Name + ",," + son.Identity + ",,,,"
+	s.bring(lanh)
+	s.has("pension_75 due", "after_birth due")
+
+	s.bring(sen, lanh+"đi vắng", father+"đi vắng")
+	s.has("after_birth doubtful")
+	s.bring(lanh)
+	s.has("pension_75 due", "after_birth due")
+
+	// A row that is held back does not deny an earlier death.
+	s.bring(father + "x")
+	s.bring(sen, father+"đi vắng")
+	s.bring(sen)
+	s.has("after_birth doubtful")
+}
+
 func TestADeathLeadsToFuneralMoneyAndEndsThePension(t *testing.T) {
 	s := newStory(t)
 	offers, ctx := &s.n.Outreach, t.Context()
