@@ -7,6 +7,29 @@ import (
 	"testing"
 )
 
+func TestSetupTakesTheOfficesThatItGivesAsExamples(t *testing.T) {
+	line := argumentsOf("setup --lang en --data DIR/data --kit DIR/kit --province H32 --offices", "DIR", shortTemp(t))
+	_, _, errs := typed(t, append(line, "H32.22651")...)
+	_, example, _ := strings.Cut(errs, "as in ")
+	example, _, _ = strings.Cut(example, "\n")
+
+	if _, _, errs = typed(t, append(line, example)...); !strings.Contains(errs, "give --admin") {
+		t.Errorf("--offices %q: %s", example, errs)
+	}
+}
+
+func TestSetupShowsWhatItHasUnderstoodOfAList(t *testing.T) {
+	const line = "setup --lang en --data DIR/data --kit DIR/kit --means H15.103=closed " +
+		"--province ../../node/movein/testdata/co-quan-dak-lak.csv"
+	_, _, errs := typed(t, argumentsOf(line, "DIR", shortTemp(t))...)
+
+	for _, want := range []string{"H15.02 department open Sở Nội vụ", "H15.103 commune closed", "give --offices"} {
+		if !strings.Contains(strings.Join(strings.Fields(errs), " "), want) {
+			t.Errorf("%q is not in %s", want, errs)
+		}
+	}
+}
+
 func TestSetupChecksItsAnswersBeforeItMakesAnything(t *testing.T) {
 	dir := shortTemp(t)
 	noError(t, os.MkdirAll(filepath.Join(dir, "used", "host", "H32.01"), 0o700))

@@ -115,12 +115,13 @@ func (b *Book) readTable(t *table, at func(row int) spot) {
 		b.tableErrors += b.failures - before + len(t.HiddenColumns())
 	}
 	name := t.Layout.Name
-	for _, i := range t.Records {
-		r := readRow(t, i, at(i))
-		if b.Kind == ofFounding && r.cells["office_code"] == "" { // such lists have the headings of groups among the names
-			r.warn("office_code", "movein.without_code", r.line("office_name"))
-		} else if r.has(t.Layout.Required...) {
-			b.tables[name] = append(b.tables[name], r)
+	if b.Kind == ofFounding {
+		b.readFoundingRows(t, at)
+	} else {
+		for _, i := range t.Records {
+			if r := readRow(t, i, at(i)); r.has(t.Layout.Required...) {
+				b.tables[name] = append(b.tables[name], r)
+			}
 		}
 	}
 	unheard := new(Report) // of the faults of hidden rows

@@ -38,7 +38,7 @@ func (k Kind) layouts() []layout {
 	case OfOffices:
 		return []layout{{"offices", "office_code office_name level", "parent english unit place phone address"}}
 	case ofFounding:
-		return []layout{{string(k), "office_code office_name", "level parent english unit place phone address"}}
+		return []layout{{string(k), "office_code office_name", "level parent english unit place phone address status note"}}
 	case OfAccounts:
 		return []layout{{"accounts", "office name role", "login field phone email"}}
 	case OfList:
@@ -84,6 +84,7 @@ var otherHeadings = map[string]string{
 	"answer":      "tra loi|cau tra loi|gia tri|value",
 	"office_code": "ma dinh danh|code|ma|ma don vi|ma dinh danh dien tu|ma dinh danh co quan|ma cqth",
 	"office_name": "ten don vi|name|co quan|don vi|co quan don vi|ten co quan don vi|ten co quan to chuc|ten cqth",
+	"level":       "cap co quan|cap don vi|cap hanh chinh|cap thuc hien",
 	"login":       "tai khoan|user name",
 	"field":       "linh vuc phu trach",
 }

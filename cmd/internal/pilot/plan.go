@@ -53,6 +53,7 @@ type Plan struct {
 	// Province is a name or a file, and Founded its offices. Both are empty where the codes are the project's own.
 	Province string             `json:"province,omitempty"`
 	Founded  []directory.Office `json:"founded,omitempty"`
+	Means    []string           `json:"means,omitempty"` // the answers about the file
 }
 
 // answers are the flags of setup, as they were typed.
@@ -62,6 +63,7 @@ type answers struct {
 
 	acme, certificate string
 	forwarded         bool
+	means             *provincecmd.Answers
 }
 
 // interview asks for what the flags leave open.
@@ -132,7 +134,7 @@ func (a answers) plan(ctx context.Context, m *machine) (Plan, error) {
 	if err := checkKit(p.Kit, m.root); err != nil {
 		return p, cli.Usagef("--kit: %w", err)
 	}
-	if err := p.takeProvince(m.std, a.province); err != nil {
+	if err := p.takeProvince(m.std, a.province, a.means); err != nil {
 		return p, err
 	}
 	v := interview{std: m.std}
@@ -190,6 +192,8 @@ func (a answers) contradicted(p Plan) string {
 	switch {
 	case a.province != "" && provinceOf(a.province) != p.Province:
 		return "province"
+	case a.means.Typed() != nil && !slices.Equal(a.means.Typed(), p.Means):
+		return "means"
 	case a.offices != "" && (asked.takeOffices(a.offices) != nil || !slices.Equal(asked.Offices, p.Offices)):
 		return "offices"
 	case a.admin != "" && input.Line(a.admin) != p.Admin:

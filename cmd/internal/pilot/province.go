@@ -20,13 +20,14 @@ func provinceOf(text string) string {
 	return absolute(text)
 }
 
-func (p *Plan) takeProvince(std cli.Stdio, text string) (err error) {
+func (p *Plan) takeProvince(std cli.Stdio, text string, means *provincecmd.Answers) (err error) {
 	if text == "" {
 		return nil
 	}
 
 	p.Province = provinceOf(text)
-	if p.Founded, err = provincecmd.ProvinceOffices(std, text); err != nil {
+	p.Means = means.Typed()
+	if p.Founded, err = provincecmd.ProvinceOffices(std, text, means); err != nil {
 		return cli.Usagef("--province: %w", err)
 	}
 	std.Lang.Sayf(std.Out, "Province: %s (%s), with %d offices.", p.provinceName(), p.prefix(), len(p.Founded))

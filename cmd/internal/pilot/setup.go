@@ -101,6 +101,7 @@ func setupCommand(run Runner) *cli.Command {
 		}
 		return m.stay(ctx)
 	}
+	a.means = provincecmd.TakeAnswers(c, false)
 	return c
 }
 
@@ -215,7 +216,11 @@ func (s *setup) terms(args ...string) []string {
 }
 
 func (s *setup) publishCatalogue(ctx context.Context) error {
-	return s.m.atDirectory(ctx, "catalogue publish", "--state", "2025", "--province", s.Province, "--lang", "en")
+	args := []string{"--state", "2025", "--province", s.Province, "--lang", "en"}
+	for _, pair := range s.Means {
+		args = append(args, "--means", pair)
+	}
+	return s.m.atDirectory(ctx, "catalogue publish", args...)
 }
 
 func (s *setup) makeAuthority(ctx context.Context) error {

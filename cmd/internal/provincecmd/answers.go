@@ -66,6 +66,14 @@ func (a *Answers) file() folder.JSONFile {
 	return folder.JSONFile{Path: path, Remedy: "delete it, and answer again with --means"}
 }
 
+// Typed returns the values of --means as they were given.
+func (a *Answers) Typed() []string {
+	if a == nil {
+		return nil
+	}
+	return a.pairs
+}
+
 // Given returns the answers of --means.
 func (a *Answers) Given(choices catalogue.Choices) (map[string]string, error) {
 	given, err := choices.Parse(a.pairs)

@@ -26,8 +26,12 @@ func catalogueDiffCommand() *cli.Command {
 	against := c.Flags.String("against", "", "exported `file` to compare with, in place of what is published")
 	whole := c.Flags.Bool("whole", false, "the files are the whole catalogue: what they do not name is withdrawn")
 	from := c.Flags.String("from", "", "`date` from which the change is to hold (default today)")
+	c.Flags.StringVar(&e.province, "province", "", "with --state 2025: "+ProvinceHelp)
 	c.Run = func(ctx context.Context, std cli.Stdio, args []string) error {
 		embedded := len(args) == 0 && *e.state == khanhhoa.TwoTiers && *against == "" && !*whole
+		if e.province != "" && !embedded {
+			return cli.Usagef("%s: --province needs --state 2025", c.Name)
+		}
 		if err := e.Check(); err != nil || len(args) == 0 && !embedded {
 			return orUsage(err, c)
 		}

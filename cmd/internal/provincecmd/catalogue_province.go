@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"text/tabwriter"
 
 	"motcua/cmd/builtin"
 	"motcua/cmd/internal/cli"
@@ -30,9 +31,9 @@ func IsKhanhHoa(province string) bool {
 		strings.NewReplacer(" ", "", "-", "").Replace(fold.Fold(province)))
 }
 
-// ProvinceOffices returns the offices that a value of --province names, the province's own first. It prints what is
-// wrong with the rows of a file.
-func ProvinceOffices(std cli.Stdio, province string) ([]directory.Office, error) {
+// ProvinceOffices returns the offices that a value of --province names, the province's own first. Of a file, it
+// prints what it has understood, what is wrong, and its questions.
+func ProvinceOffices(std cli.Stdio, province string, answers *Answers) ([]directory.Office, error) {
 	if IsKhanhHoa(province) {
 		return khanhhoa.NationalOffices(), nil
 	}
@@ -45,24 +46,49 @@ func ProvinceOffices(std cli.Stdio, province string) ([]directory.Office, error)
 	if err != nil {
 		return nil, err
 	}
-	offices, report, err := movein.Founding(filepath.Base(province), file, khanhhoa.ReformDay)
+
+	var found movein.Founded
+	err = answers.Read("founding", movein.FoundingChoices(), func(m *catalogue.Meanings) (err error) {
+		found, err = movein.FoundingAsking(filepath.Base(province), file, khanhhoa.ReformDay, m)
+		printFounded(std, &found)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
+	if found.Report.Errors() > 0 {
+		return nil, cli.Errorf("the list of offices has errors: %d; nothing has changed", found.Report.Errors())
+	}
+
+	if lacking := khanhhoa.ProvinceOf(found.Open).Lacking(); len(lacking) > 0 {
+		return nil, cli.Errorf("the procedures need offices that the list lacks; add %s", strings.Join(lacking, "; "))
+	}
+	return found.Open, nil
+}
+
+// printFounded lists each office with its level and status, and then the findings. All goes to standard error, which
+// leaves standard output to the command's result.
+func printFounded(std cli.Stdio, found *movein.Founded) {
+	levels := map[directory.LevelID]error{
+		"province": cli.Errorf("province"), "department": cli.Errorf("department"), "commune": cli.Errorf("commune"),
+		"": cli.Errorf("level unknown"),
+	}
+	w := tabwriter.NewWriter(std.Err, 0, 0, 2, ' ', 0)
+	list := func(offices []directory.Office, status error) {
+		for _, o := range offices {
+			level := std.Lang.Translate(levels[o.Level])
+			fmt.Fprintf(w, "%s\t%v\t%v\t%s\n", o.Code, level, std.Lang.Translate(status), o.Names[0].Text.VI)
+		}
+	}
+	list(found.Open, cli.Errorf("open"))
+	list(found.Closed, cli.Errorf("closed, left out"))
+	w.Flush()
 
 	lang := string(std.Lang)
-	for _, f := range report.Findings {
+	for _, f := range found.Report.Findings {
 		column := strings.TrimPrefix("["+f.Column.In(lang)+"] ", "[] ")
 		fmt.Fprintf(std.Err, "%s: %s%s\n", f.Place, column, f.Message.In(lang))
 	}
-	if report.Errors() > 0 {
-		return nil, cli.Errorf("the list of offices has errors: %d; nothing has changed", report.Errors())
-	}
-
-	if lacking := khanhhoa.ProvinceOf(offices).Lacking(); len(lacking) > 0 {
-		return nil, cli.Errorf("the procedures need offices that the list lacks; add %s", strings.Join(lacking, "; "))
-	}
-	return offices, nil
 }
 
 // isFounding tells whether a directory has published nothing but some of the listed offices.
@@ -130,12 +156,16 @@ func WithNationalCodes(
 	return next, nil
 }
 
-// provinceUpdate is [Editor.embeddedUpdate] with --province. An empty directory gets the listed offices. One that has
-// its offices keeps their codes, and its bridge learns the listed ones.
+// provinceUpdate is [Editor.embeddedUpdate] with any --province. An empty directory gets the listed offices. One that
+// has its offices keeps their codes, and its bridge learns the listed ones.
 func (e *Editor) provinceUpdate(
 	ctx context.Context, std cli.Stdio, have catalogue.Tables, from directory.Date, anyway bool,
 ) (u builtin.Update, err error) {
-	listed, err := ProvinceOffices(std, e.province)
+	if e.province == "" {
+		return e.embeddedUpdate(ctx, std, have, from, anyway)
+	}
+
+	listed, err := ProvinceOffices(std, e.province, e.answers)
 	if err != nil {
 		return u, cli.Usagef("--province: %w", err)
 	}

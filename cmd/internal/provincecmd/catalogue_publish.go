@@ -158,11 +158,7 @@ func (e *Editor) publishEmbedded(ctx context.Context, std cli.Stdio, p Publishin
 			return err
 		}
 	}
-	updateOf := e.embeddedUpdate
-	if e.province != "" {
-		updateOf = e.provinceUpdate
-	}
-	update, err := updateOf(ctx, std, published, terms.From, anyway)
+	update, err := e.provinceUpdate(ctx, std, published, terms.From, anyway)
 	if err != nil {
 		return err
 	}

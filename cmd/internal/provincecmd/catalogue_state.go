@@ -170,7 +170,7 @@ func (e *Editor) diffEmbedded(ctx context.Context, std cli.Stdio, from string) e
 	if err != nil {
 		return cli.Usagef("catalogue diff: --from: %v", err)
 	}
-	u, err := e.embeddedUpdate(ctx, std, t, max(day, t.On), false)
+	u, err := e.provinceUpdate(ctx, std, t, max(day, t.On), false)
 	if err != nil {
 		return err
 	}

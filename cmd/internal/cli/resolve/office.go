@@ -91,13 +91,23 @@ func Among(all []directory.Office, typed string) (codes []directory.OfficeCode, 
 	for word := range strings.SplitSeq(list, ",") {
 		code := directory.OfficeCode(input.Code(word))
 		if !slices.ContainsFunc(all, func(o directory.Office) bool { return o.Code == code && !closed(o, today) }) {
-			return nil, cli.Errorf("%q is no open office: want names or codes, as in Nha Trang, H32.22651", word)
+			return nil, cli.Errorf("%q is no open office: want names or codes, as in %s", word, exampleOf(all, today))
 		}
 		if !slices.Contains(codes, code) {
 			codes = append(codes, code)
 		}
 	}
 	return codes, nil
+}
+
+// exampleOf names the last open office that has a place, by that place and by its code.
+func exampleOf(all []directory.Office, today directory.Date) string {
+	for _, o := range slices.Backward(all) {
+		if place := o.PlaceOn(today).VI; place != "" && !closed(o, today) {
+			return place + ", " + string(o.Code)
+		}
+	}
+	return "motcua office list"
 }
 
 // serverName matches the guardians that are no offices: dir-2, s3:main.
