@@ -43,12 +43,13 @@ func (b *Book) readFoundingRows(t *table, at func(row int) spot) {
 		switch {
 		case code == "":
 			r.warn("office_code", "movein.without_code", name)
-			if !officeWithoutCode().MatchString(fold.Fold(name)) || name != "" && levelOfWords(name) != "" {
+			if namesGroup(name) {
 				groups.enter(line)
 			}
 		case name == "" && !someOfficeCode().MatchString(code), strings.Trim(code, "IVXABCDE.") == "":
 			groups.enter(line)
 		case r.has(t.Layout.Required...):
+			groups.filled = groups.inner == ""
 			r.cells[titleCell] = title
 			r.cells[groupCell] = groups.outer
 			r.cells[subgroupCell] = groups.inner
@@ -57,7 +58,13 @@ func (b *Book) readFoundingRows(t *table, at func(row int) spot) {
 	}
 }
 
-var officeWithoutCode = lazy.Regexp(`^($|(so|ban|ubnd|uy ban|trung tam|van phong|chi cuc|chi nhanh|xa|phuong) )`)
+// namesGroup tells the caption of a group from an office that lacks its code.
+func namesGroup(name string) bool {
+	folded := fold.Fold(name)
+	isOffice := unitName().MatchString(folded) || departmentName().MatchString(folded) ||
+		centreName().MatchString(folded) || landName().MatchString(folded)
+	return !isOffice || levelOfWords(name) != "" || mayTellOfEnd(name)
+}
 
 func wholeLine(cells []string) string { return input.Line(strings.Join(cells, " ")) }
 
@@ -65,6 +72,7 @@ func wholeLine(cells []string) string { return input.Line(strings.Join(cells, " 
 type officeGroups struct {
 	outer, inner string
 	style        int
+	filled       bool // offices stand right below the outer one
 }
 
 func (g *officeGroups) enter(caption string) {
@@ -76,6 +84,8 @@ func (g *officeGroups) enter(caption string) {
 
 	switch {
 	case fold.Fold(caption) == "", catalogue.IsTotal(caption):
+	case style == 0 && !g.filled && mayTellOfEnd(g.outer) && levelOfWords(caption) != "": // closed ones, by level
+		g.inner = caption
 	case g.outer == "" || style == g.style:
 		*g = officeGroups{outer: caption, style: style}
 	default:

@@ -142,6 +142,7 @@ func TestLevelAndStatusAreReadOrAskedAbout(t *testing.T) {
 		{";Các sở, ban, ngành\nH44.1;Quỹ Đất", "", "department Quỹ Đất"},
 		{"H44.1;Sở Y tế;;Ngừng hoạt động\nH44.2;Sở Y tế;;Đang hoạt động", "", health + "; closed H44.1"},
 		{"I;Đã giải thể\n;Cấp tỉnh\nH44.1;Sở Y tế\nII;Cấp xã\nH44.2;Hạ Hòa", "", haHoa + "; closed H44.1"},
+		{"Đã giải thể\nCấp tỉnh\nH44.1;Sở Y tế\nCấp xã\nH44.2;Hạ Hòa", "", "closed H44.1; closed H44.2"},
 
 		{"H44.1;Hạ Hòa", "H44.1=commune", haHoa},
 		{"H44.1;Hạ Hòa;Cấp tỉnh", "H44.1=commune", haHoa},
