@@ -52,7 +52,7 @@ func FoundingAsking(name string, file []byte, from directory.Date, m *catalogue.
 	if f.prefix != "" {
 		f.readAll(rows)
 	}
-	if f.prefix == "" || f.places[string(f.prefix)] == "" && b.Errors() == 0 {
+	if f.places[string(f.prefix)] == "" && b.Errors() == 0 {
 		spot{&b.Report, name}.fail("", "movein.no_province")
 	}
 	return Founded{f.offices, f.closed, b.Report}, nil
@@ -92,6 +92,13 @@ func (f *founding) findProvince(rows []row) {
 				f.prefix = directory.OfficeCode(code)
 				f.province = e
 			}
+		}
+	}
+
+	for _, r := range rows {
+		if f.prefix == "" && sizes[r.code("office_code")] > 1 {
+			message := phrase("movein.founding.which_province", r.line("office_name"))
+			r.find(catalogue.Error, "office_name", "no_province", message)
 		}
 	}
 

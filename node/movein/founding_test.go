@@ -188,6 +188,7 @@ func FuzzFounding(f *testing.F) {
 func TestAFaultyListFoundsNothing(t *testing.T) {
 	for _, c := range [][3]string{
 		{"TỈNH ĐẮK LẮK", "TỈNH", "no_province"},
+		{"H15,", "H15.00,", "no_province"},
 		{"H15.102", "H15.101", "twice"},
 		{"Xã Ea Kar", "Phường Tuy Hòa", "twice"},
 		{"H15.03", "H15.0/3", "invalid"},

@@ -32,12 +32,13 @@ const maxCaptionCells = 3
 // caption is the text of a row that is about no single person, "" for any other row.
 func (t *table) caption(row int) string {
 	texts := slices.DeleteFunc(slices.Clone(t.Rows[row]), func(s string) bool { return strings.TrimSpace(s) == "" })
-	hasNumber := slices.ContainsFunc(texts, func(s string) bool { return personalNumber(s) != "" })
-	if hasNumber || len(slices.Compact(slices.Clone(texts))) > maxCaptionCells {
+	texts = slices.Compact(texts)
+	isNumber := func(s string) bool { return personalNumber(s) != "" }
+	if len(texts) > maxCaptionCells || slices.ContainsFunc(texts, isNumber) {
 		return ""
 	}
 
-	line := input.Line(strings.Join(slices.Compact(texts), " "))
+	line := input.Line(strings.Join(texts, " "))
 	if !someWord().MatchString(line) || row > t.Top && t.namesPerson(row, line) {
 		return ""
 	}
@@ -89,6 +90,7 @@ func groupOf(caption string) group {
 
 // enter begins a group, and ends the earlier one of its style with all its parts.
 func (t *table) enter(caption string) {
+	t.around = nil
 	next := groupOf(caption)
 	if i := slices.IndexFunc(t.groups, func(g group) bool { return g.style == next.style }); i >= 0 {
 		t.groups = t.groups[:i]
@@ -124,7 +126,7 @@ const maxTitleRows = 20
 // findTitles notes the sheet's name and the titles, where they say more than that this is a list of residents.
 func (t *table) findTitles(sheetName string, isFirstSheet bool) {
 	note := func(words string, namesList bool) {
-		if statement().MatchString(words) || namesList && !plainTitle().MatchString(fold.Fold(words)) {
+		if isStatement(words) || namesList && !plainTitle().MatchString(fold.Fold(words)) {
 			t.titles = append(t.titles, words)
 		}
 	}
@@ -154,7 +156,7 @@ func (t *table) findCaptions(rows []int, isLastTable bool) map[int]string {
 
 		captions[row] = caption
 		isNote := noteStart().MatchString(caption) || t.text(row, Status) == caption
-		if !isNote && !(atEnd && statement().MatchString(caption)) {
+		if !isNote && !(atEnd && isStatement(caption)) {
 			continue
 		}
 		captions[row] = ""

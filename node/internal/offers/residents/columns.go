@@ -164,6 +164,7 @@ type table struct {
 	titles   []string // that need an answer
 	groups   []group  // around the row at hand, the outermost first
 	openNote string   // a footnote that nobody has explained
+	around   []remark // what these three say, nil until a person needs it
 }
 
 var presentHeading = lazy.Regexp(`\b(dia chi|noi|cho)\b.*\b(hien nay|hien tai|tam tru)\b`)

@@ -2,9 +2,11 @@ package residents
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
@@ -61,14 +63,27 @@ var (
 	positionHeading = lazy.Regexp(`^(stt|tt|so tt|so thu tu|no)$`)
 	givenHeading    = lazy.Regexp(`^(ten|given name|first name)$`)
 
-	// statement tells a sentence from a name, an address or a title. It leads to a question, and never to a fact.
-	statement = lazy.Regexp(`(?i)(^|\PL)(đã|đang \pL+|chết|mất|từ trần|qua đời|khai tử|tử vong|chuyển|` +
-		`da chet|da mat|chuyen di|deceased|deaths|moved)($|\PL)`)
-	afterName  = lazy.Regexp(`[(\[{,;:*†+?]| [-–—/]|[-–—] | \d+[/.]\d`)
+	afterName  = lazy.Regexp(`[(\[{,;:*†+?\p{So}]| [-–—/]|[-–—] | \d+[/.]\d`)
 	lowerAtEnd = lazy.Regexp(` [\p{Lu}\d]\S*( \p{Ll}+)+$`)
 	inBrackets = lazy.Regexp(`[(\[][^)\]]+`)
 	someWord   = lazy.Regexp(`\pL\pL`)
 )
+
+var statementWords = []string{
+	" đã ", " chết ", " mất ", " từ trần ", " qua đời ", " khai tử ", " tử vong ", " chuyển ",
+	" đang hưởng ", " da chet ", " da mat ", " chuyen di ", " deceased ", " deaths ", " moved ",
+}
+
+// isStatement tells a sentence from a name, an address or a title. It leads to a question, and never to a fact.
+func isStatement(text string) bool {
+	spaced := strings.Map(func(r rune) rune {
+		if !unicode.IsLetter(r) {
+			return ' '
+		}
+		return unicode.ToLower(r)
+	}, " "+text+" ")
+	return slices.ContainsFunc(statementWords, func(w string) bool { return strings.Contains(spaced, w) })
+}
 
 // maxNameWords bounds the words of a name that is taken without a question.
 const maxNameWords = 6
@@ -83,7 +98,7 @@ func cutRemark(cell string) (name, words string) {
 	}
 
 	count := strings.Count(name, " ") + 1
-	runsOn := count > maxNameWords || statement().MatchString(name) || lowerAtEnd().MatchString(name)
+	runsOn := count > maxNameWords || isStatement(name) || lowerAtEnd().MatchString(name)
 	if runsOn || count == 1 && words != "" {
 		return whole, whole
 	}
@@ -96,6 +111,9 @@ func (t *table) ask(words string) remark {
 
 // labelled puts the heading before some words, or else the column's letter: "x" means something else in each column.
 func (t *table) labelled(column int, words string) string {
+	if fold.Fold(words) == "" { // an answer is remembered by letters and digits alone
+		words = fmt.Sprintf("%s %U", words, []rune(words))
+	}
 	return cmp.Or(t.heading(column), catalogue.ColumnName(column)) + ": " + words
 }
 
@@ -112,7 +130,7 @@ func (t *table) ownRemark(column int, words string) remark {
 	switch folded := fold.Fold(words); {
 	case isTick, !someWord().MatchString(words), strings.Contains(words, "?"):
 		return t.ask(t.labelled(column, words))
-	case dead().MatchString(folded):
+	case dead().MatchString(folded), strings.EqualFold(words, "mất"): // "mắt" is an eye
 		return remark{words, HasDied}
 	case moved().MatchString(folded):
 		return remark{words, eligibility.Moved}
@@ -163,7 +181,7 @@ func beyondValue(c Column, cell string) string {
 		_, isTick := catalogue.YesNo(cell)
 		isValue = isTick || sexOf(cell) != "" || !someWord().MatchString(cell)
 	case Address, Ethnicity, Nationality:
-		if !statement().MatchString(cell) {
+		if !isStatement(cell) {
 			return strings.TrimLeft(strings.Join(inBrackets().FindAllString(cell, -1), " "), "([")
 		}
 		isValue = false

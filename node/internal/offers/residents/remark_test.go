@@ -46,7 +46,7 @@ func TestARemarkHoldsItsRowBackUntilItIsExplained(t *testing.T) {
 		{listOf(heads, mot, hai+";quy tiên"), "D: quy tiên=dead", "[death]|"},
 		{withName(" (quy tiên)"), "quy tiên=dead", "Hai|056044000002|1944|male|||[death]|"},
 		{withName(" - tổ trưởng"), "tổ trưởng=resident", "Hai|056044000002|1944|male|||[]|"},
-		{withName("*"), "Họ và tên: *=dead", "[death]|"},
+		{withName("*"), "Họ và tên: * [U+002A]=dead", "[death]|"},
 		{withName(" cắt khẩu"), "Trần Văn Hai cắt khẩu=moved", "[moved]|"},
 		{listOf(heads, mot, "Cắt khẩu", hai), "Cắt khẩu=moved", "[moved]|"},
 		{listOf(heads, mot, "Thôn 2 (cắt khẩu)", hai), "Thôn 2 (cắt khẩu)=moved", "[moved]|"},

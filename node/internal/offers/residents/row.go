@@ -136,7 +136,7 @@ func plain(cell string) string {
 // personalNumber gives back the one or two zeros that a spreadsheet takes off the front. The nine digits of an old
 // card are no such number.
 func personalNumber(cell string) string {
-	n := strings.NewReplacer(" ", "", ".", "", ",", "", "-", "").Replace(plain(cell))
+	n := strings.Join(strings.FieldsFunc(plain(cell), func(r rune) bool { return strings.ContainsRune(" .,-", r) }), "")
 	if len(n) == 10 || len(n) == 11 {
 		n = "00"[:12-len(n)] + n
 	}
@@ -219,7 +219,10 @@ func (t *table) readRemarks(row int, r *eligibility.Resident) string {
 
 	take(t.remarks(row))
 	if !r.Dead() {
-		take(t.remarksAround())
+		if t.around == nil {
+			t.around = t.remarksAround()
+		}
+		take(t.around)
 	}
 	return fmt.Sprintf("%.*s", maxShown, strings.Join(open, "; "))
 }
