@@ -186,8 +186,8 @@ var faults = map[Fault]faultWords{
 		"the agency %q is not recognised; give the office's code, or add it to the map",
 	},
 	SeveralAgencies: {
-		Warning, "nhiều cơ quan thực hiện (%s); lấy cơ quan đầu tiên nhận ra",
-		"several agencies (%s); the first one recognised is taken",
+		Warning, "nhiều cơ quan thực hiện (%s); lấy cơ quan đang giải quyết, hoặc cơ quan đầu tiên nhận ra",
+		"several agencies (%s); the one in charge so far is taken, or the first one recognised",
 	},
 	NobodyInCharge: {Error, "không có cơ quan nào ở cấp %q", "no office of the level %q"},
 	NoLimit:        {Error, "thiếu thời hạn giải quyết", "no time limit"},

@@ -16,7 +16,7 @@ var (
 	remarkStart = lazy.Regexp(`^(?:(?:\w|\d+|[ivx]+) )*(?:luu y|ghi chu|chu y|vi du|so luong (?:bo )?ho so)\b`)
 	caseStart   = lazy.Regexp(`^(?:(?:\w|\d+|[ivx]+) )*(?:(?:trong )?truong hop|(?:ho so )?doi voi|neu|rieng)\b`)
 	// caseWords may limit the whole document to some applicants, or only a part of it.
-	caseWords = lazy.Regexp(`\b(?:truong hop|doi voi|neu|khi|mot trong|khong phai|khong bat buoc|khong can)\b`)
+	caseWords = lazy.Regexp(`\b(?:truong hop|doi voi|neu|khi|mot trong|ap dung|danh cho|khong (?:phai|bat buoc|can))\b`)
 	// commonGroup is a heading for everybody's documents, unless it has caseWords.
 	commonGroup = lazy.Regexp(`phai nop|xuat trinh|^ho so cua|^(?:(?:\w|thanh phan|ho so|giay to|chung|bao|gom|co)\b ?)*$`)
 )

@@ -34,19 +34,20 @@ func limitsIn(text string) (all, sinceReceipt []directory.Limit) {
 
 // limitHints are the time limits that a record names outside the fields for them.
 type limitHints struct {
-	stated       []directory.Limit // by its cases, and in the descriptions of its channels
+	described    []directory.Limit // in the descriptions of its channels
+	cases        []directory.Limit // often those of an earlier decision
 	steps        []directory.Limit
 	sinceReceipt []directory.Limit // of the steps
 }
 
 func limitHintsOf(s source) (h limitHints) {
-	h.stated, _ = limitsIn(s.text("case_limits"))
+	h.cases, _ = limitsIn(s.text("case_limits"))
 	for _, description := range plains(s.column("methods", "description")) {
 		limits, _ := limitsIn(description)
 		if len(limits) == 0 && withinTheDay().MatchString(fold.Line(description)) {
 			limits = []directory.Limit{{Unit: directory.WorkingDay}}
 		}
-		h.stated = append(h.stated, limits...)
+		h.described = append(h.described, limits...)
 	}
 
 	h.steps, h.sinceReceipt = limitsIn(s.text("steps"))
@@ -64,15 +65,15 @@ func (h limitHints) guess(number uint16, published directory.Limit) (directory.L
 	}
 
 	if number <= 1 {
-		return longestOfFirst(h.stated, known, h.sinceReceipt)
+		return longestOfFirst(h.described, h.cases, known, h.sinceReceipt)
 	}
-	for _, l := range slices.Concat(h.stated, h.sinceReceipt, known, h.steps) {
+	for _, l := range slices.Concat(h.described, h.cases, h.sinceReceipt, known, h.steps) {
 		if l.Amount == number {
 			return l, true
 		}
 	}
-	if len(h.stated) > 0 {
-		return longestOfFirst(h.stated)
+	if l, ok := longestOfFirst(h.described, h.cases); ok {
+		return l, true
 	}
 
 	step, ok := longestOfFirst(h.sinceReceipt, h.steps) // the number is the sum of the steps
@@ -113,7 +114,7 @@ func (e *Entry) guessLimit(all []method, h limitHints, published directory.Limit
 // compareLimit marks a limit that the rest of its record contradicts. A step may take less time than the whole.
 func (e *Entry) compareLimit(all []method, h limitHints) {
 	var others []string
-	for _, l := range h.stated {
+	for _, l := range slices.Concat(h.described, h.cases) {
 		if l != e.Limit {
 			others = append(others, LimitWords(l, "vi"))
 		}

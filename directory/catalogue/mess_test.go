@@ -169,6 +169,9 @@ func TestAWorkbookLosesNothing(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
+	for _, record := range []string{apiRecord, serviceRecord, pageRecord, `{"data": [` + apiRecord + "]}"} {
+		f.Add([]byte(record))
+	}
 	for _, line := range bytes.Split(samples(f), []byte("\n")) {
 		f.Add(line)
 	}

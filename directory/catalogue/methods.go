@@ -185,8 +185,8 @@ func (e *Entry) readFees(all []method) {
 	}
 }
 
-// feeIsPaid matches the words with which a record's prose has the applicant pay, folded.
-var feeIsPaid = lazy.Regexp(`\b(?:nop|thu|thanh toan) (?:du |tien )?(?:le )?phi\b`)
+// feeIsPaid matches the words with which a record's prose has the applicant pay, or cites a tariff, folded.
+var feeIsPaid = lazy.Regexp(`\b(?:nop|thu|thanh toan) (?:du |tien )?(?:le )?phi\b|\bquy dinh (?:ve )?muc thu\b`)
 
 // compareFees marks fees that the rest of the record puts in doubt. Several amounts may be alternatives. The Portal
 // has an amount of 0 also where none was entered, so a record that speaks of paying is not free.
@@ -204,7 +204,7 @@ func (e *Entry) compareFees(s source) {
 		return
 	}
 
-	prose := fold.Fold(descriptions + " " + s.text("steps") + " " + s.text("documents"))
+	prose := fold.Fold(descriptions + " " + s.text("steps") + " " + s.text("documents") + " " + s.text("legal_titles"))
 	noChannel := len(s.objects("methods")) == 0 && e.Limit.Unit != ""
 	if namesPrice || noChannel || feeIsPaid().MatchString(prose) {
 		e.Fees = []directory.Fee{{Name: feeName, ByRule: true, Note: ruleNote}}

@@ -19,6 +19,8 @@ func (e *Entry) readPlace(s source, m *Map) {
 		agencies = []string{"Cơ quan ngành dọc"}
 	}
 
+	e.checkProvince(s, agencies, m)
+
 	var found []place
 	described, unrecognised := false, false
 	for _, a := range agencies {
@@ -34,11 +36,12 @@ func (e *Entry) readPlace(s source, m *Map) {
 	central := centralAgency().MatchString(fold.Fold(strings.Join(agencies, " ")))
 	switch {
 	case len(found) > 0:
-		e.choosePlace(found, place{office: old.Office, level: old.Level})
+		e.choosePlace(found, place{office: old.Office, level: old.Level}, m.placeOf(m.usualOffice[e.Field]))
+		elsewhere := func(l directory.LevelID) bool { return !m.sameTier(l, e.Level) }
 		if len(found) > 1 || unrecognised {
 			e.find(SeveralAgencies, "office", strings.Join(agencies, "; "))
 			e.mark(MarkOffice)
-		} else if !m.isOnlyLevel(e.Level, levels, unknown) {
+		} else if len(unknown) > 0 || slices.ContainsFunc(levels, elsewhere) {
 			e.find(otherLevel, "level", excerpt(s.text("level")))
 			e.mark(MarkOffice)
 		}
@@ -65,27 +68,22 @@ func (e *Entry) readPlace(s source, m *Map) {
 	if e.Office != "" && e.Office == m.top.Code {
 		e.guessDepartment(s, m, described || len(agencies) == 0)
 	}
-	e.checkProvince(agencies, m)
 }
 
-// choosePlace takes the place of the published version if the record names it, for the Portal's lists have no fixed
-// order. Else it takes the first.
-func (e *Entry) choosePlace(found []place, published place) {
-	p := found[max(0, slices.IndexFunc(found, published.is))]
+// choosePlace takes one of the places that a record names: that of the published version, that of most procedures of
+// its field, or the first. The Portal's lists have no fixed order.
+func (e *Entry) choosePlace(found []place, published, usual place) {
+	i := slices.IndexFunc(found, published.is)
+	if i < 0 && found[0].office != "" {
+		i = slices.IndexFunc(found, usual.is)
+	}
+	p := found[max(0, i)]
 	e.Level, e.Office = p.level, p.office
 
 	if p.unit != "" {
 		e.find(UnitOfOffice, "office", excerpt(p.unit), string(e.Office))
 		e.mark(MarkOffice)
 	}
-}
-
-// isOnlyLevel tells whether a record names no level but that of its agency.
-func (m *Map) isOnlyLevel(level directory.LevelID, known []directory.LevelID, unknown []string) bool {
-	if len(known) == 0 {
-		return len(unknown) == 0
-	}
-	return !slices.ContainsFunc(known, func(l directory.LevelID) bool { return !m.sameTier(l, level) })
 }
 
 // sameTier tells whether a record's level covers one of ours. To the Portal, departments are the province's level.
@@ -114,6 +112,8 @@ func (m *Map) isDescription(agency string) bool {
 // guessDepartment replaces the province's committee by the department of the published version. If the record leaves
 // the body open, the department with most procedures of its field or the namesake of its ministry will do too.
 func (e *Entry) guessDepartment(s source, m *Map, open bool) {
+	e.mark(MarkOffice) // a record that names the committee says who decides, and seldom who takes the dossier
+
 	office := m.inForce[e.Code].Office
 	if open {
 		namesake, _ := m.agency(strings.Replace(Clean(s.text("ministry")), "Bộ ", "Sở ", 1))
@@ -124,11 +124,16 @@ func (e *Entry) guessDepartment(s source, m *Map, open bool) {
 
 	e.Level, e.Office = m.placeOf(office).level, office
 	e.find(officeGuessed, "office", string(office))
-	e.mark(MarkOffice)
 }
 
-// checkProvince marks a record whose agency is named after another province.
-func (e *Entry) checkProvince(agencies []string, m *Map) {
+// checkProvince marks a procedure that some province has made, or whose agency is named after another province.
+func (e *Entry) checkProvince(s source, agencies []string, m *Map) {
+	if s.is("local") {
+		e.find(otherProvince, "office", excerpt(cmp.Or(e.Decision, e.Code)))
+		e.mark(MarkOffice)
+		return
+	}
+
 	for _, a := range agencies {
 		named := namedProvince().FindStringSubmatch(a)
 		if named != nil && !hasWords(fold.Fold(m.top.Place.VI), fold.Fold(named[1])) {

@@ -50,10 +50,11 @@ func fromAPI(s source) object {
 
 	common := source{object{"profileComponents": s.fields["profileComponents"]}}
 	for _, c := range slices.Concat([]source{common}, s.objects("executionCases"), s.objects("cases")) {
+		heading := c.text("name")
 		for i, d := range c.objects("profileComponents") {
 			documents = append(documents, object{
 				"name": d.text("name"), "originals": d.text("originalQty"), "copies": d.text("copyQty"),
-				"required": d.is("required"), "case": c.fields["name"], "begins_case": i == 0,
+				"required": d.is("required"), "case": heading, "begins_case": i == 0,
 			})
 		}
 	}
@@ -78,7 +79,8 @@ func fromAPI(s source) object {
 		"methods": methods, "case_limits": limits, "fees": apiFees(s), "documents": documents, "legal_basis": acts,
 		"results": s.fields["resultsDetails"], "subjects": s.fields["subjectTypesDetails"], "remarks": remarks,
 		"conditions": s.fields["requirementsAndConditions"], "steps": s.column("executionSteps", "description"),
-		"description": s.text("description"),
+		"description": s.text("description"), "legal_titles": s.text("legalBasisesDetails"),
+		"local": strings.HasPrefix(s.text("departmentPromulgateCode"), "H"), // ministries have G
 	}
 }
 
@@ -100,10 +102,11 @@ func fromService(s source) object {
 	}
 
 	for _, c := range s.objects("THANHPHANHOSO") {
+		heading := c.text("TRUONGHOP")
 		for i, d := range c.objects("GIAYTO") {
 			documents = append(documents, object{
 				"name": d.text("TENGIAYTO"), "originals": d.text("SOBANCHINH"), "copies": d.text("SOBANSAO"),
-				"case": c.fields["TRUONGHOP"], "begins_case": i == 0,
+				"case": heading, "begins_case": i == 0,
 			})
 		}
 	}
@@ -127,6 +130,7 @@ func fromService(s source) object {
 		"field": s.first("LINHVUCTHUCHIEN", "TENLINHVUC"), "level": levels, "methods": serviceMethods(s),
 		"documents": documents, "legal_basis": acts, "results": results, "steps": steps,
 		"subjects": s.column("DOITUONGTHUCHIEN", "TENDOITUONG"), "conditions": s.text("YEUCAU"),
+		"legal_titles": s.column("CANCUPHAPLY", "TENVANBAN"),
 	}
 }
 
@@ -218,7 +222,10 @@ func citation(title, code string) string {
 		own := actTitle().FindStringSubmatch(title)
 		agrees := own == nil || strings.HasPrefix(code, own[1])
 		national := actKinds[m[1]] != "" && !strings.HasSuffix(code, "ND")
-		if agrees && national {
+		if !agrees {
+			return title + " (" + code + ")"
+		}
+		if national {
 			return actKinds[m[1]] + " " + code
 		}
 	}

@@ -28,7 +28,8 @@ func fromPage(s source) object {
 		"agency":  object{"executing": text("co_quan_thuc_hien"), "competent": text("co_quan_co_tham_quyen")},
 		"methods": pageMethods(text("cach_thuc_thuc_hien")), "documents": pageDocuments(text("thanh_phan_ho_so")),
 		"legal_basis": pageActs(text("can_cu_phap_ly")), "conditions": text("yeu_cau_dieu_kien"),
-		"steps": text("trinh_tu_thuc_hien"), "from_page": true,
+		"steps": text("trinh_tu_thuc_hien"), "legal_titles": text("can_cu_phap_ly"), "from_page": true,
+		"local": strings.Contains(text("so_quyet_dinh"), "UBND"),
 	}
 }
 

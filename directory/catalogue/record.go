@@ -26,6 +26,10 @@ func (r *reader) record(raw []byte, row int) Entry {
 	}
 	e := Entry{Place: Place{File: r.file, Row: row}}
 	s := source{PortalRecord(fields)}
+	if err := checkRows(s); err != nil {
+		return r.broken(raw, row, err)
+	}
+
 	e.Code = e.mendCode(s.text("code"))
 	e.readName(oneLine(s.text("name")))
 	e.Decision = strings.Join(s.texts("decision"), "; ")
@@ -51,12 +55,33 @@ func (r *reader) record(raw []byte, row int) Entry {
 	return e
 }
 
+// maxRecordRows bounds the documents and fees of a record.
+const maxRecordRows = 2000
+
+// checkRows refuses a record that is far larger than any procedure. The name of a case counts for each document.
+func checkRows(s source) error {
+	rows, size := len(s.objects("fees")), 0
+	for _, m := range s.objects("methods") {
+		rows += 1 + len(m.objects("fees"))
+	}
+	for _, d := range s.objects("documents") {
+		rows++
+		size += len(d.text("case"))
+	}
+
+	if rows > maxRecordRows || size > MaxRow {
+		return fmt.Errorf("%d documents and fees with %d bytes of cases, at most %d and %d",
+			rows, size, maxRecordRows, MaxRow)
+	}
+	return nil
+}
+
 // used are the members of a record that a procedure has a place for, and those that only say where it came from.
 var used = []string{
 	"code", "name", "decision", "conditions", "results", "legal_basis", "legal_basis_text", "field", "subjects",
 	"level", "level_text", "agency",
 	"methods", "methods_text", "documents", "source", "quality", "detail", "era", "accepts_online",
-	"state", "remarks", "vertical", "case_limits", "fees", "from_page",
+	"state", "remarks", "vertical", "case_limits", "fees", "from_page", "local", "legal_titles",
 }
 
 // leave counts what a record says and a procedure has no place for, so that the editor is told what stays in the
