@@ -117,13 +117,29 @@ func (e *Entry) guessDepartment(s source, m *Map, open bool) {
 	office := m.inForce[e.Code].Office
 	if open {
 		namesake, _ := m.agency(strings.Replace(Clean(s.text("ministry")), "Bộ ", "Sở ", 1))
-		office = cmp.Or(office, m.usualOffice[e.Field], namesake.office, e.Office)
+		office = cmp.Or(office, m.usualOffice[e.Field], namesake.office, m.byInitials(e.Decision), e.Office)
 	} else if office == "" || office == e.Office {
 		return
 	}
 
 	e.Level, e.Office = m.placeOf(office).level, office
 	e.find(officeGuessed, "office", string(office))
+}
+
+// byInitials finds the department with the initials of the ministry that made a decision: Sở Xây dựng for 9/QĐ-BXD.
+// Of several it takes the one with the shortest name.
+func (m *Map) byInitials(decision string) (office directory.OfficeCode) {
+	_, ministry, _ := strings.Cut(fold.Fold(decision), " qd b")
+	for _, n := range m.short {
+		initials := ""
+		for _, word := range strings.Fields(strings.ReplaceAll(n.words, " va ", " ")) {
+			initials += word[:1]
+		}
+		if initials == "s"+ministry {
+			office = n.code
+		}
+	}
+	return office
 }
 
 // checkProvince marks a procedure that some province has made, or whose agency is named after another province.

@@ -75,7 +75,7 @@ func TestEveryShapeOfThePortalGivesTheSameDraft(t *testing.T) {
 
 	for _, record := range []string{apiRecord, serviceRecord, pageRecord} {
 		for _, file := range []string{
-			"@", "@\n@", "[@, @]", `{"code": "OK", "data": @}`, `{"data": {"items": [@, @]}}`,
+			"@", "@\n@", "@\r@", "[@, @]", `{"code": "OK", "data": @}`, `{"data": {"items": [@, @]}}`,
 			`{"error_code": 0, "result": [@]}`, `[{"data": @}]`, "{\"data\": @}\r\n{\"data\": @}",
 		} {
 			for _, text := range []string{record, strings.ReplaceAll(record, "\n", "")} {
@@ -147,6 +147,7 @@ func TestWhatARecordLeavesOpenIsMarked(t *testing.T) {
 
 		{`"isProvince": true`, "commune:", "office"},
 		{`"departmentPromulgateCode": "H26"`, "commune:", "office"},
+		{`"isWard": false, "isProvince": true, "unitGroupsExecuting": [], "decisionNo": "9/QĐ-BXD"`, "H32.06", "office"},
 		{province + `"unitGroupsExecuting": ["Sở Xây dựng"]`, "department:H32.06", ""},
 		{province + `"unitGroupsExecuting": ["Sở Xây dựng - tỉnh Quảng Ninh"]`, "department:H32.06", "office"},
 		{province + `"unitGroupsExecuting": ["Cơ quan được UBND cấp tỉnh giao"]`, "department:H32.06", "office"},

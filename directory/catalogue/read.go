@@ -34,6 +34,10 @@ func Read(name string, b []byte, m *Map, progress func(done int)) (Catalogue, er
 		return Catalogue{}, fmt.Errorf("read %s: %d bytes, at most %d; divide the file", name, len(b), MaxFile)
 	}
 	b = bytes.TrimSpace(plainJSON(b))
+	if !bytes.Contains(b, []byte("\n")) {
+		b = bytes.ReplaceAll(b, []byte("\r"), []byte("\n"))
+	}
+
 	r := &reader{file: name, m: m, progress: progress}
 	switch {
 	case len(b) == 0:

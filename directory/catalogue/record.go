@@ -15,8 +15,8 @@ import (
 )
 
 // record reads a plain record, or one that [PortalRecord] translates: code, name, field, ministry, level[], agency{},
-// methods[], documents[], steps, results, legal_basis, conditions, subjects, kind, decision. Any of them may be missing
-// or of another type; numbers may be texts, lists single values. The description of the steps in prose, the ministry
+// methods[], documents[], steps, results, legal_basis, conditions, subjects, kind, decision. Any of them may be
+// missing or of another type; numbers may be texts, lists single values. The steps in prose, the ministry
 // and the kind have no place in a procedure and stay in the source.
 func (r *reader) record(raw []byte, row int) Entry {
 	v, err := decodeAny(raw)
