@@ -47,6 +47,8 @@ type Mirror struct {
 	Listed bool `cbor:"561,keyasint,omitempty"`
 	// Intake is stored only by the successor of a closed office. Otherwise it is read from Own for each count.
 	Intake Intake `cbor:"562,keyasint,omitzero"`
+	// Omitted is set where it was open, and a later list of its system lacks it.
+	Omitted bool `cbor:"563,keyasint,omitempty"`
 }
 
 // Handed says that the desk has given out the paper result.
@@ -89,7 +91,7 @@ func (m Mirror) olderThan(o Mirror) bool {
 
 // Cells are those of the statutory table that count the dossier in a period.
 func (m Mirror) Cells(p report.Period) report.Cells {
-	if !m.counts() {
+	if !m.counts() || m.isUnknown(p) {
 		return 0
 	}
 	return p.Cells(m.Item())
@@ -317,8 +319,13 @@ func (ms *Mirrors) Count(a directory.Account, p report.Period) (n report.Count, 
 
 // EachCounted is [Lists.EachCounted] for those that somebody sees.
 func (ms *Mirrors) EachCounted(a directory.Account, p report.Period, fn func(Mirror, report.Cells)) error {
+	return ms.EachReported(a, p, unlessUnknown(fn))
+}
+
+// EachReported is [Lists.EachReported] for those that somebody sees.
+func (ms *Mirrors) EachReported(a directory.Account, p report.Period, fn func(Mirror, report.Cells)) error {
 	sees := ms.seenBy(a)
-	return Lists{ms.Premises}.EachCounted(p, func(m Mirror, cells report.Cells) {
+	return Lists{ms.Premises}.EachReported(p, func(m Mirror, cells report.Cells) {
 		if sees(m) {
 			fn(m, cells)
 		}

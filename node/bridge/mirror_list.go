@@ -48,6 +48,7 @@ func (l Lists) Compare(all []Mirror, fn func(Mirror, Comparison)) error {
 
 			next := m.merged(old)
 			next.Changed, next.Worked = old.Changed, old.Worked
+			next.Omitted = old.Omitted && m.Changed <= old.Changed
 			c := Comparison{Added: !found, Same: next == old, Older: next.State != m.State, Expired: l.isExpired(m)}
 			if old.System != m.System && m.isAnother(old.Applicant) {
 				c.Clash = old.System
@@ -83,7 +84,12 @@ func (m Mirror) movedIn(t *store.Tx) (store.Row, error) {
 }
 
 // Take merges the dossiers of a list into the mirror. After a crash, the same list adds the rest.
-func (l Lists) Take(ctx context.Context, all []Mirror) error { return l.update(ctx, all, Mirror.merge) }
+func (l Lists) Take(ctx context.Context, all []Mirror) error {
+	if err := l.update(ctx, all, Mirror.merge); err != nil {
+		return err
+	}
+	return l.markOmitted(ctx)
+}
 
 func (l Lists) update(ctx context.Context, all []Mirror, change func(Mirror, *store.Tx) error) error {
 	for some := range slices.Chunk(all, listedPerCommit) {
@@ -103,25 +109,45 @@ func (l Lists) update(ctx context.Context, all []Mirror, change func(Mirror, *st
 // EachCounted calls fn with the mirrored dossiers that count in a period. One that is also the office's own counts as
 // that, unless it has an [Intake]. What a closed office had not ended counts at its successor.
 func (l Lists) EachCounted(p report.Period, fn func(Mirror, report.Cells)) error {
+	return l.EachReported(p, unlessUnknown(fn))
+}
+
+func unlessUnknown(fn func(Mirror, report.Cells)) func(Mirror, report.Cells) {
+	return func(m Mirror, cells report.Cells) {
+		if cells != 0 {
+			fn(m, cells)
+		}
+	}
+}
+
+// EachReported is [Lists.EachCounted] with the dossiers that are unknown at the period's end. These have no cells.
+func (l Lists) EachReported(p report.Period, fn func(Mirror, report.Cells)) error {
 	closed := l.HasClosed()
 	return l.Store.View(func(t *store.Tx) error {
 		return bySettling.Each(t, "", settledAt(p.From), func(_, code string) (bool, error) {
 			m, _, err := mirrors.Get(t, code)
-			if err == nil {
-				m, err = m.withIntake(t)
-			}
-			cells := m.Cells(p)
-			if err != nil || cells == 0 || closed && !m.staysInMerger() {
+			if err != nil || m.Own == "" && p.Cells(m.Item()) == 0 {
 				return true, err
 			}
 
-			own, err := m.movedIn(t)
-			if err == nil && (own.Code == "" || m.hasIntake()) {
-				fn(m, cells)
+			m, counts, err := m.asCounted(t)
+			handedOver := closed && !m.staysInMerger()
+			if counts && !handedOver && p.Cells(m.Item()) != 0 {
+				fn(m, m.Cells(p))
 			}
 			return true, err
 		})
 	})
+}
+
+// asCounted returns it with its intake, and false if it counts in no period or as one of the office's own.
+func (m Mirror) asCounted(t *store.Tx) (Mirror, bool, error) {
+	m, err := m.withIntake(t)
+	if err != nil || !m.counts() {
+		return m, false, err
+	}
+	own, err := m.movedIn(t)
+	return m, err == nil && (own.Code == "" || m.hasIntake()), err
 }
 
 // Systems names those of which the mirror has had dossiers.
@@ -204,8 +230,13 @@ func (l Lists) jobs() []job.Job {
 	return []job.Job{{Name: "national/mirror", Do: l.Sweep, Every: day, Quiet: true}}
 }
 
-// Sweep deletes the listed dossiers that have expired. It also indexes those that an earlier release has stored.
+// Sweep deletes the listed dossiers that have expired. It also marks and indexes those that an earlier release or a
+// closed office has stored.
 func (l Lists) Sweep(ctx context.Context) error {
+	if err := l.markOmitted(ctx); err != nil {
+		return err
+	}
+
 	trusted := l.Clock.Ready() == nil
 	fits := func(m Mirror) bool { return !m.Listed || trusted && l.isExpired(m) }
 	return l.updateWhere(ctx, fits, func(m Mirror, t *store.Tx) error {

@@ -57,10 +57,9 @@ func (ct *Counter) mirroredMonths() (out [directory.MaxMonths]report.Count, err 
 	}
 
 	all := report.Period{From: months[len(months)-1].From, Until: months[0].Until}
-	err = bridge.Lists{Premises: ct.Premises}.EachCounted(all, func(m bridge.Mirror, _ report.Cells) {
-		item := m.Item()
+	err = bridge.Lists{Premises: ct.Premises}.EachReported(all, func(m bridge.Mirror, _ report.Cells) {
 		for before, p := range months {
-			out[before].Add(p.Cells(item))
+			out[before].Add(m.Cells(p))
 		}
 	})
 	return out, err

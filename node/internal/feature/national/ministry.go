@@ -33,7 +33,12 @@ type Source struct {
 	AsOf   time.Time // of the latest word about these dossiers
 	Count  report.Count
 	URL    string // with the name of a cell behind it, it lists that cell's dossiers
+	// Unknown counts those that a later list omits, and that Count leaves out.
+	Unknown int
 }
+
+// UnknownCell, in the place of a cell's name, lists the dossiers of [Source.Unknown].
+const UnknownCell = "unknown"
 
 // Sources counts the dossiers of other systems. They belong to no table of one field or procedure.
 func (h *MinistryPages) Sources(c *site.Request, a directory.Account, in figures.Query) (out []Source, _ error) {
@@ -42,19 +47,24 @@ func (h *MinistryPages) Sources(c *site.Request, a directory.Account, in figures
 	}
 
 	counts := map[string]report.Count{}
+	unknown := map[string]int{}
 	latest := map[string]int64{}
 	linked := map[string]int64{} // dates a row that no list has told of
-	err := h.mirrors.EachCounted(a, report.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells report.Cells) {
+	err := h.mirrors.EachReported(a, report.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells report.Cells) {
 		n := counts[m.System]
 		n.Add(cells)
 		counts[m.System] = n
+		if cells == 0 {
+			unknown[m.System]++
+		}
 		latest[m.System] = max(latest[m.System], m.Changed)
 		linked[m.System] = max(linked[m.System], m.Worked)
 	})
 	for _, system := range sorting.Keys(counts) {
 		q := url.Values{"from": {c.Lang.Day(in.From)}, "to": {c.Lang.Day(in.To)}, "system": {system}}
 		at := c.Base() + ministriesPath + "?" + q.Encode() + "&cell="
-		out = append(out, Source{system, time.UnixMilli(cmp.Or(latest[system], linked[system])), counts[system], at})
+		asOf := time.UnixMilli(cmp.Or(latest[system], linked[system]))
+		out = append(out, Source{system, asOf, counts[system], at, unknown[system]})
 	}
 	return out, err
 }
@@ -69,7 +79,7 @@ func (h *MinistryPages) found(c *site.Request, a directory.Account, words string
 		c.Log.Error("dossiers of ministries not searched", "err", err)
 	}
 	for _, m := range all {
-		label := m.Code + " · " + cmp.Or(m.Applicant, m.Own) + " · " + m.Standing().Words(c.Lang) + " · " + m.System
+		label := m.Code + " · " + cmp.Or(m.Applicant, m.Own) + " · " + m.StateWords(c.Lang) + " · " + m.System
 		out = append(out, ui.Link{URL: c.Base() + mirrorPath(m.Code), Label: label})
 	}
 	return out
@@ -78,15 +88,21 @@ func (h *MinistryPages) found(c *site.Request, a directory.Account, words string
 func (h *MinistryPages) list(c *site.Request, a directory.Account) error {
 	in, faults := present.AskedFigures(c, c.R.URL.Query())
 	cell, counted := report.ParseCell(c.R.URL.Query().Get("cell"))
+	unknown := c.R.URL.Query().Get("cell") == UnknownCell
 	system := c.R.URL.Query().Get("system")
 
 	var over string
 	var all []bridge.Mirror
 	var err error
-	if counted && faults == nil {
-		over = c.Lang.T("cell."+cell.String()) + ", " + c.Lang.Day(in.From) + " – " + c.Lang.Day(in.To)
-		err = h.mirrors.EachCounted(a, report.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells report.Cells) {
-			if cells.Has(cell) && (system == "" || m.System == system) {
+	if (counted || unknown) && faults == nil {
+		over = c.Lang.T("cell." + cell.String())
+		if unknown {
+			over = c.Lang.T("listed.unknown")
+		}
+		over += ", " + c.Lang.Day(in.From) + " – " + c.Lang.Day(in.To)
+		err = h.mirrors.EachReported(a, report.Days(in.From, in.To, c.Now()), func(m bridge.Mirror, cells report.Cells) {
+			wanted := counted && cells.Has(cell) || unknown && cells == 0
+			if wanted && (system == "" || m.System == system) {
 				all = append(all, m)
 			}
 		})
@@ -133,7 +149,7 @@ func showMirrors(c *site.Request, over, words string, all []bridge.Mirror) error
 		late := m.Cells(report.Days(c.Date(), c.Date(), c.Now())).Has(report.Overdue)
 		list.Lines = append(list.Lines, ui.TableRow{Cells: []ui.Cell{
 			ui.PersonCell(m.Applicant, m.Code, c.Base()+mirrorPath(m.Code)),
-			{Text: cmp.Or(m.Title, m.Procedure), Small: m.System}, {Text: m.Standing().Words(l)},
+			{Text: cmp.Or(m.Title, m.Procedure), Small: m.System}, {Text: m.StateWords(l)},
 			{Text: present.MomentOrNone(l, m.Due), Late: late},
 		}})
 	}
@@ -168,7 +184,7 @@ func (h *MinistryPages) showOne(c *site.Request, a directory.Account, v url.Valu
 	out := ui.TillPage{
 		Form: ui.Form{Problems: faults}, Heading: m.Code, Back: c.Base() + ministriesPath,
 		Text: l.T("ministry.as_of", present.MomentOrNone(l, m.Changed)),
-		Rows: present.FilledRows(l, "col.state", m.Standing().Words(l), "col.procedure", cmp.Or(m.Title, m.Procedure),
+		Rows: present.FilledRows(l, "col.state", m.StateWords(l), "col.procedure", cmp.Or(m.Title, m.Procedure),
 			"outage.system", m.System, "col.applicant", m.Applicant, "ministry.identity", m.Identity,
 			"ministry.phone", m.Phone, "national.field.ngaytiepnhan", present.MomentOrNone(l, m.Accepted),
 			"col.due", present.MomentOrNone(l, m.Due), "national.field.ngayketthucxuly", present.MomentOrNone(l, m.Settled),

@@ -16,6 +16,7 @@ import (
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
 	"motcua/node/report"
+	"motcua/node/text"
 	"motcua/node/view"
 )
 
@@ -117,9 +118,11 @@ func (fp *figurePages) fill(
 	}
 	if len(out.sources) > 0 {
 		out.Notes = append(out.Notes, c.Lang.T("figures.own_alone"))
+		out.Notes = append(out.Notes, unknownNote(c.Lang, countUnknown(out.sources))...)
 	}
 	if f.Total[report.Received]+len(out.sources) > 0 {
 		out.Lines, out.Facts = figureLines(c, in, f, form, out.sources), figureFacts(c, in, f)
+		out.Facts = append(out.Facts, unknownFacts(c.Lang, out.sources)...)
 		out.Index, out.ofTable = indexFacts(c, in, f.Total), len(out.Facts)
 	}
 
@@ -201,6 +204,32 @@ func withSources(n report.Count, sources []national.Source) report.Count {
 		}
 	}
 	return n
+}
+
+func countUnknown(sources []national.Source) (n int) {
+	for _, s := range sources {
+		n += s.Unknown
+	}
+	return n
+}
+
+// unknownNote says how many dossiers of other systems the numbers leave out. It is nil for none.
+func unknownNote(l text.Lang, n int) []string {
+	if n == 0 {
+		return nil
+	}
+	return []string{l.N("figures.omitted", n)}
+}
+
+// unknownFacts lead to those dossiers.
+func unknownFacts(l text.Lang, sources []national.Source) (out []ui.Fact) {
+	for _, s := range sources {
+		if s.Unknown > 0 {
+			number := ui.Figure{N: s.Unknown, Label: s.System, URL: s.URL + national.UnknownCell}
+			out = append(out, ui.Fact{Label: l.T("listed.unknown"), Numbers: []ui.Figure{number}})
+		}
+	}
+	return out
 }
 
 func figureCells(c *site.Request, in figures.Query, n report.Count, cells ...report.Cell) (out []ui.Figure) {
@@ -377,6 +406,7 @@ func (fp *figurePages) statutory(
 		Head:  append([]sheet.Heading{first}, headings(c, form.Columns)...),
 		Below: []string{c.Lang.T("figures.made_by"), c.Lang.T("figures.head")},
 	}
+	out.Above = append(out.Above, unknownNote(c.Lang, countUnknown(sources))...)
 	for _, l := range figureLines(c, in, f, form, sources) {
 		row := []any{l.Label}
 		for _, n := range l.Numbers {

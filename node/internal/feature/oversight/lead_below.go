@@ -62,6 +62,9 @@ func (h *officePages) addSum(c *site.Request, a directory.Account, in figures.Qu
 		Label: c.Lang.T("offices.overdue"), Figure: c.Lang.Number(int64(late)), Alarm: late > 0,
 		URL: list(report.Overdue.String()), Note: c.Lang.N("below.of_open", sum[report.Open.String()]),
 	}
+	if n := sum[below.Unknown]; n > 0 {
+		first.Note += " · " + c.Lang.T("listed.unknown") + ": " + c.Lang.Number(int64(n))
+	}
 	rest := goalGauges(c.Lang, sum, below.PaceOf(sum), goals.On(h.figures.Premises, in.To), list)
 	out.Sum = append([]ui.Gauge{first}, rest...)
 

@@ -77,7 +77,9 @@ func (h *officePages) compare(c *site.Request, a directory.Account) error {
 
 	asked := h.withNodes(c)
 	var lines []figures.OfficeLine
+	unknown := 0
 	for _, o := range h.below.OfTerm(premises.WithPatience(c.R.Context(), 0), a, asked, term) {
+		unknown += o.Numbers[below.Unknown]
 		line := figures.OfficeLine{Ref: h.figures.Ref(string(o.Code), c.Date()), Count: below.CountOf(o.Numbers)}
 		if !o.Fresh {
 			line.At = o.AsOf
@@ -104,6 +106,7 @@ func (h *officePages) compare(c *site.Request, a directory.Account) error {
 	out.Lead = c.Lang.T("offices.lead", c.Lang.Time(c.Now()))
 	out.Heads = officeHeads(c.Lang, by, func(by string) string { return at(namedTerms[i].name, by) })
 	out.Rows, out.Notes, out.Chart = officeRows(c, lines, by, list), h.silent(c, lines), officesChart(c, lines)
+	out.Notes = append(out.Notes, unknownNote(c.Lang, unknown)...)
 	return c.Show(out)
 }
 

@@ -161,6 +161,7 @@ func (f reported) lines(l text.Lang) (out []resultdoc.Line) {
 		shareWords(l, "periodic.timely", timely, due, f.goals.OnTime))
 	add(l.T("figures.open"), say("periodic.open", report.Open, report.InTime, report.Overdue))
 	add(l.T("periodic.sources"), f.sourceWords(l))
+	add(l.T("listed.unknown"), unknownNote(l, countUnknown(f.page.sources))...)
 	add(l.T("figures.median"), f.paceWords(l))
 	add(l.T("figures.lateness"), f.lateWords(l))
 	add(l.T("periodic.opinions"), f.opinionWords(l))

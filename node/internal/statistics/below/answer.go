@@ -27,6 +27,7 @@ const (
 	ByLetter    = "by-letter"   // … and got or signed on paper
 	Rated       = "rated"
 	Satisfied   = "satisfied"
+	Unknown     = "unknown" // dossiers of other systems that no cell counts, for a later list omits them
 
 	paced, took, legal = "paced", "took", "legal" // as in figures.Pace
 
@@ -156,8 +157,11 @@ func (s *Service) countMirrored(q Question, numbers report.Numbers) (listed []Do
 	wanted, lists := report.ParseCell(q.List)
 	var n report.Count
 	period := report.Days(q.From, q.To, s.Now())
-	err = bridge.Lists{Premises: s.Premises}.EachCounted(period, func(m bridge.Mirror, cells report.Cells) {
+	err = bridge.Lists{Premises: s.Premises}.EachReported(period, func(m bridge.Mirror, cells report.Cells) {
 		n.Add(cells)
+		if cells == 0 {
+			numbers[Unknown]++
+		}
 		if !lists || !cells.Has(wanted) {
 			return
 		}

@@ -185,7 +185,7 @@ func (b books) mirror(ctx context.Context, m bridge.Mirror, by sheet.Look) error
 
 	return b.line("other-systems", "ma", m.Code, "he_thong", m.System, "ma_ho_so", m.Own, "ma_thu_tuc", m.Procedure,
 		"ten_thu_tuc", m.Title, "nguoi_nop", m.Applicant, "so_dinh_danh", m.Identity, "dien_thoai", m.Phone,
-		"trang_thai", m.Standing().Words(text.VI), "ngay_tiep_nhan", timeOf(m.Accepted), "ngay_hen_tra", timeOf(m.Due),
+		"trang_thai", m.StateWords(text.VI), "ngay_tiep_nhan", timeOf(m.Accepted), "ngay_hen_tra", timeOf(m.Due),
 		"ngay_giai_quyet", timeOf(m.Settled), "ngay_tra", timeOf(m.Handed.At), "nguoi_tra", m.Handed.By,
 		"nguoi_nhan", m.Handed.To, "ghi_chu", m.Note)
 }
