@@ -31,6 +31,14 @@ func (m *move) loadAnswers(ctx context.Context) (err error) {
 	if m.Tool, err = (nodeFlags{m.Data, &m.office}).client(ctx, m.C.Name); err != nil {
 		return err
 	}
+
+	if kind == movein.OfDossiers {
+		var province movein.Province
+		if err := m.Tool.Get(ctx, "/move-in/province", &province); err != nil {
+			return cli.Errorf("%s: ask the office's node: %w", m.C.Name, err)
+		}
+		m.book.ReadFor(province)
+	}
 	return m.shareAnswers(ctx, false)
 }
 

@@ -13,6 +13,7 @@ import (
 	"motcua/directory/catalogue/sheet"
 	"motcua/node/form"
 	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/catalogue/rowoffice"
 	"motcua/node/text"
 )
 
@@ -126,9 +127,10 @@ func (m Maker) ReadList(b []byte, offices []directory.Office) (List, error) {
 	return m.ReadAsking(b, offices, nil)
 }
 
-// ReadAsking is [Maker.ReadList] with what the admin has said of unknown headings and roles.
+// ReadAsking is [Maker.ReadList] with what the admin has said of unknown headings, roles and offices.
 func (m Maker) ReadAsking(b []byte, offices []directory.Office, said *catalogue.Meanings) (List, error) {
-	return readList(b, officesBut(m.Staff.Code, offices, m.Staff.Today()), said)
+	province := rowoffice.Province{Own: m.Staff.Code, Day: m.Staff.Today(), Offices: offices}
+	return readList(b, rowoffice.NewChart(province.WithFormer(m.Staff.Directory.Office)), said)
 }
 
 // ExplainRoles replaces each unknown word of a row's roles by the role that it was said to mean.
@@ -156,7 +158,7 @@ func columnNamed(_, answer string) string {
 	return answer
 }
 
-func readList(b []byte, others officeNames, said *catalogue.Meanings) (out List, _ error) {
+func readList(b []byte, offices *rowoffice.Chart, said *catalogue.Meanings) (out List, _ error) {
 	if len(b) > MaxFile {
 		return List{}, tooMany()
 	}
@@ -165,10 +167,11 @@ func readList(b []byte, others officeNames, said *catalogue.Meanings) (out List,
 		return List{}, err
 	}
 	for _, s := range book.Sheets {
+		opt := rowoffice.Options{Meanings: said, Sheet: s.Name, Parts: true}
 		if len(book.Sheets) == 1 && !s.Hidden.Sheet {
 			s.Name = ""
 		}
-		if err := out.add(s, others, said); err != nil {
+		if err := out.add(s, offices, opt); err != nil {
 			return List{}, err
 		}
 	}
@@ -185,14 +188,20 @@ func tooMany() Fault {
 	return Fault{Column: "file", Key: "colleague.too_many", Detail: strconv.Itoa(MaxRows)}
 }
 
-func (l *List) add(s catalogue.Sheet, others officeNames, said *catalogue.Meanings) error {
+func (l *List) add(s catalogue.Sheet, offices *rowoffice.Chart, opt rowoffice.Options) error {
 	s.Decode()
-	tables, left := catalogue.FindAsking(said, s, columnNamed, layout())
+	tables, left := catalogue.FindAsking(opt.Meanings, s, columnNamed, layout())
+	var verdicts map[int]rowoffice.Verdict
+	if offices != nil {
+		verdicts = offices.Sort(tables, &left, opt)
+	}
 	l.LeftOut = append(l.LeftOut, left...)
 	var hidden []int
 	for _, t := range tables {
 		hidden = append(hidden, t.HiddenRecords...)
-		l.leaveOut(t, others)
+		if err := l.leaveOut(t, verdicts); err != nil {
+			return err
+		}
 		if err := l.addTable(t); err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/sheet/testdata/sheettest"
+	"motcua/node/internal/catalogue/rowoffice"
 )
 
 func TestListsAsOfficesKeepThem(t *testing.T) {
@@ -135,7 +136,9 @@ func TestOldFontsAreReadAndHighlandNamesAreLeftAlone(t *testing.T) {
 }
 
 func TestPeopleOfAnotherOfficeAreLeftOut(t *testing.T) {
-	others := officesBut("H32.1", []directory.Office{{Code: "H32.1"}, {Code: "H32.2"}}, "2026-12-01")
+	others := rowoffice.NewChart(rowoffice.Province{
+		Own: "H32.1", Day: "2026-12-01", Offices: []directory.Office{{Code: "H32.1"}, {Code: "H32.2"}},
+	})
 	list, err := readList([]byte("Cơ quan,Họ tên,Vai trò\nH32.1,An,desk\nH32.2,Ba,desk\nnt,Chi,desk\n"+
 		"Văn phòng,Dũng,desk\n,Em,desk"), others, nil)
 	if len(list.Rows) != 3 {

@@ -24,7 +24,7 @@ const maxStaff = 1000
 func Accounts(b *Book, t catalogue.Tables, registry Registry) (out []directory.Account, _ error) {
 	offices, byOffice := chartOf(openOffices(t), t.On), map[directory.OfficeCode][]colleague.Row{}
 	for _, r := range b.mainRows() {
-		if office := offices.find(r.spot, "office", r.line("office")); office != "" {
+		if office := findOffice(offices, r.spot, "office", r.line("office")); office != "" {
 			r.cells["phone"] = r.digits("phone", 10)
 			person := colleague.Row{Place: r.place, Cells: r.cells}
 			person.ExplainRoles(b.Meanings)

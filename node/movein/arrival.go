@@ -14,6 +14,7 @@ import (
 	"motcua/node/calendar"
 	"motcua/node/dossier"
 	"motcua/node/form"
+	"motcua/node/internal/catalogue/rowoffice"
 	"motcua/node/premises"
 	"motcua/node/text"
 )
@@ -37,11 +38,11 @@ type arrival struct {
 const replyDays = 30
 
 // isOurs tells whether the row names this office, one that it has taken over from, or none.
-func (a *arrival) isOurs(offices func() chart) bool {
+func (a *arrival) isOurs(offices func() *rowoffice.Chart) bool {
 	m := a.room
 	code := cmp.Or(directory.OfficeCode(input.Code(a.Office)), m.Code)
 	if _, known := m.Directory.Office(code); !known {
-		if code = offices().find(a.spot, "office", a.Office); code == "" {
+		if code = findOffice(offices(), a.spot, "office", a.Office); code == "" {
 			return false
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
+	"motcua/node/internal/catalogue/rowoffice"
 )
 
 // Book holds the rows of the files of one move, and the report about them.
@@ -17,6 +18,7 @@ type Book struct {
 	// Meanings explain unknown headings and words. It may be nil.
 	Meanings *catalogue.Meanings
 
+	offices        *rowoffice.Chart // set by [Book.ReadFor]
 	tableErrors    int              // the errors that are of no single row
 	tables, hidden map[string][]row // by the name of the table
 }
@@ -77,9 +79,10 @@ func (b *Book) readSheet(file string, s catalogue.Sheet) {
 		layouts = append(layouts, l.declared())
 	}
 	tables, left := catalogue.FindAsking(b.Meanings, s, b.Kind.columnNamed, layouts...)
+	verdicts := b.sortRows(tables, &left)
 	hidden := 0
 	for _, t := range tables {
-		b.readTable(t, at)
+		b.readTable(t, verdicts, at)
 		hidden += len(t.HiddenRecords)
 	}
 	switch {
@@ -108,9 +111,10 @@ func (b *Book) leaveOut(file string, left catalogue.Omissions) {
 	}
 }
 
-func (b *Book) readTable(t *table, at func(row int) spot) {
+func (b *Book) readTable(t *table, verdicts map[int]rowoffice.Verdict, at func(row int) spot) {
 	if !t.Hidden.Sheet {
 		before := b.failures
+		b.checkDoubted(t, verdicts, at(t.Top))
 		b.checkHeadings(t, at(t.Top))
 		b.tableErrors += b.failures - before + len(t.HiddenColumns())
 	}
@@ -120,6 +124,7 @@ func (b *Book) readTable(t *table, at func(row int) spot) {
 	} else {
 		for _, i := range t.Records {
 			if r := readRow(t, i, at(i)); r.has(t.Layout.Required...) {
+				r.office = verdicts[i]
 				b.tables[name] = append(b.tables[name], r)
 			}
 		}
@@ -165,7 +170,7 @@ func (b *Book) checkHeadings(t *table, at spot) {
 
 // readRow gathers the cells of a row by their columns. It writes a spreadsheet's dates as text.
 func readRow(t *table, i int, at spot) row {
-	r := row{at, map[string]string{}}
+	r := row{spot: at, cells: map[string]string{}}
 	for j, c := range t.Columns {
 		if c == "" || t.At(c)[0] != j {
 			continue

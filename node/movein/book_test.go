@@ -14,6 +14,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/sheet"
 	"motcua/directory/catalogue/sheet/testdata/sheettest"
+	"motcua/directory/khanhhoa"
 	"motcua/node/movein"
 	"motcua/node/text"
 )
@@ -77,6 +78,28 @@ func TestAnswersExplainAnExportAndNamesStay(t *testing.T) {
 	}
 	if name := all[0].Applicant.Name; name != "Jörg König" {
 		t.Errorf("name = %q", name)
+	}
+}
+
+func TestOnlyAnOfficesOwnGroupIsMigrated(t *testing.T) {
+	const rest = ",1.001776,An,16/11/2026,30/11/2026\n"
+	const file = "code,procedure,name,accepted,due\nI. Xã Diên An\nA-001" + rest + "II. P. Vĩnh Hòa\nA-002" + rest +
+		"code,paper\nA-002,Đơn"
+	b := &movein.Book{Kind: movein.OfDossiers}
+	b.ReadFor(movein.Province{Own: "H32.22693", Day: directory.DateOf(today), Offices: khanhhoa.Offices()})
+	if err := b.Read("a", []byte(file)); err != nil {
+		t.Fatal(err)
+	}
+
+	all := movein.Dossiers(b, today)
+	if len(all) != 1 || all[0].Code != "A-001" {
+		t.Errorf("dossiers = %+v, want A-001", all)
+	}
+	if b.Elsewhere != 1 || b.Errors() > 0 {
+		t.Errorf("report = %+v, want one elsewhere and no error", b.Report)
+	}
+	if all, _ := read(t, file); len(all) != 2 || all[1].Office != "II. P. Vĩnh Hòa" {
+		t.Errorf("without a province: %+v, want the groups as offices", all)
 	}
 }
 

@@ -107,7 +107,7 @@ func Dossiers(b *Book, now time.Time) (out []*Dossier) {
 			r.fail("code", "movein.twice", byAlias[alias].Place)
 		case d.Status == ended:
 			r.warn("status", "movein.ended")
-		case own.Errors() == 0:
+		case own.Errors() == 0 && b.isOurs(r):
 			out = append(out, d)
 		}
 		byAlias[alias] = cmp.Or(byAlias[alias], d)
@@ -176,7 +176,7 @@ func (b *Book) readDossier(r row, now time.Time) *Dossier {
 		d.Status = ended
 		return d
 	}
-	d.Office, d.Procedure, d.Applicant = r.line("office"), procedureCode(r.code("procedure")), readApplicant(r)
+	d.Office, d.Procedure, d.Applicant = b.officeOf(r), procedureCode(r.code("procedure")), readApplicant(r)
 	d.Procedure = cmp.Or(d.Procedure, r.line("title"))
 	d.Accepted, d.Due, d.Since = r.past("accepted", now), r.moment("due"), r.past("since", now)
 	d.Step, d.Note = r.line("step"), r.cells["note"]

@@ -2,7 +2,6 @@ package movein
 
 import (
 	"cmp"
-	"sync"
 	"time"
 
 	"motcua/directory"
@@ -39,11 +38,10 @@ var listedStates = map[Status]national.State{
 // listReader reads the rows of one list.
 type listReader struct {
 	Book
-	mover   *Mover
-	list    List
-	offices func() chart
-	titles  titles
-	places  map[string]string // of the rows, by code
+	mover  *Mover
+	list   List
+	titles titles
+	places map[string]string // of the rows, by code
 }
 
 // ReadList returns what a list adds to the mirror, for [bridge.Lists.Take]. It writes nothing. A row with a mistake is
@@ -55,9 +53,9 @@ func (m *Mover) ReadList(list List, said *catalogue.Meanings) (Report, []bridge.
 	}
 	lr := listReader{
 		Book: Book{Kind: OfList, Meanings: said}, mover: m, list: list,
-		offices: sync.OnceValue(func() chart { return chartOf(m.Offices(m.Today()), m.Today()) }),
-		titles:  m.titles(), places: map[string]string{},
+		titles: m.titles(), places: map[string]string{},
 	}
+	lr.ReadFor(m.Province())
 	if err := lr.Read(list.Name, list.File); err != nil {
 		return Report{}, nil, err
 	}
@@ -75,7 +73,24 @@ func (m *Mover) ReadList(list List, said *catalogue.Meanings) (Report, []bridge.
 	}
 
 	news, err := lr.compare(all)
+	if err != nil {
+		return lr.Report, nil, err
+	}
+	err = lr.nameOmitted(news)
 	return lr.Report, news, err
+}
+
+// nameOmitted warns of each open dossier that the list lacks. Those that an earlier list lacked too come last.
+func (lr *listReader) nameOmitted(news []bridge.Mirror) error {
+	all, err := bridge.Lists{Premises: lr.mover.Premises}.Omitted(news)
+	for _, earlier := range []bool{false, true} {
+		for _, m := range all {
+			if m.Omitted == earlier {
+				spot{&lr.Report, lr.list.Name}.warn("", "movein.omitted", m.Code)
+			}
+		}
+	}
+	return err
 }
 
 // readRows returns the sound rows of this office, as of the day of the list.
@@ -107,30 +122,6 @@ func (lr *listReader) readRows() (all []bridge.Mirror) {
 		}
 	}
 	return all
-}
-
-// isOurs tells whether a row names this office, one that it has taken over from, or none.
-func (lr *listReader) isOurs(r row) bool {
-	name := r.line("office")
-	if name == "" {
-		return true
-	}
-
-	var ours bool
-	if o, known := lr.mover.Directory.Office(directory.OfficeCode(name)); known {
-		ours = lr.mover.Routes.StandsFor(o.Code) == lr.mover.Code
-	} else if found := lr.offices()[chartKey(name)]; len(found) == 1 {
-		ours = lr.mover.Routes.StandsFor(found[0]) == lr.mover.Code
-	} else if answer := lr.Meanings.Ask("office", name); answer != "" {
-		ours = answer == ourOffice
-	} else {
-		r.fail("office", "movein.unexplained", name)
-		return false
-	}
-	if !ours {
-		lr.Elsewhere++
-	}
-	return ours
 }
 
 func (lr *listReader) mirrorOf(r row) bridge.Mirror {

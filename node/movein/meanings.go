@@ -7,12 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/fold"
-)
-
-// The answers about an office that the province does not know by that name.
-const (
-	ourOffice   = "ours"
-	otherOffice = "theirs"
+	"motcua/node/internal/catalogue/rowoffice"
 )
 
 // Answers lists what a word in a column may mean, or a heading if the column is "".
@@ -23,7 +18,7 @@ func (k Kind) Answers(column string) (out []string) {
 	case "channel":
 		return []string{"online", "counter"}
 	case "office":
-		return []string{ourOffice, otherOffice}
+		return []string{rowoffice.Ours, rowoffice.Theirs}
 	case "role":
 		return []string{
 			string(directory.DeskOfficer), string(directory.Specialist), string(directory.Signatory),
@@ -55,13 +50,11 @@ func (k Kind) columnNamed(table, answer string) string {
 	return ""
 }
 
-// checkUnread refuses a table of dossiers in which an unexplained column seems to name an office or a status.
+// checkUnread refuses a table of dossiers in which an unexplained column seems to name a status.
 func (b *Book) checkUnread(t *table, at spot) {
 	for j, heading := range t.Headings {
 		matters := func(row int) bool {
-			cell := t.Cell(row, j)
-			namesOffice := t.At("office") == nil && strings.HasPrefix(chartKey(cell), "ubnd ")
-			return namesOffice || t.At("status") == nil && knownStatuses()[compact(cell)] != ""
+			return t.At("status") == nil && knownStatuses()[compact(t.Cell(row, j))] != ""
 		}
 		unexplained := t.Columns[j] == "" && b.Meanings.Heading(heading) == ""
 		if unexplained && slices.ContainsFunc(t.Records, matters) {

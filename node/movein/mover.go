@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/catalogue/rowoffice"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -80,7 +81,7 @@ func (m *Mover) plan(ctx context.Context, o Order) (r Report, all []*arrival, _ 
 	if err != nil {
 		return r, nil, err
 	}
-	offices := sync.OnceValue(func() chart { return chartOf(m.Offices(m.Today()), m.Today()) })
+	offices := sync.OnceValue(func() *rowoffice.Chart { return rowoffice.NewChart(rowoffice.Province(m.Province())) })
 	named := m.titles()
 	for _, d := range o.Dossiers {
 		a := &arrival{Dossier: d, spot: spot{&r, d.Place}, room: m, days: days, titles: named}

@@ -11,35 +11,11 @@ import (
 	"motcua/directory/fold"
 	"motcua/directory/reform/workbook"
 	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/catalogue/rowoffice"
 )
 
-// chart finds offices by what people call them.
-type chart map[string][]directory.OfficeCode
-
-// chartOf knows the offices by code, name and place.
-func chartOf(offices []directory.Office, on directory.Date) chart {
-	c := chart{}
-	for _, o := range offices {
-		name := o.NameOn(on).VI
-		short, _, _ := strings.Cut(name, " tỉnh ")
-		for _, s := range []string{string(o.Code), name, short, o.PlaceOn(on).VI} {
-			if k := chartKey(s); k != "" && !slices.Contains(c[k], o.Code) {
-				c[k] = append(c[k], o.Code)
-			}
-		}
-	}
-	return c
-}
-
-func chartKey(s string) string { return strings.Replace(fold.Fold(s), "uy ban nhan dan", "ubnd", 1) }
-
-// find returns "" with a finding, unless exactly one office is called so.
-func (c chart) find(at spot, column, typed string) directory.OfficeCode {
-	if found := c[chartKey(typed)]; len(found) == 1 {
-		return found[0]
-	}
-	at.fail(column, "movein.no_office", typed)
-	return ""
+func chartOf(offices []directory.Office, on directory.Date) *rowoffice.Chart {
+	return rowoffice.NewChart(rowoffice.Province{Day: on, Offices: offices})
 }
 
 func openOffices(t catalogue.Tables) []directory.Office {
@@ -68,7 +44,7 @@ func Offices(b *Book, t catalogue.Tables) (out []command.OfficeChange) {
 			continue
 		}
 		if places[o.Code] = r.place; r.cells["parent"] != "" {
-			o.Parent = all.find(r.spot, "parent", r.line("parent"))
+			o.Parent = findOffice(all, r.spot, "parent", r.line("parent"))
 		}
 		changes := officeChanges(r, o, t)
 		if len(changes) == 0 {

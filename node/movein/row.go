@@ -8,13 +8,15 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/input"
 	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/catalogue/rowoffice"
 )
 
 // row reads the cells of a row, by the ids of their columns. An empty cell gives the zero value. So does one that
 // cannot be read, with a finding.
 type row struct {
 	spot
-	cells map[string]string
+	cells  map[string]string
+	office rowoffice.Verdict
 }
 
 func (r row) has(columns ...string) bool {

@@ -24,6 +24,9 @@ func moveInRoutes(mux *http.ServeMux, m *movein.Mover) {
 	mux.HandleFunc("POST /move-in/meanings", withMoveOrder(func(ctx context.Context, o listOrder) (any, error) {
 		return o.answers(ctx, m, movein.OfDossiers)
 	}))
+	mux.HandleFunc("GET /move-in/province", func(w http.ResponseWriter, _ *http.Request) {
+		answer(w, m.Province(), nil)
+	})
 	mux.HandleFunc("POST /move-in/scan", func(w http.ResponseWriter, r *http.Request) {
 		sealed, err := m.Seal(r.Context(), r.Body)
 		answer(w, sealed, err)

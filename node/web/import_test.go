@@ -82,6 +82,55 @@ func TestTheMonthlyReportCountsOwnAndListedDossiersOnce(t *testing.T) {
 	b.get("/vi/desk/report"+month).sees("Tổng số 2 hồ sơ", "còn 2 hồ sơ")
 }
 
+func TestWhatALaterListOmitsIsUnknown(t *testing.T) {
+	t.Parallel()
+	p, b := atCounter(t)
+	const (
+		month = "?from=2026-11-15&to=2026-12-14"
+		first = "BT-0001;Khai sinh;Lê Một;16/11/2026;18/11/2026;;Đang xử lý;"
+		later = "BT-0002;Khai sinh;Lê Hai;23/11/2026;27/11/2026;;Đang xử lý;"
+		note  = "chưa tính 1 hồ sơ"
+	)
+	b.previewsList(first).takesList()
+	b.previewsList(later).sees("lacks the open dossier BT-0001").takesList()
+	b.previewsList(first).sees("Unchanged: 1").omits("BT-0002").takesList()
+
+	b.get("/vi/desk/report"+month).sees("trong hạn 1, quá hạn 0", note)
+	b.get("/vi/desk/report?from=2026-11-15&to=2026-11-17").sees("trong hạn 1, quá hạn 0").omits(note)
+	b.get("/vi/desk/figures/table" + month + "&as=csv").sees(note)
+	b.get("/vi/desk/figures" + month).sees(note).link("cell=unknown")
+	b.sees("BT-0001", "Chưa rõ (ngày 16/11").omits("BT-0002")
+
+	p.setLine(commune, true)
+	p.staff("huyen", district)
+	above := p.nodes[district].officer(t, "huyen")
+	above.get("/vi/desk/lead/below" + month + "&cell=overdue").omits("BT-0001")
+	above.get("/vi/desk/figures/offices").sees(note)
+	must(t, p.nodes[commune].Figures.Jobs()[0].Do(t.Context()))
+	if told := report.Sum(p.Months[commune][0]); told[report.Overdue] != 0 {
+		t.Errorf("overdue dossiers told to the directory = %d, want 0", told[report.Overdue])
+	}
+
+	b.previewsList(first, later).sees("To add or update: 1").takesList()
+	b.get("/vi/desk/report" + month).sees("trong hạn 1, quá hạn 1").omits(note)
+}
+
+func TestUploadsAskWhoseAGroupIs(t *testing.T) {
+	t.Parallel()
+	_, b := atCounter(t)
+	const group = "II. UBND phường Hoa Lư"
+	b.previewsList(group, "BT-0001;Khai sinh;Lê Một;16/11/2026;18/11/2026").sees("To add or update: 0")
+	b.explains("office", group, "theirs").sees("Of other offices, left out: 1")
+	b.explains("office", group, "ours").sees("To add or update: 1")
+
+	p := newProvince(t)
+	p.admin("quan.tri", commune)
+	b = p.nodes[commune].officer(t, "quan.tri")
+	const staff = "Họ tên;Vai trò\nI. P. Vĩnh Hòa\nLê An;desk\n" + group + "\nLê Ba;desk"
+	b.attach(b.get("/en/desk/colleagues/workbook").form("/preview"), "a.csv", []byte(staff)).stuck(422)
+	b.explains("office", group, "theirs").sees("Lê An", "of another office").omits("Lê Ba")
+}
+
 func TestEverybodyIsToldWhereAnEnteredDossierGoesOn(t *testing.T) {
 	t.Parallel()
 	p := newProvince(t)

@@ -8,6 +8,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/node/internal/catalogue/meanings"
+	"motcua/node/internal/catalogue/rowoffice"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -103,6 +104,9 @@ func (im *Importer) Questions(c *Request, a directory.Account) *ui.Meanings {
 
 func (im *Importer) field(l text.Lang, q catalogue.Question) ui.Field {
 	f := ui.Field{Name: q.Key(), Kind: ui.SelectField, Label: l.T("import.word", q.Text), Unchosen: l.T("import.unsaid")}
+	if q.Column == rowoffice.Column {
+		f.Label = l.T("import.office", q.Text)
+	}
 	if q.Column == "" {
 		f.Label = l.T("import.column", q.Text)
 		f.Options = []ui.Option{{Value: catalogue.Ignored, Label: l.T("import.ignore")}}

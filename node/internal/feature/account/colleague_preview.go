@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/colleague"
+	"motcua/node/internal/catalogue/rowoffice"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/internal/ui/present"
@@ -16,6 +17,9 @@ func staffImporter() *site.Importer {
 	choices := func(l text.Lang, column string) []ui.Option {
 		if column == "" {
 			return site.Choices(l, "movein.column.", append(colleague.Columns(), "office")...)
+		}
+		if column == rowoffice.Column {
+			return site.Choices(l, "movein.status.", rowoffice.Ours, rowoffice.Theirs)
 		}
 		return site.Choices(l, "role.", directory.DeskOfficer, directory.Specialist, directory.Signatory)
 	}
