@@ -7,6 +7,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/internal/base/sorting"
 )
 
 // reading is what one text says of offices.
@@ -148,7 +149,7 @@ func fits(gap string, after, before, inTitle bool) bool {
 // lowest returns the offices that all names of a text agree on: each names that office, or one above it.
 func (c *Chart) lowest(names [][]directory.OfficeCode) (offices []directory.OfficeCode, agree bool) {
 	all := slices.Concat(names...)
-	slices.Sort(all)
+	sorting.Sort(all)
 	offices = slices.DeleteFunc(slices.Compact(all), func(code directory.OfficeCode) bool {
 		covers := func(other directory.OfficeCode) bool { return other == code || c.isAbove(other, code) }
 		return slices.ContainsFunc(names, func(n []directory.OfficeCode) bool { return !slices.ContainsFunc(n, covers) })

@@ -6,6 +6,7 @@ import (
 
 	"motcua/directory/catalogue"
 	"motcua/directory/input"
+	"motcua/node/internal/base/sorting"
 )
 
 // Column names the column of offices, and the questions about them.
@@ -65,7 +66,7 @@ func (c *Chart) Sort(tables []*Table, left *catalogue.Omissions, opt Options) ma
 		left.Add(tables[0].Name, row, catalogue.RemarkRow)
 	}
 	for _, o := range *left {
-		slices.Sort(o.Rows)
+		sorting.Sort(o.Rows)
 	}
 	return out
 }
