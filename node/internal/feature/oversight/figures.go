@@ -406,8 +406,14 @@ func (fp *figurePages) statutory(
 		Head:  append([]sheet.Heading{first}, headings(c, form.Columns)...),
 		Below: []string{c.Lang.T("figures.made_by"), c.Lang.T("figures.head")},
 	}
-	out.Above = append(out.Above, unknownNote(c.Lang, countUnknown(sources))...)
-	for _, l := range figureLines(c, in, f, form, sources) {
+
+	lines := figureLines(c, in, f, form, sources)
+	for i, s := range sources { // in the row, for CSV has no notes
+		for _, note := range unknownNote(c.Lang, s.Unknown) {
+			lines[len(f.Lines)+i].Label += ". " + note
+		}
+	}
+	for _, l := range lines {
 		row := []any{l.Label}
 		for _, n := range l.Numbers {
 			row = append(row, int64(n.N))
