@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -31,6 +32,7 @@ func nodeBridgeCommand() *cli.Command {
 	page := c.Flags.Int("page", 1, "`number` of the page of differences")
 	catalogue := c.Flags.String("catalogue", "",
 		"write the nation's procedures that differ to a `file`, for catalogue import")
+	records := c.Flags.String("records", "", "write the records of the weekly fetch to a `file`, for catalogue refresh")
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
 		in := server.BridgeOrder{Mend: *mend, Page: *page - 1}
@@ -52,6 +54,8 @@ func nodeBridgeCommand() *cli.Command {
 			return err
 		case *catalogue != "":
 			return fetchCatalogue(ctx, std, c, tool, *catalogue)
+		case *records != "":
+			return writeRecords(ctx, std, c, tool, *records)
 		case *asJSON:
 			return cli.PrintJSON(std.Out, d)
 		case d.Connected && (in.Connect != nil || in.Mend):
@@ -128,5 +132,28 @@ func fetchCatalogue(ctx context.Context, std cli.Stdio, c *cli.Command, tool *ad
 		return fmt.Errorf("write the nation's procedures: %w", err)
 	}
 	fmt.Fprintf(std.Out, "Procedures written to %s: %d. Go on with motcua catalogue import.\n", path, len(all))
+	return nil
+}
+
+func writeRecords(ctx context.Context, std cli.Stdio, c *cli.Command, tool *admin.Client, path string) error {
+	if err := provincecmd.WantNew(c, path); err != nil {
+		return err
+	}
+	var all []json.RawMessage
+	if err := tool.Get(ctx, "/bridge/records", &all); err != nil {
+		return err
+	}
+	if len(all) == 0 {
+		return errors.New("this node has fetched no records yet; motcua node bridge shows whether the nation answers")
+	}
+
+	var out bytes.Buffer
+	for _, record := range all {
+		_ = json.NewEncoder(&out).Encode(record) // it was read from JSON
+	}
+	if err := os.WriteFile(path, out.Bytes(), 0o644); err != nil {
+		return fmt.Errorf("write the nation's records: %w", err)
+	}
+	fmt.Fprintf(std.Out, "Records written to %s: %d. Go on with motcua catalogue refresh.\n", path, len(all))
 	return nil
 }

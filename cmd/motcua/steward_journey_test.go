@@ -27,6 +27,7 @@ func TestTwoPeoplePublishInABrowser(t *testing.T) {
 	j.attachesAForm(editor, second)
 	j.confirms(editor, second)
 	j.entersAnAct(editor, second)
+	j.followsThePortal(editor, second)
 	registrar := j.signIn(b, "coquan.tinh")
 	j.reforms(registrar, second)
 	j.closesAnOffice(registrar, second)

@@ -115,6 +115,7 @@ func (b *Bridge) Jobs() []job.Job {
 		visits,
 		b.whileConnected("national/send", &queueOf(b).wake, 2*time.Second, queueOf(b).work),
 		b.whileConnected("national/fetch", &mailOf(b).wake, 3*time.Second, b.listen),
+		b.whileConnected("national/records", &shelfOf(b).wake, 10*time.Second, shelfOf(b).fetchRecords),
 	}
 }
 

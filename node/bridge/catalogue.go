@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"motcua/crypto/job"
 	"motcua/directory/fold"
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/base/sorting"
@@ -23,6 +24,7 @@ func shelfOf(b *Bridge) *shelf { return &shelf{b, &b.shelf} }
 
 type shelfState struct {
 	refusal atom.Pointer[string] // why the nation does not give it
+	wake    job.Signal           // of the weekly fetch
 
 	mu      sync.Mutex
 	next    time.Time
@@ -63,6 +65,7 @@ func (s *shelf) refresh(ctx context.Context, n *Nation) {
 	s.list, s.next = list, s.Now().Add(day)
 	atom.Store(&s.refusal, nil)
 	clear(s.entries)
+	s.wake.Send()
 }
 
 // entryOf is the nation's entry of a procedure, zero if it gives none.

@@ -127,7 +127,8 @@ func settings() []lifecycle.Table {
 	return []lifecycle.Table{
 		lifecycle.Setting(title, lifecycle.Book(renamed), lifecycle.Book(ticketKeys)),
 		lifecycle.Cache(lifecycle.Book(visitors), lifecycle.Book(cursors), lifecycle.Book(rounds)),
-		lifecycle.Cache(lifecycle.Book(lastLetter), lifecycle.Book(everAnswered)),
+		lifecycle.Cache(lifecycle.Book(lastLetter), lifecycle.Book(everAnswered),
+			lifecycle.Book(portalRecords), lifecycle.Book(portalRounds)),
 	}
 }
 

@@ -30,6 +30,7 @@ import (
 	"motcua/node/internal/catalogue/branch"
 	"motcua/node/internal/catalogue/branding"
 	"motcua/node/internal/catalogue/codelist"
+	"motcua/node/internal/catalogue/refresh"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/catalogue/topic"
 	"motcua/node/internal/certification/formula"
@@ -54,7 +55,7 @@ type AnnexKind struct {
 	lint    func(body []byte, t catalogue.Tables) []catalogue.Finding
 }
 
-// AnnexKinds are all there are, but for the result templates: each procedure may have one.
+// AnnexKinds are all there are, but for the procedures' result templates, and the readings of the Portal's records.
 func AnnexKinds() []AnnexKind {
 	return append([]AnnexKind{
 		{Name: tariff.Annex, Dated: true, builtin: tariff.Builtin, lint: catalogue.LintTariffs},
@@ -111,6 +112,9 @@ func AnnexKindOf(name string) (AnnexKind, error) {
 		if k.Name == name {
 			return k, nil
 		}
+	}
+	if refresh.IsAnnex(name) {
+		return AnnexKind{Name: name, builtin: refresh.Builtin, lint: refresh.Lint}, nil
 	}
 	if code, ok := resultdoc.ProcedureOf(name); ok {
 		return resultKind(code), nil

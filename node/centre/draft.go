@@ -20,6 +20,7 @@ import (
 	"motcua/directory/steward"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/catalogue/formprint"
+	"motcua/node/internal/catalogue/refresh"
 )
 
 // Draft is a change that one steward prepares. Its role says which parts it has.
@@ -41,6 +42,8 @@ type Draft struct {
 	Checking bool `json:"checking,omitempty"`
 	// Correcting is set for a draft that takes the program's [Corrections] of the tables.
 	Correcting bool `json:"correcting,omitempty"`
+	// Refreshing is set for a draft that was made of a [Refresh].
+	Refreshing *refresh.Taken `json:"refreshing,omitempty"`
 }
 
 // Findings are the errors for which a file or a form was not taken into a draft.
@@ -252,6 +255,9 @@ func (d *Draft) catalogueOrder(
 	annexes, err := d.editedAnnexes(t, terms.From)
 	if err != nil {
 		return o, plan, err
+	}
+	if d.Refreshing != nil {
+		annexes = d.Refreshing.Annexes(annexes, d.Catalogue.Entries, d.Ended, plan, t)
 	}
 	o, err = OrderOf(plan, ended, terms)
 	for _, a := range d.withLaw(annexes, t) {

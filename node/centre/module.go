@@ -12,7 +12,7 @@ func Module() module.Module {
 	return module.Module{Name: "centre", Tables: []lifecycle.Table{
 		{
 			Place:   lifecycle.Book(heads),
-			Parts:   []store.Place{lifecycle.Book(bodies)},
+			Parts:   []store.Place{lifecycle.Book(bodies), lifecycle.Book(uploads)},
 			Title:   directory.Text{VI: "Bản nháp thay đổi danh mục", EN: "Drafts of catalogue changes"},
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,

@@ -19,6 +19,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/formprint"
+	"motcua/node/internal/catalogue/refresh"
 )
 
 // ReadCatalogue reads procedures from JSON or any table that package sheet reads, for a command.
@@ -82,6 +83,8 @@ type Review struct {
 	Offices  *steward.OfficeAnswer   `json:"offices,omitempty"`
 	Reform   []reform.Preview        `json:"reform,omitempty"`
 	Calendar *CalendarPreview        `json:"calendar,omitempty"`
+	// Readings counts the National Portal's records that the order notes as compared.
+	Readings int `json:"readings,omitempty"`
 	// Stale tells that somebody has published the same thing since the order was made.
 	Stale bool `json:"stale"`
 	// Refusal is why the directory would not take the order.
@@ -179,6 +182,10 @@ func (r *Review) catalogue(ctx context.Context, tool steward.Tool, o steward.Ord
 		changes, err := catalogue.DiffAnnex(kind.BodyOn(t, a.From), a)
 		if err != nil {
 			return err
+		}
+		if refresh.IsAnnex(a.Name) { // fingerprints say nothing to people
+			r.Readings += len(changes)
+			changes = nil
 		}
 		r.Annexes, files = append(r.Annexes, changes...), append(files, AnnexFile{Annex: a, Kind: kind, Path: a.Name})
 	}

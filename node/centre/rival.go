@@ -23,9 +23,21 @@ func refuseRival(ctx context.Context, t steward.Tool, o steward.Order, today dir
 	if len(o.Annexes) == 0 {
 		return nil
 	}
+
+	all, err := waitingCases(ctx, t, today)
+	for _, waiting := range all {
+		if collide(o, waiting.Order) {
+			return &Rival{waiting.Proposal}
+		}
+	}
+	return err
+}
+
+// waitingCases are the editors' proposals that a second person can approve.
+func waitingCases(ctx context.Context, t steward.Tool, today directory.Date) (out []steward.Case, _ error) {
 	var all []directory.Proposal
 	if err := t.Get(ctx, "/proposals", &all); err != nil {
-		return err
+		return nil, err
 	}
 	for _, p := range all {
 		if p.State != directory.ProposalWaits || p.Role != directory.Editor || p.Stored < p.Parts || p.Lapsed(today) {
@@ -33,13 +45,11 @@ func refuseRival(ctx context.Context, t steward.Tool, o steward.Order, today dir
 		}
 		var waiting steward.Case
 		if err := t.Get(ctx, "/proposal?id="+url.QueryEscape(p.ID), &waiting); err != nil {
-			return err
+			return nil, err
 		}
-		if collide(o, waiting.Order) {
-			return &Rival{p}
-		}
+		out = append(out, waiting)
 	}
-	return nil
+	return out, nil
 }
 
 func collide(o, waiting steward.Order) bool {

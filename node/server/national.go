@@ -36,6 +36,14 @@ func (o outside) routes(mux *http.ServeMux) {
 		all, err := o.office.Bridge.Lacking(r.Context())
 		answer(w, all, err)
 	})
+	mux.HandleFunc("GET /bridge/records", func(w http.ResponseWriter, _ *http.Request) {
+		var all []json.RawMessage
+		err := bridge.EachRecord(o.office.Store, func(_ string, record []byte, _ time.Time) error {
+			all = append(all, record)
+			return nil
+		})
+		answer(w, all, err)
+	})
 }
 
 func (o outside) read(file settingsFile, v any) {

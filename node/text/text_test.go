@@ -113,7 +113,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "word.title.", "word.mark.", "word.kind.", "word.why.", "word.lacks.", "word.refused.")
 	made = append(made, "word.about.", "word.loses.")
 	made = append(made, "online.level.", "online.why.", "unsure.mark.", "agency.", "editor.per.", "editor.by.")
-	made = append(made, "editor.absence.")
+	made = append(made, "editor.absence.", "refresh.kind.", "refresh.part.", "refresh.hint.")
 	made = append(made, "import.is.")
 	made = append(made, "movein.column.", "movein.sheet.", "movein.status.", "movein.guide.", "movein.tool.")
 	made = append(made, "certify.fault.", "certify.kind.", "certify.book.", "certify.way.", "certify.outcome.",

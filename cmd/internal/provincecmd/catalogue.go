@@ -31,7 +31,7 @@ func CatalogueCommands() []*cli.Command {
 		catalogueWithdrawCommand(), catalogueLawCommand(), catalogueActCommand(), catalogueFormCommand(),
 		catalogueCancelCommand(), cataloguePostponeCommand(), catalogueAttachCommand(),
 		catalogueExportCommand(), catalogueHistoryCommand(), catalogueSearchCommand(), catalogueMissedCommand(),
-		catalogueStatusCommand(),
+		catalogueStatusCommand(), catalogueRefreshCommand(),
 	}
 }
 

@@ -147,6 +147,9 @@ func (e *Editor) showProposal(
 	for _, change := range r.Annexes {
 		fmt.Fprintln(std.Out, change)
 	}
+	if r.Readings > 0 {
+		fmt.Fprintln(std.Out, text.Lang(*e.Lang).T("refresh.readings", r.Readings))
+	}
 	e.printTally(std.Out, r.Findings)
 	if r.Stale || r.Refusal != "" {
 		fmt.Fprintln(std.Out, "!", cmp.Or(r.Refusal, "somebody has published another version since this was proposed"))

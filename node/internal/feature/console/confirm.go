@@ -34,7 +34,7 @@ type checkRequest struct {
 func withItems(serve func(checkRequest) error) func(stewardRequest) error {
 	return func(s stewardRequest) (err error) {
 		if !s.has(directory.Editor) {
-			return directory.Errorf("open page", directory.Denied, "it is for the catalogue's editor")
+			return errNoEditor
 		}
 		k := checkRequest{stewardRequest: s}
 		if k.posts, err = site.PostedForm(s.Request); err != nil {

@@ -37,6 +37,7 @@ type consolePages struct {
 	finder     *finder.Finder
 	records    func() centre.Inheritance
 	importers  map[string]*site.Importer // by the kind of table
+	refreshed  *refreshCache
 }
 
 // stewardRequest is a request of somebody with a role of the province.
@@ -169,6 +170,7 @@ func provinceHome(s stewardRequest) error {
 			b.Sections = append(b.Sections, draftTable(s, role, drafts))
 		}
 	}
+	b.Sections = append(b.Sections, offerRefresh(s)...)
 	b.Sections = append(b.Sections, offerCorrections(s)...)
 	return s.board(b, "proposal list", nil)
 }

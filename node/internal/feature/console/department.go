@@ -9,11 +9,11 @@ import (
 
 	"motcua/directory"
 	editing "motcua/directory/catalogue"
-	"motcua/directory/fold"
 	"motcua/directory/khanhhoa"
 	"motcua/node/centre"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/catalogue/refresh"
 	"motcua/node/internal/catalogue/terms"
 	"motcua/node/internal/certification/formula"
 	"motcua/node/internal/feature/result"
@@ -22,56 +22,19 @@ import (
 	"motcua/node/premises"
 )
 
-// usualFields are the fields of work whose procedures are mostly the communes', by the name of their department.
-// A language model has assigned them.
-var usualFields = map[string]string{
-	"Sở Tư pháp":     "adoption authentication civil_status mediation",
-	"Sở Nội vụ":      "association civil_service merit",
-	"Sở Y tế":        "children social_protection",
-	"Sở Tài chính":   "household_business tai_chinh_dat_dai thanh_lap_va_hoat_dong_cua_to_hop",
-	"Sở Nông nghiệp": "land poverty ung_pho_su_co_tran_dau",
-	"Sở Xây dựng":    "quy_hoach_do_thi_va_nong_thon",
-	"Sở Văn hóa":     "culture",
-	"Sở Dân tộc":     "religion",
-	"Sở Công Thương": "trade",
+func departmentsOf(all []centre.Record, t editing.Tables) map[string]directory.OfficeCode {
+	procedures := make([]directory.Procedure, len(all))
+	for i := range all {
+		procedures[i] = all[i].Procedure
+	}
+	return refresh.Departments(procedures, t)
 }
 
-// noDepartment stands for the procedures whose department is not known.
-const noDepartment directory.OfficeCode = "-"
-
-// departmentsOf says who answers for each procedure, by its code: the office in charge, or else the department of its
-// field of work. That is the usual one, or the office with the most procedures of the field.
-func departmentsOf(all []centre.Record, t editing.Tables) map[string]directory.OfficeCode {
-	type share struct {
-		field  string
-		office directory.OfficeCode
+func (s stewardRequest) departmentName(code directory.OfficeCode) string {
+	if code == refresh.NoDepartment {
+		return s.Lang.T("editor.no_department")
 	}
-	count, ofField := map[share]int{}, map[string]directory.OfficeCode{}
-	for _, r := range all {
-		if r.Office != "" {
-			count[share{r.Field, r.Office}]++
-		}
-		if count[share{r.Field, r.Office}] > count[share{r.Field, ofField[r.Field]}] {
-			ofField[r.Field] = r.Office
-		}
-	}
-	for name, fields := range usualFields {
-		i := slices.IndexFunc(t.Offices, func(o directory.Office) bool {
-			return o.Valid.Contains(t.On) && strings.HasPrefix(fold.Fold(o.NameOn(t.On).VI), fold.Fold(name))
-		})
-		if i < 0 {
-			continue
-		}
-		for field := range strings.FieldsSeq(fields) {
-			ofField[field] = t.Offices[i].Code
-		}
-	}
-
-	out := map[string]directory.OfficeCode{}
-	for _, r := range all {
-		out[r.Code] = cmp.Or(r.Office, ofField[r.Field], noDepartment)
-	}
-	return out
+	return s.officeName(code)
 }
 
 func (k checkRequest) department() directory.OfficeCode {
@@ -84,10 +47,7 @@ func (k checkRequest) departmentFilter() ui.Field {
 		Unchosen: k.Lang.T("editor.all_departments"),
 	}
 	for _, code := range slices.Compact(sorting.Sorted(slices.Collect(maps.Values(k.departments)))) {
-		o := ui.Option{Value: string(code), Label: k.officeName(code), Chosen: code == k.department()}
-		if code == noDepartment {
-			o.Label = k.Lang.T("editor.no_department")
-		}
+		o := ui.Option{Value: string(code), Label: k.departmentName(code), Chosen: code == k.department()}
 		f.Options = append(f.Options, o)
 	}
 	return f

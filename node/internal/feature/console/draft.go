@@ -17,6 +17,7 @@ import (
 	"motcua/node/centre"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/catalogue/formfile"
+	"motcua/node/internal/catalogue/refresh"
 	"motcua/node/internal/offers/eligibility"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -357,6 +358,9 @@ func annexName(l text.Lang, name string) string {
 	if slices.Contains(card.ListNames(), name) {
 		return l.T("editor.list", name[len(name)-1:])
 	}
+	if refresh.IsAnnex(name) {
+		return l.T("refresh.title")
+	}
 	if digit, ok := strings.CutPrefix(name, formfile.AnnexPrefix); ok {
 		return l.T("formfile.annex", digit)
 	}
@@ -373,7 +377,7 @@ func Title(l text.Lang, stored string) string {
 	for i, name := range names {
 		names[i] = annexName(l, name)
 	}
-	return strings.Join(names, "; ")
+	return strings.Join(slices.Compact(names), "; ")
 }
 
 // exportInForce sends the procedures or an annex as they are in force, to be edited and brought back.

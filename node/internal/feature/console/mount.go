@@ -17,8 +17,8 @@ func Mount(h *site.Host) {
 		centre: &h.Office.Centre, offices: h.Offices, made: h.Downloads, outreach: &h.Office.Outreach,
 		statistics: h.Services.Below, finder: h.Finder,
 		memory:    &localmemory.Memory{Premises: h.Office.Premises, Asker: &h.Office.Asker},
-		importers: newImporters(),
-		records:   func() centre.Inheritance { return centre.InheritanceOf(h.Office.LifeCycles.All()) },
+		importers: newImporters(), refreshed: new(refreshCache),
+		records: func() centre.Inheritance { return centre.InheritanceOf(h.Office.LifeCycles.All()) },
 	}
 	route := func(methods, path string, serve func(*site.Request, directory.Account) error) {
 		h.Desk(methods+" "+site.ProvincePath+path, serve)
@@ -43,6 +43,8 @@ func Mount(h *site.Host) {
 	route("GET", "/export", p.admit(exportInForce))
 	route("GET POST", "/machines", site.Reauthenticated(p.admit(ownMachines)))
 	route("GET POST", "/machines/{key}", site.Reauthenticated(p.admit(revokeMachine)))
+	route("GET POST", refreshPath, p.admit(showRefresh))
+	route("GET POST", refreshPath+"/{kind}", p.admit(uploadForRefresh))
 	route("POST", "/corrections", p.admit(beginCorrections))
 	route("POST", "/begin/{role}", p.admit(beginChange))
 	route("GET", "/proposals/{id}", p.admit(func(s stewardRequest) error { return showProposed(s, nil, nil) }))
@@ -102,6 +104,7 @@ func mountRail(h *site.Host) {
 	page("centre.work", "", "pen", authors...)
 	page("centre.health", "/health", "chart", operator)
 	page("editor.title", "/confirm", "check", editor)
+	page("refresh.title", refreshPath, "in", editor)
 	page("editor.fees", "/fees", "money", editor)
 	page("builder.doubts_tab", "/forms", "file", editor)
 	page("adoption.title", "/entered", "in", editor)

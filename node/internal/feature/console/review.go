@@ -14,6 +14,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/resultdoc"
 	"motcua/node/internal/catalogue/formfile"
+	"motcua/node/internal/catalogue/refresh"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
 )
@@ -140,6 +141,9 @@ func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 		if strings.HasPrefix(c.Path, formfile.AnnexPrefix) || strings.HasPrefix(c.Path, directory.BranchesAnnex) {
 			continue
 		}
+		if strings.HasPrefix(c.Path, editing.MarksAnnex+".") && strings.HasSuffix(c.Path, ".version") {
+			continue // the marks go on with the next version
+		}
 		if subject, words := editWords(w.stewardRequest, c); words != "" {
 			w.changes.add(subject, words)
 			continue
@@ -149,7 +153,13 @@ func reviewAnnexes(w *reviewWords, o steward.Order, r centre.Review) {
 			w.changes.add(c.Path, cmp.Or(c.Old, "–")+" → "+cmp.Or(c.New, "–"))
 		}
 	}
+	if r.Readings > 0 {
+		w.changes.add(w.Lang.T("refresh.title"), w.Lang.T("refresh.readings", r.Readings))
+	}
 	for _, a := range o.Annexes {
+		if refresh.IsAnnex(a.Name) {
+			continue
+		}
 		w.affected.add(annexName(w.Lang, a.Name),
 			w.Lang.T("centre.all_offices", w.from(directory.Terms{From: a.From})))
 	}

@@ -32,6 +32,10 @@ func editWords(s stewardRequest, c editing.AnnexChange) (subject, words string) 
 		return codeAndName(s, codes), s.Lang.T("editor.checked", s.Lang.T("editor.absence."+absence[1]))
 	case c.Path == "marks.marks" && c.New == "" && json.Unmarshal([]byte(c.Old), &marks) == nil:
 		return codeAndName(s, marks.Procedure), s.Lang.T("editor.checked", markWords(s, false, marks.Check))
+	case c.Path == "marks.marks" && c.Old == "" && json.Unmarshal([]byte(c.New), &marks) == nil:
+		return codeAndName(s, marks.Procedure), s.Lang.T("centre.to_look") + ": " + markWords(s, false, marks.Check)
+	case strings.HasPrefix(c.Path, "list_") && strings.HasSuffix(c.Path, ".without") && c.Old == "":
+		return strings.Trim(strings.ReplaceAll(c.New, `","`, ", "), `[]"`), s.Lang.T("refresh.unlisted")
 	case c.Path == "tariffs.rates" && c.Old == "" && json.Unmarshal([]byte(c.New), &rate) == nil:
 		return strings.Join(rate.Procedures, ", "), rateWords(s, rate)
 	}

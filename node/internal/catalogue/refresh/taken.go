@@ -1,0 +1,143 @@
+package refresh
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"motcua/directory"
+	"motcua/directory/card"
+	"motcua/directory/catalogue"
+	"motcua/directory/khanhhoa"
+	"motcua/node/internal/base/sorting"
+)
+
+// Taken is what a draft remembers of the records that it was made of: their readings, by code.
+type Taken struct {
+	// WithEntry are published only if the draft still has the procedure. So a change that is removed comes again.
+	WithEntry map[string]string `json:"with_entry"`
+	Always    map[string]string `json:"always"`
+}
+
+// NewTaken returns an empty one.
+func NewTaken() *Taken { return &Taken{map[string]string{}, map[string]string{}} }
+
+// Add notes a change that goes into the draft.
+func (k *Taken) Add(c *Change) {
+	switch {
+	case c.Reading == "":
+	case c.HasVersion() && c.Kind != Added:
+		k.WithEntry[c.Code] = c.Reading
+	default:
+		k.Always[c.Code] = c.Reading
+	}
+}
+
+// Annexes adds to a draft's own configuration tables what follows from its entries and ended codes: the readings,
+// the marks of the planned versions, and the list without what has ended.
+func (k *Taken) Annexes(
+	own []directory.Annex, entries []catalogue.Entry, ended []string, plan catalogue.Plan, t catalogue.Tables,
+) []directory.Annex {
+	e := annexEditor{t, slices.Clone(own)}
+	readings, checks := maps.Clone(k.Always), map[string][]catalogue.Mark{}
+	for i := range entries {
+		code := entries[i].Code
+		checks[code] = entries[i].Check
+		if r := k.WithEntry[code]; r != "" {
+			readings[code] = r
+		}
+	}
+
+	e.putMarks(plan, checks)
+	e.unlist(ended)
+	e.putReadings(readings)
+	return e.out
+}
+
+type annexEditor struct {
+	tables catalogue.Tables
+	out    []directory.Annex
+}
+
+// edit reads a table into body, and keeps what change makes of it, if that differs.
+func (e *annexEditor) edit(name string, body any, change func()) {
+	current, _ := directory.AnnexOn(e.tables.Annexes, name, e.tables.On)
+	hasName := func(a directory.Annex) bool { return a.Name == name }
+	if i := slices.IndexFunc(e.out, hasName); i >= 0 {
+		current = e.out[i]
+	}
+	_ = json.Unmarshal(current.Body, body) // one that is not published is empty
+
+	before, _ := json.Marshal(body) // it was read from JSON
+	change()
+	if after, _ := json.Marshal(body); !slices.Equal(before, after) {
+		e.out = append(slices.DeleteFunc(e.out, hasName), directory.Annex{Name: name, Body: after})
+	}
+}
+
+func (e *annexEditor) putReadings(all map[string]string) {
+	byTable := map[string][]string{}
+	for code := range all {
+		byTable[AnnexOf(code)] = append(byTable[AnnexOf(code)], code)
+	}
+	for _, name := range sorting.Keys(byTable) {
+		var table Table
+		e.edit(name, &table, func() {
+			if table.Readings == nil {
+				table.Readings = map[string]string{}
+			}
+			for _, code := range byTable[name] {
+				table.Readings[code] = all[code]
+			}
+		})
+	}
+}
+
+// maxMarked is how many versions with marks fit their table.
+const maxMarked = 1500
+
+// putMarks keeps guesses marked, for the list to confirm: a record confirms none of them.
+func (e *annexEditor) putMarks(plan catalogue.Plan, checks map[string][]catalogue.Mark) {
+	var table catalogue.OpenMarks
+	e.edit(catalogue.MarksAnnex, &table, func() {
+		for _, c := range plan.Changes {
+			next := catalogue.VersionMarks{Procedure: c.Code, Version: c.Version, Check: checks[c.Code]}
+			i := slices.IndexFunc(table.Marks, func(m catalogue.VersionMarks) bool {
+				return m.Procedure == c.Code && (m.Version < c.Old || c.From <= e.tables.On)
+			})
+			switch {
+			case len(next.Check) == 0:
+			case i >= 0:
+				table.Marks[i] = next
+			case len(table.Marks) < maxMarked:
+				table.Marks = append(table.Marks, next)
+			}
+		}
+	})
+}
+
+// unlist takes ended codes off the province's list, where a withdrawn procedure would appear again.
+// An entry that an editor has described is marked for the list to confirm.
+func (e *annexEditor) unlist(ended []string) {
+	staying := slices.DeleteFunc(e.tables.Current(e.tables.On), func(p procedure) bool {
+		return slices.Contains(ended, p.Code)
+	})
+	for _, l := range khanhhoa.Cards(e.tables.Annexes, e.tables.On).Listed(staying) {
+		if !slices.ContainsFunc(ended, func(code string) bool { return nationalCode(code) == l.Code }) {
+			continue
+		}
+
+		list := card.List{Rows: []card.Row{}}
+		e.edit(card.ListOf(l.Code), &list, func() {
+			list.Removed = slices.DeleteFunc(list.Removed, func(code string) bool { return code == l.Code })
+			list.Unlisted = slices.DeleteFunc(list.Unlisted, func(code string) bool { return code == l.Code })
+			list.Without = slices.DeleteFunc(list.Without, func(code string) bool { return code == l.Code })
+			if l.FromList {
+				list.Rows = slices.DeleteFunc(list.Rows, func(r card.Row) bool { return r.Code == l.Code })
+				list.Without = append(list.Without, l.Code)
+			} else {
+				list.Removed = append(list.Removed, l.Code)
+			}
+		})
+	}
+}
