@@ -20,6 +20,13 @@ type SecurityRules struct {
 	DormantDays int `cbor:"6,keyasint,omitempty" json:"dormant_days"`
 	// Networks are those from which desks open. The desk of an office that has none opens from anywhere.
 	Networks []DeskNetwork `cbor:"7,keyasint,omitempty" json:"networks,omitempty"`
+
+	// TwoPersons asks for a second person to replace a node, appoint a signatory, and refund or strike afterwards.
+	TwoPersons bool `cbor:"8,keyasint,omitempty" json:"two_persons,omitempty"`
+	// OfflineDays is for how many days without the directory an office trusts the passwords and roles that it knows.
+	OfflineDays int `cbor:"9,keyasint,omitempty" json:"offline_days,omitempty"`
+	// DeskVouchers asks for an officer's voucher wherever a desk opens the data of somebody who has not signed in.
+	DeskVouchers bool `cbor:"10,keyasint,omitempty" json:"desk_vouchers,omitempty"`
 }
 
 // DeskNetwork is a network from which an office's desk opens.
@@ -30,12 +37,14 @@ type DeskNetwork struct {
 
 const maxDeskNetworks = 1000
 
-// RecommendedRules returns the values that TCVN 14423:2026 suggests for level 3. They name no networks.
+// RecommendedRules returns the values that TCVN 14423:2026 suggests for level 3, with this program's own safeguards
+// turned on. They name no networks.
 func RecommendedRules() SecurityRules {
 	return SecurityRules{
 		IdleMinutes: 15, AdminIdleMinutes: 5,
 		PasswordLength: 14, PasswordDays: 60, PasswordHistory: 10,
 		DormantDays: 45,
+		TwoPersons:  true, OfflineDays: 7, DeskVouchers: true,
 	}
 }
 
@@ -61,6 +70,7 @@ func (r SecurityRules) Validate() error {
 		{"password days", r.PasswordDays, 7, 730},
 		{"password history", r.PasswordHistory, 1, 10},
 		{"dormant days", r.DormantDays, 14, 730},
+		{"offline days", r.OfflineDays, 1, 365},
 	} {
 		if rule.value != 0 && (rule.value < rule.least || rule.value > rule.most) {
 			return fmt.Errorf("%s: %d, want %d to %d, or 0 for off", rule.name, rule.value, rule.least, rule.most)

@@ -118,7 +118,7 @@ func checkPolicyFlags(t *testing.T, dir, office string) {
 	}
 	policy(0, "--networks", "10.0.0.0/8")
 	policy(0, "--networks", "192.168.1.0/24", "--office", office)
-	policy(0, "--recommended", "--password-days", "0")
+	policy(0, "--recommended", "--password-days", "0", "--desk-vouchers=false")
 	policy(0, "--set", "admin=2027-01-01")
 	policy(0, "--networks", "none")
 	policy(2, "--networks", "192.168.1")
@@ -127,7 +127,7 @@ func checkPolicyFlags(t *testing.T, dir, office string) {
 	policy(2, "--dormant-days", "1")
 
 	want := "admin from 2027-01-01\nidle-minutes 15\nadmin-idle-minutes 5\npassword-length 14\npassword-history 10\n" +
-		"dormant-days 45\nnetwork 192.168.1.0/24 for " + office + "\n"
+		"dormant-days 45\noffline-days 7\ntwo-persons on\nnetwork 192.168.1.0/24 for " + office + "\n"
 	if got := policy(0); got != want {
 		t.Errorf("policy:\n%swant:\n%s", got, want)
 	}

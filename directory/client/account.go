@@ -28,6 +28,9 @@ const (
 // answers Newer: no rule is set before all servers are upgraded.
 const OpRosterWithRules Op = 126
 
+// OpRosterWithSafeguards is OpRosterWithRules with the rules of upgrade level 10, in the same way.
+const OpRosterWithSafeguards Op = 127
+
 // Device is where somebody signs in, as an office tells devices apart. Tries are counted by it, so that strangers who
 // guess at a login elsewhere do not keep its owner out.
 type Device struct {
@@ -106,9 +109,12 @@ func (c *Client) Enter(
 // other office is Denied.
 func (c *Client) Roster(ctx context.Context, office directory.OfficeCode) (Roster, error) {
 	var out Roster
-	err := c.ask(ctx, "roster", OpRosterWithRules, office, &out)
-	if directory.CodeOf(err) == directory.Newer {
-		err = c.ask(ctx, "roster", OpRoster, office, &out)
+	var err error
+	for _, op := range []Op{OpRosterWithSafeguards, OpRosterWithRules, OpRoster} {
+		err = c.ask(ctx, "roster", op, office, &out)
+		if directory.CodeOf(err) != directory.Newer {
+			break
+		}
 	}
 	return out, err
 }

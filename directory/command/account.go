@@ -128,10 +128,13 @@ type AccountRules struct {
 
 // Level is the upgrade level that the command needs.
 func (c *AccountRules) Level() uint32 {
-	if c.Policy != nil && c.Policy.Rules != nil {
-		return levelSecurity
+	if c.Policy == nil || c.Policy.Rules == nil {
+		return 2
 	}
-	return 2
+	if r := c.Policy.Rules; r.TwoPersons || r.OfflineDays != 0 || r.DeskVouchers {
+		return levelSafeguards
+	}
+	return levelSecurity
 }
 
 // MaxIndex bounds the accounts entered at once.

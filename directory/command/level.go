@@ -32,6 +32,7 @@ import "motcua/directory"
 //	   steps take minutes; proposals hold edits: see LevelEdits
 //	   the directory vouches for sign-ins: see DemandVouchers
 //	10 old versions leave the editions: see Retire
+//	   the security policy asks for two persons and for vouchers at the desk, and limits sign-in offline
 const Level = 10
 
 // levelMinutes is from which level on a step has minutes.
@@ -42,6 +43,9 @@ const LevelEdits = 9
 
 // levelSecurity is from which level on a policy has rules, and a restriction names a password.
 const levelSecurity = 9
+
+// levelSafeguards is from which level on a policy has the rules TwoPersons, OfflineDays and DeskVouchers.
+const levelSafeguards = 10
 
 // LevelAnnex is from which level on annexes are published.
 const LevelAnnex = 6

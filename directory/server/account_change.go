@@ -224,17 +224,29 @@ func roll(t state.Reader, c caller, office directory.OfficeCode) (any, error) {
 		if err == nil {
 			err = errPolicy
 		}
-		if c.q.Op == client.OpRoster {
-			p.Rules = nil
-		} else if p.Rules != nil {
-			p.Rules.Networks = p.Rules.NetworksOf(office)
-		}
+		p.Rules = readableRules(p.Rules, c.q.Op, office)
 		return client.Roster{Accounts: all, Policy: p}, err
 	}
 	for i, a := range all {
 		all[i] = older(a)
 	}
 	return all, nil
+}
+
+// readableRules returns an office's rules, without those that a node which asks by op could not decode.
+func readableRules(all *directory.SecurityRules, op client.Op, office directory.OfficeCode) *directory.SecurityRules {
+	if all == nil || op == client.OpRoster {
+		return nil
+	}
+
+	rules := *all
+	rules.Networks = all.NetworksOf(office)
+	if op == client.OpRosterWithRules {
+		rules.TwoPersons = false
+		rules.OfflineDays = 0
+		rules.DeskVouchers = false
+	}
+	return &rules
 }
 
 // appointments answers as an older server does, until all servers are upgraded.

@@ -78,7 +78,7 @@ func (s *nodeService) respondTo(ctx context.Context, addr string, c caller) (cli
 
 // isProbe tells a question for the staff of no office. By its refusal a node learns cheaply that a server answers.
 func (c caller) isProbe() bool {
-	if c.q.Op != client.OpRosterWithRules && c.q.Op != client.OpRoster {
+	if c.q.Op != client.OpRosterWithSafeguards && c.q.Op != client.OpRosterWithRules && c.q.Op != client.OpRoster {
 		return false
 	}
 	var office directory.OfficeCode

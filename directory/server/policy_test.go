@@ -36,5 +36,16 @@ func TestARosterHasTheRulesOfItsOffice(t *testing.T) {
 		if err := wire.Unmarshal(answer.Body, &older); err != nil || older.Policy.Rules != nil {
 			t.Errorf("an older node gets rules %v, %v", older.Policy.Rules, err)
 		}
+
+		answer = a.askByHand(client.Request{Op: client.OpRosterWithRules, Body: fine[[]byte](t)(wire.Marshal(commune))})
+		if err := wire.Unmarshal(answer.Body, &older); err != nil {
+			t.Fatal(err)
+		}
+		if r := older.Policy.Security(); r.TwoPersons || r.OfflineDays != 0 || r.DeskVouchers || r.DormantDays == 0 {
+			t.Errorf("a node of upgrade level 9 gets the rules %+v", r)
+		}
+		if !got.TwoPersons {
+			t.Errorf("a node of this release gets the rules %+v", got)
+		}
 	})
 }

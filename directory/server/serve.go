@@ -285,7 +285,7 @@ func (s *nodeService) read(t state.Reader, c caller) (any, error) {
 		})
 	case client.OpAppointments:
 		return appointments(t, c.office, directory.DateOf(s.limits.now()))
-	case client.OpStaff, client.OpRoster, client.OpRosterWithRules:
+	case client.OpStaff, client.OpRoster, client.OpRosterWithRules, client.OpRosterWithSafeguards:
 		return find(c, "staff", "", func(office directory.OfficeCode) (any, bool, error) {
 			v, err := roll(t, c, office)
 			return v, true, err

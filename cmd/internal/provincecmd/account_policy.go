@@ -17,7 +17,7 @@ import (
 type policyFlags struct {
 	factors, networks, office string
 	recommended               bool
-	numbers                   directory.SecurityRules
+	rules                     directory.SecurityRules
 }
 
 // numberRule is a rule that is one number, with its flag.
@@ -34,6 +34,20 @@ func numberRules(r *directory.SecurityRules) []numberRule {
 		{"password-days", "`days` after which an admin changes the password", &r.PasswordDays},
 		{"password-history", "`number` of last passwords that an admin cannot choose", &r.PasswordHistory},
 		{"dormant-days", "unused `days` after which an admin must wake an account", &r.DormantDays},
+		{"offline-days", "`days` for which an offline office trusts the passwords that it knows", &r.OfflineDays},
+	}
+}
+
+// switchRule is a rule that is on or off, with its flag.
+type switchRule struct {
+	flag, usage string
+	on          *bool
+}
+
+func switchRules(r *directory.SecurityRules) []switchRule {
+	return []switchRule{
+		{"two-persons", "two people replace a node, appoint a signatory, refund and strike", &r.TwoPersons},
+		{"desk-vouchers", "a desk opens a stranger's data only with its officer's voucher", &r.DeskVouchers},
 	}
 }
 
@@ -56,9 +70,12 @@ func accountFactorPolicyCommand() *cli.Command {
 		})
 
 	c.Flags.StringVar(&f.factors, "set", "", "who needs a second factor: `role=day`, separated by commas, or none")
-	c.Flags.BoolVar(&f.recommended, "recommended", false, "take the numbers that are suggested for security level 3")
-	for _, rule := range numberRules(&f.numbers) {
+	c.Flags.BoolVar(&f.recommended, "recommended", false, "take the rules that are suggested for security level 3")
+	for _, rule := range numberRules(&f.rules) {
 		c.Flags.IntVar(rule.value, rule.flag, 0, rule.usage+"; 0: off")
+	}
+	for _, rule := range switchRules(&f.rules) {
+		c.Flags.BoolVar(rule.on, rule.flag, false, rule.usage+"; =false: off")
 	}
 	c.Flags.StringVar(&f.networks, "networks", "", "`networks` from which desks open, separated by commas, or none")
 	c.Flags.StringVar(&f.office, "office", "", "the `office` that --networks is for; without it, every office")
@@ -125,10 +142,18 @@ func (f *policyFlags) changeRules(rules directory.SecurityRules, given map[strin
 	}
 	rules.Networks = networks
 
-	typed := numberRules(&f.numbers)
+	typed := numberRules(&f.rules)
 	for i, rule := range numberRules(&rules) {
 		if given[rule.flag] {
 			*rule.value = *typed[i].value
+			changed = true
+		}
+	}
+
+	switched := switchRules(&f.rules)
+	for i, rule := range switchRules(&rules) {
+		if given[rule.flag] {
+			*rule.on = *switched[i].on
 			changed = true
 		}
 	}
@@ -167,6 +192,11 @@ func printPolicy(w io.Writer, p directory.FactorPolicy) {
 	for _, rule := range numberRules(&rules) {
 		if *rule.value > 0 {
 			fmt.Fprintf(w, "%s %d\n", rule.flag, *rule.value)
+		}
+	}
+	for _, rule := range switchRules(&rules) {
+		if *rule.on {
+			fmt.Fprintln(w, rule.flag, "on")
 		}
 	}
 	for _, n := range rules.Networks {
