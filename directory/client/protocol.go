@@ -63,6 +63,7 @@ type Request struct {
 	// Voucher and Token are those of the person for whom the node asks: see WithVoucher and WithToken.
 	Voucher string `cbor:"450,keyasint,omitempty"`
 	Token   *Token `cbor:"451,keyasint,omitempty"`
+	Known   *Known `cbor:"500,keyasint,omitempty"` // see WithKnown
 }
 
 // Freshness is how fresh the tables must be that a question is answered from. Whatever is asked for, any server takes

@@ -65,6 +65,11 @@ func (c *Client) Vouch(ctx context.Context, claim Claim) (voucher string, err er
 	return voucher, err
 }
 
+// OfficerOf is the Person in the voucher of an office's staff, under the rule DeskVouchers. No citizen's has it.
+func OfficerOf(office directory.OfficeCode) digest.Digest {
+	return digest.Of([]byte("motcua vouched officer v1\n" + office))
+}
+
 type (
 	voucherKey struct{}
 	tokenKey   struct{}
@@ -86,8 +91,9 @@ func WithToken(ctx context.Context, token *Token) context.Context {
 	return context.WithValue(ctx, tokenKey{}, token)
 }
 
-// addCredentials adds the context's voucher and token to a request.
+// addCredentials adds the context's voucher, token and knowledge to a request.
 func (q *Request) addCredentials(ctx context.Context) {
 	q.Voucher = VoucherIn(ctx)
 	q.Token, _ = ctx.Value(tokenKey{}).(*Token)
+	q.Known = KnownIn(ctx)
 }

@@ -149,6 +149,20 @@ func (s *accountService) person(t state.Reader, c caller, id directory.AccountID
 	if err != nil || !ok || !mayHave(c.office, a) {
 		return directory.Account{}, false, err
 	}
+
+	if a.Kind != directory.Staff && !a.Erased() {
+		w, err := c.viewer(t, s.limits.now())
+		switch {
+		case err != nil:
+			return directory.Account{}, false, err
+		case w.reads(&a):
+		case c.q.Known == nil: // an older node would store an account without a name as the whole
+			return directory.Account{}, false, directory.ErrVoucher
+		default:
+			return c.readable(nameless(a)), true, s.countGuess(t, c, byAccount, id)
+		}
+	}
+
 	s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
 	a, err = s.masked(t, c, a, "")
 	if err == nil && a.Masked != nil {

@@ -80,21 +80,59 @@ func (s *accountService) findAccounts(
 	if len(name) > client.MaxLogin {
 		return nil, true, nil
 	}
+	w, err := c.viewer(t, s.limits.now())
+	if err != nil {
+		return nil, false, err
+	}
+	if !w.seesAll && w.known.Name == "" {
+		return nil, false, directory.ErrVoucher
+	}
+
 	all, err := state.AccountsByName(t, name)
 	for _, a := range all {
-		if a.Kind != directory.Staff {
-			s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
-			a, err := s.masked(t, c, a, name)
-			if err == nil {
-				err = s.countStranger(t, c, bySearch, string(a.ID))
-			}
-			if err != nil {
+		if a.Kind == directory.Staff {
+			continue
+		}
+		if isOwner := c.tokenFits && a.Identity == directory.Alias(name); !isOwner && !w.finds(&a) {
+			if err := s.countGuess(t, c, bySearch, a.ID); err != nil {
 				return nil, false, err
 			}
-			out = append(out, a)
+			continue
 		}
+
+		s.logEvent(c, "read_account", journal.OK, "", "target", a.ID)
+		a, err := s.masked(t, c, a, name)
+		if err == nil {
+			err = s.countStranger(t, c, bySearch, string(a.ID))
+		}
+		if err != nil {
+			return nil, false, err
+		}
+		out = append(out, a)
 	}
 	return out, true, err
+}
+
+// searchesByToken tells whether the national identity has signed in the bearer of the number that is sought. It asks
+// only where an account has that number under another name.
+func (s *nodeService) searchesByToken(ctx context.Context, c caller) bool {
+	var typed string
+	if c.q.Token == nil || c.q.Known == nil || wire.Unmarshal(c.q.Body, &typed) != nil {
+		return false
+	}
+
+	var a directory.Account
+	err := s.store.look(func(t state.Reader) (err error) {
+		a, _, err = state.AccountByIdentity(t, directory.Alias(typed))
+		return err
+	})
+	byName := viewer{known: *c.q.Known}
+	if err != nil || a.ID == "" || byName.finds(&a) {
+		return false
+	}
+
+	_, err = s.checkToken(ctx, c.office, c.q.Token, a.Identity)
+	return err == nil
 }
 
 func (s *accountService) recoverAccount(ctx context.Context, c caller) (client.Response, error) {

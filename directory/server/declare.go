@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/directory/cluster"
 	"motcua/directory/command"
 	"motcua/directory/journal"
 	"motcua/directory/state"
@@ -25,6 +26,11 @@ func (s *accountService) declare(ctx context.Context, c caller) (client.Response
 	}
 	cmd.Office = c.office
 
+	admit := func(t state.Reader, _ uint64) error { return s.admitDeclaration(t, c, cmd) }
+	if err := s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), admit); err != nil {
+		return client.Response{}, err
+	}
+
 	list, index, err := s.store.amend(ctx, c.q.ID, &cmd)
 	if err != nil {
 		return client.Response{}, err
@@ -33,6 +39,23 @@ func (s *accountService) declare(ctx context.Context, c caller) (client.Response
 		list[i] = a.WithoutVerifier()
 	}
 	return respond(list, index)
+}
+
+// admitDeclaration applies the rule DeskVouchers. Contacts are read for messages, when no officer is there.
+func (s *accountService) admitDeclaration(t state.Reader, c caller, cmd command.Declare) error {
+	if !cmd.Ground.ReadsContacts() {
+		return c.requireOfficer(t, s.limits.now())
+	}
+
+	w, err := c.viewer(t, s.limits.now())
+	if err != nil || w.seesAll {
+		return err
+	}
+	a, _, err := state.AccountByID(t, directory.AccountID(cmd.Person))
+	if err == nil && !w.reads(&a) {
+		return directory.ErrVoucher
+	}
+	return err
 }
 
 // undo keeps wrong codes out of the log, and out of the office's share of changes.

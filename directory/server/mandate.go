@@ -30,11 +30,16 @@ func (c caller) personsChange() (command.Command, error) {
 func (s *accountService) readPersons(t state.Reader, c caller) (any, error) {
 	if c.q.Op == client.OpMandates {
 		return find(c, "mandates", "", func(identity string) ([]directory.Mandate, bool, error) {
+			w, err := c.viewer(t, s.limits.now())
+			if err != nil {
+				return nil, false, err
+			}
+
 			all, err := state.Mandates(t, identity)
 			if err == nil && len(all) > 0 {
 				err = s.countStranger(t, c, byMandate, identity)
 			}
-			return all, true, err
+			return w.mandates(all, identity, directory.DateOf(s.limits.now())), true, err
 		})
 	}
 	return find(c, "follow pointers", "", func(probes []directory.Probe) (directory.Pointed, bool, error) {
@@ -47,9 +52,13 @@ func (s *accountService) readPersons(t state.Reader, c caller) (any, error) {
 // account, and has a quota.
 func (s *nodeService) checkGiver(t state.Reader, c caller, m directory.Mandate) error {
 	strict, err := state.Strict(t)
-	if err != nil || !strict || m.HasStandIn() {
+	if err != nil || !strict {
 		return err
 	}
+	if m.HasStandIn() {
+		return c.requireOfficer(t, s.limits.now())
+	}
+
 	denied := directory.Errorf("give mandate", directory.Denied, "the giver must sign in again")
 	v, ok := c.voucher(t, s.limits.now())
 	if !ok || v.Local {

@@ -24,6 +24,8 @@ type caller struct {
 	office directory.OfficeCode
 	q      client.Request
 	addr   string // for the journal
+
+	tokenFits bool // see searchesByToken
 }
 
 // nodeService answers the requests of enrolled nodes.
@@ -103,6 +105,8 @@ func (s *nodeService) respond(ctx context.Context, c caller) (client.Response, e
 		return s.answerChange(ctx, c)
 	case client.OpVouch:
 		return s.vouch(ctx, c)
+	case client.OpFind:
+		c.tokenFits = s.searchesByToken(ctx, c)
 	case client.OpSee:
 		return s.see(c)
 	case client.OpRegister, client.OpJoin, client.OpChangeAccount, client.OpReset, client.OpRecover,

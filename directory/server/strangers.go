@@ -3,6 +3,7 @@ package server
 import (
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/directory/state"
@@ -53,4 +54,14 @@ func (s *accountService) countStranger(t state.Reader, c caller, way, person str
 	err := s.limits.admitStranger(c.office, way, person)
 	s.raiseAlarm(c.office, s.limits.unusualReads(c.office))
 	return err
+}
+
+// countGuess counts a name or number that is not an account's, as if it had read another person.
+func (s *accountService) countGuess(t state.Reader, c caller, way string, id directory.AccountID) error {
+	k := c.q.Known
+	if k == nil || k.Name+k.Identity == "" {
+		return nil
+	}
+	guess := digest.Of([]byte(string(id) + "\n" + k.Name + "\n" + k.Identity))
+	return s.countStranger(t, c, way, guess.String())
 }

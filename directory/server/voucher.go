@@ -35,7 +35,11 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 	}
 
 	var a directory.Account
+	var ruled bool
 	err := s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader, _ uint64) (err error) {
+		if ruled, err = deskVouchers(t); err != nil {
+			return err
+		}
 		a, _, err = state.AccountByID(t, claim.Account)
 		return err
 	})
@@ -52,6 +56,11 @@ func (s *nodeService) vouch(ctx context.Context, c caller) (client.Response, err
 		Expires: s.now().Add(directory.VoucherLife).Unix(), Server: s.member.self.Name, ByPasskey: claim.Passkey != nil,
 		Local: a.Kind == directory.Staff || !state.MayVouch(a, s.now()), Person: directory.PersonOf(a.SeenAt("", s.now())),
 	}
+	if ruled && a.Kind == directory.Staff {
+		v.Person = client.OfficerOf(c.office)
+		v.Expires = s.now().Add(officerVoucherLife).Unix()
+	}
+
 	text, err := v.Sign(s.member.identity)
 	if err != nil {
 		return client.Response{}, err

@@ -120,7 +120,8 @@ func (c caller) accountCommand() (command.Command, error) {
 }
 
 // needsNoSignIn tells the changes that an office reports after it was offline, and that give nobody a way in. Nor do
-// signing out everywhere and removing a passkey, which a visitor may ask for.
+// signing out everywhere and removing a passkey, which a visitor may ask for. Under the rule DeskVouchers, some
+// officer must be there when a card is reported: a proved number opens its dossiers.
 func (c caller) needsNoSignIn(t state.Reader, cmd command.Asked, now time.Time) bool {
 	switch cmd := cmd.(type) {
 	case *command.ChangeFactor:
@@ -129,7 +130,7 @@ func (c caller) needsNoSignIn(t state.Reader, cmd command.Asked, now time.Time) 
 		a, _, err := state.AccountByID(t, cmd.ID)
 		sawCard := cmd.Way == directory.ByDesk && cmd.Seen != 0 && cmd.Reset.IsZero()
 		unchanged := a.ID == "" || a.Identity == cmd.Identity && a.Name == cmd.Name
-		return err == nil && sawCard && unchanged
+		return err == nil && sawCard && unchanged && c.requireOfficer(t, now) == nil
 	case *command.ChangeAccess:
 		v, ok := c.voucher(t, now)
 		return ok && v.Account == cmd.ID && cmd.Add == nil && cmd.Confirm == ""

@@ -69,6 +69,7 @@ func TestTheDirectoryVouches(t *testing.T) {
 		v.forAPasskey()
 		v.forANationalToken()
 		v.forAStewardsPassword()
+		v.underDeskVouchers()
 		v.untilThePasswordChanges()
 	})
 }
@@ -214,6 +215,38 @@ func (v vouched) forANationalToken() {
 	recovery := command.Recover{ID: v.by.Account, Way: directory.ByNational, Shown: lanNumber, Verifier: v.by.Verifier}
 	_, err = v.b.Recover(ctx, recovery)
 	denied(t, "a recovery without a token", directory.Denied, err)
+}
+
+func (v vouched) underDeskVouchers() {
+	t, ctx := v.t, v.t.Context()
+	policy := directory.FactorPolicy{Rules: &directory.SecurityRules{DeskVouchers: true}}
+	must[directory.FactorPolicy](v.w, "dir-1", http.MethodPost, "/account/policy", policy)
+	time.Sleep(time.Second) // until every server knows
+
+	named := func(name string) context.Context { return client.WithKnown(ctx, client.Known{Name: name}) }
+	token := func(number string) context.Context {
+		return client.WithToken(named("Mai"), &client.Token{ID: number, Secret: string(v.b.office) + "/random"})
+	}
+	for _, search := range []struct {
+		with string
+		ctx  context.Context
+		want int
+	}{
+		{"the name as people type it", named(" LÀN "), 1},
+		{"another name", named("Mai"), 0},
+		{"the number's national token", token(lanNumber), 1},
+		{"another's token", token("056190000778"), 0},
+	} {
+		if found := fine[[]directory.Account](t)(v.b.Find(search.ctx, lanNumber)); len(found) != search.want {
+			t.Errorf("a search with %s finds %d accounts, want %d", search.with, len(found), search.want)
+		}
+	}
+
+	_, err := v.b.AccountByID(ctx, v.by.Account)
+	denied(t, "an account for an older node", directory.Denied, err)
+	if a := fine[directory.Account](t)(v.b.AccountByID(named("Lan"), v.by.Account)); a.Name+a.Identity != "" {
+		t.Errorf("id and name give %q, %q", a.Name, a.Identity)
+	}
 }
 
 func (v vouched) forAStewardsPassword() {
