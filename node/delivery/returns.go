@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -10,6 +11,8 @@ import (
 	"motcua/node/act"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/party"
+	"motcua/node/internal/casework/slip"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/people"
@@ -110,7 +113,12 @@ type Wish struct {
 	Number   string           `cbor:"2,keyasint"` // one of the dossier's [dossier.TrackNumbers], whole
 	Delivery dossier.Delivery `cbor:"3,keyasint"`
 	By       string           `cbor:"4,keyasint"` // the name of who entered it
+	// Owner is the account or guest who wishes it at a portal. It is set only under the rule DeskVouchers.
+	Owner directory.AccountID `cbor:"500,keyasint,omitempty"`
 }
+
+// About leaves the check to [Returns.Grant], which knows the dossier.
+func (Wish) About() vouched.Subject { return vouched.Subject{Exempt: true} }
 
 func (w Wish) lastFour() string { return w.Number[max(0, len(w.Number)-4):] }
 
@@ -131,7 +139,12 @@ func (rs *Returns) ChooseMine(ctx context.Context, c premises.Citizen, code stri
 	if len(numbers) == 0 {
 		return refusal(RuleDelivery, "delivery.cut")
 	}
-	_, err = rs.wish(ctx, v.Office.Code, Wish{Code: code, Number: numbers[0], Delivery: d, By: c.Person().Name})
+
+	w := Wish{Code: code, Number: numbers[0], Delivery: d, By: c.Person().Name}
+	if rs.DeskVouchers() {
+		w.Owner = cmp.Or(v.Applicant.Account, c.ID)
+	}
+	_, err = rs.wish(ctx, v.Office.Code, w)
 	return err
 }
 
@@ -161,7 +174,28 @@ func (rs *Returns) wish(ctx context.Context, root directory.OfficeCode, w Wish) 
 
 // counts tells whether a wish is within an office's quota of documents. Every node can learn an identity number, so
 // one alone must not send a result elsewhere unnoticed.
-func (rs *Returns) counts(w Wish) bool { return rs.Desks != nil && directory.ValidIdentity(w.Number) }
+func (rs *Returns) counts(w Wish) bool {
+	return rs.Desks != nil && w.Owner == "" && directory.ValidIdentity(w.Number)
+}
+
+// admitWish demands the voucher of the dossier's owner, or what a desk's word needs.
+func (rs *Returns) admitWish(ctx context.Context, from string, w Wish, h *ledger.Held) error {
+	filed := &h.State.Submission
+	switch {
+	case rs.counts(w) && w.Number != filed.Applicant.Phone:
+		return rs.Desks.CheckDeclared(ctx, from, directory.ForPapers, w.Number, nil)
+	case w.Owner == "":
+		return vouched.DemandOfficer(ctx)
+	case vouched.Follows(rs.Premises, from, h.State.Chain):
+		return nil
+	case w.Owner != slip.Owner(rs.Ledger, h.Row):
+		return directory.ErrVoucher
+	}
+
+	p, _ := rs.Catalogue.Procedure(filed.Procedure, filed.ProcVersion)
+	maySend := func(m directory.Mandate) bool { return m.Power >= directory.MaySend && m.Covers(p) }
+	return vouched.Demand(ctx, vouched.Account(w.Owner, maySend))
+}
 
 // Grant records a wish on a dossier of this office.
 func (rs *Returns) Grant(ctx context.Context, from string, w Wish) (Granted, error) {
@@ -169,10 +203,8 @@ func (rs *Returns) Grant(ctx context.Context, from string, w Wish) (Granted, err
 	if err != nil {
 		return Granted{}, err
 	}
-	if rs.counts(w) && w.Number != h.State.Submission.Applicant.Phone {
-		if err := rs.Desks.CheckDeclared(ctx, from, directory.ForPapers, w.Number, nil); err != nil {
-			return Granted{}, err
-		}
+	if err := rs.admitWish(ctx, from, w, &h); err != nil {
+		return Granted{}, err
 	}
 
 	g := Granted{Chain: h.State.Chain, Ready: ledger.RowSummary(&h.Row).Phase.ToReturn()}

@@ -11,6 +11,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/directory/input"
 	"motcua/node/act"
 	"motcua/node/content"
@@ -126,7 +127,10 @@ func (sh *Shelf) Fetch(ctx context.Context, a directory.Account, code, number st
 	if !slices.Contains(sh.Roles(a), directory.DeskOfficer) {
 		return g, false, denied()
 	}
-	w := Wish{code, number, dossier.Delivery{Method: dossier.AtDesk, Desk: string(sh.Code)}, a.Name}
+	w := Wish{
+		Code: code, Number: number, By: a.Name,
+		Delivery: dossier.Delivery{Method: dossier.AtDesk, Desk: string(sh.Code)},
+	}
 	at, err := sh.Returns.Portal.Track(ctx, code, w.lastFour())
 	if err != nil {
 		return g, false, err
@@ -142,6 +146,10 @@ func (sh *Shelf) Fetch(ctx context.Context, a directory.Account, code, number st
 	default:
 		return g, false, refusal(dossier.RuleRole, "delivery.other_field")
 	}
+	if sh.DeskVouchers() && !sh.IsOfficersVoucher(client.VoucherIn(ctx)) {
+		return g, false, refusal(RuleDelivery, "local.desk")
+	}
+
 	g, err = sh.Returns.wish(ctx, at.Office.Code, w)
 	return g, false, err
 }

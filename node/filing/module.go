@@ -2,6 +2,7 @@ package filing
 
 import (
 	"motcua/directory"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 )
@@ -14,6 +15,7 @@ func Module(p *Pointers, m *Mover, g *Guests) module.Module {
 		Questions: Topics(p.Premises, p, m, g),
 		Tables: []lifecycle.Table{
 			lifecycle.Cache(lifecycle.Book(pointers)),
+			slip.Table(),
 			{
 				Place: lifecycle.Book(moves),
 				Title: directory.Text{VI: "Bản nháp đã chuyển nơi khác", EN: "Moved drafts"},

@@ -11,6 +11,7 @@ import (
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
+	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/node/view"
@@ -18,12 +19,14 @@ import (
 )
 
 const (
-	topicOpen  = "filing/open"
-	topicClaim = "filing/claim"
+	topicOpen   = "filing/open"
+	topicSecret = "filing/secret"
+	topicClaim  = "filing/claim"
 )
 
 // Proof opens a draft, or a dossier that is in no account. A dossier code can be guessed, and staff see both codes of
-// what a counter has received. So these need the Secret of the slip, or a one-time code.
+// what a counter has received. So these need the Secret of the slip, or a one-time code. Under the rule
+// DeskVouchers every dossier does.
 type Proof struct {
 	Code   string `cbor:"1,keyasint"`
 	Phone  string `cbor:"2,keyasint"`
@@ -42,12 +45,18 @@ type Opened struct {
 	// cannot read the key, and so opens nothing either.
 	Submission string `cbor:"4,keyasint,omitempty"`
 	BySecret   bool   `cbor:"5,keyasint,omitempty"` // the secret of the slip fits
+	// Withheld says that code and phone fit, and that Office tells the rest only for a one-time code that it has sent
+	// itself: see [Guests.SendCode]. Then only Reached is set.
+	Withheld bool `cbor:"500,keyasint,omitempty"`
 }
 
 // ErrNeedsSecret says that code and phone fit, but that no one-time code can be sent.
 var ErrNeedsSecret = errors.New("the dossier opens only with its secret or submission code")
 
-var errNoFit = directory.Errorf("open", directory.Denied, "nothing fits this code and telephone number")
+var (
+	errManyTries = directory.Errorf("open", directory.Exhausted, "the number was wrong too often; wait an hour")
+	errNoFit     = directory.Errorf("open", directory.Denied, "nothing fits this code and telephone number")
+)
 
 // Open finds the draft or dossier of a proof, at any office. Hint is one to ask first, "" for none. The error's code
 // is Denied where nothing fits, Exhausted after too many tries, NoLeader where an office is out of reach.
@@ -92,7 +101,8 @@ func (g *Guests) Open(ctx context.Context, p Proof, hint string) (Opened, error)
 	if !held {
 		return Opened{}, unreached
 	}
-	found, err := g.judge(ctx, string(g.Code), p, Opened{Who: copied.Guest()}, copied.Sheet.Alias)
+	fits := func() bool { return slip.Fits(copied.Secrets, p.Secret) }
+	found, err := g.judge(ctx, string(g.Code), p, Opened{Who: copied.Guest()}, copied.Sheet.Alias, fits)
 	found.Office = string(copied.Sheet.Office.Code)
 	return found, err
 }
@@ -114,37 +124,98 @@ func (g *Guests) officeOf(ctx context.Context, p Proof) (directory.OfficeCode, e
 // confirmed asks the office that answers for a dossier of which this portal has a copy: an account may have claimed
 // it elsewhere. Without an answer, the copy holds.
 func (g *Guests) confirmed(ctx context.Context, p Proof, found Opened) Opened {
+	if found.Withheld {
+		return found
+	}
+
 	row, err := g.Portal.OwnRow("open", g.AsCitizen(found.Who), p.Code)
 	if err == nil && row.Root != found.Office {
 		if latest, err := ask(ctx, g.Asker, row.Root, topicOpen, p, g.open); err == nil {
-			found.Who, found.Reached = latest.Who, found.Reached || latest.Reached
+			if latest.Withheld && !found.BySecret && !g.Notifier.SendsCodes(found.Who) {
+				latest.Office = row.Root
+				return latest
+			}
+			if !latest.Withheld {
+				found.Who = latest.Who
+			}
+			found.Reached = found.Reached || latest.Reached
 		}
 	}
 	return found
 }
 
-// open judges a proof by what this node holds.
+// open answers a portal. Another office's word that a one-time code was typed does not count.
 func (g *Guests) open(ctx context.Context, from string, p Proof) (Opened, error) {
-	submission := p.Code
-	found, err := g.draftOf(ctx, p.Code)
-	if err == nil && found.Draft == "" {
-		found.Who, submission, err = g.filerOf(p.Code)
+	found, err := g.find(ctx, from, p)
+	if needsCode := found.Submission != "" && !found.BySecret; needsCode && from != string(g.Code) {
+		return Opened{Withheld: true, Reached: g.CheckCode(found) == nil}, err
 	}
+	return found, err
+}
+
+// find judges a proof by what this node holds.
+func (g *Guests) find(ctx context.Context, from string, p Proof) (Opened, error) {
+	found, err := g.draftOf(ctx, p.Code)
 	if err != nil {
 		return Opened{}, err
 	}
-	return g.judge(ctx, from, p, found, submission)
+	if found.Draft != "" {
+		return g.judge(ctx, from, p, found, p.Code, func() bool { return false })
+	}
+
+	who, row, err := g.filerOf(p.Code)
+	if err != nil {
+		return Opened{}, err
+	}
+	return g.judge(ctx, from, p, Opened{Who: who}, row.Alias, func() bool { return g.isSecretOf(ctx, row, p.Secret) })
+}
+
+// isSecretOf asks the offices that give secrets for a dossier: its own, and the one where it was filed.
+func (g *Guests) isSecretOf(ctx context.Context, row store.Row, typed string) bool {
+	if own, _ := slip.Secrets(g.Premises, row.Chain); slip.Fits(own, typed) {
+		return true
+	}
+
+	s, _ := g.Portal.OwnSheet(row) // filerOf has read it
+	return slices.ContainsFunc([]string{row.Root, string(s.Portal.Code)}, func(office string) bool {
+		if office == string(g.Code) || !g.hasNode(office) {
+			return false
+		}
+		fits, _ := peer.Call[bool](ctx, g.Asker, office, topicSecret, Proof{Code: row.Alias, Secret: typed})
+		return fits
+	})
+}
+
+// checkSecret tells another office whether this one has given a secret.
+func (g *Guests) checkSecret(_ context.Context, from string, p Proof) (bool, error) {
+	_, row, err := g.filerOf(p.Code)
+	if err != nil {
+		return false, err
+	}
+	tries := view.Guessing.Of(from + " " + row.Alias)
+	if !g.guesses.Allow(g.Now(), tries) {
+		return false, errManyTries
+	}
+
+	own, err := slip.Secrets(g.Premises, row.Chain)
+	if err != nil || !slip.Fits(own, p.Secret) {
+		return false, cmp.Or[error](err, errNoFit)
+	}
+	g.guesses.Undo(g.Now(), tries)
+	return true, nil
 }
 
 // judge compares a proof with the draft or dossier that has its code. Each office has tries of its own.
-func (g *Guests) judge(ctx context.Context, from string, p Proof, found Opened, submission string) (Opened, error) {
+func (g *Guests) judge(
+	ctx context.Context, from string, p Proof, found Opened, submission string, secretFits func() bool,
+) (Opened, error) {
 	tries := view.Guessing.Of(from + " " + submission)
 	if !g.guesses.Allow(g.Now(), tries) {
-		return Opened{}, directory.Errorf("open", directory.Exhausted, "the number was wrong too often; wait an hour")
+		return Opened{}, errManyTries
 	}
 
 	owner := found.Who.Account
-	found.BySecret = slip.Fits(owner, p.Secret)
+	found.BySecret = p.Secret != "" && secretFits()
 	if phoneFits := p.Phone != "" && p.Phone == found.Who.Phone; !phoneFits && !found.BySecret {
 		return Opened{}, errNoFit
 	}
@@ -156,7 +227,9 @@ func (g *Guests) judge(ctx context.Context, from string, p Proof, found Opened, 
 	}
 
 	vouched.NoteOpened(ctx, found.Draft)
-	if ofSlip, _ := slip.CodeOf(owner); ofSlip == submission || p.Code != submission { // its holder may file others
+	ofSlip, _ := slip.CodeOf(owner) // its holder may file others
+	codeIsKnown := ofSlip == submission || p.Code != submission
+	if codeIsKnown || found.Draft == "" && g.DeskVouchers() {
 		found.Submission = submission
 	}
 	found.Reached = g.Notifier.SendsCodes(found.Who)
@@ -166,7 +239,7 @@ func (g *Guests) judge(ctx context.Context, from string, p Proof, found Opened, 
 // NeedsCode tells whether a guest must type a one-time code beside the proof. Staff see code and phone of what was
 // handed in, and the bearer of a draft's file has those of the draft.
 func (g *Guests) NeedsCode(ctx context.Context, found Opened) bool {
-	if found.Submission != "" {
+	if found.Submission != "" || found.Withheld {
 		return !found.BySecret
 	}
 	if reached := found.Reached || g.Notifier.SendsCodes(found.Who); !reached || found.Draft == "" {
@@ -178,6 +251,10 @@ func (g *Guests) NeedsCode(ctx context.Context, found Opened) bool {
 
 // CheckCode returns [ErrNeedsSecret] if no office can send the one-time code that a dossier needs.
 func (g *Guests) CheckCode(found Opened) error {
+	if found.Withheld && !found.Reached {
+		return ErrNeedsSecret
+	}
+
 	reached := found.Reached || g.Notifier.SendsCodes(found.Who)
 	if found.Submission != "" && !(reached && slip.TakesCode(found.Who)) {
 		return ErrNeedsSecret
@@ -224,17 +301,17 @@ func (g *Guests) draftOf(ctx context.Context, code string) (found Opened, err er
 	return Opened{Who: premises.Details(a), Draft: kept.ID}, err
 }
 
-// filerOf is who opens the dossier of either code, with the id that has it today, and its submission code.
-func (g *Guests) filerOf(code string) (who dossier.Applicant, submission string, _ error) {
+// filerOf is who opens the dossier of either code, with the id that has it today, and its row.
+func (g *Guests) filerOf(code string) (who dossier.Applicant, _ store.Row, _ error) {
 	row, err := g.Ledger.RowByCode("open", code, func(r store.Row) bool { return r.Kind != store.RowChild })
 	if err != nil {
-		return who, "", err
+		return who, row, err
 	}
 
 	s, err := g.Portal.OwnSheet(row)
 	who = slip.Opener(&s)
 	who.Account = slip.Owner(g.Ledger, row)
-	return who, row.Alias, err
+	return who, row, err
 }
 
 type claim struct {
@@ -315,7 +392,7 @@ func (g *Guests) claim(ctx context.Context, from string, q claim) (bool, error) 
 		return err == nil, err
 	}
 	filer, _, err := g.filerOf(row.Alias)
-	a, unknown := g.Accounts.Account(ctx, q.Account)
+	a, unknown := g.Accounts.Account(vouched.Naming(ctx, g.Premises, filer.Name, filer.Identity), q.Account)
 	if err = cmp.Or(err, unknown); err != nil || a.Identity != filer.Identity {
 		return false, cmp.Or[error](err, errOthers)
 	}

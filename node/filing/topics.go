@@ -31,6 +31,7 @@ func (m *Mover) addTopics(topics peer.Topics, here *premises.Premises) {
 
 func (g *Guests) addTopics(topics peer.Topics, here *premises.Premises) {
 	topics[topicOpen] = forOffices(here, g.open)
+	topics[topicSecret] = forOffices(here, g.checkSecret)
 	topics[topicClaim] = forOffices(here, g.claim)
 }
 

@@ -15,6 +15,7 @@ import (
 	"motcua/node/blob"
 	"motcua/node/dossier"
 	"motcua/node/handover"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/ledger"
 	"motcua/node/office"
 	"motcua/node/office/officetest"
@@ -332,5 +333,25 @@ func TestNobodyTakesOverWhatWasNotOffered(t *testing.T) {
 	}
 	if v, err := n.Giver.Ordered(); v != (handover.Order{}) || err != nil {
 		t.Errorf("something was handed over: %+v, %v", v, err)
+	}
+}
+
+func TestTheSecretOfASlipGoesToTheSuccessor(t *testing.T) {
+	p := officetest.NewProvince(t)
+	_, _, h, _ := p.UnderWay()
+	secret, err := slip.Issue(t.Context(), p.Offices[xa].Premises, h.State.Chain)
+	must(t, err)
+
+	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{xa: moi})
+	p.HandOver(xa, moi)
+	for p.Carry() > 0 {
+	}
+
+	for office, want := range map[directory.OfficeCode]bool{moi: true, huyen: false} { // both have the whole chain
+		held, err := slip.Secrets(p.Offices[office].Premises, h.State.Chain)
+		must(t, err)
+		if slip.Fits(held, secret) != want {
+			t.Errorf("the secret fits at %s: %v, want %v", office, !want, want)
+		}
 	}
 }

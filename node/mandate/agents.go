@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/premises"
 )
 
@@ -26,12 +28,16 @@ func (r *Register) Agents(ctx context.Context, chain []dossier.Signed, s dossier
 		return ok || giver.ID == "" // an account that cannot be read has not lapsed
 	}
 
-	filers := r.under(ctx, in.Filer.Identity)
+	used := usedCodes(chain)
+	ctx = vouched.Knowing(ctx, r.Premises, client.Known{Mandates: append([]string{in.Authority.Number}, used...)})
+	filers := r.under(vouched.Naming(ctx, r.Premises, "", s.Submission.Applicant.Identity), in.Filer.Identity)
 	if slices.ContainsFunc(filers.All, holds) {
 		agents = append(agents, in.Filer)
 	}
-	for _, m := range lastUsed(r.under(ctx, s.Submission.Applicant.Identity), chain) {
-		if m.Agent.Identity != in.Filer.Identity && holds(m) {
+
+	given := r.under(ctx, s.Submission.Applicant.Identity)
+	for _, code := range used {
+		if m, err := given.Find(code); err == nil && m.Agent.Identity != in.Filer.Identity && holds(m) {
 			agents = append(agents, premises.Details(r.agent(ctx, m)))
 			break
 		}
@@ -39,18 +45,20 @@ func (r *Register) Agents(ctx context.Context, chain []dossier.Signed, s dossier
 	return agents, !filers.Stale || filers.AsOf != 0
 }
 
-// lastUsed picks the mandates under which somebody has replied or written, the last first.
-func lastUsed(l List, chain []dossier.Signed) (out []directory.Mandate) {
+// usedCodes lists the mandates under which somebody has replied or written, the last first.
+func usedCodes(chain []dossier.Signed) (codes []string) {
 	for _, e := range slices.Backward(chain) {
-		by := dossier.FactsOf(e.Event).By // see [premises.Agent.Signature]
-		signed := func(m directory.Mandate) bool { return strings.HasSuffix(by, "("+m.Code+")") }
-		out = append(out, l.keep(signed).All...)
+		by, signed := strings.CutSuffix(dossier.FactsOf(e.Event).By, ")") // see [premises.Agent.Signature]
+		if i := strings.LastIndex(by, "("); signed && i >= 0 {
+			codes = append(codes, by[i+1:])
+		}
 	}
-	return out
+	return codes
 }
 
 // agent returns the account that holds a mandate, zero where it cannot be found.
 func (r *Register) agent(ctx context.Context, m directory.Mandate) (a directory.Account) {
+	ctx = r.naming(ctx, m.Agent)
 	if m.Agent.Account != "" {
 		a, _ = r.Accounts.Account(ctx, m.Agent.Account)
 	} else {

@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/text"
 )
 
@@ -31,7 +33,12 @@ func (d Desk) Of(ctx context.Context, officer directory.Account, identity string
 	if !d.isOfficer(officer) {
 		return List{}, directory.Errorf("mandates", directory.Denied, "only a desk officer may")
 	}
-	return d.Register.under(ctx, identity), nil
+
+	l := d.Register.under(ctx, identity)
+	if d.Register.DeskVouchers() && !d.Register.IsOfficersVoucher(client.VoucherIn(ctx)) {
+		l.Stale = true // the directory has told only of those that this office knew
+	}
+	return l, nil
 }
 
 // Give records the mandate of a giver who stands at the desk, and needs no account.
@@ -74,6 +81,7 @@ func (d Desk) End(ctx context.Context, officer directory.Account, identity, code
 // out, because nobody has checked who owns the account that gave it.
 func (d Desk) Between(ctx context.Context, subject, filer dossier.Applicant) (l List, unproved bool) {
 	r := d.Register
+	ctx = vouched.Naming(ctx, r.Premises, subject.Name, subject.Identity)
 	l = r.under(ctx, filer.Identity).keep(func(m directory.Mandate) bool {
 		if !names(m.Giver, subject.Identity, subject.Name) || !names(m.Agent, filer.Identity, filer.Name) ||
 			!m.InForce(r.Today()) || m.Power < directory.MaySend {

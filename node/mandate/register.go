@@ -10,9 +10,11 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/directory/command"
 	"motcua/directory/input"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/notify"
 	"motcua/node/persons"
 	"motcua/node/premises"
@@ -71,7 +73,12 @@ func (r *Register) under(ctx context.Context, identity string) (l List) {
 	if err := r.Store.View(func(t *store.Tx) (err error) { kept, _, err = copies.Get(t, name); return }); err != nil {
 		r.Log.Warn("copy of mandates not read", "err", err)
 	}
-	err := r.Reach.Consult(ctx, func(ctx context.Context) (err error) {
+
+	var known client.Known // so the answer has all that the copy has, whoever asks
+	for _, m := range kept.All {
+		known.Mandates = append(known.Mandates, m.Code)
+	}
+	err := r.Reach.Consult(vouched.Knowing(ctx, r.Premises, known), func(ctx context.Context) (err error) {
 		l.All, err = r.Servers.Mandates(ctx, identity)
 		return err
 	})
@@ -120,6 +127,11 @@ func Is(a directory.Account, p directory.Party) bool {
 	return p.Account != "" && a.Is(p.Account) && a.Identity == p.Identity || a.Proved() && names(p, a.Identity, a.Name)
 }
 
+// naming shows the directory that this office knows a party.
+func (r *Register) naming(ctx context.Context, p directory.Party) context.Context {
+	return vouched.Naming(ctx, r.Premises, p.Name, p.Identity)
+}
+
 // withContacts completes the masked account of a party.
 func (r *Register) withContacts(ctx context.Context, a directory.Account) directory.Account {
 	if a.Masked == nil {
@@ -135,6 +147,8 @@ func (r *Register) giver(ctx context.Context, m directory.Mandate) (a directory.
 		a = directory.Account{ID: g.Account, Kind: directory.KindOf(g.Identity), Name: g.Name, Identity: g.Identity}
 		return a, true, true
 	}
+
+	ctx = r.naming(ctx, m.Giver)
 	a, err := r.Accounts.Account(ctx, m.Giver.Account)
 	if err == nil && a.Merged != "" {
 		a, err = r.Accounts.Account(ctx, a.Merged)

@@ -40,7 +40,7 @@ func (r *Register) tell(ctx context.Context, m directory.Mandate, key string) {
 // addressee is the giver's account, zero for none. For a desk's mandate it is the one that has proved number and name.
 func (r *Register) addressee(ctx context.Context, m directory.Mandate) directory.Account {
 	if m.HasStandIn() {
-		if a, err := r.Proofs.Holder(ctx, m.Giver.Identity); err == nil && Is(a, m.Giver) {
+		if a, err := r.Proofs.Holder(r.naming(ctx, m.Giver), m.Giver.Identity); err == nil && Is(a, m.Giver) {
 			return a
 		}
 	} else if a, _, ok := r.giver(ctx, m); ok {

@@ -8,6 +8,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/store"
@@ -150,6 +151,8 @@ func (nt *Notifier) locate(ctx context.Context, read func(*store.Tx) party) (who
 	if nt.Accounts == nil || p.Account == "" || p.Account.IsGuest() {
 		return p.Applicant, nil
 	}
+
+	ctx = vouched.Naming(ctx, nt.Premises, p.Name, p.Identity)
 	a, _ := nt.Accounts.Current(ctx, p.Account)
 	if a.Merged != "" {
 		a, _ = nt.Accounts.Current(ctx, a.Merged)

@@ -86,6 +86,7 @@ func assemble(c Config) *Office {
 		Now: c.Now, Clock: c.Clock, Log: c.Log, BuiltinCards: khanhhoa.BuiltinCards,
 	})
 	here.CentrePortal = o.centrePortal
+	here.Policy = o.Accounts.SecurityPolicy
 	c.Peers = peer.Sparing(c.Peers, here.Reach)
 	var (
 		revocations = revocation.New(here, c.Registry)
@@ -112,7 +113,7 @@ func assemble(c Config) *Office {
 		copies = &centrecopy.Service{
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Till: &o.Till, Portal: &o.Portal, Press: &o.Press,
 			Centre:       func() directory.OfficeCode { return bridge.TermsAt(here).Bridge },
-			NationalCode: o.Branch.Origin, WakeCourier: c.Wake, Words: o.Press.Words,
+			NationalCode: o.Branch.Origin, WakeCourier: c.Wake, Words: o.Press.Words, Notifier: &o.Notifier,
 		}
 		guard = &vouched.Guard{
 			Premises: here, Account: o.Accounts.Account, Agents: o.Whom.Access.Roles, Ended: o.SignIns.Ended,

@@ -10,7 +10,9 @@ import (
 
 	"motcua/crypto/limit"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/internal/base/atom"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/premises"
 	"motcua/node/session"
 	"motcua/node/store"
@@ -214,7 +216,8 @@ func (ac *Accounts) Account(ctx context.Context, id directory.AccountID) (a dire
 	if err == nil && a.Kind != directory.Staff {
 		ac.checks.want(id, ac.Now(), checkEvery)
 	}
-	if err == nil || !errors.Is(err, store.ErrNotFound) {
+	mayLearnName := isNameless(a) && (client.KnownIn(ctx) != nil || client.VoucherIn(ctx) != "" || !ac.DeskVouchers())
+	if !mayLearnName && !errors.Is(err, store.ErrNotFound) {
 		return a.SeenAt(ac.Code, ac.Now()), err
 	}
 	err = ac.Reach.Consult(ctx, func(ctx context.Context) (err error) { a, err = ac.fetchAccount(ctx, id); return err })
@@ -228,7 +231,10 @@ func (ac *Accounts) fetchAccount(ctx context.Context, id directory.AccountID) (d
 	if held, ok := ac.unchanged(ctx, id); ok {
 		return held, nil
 	}
-	a, err := ac.Servers.Logins.AccountByID(ctx, id)
+
+	held, _ := ac.Rights.accountHere(id) // without a copy, this office knows only what ctx shows
+	known := client.Known{Name: held.Name, Identity: held.Identity, Verifier: held.Verifier}
+	a, err := ac.Servers.Logins.AccountByID(vouched.Knowing(ctx, ac.Premises, known), id)
 	if err != nil {
 		return a, err
 	}

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/directory/command"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/premises"
 )
 
@@ -48,13 +49,17 @@ func (pf *Proofs) Declare(ctx context.Context, g directory.Ground, person string
 	}
 }
 
-// CheckDeclared refuses a request of another office's desk that the directory has not counted.
+// CheckDeclared refuses a request of another office's desk that the directory has not counted, or that lacks
+// the voucher which the rule DeskVouchers demands.
 func (pf *Proofs) CheckDeclared(
 	ctx context.Context, from string, g directory.Ground, identity string, accounts []directory.AccountID,
 ) error {
 	ac := pf.Accounts
 	if from == string(ac.Code) || !ac.Strict() {
 		return nil
+	}
+	if err := vouched.DemandOfficer(ctx); err != nil {
+		return err
 	}
 
 	if ac.Servers.Declarations != nil {
@@ -87,7 +92,7 @@ func (pf *Proofs) WithContacts(ctx context.Context, a directory.Account, g direc
 			break
 		}
 		if ask {
-			pf.Declare(ctx, g, string(a.ID))
+			pf.Declare(vouched.Naming(ctx, pf.Accounts.Premises, a.Name, a.Identity), g, string(a.ID))
 		}
 		if held, err := pf.Accounts.Rights.accountHere(a.ID); err == nil {
 			a = withKnownContacts(a, held)
@@ -96,9 +101,12 @@ func (pf *Proofs) WithContacts(ctx context.Context, a directory.Account, g direc
 	return a
 }
 
+// isNameless tells an account whose name and number the directory has withheld: see [client.Known].
+func isNameless(a directory.Account) bool { return a.Masked != nil && a.Name == "" }
+
 // withKnownContacts completes a masked account from a copy whose contacts still hold.
 func withKnownContacts(a, held directory.Account) directory.Account {
-	if a.Masked == nil || held.Masked != nil || held.Version < a.Masked.Changed {
+	if a.Masked == nil || isNameless(a) || held.Masked != nil || held.Version < a.Masked.Changed {
 		return a
 	}
 	a.Login, a.Phone, a.Email, a.Address = held.Login, held.Phone, held.Email, held.Address
@@ -112,7 +120,7 @@ func (ac *Accounts) unchanged(ctx context.Context, id directory.AccountID) (dire
 		return directory.Account{}, false
 	}
 	held, err := ac.Rights.accountHere(id)
-	if err != nil {
+	if err != nil || isNameless(held) {
 		return held, false
 	}
 	version, err := ac.Servers.Own.AccountVersion(ctx, id)
@@ -127,6 +135,9 @@ func (s *Sessions) Visitor(ctx context.Context, a directory.Account) directory.A
 	whole, err := (&Proofs{Accounts: s.accounts}).Current(ctx, a.ID)
 	if err != nil {
 		return a
+	}
+	if isNameless(a) {
+		return whole.SeenAt(s.accounts.Code, s.accounts.Now())
 	}
 	return withKnownContacts(a, whole)
 }

@@ -2,6 +2,7 @@ package people
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"motcua/directory"
@@ -42,7 +43,25 @@ func (ac *Accounts) Vouch(ctx context.Context, s session.Session, shown client.C
 	if err != nil {
 		ac.Log.Info("sign-in holds at this office only", "account", s.Account, "code", directory.CodeOf(err))
 	}
+
+	if ac.IsOfficersVoucher(voucher) {
+		soon, cancel := context.WithTimeout(client.WithVoucher(ctx, voucher), premises.AskTime)
+		defer cancel()
+		(&Proofs{Accounts: ac}).Report(soon)
+	}
 	return voucher
+}
+
+// isUnvouched tells directory.ErrVoucher, also where a server has sent it.
+func isUnvouched(err error) bool {
+	e, ok := errors.AsType[*directory.Error](err)
+	return ok && e.Message == directory.ErrVoucher.Message
+}
+
+// learnsDeskVouchers tells whether that rule was set while this office was offline.
+func (ac *Accounts) learnsDeskVouchers(ctx context.Context) bool {
+	ac.RefreshStaff(ctx)
+	return ac.DeskVouchers()
 }
 
 // WithPassword returns a context for changes in the name of somebody who has just typed their password, whether or

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -152,6 +153,18 @@ func (lk *Links) inquire(ctx context.Context, in inquiry) error {
 	if err != nil || answer.Confirmed == nil {
 		return err
 	}
+
+	received, err := lk.received(ledger.RowsOfHint, ledger.Hint(in.Person))
+	if err != nil {
+		return err
+	}
+	for _, s := range received {
+		if who := s.Submission.Applicant; keyOf(who) == in.Person {
+			ctx = vouched.Naming(ctx, lk.Premises, who.Name, who.Identity)
+			break
+		}
+	}
+
 	a, err := lk.Accounts.Account(ctx, answer.Confirmed.Account)
 	if err != nil && premises.OutOfReach(err) {
 		return err

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
@@ -70,7 +71,7 @@ func (lk *Links) Confirm(ctx context.Context, actor directory.Account, identity,
 	if !slices.Contains(lk.Roles(actor), directory.DeskOfficer) {
 		return Confirmed{}, directory.Errorf("confirm account", directory.Denied, "only a desk officer may")
 	}
-	a, err := lk.named(ctx, account)
+	a, err := lk.named(vouched.Naming(ctx, lk.Premises, "", identity), account)
 	if err != nil {
 		return Confirmed{}, err
 	}

@@ -45,6 +45,8 @@ type Premises struct {
 
 	// CentrePortal returns the address of the provincial centre's portal, "" while it has none. It may be nil.
 	CentrePortal func() string
+	// Policy returns the province's security policy. It may be nil.
+	Policy func() directory.FactorPolicy
 
 	builtinCards func() map[string][]card.Builtin
 	entered      *localversions.Index

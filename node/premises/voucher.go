@@ -5,6 +5,7 @@ import (
 
 	"motcua/crypto/identity"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/replication"
 )
 
@@ -12,6 +13,23 @@ import (
 func (pr *Premises) Strict() bool {
 	_, on := pr.Catalogue.Annex(directory.StrictAnnex, pr.Today())
 	return on
+}
+
+// DeskVouchers tells whether that rule of the security policy binds. It waits until the province demands vouchers.
+func (pr *Premises) DeskVouchers() bool {
+	return pr.Policy != nil && pr.Strict() && pr.Policy().Security().DeskVouchers
+}
+
+// IsOfficersVoucher tells whether a voucher lets this office's desk ask about strangers, under the rule DeskVouchers.
+func (pr *Premises) IsOfficersVoucher(text string) bool {
+	v, err := pr.readVoucher(text)
+	return err == nil && v.Person == client.OfficerOf(pr.Code)
+}
+
+// ShowsOfficer tells whether a proof is made of the voucher of an office's staff. It asks nobody.
+func (pr *Premises) ShowsOfficer(proof, audience string, of directory.OfficeCode) bool {
+	v, err := directory.ReadShownVoucher(proof, audience, pr.trustedKeys, pr.Now())
+	return err == nil && v.Person == client.OfficerOf(of)
 }
 
 // Voucher checks that a voucher holds at every office: a directory server has signed it, it is not over, and the node

@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/formset"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/catalogue/contact"
 	"motcua/node/ledger"
@@ -39,8 +40,8 @@ type draft struct {
 
 	due, until time.Time // the values of these names, for the stamp
 	amount     uint64
-	ref        string // finds the dossier in the published figures; the stamp of its receipt has it
-	secret     string // opens the dossier online; "" where a one-time code or an account does
+	ref        string        // finds the dossier in the published figures; the stamp of its receipt has it
+	secretOf   digest.Digest // the dossier whose secret it bears; zero for none
 
 	edition string           // of a letter that is given anew; it follows the subtitle
 	more    []printout.Block // follow those of the form
@@ -108,8 +109,12 @@ func (p *Press) fill(d draft, head letter.Head) (printout.Sheet, error) {
 	if i := slices.IndexFunc(forms.Forms[d.kind].Signs, signsForOffice); i >= 0 {
 		p.entitle(&f.Signs[i], d, head)
 	}
-	if d.secret != "" {
-		f.Blocks = append(f.Blocks, printout.Block{Label: text.VI.T("letter.secret"), Text: d.secret, Bold: true})
+	if !d.secretOf.IsZero() {
+		secret, err := slip.Issue(context.Background(), p.Premises, d.secretOf)
+		if err != nil {
+			return printout.Sheet{}, err
+		}
+		f.Blocks = append(f.Blocks, printout.Block{Label: text.VI.T("letter.secret"), Text: secret, Bold: true})
 	}
 	if d.edition != "" {
 		f.Subtitle, f.Blocks = strings.TrimSpace(f.Subtitle+" ("+d.edition+")"), append(f.Blocks, d.more...)

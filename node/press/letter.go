@@ -127,8 +127,11 @@ func letterAsOf(p *Press, t ledger.Tree, l letter.Letter, then dossier.State) (d
 	if l.Deputy {
 		v["deputy"] = text.VI.T("letter.deputy")
 	}
-	if l.Kind == letter.Receipt || l.Kind == letter.Ask {
-		d.secret = p.secretOf(&t)
+	if (l.Kind == letter.Receipt || l.Kind == letter.Ask) && slip.HasSecret(p.Premises, p.Notifier, &t.Root) {
+		d.secretOf = t.Root.Chain
+		if t.Root.Submission.Applicant.Account.IsGuest() { // a print from before the rule DeskVouchers has none
+			d.name += "/secret"
+		}
 	}
 	switch l.Kind {
 	case letter.Receipt:
@@ -149,18 +152,6 @@ func letterAsOf(p *Press, t ledger.Tree, l letter.Letter, then dossier.State) (d
 		err = p.addMoved(&d, l, t)
 	}
 	return d, err
-}
-
-// secretOf is the secret of a dossier's slip. It is "" if the holder needs none, or has the result in hand.
-func (p *Press) secretOf(t *ledger.Tree) string {
-	holder, filed := slip.Holder(t.Chain, &t.Root), &t.Root.Submission
-	if p.Notifier == nil || holder == "" || t.Root.Served {
-		return ""
-	}
-	if who := dossier.Contact(filed.Applicant, filed.Intake); slip.TakesCode(who) && p.Notifier.SendsCodes(who) {
-		return ""
-	}
-	return slip.Secret(holder)
 }
 
 // actorOf finds who wrote the event of a letter, which may be in a child chain.

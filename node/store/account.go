@@ -14,7 +14,7 @@ type accountRow struct {
 }
 
 // Put keeps a copy of an account as the directory has it. A version no newer than the one held changes nothing, but
-// for a verifier, proofs or contacts where none are held.
+// for a verifier, proofs, name or contacts where none are held.
 // A login that the directory has given to another account than the provisional one here goes
 // to the directory's.
 func (as Accounts) Put(a directory.Account) error {
@@ -28,7 +28,7 @@ func (as Accounts) Put(a directory.Account) error {
 	}
 	completes := held.Version == a.Version &&
 		(held.Verifier == "" && a.Verifier != "" || !held.HasProofs() && a.HasProofs() ||
-			held.Masked != nil && a.Masked == nil)
+			held.Masked != nil && a.Masked == nil || held.Masked != nil && held.Name == "" && a.Name != "")
 	if ok && !old.Waits && held.Version >= a.Version && !completes {
 		return nil
 	}

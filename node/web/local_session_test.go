@@ -69,3 +69,24 @@ func TestAWithdrawalThatTheSwitchOvertakesIsAskedForAgain(t *testing.T) {
 		t.Errorf("the submission is still open: %s", hai.text())
 	}
 }
+
+func TestUnderDeskVouchersTheCounterWorksWithoutOne(t *testing.T) {
+	t.Parallel()
+	const advice = "Hãy đăng nhập lại để tra cứu"
+	p := newProvince(t)
+	p.staff("xa", commune)
+	p.demandsDeskVouchers(t)
+	n := p.nodes[commune]
+	n.officer(t, "xa").get("/vi/desk/list").sees().omits(advice)
+	n.browser(t).get("/vi/forgot").fill("/forgot", "login", haiNumber).says("Nhập họ và tên")
+	alias := fileWhole(t, n.asGuest(t), "Vĩnh Hòa")
+
+	p.setLine(commune, false)
+	clerk := n.officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept").sees(firstCode).omits(advice)
+	if secretOnSlip(clerk) == "" {
+		t.Error("offline the slip has no secret")
+	}
+
+	p.setLine(commune, true)
+	clerk.get("/vi/desk/list").sees(advice)
+}

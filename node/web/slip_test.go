@@ -1,6 +1,7 @@
 package web
 
 import (
+	"errors"
 	"net/http"
 	"regexp"
 	"strings"
@@ -10,7 +11,10 @@ import (
 	"motcua/node/bridge"
 	"motcua/node/counter"
 	"motcua/node/dossier"
+	"motcua/node/filing"
 	"motcua/node/notice/mailbox"
+	"motcua/node/people"
+	"motcua/node/text"
 )
 
 const slipPhone = "0905123456"
@@ -192,4 +196,73 @@ func TestAGuestReadsTheRequestAtTheCentreWhileTheOfficeIsOff(t *testing.T) {
 	p.setLine(commune, true)
 	p.carry()
 	clerk.get(clerk.path).sees("Giấy chứng tử.pdf")
+}
+
+func TestTheDossiersOfficeSendsAndChecksTheOneTimeCode(t *testing.T) {
+	t.Parallel()
+	var sent <-chan mailbox.Message
+	p, _ := askedAtCounter(t, func(p *province) { sent = p.nodes[commune].sendsSMS(t) })
+	nextCode := func() string {
+		for {
+			if code := regexp.MustCompile(`\b\d{8}\b`).FindString((<-sent).Text); code != "" {
+				return code
+			}
+		}
+	}
+
+	b := p.nodes[island].browser(t).opensSlip("phone", haiPhone).sees("Nhập mã xác nhận")
+	code := nextCode()
+	b.fill("", "code", "00000000", "last", haiNumber[8:]).says("không đúng")
+	b.fill("", "code", code, "last", "0000").says("không đúng")
+	b.fill("", "code", code, "last", haiNumber[8:]).sendsDocument()
+
+	// A portal gets a code for a dossier of its own, and shows it for another.
+	ctx, guests := t.Context(), &p.nodes[island].Filing.Guests
+	who := dossier.Applicant{Name: "Lê Văn Trộm", Identity: "056090000999", Phone: "0905009999"}
+	visit := counter.Visit{Procedure: funeral, Applicant: who}
+	own, err := p.nodes[commune].Reception.Receive(ctx, p.Accounts["xa"], visit, "")
+	must(t, err)
+	ticket, err := guests.SendCode(ctx, text.VI, string(commune), filing.Proof{Code: own.Code, Phone: who.Phone})
+	must(t, err)
+
+	others := filing.Proof{Code: firstCode, Phone: slipPhone}
+	_, err = guests.OpenByCode(ctx, string(commune), others, ticket, nextCode(), haiNumber[8:])
+	if !errors.Is(err, people.ErrOldCode) {
+		t.Errorf("the code of another dossier: %v, want %v", err, people.ErrOldCode)
+	}
+}
+
+func (p *province) demandsDeskVouchers(t *testing.T) {
+	p.DemandVouchers()
+	p.full.Policy.Rules = &directory.SecurityRules{DeskVouchers: true}
+	for _, n := range p.nodes {
+		n.Accounts.RefreshStaff(t.Context())
+	}
+}
+
+func TestUnderDeskVouchersAGuestNeedsASecret(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.staff("xa", commune)
+	p.demandsDeskVouchers(t)
+
+	guest := p.nodes[island].asGuest(t)
+	alias := fileWhole(t, guest, "Vĩnh Hòa")
+	shown := printedSecret.FindStringSubmatch(guest.get("/vi/submissions/" + alias + "/receipt").text())
+	if shown == nil {
+		t.Fatal("the filing receipt has no secret")
+	}
+	p.carry()
+	clerk := p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/" + alias).fill("/accept")
+	p.carry()
+	p.Report()
+
+	for _, portal := range []directory.OfficeCode{commune, district, island} {
+		n := p.nodes[portal]
+		n.browser(t).opens(alias, haiPhone).says("nhập đúng mã bí mật")
+		n.browser(t).opensSlip("code", alias, "secret", "AAAAA-AAAAA").says("Không có hồ sơ nào khớp")
+		for _, secret := range []string{shown[1], secretOnSlip(clerk)} {
+			n.browser(t).opensSlip("code", alias, "secret", secret).isAt("/vi/dossiers/" + alias)
+		}
+	}
 }

@@ -7,6 +7,7 @@ package services
 import (
 	"motcua/node/dataset"
 	"motcua/node/drill"
+	"motcua/node/filing"
 	"motcua/node/guardian"
 	"motcua/node/internal/casework/answercheck"
 	"motcua/node/internal/casework/homeward"
@@ -72,6 +73,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		dataset.Source{Premises: o.Premises, Ledger: &o.Ledger}.Module(),
 		drill.Module(),
 		exposure.Module(),
+		filing.CodeModule(&o.Filing.Guests, codes),
 		guardian.Module(),
 		(&homeward.Service{
 			Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit, CallOff: o.Endings.Watch().Step,

@@ -1,12 +1,14 @@
 package site
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"slices"
 	"strings"
 
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/filing"
 	"motcua/node/internal/records/quota"
 	"motcua/node/people"
@@ -49,7 +51,8 @@ func (auth *Auth) SignedIn(c *Request) (premises.Citizen, bool) {
 	if !ok {
 		return premises.Citizen{}, false
 	}
-	_, _ = auth.Accounts.Account(c.R.Context(), s.Account) // fetches a copy, if there is none and the line allows
+	ctx := client.WithVoucher(c.R.Context(), c.Voucher())
+	_, _ = auth.Accounts.Account(ctx, s.Account) // fetches a copy, if there is none and the line allows
 	a, ok := auth.Prolong(c, s)
 	if !ok {
 		return premises.Citizen{}, false
@@ -72,7 +75,7 @@ func (auth *Auth) Greet(c *Request) bool {
 	}
 	a, ok := auth.Prolong(c, s)
 	if ok {
-		c.User = a.Name
+		c.User = cmp.Or(a.Name, s.Name, c.Lang.T("account.title")) // see client.Known
 	}
 	return ok
 }
@@ -156,6 +159,7 @@ func (auth *Auth) Staff(at Stage, h func(*Request, directory.Account) error) Han
 		c.Admin, c.AtWork = auth.rights.IsAdmin(a), at == StageNone && !c.stewardOnly
 		if stage == StageNone {
 			c.staff = &a
+			c.unvouched = auth.lacksOfficersVoucher(c)
 			c.idle = auth.idleLock(c, a)
 		}
 		defer c.Pool.Attend()()

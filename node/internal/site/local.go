@@ -61,3 +61,18 @@ func showLocal(c *Request, err error) bool {
 	showTrouble(c, StatusOf(err), page)
 	return true
 }
+
+// lacksOfficersVoucher tells whether a sign-in would bring the voucher that the rule DeskVouchers demands.
+func (auth *Auth) lacksOfficersVoucher(c *Request) bool {
+	lacks := auth.Accounts.DeskVouchers() && !auth.Accounts.IsOfficersVoucher(c.Voucher())
+	return lacks && auth.Line.Line() && auth.Line.DirectoryInReach()
+}
+
+// voucherAlarm says what a desk without that voucher cannot do.
+func voucherAlarm(c *Request) []ui.Alarm {
+	if !c.unvouched {
+		return nil
+	}
+	again := ui.Link{URL: c.Base() + "/desk/sign-in", Label: c.Lang.T("local.again")}
+	return []ui.Alarm{{Text: c.Lang.T("local.desk"), Do: again}}
+}

@@ -18,7 +18,7 @@ func (c *Request) ShowAs(status int, p ui.Page) error {
 	f.Viewer, f.Guest, f.Around = c.Viewer, c.guest, c.Around
 	f.Unsent.Before = c.sentBefore()
 	if c.AtWork {
-		f.Alarms = c.framer.alarms(c)
+		f.Alarms = append(voucherAlarm(c), c.framer.alarms(c)...)
 	}
 	if c.Site == ui.Desk && PathOf(c) != ClockPath {
 		f.Alarms = append(clockAlarm(c), f.Alarms...)

@@ -83,6 +83,7 @@ type Request struct {
 	resent *resent     // the post that was held back
 	shared *sharedPage // nil unless the page is rendered for all visitors
 
+	unvouched    bool                 // see lacksOfficersVoucher
 	voucher      *string              // nil until UseVoucher
 	lacksVoucher bool                 // see Auth.lacksOwnVoucher
 	onlyAt       directory.OfficeCode // the office that signed a citizen's session which lacks its voucher

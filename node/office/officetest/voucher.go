@@ -44,6 +44,9 @@ func (p *Province) Voucher(s session.Session) string {
 		Expires: p.Now.Add(directory.VoucherLife).Unix(), Server: serverName, Local: a.Kind == directory.Staff,
 		Person: directory.PersonOf(a),
 	}
+	if p.full != nil && p.full.Policy.Security().DeskVouchers && a.Kind == directory.Staff {
+		v.Person = client.OfficerOf(s.Office)
+	}
 	text, err := v.Sign(p.server)
 	Must(p.T, err)
 	return text

@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/cache"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
@@ -35,6 +36,7 @@ type Service struct {
 	Press interface {
 		Serve(context.Context, digest.Digest, peer.Printed) (peer.File, io.ReadCloser, error)
 	}
+	Notifier     slip.Notifier
 	Words        func(context.Context, digest.Digest, letter.Which) (sheet printout.Sheet, fileName string, err error)
 	Centre       func() directory.OfficeCode
 	NationalCode func(submission string) string

@@ -2,6 +2,7 @@ package centrecopy
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"time"
 
@@ -35,6 +36,8 @@ type Snapshot struct {
 	NationalCode string `cbor:"5,keyasint,omitempty"` // of a filing at the National Portal
 	// Filer opens a guest's or a counter's dossier, where that is not the person whom it concerns.
 	Filer dossier.Applicant `cbor:"6,keyasint,omitzero"`
+	// Secrets are those of its slip.
+	Secrets []string `cbor:"500,keyasint,omitempty"`
 }
 
 // Guest is who opens the dossier without an account.
@@ -99,6 +102,9 @@ func (s *Service) snapshotOf(chain digest.Digest) (*Snapshot, error) {
 		if who := slip.Opener(&whole); who.Name != whole.Applicant.Name || who.Phone != whole.Applicant.Phone {
 			out.Filer = who
 		}
+		if out.Secrets, err = s.secretsOf(chain); err != nil {
+			return nil, err
+		}
 	}
 	for _, f := range out.Sheet.Results {
 		out.Files = append(out.Files, file{ID: f.Blob})
@@ -115,6 +121,17 @@ func (s *Service) snapshotOf(chain digest.Digest) (*Snapshot, error) {
 		}
 	}
 	return out, err
+}
+
+// secretsOf includes the secret of a slip that is not printed yet: printing does not renew the copy.
+func (s *Service) secretsOf(chain digest.Digest) ([]string, error) {
+	_, state, err := s.Ledger.ChainHere(chain) // a submission has no chain, and no slip
+	if err == nil && slip.HasSecret(s.Premises, s.Notifier, &state) {
+		if _, err := slip.Issue(context.Background(), s.Premises, chain); err != nil {
+			return nil, err
+		}
+	}
+	return slip.Secrets(s.Premises, chain)
 }
 
 // toldPart names each field that is copied, so that one which is added to sheets stays at the office.

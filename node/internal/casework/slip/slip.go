@@ -1,20 +1,17 @@
 // Package slip lets somebody who has handed in at a counter open that dossier online, without an account.
 //
-// The holder of a slip is a guest whose id belongs to that one dossier. Id and secret follow from the signature of the
-// submission. So nothing is stored, they hold after a merger and a restore, and older dossiers have them too. Neither
-// can be guessed from a code or an address. Whoever has the whole chain can work both out.
+// The holder of a slip is a guest whose id belongs to that one dossier. The id follows from the signature of the
+// submission, and only a node can use it. What a person types is a one-time code, or one of the [Secrets].
 //
 // Once the dossier is in an account, its slip opens nothing.
 package slip
 
 import (
-	"crypto/subtle"
 	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
-	"motcua/directory/input"
 	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/sheet"
@@ -82,33 +79,6 @@ func Opener(s *sheet.Sheet) dossier.Applicant {
 		return s.Intake.Filer
 	}
 	return s.Applicant
-}
-
-// letters leave out I, L, O and U, as submission codes do.
-const letters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
-
-// secretLength gives 50 bits.
-const secretLength = 10
-
-// Secret is what a slip shows where its holder cannot be sent a one-time code: two groups of five characters.
-func Secret(holder directory.AccountID) string {
-	key := digest.Of([]byte("motcua slip secret v1\n" + holder))
-	var b strings.Builder
-	for i, random := range key[:secretLength] {
-		if i == secretLength/2 {
-			b.WriteByte('-')
-		}
-		b.WriteByte(letters[int(random)%len(letters)])
-	}
-	return b.String()
-}
-
-// Fits tells whether somebody has typed a holder's secret. Case, spaces and hyphens do not count, nor O for 0, I or L
-// for 1.
-func Fits(holder directory.AccountID, typed string) bool {
-	plain := strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "")
-	want, got := plain.Replace(Secret(holder)), plain.Replace(input.Code(typed))
-	return Is(holder) && subtle.ConstantTimeCompare([]byte(want), []byte(got)) == 1
 }
 
 // TakesCode tells whether a person has what goes with a one-time code: a telephone number, and four characters of an

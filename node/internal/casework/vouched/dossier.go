@@ -6,6 +6,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -71,5 +72,6 @@ func (g *Guard) CheckDeed(ctx context.Context, d Deed, proof string, h ledger.He
 
 	p, _ := g.Catalogue.Procedure(h.State.Submission.Procedure, h.State.Submission.ProcVersion)
 	maySend := func(m directory.Mandate) bool { return m.Power >= directory.MaySend && m.Covers(p) }
+	ctx = Knowing(ctx, g.Premises, client.Known{Proof: proof, Audience: d.audience()})
 	return g.check(ctx, v, Account(d.Account, maySend))
 }

@@ -1,4 +1,4 @@
-// Package vouched checks that another office speaks for a citizen with the directory's voucher.
+// Package vouched checks that another office speaks for a citizen, or for its desk, with the directory's voucher.
 //
 // The voucher stays at the portal. What travels is a proof made with it, which is good for one pair of offices, or for
 // one portal and one dossier. Until the province demands vouchers, every check passes.

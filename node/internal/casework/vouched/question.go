@@ -13,7 +13,11 @@ import (
 
 // ProveQuestion returns the proof for a question to an office, "" if the context has no voucher that holds there.
 func ProveQuestion(ctx context.Context, here *premises.Premises, to string) string {
-	return prove(ctx, here, askAudience(string(here.Code), to))
+	audience := askAudience(string(here.Code), to)
+	if text := client.VoucherIn(ctx); here.IsOfficersVoucher(text) {
+		return directory.ShowVoucher(text, audience)
+	}
+	return prove(ctx, here, audience)
 }
 
 func askAudience(from, to string) string { return "ask " + from + " " + to }
@@ -42,8 +46,10 @@ func (g *Guard) Answering(ctx context.Context, from, proof string) context.Conte
 	return context.WithValue(client.WithVoucher(ctx, ""), callerKey{}, caller{g, from, proof})
 }
 
+func (c caller) audience() string { return askAudience(c.office, string(c.Code)) }
+
 func (c caller) voucher() (directory.Voucher, error) {
-	return c.ShownVoucher(c.proof, askAudience(c.office, string(c.Code)), c.Now())
+	return c.ShownVoucher(c.proof, c.audience(), c.Now())
 }
 
 func sessionOf(v directory.Voucher) session.Session {
@@ -81,7 +87,7 @@ func Demand(ctx context.Context, s Subject) error {
 	if err != nil || c.Ended(sessionOf(v)) {
 		return directory.ErrVoucher
 	}
-	return c.check(ctx, v, s)
+	return c.check(Knowing(ctx, c.Premises, client.Known{Proof: c.proof, Audience: c.audience()}), v, s)
 }
 
 // openedFor is how long an office has to fetch a draft that it has opened.

@@ -5,11 +5,13 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 
 	"motcua/directory"
 	"motcua/directory/client"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -46,25 +48,44 @@ func (h *CodePages) Once(
 	})
 }
 
+// forgotPage also asks for the owner's name, where the directory finds nobody without it.
+func (h *CodePages) forgotPage(e ui.Entrance, login, owner string, way directory.Way) ui.Ways {
+	page := e.Forgot(login, way)
+	if h.signIn.Accounts.DeskVouchers() {
+		page.Parts[0].Fields = slices.Insert(page.Parts[0].Fields, 1, ui.Field{
+			Name: "name", Label: e.T("register.name"), Hint: e.T("register.name_hint"), Kind: ui.TextField,
+			Value: owner, MaxBytes: directory.MaxAccountName, Auto: "name",
+		})
+	}
+	return page
+}
+
 func (h *CodePages) forgot(c *site.Request) error {
 	h.signIn.auth.Greet(c)
 	e := h.national.entrance(c)
 	if c.R.Method != http.MethodPost {
-		return showWays(c, e.Forgot("", ""))
+		return showWays(c, h.forgotPage(e, "", "", ""))
 	}
 	v, err := c.Post()
 	if err != nil {
 		return err
 	}
 	name, way := directory.NormalLogin(site.Typed(v, "login")), typedWay(v.Get("way"))
+	owner := site.Typed(v, "name")
+	again := h.forgotPage(e, name, owner, way)
 	if len(name) > client.MaxLogin || !directory.ValidLogin(name) && directory.Alias(name) == "" {
-		return showWays(c, e.Forgot(name, way), ui.Problem{Field: "login", Text: c.Lang.T("forgot.no_name")})
+		return showWays(c, again, ui.Problem{Field: "login", Text: c.Lang.T("forgot.no_name")})
 	}
+	here := h.signIn.Accounts.Premises
+	if here.DeskVouchers() && (owner == "" || len(owner) > directory.MaxAccountName) {
+		return showWays(c, again, ui.Problem{Field: "name", Text: c.Lang.T("fault.name")})
+	}
+
 	ticket, err := h.Once(c, c.PostID(), func(ctx context.Context) (string, error) {
-		return h.Codes.AskToRecover(ctx, c.Lang, name, way)
+		return h.Codes.AskToRecover(vouched.Naming(ctx, here, owner, ""), c.Lang, name, way)
 	})
 	if err != nil {
-		return refusedWays(c, e.Forgot(name, way), "way", err)
+		return refusedWays(c, again, "way", err)
 	}
 	return goTo(c, e.To("/forgot/code/"+ticket))
 }

@@ -12,6 +12,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/client"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/provider/techid"
 	"motcua/node/internal/records/signinlog"
 	"motcua/node/internal/site"
@@ -68,6 +69,12 @@ func (h *nationalIdentityPages) showing(c *site.Request, v visitor) context.Cont
 		return c.R.Context()
 	}
 	return client.WithToken(c.R.Context(), v.token)
+}
+
+// holder finds the account that has or claims a visitor's number.
+func (h *nationalIdentityPages) holder(c *site.Request, v visitor) (directory.Account, error) {
+	ctx := vouched.Naming(h.showing(c, v), h.proofs.Accounts.Premises, v.Name, v.Identity)
+	return h.proofs.Holder(ctx, v.Identity)
 }
 
 // enter signs a visitor in to a proved account. A TechID that cannot be stored keeps nobody out.
@@ -190,7 +197,7 @@ func (h *nationalIdentityPages) officer(c *site.Request, s visitor, next string)
 
 // citizen never opens an account that only claims the number: a stranger may have made it, and may know its password.
 func (h *nationalIdentityPages) citizen(c *site.Request, s visitor, why, next string) error {
-	holder, err := h.proofs.Holder(c.R.Context(), s.Identity)
+	holder, err := h.holder(c, s)
 	who, in := h.signIn.auth.SignedIn(c)
 	proves, path := why == toProve && in && !(holder.Proved() && holder.ID == who.ID), "/sign-in/national/account"
 	switch {
@@ -254,7 +261,7 @@ func (h *nationalIdentityPages) known(do func(*site.Request, ui.Entrance, newcom
 			return h.refuse(c, site.EntranceOf(c).Next, "vneid.old")
 		}
 		n := newcomer{visitor: s}
-		if n.holder, err = h.proofs.Holder(c.R.Context(), s.Identity); err == nil && c.R.Method == http.MethodPost {
+		if n.holder, err = h.holder(c, s); err == nil && c.R.Method == http.MethodPost {
 			n.form, err = c.Post()
 		}
 		if err != nil {

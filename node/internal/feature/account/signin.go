@@ -184,6 +184,9 @@ func (h *SignInPages) enter(
 		return err
 	}
 	c.UseVoucher(h.Accounts.Vouch(c.R.Context(), c.Session, shown))
+	if a.Name == "" { // the directory names the owner of a passkey only to its voucher
+		a = h.sessions.Visitor(c.R.Context(), a)
+	}
 	h.log.Succeeded(c.R.Context(), way, c.Origin(), a.ID)
 	c.Stay(c.R.PostForm.Get("stay") != "")
 	c.SetSession(token, c.Session)

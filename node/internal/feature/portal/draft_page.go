@@ -137,6 +137,7 @@ type Confirmation struct {
 	Contacts []ui.Office
 	Complain string // address of the form
 	InPerson string // who must come
+	Secret   string // a guest's; "" where code and phone open the dossier
 }
 
 func (Confirmation) PageFile() string             { return "confirmation" }

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/filing"
+	"motcua/node/internal/base/atom"
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/feature/account"
 	"motcua/node/internal/site"
@@ -153,6 +154,9 @@ func (h *guestPages) openDo(c *site.Request) error {
 		if faults, err = OpenFault(c.Lang, refused); len(faults) == 0 {
 			return err
 		}
+		if errors.Is(refused, filing.ErrNeedsSecret) && h.guests.DeskVouchers() {
+			faults = []ui.Problem{{Field: "secret", Text: c.Lang.T("open.only_secret")}}
+		}
 		if at := centrePortal(h.guests.Portal, h.offices); at != "" && premises.OutOfReach(refused) {
 			faults = append(faults, ui.Problem{Text: c.Lang.T("open.at_centre", at)})
 		}
@@ -182,12 +186,15 @@ type opening struct {
 	proof  filing.Proof
 	guest  directory.Account
 	ticket string
+
+	sender string                       // the other office that has sent the code; "" for this one
+	told   *atom.Pointer[filing.Opened] // what the sender has told for the right code
 }
 
 // opened is what a proof opens of a guest.
 func (h *guestPages) opened(c *site.Request, proof filing.Proof) (filing.Opened, error) {
 	found, err := h.guests.Open(c.R.Context(), proof, "")
-	if err == nil && !found.Who.Account.IsGuest() {
+	if err == nil && !found.Withheld && !found.Who.Account.IsGuest() {
 		err = &site.Refusal{Code: http.StatusConflict, Page: InAnAccount(c.Lang)}
 	}
 	return found, err
@@ -203,20 +210,27 @@ func (h *guestPages) find(c *site.Request, proof filing.Proof, once string) erro
 	visitor, _ := h.auth.Guest(c)
 	who, signedIn := h.auth.SignedIn(c)
 	known := visitor.Has(proof, found) || signedIn && who.Proved() && who.Identity == guest.Identity
-	if known || !h.guests.NeedsCode(c.R.Context(), found) {
+	if known && !found.Withheld || !h.guests.NeedsCode(c.R.Context(), found) {
 		return h.redirectToOpened(c, proof, found)
 	}
 	if err := h.guests.CheckCode(found); err != nil {
 		return err
 	}
 
-	ticket, err := h.codes.Once(c, once+proof.Code, func(ctx context.Context) (string, error) {
+	o := opening{proof: proof, guest: guest, told: new(atom.Pointer[filing.Opened])}
+	if found.Withheld {
+		o.sender = found.Office
+	}
+	o.ticket, err = h.codes.Once(c, once+proof.Code, func(ctx context.Context) (string, error) {
+		if o.sender != "" {
+			return h.guests.SendCode(ctx, c.Lang, o.sender, proof)
+		}
 		return h.codes.Codes.AskToOpen(ctx, c.Lang, guest, proof.Code)
 	})
 	if err != nil {
 		return err
 	}
-	return c.Redirect("/open/code/" + h.openings.Put(opening{proof, guest, ticket}))
+	return c.Redirect("/open/code/" + h.openings.Put(o))
 }
 
 // confirm asks for the one-time code.
@@ -241,14 +255,30 @@ func (h *guestPages) confirm(c *site.Request) error {
 
 func (h *guestPages) takeCode(c *site.Request, o opening, v url.Values) error {
 	_, err := h.codes.Repeats.Once(c.R.Context(), "open/"+c.PostID(), func() (string, error) {
-		return "", h.codes.Codes.Open(o.guest, o.ticket, v.Get("code"), site.Typed(v, "last"))
+		code, last := site.Typed(v, "code"), site.Typed(v, "last")
+		if o.sender == "" {
+			return "", h.codes.Codes.Open(o.guest, o.ticket, code, last)
+		}
+
+		found, err := h.guests.OpenByCode(c.R.Context(), o.sender, o.proof, o.ticket, code, last)
+		if err == nil {
+			atom.Store(o.told, &found)
+		}
+		return "", err
 	})
 	if err != nil {
 		return err
 	}
+	if found := atom.Load(o.told); found != nil {
+		return h.redirectToOpened(c, o.proof, *found)
+	}
+
 	found, err := h.opened(c, o.proof) // it may have moved meanwhile
 	if err != nil {
 		return err
+	}
+	if found.Withheld || o.sender != "" { // the code is not of the office that answers
+		return people.ErrOldCode
 	}
 	return h.redirectToOpened(c, o.proof, found)
 }

@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
@@ -48,10 +49,21 @@ func (h *myPages) confirmation(c *site.Request, who premises.Citizen) error {
 		Contacts: h.lookup.Contacts(c, v.Office),
 		InPerson: c.In(v.Terms.Delivery.InPerson),
 	}
+	if out.Secret, err = h.secretOf(c, who, &v); err != nil {
+		return err
+	}
 	if err := h.slots.Confirmation.Fill(c, ConfirmationSlot{v, &out}); err != nil {
 		return err
 	}
 	return c.Show(out)
+}
+
+// secretOf returns the secret of what a guest has filed at this portal. It is "" without the rule DeskVouchers.
+func (h *myPages) secretOf(c *site.Request, who premises.Citizen, v *view.Receipt) (string, error) {
+	if !who.ID.IsGuest() || v.Portal.Code != c.Here || !h.portal.DeskVouchers() {
+		return "", nil
+	}
+	return slip.Issue(c.R.Context(), h.portal.Premises, v.Chain)
 }
 
 func (h *myPages) receipt(c *site.Request, who premises.Citizen) error {
@@ -94,7 +106,12 @@ func (h *myPages) receiptOf(c *site.Request, who premises.Citizen) (Receipt, err
 	if o := c.Lookup.Contact(c, v.Office.Code); o.Phone+o.Address.VI != "" {
 		out.Rows = append(out.Rows, ui.Row{Label: vi.T("contact.title"), Value: text.Address(o.Address.VI, o.Phone)})
 	}
-	return out, nil
+
+	secret, err := h.secretOf(c, who, &v)
+	if secret != "" {
+		out.Rows = append(out.Rows, ui.Row{Label: vi.T("confirm.secret"), Value: secret})
+	}
+	return out, err
 }
 
 func (h *myPages) dossiers(c *site.Request, who premises.Citizen) error {

@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/ledger"
 	"motcua/node/notice"
 	"motcua/node/persons"
@@ -102,13 +103,26 @@ func (s *Service) tell(ctx context.Context) error {
 	return errors.Join(down[notice.SMS], down[notice.Email])
 }
 
+// naming shows the directory the person of a record. If that cannot be read, its message waits.
+func (s *Service) naming(ctx context.Context, name string) context.Context {
+	var r Record
+	err := s.Store.View(func(t *store.Tx) (err error) {
+		r, _, err = records.Get(t, name)
+		return err
+	})
+	if err != nil {
+		return ctx
+	}
+	return vouched.Naming(ctx, s.Premises, r.Name, r.Identity)
+}
+
 // deliver returns what is left of a message. It notes a channel that is down, and does not try that again.
 func (s *Service) deliver(ctx context.Context, name string, m message, down map[notice.Channel]error) message {
 	if s.Notifier.Carrier == nil || s.Now().Sub(time.UnixMilli(m.At)) > messageLife && s.Clock.MaySweep() {
 		return message{}
 	}
 	if m.Identity != "" {
-		if a, err := s.Proofs.Holder(ctx, m.Identity); err == nil {
+		if a, err := s.Proofs.Holder(s.naming(ctx, name), m.Identity); err == nil {
 			if !m.Kind.isRelayed() {
 				a = s.Proofs.WithContacts(ctx, a, directory.ForContacts)
 			}

@@ -26,6 +26,7 @@ import (
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/complaint"
+	"motcua/node/internal/casework/vouched"
 	"motcua/node/internal/offers/outreach"
 	"motcua/node/ledger"
 	"motcua/node/mandate"
@@ -190,7 +191,7 @@ func (s *Service) AtDesk(ctx context.Context, clerk directory.Account, card Card
 	if errand != Close {
 		s.Proofs.Declare(ctx, directory.ForData, card.Identity)
 	}
-	a, err := s.Proofs.Holder(ctx, card.Identity)
+	a, err := s.Proofs.Holder(vouched.Naming(ctx, s.Premises, card.Name, card.Identity), card.Identity)
 	if p.AccountUnknown = err != nil; err == nil && p.names(a.Identity, a.Name) {
 		p.Account, p.Accounts = a.WithoutVerifier(), view.AccountIDs(premises.Citizen{Account: a})
 	}

@@ -1,0 +1,113 @@
+package slip
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/subtle"
+	"fmt"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/directory/input"
+	"motcua/node/dossier"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
+	"motcua/node/premises"
+	"motcua/node/store"
+)
+
+// secrets are by root chain. A successor may have several: its own, and the closed office's.
+const secrets store.Book[[]string] = "slip/secrets"
+
+// Table declares the secrets.
+func Table() lifecycle.Table {
+	return lifecycle.Table{
+		Place:   lifecycle.Book(secrets),
+		Title:   directory.Text{VI: "Mã bí mật trên giấy hẹn", EN: "Secrets on slips"},
+		Owner:   lifecycle.AnyDossier(lifecycle.ByName),
+		Persons: lifecycle.OfDossier,
+		Kept:    lifecycle.WithOwner,
+		Merger:  lifecycle.Joined("slip-secrets", packSecrets, addSecret),
+		Loss: lifecycle.Lost(directory.Text{
+			VI: "In lại giấy hẹn cho người không mở được hồ sơ.",
+			EN: "Print the slip again for whoever cannot open their dossier.",
+		}),
+	}
+}
+
+func packSecrets(t *store.Tx, row store.Row) ([]string, []dossier.Attachment, error) {
+	all, _, err := secrets.Get(t, row.Chain.String())
+	return all, nil, ledger.UnlessDamaged(err)
+}
+
+func addSecret(t *store.Tx, chain digest.Digest, secret string) error {
+	all, _, err := secrets.Get(t, chain.String())
+	if ledger.UnlessDamaged(err) != nil || slices.Contains(all, secret) {
+		return err
+	}
+	return secrets.Put(t, chain.String(), append(all, secret))
+}
+
+// Secrets returns those that this office has given for a dossier. They are random, and are in no event or evidence.
+func Secrets(here *premises.Premises, chain digest.Digest) (all []string, err error) {
+	err = here.Store.View(func(t *store.Tx) error {
+		all, _, err = secrets.Get(t, chain.String())
+		return err
+	})
+	return all, ledger.UnlessDamaged(err)
+}
+
+// Issue returns the secret that this office prints for a dossier, and makes it if there is none.
+func Issue(ctx context.Context, here *premises.Premises, chain digest.Digest) (string, error) {
+	all, err := Secrets(here, chain)
+	if err == nil && len(all) == 0 {
+		err = here.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) (err error) {
+			all, _, err = secrets.Get(t, chain.String()) // the slip and the centre's copy may be made at once
+			if ledger.UnlessDamaged(err) != nil || len(all) > 0 {
+				return err
+			}
+			all = []string{newSecret()}
+			return secrets.Put(t, chain.String(), all)
+		})
+	}
+	if err != nil {
+		return "", fmt.Errorf("issue the secret of %s: %w", chain.Short(), err)
+	}
+	return all[0], nil
+}
+
+// newSecret returns 50 random bits in two groups. It leaves out I, L, O and U, as submission codes do.
+func newSecret() string {
+	text := strings.NewReplacer("I", "0", "L", "1", "O", "8", "U", "9").Replace(rand.Text())
+	return text[:5] + "-" + text[5:10]
+}
+
+// Fits tells whether somebody has typed one of some secrets. Case, spaces and hyphens do not count, nor O for 0, I or
+// L for 1.
+func Fits(secrets []string, typed string) bool {
+	plain := strings.NewReplacer("O", "0", "I", "1", "L", "1", "-", "", ".", "")
+	got := []byte(plain.Replace(input.Code(typed)))
+	return len(got) > 0 && slices.ContainsFunc(secrets, func(secret string) bool {
+		return subtle.ConstantTimeCompare([]byte(plain.Replace(secret)), got) == 1
+	})
+}
+
+// Notifier tells whether an office can send a person a one-time code.
+type Notifier interface{ SendsCodes(dossier.Applicant) bool }
+
+// HasSecret tells whether the slip that this office prints bears a secret: no account, one-time code or submission
+// code opens the dossier. Only its office and the one where it was filed are asked about a secret.
+func HasSecret(here *premises.Premises, n Notifier, s *dossier.State) bool {
+	filed := &s.Submission
+	atCounter := filed.Intake != nil && filed.Applicant.Account == ""
+	asGuest := filed.Applicant.Account.IsGuest() && here.DeskVouchers()
+	isAsked := s.Holds(string(here.Code)) || filed.Portal == string(here.Code)
+	if n == nil || s.Served || !isAsked || !atCounter && !asGuest {
+		return false
+	}
+
+	who := dossier.Contact(filed.Applicant, filed.Handing())
+	return !TakesCode(who) || !n.SendsCodes(who)
+}
