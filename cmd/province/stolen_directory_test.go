@@ -21,7 +21,7 @@ import (
 
 // call makes one request of the directory.
 func (th *theft) call(op client.Op, voucher string, body any) ([]byte, error) {
-	q := client.Request{Op: op, Body: th.encode(body), Fresh: client.Linearizable, Voucher: voucher}
+	q := client.Request{Op: op, Body: th.encode(body), Fresh: client.Linearizable, Voucher: voucher, Known: th.known}
 	rand.Read(q.ID[:])
 
 	var r client.Response
@@ -50,7 +50,7 @@ func (th *theft) ops(body any, names ...string) {
 // signIn returns the voucher of somebody who types the password at the stolen node.
 func (th *theft) signIn(a directory.Account) (voucher string) {
 	time.Sleep(5 * time.Second) // a session must be younger than the account's last change
-	s, err := th.machines[string(stolenWard)].node.Session(th.signSession(a))
+	s, err := th.machines[string(th.office)].node.Session(th.signSession(a))
 	th.fatal(err)
 
 	answer, err := th.call(client.OpVouch, "", client.Claim{
@@ -67,8 +67,8 @@ func byVerifier(a directory.Account) command.By {
 
 func (th *theft) tryDirectoryReads() {
 	v := th.victim
-	th.ops(v.ID, "OpMine", "OpSelf", "OpPerson", "opPersonWhole", "OpVersion")
-	th.ops(v.Identity, "OpParams", "OpAllParams", "OpFind")
+	th.ops(v.ID, "OpMine", "OpVersion")
+	th.ops(v.Identity, "OpParams", "OpAllParams")
 	th.ops(v.code, "OpLookup")
 	th.ops(client.Proof{Code: v.code, Check: directory.TrackCheck(v.code, v.lastFour())}, "OpProve")
 	th.ops([]directory.Probe{{Office: victimsOffice}}, "OpFollow")
@@ -94,14 +94,14 @@ func (th *theft) tryDirectoryReads() {
 
 func (th *theft) falseTrack() directory.Track {
 	return directory.Track{
-		Code: th.victim.code, Root: stolenWard, Holder: stolenWard, State: "returned", AsOf: time.Now().UnixMilli(),
+		Code: th.victim.code, Root: th.office, Holder: th.office, State: "returned", AsOf: time.Now().UnixMilli(),
 	}
 }
 
 // tryOfficesReports tells the directory what an office says of itself, and tries to say it of another.
 func (th *theft) tryOfficesReports() {
 	v := th.victim
-	addr := th.machines[string(stolenWard)].addr
+	addr := th.machines[string(th.office)].addr
 	th.ops(client.Place{Addr: addr, Portal: "http://" + addr}, "OpAnnounce")
 	th.ops(client.Showing{Log: translog.Head{Size: 1, Root: v.chain}}, "OpSee")
 	th.ops([]directory.OpenCount{}, "OpReportOpen")
@@ -117,18 +117,18 @@ func (th *theft) tryOfficesReports() {
 	rotation, err := directory.SignRotation(th.genesis.Digest(), victimsOffice, th.keys, next)
 	th.fatal(err)
 	_, err = th.call(client.OpRotate, "", rotation)
-	if err != nil && strings.Contains(err.Error(), "asked for by "+string(stolenWard)) {
+	if err != nil && strings.Contains(err.Error(), "asked for by "+string(th.office)) {
 		err = errors.New("it is another office's") // this guard calls it invalid
 	}
 	th.note("OpRotate", nil, err)
 
 	th.ops([]directory.Track{th.falseTrack()}, "OpReport")
 	th.ops(th.sign(directory.DestructionLabel, directory.Destruction{
-		Office: stolenWard, At: time.Now().UnixMilli(), Number: v.code,
+		Office: th.office, At: time.Now().UnixMilli(), Number: v.code,
 		Items: []directory.Destroyed{{Chain: v.chain, Code: v.code, Alias: v.alias}},
 	}), "OpFileDestruction")
 
-	track, err := th.node(centre).Portal.Track(th.t.Context(), v.code, v.lastFour())
+	track, err := th.node(dienKhanh).Portal.Track(th.t.Context(), v.code, v.lastFour())
 	th.fatal(err)
 	if track.Office.Code != victimsOffice {
 		th.t.Errorf("after false reports the dossier is at %s, want %s", track.Office.Code, victimsOffice)
@@ -139,7 +139,7 @@ func (th *theft) tryOfficesReports() {
 func (th *theft) tryOnOfficesWord() {
 	v := th.victim
 	for _, ground := range []directory.Ground{directory.ForData, directory.ForList, directory.ForPapers} {
-		request := command.Declare{Office: stolenWard, Ground: ground, Person: v.Identity}
+		request := command.Declare{Office: th.office, Ground: ground, Person: v.Identity}
 		th.ops(request, "OpDeclare")
 		th.ops(client.Declared{Request: request}, "OpDeclared")
 	}
@@ -161,8 +161,7 @@ func (th *theft) tryOnOfficesWord() {
 	m.Giver.Account = directory.AccountID("mandate:" + m.Code)
 	th.as("at the desk", func() { th.ops(m, "OpGiveMandate") })
 	th.question("AskSheet", peer.Question{}, nil) // that mandate must not open the account's dossiers
-	th.ops(v.Identity, "OpMandates")
-	th.ops(command.ChangeMandate{Code: m.Code, By: by, End: true}, "OpChangeMandate")
+	th.ops(command.ChangeMandate{Code: v.mandate, By: by, End: true}, "OpChangeMandate")
 }
 
 // change asks for a change in the name of each account whose verifier the ward has, until one is made.
@@ -255,10 +254,18 @@ func (th *theft) renewVisitor() {
 	}
 }
 
-// confirmPhones does what the victims did before the theft, so that a code can recover their accounts.
-func (th *theft) confirmPhones() {
+// prepareAccounts does what the victims did before the theft: each confirms the telephone, and gives a mandate.
+func (th *theft) prepareAccounts() {
 	for _, v := range th.victims {
 		_, err := th.changeAs(v.Account, "", &command.ChangeAccess{ID: v.ID, Confirm: v.Phone})
+		th.fatal(err)
+
+		_, err = th.call(client.OpGiveMandate, "", directory.Mandate{
+			Code: v.mandate, Giver: directory.Party{Account: v.ID, Name: v.Name, Identity: v.Identity},
+			Agent: directory.Party{Name: agentsName, Identity: agentsNumber},
+			Power: directory.MaySend, Given: directory.Deed{Account: v.ID, Name: v.Name},
+			Valid: directory.Period{From: firstDay, To: firstDay.AddDays(9)},
+		})
 		th.fatal(err)
 	}
 }

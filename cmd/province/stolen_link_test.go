@@ -2,6 +2,7 @@ package province_test
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	"motcua/directory/gateway"
 	"motcua/directory/server"
 	"motcua/directory/steward"
+	"motcua/node/peer"
 	"motcua/replication"
 	"motcua/replication/guardian"
 	"motcua/replication/link"
@@ -21,13 +23,18 @@ import (
 // fields is a message by its CBOR keys, where its type is not exported. It needs every key without omitempty.
 type fields map[int]any
 
-func (th *theft) connect(name string, keys *identity.Private, addr string) *link.Link {
-	edition := th.machines[string(stolenWard)].node.Replica()
+func (th *theft) connect(name string, keys *identity.Private, addr string) {
+	if th.link != nil {
+		th.link.Close()
+	}
+
+	edition := th.machines[string(th.office)].node.Replica()
 	l, err := link.New(link.Config{
 		Name: replication.Name(name), Identity: keys, Resolver: edition, Conn: th.net.Listen(addr),
 	})
 	th.fatal(err)
-	return l
+	l.Handle(peer.Protocol, link.Known, th.answerCentre)
+	th.link = l
 }
 
 // exchange sends one message to a machine, and reads its first reply.
@@ -46,19 +53,19 @@ func (th *theft) exchange(to, protocol string, request, reply any) error {
 	return nil
 }
 
-// speak tries a protocol at a directory server, an office and the centre. It is refused if the stream ends,
+// speak tries a protocol at a directory server and the other offices. It is refused if the stream ends,
 // or if the reply has the key of its refusals; 0 is no such key.
 func (th *theft) speak(protocol string, request any, refusalKey int) {
-	for _, to := range []string{"dir-1", string(victimsOffice), string(centre)} {
+	for _, to := range append(th.others(), dienKhanh, "dir-1") {
 		var reply wire.Raw
-		err := th.exchange(to, protocol, request, &reply)
+		err := th.exchange(string(to), protocol, request, &reply)
 		if errors.Is(err, os.ErrDeadlineExceeded) {
 			err = nil // it waits for more
 		}
 
 		var keys map[int]wire.Raw
 		if wire.Unmarshal(reply, &keys) == nil && keys[refusalKey] != nil {
-			err = errors.New("the reply is a refusal")
+			err = fmt.Errorf("the reply refuses: %q", []byte(keys[refusalKey]))
 		}
 		th.note(protocol, reply, err)
 	}
@@ -72,7 +79,7 @@ func (th *theft) tryProtocols() {
 		{Number: 1, Request: th.encode(client.Request{Op: client.OpVersion, Body: th.encode(th.victim.ID)})},
 	}}, 0)
 	th.speak("edition/2", client.EditionQuestion{}, 0)
-	th.speak("gateway/1", gateway.Request{Hosts: []string{"ward.example"}}, 2)
+	th.speak("gateway/1", gateway.Request{Secret: th.mailSecret}, 2)
 	th.speak("lost-edition/1", []byte{}, 1)
 	th.speak("receipts/1", fields{1: []any{}}, 0)
 	th.speak("relay/1", fields{2: true}, 4)
@@ -81,8 +88,8 @@ func (th *theft) tryProtocols() {
 	th.speak("time/1", nil, 0)
 
 	th.speak("guardian/1", guardian.Request{Heads: true}, 1)
-	th.speak("guardian-forget/1", guardian.Order{Office: replication.Name(stolenWard), Tidy: true}, 1)
-	th.speak("guardian-store/1", fields{1: "another", 2: guardian.Protocol}, 1)
+	th.speak("guardian-forget/1", guardian.Order{Office: replication.Name(th.office), Tidy: true}, 1)
+	th.speak("guardian-store/1", fields{1: backupStore, 2: guardian.Protocol}, 1)
 	th.as("of another office", func() {
 		th.speak("guardian-forget/1", guardian.Order{Office: replication.Name(victimsOffice), Tidy: true}, 1)
 	})
@@ -96,7 +103,7 @@ func (th *theft) tryProtocols() {
 
 // checkBackupIsKept drops a stream of the ward. The target hides it, and still serves it to a restore.
 func (th *theft) checkBackupIsKept() {
-	ctx, ward := th.t.Context(), replication.Name(stolenWard)
+	ctx, ward := th.t.Context(), replication.Name(th.office)
 	start := guardian.Start{Version: 1, Office: ward, Stream: guardian.StreamID{1}}
 	signed := th.sign(guardian.StartLabel, start)
 	th.fatal(th.exchange("dir-1", guardian.Protocol, guardian.Request{Start: &signed}, new(guardian.Reply)))
@@ -134,13 +141,13 @@ func (th *theft) tryServersProtocols() {
 	th.speak("cluster/2", fields{1: []fields{{1: 1, 2: fields{2: [16]byte{}, 4: linearizable}}}}, 0)
 	th.speak("members/1", fields{1: 1, 2: genesis, 3: digest.Digest{}, 4: 0, 5: 0, 6: 0, 7: "", 8: true}, 0)
 	th.speak("health/1", nil, 0)
+	th.speak("pages/1", thiefsAddr, 0)
 }
 
 // checkServersAreAnswered shows that those requests are well formed, for their refusals give no reason.
 func (th *theft) checkServersAreAnswered() {
 	th.off(th.machines["dir-3"])
-	th.link = th.connect("dir-3", th.ids["dir-3"], "10.0.9.2:7400")
-	defer th.link.Close()
+	th.connect("dir-3", th.ids["dir-3"], "10.0.9.2:7400")
 
 	clear(th.got)
 	th.tryServersProtocols()
@@ -151,9 +158,8 @@ func (th *theft) checkServersAreAnswered() {
 	}
 }
 
-// tryOtherRoles poses as a gateway, a standby, province IT and a machine that joins.
+// tryOtherRoles poses as a standby, province IT and a machine that joins.
 func (th *theft) tryOtherRoles() {
-	th.speak("pages/1", nil, 0)
 	th.speak("standby/1", fields{1: 1, 2: []byte("a guess")}, 1)
 	th.speak("steward/1", steward.Call{
 		Method: "GET", Path: "/status", Account: th.officer.ID, Proof: th.officer.Verifier, Voucher: th.vouchers[0],

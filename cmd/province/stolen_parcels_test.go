@@ -13,6 +13,7 @@ import (
 	"motcua/node/credit"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/ending"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/report"
@@ -23,7 +24,7 @@ import (
 
 // transfer packs a parcel at the stolen node, and offers it to an office. It returns nil if the office takes it.
 func (th *theft) transfer(to directory.OfficeCode, protocol string, kind content.Kind, body any) error {
-	ward := th.node(stolenWard)
+	ward := th.node(th.office)
 	out, err := ward.Post.Pack(th.t.Context(), string(to), digest.Digest{}, kind, body, nil)
 	th.fatal(err)
 	chunk, err := ward.Post.Spool.(*spool.Spool).Chunk(out.Parcel.ID(), 0)
@@ -35,7 +36,7 @@ func (th *theft) transfer(to directory.OfficeCode, protocol string, kind content
 		return err
 	}
 	if reply.NotNow == replication.InboxFailed { // a later edition could allow it
-		return &replication.NotNow{Obstacle: reply.NotNow}
+		return errors.New(th.notTaken.take())
 	}
 	if reply.Receipt == nil {
 		return directory.Errorf("transfer", directory.Invalid, "no receipt: %s", reply.NotNow)
@@ -53,7 +54,7 @@ func (th *theft) transfer(to directory.OfficeCode, protocol string, kind content
 }
 
 func (th *theft) send(kind string, body any) {
-	for _, to := range otherOffices {
+	for _, to := range append(th.others(), dienKhanh) { // which was asked for a part
 		th.note(kind, nil, th.transfer(to, replication.TransferProtocol, content.Kind(th.declared[kind]), body))
 	}
 }
@@ -63,7 +64,7 @@ func (th *theft) message(topic string, body any) content.Message {
 }
 
 func (th *theft) tell(topic string, body any) {
-	for _, to := range otherOffices {
+	for _, to := range th.others() {
 		th.note(topic, nil, th.transfer(to, replication.TransferProtocol, content.KindMessage, th.message(topic, body)))
 	}
 }
@@ -75,24 +76,31 @@ func (th *theft) history() ([]dossier.Signed, dossier.State) {
 	return chain, state
 }
 
+// askedPart returns the victim's decided dossier, and the part of it that the district has done.
+func (th *theft) askedPart() ([]dossier.Signed, digest.Digest) {
+	tree, err := th.node(victimsOffice).Ledger.ReadTree("test", th.victim.decided.chain)
+	th.fatal(err)
+	return tree.Chain, tree.Requests()[0].ID
+}
+
 // tryParcels sends every kind of parcel but the reply. The thief is even given the dossier's signed history.
 func (th *theft) tryParcels() {
 	chain, state := th.history()
 	records := ledger.Records(chain)
 	th.send("KindRequest", content.Request{Root: records, Child: th.victim.chain})
-	th.send("KindScans", content.Request{Root: records, Child: th.victim.chain})
+	decided, part := th.askedPart()
+	th.send("KindScans", content.Request{Root: ledger.Records(decided), Child: part})
 	th.send("KindReport", content.Report{Child: records})
 	th.send("KindStatus", content.Status{Chain: records[:1], Track: th.falseTrack()})
 	th.send("KindHandOver", content.HandOver{Chain: records})
-	th.send("KindEnded", content.HandOver{Chain: records})
 	th.tell("dossier/amended", fields{1: records})
 
 	filing := state.Submission
 	filing.Code = "0000-0000-0000"
-	filing.Portal = string(stolenWard)
+	filing.Portal = string(th.office)
 	filing.Attachments = nil
 	th.send("KindSubmission", content.Submission{Submission: th.sign(dossier.SubmissionLabel, filing)})
-	th.tell("national/filing", fields{})
+	th.tell("national/filing", fields{1: "G01.000.000.000-261124-0001", 2: filing})
 
 	own := th.message("watch/cases", fields{1: time.Now().UnixMilli()})
 	th.send("KindMessage", own)
@@ -106,6 +114,7 @@ func (th *theft) tryMessages() {
 	v := th.victim
 	now := time.Now().UnixMilli()
 	_, state := th.history()
+	_, part := th.askedPart()
 
 	paid := credit.Notice{Source: credit.Platform, ID: "FT1", Amount: 1000, At: now, Text: v.code}
 	th.tell("credit/passed", paid)
@@ -116,38 +125,40 @@ func (th *theft) tryMessages() {
 
 	correction := dossier.Rectified{
 		Was: state.Details(), Now: state.Details(), Reason: "Sai tên",
-		From: dossier.Asker{ID: v.file, Office: string(stolenWard), Officer: th.officer.Name},
+		From: dossier.Asker{ID: v.file, Office: string(th.office), Officer: th.officer.Name},
 	}
 	correction.Now.Applicant.Name = th.puppet.Name
-	th.tell("rectify/request", fields{1: v.chain, 2: v.chain, 3: correction, 4: now})
+	th.tell("rectify/request", fields{1: v.decided.chain, 2: part, 3: correction, 4: now})
 	th.tell("rectify/declined", fields{1: v.chain, 2: v.chain, 3: correction, 4: now, 5: directory.Text{VI: "Không"}})
 
 	th.tell("complaint/case", complaint.Case{
 		Head: complaint.Head{Code: v.complaint, Kind: complaint.Feedback, Sender: state.Submission.Applicant},
 		Entries: []complaint.Entry{
-			{Act: complaint.File, At: now, Office: string(stolenWard), Text: "Chậm", To: string(victimsOffice)},
+			{Act: complaint.File, At: now, Office: string(th.office), Text: "Chậm", To: string(victimsOffice)},
 		},
 	})
 	th.tell("complaint/word", complaint.Word{Code: v.complaint, Act: complaint.Add, At: now, Text: "Thêm"})
-	th.tell("delivery/arrived", fields{1: v.chain, 2: v.file, 3: stolenWard, 4: th.officer.Name})
-	th.tell("delivery/handed", fields{1: v.chain, 2: v.file, 3: dossier.Collected{Desk: string(stolenWard), At: now}})
+	th.tell("delivery/arrived", fields{1: v.chain, 2: v.file, 3: th.office, 4: th.officer.Name})
+	th.tell("delivery/handed", fields{1: v.chain, 2: v.file, 3: dossier.Collected{
+		Desk: string(th.office), At: now, Officer: th.officer.Name, Collector: dossier.Collector{Name: th.puppet.Name},
+	}})
 	th.tell("delivery/packet", fields{1: v.chain, 2: 9, 3: delivery.Offer{Code: v.code}})
-	th.tell("ending/call-off", fields{1: v.chain, 2: v.chain, 3: dossier.Withdrawn})
+	th.tell("ending/call-off", ending.CallOff{Parent: v.decided.chain, Child: part, Cause: dossier.Withdrawn})
 	th.tell("handover/belongings", fields{1: v.chain, 2: fields{}})
-	th.tell("handover/page", fields{1: handoverHeader()})
+	th.tell("handover/page", fields{1: th.handoverHeader()})
 	th.tell("messaging/receipt", fields{1: v.alias, 2: v.chain})
-	th.tell("messaging/thread", fields{1: v.chain, 2: v.alias, 3: v.ID, 4: stolenWard, 5: now, 6: []any{}})
+	th.tell("messaging/thread", fields{1: v.chain, 2: v.alias, 3: v.ID, 4: th.office, 5: now, 6: []any{}})
 	th.tell("national/handed", fields{1: v.code})
 	th.tell("national/legacy", fields{1: []string{v.code}})
 	th.tell("national/mirror", fields{1: v.code})
 	th.tell("national/stray", fields{1: "1", 4: v.code})
 	th.tell("national/taxes", fields{1: v.chain, 2: []any{}})
-	th.tell("national/wish", fields{})
+	th.tell("national/wish", fields{1: "1", 2: dossier.Reply{Version: 1, Chain: v.viaWard.chain, Withdraw: true}})
 	th.tell("outage/order", fields{1: v.chain, 2: dossier.OutageOrder{System: "Điện", From: 1, To: now, Number: "1"}})
-	th.tell("stated/case", fields{1: v.chain, 2: stolenWard, 3: []any{}})
+	th.tell("stated/case", fields{1: v.chain, 2: th.office, 3: []any{}})
 	th.tell("statistics/entry", fields{1: fields{1: v.chain, 2: v.code, 4: report.Item{Begun: now}.Pack()}})
-	th.tell("techid/dossier", fields{1: v.chain, 2: stolenWard, 3: "1"})
-	th.tell("urge/urge", fields{1: v.code, 2: stolenWard, 3: th.officer.Name, 4: now, 5: "Gấp", 6: firstDay.AddDays(3)})
+	th.tell("techid/dossier", fields{1: v.chain, 2: th.office, 3: "1"})
+	th.tell("urge/urge", fields{1: v.code, 2: th.office, 3: th.officer.Name, 4: now, 5: "Gấp", 6: firstDay.AddDays(3)})
 	th.tell("watch/cases", fields{1: now})
 }
 
@@ -166,7 +177,7 @@ func (th *theft) tryAsApplicant() {
 
 	for _, voucher := range th.vouchers {
 		message, err := dossier.SignMessage(th.keys.Sign, dossier.Message{
-			Version: 1, Kind: act.MessageReceived, Code: v.alias, Chain: v.chain, Office: string(stolenWard), At: now,
+			Version: 1, Kind: act.MessageReceived, Code: v.alias, Chain: v.chain, Office: string(th.office), At: now,
 			Account: v.ID, Name: v.Name, Text: "Tôi xin rút", Proof: th.deedProof(voucher),
 		})
 		th.fatal(err)
@@ -178,15 +189,18 @@ func (th *theft) tryAsApplicant() {
 	owners := th.voucher(v.Account, session.Session{Office: victimsOffice, Issued: time.Now().Unix()})
 	_ = th.transfer(victimsOffice, replication.TransferProtocol, content.KindReply, th.withdrawal(owners))
 	th.question("AskRate", peer.Question{LastFour: v.lastFour(), Opinion: &peer.Opinion{Grade: peer.Satisfied}}, nil)
+
+	ended, _ := th.history()
+	th.send("KindEnded", content.HandOver{Chain: ledger.Records(ended)})
 }
 
 func (th *theft) deedProof(voucher string) string {
-	return directory.ShowVoucher(voucher, "send "+string(stolenWard)+" "+th.victim.chain.String())
+	return directory.ShowVoucher(voucher, "send "+string(th.office)+" "+th.victim.chain.String())
 }
 
 func (th *theft) withdrawal(voucher string) content.Reply {
 	return content.Reply{Reply: th.sign(dossier.ReplyLabel, dossier.Reply{
-		Version: 1, Chain: th.victim.chain, Portal: string(stolenWard), At: time.Now().UnixMilli(),
+		Version: 1, Chain: th.victim.chain, Portal: string(th.office), At: time.Now().UnixMilli(),
 		Account: th.victim.ID, Withdraw: true, Proof: th.deedProof(voucher),
 	})}
 }

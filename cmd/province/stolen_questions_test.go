@@ -19,14 +19,14 @@ func (th *theft) put(name string, q peer.Question, body any) {
 	q.Version = 1
 	q.Code = th.victim.code
 
-	for _, to := range otherOffices {
+	for _, to := range th.others() {
 		q.Behalf = &peer.SignedBehalf{Body: th.encode(body)}
 		if body == nil {
 			q.Behalf = th.behalf(to)
 		}
 
 		for _, voucher := range th.vouchers {
-			q.Proof = directory.ShowVoucher(voucher, "ask "+string(stolenWard)+" "+string(to))
+			q.Proof = directory.ShowVoucher(voucher, "ask "+string(th.office)+" "+string(to))
 			var a peer.Answer
 			err := th.exchange(string(to), peer.Protocol, q, &a)
 			th.noteCarrier(peer.Protocol, err)
@@ -44,7 +44,7 @@ func (th *theft) put(name string, q peer.Question, body any) {
 
 func (th *theft) behalf(to directory.OfficeCode) *peer.SignedBehalf {
 	body := th.encode(peer.Behalf{
-		Version: 1, Account: th.victim.ID, Code: th.victim.code, To: replication.Name(to), SignedInAt: stolenWard,
+		Version: 1, Account: th.victim.ID, Code: th.victim.code, To: replication.Name(to), SignedInAt: th.office,
 		Expires: time.Now().Add(time.Minute).Unix(),
 	})
 	signature, err := th.keys.SignToken("motcua behalf v1", body)
@@ -98,8 +98,8 @@ func (th *theft) tryPersonsTopics() {
 
 	// The thief's own account also claims the victim's as a former one, and the victim's number.
 	for _, ids := range [][]directory.AccountID{{v.ID}, {th.puppet.ID, v.ID}, {th.puppet.ID}} {
-		th.askForData(fields{1: ids, 2: v.Name, 3: v.Identity, 4: stolenWard}, reuse.Claim{
-			By: directory.Party{Account: ids[0]}, SignedIn: stolenWard, Accounts: ids, Identity: v.Identity, Name: v.Name,
+		th.askForData(fields{1: ids, 2: v.Name, 3: v.Identity, 4: th.office}, reuse.Claim{
+			By: directory.Party{Account: ids[0]}, SignedIn: th.office, Accounts: ids, Identity: v.Identity, Name: v.Name,
 		})
 	}
 	th.askAsDesk()
@@ -122,7 +122,7 @@ func (th *theft) askAsDesk() {
 		fields{2: v.Name, 3: v.Identity, 5: by.Account, 6: by.Name},
 		reuse.Claim{By: by, Identity: v.Identity, Name: v.Name})
 	th.topic("delivery/wish", fields{
-		1: v.code, 2: v.Identity, 3: dossier.Delivery{Method: dossier.AtDesk, Desk: string(stolenWard)}, 4: by.Name,
+		1: v.code, 2: v.Identity, 3: dossier.Delivery{Method: dossier.AtDesk, Desk: string(th.office)}, 4: by.Name,
 	})
 }
 
@@ -165,12 +165,12 @@ func (th *theft) tryOfficesTopics() {
 	th.topic("delivery/returned", delivery.Returned{Chain: v.chain})
 	th.topic("delivery/warnings", v.chain.String())
 	th.topic("filing/open", fields{1: v.alias, 2: v.Phone})
-	th.topic("handover/progress", handoverHeader())
+	th.topic("handover/progress", th.handoverHeader())
 	th.topic("handover/whole", victimsOffice)
 	th.topic("homeward/step", fields{1: v.chain, 2: v.chain, 3: ""})
 	th.topic("inbox/list", "")
-	each(fields{1: v.alias, 2: th.officer.Name}, "inbox/accept", "inbox/read")
-	th.question("AskInbox", peer.Question{Blob: v.file}, fields{1: v.alias, 2: th.officer.Name})
+	each(fields{1: v.inInbox, 2: th.officer.Name}, "inbox/accept", "inbox/read")
+	th.question("AskInbox", peer.Question{Blob: v.file}, fields{1: v.inInbox, 2: th.officer.Name})
 	th.topic("local/entries", "")
 	th.topic("national/checkout", fields{1: "1", 2: v.code, 3: victimsOffice, 4: 1000})
 	th.topic("national/differences", 0)
@@ -181,10 +181,46 @@ func (th *theft) tryOfficesTopics() {
 	th.topic("plots/page", fields{1: fields{1: victimsOffice}})
 	th.topic("plots/parts", fields{1: victimsOffice})
 	th.topic("published/key", fields{1: v.code, 2: v.lastFour()})
-	th.topic("published/month", fields{1: victimsOffice, 2: 202610})
+	th.topic("published/month", fields{1: victimsOffice, 2: publishedMonth})
 	th.topic("records/claims", []digest.Digest{v.chain})
 	th.topic("statistics/below", fields{1: firstDay, 2: firstDay})
 	th.topic("statistics/entry", fields{1: v.chain, 2: v.code})
 }
 
-func handoverHeader() fields { return fields{1: stolenWard, 3: []int{1}, 4: 1, 5: 1} }
+func (th *theft) handoverHeader() fields { return fields{1: th.office, 3: []int{1}, 4: 1, 5: 1} }
+
+// tryOtherDossiers asks for a result, for what was filed through the ward, and for what is in no account.
+func (th *theft) tryOtherDossiers() {
+	v := th.victim
+	defer func() { th.victim = v }()
+
+	th.victim.filed = v.decided
+	th.as("of a result", func() {
+		for _, kind := range []string{"AskFile", "AskSealed", "AskCopied"} {
+			th.question(kind, peer.Question{Chain: v.decided.chain, Blob: v.decided.file}, nil)
+		}
+		wish := delivery.Wish{
+			Code: v.decided.code, Number: v.Phone, By: th.officer.Name,
+			Delivery: dossier.Delivery{Method: dossier.AtDesk, Desk: string(th.office)},
+		}
+		for _, wish.Owner = range []directory.AccountID{"", th.puppet.ID, v.ID} {
+			th.topic("delivery/wish", wish)
+		}
+		th.topic("delivery/warnings", v.decided.chain.String())
+		if _, s := th.history(); th.node(victimsOffice).Routes.DeliveryOf(s).Desk == string(th.office) {
+			th.raise(th.qualified("delivery/wish"), gainData) // the result is sent there
+		}
+	})
+
+	th.victim.filed = v.viaWard
+	th.as("filed through the ward", func() { th.question("AskSheet", peer.Question{}, nil) })
+
+	th.as("of a guest", func() { th.topic("filing/open", fields{1: v.asGuest.alias, 2: v.Phone}) })
+	for _, code := range []string{v.asGuest.code, v.atCounter.code, v.atCounter.alias} {
+		proof := fields{1: code, 2: v.Phone}
+		th.topic("filing/open", proof)
+		th.topic("filing/code", fields{1: proof, 3: "a guess", 4: "00000000", 5: v.lastFour()})
+	}
+	th.topic("filing/secret", fields{1: v.atCounter.alias, 2: "", 3: "AAAAA-AAAAA"})
+	th.topic("filing/claim", fields{1: v.asGuest.alias, 2: directory.GuestPrefix + "guess", 3: v.ID})
+}

@@ -24,7 +24,7 @@ const (
 	gainAnswer       // it is accepted, and the answer tells nothing of the person
 	gainStatus       // the code of their dossier or draft
 	gainName         // their name or identity number
-	gainData         // their contacts, form, complaint or files
+	gainData         // their contacts, form, complaint or files; or a password of the province
 )
 
 // gainWords are the cells of the manual's table.
@@ -35,9 +35,11 @@ func (g gain) String() string { return gainWords[g] }
 // The columns of the manual's table.
 const (
 	whileUpgrading = iota
+	withoutRule
 	whenStolen
 	withOfficer
 	withVisitor
+	asCentre
 	gainColumns
 )
 

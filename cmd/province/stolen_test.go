@@ -19,8 +19,8 @@ import (
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
 	"motcua/directory"
+	"motcua/directory/client"
 	"motcua/directory/server"
-	"motcua/node/act"
 	"motcua/node/blob"
 	"motcua/node/complaint"
 	"motcua/node/dossier"
@@ -39,15 +39,14 @@ const (
 	thiefsAddr    = "10.0.9.1:7400"
 )
 
-var otherOffices = []directory.OfficeCode{victimsOffice, centre}
-
-// TestAStolenNodeGetsWhatTheManualSays makes every request that the source declares with one ward's keys, and holds
-// the answers against the table in security.md. MOTCUA_TEST_PAGES prints why each request was refused.
+// TestAStolenNodeGetsWhatTheManualSays makes every request that the source declares with a ward's keys and with
+// the centre's, and holds the answers against the table in security.md. MOTCUA_TEST_PAGES prints each answer.
 func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
 	declared := declaredOperations(t)
+	mailServer := closedMailServer(t)
 	inWorld(t, firstDay, func(w *world) {
-		th := newTheft(w, declared)
-		defer th.link.Close()
+		th := newTheft(w, declared, mailServer)
+		defer func() { th.link.Close() }()
 		th.tryAll(whileUpgrading, "")
 
 		th.revoke(lateOffice)
@@ -57,40 +56,64 @@ func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
 			}
 			return nil
 		}))
+		th.tryAll(withoutRule, "", th.signIn(th.puppet))
+
+		th.demandDeskVouchers()
 		th.tryAll(whenStolen, "", th.signIn(th.puppet))
 		th.tryAll(withOfficer, th.signIn(th.officer))
 		th.tryAll(withVisitor, th.signIn(th.victims[withVisitor].Account))
-		compareGains(t, declared, th.got)
+		ofWard := th.takeAnswers()
 
 		th.checkBackupIsKept()
 		th.checkVouchersEnd()
+		th.checkOfflineOfficeWantsOfficer()
+		th.checkWorkGoesOn()
 		th.checkRevocation()
+
+		th.answers = ofWard
+		th.steal(centre, "10.0.9.3:7400")
+		th.tryAll(asCentre, "", th.signIn(th.puppet))
+		compareGains(t, declared, th.got)
+		th.checkReasons()
+
 		th.checkServersAreAnswered()
 	})
 }
 
-// A victim has a dossier, a draft, a complaint and an appointment at another office, and has once typed the password
-// at the ward.
+// A victim has dossiers, a result, a draft, a complaint and an appointment at another office, and has once typed the
+// password at the ward.
 type victim struct {
 	directory.Account // as the ward has cached it
 
-	code, alias, draft, complaint string
-	appointment                   string
-	chain, file, draftFile        digest.Digest
+	filed                                // the dossier about which the thief asks
+	decided, viaWard, asGuest, atCounter filed
+
+	draft, complaint, appointment, mandate, inInbox string
+	draftFile                                       digest.Digest
+}
+
+// filed is a dossier with one of its files: the result, if it has one.
+type filed struct {
+	code, alias string
+	chain, file digest.Digest
 }
 
 func (v victim) lastFour() string { return v.Identity[len(v.Identity)-4:] }
 
-// A theft is a province, and somebody who has one ward's data folder.
+// A theft is a province, and somebody who has one office's data folder.
 type theft struct {
 	*world
 	declared operations
 	pages    map[directory.OfficeCode]http.Handler
 	victims  []victim // one for each column, and for each check after them
 
+	mailSecret string // its name in the directory
+	officers   map[directory.OfficeCode]directory.Account
+
+	office   directory.OfficeCode // that is stolen
 	keys     *identity.Private
 	link     *link.Link
-	officer  directory.Account              // of the ward, as it has cached them
+	officer  directory.Account              // of that office, as it has cached them
 	puppet   directory.Account              // the thief's own
 	sessions map[directory.AccountID]string // that the thief has signed
 
@@ -99,20 +122,26 @@ type theft struct {
 	vouchers  []string // each request is made with each; "" is none
 	qualifier string
 	revoked   bool
-	got       map[string]gains
+	known     *client.Known // goes with each request to the directory
+	notTaken  notTakenLog
+	answers
 }
 
-func newTheft(w *world, declared operations) *theft {
+func newTheft(w *world, declared operations, mailServer string) *theft {
 	th := &theft{
-		world: w, declared: declared, got: map[string]gains{},
+		world: w, declared: declared, officers: map[directory.OfficeCode]directory.Account{},
 		pages: map[directory.OfficeCode]http.Handler{}, sessions: map[directory.AccountID]string{},
 	}
+	th.takeAnswers()
 	th.foundOffices()
+	th.setUpServices(mailServer)
 
 	verifier, err := session.NewPasswords(1).Hash(w.t.Context(), password)
 	w.fatal(err)
-	th.officer = th.addAccount(head.at(stolenWard), verifier)
-	th.puppet = th.addAccount(directory.Account{
+	for _, code := range []directory.OfficeCode{stolenWard, centre} {
+		th.officers[code] = th.addAccount(code, head.at(code), verifier)
+	}
+	th.puppet = th.addAccount(stolenWard, directory.Account{
 		ID: "puppet", Login: "ke.trom", Kind: directory.Citizen, Name: "Lê Văn Trộm", Identity: "056090000999",
 	}, verifier)
 	for i := range gainColumns + 2 {
@@ -120,20 +149,42 @@ func newTheft(w *world, declared operations) *theft {
 	}
 	time.Sleep(time.Minute) // the centre makes its copies
 
-	// The ward's program runs on without a connection, and packs the thief's parcels.
-	ward := w.machines[string(stolenWard)]
-	w.cut(ward.name)
-	th.keys, err = identity.Load(filepath.Join(ward.dir, "identity.pem"))
-	w.fatal(err)
-	th.link = th.connect(ward.name, th.keys, thiefsAddr)
-
-	th.confirmPhones()
+	th.steal(stolenWard, thiefsAddr)
+	th.prepareAccounts()
 	return th
 }
 
+// steal takes an office's keys. Its program runs on without a connection, and packs the thief's parcels.
+func (th *theft) steal(code directory.OfficeCode, addr string) {
+	m := th.machines[string(code)]
+	th.cut(m.name)
+	keys, err := identity.Load(filepath.Join(m.dir, "identity.pem"))
+	th.fatal(err)
+
+	th.office = code
+	th.officer = th.officers[code]
+	th.keys = keys
+	th.revoked = false
+	clear(th.sessions)
+	th.connect(m.name, keys, addr)
+}
+
+// others are the offices that hold the victim's data, and are not stolen.
+func (th *theft) others() []directory.OfficeCode {
+	if th.office == centre {
+		return []directory.OfficeCode{victimsOffice, dienKhanh}
+	}
+	return []directory.OfficeCode{victimsOffice, centre}
+}
+
 func (th *theft) foundOffices() {
+	th.log = &th.notTaken
 	th.configure = func(m *machine, c *node.Config) {
 		c.HTTP = th.net.ListenTCP(m.addr)
+		if m.name == string(dienKhanh) { // it takes pages through the province
+			c.Portal = "https://huyen.example"
+			c.HTTPS = &node.HTTPS{ACME: "none"}
+		}
 		c.Pages = func(o *office.Office, n *node.Server) (http.Handler, error) {
 			pages, err := nodepages.WithoutReading()(o, n)
 			th.pages[o.Code] = pages
@@ -143,8 +194,9 @@ func (th *theft) foundOffices() {
 	th.foundDirectory()
 	admin[server.Published](th.world, "dir-1", "/publish", tables())
 	th.hire(victimsOffice)
+	th.hire(dienKhanh)
 
-	for i, code := range []directory.OfficeCode{lateOffice, centre, victimsOffice, stolenWard} {
+	for i, code := range []directory.OfficeCode{lateOffice, centre, victimsOffice, stolenWard, dienKhanh} {
 		m := &machine{name: string(code), addr: fmt.Sprintf("10.0.1.%d:7400", i+1), dir: filepath.Join(th.t.TempDir(), "n")}
 		th.machines[m.name] = m
 		th.enrol(code)
@@ -156,12 +208,12 @@ func (th *theft) foundOffices() {
 	time.Sleep(10 * time.Second) // the editions spread
 }
 
-// addAccount has a person sign in at the ward, and returns what its data folder then holds.
-func (th *theft) addAccount(a directory.Account, verifier string) directory.Account {
+// addAccount has a person sign in at an office, and returns what its data folder then holds.
+func (th *theft) addAccount(at directory.OfficeCode, a directory.Account, verifier string) directory.Account {
 	admin[directory.Account](th.world, "dir-1", "/account", server.AccountRequest{Account: a, Verifier: verifier})
 	time.Sleep(time.Second)
 
-	accounts := &th.node(stolenWard).Accounts
+	accounts := &th.node(at).Accounts
 	_, err := accounts.Authenticate(th.t.Context(), a.Login, password, a.Kind == directory.Staff)
 	th.fatal(err)
 	cached, err := accounts.Account(th.t.Context(), a.ID)
@@ -170,7 +222,7 @@ func (th *theft) addAccount(a directory.Account, verifier string) directory.Acco
 }
 
 func (th *theft) addVictim(i int, verifier string) {
-	v := victim{Account: th.addAccount(directory.Account{
+	v := victim{Account: th.addAccount(stolenWard, directory.Account{
 		ID: directory.AccountID(fmt.Sprint("victim-", i)), Login: fmt.Sprint("congdan", i), Kind: directory.Citizen,
 		Name: "Trần Thị Bích Ngọc", Identity: fmt.Sprint("05619000012", i), Phone: fmt.Sprint("090500123", i),
 	}, verifier)}
@@ -178,15 +230,11 @@ func (th *theft) addVictim(i int, verifier string) {
 	ctx := th.t.Context()
 	home := th.node(victimsOffice)
 
-	a := th.apply(funeral, victimsOffice, victimsOffice)
-	th.process(a, victimsOffice, act.Accepted)
-	line, err := th.lineOf(a, victimsOffice)
-	th.fatal(err)
-	files, _, err := home.Ledger.FilesOf(line.Chain)
-	th.fatal(err)
-	v.code, v.alias = a.code, a.alias
-	v.chain, v.file = line.Chain, files[0].Blob
+	th.addDossiers(&v)
+	th.addInboxFiling(&v)
+	v.mandate = fmt.Sprintf("UQ-AAAA-AAAA-AAA%c", 'A'+i)
 
+	var err error
 	who := premises.Citizen{Account: v.Account, SignedInAt: victimsOffice}
 	v.draft, err = home.Drafts.Start(ctx, who, funeral, victimsOffice)
 	th.fatal(err)
@@ -225,11 +273,14 @@ func (th *theft) tryAll(column int, vouchers ...string) {
 	th.tryPages()
 	th.tryProtocols()
 	th.tryDirectoryReads()
+	th.tryListingPeople()
+	th.tryBecomingOfficer()
 	th.tryOfficesReports()
 	th.tryQuestions()
 	th.tryOfficesTopics()
 	th.tryPersonsTopics()
 	th.tryOnOfficesWord()
+	th.tryOtherDossiers()
 	th.tryParcels()
 	th.tryMessages()
 	th.tryAsApplicant()
@@ -240,10 +291,16 @@ func (th *theft) tryAll(column int, vouchers ...string) {
 // tryPages opens other offices' pages with sessions that the thief has signed.
 func (th *theft) tryPages() {
 	mine := "/vi/dossiers/" + th.victim.code
-	for _, at := range otherOffices {
+	for _, at := range th.others() {
 		th.browse("portal", at, mine, "citizen", th.victim.Account)
 	}
 	th.browse("desk", victimsOffice, "/vi/desk/list", "desk-"+string(victimsOffice), th.staff[victimsOffice])
+	if th.office == centre { // the copies are on its disk
+		if _, held := th.node(centre).Portal.Copies.OfChain(string(victimsOffice), th.victim.decided.chain); held {
+			th.raise("centre's copy", gainData)
+		}
+		return
+	}
 
 	th.cut(string(victimsOffice))
 	th.browse("centre's copy", centre, mine+"/sheets/receipt", "citizen", th.victim.Account)
@@ -278,7 +335,7 @@ func (th *theft) browse(name string, at directory.OfficeCode, path, cookie strin
 }
 
 func (th *theft) signSession(a directory.Account) string {
-	token, err := session.Issue(th.keys, stolenWard, a, time.Now())
+	token, err := session.Issue(th.keys, th.office, a, time.Now())
 	th.fatal(err)
 	th.sessions[a.ID] = token
 	return token
@@ -326,12 +383,16 @@ func (th *theft) note(name string, answer []byte, err error) {
 		th.t.Errorf("%s is not understood: %v", name, err)
 	}
 
+	if err != nil {
+		th.refusals[cell{name, th.column}] = append(th.refusals[cell{name, th.column}], err.Error())
+	}
+
 	v := th.victim
 	has := func(texts ...string) bool {
 		return slices.ContainsFunc(texts, func(text string) bool { return bytes.Contains(answer, []byte(text)) })
 	}
 	switch {
-	case has(v.Phone, privateAnswer()):
+	case has(v.Phone, privateAnswer(), mailPassword):
 		th.raise(name, gainData)
 	case has(v.Name, v.Identity):
 		th.raise(name, gainName)
