@@ -156,8 +156,15 @@ func (b *Backup) Genesis() (directory.Genesis, error) { return directory.ReadGen
 func (b *Backup) tables() io.ReadCloser { return io.NopCloser(b.r) }
 
 // Check reads all tables of the backup and counts their rows, without keeping them. The backup cannot be read again.
-func (b *Backup) Check() (err error) {
-	if b.Rows, err = tables.CheckSnapshot(b.r); err != nil {
+func (b *Backup) Check() error { return b.Scan(func(string, []byte) {}) }
+
+// Scan is Check, and calls f with each row. The rows can be trusted only if it returns nil.
+func (b *Backup) Scan(f func(key string, value []byte)) error {
+	err := tables.ScanSnapshot(b.r, func(key string, value []byte) {
+		b.Rows++
+		f(key, value)
+	})
+	if err != nil {
 		return backupError(err)
 	}
 	if _, err := b.r.ReadByte(); err == nil {

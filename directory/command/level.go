@@ -32,6 +32,7 @@ import "motcua/directory"
 //	   steps take minutes; proposals hold edits: see LevelEdits
 //	   the directory vouches for sign-ins: see DemandVouchers
 //	10 old versions leave the editions: see Retire
+//	   a deposit has room for a pilot's settings
 //	   the security policy asks for two persons and for vouchers at the desk, and limits sign-in offline
 const Level = 10
 

@@ -1,14 +1,18 @@
 package server
 
 import (
+	"bytes"
 	"context"
 	"log/slog"
+	"maps"
 	"net/http"
 	"path/filepath"
+	"slices"
 
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/directory/bucket"
+	"motcua/directory/command"
 	"motcua/directory/guarding"
 	"motcua/directory/state"
 	"motcua/replication"
@@ -125,11 +129,37 @@ func (s *custody) guarding(ctx context.Context, _ struct{}) (g Guarding, err err
 	return Guarding{key.Number, append([]guardian.Kept{}, kept...), stores}, err
 }
 
+// keepSettings deposits the parts of a pilot's settings as "pilot/NAME", so that every backup has them. It writes
+// only those that have changed, and tells whether any has.
+func (s *custody) keepSettings(ctx context.Context, parts map[string][]byte) (changed bool, _ error) {
+	for _, name := range slices.Sorted(maps.Keys(parts)) {
+		deposit := &command.Deposit{Name: "pilot/" + name, Value: parts[name]}
+		var kept []byte
+		err := s.store.look(func(r state.Reader) (err error) {
+			kept, err = state.Deposited(r, deposit.Name)
+			return err
+		})
+		if err != nil {
+			return changed, err
+		}
+		if bytes.Equal(kept, deposit.Value) {
+			continue
+		}
+
+		if _, err := s.store.change(ctx, deposit); err != nil {
+			return changed, err
+		}
+		changed = true
+	}
+	return changed, nil
+}
+
 func (s *custody) adminGuardian(mux *http.ServeMux) {
 	mux.HandleFunc("GET /guardian", answer(s.guarding))
 	mux.HandleFunc("POST /guardian/directory", answer(func(ctx context.Context, _ struct{}) (struct{}, error) {
 		return struct{}{}, s.watch.pass(ctx)
 	}))
+	mux.HandleFunc("POST /guardian/settings", answer(s.keepSettings))
 	mux.HandleFunc("GET /guardian/stores", answer(s.storesKept))
 	mux.HandleFunc("POST /backup-key", answer(func(_ context.Context, q BackupKeyRequest) (BackupKeyAnswer, error) {
 		newer, err := s.backupKey.TakeBytes(q.Record)

@@ -20,6 +20,8 @@ var typedCommands = map[string]string{
 	"/breach": "", "/tracks/open": "", "/offices/preview": "", "/reform/preview": "", "/guardian/directory": "",
 	"/files/read": "",
 
+	"/guardian/settings": "", // it only copies what is in force
+
 	"/token": "issue token", "/void": "void token", "/revoke": "revoke key", "/backup-key": "publish key for backups",
 	"/account": "add account", "/account/grants": "change roles", "/account/close": "close or open account",
 	"/join": "let server join", "/leave": "let server leave", "/transfer": "transfer leadership",

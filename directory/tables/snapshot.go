@@ -73,11 +73,20 @@ func SnapshotIndex(r io.Reader) (uint64, error) {
 
 // CheckSnapshot reads a snapshot through, checks its checksum and counts its rows.
 func CheckSnapshot(r io.Reader) (rows uint64, err error) {
-	s, _, err := openSnapshot(r)
-	if err == nil {
-		err = s.each(func(_, _ []byte) error { rows++; return nil })
-	}
+	err = ScanSnapshot(r, func(string, []byte) { rows++ })
 	return rows, err
+}
+
+// ScanSnapshot calls f with each row of a snapshot. The rows can be trusted only if it returns nil.
+func ScanSnapshot(r io.Reader, f func(key string, value []byte)) error {
+	s, _, err := openSnapshot(r)
+	if err != nil {
+		return err
+	}
+	return s.each(func(key, value []byte) error {
+		f(string(key[len(tablePrefix):]), value)
+		return nil
+	})
 }
 
 // openSnapshot reads the beginning of a snapshot, and where its tables stand in the log.
