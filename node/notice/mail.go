@@ -23,7 +23,7 @@ import (
 // The bounds of a conversation with a mail server.
 const (
 	dialTime = 30 * time.Second
-	sendTime = 5 * time.Minute // for one message: a server may look long at its end (RFC 5321, section 4.5.3.2)
+	sendTime = 5 * time.Minute // for the greeting, and for each message (RFC 5321, section 4.5.3.2)
 	maxHeard = 256 << 10       // bytes that it may say in either
 )
 
@@ -103,7 +103,7 @@ func (l *mailLine) allow(d time.Duration) {
 
 // greet does what comes before the first message.
 func (l *mailLine) greet(m MailServer, u *url.URL) (err error) {
-	l.allow(dialTime)
+	l.allow(sendTime)
 	if l.client, err = smtp.NewClient(l.conn, u.Hostname()); err != nil {
 		return err
 	}

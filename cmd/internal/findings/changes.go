@@ -33,6 +33,16 @@ func troublesOf(items []Item) (all []trouble) {
 	return all
 }
 
+func (t trouble) isError() bool { return t.Grade == doctor.Wrong }
+
+// otherErrors returns the errors of a kind that is not among the known ones. However young, one may be the cause of a
+// trouble that has lasted.
+func otherErrors(items []Item, known []trouble) []trouble {
+	return slices.DeleteFunc(troublesOf(items), func(t trouble) bool {
+		return !t.isError() || slices.ContainsFunc(known, func(k trouble) bool { return k.ID == t.ID && k.isError() })
+	})
+}
+
 func severityIn(all []trouble, k Key) int {
 	if i := slices.IndexFunc(all, func(t trouble) bool { return t.Key == k }); i >= 0 {
 		return severity[all[i].Grade]

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"motcua/cmd/doctor"
@@ -19,10 +20,8 @@ import (
 	"motcua/node/text"
 )
 
-const (
-	mailPause = 10 * time.Minute // between two mails, so that the effects of one cause share one
-	mailTime  = 30 * time.Second
-)
+// mailPause lies between two mails, so that the effects of one cause share one. The first error does not wait for it.
+const mailPause = 10 * time.Minute
 
 // mailChanges sends one mail about all changes that are due. After a failure they are due again at the next look.
 func (w *Watcher) mailChanges(ctx context.Context, items []Item, now time.Time) {
@@ -32,8 +31,13 @@ func (w *Watcher) mailChanges(ctx context.Context, items []Item, now time.Time) 
 	r := &w.record
 	worse, better := w.changes.due(r.Told, items, now)
 	changed := slices.Concat(worse, better)
-	if len(r.MailTo) == 0 || len(changed) == 0 || now.Sub(r.Mailed).Abs() < mailPause {
+	urgent := slices.ContainsFunc(worse, trouble.isError) && !slices.ContainsFunc(r.Told, trouble.isError)
+	pauses := now.Sub(r.Mailed).Abs() < mailPause && !urgent
+	if len(r.MailTo) == 0 || len(changed) == 0 || pauses {
 		return
+	}
+	if len(worse) > 0 {
+		changed = slices.Concat(otherErrors(items, slices.Concat(r.Told, changed)), changed)
 	}
 
 	reached, err := w.send(ctx, r.MailTo, w.compose(items, changed))
@@ -83,7 +87,7 @@ func (w *Watcher) compose(items []Item, changed []trouble) notice.Wording {
 }
 
 // send counts the addresses for which the mail server has taken the mail.
-func (w *Watcher) send(ctx context.Context, to []string, words notice.Wording) (reached int, _ error) {
+func (w *Watcher) send(ctx context.Context, to []string, words notice.Wording) (reached int, err error) {
 	if m := w.mailServer(ctx); m != nil {
 		w.record.MailServer = m
 	}
@@ -92,28 +96,40 @@ func (w *Watcher) send(ctx context.Context, to []string, words notice.Wording) (
 			"if you have just set one, repeat this in a minute")
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, mailTime)
-	defer cancel()
-	post := notice.Post{Hasty: true}
-	post.Set(notice.Settings{Mail: w.record.MailServer})
-	line, err := post.Open(ctx, notice.Email)
-	if err != nil {
-		return 0, err
-	}
-	defer line.Close()
-
 	machine, _ := os.Hostname() // the mail is of use without it
 	n := notice.Notice{Words: words, At: time.Now(), Lang: text.VI, Office: "motcua " + w.server.Kind + " " + machine}
 	n.Words.Subject = "[motcua " + machine + "] " + words.Subject
-	for _, address := range to {
-		n.Event = digest.Of([]byte(rand.Text()))
-		if refused := line.Send(ctx, address, n); refused != nil {
-			err = fmt.Errorf("mail to %s: %w", address, refused)
+
+	// Each address has its own connection and time, so that a slow one holds up no other.
+	refusals := make([]error, len(to))
+	var work sync.WaitGroup
+	for i, address := range to {
+		work.Go(func() { refusals[i] = sendOne(ctx, w.record.MailServer, address, n) })
+	}
+	work.Wait()
+
+	for i, refused := range refusals {
+		if refused != nil {
+			err = fmt.Errorf("mail to %s: %w", to[i], refused)
 		} else {
 			reached++
 		}
 	}
 	return reached, err
+}
+
+// sendOne waits for the server as long as any notice does: five minutes for its greeting, and five for the message.
+func sendOne(ctx context.Context, server *notice.MailServer, address string, n notice.Notice) error {
+	post := notice.Post{Hasty: true}
+	post.Set(notice.Settings{Mail: server})
+	line, err := post.Open(ctx, notice.Email)
+	if err != nil {
+		return err
+	}
+	defer line.Close()
+
+	n.Event = digest.Of([]byte(rand.Text()))
+	return line.Send(ctx, address, n)
 }
 
 // mailServer is that of the province on a directory server, and else that of an office. It is nil if none is known.
