@@ -164,7 +164,7 @@ func offices(nodes []server.NodeStatus) Finding {
 		return Found("offices", Doubt,
 			join(words, Say(
 				"a transfer of %s has waited for %s", "một gói chuyển của %s đã chờ %s", oldest.Office, age(wait))),
-			Say("ask that office for: motcua node doctor", "đề nghị cơ quan đó chạy: motcua node doctor"))
+			Say("ask that office for: motcua doctor", "đề nghị cơ quan đó chạy: motcua doctor"))
 	}
 	return Found("offices", Fine, words)
 }

@@ -55,9 +55,9 @@ func superseded(v server.StoreStatus) Finding {
 		Say("%s has the backup of a later directory: this server is behind, or a second directory runs",
 			"%s có bản sao lưu của danh bạ mới hơn: máy chủ này chưa cập nhật, hoặc đang có danh bạ thứ hai", v.Name),
 		Say("if the directory was restored elsewhere, stop this server for good; one of several may lack its network; "+
-			"a pilot on an old disk image needs: motcua setup --restore KIT",
+			"a pilot on an old disk image needs: motcua restore KIT",
 			"nếu danh bạ đã được khôi phục ở nơi khác, hãy dừng hẳn máy chủ này; nếu có nhiều máy chủ, kiểm tra mạng; "+
-				"máy thí điểm bị đưa về ảnh đĩa cũ cần lệnh: motcua setup --restore KIT"))
+				"máy thí điểm bị đưa về ảnh đĩa cũ cần lệnh: motcua restore KIT"))
 }
 
 // storeDown takes a missing disk for an error: unlike a network, it does not come back by itself.

@@ -48,8 +48,8 @@ func Worst(fs []Finding) Grade {
 func Silent(kind string, err error) Finding {
 	if errors.Is(err, fs.ErrPermission) {
 		return Found("running", Wrong, Say("this user may not ask it: %v", "người dùng này không có quyền hỏi: %v", err),
-			Say("ask as the user that it runs as: sudo -u motcua motcua %s doctor …",
-				"chạy lệnh bằng người dùng của dịch vụ: sudo -u motcua motcua %s doctor …", kind))
+			Say("ask as the user that it runs as: sudo -u motcua motcua doctor …",
+				"chạy lệnh bằng người dùng của dịch vụ: sudo -u motcua motcua doctor …"))
 	}
 	if errors.Is(err, admin.ErrFrozen) {
 		return Found("running", Wrong, Say("its process is there, but hangs", "tiến trình vẫn còn nhưng bị treo"),

@@ -32,8 +32,8 @@ func Drills(r drill.Record, now time.Time) []Finding {
 	}
 	if now.Sub(r.Last()) > drill.Overdue {
 		return []Finding{Found("restore drill", Doubt, join(words, putOff),
-			Say("the monthly drill is overdue: motcua node restore --verify",
-				"đã quá hạn diễn tập hằng tháng: motcua node restore --verify"))}
+			Say("the monthly drill is overdue: motcua restore --verify",
+				"đã quá hạn diễn tập hằng tháng: motcua restore --verify"))}
 	}
 	return []Finding{Found("restore drill", Fine, join(words, putOff))}
 }

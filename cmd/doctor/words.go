@@ -75,6 +75,7 @@ var checksVI = map[string]string{
 	"contact":       "liên hệ",
 	"data folder":   "thư mục dữ liệu",
 	"disk":          "ổ đĩa",
+	"encryption":    "mã hóa ổ đĩa",
 	"edition":       "ấn bản",
 	"guardian":      "nơi giữ sao lưu",
 	"hosts":         "máy chủ dùng chung",

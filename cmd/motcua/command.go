@@ -18,7 +18,7 @@ import (
 
 // commands lists every command, in the order help shows them.
 func commands() []*cli.Command {
-	return slices.Concat(
+	all := slices.Concat(
 		demoCommands(),
 		pilot.Commands(dispatch),
 		nodeCommands(),
@@ -49,6 +49,7 @@ func commands() []*cli.Command {
 		[]*cli.Command{mockNationalCommand(), eventsReceiveCommand(), verifyCommand(), versionCommand()},
 		[]*cli.Command{cli.CompletionCommand(), cli.ManualCommand(table)},
 	)
+	return append([]*cli.Command{anyDoctorCommand(), pilot.RestoreCommand(dispatch, all)}, all...)
 }
 
 // table is the command line: the commands, under the headings of the overview.

@@ -152,7 +152,7 @@ func directoryRestoreCommand() *cli.Command {
 			return err
 		}
 		if *from == "" || *f.key == "" || *name == "" || *addr == "" {
-			return cli.Usagef("directory restore: give --from, --recovery-key, --name and --addr")
+			return cli.Usagef("directory restore: give --recovery-key, --name and --addr with the backup (--from)")
 		}
 		if err := restoreServer(std, f, *from, *name, *addr); err != nil {
 			return err

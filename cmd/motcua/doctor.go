@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"slices"
 	"strings"
 
@@ -11,56 +13,108 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/findings"
 	"motcua/cmd/internal/pilot"
-	directory "motcua/directory/server"
-	node "motcua/node/server"
 )
 
+func anyDoctorCommand() *cli.Command {
+	return doctorCommand("doctor", "find out what is wrong with this machine, and what to do",
+		"motcua doctor\nmotcua doctor --data ~/motcua")
+}
+
 func nodeDoctorCommand() *cli.Command {
-	return doctorCommand[node.Status]("node doctor", "find out what is wrong with this office's node, and what to do",
+	return doctorCommand("node doctor", "find out what is wrong with this office's node, and what to do",
 		"motcua node doctor --data /var/lib/motcua/node")
 }
 
 func directoryDoctorCommand() *cli.Command {
-	return doctorCommand[directory.Status]("directory doctor",
-		"find out what is wrong with the directory, and what to do",
+	return doctorCommand("directory doctor", "find out what is wrong with the directory, and what to do",
 		"motcua directory doctor --data /var/lib/motcua/directory")
 }
 
-// doctorCommand prints the findings of a server whose status is a T.
-func doctorCommand[T any](name, short, example string) *cli.Command {
+// doctorCommand prints the findings of the kind of server that its name begins with, or else of any folder.
+func doctorCommand(name, short, example string) *cli.Command {
 	c := cli.New(name, "", short, example)
+	kind := strings.TrimSpace(strings.TrimSuffix(name, "doctor"))
 	dir := c.Flags.String("data", "", "`folder` with the server's data")
+	if kind == "" {
+		c.Flags.Lookup("data").Usage = pilot.AnyFolderHelp
+	}
 	asJSON := c.Flags.Bool("json", false, "print JSON, for programs")
 	lang := c.Language("en")
-	kind := strings.TrimSuffix(name, " doctor")
 	orders := addDoctorFlags(c)
 	var forApproval bool
-	if kind != "directory" { // the controls are judged where the dossiers are
+	if kind != findings.Directory { // the controls are judged where the dossiers are
 		c.Flags.BoolVar(&forApproval, "approval", false, "print the table of security controls for the level-3 approval")
 	}
+
 	c.Run = func(ctx context.Context, std cli.Stdio, _ []string) error {
-		if err := cli.RequireData(c.Name, *dir); err != nil {
+		servers, err := serversToJudge(kind, *dir)
+		switch {
+		case err != nil:
 			return err
-		}
-		if err := pilot.CheckFolder(*dir, kind); err != nil {
-			return err
-		}
-		if forApproval {
-			return printApproval[T](ctx, std, *dir, *lang, *asJSON)
+		case len(servers) > 1 && (forApproval || *orders.accept != ""):
+			return cli.Usagef("several servers are here: choose one, as with --data %s", servers[len(servers)-1].Dir)
+		case forApproval:
+			return printApproval(ctx, std, servers[0], *lang, *asJSON)
 		}
 
-		s := findings.At(kind, *dir)
-		items, err := s.Judge(ctx)
-		if err != nil {
-			return cli.Errorf("%s: %w; name the folder that the server runs with", c.Name, err)
+		var all []findings.Item
+		for _, s := range servers {
+			items, err := s.Judge(ctx)
+			if err != nil {
+				return cli.Errorf("%s: %w; name the folder that the server runs with", c.Name, err)
+			}
+			if err := orders.carryOut(ctx, s, items); err != nil {
+				return err
+			}
+			if err := s.KeepSettings(ctx, items); err != nil {
+				std.Lang.Sayf(std.Err, "WARNING: the settings are not backed up: %v. Repeat this later.", err)
+			}
+			s.Refresh(ctx)
+
+			items = s.Report(s.Review(items))
+			if len(servers) > 1 {
+				items = s.Named(items)
+			}
+			all = append(all, items...)
 		}
-		if err := orders.carryOut(ctx, s, items); err != nil {
-			return err
+
+		err = printDoctor(std, all, *lang, *asJSON)
+		if kind != "" { // scripts rely on the exit code that these commands give on a plain disk
+			all = slices.DeleteFunc(all, func(it findings.Item) bool { return it.ID == findings.Encryption })
 		}
-		s.Refresh(ctx)
-		return printDoctor(std, s.Report(s.Review(items)), *lang, *asJSON)
+		return cmp.Or(err, verdict(findingsOf(all)))
 	}
 	return c
+}
+
+// serversToJudge returns at least one server, or says what to do.
+func serversToJudge(kind, dir string) ([]findings.Server, error) {
+	if kind != "" {
+		if err := cli.RequireData(kind+" doctor", dir); err != nil {
+			return nil, err
+		}
+		return []findings.Server{findings.At(kind, dir)}, pilot.CheckFolder(dir, kind)
+	}
+
+	dir = pilot.FolderOrDefault(dir)
+	servers, err := findings.In(dir)
+	switch {
+	case len(servers) > 0:
+		return servers, err
+	case errors.Is(err, fs.ErrPermission):
+		return nil, cli.Errorf("this user may not open %s: put sudo in front", dir)
+	case pilot.IsKit(dir):
+		return nil, cli.Errorf("%s is a recovery kit: lock it away, or give it to motcua restore", dir)
+	}
+	return nil, cli.Errorf(
+		"no server has run in %s: give another --data, or begin with motcua setup, join or restore", dir)
+}
+
+func findingsOf(items []findings.Item) (found []doctor.Finding) {
+	for _, it := range items {
+		found = append(found, it.Finding)
+	}
+	return found
 }
 
 // doctorFlags are those that change something.
@@ -101,24 +155,22 @@ func (f doctorFlags) carryOut(ctx context.Context, s findings.Server, items []fi
 }
 
 func printDoctor(std cli.Stdio, items []findings.Item, lang string, asJSON bool) error {
-	var found []doctor.Finding
 	var ids []string
 	for _, it := range items {
-		found = append(found, it.Finding)
 		if it.Grade == doctor.Doubt && !slices.Contains(ids, it.ID) {
 			ids = append(ids, it.ID)
 		}
 	}
 	if asJSON {
-		return errors.Join(cli.PrintJSON(std.Out, items), verdict(found))
+		return cli.PrintJSON(std.Out, items)
 	}
 
-	fmt.Fprint(std.Out, doctor.Paint(std.Out, doctor.Table(found, lang)))
+	fmt.Fprint(std.Out, doctor.Paint(std.Out, doctor.Table(findingsOf(items), lang)))
 	if len(ids) > 0 {
 		std.Lang.Sayf(std.Err, "Ids of the warnings: %s. For a known risk: --accept ID --by NAME --reason WHY",
 			strings.Join(ids, ", "))
 	}
-	return verdict(found)
+	return nil
 }
 
 // verdict makes the exit code, by which a timer or a monitor knows.

@@ -7,12 +7,23 @@ import (
 	"motcua/cmd/admin"
 	"motcua/cmd/internal/approval"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/findings"
 	"motcua/cmd/internal/host"
 	node "motcua/node/server"
 )
 
-// printApproval prints the table of controls for a server whose status is a T. Only a silent server is an error.
-func printApproval[T any](ctx context.Context, std cli.Stdio, dir, lang string, asJSON bool) error {
+// printApproval prints the table of controls of a host or a node. No state of a control is an error.
+func printApproval(ctx context.Context, std cli.Stdio, s findings.Server, lang string, asJSON bool) error {
+	switch s.Kind {
+	case findings.Host:
+		return printControls[host.Status](ctx, std, s.Dir, lang, asJSON)
+	case findings.Node:
+		return printControls[node.Status](ctx, std, s.Dir, lang, asJSON)
+	}
+	return cli.Usagef("give --approval on a machine that runs offices")
+}
+
+func printControls[T any](ctx context.Context, std cli.Stdio, dir, lang string, asJSON bool) error {
 	tool, err := admin.NewClient(dir)
 	if err != nil {
 		return err

@@ -209,7 +209,7 @@ func TestWhatIsWrongWithTheDirectoryIsNamed(t *testing.T) {
 // TestASilentServer has ended, or does not speak to this user.
 func TestASilentServer(t *testing.T) {
 	for want, err := range map[string]error{"journalctl -u motcua-node ": errors.New("no server is running"),
-		"sudo -u motcua motcua node ": fmt.Errorf("dial: %w", syscall.EACCES)} {
+		"sudo -u motcua motcua doctor ": fmt.Errorf("dial: %w", syscall.EACCES)} {
 		if f := doctor.Silent("node", err); f.Grade != doctor.Wrong || !strings.Contains(f.Do, want) {
 			t.Errorf("%v: %+v", err, f)
 		}

@@ -127,7 +127,7 @@ func TestAStoreGuardsAnOffice(t *testing.T) {
 	}
 
 	fine(t, "key", "revoke", "--data", data, "--reason", "cháy trụ sở", "H32.22736")
-	fine(t, "node", "restore", "--data", machine, "--from-guardian", "--addr", at(1), token())
+	fine(t, "restore", "--data", machine, "--addr", at(1), token())
 	answer := filepath.Join(dir, "answer")
 	fine(t, append([]string{
 		"recovery", "open", "--request", filepath.Join(machine, "restore", "request"), "--answer", answer,

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -63,6 +64,52 @@ func TestACommandFailsInItsOwnLanguage(t *testing.T) {
 					t.Errorf("%s %s: want a failure in %s alone, got %q", c.Name, flags, want, errs)
 				}
 			}
+		}
+	}
+}
+
+func TestTheOverviewFitsOneScreen(t *testing.T) {
+	_, out, _ := typed(t, "--help")
+	rows := 0
+	for line := range strings.Lines(out) {
+		rows += 1 + (len(line)-2)/80
+	}
+	if rows > 24 {
+		t.Errorf("rows of 80 columns = %d, want at most 24:\n%s", rows, out)
+	}
+}
+
+func TestDoctorAndRestoreSayTheNextStepInAnyFolder(t *testing.T) {
+	dir := shortTemp(t)
+	for name, text := range map[string]string{
+		"p/setup/machine.json": "{}", "p/host/host.json": "{}", "p/directory/genesis.kept": "",
+		"two/node/enrolment": "", "two/directory/genesis.kept": "", "kit/genesis.recovery": "", "kit/plan.json": "{}",
+		"backup": "motcua directory backup 2\n", "letter": "Dear Hoa",
+	} {
+		file := filepath.Join(dir, name)
+		noError(t, os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(text), 0o600))
+	}
+	t.Chdir(dir)
+
+	for line, want := range map[string]string{
+		"doctor --data p":                  "host.log",
+		"doctor --data p/directory":        "directory.log",
+		"doctor --data two":                "motcua-node",
+		"doctor --data two --approval":     "choose one",
+		"doctor --data kit":                "give it to motcua restore",
+		"doctor --data none":               "begin with motcua setup",
+		"restore --data none":              "motcua restore KIT",
+		"restore --data p":                 "motcua doctor says",
+		"restore --data none --verify":     "has no office",
+		"restore --data none kit":          "not a whole recovery kit",
+		"restore --data none --verify kit": "--verify does not apply",
+		"restore --data none letter":       "that is no kit",
+		"restore --data none backup":       "--recovery-key",
+		"restore --data two/node backup":   "another kind of server",
+	} {
+		code, out, errs := typed(t, strings.Fields(line)...)
+		if code == 0 || !strings.Contains(out+errs, want) {
+			t.Errorf("%s: exit %d, want a failure with %q:\n%s%s", line, code, want, out, errs)
 		}
 	}
 }

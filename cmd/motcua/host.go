@@ -19,7 +19,7 @@ func hostCommands() []*cli.Command {
 		hostServeCommand(),
 		showCommand("host status", "/status", "list the offices of this server, and how each is",
 			"motcua host status"+at, hostcmd.PrintStatus),
-		doctorCommand[host.Status]("host doctor", "find out what is wrong with this server and its offices, and what to do",
+		doctorCommand("host doctor", "find out what is wrong with this server and its offices, and what to do",
 			"motcua host doctor"+at),
 	}, hostcmd.Commands()...)
 }

@@ -96,7 +96,7 @@ func keyRevokeCommand() *cli.Command {
 		fmt.Fprintf(std.Out, "The key %s of %s is trusted no longer: within seconds where the directory or another "+
 			"office is in reach, elsewhere with the next edition.\n", n.Key, args[0])
 		if n.Retired == nil {
-			fmt.Fprintln(std.Out, "Restore the office from its backup: motcua office token here, then motcua node restore "+
+			fmt.Fprintln(std.Out, "Restore the office from its backup: motcua office token here, then motcua restore "+
 				"on its next machine. For all offices of a host, see motcua host replace.")
 		}
 		return nil

@@ -80,7 +80,7 @@ func enrolNode(ctx context.Context, a enrol.Answers, dir string, how enrolFlags)
 	if b.Until.IsZero() {
 		err = cli.Errorf("the office may have a backup at %s, which does not answer", b.Target)
 	}
-	return cli.Errorf("%w; restore it with motcua node restore --data %s --from-guardian, "+
+	return cli.Errorf("%w; restore it with motcua restore --data %s, "+
 		"or repeat this with --empty to start without its records", err, dir)
 }
 

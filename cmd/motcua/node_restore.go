@@ -116,7 +116,7 @@ func fetchRestore(ctx context.Context, std cli.Stdio, r server.Restoration, args
 	fmt.Fprintf(std.Out, "This is the backup %s.\n", f.Point)
 	fmt.Fprintf(std.Out, `Fetched from %s: %d segments up to %s, and %d attachments. All of it is encrypted.
 Bring the file %s to the officials (motcua recovery open), and their answer back:
-  motcua node restore --data %s --answer FILE
+  motcua restore --data %s ANSWER
 `, f.Guardian, f.Segments, shortTime(f.Until), f.Files, request, r.Dir)
 	return nil
 }

@@ -175,7 +175,7 @@ func recoveryOpenCommand() *cli.Command {
 		"motcua recovery open --request request --machine 9f27bb6d8c76 --answer answer share-1.txt share-4.txt "+
 			"share-5.txt\n"+
 			"motcua recovery open --request request --machine 9f27bb6d8c76 --answer answer - - -     # typed from their sheets")
-	request := c.Flags.String("request", "", "`file` that motcua node restore or host restore has written")
+	request := c.Flags.String("request", "", "`file` that motcua restore has written")
 	machine := c.Flags.String("machine", "",
 		"the first `digits` of the new machine's key, as motcua key list or host vouch shows them: "+
 			"read them from the directory, not from the request")

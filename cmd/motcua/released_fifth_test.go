@@ -65,7 +65,7 @@ func hasTheFifthReleasesRecords(ward apiReader, dir string) {
 		`"due": ?"2027-01-07T17:00`)
 }
 
-// hasTheFifthReleasesAcceptedRisk gives the restored host the release's record of accepted risks, which no backup has.
+// hasTheFifthReleasesAcceptedRisk gives the restored host the release's accepted risks, which its backups lack.
 func (p *plainPilot) hasTheFifthReleasesAcceptedRisk() {
 	record, err := os.ReadFile(filepath.Join(p.dir, "data/host/findings.json"))
 	noError(p.t, err)

@@ -37,16 +37,16 @@ func TestRestoreFromTheManual(t *testing.T) {
 	t.Run("until it burns", func(t *testing.T) {
 		background(t, "node", "serve", "--data", machine, "--listen", at(1), "--http", at(1))
 		awaitBackup(t, data, machine)
-		verify := []string{"node", "restore", "--data", machine, "--verify"}
+		verify := []string{"restore", "--data", machine, "--verify"}
 		awaitWords(t, "The backup restores", verify...)
-		awaitWords(t, "passed", "node", "doctor", "--data", machine)
+		awaitWords(t, "passed", "doctor", "--data", machine)
 		refused(t, "goes back to that time", append(verify, "--at", "1/1/2020 8:00")...)
 	})
 	if err := os.RemoveAll(machine); err != nil {
 		t.Fatal(err)
 	}
 	fine(t, "key", "revoke", "--data", data, "--reason", "cháy trụ sở", "H32.22736")
-	fetch := []string{"node", "restore", "--data", machine, "--from-guardian", "--addr", at(1)}
+	fetch := []string{"restore", "--data", machine, "--addr", at(1)}
 	refused(t, "has a backup at dir-1", "node", "enrol", "--data", machine, "--addr", at(1), token())
 	if out := fine(t, fetch...); !strings.Contains(out, "All of it is encrypted") {
 		t.Error(out)
@@ -54,6 +54,7 @@ func TestRestoreFromTheManual(t *testing.T) {
 	refused(t, "goes back to that time", append(fetch, "--at", "2020-01-01 08:00")...)
 	fine(t, fetch...) // again: nothing is fetched twice, and no token is needed
 	refused(t, "is being restored", "node", "serve", "--data", machine, "--listen", at(1), "--http", at(1))
+	refused(t, "go on with: motcua restore", "doctor", "--data", machine)
 	open := []string{
 		"recovery", "open", "--request", filepath.Join(machine, "restore", "request"), "--answer",
 		filepath.Join(dir, "answer"), "--machine",
@@ -64,7 +65,7 @@ func TestRestoreFromTheManual(t *testing.T) {
 	fine(t, append(append(open, key), shares[2:]...)...)
 	awaitWords(t, "The backup restores",
 		"node", "restore", "--data", machine, "--verify", "--answer", filepath.Join(dir, "answer"))
-	if out := fine(t, "node", "restore", "--data", machine, "--answer",
+	if out := fine(t, "restore", "--data", machine,
 		filepath.Join(dir, "answer")); !strings.Contains(out, "H32.22736 is back as of") {
 		t.Error(out)
 	}

@@ -3,10 +3,6 @@
 package main
 
 import (
-	"context"
-	"fmt"
-	"net"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -14,28 +10,6 @@ import (
 	"syscall"
 	"testing"
 )
-
-// changing is setup, run again.
-func (p *plainPilot) changing(flags ...string) []string {
-	return append([]string{"setup", "--lang", "en", "--data", p.root}, flags...)
-}
-
-// awaitRedirect asks the pilot at 127.0.0.2, whatever the name is.
-func (p *plainPilot) awaitRedirect(from, want string) {
-	p.t.Helper()
-	way := p.httpClient().Transport.(*http.Transport)
-	way.DialContext = func(ctx context.Context, network, addr string) (net.Conn, error) {
-		_, port, _ := net.SplitHostPort(addr)
-		return new(net.Dialer).DialContext(ctx, network, "127.0.0.2:"+port)
-	}
-
-	eventually(p.t, func() error {
-		if got, err := redirectOf(way, from); got != want {
-			return fmt.Errorf("%s leads to %q, want %q: %v", from, got, want, err)
-		}
-		return nil
-	})
-}
 
 // directoryProcess finds the server of this pilot's folder.
 func (p *plainPilot) directoryProcess() int {
@@ -86,16 +60,17 @@ func TestAPilotTakesOtherSettingsAndIsRestoredWithThem(t *testing.T) {
 	// Its backup disk dies while the kit is in the safe.
 	noError(t, os.RemoveAll(p.backups), os.Rename(p.kit, p.kit+"-safe"))
 	p.kit += "-safe"
-	firstMatch(t, "(?s)is given up.*kit is out of date", p.output(p.changing("--backups", p.dir+"/second")...))
+	firstMatch(t, "is given up", p.output(p.changing("--backups", p.dir+"/second")...))
 	firstMatch(t, "is up to date", p.output(p.changing("--kit", p.kit)...))
 
 	// That disk is replaced too, and the machine burns as soon as setup has ended.
 	noError(t, os.RemoveAll(p.dir+"/second"))
 	p.output(p.changing("--backups", p.dir+"/second")...)
 	p.burn()
-	p.serve(p.restoring()...)
+	refused(t, "name their place with --backups", p.restoring()...)
+	p.serve(p.restoring("--backups", p.dir+"/second")...)
 	p.hasItsDossier("127.0.0.2")
-	firstMatch(t, "is up to date", p.output(p.changing("--address", "127.0.0.3")...))
+	p.output(p.changing("--address", "127.0.0.3")...)
 	p.hasItsDossier("127.0.0.3")
 }
 

@@ -176,7 +176,7 @@ func TestALostPilotComesBackFromItsDisk(t *testing.T) {
 		_, stop := p.runUntil(words, p.restoring("--address", "127.0.0.2")...)
 		stop(os.Kill)
 	}
-	for _, flags := range [][]string{{"--address", "127.0.0.2"}, nil} { // then it is lost again, and the kit is outdated
+	for _, flags := range [][]string{{"--address", "127.0.0.2"}, nil} { // then it is lost again
 		said := p.serve(p.restoring(flags...)...)
 		t.Log(said)
 		firstMatch(t, "H32.22651 is back as of", said)
@@ -265,9 +265,9 @@ func TestALostHostComesBackWithOneAnswer(t *testing.T) {
 	invitation := p.dir + "/127.0.0.3"
 	refused(t, "take it there", p.joining("h3", "--address", "127.0.0.4", invitation)...)
 	said, stopHost := p.runUntil(pilotServes, p.joining("h3", invitation)...)
-	hostData := firstMatch(t, `host restore --data "(.*)"`, said)
+	hostData := firstMatch(t, `motcua restore --data "(.*)"`, said)
 	restore := func(args ...string) []string {
-		return append([]string{"host", "restore", "--data", hostData, "--request", request}, args...)
+		return append([]string{"restore", "--data", hostData, "--request", request}, args...)
 	}
 	refused(t, "of a machine that began empty", restore(invitation)...)
 	fine(t, restore("--newest", invitation)...)

@@ -59,7 +59,7 @@ func issueToken(ctx context.Context, std cli.Stdio, tool *admin.Client, q server
 	if old := t.Replaces; old != nil {
 		fmt.Fprintf(std.Err, "The office has a machine: key %s at %s, enrolled on %s. "+
 			"Its key is revoked once another has enrolled with this token, and not before.\n"+
-			"To keep its records, use motcua node move; if it is lost, give the token to motcua node restore.\n",
+			"To keep its records, use motcua node move; if it is lost, give the token to motcua restore.\n",
 			old.Key, old.Addr, shortTime(old.Enrolled))
 	}
 	return nil

@@ -50,7 +50,7 @@ func (p province) walk(t *testing.T, page string) (printed string) {
 			for _, name := range []string{"server", "dir-2", "dir-3"} {
 				p[name].run(s.line)
 			}
-		case strings.Contains(s.line, "host doctor"), strings.Contains(s.line, "directory doctor"):
+		case strings.Contains(s.line, "motcua doctor"):
 			m.awaitContent(s.line)
 		case strings.Contains(s.line, "motcua setup"):
 			answers, screen := dialogueOf(page)

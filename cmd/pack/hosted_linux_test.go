@@ -95,11 +95,12 @@ func (m machine) join(name string) {
 }
 
 // awaitContent waits until a doctor finds nothing. A machine of a test can set neither the clock nor the kernel's
-// buffers, so it may doubt these.
+// buffers, nor encrypt its disk, so it may doubt these.
 func (m machine) awaitContent(command string) {
 	m.t.Helper()
 	open := func(f doctor.Finding) bool {
-		return f.Grade == doctor.Wrong || f.Grade == doctor.Doubt && f.Check != "clock" && f.Check != "UDP buffers"
+		excused := slices.Contains([]string{"clock", "UDP buffers", "encryption"}, f.Check)
+		return f.Grade == doctor.Wrong || f.Grade == doctor.Doubt && !excused
 	}
 	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(time.Second) {
 		var found []doctor.Finding

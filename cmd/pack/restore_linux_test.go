@@ -39,10 +39,10 @@ func TestAPilotAndItsHostComeBackUnderSystemd(t *testing.T) {
 	pilot.run("systemctl stop motcua-host; rm -r " + hostFolder)
 	pc.await("motcua province status | grep '192.168.1.2: a host is down'")
 	pc.await("motcua host replace --reason fire 192.168.1.2")
-	pilot.run("motcua join restore.invitation; motcua host restore restore.invitation", "is fetched from s3:main")
+	pilot.run("motcua restore restore.invitation", "is fetched from s3:main")
 	digits := captured(t, `(--machine \w+)`, pc.run("motcua host vouch request"))
 	pc.run("motcua recovery open --request request --answer answer " + digits + " motcua-kit/ceremony/share-[145].txt")
-	pilot.run("motcua host restore answer", "2 of 2 offices run")
+	pilot.run("motcua restore answer", "2 of 2 offices run")
 	hasItsBook()
 	pc.run("! motcua directory doctor | grep 's3:main is down'") // the disk is not this server's
 }

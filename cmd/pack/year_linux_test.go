@@ -52,7 +52,7 @@ func TestAPilotSurvivesItsFirstYear(t *testing.T) {
 
 	y.clerk.open("/vi/desk/certify/books").sees(y.served...).sees("Số tiếp theo: " + strconv.Itoa(y.number+1))
 	y.pilot.run("motcua node audit --lang en"+atWard, "The records agree")
-	y.pilot.run("motcua node restore --verify --all-papers" + atWard)
+	y.pilot.run("motcua restore --verify --all-papers")
 }
 
 func beginYear(t *testing.T) *year {
@@ -125,7 +125,7 @@ func (y *year) adminWaitsFor(what string, shows func(page string) bool) {
 	y.t.Helper()
 	for end := time.Now().Add(3 * patience); !shows(y.admin.open("/en/desk").page); time.Sleep(3 * time.Second) {
 		if time.Now().After(end) {
-			found, _ := y.pilot.try("", "motcua host doctor")
+			found, _ := y.pilot.try("", "motcua doctor")
 			y.t.Fatalf("the admin's first page does not show %s; the doctor says:\n%s", what, found)
 		}
 	}
@@ -170,10 +170,6 @@ func (y *year) getsANameBehindAProxy() {
 	for _, address := range []string{y.admin.portal, "https://motcua.example.vn"} {
 		y.pc.run("curl -fsSL --cacert authority.crt -o /dev/null -w '%{url_effective}' "+address+"/vi/", wardName)
 	}
-
-	y.pc.run("mv /root/motcua-kit .")
-	y.pilot.run("motcua setup --kit motcua-kit")
-	y.pc.run("mv motcua-kit /root")
 
 	// The journal has the PC's address, whatever its browser claims, through the proxy or past it.
 	for _, route := range []string{"192.168.5.2", "192.168.5.9"} {
@@ -220,15 +216,18 @@ func (y *year) returnsToAnOldImage() {
 
 	y.pilot.run(off + "rm -r /var/lib/motcua/*; cp -a /root/image/. /var/lib/motcua" + on)
 	y.awaitDesk()
-	y.adminIsTold("(directory)", "motcua setup --restore")
+	y.adminIsTold("(directory)", "motcua restore")
 	y.clerk.open("/vi/desk/certify/books").sees("Cao Văn Khoa")
 
-	y.pc.run("cp -r /root/motcua-kit .")
-	y.follow("province/restore.md", "motcua setup --restore")
+	y.pc.run("cp -r /root/motcua-kit .") // as it was on the first day
+	y.follow("province/restore.md", "motcua restore")
 	y.pilot.run(`rm -r motcua-kit /var/lib/motcua/set-aside-*; motcua account list --office "Nha Trang"`, "Bùi Lan")
 	y.pilot.run("systemctl show -P Environment motcua-host", "192.168.5.9")
 	y.signInAt(y.admin.portal)
+	y.pc.run("curl -fsSL --cacert authority.crt -o /dev/null -w '%{url_effective}' https://192.168.5.2/vi/", wardName)
 	y.restored = true
+	y.awaitBackups()
+	y.pilot.ends(1, "motcua doctor | grep '^wrong  *stored data'") // nothing is missing
 	y.pilot.run(`for office in ` + hostFolder + `/H32.*; do
 		motcua node settle --data $office --kind old-copy --reason "Compared with the slips."; done`)
 }

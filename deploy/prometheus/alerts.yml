@@ -23,21 +23,21 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }}: no server leads"
-          description: "run motcua directory doctor on each server"
+          description: "run motcua doctor on each server"
       - alert: MotcuaServerBackupLost
         expr: motcua_directory_backup_age_seconds > 604800
         for: 15m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }}: the directory's backup is over a week old"
-          description: "run motcua directory doctor there: it names the cause"
+          description: "run motcua doctor there: it names the cause"
       - alert: MotcuaOfficeRevoked
         expr: min by (office, name) (motcua_office_revoked) > 0
         for: 15m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }}: its key is revoked"
-          description: "restore the office from its backup: motcua node restore, or motcua host replace for a whole host"
+          description: "restore the office from its backup: motcua restore, or motcua host replace for a whole host"
       - alert: MotcuaHostDown
         expr: motcua_directory_hosts_down > 0
         for: 5m
@@ -58,7 +58,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }}: data are damaged or lost"
-          description: "run motcua node doctor there"
+          description: "run motcua doctor there"
       - alert: MotcuaDiskFull
         expr: max by (office, name) (motcua_office_disk_free_bytes) < 536870912
         for: 5m
@@ -86,14 +86,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }}: it cannot sign"
-          description: "check the token, and run motcua node doctor there"
+          description: "check the token, and run motcua doctor there"
       - alert: MotcuaBackupLost
         expr: min by (office, name) (motcua_office_backup_age_seconds) > 604800
         for: 15m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }}: its backup is over a week old"
-          description: "run motcua node doctor there"
+          description: "run motcua doctor there"
       - alert: MotcuaBackupFull
         expr: max by (office, name) (motcua_office_backup_room_seconds) < 604800
         for: 15m
@@ -107,14 +107,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }}: its backup has failed the restore drill"
-          description: "run motcua node doctor there"
+          description: "run motcua doctor there"
       - alert: MotcuaNoHTTPS
         expr: max by (office, name) (motcua_office_https_left_seconds) < 1
         for: 15m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }}: its pages have no valid certificate"
-          description: "run motcua node doctor there"
+          description: "run motcua doctor there"
       - alert: MotcuaServerAway
         expr: motcua_directory_servers_away > 0
         for: 5m
@@ -128,7 +128,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: a store for backups is down"
-          description: "run motcua directory doctor: it names the cause"
+          description: "run motcua doctor: it names the cause"
       - alert: MotcuaUnusualRequests
         expr: min by (office, name) (motcua_office_unusual_requests) > 0
         for: 1m
@@ -149,14 +149,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: the directory's backup has failed"
-          description: "run motcua directory doctor there: it names the cause"
+          description: "run motcua doctor there: it names the cause"
       - alert: MotcuaServerBackupOld
         expr: motcua_directory_backup_age_seconds > 172800
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: the directory's backup is over two days old"
-          description: "run motcua directory doctor there: it names the cause"
+          description: "run motcua doctor there: it names the cause"
       - alert: MotcuaNoServerBackup
         expr: motcua_directory_backup_daily < 1
         for: 60m
@@ -191,7 +191,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: it is in reach and does not answer"
-          description: "run motcua node doctor there"
+          description: "run motcua doctor there"
       - alert: MotcuaParcelWaits
         expr: min by (office, name) (motcua_office_oldest_unsent_seconds) > 86400
         for: 15m
@@ -233,21 +233,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: its standby is down, or over a minute behind"
-          description: "start the standby; run motcua node doctor on it"
+          description: "start the standby; run motcua doctor on it"
       - alert: MotcuaDrillOverdue
         expr: min by (office, name) (motcua_office_drill_age_seconds) > 3456000
         for: 60m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: it has held no restore drill for 40 days"
-          description: "run motcua node doctor there"
+          description: "run motcua doctor there"
       - alert: MotcuaHTTPSLate
         expr: min by (office, name) (motcua_office_https_late) > 0
         for: 60m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: the certificate of its pages is not being renewed"
-          description: "run motcua node doctor there"
+          description: "run motcua doctor there"
       - alert: MotcuaDiskLow
         expr: max by (office, name) (motcua_office_disk_free_bytes) < 2147483648
         for: 15m
@@ -268,7 +268,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.name }}: it lacks the newest edition"
-          description: "run motcua node doctor there"
+          description: "run motcua doctor there"
       - alert: MotcuaCertificateEnds
         expr: max by (office, name) (motcua_office_certificate_left_seconds) < 5184000
         for: 60m

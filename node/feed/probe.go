@@ -17,7 +17,7 @@ func (ws *Webhooks) Systems() (systems []probe.System) {
 	err := ws.Feed.Store.View(func(t *store.Tx) (err error) { all, err = t.Feed().Webhooks(); return err })
 	if err != nil {
 		unread := probe.Finding{
-			Check: "listing them", Verdict: probe.Differs, Says: err.Error(), Remedy: "Run motcua node doctor.",
+			Check: "listing them", Verdict: probe.Differs, Says: err.Error(), Remedy: "Run motcua doctor.",
 		}
 		return []probe.System{{Name: "webhooks", Try: func(context.Context) []probe.Finding {
 			return []probe.Finding{unread}

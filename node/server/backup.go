@@ -189,7 +189,7 @@ func (tl *tools) adminBackupKey(w http.ResponseWriter, r *http.Request) {
 }
 
 // ErrRestoring is returned for a folder in which a backup is being restored.
-var ErrRestoring = errors.New("a backup is being restored into it: finish that with motcua node restore")
+var ErrRestoring = errors.New("a backup is being restored into it: finish that with motcua restore")
 
 // Restoring tells whether a folder waits for its backup, or for the end of its restore.
 func Restoring(dir string) bool {

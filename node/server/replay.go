@@ -64,7 +64,7 @@ func (n *folder) replaceStore(ctx context.Context, r *guardian.Replayer) error {
 	}
 
 	if failed != nil {
-		n.log.Error("the node goes on with its old data; motcua node restore --at can fetch the later backup", "err", failed)
+		n.log.Error("the node goes on with its old data; motcua restore --at can fetch the later backup", "err", failed)
 		return nil
 	}
 	n.log.Info("the backup is replayed", "until", until)

@@ -36,7 +36,7 @@ func ProbeStamps(
 		f.Says, f.Remedy = "the answer is no valid time stamp of these bytes (RFC 3161)", probe.SendReport
 	case skew > maxStampSkew:
 		f.Says = fmt.Sprintf("the stamp's time differs from this machine's by %s", skew.Round(time.Minute))
-		f.Remedy = "Check this machine's clock with motcua node doctor."
+		f.Remedy = "Check this machine's clock with motcua doctor."
 	default:
 		f.Verdict = probe.Agrees
 	}

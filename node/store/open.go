@@ -201,7 +201,7 @@ func (s *Store) openDatabase(quick bool) error {
 	dir, secret, o := s.dir, e.files.Secret, s.options
 	if err := mendFiles(dir, secret, o.Log, quick); err != nil {
 		return fmt.Errorf("%w: if store.key is another folder's, put the right one back; "+
-			"else restore from the backup target (motcua node restore)", err)
+			"else restore from the backup target (motcua restore)", err)
 	}
 	merges := dbfiles.NewMerges(e.files.GuardMerges(e.failure))
 	b := settings(dir, secret, o).WithLogger(merges)

@@ -193,7 +193,7 @@ func backups(f facts) result {
 	r := f.metUnless(say("backups are encrypted", "bản sao lưu được mã hóa"), "backup", "restore drill")
 	if len(f.Drills.Reports) == 0 {
 		r.short(say("no restore was tested yet", "chưa thử khôi phục"),
-			say("motcua node restore --verify", "motcua node restore --verify"))
+			say("motcua restore --verify", "motcua restore --verify"))
 	}
 	if f.Backup.Until.IsZero() {
 		r.state = Lacking

@@ -51,7 +51,7 @@ func TestASlipIsAnsweredWithTheNearestWords(t *testing.T) {
 
 func TestHelpHidesNoCommand(t *testing.T) {
 	for line, want := range map[string]string{
-		"--help": "Other commands:\n  z ", "help": "Run an office:\n  node", "help --all": "motcua node update now",
+		"--help": " z\n", "help": "Run an office:            node", "help --all": "motcua node update now",
 		"help node": "motcua node status", "help node status": "--data folder", "node update -h": "motcua node update now",
 	} {
 		var out strings.Builder

@@ -1,14 +1,18 @@
 package cli
 
-// Groups are the headings of the overview, with the first words of the commands under each.
+// Groups are the headings of the overview, with the first words of the commands under each. The overview explains
+// those of the first group, and only names the others.
 var Groups = []Group{
-	{"Try it", []Topic{
-		{"demo", "run a small province on this machine; begin with motcua demo --tour"},
-		{"verify", "check evidence, a signed PDF or a printed sheet, with no network"},
-	}},
-	{"Install it", []Topic{
-		{"setup", "make a real province on this machine"},
+	{"Everyday commands", []Topic{
+		{"setup", "make a real province on this machine, or change its settings"},
 		{"join", "add this machine to a province, with a token"},
+		{"doctor", "find out what is wrong with this machine, and what to do"},
+		{"restore", "bring back what is lost, step by step"},
+		{"province", "see how all offices are, and who has done what"},
+		{"account", "make accounts, give roles, restore access"},
+		{"catalogue", "import, check and publish procedures"},
+		{"verify", "check evidence, a signed PDF or a printed sheet, with no network"},
+		{"demo", "run a small province. Take the tour: motcua demo --tour"},
 	}},
 	{"Run an office", []Topic{
 		{"node", "enrol, run, set up, check and restore the node of an office"},
@@ -17,7 +21,6 @@ var Groups = []Group{
 		{"records", "see what is due for destruction"},
 	}},
 	{"Run the province", []Topic{
-		{"province", "see how all offices are, and who has done what"},
 		{"directory", "found, run, back up and recover the directory's servers"},
 		{"settings", "set things once for all offices"},
 		{"release", "sign a version, and have the offices take it"},
@@ -28,9 +31,7 @@ var Groups = []Group{
 	{"Keep the province's data", []Topic{
 		{"office", "list, open, rename, merge and close offices; issue their tokens"},
 		{"reform", "change many offices on one day"},
-		{"catalogue", "import, check and publish procedures"},
 		{"calendar", "publish working days and holidays"},
-		{"account", "make accounts, give roles, restore access"},
 		{"proposal", "approve or return what a colleague wants to publish"},
 		{"movein", "migrate offices, accounts and dossiers from the previous system"},
 	}},

@@ -57,6 +57,8 @@ func inVietnamese(err error) string {
 		return inVietnamese(e.error)
 	case *Warning:
 		return inVietnamese(e.error)
+	case *translated: // by a command that this one has run
+		return e.text
 	case *message:
 		return e.inVietnamese()
 	case *fs.PathError:

@@ -23,8 +23,8 @@ var Sections = map[string][]Section{"node": {
 	},
 	{
 		Title:  "Check and repair",
-		Common: []string{"status", "doctor", "retry"},
-		Rare:   []string{"audit", "check", "settle"},
+		Common: []string{"status", "retry"},
+		Rare:   []string{"audit", "check", "settle", "doctor"},
 	},
 	{
 		Title:  "Connect other systems",
@@ -43,8 +43,8 @@ var Sections = map[string][]Section{"node": {
 	},
 	{
 		Title:  "Recover and move",
-		Common: []string{"restore", "standby", "take-over"},
-		Rare:   []string{"move", "hand-over", "forget-backup", "read", "wipe"},
+		Common: []string{"standby", "take-over"},
+		Rare:   []string{"move", "hand-over", "forget-backup", "read", "wipe", "restore"},
 	},
 }}
 

@@ -63,6 +63,7 @@ func (t Table) Parse(w io.Writer, args []string) (*Command, []string, error) {
 		args = slices.Concat([]string{"version"}, args[1:])
 	case asksHelp(args[0]) && len(args) == 2 && args[1] == "--all":
 		printCommands(w, t.Commands)
+		printTopics(w, "\nSettings, from the environment or "+SettingsFile, settings)
 		return nil, nil, ErrHelp
 	case asksHelp(args[0]) && (len(args) == 1 || strings.HasPrefix(args[1], "-") || asksHelp(args[1])):
 		t.printOverview(w)
@@ -190,21 +191,30 @@ func (t Table) of(topic Topic) []*Command {
 	})
 }
 
+// printOverview fits a screen of 24 lines.
 func (t Table) printOverview(w io.Writer) {
-	fmt.Fprintf(w, "motcua: %s\n\nUsage:\n  motcua COMMAND [flags]\n", t.About)
+	fmt.Fprintf(w, "motcua: %s\nUsage: motcua COMMAND [flags]\n\n", t.About)
 	for _, g := range t.grouped() {
-		fmt.Fprintf(w, "\n%s:\n", g.Title)
-		for _, topic := range g.Topics {
-			fmt.Fprintf(w, "  %-11s %s\n", topic.Word, topic.Short)
+		if len(t.Groups) > 0 && g.Title == t.Groups[0].Title {
+			printTopics(w, g.Title, g.Topics)
+			fmt.Fprintln(w)
+			continue
 		}
+
+		fmt.Fprintf(w, "%-25s", g.Title+":")
+		for _, topic := range g.Topics {
+			fmt.Fprint(w, " ", topic.Word)
+		}
+		fmt.Fprintln(w)
 	}
-	fmt.Fprintf(w, "\nSettings, from the environment or %s:\n", SettingsFile)
-	for _, s := range settings {
-		fmt.Fprintf(w, "  %-11s %s\n", s.Word, s.Short)
+	fmt.Fprintln(w, "\nmotcua COMMAND --help explains one; motcua help --all lists all, and settings.")
+}
+
+func printTopics(w io.Writer, title string, topics []Topic) {
+	fmt.Fprintf(w, "%s:\n", title)
+	for _, topic := range topics {
+		fmt.Fprintf(w, "  %-12s %s\n", topic.Word, topic.Short)
 	}
-	fmt.Fprint(w, "\nNew here? Take the tour: motcua demo --tour\n"+
-		"motcua node --help lists the commands that begin with \"node\"; motcua help --all lists every command.\n"+
-		"motcua node status --help explains one command, with an example.\n")
 }
 
 func printCommands(w io.Writer, cs []*Command) {

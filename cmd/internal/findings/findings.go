@@ -7,6 +7,7 @@ package findings
 
 import (
 	"encoding/json"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -96,6 +97,14 @@ func (s Server) Report(items []Item) (out []Item) {
 			words = doctor.Say("%s; at the first: %s", "%s; tại cơ quan đầu: %s", someOf(offices[i]), words)
 		}
 		out[i] = it.saying(words, s.fitRemedy(it))
+	}
+	return out
+}
+
+// Named puts the name of the server's folder before each finding, for a list of several servers.
+func (s Server) Named(items []Item) (out []Item) {
+	for _, it := range items {
+		out = append(out, it.saying(doctor.Say("%s: %s", "%s: %s", filepath.Base(s.Dir), it.words()), it.remedy()))
 	}
 	return out
 }

@@ -9,6 +9,7 @@ import (
 
 	"motcua/cmd/admin"
 	"motcua/cmd/doctor"
+	"motcua/cmd/internal/approval"
 	"motcua/cmd/internal/host"
 	"motcua/cmd/internal/hostcmd"
 	"motcua/cmd/internal/pilot"
@@ -36,6 +37,16 @@ func At(kind, dir string) Server {
 		dir = whole
 	}
 	return Server{kind, dir}
+}
+
+// In returns the servers of any folder. A pilot's host stands for its directory too.
+func In(dir string) (all []Server, _ error) {
+	folders, err := pilot.ServersIn(dir)
+	for _, folder := range folders {
+		all = append(all, At(pilot.KindOf(folder), folder))
+	}
+	covered := func(s Server) bool { return s.keeper() != s && slices.Contains(all, s.keeper()) }
+	return slices.DeleteFunc(slices.Clone(all), covered), err
 }
 
 // maxFolder leaves room for the name of a socket. A longer path works only as it was typed.
@@ -111,6 +122,7 @@ func (s Server) judgeWith(ctx context.Context, adrift bool) ([]Item, error) {
 			items = append(items, it)
 		}
 	}
+	items = append(items, itemsOf("", "", judgeEncryption(approval.DiskOf(s.Dir)))...)
 
 	ctx, cancel := context.WithTimeout(ctx, askTime)
 	defer cancel()
@@ -125,6 +137,25 @@ func (s Server) judgeWith(ctx context.Context, adrift bool) ([]Item, error) {
 		all.judge(ctx, s.beside(Host)) // only to learn where its backups are
 	}
 	return append(items, itemsOf("", "", pilot.Findings(s.Dir, all.directory, all.host)...)...), nil
+}
+
+// Encryption is the id of the finding about the data disk's encryption.
+const Encryption = "encryption"
+
+func judgeEncryption(disk approval.Disk) doctor.Finding {
+	switch disk {
+	case approval.Encrypted:
+		return doctor.Found(Encryption, doctor.Fine, doctor.Say("the data disk is encrypted", "ổ dữ liệu đã được mã hóa"))
+	case approval.Unchecked:
+		return doctor.Found(Encryption, doctor.Fine,
+			doctor.Say("not visible from here: check yourself that the data disk is encrypted",
+				"không kiểm tra được từ đây: hãy tự xác nhận ổ dữ liệu đã được mã hóa"))
+	}
+	return doctor.Found(Encryption, doctor.Doubt,
+		doctor.Say("the data disk is not encrypted by this machine: a thief gets its keys and data",
+			"máy này không mã hóa ổ dữ liệu: kẻ trộm ổ đĩa sẽ có cả khóa và dữ liệu"),
+		doctor.Say("encrypt it: manual/province/approval.md; if a drive or hypervisor does so, accept this warning",
+			"mã hóa ổ đĩa: manual/province/approval.md; nếu ổ đĩa hoặc nền ảo hóa đã mã hóa, hãy chấp nhận cảnh báo này"))
 }
 
 // statuses are zero for the servers that were not asked, or did not answer.
@@ -159,6 +190,11 @@ func (all *statuses) judge(ctx context.Context, s Server) []Item {
 		office = directory.OfficeCode(filepath.Base(s.Dir))
 	}
 	if err := s.get(ctx, "/status", &all.node); err != nil {
+		if node.Restoring(s.Dir) {
+			return itemsOf("", office, doctor.Found("running", doctor.Wrong,
+				doctor.Say("its restore is not finished", "chưa khôi phục xong"),
+				doctor.Say("go on with: motcua restore --data %s", "làm tiếp: motcua restore --data %s", s.keeper().Dir)))
+		}
 		return itemsOf("", office, doctor.Silent(Node, err))
 	}
 	return itemsOf("", office, doctor.Node(all.node, time.Now())...)

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"net/http"
 	"os"
+	"path/filepath"
 	"time"
 
 	"motcua/cmd/doctor"
 	"motcua/cmd/internal/cli"
+	"motcua/cmd/internal/pilot"
 )
 
 const maxOrder = 1 << 20 // bytes
@@ -43,6 +45,15 @@ func (s Server) MailTo(ctx context.Context, addresses []string) error {
 		return err
 	}
 	return keeper.beside(Directory).post(ctx, "/watch/mail-to", addresses)
+}
+
+// KeepSettings brings a pilot's settings into its backups, unless the findings say that its directory is silent.
+func (s Server) KeepSettings(ctx context.Context, items []Item) error {
+	keeper := s.keeper()
+	if !keeper.onPilot() || severityIn(troublesOf(items), Key{ID: directoryPrefix + "running"}) > 0 {
+		return nil
+	}
+	return pilot.KeepSettings(ctx, filepath.Dir(keeper.Dir))
 }
 
 // Refresh has the server look at once, so that its pages agree with the doctor.

@@ -127,8 +127,8 @@ func (r record) review(s Server, items []Item) []Item {
 }
 
 func (r record) judgeMail(s Server) doctor.Finding {
-	remedy := doctor.Say("set the mail server: motcua settings set --help; then: motcua %s doctor --mail-to ADDRESS",
-		"đặt máy chủ thư: motcua settings set --help; sau đó: motcua %s doctor --mail-to ĐỊA_CHỈ", s.Kind)
+	remedy := doctor.Say("set the mail server: motcua settings set --help; then: motcua doctor --mail-to ADDRESS",
+		"đặt máy chủ thư: motcua settings set --help; sau đó: motcua doctor --mail-to ĐỊA_CHỈ")
 	nobody := doctor.Say("nobody gets a mail about trouble", "chưa ai nhận thư báo sự cố")
 	switch {
 	case r.MailProblem != "":

@@ -11,8 +11,9 @@ import (
 )
 
 var (
-	ofOffice    = regexp.MustCompile(`motcua (node|bundle|key rotate)`)
-	ofHost      = regexp.MustCompile(`motcua host (start|status|doctor)`)
+	ofOffice    = regexp.MustCompile(`motcua (node|bundle|key rotate|restore --verify)`)
+	ofHost      = regexp.MustCompile(`motcua host (start|status)`)
+	ofMachine   = regexp.MustCompile(`motcua (doctor --mail-to|restore KIT)`)
 	ofDirectory = regexp.MustCompile(`motcua (directory|province|guardian|settings|office|calendar|recovery)`)
 	journal     = regexp.MustCompile(`journalctl -u motcua-(node|host|directory)( -n 50| -g '.*')?`)
 	restart     = regexp.MustCompile(`systemctl restart motcua-\w+`)
@@ -45,11 +46,15 @@ func (s Server) fitRemedy(it Item) directory.Text {
 
 	nameFolder := func(commands *regexp.Regexp, dir string) {
 		if command := commands.FindString(it.Do); command != "" && !strings.Contains(it.Do, "--data") {
+			command, _, _ = strings.Cut(strings.TrimSuffix(command, " KIT"), " --")
 			remedy = doctor.Say("%s (%s needs --data %s)", "%s (%s cần thêm --data %s)", remedy, command, dir)
 		}
 	}
 	if it.Office != "" {
 		nameFolder(ofOffice, filepath.Join(keeper.Dir, string(it.Office)))
+	}
+	if byHand {
+		nameFolder(ofMachine, root)
 	}
 	if byHand && keeper.onPilot() {
 		nameFolder(ofHost, keeper.Dir)

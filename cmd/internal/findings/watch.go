@@ -63,7 +63,13 @@ func (w *Watcher) look(ctx context.Context) (next time.Duration, _ error) {
 	if slices.ContainsFunc(items, fresh) {
 		next = lookAgain
 	}
-	w.show(ctx, slices.DeleteFunc(items, fresh))
+	w.show(ctx, slices.DeleteFunc(slices.Clone(items), fresh))
+
+	if w.server.Kind == Host {
+		if err := w.server.KeepSettings(ctx, items); err != nil {
+			w.log.Warn("the pilot's settings are not backed up", "err", err)
+		}
+	}
 	return next, err
 }
 

@@ -1,22 +1,27 @@
 package findings
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"motcua/cmd/doctor"
+	"motcua/cmd/internal/approval"
 	"motcua/cmd/internal/host"
 	"motcua/crypto/testdata/testenv"
 	"motcua/directory"
 	"motcua/node/notice"
+	"motcua/node/notice/mailbox"
 )
 
 // story is a host whose mail goes to a folder. Neither an office nor a directory answers.
@@ -221,5 +226,57 @@ func TestAServiceLearnsOfItsClockFromTheDoctor(t *testing.T) {
 	warns := func(it Item) bool { return it.ID == "clock" && !it.isFine() }
 	if !restarted.record.Adrift || !slices.ContainsFunc(items, warns) {
 		t.Errorf("kept = %v, findings = %v, want a warning of the clock", restarted.record.Adrift, items)
+	}
+}
+
+func TestAWarningsMailNamesTheErrorBehindIt(t *testing.T) {
+	s := newStory(t)
+	effect := found("backup", doctor.Doubt, "fails")
+	cause := found("guardian", doctor.Wrong, "the disk is missing")
+	s.lasts(2, effect)
+	s.lasts(1, effect, cause)
+	s.mailed("the disk is missing")
+	s.lasts(30, effect, cause)
+	s.mailed()
+}
+
+func TestTheFirstErrorDoesNotWaitForThePause(t *testing.T) {
+	s := newStory(t)
+	s.lasts(3, found("backup", doctor.Doubt, "fails"))
+	s.mailed("[doubt] backup")
+	s.lasts(3, found("backup", doctor.Wrong, "lost"))
+	s.mailed("[wrong] backup")
+}
+
+func TestASlowRecipientHoldsUpNoOther(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	defer l.Close()
+
+	var both sync.WaitGroup
+	both.Add(2)
+	box := &mailbox.Box{Refuse: func(string) error {
+		both.Done()
+		both.Wait()
+		return nil
+	}}
+	go box.Serve(l)
+
+	s := newStory(t)
+	s.record.MailServer = &notice.MailServer{Server: "smtp://" + l.Addr().String(), From: "motcua@example.vn"}
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	defer cancel()
+	must(t, s.setRecipients(ctx, []string{"it@example.vn", "hoa@example.vn"}))
+}
+
+func TestAPlainDiskIsARiskToAccept(t *testing.T) {
+	s := newStory(t)
+	risk := itemsOf("", "", judgeEncryption(approval.Plain))[0]
+	s.lasts(3, risk)
+	s.mailed("[doubt] encryption")
+
+	must(t, s.accept(t.Context(), []Acceptance{{Key: Key{ID: Encryption}, Words: risk.Words}}))
+	if got := s.lasts(1, risk)[0].Grade; got != doctor.Fine {
+		t.Errorf("the accepted risk is %s, want ok", got)
 	}
 }

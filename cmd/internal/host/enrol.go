@@ -41,7 +41,7 @@ func (h *Host) enrol(ctx context.Context, q Enrolment) error {
 	}
 	err = h.holding(&r, q, func() error { return r.EnrolEmpty(ctx, q.Empty) })
 	if _, refused := errors.AsType[*server.BackupError](err); refused {
-		return fmt.Errorf("%w; restore it with motcua host replace and host restore, "+
+		return fmt.Errorf("%w; restore it with motcua host replace and motcua restore, "+
 			"or start it without its records with motcua host enrol --empty", err)
 	}
 	if err != nil {

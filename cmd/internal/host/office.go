@@ -96,7 +96,7 @@ func (o *office) prepare(interrupt func(error)) (args []string, again time.Durat
 		o.set(Waiting, err.Error())
 		return nil, time.Second // a command of root may have yet to give the folder to this user
 	case restoring:
-		o.set(Waiting, "it waits for its backup: see motcua host restore")
+		o.set(Waiting, "it waits for its backup: see motcua restore")
 		return nil, time.Second
 	case place.Office != o.code:
 		o.set(Halted, fmt.Sprintf("the folder holds office %s: give the folder that name", place.Office))

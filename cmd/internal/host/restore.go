@@ -85,7 +85,7 @@ func (h *Host) open(ctx context.Context, q Answer) (v Report, _ error) {
 	}
 	dir := h.folderOf(q.Office)
 	if _, err := server.PlaceOf(dir); err != nil {
-		return v, errors.New("it was not fetched on this server: give motcua host restore the invitation first")
+		return v, errors.New("it was not fetched on this server: give motcua restore the invitation first")
 	}
 	v.Office = q.Office
 	if err := reportFile(dir).Load(&v); err != nil || !server.Restoring(dir) {

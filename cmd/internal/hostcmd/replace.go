@@ -47,7 +47,7 @@ func replaceCommand() *cli.Command {
 		if count == 0 {
 			return fmt.Errorf("%s: no office is at %s; motcua directory status shows their addresses", c.Name, r.Lost)
 		}
-		fmt.Fprintf(std.Out, "%s has the tokens of %d offices, good for a day. On %s, give it to: motcua host restore\n",
+		fmt.Fprintf(std.Out, "%s has the tokens of %d offices, good for a day. On %s, give it to: motcua restore\n",
 			r.File, count, r.By)
 		return nil
 	}

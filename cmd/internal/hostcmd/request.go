@@ -37,7 +37,7 @@ func IsRequest(b []byte) bool { return bytes.HasPrefix(b, []byte("{")) }
 func ReadRequest(b []byte) (all Request, _ error) {
 	var f requestFile
 	if json.Unmarshal(b, &f) != nil || len(f.Requests) == 0 {
-		return nil, errors.New("this is not a request: name the file that motcua host restore has written")
+		return nil, errors.New("this is not a request: name the file that motcua restore has written")
 	}
 	for _, part := range f.Requests {
 		q, err := recovery.ReadRequest(part)

@@ -72,7 +72,7 @@ func (r Restore) writeRequest(ctx context.Context, invitation, file string) erro
 		return errors.Join(failed, err)
 	}
 	fmt.Fprintf(r.Std.Out, "Check %s at the directory (motcua host vouch), and bring it to the officials "+
-		"(motcua recovery open). Give their answer to: motcua host restore\n", file)
+		"(motcua recovery open). Give their answer to: motcua restore\n", file)
 	return failed
 }
 
@@ -136,7 +136,7 @@ func (r Restore) awaitStart(ctx context.Context, reports []host.Report) (failed 
 	}
 	for _, o := range offices {
 		if o.State != host.Running {
-			failed = errors.Join(failed, cli.Errorf("%s does not run: see motcua host doctor", o.Office))
+			failed = errors.Join(failed, cli.Errorf("%s does not run: see motcua doctor", o.Office))
 		}
 	}
 	var s host.Status

@@ -60,20 +60,28 @@ func (p *Plan) takeBackups(text string, m *machine) error {
 		return guarding.Policy{Stores: []guarding.Store{p.store()}}.Validate()
 	}
 	dir := p.Backups
-	hides := func(top string) bool { return within(dir, top) }
 	switch {
-	case !filepath.IsAbs(text) || strings.ContainsAny(filepath.ToSlash(dir), "\"\\%$\n"):
+	case !filepath.IsAbs(text) || strings.ContainsAny(filepath.ToSlash(dir), unitSigns):
 		return cli.Errorf("want the full path of a folder, as in /srv/backup/motcua")
 	case within(dir, m.root) || within(m.root, dir) || within(p.Kit, dir) || within(dir, p.Kit):
 		return cli.Errorf("keep the backups apart from the data, and from the kit in %s", p.Kit)
-	case m.systemd && (slices.ContainsFunc(hiddenFolders, hides) || !othersMayEnter(filepath.Dir(dir))):
+	case m.systemd && !suitsServices(dir):
 		return cli.Errorf("the services cannot reach %s: mount the disk at /srv/backup", dir)
 	case !isEmpty(dir) && !slices.Contains(m.FormerBackups, dir):
-		return cli.Errorf("%s is not empty: name another folder, or restore its backups with setup --restore KIT", dir)
+		return cli.Errorf("%s is not empty: name another folder, or restore its backups with motcua restore KIT", dir)
 	case m.systemd && !m.canGiveAway(dir):
 		return cli.Errorf("the services cannot own files in %s, as on exFAT: format that disk as ext4", dir)
 	}
 	return checkWritable(dir)
+}
+
+// unitSigns have a meaning in a service's file.
+const unitSigns = "\"\\%$\n\r"
+
+// suitsServices tells whether a service's file can name a folder, and the service can reach it.
+func suitsServices(dir string) bool {
+	hidden := slices.ContainsFunc(hiddenFolders, func(top string) bool { return within(dir, top) })
+	return !hidden && !strings.ContainsAny(dir, unitSigns) && othersMayEnter(filepath.Dir(dir))
 }
 
 // canGiveAway is false if a folder's file system does not let the services' user own what root makes there.
@@ -164,12 +172,13 @@ func (m *machine) backUpDirectory(ctx context.Context) error {
 }
 
 func (s *setup) awaitBackups(ctx context.Context) error {
+	s.m.keepSettings(ctx)
 	if err := s.m.backUpDirectory(ctx); err != nil {
 		return err
 	}
 	return s.m.awaitOffices(ctx, s.Invited, func(n node.Status) error {
 		if n.Backup.Until.IsZero() {
-			return cli.Errorf("%s has no backup: see motcua host doctor", n.Office)
+			return cli.Errorf("%s has no backup: see motcua doctor", n.Office)
 		}
 		return nil
 	})

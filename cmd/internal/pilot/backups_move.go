@@ -81,6 +81,9 @@ func (s *setup) moveBackups(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
+	std := m.std
+	std.Lang.Sayf(std.Out, "Write on the printed restore page that the backups are in %s.", s.Backups)
 	policy.All = []replication.Name{name}
 	return s.leaveFormerStores(ctx, policy.Named())
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 
 	"motcua/cmd/internal/cli"
@@ -41,6 +40,11 @@ func (s *setup) change(ctx context.Context, a answers) error {
 	if err := s.takeChanges(ctx, a); err != nil {
 		return err
 	}
+	std := m.std
+	if a.kit != usualKit {
+		std.Lang.Sayf(std.Out, "The kit is up to date: it holds keys, and the backups hold the settings.")
+	}
+
 	m.attached = m.isSupervised()
 	if err := m.open(ctx); err != nil {
 		return err
@@ -95,7 +99,6 @@ func (s *setup) takeChanges(ctx context.Context, a answers) error {
 	s.note("domain", renamed || a.certificate != "" && s.isCertificateRenewed())
 	s.note("backups", s.Backups != before.Backups || s.Keys != before.Keys || s.isDiskReplaced(a))
 	s.note("offices", len(s.Pending) > 0 || s.Proxies != before.Proxies)
-	s.StaleKit = s.StaleKit || s.Kit != "" && !reflect.DeepEqual(s.Plan, before)
 	return nil
 }
 
@@ -148,6 +151,7 @@ func (s *setup) carryOutChanges(ctx context.Context) error {
 	// After a crash from here on, setup without flags does what is left.
 
 	std := s.m.std
+	repeatsFounding := len(s.Pending) == 0 && len(s.Offices) > 0
 	for _, step := range []step{
 		{"", cli.Errorf("Starting the servers"), s.restartServers},
 		{"address", cli.Errorf("Changing the address"), s.placeAddress},
@@ -170,8 +174,9 @@ func (s *setup) carryOutChanges(ctx context.Context) error {
 		}
 	}
 
-	if err := s.updateKit(); err != nil {
-		return err
+	s.m.keepSettings(ctx)
+	if repeatsFounding {
+		return s.report(ctx)
 	}
 	return s.reportChanges(ctx)
 }
@@ -238,7 +243,7 @@ func (s *setup) publishACME(ctx context.Context) error {
 }
 
 func notFollowed(name string) error {
-	return cli.Errorf("%s has not taken the change yet: see motcua host doctor", name)
+	return cli.Errorf("%s has not taken the change yet: see motcua doctor", name)
 }
 
 // awaitPlaces waits until the offices have their certificates, and an edition that tells where all of them are.
@@ -295,12 +300,10 @@ func (m *machine) officeFolder(code directory.OfficeCode) string {
 }
 
 func (s *setup) reportChanges(ctx context.Context) error {
-	if len(s.Offices) > 0 {
-		return s.report(ctx)
-	}
-
 	offices, err := s.m.hosted(ctx)
 	s.m.listPortals(ctx, offices)
+	s.reportPortal(offices)
+	s.reportDesk(offices)
 	s.warn()
 	return err
 }
@@ -308,6 +311,9 @@ func (s *setup) reportChanges(ctx context.Context) error {
 // warn names what works today, and will cause trouble.
 func (s *setup) warn() {
 	std := s.m.std
+	if s.m.Backups != "" && sameDisk(s.m.Backups, s.m.root) {
+		std.Lang.Sayf(std.Out, "WARNING: the backups in %s are on the same disk as the data.", s.m.Backups)
+	}
 	if isLeased(s.Address) {
 		std.Lang.Sayf(std.Out, "WARNING: %s is a DHCP lease, and may change. Reserve it in the router.", s.Address)
 	}

@@ -14,7 +14,8 @@
 //
 //   - The answers are checked before anything is made.
 //   - After a kill at any moment, the same command does what is left. Each step bears being repeated.
-//   - The province's recovery keys are written to the kit alone, and a kit is never replaced.
+//   - The province's recovery keys are written to the kit alone, and a kit never changes after setup.
+//   - Later settings are in the directory's backups. A restore follows those from store to store, to the newest.
 //   - Setup ends only when every office has its certificate and its first backup.
 //   - Run again, it changes what its flags name. That too goes on after a kill.
 //

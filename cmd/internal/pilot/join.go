@@ -182,7 +182,7 @@ func (m *machine) joinAsInvited(ctx context.Context, name string, next func() er
 
 func (m *machine) askForInvitation() error {
 	std := m.std
-	std.Lang.Sayf(std.Out, "The host runs. Give the invitation to: motcua host restore --data %q", m.folder(hostService))
+	std.Lang.Sayf(std.Out, "The host runs. Give the invitation to: motcua restore --data %q", m.folder(hostService))
 	std.Lang.Sayf(std.Out, "For offices that never had a machine, repeat join with --enrol.")
 	return nil
 }

@@ -2,12 +2,10 @@ package pilot
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/owner"
@@ -41,12 +39,12 @@ Hãy cất hai bản trong hai két sắt, không để trên máy chủ hay ổ
 Whoever has this folder can read all backups and take over the province. Without it, no backup opens.
 Keep two copies in two safes, never on a server or on the backups' disk.
 
-Máy chủ / Machine: %s
-Nơi sao lưu / Backups: %s
+Máy chủ ngày đầu / First machine: %s
+Nơi sao lưu ngày đầu / First backups: %s
 Dấu vân tay của tỉnh, để công bố / The province's fingerprint, to publish: %s
 Quản trị viên đầu tiên / First admin: %s
 Mật khẩu đầu / First password: %s
-Cách khôi phục / How to restore: manual/province/restore.md
+Cách khôi phục / How to restore: motcua restore KIT (manual/province/restore.md)
 `
 
 func checkKit(kit, root string) error {
@@ -166,63 +164,6 @@ func (s *setup) writeKit(ctx context.Context, dir string, id *identity.Private) 
 		return err
 	}
 	return s.describeKit(dir)
-}
-
-// updateKit gives the kit what a restore needs of the plan, or says how to.
-func (s *setup) updateKit() error {
-	std := s.m.std
-	if s.Kit == "" || !s.m.isOwnKit(s.Kit) {
-		if s.StaleKit {
-			std.Lang.Sayf(std.Out, "The recovery kit is out of date. For each copy, run: motcua setup --kit FOLDER")
-		}
-		return nil
-	}
-
-	file := folder.JSONFile{Path: filepath.Join(s.Kit, planFile)}
-	var had Plan
-	if err := file.Load(&had); err != nil {
-		return err
-	}
-	plan := s.Plan
-	if len(s.Offices) == 0 { // after an earlier version's restore, only the kit has the whole plan
-		plan = had
-		plan.Address = s.Address
-		plan.Proxies = s.Proxies
-		plan.Domain = cmp.Or(s.Domain, had.Domain)
-		if s.Backups != "" {
-			plan.Backups, plan.Keys, plan.Roots = s.Backups, s.Keys, s.Roots
-		}
-	}
-	plan.Kit = had.Kit
-	if !holds(file, plan) {
-		if err := plan.rewriteKit(s.Kit, had); err != nil {
-			return err
-		}
-		if err := file.Save(plan); err != nil {
-			return err
-		}
-		std.Lang.Sayf(std.Out, "%s is up to date. For each other copy, run: motcua setup --kit FOLDER", s.Kit)
-	}
-	s.StaleKit = false
-	return s.save()
-}
-
-func (p Plan) rewriteKit(kit string, had Plan) error {
-	if had.Backups != p.Backups || had.Keys != p.Keys {
-		if err := p.copyBucketFiles(kit); err != nil {
-			return cli.Errorf("--keys: %w", err)
-		}
-	}
-
-	path := filepath.Join(kit, "README.txt")
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	for label, value := range map[string]string{"/ Machine: ": p.Address, "/ Backups: ": p.Backups} {
-		text = regexp.MustCompile(label+".*").ReplaceAllLiteral(text, []byte(label+value))
-	}
-	return disk.WriteFile(path, text)
 }
 
 func (p Plan) copyBucketFiles(kit string) error {

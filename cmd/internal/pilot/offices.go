@@ -122,7 +122,7 @@ func (m *machine) enrol(ctx context.Context, invited []invitee) error {
 
 func checkCertified(s node.Status) error {
 	if s.HTTPS == nil || s.HTTPS.Source == "" {
-		return cli.Errorf("%s has no certificate: see motcua host doctor", s.Office)
+		return cli.Errorf("%s has no certificate: see motcua doctor", s.Office)
 	}
 	return nil
 }

@@ -27,7 +27,7 @@ const (
 	maxTries = 5 // at one question
 )
 
-// Plan is what a pilot was asked to be. The kit has a copy.
+// Plan is what a pilot was asked to be. The kit has that of the first day.
 type Plan struct {
 	Offices []directory.OfficeCode `json:"offices"`
 	Admin   string                 `json:"admin"`

@@ -35,7 +35,8 @@ type restoreFlags struct {
 
 func (f *restoreFlags) add(c *cli.Command) {
 	c.Flags.StringVar(&f.kit, "restore", "", "bring a lost pilot back from its backups, with the kit in this `folder`")
-	c.Flags.BoolVar(&f.allLost, "yes-all-servers-are-lost", false, "with --restore: none of several servers is left")
+	c.Flags.BoolVar(&f.allLost, "yes-all-servers-are-lost", false,
+		"restore a province of several servers, of which none is left")
 }
 
 // loss is restore.json.
@@ -43,9 +44,10 @@ type loss struct {
 	Address  string `json:"address"`  // of the lost machine
 	Province string `json:"province"` // the digest of its genesis
 	Kit      string `json:"kit,omitempty"`
+	Backups  string `json:"backups,omitempty"`
 }
 
-// restore is one run of setup --restore. Each step finds out by itself what an earlier run has done.
+// restore is one run of motcua restore. Each step finds out by itself what an earlier run has done.
 type restore struct {
 	m    *machine
 	from *source
@@ -56,7 +58,7 @@ func (f restoreFlags) run(ctx context.Context, m *machine, a answers) error {
 	if f.kit == "" || a.offices+a.admin+a.signatory+a.domain != "" || a.kit != usualKit {
 		return cli.Usagef("give --restore with the kit, and without --offices, --admin, --domain and --kit")
 	}
-	from, err := openSource(ctx, absolute(f.kit), a)
+	from, err := openSource(ctx, m.std, absolute(f.kit), a)
 	if err != nil {
 		return err
 	}
@@ -82,6 +84,7 @@ func (f restoreFlags) run(ctx context.Context, m *machine, a answers) error {
 			return cli.Errorf("%w; repeat the command, and it does what is left", err)
 		}
 	}
+	m.keepSettings(ctx)
 	if err := r.report(ctx); err != nil {
 		return err
 	}
@@ -94,8 +97,11 @@ func (r *restore) prepare(ctx context.Context, a answers, allLost bool) error {
 	if err := m.load(restoreFile, &r.lost); err != nil {
 		return err
 	}
-	province := from.backups.Genesis.String()
+	province := from.genesis.String()
 	if r.lost.Province == province && m.hasGenesis() {
+		if begun := r.lost.Backups; begun != "" && begun != from.Backups {
+			return cli.Errorf("this machine was restored from %s: to begin again, stop it and set %s aside", begun, m.root)
+		}
 		return nil
 	}
 	for _, name := range []string{directoryService, hostService, "node"} {
@@ -117,6 +123,17 @@ func (r *restore) prepare(ctx context.Context, a answers, allLost bool) error {
 		return cli.Errorf("%w; give it the lost machine's address, or name its own with --address", err)
 	}
 	m.follow(from.Plan)
+
+	m.FormerBackups = nil
+	for _, store := range from.newest.policy.Stores {
+		switch dir := store.Server; {
+		case !store.IsFolder():
+		case m.systemd && !suitsServices(dir) && dir == m.Backups:
+			return cli.Errorf("the services cannot reach %s: mount the disk at /srv/backup", dir)
+		case dir != m.Backups && (!m.systemd || suitsServices(dir)):
+			m.FormerBackups = append(m.FormerBackups, dir)
+		}
+	}
 	return m.checkPorts(m.directoryPort(), m.httpsPort())
 }
 
@@ -124,38 +141,28 @@ func (r *restore) prepare(ctx context.Context, a answers, allLost bool) error {
 func (r *restore) restoreDirectory(ctx context.Context) error {
 	m, std := r.m, r.m.std
 	r.lost.Kit = r.from.Kit
+	r.lost.Backups = r.from.Backups
 	if err := m.file(restoreFile).Save(r.lost); err != nil {
 		return err
 	}
 	if m.hasGenesis() {
 		return nil
 	}
-	all, err := r.from.backups.List(ctx)
-	if err != nil {
-		return err
-	}
 	if err := os.RemoveAll(m.file(invitationFile).Path); err != nil { // of an earlier loss
 		return err
 	}
 	file := filepath.Join(m.folder(setupFolder), "directory.backup")
 	defer os.Remove(file)
-	line := []string{"directory", "restore", "--from", file, "--recovery-key", filepath.Join(r.from.Kit, kitRecoveryKey)}
-	for i, v := range all {
-		if err := r.from.download(ctx, v, file); err != nil {
-			return err
-		}
-		if _, err := m.motcua(ctx, append(line, "--verify")...); err != nil {
-			std.Lang.Sayf(std.Out, "Passed over %s: it is damaged.", r.from.backups.Key(v))
-			continue
-		}
-		asOf := v.Day.Time().Format("02/01/2006")
-		if i == 0 {
-			asOf = r.from.origin.Made.In(directory.Zone).Format("02/01/2006 15:04:05")
-		}
-		std.Lang.Sayf(std.Out, "The directory's backup is of %s.", asOf)
-		return r.makeServer(ctx, line)
+
+	newest := r.from.newest
+	if err := newest.download(ctx, file); err != nil {
+		return err
 	}
-	return cli.Errorf("%s has no backup of this kit's province", r.from.Backups)
+	std.Lang.Sayf(std.Out, "The directory's backup is of %s, from %s.", moment(newest.made), newest.store.Server)
+	std.Lang.Sayf(std.Out, "If backups went elsewhere after that, stop: see manual/province/restore.md.")
+
+	key := filepath.Join(r.from.Kit, kitRecoveryKey)
+	return r.makeServer(ctx, []string{"directory", "restore", "--from", file, "--recovery-key", key})
 }
 
 // makeServer runs "directory restore". The folder gets its name only when it is whole.
@@ -180,44 +187,64 @@ func (r *restore) makeServer(ctx context.Context, line []string) error {
 
 func (r *restore) startServers(ctx context.Context) error {
 	m := r.m
-	if m.Backups != "" && !exists(filepath.Join(m.folder(hostService), "host.json")) {
-		claim, err := owner.Of(m.root)
-		if err != nil {
+	if !exists(m.fileOf(hostService, hostFile).Path) {
+		if err := errors.Join(r.adoptBackups(), r.keepPlan()); err != nil {
 			return err
 		}
-		claim.Top = m.Backups
-		if err := claim.Adopt(); err != nil {
+		if err := r.from.kept.install(m); err != nil {
 			return err
 		}
 	}
+
 	if err := m.startBoth(ctx); err != nil {
 		return err
 	}
-	return r.keepPlan(ctx)
+	return m.place(ctx, r.from.placement(m))
 }
 
-// keepPlan lets a later setup change the restored pilot, and gives the host what no backup has.
-func (r *restore) keepPlan(ctx context.Context) error {
-	m, std := r.m, r.m.std
-	if exists(filepath.Join(m.folder(hostService), "host.json")) {
-		return nil
+// adoptBackups gives the stores on this machine's disks to the services' user.
+func (r *restore) adoptBackups() error {
+	claim, err := owner.Of(r.m.root)
+	if err != nil {
+		return err
 	}
+	for _, f := range r.from.found {
+		claim.Top = f.store.Server
+		if claim.Top == r.m.Backups || slices.Contains(r.m.FormerBackups, claim.Top) {
+			err = errors.Join(err, claim.Adopt())
+		}
+	}
+	return err
+}
 
+// keepPlan lets a later setup change the restored pilot. The files that the plan names come from the backup.
+func (r *restore) keepPlan() (err error) {
+	m, std := r.m, r.m.std
 	plan := r.from.Plan
 	plan.Address = m.Address
 	plan.Port = m.Port
 	plan.Proxies = m.Proxies
-	if !isBucket(plan.Backups) {
-		plan.Keys = ""
-	}
-	if plan.Certificate != "" {
-		std.Lang.Sayf(std.Out, "No backup has the certificate. Afterwards, run: motcua setup --certificate FILE")
-	}
+	plan.Keys = ""
 
-	if err := m.file(planFile).Save(progress{Plan: plan, Done: []string{lastStep}}); err != nil {
+	if plan.Roots, err = m.keepFile(kitBucketRoots, []byte(r.from.target().Roots)); err != nil {
 		return err
 	}
-	return m.place(ctx, plan.placement(m))
+	if hosted := r.from.kept.host; hosted != nil {
+		if plan.Certificate, err = m.keepFile(host.CertificateFile, hosted.PEM); err != nil {
+			return err
+		}
+	} else if plan.Certificate != "" {
+		std.Lang.Sayf(std.Out, "No backup has the certificate. Afterwards, run: motcua setup --certificate FILE")
+	}
+	return m.file(planFile).Save(progress{Plan: plan, Done: []string{lastStep}})
+}
+
+// keepFile writes a file of the setup folder and returns its path, or "" for no content.
+func (m *machine) keepFile(name string, content []byte) (string, error) {
+	if len(content) == 0 {
+		return "", nil
+	}
+	return m.file(name).Path, disk.WriteFile(m.file(name).Path, content)
 }
 
 func (r *restore) restoreOffices(ctx context.Context) error {
@@ -249,7 +276,7 @@ func (r *restore) restoreOffices(ctx context.Context) error {
 func (r *restore) invite(ctx context.Context) (file string, offices int, _ error) {
 	m := r.m
 	q := hostcmd.Replacement{
-		Lost: r.lost.Address, By: m.Address, Reason: "motcua setup --restore", File: m.file(invitationFile).Path,
+		Lost: r.lost.Address, By: m.Address, Reason: "motcua restore", File: m.file(invitationFile).Path,
 	}
 	here, err := os.ReadDir(m.folder(hostService))
 	if err != nil {
@@ -277,6 +304,9 @@ func (r *restore) report(ctx context.Context) error {
 	fmt.Fprintln(std.Out)
 	r.m.listPortals(ctx, hosted.Offices)
 	fmt.Fprintln(std.Out)
+	if r.from.kept.network == nil {
+		std.Lang.Sayf(std.Out, "WARNING: the backup lacks domain and proxies, so the kit's apply. Repeat later changes.")
+	}
 	std.Lang.Sayf(std.Out, `Staff sign in as before. Lock the kit away, and go on with "The pilot is lost" in `+
 		"manual/province/restore.md.")
 	return r.reportOtherMachines(ctx)

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"motcua/crypto/disk"
@@ -16,9 +17,9 @@ import (
 // setOldImageAside makes room for a restore on a pilot whose directory is behind its own backup. It deletes nothing.
 func (r *restore) setOldImageAside(ctx context.Context, allLost bool) error {
 	m := r.m
-	all, err := r.from.backups.List(ctx)
-	if err != nil || len(all) == 0 || !server.IsOldImage(m.folder(directoryService), r.from.Backups, all[0]) {
-		return err
+	isAhead := func(f *find) bool { return server.IsOldImage(m.folder(directoryService), f.store.Server, f.backup) }
+	if !slices.ContainsFunc(r.from.found, isAhead) {
+		return nil
 	}
 
 	if err := m.open(ctx); err != nil {

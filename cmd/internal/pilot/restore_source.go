@@ -9,56 +9,88 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"motcua/cmd/internal/cli"
+	"motcua/crypto/digest"
+	"motcua/crypto/record"
 	"motcua/crypto/recovery"
 	"motcua/crypto/seal"
 	"motcua/directory"
 	"motcua/directory/bucket"
 	"motcua/directory/folder"
+	"motcua/directory/guarding"
 	"motcua/directory/server"
 )
 
-// source is what is left of a lost pilot: its kit, and its store.
+// source is what is left of a lost pilot: its kit, and its stores.
 type source struct {
-	Plan
-	backups bucket.Backups
-	origin  bucket.Origin
-	key     *seal.PrivateKey // opens the offices' backups
+	Plan // the kit's, with the settings of the newest backup
+	std  cli.Stdio
+
+	genesis     digest.Digest
+	recoveryKey *record.Key      // opens the directory's backups
+	key         *seal.PrivateKey // opens the offices' backups
+
+	found  []*find
+	newest *find
+	kept   kept
 }
 
-// openSource checks kit and store. It changes nothing.
-func openSource(ctx context.Context, kit string, a answers) (*source, error) {
-	s := new(source)
+// openSource checks the kit, and finds the newest backup. It changes nothing.
+func openSource(ctx context.Context, std cli.Stdio, kit string, a answers) (*source, error) {
+	s := &source{std: std}
 	if err := s.readKit(kit); err != nil {
 		return nil, cli.Errorf("%s is not a whole recovery kit: %w", kit, err)
 	}
+	first, err := s.readFirstStore(ctx, a)
+	if err != nil {
+		return nil, cli.Errorf("%w; if the backups have moved, name their place with --backups", err)
+	}
+	if err := s.search(ctx, first, a.backups != ""); err != nil {
+		return nil, err
+	}
+
+	if s.kept, err = keptIn(s.newest.tables); err != nil {
+		return nil, err
+	}
+	if s.kept.network != nil {
+		s.kept.network.update(&s.Plan)
+	}
+	s.Backups = s.target().Server
+	return s, nil
+}
+
+// readFirstStore reads the store of the flags, or else that of the first day.
+func (s *source) readFirstStore(ctx context.Context, a answers) (*find, error) {
 	if s.Roots != "" {
-		s.Roots = filepath.Join(kit, kitBucketRoots)
+		s.Roots = filepath.Join(s.Kit, kitBucketRoots)
 	}
 	s.Roots = cmp.Or(a.roots, s.Roots)
-	s.Keys = cmp.Or(a.keys, filepath.Join(kit, kitBucketKeys))
+	s.Keys = cmp.Or(a.keys, filepath.Join(s.Kit, kitBucketKeys))
 	s.Backups = destination(cmp.Or(a.backups, s.Backups))
-	s.backups.Store = bucket.Folder(s.Backups)
-	var err error
-	if isBucket(s.Backups) {
-		if s.backups.Store, err = s.openBucket(); err != nil {
-			return nil, err
+	if !isBucket(s.Backups) {
+		return s.readStore(ctx, s.store(), bucket.Folder(s.Backups))
+	}
+
+	client, err := s.openBucket()
+	if err != nil {
+		return nil, cli.Errorf("--keys: %w", err)
+	}
+	return s.readStore(ctx, s.store(), client)
+}
+
+// target is the store to which the restored pilot backs up: the chosen one, if that was read.
+func (s *source) target() guarding.Store {
+	policy := s.newest.policy
+	for _, store := range policy.Stores {
+		wasRead := slices.ContainsFunc(s.found, func(f *find) bool { return f.store.Server == store.Server })
+		if wasRead && slices.Contains(policy.All, store.Name) {
+			return store
 		}
 	}
-	s.origin, err = s.backups.Origin(ctx)
-	switch {
-	case errors.Is(err, bucket.ErrUnmarked):
-		return nil, cli.Errorf("mount the disk so that the backups are in %s, as on the lost machine", s.Backups)
-	case errors.Is(err, fs.ErrNotExist):
-		return nil, cli.Errorf("%s has no backup of this kit's province", s.Backups)
-	case err != nil:
-		return nil, cli.Errorf("%s: %w", s.Backups, err)
-	case s.origin.Store != s.Backups:
-		return nil, cli.Errorf("the province looks for its backups in %s: put them there", s.origin.Store)
-	}
-	return s, nil
+	return s.newest.store
 }
 
 func (s *source) readKit(kit string) error {
@@ -74,15 +106,15 @@ func (s *source) readKit(kit string) error {
 	if err != nil {
 		return err
 	}
-	s.backups.Genesis = g.Digest()
+	s.genesis = g.Digest()
 	if b, err = os.ReadFile(filepath.Join(kit, kitRecoveryKey)); err != nil {
 		return err
 	}
-	key, err := server.ReadRecoveryKey(b)
+	s.recoveryKey, err = server.ReadRecoveryKey(b)
 	if err != nil {
 		return err
 	}
-	if err := server.CheckRecoveryKey(g, key); err != nil {
+	if err := server.CheckRecoveryKey(g, s.recoveryKey); err != nil {
 		return err
 	}
 	s.key, err = combineShares(os.DirFS(filepath.Join(kit, kitCeremony)))
@@ -102,12 +134,11 @@ func combineShares(ceremony fs.FS) (*seal.PrivateKey, error) {
 	return recovery.Combine(shares)
 }
 
-// lostServer returns the host:port of the lost machine's directory server, "" if that is not known. After an earlier
-// restore the kit's address may be out of date.
+// lostServer returns the host:port of the lost machine's directory server, "" if that is not known.
 func (s *source) lostServer(given string) string {
 	for _, name := range []string{s.Address, given} {
-		for _, addr := range s.origin.Servers {
-			if len(s.origin.Servers) == 1 || hostOf(addr) == name {
+		for _, addr := range s.newest.origin.Servers {
+			if len(s.newest.origin.Servers) == 1 || hostOf(addr) == name {
 				return addr
 			}
 		}
@@ -122,12 +153,12 @@ func hostOf(addr string) string {
 
 // checkLost refuses to make a second directory beside one that runs, or may run.
 func (s *source) checkLost(ctx context.Context, allLost bool) error {
-	if count := len(s.origin.Servers); count > 1 && !allLost {
+	if count := len(s.newest.origin.Servers); count > 1 && !allLost {
 		return cli.Errorf(`the province has %d servers: see "A host is lost" in `+
 			"manual/province/backup-and-recovery.md; if none is left, give --yes-all-servers-are-lost", count)
 	}
 	dialer := net.Dialer{Timeout: 3 * time.Second}
-	for _, addr := range s.origin.Servers {
+	for _, addr := range s.newest.origin.Servers {
 		if c, err := dialer.DialContext(ctx, "tcp", addr); err == nil {
 			c.Close()
 			return cli.Errorf("a server still answers at %s: stop it for good first", addr)
@@ -136,8 +167,8 @@ func (s *source) checkLost(ctx context.Context, allLost bool) error {
 	return nil
 }
 
-func (s *source) download(ctx context.Context, v bucket.Backup, file string) error {
-	r, err := s.backups.Store.Get(ctx, s.backups.Key(v), 0)
+func (found *find) download(ctx context.Context, file string) error {
+	r, err := found.backups.Store.Get(ctx, found.backups.Key(found.backup), 0)
 	if err != nil {
 		return err
 	}

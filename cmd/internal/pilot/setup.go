@@ -26,9 +26,8 @@ const (
 type progress struct {
 	Plan
 	Done []string `json:"done,omitempty"` // the names of steps
-	// Pending are the steps of a change that are left. StaleKit tells that no kit has been given that change.
-	Pending  []string `json:"pending,omitempty"`
-	StaleKit bool     `json:"stale_kit,omitempty"`
+	// Pending are the steps of a change that are left.
+	Pending []string `json:"pending,omitempty"`
 	// The secrets are here only until the last step is done.
 	Password string    `json:"password,omitempty"`
 	Invited  []invitee `json:"invited,omitempty"`
@@ -52,8 +51,7 @@ func setupCommand(run Runner) *cli.Command {
 	c := cli.New("setup", "", "make a real province on this machine, or change its address, domain, proxies or backups",
 		`motcua setup --province "Khánh Hòa"`+"\n"+
 			`motcua setup --province co-quan.xlsx --offices "Tuy Hòa" --admin "Lê Hoa" --backups /srv/backup/motcua`+"\n"+
-			"motcua setup --address 192.168.5.2\n"+
-			"motcua setup --restore motcua-kit")
+			"motcua setup --address 192.168.5.2")
 	var a answers
 	a.add(c)
 	text := c.Flags.StringVar
@@ -61,7 +59,7 @@ func setupCommand(run Runner) *cli.Command {
 	text(&a.offices, "offices", "", "`names` or codes of the offices that take part, separated by commas")
 	text(&a.admin, "admin", "", "full `name` of the first admin")
 	text(&a.signatory, "signatory", "", "full `names` of the first signatories: one for each office, separated by commas")
-	text(&a.backups, "backups", "", "empty `folder` on a second disk, or https://HOST/BUCKET")
+	text(&a.backups, "backups", "", "`folder` of the backups on a second disk, or https://HOST/BUCKET")
 	text(&a.keys, "keys", "", "for a bucket: `file` with two lines, the access key's id and its secret")
 	text(&a.roots, "roots", "", "for a bucket: PEM `file` with the authorities that vouch for it")
 	text(&a.domain, "domain", "", domainHelp)
@@ -298,6 +296,15 @@ func (s *setup) reportPortal(hosted []host.Office) {
 	}
 }
 
+func (s *setup) reportDesk(hosted []host.Office) {
+	std := s.m.std
+	for _, o := range hosted {
+		if slices.Index(s.Offices, o.Office) == 0 {
+			std.Lang.Sayf(std.Out, "Sign in at:      %s/en/desk", o.Portal)
+		}
+	}
+}
+
 // report says where to sign in, and what to do with the kit.
 func (s *setup) report(ctx context.Context) error {
 	var hosted host.Status
@@ -315,20 +322,17 @@ func (s *setup) report(ctx context.Context) error {
 		fmt.Fprintln(std.Out)
 	}
 	s.reportPortal(hosted.Offices)
-	for _, o := range hosted.Offices {
-		if o.Office == s.Offices[0] {
-			std.Lang.Sayf(std.Out, "Sign in at:      %s/en/desk", o.Portal)
-		}
-	}
+	s.reportDesk(hosted.Offices)
 	s.reportLogin(firstLogin, s.Password)
 	s.reportSignatories()
-	std.Lang.Sayf(std.Out, "Recovery kit:    %s", s.Kit)
+	if exists(s.Kit) {
+		std.Lang.Sayf(std.Out, "Recovery kit:    %s", s.Kit)
+	}
 	std.Lang.Sayf(std.Out, "Fingerprint:     %s", province.Fingerprint)
 	fmt.Fprintln(std.Out)
 	std.Lang.Sayf(std.Out, "Install the kit's authority.crt on each PC, or browsers will warn.")
-	std.Lang.Sayf(std.Out, "Take the kit off this machine, and lock two copies away. Without it, no backup opens.")
-	if s.m.Backups != "" && sameDisk(s.m.Backups, s.m.root) {
-		std.Lang.Sayf(std.Out, "WARNING: the backups in %s are on the same disk as the data.", s.m.Backups)
+	if exists(s.Kit) {
+		std.Lang.Sayf(std.Out, "Take the kit off this machine, and lock two copies away. Without it, no backup opens.")
 	}
 	s.warn()
 	return nil

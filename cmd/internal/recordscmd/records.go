@@ -98,7 +98,7 @@ func pending(s server.Records) (out []string) {
 		}
 	}
 	e := s.Erasure
-	add(e.Erasing > 0, "Rows of destroyed dossiers are still being deleted. If that lasts, run motcua node doctor.")
+	add(e.Erasing > 0, "Rows of destroyed dossiers are still being deleted. If that lasts, run motcua doctor.")
 	add(e.Unpublished > 0, "The directory has not been told of all destructions: other offices still have their copies.")
 	add(!e.Rewritten, "The database's files still hold deleted rows, until they are written anew.")
 	add(e.Rewritten && !e.BackedUp, "The backup target still keeps an earlier backup.")

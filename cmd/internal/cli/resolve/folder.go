@@ -16,8 +16,8 @@ import (
 )
 
 var (
-	// ownFolders are the first words whose --data is no server's folder.
-	ownFolders = []string{"demo", "mock", "bench", "setup", "join"}
+	// ownFolders are the first words whose --data need not be a server's folder.
+	ownFolders = []string{"demo", "mock", "bench", "setup", "join", "doctor", "restore"}
 
 	// mustName are the commands that make, replace or wipe a folder. They get none by default.
 	mustName = []string{
