@@ -110,11 +110,11 @@ func (t *turn) checkComplaints() {
 	}
 }
 
-// complaintMayBeGone tells whether an office may have destroyed a case, lost it, or lost that it passed it on.
+// complaintMayBeGone tells whether an office may have destroyed a case, or lost it for good.
 func (t *turn) complaintMayBeGone(c *toldComplaint) bool {
 	covers := func(l *toldList) bool { return c.at.Year()+shortRetentionYears < l.at.Year() }
-	lost := func(x told) bool { return t.mayBeLost(x) || t.isPastResending(x) }
-	return slices.ContainsFunc(t.reforms.lists, covers) || lost(c.told) || slices.ContainsFunc(c.passedOn, lost)
+	lost := t.mayBeLost(c.told) || t.isPastResending(c.told)
+	return slices.ContainsFunc(t.reforms.lists, covers) || lost || slices.ContainsFunc(c.passedOn, t.isPastResending)
 }
 
 type toldMessage struct {

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -52,6 +53,7 @@ func (r *Register) destroy(t *store.Tx, id string, c Case) (err error) {
 	if r.holds(c) && t.InheritedFrom() == "" {
 		err = errors.Join(err, counted.Put(t, string(dayOf(c.Arrival()))+id, bare))
 	}
+	err = errors.Join(err, lostForwards.Delete(t, id), lifecycle.Book(cases).Withdraw(t, id))
 	return errors.Join(err, cases.Delete(t, id), byAccount.Delete(t, accountKey(c, id)))
 }
 

@@ -46,10 +46,11 @@ func (r *Register) tables() []lifecycle.Table {
 			}, r.caseSearch()),
 			Kept:   lifecycle.Scheduled(retention.Complaints, r.Aged()),
 			Merger: lifecycle.ReadOnly,
-			Loss:   lost,
+			Loss:   lifecycle.Deposited(lostForwards.Put).AndLost(lost.Advice),
 		},
 		{
 			Place:   lifecycle.Book(counted),
+			Parts:   []store.Place{lifecycle.Book(lostForwards)},
 			Title:   title,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Nobody,

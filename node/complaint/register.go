@@ -110,6 +110,10 @@ func (r *Register) May(a directory.Account, c Case, act Act) bool {
 	if act == PassOn && c.Suspended() && !r.HasClosed() {
 		return false
 	}
+	if _, lost, _ := r.lostForward(c); lost {
+		return false
+	}
+
 	signs := slices.Contains(r.Roles(a), directory.Signatory)
 	return r.holds(c) && c.Takes(act) && slices.Contains(OfficeActs(), act) &&
 		(signs || r.Rights.Leads(a) && (c.Kind == Feedback || act == PassOn))
@@ -162,6 +166,9 @@ func (r *Register) append(ctx context.Context, c Case, e Entry) (ch ledger.Chang
 	ch.Extra = func(t *store.Tx) error {
 		if now, _, err := cases.Get(t, idOf(c.Code).String()); err != nil || len(now.Entries) != len(c.Entries) {
 			return cmp.Or(err, store.ErrHeadMoved)
+		}
+		if e.Act == PassOn {
+			return errors.Join(r.put(t, next), depositForward(t, next, e))
 		}
 		return r.put(t, next)
 	}

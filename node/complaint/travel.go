@@ -124,6 +124,10 @@ func (r *Register) TakeWord(ctx context.Context, _ string, w Word) (ch ledger.Ch
 		err = r.Post.Send(ctx, &ch, to, WordTopic, w)
 		return ch, err
 	}
+	if _, lost, err := r.lostForward(c); lost || err != nil {
+		return ch, cmp.Or(err, errors.New("the case is about to be forwarded again"))
+	}
+
 	ch, err = r.append(ctx, c, w.entry(c))
 	if _, refused := errors.AsType[form.Problems](err); refused {
 		return ledger.Change{}, nil
@@ -131,7 +135,7 @@ func (r *Register) TakeWord(ctx context.Context, _ string, w Word) (ch ledger.Ch
 	return ch, err
 }
 
-// Jobs hand the open cases over once the office has closed.
+// Jobs repeat lost forwardings, and hand the open cases over once the office has closed.
 func (r *Register) Jobs() []job.Job {
 	const every = premises.RefreshEvery
 	return []job.Job{{Name: "complaint/handover", Do: r.handOver, Delay: every, Every: every}}
@@ -146,17 +150,17 @@ func (r *Register) HandOver(ctx context.Context) {
 }
 
 func (r *Register) handOver(ctx context.Context) error {
+	if err := r.forwardAgain(ctx); err != nil {
+		return err
+	}
+
 	to := string(r.Routes.StandsFor(r.Code))
 	if !r.HasClosed() || !r.Routes.Receives(to) {
 		return nil
 	}
 	all, err := r.waiting()
 	for _, c := range all {
-		ch, fault := r.append(ctx, c, Entry{Act: PassOn, To: to, Text: text.VI.T("complaint.closed")})
-		if fault == nil {
-			_, fault = r.Post.Commit(ctx, ch)
-		}
-		err = errors.Join(err, fault)
+		err = errors.Join(err, r.commitEntry(ctx, c, Entry{Act: PassOn, To: to, Text: text.VI.T("complaint.closed")}))
 	}
 	return err
 }

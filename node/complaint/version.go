@@ -1,6 +1,9 @@
 package complaint
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // Compare orders two versions of a case, the earlier first. Mostly one continues the other. They part where an office
 // has lost entries and written others: then the version with the latest entry counts.
@@ -30,8 +33,15 @@ func (c Case) changedAt() (at int64) {
 }
 
 // replaces tells whether a valid case from an office takes the place of another version. An office may write only its
-// own entries again, and never the first.
+// own entries again, and never the first. A repeated forwarding gives way to the version that has the original.
 func (c Case) replaces(old Case, from string) bool {
+	if last := old.Arrival(); last.Text == repeatedReason() && c.hasForward(last) && !slices.Contains(c.Entries, last) {
+		return c.Entries[0] == old.Entries[0]
+	}
+	if last := c.Arrival(); last.Text == repeatedReason() && old.hasForward(last) && from == last.Office {
+		return false
+	}
+
 	if e, parted := old.partsFrom(c); parted && (e.Act == File || e.Office != from) {
 		return false
 	}

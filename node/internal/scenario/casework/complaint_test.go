@@ -264,3 +264,34 @@ func TestAnAnswerThatAReleasePrintedKeepsItsBytes(t *testing.T) {
 		t.Error("the letter is made a second time")
 	}
 }
+
+func TestAForwardedCaseStaysForwardedAfterALoss(t *testing.T) {
+	for name, arrived := range map[string]bool{"it has arrived": true, "its transfer is lost too": false} {
+		t.Run(name, func(t *testing.T) {
+			s := send(officetest.NewProvince(t), complaint.Feedback)
+			rollBack := s.Offices[commune].DiskImage()
+			must(t, s.do(commune, complaint.AskMore), s.do(commune, complaint.PassOn))
+			s.Report()
+			if arrived {
+				s.Carry()
+			}
+
+			s.Now = s.Now.Add(time.Hour)
+			rollBack()
+			s.Report()
+			if s.do(commune, complaint.Answer) == nil {
+				t.Fatal("answered by the office that passed it on")
+			}
+
+			s.Offices[commune].Complaints.HandOver(t.Context())
+			s.Carry()
+			must(t, s.do(district, complaint.Answer))
+			s.Carry()
+			for _, at := range []directory.OfficeCode{commune, island, district} {
+				if got := s.seenAt(at).End().Office; got != string(district) {
+					t.Errorf("at %s it is answered by %q, want the district", at, got)
+				}
+			}
+		})
+	}
+}
