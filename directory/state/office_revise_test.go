@@ -175,3 +175,40 @@ func TestRevisionsWaitForEveryServer(t *testing.T) {
 	}
 	golden.Check(t, "postpone-offices", b)
 }
+
+func TestAFormerSuccessorReportsOnlyWhatWasReleasedToIt(t *testing.T) {
+	s := charted(t)
+	s.enrol(other, 110)
+	s.enrol(commune, 100)
+	s.fine(&command.SetLevel{Level: command.Level})
+	own := accepted()
+	own.Alias = ""
+	s.report(commune, own)
+
+	claimed := own
+	claimed.Root = other
+	kept := func(what string, from directory.OfficeCode, n directory.Track, want uint32) {
+		t.Helper()
+		if r := s.report(from, n); r.Kept != want {
+			t.Errorf("%s: kept = %d, want %d", what, r.Kept, want)
+		}
+	}
+	kept("a release to a stranger", commune, claimed, 0)
+
+	s.fine(decision(soon, closed(commune, other)))
+	s.at = soon.AddDays(3).Time().Unix()
+	s.fine(revised(directory.ActCorrect, "", commune))
+	unreported, returned := claimed, claimed
+	unreported.Code += "9"
+	returned.State = "returned"
+
+	kept("a dossier that stayed", other, returned, 0)
+	kept("a dossier that is not reported yet", other, unreported, 0)
+	kept("the release", commune, claimed, 1)
+	kept("a released dossier", other, returned, 1)
+	kept("the release again", commune, claimed, 1)
+	kept("taking it back", commune, own, 0)
+	if got := s.stateOf(own.Code); got != returned.State {
+		t.Errorf("state = %s, want the holder's", got)
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"motcua/directory"
 	"motcua/directory/command"
@@ -24,6 +25,18 @@ func (t reportTable) report(c *command.Report) (any, error) {
 	}
 	var out Reported
 	for _, track := range c.Tracks {
+		releases, err := t.isRelease(c.From, track)
+		if err == nil && releases {
+			out.Kept++
+			err = t.release(c.From, track)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if releases {
+			continue
+		}
+
 		old, ok, err := t.mayReport(c.From, track)
 		if err != nil {
 			return nil, err
@@ -61,8 +74,15 @@ func (t reportTable) mayReport(
 		n.Root == "" && n.Alias != "" {
 		return nil, false, nil
 	}
-	if m := dossierCode.FindStringSubmatch(n.Code); m != nil {
+	if m := dossierCode.FindStringSubmatch(n.Code); m != nil && m[1] != string(from) {
 		given := directory.Date("20" + m[2] + "-" + m[3] + "-" + m[4])
+		reported, err := has(t, "track/"+n.Code)
+		if err == nil && !reported {
+			given, err = t.narrowed(given, neverHanded)
+		}
+		if err != nil {
+			return nil, false, err
+		}
 		if may, err = t.speaksFor(from, directory.OfficeCode(m[1]), given); err != nil || !may {
 			return nil, false, err
 		}
@@ -96,13 +116,21 @@ func (t reportTable) follows(
 
 // mayFollow tells whether an office may report n where old was reported before.
 func (t reportTable) mayFollow(old, n directory.Track, from directory.OfficeCode) (bool, error) {
+	office, since := old.Root, neverHanded
 	switch {
-	case old.Root != "":
-		return t.speaksFor(from, old.Root, "")
-	case n.Root != "":
-		return t.speaksFor(from, old.Holder, "")
+	case old.Root == from:
+		return true, nil
+	case old.Root == "" && n.Root == "":
+		return old.Holder == n.Holder, nil
+	case old.Root == "": // its portal may have sent it to a successor
+		office, since = old.Holder, directory.DateOf(time.UnixMilli(old.AsOf))
 	}
-	return old.Holder == n.Holder, nil
+
+	since, err := t.narrowed("", since)
+	if err != nil {
+		return false, err
+	}
+	return t.speaksFor(from, office, since)
 }
 
 // speaksFor tells whether an office reports the dossiers of another: it is that office, or has taken over from it.

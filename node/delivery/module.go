@@ -40,6 +40,15 @@ func (rs *Returns) Module() module.Module {
 				Loss:    lifecycle.Regained,
 			},
 			{
+				Place:   lifecycle.Book(sentTo),
+				Title:   directory.Text{VI: "Trả kết quả", EN: "Collection of results"},
+				Owner:   lifecycle.AnyDossier(lifecycle.ByName),
+				Persons: lifecycle.Nobody,
+				Kept:    lifecycle.WithOwner,
+				Merger:  lifecycle.NotNeeded,
+				Loss:    lifecycle.Deposited(sentTo.Put),
+			},
+			{
 				Place:   lifecycle.Book(returned),
 				Title:   directory.Text{VI: "Trả kết quả", EN: "Collection of results"},
 				Owner:   lifecycle.AnyDossier(lifecycle.ByName),

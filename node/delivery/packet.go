@@ -167,7 +167,7 @@ func (rs *Returns) move(ctx context.Context, tree ledger.Tree, was, next placed)
 		if now, _, err := placements.Get(t, name); err != nil || now != was {
 			return errors.Join(err, store.ErrHeadMoved)
 		}
-		return placements.Put(t, name, next)
+		return errors.Join(placements.Put(t, name, next), rs.depositDesk(t, tree.Root, next.Desk))
 	}}
 	if was.Desk != "" && was.Desk != next.Desk && !rs.Routes.IsGone(was.Desk) {
 		if err := rs.Post.Send(ctx, &c, was.Desk, PacketTopic, p); err != nil {
@@ -222,7 +222,7 @@ func (rs *Returns) TakeHanded(ctx context.Context, from string, m Handed) (c led
 	chosen, recorded := rs.past(tree, m.Collected)
 	if !chosen {
 		m.Result = digest.Digest{} // the word of such a desk enters the history at most, and ends nothing
-		if chosen, err = rs.mayHaveLostChoice(tree); err != nil {
+		if chosen, err = rs.wasSentTo(tree, m.Collected.Desk); err != nil {
 			return c, err
 		}
 	}
@@ -241,16 +241,6 @@ func (rs *Returns) TakeHanded(ctx context.Context, from string, m Handed) (c led
 	}
 	c.Also(func(t *store.Tx) error { return rs.Looks.Put(t, m.Chain, m.Looks, m.Collected.Desk) })
 	return c, err
-}
-
-// mayHaveLostChoice tells whether this office has lost data since a dossier began.
-func (rs *Returns) mayHaveLostChoice(tree ledger.Tree) (lost bool, err error) {
-	err = rs.Store.View(func(t *store.Tx) error {
-		loss, err := ledger.LastLoss(t)
-		lost = loss/1000 >= tree.Chain[0].Event.At/1000 // a loss is noted in whole seconds
-		return err
-	})
-	return lost, err
 }
 
 // passOn sends a message after a dossier that this office has handed over.

@@ -18,6 +18,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/warned"
+	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/people"
@@ -73,7 +74,7 @@ func (i Item) put(t *store.Tx) error {
 }
 
 // Take puts a packet on the shelf, in the place of an earlier one.
-func (sh *Shelf) Take(_ context.Context, from string, p Packet) (ledger.Change, error) {
+func (sh *Shelf) Take(ctx context.Context, from string, p Packet) (ledger.Change, error) {
 	if len(p.Files()) > dossier.MaxAttachments {
 		return ledger.Change{}, content.Refuse("the result has too many files", nil)
 	}
@@ -82,6 +83,10 @@ func (sh *Shelf) Take(_ context.Context, from string, p Packet) (ledger.Change, 
 		return ledger.Change{}, fmt.Errorf("edition %d does not say that office %s has this dossier",
 			sh.Directory.Number(), from)
 	}
+	if err := custody.ConfirmHanded(ctx, sh.Returns.Asker, from, string(code.Office), p.Chain); err != nil {
+		return ledger.Change{}, err
+	}
+
 	return ledger.Change{Chain: p.Chain, Files: p.Files(), Extra: func(t *store.Tx) error {
 		old, known, err := items.Get(t, p.Chain.String())
 		if err != nil || known && (old.Length > p.Length || !sh.Routes.MayHold(from, old.Root, old.Offer.Code)) {

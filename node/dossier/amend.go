@@ -25,6 +25,14 @@ func RefAfter(head digest.Digest) string {
 	return base32.StdEncoding.EncodeToString(d[:])[:RefLength]
 }
 
+// ResultRef is [RefAfter] for an event that may have [Event.AfterLoss].
+func ResultRef(head digest.Digest, afterLoss int64) string {
+	if afterLoss != 0 {
+		head = digest.Of(fmt.Appendf(nil, "%s %d", head, afterLoss))
+	}
+	return RefAfter(head)
+}
+
 // Issue is a result: the files that one decision or correction has given.
 type Issue struct {
 	Ref     string
@@ -99,7 +107,7 @@ func (s State) issued(e Signed, step string, files []Attachment) State {
 		return s
 	}
 
-	result := Issue{Ref: RefAfter(s.Head), Seq: e.Event.Seq, Step: step, Files: files, Unsigned: true}
+	result := Issue{Ref: ResultRef(s.Head, e.Event.AfterLoss), Seq: e.Event.Seq, Step: step, Files: files, Unsigned: true}
 	if !slices.ContainsFunc(files, Attachment.OnPaper) {
 		result.markSigned(e.Event.At)
 	}

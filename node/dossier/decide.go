@@ -298,6 +298,9 @@ func (by Act) event(state State, kind act.Kind, body validated) (Event, error) {
 	}
 	event.Version = event.format()
 	event.Back = state.Length > 0 && event.At < state.Dated()
+	if kind == act.Decided || kind == act.Corrected || kind == act.Answered {
+		event.AfterLoss = state.AfterLoss
+	}
 	if state.Keeper != "" {
 		event.KeptFor = state.Office
 		event.KeptDetails = amendsDetails(kind)

@@ -113,6 +113,9 @@ type Event struct {
 	KeptDetails bool `cbor:"360,keyasint,omitempty"`
 	// PaperAt is the office that has signed by hand a result which this event takes note of. The original is there.
 	PaperAt string `cbor:"430,keyasint,omitempty"`
+	// AfterLoss gives a result another reference than a lost one that had its place in the chain. It is the time of
+	// that one's recall, or of the loss, in Unix milliseconds. The key makes an older node wait for its upgrade.
+	AfterLoss int64 `cbor:"520,keyasint,omitempty"`
 }
 
 // Attachment is a paper or result kept as a sealed file.

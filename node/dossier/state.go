@@ -59,6 +59,8 @@ type State struct {
 	// Keeper is the office that it was handed to after its end, "" for none. It alone writes, and only to amend it.
 	// The chain shows it from its first event on; before that only the two offices know.
 	Keeper string
+	// AfterLoss is for the next event, if that gives a result: see [Event.AfterLoss]. The chain does not show it.
+	AfterLoss int64
 	// At orders the states of a chain, and never falls. It is the date of the last event in Unix milliseconds, unless
 	// an earlier one is dated ahead of that: then BackAt is. See Dated.
 	At, BackAt int64
@@ -206,6 +208,7 @@ func Apply(s State, e Signed) (State, error) {
 	if err != nil {
 		return s, fmt.Errorf("event %d of chain %s, kind %d: %w", v.Seq, v.Chain.Short(), v.Kind, err)
 	}
+	next.AfterLoss = 0
 	next.PaperAt = cmp.Or(v.PaperAt, next.PaperAt)
 	next.Head, next.Length, next.At, next.BackAt = e.ID(), s.Length+1, v.At, 0
 	if isAct(v.Kind) {

@@ -59,7 +59,7 @@ func (c *checker) slim() error {
 		c.about(about)
 		c.steps(about)
 		c.files(0, true, files)
-		c.standing(0, dossier.Issue{Ref: dossier.RefAfter(e.Event.Prev), Amended: said.Amended})
+		c.standing(0, dossier.Issue{Ref: dossier.ResultRef(e.Event.Prev, e.Event.AfterLoss), Amended: said.Amended})
 	}
 	return nil
 }

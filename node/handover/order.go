@@ -1,6 +1,7 @@
 package handover
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -108,7 +109,25 @@ func NoteKeeper(t *store.Tx, chain digest.Digest, office string) error {
 	if row.Kind == store.RowRoot {
 		row.Root = office
 	}
-	return t.Rows().Put(row)
+	if err := t.Rows().Put(row); err != nil || row.Kind == store.RowChild {
+		return err
+	}
+	return releaseTrack(t, cmp.Or(row.Code, row.Alias), directory.OfficeCode(office))
+}
+
+// releaseTrack tells the directory who has a dossier. After an undo it believes a former successor only then.
+func releaseTrack(t *store.Tx, code string, to directory.OfficeCode) error {
+	tracks, err := t.Tracks().From(code, 1)
+	if len(tracks) == 0 || tracks[0].Code != code {
+		return ledger.UnlessDamaged(err)
+	}
+
+	track := tracks[0]
+	if track.Holder == track.Root {
+		track.Holder = to
+	}
+	track.Root = to
+	return t.Tracks().Queue(track)
 }
 
 func takenToken(chain digest.Digest) string { return ledger.ActToken("taken-over", chain.String()) }

@@ -27,6 +27,10 @@ type Ledger struct {
 	Charges interface {
 		Recounted(t *store.Tx, root digest.Digest, now time.Time) error
 	}
+	// Deposits tells whether the recalls are back after a loss of data. It may be nil.
+	Deposits interface {
+		Awaited(*store.Tx) (bool, error)
+	}
 }
 
 // Held is a chain as this node holds it, folded, with the plan of its procedure.
@@ -49,7 +53,10 @@ func (l *Ledger) Load(op string, id digest.Digest) (h Held, err error) {
 		if h.Row, err = t.Rows().Get(id); err != nil {
 			return err
 		}
-		if h.Chain, h.State, err = ReadChain(t, id); err != nil || !h.State.IsChild {
+		if h.Chain, h.State, err = ReadChain(t, id); err != nil {
+			return err
+		}
+		if h.State.AfterLoss, err = l.afterLoss(t, &h.State); err != nil || !h.State.IsChild {
 			h.Root = h.State
 			return err
 		}

@@ -14,19 +14,23 @@ import (
 // event was lost with a disk, or is on its way. Actions go by the chain alone, so a lost one can be repeated.
 type Recalled map[string]dossier.Amendment
 
-// RecalledIn reads the recalls of the results in a dossier's chains. Only offices that may hold them count.
+// RecalledIn reads the recalls of the results in a dossier's chains. Only offices that may hold them count,
+// and a former successor only if it has written in that chain.
 func RecalledIn(t *store.Tx, here *premises.Premises, code string, chains ...[]dossier.Signed) (Recalled, error) {
 	out := Recalled{}
-	for _, e := range slices.Concat(chains...) {
+	events := slices.Concat(chains...)
+	for _, e := range events {
 		if k := e.Event.Kind; k != act.Decided && k != act.Corrected && k != act.Answered {
 			continue
 		}
-		all, err := store.RecallsOf(t).List(dossier.RefAfter(e.Event.Prev))
+		all, err := store.RecallsOf(t).List(dossier.ResultRef(e.Event.Prev, e.Event.AfterLoss))
 		if UnlessDamaged(err) != nil {
 			return nil, err
 		}
 		for _, r := range all {
-			if here.Routes.MayHold(r.Office, e.Event.Office, code) {
+			wrote := func(x dossier.Signed) bool { return x.Event.Chain == e.Event.Chain && x.Event.Office == r.Office }
+			unproven := here.Routes.IsFormerSuccessor(r.Office, e.Event.Office) && !slices.ContainsFunc(events, wrote)
+			if here.Routes.MayHold(r.Office, e.Event.Office, code) && !unproven {
 				out[r.Ref] = dossier.Amendment{At: r.At, Corrected: r.Corrected || out[r.Ref].Corrected}
 			}
 		}
@@ -54,4 +58,26 @@ func (l *Ledger) readBelowRoot(t *store.Tx, d *Tree) (err error) {
 	chains := append(slices.Collect(maps.Values(d.Kids)), d.Chain)
 	d.Recalled, err = RecalledIn(t, l.Premises, d.Root.Code, chains...)
 	return err
+}
+
+// afterLoss returns the [dossier.Event.AfterLoss] that gives the next result of a chain a reference which is not
+// recalled. While the recalls are not back, any chain from before the loss may have had one.
+func (l *Ledger) afterLoss(t *store.Tx, s *dossier.State) (at int64, _ error) {
+	loss, err := LastLoss(t)
+	if UnlessDamaged(err) != nil {
+		return 0, err
+	}
+	if l.Deposits != nil && s.Dated()/1000 <= loss/1000 { // a loss is noted in whole seconds
+		if awaited, err := l.Deposits.Awaited(t); awaited || err != nil {
+			at = loss
+		}
+	}
+
+	for {
+		recalls, err := store.RecallsOf(t).List(dossier.ResultRef(s.Head, at))
+		if len(recalls) == 0 {
+			return at, UnlessDamaged(err)
+		}
+		at = max(at+1, recalls[0].At)
+	}
 }

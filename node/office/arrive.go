@@ -15,8 +15,10 @@ import (
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/module"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/quota"
 	"motcua/node/ledger"
+	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/store"
 	"motcua/replication"
@@ -27,6 +29,7 @@ type Arrivals struct {
 	*premises.Premises
 	Topics map[string]ledger.Reader // of the office's own services
 	added  *module.Set              // see [Office.Declare]
+	asker  *peer.Asker
 
 	Acts     *Acts
 	Drafts   *Drafts
@@ -92,7 +95,9 @@ func (ar *Arrivals) judge(ctx context.Context, p replication.Parcel, c replicati
 			return ar.takeReport(ctx, from, b, c.Files)
 		})
 	}
-	return judged(ctx, ar, body, from, c.Files, ar.takeStatus)
+	return judged(ctx, ar, body, from, c.Files, func(from string, b content.Status) (ledger.Change, error) {
+		return ar.takeStatus(ctx, from, b)
+	})
 }
 
 // judged reads the body, lets f judge it and stores the files that belong to it.
@@ -262,7 +267,7 @@ func (ar *Arrivals) storeRequest(
 }
 
 // takeStatus takes in what became of a submission that was handed in here.
-func (ar *Arrivals) takeStatus(from string, b content.Status) (ledger.Change, error) {
+func (ar *Arrivals) takeStatus(ctx context.Context, from string, b content.Status) (ledger.Change, error) {
 	chain, root, err := ar.Ledger.VerifyChain(b.Chain)
 	if err != nil {
 		return ledger.Change{}, err
@@ -272,6 +277,9 @@ func (ar *Arrivals) takeStatus(from string, b content.Status) (ledger.Change, er
 		return ledger.Change{}, content.Refuse("the status is of another office or for another portal", nil)
 	}
 	if err := ar.validStatus(root, b.Track); err != nil {
+		return ledger.Change{}, err
+	}
+	if err := custody.ConfirmHanded(ctx, ar.asker, from, root.Office, root.Chain); err != nil {
 		return ledger.Change{}, err
 	}
 	if b.Bill != nil {

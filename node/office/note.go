@@ -11,6 +11,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/incharge"
+	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/replication"
@@ -22,6 +23,9 @@ func (ar *Arrivals) takeReport(
 ) (ledger.Change, error) {
 	chains, child, err := ar.verifyReport(from, report)
 	if err != nil {
+		return ledger.Change{}, err
+	}
+	if err := custody.ConfirmHanded(ctx, ar.asker, from, child.Office, child.Chain); err != nil {
 		return ledger.Change{}, err
 	}
 

@@ -129,7 +129,7 @@ func assemble(c Config) *Office {
 	*o = Office{
 		Premises: here,
 		Reports:  c.Reports,
-		Ledger:   ledger.Ledger{Premises: here, Books: books, Charges: renewedCharges{}},
+		Ledger:   ledger.Ledger{Premises: here, Books: books, Charges: renewedCharges{}, Deposits: deposit.Progress{}},
 		Looks:    ledger.Looks{Premises: here},
 		Asker:    peer.Asker{Premises: here, Peers: c.Peers},
 		Quota:    room,
@@ -161,7 +161,7 @@ func assemble(c Config) *Office {
 		Arrivals: Arrivals{
 			Premises: here, Topics: messages, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks, Post: &o.Post,
 			Notifier: &o.Notifier, Regainer: &o.Regainer, Taker: &o.Taker, Acts: &o.Acts, Quota: room,
-			added: added,
+			added: added, asker: &o.Asker,
 		},
 		Answers: Answers{
 			Premises: here, Topics: questions, Ledger: &o.Ledger, Looks: &o.Looks, Ratings: &o.Ratings,
@@ -269,7 +269,7 @@ func assemble(c Config) *Office {
 		// Results, their delivery and their evidence.
 		Issuer:    result.Issuer{Premises: here, Keys: &o.Signing},
 		Results:   Results{Acts: &o.Acts, Issuer: &o.Issuer, Outgoing: register},
-		Recalls:   result.Recalls{Premises: here, Asker: &o.Asker, Offices: c.Offices},
+		Recalls:   result.Recalls{Premises: here, Ledger: &o.Ledger, Asker: &o.Asker, Offices: c.Offices},
 		Registry:  registry.Registry{Premises: here, Rights: &o.Rights, Acts: batches},
 		Proposals: proposal.Queue{Issuer: &o.Issuer, Drafts: proposals},
 		Signatures: result.Checker{

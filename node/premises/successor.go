@@ -22,6 +22,11 @@ func (r *Routes) successors(f directory.Office, had directory.Date) []directory.
 // grants no power: see [Routes.MayHold] and [Routes.ActedFor].
 func (r *Routes) SpeaksFor(office, other string) bool { return r.MayHold(office, other, "") }
 
+// IsFormerSuccessor tells whether an office has taken over from another that is open again, and has a node.
+func (r *Routes) IsFormerSuccessor(office, of string) bool {
+	return office != of && r.SpeaksFor(office, of) && r.Receives(of)
+}
+
 // MayHold tells whether an office is among the [Routes.Holders] of another's dossier.
 func (r *Routes) MayHold(office, other, code string) bool {
 	return slices.Contains(r.Holders(other, code), directory.OfficeCode(office))

@@ -98,7 +98,8 @@ func (c Case) stampKind() string {
 
 // CaseOf is the case of the result that the next event of a chain gives.
 func CaseOf(h ledger.Held) Case {
-	return Case{h.Root.Code, h.Root.Submission.Applicant.Name, h.Plan.Procedure.Name.VI, dossier.RefAfter(h.State.Head)}
+	ref := dossier.ResultRef(h.State.Head, h.State.AfterLoss)
+	return Case{h.Root.Code, h.Root.Submission.Applicant.Name, h.Plan.Procedure.Name.VI, ref}
 }
 
 // Role returns the actor's title, and the [signer.Refusal] if the actor cannot sign digitally.

@@ -9,6 +9,7 @@ import (
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
+	"motcua/node/peer"
 	"motcua/node/store"
 )
 
@@ -16,7 +17,8 @@ const heardPrefix = "recalls/"
 
 // Module declares the recalls of results.
 func (rc *Recalls) Module() module.Module {
-	return module.Module{Name: "result", Jobs: rc.Jobs, Tables: []lifecycle.Table{
+	topics := peer.Topics{keeperTopic: peer.Serving(rc.serveKeeper)}
+	return module.Module{Name: "result", Jobs: rc.Jobs, Questions: topics, Tables: []lifecycle.Table{
 		lifecycle.Cache(store.SettingPlace(heardPrefix)),
 		{ // Every office fetches those of the others, and deposits its own.
 			Place:   store.CorePlace("recalls"),

@@ -15,6 +15,7 @@ import (
 	"motcua/node/evidence"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/recovery/deposit"
+	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/premises"
 	"motcua/node/stamp"
@@ -26,10 +27,13 @@ import (
 // result somebody checks, and the answer serves later checks with the line cut.
 type Recalls struct {
 	*premises.Premises
+	Ledger  *ledger.Ledger
 	Offices func() []replication.Name // that have a node; nil: they are asked at checks alone
 	Asker   interface {
 		Ask(ctx context.Context, office string, q peer.Question) (peer.Answer, error)
 	}
+
+	keepers keeperCache
 }
 
 // round is the time in which every office is asked once. It is shorter than a working day: machines are off at night.
@@ -129,7 +133,14 @@ func (rc *Recalls) Ask(ctx context.Context, office directory.OfficeCode, ref str
 	}
 	all, err := rc.list(ref)
 	for _, r := range all {
-		if rc.concerns(r, office) || slices.Contains(rc.heirs(office), directory.OfficeCode(r.Office)) {
+		counts := rc.concerns(r, office) || slices.Contains(rc.heirs(office), directory.OfficeCode(r.Office))
+		if counts && rc.Routes.IsFormerSuccessor(r.Office, string(office)) {
+			var known bool
+			if counts, known = rc.confirm(ctx, office, r, all); !known {
+				s.AsOf = time.Time{}
+			}
+		}
+		if counts {
 			s.Amended = dossier.Amendment{At: r.At, Corrected: r.Corrected || s.Amended.Corrected}
 		}
 	}

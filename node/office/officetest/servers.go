@@ -181,6 +181,9 @@ func (c Calls) Report(_ context.Context, ts []directory.Track) error {
 	}
 	for _, tr := range ts {
 		if tr.Root != "" && tr.Root != c.From {
+			if slices.Contains(c.Province.Closed[c.From], tr.Root) {
+				continue // a release, which these tables do not need
+			}
 			return directory.Errorf("report", directory.Denied, "root is %s", tr.Root)
 		}
 		key := tr.Code

@@ -53,24 +53,35 @@ func (s *Service) find(c premises.Citizen, office, code string) (e entry, ok boo
 
 // OfGuest returns the copy of a dossier without an account, by either code. Show nothing of it before the guest's
 // proof is judged. Of the copies of several offices it takes the newest: the others have handed the dossier over.
+// A former successor's counts only once the reopened office has withdrawn its own.
 func (s *Service) OfGuest(code string) (newest Snapshot, found bool) {
 	if s == nil || s.Centre() != s.Code {
 		return newest, false
 	}
 
+	var all []Snapshot
 	prefix := code + "/"
 	err := s.Store.View(func(t *store.Tx) error {
 		return byCode.Each(t, prefix, prefix, func(name string, _ bool) (bool, error) {
 			chain, office, _ := strings.Cut(strings.TrimPrefix(name, prefix), "/")
 			e, held, err := copies.Get(t, office+"/"+chain)
-			if held && s.mayAnswer(office, e.Snapshot.Sheet.Code) && e.Snapshot.Changed >= newest.Changed {
-				newest, found = e.Snapshot, true
+			if held && s.mayAnswer(office, e.Snapshot.Sheet.Code) {
+				all = append(all, e.Snapshot)
 			}
 			return true, err
 		})
 	})
 	if err != nil {
 		s.Log.Warn("a guest's copy cannot be read", "err", err)
+	}
+
+	for _, one := range all {
+		outranks := func(other Snapshot) bool {
+			return s.Routes.IsFormerSuccessor(string(one.Sheet.Office.Code), string(other.Sheet.Office.Code))
+		}
+		if !slices.ContainsFunc(all, outranks) && one.Changed >= newest.Changed {
+			newest, found = one, true
+		}
 	}
 	return newest, found && !s.hasExpired(newest.Sheet.Status, newest.Changed)
 }

@@ -11,6 +11,7 @@ import (
 	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/sheet"
@@ -83,10 +84,15 @@ func (c Copy) keep(t *store.Tx) error {
 }
 
 // TakeThread keeps the copy that the office of a dossier has sent.
-func (s *Service) TakeThread(_ context.Context, from string, c Copy) (ledger.Change, error) {
+func (s *Service) TakeThread(ctx context.Context, from string, c Copy) (ledger.Change, error) {
 	if code, ok := dossier.NormalCode(c.Code); !ok || code != c.Code || c.Root != from || c.Chain.IsZero() {
 		return ledger.Change{}, content.Refuse("the messages are of another office, or of no dossier", nil)
 	}
+	given, _ := dossier.ParseCode(c.Code) // a submission's code names no office
+	if err := custody.ConfirmHanded(ctx, s.Asker, from, string(given.Office), c.Chain); err != nil {
+		return ledger.Change{}, err
+	}
+
 	return ledger.Change{Extra: func(t *store.Tx) error {
 		row, err := t.Rows().Get(c.Chain)
 		if err == nil && !s.Routes.MayHold(from, row.Root, row.Code) {

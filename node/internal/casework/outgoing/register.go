@@ -70,7 +70,8 @@ type Document struct {
 func DocumentOf(h ledger.Held, title, typed, signatory string) Document {
 	return Document{
 		Number: typed, Typed: typed != "", Title: title, Signatory: signatory, Code: h.Root.Code,
-		Recipient: h.Root.Submission.Applicant.Name, Chain: h.State.Chain, Ref: dossier.RefAfter(h.State.Head),
+		Recipient: h.Root.Submission.Applicant.Name, Chain: h.State.Chain,
+		Ref:       dossier.ResultRef(h.State.Head, h.State.AfterLoss),
 		Procedure: h.State.Procedure, ProcVersion: h.State.ProcVersion,
 	}
 }

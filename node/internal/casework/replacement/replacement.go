@@ -120,7 +120,7 @@ func (s Status) validResults(tree ledger.Tree) (out []issued) {
 	events := slices.Concat(chains...)
 	for _, is := range all {
 		for _, e := range events {
-			if is.Amended.IsZero() && e.Event.Seq == is.Seq && dossier.RefAfter(e.Event.Prev) == is.Ref {
+			if is.Amended.IsZero() && e.Event.Seq == is.Seq && dossier.ResultRef(e.Event.Prev, e.Event.AfterLoss) == is.Ref {
 				out = append(out, issued{is, e.Event})
 			}
 		}

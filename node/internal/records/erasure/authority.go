@@ -8,6 +8,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
 	"motcua/node/peer"
 	"motcua/node/reuse"
@@ -72,7 +73,7 @@ type claim struct {
 }
 
 // ClaimsTopic asks an office which of some chains it keeps.
-const ClaimsTopic = "records/claims"
+const ClaimsTopic = custody.ClaimsTopic
 
 const claimsAtOnce = 300 // fit into a question
 

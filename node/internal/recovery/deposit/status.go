@@ -64,6 +64,15 @@ func StatusIn(t *store.Tx) (Status, error) {
 	return Settled, nil
 }
 
+// Progress gives the status to package ledger, which cannot import this one.
+type Progress struct{}
+
+// Awaited tells whether the node may lack some of its deposits.
+func (Progress) Awaited(t *store.Tx) (bool, error) {
+	status, err := StatusIn(t)
+	return status != Complete, err
+}
+
 // StatusOf returns the status of a store.
 func StatusOf(s *store.Store) (status Status, err error) {
 	err = s.View(func(t *store.Tx) error {

@@ -109,9 +109,20 @@ func TestAHandOutIsRecordedAfterTheChoiceOfItsDeskWasLost(t *testing.T) {
 	if _, err := root.Returns.TakeHanded(t.Context(), string(district), m); err == nil {
 		t.Fatal("a desk that nobody has chosen is believed without a loss")
 	}
+
 	rollBack := root.DiskImage()
+	s.choose(district)
+	s.wantWaiting(district, 1)
+	s.Report()
 	rollBack()
-	root = s.Offices[commune]
+	s.Report()
+
+	stranger := m
+	stranger.Collected.Desk = string(successor)
+	if _, err := root.Returns.TakeHanded(t.Context(), string(successor), stranger); err == nil {
+		t.Error("a desk that nobody has chosen is believed after a loss")
+	}
+
 	change := officetest.MustOf(root.Returns.TakeHanded(t.Context(), string(district), m))
 	officetest.MustOf(root.Post.Commit(t.Context(), change))
 	s.wantEnd(commune, act.Collected)

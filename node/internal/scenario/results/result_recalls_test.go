@@ -4,14 +4,18 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/act"
+	"motcua/node/content"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
 	"motcua/node/ledger"
 	ot "motcua/node/office/officetest"
 	"motcua/node/papers"
+	"motcua/node/signer/trial"
 	"motcua/node/store"
 )
 
@@ -129,5 +133,90 @@ func TestDepositsWaitForOlderServersAndHoldUpNothing(t *testing.T) {
 	ot.Must(t, deposits.Sync(ctx))
 	if !deposited() {
 		t.Error("not deposited after the upgrade")
+	}
+}
+
+func TestADecisionInThePlaceOfALostRecalledOneHolds(t *testing.T) {
+	for name, online := range map[string]bool{"the recall is back": true, "the recall is not back yet": false} {
+		t.Run(name, func(t *testing.T) {
+			s, ctx := begin(t), t.Context()
+			rollBack := s.district.DiskImage()
+			var void [][]byte
+			for range 2 {
+				ot.Must(t, s.decide(s.leader, trial.PIN))
+				id, file := s.last()
+				void = append(void, file)
+				ot.Must(t, s.district.Results.Recall(ctx, s.leader, s.kid, id, "Sai tên", "x"))
+				s.Report()
+
+				s.Now = s.Now.Add(time.Minute)
+				rollBack()
+				s.district.ConnectSigner()
+				if online {
+					s.Report()
+				}
+			}
+
+			id, file := s.reported()
+			s.Report()
+			s.Carry()
+			for where, got := range map[string]dossier.Amendment{
+				"check":  s.checked(ot.Commune, file).Amended,
+				"portal": ot.MustOf(s.Offices[ot.Commune].Portal.MyDossier(ctx, s.citizen, s.code)).Results[0].Amended,
+				"proof":  s.proved(id).Amended,
+			} {
+				if !got.IsZero() {
+					t.Errorf("%s: the valid decision is void", where)
+				}
+			}
+
+			ot.Must(t, s.district.Results.Recall(ctx, s.leader, s.kid, id, "Sai tên", "y"))
+			for i, file := range append(void, file) {
+				if s.checked(ot.Island, file).Amended.IsZero() {
+					t.Errorf("recalled decision %d holds", i)
+				}
+			}
+		})
+	}
+}
+
+func TestAFormerSuccessorRecallsNothingThatItWasNotHanded(t *testing.T) {
+	p, ctx := ot.NewProvince(t), t.Context()
+	citizen, code, h := p.Returned()
+	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{ot.District: ot.Successor})
+	p.Reopen(ot.District, p.Now)
+	former, root := p.Offices[ot.Successor], p.Offices[ot.Commune]
+	part := ot.MustOf(p.Offices[ot.District].Ledger.Load("test", h.State.Children[0].ID))
+	given := part.State.Issues[0]
+
+	listed := store.Recall{Ref: given.Ref, Office: string(ot.Successor), At: p.Now.UnixMilli()}
+	ot.Must(t, former.Store.Update(ctx, func(t *store.Tx) error { return store.RecallsOf(t).Put(listed) }))
+	for _, offline := range []bool{false, true} {
+		p.Cut[ot.District] = offline
+		got := ot.MustOf(root.Recalls.Ask(ctx, ot.District, given.Ref))
+		if !got.Amended.IsZero() || got.AsOf.IsZero() != offline {
+			t.Errorf("issuer offline: %v, and a check says %+v", offline, got)
+		}
+	}
+	p.Cut[ot.District] = false
+
+	part.State.Keeper = string(ot.Successor)
+	by := former.System()
+	by.Roles = []directory.Role{directory.Signatory}
+	why := dossier.Decision{Reason: "Cấp nhầm"}
+	event := ot.MustOf(dossier.Amend(act.Recalled, part.State, part.Plan, by, given.Files[0].Blob, why))
+	signed, _, err := former.Ledger.Sign(part.State, event)
+	ot.Must(t, err)
+	body := content.Report{Child: ledger.Records(append(part.Chain, signed))}
+	out := ot.MustOf(former.Post.Pack(ctx, string(ot.Commune), part.State.Chain, content.KindReport, body, nil))
+	ot.MustOf(former.Post.Commit(ctx, ledger.Change{Sends: []ledger.Outgoing{out}}))
+	p.Patient = true
+	p.Carry()
+
+	if length, _ := root.LengthAt(part.State.Chain); length != part.State.Length {
+		t.Error("the root office has taken the former successor's event")
+	}
+	if !ot.MustOf(root.Portal.MyDossier(ctx, citizen, code)).Results[0].Amended.IsZero() {
+		t.Error("the applicant sees the result as recalled")
 	}
 }
