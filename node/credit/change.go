@@ -23,6 +23,7 @@ func FollowChange(t *store.Tx, old dossier.Bill, right dossier.State, moved map[
 		if !ok || name == "" {
 			continue
 		}
+		t := booksOf(t, name)
 		c, _, err := credits.Get(t, name)
 		if err != nil {
 			return fmt.Errorf("credit for dossier %s: %w", right.Code, err)

@@ -96,6 +96,7 @@ func (c Credit) put(t *store.Tx) error {
 
 // update changes the credit as it is stored: a refund may have opened it since it was read.
 func (c Credit) update(t *store.Tx, change func(stored *Credit)) error {
+	t = booksOf(t, c.Notice.Name())
 	stored, kept, err := credits.Get(t, c.Notice.Name())
 	if !kept {
 		return err
@@ -217,9 +218,12 @@ func get(in till.Books, name string) (c Credit, err error) {
 func (cs *Credits) change(name string, f func(Credit) error) error {
 	cs.booking.Lock()
 	defer cs.booking.Unlock()
-	c, err := get(cs.Till.Books(""), name)
+	c, in, err := cs.find(name)
 	if err != nil || !c.Open() {
 		return err
+	}
+	if isSettledElsewhere(c, in) {
+		return refusal("credit.at_closed_office")
 	}
 	return f(c)
 }
@@ -328,7 +332,7 @@ func (cs *Credits) book(ctx context.Context, by directory.Account, c Credit, cod
 			c.Uses = append(c.Uses, Use{h.State.Chain, code, p.Amount, p.Receipt()})
 			c.Why = refusal("credit.too_much").Message
 		})
-		return errors.Join(err, covered.Put(t, p.ID.String(), c.Notice.Name()))
+		return errors.Join(err, covered.Put(booksOf(t, c.Notice.Name()), p.ID.String(), c.Notice.Name()))
 	}
 	if seen != nil {
 		return cs.Store.Update(ctx, func(t *store.Tx) error { return use(t, *seen) })

@@ -8,6 +8,7 @@ import (
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/text"
+	"motcua/node/till"
 )
 
 // People pay by the slip that they hold, so money still reaches the account of an office that has closed. Its node
@@ -46,4 +47,33 @@ func (cs *Credits) TakePassed(ctx context.Context, from string, n Notice) (ledge
 		return ledger.Change{}, content.Refuse("only an office that this one took over passes on a transfer", nil)
 	}
 	return cs.Arrive(ctx, n)
+}
+
+// booksOf returns the books that have a credit: the own ones, unless only inherited ones have it.
+func booksOf(t *store.Tx, name string) *store.Tx {
+	all, _ := t.WithInherited() // whoever reads the credit meets the error
+	for _, books := range all {
+		if _, kept, err := credits.Get(books, name); kept || err != nil {
+			return books
+		}
+	}
+	return t
+}
+
+// find returns a credit of the own or inherited books, and those books.
+func (cs *Credits) find(name string) (c Credit, in till.Books, err error) {
+	err = cs.Store.View(func(t *store.Tx) error {
+		in = cs.Till.Books(directory.OfficeCode(booksOf(t, name).InheritedFrom()))
+		return nil
+	})
+	if err == nil {
+		c, err = get(in, name)
+	}
+	return c, in, err
+}
+
+// isSettledElsewhere tells whether an inherited credit is open at a closed office's node that still runs. That node
+// may pass it on or give it back. One whose payment was taken back belongs where the dossiers are.
+func isSettledElsewhere(c Credit, in till.Books) bool {
+	return c.Open() && !in.AreWritable() && c.Why != takenBack().Message
 }

@@ -47,9 +47,15 @@ func (cs *Credits) transferOf(c Credit, u Use) (found transfer, err error) {
 // Move takes back what a credit has paid for the dossier with the code from, and books the credit for another. If
 // that dossier cannot take it, nothing changes. A refusal is a *dossier.Rule.
 func (cs *Credits) Move(ctx context.Context, a directory.Account, acts refunder, name, from, to string) error {
-	c, err := cs.Get(a, name)
+	if err := cs.require(a); err != nil {
+		return err
+	}
+	c, in, err := cs.find(name)
 	if err != nil {
 		return err
+	}
+	if isSettledElsewhere(c, in) {
+		return refusal("credit.at_closed_office")
 	}
 
 	i := slices.IndexFunc(c.Uses, func(u Use) bool { return u.Code == from })

@@ -52,8 +52,9 @@ func (x transfer) paidOut(actions []trail.Action) (sum uint64) {
 	return sum
 }
 
-// shrinkUse lowers what a credit has paid through a transfer. It leaves an inherited credit alone.
+// shrinkUse lowers what a credit has paid through a transfer.
 func shrinkUse(t *store.Tx, x transfer, chain digest.Digest, to uint64) error {
+	t = booksOf(t, x.credit)
 	c, _, err := credits.Get(t, x.credit)
 	i := slices.IndexFunc(c.Uses, func(u Use) bool { return u.Chain == chain && u.Receipt == x.first().Receipt() })
 	if i < 0 || c.Uses[i].Amount <= to {

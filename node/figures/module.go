@@ -1,8 +1,20 @@
 package figures
 
-import "motcua/node/internal/module"
+import (
+	"motcua/directory"
+	"motcua/node/internal/module"
+	"motcua/node/internal/records/lifecycle"
+)
 
 // Module declares the counting of statistics.
 func (ct *Counter) Module() module.Module {
-	return module.Module{Name: "figures", Jobs: ct.Jobs, Audits: ct.audits()}
+	return module.Module{Name: "figures", Jobs: ct.Jobs, Audits: ct.audits(), Tables: []lifecycle.Table{{
+		Place:   lifecycle.Book(finished),
+		Title:   directory.Text{VI: "Số liệu hồ sơ đã giải quyết", EN: "Statistics of finished dossiers"},
+		Owner:   lifecycle.Office,
+		Persons: lifecycle.Nobody,
+		Kept:    lifecycle.Permanent,
+		Merger:  lifecycle.Extracted(ct.extractFinished),
+		Loss:    lifecycle.Rebuilt,
+	}}}
 }

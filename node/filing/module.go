@@ -5,6 +5,7 @@ import (
 	"motcua/node/internal/casework/slip"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
 )
 
 // Module declares the visits of guests, and how drafts are found and moved.
@@ -18,6 +19,7 @@ func Module(p *Pointers, m *Mover, g *Guests) module.Module {
 			slip.Table(),
 			{
 				Place: lifecycle.Book(moves),
+				Parts: []store.Place{lifecycle.Book(takenDrafts)},
 				Title: directory.Text{VI: "Bản nháp đã chuyển nơi khác", EN: "Moved drafts"},
 				Owner: lifecycle.Account(lifecycle.BySegment(0)),
 				Persons: lifecycle.Public(directory.Text{
@@ -25,7 +27,7 @@ func Module(p *Pointers, m *Mover, g *Guests) module.Module {
 					EN: "where a draft has moved",
 				}, lifecycle.WithAccount),
 				Kept:   lifecycle.WithOwner,
-				Merger: lifecycle.NotNeeded,
+				Merger: lifecycle.Joined("applicants-drafts", p.packDrafts, p.takeDraft),
 				Loss: lifecycle.Lost(directory.Text{
 					VI: "Đề nghị người nộp khai lại.",
 					EN: "Ask the applicants to fill them in again.",

@@ -2,6 +2,7 @@ package filing
 
 import (
 	"context"
+	"errors"
 	"math"
 	"slices"
 	"strings"
@@ -184,7 +185,7 @@ func (p *Pointers) Announce(ctx context.Context) error {
 		}
 	}
 	p.told = told
-	return err
+	return errors.Join(err, p.releaseInherited(ctx))
 }
 
 // index returns the code of a draft, and enters one of release 0.1 into [ledger.DraftCodes].

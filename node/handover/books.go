@@ -30,6 +30,7 @@ func (g *Giver) booksHere() ([]directory.OfficeCode, error) {
 // giveRecords sends a closed office's books to their keeper, and its Joined rows to every successor.
 func (r round) giveRecords(ctx context.Context) error {
 	offices, fault := r.booksHere()
+	fault = errors.Join(fault, r.extract(ctx))
 	for _, office := range offices {
 		if s := custody.Of(r.Premises, office); s.Has(r.Code) && s.Keeper() != r.Code {
 			fault = errors.Join(fault, r.giveBooks(ctx, office, s.Keeper()))

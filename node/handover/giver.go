@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"motcua/crypto/digest"
 	"motcua/crypto/job"
@@ -47,10 +48,11 @@ type Giver struct {
 	Asker      *peer.Asker
 	Belongings map[string]Belonging // beside those that the tables declare
 
-	giving   sync.Mutex           // one round at a time
-	wake     job.Signal           // there may be something to hand over
-	hindered atom.Pointer[string] // why not all could be handed over, the last time
-	window   int                  // chains under way at once; zero for handOverWindow
+	extracted time.Time            // guarded by giving
+	giving    sync.Mutex           // one round at a time
+	wake      job.Signal           // there may be something to hand over
+	hindered  atom.Pointer[string] // why not all could be handed over, the last time
+	window    int                  // chains under way at once; zero for handOverWindow
 }
 
 // handOverWindow is how many chains are under way at once: what they carry stands in the spool beside the files

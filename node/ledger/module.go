@@ -169,10 +169,7 @@ func applicantTables() []lifecycle.Table {
 				VI: "theo thời hạn lưu bản nháp",
 				EN: "the term that is set for drafts",
 			}),
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "Nhắc người nộp hoàn tất bản nháp trước khi tắt máy.",
-				EN: "Ask applicants to finish their drafts before the node is shut down.",
-			}),
+			Merger: lifecycle.Follows,
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Đề nghị người nộp khai lại.",
 				EN: "Ask the applicants to fill them in again.",
@@ -199,10 +196,7 @@ func applicantTables() []lifecycle.Table {
 			Owner:   lifecycle.Dossier(nil),
 			Persons: lifecycle.OfDossier,
 			Kept:    lifecycle.WithOwner,
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "Xuất báo cáo đánh giá trước khi bàn giao.",
-				EN: "Export the report on ratings before the hand-over.",
-			}),
+			Merger:  lifecycle.Follows,
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Mời người nộp đánh giá lại.",
 				EN: "Invite the applicants to rate again.",

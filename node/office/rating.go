@@ -118,7 +118,7 @@ func (rt *Ratings) Opinions(actor directory.Account, from, to directory.Date) (o
 		return nil, directory.Errorf("opinions", directory.Denied, "only who leads office %s may read them", rt.Code)
 	}
 	err = rt.Store.View(func(t *store.Tx) error {
-		all, err := charge.Ratings(t, rt.Code, from.Time().UnixMilli(), to.AddDays(1).Time().UnixMilli())
+		all, err := charge.RatingsToRead(t, rt.Code, from.Time().UnixMilli(), to.AddDays(1).Time().UnixMilli())
 		for _, r := range all {
 			row, err := t.Rows().Get(r.Chain)
 			if err != nil && row.Grave == nil {

@@ -34,8 +34,8 @@ func (k *Clocks) tables() []lifecycle.Table {
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
 			Merger: lifecycle.Stays(directory.Text{
-				VI: "Giữ lại một bản sao lưu để tra cứu.",
-				EN: "Keep a backup for reference.",
+				VI: "In danh sách cho cơ quan tiếp quản.",
+				EN: "Print the list for the successor.",
 			}),
 			Loss: lost,
 		},

@@ -50,8 +50,8 @@ func sheetTable(prefix string, owner lifecycle.Owner) lifecycle.Table {
 			EN: "as long as their dossier or receipt; those of registers and cash closings permanently",
 		}),
 		Merger: lifecycle.Stays(directory.Text{
-			VI: "Giữ lại một bản sao lưu để tra cứu.",
-			EN: "Keep a backup for reference.",
+			VI: "Cơ quan tiếp quản in được bản sao có ghi chú.",
+			EN: "The successor can print marked copies.",
 		}),
 		Loss: lifecycle.Lost(directory.Text{VI: "In lại khi cần.", EN: "Print them again when needed."}),
 	}

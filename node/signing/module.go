@@ -36,15 +36,21 @@ func (ks *Keys) Module() module.Module {
 			}),
 		},
 		{
+			Place:   lifecycle.Book(copiedUses),
+			Title:   directory.Text{VI: "Nhật ký của cơ quan", EN: "The office's logs"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.Permanent,
+			Merger:  lifecycle.Extracted(ks.extractUses),
+			Loss:    lifecycle.Rebuilt,
+		},
+		{
 			Place:   store.CorePlace("key uses"),
 			Title:   directory.Text{VI: "Nhật ký của cơ quan", EN: "The office's logs"},
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "Giữ lại một bản sao lưu để tra cứu.",
-				EN: "Keep a backup for reference.",
-			}),
+			Merger:  lifecycle.Follows,
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
 				EN: "Note the missing period in the incident report.",

@@ -1,12 +1,18 @@
 package signing
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"errors"
+	"fmt"
+	"math"
+	"slices"
 
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
+	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/custody"
 	"motcua/node/signer"
 	"motcua/node/store"
 )
@@ -62,18 +68,58 @@ func (ks *Keys) recordWith(ctx context.Context, u Use, change func(*store.Tx) er
 		})
 }
 
-// Uses returns at most n records up to a time in Unix milliseconds, the newest first.
+// Uses returns at most n records up to a time in Unix milliseconds, the newest first. Among them are those of the
+// closed offices whose books are kept here.
 func (ks *Keys) Uses(until int64, n int) ([]Use, error) {
-	var records []record.Record
-	err := ks.Store.View(func(t *store.Tx) (err error) {
-		records, err = store.KeyUsesOf(t).Until(until, n)
+	var bodies [][]byte
+	err := custody.EachBooks(ks.Store, func(t *store.Tx) error {
+		if t.InheritedFrom() != "" {
+			before := len(bodies)
+			return copiedUses.Each(t, "", newestFirst(until), func(_ string, body []byte) (bool, error) {
+				bodies = append(bodies, body)
+				return len(bodies)-before < n, nil
+			})
+		}
+
+		records, err := store.KeyUsesOf(t).Until(until, n)
+		for _, r := range records {
+			bodies = append(bodies, r.Body)
+		}
 		return err
 	})
-	uses := make([]Use, len(records))
-	for i, r := range records {
-		if err := wire.Unmarshal(r.Body, &uses[i]); err != nil {
+
+	uses := make([]Use, len(bodies))
+	for i, body := range bodies {
+		if err := wire.Unmarshal(body, &uses[i]); err != nil {
 			return nil, err
 		}
 	}
-	return uses, err
+	sorting.SortStableFunc(uses, func(a, b Use) int { return cmp.Compare(b.At, a.At) })
+	return uses[:max(0, min(n, len(uses)))], err
+}
+
+// copiedUses has the encoded uses of a closed office, without their signatures, by time and record.
+const copiedUses store.Book[[]byte] = "signing/uses"
+
+func newestFirst(at int64) string { return fmt.Sprintf("%016x", math.MaxInt64-max(0, at)) }
+
+// extractUses reads in pages that overlap by a millisecond, because the signatures are large.
+func (ks *Keys) extractUses() (map[string][]byte, error) {
+	const page = 1000
+	rows := map[string][]byte{}
+	return rows, ks.Store.View(func(t *store.Tx) error {
+		for until := int64(math.MaxInt64); ; {
+			var last Use
+			records, err := store.KeyUsesOf(t).Until(until, page)
+			for _, r := range records {
+				last = Use{}
+				err = cmp.Or(err, wire.Unmarshal(r.Body, &last))
+				rows[newestFirst(last.At)+r.ID().String()] = slices.Clone(r.Body)
+			}
+			if err != nil || len(records) < page {
+				return err
+			}
+			until = min(last.At, until-1)
+		}
+	})
 }

@@ -47,6 +47,26 @@ func (b Books) AreHere() bool {
 	return b.AreOwn() || custody.Of(b.till.Premises, b.Office()).Has(b.till.Code)
 }
 
+// AreWritable tells whether this office settles what is open in them: they are its own, or it keeps them and no
+// earlier keeper has a node.
+func (b Books) AreWritable() bool {
+	if b.AreOwn() {
+		return true
+	}
+	runs := func(office directory.OfficeCode) bool {
+		return office != b.till.Code && !b.till.Routes.IsGone(string(office))
+	}
+	return b.Keeper() == b.till.Code && !slices.ContainsFunc(custody.Of(b.till.Premises, b.Office()).Offices, runs)
+}
+
+// update changes them. The error is directory.NotFound unless they are writable.
+func (b Books) update(ctx context.Context, fn func(*store.Tx) error) error {
+	if !b.AreWritable() {
+		return errNotKept()
+	}
+	return b.till.Store.Update(ctx, func(t *store.Tx) error { return fn(t.Inherited(b.former)) })
+}
+
 // AreWhole tells whether all of them have arrived.
 func (b Books) AreWhole() (whole bool, err error) {
 	err = b.View(func(t *store.Tx) (err error) {

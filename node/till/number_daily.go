@@ -38,3 +38,21 @@ func skipLostNumbers(t *store.Tx, series string, day directory.Date) error {
 	}
 	return errors.Join(t.RaiseNumber(series, string(day), last+gap), t.RaiseNumber(lossCounter, string(day), second))
 }
+
+// keeperGap sets a keeper's summaries apart from those that the closed office made, and could not hand over.
+const keeperGap = 500
+
+// nextSummary numbers a summary within its day, in the own or inherited books.
+func nextSummary(t *store.Tx, day directory.Date) (int, error) {
+	if t.InheritedFrom() == "" {
+		return nextOfDay(t, "summary", day)
+	}
+
+	step, errStep := nextOfDay(t.Inherited(""), "summary/"+t.InheritedFrom(), day)
+	all, err := reports.List(t, string(day), maxListed)
+	last := keeperGap
+	for _, r := range all {
+		last = max(last, r.Summary.Number)
+	}
+	return last + step, errors.Join(err, errStep)
+}

@@ -29,7 +29,17 @@ type Reporter struct {
 	*Till
 	Receipts *Receipts
 	gateway  atom.Pointer[taxoffice.Gateway]
+	former   string // whose books it reports, "" for this office's
 }
+
+// For returns the reporter of some books. It signs with this office's key, and changes only [Books.AreWritable].
+func (rp *Reporter) For(b Books) *Reporter {
+	other := &Reporter{Till: rp.Till, Receipts: rp.Receipts, former: b.former}
+	atom.Store(&other.gateway, atom.Load(&rp.gateway))
+	return other
+}
+
+func (rp *Reporter) books() Books { return Books{rp.Till, rp.former} }
 
 // Report is a summary and how far it has come.
 type Report struct {
@@ -89,7 +99,15 @@ func (rp *Reporter) Work(ctx context.Context) error {
 	if rp.Now().In(directory.Zone).Hour() < eveningHour {
 		until = until.AddDays(-1)
 	}
-	return errors.Join(rp.Receipts.signWaiting(ctx), rp.summarise(ctx, until), rp.deliver(ctx))
+	err := rp.Receipts.signWaiting(ctx)
+
+	former, errFormer := rp.Former()
+	for _, b := range append([]Books{rp.Books("")}, former...) {
+		if b.AreWritable() {
+			err = errors.Join(err, rp.For(b).summarise(ctx, until), rp.For(b).deliver(ctx))
+		}
+	}
+	return errors.Join(err, errFormer)
 }
 
 // ReportNow makes the summary of all that is not in one yet.
@@ -112,27 +130,28 @@ func (tl *Till) requireCashier(op string, a directory.Account) error {
 // summarise moves the news up to a day into summaries. Each is in exactly one, because one commit does both.
 func (rp *Reporter) summarise(ctx context.Context, until directory.Date) (err error) {
 	for more := true; more && err == nil; {
-		err = rp.Store.Update(ctx, func(t *store.Tx) error {
+		err = rp.books().update(ctx, func(t *store.Tx) error {
 			first, err := unreported.List(t, "", 1)
 			if more = len(first) > 0 && first[0].Day <= until; !more {
 				return err
 			}
-			return putSummary(t, first[0].Day, rp.Now())
+			return rp.books().putSummary(t, first[0].Day, rp.Now())
 		})
 	}
 	return err
 }
 
-func putSummary(t *store.Tx, day directory.Date, now time.Time) error {
+func (b Books) putSummary(t *store.Tx, day directory.Date, now time.Time) error {
 	all, err := unreported.List(t, string(day), summaryLines)
-	number, errNumber := nextOfDay(t, "summary", day)
-	err = errors.Join(err, errNumber)
+	number, errNumber := nextSummary(t, day)
+	certain, errCertain := b.certainSince(t)
+	err = errors.Join(err, errNumber, errCertain)
 	s := ereceipt.Summary{Day: day, Number: number, At: now.UnixMilli()}
 
 	var status string
 	for _, n := range all {
 		line, issuer, errLine := n.line(t)
-		wanted, errStatus := n.status(t)
+		wanted, errStatus := n.status(t, certain)
 		err = errors.Join(err, errStatus)
 		if len(s.Lines) == 0 {
 			s.Issuer = issuer
@@ -181,7 +200,7 @@ func (r Report) put(t *store.Tx) error {
 
 // change changes a report, unless it is settled.
 func (rp *Reporter) change(ctx context.Context, name string, edit func(*Report)) error {
-	return rp.Store.Update(ctx, func(t *store.Tx) error {
+	return rp.books().update(ctx, func(t *store.Tx) error {
 		r, ok, err := reports.Get(t, name)
 		if !ok {
 			return cmp.Or(err, errNotKept())
@@ -220,7 +239,7 @@ func (r Report) isDue(now time.Time) bool {
 }
 
 func (rp *Reporter) deliver(ctx context.Context) error {
-	all, _, err := rp.Books("").open()
+	all, _, err := rp.books().open()
 	g := atom.Load(&rp.gateway)
 	for _, r := range all {
 		if !r.isDue(rp.Now()) || r.Signed && g == nil {
@@ -253,17 +272,17 @@ func (rp *Reporter) send(ctx context.Context, g *taxoffice.Gateway, name string,
 func (rp *Reporter) signedFile(ctx context.Context, r Report) ([]byte, error) {
 	name := r.Name()
 	if r.Signed {
-		return read(rp.Store, files, name)
+		return read(rp.books(), files, name)
 	}
 	err := rp.Receipts.withKey(ctx, "01/TH-BLĐT "+name, func(s xades.Signer) error {
-		if r, err := read(rp.Store, reports, name); err != nil || r.Signed {
+		if r, err := read(rp.books(), reports, name); err != nil || r.Signed {
 			return err
 		}
 		file, err := r.Summary.XML(s.Sign)
 		if err != nil {
 			return err
 		}
-		return rp.Store.Update(ctx, func(t *store.Tx) error {
+		return rp.books().update(ctx, func(t *store.Tx) error {
 			r, _, err := reports.Get(t, name)
 			r.Signed = true
 			return errors.Join(err, r.put(t), files.Put(t, name, file))
@@ -272,12 +291,12 @@ func (rp *Reporter) signedFile(ctx context.Context, r Report) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return read(rp.Store, files, name)
+	return read(rp.books(), files, name)
 }
 
 // Reports lists the summaries of a day, and those of other days that the tax office has not accepted.
 func (rp *Reporter) Reports(actor directory.Account, day directory.Date) ([]Report, error) {
-	return rp.Books("").Reports(actor, day)
+	return rp.books().Reports(actor, day)
 }
 
 // Reports is [Reporter.Reports] for these books.
@@ -295,7 +314,7 @@ func (b Books) Reports(actor directory.Account, day directory.Date) ([]Report, e
 
 // Report returns a summary by its name.
 func (rp *Reporter) Report(actor directory.Account, name string) (Report, error) {
-	return rp.Books("").Report(actor, name)
+	return rp.books().Report(actor, name)
 }
 
 // Report returns a summary by its name.

@@ -10,10 +10,12 @@ import (
 	"motcua/directory"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/taxoffice"
+	"motcua/replication"
 )
 
 // After a loss of data the node does not know what it has reported since its backup. It cannot learn that: the gateway
@@ -35,11 +37,18 @@ func (r Report) IsSettled() bool { return r.Status == taxoffice.Accepted || r.St
 // isStandIn tells whether the report takes the place of a lost one, and has not left the office itself.
 func (r Report) isStandIn() bool { return r.Status == statusHeld || r.Status == statusCovered }
 
-// certainSince returns the time from which the own books have lost nothing, in Unix milliseconds. It is 0 without a
-// loss, and for inherited books.
-func certainSince(t *store.Tx) (int64, error) {
+// certainSince returns the time from which the books have lost nothing, in Unix milliseconds; 0 without a loss, and
+// for books that another office reports. An earlier keeper may have reported anything until its key was revoked.
+func (b Books) certainSince(t *store.Tx) (int64, error) {
 	loss, err := ledger.LastLoss(t)
-	if err != nil || loss == 0 || t.InheritedFrom() != "" {
+	if !b.AreOwn() {
+		for _, office := range custody.Of(b.till.Premises, b.Office()).Offices {
+			node, _ := b.till.Directory.Resolve(replication.Name(office))
+			loss = max(loss, node.Revoked.UnixMilli())
+		}
+	}
+
+	if err != nil || loss == 0 || !b.AreWritable() {
 		return 0, err
 	}
 	return loss + time.Second.Milliseconds(), nil // a loss is noted in whole seconds
@@ -58,7 +67,7 @@ func (r Report) heldBefore(certain int64) Report {
 // markHeld applies [Report.heldBefore] to reports that were read from these books.
 func (b Books) markHeld(all []Report) error {
 	return b.View(func(t *store.Tx) error {
-		certain, err := certainSince(t)
+		certain, err := b.certainSince(t)
 		for i, r := range all {
 			all[i] = r.heldBefore(certain)
 		}
@@ -67,10 +76,9 @@ func (b Books) markHeld(all []Report) error {
 }
 
 // status is that of the summary that gets this news: held if a lost summary may have had it.
-func (n news) status(t *store.Tx) (string, error) {
-	certain, errLoss := certainSince(t)
+func (n news) status(t *store.Tx, certain int64) (string, error) {
 	r, _, err := receipts.Get(t, n.Ref.String())
-	err = errors.Join(errLoss, ledger.UnlessDamaged(err))
+	err = ledger.UnlessDamaged(err)
 
 	// A lost refund or replacement is entered again with a later time. So the old receipt's time decides for both.
 	at := cmp.Or(r.At, n.Day.Time().UnixMilli())
@@ -96,7 +104,7 @@ func (rp *Reporter) SettleExcept(
 	}
 
 	defer rp.work.Send()
-	return rp.Store.Update(ctx, func(t *store.Tx) error {
+	return rp.books().update(ctx, func(t *store.Tx) error {
 		r, kept, err := reports.Get(t, name)
 		if err != nil {
 			return err
@@ -105,7 +113,7 @@ func (rp *Reporter) SettleExcept(
 			return errNotKept()
 		}
 
-		certain, err := certainSince(t)
+		certain, err := rp.books().certainSince(t)
 		if err != nil || !r.heldBefore(certain).IsHeld() {
 			return err
 		}
@@ -123,7 +131,7 @@ func (rp *Reporter) SettleExcept(
 		settled.Summary.Lines = arrived
 		rest.Lines = slices.DeleteFunc(rest.Lines, func(l ereceipt.Line) bool { return !missing(l) })
 		if len(rest.Lines) > 0 {
-			rest.Number, err = nextOfDay(t, "summary", rest.Day)
+			rest.Number, err = nextSummary(t, rest.Day)
 			return errors.Join(err, settled.put(t), Report{Summary: rest}.put(t))
 		}
 

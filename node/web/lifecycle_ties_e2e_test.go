@@ -61,7 +61,7 @@ var ties = [][]string{
 // neverShown are the office's tables that name persons, and that no page, API or export shows.
 var neverShown = map[string][]string{
 	"it only suggests a value in a form": {"receipts-of/"},
-	"only a command shows it":            {"breach/runs", "key uses"},
+	"only a command shows it":            {"breach/runs", "key uses", "signing/uses"},
 	"only the node reads it":             {"deposits/all", "persons/hint/", "reuse/leaving", "offers/since-merger"},
 	"it only serves to send a notice":    {"behalf/unsent"},
 	"it only follows staff accounts":     {"behalf/staff"},

@@ -13,6 +13,7 @@ import (
 	"motcua/node/signer"
 	"motcua/node/signer/trial"
 	"motcua/node/store"
+	"motcua/replication"
 )
 
 // takingsOfFirstDay asks for two days, so that the page has no list of receipts.
@@ -209,4 +210,22 @@ func TestTheDeskExplainsADestroyedDossier(t *testing.T) {
 	if !strings.Contains(b.body, "was destroyed on") {
 		t.Errorf("the page says %s", b.text())
 	}
+}
+
+func TestTheKeeperDeliversTheSummaryOfAnOfficeWithoutItsNode(t *testing.T) {
+	t.Parallel()
+	p, _, _ := paidForCopies(t)
+	p.staff("dao", island)
+	giveBooksToIsland(t, p)
+	p.Book.Revoke(replication.Name(commune), p.clock())
+
+	const summary = "/vi/desk/summaries/2026-11-25-501"
+	books := "?office=" + string(commune)
+	b := p.nodes[island].officer(t, "dao")
+	b.get("/vi/desk/receipts" + books).fill("/desk/receipts" + books).sees("2026-11-25-501")
+	b.get("/vi/desk/receipts").sees("còn bảng tổng hợp chưa gửi")
+
+	b.get(summary+books).sees("Tạm giữ").fill(summary+books, "reference", "TB-1").sees("TB-1")
+	b.get("/vi/desk/receipts").omits("còn bảng tổng hợp chưa gửi")
+	b.get("/vi/desk/figures").sees("Hồ sơ do cơ quan cũ này giải quyết xong")
 }

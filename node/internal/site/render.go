@@ -126,7 +126,9 @@ func (c *Request) AskForm(p ui.Ask, faults []ui.Problem) error {
 func ShowTill(c *Request, p ui.TillPage, faults []ui.Problem) error {
 	if f := p.Ask; f != nil {
 		p.Form = ui.Form{Once: NewOnce(), Problems: faults}
-		f.Action = c.R.URL.EscapedPath()
+		if path := c.R.URL.EscapedPath(); !strings.HasPrefix(f.Action, path+"?") { // a form may add a query
+			f.Action = path
+		}
 		f.Fields, f.More = ui.Beside(f.Fields, faults), ui.Beside(f.More, faults)
 	}
 	return c.Show(p)

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
@@ -9,6 +10,8 @@ import (
 	"motcua/crypto/limit"
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/custody"
 	"motcua/node/people"
 	"motcua/node/store"
 )
@@ -91,7 +94,7 @@ func (r *Register) Looks(a directory.Account, day directory.Date) (out []Look, e
 		return nil, directory.Errorf("read looks", directory.Denied, "only a signatory or admin of %s may", r.Code)
 	}
 	from, to := day.Time().UnixMilli(), day.AddDays(1).Time().UnixMilli()-1
-	err = r.Store.View(func(t *store.Tx) error {
+	err = custody.EachBooks(r.Store, func(t *store.Tx) error {
 		return looks.Each(t, "", lookPrefix(to), func(_ string, l Look) (bool, error) {
 			if l.By.At < from {
 				return false, nil
@@ -100,6 +103,7 @@ func (r *Register) Looks(a directory.Account, day directory.Date) (out []Look, e
 			return true, nil
 		})
 	})
+	sorting.SortStableFunc(out, func(a, b Look) int { return cmp.Compare(b.By.At, a.By.At) })
 	return out, err
 }
 

@@ -70,10 +70,7 @@ func tables() []lifecycle.Table {
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Scheduled(retention.Looks, agedLooks()),
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "Giữ lại một bản sao lưu để tra cứu.",
-				EN: "Keep a backup for reference.",
-			}),
+			Merger:  lifecycle.ReadOnly,
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
 				EN: "Note the missing period in the incident report.",

@@ -6,6 +6,7 @@ import (
 
 	"motcua/node/evidence"
 	"motcua/node/internal/records/archive"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/text"
@@ -24,7 +25,11 @@ func (p *pages) years(c *site.Request) error {
 	if err != nil {
 		return err
 	}
-	return c.Show(yearsPage(c.Lang, c.Date().Time().Year(), years, all))
+	inherited, err := p.register.Inherited()
+	if err != nil {
+		return err
+	}
+	return c.Show(yearsPage(c.Lang, c.Date().Time().Year(), years, append(all, inherited...)))
 }
 
 func base(l text.Lang) string { return "/" + string(l) + listPath }
@@ -118,7 +123,7 @@ func handOverPage(
 			{Label: l.T("archive.link.record"), URL: at + "/record.json"},
 		}
 	}
-	if h.Open() {
+	if _, office := custody.Split(h.Number()); h.Open() && office == "" {
 		facts.Notes = []string{l.T("archive.go_on")}
 	}
 	out := ui.Board{

@@ -70,6 +70,9 @@ func (fp *figurePages) overview(c *site.Request, a directory.Account) error {
 	if _, err := fp.fill(c, a, in, &out); err != nil {
 		return err
 	}
+	if err := fp.addInherited(c, a, in, &out); err != nil {
+		return err
+	}
 	n, err := fp.lists.Counts(a, inProgress, overdue)
 	if err != nil {
 		return err
@@ -86,6 +89,19 @@ func (fp *figurePages) overview(c *site.Request, a directory.Account) error {
 		out.Tabs = reportTabs(c, in, false)
 	}
 	return c.Show(out)
+}
+
+// addInherited adds what was finished at each closed office whose books are kept here.
+func (fp *figurePages) addInherited(c *site.Request, a directory.Account, in figures.Query, out *Figures) error {
+	all, err := fp.figures.Inherited(a, in)
+	for _, office := range all {
+		fact := ui.Fact{Label: c.OfficeName(office.Ref), Text: c.Lang.T("figures.inherited")}
+		for _, x := range []report.Cell{report.Received, report.Online, report.Settled, report.Timely, report.Late} {
+			fact.Numbers = append(fact.Numbers, ui.Figure{N: office.Count[x], Label: c.Lang.T("cell." + x.String())})
+		}
+		out.Facts = append(out.Facts, fact)
+	}
+	return err
 }
 
 // filesMenu offers the figures of a period as files, and to a head as a report.

@@ -35,6 +35,14 @@ func linksInBooks(c *site.Request, links []ui.Link) []ui.Link {
 	return links
 }
 
+// showInBooks shows a page whose form is for the chosen books.
+func showInBooks(c *site.Request, page ui.TillPage, faults []ui.Problem) error {
+	if page.Ask != nil {
+		page.Ask.Action = inBooks(c, c.R.URL.EscapedPath())
+	}
+	return site.ShowTill(c, page, faults)
+}
+
 // ownBooksOnly refuses a form that is sent for inherited books. It would change the own record of that name.
 func ownBooksOnly(
 	tl *till.Till, next func(*site.Request, directory.Account) error,

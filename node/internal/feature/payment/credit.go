@@ -167,10 +167,10 @@ func (h *creditPages) showOne(c *site.Request, a directory.Account, v url.Values
 			out.Links = append(out.Links, ui.Link{URL: address, Label: u.Code})
 		}
 	}
-	if books.AreOwn() {
+	if books.AreOwn() || books.Keeper() == c.Here {
 		out.Ask = h.form(l, x, v)
 	}
-	return site.ShowTill(c, out, faults)
+	return showInBooks(c, out, faults)
 }
 
 // form books or explains an open credit, and moves a booked one. It is nil if neither can be done.
@@ -229,7 +229,7 @@ func (h *creditPages) settle(c *site.Request, a directory.Account) error {
 	if err != nil {
 		return err
 	}
-	return c.Redirect("/desk/credits/" + name)
+	return c.Redirect(inBooks(c, "/desk/credits/"+name))
 }
 
 // platformPages lead an applicant to the national payment platform.

@@ -51,6 +51,9 @@ func (h *taxPages) section(
 	}
 	if !books.AreOwn() {
 		out.Lists = []ui.TillList{list, reportList(c, reports)}
+		if books.AreWritable() {
+			out.Ask = reportForm(c)
+		}
 		return nil
 	}
 	out.Warnings, out.Lists = s.Warnings(c.Lang), []ui.TillList{list}
@@ -63,8 +66,7 @@ func (h *taxPages) section(
 	}
 	if s.NumbersItself() {
 		out.Rows = []ui.Row{{Label: c.Lang.T("bl.next"), Value: s.Next}}
-		out.Ask = &ui.TillForm{Text: c.Lang.T("bl.report_text"), Button: c.Lang.T("bl.report")}
-		out.Ask.Action = c.Base() + "/desk/receipts"
+		out.Ask = reportForm(c)
 	}
 	if s.NumbersItself() && !s.Gateway {
 		out.Lists[1].Notes = []string{c.Lang.T("bl.by_hand")}
@@ -72,7 +74,36 @@ func (h *taxPages) section(
 	if len(pending) > 0 {
 		out.Lists = slices.Insert(out.Lists, 0, pendingList(c, pending, s.Provider.Name))
 	}
-	return nil
+	return h.warnOfInherited(c, a, out)
+}
+
+// warnOfInherited names the closed offices whose summaries wait for this one.
+func (h *taxPages) warnOfInherited(c *site.Request, a directory.Account, out *ui.TillPage) error {
+	former, err := h.reporter.Former()
+	for _, books := range former {
+		if !books.AreWritable() {
+			continue
+		}
+		all, err := books.Reports(a, c.Date())
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(all, func(r till.Report) bool { return !r.IsSettled() }) {
+			out.Warnings = append(out.Warnings, c.Lang.T("bl.warn_inherited", officeName(c, h.reporter.Till, books.Office())))
+		}
+	}
+	return err
+}
+
+func reportForm(c *site.Request) *ui.TillForm {
+	form := &ui.TillForm{Text: c.Lang.T("bl.report_text"), Button: c.Lang.T("bl.report")}
+	form.Action = inBooks(c, c.Base()+"/desk/receipts")
+	return form
+}
+
+// chosen is the reporter of the books that the address names.
+func (h *taxPages) chosen(c *site.Request) *till.Reporter {
+	return h.reporter.For(chosenBooks(c, h.reporter.Till))
 }
 
 // mostPending bounds the list of payments whose receipts need something.
@@ -187,10 +218,10 @@ func (h *taxPages) report(c *site.Request, a directory.Account) error {
 	if _, err := c.Post(); err != nil {
 		return err
 	}
-	if err := h.reporter.ReportNow(c.R.Context(), a); err != nil {
+	if err := h.chosen(c).ReportNow(c.R.Context(), a); err != nil {
 		return err
 	}
-	return c.Redirect("/desk/receipts")
+	return c.Redirect(inBooks(c, "/desk/receipts"))
 }
 
 func (h *taxPages) summary(c *site.Request, a directory.Account) error {
@@ -267,7 +298,7 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Valu
 	if r.Status == "" && r.Text != "" {
 		out.Rows = append(out.Rows, ui.Row{Label: l.T("bl.problem"), Value: r.Text})
 	}
-	signable := books.AreOwn() && !r.IsHeld() && !isCovered(r)
+	signable := books.AreWritable() && !r.IsHeld() && !isCovered(r)
 	if !r.Signed && !signable {
 		out.Buttons = out.Buttons[1:] // it gets no signed file
 	}
@@ -275,16 +306,17 @@ func (h *taxPages) showSummary(c *site.Request, a directory.Account, in url.Valu
 	out.Buttons = linksInBooks(c, out.Buttons)
 	if !books.AreOwn() {
 		out.Text = keeperWords(c, h.reporter.Till, books)
-	} else if r.IsHeld() {
+	}
+	if books.AreWritable() && r.IsHeld() {
 		out.Ask = heldForm(l, r, in)
-	} else if !r.IsSettled() {
+	} else if books.AreWritable() && !r.IsSettled() {
 		s, err := h.standing.Standing()
 		if err != nil {
 			return err
 		}
 		out.Ask = deliveryForm(l, s.Gateway, in)
 	}
-	return site.ShowTill(c, out, faults)
+	return showInBooks(c, out, faults)
 }
 
 func (h *taxPages) settle(c *site.Request, a directory.Account) error {
@@ -299,17 +331,17 @@ func (h *taxPages) settle(c *site.Request, a directory.Account) error {
 
 	switch {
 	case !namesMissing(in):
-		err = h.reporter.Settle(c.R.Context(), a, name, reference)
+		err = h.chosen(c).Settle(c.R.Context(), a, name, reference)
 	case reference == "":
 		return h.showSummary(c, a, in, []ui.Problem{{Field: "reference", Text: c.Lang.T("bl.summary_rest")}})
 	default:
 		missing := func(line ereceipt.Line) bool { return in.Has(missingName(line)) }
-		err = h.reporter.SettleExcept(c.R.Context(), a, name, reference, missing)
+		err = h.chosen(c).SettleExcept(c.R.Context(), a, name, reference, missing)
 	}
 	if err != nil {
 		return err
 	}
-	return c.Redirect("/desk/summaries/" + name)
+	return c.Redirect(inBooks(c, "/desk/summaries/"+name))
 }
 
 func (h *taxPages) file(c *site.Request, a directory.Account) error {
@@ -323,8 +355,8 @@ func (h *taxPages) file(c *site.Request, a directory.Account) error {
 	switch format {
 	case "xml":
 		mediaType = "application/xml"
-		if books.AreOwn() {
-			b, err = h.reporter.ReportXML(c.R.Context(), r)
+		if books.AreWritable() {
+			b, err = h.chosen(c).ReportXML(c.R.Context(), r)
 		} else {
 			b, err = books.SignedReport(r)
 		}

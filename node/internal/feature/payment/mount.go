@@ -155,7 +155,7 @@ func mountReceipts(h *site.Host, tax *taxPages, issuer *IssuerPages) {
 		h.Desk("POST /desk/receipts/{payment}/"+path, receipts.serve(form))
 	}
 	h.Desk("GET /desk/summaries/{name}", tax.summary)
-	h.Desk("POST /desk/summaries/{name}", ownBooksOnly(&o.Till, tax.settle))
+	h.Desk("POST /desk/summaries/{name}", tax.settle)
 	h.Desk("GET /desk/summaries/{name}/{format}", tax.file)
 }
 
@@ -173,7 +173,7 @@ func mountCredits(h *site.Host) {
 	h.Desk("POST "+statementPath, statements.read)
 	h.Desk("GET POST "+statementPath+"/{id}", statements.preview)
 	h.Desk("GET /desk/credits/{name}", credits.one)
-	h.Desk("POST /desk/credits/{name}", ownBooksOnly(&o.Till, credits.settle))
+	h.Desk("POST /desk/credits/{name}", credits.settle)
 	h.Menu.Add(site.Entry{
 		Group: site.MenuBooks, Rank: 13, Label: "credit.title", Path: "/desk/credits", Icon: "bank",
 		About: "about.credit", For: o.Credits.MaySee, Count: h.Menu.Attend(70, credits.waiting),

@@ -8,6 +8,7 @@ import (
 
 	"motcua/directory"
 	"motcua/node/destruction"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/records/erasure"
 	"motcua/node/internal/site"
@@ -284,6 +285,9 @@ func (r Review) steps(l text.Lang) (out []ui.Step) {
 	}
 	ended := r.Ended != 0
 	if add("records.step.destroy", ended, ui.Step{At: premises.Millis(r.Ended)}); !ended {
+		return out
+	}
+	if _, office := custody.Split(r.Number); office != "" { // the further steps were those of another machine
 		return out
 	}
 	add("records.step.erased", r.erasure.Erasing == 0, ui.Step{})

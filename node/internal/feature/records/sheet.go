@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/destruction"
 	"motcua/node/internal/base/formality"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/disposal"
 	"motcua/node/internal/site"
 	"motcua/node/letter"
@@ -23,7 +24,10 @@ func (p *pages) certificate(c *site.Request, a directory.Account, list disposal.
 	if err != nil {
 		return err
 	}
-	return p.downloads.Send(c, string(p.Code)+"-"+list.Number+destruction.Extension, "application/octet-stream", b)
+
+	number, office := custody.Split(list.Number)
+	name := cmp.Or(office, string(p.Code)) + "-" + number + destruction.Extension
+	return p.downloads.Send(c, name, "application/octet-stream", b)
 }
 
 // sheet prints a list or, once that is carried out, its certificate.
@@ -39,7 +43,7 @@ func (p *pages) sheet(c *site.Request, a directory.Account, list disposal.List) 
 	if err != nil {
 		return err
 	}
-	head := letter.HeadAt(p.Code, time.UnixMilli(cmp.Or(st.At, st.Proposer.At)), p.Directory.Office)
+	head := letter.HeadAt(st.Office, time.UnixMilli(cmp.Or(st.At, st.Proposer.At)), p.Directory.Office)
 	var b []byte
 	err = site.InPool(c, func() (err error) {
 		b, err = printout.PDF(SheetOf(head, st, codes, r.Warnings(text.VI)), printout.A4)

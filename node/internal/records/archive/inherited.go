@@ -3,6 +3,7 @@ package archive
 import (
 	"motcua/crypto/digest"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/custody"
 	"motcua/node/store"
 )
 
@@ -19,4 +20,17 @@ func packMark(t *store.Tx, row store.Row) ([]digest.Digest, []dossier.Attachment
 
 func takeMark(t *store.Tx, chain, last digest.Digest) error {
 	return inheritedMarks.Put(t, chain.String(), last)
+}
+
+// Inherited lists the hand-overs of the closed offices whose books are kept here.
+func (r *Register) Inherited() (out []HandOver, _ error) {
+	err := custody.EachBooks(r.Store, func(t *store.Tx) error {
+		return handOvers.Each(t, "", "", func(_ string, h HandOver) (bool, error) {
+			if h.office = t.InheritedFrom(); h.office != "" {
+				out = append(out, h)
+			}
+			return true, nil
+		})
+	})
+	return out, err
 }

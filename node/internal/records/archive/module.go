@@ -19,10 +19,7 @@ func Module() module.Module {
 		Owner:   lifecycle.Office,
 		Persons: lifecycle.Nobody,
 		Kept:    lifecycle.Permanent,
-		Merger: lifecycle.Stays(directory.Text{
-			VI: "Hoàn tất đợt nộp lưu và bàn giao các biên bản.",
-			EN: "Finish the hand-over to the archive, and pass its records on.",
-		}),
+		Merger:  lifecycle.ReadOnly,
 		Loss: lifecycle.Lost(directory.Text{
 			VI: "Đối chiếu với các gói mà cơ quan lưu trữ đã nhận.",
 			EN: "Compare them with the packages that the archive has received.",

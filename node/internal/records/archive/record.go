@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/evidence"
+	"motcua/node/internal/records/custody"
 	"motcua/node/letter"
 	"motcua/node/printout"
 	"motcua/node/store"
@@ -26,7 +27,9 @@ type Record struct {
 // Record returns the record of a hand-over that has ended.
 func (r *Register) Record(number string) (out Record, err error) {
 	var signed record.Record
+	number, office := custody.Split(number)
 	err = r.Store.View(func(t *store.Tx) error {
+		t = t.Inherited(office)
 		h, err := find(t, number)
 		if err == nil && h.Signed == 0 {
 			err = directory.Errorf(op, directory.NotFound, "hand-over %s has no record yet", number)
@@ -42,7 +45,7 @@ func (r *Register) Record(number string) (out Record, err error) {
 	if err == nil {
 		out.File, err = evidence.ArchiveFile(signed)
 	}
-	out.head = letter.HeadAt(r.Code, out.Signed, r.Directory.Office)
+	out.head = letter.HeadAt(out.Office, out.Signed, r.Directory.Office)
 	return out, err
 }
 

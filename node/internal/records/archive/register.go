@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/evidence"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/custody"
 	"motcua/node/ledger"
 	"motcua/node/premises"
 	"motcua/node/store"
@@ -39,10 +40,14 @@ type HandOver struct {
 	// out of the packages.
 	Incomplete int `cbor:"12,keyasint,omitempty" json:"incomplete"`
 	Damaged    int `cbor:"13,keyasint,omitempty" json:"damaged"`
+
+	office string // of an inherited one
 }
 
-// Number names a hand-over: "2026-1".
-func (h HandOver) Number() string { return fmt.Sprintf("%d-%d", h.Year, h.Turn) }
+// Number names a hand-over: "2026-1". That of an inherited one names its office too.
+func (h HandOver) Number() string {
+	return custody.Qualify(fmt.Sprintf("%d-%d", h.Year, h.Turn), h.office)
+}
 
 // Open tells whether it is under way.
 func (h HandOver) Open() bool { return h.Signed == 0 && !h.Void }
@@ -115,12 +120,15 @@ func (r *Register) HandOvers() (out []HandOver, err error) {
 
 // Find returns a hand-over with its confirmed packages.
 func (r *Register) Find(number string) (h HandOver, all []evidence.ArchivePackage, err error) {
+	number, office := custody.Split(number)
 	err = r.Store.View(func(t *store.Tx) error {
+		t = t.Inherited(office)
 		if h, err = find(t, number); err == nil {
 			all, err = packages.List(t, number+"/", math.MaxInt)
 		}
 		return err
 	})
+	h.office = office
 	return h, all, err
 }
 
@@ -143,8 +151,9 @@ func findOpen(t *store.Tx, number string) (HandOver, error) {
 // Waiting returns at most n dossiers of a hand-over that are in no package, in the order of their codes: those that
 // were found damaged, or the others.
 func (r *Register) Waiting(number string, damaged bool, n int) (out []Item, err error) {
+	number, office := custody.Split(number)
 	err = r.Store.View(func(t *store.Tx) error {
-		return listed.Each(t, number+"/", "", func(_ string, it Item) (bool, error) {
+		return listed.Each(t.Inherited(office), number+"/", "", func(_ string, it Item) (bool, error) {
 			if damaged == (it.Damage != "") {
 				out = append(out, it)
 			}

@@ -1,6 +1,7 @@
 package disposal
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math"
@@ -9,6 +10,7 @@ import (
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/destruction"
+	"motcua/node/internal/records/custody"
 	"motcua/node/store"
 )
 
@@ -25,8 +27,10 @@ func (s *Service) Statement(a directory.Account, l List) (st destruction.Stateme
 }
 
 func (s *Service) statement(t *store.Tx, l List) (st destruction.Statement, codes [][]string, _ error) {
+	number, office := custody.Split(l.Number)
 	st = destruction.Statement{
-		Office: s.Code, Number: l.Number, Decision: l.Decision, Begun: l.Begun, At: l.Ended,
+		Office: cmp.Or(directory.OfficeCode(office), s.Code), Number: number,
+		Decision: l.Decision, Begun: l.Begun, At: l.Ended,
 		Proposer: destruction.Person{Name: l.Proposer.Name, At: l.Proposer.At},
 	}
 	approvals := l.Approvals
@@ -77,7 +81,8 @@ func (s *Service) Certificate(a directory.Account, l List) ([]byte, error) {
 	var signed record.Record
 	err = s.Store.View(func(t *store.Tx) (err error) {
 		var known bool
-		if signed, known, err = certificates.Get(t, l.Number); err == nil && !known {
+		number, office := custody.Split(l.Number)
+		if signed, known, err = certificates.Get(t.Inherited(office), number); err == nil && !known {
 			err = directory.Errorf(op, directory.NotFound, "list %s has not been carried out", l.Number)
 		}
 		return err

@@ -12,6 +12,7 @@ import (
 	"motcua/directory"
 	"motcua/node/form"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/custody"
 	"motcua/node/store"
 )
 
@@ -79,8 +80,9 @@ func putBlocks(t *store.Tx, number string, part, first int, all []Item) (err err
 
 // getBlocks reads the items of at most n blocks of a part.
 func getBlocks(t *store.Tx, l List, part, first, n int) (out []Item, _ error) {
+	number, office := custody.Split(l.Number)
 	for b := first; b < l.Parts[part].blocks() && b-first < n; b++ {
-		block, ok, err := items.Get(t, blockName(l.Number, part, b))
+		block, ok, err := items.Get(t.Inherited(office), blockName(number, part, b))
 		if !ok {
 			return nil, cmp.Or(err, fmt.Errorf("list %s lacks some of its dossiers: %w", l.Number, store.ErrDamaged))
 		}

@@ -14,6 +14,7 @@ import (
 	"motcua/directory/input"
 	"motcua/node/form"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/retention"
 	"motcua/node/ledger"
 	"motcua/node/store"
@@ -159,12 +160,22 @@ func allLists(t *store.Tx) (out []List, err error) {
 	return out, err
 }
 
-// Lists returns all lists, the latest first.
+// Lists returns all lists, the latest first, and then those that closed offices have carried out. The number of
+// such a list names its office, so no action finds it.
 func (s *Service) Lists(a directory.Account) (out []List, err error) {
 	if err := require(s.MayKeep(a)); err != nil {
 		return nil, err
 	}
-	err = s.Store.View(func(t *store.Tx) error { out, err = allLists(t); return err })
+	err = custody.EachBooks(s.Store, func(t *store.Tx) error {
+		all, err := allLists(t)
+		for _, l := range all {
+			if office := t.InheritedFrom(); office == "" || l.Ended != 0 {
+				l.Number = custody.Qualify(l.Number, office)
+				out = append(out, l)
+			}
+		}
+		return err
+	})
 	return out, err
 }
 
@@ -173,7 +184,13 @@ func (s *Service) List(a directory.Account, number string) (l List, err error) {
 	if err := require(s.MayKeep(a)); err != nil {
 		return l, err
 	}
-	err = s.Store.View(func(t *store.Tx) error { l, err = getList(t, number); return err })
+
+	plain, office := custody.Split(number)
+	err = s.Store.View(func(t *store.Tx) error { l, err = getList(t.Inherited(office), plain); return err })
+	if err == nil && office != "" && l.Ended == 0 {
+		return List{}, directory.Errorf(op, directory.NotFound, "there is no such list")
+	}
+	l.Number = custody.Qualify(l.Number, office)
 	return l, err
 }
 

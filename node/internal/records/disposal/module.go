@@ -21,10 +21,7 @@ func (s *Service) Module() module.Module {
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
-			Merger: lifecycle.Stays(directory.Text{
-				VI: "In các danh mục và biên bản để bàn giao.",
-				EN: "Print the lists and records, and hand them over.",
-			}),
+			Merger:  lifecycle.ReadOnly,
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Lập và phê duyệt lại các danh mục chưa thực hiện.",
 				EN: "Make and approve again the lists that were not carried out.",

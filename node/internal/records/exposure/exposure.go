@@ -18,6 +18,7 @@ import (
 	"motcua/directory"
 	"motcua/directory/breach"
 	"motcua/node/dossier"
+	"motcua/node/internal/records/custody"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/ledger"
 	"motcua/node/office"
@@ -96,10 +97,14 @@ func (x *inquiry) record(ctx context.Context, r breach.Report) error {
 	return o.Looks.RecordList(ctx, by, from, x.listed)
 }
 
-// Runs lists the inquiries that were made at a node, the oldest first.
+// Runs lists the inquiries that were made at a node, the oldest first. Inherited ones come before its own.
 func Runs(o *office.Office) (out []breach.Run, err error) {
 	var all [][]byte
-	err = o.Store.View(func(t *store.Tx) (err error) { all, err = runs.List(t, "", math.MaxInt); return err })
+	err = custody.EachBooks(o.Store, func(t *store.Tx) error {
+		some, err := runs.List(t, "", math.MaxInt)
+		all = append(some, all...)
+		return err
+	})
 	out = make([]breach.Run, len(all))
 	for i, b := range all {
 		err = errors.Join(err, json.Unmarshal(b, &out[i]))

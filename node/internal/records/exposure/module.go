@@ -22,11 +22,8 @@ func Module() module.Module {
 			VI: "Chỉ ghi tài khoản được rà soát, không ghi những người được tìm thấy.",
 			EN: "It has only the account that was examined, not the persons who were found.",
 		})),
-		Kept: lifecycle.Permanent,
-		Merger: lifecycle.Stays(directory.Text{
-			VI: "Giữ lại một bản sao lưu để tra cứu.",
-			EN: "Keep a backup for reference.",
-		}),
+		Kept:   lifecycle.Permanent,
+		Merger: lifecycle.ReadOnly,
 		Loss: lifecycle.Lost(directory.Text{
 			VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
 			EN: "Note the missing period in the incident report.",

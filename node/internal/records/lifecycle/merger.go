@@ -29,6 +29,14 @@ type Merger struct {
 	Salvage func(t *store.Tx, book store.Place, lost []byte) error
 	// Reminders may be nil: see [Merger.WithReminders].
 	Reminders func(*store.Tx) ([]directory.Text, error)
+	// Extract may be nil: see [Extracted].
+	Extract func() (map[string][]byte, error)
+}
+
+// Extracted is [ReadOnly] for a book of bytes that a closed office fills from tables which cannot be copied. Extract
+// returns all its rows by name. It is called when no open dossier is left, and then once an hour.
+func Extracted(extract func() (map[string][]byte, error)) Merger {
+	return Merger{Kind: MergerReadOnly, Extract: extract}
 }
 
 // WithReminders names work that only the closing office can do, and that does not hold up the hand-over.

@@ -11,6 +11,7 @@ import (
 	"motcua/node/office"
 	ot "motcua/node/office/officetest"
 	"motcua/node/store"
+	"motcua/replication"
 )
 
 func (d bankDesk) wait(time time.Duration) { d.Province.Now = d.Province.Now.Add(time) }
@@ -114,4 +115,29 @@ func TestTheRefundOfAPartPaymentOpensNoCredit(t *testing.T) {
 	s, _ := d.credited(3000)
 	d.refund(s, 1000)
 	d.stands(s, 2000, "")
+}
+
+func TestTheKeeperMovesAndSettlesInheritedCredits(t *testing.T) {
+	d, ctx := newBankDesk(t), t.Context()
+	wrong, c := d.credited(8000)
+	right, p := d.receive(), d.Province
+	d.bank.Transfer(account, 500, "không rõ")
+	unknown := d.stands(wrong, 8000, "không rõ")
+
+	p.Merge(ot.Commune, ot.Successor)
+	heir := bankDesk{p.Offices[ot.Successor], t, d.bank, p.Officer(ot.Successor)}
+	heir.SetUpReceipts()
+	ot.Must(t, heir.Credits.Move(ctx, heir.officer, &heir.Acts, c.Notice.Name(), wrong.Code, right.Code))
+	heir.stands(wrong, 0, "")
+	heir.stands(right, 8000, "")
+
+	if heir.Credits.Assign(ctx, heir.officer, unknown, wrong.Code) == nil {
+		t.Error("booked while the closed office can still give it back")
+	}
+	p.Book.Revoke(replication.Name(ot.Commune), p.Now)
+	ot.Must(t, heir.Credits.Assign(ctx, heir.officer, unknown, wrong.Code))
+	heir.stands(wrong, 500, "")
+	if open := ot.MustOf(heir.Credits.UnbookedIn(heir.Till.Books(ot.Commune), heir.officer)); len(open) > 0 {
+		t.Errorf("still open: %+v", open)
+	}
 }

@@ -10,6 +10,7 @@ import (
 	"motcua/node/office/officetest"
 	"motcua/node/store"
 	"motcua/node/till"
+	"motcua/replication"
 )
 
 func TestAReceiptReachesTheTaxOfficeOnceAfterALoss(t *testing.T) {
@@ -159,5 +160,35 @@ func TestASummaryThatComesBackIsNotRepeated(t *testing.T) {
 		if held := officetest.MustOf(d.Reporter.Standing()).Held; held != 0 {
 			t.Errorf("held first %t: %d summaries wait", heldFirst, held)
 		}
+	}
+}
+
+func TestTheKeeperReportsTheReceiptsOfAnOfficeWithoutItsNode(t *testing.T) {
+	d, ctx := newDesk(t), t.Context()
+	gateway, taken := d.taxOffice()
+	d.pay("26TAA 00000001")
+	p := d.Province
+	p.Merge(officetest.Commune, officetest.Successor)
+
+	heir, cashier := p.Offices[officetest.Successor], p.Officer(officetest.Successor)
+	heir.ConnectSigner()
+	heir.Reporter.Connect(gateway)
+	inherited := heir.Reporter.For(heir.Till.Books(officetest.Commune))
+	if inherited.ReportNow(ctx, cashier) == nil {
+		t.Fatal("reported beside the closed office's node")
+	}
+
+	p.Book.Revoke(replication.Name(officetest.Commune), p.Now)
+	must(t, heir.Reporter.Work(ctx))
+	if len(taken) > 0 {
+		t.Fatal("sent before the cashier has asked the tax office")
+	}
+
+	must(t, inherited.Settle(ctx, cashier, "2026-11-25-501", ""), heir.Reporter.Work(ctx), heir.Reporter.Work(ctx))
+	if len(taken) != 1 {
+		t.Fatalf("summaries sent = %d, want 1", len(taken))
+	}
+	if !strings.Contains(string(<-taken), "<STien>8000<") {
+		t.Error("the summary lacks the receipt")
 	}
 }

@@ -9,7 +9,6 @@ package charge
 
 import (
 	"fmt"
-	"math"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
@@ -113,21 +112,6 @@ func Row(t *store.Tx, root digest.Digest) (store.Row, error) {
 		Holder: e.Holder, Bucket: e.Bucket, Due: e.Due, Updated: e.Stored, Figure: e.Figure,
 		Extra: ledger.Extra{Changed: e.Changed}.Pack(),
 	}, nil
-}
-
-// Ratings returns those of the dossiers that an office counts. Times are as in [store.Tx.Ratings].
-func Ratings(t *store.Tx, here directory.OfficeCode, from, to int64) (out []store.Rating, _ error) {
-	all, err := t.Ratings(from, to, math.MaxInt)
-	for _, r := range all {
-		e, err := Of(t, r.Chain)
-		if err != nil {
-			return nil, err
-		}
-		if e.Office == "" || e.Office == here {
-			out = append(out, r)
-		}
-	}
-	return out, err
 }
 
 // ChangedUntil is [finding.ChangedUntil] with the entries that have come, gone or changed.

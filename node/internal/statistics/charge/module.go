@@ -17,6 +17,11 @@ func (s *Service) Module() module.Module {
 	kept.Merger = lifecycle.Follows
 	kept.Loss = lifecycle.Regained
 
+	ratings := lifecycle.Cache(lifecycle.Book(inheritedRatings))
+	ratings.Kept = lifecycle.Permanent
+	ratings.Merger = lifecycle.Joined("rating", packRating, takeRating)
+	ratings.Loss = lifecycle.Regained
+
 	return module.Module{
 		Name: "charge",
 		Jobs: func() []job.Job {
@@ -24,6 +29,6 @@ func (s *Service) Module() module.Module {
 		},
 		Questions: peer.Topics{topic: peer.Serving(s.serveCounts)},
 		Messages:  map[string]ledger.Reader{topic: ledger.Reading(s.take)},
-		Tables:    []lifecycle.Table{kept, lifecycle.Cache(lifecycle.Book(marks))},
+		Tables:    []lifecycle.Table{kept, ratings, lifecycle.Cache(lifecycle.Book(marks))},
 	}
 }

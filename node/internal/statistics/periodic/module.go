@@ -16,10 +16,7 @@ func (rs *Reports) Module() module.Module {
 		Owner:   lifecycle.Office,
 		Persons: lifecycle.Staff,
 		Kept:    lifecycle.Permanent,
-		Merger: lifecycle.Stays(directory.Text{
-			VI: "Tải các báo cáo về và bàn giao.",
-			EN: "Download them and hand them over.",
-		}),
+		Merger:  lifecycle.ReadOnly,
 		Loss: lifecycle.Lost(directory.Text{
 			VI: "Ký lại các báo cáo còn thiếu.",
 			EN: "Sign the missing reports again.",

@@ -9,7 +9,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"math"
 	"strings"
 	"time"
 
@@ -22,6 +21,7 @@ import (
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/casework/resultdoc"
+	"motcua/node/internal/records/custody"
 	"motcua/node/result"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -167,19 +167,32 @@ func dayOf(at time.Time) string {
 
 func (rs *Reports) find(id string) (out Signed, err error) {
 	var found bool
-	err = rs.Register.Store.View(func(t *store.Tx) error { out, found, err = signed.Get(t, id); return err })
+	err = rs.Register.Store.View(func(t *store.Tx) error {
+		id, office := custody.Split(id)
+		out, found, err = signed.Get(t.Inherited(office), id)
+		return err
+	})
 	if err == nil && !found {
 		err = directory.Errorf(op, directory.NotFound, "there is no such report")
 	}
 	return out, err
 }
 
-// List returns the signed reports to a head, the latest first.
+// List returns the signed reports to a head, the latest first. An inherited one names its office.
 func (rs *Reports) List(actor directory.Account) (out []Signed, err error) {
 	if err := rs.require(actor); err != nil {
 		return nil, err
 	}
-	err = rs.Register.Store.View(func(t *store.Tx) error { out, err = signed.List(t, "", math.MaxInt); return err })
+	err = custody.EachBooks(rs.Register.Store, func(t *store.Tx) error {
+		return signed.Each(t, "", "", func(_ string, s Signed) (bool, error) {
+			if office := t.InheritedFrom(); office != "" {
+				s.ID = custody.Qualify(s.ID, office)
+				s.Title += " (" + rs.Register.Ref(office, rs.Register.Today()).Name.VI + ")"
+			}
+			out = append(out, s)
+			return true, nil
+		})
+	})
 	sorting.SortStableFunc(out, func(a, b Signed) int { return cmp.Compare(b.At, a.At) })
 	return out, err
 }
@@ -192,6 +205,10 @@ func (rs *Reports) File(actor directory.Account, id string) (out Signed, file []
 	if err != nil {
 		return out, nil, err
 	}
-	err = rs.Register.Store.View(func(t *store.Tx) error { file, _, err = files.Get(t, id); return err })
+	err = rs.Register.Store.View(func(t *store.Tx) error {
+		id, office := custody.Split(id)
+		file, _, err = files.Get(t.Inherited(office), id)
+		return err
+	})
 	return out, file, err
 }

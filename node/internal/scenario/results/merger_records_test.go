@@ -1,0 +1,114 @@
+package results_test
+
+import (
+	"bytes"
+	"math"
+	"net/url"
+	"testing"
+
+	"motcua/directory"
+	"motcua/node/blob"
+	"motcua/node/figures"
+	"motcua/node/internal/records/disposal"
+	"motcua/node/internal/statistics/charge"
+	ot "motcua/node/office/officetest"
+	"motcua/node/peer"
+	"motcua/node/report"
+	"motcua/node/stamp"
+	"motcua/node/store"
+)
+
+// mergeAndWipe closes an office, and returns its successor. The closed office's machine answers no more.
+func mergeAndWipe(p *ot.Province, office directory.OfficeCode) *ot.Node {
+	p.Merge(office, ot.Successor)
+	p.Cut[office] = true
+	return p.Offices[ot.Successor]
+}
+
+func TestTheKeeperHasRatingsAndStatisticsApartFromItsOwn(t *testing.T) {
+	p := ot.NewProvince(t).WithFields()
+	old, ctx := p.Offices[ot.Commune], t.Context()
+	_, code, _ := p.Returned()
+	old.ReceivesBirth() // is handed over, and counts there
+	ot.Must(t, old.Ratings.Rate(ctx, code, "4567", peer.Opinion{Grade: peer.VerySatisfied}))
+	year := figures.Query{From: "2026-01-01", To: "2026-12-31"}
+
+	heir := mergeAndWipe(p, ot.Commune)
+	head := p.Officer(ot.Successor)
+	if all := ot.MustOf(heir.Ratings.Opinions(head, year.From, year.To)); len(all) != 1 {
+		t.Errorf("ratings = %d, want 1", len(all))
+	}
+	ot.Must(t, heir.Store.View(func(tx *store.Tx) error {
+		counted, err := charge.Ratings(tx, ot.Successor, 0, math.MaxInt64)
+		if len(counted) > 0 {
+			t.Error("the rating counts at both offices")
+		}
+		return err
+	}))
+
+	want := ot.MustOf(old.Figures.Count(p.Officer(ot.Commune), year)).Total
+	if got := ot.MustOf(heir.Figures.Inherited(head, year)); len(got) != 1 || got[0].Count != want {
+		t.Errorf("inherited = %v, want %v", got, want)
+	}
+	if own := ot.MustOf(heir.Figures.Count(head, year)).Total[report.Settled]; own != 0 {
+		t.Errorf("settled by the successor itself = %d, want 0", own)
+	}
+}
+
+func TestDraftsMoveToTheKeeperOnce(t *testing.T) {
+	p, ctx := ot.NewProvince(t), t.Context()
+	old, who := p.Offices[ot.Island], p.Citizen("anh")
+	id := ot.MustOf(old.Drafts.Start(ctx, who, "1.001776", ot.Commune))
+	ot.Must(t, old.Drafts.Attach(ctx, who, id, "form", blob.Upload{Name: "a.pdf", Body: bytes.NewReader(ot.PDF)}))
+	p.Merge(ot.Island, ot.Successor)
+	heir := p.Offices[ot.Successor]
+
+	ot.MustOf(old.Drafts.SaveAnswers(ctx, who, id, url.Values{"reason": {"Người cao tuổi"}}))
+	p.FinishHandOvers()
+	ot.MustOf(heir.Drafts.Submit(ctx, who, id, "vi")) // with the later answer, and the file
+	p.Carry()
+
+	other := ot.MustOf(old.Drafts.Start(ctx, p.Citizen("binh"), "1.001776", ot.Commune))
+	p.FinishHandOvers()
+	ot.Must(t, heir.Filing.Pointers.Announce(ctx))
+	ot.Must(t, heir.Store.View(func(tx *store.Tx) error { _, err := tx.Drafts().Get(other); return err }))
+	for _, n := range []*ot.Node{old, heir} {
+		if _, err := n.Drafts.Load(who, id); err == nil {
+			t.Errorf("the submitted draft is at %s", n.Code)
+		}
+	}
+}
+
+func TestTheKeeperHasTheUsesOfKeys(t *testing.T) {
+	s := begin(t)
+	s.reported()
+	s.Carry()
+	want := ot.MustOf(s.district.Signing.Uses(math.MaxInt64, 100))
+	got := ot.MustOf(mergeAndWipe(s.Province, ot.District).Signing.Uses(math.MaxInt64, 100))
+	if len(got) != len(want) || len(got) == 0 {
+		t.Errorf("uses = %d, want %d", len(got), len(want))
+	}
+}
+
+func TestTheKeeperHasTheCertificateOfADestruction(t *testing.T) {
+	s := newStory(t)
+	s.closed(1)
+	s.on("2029-01-02")
+	number := s.approve(s.propose(dossiers))
+	s.after(disposal.Wait, number)
+	s.Chart()
+	keys := ot.MustOf(s.n.Disposal.KeyFile()) // the file has an edition, and the merger makes another
+	s.n.Disposal.KeyFile = func() (stamp.KeyFile, error) { return keys, nil }
+	want := ot.MustOf(s.n.Disposal.Certificate(s.head, ot.MustOf(s.n.Disposal.List(s.head, number))))
+
+	heir := mergeAndWipe(s.Province, ot.Commune).Disposal
+	heir.KeyFile = s.n.Disposal.KeyFile
+	head := s.Officer(ot.Successor)
+	all := ot.MustOf(heir.Lists(head))
+	if len(all) != 1 {
+		t.Fatalf("lists = %d, want 1", len(all))
+	}
+	if got := ot.MustOf(heir.Certificate(head, ot.MustOf(heir.List(head, all[0].Number)))); !bytes.Equal(got, want) {
+		t.Error("the certificate differs from the closed office's")
+	}
+}
