@@ -47,6 +47,15 @@ func TestStatesFollowTheInstallation(t *testing.T) {
 		{"passwords", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.Policy.Rules.PasswordDays = 0 }},
 		{"dormancy", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.Policy.Rules.DormantDays = 46 }},
 		{"privilege", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.SigningAdmins = 1 }},
+		{"privilege", approval.Met, approval.Partly, func(s *server.Status) {
+			s.Protection.Policy.Rules.TwoPersons = false
+		}},
+		{"privilege", approval.Met, approval.Partly, func(s *server.Status) {
+			s.Protection.Policy.Rules.DeskVouchers = false
+		}},
+		{"privilege", approval.Met, approval.Partly, func(s *server.Status) {
+			s.Protection.Policy.Rules.OfflineDays = 0
+		}},
 		{"second_factor", approval.Partly, approval.Lacking, func(s *server.Status) {
 			s.Protection.Policy.Needs[1].From = "2027-03-02"
 		}},

@@ -78,7 +78,7 @@ func (m *move) makeAccounts(ctx context.Context, std cli.Stdio, all []directory.
 	}
 	bar := provincecmd.NewBar(std, m.words("movein.sheet.accounts"), len(all))
 	for i, a := range all {
-		if err := provincecmd.MakeStaffAccount(ctx, m.Tool, a, rows[i+1][0]); err != nil {
+		if err := provincecmd.AddStaffAccount(ctx, std, m.Tool, a, rows[i+1][0]); err != nil {
 			bar.End()
 			return cli.Errorf("%s: %s: %w; the first %d of %s are made: keep that file, and repeat with another",
 				m.C.Name, a.Login, err, i, m.passwords)

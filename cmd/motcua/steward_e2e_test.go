@@ -73,6 +73,7 @@ func TestStewardsWorkFromTheirOwnMachines(t *testing.T) {
 	twoChangeOfficesAndCalendar(hoa, nam)
 	anOperatorIsBounded(hoa, bao)
 	twoTakeCorrections(root, hoa, nam)
+	twoAppointASignatory(root, bao)
 
 	id := hoa.proposes("catalogue withdraw --yes --decision QĐ-9 1.001193")
 	root.says(0, "", "account ungrant --office H32.01 --role editor hoa")
@@ -158,4 +159,20 @@ func anOperatorIsBounded(hoa, bao terminal) {
 	} {
 		bao.says(1, "on a server itself", line)
 	}
+}
+
+func twoAppointASignatory(root, bao terminal) {
+	const add = "account add --office H32.02 --role signatory --name Vinh "
+	root.says(0, "two-persons on", "account factor policy --two-persons")
+	bao.says(0, "second operator", add+"vinh.ky")
+	root.says(1, "", "account show vinh.ky")
+
+	approve := "proposal approve --yes " + strings.Fields(bao.says(0, "vinh.ky", "proposal list"))[0]
+	bao.says(1, "a second person", approve)
+	root.appoints("tam", "operator").says(0, "signatory at H32.02", approve)
+	root.says(0, "signatory", "account show vinh.ky")
+	root.says(0, "BAO + TAM", "province history")
+
+	root.says(0, "", add+"lan.ky")
+	root.says(0, "signatory", "account show lan.ky")
 }

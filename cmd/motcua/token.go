@@ -62,6 +62,7 @@ func issueToken(ctx context.Context, std cli.Stdio, tool *admin.Client, q server
 			"To keep its records, use motcua node move; if it is lost, give the token to motcua restore.\n",
 			old.Key, old.Addr, shortTime(old.Enrolled))
 	}
+	provincecmd.NoteProposed(std, t.Proposal)
 	return nil
 }
 

@@ -75,6 +75,9 @@ func LevelOf(c Command) uint32 {
 	if p, ok := c.(*Propose); ok && p.Change.Kind == KindPublishCalendar && p.Proposal.Role == directory.Editor {
 		return LevelEdits
 	}
+	if p, ok := c.(*Propose); ok && p.Proposal.Role == directory.Operator {
+		return LevelTwoOperators
+	}
 	if ofStewards(c) {
 		return LevelStewards
 	}

@@ -22,6 +22,9 @@ const (
 // LevelStewards is from which level on accounts have roles of the province.
 const LevelStewards = 6
 
+// LevelTwoOperators is from which level on operators propose, and a token tells whether one has issued it alone.
+const LevelTwoOperators = 10
+
 // Credential is how a steward has come: signed in at an office, or from a machine. It is zero on a server itself.
 type Credential struct {
 	By      By            `cbor:"1,keyasint,omitzero"`

@@ -58,6 +58,8 @@ type ResetAnswer struct {
 	Code    string            `json:"code"`
 	Expires time.Time         `json:"expires"`
 	Account directory.Account `json:"account"`
+	// Proposal is set if the code works only once a second operator has approved the proposal of this id.
+	Proposal string `json:"proposal,omitempty"`
 }
 
 // MergeRequest is what POST /account/merge takes.
@@ -106,33 +108,38 @@ func (s *accountAdmin) routes(mux *http.ServeMux) {
 	mux.HandleFunc("POST /account/policy", answer(s.setFactorPolicy))
 }
 
-// decree makes a change by province IT and returns the account it was about.
-func (s *accountAdmin) decree(ctx context.Context, c command.Command) (directory.Account, error) {
+// decree makes a change by province IT and returns the account it was about, or proposes the change.
+func (s *accountAdmin) decree(ctx context.Context, c command.Command) (out accountAnswer, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, proposeTime)
 	defer cancel()
 	if err := c.Validate(); err != nil {
-		return directory.Account{}, directory.Errorf(c.Kind().String(), directory.Invalid, "%v", err)
+		return out, directory.Errorf(c.Kind().String(), directory.Invalid, "%v", err)
 	}
 	if err := s.requireSecondOperator(ctx, c); err != nil {
-		return directory.Account{}, err
+		return out, err
 	}
+	if id, err := s.store.proposeIfNeeded(ctx, s.now(), c); err != nil || id != "" {
+		return accountAnswer{Proposal: id}, err
+	}
+
 	list, _, err := s.store.amend(ctx, cluster.NewRequest(), c)
 	if err != nil || len(list) == 0 {
-		return directory.Account{}, err
+		return out, err
 	}
 	s.log.Info("account changed by province IT", "op", c.Kind().String(), "account", list[0])
-	return list[0], nil
+	return accountAnswer{Account: list[0]}, nil
 }
 
-func (s *accountAdmin) putAccount(ctx context.Context, q AccountRequest) (directory.Account, error) {
+func (s *accountAdmin) putAccount(ctx context.Context, q AccountRequest) (out accountAnswer, _ error) {
 	a := normal(q.Account)
 	a.Verifier = q.Verifier
 	if s.store.cluster.Level() < accountLevel() {
 		r, err := s.store.change(ctx, &command.PutAccount{Account: older(a)})
 		if err != nil {
-			return a, err
+			return out, err
 		}
-		return decodeValue[directory.Account](r)
+		out.Account, err = decodeValue[directory.Account](r)
+		return out, err
 	}
 	return s.decree(ctx, &command.MakeAccount{Account: a, Replace: true})
 }
@@ -175,10 +182,10 @@ func (s *accountAdmin) getHistory(w http.ResponseWriter, r *http.Request) {
 	})(w, r)
 }
 
-func (s *accountAdmin) editAccount(ctx context.Context, q EditRequest) (directory.Account, error) {
+func (s *accountAdmin) editAccount(ctx context.Context, q EditRequest) (out accountAnswer, _ error) {
 	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
-		return a, err
+		return out, err
 	}
 	for _, f := range []struct {
 		v    *string
@@ -192,24 +199,24 @@ func (s *accountAdmin) editAccount(ctx context.Context, q EditRequest) (director
 		}
 	}
 	if to := q.Profile.Email; to != nil && *to != "" && !directory.Mailable(*to) {
-		return a, directory.Errorf("edit account", directory.Invalid,
+		return out, directory.Errorf("edit account", directory.Invalid,
 			"e-mail address has the wrong form: want name@example.com, without accented letters")
 	}
 	return s.decree(ctx, &command.EditAccount{ID: a.ID, Profile: q.Profile})
 }
 
-func (s *accountAdmin) changeGrants(ctx context.Context, q GrantsRequest) (directory.Account, error) {
+func (s *accountAdmin) changeGrants(ctx context.Context, q GrantsRequest) (out accountAnswer, _ error) {
 	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
-		return a, err
+		return out, err
 	}
 	return s.decree(ctx, &command.ChangeGrants{ID: a.ID, Add: q.Add, Remove: q.Remove, Reason: q.Reason})
 }
 
-func (s *accountAdmin) delegate(ctx context.Context, q DelegateRequest) (directory.Account, error) {
+func (s *accountAdmin) delegate(ctx context.Context, q DelegateRequest) (out accountAnswer, _ error) {
 	from, err := s.store.who(ctx, q.From)
 	if err != nil {
-		return from, err
+		return out, err
 	}
 	d := directory.Delegation{ID: q.ID, From: from.ID, Grant: q.Grant, Decision: q.Decision}
 	if q.End != "" {
@@ -217,16 +224,16 @@ func (s *accountAdmin) delegate(ctx context.Context, q DelegateRequest) (directo
 	}
 	to, err := s.store.who(ctx, q.To)
 	if err != nil {
-		return to, err
+		return out, err
 	}
 	d.ID, d.To = newID(), to.ID
 	return s.decree(ctx, &command.Delegate{Delegation: d})
 }
 
-func (s *accountAdmin) closeAccount(ctx context.Context, q CloseRequest) (directory.Account, error) {
+func (s *accountAdmin) closeAccount(ctx context.Context, q CloseRequest) (out accountAnswer, _ error) {
 	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
-		return a, err
+		return out, err
 	}
 	return s.decree(ctx, &command.CloseAccount{ID: a.ID, Open: q.Open, Reason: q.Reason})
 }
@@ -247,28 +254,33 @@ func (s *accountAdmin) issueReset(ctx context.Context, q ResetRequest) (out Rese
 	rand.Read(random[:])
 	out.Code = directory.OneTimeCode(random)
 	out.Expires = s.now().Add(time.Duration(q.Hours) * time.Hour).Truncate(time.Second)
-	out.Account, err = s.decree(ctx, &command.IssueReset{
+	changed, err := s.decree(ctx, &command.IssueReset{
 		ID: a.ID, Hash: directory.ResetHash(out.Code), Expires: out.Expires.Unix(),
 	})
+	out.Account = changed.Account
+	if changed.Proposal != "" {
+		out.Account = a
+		out.Proposal = changed.Proposal
+	}
 	return out, err
 }
 
-func (s *accountAdmin) mergeAccounts(ctx context.Context, q MergeRequest) (directory.Account, error) {
+func (s *accountAdmin) mergeAccounts(ctx context.Context, q MergeRequest) (out accountAnswer, _ error) {
 	into, err := s.store.who(ctx, q.Survivor)
 	if err != nil {
-		return into, err
+		return out, err
 	}
 	gone, err := s.store.who(ctx, q.Merged)
 	if err != nil {
-		return gone, err
+		return out, err
 	}
 	return s.decree(ctx, &command.MergeAccounts{Survivor: into.ID, Merged: gone.ID, Reason: q.Reason})
 }
 
-func (s *accountAdmin) removeFactor(ctx context.Context, q FactorRequest) (directory.Account, error) {
+func (s *accountAdmin) removeFactor(ctx context.Context, q FactorRequest) (out accountAnswer, _ error) {
 	a, err := s.store.who(ctx, q.Who)
 	if err != nil {
-		return a, err
+		return out, err
 	}
 	return s.decree(ctx, &command.ChangeFactor{ID: a.ID, Remove: q.Factor})
 }

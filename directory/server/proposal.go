@@ -71,6 +71,10 @@ func (h stewardAdmin) one(ctx context.Context, id string) (steward.Case, error) 
 		if err != nil {
 			return c, err
 		}
+		if p.Role == directory.Operator && len(parts) > 0 {
+			o, err := describeOperation(r, parts[0])
+			return steward.Case{Proposal: p, Operation: &o}, err
+		}
 		if c, err = steward.CaseOf(p, parts); err != nil || len(c.Order.Edits) == 0 {
 			return c, err
 		}

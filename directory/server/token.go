@@ -30,6 +30,8 @@ type TokenAnswer struct {
 	// Replaces is the machine that the office has: its key is revoked once another has enrolled with the token, and
 	// not before.
 	Replaces *NodeStatus `json:"replaces,omitempty"`
+	// Proposal is set if the token works only once a second operator has approved the proposal of this id.
+	Proposal string `json:"proposal,omitempty"`
 }
 
 const (
@@ -54,9 +56,13 @@ func (s *keyAdmin) issueToken(ctx context.Context, q TokenRequest) (out TokenAns
 	rand.Read(t.Secret[:])
 	t.Servers = s.member.addresses()
 	out.Expires = s.now().Add(time.Duration(q.Hours) * time.Hour).Truncate(time.Second)
-	_, err = s.store.change(ctx, &command.IssueToken{
+	c := &command.IssueToken{
 		Hash: t.Hash(), Office: q.Office, Expires: out.Expires.Unix(), Replace: q.Replace && s.marksTokens(),
-	})
+	}
+	out.Proposal, err = s.store.proposeIfNeeded(ctx, s.now(), c)
+	if err == nil && out.Proposal == "" {
+		_, err = s.store.change(ctx, c)
+	}
 	out.Token = t.String()
 	return out, err
 }

@@ -96,6 +96,10 @@ func (s *sheet) finish() (any, error) {
 		}
 		out.IDs = append(out.IDs, id)
 	}
+	if err := s.requireSecondOperator(out.IDs); err != nil {
+		return nil, err
+	}
+
 	var errs []error
 	if s.ground != "" {
 		if err := s.checkQuota(s.wait.Office, s.ground); err != nil {

@@ -17,6 +17,7 @@ type token struct {
 	Node    digest.Digest        `cbor:"3,keyasint"` // identity that used it
 	Void    bool                 `cbor:"4,keyasint,omitempty"`
 	Replace bool                 `cbor:"5,keyasint,omitempty"`
+	Alone   bool                 `cbor:"510,keyasint,omitempty"` // one operator has issued it
 }
 
 // Enrolled is the answer to an enrolment.
@@ -35,7 +36,12 @@ func (t nodeTable) issueToken(c *command.IssueToken) error {
 	if c.Expires <= t.at/1000 {
 		return verdict.TokenExpiryPast.Refuse()
 	}
-	return put(t, "token/"+c.Hash.String(), token{Office: c.Office, Expires: c.Expires, Replace: c.Replace})
+
+	k := token{Office: c.Office, Expires: c.Expires, Replace: c.Replace, Alone: t.isAlone()}
+	if err := t.refuseLoneReplacement(k, verdict.SecondOperator); err != nil {
+		return err
+	}
+	return put(t, "token/"+c.Hash.String(), k)
 }
 
 func (t nodeTable) enrol(c *command.Enrol) (any, error) {
@@ -46,7 +52,7 @@ func (t nodeTable) enrol(c *command.Enrol) (any, error) {
 	id := c.Identity.ID()
 	switch {
 	case !ok:
-		return nil, verdict.TokenUnknown.Refuse()
+		return nil, t.unknownToken(c.Hash)
 	case k.Node == id:
 		n, _, err := get[directory.Node](t, "node/"+string(k.Office))
 		return Enrolled{n}, err
@@ -56,6 +62,9 @@ func (t nodeTable) enrol(c *command.Enrol) (any, error) {
 		return nil, verdict.TokenUsed.Refuse()
 	case k.Expires <= t.at/1000:
 		return nil, verdict.TokenExpired.Refuse()
+	}
+	if err := t.refuseLoneReplacement(k, verdict.TokenOfOne); err != nil {
+		return nil, err
 	}
 	if err := t.keyFree(c.Identity); err != nil {
 		return nil, err

@@ -63,7 +63,7 @@ func (t stewardTable) mayHold(p directory.Proposal, role directory.Role) bool {
 	if p.Role == directory.Editor && role == directory.CalendarKeeper {
 		return t.level >= command.LevelEdits
 	}
-	return role == p.Role && role != directory.Operator
+	return role == p.Role && (role != directory.Operator || t.level >= command.LevelTwoOperators)
 }
 
 func (t stewardTable) newProposal(s Steward, p directory.Proposal) (directory.Proposal, error) {
@@ -71,7 +71,11 @@ func (t stewardTable) newProposal(s Steward, p directory.Proposal) (directory.Pr
 	waiting := slices.DeleteFunc(all, func(o directory.Proposal) bool {
 		return o.State != directory.ProposalWaits || o.Author.Account != s.Account
 	})
-	if err == nil && len(waiting) >= directory.MaxProposals {
+	most := directory.MaxProposals
+	if p.Role == directory.Operator {
+		most = maxOperatorProposals
+	}
+	if err == nil && len(waiting) >= most {
 		err = verdict.TooManyProposals.Refuse(len(waiting))
 	}
 	return directory.Proposal{
@@ -145,6 +149,10 @@ func (t stewardTable) enact(s Steward, p directory.Proposal) error {
 	}
 	if err := s.require(command.RoleFor(change)); err != nil {
 		return err
+	}
+
+	if p.Role == directory.Operator {
+		return t.enactOperation(p, change)
 	}
 
 	both := p.Author.Name + " + " + p.Second.Name

@@ -105,6 +105,10 @@ func (t stewardTable) operate(c *command.Operate) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	return t.operateAs(s, change)
+}
+
+func (t stewardTable) operateAs(s Steward, change command.Command) (any, error) {
 	if err := t.mayOperate(s, change); err != nil {
 		return nil, err
 	}

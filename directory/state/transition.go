@@ -20,6 +20,8 @@ type transition struct {
 	strict bool
 	// operator is in whose name province IT makes this change; zero on a server itself.
 	operator directory.Actor
+	// approved tells that a second operator has approved this change.
+	approved bool
 }
 
 // begin starts the transition of an entry that was proposed at a time. Last is the time of the tables before it.

@@ -32,6 +32,20 @@ type Order struct {
 type Case struct {
 	directory.Proposal
 	Order Order `json:"order"`
+	// Operation is set instead of the order while an operator's proposal waits.
+	Operation *Operation `json:"operation,omitempty"`
+}
+
+// Operation is what a second operator approves. It holds no secret.
+type Operation struct {
+	// Action is token, account, grant, delegate, enable, reset or edit.
+	Action string `json:"action"`
+	// Subject is the code of the office, or the login and name of the account.
+	Subject string `json:"subject"`
+	// Identity is the number with which the national identity will open the account, if the change names one.
+	Identity string `json:"identity,omitempty"`
+	// Grants are the roles that are given, or else those of the account.
+	Grants []directory.Grant `json:"grants,omitempty"`
 }
 
 // Decision is what POST /proposal/approve and /proposal/return take.
@@ -128,7 +142,7 @@ func CaseOf(p directory.Proposal, parts []command.Inner) (Case, error) {
 			o.Calendar = &c.Calendar
 		}
 	}
-	return Case{p, o}, nil
+	return Case{Proposal: p, Order: o}, nil
 }
 
 // Until is the last day for approving the order, "" for any. Nothing of the catalogue holds before it is published,

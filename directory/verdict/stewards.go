@@ -23,6 +23,9 @@ const (
 	ProposalPartial  Rule = "proposal_partial"
 	AuthorGone       Rule = "author_gone"
 	TooManyProposals Rule = "too_many_proposals"
+	SecondOperator   Rule = "second_operator"
+	TokenUnapproved  Rule = "token_unapproved"
+	TokenOfOne       Rule = "token_of_one"
 )
 
 var stewardRules = map[Rule]wording{
@@ -45,4 +48,7 @@ var stewardRules = map[Rule]wording{
 	ProposalPartial:  {directory.Conflict, "the proposal has not come whole: return it, to be proposed again"},
 	AuthorGone:       {directory.Conflict, "its author does not have the role any more: return it"},
 	TooManyProposals: {directory.Exhausted, "%s of your proposals wait: have one approved or take one back first"},
+	SecondOperator:   {directory.Denied, "the security policy asks for a second operator: repeat it, to propose it"},
+	TokenUnapproved:  {directory.Denied, "the token waits for a second operator: motcua proposal approve %s"},
+	TokenOfOne:       {directory.Denied, "a token of one operator alone replaces no node: ask for another token"},
 }

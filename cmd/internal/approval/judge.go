@@ -1,6 +1,7 @@
 package approval
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -143,6 +144,21 @@ func privilege(f facts) result {
 	if n := f.Protection.SigningAdmins; n > 0 {
 		r.short(say("admins who are also signatories: %d", "số quản trị viên kiêm người ký duyệt: %d", n),
 			say("give these roles to different people", "giao hai vai trò cho hai người"))
+	}
+
+	var lacking []string
+	if !f.rules.TwoPersons {
+		lacking = append(lacking, "--two-persons")
+	}
+	if !f.rules.DeskVouchers {
+		lacking = append(lacking, "--desk-vouchers")
+	}
+	if !within(f.rules.OfflineDays, suggested.OfflineDays) {
+		lacking = append(lacking, fmt.Sprint("--offline-days ", suggested.OfflineDays))
+	}
+	if lacking != nil {
+		r.short(say("the security policy lacks recommended safeguards", "chính sách an ninh thiếu quy tắc được khuyến nghị"),
+			say("%s %s", "%s %s", policyCommand, strings.Join(lacking, " ")))
 	}
 	return r
 }

@@ -211,7 +211,7 @@ func (v *inviter) makeAdmins(ctx context.Context) error {
 	for _, r := range lacking {
 		grants := []directory.Grant{{Office: r.Code, Role: directory.Admin}}
 		a := directory.Account{Login: r.Login, Name: r.Admin, Grants: grants}
-		if err := provincecmd.MakeStaffAccount(ctx, v.tool, a, passwords[r.Login]); err != nil {
+		if err := provincecmd.AddStaffAccount(ctx, v.std, v.tool, a, passwords[r.Login]); err != nil {
 			return fmt.Errorf("the admin of %s: %w", r.Code, err)
 		}
 	}
@@ -285,6 +285,7 @@ func (v *inviter) issueTokens(ctx context.Context) error {
 			if err := v.tool.Post(ctx, "/token", server.TokenRequest{Office: r.Code}, &t); err != nil {
 				return fmt.Errorf("the token of %s: %w", r.Code, err)
 			}
+			provincecmd.NoteProposed(v.std, t.Proposal)
 		}
 		byServer[r.Server] = append(byServer[r.Server], invitee{r.Code, r.Portal, t.Token})
 	}

@@ -89,7 +89,7 @@ func (r Replacement) Invite(ctx context.Context, std cli.Stdio, tool *admin.Clie
 		return 0, err
 	}
 	for _, n := range lost {
-		token, err := r.reissue(ctx, tool, n)
+		token, err := r.reissue(ctx, std, tool, n)
 		switch {
 		case err != nil && n.Closed:
 			fmt.Fprintf(std.Out, "%s has closed, and is left out: %v\n", n.Office, err)
@@ -139,7 +139,9 @@ func (r Replacement) lostAmong(
 	return lost, nil
 }
 
-func (r Replacement) reissue(ctx context.Context, tool *admin.Client, n server.NodeStatus) (string, error) {
+func (r Replacement) reissue(
+	ctx context.Context, std cli.Stdio, tool *admin.Client, n server.NodeStatus,
+) (string, error) {
 	if n.Revoked == nil {
 		if err := tool.Post(ctx, "/revoke", server.RevokeRequest{Office: n.Office, Reason: r.Reason}, nil); err != nil {
 			return "", err
@@ -147,6 +149,7 @@ func (r Replacement) reissue(ctx context.Context, tool *admin.Client, n server.N
 	}
 	var a server.TokenAnswer
 	err := tool.Post(ctx, "/token", server.TokenRequest{Office: n.Office}, &a)
+	provincecmd.NoteProposed(std, a.Proposal)
 	return a.Token, err
 }
 

@@ -72,18 +72,27 @@ func accountAddCommand() *cli.Command {
 	return c
 }
 
+// MakeStaffAccount is AddStaffAccount on a directory server, where nothing waits for approval.
 func MakeStaffAccount(ctx context.Context, tool *admin.Client, a directory.Account, password string) error {
+	return AddStaffAccount(ctx, cli.Stdio{Err: io.Discard}, tool, a, password)
+}
+
+// AddStaffAccount makes an account with a first password, or says that it waits for a second operator.
+func AddStaffAccount(
+	ctx context.Context, std cli.Stdio, tool *admin.Client, a directory.Account, password string,
+) error {
 	verifier, err := session.NewPasswords(1).Hash(ctx, password)
 	if err != nil {
 		return err
 	}
 	a.ID, a.Login, a.Kind, a.MustChange = session.NewAccountID(), directory.NormalLogin(a.Login), directory.Staff, true
-	return tool.Post(ctx, "/account", server.AccountRequest{Account: a, Verifier: verifier}, nil)
+	_, err = changeAccount(ctx, std, tool, "/account", server.AccountRequest{Account: a, Verifier: verifier}, &a)
+	return err
 }
 
 func addAccount(ctx context.Context, std cli.Stdio, tool *admin.Client, a directory.Account) error {
 	password := session.FirstPassword()
-	if err := MakeStaffAccount(ctx, tool, a, password); err != nil {
+	if err := AddStaffAccount(ctx, std, tool, a, password); err != nil {
 		return err
 	}
 	fmt.Fprintf(std.Out, "%s\nThis password is shown once; its owner chooses another at the first sign-in.\n", password)
@@ -286,7 +295,7 @@ func editAccount(ctx context.Context, std cli.Stdio, c *cli.Command, dir, who st
 		return err
 	}
 	var a directory.Account
-	if err := tool.Post(ctx, "/account/edit", server.EditRequest{Who: who, Profile: p}, &a); err != nil {
+	if done, err := changeAccount(ctx, std, tool, "/account/edit", server.EditRequest{Who: who, Profile: p}, &a); !done {
 		return err
 	}
 	return printAccount(std.Out, a, loginsOf(ctx, tool))

@@ -24,8 +24,8 @@ func accountCloseCommand(open bool) *cli.Command {
 				return cli.Usagef("%s: give --reason", name)
 			}
 			var a directory.Account
-			if err := tool.Post(ctx, "/account/close", server.CloseRequest{Who: args[0], Open: open, Reason: *reason},
-				&a); err != nil {
+			q := server.CloseRequest{Who: args[0], Open: open, Reason: *reason}
+			if done, err := changeAccount(ctx, std, tool, "/account/close", q, &a); !done {
 				return err
 			}
 			fmt.Fprintf(std.Out, "%s %s. An office that is offline learns of it when it reconnects.\n", a.Login, said)
@@ -45,6 +45,7 @@ func accountResetCommand() *cli.Command {
 			if err := tool.Post(ctx, "/account/reset", server.ResetRequest{Who: args[0], Hours: *hours}, &a); err != nil {
 				return err
 			}
+			NoteProposed(std, a.Proposal)
 			if *asJSON {
 				return cli.PrintJSON(std.Out, a)
 			}

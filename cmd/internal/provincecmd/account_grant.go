@@ -143,7 +143,7 @@ func limitsNothing(a directory.Account, grants []directory.Grant) error {
 
 func changeGrants(ctx context.Context, std cli.Stdio, tool *admin.Client, q server.GrantsRequest) error {
 	var a directory.Account
-	if err := tool.Post(ctx, "/account/grants", q, &a); err != nil {
+	if done, err := changeAccount(ctx, std, tool, "/account/grants", q, &a); !done {
 		return err
 	}
 	return printAccounts(std.Out, []directory.Account{a})
@@ -204,13 +204,16 @@ func accountDelegateCommand() *cli.Command {
 			var a directory.Account
 			for i, g := range grants {
 				q := server.DelegateRequest{From: args[0], To: args[1], Grant: g, Decision: *decision}
-				err := tool.Post(ctx, "/account/delegate", q, &a)
+				_, err := changeAccount(ctx, std, tool, "/account/delegate", q, &a)
 				if err != nil && i > 0 {
 					return fmt.Errorf("account delegate: %s: %w; the roles before it are delegated", g.Role, err)
 				}
 				if err != nil {
 					return err
 				}
+			}
+			if a.ID == "" { // all were only proposed
+				return nil
 			}
 			return printAccount(std.Out, a, loginsOf(ctx, tool))
 		})

@@ -45,6 +45,31 @@ func Propose(ctx context.Context, std cli.Stdio, tool *admin.Client, o steward.O
 	return nil
 }
 
+// NoteProposed says that an operator's change waits for approval. It does nothing for the id "".
+func NoteProposed(std cli.Stdio, id string) {
+	if id != "" {
+		std.Lang.Sayf(std.Err, "Not in force until a second operator approves it. With none, repeat it on a server.")
+		fmt.Fprintf(std.Err, "motcua proposal approve --data ~/.motcua %s\n", id)
+	}
+}
+
+// changeAccount posts a change, and fills a with the result. It returns false, too, if the change was only proposed.
+func changeAccount(
+	ctx context.Context, std cli.Stdio, tool *admin.Client, path string, q any, a *directory.Account,
+) (done bool, _ error) {
+	var answer struct {
+		directory.Account
+		Proposal string `json:"proposal"`
+	}
+	if err := tool.Post(ctx, path, q, &answer); err != nil || answer.Proposal != "" {
+		NoteProposed(std, answer.Proposal)
+		return false, err
+	}
+
+	*a = answer.Account
+	return true, nil
+}
+
 // propose is carryOut on an engineer's machine.
 func (f ChangeFlags) propose(ctx context.Context, std cli.Stdio, tool *admin.Client, c changes.ChangeOffices) error {
 	order := steward.Order{Terms: directory.Terms{Decision: c.Decision, From: c.On}, Offices: &c}
@@ -76,8 +101,13 @@ func signoffWords(s directory.Signoff) string {
 }
 
 func printProposal(w io.Writer, p directory.Proposal) {
-	fmt.Fprintf(w, "%s  %s  %s  %s\n  %s, from %s\n  proposed %s\n", p.ID, p.State, p.Role, input.Line(p.Title),
-		input.Line(p.Terms.Decision+" "+p.Terms.Note), Day(p.Terms.From), signoffWords(p.Author))
+	fmt.Fprintf(w, "%s  %s  %s  %s\n", p.ID, p.State, p.Role, input.Line(p.Title))
+	if p.Role != directory.Operator {
+		fmt.Fprintf(w, "  %s, from %s\n", input.Line(p.Terms.Decision+" "+p.Terms.Note), Day(p.Terms.From))
+	} else if p.Terms.Note != "" {
+		fmt.Fprintf(w, "  %s\n", input.Line(p.Terms.Note))
+	}
+	fmt.Fprintf(w, "  proposed %s\n", signoffWords(p.Author))
 	if p.State != directory.ProposalWaits {
 		fmt.Fprintf(w, "  %s %s\n", p.State, input.Line(signoffWords(p.Second)+" "+p.Reason))
 	}
@@ -125,6 +155,12 @@ func (e *Editor) showProposal(
 	}
 	printProposal(std.Out, c.Proposal)
 	switch {
+	case c.Operation != nil:
+		fmt.Fprintln(std.Out, text.Lang(*e.Lang).T("centre.operation."+c.Operation.Action), c.Operation.Identity)
+		for _, g := range c.Operation.Grants {
+			fmt.Fprintln(std.Out, " ", grantText(g))
+		}
+		return r, nil
 	case r.Offices != nil:
 		for _, o := range c.Order.Offices.Offices {
 			if o.Kind == directory.ActContact {

@@ -161,10 +161,7 @@ func provinceHome(s stewardRequest) error {
 	if err != nil {
 		return err
 	}
-	waiting := proposalTable(s, "centre.waiting", slices.DeleteFunc(all, func(p directory.Proposal) bool {
-		return p.State != directory.ProposalWaits || !s.has(p.Role)
-	}))
-	b := ui.Board{Heading: s.Lang.T("centre.work"), Sections: []ui.BoardSection{waiting}}
+	b := ui.Board{Heading: s.Lang.T("centre.work"), Sections: []ui.BoardSection{waitingTable(s, all)}}
 	for _, role := range s.roles {
 		if role != directory.Operator {
 			b.Sections = append(b.Sections, draftTable(s, role, drafts))
@@ -173,6 +170,13 @@ func provinceHome(s stewardRequest) error {
 	b.Sections = append(b.Sections, offerRefresh(s)...)
 	b.Sections = append(b.Sections, offerCorrections(s)...)
 	return s.board(b, "proposal list", nil)
+}
+
+// waitingTable lists the proposals that wait, of the reader's roles.
+func waitingTable(s stewardRequest, all []directory.Proposal) ui.BoardSection {
+	return proposalTable(s, "centre.waiting", slices.DeleteFunc(all, func(p directory.Proposal) bool {
+		return p.State != directory.ProposalWaits || !s.has(p.Role)
+	}))
 }
 
 func draftTable(s stewardRequest, role directory.Role, drafts []centre.Head) ui.BoardSection {
@@ -327,6 +331,11 @@ func showProposed(s stewardRequest, v url.Values, faults []ui.Problem) error {
 		Answer:   s.Lang.T("centre.state." + string(c.State)),
 		Sections: append([]ui.BoardSection{proposalFacts(s, c.Proposal)}, reviewSections(s, at, c.Order, r)...),
 	}
+	approveText := "centre.approve_text"
+	if c.Operation != nil {
+		b.Sections = append(b.Sections, operationSection(s, *c.Operation))
+		approveText = "centre.approve_operation"
+	}
 	if c.State == directory.ProposalWaits && s.has(c.Role) {
 		approve := ui.BoardSection{Title: s.Lang.T("centre.approve")}
 		back := ui.BoardSection{
@@ -342,7 +351,7 @@ func showProposed(s stewardRequest, v url.Values, faults []ui.Problem) error {
 		case !r.Sound():
 			approve.Text = s.Lang.T("centre.unsound")
 		default:
-			approve.Text = s.Lang.T("centre.approve_text")
+			approve.Text = s.Lang.T(approveText)
 			approve.Action, approve.Button = s.url(at+"/approve"), approve.Title
 		}
 		back.Title = back.Button

@@ -49,7 +49,30 @@ func provinceHealth(s stewardRequest) error {
 	if todo := healthTroubles(s, p); len(todo.Lines) > 0 {
 		b.Answer, b.Sections = "", []ui.BoardSection{todo, offices}
 	}
+
+	// This is an operator's first page. It must open without a majority too, and then lists no proposals.
+	var all []directory.Proposal
+	if 2*d.VotersUp > d.Voters && s.tool.Get(s.ctx, "/proposals", &all) == nil {
+		if waiting := waitingTable(s, all); len(waiting.Lines) > 0 {
+			b.Sections = append([]ui.BoardSection{waiting}, b.Sections...)
+		}
+	}
 	return s.board(b, "province status", nil)
+}
+
+// operationSection says what a second operator approves.
+func operationSection(s stewardRequest, o steward.Operation) ui.BoardSection {
+	out := ui.BoardSection{
+		Title: s.officeName(directory.OfficeCode(o.Subject)), // an account stays as it is named
+		Text:  s.Lang.T("centre.operation." + o.Action),
+	}
+	if o.Identity != "" {
+		out.Rows = []ui.Row{{Label: s.Lang.T("centre.identity"), Value: o.Identity}}
+	}
+	for _, g := range o.Grants {
+		out.Rows = append(out.Rows, ui.Row{Label: s.officeName(g.Office), Value: s.Lookup.Grant(s.Request, g)})
+	}
+	return out
 }
 
 // healthTroubles has a line for each trouble, however many offices have it.
