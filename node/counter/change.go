@@ -90,7 +90,8 @@ func (r *Reception) takeOver(actor directory.Account, f *filing, p directory.Pro
 // replace takes the fee of a filing that replaces a dossier, moves that one's payments and scans, and ends it.
 func (r *Reception) replace(ctx context.Context, actor directory.Account, f *filing, drawer *till.Drawer) error {
 	right, wrong := &f.batch, f.wrong
-	bill := wrong.State.Bill
+	before := wrong.State
+	bill := before.Bill
 	if err := r.endWrong(ctx, actor, wrong, right.State.Code); err != nil {
 		return err
 	}
@@ -102,6 +103,12 @@ func (r *Reception) replace(ctx context.Context, actor directory.Account, f *fil
 		return err
 	}
 	right.Change.Also(func(t *store.Tx) error { return credit.FollowChange(t, bill, right.State, moved) })
+
+	confirmed, err := r.SecondOfficer.RequireForRefund(ctx, actor, &before, right.State.Bill, wrong.Change.Events)
+	if err != nil {
+		return err
+	}
+	right.Change.Also(confirmed)
 
 	for _, scan := range carry.Scans(wrong.Held, right.Plan.Procedure) {
 		if slices.ContainsFunc(right.State.Papers(), func(a dossier.Attachment) bool { return a.Plain == scan.File.Plain }) {

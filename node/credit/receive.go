@@ -5,10 +5,14 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"slices"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/internal/records/money/trail"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // repeats has the names of notices that another way had reported first, each with the name of that credit.
@@ -156,10 +160,45 @@ func (cs *Credits) Preview(a directory.Account, lines []Transfer) ([]Forecast, e
 }
 
 // Import stores the lines of a statement that were not reported before, and returns how many they are. The lines
-// need no ID. They are booked like any other transfer.
+// need no ID. They are booked like any other transfer. While a second officer must confirm them, nothing is stored,
+// and the error is a *dossier.Rule.
 func (cs *Credits) Import(ctx context.Context, a directory.Account, lines []Transfer) (added int, _ error) {
 	if err := cs.require(a); err != nil {
 		return 0, err
 	}
+	if err := cs.confirmStatement(ctx, a, lines); err != nil {
+		return 0, err
+	}
+
+	// A crash here leaves the countersignature without its lines. The officer uploads the statement again.
 	return cs.receive(ctx, ViaStatement, cmp.Or(a.Name, string(a.ID)), lines)
+}
+
+// confirmStatement shows a second officer every line that was not reported before.
+func (cs *Credits) confirmStatement(ctx context.Context, a directory.Account, lines []Transfer) error {
+	earlier, err := cs.findEarlier(ViaStatement, lines)
+	if err != nil || !slices.Contains(earlier, nil) {
+		return err
+	}
+
+	step := trail.Step{Key: digest.Of(fmt.Append(nil, lines)).String()}
+	var sum uint64
+	var last directory.Date
+	for i, x := range lines {
+		if earlier[i] == nil {
+			sum += x.Amount
+			last = max(last, x.day())
+			step.Details = append(step.Details,
+				text.Address(text.VI.Day(x.day()), text.VI.Money(x.Amount), x.Reference, x.Text))
+		}
+	}
+
+	words := func(l text.Lang) string { return l.T("money.step.statement", len(step.Details), l.Money(sum)) }
+	step.What = directory.Text{VI: words(text.VI), EN: words(text.EN)}
+	step.Code = text.Address(lines[0].Source, text.VI.Day(last))
+	confirmed, err := cs.SecondOfficer.Require(ctx, a, step)
+	if err != nil {
+		return err
+	}
+	return cs.Store.Update(ctx, confirmed)
 }

@@ -24,6 +24,7 @@ import (
 // feeAct is an act about the fee in progress. Its events go into one commit, with their receipts.
 type feeAct struct {
 	ledger.Held // as it was before
+	officer     directory.Account
 	act         dossier.Act
 	drawer      *till.Drawer
 	add         till.AddEvent
@@ -47,7 +48,7 @@ func (ac *Acts) performFee(ctx context.Context, actor directory.Account, k act.K
 			return "", why
 		}
 		works := people.WorksFor(k, h.Plan, h.State)
-		f := feeAct{Held: h, act: ac.Rights.ActOn(actor, works...), drawer: ac.Till.Drawer()}
+		f := feeAct{Held: h, officer: actor, act: ac.Rights.ActOn(actor, works...), drawer: ac.Till.Drawer()}
 		defer f.drawer.Close()
 		c, err := f.change(ctx, ac, decide)
 		if err != nil {
@@ -74,15 +75,22 @@ func (f feeAct) change(ctx context.Context, ac *Acts, decide func(feeAct) error)
 	if err := decide(f); err != nil {
 		return c, err
 	}
+
+	confirmed, err := ac.SecondOfficer.RequireForRefund(ctx, f.officer, &f.State, next.Bill, c.Events)
+	if err != nil {
+		return c, err
+	}
+
 	chain := slices.Concat(f.Chain, c.Events)
 	last := ledger.Held{State: before, Plan: f.Plan, Brought: f.Brought}
-	err := ac.followRoot(ctx, &c, last, next, chain)
+	err = ac.followRoot(ctx, &c, last, next, chain)
 	if err == nil && next.Keeper != "" {
 		err = ac.Post.followKept(ctx, &c, next, chain, f.Brought)
 	}
 	if err != nil {
 		return c, err
 	}
+	c.Also(confirmed)
 	if ac.entries != nil {
 		c.Also(func(t *store.Tx) error { return ac.entries.FollowBill(t, f.State, next, f.Plan) })
 		err := ac.entries.TellKeepers(f.State, next, f.Plan, func(to string, bill certify.BillChange) error {

@@ -20,6 +20,7 @@ import (
 	"motcua/node/internal/casework/warning"
 	"motcua/node/internal/catalogue/localversions"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/internal/records/money/trail"
 	"motcua/node/store"
 	"motcua/replication"
 )
@@ -42,6 +43,9 @@ type Premises struct {
 	Routes     *Routes
 	LifeCycles *lifecycle.Registry // of all tables in Store
 	Warnings   *warning.Checks     // of all services
+
+	// SecondOfficer holds refunds, strikes and statements back where the security policy asks for two persons.
+	SecondOfficer trail.Gate
 
 	// CentrePortal returns the address of the provincial centre's portal, "" while it has none. It may be nil.
 	CentrePortal func() string

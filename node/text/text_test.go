@@ -107,7 +107,7 @@ func TestKeys(t *testing.T) {
 	made = append(made, "result.", "signature.", "signer.", "liaison.how", "liaison.verdict")
 	made = append(made, "liaison.back_", "liaison.count_")
 	made = append(made, "centre.act.", "centre.f.", "centre.h.", "centre.of.", "centre.sheet.", "centre.state.",
-		"centre.did.", "centre.annex.")
+		"centre.did.", "centre.annex.", "centre.operation.")
 	made = append(made, "builder.f.", "builder.h.", "builder.kind.", "builder.about.", "builder.known.", "builder.if.",
 		"builder.topic.", "builder.note.", "builder.box.", "builder.key.")
 	made = append(made, "word.title.", "word.mark.", "word.kind.", "word.why.", "word.lacks.", "word.refused.")

@@ -3,6 +3,8 @@ package web
 import (
 	"testing"
 	"time"
+
+	"motcua/directory"
 )
 
 func TestARefundOfSignedWorkWaitsForASecondOfficer(t *testing.T) {
@@ -55,4 +57,23 @@ func TestARefundOfSignedWorkWaitsForASecondOfficer(t *testing.T) {
 	lan.link("/desk/cash?day").fill("/desk/cash", "counted", "0", "to", "Hoa").sees()
 	vinh = n.officer(t, "vinh").get(matters).fill(matters, "reason", "Biên bản 1", "day", "25/11/2026")
 	vinh.get("/vi/desk").sees(agrees).omits("chưa chốt quỹ")
+}
+
+func TestUnderTwoPersonsAFormStaysUntilItIsConfirmed(t *testing.T) {
+	t.Parallel()
+	p, lan := certifying(t)
+	p.opensBooks()
+	n := p.nodes[commune]
+	p.full.Policy.Rules = &directory.SecurityRules{TwoPersons: true}
+	n.Accounts.RefreshStaff(t.Context())
+	lan.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "5").enter()
+
+	paid := n.roots()[0].Bill.Payments[0].ID.String()
+	lan.get("/vi/desk/receipts/"+paid+"/replace").fill("/replace", "means", "2", "reason", "Ghi nhầm")
+	lan.says("cần cán bộ thứ hai")
+
+	vinh := n.officer(t, "vinh").get(confirmationsPage).sees("Refund or reversal of", "Ghi nhầm")
+	vinh.fill(confirmationsPage).sees("Your colleague can continue")
+	lan.fill("/replace").sees().omits("cần cán bộ thứ hai")
+	vinh.get("/vi/desk/cash").sees("tiền mặt 20.000", "theo đề nghị của")
 }

@@ -57,6 +57,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 	s := &Services{
 		Behalf: &behalf.Service{
 			Premises: o.Premises, Proofs: &o.Proofs, Rights: &o.Rights, Codes: codes, Notifier: &o.Notifier,
+			Accounts: &o.Accounts,
 		},
 		Below:     &below.Service{Premises: o.Premises, Figures: &o.Figures, Asker: &o.Asker},
 		Bookings:  &booking.Service{Premises: o.Premises, Lobby: &o.Lobby, Asker: &o.Asker},
@@ -67,6 +68,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		Subjects:  subjects.Index{Store: o.Store, Rights: &o.Rights},
 		Texts:     &textlayer.Service{Premises: o.Premises, Ledger: &o.Ledger, Rights: &o.Rights, Finder: ocr},
 	}
+	o.SecondOfficer.Set(s.Behalf.CheckStep)
 
 	for _, m := range []module.Module{
 		answercheck.Module(o.Proposals.Drafts),

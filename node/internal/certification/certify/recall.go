@@ -31,6 +31,12 @@ func (b *Books) Recall(ctx context.Context, actor directory.Account, r certbook.
 	case why == "" || tooLong(why):
 		return refusal(RuleEntry, "certify.why_recalled", certbook.MaxLine)
 	}
+
+	confirmed, err := b.confirmStrike(ctx, actor, seen, why)
+	if err != nil {
+		return err
+	}
+
 	var erase func(context.Context)
 	err = b.commit(ctx, func(t *store.Tx) error {
 		e, errEntry := find(t, r)
@@ -52,7 +58,7 @@ func (b *Books) Recall(ctx context.Context, actor directory.Account, r certbook.
 		if erase, err = b.applyRecall(t, e, fact, store.Recalls.Issue); err != nil {
 			return err
 		}
-		return entriesPlace().Deposit(t, ecopyKey(e), fact.Strike.At, fact)
+		return errors.Join(confirmed(t), entriesPlace().Deposit(t, ecopyKey(e), fact.Strike.At, fact))
 	})
 	if err == nil && erase != nil {
 		erase(ctx)

@@ -46,7 +46,14 @@ func (c *cashier) close() {
 func (c *cashier) correct(ctx context.Context, batch *ledger.Batch, to till.Correction) error {
 	c.close() // of an attempt that was not committed
 	c.drawer = c.books.Fees.Drawer()
-	return c.books.Fees.Correct(ctx, c.actor, batch, c.drawer, to)
+	before := batch.State
+	if err := c.books.Fees.Correct(ctx, c.actor, batch, c.drawer, to); err != nil {
+		return err
+	}
+
+	confirmed, err := c.books.SecondOfficer.RequireForRefund(ctx, c.actor, &before, batch.State.Bill, batch.Change.Events)
+	batch.Change.Also(confirmed)
+	return err
 }
 
 func (c *cashier) settle(ctx context.Context, batch *ledger.Batch, b Balance, in Settlement, reason string) error {

@@ -11,8 +11,10 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/money/trail"
 	"motcua/node/premises"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // change changes an entry of a year that is not closed.
@@ -54,6 +56,12 @@ func (b *Books) Strike(ctx context.Context, actor directory.Account, r certbook.
 	case why == "" || utf8.RuneCountInString(why) > certbook.MaxLine:
 		return refusal(RuleEntry, "certify.why_struck", certbook.MaxLine)
 	}
+
+	confirmed, err := b.confirmStrike(ctx, actor, seen, why)
+	if err != nil {
+		return err
+	}
+
 	var erase func(context.Context)
 	err = b.change(ctx, r, func(t *store.Tx, e *certbook.Entry) error {
 		if e.Struck != nil {
@@ -71,13 +79,33 @@ func (b *Books) Strike(ctx context.Context, actor directory.Account, r certbook.
 			return err
 		}
 		fact := struck{Ref: r, Chain: e.Chain, At: e.At, Strike: *e.Struck, SignedAt: e.SignedAt}
-		return errors.Join(b.recall(t, *e, store.Recalls.Issue),
+		return errors.Join(confirmed(t), b.recall(t, *e, store.Recalls.Issue),
 			entriesPlace().Deposit(t, ecopyKey(*e), e.Struck.At, fact))
 	})
 	if err == nil && erase != nil {
 		erase(ctx)
 	}
 	return err
+}
+
+// confirmStrike asks for a second officer, except for an unsigned entry of today: that corrects a slip at the counter.
+// An older one may have been signed on paper.
+func (b *Books) confirmStrike(
+	ctx context.Context, actor directory.Account, e certbook.Entry, why string,
+) (trail.Write, error) {
+	if e.SignedAt == 0 && e.Day() == b.Today() {
+		return trail.Unrecorded, nil
+	}
+
+	number := b.Wording(e.Day()).Number(e)
+	words := func(l text.Lang) string { return l.T("money.step.strike", number, l.Day(e.Day())) }
+	confirmed, err := b.SecondOfficer.Require(ctx, actor, trail.Step{
+		Code: cmp.Or(e.Code, number), What: directory.Text{VI: words(text.VI), EN: words(text.EN)},
+		Details: []string{text.Address(e.Corrected().Names(), e.Paper), why}, Key: fmt.Sprint(e.From, e.Ref, e.At),
+	})
+
+	// The record is this office's own, also for an inherited entry.
+	return func(t *store.Tx) error { return confirmed(t.Inherited("")) }, err
 }
 
 // strikeOut makes all that is kept beside an entry follow its strike. Call erase after the commit.

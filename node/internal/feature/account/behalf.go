@@ -85,9 +85,6 @@ func (p *BehalfPages) Do(c *site.Request, officer directory.Account, a behalf.Ac
 	return ErrAsked
 }
 
-// maxSeconds bounds the colleagues that a page names.
-const maxSeconds = 6
-
 func askConfirmation(l text.Lang, r behalf.Request, v url.Values, sent bool, seconds []string) ui.Ways {
 	page := ui.Ways{Heading: l.T("behalf.title"), Text: l.T("behalf.lead"), Parts: []ui.Way{{Rows: requestRows(l, r)}}}
 	nobody := l.T("behalf.nobody")
@@ -111,7 +108,7 @@ func askConfirmation(l text.Lang, r behalf.Request, v url.Values, sent bool, sec
 	if len(seconds) == 0 {
 		second.Warning = nobody
 	} else {
-		second.Text = l.T("behalf.second_text", strings.Join(seconds[:min(len(seconds), maxSeconds)], ", "))
+		second.Text = l.T("behalf.second_text", strings.Join(seconds[:min(len(seconds), behalf.MaxNamed)], ", "))
 	}
 	page.Parts = append(page.Parts, second)
 	return page
@@ -141,6 +138,26 @@ func requestRows(l text.Lang, r behalf.Request) []ui.Row {
 	return slices.DeleteFunc(rows, func(row ui.Row) bool { return row.Value == "" })
 }
 
+// confirmationForm shows a request to its second officer.
+func confirmationForm(l text.Lang, r behalf.Request) ui.Way {
+	out := ui.Way{Button: l.T("behalf.confirm"), Hidden: []ui.Row{{Label: "request", Value: r.ID}}}
+	if r.Step == nil {
+		out.Rows = requestRows(l, r)
+		return out
+	}
+
+	out.Title = r.Step.Code
+	out.Text = l.T("behalf.step_lead")
+	out.Rows = []ui.Row{
+		{Label: l.T("behalf.action"), Value: r.Step.What.In(string(l))},
+		{Label: l.T("behalf.officer"), Value: text.Address(r.Officer.Name, l.Time(r.At))},
+	}
+	for _, detail := range r.Step.Details {
+		out.Rows = append(out.Rows, ui.Row{Label: l.T("behalf.detail"), Value: detail})
+	}
+	return out
+}
+
 // confirmations is where the second officer confirms, in a session of their own.
 func (p confirmationPages) confirmations(c *site.Request, a directory.Account) error {
 	v, err := site.PostedForm(c)
@@ -167,10 +184,10 @@ func (p confirmationPages) confirmations(c *site.Request, a directory.Account) e
 		return err
 	}
 	for _, r := range p.behalf.Waiting(a) {
-		page.Text = c.Lang.T("behalf.list_lead")
-		page.Parts = append(page.Parts, ui.Way{
-			Rows: requestRows(c.Lang, r), Button: c.Lang.T("behalf.confirm"), Hidden: []ui.Row{{Label: "request", Value: r.ID}},
-		})
+		if r.Step == nil {
+			page.Text = c.Lang.T("behalf.list_lead")
+		}
+		page.Parts = append(page.Parts, confirmationForm(c.Lang, r))
 	}
 	if page.Parts == nil {
 		page.Text = c.Lang.T("behalf.none")

@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"time"
@@ -42,7 +43,7 @@ func (h *moneyPages) unclosed(c *site.Request, a directory.Account) ([]ui.Count,
 }
 
 func matterLink(c *site.Request, m money.Matter) ui.Cell {
-	if m.Kind != money.CashUnclosed {
+	if !m.Chain.IsZero() {
 		return ui.Cell{Text: m.Code, URL: c.Base() + "/desk/dossiers/" + m.Chain.String()}
 	}
 
@@ -50,7 +51,7 @@ func matterLink(c *site.Request, m money.Matter) ui.Cell {
 	if m.Books != "" {
 		query.Set("office", m.Books)
 	}
-	return ui.Cell{Text: c.Lang.Day(m.Day), URL: c.Base() + "/desk/cash?" + query.Encode()}
+	return ui.Cell{Text: cmp.Or(m.Code, c.Lang.Day(m.Day)), URL: c.Base() + "/desk/cash?" + query.Encode()}
 }
 
 func matterList(c *site.Request, title string, all []money.Matter) ui.TillList {
@@ -61,9 +62,13 @@ func matterList(c *site.Request, title string, all []money.Matter) ui.TillList {
 	}
 
 	for _, m := range all[:min(len(all), reconcile.MaxListed)] {
+		amount := l.Number(m.Amount)
+		if m.Kind == money.DoneAlone { // its words have the amounts
+			amount = ""
+		}
 		out.Rows = append(out.Rows, []ui.Cell{
 			matterLink(c, m), {Text: c.In(m.What()), Small: c.In(m.Remedy())},
-			{Text: m.Officer.Name, Small: m.Reason}, {Text: l.Number(m.Amount)},
+			{Text: m.Officer.Name, Small: m.Reason}, {Text: amount},
 		})
 	}
 	if more := len(all) - len(out.Rows); more > 0 {

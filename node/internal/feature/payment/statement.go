@@ -126,10 +126,15 @@ func (h *statementPages) preview(c *site.Request, a directory.Account) error {
 		if err != nil {
 			return err
 		}
-		if len(u.Doubts) == 0 || v.Get("checked") != "" {
-			return h.take(c, a, lines)
+		unchecked := len(u.Doubts) > 0 && v.Get("checked") == ""
+		faults = site.FaultIf(unchecked, "checked", c.Lang.T("statement.check_first"))
+		if faults == nil {
+			err = h.take(c, a, lines)
+			faults = site.RefusedAt(c, err, "")
 		}
-		faults = []ui.Problem{{Field: "checked", Text: c.Lang.T("statement.check_first")}}
+		if faults == nil {
+			return err
+		}
 	}
 	forecasts, err := h.credits.Preview(a, lines)
 	if err != nil {

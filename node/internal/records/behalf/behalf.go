@@ -4,6 +4,8 @@
 // officers' names, and a notice goes to the contacts that were known before. A second officer needs no connection,
 // and the notice waits for one.
 //
+// A second officer confirms refunds, strikes and statements in the same way: see [Service.CheckStep].
+//
 // Requests that wait are in memory. After a restart the officer asks again.
 package behalf
 
@@ -12,6 +14,7 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/records/money/trail"
 	"motcua/node/notify"
 	"motcua/node/people"
 	"motcua/node/premises"
@@ -20,6 +23,7 @@ import (
 // Service is the dual control of one office. It is safe for concurrent use.
 type Service struct {
 	*premises.Premises
+	Accounts *people.Accounts
 	Proofs   *people.Proofs
 	Rights   *people.Rights
 	Codes    *people.Codes
@@ -49,6 +53,7 @@ const (
 	ChangePayee   Kind = "payee"
 	ChangeAccess  Kind = "access" // of staff, by province IT
 	ResumeWork    Kind = "resume" // of staff, after a reset by province IT
+	changeBooks   Kind = "books"  // its Step has the words, and its record is a countersignature
 )
 
 // Action is something that an officer is about to do.
@@ -62,4 +67,6 @@ type Action struct {
 	Known people.Contact
 	// Submission is the code of what was filed. Only its digest is stored.
 	Submission string
+	// Step is set for a refund, a strike or a statement, and is shown instead of all the above.
+	Step *trail.Step
 }

@@ -88,7 +88,7 @@ func (s *Service) checkCorrections(ctx context.Context, about warning.Subject) (
 	}
 	p, _ := s.Catalogue.Procedure(root.Procedure, root.ProcVersion)
 	for i, k := range root.Corrections {
-		byProgram := func(e dossier.Signed) bool { return e.Event.Seq == k.Seq && isByProgram(e) }
+		byProgram := func(e dossier.Signed) bool { return e.Event.Seq == k.Seq && isProgram(e.Event.Actor.Account) }
 		if k.From.Office == "" && !slices.ContainsFunc(events, byProgram) {
 			continue
 		}
@@ -134,7 +134,5 @@ func (s *Service) rootEvents(about warning.Subject) (events []dossier.Signed, er
 	return events, err
 }
 
-// isByProgram knows the account that package apikey gives a key.
-func isByProgram(e dossier.Signed) bool {
-	return strings.HasPrefix(string(e.Event.Actor.Account), "program:")
-}
+// isProgram knows the account that package apikey gives a key.
+func isProgram(id directory.AccountID) bool { return strings.HasPrefix(string(id), "program:") }

@@ -33,7 +33,9 @@ func (s *Service) OfferSender(filed dossier.Submission, corrections []dossier.Co
 
 // checkOffer warns until an officer accepts the submission. A program is no second person.
 func (s *Service) checkOffer(_ context.Context, about warning.Subject) (warning.List, error) {
-	acceptsByKey := func(e dossier.Signed) bool { return e.Event.Kind == act.Accepted && isByProgram(e) }
+	acceptsByKey := func(e dossier.Signed) bool {
+		return e.Event.Kind == act.Accepted && isProgram(e.Event.Actor.Account)
+	}
 	kind := byOfferCode
 	switch {
 	case about.Dossier == nil:

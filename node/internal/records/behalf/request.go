@@ -56,7 +56,7 @@ func (s *Service) Ask(ctx context.Context, officer directory.Account, a Action) 
 	if i := slices.IndexFunc(own, func(r Request) bool { return r.ID == id }); i >= 0 {
 		return own[i], nil
 	}
-	if len(own) >= maxRequests {
+	if len(slices.DeleteFunc(own, Request.isConfirmed)) >= maxRequests {
 		return Request{}, directory.Errorf(op, directory.Exhausted, "too many of your requests wait: try again later")
 	}
 	r := s.newRequest(ctx, officer, a)

@@ -6,14 +6,20 @@ import (
 	"motcua/directory"
 )
 
-// maySecond tells whether two accounts are surely two people. An admin makes clerks' accounts and sees their first
+func (s *Service) maySecond(r Request, second directory.Account) bool {
+	switch r.Kind {
+	case ResumeWork:
+		return s.mayWitness(r.Officer, second)
+	case changeBooks:
+		return s.mayCountersign(r.Officer, second)
+	}
+	return s.areTwo(r.Officer, second)
+}
+
+// areTwo tells whether two accounts are surely two people. An admin makes clerks' accounts and sees their first
 // passwords, but appoints no signatory or admin alone. So one of the two is a signatory who is no admin, or both are
 // signatories or admins.
-func (s *Service) maySecond(r Request, second directory.Account) bool {
-	officer := r.Officer
-	if r.Kind == ResumeWork {
-		return s.mayWitness(officer, second)
-	}
+func (s *Service) areTwo(officer, second directory.Account) bool {
 	if !s.isColleague(officer, second) {
 		return false
 	}

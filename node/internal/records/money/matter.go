@@ -2,7 +2,8 @@
 // officer.
 //
 // What it finds is an open matter, not a difference: the records may agree with each other. Matters are derived from
-// the dossiers whenever somebody asks, so a remedy ends them at once. Only countersignatures are stored.
+// the dossiers whenever somebody asks, so a remedy ends them at once. Only countersignatures are stored, and the steps
+// that nobody could confirm.
 package money
 
 import (
@@ -24,6 +25,7 @@ type Kind string
 
 // The kinds of matters. The last three are actions after the hand-out; a refund also counts before it.
 const (
+	DoneAlone          Kind = "done_alone"
 	CashUnclosed       Kind = "cash_unclosed"
 	TransferUnreported Kind = "transfer_unreported"
 	FeeKept            Kind = "fee_kept"
@@ -38,7 +40,7 @@ const (
 type Matter struct {
 	Kind    Kind
 	Day     directory.Date
-	Chain   digest.Digest // zero for unclosed cash, which is one matter for a cashier's day
+	Chain   digest.Digest // zero for what was done alone, and for a cashier's day of unclosed cash
 	Code    string        // of that dossier
 	Amount  int64         // đồng
 	Officer dossier.Actor // who answers for it
@@ -46,6 +48,7 @@ type Matter struct {
 	Books   string        // the closed office in whose books it is; "" for this office
 
 	event digest.Digest
+	step  directory.Text // what was done alone
 }
 
 // ID names the matter in a form, and its countersignature in the store.
@@ -53,14 +56,19 @@ func (m Matter) ID() string { return string(m.Day) + "/" + m.event.String() + "/
 
 // What describes the matter. It names no person.
 func (m Matter) What() directory.Text {
-	words := func(l text.Lang) string { return l.T("money.is."+string(m.Kind), l.Number(m.Amount), l.Day(m.Day)) }
+	words := func(l text.Lang) string {
+		if m.Kind == DoneAlone {
+			return l.T("money.is.done_alone", m.step.In(string(l)), l.Day(m.Day))
+		}
+		return l.T("money.is."+string(m.Kind), l.Number(m.Amount), l.Day(m.Day))
+	}
 	return directory.Text{VI: words(text.VI), EN: words(text.EN)}
 }
 
 // Remedy says what ends the matter.
 func (m Matter) Remedy() directory.Text {
 	switch m.Kind {
-	case FeeRefunded, FeeLowered, MeansChanged:
+	case DoneAlone, FeeRefunded, FeeLowered, MeansChanged:
 		return finding.Text("money.do.countersign")
 	case CashUnclosed, TransferUnreported:
 		if m.Books != "" { // inherited books take no closing and no statement

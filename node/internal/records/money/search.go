@@ -111,7 +111,7 @@ func (s *search) stageOf(t *store.Tx, m Matter) (stage, error) {
 	if m.Kind == CashUnclosed {
 		done, err = s.isClosed(t, m.Day, m.event)
 	} else {
-		_, done, err = trail.Countersignatures.Get(t, m.ID())
+		done, err = isCountersigned(t, m)
 	}
 
 	switch {
@@ -126,6 +126,48 @@ func (s *search) stageOf(t *store.Tx, m Matter) (stage, error) {
 		}
 	}
 	return due, nil
+}
+
+// isCountersigned also counts a confirmation beforehand. A refund that had none is listed as [DoneAlone] only.
+func isCountersigned(t *store.Tx, m Matter) (bool, error) {
+	names := []string{m.ID()}
+	if m.Kind == FeeRefunded || m.Kind == MeansChanged {
+		step := trail.StepName(m.Day, m.event)
+		names = append(names, step, trail.Alone+step)
+	}
+
+	for _, name := range names {
+		if _, found, err := trail.Countersignatures.Get(t, name); found || err != nil {
+			return found, err
+		}
+	}
+	return false, nil
+}
+
+// addDoneAlone adds the steps that nobody could confirm, from own and inherited books.
+func (s *search) addDoneAlone() error {
+	if s.office.HasClosed() {
+		return nil
+	}
+
+	return s.office.Store.View(func(t *store.Tx) error {
+		books, err := t.WithInherited()
+		for _, t := range books {
+			add := func(name string, x trail.Countersignature) (bool, error) {
+				m := Matter{
+					Kind: DoneAlone, Day: finding.Day(x.At), Code: x.Code, Books: t.InheritedFrom(),
+					Officer: dossier.Actor{Account: x.Account, Name: x.By}, event: digest.Of([]byte(name)), step: x.What,
+				}
+				stage, err := s.stageOf(t, m)
+				if stage == due {
+					s.add(m)
+				}
+				return true, err
+			}
+			err = errors.Join(err, trail.Countersignatures.Each(t, trail.Alone, "", add))
+		}
+		return err
+	})
 }
 
 func (s *search) add(m Matter) {

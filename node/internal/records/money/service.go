@@ -29,7 +29,7 @@ func (s Service) Module() module.Module {
 
 func (s Service) audit(_ context.Context, scope reconcile.Scope, f *reconcile.Findings) error {
 	found := s.newSearch()
-	err := scope.Chains(found.visit)
+	err := errors.Join(scope.Chains(found.visit), found.addDoneAlone())
 
 	Report(f, found.sorted())
 	f.Compared = found.compared
@@ -42,7 +42,7 @@ func (s Service) Open(ctx context.Context) ([]Matter, error) {
 	found := s.newSearch()
 	scope, err := s.Office.SelfAudit().ScopeOf(ctx, CheckName)
 	if err == nil {
-		err = scope.Chains(found.visit)
+		err = errors.Join(scope.Chains(found.visit), found.addDoneAlone())
 	}
 	if err != nil {
 		return nil, fmt.Errorf("find open matters of money: %w", err)
@@ -79,6 +79,7 @@ func (s Service) Glance() ([]Matter, error) {
 	})
 
 	found := s.newSearch()
+	err = errors.Join(err, found.addDoneAlone())
 	sorting.SortFunc(chains, func(a, b digest.Digest) int { return slices.Compare(a[:], b[:]) })
 	for _, chain := range slices.Compact(chains) {
 		err = errors.Join(err, found.visit(chain))

@@ -1,0 +1,97 @@
+package behalf
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
+	"motcua/node/internal/records/money/trail"
+	"motcua/node/store"
+	"motcua/node/text"
+)
+
+// MaxNamed bounds the colleagues that a page names as second officers.
+const MaxNamed = 6
+
+// CheckStep is the office's [trail.Check]. If nobody could confirm a step, it is allowed, and recorded as done alone.
+func (s *Service) CheckStep(ctx context.Context, officer directory.Account, step trail.Step) (trail.Write, error) {
+	if !s.Accounts.SecurityPolicy().Security().TwoPersons {
+		return trail.Unrecorded, nil
+	}
+
+	seconds, err := s.countersigners(officer)
+	if err != nil {
+		return nil, fmt.Errorf("find a second officer: %w", err)
+	}
+
+	terms := digest.Of(fmt.Appendf(nil, "%q%q%q%q", step.Code, step.What.EN, step.Details, step.Key))
+	name := trail.StepName(s.Today(), terms)
+	if at := step.First.Event.At; at != 0 {
+		name = trail.StepName(directory.DateOf(time.UnixMilli(at)), step.First.ID())
+	}
+	write := func(name string, by directory.Account) trail.Write {
+		signed := trail.Countersignature{
+			Code: step.Code, What: step.What, Reason: text.VI.T("money.step.asked", officer.Name),
+			Account: by.ID, By: by.Name, At: s.Now().UnixMilli(),
+		}
+		return func(t *store.Tx) error { return trail.Countersignatures.Put(t, name, signed) }
+	}
+	if len(seconds) == 0 {
+		return write(trail.Alone+name, officer), nil
+	}
+
+	r, err := s.Ask(ctx, officer, Action{Kind: changeBooks, Detail: terms.String(), Step: &step})
+	switch {
+	case err != nil:
+		return nil, err
+	case !r.isConfirmed():
+		return nil, waitsFor(step, seconds)
+	}
+	return write(name, r.second), nil
+}
+
+func waitsFor(step trail.Step, seconds []directory.Account) *dossier.Rule {
+	var names []string
+	for _, a := range seconds[:min(len(seconds), MaxNamed)] {
+		names = append(names, a.Name)
+	}
+
+	words := func(l text.Lang) string {
+		return l.T("money.step.waits", step.What.In(string(l)), strings.Join(names, ", "))
+	}
+	return &dossier.Rule{Code: trail.RuleSecondOfficer, Message: directory.Text{VI: words(text.VI), EN: words(text.EN)}}
+}
+
+// countersigners returns those who may confirm an officer's step: all who are surely another person. In an office
+// that has none, it is enough that one of the two leads the office.
+func (s *Service) countersigners(officer directory.Account) ([]directory.Account, error) {
+	if isProgram(officer.ID) { // whatever its roles, an admin has made the key
+		officer = directory.Account{ID: officer.ID}
+	}
+
+	var sure, others []directory.Account
+	staff, err := s.Rights.Staff()
+	for _, a := range staff {
+		oneLeads := s.Rights.Leads(officer) || s.Rights.Leads(a)
+		if s.areTwo(officer, a) {
+			sure = append(sure, a)
+		} else if oneLeads && s.isColleague(officer, a) {
+			others = append(others, a)
+		}
+	}
+
+	if len(sure) == 0 {
+		return others, err
+	}
+	return sure, err
+}
+
+func (s *Service) mayCountersign(officer, second directory.Account) bool {
+	all, err := s.countersigners(officer)
+	return err == nil && slices.ContainsFunc(all, func(a directory.Account) bool { return a.ID == second.ID })
+}
