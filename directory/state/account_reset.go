@@ -23,6 +23,22 @@ type reset struct {
 
 func resetKey(id directory.AccountID) string { return "reset/" + string(id) }
 
+// levelCodeEnds is from which upgrade level on a reset code does not outlast the disabling of its account.
+const levelCodeEnds = 10
+
+// endResetCode voids the code of an account that is disabled or enabled: an older server's disabling has left it.
+func (s *sheet) endResetCode(d *draft) error {
+	if s.level < levelCodeEnds || d.old.Disabled == d.now.Disabled {
+		return nil
+	}
+
+	code, _, err := get[reset](s, resetKey(d.now.ID))
+	if err != nil || code.Hash.IsZero() {
+		return err
+	}
+	return put(s, resetKey(d.now.ID), reset{})
+}
+
 // setPassword ends the sessions of before, and any code that was issued.
 func (t accessTable) setPassword(c *command.SetPassword) (any, error) {
 	s := t.accounts().sheet(c.By.Actor)

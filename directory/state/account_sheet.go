@@ -108,7 +108,7 @@ func (s *sheet) finish() (any, error) {
 		errs = append(errs, s.recordWord(out.IDs))
 	}
 	for _, id := range out.IDs {
-		errs = append(errs, s.write(s.of[id]), s.stewards().endOtherAccess(s.of[id]))
+		errs = append(errs, s.write(s.of[id]), s.stewards().endOtherAccess(s.of[id]), s.endResetCode(s.of[id]))
 	}
 	return out, errors.Join(errs...)
 }

@@ -278,6 +278,32 @@ func TestPasswordsAndResetCodes(t *testing.T) {
 	}
 }
 
+func TestDisablingEndsAResetCode(t *testing.T) {
+	s := enrolled(t)
+	id := s.hire("o", role(commune, directory.DeskOfficer))
+	hash := directory.ResetHash("ABCD-EFGH-JKMN-PQRS")
+	issue := &command.IssueReset{ID: id, Hash: hash, Expires: s.at + 3600}
+	disable := &command.CloseAccount{ID: id, Reason: "left"}
+	enable := &command.CloseAccount{ID: id, Reason: "back", Open: true}
+	use := &command.SetPassword{
+		ID: id, By: command.By{Actor: directory.Actor{Office: commune}}, Verifier: verifier("reset"), Code: hash,
+	}
+	apply := func(all ...command.Command) {
+		for _, c := range all {
+			s.fine(c)
+		}
+	}
+
+	apply(issue, disable, enable, use) // as the older servers beside this one do
+
+	apply(issue, disable, &command.SetLevel{Level: command.Level}, enable)
+	s.fails(directory.Denied, use)
+
+	apply(issue, disable, enable)
+	s.fails(directory.Denied, use)
+	apply(issue, use)
+}
+
 // TestAnOfficeIssuesFewCodesToCitizens: an office's node alone says that a citizen stands at its desk, so a day has a
 // bound, the owner is told, and province IT can see the list.
 func TestAnOfficeIssuesFewCodesToCitizens(t *testing.T) {
