@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
-	"unicode/utf8"
 
 	"motcua/crypto/limit"
 	"motcua/directory"
@@ -14,7 +13,6 @@ import (
 	"motcua/node/internal/base/atom"
 	"motcua/node/internal/casework/vouched"
 	"motcua/node/premises"
-	"motcua/node/session"
 	"motcua/node/store"
 )
 
@@ -107,11 +105,7 @@ func (ac *Accounts) newAccount(ctx context.Context, in Registration) (directory.
 	if err := a.Validate(); err != nil {
 		return a, directory.Errorf("register", directory.Invalid, "%v", err)
 	}
-	if n := utf8.RuneCountInString(in.Password); n < session.MinPassword || n > session.MaxPassword {
-		return a, directory.Errorf("register", directory.Invalid, "a password has %d to %d characters",
-			session.MinPassword, session.MaxPassword)
-	}
-	verifier, err := ac.Passwords.Hash(ctx, in.Password)
+	verifier, err := ac.newVerifier(ctx, a, in.Password)
 	a.Verifier = verifier
 	return a, err
 }

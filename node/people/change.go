@@ -71,7 +71,7 @@ func (ac *Accounts) ChangePassword(ctx context.Context, actor directory.Account,
 		return err
 	}
 	ctx = ac.WithPassword(ctx, actor.ID, present)
-	verifier, err := ac.newVerifier(ctx, next)
+	verifier, err := ac.newVerifier(ctx, mine, next)
 	if err != nil {
 		return err
 	}
@@ -80,10 +80,14 @@ func (ac *Accounts) ChangePassword(ctx context.Context, actor directory.Account,
 	})
 }
 
-func (ac *Accounts) newVerifier(ctx context.Context, password string) (string, error) {
+// newVerifier judges and hashes a password. Every password that somebody chooses passes here.
+func (ac *Accounts) newVerifier(ctx context.Context, owner directory.Account, password string) (string, error) {
 	if n := utf8.RuneCountInString(password); n < session.MinPassword || n > session.MaxPassword {
 		return "", directory.Errorf("set password", directory.Invalid, "a password has %d to %d characters",
 			session.MinPassword, session.MaxPassword)
+	}
+	if isWeak(password, owner, ac.SecurityPolicy().Security()) {
+		return "", ErrPasswordWeak
 	}
 	return ac.Passwords.Hash(ctx, password)
 }
@@ -93,7 +97,8 @@ func (ac *Accounts) ResetPassword(ctx context.Context, login string, from client
 	if ac.Servers.Doors == nil {
 		return directory.Errorf("reset password", directory.NoLeader, "accounts cannot be changed at this node")
 	}
-	verifier, err := ac.newVerifier(ctx, next)
+	// The code is not checked yet, so the answer must tell nothing of the account.
+	verifier, err := ac.newVerifier(ctx, directory.Account{Login: login}, next)
 	if err != nil {
 		return err
 	}

@@ -16,15 +16,19 @@ var (
 	ErrPasswordShort = directory.Errorf("check password", directory.Invalid, "it is shorter than the policy allows")
 	ErrPasswordOld   = directory.Errorf("check password", directory.Invalid, "it is older than the policy allows")
 	ErrPasswordUsed  = directory.Errorf("check password", directory.Invalid, "it was used before")
+	ErrPasswordWeak  = directory.Errorf("check password", directory.Invalid, "it is easy to guess")
 )
 
 // passwordUse is what this node knows of the present password of one of its staff.
 type passwordUse struct {
 	Params string `cbor:"1,keyasint"` // of its verifier; the salt tells passwords apart
 	Since  int64  `cbor:"2,keyasint"` // when it was first seen under a rule, Unix seconds
-	// Below is a length that it was found not to have, 0 for none.
+	// Below is a length that it was found not to have, 0 for none, or foundWeak.
 	Below int `cbor:"3,keyasint,omitempty"`
 }
+
+// foundWeak stands in passwordUse.Below for a password that is easy to guess. Release 0.5 passes over it.
+const foundWeak = -1
 
 // followPassword notes a password that has changed, and forgets what no rule needs.
 func (ac *Accounts) followPassword(st *standing, a directory.Account, rules directory.SecurityRules) (changed bool) {
@@ -50,24 +54,41 @@ func isShort(password string, rules directory.SecurityRules) bool {
 	return utf8.RuneCountInString(norm.NFC.String(password)) < rules.PasswordLength
 }
 
+// isWeak binds citizens too. It holds only with the rule on length, because scripts may choose such passwords.
+func isWeak(password string, owner directory.Account, rules directory.SecurityRules) bool {
+	return rules.PasswordLength > 0 &&
+		guessable(password, owner.Login, owner.Name, owner.Identity, owner.Phone, owner.Email)
+}
+
 // NotePassword holds a password that was right against the policy: a verifier does not tell its length.
 func (ac *Accounts) NotePassword(ctx context.Context, a directory.Account, password string) {
 	rules := ac.SecurityPolicy().Security()
-	if a.Kind != directory.Staff || !isShort(password, rules) {
+	if a.Kind != directory.Staff {
+		return
+	}
+
+	var below int
+	switch {
+	case isShort(password, rules):
+		below = rules.PasswordLength
+	case isWeak(password, a, rules):
+		below = foundWeak
+	default:
 		return
 	}
 
 	_, err := ac.SignIns.changeStanding(ctx, a.ID, func(st *standing) bool {
 		ac.followPassword(st, a, rules)
-		st.Password.Below = rules.PasswordLength
+		st.Password.Below = below
 		return true
 	})
 	if err != nil {
-		ac.Log.Warn("short password not noted", "account", a, "err", err)
+		ac.Log.Warn("weak password not noted", "account", a, "err", err)
 	}
 }
 
-// PasswordDue returns why the policy wants an account's password changed: ErrPasswordShort, ErrPasswordOld or nil.
+// PasswordDue returns why the policy wants an account's password changed: ErrPasswordShort, ErrPasswordWeak,
+// ErrPasswordOld or nil.
 func (ac *Accounts) PasswordDue(a directory.Account) error {
 	if a.Kind != directory.Staff {
 		return nil
@@ -82,6 +103,8 @@ func (ac *Accounts) PasswordDue(a directory.Account) error {
 	switch {
 	case known.Below > 0 && known.Below <= rules.PasswordLength:
 		return ErrPasswordShort
+	case known.Below == foundWeak && rules.PasswordLength > 0:
+		return ErrPasswordWeak
 	case ac.administers(a) && ac.daysPassed(known.Since, rules.PasswordDays):
 		return ErrPasswordOld
 	}

@@ -194,7 +194,8 @@ func (pf *Proofs) Open(ctx context.Context, s Shown, to Contact, password string
 func (pf *Proofs) Recover(
 	ctx context.Context, id directory.AccountID, way directory.Way, shown, password string,
 ) (directory.Account, error) {
-	verifier, err := pf.Accounts.newVerifier(ctx, password)
+	owner, _ := pf.Current(ctx, id) // if the directory is unreachable, the change below says so
+	verifier, err := pf.Accounts.newVerifier(ctx, owner, password)
 	if err != nil {
 		return directory.Account{}, err
 	}

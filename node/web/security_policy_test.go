@@ -85,6 +85,25 @@ func TestPasswordsFollowThePolicy(t *testing.T) {
 	change(admin, third, first).sees("Đã đổi mật khẩu")
 }
 
+func TestWeakPasswordsAreRefusedWhereverTheyAreChosen(t *testing.T) {
+	t.Parallel()
+	p, n := officeWithRules(t, directory.SecurityRules{})
+	const weak, refusal = "quan.tri@123456", "Mật khẩu này dễ đoán"
+	n.officer(t, "quan.tri").get("/vi/desk/account/password").
+		fill("/password", "old", password, "new", weak, "again", weak).sees("Đã đổi mật khẩu")
+
+	p.Locked(func() { p.full.Policy.Rules = &directory.SecurityRules{PasswordLength: 10} })
+	n.Accounts.RefreshStaff(t.Context())
+	admin := n.triesDesk(t, "quan.tri", weak).sees(refusal)
+	admin.fill("/password", "old", weak, "new", weak+"7", "again", weak+"7").says(refusal)
+	admin.fill("/password", "old", weak, "new", password, "again", password).get("/vi/desk/staff").isAt("/vi/desk/staff")
+
+	b := n.browser(t)
+	b.get("/vi/reset").fill("/reset", "login", "quan.tri", "code", "ABCD", "new", weak, "again", weak).says(refusal)
+	b.get("/vi/register").fill("/register",
+		"name", "Lê Văn Tám", "identity", "056090001234", "phone", "0905817264", "password", "0905817264").says(refusal)
+}
+
 func TestStaffAreToldOfAVoidPassword(t *testing.T) {
 	t.Parallel()
 	p, n := officeWithRules(t, directory.SecurityRules{})

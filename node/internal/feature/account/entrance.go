@@ -165,6 +165,9 @@ func showWays(c *site.Request, p ui.Ways, faults ...ui.Problem) error {
 
 // refusedWays shows a page again with the words for an error beside a field. An error without words is returned.
 func refusedWays(c *site.Request, p ui.Ways, field string, err error) error {
+	if errors.Is(err, people.ErrPasswordWeak) {
+		return showWays(c, p, ui.Problem{Field: "new", Text: c.Lang.T("password.weak")})
+	}
 	for cause, key := range map[error]string{
 		people.ErrNotSent: "code.not_sent", people.ErrManyCodes: "code.many", people.ErrWrongCode: "code.wrong",
 		people.ErrOldCode: "code.old", people.ErrOtherPerson: "card.other_person", session.ErrKey: "passkey.refused",

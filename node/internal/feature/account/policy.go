@@ -43,6 +43,8 @@ func passwordRule(c *site.Request, accounts *people.Accounts, why error) string 
 		return c.Lang.T("password.short", rules.PasswordLength)
 	case errors.Is(why, people.ErrPasswordOld):
 		return c.Lang.T("password.expired", rules.PasswordDays)
+	case errors.Is(why, people.ErrPasswordWeak):
+		return c.Lang.T("password.weak")
 	case errors.Is(why, people.ErrPasswordUsed):
 		return c.Lang.T("password.used")
 	}

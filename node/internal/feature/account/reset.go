@@ -51,6 +51,11 @@ func (h *resetPages) resetDo(c *site.Request) error {
 	}
 	err = h.accounts.ResetPassword(c.R.Context(), login, device(c, h.limiter, login), site.TypedCode(v, "code"),
 		v.Get("new"))
+	if rule := passwordRule(c, h.accounts, err); rule != "" {
+		h.limiter.VoidReset(login, c.Address())
+		return h.askReset(c, login, []ui.Problem{{Field: "new", Text: rule}})
+	}
+
 	meant, _ := h.accounts.Named(login) // as many as can be read
 	switch directory.CodeOf(err) {
 	case "":

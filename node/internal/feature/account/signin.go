@@ -264,6 +264,10 @@ func (h *SignInPages) registerDo(c *site.Request) error {
 		return again()
 	}
 	a, provisional, err := h.Accounts.Register(c.R.Context(), in)
+	if rule := passwordRule(c, h.Accounts, err); rule != "" {
+		faults = []ui.Problem{{Field: "password", Text: rule}}
+		return again()
+	}
 	if directory.CodeOf(err) == directory.Invalid && a.Abroad() {
 		faults = []ui.Problem{{Text: c.Lang.T("fault.abroad_later")}}
 		return again()
