@@ -76,6 +76,11 @@ func (ks *Keys) mandated(k Key) []directory.Grant {
 		ks.Log.Error("a key acts without its mandate: the signatory's account cannot be read", "err", err)
 		return nil
 	}
+
+	bars, known := ks.Rights.(interface{ Barred(directory.Account) bool }) // the field's released type lacks it
+	if known && bars.Barred(signatory) {
+		return nil
+	}
 	return ks.signingGrants(signatory, k)
 }
 

@@ -25,7 +25,7 @@ func errWrong() error {
 }
 
 // Authenticate checks a login or alias, and a password. Staff and whoever signed in or registered here before can sign
-// in with the line cut.
+// in with the line cut: citizens for the days of the policy, staff as [Accounts.Stale] says.
 // A citizen's account that was registered here goes on here, also when the login turned out to be another's.
 // The error is Denied for a wrong login or password, NoLeader where only the directory could tell, Exhausted after too
 // many tries.
@@ -73,6 +73,8 @@ func (ac *Accounts) AuthenticateFrom(
 		return directory.Account{}, fmt.Errorf("%w: %w", ErrOtherDoor, err)
 	case !premises.OutOfReach(err):
 		known.copy, known.copies = directory.Account{}, nil // its word on its own account is the last
+	case !staff && ac.pastOfflineLimit(0):
+		known = knownAccounts{own: known.own, owns: known.owns} // the counter serves the others
 	}
 	return ac.authenticateHere(ctx, known, password, staff, err)
 }
@@ -136,7 +138,7 @@ func (ac *Accounts) admitted(a directory.Account, staff bool, err error) (direct
 	switch {
 	case err != nil:
 		return directory.Account{}, err
-	case a.Disabled:
+	case a.Disabled, ac.Rights.Barred(a):
 		return directory.Account{}, fmt.Errorf("%w: %w", ErrClosed, errWrong())
 	case staff != (a.Kind == directory.Staff):
 		return directory.Account{}, fmt.Errorf("%w: %w", ErrOtherDoor, errWrong())

@@ -43,7 +43,7 @@ func (ac *Accounts) Dormant(a directory.Account) bool {
 	}
 	return slices.ContainsFunc(staff, func(other directory.Account) bool {
 		bothAsleep := ac.Rights.IsAdmin(a) && ac.unusedFor(other, days)
-		return ac.Rights.IsAdmin(other) && !bothAsleep
+		return ac.Rights.IsAdmin(other) && !bothAsleep && !ac.Rights.Barred(other)
 	})
 }
 

@@ -33,7 +33,19 @@ func (ac *Accounts) accountTables() []lifecycle.Table {
 	}
 	return []lifecycle.Table{
 		lifecycle.Cache(lifecycle.Book(erasedUpTo), store.SettingPlace(policyName), lifecycle.Book(recovered)),
-		lifecycle.Cache(lifecycle.Book(sweeps)),
+		lifecycle.Cache(lifecycle.Book(sweeps), lifecycle.Book(storedSafeguards)),
+		{
+			Place:   lifecycle.Book(localAccesses),
+			Title:   directory.Text{VI: "Tài khoản bị chặn tại cơ quan", EN: "Accounts barred at the office"},
+			Owner:   lifecycle.Office,
+			Persons: lifecycle.Staff,
+			Kept:    lifecycle.UntilReplaced,
+			Merger:  lifecycle.NotNeeded,
+			Loss: lifecycle.Lost(directory.Text{
+				VI: "Chặn lại hoặc khóa các tài khoản vừa bị chặn.",
+				EN: "Bar again, or disable, the accounts that were barred lately.",
+			}),
+		},
 		{
 			Place:   store.CorePlace("accounts"),
 			Title:   title,

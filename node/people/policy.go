@@ -13,6 +13,51 @@ import (
 // policyName is the setting that keeps the security policy, as the directory last said.
 const policyName = "factor-policy"
 
+// safeguards are the rules that release 0.5 cannot decode. They are stored apart, so that a node which is rolled back
+// keeps the others. Keys are append only.
+type safeguards struct {
+	TwoPersons   bool `cbor:"1,keyasint,omitempty"`
+	OfflineDays  int  `cbor:"2,keyasint,omitempty"`
+	DeskVouchers bool `cbor:"3,keyasint,omitempty"`
+	// Heard is the end of the hour of the last roster, Unix seconds. It is 0 without OfflineDays.
+	Heard int64 `cbor:"4,keyasint,omitempty"`
+}
+
+const storedSafeguards = store.Book[safeguards]("people/safeguards") // one row, named ""
+
+// keepPolicy stores the policy of a roster that has just come. It writes only what has changed.
+func keepPolicy(t *store.Tx, p directory.FactorPolicy, now time.Time) error {
+	rules := p.Security()
+	next := safeguards{TwoPersons: rules.TwoPersons, OfflineDays: rules.OfflineDays, DeskVouchers: rules.DeskVouchers}
+	if next.OfflineDays > 0 {
+		next.Heard = now.Truncate(time.Hour).Add(time.Hour).Unix()
+	}
+	if old, _, err := storedSafeguards.Get(t, ""); err != nil || old != next {
+		if err := storedSafeguards.Put(t, "", next); err != nil {
+			return err
+		}
+	}
+
+	older, err := wire.Marshal(withSafeguards(p, safeguards{}))
+	if err != nil {
+		return err
+	}
+	return setNew(t, policyName, older)
+}
+
+func withSafeguards(p directory.FactorPolicy, s safeguards) directory.FactorPolicy {
+	if p.Rules == nil && s == (safeguards{}) {
+		return p
+	}
+
+	rules := p.Security()
+	rules.TwoPersons = s.TwoPersons
+	rules.OfflineDays = s.OfflineDays
+	rules.DeskVouchers = s.DeskVouchers
+	p.Rules = &rules
+	return p
+}
+
 // SecurityPolicy returns the province's policy as this node last heard it: empty until the directory was first asked.
 func (ac *Accounts) SecurityPolicy() (p directory.FactorPolicy) {
 	err := ac.Store.View(func(t *store.Tx) error {
@@ -20,7 +65,13 @@ func (ac *Accounts) SecurityPolicy() (p directory.FactorPolicy) {
 		if err != nil || !ok {
 			return err
 		}
-		return wire.Unmarshal(b, &p)
+		if err := wire.Unmarshal(b, &p); err != nil {
+			return err
+		}
+
+		kept, _, err := storedSafeguards.Get(t, "")
+		p = withSafeguards(p, kept)
+		return err
 	})
 	if err != nil {
 		ac.Log.Error("security policy not read", "err", err)

@@ -72,7 +72,7 @@ func (rt *Rights) ActOn(a directory.Account, ws ...directory.Work) dossier.Act {
 // with its maker's account, and both come to know here together, but for a copy that is looked up alone.
 func (rt *Rights) trusted(d *directory.Delegation) bool {
 	a, err := rt.accountHere(d.From)
-	return err != nil || !a.Disabled
+	return err != nil || !a.Disabled && !rt.Barred(a)
 }
 
 func (rt *Rights) principal(d directory.Delegation) dossier.Principal {

@@ -97,9 +97,8 @@ func (rt *Rights) keepStaff(ctx context.Context, list client.Roster) error {
 	for i, a := range list.Accounts {
 		ids[i] = a.ID
 	}
-	staff, errStaff := wire.Marshal(ids)
-	policy, errPolicy := wire.Marshal(list.Policy)
-	if err := errors.Join(errStaff, errPolicy); err != nil {
+	staff, err := wire.Marshal(ids)
+	if err != nil {
 		return err
 	}
 	return rt.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
@@ -108,7 +107,7 @@ func (rt *Rights) keepStaff(ctx context.Context, list client.Roster) error {
 				return err
 			}
 		}
-		return errors.Join(setNew(t, staffName, staff), setNew(t, policyName, policy))
+		return errors.Join(setNew(t, staffName, staff), keepPolicy(t, list.Policy, rt.Now()), forgetAccess(t, list.Accounts))
 	})
 }
 

@@ -154,7 +154,8 @@ func (si *SignIns) Over(a directory.Account, s session.Session) bool {
 		si.Log.Error("standing not read", "account", s.Account, "err", err)
 		return true
 	}
-	return a.Disabled || !st.of(s).holds(a, si.Now()) || si.Revocations.MayHaveEnded(revocation.Sessions, s.Issued)
+	closed := a.Disabled || isBarred(si.Store, a)
+	return closed || !st.of(s).holds(a, si.Now()) || si.Revocations.MayHaveEnded(revocation.Sessions, s.Issued)
 }
 
 // Ended tells whether a session was ended here by its owner. One that is merely too old here may hold elsewhere.

@@ -136,7 +136,7 @@ func TestChangesOfAccountsAskAgain(t *testing.T) {
 		"account/recovery", "account/delegate", "account/delegations/d/end", "staff/reset",
 		"staff/id-lan/delegations/d/end", "hand-over/order",
 	}
-	for _, act := range []string{"grant", "delegate", "disable", "enable", "reset", "wake"} {
+	for _, act := range []string{"grant", "delegate", "disable", "enable", "reset", "wake", "bar", "unbar"} {
 		at = append(at, "staff/id-lan/"+act)
 	}
 	for _, path := range at {

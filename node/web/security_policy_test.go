@@ -1,14 +1,18 @@
 package web
 
 import (
+	"bytes"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"testing"
 	"time"
 
+	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/internal/base/middleware"
+	"motcua/node/store"
 )
 
 // officeWithRules has an admin, quan.tri, and a clerk, hoa.
@@ -57,6 +61,105 @@ func TestAnAdminWakesADormantAccount(t *testing.T) {
 
 	admin.get("/vi/desk/staff").sees("lâu không dùng").link("id-hoa").link("/wake").fill("/wake").sees("Đã mở lại")
 	hoa.get("/vi/desk").sees("Hôm nay")
+}
+
+func TestPastTheOfflineLimitColleaguesConfirmEachOther(t *testing.T) {
+	t.Parallel()
+	const day, list, waits = 24 * time.Hour, "/vi/desk/list", "/vi/desk/resume"
+	p, n := officeWithRules(t, directory.SecurityRules{OfflineDays: 3})
+	p.staff("lan", commune)
+	n.Accounts.RefreshStaff(t.Context())
+	n.browser(t).get("/vi/register").fill("/register",
+		"name", "Lê Văn Tám", "identity", "056090001234", "phone", "0905817264", "password", password)
+	citizen := func() *browser { return n.browser(t).get("/vi/sign-in").signInAs("056090001234") }
+
+	p.Locked(func() { p.Cut[commune] = true })
+	p.whileDirectoryIsDown(func() {
+		p.later(2 * day)
+		n.officer(t, "hoa").get(list).isAt(list)
+		citizen().sees("Lê Văn Tám")
+
+		p.later(2 * day)
+		citizen().says("gián đoạn quá lâu")
+		n.officer(t, "quan.tri").get("/vi/desk/staff").isAt("/vi/desk/staff")
+		hoa := n.triesDesk(t, "hoa", password).sees("quá số ngày cho phép")
+		hoa.fill("/resume").get(list).isAt(waits)
+
+		lan := n.triesDesk(t, "lan", password).isAt(waits)
+		lan.link("/confirmations").fill("/confirmations").get(list).isAt(waits)
+		hoa.fill("/resume").get(list).isAt(list)
+		p.journalHas(t, "event=confirm_offline outcome=ok account=id-lan")
+
+		p.later(4 * day)
+		n.triesDesk(t, "hoa", password).isAt(waits)
+	})
+
+	p.Locked(func() { p.Cut[commune] = false })
+	n.officer(t, "hoa").get(list).isAt(list)
+}
+
+func TestTheOfflineLimitSparesWhoHasNoColleague(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.staff("hoa", commune)
+	p.full.Policy.Rules = &directory.SecurityRules{OfflineDays: 1}
+	n := p.nodes[commune]
+	n.Accounts.RefreshStaff(t.Context())
+
+	p.Locked(func() { p.Cut[commune] = true })
+	p.later(72 * time.Hour)
+	n.officer(t, "hoa").get("/vi/desk/list").isAt("/vi/desk/list")
+}
+
+func TestAnAdminBarsAnAccountOffline(t *testing.T) {
+	t.Parallel()
+	p, n := officeWithRules(t, directory.SecurityRules{})
+	hoa, admin := n.officer(t, "hoa"), n.officer(t, "quan.tri")
+	do := func(action string) *browser { return admin.get("/vi/desk/staff/id-hoa").link(action).fill(action) }
+
+	p.Locked(func() { p.Cut[commune] = true })
+	do("/bar").sees("Bị chặn tại cơ quan này")
+	hoa.get("/vi/desk").form("/desk/sign-in")
+	admin.get("/vi/desk/staff/id-quan.tri/bar").fill("/bar").get("/vi/desk").sees("bị chặn nhưng chưa khóa")
+
+	p.Locked(func() { p.Cut[commune] = false })
+	n.Accounts.RefreshStaff(t.Context())
+	n.triesDesk(t, "hoa", password).says("đã bị khóa")
+	do("/unbar")
+	hoa.get("/vi/desk").form("/desk/sign-in")
+	n.officer(t, "hoa")
+
+	// Province IT ends a bar by disabling and enabling the account.
+	do("/bar")
+	for _, disabled := range []bool{true, false} {
+		a := p.Accounts["hoa"]
+		a.Disabled = disabled
+		a.Version++
+		p.putAccount(a)
+		n.Accounts.RefreshStaff(t.Context())
+	}
+	n.officer(t, "hoa")
+}
+
+func TestTheStoredPolicyHasOnlyRulesOfTheLastRelease(t *testing.T) {
+	t.Parallel()
+	rules := directory.SecurityRules{DormantDays: 14, TwoPersons: true, OfflineDays: 7, DeskVouchers: true}
+	_, n := officeWithRules(t, rules)
+	policy := n.Accounts.SecurityPolicy()
+	if got := policy.Security(); !reflect.DeepEqual(got, rules) {
+		t.Errorf("rules = %+v, want %+v", got, rules)
+	}
+
+	policy.Rules = &directory.SecurityRules{DormantDays: 14}
+	want, err := wire.Marshal(policy)
+	must(t, err)
+	must(t, n.Store.View(func(tx *store.Tx) error {
+		got, _, err := tx.Get("factor-policy")
+		if !bytes.Equal(got, want) {
+			t.Errorf("stored policy = %x, want %x", got, want)
+		}
+		return err
+	}))
 }
 
 func TestPasswordsFollowThePolicy(t *testing.T) {

@@ -172,7 +172,7 @@ func (auth *Auth) sendOnDetour(c *Request, a directory.Account) (sent bool, _ er
 	if err := auth.detours.Fill(c, &d); err != nil || d.Path == "" {
 		return false, err
 	}
-	return true, c.Redirect(d.Path)
+	return true, c.RedirectDone(d.Path, c.Unsent.keep(c))
 }
 
 // admit records who is signed in. A form that they send replaces the unsent form of the same page.

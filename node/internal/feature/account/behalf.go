@@ -92,6 +92,9 @@ func askConfirmation(l text.Lang, r behalf.Request, v url.Values, sent bool, sec
 		page.Text = l.T("behalf.resume_lead")
 		nobody = l.T("behalf.resume_nobody")
 	}
+	if r.Kind == behalf.WorkOffline {
+		page.Text = l.T("behalf.offline_lead")
+	}
 	code := ui.Way{Title: l.T("behalf.code"), Text: l.T("behalf.code_text")}
 	switch {
 	case sent:
@@ -109,6 +112,9 @@ func askConfirmation(l text.Lang, r behalf.Request, v url.Values, sent bool, sec
 		second.Warning = nobody
 	} else {
 		second.Text = l.T("behalf.second_text", strings.Join(seconds[:min(len(seconds), behalf.MaxNamed)], ", "))
+	}
+	if r.Kind == behalf.WorkOffline { // the colleague may be on this very page
+		second.Links = []ui.Link{{URL: "/" + string(l) + confirmationsPath, Label: l.T("behalf.list")}}
 	}
 	page.Parts = append(page.Parts, second)
 	return page

@@ -132,6 +132,7 @@ func mountStaff(h *site.Host, delegation *delegatePages, p *staffPages) {
 		h.Desk("POST "+at+"/delegations/{delegation}/end", site.Reauthenticated(delegation.endDelegationDo))
 	}
 	h.Desk("GET /desk/staff", p.list)
+	h.Menu.Attend(6, p.countBarred)
 	h.Desk("GET /desk/staff/reset", p.citizenReset)
 	h.Desk("POST /desk/staff/reset", site.Reauthenticated(p.citizenResetDo))
 	h.Menu.Add(site.Entry{
@@ -139,7 +140,7 @@ func mountStaff(h *site.Host, delegation *delegatePages, p *staffPages) {
 		About: "about.citizen_reset", For: h.Office.Rights.IsAdmin,
 	})
 	h.Desk("GET /desk/staff/{id}", p.member)
-	for _, change := range []string{"grant", "ungrant", "delegate", "disable", "enable", "reset", "wake"} {
+	for _, change := range []string{"grant", "ungrant", "delegate", "disable", "enable", "reset", "wake", "bar", "unbar"} {
 		h.Desk("GET /desk/staff/{id}/"+change, site.Reauthenticated(memberAct(change).with(p.memberForm)))
 		h.Desk("POST /desk/staff/{id}/"+change, site.Reauthenticated(memberAct(change).with(p.memberDo)))
 	}

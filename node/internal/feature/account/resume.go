@@ -11,7 +11,7 @@ import (
 
 const resumePath = "/desk/resume"
 
-// resumePages keep a suspended account from the desk, until a colleague confirms who uses it.
+// resumePages keep a suspended or stale account from the desk, until a colleague confirms who uses it.
 type resumePages struct {
 	behalf *BehalfPages
 	line   site.Line
@@ -22,16 +22,27 @@ func mountResume(h *site.Host, p resumePages) {
 	h.Desk("GET POST "+resumePath, p.resume)
 }
 
-func (p resumePages) isSuspended(c *site.Request, a directory.Account) (bool, error) {
-	return p.behalf.Service.IsSuspended(c.R.Context(), a, p.line.Line() && p.line.DirectoryInReach())
+// awaited returns the confirmation that an account waits for, "" for none.
+func (p resumePages) awaited(c *site.Request, a directory.Account) (behalf.Kind, error) {
+	online := p.line.Line() && p.line.DirectoryInReach()
+	if suspended, err := p.behalf.Service.IsSuspended(c.R.Context(), a, online); suspended || err != nil {
+		return behalf.ResumeWork, err
+	}
+	if stale, err := p.behalf.Service.NeedsColleague(c.R.Context(), a, online); stale || err != nil {
+		return behalf.WorkOffline, err
+	}
+	return "", nil
 }
 
 func (p resumePages) detour(c *site.Request, d *site.Detour) error {
-	if at := site.PathOf(c); at == resumePath || at == site.ClockPath {
+	at := site.PathOf(c)
+	if at == resumePath || at == site.ClockPath {
 		return nil
 	}
-	suspended, err := p.isSuspended(c, d.Account)
-	if suspended {
+
+	kind, err := p.awaited(c, d.Account)
+	confirmsAnother := kind == behalf.WorkOffline && at == confirmationsPath
+	if kind != "" && !confirmsAnother {
 		d.Path = resumePath
 	}
 	return err
@@ -41,13 +52,21 @@ func (p resumePages) resume(c *site.Request, a directory.Account) error {
 	if _, err := site.PostedForm(c); err != nil {
 		return err
 	}
-	suspended, err := p.isSuspended(c, a)
-	if suspended {
-		// The time ties the confirmation to this password.
-		changed := time.Unix(a.Since, 0).In(directory.Zone).Format("02/01/2006 15:04:05")
-		action := behalf.Action{Kind: behalf.ResumeWork, Account: a, Detail: changed}
-		err = p.behalf.Do(c, a, action, func() error { return p.behalf.Service.Resume(c.R.Context(), a) })
+	kind, err := p.awaited(c, a)
+	if err != nil {
+		return err
 	}
+
+	ctx, service := c.R.Context(), p.behalf.Service
+	action := behalf.Action{Kind: kind, Account: a}
+	if kind == behalf.ResumeWork {
+		// The time ties the confirmation to this password.
+		action.Detail = time.Unix(a.Since, 0).In(directory.Zone).Format("02/01/2006 15:04:05")
+		err = p.behalf.Do(c, a, action, func() error { return service.Resume(ctx, a) })
+	} else if kind == behalf.WorkOffline {
+		err = p.behalf.Do(c, a, action, func() error { return service.Proofs.Accounts.ConfirmOffline(ctx, a.ID) })
+	}
+
 	switch {
 	case errors.Is(err, ErrAsked):
 		return nil

@@ -44,6 +44,9 @@ func (h *staffPages) list(c *site.Request, a directory.Account) error {
 		p := Person{
 			Name: x.Name, Login: x.Login, URL: memberURL(c, x.ID), Closed: x.Disabled, Factor: h.factorTag(c, x),
 		}
+		if h.isBarred(x) {
+			p.Roles = append(p.Roles, c.Lang.T("staff.barred"))
+		}
 		if h.accounts.Dormant(x) {
 			p.Roles = append(p.Roles, c.Lang.T("staff.dormant"))
 		}
@@ -57,6 +60,22 @@ func (h *staffPages) list(c *site.Request, a directory.Account) error {
 		out.People = append(out.People, p)
 	}
 	return c.Show(out)
+}
+
+// isBarred tells whether only this office keeps an account out.
+func (h *staffPages) isBarred(x directory.Account) bool {
+	return !x.Disabled && h.staff.Rights.Barred(x)
+}
+
+// countBarred reminds the admin of the accounts that the directory still takes.
+func (h *staffPages) countBarred(c *site.Request, a directory.Account) ([]ui.Count, error) {
+	if !h.rights.IsAdmin(a) {
+		return nil, nil
+	}
+
+	staff, err := h.staff.Rights.Staff()
+	barred := slices.DeleteFunc(staff, func(x directory.Account) bool { return !h.isBarred(x) })
+	return []ui.Count{{Label: c.Lang.T("staff.barred_count"), URL: c.Base() + "/desk/staff", N: len(barred)}}, err
 }
 
 func memberURL(c *site.Request, id directory.AccountID) string {
@@ -99,6 +118,9 @@ func (h *staffPages) member(c *site.Request, a directory.Account) error {
 		Acts: append(h.members.appointmentActs(c, x.ID), h.memberActs(c, a, x)...),
 	}
 	out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T("staff.factor"), Value: h.factorTag(c, x).Label})
+	if h.isBarred(x) {
+		out.Closed = c.Lang.T("staff.barred")
+	}
 	if x.Disabled {
 		out.Closed = c.Lang.T("staff.closed")
 		if x.Closed != nil {
@@ -136,6 +158,9 @@ func (h *staffPages) memberActs(c *site.Request, a, x directory.Account) []ui.Ac
 	if x.Disabled {
 		return []ui.Act{whole("staff.enable", "enable")}
 	}
+	if h.isBarred(x) {
+		return []ui.Act{whole("staff.disable", "disable"), {Label: c.Lang.T("staff.unbar"), URL: at + "/unbar"}}
+	}
 	out := []ui.Act{{Label: c.Lang.T("staff.grant"), URL: at + "/grant", Main: true}}
 	if h.accounts.Dormant(x) {
 		wake := ui.Act{Label: c.Lang.T("staff.wake"), URL: at + "/wake", Why: c.Lang.T("staff.dormant"), Main: true}
@@ -145,7 +170,8 @@ func (h *staffPages) memberActs(c *site.Request, a, x directory.Account) []ui.Ac
 	if len(h.staff.Delegable(a.ID, x)) > 0 {
 		out = append(out, ui.Act{Label: c.Lang.T("staff.delegate"), URL: at + "/delegate"})
 	}
-	return append(out, whole("reset.issue", "reset"), whole("staff.disable", "disable"))
+	bar := ui.Act{Label: c.Lang.T("staff.bar"), URL: at + "/bar"}
+	return append(out, whole("reset.issue", "reset"), whole("staff.disable", "disable"), bar)
 }
 
 // memberAct is one of the admin's acts on somebody's account.
@@ -193,6 +219,11 @@ func (h *staffPages) showMemberAct(
 	case "disable":
 		p.Heading, p.Button, p.Danger, p.Warning, p.Fields = c.Lang.T("staff.disable"), c.Lang.T("staff.disable_do"), true,
 			c.Lang.T("staff.disable_text"), []ui.Field{why}
+	case "bar":
+		p.Heading, p.Button, p.Warning = c.Lang.T("staff.bar"), c.Lang.T("staff.bar"), c.Lang.T("staff.bar_text")
+		p.Danger = true
+	case "unbar":
+		p.Heading, p.Button = c.Lang.T("staff.unbar"), c.Lang.T("staff.unbar")
 	case "wake":
 		p.Heading, p.Button, p.Warning = c.Lang.T("staff.wake"), c.Lang.T("staff.wake"), c.Lang.T("staff.wake_text")
 	case "enable":
@@ -240,7 +271,12 @@ func (h *staffPages) performMemberAct(
 	c *site.Request, m memberAct, a, x directory.Account, v url.Values,
 ) (faults []ui.Problem, done string, err error) {
 	ctx, reason := c.R.Context(), site.Typed(v, "reason")
-	if m == "wake" {
+	switch m {
+	case "bar":
+		return nil, "barred", h.staff.SetBarred(ctx, a, x.ID, true)
+	case "unbar":
+		return nil, "enabled", h.staff.SetBarred(ctx, a, x.ID, false)
+	case "wake":
 		return nil, "enabled", h.staff.Wake(ctx, a, x.ID)
 	}
 	if m == "delegate" {

@@ -84,6 +84,9 @@ func (r Request) CodeWays() (ways []directory.Way) {
 	if r.Kind == ResumeWork { // province IT can change the contacts too
 		return nil
 	}
+	if r.Kind == WorkOffline { // whoever was dismissed still has the phone
+		return nil
+	}
 	a := r.Account
 	for _, w := range []directory.Way{directory.ByPhone, directory.ByEmail} {
 		_, confirmed := a.Contact(w)
@@ -147,6 +150,9 @@ func (s *Service) DoAlone(ctx context.Context, actor directory.Account, a Action
 }
 
 func (s *Service) perform(ctx context.Context, r Request, act func() error) error {
+	if r.Kind == WorkOffline {
+		return s.performOffline(ctx, r, act)
+	}
 	if err := s.record(ctx, r); err != nil {
 		return err
 	}

@@ -7,10 +7,16 @@ import (
 )
 
 func (s *Service) maySecond(r Request, second directory.Account) bool {
-	switch r.Kind {
-	case ResumeWork:
+	switch {
+	case s.Rights.Barred(second):
+		return false
+	case r.Kind == WorkOffline:
+		return s.isColleague(r.Officer, second)
+	case r.Kind == ResumeWork: // a stale colleague may be the only one
 		return s.mayWitness(r.Officer, second)
-	case changeBooks:
+	case s.Proofs.Accounts.Stale(second):
+		return false
+	case r.Kind == changeBooks:
 		return s.mayCountersign(r.Officer, second)
 	}
 	return s.areTwo(r.Officer, second)
