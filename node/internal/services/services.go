@@ -76,6 +76,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		drill.Module(),
 		exposure.Module(),
 		filing.CodeModule(&o.Filing.Guests, codes),
+		formTokens(o.Premises),
 		guardian.Module(),
 		(&homeward.Service{
 			Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit, CallOff: o.Endings.Watch().Step,

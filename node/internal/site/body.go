@@ -8,13 +8,14 @@ import (
 	"net/http"
 	"net/url"
 
+	"motcua/node/internal/base/formtoken"
 	"motcua/node/internal/ui"
 )
 
 // MaxForm bounds the body of a form without files, in bytes: the answers of a form, encoded for the wire.
 const MaxForm = 512 << 10
 
-// NewOnce makes the token of a form. When its page is rendered, it is bound to who is signed in.
+// NewOnce makes the token of a form. When its page is rendered, it is dated and bound to who is signed in.
 func NewOnce() string {
 	var b [16]byte
 	rand.Read(b[:])
@@ -55,6 +56,10 @@ func (c *Request) CheckOnce(v url.Values) error {
 	if n := len(v.Get("once")); n == 0 || n > MaxOnce {
 		return ErrMalformed
 	}
+	if formtoken.Expired(v.Get("once"), c.Now()) {
+		return &Refusal{http.StatusConflict, ui.Worded(c.Lang, "old_form", formtoken.LifeDays)}
+	}
+
 	owner, known := c.Unsent.Stamps.OwnerOf(v.Get("once"))
 	if known && c.Session.Account != "" && owner != c.Unsent.Stamps.Owner(c.Session.Account) {
 		return &Refusal{http.StatusForbidden, ui.OthersForm(c.Lang)}

@@ -13,6 +13,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/internal/base/cache"
+	"motcua/node/internal/base/formtoken"
 	"motcua/node/store"
 )
 
@@ -81,7 +82,7 @@ func (c *Request) checkRepeat(v url.Values, whole bool) error {
 	}
 
 	once := v.Get("once")
-	c.post.id = shortDigest(PathOf(c), c.R.URL.RawQuery, encodeWithoutPIN(v))
+	c.post.id = formtoken.Inherit(shortDigest(PathOf(c), c.R.URL.RawQuery, encodeWithoutPIN(v)), once)
 	if whole {
 		var err error
 		c.post.unlock, err = c.posts.lock(c.R.Context(), c.postKey(once))
@@ -105,7 +106,7 @@ func (c *Request) checkRepeat(v url.Values, whole bool) error {
 
 // earlierPost finds the post that has used the token in this form, and sets the key under which this one is stored.
 func (c *Request) earlierPost(once string) (first sentPost, found bool, err error) {
-	form, ownOnce := shortDigest(PathOf(c)), shortDigest(once, PathOf(c))
+	form, ownOnce := shortDigest(PathOf(c)), formtoken.Inherit(shortDigest(once, PathOf(c)), once)
 	err = c.posts.store.View(func(t *store.Tx) (err error) {
 		load := func(token string) {
 			c.post.key = c.postKey(token)
@@ -180,7 +181,7 @@ func (c *Request) postSum() string {
 }
 
 func (c *Request) postKey(token string) string {
-	return "post/" + shortDigest(string(c.Session.Account), token)
+	return "post/" + formtoken.Inherit(shortDigest(string(c.Session.Account), token), token)
 }
 
 func (p *posts) lock(ctx context.Context, key string) (unlock func(), _ error) {

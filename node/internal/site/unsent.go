@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"motcua/node/blob"
+	"motcua/node/internal/base/formtoken"
 	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/records/quota"
 	"motcua/node/internal/ui"
@@ -149,6 +150,7 @@ func (k *unsentForms) render(c *Request, frame ui.Frame, p ui.Page) ([]byte, err
 	render := func() ([]byte, error) {
 		var b bytes.Buffer
 		err := k.pages.Render(&b, frame, p)
+		formtoken.DatePage(b.Bytes(), c.Now())
 		return b.Bytes(), err
 	}
 	if c.Session.Account == "" && !c.showsResent() {

@@ -17,6 +17,7 @@ import (
 	"motcua/node/act"
 	"motcua/node/delivery"
 	"motcua/node/dossier"
+	"motcua/node/internal/base/formtoken"
 	"motcua/node/internal/base/lazy"
 	"motcua/node/internal/casework/party"
 	"motcua/node/ledger"
@@ -97,7 +98,7 @@ func (s Service) record(
 }
 
 func tokenFor(token string, kind act.Kind, chain digest.Digest, text string) string {
-	return digest.Of(fmt.Append(nil, token, " ", kind, " ", chain, " ", text)).String()
+	return formtoken.Inherit(digest.Of(fmt.Append(nil, token, " ", kind, " ", chain, " ", text)).String(), token)
 }
 
 // ConfirmArrival records that the original of a dossier of [ledger.PaperAwaited] is here. Its applicant is called.

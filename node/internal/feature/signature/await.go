@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net/url"
 
+	"motcua/node/internal/base/formtoken"
 	"motcua/node/internal/site"
 	"motcua/node/internal/ui"
 	"motcua/node/signing"
@@ -31,7 +32,7 @@ func Await(c *site.Request, err error, back string, form url.Values) (answered b
 		Action: c.R.URL.RequestURI(), Back: back, Values: maps.Clone(form), Multipart: c.Parts.Values != nil,
 	}
 	resume.Values.Del(site.PINControl)
-	resume.Values.Set("once", site.NewOnce())
+	resume.Values.Set("once", formtoken.Date(site.NewOnce(), c.Now()))
 	id, err := awaited.Begin(c.R.Context(), resume)
 	if err != nil {
 		return false, err
