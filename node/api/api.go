@@ -105,7 +105,7 @@ func langOf(r *http.Request) string {
 func (s *service) admit(w http.ResponseWriter, r *http.Request, handle func(*call) error) (err error) {
 	r = r.WithContext(journal.WithOrigin(r.Context(), s.office.Code, r.RemoteAddr))
 	var key apikey.Key
-	defer func() { s.logRefusal(r, key, err) }()
+	defer func() { s.logAccess(r, key, err) }()
 
 	scheme, secret, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	if !strings.EqualFold(scheme, "Bearer") {
@@ -131,9 +131,12 @@ func (s *service) admit(w http.ResponseWriter, r *http.Request, handle func(*cal
 	return handle(c)
 }
 
-// logRefusal writes to the journal if an error refuses a request for its key.
-func (s *service) logRefusal(r *http.Request, key apikey.Key, err error) {
+// logAccess writes to the journal what a key has read, or that it was refused.
+func (s *service) logAccess(r *http.Request, key apikey.Key, err error) {
 	if err == nil {
+		if r.Method == http.MethodGet {
+			journal.Write(r.Context(), s.office.Log, "view", journal.OK, "", "key", key.ID, "route", r.Pattern)
+		}
 		return
 	}
 	p := problemOf(err, langOf(r))

@@ -167,13 +167,14 @@ func TestSecurityEventsReachTheJournal(t *testing.T) {
 	n.browser(t).get("/vi/sign-in").signInAs("nobody")
 	xa := n.officer(t, "xa")
 	xa.send(formSeen{action: "/vi/desk/find", post: true, values: url.Values{"find": {"Trần Kín"}}}, "", nil)
-	xa.get("/vi/desk/staff").get("/vi/desk").fill("/sign-out")
+	xa.get("/vi/desk/list").get("/vi/desk/staff").get("/vi/desk").fill("/sign-out")
 
 	from := " office=" + string(commune) + " source=127.0.0.1"
 	n.p.journalHas(t,
 		`event=sign_in outcome=failed account=""`+from,
 		"event=sign_in outcome=ok account=id-xa"+from+" way=password",
 		"event=search outcome=ok account=id-xa"+from,
+		"event=view outcome=ok account=id-xa"+from+` route="GET /vi/desk/list"`,
 		"event=access outcome=refused account=id-xa"+from,
 		"event=sign_out outcome=ok account=id-xa"+from,
 	)

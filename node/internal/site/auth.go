@@ -163,6 +163,7 @@ func (auth *Auth) Staff(at Stage, h func(*Request, directory.Account) error) Han
 			c.idle = auth.idleLock(c, a)
 		}
 		defer c.Pool.Attend()()
+		defer c.logView()
 		return h(c, a)
 	}
 }

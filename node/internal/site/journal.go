@@ -1,6 +1,10 @@
 package site
 
-import "motcua/directory/journal"
+import (
+	"strings"
+
+	"motcua/directory/journal"
+)
 
 // Journal logs a security event of whoever is signed in. It names the route's pattern, never the address.
 func (c *Request) Journal(event, outcome string) {
@@ -11,5 +15,17 @@ func (c *Request) Journal(event, outcome string) {
 func (c *Request) LogSearch(typed string) {
 	if typed != "" {
 		c.Journal("search", journal.OK)
+	}
+}
+
+// logView logs what the desk has answered, so that no list or export can be left out. Redirects and errors show
+// nothing, and pictures belong to a page.
+func (c *Request) logView() {
+	h := c.W.Header()
+	kind := h.Get("Content-Type")
+	shows := kind != "" && !strings.HasPrefix(kind, "image/") && h.Get("Location") == ""
+	answersPost := strings.Contains(h.Get("Location"), shownParam+"=")
+	if shows || answersPost {
+		c.Journal("view", journal.OK)
 	}
 }
