@@ -29,9 +29,10 @@ type Store struct {
 	// Heavy is the node's pool for work on the contents of files.
 	Heavy heavy.Pool
 
-	shelf    Shelf
-	unsigned unsignedFiles
-	screen   atom.Pointer[func(context.Context, digest.Digest, io.Reader) error]
+	shelf     Shelf
+	unsigned  unsignedFiles
+	screen    atom.Pointer[func(context.Context, digest.Digest, io.Reader) error]
+	unscanned atom.Pointer[func(digest.Digest) bool]
 
 	mu   sync.Mutex
 	used map[digest.Digest]time.Time // when this process last said yes about a file; older ones are forgotten by Sweep

@@ -33,6 +33,23 @@ func (s *Store) Screen(ctx context.Context, name digest.Digest, file io.ReadSeek
 	return err
 }
 
+// storedFile lets a scanner that has run out of time open the file again.
+type storedFile struct {
+	io.ReadSeeker
+	key []byte
+}
+
+func (f storedFile) Key() []byte { return f.key }
+
+// UnscannedBy has f answer [Store.Unscanned].
+func (s *Store) UnscannedBy(f func(name digest.Digest) bool) { atom.Store(&s.unscanned, &f) }
+
+// Unscanned tells whether a virus scanner is set, and has not scanned the whole of a file. It does not wait for it.
+func (s *Store) Unscanned(name digest.Digest) bool {
+	unscanned := atom.Load(&s.unscanned)
+	return unscanned != nil && (*unscanned)(name)
+}
+
 // screenStored removes a file that was just stored, unless it passes.
 func (s *Store) screenStored(ctx context.Context, a dossier.Attachment) error {
 	if atom.Load(&s.screen) == nil {

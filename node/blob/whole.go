@@ -86,7 +86,7 @@ func (s *Store) Open(ctx context.Context, blob digest.Digest, key []byte) (io.Re
 	}
 	r, err := newReader(f, seal.Key(key))
 	if err == nil {
-		err = s.Screen(ctx, blob, r)
+		err = s.Screen(ctx, blob, storedFile{r, key})
 	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open attachment %s: %w", blob.Short(), err), f.Close())

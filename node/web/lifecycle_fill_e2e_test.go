@@ -36,6 +36,7 @@ var neverFilled = map[string][]string{
 	"needs the directory's own servers": {"centre/heads", "revocation/entries", "people/seen", "retold"},
 	"needs a provider that is not connected here": {
 		"sso/outcomes", "signing/revoked", "bridge/pushes", "bridge/pushed", "malware/cursor", "malware/verdicts",
+		"malware/whole",
 	},
 	"has rows only after damage, or an exchange that fails": {
 		"lost/", "code/", "troubles", "handover/early", "messaging/declined", "till/incomplete",

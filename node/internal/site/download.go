@@ -12,17 +12,32 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/node/blob"
+	"motcua/node/internal/ui"
 	"motcua/node/peer"
 )
 
 // A download that broke off goes on where it stopped (RFC 9110, section 14). The rest must be of the same bytes:
 // a paper never changes, and a file that is made for each request is remembered for a while.
 
-// SendFile sends a paper or result.
+// Unscanned tells whether staff must be told that the office's virus scanner has not scanned a file.
+func (c *Request) Unscanned(file digest.Digest) bool {
+	return c.Site == ui.Desk && c.blobs != nil && !file.IsZero() && c.blobs.Unscanned(file)
+}
+
+// MarkUnscanned returns the name of a file, with a warning if it is unscanned.
+func (c *Request) MarkUnscanned(file digest.Digest, name string) string {
+	if c.Unscanned(file) {
+		return c.Lang.T("papers.unscanned_name", name)
+	}
+	return name
+}
+
+// SendFile sends a paper or result. An unscanned one says so in its name, which stays with it on the PC.
 func SendFile(c *Request, id digest.Digest, info peer.File, body io.Reader) error {
 	if FileKinds[info.MediaType] == "" {
 		info.MediaType = ""
 	}
+	info.Name = c.MarkUnscanned(id, info.Name)
 	ServeFile(c, id, info, body)
 	return nil
 }

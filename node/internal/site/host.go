@@ -227,7 +227,7 @@ func (h *Host) newRequest(w http.ResponseWriter, r *http.Request, l text.Lang, s
 	return &Request{
 		Here: h.Office.Code, Now: h.Office.Now, Log: h.log, framer: h.framer, Unsent: h.kept, Lookup: h.Lookup,
 		Pool: &h.Office.Blobs.Heavy, Lists: h.Office.Routes.SharedLists, W: w, R: r, Lang: l, Site: side,
-		Routes: h.Office.Routes, posts: h.posts, saves: h.saves, shown: h.shown,
+		Routes: h.Office.Routes, posts: h.posts, saves: h.saves, shown: h.shown, blobs: h.Office.Blobs,
 		begunMinute: now.Unix() / 60, begunOn: directory.DateOf(now),
 	}
 }

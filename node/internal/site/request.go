@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/blob"
 	"motcua/node/filing"
 	"motcua/node/internal/base/clock"
 	"motcua/node/internal/base/heavy"
@@ -41,6 +42,7 @@ type Request struct {
 	Lookup  *Lookup
 	Unsent  *unsentForms
 	Pool    *heavy.Pool
+	blobs   *blob.Store
 	framer  *framer
 	posts   *posts
 	saves   *ownSaves

@@ -100,6 +100,8 @@ type Download struct {
 	Worth                FileStanding
 	// For its applicant: which paper it is, and the address at which a result is used again. Either may be "".
 	Paper, Reuse string
+	// Unscanned tells staff that the virus scanner has not scanned the whole file.
+	Unscanned bool
 }
 
 // Tag is a short state with a colour that repeats what the words say.

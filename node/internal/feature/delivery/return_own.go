@@ -141,7 +141,7 @@ func entitledRow(l text.Lang, all []dossier.Collector) ui.Row {
 // resultFiles are the results that hold.
 func resultFiles(c *site.Request, v view.Dossier) []ui.Download {
 	holding := slices.DeleteFunc(slices.Clone(v.Results), func(f sheet.File) bool { return !f.Amended.IsZero() })
-	return present.FileRows(c.Lang, holding, desk.FileURL(c, v.Chain))
+	return present.FileRows(c, holding, desk.FileURL(c, v.Chain))
 }
 
 // standingRows tell the person at the counter where a dossier stands.

@@ -198,7 +198,7 @@ func sentFiles(c *site.Request, i delivery.Item) []ui.Download {
 		return nil
 	}
 	link := func(d digest.Digest) string { return c.Base() + shelfPath + "/" + i.Chain.String() + "/" + d.String() }
-	return present.FileRows(c.Lang, view.SafeNames(sheet.Files(i.Files())), link)
+	return present.FileRows(c, view.SafeNames(sheet.Files(i.Files())), link)
 }
 
 // giveSent is [returning.give] for a result of the shelf.

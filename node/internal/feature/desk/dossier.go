@@ -213,7 +213,7 @@ func (h *DossierPages) ownParts(c *site.Request, a directory.Account, v view.Dos
 	out := DeskDossier{
 		Bar: DossierBar(c, v), Acts: h.acts(c, v), Steps: deskSteps(c, v), Groups: h.groups(c, v),
 		Slots:   PapersOf(c, v),
-		Results: present.ResultRows(c.Lang, v, FileURL(c, v.Chain)), History: present.History(c, v),
+		Results: present.ResultRows(c, v, FileURL(c, v.Chain)), History: present.History(c, v),
 		Due:       present.DueOf(c, v),
 		Forgotten: present.Forgotten(c.Lang, v),
 		Evidence:  c.Base() + "/desk/evidence/" + v.Chain.String(), Forked: v.Forks > 0,
@@ -330,7 +330,7 @@ func PapersOf(c *site.Request, v view.Dossier) (out []ui.Slot) {
 
 	memos := slices.DeleteFunc(slices.Clone(v.Papers), func(f sheet.File) bool { return !dossier.OfMemo(f.Requirement) })
 	if len(memos) > 0 {
-		files := present.FileRows(c.Lang, memos, FileURL(c, v.Chain))
+		files := present.FileRows(c, memos, FileURL(c, v.Chain))
 		out = append(out, ui.Slot{ID: "memos", Name: c.Lang.T("memo.files"), Optional: true, Files: files})
 	}
 	return out

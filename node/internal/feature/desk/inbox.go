@@ -107,7 +107,7 @@ func (h *inboxPages) show(c *site.Request, a directory.Account, found store.Row)
 	page := Inboxed{
 		Form: ui.Form{Once: site.NewOnce()}, Bar: DossierBar(c, v), Centre: c.OfficeName(v.Office),
 		Action: at + "/accept", Back: officeList("new").url(c), Groups: h.dossiers.groups(c, v),
-		Files: present.FileRows(c.Lang, v.Papers, func(blob digest.Digest) string { return at + "/files/" + blob.String() }),
+		Files: present.FileRows(c, v.Papers, func(blob digest.Digest) string { return at + "/files/" + blob.String() }),
 	}
 	if why := h.inbox.Forbidden(a, found); why != nil {
 		page.Barred = c.In(why.Message)

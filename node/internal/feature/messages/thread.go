@@ -39,7 +39,7 @@ func messageOf(c *site.Request, e messaging.Entry, link func(digest.Digest) stri
 	}
 	m := ui.Message{
 		By: e.Name, Text: e.Text, At: e.At.Time(), Own: byApplicant != atDesk, Why: c.In(e.Why),
-		Files: present.FileRows(c.Lang, e.Files, link),
+		Files: present.FileRows(c, e.Files, link),
 	}
 	if !byApplicant && (!atDesk || e.Office.Code != c.Here) {
 		m.Where = c.OfficeName(e.Office)

@@ -299,7 +299,7 @@ func applicantsSteps(c *site.Request, v view.Dossier) []ui.Step {
 
 // namedPapers are the files of a dossier, each with the name of the paper that it is.
 func namedPapers(c *site.Request, v view.Dossier) []ui.Download {
-	files := present.FileRows(c.Lang, v.Papers, fileLink(c, v))
+	files := present.FileRows(c, v.Papers, fileLink(c, v))
 	for i, f := range files {
 		name := c.In(papers.Requirement(v.Procedure, f.Requirement).Name)
 		if f.Scan != nil {

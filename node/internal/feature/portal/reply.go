@@ -97,7 +97,7 @@ func draftSlots(c *site.Request, d view.Draft) (out []ui.Slot) {
 		s := ui.Slot{ID: view.Slot(i, w), Name: it.Name, Count: c.Lang.T("reply.fix", it.Reason)}
 		for _, f := range d.Papers {
 			if f.Requirement == s.ID {
-				s.Files = append(s.Files, present.FileRow(c.Lang, f, link))
+				s.Files = append(s.Files, present.FileRow(c, f, link))
 			}
 		}
 		out = append(out, s)

@@ -96,7 +96,7 @@ func resultOf(c *site.Request, who premises.Citizen, v view.Dossier) Result {
 
 // resultFiles are the results of a dossier. An account can use those again that grant something and still hold.
 func resultFiles(c *site.Request, who premises.Citizen, v view.Dossier) []ui.Download {
-	files := present.ResultRows(c.Lang, v, fileLink(c, v))
+	files := present.ResultRows(c, v, fileLink(c, v))
 	for i, f := range files {
 		files[i].Paper = c.In(v.ResultName(f.File))
 		grants := f.Amended.IsZero() && v.Outcome != dossier.Rejected && f.Requirement != dossier.PaperPrint

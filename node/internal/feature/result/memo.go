@@ -136,6 +136,7 @@ func memoLinks(c *site.Request, ds *proposal.Drafts, k *proposal.Case) (out []do
 			if a.Requirement == dossier.MemoPrint {
 				link.Label = c.Lang.T("memo.print", link.Label)
 			}
+			link.Label = c.MarkUnscanned(a.Blob, link.Label)
 			list.Links = append(list.Links, link)
 		}
 		out = append(out, list)

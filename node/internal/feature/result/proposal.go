@@ -205,6 +205,9 @@ func (x *proposalRequest) showBeside(out Proposal, by proposal.Signatory, seen s
 			out.PDF, out.NoDraft = "", unprintable[0].Text
 		}
 	}
+	if draft := x.item.Case.Proposal.File; x.Unscanned(draft.Blob) {
+		out.Warnings = append(out.Warnings, x.MarkUnscanned(draft.Blob, draft.Name))
+	}
 	x.Embeds, x.InlinePictures = out.Pages == nil, out.Pages != nil
 	return x.dossierPages.ShowBeside(x.Request, x.actor, x.shown, desk.FormTab, out)
 }
@@ -237,6 +240,8 @@ func (x *proposalRequest) source() error {
 	if err != nil {
 		return x.refuse(err)
 	}
+
+	name = x.MarkUnscanned(x.item.Case.Proposal.File.Blob, name)
 	if bytes.HasPrefix(b, []byte("PK")) {
 		return x.made.Send(x.Request, name, blob.DOCX, b)
 	}

@@ -164,6 +164,9 @@ func (x viewing) page(lost, blocked bool) Viewer {
 		Previous: x.url(x.at-1, lastPage, 0, x.zoomed), Next: x.url(x.at+1, 0, 0, x.zoomed),
 	}
 	out.Warning = present.AmendedWords(x.Lang, f)
+	if !lost && x.Unscanned(f.Blob) {
+		out.Warning = strings.TrimSpace(out.Warning + " " + x.Lang.T("papers.unscanned"))
+	}
 	if x.sight.Pages > 0 {
 		out.Place += " · " + x.Lang.T("viewer.page", n+1, x.sight.Pages)
 		out.Turn, out.Zoom = x.url(x.at, n, turns+1, x.zoomed), x.url(x.at, n, turns, !x.zoomed)

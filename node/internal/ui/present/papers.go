@@ -45,7 +45,7 @@ func PaperSlots(
 		}
 		for _, f := range files {
 			if f.Requirement == r.ID {
-				s.Files = append(s.Files, FileRow(c.Lang, f, link))
+				s.Files = append(s.Files, FileRow(c, f, link))
 			}
 		}
 		out = append(out, s)
@@ -53,7 +53,7 @@ func PaperSlots(
 	other := ui.Slot{ID: "other", Name: c.Lang.T("papers.others"), Optional: true}
 	for _, f := range files {
 		if f.Requirement == "" {
-			other.Files = append(other.Files, FileRow(c.Lang, f, link))
+			other.Files = append(other.Files, FileRow(c, f, link))
 		}
 	}
 	if len(other.Files) > 0 {
@@ -63,9 +63,10 @@ func PaperSlots(
 }
 
 // FileRow makes the row of a file in a list. If link is nil, the row has no link.
-func FileRow(l text.Lang, f sheet.File, link func(digest.Digest) string) ui.Download {
-	out := ui.Download{File: f, Type: site.FileKinds[f.MediaType], Detail: scanLine(l, f.Scan)}
-	out.Worth.Standing = PaperWords(l, f)
+func FileRow(c *site.Request, f sheet.File, link func(digest.Digest) string) ui.Download {
+	out := ui.Download{File: f, Type: site.FileKinds[f.MediaType], Detail: scanLine(c.Lang, f.Scan)}
+	out.Unscanned = !f.Lost && c.Unscanned(f.Blob)
+	out.Worth.Standing = PaperWords(c.Lang, f)
 	if link != nil {
 		out.URL = link(f.Blob)
 	}
@@ -88,9 +89,9 @@ func PaperWords(l text.Lang, f sheet.File) string {
 }
 
 // FileRows is [FileRow] for several files.
-func FileRows(l text.Lang, fs []sheet.File, link func(digest.Digest) string) (out []ui.Download) {
+func FileRows(c *site.Request, fs []sheet.File, link func(digest.Digest) string) (out []ui.Download) {
 	for _, f := range fs {
-		out = append(out, FileRow(l, f, link))
+		out = append(out, FileRow(c, f, link))
 	}
 	return out
 }
@@ -119,17 +120,17 @@ func AmendedWords(l text.Lang, f sheet.File) string {
 }
 
 // ResultRows lists the results of a dossier: with a proof where they hold, and else with the reason why not.
-func ResultRows(l text.Lang, v view.Dossier, link func(digest.Digest) string) []ui.Download {
-	rows := FileRows(l, v.Results, link)
+func ResultRows(c *site.Request, v view.Dossier, link func(digest.Digest) string) []ui.Download {
+	rows := FileRows(c, v.Results, link)
 	for i, f := range rows {
-		if rows[i].Worth.Warning = AmendedWords(l, f.File); f.Amended.IsZero() {
+		if rows[i].Worth.Warning = AmendedWords(c.Lang, f.File); f.Amended.IsZero() {
 			if !f.OnPaper() {
 				rows[i].Worth.Proof = f.URL + "/proof"
 			}
 		} else if e := slices.IndexFunc(v.History, func(e sheet.Event) bool {
 			return (e.Kind.Amends() || e.Kind.Undoes()) && int64(e.At) == f.Amended.At
 		}); e >= 0 {
-			rows[i].Worth.Standing = l.T("label.reason") + ": " + v.History[e].Note
+			rows[i].Worth.Standing = c.Lang.T("label.reason") + ": " + v.History[e].Note
 		}
 	}
 	return rows
