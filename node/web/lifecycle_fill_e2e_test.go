@@ -42,7 +42,7 @@ var neverFilled = map[string][]string{
 		"lost/", "code/", "troubles", "handover/early", "messaging/declined", "till/incomplete",
 		"bridge/mended", "persons/inquiries", "ledger/forgotten-losses", "prints/resumed",
 	},
-	"needs a security policy, or a bar": {"people/safeguards", "people/local-access"},
+	"needs a barred account": {"people/local-access"},
 	"only the server writes it": {
 		"update/served", "drills", "backup", "backup/settings", "upkeep",
 	},

@@ -1,7 +1,7 @@
 // Package formtoken dates the tokens of forms, so that a node can refuse an old form and forget that it was used.
 // It is pure.
 //
-// A dated token has 32 hexadecimal digits: 20 random ones, its day since 1970 in four, and a fixed mark. The date needs
+// A dated token has 32 hexadecimal digits: 20 random ones, its day since 1970 in four, and a mark. The date needs
 // no signature: whoever changes it has made another token, as any sender may. A token that a program has made for
 // itself has no date. It never expires, and its use is never forgotten.
 package formtoken

@@ -140,7 +140,8 @@ func mountStaff(h *site.Host, delegation *delegatePages, p *staffPages) {
 		About: "about.citizen_reset", For: h.Office.Rights.IsAdmin,
 	})
 	h.Desk("GET /desk/staff/{id}", p.member)
-	for _, change := range []string{"grant", "ungrant", "delegate", "disable", "enable", "reset", "wake", "bar", "unbar"} {
+	changes := []string{"grant", "ungrant", "delegate", "disable", "enable", "reset", "wake", "bar", "unbar"}
+	for _, change := range changes {
 		h.Desk("GET /desk/staff/{id}/"+change, site.Reauthenticated(memberAct(change).with(p.memberForm)))
 		h.Desk("POST /desk/staff/{id}/"+change, site.Reauthenticated(memberAct(change).with(p.memberDo)))
 	}

@@ -118,9 +118,6 @@ func (h *staffPages) member(c *site.Request, a directory.Account) error {
 		Acts: append(h.members.appointmentActs(c, x.ID), h.memberActs(c, a, x)...),
 	}
 	out.Rows = append(out.Rows, ui.Row{Label: c.Lang.T("staff.factor"), Value: h.factorTag(c, x).Label})
-	if h.isBarred(x) {
-		out.Closed = c.Lang.T("staff.barred")
-	}
 	if x.Disabled {
 		out.Closed = c.Lang.T("staff.closed")
 		if x.Closed != nil {
@@ -159,7 +156,8 @@ func (h *staffPages) memberActs(c *site.Request, a, x directory.Account) []ui.Ac
 		return []ui.Act{whole("staff.enable", "enable")}
 	}
 	if h.isBarred(x) {
-		return []ui.Act{whole("staff.disable", "disable"), {Label: c.Lang.T("staff.unbar"), URL: at + "/unbar"}}
+		lift := ui.Act{Label: c.Lang.T("staff.unbar"), URL: at + "/unbar", Why: c.Lang.T("staff.barred")}
+		return []ui.Act{lift, whole("staff.disable", "disable")}
 	}
 	out := []ui.Act{{Label: c.Lang.T("staff.grant"), URL: at + "/grant", Main: true}}
 	if h.accounts.Dormant(x) {
