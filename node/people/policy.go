@@ -69,8 +69,10 @@ func (ac *Accounts) SecurityPolicy() (p directory.FactorPolicy) {
 			return err
 		}
 
-		kept, _, err := storedSafeguards.Get(t, "")
-		p = withSafeguards(p, kept)
+		kept, found, err := storedSafeguards.Get(t, "")
+		if found {
+			p = withSafeguards(p, kept)
+		}
 		return err
 	})
 	if err != nil {

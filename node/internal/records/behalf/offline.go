@@ -15,7 +15,7 @@ const WorkOffline Kind = "offline"
 // NeedsColleague tells whether an account must wait for [WorkOffline]. Any colleague confirms that, also one who
 // waits too, and whoever has none does not wait. Online says that the directory can be asked.
 func (s *Service) NeedsColleague(ctx context.Context, a directory.Account, online bool) (bool, error) {
-	accounts := s.Proofs.Accounts
+	accounts := s.Accounts
 	if !accounts.Stale(a) || len(s.Roles(a)) == 0 { // a central role does nothing without the directory
 		return false, nil
 	}

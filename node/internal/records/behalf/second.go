@@ -14,7 +14,7 @@ func (s *Service) maySecond(r Request, second directory.Account) bool {
 		return s.isColleague(r.Officer, second)
 	case r.Kind == ResumeWork: // a stale colleague may be the only one
 		return s.mayWitness(r.Officer, second)
-	case s.Proofs.Accounts.Stale(second):
+	case s.Accounts.Stale(second):
 		return false
 	case r.Kind == changeBooks:
 		return s.mayCountersign(r.Officer, second)
