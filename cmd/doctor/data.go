@@ -47,6 +47,12 @@ func damaged(g damage.Group) Finding {
 	what.EN, remedy.EN = text.EN.Damage(g.Kind)
 	what.VI, remedy.VI = text.VI.Damage(g.Kind)
 	words := Say("%s (%d), since %s%s", "%s (%d), từ %s%s", what, g.Count, moment(g.Since), codes(g))
+	for _, record := range g.Records[:min(len(g.Records), codesShown)] {
+		words = join(words, record)
+	}
+	if len(g.Records) > codesShown {
+		words = join(words, Say("all are listed at /en/desk/data", "xem đủ tại /vi/desk/data"))
+	}
 	if g.More {
 		words = join(words, Say("there may be more than can be listed", "có thể còn nữa mà không liệt kê hết được"))
 	}
@@ -77,7 +83,7 @@ func damaged(g damage.Group) Finding {
 }
 
 func codes(g damage.Group) directory.Text {
-	if len(g.Codes) == 0 {
+	if len(g.Codes) == 0 || len(g.Records) > 0 {
 		return directory.Text{}
 	}
 	shown := ": " + strings.Join(g.Codes[:min(len(g.Codes), codesShown)], " ")

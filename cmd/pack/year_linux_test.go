@@ -41,6 +41,7 @@ func TestAPilotSurvivesItsFirstYear(t *testing.T) {
 		{y.losesItsBackupDisk, "Hồ Thị Cúc"},
 		{y.fillsItsDataDisk, "Mai Văn Dũng"},
 		{y.returnsToAnOldImage, "Lý Thị Em"},
+		{y.getsItsBackupDiskLate, "Ngô Thị Phúc"},
 		{y.takesAnUpdate, "Tạ Văn Giang"},
 	} {
 		trouble.happens()

@@ -128,14 +128,21 @@ func (t *turn) startAfterLoss(code directory.OfficeCode, since, died time.Time) 
 	t.checkCounter(code)
 }
 
-// rollBackDisk loses all work since an image: the node starts without its backup.
+// rollBackDisk starts a node on an image, without its backup. That comes back while the node runs.
 func (t *turn) rollBackDisk() {
 	code := t.someMachine()
 	image := t.someImage(code)
-	t.repairAll()
+	t.bringOnline(code)
+	died := time.Now()
+	since := t.backedUpAt(code, died)
+	if t.nodeStatus(code).Backup.Guardian != image.target {
+		since = image.at
+	}
+
 	t.putBack(image)
 	t.startOffline(t.machines[string(code)])
-	t.startAfterLoss(code, image.at, time.Now())
+	time.Sleep(catchUpTime)
+	t.startAfterLoss(code, since, died)
 }
 
 // rollBackOnline loses only the last seconds: the node fetches its backup.

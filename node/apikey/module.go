@@ -24,6 +24,7 @@ func Module() module.Module {
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
+			Rejoin:  rejoin,
 			Merger: lifecycle.Stays(directory.Text{
 				VI: "Đề nghị cơ quan tiếp quản cấp khóa khác.",
 				EN: "Ask the successor for other keys.",

@@ -21,10 +21,13 @@ const (
 	Code      Kind = 5 // a code was given to two dossiers
 	Record    Kind = 6 // a stored value outside the chains cannot be read: a receipt, a parcel, a draft
 	Database  Kind = 7 // a file of the database is damaged; while this is open, it is not known what it has lost
+	// Conflict is a record that this node and its later backup have both changed. Key names it in English, and Detail
+	// in Vietnamese.
+	Conflict Kind = 8
 )
 
 // names are those of the kinds in JSON, flags and addresses.
-var names = []string{"old-copy", "events", "paper", "signature", "code", "record", "database"}
+var names = []string{"old-copy", "events", "paper", "signature", "code", "record", "database", "conflict"}
 
 // Kinds returns all kinds.
 func Kinds() (all []Kind) {

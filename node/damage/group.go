@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/directory"
 	"motcua/node/internal/base/sorting"
 )
 
@@ -28,6 +29,8 @@ type Group struct {
 	Settled Settlement `json:"settled,omitzero"`
 	// Replayed tells that an old copy was brought up to its backup, and nothing is known to be missing.
 	Replayed bool `json:"replayed,omitempty"`
+	// Records names each [Conflict].
+	Records []directory.Text `json:"records,omitempty"`
 }
 
 // Groups sums damages up: the open ones first, then those mended within a week, then each settlement.
@@ -60,6 +63,10 @@ func (g *Group) add(d Damage) {
 	replayed := d.Detail == Replayed
 	g.Replayed = replayed && g.Count == 0
 	if replayed {
+		d.Detail = ""
+	}
+	if d.Kind == Conflict {
+		g.Records = append(g.Records, directory.Text{VI: d.Detail, EN: d.Key})
 		d.Detail = ""
 	}
 

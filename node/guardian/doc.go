@@ -22,8 +22,9 @@
 // An action leaves within about a second of its commit, and no commit waits for that. Drafts, the access log and what
 // the node writes by itself leave within a minute. A node with nothing to send calls its guardian every ten minutes.
 //
-// A folder that is behind its backup replays it at the start: see [Replayer]. If each has work that the other lacks,
-// or the guardian has lost something, a new stream begins, and the old one is kept.
+// A folder that is behind its backup replays it at the start: see [Replayer]. If it has other work, or the guardian
+// answers late, a new stream begins, and the running node takes the later one: see [Streamer.TakeJob]. Nothing drops
+// that one before. A new stream also begins if the guardian has lost something.
 //
 // A running node reads its own backup to repair what its disk has damaged: see [Streamer.Search] and
 // [Streamer.Replay]. It also restores all of it as a drill: see [Streamer.Rehearse].

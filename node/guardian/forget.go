@@ -257,6 +257,9 @@ func (p *purge) clear(ctx context.Context, name replication.Name) error {
 				errSpared, day(h.Made))
 		}
 	}
+	if spared != nil && name != p.st.Guardian {
+		spared = errors.Join(spared, p.s.noteLaterAt(ctx, name, p.st, has.Heads))
+	}
 	if has.No == guardian.KeepsVersions && name == p.st.Guardian && len(o.Streams) == 0 {
 		return spared // each further attempt would read the whole backup, and free nothing
 	}

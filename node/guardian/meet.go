@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/node/store"
 	"motcua/replication"
 	"motcua/replication/guardian"
 	"motcua/replication/link"
@@ -42,10 +43,10 @@ func (s *Streamer) meet(ctx context.Context, st *state) (*guardian.Session, []gu
 		err = s.cfg.Admit(ctx)
 	}
 	if err == nil {
-		err = s.restartIfBehind(ctx, c, *st, heads)
+		err = s.recognise(ctx, c, st, heads)
 	}
 	if err == nil {
-		err = s.recognise(ctx, st, heads)
+		err = s.tellIfCurrent(ctx)
 	}
 	if err != nil {
 		c.Close()
@@ -55,25 +56,53 @@ func (s *Streamer) meet(ctx context.Context, st *state) (*guardian.Session, []gu
 }
 
 // recognise finds out whether the guardian has records that this folder does not remember.
-func (s *Streamer) recognise(ctx context.Context, st *state, heads []guardian.Head) error {
+func (s *Streamer) recognise(ctx context.Context, c *guardian.Session, st *state, heads []guardian.Head) error {
 	i := slices.IndexFunc(heads, func(h guardian.Head) bool { return st.forgot(h) })
 	if i < 0 {
 		return nil
 	}
+
+	known, err := s.isKnown(*st, heads[i])
+	if err == nil && !known {
+		err = s.tellPutBack(ctx, *st)
+	}
+	if err == nil && !known {
+		err = s.noteLater(ctx, c, *st, heads)
+	}
+	if err != nil {
+		return err
+	}
+
+	// A crash before the state is saved has it told again.
+	st.Newest = max(st.newest(), heads[i].Made)
+	return nil
+}
+
+// isKnown tells whether the folder was restored from a backup, or has noted it as a later one.
+func (s *Streamer) isKnown(st state, h guardian.Head) (known bool, err error) {
+	if slices.ContainsFunc(st.Lineage.Left, func(own ownStream) bool { return own.Head.ID == h.ID }) {
+		return true, nil
+	}
+
+	err = s.cfg.Store.View(func(t *store.Tx) (err error) {
+		_, known, err = laterStreams.Get(t, pointOf(h))
+		return err
+	})
+	return known, err
+}
+
+func (s *Streamer) tellPutBack(ctx context.Context, st state) error {
 	until := time.Time{}
 	if known := st.newest(); known > 0 {
 		until = time.Unix(known, 0)
 	}
+
 	s.log.Warn("this folder is an old copy: the guardian has a newer backup than it remembers", "guardian",
 		st.Guardian, "until", until)
-	if s.cfg.PutBack != nil {
-		if err := s.cfg.PutBack(ctx, until); err != nil {
-			return err
-		}
+	if s.cfg.PutBack == nil {
+		return nil
 	}
-	// A crash before the state is saved has it told again.
-	st.Newest = max(st.newest(), heads[i].Made)
-	return nil
+	return s.cfg.PutBack(ctx, until)
 }
 
 // dial finds the guardian: the one we have, or the first that answers.

@@ -61,9 +61,9 @@ func (s *Streamer) setTarget(name replication.Name) {
 func (s *Streamer) mover() *Streamer {
 	cfg := s.cfg
 	cfg.Dir, cfg.Wanted, cfg.Before = filepath.Join(cfg.Dir, moveFolder), nil, nil
-	cfg.Restart = nil
+	cfg.Current = nil
 	cfg.Guardians = func() []replication.Name { return []replication.Name{s.movingTo()} }
-	return &Streamer{visiting: newTurn(), forgetting: newTurn(), cfg: cfg, log: s.log, well: time.Now()}
+	return &Streamer{visiting: newTurn(), forgetting: newTurn(), cfg: cfg, log: s.log, well: time.Now(), found: s.found}
 }
 
 func (s *Streamer) move(ctx context.Context) error {

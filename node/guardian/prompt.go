@@ -19,7 +19,6 @@ const (
 
 // Worked tells the streamer that an action was committed. It never blocks.
 func (s *Streamer) Worked() {
-	s.worked.Add(1)
 	s.unsent.Store(true)
 	if failed := atom.Load(&s.failed); failed == nil || time.Since(*failed) > failedRest {
 		s.changed.Send()

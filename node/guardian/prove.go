@@ -24,7 +24,8 @@ func (s *Streamer) prove(ctx context.Context, st state) error {
 		return err
 	}
 	mendable := func(d damage.Damage) bool {
-		return d.State() == damage.Open && d.Kind != damage.OldCopy && d.Kind != damage.Code
+		ofRollback := d.Kind == damage.OldCopy || d.Kind == damage.Code || d.Kind == damage.Conflict
+		return d.State() == damage.Open && !ofRollback
 	}
 	if slices.ContainsFunc(all, mendable) || s.cfg.Store.Care().MayLackRows() {
 		return errDamaged

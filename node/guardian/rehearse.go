@@ -65,11 +65,18 @@ func (r *recall) fetch(ctx context.Context, from Source) (b *backup, key seal.Ke
 		err = errors.New("an earlier machine has made the backup of that time: only the officials can open it")
 	}
 	if err == nil {
-		b, err = from.records(r.c, head)
+		b, err = r.download(ctx, from, head)
 	}
+	return b, key, err
+}
+
+// download brings the records and segments of a stream into the folder of a source.
+func (r *recall) download(ctx context.Context, from Source, head guardian.Head) (*backup, error) {
+	b, err := from.records(r.c, head)
 	if err != nil {
-		return nil, key, err
+		return nil, err
 	}
+
 	// The files and the store made of them lie side by side, and must leave the counter its room.
 	sealed := int64(0)
 	for _, file := range b.files() {
@@ -77,17 +84,17 @@ func (r *recall) fetch(ctx context.Context, from Source) (b *backup, key seal.Ke
 	}
 	need := uint64(reserve + sealed + 2*max(sealed, r.st.Plain))
 	if !r.s.cfg.Store.HasRoom(need) {
-		return nil, key, fmt.Errorf("it needs %d MiB of the disk: free some space", need>>20)
+		return nil, fmt.Errorf("it needs %d MiB of the disk: free some space", need>>20)
 	}
 	for _, file := range b.files() {
 		if err := r.connect(ctx); err != nil {
-			return nil, key, err
+			return nil, err
 		}
 		if err := from.download(ctx, r.c, file); err != nil {
-			return nil, key, err
+			return nil, err
 		}
 	}
-	return b, key, nil
+	return b, nil
 }
 
 // Papers lists the sealed files that the guardian keeps for this office.

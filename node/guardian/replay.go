@@ -22,19 +22,14 @@ const (
 	replayFolder = "replay" // the segments, and the next state
 	replayStore  = "replay/store"
 	replacedDir  = "replay/replaced" // the old store; once it is there, the replay is decided
-	aheadFile    = "ahead"           // names the guardian that has made the node start again
 )
 
 const (
 	startWait      = 3 * time.Second // for the guardian's first answer; an offline start takes so much longer
-	aheadWait      = time.Minute     // for a guardian that is known to be ahead
 	replayAttempts = 3
 )
 
-var (
-	errOwnWork = errors.New("this folder has work that the backup lacks")
-	errRestart = errors.New("the backup is ahead: the node starts again to replay it")
-)
+var errOwnWork = errors.New("this folder has work that the backup lacks")
 
 // Replayer brings an old data folder up to its backup. It runs before anything else uses the store.
 type Replayer struct {
@@ -51,29 +46,22 @@ type Replayer struct {
 }
 
 // Ask asks the guardian whether it is ahead. It waits three seconds at most, and not at all without a backup.
-// Again tells that the node was started again for this: see [Config.Restart].
+// Again is always false.
 func (r *Replayer) Ask(ctx context.Context) (answered, ahead, again bool) {
 	s := &Streamer{cfg: r.Config, log: r.Log}
 	st, err := s.loadState()
-	named, _ := os.ReadFile(filepath.Join(r.Dir, aheadFile)) // mostly there is none
-	again = len(named) > 0
-	if err != nil || st.Start == nil && !again {
-		return false, false, again
+	if err != nil || st.Start == nil {
+		return false, false, false
 	}
 
-	wait := startWait
 	r.from = st.Guardian
-	if again {
-		wait = aheadWait
-		r.from = replication.Name(named)
-	}
-	ctx, cancel := context.WithTimeout(ctx, wait)
+	ctx, cancel := context.WithTimeout(ctx, startWait)
 	defer cancel()
 	if err := r.ask(ctx, s, st); err != nil {
 		r.Log.Info("the node starts without an answer of its backup target", "guardian", r.from, "err", err)
-		return false, false, again
+		return false, false, false
 	}
-	return true, r.head.Number > 0, again
+	return true, r.head.Number > 0, false
 }
 
 func (r *Replayer) ask(ctx context.Context, s *Streamer, st state) error {
@@ -133,29 +121,6 @@ func (s *Streamer) Compare(ctx context.Context) error {
 		err = s.compare(ctx)
 	}
 	return err
-}
-
-// restartIfBehind has the node start again if its guardian is ahead, and has all the work of this run.
-func (s *Streamer) restartIfBehind(ctx context.Context, c *guardian.Session, st state, heads []guardian.Head) error {
-	if s.cfg.Restart == nil {
-		return nil
-	}
-	head, _, err := s.laterHead(c, st, heads)
-	if err != nil || head.Number == 0 {
-		return err
-	}
-
-	prepare := func() bool {
-		if s.worked.Load() != s.sent.Load() {
-			return false
-		}
-		err = disk.WriteFile(filepath.Join(s.cfg.Dir, aheadFile), []byte(st.Guardian))
-		return err == nil
-	}
-	if s.cfg.Restart(ctx, prepare) {
-		return errRestart
-	}
-	return errors.Join(err, ctx.Err())
 }
 
 // Stage restores the backup that Ask has found ahead, with its documents. It fails if that would lose work.
@@ -218,7 +183,7 @@ func (r *Replayer) Commit() error {
 // Close deletes what was fetched, which must not outlive a destruction. Do not call it between Commit and the end of
 // [FinishReplay].
 func (r *Replayer) Close() error {
-	return errors.Join(os.RemoveAll(filepath.Join(r.Dir, replayFolder)), os.RemoveAll(filepath.Join(r.Dir, aheadFile)))
+	return os.RemoveAll(filepath.Join(r.Dir, replayFolder))
 }
 
 // FinishReplay puts the store of a committed replay in its place, if there is one in a [Config.Dir]. Call it each time

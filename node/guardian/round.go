@@ -72,7 +72,6 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 		return err
 	}
 
-	worked := s.worked.Load()
 	more, err := s.cut(ctx, st)
 	if err == nil && more {
 		err = s.push(c, st)
@@ -81,7 +80,6 @@ func (s *Streamer) round(ctx context.Context, st *state) error {
 		return err
 	}
 
-	s.sent.Store(worked)
 	if err := s.files(ctx, c, st); err != nil {
 		return err
 	}
@@ -124,6 +122,9 @@ func (s *Streamer) agree(c *guardian.Session, st *state, heads []guardian.Head) 
 		s.log.Warn("the guardian has another backup than this folder remembers: a new one begins", "guardian", st.Guardian)
 	}
 
+	if err := s.roomForStream(heads); err != nil {
+		return err
+	}
 	if err := s.begin(st); err != nil {
 		return err
 	}

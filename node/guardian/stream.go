@@ -84,8 +84,11 @@ type Config struct {
 	Before func(context.Context)
 	// Admit is called when the guardian has answered, before anything is sent. It may wait or refuse, and may be nil.
 	Admit func(context.Context) error
-	// Restart is called when the backup is ahead, and tells whether the node stops. If prepare returns true, the node
-	// must acknowledge no more work and start again, so that a [Replayer] runs. It may be nil.
+	// Current is called each time that the guardian has answered, and has nothing to be taken. It may be nil.
+	Current func(context.Context) error
+	// Restart is not called.
+	//
+	// Deprecated: a running node takes a later backup without a restart. See [Streamer.TakeJob].
 	Restart func(ctx context.Context, prepare func() bool) bool
 	// RolledBack is when the data were returned to an earlier state on purpose. No backup up to then is replayed.
 	RolledBack time.Time
@@ -103,6 +106,7 @@ type Streamer struct {
 	streamed job.Signal   // a round has ended well
 	settled  job.Signal   // the same, or another guardian is wanted
 	changed  job.Signal   // the guardians have changed, or work waits
+	found    *job.Signal  // a later backup waits
 	measured time.Time    // when a round last asked for the guardian's room
 
 	// These are guarded by visiting.
@@ -110,8 +114,6 @@ type Streamer struct {
 	confirmed confirmed
 	met       time.Time // when the last round ended, by Config.Now; zero if it failed
 
-	worked atomic.Uint64           // commits with work since the start
-	sent   atomic.Uint64           // how many of them the guardian has confirmed
 	unsent atomic.Bool             // work may wait for a round
 	failed atom.Pointer[time.Time] // when the job's last round failed; nil if it ended well
 
@@ -142,6 +144,7 @@ func New(cfg Config) (*Streamer, error) {
 		return nil, fmt.Errorf("open backup: %w", err)
 	}
 	s := &Streamer{visiting: newTurn(), forgetting: newTurn(), cfg: cfg, log: cfg.Log, well: time.Now()}
+	s.found = new(job.Signal)
 	st, err := s.loadState()
 	if err != nil {
 		return nil, err

@@ -13,7 +13,7 @@ import (
 // Module declares the hand-over of a closed office.
 func (g *Giver) Module() module.Module {
 	return module.Module{Name: "handover/giver", Jobs: g.Jobs, Tables: []lifecycle.Table{
-		lifecycle.Cache(lifecycle.Book(shipments), lifecycle.Book(marks)),
+		lifecycle.Cache(lifecycle.Book(shipments), lifecycle.Book(marks)).FromBackup(),
 		{
 			Place:   store.SettingPlace(orderName),
 			Title:   directory.Text{VI: "Lệnh bàn giao", EN: "Hand-over order"},
@@ -40,7 +40,7 @@ func (tk *Taker) Module() module.Module {
 			pageTopic:       ledger.Reading(tk.takePage),
 		},
 		Tables: []lifecycle.Table{
-			lifecycle.Cache(lifecycle.Book(custody.Copies), lifecycle.Book(store.Withdrawn)),
+			lifecycle.Cache(lifecycle.Book(custody.Copies), lifecycle.Book(store.Withdrawn)).FromBackup(),
 			{
 				Place: lifecycle.Book(early),
 				Title: directory.Text{

@@ -53,6 +53,11 @@ func (in Inbox) Take(ctx context.Context, parcel replication.Parcel, body replic
 		return record.Record{}, err
 	}
 	in.arrivals.Regainer.AwaitOffice(ctx, parcel.Manifest.From)
+	if r, ok := in.arrivals.Regainer.(interface{ AdmitTransfer(context.Context) error }); ok {
+		if err := r.AdmitTransfer(ctx); err != nil {
+			return record.Record{}, err
+		}
+	}
 
 	for range attempts {
 		receipt, err := in.take(ctx, parcel, body)

@@ -48,6 +48,7 @@ func (ac *Accounts) accountTables() []lifecycle.Table {
 		},
 		{
 			Place:   store.CorePlace("accounts"),
+			Rejoin:  rejoinAccount,
 			Title:   title,
 			Owner:   lifecycle.Account(nil),
 			Persons: lifecycle.Public(particulars, ac.accountSearch()),
@@ -86,10 +87,11 @@ func signInTables() []lifecycle.Table {
 	again := lifecycle.Lost(directory.Text{VI: "Đăng nhập lại.", EN: "Sign in again."})
 	return []lifecycle.Table{
 		{
-			Place: store.SettingPlace(standingPrefix),
-			Parts: []store.Place{lifecycle.Book(syncedKeys)},
-			Title: title,
-			Owner: lifecycle.Account(lifecycle.BySegment(0)),
+			Place:  store.SettingPlace(standingPrefix),
+			Parts:  []store.Place{lifecycle.Book(syncedKeys)},
+			Rejoin: rejoinStanding,
+			Title:  title,
+			Owner:  lifecycle.Account(lifecycle.BySegment(0)),
 			Persons: lifecycle.Public(directory.Text{
 				VI: "phiên đăng nhập, yếu tố xác thực đã dùng",
 				EN: "sessions, second factors used",

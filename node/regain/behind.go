@@ -56,6 +56,7 @@ func (rg *Regainer) awaitFirst(ctx context.Context) {
 // case.
 func (rg *Regainer) AwaitChain(ctx context.Context, chain digest.Digest) {
 	rg.awaitFirst(ctx)
+	rg.awaitBackup(ctx)
 	wait, cancel := context.WithTimeout(ctx, takeAskTime)
 	defer cancel()
 	err := rg.CatchUp(wait, chain)
@@ -69,6 +70,53 @@ func (rg *Regainer) AwaitChain(ctx context.Context, chain digest.Digest) {
 		rg.Log.Error("another office keeps more of a chain and does not tell it now: what is done here is a fork",
 			"chain", chain.Short(), "err", err)
 	}
+}
+
+// ExpectBackup has actions wait for [Regainer.TakeBackup], for five seconds from now at most.
+func (rg *Regainer) ExpectBackup() {
+	rg.round.mu.Lock()
+	defer rg.round.mu.Unlock()
+	rg.round.backup, rg.round.taken = context.WithTimeout(context.Background(), takeAskTime)
+}
+
+func (rg *Regainer) awaitBackup(ctx context.Context) {
+	_ = rg.Store.AskFence(ctx) // a resumed machine asks its target first; the commit reports a refusal
+	rg.round.mu.Lock()
+	backup := rg.round.backup
+	rg.round.mu.Unlock()
+
+	if backup != nil {
+		<-backup.Done()
+	}
+}
+
+func (r *round) endBackup() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.taken != nil {
+		r.taken()
+	}
+}
+
+// transferWait is for how long an old copy puts transfers off while its backup is not taken.
+const transferWait = time.Hour
+
+var errBackupFirst = errors.New("this office first fetches its later work from the backup; the transfer must wait")
+
+// AdmitTransfer fails while a transfer may be one that the backup has taken already: taken again, it would fork the
+// chain. Its sender tries again.
+func (rg *Regainer) AdmitTransfer(ctx context.Context) error {
+	for begun := time.Now(); rg.round.lostWithin(transferWait); time.Sleep(takeAgain) {
+		var d store.Doubt
+		err := rg.Store.View(func(t *store.Tx) (err error) { d, err = store.DoubtOf(t); return err })
+		if err != nil || d.Gap == 0 {
+			return err
+		}
+		if ctx.Err() != nil || time.Since(begun) > regainLonger {
+			return errBackupFirst
+		}
+	}
+	return nil
 }
 
 // CatchUp takes a chain back if another office has told that it keeps more of it.

@@ -95,7 +95,11 @@ func (c *count) standing(t *store.Tx, here *premises.Premises, day directory.Dat
 	if unsafe := l.unsafeOn(day, c.run()); unsafe > after {
 		used = max(used, unsafe-after)
 	}
-	return after, used, errors.Join(errFrom, errUsed, errLease)
+	doubt, err := store.DoubtOf(t)
+	if doubt.Day == day {
+		used = max(used, doubt.Codes)
+	}
+	return after, used, errors.Join(errFrom, errUsed, errLease, err)
 }
 
 // reached returns the highest running number of a day that is not free any more.

@@ -49,7 +49,9 @@ func (m *Mender) MendAsked(ctx context.Context) { m.mendAsked(ctx) }
 
 func (rg *Regainer) BeginRegain(ctx context.Context) error { return rg.beginRegain(ctx) }
 
-func (rg *Regainer) RegainChain(rs []record.Record) (ledger.Change, error) { return rg.regainChain(rs) }
+func (rg *Regainer) RegainChain(rs []record.Record) (ledger.Change, error) {
+	return rg.regainChain(rs, false)
+}
 
 func (rg *Regainer) RegainFrom(ctx context.Context, from replication.Name) error {
 	return rg.regainFrom(ctx, from)

@@ -198,7 +198,7 @@ func (a *Auditor) learnLease(ctx context.Context) error {
 func (a *Auditor) endLease() {
 	err := a.Store.UpdateEvenIfFull(context.Background(), func(t *store.Tx) error {
 		l, err := readLease(t)
-		if err != nil || l.Run != a.count.run() {
+		if err = errors.Join(err, noteAlive(t, a.Now())); err != nil || l.Run != a.count.run() {
 			return err
 		}
 		l.Run = 0

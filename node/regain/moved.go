@@ -35,12 +35,16 @@ func MarkReplayed(t *store.Tx, now time.Time) error {
 	if err := errors.Join(t.MendDamage(damage.OldCopy, "", now), MarkTakenOver(t, now)); err != nil {
 		return err
 	}
+	return explainOldCopy(t, now, damage.Replayed)
+}
+
+// explainOldCopy sets the detail of the note that the whole store is an old copy.
+func explainOldCopy(t *store.Tx, now time.Time, detail string) error {
 	note, err := oldCopyNote(t)
-	if err != nil || note.Kind != damage.OldCopy {
+	if err != nil {
 		return err
 	}
-	note.Detail = damage.Replayed
-	return t.NoteDamage(note)
+	return t.NoteDamage(damage.Damage{Kind: damage.OldCopy, Since: now, After: note.After, Detail: detail})
 }
 
 // oldCopyNote returns the note that the whole store is an old copy, zero for none.

@@ -1,6 +1,7 @@
 package regain
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"sync"
@@ -19,9 +20,12 @@ type round struct {
 	more  chan struct{} // everybody is to be asked
 
 	mu     sync.Mutex
+	backup context.Context             // ends when actions wait for a later backup no longer; nil for none
+	taken  func()                      // ends it
 	held   int                         // what the first round waits for
 	begun  *int64                      // since when the memory may have had a hole at the start, Unix milliseconds
 	lost   bool                        // something was lost, and everybody is asked
+	lostAt time.Time                   // when that was last found
 	left   map[replication.Name]int64  // since when they may know more than this office, Unix milliseconds
 	near   []replication.Name          // whom this office deals with
 	told   map[replication.Name]bool   // who has told everything since the start
@@ -258,6 +262,12 @@ func (r *round) hasLost() bool {
 	return r.lost
 }
 
+func (r *round) lostWithin(d time.Duration) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return time.Since(r.lostAt) < d
+}
+
 // askAll has everybody asked, once. The store has the note of it already.
 func (r *round) askAll() {
 	r.mu.Lock()
@@ -281,6 +291,7 @@ func (r *round) askAgain() {
 
 func (r *round) wakeLocked() {
 	r.lost = true
+	r.lostAt = time.Now()
 	select {
 	case r.more <- struct{}{}:
 		r.held++

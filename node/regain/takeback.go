@@ -85,7 +85,7 @@ func (rg *Regainer) fetchOne(ctx context.Context, from replication.Name, k peer.
 	if k.Length == 0 {
 		c, err = rg.regainSubmission(a)
 	} else {
-		c, err = rg.regainChain(a.Chain)
+		c, err = rg.regainChain(a.Chain, false)
 	}
 	if err != nil {
 		return err
@@ -173,18 +173,23 @@ func (rg *Regainer) regainSubmission(a peer.Answer) (ledger.Change, error) {
 	return c, nil
 }
 
-// regainChain is a chain that this office wrote, as far as another keeps it.
-func (rg *Regainer) regainChain(rs []record.Record) (ledger.Change, error) {
+// regainChain is a chain that this office wrote, as far as another keeps it. Only the office's own backup may bring
+// copies of other chains.
+func (rg *Regainer) regainChain(rs []record.Record, fromBackup bool) (ledger.Change, error) {
 	chain, s, err := rg.Ledger.VerifyChain(rs)
 	if err != nil {
 		return ledger.Change{}, err
 	}
-	if !ledger.Wrote(chain, string(rg.Code)) {
+	wrote := ledger.Wrote(chain, string(rg.Code))
+	if !wrote && !fromBackup {
 		return ledger.Change{}, content.Refuse("the chain is another office's", nil)
 	}
 	c := ledger.Change{Chain: s.Chain, Files: ledger.Attachments(chain), Reports: true}
+	if fromBackup {
+		c.Files = nil // its rows say which the office holds
+	}
 	c.Extra = func(t *store.Tx) error {
-		if err := rg.Ledger.PutCopy(t, chain); err != nil {
+		if err := rg.Ledger.PutCopy(t, chain); err != nil || !wrote {
 			return err
 		}
 		if h, err := t.Head(s.Chain); err != nil || h.ID != s.Head {

@@ -81,16 +81,17 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	}
 
 	claim := n.newClaim(l)
-	var restart func(context.Context, func() bool) bool
-	if n.canRestart() {
-		restart = func(ctx context.Context, prepare func() bool) bool { return n.gate.stopIfBehind(ctx, claim, prepare) }
+	putBack := func(ctx context.Context, until time.Time) error {
+		claim.Renew(ctx, seatWait) // a second machine may be writing the backup
+		o.Regainer.ExpectBackup()
+		return o.Regainer.PutBack(ctx, until)
 	}
 	own, err := guardian.New(guardian.Config{
 		Dir: n.path(backupFolder), Self: n.self(), Ring: n.ring, Link: l, Guardians: g.guardians, Key: key,
-		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: o.Regainer.PutBack,
+		Store: n.store, Blobs: n.blobs, Now: n.cfg.Now, Log: n.log, PutBack: putBack,
 		Former: func() []replication.Name { return g.everGuarding(n.enrolment.Office) }, Local: others,
 		Closed: func() ([]guardian.Closed, error) { return n.closedBefore(o, g) }, Rewrites: n.rewrites,
-		Via: g.via, Wanted: g.wanted, Before: n.copySettings, Restart: restart, RolledBack: n.rolledBack(),
+		Via: g.via, Wanted: g.wanted, Before: n.copySettings, Current: o.Auditor.EndDoubt, RolledBack: n.rolledBack(),
 		Admit: func(ctx context.Context) error {
 			claim.Confirm(ctx, seatWait)
 			return ctx.Err()
@@ -98,6 +99,10 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	})
 	if err != nil {
 		return backups{}, err
+	}
+
+	if n.unanswered {
+		n.doubtNumbers(context.Background(), o, own)
 	}
 
 	n.store.SetHousekeeping(housekeeping(o))

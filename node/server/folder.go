@@ -35,6 +35,8 @@ type folder struct {
 	primary   *standby.Primary
 	gate      *writeGate
 	*stores
+
+	unanswered bool // at the start, the backup target has not confirmed that the data are current
 }
 
 // stores hold dossiers, attachments and the parcels under way.

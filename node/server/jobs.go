@@ -28,7 +28,7 @@ func (n *Server) runJobs(ctx context.Context, claim *seat.Claim) error {
 		n.upkeep.AwaitRefill(ctx) // acts wait for the office's jobs
 		late.Go(func() { n.runFeatureJobs(ctx) })
 		n.awaitPages(ctx) // destruction and hand-over must know the tables that features declare
-		n.jobs.Run(ctx, n.holdBack(n.office.Jobs())...)
+		n.jobs.Run(ctx, append(n.holdBack(n.office.Jobs()), n.takeBackupJob())...)
 	})
 	late.Go(func() {
 		claim.Await(ctx) // a second machine must not draw the post to itself

@@ -1,9 +1,12 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"time"
 
+	"motcua/crypto/job"
+	"motcua/node/damage"
 	"motcua/node/guardian"
 	"motcua/node/internal/recovery/revocation"
 	"motcua/node/internal/recovery/settingscopy"
@@ -15,7 +18,7 @@ import (
 )
 
 // replayBackup brings an old data folder up to its backup, before the office opens. Where that cannot be done, the
-// node goes on with what it has.
+// node opens with what it has: see takeBackupJob.
 func (n *folder) replayBackup(ctx context.Context, l *link.Link) (err error) {
 	if _, offline := n.cfg.Conn.(unplugged); offline || n.hasLeft() {
 		return nil
@@ -29,10 +32,8 @@ func (n *folder) replayBackup(ctx context.Context, l *link.Link) (err error) {
 		Resolver: n.replica, Options: store.Options{Log: n.log, NoMerging: n.cfg.Store.NoMerging},
 		Prepare: n.prepareReplayed,
 	}
-	answered, ahead, again := r.Ask(ctx)
-	if ahead || again {
-		n.gate.lastAhead = time.Now()
-	}
+	answered, ahead, _ := r.Ask(ctx)
+	n.unanswered = !answered || ahead
 	if answered {
 		err = n.checkAlone(ctx, l, ahead)
 	}
@@ -64,7 +65,7 @@ func (n *folder) replaceStore(ctx context.Context, r *guardian.Replayer) error {
 	}
 
 	if failed != nil {
-		n.log.Error("the node goes on with its old data; motcua restore --at can fetch the later backup", "err", failed)
+		n.log.Warn("the node opens with its old data, and takes the later work while it runs", "err", failed)
 		return nil
 	}
 	n.log.Info("the backup is replayed", "until", until)
@@ -78,6 +79,51 @@ func (n *folder) prepareReplayed(ctx context.Context, staged *store.Store) error
 		return err
 	}
 	return settingscopy.Advance(n.store, staged, n.cfg.Dir)
+}
+
+// doubtNumbers keeps a node that may be an old copy from giving a number twice. Without a backup, nothing could end
+// the doubt.
+func (n *folder) doubtNumbers(ctx context.Context, o *office.Office, backup *guardian.Streamer) {
+	if backup.Status().Segments == 0 {
+		return
+	}
+	if err := o.Auditor.BeginDoubt(ctx); err != nil {
+		n.log.Error("no numbers are skipped, though the backup target has not answered", "err", err)
+	}
+}
+
+// takeBackupJob brings a later backup into the running node, and reads again what that keeps in memory.
+func (n *Server) takeBackupJob() job.Job {
+	take := func(ctx context.Context, from guardian.Later) (bool, error) {
+		whole, err := n.office.Regainer.TakeBackup(ctx, from)
+		n.office.Till.LoadRates()
+		if err != nil {
+			return false, err
+		}
+
+		defer n.jobs.Hurry()
+		allSettings, err := n.takeSettings(ctx, cmp.Or(from.Base, n.store), from.Store)
+		return whole && allSettings, err
+	}
+
+	return n.backup.TakeJob(guardian.Taker{
+		Resolver: n.replica, Options: store.Options{Log: n.log, NoMerging: n.cfg.Store.NoMerging}, Take: take,
+		Failed: n.office.Regainer.BackupWaits,
+	})
+}
+
+// takeSettings takes the files of settings that only the backup has changed, and reports the others.
+func (n *Server) takeSettings(ctx context.Context, base, later *store.Store) (whole bool, _ error) {
+	conflicts := settingscopy.Conflicts(base, later, n.cfg.Dir)
+	for _, name := range conflicts {
+		d := damage.Damage{Kind: damage.Conflict, Key: name, Detail: name, Since: n.cfg.Now()}
+		if err := n.store.Update(ctx, func(t *store.Tx) error { return t.NoteDamage(d) }); err != nil {
+			return false, err
+		}
+	}
+
+	defer n.loadSettings()
+	return len(conflicts) == 0, settingscopy.Advance(base, later, n.cfg.Dir)
 }
 
 // housekeeping tells which places hold no acknowledged work. Each start writes the counts of revocations again; a

@@ -77,7 +77,7 @@ func (m *machine) has(name string) (found bool) {
 	return found
 }
 
-// serveOffline starts a node that could start itself again.
+// serveOffline starts a node that watches its clock.
 func (m *machine) serveOffline() {
 	m.cut(true)
 	begun := time.Now()
@@ -132,22 +132,18 @@ func TestAReplayNeverLosesOfflineWork(t *testing.T) {
 		m.kill()
 
 		m.w.must(m.serve())
-		m.mustHave("first", "offline")
+		m.awaitLaterWork()
+		m.mustHave("first", "second", "offline")
 	})
 }
 
-func TestALateAnswerRestartsANodeWithoutWork(t *testing.T) {
+func TestALateAnswerBringsTheWorkBack(t *testing.T) {
 	withOldImage(t, func(t *testing.T, m *machine, image string) {
 		m.rollBack(image)
 		m.serveOffline()
 		time.Sleep(30 * time.Second)
 		m.cut(false)
-		m.w.until("the node ends", m.hasEnded)
-		if !errors.Is(m.err, update.ErrRestart) {
-			t.Fatalf("it ends with %v, want a restart", m.err)
-		}
-
-		m.w.must(m.serve())
+		m.awaitLaterWork()
 		m.mustHave("first", "second")
 	})
 }

@@ -7,7 +7,6 @@ import (
 
 	"motcua/crypto/job"
 	"motcua/node/store"
-	"motcua/replication/seat"
 )
 
 // A machine that is resumed from a snapshot with its memory passes no check at a start. Its signs are a clock that
@@ -16,25 +15,23 @@ const (
 	clockTick = 5 * time.Second
 	clockJump = 10 * time.Second // between two readings, forwards or backwards
 	jumpWait  = 3 * time.Second  // for which updates await the target's answer after a jump
-	// restartRest follows a backup that was found ahead. Without it, a replay that fails would restart the node for
-	// ever, and so would two copies that reach no arbiter.
-	restartRest = time.Hour
 )
 
 // writeGate holds updates back while the node may be an old copy, and refuses them once it has to stop.
 type writeGate struct {
 	machine func() time.Time
 	jumped  job.Signal
-	restart job.Signal
 
-	mu        sync.Mutex
-	onJump    func()          // nil while the clock is not watched
-	seen      time.Time       // the last reading of the clock
-	held      context.Context // updates wait for its end; nil for none
-	release   func()          // ends the hold of the last jump
-	closed    bool
-	lastAhead time.Time
+	mu      sync.Mutex
+	onJump  func()          // nil while the clock is not watched
+	seen    time.Time       // the last reading of the clock
+	held    context.Context // updates wait for its end; nil for none
+	release func()          // ends the hold of the last jump
+	closed  bool
 }
+
+// unheld marks the context of the updates that the others wait for.
+type unheld struct{}
 
 // pass is a part of the store's fence.
 func (g *writeGate) pass(ctx context.Context) error {
@@ -47,7 +44,7 @@ func (g *writeGate) pass(ctx context.Context) error {
 		switch {
 		case closed:
 			return store.ErrFenced
-		case held == nil || held.Err() != nil:
+		case held == nil, held.Err() != nil, ctx.Value(unheld{}) != nil:
 			return nil
 		}
 
@@ -104,40 +101,9 @@ func (g *writeGate) close() {
 	g.closed = true
 }
 
-// stopIfBehind is the streamer's Restart. Updates wait while the arbiters look for a second machine.
-func (g *writeGate) stopIfBehind(ctx context.Context, claim *seat.Claim, prepare func() bool) bool {
-	held, release := context.WithCancel(context.Background())
-	defer release()
-
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.closed || time.Since(g.lastAhead) < restartRest {
-		return g.closed
-	}
-	g.held = held
-
-	g.mu.Unlock()
-	claim.Renew(ctx, seatWait)
-	g.mu.Lock()
-	if g.closed || ctx.Err() != nil {
-		return g.closed
-	}
-
-	// The fence is also asked before an update's answer. So work that prepare does not see is never acknowledged.
-	g.lastAhead = time.Now()
-	g.closed = prepare()
-	if g.closed {
-		g.restart.Send()
-	}
-	return g.closed
-}
-
-// canRestart tells whether anything starts this node again.
-func (n *folder) canRestart() bool { return n.cfg.Program != "" }
-
 // watchForResume asks the backup target at each sign of a snapshot, until ctx ends.
 func (n *Server) watchForResume(ctx context.Context) {
-	if !n.canRestart() || n.primary.AwaitLease(ctx) != nil {
+	if n.cfg.Program == "" || n.primary.AwaitLease(ctx) != nil {
 		return
 	}
 
@@ -147,11 +113,14 @@ func (n *Server) watchForResume(ctx context.Context) {
 	defer clock.Wait()
 	clock.Go(func() { n.gate.watchClock(ctx, countApart) })
 
+	ctx = context.WithValue(ctx, unheld{}, true)
 	for {
+		doubt := func() {}
 		select {
 		case <-ctx.Done():
 			return
 		case <-n.gate.jumped.Sent():
+			doubt = sync.OnceFunc(func() { n.doubtNumbers(ctx, n.office, n.backup) })
 		case <-n.claim.Changed():
 		}
 
@@ -159,9 +128,12 @@ func (n *Server) watchForResume(ctx context.Context) {
 		release := n.gate.release
 		n.gate.mu.Unlock()
 
+		late := time.AfterFunc(jumpWait-time.Second, doubt)
 		if err := n.backup.Compare(ctx); err != nil {
 			n.log.Debug("the backup is not compared", "err", err)
+			doubt()
 		}
+		late.Stop()
 		if release != nil {
 			release()
 		}

@@ -11,12 +11,10 @@ import (
 
 	"motcua/directory"
 	"motcua/node/damage"
-	"motcua/node/store"
-	"motcua/node/update"
 	"motcua/node/upkeep"
 )
 
-// serveWithClock starts a node that could start itself again. Jump moves its machine's clock.
+// serveWithClock starts a node that watches its clock. Jump moves its machine's clock.
 func (m *machine) serveWithClock() (jump func(time.Duration)) {
 	var ahead atomic.Int64
 	now := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
@@ -60,7 +58,7 @@ func (m *machine) openLoss() *damage.Group {
 	return nil
 }
 
-func TestAResumedNodeReplaysBeforeItWrites(t *testing.T) {
+func TestAResumedNodeSkipsNumbersBeforeItWrites(t *testing.T) {
 	withOldImage(t, func(t *testing.T, m *machine, _ string) {
 		m.stop()
 		jump := m.serveWithClock()
@@ -69,13 +67,13 @@ func TestAResumedNodeReplaysBeforeItWrites(t *testing.T) {
 
 		m.cut(false)
 		jump(time.Minute)
-		if _, err := act(m.node, "stale"); !errors.Is(err, store.ErrFenced) {
-			t.Fatalf("the first action = %v, want a refusal", err)
+		m.enter("resumed")
+		if m.nextSheet() == 1 {
+			t.Error("no number is skipped")
 		}
-		m.awaitEnd(update.ErrRestart)
 
-		m.serveWithClock()
-		m.mustHave("before", "later")
+		m.awaitLaterWork()
+		m.mustHave("before", "later", "resumed")
 		if g := m.openLoss(); g == nil || !g.Replayed {
 			t.Errorf("report = %+v, want that of a replay", g)
 		}
@@ -92,12 +90,10 @@ func TestABrokenSessionFindsTheOtherWriter(t *testing.T) {
 
 		m.cut(false)
 		other.awaitEnd(directory.ErrFinal)
-		m.awaitEnd(update.ErrRestart)
+		m.awaitLaterWork()
 		if time.Now().After(nextRound) {
 			t.Error("the node has waited for its next round")
 		}
-
-		m.serveWithClock()
 		m.mustHave("before", "later")
 	})
 }
@@ -122,13 +118,14 @@ func TestAResumedNodeKeepsItsOfflineWorkAndTells(t *testing.T) {
 			t.Errorf("two offline actions take %v", took)
 		}
 
-		m.cut(false)
-		m.w.until("the loss is reported", func() bool { return m.openLoss() != nil })
-		if m.openLoss().Replayed {
-			t.Error("the loss passes for a replay")
+		if m.doubt().Gap == 0 {
+			t.Error("no number is skipped")
 		}
+
+		m.cut(false)
+		m.awaitLaterWork()
 		m.work("online")
-		m.mustHave("offline", "online")
+		m.mustHave("later", "offline", "online")
 	})
 }
 

@@ -200,9 +200,6 @@ func (n *Server) work(ctx context.Context) error {
 	case <-ctx.Done():
 	case <-n.primary.Gone():
 	case err = <-errs:
-	case <-n.gate.restart.Sent():
-		n.log.Warn("the backup is ahead: the node starts again to replay it")
-		err = update.ErrRestart
 	case <-n.store.Failed():
 		err = n.store.Err()
 	}

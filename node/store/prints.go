@@ -68,7 +68,12 @@ func (ps Prints) Next(office string, k letter.Kind, at int64) (uint32, error) {
 	if err != nil {
 		return 0, ps.tx.fail(err)
 	}
-	n += gap + 1
+	doubted, err := PassDoubt(ps.tx, gapName(office, year, k), year)
+	if err != nil {
+		return 0, ps.tx.fail(err)
+	}
+
+	n += gap + doubted + 1
 	if gap > 0 {
 		err = ps.depositResumed(Resumed{Office: office, Year: year, Kind: k, Number: n}, at)
 	}

@@ -9,6 +9,7 @@ var damageKeys = map[damage.Kind][2]string{
 	damage.Paper:     {"damage.paper", "damage.paper_do"},
 	damage.Signature: {"damage.signature", "damage.signature_do"},
 	damage.Code:      {"damage.code", "damage.code_do"},
+	damage.Conflict:  {"damage.conflict", "damage.conflict_do"},
 	damage.Record:    {"damage.record", "damage.record_do"},
 	damage.Database:  {"damage.database", "damage.database_do"},
 }

@@ -44,6 +44,9 @@ type AddEvent = func(dossier.Event) (dossier.State, error)
 func (tl *Till) Drawer() *Drawer { return &Drawer{till: tl} }
 
 func (d *Drawer) lock(ctx context.Context) error {
+	if err := d.till.Store.AskFence(ctx); err != nil { // a resumed machine asks its backup target before it numbers
+		return err
+	}
 	if d.locked {
 		return nil
 	}
@@ -267,7 +270,9 @@ func (d *Drawer) write(t *store.Tx, p payment) error {
 		r.Recovered = true
 		return issue(t, r, p.after)
 	}
-	return errors.Join(n.skipTo(t, r.Ref.Number-1, r.At, ""),
+
+	_, errDoubt := store.PassDoubt(t, n.series, r.Day().Time().Year())
+	return errors.Join(errDoubt, n.skipTo(t, r.Ref.Number-1, r.At, ""),
 		counts.Put(t, n.series, count{r.Ref.Number, r.At, n.Loss}), issue(t, r, p.after))
 }
 

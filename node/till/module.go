@@ -90,6 +90,7 @@ func (tl *Till) tables() []lifecycle.Table {
 			Kept:   lifecycle.Scheduled(retention.Receipts, Aged()...),
 			Merger: lifecycle.ReadOnly.WithUnsettled(unsettledReceipts).OnArrival(receiptArrived),
 			Loss:   lifecycle.Deposited(cancel).AndLost(lost.Advice),
+			Rejoin: rejoin,
 		},
 		{
 			Place:   lifecycle.Book(counts),
@@ -100,6 +101,7 @@ func (tl *Till) tables() []lifecycle.Table {
 			Kept:    lifecycle.Permanent,
 			Merger:  lifecycle.ReadOnly,
 			Loss:    lost,
+			Rejoin:  rejoin,
 		},
 		{
 			Place: lifecycle.Book(closings),
@@ -111,6 +113,7 @@ func (tl *Till) tables() []lifecycle.Table {
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent.Holding(lifecycle.CashOpen, tl.cashHold),
 			Merger:  lifecycle.ReadOnly.WithUnsettled(tl.unsettledCash),
+			Rejoin:  rejoin,
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Kiểm đếm tiền, đối chiếu với bản in và chốt quỹ lại.",
 				EN: "Count the cash, compare it with the printed closings and close it again.",
@@ -129,6 +132,7 @@ func (tl *Till) tables() []lifecycle.Table {
 		{
 			Place:   store.SettingPlace(seriesPrefix),
 			Parts:   []store.Place{store.SettingPlace(numberPrefix)},
+			Rejoin:  func(_ *store.Tx, v store.Versions) (bool, error) { return v.Both, nil }, // the pad in use
 			Title:   settings,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,

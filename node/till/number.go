@@ -83,7 +83,11 @@ func (s Setup) numbering(t *store.Tx, day directory.Date) (numbering, error) {
 		n.lost = times * (leftOut + leftOutAMinute*uint32(max(loss-c.At, 0)/time.Minute.Milliseconds()))
 	}
 	n.count = count{max(c.Last, s.Issuer.First-1), c.At, loss}
-	return n, errors.Join(err, errLoss)
+
+	// A mere doubt must not use up the range.
+	doubt, errDoubt := store.DoubtOf(t)
+	n.lost += min(doubt.Skip(n.series, day.Time().Year()), n.left()/2)
+	return n, errors.Join(err, errLoss, errDoubt)
 }
 
 func (n numbering) next() ereceipt.Ref {
@@ -176,6 +180,7 @@ func (s Setup) recount(t *store.Tx, day directory.Date, used *uint32) error {
 		return ereceipt.ErrUsed
 	default:
 		c = count{*used, s.At, s.Loss}
+		_, err = store.PassDoubt(t, series, day.Time().Year())
 	}
-	return errors.Join(n.skipTo(t, max(c.Last, s.Issuer.First-1), s.At, s.By), counts.Put(t, series, c))
+	return errors.Join(err, n.skipTo(t, max(c.Last, s.Issuer.First-1), s.At, s.By), counts.Put(t, series, c))
 }

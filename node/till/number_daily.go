@@ -12,7 +12,7 @@ import (
 // nextOfDay numbers a cash closing or a summary within its day. A day can be closed or reported later, so every day
 // that began before a loss of data leaves a gap, once for that loss.
 func nextOfDay(t *store.Tx, series string, day directory.Date) (int, error) {
-	if err := skipLostNumbers(t, series, day); err != nil {
+	if err := errors.Join(skipLostNumbers(t, series, day), skipDoubtedNumbers(t, series, day)); err != nil {
 		return 0, err
 	}
 	n, err := t.NextNumber(series, string(day))
@@ -55,4 +55,15 @@ func nextSummary(t *store.Tx, day directory.Date) (int, error) {
 		last = max(last, r.Summary.Number)
 	}
 	return last + step, errors.Join(err, errStep)
+}
+
+func skipDoubtedNumbers(t *store.Tx, series string, day directory.Date) error {
+	doubt, err := store.DoubtOf(t)
+	if err != nil || doubt.Day < day {
+		return err
+	}
+
+	skip, errSkip := store.PassDoubt(t, series+"/"+string(day), doubt.Day.Time().Year())
+	last, err := t.LastNumber(series, string(day))
+	return errors.Join(errSkip, err, t.RaiseNumber(series, string(day), last+skip))
 }

@@ -54,6 +54,16 @@ func (b Books) certainSince(t *store.Tx) (int64, error) {
 	return loss + time.Second.Milliseconds(), nil // a loss is noted in whole seconds
 }
 
+// doubtWait is for how long no summary leaves by itself after a start without the backup target's answer.
+const doubtWait = 24 * time.Hour
+
+// awaitsBackup tells whether that wait lasts: the backup may show that the receipts are reported already.
+func (rp *Reporter) awaitsBackup() bool {
+	var doubt store.Doubt
+	err := rp.Store.View(func(t *store.Tx) (err error) { doubt, err = store.DoubtOf(t); return err })
+	return err == nil && rp.Now().Sub(time.UnixMilli(doubt.Since)).Abs() < doubtWait
+}
+
 // heldBefore returns the report as held if it was waiting at a loss, because it may have been delivered since. This
 // is not stored, so that a later version can still come back from a former successor.
 func (r Report) heldBefore(certain int64) Report {

@@ -30,6 +30,7 @@ func (r *Register) Module() module.Module {
 			}, r.documentSearch()),
 			Kept:   lifecycle.Scheduled(retention.Outgoing, aged()),
 			Merger: lifecycle.ReadOnly,
+			Rejoin: book.Rejoin,
 			Loss:   lost,
 		},
 		{
@@ -39,6 +40,7 @@ func (r *Register) Module() module.Module {
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
 			Merger:  lifecycle.ReadOnly,
+			Rejoin:  book.Rejoin,
 			Loss:    lost,
 		},
 		{

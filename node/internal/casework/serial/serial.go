@@ -94,12 +94,16 @@ func (b Book[T]) standing(t *store.Tx, s Series) (count, losses, error) {
 		c.skipTo(c.Last+out-c.Allowed, Run{Cause: Lost})
 		c.Allowed = out
 	}
-	return c, l, errors.Join(errCount, err)
+
+	doubt, errDoubt := store.DoubtOf(t)
+	c.skipTo(c.Last+doubt.Skip(string(b)+s.name(), s.Year), Run{Cause: Lost})
+	return c, l, errors.Join(errCount, errDoubt, err)
 }
 
 func (b Book[T]) write(t *store.Tx, s Series, c count, l losses, at int64) error {
 	l.At = max(l.At, at)
-	return errors.Join(b.counts().Put(t, s.name(), c), b.putLosses(t, l))
+	_, err := store.PassDoubt(t, string(b)+s.name(), s.Year)
+	return errors.Join(err, b.counts().Put(t, s.name(), c), b.putLosses(t, l))
 }
 
 // Find returns the entry of a number or, for 0, of a label.

@@ -17,7 +17,7 @@ func (b *Books) Module() module.Module {
 		Audits:   b.audits(),
 		Messages: map[string]ledger.Reader{BillTopic: ledger.Reading(b.takeBillChange)},
 		Tables: []lifecycle.Table{
-			b.entryTable(), b.countTable(), changeTable(), b.preparedTable(), b.ecopyTable(), settingsTable(),
+			b.entryTable(), b.countTable(), changeTable(), b.preparedTable(), b.ecopyTable(), b.settingsTable(),
 		},
 	}
 }
@@ -50,6 +50,7 @@ func (b *Books) entryTable() lifecycle.Table {
 		Kept:   lifecycle.Scheduled(retention.Certification, b.Aged()).Holding(lifecycle.Unpaid, refundHold),
 		Merger: lifecycle.ReadOnly.WithUnsettled(unsigned).OnArrival(b.entryArrived).OnConflict(b.salvageEntry),
 		Loss:   lifecycle.Deposited(b.restoreStrike).AndLost(lossAdvice()),
+		Rejoin: b.rejoin,
 	}
 }
 
@@ -67,6 +68,7 @@ func (b *Books) countTable() lifecycle.Table {
 		Persons: lifecycle.Staff,
 		Kept:    lifecycle.Permanent,
 		Merger:  lifecycle.ReadOnly.WithReminders(b.remindToClose).OnArrival(feeArrived),
+		Rejoin:  b.rejoin,
 		Loss:    lifecycle.Lost(lossAdvice()),
 	}
 }
@@ -75,6 +77,7 @@ func changeTable() lifecycle.Table {
 	return lifecycle.Table{
 		Place:   lifecycle.Book(changes),
 		Parts:   []store.Place{lifecycle.Book(lastChange)},
+		Rejoin:  lifecycle.KeepOurs,
 		Title:   booksTitle(),
 		Owner:   lifecycle.Office,
 		Persons: lifecycle.Nobody,
@@ -112,6 +115,7 @@ func (b *Books) ecopyTable() lifecycle.Table {
 			EN: "until their entry is struck out or destroyed",
 		}),
 		Merger: lifecycle.ReadOnly,
+		Rejoin: b.rejoin,
 		Loss: lifecycle.Lost(directory.Text{
 			VI: "Cấp lại bản sao còn thiếu.",
 			EN: "Issue missing copies again.",
@@ -119,10 +123,11 @@ func (b *Books) ecopyTable() lifecycle.Table {
 	}
 }
 
-func settingsTable() lifecycle.Table {
+func (b *Books) settingsTable() lifecycle.Table {
 	return lifecycle.Table{
 		Place:   lifecycle.Book(settings),
 		Parts:   []store.Place{lifecycle.Book(lastSigners)},
+		Rejoin:  b.rejoin,
 		Title:   directory.Text{VI: "Thiết lập chứng thực", EN: "Certification settings"},
 		Owner:   lifecycle.Office,
 		Persons: lifecycle.Staff,

@@ -32,6 +32,7 @@ type DamageCard struct {
 	damage.Group
 	What, Remedy string
 	Tag          ui.Tag
+	Names        []string // of the records in conflict
 }
 
 // NewStoredData words the page.
@@ -49,7 +50,11 @@ func NewStoredData(l text.Lang, groups []damage.Group, read time.Time) StoredDat
 		}
 
 		what, remedy := l.Damage(g.Kind)
-		p.Damage = append(p.Damage, DamageCard{g, what, remedy, tag})
+		card := DamageCard{Group: g, What: what, Remedy: remedy, Tag: tag}
+		for _, record := range g.Records {
+			card.Names = append(card.Names, record.In(string(l)))
+		}
+		p.Damage = append(p.Damage, card)
 	}
 	return p
 }

@@ -19,6 +19,7 @@ func sampleStoredData(s *sampler.Sampler) {
 	code := func(n int) string { return fmt.Sprintf("H32.22327-261120-%04d", n) }
 	all := []damage.Damage{
 		{Kind: damage.OldCopy, Code: code(8), Since: found, After: found.AddDate(0, 0, -2)},
+		{Kind: damage.Conflict, Key: "Dossiers " + code(6), Detail: "Hồ sơ " + code(6), Code: code(6), Since: found},
 		{Kind: damage.Database, Since: found},
 		{Kind: damage.Paper, Code: code(9), Since: found, Mended: s.Now},
 		{Kind: damage.Paper, Code: code(7), Since: found, Settled: damage.Settlement{

@@ -1,6 +1,9 @@
 package erasure
 
 import (
+	"errors"
+
+	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
@@ -19,9 +22,20 @@ func (e *Eraser) Module() module.Module {
 			Kept:    lifecycle.Permanent,
 			Merger:  lifecycle.Follows,
 			Loss:    lifecycle.Regained,
+			Rejoin:  rejoin,
 		},
 		lifecycle.Cache(lifecycle.Book(heard), lifecycle.Book(rewritten), lifecycle.Book(deferred)),
 		lifecycle.Cache(lifecycle.Book(announced)),
 	}
 	return module.Module{Name: "erasure", Jobs: e.Jobs, Questions: e.topics(), Tables: tables, Audits: e.audits()}
+}
+
+// rejoin has the certificates of a later backup carried out here, and filed again: the directory may be old too.
+func rejoin(t *store.Tx, v store.Versions) (bool, error) {
+	if v.Place != lifecycle.Book(own) || v.Theirs == nil {
+		return v.Theirs == nil, nil
+	}
+
+	r, err := store.DecodeBytes[record.Record](v.Theirs)
+	return false, errors.Join(err, waiting.Put(t, r.ID().String(), r), unfiled.Put(t, v.Row.Name, v.Row.Name))
 }

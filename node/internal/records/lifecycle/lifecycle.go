@@ -38,6 +38,9 @@ type Table struct {
 	Kept    Retention // how long they are kept
 	Merger  Merger    // what a successor gets
 	Loss    Loss      // where they come back from, if they are later than the disk or the backup
+
+	// Rejoin may be nil. Counters, sums and lists in one row need it.
+	Rejoin Rejoin
 }
 
 // Book is the place of a [store.Book].

@@ -1,12 +1,16 @@
 package signinlog
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"motcua/crypto/job"
 	"motcua/directory"
+	"motcua/node/internal/base/sorting"
 	"motcua/node/internal/module"
 	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
 )
 
 // Module declares the sign-in log.
@@ -21,6 +25,7 @@ func (l Log) Module() module.Module {
 		}, lifecycle.WithAccount),
 		Kept:   lifecycle.Expiring(directory.Text{VI: "90 ngày", EN: "90 days"}),
 		Merger: lifecycle.NotNeeded,
+		Rejoin: rejoin,
 		Loss: lifecycle.Lost(directory.Text{
 			VI: "Ghi khoảng thời gian bị thiếu vào biên bản sự cố.",
 			EN: "Note the missing period in the incident report.",
@@ -30,4 +35,13 @@ func (l Log) Module() module.Module {
 
 func (l Log) jobs() []job.Job {
 	return []job.Job{{Name: "signinlog/sweep", Do: l.sweep, Delay: time.Hour, Every: 24 * time.Hour}}
+}
+
+// rejoin lists the attempts that a later backup has among those here.
+func rejoin(t *store.Tx, v store.Versions) (bool, error) {
+	return lifecycle.Combine(v, func(ours, theirs []Entry) error {
+		all := slices.Concat(ours, slices.DeleteFunc(theirs, func(e Entry) bool { return slices.Contains(ours, e) }))
+		sorting.SortStableFunc(all, func(a, b Entry) int { return cmp.Compare(b.At, a.At) })
+		return entries.Put(t, v.Row.Name, all)
+	})
 }

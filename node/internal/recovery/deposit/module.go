@@ -28,6 +28,7 @@ func (k *Keeper) Module() module.Module {
 			Kept:   lifecycle.UntilReplaced,
 			Merger: lifecycle.NotNeeded,
 			Loss:   lifecycle.Regained,
+			Rejoin: lifecycle.KeepOurs, // so the directory brings a prohibition whose row is in conflict
 		},
 	}}
 }

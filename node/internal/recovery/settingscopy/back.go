@@ -70,6 +70,20 @@ func Advance(own, later *store.Store, dir string) error {
 	return nil
 }
 
+// Conflicts names the files that [Advance] leaves as they are, though the later store has changed them.
+func Conflicts(own, later *store.Store, dir string) (names []string) {
+	old, _, _ := readIndex(own)
+	theirs, _, _ := readIndex(later)
+	here := readAll(own, old, dir)
+	for _, name := range settings {
+		bothChanged := here.Settings[name] != old.Settings[name] && theirs.Settings[name] != old.Settings[name]
+		if bothChanged && here.Settings[name] != theirs.Settings[name] {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 // Repoint is for the copy of a data folder that is about to become dir on another machine. It writes the secrets and
 // roots that this machine lacks into the copy, and has the settings name them. It can be repeated after a crash.
 func Repoint(s *store.Store, copied, dir string) error {

@@ -1,0 +1,99 @@
+package certify
+
+import (
+	"errors"
+	"reflect"
+	"strings"
+
+	"motcua/node/internal/casework/serial"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/store"
+)
+
+// rejoin is the [lifecycle.Rejoin] of the books. Entries come first, so sums and words are made from them again.
+func (b *Books) rejoin(t *store.Tx, v store.Versions) (bool, error) {
+	if v.Theirs == nil {
+		return false, nil
+	}
+
+	switch v.Place {
+	case entriesPlace():
+		return b.rejoinEntry(t, v)
+	case lifecycle.Book(byDossier), lifecycle.Book(byPerson), lifecycle.Book(byOwner), lifecycle.Book(piles),
+		lifecycle.Book(unscanned):
+		// A number that was given twice must not lead to the other person's entry.
+		ref, err := store.DecodeBytes[certbook.Ref](v.Theirs)
+		ours, _ := find(t, ref)
+		theirs, _ := find(v.Backup(), ref)
+		return ours.Chain != theirs.Chain, err
+	case lifecycle.Book(textIndex):
+		return lifecycle.Combine(v, func(ours, theirs []indexed) error {
+			return reindex(t, v.Row, append(ours, theirs...))
+		})
+	case lifecycle.Book(tallies):
+		if b.wasMerged(b.writer(t)) { // its sums have deductions beside them
+			return false, nil
+		}
+		return lifecycle.Combine(v, func(ours, theirs certbook.Tally) error {
+			return retally(t, v.Row.Name, ours.Plus(theirs))
+		})
+	case lifecycle.Book(lastSigners), lifecycle.Book(opened):
+		return v.Both, nil
+	}
+	return numbers.Rejoin(t, v)
+}
+
+func (b *Books) rejoinEntry(t *store.Tx, v store.Versions) (bool, error) {
+	row, err := store.DecodeBytes[serial.Entry[certbook.Entry]](v.Theirs)
+	theirs := row.Of
+	if err != nil || !v.Both {
+		return false, errors.Join(err, logChange(t, theirs))
+	}
+	if v.Ours == nil { // it was destroyed
+		return true, nil
+	}
+
+	errSalvage := b.salvageEntry(t, v.Place, v.Theirs)
+	ours, err := find(t, theirs.Ref)
+	if err = errors.Join(errSalvage, err); err != nil || reflect.DeepEqual(ours, theirs) {
+		return true, err
+	}
+	if ours.Chain != theirs.Chain && !ours.Typed && ours.Doubled == 0 {
+		ours.Doubled = theirs.At
+		if err := errors.Join(replace(t, ours), doubled.Put(t, keyOf(ours.Ref), ours.Ref)); err != nil {
+			return true, err
+		}
+	}
+	return true, lifecycle.Conflict(b.Wording(theirs.Day()).Number(theirs) + " (" + theirs.Code + ")")
+}
+
+// seriesInKey reads the series with which the name of a row begins.
+func seriesInKey(name string) certbook.Series {
+	text, _, _ := strings.Cut(name, "/")
+	s, _ := certbook.ParseSeries(text)
+	return s
+}
+
+func reindex(t *store.Tx, block store.Stored, all []indexed) error {
+	failed := block.Delete()
+	for _, x := range all {
+		e, err := find(t, certbook.Ref{Series: seriesInKey(block.Name), Number: x.Number})
+		if !errors.Is(err, ErrNoEntry) {
+			failed = errors.Join(failed, err, index(t, e))
+		}
+	}
+	return failed
+}
+
+// retally counts a month again, among the numbers that a tally spans.
+func retally(t *store.Tx, month string, span certbook.Tally) error {
+	var sum certbook.Tally
+	err := numbers.Each(t, seriesOf(seriesInKey(month)), span.First, func(e serial.Entry[certbook.Entry]) (bool, error) {
+		if monthKey(e.Of) == month {
+			sum = sum.Plus(certbook.TallyOf(e.Of))
+		}
+		return e.Number < span.Last, nil
+	})
+	return errors.Join(err, tallies.Put(t, month, sum))
+}

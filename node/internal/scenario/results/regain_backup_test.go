@@ -1,0 +1,149 @@
+package results_test
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/node/damage"
+	"motcua/node/guardian"
+	"motcua/node/internal/casework/outgoing"
+	"motcua/node/internal/certification/certbook"
+	"motcua/node/internal/certification/certify"
+	"motcua/node/store"
+)
+
+func (o *auditedOffice) copyStore() *store.Store {
+	var dump bytes.Buffer
+	_, _, err := o.Store.Dump(o.t.Context(), &dump, 0)
+	dir := o.t.TempDir()
+	must(o.t, err, store.Fill(o.t.Context(), dir, store.Options{}, func() (io.Reader, error) {
+		if dump.Len() == 0 {
+			return nil, io.EOF
+		}
+		return &dump, nil
+	}))
+
+	s := of(store.Open(dir, store.Options{}))
+	o.t.Cleanup(func() { s.Close() })
+	return s
+}
+
+// forgets does some work, and returns to the disk from before it. Nothing shows that the disk is old.
+func (o *auditedOffice) forgets(work func()) guardian.Later {
+	later := guardian.Later{Base: o.copyStore(), Fetch: func(func(digest.Digest) bool) error { return nil }}
+	dir, image := filepath.Join(o.Dir, "store"), filepath.Join(o.t.TempDir(), "store")
+	o.Close()
+	must(o.t, os.CopyFS(image, os.DirFS(dir)))
+	o.Open(o.Code)
+
+	work()
+	later.Store = o.copyStore()
+
+	o.Close()
+	must(o.t, os.Rename(filepath.Join(dir, "store.key"), filepath.Join(image, "store.key")))
+	must(o.t, os.RemoveAll(dir), os.Rename(image, dir))
+	o.Province.Now = o.Province.Now.Add(time.Minute)
+	o.Open(o.Code)
+
+	var err error
+	later.Until, _, err = o.Store.Dump(o.t.Context(), io.Discard, 0)
+	must(o.t, err)
+	return later
+}
+
+// takes takes a backup twice, as after a crash, and returns the names of the conflicts.
+func (o *auditedOffice) takes(later guardian.Later) (conflicts []string) {
+	of(o.Regainer.TakeBackup(o.t.Context(), later))
+	of(o.Regainer.TakeBackup(o.t.Context(), later))
+	for _, d := range of(o.Store.Damages()) {
+		if d.Kind != damage.OldCopy {
+			conflicts = append(conflicts, d.Key)
+		}
+	}
+	return conflicts
+}
+
+// serves gives a dossier code, a receipt, a register number and an outgoing number.
+func (o *auditedOffice) serves(title string) {
+	o.entries = append(o.entries, o.CertifiesCopies(title))
+	of(o.Results.Outgoing.NumberOther(o.t.Context(), o.head, outgoing.Other{Kind: outgoing.Notice}, title))
+}
+
+func TestTheBooksAgreeAfterALateBackup(t *testing.T) {
+	for _, hasBase := range []bool{true, false} {
+		o := newOffice(t)
+		later := o.forgets(func() { o.serves("Bốn") })
+		if !hasBase {
+			later.Base = nil
+		}
+
+		must(t, o.Auditor.BeginDoubt(t.Context()))
+		series := o.Reception.Books.Current(certbook.Copy.Book())
+		must(t, o.Reception.Books.GoOn(t.Context(), o.head, certify.GoOn{Series: series, Unknown: true}))
+		o.serves("Năm")
+
+		if conflicts := o.takes(later); len(conflicts) > 0 {
+			t.Errorf("with base %v, conflicts = %q", hasBase, conflicts)
+		}
+		o.serves("Sáu")
+		for _, e := range o.entries {
+			if got := of(o.Reception.Books.CaseOf(o.ChainOf(e.Code))).Entries; len(got) != 1 || got[0].Paper != e.Paper {
+				t.Errorf("entries of %s = %+v, want %s", e.Code, got, e.Paper)
+			}
+		}
+		o.finds("after the backup", "")
+	}
+}
+
+func TestALateBackupNamesItsConflicts(t *testing.T) {
+	o := newOffice(t)
+	filed := o.Province.MarkedSubmission("Forked", "056199000002")
+	var code string
+	later := o.forgets(func() {
+		o.serves("Bốn")
+		code = of(o.Acts.Accept(t.Context(), o.head, filed.Alias, "a"))
+	})
+	o.serves("Năm")
+	of(o.Acts.Accept(t.Context(), o.head, filed.Alias, "b"))
+
+	conflicts := o.takes(later)
+	t.Log(strings.Join(conflicts, "\n"))
+	for _, want := range []string{"Dossiers " + code, "00000004", "SCT/BS", "utgoing"} {
+		if !slices.ContainsFunc(conflicts, func(name string) bool { return strings.Contains(name, want) }) {
+			t.Errorf("no conflict names %q", want)
+		}
+	}
+	if got := of(o.Reception.Books.CaseOf(o.entries[3].Chain)).Entries; len(got) > 0 {
+		t.Errorf("a dossier has the entry of another: %+v", got)
+	}
+}
+
+func TestALateBackupBringsNothingDestroyedBack(t *testing.T) {
+	o := newOffice(t)
+	other := o.Province.MarkedDossier("Othermark", "056199000002")
+	o.Province.Cut[o.Code] = true
+	later := o.forgets(func() {
+		put(o, "certify/prepared", o.marked.Chain.String(), []certbook.Entry{{Paper: "Sidemark"}})
+		destroy(o.Node, other)
+		o.Erase()
+	})
+	destroy(o.Node, o.marked)
+	o.Erase()
+
+	o.takes(later)
+	o.Province.Now = o.Province.Now.AddDate(0, 0, 8)
+	o.Erase()
+	remains := o.Remains()
+	for _, mark := range []string{o.marked.Mark, other.Mark, "Sidemark"} {
+		if bytes.Contains(remains, []byte(mark)) {
+			t.Errorf("%s is in the store", mark)
+		}
+	}
+}

@@ -1,0 +1,217 @@
+package regain
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/content"
+	"motcua/node/damage"
+	"motcua/node/guardian"
+	"motcua/node/internal/records/mention"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// taking is one pass over a later backup. Documents come first, then the tables, then the chains. So a dossier is
+// whole when it shows. Each step can be repeated.
+type taking struct {
+	*Regainer
+	store.Branch
+
+	roots, children []digest.Digest
+	destroyed       mention.Set // names of what is buried here
+	forked          mention.Set // names of the chains that went on differently
+	// mayResurrect tells that a row which only the backup has may be one that was destroyed here.
+	mayResurrect bool
+	conflicts    int
+}
+
+// TakeBackup brings in what a later backup has, beside the work that this node has done meanwhile. Where both have
+// changed one record, this node's stays, and a [damage.Conflict] names it. Whole tells that there was none.
+func (rg *Regainer) TakeBackup(ctx context.Context, from guardian.Later) (whole bool, err error) {
+	defer rg.round.endBackup()
+	tk := &taking{Regainer: rg, Branch: store.Branch{Until: from.Until}}
+	run := func(base *store.Tx) error {
+		tk.Base = base
+		return tk.run(ctx, from)
+	}
+
+	err = from.Store.View(func(later *store.Tx) error {
+		tk.Later = later
+		if from.Base == nil {
+			return run(nil)
+		}
+		return from.Base.View(run)
+	})
+	if err != nil {
+		return false, fmt.Errorf("take the later work: %w", err)
+	}
+
+	rg.Log.Warn("the later work of the backup is back", "conflicts", tk.conflicts)
+	return tk.conflicts == 0, nil
+}
+
+// BackupWaits tells doctor and status why the later work of the backup is not back.
+func (rg *Regainer) BackupWaits(ctx context.Context, until time.Time, why error) error {
+	detail := fmt.Sprintf("the backup's work up to %s is not back: %v",
+		until.In(directory.Zone).Format("02/01/2006 15:04"), why)
+	return rg.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error { return explainOldCopy(t, rg.Now(), detail) })
+}
+
+func (tk *taking) run(ctx context.Context, from guardian.Later) error {
+	if err := tk.Store.View(func(t *store.Tx) error { return tk.survey(t, from.Rewritten) }); err != nil {
+		return err
+	}
+	if err := from.Fetch(tk.needs); err != nil {
+		return err
+	}
+	if err := tk.takeTables(ctx); err != nil {
+		return err
+	}
+
+	// One chain that has to wait, as for an edition, holds up no other.
+	var waits error
+	for _, id := range append(tk.roots, tk.children...) {
+		if err := tk.takeChain(ctx, id); err != nil {
+			waits = fmt.Errorf("chain %s: %w", id.Short(), err)
+		}
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+	}
+
+	// After a slow download, the first documents may have been swept away before their rows came.
+	if err := errors.Join(waits, from.Fetch(tk.needs), tk.Store.Update(ctx, store.NoteMerged)); err != nil {
+		return err
+	}
+	if err := tk.Auditor.strikeOffRegained(ctx); err != nil {
+		return err
+	}
+	return tk.Store.Update(ctx, func(t *store.Tx) error { return explainOldCopy(t, tk.Now(), damage.Replayed) })
+}
+
+// survey sorts the backup's chains, and finds how far its rows can be trusted.
+func (tk *taking) survey(t *store.Tx, rewritten bool) error {
+	descends, errDescends := tk.Descends(t)
+	deletions, errDeletions := t.Deletions()
+	chains, err := tk.Chains()
+	if err = errors.Join(errDescends, errDeletions, err); err != nil {
+		return err
+	}
+	if !descends {
+		tk.Branch = store.Branch{Later: tk.Later}
+	}
+	tk.mayResurrect = tk.Base == nil && rewritten || !descends && deletions > 0
+
+	for _, id := range chains {
+		root := tk.rootOf(id)
+		if _, buried, _ := t.Grave(root); buried {
+			err = errors.Join(err, tk.addNames(&tk.destroyed, id))
+			continue
+		}
+
+		if root == id {
+			tk.roots = append(tk.roots, id)
+		} else {
+			tk.children = append(tk.children, id)
+		}
+		if !includes(t, tk.Later, id) && !includes(tk.Later, t, id) {
+			err = errors.Join(err, tk.addNames(&tk.forked, id))
+		}
+	}
+	return err
+}
+
+func (tk *taking) rootOf(id digest.Digest) digest.Digest {
+	row, _ := tk.Later.Rows().Get(id) // the copy of a child has none
+	switch {
+	case row.Chain.IsZero():
+		return tk.Later.Feed().RootOf(id)
+	case row.Kind == store.RowChild:
+		return row.Parent
+	}
+	return id
+}
+
+func (tk *taking) addNames(to *mention.Set, id digest.Digest) error {
+	row, _ := tk.Later.Rows().Get(id)
+	to.AddCode(row.Code)
+	to.AddCode(row.Alias)
+
+	events, err := tk.Later.EventIDs(id)
+	for _, name := range append(events, id) {
+		to.AddID(name)
+	}
+	return err
+}
+
+// includes tells whether a store has all that another has of a chain. What cannot be read counts as missing.
+func includes(t, other *store.Tx, id digest.Digest) bool {
+	ours, _ := t.Head(id)
+	theirs, _ := other.Head(id)
+	if ours == theirs || theirs.Length == 0 {
+		return true
+	}
+
+	rest, _ := t.ChainFrom(id, theirs.Length-1)
+	return len(rest) > 0 && rest[0].ID() == theirs.ID
+}
+
+// needs tells whether anything in the backup holds a document, other than what was destroyed here.
+func (tk *taking) needs(blob digest.Digest) bool {
+	owners, err := tk.Later.BlobOwners(blob)
+	for _, owner := range owners {
+		if !tk.destroyed.In([]byte(owner)) {
+			return true
+		}
+	}
+	return err != nil
+}
+
+// takeChain brings in a chain or a submission, as one from another office, and then its line in the lists.
+func (tk *taking) takeChain(ctx context.Context, id digest.Digest) error {
+	var known, listed, buried bool
+	err := tk.Store.View(func(t *store.Tx) (err error) {
+		known = includes(t, tk.Later, id)
+		_, buried, _ = t.Grave(tk.rootOf(id))
+		listed = tk.rowsOf(t, id).isSettled()
+		return nil
+	})
+	if err != nil || buried || known && listed {
+		return err
+	}
+
+	c := ledger.Change{Chain: id}
+	if !known {
+		c, err = tk.chainChange(id)
+	}
+	_, refused := errors.AsType[*content.Unwelcome](err)
+	if refused || errors.Is(err, store.ErrDamaged) {
+		return tk.Store.Update(ctx, func(t *store.Tx) error { return tk.noteChain(t, id) })
+	}
+	if err != nil {
+		return err
+	}
+
+	c.Also(func(t *store.Tx) error { return tk.takeRow(t, id, !known) })
+	_, err = tk.Post.CommitNow(ctx, c)
+	return err
+}
+
+func (tk *taking) chainChange(id digest.Digest) (ledger.Change, error) {
+	records, err := tk.Later.Chain(id)
+	if err != nil {
+		return ledger.Change{}, err
+	}
+	return tk.regainChain(records, true)
+}
+
+// noteChain reports a chain whose version in the backup was not taken.
+func (tk *taking) noteChain(t *store.Tx, id digest.Digest) error {
+	dossiers, _ := tk.LifeCycles.Find(store.CorePlace("dossiers"))
+	return tk.noteConflict(t, dossiers.Title, "", ledger.CodeOf(tk.Later, tk.rootOf(id)))
+}

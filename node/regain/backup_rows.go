@@ -1,0 +1,182 @@
+package regain
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/damage"
+	"motcua/node/internal/records/lifecycle"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// takeTables merges all that is not signed, as each table declares it: see [lifecycle.Rejoin].
+func (tk *taking) takeTables(ctx context.Context) error {
+	undeclared, err := tk.LifeCycles.Undeclared(tk.Later)
+	if err != nil {
+		return err
+	}
+
+	tables := slices.Clone(tk.LifeCycles.All())
+	for _, place := range undeclared {
+		tables = append(tables, lifecycle.Setting(directory.Text{VI: "Dữ liệu khác", EN: "Other data"}, place))
+	}
+
+	for _, table := range tables {
+		if !table.Rejoins() {
+			continue
+		}
+
+		join := func(t *store.Tx, v store.Versions) error { return tk.join(t, &table, v) }
+		for _, place := range table.Places() {
+			if err := tk.Merge(ctx, tk.Store, place, join); err != nil {
+				return fmt.Errorf("%s: %w", place, err)
+			}
+		}
+	}
+	return nil
+}
+
+func (tk *taking) join(t *store.Tx, table *lifecycle.Table, v store.Versions) error {
+	if table.Owner.Kind == lifecycle.OwnerDossier && tk.staysOut(table, v) {
+		return nil
+	}
+	destructible := table.Kept.Kind == lifecycle.KeptScheduled && table.Owner.Kind == lifecycle.OwnerOffice
+	if tk.mayResurrect && destructible && v.Ours == nil {
+		return tk.noteConflict(t, table.Title, "", "")
+	}
+
+	if table.Rejoin != nil {
+		settled, err := table.Rejoin(t, v)
+		if name, named := errors.AsType[lifecycle.Conflict](err); named {
+			return tk.noteConflict(t, table.Title, string(name), "")
+		}
+		if settled || err != nil {
+			return err
+		}
+	}
+
+	if !v.Both {
+		return tk.takeVersion(t, table, v)
+	}
+	if table.Loss.Kind == lifecycle.LossRebuilt || table.Loss.Kind == lifecycle.LossRegained {
+		return nil // its source has the last word
+	}
+	return tk.noteConflict(t, table.Title, "", tk.codeOfOwner(table, v))
+}
+
+// staysOut tells whether a row is of a destroyed dossier, or follows from actions that a fork has left out.
+func (tk *taking) staysOut(table *lifecycle.Table, v store.Versions) bool {
+	if v.Place.IsCore() {
+		return v.Mentions(&tk.destroyed)
+	}
+	owners := []byte(strings.Join(table.Owner.Of(v.Later), " "))
+	return tk.destroyed.In(owners) || tk.forked.In(owners)
+}
+
+func (tk *taking) takeVersion(t *store.Tx, table *lifecycle.Table, v store.Versions) error {
+	if err := v.Take(); err != nil {
+		return err
+	}
+
+	if v.Theirs == nil {
+		deletions, err := tk.Later.Deletions()
+		if err != nil || deletions == 0 {
+			return err
+		}
+		return t.WantRewrite() // it may have been destroyed
+	}
+	if table.Merger.Arrived == nil {
+		return nil
+	}
+	return table.Merger.Arrived(t, v.Place, v.Row.Name)
+}
+
+// codeOfOwner returns the code of the dossier that a row belongs to, "" for none.
+func (tk *taking) codeOfOwner(table *lifecycle.Table, v store.Versions) string {
+	if table.Owner.Kind != lifecycle.OwnerDossier || v.Place.IsCore() {
+		return ""
+	}
+
+	for _, name := range table.Owner.Of(v.Later) {
+		if id, err := digest.Parse(name); err == nil {
+			return ledger.CodeOf(tk.Later, id)
+		}
+		if row, err := tk.Later.Rows().ByCode(name); err == nil {
+			return ledger.LineCode(row)
+		}
+	}
+	return ""
+}
+
+// noteConflict names a record by its kind, and by its number or its dossier's code where it has one.
+func (tk *taking) noteConflict(t *store.Tx, kind directory.Text, number, code string) error {
+	tk.conflicts++
+	name := func(kind string) string { return strings.TrimSpace(kind + " " + number + code) }
+	d := damage.Damage{Kind: damage.Conflict, Key: name(kind.EN), Detail: name(kind.VI), Code: code, Since: tk.Now()}
+
+	// A note keeps an earlier settlement unless it is mended first.
+	return errors.Join(t.MendDamage(d.Kind, d.Key, d.Since), t.NoteDamage(d))
+}
+
+// rows are the lines of one chain in the lists of the three stores, zero where there is none.
+type rows struct{ base, ours, theirs store.Row }
+
+func (tk *taking) rowsOf(t *store.Tx, id digest.Digest) (r rows) {
+	r.ours, _ = t.Rows().Get(id)
+	r.theirs, _ = tk.Later.Rows().Get(id)
+	if tk.Base != nil {
+		r.base, _ = tk.Base.Rows().Get(id)
+	}
+	return r
+}
+
+// isSettled tells that the backup's line has nothing to add.
+func (r rows) isSettled() bool {
+	none := r.theirs.Chain.IsZero() || r.theirs.Grave != nil
+	return none || reflect.DeepEqual(r.theirs, r.ours) || reflect.DeepEqual(r.theirs, r.base)
+}
+
+// takeRow follows the taking of a chain. A line also has what no event says, such as who works on the dossier.
+func (tk *taking) takeRow(t *store.Tx, id digest.Digest, grown bool) error {
+	if !includes(t, tk.Later, id) {
+		return tk.noteChain(t, id)
+	}
+	if submission, err := tk.Later.Submission(id); err == nil {
+		if err := t.PutSubmission(submission); err != nil {
+			return err
+		}
+	}
+
+	r := tk.rowsOf(t, id)
+	if r.isSettled() {
+		return nil
+	}
+	outdated := grown || r.ours.Updated < r.theirs.Updated || reflect.DeepEqual(r.ours, r.base)
+	if outdated && includes(tk.Later, t, id) {
+		if err := errors.Join(t.Rows().Put(r.theirs), tk.Ledger.Recount(t, id)); err != nil {
+			return err
+		}
+	}
+
+	return ledger.UnlessNotFound(t.Rows().Handle(id, func(h *store.Handling) {
+		if h.Officer == r.base.Handling.Officer {
+			h.Officer = r.theirs.Handling.Officer
+		}
+		if h.Proposed == r.base.Handling.Proposed && h.Back == r.base.Handling.Back {
+			h.Proposed = r.theirs.Handling.Proposed
+			h.Back = r.theirs.Handling.Back
+			h.Reviewed = r.theirs.Handling.Reviewed
+		}
+		if h.News == r.base.Handling.News {
+			h.News = r.theirs.Handling.News
+		}
+		h.Notes = max(h.Notes, r.theirs.Handling.Notes)
+	}))
+}

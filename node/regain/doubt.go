@@ -1,0 +1,105 @@
+package regain
+
+import (
+	"cmp"
+	"context"
+	"encoding/binary"
+	"errors"
+	"time"
+
+	"motcua/directory"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// Without its backup target, a node cannot tell a restart from the start of an old disk image. But it knows how long
+// its data have lain still, and only in that time can other numbers have been given. See [store.Doubt].
+
+// aliveName names the last time at which these data are known to have been the office's, in Unix milliseconds.
+const aliveName = numbersPrefix + "alive"
+
+// What one series can give.
+const (
+	doubtLeast  = 20              // at once
+	busyPace    = time.Minute / 2 // for a number, from Monday to Saturday between these hours
+	opens, ends = 7, 17
+	quietPace   = 20 * time.Minute
+)
+
+// doubtGap returns how many numbers of a year's series may have been given between two times.
+func doubtGap(since, now time.Time) uint32 {
+	newYear := time.Date(now.In(directory.Zone).Year(), time.January, 1, 0, 0, 0, 0, directory.Zone)
+	numbers := float64(doubtLeast)
+	for at := latest(since, newYear).In(directory.Zone); at.Before(now); {
+		pace := quietPace
+		if at.Weekday() != time.Sunday && opens <= at.Hour() && at.Hour() < ends {
+			pace = busyPace
+		}
+
+		next := at.Truncate(time.Hour).Add(time.Hour)
+		numbers += float64(min(next.Sub(at), now.Sub(at))) / float64(pace)
+		at = next
+	}
+	return uint32(numbers)
+}
+
+func latest(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
+
+// BeginDoubt is for a node that has started or resumed without an answer of its backup target.
+func (a *Auditor) BeginDoubt(ctx context.Context) error {
+	now, day := a.Now(), a.Today()
+	return a.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+		since, errSince := lastAlive(t, now)
+		_, used, errUsed := (&count{}).standing(t, a.Premises, day)
+		d, err := store.DoubtOf(t)
+		if err = errors.Join(ledger.UnlessDamaged(errSince), errUsed, err); err != nil {
+			return err
+		}
+
+		d.Since = cmp.Or(d.Since, now.UnixMilli())
+		d.Day = day
+		d.Codes = used + doubtGap(latest(since, day.Time()), now)
+		d.Gap += doubtGap(since, now)
+		return errors.Join(d.Put(t), noteAlive(t, now))
+	})
+}
+
+// EndDoubt is for when the backup target has answered, and its later work is taken.
+func (a *Auditor) EndDoubt(ctx context.Context) error {
+	var d store.Doubt
+	err := a.Store.View(func(t *store.Tx) (err error) { d, err = store.DoubtOf(t); return err })
+	if err != nil || d.Gap == 0 {
+		return err
+	}
+	return a.Store.UpdateEvenIfFull(ctx, store.Doubt{}.Put)
+}
+
+func noteAlive(t *store.Tx, now time.Time) error {
+	return t.Set(aliveName, binary.BigEndian.AppendUint64(nil, uint64(now.UnixMilli())))
+}
+
+// lastAlive returns the time of the last stop, report or action, or of a loss, which has its own gap.
+func lastAlive(t *store.Tx, now time.Time) (last time.Time, _ error) {
+	m, errReport := readBookmark(t)
+	loss, errLoss := ledger.LastLoss(t)
+	times := []int64{m.At, loss}
+
+	newest, _, errRows := t.Rows().Newest("", 1)
+	if len(newest) > 0 {
+		times = append(times, newest[0].Updated)
+	}
+	stop, _, err := t.Get(aliveName)
+	if len(stop) == 8 {
+		times = append(times, int64(binary.BigEndian.Uint64(stop)))
+	}
+
+	for _, at := range times {
+		last = latest(last, time.UnixMilli(min(at, now.UnixMilli())))
+	}
+	return last, errors.Join(errReport, errLoss, errRows, err)
+}
