@@ -114,7 +114,11 @@ func (n *Server) takeBackupJob() job.Job {
 
 // takeSettings takes the files of settings that only the backup has changed, and reports the others.
 func (n *Server) takeSettings(ctx context.Context, base, later *store.Store) (whole bool, _ error) {
-	conflicts := settingscopy.Conflicts(base, later, n.cfg.Dir)
+	changed, conflicts := settingscopy.Compare(base, later, n.cfg.Dir)
+	if !changed {
+		return true, nil
+	}
+
 	for _, name := range conflicts {
 		d := damage.Damage{Kind: damage.Conflict, Key: name, Detail: name, Since: n.cfg.Now()}
 		if err := n.store.Update(ctx, func(t *store.Tx) error { return t.NoteDamage(d) }); err != nil {

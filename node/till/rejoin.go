@@ -2,7 +2,10 @@ package till
 
 import (
 	"errors"
+	"slices"
+	"time"
 
+	"motcua/directory"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/store"
@@ -27,11 +30,7 @@ func rejoin(t *store.Tx, v store.Versions) (bool, error) {
 		})
 	case lifecycle.Book(receipts):
 		return lifecycle.Combine(v, func(ours, theirs ereceipt.Receipt) error {
-			standsIn := ours.Recovered && ours.Payment == theirs.Payment && ours.CancelledAt <= theirs.CancelledAt
-			if !standsIn {
-				return lifecycle.Conflict(v.Row.Name + " (" + theirs.Code + ")")
-			}
-			return errors.Join(v.Take(), byLookup.Delete(t, ours.Lookup))
+			return rejoinReceipt(t, v, &ours, &theirs)
 		})
 	case lifecycle.Book(byLookup), lifecycle.Book(byPayment):
 		// A number that was given twice must not lead to the other payer's receipt.
@@ -51,6 +50,25 @@ func rejoin(t *store.Tx, v store.Versions) (bool, error) {
 		}
 	}
 	return false, nil
+}
+
+// rejoinReceipt takes the backup's receipt if this node has only made it again, signed it, or heard of its refund.
+func rejoinReceipt(t *store.Tx, v store.Versions, ours, theirs *ereceipt.Receipt) (err error) {
+	refundedHere := ours.CancelledAt != 0 && ours.CancelledAt != theirs.CancelledAt
+	replacedHere := ours.ReplacedBy.Number != 0 && ours.ReplacedBy != theirs.ReplacedBy
+	numberedHere := len(ours.Numbers()) > 0 && !slices.Equal(ours.Numbers(), theirs.Numbers())
+	if ours.Payment != theirs.Payment || refundedHere || replacedHere || numberedHere {
+		return lifecycle.Conflict(v.Row.Name + " (" + theirs.Code + ")")
+	}
+
+	if ours.Lookup != theirs.Lookup {
+		err = byLookup.Delete(t, ours.Lookup)
+	}
+	if theirs.ReplacedBy.Number != 0 { // the replacement's line reports the refund
+		refund := news{directory.DateOf(time.UnixMilli(theirs.CancelledAt)), theirs.Ref, true}
+		err = errors.Join(err, unreported.Delete(t, refund.name()))
+	}
+	return errors.Join(err, v.Take())
 }
 
 func isSameReceipt(t, backup *store.Tx, name string) bool {

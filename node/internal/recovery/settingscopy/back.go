@@ -70,10 +70,10 @@ func Advance(own, later *store.Store, dir string) error {
 	return nil
 }
 
-// Conflicts names the files that [Advance] leaves as they are, though the later store has changed them.
-func Conflicts(own, later *store.Store, dir string) (names []string) {
-	old, _, _ := readIndex(own)
-	theirs, _, _ := readIndex(later)
+// Compare tells whether the later store has other settings, and names those that [Advance] leaves all the same.
+func Compare(own, later *store.Store, dir string) (changed bool, names []string) {
+	old, before, _ := readIndex(own)
+	theirs, after, _ := readIndex(later)
 	here := readAll(own, old, dir)
 	for _, name := range settings {
 		bothChanged := here.Settings[name] != old.Settings[name] && theirs.Settings[name] != old.Settings[name]
@@ -81,7 +81,7 @@ func Conflicts(own, later *store.Store, dir string) (names []string) {
 			names = append(names, name)
 		}
 	}
-	return names
+	return string(before) != string(after), names
 }
 
 // Repoint is for the copy of a data folder that is about to become dir on another machine. It writes the secrets and
