@@ -95,13 +95,12 @@ func (rp *Reporter) Work(ctx context.Context) error {
 	if err := rp.Clock.Ready(); err != nil {
 		return err
 	}
-	if rp.awaitsBackup() {
-		return rp.Receipts.signWaiting(ctx)
-	}
-
 	until := rp.Today()
 	if rp.Now().In(directory.Zone).Hour() < eveningHour {
 		until = until.AddDays(-1)
+	}
+	if rp.awaitsBackup() {
+		until = "" // before every day
 	}
 	err := rp.Receipts.signWaiting(ctx)
 

@@ -54,7 +54,7 @@ func (b Books) certainSince(t *store.Tx) (int64, error) {
 	return loss + time.Second.Milliseconds(), nil // a loss is noted in whole seconds
 }
 
-// doubtWait is for how long no summary leaves by itself after a start without the backup target's answer.
+// doubtWait is for how long no summary is made by itself after a start without the backup target's answer.
 const doubtWait = 24 * time.Hour
 
 // awaitsBackup tells whether that wait lasts: the backup may show that the receipts are reported already.
