@@ -65,7 +65,7 @@ func (g *Group) add(d Damage) {
 	if replayed {
 		d.Detail = ""
 	}
-	if d.Kind == Conflict {
+	if d.Kind == Conflict && d.Detail != "" {
 		g.Records = append(g.Records, directory.Text{VI: d.Detail, EN: d.Key})
 		d.Detail = ""
 	}
