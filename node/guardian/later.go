@@ -299,7 +299,7 @@ func (s *Streamer) noteTaken(ctx context.Context, l laterStream, whole []guardia
 	}
 
 	defer s.changed.Send() // the next round tells that the data are current
-	defer s.found.Send() // the backup may have waited for another in turn
+	defer s.found.Send()   // the backup may have waited for another in turn
 	l.Taken = true
 	return s.cfg.Store.Update(ctx, func(t *store.Tx) error { return laterStreams.Put(t, pointOf(l.Head), l) })
 }
