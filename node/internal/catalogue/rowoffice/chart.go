@@ -95,6 +95,8 @@ func NewChart(p Province) *Chart {
 	former := map[string][]directory.OfficeCode{}
 	for i, o := range p.Offices {
 		c.byCode[o.Code] = &p.Offices[i]
+	}
+	for _, o := range p.Offices {
 		if o.Valid.Contains(p.Day) {
 			c.addNames(c.names, o.Code, o.NameOn(p.Day).VI, o.PlaceOn(p.Day).VI)
 		}
@@ -117,6 +119,9 @@ func (c *Chart) addNames(names map[string][]directory.OfficeCode, code directory
 	if unit, ok := strings.CutPrefix(name, "ubnd "); ok {
 		name = unit
 		place = cmp.Or(place, unit)
+	}
+	if above := c.byCode[c.byCode[code].Parent]; above != nil && name == "ttpvhcc" { // each commune has one too
+		name += " " + normal(above.Place.VI)
 	}
 
 	all := []string{name, place}

@@ -80,7 +80,7 @@ func (c *Chart) read(text string, inTitle bool) reading {
 
 	offices, agree := c.lowest(names)
 	r.offices = offices
-	r.named = r.named || names != nil || codes != nil
+	r.named = r.named || names != nil || codes != nil || inTitle && isCommune(text)
 	r.sure = r.sure && agree
 	return r
 }

@@ -149,6 +149,7 @@ func (s *sorter) officeCells(t *Table, row int) (out []reading) {
 
 	for _, cell := range t.Values(row, Column) {
 		s.above = s.readCell(input.Line(cell))
+		s.above.named = s.above.named || s.Parts && isCommune(cell)
 		out = append(out, s.above)
 	}
 	if out == nil && s.above.named && !s.above.only(s.isOwn) {

@@ -1,6 +1,7 @@
 package rowoffice_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -52,7 +53,7 @@ func verdicts(c *rowoffice.Chart, name, file string, m *catalogue.Meanings) (out
 		Column: func(heading string) string { return columns[heading] }, Required: []string{"code", "name", "due"},
 	})
 
-	all := c.Sort(tables, &left, rowoffice.Options{Meanings: m})
+	all := c.Sort(tables, &left, rowoffice.Options{Meanings: m, Parts: name == "staff"})
 	for _, t := range tables {
 		for _, row := range t.Records {
 			switch v := all[row]; {
@@ -80,7 +81,8 @@ func TestOfficesAreRecognisedAsPeopleWriteThem(t *testing.T) {
 			"Bộ phận Tiếp nhận và Trả kết quả - UBND xã Diên Khánh|Tỉnh Khánh Hòa > Xã Diên Khánh|H32.901",
 		"-": "P. Nha Trang|UBND P.Nha Trang|Nha Trang|Phường Bắc Nha Trang|ĐK Trường Sa|TTPVHCC phường Nha Trang|" +
 			"Phòng Kinh tế, Hạ tầng và Đô thị phường Nha Trang",
-		"?": "UBND xã Diên Khánh - Tỉnh Ninh Bình|Xã Diên Khánh, Ninh Bình|Xã Diên Khánh Đông|Xã Tây Diên Khánh|" +
+		"?": "Hoa Lư|Gia Viễn, Ninh Bình|" +
+			"UBND xã Diên Khánh - Tỉnh Ninh Bình|Xã Diên Khánh, Ninh Bình|Xã Diên Khánh Đông|Xã Tây Diên Khánh|" +
 			"UBND huyện Diên Khánh|Công an xã Diên Khánh|UBND phường Hoa Lư|H42.12|H42.12 - UBND xã Diên Khánh|" +
 			"Xã Diên Khánh và phường Nha Trang|Xã Chia Đôi|Chi nhánh Văn phòng đăng ký đất đai Diên Khánh|" +
 			"Văn phòng đăng ký đất đai chi nhánh Diên Khánh|Phòng Tư pháp huyện Diên Khánh|P. Hoa Lư|Sở Ngoại thương",
@@ -89,6 +91,8 @@ func TestOfficesAreRecognisedAsPeopleWriteThem(t *testing.T) {
 			for _, typed := range []string{name, strings.ToUpper(name), fold.Plain(name)} {
 				for where, got := range map[string]string{
 					"column": verdicts(c, "", "#;office|*;"+typed, nil),
+					"staff":  verdicts(c, "staff", "#;office|*;"+typed, nil),
+					"bare":   verdicts(c, "", "#|"+typed+"|*", nil),
 					"group":  verdicts(c, "", "#|II. "+typed+" (12 hồ sơ)|*", nil),
 					"cells":  verdicts(c, "", "#|II;"+typed+";12|*", nil),
 					"title":  verdicts(c, "", "UBND TỈNH KHÁNH HÒA|Đơn vị: "+typed+"|#|*", nil),
@@ -113,8 +117,21 @@ func TestEveryOfficeIsFoundAsTheNationalPortalWritesIt(t *testing.T) {
 	}
 }
 
+func TestACentreNamedWithoutItsProvinceIsNotEveryCentre(t *testing.T) {
+	c := dienKhanh()
+	centre := c.Find("TTPVHCC tỉnh Khánh Hòa")
+	at := slices.IndexFunc(c.Offices, func(o directory.Office) bool { return o.Code == centre })
+	c.Offices[at].Names = []directory.Named{{Text: directory.Text{VI: "Trung tâm Phục vụ hành chính công"}}}
+
+	const file = "#;office|*;TTPVHCC xã Diên Khánh|*;TTPVHCC|*;TTPVHCC tỉnh Khánh Hòa"
+	if got := verdicts(rowoffice.NewChart(c.Province), "", file, nil); got != "+?-" {
+		t.Errorf("verdicts = %s, want +?-", got)
+	}
+}
+
 var sheets = map[string]string{
 	"#|*": "+",
+	"#|Phường Nha Trang|Văn hóa|*|Hộ tịch|*|Trang 2|*":                                   "---",
 	"#|I. Xã Diên Khánh|*|II. Phường Nha Trang|1. Hộ tịch|*|III. Hoa Lư|*":               "+-?",
 	"#|Phường Nha Trang (0)|Xã Diên Khánh|Bảo trợ xã hội|*|Cộng xã Diên Khánh|Sở Y tế|*": "+-",
 	"#|;Phường Nha Trang;Đúng hạn: 5|*":                                                  "--",

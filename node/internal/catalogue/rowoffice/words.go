@@ -1,11 +1,13 @@
 package rowoffice
 
 import (
+	"slices"
 	"strings"
 
 	"motcua/directory/fold"
 	"motcua/directory/input"
 	"motcua/node/internal/base/lazy"
+	"motcua/node/internal/catalogue/codelist"
 )
 
 // Parts of the patterns below.
@@ -51,6 +53,8 @@ var (
 	exporter = lazy.Regexp(`\bdon vi\b|^nguoi .* ubnd `)
 	// subject begins the name of a procedure or field, which speaks of offices in general.
 	subject = lazy.Regexp(`^((` + ordinal + `) )?(thu tuc|linh vuc) `)
+	// noCommune are names of communes that mostly mean a field or a part of an office.
+	noCommune = lazy.Regexp(`^(van hoa|an ninh|trung tam|trang)$`)
 	// filler is a cell that a group row has beside its name.
 	filler = lazy.Regexp(`^(|` + ordinal + `|` + count + `|` + labels + `|cong hoa xa hoi .*|doc lap .*)$`)
 
@@ -65,6 +69,7 @@ var (
 	officeCode = lazy.Regexp(`(?i)\b(\d{3}\.\d\d\.\d\d\.)?H\d\d(\.\d+)*\b(-\d+)*`)
 	dateline   = lazy.Regexp(`(?i)^[\pL .]+, ng[àa]y [\d.… ]+th[áa]ng`)
 	someDate   = lazy.Regexp(`^\s*(\d\d?:[\d:]+ )?\d{1,4}[/.-]\d\d?[/.-]\d`)
+	aroundName = lazy.Regexp(`^([IVX]+|\d+|[A-H])([.)/ -]+|$)|^(?i:DS|HS) |([(:]|\bT?\d).*`)
 	numbering  = lazy.Regexp(`^(?:([IVX]+)|(\d+)|([A-H]))[.)/ -]+\pL`)
 )
 
@@ -89,6 +94,14 @@ func normal(text string) string {
 		s = strings.ReplaceAll(s, pair[0], pair[1])
 	}
 	return strings.TrimSpace(s)
+}
+
+// isCommune tells whether a text is the bare name of a present or former commune anywhere in the country.
+func isCommune(text string) bool {
+	name := aroundName().ReplaceAllString(text, "")
+	communes, _ := codelist.Named(codelist.Communes)
+	isSure := func(u codelist.Unit) bool { return !u.Unsure }
+	return slices.ContainsFunc(communes.Units(name), isSure) && !noCommune().MatchString(normal(name))
 }
 
 // markedKinds are the words of someOffice that other words equal once they are folded: sở and số, phường and Phương.
