@@ -68,7 +68,8 @@ func (m *merger) wasEdited(p part, shared int, gone, added []item) bool {
 	case "fees": // records say 0 also where a province's council sets the fee
 		return isGuess && sameDecision || m.record.Free() || slices.ContainsFunc(m.first.Fees, isByRule)
 	case "requirements":
-		isOneChange := shared > 0 && len(gone)+len(added) == 1
+		joins := func(it item) bool { return added != nil && slices.Equal(it.name, added[0].name) } // a form's variants
+		isOneChange := shared > 0 && len(gone)+len(added) == 1 && !slices.ContainsFunc(p.items(m.first), joins)
 		return isRewritten && !isOneChange
 	case "legal_basis":
 		return len(added) == 0 || sameDecision && len(gone) > 0

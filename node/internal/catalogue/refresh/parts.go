@@ -138,7 +138,7 @@ func takeFees(p *procedure, _ int, record *procedure, _ int) {
 func documentItems(p *procedure) (out []item) {
 	for _, q := range p.Requirements {
 		count := fmt.Sprintf("%d+%d", q.Originals, q.Copies)
-		shown := directory.Text{VI: shorten(q.Name.VI) + " (" + count + ")"}
+		shown := directory.Text{VI: shorten(q.Name.VI) + " (" + count + ") " + q.Note.VI}
 		it := newItem(shown, q.Name.VI, q.Note.VI, fmt.Sprint(count, q.Optional))
 		it.exact = count // editors decide what is optional, where a record leaves it open
 		out = append(out, it)

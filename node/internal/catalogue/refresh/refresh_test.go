@@ -118,6 +118,17 @@ func TestADocumentKeepsItsIDAndEnglish(t *testing.T) {
 	}
 }
 
+func TestFormsThatEditorsJoinedAreNotAskedForTwice(t *testing.T) {
+	tables := catalogue.Tables{On: today, Procedures: []procedure{sample(nil).Procedure}}
+	got := take(&tables, sample(func(e *catalogue.Entry) {
+		e.Requirements = append(e.Requirements, document("c", "Sơ yếu lý lịch"))
+		e.Requirements[2].Note = vi("Của người nước ngoài")
+	}))
+	if words := strings.Join(got.Words(text.EN), ""); got.Kind != Kept || !strings.Contains(words, "nước ngoài") {
+		t.Errorf("%s: %s, want it kept, and the note that differs shown", got.Kind, words)
+	}
+}
+
 func TestWhatARecordMeans(t *testing.T) {
 	const listed = "1.099002"
 	list := card.List{Rows: []card.Row{{Code: listed, Name: "A", Field: "a", Levels: []directory.LevelID{"commune"}}}}
