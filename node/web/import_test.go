@@ -105,6 +105,10 @@ func TestWhatALaterListOmitsIsUnknown(t *testing.T) {
 	p.staff("huyen", district)
 	above := p.nodes[district].officer(t, "huyen")
 	above.get("/vi/desk/lead/below" + month + "&cell=overdue").omits("BT-0001")
+	above.get("/vi/desk/lead/below?from=2026-11-15&to=2026-11-17&cell=open").sees("BT-0001", "Chưa rõ tình trạng")
+	if strings.Contains(above.body, "late-text") {
+		t.Error("the due date of an unknown dossier is marked as late")
+	}
 	above.get("/vi/desk/figures/offices").sees(note)
 	must(t, p.nodes[commune].Figures.Jobs()[0].Do(t.Context()))
 	if told := report.Sum(p.Months[commune][0]); told[report.Overdue] != 0 {
@@ -204,6 +208,8 @@ func TestEveryPreviewAsksAndRemembers(t *testing.T) {
 	b.explains("status", "Vắng", "resident").sees("Lê Hai")
 	give("/en/desk/offers/residents", "/preview", people).sees("Lê Hai")
 	b.explains("status", "Vắng", "").sees("Lê Một").omits("Lê Hai")
+	give("/en/desk/offers/residents", "/preview", "Họ tên;Ngày sinh;CCCD;Ghi chú\nLê Ba;1945;056045000003;Khuất núi")
+	b.stuck(422).explains("status", "Khuất núi", "dead").sees("Lê Ba Has died")
 
 	give("/en/desk/statement", "/statement", "Ngày;Thu;Nội dung\n24/11/2026;8000;le phi").stuck(422)
 	b.explains("", "Thu", "credit").sees("le phi")

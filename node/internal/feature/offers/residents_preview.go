@@ -90,7 +90,11 @@ func firstPeople(l text.Lang, read residents.List) ui.BoardSection {
 		if day := directory.Date(born); day.Validate() == nil {
 			born = l.Day(day)
 		}
-		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{{Text: r.Name}, {Text: born}, {Text: r.Address}}})
+		name := ui.Cell{Text: r.Name}
+		if r.Dead() {
+			name.Small = l.T("offers.means.dead")
+		}
+		out.Lines = append(out.Lines, ui.TableRow{Cells: []ui.Cell{name, {Text: born}, {Text: r.Address}}})
 	}
 	return out
 }

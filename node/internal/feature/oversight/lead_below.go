@@ -162,6 +162,10 @@ func (h *officePages) table(c *site.Request, o below.Office) ui.Table {
 		if d.System != "" {
 			state = ui.Cell{Text: l.T("figures.open")}
 		}
+		if d.Holder == below.Unknown {
+			state.Text = l.T("listed.unknown")
+			due.Late = false
+		}
 		if item.Settled != report.Never {
 			state = ui.Cell{Text: l.T("figures.done") + " " + l.Date(time.UnixMilli(item.Settled))}
 		}

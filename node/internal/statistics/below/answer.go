@@ -65,7 +65,7 @@ type Answer struct {
 // Dossier is a line of a list.
 type Dossier struct {
 	Code   string `cbor:"1,keyasint"`
-	Holder string `cbor:"2,keyasint"`             // an office
+	Holder string `cbor:"2,keyasint"`             // an office, or Unknown where a later list of System omits it
 	Figure []byte `cbor:"3,keyasint"`             // a packed report.Item
 	System string `cbor:"560,keyasint,omitempty"` // that handles it, if this one does not
 }
@@ -168,7 +168,11 @@ func (s *Service) countMirrored(q Question, numbers report.Numbers) (listed []Do
 		if p, _ := s.Catalogue.Current(m.Procedure, s.Today()); len(q.Fields) == 0 || slices.Contains(q.Fields, p.Field) {
 			item := m.Item()
 			item.Version = p.Version
-			listed = append(listed, Dossier{Code: m.Code, Figure: item.Pack(), System: m.System})
+			d := Dossier{Code: m.Code, Figure: item.Pack(), System: m.System}
+			if m.Omitted {
+				d.Holder = Unknown
+			}
+			listed = append(listed, d)
 		}
 	})
 
