@@ -193,7 +193,7 @@ func (l *List) add(s catalogue.Sheet, offices *rowoffice.Chart, opt rowoffice.Op
 	tables, left := catalogue.FindAsking(opt.Meanings, s, columnNamed, layout())
 	var verdicts map[int]rowoffice.Verdict
 	if offices != nil {
-		verdicts = offices.Sort(tables, &left, opt)
+		verdicts = rowoffice.Sort(offices, tables, &left, opt)
 	}
 	l.LeftOut = append(l.LeftOut, left...)
 	var hidden []int

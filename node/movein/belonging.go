@@ -31,13 +31,13 @@ func (b *Book) sortRows(tables []*table, left *catalogue.Omissions) map[int]rowo
 	}
 	opt := rowoffice.Options{Meanings: b.Meanings, Layout: string(b.Kind)}
 	if b.offices != nil {
-		return b.offices.Sort(tables, left, opt)
+		return rowoffice.Sort(b.offices, tables, left, opt)
 	}
 
 	if b.Meanings != nil { // it would be asked about every office
 		opt.Meanings = &catalogue.Meanings{Answers: b.Meanings.Answers}
 	}
-	return rowoffice.NewChart(rowoffice.Province{}).Sort(tables, left, opt)
+	return rowoffice.Sort(rowoffice.NewChart(rowoffice.Province{}), tables, left, opt)
 }
 
 // checkDoubted refuses a table in which an unexplained column may give rows to other offices.

@@ -1,6 +1,6 @@
 // Package rowoffice says to which office each row of an imported table belongs.
 //
-// A [Chart] recognises offices as people write them. [Chart.Sort] reads a row's columns, the group row above it, the
+// A [Chart] recognises offices as people write them. [Sort] reads a row's columns, the group row above it, the
 // title and the sheet's name. The nearest of these that names another office leaves the row out. Where they disagree
 // or are not understood, a person is asked. Only a row of which nothing names any office is the importer's unasked.
 //

@@ -42,7 +42,9 @@ type Options struct {
 }
 
 // Sort returns the verdicts on the records of one sheet's tables, by row. Group rows go from the records to left.
-func (c *Chart) Sort(tables []*Table, left *catalogue.Omissions, opt Options) map[int]Verdict {
+//
+// It is no method, or every package that can reach a Chart would compile the generic Table again.
+func Sort(c *Chart, tables []*Table, left *catalogue.Omissions, opt Options) map[int]Verdict {
 	out := map[int]Verdict{}
 	if len(tables) == 0 || tables[0].Hidden.Sheet {
 		return out

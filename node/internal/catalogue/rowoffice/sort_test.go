@@ -53,7 +53,7 @@ func verdicts(c *rowoffice.Chart, name, file string, m *catalogue.Meanings) (out
 		Column: func(heading string) string { return columns[heading] }, Required: []string{"code", "name", "due"},
 	})
 
-	all := c.Sort(tables, &left, rowoffice.Options{Meanings: m, Parts: name == "staff"})
+	all := rowoffice.Sort(c, tables, &left, rowoffice.Options{Meanings: m, Parts: name == "staff"})
 	for _, t := range tables {
 		for _, row := range t.Records {
 			switch v := all[row]; {
