@@ -27,13 +27,22 @@ func resetKey(id directory.AccountID) string { return "reset/" + string(id) }
 const levelCodeEnds = 10
 
 // endResetCode voids the code of an account that is disabled or enabled: an older server's disabling has left it.
+// Under the rule TwoPersons, so does becoming a signatory or admin: one person may have issued the code.
 func (s *sheet) endResetCode(d *draft) error {
-	if s.level < levelCodeEnds || d.old.Disabled == d.now.Disabled {
+	if s.level < levelCodeEnds {
 		return nil
 	}
 
 	code, _, err := get[reset](s, resetKey(d.now.ID))
 	if err != nil || code.Hash.IsZero() {
+		return err
+	}
+
+	policy, err := FactorPolicy(s)
+	guarded := func(g directory.Grant) bool { return g.Role == directory.Signatory || g.Role == directory.Admin }
+	appointed := policy.Security().TwoPersons && slices.ContainsFunc(d.gained(), guarded)
+	ends := appointed || d.old.Disabled != d.now.Disabled
+	if err != nil || !ends {
 		return err
 	}
 	return put(s, resetKey(d.now.ID), reset{})

@@ -140,3 +140,21 @@ func TestOneOperatorReplacesNoNode(t *testing.T) {
 	s.propose("p", &command.ChangeGrants{ID: third, Add: []directory.Grant{role(other, directory.Operator)}})
 	s.refuses(&command.Approve{Who: s.second, ID: "p"}, "on a server itself")
 }
+
+func TestAClerksResetCodeOpensNoSignatory(t *testing.T) {
+	s := twoOperators(t)
+	clerk := s.hire("lan", role(commune, directory.DeskOfficer))
+	issue := &command.IssueReset{ID: clerk, Hash: digest.Digest{1}, Expires: s.at + 3600}
+	use := &command.SetPassword{
+		ID: clerk, By: command.By{Actor: directory.Actor{Office: commune}}, Verifier: verifier("reset"), Code: issue.Hash,
+	}
+
+	s.demandTwo()
+	s.fine(s.alone(issue))
+	s.propose("p", &command.ChangeGrants{ID: clerk, Add: []directory.Grant{role(commune, directory.Signatory)}})
+	s.fine(&command.Approve{Who: s.second, ID: "p"})
+	s.fails(directory.Denied, use)
+
+	s.fine(issue) // on a server
+	s.fine(use)
+}
