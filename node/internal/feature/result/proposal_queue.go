@@ -299,6 +299,12 @@ func queueLine(c *site.Request, k *proposal.Case, by proposal.Signatory) QueueLi
 		Procedure: c.Short(k.Plan.Procedure), Tag: stageTag(c.Lang, p.Stage), Warnings: proposalWarnings(c.Lang, p),
 		Note: p.By.Name, Left: left.Label, Late: left.Tone == text.Bad, Tone: left.Tone, By: p.By.Name,
 	}
+	for _, file := range []dossier.Attachment{p.File, k.Origin.Entry.File} {
+		if c.Unscanned(file.Blob) {
+			line.Warnings = append(line.Warnings, c.MarkUnscanned(file.Blob, file.Name))
+		}
+	}
+
 	if !k.Signable() {
 		return line
 	}
