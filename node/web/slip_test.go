@@ -248,6 +248,7 @@ func TestUnderDeskVouchersAGuestNeedsASecret(t *testing.T) {
 
 	guest := p.nodes[island].asGuest(t)
 	alias := fileWhole(t, guest, "Vĩnh Hòa")
+	guest.get("/en/submissions/" + alias).sees("Write both codes down")
 	shown := printedSecret.FindStringSubmatch(guest.get("/vi/submissions/" + alias + "/receipt").text())
 	if shown == nil {
 		t.Fatal("the filing receipt has no secret")
