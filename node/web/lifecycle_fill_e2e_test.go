@@ -44,7 +44,7 @@ var neverFilled = map[string][]string{
 	},
 	"needs a barred account": {"people/local-access"},
 	"only the server writes it": {
-		"update/served", "drills", "backup", "backup/settings", "upkeep",
+		"update/served", "drills", "backup", "backup/settings", "backup/work", "upkeep",
 	},
 	"needs the destruction of complaints":                {"complaint/counted"},
 	"needs a finished hand-over to the archive":          {"archive/inherited"},
