@@ -212,3 +212,29 @@ func TestAFormerSuccessorReportsOnlyWhatWasReleasedToIt(t *testing.T) {
 		t.Errorf("state = %s, want the holder's", got)
 	}
 }
+
+func TestAReleaseCoversTheCodeOfTheSubmission(t *testing.T) {
+	s := charted(t)
+	s.enrol(other, 110)
+	s.enrol(commune, 100)
+	s.fine(&command.SetLevel{Level: command.Level})
+
+	track := accepted()
+	submission := track
+	submission.Code = track.Alias
+	submission.Alias = ""
+	s.report(commune, submission)
+	s.report(commune, track)
+
+	s.fine(decision(soon, closed(commune, other)))
+	s.at = soon.AddDays(3).Time().Unix()
+	track.Root = other
+	s.report(commune, track)
+	s.fine(revised(directory.ActCorrect, "", commune))
+
+	track.State = "returned"
+	s.report(other, track)
+	if got := s.stateOf(track.Code); got != track.State {
+		t.Errorf("state = %s, want the holder's", got)
+	}
+}

@@ -90,12 +90,21 @@ func (t reportTable) mayReport(
 	if old, may, err = t.follows(n.Code, n, from); err != nil || !may {
 		return nil, false, err
 	}
+
+	// The track under the submission's code stays as it was at the acceptance, so it knows of no later hand-over.
+	sameAlias := old != nil && old.Alias == n.Alias && n.Alias != ""
+	if sameAlias {
+		if level, err := Level(t); err != nil || level >= levelRelease {
+			return old, err == nil, err
+		}
+	}
+
 	if n.Alias != "" {
 		if _, may, err = t.follows(n.Alias, n, from); err != nil || !may {
 			return nil, false, err
 		}
 	}
-	if old != nil && old.Alias == n.Alias && n.Alias != "" {
+	if sameAlias {
 		return old, true, nil // it has been this one's since, and no other's can be
 	}
 	may, err = t.aliasFree(from, n)
