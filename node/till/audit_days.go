@@ -144,14 +144,19 @@ func (a auditor) closedLine(c Closing, e Entry, x Taking) error {
 }
 
 // dailyNumbers holds the numbers of each day against the counter of [nextOfDay], which is not inherited. A loss of
-// data explains a gap.
+// data explains a gap, and so does a start without the backup target's answer.
 func (a auditor) dailyNumbers(series string, kept map[directory.Date][]int, mayBeDestroyed func() bool) error {
 	for day := a.days.From; day <= a.days.To && a.AreOwn(); day = day.AddDays(1) {
 		last, err := a.t.LastNumber(series, string(day))
 		if err != nil {
 			return err
 		}
-		missing := 1
+		skipped, err := a.t.LastNumber(skippedCounter(series), string(day))
+		if err != nil {
+			return err
+		}
+
+		missing := int(skipped) + 1
 		for slices.Contains(kept[day], missing) {
 			missing++
 		}

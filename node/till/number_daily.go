@@ -63,7 +63,20 @@ func skipDoubtedNumbers(t *store.Tx, series string, day directory.Date) error {
 		return err
 	}
 
-	skip, errSkip := store.PassDoubt(t, series+"/"+string(day), doubt.Day.Time().Year())
+	skip, err := store.PassDoubt(t, series+"/"+string(day), doubt.Day.Time().Year())
+	if err != nil || skip == 0 {
+		return err
+	}
 	last, err := t.LastNumber(series, string(day))
-	return errors.Join(errSkip, err, t.RaiseNumber(series, string(day), last+skip))
+	if err != nil {
+		return err
+	}
+
+	return errors.Join(
+		t.RaiseNumber(series, string(day), last+skip),
+		t.RaiseNumber(skippedCounter(series), string(day), last+skip),
+	)
 }
+
+// skippedCounter names the counter of the last number that a series has skipped in a [store.Doubt].
+func skippedCounter(series string) string { return series + "/skipped" }
