@@ -279,7 +279,7 @@ func (w *caseOffice) fileOnPaper(t *testing.T, c drawnCase) {
 	w.agrees(t, b.sees("Đã tiếp nhận").first(`/vi/desk/dossiers/(\w{64})`), want)
 }
 
-// agrees reads an accepted dossier through the API, at the desk and on its slip.
+// agrees reads an accepted dossier through the API, at the desk and on its slip. Then it withdraws it.
 func (w *caseOffice) agrees(t *testing.T, id string, want promise) {
 	t.Helper()
 	got := w.program.call(t, "/dossiers/"+id, "", 200)
@@ -324,4 +324,7 @@ func (w *caseOffice) agrees(t *testing.T, id string, want promise) {
 	if want.serial != "" {
 		w.clerk.sees("có số phát hành " + want.serial)
 	}
+
+	// All cases are about the same persons, so the next one would rightly be warned of this dossier.
+	w.program.call(t, "/dossiers/"+id+"/stop", `{"cause": "withdrawn", "reason": "xin rút"}`, 200)
 }
