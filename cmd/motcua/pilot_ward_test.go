@@ -71,6 +71,7 @@ func (u countedUser) receivesPapersOf(card, procedure, receipt string) string {
 	u.fill("Quét thẻ", card+"\r")
 	u.fill("Mã hoặc tên thủ tục", procedure+"\r")
 
+	u.Await(`document.querySelector("[name=pay-series]") && !document.querySelector("[aria-busy]")`)
 	if u.eval(`document.querySelector("[name=pay-series]").value`) == "" { // it is asked for the first receipt only
 		u.fill("Ký hiệu biên lai", u.eval(`new Date(Date.now() + 7*3600e3).getUTCFullYear() % 100 + "TAA"`))
 	}
