@@ -206,6 +206,7 @@ func (u user) receivesAndAsks(d *pilotDossier) (secret string) {
 	u.visit("/desk/counter")
 	u.fill("Quét thẻ", "056060000456||Trần Văn Sáu|07051960|Nam|12 Trần Phú, Diên Khánh, Khánh Hòa|15042021\r")
 	u.fill("Mã hoặc tên thủ tục", "1.004873\r")
+	u.Await(`document.querySelector("[name=pay-means]") && !document.querySelector("[aria-busy]")`)
 	u.eval(`document.querySelector(".pane-end .quiet:has([name=pay-means]) summary")?.click(), ""`) // without a rate
 	u.choose("Thu sau")
 	u.click("Đủ giấy tờ bắt buộc: tiếp nhận")
