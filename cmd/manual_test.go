@@ -18,6 +18,7 @@ const (
 	manualIndex       = manualFolder + "README.md"
 	measuringPage     = manualFolder + "reference/measuring.md"
 	compatibilityPage = manualFolder + "reference/compatibility.md"
+	olderUpgradesPage = manualFolder + "reference/older-upgrades.md"
 )
 
 // manualPages lists the pages of the manual, without its index.
@@ -100,11 +101,11 @@ func TestNoPageNamesATest(t *testing.T) {
 	}
 }
 
-func TestOnlyOnePageNamesOlderReleases(t *testing.T) {
+func TestOnlyThePagesOnUpgradesNameOlderReleases(t *testing.T) {
 	const older = `(?i)\b(f54de65|c30a3fc|3e76347|b49c3aa|c76ddf1|(?:release|version|of)\s+0\.[1-5]\b(?:[^.]|\.\D)|` +
 		`(?:first|earlier|older|previous)\s+release|release\s+before)`
 	for _, page := range append(manualPages(t), manualIndex, "README.md") {
-		if page == compatibilityPage {
+		if page == compatibilityPage || page == olderUpgradesPage {
 			continue
 		}
 		for _, name := range captures(older, readTop(t, page)) {

@@ -47,9 +47,9 @@ type gains [gainColumns]gain
 
 var inBackticks = regexp.MustCompile("`([^`]+)`")
 
-// documentedGains reads the table in security.md. An operation that it does not name is always refused.
+// documentedGains reads the table in stolen-node.md. An operation that it does not name is always refused.
 func documentedGains(t *testing.T) map[string]gains {
-	page, err := os.ReadFile("../../deploy/manual/start/security.md")
+	page, err := os.ReadFile("../../deploy/manual/reference/stolen-node.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,7 +68,7 @@ func documentedGains(t *testing.T) map[string]gains {
 		}
 		for _, name := range inBackticks.FindAllStringSubmatch(cells[0], -1) {
 			if _, twice := table[name[1]]; twice || slices.Contains(row[:], -1) {
-				t.Fatalf("security.md names %s twice, or with a word other than %q", name[1], gainWords)
+				t.Fatalf("stolen-node.md names %s twice, or with a word other than %q", name[1], gainWords)
 			}
 			table[name[1]] = row
 		}
@@ -140,18 +140,18 @@ func compareGains(t *testing.T, declared operations, got map[string]gains) {
 	documented := documentedGains(t)
 	for _, name := range slices.Sorted(maps.Keys(got)) {
 		if got[name] != documented[name] {
-			t.Errorf("%s gives %v, but security.md says %v", name, got[name], documented[name])
+			t.Errorf("%s gives %v, but stolen-node.md says %v", name, got[name], documented[name])
 		}
 	}
 
 	for name := range declared {
 		if _, tried := got[name]; !tried {
-			t.Errorf("%s is not tried: add a request, and name it in security.md unless it is refused", name)
+			t.Errorf("%s is not tried: add a request, and name it in stolen-node.md unless it is refused", name)
 		}
 	}
 	for name := range documented {
 		if _, tried := got[name]; !tried {
-			t.Errorf("security.md names %s, which is not tried", name)
+			t.Errorf("stolen-node.md names %s, which is not tried", name)
 		}
 	}
 }

@@ -40,7 +40,7 @@ const (
 )
 
 // TestAStolenNodeGetsWhatTheManualSays makes every request that the source declares with a ward's keys and with
-// the centre's, and holds the answers against the table in security.md. MOTCUA_TEST_PAGES prints each answer.
+// the centre's, and holds the answers against the table in stolen-node.md. MOTCUA_TEST_PAGES prints each answer.
 func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
 	declared := declaredOperations(t)
 	mailServer := closedMailServer(t)

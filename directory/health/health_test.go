@@ -114,10 +114,15 @@ func TestWhatIsDeployedIsWhatThisVersionHas(t *testing.T) {
 	if !bytes.Equal(deployed(t, "prometheus/alerts.yml"), Alerts()) {
 		t.Error("run: go run ./cmd/motcua province alerts > deploy/prometheus/alerts.yml")
 	}
+}
+
+// The manual sends its reader to these lines.
+func TestEveryMetricIsExplainedEvenWithoutAValue(t *testing.T) {
+	served := Province{}.Metrics()
 	for _, m := range Measures {
-		line := fmt.Sprintf("| `motcua_%s` | %s |", m.Name, m.Help)
-		if !bytes.Contains(deployed(t, "manual/province/monitoring.md"), []byte(line)) {
-			t.Errorf("deploy/manual/province/monitoring.md lacks: %s", line)
+		line := fmt.Sprintf("# HELP motcua_%s %s\n", m.Name, m.Help)
+		if m.Help == "" || !bytes.Contains(served, []byte(line)) {
+			t.Errorf("motcua_%s is not explained", m.Name)
 		}
 	}
 }

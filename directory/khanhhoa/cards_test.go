@@ -1,14 +1,11 @@
 package khanhhoa
 
 import (
-	"bytes"
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
-	"motcua/crypto/golden"
 	"motcua/directory"
 	"motcua/directory/card"
 	"motcua/directory/fold"
@@ -100,44 +97,4 @@ func TestTheSixtyMostUsedAreRankedSourcedAndInEnglish(t *testing.T) {
 		}
 		wantEnglish(t, p.Code, p, c)
 	}
-}
-
-const mostUsedIntro = `# The 60 most used procedures
-
-Check these first when you publish the [2025 data set](../catalogue/embedded-data.md). The marks name the parts of each
-procedure that are uncertain. Its [card](../catalogue/portal.md#cards) says what was read, and what is still open. The
-editor's page *To confirm* shows both beside the procedure. To read the cards of the codes that end in 3:
-
-    motcua catalogue export --state 2025 --annex cards_3 --out cards.json
-
-A language model read the sources and wrote the entries. No editor of the province has confirmed them. Rank 1 rests on
-the counts of two wards, and all other ranks are estimates. Many procedures share these doubts:
-
-- **Certification:** the time limits are those of Decree 23/2015. Its amendment, Decree 280/2025, was not read.
-- **Civil status:** the national records give time limits without a unit, or none. The council's fees were not found.
-- **Land:** Khánh Hòa's decision under Decree 49/2026 was not found, so the earlier rules are used. Fees are not known.
-
-| rank | code | short name | online | marks |
-|---|---|---|---|---|
-`
-
-func TestTheTableOfTheMostUsedIsTheData(t *testing.T) {
-	marks := map[string][]string{}
-	for _, f := range fieldFiles() {
-		for _, e := range f.Procedures {
-			marks[e.Code] = e.Check
-		}
-	}
-	page := bytes.NewBufferString(mostUsedIntro)
-	procedures, book := mostUsed()
-	for _, p := range procedures {
-		c := book.Of(p)
-		online := cmp.Or(string(c.Online), "not known")
-		if c.Online == card.Partly {
-			online += ": " + strings.ReplaceAll(string(c.Why), "_", " ")
-		}
-		fmt.Fprintf(page, "| %d | %s | %s<br>%s | %s | %s |\n", c.Rank, p.Code, c.Short.EN, c.Short.VI, online,
-			cmp.Or(strings.Join(marks[p.Code], ", "), "–"))
-	}
-	golden.Generated(t, "../../deploy/manual/reference/most-used.md", page.Bytes())
 }
