@@ -39,3 +39,17 @@ func TestEndsOfACode(t *testing.T) {
 		}
 	}
 }
+
+func FuzzRank(f *testing.F) {
+	f.Add("Nguyễn Thị Thú", "Nguyễn Thị Thúy")
+	f.Add("thuy\u0301 \u0323", "")
+	f.Fuzz(func(t *testing.T, typed, other string) {
+		name := Typed(typed)
+		if got := name.Rank(typed); got != Whole {
+			t.Errorf("%q has the rank %d for itself", typed, got)
+		}
+		if got := name.Rank(other); got == OtherMarks && !name.HasMarks() {
+			t.Errorf("%q has no mark, but contradicts those of %q", typed, other)
+		}
+	})
+}

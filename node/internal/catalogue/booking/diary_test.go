@@ -107,3 +107,17 @@ func TestACodeIsReadAsPeopleTypeIt(t *testing.T) {
 		t.Error("a short code is read")
 	}
 }
+
+func FuzzParseCode(f *testing.F) {
+	f.Add(CodeFor("H32.22759", "a seed"))
+	f.Add("lh h32.21.13 oil0 abcd 1234")
+	f.Fuzz(func(t *testing.T, typed string) {
+		code, office, ok := ParseCode(typed)
+		if !ok {
+			return
+		}
+		if again, sameOffice, _ := ParseCode(strings.ToLower(code)); again != code || sameOffice != office {
+			t.Errorf("%q of %s is read back as %q of %s", code, office, again, sameOffice)
+		}
+	})
+}

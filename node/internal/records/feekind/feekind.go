@@ -18,16 +18,19 @@ type Split string
 // Of is the split with these items.
 func Of(items []dossier.Charge) (s Split) {
 	for _, c := range items {
-		s += Split(fmt.Sprintln(c.Amount, strings.Join(strings.Fields(c.Name), " ")))
+		s += Split(fmt.Sprintln(c.Amount, oneLine(c.Name)))
 	}
 	return s
 }
+
+func oneLine(name string) string { return strings.Join(strings.Fields(name), " ") }
 
 // nameless matches the name of a fee that does not say what it is for.
 var nameless = lazy.Regexp(`(?m)^\d+ (Phí|Lệ phí|Phí, lệ phí)( \(nếu có\))?$`)
 
 // In adds a field of work to the names that say nothing without it.
 func (s Split) In(field string) Split {
+	field = oneLine(field)
 	if field == "" {
 		return s
 	}
