@@ -130,6 +130,18 @@ func TestOneNumberUnderTwoNamesWarns(t *testing.T) {
 	renames("NGUYEN VAN HAI").omits("hai họ tên").get(first).lacks(anyWarning)
 }
 
+func TestOneCardForTwoPersonsWarns(t *testing.T) {
+	t.Parallel()
+	_, b := wardAlone(t)
+	const twice = "hai người khác nhau"
+	for procedure, other := range map[string]string{"1.000656": "deceased", "1.000894": "wife"} {
+		at := b.takesWhole(1, procedure)
+		own := b.get(at + "/rectify").first(`name="identity"[^>]* value="(\d{12})"`)
+		b.get(at).omits(twice)
+		b.get(at+"/rectify").enter("form-"+other+".paper.number", own, "reason", "Quét nhầm thẻ").sees(twice)
+	}
+}
+
 func TestARegistersFileOfAStrangerWarns(t *testing.T) {
 	t.Parallel()
 	_, b := wardAlone(t)

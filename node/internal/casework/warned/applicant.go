@@ -22,7 +22,7 @@ func Contradictions(ctx context.Context, l *ledger.Ledger, s dossier.Submission)
 		if w.Kind == TwoNames {
 			return countNames(s, w.Facts[0]) < 2
 		}
-		return w.Kind != BirthYear && w.Kind != TooYoung
+		return !slices.Contains([]warning.Kind{BirthYear, TooYoung, TwoRoles}, w.Kind)
 	})
 }
 
