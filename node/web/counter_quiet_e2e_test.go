@@ -16,6 +16,24 @@ const controlsJS = `[...document.querySelectorAll("main :is(input, select, texta
 	.filter(e => e.checkVisibility({visibilityProperty: true}) && !e.closest(".hide")).length`
 
 // TestAWardsMorningByKeyboardAndScanner plays the commonest dossiers, with the slips that clerks make.
+func TestTheCounterFollowsWhatIsTypedWithoutAnEnter(t *testing.T) {
+	_, n := officialProvince(t)
+	n.makeReceipts()
+	k := n.keyboard(t, "xa").onOfficeScreen()
+
+	// A price that stands on the screen needs no second press.
+	k.types(sauCard + "\n\n2.000635\n").press(chromium.F2 + "3\t").sees("24.000")
+	k.clicksThrough(".send > button").sees("In giấy tiếp nhận")
+
+	// A card replaces the person wherever the caret is.
+	k.types(groomCard + "\n\n" + marriageCode + "\n" + hoaCard + "\n")
+	k.eval(`(e => (e.focus(), e.setSelectionRange(3, 3)))(document.querySelector("[name='form-wife.name']"))`)
+	k.types(brideCard + "\n")
+	if got := k.eval(`document.querySelector("[name='form-wife.name']").value`); !strings.Contains(got, "Yến") {
+		t.Errorf("the bride is %s, want her of the second card", got)
+	}
+}
+
 func TestAWardsMorningByKeyboardAndScanner(t *testing.T) {
 	p, n := officialProvince(t)
 	n.makeReceipts()
@@ -33,7 +51,7 @@ func TestAWardsMorningByKeyboardAndScanner(t *testing.T) {
 	k.types(groomCard + "\n\n" + marriageCode + "\n" + brideCard + "\n").shot("marriage").onOfficeScreen()
 	k.types(chromium.F2 + "\n").sees("In giấy tiếp nhận")
 
-	k.types(sauCard + "\n\n2.000635\n").press(chromium.F2 + "3\t").sees("24.000").types("\n")
+	k.types(sauCard + "\n\n2.000635\n").types(chromium.F2 + "3\n").sees("24.000")
 	if k.eval(`document.querySelector("[name=form-_keep]").checkVisibility()`) != "false" {
 		t.Error("the number of copies has unfolded the whole form")
 	}

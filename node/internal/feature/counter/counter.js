@@ -30,14 +30,21 @@
     }
   }
 
-  // followSums brings date and price up to date. It leaves the fields alone, for the officer may be typing in the next.
+  // followSums brings date, price and warnings up to date. It leaves the fields alone, for the officer may be typing in
+  // the next. A price that it shows counts as seen. A warning does not, so the main button still stops at it once.
   let latestSums = 0;
   async function followSums() {
     const [turn, own] = [latest, ++latestSums];
     const { page } = await post(values(), "look=stay");
     const sums = page?.querySelector(".totals");
-    if (turn !== latest || own !== latestSums || !sums || sums.textContent === find(".totals")?.textContent) return;
+    if (turn !== latest || own !== latestSums || !sums) return;
+
+    find(".send > .warning")?.remove();
+    find(".send").prepend(...page.querySelectorAll(".send > .warning"));
+    if (sums.textContent === find(".totals")?.textContent) return;
+
     find(".totals")?.replaceWith(sums);
+    for (const seen of page.querySelectorAll("[name=was-shown]")) find("[name=was-shown]")?.replaceWith(seen);
     live.textContent = sums.textContent;
   }
 
@@ -206,6 +213,14 @@
     suggestions.get(target)?.mark(null);
     clearTimeout(timer);
     timer = setTimeout(suggest, 150, target);
+  });
+
+  // A scan that has begun inside a text moves behind it, where the server parts the two.
+  document.addEventListener("input", ({ target }) => {
+    if (target.form !== form() || target.selectionStart == null) return;
+    const [before, after] = [target.value.slice(0, target.selectionStart), target.value.slice(target.selectionStart)];
+    const [, text, scan] = before.match(/^([^|]*)(\d{12}\|.*)$/) ?? [];
+    if (scan && after && !after.includes("|")) target.value = text + after + scan;
   });
 
   document.addEventListener("keydown", (event) => {
