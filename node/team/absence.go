@@ -41,6 +41,11 @@ func (a Absence) ConflictsWith(other Absence) bool {
 	return a.Officer == other.Officer && a.overlaps(other) && !a.replaces(other)
 }
 
+// Shortens tells whether an absence replaces another that lasts longer.
+func (a Absence) Shortens(other Absence) bool {
+	return a.Officer == other.Officer && a.replaces(other) && a.Days.To < other.Days.To
+}
+
 func (a Absence) overlaps(b Absence) bool {
 	return a.Days.From <= b.Days.To && b.Days.From <= a.Days.To
 }

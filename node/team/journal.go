@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/input"
+	"motcua/node/internal/base/lazy"
 	"motcua/node/ledger"
 	"motcua/node/store"
 	"motcua/node/text"
@@ -93,6 +94,9 @@ func (e Entry) apply(h *store.Handling) {
 	}
 }
 
+// registerEntry matches what the proposal of a register's entry has as its note: see [dossier.Registered.Reference].
+var registerEntry = lazy.Regexp(`^Số .*, ngày \d\d/\d\d/\d{4}$`)
+
 // Written counts the notes of a row that somebody has typed. It leaves out the entries that only say that a draft was
 // proposed or reviewed. Those have no mark but their words, also in the journals of earlier releases.
 func (tm *Team) Written(r *store.Row) (n int) {
@@ -107,7 +111,8 @@ func (tm *Team) Written(r *store.Row) (n int) {
 
 	proposed := strings.TrimSuffix(text.VI.T("proposal.noted", ""), ".")
 	for _, e := range entries {
-		bareProposal := strings.HasPrefix(e.Text, proposed) && !strings.Contains(e.Text, ". ")
+		_, note, _ := strings.Cut(e.Text, ". ")
+		bareProposal := strings.HasPrefix(e.Text, proposed) && (note == "" || registerEntry().MatchString(note))
 		if e.Text != "" && !bareProposal && e.Text != text.VI.T("proposal.noted_review") {
 			n++
 		}

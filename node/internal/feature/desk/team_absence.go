@@ -113,11 +113,18 @@ func (h *teamPages) away(c *site.Request, a directory.Account) error {
 		Officer: cmp.Or(directory.AccountID(v.Get("officer")), a.ID), Deputy: directory.AccountID(v.Get("deputy")),
 		Days: directory.Period{From: from, To: until},
 	}
+	before, err := h.team.Roster()
+	if err != nil {
+		return err
+	}
+
 	switch faults, err := h.absenceFaults(c, away, h.team.Away(c.R.Context(), a, away, c.Token(a, v))); {
 	case err != nil:
 		return err
 	case faults != nil:
 		return h.showTeam(c, a, v, faults)
+	case slices.ContainsFunc(before.Absences, away.Shortens):
+		return c.RedirectDone(teamPath, "absence_shortened")
 	}
 	return c.RedirectDone(teamPath, "queue_handed")
 }

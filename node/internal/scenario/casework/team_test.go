@@ -9,6 +9,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/dossier"
 	"motcua/node/ledger"
 	"motcua/node/office/officetest"
 	"motcua/node/store"
@@ -209,12 +210,14 @@ func TestASignatoryLeavesChecksToSpecialistsWhoAreHere(t *testing.T) {
 
 func TestListsCountOnlyTheNotesThatSomebodyHasWritten(t *testing.T) {
 	c := newCommune(t)
+	entry := dossier.Registered{Number: "5", Volume: "01", Day: "2027-01-04"}
 	for _, note := range []struct {
 		text string
 		want int
 	}{
 		{text.VI.T("proposal.noted", "chấp thuận"), 0},
 		{text.VI.T("proposal.noted_review"), 0},
+		{text.VI.T("proposal.noted", "chấp thuận") + " " + entry.Reference(), 0},
 		{text.VI.T("proposal.noted", "chấp thuận") + " Đã gọi lại", 1},
 		{"Gọi lại", 2},
 	} {
