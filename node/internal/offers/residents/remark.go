@@ -70,7 +70,7 @@ var (
 )
 
 var statementWords = []string{
-	" đã ", " chết ", " mất ", " từ trần ", " qua đời ", " khai tử ", " tử vong ", " chuyển ",
+	" đã ", " chết ", " mất ", " từ trần ", " qua đời ", " khai tử ", " tử vong ", " chuyển ", " cố ",
 	" đang hưởng ", " da chet ", " da mat ", " chuyen di ", " deceased ", " deaths ", " moved ",
 }
 
@@ -181,10 +181,11 @@ func beyondValue(c Column, cell string) string {
 		_, isTick := catalogue.YesNo(cell)
 		isValue = isTick || sexOf(cell) != "" || !someWord().MatchString(cell)
 	case Address, Ethnicity, Nationality:
-		if !isStatement(cell) {
-			return strings.TrimLeft(strings.Join(inBrackets().FindAllString(cell, -1), " "), "([")
+		if isStatement(cell) {
+			return cell
 		}
-		isValue = false
+		bracketed := strings.TrimLeft(strings.Join(inBrackets().FindAllString(cell, -1), " "), "([")
+		return cmp.Or(bracketed, sentenceIn(cell))
 	}
 
 	if isValue {

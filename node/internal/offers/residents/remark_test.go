@@ -41,6 +41,9 @@ func TestARemarkHoldsItsRowBackUntilItIsExplained(t *testing.T) {
 		{withCell("Ngày mất", "vợ mất 2020"), "Ngày mất: vợ mất 2020=resident", "[]|"},
 		{withCell("Điện thoại", "đã mất"), "Điện thoại: đã mất=resident", "[]|"},
 		{withCell("Địa chỉ", "Thôn 1 (ở Mỹ)"), "Địa chỉ: ở Mỹ=moved", "[moved]|"},
+		{withCell("Địa chỉ", "Thôn 2 - tạ thế"), "Địa chỉ: tạ thế=dead", "[death]|"},
+		{withCell("Địa chỉ", "thôn 2 quy tiên 20/11/2026"), "Địa chỉ: thôn 2 quy tiên 20/11/2026=dead", "[death]|"},
+		{withCell("Địa chỉ", "Định cư ở Mỹ"), "Địa chỉ: Định cư ở Mỹ=moved", "[moved]|"},
 		{withCell("STT", "2 cắt khẩu"), "STT: 2 cắt khẩu=moved", "[moved]|"},
 		{withCell(";Dân tộc", "x;Kinh"), "D: x=dead", "[death]|"},
 		{listOf(heads, mot, hai+";quy tiên"), "D: quy tiên=dead", "[death]|"},
@@ -120,5 +123,16 @@ func TestADeathBesideARemarkCountsWithoutItsDay(t *testing.T) {
 	got := said(withCell("Ngày mất;Ghi chú", "25/11/2026;Đã nhận mai táng phí"))
 	if !strings.HasSuffix(got, "[death]|\nrow 3  unexplained\n") {
 		t.Error(got)
+	}
+}
+
+func TestAnAddressIsNoRemark(t *testing.T) {
+	for _, address := range []string{
+		"Tổ dân phố 3, phường Tây Nha Trang, tỉnh Khánh Hòa", "12/3 đường 23/10, khu đô thị Vĩnh Điềm Trung",
+		"Số nhà 5, thôn Phú Lộc, thị trấn Diên Khánh", "12 trần phú, nha trang", "THÔN PHÚ LỘC", "Ra glai",
+	} {
+		if got := beyondValue(Address, address); got != "" {
+			t.Errorf("%q has the remark %q", address, got)
+		}
 	}
 }
