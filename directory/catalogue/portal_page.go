@@ -145,14 +145,18 @@ func pageDocuments(tables string) (documents []any) {
 var (
 	// yearBeforeNumber matches a date at the end of a title, and the act's number that runs into it.
 	yearBeforeNumber = lazy.Regexp(`([/ ](?:19|20)\d\d)(\d[\d.]*/\d{4}/)`)
-	pageActNumber    = lazy.Regexp(`(?:66\.)?\d+[a-z]?/\d{4}/(?:(?:UBTV)?QH\d\d|(?:TTLT|TT|NĐ|NQ|QĐ)(?:[-/](?:` +
-		`CP|TTg|UBND|HĐND|NHNN|B(?:TC|TP|CA|QP|YT|XD|CT|NV|NG|NNMT|NNPTNT|TNMT|GTVT|KHĐT|KHCN|GDĐT|VHTTDL|LĐTBXH)))+)`)
+	pageActNumber    = lazy.Regexp(`(?:66\.)?\d+[a-z]?/\d{4}/(?:(?:UBTV)?QH\d\d|(?:TTLT|NQLT|TT|NĐ|NQ|QĐ)` +
+		`(?:[-/](?:CP|TTg|UBND|UBTƯMTTQVN|HĐND|NHNN|` +
+		`B(?:TC|TP|CA|QP|YT|XD|CT|NV|NG|NNMT|NNPTNT|TNMT|GTVT|KHĐT|KHCN|GDĐT|VHTTDL|LĐTBXH|TTTT)))+)`)
+	// decreeIssuer also matches the Portal's slips, "NĐ-C" and "NĐ- CP". Only the Government issues decrees.
+	decreeIssuer = lazy.Regexp(`/NĐ- ?CP?`)
 )
 
 // pageActs divides the table of legal acts. A number ends a row if it touches the title before or after it.
 func pageActs(table string) (acts []any) {
 	table = strings.TrimPrefix(table, "Tên văn bản pháp lýMã văn bản")
 	table = yearBeforeNumber().ReplaceAllString(table, "$1;$2")
+	table = decreeIssuer().ReplaceAllString(table, "/NĐ-CP")
 
 	from := 0
 	for _, at := range pageActNumber().FindAllStringIndex(table, -1) {

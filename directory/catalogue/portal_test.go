@@ -221,3 +221,19 @@ func TestABrokenRecordAfterOthersIsToldWithItsLine(t *testing.T) {
 		t.Errorf("error = %v, want %s", err, want)
 	}
 }
+
+func TestActsThatRunTogetherOnAPageAreParted(t *testing.T) {
+	const acts = "Hòa giải01/2014/NQLT-CP-UBTƯMTTQVNMột cửa118/2025/NĐ- CPPhân định151/2025/NĐ-CLuật 18/2017/QH14"
+	page := strings.Replace(pageRecord, "Luật 18/2017/QH14", acts, 1)
+	read, err := catalogue.Read("page.json", []byte(page), catalogue.NewMap(tables()), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	got := read.Entries[0].LegalBasis
+	for i, want := range []string{"01/2014/NQLT-CP-UBTƯMTTQVN", "118/2025/NĐ-CP", "151/2025/NĐ-CP", "18/2017/QH14"} {
+		if i >= len(got) || !strings.Contains(got[i], want) || strings.Count(got[i], "/20") != 1 {
+			t.Fatalf("acts = %q, want %s alone in place %d", got, want, i)
+		}
+	}
+}

@@ -70,13 +70,19 @@ func (m *merger) wasEdited(p part, shared int, gone, added []item) bool {
 	case "requirements":
 		joins := func(it item) bool { return added != nil && slices.Equal(it.name, added[0].name) } // a form's variants
 		isOneChange := shared > 0 && len(gone)+len(added) == 1 && !slices.ContainsFunc(p.items(m.first), joins)
-		return isRewritten && !isOneChange
+		return isRewritten && (!isOneChange || len(gone) > 0 && isNamedIn(p.items(&m.record.Procedure), gone[0]))
 	case "legal_basis":
 		return len(added) == 0 || sameDecision && len(gone) > 0
 	case "result", "conditions":
 		return isRewritten
 	}
 	return isGuess || sameDecision
+}
+
+// isNamedIn tells whether some row has most words of a document's name. Editors make two documents of such a row.
+func isNamedIn(rows []item, document item) bool {
+	const most = 0.6
+	return slices.ContainsFunc(rows, func(row item) bool { return share(document.name, row.words) >= most })
 }
 
 func isByRule(f directory.Fee) bool { return f.ByRule }

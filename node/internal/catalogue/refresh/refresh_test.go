@@ -129,6 +129,15 @@ func TestFormsThatEditorsJoinedAreNotAskedForTwice(t *testing.T) {
 	}
 }
 
+func TestADocumentThatEditorsSplitOffStays(t *testing.T) {
+	tables := catalogue.Tables{On: today, Procedures: []procedure{sample(nil).Procedure}}
+	tables.Procedures[0].Requirements[0].Note = vi("Kèm theo sơ yếu lý lịch")
+	got := take(&tables, sample(func(e *catalogue.Entry) { e.Requirements = tables.Procedures[0].Requirements[:1] }))
+	if words := strings.Join(got.Words(text.EN), ""); got.Kind != Kept || !strings.Contains(words, "Sơ yếu lý lịch") {
+		t.Errorf("%s: %s, want it kept, and the document shown", got.Kind, words)
+	}
+}
+
 func TestWhatARecordMeans(t *testing.T) {
 	const listed = "1.099002"
 	list := card.List{Rows: []card.Row{{Code: listed, Name: "A", Field: "a", Levels: []directory.LevelID{"commune"}}}}
