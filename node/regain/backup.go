@@ -4,16 +4,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/content"
 	"motcua/node/damage"
+	"motcua/node/dossier"
 	"motcua/node/guardian"
 	"motcua/node/internal/records/mention"
 	"motcua/node/ledger"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // taking is one pass over a later backup. Documents come first, then the tables, then the chains. So a dossier is
@@ -210,8 +213,27 @@ func (tk *taking) chainChange(id digest.Digest) (ledger.Change, error) {
 	return tk.regainChain(records, true)
 }
 
-// noteChain reports a chain whose version in the backup was not taken.
+// noteChain reports a chain whose version in the backup was not taken, and each payment that only that version has.
 func (tk *taking) noteChain(t *store.Tx, id digest.Digest) error {
 	dossiers, _ := tk.LifeCycles.Find(store.CorePlace("dossiers"))
-	return tk.noteConflict(t, dossiers.Title, "", ledger.CodeOf(tk.Later, tk.rootOf(id)))
+	code := ledger.CodeOf(tk.Later, tk.rootOf(id))
+	err := tk.noteConflict(t, dossiers.Title, "", code)
+
+	// A version that cannot be read has no payments. The dossier is reported all the same.
+	_, ours, _ := ledger.ReadChain(t, id)
+	_, theirs, _ := ledger.ReadChain(tk.Later, id)
+	for _, p := range theirs.Bill.Payments {
+		isOurs := func(own dossier.Payment) bool { return own.ID == p.ID }
+		if p.Back == 0 && !slices.ContainsFunc(ours.Bill.Payments, isOurs) {
+			err = errors.Join(err, tk.noteConflict(t, leftOutPayment(p), "", code))
+		}
+	}
+	return err
+}
+
+func leftOutPayment(p dossier.Payment) directory.Text {
+	return directory.Text{
+		VI: fmt.Sprintf("Khoản thu %s (biên lai %s) không có trong hồ sơ", text.VI.Money(p.Amount), p.Receipt()),
+		EN: fmt.Sprintf("The payment of %s (receipt %s) is missing from", text.EN.Money(p.Amount), p.Receipt()),
+	}
 }

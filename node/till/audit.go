@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"motcua/directory"
+	"motcua/node/damage"
 	"motcua/node/ereceipt"
 	"motcua/node/internal/records/lifecycle"
 	"motcua/node/internal/records/reconcile"
@@ -90,7 +92,11 @@ func (a auditor) knowsPayments(row store.Row, day directory.Date) (bool, error) 
 		return false, nil
 	}
 	if row.Grave == nil {
-		return true, nil
+		// The receipts and closings of a late backup come in, even if its version of their dossier stays out.
+		// That is reported as a conflict, which names the payments.
+		all, err := a.t.Inherited("").Damages()
+		isConflict := func(d damage.Damage) bool { return d.Kind == damage.Conflict && d.Code == ledger.LineCode(row) }
+		return !slices.ContainsFunc(all, isConflict), err
 	}
 	lacks, err := mayLack(a.t.Inherited(""), day, day)
 	return !lacks && !a.mayBeDestroyed(), err

@@ -11,12 +11,15 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/node/counter"
 	"motcua/node/damage"
+	"motcua/node/dossier"
 	"motcua/node/guardian"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
 	"motcua/node/store"
+	"motcua/node/till"
 )
 
 func (o *auditedOffice) copyStore() *store.Store {
@@ -123,6 +126,30 @@ func TestALateBackupNamesItsConflicts(t *testing.T) {
 	if got := of(o.Reception.Books.CaseOf(o.entries[3].Chain)).Entries; len(got) > 0 {
 		t.Errorf("a dossier has the entry of another: %+v", got)
 	}
+}
+
+func TestAPaymentThatAForkLeavesOutIsNamed(t *testing.T) {
+	o := newOffice(t)
+	who := dossier.Applicant{Name: "Trần Thị Sáu", Identity: "056150000123"}
+	unpaid := counter.Visit{Procedure: "2.000815", Applicant: who, Fee: till.Choice{Pages: 1, Copies: 2}}
+	s := of(o.Reception.Receive(t.Context(), o.head, unpaid, ""))
+	pays := func(token string) {
+		must(t, o.Acts.Pay(t.Context(), o.head, s.Chain, dossier.Paid{Amount: 4_000, Means: dossier.Cash}, token))
+	}
+
+	later := o.forgets(func() {
+		pays("before")
+		handing := till.Handing{Day: o.Today(), Count: till.Count{Amount: 4_000}, To: "Thủ quỹ"}
+		of(o.Cash.Close(t.Context(), o.head, handing, "close before"))
+	})
+	must(t, o.Auditor.BeginDoubt(t.Context()))
+	pays("after")
+
+	conflicts := strings.Join(o.takes(later), "\n")
+	if want := "00000004) is missing from " + s.Code; !strings.Contains(conflicts, want) {
+		t.Errorf("conflicts = %q, want one with %q", conflicts, want)
+	}
+	o.finds("after the backup", "")
 }
 
 func TestALateBackupBringsNothingDestroyedBack(t *testing.T) {
