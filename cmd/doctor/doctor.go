@@ -62,7 +62,8 @@ func Silent(kind string, err error) Finding {
 		words.VI = "dịch vụ không trả lời"
 	}
 	return Found("running", Wrong, words,
-		Say("see why it ended: journalctl -u motcua-%s -n 50", "xem vì sao nó dừng: journalctl -u motcua-%s -n 50", kind))
+		Say("see why it ended: journalctl -u motcua-%s -n 50; then: systemctl restart motcua-%s",
+			"xem vì sao nó dừng: journalctl -u motcua-%s -n 50; sau đó: systemctl restart motcua-%s", kind, kind))
 }
 
 // running tells since when a server runs.

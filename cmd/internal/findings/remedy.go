@@ -40,8 +40,8 @@ func (s Server) fitRemedy(it Item) directory.Text {
 		return remedy
 	}
 	remedy := directory.Text{
-		EN: fit(it.Do, "restart motcua setup serve"),
-		VI: fit(it.remedy().VI, "chạy lại motcua setup serve"),
+		EN: fit(it.Do, "restart motcua setup serve --data "+root),
+		VI: fit(it.remedy().VI, "chạy lại motcua setup serve --data "+root),
 	}
 
 	nameFolder := func(commands *regexp.Regexp, dir string) {
