@@ -183,6 +183,7 @@ func (th *theft) tryOfficesTopics() {
 	th.topic("published/key", fields{1: v.code, 2: v.lastFour()})
 	th.topic("published/month", fields{1: victimsOffice, 2: publishedMonth})
 	th.topic("records/claims", []digest.Digest{v.chain})
+	th.topic("records/claims-code", v.code)
 	th.topic("result/keeper", "AAAAAAAAAAAAAAAA")
 	th.topic("statistics/below", fields{1: firstDay, 2: firstDay})
 	th.topic("statistics/entry", fields{1: v.chain, 2: v.code})

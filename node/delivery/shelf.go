@@ -83,7 +83,7 @@ func (sh *Shelf) Take(ctx context.Context, from string, p Packet) (ledger.Change
 		return ledger.Change{}, fmt.Errorf("edition %d does not say that office %s has this dossier",
 			sh.Directory.Number(), from)
 	}
-	if err := custody.ConfirmHanded(ctx, sh.Returns.Asker, from, string(code.Office), p.Chain); err != nil {
+	if err := custody.ConfirmDossier(ctx, sh.Returns.Asker, from, p.Offer.Code, p.Chain); err != nil {
 		return ledger.Change{}, err
 	}
 

@@ -88,8 +88,7 @@ func (s *Service) TakeThread(ctx context.Context, from string, c Copy) (ledger.C
 	if code, ok := dossier.NormalCode(c.Code); !ok || code != c.Code || c.Root != from || c.Chain.IsZero() {
 		return ledger.Change{}, content.Refuse("the messages are of another office, or of no dossier", nil)
 	}
-	given, _ := dossier.ParseCode(c.Code) // a submission's code names no office
-	if err := custody.ConfirmHanded(ctx, s.Asker, from, string(given.Office), c.Chain); err != nil {
+	if err := custody.ConfirmDossier(ctx, s.Asker, from, c.Code, c.Chain); err != nil {
 		return ledger.Change{}, err
 	}
 

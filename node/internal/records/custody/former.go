@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
+	"motcua/node/dossier"
 	"motcua/node/peer"
 )
 
@@ -29,4 +31,26 @@ func ConfirmHanded(ctx context.Context, k *peer.Asker, sender, office string, ch
 		return fmt.Errorf("office %s has not handed chain %s to %s", office, chain.Short(), sender)
 	}
 	return nil
+}
+
+// CodeClaimTopic asks an office whether it keeps the dossier with a code.
+const CodeClaimTopic = "records/claims-code"
+
+// ConfirmDossier is [ConfirmHanded] for news that brings no events. Its sender could make the chain up, so the office
+// that gave the code is asked about that too. One that does not know the question is only asked about the chain.
+func ConfirmDossier(ctx context.Context, k *peer.Asker, sender, code string, chain digest.Digest) error {
+	given, _ := dossier.ParseCode(code) // a submission's code names no office
+	office := string(given.Office)
+	if office == string(k.Code) || !k.Routes.IsFormerSuccessor(sender, office) {
+		return nil
+	}
+
+	kept, err := peer.Call[bool](ctx, k, office, CodeClaimTopic, code)
+	if err != nil && directory.CodeOf(err) != directory.Newer {
+		return fmt.Errorf("ask office %s whether it has handed dossier %s over: %w", office, code, err)
+	}
+	if kept {
+		return fmt.Errorf("office %s has not handed dossier %s to %s", office, code, sender)
+	}
+	return ConfirmHanded(ctx, k, sender, office, chain)
 }

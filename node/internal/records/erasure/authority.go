@@ -122,7 +122,26 @@ func (b *batch) doubts() (map[directory.OfficeCode][]digest.Digest, error) {
 	})
 }
 
-func (e *Eraser) topics() peer.Topics { return peer.Topics{ClaimsTopic: peer.Serving(e.serveClaims)} }
+func (e *Eraser) topics() peer.Topics {
+	return peer.Topics{
+		ClaimsTopic:            peer.Serving(e.serveClaims),
+		custody.CodeClaimTopic: peer.Serving(e.serveCodeClaim),
+	}
+}
+
+func (e *Eraser) serveCodeClaim(ctx context.Context, from, code string) (bool, error) {
+	var row store.Row
+	err := e.Store.View(func(t *store.Tx) (err error) {
+		row, err = t.Rows().ByCode(code)
+		return ledger.UnlessNotFound(err)
+	})
+	if err != nil {
+		return false, err
+	}
+
+	has, err := e.serveClaims(ctx, from, []digest.Digest{row.Chain})
+	return len(has) > 0, err
+}
 
 func (e *Eraser) serveClaims(_ context.Context, from string, chains []digest.Digest) (has []digest.Digest, err error) {
 	if err := reuse.RequireOffice(e.Premises, from); err != nil {

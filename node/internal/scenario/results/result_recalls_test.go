@@ -10,8 +10,10 @@ import (
 	"motcua/directory"
 	"motcua/node/act"
 	"motcua/node/content"
+	"motcua/node/delivery"
 	"motcua/node/dossier"
 	"motcua/node/evidence"
+	"motcua/node/internal/casework/messaging"
 	"motcua/node/ledger"
 	ot "motcua/node/office/officetest"
 	"motcua/node/papers"
@@ -177,6 +179,24 @@ func TestADecisionInThePlaceOfALostRecalledOneHolds(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestAFormerSuccessorInventsNothingUnderARealCode(t *testing.T) {
+	p, ctx := ot.NewProvince(t), t.Context()
+	_, code, _ := p.Returned()
+	p.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{ot.Commune: ot.Successor})
+	p.Reopen(ot.Commune, p.Now)
+	desk, invented := p.Offices[ot.District], digest.Of([]byte("no such chain"))
+
+	packet := delivery.Packet{Chain: invented, Offer: delivery.Offer{Code: code}}
+	_, errResult := desk.Shelf.Take(ctx, string(ot.Successor), packet)
+	thread := messaging.Copy{Chain: invented, Code: code, Root: string(ot.Successor)}
+	_, errThread := desk.Messages.TakeThread(ctx, string(ot.Successor), thread)
+	for what, err := range map[string]error{"result": errResult, "messages": errThread} {
+		if err == nil || !strings.Contains(err.Error(), "has not handed dossier") {
+			t.Errorf("%s: error = %v, want that the dossier was not handed over", what, err)
+		}
 	}
 }
 
