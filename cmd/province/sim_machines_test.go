@@ -35,6 +35,7 @@ func machinesTheme() theme {
 			{name: "wrong-clock", weight: 3, do: (*turn).spoilClock},
 			{name: "old-disk", weight: 4, do: (*turn).rollBackDisk},
 			{name: "old-disk-online", weight: 2, do: (*turn).rollBackOnline},
+			{name: "late-backup", weight: 3, do: (*turn).takeLateBackup},
 			{name: "restore", weight: 3, do: (*turn).restoreLatest},
 			{name: "restore-earlier", weight: 1, do: (*turn).restoreEarlier},
 			{name: "loss-offline", weight: 3, do: (*turn).loseOffline},

@@ -1,0 +1,76 @@
+package province_test
+
+import (
+	"fmt"
+	"time"
+
+	"motcua/directory"
+)
+
+// takeLateBackup starts an office offline on an old disk, and lets it work there. Then its backup target answers.
+// The record excuses only the last seconds of the lost disk, so the laws want the work of both disks, and no number
+// twice.
+func (t *turn) takeLateBackup() {
+	code := t.someMachine()
+	if !t.hasCounter(code) {
+		t.pass("%s has no counter", code)
+	}
+
+	t.bringOnline(code)
+	image := t.imageOfSameTarget(code)
+	earlier := len(t.dossiers)
+	t.serveVisitors(code, 0)
+	time.Sleep(backupLag + time.Second)
+
+	t.startCutOff(image)
+	t.must(func(t *turn) { t.serveVisitors(code, 1) }) // the laws may not meet the old disk alone
+	served := t.dossiers[earlier:]
+	if t.opensAtDesk(served[0]) {
+		t.fail("%s has %s while it is offline, so its disk is not old", code, served[0].code)
+	}
+
+	t.repairAll()
+	t.awaitMachines("the office has the work of both disks", func() error {
+		for _, d := range served {
+			if !t.opensAtDesk(d) {
+				return fmt.Errorf("%s lacks %s", code, d.code)
+			}
+		}
+		return nil
+	})
+	time.Sleep(catchUpTime)
+	t.serveVisitors(code, 2)
+}
+
+// opensAtDesk does not ask the API: after a rollback, that takes no key until the directory has answered.
+func (t *turn) opensAtDesk(d *toldDossier) bool {
+	b := t.desk(d.keeper, head).get(d.page())
+	return !b.refused() && b.says(d.code)
+}
+
+// imageOfSameTarget chooses an image that knows the office's present backup target. It may be taken just now.
+func (t *turn) imageOfSameTarget(code directory.OfficeCode) *diskImage {
+	t.takeImage(code)
+	target := t.nodeStatus(code).Backup.Guardian
+	return pick(t, t.hardware.images, func(i *diskImage) bool { return i.office == code && i.target == target })
+}
+
+// startCutOff rolls an office back to an image, and leaves it running without a connection.
+func (t *turn) startCutOff(image *diskImage) {
+	code := image.office
+	since := t.backedUpAt(code, time.Now())
+	t.putBack(image)
+	t.losses = append(t.losses, loss{office: code, from: since, to: time.Now(), brief: true})
+	t.say("image of %s", image.at.In(directory.Zone).Format(time.DateTime))
+
+	t.cut(string(code))
+	t.beginOutage(code, "the connection", 1, func(t *turn) { t.heal(string(code)) })
+	t.bootNode(code)
+}
+
+// serveVisitors takes a number of each series: dossier codes, register entries, receipts and outgoing documents.
+func (t *turn) serveVisitors(code directory.OfficeCode, round int) {
+	t.checkCounter(code)
+	t.try(func() { t.certifyCopy(code, t.somebody(), t.documentTitle(round)) })
+	t.try(func() { t.numberLetterAt(code) })
+}
