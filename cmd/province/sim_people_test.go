@@ -33,6 +33,8 @@ func peopleTheme() theme {
 			{name: "hand-over-sheet", weight: 1, do: (*turn).printHandOverSheet},
 			{name: "go-on-leave", weight: 1, do: (*turn).goOnLeave},
 			{name: "take-ticket", weight: 1, do: (*turn).takeTicket},
+			{name: "book-appointment", weight: 2, do: (*turn).bookAppointments},
+			{name: "change-appointment", weight: 2, do: (*turn).changeAppointment},
 			{name: "administer", weight: 1, do: (*turn).administer},
 			{name: "sign-report", weight: 1, do: (*turn).signReport},
 		},
@@ -43,6 +45,7 @@ func peopleTheme() theme {
 			{name: "who wants no offers gets none", check: (*turn).checkRefusals},
 			{name: "access holds until it is ended", check: (*turn).checkAccess},
 			{name: "a person's data are all theirs", atRest: true, check: (*turn).checkSomebodysData},
+			{name: "an appointment is at the desk", check: (*turn).checkAppointments},
 			{name: "a signed report stays", check: (*turn).checkReports},
 			{name: "a month changes only by a further version", check: (*turn).checkMonths},
 		},
@@ -58,8 +61,10 @@ type peopleRecord struct {
 	refusals   []toldRefusal
 	access     []*toldAccess
 	tickets    map[string]told // by office, day and number
-	reports    []toldReport
-	months     map[string]toldMonth // by portal, office and month
+
+	appointments []*toldAppointment
+	reports      []toldReport
+	months       map[string]toldMonth // by portal, office and month
 }
 
 // toldText is something that was typed, and confirmed.
