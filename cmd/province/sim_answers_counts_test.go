@@ -102,7 +102,7 @@ func (t *turn) countsOf(code directory.OfficeCode, from, to directory.Date) coun
 		case d.forCertification && d.at.Before(period.To): // the record does not have when its entries were signed
 			c.unknown++
 		case !travels || inCharge == code:
-			c.add(d.code, t.published().Procedure(d.procedure).Field, t.expect(d, d.seen), period)
+			c.add(d.code, t.termsOf(d).Field, t.expect(d, d.seen), period)
 		}
 	}
 	return c

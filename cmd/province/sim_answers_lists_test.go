@@ -32,7 +32,7 @@ func (t *turn) fitsFilter(d *toldDossier, f listFilter) bool {
 	day := directory.DateOf(d.seen.Accepted)
 	inPeriod := f.since <= day && day <= cmp.Or(f.until, day)
 	ofProcedure := f.procedure == "" || f.procedure == d.procedure
-	ofField := f.field == "" || f.field == t.published().Procedure(d.procedure).Field
+	ofField := f.field == "" || f.field == t.termsOf(d).Field
 	return inPeriod && ofProcedure && ofField
 }
 

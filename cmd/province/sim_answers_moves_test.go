@@ -12,7 +12,7 @@ import (
 // orderOutage gives back the time of an outage, at the office in charge of some dossier.
 func (t *turn) orderOutage() {
 	d := pick(t, t.dossiers, func(d *toldDossier) bool { return d.isOpenCase() && t.hasNode(d.inCharge) })
-	field := oneOf(t, "*", t.published().Procedure(d.procedure).Field)
+	field := oneOf(t, "*", t.termsOf(d).Field)
 	to := time.Now().Add(-oneOf(t, 0, 3*time.Hour))
 	from := to.Add(-time.Duration(1+t.IntN(120)) * time.Hour)
 	t.say("%s at %s from %s to %s", field, d.inCharge, text.VI.Time(from), text.VI.Time(to))

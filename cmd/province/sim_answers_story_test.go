@@ -91,7 +91,7 @@ func (t *turn) expect(d *toldDossier, v chainView) (e expectation) {
 	first, last := accepted, accepted
 
 	_, travels := t.officeInCharge(d)
-	atOwnCounter := d.office == centre && t.published().Procedure(d.procedure).Office != ""
+	atOwnCounter := d.office == centre && t.termsOf(d).Office != ""
 	if travels && !atOwnCounter && d.replaces == nil {
 		e.onItsWay = v.count("arrived") == 0
 		first = cmp.Or(v.timeOf("received"), accepted).Truncate(time.Second)
@@ -186,7 +186,7 @@ func (t *turn) outagesOf(d *toldDossier, v chainView) (all []toldOutage) {
 
 	settled := v.settledAt()
 	for _, o := range t.answers.outages {
-		ofField := o.field == "*" || o.field == t.published().Procedure(d.procedure).Field
+		ofField := o.field == "*" || o.field == t.termsOf(d).Field
 		inProgress := o.at.After(v.timeOf("accepted")) && (settled.IsZero() || !settled.Before(o.at))
 		if o.office == inCharge && ofField && inProgress {
 			all = append(all, o)

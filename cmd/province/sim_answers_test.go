@@ -65,8 +65,8 @@ func (s *simulation) filingOf(d *toldDossier) model.Filing {
 	byPortal := d.alias != ""
 	named := cmp.Or(string(d.inCharge), d.filed.Get("office"), string(d.office))
 	f := model.Filing{
-		Procedure: d.procedure,
-		Office:    cmp.Or(s.published().Procedure(d.procedure).Office, named),
+		Procedure: s.termsOf(d),
+		Office:    cmp.Or(s.termsOf(d).Office, named),
 		Form:      url.Values{},
 		Complete:  byPortal,
 	}

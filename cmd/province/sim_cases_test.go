@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"motcua/cmd/province/testdata/model"
 	"motcua/directory"
 )
 
@@ -17,6 +18,7 @@ func casesTheme() theme {
 			{name: "file-online", weight: 5, do: filing((*turn).fileWithAccount)},
 			{name: "file-as-guest", weight: 2, do: filing((*turn).fileAsGuest)},
 			{name: "file-by-api", weight: 2, do: filing((*turn).fileByAPI)},
+			{name: "file-listed", weight: 2, do: (*turn).receiveListed},
 			{name: "applicant-acts", weight: 3, do: (*turn).applicantActs},
 			{name: "work", weight: 8, basic: true, do: (*turn).workSomeSteps},
 			{name: "any-action", weight: 12, do: (*turn).takeAnyAction},
@@ -63,7 +65,9 @@ type caseNotes struct {
 	outdated   map[string]string // the note of a rectification, by the id of each result that was issued before it
 	templated  bool              // its result was made from a template
 
-	// Only the filings of ordinary stories set these.
+	entered *model.Procedure // the terms that a clerk has typed for a listed procedure; nil for any other
+
+	// Only the filings of ordinary stories, and those under listed procedures, set these.
 	receivedBy          post
 	inCharge            directory.OfficeCode
 	correct             bool         // it has all answers and documents, and its people have no other dossier

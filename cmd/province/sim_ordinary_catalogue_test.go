@@ -106,6 +106,10 @@ func (t *turn) newApplicant() *person {
 
 // drawAnswers fills in the form of a dossier by the dice, until it is valid.
 func (t *turn) drawAnswers(d *toldDossier, at directory.OfficeCode) url.Values {
+	if d.entered != nil { // its form asks for nothing that must be answered
+		return nil
+	}
+
 	f, err := t.node(at).FormOf(t.procedureOf(d.procedure))
 	t.fatal(err)
 	f = f.WithHolders(form.Holder{Name: d.applicant.Name, Number: d.applicant.Identity})

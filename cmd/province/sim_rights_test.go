@@ -76,7 +76,7 @@ var whoMayOpen = map[string][]job{
 }
 
 func (t *turn) isCivilStatus(d *toldDossier) bool {
-	return t.published().Procedure(d.procedure).Field == civilStatus
+	return t.termsOf(d).Field == civilStatus
 }
 
 func (t *turn) maySee(j job, d *toldDossier) bool {

@@ -47,7 +47,7 @@ type Condition map[string][]string
 
 // A Filing is what somebody has typed to file a dossier.
 type Filing struct {
-	Procedure string
+	Procedure Procedure         // as it was on the day of filing
 	Office    string            // in charge
 	Chosen    map[string]string // the options, by the questions about the case
 	Form      url.Values        // the answers, by the fields of the procedure's form
@@ -78,8 +78,8 @@ type Case struct {
 
 // CaseOf finds the case of a filing. What the form says goes before what was chosen.
 func (t *Tables) CaseOf(f Filing) Case {
-	rules := first(t.cases.Procedures, func(r caseRules) bool { return r.Procedure == f.Procedure })
-	c := Case{Procedure: t.Procedure(f.Procedure), Answers: map[string]string{}, Fees: rules.Fees}
+	rules := first(t.cases.Procedures, func(r caseRules) bool { return r.Procedure == f.Procedure.Code })
+	c := Case{Procedure: f.Procedure, Answers: map[string]string{}, Fees: rules.Fees}
 
 	maps.Copy(c.Answers, f.Chosen)
 	for question, readings := range rules.FromForm {
