@@ -82,7 +82,8 @@ func (s *simulation) hadWrongClock() bool {
 // officeInCharge also tells whether that is another office with a node than the one which accepted the dossier.
 func (s *simulation) officeInCharge(d *toldDossier) (_ directory.OfficeCode, isOtherNode bool) {
 	code := directory.OfficeCode(s.filingOf(d).Office)
-	return code, d.channel != online && code != d.office && s.hasNode(code)
+	fromCounter := d.channel != online && code != d.office && s.hasNode(code)
+	return code, fromCounter || d.cameByInbox()
 }
 
 // expect asks the model about an accepted dossier.
@@ -91,7 +92,7 @@ func (t *turn) expect(d *toldDossier, v chainView) (e expectation) {
 	first, last := accepted, accepted
 
 	_, travels := t.officeInCharge(d)
-	atOwnCounter := d.office == centre && t.termsOf(d).Office != ""
+	atOwnCounter := d.cameByInbox() || d.office == centre && t.termsOf(d).Office != ""
 	if travels && !atOwnCounter && d.replaces == nil {
 		e.onItsWay = v.count("arrived") == 0
 		first = cmp.Or(v.timeOf("received"), accepted).Truncate(time.Second)

@@ -171,11 +171,14 @@ func (t *turn) applyOnline(d *toldDossier) {
 	}
 	d.inCharge = d.keeper
 	portal := oneOf(t, d.keeper, centre, t.someCommune())
+	if t.centreReceivesFor(d.inCharge) {
+		d.keeper = centre
+	}
 	t.say("%s at %s for %s", d.procedure, portal, d.inCharge)
 
 	t.insist(portal, func() {
 		b := t.enterPortal(d, portal).get("/procedures/" + d.procedure + "/start")
-		draft := b.fill("/start", "office", string(d.keeper)).ok().draftPath()
+		draft := b.fill("/start", "office", string(d.inCharge)).ok().draftPath()
 		d.filed = t.drawAnswers(d, portal)
 
 		f := b.get(draft + "/form").form("/form")
@@ -188,7 +191,7 @@ func (t *turn) applyOnline(d *toldDossier) {
 		for _, control := range caseControls(f) {
 			d.filed.Set(control, f.Values.Get(control))
 		}
-		d.filed.Set("office", string(d.keeper))
+		d.filed.Set("office", string(d.inCharge))
 
 		b.attachDocuments(f)
 		if b.get(draft + "/check").says(text.VI.T("check.warn")) {

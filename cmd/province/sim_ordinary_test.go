@@ -28,6 +28,7 @@ func ordinaryTheme() theme {
 		{name: "letter", weight: 6, do: applying(byPost)},
 		{name: "apply-online", weight: 12, do: applying(online)},
 		{name: "through-centre", weight: 4, do: (*turn).fileThroughCentre},
+		{name: "through-inbox", weight: 4, do: (*turn).fileForDepartment},
 		{name: "desk-work", weight: 14, do: (*turn).doDeskWork},
 		{name: "ask-supplement", weight: 7, do: (*turn).askForSupplement},
 		{name: "bring-supplement", weight: 7, do: (*turn).bringSupplement},
@@ -84,6 +85,7 @@ func (t *turn) planOrdinaryDays() {
 
 	day := firstWorkingDay(firstDay.AddDays(1 + t.IntN(70)))
 	time.Sleep(time.Until(t.someHourOf(day)))
+	t.ownInbox = oneOf(t, "", landDepartment, financeDepartment)
 }
 
 func (s *simulation) hasNode(code directory.OfficeCode) bool { return slices.Contains(s.offices, code) }

@@ -105,6 +105,7 @@ type simulation struct {
 
 	catalogue drawnCatalogue
 	answers   answersRecord
+	ownInbox  directory.OfficeCode // the department that receives its own online filings, or ""
 }
 
 func newSimulation(w *world) *simulation {
@@ -130,6 +131,7 @@ func (t *turn) foundProvince() {
 	tables := t.simulatedTables()
 	if t.ordinary {
 		t.publishRates(&tables)
+		t.publishInbox(&tables)
 	}
 	t.tables, err = json.Marshal(tables)
 	t.fatal(err)
