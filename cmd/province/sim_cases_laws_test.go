@@ -122,8 +122,10 @@ func (v chainView) label() string {
 	switch {
 	case v.Phase == "on_its_way":
 		return "Kết quả đang chuyển đến nơi trả"
-	case v.Post == "sent":
+	case v.Post == withCarrier:
 		return "Đã gửi qua bưu chính"
+	case v.Post == broughtBack:
+		return "Bưu chính chuyển hoàn"
 	}
 	return text.VI.State(v.Status).Label
 }

@@ -29,6 +29,8 @@ func casesTheme() theme {
 			{name: "send-back", weight: 1, do: interjecting(landCertificate, "send_back")},
 			{name: "remark-on-posting", weight: 1, do: interjecting("1.011609", "remark")},
 			{name: "return-elsewhere", weight: 2, do: (*turn).returnElsewhere},
+			{name: "post-result", weight: 2, do: (*turn).postResult},
+			{name: "carrier-news", weight: 1, do: (*turn).hearFromCarrier},
 			{name: "declare-outage", weight: 1, do: (*turn).declareOutage},
 			{name: "upload-template", weight: 1, do: (*turn).uploadTemplate},
 			{name: "number-a-letter", weight: 2, do: (*turn).numberLetter},
