@@ -58,6 +58,8 @@ type chainView struct {
 	ID, Root, Code, Step, Outcome string
 	Phase, Post                   string
 	HolderName                    string `json:"holder_name"`
+	Version                       uint32 `json:"procedure_version"`
+	Terms                         json.RawMessage
 	Office, Holder                directory.OfficeCode
 	Status                        dossier.Status
 	Accepted, Due                 time.Time

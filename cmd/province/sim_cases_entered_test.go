@@ -81,5 +81,8 @@ func (s *simulation) termsOf(d *toldDossier) model.Procedure {
 	if d.entered != nil {
 		return *d.entered
 	}
+	if r, found := s.revisionOf(d); found {
+		return r.terms
+	}
 	return s.published().Procedure(d.procedure)
 }

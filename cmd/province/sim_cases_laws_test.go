@@ -40,6 +40,7 @@ func (t *turn) checkDossiers() {
 			t.fail("two dossiers have the code %s", v.Code)
 		}
 		chains[v.Code] = v.ID
+		t.checkVersion(d, v)
 		t.checkFee(d, v)
 		t.checkWarnings(d, v)
 		t.checkHistory(d, v)

@@ -32,6 +32,7 @@ func casesTheme() theme {
 			{name: "post-result", weight: 2, do: (*turn).postResult},
 			{name: "carrier-news", weight: 1, do: (*turn).hearFromCarrier},
 			{name: "declare-outage", weight: 1, do: (*turn).declareOutage},
+			{name: "revise-procedure", weight: 1, do: (*turn).reviseProcedure},
 			{name: "upload-template", weight: 1, do: (*turn).uploadTemplate},
 			{name: "number-a-letter", weight: 2, do: (*turn).numberLetter},
 			{name: "name-records-clerk", weight: 1, do: (*turn).nameRecordsClerk},
@@ -50,6 +51,8 @@ type casesRecord struct {
 	codes    []string // all that were told
 	outgoing []toldDocument
 	done     int // the actions at the pages of dossiers
+
+	revisions []revision
 }
 
 // caseNotes is what the staff were told about one dossier.

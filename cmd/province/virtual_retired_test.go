@@ -18,7 +18,6 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/course"
-	"motcua/directory/edition"
 	"motcua/directory/server"
 	"motcua/node/act"
 	"motcua/node/audit"
@@ -27,12 +26,6 @@ import (
 	"motcua/node/printout"
 	node "motcua/node/server"
 )
-
-// current returns the version of a procedure that an office has in force.
-func (w *world) current(at directory.OfficeCode, code string) directory.Procedure {
-	p, _ := w.machines[string(at)].node.Replica().Current(code, directory.DateOf(time.Now()))
-	return p
-}
 
 // correct publishes the next version of the funeral's procedure under another name, with a table of courses, from
 // today. It waits until the district has the edition from which the last version has retired.
@@ -53,13 +46,6 @@ func (w *world) correct() {
 		}
 		return nil
 	}))
-}
-
-func (w *world) editionAt(at directory.OfficeCode) *edition.Edition {
-	replica := w.machines[string(at)].node.Replica()
-	tables, err := evidence.OpenTables(replica.Genesis().Charter(), replica.Bytes())
-	w.fatal(err)
-	return tables.Edition
 }
 
 // finished is a dossier that went from a commune to the district, and was returned.

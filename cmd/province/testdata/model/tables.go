@@ -11,7 +11,7 @@ import (
 	"slices"
 )
 
-// Tables are what a province has published. Each procedure and each configuration table has one version.
+// Tables are what a province was founded with. A [Filing] brings a later or entered procedure with it.
 type Tables struct {
 	Calendar   Calendar
 	Procedures []Procedure
