@@ -78,8 +78,12 @@ func recordsOf(_ *store.Tx, b Booking) ([]lifecycle.Record, error) {
 	}}, nil
 }
 
-// Expire deletes the bookings whose day is more than keptDays ago.
+// Expire deletes the bookings whose day is more than keptDays ago, if the time is sure.
 func (s *Service) Expire(ctx context.Context) error {
+	if !s.Clock.MaySweep() {
+		return nil
+	}
+
 	oldest := s.Today().AddDays(-keptDays)
 	isDue := func(_ *store.Tx, row store.Stored) (bool, error) {
 		b, err := store.Decode[Booking](row)

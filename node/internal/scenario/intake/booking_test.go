@@ -3,11 +3,14 @@ package intake_test
 import (
 	"errors"
 	"fmt"
+	"log/slog"
+	"path/filepath"
 	"sync"
 	"testing"
 	"time"
 
 	"motcua/directory"
+	"motcua/node/internal/base/clock"
 	"motcua/node/internal/catalogue/booking"
 	"motcua/node/office/officetest"
 )
@@ -180,5 +183,24 @@ func TestBookingsAfterAClosingAreCountedAndAllExpire(t *testing.T) {
 		if got := len(officetest.MustOf(own.List(officer))); got != left {
 			t.Errorf("bookings on %s = %d, want %d", own.Today(), got, left)
 		}
+	}
+}
+
+func TestAClockThatIsAheadExpiresNoBooking(t *testing.T) {
+	p, own, _ := withBookings(t)
+	officer := p.Officer(xa)
+	officetest.MustOf(own.BookAtDesk(t.Context(), officer, wishFor(1, 24)))
+
+	// The node starts offline, so it believes its clock.
+	stopped := p.Now
+	p.Now = stopped.AddDate(0, 1, 0)
+	own.Clock = clock.Open(clock.Config{
+		Path: filepath.Join(t.TempDir(), "clock"), LastRecord: stopped, Log: slog.New(slog.DiscardHandler),
+		Machine: func() time.Time { return p.Now },
+	})
+	must(t, own.Expire(t.Context()))
+
+	if got := len(officetest.MustOf(own.List(officer))); got != 1 {
+		t.Errorf("bookings = %d, want 1", got)
 	}
 }
