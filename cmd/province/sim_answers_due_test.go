@@ -113,7 +113,7 @@ func (t *turn) askDueDate() {
 	t.say("%s", v.Code)
 
 	t.checkDue(d, v)
-	t.guest(v.at).get("/track").fill("/track", "code", v.Code, "last", d.applicant.Identity[8:]).ok().showsDue(d, v)
+	t.track(d, v).ok().showsDue(d, v)
 	if d.hasAccount {
 		t.portal(v.at, d.applicant).get("/dossiers/"+d.alias).ok().showsDue(d, v)
 	}

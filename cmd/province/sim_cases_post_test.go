@@ -91,6 +91,6 @@ func (t *turn) checkPosted(d *toldDossier, place string) chainView {
 		t.fail("%s is %s with the post at %q, want returned and %q: %v", v.Code, v.Status, v.Post, place, v.History)
 	}
 
-	t.guest(v.at).get("/track").fill("/track", "code", v.Code, "last", d.applicant.Identity[8:]).shows(v.label())
+	t.track(d, v).shows(v.label())
 	return v
 }

@@ -29,6 +29,7 @@ func ordinaryTheme() theme {
 		{name: "apply-online", weight: 12, do: applying(online)},
 		{name: "through-centre", weight: 4, do: (*turn).fileThroughCentre},
 		{name: "through-inbox", weight: 4, do: (*turn).fileForDepartment},
+		{name: "send-original", weight: 2, do: (*turn).sendOriginal},
 		{name: "desk-work", weight: 14, do: (*turn).doDeskWork},
 		{name: "ask-supplement", weight: 7, do: (*turn).askForSupplement},
 		{name: "bring-supplement", weight: 7, do: (*turn).bringSupplement},
