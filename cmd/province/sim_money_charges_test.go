@@ -254,7 +254,12 @@ func (t *turn) changePaidProcedure() {
 		t.pass("it has gone to another office")
 	}
 
-	d := c.changeTo(oneOf(t, civilExtract, buildingPermit), t.paying(c.office, payCash)...)
+	right := oneOf(t, civilExtract, buildingPermit)
+	if wrong.inCharge == communeWithoutNode {
+		right = buildingPermit // an extract is issued at once, so no counter takes it for an office without a node
+	}
+
+	d := c.changeTo(right, t.paying(c.office, payCash)...)
 	t.noteBookings(c.browser, wrong, before, -t.paidFor(wrong))
 	t.notePayment(c.browser, d, nil, t.debtOf(d), payCash)
 }
