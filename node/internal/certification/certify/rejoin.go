@@ -32,11 +32,8 @@ func (b *Books) rejoin(t *store.Tx, v store.Versions) (bool, error) {
 			return reindex(t, v.Row, append(ours, theirs...))
 		})
 	case lifecycle.Book(tallies):
-		if b.wasMerged(b.writer(t)) { // its sums have deductions beside them
-			return false, nil
-		}
 		return lifecycle.Combine(v, func(ours, theirs certbook.Tally) error {
-			return retally(t, v.Row.Name, ours.Plus(theirs))
+			return retally(t, v.Backup(), v.Row.Name, ours.Plus(theirs))
 		})
 	case lifecycle.Book(lastSigners), lifecycle.Book(opened):
 		return v.Both, nil
@@ -87,13 +84,39 @@ func reindex(t *store.Tx, block store.Stored, all []indexed) error {
 }
 
 // retally counts a month again, among the numbers that a tally spans.
-func retally(t *store.Tx, month string, span certbook.Tally) error {
+func retally(t, backup *store.Tx, month string, span certbook.Tally) error {
 	var sum certbook.Tally
 	err := numbers.Each(t, seriesOf(seriesInKey(month)), span.First, func(e serial.Entry[certbook.Entry]) (bool, error) {
-		if monthKey(e.Of) == month {
-			sum = sum.Plus(certbook.TallyOf(e.Of))
+		if monthKey(e.Of) != month {
+			return e.Number < span.Last, nil
 		}
-		return e.Number < span.Last, nil
+
+		counted, err := asTallied(t, backup, e.Of)
+		sum = sum.Plus(certbook.TallyOf(counted))
+		return e.Number < span.Last, err
 	})
 	return errors.Join(err, tallies.Put(t, month, sum))
+}
+
+// asTallied returns an entry without the changes that stand beside its tally: see [deductions] and [feeChanges].
+// Those of the backup may not have been taken yet.
+func asTallied(t, backup *store.Tx, e certbook.Entry) (certbook.Entry, error) {
+	var change feeChange
+	for _, in := range []*store.Tx{backup, t} { // where both have a row, this node's stays
+		_, deducted, errDeducted := deductions.Get(in, monthEntryKey(e))
+		c, changed, errChanged := feeChanges.Get(in, monthEntryKey(e))
+		if err := errors.Join(errDeducted, errChanged); err != nil {
+			return e, err
+		}
+
+		if deducted {
+			e.Struck = nil
+		}
+		if changed {
+			change = c
+		}
+	}
+
+	e.Fee = uint64(int64(e.Fee) - change.By)
+	return e, nil
 }
