@@ -69,11 +69,24 @@ func (a *Auditor) BeginDoubt(ctx context.Context) error {
 	})
 }
 
-// EndDoubt is for when the backup target has answered, and its later work is taken.
-func (a *Auditor) EndDoubt(ctx context.Context) error {
+// ExtendDoubt is for when an office is told the time. Until then it went by the last time of its own data, so a doubt
+// covers neither the real day nor the time between.
+func (a *Auditor) ExtendDoubt(ctx context.Context) error {
+	if doubts, err := a.doubts(); err != nil || !doubts {
+		return err
+	}
+	return a.BeginDoubt(ctx)
+}
+
+func (a *Auditor) doubts() (bool, error) {
 	var d store.Doubt
 	err := a.Store.View(func(t *store.Tx) (err error) { d, err = store.DoubtOf(t); return err })
-	if err != nil || d.Gap == 0 {
+	return d.Gap != 0, err
+}
+
+// EndDoubt is for when the backup target has answered, and its later work is taken.
+func (a *Auditor) EndDoubt(ctx context.Context) error {
+	if doubts, err := a.doubts(); err != nil || !doubts {
 		return err
 	}
 	return a.Store.UpdateEvenIfFull(ctx, store.Doubt{}.Put)

@@ -104,6 +104,7 @@ func (n *folder) openBackups(l *link.Link, o *office.Office) (backups, error) {
 	if n.unanswered {
 		n.doubtNumbers(context.Background(), o, own)
 	}
+	n.clock.OnTold(func() { n.extendDoubt(o) })
 
 	n.store.SetHousekeeping(housekeeping(o))
 	store.CountWork(n.store, own.Worked)

@@ -92,6 +92,16 @@ func (n *folder) doubtNumbers(ctx context.Context, o *office.Office, backup *gua
 	}
 }
 
+// extendDoubt waits only briefly for the store, which an office with a standby may hold back.
+func (n *folder) extendDoubt(o *office.Office) {
+	ctx, cancel := context.WithTimeout(context.Background(), 2*jumpWait)
+	defer cancel()
+
+	if err := o.Auditor.ExtendDoubt(ctx); err != nil {
+		n.log.Error("too few numbers may be skipped, though the backup target has not answered", "err", err)
+	}
+}
+
 // takeBackupJob brings a later backup into the running node, and reads again what that keeps in memory.
 func (n *Server) takeBackupJob() job.Job {
 	take := func(ctx context.Context, from guardian.Later) (bool, error) {

@@ -108,6 +108,7 @@ type Clock struct {
 	ahead  time.Duration
 	kept   kept
 	dirty  bool // kept has changed in more than its times
+	onTold func()
 }
 
 // Open judges the machine's clock by what the node remembers. A file that cannot be read counts as none.
@@ -345,7 +346,25 @@ func (c *Clock) Confirm(now time.Time, by string) error {
 	}
 	c.cfg.Log.Warn("an officer has confirmed the time", "time", now)
 	c.save()
+	c.told()
 	return nil
+}
+
+// OnTold names what to do when an officer confirms the time, or the province tells it to an office that had none.
+func (c *Clock) OnTold(do func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.onTold = do
+}
+
+func (c *Clock) told() {
+	c.mu.Lock()
+	do := c.onTold
+	c.mu.Unlock()
+
+	if do != nil {
+		do()
+	}
 }
 
 func (c *Clock) confirm(now time.Time, by string) error {

@@ -109,8 +109,13 @@ func (c *Clock) compare(ctx context.Context, o Others, servers []replication.Nam
 	if c.Now().Sub(began).Abs() > time.Minute { // the machine has slept, or an officer has told the time
 		return comparison{}
 	}
+
+	hadNone := c.Status().Source == None
 	x.settled = c.hear(heard)
 	x.source = c.Status().Source
+	if hadNone && x.source != None {
+		c.told()
+	}
 	return x
 }
 

@@ -3,6 +3,7 @@ package results_test
 import (
 	"bytes"
 	"io"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,13 +12,16 @@ import (
 	"time"
 
 	"motcua/crypto/digest"
+	"motcua/directory"
 	"motcua/node/counter"
 	"motcua/node/damage"
 	"motcua/node/dossier"
 	"motcua/node/guardian"
+	"motcua/node/internal/base/clock"
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
+	"motcua/node/office/officetest"
 	"motcua/node/store"
 	"motcua/node/till"
 )
@@ -102,6 +106,48 @@ func TestTheBooksAgreeAfterALateBackup(t *testing.T) {
 			}
 		}
 		o.finds("after the backup", "")
+	}
+}
+
+func TestAReopenedOfficeCountsBothDisksAfterALateBackup(t *testing.T) {
+	o := newOffice(t)
+	o.Province.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{o.Code: officetest.Successor})
+	o.Province.Reopen(o.Code, o.Province.Now)
+	later := o.forgets(func() {
+		o.serves("Bốn")
+		o.serves("Năm")
+		must(t, o.Reception.Books.Strike(t.Context(), o.head, o.entries[4].Ref, "sai"))
+	})
+
+	must(t, o.Auditor.BeginDoubt(t.Context()))
+	series := o.Reception.Books.Current(certbook.Copy.Book())
+	must(t, o.Reception.Books.GoOn(t.Context(), o.head, certify.GoOn{Series: series, Unknown: true}))
+	o.serves("Sáu")
+
+	if conflicts := o.takes(later); len(conflicts) > 0 {
+		t.Errorf("conflicts = %q", conflicts)
+	}
+	if found := o.audit(o.Node, o.day)["certification_books"]; found.Compared == 0 || len(found.Differences) > 0 {
+		t.Errorf("the audit of the books finds %+v", found)
+	}
+}
+
+func TestAnImageThatDistrustsItsClockSkipsTheCodesOfTheRealDay(t *testing.T) {
+	o := newOffice(t)
+	machine := o.Province.Now
+	o.Clock = clock.Open(clock.Config{
+		Path: filepath.Join(t.TempDir(), "clock"), LastRecord: machine, Log: slog.New(slog.DiscardHandler),
+		Machine: func() time.Time { return machine }, Steady: func() time.Duration { return 0 },
+	})
+	machine = machine.AddDate(0, 0, 2)
+	must(t, o.Auditor.BeginDoubt(t.Context()))
+
+	o.Province.Now = machine
+	o.Clock.OnTold(func() { must(t, o.Auditor.ExtendDoubt(t.Context())) })
+	must(t, o.Clock.Confirm(machine, "Trưởng phòng"))
+	filed := o.Province.MarkedSubmission("Resumed", "056199000002")
+	if code := of(o.Acts.Accept(t.Context(), o.head, filed.Alias, "a")); strings.HasSuffix(code, "-0001") {
+		t.Errorf("the code is %s, which the lost disk may have given", code)
 	}
 }
 
