@@ -33,6 +33,7 @@ func tables() []lifecycle.Table {
 			Kept:    lifecycle.Permanent,
 			Merger:  lifecycle.NotNeeded,
 			Loss:    lifecycle.Deposited(restorePointer), // the rest comes from other offices
+			Rejoin:  rejoinIndex,
 		},
 		{
 			Place:   lifecycle.Book(mentioned),

@@ -21,6 +21,7 @@ import (
 	"motcua/node/internal/casework/outgoing"
 	"motcua/node/internal/certification/certbook"
 	"motcua/node/internal/certification/certify"
+	"motcua/node/internal/certification/plots"
 	"motcua/node/office/officetest"
 	"motcua/node/store"
 	"motcua/node/till"
@@ -129,6 +130,26 @@ func TestAReopenedOfficeCountsBothDisksAfterALateBackup(t *testing.T) {
 	}
 	if found := o.audit(o.Node, o.day)["certification_books"]; found.Compared == 0 || len(found.Differences) > 0 {
 		t.Errorf("the audit of the books finds %+v", found)
+	}
+}
+
+func TestTheStopNoticesOfBothDisksHoldAfterALateBackup(t *testing.T) {
+	o := newOffice(t)
+	stops := func(serial string) {
+		of(o.Plots.Enter(t.Context(), o.head, serial, plots.Stop{
+			Act:     plots.Act{Issuer: "Tòa án", Number: serial, Day: "2026-11-20"},
+			Details: plots.Details{Reason: "Tranh chấp", Plots: []plots.Plot{{Serial: serial}}},
+		}))
+	}
+	stops("CS 100001")
+	later := o.forgets(func() { stops("CS 100002") })
+	stops("CS 100003")
+
+	if conflicts := o.takes(later); len(conflicts) > 0 {
+		t.Errorf("conflicts = %q", conflicts)
+	}
+	if got := len(of(o.Plots.AllStops())); got != 3 {
+		t.Errorf("stop notices = %d, want 3", got)
 	}
 }
 
