@@ -362,6 +362,7 @@ func assemble(c Config) *Office {
 			},
 		},
 	}
+	o.Regainer.KeepMoney = o.Till.KeepForked
 	o.declareOwn()
 	return o
 }

@@ -218,12 +218,15 @@ func (tk *taking) noteChain(t *store.Tx, id digest.Digest) error {
 	dossiers, _ := tk.LifeCycles.Find(store.CorePlace("dossiers"))
 	code := ledger.CodeOf(tk.Later, tk.rootOf(id))
 	err := tk.noteConflict(t, dossiers.Title, "", code)
+	if tk.KeepMoney != nil {
+		err = errors.Join(err, tk.KeepMoney(t, tk.Later, id))
+	}
 
 	// A version that cannot be read has no payments. The dossier is reported all the same.
 	_, ours, _ := ledger.ReadChain(t, id)
 	_, theirs, _ := ledger.ReadChain(tk.Later, id)
 	for _, p := range theirs.Bill.Payments {
-		isOurs := func(own dossier.Payment) bool { return own.ID == p.ID }
+		isOurs := func(own dossier.Payment) bool { return own.SameReceipt(p.Paid) }
 		if p.Back == 0 && !slices.ContainsFunc(ours.Bill.Payments, isOurs) {
 			err = errors.Join(err, tk.noteConflict(t, leftOutPayment(p), "", code))
 		}

@@ -2,6 +2,7 @@ package till
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"motcua/crypto/digest"
@@ -60,12 +61,13 @@ func agedReport(t *store.Tx, name string, r Report) (store.Aged, error) {
 
 func agedExtract(t *store.Tx, name string, x Extract) (store.Aged, error) {
 	a := store.Aged{About: []digest.Digest{x.Chain}}
-	for _, b := range x.Bookings {
+	bookings := slices.Concat(x.Bookings, x.Forked)
+	for _, b := range bookings {
 		a.At = max(a.At, b.At)
 	}
 	a.Delete = func() error {
 		err := extracts.Delete(t, name)
-		for _, b := range x.Bookings {
+		for _, b := range bookings {
 			err = errors.Join(err, extractDays.Delete(t, x.dayName(b)))
 		}
 		return err

@@ -92,8 +92,8 @@ func (a auditor) knowsPayments(row store.Row, day directory.Date) (bool, error) 
 		return false, nil
 	}
 	if row.Grave == nil {
-		// The receipts and closings of a late backup come in, even if its version of their dossier stays out.
-		// That is reported as a conflict, which names the payments.
+		// A closing may have a payment that was entered from its print before a late backup brought it too.
+		// That dossier is reported as a conflict.
 		all, err := a.t.Inherited("").Damages()
 		isConflict := func(d damage.Damage) bool { return d.Kind == damage.Conflict && d.Code == ledger.LineCode(row) }
 		return !slices.ContainsFunc(all, isConflict), err

@@ -31,10 +31,11 @@ type payment struct {
 	plan      dossier.Plan
 	by        dossier.Actor
 	payer     ereceipt.Party
-	ref       ereceipt.Ref // zero for a receipt that was made elsewhere
-	numbering numbering    // as it was before ref
-	typed     ereceipt.Ref // the provider's receipt, where ref is a collection code and that is known at once
-	lostAt    int64        // when a receipt was made that is entered from its print; else 0
+	ref       ereceipt.Ref  // zero for a receipt that was made elsewhere
+	numbering numbering     // as it was before ref
+	typed     ereceipt.Ref  // the provider's receipt, where ref is a collection code and that is known at once
+	lostAt    int64         // when a receipt was made that is entered from its print; else 0
+	forked    digest.Digest // the payment that this one repeats: see [Till.KeepForked]
 }
 
 // AddEvent signs an event, keeps it for the commit, and returns the state after it.
@@ -117,7 +118,13 @@ func (d *Drawer) Pay(
 	}
 	p := payment{plan: pl, payer: in.Payer}
 	day := directory.DateOf(premises.Millis(a.After(s))) // that of the event
-	if err := d.name(ctx, &p, s.Submission.Applicant, in, day); err != nil {
+	forked, err := d.till.forkedPayment(s, in.Paid)
+	if err != nil {
+		return s, err
+	}
+	if p.forked = forked.ID; !p.forked.IsZero() {
+		in.Paid = forked.Paid
+	} else if err := d.name(ctx, &p, s.Submission.Applicant, in, day); err != nil {
 		return s, err
 	}
 	if p.ref.Number > 0 {
@@ -251,6 +258,9 @@ func (d *Drawer) Write(t *store.Tx) error {
 }
 
 func (d *Drawer) write(t *store.Tx, p payment) error {
+	if !p.forked.IsZero() {
+		return moveReceipt(t, p.forked, p.after)
+	}
 	if p.ref.Number == 0 {
 		return d.till.recordOutside(t, p.after, p.by)
 	}

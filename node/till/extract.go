@@ -30,6 +30,7 @@ type Extract struct {
 	Length    uint64            `cbor:"7,keyasint,omitempty"` // of its chain; 0 if the extract was rebuilt without it
 	Payments  []dossier.Payment `cbor:"8,keyasint,omitempty"` // that the office took
 	Bookings  []Booking         `cbor:"9,keyasint,omitempty"`
+	Forked    []Booking         `cbor:"10,keyasint,omitempty"` // that only a late backup had: see [Till.KeepForked]
 }
 
 // Booking is a payment or a refund in an [Extract].
@@ -67,7 +68,7 @@ func (x Extract) dayName(b Booking) string { return string(b.day()) + "/" + x.Ch
 
 func (x Extract) put(t *store.Tx) error {
 	err := extracts.Put(t, x.Chain.String(), x)
-	for _, b := range x.Bookings {
+	for _, b := range slices.Concat(x.Bookings, x.Forked) {
 		err = errors.Join(err, extractDays.Put(t, x.dayName(b), x.Chain))
 	}
 	for _, p := range x.Payments {
@@ -158,15 +159,18 @@ func (tl *Till) feesPaid(chain []dossier.Signed, s dossier.State) (map[digest.Di
 // extractOf reads the dossier if it is here and up to date, and else what is stored.
 func (b Books) extractOf(t *store.Tx, chain digest.Digest) (Extract, error) {
 	stored, _, errStored := extracts.Get(t, chain.String())
+	office := string(b.Office())
 	row, err := t.Rows().Get(chain)
 	if err != nil {
-		return stored, cmp.Or(errStored, ledger.UnlessNotFound(err))
+		return stored.withForked(stored.Forked, office), cmp.Or(errStored, ledger.UnlessNotFound(err))
 	}
+
 	all, err := b.till.extractsFrom(t, row)
-	if x := all[string(b.Office())]; x.Length >= stored.Length {
-		return x, err
+	x, hasMoney := all[office]
+	if x.Length < stored.Length || !hasMoney && len(stored.Forked) > 0 {
+		return stored.withForked(stored.Forked, office), nil
 	}
-	return stored, nil
+	return x.withForked(stored.Forked, office), err
 }
 
 // KeepExtracts stores the extracts of a dossier in the books that are here. Call it in the update that destroys the
@@ -186,6 +190,7 @@ func (tl *Till) KeepExtracts(t *store.Tx, r store.Row) error {
 		}
 		in := t.Inherited(b.former)
 		if stored, _, _ := extracts.Get(in, x.Chain.String()); stored.Length < x.Length {
+			x.Forked = stored.Forked
 			err = errors.Join(err, x.put(in))
 		}
 	}

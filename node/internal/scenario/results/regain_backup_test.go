@@ -195,28 +195,94 @@ func TestALateBackupNamesItsConflicts(t *testing.T) {
 	}
 }
 
-func TestAPaymentThatAForkLeavesOutIsNamed(t *testing.T) {
-	o := newOffice(t)
+// forkedFee is a dossier whose fee was paid, and closed, only on the disk that is lost.
+type forkedFee struct {
+	*auditedOffice
+	dossier dossier.State
+	later   guardian.Later
+	receipt dossier.Paid
+}
+
+func newForkedFee(t *testing.T) *forkedFee {
+	f := &forkedFee{auditedOffice: newOffice(t)}
 	who := dossier.Applicant{Name: "Trần Thị Sáu", Identity: "056150000123"}
 	unpaid := counter.Visit{Procedure: "2.000815", Applicant: who, Fee: till.Choice{Pages: 1, Copies: 2}}
-	s := of(o.Reception.Receive(t.Context(), o.head, unpaid, ""))
-	pays := func(token string) {
-		must(t, o.Acts.Pay(t.Context(), o.head, s.Chain, dossier.Paid{Amount: 4_000, Means: dossier.Cash}, token))
-	}
+	f.dossier = of(f.Reception.Receive(t.Context(), f.head, unpaid, ""))
 
-	later := o.forgets(func() {
-		pays("before")
-		handing := till.Handing{Day: o.Today(), Count: till.Count{Amount: 4_000}, To: "Thủ quỹ"}
-		of(o.Cash.Close(t.Context(), o.head, handing, "close before"))
+	f.later = f.forgets(func() {
+		must(t, f.pay(dossier.Paid{Amount: 4_000, Means: dossier.Cash}))
+		f.receipt = f.bill().Payments[0].Paid
+		handing := till.Handing{Day: f.Today(), Count: till.Count{Amount: 4_000}, To: "Thủ quỹ"}
+		of(f.Cash.Close(t.Context(), f.head, handing, "close before"))
 	})
-	must(t, o.Auditor.BeginDoubt(t.Context()))
-	pays("after")
+	must(t, f.Auditor.BeginDoubt(t.Context()))
+	return f
+}
 
-	conflicts := strings.Join(o.takes(later), "\n")
-	if want := "00000004) is missing from " + s.Code; !strings.Contains(conflicts, want) {
+func (f *forkedFee) pay(in dossier.Paid) error {
+	return f.Acts.Pay(f.t.Context(), f.head, f.dossier.Chain, in, "")
+}
+
+func (f *forkedFee) bill() dossier.Bill { return of(f.Ledger.Load("test", f.dossier.Chain)).State.Bill }
+
+func (f *forkedFee) hasTaken(when string, want int64) {
+	f.t.Helper()
+	all, _, err := f.Till.Takings(f.head, f.Today(), f.Today())
+	must(f.t, err)
+
+	var sum int64
+	for _, x := range all {
+		if x.Chain == f.dossier.Chain {
+			sum += x.Sum
+		}
+	}
+	if sum != want {
+		f.t.Errorf("%s: takings = %d, want %d", when, sum, want)
+	}
+}
+
+func TestAPaymentThatAForkLeavesOutIsInTheTakings(t *testing.T) {
+	f := newForkedFee(t)
+	must(t, f.pay(dossier.Paid{Amount: 4_000, Means: dossier.Cash}))
+
+	conflicts := strings.Join(f.takes(f.later), "\n")
+	if want := "00000004) is missing from " + f.dossier.Code; !strings.Contains(conflicts, want) {
 		t.Errorf("conflicts = %q, want one with %q", conflicts, want)
 	}
-	o.finds("after the backup", "")
+	f.hasTaken("paid twice", 8_000)
+	f.finds("after the backup", "")
+
+	must(t, f.Acts.Refund(t.Context(), f.head, f.dossier.Chain, f.bill().Payments[0].ID, "Thu hai lần", ""))
+	wrong := f.receipt
+	wrong.Amount = 3_000
+	if f.pay(wrong) == nil {
+		t.Error("the receipt is entered with another amount")
+	}
+	must(t, f.pay(f.receipt))
+	if left := f.bill().Left(); left != 0 {
+		t.Errorf("left to pay = %d, want 0", left)
+	}
+	f.hasTaken("entered by its number", 4_000)
+	f.finds("entered by its number", "")
+
+	f.Province.Now = f.Province.Now.Add(time.Minute)
+	must(t, f.Acts.Refund(t.Context(), f.head, f.dossier.Chain, f.bill().Payments[1].ID, "Rút hồ sơ", ""))
+	f.hasTaken("refunded", 0)
+	f.finds("refunded", "")
+	if f.pay(f.receipt) == nil {
+		t.Error("the cancelled receipt is entered again")
+	}
+}
+
+func TestAForkedPaymentOutlivesItsDossier(t *testing.T) {
+	f := newForkedFee(t)
+	must(t, f.pay(dossier.Paid{Amount: 4_000, Means: dossier.Cash}))
+	f.takes(f.later)
+
+	f.update(func(tx *store.Tx) error { return f.Till.KeepExtracts(tx, of(tx.Rows().Get(f.dossier.Chain))) })
+	destroy(f.Node, officetest.Marked{Chain: f.dossier.Chain, Code: f.dossier.Code})
+	f.Erase()
+	f.hasTaken("after the destruction", 8_000)
 }
 
 func TestALateBackupBringsNothingDestroyedBack(t *testing.T) {

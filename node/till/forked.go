@@ -1,0 +1,98 @@
+package till
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"motcua/crypto/digest"
+	"motcua/node/dossier"
+	"motcua/node/ledger"
+	"motcua/node/store"
+)
+
+// A late backup may have another version of a dossier than this node. That version stays out, but its money was taken.
+// So its payments and refunds count in the takings of their own days. An officer then repeats them on the dossier,
+// a payment by the number of its receipt, and they do not count again.
+
+// KeepForked stores the payments and refunds of this office that only a backup's version of a dossier has.
+func (tl *Till) KeepForked(t, backup *store.Tx, chain digest.Digest) error {
+	row, _ := backup.Rows().Get(chain)
+	if row.Chain.IsZero() || row.Kind != store.RowRoot {
+		return nil
+	}
+
+	// A version that cannot be read has no money.
+	theirs, _ := tl.extractsFrom(backup, row)
+	ours, _ := tl.extractsFrom(t, row)
+	x, stored, err := extracts.Get(t, chain.String())
+	if err != nil {
+		return fmt.Errorf("keep the money of %s: %w", row.Code, err)
+	}
+	if !stored {
+		x = emptyExtract(row)
+	}
+
+	known := slices.Concat(ours[string(tl.Code)].Bookings, x.Forked)
+	before := len(x.Forked)
+	for _, b := range theirs[string(tl.Code)].Bookings {
+		if !slices.ContainsFunc(known, func(k Booking) bool { return k.Event == b.Event }) {
+			x.Forked = append(x.Forked, b)
+		}
+	}
+	if len(x.Forked) == before {
+		return nil
+	}
+	return x.put(t)
+}
+
+// withForked returns the extract as the takings count it.
+func (x Extract) withForked(forked []Booking, office string) Extract {
+	if len(forked) == 0 {
+		return x
+	}
+
+	repeats := func(b Booking) bool {
+		return slices.ContainsFunc(forked, func(f Booking) bool { return f.sum() == b.sum() && f.Paid.SameReceipt(b.Paid) })
+	}
+	x.Bookings = slices.Concat(forked, slices.DeleteFunc(x.Bookings, repeats))
+	x.Payments = slices.Concat(x.Payments, paymentsIn(forked, office))
+	return x
+}
+
+// forkedPayment returns the payment that only a backup had, if a tender names its receipt. Else it is zero.
+func (tl *Till) forkedPayment(s dossier.State, in dossier.Paid) (found dossier.Payment, _ error) {
+	if in.Number == "" {
+		return found, nil
+	}
+
+	err := tl.Store.View(func(t *store.Tx) error {
+		x, _, err := extracts.Get(t, s.Chain.String())
+		for _, p := range paymentsIn(x.Forked, string(tl.Code)) {
+			r, _, _ := receiptFor(t, p.ID)
+			isNamed := p.SameReceipt(in) || r.AtProvider() && numbered(p.Paid, r).SameReceipt(in)
+			isRepeated := slices.ContainsFunc(s.Bill.Payments, func(own dossier.Payment) bool {
+				return own.SameReceipt(p.Paid)
+			})
+			if isNamed && !isRepeated && p.Back == 0 {
+				found = p
+			}
+		}
+		return ledger.UnlessDamaged(err)
+	})
+	if err == nil && !found.ID.IsZero() && (found.Amount != in.Amount || found.Means != in.Means) {
+		err = refusal(dossier.RuleReceipt, "till.forked_differs", in.Receipt())
+	}
+	return found, err
+}
+
+// moveReceipt gives the receipt of a forked payment to the last payment of a dossier, which repeats it.
+func moveReceipt(t *store.Tx, forked digest.Digest, s dossier.State) error {
+	r, kept, err := receiptFor(t, forked)
+	if !kept {
+		return err // it is on paper
+	}
+
+	r.Payment = s.Bill.Payments[len(s.Bill.Payments)-1].ID
+	return errors.Join(receipts.Put(t, r.Ref.String(), r), byPayment.Put(t, r.Payment.String(), r.Ref))
+}
