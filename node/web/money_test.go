@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/people"
 )
 
 func TestARefundOfSignedWorkWaitsForASecondOfficer(t *testing.T) {
@@ -76,4 +77,46 @@ func TestUnderTwoPersonsAFormStaysUntilItIsConfirmed(t *testing.T) {
 	vinh.fill(confirmationsPage).sees("Your colleague can continue")
 	lan.fill("/replace").sees().omits("cần cán bộ thứ hai")
 	vinh.get("/vi/desk/cash").sees("tiền mặt 20.000", "theo đề nghị của")
+	vinh.get("/en/desk/cash").sees("at the request of")
+}
+
+func TestAnAdminGainsNothingByRemovingTheSignatory(t *testing.T) {
+	t.Parallel()
+	for way, remove := range map[string]func(*directory.Account){
+		"disabled":     func(a *directory.Account) { a.Disabled = true },
+		"without role": func(a *directory.Account) { a.Grants = nil },
+	} {
+		t.Run(way, func(t *testing.T) {
+			p, lan := certifying(t)
+			p.opensBooks()
+			n := p.nodes[commune]
+			admin := p.Staff("quan", commune, directory.Admin)
+			clerk := p.Accounts["lan"]
+			admin.Verifier = clerk.Verifier
+			p.putAccount(admin)
+			clerk.Grants = clerk.Grants[:1] // she is only a desk officer
+			clerk.Version++
+			p.putAccount(clerk)
+			p.full.Policy.Rules = &directory.SecurityRules{TwoPersons: true}
+			n.Accounts.RefreshStaff(t.Context())
+			lan.enter("identity", haiCard, "p1-paper", "Học bạ", "p1-pages", "2", "p1-copies", "5").enter()
+
+			signatory := p.Accounts["vinh"]
+			remove(&signatory)
+			signatory.Version++
+			p.putAccount(signatory)
+			n.Accounts.RefreshStaff(t.Context())
+			changeMeans := func() *browser {
+				page := "/vi/desk/receipts/" + n.roots()[0].Bill.Payments[0].ID.String() + "/replace"
+				return n.officer(t, "lan").get(page).fill("/replace", "means", "2", "reason", "Ghi nhầm")
+			}
+
+			p.Now = p.Now.AddDate(0, 0, people.LeaderGapDays-1)
+			changeMeans().says("hãy chờ đến ngày 25/12/2026")
+			n.officer(t, "quan").get(confirmationsPage).omits("Ghi nhầm")
+
+			p.Now = p.Now.AddDate(0, 0, 1)
+			changeMeans().says("Cán bộ quan")
+		})
+	}
 }

@@ -24,9 +24,14 @@ func (s *Service) CheckStep(ctx context.Context, officer directory.Account, step
 		return trail.Unrecorded, nil
 	}
 
-	seconds, err := s.countersigners(officer)
+	seconds, heldUntil, err := s.countersigners(officer)
 	if err != nil {
 		return nil, fmt.Errorf("find a second officer: %w", err)
+	}
+	if heldUntil != "" {
+		return nil, secondOfficerRule(func(l text.Lang) string {
+			return l.T("money.step.held", step.What.In(string(l)), l.Day(heldUntil))
+		})
 	}
 
 	terms := digest.Of(fmt.Appendf(nil, "%q%q%q%q", step.Code, step.What.EN, step.Details, step.Key))
@@ -36,7 +41,7 @@ func (s *Service) CheckStep(ctx context.Context, officer directory.Account, step
 	}
 	write := func(name string, by directory.Account) trail.Write {
 		signed := trail.Countersignature{
-			Code: step.Code, What: step.What, Reason: text.VI.T("money.step.asked", officer.Name),
+			Code: step.Code, What: step.What, AskedBy: officer.Name,
 			Account: by.ID, By: by.Name, At: s.Now().UnixMilli(),
 		}
 		return func(t *store.Tx) error { return trail.Countersignatures.Put(t, name, signed) }
@@ -61,15 +66,19 @@ func waitsFor(step trail.Step, seconds []directory.Account) *dossier.Rule {
 		names = append(names, a.Name)
 	}
 
-	words := func(l text.Lang) string {
+	return secondOfficerRule(func(l text.Lang) string {
 		return l.T("money.step.waits", step.What.In(string(l)), strings.Join(names, ", "))
-	}
+	})
+}
+
+func secondOfficerRule(words func(text.Lang) string) *dossier.Rule {
 	return &dossier.Rule{Code: trail.RuleSecondOfficer, Message: directory.Text{VI: words(text.VI), EN: words(text.EN)}}
 }
 
 // countersigners returns those who may confirm an officer's step: all who are surely another person. In an office
-// that has none, it is enough that one of the two leads the office.
-func (s *Service) countersigners(officer directory.Account) ([]directory.Account, error) {
+// that has none, it is enough that one of the two leads the office. But an admin must not gain that by removing the
+// signatory. So nobody may until heldUntil, if the office has lately lost a leader.
+func (s *Service) countersigners(officer directory.Account) (_ []directory.Account, heldUntil directory.Date, _ error) {
 	if isProgram(officer.ID) { // whatever its roles, an admin has made the key
 		officer = directory.Account{ID: officer.ID}
 	}
@@ -85,13 +94,16 @@ func (s *Service) countersigners(officer directory.Account) ([]directory.Account
 		}
 	}
 
-	if len(sure) == 0 {
-		return others, err
+	if err != nil || len(sure) > 0 {
+		return sure, "", err
 	}
-	return sure, err
+	if heldUntil, err = s.Rights.LeaderGapEnd(); err != nil || heldUntil != "" {
+		return nil, heldUntil, err
+	}
+	return others, "", nil
 }
 
 func (s *Service) mayCountersign(officer, second directory.Account) bool {
-	all, err := s.countersigners(officer)
+	all, _, err := s.countersigners(officer)
 	return err == nil && slices.ContainsFunc(all, func(a directory.Account) bool { return a.ID == second.ID })
 }

@@ -15,5 +15,6 @@ type Countersignature struct {
 	Reason  string              `cbor:"3,keyasint"`
 	Account directory.AccountID `cbor:"4,keyasint"`
 	By      string              `cbor:"5,keyasint"`
-	At      int64               `cbor:"6,keyasint"` // Unix milliseconds
+	At      int64               `cbor:"6,keyasint"`           // Unix milliseconds
+	AskedBy string              `cbor:"7,keyasint,omitempty"` // the officer of a [Step], which has no Reason
 }
