@@ -33,14 +33,14 @@ func (ac *Accounts) accountTables() []lifecycle.Table {
 	}
 	return []lifecycle.Table{
 		lifecycle.Cache(lifecycle.Book(erasedUpTo), store.SettingPlace(policyName), lifecycle.Book(recovered)),
-		lifecycle.Cache(lifecycle.Book(sweeps), lifecycle.Book(storedSafeguards)),
+		lifecycle.Cache(lifecycle.Book(sweeps), lifecycle.Book(storedSafeguards), lifecycle.Book(storedLeaders)),
 		{
 			Place:   lifecycle.Book(localAccesses),
 			Title:   directory.Text{VI: "Tài khoản bị chặn tại cơ quan", EN: "Accounts barred at the office"},
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.UntilReplaced,
-			Merger:  lifecycle.NotNeeded,
+			Merger:  lifecycle.Joined("bars", packBars, takeBar),
 			Loss: lifecycle.Lost(directory.Text{
 				VI: "Chặn lại hoặc khóa các tài khoản vừa bị chặn.",
 				EN: "Bar again, or disable, the accounts that were barred lately.",

@@ -4,8 +4,10 @@ import (
 	"context"
 	"fmt"
 
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/directory/journal"
+	"motcua/node/dossier"
 	"motcua/node/store"
 )
 
@@ -69,6 +71,28 @@ func (s *Staff) SetBarred(ctx context.Context, actor directory.Account, id direc
 
 	// A crash here leaves sessions that open nothing while the bar lasts.
 	return s.Accounts.SignIns.EndAll(ctx, id)
+}
+
+// packBars lists the barred accounts for the successors, to which their roles follow.
+func packBars(t *store.Tx, of store.Row) (all []directory.AccountID, _ []dossier.Attachment, err error) {
+	if !of.Chain.IsZero() {
+		return nil, nil, nil
+	}
+	err = localAccesses.Each(t, "", "", func(id string, x localAccess) (bool, error) {
+		if x.Barred {
+			all = append(all, directory.AccountID(id))
+		}
+		return true, nil
+	})
+	return all, nil, err
+}
+
+// takeBar bars an account at a successor, unless that has decided about it.
+func takeBar(t *store.Tx, _ digest.Digest, id directory.AccountID) error {
+	if _, decided, err := localAccesses.Get(t, string(id)); decided || err != nil {
+		return err
+	}
+	return localAccesses.Put(t, string(id), localAccess{Barred: true})
 }
 
 // forgetAccess drops the rows of disabled accounts, so that enabling one lets it in again.

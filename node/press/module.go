@@ -70,8 +70,8 @@ func registerTable() lifecycle.Table {
 		Persons: lifecycle.Staff,
 		Kept:    lifecycle.Permanent,
 		Merger: lifecycle.Stays(directory.Text{
-			VI: "In và giao cho cơ quan tiếp quản.",
-			EN: "Print them for the successor.",
+			VI: "Giao bản giấy cho cơ quan tiếp quản. Cơ quan đó lập được sổ theo dõi của mọi kỳ từ hồ sơ đã nhận.",
+			EN: "Give the successor the paper. It can issue the follow-up book of any period from the dossiers.",
 		}),
 		Loss: lifecycle.Lost(directory.Text{
 			VI: "Giữ bản giấy, hoặc lập lại.",

@@ -55,6 +55,51 @@ func TestTheKeeperHasRatingsAndStatisticsApartFromItsOwn(t *testing.T) {
 	}
 }
 
+func TestABarFollowsToTheSuccessor(t *testing.T) {
+	p, ctx := ot.NewProvince(t), t.Context()
+	clerk := p.Staff("thu", ot.Commune, directory.DeskOfficer)
+	bars := func(n *ot.Node, id directory.AccountID, barred bool) {
+		admin := p.Staff("quan"+string(n.Code), n.Code, directory.Admin)
+		member := clerk
+		member.ID = id
+		member.Login = string(id)
+		member.Grants = []directory.Grant{{Office: n.Code, Role: directory.DeskOfficer}}
+		ot.Must(t, n.Store.Update(ctx, func(tx *store.Tx) error { return tx.PutAccount(member) }))
+		ot.Must(t, n.Staff.SetBarred(ctx, admin, id, barred))
+	}
+	old := p.Offices[ot.Commune]
+	bars(old, clerk.ID, true)
+	p.Merge(ot.Commune, ot.Successor)
+	heir := p.Offices[ot.Successor]
+	if !heir.Rights.Barred(clerk) {
+		t.Fatal("the successor lets the barred clerk in")
+	}
+
+	bars(heir, clerk.ID, false)
+	bars(old, "id-other", true) // all bars are sent again
+	p.FinishHandOvers()
+	if !heir.Rights.Barred(directory.Account{ID: "id-other", Kind: directory.Staff}) || heir.Rights.Barred(clerk) {
+		t.Error("the later bar has not come, or the lifted one is back")
+	}
+}
+
+func TestTheKeeperIssuesTheFollowUpBookOfAnEarlierPeriod(t *testing.T) {
+	p := ot.NewProvince(t).WithFields()
+	p.Returned()
+	old := p.Offices[ot.Commune]
+	old.ReceivesBirth()
+	period := directory.Period{From: "2026-01-01", To: old.Today()}
+	lines := func(n *ot.Node) int {
+		ot.MustOf(n.Press.IssueBook(t.Context(), p.Officer(n.Code), "", period, ""))
+		return ot.MustOf(n.Press.Issued(p.Officer(n.Code), 1))[0].Count
+	}
+
+	want := lines(old)
+	if got := lines(mergeAndWipe(p, ot.Commune)); got != want || got != 2 {
+		t.Errorf("lines = %d at the successor and %d before, want 2", got, want)
+	}
+}
+
 func TestDraftsMoveToTheKeeperOnce(t *testing.T) {
 	p, ctx := ot.NewProvince(t), t.Context()
 	old, who := p.Offices[ot.Island], p.Citizen("anh")
