@@ -22,6 +22,12 @@ const BranchesAnnex = "branches"
 // IdentityAnnex names the annex with the services of the national identity whose tokens the directory believes.
 const IdentityAnnex = "national_identity"
 
+// NationalAnnex names the annex whose "bridge" is the provincial centre.
+const NationalAnnex = "national"
+
+// DefaultCentre is the provincial centre while that annex is not published.
+const DefaultCentre OfficeCode = "H32.01"
+
 // MaxAnnex bounds the bytes of a body, so that an annex fits one command of the directory.
 const MaxAnnex = 192 << 10
 

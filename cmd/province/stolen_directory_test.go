@@ -270,37 +270,44 @@ func (th *theft) prepareAccounts() {
 	}
 }
 
+// expectOfVoucher checks what a voucher opens of the victim's dossier at another office.
+func (th *theft) expectOfVoucher(when, voucher string, want gain) {
+	time.Sleep(5 * time.Second) // the news of the account arrive
+	clear(th.got)
+	th.vouchers = []string{voucher}
+	th.question("AskSheet", peer.Question{}, nil)
+	th.browse("portal", victimsOffice, "/vi/dossiers/"+th.victim.code, "citizen", th.victim.Account)
+
+	for _, name := range []string{"AskSheet", "portal"} {
+		if got := th.got[name][th.column]; got != want {
+			th.t.Errorf("%s %s gives %v, want %v", name, when, got, want)
+		}
+	}
+}
+
 // checkVouchersEnd follows what one visitor's vouchers open at the other offices.
 func (th *theft) checkVouchersEnd() {
 	th.victim = th.victims[gainColumns]
 	v := th.victim
-	expect := func(when, voucher string, want gain) {
-		time.Sleep(5 * time.Second) // the news of the account arrive
-		clear(th.got)
-		th.vouchers = []string{voucher}
-		th.question("AskSheet", peer.Question{}, nil)
-		th.browse("portal", victimsOffice, "/vi/dossiers/"+v.code, "citizen", v.Account)
-
-		for _, name := range []string{"AskSheet", "portal"} {
-			if got := th.got[name][th.column]; got != want {
-				th.t.Errorf("%s %s gives %v, want %v", name, when, got, want)
-			}
-		}
-	}
 
 	voucher := th.signIn(v.Account)
-	expect("in a session", voucher, gainData)
+	th.expectOfVoucher("in a session", voucher, gainData)
 	th.topic("session/ended", v.ID)
-	expect("after signing out", voucher, gainRefused)
+	th.expectOfVoucher("after signing out", voucher, gainRefused)
 
 	voucher = th.signIn(v.Account)
-	expect("in the next session", voucher, gainData)
+	th.expectOfVoucher("in the next session", voucher, gainData)
 	_, err := th.changeAs(v.Account, voucher, &command.EndSessions{ID: v.ID})
 	th.fatal(err)
-	expect("after signing out everywhere", voucher, gainRefused)
+	th.expectOfVoucher("after signing out everywhere", voucher, gainRefused)
+}
 
+// checkRecoveryStaysHere follows the voucher of an account whose password the thief has set.
+func (th *theft) checkRecoveryStaysHere() {
+	th.victim = th.victims[gainColumns]
+	v := th.victim
 	recovery := command.Recover{ID: v.ID, Way: directory.ByPhone, Shown: v.Phone, Verifier: v.Verifier}
-	_, err = th.call(client.OpRecover, "", recovery)
+	_, err := th.call(client.OpRecover, "", recovery)
 	th.fatal(err)
-	expect("with a password that the thief has set", th.signIn(v.Account), gainRefused)
+	th.expectOfVoucher("with a password that the thief has set", th.signIn(v.Account), gainRefused)
 }

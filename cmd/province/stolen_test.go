@@ -76,6 +76,7 @@ func TestAStolenNodeGetsWhatTheManualSays(t *testing.T) {
 		compareGains(t, declared, th.got)
 		th.checkReasons()
 
+		th.checkRecoveryStaysHere()
 		th.checkServersAreAnswered()
 	})
 }
@@ -184,6 +185,9 @@ func (th *theft) foundOffices() {
 		if m.name == string(dienKhanh) { // it takes pages through the province
 			c.Portal = "https://huyen.example"
 			c.HTTPS = &node.HTTPS{ACME: "none"}
+		}
+		if m.name == string(centre) {
+			c.Portal = "https://tinh.example"
 		}
 		c.Pages = func(o *office.Office, n *node.Server) (http.Handler, error) {
 			pages, err := nodepages.WithoutReading()(o, n)

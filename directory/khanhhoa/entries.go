@@ -35,7 +35,7 @@ type entry struct {
 	Card  *card.Card `json:"card"`
 }
 
-const nationalAnnex = "national"
+const nationalAnnex = directory.NationalAnnex
 
 type system struct {
 	Procedure string `json:"procedure"`

@@ -51,6 +51,11 @@ func (s *accountService) admitDeclaration(t state.Reader, c caller, cmd command.
 	if err != nil || w.seesAll {
 		return err
 	}
+	if cmd.Ground == directory.ForCode {
+		if err := c.requireCentre(t, s.limits.now()); err != nil {
+			return err
+		}
+	}
 	a, _, err := state.AccountByID(t, directory.AccountID(cmd.Person))
 	if err == nil && !w.reads(&a) {
 		return directory.ErrVoucher

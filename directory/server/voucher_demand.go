@@ -72,6 +72,9 @@ func (s *nodeService) admitChange(ctx context.Context, c caller) error {
 	var strict bool
 	err = s.store.cluster.Read(ctx, cluster.AtLeast(c.q.AtLeast), func(t state.Reader, _ uint64) (err error) {
 		strict, err = state.Strict(t)
+		if r, ok := cmd.(*command.Recover); ok && err == nil && !isByToken(r) {
+			return c.requireCentre(t, s.now())
+		}
 		asked, ok := cmd.(command.Asked)
 		if err != nil || !ok {
 			return err
@@ -87,7 +90,7 @@ func (s *nodeService) admitChange(ctx context.Context, c caller) error {
 
 	switch cmd := cmd.(type) {
 	case *command.Recover:
-		if cmd.Way == directory.ByNational || cmd.Way == directory.ByChip {
+		if isByToken(cmd) {
 			_, err = s.checkToken(ctx, c.office, c.q.Token, cmd.Shown)
 		}
 	case *command.ProveIdentity:
@@ -101,6 +104,10 @@ func (s *nodeService) admitChange(ctx context.Context, c caller) error {
 		return err
 	}
 	return err
+}
+
+func isByToken(r *command.Recover) bool {
+	return r.Way == directory.ByNational || r.Way == directory.ByChip
 }
 
 // accountCommand returns the change or recovery that a request asks for, nil for any other request.

@@ -131,3 +131,8 @@ func (c Chart) clone() Chart {
 	}
 	return out
 }
+
+// OfficeOf returns an office, false if there is none of that code.
+func OfficeOf(r Reader, code directory.OfficeCode) (directory.Office, bool, error) {
+	return get[directory.Office](r, "office/"+string(code))
+}

@@ -14,7 +14,7 @@ import (
 )
 
 // Annex is the name of the annex that holds the [Terms].
-const Annex = "national"
+const Annex = directory.NationalAnnex
 
 // Terms are what the province has published about its bridge.
 type Terms struct {
@@ -55,7 +55,9 @@ type Elsewhere struct {
 }
 
 // Builtin is the annex that holds while none is published: the provincial centre is the bridge.
-func Builtin() []byte { return []byte(`{"bridge": "H32.01", "elsewhere": []}`) }
+func Builtin() []byte {
+	return []byte(`{"bridge": "` + directory.DefaultCentre + `", "elsewhere": []}`)
+}
 
 // Lint lists the faults of an annex.
 func Lint(body []byte, t catalogue.Tables) (out []catalogue.Finding) {

@@ -90,3 +90,20 @@ func TestUnderDeskVouchersTheCounterWorksWithoutOne(t *testing.T) {
 	p.setLine(commune, true)
 	clerk.get("/vi/desk/list").sees(advice)
 }
+
+func TestUnderDeskVouchersTheCentreRecoversPasswords(t *testing.T) {
+	t.Parallel()
+	p, _, _, _ := inboxProvince(t, centreReceives)
+	for _, n := range p.nodes {
+		n.Press.Nodes = withPortals{p.tables()}
+	}
+	ward := p.nodes[firstWard].browser(t)
+	ward.get("/vi/forgot").sees("Gửi mã qua")
+
+	p.demandsDeskVouchers(t)
+	ward.get("/vi/forgot").sees("Nhận mã tại cổng của tỉnh").omits("Gửi mã qua")
+	if link := "https://" + string(theCentre) + ".example/vi/forgot"; !strings.Contains(ward.body, link) {
+		t.Errorf("no link to %s", link)
+	}
+	p.nodes[theCentre].browser(t).get("/vi/forgot").sees("Gửi mã qua")
+}

@@ -54,7 +54,7 @@ func newEntrance(h *site.Host, factors *factorPages, slots *Slots) *entrance {
 			signIn: &e.signIn,
 		},
 		codes: CodePages{
-			Codes: codes, national: &e.national,
+			Codes: codes, national: &e.national, centre: o.Portal.Copies.OtherCentre,
 			Repeats: h.Repeats, signIn: &e.signIn, sends: o.Notifier.SendsCodes,
 		},
 		cards: cardPages{

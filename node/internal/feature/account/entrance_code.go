@@ -25,7 +25,8 @@ type CodePages struct {
 	national *nationalIdentityPages
 	Repeats  *site.Repeats
 	signIn   *SignInPages
-	sends    func(dossier.Applicant) bool // tells whether this office has a way to bring somebody a code
+	sends    func(dossier.Applicant) bool        // tells whether this office has a way to bring somebody a code
+	centre   func() (directory.OfficeCode, bool) // if that is another office, and has a node
 }
 
 func typedWay(s string) directory.Way {
@@ -48,10 +49,24 @@ func (h *CodePages) Once(
 	})
 }
 
+// recoveringPortal returns the centre's portal, if the directory takes recoveries by a code only from there.
+func (h *CodePages) recoveringPortal() string {
+	here := h.signIn.Accounts.Premises
+	if _, isOther := h.centre(); !isOther || !here.DeskVouchers() {
+		return ""
+	}
+	return strings.TrimSuffix(here.CentrePortal(), "/")
+}
+
 // forgotPage also asks for the owner's name, where the directory finds nobody without it.
 func (h *CodePages) forgotPage(e ui.Entrance, login, owner string, way directory.Way) ui.Ways {
 	page := e.Forgot(login, way)
-	if h.signIn.Accounts.DeskVouchers() {
+	if portal := h.recoveringPortal(); portal != "" {
+		page.Parts[0] = ui.Way{
+			Title: e.T("forgot.by_code"), Text: e.T("forgot.at_centre"),
+			Links: []ui.Link{{URL: portal + "/" + string(e.Lang) + "/forgot", Label: e.T("forgot.to_centre")}},
+		}
+	} else if h.signIn.Accounts.DeskVouchers() {
 		page.Parts[0].Fields = slices.Insert(page.Parts[0].Fields, 1, ui.Field{
 			Name: "name", Label: e.T("register.name"), Hint: e.T("register.name_hint"), Kind: ui.TextField,
 			Value: owner, MaxBytes: directory.MaxAccountName, Auto: "name",
@@ -63,7 +78,7 @@ func (h *CodePages) forgotPage(e ui.Entrance, login, owner string, way directory
 func (h *CodePages) forgot(c *site.Request) error {
 	h.signIn.auth.Greet(c)
 	e := h.national.entrance(c)
-	if c.R.Method != http.MethodPost {
+	if c.R.Method != http.MethodPost || h.recoveringPortal() != "" {
 		return showWays(c, h.forgotPage(e, "", "", ""))
 	}
 	v, err := c.Post()
