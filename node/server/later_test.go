@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"motcua/node/internal/base/clock"
 	"motcua/node/ledger"
 	"motcua/node/store"
 )
@@ -91,6 +92,21 @@ func TestALaterBackupOutlivesFailuresAndFurtherStreams(t *testing.T) {
 		m.w.must(os.Remove(obstacle), m.serve())
 		m.awaitLaterWork()
 		m.mustHave("second", "offline")
+	})
+}
+
+func TestADoubtGrowsWhenAnOfficerTellsTheTime(t *testing.T) {
+	withOldImage(t, func(t *testing.T, m *machine, _ string) {
+		m.stop()
+		m.cut(true)
+		const stop = clock.LongestStop + 48*time.Hour // the node does not believe that
+		m.serveAhead(stop)
+		before := m.doubt().Gap
+
+		m.w.must(m.node.clock.Confirm(time.Now().Add(stop), "Hoa"))
+		if after := m.doubt().Gap; after <= before {
+			t.Errorf("skipped numbers = %d, want more than %d", after, before)
+		}
 	})
 }
 

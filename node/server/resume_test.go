@@ -15,8 +15,12 @@ import (
 )
 
 // serveWithClock starts a node that watches its clock. Jump moves its machine's clock.
-func (m *machine) serveWithClock() (jump func(time.Duration)) {
+func (m *machine) serveWithClock() (jump func(time.Duration)) { return m.serveAhead(0) }
+
+// serveAhead starts a node whose machine's clock is ahead.
+func (m *machine) serveAhead(by time.Duration) (jump func(time.Duration)) {
 	var ahead atomic.Int64
+	ahead.Store(int64(by))
 	now := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
 	n, err := Open(Config{Dir: m.dir, Conn: m.w.network.Listen(m.addr()), Program: "motcua", Now: now})
 	m.w.must(err)
