@@ -13,6 +13,7 @@ import (
 	"motcua/cmd/internal/cli"
 	"motcua/cmd/internal/findings"
 	"motcua/cmd/internal/pilot"
+	"motcua/directory/bucket"
 )
 
 func anyDoctorCommand() *cli.Command {
@@ -105,6 +106,8 @@ func serversToJudge(kind, dir string) ([]findings.Server, error) {
 		return nil, cli.Errorf("this user may not open %s: put sudo in front", dir)
 	case pilot.IsKit(dir):
 		return nil, cli.Errorf("%s is a recovery kit: lock it away, or give it to motcua restore", dir)
+	case bucket.Folder(dir).Present() == nil:
+		return nil, cli.Errorf("%s holds backups: only motcua restore, with the recovery kit, opens them", dir)
 	}
 	return nil, cli.Errorf(
 		"no server has run in %s: give another --data, or begin with motcua setup, join or restore", dir)

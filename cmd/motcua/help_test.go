@@ -84,7 +84,7 @@ func TestDoctorAndRestoreSayTheNextStepInAnyFolder(t *testing.T) {
 	for name, text := range map[string]string{
 		"p/setup/machine.json": "{}", "p/host/host.json": "{}", "p/directory/genesis.kept": "",
 		"two/node/enrolment": "", "two/directory/genesis.kept": "", "kit/genesis.recovery": "", "kit/plan.json": "{}",
-		"backup": "motcua directory backup 2\n", "letter": "Dear Hoa",
+		"backup": "motcua directory backup 2\n", "letter": "Dear Hoa", "disk/motcua-store": "",
 	} {
 		file := filepath.Join(dir, name)
 		noError(t, os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(text), 0o600))
@@ -97,6 +97,7 @@ func TestDoctorAndRestoreSayTheNextStepInAnyFolder(t *testing.T) {
 		"doctor --data two":                "motcua-node",
 		"doctor --data two --approval":     "choose one",
 		"doctor --data kit":                "give it to motcua restore",
+		"doctor --data disk":               "holds backups",
 		"doctor --data none":               "begin with motcua setup",
 		"restore --data none":              "motcua restore KIT",
 		"restore --data p":                 "motcua doctor says",

@@ -11,6 +11,7 @@ var Groups = []Group{
 		{"province", "see how all offices are, and who has done what"},
 		{"account", "make accounts, give roles, restore access"},
 		{"catalogue", "import, check and publish procedures"},
+		{"records", "see what is due for the archive, or for destruction"},
 		{"verify", "check evidence, a signed PDF or a printed sheet, with no network"},
 		{"demo", "run a small province. Take the tour: motcua demo --tour"},
 	}},
@@ -18,7 +19,6 @@ var Groups = []Group{
 		{"node", "enrol, run, set up, check and restore the node of an office"},
 		{"host", "run many offices on one server"},
 		{"bundle", "carry transfers on a USB drive, for offices that are offline"},
-		{"records", "see what is due for destruction"},
 	}},
 	{"Run the province", []Topic{
 		{"directory", "found, run, back up and recover the directory's servers"},

@@ -212,8 +212,10 @@ func printReport(std cli.Stdio, code directory.OfficeCode, v host.Report, err er
 	for _, name := range v.Silent {
 		std.Lang.Sayf(std.Out, "%s: %s could not be asked, and may have a newer backup", code, name)
 	}
-	for _, k := range v.PassedOver {
-		std.Lang.Sayf(std.Out, "%s: passed over the backup at %s up to %s", code, k.Guardian, moment(k.Until))
+	if v.Request != nil { // the fetch makes the choice, and the later report would repeat it
+		for _, k := range v.PassedOver {
+			std.Lang.Sayf(std.Out, "%s: passed over the backup at %s up to %s", code, k.Guardian, moment(k.Until))
+		}
 	}
 	if v.Settings == nil {
 		return
