@@ -175,7 +175,7 @@ func FuzzAsked(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if _, ok := c.(command.Asked); !ok || c.Validate() != nil {
+		if _, ok := c.(command.Asked); !ok || command.Check(c) != nil {
 			return
 		}
 		if again, err := command.Body(c); err != nil || !bytes.Equal(again, b) {
