@@ -345,7 +345,7 @@ func assemble(c Config) *Office {
 		Regainer: regain.NewRegainer(here, &o.Auditor, &o.Ledger, watches, c.Peers, c.Offices, &o.Arrivals, &o.Post),
 		Mender:   regain.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
 		Auditor: regain.Auditor{
-			Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry,
+			Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry, KeepMoney: o.Till.KeepForked,
 			Deposits: &deposit.Keeper{Premises: here, Servers: c.Deposits, Worked: o.Auditor.Worked},
 		},
 		Keeper: regain.Keeper{Premises: here, Post: &o.Post},
@@ -362,7 +362,6 @@ func assemble(c Config) *Office {
 			},
 		},
 	}
-	o.Regainer.KeepMoney = o.Till.KeepForked
 	o.declareOwn()
 	return o
 }

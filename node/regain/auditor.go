@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"motcua/crypto/digest"
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/directory/client"
@@ -28,6 +29,8 @@ type Auditor struct {
 	Regainer *Regainer
 	Registry Registry // nil in a simulation
 	Deposits *deposit.Keeper
+	// KeepMoney books the money of a backup's version of a dossier that stays out. It may be nil.
+	KeepMoney func(t, backup *store.Tx, chain digest.Digest) error
 
 	count   count
 	leasing leasing

@@ -218,8 +218,8 @@ func (tk *taking) noteChain(t *store.Tx, id digest.Digest) error {
 	dossiers, _ := tk.LifeCycles.Find(store.CorePlace("dossiers"))
 	code := ledger.CodeOf(tk.Later, tk.rootOf(id))
 	err := tk.noteConflict(t, dossiers.Title, "", code)
-	if tk.KeepMoney != nil {
-		err = errors.Join(err, tk.KeepMoney(t, tk.Later, id))
+	if keep := tk.Auditor.KeepMoney; keep != nil {
+		err = errors.Join(err, keep(t, tk.Later, id))
 	}
 
 	// A version that cannot be read has no payments. The dossier is reported all the same.
@@ -236,7 +236,9 @@ func (tk *taking) noteChain(t *store.Tx, id digest.Digest) error {
 
 func leftOutPayment(p dossier.Payment) directory.Text {
 	return directory.Text{
-		VI: fmt.Sprintf("Khoản thu %s (biên lai %s) không có trong hồ sơ", text.VI.Money(p.Amount), p.Receipt()),
-		EN: fmt.Sprintf("The payment of %s (receipt %s) is missing from", text.EN.Money(p.Amount), p.Receipt()),
+		VI: fmt.Sprintf("Khoản thu %s ₫ chỉ có trong bản sao lưu. Không thu lại: nhập số biên lai %s vào hồ sơ",
+			text.VI.Money(p.Amount), p.Receipt()),
+		EN: fmt.Sprintf("Only the backup had a payment of %s ₫. Do not collect it again: enter receipt %s on",
+			text.EN.Money(p.Amount), p.Receipt()),
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"motcua/crypto/digest"
 	"motcua/crypto/job"
 	"motcua/crypto/record"
 	"motcua/crypto/wire"
@@ -32,8 +31,6 @@ type Regainer struct {
 	Offices  func() []replication.Name // that have a node; nil: nobody is asked
 	Arrivals arrivals
 	Post     committer
-	// KeepMoney books the money of a backup's version of a dossier that stays out.
-	KeepMoney func(t, backup *store.Tx, chain digest.Digest) error
 
 	round round
 }

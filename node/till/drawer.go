@@ -118,7 +118,7 @@ func (d *Drawer) Pay(
 	}
 	p := payment{plan: pl, payer: in.Payer}
 	day := directory.DateOf(premises.Millis(a.After(s))) // that of the event
-	forked, err := d.till.forkedPayment(s, in.Paid)
+	forked, err := d.till.forkedPayment(s, pl.Bill(s).Left(), in.Paid, a)
 	if err != nil {
 		return s, err
 	}

@@ -61,27 +61,32 @@ func (x Extract) withForked(forked []Booking, office string) Extract {
 }
 
 // forkedPayment returns the payment that only a backup had, if a tender names its receipt. Else it is zero.
-func (tl *Till) forkedPayment(s dossier.State, in dossier.Paid) (found dossier.Payment, _ error) {
-	if in.Number == "" {
-		return found, nil
-	}
-
+// An officer may record no other payment while the bill has room for that one: it would be collected twice.
+func (tl *Till) forkedPayment(s dossier.State, left uint64, in dossier.Paid, a dossier.Act) (dossier.Payment, error) {
+	var found, waiting dossier.Payment
+	var receipt string
 	err := tl.Store.View(func(t *store.Tx) error {
 		x, _, err := extracts.Get(t, s.Chain.String())
 		for _, p := range paymentsIn(x.Forked, string(tl.Code)) {
-			r, _, _ := receiptFor(t, p.ID)
-			isNamed := p.SameReceipt(in) || r.AtProvider() && numbered(p.Paid, r).SameReceipt(in)
-			isRepeated := slices.ContainsFunc(s.Bill.Payments, func(own dossier.Payment) bool {
-				return own.SameReceipt(p.Paid)
-			})
-			if isNamed && !isRepeated && p.Back == 0 {
+			isRepeated := func(own dossier.Payment) bool { return own.SameReceipt(p.Paid) }
+			if p.Back != 0 || p.Amount > left || slices.ContainsFunc(s.Bill.Payments, isRepeated) {
+				continue
+			}
+
+			printed := p.Paid
+			if r, _, _ := receiptFor(t, p.ID); r.AtProvider() {
+				printed = numbered(p.Paid, r)
+			}
+			if (p.SameReceipt(in) || printed.SameReceipt(in)) && p.Amount == in.Amount && p.Means == in.Means {
 				found = p
 			}
+			waiting = p
+			receipt = printed.Receipt()
 		}
 		return ledger.UnlessDamaged(err)
 	})
-	if err == nil && !found.ID.IsZero() && (found.Amount != in.Amount || found.Means != in.Means) {
-		err = refusal(dossier.RuleReceipt, "till.forked_differs", in.Receipt())
+	if err == nil && found.ID.IsZero() && !waiting.ID.IsZero() && a.Account != "" {
+		return found, refusal(dossier.RuleReceipt, "till.forked_waits", receipt)
 	}
 	return found, err
 }

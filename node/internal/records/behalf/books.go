@@ -78,7 +78,9 @@ func secondOfficerRule(words func(text.Lang) string) *dossier.Rule {
 // countersigners returns those who may confirm an officer's step: all who are surely another person. In an office
 // that has none, it is enough that one of the two leads the office. But an admin must not gain that by removing the
 // signatory. So nobody may until heldUntil, if the office has lately lost a leader.
-func (s *Service) countersigners(officer directory.Account) (_ []directory.Account, heldUntil directory.Date, _ error) {
+func (s *Service) countersigners(
+	officer directory.Account,
+) (_ []directory.Account, heldUntil directory.Date, _ error) {
 	if isProgram(officer.ID) { // whatever its roles, an admin has made the key
 		officer = directory.Account{ID: officer.ID}
 	}

@@ -46,9 +46,9 @@ var chainForked = kind{
 		EN: "One step of the dossier is recorded in two different ways.",
 	},
 	remedy: directory.Text{
-		VI: "Báo bộ phận kỹ thuật của tỉnh, thống nhất với cơ quan liên quan rồi kết thúc hồ sơ. " +
+		VI: "Báo bộ phận kỹ thuật của tỉnh, thống nhất với cơ quan liên quan (nếu có) rồi kết thúc hồ sơ. " +
 			"Cả hai nội dung được giữ làm bằng chứng.",
-		EN: "Tell province IT, agree with the other office, and finish the dossier. " +
+		EN: "Tell province IT, agree with any other office that took part, and finish the dossier. " +
 			"Both versions stay as evidence.",
 	},
 }

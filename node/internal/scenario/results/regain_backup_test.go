@@ -246,7 +246,7 @@ func TestAPaymentThatAForkLeavesOutIsInTheTakings(t *testing.T) {
 	must(t, f.pay(dossier.Paid{Amount: 4_000, Means: dossier.Cash}))
 
 	conflicts := strings.Join(f.takes(f.later), "\n")
-	if want := "00000004) is missing from " + f.dossier.Code; !strings.Contains(conflicts, want) {
+	if want := "00000004 on " + f.dossier.Code; !strings.Contains(conflicts, want) {
 		t.Errorf("conflicts = %q, want one with %q", conflicts, want)
 	}
 	f.hasTaken("paid twice", 8_000)
@@ -257,6 +257,9 @@ func TestAPaymentThatAForkLeavesOutIsInTheTakings(t *testing.T) {
 	wrong.Amount = 3_000
 	if f.pay(wrong) == nil {
 		t.Error("the receipt is entered with another amount")
+	}
+	if err := f.pay(dossier.Paid{Amount: 4_000, Means: dossier.Cash}); err == nil {
+		t.Error("the fee is collected again")
 	}
 	must(t, f.pay(f.receipt))
 	if left := f.bill().Left(); left != 0 {
