@@ -81,12 +81,8 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 	switch {
 	case k.Proposal.Stage == proposal.Signed:
 		form = ProposalForm{Action: form.Action, Text: x.Lang.T("clerk.no_change")}
-	case k.Checks > 1:
-		form.Text, form.Buttons = x.Lang.T("proposal.checks_left"), form.Buttons[:1]
-	case k.Checks == 1 && x.shown.Posted.To >= x.Date():
-		form.Text, form.Buttons = x.Lang.T("proposal.posted", x.Lang.Day(x.shown.Posted.To)), form.Buttons[:1]
-	case k.Checks == 1 && x.shown.Next != nil:
-		form.Text = x.Lang.T("proposal.finishes", x.In(x.shown.Next.Step.Name))
+	case k.Checks > 0:
+		x.tellChecks(&form, k.Checks)
 	case k.Proposal.Stage == proposal.Proposed:
 		form.Text = x.Lang.T("proposal.takes_back")
 	}
@@ -102,6 +98,18 @@ func (x *proposalRequest) showDraft(v url.Values, unfilled *proposal.Unfilled, f
 		Heading: draftHeading(x.Lang, k), Back: x.url(""), Forms: []ProposalForm{form},
 		Links: links, Unfilled: openEntries(x.Lang, entries),
 	}, proposal.Signatory{Day: x.Date()}, x.url("/draft/pdf"), faults)
+}
+
+// tellChecks says what stands before the decision. While that cannot be finished, the form only saves.
+func (x *proposalRequest) tellChecks(form *ProposalForm, checks int) {
+	switch {
+	case checks > 1:
+		form.Text, form.Buttons = x.Lang.T("proposal.checks_left"), form.Buttons[:1]
+	case checks == 1 && x.shown.Posted.To >= x.Date():
+		form.Text, form.Buttons = x.Lang.T("proposal.posted", x.Lang.Day(x.shown.Posted.To)), form.Buttons[:1]
+	case checks == 1 && x.shown.Next != nil:
+		form.Text = x.Lang.T("proposal.finishes", x.In(x.shown.Next.Step.Name))
+	}
 }
 
 func typedContent(before proposal.Typed, v url.Values) proposal.Content {

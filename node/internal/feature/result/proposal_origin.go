@@ -51,11 +51,7 @@ func (x *proposalRequest) showWithoutDraft(typed url.Values, faults []ui.Problem
 			{Label: x.Lang.T("proposal.propose"), Action: x.url("/draft?propose"), Main: true, Key: "S"},
 		},
 	}
-	if k.Checks > 1 {
-		form.Text, form.Buttons = x.Lang.T("proposal.checks_left"), form.Buttons[:1]
-	} else if k.Checks == 1 && x.shown.Next != nil {
-		form.Text = x.Lang.T("proposal.finishes", x.In(x.shown.Next.Step.Name))
-	}
+	x.tellChecks(&form, k.Checks)
 	out := Proposal{Heading: x.Lang.T("origin.propose"), Back: x.url(""), Forms: []ProposalForm{form}}
 	if k.Origin.Kind == resultkind.Register {
 		out.Instead = ui.Link{URL: x.Base() + desk.ActPath(x.shown, act.Registered), Label: x.Lang.T("act.register")}
