@@ -156,10 +156,7 @@ func addCountersignatures(c *site.Request, books till.Books, day directory.Date,
 		all, err := trail.Countersignatures.List(t, string(day), reconcile.MaxListed)
 		for _, x := range all {
 			at := c.Lang.Date(time.UnixMilli(x.At))
-			if x.AskedBy != "" {
-				x.Reason = c.Lang.T("money.step.asked", x.AskedBy)
-			}
-			out.Notes = append(out.Notes, c.Lang.T("money.signed", x.Code, c.In(x.What), x.By, at, x.Reason))
+			out.Notes = append(out.Notes, c.Lang.T("money.signed", x.Code, c.In(x.What), x.By, at, x.ReasonIn(c.Lang)))
 		}
 		return err
 	})

@@ -41,7 +41,7 @@ func (s *Service) CheckStep(ctx context.Context, officer directory.Account, step
 	}
 	write := func(name string, by directory.Account) trail.Write {
 		signed := trail.Countersignature{
-			Code: step.Code, What: step.What, AskedBy: officer.Name,
+			Code: step.Code, What: step.What, Reason: trail.AskedBy(officer.Name),
 			Account: by.ID, By: by.Name, At: s.Now().UnixMilli(),
 		}
 		return func(t *store.Tx) error { return trail.Countersignatures.Put(t, name, signed) }

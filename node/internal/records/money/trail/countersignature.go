@@ -1,8 +1,11 @@
 package trail
 
 import (
+	"strings"
+
 	"motcua/directory"
 	"motcua/node/store"
+	"motcua/node/text"
 )
 
 // Countersignatures are named by day, event and kind of their matter. They are kept with the cash closings.
@@ -15,6 +18,16 @@ type Countersignature struct {
 	Reason  string              `cbor:"3,keyasint"`
 	Account directory.AccountID `cbor:"4,keyasint"`
 	By      string              `cbor:"5,keyasint"`
-	At      int64               `cbor:"6,keyasint"`           // Unix milliseconds
-	AskedBy string              `cbor:"7,keyasint,omitempty"` // the officer of a [Step], which has no Reason
+	At      int64               `cbor:"6,keyasint"` // Unix milliseconds
+}
+
+// AskedBy is the Reason of a confirmed [Step].
+func AskedBy(officer string) string { return text.VI.T("money.step.asked", officer) }
+
+// ReasonIn translates the Reason of a [Step]. One that was typed stays as it is.
+func (c Countersignature) ReasonIn(l text.Lang) string {
+	if officer, isStep := strings.CutPrefix(c.Reason, AskedBy("")); isStep {
+		return l.T("money.step.asked", officer)
+	}
+	return c.Reason
 }
