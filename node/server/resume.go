@@ -113,14 +113,14 @@ func (n *Server) watchForResume(ctx context.Context) {
 	defer clock.Wait()
 	clock.Go(func() { n.gate.watchClock(ctx, countApart) })
 
-	ctx = context.WithValue(ctx, unheld{}, true)
+	asking := context.WithValue(ctx, unheld{}, true)
 	for {
 		doubt := func() {}
 		select {
 		case <-ctx.Done():
 			return
 		case <-n.gate.jumped.Sent():
-			doubt = sync.OnceFunc(func() { n.doubtNumbers(ctx, n.office, n.backup) })
+			doubt = sync.OnceFunc(func() { n.doubtNumbers(asking, n.office, n.backup) })
 		case <-n.claim.Changed():
 		}
 
@@ -129,7 +129,7 @@ func (n *Server) watchForResume(ctx context.Context) {
 		n.gate.mu.Unlock()
 
 		late := time.AfterFunc(jumpWait-time.Second, doubt)
-		if err := n.backup.Compare(ctx); err != nil {
+		if err := n.backup.Compare(asking); err != nil {
 			n.log.Debug("the backup is not compared", "err", err)
 			doubt()
 		}
