@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -39,6 +40,7 @@ type plainPilot struct {
 	t       *testing.T
 	offices []string // codes or names
 	base    int      // the first port
+	release string   // the program of an earlier release, while that is installed
 
 	dir                string // holds the three folders below, and is the servers' working directory
 	root, kit, backups string
@@ -132,7 +134,7 @@ func (p *plainPilot) runUntil(words string, line ...string) (printed string, sto
 // launch is runUntil for a program that may end before it prints the words.
 func (p *plainPilot) launch(words string, line ...string) (printed string, stop func(os.Signal)) {
 	p.t.Helper()
-	cmd := program(p.t, line...)
+	cmd := exec.Command(p.installed(), line...)
 	cmd.Dir = p.dir
 	out, err := cmd.StdoutPipe()
 	noError(p.t, err)
@@ -150,6 +152,14 @@ func (p *plainPilot) launch(words string, line ...string) (printed string, stop 
 		printed += lines.Text() + "\n"
 	}
 	return printed, stop
+}
+
+// installed returns the program of the pilot's machine.
+func (p *plainPilot) installed() string {
+	if p.release != "" {
+		return p.release
+	}
+	return testenv.Motcua(p.t)
 }
 
 // These are the data folders of the pilot's servers.
@@ -225,7 +235,7 @@ func (p *plainPilot) recordsAgree(offices ...string) {
 // output runs a command that must succeed, and returns its standard output.
 func (p *plainPilot) output(line ...string) string {
 	p.t.Helper()
-	return outputOf(p.t, testenv.Motcua(p.t), line...)
+	return outputOf(p.t, p.installed(), line...)
 }
 
 // firstMatch returns the last group of a pattern's first match, or the whole match if the pattern has no group.

@@ -108,11 +108,12 @@ func (u *upgrade) finish() {
 	for _, o := range u.offices() {
 		u.audit(o)
 	}
-	u.takeCensus()
+	u.takeCensus(u.data("genesis"), u.offices())
 }
 
 const (
 	casesWait       = "table cases waits"
+	chosenPassword  = "mot cau de nho 2026"
 	offeredVersion  = "v90.0.0"
 	waitsForUpgrade = "Nơi nhận phải nâng cấp phần mềm"
 )
@@ -124,15 +125,20 @@ type upgrade struct {
 	old     string // its program
 	servers []*child.Process
 
+	directory  string // the data folder of one server
+	releaseKey string
+
 	department, early, late *upgradeOffice // the land department and two communes
 
-	open []*crossing
-	said census.Promises
+	visited int // offices where people have signed in
+	open    []*crossing
+	said    census.Promises
 }
 
 type upgradeOffice struct {
 	*child.Process
-	staff, citizen *formFiller
+	staff, citizen     *formFiller
+	officer, applicant string // their logins
 }
 
 func (o *upgradeOffice) code() directory.OfficeCode { return directory.OfficeCode(o.Name) }
@@ -169,6 +175,7 @@ func (u *upgrade) await(what string, holds func() bool) {
 
 func foundProvinceOf(t *testing.T, from earlierRelease) *upgrade {
 	u := &upgrade{from: from, old: from.program(t), provinceIT: newProvinceIT(t)}
+	u.directory, u.releaseKey = u.data("dir-1"), u.data("release.key")
 	found := []string{"directory", "found", "--out", u.data("genesis"), "--province", "Khánh Hòa", "--prefix", "H32"}
 	for _, name := range []string{"dir-1", "dir-2", "dir-3"} {
 		u.runOld("directory", "init", "--data", u.data(name), "--name", name, "--addr", u.addr(name))
@@ -183,6 +190,7 @@ func foundProvinceOf(t *testing.T, from earlierRelease) *upgrade {
 	u.runOld("catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025")
 	u.runOld("recovery", "init", "--recovery-key", u.data("genesis.recovery"), "--out", u.data("shares"))
 	u.runOld("recovery", "publish", "--data", u.data("dir-1"), u.data("shares/"+ceremony.KeyFile))
+	u.runOld("release", "key", "--recovery-key", u.data("genesis.recovery"), "--out", u.releaseKey)
 	u.department = u.openOffice("H32.10", u.addr("node-4"))
 	u.early = u.openOffice("H32.22651", u.addr("node-5"))
 	u.late = u.openOffice("H32.22366", u.addr("node-6"))
@@ -199,25 +207,35 @@ func (u *upgrade) machine(kind, name, addr string, flags ...string) *child.Proce
 	return p
 }
 
-// openOffice signs an officer and a citizen in. Their sessions must outlast the upgrade.
 func (u *upgrade) openOffice(code, addr string) *upgradeOffice {
-	const password = "mot cau de nho 2026"
-	_, port, _ := strings.Cut(addr, ":")
-	first := strings.Fields(u.runOld("account", "add", "--data", u.data("dir-1"), "--office", code,
-		"--role", "admin,desk,specialist,signatory", "--name", "Nguyễn Thị Hoa", "hoa."+port))[0]
 	token := strings.Fields(u.runOld("office", "token", "--data", u.data("dir-1"), code))[0]
 	u.runOld("node", "enrol", "--data", u.data(code), "--addr", addr, "--portal", "http://"+addr, token)
-	o := &upgradeOffice{u.machine("node", code, addr, "--http", addr), newFormFiller(u.t, addr), newFormFiller(u.t, addr)}
+	o := &upgradeOffice{
+		Process: u.machine("node", code, addr, "--http", addr),
+		staff:   newFormFiller(u.t, addr),
+		citizen: newFormFiller(u.t, addr),
+	}
 	noError(u.t, o.Start(patience))
-	u.await(code+" reaches the directory", func() bool { return u.status(o).Directory })
-	o.staff.get("/desk/sign-in").fill("/sign-in", "login", "hoa."+port, "password", first)
-	o.staff.fill("/password", "old", first, "new", password, "again", password)
+	u.signPeopleIn(o)
+	return o
+}
+
+// signPeopleIn signs an officer and a citizen in. Their sessions must outlast the upgrade.
+func (u *upgrade) signPeopleIn(o *upgradeOffice) {
+	u.visited++
+	n := itoa(10000 + u.visited) // five digits end a person's numbers
+	o.officer, o.applicant = "hoa."+n, "bich."+n
+	first := strings.Fields(u.runOld("account", "add", "--data", u.directory, "--office", o.Name,
+		"--role", "admin,desk,specialist,signatory", "--name", "Nguyễn Thị Hoa", o.officer))[0]
+	u.await(o.Name+" reaches the directory", func() bool { return u.status(o).Directory })
+
+	o.staff.get("/desk/sign-in").fill("/sign-in", "login", o.officer, "password", first)
+	o.staff.fill("/password", "old", first, "new", chosenPassword, "again", chosenPassword)
 	o.staff.get("/desk/fee-account").fill("/fee-account", "bank", "970436", "number", feeAccount, "holder", "UBND")
 	o.staff.get("/desk/receipts/setup").fill("/setup",
 		"provider", "own", "tax_code", "0000000000", "address", "Khánh Hòa", "letters", "AA", "used", "0")
-	o.citizen.get("/register").fill("/register", "name", "Trần Thị Bích", "identity", "0561900"+port,
-		"phone", "09050"+port, "login", "bich."+port, "password", password)
-	return o
+	o.citizen.get("/register").fill("/register", "name", "Trần Thị Bích", "identity", "0561900"+n,
+		"phone", "09050"+n, "login", o.applicant, "password", chosenPassword)
 }
 
 // status asks with the command of the earlier release, which stays installed after an update.
@@ -255,8 +273,7 @@ func (u *upgrade) upgradeServer(s *child.Process) {
 func (u *upgrade) signRelease() {
 	const pack = `mkdir "$0"; gzip -1 <"$1" >"$0/$2.gz"; echo "$3" >"$0/VERSION"`
 	outputOf(u.t, "sh", "-ec", pack, u.data("release"), testenv.Motcua(u.t), update.Platform, offeredVersion)
-	u.runOld("release", "key", "--recovery-key", u.data("genesis.recovery"), "--out", u.data("release.key"))
-	u.must("release", "sign", "--key", u.data("release.key"), u.data("release"))
+	u.must("release", "sign", "--key", u.releaseKey, u.data("release"))
 }
 
 // upgradeOffice holds the later offices back, or they would update themselves if the test runs at night.
@@ -266,7 +283,7 @@ func (u *upgrade) upgradeOffice(o *upgradeOffice) {
 	for _, later := range u.offices()[slices.Index(u.offices(), o)+1:] {
 		held = append(held, later.Name)
 	}
-	u.must("release", "offer", "--data", u.data("dir-1"), "--first", o.Name, "--hold", strings.Join(held, ","),
+	u.must("release", "offer", "--data", u.directory, "--first", o.Name, "--hold", strings.Join(held, ","),
 		"--from", string(comingDay()), "--author", "Bình", "--decision", "14/KH", "--yes", u.data("release"))
 	awaitWords(u.t, offeredVersion+" is taken from", "node", "update", "--data", o.Dir)
 	if out := u.runOld("node", "update", "now", "--data", o.Dir); !strings.Contains(out, offeredVersion+" serves") {
@@ -286,7 +303,7 @@ func (u *upgrade) audit(o *upgradeOffice) {
 func (u *upgrade) publishCatalogue() (out string) {
 	u.await("the directory takes the catalogue", func() bool { // on a busy machine it may ask for another try
 		var code int
-		code, out = ran(u.t, "catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025", "--lang", "en")
+		code, out = ran(u.t, "catalogue", "publish", "--data", u.directory, "--state", "2025", "--lang", "en")
 		if code != 0 && !strings.Contains(out, "try again later") {
 			u.t.Fatal(out)
 		}
@@ -296,13 +313,13 @@ func (u *upgrade) publishCatalogue() (out string) {
 }
 
 // takeCensus stops the offices, and reads their stores.
-func (u *upgrade) takeCensus() {
+func (u *upgrade) takeCensus(genesis string, offices []*upgradeOffice) {
 	folders := map[directory.OfficeCode]string{}
-	for _, o := range u.offices() {
+	for _, o := range offices {
 		o.Stop(patience)
 		folders[o.code()] = o.Dir
 	}
-	c, _, err := census.OfFolders(u.data("genesis"), folders, u.said)
+	c, _, err := census.OfFolders(genesis, folders, u.said)
 	noError(u.t, err)
 	for name, check := range census.OfficeChecks() {
 		if err := check(c); err != nil {

@@ -1,0 +1,152 @@
+//go:build e2e && long && linux
+
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"motcua/cmd/child"
+	raftcommand "motcua/directory/command"
+)
+
+// The pilot's machine gets the package, and the ward's an offer. Dossiers are open during each step. Last, the pilot's
+// machine is lost, and comes back from the kit that 0.5 wrote.
+func TestAPilotOfTheFifthReleaseIsUpgraded(t *testing.T) {
+	u := setUpPilotOf(t, fifthRelease)
+	u.crossDossiers()
+
+	u.upgradePilot()
+	u.crossDossiers()
+
+	u.signRelease()
+	u.upgradeOffice(u.late)
+	u.crossDossiers()
+
+	u.publishCatalogue()
+	u.restorePilot()
+	u.returnAll()
+	u.checkRecords()
+}
+
+// A pilotUpgrade has the centre, the department and one ward on the pilot's machine. The late ward is on site.
+type pilotUpgrade struct {
+	*upgrade
+	pilot  *plainPilot
+	ward   *onSiteOffice
+	centre *upgradeOffice
+}
+
+func setUpPilotOf(t *testing.T, from earlierRelease) *pilotUpgrade {
+	p := newPilot(t, provincialCentre, agriculture, nhaTrang)
+	p.release = from.program(t)
+	p.servePatiently(p.settingUp()...)
+
+	u := &pilotUpgrade{pilot: p, ward: p.addOnSite(dienKhanh), upgrade: &upgrade{
+		provinceIT: newProvinceIT(t),
+		from:       from,
+		old:        p.release,
+		directory:  p.directoryData(),
+		releaseKey: filepath.Join(p.kit, "release.key"),
+	}}
+	u.said.Accepted = map[string]string{}
+
+	u.centre = u.visit(provincialCentre, p.nodeData(provincialCentre))
+	u.department = u.visit(agriculture, p.nodeData(agriculture))
+	u.early = u.visit(nhaTrang, p.nodeData(nhaTrang))
+	u.late = u.visit(dienKhanh, u.ward.data)
+	return u
+}
+
+// visit signs people in at an office that serves already.
+func (u *pilotUpgrade) visit(code, data string) *upgradeOffice {
+	o := &upgradeOffice{
+		Process: &child.Process{Name: code, Dir: data},
+		staff:   u.visitorOf(code),
+		citizen: u.visitorOf(code),
+	}
+	u.signPeopleIn(o)
+	return o
+}
+
+// visitorOf trusts the pilot's authority.
+func (u *pilotUpgrade) visitorOf(code string) *formFiller {
+	b := newFormFiller(u.t, "")
+	b.portal = u.pilot.portalOf(code)
+	b.client.Transport = u.pilot.httpClient().Transport
+	return b
+}
+
+func (u *pilotUpgrade) hosted() []*upgradeOffice {
+	return []*upgradeOffice{u.centre, u.department, u.early}
+}
+
+func (u *pilotUpgrade) all() []*upgradeOffice { return append(u.hosted(), u.late) }
+
+// crossDossiers ends the dossiers that are under way. Then it files for the on-site ward at the centre, and for the
+// hosted ward on site.
+func (u *pilotUpgrade) crossDossiers() {
+	u.returnAll()
+	u.fileThree(u.centre, u.late)
+	u.fileThree(u.late, u.early)
+}
+
+func (u *pilotUpgrade) upgradePilot() {
+	p := u.pilot
+	p.stop(os.Interrupt)
+	p.release = ""
+	p.servePatiently(p.restarting()...)
+	u.awaitPortals()
+	awaitWords(u.t, `"level": `+itoa(int(raftcommand.Level)), "directory", "status", "--json", "--data", u.directory)
+
+	const findings = 3 // a test's disk is not encrypted
+	if code, out := ran(u.t, "doctor", "--lang", "en", "--data", p.root); code != 0 && code != findings {
+		u.t.Errorf("the doctor's exit = %d, want 0 or %d:\n%s", code, findings, out)
+	}
+	for _, o := range u.hosted() {
+		u.audit(o)
+	}
+}
+
+func (u *pilotUpgrade) restorePilot() {
+	p := u.pilot
+	for _, o := range u.hosted() {
+		awaitBackupOf(u.t, o.Dir)
+	}
+
+	p.stop(os.Interrupt)
+	noError(u.t, os.RemoveAll(p.root))
+	p.servePatiently(p.restoring()...)
+	u.awaitPortals()
+
+	// The ward does not know the restored server until somebody carries its edition there.
+	u.must("directory", "edition", "--data", u.directory, u.data("edition"))
+	u.must("node", "edition", "install", "--data", u.late.Dir, u.data("edition"))
+
+	for _, o := range u.all() { // no session outlasts the lost server
+		u.await(o.Name+" reaches the directory", func() bool { return u.status(o).Directory })
+		o.staff, o.citizen = u.visitorOf(o.Name), u.visitorOf(o.Name)
+		o.staff.get("/desk/sign-in").fill("/sign-in", "login", o.officer, "password", chosenPassword)
+		o.citizen.get("/sign-in").fill("/sign-in", "login", o.applicant, "password", chosenPassword)
+	}
+}
+
+func (u *pilotUpgrade) awaitPortals() {
+	for _, o := range u.hosted() {
+		u.pilot.awaitPortal(o.staff.portal)
+	}
+}
+
+func (u *pilotUpgrade) checkRecords() {
+	for _, o := range u.all() {
+		u.await(o.Name+" has sent everything", func() bool { return u.status(o).Waiting == 0 })
+	}
+	for _, o := range u.all() {
+		u.audit(o)
+	}
+
+	u.ward.stop(os.Interrupt)
+	u.pilot.stop(os.Interrupt)
+	u.takeCensus(filepath.Join(u.pilot.kit, "genesis"), u.all())
+}
