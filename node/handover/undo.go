@@ -3,6 +3,7 @@ package handover
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"motcua/directory"
 	"motcua/node/internal/records/custody"
@@ -44,12 +45,23 @@ func (g *Giver) returnBooksOf(ctx context.Context, office directory.OfficeCode) 
 
 // followUndo withdraws an office's books, or shows them again, as the directory says.
 func followUndo(here *premises.Premises, t *store.Tx, office directory.OfficeCode) (withdrawn bool, err error) {
-	withdrawn = !custody.Of(here, office).Has(here.Code)
+	if withdrawn, err = isUndone(here, t, office); err != nil {
+		return false, err
+	}
+
 	was, _, err := store.Withdrawn.Get(t, string(office))
 	if err != nil || was == withdrawn {
 		return withdrawn, err
 	}
 	return withdrawn, store.Withdrawn.Put(t, string(office), withdrawn)
+}
+
+// isUndone tells whether this office has ceased to keep an office's books. An edition from before the closing, as on
+// an old disk, does not name the keeper either. But its term is earlier than that in which the books came.
+func isUndone(here *premises.Premises, t *store.Tx, office directory.OfficeCode) (bool, error) {
+	s := custody.Of(here, office)
+	c, _, err := custody.Copies.Get(t, string(office))
+	return !s.Has(here.Code) && slices.Compare(s.Term, c.Term) >= 0, err
 }
 
 // dropSome deletes a part of the copy. A row goes with its mark, so that a crash leaves nothing that looks deleted.
