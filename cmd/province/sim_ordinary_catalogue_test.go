@@ -94,12 +94,20 @@ func (t *turn) procedureOf(code string) directory.Procedure { return t.someProce
 // Every applicant of an ordinary story is a woman who is old enough for any allowance.
 const applicantsNumber, applicantsBirthday = "056144", "03/02/1944"
 
-// newApplicant has no other dossier, so that none is a duplicate.
+// applicantsName is the name in the examples of the forms.
+const applicantsName = "Nguyễn Thị Hồng"
+
+// wordOf spells a serial number as a part of a name.
+func wordOf(serial string) string {
+	return "H" + strings.Map(func(digit rune) rune { return 'a' + digit - '0' }, serial)
+}
+
+// newApplicant has no other dossier and no namesake, so that none is a duplicate.
 func (t *turn) newApplicant() *person {
 	serial := fmt.Sprintf("%06d", t.IntN(1_000_000))
 	return &person{number: t.dice, Account: directory.Account{
 		ID: directory.AccountID("applicant-" + serial), Login: "nguoinop" + serial, Kind: directory.Citizen,
-		Name: "Nguyễn Thị Hồng", Identity: applicantsNumber + serial, Phone: "0906" + serial,
+		Name: applicantsName + " " + wordOf(serial), Identity: applicantsNumber + serial, Phone: "0906" + serial,
 		Address: "Thôn An Ninh, xã Diên Khánh",
 	}}
 }
@@ -158,7 +166,8 @@ func (t *turn) personalise(d *toldDossier, f *form.Form, typed url.Values) url.V
 		typed.Set("copies", t.someCount())
 	}
 
-	older := strings.NewReplacer("056194", applicantsNumber, "03/02/1994", applicantsBirthday)
+	older := strings.NewReplacer("056194", applicantsNumber, "03/02/1994", applicantsBirthday,
+		applicantsName, d.applicant.Name)
 	for id := range typed {
 		value := older.Replace(typed.Get(id))
 		if identityNumber.MatchString(value) {
@@ -188,7 +197,6 @@ var (
 // would be born many times.
 func setApart(applicant *person, typed url.Values) {
 	serial := applicant.Identity[6:]
-	word := "H" + strings.Map(func(digit rune) rune { return 'a' + digit - '0' }, serial)
 	concerned := map[string]bool{}
 	for id := range typed {
 		if name := typed.Get(id); nameOfConcerned.MatchString(id) && name != "" && name != applicant.Name {
@@ -199,7 +207,7 @@ func setApart(applicant *person, typed url.Values) {
 	for id := range typed {
 		switch value := typed.Get(id); {
 		case concerned[value]:
-			typed.Set(id, value+" "+word)
+			typed.Set(id, value+" "+wordOf(serial))
 		case strings.HasSuffix(id, "paper.number") && otherPaper.MatchString(value):
 			typed.Set(id, value[:len(value)-len(serial)]+serial)
 		}
