@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"math"
 	"slices"
 
 	"github.com/dgraph-io/badger/v4"
@@ -64,7 +65,7 @@ func (b Branch) Descends(own *Tx) (descends bool, err error) {
 	return descends, err
 }
 
-// Chains lists the chains and submissions of the branch.
+// Chains lists the chains and submissions of the branch, and the requests that wait to be taken in hand.
 func (b Branch) Chains() (all []digest.Digest, err error) {
 	seen := map[digest.Digest]bool{}
 	add := func(k key) (bool, error) {
@@ -78,7 +79,18 @@ func (b Branch) Chains() (all []digest.Digest, err error) {
 	for _, tb := range []table{tSubmission, tHead, tRequest} {
 		err = errors.Join(err, b.Later.scan(tb.key(), nil, add))
 	}
-	return all, err
+
+	// Such a request is nothing but a row. A damaged row has nothing to bring back.
+	rows, errRows := b.Later.Rows().Chains(digest.Digest{}, math.MaxInt)
+	for _, id := range rows {
+		if seen[id] {
+			continue
+		}
+		if _, err := b.Later.Rows().Get(id); err == nil {
+			all = append(all, id)
+		}
+	}
+	return all, errors.Join(err, errRows)
 }
 
 // Merge calls join, in updates of a store, for each row of a place that the branch has changed and that differs here.

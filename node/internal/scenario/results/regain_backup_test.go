@@ -110,6 +110,18 @@ func TestTheBooksAgreeAfterALateBackup(t *testing.T) {
 	}
 }
 
+func TestALateBackupBringsARequestThatNobodyHasTakenInHand(t *testing.T) {
+	p := officetest.NewProvince(t)
+	o := &auditedOffice{Node: p.Offices[officetest.District], t: t}
+	_, code, _, _ := p.UnderWay()
+	later := o.forgets(func() { p.Carry() })
+
+	if conflicts := o.takes(later); len(conflicts) > 0 {
+		t.Errorf("conflicts = %q", conflicts)
+	}
+	p.DecidedAtTheDistrict(code)
+}
+
 func TestAReopenedOfficeCountsBothDisksAfterALateBackup(t *testing.T) {
 	o := newOffice(t)
 	o.Province.CloseOffices(map[directory.OfficeCode]directory.OfficeCode{o.Code: officetest.Successor})
