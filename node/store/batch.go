@@ -91,7 +91,7 @@ func (b *batch) publish() {
 		if held == nil { // otherwise the next commit has these writes
 			b.s.recent.note(txn.ReadTs(), b.all)
 		}
-		b.s.snapshots.renew(txn, held)
+		b.s.snapshots.renew(txn, engineOf(b.s).opening, held)
 	}
 	b.s.live.note(b.all)
 	for _, f := range b.all.then {

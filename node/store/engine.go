@@ -12,6 +12,7 @@ import (
 // engine is Badger, with what watches over its files.
 type engine struct {
 	db      *badger.DB
+	opening *opening
 	last    *dbfiles.Mark
 	failure *dbfiles.Failure
 	files   dbfiles.Tables

@@ -34,6 +34,8 @@ const failedCloseTime = 10 * time.Second
 
 // closeDatabase closes Badger. That tries for ever to write its last table, and must not keep the process from ending.
 func (s *Store) closeDatabase() error {
+	engineOf(s).opening.end()
+
 	closed := make(chan error, 1)
 	go func() {
 		engineOf(s).merges.Close()

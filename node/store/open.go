@@ -211,9 +211,10 @@ func (s *Store) openDatabase(quick bool) error {
 			"else restore from the backup", dir, err)
 	}
 	e.db, e.last, e.merges = db, last, merges
+	e.opening = new(opening)
 	txn := db.NewTransaction(false)
 	s.recent.reset(txn.ReadTs())
-	s.snapshots.renew(txn, nil)
+	s.snapshots.renew(txn, e.opening, nil)
 	if !o.NoMerging {
 		merges.Start(db)
 	}

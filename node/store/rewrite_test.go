@@ -196,3 +196,22 @@ func TestUpdatesGoOnWhileARewriteWaitsForAReader(t *testing.T) {
 		sure(t, <-rewritten)
 	})
 }
+
+// Badger queues 100 ends of transactions, and empties that queue only while it is open.
+func TestSnapshotsMayOutliveTheirDatabase(t *testing.T) {
+	s := withDeleted(t, t.TempDir())
+
+	var pins []func()
+	for range 101 {
+		update(t, s, func(tx *Tx) error { return rewritten.Put(tx, "c", "SHORT-KEPT") })
+		pins = append(pins, s.Pin())
+	}
+
+	sure(t, s.Rewrite(t.Context()))
+	for _, release := range pins {
+		release()
+	}
+
+	hasKept(t, s, 1)
+	sure(t, s.Close())
+}

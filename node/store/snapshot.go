@@ -30,13 +30,35 @@ func (s *Store) Revision() uint64 {
 type snapshot struct {
 	txn   transaction
 	held  *layer // as in Store
+	of    *opening
 	users atomic.Int64
 }
 
 func (sn *snapshot) release() {
 	if sn.users.Add(-1) == 0 {
-		sn.txn.Discard()
+		sn.of.discard(sn.txn)
 	}
+}
+
+// opening lasts from the opening of a database to its closing. A snapshot can outlive it, but must not be discarded
+// then: Badger would wait for room in a queue that nobody empties.
+type opening struct {
+	mu    sync.Mutex
+	ended bool
+}
+
+func (o *opening) discard(txn transaction) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if !o.ended {
+		txn.Discard()
+	}
+}
+
+func (o *opening) end() {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.ended = true
 }
 
 // snapshots holds the newest snapshot.
@@ -55,8 +77,8 @@ func (ss *snapshots) take() *snapshot {
 }
 
 // renew makes a read-only transaction the newest snapshot.
-func (ss *snapshots) renew(txn transaction, held *layer) {
-	next := &snapshot{txn: txn, held: held}
+func (ss *snapshots) renew(txn transaction, of *opening, held *layer) {
+	next := &snapshot{txn: txn, held: held, of: of}
 	next.users.Store(1)
 	ss.mu.Lock()
 	defer ss.mu.Unlock()
