@@ -16,6 +16,7 @@ const (
 	OpenRequest   Need = "it waits for another office"
 	SameProcedure Need = "the plan is of its procedure and version"
 	WorkLeft      Need = "more than the return is left"
+	Unsettled     Need = "more than the return is left, or its result is unsigned"
 	Stoppable     Need = "it waits for the applicant, or is undecided"
 	NotStopping   Need = "no stop waits for another office"
 	WorkEnded     Need = "it has ended, or only the return is left"

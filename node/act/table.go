@@ -348,7 +348,7 @@ var table = []Entry{
 	},
 	{
 		Kind: Interrupted, Event: "interrupted", Place: InProgress, ByNode: true,
-		Needs:  []Need{Admitted, ClockStarted, WorkLeft},
+		Needs:  []Need{Admitted, ClockStarted, Unsettled},
 		Detail: DueDate, Notice: "extended",
 	},
 	{

@@ -142,6 +142,7 @@ var checks = map[act.Need]needCheck{
 	act.OpenRequest:   func(t *attempt) *Rule { return unless(t.waits(), RuleNoRequest) },
 	act.SameProcedure: func(t *attempt) *Rule { return unless(t.plan.fits(t.State), RuleProcedure) },
 	act.WorkLeft:      func(t *attempt) *Rule { return unless(!t.concluded(), RuleConcluded) },
+	act.Unsettled:     func(t *attempt) *Rule { return unless(!t.concluded() || Withheld(t.State), RuleConcluded) },
 	act.NotExtended:   func(t *attempt) *Rule { return unless(!t.Extended, RuleExtended) },
 	act.OnItsWay:      func(t *attempt) *Rule { return unless(t.OnItsWay(), RuleBegun) },
 	act.ClockStarted:  clockStarted,

@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/blob"
 	"motcua/node/dossier"
+	"motcua/node/internal/casework/handsign"
 	"motcua/node/liaison"
 	ot "motcua/node/office/officetest"
 	"motcua/node/outage"
@@ -49,6 +50,23 @@ func TestAnOrderGivesBackWhatWasLostOnce(t *testing.T) {
 	}
 	p.Carry()
 	p.SameEverywhere(chain)
+}
+
+func TestAnOrderReachesAResultUntilItIsSigned(t *testing.T) {
+	p := ot.NewProvince(t)
+	n, s := unsignedResult(p)
+	p.Now = p.Now.Add(24 * time.Hour)
+	if moved := ordered(p, ot.Commune, "Điện", 24*time.Hour); moved != 1 {
+		t.Errorf("unsigned: moved %d, want 1", moved)
+	}
+
+	sheets := handsign.Service{Drafts: n.Proposals.Drafts}
+	result := ot.MustOf(n.Ledger.Load("", s.Chain)).State.Issues[0]
+	ot.Must(t, sheets.Confirm(t.Context(), p.Officer(ot.Commune), s.Chain, result.Ref, nil, ""))
+	p.Now = p.Now.Add(24 * time.Hour)
+	if moved := ordered(p, ot.Commune, "Điện", 24*time.Hour); moved != 0 {
+		t.Errorf("signed: moved %d, want 0", moved)
+	}
 }
 
 func TestTheHeadInChargeMovesWhatAnotherCounterReceived(t *testing.T) {
