@@ -213,6 +213,7 @@ func (t *turn) enterPortal(d *toldDossier, portal directory.OfficeCode) *browser
 	d.hasAccount = t.oneIn(2) && t.isOnline(portal) && t.nodeStatus(portal).Directory
 	if d.hasAccount {
 		who.Account = t.register(who.Account)
+		time.Sleep(time.Second) // for every server to hear of it
 		return t.portal(portal, who)
 	}
 

@@ -102,7 +102,10 @@ func (b *browser) seconded() *browser {
 		b.t.fail("a clerk acts alone in a person's name: %v", b)
 	}
 	const confirmations = "/desk/confirmations"
-	b.t.desk(b.office, deputy).get(confirmations).fill(confirmations).ok()
+	colleague := b.t.desk(b.office, deputy).get(confirmations)
+	for _, request := range colleague.page.Main().Forms() { // an earlier step may have left one
+		colleague.send(request, nil).ok()
+	}
 	proceed()
 	return b.ok()
 }
