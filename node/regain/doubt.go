@@ -1,7 +1,6 @@
 package regain
 
 import (
-	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -51,7 +50,9 @@ func latest(a, b time.Time) time.Time {
 }
 
 // BeginDoubt is for a node that has started or resumed without an answer of its backup target.
-func (a *Auditor) BeginDoubt(ctx context.Context) error {
+func (a *Auditor) BeginDoubt(ctx context.Context) error { return a.doubt(ctx, false) }
+
+func (a *Auditor) doubt(ctx context.Context, waitsAnew bool) error {
 	now, day := a.Now(), a.Today()
 	return a.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		since, errSince := lastAlive(t, now)
@@ -61,7 +62,9 @@ func (a *Auditor) BeginDoubt(ctx context.Context) error {
 			return err
 		}
 
-		d.Since = cmp.Or(d.Since, now.UnixMilli())
+		if waitsAnew || d.Since == 0 || now.Sub(since) > store.DoubtWait { // an image can come with a doubt
+			d.Since = now.UnixMilli()
+		}
 		d.Day = day
 		d.Codes = used + doubtGap(latest(since, day.Time()), now)
 		d.Gap += doubtGap(since, now)
@@ -75,7 +78,7 @@ func (a *Auditor) ExtendDoubt(ctx context.Context) error {
 	if doubts, err := a.doubts(); err != nil || !doubts {
 		return err
 	}
-	return a.BeginDoubt(ctx)
+	return a.doubt(ctx, true)
 }
 
 func (a *Auditor) doubts() (bool, error) {

@@ -3,6 +3,7 @@ package store
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"motcua/crypto/wire"
 	"motcua/directory"
@@ -11,12 +12,15 @@ import (
 // Doubt lasts from a start until the backup target answers. The disk may be an old image, so a series that gives a
 // number in that time first skips some. A series that gives none skips none. Keys are append only.
 type Doubt struct {
-	Since  int64             `cbor:"1,keyasint"` // the first such start, Unix milliseconds
+	Since  int64             `cbor:"1,keyasint"` // from when [DoubtWait] counts, Unix milliseconds
 	Day    directory.Date    `cbor:"2,keyasint"` // of the last one
 	Codes  uint32            `cbor:"3,keyasint"` // how many dossier codes of that day are not free
 	Gap    uint32            `cbor:"4,keyasint"` // of any other series, for all those starts
 	Passed map[string]uint32 `cbor:"5,keyasint"` // how much of Gap a series has skipped
 }
+
+// DoubtWait is for how long the node puts off what the backup may show to be done already.
+const DoubtWait = 24 * time.Hour
 
 // doubtName is among the settings that package regain declares.
 const doubtName = "numbers/doubt"

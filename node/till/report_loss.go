@@ -54,14 +54,11 @@ func (b Books) certainSince(t *store.Tx) (int64, error) {
 	return loss + time.Second.Milliseconds(), nil // a loss is noted in whole seconds
 }
 
-// doubtWait is for how long no summary is made by itself after a start without the backup target's answer.
-const doubtWait = 24 * time.Hour
-
-// awaitsBackup tells whether that wait lasts: the backup may show that the receipts are reported already.
+// awaitsBackup tells that no summary is to be made by itself: the backup may show that its receipts are reported.
 func (rp *Reporter) awaitsBackup() bool {
 	var doubt store.Doubt
 	err := rp.Store.View(func(t *store.Tx) (err error) { doubt, err = store.DoubtOf(t); return err })
-	return err == nil && rp.Now().Sub(time.UnixMilli(doubt.Since)).Abs() < doubtWait
+	return err == nil && rp.Now().Sub(time.UnixMilli(doubt.Since)).Abs() < store.DoubtWait
 }
 
 // heldBefore returns the report as held if it was waiting at a loss, because it may have been delivered since. This
@@ -157,10 +154,14 @@ func (rp *Reporter) SettleExcept(
 func summaryArrived(t *store.Tx, book store.Place, name string) error {
 	switch book {
 	case lifecycle.Book(reports), lifecycle.Book(unreported), lifecycle.Book(unsent):
-		day := name[:min(len(name), len(time.DateOnly))]
-		return ledger.UnlessDamaged(dropRepeats(t, directory.Date(day)))
+		return ledger.UnlessDamaged(dropRepeats(t, dayOfName(name)))
 	}
 	return nil
+}
+
+// dayOfName is the day with which the name of a summary, its news or a closing begins.
+func dayOfName(name string) directory.Date {
+	return directory.Date(name[:min(len(name), len(time.DateOnly))])
 }
 
 // dropRepeats takes what a summary of a day already has out of that day's held summaries and news. It leaves

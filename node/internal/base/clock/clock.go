@@ -24,6 +24,7 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"motcua/directory"
@@ -109,6 +110,8 @@ type Clock struct {
 	kept   kept
 	dirty  bool // kept has changed in more than its times
 	onTold func()
+	// telling counts the calls that may give the office its time, and have not run onTold yet.
+	telling atomic.Int32
 }
 
 // Open judges the machine's clock by what the node remembers. A file that cannot be read counts as none.
@@ -255,7 +258,7 @@ func (c *Clock) Ready() error {
 			c.endWaiting()
 		}
 	}
-	if c.Status().Source == None {
+	if c.Status().Source == None || c.telling.Load() > 0 {
 		return ErrInDoubt
 	}
 	return nil
@@ -341,6 +344,11 @@ var (
 // Confirm takes an officer's word for the time, and stores who gave it. It holds until the node stops, the machine's
 // clock agrees, or the province contradicts it.
 func (c *Clock) Confirm(now time.Time, by string) error {
+	if c.Status().Source == None {
+		c.telling.Add(1)
+		defer c.telling.Add(-1)
+	}
+
 	if err := c.confirm(now, by); err != nil {
 		return err
 	}
@@ -351,6 +359,7 @@ func (c *Clock) Confirm(now time.Time, by string) error {
 }
 
 // OnTold names what to do when an officer confirms the time, or the province tells it to an office that had none.
+// Nothing is dated until that is done.
 func (c *Clock) OnTold(do func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -111,6 +111,10 @@ func (c *Clock) compare(ctx context.Context, o Others, servers []replication.Nam
 	}
 
 	hadNone := c.Status().Source == None
+	if hadNone {
+		c.telling.Add(1)
+		defer c.telling.Add(-1)
+	}
 	x.settled = c.hear(heard)
 	x.source = c.Status().Source
 	if hadNone && x.source != None {

@@ -2,6 +2,7 @@ package results_test
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"log/slog"
 	"os"
@@ -176,7 +177,12 @@ func TestAnImageThatDistrustsItsClockSkipsTheCodesOfTheRealDay(t *testing.T) {
 	must(t, o.Auditor.BeginDoubt(t.Context()))
 
 	o.Province.Now = machine
-	o.Clock.OnTold(func() { must(t, o.Auditor.ExtendDoubt(t.Context())) })
+	o.Clock.OnTold(func() {
+		if o.Clock.Ready() == nil {
+			t.Error("the office may act before its doubt covers the real day")
+		}
+		must(t, o.Auditor.ExtendDoubt(t.Context()))
+	})
 	must(t, o.Clock.Confirm(machine, "Trưởng phòng"))
 	filed := o.Province.MarkedSubmission("Resumed", "056199000002")
 	if code := of(o.Acts.Accept(t.Context(), o.head, filed.Alias, "a")); strings.HasSuffix(code, "-0001") {
@@ -204,6 +210,49 @@ func TestALateBackupNamesItsConflicts(t *testing.T) {
 	}
 	if got := of(o.Reception.Books.CaseOf(o.entries[3].Chain)).Entries; len(got) > 0 {
 		t.Errorf("a dossier has the entry of another: %+v", got)
+	}
+}
+
+func TestALateBackupNamesWhatBothDisksHaveReported(t *testing.T) {
+	o := newOffice(t)
+	o.serves("Bốn")
+	closes := func(token string) {
+		handing := till.Handing{Day: o.Today(), Count: till.Count{Amount: 4_000}, To: "Thủ quỹ"}
+		of(o.Cash.Close(t.Context(), o.head, handing, token))
+	}
+	later := o.forgets(func() { closes("on the lost disk") })
+	must(t, o.Auditor.BeginDoubt(t.Context()))
+	closes("on the old disk")
+
+	conflicts := o.takes(later)
+	twins := fmt.Sprintf(" %s-001, %[1]s-0", o.Today())
+	for _, kind := range []string{"Cash closings", "Receipts and their summaries"} {
+		if !slices.ContainsFunc(conflicts, func(name string) bool { return strings.HasPrefix(name, kind+twins) }) {
+			t.Errorf("conflicts = %q, want two of %q", conflicts, kind)
+		}
+	}
+	if got := len(of(o.Reporter.Reports(o.head, o.Today()))); got != 3 {
+		t.Errorf("summaries = %d, want both, and that of the first day", got)
+	}
+}
+
+func TestAnImageWithAnOldDoubtStillAwaitsItsBackup(t *testing.T) {
+	o := newOffice(t)
+	o.ConnectSigner()
+	o.serves("Bốn")
+	day := o.Today()
+	startsAfter := func(d time.Duration) (summaries int) {
+		o.Province.Now = o.Province.Now.Add(d)
+		must(t, o.Auditor.BeginDoubt(t.Context()), o.Reporter.Work(t.Context()))
+		isOther := func(r till.Report) bool { return r.Summary.Day != day }
+		return len(slices.DeleteFunc(of(o.Reporter.Reports(o.head, day)), isOther))
+	}
+
+	got := []int{startsAfter(0), startsAfter(72 * time.Hour), startsAfter(20 * time.Hour)}
+	must(t, o.Auditor.ExtendDoubt(t.Context())) // the office is told the time, and waits anew
+	got = append(got, startsAfter(20*time.Hour), startsAfter(5*time.Hour))
+	if want := []int{0, 0, 0, 0, 1}; !slices.Equal(got, want) {
+		t.Errorf("summaries after each start = %v, want %v", got, want)
 	}
 }
 
