@@ -1,8 +1,12 @@
 package ledger
 
 import (
+	"context"
+	"errors"
+	"maps"
 	"slices"
 
+	"motcua/crypto/digest"
 	"motcua/node/dossier"
 	"motcua/node/internal/casework/status"
 	"motcua/node/internal/certification/certbook"
@@ -59,40 +63,72 @@ func (l *Ledger) progressIn(t *store.Tx, s *dossier.State) (certbook.Progress, e
 }
 
 // summaryOf is [Tree.Summary] for a root chain that is about to be stored with the brought chains. It reads the chains
-// below only where a result was corrected or recalled.
+// below only where a result may be corrected or recalled.
 func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossier.Signed) status.Summary {
 	summary := status.Of(s, pl)
-	if !summary.Phase.StepsDone() || !hasAmendment(s) {
+	if !summary.Phase.StepsDone() {
 		return summary
 	}
 
-	tree := Tree{Root: *s, Plan: *pl}
-	err := l.Store.View(func(t *store.Tx) (err error) {
-		tree.Kids, err = Children(t, *s, brought...)
+	err := l.Store.View(func(t *store.Tx) error {
+		if !mayBeAmended(t, s) {
+			return nil
+		}
+		tree, err := l.treeOfResults(t, s, pl, brought...)
+		summary = tree.Summary()
 		return err
 	})
 	if err != nil {
 		l.Log.Error("a dossier is listed without the results of other offices", "chain", s.Chain.Short(), "err", err)
 	}
-	return tree.Summary()
+	return summary
 }
 
-// hasAmendment tells whether a result was corrected or recalled, on a root chain or below it.
-func hasAmendment(s *dossier.State) bool {
+// treeOfResults reads as much of a tree as [Tree.Summary] needs.
+func (l *Ledger) treeOfResults(
+	t *store.Tx, s *dossier.State, pl *dossier.Plan, brought ...[]dossier.Signed,
+) (tree Tree, err error) {
+	tree = Tree{Root: *s, Plan: *pl}
+	if tree.Kids, err = Children(t, *s, brought...); err != nil {
+		return tree, err
+	}
+
+	stored, _, err := ReadChain(t, s.Chain)
+	chains := slices.Concat(slices.Collect(maps.Values(tree.Kids)), brought, [][]dossier.Signed{stored})
+	recalled, errRecalled := RecalledIn(t, l.Premises, s.Code, chains...)
+	tree.Recalled = recalled
+	return tree, errors.Join(UnlessNotFound(err), errRecalled)
+}
+
+// mayBeAmended tells whether a result was corrected or recalled, on a root chain or below it. After a loss of data,
+// the chains may lack that: see [Recalled].
+func mayBeAmended(t *store.Tx, s *dossier.State) bool {
+	loss, _ := LastLoss(t) // the self-audit reports what cannot be read
 	below := func(c dossier.Child) bool { return !c.Amendment.IsZero() }
 	own := func(is dossier.Issue) bool { return !is.Amended.IsZero() }
-	return slices.ContainsFunc(s.Children, below) || slices.ContainsFunc(s.Issues, own)
+	return loss != 0 || slices.ContainsFunc(s.Children, below) || slices.ContainsFunc(s.Issues, own)
 }
 
-// renewSummary corrects a row that release 0.5 has left as ready, although its results are recalled, unsigned or on
-// their way to another desk.
-func (l *Ledger) renewSummary(t *store.Tx, row *store.Row, s *dossier.State) (err error) {
-	if row.Bucket != string(BucketReturn) || !hasAmendment(s) && !dossier.PaperTravels(s) {
+// RecountReady is for when recalls have come back after a loss of data: what they concern is not ready to return.
+func (l *Ledger) RecountReady(ctx context.Context) error {
+	rows, err := l.Store.LiveRows(string(BucketReturn))
+
+	var roots []digest.Digest
+	for _, r := range rows {
+		roots = append(roots, r.Chain)
+	}
+	return UnlessDamaged(errors.Join(err, l.recountAll(ctx, roots)))
+}
+
+// renewSummary corrects a row that release 0.5 or a loss of data has left as ready, although its results are recalled,
+// unsigned or on their way to another desk.
+func (l *Ledger) renewSummary(t *store.Tx, row *store.Row, s *dossier.State) error {
+	if row.Bucket != string(BucketReturn) || !mayBeAmended(t, s) && !dossier.PaperTravels(s) {
 		return nil
 	}
 
-	tree := Tree{Root: *s, Plan: l.planToCount(*s)}
-	if tree.Kids, err = Children(t, *s); err != nil {
+	tree, err := l.treeOfResults(t, s, new(l.planToCount(*s)))
+	if err != nil {
 		return err
 	}
 	summary := tree.Summary()

@@ -346,7 +346,7 @@ func assemble(c Config) *Office {
 		Mender:   regain.Mender{Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Backup: c.Backup},
 		Auditor: regain.Auditor{
 			Premises: here, Ledger: &o.Ledger, Regainer: &o.Regainer, Registry: c.Registry, KeepMoney: o.Till.KeepForked,
-			Deposits: &deposit.Keeper{Premises: here, Servers: c.Deposits, Worked: o.Auditor.Worked},
+			Deposits: &deposit.Keeper{Premises: here, Ledger: &o.Ledger, Servers: c.Deposits, Worked: o.Auditor.Worked},
 		},
 		Keeper: regain.Keeper{Premises: here, Post: &o.Post},
 		Giver: handover.Giver{

@@ -30,12 +30,17 @@ func (k *Keeper) compare(ctx context.Context, key key) error {
 	if err != nil {
 		return err
 	}
-	return k.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+
+	err = k.Store.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
 		return changeProgress(t, func(p *progress) {
 			p.Loss = loss
 			p.Behind = false
 		})
 	})
+	if err != nil || loss == 0 {
+		return err
+	}
+	return k.Ledger.RecountReady(ctx)
 }
 
 // reconcile reads the directory's list. A fact that its table refuses does not hold up the others.

@@ -14,6 +14,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/evidence"
 	"motcua/node/internal/casework/messaging"
+	"motcua/node/internal/casework/status"
 	"motcua/node/ledger"
 	ot "motcua/node/office/officetest"
 	"motcua/node/papers"
@@ -135,6 +136,29 @@ func TestDepositsWaitForOlderServersAndHoldUpNothing(t *testing.T) {
 	ot.Must(t, deposits.Sync(ctx))
 	if !deposited() {
 		t.Error("not deposited after the upgrade")
+	}
+}
+
+func TestADossierWhoseRecallWasLostIsNotListedAsReady(t *testing.T) {
+	c := newCommune(t)
+	chain := c.approvedByPen()
+	result := c.state(chain).Issues[0]
+	must(t, c.sheets().Confirm(t.Context(), c.head, chain, result.Ref, nil, ""))
+	c.Province.Report()
+
+	rollBack := c.DiskImage()
+	must(t, c.Results.Recall(t.Context(), c.head, chain, result.Files[0].Blob, "Nhầm", ""))
+	c.Province.Report()
+	c.Province.Now = c.Province.Now.Add(time.Minute)
+	rollBack()
+	c.Province.Report()
+
+	held := ot.MustOf(c.Ledger.Load("test", chain))
+	if !held.State.Issues[0].Amended.IsZero() {
+		t.Fatal("the chain has not lost its recall")
+	}
+	if got := ledger.RowSummary(&held.Row).Phase; got != status.Recalled {
+		t.Errorf("phase = %q, want %q", got, status.Recalled)
 	}
 }
 
