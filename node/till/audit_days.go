@@ -22,15 +22,24 @@ func (a auditor) summaries() error {
 	numbers := map[directory.Date][]int{}
 	told := map[ereceipt.Ref]uint64{} // đồng
 	standIns := map[ereceipt.Ref]uint64{}
-	err := eachIn(a, reports, func(r Report) error {
+	twins, err := twinsIn(a.t, receiptsTitle)
+	if err != nil {
+		return err
+	}
+
+	toldIn := map[lineKey]string{}
+	err = eachIn(a, reports, func(r Report) error {
 		numbers[r.Summary.Day] = append(numbers[r.Summary.Day], r.Summary.Number)
 		for _, line := range r.Summary.Lines {
 			switch {
 			case line.Status == ereceipt.Explained:
 			case r.isStandIn():
 				standIns[line.Ref] = line.Amount
+			case twins.explain(toldIn[keyOfLine(line)], r.Name()):
+				a.addTwins(twins, r.Summary.Day, "differs.summary_differs", toldIn[keyOfLine(line)], r.Name())
 			default:
 				told[line.Ref] += line.Amount
+				toldIn[keyOfLine(line)] = r.Name()
 			}
 		}
 		return nil
@@ -81,6 +90,11 @@ func (a auditor) closings(closed []Closing) error {
 	if err != nil {
 		return err
 	}
+	twins, err := twinsIn(a.t, closingsTitle)
+	if err != nil {
+		return err
+	}
+
 	taken := map[digest.Digest]Taking{}
 	for _, x := range all {
 		taken[x.Event] = x
@@ -89,7 +103,9 @@ func (a auditor) closings(closed []Closing) error {
 	for _, c := range closed {
 		err = errors.Join(err, a.counted(c))
 		for _, e := range c.Entries {
-			if first := closedIn[e.Event]; first != "" {
+			if first := closedIn[e.Event]; twins.explain(first, c.Name()) {
+				a.addTwins(twins, c.Day, "differs.closed_twice", first, c.Name())
+			} else if first != "" {
 				a.add(c.Day, finding.Of("differs.closed_twice", e.Receipt, first, c.Name()))
 			}
 			closedIn[e.Event] = c.Name()

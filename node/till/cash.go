@@ -13,6 +13,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
+	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
@@ -81,6 +82,10 @@ type Closing struct {
 	To      string              `cbor:"9,keyasint"` // who gets the cash; a treasurer may have no account
 
 	Taken TakeOver `cbor:"-"` // zero until somebody has confirmed it
+	// Twins are the earlier closings of its day that have some of its entries, as an old disk makes them. Repeated is
+	// the cash of those entries, in đồng.
+	Twins    []string `cbor:"-"`
+	Repeated int64    `cbor:"-"`
 }
 
 // TakeOver is the act by which another member of staff confirms having received the cash of a closing.
@@ -132,7 +137,30 @@ func closingsOf(t *store.Tx, prefix string) (out []Closing, _ error) {
 		out, err = append(out, c), errors.Join(err, errTaken)
 	}
 	sorting.SortFunc(out, func(a, b Closing) int { return cmp.Or(cmp.Compare(a.Day, b.Day), a.Number-b.Number) })
+	markRepeats(out)
 	return out, err
+}
+
+// markRepeats sets Twins and Repeated of closings, which are in order.
+func markRepeats(all []Closing) {
+	closedIn := map[digest.Digest]string{}
+	for i := range all {
+		c := &all[i]
+		for _, e := range c.Entries {
+			first, repeats := closedIn[e.Event]
+			if !repeats {
+				closedIn[e.Event] = c.Name()
+				continue
+			}
+
+			if !slices.Contains(c.Twins, first) {
+				c.Twins = append(c.Twins, first)
+			}
+			if e.Means == dossier.Cash {
+				c.Repeated += e.Sum
+			}
+		}
+	}
 }
 
 // takeOverOf is zero until somebody has confirmed the closing.
@@ -257,11 +285,13 @@ func closingNamed(t *store.Tx, name string) (Closing, digest.Digest, error) {
 	if !ok {
 		return Closing{}, digest.Digest{}, cmp.Or(err, errNotKept())
 	}
-	all, err := closingsOf(t, name)
-	if err != nil {
-		return Closing{}, digest.Digest{}, err
+
+	all, err := closingsOf(t, string(dayOfName(name)))
+	i := slices.IndexFunc(all, func(c Closing) bool { return c.Name() == name })
+	if i < 0 {
+		return Closing{}, digest.Digest{}, cmp.Or(err, errNotKept())
 	}
-	return all[0], r.ID(), nil
+	return all[i], r.ID(), ledger.UnlessDamaged(err)
 }
 
 // TakeOver confirms that the actor has received the cash of a closing. The same again has no second effect.

@@ -33,6 +33,9 @@ func (c Closing) Facts(l text.Lang) (out [][2]string) {
 	add("cash.entries", strconv.Itoa(len(c.Entries)))
 	add("takings.transfers", dong(c.Sum(dossier.Transfer)))
 	add("cash.booked", dong(c.Sum(dossier.Cash)))
+	if len(c.Twins) > 0 {
+		add("cash.repeated", l.T("cash.repeated_in", l.Number(c.Repeated), strings.Join(c.Twins, ", ")))
+	}
 	if sum := c.Sum(dossier.Cash); sum < 0 {
 		add("cash.advanced", dong(-sum))
 	}

@@ -61,9 +61,13 @@ func (tl *Till) takingTables() []lifecycle.Table {
 	}
 }
 
+var (
+	receiptsTitle = directory.Text{VI: "Biên lai và bảng tổng hợp", EN: "Receipts and their summaries"}
+	closingsTitle = directory.Text{VI: "Chốt quỹ cuối ngày", EN: "Cash closings"}
+)
+
 func (tl *Till) tables() []lifecycle.Table {
 	cancel := func(t *store.Tx, _ string, c Cancellation) error { return c.apply(t) }
-	title := directory.Text{VI: "Biên lai và bảng tổng hợp", EN: "Receipts and their summaries"}
 	lost := lifecycle.Lost(directory.Text{
 		VI: "Đối chiếu với cơ quan thuế hoặc nhà cung cấp biên lai.",
 		EN: "Compare them with those of the tax office or the provider.",
@@ -81,7 +85,7 @@ func (tl *Till) tables() []lifecycle.Table {
 				lifecycle.Book(unsigned), lifecycle.Book(unreported), lifecycle.Book(reports),
 				lifecycle.Book(unsent), lifecycle.Book(files), lifecycle.Book(queue),
 			},
-			Title: title,
+			Title: receiptsTitle,
 			Owner: lifecycle.Office,
 			Persons: lifecycle.Public(directory.Text{
 				VI: "Thông tin người nộp và số tiền",
@@ -95,7 +99,7 @@ func (tl *Till) tables() []lifecycle.Table {
 		{
 			Place:   lifecycle.Book(counts),
 			Parts:   []store.Place{lifecycle.Book(byNumber), lifecycle.Book(gaps)},
-			Title:   title,
+			Title:   receiptsTitle,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent,
@@ -108,7 +112,7 @@ func (tl *Till) tables() []lifecycle.Table {
 			Parts: []store.Place{
 				lifecycle.Book(takeOvers), lifecycle.Book(clearances), lifecycle.Book(trail.Countersignatures),
 			},
-			Title:   directory.Text{VI: "Chốt quỹ cuối ngày", EN: "Cash closings"},
+			Title:   closingsTitle,
 			Owner:   lifecycle.Office,
 			Persons: lifecycle.Staff,
 			Kept:    lifecycle.Permanent.Holding(lifecycle.CashOpen, tl.cashHold),

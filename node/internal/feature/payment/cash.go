@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"motcua/directory"
 	"motcua/directory/input"
@@ -129,7 +130,11 @@ func closingList(c *site.Request, all []till.Closing, cleared till.Clearance) ui
 		if x.Taken.At > 0 {
 			state.Small = c.Lang.T("cash.taken") + ": " + x.Taken.By
 		}
-		out.Rows = append(out.Rows, []ui.Cell{{Text: x.By}, state, {Text: dongWords(c.Lang, x.Sum(dossier.Cash))}})
+		if len(x.Twins) > 0 {
+			state.Small += " · " + c.Lang.T("cash.without", strings.Join(x.Twins, ", "))
+		}
+		booked := ui.Cell{Text: dongWords(c.Lang, x.Sum(dossier.Cash)-x.Repeated)}
+		out.Rows = append(out.Rows, []ui.Cell{{Text: x.By}, state, booked})
 	}
 	return out
 }
@@ -228,6 +233,9 @@ func (h *cashPages) showClosing(c *site.Request, a directory.Account, in url.Val
 	}
 	out.Back = inBooks(c, out.Back)
 	out.Buttons = linksInBooks(c, out.Buttons)
+	if len(x.Twins) > 0 {
+		out.Warnings = []string{c.Lang.T("cash.repeats", strings.Join(x.Twins, ", "))}
+	}
 	switch books := chosenBooks(c, h.cash.Till); {
 	case !books.AreOwn():
 		out.Text = keeperWords(c, h.cash.Till, books)

@@ -234,6 +234,20 @@ func TestALateBackupNamesWhatBothDisksHaveReported(t *testing.T) {
 	if got := len(of(o.Reporter.Reports(o.head, o.Today()))); got != 3 {
 		t.Errorf("summaries = %d, want both, and that of the first day", got)
 	}
+
+	closed, _, err := o.Cash.Day(o.head, o.Today())
+	must(t, err)
+	second := of(o.Cash.Closing(o.head, closed[1].Name()))
+	if closed[0].Repeated != 0 || second.Repeated != 4_000 || !slices.Equal(second.Twins, []string{closed[0].Name()}) {
+		t.Errorf("closings = %+v and %+v, want the second to repeat the first", closed[0], second)
+	}
+
+	o.finds("before the admin has settled it", "cash/closed_twice summaries/summary_differs")
+	for _, key := range conflicts {
+		settled := damage.Settlement{At: o.Now(), Reason: "Đã báo thủ quỹ"}
+		o.update(func(tx *store.Tx) error { return tx.SettleDamage(damage.Conflict, key, settled) })
+	}
+	o.finds("settled", "")
 }
 
 func TestAnImageWithAnOldDoubtStillAwaitsItsBackup(t *testing.T) {
