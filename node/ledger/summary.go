@@ -62,8 +62,7 @@ func (l *Ledger) progressIn(t *store.Tx, s *dossier.State) (certbook.Progress, e
 	return l.Books.ProgressIn(t, s.Chain)
 }
 
-// summaryOf is [Tree.Summary] for a root chain that is about to be stored with the brought chains. It reads the chains
-// below only where a result may be corrected or recalled.
+// summaryOf is [Tree.Summary] for a root chain that is about to be stored with the brought chains.
 func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossier.Signed) status.Summary {
 	summary := status.Of(s, pl)
 	if !summary.Phase.StepsDone() {
@@ -71,11 +70,10 @@ func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossi
 	}
 
 	err := l.Store.View(func(t *store.Tx) error {
-		if !mayBeAmended(t, s) {
-			return nil
+		tree, amended, err := l.treeOfResults(t, s, pl, brought...)
+		if amended {
+			summary = tree.Summary()
 		}
-		tree, err := l.treeOfResults(t, s, pl, brought...)
-		summary = tree.Summary()
 		return err
 	})
 	if err != nil {
@@ -84,29 +82,37 @@ func (l *Ledger) summaryOf(s *dossier.State, pl *dossier.Plan, brought [][]dossi
 	return summary
 }
 
-// treeOfResults reads as much of a tree as [Tree.Summary] needs.
+// treeOfResults reads as much of a tree as [Tree.Summary] needs, and tells whether a result may be corrected or
+// recalled. After a loss of data, the chains may lack that: see [Recalled].
 func (l *Ledger) treeOfResults(
 	t *store.Tx, s *dossier.State, pl *dossier.Plan, brought ...[]dossier.Signed,
-) (tree Tree, err error) {
+) (tree Tree, amended bool, err error) {
 	tree = Tree{Root: *s, Plan: *pl}
-	if tree.Kids, err = Children(t, *s, brought...); err != nil {
-		return tree, err
+	tree.Kids, err = Children(t, *s, brought...)
+	loss, _ := LastLoss(t) // the self-audit reports what cannot be read
+	if err != nil || loss == 0 {
+		return tree, tree.hasAmendment(), err
 	}
 
 	stored, _, err := ReadChain(t, s.Chain)
 	chains := slices.Concat(slices.Collect(maps.Values(tree.Kids)), brought, [][]dossier.Signed{stored})
 	recalled, errRecalled := RecalledIn(t, l.Premises, s.Code, chains...)
 	tree.Recalled = recalled
-	return tree, errors.Join(UnlessNotFound(err), errRecalled)
+	return tree, len(recalled) > 0 || tree.hasAmendment(), errors.Join(UnlessNotFound(err), errRecalled)
 }
 
-// mayBeAmended tells whether a result was corrected or recalled, on a root chain or below it. After a loss of data,
-// the chains may lack that: see [Recalled].
-func mayBeAmended(t *store.Tx, s *dossier.State) bool {
-	loss, _ := LastLoss(t) // the self-audit reports what cannot be read
+// hasAmendment tells whether a chain of the tree has corrected or recalled a result, also before its report.
+func (d Tree) hasAmendment() bool {
+	amends := func(e dossier.Signed) bool { return e.Event.Kind.Amends() }
+	for _, kid := range d.Kids {
+		if slices.ContainsFunc(kid, amends) {
+			return true
+		}
+	}
+
 	below := func(c dossier.Child) bool { return !c.Amendment.IsZero() }
 	own := func(is dossier.Issue) bool { return !is.Amended.IsZero() }
-	return loss != 0 || slices.ContainsFunc(s.Children, below) || slices.ContainsFunc(s.Issues, own)
+	return slices.ContainsFunc(d.Root.Children, below) || slices.ContainsFunc(d.Root.Issues, own)
 }
 
 // RecountReady is for when recalls have come back after a loss of data: what they concern is not ready to return.
@@ -123,12 +129,12 @@ func (l *Ledger) RecountReady(ctx context.Context) error {
 // renewSummary corrects a row that release 0.5 or a loss of data has left as ready, although its results are recalled,
 // unsigned or on their way to another desk.
 func (l *Ledger) renewSummary(t *store.Tx, row *store.Row, s *dossier.State) error {
-	if row.Bucket != string(BucketReturn) || !mayBeAmended(t, s) && !dossier.PaperTravels(s) {
+	if row.Bucket != string(BucketReturn) {
 		return nil
 	}
 
-	tree, err := l.treeOfResults(t, s, new(l.planToCount(*s)))
-	if err != nil {
+	tree, amended, err := l.treeOfResults(t, s, new(l.planToCount(*s)))
+	if err != nil || !amended && !dossier.PaperTravels(s) {
 		return err
 	}
 	summary := tree.Summary()

@@ -139,6 +139,20 @@ func TestDepositsWaitForOlderServersAndHoldUpNothing(t *testing.T) {
 	}
 }
 
+func TestADossierIsNotReadyIfItsResultWasRecalledBeforeTheReport(t *testing.T) {
+	s, ctx := begin(t), t.Context()
+	ot.Must(t, s.decide(s.leader, trial.PIN))
+	id, _ := s.last()
+	ot.Must(t, s.district.Results.Recall(ctx, s.leader, s.kid, id, "Sai tên", "x"))
+	ot.Must(t, s.district.Acts.Report(ctx, s.leader, s.kid, "", "e"))
+	s.Carry()
+
+	row := ot.MustOf(s.Offices[ot.Commune].Ledger.Load("test", s.root)).Row
+	if got := ledger.RowSummary(&row).Phase; got != status.Recalled {
+		t.Errorf("phase = %q, want %q", got, status.Recalled)
+	}
+}
+
 func TestADossierWhoseRecallWasLostIsNotListedAsReady(t *testing.T) {
 	c := newCommune(t)
 	chain := c.approvedByPen()
