@@ -1,8 +1,11 @@
 package store
 
 import (
+	"io"
 	"maps"
 	"testing"
+
+	"motcua/node/damage"
 )
 
 func TestTheCensusSeesWorkAndNoHousekeeping(t *testing.T) {
@@ -33,5 +36,22 @@ func TestTheCensusSeesWorkAndNoHousekeeping(t *testing.T) {
 		if after, err := s.Census(); err != nil || maps.Equal(before, after) == step.work {
 			t.Errorf("step %d: %v, then %v (%v)", i, before, after, err)
 		}
+	}
+}
+
+func TestSettlingADamageIsWorkAndNotingItIsNot(t *testing.T) {
+	s := open(t, t.TempDir())
+	CountWork(s, func() {})
+	isWork := func(write func(*Tx) error) bool {
+		before, _, err := s.Dump(t.Context(), io.Discard, 0)
+		sure(t, err, s.Update(t.Context(), write))
+		return HasWorkAfter(s, before)
+	}
+
+	if isWork(func(tx *Tx) error { return tx.NoteDamage(damage.Damage{Kind: damage.Conflict, Key: "a"}) }) {
+		t.Error("a note counts as work")
+	}
+	if !isWork(func(tx *Tx) error { return tx.SettleDamage(damage.Conflict, "a", damage.Settlement{}) }) {
+		t.Error("a settlement does not count as work, so a stop does not back it up")
 	}
 }

@@ -130,6 +130,7 @@ func (t *Tx) SettleDamage(k damage.Kind, key string, s damage.Settlement) error 
 	if err != nil || !noted || r.Mended != 0 || r.Settled != 0 {
 		return t.fail(err)
 	}
+	t.own.isWork = true
 	r.Settled, r.By, r.Reason = max(s.At.UnixMilli(), 1), shortText(s.By), s.Reason
 	if lost, ok := Subject(key).key(); ok && k == damage.Record {
 		if _, _, err := t.get(lost); errors.Is(err, ErrDamaged) {

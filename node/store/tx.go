@@ -42,6 +42,7 @@ type layer struct {
 	long   int            // of values in the value log
 
 	forRoom bool // it is held in memory because the disk is full
+	isWork  bool // a person has acted, although it may write only housekeeping
 }
 
 func newLayer() *layer { return &layer{writes: make(map[string][]byte)} }

@@ -49,7 +49,7 @@ func countWork(s *Store, t *Tx) error {
 		if _, asked := housekeeping[place]; !asked {
 			housekeeping[place] = s.isHousekeeping(place)
 		}
-		if housekeeping[place] {
+		if housekeeping[place] && !t.own.isWork {
 			continue
 		}
 
