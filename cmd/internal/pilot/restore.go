@@ -106,7 +106,7 @@ func (r *restore) prepare(ctx context.Context, a answers, allLost bool) error {
 	}
 	for _, name := range []string{directoryService, hostService, "node"} {
 		if !isEmpty(m.folder(name)) {
-			return cli.Errorf("%s has data already: to restore here, stop the server and set that folder aside", m.folder(name))
+			return cli.Errorf("%s has data already: to restore here, set that whole folder aside", m.root)
 		}
 	}
 	if err := from.checkLost(ctx, allLost); err != nil {
