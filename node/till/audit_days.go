@@ -78,6 +78,8 @@ func (a auditor) cash() error {
 	if err != nil {
 		return err
 	}
+
+	markRepeats(closed)
 	permanent := func() bool { return false }
 	return errors.Join(a.closings(closed), a.dailyNumbers("closing", numbers, permanent))
 }
@@ -129,7 +131,7 @@ func (a auditor) counted(c Closing) error {
 		count = c.Taken.Count
 	}
 	booked := uint64(c.toHandOver())
-	if count.Amount == booked {
+	if count.Amount == booked || c.countsRepeats(count) { // the twins are a difference of their own
 		return nil
 	}
 	words := func(l text.Lang) string { return l.T("differs.cash_differs", l.Money(booked), l.Money(count.Amount)) }

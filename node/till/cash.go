@@ -111,7 +111,20 @@ func (c Closing) Sum(m dossier.Means) (sum int64) {
 }
 
 // toHandOver is the cash that the cashier should have. Who has refunded more than she took has none.
-func (c Closing) toHandOver() int64 { return max(c.Sum(dossier.Cash), 0) }
+func (c Closing) toHandOver() int64 { return max(c.Sum(dossier.Cash)-c.Repeated, 0) }
+
+// countsRepeats tells whether a count is right for the closing alone, and so includes the cash of its twins.
+func (c Closing) countsRepeats(count Count) bool {
+	return c.Repeated != 0 && int64(count.Amount) == c.Sum(dossier.Cash)
+}
+
+// toTakeOver is the cash that the receiver should get.
+func (c Closing) toTakeOver() int64 {
+	if c.countsRepeats(c.Count) {
+		return c.toHandOver()
+	}
+	return int64(c.Count.Amount)
+}
 
 // Day returns the closings of a day, and for each cashier one without a Number with what is not closed yet.
 func (ca *Cash) Day(actor directory.Account, day directory.Date) (closed, open []Closing, err error) {
@@ -136,13 +149,14 @@ func closingsOf(t *store.Tx, prefix string) (out []Closing, _ error) {
 		c.Taken, errTaken = takeOverOf(t, c)
 		out, err = append(out, c), errors.Join(err, errTaken)
 	}
-	sorting.SortFunc(out, func(a, b Closing) int { return cmp.Or(cmp.Compare(a.Day, b.Day), a.Number-b.Number) })
 	markRepeats(out)
 	return out, err
 }
 
-// markRepeats sets Twins and Repeated of closings, which are in order.
+// markRepeats puts closings in order, and sets their Twins and Repeated.
 func markRepeats(all []Closing) {
+	sorting.SortFunc(all, func(a, b Closing) int { return cmp.Or(cmp.Compare(a.Day, b.Day), a.Number-b.Number) })
+
 	closedIn := map[digest.Digest]string{}
 	for i := range all {
 		c := &all[i]
@@ -309,7 +323,7 @@ func (ca *Cash) TakeOver(ctx context.Context, actor directory.Account, name stri
 		case c.Cashier == actor.ID:
 			return refusal(dossier.RuleRole, "cash.not_self")
 		}
-		if err := in.check(int64(c.Count.Amount)); err != nil {
+		if err := in.check(c.toTakeOver()); err != nil {
 			return err
 		}
 		taken := TakeOver{id, ca.Now().UnixMilli(), actor.ID, actor.Name, in}

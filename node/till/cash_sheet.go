@@ -35,6 +35,7 @@ func (c Closing) Facts(l text.Lang) (out [][2]string) {
 	add("cash.booked", dong(c.Sum(dossier.Cash)))
 	if len(c.Twins) > 0 {
 		add("cash.repeated", l.T("cash.repeated_in", l.Number(c.Repeated), strings.Join(c.Twins, ", ")))
+		add("cash.to_hand_over", dong(c.toHandOver()))
 	}
 	if sum := c.Sum(dossier.Cash); sum < 0 {
 		add("cash.advanced", dong(-sum))
@@ -45,9 +46,9 @@ func (c Closing) Facts(l text.Lang) (out [][2]string) {
 	add("cash.counted", dong(int64(c.Count.Amount)))
 	add("bl.in_words", ereceipt.InWords(c.Count.Amount))
 	add("cash.notes", c.Count.notesWords(l))
-	if over := int64(c.Count.Amount) - c.toHandOver(); over > 0 {
+	if over := int64(c.Count.Amount) - c.toHandOver(); over > 0 && !c.countsRepeats(c.Count) {
 		add("cash.over", dong(over))
-	} else if over < 0 {
+	} else if over < 0 && !c.countsRepeats(c.Count) {
 		add("cash.short", dong(-over))
 	}
 	add("cash.reason", c.Count.Reason)
@@ -76,6 +77,9 @@ func (ca *Cash) PDF(ctx context.Context, c Closing, paper printout.Paper) ([]byt
 	name := fmt.Sprintf("cash/%s/%d", c.Name(), c.Taken.At)
 	if !books.AreOwn() {
 		name += "/" + c.Office
+	}
+	if len(c.Twins) > 0 {
+		name += fmt.Sprintf("/%d", c.Repeated)
 	}
 	return ca.Press.Keep(ctx, name, paper, func() (printout.Sheet, error) {
 		var takings []Taking
