@@ -28,7 +28,8 @@ type Versions struct {
 	Place        Place
 	Row, Later   Stored // here, and in the branch
 	Ours, Theirs []byte
-	Both         bool // it was changed here too, or may have been
+	Base         []byte // before the two parted; nil where that is not known
+	Both         bool   // it was changed here too, or may have been
 }
 
 // Take gives the row the value of the branch.
@@ -161,7 +162,8 @@ func (b Branch) mergeRow(t *Tx, v Versions, join func(*Tx, Versions) error) (err
 	}
 
 	if b.Base != nil {
-		v.Both = !bytes.Equal(v.Ours, valueOf(b.Base, k))
+		v.Base = valueOf(b.Base, k)
+		v.Both = !bytes.Equal(v.Ours, v.Base)
 	} else {
 		v.Both = writtenAfter(t, k, b.Until)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/apikey"
 	"motcua/node/counter"
 	"motcua/node/damage"
 	"motcua/node/dossier"
@@ -242,6 +243,12 @@ func TestALateBackupNamesWhatBothDisksHaveReported(t *testing.T) {
 		t.Errorf("closings = %+v and %+v, want the second to repeat the first", closed[0], second)
 	}
 
+	receiver := o.Province.Staff("thuquy", o.Code, directory.DeskOfficer)
+	if o.Cash.TakeOver(t.Context(), receiver, second.Name(), till.Count{Amount: 4_000}) == nil {
+		t.Error("the repeated cash is confirmed without a reason")
+	}
+	must(t, o.Cash.TakeOver(t.Context(), receiver, second.Name(), till.Count{}))
+
 	o.finds("before the admin has settled it", "cash/closed_twice summaries/summary_differs")
 	for _, key := range conflicts {
 		settled := damage.Settlement{At: o.Now(), Reason: "Đã báo thủ quỹ"}
@@ -267,6 +274,40 @@ func TestAnImageWithAnOldDoubtStillAwaitsItsBackup(t *testing.T) {
 	got = append(got, startsAfter(20*time.Hour), startsAfter(5*time.Hour))
 	if want := []int{0, 0, 0, 0, 1}; !slices.Equal(got, want) {
 		t.Errorf("summaries after each start = %v, want %v", got, want)
+	}
+}
+
+func TestALateBackupEndsAWebhookThatTheOldDiskStillServes(t *testing.T) {
+	const first, second = "https://first.invalid/", "https://second.invalid/"
+	for name, c := range map[string]struct {
+		lost, old, want string
+		conflicts       int
+	}{
+		"both only deliver": {first, first, first, 0},
+		"removed":           {"", first, "", 0},
+		"set on the old":    {first, second, second, 0},
+		"set on both":       {"", second, second, 1},
+	} {
+		o := &auditedOffice{Node: officetest.NewProvince(t).Offices[commune], t: t}
+		key, _ := o.ReadingKey(apikey.PersonalNone)
+		must(t, o.Webhooks.Set(t.Context(), store.Webhook{Key: key, URL: first}, "now"))
+		delivers := func(to string, events uint64) {
+			hook, _, err := o.Webhooks.Get(key)
+			must(t, err)
+			if to != hook.URL {
+				hook.URL = to
+				hook.Revision++
+			}
+			hook.Taken.Number += events
+			o.update(func(tx *store.Tx) error { return tx.Feed().PutWebhook(hook) })
+		}
+		later := o.forgets(func() { delivers(c.lost, 1) })
+		delivers(c.old, 2)
+
+		conflicts := o.takes(later)
+		if got, _, _ := o.Webhooks.Get(key); got.URL != c.want || len(conflicts) != c.conflicts {
+			t.Errorf("%s: URL = %q, conflicts = %q; want %q and %d", name, got.URL, conflicts, c.want, c.conflicts)
+		}
 	}
 }
 
