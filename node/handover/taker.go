@@ -172,7 +172,8 @@ func (tk *Taker) takeOver(ctx context.Context, from string, in handedOver, looks
 		Chain: next.Chain, Files: ledger.Attachments(append(in.copies, in.chain)...), Outcome: replication.TakenOver,
 	}
 	if !next.IsChild {
-		c.Tracks, c.Notices = []directory.Track{tk.Ledger.TrackOf(next, pl)}, tk.Notifier.Notices(in.state, next, pl, e)
+		_, track := tk.Ledger.Listing(next, pl, in.with(signed))
+		c.Tracks, c.Notices = []directory.Track{track}, tk.Notifier.Notices(in.state, next, pl, e)
 		if c.Sends, err = tk.Post.StatusParcel(ctx, next, pl,
 			append(in.chain[:len(in.chain):len(in.chain)], signed)); err != nil {
 			return ledger.Change{}, err
@@ -183,6 +184,11 @@ func (tk *Taker) takeOver(ctx context.Context, from string, in handedOver, looks
 	c.Also(func(t *store.Tx) error { return replacement.Mark(t, next, in.root) })
 	c.Also(func(t *store.Tx) error { return tk.unpackEarly(t, next.Chain) })
 	return c, nil
+}
+
+// with returns all chains that the taking of a root chain stores.
+func (in handedOver) with(taken dossier.Signed) [][]dossier.Signed {
+	return append(slices.Clip(in.copies), append(slices.Clip(in.chain), taken))
 }
 
 func (tk *Taker) storeTaken(
@@ -208,8 +214,8 @@ func (tk *Taker) storeTaken(
 		return err
 	}
 	if !next.IsChild {
-		return errors.Join(ledger.ListRoot(t, in.chain, tk.Ledger.RootRow(next, pl)),
-			tk.Looks.Put(t, next.Chain, looks))
+		row, _ := tk.Ledger.Listing(next, pl, in.with(taken))
+		return errors.Join(ledger.ListRoot(t, in.chain, row), tk.Looks.Put(t, next.Chain, looks))
 	}
 	writers := append(next.Former[:len(next.Former):len(next.Former)], from)
 	return errors.Join(tk.listPart(t, in.asked, next), tk.Looks.Put(t, next.Root, looks, writers...))

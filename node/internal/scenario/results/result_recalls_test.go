@@ -147,10 +147,16 @@ func TestADossierIsNotReadyIfItsResultWasRecalledBeforeTheReport(t *testing.T) {
 	ot.Must(t, s.district.Acts.Report(ctx, s.leader, s.kid, "", "e"))
 	s.Carry()
 
-	row := ot.MustOf(s.Offices[ot.Commune].Ledger.Load("test", s.root)).Row
-	if got := ledger.RowSummary(&row).Phase; got != status.Recalled {
-		t.Errorf("phase = %q, want %q", got, status.Recalled)
+	isRecalledAt := func(office directory.OfficeCode) {
+		row := ot.MustOf(s.Offices[office].Ledger.Load("test", s.root)).Row
+		if got := ledger.RowSummary(&row).Phase; got != status.Recalled {
+			t.Errorf("phase at %s = %q, want %q", office, got, status.Recalled)
+		}
 	}
+	isRecalledAt(ot.Commune)
+
+	s.Merge(ot.Commune, ot.Successor)
+	isRecalledAt(ot.Successor)
 }
 
 func TestADossierWhoseRecallWasLostIsNotListedAsReady(t *testing.T) {
