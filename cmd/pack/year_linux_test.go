@@ -210,6 +210,7 @@ func (y *year) returnsToAnOldImage() {
 	y.pilot.run(off + "cp -a /var/lib/motcua /root/image; mount --bind /srv/backup /mnt; umount /srv/backup" + on)
 	y.pilot.run("mount --bind /mnt /srv/backup; motcua directory wait")
 	y.awaitDesk()
+	y.awaitBackups() // until the disk has answered, the register asks for its last number
 
 	y.serve("Cao Văn Khoa")
 	y.pilot.run(`motcua account add --office "Nha Trang" --role desk --name "Bùi Lan" lan`)
