@@ -39,7 +39,7 @@ func (t *turn) sendBoth(forms [2]*filledForm) (confirmed []*filledForm) {
 	sending.Wait()
 
 	for i, a := range answers {
-		if !forms[i].showAnswer(a.to, a.page, a.err).refused() {
+		if b := forms[i].showAnswer(a.to, a.page, a.err); !b.refused() && !b.waitsForSecond() {
 			confirmed = append(confirmed, forms[i])
 		}
 	}
@@ -162,6 +162,11 @@ func (t *turn) actionsBy(officer post, v chainView, action string) (lines []sign
 
 // checkRecorded wants a confirmed action once in the history, and a refused one not at all.
 func (t *turn) checkRecorded(f *filledForm, added []signedLine, confirmed bool) {
+	// A part's apology extends its root in the officer's name. After a merger, one office can have both.
+	if len(added) == 2 && added[0].Event == "apologised" && added[1].Event == "extended" {
+		added = added[:1]
+	}
+
 	switch {
 	case confirmed != (len(added) > 0):
 		t.fail("%s (confirmed: %t) has added %v to the history: %v", f.action, confirmed, added, f.browser)
