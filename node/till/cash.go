@@ -13,7 +13,6 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/internal/base/sorting"
-	"motcua/node/ledger"
 	"motcua/node/store"
 )
 
@@ -301,11 +300,14 @@ func closingNamed(t *store.Tx, name string) (Closing, digest.Digest, error) {
 	}
 
 	all, err := closingsOf(t, string(dayOfName(name)))
+	if err != nil { // damage to another closing of the day must not hide this one
+		all, err = closingsOf(t, name)
+	}
 	i := slices.IndexFunc(all, func(c Closing) bool { return c.Name() == name })
-	if i < 0 {
+	if err != nil || i < 0 {
 		return Closing{}, digest.Digest{}, cmp.Or(err, errNotKept())
 	}
-	return all[i], r.ID(), ledger.UnlessDamaged(err)
+	return all[i], r.ID(), nil
 }
 
 // TakeOver confirms that the actor has received the cash of a closing. The same again has no second effect.
