@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/node/damage"
 )
 
 // takeLateBackup starts an office offline on an old disk, and lets it work there. Then its backup target answers.
@@ -40,6 +41,17 @@ func (t *turn) takeLateBackup() {
 	})
 	time.Sleep(catchUpTime)
 	t.serveVisitors(code, 2)
+	t.settleConflicts(code)
+}
+
+// settleConflicts has the head end their alarm. Both disks have run their jobs, so both may have changed a record.
+func (t *turn) settleConflicts(code directory.OfficeCode) {
+	for _, g := range t.stored(code).Damage {
+		if g.Kind == damage.Conflict && g.State == damage.Open {
+			t.say("%d conflicts", g.Count)
+			t.desk(code, head).get("/desk/data").link("/conflict").fill("", "reason", "Đã đối chiếu với giấy tờ.").ok()
+		}
+	}
 }
 
 // opensAtDesk does not ask the API: after a rollback, that takes no key until the directory has answered.
