@@ -129,6 +129,9 @@ func (c *casePage) withdraw() {
 }
 
 func (c *casePage) proposeRejection() {
+	if c.offers["settle_duty"] != "" {
+		c.t.pass("the decision waits for the tax office")
+	}
 	if c.get(c.offers["draft"]).page.Main().Addresses("button", "formaction", "?propose") == nil {
 		c.t.pass("the draft can only be saved at this step")
 	}
