@@ -97,6 +97,10 @@ func (t *turn) repairAll() {
 	t.endOutages(func(*outage) bool { return true })
 	time.Sleep(3 * time.Second) // a node pauses between two reports
 	t.awaitMachines("the offices report", func() error {
+		if i := slices.IndexFunc(t.running(), t.wasRetiredFirst); i >= 0 { // it gets no edition any more
+			t.switchOffForGood(t.running()[i])
+		}
+
 		errs := []error{t.directoryRests()}
 		for _, code := range t.running() {
 			errs = append(errs, t.hasReported(code))

@@ -144,7 +144,7 @@ func (t *turn) isPastGrace(code directory.OfficeCode) bool {
 }
 
 // wasRetiredFirst tells whether the directory has revoked such a key by itself. It does so within a step if a restore
-// has taken the office's last unsettled work away.
+// has taken the office's last unsettled work away, or if the office was offline until then.
 func (t *turn) wasRetiredFirst(code directory.OfficeCode) bool {
 	knows := func(other directory.OfficeCode) bool {
 		key, _ := t.machines[string(other)].node.Replica().Node(code)
@@ -158,13 +158,20 @@ func (t *turn) wasRetiredFirst(code directory.OfficeCode) bool {
 func (t *turn) retireOffice(code directory.OfficeCode) {
 	t.handingOver[code] = true
 	t.finishHandOvers()
+	if slices.Contains(t.reforms.retired, code) {
+		return
+	}
+
 	t.awaitMachines("nothing is on its way", func() error {
 		if t.wasRetiredFirst(code) {
 			return nil
 		}
 		return t.isAtRest()
 	})
+	t.switchOffForGood(code)
+}
 
+func (t *turn) switchOffForGood(code directory.OfficeCode) {
 	t.wipeStandby(code)
 	t.off(t.machines[string(code)])
 	if !t.wasRetiredFirst(code) {
