@@ -87,10 +87,7 @@ func (p *plainPilot) hasTheFifthReleasesExpiringRecords() {
 	noError(p.t, err)
 	secret := func(name string) string { return firstMatch(p.t, `(?m)^`+name+` (.*)`, string(accounts)) }
 	signIn := func(office, page, login string) *formFiller {
-		b := newFormFiller(p.t, "")
-		b.portal = p.portalOf(office)
-		b.client.Transport = p.httpClient().Transport
-		return b.get(page).fill("/sign-in", "login", login, "password", secret("password"))
+		return p.signedIn(office, page, login, secret("password"))
 	}
 	year := time.Now().Year()
 

@@ -18,6 +18,7 @@ func TestReleasedDocumentsAreVerified(t *testing.T) {
 		third  = "--province 7c8615f4-98b0541a-b86f56c3-35dde249-89d791f1-0ab43e75-1423494a-5eb5b62f"
 		fourth = "--province ec163cf0-809cd069-e183c61a-9c5a9863-50c2e7f8-6c0ada3f-13e730cd-cf92232a"
 		fifth  = "--province 34a0da85-e53e4833-350030d1-e5b991ce-244c1a06-100de7d4-bb599611-dec7083e"
+		sixth  = "--province 95eb0567-ebadf773-b783b564-350f28e4-28aead06-b04ef79d-e4029102-47ddb3a1"
 	)
 	for release, lines := range map[string]map[string]string{
 		"c30a3fc5": {
@@ -37,12 +38,15 @@ func TestReleasedDocumentsAreVerified(t *testing.T) {
 		"c76ddf16": {
 			fifth + " evidence.motcua": "Trần Văn Già",
 		},
+		"4044b924": {
+			sixth + " evidence.motcua": "Võ Thị Mai",
+		},
 	} {
 		dir := t.TempDir()
 		testenv.Unpack(t, release+"-papers.tar.zst", dir)
 		t.Chdir(dir)
 		synctest.Test(t, func(t *testing.T) {
-			time.Sleep(time.Until(time.Date(2027, 1, 4, 0, 0, 0, 0, time.UTC))) // the certificates are valid then
+			time.Sleep(time.Until(time.Date(2027, 1, 5, 0, 0, 0, 0, time.UTC))) // the certificates are valid then
 			for line, want := range lines {
 				if out := worked(t, strings.Fields("verify "+line)...); !strings.Contains(out, want) {
 					t.Errorf("%s: verify %s does not say %q:\n%s", release, line, want, out)
@@ -60,7 +64,7 @@ func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
 	}
 	noError(t, json.Unmarshal(document, &api))
 
-	for _, release := range []string{"3e76347d", "b49c3aa2", "c76ddf16"} {
+	for _, release := range []string{"3e76347d", "b49c3aa2", "c76ddf16", "4044b924"} {
 		list, err := os.ReadFile(testenv.Released(release + "-operations.txt"))
 		noError(t, err)
 		for line := range strings.Lines(string(list)) {
@@ -75,7 +79,7 @@ func TestEveryReleasedOperationIsInTheAPI(t *testing.T) {
 
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 	all := table()
-	for _, release := range []string{"f54de65", "c30a3fc5", "3e76347d", "b49c3aa2", "c76ddf16"} {
+	for _, release := range []string{"f54de65", "c30a3fc5", "3e76347d", "b49c3aa2", "c76ddf16", "4044b924"} {
 		list, err := os.ReadFile(testenv.Released(release + "-commands.txt"))
 		noError(t, err)
 		for line := range strings.Lines(string(list)) {

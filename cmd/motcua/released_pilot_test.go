@@ -43,6 +43,14 @@ func (p *plainPilot) apiOf(office string) apiReader {
 	return newAPIReader(p.t, p.nodeData(office), p.httpClient(), p.portalOf(office))
 }
 
+// signedIn signs in on a page of an office.
+func (p *plainPilot) signedIn(office, page, login, password string) *formFiller {
+	b := newFormFiller(p.t, "")
+	b.portal = p.portalOf(office)
+	b.client.Transport = p.httpClient().Transport
+	return b.get(page).fill("/sign-in", "login", login, "password", password)
+}
+
 // servesFile waits for a file with a SHA-256 sum: a restored node fetches its files while it serves.
 func (a apiReader) servesFile(path, want string) {
 	a.t.Helper()
