@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
+	"github.com/go-jose/go-jose/v4"
 	"golang.org/x/oauth2"
 
 	"motcua/crypto/digest"
@@ -30,6 +31,12 @@ const (
 	serviceTime = 10 * time.Second
 	maxAnswer   = 1 << 20
 )
+
+// algorithms are those that may sign an ID token. With HMAC, whoever can check a token could also write one.
+var algorithms = []string{
+	oidc.RS256, oidc.RS384, oidc.RS512, oidc.PS256, oidc.PS384, oidc.PS512,
+	oidc.ES256, oidc.ES384, oidc.ES512, oidc.EdDSA,
+}
 
 // Why a service has signed nobody in. Any other error means that it is out of reach or that its answer does not hold.
 var (
@@ -295,8 +302,13 @@ func (s Service) EndWithToken(
 // claims returns those of the verified ID token, completed by the user info where one that is needed is missing.
 // The directory has no client's id to compare: the nonce names the office.
 func (s Service) claims(ctx context.Context, p *oidc.Provider, t client.Token, now func() time.Time) (given, error) {
+	// Where it checks no signature, the library would accept such a token.
+	if _, err := jose.ParseSignedCompact(t.ID, []jose.SignatureAlgorithm{"none"}); err == nil {
+		return nil, &FormatError{"the ID token is not signed"}
+	}
+
 	id, err := p.Verifier(&oidc.Config{
-		ClientID: s.Client, SkipClientIDCheck: s.Client == "", Now: now,
+		ClientID: s.Client, SkipClientIDCheck: s.Client == "", Now: now, SupportedSigningAlgs: algorithms,
 		InsecureSkipSignatureCheck: !s.checksSignatures(), SkipIssuerCheck: !s.checksSignatures(),
 	}).Verify(ctx, t.ID)
 	if err != nil {
