@@ -62,6 +62,7 @@ func TestStatesFollowTheInstallation(t *testing.T) {
 		{"malware", approval.Met, approval.Lacking, func(s *server.Status) { s.Protection.Scanner = nil }},
 		{"malware", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.Scanner.Problem = "down" }},
 		{"malware", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.Scanner.Skipped = 1 }},
+		{"malware", approval.Met, approval.Partly, func(s *server.Status) { s.Protection.Scanner.Cuts = true }},
 		{"malware", approval.Met, approval.Partly, func(s *server.Status) {
 			s.Protection.Scanner.Signatures = now.AddDate(0, 0, -8)
 		}},
