@@ -16,13 +16,12 @@ import (
 	"testing"
 	"time"
 
-	"rsc.io/qr"
-
 	"motcua/crypto/identity"
 	"motcua/crypto/record"
 	"motcua/directory"
 	"motcua/directory/edition"
 	"motcua/node/formset"
+	"motcua/node/internal/base/qrcode"
 	"motcua/node/letter"
 	"motcua/node/printout"
 	"motcua/node/printout/printtest"
@@ -116,9 +115,11 @@ func files(t *testing.T, page []byte, code string) (dir string) {
 	film = append(film, bytes.Repeat([]byte{128}, 1280*720/2)...)
 	photo := image.NewGray(image.Rect(0, 0, 1300, 2600)) // the code for paying is the clearer one
 	copy(photo.Pix, copied.Pix)
-	toPay := must(qr.Encode("00020101021238", qr.M))
+	toPay := must(qrcode.Encode("00020101021238"))
 	for i := range copied.Pix {
-		if !toPay.Black(i%1300/30-10, i/1300/30-10) {
+		x, y := i%1300/30-10, i/1300/30-10
+		outside := min(x, y) < 0 || max(x, y) >= toPay.Size
+		if outside || !toPay.Black(x, y) {
 			photo.Pix[len(copied.Pix)+i] = 0xff
 		}
 	}

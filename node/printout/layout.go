@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"rsc.io/qr"
+	"motcua/node/internal/base/qrcode"
 )
 
 // layout is a sheet on one paper, in one size of type.
 type layout struct {
 	Sheet
-	code                       *qr.Code // nil for none
+	code                       *qrcode.Code // nil for none
 	roll                       bool
 	width, height, top, bottom float64
 	body                       frame
@@ -24,7 +24,7 @@ const (
 )
 
 // lay chooses the size of type, and returns the pages.
-func lay(s Sheet, code *qr.Code, p Paper) (layout, []strip) {
+func lay(s Sheet, code *qrcode.Code, p Paper) (layout, []strip) {
 	l := layout{Sheet: s, code: code, width: 210 * mm, height: 297 * mm, top: 12 * mm, bottom: 15 * mm}
 	if p == Roll {
 		l.roll, l.width, l.height, l.top, l.bottom = true, 80*mm, 3000*mm, 4*mm, 10*mm

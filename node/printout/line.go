@@ -3,7 +3,7 @@ package printout
 import (
 	"strings"
 
-	"rsc.io/qr"
+	"motcua/node/internal/base/qrcode"
 )
 
 // Lengths are in points, from the top left.
@@ -20,7 +20,7 @@ type mark struct {
 	face       face
 	size       float64
 	pitch      float64 // added to the width of each character
-	code       *qr.Code
+	code       *qrcode.Code
 	picture    *Picture
 	fixed      bool // y is measured from the top of the page, wherever its strip goes
 }

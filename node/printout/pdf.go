@@ -5,18 +5,17 @@ import (
 	"strconv"
 	"time"
 
-	"rsc.io/qr"
-
 	"motcua/directory"
+	"motcua/node/internal/base/qrcode"
 	"motcua/node/pdf"
 )
 
 // PDF writes a sheet for a paper. The text of its QR code is also the subject of the file, where programs find it.
 // It fails if that text is longer than a code can hold.
 func PDF(s Sheet, p Paper) (_ []byte, err error) {
-	var code *qr.Code
+	var code *qrcode.Code
 	if s.QR != "" {
-		if code, err = qr.Encode(s.QR, qr.M); err != nil {
+		if code, err = qrcode.Encode(s.QR); err != nil {
 			return nil, fmt.Errorf("print sheet: %w", err)
 		}
 	}

@@ -7,8 +7,7 @@ import (
 	_ "image/jpeg" // for its head
 	"image/png"
 
-	"rsc.io/qr"
-
+	"motcua/node/internal/base/qrcode"
 	"motcua/node/pdf"
 )
 
@@ -59,7 +58,7 @@ func pngChunks(file []byte, kind string) (data []byte) {
 
 // codeImage is a QR code with six pixels to a module, which keeps it sharp in viewers that smooth pictures. Drawn as
 // boxes it would be harder to read: viewers and printers round each box up to whole dots.
-func codeImage(code *qr.Code) pdf.Stream {
+func codeImage(code *qrcode.Code) pdf.Stream {
 	const pixels = 6
 	side := code.Size * pixels
 	row := make([]byte, (side+7)/8)

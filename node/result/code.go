@@ -5,8 +5,7 @@ import (
 	"image"
 	"maps"
 
-	"rsc.io/qr"
-
+	"motcua/node/internal/base/qrcode"
 	"motcua/node/pades"
 	"motcua/node/pdf"
 	"motcua/node/printout"
@@ -75,12 +74,12 @@ func openPage(file []byte, n int) (*pdf.File, pdf.Page, error) {
 	return f, pages[n], nil
 }
 
-func (is *Issuer) encode(c stamp.Claim) (*qr.Code, error) {
+func (is *Issuer) encode(c stamp.Claim) (*qrcode.Code, error) {
 	signed, err := stamp.Sign(is.Key(), c)
 	if err != nil {
 		return nil, err
 	}
-	return qr.Encode(signed, qr.M)
+	return qrcode.Encode(signed)
 }
 
 // withCode draws the code and its caption in a further revision of a draft.
@@ -127,7 +126,7 @@ func captionOf(u *pdf.Update, mark string) (pdf.Stream, error) {
 }
 
 // drawCode first restores the graphics state from before the page's own content.
-func drawCode(code *qr.Code, r pdf.Rect) []byte {
+func drawCode(code *qrcode.Code, r pdf.Rect) []byte {
 	unit := r.W / float64(code.Size)
 	b := fmt.Appendf(nil, "\nQ q 1 0 0 1 %.2f %.2f cm /Caption Do Q\n", r.X+r.W+codeQuiet, r.Y)
 	b = fmt.Appendf(b, "q %.4f 0 0 %.4f %.2f %.2f cm 0 g\n", unit, -unit, r.X, r.Y+r.H)

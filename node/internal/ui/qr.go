@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"rsc.io/qr"
+	"motcua/node/internal/base/qrcode"
 )
 
 // quiet is the width of the quiet zone in modules (ISO/IEC 18004).
@@ -12,7 +12,7 @@ const quiet = 4
 
 // NewQR draws text as a QR code with medium error correction. It fails for text longer than a code can hold.
 func NewQR(s string) (QR, error) {
-	code, err := qr.Encode(s, qr.M)
+	code, err := qrcode.Encode(s)
 	if err != nil {
 		return QR{}, fmt.Errorf("draw QR code: %w", err)
 	}
