@@ -37,7 +37,8 @@ var pure = []string{
 	"directory/reform/workbook", "directory/release", "directory/search", "directory/state", "directory/tariff",
 	"directory/verdict", "node/act", "node/audit", "node/calendar", "node/damage", "node/destruction", "node/docx",
 	"node/dossier", "node/ereceipt", "node/evidence", "node/form", "node/formset", "node/guide", "node/hall",
-	"node/internal/base/formality", "node/internal/base/pdfa", "node/internal/casework/incharge",
+	"node/internal/base/formality", "node/internal/base/pdfa", "node/internal/base/qrcode",
+	"node/internal/casework/incharge",
 	"node/idcard", "node/internal/base/mailmerge", "node/internal/base/spell", "node/internal/base/zipfile",
 	"node/internal/casework/resultdraft", "node/internal/catalogue/meaning", "node/internal/catalogue/branch",
 	"node/internal/casework/resultdoc", "node/internal/casework/resultkind", "node/internal/catalogue/branding",
@@ -76,6 +77,8 @@ var only = map[string][]string{
 	"golang.org/x/mod/sumdb/tlog":           {"crypto/translog"},
 	"github.com/santhosh-tekuri/jsonschema": {"node/form"},
 	"github.com/minio/minio-go/v7":          {"directory/bucket"},
+	"github.com/makiuchi-d/gozxing":         {"node/internal/base/qrcode", "node/stamp"},
+	"github.com/trustelem/zxcvbn":           {"node/people"},
 	"github.com/xuri/excelize/v2":           {"directory/catalogue/sheet"},
 }
 

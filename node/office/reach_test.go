@@ -85,7 +85,7 @@ func TestOnePageWaits(t *testing.T) {
 			"dossier":  func() error { _, err := n.Portal.MyDossier(ctx, c, code); return err },
 			"track":    func() error { _, err := n.Portal.Track(ctx, code, "4567"); return err },
 			"unknown":  func() error { _, err := n.Portal.Track(ctx, "H32.22327-261125-0099", "4567"); return err },
-			"sign in":  func() error { _, err := n.Accounts.Authenticate(ctx, "anh", "mật khẩu 1", false); return err },
+			"sign in":  func() error { _, err := n.Accounts.Authenticate(ctx, "anh", "sóng vỗ bờ 1", false); return err },
 		}
 		takes := func(page string, want time.Duration) {
 			t.Helper()

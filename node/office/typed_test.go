@@ -49,7 +49,7 @@ func TestTurnedWriting(t *testing.T) {
 	ctx, n, officer := t.Context(), p.Offices[xa], p.Officer(xa)
 	const turned = "\u202e\u2066\u200fa\u202a\u2069"
 	a, _, err := n.Accounts.Register(ctx, people.Registration{
-		Kind: directory.Citizen, Login: "anh", Password: "mật khẩu 1", Name: "Ánh" + turned, Identity: "056199000001",
+		Kind: directory.Citizen, Login: "anh", Password: "sóng vỗ bờ 1", Name: "Ánh" + turned, Identity: "056199000001",
 		Phone: "0901234567", Address: turned,
 	})
 	if err != nil || a.Name != "Ánha" || a.Address != "a" {

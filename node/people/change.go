@@ -86,7 +86,7 @@ func (ac *Accounts) newVerifier(ctx context.Context, owner directory.Account, pa
 		return "", directory.Errorf("set password", directory.Invalid, "a password has %d to %d characters",
 			session.MinPassword, session.MaxPassword)
 	}
-	if isWeak(password, owner, ac.SecurityPolicy().Security()) {
+	if ac.isWeak(password, owner) {
 		return "", ErrPasswordWeak
 	}
 	return ac.Passwords.Hash(ctx, password)

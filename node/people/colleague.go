@@ -16,7 +16,7 @@ func (s *Staff) Add(ctx context.Context, actor, a directory.Account) (password s
 		return "", err
 	}
 	a.ID, a.Kind, a.MustChange, password = directory.AccountID(newID()), directory.Staff, true, session.FirstPassword()
-	if a.Verifier, err = s.Accounts.newVerifier(ctx, a, password); err != nil {
+	if a.Verifier, err = s.Accounts.Passwords.Hash(ctx, password); err != nil {
 		return "", err
 	}
 	err = s.Accounts.change(ctx, actor, func(ctx context.Context, by client.By) ([]directory.Account, error) {

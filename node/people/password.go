@@ -11,7 +11,7 @@ import (
 	"motcua/node/session"
 )
 
-// Why the security policy does not accept a password. Their code is Invalid.
+// Why a password is not accepted. Their code is Invalid.
 var (
 	ErrPasswordShort = directory.Errorf("check password", directory.Invalid, "it is shorter than the policy allows")
 	ErrPasswordOld   = directory.Errorf("check password", directory.Invalid, "it is older than the policy allows")
@@ -54,10 +54,20 @@ func isShort(password string, rules directory.SecurityRules) bool {
 	return utf8.RuneCountInString(norm.NFC.String(password)) < rules.PasswordLength
 }
 
-// isWeak binds citizens too. It holds only with the rule on length, because scripts may choose such passwords.
-func isWeak(password string, owner directory.Account, rules directory.SecurityRules) bool {
-	return rules.PasswordLength > 0 &&
-		guessable(password, owner.Login, owner.Name, owner.Identity, owner.Phone, owner.Email)
+// isWeak tells whether a password is easy to guess for somebody who knows its owner and the province.
+func (ac *Accounts) isWeak(password string, owner directory.Account) bool {
+	var offices []string
+	if all, lists := ac.Directory.(officeLister); lists {
+		for _, o := range all.Offices(ac.Today()) {
+			offices = append(offices, o.NameOn(ac.Today()).VI)
+		}
+	}
+	return guessable(password, []string{owner.Login, owner.Name, owner.Identity, owner.Phone, owner.Email}, offices)
+}
+
+// officeLister is what the released type of the directory lacks.
+type officeLister interface {
+	Offices(directory.Date) []directory.Office
 }
 
 // NotePassword holds a password that was right against the policy: a verifier does not tell its length.
@@ -71,7 +81,7 @@ func (ac *Accounts) NotePassword(ctx context.Context, a directory.Account, passw
 	switch {
 	case isShort(password, rules):
 		below = rules.PasswordLength
-	case isWeak(password, a, rules):
+	case rules.PasswordLength > 0 && ac.isWeak(password, a): // without that rule, an existing password stays
 		below = foundWeak
 	default:
 		return

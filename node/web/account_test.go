@@ -105,17 +105,17 @@ func TestTheAdminLooksAfterStaff(t *testing.T) {
 		t.Error("the code is shown twice")
 	}
 	out := n.browser(t).get("/vi/desk/reset")
-	out.fill("/reset", "login", "lan", "code", "AAAA-BBBB-CCCC-DDDD", "new", "mật khẩu mới 1", "again",
-		"mật khẩu mới 2").says("không giống nhau")
-	out.fill("/reset", "login", "lan", "code", strings.ToLower(code), "new", "mật khẩu mới 1", "again",
-		"mật khẩu mới 1").sees("Đã đặt mật khẩu mới")
-	out.fill("/desk/sign-in", "login", "lan", "password", "mật khẩu mới 1").sees("Hôm nay")
+	out.fill("/reset", "login", "lan", "code", "AAAA-BBBB-CCCC-DDDD", "new", "gió lùa khe 1", "again",
+		"gió lùa khe 2").says("không giống nhau")
+	out.fill("/reset", "login", "lan", "code", strings.ToLower(code), "new", "gió lùa khe 1", "again",
+		"gió lùa khe 1").sees("Đã đặt mật khẩu mới")
+	out.fill("/desk/sign-in", "login", "lan", "password", "gió lùa khe 1").sees("Hôm nay")
 	b.get("/vi/desk/staff/id-lan").link("/disable").fill("/disable", "reason",
 		"Nghỉ hưu").sees("Đã khóa tài khoản", "Nghỉ hưu")
 	if out.get("/vi/desk"); !strings.Contains(out.path, "/sign-in") {
 		t.Errorf("a disabled account goes on at %s", out.path)
 	}
-	out.fill("/desk/sign-in", "login", "lan", "password", "mật khẩu mới 1").says("Tài khoản này đã bị khóa")
+	out.fill("/desk/sign-in", "login", "lan", "password", "gió lùa khe 1").says("Tài khoản này đã bị khóa")
 	out.fill("/desk/sign-in", "login", "lan", "password", "sai mật khẩu").says("Tên đăng nhập hoặc mật khẩu không đúng")
 	b.get("/vi/desk/staff/id-lan").link("/enable").fill("/enable", "reason", "nhầm").sees("Đã mở lại tài khoản")
 	p.later(people.AccountFresh + time.Minute)
@@ -178,14 +178,14 @@ func TestTheOwnerIsToldOfACode(t *testing.T) {
 	}
 	b.get("/vi/account").sees("Có mã đặt lại mật khẩu được cấp", "Nơi cấp: ", "Mã chưa được dùng",
 		"Nếu không yêu cầu")
-	n.browser(t).get("/vi/reset").fill("/reset", "login", "hai", "code", code, "new", "mật khẩu mới 1", "again",
-		"mật khẩu mới 1").sees("Đã đặt mật khẩu mới")
+	n.browser(t).get("/vi/reset").fill("/reset", "login", "hai", "code", code, "new", "gió lùa khe 1", "again",
+		"gió lùa khe 1").sees("Đã đặt mật khẩu mới")
 	b = n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password",
-		"mật khẩu mới 1").sees("Gần đây có mã đặt lại mật khẩu")
+		"gió lùa khe 1").sees("Gần đây có mã đặt lại mật khẩu")
 	b.get("/en/account").sees("a new password was set with it")
 	p.later(31 * 24 * time.Hour)
 	b = n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password",
-		"mật khẩu mới 1").get("/vi/account").sees("Thông tin cá nhân")
+		"gió lùa khe 1").get("/vi/account").sees("Thông tin cá nhân")
 	if strings.Contains(b.text(), "Mã được cấp lúc") {
 		t.Error("told for ever")
 	}
@@ -215,11 +215,11 @@ func TestFirstPasswordAndFactor(t *testing.T) {
 			t.Errorf("%s opens %s", at, b.path)
 		}
 	}
-	b.fill("/password", "old", "sai", "new", "mật khẩu mới 1", "again",
-		"mật khẩu mới 1").says("Mật khẩu hiện tại không đúng")
+	b.fill("/password", "old", "sai", "new", "gió lùa khe 1", "again",
+		"gió lùa khe 1").says("Mật khẩu hiện tại không đúng")
 	b.fill("/password", "old", password, "new", password, "again", password).says("phải khác")
-	b.fill("/password", "old", password, "new", "mật khẩu mới 1", "again",
-		"mật khẩu mới 1").sees("bắt buộc có xác thực bước hai từ ngày 25/11/2026")
+	b.fill("/password", "old", password, "new", "gió lùa khe 1", "again",
+		"gió lùa khe 1").sees("bắt buộc có xác thực bước hai từ ngày 25/11/2026")
 	for _, at := range []string{"/vi/desk", "/vi/desk/account", "/vi/desk/account/password", "/vi/desk/staff"} {
 		if b.get(at); b.path != "/vi/desk/account/factors/add" {
 			t.Errorf("%s opens %s", at, b.path)
@@ -228,7 +228,7 @@ func TestFirstPasswordAndFactor(t *testing.T) {
 	secret, _ := n.enrol(b)
 	b.get("/vi/desk").sees("Hôm nay")
 	fresh := n.browser(t).get("/vi/desk").fill("/desk/sign-in", "login", "hoa", "password",
-		"mật khẩu mới 1").sees("Xác thực bước hai")
+		"gió lùa khe 1").sees("Xác thực bước hai")
 	fresh.fill("/confirm", "code", p.code(secret, 1)).sees("Hôm nay")
 }
 
@@ -291,8 +291,8 @@ func TestSignedInElsewhere(t *testing.T) {
 	}
 	two.fill("/sign-in", "login", "hai", "password", password).sees("Tài khoản")
 	p.later(time.Second)
-	one.get("/vi/account/password").fill("/password", "old", password, "new", "mật khẩu mới 1", "again",
-		"mật khẩu mới 1").sees("Đã đổi mật khẩu")
+	one.get("/vi/account/password").fill("/password", "old", password, "new", "gió lùa khe 1", "again",
+		"gió lùa khe 1").sees("Đã đổi mật khẩu")
 	if two.get("/vi/account"); !strings.Contains(two.path, "/sign-in") {
 		t.Errorf("the other outlives the password at %s", two.path)
 	}
@@ -388,16 +388,16 @@ func TestLogsNameNobody(t *testing.T) {
 	n.browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai.nguyen", "password", "sai mật khẩu này")
 	p.setLine(commune, false)
 	hai.get("/vi/account/profile").fill("/profile", "phone", "0905111222")
-	hai.get("/vi/account/password").fill("/password", "old", password, "new", "mật khẩu mới 1", "again", "mật khẩu mới 1")
-	n.browser(t).get("/vi/reset").fill("/reset", "login", "hai.nguyen", "code", reset, "new", "mật khẩu mới 1",
-		"again", "mật khẩu mới 1")
+	hai.get("/vi/account/password").fill("/password", "old", password, "new", "gió lùa khe 1", "again", "gió lùa khe 1")
+	n.browser(t).get("/vi/reset").fill("/reset", "login", "hai.nguyen", "code", reset, "new", "gió lùa khe 1",
+		"again", "gió lùa khe 1")
 	// Only a security event has an address. An account's id may have any digits, and here an officer's login.
 	log := strings.NewReplacer(
 		"source=127.0.0.1", "", "account=id-hoa.tran", "", string(p.Accounts["hai.nguyen"].ID), "",
 	).Replace(p.log.String())
 	for _, planted := range []string{
 		"hoa.tran ", "login=", "hai.nguyen", "Nguyễn Văn Hải", "Cán bộ", "0905", "056185000123", "vidu.vn", "Văn Đăng",
-		password, "mật khẩu mới", "sai mật khẩu", "Nghỉ hưu",
+		password, "gió lùa khe", "sai mật khẩu", "Nghỉ hưu",
 		strings.ReplaceAll(secret, " ", ""), codes[0], reset, "argon2", "127.0.0.1",
 	} {
 		if planted != "" && strings.Contains(log, planted) {

@@ -12,6 +12,7 @@ import (
 	"motcua/crypto/wire"
 	"motcua/directory"
 	"motcua/node/internal/base/middleware"
+	"motcua/node/office/officetest"
 	"motcua/node/store"
 )
 
@@ -188,23 +189,39 @@ func TestPasswordsFollowThePolicy(t *testing.T) {
 	change(admin, third, first).sees("Đã đổi mật khẩu")
 }
 
+const weakRefusal = "Mật khẩu này dễ đoán"
+
 func TestWeakPasswordsAreRefusedWhereverTheyAreChosen(t *testing.T) {
 	t.Parallel()
+	_, n := officeWithRules(t, directory.SecurityRules{})
+
+	admin := n.officer(t, "quan.tri").get("/vi/desk/account/password")
+	for _, weak := range []string{"quan.tri@123456", "california", "Camranh@123456"} {
+		admin.fill("/password", "old", password, "new", weak, "again", weak).says(weakRefusal)
+	}
+
+	b := n.browser(t)
+	b.get("/en/reset").fill("/reset", "login", "quan.tri", "code", "ABCD", "new", "1234567890", "again", "1234567890").
+		says("This password is easy to guess")
+	b.get("/vi/register").fill("/register",
+		"name", "Lê Văn Tám", "identity", "056090001234", "phone", "0905817264", "password", "0905817264").says(weakRefusal)
+}
+
+func TestAnExistingWeakPasswordWorksUntilThePolicySetsALength(t *testing.T) {
+	t.Parallel()
 	p, n := officeWithRules(t, directory.SecurityRules{})
-	const weak, refusal = "quan.tri@123456", "Mật khẩu này dễ đoán"
-	n.officer(t, "quan.tri").get("/vi/desk/account/password").
-		fill("/password", "old", password, "new", weak, "again", weak).sees("Đã đổi mật khẩu")
+	const weak = "1234567890"
+	a := p.Accounts["hoa"]
+	a.Verifier = officetest.MustOf(passwords.Hash(t.Context(), weak))
+	a.Version++
+	p.putAccount(a)
+	n.Accounts.RefreshStaff(t.Context())
+	n.triesDesk(t, "hoa", weak).get("/vi/desk/list").isAt("/vi/desk/list")
 
 	p.Locked(func() { p.full.Policy.Rules = &directory.SecurityRules{PasswordLength: 10} })
 	n.Accounts.RefreshStaff(t.Context())
-	admin := n.triesDesk(t, "quan.tri", weak).sees(refusal)
-	admin.fill("/password", "old", weak, "new", weak+"7", "again", weak+"7").says(refusal)
-	admin.fill("/password", "old", weak, "new", password, "again", password).get("/vi/desk/staff").isAt("/vi/desk/staff")
-
-	b := n.browser(t)
-	b.get("/vi/reset").fill("/reset", "login", "quan.tri", "code", "ABCD", "new", weak, "again", weak).says(refusal)
-	b.get("/vi/register").fill("/register",
-		"name", "Lê Văn Tám", "identity", "056090001234", "phone", "0905817264", "password", "0905817264").says(refusal)
+	clerk := n.triesDesk(t, "hoa", weak).sees(weakRefusal)
+	clerk.fill("/password", "old", weak, "new", password, "again", password).get("/vi/desk/list").isAt("/vi/desk/list")
 }
 
 func TestStaffAreToldOfAVoidPassword(t *testing.T) {

@@ -66,7 +66,7 @@ func (p *Province) Admin(c directory.OfficeCode) directory.Account {
 func (p *Province) Citizen(login string) premises.Citizen {
 	p.T.Helper()
 	a, _, err := p.Offices[Island].Accounts.Register(p.T.Context(), people.Registration{
-		Kind: directory.Citizen, Login: login, Password: "mật khẩu 1", Name: "Nguyễn Thị Ánh", Identity: "056199000001",
+		Kind: directory.Citizen, Login: login, Password: "sóng vỗ bờ 1", Name: "Nguyễn Thị Ánh", Identity: "056199000001",
 		Phone: "0901234567",
 	})
 	if err != nil {

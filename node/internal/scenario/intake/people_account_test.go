@@ -37,7 +37,7 @@ func TestDisabledCitizen(t *testing.T) {
 	p := officetest.NewProvince(t)
 	ctx, n := t.Context(), p.Offices[xa]
 	c := p.Citizen("anh")
-	_, err := n.Accounts.Authenticate(ctx, "anh", "mật khẩu 1", false)
+	_, err := n.Accounts.Authenticate(ctx, "anh", "sóng vỗ bờ 1", false)
 	must(t, err)
 	a := p.Accounts["anh"]
 	a.Disabled, a.Version = true, a.Version+1
@@ -54,7 +54,7 @@ func TestDisabledCitizen(t *testing.T) {
 	}
 	p.Cut[xa] = true
 	// What changed may have been the password: the old one opens nothing, with the line cut either.
-	if _, err := n.Accounts.Authenticate(ctx, "anh", "mật khẩu 1", false); directory.CodeOf(err) != directory.NoLeader {
+	if _, err := n.Accounts.Authenticate(ctx, "anh", "sóng vỗ bờ 1", false); directory.CodeOf(err) != directory.NoLeader {
 		t.Errorf("signs in with the line cut: %v", err)
 	}
 	p.Now = p.Now.Add(20 * time.Minute)
@@ -80,14 +80,14 @@ func TestPasswordsStayHere(t *testing.T) {
 		}
 		return nil
 	}))
-	a, err := n.Accounts.Authenticate(ctx, "anh", "mật khẩu 1", false)
+	a, err := n.Accounts.Authenticate(ctx, "anh", "sóng vỗ bờ 1", false)
 	if err != nil || a.Verifier == "" {
 		t.Error(a, err)
 	}
 	a = p.Accounts["anh"]
 	a.Verifier, a.Version = "plain:mật khẩu mới", a.Version+1
 	p.Accounts["anh"] = a
-	if _, err := n.Accounts.Authenticate(ctx, "anh", "mật khẩu 1", false); directory.CodeOf(err) != directory.Denied {
+	if _, err := n.Accounts.Authenticate(ctx, "anh", "sóng vỗ bờ 1", false); directory.CodeOf(err) != directory.Denied {
 		t.Errorf("the old password, with the line up: %v", err)
 	}
 }
@@ -100,7 +100,7 @@ func TestConflictsDoNotStarveOthers(t *testing.T) {
 	p.Cut[xa] = true
 	register := func(login string) directory.Account {
 		a, provisional, err := n.Accounts.Register(ctx, people.Registration{
-			Kind: directory.Citizen, Login: login, Password: "mật khẩu 2", Name: "Bình", Identity: "056199000002",
+			Kind: directory.Citizen, Login: login, Password: "sóng vỗ bờ 2", Name: "Bình", Identity: "056199000002",
 			Phone: "0901234568",
 		})
 		if err != nil || !provisional {
@@ -121,7 +121,7 @@ func TestConflictsDoNotStarveOthers(t *testing.T) {
 	if got := p.Accounts["late"]; got.ID != late.ID {
 		t.Errorf("never confirmed: %+v", got)
 	}
-	if a, err := n.Accounts.Authenticate(ctx, taken.Login, "mật khẩu 2", false); err != nil || a.ID != taken.ID {
+	if a, err := n.Accounts.Authenticate(ctx, taken.Login, "sóng vỗ bờ 2", false); err != nil || a.ID != taken.ID {
 		t.Errorf("the account of this office: %v %v", a, err)
 	}
 	must(t, n.Store.View(func(tx *store.Tx) error {
@@ -142,7 +142,7 @@ func TestSignInWithTheLineCut(t *testing.T) {
 	p.Staff("cb2", huyen, directory.DeskOfficer)
 	p.Report()
 	c := p.Citizen("anh")
-	if a, err := n.Accounts.Authenticate(ctx, " Anh ", "mật khẩu 1", false); err != nil || a.ID != c.ID {
+	if a, err := n.Accounts.Authenticate(ctx, " Anh ", "sóng vỗ bờ 1", false); err != nil || a.ID != c.ID {
 		t.Fatal(a, err)
 	}
 	p.Cut[xa] = true
@@ -153,8 +153,8 @@ func TestSignInWithTheLineCut(t *testing.T) {
 	}{
 		{"cb", "mật khẩu", true, ""}, {"cb", "sai", true, directory.Denied},
 		{"cb", "mật khẩu", false, directory.Denied},
-		{"cb2", "mật khẩu", true, directory.NoLeader}, {"anh", "mật khẩu 1", false, ""},
-		{"anh", "mật khẩu 1", true, directory.Denied},
+		{"cb2", "mật khẩu", true, directory.NoLeader}, {"anh", "sóng vỗ bờ 1", false, ""},
+		{"anh", "sóng vỗ bờ 1", true, directory.Denied},
 		{"anh", "", false, directory.Denied}, {"nobody", "x", false, directory.NoLeader},
 	} {
 		if _, err := n.Accounts.Authenticate(ctx, v.login, v.password, v.staff); directory.CodeOf(err) != v.want {
@@ -162,7 +162,7 @@ func TestSignInWithTheLineCut(t *testing.T) {
 		}
 	}
 	in := people.Registration{
-		Kind: directory.Citizen, Login: "binh", Password: "mật khẩu 2", Name: "Bình", Identity: "056199000002",
+		Kind: directory.Citizen, Login: "binh", Password: "sóng vỗ bờ 2", Name: "Bình", Identity: "056199000002",
 		Phone: "0901234568",
 	}
 	a, provisional, err := n.Accounts.Register(ctx, in)
@@ -172,12 +172,12 @@ func TestSignInWithTheLineCut(t *testing.T) {
 	if _, _, err := n.Accounts.Register(ctx, in); directory.CodeOf(err) != directory.Conflict {
 		t.Errorf("registered twice: %v", err)
 	}
-	if got, err := n.Accounts.Authenticate(ctx, "binh", "mật khẩu 2", false); err != nil || got.ID != a.ID {
+	if got, err := n.Accounts.Authenticate(ctx, "binh", "sóng vỗ bờ 2", false); err != nil || got.ID != a.ID {
 		t.Errorf("signed in right after: %v %v", got, err)
 	}
 	p.Cut[xa] = false
 	p.Report()
-	if got, err := p.Offices[bien].Accounts.Authenticate(ctx, "binh", "mật khẩu 2", false); err != nil ||
+	if got, err := p.Offices[bien].Accounts.Authenticate(ctx, "binh", "sóng vỗ bờ 2", false); err != nil ||
 		got.ID != a.ID {
 		t.Errorf("elsewhere, once the line was back: %v %v", got, err)
 	}

@@ -48,7 +48,7 @@ func TestStaffOfAnotherOfficeAreToldSo(t *testing.T) {
 func TestPagesSpareTheDirectory(t *testing.T) {
 	p := officetest.NewProvince(t)
 	n, c := p.Offices[xa], p.Citizen("anh")
-	_, err := n.Accounts.Authenticate(t.Context(), "anh", "mật khẩu 1", false)
+	_, err := n.Accounts.Authenticate(t.Context(), "anh", "sóng vỗ bờ 1", false)
 	must(t, err)
 	s, older := people.NewSessions(&n.Office.Accounts), directory.Errorf("answer", directory.Newer, "upgrade")
 	const burst = 200

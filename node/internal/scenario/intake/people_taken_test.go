@@ -29,7 +29,7 @@ func TestTakenLogin(t *testing.T) {
 	ctx, n := t.Context(), p.Offices[xa]
 	other := p.Citizen("anh")
 	p.Cut[xa] = true
-	c := registered(n, "anh", "mật khẩu 2")
+	c := registered(n, "anh", "sóng vỗ bờ 2")
 	alias := p.Submit(xa, c)
 	if n.Accounts.Conflicted(ctx, c.ID) {
 		t.Error("a conflict before the directory was asked")
@@ -45,8 +45,8 @@ func TestTakenLogin(t *testing.T) {
 		cut      bool
 		want     directory.AccountID
 	}{
-		{"mật khẩu 1", false, other.ID}, // which moves the login to the directory's account
-		{"mật khẩu 2", false, c.ID}, {"mật khẩu 2", true, c.ID}, {"mật khẩu 1", true, other.ID},
+		{"sóng vỗ bờ 1", false, other.ID}, // which moves the login to the directory's account
+		{"sóng vỗ bờ 2", false, c.ID}, {"sóng vỗ bờ 2", true, c.ID}, {"sóng vỗ bờ 1", true, other.ID},
 		{"mật khẩu 3", false, ""}, {"mật khẩu 3", true, ""},
 	} {
 		p.Cut[xa] = v.cut
@@ -77,7 +77,7 @@ func TestNotWrongWhereNobodyCanTell(t *testing.T) {
 	ctx, n := t.Context(), p.Offices[xa]
 	p.Staff("canbo", xa, directory.DeskOfficer)
 	p.Cut[xa] = true
-	c := registered(n, "canbo", "mật khẩu 2")
+	c := registered(n, "canbo", "sóng vỗ bờ 2")
 	if _, err := n.Accounts.Authenticate(ctx, "canbo", "mật khẩu", true); directory.CodeOf(err) != directory.NoLeader {
 		t.Errorf("with the line cut: %v", err)
 	}
@@ -86,10 +86,10 @@ func TestNotWrongWhereNobodyCanTell(t *testing.T) {
 	if _, err := n.Accounts.Authenticate(ctx, "canbo", "mật khẩu", true); err != nil {
 		t.Errorf("with the line up: %v", err)
 	}
-	if _, err := n.Accounts.Authenticate(ctx, "canbo", "mật khẩu 2", true); directory.CodeOf(err) != directory.Denied {
+	if _, err := n.Accounts.Authenticate(ctx, "canbo", "sóng vỗ bờ 2", true); directory.CodeOf(err) != directory.Denied {
 		t.Errorf("a citizen at the desk's door: %v", err)
 	}
-	if a, err := n.Accounts.Authenticate(ctx, "canbo", "mật khẩu 2", false); err != nil || a.ID != c.ID {
+	if a, err := n.Accounts.Authenticate(ctx, "canbo", "sóng vỗ bờ 2", false); err != nil || a.ID != c.ID {
 		t.Errorf("the citizen: %v %v", a, err)
 	}
 }
