@@ -74,8 +74,13 @@ func Text(to Account, amount uint64, what string) (string, error) {
 	return s + fmt.Sprintf("%04X", crc(s)), nil
 }
 
-// field is a tag, the length of its value in bytes, and the value.
-func field(tag, value string) string { return fmt.Sprintf("%s%02d%s", tag, len(value), value) }
+// field is a tag, the length of its value in bytes, and the value. A field without a value is left out.
+func field(tag, value string) string {
+	if value == "" {
+		return ""
+	}
+	return fmt.Sprintf("%s%02d%s", tag, len(value), value)
+}
 
 // crc is CRC-16 with the polynomial 0x1021 and the start 0xFFFF (ISO/IEC 13239).
 func crc(s string) uint16 {
