@@ -124,10 +124,10 @@ func (u user) proposesTheLicence(d *pilotDossier) {
 
 	u.takesUp(d)
 	page := u.eval("location.href")
-	u.Until(func() error {
+	u.inChromium().Until(func() error {
 		u.open(page)
 		u.click("Phí")
-		return u.says("Đã nộp đủ")
+		return u.inChromium().says("Đã nộp đủ")
 	})
 	u.checksPage("department")
 
@@ -144,7 +144,7 @@ func (u user) postsResult(d *pilotDossier, number string) {
 	u.checksPage("to-post")
 
 	u.press("Đã giao cả danh sách")
-	list := writeText(u.t, u.t.TempDir(), "list.pdf", u.fetch(u.EvalOn(chromium.Saying("Bảng kê"), "e.href")))
+	list := writeText(u.t, u.t.TempDir(), "list.pdf", u.fetchLink("Bảng kê"))
 	if printed := outputOf(u.t, testenv.Program(u.t, "pdftotext"), list, "-"); !strings.Contains(printed, "Trần Phú") {
 		u.t.Errorf("the dispatch list lacks the address:\n%s", printed)
 	}

@@ -4,10 +4,14 @@ package main
 
 import "testing"
 
-// TestTheMainJobOnAPlainPilot takes a dossier from a phone through two offices to its return.
-// A woman applies to her ward for the allowance for a war martyr's worship, and a department decides.
 func TestTheMainJobOnAPlainPilot(t *testing.T) {
 	t.Parallel()
+	playMainJob(t, func(p *plainPilot, who person) user { return p.atDevice(who, touchScreen) })
+}
+
+// playMainJob takes a dossier from a phone through two offices to its return.
+// A woman applies to her ward for the allowance for a war martyr's worship, and a department decides.
+func playMainJob(t *testing.T, atPhone func(*plainPilot, person) user) {
 	p := startPilot(t, nhaTrang, homeAffairs)
 	p.firstAdmin(nhaTrang).readsWhatIsLeftToDo()
 
@@ -15,12 +19,13 @@ func TestTheMainJobOnAPlainPilot(t *testing.T) {
 	specialist := p.officer(person{name: "Ngô Văn Nam", login: "nam", office: nhaTrang, roles: "specialist"})
 	appraiser := p.officer(person{name: "Vũ Anh Khoa", login: "khoa", office: homeAffairs, roles: "specialist"})
 	director := p.officer(person{name: "Phạm Minh", login: "minh", office: homeAffairs, roles: "signatory"})
-	applicant := p.citizen(person{
+	applicant := atPhone(p, person{
 		name: "Lê Thị Hường", login: "huong", office: nhaTrang, identity: "056185000123", phone: "0905111222",
 	})
 	d := &pilotDossier{applicant: applicant.who, title: "Trợ cấp thờ cúng liệt sĩ", about: "Lê Văn Thành"}
 
 	// At home.
+	applicant.registers()
 	applicant.searches("tho cung liet si")
 	applicant.opensAndGoesBack("Hỗ trợ đi thăm mộ liệt sĩ")
 	applicant.beginsDraft(d, "phường Nha Trang")

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"testing"
 
 	"motcua/crypto/testdata/testenv"
 	"motcua/node/testdata/chromium"
@@ -23,15 +24,65 @@ type person struct {
 	identity, phone string // of a citizen
 }
 
-// A user is a person at a browser with cookies of its own. Scripts and the back/forward cache are on.
+// A device is a browser with cookies of its own, in which scripts are on: a Chromium or a Firefox.
+// The methods of [browser] say what each of these does.
+type device interface {
+	open(url string)
+	reloadUntil(url, phrase string)
+	Back() (cached bool)
+	text() string
+	sees(phrases ...string)
+	judge(name string, s screen)
+
+	fill(label, value string)
+	choose(label string)
+	attach(label, path string)
+	click(words string)
+	press(words string)
+	download(words, section string) string
+
+	eval(script string) string
+	Await(expression string)
+	Click(chromium.Element)
+}
+
+// A user is a person at a device.
 type user struct {
-	*browser
+	device
+	t      *testing.T
+	screen screen
 	pilot  *plainPilot
 	who    person
 	portal string
 }
 
-// atDevice gives a person a browser. Nobody is signed in there.
+// seat puts a person in front of a device.
+func (p *plainPilot) seat(who person, d device, s screen) user {
+	p.t.Helper()
+	return user{device: d, t: p.t, screen: s, pilot: p, who: who, portal: p.portalOf(who.office)}
+}
+
+// inChromium is for the steps that Firefox's driver cannot take, such as most of an officer's.
+func (u user) inChromium() *browser {
+	u.t.Helper()
+	b, ok := u.device.(*browser)
+	if !ok {
+		u.t.Fatalf("%s needs Chromium for this step", u.who.name)
+	}
+	return b
+}
+
+func (u user) act(words string)                { u.inChromium().act(words) }
+func (u user) setValue(selector, value string) { u.inChromium().setValue(selector, value) }
+
+// fetchLink downloads what the link with some words leads to.
+func (u user) fetchLink(words string) string {
+	u.t.Helper()
+	b := u.inChromium()
+	return b.fetch(b.EvalOn(chromium.Saying(words), "e.href"))
+}
+
+// atDevice gives a person a Chromium with the back/forward cache on. Nobody is signed in there.
 func (p *plainPilot) atDevice(who person, s screen) user {
 	p.t.Helper()
 	if p.chromium == nil {
@@ -43,7 +94,7 @@ func (p *plainPilot) atDevice(who person, s screen) user {
 	b := p.chromium.person()
 	b.screen = s
 	b.resize(s)
-	return user{browser: b, pilot: p, who: who, portal: p.portalOf(who.office)}
+	return p.seat(who, b, s)
 }
 
 // homeWithAuthority returns a home folder in which the pilot's authority is installed for Chromium.
@@ -53,10 +104,16 @@ func (p *plainPilot) homeWithAuthority() string {
 	store := filepath.Join(home, ".pki", "nssdb")
 	noError(p.t, os.MkdirAll(store, 0o700))
 
+	p.installAuthority(store)
+	return home
+}
+
+// installAuthority makes a browser's store of certificates in a folder. It trusts the pilot's authority.
+func (p *plainPilot) installAuthority(store string) {
+	p.t.Helper()
 	certutil := testenv.Program(p.t, "certutil")
 	outputOf(p.t, certutil, "-d", "sql:"+store, "-N", "--empty-password")
 	outputOf(p.t, certutil, "-d", "sql:"+store, "-A", "-n", "pilot", "-t", "C,,", "-i", p.authority())
-	return home
 }
 
 // firstAdmin is the account that setup has made, signed in at one of its offices.
@@ -99,14 +156,7 @@ func (p *plainPilot) firstSignIn(who person, first string) user {
 func (p *plainPilot) citizen(who person) user {
 	p.t.Helper()
 	u := p.atDevice(who, touchScreen)
-	u.visit("/register")
-	u.fill("Họ và tên", who.name)
-	u.fill("Số định danh", who.identity)
-	u.fill("Số điện thoại", who.phone)
-	u.fill("Tên đăng nhập", who.login)
-	u.fill("Mật khẩu", pilotPassword)
-	u.press("Tạo tài khoản")
-	u.sees("Đã tạo tài khoản", who.name)
+	u.registers()
 	return u
 }
 

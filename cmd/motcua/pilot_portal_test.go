@@ -15,19 +15,34 @@ import (
 	"motcua/crypto/testdata/testenv"
 )
 
+func (u user) registers() {
+	u.visit("/register")
+	u.fill("Họ và tên", u.who.name)
+	u.fill("Số định danh", u.who.identity)
+	u.fill("Số điện thoại", u.who.phone)
+	u.fill("Tên đăng nhập", u.who.login)
+	u.fill("Mật khẩu", pilotPassword)
+	u.checksPage("register")
+
+	u.press("Tạo tài khoản")
+	u.sees("Đã tạo tài khoản", u.who.name)
+}
+
 func (u user) searches(words string) {
 	u.visit("/")
 	u.fill("Cần làm việc gì?", words)
 	u.press("Tìm")
 	u.sees("Kết quả tìm", words)
+	u.checksPage("search")
 }
 
-// opensAndGoesBack also proves that the browser's back/forward cache is on.
+// opensAndGoesBack also proves that Chromium's back/forward cache is on.
 func (u user) opensAndGoesBack(link string) {
 	before := u.text()
 	u.press(link)
 
-	if cached := u.Back(); !cached {
+	cached := u.Back()
+	if _, isChromium := u.device.(*browser); isChromium && !cached {
 		u.t.Error("Back loads the page again, want it from the back/forward cache")
 	}
 	u.sees(before)
@@ -49,6 +64,7 @@ func (u user) answersAboutTheMartyr(d *pilotDossier) {
 	u.fill("Họ và tên liệt sĩ", d.about)
 	u.fill("Số Bằng", "TQ-1968")
 	u.fill("Quê quán của liệt sĩ", "Diên Khánh")
+	u.checksPage("form")
 	u.press("Lưu và tiếp tục")
 
 	u.choose("Cháu")

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"motcua/crypto/testdata/testenv"
-	"motcua/node/testdata/chromium"
 )
 
 func TestAWardOfKhanhHoaStartsUnderItsNationalCode(t *testing.T) {
@@ -67,7 +66,7 @@ func (p *plainPilot) finishesADossier(office string) (shown string) {
 
 // readsPrint returns the text of the page or PDF that a link opens.
 func (u user) readsPrint(words string) string {
-	body := u.fetch(u.EvalOn(chromium.Saying(words), "e.href"))
+	body := u.fetchLink(words)
 	if !strings.HasPrefix(body, "%PDF") {
 		return body
 	}

@@ -4,8 +4,6 @@ package main
 
 import (
 	"testing"
-
-	"motcua/node/testdata/chromium"
 )
 
 // TestAWardWithPaperAndPenNeedsFewClicks counts the links, buttons and ticks from intake to return, prints included.
@@ -155,7 +153,7 @@ func (u countedUser) choose(label string) {
 // prints downloads what a link opens for printing.
 func (u countedUser) prints(words string) {
 	*u.clicks++
-	u.fetch(u.EvalOn(chromium.Saying(words), "e.href"))
+	u.fetchLink(words)
 }
 
 // proceeds goes from the first page to a dossier's next action.
