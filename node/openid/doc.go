@@ -9,7 +9,7 @@
 //
 // # Sources of the national preset
 //
-// [National] has been tried only against a mock. Its claims are those that two provincial systems read from the user
+// [National] has met only a mock and oidc-provider. Its claims are what two provincial systems read from the user
 // info: OpenCPS (VietOpenCPS/opencps-v2, 2021) and Thanh Hóa's (HuanVu201/DichVuCong_KhoaLuan_PASETO, 2025). Account
 // kind 3 is in the second alone. OpenCPS alone shows that there is no discovery, that the secret goes in the form, and
 // that user info is fetched by POST. Host, endpoints, scope and LoA1 each appear in the public code of two or more
