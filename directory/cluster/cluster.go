@@ -64,9 +64,6 @@ const (
 // closePatience is how long Close waits for what it stops.
 const closePatience = 15 * time.Second
 
-// stepDownAfter is how long Close leaves a leader to decide the changes under way.
-const stepDownAfter = 200 * time.Millisecond
-
 // Cluster is this server's part in the directory.
 type Cluster struct {
 	*member
@@ -94,9 +91,8 @@ func newCluster(cfg Config) *Cluster {
 	}
 	c.healer = &healer{member: m, roster: c.roster}
 	apply := func(entry []byte) raft.ApplyFuture { return m.raft.Apply(entry, rpcTimeout) }
-	c.leadership = &leadership{
-		member: m, roster: c.roster, confirmer: &confirmer{member: m}, proposer: newProposer(m.ctx.Done(), apply),
-	}
+	barrier := func() raft.Future { return m.raft.Barrier(rpcTimeout) }
+	c.leadership = &leadership{member: m, roster: c.roster, proposer: newProposer(m.ctx.Done(), apply, barrier)}
 	c.forwarder = &forwarder{member: m, leadership: c.leadership, sessions: newSessions(cfg.Link)}
 	c.reconciler = &reconciler{member: m, roster: c.roster, contacts: c.contacts, leadership: c.leadership}
 	c.layer = newLayer(c.contacts)
@@ -155,7 +151,7 @@ func (c *Cluster) open() (err error) {
 	if err != nil {
 		return err
 	}
-	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk, followers: &c.followers,
+	c.trans = transport{fit: c.fit, onDisk: c.logs.onDisk,
 		takeSnapshot: func() { c.raft.Snapshot() },
 		NetworkTransport: raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 			Stream: c.layer, MaxPool: maxPool, MaxRPCsInFlight: maxInFlight, Timeout: rpcTimeout, Logger: hlog,
@@ -170,7 +166,6 @@ func (c *Cluster) open() (err error) {
 		return err
 	}
 	c.cfg.Link.Handle(membersProtocol, link.Anyone, c.contacts.answerTell)
-	c.cfg.Link.Handle(patientRaftProtocol, link.Known, c.layer.serve)
 	c.cfg.Link.Handle(raftProtocol, link.Known, c.layer.serve)
 	if c.raft, err = raft.NewRaft(conf, c.m, cache, c.wal, c.places, c.trans); err != nil {
 		return err
@@ -182,9 +177,9 @@ func (c *Cluster) open() (err error) {
 	c.cfg.Link.Handle(sessionProtocol, link.Known, c.leadership.serveSession)
 	go c.forwarder.watchLeader(c.forwarder.observeLeader())
 	c.proposing.Go(c.leadership.proposer.run)
-	c.work.Go((&watch{member: c.member, news: &c.forwarder.news}).run)
 	close(c.contacts.started)
 	c.work.Go(func() { c.contacts.passGate(mine) })
+	c.work.Go(c.joinElections)
 	c.work.Go(c.tend)
 	return nil
 }
@@ -196,8 +191,8 @@ func (c *Cluster) raftConfig() *raft.Config {
 	}
 	conf := raft.DefaultConfig()
 	conf.LocalID = raft.ServerID(c.cfg.Self)
-	conf.HeartbeatTimeout, conf.ElectionTimeout = slowPatience, slowPatience // see watch
-	conf.LeaderLeaseTimeout = slowPatience
+	conf.HeartbeatTimeout, conf.ElectionTimeout = startTimeout, startTimeout // until joinElections
+	conf.LeaderLeaseTimeout, conf.CommitTimeout = electionTimeout, commitTimeout
 	conf.MaxAppendEntries, conf.BatchApplyCh = maxAppend, true
 	conf.SnapshotThreshold, conf.TrailingLogs, conf.SnapshotInterval = every, every/2, time.Minute
 	conf.NoLegacyTelemetry = true
@@ -227,12 +222,13 @@ func founders(g directory.Genesis) (servers raft.Configuration) {
 	return servers
 }
 
-// Close stops this server's part. It is safe to call more than once. It returns after 15 seconds at the latest; the
-// error then says that something still runs. The files are left open under it, as in a power cut, and the process must
-// end.
+// Close stops this server's part; a leader hands over first. It is safe to call more than once. It gives up after 15
+// seconds; the error then says that something still runs. The files are left open under it, as in a power cut, and the
+// process must end.
 func (c *Cluster) Close() error {
 	var err error
 	c.once.Do(func() {
+		c.handOver()
 		c.stop()
 		closed := make(chan error, 1)
 		go func() { closed <- c.closeAll() }()
@@ -253,7 +249,9 @@ func (c *Cluster) Close() error {
 // closeAll closes what is open, from Raft down to the files that it writes.
 func (c *Cluster) closeAll() (err error) {
 	if c.raft != nil {
-		c.awaitProposals()
+		// Raft answers all that it was given, but not once it is told to stop. The streams to the followers are closed,
+		// so a leader gives the changes under way up when its lease ends.
+		c.proposing.Wait()
 		c.finish()
 		stopped := c.raft.Shutdown()
 		err = c.trans.Close() // first: Raft may be in the middle of reading a snapshot from a peer that is away
@@ -263,25 +261,6 @@ func (c *Cluster) closeAll() (err error) {
 		err = c.trans.Close()
 	}
 	return errors.Join(err, c.closeFiles())
-}
-
-// awaitProposals waits for the changes under way: Raft answers all that it was given, but not once it is told to stop.
-// The streams to the followers are closed, so a leader gives those changes up by stepping down.
-func (c *Cluster) awaitProposals() {
-	answered := make(chan struct{})
-	go func() {
-		c.proposing.Wait()
-		close(answered)
-	}()
-
-	for {
-		select {
-		case <-answered:
-			return
-		case <-time.After(stepDownAfter):
-			c.dropLeader(c.raft.CurrentTerm())
-		}
-	}
 }
 
 // finish lets what is committed be applied.

@@ -42,7 +42,7 @@ func TestARequestTakesEffectOnceThroughChangesOfLeader(t *testing.T) {
 			time.Sleep(700 * time.Millisecond)
 			l := p.leader()
 			p.net.Cut(p.addrs[l])
-			time.Sleep(2 * time.Second)
+			time.Sleep(failover)
 			p.net.Heal(p.addrs[l])
 		}
 		all.Wait()

@@ -38,7 +38,7 @@ type province struct {
 	ahead   sync.Map            // by name: how far a server's clock is ahead, time.Duration
 
 	syncFirst bool
-	machines  map[string]*machine // nil: TCP does not pass, and no process can be frozen
+	machines  map[string]*machine // nil: no process can be frozen
 }
 
 type server struct {
@@ -111,7 +111,8 @@ func (p *province) open(name string) (*server, error) {
 		Name: replication.Name(name), Identity: p.ids[name], Resolver: p.book, Conn: p.net.Listen(p.addrs[name]),
 	}
 	if p.machines != nil {
-		p.machines[name] = newMachine(p.net, p.addrs[name], &sockets)
+		p.machines[name] = &machine{PacketConn: sockets.Conn}
+		sockets.Conn = p.machines[name]
 	}
 	l, err := link.New(sockets)
 	if err != nil {
@@ -303,10 +304,13 @@ func TestADeadLeaderIsReplacedAndComesBack(t *testing.T) {
 		p.startAll()
 		p.found()
 		l := p.leader()
-		p.stop(l)
+		time.Sleep(2 * time.Second) // until all logs are equal
 		start := time.Now()
+		p.net.Cut(p.addrs[l]) // it cannot hand over
+		p.stop(l)
+		p.net.Heal(p.addrs[l])
 		p.propose(p.other(l), field(1))
-		if took := time.Since(start); took > 2*time.Second {
+		if took := time.Since(start); took > failover {
 			t.Errorf("a change was possible again only %v after the leader died", took)
 		}
 		p.start(l)

@@ -24,14 +24,13 @@
 //	healer       fetches lost tables, and sends its own
 //	leadership   as leader: has changes decided and confirms reads
 //	forwarder    brings changes and reads to the leader
-//	watch        gives a silent leader up, and starts elections
 //	reconciler   as leader: adds and removes servers
 //
 // # Elections
 //
-// A server that is silent for 0.75 s is given up, unless its machine still accepts a TCP connection at its port. Then
-// the process is only slow, and is waited for up to eight seconds. So starved servers keep their leader, and a dead
-// one is replaced in about a second. No read or write relies on these times for its correctness.
+// Raft holds them, with pre-votes. The followers give a silent leader up after 1.5 to 4.5 seconds, and a leader steps
+// down when no majority has answered for 1.5. So a stall of a second causes no election, and a longer one may cause
+// one. A leader that is closed hands over first.
 //
 // # On disk
 //
@@ -104,7 +103,8 @@ var (
 	// Leader reads at least what the leader had applied when it was asked. A leader that was just deposed and does
 	// not know it yet may answer.
 	Leader = Freshness{level: leader}
-	// Linearizable sees every change that was acknowledged to anybody before the read began.
+	// Linearizable sees every change that was acknowledged to anybody before the read began. It costs as much as
+	// a change: the leader writes a barrier to the log.
 	Linearizable = Freshness{level: linearizable}
 )
 

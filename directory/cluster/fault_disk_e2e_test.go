@@ -16,11 +16,11 @@ func TestALeaderWhoseDiskHangsIsReplaced(t *testing.T) {
 		stop := p.writing(p.other(l))
 		time.Sleep(time.Second)
 		p.files[l].slow.Store(int64(20 * time.Second))
-		time.Sleep(6 * time.Second)
+		time.Sleep(5*time.Second + failover)
 		start := time.Now()
 		p.propose(p.other(l), field(1))
 		if took := time.Since(start); took > time.Second {
-			t.Errorf("six seconds after the disk began to hang, a change takes %v", took)
+			t.Errorf("ten seconds after the disk began to hang, a change takes %v", took)
 		}
 		if now := p.leader(); now == l && p.up[p.other(l)].Status().Leader == l {
 			t.Error("it still leads")

@@ -17,9 +17,8 @@ import (
 // leadership does what the leader is asked for: it has changes decided, and confirms reads.
 type leadership struct {
 	*member
-	roster    *roster
-	confirmer *confirmer
-	proposer  *proposer
+	roster   *roster
+	proposer *proposer
 	// clockGood is when this server's clock was last found to agree with a majority's.
 	clockGood atomic.Pointer[time.Time]
 	// undecided maps the id of each request that is being decided to its *sharedDecision.
@@ -98,13 +97,24 @@ func (ld *leadership) mayEnter(a ask) (err error) {
 }
 
 // readIndex returns the index that a reader must wait for, as leader.
+//
+// A linearizable read waits for a barrier in the log. Raft's VerifyLeader needs no disk, but it counts answers to
+// requests that were sent before it was called. A leader that was paused finds such answers when it wakes, while
+// another has long been elected.
 func (ld *leadership) readIndex(ctx context.Context, l level) (uint64, error) {
 	if ld.raft.State() != raft.Leader {
 		return 0, errNotLeader
 	}
-	if l != linearizable {
-		applied, _ := ld.Applied()
-		return applied, nil
+
+	if l == linearizable {
+		if _, err := ld.proposer.propose(ctx, nil); err != nil {
+			return 0, err
+		}
 	}
-	return ld.confirmer.index(ctx)
+
+	applied, _, err := ld.m.state()
+	if err != nil {
+		return 0, errNotLeader
+	}
+	return applied, nil
 }

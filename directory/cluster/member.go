@@ -23,21 +23,12 @@ type member struct {
 	trans   transport
 	ctx     context.Context // ends with Close
 	work    sync.WaitGroup  // Close waits for it
-
-	followers followerTable
 }
 
 // Leader returns the name of the leader, "" if none is known, and whether it is this server.
 func (m *member) Leader() (name string, self bool) {
 	_, id := m.raft.LeaderWithID()
 	return string(id), string(id) == m.cfg.Self && m.raft.State() == raft.Leader
-}
-
-// ledTerm returns the term that this server leads in. Terms only rise, so it did lead in a term that was the same
-// before and after it was seen to lead.
-func (m *member) ledTerm() (uint64, bool) {
-	term := m.raft.CurrentTerm()
-	return term, m.raft.State() == raft.Leader && m.raft.CurrentTerm() == term
 }
 
 // committed is up to where the log is committed, as far as this server may rely on it: Raft counts a leader's own
@@ -92,21 +83,4 @@ func (m *member) askMember(ctx context.Context, name string, a ask) (r reply, er
 	}
 	err = s.Receive(&r, maxReply)
 	return r, err
-}
-
-// otherVoters returns the other servers that vote, and how many of them make a majority with this one.
-func (m *member) otherVoters() (others []raft.Server, missing int) {
-	all, self := 0, 0
-	for _, s := range m.raft.GetConfiguration().Configuration().Servers {
-		switch {
-		case s.Suffrage != raft.Voter:
-			continue
-		case s.ID == raft.ServerID(m.cfg.Self):
-			self = 1
-		default:
-			others = append(others, s)
-		}
-		all++
-	}
-	return others, all/2 + 1 - self
 }

@@ -116,7 +116,7 @@ func (c *contacts) transfer(to string) error {
 		return directory.Errorf("transfer leadership", directory.Conflict,
 			"%s does not answer or is behind: look at motcua directory status", to)
 	default:
-		err = c.transferTo(raft.ServerID(to))
+		err = c.raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
 	}
 	if errors.Is(err, raft.ErrNotLeader) {
 		return directory.Errorf("transfer leadership", directory.NoLeader, "the leader changed meanwhile: try again")
@@ -125,27 +125,6 @@ func (c *contacts) transfer(to string) error {
 		return directory.Errorf("transfer leadership", directory.Conflict, "%v", err)
 	}
 	return nil
-}
-
-// standPatience is how long a server has to stand for election when it is asked to lead.
-const standPatience = 2 * time.Second
-
-// transferTo asks Raft to hand over. A server that has just lost an election may still be a candidate, and then
-// ignores the request. A later term makes it a follower, which stands when it is asked again.
-func (c *contacts) transferTo(id raft.ServerID) error {
-	term := c.raft.CurrentTerm()
-	askAgain := time.AfterFunc(standPatience, func() {
-		if c.raft.CurrentTerm() != term || !c.ready(string(id)) {
-			return
-		}
-
-		c.dropLeaderAt(id, term+1)
-		if err := c.startElectionAt(id); err != nil {
-			c.log.Debug("no election was started", "peer", id, "err", err)
-		}
-	})
-	defer askAgain.Stop()
-	return c.raft.LeadershipTransferToServer(id, raft.ServerAddress(id)).Error()
 }
 
 // MayLeave tells why a server may not leave now: those that stay would have no majority that is alive.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -99,12 +100,13 @@ func (c *Cluster) answer(ctx context.Context, from link.Caller, s *link.Stream) 
 // of the servers costs much the same for one entry as for many.
 type proposer struct {
 	apply   func(entry []byte) raft.ApplyFuture
+	barrier func() raft.Future
 	waiting chan proposal
 	closed  <-chan struct{}
 }
 
 type proposal struct {
-	entry []byte
+	entry []byte       // nil asks for a barrier, which its group shares
 	done  chan decided // takes one
 }
 
@@ -120,8 +122,8 @@ const (
 	groupPatience = 10 * time.Millisecond // for those who may come
 )
 
-func newProposer(closed <-chan struct{}, apply func(entry []byte) raft.ApplyFuture) *proposer {
-	return &proposer{apply, make(chan proposal, maxGroup), closed}
+func newProposer(closed <-chan struct{}, apply func(entry []byte) raft.ApplyFuture, barrier func() raft.Future) *proposer {
+	return &proposer{apply, barrier, make(chan proposal, maxGroup), closed}
 }
 
 func (p *proposer) run() {
@@ -168,17 +170,23 @@ func (p *proposer) group(first proposal, expected int, patience time.Duration) [
 
 // decide has a group decided, and tells how many waited when it was, before the first of the group could come back.
 func (p *proposer) decide(group []proposal) (waited int) {
-	futures := make([]raft.ApplyFuture, len(group))
+	barrier := sync.OnceValue(p.barrier)
+	futures := make([]raft.Future, len(group))
 	for i, one := range group {
-		futures[i] = p.apply(one.entry)
+		if one.entry == nil {
+			futures[i] = barrier()
+		} else {
+			futures[i] = p.apply(one.entry)
+		}
 	}
+
 	for i, f := range futures { // they are settled in the order of the log
 		d := decided{err: f.Error()}
 		if i == 0 {
 			waited = len(p.waiting)
 		}
-		if d.err == nil {
-			d.response = f.Response()
+		if applied, ok := f.(raft.ApplyFuture); ok && d.err == nil {
+			d.response = applied.Response()
 		}
 		group[i].done <- d
 	}

@@ -31,7 +31,7 @@ func TestCallersShareRounds(t *testing.T) {
 				at := time.Now().Add(roundTime)
 				rounds[at]++
 				return inARound{at: at}
-			})
+			}, nil)
 			go p.run()
 			begin := time.Now()
 			const calls = 50
@@ -40,7 +40,7 @@ func TestCallersShareRounds(t *testing.T) {
 				work.Go(func() {
 					for range calls {
 						time.Sleep(time.Duration(i) * 20 * time.Microsecond) // until its next
-						if _, err := p.propose(t.Context(), nil); err != nil {
+						if _, err := p.propose(t.Context(), []byte("entry")); err != nil {
 							t.Error(err)
 						}
 					}

@@ -81,16 +81,6 @@ func (s *storage) lastCommand(commit uint64) (uint64, error) {
 	}
 }
 
-// termOf returns the term of an entry that is in the log, or at which the log begins.
-func (s *storage) termOf(index uint64) (uint64, error) {
-	if p := s.places.last(); p != nil && p.Index == index {
-		return p.Term, nil
-	}
-	var l raft.Log
-	err := s.logs.GetLog(index, &l)
-	return l.Term, err
-}
-
 // closeFiles closes what is open.
 func (s *storage) closeFiles() (err error) {
 	if s.wal != nil {

@@ -16,9 +16,7 @@ import (
 // The protocols of servers among themselves.
 const (
 	raftProtocol = "raft/1"
-	// patientRaftProtocol has the same messages. A server that speaks it needs fewer heartbeats: see watch.
-	patientRaftProtocol = "raft/2"
-	askProtocol         = "cluster/1"
+	askProtocol  = "cluster/1"
 )
 
 // hello opens a stream of Raft, so that servers of different beginnings never mix their logs.
@@ -104,9 +102,6 @@ const dialPatience = 11 * time.Second
 // Dial implements raft.StreamLayer. It takes its own time rather than Raft's: a connection that died without a word is
 // replaced only by who waits for it.
 func (l *layer) Dial(to raft.ServerAddress, _ time.Duration) (net.Conn, error) {
-	if string(to) == l.c.cfg.Self {
-		return l.dialSelf()
-	}
 	if !l.c.mayStream(string(to)) {
 		return nil, errNotMet
 	}
@@ -114,15 +109,10 @@ func (l *layer) Dial(to raft.ServerAddress, _ time.Duration) (net.Conn, error) {
 	defer cancel()
 	defer context.AfterFunc(l.c.ctx, cancel)()
 
-	s, err := l.c.cfg.Link.Dial(ctx, replication.Name(to), patientRaftProtocol)
-	hasty := unspoken(err)
-	if hasty {
-		s, err = l.c.cfg.Link.Dial(ctx, replication.Name(to), raftProtocol)
-	}
+	s, err := l.c.cfg.Link.Dial(ctx, replication.Name(to), raftProtocol)
 	if err != nil {
 		return nil, err
 	}
-	l.c.followers.update(raft.ServerID(to), func(row *followerRow) { row.hasty = hasty })
 
 	go func() { // so that closing does not wait for a peer that is away
 		select {
@@ -137,19 +127,4 @@ func (l *layer) Dial(to raft.ServerAddress, _ time.Duration) (net.Conn, error) {
 		return nil, err
 	}
 	return s, nil
-}
-
-// dialSelf opens a stream to this server's own Raft.
-func (l *layer) dialSelf() (net.Conn, error) {
-	near, far := net.Pipe()
-	select {
-	case l.streams <- far:
-		go func() {
-			<-l.closed
-			near.Close()
-		}()
-		return near, nil
-	case <-l.closed:
-		return nil, net.ErrClosed
-	}
 }

@@ -19,8 +19,6 @@ const whatToCheck = `A leader tells Raft that entries are stored before they are
   5. MaxRPCsInFlight 1 turns the pipeline off, which would bypass transport.AppendEntries;
   6. entries are read only by GetLog, and are not changed after StoreLogs;
   7. the stable store has the keys that migration.copyLog names.
-And that what watch asks of it still holds: TimeoutNow starts an election at a follower, and a heartbeat without a
-sender leaves a follower without a leader.
 And in raft-wal that:
   8. StoreLogs returns after the sync, and GetLog and LastIndex may run beside it;
   9. no method but StoreLog, StoreLogs and GetLog carries entries: it would bypass logStore and sealedLog;

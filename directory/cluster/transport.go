@@ -17,9 +17,8 @@ const maxAppendBytes = 4 << 20
 // ever.
 type transport struct {
 	*raft.NetworkTransport
-	fit       func() error
-	onDisk    func(uint64) uint64
-	followers *followerTable
+	fit    func() error
+	onDisk func(uint64) uint64
 	// takeSnapshot does not wait for the snapshot.
 	takeSnapshot func()
 }
@@ -33,8 +32,7 @@ var (
 var errShortened = errors.New("the log was shortened meanwhile")
 
 // AppendEntries implements raft.Transport. Nothing is said to be committed that this server, if it counts itself,
-// might still lose. Raft goes on behind the last entry that the request holds when it returns. A request that
-// tells the follower nothing is answered here; Raft counts no entry as stored by that.
+// might still lose. Raft goes on behind the last entry that the request holds when it returns.
 func (t transport) AppendEntries(
 	id raft.ServerID, to raft.ServerAddress, a *raft.AppendEntriesRequest, r *raft.AppendEntriesResponse,
 ) error {
@@ -53,13 +51,7 @@ func (t transport) AppendEntries(
 		}
 	}
 
-	if t.followers.isRepeat(id, a) {
-		*r = raft.AppendEntriesResponse{Term: a.Term, LastLog: a.PrevLogEntry, Success: true}
-		return nil
-	}
-	err := t.NetworkTransport.AppendEntries(id, to, a, r)
-	t.followers.note(id, a, r, err)
-	return err
+	return t.NetworkTransport.AppendEntries(id, to, a, r)
 }
 
 // InstallSnapshot implements raft.Transport. If the follower has a later snapshot, the next attempt sends a fresh one.

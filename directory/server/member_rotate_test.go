@@ -75,7 +75,7 @@ func TestKeysThatWereReplacedAreAStrangers(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer l.Close()
-		for _, proto := range []string{"raft/1", "raft/2", "cluster/1", "cluster/2", client.Protocol,
+		for _, proto := range []string{"raft/1", "cluster/1", "cluster/2", client.Protocol,
 			client.SessionProtocol, client.EditionProtocol} {
 			if err := opens(l, "dir-2", proto); !refusedAs(err, link.NotAllowed) {
 				t.Errorf("%s is open to keys that were replaced: %v", proto, err)

@@ -1,6 +1,7 @@
 package cluster_test
 
 import (
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -9,8 +10,6 @@ import (
 	"motcua/replication/replicationtest"
 )
 
-// TestAReaderWaitsForNoDeadServer: the leader asks one that answered last time. If that one is dead, a single reader
-// waits a moment.
 func TestAReaderWaitsForNoDeadServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newProvince(t, 3)
@@ -27,17 +26,33 @@ func TestAReaderWaitsForNoDeadServer(t *testing.T) {
 		took()
 		for _, dead := range []string{p.other(l), p.third(l, p.other(l))} {
 			p.net.Cut(p.addrs[dead])
-			if first := took(); first > 30*time.Millisecond {
-				t.Errorf("the first read without %s takes %v", dead, first)
-			}
-			for range 5 {
+			for range 6 {
 				if next := took(); next > 5*time.Millisecond {
-					t.Errorf("a later read without %s takes %v", dead, next)
+					t.Errorf("a read without %s takes %v", dead, next)
 				}
 			}
 			p.net.Heal(p.addrs[dead])
 			time.Sleep(15 * time.Second)
 			took()
+		}
+	})
+}
+
+func TestReadersShareABarrier(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := onMachines(t)
+		l := p.leader()
+		time.Sleep(2 * time.Second)
+		before := p.up[l].Status().LastLog
+
+		var readers sync.WaitGroup
+		for range 100 {
+			readers.Go(func() { p.version(l, cluster.Linearizable) })
+		}
+		readers.Wait()
+
+		if entries := p.up[l].Status().LastLog - before; entries > 2 {
+			t.Errorf("entries for 100 readers = %d, want at most 2", entries)
 		}
 	})
 }

@@ -6,9 +6,13 @@ import (
 	"motcua/replication"
 )
 
+// This file keeps the names of release 0.6 for the programs that use them.
+
 // Listens tells whether a TCP connection to a peer's port is accepted. The operating system accepts it for a process
 // that gets no processor time, and refuses it for one that has ended. Nothing is sent, and the answer does not prove
 // who listens. It is false wherever TCP does not pass.
+//
+// Deprecated: use [Link.Dial], which also proves who answers.
 func (l *Link) Listens(ctx context.Context, name replication.Name) bool {
 	t, err := l.dialer.target(name)
 	if err != nil || len(t.addrs) == 0 {
