@@ -117,6 +117,9 @@ func (c *contacts) transfer(to string) error {
 			"%s does not answer or is behind: look at motcua directory status", to)
 	default:
 		err = c.raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
+		if err != nil { // Raft gives up after one election timeout, which a server that has just started may miss
+			return directory.Errorf("transfer leadership", directory.NoLeader, "%s has not taken over: %v", to, err)
+		}
 	}
 	if errors.Is(err, raft.ErrNotLeader) {
 		return directory.Errorf("transfer leadership", directory.NoLeader, "the leader changed meanwhile: try again")
