@@ -33,6 +33,7 @@ var (
 	thirdRelease  = earlierRelease{commit: "3e76347d", level: 7, variable: "MOTCUA_THIRD_RELEASE"}
 	fourthRelease = earlierRelease{commit: "b49c3aa2", level: 8, variable: "MOTCUA_FOURTH_RELEASE"}
 	fifthRelease  = earlierRelease{commit: "c76ddf16", level: 9, variable: "MOTCUA_FIFTH_RELEASE"}
+	sixthRelease  = earlierRelease{commit: "4044b924", level: 10, variable: "MOTCUA_SIXTH_RELEASE"}
 )
 
 // The upgrades follow the manual's order, but publish the catalogue before the last office is upgraded.
@@ -68,8 +69,12 @@ func TestAProvinceOfTheFourthReleaseIsUpgraded(t *testing.T) {
 	u.finish()
 }
 
-func TestAProvinceOfTheFifthReleaseIsUpgraded(t *testing.T) {
-	u := foundProvinceOf(t, fifthRelease)
+func TestAProvinceOfTheFifthReleaseIsUpgraded(t *testing.T) { upgradeProvinceOf(t, fifthRelease) }
+
+func TestAProvinceOfTheSixthReleaseIsUpgraded(t *testing.T) { upgradeProvinceOf(t, sixthRelease) }
+
+func upgradeProvinceOf(t *testing.T, from earlierRelease) {
+	u := foundProvinceOf(t, from)
 	u.upgradeAllButOneOffice()
 
 	u.publishCatalogue()
@@ -173,7 +178,8 @@ func (u *upgrade) await(what string, holds func() bool) {
 	}
 }
 
-func foundProvinceOf(t *testing.T, from earlierRelease) *upgrade {
+// foundDirectoryOf starts three servers of an earlier release.
+func foundDirectoryOf(t *testing.T, from earlierRelease) *upgrade {
 	u := &upgrade{from: from, old: from.program(t), provinceIT: newProvinceIT(t)}
 	u.directory, u.releaseKey = u.data("dir-1"), u.data("release.key")
 	found := []string{"directory", "found", "--out", u.data("genesis"), "--province", "Khánh Hòa", "--prefix", "H32"}
@@ -187,6 +193,11 @@ func foundProvinceOf(t *testing.T, from earlierRelease) *upgrade {
 		noError(t, s.Launch())
 	}
 	u.awaitLevel(u.from.level)
+	return u
+}
+
+func foundProvinceOf(t *testing.T, from earlierRelease) *upgrade {
+	u := foundDirectoryOf(t, from)
 	u.runOld("catalogue", "publish", "--data", u.data("dir-1"), "--state", "2025")
 	u.runOld("recovery", "init", "--recovery-key", u.data("genesis.recovery"), "--out", u.data("shares"))
 	u.runOld("recovery", "publish", "--data", u.data("dir-1"), u.data("shares/"+ceremony.KeyFile))
