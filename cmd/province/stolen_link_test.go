@@ -136,7 +136,6 @@ func (th *theft) tryServersProtocols() {
 	const linearizable, wholeTables = 3, 5
 	genesis := th.genesis.Digest()
 	th.speak("raft/1", fields{1: genesis}, 0)
-	th.speak("raft/2", fields{1: genesis}, 0)
 	th.speak("cluster/1", fields{2: [16]byte{}, 4: wholeTables}, 0)
 	th.speak("cluster/2", fields{1: []fields{{1: 1, 2: fields{2: [16]byte{}, 4: linearizable}}}}, 0)
 	th.speak("members/1", fields{1: 1, 2: genesis, 3: digest.Digest{}, 4: 0, 5: 0, 6: 0, 7: "", 8: true}, 0)
