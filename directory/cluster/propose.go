@@ -122,7 +122,9 @@ const (
 	groupPatience = 10 * time.Millisecond // for those who may come
 )
 
-func newProposer(closed <-chan struct{}, apply func(entry []byte) raft.ApplyFuture, barrier func() raft.Future) *proposer {
+func newProposer(
+	closed <-chan struct{}, apply func(entry []byte) raft.ApplyFuture, barrier func() raft.Future,
+) *proposer {
 	return &proposer{apply, barrier, make(chan proposal, maxGroup), closed}
 }
 
