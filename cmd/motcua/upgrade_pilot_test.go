@@ -12,9 +12,13 @@ import (
 )
 
 // The pilot's machine gets the package, and the ward's an offer. Dossiers are open during each step. Last, the pilot's
-// machine is lost, and comes back from the kit that 0.5 wrote.
-func TestAPilotOfTheFifthReleaseIsUpgraded(t *testing.T) {
-	u := setUpPilotOf(t, fifthRelease)
+// machine is lost, and comes back from the kit that the earlier release wrote.
+func TestAPilotOfTheFifthReleaseIsUpgraded(t *testing.T) { upgradePilotOf(t, fifthRelease) }
+
+func TestAPilotOfTheSixthReleaseIsUpgraded(t *testing.T) { upgradePilotOf(t, sixthRelease) }
+
+func upgradePilotOf(t *testing.T, from earlierRelease) {
+	u := setUpPilotOf(t, from)
 	u.crossDossiers()
 
 	u.upgradePilot()
